@@ -91,6 +91,7 @@ func TestOutcomesOfPowerFailures(t *testing.T) {
 		{"kill in a sync", crash("kill", "500us", "1s") + soon, "f=a", "", func() { putSynced("f", "a") }},
 		{"power failure in a sync", powerAt("500us"), "|f=|f=a", "", func() { putSynced("f", "a") }},
 		{"sync of all files", soon, "f=a", "", func() { createUnsynced(); syscall.Sync() }},
+		{"syncfs", soon, "f=a", "", func() { createUnsynced(); check(0, unix.Syncfs(check(unix.Open(".", 0, 0)))) }},
 		{"rewrite", soon, "f=|f=a|f=b", "", rewriteInPlace},
 		{"replace", soon, "f=a|f=b", "f=", replaceByRename},
 		{"new name", soon, "|f=|f=a", "", renameToNewName},
@@ -155,6 +156,42 @@ func TestOnlyFindingsThatNeedAWeakerDiskAreMarked(t *testing.T) {
 		assert.Equal(t, c.safe, slices.Contains(x.Answer, weakdisk.Mark), c.undone)
 		assert.Contains(t, fmt.Sprint(x.Accounts[len(x.Accounts)-1]), c.undone)
 	}
+}
+
+// twoCauses fails at a restart if a replaced file is empty, which ext4 prevents, and also if onAnyDisk says so.
+func twoCauses(t *testing.T, faults string, onAnyDisk func(*host.Host) bool) *scenarios.Scenario {
+	return lineOf(t, "10s", "disk = 'private'\n"+faults, func(h *host.Host) error {
+		if h.Incarnation == 1 {
+			replaceByRename()
+		} else if survivors() == "f=" || onAnyDisk(h) {
+			return errors.New("data is lost")
+		}
+		return nil
+	})
+}
+
+// findMarked returns a campaign whose only finding is safe on ext4.
+func findMarked(t *testing.T, s *scenarios.Scenario) (*campaign.Campaign, *campaign.Report) {
+	c := &campaign.Campaign{Scenario: s, Runs: 24, FailFast: true, Attempts: 40}
+	r := check(c.Run())
+	require.Len(t, r.Signatures, 1)
+	require.True(t, r.Signatures[0].SafeOnExt4)
+	return c, r
+}
+
+func TestShrinkingKeepsABugOnExt4(t *testing.T) {
+	first, second := crash("power", "2s", "3s"), crash("power", "4s", "5s")
+	afterBoth := func(h *host.Host) bool { return h.Incarnation == 3 }
+	_, r := findMarked(t, twoCauses(t, first, afterBoth))
+	s := twoCauses(t, first+second, afterBoth).WithSeed(sim.Seed(r.Signatures[0].Seeds[0]))
+	shrunk := check(campaign.Shrinker{KeepNodes: true, Attempts: 20}.Shrink(s))
+	assert.Len(t, shrunk.Scenario.Faults, 2)
+}
+
+func TestFindingThatShrinksToABugOnExt4LosesItsMark(t *testing.T) {
+	c, r := findMarked(t, twoCauses(t, crash("power", "2s", "3s"), func(h *host.Host) bool { return len(h.Nodes) < 3 }))
+	require.NoError(t, c.Save(r, t.TempDir()))
+	assert.False(t, r.Signatures[0].SafeOnExt4)
 }
 
 func TestFileIdentitiesDoNotCollide(t *testing.T) {

@@ -72,6 +72,7 @@ func (f *Failure) shrunk(c *Campaign) (*scenarios.Scenario, oracle.Failure, stri
 		how += " " + f.Recovery
 	}
 	f.Repair = shrunk.Repair
+	f.SafeOnExt4 = f.SafeOnExt4 && needsWeakDisk(shrunk.Scenario, c.Stop) // the smaller scenario may fail on ext4 too
 	return shrunk.Scenario, shrunk.found, how
 }
 

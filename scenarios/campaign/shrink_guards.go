@@ -5,7 +5,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/hosting/weakdisk"
 	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/control"
@@ -48,9 +47,8 @@ func (h *shrinking) chooseGuards() {
 	if h.search != nil && len(h.guards) == 0 {
 		h.keepObservation(original)
 	}
-	needsWeakDisk := func(c *scenarios.Scenario) bool { return weakdisk.Needed(c, scenarios.Options{Stop: h.Stop}) }
-	if byFaults && !needsWeakDisk(s) { // a bug on ext4 must not shrink to a finding that is safe there
-		h.guards = append(h.guards, func(c *scenarios.Scenario) bool { return !needsWeakDisk(c) })
+	if byFaults && !needsWeakDisk(s, h.Stop) { // a bug on ext4 must not shrink to a finding that is safe there
+		h.guards = append(h.guards, func(c *scenarios.Scenario) bool { return !needsWeakDisk(c, h.Stop) })
 	}
 	if h.search != nil && !oracle.HasOwnNodes(s) { // custom nodes often do more as their faults get milder
 		h.guards = append(h.guards, h.noLarger(original.Events)) // last, since it assumes that the candidate is kept

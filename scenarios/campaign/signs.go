@@ -33,7 +33,11 @@ func signsOf(s *scenarios.Scenario, stop func() bool) ([]string, error) {
 // safeOnExt4 reports whether a seed has failed only because its disks are weaker than ext4.
 func (c *Campaign) safeOnExt4(o *seedResult) bool {
 	byOracle := o.failed.ID.Kind == failure.Oracle // the reruns don't check those
-	return o.failed.Signature != "" && !byOracle && weakdisk.Needed(o.scenario, scenarios.Options{Stop: c.Stop, NoDigest: true})
+	return o.failed.Signature != "" && !byOracle && needsWeakDisk(o.scenario, c.Stop)
+}
+
+func needsWeakDisk(s *scenarios.Scenario, stop func() bool) bool {
+	return weakdisk.Needed(s, scenarios.Options{Stop: stop, NoDigest: true})
 }
 
 // mergeAlike adds each failure to the first one that has its signature and shares a sign with it. The failures

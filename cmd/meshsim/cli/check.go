@@ -249,7 +249,7 @@ func (c *checker) runInProcess(how runVariant) (string, error) {
 
 // resultInProcess runs the scenario in a new process.
 func (c *checker) resultInProcess(how runVariant) (*scenarios.Result, error) {
-	args := append([]string{"run", "-", "--json", "--out", c.dir}, c.exec...)
+	args := append([]string{"run", "-", "--json", "--no-rerun", "--out", c.dir}, c.exec...)
 	if c.options.HashFiles {
 		args = append(args, "--hash-files")
 	}

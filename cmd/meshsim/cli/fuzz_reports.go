@@ -9,6 +9,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/campaignview"
 	"meshsim/cmd/meshsim/cli/internal/cireport"
+	"meshsim/internal/hosting/weakdisk"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/trace"
@@ -24,6 +25,9 @@ func fuzzOutcome(name string, r *campaign.Report, status int, took time.Duration
 			seeds += fmt.Sprintf(" and %d more", more)
 		}
 		lines := []string{f.Detail, "seeds: " + seeds}
+		if f.SafeOnExt4 {
+			lines = append(lines, weakdisk.Mark)
+		}
 		if f.File != "" {
 			lines = append(lines, "failure file: "+f.File)
 		}

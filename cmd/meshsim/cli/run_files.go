@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/cireport"
+	"meshsim/internal/hosting/weakdisk"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
@@ -48,7 +49,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 	o.judge(s, r, f.strict)
 	f.markWeakDisk(s, r, options)
 	if r.SafeOnExt4 {
-		o.note += "; safe on ext4"
+		o.note += "; " + weakdisk.Label
 	}
 	left := ""
 	if r.Verdict == scenarios.Failed && !r.Interrupted && !f.noFile {

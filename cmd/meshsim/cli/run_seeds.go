@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/hosting/weakdisk"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/sweep"
@@ -51,8 +52,12 @@ func (a *app) runSeeds(files []string, f runFlags) error {
 	failed := 0
 	line := a.progress(s.Name)
 	parallel(f.workers, n, func(i int) {
-		if ctx.Err() == nil {
-			all[i], errs[i] = s.WithSeed(plan.Seeds.At(i)).Run(o)
+		if ctx.Err() != nil {
+			return
+		}
+		seeded := s.WithSeed(plan.Seeds.At(i))
+		if all[i], errs[i] = seeded.Run(o); errs[i] == nil {
+			f.markWeakDisk(seeded, all[i], o)
 		}
 	}, func(done, i int) {
 		r := all[i]
@@ -165,19 +170,9 @@ func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 	} else {
 		p.Line("%s: %s, seeds %v  (%s)", q.scenario.Name, count, q.plan.Seeds, onlyInvariants)
 	}
-	var seeds []string
-	for _, r := range q.results {
-		if !r.OK {
-			seeds = append(seeds, fmt.Sprint(r.Seed))
-		}
-	}
-	if most := 20; len(seeds) > most {
-		seeds = append(seeds[:most], "…")
-	}
-	if len(seeds) > 0 {
-		p.Line("  did not pass: seed %s", strings.Join(seeds, ", "))
-	}
+	p.seedsOf("did not pass", q.results, func(r *scenarios.Result) bool { return !r.OK })
 	if !a.quiet && runs > 0 {
+		p.seedsOf(weakdisk.Label, q.results, func(r *scenarios.Result) bool { return r.SafeOnExt4 })
 		if text := found.Points[0].Verdicts().Describe(); text != "" {
 			p.Line("  %s", text)
 		}
@@ -192,6 +187,23 @@ func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 		p.nextSteps(q.left, q.renamed, a.nextCommands(&runRequest{scenario: q.scenario}, nil, q.left))
 	}
 	return p.Err
+}
+
+// seedsOf prints the seeds of the matching results, if there are any.
+func (p *printer) seedsOf(label string, results []*scenarios.Result, match func(*scenarios.Result) bool) {
+	const maxSeeds = 20
+	var seeds []string
+	for _, r := range results {
+		if match(r) {
+			seeds = append(seeds, fmt.Sprint(r.Seed))
+		}
+	}
+	if len(seeds) > maxSeeds {
+		seeds = append(seeds[:maxSeeds], "…")
+	}
+	if len(seeds) > 0 {
+		p.Line("  %s: seed %s", label, strings.Join(seeds, ", "))
+	}
 }
 
 func warningsOf(results []*scenarios.Result) (all tally.Warnings) {

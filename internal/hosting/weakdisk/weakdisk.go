@@ -10,8 +10,11 @@ import (
 	"meshsim/trace"
 )
 
-// Mark is what the commands say about such a failure.
-const Mark = `safe on ext4: this failure needs a weaker file system; set disk = "ext4" to look only for others`
+// What the commands say about such a failure, briefly and in full.
+const (
+	Label = "safe on ext4"
+	Mark  = Label + `: this failure needs a weaker file system; set disk = "ext4" to look only for others`
+)
 
 // seeds is the number of runs that must pass on ext4. One is not enough, since an outcome that ext4 allows may show the same bug.
 const seeds = 16
@@ -20,7 +23,7 @@ const seeds = 16
 // If a run can't be finished, the answer is false.
 func Needed(s *scenarios.Scenario, o scenarios.Options) bool {
 	ext4, differs := onExt4(s)
-	if !differs || len(s.Faults) == 0 {
+	if !differs || !slices.ContainsFunc(s.Faults, cutsPower) {
 		return false
 	}
 	var weak detector
@@ -35,6 +38,12 @@ func Needed(s *scenarios.Scenario, o scenarios.Options) bool {
 		}
 	}
 	return true
+}
+
+func cutsPower(f schema.Fault) bool {
+	crash, crashes := f.Kind.(schema.NodeCrash)
+	_, churns := f.Kind.(schema.Churn)
+	return churns || crashes && !crash.Kills()
 }
 
 // onExt4 returns the scenario with "ext4" in place of "private", and whether it had such a disk.
