@@ -85,8 +85,8 @@ func (p *Process) findOverrun(s scheduler, stuck time.Duration) *Overrun {
 }
 
 const watchdogMessage = `meshsim: watchdog: %s has run for %v of real time without blocking.
-Virtual time advances only while all goroutines of a host are blocked, so a busy loop never
-ends; call time.Sleep in it. If the code is only slow, raise the limit with host.SetWatchdog.
+A busy loop that uses no channel, lock, clock or typed atomic never ends; call runtime.Gosched
+in it. If the code is only slow, raise the limit with host.SetWatchdog.
 If it waits for a real pipe or device, use io.Pipe or net.Pipe instead. If it waits for a mutex
 that an earlier run may have left locked, set Options.Processes to scenarios.SeparateProcesses.
 
