@@ -23,8 +23,7 @@ const (
 	freshSearches = 9
 	maxMedian     = 10 // of the seeds that a search needs
 
-	rarely     = 4987 * time.Millisecond // not a round number, at which faults might fall anyway
-	safeOnExt4 = "safe on ext4"
+	rarely = 4987 * time.Millisecond // not a round number, at which faults might fall anyway
 )
 
 var programs = map[string]program{
@@ -101,8 +100,7 @@ func (b bug) find(t *testing.T) int {
 	found := report.Signatures[0]
 	require.Contains(t, found.Detail, b.symptom)
 	require.Equal(t, "same\n", w.run(0, "replay %s", found.File))
-	summary := w.run(1, "run %s --no-rerun --no-file", found.File)
-	require.Equal(t, b.safeOnExt4, strings.Contains(summary, safeOnExt4), summary)
+	require.Equal(t, b.safeOnExt4, found.SafeOnExt4)
 	return int(found.Seeds[0]) - first + 1
 }
 
