@@ -1,0 +1,52 @@
+package wire
+
+import "time"
+
+// ActionKind is the kind of an Action.
+type ActionKind uint8
+
+const (
+	Send       ActionKind = iota // send the packet Data of the protocol Name to To, which may be Everyone
+	Wake                         // set a timer with Tag, after Wait
+	Event                        // record a program event of the type Name, with Text as its detail
+	Report                       // set the number Name to Value
+	Note                         // list the call Name in the summary, as Text
+	ReadParams                   // the program has read its params
+	Nudge                        // step the host To, or all hosts for Everyone
+	Stalled                      // the fault stall has put a goroutine to sleep
+	Blocked                      // a goroutine has waited at Text for the reason Name, for the time Wait
+	Fail                         // end the run because of Text, and log its first line; Data is the stack
+	File                         // the disk has the file Name; Tag is its size, or its hash for HashFiles
+	Overran                      // the watchdog has stopped the program at the site Text; Fail follows
+	Socket                       // the socket that Text describes is open
+
+	FileOperation    // the program makes its first file operation of the kind Name
+	FileFaultApplied // the fault with the id Tag has affected a file operation
+
+	Log    // log the message Text at the level Name
+	Output // a command has written Data to the descriptor Tag
+	Exit   // a command has ended with the status Tag, and the machine stays up
+)
+
+// Unlogged is the Tag of a Fail whose cause lies outside the run, and so must stay out of its log.
+const Unlogged = 1
+
+// The levels of a machine's own log lines; see package logline.
+const (
+	InfoLevel     = "INFO"
+	StallLevel    = "STALL"
+	UndoneLevel   = "UNDONE"
+	WeakDiskLevel = "WEAK-DISK"
+	FaultLevel    = "FAULT"
+)
+
+// Action is something that a machine asks of the simulator.
+type Action struct {
+	Kind       ActionKind
+	To         NodeID
+	Name, Text string
+	Data       []byte
+	Value      float64
+	Wait       time.Duration
+	Tag        uint64
+}

@@ -1,0 +1,5 @@
+// Package wire defines the data that the simulator exchanges with the machine of a host.
+//
+// It imports only the standard library, and nothing that depends on package net, because the overlay copies it
+// into commands.
+package wire
