@@ -70,6 +70,7 @@ const (
 	KillProgram                       // end the host program; with Start, don't start it
 	RestartProgram                    // start the host program again
 	ResumeProgram                     // let the host program run, since another host has woken it
+	TermProgram                       // send SIGTERM to the host program; KillProgram follows
 )
 
 // InputKind is the kind of an Input.

@@ -1,6 +1,7 @@
 package build
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -57,6 +58,9 @@ func effectOf(m *topology.Mesh, kind schema.FaultKind) (world.Effect, error) {
 		if k.Before != "" {
 			return world.CrashPoint{Crash: crash, Kills: k.Kills(), Before: k.Before, Skip: int(k.Skip)}, nil
 		}
+		if k.How == "term" {
+			return world.Kill{Nodes: on.Nodes, Grace: cmp.Or(k.Grace, defaultGrace)}, nil
+		}
 		if k.Kills() {
 			return world.Kill{Nodes: on.Nodes}, nil
 		}
@@ -72,6 +76,8 @@ func effectOf(m *topology.Mesh, kind schema.FaultKind) (world.Effect, error) {
 	}
 	panic(fmt.Sprintf("build: no fault is %T", kind))
 }
+
+const defaultGrace = 10 * time.Second
 
 // losses maps the values of crash's key lose.
 var losses = map[string]trace.StateLoss{"nothing": trace.LoseNothing, "state": trace.LoseState, "identity": trace.LoseIdentity}

@@ -13,6 +13,8 @@ type Fuzz struct {
 	Spare     []string `toml:"spare" text:"nodes" doc:"nodes that generated faults don't target. Their links are affected only by partitions that cut off other nodes"`
 	HealBy    Duration `toml:"heal_by" min:"1ns" max:"8760h" doc:"time by which all generated faults have ended; default: 60 % of the way through the measured window. If it is set, shrinking keeps the fault model and the recovery time from heal_by to the end of the run"`
 	KeepNodes bool     `toml:"keep_nodes" default:"false" doc:"shrinking removes no nodes or links, as quorum protocols require"`
+
+	CrashClients bool `toml:"crash_clients" default:"false" doc:"generated crashes and disk faults also hit nodes with the key client"`
 }
 
 // fuzzKinds are the kinds of generated faults.

@@ -137,14 +137,17 @@ func (Hold) impact() Impact { return LinksHeld }
 type NodeCrash struct {
 	Nodes NodeList `toml:"nodes" required:"true" doc:"the nodes that crash"`
 	Lose  string   `toml:"lose" default:"nothing" enum:"nothing state identity" doc:"what a restart loses: nothing: only timers; state: everything the node has learnt, including the ids of envelopes it has seen, but not the store of a program or Go node; identity: also its store and its key, so other nodes reject its messages as bad_signature"`
-	How   string   `toml:"how" enum:"power kill" doc:"power (the default): the node goes silent, and a host loses unsynced data; kill: only the host program ends, so its peers see their connections close, and its written data survives"`
+	How   string   `toml:"how" enum:"power kill term" doc:"power (the default): the node goes silent, and a host loses unsynced data; kill: only the host program ends, so its peers see their connections close, and its written data survives; term: a command gets SIGTERM, and is killed after grace"`
 
 	Before string `toml:"before" enum:"write sync rename truncate create remove" doc:"delays each node's crash until its host program is about to make such an operation on its private disk; a node that makes none during the fault doesn't crash"`
 	Skip   int64  `toml:"skip" min:"0" max:"1000000000" doc:"for before: the number of file operations, of any of those kinds, that still happen, starting with that one; default: 0"`
+
+	Grace   Duration `toml:"grace" min:"1ns" max:"8760h" doc:"for term: a command that still runs after this time, or when the fault ends, is killed; default: 10s"`
+	Command []string `toml:"command" doc:"replaces the nodes' command from this restart on, as an upgrade does; the argument {args} stands for the arguments in the node's own key command"`
 }
 
 // Kills reports whether the crash ends only host programs.
-func (k NodeCrash) Kills() bool { return k.How == "kill" }
+func (k NodeCrash) Kills() bool { return k.How == "kill" || k.How == "term" }
 
 func (k NodeCrash) impact() Impact {
 	if k.Kills() || k.Before != "" {
@@ -156,6 +159,12 @@ func (k NodeCrash) impact() Impact {
 func (k NodeCrash) Check(r *Report, path string) {
 	if k.Skip != 0 && k.Before == "" && !r.Touches(path+".before", path+".skip") {
 		r.Add(path+".skip", k.Skip, "needs the key before, which names the operation to count from")
+	}
+	if k.Grace != 0 && k.How != "term" && !r.Touches(path+".how", path+".grace") {
+		r.Add(path+".grace", k.Grace, `is allowed only with how = "term"`)
+	}
+	if k.Before != "" && (k.How == "term" || len(k.Command) > 0) {
+		r.Add(path+".before", k.Before, `can't be combined with how = "term" or command; use a separate crash`)
 	}
 }
 

@@ -3,6 +3,7 @@ package schema
 import (
 	"reflect"
 	"slices"
+	"strings"
 )
 
 // Place is a line of a file.
@@ -58,7 +59,7 @@ func (m *merger) tables(path string, own, other map[string]any, t reflect.Type) 
 			inner = inner.Elem()
 		}
 		switch {
-		case inner == reflect.TypeFor[Params]():
+		case inner == reflect.TypeFor[Params](), inner.Kind() == reflect.Map && strings.HasPrefix(path, "node_defaults"):
 			a, isTable := mine.(map[string]any)
 			if b, too := other[key].(map[string]any); isTable && too {
 				own[key] = map[string]any(Params(a).Over(b))

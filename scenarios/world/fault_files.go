@@ -27,7 +27,7 @@ func (c CrashPoint) end(w *World, id netmodel.FaultID, cause uint64) {
 
 func (c CrashPoint) effectOn(nodes ...sim.NodeID) Effect {
 	if c.Kills {
-		return Kill{nodes}
+		return Kill{Nodes: nodes}
 	}
 	return Crash{nodes, c.Lose}
 }

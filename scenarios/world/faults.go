@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -17,6 +18,7 @@ type Fault struct {
 	At      clock.Time
 	Until   clock.Time // clock.Never: to the end of the run
 	Outages []Outage   // applied in this order at equal times
+	Command []string   // what its nodes run after an outage; nil for no change
 }
 
 // Outage is a span of time within a fault in which it has an effect.
@@ -141,6 +143,10 @@ func (w *World) switchOutage(f *Fault, state *faultState, k int, begins bool, ca
 	effect := f.Outages[k].Effect
 	for _, node := range effect.nodes() {
 		w.nodes[node].setActive(activeFault{o.id, effect}, begins)
+		if !begins && len(f.Command) > 0 { // also if another fault keeps the node down
+			w.nodes[node].faults.command = f.Command
+			w.blame(o.id, mesh.Do)
+		}
 	}
 	if oracleSees(effect) {
 		w.envs.oracle.watch(state, begins)

@@ -30,6 +30,8 @@ type nodeFaults struct {
 	keyLosses    uint64           // identities lost so far
 	keyLossCrash netmodel.FaultID // the crash in which the node last lost its identity
 
+	command []string // see CommandOf
+
 	deferred []deferred // in the order in which the inputs came
 
 	skews    []skew        // active skews, in the order in which they began

@@ -35,7 +35,7 @@ func (w *World) priority(e *event) uint64 {
 	switch e.kind {
 	case nodeStart, nodeStop:
 		return w.laneRank(w.ties.keys[e.node]) % scriptedPriority
-	case profileRow, crashPoint:
+	case profileRow, crashPoint, graceEnd:
 		return scriptedPriority
 	case sourceAct:
 		if lane = e.cause; lane == scriptedLane {

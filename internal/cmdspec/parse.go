@@ -1,0 +1,109 @@
+package cmdspec
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"meshsim/scenarios/schema"
+)
+
+// A part of a template is a text or a placeholder.
+type part struct {
+	name string // of the placeholder; "" for a text
+	text string // the text, the node of {ip:NODE}, or the separator of a list
+
+	item   []part // a list's template for each node
+	spread bool   // each item of the list is an argument of its own
+}
+
+const literalBrace = "{{}"
+
+var (
+	names = []string{"id", "ip", "index", "n", "servers", "peers"}
+
+	// opening matches a name, a list's separator or dots, and a colon or closing brace. A colon before a space is YAML.
+	opening = regexp.MustCompile(`^\{([A-Za-z]\w*)(\([^(){}]*\)|\.\.\.)?(\}|:\S)`)
+)
+
+// parse splits a template into parts. In a list, it stops after the list's closing brace, and returns the rest.
+func parse(text string, inList bool) (parts []part, rest string, err error) {
+	depth := 0 // of braces that are text
+	for at := 0; at < len(text); {
+		p, size := part{text: text[at : at+1]}, 1
+		switch {
+		case strings.HasPrefix(text[at:], literalBrace):
+			size = len(literalBrace)
+			depth++
+		case text[at] == '{' && isPlaceholder(text[:at], text[at:]):
+			if p, rest, err = parsePlaceholder(text[at:], inList); err != nil {
+				return nil, "", err
+			}
+			size = len(text) - at - len(rest)
+		case text[at] == '{':
+			depth++
+		case text[at] == '}' && inList && depth == 0:
+			return parts, text[at+1:], nil
+		case text[at] == '}':
+			depth--
+		default:
+			if size = strings.IndexAny(text[at:], "{}"); size < 0 {
+				size = len(text) - at
+			}
+			p.text = text[at : at+size]
+		}
+		parts, at = append(parts, p), at+size
+	}
+	if inList {
+		return nil, "", errors.New("has a list of nodes without a closing brace")
+	}
+	return parts, "", nil
+}
+
+// isPlaceholder tells placeholders, including misspelt ones, from the braces of other languages, such as
+// {"a":1}, {port:80}, ${HOME} and {{end}}.
+func isPlaceholder(before, text string) bool {
+	m := opening.FindStringSubmatch(text)
+	switch {
+	case m == nil:
+		return false
+	case slices.Contains(names, m[1]):
+		return true
+	case strings.HasSuffix(before, "$"), strings.HasSuffix(before, "{"):
+		return false
+	}
+	return m[3] == "}" || m[2] != "" || schema.Nearest(m[1], []string{"ip", "servers", "peers"}) != ""
+}
+
+func parsePlaceholder(text string, inList bool) (p part, rest string, err error) {
+	m := opening.FindStringSubmatch(text)
+	name, option, closed := m[1], m[2], m[3] == "}"
+	p, rest = part{name: name}, text[len(name)+len(option)+2:]
+	switch isList := name == "servers" || name == "peers"; {
+	case isList && inList:
+		return p, "", errors.New("has a list of nodes inside another")
+	case isList:
+		p.text, p.spread, p.item = ",", option == "...", []part{{name: "id"}}
+		if strings.HasPrefix(option, "(") {
+			p.text = strings.Trim(option, "()")
+		}
+		if !closed {
+			p.item, rest, err = parse(rest, true)
+		}
+		return p, rest, err
+	case name == "args":
+		return p, "", errors.New("has {args}, which is allowed only once, as a whole argument in the command of a crash")
+	case option != "":
+	case closed && slices.Contains(names, name):
+		return p, rest, nil
+	case name == "ip":
+		if p.text, rest, closed = strings.Cut(rest, "}"); closed && p.text != "" {
+			return p, rest, nil
+		}
+	}
+	written, _, _ := strings.Cut(text, "}")
+	return p, "", fmt.Errorf("has the unknown placeholder %s; allowed: {id} {ip} {index} {n} {ip:NODE} {servers:TEXT} "+
+		"{peers:TEXT}, and %s for a literal {", schema.RenderValue(written+"}"), literalBrace)
+}
