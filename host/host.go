@@ -11,9 +11,9 @@ import (
 
 	"meshsim/host/internal/sockets"
 	"meshsim/internal/hosting/hostrun"
+	"meshsim/internal/hosting/wire"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
-	"meshsim/sim"
 )
 
 // Host is a program's view of its node, from a start to the next crash. Its methods may be called
@@ -37,7 +37,7 @@ func (h *Host) Addr(name string) netip.Addr {
 	if id < 0 {
 		h.Failf("Host.Addr: there is no node %q; allowed: one of Host.Nodes, such as %s", name, strings.Join(names[:min(3, len(names))], ", "))
 	}
-	return sockets.Addr(sim.NodeID(id))
+	return sockets.Addr(wire.NodeID(id))
 }
 
 // Addr6 returns the global IPv6 address of a node. An unknown name fails the run.
@@ -57,7 +57,7 @@ func (h *Host) Event(eventType string, detail any) {
 // Failf fails the run with a message and the caller's stack. It does not return. Unlike a panic,
 // the failure can't be recovered, so Failf also works in an HTTP handler.
 func (h *Host) Failf(format string, args ...any) {
-	h.node.fail(cmp.Or(fmt.Sprintf(format, args...), "Host.Failf was called"), debug.Stack())
+	h.node.Fail(cmp.Or(fmt.Sprintf(format, args...), "Host.Failf was called"), debug.Stack())
 	select {}
 }
 
@@ -94,12 +94,7 @@ func (h *Host) record(write func(*mesh.Outbox)) {
 			h.Failf("%v", p)
 		}
 	}()
-	var out mesh.Outbox
-	write(&out)
-	for _, fact := range out.Facts {
-		h.node.queue(hostrun.Action{Kind: hostrun.Event, Name: fact.What, Text: fact.Detail})
-	}
-	for _, r := range out.Reports {
-		h.node.queue(hostrun.Action{Kind: hostrun.Report, Name: r.Name, Value: r.Value})
+	for _, a := range hostrun.Recorded(write) {
+		h.node.Queue(a)
 	}
 }

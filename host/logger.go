@@ -3,20 +3,12 @@ package host
 import (
 	"log/slog"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 
-	"meshsim/internal/output/human"
+	"meshsim/internal/hosting/hostrun"
 	"meshsim/internal/results/logline"
 )
-
-// maxLogBytes limits a log line's message, and also its attributes.
-const maxLogBytes = 4096
-
-// heapAddress matches a pointer as package fmt prints it. Log lines are part of the digest, and
-// addresses differ between runs.
-var heapAddress = regexp.MustCompile(`\b0x[0-9a-f]{9,12}\b`)
 
 // Logger returns a logger whose lines, of all levels, appear in "meshsim logs" and "meshsim explain"
 // with the simulated time. Messages and attributes are each cut after 4 KiB.
@@ -47,10 +39,6 @@ func (emit logWriter) Write(record []byte) (int, error) {
 		message, _ = strconv.Unquote(quoted)
 		attrs = strings.TrimPrefix(text[len(quoted):], " ")
 	}
-	emit(logline.Line{Level: level, Message: stableText(message), Attrs: stableText(attrs)})
+	emit(logline.Line{Level: level, Message: hostrun.StableText(message), Attrs: hostrun.StableText(attrs)})
 	return len(record), nil
-}
-
-func stableText(s string) string {
-	return human.ClipBytes(heapAddress.ReplaceAllLiteralString(s, "0x…"), maxLogBytes)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/hosting/hostrun"
 	"meshsim/internal/results/logline"
 )
 
@@ -20,13 +21,13 @@ func TestLoggerLines(t *testing.T) {
 	log.With("term", 3).WithGroup("peer").Warn(`no "vote" level=x`, "name", "n 1", "time", time.Second)
 	log.Log(t.Context(), slog.LevelError+2, "", "msg", "x")
 	log.Info(fmt.Sprintf("at %p", &got), "pointer", new(int), "mask", "0xffff", "hash", "0x0123456789abcdef")
-	log.Info(strings.Repeat("x", maxLogBytes+1))
+	log.Info(strings.Repeat("x", hostrun.MaxLogBytes+1))
 	require.Equal(t, []logline.Line{
 		{Level: "DEBUG", Message: "started"},
 		{Level: "WARN", Message: `no "vote" level=x`, Attrs: `term=3 peer.name="n 1" peer.time=1s`},
 		{Level: "ERROR+2", Attrs: "msg=x"},
 		{Level: "INFO", Message: "at 0x…", Attrs: "pointer=0x… mask=0xffff hash=0x0123456789abcdef"},
-		{Level: "INFO", Message: strings.Repeat("x", maxLogBytes) + "…"},
+		{Level: "INFO", Message: strings.Repeat("x", hostrun.MaxLogBytes) + "…"},
 	}, got)
 }
 

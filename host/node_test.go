@@ -213,6 +213,7 @@ func TestSelectionAndParams(t *testing.T) {
 	require.Equal(t, map[string]map[string]float64{"n0": {"n0_n1_n2": 1}, "n2": {"n0_n1_n2": 2}}, r.Metrics.Programs)
 	require.Empty(t, r.Warnings)
 	require.Contains(t, r.Code, "hosts p q ["+runtime.Version()+", overlay ")
+	require.Regexp(t, `, overlay [0-9a-f]{12}\b`, r.Code)
 
 	r = mustRun(t, loadText(t, lineText("2s", tables), host.Programs{"p": late, "q": idleProgram}))
 	require.Contains(t, strings.Join(r.Warnings, "\n"), "nothing reads the params of n2")

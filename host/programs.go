@@ -10,8 +10,8 @@ import (
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
 	"meshsim/internal/hosting/hostrun"
+	"meshsim/internal/hosting/wire"
 	"meshsim/mesh"
-	"meshsim/netmodel"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/world"
 )
@@ -35,16 +35,13 @@ func (Programs) Runtime() (string, error) {
 	if !process.Available {
 		return "", errNoOverlay
 	}
-	return fmt.Sprintf("%s, overlay %s", runtime.Version(), process.Version), nil
+	return fmt.Sprintf("%s, overlay %s", runtime.Version(), overlayVersion), nil
 }
 
 // NewHost returns the protocol that runs a program on one node.
 func (p Programs) NewHost(program string, env world.NodeEnv, run build.HostRun) build.Host {
 	hostrun.Started.Store(true)
-	n := &node{env: env, name: program, main: p[program], run: run, epoch: run.Epoch.Sub(process.Epoch)}
-	n.notes.Report = n.note
-	n.fileFaults = fileFaults{node: n, counts: map[netmodel.FaultID]int{}}
-	return hostrun.New(n, env, run)
+	return hostrun.New(newNode(program, p[program], env, run), env, run)
 }
 
 // NewCapture returns a function that converts the envelopes of a run to IP packets. It must get them in the
@@ -56,6 +53,6 @@ func (Programs) NewCapture() func(*mesh.Envelope) []byte {
 		if !ok || !slices.Contains(hostrun.PacketTypes, e.Type) {
 			return nil
 		}
-		return capture.IP(e.Origin, e.Destination, e.Type, packet)
+		return capture.IP(wire.NodeID(e.Origin), wire.NodeID(e.Destination), e.Type, packet)
 	}
 }

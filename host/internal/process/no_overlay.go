@@ -5,9 +5,6 @@ package process
 // Available reports whether the program was built with the overlay.
 const Available = false
 
-// Version identifies the overlay by a hash of its edits. It is empty without the overlay.
-const Version = ""
-
 func newScheduler(uint64, any, func(any)) scheduler {
 	panic(`process: this program was not built with "meshsim go"`)
 }

@@ -4,13 +4,15 @@ import (
 	"math"
 	"sync/atomic"
 	"time"
+
+	"meshsim/internal/hosting/wire"
 )
 
 // Never is the result of Step if no timer is set.
 const Never = time.Duration(math.MaxInt64)
 
 // Epoch is the origin of the times that Step takes.
-var Epoch = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
+var Epoch = wire.Epoch
 
 // scheduler is the type that the overlay adds to package runtime. Its times are nanoseconds
 // since 1970.

@@ -47,11 +47,8 @@ func child(t *testing.T, mode string, env ...string) *exec.Cmd {
 	return cmd
 }
 
-func TestVersion(t *testing.T) {
-	if Available {
-		assert.Regexp(t, "^[0-9a-f]{12}$", Version)
-	} else {
-		assert.Empty(t, Version)
+func TestNewNeedsOverlay(t *testing.T) {
+	if !Available {
 		assert.Panics(t, func() { New(1, nil, nil) })
 	}
 }

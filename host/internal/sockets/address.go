@@ -7,7 +7,7 @@ import (
 	"strings"
 	"syscall"
 
-	"meshsim/sim"
+	"meshsim/internal/hosting/wire"
 )
 
 // subnets are the networks in which every node has an address: IPv4, global IPv6 and link-local IPv6.
@@ -43,22 +43,22 @@ const loopbackIndex, ethernetIndex = 1, 2
 func validInterface(index int) bool { return 0 <= index && index <= ethernetIndex }
 
 // Addr returns the IPv4 address of a node: 10.0.0.1 for node 0, and so on.
-func Addr(node sim.NodeID) netip.Addr { return addrIn(subnet4, node) }
+func Addr(node wire.NodeID) netip.Addr { return addrIn(subnet4, node) }
 
 // ToIPv6 returns the global IPv6 address of the node that has an IPv4 address.
 func ToIPv6(ip netip.Addr) netip.Addr { return addrIn(subnet6, nodeIn(ip)) }
 
 // addrIn returns the address of a node in a subnet. Its last three bytes count the nodes from 1.
-func addrIn(subnet int, node sim.NodeID) netip.Addr {
+func addrIn(subnet int, node wire.NodeID) netip.Addr {
 	b := subnets[subnet].Addr().As16()
 	binary.BigEndian.PutUint32(b[12:], binary.BigEndian.Uint32(b[12:])+uint32(node)+1)
 	return netip.AddrFrom16(b).Unmap()
 }
 
 // nodeIn is the inverse of addrIn.
-func nodeIn(ip netip.Addr) sim.NodeID {
+func nodeIn(ip netip.Addr) wire.NodeID {
 	b := ip.As16()
-	return sim.NodeID(binary.BigEndian.Uint32(b[12:])&0xffffff) - 1
+	return wire.NodeID(binary.BigEndian.Uint32(b[12:])&0xffffff) - 1
 }
 
 // subnetOf returns the index of the subnet that contains ip, or -1.
@@ -72,7 +72,7 @@ func subnetOf(ip netip.Addr) int {
 }
 
 // nodeAt returns the node that has the address ip.
-func (s *Stack) nodeAt(ip netip.Addr) (sim.NodeID, bool) {
+func (s *Stack) nodeAt(ip netip.Addr) (wire.NodeID, bool) {
 	subnet, node := subnetOf(ip), nodeIn(ip)
 	return node, subnet >= 0 && 0 <= node && int(node) < len(s.config.Names) && ip == addrIn(subnet, node)
 }
@@ -108,9 +108,9 @@ func (s *Stack) LookupName(name string, ipv6 bool) (netip.Addr, bool) {
 	}
 	switch {
 	case n >= 0 && ipv6:
-		return addrIn(subnet6, sim.NodeID(n)), true
+		return addrIn(subnet6, wire.NodeID(n)), true
 	case n >= 0:
-		return Addr(sim.NodeID(n)), true
+		return Addr(wire.NodeID(n)), true
 	case strings.EqualFold(name, "localhost"):
 		return localhost(ipv6), true
 	}

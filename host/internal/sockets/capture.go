@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"meshsim/host/internal/tcp"
-	"meshsim/sim"
+	"meshsim/internal/hosting/wire"
 )
 
 // windowScale lets a 16-bit window describe the buffers of package tcp.
@@ -18,13 +18,13 @@ type Capture struct {
 }
 
 type connectionEnd struct {
-	node sim.NodeID
+	node wire.NodeID
 	id   uint64
 }
 
 // IP converts a packet that a stack has sent to an IP packet, or to nil if it is malformed. It must get the
 // packets in the order in which they were sent.
-func (c *Capture) IP(from, to sim.NodeID, protocol string, packet []byte) []byte {
+func (c *Capture) IP(from, to wire.NodeID, protocol string, packet []byte) []byte {
 	if protocol == "TCP" {
 		h, inner, ok := unwrapTCP(from, to, packet)
 		segment, err := tcp.Parse(inner)

@@ -12,7 +12,7 @@ import (
 
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
-	"meshsim/sim"
+	"meshsim/internal/hosting/wire"
 )
 
 const latency = 10 * time.Millisecond
@@ -37,7 +37,7 @@ type testHost struct {
 
 type packet struct {
 	arrival  time.Duration
-	from, to sim.NodeID
+	from, to wire.NodeID
 	protocol string
 	data     []byte
 }
@@ -50,14 +50,14 @@ func newNetwork(t *testing.T) *network {
 }
 
 // restart replaces a host by a new incarnation.
-func (n *network) restart(self sim.NodeID) {
+func (n *network) restart(self wire.NodeID) {
 	if old := n.hosts[self]; old != nil {
 		old.process.Kill()
 	}
 	n.starts++
 	h := &testHost{next: process.Never}
 	h.stack = sockets.New(sockets.Config{Self: self, Names: []string{"n0", "n1"}, Incarnation: n.starts,
-		Send: func(to sim.NodeID, protocol string, data []byte) {
+		Send: func(to wire.NodeID, protocol string, data []byte) {
 			p := packet{n.now + latency, self, to, protocol, data}
 			n.sent = append(n.sent, p)
 			if n.drop == nil || !n.drop(p) {
@@ -70,18 +70,18 @@ func (n *network) restart(self sim.NodeID) {
 }
 
 // start runs f in a host until it blocks.
-func (n *network) start(host sim.NodeID, f func()) {
+func (n *network) start(host wire.NodeID, f func()) {
 	h := n.hosts[host]
 	h.next = h.process.Step(n.now, n.now, f)
 }
 
 // run runs f in a host, and advances time until f returns.
-func (n *network) run(host sim.NodeID, f func()) {
+func (n *network) run(host wire.NodeID, f func()) {
 	n.t.Helper()
 	done, limit := false, n.now+time.Hour
 	n.start(host, func() { f(); done = true })
 	for !done {
-		first := sim.NodeID(0)
+		first := wire.NodeID(0)
 		if n.hosts[1].next < n.hosts[0].next {
 			first = 1
 		}

@@ -5,7 +5,7 @@ import (
 	"net/netip"
 	"slices"
 
-	"meshsim/sim"
+	"meshsim/internal/hosting/wire"
 )
 
 const (
@@ -168,7 +168,7 @@ func wrapTCP(h ipHeader, segment []byte) []byte {
 	return append(prefix[:], segment...)
 }
 
-func unwrapTCP(from, to sim.NodeID, packet []byte) (h ipHeader, segment []byte, ok bool) {
+func unwrapTCP(from, to wire.NodeID, packet []byte) (h ipHeader, segment []byte, ok bool) {
 	src, dst := subnet4, subnet4
 	if len(packet) >= tcpPrefixLen && packet[tcpFlagsAt] == 0 {
 		src, dst, packet = int(packet[0]), int(packet[1]), packet[tcpPrefixLen:]

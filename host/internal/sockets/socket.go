@@ -2,7 +2,6 @@ package sockets
 
 import (
 	"cmp"
-	"net"
 	"net/netip"
 	"os"
 	"sync"
@@ -52,7 +51,7 @@ func (s *socket) setDeadline(d *deadline, t time.Time) error {
 	s.stack.mu.Lock()
 	defer s.stack.mu.Unlock()
 	if s.closed {
-		return net.ErrClosed
+		return errClosed
 	}
 	d.clear()
 	if t.IsZero() {
@@ -88,7 +87,7 @@ func (d *deadline) clear() {
 func (s *socket) check(d *deadline) error {
 	switch {
 	case s.closed:
-		return net.ErrClosed
+		return errClosed
 	case d.passed:
 		return os.ErrDeadlineExceeded
 	}
@@ -110,7 +109,7 @@ func (s *socket) close(release func()) error {
 	s.stack.mu.Lock()
 	defer s.stack.mu.Unlock()
 	if s.closed {
-		return net.ErrClosed
+		return errClosed
 	}
 	s.closed = true
 	s.read.clear()

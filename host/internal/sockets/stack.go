@@ -8,20 +8,20 @@ import (
 	"time"
 
 	"meshsim/host/internal/tcp"
-	"meshsim/sim"
+	"meshsim/internal/hosting/wire"
 )
 
 // Config describes a host.
 type Config struct {
-	Self        sim.NodeID
+	Self        wire.NodeID
 	Names       []string // of all nodes, by id
 	Incarnation uint64
 	MTU         int // of every path; 0 means tcp.MTU, which is also the limit
 
-	// Send transmits a packet to another node, or to all neighbours if that is sim.Everyone, and may
+	// Send transmits a packet to another node, or to all neighbours if that is wire.Everyone, and may
 	// keep it. The protocol is "UDP" or "TCP".
 	// Send is called with the stack locked, so it must not call the stack.
-	Send func(to sim.NodeID, protocol string, packet []byte)
+	Send func(to wire.NodeID, protocol string, packet []byte)
 }
 
 // Stack is the network stack of a host, from a start to the next power failure.
@@ -63,7 +63,7 @@ func (s *Stack) Locals() *sync.Map { return &s.locals }
 
 // Receive handles a packet that another stack sent, and drops it if it is malformed. It must be called
 // inside the host's process. The stack keeps the packet but does not modify it.
-func (s *Stack) Receive(from sim.NodeID, protocol string, packet []byte) {
+func (s *Stack) Receive(from wire.NodeID, protocol string, packet []byte) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if protocol == "TCP" {
@@ -104,7 +104,7 @@ const loopbackDelay = 50 * time.Microsecond
 
 // send sends a UDP datagram, an ICMP message or a segment of package tcp.
 func (s *Stack) send(h ipHeader, payload []byte) {
-	to := sim.Everyone
+	to := wire.Everyone
 	if !isGroup(h.dst) {
 		to = nodeIn(h.dst)
 	}

@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"meshsim/clock"
+	"meshsim/internal/hosting/wire"
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/scenarios/build"
@@ -18,7 +18,7 @@ import (
 // Machine runs the program of one node, for a whole run.
 type Machine interface {
 	// Handle runs the program until it blocks. The result is valid until the next call.
-	Handle(Input) []Action
+	Handle(wire.Input) []wire.Action
 	// Close frees what outlives a power failure.
 	Close()
 }
@@ -31,67 +31,6 @@ type Capturer interface {
 	NewCapture() func(*mesh.Envelope) []byte
 }
 
-// InputKind is the kind of an Input.
-type InputKind uint8
-
-const (
-	Boot           InputKind = iota // the machine and its program start; Tag counts the starts
-	BootIdle                        // likewise, but the program stays down
-	PowerOff                        // the machine stops
-	KillProgram                     // the program ends, and the machine stays up
-	RestartProgram                  // the program starts again after that
-	Timer                           // a Wake with this Tag is due
-	Receive                         // a packet arrives
-	Resume                          // another host has asked for a step, with Nudge
-	ListBlocked                     // the run has ended, and wants to know where the goroutines are
-	ListState                       // the run is being inspected, and wants the files and sockets
-	HashFiles                       // the run has ended, and wants a hash of each file
-)
-
-// Input is something that happens to a machine.
-type Input struct {
-	Kind InputKind
-	Now  clock.Time // on the node's wall clock
-	Tag  uint64
-
-	From     sim.NodeID
-	Protocol string
-	Packet   []byte
-}
-
-// ActionKind is the kind of an Action.
-type ActionKind uint8
-
-const (
-	Send       ActionKind = iota // send the packet Data of the protocol Name to To, which may be sim.Everyone
-	Wake                         // set a timer with Tag, after Wait
-	Event                        // record a program event of the type Name, with Text as its detail
-	Report                       // set the number Name to Value
-	Note                         // list the call Name in the summary, as Text
-	ReadParams                   // the program has read its params
-	Nudge                        // step the host To, or all hosts for sim.Everyone
-	Stalled                      // the fault stall has put a goroutine to sleep
-	Blocked                      // a goroutine has waited at Text for the reason Name, for the time Wait
-	Fail                         // end the run because of Text; Data is the stack
-	File                         // the disk has the file Name; Tag is its size, or its hash for HashFiles
-	Overran                      // the watchdog has stopped the program at the site Text; Fail follows
-	Socket                       // the socket that Text describes is open
-
-	FileOperation // the program makes its first file operation of the kind Name
-	FileFault     // the fault with the id Tag has affected a file operation
-)
-
-// Action is something that a machine asks of the simulator.
-type Action struct {
-	Kind       ActionKind
-	To         sim.NodeID
-	Name, Text string
-	Data       []byte
-	Value      float64
-	Wait       time.Duration
-	Tag        uint64
-}
-
 // PacketTypes are the message types of hosts' packets.
 var PacketTypes = []string{"UDP", "TCP"}
 
@@ -102,7 +41,7 @@ type Host struct {
 	env     world.NodeEnv
 	run     build.HostRun
 	notes   map[string]string
-	failure Action
+	failure wire.Action
 
 	fileOperations []string
 	overran        bool
@@ -122,22 +61,24 @@ func (h *Host) Take(c *mesh.Context, e *mesh.Envelope, _ sim.NodeID) trace.Reaso
 	if !ok {
 		return trace.UnknownType
 	}
-	h.step(c, Input{Kind: Receive, Now: c.Now, From: e.Origin, Protocol: e.Type, Packet: packet})
+	h.step(c, wire.Input{Kind: wire.Receive, From: wire.NodeID(e.Origin), Protocol: e.Type, Packet: packet})
 	return trace.NoReason
 }
 
-var commands = map[mesh.CommandKind]InputKind{mesh.KillProgram: KillProgram, mesh.RestartProgram: RestartProgram, mesh.ResumeProgram: Resume}
+var commands = map[mesh.CommandKind]wire.InputKind{
+	mesh.KillProgram: wire.KillProgram, mesh.RestartProgram: wire.RestartProgram, mesh.ResumeProgram: wire.Resume,
+}
 
 // Tell implements mesh.Protocol.
 func (h *Host) Tell(c *mesh.Context, in *mesh.Input) {
-	var kind InputKind
+	var kind wire.InputKind
 	switch known := true; {
 	case in.Kind == mesh.Start && in.Command == nil:
-		kind = Boot
+		kind = wire.Boot
 	case in.Kind == mesh.Start:
-		kind = BootIdle
+		kind = wire.BootIdle
 	case in.Kind == mesh.Timer:
-		kind = Timer
+		kind = wire.Timer
 	case in.Kind != mesh.Do:
 		return
 	default:
@@ -145,45 +86,50 @@ func (h *Host) Tell(c *mesh.Context, in *mesh.Input) {
 			return
 		}
 	}
-	h.step(c, Input{Kind: kind, Now: c.Now, Tag: in.Tag})
+	h.step(c, wire.Input{Kind: kind, Tag: in.Tag})
 }
 
 // Kill implements build.Host. A machine that loses power can only nudge, which needs no context.
-func (h *Host) Kill() { h.step(nil, Input{Kind: PowerOff}) }
+func (h *Host) Kill() { h.step(nil, wire.Input{Kind: wire.PowerOff}) }
 
-func (h *Host) step(c *mesh.Context, in Input) {
-	for _, a := range h.Machine.Handle(in) {
+func (h *Host) step(c *mesh.Context, in wire.Input) {
+	if c != nil {
+		in.Now = time.Duration(c.Now)
+	}
+	for _, a := range h.handle(in) {
 		switch a.Kind {
-		case Send:
-			if a.To == sim.Everyone {
+		case wire.Send:
+			if a.To == wire.Everyone {
 				c.SendToNeighbours(a.Name, mesh.NewBytes(a.Data))
 			} else {
-				c.Send(a.Name, mesh.NewBytes(a.Data), a.To)
+				c.Send(a.Name, mesh.NewBytes(a.Data), sim.NodeID(a.To))
 			}
-		case Wake:
+		case wire.Wake:
 			c.Wake(a.Wait, a.Tag)
-		case Event:
-			c.Tell(trace.Event{Kind: trace.ProgramEvent, Peer: sim.NoNode, Payload: trace.Payload{What: a.Name, Detail: a.Text}})
-		case Report:
+		case wire.Event:
+			emitEvent(c, a.Name, a.Text)
+		case wire.Log:
+			emitLog(c, a.Name, a.Text)
+		case wire.Report:
 			c.Report(a.Name, a.Value)
-		case Note:
+		case wire.Note:
 			h.notes[a.Name] = a.Text
-		case ReadParams:
+		case wire.ReadParams:
 			_ = h.env.Params.Decode(&struct{}{}) // the attempt counts as reading them
-		case Nudge:
-			h.run.Peers.Nudge(a.To)
-		case Stalled:
+		case wire.Nudge:
+			h.run.Peers.Nudge(sim.NodeID(a.To))
+		case wire.Stalled:
 			h.run.Peers.Stalled(h.env.Self)
-		case FileOperation:
+		case wire.FileOperation:
 			h.fileOperations = append(h.fileOperations, a.Name)
-		case FileFault:
+		case wire.FileFaultApplied:
 			h.run.Disks.FileFaultApplied(h.env.Self, netmodel.FaultID(a.Tag))
-		case Overran:
+		case wire.Overran:
 			h.overran = true
 			Overruns.Add(a.Text)
-		case Fail:
+		case wire.Fail:
 			h.failure = a
-			c.Outbox().Halt(a.Text)
+			emitFailure(c, a)
 		}
 	}
 }
@@ -193,8 +139,8 @@ func (h *Host) Failure() (cause string, stack []byte) { return h.failure.Text, h
 
 // Blocked lists the goroutines of the program.
 func (h *Host) Blocked() (all []build.BlockedGoroutine) {
-	for _, a := range h.Machine.Handle(Input{Kind: ListBlocked}) {
-		if a.Kind == Blocked {
+	for _, a := range h.handle(wire.Input{Kind: wire.ListBlocked}) {
+		if a.Kind == wire.Blocked {
 			all = append(all, build.BlockedGoroutine{Node: h.env.Names[h.env.Self], Reason: a.Name, Where: a.Text, For: a.Wait})
 		}
 	}
@@ -203,11 +149,11 @@ func (h *Host) Blocked() (all []build.BlockedGoroutine) {
 
 // State lists the files and sockets of the machine.
 func (h *Host) State() (s build.HostState) {
-	for _, a := range h.Machine.Handle(Input{Kind: ListState}) {
+	for _, a := range h.handle(wire.Input{Kind: wire.ListState}) {
 		switch a.Kind {
-		case File:
+		case wire.File:
 			s.Files = append(s.Files, world.File{Name: a.Name, Bytes: int64(a.Tag)})
-		case Socket:
+		case wire.Socket:
 			s.Sockets = append(s.Sockets, a.Text)
 		}
 	}
@@ -217,7 +163,7 @@ func (h *Host) State() (s build.HostState) {
 // FileHashes returns a hash of each file of the machine.
 func (h *Host) FileHashes() map[string]uint64 {
 	hashes := map[string]uint64{}
-	for _, a := range h.Machine.Handle(Input{Kind: HashFiles}) {
+	for _, a := range h.handle(wire.Input{Kind: wire.HashFiles}) {
 		hashes[a.Name] = a.Tag
 	}
 	return hashes

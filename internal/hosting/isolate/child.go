@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 
 	"meshsim/internal/hosting/hostrun"
+	"meshsim/internal/hosting/wire"
 	"meshsim/scenarios/build"
 )
 
@@ -122,11 +123,12 @@ func (r *recorder) flush() {
 // Steps are sent in batches, so that the parent wakes rarely.
 const batchSteps, batchBytes = 256, 32 << 10
 
-func (r *recorder) record(s step) []hostrun.Action {
+func (r *recorder) record(s step) []wire.Action {
 	actions := slices.Clone(s.Actions)
-	if r.failed != nil && !r.testFailed && s.Input.Kind != hostrun.PowerOff && r.failed() {
+	if r.failed != nil && !r.testFailed && s.Input.Kind != wire.PowerOff && r.failed() {
 		r.testFailed = true
-		actions = append(actions, hostrun.Action{Kind: hostrun.Fail, Text: "the program failed its test; the test's log is printed separately"})
+		const cause = "the program failed its test; the test's log is printed separately"
+		actions = append(actions, wire.Action{Kind: wire.Fail, Text: cause, Tag: wire.Unlogged})
 	}
 	for _, a := range actions {
 		r.size += len(a.Data) + len(a.Text)

@@ -5,9 +5,10 @@ import (
 	"hash/crc32"
 	"math"
 	"sync"
+	"time"
 
-	"meshsim/clock"
 	"meshsim/internal/hosting/hostrun"
+	"meshsim/internal/hosting/wire"
 	"meshsim/scenarios/build"
 )
 
@@ -81,14 +82,14 @@ func (h *hosts) interrupted() bool { return h.config.Interrupted != nil && h.con
 // repeatHere runs the hosts in this process, and returns their outputs.
 func (c *child) repeatHere() (transcript, error) {
 	var seen transcript
-	var now clock.Time
+	var now time.Duration
 	limit := c.seen.outputs // the original run may have been cut short
 	if c.complete {
 		limit = math.MaxInt
 	}
 	own := c.options
 	own.NewChecks = nil // the checks have seen this run
-	own.Hosts = tappedHosts{c.programs, func(s step) []hostrun.Action {
+	own.Hosts = tappedHosts{c.programs, func(s step) []wire.Action {
 		now = s.Input.Now
 		if seen.outputs < limit {
 			seen.add(s)
@@ -107,21 +108,21 @@ func (c *child) repeatHere() (transcript, error) {
 type transcript struct {
 	outputs int
 	sum     uint32
-	now     clock.Time // of the latest step
-	failed  bool       // a host has failed the run
+	now     time.Duration // of the latest step
+	failed  bool          // a host has failed the run
 }
 
 func (t *transcript) add(s step) {
-	if s.Input.Kind == hostrun.PowerOff { // also follows the end of a run
+	if s.Input.Kind == wire.PowerOff { // also follows the end of a run
 		return
 	}
 	t.now = s.Input.Now
 	for _, a := range s.Actions {
-		t.failed = t.failed || a.Kind == hostrun.Fail
+		t.failed = t.failed || a.Kind == wire.Fail
 		switch a.Kind {
-		case hostrun.Send, hostrun.Event, hostrun.Report, hostrun.Fail:
+		case wire.Send, wire.Event, wire.Log, wire.Report, wire.Fail:
 			text := fmt.Appendln(nil, s.Input.Node, t.now, a.Kind, a.To, a.Name, a.Text, a.Value)
-			if a.Kind == hostrun.Send {
+			if a.Kind == wire.Send {
 				text = append(text, a.Data...)
 			}
 			t.outputs, t.sum = t.outputs+1, crc32.Update(t.sum, crc32.IEEETable, text)

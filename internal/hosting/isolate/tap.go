@@ -2,6 +2,7 @@ package isolate
 
 import (
 	"meshsim/internal/hosting/hostrun"
+	"meshsim/internal/hosting/wire"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -10,7 +11,7 @@ import (
 // tappedHosts are real hosts whose steps pass through a function. It returns the actions that take effect.
 type tappedHosts struct {
 	build.Hosts
-	tap func(step) []hostrun.Action
+	tap func(step) []wire.Action
 }
 
 // NewHost implements build.Hosts.
@@ -23,9 +24,9 @@ func (t tappedHosts) NewHost(program string, env world.NodeEnv, run build.HostRu
 type tappedMachine struct {
 	hostrun.Machine
 	node sim.NodeID
-	tap  func(step) []hostrun.Action
+	tap  func(step) []wire.Action
 }
 
-func (m tappedMachine) Handle(in hostrun.Input) []hostrun.Action {
+func (m tappedMachine) Handle(in wire.Input) []wire.Action {
 	return m.tap(step{summarize(m.node, in), m.Machine.Handle(in)})
 }

@@ -28,6 +28,9 @@ const (
 	Exit   // a command has ended with the status Tag, and the machine stays up
 )
 
+// OverrunCause is the Text of the Fail that follows Overran. It omits the limit, because it is part of the digest.
+const OverrunCause = "watchdog: the program ran too long without blocking (a machine-dependent verdict)"
+
 // Unlogged is the Tag of a Fail whose cause lies outside the run, and so must stay out of its log.
 const Unlogged = 1
 

@@ -18,7 +18,7 @@ import (
 
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
-	"meshsim/sim"
+	"meshsim/internal/hosting/wire"
 )
 
 // inHost runs f in the host n1. TestConn uses both ends of a connection from one goroutine, so the
@@ -31,7 +31,7 @@ func inHost(t *testing.T, f func()) {
 	}
 	var now time.Duration
 	var flying []packet
-	stack := sockets.New(sockets.Config{Self: 1, Names: []string{"n0", "n1"}, Send: func(_ sim.NodeID, protocol string, data []byte) {
+	stack := sockets.New(sockets.Config{Self: 1, Names: []string{"n0", "n1"}, Send: func(_ wire.NodeID, protocol string, data []byte) {
 		if protocol == "UDP" && data[0]>>4 == 4 { // swap the addresses in the IP header
 			data[15], data[19] = data[19], data[15]
 		} else if protocol == "UDP" {

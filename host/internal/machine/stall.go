@@ -1,0 +1,33 @@
+package machine
+
+import (
+	"fmt"
+	"time"
+
+	"meshsim/host/internal/kernel"
+	"meshsim/internal/hosting/wire"
+)
+
+// applyStall prepares the next step for the fault stall, if there is one.
+func (m *Machine) applyStall() {
+	m.process.SetYields(m.view.Stall.YieldOneIn)
+	if m.view.Stall.OneIn == 0 {
+		m.process.OnSync(nil)
+		return
+	}
+	m.process.OnSync(m.maybeStall)
+}
+
+// maybeStall runs on a goroutine of the program, after a select or a receive.
+func (m *Machine) maybeStall() {
+	if m.stallDraws.IntN(m.view.Stall.OneIn) != 0 {
+		return
+	}
+	sleep := min(1+time.Duration(m.stallDraws.Int64N(int64(m.view.Stall.Longest))), m.view.Stall.Left)
+	if sleep <= 0 {
+		return
+	}
+	m.Queue(wire.Action{Kind: wire.Stalled})
+	m.log(wire.StallLevel, fmt.Sprintf("%s sleeps for %v", kernel.Caller(), sleep))
+	time.Sleep(sleep)
+}

@@ -1,0 +1,5 @@
+//go:build !meshsim_host || meshsim_lint
+
+package host
+
+const overlayVersion = ""
