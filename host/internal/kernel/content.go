@@ -31,6 +31,7 @@ type checkpoint struct {
 	size      int64
 	shortest  int64            // the least size since then
 	pages     map[int64][]byte // by offset: the old content of the pages that may have changed
+	complete  bool             // pages lacks only those that were all zeros; see saveAll
 	lastWrite span             // since then
 	declared  int64            // the size that a truncation or an allocation has set since then
 	age       time.Duration    // of the first change, from the round of writeback before it
@@ -99,7 +100,8 @@ func (c *content) flush(now stamp) {
 
 // dirty reports whether the file may differ from its durable state.
 func (c *content) dirty() bool {
-	return len(c.checkpoints[0].pages) > 0 || c.checkpoints[0].size != c.size
+	old := c.checkpoints[0]
+	return old.complete || len(old.pages) > 0 || old.size != c.size
 }
 
 // save remembers the content of a range that is about to change.
@@ -107,10 +109,41 @@ func (c *content) save(s span) {
 	c.redirty(s)
 	for _, old := range c.checkpoints {
 		for page := s.from &^ (pageSize - 1); s.from < s.to && page < min(s.to, old.size); page += pageSize {
-			if old.pages[page] == nil {
-				old.pages[page] = make([]byte, pageSize)
-				c.read(old.pages[page], page)
-			}
+			c.savePage(old, page)
+		}
+	}
+}
+
+func (c *content) savePage(old *checkpoint, page int64) {
+	switch {
+	case old.pages[page] != nil, page >= old.size:
+	case old.complete:
+		old.pages[page] = zeroPage
+	default:
+		old.pages[page] = make([]byte, pageSize)
+		c.read(old.pages[page], page)
+	}
+}
+
+// saveAll prepares for stores through a mapping, which may change any page unseen.
+// It skips zeros, because programs map large files that are mostly holes.
+func (c *content) saveAll() {
+	c.redirty(span{0, c.size})
+	for page := range c.nonzeroPages {
+		for _, old := range c.checkpoints {
+			c.savePage(old, page)
+		}
+	}
+	for _, old := range c.checkpoints {
+		old.complete = true
+	}
+}
+
+// findStores adds the pages that saveAll skipped, and that have changed since, to a checkpoint.
+func (c *content) findStores(old *checkpoint) {
+	if old.complete {
+		for page := range c.nonzeroPages {
+			c.savePage(old, page)
 		}
 	}
 }
@@ -142,7 +175,7 @@ func (c *content) beginSync(s span) *checkpoint {
 	}
 	c.checkpoints = append(c.checkpoints, state)
 	if c.writers > 0 {
-		c.save(span{0, c.size})
+		c.saveAll()
 	}
 	return state
 }
@@ -152,6 +185,7 @@ func roundToPages[T int64 | uintptr](n T) T { return (n + pageSize - 1) &^ (page
 // excludeOtherPages removes the unsynced changes outside a range from a new state.
 func (c *content) excludeOtherPages(state *checkpoint, s span) {
 	old := c.checkpoints[len(c.checkpoints)-1]
+	c.findStores(old)
 	state.size = max(old.shortest, old.declared, s.to)
 	state.shortest = state.size
 	outside := func(page int64) bool { return page < s.from || page >= s.to }

@@ -18,6 +18,13 @@ func TestRangeSyncsAgreeWithAModel(t *testing.T) {
 		for step := range byte(12) {
 			from := random.Int64N(4 * pageSize)
 			to := from + 1 + random.Int64N(pageSize)
+			if random.IntN(6) == 0 {
+				c.writers = 1 - c.writers
+				if c.writers > 0 {
+					c.descriptor()
+					c.saveAll()
+				}
+			}
 			switch random.IntN(4) {
 			case 0:
 				c.truncate(from, stamp{})
@@ -36,15 +43,34 @@ func TestRangeSyncsAgreeWithAModel(t *testing.T) {
 				c.truncate(max(c.size, to), stamp{})
 				memory = resized(memory, c.size)
 				copy(memory[from:], bytes.Repeat([]byte{step + 1}, int(to-from)))
-				c.write(memory[from:to], from)
+				if c.writers > 0 && random.IntN(4) > 0 {
+					c.put(memory[from:to], from) // a store through the mapping
+				} else {
+					c.write(memory[from:to], from)
+				}
 			}
 		}
-		fileOutcome{inode: &inode{content: c}, newSize: c.checkpoints[0].size, lost: []span{wholeFile}}.apply()
+		f := (&inode{content: c}).drawOutcome(random)
+		f.newSize, f.shrinks, f.lost = c.checkpoints[0].size, false, []span{wholeFile}
+		f.apply()
 		got := make([]byte, c.size)
 		c.read(got, 0)
 		c.close()
 		if !bytes.Equal(got, disk) {
 			t.Fatalf("seed %d: the disk's %d bytes differ from the model's %d", seed, len(got), len(disk))
 		}
+	}
+}
+
+func TestHolesOfAMappedFileAreNotCopied(t *testing.T) {
+	c := newContent()
+	defer c.close()
+	c.truncate(128<<20, stamp{})
+	c.write([]byte("x"), 64<<20)
+	c.descriptor()
+	c.writers++
+	c.endSync(c.beginSync(wholeFile))
+	if n := len(c.checkpoints[0].pages); n != 1 {
+		t.Errorf("a sync copied %d pages, want 1", n)
 	}
 }

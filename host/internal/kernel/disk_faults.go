@@ -92,6 +92,7 @@ func (c *content) abandonPages(s span) {
 		c.abandoned = map[int64][]byte{}
 	}
 	old := c.checkpoints[len(c.checkpoints)-1]
+	c.findStores(old)
 	for page := s.from &^ (pageSize - 1); page < min(s.to, c.size); page += pageSize {
 		if old.pages[page] == nil && page+pageSize <= old.shortest {
 			continue

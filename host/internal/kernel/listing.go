@@ -3,6 +3,7 @@
 package kernel
 
 import (
+	"encoding/binary"
 	"hash/crc64"
 	"maps"
 	"path"
@@ -39,10 +40,12 @@ func (d *Disk) Sizes() map[string]int64 { return mapFiles(d, func(n *inode) int6
 
 // Hashes returns a hash of each file's content, by its absolute path.
 func (d *Disk) Hashes() map[string]uint64 {
-	table, chunk := crc64.MakeTable(crc64.ECMA), make([]byte, 16*pageSize)
-	return mapFiles(d, func(n *inode) (sum uint64) {
-		for offset := int64(0); offset < n.size; offset += int64(len(chunk)) {
-			sum = crc64.Update(sum, table, chunk[:n.read(chunk, offset)])
+	table := crc64.MakeTable(crc64.ECMA)
+	return mapFiles(d, func(n *inode) uint64 {
+		sum := crc64.Checksum(binary.AppendVarint(nil, n.size), table)
+		for page, data := range n.nonzeroPages {
+			sum = crc64.Update(sum, table, binary.AppendVarint(nil, page))
+			sum = crc64.Update(sum, table, data)
 		}
 		return sum
 	})

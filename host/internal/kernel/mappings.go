@@ -51,7 +51,7 @@ func (k *Kernel) mmap(r request) (int, error) {
 	k.mappings[uintptr(address)] = mapping{h.inode, r.int64(5), roundToPages(r.words[1]), r.int(3)&unix.MAP_SHARED != 0, writes}
 	if h.handles++; writes {
 		h.writers++
-		h.save(span{0, h.size})
+		h.saveAll()
 	}
 	return address, nil
 }
@@ -61,7 +61,7 @@ func (k *Kernel) mprotect(r request) (int, error) {
 	if address, m := k.mappingAt(r.words[0]); m.shared && !m.writes && r.int(2)&unix.PROT_WRITE != 0 {
 		m.writes = true
 		m.writers++
-		m.save(span{0, m.size})
+		m.saveAll()
 		k.mappings[address] = m
 	}
 	return r.real()

@@ -68,6 +68,7 @@ func (d *Disk) drawOutcome(random *rand.Rand) outcome {
 
 // drawOutcome keeps none, some or all of the changes since the last sync, with equal probability.
 func (n *inode) drawOutcome(random *rand.Rand) fileOutcome {
+	n.findStores(n.checkpoints[0])
 	f := fileOutcome{inode: n, newSize: n.size, shrinks: true}
 	switch old := n.checkpoints[0]; random.IntN(3) {
 	case 0:

@@ -3,6 +3,7 @@
 package kernel
 
 import (
+	"bytes"
 	"fmt"
 	"sync"
 	"sync/atomic"
@@ -44,6 +45,28 @@ func (s *storage) read(p []byte, offset int64) int {
 	return len(p)
 }
 
+// zeroPage is shared, and must not be changed.
+var zeroPage = make([]byte, pageSize)
+
+// nonzeroPages yields the offset and data of each page that has a byte other than zero. It reuses the buffer.
+// Holes cost no time, and the result doesn't depend on where the real machine keeps them.
+func (s *storage) nonzeroPages(yield func(int64, []byte) bool) {
+	chunk := make([]byte, min(s.size, 16*pageSize))
+	for offset := int64(0); offset < s.size; offset += int64(len(chunk)) {
+		next, err := unix.Seek(s.memfd, s.base+offset, unix.SEEK_DATA)
+		if err == unix.ENXIO {
+			return
+		}
+		offset = must(next, err) - s.base
+		for i, n := 0, s.read(chunk, offset); i < n; i += pageSize {
+			data := chunk[i:min(i+pageSize, n)]
+			if !bytes.HasPrefix(zeroPage, data) && !yield(offset+int64(i), data) {
+				return
+			}
+		}
+	}
+}
+
 func (s *storage) put(p []byte, offset int64) { must(unix.Pwrite(s.memfd, p, s.base+offset)) }
 
 func (s *storage) setSize(size int64) {
@@ -60,8 +83,8 @@ func (s *storage) descriptor() int {
 	if !s.mapped {
 		own := storage{memfd: newMemfd(), mapped: true}
 		own.setSize(s.size)
-		for offset, chunk := int64(0), make([]byte, min(s.size, 1<<20)); offset < s.size; offset += int64(len(chunk)) {
-			own.put(chunk[:s.read(chunk, offset)], offset)
+		for page, data := range s.nonzeroPages {
+			own.put(data, page)
 		}
 		s.close()
 		*s = own
