@@ -3,6 +3,7 @@ package validate
 import (
 	"slices"
 
+	"meshsim/internal/cmdspec"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -14,17 +15,17 @@ func checkHosts(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	checkHostFaults(s, r, m)
 	if !build.HasHosts(s) {
 		if s.NodeDefaults.Disk != "" {
-			r.Warn("node_defaults.disk", s.NodeDefaults.Disk, "has no effect without go")
+			r.Warn("node_defaults.disk", s.NodeDefaults.Disk, "has no effect without go or command")
 		}
 		if s.NodeDefaults.Strict {
-			r.Warn("node_defaults.strict", true, "has no effect without go")
+			r.Warn("node_defaults.strict", true, "has no effect without go or command")
 		}
 		return
 	}
-	host, exec := build.HostIndex(s), build.ExecIndex(s)
+	host, exec, specOf := build.HostIndex(s), build.ExecIndex(s), cmdspec.Index(s)
 	for _, n := range m.Nodes {
 		name, table := host(n.ID)
-		if command, _, other := exec(n.ID); name != "" && len(command) > 0 {
+		if command, _, other := exec(n.ID); name != "" && len(command) > 0 && specOf(n.ID) == nil {
 			r.Add(table+".go", name, "conflicts with %s.exec for node %s; a node runs one program, so set go = \"\" or exec = [] in its [[node]] entry", other, n.ID)
 			return
 		}
@@ -42,7 +43,7 @@ func checkHostFaults(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		crash, _ := f.Kind.(schema.NodeCrash)
 		kills := crash.Kills()
 		if kills && crash.Lose != "nothing" {
-			r.Add(path+".lose", crash.Lose, `can't be combined with how = "kill", which ends the program and keeps everything else`)
+			r.Add(path+".lose", crash.Lose, `can't be combined with how = %q, which ends the program and keeps everything else`, crash.How)
 		}
 		on, _ := m.Targets(f.Kind) // the fault's own check reports the error
 		if schema.NeedsDisks(f.Kind) {

@@ -26,6 +26,7 @@ func checkPrograms(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	if m.NodesOpen || r.Touches("node", "node_defaults") {
 		return
 	}
+	checkCommands(s, r, m)
 	checkHosts(s, r, m)
 	var inNodeMode []string
 	exec := build.ExecIndex(s)
@@ -82,7 +83,7 @@ func checkExec(r *schema.Report, path string, command []string) {
 	if strings.TrimSpace(command[0]) == "" {
 		r.Add(key, command, "names no program; allowed: a list such as [\"python3\", \"node.py\"]")
 	}
-	if slices.ContainsFunc(command, func(word string) bool { return strings.Contains(word, "\x00") }) {
+	if slices.ContainsFunc(command, hasZeroByte) {
 		r.Add(key, command, "contains a zero byte")
 	}
 }

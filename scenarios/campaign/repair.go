@@ -139,7 +139,7 @@ func findRepair(c *control.Search, id failure.Identity) (*Repair, []control.Tria
 	}
 	late := i >= 0 && c.Late(i) // early, so that even a small budget shows it
 	var trials []control.Trial
-	if c.Scenario.Code().String() != "" {
+	if hasReplaceableCode(c.Scenario) {
 		trials = c.Try(builtInNodes)
 	}
 	if trials == nil {

@@ -80,7 +80,7 @@ func (h *shrinking) findControls(original control.Outcome) {
 	p := Repairer{Attempts: min(repairRuns, half), Workers: h.Workers, Options: scenarios.Options{Stop: h.Stop}, Progress: h.Searching}
 	search := p.search(h.Scenario, original, h.outcome)
 	// Faults only trigger a bug in custom nodes, so shrinking may exchange one for another.
-	if h.Scenario.Code().String() != "" {
+	if hasReplaceableCode(h.Scenario) {
 		h.controls = search.Try(builtInNodes)
 	}
 	if oracle.HasOwnNodes(h.Scenario) && len(h.Scenario.Faults) > 0 {
@@ -141,7 +141,7 @@ func (h *shrinking) noLarger(limit int64) guard {
 
 // needsCode reports whether a scenario has nodes in Go, and doesn't fail with built-in ones.
 func (h *shrinking) needsCode(s *scenarios.Scenario) bool {
-	if s.Code().String() == "" {
+	if !hasReplaceableCode(s) {
 		return false
 	}
 	signature := h.Failing(withoutGoNodes(s), false)

@@ -1,10 +1,13 @@
 package campaign
 
 import (
+	"cmp"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
 
+	"meshsim/internal/cmdspec"
 	"meshsim/internal/fuzz/nemesis"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/edit"
@@ -18,6 +21,9 @@ type limits struct {
 	nodes     int  // the number to keep; 0 if it may change
 	connected bool // otherwise, correct routing would pass only if the traffic happens to avoid the gaps
 
+	// upgrades stay as they are. Otherwise they could overlap, skip a version, or leave a mix that nobody supports.
+	upgrades []schema.Fault
+
 	hasModel bool
 	recovery time.Duration       // from heal_by to the end of the run
 	quiet    time.Duration       // from the end of the last fault, but at most recovery if there is a model
@@ -26,17 +32,20 @@ type limits struct {
 
 func limitsOf(s *scenarios.Scenario) (l limits, err error) {
 	l.quiet = (*schema.Scenario)(s).QuietTime()
-	if s.Fuzz == nil {
-		return l, nil
+	for _, f := range s.Faults {
+		if len(cmdspec.Upgrade(f)) > 0 {
+			l.upgrades = append(l.upgrades, f)
+		}
 	}
-	if s.Fuzz.KeepNodes {
+	table := cmp.Or(s.Fuzz, &schema.Fuzz{})
+	if table.KeepNodes || cmdspec.Any((*schema.Scenario)(s)) { // commands name their peers in texts that only they understand
 		m, err := s.Mesh()
 		if err != nil {
 			return l, err
 		}
 		l.nodes = len(m.Nodes)
 	}
-	if s.Fuzz.HealBy > 0 {
+	if table.HealBy > 0 {
 		model, err := nemesis.NewModel(s)
 		if err != nil {
 			return l, err
@@ -51,7 +60,7 @@ func limitsOf(s *scenarios.Scenario) (l limits, err error) {
 func (l limits) allow(candidate *scenarios.Scenario) bool {
 	c, err := limitsOf(candidate)
 	return err == nil && c.nodes == l.nodes && c.hasModel == l.hasModel && c.recovery >= l.recovery && c.quiet >= l.quiet &&
-		(!l.connected || connected(candidate)) &&
+		(!l.connected || connected(candidate)) && reflect.DeepEqual(c.upgrades, l.upgrades) &&
 		!slices.ContainsFunc(c.exempt, func(v nemesis.Violation) bool { return !slices.Contains(l.exempt, v) })
 }
 

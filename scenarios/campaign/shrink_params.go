@@ -3,9 +3,16 @@ package campaign
 import (
 	"slices"
 
+	"meshsim/internal/cmdspec"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
+
+// hasReplaceableCode reports whether a run with built-in nodes could show that nodes in Go cause a failure.
+// It can't if commands talk to those nodes, or need the faults that withoutGoNodes drops.
+func hasReplaceableCode(s *scenarios.Scenario) bool {
+	return s.Code().String() != "" && !cmdspec.Any((*schema.Scenario)(s))
+}
 
 // withoutGoNodes returns the scenario with its custom checks, but with built-in nodes in place of
 // those in Go. It drops their params, which would cause a warning about a scenario that the user

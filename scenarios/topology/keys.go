@@ -15,7 +15,8 @@ import (
 
 // The keys that the columns of a table may set. A file may neither start programs nor name other files.
 var (
-	nodeKeys = keysOf(func() any { return &schema.Node{} }, "id key label lat lon exec mode go disk params")
+	nodeKeys = keysOf(func() any { return &schema.Node{} }, "id key label lat lon exec mode go disk params "+
+		"command env files restart output client")
 	linkKeys = keysOf(func() any { return &schema.Links{} }, "from to between latency zero_latency")
 	flowKeys = keysOf(func() any { return &schema.Traffic{Kind: schema.Requests{}} }, "name file", schema.Requests{})
 	allKeys  = sync.OnceValue(func() *netfile.Keys {

@@ -275,7 +275,39 @@ var noNoop = map[string]string{
 	"node.params":                   "needs custom code: see TestParams",
 	"node_defaults.params":          "needs custom code: see TestParams",
 	"topology.scale_free.connected": "this kind is always connected",
+
+	"node.command":                       commandsAreTested,
+	"node.env":                           commandsAreTested,
+	"node.files":                         commandsAreTested,
+	"node.restart":                       commandsAreTested,
+	"node.output.never":                  commandsAreTested,
+	"node.output.count":                  commandsAreTested,
+	"node.client.every":                  commandsAreTested,
+	"node.client.timeout":                commandsAreTested,
+	"node.client.until_success":          commandsAreTested,
+	"node.client.op":                     commandsAreTested,
+	"node.client.result":                 commandsAreTested,
+	"node.client.missing":                commandsAreTested,
+	"node.client.mismatch":               commandsAreTested,
+	"node_defaults.command":              commandsAreTested,
+	"node_defaults.env":                  commandsAreTested,
+	"node_defaults.files":                commandsAreTested,
+	"node_defaults.restart":              commandsAreTested,
+	"node_defaults.output.never":         commandsAreTested,
+	"node_defaults.output.count":         commandsAreTested,
+	"node_defaults.client.every":         commandsAreTested,
+	"node_defaults.client.timeout":       commandsAreTested,
+	"node_defaults.client.until_success": commandsAreTested,
+	"node_defaults.client.op":            commandsAreTested,
+	"node_defaults.client.result":        commandsAreTested,
+	"node_defaults.client.missing":       commandsAreTested,
+	"node_defaults.client.mismatch":      commandsAreTested,
+	"fault.crash.grace":                  commandsAreTested,
+	"fault.crash.command":                commandsAreTested,
+	"fault.crash.how=term":               commandsAreTested,
 }
+
+const commandsAreTested = "needs a binary with the runtime overlay"
 
 const programsAreTested = "needs a program: see the tests of scenarios/program"
 

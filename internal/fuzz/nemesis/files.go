@@ -13,7 +13,7 @@ import (
 // of operations that each node has made in earlier runs. All kinds are equally likely, so that a rare rename
 // isn't lost among the writes. The result is nil if the model allows no such crash.
 func (g *Generator) AimAtFiles(used map[sim.NodeID][]string) *scenarios.Scenario {
-	nodes := without(g.targets, func(n sim.NodeID) bool { return len(used[n]) == 0 })
+	nodes := without(g.targets, func(n sim.NodeID) bool { return len(used[n]) == 0 || !g.mayCrash(n) })
 	if len(nodes) == 0 || len(g.crashes) == 0 {
 		return nil
 	}
@@ -37,7 +37,7 @@ const commitOperations = 5
 // during the first commit after the restart. That exposes a program that relies on data which it has read, but
 // which nobody has synced.
 func (g *Generator) AimAtReopening(used map[sim.NodeID][]string) *scenarios.Scenario {
-	nodes := without(g.targets, func(n sim.NodeID) bool { return !slices.Contains(used[n], "sync") })
+	nodes := without(g.targets, func(n sim.NodeID) bool { return !slices.Contains(used[n], "sync") || !g.mayCrash(n) })
 	kills := without(g.crashes, func(k kind) bool { return k.name != "crash_kill" })
 	powerFailures := without(g.crashes, func(k kind) bool { return k.name == "crash_kill" })
 	if len(nodes) == 0 || len(kills) == 0 || len(powerFailures) == 0 {
@@ -63,9 +63,9 @@ func (g *Generator) skip() int64 {
 
 var diskEffects = []string{"read_error", "write_error", "sync_error", "full", "short_write", "slow_sync"}
 
-// disk returns a fault of the node's private disk, or nil if it has none.
+// disk returns a fault of the node's private disk, or nil if it has none or is exempt.
 func (g *Generator) disk(p proposal) schema.FaultKind {
-	if !g.hasDisk(g.mesh.Nodes[p.node].ID) {
+	if !g.hasDisk(g.mesh.Nodes[p.node].ID) || !g.mayCrash(p.node) {
 		return nil
 	}
 	f := schema.DiskFault{Nodes: g.ids(p.node), Effect: pick(g, diskEffects), OneIn: pick(g, []int64{1, 1, 4, 16})}

@@ -207,3 +207,28 @@ func TestPermanentCrashesLeaveAMajority(t *testing.T) {
 		assert.Contains(t, []int{1, 2}, len(down))
 	}
 }
+
+func TestClientsAndUpgrades(t *testing.T) {
+	s := load(t, `topology = { kind = "full", nodes = 5 }
+node_defaults.command = ["old"]
+node = [{ id = "n3", client = {}, start = "9s" }, { id = "n4", client = {} }]
+fault = [{ kind = "crash", how = "term", nodes = ["n0"], at = "1s", until = "3s", command = ["new"] }]`)
+	for include, want := range map[bool]int{false: 3, true: 5} {
+		s.Fuzz = &schema.Fuzz{Kinds: []string{"crash", "disk"}, CrashClients: include}
+		hit := map[sim.NodeID]bool{}
+		for seed := range sim.Seed(20) {
+			g, faulty := generate(t, s.WithSeed(seed))
+			assert.Equal(t, s.Faults[0], faulty.Faults[0])
+			for _, f := range faulty.Faults[1:] {
+				on, _ := g.mesh.Targets(f.Kind)
+				node := on.Nodes[0]
+				hit[node] = true
+				if is[schema.NodeCrash](f.Kind) && (node == 1 || node == 2) {
+					assert.True(t, f.Until <= time.Second || f.At >= 3*time.Second, "two of three servers are down")
+				}
+			}
+			assert.Empty(t, g.late, "a late client would prevent all crashes")
+		}
+		assert.Len(t, hit, want)
+	}
+}

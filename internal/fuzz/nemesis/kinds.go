@@ -69,7 +69,7 @@ var kinds = []kind{
 
 func crash(lose, how string) func(*Generator, proposal) schema.FaultKind {
 	return func(g *Generator, p proposal) schema.FaultKind {
-		if how == "kill" && !g.isHost(p.node) {
+		if !g.mayCrash(p.node) || how == "kill" && !g.isHost(p.node) {
 			return nil
 		}
 		return schema.NodeCrash{Nodes: g.ids(p.node), Lose: lose, How: how, Before: p.before, Skip: p.skip}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/cmdspec"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -29,6 +30,10 @@ type Model struct {
 	end     time.Duration  // of the run
 	faults  []schema.Fault // the scenario's, with their random choices resolved
 	late    []outage       // of the nodes that start after time 0
+
+	// Clients are no part of a quorum, so they don't count towards maxDown.
+	clients      map[sim.NodeID]bool
+	crashClients bool
 
 	lacksDisks bool // a requested kind needs private disks, and no node has one
 }
@@ -63,7 +68,7 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 	if healBy <= from { // the scenario measures only what follows the faults
 		from = 0
 	}
-	hasHosts := build.HasHosts((*schema.Scenario)(s))
+	hasHosts, clients := build.HasHosts((*schema.Scenario)(s)), clientsOf(s, mesh)
 	m := &Model{
 		HealBy:  healBy,
 		From:    from,
@@ -72,10 +77,13 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 		kinds:   without(kinds, func(k kind) bool { return !slices.Contains(names, k.name) || k.needsHosts && !hasHosts }),
 		hostOf:  build.HostIndex((*schema.Scenario)(s)),
 		hasDisk: build.DiskIndex((*schema.Scenario)(s)),
-		maxDown: cmp.Or(int(table.MaxDown), max(1, (len(mesh.Primary())-1)/2)),
+		maxDown: cmp.Or(int(table.MaxDown), max(1, (len(mesh.Primary())-len(clients)-1)/2)),
 		spare:   mesh.Named(table.Spare),
 		end:     s.Duration,
 		faults:  s.Faults,
+
+		clients:      clients,
+		crashClients: table.CrashClients,
 	}
 	if !slices.ContainsFunc(mesh.IDsOf(mesh.Primary()), m.hasDisk) {
 		m.lacksDisks = slices.ContainsFunc(m.kinds, func(k kind) bool { return k.needsDisks })
@@ -85,12 +93,25 @@ func NewModel(s *scenarios.Scenario) (*Model, error) {
 		starts[n.ID] = n.Start
 	}
 	for _, node := range mesh.Primary() {
-		if latest := cmp.Or(starts[mesh.Nodes[node].ID], &s.NodeDefaults.Start).Max; latest > 0 {
+		if latest := cmp.Or(starts[mesh.Nodes[node].ID], &s.NodeDefaults.Start).Max; latest > 0 && !clients[node] {
 			m.late = append(m.late, outage{node, 0, latest})
 		}
 	}
 	return m, nil
 }
+
+func clientsOf(s *scenarios.Scenario, mesh *scenarios.Mesh) map[sim.NodeID]bool {
+	clients, specOf := map[sim.NodeID]bool{}, cmdspec.Index((*schema.Scenario)(s))
+	for _, node := range mesh.Primary() {
+		if specOf(mesh.Nodes[node].ID).IsClient() {
+			clients[node] = true
+		}
+	}
+	return clients
+}
+
+// mayCrash reports whether generated crashes and disk faults may hit a node that isn't spared.
+func (m *Model) mayCrash(node sim.NodeID) bool { return m.crashClients || !m.clients[node] }
 
 // CheckRoom returns an error if the requested faults can't be generated.
 func (m *Model) CheckRoom() error {
@@ -188,13 +209,14 @@ func (m *Model) allOutages(faults []schema.Fault) []outage {
 	return all
 }
 
-// outages returns the intervals in which a resolved fault takes nodes down.
+// outages returns the intervals in which a resolved fault takes nodes other than clients down.
 func (m *Model) outages(f schema.Fault) (all []outage) {
 	until := cmp.Or(f.Until, m.end+1)
 	if churn, ok := f.Kind.(schema.Churn); ok {
 		for _, o := range churn.Outages {
-			node, _ := m.mesh.Lookup(o.Node)
-			all = append(all, outage{node, o.At, cmp.Or(o.Until, until)})
+			if node, _ := m.mesh.Lookup(o.Node); !m.clients[node] {
+				all = append(all, outage{node, o.At, cmp.Or(o.Until, until)})
+			}
 		}
 	}
 	if impact := schema.ImpactOf(f.Kind); impact != schema.NodesDown && impact != schema.NodesPaused && !is[schema.NodeCrash](f.Kind) {
@@ -203,7 +225,9 @@ func (m *Model) outages(f schema.Fault) (all []outage) {
 	targets, _ := m.mesh.Targets(f.Kind) // the scenario is valid
 	for i := range time.Duration(f.Recurrences(m.end) + 1) {
 		for _, node := range targets.Nodes {
-			all = append(all, outage{node, f.At + i*f.Every, until + i*f.Every})
+			if !m.clients[node] {
+				all = append(all, outage{node, f.At + i*f.Every, until + i*f.Every})
+			}
 		}
 	}
 	return all

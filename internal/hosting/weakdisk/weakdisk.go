@@ -3,6 +3,7 @@ package weakdisk
 import (
 	"slices"
 
+	"meshsim/internal/cmdspec"
 	"meshsim/internal/results/logline"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
@@ -48,6 +49,7 @@ func cutsPower(f schema.Fault) bool {
 
 // onExt4 returns the scenario with "ext4" in place of "private", and whether it had such a disk.
 func onExt4(s *scenarios.Scenario) (*scenarios.Scenario, bool) {
+	s = withExplicitDisks(s)
 	isPrivate := func(n schema.Node) bool { return n.Disk != nil && *n.Disk == "private" }
 	if s.NodeDefaults.Disk != "private" && !slices.ContainsFunc(s.Nodes, isPrivate) {
 		return s, false
@@ -62,6 +64,28 @@ func onExt4(s *scenarios.Scenario) (*scenarios.Scenario, bool) {
 		}
 	}
 	return s, true
+}
+
+// withExplicitDisks returns the scenario with the private disks that its commands imply.
+func withExplicitDisks(s *scenarios.Scenario) *scenarios.Scenario {
+	if s.NodeDefaults.Disk != "" || !cmdspec.Any((*schema.Scenario)(s)) {
+		return s
+	}
+	s = s.Clone()
+	if len(s.NodeDefaults.Command) > 0 {
+		s.NodeDefaults.Disk = "private"
+	}
+	specOf := cmdspec.Index((*schema.Scenario)(s))
+	for i, n := range s.Nodes {
+		switch {
+		case n.Disk != nil:
+		case specOf(n.ID) != nil:
+			s.Nodes[i].Disk = new("private")
+		default:
+			s.Nodes[i].Disk = new("real")
+		}
+	}
+	return s
 }
 
 // detector looks for an outcome that ext4 rules out.
