@@ -26,7 +26,7 @@ func (c *customNode) note(what string, value any) {
 
 // readCustom tells the world what it must know of custom nodes.
 func (b *Builder) readCustom(c *world.Config) {
-	c.HashBytes = b.Options.Code().String() != ""
+	c.HashBytes = b.Options.Code().String() != "" || b.hosts != nil
 	if b.Options.NewNode != nil {
 		c.Wrapped = func(id sim.NodeID) mesh.Node { return b.custom[id].inside }
 	}

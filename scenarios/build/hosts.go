@@ -4,13 +4,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/cmdspec"
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/scenarios/schema"
@@ -113,12 +113,15 @@ type BlockedGoroutine struct {
 	For    time.Duration
 }
 
-// HasHosts reports whether the scenario selects a host program.
-func HasHosts(s *schema.Scenario) bool {
+// HasHosts reports whether the scenario selects a host program, with the key go or command.
+func HasHosts(s *schema.Scenario) bool { return hasFunctionHosts(s) || cmdspec.Any(s) }
+
+func hasFunctionHosts(s *schema.Scenario) bool {
 	return s.NodeDefaults.Go != "" || slices.ContainsFunc(s.Nodes, func(n schema.Node) bool { return n.Go != nil && *n.Go != "" })
 }
 
 // HostIndex returns a function that gives a node's host program, or "", and the table that names it.
+// The program of a command is its binary.
 func HostIndex(s *schema.Scenario) func(id string) (program, table string) {
 	tables := map[string]int{}
 	for i := range s.Nodes {
@@ -126,7 +129,11 @@ func HostIndex(s *schema.Scenario) func(id string) (program, table string) {
 			tables[s.Nodes[i].ID] = i
 		}
 	}
+	commandOf := cmdspec.Index(s)
 	return func(id string) (string, string) {
+		if spec := commandOf(id); spec != nil {
+			return spec.Command[0], spec.Table
+		}
 		if i, ok := tables[id]; ok {
 			return *s.Nodes[i].Go, schema.ElementPath("node", i)
 		}
@@ -137,9 +144,9 @@ func HostIndex(s *schema.Scenario) func(id string) (program, table string) {
 // checkHosts returns an error unless the code can run the scenario's host programs.
 func checkHosts(s *schema.Scenario, c Code) error {
 	switch {
-	case c.Hosts == nil && (c.PerRun != nil || !HasHosts(s)): // PerRun may still provide them
+	case c.Hosts == nil && (c.PerRun != nil || !hasFunctionHosts(s)): // PerRun may still provide them
 		return nil
-	case !HasHosts(s):
+	case !hasFunctionHosts(s):
 		return noHostSelected(c.Hosts)
 	}
 	r := s.NewReport()
@@ -207,7 +214,7 @@ const SharedStateHint = "the likely cause is package-level state, which all host
 
 // DifferenceHint returns the likely cause when two runs of a scenario with these hosts differ.
 func DifferenceHint(h Hosts) string {
-	if _, isolated := h.(isolatedHosts); isolated {
+	if _, isolated := h.(isolatedHosts); isolated || h == nil { // commands have their own processes too
 		return "the hosts probably depend on something outside the simulation, such as a real file or an address in memory"
 	}
 	return SharedStateHint
@@ -215,23 +222,24 @@ func DifferenceHint(h Hosts) string {
 
 // nodeHost is a node's host program.
 type nodeHost struct {
-	program string // "" if the node has none
-	disk    string
-	host    Host // nil until the node is created
+	program   string // "" if the node has none
+	isCommand bool
+	disk      string
+	host      Host // nil until the node is created
 }
 
 // SelectHosts assigns host programs to nodes. CheckCode must have accepted the options.
 func (b *Builder) SelectHosts() error {
-	if b.Options.Hosts == nil {
+	if b.Options.Hosts == nil && !cmdspec.Any(b.Scenario) {
 		return nil
 	}
-	programOf, diskOf := HostIndex(b.Scenario), diskKeys(b.Scenario)
+	programOf, diskOf, commandOf := HostIndex(b.Scenario), diskKeys(b.Scenario), cmdspec.Index(b.Scenario)
 	b.hosts, b.hostMTU = make([]nodeHost, len(b.Mesh.Nodes)), smallestMTU(b.Scenario, b.Mesh)
 	for i, n := range b.Mesh.Nodes {
 		b.hosts[i].program, _ = programOf(n.ID)
-		b.hosts[i].disk = diskOf(n.ID)
+		b.hosts[i].disk, b.hosts[i].isCommand = diskOf(n.ID), commandOf(n.ID) != nil
 	}
-	if len(b.hostPrograms()) == 0 {
+	if b.Options.Hosts != nil && len(b.hostPrograms()) == 0 {
 		return noHostSelected(b.Options.Hosts)
 	}
 	return nil
@@ -259,7 +267,7 @@ type hostPeers struct{ b *Builder }
 
 func (p hostPeers) Nudge(to sim.NodeID) {
 	for id := range sim.NodeID(len(p.b.hosts)) {
-		if p.b.isHost(id) && (to == id || to == sim.Everyone) {
+		if p.b.isHost(id) && !p.b.hosts[id].isCommand && (to == id || to == sim.Everyone) {
 			p.b.World.Nudge(id)
 		}
 	}
@@ -282,10 +290,10 @@ func (b *Builder) ListBlocked() {
 	}
 }
 
-// hostPrograms returns the names of the programs that nodes run, sorted.
+// hostPrograms returns the names of the programs in Options.Hosts that nodes run, sorted.
 func (b *Builder) hostPrograms() (names []string) {
 	for _, h := range b.hosts {
-		if h.program != "" && !slices.Contains(names, h.program) {
+		if h.program != "" && !h.isCommand && !slices.Contains(names, h.program) {
 			names = append(names, h.program)
 		}
 	}
@@ -299,14 +307,19 @@ func (b *Builder) isHost(id sim.NodeID) bool { return b.hosts != nil && b.hosts[
 func (b *Builder) hostOf(env world.NodeEnv) Host {
 	h := &b.hosts[env.Self]
 	if h.host == nil {
-		s, hosts := b.Scenario, b.Options.Hosts
-		if b.runHosts != nil {
-			hosts = b.runHosts
-		}
-		h.host = hosts.NewHost(h.program, env, HostRun{
+		s := b.Scenario
+		run := HostRun{
 			Scenario: s.Name, Seed: s.Seed, Epoch: s.Epoch, MTU: b.hostMTU, Peers: hostPeers{b}, Disks: hostPeers{b},
-			PrivateDisk: isPrivate(h.disk), Ext4: h.disk == "ext4", Strict: s.NodeDefaults.Strict,
-		})
+			PrivateDisk: isPrivate(h.disk), Ext4: h.disk == "ext4", Strict: s.NodeDefaults.Strict || h.isCommand,
+		}
+		switch {
+		case h.isCommand:
+			h.host = b.NewCommand(env, run)
+		case b.runHosts != nil:
+			h.host = b.runHosts.NewHost(h.program, env, run)
+		default:
+			h.host = b.Options.Hosts.NewHost(h.program, env, run)
+		}
 	}
 	return h.host
 }
@@ -338,33 +351,6 @@ func (b *Builder) Close() {
 			closer.Close()
 		}
 	}
-}
-
-// HostCalls lists the calls of host programs that the simulation doesn't cover, each once.
-func (b *Builder) HostCalls() (calls []string) {
-	all := map[string]string{}
-	for _, h := range slices.Backward(b.hosts) { // the first node's details win
-		if noting, ok := h.host.(notingHost); ok {
-			maps.Copy(all, noting.Notes())
-		}
-	}
-	for _, key := range slices.Sorted(maps.Keys(all)) {
-		calls = append(calls, "hosts: "+all[key])
-	}
-	return calls
-}
-
-// HostFailure returns a node whose host program failed the run, and why. node is "" if none did.
-func (b *Builder) HostFailure() (node, cause string, stack []byte) {
-	for id, h := range b.hosts {
-		if h.host == nil {
-			continue
-		}
-		if cause, stack := h.host.Failure(); cause != "" {
-			return b.Mesh.Nodes[id].ID, cause, stack
-		}
-	}
-	return "", "", nil
 }
 
 // HostTypes returns the message types of the hosts' packets.

@@ -2,6 +2,7 @@ package build
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 )
 
@@ -25,4 +26,31 @@ func (b *Builder) HostOverran() bool {
 		watched, ok := h.host.(interface{ Overran() bool })
 		return ok && watched.Overran()
 	})
+}
+
+// HostCalls lists the calls of host programs that the simulation doesn't cover, each once.
+func (b *Builder) HostCalls() (calls []string) {
+	all := map[string]string{}
+	for _, h := range slices.Backward(b.hosts) { // the first node's details win
+		if noting, ok := h.host.(notingHost); ok {
+			maps.Copy(all, noting.Notes())
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(all)) {
+		calls = append(calls, "hosts: "+all[key])
+	}
+	return calls
+}
+
+// HostFailure returns a node whose host program failed the run, and why. node is "" if none did.
+func (b *Builder) HostFailure() (node, cause string, stack []byte) {
+	for id, h := range b.hosts {
+		if h.host == nil {
+			continue
+		}
+		if cause, stack := h.host.Failure(); cause != "" {
+			return b.Mesh.Nodes[id].ID, cause, stack
+		}
+	}
+	return "", "", nil
 }

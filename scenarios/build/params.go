@@ -51,7 +51,7 @@ func (b *Builder) paramsOf(node sim.NodeID) world.Params {
 // may ignore the defaults, as built-in relays among custom nodes do.
 func (b *Builder) unreadParams() (notes []string) {
 	advice := "only programs, and Go code that calls NodeEnv.Params.Decode when a node is created, read params"
-	if b.hosts != nil {
+	if b.Options.Hosts != nil {
 		advice = "a host program reads them with Host.Params.Decode"
 	}
 	p := &b.params

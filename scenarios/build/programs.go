@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/cmdspec"
 	"meshsim/mesh"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/schema"
@@ -50,11 +51,11 @@ func HasPrograms(s *schema.Scenario) bool {
 	return len(s.NodeDefaults.Exec) > 0 || slices.ContainsFunc(s.Nodes, func(n schema.Node) bool { return len(n.Exec) > 0 })
 }
 
-// Programs describes the programs of a scenario, as in "python3 node.py (n3 n4)".
+// Programs describes the programs of a scenario, as in "python3 node.py (n3 n4)", and the binaries of its commands.
 func Programs(s *schema.Scenario) ([]string, error) {
 	full := s.WithDefaults()
 	if !HasPrograms(full) {
-		return nil, nil
+		return binaries(full), nil
 	}
 	m, err := topology.New(full)
 	if err != nil {
@@ -75,7 +76,16 @@ func Programs(s *schema.Scenario) ([]string, error) {
 	for i, c := range commands {
 		commands[i] = fmt.Sprintf("%s (%s)", c, strings.Join(nodes[c], " "))
 	}
-	return commands, nil
+	return append(commands, binaries(full)...), nil
+}
+
+// binaries returns the binaries that the key command names, also in faults, sorted.
+func binaries(s *schema.Scenario) (names []string) {
+	for _, use := range cmdspec.Uses(s) {
+		names = append(names, use.Command[0])
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 // ProgramFiles returns the SHA-256 of the files that the commands of a scenario name, and
@@ -96,6 +106,7 @@ func ProgramFiles(s *schema.Scenario) map[string]string {
 			sums[name] = sum
 		}
 	}
+	add(binaries(s)) // their arguments name files of the private disk
 	add(s.NodeDefaults.Exec)
 	for _, n := range s.Nodes {
 		add(n.Exec)
@@ -159,7 +170,7 @@ func checkProgramFiles(s *schema.Scenario) error {
 	dir := s.Origin().ExecDir()
 	for _, name := range slices.Sorted(maps.Keys(s.Record.Programs)) {
 		used := slices.Contains(s.NodeDefaults.Exec, name) || slices.ContainsFunc(s.Nodes, func(n schema.Node) bool { return slices.Contains(n.Exec, name) })
-		if used && len(program.Files(dir, []string{name})) == 0 {
+		if (used || slices.Contains(binaries(s), name)) && len(program.Files(dir, []string{name})) == 0 {
 			return fmt.Errorf("the recorded run used %s, which is not in the directory %q; use --exec-dir to choose another directory", name, dir)
 		}
 	}

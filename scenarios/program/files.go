@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"sync"
 )
 
 // Files returns the SHA-256 of the files that a command names, such as node.py, by their
@@ -30,6 +31,20 @@ func Files(dir string, command []string) map[string]string {
 	return sums
 }
 
+// minCachedSize exempts scripts from the cache, since they can change twice within one tick of the file system's clock.
+const minCachedSize = 1 << 20
+
+// cache saves a search from hashing a binary in each run.
+var cache = struct {
+	sync.Mutex
+	files map[string]hashedFile
+}{files: map[string]hashedFile{}}
+
+type hashedFile struct {
+	info os.FileInfo
+	sum  string
+}
+
 func sumOf(path string) (string, error) {
 	info, err := os.Stat(path)
 	if err == nil && !info.Mode().IsRegular() {
@@ -38,6 +53,23 @@ func sumOf(path string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	if info.Size() < minCachedSize {
+		return readSum(path)
+	}
+	cache.Lock()
+	defer cache.Unlock()
+	old, ok := cache.files[path]
+	if ok && os.SameFile(old.info, info) && old.info.Size() == info.Size() && old.info.ModTime().Equal(info.ModTime()) {
+		return old.sum, nil
+	}
+	sum, err := readSum(path)
+	if err == nil {
+		cache.files[path] = hashedFile{info, sum}
+	}
+	return sum, err
+}
+
+func readSum(path string) (string, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return "", err
