@@ -65,6 +65,8 @@ func (h *Host) Take(c *mesh.Context, e *mesh.Envelope, _ sim.NodeID) trace.Reaso
 	return trace.NoReason
 }
 
+const sigterm = 15
+
 var commands = map[mesh.CommandKind]wire.InputKind{
 	mesh.KillProgram: wire.KillProgram, mesh.RestartProgram: wire.RestartProgram, mesh.ResumeProgram: wire.Resume,
 }
@@ -80,6 +82,9 @@ func (h *Host) Tell(c *mesh.Context, in *mesh.Input) {
 	case in.Kind == mesh.Timer:
 		kind = wire.Timer
 	case in.Kind != mesh.Do:
+		return
+	case in.Command.Kind == mesh.TermProgram:
+		h.step(c, wire.Input{Kind: wire.Signal, Tag: sigterm})
 		return
 	default:
 		if kind, known = commands[in.Command.Kind]; !known {
