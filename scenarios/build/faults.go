@@ -70,7 +70,9 @@ func effectOf(m *topology.Mesh, kind schema.FaultKind) (world.Effect, error) {
 	case schema.Pause:
 		return world.Pause{Nodes: on.Nodes}, nil
 	case schema.Stall:
-		return world.Stall{Nodes: on.Nodes, OneIn: int(k.OneIn), Longest: k.Longest, YieldOneIn: int(k.YieldOneIn)}, nil
+		return world.Stall{
+			Nodes: on.Nodes, OneIn: int(k.OneIn), Longest: k.Longest, YieldOneIn: int(k.YieldOneIn), ShortReads: k.ShortReads,
+		}, nil
 	case schema.ClockSkew:
 		return world.Skew{Nodes: on.Nodes, Offset: time.Duration(k.Offset), Drift: clock.Drift(k.Drift)}, nil
 	}

@@ -202,6 +202,7 @@ type Stall struct {
 	Longest Duration `toml:"longest" worse:"more" required:"true" min:"1ns" max:"8760h" doc:"the longest sleep; shorter ones are equally likely"`
 
 	YieldOneIn int64 `toml:"yield_one_in" worse:"less" min:"0" max:"1000000" doc:"other goroutines may run before one in this many locks and typed atomic operations, at random; 0 means never"`
+	ShortReads bool  `toml:"short_reads" doc:"a read from a TCP connection returns at most 536 bytes, as it may on a path with small segments"`
 }
 
 func (Stall) impact() Impact { return OtherImpact }

@@ -16,7 +16,8 @@ type Stall struct {
 	OneIn   int          // one in this many synchronisations is followed by a sleep
 	Longest time.Duration
 
-	YieldOneIn int // goroutines yield before one in this many locks and atomic operations; 0 means never
+	YieldOneIn int  // goroutines yield before one in this many locks and atomic operations; 0 means never
+	ShortReads bool // a read from a TCP connection returns only one small segment
 }
 
 func (s Stall) nodes() []sim.NodeID                  { return s.Nodes }

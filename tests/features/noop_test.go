@@ -244,6 +244,7 @@ var noNoop = map[string]string{
 	"node_defaults.mode=node":       programsAreTested,
 	"node.go":                       "needs the runtime overlay: see package host",
 	"fault.stall":                   "needs the runtime overlay: see package host",
+	"fault.stall.short_reads":       "needs the runtime overlay: see tests/probes",
 	"fault.stall.yield_one_in":      "needs the runtime overlay: see package host",
 	"fault.stall.one_in":            "needs the runtime overlay: see package host",
 	"node.disk=ext4":                "needs the runtime overlay: see package host",

@@ -35,7 +35,9 @@ func (m *Machine) boot(number uint64, withProgram bool) {
 
 func (m *Machine) newNetwork() *sockets.Stack {
 	c := &m.config
-	return sockets.New(sockets.Config{Self: c.Self, Names: c.Names, Incarnation: m.boots, MTU: c.MTU, Send: m.send})
+	return sockets.New(sockets.Config{
+		Self: c.Self, Names: c.Names, Incarnation: m.boots, MTU: c.MTU, Send: m.send, ShortensRead: m.shortensRead,
+	})
 }
 
 // respawn replaces the process of a machine that stays up.

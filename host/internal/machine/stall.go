@@ -31,3 +31,11 @@ func (m *Machine) maybeStall() {
 	m.log(wire.StallLevel, fmt.Sprintf("%s sleeps for %v", kernel.Caller(), sleep))
 	time.Sleep(sleep)
 }
+
+// shortensRead reports whether a stall shortens a large read, and counts that as its effect.
+func (m *Machine) shortensRead() bool {
+	if m.view.Stall.ShortReads {
+		m.Queue(wire.Action{Kind: wire.Stalled})
+	}
+	return m.view.Stall.ShortReads
+}

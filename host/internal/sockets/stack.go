@@ -22,6 +22,10 @@ type Config struct {
 	// keep it. The protocol is "UDP" or "TCP".
 	// Send is called with the stack locked, so it must not call the stack.
 	Send func(to wire.NodeID, protocol string, packet []byte)
+
+	// ShortensRead, if it is not nil, decides whether a read from a stream returns only shortRead bytes, although
+	// more have arrived. It must not call the stack either.
+	ShortensRead func() bool
 }
 
 // Stack is the network stack of a host, from a start to the next power failure.

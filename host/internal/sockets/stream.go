@@ -143,7 +143,7 @@ func (c *stream) Read(p []byte) (n int, err error) {
 	c.stack.mu.Lock()
 	defer c.stack.mu.Unlock()
 	if err := c.wait(&c.read, func() bool {
-		n, err = c.conn.Read(c.stack.now(), p)
+		n, err = c.conn.Read(c.stack.now(), c.limitRead(p))
 		c.update()
 		if n == 0 && err == nil && c.readClosed {
 			err = io.EOF
@@ -153,6 +153,18 @@ func (c *stream) Read(p []byte) (n int, err error) {
 		return 0, err
 	}
 	return n, err
+}
+
+// shortRead is TCP's default segment size (RFC 9293). Real paths rarely split a smaller write.
+const shortRead = 536
+
+// limitRead returns the part of p that a read may fill.
+func (c *stream) limitRead(p []byte) []byte {
+	shortens := c.stack.config.ShortensRead
+	if min(len(p), len(c.conn.Peek())) > shortRead && shortens != nil && shortens() {
+		return p[:shortRead]
+	}
+	return p
 }
 
 // Write blocks until all of p is in the send buffer.

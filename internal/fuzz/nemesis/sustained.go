@@ -97,8 +97,8 @@ func (g *Generator) stall(p proposal) schema.FaultKind {
 	if len(nodes) == 0 {
 		return nil
 	}
-	return schema.Stall{
-		Nodes: g.ids(nodes...), OneIn: int64(g.logUniform(16, 256)), Longest: 2 * cmp.Or(g.scale, p.length),
-		YieldOneIn: pick(g, []int64{0, 2, 4, 16}),
-	}
+	oneIn := int64(g.logUniform(16, 256))
+	s := pick(g, []schema.Stall{{ShortReads: true}, {YieldOneIn: 2}, {YieldOneIn: 4, ShortReads: true}, {YieldOneIn: 16}})
+	s.Nodes, s.OneIn, s.Longest = g.ids(nodes...), oneIn, 2*cmp.Or(g.scale, p.length)
+	return s
 }

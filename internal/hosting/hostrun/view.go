@@ -45,7 +45,9 @@ func (h *Host) handle(in wire.Input) []wire.Action {
 
 func (h *Host) stall(now clock.Time) wire.Stall {
 	s, end := h.run.Peers.StallOf(h.env.Self)
-	return wire.Stall{OneIn: s.OneIn, YieldOneIn: s.YieldOneIn, Longest: s.Longest, Left: max(end.Sub(now), 0)}
+	return wire.Stall{
+		OneIn: s.OneIn, YieldOneIn: s.YieldOneIn, ShortReads: s.ShortReads, Longest: s.Longest, Left: max(end.Sub(now), 0),
+	}
 }
 
 func (h *Host) fileFaults(now clock.Time) (faults []wire.FileFault) {

@@ -71,6 +71,7 @@ type View struct {
 // Stall is a world.Stall that is in effect, or zero.
 type Stall struct {
 	OneIn, YieldOneIn int
+	ShortReads        bool
 	Longest           time.Duration // of a sleep
 	Left              time.Duration // until the fault ends
 }
