@@ -2,6 +2,7 @@ package command
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"fmt"
 	"os"
@@ -20,6 +21,7 @@ const (
 	watchTicks = 60 // the limit is counted in ticks, so that a suspended simulator doesn't blame its children
 
 	maxCrashReport = 256 << 10
+	fatalStatus    = 2 // of a fatal error in the Go runtime
 )
 
 const hungCause = "watchdog: the command's process stopped responding (a machine-dependent verdict)"
@@ -140,9 +142,11 @@ func (c *child) lost(err error) ([]wire.Action, error) {
 	switch state := c.cmd.ProcessState; {
 	case c.hung.Load():
 		return []wire.Action{{Kind: wire.Overran, Text: c.cmd.Path}, {Kind: wire.Fail, Text: hungCause}}, nil
-	case state != nil && state.Exited():
+	case state.ExitCode() == fatalStatus:
 		cause := cmp.Or(string(crashHeadline.Find(c.crashReport)), state.String())
 		return []wire.Action{{Kind: wire.Fail, Text: "the command's process died: " + cause, Data: c.crashReport}}, nil
+	case state.ExitCode() >= 0: // the real machine has refused something, such as another descriptor
+		return nil, fmt.Errorf("its process ended with %v: %.500q", state, bytes.TrimSpace(c.crashReport))
 	default:
 		return nil, fmt.Errorf("its process ended outside the simulation (%v), perhaps for lack of memory: %w", state, err)
 	}
