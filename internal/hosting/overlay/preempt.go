@@ -12,11 +12,14 @@ func simPoll(cost int)
 //go:linkname simMayYield runtime.simMayYield
 func simMayYield()`
 
+// usesCache begins the methods with which packages fill their caches.
+const usesCache = "$0\nsimUseCache(1)\ndefer simUseCache(-1)"
+
 // preemptEdits let busy loops end, and goroutines yield at locks and atomic operations. They must follow lockEdits, so that
 // their calls come first in each function.
 var preemptEdits = []edit{
-	{"runtime/runtime2.go", 1, "\tbubble  *synctestBubble\n", "$0simSpin simSpin\nsimOnces int\n"},
-	{"runtime/proc.go", 1, "\t\tnewg.bubble = callergp.bubble\n", "$0newg.simSpin, newg.simOnces = simSpin{}, 0\n"},
+	{"runtime/runtime2.go", 1, "\tbubble  *synctestBubble\n", "$0simSpin simSpin\nsimInCache int\n"},
+	{"runtime/proc.go", 1, "\t\tnewg.bubble = callergp.bubble\n", "$0newg.simSpin, newg.simInCache = simSpin{}, 0\n"},
 
 	{"runtime/proc.go", 1, "func Gosched() {", "$0\nif getg().bubble != nil { simPoll(simYieldCost) }"},
 	{"runtime/time.go", 1, "func timeSleep(ns int64) {\n\tif ns <= 0 {", "$0\nsimPoll(simYieldCost)"},
@@ -43,6 +46,9 @@ var preemptEdits = []edit{
 	{"sync/rwmutex.go", 1, ") RLock() {\n", "$0simPoll(1); simMayYield()\n"},
 	{"sync/*mutex.go", 2, ") Lock() {\n", "$0simPoll(1); simMayYield()\n"},
 	{"sync/*mutex.go", 3, "Lock() bool {\n", "$0simPoll(1); simMayYield()\n"},
-	{"sync/once.go", 1, "func (o *Once) doSlow(f func()) {", "$0\nsimCountOnce(1)\ndefer simCountOnce(-1)"},
-	{"sync/rwmutex.go", 1, "", preemptHooks + "\n\n//go:linkname simCountOnce runtime.simCountOnce\nfunc simCountOnce(int)"},
+	{"sync/once.go", 1, "func (o *Once) Do(f func()) {", usesCache},
+	{"sync/map.go", 1, ") Load(key any) (value any, ok bool) {", usesCache},
+	{"sync/map.go", 1, ") Store(key, value any) {", usesCache},
+	{"sync/map.go", 1, ") LoadOrStore(key, value any) (actual any, loaded bool) {", usesCache},
+	{"sync/rwmutex.go", 1, "", preemptHooks + "\n\n//go:linkname simUseCache runtime.simUseCache\nfunc simUseCache(int)"},
 }
