@@ -79,7 +79,13 @@ var netEdits = []edit{
 	inHost("net/file_unix.go", 1, "func dupFileSocket(f *os.File) (int, error)", "-1, errSimFile.refuse()"),
 	inHost("net/mptcpsock_linux.go", 1, "func supportsMultipathTCP() bool", "false"),
 
-	// A route socket is unknown to the real poller.
+	// A route socket is unknown to the real poller, and to the runtime's fcntl, through which os.NewFile reads its flags.
+	{"internal/syscall/unix/fcntl_unix.go", 1, "func Fcntl(fd int, cmd int, arg int) (int, error) {", `$0
+if fd >= syscall.SimFirstFile {
+	r, _, errno := syscall.Syscall(syscall.SYS_FCNTL, uintptr(fd), uintptr(cmd), uintptr(arg))
+	if errno != 0 { return -1, errno }
+	return int(r), nil
+}`},
 	{"internal/poll/fd_poll_runtime.go", 1, "type pollDesc struct {", "$0\nsilent simSilentSocket"},
 	{"internal/poll/fd_poll_runtime.go", 1, "init(fd *FD) error {", "$0\nif pd.simInit(fd.Sysfd) { return nil }"},
 	{"internal/poll/fd_poll_runtime.go", 1, "evict() {", "$0\nif pd.simSilent() { pd.silent.Close() }"},
