@@ -34,8 +34,8 @@ var runtimeEdits = []edit{
 	{"runtime/proc.go", 1, "\tmcall(park_m)\n", "$0if gp.bubble != nil { simWoken(gp) }\n"},
 
 	// An unrecovered panic or an exit is reported to the process instead of ending the program.
-	{"os/proc.go", 1, "func Exit(code int) {", "$0\nruntime.SimExit()"},
-	{"runtime/runtime.go", 1, "func syscall_Exit(code int) {", "$0\nSimExit()"},
+	{"os/proc.go", 1, "func Exit(code int) {", "$0\nruntime.SimExit(code)"},
+	{"runtime/runtime.go", 1, "func syscall_Exit(code int) {", "$0\nSimExit(code)"},
 	{"runtime/panic.go", 2, "sync_fatal(s string) {", "$0\nsimFatal(s)"},
 	{"runtime/signal_unix.go", 2, "if gp.paniconfault {", "if gp.paniconfault || simOf(gp) != nil {"},
 	{"runtime/panic.go", 1, "\tpreprintpanics(&p)\n", "simPanicked(p.arg)\n$0"},

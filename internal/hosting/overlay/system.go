@@ -12,6 +12,9 @@ var syscallLinuxSource string
 // The go command can't overlay a file in the module cache.
 const assemblerFlag = "-asmflags=golang.org/x/sys/unix=-D=·SyscallNoError=·replaced -D=·RawSyscallNoError=·replacedRaw"
 
+// returnInHost follows the header of a function that does nothing in a function host.
+const returnInHost = "$0\nif runtime.SimValue() != nil && !runtime.SimIsCommand() { return }"
+
 // guardID returns an edit that lets a host refuse a change of user or group, which may go through the C library.
 func guardID(call string, count int) edit {
 	return edit{"syscall/syscall_linux.go", count, "if cgo_libc_" + call + " == nil {",
@@ -61,11 +64,11 @@ var systemEdits = []edit{
 	{"syscall/exec_unix.go", 1, "func Exec(argv0 string, argv []string, envv []string) (err error) {",
 		"$0\nif host, ok := runtime.SimValue().(interface{ Refused(string) }); ok { host.Refused(\"exec\"); return ENOSYS }"},
 
-	// Signals belong to the simulator. A host gets none, and can't change their handling.
+	// Signals belong to the simulator. A function host gets none, and can't change their handling.
 	{"os/signal/signal.go", 1, "package signal\n", "$0import \"runtime\"\n"},
-	{"os/signal/signal.go", 1, "func Notify(c chan<- os.Signal, sig ...os.Signal) {", "$0\nif runtime.SimValue() != nil { return }"},
-	{"os/signal/signal.go", 1, "func Stop(c chan<- os.Signal) {", "$0\nif runtime.SimValue() != nil { return }"},
-	{"os/signal/signal.go", 1, "func cancel(sigs []os.Signal, action func(int)) {", "$0\nif runtime.SimValue() != nil { return }"},
+	{"os/signal/signal.go", 1, "func Notify(c chan<- os.Signal, sig ...os.Signal) {", returnInHost},
+	{"os/signal/signal.go", 1, "func Stop(c chan<- os.Signal) {", returnInHost},
+	{"os/signal/signal.go", 1, "func cancel(sigs []os.Signal, action func(int)) {", returnInHost},
 
 	// Package initializers belong to no host, but what they store reaches all hosts.
 	{"os/sys.go", 1, "\treturn hostname()", "if runtime.SimInitializing() { return \"localhost\", nil }\n$0"},
