@@ -1,4 +1,4 @@
-// Package meshsim has no code: it says where to begin in the packages of this module.
+// Package meshsim exports nothing: it says where to begin in the packages of this module.
 //
 // To run scenarios, read them in this order:
 //

@@ -19,6 +19,10 @@ type Config struct {
 	Start func(s *System, incarnation uint64) (value any, main func())
 	// Ended is called after the end of each process; powered says whether the machine stays up.
 	Ended func(powered bool)
+	// Panicked gets the program's unrecovered panics, which otherwise fail the run.
+	Panicked func(cause string, stack []byte)
+	// Stepped is called when all goroutines have blocked, and may add to the step's actions.
+	Stepped func()
 	// Format fills a new private disk.
 	Format func(*kernel.Disk) error
 

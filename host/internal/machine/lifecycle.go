@@ -72,8 +72,12 @@ func (m *Machine) spawn(withProgram bool, prepare func()) {
 	if withProgram {
 		value, main = c.Start(system, m.incarnations)
 	}
+	panicked := m.Fail
+	if withProgram && c.Panicked != nil {
+		panicked = c.Panicked
+	}
 	m.process = process.New(m.draw(m.incarnations, purpose), value, func(p any) {
-		m.Fail(fmt.Sprint("panic: ", p), debug.Stack())
+		panicked(fmt.Sprint("panic: ", p), debug.Stack())
 	})
 	m.process.Label = c.Label
 	m.process.SetNode(int(c.Self))

@@ -127,6 +127,9 @@ func (m *Machine) step(f func()) {
 		for other, ok := m.process.Disturbed(); ok; other, ok = m.process.Disturbed() {
 			m.Queue(wire.Action{Kind: wire.Nudge, To: wire.NodeID(other)})
 		}
+		if m.config.Stepped != nil {
+			m.config.Stepped()
+		}
 	}
 
 	m.mu.Lock()

@@ -12,7 +12,7 @@ import (
 // buildTag selects the files that use the overlay's additions to the standard library.
 const buildTag = "meshsim_host"
 
-var verbs = []string{"run", "test", "build", "vet", "env"}
+var verbs = []string{"run", "test", "build", "install", "vet", "env"}
 
 // valueFlags are the go command's build flags whose value may be a separate argument.
 var valueFlags = strings.Fields(`C asmflags buildmode compiler covermode coverpkg exec gccgoflags
@@ -27,6 +27,8 @@ type commandLine struct {
 	tags *string  // the value of -tags; nil if the flag is absent
 	asm  []string // the -asmflags with their values
 	rest []string // all other arguments
+
+	operands []string // the end of rest, after the flags
 }
 
 func parseArgs(args []string) (commandLine, error) {
@@ -65,7 +67,7 @@ func parseArgs(args []string) (commandLine, error) {
 		}
 		args = args[n:]
 	}
-	line.rest = append(line.rest, args...)
+	line.rest, line.operands = append(line.rest, args...), args
 	return line, nil
 }
 
@@ -112,6 +114,10 @@ func (line commandLine) withOverlay(index string) []string {
 }
 
 func (line commandLine) overlayFlags(index string) []string {
+	return []string{"-overlay=" + index, assemblerFlag, line.tagsFlag()}
+}
+
+func (line commandLine) tagsFlag() string {
 	var tags []string
 	if line.tags != nil { // separated by commas or, in the old syntax, by spaces
 		tags = strings.FieldsFunc(*line.tags, func(r rune) bool { return strings.ContainsRune(`, '"`, r) })
@@ -119,5 +125,5 @@ func (line commandLine) overlayFlags(index string) []string {
 	if !slices.Contains(tags, buildTag) {
 		tags = append(tags, buildTag)
 	}
-	return []string{"-overlay=" + index, assemblerFlag, "-tags=" + strings.Join(tags, ",")}
+	return "-tags=" + strings.Join(tags, ",")
 }

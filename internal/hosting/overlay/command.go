@@ -13,7 +13,7 @@ import (
 )
 
 // Run runs the go command with the overlay, on the standard streams of this process, and
-// returns its exit status. args begins with run, test, build or vet. With env, it prints the settings
+// returns its exit status. args begins with run, test, build, install or vet. With env, it prints the settings
 // with which a plain go command does the same.
 func Run(args []string) (status int, err error) {
 	line, err := parseArgs(args)
@@ -36,15 +36,18 @@ func Run(args []string) (status int, err error) {
 	if err != nil {
 		return 0, err
 	}
+	if line.verb == "install" {
+		warnOfReplacements(os.Stderr, cmd, len(line.operands))
+	}
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
 	return runForwardingSignals(cmd)
 }
 
 // goEnv describes the toolchain that the go command selects.
-type goEnv struct{ GOVERSION, GOROOT, GOMODCACHE, GOFLAGS string }
+type goEnv struct{ GOVERSION, GOROOT, GOMODCACHE, GOFLAGS, GOOS, GOARCH string }
 
 func readGoEnv(dir string) (env goEnv, err error) {
-	cmd := exec.Command("go", "env", "-json", "GOVERSION", "GOROOT", "GOMODCACHE", "GOFLAGS")
+	cmd := exec.Command("go", "env", "-json", "GOVERSION", "GOROOT", "GOMODCACHE", "GOFLAGS", "GOOS", "GOARCH")
 	cmd.Dir = dir // go.mod may select another toolchain
 	out, err := cmd.Output()
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
@@ -61,7 +64,7 @@ func command(line commandLine, env goEnv, cache string) (*exec.Cmd, error) {
 	if err := line.inherit(env.GOFLAGS); err != nil {
 		return nil, err
 	}
-	s, err := prepare(env, cache)
+	s, err := prepare(env, cache, line.buildsCommands(env))
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +81,7 @@ type setup struct {
 }
 
 // prepare stores the overlay for a toolchain in cache.
-func prepare(env goEnv, cache string) (s setup, err error) {
+func prepare(env goEnv, cache string, withGuest bool) (s setup, err error) {
 	p, err := patchFor(env.GOVERSION)
 	if err != nil {
 		return s, err
@@ -86,6 +89,11 @@ func prepare(env goEnv, cache string) (s setup, err error) {
 	files, err := p.apply(os.DirFS(filepath.Join(env.GOROOT, "src")))
 	if err != nil {
 		return s, fmt.Errorf("the overlay does not fit the sources of %s in %s: %v", env.GOVERSION, env.GOROOT, err)
+	}
+	if withGuest {
+		if err := addGuest(files, env.GOROOT); err != nil {
+			return s, err
+		}
 	}
 	s.program = "go"
 	root := env.GOROOT

@@ -5,6 +5,8 @@
 // applied to copies of the installed sources, which are kept in the user's cache directory
 // and passed to the go command with -overlay. The installed Go does not change.
 //
+// For a command, the overlay also copies package host/internal/guest and its imports into the standard library.
+//
 // To support another minor version, add a table like the one in go127.go to patches, and run
 // ".ci/hosts nightly" with that version. TestNewestPatchFits names the edits that need work.
 // Each edit states how often its text occurs, so a change to that text in a Go release is an

@@ -37,8 +37,8 @@ func TestArguments(t *testing.T) {
 		{"build -tags=c", "-tags=a", "build " + added + "c,meshsim_host"},
 		{"build -tags=", "-tags=a", "build " + added + "meshsim_host"},
 
-		{"", "", "the go command's subcommand is missing; allowed: run test build vet env"},
-		{"install .", "", `go "install" can't be run with the overlay; allowed: run test build vet env`},
+		{"", "", "the go command's subcommand is missing; allowed: run test build install vet env"},
+		{"get .", "", `go "get" can't be run with the overlay; allowed: run test build install vet env`},
 		{"build -tags", "", "-tags needs a value"},
 		{"build -o out -overlay x", "", errSecondOverlay.Error()},
 		{"test . --overlay=x", "", errSecondOverlay.Error()},

@@ -18,7 +18,7 @@ func printEnv(w io.Writer, args []string, env goEnv, cache string) error {
 	if err := line.inherit(env.GOFLAGS); err != nil {
 		return err
 	}
-	s, err := prepare(env, cache)
+	s, err := prepare(env, cache, false)
 	if err != nil {
 		return err
 	}
