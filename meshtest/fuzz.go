@@ -8,18 +8,21 @@ import (
 	"testing"
 	"time"
 
+	"meshsim/internal/cmdspec"
 	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
 )
 
 // Fuzz runs a scenario file with consecutive seeds, starting at its own, as `meshsim fuzz` does.
 // If the file has a [fuzz] table, even an empty one, each seed also gets generated faults. The
-// options may set only Processes and Go code: hosts, nodes, protocols, policies and checks.
+// options may set only Processes, Exec and Go code: hosts, nodes, protocols, policies and checks.
 //
 // Fuzz stops at the first failure. It shrinks and explains it, and writes it to the folder
 // testdata/NAME OF THE TEST. Shrinking keeps all nodes, so quorums don't change. To repeat
-// the failure, pass that file and 1 run. Like Check, Fuzz first runs the kept failures in that folder.
+// the failure, pass that file and 1 run; nodes with the key command also need Exec.Allow and Exec.Dir.
+// Like Check, Fuzz first runs the kept failures in that folder.
 //
 // Options.Processes says where hosts run. A separate process runs only this test, up to this call, so the test must
 // not depend on earlier tests or subtests; see docs/hosts.md.
@@ -79,11 +82,11 @@ func newCampaign(file string, runs int, o scenarios.Options) (*campaign.Campaign
 		return nil, fmt.Errorf("runs is %d; allowed: at least 1", runs)
 	}
 	for field, value := range reflect.ValueOf(o.With(scenarios.Code{})).Fields() {
-		if !value.IsZero() && field.Name != "Processes" {
+		if !value.IsZero() && field.Name != "Processes" && field.Name != "Exec" {
 			return nil, fmt.Errorf("the field Options.%s would have no effect; allowed: the options that set Go code", field.Name)
 		}
 	}
-	s, err := scenarios.Load(nil, file, scenarios.WithNodes(o))
+	s, err := scenarios.Load(nil, file, scenarios.WithNodes(o), scenarios.WithExec(o.Exec.Allow, o.Exec.Dir))
 	if err != nil {
 		return nil, err
 	}
@@ -114,7 +117,8 @@ func reportFailures(c *campaign.Campaign, r *campaign.Report, o scenarios.Option
 	writeCause(&text, f.Repair)
 	fmt.Fprint(&text, termtext.Sprintf("%s\n", strings.TrimSuffix("wrote "+f.File+". "+f.Recovery, ". ")))
 	text.WriteString(detail)
-	shrunk, err := scenarios.Load(nil, f.File, scenarios.WithNodes(o))
+	startsCommands := cmdspec.Any((*schema.Scenario)(c.Scenario)) // they have no recorded responses
+	shrunk, err := scenarios.Load(nil, f.File, scenarios.WithNodes(o), scenarios.WithExec(startsCommands, c.Scenario.ExecDir()))
 	if err != nil {
 		return text.String() + "can't explain the failure: " + err.Error()
 	}

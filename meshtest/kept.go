@@ -46,7 +46,7 @@ func (c *check) runKept(t rapid.TB, code scenarios.Options) {
 
 // keptProblem says why a kept failure does not pass, or returns "".
 func (c *check) keptProblem(path string, code scenarios.Options) string {
-	s, err := scenarios.Load(nil, path, scenarios.WithNodes(code))
+	s, err := scenarios.Load(nil, path, scenarios.WithNodes(code), scenarios.WithExec(code.Exec.Allow, code.Exec.Dir))
 	if err != nil {
 		return "can't be read: " + err.Error()
 	}

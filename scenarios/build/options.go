@@ -69,9 +69,9 @@ type Options struct {
 	// Answers plays what the programs of nodes answered in another run, so that none
 	// starts; see program.Recording.
 	Answers func() program.Playback
-	// TraceExec says whether and where package rerun may start the binaries of a trace whose nodes have the
-	// key command. For other files, use scenarios.WithExec.
-	TraceExec schema.ExecRules
+	// Exec says whether and where package rerun may start the binaries of a trace whose nodes have the
+	// key command, and meshtest those of the files that it reads. Run ignores it; see scenarios.WithExec.
+	Exec schema.ExecRules
 	// WithoutFaults runs the scenario without its faults.
 	WithoutFaults bool
 	// SecondCore lets another goroutine compute digest, metrics and invariants and write the

@@ -34,10 +34,12 @@ func OfScenario(s *scenarios.Scenario, o scenarios.Options) (*RecordedRun, error
 	if err != nil {
 		return nil, err
 	}
+	var notes []string
 	if s.Record != nil {
+		notes = changedBinaries(s, s.Record.Programs)
 		o.FailFast = s.Record.FailFast
 	}
-	return &RecordedRun{Scenario: s, Names: m.IDs(), options: o}, nil
+	return &RecordedRun{Scenario: s, Names: m.IDs(), Notes: notes, options: o}, nil
 }
 
 // OfTrace returns the run that a trace records. open is called again whenever a trace
@@ -63,7 +65,7 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 			return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
 		}
 	}
-	s, err := scenarios.FromTrace(header)
+	s, err := ScenarioOf(header, o)
 	if hasChangedNetwork(header, s, err) {
 		note := errChangedNetwork.Error() + "; this output is based on the trace alone"
 		return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
@@ -79,6 +81,7 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 		return nil, err
 	}
 	p.checkpoints, p.open, p.header = r.Checkpoints(), open, header
+	p.Notes = changedBinaries(s, header.Programs)
 	p.noteDamage(r)
 	if end, whole := r.End(); whole && end.Interrupted {
 		p.Notes = append(p.Notes, "the recorded run was interrupted; this output covers the complete run")

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"strings"
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
@@ -39,14 +38,15 @@ func Trace(r *trace.Reader, o scenarios.Options) (*Replayed, error) {
 // repeatTrace compares a trace, of any engine, with a run of its scenario.
 func repeatTrace(r *trace.Reader, o scenarios.Options) (*Replayed, coverage, error) {
 	header := r.Header()
-	s, err := scenarios.FromTrace(header)
+	s, err := ScenarioOf(header, o)
 	if hasChangedNetwork(header, s, err) {
 		return nil, 0, errChangedNetwork
 	}
 	if err != nil {
 		return nil, 0, err
 	}
-	return compare(r, s, o)
+	out, covered, err := compare(r, s, o)
+	return out.withNotes(changedBinaries(s, header.Programs)...), covered, err
 }
 
 // blameCode says that a difference may come from Go code that was changed after the run,
@@ -55,7 +55,7 @@ func repeatTrace(r *trace.Reader, o scenarios.Options) (*Replayed, coverage, err
 func (r *Replayed) blameCode(recorded, now string) *Replayed {
 	if r != nil && !r.Same && recorded != "" {
 		why := fmt.Sprintf("the nodes run Go code (%s), which may have changed since; use meshsim check to test whether the runs are deterministic", recorded)
-		r.Note = strings.TrimPrefix(r.Note+"; "+cmp.Or(build.RuntimeChange(recorded, now), why), "; ")
+		return r.withNotes(cmp.Or(build.RuntimeChange(recorded, now), why))
 	}
 	return r
 }
@@ -176,7 +176,8 @@ func Record(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error) {
 	}
 	switch engine := s.Record.Engine; {
 	case engine == scenarios.Engine:
-		return compareRecord(s, o)
+		out, err := compareRecord(s, o)
+		return out.withNotes(changedBinaries(s, s.Record.Programs)...), err
 	case !isOlder(engine):
 		return nil, EngineError{engine}
 	case s.Record.Digest == "":

@@ -21,7 +21,7 @@ func StateBefore(h trace.Header, event string) (*Before, error) {
 
 // StateBeforeWith runs the scenario of a trace up to one of its events, given as in a
 // Difference, and returns the state of the nodes concerned. It returns nil for no
-// event, or one that concerns no node. Of the options, only Answers is used.
+// event, or one that concerns no node. Of the options, only Answers and Exec are used.
 func StateBeforeWith(o scenarios.Options, h trace.Header, event string) (*Before, error) {
 	var of struct {
 		Seq        uint64
@@ -36,7 +36,7 @@ func StateBeforeWith(o scenarios.Options, h trace.Header, event string) (*Before
 	if h.Engine != scenarios.Engine {
 		return nil, EngineError{h.Engine}
 	}
-	s, err := scenarios.FromTrace(h)
+	s, err := ScenarioOf(h, o)
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"meshsim/internal/cmdspec"
 	"meshsim/internal/output/outfile"
 	"meshsim/internal/results/failure"
 	"meshsim/scenarios/build"
@@ -31,6 +32,11 @@ func SaveFailure(s *schema.Scenario, folder string, r *Result) (path string, err
 	if r.answers != nil && whole.Record.Answers == "" {
 		whole.Comment[1] = "The programs' responses are too large for this file. Replay it with --allow-exec, or record a trace."
 	}
+	flags := ""
+	if cmdspec.Any(s) {
+		whole.Comment[1] = "Replaying this file needs the binaries in [record.programs]. If they are in another folder, add --exec-dir:"
+		flags = " --allow-exec"
+	}
 	if r.Code != "" {
 		whole.Comment[1] = "The nodes run custom Go code, so only a program that includes that code can replay this run (scenarios.WithNodes):"
 		whole.Comment = append(whole.Comment, r.Code)
@@ -38,7 +44,7 @@ func SaveFailure(s *schema.Scenario, folder string, r *Result) (path string, err
 	comment := whole.Comment
 	text := func(path string) []byte {
 		if r.Code == "" {
-			whole.Comment = append(comment, "meshsim replay "+filepath.Base(path))
+			whole.Comment = append(comment, "meshsim replay "+filepath.Base(path)+flags)
 		}
 		return whole.TOML()
 	}

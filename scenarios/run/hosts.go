@@ -7,7 +7,7 @@ const HostInvariant = "host_programs"
 
 // fillHosts adds the outcome of the host programs to the result.
 func (r *execution) fillHosts(res *Result) {
-	if r.Options.Hosts == nil {
+	if r.Options.Hosts == nil && r.commands == nil {
 		return
 	}
 	res.HostBytes = r.world.Metrics().ControlBytesOf(r.HostTypes())
@@ -25,6 +25,9 @@ func (r *execution) fillHosts(res *Result) {
 		}
 	}
 	res.Invariants = append(res.Invariants, invariant)
+	if res.ReachedEnd {
+		res.Invariants = append(res.Invariants, r.commands.checkClients()...)
+	}
 	res.MachineDependent = r.HostOverran()
 	if r.Options.HashFiles && (res.ReachedEnd || res.HostFailure != nil) { // otherwise the hosts' process may be ahead
 		res.FileHashes = r.HostFileHashes()

@@ -3,6 +3,7 @@ package run
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -43,7 +44,7 @@ func World(s *schema.Scenario, o build.Options) (*world.World, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.Programs != nil || r.Options.Hosts != nil {
+	if r.Programs != nil || build.HasHosts(r.Scenario) {
 		r.Close()
 		return nil, errors.New("a scenario with programs has no world outside Run, which starts and stops the programs; use Run")
 	}
@@ -59,6 +60,7 @@ type execution struct {
 	harms    *trace.AttackImpacts // nil: all nodes are honest
 	writer   *trace.Writer
 	answers  *program.Recording // nil: no node is a program
+	commands *commands          // nil if no node has one
 	failures []expect.Failure
 	notes    []string // what the scenario asks of custom nodes in vain
 	stopped  bool
@@ -89,6 +91,9 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 		return nil, err
 	}
 	r := &execution{Builder: b}
+	if r.commands, err = prepareCommands(b); err != nil {
+		return nil, err
+	}
 	config, err := b.Config()
 	if err != nil {
 		return nil, err
@@ -245,6 +250,9 @@ func (r *execution) run() (result *Result, err error) {
 		result.Formulas = r.formulas.End(r.world.Now())
 	}
 	r.fill(result)
+	if err := r.commands.err(); err != nil {
+		return nil, err
+	}
 	if err := r.FinishHosts(result.ReachedEnd, result.Invariants); err != nil {
 		return nil, err
 	}
@@ -336,6 +344,7 @@ func (r *execution) fill(res *Result) {
 	res.Interrupted = r.stopped && res.Program == ""
 	res.Failures, res.failFast = r.failures, r.Options.FailFast
 	r.fillHosts(res)
+	r.suggestCommand(res)
 	res.setVerdict()
 	if res.OK {
 		res.warn("undelivered", r.deliveryWarnings(&res.Metrics.Traffic)...)
@@ -351,7 +360,13 @@ func (r *execution) inputsLost() bool {
 func (r *execution) reports() map[string]map[string]float64 {
 	all := r.Programs.Reports()
 	for id, n := range r.Mesh.Nodes {
-		if own := r.world.Reports(sim.NodeID(id)); own != nil {
+		own := r.world.Reports(sim.NodeID(id))
+		if live := r.commands.liveReports(sim.NodeID(id)); own == nil {
+			own = live
+		} else {
+			maps.Copy(own, live)
+		}
+		if own != nil {
 			if all == nil {
 				all = map[string]map[string]float64{}
 			}

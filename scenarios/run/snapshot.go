@@ -40,6 +40,9 @@ func runUntil(s *schema.Scenario, t schema.Duration, o build.Options, look func(
 			return ErrInterrupted
 		}
 	}
+	if err := r.commands.err(); err != nil {
+		return err
+	}
 	return look(r)
 }
 

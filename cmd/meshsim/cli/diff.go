@@ -13,7 +13,7 @@ import (
 )
 
 func (a *app) diffCommand() *cobra.Command {
-	return &cobra.Command{
+	cmd := &cobra.Command{
 		Use:   "diff TRACE TRACE",
 		Short: "Find the first event that differs between two traces",
 		Long: `Print the first event that differs between two traces, the chain of events that
@@ -30,6 +30,9 @@ Exit status: 0 same, 1 different, 2 a trace has no events.`,
 		Args:    argCount(2, 2),
 		RunE:    func(_ *cobra.Command, args []string) error { return a.diff(args[0], args[1]) },
 	}
+	a.registerExplicitExec(cmd)
+	cmd.Flag("allow-exec").Usage = "allow the traces to start the binaries that their key command names"
+	return cmd
 }
 
 func (a *app) diff(pathA, pathB string) error {
@@ -59,7 +62,7 @@ func (a *app) diff(pathA, pathB string) error {
 		return err
 	}
 	p := a.printer()
-	if a.code.Hosts != nil && pathA != "-" && pathB != "-" {
+	if (a.code.Hosts != nil || a.exec.allow) && pathA != "-" && pathB != "-" {
 		packet, err := a.firstDifferentPacket(pathA, pathB)
 		if packet.Print(&p.Printer); err != nil {
 			p.Line("  the bytes of the hosts' packets are unknown: %v", err)
@@ -83,7 +86,7 @@ func (a *app) firstDifferentPacket(pathA, pathB string) (*packets.Difference, er
 		defer t.Close()
 		readers = append(readers, t.Reader)
 	}
-	return packets.CompareTraces(readers[0], readers[1], scenarios.Options{}.With(a.code.Code()))
+	return packets.CompareTraces(readers[0], readers[1], a.repeating(readers[0].Header().Code, scenarios.Options{}))
 }
 
 // stateBefore returns the state of the nodes of an event, just before it. The run needs

@@ -6,8 +6,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/cmdspec"
 	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // execFlags say whether and where the programs of nodes may be started.
@@ -61,6 +63,9 @@ func execFor(s *scenarios.Scenario, file string) string {
 	}
 	return " --allow-exec"
 }
+
+// hasCommands reports whether a scenario, which may be nil, has nodes that every rerun must start.
+func hasCommands(s *scenarios.Scenario) bool { return s != nil && cmdspec.Any((*schema.Scenario)(s)) }
 
 // printProgram prints what the program of a node writes to stderr.
 func (a *app) printProgram() func(node, line string) {

@@ -56,8 +56,9 @@ func (a *app) exportSource(name string) (*exportSource, error) {
 		return nil, withFile(shown, err)
 	}
 	s := &exportSource{name: shown, header: r.Header(), recorded: r, text: rerun.NewEnvelopeText(r.Header()), close: func() { f.Close() }}
-	if recorded, err := scenarios.FromTrace(s.header); err == nil {
-		s.scenario = recorded.WithNodes(a.repeating(s.header.Code, scenarios.Options{}))
+	o := a.repeating(s.header.Code, scenarios.Options{})
+	if recorded, err := rerun.ScenarioOf(s.header, o); err == nil {
+		s.scenario = recorded.WithNodes(o)
 	}
 	s.play = func(w *export.Writer, done func(float64), stop func() bool) error {
 		defer a.traceWarnings(shown, r)
@@ -72,7 +73,7 @@ func (a *app) exportSource(name string) (*exportSource, error) {
 
 // repeatable reports whether a rerun is sure to yield the events of the trace.
 func (s *exportSource) repeatable() bool {
-	return s.header.Engine == scenarios.Engine && s.header.Code == "" && s.header.Complete()
+	return s.header.Engine == scenarios.Engine && s.header.Code == "" && s.header.Complete() && !hasCommands(s.scenario)
 }
 
 // repeat makes a trace be exported from its run, which happens again, since the trace

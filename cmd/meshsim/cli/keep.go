@@ -122,7 +122,7 @@ func regressionTest(s *scenarios.Scenario, folder string) (*scenarios.Scenario, 
 	}
 	raw := (*schema.Scenario)(test)
 	raw.Origin().Exec.Dir = folder
-	if build.HasPrograms(raw) {
+	if build.HasPrograms(raw) || hasCommands(test) {
 		if err := build.CheckExec(raw); err != nil {
 			return nil, fmt.Errorf("a kept test starts its programs in its own folder (--out): %w", err)
 		}

@@ -86,6 +86,7 @@ func asRecorded(s *scenarios.Scenario) *scenarios.Scenario {
 
 // repeating returns options for the run of a trace, whose header has this field code.
 func (a *app) repeating(code string, o scenarios.Options) scenarios.Options {
+	o.Exec.Allow, o.Exec.Dir = a.exec.allow, a.exec.dir
 	if code != "" {
 		return o.With(a.code.Code())
 	}

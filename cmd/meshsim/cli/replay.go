@@ -22,7 +22,7 @@ func (a *app) replayCommand() *cobra.Command {
 		Short: "Repeat a recorded run and check that it is identical",
 		Long: `Repeat the run recorded in a trace or failure file (.fail.toml), and print "same" or the
 first event that differs. FILE includes the scenario and its data files, so no other
-file is needed.
+file is needed. Only nodes with the key command need their binaries, and --allow-exec.
 
 Checkpoints and the end line are compared too, so even a filtered trace shows whether
 the run is the same. A truncated trace is compared up to its last event, with a warning.
@@ -54,15 +54,12 @@ func (a *app) replay(path string) error {
 	defer done()
 	var out *rerun.Replayed
 	in := bufio.NewReader(f)
-	switch {
-	case looksLikeTOML(in):
+	if looksLikeTOML(in) {
 		out, err = a.replayRecord(in, name, o)
-	case a.exec.allow: // "same" would wrongly suggest that the programs were checked
-		err = errors.New("a trace is replayed without starting its programs; use --allow-exec with a failure file")
-	default:
+	} else {
 		var r *trace.Reader
 		if r, err = trace.NewReader(in); err == nil {
-			out, err = rerun.Trace(r, a.repeating(r.Header().Code, o))
+			out, err = a.replayTrace(r, o)
 			done()
 			a.traceWarnings(name, r)
 		}
@@ -72,6 +69,16 @@ func (a *app) replay(path string) error {
 		return withFile(name, err)
 	}
 	return a.comparison(out, exitNotDeterministic)
+}
+
+func (a *app) replayTrace(r *trace.Reader, o scenarios.Options) (*rerun.Replayed, error) {
+	if a.exec.allow {
+		s, err := scenarios.FromTrace(r.Header())
+		if err == nil && !hasCommands(s) { // "same" would wrongly suggest that the programs were checked
+			return nil, errors.New("a trace is replayed without starting its programs; use --allow-exec with a failure file")
+		}
+	}
+	return rerun.Trace(r, a.repeating(r.Header().Code, o))
 }
 
 func (a *app) replayRecord(in io.Reader, name string, o scenarios.Options) (*rerun.Replayed, error) {

@@ -209,7 +209,7 @@ func (a *app) nextCommands(run *runRequest, r *scenarios.Result, left string) []
 	var all []string
 	for _, verb := range []string{"explain", "shrink", "keep"} {
 		switch {
-		case left != "" && verb != "explain":
+		case left != "" && (verb != "explain" || hasCommands(run.scenario)):
 			all = append(all, a.program+" "+verb+" "+shellQuote(left)+execFor(run.scenario, left))
 		case left != "":
 			all = append(all, a.program+" "+verb+" "+shellQuote(left))

@@ -8,6 +8,8 @@ import (
 	"io"
 
 	"meshsim/clock"
+	"meshsim/host"
+	"meshsim/internal/cmdspec"
 	"meshsim/internal/hosting/hostrun"
 	"meshsim/internal/hosting/isolate"
 	"meshsim/mesh"
@@ -39,6 +41,9 @@ type Difference struct {
 // newCapture returns a function that converts the envelopes of a run to IP packets, as described by
 // host.Programs. It returns nil if the scenario has no hosts, or this binary can't run them.
 func newCapture(s *scenarios.Scenario) func(*mesh.Envelope) []byte {
+	if cmdspec.Any((*schema.Scenario)(s)) && s.CheckCode() == nil {
+		return host.Programs{}.NewCapture()
+	}
 	hosts, ok := s.Code().Hosts.(hostrun.Capturer)
 	if !ok || !build.HasHosts((*schema.Scenario)(s)) {
 		return nil
@@ -78,7 +83,7 @@ func ofRun(s *scenarios.Scenario, o scenarios.Options) ([]Packet, *scenarios.Res
 // ofTrace is ofRun for the run of a trace, which has only hashes of the packets. It
 // returns nil if newCapture does, and an error if a rerun differs from the trace.
 func ofTrace(r *trace.Reader, o scenarios.Options) ([]Packet, error) {
-	s, err := scenarios.FromTrace(r.Header())
+	s, err := rerun.ScenarioOf(r.Header(), o)
 	if err != nil {
 		return nil, err
 	}

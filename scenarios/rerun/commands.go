@@ -1,0 +1,45 @@
+package rerun
+
+import (
+	"strings"
+
+	"meshsim/internal/cmdspec"
+	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+	"meshsim/trace"
+)
+
+// ScenarioOf returns the scenario of a trace, with Options.Exec applied if it has commands. Unlike other
+// programs, they have no recorded responses, so a rerun must start them.
+func ScenarioOf(h trace.Header, o scenarios.Options) (*scenarios.Scenario, error) {
+	s, err := scenarios.FromTrace(h)
+	if raw := (*schema.Scenario)(s); err == nil && cmdspec.Any(raw) {
+		rules := &raw.Origin().Exec
+		rules.Allow, rules.Dir = o.Exec.Allow, o.Exec.Dir
+	}
+	return s, err
+}
+
+// changedBinaries returns a note for each binary of a scenario with commands whose hash is not the recorded one.
+func changedBinaries(s *scenarios.Scenario, recorded map[string]string) (notes []string) {
+	raw := (*schema.Scenario)(s)
+	if !cmdspec.Any(raw) {
+		return nil
+	}
+	now := build.ProgramFiles(raw)
+	for _, name := range schema.SortedKeys(recorded) {
+		if sum, used := now[name]; used && sum != recorded[name] {
+			notes = append(notes, name+" has changed since this run was recorded")
+		}
+	}
+	return notes
+}
+
+// withNotes adds notes to a result, which may be nil.
+func (r *Replayed) withNotes(notes ...string) *Replayed {
+	if r != nil && len(notes) > 0 {
+		r.Note = strings.TrimPrefix(r.Note+"; "+strings.Join(notes, "; "), "; ")
+	}
+	return r
+}

@@ -1,0 +1,100 @@
+package run
+
+import (
+	"cmp"
+	"fmt"
+
+	"meshsim/internal/cmdspec"
+	"meshsim/internal/hosting/command"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// clientInvariant is vacuous unless each client has succeeded at least once. Only runs with clients have it.
+const clientInvariant = "clients_succeed"
+
+// commands holds the nodes of a run that have the key command. It is nil if there are none.
+type commands struct {
+	builder *build.Builder
+	specOf  func(id string) *cmdspec.Spec
+	scope   cmdspec.Scope
+	hosts   []*command.Host // by node; nil if it has no command
+	problem error           // the first error in preparing a start
+}
+
+// prepareCommands checks all binaries, and tells the builder how to start them.
+func prepareCommands(b *build.Builder) (*commands, error) {
+	s := b.Scenario
+	if !cmdspec.Any(s) {
+		return nil, nil
+	}
+	if err := checkBinaries(s); err != nil {
+		return nil, err
+	}
+	ids := b.Mesh.IDs()
+	c := &commands{builder: b, specOf: cmdspec.Index(s), scope: cmdspec.NewScope(s, ids, addressOf)}
+	c.hosts = make([]*command.Host, len(ids))
+	b.NewCommand = c.newHost
+	return c, nil
+}
+
+func (c *commands) newHost(env world.NodeEnv, run build.HostRun) build.Host {
+	c.hosts[env.Self] = command.New(c.config(env.Self), env, run)
+	return c.hosts[env.Self]
+}
+
+// liveReports returns the reports of a node's command, which the world doesn't have.
+func (c *commands) liveReports(node sim.NodeID) map[string]float64 {
+	if c == nil || node == sim.NoNode || c.hosts[node] == nil {
+		return nil
+	}
+	return c.hosts[node].LiveReports()
+}
+
+// err returns a problem of the real machine that makes the run meaningless, such as a process that could not start.
+func (c *commands) err() error {
+	if c == nil {
+		return nil
+	}
+	err := c.problem
+	for _, h := range c.hosts {
+		if h != nil && err == nil {
+			err = h.Err()
+		}
+	}
+	return err
+}
+
+func (c *commands) noteError(scope cmdspec.Scope, err error) {
+	if err != nil && c.problem == nil {
+		c.problem = fmt.Errorf("the command of node %s: %w", scope.IDs[scope.Self], err)
+	}
+}
+
+// checkClients returns the result of clientInvariant, if the run has clients.
+func (c *commands) checkClients() []trace.Invariant {
+	if c == nil {
+		return nil
+	}
+	result := trace.Invariant{Name: clientInvariant, Verdict: Passed}
+	for node, id := range c.scope.IDs {
+		if !c.specOf(id).IsClient() {
+			continue
+		}
+		result.Evaluations++
+		why := "never ran"
+		if h := c.hosts[node]; h != nil {
+			why = h.Unexercised()
+		}
+		if why != "" {
+			result.Verdict, result.Unexercised = Vacuous, true
+			result.Detail = cmp.Or(result.Detail, "the client "+id+" "+why)
+		}
+	}
+	if result.Evaluations == 0 {
+		return nil
+	}
+	return []trace.Invariant{result}
+}
