@@ -186,6 +186,19 @@ jobs:
           go-version-file: examples/hosts/go.mod
           cache-dependency-path: examples/hosts/go.sum
       - run: bash .ci/bugs
+  daemons: # every night: serf, etcd and NATS run as commands, with their own clients
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version-file: examples/hosts/go.mod
+          cache-dependency-path: examples/hosts/go.sum
+      - run: bash .ci/daemons
   scaling: # every night: the cost of an event doesn't grow with the job
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
