@@ -72,6 +72,9 @@ func (b ban) forbids(from, to string) bool {
 
 // layerOf returns the index of a package's layer, or -1 if it has none.
 func layerOf(dir string) int {
+	if dir == "." || dir == module { // the root package only embeds files for the overlay
+		dir = "internal/hosting/overlay"
+	}
 	for ; dir != "."; dir = path.Dir(dir) {
 		for i, layer := range layers {
 			if slices.Contains(layer.folders, dir) {

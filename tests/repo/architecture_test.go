@@ -135,9 +135,9 @@ func (s *source) imports() []problem {
 var environmentFuncs = []string{"Environ", "ExpandEnv", "Getenv", "LookupEnv"}
 
 // environment checks that the environment is read only by commands, and by files that are
-// built only with planted bugs. Package isolate reads a variable that it has set itself.
+// built only with planted bugs. Packages isolate and guest read a variable that the simulator has set.
 func (s *source) environment() []problem {
-	if s.path == "internal/hosting/isolate/protocol.go" {
+	if s.path == "internal/hosting/isolate/protocol.go" || s.path == "host/internal/guest/serve.go" {
 		return nil
 	}
 	if s.file.Name.Name == "main" || strings.HasPrefix(s.path, "cmd/") || bytes.HasPrefix(s.text, []byte("//go:build planted\n")) {
