@@ -84,6 +84,9 @@ func (c *Crash) frames(yield func(function, place string) bool) {
 	lines := strings.Split(stack, "\n")
 	for i := 2; i+1 < len(lines); i += 2 { // a line for the function, one for the place
 		name := lines[i][:max(0, strings.LastIndex(lines[i], "("))]
+		if copied, ok := strings.CutPrefix(name, "internal/meshsim/"); ok { // into a command's standard library
+			name = "meshsim/" + copied
+		}
 		place, _, _ := strings.Cut(strings.TrimSpace(lines[i+1]), " +0x")
 		if !strings.HasPrefix(name, "runtime.") && !yield(name, place) {
 			return
