@@ -22,7 +22,10 @@ var heapAddress = regexp.MustCompile(`\b0x[0-9a-f]{9,12}\b`)
 
 // StableText makes a program's text fit for the log: it masks pointers, and cuts the text at MaxLogBytes.
 func StableText(s string) string {
-	return human.ClipBytes(heapAddress.ReplaceAllLiteralString(s, "0x…"), MaxLogBytes)
+	if strings.Contains(s, "0x") { // far cheaper than the pattern
+		s = heapAddress.ReplaceAllLiteralString(s, "0x…")
+	}
+	return human.ClipBytes(s, MaxLogBytes)
 }
 
 // Recorded returns the events and reports that write produces. It panics if they have an invalid value.
