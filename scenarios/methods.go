@@ -34,7 +34,7 @@ func (s *Scenario) Code() build.Code { return build.CodeOf(in(s)) }
 func (s *Scenario) Programs() ([]string, error) { return build.Programs(in(s)) }
 
 // CheckExec returns an error if the scenario needs programs that it may not start.
-func (s *Scenario) CheckExec() error { return build.CheckExec(in(s)) }
+func (s *Scenario) CheckExec() error { return run.CheckExec(in(s)) }
 
 // CheckCode returns an error if the scenario records a run whose nodes ran Go code, and
 // WithNodes gave it none.

@@ -13,9 +13,9 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// checkBinaries returns an error unless all commands of a scenario may start, including those of upgrades.
-func checkBinaries(s *schema.Scenario) error {
-	if err := command.Supported(); err != nil {
+// CheckExec is build.CheckExec, and also checks the binaries of all commands, including those of upgrades.
+func CheckExec(s *schema.Scenario) error {
+	if err := command.Supported(); err != nil && cmdspec.Any(s) {
 		return err
 	}
 	if err := build.CheckExec(s); err != nil {

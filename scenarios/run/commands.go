@@ -30,7 +30,7 @@ func prepareCommands(b *build.Builder) (*commands, error) {
 	if !cmdspec.Any(s) {
 		return nil, nil
 	}
-	if err := checkBinaries(s); err != nil {
+	if err := CheckExec(s); err != nil {
 		return nil, err
 	}
 	ids := b.Mesh.IDs()
