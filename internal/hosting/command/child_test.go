@@ -25,7 +25,8 @@ func TestMain(m *testing.M) {
 
 func bootAs(role string, args ...string) wire.Input {
 	args = append([]string{"child", role}, args...)
-	return wire.Input{Kind: wire.Boot, Program: &wire.Program{Path: "/proc/self/exe", Args: args, Env: []string{"K=v"}}}
+	env := []string{"K=v", "GOGC=50", "GOMAXPROCS=2", "LD_PRELOAD=none.so", wire.Variable + "=9"}
+	return wire.Input{Kind: wire.Boot, Program: &wire.Program{Path: "/proc/self/exe", Args: args, Env: env}}
 }
 
 // actAsChild handles one input, and then ignores even the end of its pipe.
@@ -56,7 +57,7 @@ func TestChild(t *testing.T) {
 		hangs     bool
 		text, err string
 	}{
-		"no shell": {in: bootAs("echo", "$K;*"), text: fmt.Sprint([]string{"$K;*"}, wire.Environ([]string{"K=v"}))},
+		"no shell": {in: bootAs("echo", "$K;*"), text: "[$K;*] [MESHSIM_GUEST=3 GOMAXPROCS=1 GOGC=50]"},
 		"fatal":    {in: bootAs("fatal"), text: "died: fatal error: sync: unlock of unlocked mutex"},
 		"noisy":    {in: bootAs("noisy"), err: `exit status 7: "xxx`},
 		"killed":   {in: bootAs("killed"), err: "signal: killed"},

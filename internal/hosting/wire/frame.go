@@ -6,6 +6,7 @@ import (
 	"io"
 	"reflect"
 	"slices"
+	"strings"
 )
 
 // A command reads each Input from one descriptor, and writes a slice of Actions to the other. It exits at the end of its input.
@@ -22,8 +23,18 @@ func Environ(env []string) []string { return EnvironFrom(InputDescriptor, env) }
 
 // EnvironFrom is Environ with another value of Variable. Goroutines take turns, so more threads would only cost time.
 func EnvironFrom(descriptor int, env []string) []string {
-	return slices.Concat([]string{fmt.Sprint(Variable, "=", descriptor), "GOMAXPROCS=1"}, env)
+	all := []string{fmt.Sprint(Variable, "=", descriptor), "GOMAXPROCS=1"}
+	for _, variable := range env {
+		if name, _, _ := strings.Cut(variable, "="); slices.Contains(runtimeVariables, name) {
+			all = append(all, variable)
+		}
+	}
+	return all
 }
+
+// runtimeVariables are read before the guest sets the program's environment. No others may reach the real process:
+// LD_PRELOAD would run code outside the simulation, and an empty Variable would run the whole program there.
+var runtimeVariables = []string{"GODEBUG", "GOGC", "GOMEMLIMIT"}
 
 // MaxFrame limits the size of an encoded value on a pipe.
 const MaxFrame = 256 << 20
