@@ -11,6 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"meshsim/internal/cmdspec"
 	"meshsim/mesh"
 )
 
@@ -60,7 +61,7 @@ func (s *supervisor) report(name, number string) error {
 	switch {
 	case err != nil || math.IsNaN(value) || math.IsInf(value, 0):
 		return errors.New("a report needs a name and a finite number")
-	case s.Count[name] != nil || slices.Contains([]string{reportRuns, reportStatus, reportOK, reportStreak, reportIdle}, name):
+	case s.Count[name] != nil || slices.Contains(cmdspec.Reports, name):
 		return fmt.Errorf("meshsim itself reports %s; use another name", name)
 	case !known && len(s.reports) >= maxReports:
 		return fmt.Errorf("a node can have at most %d reports", maxReports)

@@ -33,7 +33,7 @@ func (s *supervisor) output(fd uint64, data []byte) {
 		text, complete := bytes.CutSuffix(piece, []byte("\n"))
 		s.collect(partial, text, "a line of output")
 		if complete || s.isForbiddenPrefix(*partial) {
-			s.line(bytes.TrimSuffix(*partial, []byte("\r")))
+			s.line(bytes.TrimSuffix(*partial, []byte("\r")), complete)
 			*partial = (*partial)[:0]
 		}
 	}
@@ -53,11 +53,12 @@ func (s *supervisor) isForbiddenPrefix(text []byte) bool {
 	return len(text) <= maxEager && matches(s.Never, text) && s.Never.Match(slices.Concat(text, []byte("x \x00")))
 }
 
-// flush ends the unfinished lines.
-func (s *supervisor) flush() {
+// flush ends the unfinished lines of a program that has ended. Unless it has succeeded, a directive may have been
+// cut short, and would then record a wrong value.
+func (s *supervisor) flush(status int) {
 	for _, text := range s.current.partial {
 		if len(text) > 0 {
-			s.line(text)
+			s.line(text, status == 0)
 		}
 	}
 	clear(s.current.partial[:])
@@ -73,8 +74,8 @@ func (s *supervisor) finalError() error {
 	return s.err
 }
 
-func (s *supervisor) line(text []byte) {
-	if directive, ok := bytes.CutPrefix(text, []byte(directivePrefix)); ok {
+func (s *supervisor) line(text []byte, complete bool) {
+	if directive, ok := bytes.CutPrefix(text, []byte(directivePrefix)); ok && complete {
 		if err := s.directive(string(directive)); err != nil {
 			s.fail(fmt.Sprintf("the command printed %.200q: %v", text, err), nil)
 		}

@@ -159,7 +159,7 @@ func (s *supervisor) step(in wire.Input) {
 }
 
 func (s *supervisor) boot(in wire.Input) {
-	s.flush() // the lines that a power failure has cut off
+	s.flush(killedStatus) // the lines that a power failure has cut off
 	if in.Kind == wire.Boot && !s.done {
 		s.start(in)
 		return
@@ -184,7 +184,7 @@ func (s *supervisor) start(in wire.Input) {
 func (s *supervisor) kill() {
 	if s.running {
 		s.step(wire.Input{Kind: wire.KillProgram, View: s.view})
-		s.flush()
+		s.flush(killedStatus)
 		s.log("the command was killed")
 	}
 }
@@ -199,9 +199,9 @@ func (s *supervisor) interrupted() {
 
 // exited handles the program's own end. The action has a text if that was a panic.
 func (s *supervisor) exited(exit wire.Action) {
-	s.flush()
-	s.cancelAlarm()
 	status, isClient := int(exit.Tag), s.Client != nil
+	s.flush(status)
+	s.cancelAlarm()
 	switch {
 	case exit.Text == "":
 	case isClient || s.Restart == 0:

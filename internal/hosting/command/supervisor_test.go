@@ -267,6 +267,16 @@ func TestDirectives(t *testing.T) {
 	}
 }
 
+func TestCutDirectiveIsOnlyLogged(t *testing.T) {
+	const cut = directivePrefix + "return 1 12"
+	for _, plan := range []faults{{1: wire.KillProgram}, {1: wire.Signal}, {1: wire.PowerOff, 2: wire.BootIdle}} {
+		o := simulate(Config{}, []reply{{out(cut)}, {exit(143)}}, plan)
+		if o.history != nil || !slices.Contains(o.log, cut) {
+			t.Errorf("%v: got the history %q and the log %q", plan, o.history, o.log)
+		}
+	}
+}
+
 func FuzzDirective(f *testing.F) {
 	for _, c := range directives {
 		f.Add(c.line)
