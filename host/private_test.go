@@ -190,7 +190,7 @@ func TestBuffersOnAGrowingStack(t *testing.T) {
 func TestFatalMistakesFailOnlyTheRun(t *testing.T) {
 	for want, program := range map[string]func(*host.Host){
 		"unlock of unlocked mutex": func(*host.Host) { new(sync.Mutex).Unlock() },
-		"invalid memory address": func(h *host.Host) {
+		"end of a mapped file": func(h *host.Host) {
 			empty := check(syscall.Mmap(int(check(os.Create("f")).Fd()), 0, 4096, syscall.PROT_READ, syscall.MAP_SHARED))
 			h.Report("byte", float64(empty[0]))
 		},

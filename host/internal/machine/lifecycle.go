@@ -2,6 +2,7 @@ package machine
 
 import (
 	"fmt"
+	"runtime"
 	"runtime/debug"
 
 	"meshsim/host/internal/kernel"
@@ -77,7 +78,7 @@ func (m *Machine) spawn(withProgram bool, prepare func()) {
 		panicked = c.Panicked
 	}
 	m.process = process.New(m.draw(m.incarnations, purpose), value, func(p any) {
-		panicked(fmt.Sprint("panic: ", p), debug.Stack())
+		panicked(describePanic(p), debug.Stack())
 	})
 	m.process.Label = c.Label
 	m.process.SetNode(int(c.Self))
@@ -91,6 +92,19 @@ func (m *Machine) spawn(withProgram bool, prepare func()) {
 		}
 		main()
 	})
+}
+
+// addressError is the panic for a memory fault that no nil pointer has caused, although its text suggests one.
+type addressError interface {
+	runtime.Error
+	Addr() uintptr
+}
+
+func describePanic(p any) string {
+	if _, ok := p.(addressError); ok {
+		return "panic: invalid memory address, such as one beyond the end of a mapped file, or in a removed or read-only mapping"
+	}
+	return fmt.Sprint("panic: ", p)
 }
 
 func (m *Machine) endProcess() {

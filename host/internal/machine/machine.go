@@ -162,9 +162,6 @@ func (m *Machine) Queue(a wire.Action) {
 	}
 }
 
-// Exit ends the program after the current step.
-func (m *Machine) Exit(status int) { m.Queue(wire.Action{Kind: wire.Exit, Tag: uint64(status)}) }
-
 func (m *Machine) log(level, message string) {
 	m.Queue(wire.Action{Kind: wire.Log, Name: level, Text: message})
 }

@@ -25,10 +25,10 @@ func machineOf(t *testing.T, main func(m *Machine, incarnation uint64)) (m *Mach
 
 func TestExitEndsOnlyTheProgram(t *testing.T) {
 	m := machineOf(t, func(m *Machine, incarnation uint64) {
-		m.Exit(int(incarnation))
+		m.Queue(wire.Action{Kind: wire.Exit, Tag: incarnation})
 		m.Queue(wire.Action{Kind: wire.Output})
 		m.Fail("too late", nil)
-		m.Exit(99)
+		m.Queue(wire.Action{Kind: wire.Exit, Tag: 99})
 		time.Sleep(time.Second)
 	})
 	require.Equal(t, []wire.Action{{Kind: wire.Exit, Tag: 1}}, m.Handle(wire.Input{Kind: wire.Boot, Tag: 1}))
