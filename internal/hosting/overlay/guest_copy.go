@@ -42,7 +42,7 @@ func guestPackages() map[string]string {
 	_ = fs.WalkDir(sources.Guest, ".", func(name string, _ fs.DirEntry, _ error) error { // embedded files can't fail
 		if strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go") {
 			data, _ := sources.Guest.ReadFile(name)
-			files[guestRoot+name] = string(data)
+			files[guestRoot+name] = strings.ReplaceAll(string(data), "\r\n", "\n") // a checkout may have either
 		}
 		return nil
 	})
