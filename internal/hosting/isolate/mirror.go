@@ -55,7 +55,7 @@ func (c *child) mirror() {
 		return
 	}
 	h := c.owner
-	if !h.mirrors.Load() {
+	if !h.mirrors.Load() || h.interrupted() {
 		return
 	}
 	pristine := !hostrun.Started.Load()
