@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/cmdspec"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/run"
@@ -293,7 +292,7 @@ func (q *failureExplainer) circumstances(f expect.Failure) error {
 			return err
 		}
 	}
-	hasCode := !q.run.Scenario.Code().IsZero() || !q.run.options.Code().IsZero() || cmdspec.Any((*schema.Scenario)(q.run.Scenario))
+	hasCode := !q.run.Scenario.Code().IsZero() || !q.run.options.Code().IsZero()
 	if programs, _ := q.run.Scenario.Programs(); len(programs) == 0 && !hasCode {
 		return nil // built-in nodes have no events of their own, so save a rerun
 	}
