@@ -58,7 +58,7 @@ func TestCommandLines(t *testing.T) {
 		{"scenario resolve mesh-churn", 0, "outages = [\n  { node = \"n", ""},
 		{"version", 0, "meshsim ", ""},
 		{"go --help", 0, "meshsim go test ./...", ""},
-		{"go install .", 2, "", "allowed: run test build vet"},
+		{"go get .", 2, "", "allowed: run test build install vet"},
 		{"go test -overlay mine.json", 2, "", "-overlay can't be used"},
 		{"fuzz --runs 2 --seed 3 -q", 0, "fuzz: passed  (2 runs from seed 3 on, 0 failed", ""},
 		{"fuzz quiet.toml --runs 3", 0, "fuzz: passed  (3 runs starting at seed 1", ""},
