@@ -41,7 +41,8 @@ func (g *guest) Syscall(trap uintptr, words [6]uintptr, pointers [6]unsafe.Point
 		errno = g.signalSelf(words[1])
 	case trap == unix.SYS_TGKILL && isSelf:
 		errno = g.signalSelf(words[2])
-	case trap == unix.SYS_RT_SIGACTION && isCatchable(first) && words[2] == 0 && pointers[1] != nil && *(*uintptr)(pointers[1]) <= sigIgn:
+	case trap == unix.SYS_RT_SIGACTION && isCatchable(first) && words[2] == 0 &&
+		pointers[1] != nil && *(*uintptr)(pointers[1]) <= sigIgn:
 		g.set(first, nil, *(*uintptr)(pointers[1]) == sigIgn)
 	default:
 		return g.Kernel.Syscall(trap, words, pointers)

@@ -32,8 +32,9 @@ var guestGlue = map[string]string{
 	"net/sim_guest.go":              "package net\n\nimport _ \"" + guestRoot + "host/shim\"\n",
 	guestRoot + "host/shim/shim.go": "package shim\n\nimport _ \"" + guestRoot + "host/internal/guest\"\n",
 
-	guestRoot + "host/internal/sockets/closed.go": "package sockets\n\nimport \"internal/poll\"\n\nvar errClosed error = poll.ErrNetClosing\n",
-	guestRoot + unixPath + "/sim.go":              unixSource,
+	guestRoot + "host/internal/sockets/closed.go": "package sockets\n\nimport \"internal/poll\"\n\n" +
+		"var errClosed error = poll.ErrNetClosing\n",
+	guestRoot + unixPath + "/sim.go": unixSource,
 }
 
 // guestPackages returns the guest's own files, by their paths below GOROOT/src.

@@ -27,7 +27,8 @@ func enterModule(t *testing.T) {
 func TestOnlyCommandsGetTheGuest(t *testing.T) {
 	enterModule(t)
 	for args, want := range map[string]bool{
-		"build -C daemon -o x": true, "install ./...": true, "build ./hosts ./host": false, "vet ./daemon": false, "test ./daemon": false,
+		"build -C daemon -o x": true, "install ./...": true, "build ./hosts ./host": false,
+		"vet ./daemon": false, "test ./daemon": false,
 	} {
 		line, err := parseArgs(strings.Fields(args))
 		require.NoError(t, err)
