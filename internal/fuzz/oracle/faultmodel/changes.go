@@ -42,6 +42,7 @@ type Change struct {
 	Begins  bool
 	Outages []*Outage
 	Event   *trace.Event // the first event that reports it; nil if none is due
+	Strike  uint64       // for a crash point, the number of its node_down; earlier events of that instant find the node up
 
 	phase    phase
 	fault    *schema.Fault // set if the fault itself begins or ends, rather than one of its outages

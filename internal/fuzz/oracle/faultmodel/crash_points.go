@@ -25,7 +25,7 @@ func (p *planner) addCrashPoints() {
 			ends[e.Seq] = p.armed[occurrence{e.Name, e.T}]
 		case e.Kind == trace.NodeDown && end != nil:
 			o := &Outage{Fault: end.fault, Effect: Crashed, Nodes: []sim.NodeID{e.Node}}
-			p.changes = append(p.changes, &Change{At: e.T, Begins: true, Outages: []*Outage{o}, phase: faultStarts})
+			p.changes = append(p.changes, &Change{At: e.T, Begins: true, Outages: []*Outage{o}, Strike: e.Seq, phase: faultStarts})
 			end.Outages = append(end.Outages, o)
 		}
 	}

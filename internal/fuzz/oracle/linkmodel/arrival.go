@@ -102,6 +102,9 @@ func (m *model) checkEntry(f *flight, earliest, latest clock.Time, downlink func
 		return
 	}
 	if down := node.Down.At(earliest); down != nil {
+		if e != nil && e.T == earliest && e.Seq < down.By.Strike && e.Reason != trace.NodeIsDown {
+			return // this packet may be what led the program to its crash point
+		}
 		m.expectEnd(f, trace.NodeIsDown, earliest, ruleArrival, func() string { return basis() + "; its receiver is down" })
 		return
 	}
