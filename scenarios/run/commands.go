@@ -3,6 +3,7 @@ package run
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"meshsim/internal/cmdspec"
 	"meshsim/internal/hosting/command"
@@ -73,9 +74,13 @@ func (c *commands) noteError(scope cmdspec.Scope, err error) {
 	}
 }
 
+func (c *commands) hasClients() bool {
+	return c != nil && slices.ContainsFunc(c.scope.IDs, func(id string) bool { return c.specOf(id).IsClient() })
+}
+
 // checkClients returns the result of clientInvariant, if the run has clients.
 func (c *commands) checkClients() []trace.Invariant {
-	if c == nil {
+	if !c.hasClients() {
 		return nil
 	}
 	result := trace.Invariant{Name: clientInvariant, Verdict: Passed}
@@ -92,9 +97,6 @@ func (c *commands) checkClients() []trace.Invariant {
 			result.Verdict, result.Unexercised = Vacuous, true
 			result.Detail = cmp.Or(result.Detail, "the client "+id+" "+why)
 		}
-	}
-	if result.Evaluations == 0 {
-		return nil
 	}
 	return []trace.Invariant{result}
 }

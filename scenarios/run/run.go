@@ -64,6 +64,7 @@ type execution struct {
 	failures []expect.Failure
 	notes    []string // what the scenario asks of custom nodes in vain
 	stopped  bool
+	latest   clock.Time // the last instant that was evaluated
 
 	unchecked uncheckedHistory
 
@@ -124,9 +125,7 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	if len(b.Scenario.Expects) > 0 {
 		config.Sinks = append(config.Sinks, r.expects)
 	}
-	if r.readsInstants() {
-		config.OnInstant = r.instant
-	}
+	r.watchInstants(&config)
 	if r.Programs != nil {
 		r.answers = &program.Recording{}
 		config.Sinks = append(config.Sinks, r.answers)
@@ -158,17 +157,6 @@ func (r *execution) newWorld(config world.Config) (err error) {
 	}()
 	r.world, err = world.New(config)
 	return err
-}
-
-func (r *execution) readsInstants() bool {
-	return r.expects.ReadsInstants() || r.formulas != nil && r.formulas.ReadsInstants()
-}
-
-func (r *execution) instant(t clock.Time) {
-	r.expects.Instant(t)
-	if r.formulas != nil {
-		r.formulas.Instant(t)
-	}
 }
 
 // newBuilder validates a scenario and returns its builder.
