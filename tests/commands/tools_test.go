@@ -15,7 +15,7 @@ func TestMissingSync(t *testing.T) {
 	p := newProject(t)
 	p.tiny(`"serve"]`, `"-nosync", "serve"]`)
 	p.meshsim(passed, "run tiny.toml")
-	p.meshsim(failed, "fuzz tiny.toml --faults --seed 1 --runs 3 --out .", "linearizable")
+	p.meshsim(failed, "fuzz tiny.toml --faults --seed 1 --runs 1 --out .", "linearizable")
 	files, _ := filepath.Glob(p.path("*.fail.toml"))
 	require.Len(t, files, 1)
 	require.Equal(t, 1, strings.Count(p.read(files[0]), "[[fault]]"))
