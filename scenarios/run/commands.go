@@ -7,6 +7,7 @@ import (
 
 	"meshsim/internal/cmdspec"
 	"meshsim/internal/hosting/command"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -76,6 +77,29 @@ func (c *commands) noteError(scope cmdspec.Scope, err error) {
 
 func (c *commands) hasClients() bool {
 	return c != nil && slices.ContainsFunc(c.scope.IDs, func(id string) bool { return c.specOf(id).IsClient() })
+}
+
+// warnOfRestarts names the server that has exited most often. The key restart would otherwise hide one that never works.
+func (c *commands) warnOfRestarts(res *Result) {
+	if c == nil {
+		return
+	}
+	var total, most int
+	var worst string
+	for node, h := range c.hosts {
+		if h == nil {
+			continue
+		}
+		count, last := h.UnaskedExits()
+		total += count
+		if count > most {
+			most, worst = count, fmt.Sprintf("%s had %d, and last %s", c.scope.IDs[node], count, last)
+		}
+	}
+	if total > 0 {
+		exits := human.Plural(int64(total), "exit", "exits")
+		res.warn("restarts", fmt.Sprintf("the key restart excused %s of servers; %s", exits, worst))
+	}
 }
 
 // checkClients returns the result of clientInvariant, if the run has clients.

@@ -15,6 +15,7 @@ func (r *execution) fillHosts(res *Result) {
 	for _, call := range r.HostCalls() {
 		res.warn(call, call) // each is a kind of its own
 	}
+	r.commands.warnOfRestarts(res)
 	invariant := trace.Invariant{Name: HostInvariant, Evaluations: 1, Verdict: Passed}
 	if crash := r.hostCrash(); crash != nil {
 		res.HostFailure, res.Program = crash, "" // the world reports every node that halts as a program

@@ -44,6 +44,7 @@ func (s *supervisor) clientStarts() {
 
 func (s *supervisor) timeOut() {
 	s.log(fmt.Sprint("the client timed out after ", s.Client.Timeout))
+	s.current.timedOut = true
 	s.kill()
 	s.ended(killedStatus, false)
 	s.scheduleClient(killedStatus)

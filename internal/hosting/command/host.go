@@ -71,8 +71,13 @@ func (h *Host) Unexercised() string {
 	case s.reports[reportStatus] == noStatus:
 		return "never finished its first run"
 	default:
-		return fmt.Sprintf("never succeeded; its last run ended with status %v", s.reports[reportStatus])
+		return fmt.Sprintf("never succeeded; its last run %v", s.previous)
 	}
+}
+
+// UnaskedExits counts the exits and panics that Restart has excused, and describes the last one.
+func (h *Host) UnaskedExits() (count int, last string) {
+	return h.supervisor.unaskedExits, h.supervisor.lastUnasked.String()
 }
 
 // Err returns the reason why the run has no valid verdict, or nil. Call it after the run.

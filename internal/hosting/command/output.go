@@ -80,7 +80,8 @@ func (s *supervisor) line(text []byte, complete bool) {
 			s.fail(fmt.Sprintf("the command printed %.200q: %v", text, err), nil)
 		}
 	} else if len(text) > 0 {
-		s.log(string(text))
+		s.current.lastLine = string(text)
+		s.log(s.current.lastLine)
 		s.current.negative = s.current.negative || s.isNegative(text)
 	}
 	if matches(s.Never, text) {

@@ -48,6 +48,10 @@ type supervisor struct {
 	logged   int        // bytes
 	reports  map[string]float64
 
+	previous     ending // of the last run that has ended
+	unaskedExits int    // of a server that is then restarted
+	lastUnasked  ending
+
 	lastSuccess time.Duration // of a client, in true time; until then, its first start
 	done        bool          // the client needs no further run
 
@@ -59,6 +63,9 @@ type supervisor struct {
 type invocation struct {
 	partial [2][]byte      // the unfinished lines of stdout and stderr
 	counts  map[string]int // of a client, which reports them when it ends
+
+	lastLine string
+	timedOut bool
 
 	op       string // "" if the run is no operation of the history
 	stdout   []byte // if it holds the operation's result
@@ -218,6 +225,8 @@ func (s *supervisor) exited(exit wire.Action) {
 		s.scheduleClient(status)
 	case s.Restart > 0:
 		s.ended(status, false)
+		s.unaskedExits++
+		s.lastUnasked = s.previous
 		s.setAlarm(s.Restart)
 	default:
 		s.ended(status, false)
@@ -228,6 +237,7 @@ func (s *supervisor) exited(exit wire.Action) {
 // ended updates the reports after a run.
 func (s *supervisor) ended(status int, succeeded bool) {
 	s.running, s.reports[reportStatus] = false, float64(status)
+	s.previous = ending{status, s.current.timedOut, s.current.lastLine}
 	if s.Client != nil {
 		s.reportClient(succeeded)
 	}
