@@ -203,6 +203,9 @@ func (c commandCheck) fault(table string, f schema.Fault) {
 	case len(crash.Command) > 0 && len(ids) > 0:
 		c.command(table+".command", c.specOf(ids[0]).Upgraded(crash.Command))
 	}
+	if len(crash.Command) > 0 && f.Until > c.s.Duration {
+		c.Warn(table+".command", crash.Command, "is never tested, because the run ends before the restart")
+	}
 	if f.Until > f.At && crash.Grace > f.Until-f.At {
 		c.Warn(table+".grace", crash.Grace, "is longer than the fault, so a command that still runs is killed after %s",
 			schema.FormatDuration(f.Until-f.At))

@@ -1,6 +1,7 @@
 package validate_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -48,6 +49,14 @@ func TestSettingsOfCommands(t *testing.T) {
 	assert.Nil(t, specOf("n3"))
 	assert.Equal(t, []string{"new", "{ip}", "-x"}, specOf("n0").Upgraded(cmdspec.Upgrade(s.Faults[0])))
 	assert.Equal(t, []int{0, 2}, cmdspec.NewScope(s, []string{"n0", "n1", "n2", "n3"}, nil).Servers)
+}
+
+func TestUpgradeAfterTheEnd(t *testing.T) {
+	t.Parallel()
+	s, err := scenarios.LoadBytes([]byte(daemons), "x.toml", scenarios.WithSet(`duration="2s"`))
+	if assert.NoError(t, err) {
+		assert.Contains(t, fmt.Sprint(s.Warnings()), "is never tested")
+	}
 }
 
 func TestBadCommands(t *testing.T) {
