@@ -62,6 +62,7 @@ type Run struct {
 	Scenario    string // resolved, as TOML
 	Reproduce   string // command line
 	FailFile    string // what a failing run leaves; "" if it passed
+	FailFlags   string // the flags that commands need after FailFile, with a leading space
 	Explain     string // command line for a failure that leaves no file; or ""
 
 	Reached       time.Duration // how far it came; 0: to its end

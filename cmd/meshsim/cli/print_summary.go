@@ -169,6 +169,9 @@ func (p *printer) fault(f *run.FaultResult, endNS int64) {
 	effect := joinParts(", ", pluralUnlessZero("%s affected", e.Envelopes, "packet"), pluralUnlessZero("%s changed", e.Routes, "route"),
 		pluralUnlessZero("%s", e.Sessions, "session event"), pluralUnlessZero("%s", e.Trust, "trust change"),
 		pluralUnlessZero("%s lost or delayed", e.Inputs, "input"))
+	if f.Kind == "disk" {
+		effect = pluralUnlessZero("%s affected", e.Inputs, "file operation")
+	}
 	if e.Uncertain {
 		effect = "it dropped and delayed no packet, but the run may differ without it"
 	}

@@ -236,21 +236,30 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 	}
 	r.Reproduce = a.commandLine(&runRequest{name: s.name}, result, "")
 	if s.past.Recorded() {
-		r.Reproduce = a.program + " replay " + shellQuote(s.name)
+		r.Reproduce = a.program + " replay " + shellQuote(s.name) + s.replayFlags()
 	}
 	if result.Verdict != scenarios.Failed {
 		return r, nil
 	}
 	if s.past.Recorded() { // a replay leaves no file
-		r.Explain = a.program + " explain " + shellQuote(s.name)
+		r.Explain = a.program + " explain " + shellQuote(s.name) + s.replayFlags()
 	} else {
 		r.FailFile = fmt.Sprintf("%s-%d.fail.toml", scenarios.FileName(result.Scenario), result.Seed)
+		r.FailFlags = execFor(s.past.Scenario, r.FailFile)
 	}
 	autopsy, err := rerun.AnalyzeFailure(s.past.Scenario, result, o)
 	if autopsy != nil {
 		r.WithoutFaults, r.LastEvents = autopsy.WithoutFaults, dedented(autopsy.Events)
 	}
 	return r, err
+}
+
+// replayFlags returns the flags without which a recorded run can't be repeated.
+func (s *subject) replayFlags() string {
+	if hasCommands(s.past.Scenario) {
+		return execFor(s.past.Scenario, s.name)
+	}
+	return ""
 }
 
 // describe copies what the scenario and the result say.
