@@ -43,6 +43,7 @@ func TestNoFalsePass(t *testing.T) {
 		{"panic", failed, `command = ["bin/probe", "panic"]`, "", "panic: broken"},
 		{"exit", failed, `command = ["bin/probe", "echo"]`, "", "exit.*status 0"},
 		{"never", failed, `command = ["bin/probe", "count"], output.never = "disk=1"`, "", "disk=1"},
+		{"restart loop", passed, `command = ["bin/probe", "exit"], restart = "4s"`, "", "warning .* 3 exits of servers; n0 had 3"},
 		{"no success", vacuous, `command = ["bin/probe", "exit"], client.every = "4s"`, "", "n0 never succeeded"},
 		{"timeout", vacuous, `command = ["bin/probe", "count"], client.timeout = "1s"`, "", "n0 never succeeded"},
 		{"no run", vacuous, `command = ["bin/probe", "echo"], client = {}, start = "2s"`,
