@@ -46,6 +46,6 @@ func (a *app) addCommands(root *cobra.Command) {
 		row.command.GroupID = row.group.ID
 		root.AddCommand(row.command)
 	}
-	root.AddCommand(a.versionCommand(), languageTopic())
+	root.AddCommand(a.versionCommand(), a.languageTopic())
 	root.SetHelpCommand(helpCommand())
 }

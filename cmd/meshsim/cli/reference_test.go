@@ -296,7 +296,7 @@ func TestMetricsCanBeExpected(t *testing.T) {
 }
 
 func languagePage(t *testing.T) string {
-	p := newPage(t, "The expectation language", "The syntax of a scenario's `[[expect]]` tables. `meshsim help language` prints the same text. [Metrics](metrics.md) defines each metric.")
+	p := newPage(t, "The expectation language", "The syntax of a scenario's `[[expect]]` tables. `meshsim help language -v` prints the same text. The [recipes](../recipes.md) are assertions to copy. [Metrics](metrics.md) defines each metric.")
 	for _, s := range expect.Language() {
 		p.text("\n## %s", s.Title)
 		if s.Text != "" {

@@ -1,0 +1,197 @@
+package cli
+
+import (
+	"encoding/json"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// The parts from which the recipes' scenarios are assembled.
+const (
+	recipeMesh = `version = 2
+duration = "40s"
+topology = { kind = "torus", rows = 3, columns = 4 }
+link.latency = "10ms"
+routing = { strategy = "link_state", max_hops = 16 }
+`
+	recipeTrust = `handshake.auto = "all"
+knowledge.facts = [{ id = "charter", known_by = "*" }]
+`
+	recipeSessions = `session = { enabled = true, window = 8, read_interval = "50ms", block_timeout = "1m" }
+`
+	recipeSplit = `fault = [{ name = "split", kind = "partition", groups = [["n0..n3"], ["*"]], at = "10s", until = "16s" }]
+`
+	recipeLiar = `adversary = [{ nodes = "n7", behaviour = "lie", at = "10s" }]
+`
+	recipeMessages = `traffic = [{ rate = "1/s", start = "5s" }]
+`
+	recipeRequests = `traffic = [{ kind = "requests", rate = "1/s", start = "5s" }]
+`
+	recipeBurst = `traffic = [{ from = "n0", to = "n5", interval = "10ms", start = "5s", count = 200 }]
+`
+	recipeFacts = `traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "7s", start = "5s", count = 3 }]
+`
+	recipeClaims = `traffic = [
+  { kind = "facts", to = "each", arrivals = "periodic", interval = "1s", start = "5s", count = 1 },
+  { kind = "claims", rate = "1/s", start = "8s", stop = "20s" },
+]
+`
+)
+
+// A recipeCase has a healthy mesh for a recipe, and ways to break it.
+type recipeCase struct {
+	setup  string   // added to recipeMesh
+	needs  []string // added too; the recipe must not pass if any one of these is missing
+	breaks []string // values of --set, each of which must make the recipe fail
+}
+
+var recipeCases = map[string]recipeCase{
+	"all routes recover within 5 s": {
+		setup:  recipeSplit,
+		breaks: []string{`routing.max_hops=2`, `adversary=[{nodes="n1",behaviour="blackhole",at="30s"}]`},
+	},
+	"every node can reach every other by 30 s": {
+		setup:  recipeSplit,
+		breaks: []string{`fault[0].until=35s`, `routing.max_hops=2`},
+	},
+	"n0 can always reach n5": {
+		breaks: []string{`fault=[{kind="crash",nodes="n0",at="20s",until="21s"}]`},
+	},
+	"messages arrive within 8 hops": {
+		needs:  []string{recipeMessages},
+		breaks: []string{`topology={kind="line",nodes=12}`, `routing.max_hops=2`},
+	},
+	"no message runs out of hops": {
+		needs:  []string{recipeMessages},
+		breaks: []string{`routing.max_hops=2`, `routing={strategy="flood",max_hops=2}`},
+	},
+	"every liar is blocked": {
+		setup:  recipeTrust,
+		needs:  []string{recipeFacts, recipeLiar},
+		breaks: []string{`handshake.auto=neighbours`, `traffic[0].interval=15s`},
+	},
+	"nodes block the liars that they meet": {
+		setup:  recipeTrust,
+		needs:  []string{recipeFacts, recipeLiar},
+		breaks: []string{`knowledge.facts[0].known_by=["n7"]`},
+	},
+	"no honest node is ever blocked": {
+		setup:  recipeTrust + recipeLiar,
+		needs:  []string{recipeFacts},
+		breaks: []string{`knowledge.facts=[{id="charter",known_by={all_but=["n2"]},wrong_at=["n2"]}]`},
+	},
+	"all honest nodes trust each other": {
+		setup:  recipeTrust + recipeLiar,
+		needs:  []string{recipeFacts},
+		breaks: []string{`trust.verify=quorum`, `handshake.auto=neighbours`},
+	},
+	"99 % of messages arrive": {
+		needs:  []string{recipeMessages},
+		breaks: []string{`link.loss=5%`, `fault=[{kind="crash",nodes="*",at="20s"}]`},
+	},
+	"traffic never stops for 2 s": {
+		needs:  []string{recipeMessages},
+		breaks: []string{`fault=[{kind="crash",nodes="*",at="20s",until="23s"}]`},
+	},
+	"95 % of messages arrive within 200 ms": {
+		needs:  []string{recipeMessages},
+		breaks: []string{`link.latency=90ms`, `link.loss=5%`},
+	},
+	"every request is answered within 500 ms": {
+		needs:  []string{recipeRequests},
+		breaks: []string{`link.latency=90ms`, `link.loss=1%`},
+	},
+	"no false claim is accepted": {
+		setup:  recipeTrust,
+		needs:  []string{recipeClaims, recipeLiar},
+		breaks: []string{`knowledge.facts=[{id="charter",known_by=["n0"],wrong_at={all_but=["n0"]}}]`},
+	},
+	"95 % of claims are decided, and no true one is rejected": {
+		setup:  recipeTrust,
+		needs:  []string{recipeClaims},
+		breaks: []string{`knowledge.facts[0].known_by=["n0"]`},
+	},
+	"a slow reader loses nothing": {
+		needs:  []string{recipeSessions, recipeBurst},
+		breaks: []string{`session.block_timeout=100ms`, `session.read_interval=1s`},
+	},
+	"the session is back within 10 s": {
+		setup:  recipeSplit + recipeSessions,
+		needs:  []string{recipeBurst},
+		breaks: []string{`session={enabled=true,reconnect_min="20s",reconnect_max="20s"}`},
+	},
+}
+
+var recipeName = regexp.MustCompile(`(?m)^name = "(.+)"$`)
+
+// readRecipes returns the code blocks of docs/recipes.md by the names of their expectations.
+func readRecipes(t *testing.T) map[string]string {
+	page := read(t, repository+"docs/recipes.md")
+	recipes := make(map[string]string)
+	for _, block := range fence.FindAllStringSubmatch(page, -1) {
+		name := recipeName.FindStringSubmatch(block[2])
+		require.NotNil(t, name, "a recipe has no name:\n%s", block[2])
+		recipes[name[1]] = block[2]
+	}
+	require.Len(t, recipes, strings.Count(page, "[[expect]]\n"), "each recipe needs its own block and its own name")
+	return recipes
+}
+
+// recipeVerdict runs a scenario and returns the verdict of its only expectation. The exit status would
+// not tell a failed recipe from a violated invariant.
+func recipeVerdict(t *testing.T, text string, flags ...string) string {
+	t.Helper()
+	out := meshsimReading(text, append([]string{"run", "-", "--json", "--no-file", "--no-rerun"}, flags...)...)
+	require.Contains(t, []int{exitPassed, exitFailed, exitVacuous}, out.status, "%s%s", out.stdout, out.stderr)
+	var result struct{ Expectations []struct{ Verdict string } }
+	require.NoError(t, json.Unmarshal([]byte(out.stdout), &result))
+	require.Len(t, result.Expectations, 1)
+	return result.Expectations[0].Verdict
+}
+
+func TestRecipes(t *testing.T) {
+	recipes := readRecipes(t)
+	assert.ElementsMatch(t, slices.Collect(maps.Keys(recipes)), slices.Collect(maps.Keys(recipeCases)), "each recipe needs a case")
+	for name, c := range recipeCases {
+		t.Run(name, func(t *testing.T) {
+			healthy := recipeMesh + c.setup + strings.Join(c.needs, "") + recipes[name]
+			assert.Equal(t, "passed", recipeVerdict(t, healthy), "on the healthy mesh")
+			require.NotEmpty(t, c.breaks)
+			for _, setting := range c.breaks {
+				assert.Equal(t, "failed", recipeVerdict(t, healthy, "--set", setting), "with %s", setting)
+			}
+			assert.NotEqual(t, "passed", recipeVerdict(t, healthy, "--set", "link.loss=100%"), "on a dead network")
+			for _, part := range c.needs {
+				assert.NotEqual(t, "passed", recipeVerdict(t, strings.Replace(healthy, part, "", 1)), "without %s", part)
+			}
+		})
+	}
+}
+
+func TestLanguageHelpQuotesRecipes(t *testing.T) {
+	recipes := slices.Collect(maps.Values(readRecipes(t)))
+	quoted := 0
+	for paragraph := range strings.SplitSeq(meshsim("help", "language").stdout, "\n\n") {
+		if strings.Contains(paragraph, "[[expect]]\n") {
+			assert.Contains(t, recipes, paragraph+"\n")
+			quoted++
+		}
+	}
+	assert.NotZero(t, quoted)
+}
+
+func TestLanguageHelpFitsTwoScreens(t *testing.T) {
+	help := meshsim("help", "language").stdout
+	assert.LessOrEqual(t, strings.Count(help, "\n"), 48)
+	for _, line := range lines(help) {
+		assert.LessOrEqual(t, len([]rune(line)), 80, line)
+	}
+	assert.Contains(t, help, "meshsim help language -v")
+	assert.Equal(t, languageText(), meshsim("help", "language", "-v").stdout)
+}
