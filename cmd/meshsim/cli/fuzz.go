@@ -49,7 +49,8 @@ checks its expectations.
 --faults adds generated faults to each seed of SCENARIO: crashes, pauses, stalls, partitions,
 link failures, delay, loss, duplicates and clock jumps. A seed has several runs, with faults
 that are random, sustained, or aimed at rare events and packets. They fall inside the measured
-window, and the scenario's [fuzz] table limits them; see docs/howto-faults.md.
+window, and the scenario's [fuzz] table limits them; see docs/howto-faults.md. Hosts also crash
+between file operations, and --faults=default,disk makes their disks fail too.
 
 Runs are checked by oracles, which are rules that hold for any scenario:
 

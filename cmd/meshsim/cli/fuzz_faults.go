@@ -27,7 +27,7 @@ func registerKeepNodes(cmd *cobra.Command, keep *bool) {
 // checkDetachedKinds rejects `--faults crash`, which is parsed as a flag and a second scenario.
 func (f *fuzzFlags) checkDetachedKinds(_ *cobra.Command, args []string) error {
 	for _, arg := range args {
-		if _, err := schema.FuzzKinds(strings.Split(arg, ",")); err == nil && f.faults == defaultKinds && len(args) > 1 {
+		if _, err := schema.FuzzKinds(expandKinds(arg, nil)); err == nil && f.faults == defaultKinds && len(args) > 1 {
 			return fmt.Errorf("the kinds of faults must follow an equals sign: write --faults=%s", arg)
 		}
 	}
@@ -40,12 +40,28 @@ func setFaults(c *campaign.Campaign, kinds string) error {
 		return errors.New("--faults needs a SCENARIO, because generated scenarios already have faults")
 	}
 	if c.Faults = true; kinds != defaultKinds {
-		c.FaultKinds = strings.Split(kinds, ",")
+		c.FaultKinds = expandKinds(kinds, c.Scenario.Fuzz)
 	}
 	if _, err := schema.FuzzKinds(c.FaultKinds); err != nil {
 		return fmt.Errorf("--faults %w", err)
 	}
 	return nil
+}
+
+// expandKinds splits a list of kinds, and replaces defaultKinds by those that --faults alone would generate.
+func expandKinds(list string, model *schema.Fuzz) (kinds []string) {
+	usual, _ := schema.FuzzKinds(nil) // only a name can be wrong
+	if model != nil && len(model.Kinds) > 0 {
+		usual = model.Kinds
+	}
+	for kind := range strings.SplitSeq(list, ",") {
+		if kind == defaultKinds {
+			kinds = append(kinds, usual...)
+		} else {
+			kinds = append(kinds, kind)
+		}
+	}
+	return kinds
 }
 
 // reportFaults says which faults a campaign of one scenario generated, and what it left untested.

@@ -1,0 +1,19 @@
+package cli
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios/schema"
+)
+
+func TestDefaultKindsCanBeExtended(t *testing.T) {
+	model := &schema.Fuzz{Kinds: []string{"crash", "loss"}}
+	require.Equal(t, []string{"crash", "loss", "disk"}, expandKinds("default,disk", model))
+	require.Equal(t, []string{"disk"}, expandKinds("disk", model))
+
+	kinds := expandKinds("default,disk", nil)
+	require.Subset(t, kinds, []string{"stall", "disk"})
+	require.NotContains(t, kinds, "permanent_crash")
+}
