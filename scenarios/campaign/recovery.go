@@ -31,7 +31,7 @@ func describeRecovery(s *scenarios.Scenario, t *target) string {
 	case slices.ContainsFunc(r.Expectations, t.isExpectation):
 		return "It persists " + times + "."
 	case r.Verdict == scenarios.Passed:
-		return "It passes " + times + ", so recovery is only slow. That may still be a bug."
+		return "It passes " + times + ". Either recovery is only slow, which may still be a bug, or the longer run dilutes a ratio."
 	}
 	return ""
 }
