@@ -3,8 +3,8 @@
 // overlay, packages os and syscall find the caller's Kernel through the runtime. Package
 // golang.org/x/sys/unix calls package syscall, so it is covered too.
 //
-// System calls are intercepted only on linux/amd64. The table in calls.go lists them; all others are
-// real, unless their first argument is a private file.
+// System calls are intercepted only on linux/amd64. The table in table.go says whether each is simulated,
+// harmless, refused or real, and docs/reference/syscalls.md is generated from it.
 //
 // # Private disks
 //
