@@ -50,6 +50,7 @@ func TestRouteSubscriptionStaysSilent(t *testing.T) {
 		assert.ErrorIs(t, err, os.ErrDeadlineExceeded)
 		assert.NoError(t, f.SetDeadline(time.Time{}))
 		time.AfterFunc(time.Second, func() { f.Close() })
+		go f.Read(make([]byte, 1)) // waits for the other reader
 		_, err = f.Read(b)
 		assert.ErrorIs(t, err, os.ErrClosed)
 		assert.Equal(t, 4*time.Second, time.Since(start))

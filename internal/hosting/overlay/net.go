@@ -95,6 +95,12 @@ if fd >= syscall.SimFirstFile {
 	{"internal/poll/fd_poll_runtime.go", 1, "\tif fd.pd.runtimeCtx == 0 {",
 		"if fd.pd.simSilent() { if mode == 'w' { return nil }; return fd.pd.silent.SetReadDeadline(t) }\n$0"},
 
+	// A goroutine may block while it uses a simulated descriptor, so those that wait for it must give up their turn.
+	{"internal/poll/fd_mutex.go", 1, "type fdMutex struct {\n\tstate uint64", "$0\nsimulated bool"},
+	{"internal/poll/fd_mutex.go", 1, "runtime_Semacquire(mutexSema)", "mu.simAcquire(mutexSema)"},
+	{"internal/poll/fd_unix.go", 1, "\tfd.SysFile.init()\n", "$0fd.fdmu.simulated = fd.Sysfd >= syscall.SimFirstFile\n"},
+	{"internal/poll/fd_unix.go", 1, "runtime_Semacquire(&fd.csema)", "fd.fdmu.simAcquire(&fd.csema)"},
+
 	// Names. lookupIPAddr returns before it can join another host's query.
 	{"net/lookup.go", 1, "\tresolverFunc := r.lookupIP\n",
 		"if n := simNet(); n != nil { return simLookupIP(ctx, n, network, host, trace) }\n$0"},
