@@ -21,6 +21,9 @@ var guestEdits = []edit{
 	{"runtime/cgocall.go", 1, "func cgocall(fn, arg unsafe.Pointer) int32 {", "$0\nif SimServe != nil { simCallsC() }"},
 	{"runtime/print.go", 1, "\t\twriteErr(b)\n", "if simPrint(gp, b) { return }\n$0"},
 
+	// Sysmon would wake every waiting node 100 times a second. The watchdog needs it only twice per tick, to preempt a busy loop.
+	{"runtime/proc.go", 1, "\t\tusleep(delay)\n", "if SimServe != nil { delay = 100_000 }; $0"},
+
 	// Package signal keeps its table of channels, and the guest takes the place of the runtime below it.
 	{"os/signal/signal.go", 1, "if watchSignalLoop != nil", "$0 && !runtime.SimIsCommand()"},
 	{"os/signal/signal.go", 1, "\tsignalWaitUntilIdle()\n", "if !runtime.SimIsCommand() { $0 }\n"},
