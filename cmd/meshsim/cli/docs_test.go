@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -23,8 +24,8 @@ const omitted = "…"
 // TestDocs runs the commands in the README and the docs, in code blocks that begin with
 // "$ ", and compares their output. The commands of a page run in order, in a new
 // folder that contains the blocks that begin with "# NAME.toml", "# NAME.csv" or "# NAME.py".
-// Those commands must also write each image that the page shows. With -update, TestDocs
-// rewrites the images, and the outputs that omit no lines.
+// Those commands must also write each image that the page shows, unless it has a script.
+// With -update, TestDocs rewrites the images, and the outputs that omit no lines.
 func TestDocs(t *testing.T) {
 	for _, file := range handWrittenPages(t) {
 		if filepath.Base(file) == filepath.Base(attacksPage) {
@@ -36,8 +37,8 @@ func TestDocs(t *testing.T) {
 			if _, err := exec.LookPath("python3"); err != nil && strings.Contains(was, "```python") {
 				t.Skip("needs python3")
 			}
-			if page := filepath.Base(file); page != "README.md" && page != "tutorial.md" && !*update {
-				testsize.FullOnly(t) // the guides run sweeps, and start hundreds of interpreters
+			if filepath.Base(file) != "README.md" && !*update {
+				testsize.FullOnly(t) // the guides shrink failures, run sweeps, and start hundreds of interpreters
 			}
 			dir := t.TempDir()
 			now := runPage(t, dir, was)
@@ -64,11 +65,17 @@ var (
 	imageLink = regexp.MustCompile(`!\[[^]]*\]\(([^)]+\.svg)\)`)
 	fence     = regexp.MustCompile("(?ms)^```(\\w*)\n(.*?)^```$")
 	fileName  = regexp.MustCompile(`^# ([\w.-]+\.(?:toml|csv|py))\n`)
-	wallTime  = regexp.MustCompile(`simulated in \S+ \(×[\d,.]+ real time\)`)
+	wallTime  = regexp.MustCompile(`simulated in \S+ \(×[\d,.]+ real time\)|[\d,.]+ runs/s`)
 )
 
 // compareImage compares an image in the docs with the file of the same name in dir.
+// If NAME.sh lies beside NAME.svg, that file is the script's output.
 func compareImage(t *testing.T, image, dir string) {
+	script, err := filepath.Abs(strings.TrimSuffix(image, ".svg") + ".sh")
+	require.NoError(t, err)
+	if _, err := os.Stat(script); err == nil {
+		runCommand(t, dir, fmt.Sprintf("sh %q >%q", script, filepath.Base(image)), "")
+	}
 	got := read(t, filepath.Join(dir, filepath.Base(image)))
 	if *update {
 		require.NoError(t, os.WriteFile(image, []byte(got), 0o666))
@@ -136,7 +143,7 @@ func lines(text string) []string {
 	if text == "" {
 		return nil
 	}
-	return strings.Split(wallTime.ReplaceAllString(text, "simulated in … (×…)"), "\n")
+	return strings.Split(wallTime.ReplaceAllString(text, "WALL TIME"), "\n")
 }
 
 // differs describes how an output differs from the page; "" if it does not.
