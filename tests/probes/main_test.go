@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,10 +16,13 @@ import (
 	"meshsim/cmd/meshsim/cli"
 	"meshsim/host"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 )
 
-// asCommand makes the test binary act as a user's command.
+// asCommand makes the test binary act as a user's command. Its value is a key of processes.
 const asCommand = "PROBES_COMMAND"
+
+var processes = map[string]build.Processes{"shared": scenarios.SharedProcess, "separate": scenarios.SeparateProcesses}
 
 // A program has a bug unless it is fixed. Those that are always correct ignore the argument.
 type program func(h *host.Host, fixed bool) error
@@ -43,7 +47,7 @@ func TestMain(m *testing.M) {
 			}
 		}
 	}
-	os.Exit(cli.MainWith(scenarios.Options{Hosts: hosts, Processes: scenarios.SeparateProcesses}))
+	os.Exit(cli.MainWith(scenarios.Options{Hosts: hosts, Processes: processes[os.Getenv(asCommand)]}))
 }
 
 //go:embed testdata
@@ -51,12 +55,17 @@ var testdata embed.FS
 
 // workspace is a folder with a copy of testdata.
 type workspace struct {
-	t   *testing.T
-	dir string
+	t         *testing.T
+	dir       string
+	processes string
 }
 
-func newWorkspace(t *testing.T) workspace {
-	w := workspace{t, t.TempDir()}
+// newWorkspace returns a workspace for a program. Runs share a process where they can, which is ten times as fast.
+func newWorkspace(t *testing.T, program string) workspace {
+	w := workspace{t, t.TempDir(), "shared"}
+	if slices.Contains(separated, program) {
+		w.processes = "separate"
+	}
 	require.NoError(t, os.CopyFS(w.dir, testdata))
 	return w
 }
@@ -69,7 +78,7 @@ func (w workspace) run(status int, format string, args ...any) string {
 	line := fmt.Sprintf(format, args...)
 	var stderr strings.Builder
 	cmd := exec.Command(self, strings.Fields(line)...)
-	cmd.Dir, cmd.Env, cmd.Stderr = w.dir, append(os.Environ(), asCommand+"=1"), &stderr
+	cmd.Dir, cmd.Env, cmd.Stderr = w.dir, append(os.Environ(), asCommand+"="+w.processes), &stderr
 	out, _ := cmd.Output()
 	require.Equal(w.t, status, cmd.ProcessState.ExitCode(), "%s\n%s%s", line, out, &stderr)
 	return string(out)

@@ -48,6 +48,10 @@ var programs = map[string]program{
 	"old":         oldKey,
 }
 
+// These programs get a new process for each run. The first keeps package-level state, and the others show that
+// crash points, disk faults and the hashes of files reach across processes.
+var separated = []string{"inodes", "msync", "syncerror", "random"}
+
 type bug struct {
 	program    string
 	faults     string // "" for the default kinds
@@ -92,7 +96,7 @@ func firstSeed() int { return pick(1, rand.N(1<<40)) }
 
 // find searches for the bug, checks its failure file, and returns the number of seeds that it took.
 func (b bug) find(t *testing.T) int {
-	w, first := newWorkspace(t), firstSeed()
+	w, first := newWorkspace(t, b.program), firstSeed()
 	out := w.run(1, "fuzz %s --seed %d --runs %d --attempts %d --fail-fast --workers 1 --json",
 		searchOf(b.program, b.faults), first, pick(30, 200), pick(1, 20))
 	var report campaign.Report
@@ -133,14 +137,14 @@ func TestCorrectProgramsPass(t *testing.T) {
 	for name, search := range searches {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			newWorkspace(t).run(0, "fuzz %s --seed %d --runs %d --fail-fast --attempts 1", search, firstSeed(), pick(1, 100))
+			newWorkspace(t, name).run(0, "fuzz %s --seed %d --runs %d --fail-fast --attempts 1", search, firstSeed(), pick(1, 100))
 		})
 	}
 }
 
 func TestCheckComparesDisks(t *testing.T) {
 	const check = "check testdata/probe.toml --set node_defaults.go=random"
-	w := newWorkspace(t)
+	w := newWorkspace(t, "random")
 	require.Contains(t, w.run(3, check), `the file n1:"/data/id"`)
 	w.run(0, check+fixedSuffix)
 }
