@@ -138,6 +138,7 @@ func expectEnv(s *schema.Scenario, m *topology.Mesh) expect.Env {
 	}
 	if env.Programs = reporters(s, env.Nodes); len(env.Programs) == 0 { // programs can send any type
 		env.Types = messageTypes(s)
+		env.NoEvidence = !mayHaveEvidence(s)
 	}
 	for _, f := range s.Faults {
 		env.Faults = append(env.Faults, f.Name)

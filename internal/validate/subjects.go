@@ -43,6 +43,13 @@ func Subjects(s *schema.Scenario) []expect.Subject {
 	return all
 }
 
+// mayHaveEvidence reports whether anything could make a built-in node accuse or block a peer.
+// To avoid false alarms, every action and adversary counts.
+func mayHaveEvidence(s *schema.Scenario) bool {
+	return schema.HasTraffic[schema.Facts](s) || schema.HasTraffic[schema.Claims](s) ||
+		len(s.Actions) > 0 || s.Trust.OnReplay == "malicious" || len(s.Adversaries) > 0
+}
+
 // hasDeadline implements expect.Env.HasDeadline.
 func hasDeadline(s *schema.Scenario, of trace.Part, requests bool) bool {
 	return slices.ContainsFunc(s.Traffic, func(t schema.Traffic) bool {

@@ -125,6 +125,17 @@ func (x *expectation) lacksSubjects() bool {
 	return x.remark != "" && !slices.ContainsFunc(x.cond.names, func(n *name) bool { return !n.constant && !n.noSubject })
 }
 
+// shareMissingSubject takes the metrics that are 0 in one comparison. A total such as traffic.sent needs
+// no subject, but its 0 tests nothing when it is compared with a metric whose subject is missing.
+func shareMissingSubject(zeros []*name) {
+	if !slices.ContainsFunc(zeros, func(n *name) bool { return n.noSubject }) {
+		return
+	}
+	for _, n := range zeros {
+		n.noSubject = n.noSubject || n.chance == nil
+	}
+}
+
 // endsPath reports whether an envelope has travelled as far as the routing lets it.
 func endsPath(e *trace.Event) bool {
 	return e.Kind == trace.EnvelopeDelivered || e.Reason == trace.HopLimit
@@ -165,6 +176,9 @@ func (n *name) question(v any) any {
 	if n.call != nil && n.call.name == "claim" && v == claims[trace.NoClaim] && !s.claims[n.args[0]] {
 		return &doubt{"no node received a claim with the id '" + n.args[0] + "'", missing}
 	}
+	if n.metric != nil && v == any(0.0) {
+		s.machine.zeros = append(s.machine.zeros, n)
+	}
 	if n.chance == nil || v != any(0.0) {
 		return v
 	}
@@ -172,15 +186,13 @@ func (n *name) question(v any) any {
 		return &doubt{n.title() + ": " + why, missing}
 	}
 	if n.hadChance() {
+		if s.noEvidence && n.metric != nil && isAmong(n.metric.path, misjudgements) {
+			return n.withoutSubject("traffic of kind facts or claims, so no node can be accused")
+		}
 		return v
 	}
 	if !s.subjects[n.chance.of] {
-		n.noSubject = true
-		s.machine.remark = n.title() + ": the scenario has no " + string(n.chance.of)
-		if s.machine.disjunction { // another alternative has to hold
-			return &doubt{s.machine.remark, missing}
-		}
-		return v
+		return n.withoutSubject(string(n.chance.of))
 	}
 	weight := missing
 	switch {
@@ -192,6 +204,20 @@ func (n *name) question(v any) any {
 		weight = idle
 	}
 	return &doubt{n.title() + ": " + n.chance.none, weight}
+}
+
+// misjudgements are the metrics that need evidence against a node, besides a handshake.
+const misjudgements = "trust.false_blocked trust.false_accusations trust.false_positive_ratio trust.oscillations"
+
+// withoutSubject returns the strict value of a metric that is 0 because the scenario lacks a feature.
+func (n *name) withoutSubject(feature string) any {
+	m := &n.set.machine
+	n.noSubject = true
+	m.remark = n.title() + ": the scenario has no " + feature
+	if m.disjunction { // another alternative has to hold
+		return &doubt{m.remark, missing}
+	}
+	return 0.0
 }
 
 // blindSpot says why a metric can't count the harm that its name suggests, or returns "".

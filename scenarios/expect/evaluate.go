@@ -29,7 +29,8 @@ type machine struct {
 	lenient bool   // in a strict evaluation, those of silent nodes and links are not
 	remark  string // what a strict evaluation has to say about a result that stands
 
-	disjunction bool // the outermost operator of a strict evaluation is "or"
+	disjunction bool    // the outermost operator of a strict evaluation is "or"
+	zeros       []*name // the metrics that a strict evaluation has read as 0, until their comparison ends
 
 	omitted      bool // the evaluation has read a metric that omits deliveries; see unsent.go
 	countsUnsent bool // such metrics count them as lost
@@ -50,6 +51,7 @@ func (m *machine) run(root ast.Node, t term) (truth any, err error) {
 	}()
 	m.at, m.lenient, m.omitted = root, false, false
 	m.disjunction = m.strict && isDisjunction(root)
+	m.zeros = m.zeros[:0]
 	m.reset()
 	return not(not(t())), nil // panics unless it is a truth value
 }
@@ -288,7 +290,12 @@ func (t *translator) binary(n *ast.BinaryNode) term {
 	}
 	if compare := comparisons[n.Operator]; compare != nil {
 		return func() any {
+			outer := len(m.zeros)
 			a, b := left(), right()
+			if len(m.zeros) > outer {
+				shareMissingSubject(m.zeros[outer:])
+				m.zeros = m.zeros[:outer]
+			}
 			m.at = n
 			if !isTiny(a) || !isTiny(b) {
 				m.read(a, b)

@@ -36,6 +36,8 @@ func TestCheckWithoutItsSubjectIsVacuous(t *testing.T) {
 	const (
 		dead    = twoFlows + `link.loss = "100%"`
 		stalled = twoFlows + "session.enabled = true\nrouting.max_hops = 2"
+		silent  = "topology = { kind = \"ring\", nodes = 4 }\nhandshake.auto = \"all\"\n"
+		fair    = `always = "trust.false_blocked == 0"`
 		caught  = `at_end = "trust.missed_liars == 0"`
 	)
 	for _, c := range []struct{ text, check, verdict, note string }{
@@ -53,6 +55,15 @@ func TestCheckWithoutItsSubjectIsVacuous(t *testing.T) {
 		{stalled, `at_end = "traffic.lost_by.hop_limit == 0"`, expect.Vacuous, "stalled in sessions"},
 		{stalled, `at_end = "traffic.flows.near.lost_by.hop_limit == 0"`, expect.Passed, ""},
 		{stalled, `at_end = "traffic.lost_by.queue_full == 0"`, expect.Passed, ""},
+		{silent, `at_end = "traffic.delivered == traffic.due"`, expect.Vacuous, "has no messages"},
+		{silent, `always = "0.9 * traffic.sent <= traffic.delivered and sessions.lost == 0"`, expect.Vacuous, "has no sessions"},
+		{silent, `at_end = "claims.accepted == claims.sent"`, expect.Vacuous, "has no claims"},
+		{silent, `at_end = "traffic.delivered == traffic.sent and trust.levels.trusted == 0"`, expect.Passed, "has no messages"},
+		{twoFlows, `at_end = "sessions.lost + traffic.lost == 0"`, expect.Passed, "has no sessions"},
+		{silent, fair, expect.Vacuous, "no node can be accused"},
+		{silent + `trust.on_replay = "malicious"`, fair, expect.Passed, ""},
+		{silent, `at_end = "trust.false_blocked == 0 and trust.met == 12"`, expect.Passed, "no node can be accused"},
+		{twoStatements, fair, expect.Passed, ""},
 		{twoStatements, caught, expect.Vacuous, "has no liars"},
 		{twoStatements + `adversary = [{ nodes = "n3", behaviour = "lie", at = "3s", until = "5s" }]`, caught, expect.Vacuous, "could have lied"},
 		{twoStatements + `adversary = [{ nodes = "n3", behaviour = "lie", at = "3s", until = "8s" }]`, `at_end = "trust.met_liars == 3"`, expect.Passed, ""},
