@@ -10,6 +10,8 @@ import (
 
 	"meshsim/internal/output/human"
 	"meshsim/internal/results/delivery"
+	"meshsim/internal/results/tally"
+	"meshsim/scenarios"
 	"meshsim/trace"
 )
 
@@ -24,6 +26,7 @@ type lossList struct {
 
 // ExplainLosses lists the missing deliveries of a run in which nothing failed, by cause, and follows
 // one message. It returns ErrNothingFailed if no message was lost or is left in a store.
+// In either case, it adds a note to p if the run was vacuous.
 func ExplainLosses(p *RecordedRun) (*Explanation, error) {
 	var namer delivery.Namer
 	var expected, missing int64
@@ -36,9 +39,11 @@ func ExplainLosses(p *RecordedRun) (*Explanation, error) {
 		n := addLosses(lists, m)
 		expected, missing = expected+m.Delivered+n, missing+n
 	}})
-	if _, err := p.play(tracker); err != nil {
+	r, err := p.play(tracker)
+	if err != nil {
 		return nil, err
 	}
+	p.noteVacuous(r)
 	if tracker.Finish(); missing == 0 {
 		return nil, ErrNothingFailed
 	}
@@ -64,6 +69,16 @@ func ExplainLosses(p *RecordedRun) (*Explanation, error) {
 		return nil, err
 	}
 	return q.done()
+}
+
+// noteVacuous says why a run in which nothing failed did not pass. r is nil if only the trace is known.
+func (p *RecordedRun) noteVacuous(r *scenarios.Result) {
+	switch {
+	case r != nil && r.Verdict == scenarios.Vacuous:
+		p.addNote("the run is vacuous: " + tally.GapOf(r).String())
+	case r == nil && p.end.Verdict == scenarios.Vacuous:
+		p.addNote("the run is vacuous, but its trace doesn't record why")
+	}
 }
 
 // addLosses adds the missing deliveries of a message to the lists of their causes, and returns their number.

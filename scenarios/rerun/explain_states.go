@@ -79,12 +79,19 @@ func (q *failureExplainer) pairs(r expect.Read, at clock.Time) error {
 	q.Accounts = append(q.Accounts, s.account(r.Metric, all, func(x subject) string {
 		return fmt.Sprintf("%s rates %s as %s", s.name(x.node), s.name(x.peer), s.metrics.Peers().Level(x.node, x.peer))
 	}))
-	if len(all) == 0 || s.metrics.TrustOfPair(all[0].node, all[0].peer).MissedLiars == 0 {
+	if len(all) == 0 {
 		return nil
 	}
-	node, liar := s.name(all[0].node), s.name(all[0].peer)
-	q.addAnswer("the first pair is %s and the liar %s:", node, liar)
-	return q.include(ExplainTrust(q.run, node, liar, time.Duration(at)))
+	node, peer := s.name(all[0].node), s.name(all[0].peer)
+	switch first := s.metrics.TrustOfPair(all[0].node, all[0].peer); {
+	case first.MissedLiars > 0:
+		q.addAnswer("the first pair is %s and the liar %s:", node, peer)
+	case first.FalseBlocked > 0:
+		q.addAnswer("the first pair is %s and the honest node %s:", node, peer)
+	default:
+		return nil
+	}
+	return q.include(ExplainTrust(q.run, node, peer, time.Duration(at)))
 }
 
 // memoryNodes lists the nodes that a metric of the shared memory counts, or for the

@@ -88,6 +88,9 @@ func (a *app) explain(cmd *cobra.Command, name string, f explainFlags) error {
 	}
 	x, err := explanation(cmd, p, o, f)
 	done()
+	if errors.Is(err, rerun.ErrNothingFailed) {
+		a.printNotes(p.Notes)
+	}
 	if err != nil {
 		return withFile(name, err)
 	}

@@ -35,6 +35,32 @@ func TestExplainListsTheLossesOfAPassingRun(t *testing.T) {
 	assert.Contains(t, none.stderr, "nothing failed")
 }
 
+func TestExplainSaysWhatWasVacuous(t *testing.T) {
+	scenario(t, "line.toml", brokenLine+`expect = [{ name = "safe", at_end = "sessions.lost == 0" }]`)
+	for set, status := range map[string]int{"seed=1": 0, "fault=[]": 2} {
+		got := meshsim("explain", "line.toml", "--set", set)
+		assert.Equal(t, status, got.status, set)
+		assert.Contains(t, got.stderr, `the run is vacuous: expectation "safe": sessions.lost: the scenario has no sessions`, set)
+	}
+}
+
+func TestExplainSaysWhyAnHonestNodeIsBlocked(t *testing.T) {
+	scenario(t, "mistake.toml", `version = 2
+name = "mistake"
+duration = "3s"
+topology = { kind = "line", nodes = 2 }
+link.latency = "5ms"
+handshake.auto = "all"
+knowledge.facts = [{ id = "map", known_by = "*", wrong_at = ["n1"] }]
+traffic = [{ kind = "facts", from = "n1", to = "n0", arrivals = "periodic", interval = "1s", start = "2s" }]
+expect = [{ always = "trust.false_blocked == 0" }]
+`)
+	for _, command := range []string{"run", "explain"} {
+		got := meshsim(command, "mistake.toml")
+		assert.Regexp(t, `n0 and the honest node n1:\s+blocked since .* contradicts`, got.stdout, got.stderr)
+	}
+}
+
 func TestEnvelopesByName(t *testing.T) {
 	scenario(t, "line.toml", brokenLine)
 	for _, name := range []string{"t1/3@a", "t1/3 from a"} {
