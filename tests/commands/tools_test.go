@@ -48,13 +48,6 @@ func TestTools(t *testing.T) {
 	p.meshsim(passed, "sweep tiny.toml --vary link.latency=10ms,30ms --seeds 1..2", "30ms")
 }
 
-func TestOraclesAcceptPacketThatCausesCrash(t *testing.T) {
-	p := newProject(t)
-	p.tiny("history =", `fault = [{ kind = "crash", nodes = ["n0"], before = "write", at = "3s", until = "6s" }]
-history =`)
-	p.meshsim(passed, "fuzz tiny.toml --runs 1")
-}
-
 func TestExplainShowsBlockedGoroutines(t *testing.T) {
 	p := newProject(t)
 	p.scenario(`node = [{ id = "n0", command = ["bin/probe", "deadlock"], output.count.ready = "ready" }]

@@ -198,7 +198,7 @@ func (m *model) checkAck(ack *frame) *record.Finding {
 		return m.found(ack.Event, "U8", "acknowledges try %d of %v, but %v is try %d of %v", ack.Try, ack.ID, f, f.Try, f.ID)
 	case m.missed(f) != nil:
 		return m.found(ack.Event, "U8", "acknowledges %v, which it missed (%s)", f, m.missed(f).Reason)
-	case m.isDown(ack.Node, ack.T):
+	case m.isDown(ack.Node, f):
 		return m.found(ack.Event, "U11", "acknowledges %v while it is down", f)
 	}
 	return nil
@@ -206,7 +206,7 @@ func (m *model) checkAck(ack *frame) *record.Finding {
 
 // checkAnswered checks that the addressee of a received frame acknowledges it if it can.
 func (m *model) checkAnswered(f *frame) *record.Finding {
-	if m.retries == 0 || f.Arrive >= m.End || m.missed(f) != nil || m.answer(f) != nil || m.isDown(f.Peer, f.Arrive) {
+	if m.retries == 0 || f.Arrive >= m.End || m.missed(f) != nil || m.answer(f) != nil || m.isDown(f.Peer, f) {
 		return nil
 	}
 	for s := range m.around(f.Peer, f.Arrive+1, f.Arrive) {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/clock"
 	"meshsim/internal/fuzz/oracle/faultmodel"
 	"meshsim/internal/fuzz/oracle/record"
 	"meshsim/scenarios/schema"
@@ -35,7 +34,7 @@ func (m *model) outcomeOf(f *frame, to sim.NodeID) outcome {
 		return outcome{reason: trace.Partition, rule: "U11", basis: cut.By.String}
 	case cut != nil && cut.From < f.Arrive:
 		return outcome{reason: trace.LinkIsDown, rule: "U11", basis: cut.By.String}
-	case !f.Ack && m.isDown(to, f.Arrive):
+	case !f.Ack && m.isDown(to, f):
 		return m.impair(s, outcome{rule: "U11", basis: func() string { return "frames don't collide at a node that is down" }})
 	case !m.collisions:
 		return m.impair(s, outcome{rule: "U6", basis: func() string { return "radio.collisions = false" }})
@@ -141,9 +140,28 @@ func (m *model) checkLoss(f *frame, to sim.NodeID, lost *trace.Event, want outco
 	return nil
 }
 
-// isDown reports whether a node is down for the frames of an instant, which follow its changes.
-func (m *model) isDown(node sim.NodeID, t clock.Time) bool {
-	return m.Schedule.Nodes[node].Down.At(t) != nil
+// isDown reports whether a node is down when a frame ends. The changes of that instant come first,
+// except for a crash point: the frame may be what led the program there.
+func (m *model) isDown(node sim.NodeID, f *frame) bool {
+	down := m.Schedule.Nodes[node].Down.At(f.Arrive)
+	if down == nil || down.From < f.Arrive || down.By.Strike == 0 {
+		return down != nil
+	}
+	end := m.endAt(node, f)
+	return end != nil && end.Seq > down.By.Strike
+}
+
+// endAt returns the first event that the end of a frame causes for a receiver, or nil.
+func (m *model) endAt(node sim.NodeID, f *frame) *trace.Event {
+	atEnd := func(e *trace.Event) bool { return e.T == f.Arrive }
+	if e := m.effect(f.Event, atEnd); e != nil { // a miss or an acknowledgement
+		return e
+	}
+	packet := m.effect(f.Event, func(e *trace.Event) bool { return e.Kind == trace.EnvelopeTransmitted && e.Peer == node })
+	if packet == nil {
+		return nil
+	}
+	return m.effect(packet, atEnd)
 }
 
 // impair repeats the link's random draws for a frame that the channel lets through. It moves the
@@ -174,7 +192,7 @@ func (m *model) impair(s *signal, through outcome) outcome {
 		o.reason = trace.BurstLoss
 	case hit(v.corrupt, trace.Corrupt):
 		o.reason = trace.Corrupt
-	case f.Peer != sim.Everyone && !f.Ack && m.isDown(s.at, f.Arrive):
+	case f.Peer != sim.Everyone && !f.Ack && m.isDown(s.at, f):
 		o.reason, o.rule, o.basis = trace.NodeIsDown, "U11", func() string { return m.Name(s.at) + " is down" }
 	default:
 		through.possible, through.draws = o.possible, o.basis

@@ -224,9 +224,14 @@ func (f *flight) describe(s *transmission) string {
 func (m *model) crash(e *trace.Event) {
 	m.uplinks[e.Node].sent = nil
 	basis := func() string { return fmt.Sprintf("its sender goes down in event #%d", e.Seq) }
+	down := m.Schedule.Nodes[e.Node].Down.At(e.T)
+	atCrashPoint := down != nil && down.By.Strike == e.Seq
 	for i := range m.leaving[e.Node] {
 		l := &m.leaving[e.Node][i]
 		m.serve(l, m.now-1)
+		if q := &l.queue; atCrashPoint && len(q.waiting) > 0 && q.waiting[0].event.Seq < e.Seq {
+			m.serve(l, m.now) // the link's turn came before the program's in this instant
+		}
 		m.flush(l, trace.NodeIsDown, basis)
 	}
 	m.held = slices.DeleteFunc(m.held, func(p heldPacket) bool {
