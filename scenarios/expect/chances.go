@@ -55,6 +55,7 @@ var chances = map[metricdef.Subject]*chance{
 	metricdef.LinkPackets:       {Messages, "no packet was sent over the link", nil},
 	metricdef.Handshakes:        {Handshakes, "no handshake was started, or all were abandoned", lastingHandshakes},
 	metricdef.HonestPeers:       {Handshakes, noHonestHandshake, judgedPeers},
+	metricdef.AnyPeers:          {Handshakes, "no running honest node has completed a handshake", knownPeers},
 	metricdef.MetLiars:          {Liars, noLiarHandshake, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.MetLiars }},
 	metricdef.MetAttackers:      {Attackers, "no honest node met or blocked an adversary", knownAttackers},
 	metricdef.AttackerPairs:     {Attackers, "no honest node is running", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.AttackerPairs }},
@@ -76,6 +77,10 @@ func lastingHandshakes(s *trace.Summary, _ *trace.ClassSummary) int64 {
 // judgedPeers includes replays, which try to frame an honest node, while any such node is running.
 func judgedPeers(s *trace.Summary, _ *trace.ClassSummary) int64 {
 	return s.Trust.Met + min(s.Drops[trace.Replay.String()], s.Trust.AttackerPairs)
+}
+
+func knownPeers(s *trace.Summary, t *trace.ClassSummary) int64 {
+	return judgedPeers(s, t) + s.Trust.MetAttackers
 }
 
 func knownAttackers(s *trace.Summary, _ *trace.ClassSummary) int64 {
@@ -251,7 +256,8 @@ func (n *name) hadChance() bool {
 	if n.chance == chances[metricdef.LinkPackets] {
 		return linkOf(n.set.world, n.args[0], n.args[1]).Copies > 0
 	}
-	if n.chance == chances[metricdef.HonestPeers] && !n.set.connected[Handshakes] && n.set.metrics.sum.Copies.Delivered == 0 {
+	ofPeers := n.chance == chances[metricdef.HonestPeers] || n.chance == chances[metricdef.AnyPeers]
+	if ofPeers && !n.set.connected[Handshakes] && n.set.metrics.sum.Copies.Delivered == 0 {
 		return false // anchors count as met even on a dead network
 	}
 	if n.set.connected[n.chance.of] && !strings.HasPrefix(n.metric.path, "trust.") {

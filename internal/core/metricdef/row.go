@@ -34,6 +34,7 @@ const (
 	LinkPackets
 	Handshakes
 	HonestPeers
+	AnyPeers
 	MetLiars
 	MetAttackers
 	AttackerPairs
