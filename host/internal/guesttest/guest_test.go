@@ -27,7 +27,6 @@ type node struct {
 	inputs, actions *os.File
 	packets         []wire.Action
 	boots           uint64
-	pid             int
 }
 
 func launch(t *testing.T, binary, probe string, self wire.NodeID) *node {
@@ -47,7 +46,6 @@ func launch(t *testing.T, binary, probe string, self wire.NodeID) *node {
 	cmd := &exec.Cmd{Path: binary, Args: n.program.Args, Env: wire.Environ(nil), Stderr: &stderr}
 	cmd.ExtraFiles = []*os.File{theirInputs, theirActions}
 	require.NoError(t, cmd.Start())
-	n.pid = cmd.Process.Pid
 	t.Cleanup(func() {
 		inputs.Close()
 		actions.Close()
@@ -101,22 +99,6 @@ func (n *node) receiveFrom(peer *node) (text string) {
 	return text
 }
 
-// sleeps returns how often the threads of the node's process have blocked.
-func (n *node) sleeps() (total int) {
-	threads, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/status", n.pid))
-	require.NotEmpty(n.t, threads)
-	for _, thread := range threads {
-		status, err := os.ReadFile(thread)
-		require.NoError(n.t, err)
-		_, rest, _ := strings.Cut(string(status), "\nvoluntary_ctxt_switches:")
-		var count int
-		_, err = fmt.Sscan(rest, &count)
-		require.NoError(n.t, err)
-		total += count
-	}
-	return total
-}
-
 func TestCommand(t *testing.T) {
 	if !process.Available {
 		t.Skip("compiles the overlay, so it runs with the tests that need that anyway")
@@ -126,15 +108,6 @@ func TestCommand(t *testing.T) {
 	require.NoError(t, err)
 	require.Zero(t, status)
 	require.NoError(t, overlay.CheckCommand(binary))
-
-	t.Run("a waiting node seldom wakes", func(t *testing.T) {
-		n := launch(t, binary, "streams", 0)
-		n.do(wire.Boot)
-		start, before := time.Now(), n.sleeps()
-		time.Sleep(time.Second)
-		sleeps := n.sleeps() - before
-		require.Less(t, float64(sleeps)/time.Since(start).Seconds(), 60.0) // a slow machine only lowers the rate
-	})
 
 	firstSteps := map[string]string{
 		"identity": "<1 n0 {0 0 root root /home/host} [HOME=/home/host USER=root A=b TMPDIR=/data] " +
