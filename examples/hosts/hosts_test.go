@@ -67,6 +67,13 @@ func TestMistakesAreFound(t *testing.T) {
 	exampletest.Fails(t, "yggdrasil.toml", "new_key=true", "at the end")
 }
 
+func TestKillAndPowerFailureCorruptBbolt(t *testing.T) {
+	out := command(t, 1, nil, "run", "hunt/reopen.toml", "--no-file", "--no-rerun")
+	if !strings.Contains(out, "host_programs") {
+		t.Errorf("the run fails for another reason:\n%s", out)
+	}
+}
+
 func TestWiresharkDecodesTheTraffic(t *testing.T) {
 	if _, err := exec.LookPath("tshark"); err != nil {
 		t.Skip(err)
