@@ -24,6 +24,7 @@ var jobModules = map[string][]string{
 	"raft":          {".", "examples/raft"},
 	"hosts":         {".", "host/internal/sockets/conformance"},
 	"bugs":          {".", "examples/hosts"},
+	"daemons":       {".", "examples/hosts"},
 	"planted":       {"."},
 	"scaling":       {"."},
 	"newest-go":     {"."},
