@@ -56,7 +56,8 @@ check_trace() { # FILE
 }
 
 check_questions() { # TRACE: of any engine, it tells the state of the mesh and why one node trusts another
-	local nodes at=1s
+	local nodes at=1s result=${1%%.*}.json
+	[ -f "$result" ] && at=$(jq '[.sim_ns, 1e9] | min' "$result")ns # the run may be shorter
 	[[ $1 == *.jsonl ]] && at=$(head -1 "$1" | jq '.from_ns // 0')ns
 	"$MESHSIM" inspect "$1" --at "$at" --json >"$tmp/state" 2>"$tmp/err" || { bad "$dir: inspect $1: $(head -3 "$tmp/err")"; return; }
 	mapfile -t nodes < <(jq -r '.nodes[:2][].id' "$tmp/state")
