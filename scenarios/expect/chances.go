@@ -130,8 +130,26 @@ func (x *expectation) lacksSubjects() bool {
 	return x.remark != "" && !slices.ContainsFunc(x.cond.names, func(n *name) bool { return !n.constant && !n.noSubject })
 }
 
-// shareMissingSubject takes the metrics that are 0 in one comparison. A total such as traffic.sent needs
-// no subject, but its 0 tests nothing when it is compared with a metric whose subject is missing.
+// isTotal reports whether a name is a count that needs no subject, such as traffic.sent. Windows and the
+// nodes of a loop are excluded, because some of them may well be idle.
+func (n *name) isTotal() bool {
+	return n.metric != nil && n.chance == nil && !n.computed && n.of.Last == 0
+}
+
+// areTotals reports whether there are names, and all are totals.
+func areTotals(names []*name) bool { return len(names) > 0 && countTotals(names) == len(names) }
+
+func countTotals(names []*name) (count int) {
+	for _, n := range names {
+		if n.isTotal() {
+			count++
+		}
+	}
+	return count
+}
+
+// shareMissingSubject takes the metrics that are 0 in one comparison. The 0 of a total tests nothing when it is
+// compared with a metric whose subject is missing.
 func shareMissingSubject(zeros []*name) {
 	if !slices.ContainsFunc(zeros, func(n *name) bool { return n.noSubject }) {
 		return
@@ -216,9 +234,14 @@ const misjudgements = "trust.false_blocked trust.false_accusations trust.false_p
 
 // withoutSubject returns the strict value of a metric that is 0 because the scenario lacks a feature.
 func (n *name) withoutSubject(feature string) any {
+	return n.untested("the scenario has no " + feature)
+}
+
+// untested returns the strict value of a metric whose 0 tests nothing. A tested term beside it can still pass.
+func (n *name) untested(why string) any {
 	m := &n.set.machine
 	n.noSubject = true
-	m.remark = n.title() + ": the scenario has no " + feature
+	m.remark = n.title() + ": " + why
 	if m.disjunction { // another alternative has to hold
 		return &doubt{m.remark, missing}
 	}

@@ -291,7 +291,12 @@ func (t *translator) binary(n *ast.BinaryNode) term {
 	if compare := comparisons[n.Operator]; compare != nil {
 		return func() any {
 			outer := len(m.zeros)
-			a, b := left(), right()
+			a := left()
+			middle := len(m.zeros)
+			b := right()
+			if areTotals(m.zeros[outer:middle]) && areTotals(m.zeros[middle:]) && a == any(0.0) && b == any(0.0) {
+				a = m.zeros[outer].untested("both it and " + m.zeros[middle].title() + " are 0")
+			}
 			if len(m.zeros) > outer {
 				shareMissingSubject(m.zeros[outer:])
 				m.zeros = m.zeros[:outer]
