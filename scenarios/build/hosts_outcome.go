@@ -30,16 +30,23 @@ func (b *Builder) HostOverran() bool {
 
 // HostCalls lists the calls of host programs that the simulation doesn't cover, each once.
 func (b *Builder) HostCalls() (calls []string) {
+	_, calls = b.KeyedHostCalls()
+	return calls
+}
+
+// KeyedHostCalls returns HostCalls with a key for each. A key omits details that differ between runs, such as a path.
+func (b *Builder) KeyedHostCalls() (keys, calls []string) {
 	all := map[string]string{}
 	for _, h := range slices.Backward(b.hosts) { // the first node's details win
 		if noting, ok := h.host.(notingHost); ok {
 			maps.Copy(all, noting.Notes())
 		}
 	}
-	for _, key := range slices.Sorted(maps.Keys(all)) {
+	keys = slices.Sorted(maps.Keys(all))
+	for _, key := range keys {
 		calls = append(calls, "hosts: "+all[key])
 	}
-	return calls
+	return keys, calls
 }
 
 // HostFailure returns a node whose host program failed the run, and why. node is "" if none did.

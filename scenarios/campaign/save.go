@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"meshsim/internal/cmdspec"
 	"meshsim/internal/output/outfile"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
@@ -38,10 +39,14 @@ func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 	small := s.Scenario.Clone()
 	record.Identity = s.found.ID.Store(s.Title())
 	name := filepath.Base(run.FailurePath(w.Folder, small.Name, small.Seed, ".min.fail.toml", record))
+	command := "explain " + name
+	if cmdspec.Any((*schema.Scenario)(small)) {
+		command += " --allow-exec"
+	}
 	small.Comment = []string{
 		fmt.Sprintf("The smallest failing scenario found by shrinking %s: %s.", w.From, s.Title()),
 		fmt.Sprintf("Shrinking attempts: %d, successful: %d; %s.", s.Attempts, len(s.Kept), map[bool]string{true: "no further reduction was found", false: "stopped early, so shrink this file to resume"}[s.Done]),
-		nextStep(record, "explain "+name),
+		nextStep(record, command),
 	}
 	small.Record = record
 	before := w.path

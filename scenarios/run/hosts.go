@@ -12,8 +12,9 @@ func (r *execution) fillHosts(res *Result) {
 	}
 	res.HostBytes = r.world.Metrics().ControlBytesOf(r.HostTypes())
 	res.FileOperations = r.FileOperations()
-	for _, call := range r.HostCalls() {
-		res.warn(call, call) // each is a kind of its own
+	keys, calls := r.KeyedHostCalls()
+	for i, call := range calls {
+		res.warn("hosts: "+keys[i], call)
 	}
 	r.commands.warnOfRestarts(res)
 	invariant := trace.Invariant{Name: HostInvariant, Evaluations: 1, Verdict: Passed}

@@ -24,6 +24,7 @@ func TestMissingSync(t *testing.T) {
 	p.meshsim(passed, "explain "+file, "get")
 	p.meshsim(passed, "blame "+file, "without it, the run passes")
 	p.meshsim(passed, "shrink "+file)
+	require.Regexp(t, `meshsim explain \S+ --allow-exec`, p.read(p.path("tiny-1.min.fail.toml")))
 	p.meshsim(passed, "keep --name sync "+file)
 	p.meshsim(failed, "run sync.kept.toml", "linearizable")
 	p.write("sync.kept.toml", strings.ReplaceAll(p.read(p.path("sync.kept.toml")), "-nosync", "-nosync=false"))
@@ -46,6 +47,13 @@ func TestTools(t *testing.T) {
 	p.meshsim(passed, "run tiny.toml --trace b.jsonl")
 	p.meshsim(failed, "diff a.jsonl b.jsonl --allow-exec", "packet")
 	p.meshsim(passed, "sweep tiny.toml --vary link.latency=10ms,30ms --seeds 1..2", "30ms")
+}
+
+func TestFuzzWarnsOncePerCall(t *testing.T) {
+	p := newProject(t)
+	p.scenario(`node = [{ id = "n0", command = ["bin/probe", "scatter", "/proc/"], client = {} }]`)
+	out := p.meshsim(passed, "fuzz s.toml --runs 3", "in 3 .*refused")
+	require.Equal(t, 1, strings.Count(out, "refused"))
 }
 
 func TestExplainShowsBlockedGoroutines(t *testing.T) {

@@ -2,6 +2,7 @@
 package main
 
 import (
+	"crypto/rand"
 	"fmt"
 	"io"
 	"net"
@@ -34,6 +35,7 @@ var probes = map[string]func(arg string){
 	"echo":   func(text string) { fmt.Println(text) },
 	"env":    func(name string) { fmt.Printf("%s=%q\n", name, os.Getenv(name)) },
 	"cat":    func(path string) { fmt.Printf("%s\n", must(os.ReadFile(path))) },
+	"copy":   func(string) { must(io.Copy(os.Stdout, os.Stdin)) },
 	"exit":   func(string) { os.Exit(3) },
 	"panic":  func(string) { panic("broken") },
 	"source": func(host string) { must(must(net.Dial("tcp", host+":81")).Write(make([]byte, 100_000))) },
@@ -41,6 +43,9 @@ var probes = map[string]func(arg string){
 		for l := must(net.Listen("tcp", ":81")); ; {
 			fmt.Println(must(io.Copy(io.Discard, must(l.Accept()))), "bytes")
 		}
+	},
+	"scatter": func(prefix string) {
+		fmt.Println(os.Stat(prefix + rand.Text()))
 	},
 	"flood": func(string) {
 		for line := strings.Repeat("x", 1<<16); ; {
