@@ -36,6 +36,7 @@ func (c commandCheck) client(table string, client *schema.Client) {
 	if client.UntilSuccess && client.Every == 0 {
 		c.Add(table+".until_success", true, "needs the key every, which is the time between attempts")
 	}
+	c.template(table+".stdin", client.Stdin)
 	var op string
 	if len(client.Op) > 0 {
 		op = client.Op[0]

@@ -51,6 +51,9 @@ func (c *commands) program(spec *cmdspec.Spec, scope cmdspec.Scope) wire.Program
 	for _, name := range schema.SortedKeys(spec.Files) {
 		p.Files = append(p.Files, wire.InitialFile{Name: name, Data: []byte(c.expand(scope, spec.Files[name]))})
 	}
+	if spec.IsClient() {
+		p.Stdin = c.expand(scope, spec.Client.Stdin)
+	}
 	return p
 }
 

@@ -11,6 +11,7 @@ type Client struct {
 	Every        Duration `toml:"every" min:"1ms" max:"8760h" doc:"time between runs of the command; default: it runs once"`
 	Timeout      Duration `toml:"timeout" default:"10s" min:"1ms" max:"8760h" doc:"a run that takes this long is killed, and counts as failed"`
 	UntilSuccess bool     `toml:"until_success" default:"false" doc:"with every: stop after the first run that exits with status 0"`
+	Stdin        string   `toml:"stdin" doc:"the text that each run can read from its standard input; it may have placeholders"`
 
 	Op       []string `toml:"op" doc:"the operation that each run adds to [history], such as [\"put\", \"k\", \"{id}-{n}\"]. Exit status 0 completes it; otherwise it may or may not take effect"`
 	Result   string   `toml:"result" doc:"for get: a regular expression whose one group finds the value in stdout; default: all of stdout, without surrounding white space"`

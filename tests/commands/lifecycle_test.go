@@ -23,6 +23,7 @@ func TestLifecycle(t *testing.T) {
 { id = "n1", command = ["bin/probe", "source", "{ip:n0}"], client = { every = "400ms" } }]`, "(100000 bytes.*){10}"},
 		{"files", `node_defaults = { command = ["bin/probe", "cat", "a/b"], files."a/b" = "{id} {ip}", client = {} }`, "n1 10.0.0.2"},
 		{"environment", `node_defaults = { command = ["bin/probe", "env", "A"], env.A = "{ip:n1}", client = {} }`, `A="10.0.0.2"`},
+		{"stdin", `node_defaults = { command = ["bin/probe", "copy"], client = { every = "4s", stdin = "{id}-{n}" } }`, "n1-1.*n1-2.*n1-3"},
 		{"restart", `node = [{ id = "n0", command = ["bin/probe", "echo", "start-{n}"], restart = "4s" }]`, "8s .*start-3"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -29,6 +29,7 @@ type guest struct {
 }
 
 func newGuest(p *wire.Program, main func()) *guest {
+	setStdin(p.Stdin)
 	g := &guest{program: p, output: newOutput()}
 	g.machine = machine.New(machine.Config{
 		Node: p.Node,

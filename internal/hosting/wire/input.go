@@ -93,6 +93,7 @@ type Program struct {
 	Node       Node
 	Path       string
 	Args, Env  []string
+	Stdin      string
 	Files      []InitialFile // of a new disk
 	StuckSites []string      // see hostrun.Overruns
 }
