@@ -38,6 +38,7 @@ const (
 	nextPaused        obstacle = "%[2]s is paused"
 	senderBlocked     obstacle = "%[2]s blocks %[1]s"
 	originBlocked     obstacle = "%[2]s blocks %[3]s"
+	nextHopBlocked    obstacle = "%[1]s blocks its only next hop towards %[4]s"
 	keyRefused        obstacle = "%[2]s refuses the key that %[3]s signs with"
 	dropsAll          obstacle = "%[1]s is an adversary that drops everything it should forward"
 	altersAll         obstacle = "%[1]s is an adversary that alters everything it forwards, so the signature fails"
@@ -82,7 +83,7 @@ var linkObstacles = [...]obstacle{
 // forwardingObstacles are the reasons of mesh.Router.WhyNoRoute.
 var forwardingObstacles = map[trace.Reason]obstacle{
 	trace.HopLimit:    "it reaches the hop limit at %[1]s",
-	trace.Blocked:     "%[1]s blocks %[4]s or the next hop towards it",
+	trace.Blocked:     "%[1]s blocks %[4]s",
 	trace.UnknownPeer: "%[1]s does not know the peer %[4]s",
 }
 
