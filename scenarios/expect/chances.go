@@ -130,26 +130,8 @@ func (x *expectation) lacksSubjects() bool {
 	return x.remark != "" && !slices.ContainsFunc(x.cond.names, func(n *name) bool { return !n.constant && !n.noSubject })
 }
 
-// isTotal reports whether a name is a count that needs no subject, such as traffic.sent. Windows and the
-// nodes of a loop are excluded, because some of them may well be idle.
-func (n *name) isTotal() bool {
-	return n.metric != nil && n.chance == nil && !n.computed && n.of.Last == 0
-}
-
-// areTotals reports whether there are names, and all are totals.
-func areTotals(names []*name) bool { return len(names) > 0 && countTotals(names) == len(names) }
-
-func countTotals(names []*name) (count int) {
-	for _, n := range names {
-		if n.isTotal() {
-			count++
-		}
-	}
-	return count
-}
-
-// shareMissingSubject takes the metrics that are 0 in one comparison. The 0 of a total tests nothing when it is
-// compared with a metric whose subject is missing.
+// shareMissingSubject takes the metrics that are 0 in one comparison. A total such as traffic.sent needs
+// no subject, but its 0 tests nothing when it is compared with a metric whose subject is missing.
 func shareMissingSubject(zeros []*name) {
 	if !slices.ContainsFunc(zeros, func(n *name) bool { return n.noSubject }) {
 		return
@@ -176,6 +158,8 @@ func (x *expectation) scrutinize(s *Set) *doubt {
 	if !x.cond.questionable {
 		return nil
 	}
+	// A total may rise only after the deadline of settles, which must still see a violation then.
+	s.machine.doubtsTotals = x.Form != Settles || s.metrics.ended
 	truth, err := x.cond.peek(s, true)
 	if err != nil { // in a term that only a value which proves nothing had kept from being evaluated
 		return &doubt{oneLine(err, x.cond.source), missing}
@@ -187,8 +171,8 @@ func (x *expectation) scrutinize(s *Set) *doubt {
 	return doubtIn(truth)
 }
 
-// question returns the value of a name in a strict evaluation.
-func (n *name) question(v any) any {
+// question returns the value of a name in a strict evaluation. A 0 needs the chance c, which may be nil.
+func (n *name) question(v any, c *chance) any {
 	s := n.set
 	n.noSubject = false
 	if n.survivors != nil {
@@ -202,20 +186,20 @@ func (n *name) question(v any) any {
 	if n.metric != nil && v == any(0.0) {
 		s.machine.zeros = append(s.machine.zeros, n)
 	}
-	if n.chance == nil || v != any(0.0) {
+	if c == nil || v != any(0.0) {
 		return v
 	}
 	if why := n.blindSpot(); why != "" {
 		return &doubt{n.title() + ": " + why, missing}
 	}
-	if n.hadChance() {
+	if n.hadChance(c) {
 		if s.noEvidence && n.metric != nil && isAmong(n.metric.path, misjudgements) {
 			return n.withoutSubject("traffic of kind facts or claims, so no node can be accused")
 		}
 		return v
 	}
-	if !s.subjects[n.chance.of] {
-		return n.withoutSubject(string(n.chance.of))
+	if !s.subjects[c.of] {
+		return n.withoutSubject(string(c.of))
 	}
 	weight := missing
 	switch {
@@ -226,7 +210,7 @@ func (n *name) question(v any) any {
 	case n.of.Last > 0:
 		weight = idle
 	}
-	return &doubt{n.title() + ": " + n.chance.none, weight}
+	return &doubt{n.title() + ": " + c.none, weight}
 }
 
 // misjudgements are the metrics that need evidence against a node, besides a handshake.
@@ -234,14 +218,9 @@ const misjudgements = "trust.false_blocked trust.false_accusations trust.false_p
 
 // withoutSubject returns the strict value of a metric that is 0 because the scenario lacks a feature.
 func (n *name) withoutSubject(feature string) any {
-	return n.untested("the scenario has no " + feature)
-}
-
-// untested returns the strict value of a metric whose 0 tests nothing. A tested term beside it can still pass.
-func (n *name) untested(why string) any {
 	m := &n.set.machine
 	n.noSubject = true
-	m.remark = n.title() + ": " + why
+	m.remark = n.title() + ": the scenario has no " + feature
 	if m.disjunction { // another alternative has to hold
 		return &doubt{m.remark, missing}
 	}
@@ -275,16 +254,16 @@ func (n *name) blindSpot() string {
 }
 
 // hadChance reports whether the name that was just read could have been more than 0.
-func (n *name) hadChance() bool {
-	if n.chance == chances[metricdef.LinkPackets] {
+func (n *name) hadChance(c *chance) bool {
+	if c == chances[metricdef.LinkPackets] {
 		return linkOf(n.set.world, n.args[0], n.args[1]).Copies > 0
 	}
-	ofPeers := n.chance == chances[metricdef.HonestPeers] || n.chance == chances[metricdef.AnyPeers]
+	ofPeers := c == chances[metricdef.HonestPeers] || c == chances[metricdef.AnyPeers]
 	if ofPeers && !n.set.connected[Handshakes] && n.set.metrics.sum.Copies.Delivered == 0 {
 		return false // anchors count as met even on a dead network
 	}
-	if n.set.connected[n.chance.of] && !strings.HasPrefix(n.metric.path, "trust.") {
+	if n.set.connected[c.of] && !strings.HasPrefix(n.metric.path, "trust.") {
 		return true // the counts of handshakes and sessions leave out the warm-up, where most begin
 	}
-	return n.chance.count(&n.set.metrics.sum, n.metric.messages) != 0
+	return c.count(&n.set.metrics.sum, n.metric.messages) != 0
 }

@@ -29,8 +29,9 @@ type machine struct {
 	lenient bool   // in a strict evaluation, those of silent nodes and links are not
 	remark  string // what a strict evaluation has to say about a result that stands
 
-	disjunction bool    // the outermost operator of a strict evaluation is "or"
-	zeros       []*name // the metrics that a strict evaluation has read as 0, until their comparison ends
+	disjunction  bool    // the outermost operator of a strict evaluation is "or"
+	doubtsTotals bool    // a strict evaluation applies reference.asTotal
+	zeros        []*name // the metrics that a strict evaluation has read as 0, until their comparison ends
 
 	omitted      bool // the evaluation has read a metric that omits deliveries; see unsent.go
 	countsUnsent bool // such metrics count them as lost
@@ -65,6 +66,9 @@ type translator struct {
 	loop      *loop // the innermost one
 	windows   int   // references to last(…) so far
 	loops     int   // predicates so far
+
+	references    []*reference // so far
+	relatesTotals bool         // see totals.go
 }
 
 func (t *translator) term(node ast.Node) term {
@@ -218,7 +222,9 @@ func (t *translator) call(n *ast.CallNode) term {
 		if name.of.Last > 0 {
 			t.windows++
 		}
-		return func() any { return name.record(name.get()) }
+		r := &reference{name: name}
+		t.references = append(t.references, r)
+		return r.value
 	}
 	if callee == asInteger {
 		return t.term(n.Arguments[0])
@@ -267,9 +273,13 @@ func (t *translator) unary(n *ast.UnaryNode) term {
 }
 
 func (t *translator) binary(n *ast.BinaryNode) term {
+	first := len(t.references)
 	left := t.term(n.Left)
-	before := t.windows
+	before, middle := t.windows, len(t.references)
 	right, m := t.term(n.Right), t.machine
+	if n.Operator == "-" || comparisons[n.Operator] != nil {
+		t.relate(t.references[first:middle], t.references[middle:])
+	}
 	switch n.Operator {
 	case "and", "&&", "or", "||":
 		decisive := n.Operator == "or" || n.Operator == "||"
@@ -291,12 +301,7 @@ func (t *translator) binary(n *ast.BinaryNode) term {
 	if compare := comparisons[n.Operator]; compare != nil {
 		return func() any {
 			outer := len(m.zeros)
-			a := left()
-			middle := len(m.zeros)
-			b := right()
-			if areTotals(m.zeros[outer:middle]) && areTotals(m.zeros[middle:]) && a == any(0.0) && b == any(0.0) {
-				a = m.zeros[outer].untested("both it and " + m.zeros[middle].title() + " are 0")
-			}
+			a, b := left(), right()
 			if len(m.zeros) > outer {
 				shareMissingSubject(m.zeros[outer:])
 				m.zeros = m.zeros[:outer]

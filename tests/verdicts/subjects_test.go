@@ -37,6 +37,9 @@ func TestCheckWithoutItsSubjectIsVacuous(t *testing.T) {
 		dead    = twoFlows + `link.loss = "100%"`
 		stalled = twoFlows + "session.enabled = true\nrouting.max_hops = 2"
 		silent  = "topology = { kind = \"ring\", nodes = 4 }\nhandshake.auto = \"all\"\n"
+		late    = silent + `traffic = [{ rate = "5/s", start = "3s" }]` + "\n"
+		crash   = `fault = [{ kind = "crash", nodes = "n0", at = "2s" }]`
+		unmet   = twoStatements + "link.loss = '100%'\n" + `adversary = [{ nodes = "n3", behaviour = "lie" }]`
 		fair    = `always = "trust.false_blocked == 0"`
 		caught  = `at_end = "trust.missed_liars == 0"`
 	)
@@ -60,10 +63,18 @@ func TestCheckWithoutItsSubjectIsVacuous(t *testing.T) {
 		{silent, `at_end = "claims.accepted == claims.sent"`, expect.Vacuous, "has no claims"},
 		{silent, `at_end = "traffic.delivered == traffic.sent and trust.levels.trusted == 0"`, expect.Passed, "has no messages"},
 		{twoFlows, `at_end = "sessions.lost + traffic.lost == 0"`, expect.Passed, "has no sessions"},
-		{silent, `at_end = "claims.received == claims.sent"`, expect.Vacuous, "both it and claims.sent are 0"},
-		{silent, `always = "traffic.sent >= 0.9 * traffic.due"`, expect.Vacuous, "both it and traffic.due are 0"},
+		{silent, `at_end = "claims.received == claims.sent"`, expect.Vacuous, "has no claims"},
+		{silent, `always = "traffic.sent >= 0.9 * traffic.due"`, expect.Vacuous, "has no messages"},
 		{silent, `at_end = "traffic.sent + claims.sent == 0"`, expect.Passed, ""},
 		{twoFlows, `always = "traffic.sent == traffic.due and trust.met <= 12"`, expect.Passed, ""},
+		{silent, `at_end = "claims.sent == 0 or claims.received == claims.sent"`, expect.Passed, ""},
+		{silent, `settles = "traffic.sent == traffic.due", by = "1s"`, expect.Vacuous, "has no messages"},
+		{late, `settles = "traffic.sent == traffic.due", by = "1s"`, expect.Passed, ""},
+		{late + crash, `settles = "traffic.sent == traffic.due", by = "1s"`, expect.Failed, ""},
+		{dead, `at_end = "trust.levels.trusted == trust.met and traffic.sent > 0"`, expect.Vacuous, "completed a handshake"},
+		{dead, `at_end = "trust.met - trust.levels.trusted == 0"`, expect.Vacuous, "completed a handshake"},
+		{unmet, `at_end = "trust.blocked_attackers == trust.met_liars"`, expect.Vacuous, "could have lied"},
+		{unmet, `eventually = "trust.blocked_attackers == trust.met_attackers"`, expect.Vacuous, "met or blocked"},
 		{silent, fair, expect.Vacuous, "no node can be accused"},
 		{silent + `trust.on_replay = "malicious"`, fair, expect.Passed, ""},
 		{silent, `at_end = "trust.false_blocked == 0 and trust.met == 12"`, expect.Passed, "no node can be accused"},

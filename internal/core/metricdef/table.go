@@ -88,3 +88,21 @@ var Table = []Row{
 	{"radio.duty radio.busy radio.worst_hour_duty", SentFrames, Fraction, Lower, cost},
 	{"radio.collision_ratio", SentFrames, Fraction, Lower, oneCause},
 }
+
+// Totals are the metrics that count a subject.
+var Totals = map[string]Subject{
+	"traffic.due":                DueMessages,
+	"traffic.sent":               SentMessages,
+	"traffic.expected":           ExpectedMessages,
+	"traffic.connected.expected": ConnectedMessages,
+	"traffic.requests.sent":      Requests,
+	"copies.created":             Packets,
+	"handshakes.started":         Handshakes,
+	"trust.met":                  HonestPeers,
+	"trust.met_liars":            MetLiars,
+	"trust.met_attackers":        MetAttackers,
+	"claims.sent":                SentClaims,
+	"claims.received":            ReceivedClaims,
+	"sessions.opened":            Sessions,
+	"memory.records":             Records,
+}
