@@ -85,7 +85,9 @@ func (c Cause) change() string {
 	case c.PassesWith != "":
 		return "with " + c.Name + " = " + c.PassesWith
 	case c.Kind == control.Setting:
-		return "without " + c.Name
+		return "with " + c.Name + " unset"
+	case c.StandIn:
+		return "with a harmless fault in place of " + strconv.Quote(c.Name)
 	case c.Kind == control.Link:
 		return "without the settings of link " + c.Name
 	}
@@ -180,7 +182,7 @@ func newRepair(s *scenarios.Scenario, c *control.Search, trials []control.Trial)
 
 func causesOf(t control.Trial) (all []Cause) {
 	for _, change := range t.Repair {
-		c := Cause{Kind: change.Kind, Name: change.Name, PassesWith: change.Value, NoSubject: t.NoSubject}
+		c := Cause{Kind: change.Kind, Name: change.Name, PassesWith: change.Value, NoSubject: t.NoSubject, StandIn: change.StandIn}
 		if len(t.Repair) == 1 {
 			c.Alone, c.Otherwise = t.Unmet == 0, Signature(t.Failure)
 			c.Vacuous = (!c.Alone || t.OtherLacksSubject) && t.Failure == ""

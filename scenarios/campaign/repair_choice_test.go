@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios/campaign"
 )
@@ -42,4 +43,27 @@ func TestARepairDoesNotSilentlyDropTheTraffic(t *testing.T) {
 	got := campaign.Repairer{}.Repair(s, failed)
 	assert.Equal(t, failed.Metrics.Traffic.Delivered-runWith(t, s, got.Set...).Metrics.Traffic.Delivered, got.FewerDeliveries)
 	assert.Contains(t, got.String(), "routing.max_hops = 2, but deliveries fall by ")
+}
+
+const splitGrid = `version = 2
+duration = "20s"
+topology = { kind = "grid", rows = 2, columns = 3 }
+link.latency = "20ms"
+fault = [{ name = "split", kind = "partition", groups = [["n0..n2"], ["*"]], at = "5s", until = "10s" }]
+traffic = [{ rate = "10/s" }]
+`
+
+func TestALossDoesNotShrinkToAMessageInFlight(t *testing.T) {
+	t.Parallel()
+	s := load(t, splitGrid+`expect = [{ at_end = "traffic.delivered == traffic.sent" }]`)
+	require.Positive(t, runWith(t, s).Metrics.Traffic.InFlight)
+	got, err := campaign.Shrinker{}.Shrink(s)
+	require.NoError(t, err)
+	assert.Positive(t, runWith(t, got.Scenario).Metrics.Traffic.Lost)
+}
+
+func TestARepairExplainsTheStandInOfAFault(t *testing.T) {
+	t.Parallel()
+	s := load(t, splitGrid+`expect = [{ at_end = "traffic.lost == 0" }, { settles = "routing.converged", after = "split", limit = "1s" }]`)
+	assert.Equal(t, `it passes with a harmless fault in place of "split"`, campaign.Repairer{}.Repair(s, runWith(t, s)).String())
 }

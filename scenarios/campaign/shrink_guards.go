@@ -47,6 +47,9 @@ func (h *shrinking) chooseGuards() {
 	if h.search != nil && len(h.guards) == 0 {
 		h.keepObservation(original)
 	}
+	if original.ByLoss { // a run that ends while a message is in flight would fail too
+		h.guards = append(h.guards, func(c *scenarios.Scenario) bool { return h.outcome(c).ByLoss })
+	}
 	if byFaults && !needsWeakDisk(s, h.Stop) { // a bug on ext4 must not shrink to a finding that is safe there
 		h.guards = append(h.guards, func(c *scenarios.Scenario) bool { return !needsWeakDisk(c, h.Stop) })
 	}

@@ -75,6 +75,8 @@ func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 		if e.Name == t.expectation.Name && e.Expr == t.expectation.Expr && (o.Verdict == "" || o.Passed()) {
 			o.Verdict, o.Value, o.At = e.Verdict, e.Value, time.Duration(e.AtNS)
 			o.NoSubject = e.NoSubject
+			cause := oracle.ExpectationFailure(r, e).ID.Cause
+			o.ByLoss = cause != "" && cause != failure.UnderWay
 		} else if e.NoSubject {
 			o.OtherLacksSubject = true
 		}

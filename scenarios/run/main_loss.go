@@ -3,6 +3,7 @@ package run
 import (
 	"math"
 
+	"meshsim/internal/results/failure"
 	"meshsim/scenarios/expect"
 	"meshsim/trace"
 )
@@ -45,9 +46,9 @@ func mainLossOf(read expect.Read, t trace.ClassSummary) (what string, ofArrival 
 	switch read.Metric {
 	case "traffic.delivered", "traffic.delivery_ratio", "traffic.last_delivery_ns", "traffic.lost", "traffic.loss",
 		"traffic.requests.answered", "traffic.requests.unanswered":
-		what, most = "messages under way at the end", t.InFlight-t.Undecided
+		what, most = failure.UnderWay, t.InFlight-t.Undecided
 	case "traffic.availability":
-		what, most = "messages under way at the end", t.InFlight-t.Undecided
+		what, most = failure.UnderWay, t.InFlight-t.Undecided
 		t.CountLost(trace.NodeIsDown.ExactCause(), t.Due-t.Expected)
 	case "traffic.late":
 		most = t.Late - t.Lost

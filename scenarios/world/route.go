@@ -38,7 +38,7 @@ const (
 	nextPaused        obstacle = "%[2]s is paused"
 	senderBlocked     obstacle = "%[2]s blocks %[1]s"
 	originBlocked     obstacle = "%[2]s blocks %[3]s"
-	nextHopBlocked    obstacle = "%[1]s blocks its only next hop towards %[4]s"
+	nextHopBlocked    obstacle = "%[1]s blocks its next hop towards %[4]s"
 	keyRefused        obstacle = "%[2]s refuses the key that %[3]s signs with"
 	dropsAll          obstacle = "%[1]s is an adversary that drops everything it should forward"
 	altersAll         obstacle = "%[1]s is an adversary that alters everything it forwards, so the signature fails"

@@ -74,7 +74,7 @@ func TestRouteNamesItsObstacle(t *testing.T) {
 		"new key in a session":   {newKey("n2") + sessions, "n0 can't open a session with n2, because there is no return path"},
 		"disconnected":           {sessions + `action = [{ at = "1s", node = "n2", kind = "disconnect", peer = "n0" }]`, "the session between n0 and n2 is disconnected"},
 		"blocked origin":         {exposedLiar("n0"), "n1 blocks n0"},
-		"blocked relay":          {exposedLiar("n1"), "n0 blocks its only next hop towards n2"},
+		"blocked relay":          {exposedLiar("n1"), "n0 blocks its next hop towards n2"},
 		"hop limit":              {"routing.max_hops = 1", "it reaches the hop limit at n1"},
 		"unknown peer":           {`registry.start = "neighbours"`, "n0 does not know the peer n2"},
 	} {

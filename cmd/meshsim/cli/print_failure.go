@@ -36,7 +36,10 @@ func (p *printer) failureAnalysis(d diagnosis) {
 
 // causeLines abridges an explanation to its findings and the last events of its first chains.
 func causeLines(x *rerun.Explanation, limits causeLimits) []string {
-	lines := slices.Clone(console.Abridged(slices.Concat(x.Answer, x.Related), limits.findings))
+	lines := slices.Concat(x.Answer, x.Related)
+	if len(lines) > limits.findings+1 { // "and 1 more" would save no line
+		lines = console.Abridged(lines, limits.findings)
+	}
 	for _, chain := range x.Accounts[:min(limits.chains, len(x.Accounts))] {
 		lines = append(lines, chain.Title+":")
 		steps := chain.Steps[max(0, len(chain.Steps)-limits.eventsPerChain):]

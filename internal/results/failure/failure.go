@@ -22,6 +22,9 @@ const (
 	Any         Kind = "any"     // a file names no particular failure
 )
 
+// UnderWay is the Identity.Cause of messages that had not arrived yet, but were not lost.
+const UnderWay = "messages under way at the end"
+
 // Identity is what makes two failures the same. Times, values and digests are not part of it.
 // It is zero if the failure is unknown.
 type Identity struct {

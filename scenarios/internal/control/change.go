@@ -27,6 +27,7 @@ const (
 type Change struct {
 	Kind, Name string
 	Value      string // "" if the part is removed
+	StandIn    bool   // a harmless fault replaces the part; see the function StandIn
 	Apply      func(*scenarios.Scenario)
 
 	id string // what remains of the name when shrinking changes indexes, times and sets of nodes
@@ -58,7 +59,7 @@ func NoFaults(s *scenarios.Scenario) Repair { return removals(s)[:len(s.Faults)]
 func Parts(s *scenarios.Scenario) []Change {
 	var all []Change
 	for i, f := range s.Faults {
-		all = append(all, Change{Kind: Fault, Name: f.Name, id: f.Name, Apply: func(s *scenarios.Scenario) {
+		all = append(all, Change{Kind: Fault, Name: f.Name, id: f.Name, StandIn: StandIn(s, f) != nil, Apply: func(s *scenarios.Scenario) {
 			s.Faults = slices.Replace(s.Faults, i, i+1, StandIn(s, f)...)
 		}})
 	}

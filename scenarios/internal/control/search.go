@@ -22,6 +22,9 @@ type Outcome struct {
 
 	Delivered, OutOfHops, LostOnLinks int64 // deliveries, by outcome
 
+	// ByLoss is true if the expectation is about arrival, and more messages were lost than are overdue.
+	ByLoss bool
+
 	// A change may remove the subject of the expectation or of another, such as the only liar. That is
 	// a cause of the failure, so Verdict and Unmet count it as a pass, but no report may call it one.
 	NoSubject, OtherLacksSubject bool
