@@ -158,7 +158,7 @@ func (x *expectation) scrutinize(s *Set) *doubt {
 	if !x.cond.questionable {
 		return nil
 	}
-	// A total may rise only after the deadline of settles, which must still see a violation then.
+	// A total may still be 0 at the deadline of settles, which must catch later violations.
 	s.machine.doubtsTotals = x.Form != Settles || s.metrics.ended
 	truth, err := x.cond.peek(s, true)
 	if err != nil { // in a term that only a value which proves nothing had kept from being evaluated

@@ -34,14 +34,16 @@ func resultOf(t *testing.T, text, check string) expect.Result {
 func TestCheckWithoutItsSubjectIsVacuous(t *testing.T) {
 	t.Parallel()
 	const (
-		dead    = twoFlows + `link.loss = "100%"`
-		stalled = twoFlows + "session.enabled = true\nrouting.max_hops = 2"
-		silent  = "topology = { kind = \"ring\", nodes = 4 }\nhandshake.auto = \"all\"\n"
-		late    = silent + `traffic = [{ rate = "5/s", start = "3s" }]` + "\n"
-		crash   = `fault = [{ kind = "crash", nodes = "n0", at = "2s" }]`
-		unmet   = twoStatements + "link.loss = '100%'\n" + `adversary = [{ nodes = "n3", behaviour = "lie" }]`
-		fair    = `always = "trust.false_blocked == 0"`
-		caught  = `at_end = "trust.missed_liars == 0"`
+		dead     = twoFlows + `link.loss = "100%"`
+		stalled  = twoFlows + "session.enabled = true\nrouting.max_hops = 2"
+		silent   = "topology = { kind = \"ring\", nodes = 4 }\nhandshake.auto = \"all\"\n"
+		late     = silent + `traffic = [{ rate = "5/s", start = "3s" }]` + "\n"
+		crash    = `fault = [{ kind = "crash", nodes = "n0", at = "2s" }]`
+		paused   = `fault = [{ kind = "pause", nodes = "*", at = "2s", until = "6s" }]`
+		shortLie = `adversary = [{ nodes = "n3", behaviour = "lie", at = "3s", until = "5s" }]`
+		unmet    = twoStatements + "link.loss = '100%'\n" + `adversary = [{ nodes = "n3", behaviour = "lie" }]`
+		fair     = `always = "trust.false_blocked == 0"`
+		caught   = `at_end = "trust.missed_liars == 0"`
 	)
 	for _, c := range []struct{ text, check, verdict, note string }{
 		{twoFlows, `at_end = "traffic.flows.near.late == 0"`, expect.Passed, ""},
@@ -75,12 +77,15 @@ func TestCheckWithoutItsSubjectIsVacuous(t *testing.T) {
 		{dead, `at_end = "trust.met - trust.levels.trusted == 0"`, expect.Vacuous, "completed a handshake"},
 		{unmet, `at_end = "trust.blocked_attackers == trust.met_liars"`, expect.Vacuous, "could have lied"},
 		{unmet, `eventually = "trust.blocked_attackers == trust.met_attackers"`, expect.Vacuous, "met or blocked"},
+		{late + paused, `eventually = "traffic.sent < traffic.due"`, expect.Passed, ""},
+		{twoFlows, `at_end = "node('n0').traffic.sent > node('n2').traffic.sent"`, expect.Passed, ""},
+		{twoStatements + shortLie, `always = "trust.levels.blocked <= trust.met_liars"`, expect.Passed, ""},
 		{silent, fair, expect.Vacuous, "no node can be accused"},
 		{silent + `trust.on_replay = "malicious"`, fair, expect.Passed, ""},
 		{silent, `at_end = "trust.false_blocked == 0 and trust.met == 12"`, expect.Passed, "no node can be accused"},
 		{twoStatements, fair, expect.Passed, ""},
 		{twoStatements, caught, expect.Vacuous, "has no liars"},
-		{twoStatements + `adversary = [{ nodes = "n3", behaviour = "lie", at = "3s", until = "5s" }]`, caught, expect.Vacuous, "could have lied"},
+		{twoStatements + shortLie, caught, expect.Vacuous, "could have lied"},
 		{twoStatements + `adversary = [{ nodes = "n3", behaviour = "lie", at = "3s", until = "8s" }]`, `at_end = "trust.met_liars == 3"`, expect.Passed, ""},
 		{twoStatements + `adversary = [{ nodes = "n3", behaviour = "sybil", count = 2 }]`, caught, expect.Vacuous, "use trust.trusted_liars"},
 	} {

@@ -22,7 +22,7 @@ type Outcome struct {
 
 	Delivered, OutOfHops, LostOnLinks int64 // deliveries, by outcome
 
-	// ByLoss is true if the expectation is about arrival, and more messages were lost than are overdue.
+	// ByLoss is true if the expectation is about arrival, and its main cause is a loss; see run.MainLoss.
 	ByLoss bool
 
 	// A change may remove the subject of the expectation or of another, such as the only liar. That is
