@@ -84,21 +84,27 @@ func restart(m *machine.Machine, start wire.Input) {
 	if network != nil && start.Kind == wire.RestartProgram {
 		h.network = network.Save()
 	}
-	fd, err := unix.MemfdCreate("handover", 0)
-	check("saving the machine", err)
-	_, err = pipe(fd).Write(wire.Append(nil, &h))
-	check("saving the machine", err)
+	fd := memoryFile("the machine", wire.Append(nil, &h))
 	p := start.Program
 	check("starting "+p.Path, syscall.Exec(p.Path, p.Args, wire.EnvironFrom(fd, p.Env)))
 }
 
 func (h *handover) load(fd int) {
 	defer unix.Close(fd)
-	_, err := unix.Seek(fd, 0, io.SeekStart)
-	check("restoring the machine", err)
 	data, err := io.ReadAll(pipe(fd))
 	check("restoring the machine", err)
 	check("restoring the machine", wire.Decode(data, h))
+}
+
+// memoryFile returns a descriptor from which data can be read.
+func memoryFile(name string, data []byte) int {
+	fd, err := unix.MemfdCreate(name, 0)
+	check("saving "+name, err)
+	_, err = pipe(fd).Write(data)
+	check("saving "+name, err)
+	_, err = unix.Seek(fd, 0, io.SeekStart)
+	check("saving "+name, err)
+	return fd
 }
 
 // pipe is a descriptor that blocks without telling the scheduler, which has nothing else to run.
