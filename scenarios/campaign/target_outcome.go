@@ -8,6 +8,7 @@ import (
 	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/control"
+	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
 
@@ -75,7 +76,7 @@ func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 		if e.Name == t.expectation.Name && e.Expr == t.expectation.Expr && (o.Verdict == "" || o.Passed()) {
 			o.Verdict, o.Value, o.At = e.Verdict, e.Value, time.Duration(e.AtNS)
 			o.NoSubject = e.NoSubject
-			cause := oracle.ExpectationFailure(r, e).ID.Cause
+			cause := run.MainLoss(r, e.Expr)
 			o.ByLoss = cause != "" && cause != failure.UnderWay
 		} else if e.NoSubject {
 			o.OtherLacksSubject = true
