@@ -127,18 +127,7 @@ func isAmong(path, list string) bool {
 
 // lacksSubjects reports whether the condition held only on metrics whose subjects the scenario lacks.
 func (x *expectation) lacksSubjects() bool {
-	return x.remark != "" && !slices.ContainsFunc(x.cond.names, func(n *name) bool { return !n.constant && !n.noSubject })
-}
-
-// shareMissingSubject takes the metrics that are 0 in one comparison. A total such as traffic.sent needs
-// no subject, but its 0 tests nothing when it is compared with a metric whose subject is missing.
-func shareMissingSubject(zeros []*name) {
-	if !slices.ContainsFunc(zeros, func(n *name) bool { return n.noSubject }) {
-		return
-	}
-	for _, n := range zeros {
-		n.noSubject = n.noSubject || n.chance == nil
-	}
+	return x.remark != "" && !x.tested && !slices.ContainsFunc(x.cond.names, func(n *name) bool { return !n.constant && !n.noSubject })
 }
 
 // endsPath reports whether an envelope has travelled as far as the routing lets it.
@@ -164,15 +153,15 @@ func (x *expectation) scrutinize(s *Set) *doubt {
 	if err != nil { // in a term that only a value which proves nothing had kept from being evaluated
 		return &doubt{oneLine(err, x.cond.source), missing}
 	}
-	x.remark = s.machine.remark
+	x.remark, x.tested = s.machine.remark, s.machine.tested
 	if x.lacksSubjects() { // beside a tested term, it is only a note
 		return &doubt{x.remark, missing}
 	}
 	return doubtIn(truth)
 }
 
-// question returns the value of a name in a strict evaluation. A 0 needs the chance c, which may be nil.
-func (n *name) question(v any, c *chance) any {
+// question returns the value of a name in a strict evaluation.
+func (n *name) question(v any) any {
 	s := n.set
 	n.noSubject = false
 	if n.survivors != nil {
@@ -183,12 +172,20 @@ func (n *name) question(v any, c *chance) any {
 	if n.call != nil && n.call.name == "claim" && v == claims[trace.NoClaim] && !s.claims[n.args[0]] {
 		return &doubt{"no node received a claim with the id '" + n.args[0] + "'", missing}
 	}
-	if n.metric != nil && v == any(0.0) {
-		s.machine.zeros = append(s.machine.zeros, n)
-	}
-	if c == nil || v != any(0.0) {
+	s.machine.operands = append(s.machine.operands, operand{name: n, zero: n.metric != nil && v == any(0.0)})
+	if v != any(0.0) {
 		return v
 	}
+	return n.questionZero(n.chance)
+}
+
+// questionZero returns the strict value of a name that is 0, and needs the chance c, which may be nil.
+func (n *name) questionZero(c *chance) any {
+	const v = 0.0
+	if c == nil {
+		return v
+	}
+	s := n.set
 	if why := n.blindSpot(); why != "" {
 		return &doubt{n.title() + ": " + why, missing}
 	}

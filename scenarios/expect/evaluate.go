@@ -29,9 +29,10 @@ type machine struct {
 	lenient bool   // in a strict evaluation, those of silent nodes and links are not
 	remark  string // what a strict evaluation has to say about a result that stands
 
-	disjunction  bool    // the outermost operator of a strict evaluation is "or"
-	doubtsTotals bool    // a strict evaluation applies reference.asTotal
-	zeros        []*name // the metrics that a strict evaluation has read as 0, until their comparison ends
+	disjunction  bool      // the outermost operator of a strict evaluation is "or"
+	doubtsTotals bool      // a strict evaluation applies the rule of totals.go
+	operands     []operand // of its unfinished comparisons
+	tested       bool      // one of its comparisons read a name that doesn't lack its subject
 
 	omitted      bool // the evaluation has read a metric that omits deliveries; see unsent.go
 	countsUnsent bool // such metrics count them as lost
@@ -52,7 +53,7 @@ func (m *machine) run(root ast.Node, t term) (truth any, err error) {
 	}()
 	m.at, m.lenient, m.omitted = root, false, false
 	m.disjunction = m.strict && isDisjunction(root)
-	m.zeros = m.zeros[:0]
+	m.operands, m.tested = m.operands[:0], false
 	m.reset()
 	return not(not(t())), nil // panics unless it is a truth value
 }
@@ -62,20 +63,17 @@ type translator struct {
 	*machine
 	functions conf.FunctionsTable // read the names that the resolver replaced
 	byPath    map[string]*name
-	variables map[string]*any
+	variables map[string]term
 	loop      *loop // the innermost one
 	windows   int   // references to last(…) so far
 	loops     int   // predicates so far
-
-	references    []*reference // so far
-	relatesTotals bool         // see totals.go
 }
 
 func (t *translator) term(node ast.Node) term {
 	switch n := node.(type) {
 	case *ast.IdentifierNode:
 		if v := t.variables[n.Value]; v != nil {
-			return func() any { return *v }
+			return v
 		}
 		return fixed(t.lists[n.Value])
 	case *ast.VariableDeclaratorNode:
@@ -203,12 +201,19 @@ func certain(f func([]any) any) func([]any) any {
 }
 
 func (t *translator) let(n *ast.VariableDeclaratorNode) term {
-	value, variable, outer := t.term(n.Value), new(any), t.variables[n.Name]
-	t.variables[n.Name] = variable
+	var variable any
+	var operands []operand // of its value; they count wherever the variable is used
+	value, outer := t.term(n.Value), t.variables[n.Name]
+	t.variables[n.Name] = func() any {
+		t.operands = append(t.operands, operands...)
+		return variable
+	}
 	body := t.term(n.Expr)
 	t.variables[n.Name] = outer
 	return func() any {
-		*variable = value()
+		first := len(t.operands)
+		variable = value()
+		operands = t.takeOperands(first)
 		return body()
 	}
 }
@@ -222,9 +227,7 @@ func (t *translator) call(n *ast.CallNode) term {
 		if name.of.Last > 0 {
 			t.windows++
 		}
-		r := &reference{name: name}
-		t.references = append(t.references, r)
-		return r.value
+		return func() any { return name.record(name.get()) }
 	}
 	if callee == asInteger {
 		return t.term(n.Arguments[0])
@@ -273,13 +276,9 @@ func (t *translator) unary(n *ast.UnaryNode) term {
 }
 
 func (t *translator) binary(n *ast.BinaryNode) term {
-	first := len(t.references)
 	left := t.term(n.Left)
-	before, middle := t.windows, len(t.references)
+	before := t.windows
 	right, m := t.term(n.Right), t.machine
-	if n.Operator == "-" || comparisons[n.Operator] != nil {
-		t.relate(t.references[first:middle], t.references[middle:])
-	}
 	switch n.Operator {
 	case "and", "&&", "or", "||":
 		decisive := n.Operator == "or" || n.Operator == "||"
@@ -300,11 +299,12 @@ func (t *translator) binary(n *ast.BinaryNode) term {
 	}
 	if compare := comparisons[n.Operator]; compare != nil {
 		return func() any {
-			outer := len(m.zeros)
-			a, b := left(), right()
-			if len(m.zeros) > outer {
-				shareMissingSubject(m.zeros[outer:])
-				m.zeros = m.zeros[:outer]
+			outer := len(m.operands)
+			a, b := m.relate(left, right)
+			if m.strict {
+				if d := m.questionComparison(m.takeOperands(outer)); d != nil && doubtIn(a) == nil && doubtIn(b) == nil {
+					return d
+				}
 			}
 			m.at = n
 			if !isTiny(a) || !isTiny(b) {
@@ -315,7 +315,11 @@ func (t *translator) binary(n *ast.BinaryNode) term {
 	}
 	f, values := t.operator(n.Operator, t.windows > before), make([]any, 2)
 	return func() any {
-		values[0], values[1] = left(), right()
+		if n.Operator == "-" {
+			values[0], values[1] = m.relate(left, right)
+		} else {
+			values[0], values[1] = left(), right()
+		}
 		m.at = n
 		if isTiny(values[0]) && isTiny(values[1]) {
 			return f(values)

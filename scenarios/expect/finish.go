@@ -138,13 +138,16 @@ func (s *Set) nothingIsMissing() bool {
 	return !s.inputsLost() && sum.Traffic.Lost == 0 && sum.Traffic.InFlight == sum.Traffic.Undecided && sum.Copies.Dropped == sum.Drops[trace.Duplicate.String()]
 }
 
-// hadNoMessages reports whether a name is a metric of traffic that had no message to count.
+// hadNoMessages reports whether a name is a metric of traffic, or a total of claims, that had no message to count.
 func (x *expectation) hadNoMessages(s *Set, n *name) bool {
 	if n.call != nil || n.metric == nil {
 		return false
 	}
 	n.get() // updates the metric, which the last evaluation may have skipped
 	s.summary()
+	if total := totalOf(n); total != nil && total.of == Claims {
+		return s.metrics.sum.Claims.Sent == 0
+	}
 	if t := &s.metrics.sum.Traffic; n.of.Last > 0 && (x.Form != AtEnd || t.InFlight > t.Undecided) {
 		return t.Expected == 0 // an empty window says nothing about earlier messages
 	}

@@ -37,6 +37,7 @@ type progress struct {
 	evaluations int64
 	proven      bool   // an evaluation held on evidence; see chances.go
 	remark      string // about that evidence
+	tested      bool   // that evidence included a comparison that had its subject
 	unresolved  bool   // the last evaluation was unknown, apart from those of empty last(…) windows
 
 	failsWithUnsent bool // see unsent.go

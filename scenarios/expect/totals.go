@@ -9,41 +9,65 @@ import (
 // Alone, a total of 0 is a meaningful value. But claims.received == claims.sent proves nothing
 // without claims, so a total needs its subject if the metrics that it is compared with are 0 too.
 
-// reference is one occurrence of a name in an expression.
-type reference struct {
+// operand is a name that a strict evaluation has read for a comparison.
+type operand struct {
 	*name
-	asTotal  *chance      // the subject that it counts; nil unless it is a total in such a comparison
-	compared []*reference // all metrics of that comparison
+	zero    bool // it is a metric, and was 0
+	related bool // it was compared with another name, or subtracted from one
 }
 
-func (r *reference) value() any {
-	m := &r.set.machine
-	if r.asTotal != nil && m.strict && m.doubtsTotals && !slices.ContainsFunc(r.compared, (*reference).isNonzero) {
-		return r.question(r.get(), r.asTotal)
+// totalOf returns the subject that a name counts, or nil if it is not a total.
+func totalOf(n *name) *chance {
+	if n.metric == nil {
+		return nil
 	}
-	return r.record(r.get())
+	return chances[metricdef.Totals[n.metric.path]]
 }
 
-func (r *reference) isNonzero() bool { return r.get() != any(0.0) }
-
-// needsNoTotal reports whether a name can be tested against a total of 0. A count of harm can, since
+// needsNoTotal reports whether an operand can be tested against a total of 0. A count of harm can, since
 // the total is then only its limit, as in trust.levels.blocked <= trust.met_liars.
-func (r *reference) needsNoTotal() bool {
-	return r.metric == nil || metricdef.Of(r.metric.path).Good == metricdef.Lower
+func (o operand) needsNoTotal() bool {
+	return !o.zero || metricdef.Of(o.metric.path).Good == metricdef.Lower
 }
 
-// relate marks the totals in the operands of a comparison or subtraction. The outermost operator decides.
-func (t *translator) relate(left, right []*reference) {
-	if len(left) == 0 || len(right) == 0 {
-		return
+// relate evaluates both sides of a comparison or subtraction.
+func (m *machine) relate(left, right term) (a, b any) {
+	first := len(m.operands)
+	a = left()
+	middle := len(m.operands)
+	b = right()
+	if first < middle && middle < len(m.operands) {
+		m.operands[middle].related = true
 	}
-	all := slices.Concat(left, right)
-	exempt := slices.ContainsFunc(all, (*reference).needsNoTotal)
-	for _, r := range all {
-		r.asTotal, r.compared = nil, all
-		if !exempt {
-			r.asTotal = chances[metricdef.Totals[r.metric.path]]
+	return a, b
+}
+
+// takeOperands removes the operands from an index on, and returns each once.
+func (m *machine) takeOperands(first int) (taken []operand) {
+	for _, o := range m.operands[first:] {
+		if !slices.Contains(taken, o) {
+			taken = append(taken, o)
 		}
-		t.relatesTotals = t.relatesTotals || r.asTotal != nil
 	}
+	m.operands = m.operands[:first]
+	return taken
+}
+
+// questionComparison says why a comparison of these operands proves nothing, or returns nil.
+func (m *machine) questionComparison(all []operand) *doubt {
+	related := slices.ContainsFunc(all, func(o operand) bool { return o.related })
+	if m.doubtsTotals && related && !slices.ContainsFunc(all, operand.needsNoTotal) {
+		for _, o := range all {
+			if d := doubtIn(o.questionZero(totalOf(o.name))); d != nil {
+				return d
+			}
+		}
+	}
+	// A 0 that needs no subject of its own tests nothing beside a metric whose subject is missing.
+	lacksSubject := slices.ContainsFunc(all, func(o operand) bool { return o.noSubject })
+	for _, o := range all {
+		o.noSubject = o.noSubject || lacksSubject && o.zero && o.chance == nil
+		m.tested = m.tested || !o.noSubject
+	}
+	return nil
 }

@@ -80,6 +80,11 @@ func TestCheckWithoutItsSubjectIsVacuous(t *testing.T) {
 		{late + paused, `eventually = "traffic.sent < traffic.due"`, expect.Passed, ""},
 		{twoFlows, `at_end = "node('n0').traffic.sent > node('n2').traffic.sent"`, expect.Passed, ""},
 		{twoStatements + shortLie, `always = "trust.levels.blocked <= trust.met_liars"`, expect.Passed, ""},
+		{dead, `at_end = "let met = trust.met; trust.levels.trusted == met"`, expect.Vacuous, "completed a handshake"},
+		{dead, `at_end = "trust.levels.probing == 0"`, expect.Vacuous, "completed a handshake"},
+		{silent, `at_end = "all(nodes, node(#).traffic.sent == node(#).traffic.due)"`, expect.Vacuous, "has no messages"},
+		{twoFlows, `at_end = "all(nodes, node(#).traffic.sent == node(#).traffic.due)"`, expect.Passed, ""},
+		{silent, `at_end = "claims.sent == 0 and claims.received == claims.sent"`, expect.Passed, "has no claims"},
 		{silent, fair, expect.Vacuous, "no node can be accused"},
 		{silent + `trust.on_replay = "malicious"`, fair, expect.Passed, ""},
 		{silent, `at_end = "trust.false_blocked == 0 and trust.met == 12"`, expect.Passed, "no node can be accused"},
@@ -92,6 +97,23 @@ func TestCheckWithoutItsSubjectIsVacuous(t *testing.T) {
 		r := resultOf(t, c.text, c.check)
 		assert.Equal(t, c.verdict, r.Verdict, c.check)
 		assert.Contains(t, r.Note, c.note, c.check)
+	}
+}
+
+func TestRunThatSendsNoClaimIsUnexercisedUnlessAFaultIsWhy(t *testing.T) {
+	t.Parallel()
+	const mesh = `topology = { kind = "ring", nodes = 4 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "c", known_by = "*" }]
+`
+	for text, want := range map[string]bool{
+		`traffic = [{ kind = "claims", from = "n0", rate = "0.001/s" }]`: true,
+		`traffic = [{ kind = "claims", from = "n0", rate = "5/s", start = "2s" }]
+fault = [{ kind = "crash", nodes = "n0", at = "1s" }]`: false,
+	} {
+		r := resultOf(t, mesh+text, `at_end = "claims.received == claims.sent"`)
+		assert.Equal(t, expect.Vacuous, r.Verdict, text)
+		assert.Equal(t, want, r.Unexercised, text)
 	}
 }
 

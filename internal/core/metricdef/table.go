@@ -48,6 +48,7 @@ var Table = []Row{
 
 	{"trust.transitions trust.levels trust.met_liars trust.met_attackers trust.convinced", Nothing, Amount, Neither, never},
 	{"trust.levels.trusted trust.met", Nothing, Amount, Higher, achieved},
+	{"trust.levels.probing", HonestPeers, Amount, Neither, never},
 	{"trust.converged", Samples, Any, Higher, achieved},
 	{"trust.converged_at_ns trust.distrust_ns", Samples, Amount, Lower, achieved},
 	{"trust.levels.blocked trust.false_blocked trust.false_accusations trust.evicted", HonestPeers, Amount, Lower, safety},
