@@ -1,4 +1,4 @@
-package build_test
+package build
 
 import (
 	"fmt"
@@ -9,8 +9,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/mesh"
-	"meshsim/scenarios/build"
-	"meshsim/scenarios/internal/load"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
@@ -34,14 +32,29 @@ sources = [{ uri = "https://x", tier = "medium", says = ["f1"] }]
 
 const factTraffic = "[[traffic]]\nrate = \"1/s\"\nkind = \"facts\"\n"
 
-// factsOf builds the scenario in text.
-func factsOf(t *testing.T, text string, set ...string) *build.Builder {
+// decode stands in for package load, which depends on this one.
+func decode(t *testing.T, text string, set ...string) *schema.Scenario {
 	t.Helper()
-	s, err := load.LoadBytes([]byte(text), "x.toml", schema.WithSet(set...))
+	table, _, _, problem := schema.ParseTOML(text)
+	require.Empty(t, problem)
+	s := &schema.Scenario{}
+	s.Origin().Decoded, s.Origin().Set = true, map[string]schema.SetValue{}
+	r := s.NewReport()
+	schema.NewOverrides([]schema.Option{schema.WithSet(set...)}).Apply(r, table)
+	s.Decode(r, table)
+	_, err := r.Result()
 	require.NoError(t, err)
+	topology.Complete(s)
+	return s
+}
+
+// factsOf builds the scenario in text.
+func factsOf(t *testing.T, text string, set ...string) *Builder {
+	t.Helper()
+	s := decode(t, text, set...)
 	m, err := topology.New(s)
 	require.NoError(t, err)
-	b, err := build.NewBuilder(s, m, build.Options{}, nil)
+	b, err := NewBuilder(s, m, Options{}, nil)
 	require.NoError(t, err)
 	return b
 }
@@ -55,13 +68,13 @@ func TestFactsOfARun(t *testing.T) {
 	assert.Equal(t, []mesh.Fact{
 		{ID: "f1", Domain: "general", Known: []mesh.Belief{right, right, right, right, wrong}},
 		{ID: "f2", Domain: "sea", Known: []mesh.Belief{0, right, right, 0, 0}},
-	}, b.KnownFacts().All)
-	require.Len(t, b.KnownFacts().Sources, 2)
-	a, z := b.KnownFacts().Sources[0], b.KnownFacts().Sources[1]
+	}, b.facts.All)
+	require.Len(t, b.facts.Sources, 2)
+	a, z := b.facts.Sources[0], b.facts.Sources[1]
 	assert.Equal(t, []any{"a", mesh.TierUnknown, []int(nil)}, []any{a.URI, a.Tier, a.Says})
 	assert.Equal(t, []any{"z", mesh.TierBlocked, []int{0, 1}}, []any{z.URI, z.Tier, z.Says})
 	assert.NotEqual(t, a.Key, z.Key)
-	for word, tier := range build.Tiers {
+	for word, tier := range tiers {
 		assert.Equal(t, word, tier.String())
 	}
 }
@@ -71,7 +84,7 @@ func TestRandomKnowers(t *testing.T) {
 	t.Parallel()
 	knowers := func(seed sim.Seed, facts string) (all [][]mesh.Belief) {
 		b := factsOf(t, "version = 1\nduration = \"1s\"\n[topology]\nkind = \"ring\"\nnodes = 40\n"+factTraffic, fmt.Sprintf("seed=%d", seed), "knowledge.facts="+facts)
-		for _, f := range b.KnownFacts().All {
+		for _, f := range b.facts.All {
 			n := 0
 			for _, belief := range f.Known {
 				if belief != mesh.Ignorant {
@@ -98,25 +111,24 @@ func TestJudgementConfigOfNode(t *testing.T) {
 	t.Parallel()
 	b := factsOf(t, validScenario, `trust.anchors=["n3","n0"]`, `node_defaults.anchors=["n1","n3"]`, `node=[{id="n0",anchors=[]},{id="n2",anchors=["n4"]},{id="n1"},{id="n3"},{id="n4"}]`)
 	for node, want := range [][]sim.NodeID{{3}, {0, 3}, {0, 3, 4}, {0, 1}, {0, 1, 3}} {
-		assert.Equal(t, want, b.Judgement(world.NodeEnv{Self: sim.NodeID(node)}).Anchors, node)
+		assert.Equal(t, want, b.judgement(world.NodeEnv{Self: sim.NodeID(node)}).Anchors, node)
 	}
-	again, err := load.LoadBytes(b.Scenario.TOML(), "x.toml")
-	require.NoError(t, err)
+	again := decode(t, string(b.Scenario.TOML()))
 	assert.Equal(t, b.Scenario.Nodes, again.Nodes)
 	assert.True(t, b.Meets())
 
 	standard := factsOf(t, validScenario)
 	assert.False(t, standard.Meets())
 	assert.Equal(t, mesh.JudgementConfig{
-		Facts: standard.KnownFacts(), Local: true, Quorum: true, K: 2, VerifyTimeout: 5 * clock.Second,
+		Facts: standard.facts, Local: true, Quorum: true, K: 2, VerifyTimeout: 5 * clock.Second,
 		Warnings: mesh.WarnFirstHand, Warners: 2, Introductions: mesh.IntroduceNone, Hops: 1, Expire: 60 * clock.Second,
-	}, standard.Judgement(world.NodeEnv{}))
+	}, standard.judgement(world.NodeEnv{}))
 	other := factsOf(t, validScenario, "trust.verify=local", "trust.quorum=3", "trust.verify_timeout=2s", "trust.warnings=relay", "trust.warners=4",
 		"trust.introductions=meet", "trust.introduction_hops=5", "trust.introduction_expire=7s", "trust.decay=9s")
 	assert.Equal(t, mesh.JudgementConfig{
-		Facts: other.KnownFacts(), Local: true, K: 3, VerifyTimeout: 2 * clock.Second,
+		Facts: other.facts, Local: true, K: 3, VerifyTimeout: 2 * clock.Second,
 		Warnings: mesh.WarnRelay, Warners: 4, Introductions: mesh.IntroduceMeet, Hops: 5, Expire: 7 * clock.Second, Decay: 9 * clock.Second,
-	}, other.Judgement(world.NodeEnv{}))
-	quorum := factsOf(t, validScenario, "trust.verify=quorum").Judgement(world.NodeEnv{})
+	}, other.judgement(world.NodeEnv{}))
+	quorum := factsOf(t, validScenario, "trust.verify=quorum").judgement(world.NodeEnv{})
 	assert.Equal(t, []bool{false, true}, []bool{quorum.Local, quorum.Quorum})
 }

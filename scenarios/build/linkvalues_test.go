@@ -1,4 +1,4 @@
-package build_test
+package build
 
 import (
 	"reflect"
@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -38,7 +37,7 @@ func TestLinkValuesCoverLinkKeys(t *testing.T) {
 		if v.Latency != nil {
 			*v.Latency = schema.Constant(1)
 		}
-		spec, err := build.ValuesSpec(&v, mesh)
+		spec, err := valuesSpec(&v, mesh)
 		require.NoError(t, err)
 		given := 0
 		for i := range reflect.TypeOf(spec).NumField() {

@@ -1,4 +1,4 @@
-package build_test
+package build
 
 import (
 	"testing"
@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 )
 
@@ -15,7 +14,7 @@ import (
 func TestSessionDefaults(t *testing.T) {
 	t.Parallel()
 	s := &schema.Scenario{Version: 1, Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 3}}}
-	c := build.SessionConfig(&s.WithDefaults().Session)
+	c := sessionConfig(&s.WithDefaults().Session)
 	require.NoError(t, c.Validate())
 	assert.True(t, c.FastRetransmit)
 	assert.True(t, c.Congestion)

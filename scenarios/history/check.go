@@ -23,7 +23,8 @@ const (
 
 // Linearizable returns a value for Options.NewChecks that checks histories against a custom
 // model. ops lists the model's operations; calling any other fails the run. The model's inputs
-// have the type Input, and its outputs the type Value. See Unknown for pending operations.
+// have the type Input, and its outputs the type Value. See Unknown for pending operations,
+// and package scenarios for an example.
 func Linearizable(m porcupine.Model, ops ...string) func(names []string) []trace.CheckingSink {
 	switch {
 	case m.Init == nil || m.Step == nil && m.StepContext == nil || len(ops) == 0:

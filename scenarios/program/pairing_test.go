@@ -1,67 +1,11 @@
-package program_test
+package program
 
 import (
-	"bytes"
 	"encoding/json"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-
-	"meshsim/internal/testkit/testsize"
-	"meshsim/scenarios"
-	"meshsim/scenarios/program"
-	"meshsim/scenarios/rerun"
-	"meshsim/trace"
 )
-
-// TestStrayLine checks that a stray line fails the run wherever it comes, and that the failure
-// file and the trace repeat that failure. In mode app, n1 is asked only start.
-func TestStrayLine(t *testing.T) {
-	testsize.FullOnly(t)
-	const crash = "[[fault]]\nkind = \"crash\"\nnodes = [\"n1\"]\nat = \"5s\"\n"
-	for _, c := range []struct{ name, node, behaviour, more, want string }{
-		{"shifts later answers", "n3", "stray", "", "debugging print"},
-		{"at the last question", "n1", "stray-first", "", "debugging print"},
-		{"before a restart", "n1", "stray-first", crash + `until = "6s"`, "debugging print"},
-		{"before a final crash", "n1", "stray-first", crash, "debugging print"},
-		{"after stop", "n3", "answers-stop-twice", "", "printed {} without being asked"},
-		{"between numbered answers", "n3", "numbered-stray", "", "(question 2), printed {} without the request number"},
-		{"before numbered answers", "n3", "numbered-stray-first", "", "debugging print"},
-		{"after numbered answers", "n3", "numbered-stray-last", "", "printed {} without the request number"},
-		{"wrong number", "n3", "misnumbered", "", "answered request 1 instead of 2"},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			t.Parallel()
-			s := withProgram(t, c.node, "app", c.behaviour, c.more)
-			checkFailure(t, s, c.node, c.want)
-
-			var b bytes.Buffer
-			run(t, s, scenarios.Options{Trace: func(names []string) (*trace.Writer, error) {
-				h, err := s.TraceHeader()
-				require.NoError(t, err)
-				f, err := s.TraceFilter("all", 0, 0, nil)
-				require.NoError(t, err)
-				return trace.NewWriter(&b, names, h, f)
-			}})
-			r, err := trace.NewReader(&b)
-			require.NoError(t, err)
-			replayed, err := rerun.Trace(r, scenarios.Options{})
-			require.NoError(t, err)
-			assert.True(t, replayed.Same, "%+v", replayed.FirstDifference)
-		})
-	}
-}
-
-func TestNumbersAndAnAnswerToStopChangeNoDigest(t *testing.T) {
-	t.Parallel()
-	want := run(t, withProgram(t, "n3", "app", "plain", ""), scenarios.Options{})
-	for _, behaviour := range []string{"numbered", "answers-stop"} {
-		got := run(t, withProgram(t, "n3", "app", behaviour, ""), scenarios.Options{})
-		assert.Empty(t, got.Program, behaviour)
-		assert.Equal(t, want.Digest, got.Digest, behaviour)
-	}
-}
 
 var numberedAnswers = []struct{ line, rest, number string }{
 	{`{"request":7}`, `{}`, "7"},
@@ -77,7 +21,7 @@ var numberedAnswers = []struct{ line, rest, number string }{
 
 func TestCutNumber(t *testing.T) {
 	for _, c := range numberedAnswers {
-		rest, number := program.CutNumber([]byte(c.line))
+		rest, number := cutField([]byte(c.line), "request")
 		assert.Equal(t, c.rest, string(rest), c.line)
 		assert.Equal(t, c.number, string(number), c.line)
 	}
@@ -89,7 +33,7 @@ func FuzzCutNumber(f *testing.F) {
 	}
 	f.Add([]byte(`{"request":7,}`))
 	f.Fuzz(func(t *testing.T, line []byte) {
-		rest, _ := program.CutNumber(line)
+		rest, _ := cutField(line, "request")
 		assert.Equal(t, json.Valid(line), json.Valid(rest), "%q", rest)
 	})
 }

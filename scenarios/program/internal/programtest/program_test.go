@@ -1,4 +1,4 @@
-package program_test
+package programtest
 
 import (
 	"fmt"
@@ -15,6 +15,7 @@ import (
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
+	"meshsim/scenarios/program/internal/timeouts"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -197,7 +198,8 @@ func TestMissingFileOfARecordedProgramIsAnError(t *testing.T) {
 }
 
 func TestSilentProgram(t *testing.T) {
-	defer program.SetAnswerLimit(program.SetAnswerLimit(200 * time.Millisecond))
+	defer func(old time.Duration) { timeouts.Answer = old }(timeouts.Answer)
+	timeouts.Answer = 200 * time.Millisecond
 	checkBadProgram(t, "app", "silent", "gave no answer within 200ms; unless it hangs, the likely cause is a missing newline or flush")
 	checkBadProgram(t, "app", "no-newline", `the likely cause is a missing newline after {"state":1}`)
 	checkFailure(t, withProgram(t, "n1", "app", "stops-reading", ""), "n1", "did not read its stdin within 200ms")

@@ -1,4 +1,4 @@
-package history_test
+package integration
 
 import (
 	"testing"
@@ -42,7 +42,7 @@ func reading(value int) scenarios.Options {
 	return scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return client{env.Self == 0, value}, nil }}
 }
 
-func TestVerdictOfARun(t *testing.T) {
+func TestVerdictOfAHistory(t *testing.T) {
 	// custom returns options whose model permits a read after minWrites writes.
 	custom := func(minWrites int) scenarios.Options {
 		o := reading(1)

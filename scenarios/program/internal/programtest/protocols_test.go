@@ -1,4 +1,4 @@
-package program_test
+package programtest
 
 import (
 	"testing"

@@ -1,4 +1,4 @@
-package history_test
+package scenarios_test
 
 import (
 	"fmt"
@@ -14,10 +14,10 @@ import (
 	"meshsim/scenarios/world"
 )
 
-// tickets hands out numbers without asking the other nodes.
-type tickets struct{ delay time.Duration }
+// dispenser hands out numbers without asking the other nodes.
+type dispenser struct{ delay time.Duration }
 
-func (t tickets) Step(_ clock.Time, in *mesh.Input, out *mesh.Outbox) {
+func (t dispenser) Step(_ clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	switch in.Kind {
 	case mesh.Start:
 		out.Wake(t.delay, 0)
@@ -27,7 +27,7 @@ func (t tickets) Step(_ clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	}
 }
 
-func ExampleLinearizable() {
+func Example_linearizable() {
 	counter := porcupine.Model{
 		Init: func() any { return 0 },
 		Step: func(state, _, output any) (bool, any) {
@@ -39,7 +39,7 @@ func ExampleLinearizable() {
 	s := &scenarios.Scenario{Version: 1, Duration: 5 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}}
 	r, err := s.Run(scenarios.Options{
 		NewNode: func(env world.NodeEnv) (mesh.Node, error) {
-			return tickets{time.Duration(env.Self+1) * time.Second}, nil
+			return dispenser{time.Duration(env.Self+1) * time.Second}, nil
 		},
 		NewChecks: history.Linearizable(counter, "take"),
 	})

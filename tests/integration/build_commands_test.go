@@ -1,4 +1,4 @@
-package build_test
+package integration
 
 import (
 	"slices"
@@ -16,6 +16,21 @@ import (
 	"meshsim/trace"
 	"meshsim/trace/analysis"
 )
+
+const ringOfFive = `version = 1
+duration = "10s"
+[topology]
+kind = "ring"
+nodes = 5
+`
+
+const withFacts = `[knowledge]
+facts = [
+  { id = "f2", domain = "sea", known_by = ["n1", "n2"] },
+  { id = "f1", known_by = "*", wrong_at = ["n4"] },
+]
+sources = [{ uri = "https://x", tier = "medium", says = ["f1"] }]
+`
 
 // asked is a node that notes what it is asked, and does nothing.
 type asked struct {
@@ -57,7 +72,7 @@ func requests(t *testing.T, o scenarios.Options, text string, set ...string) ([]
 func TestTrafficAsksForFacts(t *testing.T) {
 	t.Parallel()
 	const arrivals = "from = \"n1\"\nto = \"each\"\narrivals = \"periodic\"\ninterval = \"1s\"\ncount = 2\n"
-	text := validScenario + withFacts + "[[traffic]]\nkind = \"facts\"\n" + arrivals
+	text := ringOfFive + withFacts + "[[traffic]]\nkind = \"facts\"\n" + arrivals
 	got, _ := requests(t, scenarios.Options{}, text)
 	var want []request
 	for turn, at := range []string{"0s", "1s"} {
@@ -83,7 +98,7 @@ func TestTrafficAsksForFacts(t *testing.T) {
 // Operators ask what they are said to, and the event names the peer.
 func TestActionsAsk(t *testing.T) {
 	t.Parallel()
-	got, events := requests(t, scenarios.Options{}, validScenario+withFacts, `action=[`+
+	got, events := requests(t, scenarios.Options{}, ringOfFive+withFacts, `action=[`+
 		`{at="1s",node="n1",kind="override",peer="n2"},`+
 		`{at="2s",node="n1",kind="introduce",peer="n2",subject="n3"},`+
 		`{at="3s",node="n1",kind="warn",peer="n3",subject="n2"},`+
@@ -119,7 +134,7 @@ func TestActionsAsk(t *testing.T) {
 func TestSubmit(t *testing.T) {
 	t.Parallel()
 	run := func(actions string) (sent []trace.Event, byID map[uint64]trace.Kind) {
-		r, events := scenariotest.Events(t, validScenario, "action=["+actions+"]")
+		r, events := scenariotest.Events(t, ringOfFive, "action=["+actions+"]")
 		byID = map[uint64]trace.Kind{}
 		for i := range events {
 			byID[events[i].Seq] = events[i].Kind
@@ -147,8 +162,8 @@ func TestSubmit(t *testing.T) {
 	alone, _ := run(`{at="2s",node="n1",kind="submit",peer="n3",payload="{}",size=7}`)
 	assert.Equal(t, sent[2].ID, alone[0].ID)
 
-	_, events := requests(t, scenarios.Options{}, validScenario, "action=["+plain+"]", `fault=[{kind="crash",nodes="n1",at="500ms"}]`)
+	_, events := requests(t, scenarios.Options{}, ringOfFive, "action=["+plain+"]", `fault=[{kind="crash",nodes="n1",at="500ms"}]`)
 	assert.Equal(t, "T, 200 bytes, but the node is down", events[len(events)-1].Detail)
-	_, events = requests(t, scenarios.Options{}, validScenario, `action=[{at="1s",node="n1",kind="override",peer="n3"}]`, `fault=[{kind="crash",nodes="n1",at="500ms"}]`)
+	_, events = requests(t, scenarios.Options{}, ringOfFive, `action=[{at="1s",node="n1",kind="override",peer="n3"}]`, `fault=[{kind="crash",nodes="n1",at="500ms"}]`)
 	assert.Equal(t, "the node is down", events[len(events)-1].Detail)
 }
