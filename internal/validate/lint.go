@@ -12,13 +12,13 @@ import (
 	"meshsim/sim"
 )
 
-// lint warns about a scenario without errors that probably does not do what its author
+// Lint warns about a scenario without errors that probably does not do what its author
 // meant: pairs without a path or beyond the hop limit, unknown peers, overloaded links,
 // messages that are too large, times outside of the run.
 //
 // An expectation that names the consequence, such as drops.hop_limit, shows that it is
 // intended, and suppresses the warning. See isIntended.
-func lint(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
+func Lint(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	for i := range s.Faults {
 		lintFault(s, r, i)
 	}
@@ -40,8 +40,8 @@ func lint(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	lintIsolated(b, r)
 	lintStrategyKeys(s, r)
 	lintManaged(b, r)
-	if survey := newSurvey(b); survey != nil {
-		survey.run()
+	if survey := NewSurvey(b); survey != nil {
+		survey.Run()
 		survey.warnPairs(r)
 		survey.warnLoads(r)
 		lintSizes(b, r, survey.demands)
@@ -54,14 +54,14 @@ func lint(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 func lintOnce(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	memory := s.Origin().Linted
 	if memory == nil {
-		lint(s, r, m)
+		Lint(s, r, m)
 		return
 	}
 	memory.Lock()
 	defer memory.Unlock()
 	if text := string(s.TOML()); text != memory.Text {
 		fresh := &schema.Report{Src: r.Src}
-		lint(s, fresh, m)
+		Lint(s, fresh, m)
 		memory.Text, memory.Problems = text, fresh.Problems
 	}
 	for _, p := range memory.Problems {

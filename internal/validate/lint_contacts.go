@@ -31,7 +31,7 @@ const contactWork = 1 << 24
 // time in it counts as up. Then some pairs without a path may be missed, but no pair is
 // reported that has one.
 type contactSurvey struct {
-	v         *survey
+	v         *Survey
 	slack     schema.Duration
 	into      [][]int // incoming links by node
 	connected map[demandTo][]bool
@@ -46,7 +46,7 @@ type demandTo struct {
 }
 
 // surveyContacts examines the contact plan, if there is one.
-func (v *survey) surveyContacts() *contactSurvey {
+func (v *Survey) surveyContacts() *contactSurvey {
 	if len(v.Mesh.Contacts) == 0 || len(v.Scenario.Traffic) == 0 {
 		return nil
 	}
@@ -88,7 +88,7 @@ func (m *contactSurvey) examineInTime() {
 
 // goesLinkByLink reports whether copies of a demand advance link by link, without a
 // complete path.
-func (v *survey) goesLinkByLink(d *build.Demand) bool {
+func (v *Survey) goesLinkByLink(d *build.Demand) bool {
 	return d.To == nil || v.strategy != "contacts" && !strategy.Of(v.strategy).OneHop
 }
 
@@ -248,12 +248,12 @@ func (m *contactSurvey) disconnected(k, i int, to sim.NodeID) bool {
 }
 
 // warnDisconnected warns about pairs that the contact plan never connects.
-func (v *survey) warnDisconnected(r *schema.Report, t *tally, path string) {
+func (v *Survey) warnDisconnected(r *schema.Report, t *tally, path string) {
 	metric := noPathMetric(v.Scenario)
-	if t.disconnected == 0 || isIntended(v.Scenario, metric) {
+	if t.Disconnected == 0 || isIntended(v.Scenario, metric) {
 		return
 	}
-	pairs, example := t.share(t.disconnected, v), v.Mesh.Nodes[t.disconnectedPair[0]].ID+" → "+v.Mesh.Nodes[t.disconnectedPair[1]].ID
+	pairs, example := t.share(t.Disconnected, v), v.Mesh.Nodes[t.disconnectedPair[0]].ID+" → "+v.Mesh.Nodes[t.disconnectedPair[1]].ID
 	if v.Scenario.Routing.Stores() {
 		r.Warn(path, nil, "%s have no path in time: no sequence of contacts connects them between the start of the traffic and the end of the run; for example, %s %s", pairs, example, intendedHint(metric))
 		return

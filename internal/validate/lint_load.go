@@ -27,7 +27,7 @@ type loads struct {
 // loadKey is a link, by its number in the mesh, and a demand.
 type loadKey struct{ link, demand int }
 
-func (v *survey) prepareLoads() {
+func (v *Survey) prepareLoads() {
 	v.limited = v.hasBandwidth() && len(v.Mesh.Contacts) == 0
 	v.paths, v.floods, v.spared = map[loadKey]float64{}, map[int]float64{}, map[loadKey]float64{}
 	v.origins = make([][]int, len(v.Mesh.Nodes))
@@ -41,24 +41,24 @@ func (v *survey) prepareLoads() {
 }
 
 // hasBandwidth reports whether any link, uplink or downlink has a bandwidth.
-func (v *survey) hasBandwidth() bool {
+func (v *Survey) hasBandwidth() bool {
 	return slices.ContainsFunc(v.Mesh.Links, func(l topology.MeshLink) bool { return l.Bandwidth > 0 }) ||
 		slices.ContainsFunc(v.Mesh.Nodes, func(n topology.MeshNode) bool { return n.Uplink.Bandwidth > 0 || n.Downlink.Bandwidth > 0 })
 }
 
 // hasSinglePath reports whether each message takes a single path that the survey knows.
-func (v *survey) hasSinglePath() bool { return strategy.Of(v.strategy).SinglePath }
+func (v *Survey) hasSinglePath() bool { return strategy.Of(v.strategy).SinglePath }
 
-func (v *survey) floodsFor(d *build.Demand) bool { return d.To == nil || v.strategy == "flood" }
+func (v *Survey) floodsFor(d *build.Demand) bool { return d.To == nil || v.strategy == "flood" }
 
 // gossips reports whether nodes choose randomly to whom they send, so that the load is
 // unknown.
-func (v *survey) gossips() bool { return v.Scenario.Routing.Fanout > 0 || v.strategy == "gossip" }
+func (v *Survey) gossips() bool { return v.Scenario.Routing.Fanout > 0 || v.strategy == "gossip" }
 
 // loadPaths adds the messages to a destination to the links on their paths. It follows the
 // tree of next hops, beginning with the farthest nodes. Messages without a path, or
 // beyond the hop limit, are ignored.
-func (v *survey) loadPaths(k int, to sim.NodeID) {
+func (v *Survey) loadPaths(k int, to sim.NodeID) {
 	d := &v.demands[k]
 	if !v.limited || d.Lone || v.floodsFor(d) || !v.hasSinglePath() {
 		return
@@ -86,7 +86,7 @@ func (v *survey) loadPaths(k int, to sim.NodeID) {
 
 // loadFlood adds the floods that start at a node. A flood crosses every link except those
 // on which a node would return the first copy to its sender.
-func (v *survey) loadFlood(k int, origin sim.NodeID) {
+func (v *Survey) loadFlood(k int, origin sim.NodeID) {
 	d := &v.demands[k]
 	rate := d.Rate
 	if d.Each {
@@ -106,7 +106,7 @@ func (v *survey) loadFlood(k int, origin sim.NodeID) {
 }
 
 // linkIndex returns the index of a link in the mesh.
-func (v *survey) linkIndex(from, to sim.NodeID) int {
+func (v *Survey) linkIndex(from, to sim.NodeID) int {
 	i, _ := slices.BinarySearchFunc(v.Mesh.Links, topology.MeshLink{From: from, To: to}, topology.CompareLinks)
 	return i
 }
@@ -130,15 +130,15 @@ func ratePerDestination(d *build.Demand, s sim.NodeID) float64 {
 
 // offer is a change in the load of a transmitter, in bits per second.
 type offer struct {
-	line, demand int // line is the number of the transmitter, see survey.transmitter
+	Line, demand int // Line is the number of the transmitter, see Survey.transmitter
 	at           schema.Duration
-	change       float64
+	Change       float64
 }
 
-// offers returns the changes in the load of all transmitters that have a bandwidth,
+// Offers returns the changes in the load of all transmitters that have a bandwidth,
 // sorted by transmitter, then time. Each message on a link also passes the uplink of its
 // sender and the downlink of its receiver.
-func (v *survey) offers() (all []offer) {
+func (v *Survey) Offers() (all []offer) {
 	scale := float64(len(v.Mesh.Nodes)) / float64(len(v.sample))
 	sums := map[loadKey]float64{} // by transmitter
 	add := func(key loadKey, rate float64) {
@@ -166,7 +166,7 @@ func (v *survey) offers() (all []offer) {
 		all = append(all, offer{key.link, key.demand, d.At, bits}, offer{key.link, key.demand, d.Until, -bits})
 	}
 	slices.SortFunc(all, func(a, b offer) int {
-		return cmp.Or(cmp.Compare(a.line, b.line), cmp.Compare(a.at, b.at), cmp.Compare(a.change, b.change), cmp.Compare(a.demand, b.demand))
+		return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.at, b.at), cmp.Compare(a.Change, b.Change), cmp.Compare(a.demand, b.demand))
 	})
 	return all
 }
@@ -177,7 +177,7 @@ func (k loadKey) compare(o loadKey) int {
 
 // transmitter returns a transmitter by its number: first the links, then the uplinks of all
 // nodes, then their downlinks.
-func (v *survey) transmitter(i int) schema.Access {
+func (v *Survey) transmitter(i int) schema.Access {
 	if i < len(v.Mesh.Links) {
 		l := &v.Mesh.Links[i]
 		return schema.Access{Bandwidth: l.Bandwidth, Queue: l.Queue}
@@ -191,7 +191,7 @@ func (v *survey) transmitter(i int) schema.Access {
 
 // transmitterName returns the name of a transmitter, the key that sets its bandwidth, and
 // the value of that key.
-func (v *survey) transmitterName(i int) (name, key string, value any) {
+func (v *Survey) transmitterName(i int) (name, key string, value any) {
 	if i < len(v.Mesh.Links) {
 		l := &v.Mesh.Links[i]
 		key, value = v.bandwidthKey(l)
@@ -219,14 +219,14 @@ type overload struct {
 }
 
 // overloads returns all overloaded transmitters, the worst first.
-func (v *survey) overloads() (all []overload) {
+func (v *Survey) overloads() (all []overload) {
 	const tolerance = 1e-9 // rounding errors of sums
 	now, line := 0.0, -1
-	for _, o := range v.offers() {
-		if o.line != line {
-			now, line = 0, o.line
+	for _, o := range v.Offers() {
+		if o.Line != line {
+			now, line = 0, o.Line
 		}
-		now += o.change
+		now += o.Change
 		load := now / float64(v.transmitter(line).Bandwidth)
 		if load <= 1+tolerance {
 			continue
@@ -244,7 +244,7 @@ func (v *survey) overloads() (all []overload) {
 // warnLoads warns about the most overloaded transmitters. With a limited queue, the
 // excess is dropped; an unlimited one only grows, and with it the number of messages in
 // flight.
-func (v *survey) warnLoads(r *schema.Report) {
+func (v *Survey) warnLoads(r *schema.Report) {
 	const shown = 3
 	if !v.limited {
 		return
@@ -299,7 +299,7 @@ func formatBitRate(bits, than float64) string {
 }
 
 // bandwidthKey returns the key that sets the bandwidth of a link, and its value.
-func (v *survey) bandwidthKey(l *topology.MeshLink) (key string, value any) {
+func (v *Survey) bandwidthKey(l *topology.MeshLink) (key string, value any) {
 	for i, own := range v.Scenario.Links {
 		ends := [2]string{own.From, own.To}
 		if len(own.Between) == 2 {

@@ -17,9 +17,11 @@ import (
 // visited. In a larger mesh only a sample of destinations is surveyed.
 const surveyWork = 1 << 20
 
-// survey determines what happens to the traffic in the mesh without faults, one
+// Survey determines what happens to the traffic in the mesh without faults, one
 // destination at a time.
-type survey struct {
+//
+// It is exported for the tests that compare it with runs, which have to be outside this package.
+type Survey struct {
 	*build.Builder
 	strategy string
 	net      *netmodel.Router
@@ -32,7 +34,7 @@ type survey struct {
 	out      []int // links out of node i are mesh.Links[out[i]] … [out[i+1]−1]
 	into     [][]sim.NodeID
 
-	tallies  []tally // by traffic entry; the last one is for a scenario without traffic
+	Tallies  []tally // by traffic entry; the last one is for a scenario without traffic
 	contacts *contactSurvey
 	loads
 
@@ -52,9 +54,9 @@ const (
 
 // tally counts what happens to the ordered pairs of an entry.
 type tally struct {
-	pairs                                      int
-	unknown, unreachable, looping, beyondLimit int
-	disconnected                               int // with a contact plan: never connected when they send
+	Pairs                                      int
+	Unknown, Unreachable, Looping, BeyondLimit int
+	Disconnected                               int // with a contact plan: never connected when they send
 	longest                                    int32
 	limitKey                                   string // of a pair that is beyond its hop limit
 	limit                                      int
@@ -65,15 +67,15 @@ type tally struct {
 	slowest                                    time.Duration // longest one-way latency among these
 }
 
-// newSurvey prepares a survey. It returns nil for a mesh of fewer than two nodes.
-func newSurvey(b *build.Builder) *survey {
+// NewSurvey prepares a survey. It returns nil for a mesh of fewer than two nodes.
+func NewSurvey(b *build.Builder) *Survey {
 	n := len(b.Mesh.Nodes)
 	if n < 2 {
 		return nil
 	}
-	v := &survey{
+	v := &Survey{
 		Builder: b, strategy: b.Scenario.Routing.Strategy, demands: demands(b), special: make([][]int, n),
-		tallies: make([]tally, len(b.Scenario.Traffic)+1),
+		Tallies: make([]tally, len(b.Scenario.Traffic)+1),
 		hops:    make([]int32, n), floodHops: make([]int32, n), next: make([]sim.NodeID, n),
 		out: make([]int, n+1), into: make([][]sim.NodeID, n),
 	}
@@ -111,7 +113,7 @@ func newSurvey(b *build.Builder) *survey {
 }
 
 // buildNetworks builds the networks and tables in which next hops are looked up.
-func (v *survey) buildNetworks() bool {
+func (v *Survey) buildNetworks() bool {
 	if v.strategy == "static" {
 		routes, _ := topology.Routes(v.Scenario, v.Mesh) // validated
 		v.static = make([][]topology.Route, len(v.Mesh.Nodes))
@@ -135,7 +137,7 @@ func (v *survey) buildNetworks() bool {
 }
 
 // routerOver returns the routes over some links; nil if a run would refuse one of them.
-func (v *survey) routerOver(links []*topology.MeshLink) *netmodel.Router {
+func (v *Survey) routerOver(links []*topology.MeshLink) *netmodel.Router {
 	refused := false
 	router, err := netmodel.NewRouter(v.Keys(), len(links), func(i int) netmodel.LinkSpec {
 		spec, err := v.Link(links[i])
@@ -149,8 +151,8 @@ func (v *survey) routerOver(links []*topology.MeshLink) *netmodel.Router {
 	return router
 }
 
-// run surveys every destination of the sample.
-func (v *survey) run() {
+// Run surveys every destination of the sample.
+func (v *Survey) Run() {
 	v.contacts = v.surveyContacts()
 	for _, to := range v.sample {
 		v.findPaths(to)
@@ -169,7 +171,7 @@ func (v *survey) run() {
 }
 
 // findPaths finds the paths to a destination.
-func (v *survey) findPaths(to sim.NodeID) {
+func (v *Survey) findPaths(to sim.NodeID) {
 	v.breadthFirst(to)
 	for s := range v.next {
 		v.next[s] = sim.NoNode
@@ -199,7 +201,7 @@ func (v *survey) findPaths(to sim.NodeID) {
 }
 
 // breadthFirst sets floodHops to the number of links to a destination.
-func (v *survey) breadthFirst(to sim.NodeID) {
+func (v *Survey) breadthFirst(to sim.NodeID) {
 	for s := range v.floodHops {
 		v.floodHops[s] = noPath
 	}
@@ -216,7 +218,7 @@ func (v *survey) breadthFirst(to sim.NodeID) {
 }
 
 // followTable follows the static table from every node to a destination.
-func (v *survey) followTable(to sim.NodeID) {
+func (v *Survey) followTable(to sim.NodeID) {
 	for s := range v.hops {
 		v.hops[s] = noPath
 	}
@@ -247,13 +249,13 @@ func (v *survey) followTable(to sim.NodeID) {
 }
 
 // countPairs counts what happens to the pairs of a demand with this destination.
-func (v *survey) countPairs(k int, to sim.NodeID) {
+func (v *Survey) countPairs(k int, to sim.NodeID) {
 	d := &v.demands[k]
 	entry := d.Entry
 	if entry < 0 {
-		entry = len(v.tallies) - 1
+		entry = len(v.Tallies) - 1
 	}
-	t := &v.tallies[entry]
+	t := &v.Tallies[entry]
 	t.broadcast = d.To == nil
 	hops := v.hops
 	if d.To == nil {
@@ -263,22 +265,22 @@ func (v *survey) countPairs(k int, to sim.NodeID) {
 		if s == to {
 			continue
 		}
-		t.pairs++
+		t.Pairs++
 		lost := true
 		switch h := hops[s]; {
 		case d.To != nil && d.Entry >= 0 && !v.known(s, to):
-			t.unknown++
+			t.Unknown++
 		case h == looping:
-			t.looping++
+			t.Looping++
 		case h < 0:
-			t.unreachable++
+			t.Unreachable++
 		case v.contacts.disconnected(k, i, to):
-			if t.disconnected++; t.disconnected == 1 {
+			if t.Disconnected++; t.Disconnected == 1 {
 				t.disconnectedPair = [2]sim.NodeID{s, to}
 			}
 			continue
 		case int(h) > v.MaxHops(s, d.Entry):
-			if t.beyondLimit++; t.beyondLimit == 1 {
+			if t.BeyondLimit++; t.BeyondLimit == 1 {
 				t.limitKey, t.limit = hopLimitKey(v.Builder, s, d.Entry), v.MaxHops(s, d.Entry)
 			}
 			t.longest = max(t.longest, h)
@@ -287,7 +289,7 @@ func (v *survey) countPairs(k int, to sim.NodeID) {
 			lost = false
 			v.countLateAck(t, d, s, to)
 		}
-		if lost && t.unknown+t.looping+t.unreachable == 1 {
+		if lost && t.Unknown+t.Looping+t.Unreachable == 1 {
 			t.pair = [2]sim.NodeID{s, to}
 		}
 	}
@@ -296,7 +298,7 @@ func (v *survey) countPairs(k int, to sim.NodeID) {
 
 // countLateAck counts a pair whose acknowledgements take ack_timeout or longer. It assumes that the
 // return path takes as long, because only the routes to the sampled destinations are cheap to find.
-func (v *survey) countLateAck(t *tally, d *build.Demand, s, to sim.NodeID) {
+func (v *Survey) countLateAck(t *tally, d *build.Demand, s, to sim.NodeID) {
 	if v.strategy != "adaptive" || d.To == nil || v.Mesh.Radio != nil { // for radios, see warnTimeouts
 		return
 	}
@@ -308,7 +310,7 @@ func (v *survey) countLateAck(t *tally, d *build.Demand, s, to sim.NodeID) {
 
 // known reports whether a node has a peer in its registry at the start, or may learn
 // about it later.
-func (v *survey) known(s, to sim.NodeID) bool {
+func (v *Survey) known(s, to sim.NodeID) bool {
 	switch {
 	case v.Scenario.Registry.Announce > 0:
 		return true
@@ -321,10 +323,10 @@ func (v *survey) known(s, to sim.NodeID) bool {
 }
 
 // warnPairs warns about pairs whose messages are always lost, or always flooded.
-func (v *survey) warnPairs(r *schema.Report) {
-	for i := range v.tallies {
-		t := &v.tallies[i]
-		if t.pairs == 0 {
+func (v *Survey) warnPairs(r *schema.Report) {
+	for i := range v.Tallies {
+		t := &v.Tallies[i]
+		if t.Pairs == 0 {
 			continue
 		}
 		of, path := "", "topology"
@@ -343,17 +345,17 @@ func (v *survey) warnPairs(r *schema.Report) {
 	}
 }
 
-func (v *survey) warnUnknownPeers(r *schema.Report, t *tally, of string) {
-	if t.unknown > 0 && !isIntended(v.Scenario, "drops.unknown_peer") {
-		r.Warn("registry.start", v.Scenario.Registry.Start, "for %s%s the source does not know the destination at the start, such as %s %s", t.share(t.unknown, v), of, v.example(t), intendedHint("drops.unknown_peer"))
+func (v *Survey) warnUnknownPeers(r *schema.Report, t *tally, of string) {
+	if t.Unknown > 0 && !isIntended(v.Scenario, "drops.unknown_peer") {
+		r.Warn("registry.start", v.Scenario.Registry.Start, "for %s%s the source does not know the destination at the start, such as %s %s", t.share(t.Unknown, v), of, v.example(t), intendedHint("drops.unknown_peer"))
 	}
 }
 
-func (v *survey) warnWithoutPath(r *schema.Report, t *tally, of, path string) {
+func (v *Survey) warnWithoutPath(r *schema.Report, t *tally, of, path string) {
 	if isIntended(v.Scenario, noPathMetric(v.Scenario)) {
 		return
 	}
-	n, why := t.unreachable, intendedHint(noPathMetric(v.Scenario))
+	n, why := t.Unreachable, intendedHint(noPathMetric(v.Scenario))
 	switch {
 	case n > 0 && !t.broadcast && strategy.Of(v.strategy).OneHop:
 		r.Warn("routing.strategy", v.strategy, "reaches only neighbours, but %s%s are not neighbours, such as %s %s", t.share(n, v), of, v.example(t), why)
@@ -362,13 +364,13 @@ func (v *survey) warnWithoutPath(r *schema.Report, t *tally, of, path string) {
 	case n > 0 && of != "":
 		r.Warn(path, nil, "%s have no path, such as %s %s", t.share(n, v), v.example(t), why)
 	}
-	if t.looping > 0 {
-		r.Warn("routing.file", v.Scenario.Routing.File, "routes %s%s in a loop, such as %s %s", t.share(t.looping, v), of, v.example(t), why)
+	if t.Looping > 0 {
+		r.Warn("routing.file", v.Scenario.Routing.File, "routes %s%s in a loop, such as %s %s", t.share(t.Looping, v), of, v.example(t), why)
 	}
 }
 
-func (v *survey) warnHopLimit(r *schema.Report, t *tally, of string) {
-	if t.beyondLimit == 0 || isIntended(v.Scenario, "drops.hop_limit") {
+func (v *Survey) warnHopLimit(r *schema.Report, t *tally, of string) {
+	if t.BeyondLimit == 0 || isIntended(v.Scenario, "drops.hop_limit") {
 		return
 	}
 	note := ""
@@ -379,10 +381,10 @@ func (v *survey) warnHopLimit(r *schema.Report, t *tally, of string) {
 		note = "; they may need more as contacts change"
 	}
 	r.Warn(t.limitKey, int64(t.limit), "is too low for %s%s, which need up to %d hops%s %s",
-		t.share(t.beyondLimit, v), of, t.longest, note, intendedHint("drops.hop_limit"))
+		t.share(t.BeyondLimit, v), of, t.longest, note, intendedHint("drops.hop_limit"))
 }
 
-func (v *survey) warnLateAcks(r *schema.Report, t *tally, of string) {
+func (v *Survey) warnLateAcks(r *schema.Report, t *tally, of string) {
 	if t.late > 0 {
 		r.Warn("routing.ack_timeout", v.Scenario.Routing.AckWait(), "does not exceed the round-trip time of %s%s, which is up to %s; late acknowledgements are ignored, so packets are flooded",
 			t.share(t.late, v), of, schema.FormatDuration(2*t.slowest))
@@ -390,14 +392,14 @@ func (v *survey) warnLateAcks(r *schema.Report, t *tally, of string) {
 }
 
 // share describes which part of all pairs n is.
-func (t *tally) share(n int, v *survey) string {
+func (t *tally) share(n int, v *Survey) string {
 	sample := ""
 	if len(v.sample) < len(v.Mesh.Nodes) {
 		sample = fmt.Sprintf(", in a sample of %d of %d destinations", len(v.sample), len(v.Mesh.Nodes))
 	}
-	return fmt.Sprintf("%d of the %d ordered pairs (%.3g %%%s)", n, t.pairs, 100*float64(n)/float64(t.pairs), sample)
+	return fmt.Sprintf("%d of the %d ordered pairs (%.3g %%%s)", n, t.Pairs, 100*float64(n)/float64(t.Pairs), sample)
 }
 
-func (v *survey) example(t *tally) string {
+func (v *Survey) example(t *tally) string {
 	return v.Mesh.Nodes[t.pair[0]].ID + " → " + v.Mesh.Nodes[t.pair[1]].ID
 }

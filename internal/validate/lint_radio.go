@@ -55,6 +55,21 @@ func (c *channel) warnOversized(r *schema.Report, demands []build.Demand) {
 	}
 }
 
+// ChannelPeak returns the highest load that is offered to the channel at any node.
+func (v *Survey) ChannelPeak() float64 {
+	c := newChannel(v.Builder, v.demands)
+	most, _, _ := c.peak(c.loads())
+	return most
+}
+
+func (c *channel) loads() [][]float64 {
+	loads := make([][]float64, len(c.uses))
+	for k, u := range c.uses {
+		loads[k] = c.busy(u)
+	}
+	return loads
+}
+
 // peak returns the highest sum of the loads of simultaneous uses at any node. loads has them by use
 // and node; active lists the uses in the sum.
 func (c *channel) peak(loads [][]float64) (most float64, node int, active []int) {
@@ -85,10 +100,7 @@ func (c *channel) peak(loads [][]float64) (most float64, node int, active []int)
 // and those above their part get a warning with an interval that fits it.
 func (c *channel) warnBusy(r *schema.Report) {
 	const shown = 4
-	loads := make([][]float64, len(c.uses))
-	for k, u := range c.uses {
-		loads[k] = c.busy(u)
-	}
+	loads := c.loads()
 	most, node, active := c.peak(loads)
 	if most <= maxBusy {
 		return

@@ -11,9 +11,7 @@ import (
 
 	"meshsim/internal/testkit/scenariotest"
 	"meshsim/internal/testkit/testsize"
-	"meshsim/internal/validate"
 	"meshsim/scenarios"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -150,7 +148,7 @@ func TestChannelLoadAgainstRuns(t *testing.T) {
 	} {
 		s, err := loadWith(radioTown, strings.Split(c.set, " & ")...)
 		require.NoError(t, err)
-		survey := validate.Surveyed((*schema.Scenario)(s))
+		survey := surveyed(t, s)
 		by, offered := scenariotest.Run(t, s, scenarios.Options{}).Metrics.Radio.By, make([]float64, len(survey.Mesh.Nodes))
 		sending := func(n sim.NodeID) float64 { return float64(by[survey.Mesh.Nodes[n].ID].TxNS) / float64(s.Duration) }
 		for n := range offered {

@@ -14,7 +14,9 @@ import (
 	"meshsim/internal/testkit/testsize"
 	"meshsim/internal/validate"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // anyMesh draws a scenario in which every node sends to every other one, ten times in ten
@@ -70,32 +72,32 @@ func TestLintAgainstRuns(t *testing.T) {
 	t.Parallel()
 	for _, strategy := range []string{"shortest_path", "static", "direct", "flood"} {
 		t.Run(strategy, func(t *testing.T) {
-			var seen validate.Lost
+			var seen struct{ Unknown, Unreachable, Looping, Beyond int }
 			rapid.Check(t, func(t *rapid.T) {
 				s := anyMesh(t, strategy)
-				v := validate.Surveyed((*schema.Scenario)(s))
+				v := surveyed(t, s)
 				result, err := s.Run(scenarios.Options{})
 				require.NoError(t, err)
-				got, drops := v.Lost(0), result.Metrics.Drops
+				got, drops := v.Tallies[0], result.Metrics.Drops
 				n := len(v.Mesh.Nodes)
 				require.Equal(t, n*(n-1), got.Pairs)
 				require.EqualValues(t, 10*got.Unknown, drops["unknown_peer"])
-				lost := got.Unknown + got.Unreachable + got.Looping + got.Beyond
+				lost := got.Unknown + got.Unreachable + got.Looping + got.BeyondLimit
 				switch strategy {
 				case "flood":
 					require.LessOrEqual(t, result.Metrics.Traffic.Delivered, int64(10*(got.Pairs-lost)))
 				case "static": // the hop limit may be reached before a dead end
-					require.GreaterOrEqual(t, drops["hop_limit"], int64(10*got.Beyond))
+					require.GreaterOrEqual(t, drops["hop_limit"], int64(10*got.BeyondLimit))
 					require.EqualValues(t, 10*(got.Pairs-lost), result.Metrics.Traffic.Delivered)
 				default:
-					require.EqualValues(t, 10*got.Beyond, drops["hop_limit"])
+					require.EqualValues(t, 10*got.BeyondLimit, drops["hop_limit"])
 					require.EqualValues(t, 10*(got.Unreachable+got.Looping), drops["no_route"])
 					require.EqualValues(t, 10*(got.Pairs-lost), result.Metrics.Traffic.Delivered)
 				}
-				if strategy != "flood" && got.Beyond == 0 && got.Looping+got.Unreachable == 0 {
+				if strategy != "flood" && got.BeyondLimit == 0 && got.Looping+got.Unreachable == 0 {
 					requireLoads(t, v, result)
 				}
-				seen.Beyond += got.Beyond
+				seen.Beyond += got.BeyondLimit
 				seen.Unknown += got.Unknown
 				seen.Unreachable += got.Unreachable
 				seen.Looping += got.Looping
@@ -151,8 +153,17 @@ func TestLintOfFloodLoads(t *testing.T) {
 		s.Routing.MaxHops, s.Registry.Start, s.Traffic[0].To = 9, "all", schema.Target{How: schema.ToAll}
 		result, err := s.Run(scenarios.Options{})
 		require.NoError(t, err)
-		requireLoads(t, validate.Surveyed((*schema.Scenario)(s)), result)
+		requireLoads(t, surveyed(t, s), result)
 	})
+}
+
+// surveyed returns a completed survey of the scenario.
+func surveyed(t require.TestingT, s *scenarios.Scenario) *validate.Survey {
+	m, err := topology.New((*schema.Scenario)(s))
+	require.NoError(t, err)
+	v := validate.NewSurvey(&build.Builder{Scenario: (*schema.Scenario)(s), Mesh: m})
+	v.Run()
+	return v
 }
 
 // BenchmarkLint measures lint on fifty nodes; it should take a small part of the time of
@@ -163,7 +174,7 @@ func BenchmarkLint(b *testing.B) {
 	m, err := s.Mesh()
 	require.NoError(b, err)
 	for b.Loop() {
-		validate.Lint((*schema.Scenario)(s), m)
+		validate.Lint((*schema.Scenario)(s), (*schema.Scenario)(s).NewReport(), m)
 	}
 }
 
@@ -213,16 +224,16 @@ func TestLintOfContactPlansAgainstRuns(t *testing.T) {
 				if err != nil {
 					t.Skip(err)
 				}
-				v := validate.Surveyed((*schema.Scenario)(s))
+				v := surveyed(t, s)
 				result, err := s.Run(scenarios.Options{})
 				require.NoError(t, err)
 				for i := range s.Traffic {
 					delivered := result.Metrics.Traffic.Classes[s.Traffic[i].Class].Delivered
-					lost := v.Lost(i).Apart + v.Lost(i).Unreachable
+					lost := v.Tallies[i].Disconnected + v.Tallies[i].Unreachable
 					if strategy != "flood" || lost > 0 {
 						require.Equal(t, lost > 0, delivered == 0, s.Traffic[i].Name)
 					}
-					apart += v.Lost(i).Apart
+					apart += v.Tallies[i].Disconnected
 					joined += 1 - lost
 				}
 			})
