@@ -55,11 +55,11 @@ func TestNotes(t *testing.T) {
 }
 
 func TestTableMatchesMetrics(t *testing.T) {
-	set, _ := Compile(nil, abc)
+	m := plainMetrics()
 	for _, row := range metricdef.Table {
 		assert.Equal(t, row.Subject > metricdef.Samples, chances[row.Subject] != nil, row.Metrics)
 		for path := range strings.FieldsSeq(row.Metrics) {
-			assert.True(t, set.metrics.byPath[path] != nil || len(set.metrics.inGroup[path]) > 0 || isAmong(path, "link routing"), path)
+			assert.True(t, m.byPath[path] != nil || len(m.inGroup[path]) > 0 || isAmong(path, "link routing"), path)
 		}
 	}
 	for _, path := range Metrics() {

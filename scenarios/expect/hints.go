@@ -125,16 +125,16 @@ func (r *resolver) elsewhere(word string) string {
 		return fmt.Sprintf(": names need quotes: write '%s'", word)
 	}
 	var found []string
-	if _, isGroup := r.set.metrics.inGroup[word]; isGroup {
+	if _, isGroup := r.metrics().inGroup[word]; isGroup {
 		return " (did you mean " + word + "?)"
 	}
-	for _, path := range keysOf(r.set.metrics.byPath) {
+	for _, path := range keysOf(r.metrics().byPath) {
 		if strings.HasSuffix(path, "."+word) || strings.HasSuffix(path, "."+word+"_ns") {
 			found = append(found, path)
 		}
 	}
 	if len(found) == 0 { // a misplaced group
-		for _, group := range keysOf(r.set.metrics.inGroup) {
+		for _, group := range keysOf(r.metrics().inGroup) {
 			if strings.HasSuffix(group, "."+word) || strings.HasSuffix(group, "."+word+"_ns") {
 				found = append(found, group)
 			}

@@ -87,6 +87,5 @@ func sampleArguments(of []argument) (args [2]string) {
 
 // Metrics returns every metric, for a scenario without classes and flows.
 func Metrics() []string {
-	set, _ := Compile(nil, Env{})
-	return keysOf(set.metrics.byPath)
+	return keysOf(plainMetrics().byPath)
 }
