@@ -85,10 +85,11 @@ func ExplainEnvelope(p *RecordedRun, id string) (*Explanation, error) {
 		answer, accounts = w.summary(), append([]CausalChain{w.describe("events", w.events)}, segments...)
 		answer = append(answer, w.frameSummary()...)
 	}
-	missed, err := p.missedReceivers(first.ID)
-	if err != nil {
+	follow, missedReceivers := p.followReceivers(first.ID)
+	if err := p.playUntilPanic(annotatedSink{follow}); err != nil {
 		return nil, err
 	}
+	missed := missedReceivers()
 	if err := p.addRadioCauses(accounts); err != nil {
 		return nil, err
 	}

@@ -240,7 +240,13 @@ func (q *failureExplainer) history(title string, of func(*trace.Event) bool) err
 // messageChain describes all events of one message.
 func (q *failureExplainer) messageChain(id trace.EnvelopeID, title string) error {
 	w := &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool { return (e.Kind.OfMessage() || onAir(e)) && e.ID == id }}
-	if _, err := q.run.play(w); err != nil || len(w.events) == 0 {
+	follow, missedReceivers := q.run.followReceivers(id)
+	both := annotatedSink{func(e *trace.Event) {
+		if follow(e); !e.Kind.IsAnnotation() {
+			w.Emit(e)
+		}
+	}}
+	if _, err := q.run.play(both); err != nil || len(w.events) == 0 {
 		return err
 	}
 	title += w.messageName(&w.events[0])
@@ -255,12 +261,11 @@ func (q *failureExplainer) messageChain(id trace.EnvelopeID, title string) error
 			return err
 		}
 	}
-	missed, err := q.run.missedReceivers(id)
-	if missed != nil {
+	if missed := missedReceivers(); missed != nil {
 		q.addAnswer("%s, %s", title, missed[0])
 		q.Answer = append(q.Answer, missed[1:]...)
 	}
-	return err
+	return nil
 }
 
 // addSection adds indented lines under a title to the answer.

@@ -16,33 +16,39 @@ type annotatedSink struct{ eventSink }
 // ReadsAnnotations implements trace.AnnotatedSink.
 func (annotatedSink) ReadsAnnotations() {}
 
-// missedReceivers names each receiver that missed a message, with its cause. It returns nil if
-// there is none, or if the message took a single path, since its last event then says it all.
-func (p *RecordedRun) missedReceivers(id trace.EnvelopeID) ([]string, error) {
+// followReceivers returns a sink for all events and annotations of the run, and a function
+// that afterwards returns the missedReceivers of a message.
+func (p *RecordedRun) followReceivers(id trace.EnvelopeID) (follow eventSink, missed func() []string) {
 	var m *message
 	w := p.formatter()
 	tracker := delivery.NewTracker(len(p.Names), 1, delivery.Hooks[messageHistory]{
 		OnSent: func(sent *message, _ *trace.Event) { m = sent }, OnEvent: noteLoss,
 	})
-	err := p.playUntilPanic(annotatedSink{func(e *trace.Event) {
+	follow = func(e *trace.Event) {
 		if w.observe(e); e.ID == id || e.Kind == trace.NodeUp || e.Kind == trace.NodeDown {
 			tracker.Emit(e)
 		}
-	}})
-	if err != nil || m == nil || m.Destination != sim.Everyone && m.Miss(m.Destination) == nil {
-		return nil, err
+	}
+	return follow, func() []string { return w.missedReceivers(m) }
+}
+
+// missedReceivers names each receiver that missed a message, with its cause. It returns nil if
+// there is none, or if the message took a single path, since its last event then says it all.
+func (s *eventFormatter) missedReceivers(m *message) []string {
+	if m == nil || m.Destination != sim.Everyone && m.Miss(m.Destination) == nil {
+		return nil
 	}
 	missing := slices.Collect(m.Missing())
 	switch {
 	case len(missing) == 0:
-		return nil, nil
+		return nil
 	case m.InFlight() > 0:
-		return []string{"it is still in flight, and has not reached " + w.list(missing, ", ")}, nil
+		return []string{"it is still in flight, and has not reached " + s.list(missing, ", ")}
 	}
 	var causes []string
 	receivers := map[string][]sim.NodeID{}
 	for _, receiver := range missing {
-		cause := w.lossCause(m, receiver)
+		cause := s.lossCause(m, receiver)
 		if miss := m.Miss(receiver); miss != nil && miss.Cause != 0 {
 			cause += fmt.Sprintf(" (#%d)", miss.Cause)
 		}
@@ -53,9 +59,9 @@ func (p *RecordedRun) missedReceivers(id trace.EnvelopeID) ([]string, error) {
 	}
 	lines := []string{"it missed " + human.PlainPlural(len(missing), "receiver", "receivers") + ":"}
 	for _, cause := range causes {
-		lines = append(lines, "  "+w.list(receivers[cause], ", ")+": "+cause)
+		lines = append(lines, "  "+s.list(receivers[cause], ", ")+": "+cause)
 	}
-	return lines, nil
+	return lines
 }
 
 // lossCause says why and where a message was lost for a receiver.
