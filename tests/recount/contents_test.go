@@ -3,9 +3,7 @@ package recount
 import (
 	"maps"
 	"slices"
-	"testing"
 
-	"github.com/stretchr/testify/require"
 	"github.com/tidwall/gjson"
 
 	"meshsim/mesh"
@@ -19,9 +17,8 @@ type content struct {
 	file  int32  // trace.Flow.File
 }
 
-// overhear runs a scenario again, and returns the contents of its envelopes by id.
-func overhear(t *testing.T, s *scenarios.Scenario) map[string]content {
-	contents := map[string]content{}
+// overhear returns options with which a run stores the contents of its envelopes by id.
+func overhear(contents map[string]content) scenarios.Options {
 	hear := func(e *mesh.Envelope) {
 		c := content{file: e.Flow.File}
 		if _, external := e.Payload.(mesh.RawPayload); e.Type == "LIP_EVIDENCE" && e.Payload != nil && !external {
@@ -29,9 +26,7 @@ func overhear(t *testing.T, s *scenarios.Scenario) map[string]content {
 		}
 		contents[e.ID.String()] = c
 	}
-	_, err := s.Run(scenarios.Options{NoDigest: true, OnSent: hear, OnOffered: hear, Sinks: []trace.Sink{unsentContents(contents)}})
-	require.NoError(t, err)
-	return contents
+	return scenarios.Options{OnSent: hear, OnOffered: hear, Sinks: []trace.Sink{unsentContents(contents)}}
 }
 
 // unsentContents is a sink that adds the messages which never become an envelope.

@@ -47,8 +47,9 @@ func TestMetrics(t *testing.T) {
 			if result.Events > maxEvents {
 				t.Skipf("%d events take too long to parse", result.Events)
 			}
-			r := record(t, s)
-			want, got := evaluate(r, overhear(t, s)), map[string]gjson.Result{}
+			contents := map[string]content{}
+			r := record(t, s, overhear(contents))
+			want, got := evaluate(r, contents), map[string]gjson.Result{}
 			if r.ambiguous != "" {
 				t.Skip(r.ambiguous)
 			}

@@ -72,15 +72,16 @@ type run struct {
 }
 
 // record runs a scenario with a trace, and returns the evaluator's input.
-func record(t *testing.T, s *scenarios.Scenario) *run {
+func record(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *run {
 	header, err := s.TraceHeader()
 	require.NoError(t, err)
 	filter, err := s.TraceFilter("all", 0, 0, nil)
 	require.NoError(t, err)
 	var lines bytes.Buffer
-	_, err = s.Run(scenarios.Options{Trace: func(names []string) (*trace.Writer, error) {
+	o.Trace = func(names []string) (*trace.Writer, error) {
 		return trace.NewWriter(&lines, names, header, filter)
-	}})
+	}
+	_, err = s.Run(o)
 	require.NoError(t, err)
 
 	r := settings(t, s)
