@@ -70,3 +70,18 @@ func TestCutoffMapEscapesTheColumnName(t *testing.T) {
 	assert.Contains(t, got.stdout, "&lt;b&gt;homes", got.stderr)
 	assert.NotContains(t, got.stdout, "<b>")
 }
+
+func TestWeightHeadersWithPunctuation(t *testing.T) {
+	scenario(t, "net.csv", "source,target\ngw,a\na,b\n")
+	rank := func(header string) outcome {
+		write(t, "sites.csv", "id,x,y,"+header+"\ngw,0,0,1\na,500,0,20\nb,900,0,300\n")
+		return meshsim("topology", "net.csv", "sites.csv", "--rank", "--to", "gw", "--weight", header)
+	}
+	plain := rank("homes")
+	for _, header := range []string{"age>=65", "building=house", "building:flats"} {
+		got := rank(header)
+		assert.Equal(t, exitPassed, got.status, header)
+		assert.Contains(t, got.stdout, "320", header)
+		assert.Equal(t, plain.stderr, got.stderr, header)
+	}
+}

@@ -37,7 +37,8 @@ func (a *app) weightSource(flag string, args []string) weightSource {
 		return weights != nil && slices.Contains(args, file)
 	}
 	if w.column != "" && slices.ContainsFunc(w.files, imported) {
-		a.assume = append(a.assume, w.column+"=comment")
+		// Headers match by their words alone, so "_" can replace the signs that would end the name.
+		a.assume = append(a.assume, strings.NewReplacer("=", "_", ":", "_").Replace(w.column)+"=comment")
 	}
 	return w
 }
