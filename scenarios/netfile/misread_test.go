@@ -58,3 +58,40 @@ func TestJumpHasNoSpeed(t *testing.T) {
 	track := jump(mobility.Track{{}, {T: 1e9, X: 2 * metre}}, mobility.Point{T: 5e9, X: 900 * metre})
 	assert.Equal(t, " over 5s, top speed 2.0 m/s (a)", motionOf([]Located{{ID: "a", Track: track}}))
 }
+
+func TestOneTrackOrSeveral(t *testing.T) {
+	t.Parallel()
+	const (
+		walk        = "0,0,0,a\n10,10,0,a\n20,20,0,b\n30,30,0,b\n"
+		returns     = walk + "40,20,0,a\n50,10,0,b\n"
+		ride        = "0,0,0,a\n10,10,0,a\n20,460,0,b\n30,470,0,b\n"
+		farApart    = "0,0,0,a\n10,10,0,a\n20,9000,0,b\n30,9010,0,b\n"
+		together    = "0,0,0,a\n10,10,0,a\n0,50,0,b\n10,60,0,b\n"
+		interleaved = "0,0,0,a\n60,10,0,a\n30,50,0,b\n90,60,0,b\n"
+	)
+	for _, c := range []struct{ name, headers, rows, nodes, message string }{
+		{"parts of a walk", "cell_id segment_id trip_id bus_stop_id session_uuid", walk, "n0", "one track (--assume HEADER=node"},
+		{"numbered cells", "cell_id", "0,0,0,1\n10,10,0,1\n20,20,0,2\n", "n0", "--assume cell_id=node"},
+		{"a cell is visited again", "cell_id CellID ap_mac", returns, "n0", "one track"},
+		{"two ids", "cell_id,sat_id", "0,0,0,a,s\n10,10,0,a,t\n20,20,0,b,t\n30,30,0,b,u\n", "n0", "one track"},
+		{"a ride", "mode segment_id", ride, "n0", "one track"},
+		{"a ride and a walk", "mode", ride + "40,480,0,a\n", "n0", "one track"},
+		{"midnight", "trip_id", "23:58,0,0,a\n00:01,10,0,a\n00:02,20,0,b\n00:03,30,0,b\n", "n0", "cross midnight"},
+		{"devices in turn", "bus_id taxiid UserID mmsi mac individual-local-identifier", walk, "a b", "HEADER names the nodes"},
+		{"too far for one device", "kite_id cell_id", farApart, "a b", "HEADER names the nodes"},
+		{"too far, without an id", "kite", farApart, "", "seems to mix"},
+		{"equal times", "kite_id sat_id", together, "a b", "HEADER names the nodes"},
+		{"overlapping times", "kite_id", interleaved, "a b", "HEADER names the nodes"},
+		{"a fixed node", "kite_id", ",0,0,a\n20,20,0,b\n30,30,0,b\n", "a b", "HEADER names the nodes"},
+	} {
+		for header := range strings.FieldsSeq(c.headers) {
+			var problems []Problem
+			var ids []string
+			for _, n := range ParseMovement([]byte("time,x,y,"+header+"\n"+c.rows), testRules(9, 0, &problems)) {
+				ids = append(ids, n.ID)
+			}
+			assert.Equal(t, c.nodes, strings.Join(ids, " "), "%s: %s", c.name, header)
+			assert.Contains(t, fmt.Sprint(problems), strings.ReplaceAll(c.message, "HEADER", header), c.name)
+		}
+	}
+}

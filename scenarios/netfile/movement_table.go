@@ -188,11 +188,8 @@ func (r *sheetReader) prepare(moving bool) {
 	if !moving || r.onEarth && r.namesEachRow(r.id) { // such times say when a node was last seen
 		r.claim(r.Places[timeColumn])
 		r.Places[timeColumn] = -1
-	} else if r.Places[timeColumn] >= 0 {
-		r.times, r.units[timeColumn] = r.Times(timeColumn, dateColumn, assume), r.unitOf(timeColumn, assume)
-		r.crossMidnight()
 	}
-	r.units[eastColumn], r.units[northColumn] = r.unitOf(eastColumn, assume), r.unitOf(northColumn, assume)
+	r.chooseUnits()
 	r.AddKeys(r.rules.NodeKeys.without("x", "y"), assume)
 	for _, n := range r.Notes {
 		r.note(n)
@@ -202,6 +199,15 @@ func (r *sheetReader) prepare(moving bool) {
 			r.strange(ofNode, attribute{name: name, line: max(1, r.from-1)})
 		}
 	}
+}
+
+func (r *sheetReader) chooseUnits() {
+	assume := &r.rules.Assume
+	if r.Places[timeColumn] >= 0 {
+		r.times, r.units[timeColumn] = r.Times(timeColumn, dateColumn, assume), r.unitOf(timeColumn, assume)
+		r.crossMidnight()
+	}
+	r.units[eastColumn], r.units[northColumn] = r.unitOf(eastColumn, assume), r.unitOf(northColumn, assume)
 }
 
 func (k *Keys) without(names ...string) *Keys {

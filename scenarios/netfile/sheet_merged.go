@@ -55,7 +55,7 @@ func (r *sheetReader) checkOneDevice() {
 	}
 	slices.SortFunc(r.points[0], byTime)
 	var options []string
-	for _, place := range r.unknownPlaces(r.separatesTracks) {
+	for _, place := range r.unknownPlaces(func(place int) bool { return leapsBetween(r.points[0], r.cellsByLine(place)) }) {
 		column := strings.Join(spell(r.Header[place]), "_")
 		options = append(options, fmt.Sprintf("--assume %[1]s=node (or %[1]s=comment for one track)", column))
 	}
@@ -64,12 +64,28 @@ func (r *sheetReader) checkOneDevice() {
 	}
 }
 
-// separatesTracks reports whether the only track mostly leaps where a column changes: it moves much faster
+// asOneTrack returns all positions in order of time. ok is false if one lacks a time.
+// It works on a copy of the reader, so that problems are reported only once.
+func (r *sheetReader) asOneTrack() (track []waypoint, ok bool) {
+	rules, table := r.rules, *r.Table
+	rules.Report, rules.summary, table.Notes = func(Problem) bool { return true }, nil, nil
+	trial := &sheetReader{locator: &locator{builder: newBuilder(rules)}, Table: &table, onEarth: r.onEarth, untimed: map[int]int{}}
+	trial.decimal = r.decimal
+	trial.chooseUnits()
+	for row := range trial.Rows() {
+		if p, _, valid := trial.position(row, ""); valid {
+			p.T, _ = trial.time(row, 0)
+			track = append(track, waypoint{p, row.Line})
+		}
+	}
+	slices.SortFunc(track, byTime)
+	return track, len(trial.untimed) == 0
+}
+
+// leapsBetween reports whether a track mostly leaps where a column changes: it moves much faster
 // there than between any rows that share a value. A column of states or measurements has no such effect.
-func (r *sheetReader) separatesTracks(place int) bool {
-	const noise = 5 // m/s, of a receiver at rest
-	values := r.cellsByLine(place)
-	points, last := r.points[0], map[string]waypoint{}
+func leapsBetween(points []waypoint, values map[int]string) bool {
+	last := map[string]waypoint{}
 	var within float64
 	var across []float64
 	for i, p := range points {
@@ -82,8 +98,12 @@ func (r *sheetReader) separatesTracks(place int) bool {
 		}
 		last[value] = p
 	}
+	plausible := 100.0 // m/s, of a ride between two parts of a track
+	if len(across) > len(last) {
+		plausible = 10 // the values alternate, which only a receiver's noise could explain
+	}
 	slices.Sort(across)
-	return len(across) > 0 && 2*len(last) <= len(points) && across[len(across)/2] > 2*max(within, noise)
+	return len(across) > 0 && 2*len(last) <= len(points) && across[len(across)/2] > max(2*within, plausible)
 }
 
 // coarseSpeed returns the speed of a step in m/s, allowing for a clock that counts whole seconds.

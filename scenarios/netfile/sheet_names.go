@@ -14,6 +14,12 @@ var (
 	deviceColumns = []string{"node", "nodeid", "deviceid", "vehicle", "vehicleid", "vehiclevehicleid", "id"}
 	// idHeader matches the words of other headers that may identify one, such as bus_id.
 	idHeader = regexp.MustCompile(`\b(id|identifier|uuid|mac|imei|mmsi|(user|taxi|track|bus)id)$`)
+	// deviceHeader matches those that name a device or its carrier, whenever it was recorded.
+	deviceHeader = regexp.MustCompile(`(^|\b(node|device|dev|unit|phone|radio|sensor|tracker|logger|tag|collar|asset|object|track|agent|` +
+		`user|person|participant|driver|rider|animal|bird|individual|vehicle|veh|car|cab|taxi|bus|truck|van|tram|train|bike|scooter|` +
+		`ship|boat|vessel|aircraft|drone|uav|robot)( local)? ?)(id|identifier|uuid|mac)$|\b(imei|mmsi)$`)
+	// visitHeader matches those that name something to which one device may return.
+	visitHeader = regexp.MustCompile(`\b(cell|tower|ap|gateway|network|sat|satellite|segment|road|lane|zone|area|activity) \w+$`)
 )
 
 // chooseNames picks the columns of the ids and the labels.
@@ -150,7 +156,7 @@ func (r *sheetReader) deviceNames(columns []int) int {
 // guessNames looks for the nodes' ids under an unknown header. It returns −1 if there are none.
 func (r *sheetReader) guessNames() int {
 	found := r.unknownPlaces(r.mayIdentify)
-	if len(found) == 0 {
+	if !slices.ContainsFunc(found, r.namesDevices) {
 		return -1
 	}
 	if slices.ContainsFunc(found[1:], func(other int) bool { return r.splits(other, found[0]) || r.splits(found[0], other) }) {
@@ -160,9 +166,23 @@ func (r *sheetReader) guessNames() int {
 	return r.claim(found[0])
 }
 
+// namesDevices reports whether a column of ids tells devices apart, rather than the parts of one track.
+func (r *sheetReader) namesDevices(place int) bool {
+	header := strings.Join(spell(r.Header[place]), " ")
+	if deviceHeader.MatchString(header) {
+		return true
+	}
+	track, ok := r.asOneTrack()
+	ids := r.cellsByLine(place)
+	return !ok || leapsBetween(track, ids) || !visitHeader.MatchString(header) && idsOverlap(track, ids)
+}
+
 // likelyNames returns the header to suggest for the names of the nodes.
 func (r *sheetReader) likelyNames() string {
-	if found := r.unknownPlaces(func(place int) bool { return !isNumber(r.firstCell(place)) && r.groupsRows(place) }); len(found) > 0 {
+	likely := func(place int) bool {
+		return r.mayIdentify(place) || !isNumber(r.firstCell(place)) && r.groupsRows(place)
+	}
+	if found := r.unknownPlaces(likely); len(found) > 0 {
 		return r.Header[found[0]]
 	}
 	return "COLUMN"

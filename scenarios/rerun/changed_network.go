@@ -9,7 +9,18 @@ import (
 	"meshsim/trace"
 )
 
-var errChangedNetwork = errors.New("this version of meshsim reads the embedded network file differently from the version that recorded the trace, so the run can't be repeated")
+// changedNetworkError refuses the scenario of a trace, because its nodes are not those of the events.
+type changedNetworkError struct{ engine EngineError }
+
+func (e changedNetworkError) Unwrap() error { return e.engine }
+
+func (e changedNetworkError) Error() string {
+	const changed = "this version of meshsim reads the embedded network file differently"
+	if e.engine.Recorded == scenarios.Engine {
+		return changed + " from the version that recorded the trace, so the run can't be repeated"
+	}
+	return changed + ": the trace " + e.engine.Error()
+}
 
 // hasChangedNetwork reports whether the network file in a trace no longer gives the recorded
 // nodes, as happens when a reader is corrected. s and err are the results of scenarios.FromTrace.

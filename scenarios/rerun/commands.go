@@ -12,11 +12,15 @@ import (
 
 // ScenarioOf returns the scenario of a trace, with Options.Exec applied if it has commands. Unlike other
 // programs, they have no recorded responses, so a rerun must start them.
+// If an embedded file no longer gives the recorded nodes, the error wraps an EngineError.
 func ScenarioOf(h trace.Header, o scenarios.Options) (*scenarios.Scenario, error) {
 	s, err := scenarios.FromTrace(h)
 	if raw := (*schema.Scenario)(s); err == nil && cmdspec.Any(raw) {
 		rules := &raw.Origin().Exec
 		rules.Allow, rules.Dir = o.Exec.Allow, o.Exec.Dir
+	}
+	if hasChangedNetwork(h, s, err) {
+		return nil, changedNetworkError{EngineError{h.Engine}}
 	}
 	return s, err
 }

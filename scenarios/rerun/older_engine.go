@@ -6,12 +6,9 @@ import (
 	"io"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/internal/load"
 	"meshsim/trace"
 )
-
-// engineCommits names, for each engine, the last commit that can repeat its records.
-// docs/spec/determinism.md says what changed after each of them.
-var engineCommits = map[int64]string{1: "ed8857b", 2: "bb0481a", 3: "8253161", 4: "af0fe70e", 5: "3e9a8707"}
 
 // EngineError is returned for a record whose run this engine version does not repeat: that
 // of a newer engine, or one that has changed since an older engine.
@@ -19,7 +16,7 @@ type EngineError struct{ Recorded int64 }
 
 func (e EngineError) Error() string {
 	s := fmt.Sprintf("was recorded by engine %d, but this is engine %d", e.Recorded, scenarios.Engine)
-	switch commit, known := engineCommits[e.Recorded]; {
+	switch commit, known := load.EngineCommits[e.Recorded]; {
 	case e.Recorded > scenarios.Engine:
 		return s + "; a newer meshsim can replay it"
 	case known:
@@ -37,7 +34,7 @@ func isOlder(engine int64) bool { return 0 < engine && engine < scenarios.Engine
 // custom Go code of the recorded run, if any.
 func refuseChanged(engine int64, code string, out *Replayed, err error) (*Replayed, error) {
 	switch {
-	case errors.Is(err, ErrInterrupted), errors.Is(err, errEmptyTrace):
+	case errors.Is(err, ErrInterrupted), errors.Is(err, errEmptyTrace), errors.As(err, new(changedNetworkError)):
 		return nil, err
 	case err != nil:
 		return nil, fmt.Errorf("%w\nthe attempt to repeat it failed: %w", EngineError{engine}, err)

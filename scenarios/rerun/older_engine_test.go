@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/internal/load"
 )
 
 // Who has a record of an older engine is told which commit can repeat it.
@@ -17,7 +18,7 @@ func TestEveryOlderEngineHasItsLastCommit(t *testing.T) {
 	page, err := os.ReadFile("../../docs/spec/determinism.md")
 	require.NoError(t, err)
 	for engine := int64(1); engine < scenarios.Engine; engine++ {
-		commit := engineCommits[engine]
+		commit := load.EngineCommits[engine]
 		assert.Regexp(t, "^[0-9a-f]{7,8}$", commit, "engine %d", engine)
 		assert.Regexp(t, fmt.Sprintf("(?m)^\\| %d \\| \\d+ \\| `%s` \\|", engine, commit), string(page))
 		assert.ErrorContains(t, EngineError{engine}, commit)

@@ -55,20 +55,20 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 		return nil, err
 	}
 	header := r.Header()
+	s, err := ScenarioOf(header, o)
+	if errors.As(err, new(changedNetworkError)) {
+		note := "this output is based on the trace alone, because " + err.Error()
+		return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
+	}
 	if header.Engine != scenarios.Engine {
 		repeats, err := repeatsWholeRun(open, o)
 		if err != nil {
 			return nil, err
 		}
 		if !repeats {
-			note := fmt.Sprintf("recorded by engine %d, but this is engine %d: the run can't be repeated, so this output is based on the trace alone", header.Engine, scenarios.Engine)
+			note := "this output is based on the trace alone, which " + EngineError{header.Engine}.Error()
 			return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
 		}
-	}
-	s, err := ScenarioOf(header, o)
-	if hasChangedNetwork(header, s, err) {
-		note := errChangedNetwork.Error() + "; this output is based on the trace alone"
-		return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
 	}
 	if err != nil {
 		return nil, err
@@ -163,7 +163,7 @@ func (p *RecordedRun) checkDigests(r *scenarios.Result) {
 	switch record := p.Scenario.Record; {
 	case record == nil, record.Digest == r.Digest:
 	case record.Engine != scenarios.Engine:
-		p.Notes = append(p.Notes, fmt.Sprintf("recorded by engine %d, but this is engine %d, whose digests differ; this output describes the new run", record.Engine, scenarios.Engine))
+		p.Notes = append(p.Notes, "this output describes a new run: the file "+EngineError{record.Engine}.Error())
 	case record.Digest != "": // a run that crashed or was interrupted has none
 		p.Notes = append(p.Notes, "the rerun differs from the recorded run: its digest is "+r.Digest)
 	}

@@ -39,9 +39,6 @@ func Trace(r *trace.Reader, o scenarios.Options) (*Replayed, error) {
 func repeatTrace(r *trace.Reader, o scenarios.Options) (*Replayed, coverage, error) {
 	header := r.Header()
 	s, err := ScenarioOf(header, o)
-	if hasChangedNetwork(header, s, err) {
-		return nil, 0, errChangedNetwork
-	}
 	if err != nil {
 		return nil, 0, err
 	}

@@ -100,13 +100,13 @@ func TestLostEventsAreNoDifference(t *testing.T) {
 func TestRecordsOfAnotherEngineAreRefused(t *testing.T) {
 	s := load(t, cut)
 	lines := record(t, s, scenarios.Options{}, everything)
-	lines[0] = strings.Replace(lines[0], fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":7`, 1)
+	lines[0] = strings.Replace(lines[0], fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":99`, 1)
 	_, err := rerun.Trace(reader(t, lines), scenarios.Options{})
-	assert.Equal(t, rerun.EngineError{Recorded: 7}, err)
-	s.Record = &schema.Record{Engine: 7}
+	assert.Equal(t, rerun.EngineError{Recorded: 99}, err)
+	s.Record = &schema.Record{Engine: 99}
 	_, err = rerun.Record(s, scenarios.Options{})
-	assert.Equal(t, rerun.EngineError{Recorded: 7}, err)
-	assert.EqualError(t, err, fmt.Sprintf("was recorded by engine 7, but this is engine %d; a newer meshsim can replay it", scenarios.Engine))
+	assert.Equal(t, rerun.EngineError{Recorded: 99}, err)
+	assert.EqualError(t, err, fmt.Sprintf("was recorded by engine 99, but this is engine %d; a newer meshsim can replay it", scenarios.Engine))
 }
 
 func TestRecordComparesTheDigest(t *testing.T) {
@@ -209,7 +209,7 @@ func TestStateBefore(t *testing.T) {
 		require.NoError(t, err)
 		assert.Nil(t, before)
 	}
-	header.Engine = 7
+	header.Engine = 99
 	_, err := rerun.StateBefore(header, `{"seq":3,"node":"n1"}`)
-	assert.Equal(t, rerun.EngineError{Recorded: 7}, err)
+	assert.Equal(t, rerun.EngineError{Recorded: 99}, err)
 }

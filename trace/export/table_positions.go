@@ -48,7 +48,7 @@ func (*positions) Emit(*trace.Event) {}
 
 func (t *positions) finish() {
 	tracks, cut := t.run.Tracks, t.run.chosen
-	if tracks == nil {
+	if tracks == nil || len(tracks.Corners) > len(t.run.Header.Names) {
 		t.run.note(`the table is empty: positions need a scenario with topology.kind = "field", or a trace of one from this engine or an older one`)
 		return
 	}

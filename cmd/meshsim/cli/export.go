@@ -133,6 +133,8 @@ func (a *app) export(name string, f exportFlags) error {
 		if err := a.tryOtherEngine(source); err != nil {
 			return withFile(source.name, err)
 		}
+	} else if source.refusal != nil {
+		a.printNote("this export is based on the trace alone, because " + source.refusal.Error())
 	}
 	if needsRun {
 		if err := source.repeat(); err != nil {
@@ -152,7 +154,8 @@ func (a *app) export(name string, f exportFlags) error {
 		return err
 	}
 	if run.Tracks != nil && source.refusal != nil {
-		a.printNotes([]string{"the positions come from the trace's scenario, but no rerun confirms them, because an older engine recorded it"})
+		a.printNote("the positions come from the trace's scenario, but no rerun confirms them: the trace " +
+			rerun.EngineError{Recorded: source.header.Engine}.Error())
 	}
 	f.nodes = nodesOf(source.scenario, f.nodes)
 	if run.Cut, err = f.cut(source.header.Names); err != nil {

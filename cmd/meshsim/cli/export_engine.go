@@ -5,14 +5,15 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 )
 
 // tryOtherEngine sets s.refusal unless this engine repeats the whole run of the trace. It
 // finds that out in a run of its own, since output to a pipe can't be taken back. It consumes
-// the events of a trace of another engine.
+// the events of a trace of another engine. It fails if the trace's network is now read differently.
 func (a *app) tryOtherEngine(s *exportSource) (err error) {
-	if s.recorded == nil || s.header.Engine == scenarios.Engine {
-		return nil
+	if s.refusal != nil || s.recorded == nil || s.header.Engine == scenarios.Engine {
+		return s.refusal
 	}
 	s.refusal = rerun.EngineError{Recorded: s.header.Engine}
 	if s.scenario == nil || s.header.Engine < 1 || s.header.Engine > scenarios.Engine {
@@ -45,4 +46,15 @@ func (a *app) noteChangedRun(s *scenarios.Scenario, r *scenarios.Result) {
 	if record := s.Record; record != nil && record.Engine != scenarios.Engine && record.Digest != r.Digest {
 		a.printNotes([]string{"this export describes a new run: the file " + rerun.EngineError{Recorded: record.Engine}.Error()})
 	}
+}
+
+// engineNotes returns a warning if a change of the engine keeps r from being the run of a failure file.
+func (a *app) engineNotes(record *schema.Record, r *scenarios.Result, failFast bool) []string {
+	switch {
+	case record == nil, record.Engine == scenarios.Engine, record.Digest == "", record.Digest == r.Digest:
+		return nil
+	case r.Interrupted, a.refuseOverrides("") != nil, record.FailFast != failFast && r.Verdict == scenarios.Failed:
+		return nil // the digests would differ under any engine
+	}
+	return []string{"this run differs from the recorded one: the file " + rerun.EngineError{Recorded: record.Engine}.Error()}
 }

@@ -25,6 +25,7 @@ func TestExportTriesAnOlderEngine(t *testing.T) {
 		want := exportOf(text)
 		require.Greater(t, strings.Count(want.stdout, "\n"), 2, want.stderr)
 		older := strings.Replace(text, `"engine":4`, `"engine":3`, 1)
+		want.stderr = strings.NewReplacer("engine 4", "engine 3", "af0fe70e", "8253161").Replace(want.stderr)
 		assert.Equal(t, want, exportOf(older))
 
 		end := strings.LastIndex(older, `{"end":`)

@@ -28,7 +28,7 @@ type exportSource struct {
 	repeated bool              // the events come from a rerun
 	close    func()
 
-	refusal error // why a rerun can't stand in for the trace of another engine; see tryOtherEngine
+	refusal error // why a rerun can't stand in for the trace; see tryOtherEngine
 
 	// play hands every event to the writer. It says now and then which share of the run
 	// is done, and asks whether to stop.
@@ -59,6 +59,8 @@ func (a *app) exportSource(name string) (*exportSource, error) {
 	o := a.repeating(s.header.Code, scenarios.Options{})
 	if recorded, err := rerun.ScenarioOf(s.header, o); err == nil {
 		s.scenario = recorded.WithNodes(o)
+	} else if errors.As(err, new(rerun.EngineError)) {
+		s.refusal = err
 	}
 	s.play = func(w *export.Writer, done func(float64), stop func() bool) error {
 		defer a.traceWarnings(shown, r)

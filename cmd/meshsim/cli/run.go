@@ -142,6 +142,8 @@ func (a *app) runScenario(name string, f runFlags) error {
 	if r == nil {
 		return err
 	}
+	a.line.clear()
+	a.printNotes(a.engineNotes(s.Record, r, f.failFast))
 	one := &fileOutcome{file: name}
 	one.judge(s, r, f.strict)
 	a.outcomes = []*fileOutcome{one}

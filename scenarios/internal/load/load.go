@@ -133,6 +133,7 @@ func (src source) decode(data []byte, options []schema.Option) (*schema.Scenario
 		}
 		topology.Complete(s)
 		validate.Check(s, r)
+		suggestOlderEngine(s, r)
 	}
 	if _, err := r.Result(); err != nil {
 		return nil, err

@@ -1,0 +1,54 @@
+package cli
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// All files embed one track with a column cell_id. Engine 5 wrote walk.*, and read one node. Engine 6 wrote
+// the others, and read a node for each cell; the traffic of named.* comes from one of those.
+func TestStoredFilesOfATrackWithCells(t *testing.T) {
+	folder := t.TempDir()
+	require.NoError(t, os.CopyFS(folder, os.DirFS("testdata/cells")))
+	t.Chdir(folder)
+	const commit, reread = ".* commit 21b4bf4f", "embedded .* differently.* commit 21b4bf4f"
+	for _, c := range []struct {
+		command string
+		status  int
+		output  string
+	}{
+		{"replay walk.toml", exitPassed, "same"},
+		{"replay walk.mtrace.zst", exitPassed, "same"},
+		{"run walk.toml --no-rerun", exitFailed, "all arrive"},
+		{"run walk.toml --no-rerun --set duration=90s", exitFailed, "all arrive"},
+		{"export walk.mtrace.zst --table positions --to csv", exitPassed, `100(\.0)?,n0,`},
+
+		{"replay split.toml", exitBadInput, commit},
+		{"run split.toml", exitPassed, "differs from the recorded one" + commit},
+		{"run split.toml walk.toml", exitFailed, "split.toml +this run differs" + commit},
+		{"export split.toml --to csv", exitPassed, "a new run" + commit},
+		{"report split.toml", exitPassed, "a new run" + commit},
+
+		{"replay split.mtrace.zst", exitBadInput, reread},
+		{"export split.mtrace.zst --table positions --to csv", exitBadInput, reread},
+		{"export split.mtrace.zst --to wire", exitBadInput, reread},
+		{"export split.mtrace.zst --table queues --to csv", exitPassed, reread},
+		{"report split.mtrace.zst", exitPassed, reread},
+		{"explain split.mtrace.zst", exitPassed, reread},
+
+		{"replay named.toml", exitBadInput, reread},
+		{"run named.toml", exitBadInput, reread},
+		{"keep named.toml", exitBadInput, reread},
+		{"export named.mtrace.zst --table positions --to csv", exitBadInput, reread},
+	} {
+		got := meshsim(strings.Fields(c.command)...)
+		output := got.stdout + got.stderr
+		assert.Equal(t, c.status, got.status, "%s\n%s", c.command, output)
+		assert.Regexp(t, c.output, output, c.command)
+		assert.NotContains(t, output, "3e9a8707", c.command)
+	}
+}
