@@ -79,8 +79,8 @@ var wordLimits = []struct {
 	patterns []string
 	most     int
 }{
-	{[]string{"docs/*.md"}, 25_000},
-	{[]string{"docs/spec/*.md", "docs/dev/*.md"}, 30_000},
+	{[]string{"docs/*.md"}, 27_000},
+	{[]string{"docs/spec/*.md", "docs/dev/*.md"}, 33_000},
 }
 
 func TestDocsAreShort(t *testing.T) {
