@@ -103,7 +103,6 @@ jobs:
     timeout-minutes: 90
     env:
       RAPID_CHECKS: "300"
-      RAPID_SEED: ${{ github.run_number }}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -112,7 +111,8 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
-      - run: go test -tags full -timeout 85m ./...
+      # rapid adds 0, 1, 3, 6, … to its seed, so nearby seeds would repeat each other's examples.
+      - run: RAPID_SEED="$((GITHUB_RUN_NUMBER * 1000000))" go test -tags full -timeout 85m ./...
   races: # every night: the packages with goroutines; what a run consists of has none
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -125,7 +125,7 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
-      - run: go test -tags full -race -timeout 50m ./trace/export ./scenarios/program ./scenarios/campaign/... ./internal/fuzz/...
+      - run: go test -tags full -race -timeout 50m ./trace/export ./scenarios/program/... ./scenarios/campaign/... ./internal/fuzz/...
       - run: go test -tags full -race ./tests/property -run 'FastAndPlain|SecondCore'
   readers: # every night: network files are read as networkx and Graphviz read them
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

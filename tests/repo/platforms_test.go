@@ -19,7 +19,7 @@ import (
 // A type check takes a tenth of the time of a build, which compiles every dependency.
 func TestCommandCompilesForOtherPlatforms(t *testing.T) {
 	testsize.FullOnly(t)
-	for _, platform := range []string{"GOOS=windows", "GOARCH=386"} {
+	for _, platform := range []string{"GOOS=windows", "GOOS=darwin", "GOARCH=386"} {
 		t.Run(platform, func(t *testing.T) {
 			loaded := loadPackages(t, []string{platform, "CGO_ENABLED=0"}, "./cmd/meshsim/...", "./scenarios/program/...")
 			packages.Visit(loaded, nil, func(pkg *packages.Package) {

@@ -38,13 +38,21 @@ func TestCIRunsTheQuickStart(t *testing.T) {
 	script := commands(t, ".ci/run", `(?s)(.*)`)
 	assert.Subset(t, script, []string{"time readme_run", "time readme_install", `time readme_test | tee "$bin/quick.log" || {`})
 	firstRun := commands(t, "README.md", `\n\$ (.*)`)[0]
-	assert.Contains(t, script, `(cd "$bin" && PATH=$bin:$PATH && `+firstRun+")")
+	assert.Contains(t, script, `time (cd "$bin" && PATH=$bin:$PATH && `+firstRun+")")
 
 	workflow := commands(t, ".github/workflows/ci.yml", `(?s)(.*?\n  gate:.*?)\n  \w`)
 	assert.Contains(t, workflow, "- run: bash .ci/run")
 	assert.NotContains(t, workflow, "env:", "variables would reach the README's commands")
 	before := commands(t, ".ci/run", `(?s)(.*)\ntime readme_install`)
+	var settings []string
 	for _, line := range before {
-		assert.NotRegexp(t, `\bexport (GO|CGO_|RAPID_)|go env -w`, line, "it would affect the README's commands")
+		if regexp.MustCompile(`\bexport (GO|CGO_|RAPID_)|go env -w|GOFLAGS`).MatchString(line) {
+			settings = append(settings, line)
+		}
 	}
+	assert.Equal(t, []string{
+		`GOFLAGS="$(go env GOFLAGS) -gcflags=all=-dwarf=false -ldflags=-w -vet=off"`,
+		"export GOFLAGS GOGC=400 GOMEMLIMIT=2GiB",
+	}, settings, "settings may change only the cost of the README's commands")
+	assert.Contains(t, commands(t, ".ci/lint", `(?s)(.*)`), "go vet -tags full ./...", "go test would run vet")
 }
