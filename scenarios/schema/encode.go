@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 )
 
 // TOML returns the scenario in canonical form: keys in the order of the reference page,
@@ -14,10 +15,24 @@ import (
 func (s *Scenario) TOML() []byte {
 	e := &encoder{}
 	for _, line := range s.Comment {
-		e.WriteString(strings.TrimRight("# "+line, " ") + "\n")
+		e.WriteString(strings.TrimRight("# "+escapeComment(line), " ") + "\n")
 	}
 	e.table("", reflect.ValueOf(s.AsWritten().WithDefaults()).Elem())
 	return []byte(e.String())
+}
+
+// escapeComment makes any text fit into one comment. Comments quote received files, and the
+// text after a line break would become keys. Tabs and spaces of any width are harmless.
+func escapeComment(text string) string {
+	var b strings.Builder
+	for _, c := range text { // this also replaces invalid UTF-8, which no scenario may contain
+		if c == '\t' || unicode.Is(unicode.Zs, c) {
+			b.WriteRune(c)
+		} else {
+			b.WriteString(OneLine(string(c)))
+		}
+	}
+	return b.String()
 }
 
 // KindKeys returns the keys of the fault's kind on one line, such as `nodes = "n1"`.
