@@ -81,7 +81,10 @@ func TestOneTrackOrSeveral(t *testing.T) {
 		{"too far for one device", "kite_id cell_id", farApart, "a b", "HEADER names the nodes"},
 		{"too far, without an id", "kite", farApart, "", "seems to mix"},
 		{"equal times", "kite_id sat_id", together, "a b", "HEADER names the nodes"},
-		{"overlapping times", "kite_id", interleaved, "a b", "HEADER names the nodes"},
+		{"overlapping times", "kite_id gateway_id", interleaved, "a b", "HEADER names the nodes"},
+		{"side by side", "gateway_id", "0,0,0,a\n0,0,8,b\n10,90,0,a\n10,90,8,b\n", "a b", "HEADER names the nodes"},
+		{"a convoy", "kite_id", "0,0,0,a\n10,10,0,b\n20,20,0,a\n30,30,0,b\n", "a b", "HEADER names the nodes"},
+		{"an unknown id is visited again", "wifi_id", walk + "40,20,0,a\n", "n0", "one track"},
 		{"a fixed node", "kite_id", ",0,0,a\n20,20,0,b\n30,30,0,b\n", "a b", "HEADER names the nodes"},
 	} {
 		for header := range strings.FieldsSeq(c.headers) {

@@ -82,28 +82,46 @@ func (r *sheetReader) asOneTrack() (track []waypoint, ok bool) {
 	return track, len(trial.untimed) == 0
 }
 
-// leapsBetween reports whether a track mostly leaps where a column changes: it moves much faster
-// there than between any rows that share a value. A column of states or measurements has no such effect.
-func leapsBetween(points []waypoint, values map[int]string) bool {
+// columnSteps describes how a track moves where the value of a column changes.
+type columnSteps struct {
+	values, changes int
+	within          float64 // the highest speed between rows that share a value
+	across          float64 // the median speed at a change
+	simultaneous    bool    // two values are in different places at once
+}
+
+func stepsOf(points []waypoint, values map[int]string) (s columnSteps) {
 	last := map[string]waypoint{}
-	var within float64
 	var across []float64
 	for i, p := range points {
 		value := values[p.line]
 		if from, seen := last[value]; seen {
-			within = max(within, coarseSpeed(from, p))
+			s.within = max(s.within, coarseSpeed(from, p))
 		}
 		if i > 0 && value != values[points[i-1].line] {
-			across = append(across, coarseSpeed(points[i-1], p))
+			previous := points[i-1]
+			across = append(across, coarseSpeed(previous, p))
+			s.simultaneous = s.simultaneous || previous.T == p.T && previous.Point != p.Point
 		}
 		last[value] = p
 	}
+	s.values, s.changes = len(last), len(across)
+	if s.changes > 0 {
+		slices.Sort(across)
+		s.across = across[s.changes/2]
+	}
+	return s
+}
+
+// leapsBetween reports whether a track mostly leaps where a column changes: it moves much faster
+// there than between any rows that share a value. A column of states or measurements has no such effect.
+func leapsBetween(points []waypoint, values map[int]string) bool {
+	s := stepsOf(points, values)
 	plausible := 100.0 // m/s, of a ride between two parts of a track
-	if len(across) > len(last) {
+	if s.changes > s.values {
 		plausible = 10 // the values alternate, which only a receiver's noise could explain
 	}
-	slices.Sort(across)
-	return len(across) > 0 && 2*len(last) <= len(points) && across[len(across)/2] > max(2*within, plausible)
+	return 2*s.values <= len(points) && s.across > max(2*s.within, plausible)
 }
 
 // coarseSpeed returns the speed of a step in m/s, allowing for a clock that counts whole seconds.

@@ -174,7 +174,13 @@ func (r *sheetReader) namesDevices(place int) bool {
 	}
 	track, ok := r.asOneTrack()
 	ids := r.cellsByLine(place)
-	return !ok || leapsBetween(track, ids) || !visitHeader.MatchString(header) && idsOverlap(track, ids)
+	if !ok || leapsBetween(track, ids) {
+		return true
+	}
+	steps := stepsOf(track, ids)
+	zigzags := steps.simultaneous || steps.across > 2*steps.within
+	takeTurns := 2*steps.changes >= len(track) && !visitHeader.MatchString(header)
+	return idsOverlap(track, ids) && (zigzags || takeTurns)
 }
 
 // likelyNames returns the header to suggest for the names of the nodes.
