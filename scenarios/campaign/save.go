@@ -7,6 +7,7 @@ import (
 
 	"meshsim/internal/cmdspec"
 	"meshsim/internal/output/outfile"
+	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
@@ -16,22 +17,29 @@ type Saver struct {
 	Folder string
 	From   string // describes the original
 
-	path string // of the last file written
+	path   string              // of the last file written
+	saved  *scenarios.Scenario // the scenario in that file
+	record *schema.Record      // and its record
 }
 
 // Save writes a shrunk scenario with a record of its run, so that it can be replayed,
 // explained and shrunk further. It returns the path of the file. The record has no
-// digest if stop, which is polled, ends that run.
+// digest if stop, which is polled, ends that run, unless Keep has already recorded it.
 func (w *Saver) Save(s *Shrunk, stop func() bool) (path string, err error) {
-	if err = w.write(s, recordRun(s.Scenario, s.Title(), stop)); err == nil {
+	record := recordRun(s.Scenario, s.Title(), delayed(stop, recordingTime))
+	if record.Digest == "" && w.saved == s.Scenario {
+		record = w.record
+	}
+	if err = w.write(s, record); err == nil {
 		_, err = saveCompared(w.path, s.Scenario, s.Signature, stop)
 	}
 	return w.path, err
 }
 
-// Keep writes the smallest scenario so far, so that it survives if the process ends.
+// Keep runs the smallest scenario so far and writes it, so that it can be replayed even if
+// the process is killed.
 func (w *Saver) Keep(s *Shrunk) error {
-	return w.write(s, run.RecordOf((*schema.Scenario)(s.Scenario), s.Title(), nil, nil))
+	return w.write(s, recordRun(s.Scenario, s.Title(), s.stop))
 }
 
 // write also removes the previous file if the seed in its name has changed.
@@ -49,6 +57,7 @@ func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 		nextStep(record, command),
 	}
 	small.Record = record
+	w.saved, w.record = s.Scenario, record
 	before := w.path
 	w.path = filepath.Join(w.Folder, name)
 	if err := outfile.WriteRegular(w.path, small.TOML()); err != nil {

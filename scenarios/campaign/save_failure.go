@@ -85,7 +85,7 @@ func (f *Failure) save(c *Campaign, folder string, stopRecording func() bool) (p
 	whole.Record = recordRun(small, found.Title(), stopRecording)
 	whole.Record.Identity = found.ID.Store(found.Title())
 	if whole.Record.Digest == "" && c.stopped() {
-		how += " Until then, replay can't confirm the run, because the file has no digest."
+		how += " Until then, replay compares only the failure, because the file has no digest."
 	}
 	path = run.FailurePath(folder, f.first.Name, f.first.Seed, ".fail.toml", whole.Record)
 	f.UsualName = fmt.Sprintf("%s-%d.fail.toml", run.FileName(f.first.Name), f.first.Seed)

@@ -8,9 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/rerun"
 )
 
-func TestInterruptedSaveSaysSo(t *testing.T) {
+func alwaysFailing(t *testing.T) *scenarios.Scenario {
 	s, err := scenarios.LoadBytes([]byte(`version = 2
 duration = "3s"
 topology = { kind = "line", nodes = 4 }
@@ -18,6 +19,40 @@ traffic = [{ rate = "5/s" }]
 expect = [{ at_end = "traffic.sent < 0" }]
 `), "sad.toml")
 	require.NoError(t, err)
+	return s
+}
+
+func TestInterruptedShrinkReplays(t *testing.T) {
+	saver := Saver{Folder: t.TempDir()}
+	loadSaved := func() *scenarios.Scenario {
+		s, err := scenarios.Load(nil, saver.path)
+		require.NoError(t, err)
+		return s
+	}
+	replay := func(s *scenarios.Scenario) *rerun.Replayed {
+		out, err := rerun.Record(s, scenarios.Options{})
+		require.NoError(t, err)
+		return out
+	}
+	stop := func() bool { return saver.path != "" }
+	shrunk, err := Shrinker{Stop: stop, Progress: func(now Shrunk) { require.NoError(t, saver.Keep(&now)) }}.Shrink(alwaysFailing(t))
+	require.NoError(t, err)
+	assert.Equal(t, &rerun.Replayed{Same: true}, replay(loadSaved()), "after a kill")
+	_, err = saver.Save(shrunk, stop)
+	require.NoError(t, err)
+	assert.Equal(t, &rerun.Replayed{Same: true}, replay(loadSaved()), "after an interrupt")
+
+	s := loadSaved()
+	s.Record.Digest = ""
+	assert.True(t, replay(s).Same)
+	assert.Contains(t, replay(s).Note, "only the failure")
+	other, err := s.With(scenarios.WithSet("expect[0].at_end=traffic.sent < -1"))
+	require.NoError(t, err)
+	assert.False(t, replay(other).Same)
+}
+
+func TestInterruptedSaveSaysSo(t *testing.T) {
+	s := alwaysFailing(t)
 	for name, after := range map[string]int{"before shrinking": 0, "while confirming the failure": 1, "while shrinking": 20} {
 		c := &Campaign{Scenario: s, Runs: 1, Workers: 1}
 		r, err := c.Run()

@@ -242,7 +242,8 @@ func (q *failureExplainer) messageChain(id trace.EnvelopeID, title string) error
 	w := &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool { return (e.Kind.OfMessage() || onAir(e)) && e.ID == id }}
 	follow, missedReceivers := q.run.followReceivers(id)
 	both := annotatedSink{func(e *trace.Event) {
-		if follow(e); !e.Kind.IsAnnotation() {
+		follow(e)
+		if !e.Kind.IsAnnotation() {
 			w.Emit(e)
 		}
 	}}

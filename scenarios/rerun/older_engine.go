@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"io"
 
+	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/load"
 	"meshsim/trace"
 )
 
@@ -16,7 +16,7 @@ type EngineError struct{ Recorded int64 }
 
 func (e EngineError) Error() string {
 	s := fmt.Sprintf("was recorded by engine %d, but this is engine %d", e.Recorded, scenarios.Engine)
-	switch commit, known := load.EngineCommits[e.Recorded]; {
+	switch commit, known := engines.Commits[e.Recorded]; {
 	case e.Recorded > scenarios.Engine:
 		return s + "; a newer meshsim can replay it"
 	case known:

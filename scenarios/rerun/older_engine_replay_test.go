@@ -16,7 +16,7 @@ import (
 	"meshsim/trace"
 )
 
-const previousEngine = scenarios.Engine - 1
+const previousEngine = 5 // the latest whose runs may differ
 
 // withHeaderValue returns a trace whose header has another number for key.
 func withHeaderValue(t *testing.T, lines []string, key string, from, to int) []string {

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/load"
 )
 
 // Who has a record of an older engine is told which commit can repeat it.
@@ -18,10 +18,11 @@ func TestEveryOlderEngineHasItsLastCommit(t *testing.T) {
 	page, err := os.ReadFile("../../docs/spec/determinism.md")
 	require.NoError(t, err)
 	for engine := int64(1); engine < scenarios.Engine; engine++ {
-		commit := load.EngineCommits[engine]
+		commit := engines.Commits[engine]
 		assert.Regexp(t, "^[0-9a-f]{7,8}$", commit, "engine %d", engine)
 		assert.Regexp(t, fmt.Sprintf("(?m)^\\| %d \\| \\d+ \\| `%s` \\|", engine, commit), string(page))
 		assert.ErrorContains(t, EngineError{engine}, commit)
 	}
+	assert.True(t, engines.RunsAsCurrent(scenarios.Engine))
 	assert.ErrorContains(t, EngineError{scenarios.Engine + 1}, "newer")
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 
+	"meshsim/internal/results/engines"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/trace"
@@ -60,7 +61,7 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 		note := "this output is based on the trace alone, because " + err.Error()
 		return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
 	}
-	if header.Engine != scenarios.Engine {
+	if !engines.RunsAsCurrent(header.Engine) {
 		repeats, err := repeatsWholeRun(open, o)
 		if err != nil {
 			return nil, err

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/trace"
@@ -26,9 +27,10 @@ var errEmptyTrace = errors.New("contains no events")
 func Trace(r *trace.Reader, o scenarios.Options) (*Replayed, error) {
 	header := r.Header()
 	switch {
+	case engines.RunsAsCurrent(header.Engine):
 	case isOlder(header.Engine):
 		return olderTrace(r, o)
-	case header.Engine != scenarios.Engine:
+	default:
 		return nil, EngineError{header.Engine}
 	}
 	out, _, err := repeatTrace(r, o)
@@ -172,7 +174,10 @@ func Record(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error) {
 		return nil, errors.New("has no [record] section, so there is no recorded run to compare with")
 	}
 	switch engine := s.Record.Engine; {
-	case engine == scenarios.Engine:
+	case engine == 0 && s.Record.Digest == "":
+		return nil, errors.New("its [record] section describes no run to compare with")
+	// A failure file doesn't list its nodes, so only its digest can show that a network is read as before.
+	case engine == scenarios.Engine, engines.RunsAsCurrent(engine) && len(s.Files) == 0:
 		out, err := compareRecord(s, o)
 		return out.withNotes(changedBinaries(s, s.Record.Programs)...), err
 	case !isOlder(engine):
@@ -190,15 +195,15 @@ func compareRecord(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error
 	if err != nil {
 		return nil, err
 	}
+	if s.Record.Digest == "" {
+		return compareFailure(s.Record, r)
+	}
 	if r.Digest == s.Record.Digest {
 		return &Replayed{Same: true}, nil
 	}
 	out := &Replayed{
 		FirstDifference: &trace.Difference{A: s.Record.Digest, B: r.Digest, Causes: []string{}},
 		Note:            "the file records only the digest, which differs",
-	}
-	if s.Record.Digest == "" {
-		out.Note = "the file records no digest, because its run crashed or was interrupted; this run completed"
 	}
 	return out.blameCode(s.Record.Code, r.Code), nil
 }

@@ -3,6 +3,7 @@ package rerun
 import (
 	"encoding/json"
 
+	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
@@ -33,7 +34,7 @@ func StateBeforeWith(o scenarios.Options, h trace.Header, event string) (*Before
 	if err := json.Unmarshal([]byte(event), &of); err != nil || of.Node == "" {
 		return nil, err
 	}
-	if h.Engine != scenarios.Engine {
+	if !engines.RunsAsCurrent(h.Engine) {
 		return nil, EngineError{h.Engine}
 	}
 	s, err := ScenarioOf(h, o)

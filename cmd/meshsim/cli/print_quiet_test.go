@@ -46,7 +46,7 @@ func TestQuietOutputIsFrozen(t *testing.T) {
 	write(t, "cut.jsonl", long[:len(long)/2])
 	write(t, "edited.jsonl", strings.Replace(long, `"envelope_delivered","node":"n59"`, `"envelope_delivered","node":"n58"`, 1))
 	require.Equal(t, exitFailed, meshsim("run", "sad.toml").status)
-	write(t, "crashed.toml", regexp.MustCompile(`(?m)^digest = .*\n`).ReplaceAllString(read(t, "sad-3.fail.toml"), ""))
+	write(t, "crashed.toml", regexp.MustCompile(`(?m)^digest = .*\nfailure = .*`).ReplaceAllString(read(t, "sad-3.fail.toml"), `failure = "crash: boom"`))
 	require.Equal(t, exitFailed, own("run", "sad.toml", "--out", "own").status)
 
 	line := func(words string) func() string {

@@ -1,4 +1,4 @@
-// Package timeouts has the time limit of programs that tests in another package shorten.
+// Package timeouts holds the programs' time limit, so that tests can shorten it.
 package timeouts
 
 import "time"

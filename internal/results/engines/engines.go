@@ -1,0 +1,10 @@
+// Package engines describes the earlier versions of the engine, whose files users have stored.
+package engines
+
+// Commits names, for each earlier engine, the last commit that can repeat its records.
+// docs/spec/determinism.md says what changed after each of them.
+var Commits = map[int64]string{1: "ed8857b", 2: "bb0481a", 3: "8253161", 4: "af0fe70e", 5: "3e9a8707", 6: "21b4bf4f"}
+
+// RunsAsCurrent reports whether an engine runs every scenario as the current one does, provided that
+// the scenario's files still yield the same nodes. Its traces can be rerun without a trial.
+func RunsAsCurrent(engine int64) bool { return engine == 6 || engine == 7 }

@@ -1,0 +1,44 @@
+package rerun
+
+import (
+	"fmt"
+	"slices"
+
+	"meshsim/internal/results/failure"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/trace"
+)
+
+// compareFailure compares a completed run with a record that has no digest, such as that of an interrupted search.
+func compareFailure(record *schema.Record, r *scenarios.Result) (*Replayed, error) {
+	recorded := failure.Read(record.Failure, record.Identity)
+	if recorded.Kind == failure.Oracle {
+		return nil, fmt.Errorf("records no digest, and replay doesn't check the oracle %s; shrink this file to record one", recorded.Name)
+	}
+	if failsAsRecorded(r, recorded) {
+		return &Replayed{Same: true, Note: "the file records no digest, so only the failure was compared"}, nil
+	}
+	out := &Replayed{
+		FirstDifference: &trace.Difference{B: r.Digest, Causes: []string{}},
+		Note:            "the file records no digest, because its run crashed or was interrupted; this run completed",
+	}
+	return out.blameCode(record.Code, r.Code), nil
+}
+
+func failsAsRecorded(r *scenarios.Result, recorded failure.Recorded) bool {
+	if recorded.Kind != failure.Expectation {
+		now := r.Record(r.Failure())
+		return r.Verdict == scenarios.Failed && recorded.Is(failure.Read(now.Failure, now.Identity).Identity, now.Failure)
+	}
+	var all, failed []failure.Identity
+	for _, e := range r.Expectations {
+		id := failure.Identity{Kind: failure.Expectation, Name: e.Name, Expr: e.Expr}
+		all = append(all, id)
+		if e.Verdict == scenarios.Failed {
+			failed = append(failed, id)
+		}
+	}
+	wanted, _ := recorded.Among(all)
+	return slices.Contains(failed, wanted)
+}
