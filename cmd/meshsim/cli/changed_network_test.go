@@ -29,7 +29,9 @@ func TestStoredFilesOfATrackWithCells(t *testing.T) {
 
 		{"replay split.toml", exitBadInput, commit},
 		{"run split.toml", exitPassed, "differs from the recorded one" + commit},
-		{"run split.toml walk.toml", exitFailed, "split.toml +this run differs" + commit},
+		{"run split.toml walk.toml", exitFailed, "differs from the recorded one: split.toml" + commit},
+		{"run split.toml -q", exitPassed, commit},
+		{"keep split.toml", exitPassed, commit},
 		{"export split.toml --to csv", exitPassed, "a new run" + commit},
 		{"report split.toml", exitPassed, "a new run" + commit},
 
@@ -51,4 +53,16 @@ func TestStoredFilesOfATrackWithCells(t *testing.T) {
 		assert.Regexp(t, c.output, output, c.command)
 		assert.NotContains(t, output, "3e9a8707", c.command)
 	}
+}
+
+func TestTracesOfEngine6KeepTheirReruns(t *testing.T) {
+	scenario(t, "sad.toml", failing)
+	meshsim("run", "sad.toml", "--trace", "a.jsonl")
+	meshsim("run", "sad.toml", "--trace", "b.jsonl", "--set", "link.loss=0%")
+	want := meshsim("diff", "a.jsonl", "b.jsonl", "--json")
+	for _, file := range []string{"a.jsonl", "b.jsonl"} {
+		require.Contains(t, read(t, file), `"engine":7`)
+		write(t, file, strings.Replace(read(t, file), `"engine":7`, `"engine":6`, 1))
+	}
+	assert.Equal(t, want, meshsim("diff", "a.jsonl", "b.jsonl", "--json"))
 }

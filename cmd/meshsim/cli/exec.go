@@ -9,6 +9,7 @@ import (
 	"meshsim/internal/cmdspec"
 	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 )
 
@@ -66,6 +67,23 @@ func execFor(s *scenarios.Scenario, file string) string {
 
 // hasCommands reports whether a scenario, which may be nil, has nodes that every rerun must start.
 func hasCommands(s *scenarios.Scenario) bool { return s != nil && cmdspec.Any((*schema.Scenario)(s)) }
+
+// namesPrograms reports whether a scenario has any exec or command, even one that no node uses.
+func namesPrograms(s *scenarios.Scenario) bool {
+	raw := (*schema.Scenario)(s)
+	return build.HasPrograms(raw) || len(cmdspec.Uses(raw)) > 0
+}
+
+// restrictedTOML returns the text of a scenario for printing. If the scenario may not start its programs,
+// the text has a [record], so that saving it under any name doesn't lift that restriction.
+func restrictedTOML(s *scenarios.Scenario) []byte {
+	couldStartPrograms := namesPrograms(s) || s.Sweep != nil // a sweep can vary exec
+	if couldStartPrograms && !s.MayExec() && s.Record == nil {
+		s = s.Clone()
+		s.Record = &schema.Record{}
+	}
+	return s.TOML()
+}
 
 // printProgram prints what the program of a node writes to stderr.
 func (a *app) printProgram() func(node, line string) {

@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 
+	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
@@ -12,7 +13,7 @@ import (
 // finds that out in a run of its own, since output to a pipe can't be taken back. It consumes
 // the events of a trace of another engine. It fails if the trace's network is now read differently.
 func (a *app) tryOtherEngine(s *exportSource) (err error) {
-	if s.refusal != nil || s.recorded == nil || s.header.Engine == scenarios.Engine {
+	if s.refusal != nil || s.recorded == nil || engines.RunsAsCurrent(s.header.Engine) {
 		return s.refusal
 	}
 	s.refusal = rerun.EngineError{Recorded: s.header.Engine}
@@ -48,13 +49,18 @@ func (a *app) noteChangedRun(s *scenarios.Scenario, r *scenarios.Result) {
 	}
 }
 
-// engineNotes returns a warning if a change of the engine keeps r from being the run of a failure file.
-func (a *app) engineNotes(record *schema.Record, r *scenarios.Result, failFast bool) []string {
-	switch {
-	case record == nil, record.Engine == scenarios.Engine, record.Digest == "", record.Digest == r.Digest:
-		return nil
-	case r.Interrupted, a.refuseOverrides("") != nil, record.FailFast != failFast && r.Verdict == scenarios.Failed:
-		return nil // the digests would differ under any engine
+// warnOfChangedEngine warns if a change of the engine keeps r from being the run of a failure file.
+// It does so even under -q, because a pass would otherwise look like a fix.
+func (a *app) warnOfChangedEngine(s *scenarios.Scenario, r *scenarios.Result, failFast bool) {
+	record := s.Record
+	if record == nil || record.Engine == scenarios.Engine {
+		return
 	}
-	return []string{"this run differs from the recorded one: the file " + rerun.EngineError{Recorded: record.Engine}.Error()}
+	differs := record.Digest != "" && record.Digest != r.Digest
+	overridden := a.refuseOverrides("") != nil
+	endsElsewhere := r.Interrupted || record.FailFast != failFast && r.Verdict == scenarios.Failed
+	if differs && !overridden && !endsElsewhere {
+		a.stderrLine("warning: this run differs from the recorded one: %s %v",
+			(*schema.Scenario)(s).Origin().Name, rerun.EngineError{Recorded: record.Engine})
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
+	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/rerun"
@@ -75,7 +76,8 @@ func (a *app) exportSource(name string) (*exportSource, error) {
 
 // repeatable reports whether a rerun is sure to yield the events of the trace.
 func (s *exportSource) repeatable() bool {
-	return s.header.Engine == scenarios.Engine && s.header.Code == "" && s.header.Complete() && !hasCommands(s.scenario)
+	sameEngine := engines.RunsAsCurrent(s.header.Engine) && s.refusal == nil
+	return sameEngine && s.header.Code == "" && s.header.Complete() && !hasCommands(s.scenario)
 }
 
 // repeat makes a trace be exported from its run, which happens again, since the trace

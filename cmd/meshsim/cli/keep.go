@@ -63,7 +63,8 @@ func (a *app) keep(file, folder, name string) error {
 		return withFile(file, errors.New("not a failure file; run the scenario, and keep the .fail.toml that it writes"))
 	}
 	folder = cmp.Or(folder, s.ExecDir())
-	test, err := regressionTest(s, folder)
+	stem := scenarios.FileName(cmp.Or(name, fmt.Sprintf("%s-%d", s.Name, s.Seed)))
+	test, text, err := regressionTest(s, folder, cmp.Or(name, s.Name))
 	if err != nil {
 		return withFile(file, err)
 	}
@@ -71,20 +72,20 @@ func (a *app) keep(file, folder, name string) error {
 		return err
 	}
 	recorded := failure.Read(s.Record.Failure, s.Record.Identity)
-	verdict, note, err := a.tryKept(test, recorded)
+	verdict, note, err := a.tryKept(test, s)
 	if err != nil {
 		return withFile(file, err)
 	}
-	test.Name = cmp.Or(name, s.Name)
-	suffix := ".kept.toml"
+	path := filepath.Join(folder, stem+".kept.toml")
 	if foundByGoTest(recorded) && verdict != scenarios.Failed {
-		suffix = goTestSuffix
+		path = filepath.Join(folder, stem+goTestSuffix)
+	} else if strings.HasSuffix(path, goTestSuffix) {
+		return fmt.Errorf("--name %s: .gotest marks the tests that run refuses; choose another name", name)
 	}
-	path := filepath.Join(folder, scenarios.FileName(cmp.Or(name, fmt.Sprintf("%s-%d", s.Name, s.Seed)))+suffix)
 	if exists(path) {
 		return withFile(path, errors.New("this test already exists; choose another name with --name"))
 	}
-	if err := outfile.WriteNew(path, test.TOML()); err != nil {
+	if err := outfile.WriteNew(path, text); err != nil {
 		return err
 	}
 	if a.json {
@@ -114,26 +115,34 @@ func (a *app) loadForRun(file string) (*scenarios.Scenario, error) {
 	return a.load(file)
 }
 
-// regressionTest returns the scenario of a failure file as a test that will be stored in a folder.
-func regressionTest(s *scenarios.Scenario, folder string) (*scenarios.Scenario, error) {
-	test, err := s.SelfContained()
+// regressionTest turns a failure file into the text of a test that will be stored in a folder.
+// It loads the returned scenario from that text, so that every check applies to what is written.
+func regressionTest(s *scenarios.Scenario, folder, name string) (test *scenarios.Scenario, text []byte, err error) {
+	draft, err := s.SelfContained()
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	raw := (*schema.Scenario)(test)
+	raw := (*schema.Scenario)(draft)
 	raw.Origin().Exec.Dir = folder
-	if build.HasPrograms(raw) || hasCommands(test) {
-		if err := build.CheckExec(raw); err != nil {
-			return nil, fmt.Errorf("a kept test starts its programs in its own folder (--out): %w", err)
-		}
+	if err := build.CheckExec(raw); err != nil { // only the record lists the programs' files
+		return nil, nil, fmt.Errorf("a kept test starts its programs in its own folder, so copy them there or omit --out: %w", err)
 	}
-	test.Comment = []string{"Regression test. It failed with: " + trace.Brief(s.Record.Failure)}
-	test.Record, test.Sweep = nil, nil
+	draft.Name = name
+	draft.Comment = []string{"Regression test. It failed with: " + trace.Brief(s.Record.Failure)}
+	draft.Record, draft.Sweep = nil, nil
 	// Built-in nodes would pass the test of a custom policy, so the file must still name the code.
-	if needsCode(s) && !needsCode(test) {
-		test.Record = &schema.Record{Engine: scenarios.Engine, Code: s.Record.Code, Failure: s.Record.Failure, Identity: s.Record.Identity}
+	if needsCode(s) && !needsCode(draft) {
+		draft.Record = &schema.Record{Engine: scenarios.Engine, Code: s.Record.Code, Failure: s.Record.Failure, Identity: s.Record.Identity}
 	}
-	return test, nil
+	text = draft.TOML()
+	test, err = scenarios.LoadBytes(text, "<the test to write>", draft.WithExecOf())
+	if err != nil {
+		return nil, nil, err
+	}
+	if namesPrograms(test) && !test.MayExec() {
+		return nil, nil, fmt.Errorf("the file names a program that no node uses, but shrink and fuzz could start it: %w", build.ErrExec)
+	}
+	return test, text, nil
 }
 
 // needsCode reports whether a binary without custom Go code refuses a scenario.
@@ -142,12 +151,17 @@ func needsCode(s *scenarios.Scenario) bool {
 }
 
 // tryKept runs a new regression test. It refuses one that can't detect the recorded failure.
-func (a *app) tryKept(test *scenarios.Scenario, recorded failure.Recorded) (verdict, note string, err error) {
+func (a *app) tryKept(test, original *scenarios.Scenario) (verdict, note string, err error) {
+	recorded := failure.Read(original.Record.Failure, original.Record.Identity)
 	note = "this binary lacks the Go code that failed; run the test with go test or your own binary"
 	if test.CheckCode() == nil {
 		o, _, done := a.watch(test.Name)
 		defer done()
-		switch r, err := test.Run(o); {
+		r, err := test.Run(o)
+		if r != nil {
+			a.warnOfChangedEngine(original, r, false)
+		}
+		switch {
 		case isCrash(err):
 			return scenarios.Failed, trace.Brief(err.Error()), nil
 		case err != nil:

@@ -96,3 +96,41 @@ func TestRunRefusesAKeptFailureOfAGoProperty(t *testing.T) {
 	assert.Equal(t, 2, got.status)
 	assert.Contains(t, got.stdout+got.stderr, "only the Go test")
 }
+
+func TestKeepRefusesAnUnusedProgram(t *testing.T) {
+	scenario(t, "x.fail.toml", `version = 2
+duration = "1s"
+topology = { kind = "line", nodes = 2 }
+node_defaults.exec = ["true"]
+node = [{ id = "n0", exec = [] }, { id = "n1", exec = [] }]
+expect = [{ at_end = "traffic.sent < 0" }]
+record.failure = ""`)
+	assert.Contains(t, meshsim("shrink", "x.fail.toml", "--attempts", "1").stdout, "[record]")
+	assert.Contains(t, meshsim("keep", "x.fail.toml", "--name", "x").stderr, "--allow-exec")
+	assert.NoFileExists(t, "x.kept.toml")
+	assert.Equal(t, exitPassed, meshsim("keep", "x.fail.toml", "--name", "x", "--allow-exec").status)
+}
+
+func TestKeepRefusesANameThatRunWouldRefuse(t *testing.T) {
+	scenario(t, "sad.toml", failing)
+	meshsim("run", "sad.toml")
+	for name, file := range map[string]string{"a\tb": "a_b.kept.toml", "a.gotest": "a.gotest.kept.toml"} {
+		assert.Equal(t, exitBadInput, meshsim("keep", "sad-3.fail.toml", "--name", name).status)
+		assert.NoFileExists(t, file)
+	}
+}
+
+func TestKeptFailureTextStaysAComment(t *testing.T) {
+	scenario(t, "x.fail.toml", failing+"\n[record]\n"+`failure = "x\rnode_defaults.exec=['true']"`)
+	require.Equal(t, exitPassed, meshsim("keep", "x.fail.toml", "--name", "x").status)
+	kept, err := scenarios.Load(nil, "x.kept.toml")
+	require.NoError(t, err)
+	assert.Empty(t, kept.NodeDefaults.Exec)
+}
+
+func TestResolvedFailureFileStaysRestricted(t *testing.T) {
+	scenario(t, "x.fail.toml", quiet+"[node_defaults]\nexec = ['true']")
+	write(t, "whole.toml", meshsim("scenario", "resolve", "x.fail.toml").stdout)
+	assert.Contains(t, meshsim("run", "whole.toml").stderr, "only with --allow-exec")
+	assert.Contains(t, meshsim("replay", "whole.toml").stderr, "describes no run")
+}

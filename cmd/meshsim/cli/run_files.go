@@ -58,9 +58,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 		}
 		o.note += "; wrote " + left + renamedNote(usualName(s, ".fail.toml"), left)
 	}
-	for _, note := range a.engineNotes(s.Record, r, f.failFast) {
-		o.note = strings.TrimPrefix(o.note+"; "+note, "; ")
-	}
+	a.warnOfChangedEngine(s, r, f.failFast)
 	if f.reportsCause(r) {
 		o.findCause(s, r, options)
 	}

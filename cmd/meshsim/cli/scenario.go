@@ -212,7 +212,7 @@ The random targets of a slanderer with several ids stay random, since each id ha
 			if err != nil {
 				return err
 			}
-			return a.printTOML(whole.TOML())
+			return a.printTOML(restrictedTOML(whole))
 		},
 	}
 }

@@ -31,9 +31,9 @@ type engine struct {
 	only         string // variable that is set by this engine alone; "": index is enough
 }
 
-// engines are those that --shard auto knows. The tasks of a Slurm array may begin
+// jobEngines are those that --shard auto knows. The tasks of a Slurm array may begin
 // anywhere; we ask for 0. The matrix of a GitHub workflow sets no variables.
-var engines = []engine{
+var jobEngines = []engine{
 	{name: "Slurm array", index: "SLURM_ARRAY_TASK_ID", total: "SLURM_ARRAY_TASK_COUNT"},
 	{name: "Kubernetes Indexed Job", index: "JOB_COMPLETION_INDEX"},
 	{name: "GitLab CI", index: "CI_NODE_INDEX", total: "CI_NODE_TOTAL", first: 1, only: "GITLAB_CI"},
@@ -79,7 +79,7 @@ func (f *shardFlags) parse() (shard.Shard, error) {
 // fromEnvironment returns the shard that a job engine gave this process. The total of
 // --shards wins: a task that is sent again alone may be told that it is the only one.
 func (f *shardFlags) fromEnvironment() (shard.Shard, error) {
-	for _, e := range engines {
+	for _, e := range jobEngines {
 		text := os.Getenv(e.index)
 		if text == "" || e.only != "" && os.Getenv(e.only) == "" {
 			continue
@@ -101,7 +101,7 @@ func (f *shardFlags) fromEnvironment() (shard.Shard, error) {
 		return s, err
 	}
 	var known []string
-	for _, e := range engines {
+	for _, e := range jobEngines {
 		known = append(known, e.index+" ("+e.name+")")
 	}
 	return shard.Shard{}, errors.New("none of these environment variables is set: " + strings.Join(known, ", "))

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"
@@ -102,7 +103,7 @@ func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 	}
 	if a.json {
 		kept := append([]string{}, got.Kept...)
-		return a.printJSON(shrinkDocument{file, string(got.Signature), got.Attempts, kept, got.Done, string(got.Scenario.TOML()), got.Repair})
+		return a.printJSON(shrinkDocument{file, string(got.Signature), got.Attempts, kept, got.Done, string(restrictedTOML(got.Scenario)), got.Repair})
 	}
 	p.Line("%s: %s", p.Paint("failed"), got.Title())
 	p.Line("  %s: %s", p.Wording(
@@ -114,7 +115,7 @@ func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 	}
 	if !a.quiet {
 		p.Line("")
-		p.Lines("", string(got.Scenario.TOML()))
+		p.Lines("", string(restrictedTOML(got.Scenario)))
 	}
 	note := p.Wording("", renamedNote(usualName(got.Scenario, ".min.fail.toml"), file))
 	p.Line(p.Wording("left %s; to see why: %s explain %s", "wrote %s; to see why it fails: %s explain %s"), file+note, a.program, shellQuote(file))
@@ -139,6 +140,9 @@ func withAdvice(err error, s *scenarios.Scenario) error {
 	var gone *campaign.NotReproducedError
 	if !errors.As(err, &gone) {
 		return err
+	}
+	if s.Record != nil && engines.Commits[s.Record.Engine] != "" {
+		err = fmt.Errorf("%w. The file %v", err, rerun.EngineError{Recorded: s.Record.Engine})
 	}
 	if programs, _ := s.Programs(); len(programs) > 0 {
 		err = fmt.Errorf("%w. The scenario's programs were started in %q; if they are elsewhere, try --exec-dir DIR", err, s.ExecDir())

@@ -168,7 +168,7 @@ func TestShardOfEngines(t *testing.T) {
 		{"JOB_COMPLETION_INDEX=x", shardFlags{shard: "auto", shards: 4}, "", "is not a number"},
 	} {
 		t.Run(c.env+" "+c.flags.shard, func(t *testing.T) {
-			for _, e := range engines {
+			for _, e := range jobEngines {
 				for _, name := range []string{e.index, e.total, e.only} {
 					if name != "" {
 						t.Setenv(name, "")

@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/cmdspec"
 	"meshsim/internal/hosting/hostrun"
 	"meshsim/internal/hosting/isolate"
+	"meshsim/internal/results/engines"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
@@ -58,7 +59,7 @@ func ForExport(f *export.Format, h trace.Header, s *scenarios.Scenario, text *re
 		return nil, false
 	}
 	capture := newCapture(s)
-	if capture == nil || h.Engine != scenarios.Engine {
+	if capture == nil || !engines.RunsAsCurrent(h.Engine) {
 		return nil, true
 	}
 	return func() []byte { return capture(text.Latest()) }, false
