@@ -33,6 +33,7 @@ func bootAs(role string, args ...string) wire.Input {
 func actAsChild(role string) {
 	_ = wire.Read(os.NewFile(wire.InputDescriptor, ""), new(wire.Input))
 	replies := os.NewFile(wire.ActionDescriptor, "")
+	defer replies.Close() // otherwise the garbage collector may close it early
 	switch role {
 	case "echo":
 		_ = wire.Write(replies, &reply{{Text: fmt.Sprint(os.Args[2:], os.Environ()), Tag: uint64(os.Getpid())}})
