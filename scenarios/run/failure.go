@@ -92,11 +92,14 @@ func (r *Result) firstFailure() (id failure.Identity, description string) {
 	return id, r.Stuck
 }
 
-// FileName replaces the characters of a name that are not safe in a file name.
+// FileName replaces the characters of a name that are not safe in a file name. That includes a leading
+// dot, which hides the file from patterns and artifact uploads, and a leading hyphen, which looks like a flag.
 func FileName(name string) string {
 	safe := []rune(name)
 	for i, c := range safe {
-		if c != '-' && c != '_' && c != '.' && (c < '0' || c > '9') && (c < 'A' || c > 'Z') && (c < 'a' || c > 'z') {
+		alphanumeric := '0' <= c && c <= '9' || 'A' <= c && c <= 'Z' || 'a' <= c && c <= 'z'
+		separator := i > 0 && (c == '-' || c == '.')
+		if !alphanumeric && !separator {
 			safe[i] = '_'
 		}
 	}
