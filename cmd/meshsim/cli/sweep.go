@@ -28,7 +28,7 @@ type sweepFlags struct {
 	assume                    []string // for the file of --sites
 	vary, each, metrics       []string
 	workers                   int
-	strict                    bool
+	strict, reuse             bool
 }
 
 func (a *app) sweepCommand() *cobra.Command {
@@ -47,7 +47,9 @@ The output folder contains:
   *.fail.toml   the runs in which the watchdog stopped a host
 
 Repeat the command to resume an interrupted sweep. If you add seeds or values, only the
-new runs are made.
+new runs are made. Programs, commands and custom Go code can change unnoticed, so with
+those, a finished or changed sweep starts over unless you pass --reuse. Before it reuses
+their runs, it repeats a sample, and starts over if a result differs.
 
 The summary and the report start with the metrics named by --metric, stop_when and the
 expectations. --compare pairs runs by seed and shows how these metrics change.
@@ -86,6 +88,7 @@ a point exercised all checks (with --strict: any run was vacuous); 130 interrupt
 	cmd.Flags().StringArrayVar(&f.each, "vary-each", nil, "vary `KEY` over all nodes or links, such as fault[0].nodes (repeatable)")
 	cmd.Flags().StringVar(&f.sites, "sites", "", "with `NODE=FILE`, try the node at each site in the file")
 	cmd.Flags().StringVar(&f.compare, "compare", "", "like --vary `KEY=A,B`, and compare each value with the first")
+	cmd.Flags().BoolVar(&f.reuse, "reuse", false, "reuse the stored runs of programs, commands and custom Go code, which must be unchanged")
 	registerMetric(cmd, &f.metrics, &f.sort)
 	registerStrictSweep(cmd, &f.strict)
 	registerWorkers(cmd, &f.workers)
@@ -220,7 +223,7 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	o, _, done := a.watch("sweep")
 	defer done()
 	line := a.progress("sweep of " + s.Name)
-	r, err := (&sweep.Sweep{Plan: plan, Folder: f.out, Shard: part, Workers: f.workers, Stop: o.Stop, Progress: func(now sweep.Progress) {
+	r, err := (&sweep.Sweep{Plan: plan, Folder: f.out, Shard: part, Workers: f.workers, Reuse: f.reuse, Stop: o.Stop, Progress: func(now sweep.Progress) {
 		line.runs(now.Finished, now.Total, now.Failed, 0)
 	}}).Run()
 	line.clear()
@@ -310,6 +313,16 @@ func printVacuousPoints(p *printer, r *sweep.Results) {
 	}
 }
 
+func (a *app) printReuse(p *printer, r *sweep.Results) {
+	switch note := r.ReuseNote(); {
+	case note == "":
+	case a.quiet: // scripts read stdout
+		a.stderrLine("%s", note)
+	default:
+		p.Line("  %s", note)
+	}
+}
+
 func (a *app) reportShard(r *sweep.Results, part shard.Shard, f sweepFlags, compared string) error {
 	a.printNotes(r.ReleaseNotes())
 	d := a.sweepDocument(r, f.out)
@@ -319,6 +332,7 @@ func (a *app) reportShard(r *sweep.Results, part shard.Shard, f sweepFlags, comp
 	}
 	p := a.printer()
 	p.Line("shard %v: %s in %s, %d did not pass, %d missing", part, console.Plural(int64(d.Runs), "run"), f.out, d.Failed, d.Missing)
+	a.printReuse(p, r)
 	flags := ""
 	if compared != "" {
 		flags = " --compare " + shellQuote(compared)
@@ -368,6 +382,7 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 	default:
 		p.Line("%s: %s  (%s)", r.Plan.Scenario, size, onlyInvariants)
 	}
+	a.printReuse(p, r)
 	if !a.quiet {
 		printVacuousPoints(p, r)
 		p.Lines("", r.Text(differences, a.verbose))

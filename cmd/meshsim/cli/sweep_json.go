@@ -15,6 +15,7 @@ type sweepDocument struct {
 	Runs        int               `json:"runs"`
 	Failed      int               `json:"failed"` // or vacuous
 	Missing     int               `json:"missing"`
+	Reused      int               `json:"reused"` // 0 for a merge
 	Interrupted bool              `json:"interrupted"`
 	Shard       *shard.Shard      `json:"shard,omitempty"`
 	Folder      string            `json:"folder"`
@@ -39,7 +40,7 @@ type sweptPoint struct {
 func (a *app) sweepDocument(r *sweep.Results, folder string) *sweepDocument {
 	d := &sweepDocument{Folder: folder, Release: r.Release(), Missing: r.Missing, Interrupted: r.Interrupted, Sort: r.Plan.Sorting, Skipped: r.Plan.Skipped}
 	d.Runs, d.Failed = r.Count()
-	d.Warnings = r.Warnings()
+	d.Reused, d.Warnings = r.Reused, r.Warnings()
 	d.OK = a.status == exitPassed
 	headline := r.Headline()
 	d.Points = sweptPoints(r, headline)

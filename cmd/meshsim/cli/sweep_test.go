@@ -285,3 +285,18 @@ topology = { kind = "field", range = "100m" }
 node = [{ id = "base", x = "0m", y = "0m" }, { id = "mast", x = "10m", y = "0m" }]
 traffic = [{ name = "=data", from = "base", to = "mast", rate = "5/s" }]
 `
+
+func TestSweepSaysWhatItReused(t *testing.T) {
+	restarts(t, `. ./imported.sh`)
+	sweep := func(flags ...string) outcome {
+		return meshsim(append([]string{"sweep", "s.toml", "--runs", "2", "--set", "ties=random"}, flags...)...)
+	}
+	write(t, "imported.sh", `echo '{"report":{"ok":1}}'`)
+	require.Equal(t, exitPassed, sweep().status)
+	assert.Equal(t, "stored runs: 2 of 2 reused\n", sweep("--reuse", "-q").stderr)
+	assert.EqualValues(t, 2, document(t, sweep("--reuse", "--json").stdout)["reused"])
+	write(t, "imported.sh", `echo '{"report":{"ok":0}}'`)
+	got := sweep()
+	assert.Equal(t, exitFailed, got.status)
+	assert.Contains(t, got.stdout, "stored runs: 0 of 2 reused, because your code may have changed")
+}

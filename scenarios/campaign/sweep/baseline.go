@@ -49,7 +49,7 @@ func (s *Sweep) runBaseline() (*Results, error) {
 		_ = os.Remove(filepath.Join(folder, planName)) // if an earlier sweep left one, a merge would use it
 		return nil, err
 	}
-	return (&Sweep{Plan: plan, Folder: folder, Shard: s.Shard, Workers: s.Workers, Stop: s.Stop}).Run()
+	return (&Sweep{Plan: plan, Folder: folder, Shard: s.Shard, Workers: s.Workers, Reuse: s.Reuse, Stop: s.Stop}).Run()
 }
 
 func mergeBaselines(shards []string, out string) (*Results, error) {

@@ -93,16 +93,23 @@ func (p *Plan) replacePlan(folder string, part shard.Shard) error {
 		return err
 	}
 	if old != nil {
-		for _, path := range resultPaths(folder, old.Metrics) {
-			if err := outfile.Check(path); err != nil {
-				return err
-			}
-			if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
-				return err
-			}
+		if err := removeResults(folder, old.Metrics); err != nil {
+			return err
 		}
 	}
 	return p.save(folder, part)
+}
+
+func removeResults(folder string, metrics []string) error {
+	for _, path := range resultPaths(folder, metrics) {
+		if err := outfile.Check(path); err != nil {
+			return err
+		}
+		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	return nil
 }
 
 // checkFiles refuses a folder in which the sweep would replace an input or follow a link.

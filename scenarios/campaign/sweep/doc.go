@@ -9,6 +9,7 @@
 //	each.go                 keys that are varied over all nodes or links
 //	sweep.go                runs what is missing, perhaps one shard of several
 //	journal.go, folder.go   what a folder keeps of plan and runs
+//	reuse.go                whether stored runs still describe the user's code
 //	release.go              which meshsim made the runs
 //	merge.go                shards to one sweep
 //	metric.go, headline.go  how a metric is read from runs, and which ones were asked about

@@ -56,6 +56,7 @@ type runKey struct {
 type journalHead struct {
 	Release
 	Metrics []string `json:"metrics"`
+	Restart bool     `json:"restart,omitempty"` // the earlier lines no longer count
 }
 
 type journalLine struct {
@@ -110,6 +111,10 @@ func readJournal(folder string, p *Plan) (runs map[runKey]*Run, foreign map[runK
 		case d.Decode(&line) != nil: // cut off
 		case line.Metrics != nil:
 			release, columns = line.Release, p.columnsIn(line.Metrics)
+			if line.Restart {
+				clear(runs)
+				clear(foreign)
+			}
 		case release != p.release:
 			foreign[runKey{line.Point, line.Seed}] = true
 		case columns != nil:
@@ -175,7 +180,7 @@ type journal struct {
 	columns []int // of the recorded metrics in the values of a Run
 }
 
-func openJournal(folder string, p *Plan) (*journal, error) {
+func openJournal(folder string, p *Plan, restart bool) (*journal, error) {
 	f, err := os.OpenFile(filepath.Join(folder, journalName), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o666)
 	if err != nil {
 		return nil, err
@@ -185,7 +190,7 @@ func openJournal(folder string, p *Plan) (*journal, error) {
 		j.columns = append(j.columns, slices.Index(p.metrics.Names, nameOf(name)))
 	}
 	if _, err = f.WriteString("\n"); err == nil { // ends a line that was cut off
-		err = j.write(journalHead{p.release, p.recorded})
+		err = j.write(journalHead{p.release, p.recorded, restart})
 	}
 	return j, err
 }

@@ -133,12 +133,12 @@ func (p *Plan) keepMerged(runs map[runKey]*Run, folder string) (*Results, error)
 	if err != nil {
 		return nil, err
 	}
-	j, err := openJournal(folder, p)
+	j, err := openJournal(folder, p, false)
 	if err != nil {
 		return nil, err
 	}
 	for task := range len(p.Points) * p.Seeds.Count() {
-		if key, _ := p.task(task, shard.Shard{}); there[key] == nil {
+		if key, _ := p.task(task, shard.Shard{}); !runs[key].equal(there[key]) {
 			err = errors.Join(err, j.add(key, runs[key]))
 		}
 	}

@@ -14,6 +14,10 @@ type Results struct {
 	Points      []PointRuns // as in the plan
 	Missing     int         // runs that are yet to be done
 	Interrupted bool
+	Reused      int // runs that Sweep.Run took from the folder
+
+	stored       int    // runs of the plan that the folder had
+	whyRestarted string // why none of them was reused, or ""
 
 	superseded int // runs of the plan that the folder had only from another release
 	imprecise  int // points that have not met stop_when

@@ -13,11 +13,15 @@ import (
 
 // Sweep runs a plan. The folder keeps every run that has ended: after a kill, or with more
 // seeds or values, only what is missing is run.
+//
+// Programs, commands and custom Go code can change unnoticed. With those, only an unfinished sweep of
+// the same plan is resumed, and only if a sample of its runs gives the same results again.
 type Sweep struct {
 	Plan    *Plan
 	Folder  string
 	Shard   shard.Shard // runs all its seeds, as it can't know when a point has enough
 	Workers int         // parallel runs; GOMAXPROCS if 0
+	Reuse   bool        // with the user's code, also resume a finished sweep, or one of another plan
 
 	Stop     func() bool    // polled, also during runs; true ends the sweep with the finished runs
 	Progress func(Progress) // called after every run, never concurrently
@@ -44,6 +48,7 @@ func (s *Sweep) Run() (*Results, error) {
 	if total > MaxRuns {
 		return nil, fmt.Errorf("%d points with %d seeds each exceed the limit of %d runs", len(s.Plan.Points), s.Plan.Seeds.Count(), MaxRuns)
 	}
+	samePlan := s.Plan.isIn(s.Folder, &s.Shard)
 	release, err := s.Plan.claim(s.Folder, s.Shard)
 	if err != nil {
 		return nil, err
@@ -53,10 +58,25 @@ func (s *Sweep) Run() (*Results, error) {
 	if s.runs, foreign, err = readJournal(s.Folder, s.Plan); err != nil {
 		return nil, err
 	}
-	if s.journal, err = openJournal(s.Folder, s.Plan); err != nil {
+	stored := s.Plan.results(s.runs, s.Shard)
+	whyRestart, err := s.whyRestart(stored, samePlan)
+	if err != nil {
+		return nil, err
+	}
+	restart := whyRestart != ""
+	if restart {
+		clear(s.runs)
+	}
+	if restart && samePlan { // otherwise claim has removed the old results
+		if err := removeResults(s.Folder, s.Plan.recorded); err != nil {
+			return nil, err
+		}
+	}
+	if s.journal, err = openJournal(s.Folder, s.Plan, restart); err != nil {
 		return nil, err
 	}
 	superseded := s.start(total, foreign)
+	reused := s.now.Finished
 	s.runRounds()
 	if err := cmp.Or(s.err, s.journal.close()); err != nil {
 		return nil, err
@@ -66,6 +86,8 @@ func (s *Sweep) Run() (*Results, error) {
 		r.baseline, r.baselineErr = s.runBaseline()
 	}
 	r.Interrupted, r.superseded = s.stopped(), superseded
+	r.Reused, r.whyRestarted = reused, whyRestart
+	r.stored, _ = stored.Count()
 	return r, nil
 }
 
