@@ -67,7 +67,7 @@ runs:
       run: |
         IFS=$'\n'; set -f # each line is one argument, and meshsim expands the patterns
         # shellcheck disable=SC2086
-        meshsim run --annotate --junit "$RUNNER_TEMP/meshsim/out/report.xml" --out "$RUNNER_TEMP/meshsim/out" -- $SCENARIOS
+        meshsim run --annotate --html --junit "$RUNNER_TEMP/meshsim/out/report.xml" --out "$RUNNER_TEMP/meshsim/out" -- $SCENARIOS
     - name: fuzz on fresh seeds
       if: ${{ !cancelled() && github.event_name == 'schedule' && inputs.scenarios != '' && inputs.fuzz != '' }}
       shell: bash
@@ -77,26 +77,10 @@ runs:
         FAULTS: ${{ inputs.faults }}
       run: |
         IFS=$'\n'; set -f
-        failed=0 n=0
         case $FAULTS in '' | false) faults= ;; true) faults=--faults ;; *) faults=--faults=$FAULTS ;; esac
         # shellcheck disable=SC2086
-        listed=$(meshsim scenario validate --quiet --no-color -- $SCENARIOS) || failed=$?
-        files=$(sed -n -e 's/^  ok  *//p' -e 's/: ok$//p' <<<"$listed") # a table, or one scenario
-        for file in ${files:?no scenario to fuzz}; do
-          case $file in *.fail.toml | *.kept.toml) continue ;; esac # these hold for one seed only
-          echo "fuzzing $file"
-          n=$((n + 1))
-          meshsim fuzz ${faults:+"$faults"} --seed "$((GITHUB_RUN_NUMBER * 1000000))" --time "$FUZZ" \
-            --junit "$RUNNER_TEMP/meshsim/out/fuzz-$n.xml" --out "$RUNNER_TEMP/meshsim/out" -- "$file" || failed=$?
-        done
-        exit "$failed"
-    - name: pages about failures
-      if: ${{ failure() }}
-      shell: bash
-      run: |
-        for file in "$RUNNER_TEMP"/meshsim/out/*.fail.toml; do
-          if [ -e "$file" ]; then meshsim report "$file" --out "${file%.fail.toml}.html"; fi
-        done
+        meshsim fuzz ${faults:+"$faults"} --skip-kept --seed "$((GITHUB_RUN_NUMBER * 1000000))" --time "$FUZZ" \
+          --html --junit "$RUNNER_TEMP/meshsim/out/fuzz-1.xml" --out "$RUNNER_TEMP/meshsim/out" -- $SCENARIOS
     - uses: actions/upload-artifact@v7
       if: ${{ !cancelled() && inputs.scenarios != '' }}
       with:

@@ -12,8 +12,6 @@ variables:
     - git clone --quiet --depth 1 "$MESHSIM" "$clone"
     - go -C "$clone" install ./cmd/meshsim
     - rm -rf "$clone"
-  after_script: # write an HTML report for each failure
-    - for file in meshsim-out/*.fail.toml; do if [ -e "$file" ]; then meshsim report "$file" --out "${file%.fail.toml}.html"; fi; done
   artifacts:
     when: always
     paths: [meshsim-out]
@@ -21,7 +19,7 @@ variables:
 scenarios:
   extends: .meshsim
   script:
-    - meshsim run scenarios --junit meshsim-out/report.xml --code-quality meshsim-out/quality.json --out meshsim-out
+    - meshsim run scenarios --html --junit meshsim-out/report.xml --code-quality meshsim-out/quality.json --out meshsim-out
   artifacts:
     reports:
       junit: meshsim-out/report.xml
@@ -32,9 +30,7 @@ fuzz:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   script:
-    - status=0
-    - for file in scenarios/*.toml; do meshsim fuzz "$file" --seed "$((CI_PIPELINE_IID * 1000000))" --time 2m --junit "meshsim-out/fuzz-${file##*/}.xml" --out meshsim-out || status=$?; done
-    - exit "$status"
+    - meshsim fuzz scenarios --seed "$((CI_PIPELINE_IID * 1000000))" --time 2m --html --junit meshsim-out/fuzz.xml --out meshsim-out
   artifacts:
     reports:
-      junit: meshsim-out/fuzz-*.xml
+      junit: meshsim-out/fuzz.xml

@@ -152,11 +152,11 @@ func TestAction(t *testing.T) {
 	r.job(steps, false)
 	expect(t, "log", r.log, "::error file=scenarios/a/b/deep.toml,line=9,", "passed        scenarios/good one.toml",
 		"fuzzing scenarios/good one.toml\n", "fuzzing scenarios/a/b/deep.toml\n")
-	expectFiles(t, artifact, "fuzz-1.xml", "fuzz-2.xml", "fuzz-3.xml", "fuzz-4.xml", "report.xml", "scenario-1.fail.toml", "scenario-1.html", "scenario-7000000.fail.toml", "scenario-7000000.html")
+	expectFiles(t, artifact, "fuzz-1.xml", "report.xml", "scenario-1.fail.toml", "scenario-1.html", "scenario-7000000.fail.toml", "scenario-7000000.html")
 
 	r.values["inputs.scenarios"] = "scenarios/good one.toml"
 	r.job(steps, true)
-	expect(t, "log", r.log, "fuzzing scenarios/good one.toml\n", "fuzz: passed", "only the seed varies")
+	expect(t, "log", r.log, "fuzz: passed", "only the seed varies")
 	expectFiles(t, artifact, "fuzz-1.xml", "report.xml")
 	expect(t, "JUnit", contents(t, artifact+"/report.xml"), `failures="0"`)
 	expect(t, "JUnit", contents(t, artifact+"/fuzz-1.xml"), `failures="0" errors="0"`)
@@ -175,7 +175,7 @@ func TestActionPassesFaults(t *testing.T) {
 	r.values["inputs.faults"] = text
 	r.job(steps, false)
 	expect(t, "log", r.log, text)
-	expect(t, "JUnit", contents(t, r.artifacts+"/meshsim/fuzz-1.xml"), `errors="1"`)
+	expect(t, "JUnit", contents(t, r.artifacts+"/meshsim/fuzz-1.xml"), `errors="2"`)
 	if _, err := os.Stat("ran"); err == nil {
 		t.Error("the shell evaluated the input")
 	}
@@ -194,10 +194,18 @@ func TestActionRunsKeptFailuresWithOwnBinary(t *testing.T) {
 	write(t, "bad.toml", failing)
 	succeed(t, "meshsim run -q bad.toml || meshsim keep scenario-1.fail.toml --out scenarios", pathWith(filepath.Dir(meshsim)))
 	r.job(steps, false)
-	expect(t, "log", r.log, "own run", "own fuzz", "own report", "::error file=scenarios/scenario-1.kept.toml")
+	expect(t, "log", r.log, "own run", "own fuzz", "::error file=scenarios/scenario-1.kept.toml")
 	expect(t, "JUnit", contents(t, r.artifacts+"/meshsim/report.xml"), "cause: ")
 	if strings.Contains(r.log, "fuzzing scenarios/scenario-1.kept.toml") {
 		t.Error("the kept failure was fuzzed")
+	}
+	expectFiles(t, r.artifacts+"/meshsim", "fuzz-1.xml", "report.xml", "scenario-1.fail.toml", "scenario-1.html")
+
+	write(t, "fixed/a.kept.toml", passing)
+	for _, onlyKept := range []string{"fixed", "fixed/a.kept.toml"} {
+		r.values["inputs.scenarios"] = onlyKept
+		r.job(steps, true)
+		expectFiles(t, r.artifacts+"/meshsim", "report.xml")
 	}
 }
 

@@ -11,7 +11,6 @@ type gitLabJob struct {
 	Extends, Image string
 	Before         []string `json:"before_script"`
 	Script         []string
-	After          []string `json:"after_script"`
 	Rules          []map[string]string
 	Artifacts      struct {
 		When    string
@@ -48,7 +47,6 @@ func TestGitLab(t *testing.T) {
 		if out, status := shell(t, "", strings.Join(append(file.Common.Before, j.Script...), "\n"), env...); status != want {
 			t.Fatalf("exit status %d, want %d:\n%s", status, want, out)
 		}
-		succeed(t, strings.Join(file.Common.After, "\n"), env...)
 		expectFiles(t, artifacts, files...)
 	}
 	reports := file.Scenarios.Artifacts.Reports
@@ -56,12 +54,13 @@ func TestGitLab(t *testing.T) {
 	run(file.Scenarios, 0, "quality.json", "report.xml")
 
 	write(t, "scenarios/other.toml", failing)
-	run(file.Fuzz, 1, "fuzz-good one.toml.xml", "fuzz-other.toml.xml", "scenario-7000000.fail.toml", "scenario-7000000.html")
+	run(file.Fuzz, 1, "fuzz.xml", "scenario-7000000.fail.toml", "scenario-7000000.html")
 	run(file.Scenarios, 1, "quality.json", "report.xml", "scenario-1.fail.toml", "scenario-1.html")
 	expect(t, "code quality", contents(t, reports["codequality"]), `"path": "scenarios/other.toml"`, `"begin": 9`)
 
 	write(t, "scenarios/other.toml", passing)
 	run(file.Scenarios, 0, "quality.json", "report.xml")
 	expect(t, "JUnit", contents(t, reports["junit"]), `failures="0"`)
-	run(file.Fuzz, 0, "fuzz-good one.toml.xml", "fuzz-other.toml.xml")
+	write(t, "scenarios/old.kept.toml", failing)
+	run(file.Fuzz, 0, "fuzz.xml")
 }

@@ -15,6 +15,7 @@ import (
 	"meshsim/internal/hosting/isolate"
 	"meshsim/internal/output/cleanup"
 	"meshsim/internal/output/human"
+	"meshsim/internal/output/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"
@@ -30,14 +31,14 @@ type fuzzFlags struct {
 	out                     string
 	faults                  string
 	keepNodes               bool
-	failFast                bool
+	failFast, skipKept      bool
 }
 
 func (a *app) fuzzCommand() *cobra.Command {
 	var f fuzzFlags
 	var cmd *cobra.Command
 	cmd = &cobra.Command{
-		Use:   "fuzz [SCENARIO]",
+		Use:   "fuzz [SCENARIO…]",
 		Short: "Search many seeds or random scenarios for failures",
 		Long: `Run many seeds to look for failures, and shrink each kind of failure found.
 
@@ -45,6 +46,10 @@ Without SCENARIO, fuzz generates a random scenario for each seed: topology, link
 nodes, routing, traffic and faults, with a random subset of features disabled. With
 SCENARIO, it runs that scenario with consecutive seeds, starting at --seed, and also
 checks its expectations.
+
+Several scenarios, a folder or a pattern are fuzzed one after another, and the worst verdict
+sets the exit status. --runs, --time and --fail-fast apply to each scenario. Kept tests and
+failure files hold for one seed only, so they are skipped unless you name them.
 
 --faults adds generated faults to each seed of SCENARIO: crashes, pauses, stalls, partitions,
 link failures, delay, loss, duplicates and clock jumps. A seed has several runs, with faults
@@ -70,20 +75,21 @@ Exit status: 0 passed; 1 a run failed; 4 coverage gap: an event kind, drop reaso
 or scenario key never occurred in ` + fmt.Sprint(campaign.EnoughRuns) + ` or more generated scenarios;
 also 4 if a run of SCENARIO left a check unknown, or if each run left one unexercised or
 was unaffected by --faults; 130 interrupted.`,
-		Example: "  meshsim fuzz --time 10m --out failures\n  meshsim fuzz --seed 1000 --runs 500 --json\n  meshsim fuzz my.toml --runs 200\n  meshsim fuzz my.toml --faults=crash,partition --keep-nodes\n  meshsim fuzz --runs 8000 --shard 0/8",
-		Args:    cobra.MatchAll(f.checkDetachedKinds, argCount(0, 1)), ValidArgsFunction: completeScenarios,
+		Example: "  meshsim fuzz --time 10m --out failures\n  meshsim fuzz --seed 1000 --runs 500 --json\n  meshsim fuzz my.toml --runs 200\n  meshsim fuzz scenarios/ --time 2m --html --out failures\n  meshsim fuzz my.toml --faults=crash,partition --keep-nodes\n  meshsim fuzz --runs 8000 --shard 0/8",
+		Args:    f.checkDetachedKinds, ValidArgsFunction: completeSeveral,
 		RunE: func(_ *cobra.Command, args []string) error {
 			if f.time > 0 && !cmd.Flags().Changed("runs") {
 				f.runs = 0
 			} else if f.runs < 1 {
 				return fmt.Errorf("--runs %d: must be at least 1", f.runs)
 			}
-			return a.fuzz(strings.Join(args, ""), f)
+			return a.fuzzAll(args, f)
 		},
 	}
 	a.registerExec(cmd)
 	f.register(cmd)
 	f.reports.register(cmd)
+	registerHTML(cmd)
 	registerFaults(cmd, &f.faults)
 	registerKeepNodes(cmd, &f.keepNodes)
 	cmd.Flags().IntVar(&f.runs, "runs", 100, "run `N` seeds; unlimited if only --time is given")
@@ -94,6 +100,7 @@ was unaffected by --faults; 130 interrupted.`,
 		"give the oracles only the first `N` events of a run, to save time and memory")
 	cmd.Flags().IntVar(&f.attempts, "attempts", 200, "make at most `N` attempts to shrink a failure")
 	cmd.Flags().BoolVar(&f.failFast, "fail-fast", false, "stop after the first failure")
+	cmd.Flags().BoolVar(&f.skipKept, "skip-kept", false, "skip kept tests and failure files even if they are named, and succeed if nothing is left")
 	cmd.Flags().StringVarP(&f.out, "out", "o", ".", "write NAME-SEED.fail.toml to `DIR`, which is created if needed")
 	return cmd
 }
@@ -144,21 +151,19 @@ func (a *app) campaign(name string, f fuzzFlags) (*campaign.Campaign, error) {
 	return c, nil
 }
 
-func (a *app) fuzz(name string, f fuzzFlags) error {
-	if err := f.check(); err != nil {
-		return err
-	}
+// fuzz runs one campaign, and prints its result unless --json is given. The outcome is nil if there is no result.
+func (a *app) fuzz(name string, f fuzzFlags) (*fileOutcome, error) {
 	part, err := f.chosen()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	c, err := a.campaign(name, f)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if f.faults != "" {
 		if err := setFaults(c, f.faults); err != nil {
-			return err
+			return nil, err
 		}
 	}
 	c.Shard, c.MaxEvents = part, f.maxEvents
@@ -176,35 +181,36 @@ func (a *app) fuzz(name string, f fuzzFlags) error {
 	}
 	remove, err := a.compareInNewProcess(ctx, c)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	defer remove()
 	started := time.Now()
 	r, err := c.Run()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	line.clear()
 	if r.Failed > 0 {
-		a.setStatus(exitFailed)
 		if err := os.MkdirAll(f.out, 0o777); err != nil {
-			return err
+			return nil, err
 		}
 		err = c.Save(r, f.out)
 		a.unsaved.Store(false)
 	}
 	r.Interrupted = a.interrupted() // perhaps while shrinking
-	if r.Interrupted {
-		a.setStatus(exitInterrupted)
+	outcome := fuzzOutcome(name, r, time.Since(started))
+	outcome.cases = append(outcome.cases, omittedCases(r)...)
+	outcome.document = fuzzDocument{r, fuzzVerdict(r, name == ""), outcome.status == exitPassed}
+	for _, found := range r.Signatures {
+		outfile.Protect(found.File) // a later scenario may have the same name and failure
+		outcome.addSaved(found.File, c.Scenario)
 	}
-	if name == "" && r.Gaps() || r.Undecided() && !r.Interrupted {
-		a.setStatus(exitVacuous)
-	}
-	a.outcomes = []*fileOutcome{fuzzOutcome(name, r, a.status, time.Since(started))}
-	a.outcomes[0].cases = append(a.outcomes[0].cases, omittedCases(r)...)
 	a.warnAboutFuzzedTies(c)
 	done()
-	return errors.Join(err, a.reportFuzz(c, r))
+	if a.json {
+		return outcome, err
+	}
+	return outcome, errors.Join(err, a.reportFuzz(c, r))
 }
 
 // compareInNewProcess lets the campaign repeat some runs in new processes.
@@ -230,21 +236,7 @@ func (a *app) compareInNewProcess(ctx context.Context, c *campaign.Campaign) (re
 
 // reportFuzz prints the result of a campaign.
 func (a *app) reportFuzz(c *campaign.Campaign, r *campaign.Report) error {
-	s, word := c.Scenario, "passed"
-	switch {
-	case r.Failed > 0:
-		word = "failed"
-	case r.Interrupted:
-		word = "interrupted"
-	case s == nil && r.Gaps() || r.Undecided():
-		word = "vacuous"
-	}
-	if a.json {
-		return a.printJSON(struct {
-			*campaign.Report
-			Verdict string `json:"verdict"`
-		}{r, word})
-	}
+	s, word := c.Scenario, fuzzVerdict(r, c.Scenario == nil)
 	p := a.printer()
 	unit := "run"
 	if r.Faults != nil {

@@ -26,8 +26,11 @@ func registerKeepNodes(cmd *cobra.Command, keep *bool) {
 
 // checkDetachedKinds rejects `--faults crash`, which is parsed as a flag and a second scenario.
 func (f *fuzzFlags) checkDetachedKinds(_ *cobra.Command, args []string) error {
+	if f.faults != defaultKinds || len(args) < 2 {
+		return nil
+	}
 	for _, arg := range args {
-		if _, err := schema.FuzzKinds(expandKinds(arg, nil)); err == nil && f.faults == defaultKinds && len(args) > 1 {
+		if _, err := schema.FuzzKinds(expandKinds(arg, nil)); err == nil && !exists(arg) {
 			return fmt.Errorf("the kinds of faults must follow an equals sign: write --faults=%s", arg)
 		}
 	}

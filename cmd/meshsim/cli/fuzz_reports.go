@@ -15,9 +15,32 @@ import (
 	"meshsim/trace"
 )
 
+// fuzzDocument is the JSON document of one campaign.
+type fuzzDocument struct {
+	*campaign.Report
+	Verdict string `json:"verdict"`
+	OK      bool   `json:"ok"`
+}
+
+func fuzzVerdict(r *campaign.Report, generated bool) string {
+	switch {
+	case r.Failed > 0:
+		return scenarios.Failed
+	case r.Interrupted:
+		return "interrupted"
+	case generated && r.Gaps() || r.Undecided():
+		return scenarios.Vacuous
+	}
+	return scenarios.Passed
+}
+
 // fuzzOutcome describes a campaign for the CI reports, with a test case per failure signature.
 // name is "" for generated scenarios.
-func fuzzOutcome(name string, r *campaign.Report, status int, took time.Duration) *fileOutcome {
+func fuzzOutcome(name string, r *campaign.Report, took time.Duration) *fileOutcome {
+	status := statusOf(fuzzVerdict(r, name == ""))
+	if r.Interrupted {
+		status = exitInterrupted
+	}
 	o := &fileOutcome{file: cmp.Or(name, "."), status: status, took: took}
 	for _, f := range r.Signatures {
 		seeds := strings.Trim(fmt.Sprint(f.Seeds), "[]")

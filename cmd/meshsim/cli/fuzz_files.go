@@ -1,0 +1,74 @@
+package cli
+
+import (
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+
+	"meshsim/internal/output/outfile"
+	"meshsim/scenarios"
+)
+
+// fuzzAll fuzzes the scenarios that the arguments name, or generated ones if there are no arguments.
+func (a *app) fuzzAll(args []string, f fuzzFlags) error {
+	files, single, err := scenarioFiles(args)
+	if len(args) == 0 {
+		files, single = []string{""}, true
+	}
+	if err := errors.Join(err, f.check()); err != nil {
+		return err
+	}
+	outfile.Protect(files...)
+	files = slices.DeleteFunc(files, func(file string) bool {
+		forOneSeed := strings.HasSuffix(file, ".kept.toml") || strings.HasSuffix(file, ".fail.toml")
+		skip := forOneSeed && (f.skipKept || !slices.Contains(args, file))
+		if skip && !a.quiet {
+			a.stderrLine("skipped %s, which holds for one seed only", file)
+		}
+		return skip
+	})
+	switch {
+	case len(files) == 0 && !f.skipKept:
+		return errors.New("there are only kept tests and failure files; to fuzz one, name it")
+	case len(files) == 0 && a.json:
+		return a.printJSON(batchDocument{OK: true, Runs: []json.RawMessage{}})
+	case len(files) == 0:
+		return nil
+	case !single:
+		return a.fuzzFiles(files, f)
+	}
+	o, err := a.fuzz(files[0], f)
+	if o == nil {
+		return err
+	}
+	a.outcomes = []*fileOutcome{o}
+	a.setStatus(o.status)
+	if a.json {
+		return errors.Join(err, a.printJSON(o.document))
+	}
+	return err
+}
+
+// fuzzFiles fuzzes one scenario after another, because each campaign uses all workers.
+func (a *app) fuzzFiles(files []string, f fuzzFlags) error {
+	all := make([]*fileOutcome, len(files))
+	for i, file := range files {
+		all[i] = &fileOutcome{file: file, status: exitInterrupted, note: "not started"}
+		if a.interrupted() {
+			continue
+		}
+		if !a.json {
+			a.printer().Line("fuzzing %s", file)
+		}
+		o, err := a.fuzz(file, f)
+		if o != nil {
+			all[i] = o
+		}
+		if len(problemsOf(err)) > 0 {
+			all[i].document = nil // it would hide the error
+			a.fail(all[i], err)
+		}
+	}
+	return a.finishBatch(&batch{good: scenarios.Passed}, all)
+}
