@@ -67,6 +67,8 @@ type ClaimSummary struct {
 	DecisionNS LatencySummary `json:"decision_ns"` // from receipt to acceptance or rejection; undecided claims are censored
 
 	SendToDecisionNS LatencySummary `json:"send_to_decision_ns"` // likewise, but from the claim's first message
+
+	Unsent int64 `json:"unsent"` // their sender was down, or is paused at the end
 }
 
 // Claims is a sink that follows claims. They are identified by receiving node, sender and id.

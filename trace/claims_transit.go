@@ -28,6 +28,7 @@ type claimTransit struct {
 	lastArrived *sentClaim
 
 	arrived, lost, inFlight int64
+	unsent                  int64
 	missing                 openWork // claims of honest senders that are in flight or lost
 	decision                durations
 }
@@ -56,6 +57,13 @@ func newClaimTransit(cfg MetricsConfig, dishonest []bool) *claimTransit {
 // NameClaim says which claim a LIP_EVIDENCE carries, before the event that sends or offers it.
 func (m *Metrics) NameClaim(message EnvelopeID, claim string) {
 	m.transit.named, m.transit.name = message, claim
+}
+
+// UnsentClaim counts a claim whose sender was not running when it was due.
+func (m *Metrics) UnsentClaim(receiver sim.NodeID, due clock.Time) {
+	if due >= m.cfg.From && !m.isDishonest(receiver) {
+		m.transit.unsent++
+	}
 }
 
 // count adds a claim to the counts, or subtracts it.
@@ -183,7 +191,7 @@ func (c *claimTransit) onClaim(e *Event) {
 func (c *claimTransit) fill(s *ClaimSummary, grace time.Duration, now clock.Time) {
 	c.countDropped()
 	s.Lost, s.InFlight, s.Overdue = c.lost, c.inFlight, c.missing.olderThan(grace, now)
-	s.Sent = c.arrived + s.Lost + s.InFlight
+	s.Sent, s.Unsent = c.arrived+s.Lost+s.InFlight, c.unsent
 }
 
 func (c *claimTransit) decisionTimes(grace time.Duration, now clock.Time) LatencySummary {

@@ -18,7 +18,9 @@ var MetricDocs = map[string]string{
 		"and one per other node for a broadcast, whether sent or unsent",
 	"traffic.availability": "delivered / (due − undecided); 0 if the denominator is 0",
 	"traffic.duplicates": "packets dropped as `duplicate` at their destination, or at any node for a broadcast. " +
-		"Includes session segments, by their send time",
+		"Includes session segments, by their send time. Those that were delivered are in `traffic.redelivered`",
+	"traffic.redelivered": "deliveries to a receiver that already had the message, and forgot its id in a restart or because of " +
+		"`routing.seen_max`. A replay always counts if more than `seen_max` messages have ended since its original",
 	"traffic.in_flight": "expected deliveries whose message is still in flight",
 	"traffic.undecided": "the part of in_flight that is too recent to count " +
 		"([rule](../spec/verdicts.md#unfinished-work)). The rest is overdue and counts as not delivered",

@@ -43,7 +43,7 @@ func TestMetricsOfTraffic(t *testing.T) {
 		}, ClassSummary{Sent: 1, Expected: 1, Delivered: 1, DeliveryRatio: 1, Duplicates: 1, LastDeliveryNS: 80, LatencyNS: arrival, Hops: HopSummary{1, 1}}},
 		{"delivered twice counts once", []Event{
 			web.sent(1), web.transmitted(0, alfa, charlie), web.transmitted(1, alfa, charlie), withLatency(70, web.delivered(0, alfa, charlie)), withLatency(90, web.delivered(1, alfa, charlie)),
-		}, ClassSummary{Sent: 1, Expected: 1, Delivered: 1, DeliveryRatio: 1, LastDeliveryNS: 80, LatencyNS: arrival, Hops: HopSummary{1, 1}}},
+		}, ClassSummary{Sent: 1, Expected: 1, Delivered: 1, DeliveryRatio: 1, Redelivered: 1, LastDeliveryNS: 80, LatencyNS: arrival, Hops: HopSummary{1, 1}}},
 		{"a duplicate at a forwarder does not count", []Event{web.sent(1), web.transmitted(0, alfa, bravo), web.refused(Duplicate, 0, alfa, bravo)},
 			ClassSummary{Sent: 1, Expected: 1, Lost: 1, Loss: 1, LostBy: Losses{Duplicate: 1}}},
 		{"delivery at another node does not count", []Event{web.sent(1), web.transmitted(0, alfa, bravo), web.delivered(0, alfa, bravo)},

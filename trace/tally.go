@@ -26,6 +26,7 @@ func (t *tally) openBefore(at clock.Time) int64 { return t.moving.before(at).n +
 type counts struct {
 	sent, expected, delivered, duplicates, inFlight, lost int64
 
+	redelivered   int64
 	unsent        int64
 	excused       int64 // deliveries that are due, but not expected
 	late          int64 // without open messages
@@ -43,6 +44,7 @@ func (c *counts) add(o *counts) {
 	c.expected += o.expected
 	c.delivered += o.delivered
 	c.duplicates += o.duplicates
+	c.redelivered += o.redelivered
 	c.inFlight += o.inFlight
 	c.lost += o.lost
 	c.unsent += o.unsent

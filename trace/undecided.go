@@ -112,6 +112,27 @@ func (m *Metrics) notYetDue(en *entry, t *tally, since clock.Time, w *window) in
 	return t.held.since(since) + t.moving.since(since) - t.moving.since(max(since, m.messageCutoff(en, w)))
 }
 
+// minQueueingTime is the least time for which an overdue message may merely be waiting in a queue.
+const minQueueingTime = 100 * time.Millisecond
+
+// BrieflyOverdue returns how many overdue deliveries a short wait in a queue could explain, and the longest
+// such wait. Slow deliveries don't extend it, because a growing backlog would then excuse itself.
+func (p *TrafficPart) BrieflyOverdue() (n int64, longest time.Duration) {
+	m := p.metrics
+	for en, t := range p.all {
+		grace, _ := m.graceTimes(m.unloadedTime(en, 1), en.latency)
+		wait := max(minQueueingTime, en.longestHop)
+		age := grace + wait
+		if p.window != nil {
+			age = min(age, p.window.length/2)
+		}
+		if brief := t.moving.since(m.now-clock.Time(age)) - t.moving.since(m.messageCutoff(en, p.window)); brief > 0 {
+			n, longest = n+brief, max(longest, wait)
+		}
+	}
+	return n, longest
+}
+
 // openMessage is a message with deliveries in flight.
 type openMessage struct {
 	of   owner

@@ -2,6 +2,7 @@ package validate_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -30,6 +31,15 @@ files = { "etc/a.json" = '{"id":"{id}"}' }
 restart = "1s"
 output = { never = "panic", count.a = "a" }
 `
+
+func TestOnlyACommandsIdleIsADuration(t *testing.T) {
+	for node, warns := range map[string]bool{"n1": false, "n3": true} {
+		s, err := scenarios.LoadBytes([]byte(daemons+"[[expect]]\n"+`at_end = "program('`+node+`').idle < '3s'"`), "x.toml")
+		if assert.NoError(t, err) {
+			assert.Equal(t, warns, strings.Contains(fmt.Sprint(s.Warnings()), "has no unit"), node)
+		}
+	}
+}
 
 func TestSettingsOfCommands(t *testing.T) {
 	t.Parallel()

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/cmdspec"
 	"meshsim/internal/core/metricdef"
 	"meshsim/mesh"
 	"meshsim/scenarios/build"
@@ -140,6 +141,8 @@ func expectEnv(s *schema.Scenario, m *topology.Mesh) expect.Env {
 		env.Types = messageTypes(s)
 		env.NoEvidence = !mayHaveEvidence(s)
 	}
+	commandOf := cmdspec.Index(s)
+	env.Commands = slices.DeleteFunc(slices.Clone(env.Programs), func(id string) bool { return commandOf(id) == nil })
 	for _, f := range s.Faults {
 		env.Faults = append(env.Faults, f.Name)
 	}
@@ -221,7 +224,11 @@ func checkExpressions(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		}
 		specs, entries = append(specs, forms[0]), append(entries, i)
 	}
-	_, problems := expect.Compile(specs, env)
+	set, problems := expect.Compile(specs, env)
+	report := r.Add
+	if set != nil {
+		problems, report = set.Warnings(), r.Warn
+	}
 	for _, p := range problems {
 		i := entries[p.Spec]
 		key := schema.ElementPath("expect", i) + "." + p.Key
@@ -233,7 +240,7 @@ func checkExpressions(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		if f := schema.Schemas[entry.Type()].ByKey[p.Key]; f != nil && !entry.Field(f.Index).IsZero() {
 			value = entry.Field(f.Index).Interface()
 		}
-		r.Add(key, value, "%s", p.Message)
+		report(key, value, "%s", p.Message)
 	}
 }
 

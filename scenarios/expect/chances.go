@@ -241,11 +241,17 @@ func (n *name) blindSpot() string {
 		}
 	}
 	cause, byCause := strings.CutPrefix(n.metric.path, "traffic.lost_by.")
-	if t := n.metric.messages; byCause && s.metrics.ended && t.InFlight > t.Undecided {
-		s.summary()
-		if sum := &s.metrics.sum; sum.Sessions.Stalled > 0 && sum.Drops[cause] > 0 {
-			return "messages are stalled in sessions, which retry the packets in drops." + cause
-		}
+	if !byCause || !s.metrics.ended {
+		return ""
+	}
+	s.summary()
+	t, sum := n.metric.messages, &s.metrics.sum
+	switch {
+	case sum.Drops[cause] == 0:
+	case sum.Sessions.Stalled > 0 && t.InFlight > t.Undecided:
+		return "messages are stalled in sessions, which retry the packets in drops." + cause
+	case sum.Store != nil && cause == trace.HopLimit.String() && t.Delivered < t.Expected-t.Undecided:
+		return "stored messages did not arrive, and the packets in drops.hop_limit may be why"
 	}
 	return ""
 }

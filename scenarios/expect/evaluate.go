@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/conf"
@@ -36,6 +37,9 @@ type machine struct {
 
 	omitted      bool // the evaluation has read a metric that omits deliveries; see unsent.go
 	countsUnsent bool // such metrics count them as lost
+
+	countsQueued bool          // delivery ratios are ranges; see queueing.go
+	queueingTime time.Duration // the longest wait that those ranges allow for
 }
 
 func isDisjunction(n ast.Node) bool {

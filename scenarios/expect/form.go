@@ -67,7 +67,8 @@ type window struct {
 	judged              bool       // an evaluation was true or false
 	held                bool       // settles: the last of those was true
 	heldSince, heldLast clock.Time
-	unproven            string // why the last evaluation does not count, although it was not false
+	unproven            string     // why the last evaluation does not count, although it was not false
+	excusedUntil        clock.Time // when the last evaluation turns false, or 0; see queueing.go
 }
 
 var closed = window{from: clock.Never, deadline: clock.Never}
@@ -108,15 +109,19 @@ func (x *expectation) step(s *Set, t clock.Time) {
 	switch {
 	case x.verdict != "":
 	case t >= x.from:
-		x.judge(s, t, x.evaluate(s))
+		x.judge(s, t, x.excuseQueueing(s, t, x.evaluate(s)))
 	case x.Form == Stays && !x.perEvent:
-		x.before = x.evaluate(s)
+		x.before = x.excuseQueueing(s, t, x.evaluate(s))
 	}
 }
 
 // expire handles the passing of time until t: deadlines that were missed, and states that
 // lasted until a window began.
 func (x *expectation) expire(s *Set, t clock.Time) {
+	if until := x.excusedUntil; until != 0 && t > until {
+		x.excusedUntil, x.before = 0, skipped
+		x.judge(s, until, fails)
+	}
 	switch {
 	case t > x.deadline && !x.held:
 		x.missed(s, x.deadline)

@@ -50,6 +50,7 @@ var bounds = [][2]string{
 	{"p50, p95, p99, max", "a lower bound, if the percentile falls on an unfinished sample"},
 	{"mean", "for latencies and round trips, between the mean of the finished samples and the mean that also counts overdue samples at their current age; for other times, at least the latter"},
 	{"traffic.lost, traffic.loss", "may increase by the number of overdue messages: in_flight − undecided"},
+	{"traffic.availability, traffic.delivery_ratio", "before the end of the run, always, stays and settles allow for messages that have only just become overdue"},
 	{"traffic.in_time, traffic.late", "overdue messages that have not reached the time limit may or may not arrive in time; likewise requests.timed_out"},
 	{"radio.worst_hour_duty", "may increase by the part of an hour that has not been measured yet"},
 	{"handshakes.failed", "may increase by handshakes.overdue"},
@@ -78,7 +79,7 @@ var forms = [][2]string{
 
 var values = [][2]string{
 	{"3, 0.5, 1e6", "numbers"},
-	{"'40ms', '1.5s', '2m'", "durations, in quotes; metrics whose names end in _ns are durations"},
+	{"'40ms', '1.5s', '2m'", "durations, in quotes; metrics and reports whose names end in _ns are durations. They are converted to seconds beside a command's idle; comparing one with any other value that has no unit gives a warning"},
 	{"'99%'", "percentages, in quotes; '99%' equals 0.99"},
 	{"'n3'", "names and other strings, in single quotes"},
 	{"true, false", "booleans"},

@@ -50,6 +50,9 @@ func (c *unitConverter) coerce(literal *ast.Node, other ast.Node) {
 	}
 	ast.Patch(literal, &ast.FloatNode{Value: value})
 	(*literal).SetNature(c.config.NtCache.NatureOf(value))
+	if value != 0 { // zero is the same in every unit
+		c.literals[*literal] = unit
+	}
 }
 
 // unitOf returns the unit of a single name, or plain for anything else.

@@ -51,7 +51,7 @@ func checkCounts(t *testing.T, s *scenarios.Scenario, part trace.Part, seen map[
 		}
 		seen[metric] = true
 		q := &failureExplainer{run: p, result: result}
-		require.NoError(t, q.read(expect.Read{Metric: metric, Of: part}, at))
+		require.NoError(t, q.read(expect.Read{Metric: metric, Of: part, Value: float64(want)}, at))
 		answer := q.Answer
 		if strings.HasSuffix(answer[0], " finished") {
 			answer = answer[1:]
@@ -103,6 +103,16 @@ knowledge.sources = [{ uri = "https://tabloid", tier = "blocked", says = ["f"] }
 traffic = [{ kind = "claims", source = "https://tabloid", from = "n0", to = "n1", arrivals = "periodic", interval = "100ms", count = 1, start = "500ms" }]
 `
 
+// In forgetfulNode, n2 is down when its claim is due, and then gets a message again.
+const forgetfulNode = `topology = { kind = "full", nodes = 3 }
+links = [{ between = ["n1", "n2"], latency = "1s" }]
+routing.strategy = "flood"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ from = "n0", to = "n2", interval = "10ms", count = 2 }]
+action = [{ at = "550ms", node = "n2", kind = "claim", peer = "n0", fact = "f" }]
+fault = [{ kind = "crash", nodes = "n2", at = "0.5s", until = "0.6s", lose = "state" }]
+`
+
 func TestExplanationsAccountForEveryCount(t *testing.T) {
 	testsize.FullOnly(t)
 	seen := map[string]bool{}
@@ -125,6 +135,7 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 	checkRadioCounts(t, seen)
 	checkCounts(t, tooManyPolls(t), trace.AllTraffic, seen)
 	checkCounts(t, scenariotest.MustParse(t, rejectedTruth), trace.AllTraffic, seen)
+	checkCounts(t, scenariotest.MustParse(t, forgetfulNode), trace.AllTraffic, seen)
 	missed := slices.DeleteFunc(expect.Metrics(), func(metric string) bool {
 		return seen[metric] || notACount.MatchString(metric) || strings.HasPrefix(metric, "drops.") || strings.HasPrefix(metric, "control_bytes.") || strings.HasPrefix(metric, "traffic.lost_by.")
 	})

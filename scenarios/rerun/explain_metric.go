@@ -33,6 +33,8 @@ var metricExplainers = []struct {
 	{"traffic.last_delivery_ns", ofTraffic((*failureExplainer).lastArrival)},
 	{"traffic.hops", ofTraffic((*failureExplainer).longestPath)},
 	{"traffic.duplicates", ofTraffic((*failureExplainer).duplicates)},
+	{"traffic.redelivered", ofTraffic((*failureExplainer).redelivered)},
+	{"claims.unsent", (*failureExplainer).unsentClaims},
 	{"traffic sessions.fairness", ofTraffic((*failureExplainer).undelivered)},
 	{"store.peak store.peak_bytes", (*failureExplainer).storePeak},
 	{"store.overhead_ratio", (*failureExplainer).overhead},

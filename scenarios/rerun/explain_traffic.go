@@ -214,6 +214,17 @@ func (q *failureExplainer) duplicates(d *deliveries) error {
 	return q.messageChain(m.ID, "the message with the most duplicates, ")
 }
 
+// redelivered follows the message that was delivered again most often.
+func (q *failureExplainer) redelivered(d *deliveries) error {
+	q.addAnswer("%s", human.PlainPlural(d.summary.Redelivered, "delivery was repeated", "deliveries were repeated"))
+	m := slices.MaxFunc(d.sent, func(a, b *message) int { return cmp.Compare(a.Repeats, b.Repeats) })
+	if m.Repeats == 0 {
+		return nil
+	}
+	q.addAnswer("a node forgets a message's id in a restart that loses state, or after routing.seen_max newer ones")
+	return q.messageChain(m.ID, "for example, ")
+}
+
 // late explains the deliveries that missed a deadline, or the time of in_time.
 func (q *failureExplainer) late(d *deliveries) error {
 	limit := func(m *message) time.Duration {

@@ -142,14 +142,21 @@ func (w *World) discardInput(id sim.NodeID, in *mesh.Input, why trace.Reason, fa
 	w.blame(fault, in.Kind)
 }
 
-// reportUnsentStatement tells the metrics if an unhandled input would have made a node state a
-// fact. It causes no event, so the silence would otherwise pass for convergence.
+// reportUnsentStatement tells the metrics if an unhandled input would have made a node state or
+// claim a fact. It causes no event, so the silence would otherwise pass for success.
 func (w *World) reportUnsentStatement(id sim.NodeID, in *mesh.Input, due clock.Time) {
-	if in.Kind != mesh.Do || in.Command.Kind != mesh.Propose {
+	if in.Kind != mesh.Do {
 		return
 	}
-	if knows := w.config.KnowsAny; knows == nil || knows(id, in.Command.Facts) {
-		w.hub.UnsentStatement(id, in.Command.Peer, due)
+	if knows := w.config.KnowsAny; knows != nil && !knows(id, in.Command.Facts) {
+		return
+	}
+	peer := in.Command.Peer
+	switch in.Command.Kind {
+	case mesh.Propose:
+		w.hub.UnsentStatement(id, peer, due)
+	case mesh.Claim:
+		w.hub.WithMetrics(func(m *trace.Metrics) { m.UnsentClaim(peer, due) })
 	}
 }
 

@@ -192,7 +192,7 @@ var naturalExpectations = []struct {
 	{withMessages, "traffic.latency_ns.p95 < '100ms'", undelivered},
 	{withMessages, "traffic.latency_ns.mean < '100ms'", undelivered},
 	{withMessages, "traffic.hops.max <= 2", []breakage{nothingArrives}},
-	{withMessages, "traffic.duplicates == 0", []breakage{nothingArrives}},
+	{withMessages, "traffic.duplicates + traffic.redelivered == 0", []breakage{nothingArrives}},
 	{withMessages, "traffic.last_delivery_ns > '59s'", []breakage{nothingArrives}},
 	{withMessages, "traffic.in_flight < 50", unfinished},
 	{withMessages, "traffic.waiting.queues + traffic.waiting.nodes == 0", unfinished},
@@ -256,6 +256,7 @@ var naturalExpectations = []struct {
 
 	{withClaims, "claims.accepted == claims.received", []breakage{nothingArrives, nobodyMeets, halfDead, halfCutOff, halfPaused}},
 	{withClaims, "claims.accepted == claims.sent", []breakage{nothingArrives, nobodyMeets, halfDead, halfCutOff, halfPaused}},
+	{withClaims, "claims.unsent == 0", []breakage{halfDead}},
 	{withClaims, "claims.lost == 0", []breakage{nothingArrives, nobodyMeets, halfDead, halfCutOff, halfPaused}},
 	{withClaims, "claims.in_flight + claims.overdue == 0", []breakage{halfPaused, heldLinks}},
 	{withClaims, "claims.pending + claims.disputed + claims.rejected + claims.dropped == 0", []breakage{nothingArrives, nobodyMeets, halfCutOff}},

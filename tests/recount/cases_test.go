@@ -85,6 +85,14 @@ link = { bandwidth = "8kbit/s" }
 adversary = [{ nodes = "n2", behaviour = "blackhole" }]
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "500ms", size = 1000 }]`
 
+// In forgottenIDs, n2 restarts between the two copies of each message.
+const forgottenIDs = `topology = { kind = "full", nodes = 4 }
+links = [{ between = ["n1", "n2"], latency = "1s" }]
+routing.strategy = "flood"
+adversary = [{ nodes = "n3", behaviour = "blackhole" }]
+traffic = [{ from = "n0", to = "n2", class = "web", interval = "10ms", count = 3 }, { from = "n0", to = "*", interval = "10ms", count = 2 }]
+fault = [{ kind = "crash", nodes = "n2", at = "0.5s", until = "0.6s", lose = "state" }]`
+
 // vectors has distance vectors, and messages of a protocol that no node runs.
 const vectors = `
 topology = { kind = "line", nodes = 3 }
@@ -127,6 +135,7 @@ func cases(t *testing.T) (all []testCase) {
 			return scenariotest.MustParse(t, busyAir+fmt.Sprintf("routing.strategy = %q", strategy))
 		})
 	}
+	add("forgotten-ids", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, forgottenIDs) })
 	add("young-voters", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, youngVoters) })
 	add("lost-statements", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, lostStatements) })
 	add("refusals", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, refusals) })

@@ -138,11 +138,19 @@ func (r *run) sentClaims(m metrics, envelopes map[string]*envelope, contents map
 			decisions = append(decisions, decision.T-tries[0].T)
 		}
 	}
+	m["claims.unsent"] = 0
+	if slices.ContainsFunc(r.events, func(e *event) bool { return e.is("fault_begin", "node_down") }) || !r.allStartAtOnce() {
+		m["claims.unsent"] = unknown{}
+	}
 	delete(n, "arrived")
 	for key, v := range n {
 		m["claims."+key] = v
 	}
 	m.times("claims.send_to_decision_ns", decisions, r.censored(decisions, ages))
+}
+
+func (r *run) allStartAtOnce() bool {
+	return countIf(r.events, func(e *event) bool { return e.Kind == "node_up" && e.T == 0 }) == len(r.nodes)
 }
 
 // firstDecision returns the event that decides a claim, or drops it during the warm-up, or nil.

@@ -37,6 +37,7 @@ type delivery struct {
 	*message
 	to        string
 	arrival   *event
+	repeats   int // later arrivals
 	lostBy    string
 	waitsIn   string // the key in traffic.waiting
 	stuck     bool   // every copy waits for a held link or in a paused node
@@ -107,6 +108,8 @@ func (r *run) followMessages(envelopes map[string]*envelope) *ledger {
 		case e.is("envelope_delivered", "session_deliver"):
 			if d := m.dueAt(e.Node); d.arrival == nil {
 				d.arrival, d.lostBy = e, ""
+			} else {
+				d.repeats++
 			}
 		case e.Kind == "session_drop" && m.due[m.Peer].arrival == nil && m.due[m.Peer].lostBy == "":
 			m.due[m.Peer].lostBy = sessionLoss(e.Reason)

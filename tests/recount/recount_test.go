@@ -30,6 +30,8 @@ var neverNonZero = map[string]string{
 	"mobility.contact_ns.censored":      "contacts are cut off instead",
 	"mobility.contact_ns.censored_mean": "contacts are cut off instead",
 
+	"claims.unsent": "no event shows an unsent claim; tests/verdicts checks the count",
+
 	"trust.evicted.polls": "needs more than maxEvents events; counted like every other list",
 }
 

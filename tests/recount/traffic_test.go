@@ -166,6 +166,13 @@ func (l *ledger) part(m metrics, prefix string, hasEntry func(*entry) bool, hasN
 	}
 	m[prefix+".sent"] = countIf(l.messages, func(s *message) bool { return hasEntry(s.entry) && hasNodes(s.Node, s.Peer) })
 	m[prefix+".duplicates"] = countIf(l.duplicates, func(e *event) bool { return hasEntry(l.entryOf(e)) && hasNodes(e.Origin, e.Node) })
+	redelivered := 0
+	for _, d := range deliveries {
+		if hasNodes(d.Node, d.to) {
+			redelivered += d.repeats
+		}
+	}
+	m[prefix+".redelivered"] = redelivered
 	unsent, due := 0, 0
 	receivers := func(e *event) int {
 		return countIf(l.nodes, func(n string) bool { return (n == e.Peer || e.Peer == "*" && n != e.Node) && hasNodes(e.Node, n) })

@@ -107,7 +107,7 @@ func (p *printer) exposure(t *trace.TrustSummary) {
 
 // claims prints the decisions about claims, and what became of the claims that were sent.
 func (p *printer) claims(c *trace.ClaimSummary) {
-	if c.Sent == 0 && c.Received == 0 {
+	if c.Sent == 0 && c.Received == 0 && c.Unsent == 0 {
 		return
 	}
 	states := joinParts(", ", unlessZero("%s accepted", c.Accepted), unlessZero("%s rejected", c.Rejected),
@@ -118,7 +118,8 @@ func (p *printer) claims(c *trace.ClaimSummary) {
 	}
 	p.Rows("claims", joinParts("; ", joinParts(": ", human.Count(c.Received)+" received", states), falseClaims, pluralUnlessZero("%s rejected", c.TrueRejected, "true claim")),
 		waitingTime("time to decide", &c.DecisionNS), waitingTime("from sending", &c.SendToDecisionNS),
-		joinParts(", ", human.Count(c.Sent)+" sent", unlessZero("%s lost", c.Lost), unlessZero("%s in flight", c.InFlight), unlessZero("%s overdue", c.Overdue)))
+		joinParts(", ", human.Count(c.Sent)+" sent", unlessZero("%s lost", c.Lost), unlessZero("%s in flight", c.InFlight), unlessZero("%s overdue", c.Overdue)),
+		unlessZero("%s unsent (sender down or paused)", c.Unsent))
 }
 
 // waitingTime formats a distribution of durations, with the cases that have not finished. It

@@ -17,7 +17,7 @@ var Table = []Row{
 	{"traffic.loss", Samples, Fraction, Lower, never},
 	{"traffic.lost", ExpectedMessages, Amount, Lower, never},
 	{"traffic.lost_by", ExpectedMessages, Amount, Lower, oneCause},
-	{"traffic.lost_by.hop_limit traffic.duplicates", Deliveries, Amount, Lower, safety},
+	{"traffic.lost_by.hop_limit traffic.duplicates traffic.redelivered", Deliveries, Amount, Lower, safety},
 	{"traffic.in_flight traffic.undecided traffic.waiting", ExpectedMessages, Amount, Neither, never},
 	{"traffic.late", Deadlines, Amount, Lower, never},
 	{"traffic.last_delivery_ns", Deliveries, Amount, Neither, never},
@@ -68,6 +68,7 @@ var Table = []Row{
 	{"claims.false_accepted", FalseClaims, Amount, Lower, safety},
 	{"claims.true_rejected", TrueClaims, Amount, Lower, safety},
 	{"claims.lost claims.overdue", SentClaims, Amount, Lower, achieved},
+	{"claims.unsent", SentClaims, Amount, Lower, oneCause},
 	{"claims.in_flight", SentClaims, Amount, Neither, never},
 	{"claims.decision_ns claims.send_to_decision_ns", Samples, Amount, Lower, achieved},
 

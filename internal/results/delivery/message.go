@@ -25,6 +25,7 @@ type Message[T any] struct {
 	// run when it is sent, and at any further node that receives it.
 	Expected   int64
 	Delivered  int64 // receivers that it has reached
+	Repeats    int64 // further deliveries to those receivers
 	Copies     int64 // copies made
 	Duplicates int64 // copies that a receiver dropped as duplicates; those of session segments don't count
 
@@ -196,14 +197,14 @@ func copyHash(e *trace.Event) uint64 { return trace.CopyHash(e.ID, e.Path, e.Cop
 
 // arrive counts an arrival if it is the first one at a receiver, and reports whether it is.
 func (m *Message[T]) arrive(node sim.NodeID) bool {
-	if m.Destination != sim.Everyone {
-		if node != m.Destination || m.Delivered > 0 {
-			return false
-		}
-	} else {
-		if node == m.Origin || m.reached.has(node) {
-			return false
-		}
+	broadcast := m.Destination == sim.Everyone
+	switch {
+	case broadcast && node == m.Origin, !broadcast && node != m.Destination:
+		return false
+	case broadcast && m.reached.has(node), !broadcast && m.Delivered > 0:
+		m.Repeats++
+		return false
+	case broadcast:
 		if !m.awaited.has(node) {
 			m.Expected++
 		}
