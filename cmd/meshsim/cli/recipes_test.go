@@ -10,6 +10,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/testsize"
 )
 
 // The parts from which the recipes' scenarios are assembled.
@@ -46,9 +48,28 @@ knowledge.facts = [{ id = "charter", known_by = "*" }]
 
 // A recipeCase has a healthy mesh for a recipe, and ways to break it.
 type recipeCase struct {
-	setup  string   // added to recipeMesh
-	needs  []string // added too; the recipe must not pass if any one of these is missing
-	breaks []string // values of --set, each of which must make the recipe fail
+	setup       string   // added to recipeMesh
+	needs       []string // added too; the recipe must not pass if any one of these is missing
+	breaks      []string // settings, each of which must make the recipe fail
+	passes      []string // settings that must not
+	failsWith   []string // the variants in which it rightly fails
+	vacuousWith string   // the variant in which it proves nothing, if any
+}
+
+// The variants of a mesh, as settings: values of --set, separated by spaces.
+const (
+	withSessions       = `session.enabled=true`
+	withStores         = `routing.strategy=epidemic measure.drain=1s`
+	withSlowLinks      = `link.latency=300ms`
+	withCrashedSenders = `fault=[{kind="crash",nodes=["n0","n9"],at="6s"},` +
+		`{name="split",kind="partition",groups=[["n0..n3"],["*"]],at="6s",until="6001ms"}]`
+)
+
+func settingFlags(settings ...string) (flags []string) {
+	for _, setting := range strings.Fields(strings.Join(settings, " ")) {
+		flags = append(flags, "--set", setting)
+	}
+	return flags
 }
 
 var recipeCases = map[string]recipeCase{
@@ -61,15 +82,18 @@ var recipeCases = map[string]recipeCase{
 		breaks: []string{`fault[0].until=35s`, `routing.max_hops=2`},
 	},
 	"n0 can always reach n5": {
-		breaks: []string{`fault=[{kind="crash",nodes="n0",at="20s",until="21s"}]`},
+		breaks:    []string{`fault=[{kind="crash",nodes="n0",at="20s",until="21s"}]`},
+		failsWith: []string{withCrashedSenders},
 	},
 	"messages arrive within 8 hops": {
-		needs:  []string{recipeMessages},
-		breaks: []string{`topology={kind="line",nodes=12}`, `routing.max_hops=2`},
+		needs:     []string{recipeMessages},
+		breaks:    []string{`topology={kind="line",nodes=12}`, `routing.max_hops=2`},
+		failsWith: []string{withCrashedSenders},
 	},
 	"no message runs out of hops": {
 		needs:  []string{recipeMessages},
-		breaks: []string{`routing.max_hops=2`, `routing={strategy="flood",max_hops=2}`},
+		breaks: []string{`routing.max_hops=2`, `routing={strategy="flood",max_hops=2}`, `routing={strategy="contact_graph",max_hops=2}`},
+		passes: []string{`routing={strategy="flood",max_hops=3} fault=[{kind="isolate",nodes="*",at="30s"}]`},
 	},
 	"every liar is blocked": {
 		setup:  recipeTrust,
@@ -87,44 +111,58 @@ var recipeCases = map[string]recipeCase{
 		breaks: []string{`knowledge.facts=[{id="charter",known_by={all_but=["n2"]},wrong_at=["n2"]}]`},
 	},
 	"all honest nodes trust each other": {
-		setup:  recipeTrust + recipeLiar,
-		needs:  []string{recipeFacts},
-		breaks: []string{`trust.verify=quorum`, `handshake.auto=neighbours`},
+		setup:     recipeTrust + recipeLiar,
+		needs:     []string{recipeFacts},
+		breaks:    []string{`trust.verify=quorum`, `handshake.auto=neighbours`},
+		failsWith: []string{withCrashedSenders},
 	},
 	"99 % of messages arrive": {
-		needs:  []string{recipeMessages},
-		breaks: []string{`link.loss=5%`, `fault=[{kind="crash",nodes="*",at="20s"}]`},
+		needs:     []string{recipeMessages},
+		breaks:    []string{`fault=[{kind="crash",nodes="*",at="20s"}]`, `link.loss=5%`},
+		failsWith: []string{withCrashedSenders},
 	},
 	"traffic never stops for 2 s": {
 		needs:  []string{recipeMessages},
 		breaks: []string{`fault=[{kind="crash",nodes="*",at="20s",until="23s"}]`},
+		passes: []string{`link.latency=2100ms routing.strategy=shortest_path`},
+	},
+	"no message is delivered twice": {
+		needs: []string{recipeMessages},
+		breaks: []string{`routing={strategy="flood",seen_max=1,max_hops=3} traffic[0].to="*" traffic[0].count=3 ` +
+			`fault=[{kind="crash",nodes="n0",at="20s",until="21s",lose="state"}]`},
 	},
 	"95 % of messages arrive within 200 ms": {
-		needs:  []string{recipeMessages},
-		breaks: []string{`link.latency=90ms`, `link.loss=5%`},
+		needs:     []string{recipeMessages},
+		breaks:    []string{`link.latency=90ms`, `link.loss=5%`},
+		failsWith: []string{withSlowLinks, withCrashedSenders},
 	},
 	"every request is answered within 500 ms": {
-		needs:  []string{recipeRequests},
-		breaks: []string{`link.latency=90ms`, `link.loss=1%`},
+		needs:     []string{recipeRequests},
+		breaks:    []string{`link.latency=90ms`, `link.loss=1%`},
+		failsWith: []string{withSlowLinks, withCrashedSenders},
 	},
 	"no false claim is accepted": {
-		setup:  recipeTrust,
-		needs:  []string{recipeClaims, recipeLiar},
-		breaks: []string{`knowledge.facts=[{id="charter",known_by=["n0"],wrong_at={all_but=["n0"]}}]`},
+		setup:       recipeTrust,
+		needs:       []string{recipeClaims, recipeLiar},
+		breaks:      []string{`knowledge.facts=[{id="charter",known_by=["n0"],wrong_at={all_but=["n0"]}}]`},
+		vacuousWith: withCrashedSenders, // too many claims are lost on their way to those nodes
 	},
 	"95 % of claims are decided, and no true one is rejected": {
-		setup:  recipeTrust,
-		needs:  []string{recipeClaims},
-		breaks: []string{`knowledge.facts[0].known_by=["n0"]`},
+		setup:     recipeTrust,
+		needs:     []string{recipeClaims},
+		breaks:    []string{`knowledge.facts[0].known_by=["n0"]`, `traffic[1].to=n1 ` + withCrashedSenders},
+		failsWith: []string{withCrashedSenders},
 	},
 	"a slow reader loses nothing": {
-		needs:  []string{recipeSessions, recipeBurst},
-		breaks: []string{`session.block_timeout=100ms`, `session.read_interval=1s`},
+		needs:     []string{recipeSessions, recipeBurst},
+		breaks:    []string{`session.block_timeout=100ms`, `session.read_interval=1s`},
+		failsWith: []string{withCrashedSenders},
 	},
 	"the session is back within 10 s": {
-		setup:  recipeSplit + recipeSessions,
-		needs:  []string{recipeBurst},
-		breaks: []string{`session={enabled=true,reconnect_min="20s",reconnect_max="20s"}`},
+		setup:     recipeSplit + recipeSessions,
+		needs:     []string{recipeBurst},
+		breaks:    []string{`session={enabled=true,reconnect_min="20s",reconnect_max="20s"}`},
+		failsWith: []string{withCrashedSenders},
 	},
 }
 
@@ -164,11 +202,39 @@ func TestRecipes(t *testing.T) {
 			assert.Equal(t, "passed", recipeVerdict(t, healthy), "on the healthy mesh")
 			require.NotEmpty(t, c.breaks)
 			for _, setting := range c.breaks {
-				assert.Equal(t, "failed", recipeVerdict(t, healthy, "--set", setting), "with %s", setting)
+				assert.Equal(t, "failed", recipeVerdict(t, healthy, settingFlags(setting)...), "with %s", setting)
+			}
+			for _, setting := range c.passes {
+				assert.Equal(t, "passed", recipeVerdict(t, healthy, settingFlags(setting)...), "with %s", setting)
 			}
 			assert.NotEqual(t, "passed", recipeVerdict(t, healthy, "--set", "link.loss=100%"), "on a dead network")
 			for _, part := range c.needs {
 				assert.NotEqual(t, "passed", recipeVerdict(t, strings.Replace(healthy, part, "", 1)), "without %s", part)
+			}
+		})
+	}
+}
+
+func TestRecipesInOtherMeshes(t *testing.T) {
+	testsize.FullOnly(t)
+	recipes := readRecipes(t)
+	for name, c := range recipeCases {
+		t.Run(name, func(t *testing.T) {
+			text := recipeMesh + c.setup + strings.Join(c.needs, "") + recipes[name]
+			for _, variant := range []string{withSessions, withStores, withSlowLinks, withCrashedSenders} {
+				if variant == withStores && strings.Contains(text, recipeSessions) {
+					continue // they can't be combined
+				}
+				want := "passed"
+				if slices.Contains(c.failsWith, variant) {
+					want = "failed"
+				} else if variant == c.vacuousWith {
+					want = "vacuous"
+				}
+				assert.Equal(t, want, recipeVerdict(t, text, settingFlags(variant)...), "with %s", variant)
+				if want == "passed" && variant != withCrashedSenders { // that would replace the faults of a break
+					assert.Equal(t, "failed", recipeVerdict(t, text, settingFlags(c.breaks[0], variant)...), "broken, with %s", variant)
+				}
 			}
 		})
 	}
