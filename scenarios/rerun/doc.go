@@ -6,7 +6,7 @@
 // trace. Of the Options that functions take, Stop, Progress and Advance are used, and
 // those that decide what happens, such as NewPolicy.
 //
-//	recorded_run.go, play.go   RecordedRun
+//	recorded_run.go, play.go   RecordedRun; confirm.go decides whether a rerun can stand in for a trace
 //	replay.go                  replay and diff; digests.go and lossy_trace.go compare
 //	explain*.go                explain: a failure, an event, an envelope, a drop, a route, trust, a claim
 //	history.go                 the selection of events for a causal history

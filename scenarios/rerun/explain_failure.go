@@ -32,6 +32,9 @@ func ExplainFailure(p *RecordedRun) (*Explanation, error) {
 	if err != nil {
 		return nil, err
 	}
+	if p.end.Verdict == scenarios.Failed && r.Verdict != scenarios.Failed { // the check that failed is missing or has changed
+		return p.explainTracedFailure()
+	}
 	x, err := why.firstFailure()
 	if err != nil {
 		return nil, err

@@ -206,8 +206,7 @@ func TestExplainRoute(t *testing.T) {
 	assert.ErrorContains(t, err, "is outside the run, which lasts 4s")
 }
 
-// A trace of another engine version is used as it is; a record that does not match the
-// new run gets a note.
+// A trace of another engine version is used as it is, and so is one that a rerun doesn't match.
 func TestRecordsOfOtherEnginesAndOtherRuns(t *testing.T) {
 	s := load(t, cut)
 	lines := record(t, s, scenarios.Options{}, everything)
@@ -235,7 +234,7 @@ func TestRecordsOfOtherEnginesAndOtherRuns(t *testing.T) {
 	p = ofTrace(t, lied)
 	_, err = rerun.Inspect(p, time.Second, nil)
 	require.NoError(t, err)
-	require.Len(t, p.Notes, 1)
+	assert.Nil(t, p.Scenario)
 	assert.Contains(t, p.Notes[0], "the rerun differs from the recorded run")
 }
 

@@ -25,6 +25,10 @@ func (p *RecordedRun) explainTracedFailure() (*Explanation, error) {
 		return nil, err
 	case first == nil && p.end.End && p.end.Verdict != scenarios.Failed:
 		return nil, ErrNothingFailed
+	case first == nil && p.end.End:
+		const answer = "the trace records no failed expectation, so an invariant was violated, a program failed or the run got stuck; " +
+			"only the code that recorded the run can show which"
+		return &Explanation{Question: "why the run failed", Answer: []string{answer}, Accounts: []CausalChain{}, Notes: p.Notes}, nil
 	case first == nil:
 		return nil, errors.New("the trace records no failed expectation or other cause of failure; you can still explain an event, an envelope, a drop, a route, trust or a claim")
 	}

@@ -8,13 +8,13 @@ import (
 )
 
 // Inspect returns the state of the mesh at a time, with the nodes of the given ids, or
-// all. For a recorded run, a complete run first checks that it is still the same. A trace of
-// a run that this engine can't repeat is answered from its events; see Snapshot.Missing.
+// all. For a failure file, a complete run first checks that it is still the same. A trace of
+// a run that can't be repeated is answered from its events; see Snapshot.Missing.
 func Inspect(p *RecordedRun, at time.Duration, ids []string) (*scenarios.Snapshot, error) {
 	if p.Scenario == nil {
 		return p.inspectTrace(at, ids)
 	}
-	if p.checkpoints != nil || p.Scenario.Record != nil {
+	if !p.Recorded() && p.Scenario.Record != nil {
 		if _, err := p.play(eventSink(func(*trace.Event) {})); err != nil {
 			return nil, err
 		}

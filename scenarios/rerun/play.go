@@ -11,3 +11,17 @@ func (p *RecordedRun) Play(sink trace.Sink) (*scenarios.Result, error) { return 
 
 // Recorded reports whether it is a trace that the run is known by.
 func (p *RecordedRun) Recorded() bool { return p.open != nil }
+
+// TraceSummary is what a trace records about its run as a whole.
+type TraceSummary struct {
+	trace.Header
+	Checkpoints []trace.Checkpoint
+	Failures    []trace.Event // of the kind ExpectationFailed
+	Digest      string
+	Verdict     string // "" if the trace ends before it was certain
+}
+
+// Trace returns the summary of the trace, which is zero if there is none. Before Play, it may have only the header.
+func (p *RecordedRun) Trace() TraceSummary {
+	return TraceSummary{p.header, p.digests.checkpoints, p.failures, p.end.Digest, p.recordedVerdict()}
+}

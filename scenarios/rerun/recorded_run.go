@@ -8,24 +8,26 @@ import (
 	"meshsim/internal/results/engines"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/program"
 	"meshsim/trace"
 )
 
 // RecordedRun is a run that can be looked at as often as needed. Since a run is a
-// function of its scenario, each look runs it again; only a trace of a run that this
-// engine version does not repeat, or of a network that is now read differently, is taken as it is.
+// function of its scenario, each look runs it again. If a rerun doesn't repeat the run of a trace,
+// for example because the engine or the user's code has changed, the recorded events are used instead.
 type RecordedRun struct {
 	Scenario *scenarios.Scenario // nil: only the trace is known
 	Names    []string            // node ids, indexed by node number
 	Notes    []string            // caveats about the answers, for the user
 
-	options     scenarios.Options // for every run
-	open        func() (io.ReadCloser, error)
-	header      trace.Header  // only of a trace
-	end         trace.EndLine // once the trace was read; zero if it has none
-	checkpoints []trace.Checkpoint
-	compared    bool
-	warned      bool
+	options  scenarios.Options // for every run
+	open     func() (io.ReadCloser, error)
+	header   trace.Header  // only of a trace
+	end      trace.EndLine // once the trace was read; zero if it has none
+	digests  digests       // likewise
+	failures []trace.Event // the failed expectations of a trace
+	compared bool
+	warned   bool
 }
 
 // OfScenario returns the run of a scenario. Of the options, Stop, Progress and Advance
@@ -43,9 +45,9 @@ func OfScenario(s *scenarios.Scenario, o scenarios.Options) (*RecordedRun, error
 	return &RecordedRun{Scenario: s, Names: m.IDs(), Notes: notes, options: o}, nil
 }
 
-// OfTrace returns the run that a trace records. open is called again whenever a trace
-// of another engine version is read again.
-func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*RecordedRun, error) {
+// OfEvents returns a run that is known only by the events of its trace, and is never repeated.
+// open is called whenever the trace is read.
+func OfEvents(open func() (io.ReadCloser, error)) (*RecordedRun, error) {
 	f, err := open()
 	if err != nil {
 		return nil, err
@@ -55,39 +57,74 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	if err != nil {
 		return nil, err
 	}
-	header := r.Header()
-	s, err := ScenarioOf(header, o)
-	if errors.As(err, new(changedNetworkError)) {
-		note := "this output is based on the trace alone, because " + err.Error()
-		return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
+	return &RecordedRun{Names: r.Header().Names, open: open, header: r.Header()}, nil
+}
+
+// OfTrace returns the run that a trace records. Unless a rerun confirms the trace, the result is
+// that of OfEvents, with the reason in Notes.
+func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*RecordedRun, error) {
+	p, err := OfEvents(open)
+	if err != nil {
+		return nil, err
 	}
-	if !engines.RunsAsCurrent(header.Engine) {
+	s, err := ScenarioOf(p.header, o)
+	if errors.As(err, new(changedNetworkError)) {
+		return p.withoutRerun("because " + err.Error()), nil
+	}
+	sameEngine := engines.RunsAsCurrent(p.header.Engine)
+	if !sameEngine {
 		repeats, err := repeatsWholeRun(open, o)
 		if err != nil {
 			return nil, err
 		}
 		if !repeats {
-			note := "this output is based on the trace alone, which " + EngineError{header.Engine}.Error()
-			return &RecordedRun{Names: header.Names, Notes: []string{note}, open: open, header: header}, nil
+			return p.withoutRerun("which " + EngineError{p.header.Engine}.Error()), nil
 		}
 	}
 	if err != nil {
 		return nil, err
 	}
-	p, err := OfScenario(s, o)
+	programs, err := s.Programs()
 	if err != nil {
 		return nil, err
 	}
-	if p.options.Answers, err = Answers(s, r); err != nil {
+	p.Scenario, p.Notes = s.WithNodes(o), changedBinaries(s, p.header.Programs)
+	responses := new(program.Recording)
+	if err := p.read(annotatedSink{responses.Emit}); err != nil {
 		return nil, err
 	}
-	p.checkpoints, p.open, p.header = r.Checkpoints(), open, header
-	p.Notes = changedBinaries(s, header.Programs)
-	p.noteDamage(r)
-	if end, whole := r.End(); whole && end.Interrupted {
-		p.Notes = append(p.Notes, "the recorded run was interrupted; this output covers the complete run")
+	p.options = o
+	if len(programs) > 0 {
+		p.options.Answers = responses.Play
+	}
+	if sameEngine {
+		err = p.confirm(p.header.Code != "" || len(programs) > 0)
+	}
+	if errors.Is(err, ErrInterrupted) {
+		return nil, err
+	}
+	if err != nil {
+		return p.withoutRerun("because " + err.Error()), nil
 	}
 	return p, nil
+}
+
+// withoutRerun makes p use the recorded events, and notes why.
+func (p *RecordedRun) withoutRerun(why string) *RecordedRun {
+	note := "this output is based on the trace alone, " + why
+	if !p.header.Complete() {
+		note += "; the trace is filtered, so counts may be too low"
+	}
+	p.Scenario, p.Notes = nil, append(p.Notes, note)
+	return p
+}
+
+// recordedVerdict returns the verdict in the trace, or "" if the trace ends before that was certain.
+func (p *RecordedRun) recordedVerdict() string {
+	if p.end.Interrupted && p.end.Verdict != scenarios.Failed {
+		return ""
+	}
+	return p.end.Verdict
 }
 
 // play runs the scenario again and passes its events to sink. If only a trace is known,
@@ -108,7 +145,7 @@ func (p *RecordedRun) playWithSent(sink trace.Sink, onSent func(*mesh.Envelope))
 	if err != nil {
 		return nil, err
 	}
-	p.checkDigests(r)
+	p.noteChanges(r)
 	return r, nil
 }
 
@@ -123,15 +160,20 @@ func (p *RecordedRun) read(sink trace.Sink) error {
 	if err != nil {
 		return err
 	}
+	p.failures = nil
 	for {
 		e, err := r.Next()
 		if errors.Is(err, io.EOF) {
 			p.end, _ = r.End()
+			p.digests = digestsOf(r)
 			p.noteDamage(r)
 			return nil
 		}
 		if err != nil {
 			return err
+		}
+		if e.Kind == trace.ExpectationFailed {
+			p.failures = append(p.failures, e.Clone())
 		}
 		if _, annotated := sink.(trace.AnnotatedSink); annotated || !e.Kind.IsAnnotation() {
 			sink.Emit(e)
@@ -150,22 +192,24 @@ func (p *RecordedRun) noteDamage(r *trace.Reader) {
 	}
 }
 
-// checkDigests compares the checkpoints of a new run with the recorded ones, and adds a
-// note if it is not the same run.
-func (p *RecordedRun) checkDigests(r *scenarios.Result) {
+// noteChanges adds a note if a rerun lacks the verdict of the trace, or the digest of the failure file.
+func (p *RecordedRun) noteChanges(r *scenarios.Result) {
 	if p.compared {
 		return
 	}
 	p.compared = true
-	if d := compareDigests(digests{checkpoints: p.checkpoints}, digests{checkpoints: r.Checkpoints}); d != nil {
-		p.Notes = append(p.Notes, fmt.Sprintf("the rerun differs from the recorded run before the checkpoint at %v; this output describes the new run", d.until))
-		return
-	}
-	switch record := p.Scenario.Record; {
-	case record == nil, record.Digest == r.Digest:
+	switch record, verdict := p.Scenario.Record, p.recordedVerdict(); {
+	case verdict != "" && verdict != r.Verdict: // digests don't cover checks
+		p.Notes = append(p.Notes, fmt.Sprintf("the recorded verdict is %q, but this binary's checks give %q for the same events", verdict, r.Verdict))
+	case p.Recorded(), record == nil:
+	case isFixed(record, r):
+		p.addNote("this output describes a new run: " + fixedNote)
+	case record.Digest == r.Digest:
 	case record.Engine != scenarios.Engine:
 		p.Notes = append(p.Notes, "this output describes a new run: the file "+EngineError{record.Engine}.Error())
 	case record.Digest != "": // a run that crashed or was interrupted has none
-		p.Notes = append(p.Notes, "the rerun differs from the recorded run: its digest is "+r.Digest)
+		p.Notes = append(p.Notes, "this output describes a new run with the current code, which differs from the recorded run: its digest is "+r.Digest)
+	case record.Code != "":
+		p.addNote("this output describes a new run with the current code; the file has no digest to compare it with")
 	}
 }

@@ -105,6 +105,9 @@ func compare(r *trace.Reader, s *scenarios.Scenario, o scenarios.Options) (*Repl
 	}
 	run := digestsOfRun(result)
 	out, err := replayResult(diff, compareDigests(digestsOf(r), run), early, live.recorded.last)
+	if r.Header().Code != "" {
+		out = out.noteVerdicts(digestsOf(r), run)
+	}
 	return out, coverageOf(live.recorded, run), err
 }
 
@@ -145,7 +148,17 @@ func Traces(a, b *trace.Reader) (*Replayed, error) {
 		first.drain()
 		second.drain()
 	}
-	return replayResult(diff, compareDigests(digestsOf(a), digestsOf(b)), early, last)
+	out, err := replayResult(diff, compareDigests(digestsOf(a), digestsOf(b)), early, last)
+	return out.noteVerdicts(digestsOf(a), digestsOf(b)), err
+}
+
+// noteVerdicts adds a note to a result, which may be nil, if two runs differ only in their verdicts.
+func (r *Replayed) noteVerdicts(a, b digests) *Replayed {
+	bothEnded := a.end != nil && b.end != nil && !a.end.Interrupted && !b.end.Interrupted
+	if !bothEnded || !a.sameEnd(b) || a.end.Verdict == b.end.Verdict {
+		return r
+	}
+	return r.withNotes(fmt.Sprintf("the events are the same, but the verdict changed from %s to %s", a.end.Verdict, b.end.Verdict))
 }
 
 // replayResult combines the comparisons of events and of digests. If both differ, the
@@ -197,6 +210,9 @@ func compareRecord(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error
 	}
 	if s.Record.Digest == "" {
 		return compareFailure(s.Record, r)
+	}
+	if isFixed(s.Record, r) {
+		return &Replayed{Same: true, Note: fixedNote}, nil
 	}
 	if r.Digest == s.Record.Digest {
 		return &Replayed{Same: true}, nil

@@ -42,3 +42,13 @@ func failsAsRecorded(r *scenarios.Result, recorded failure.Recorded) bool {
 	wanted, _ := recorded.Among(all)
 	return slices.Contains(failed, wanted)
 }
+
+const fixedNote = "the events are the same, but the recorded failure doesn't occur with the current code"
+
+// isFixed reports whether a run of custom Go code has the recorded digest, but passes the check that
+// failed. Digests omit the values that Go nodes report.
+func isFixed(record *schema.Record, r *scenarios.Result) bool {
+	kind := failure.Read(record.Failure, record.Identity).Kind
+	checkFailed := kind == failure.Invariant || kind == failure.Expectation && record.Code != ""
+	return checkFailed && record.Digest == r.Digest && r.Verdict != scenarios.Failed
+}

@@ -51,6 +51,9 @@ func compare(a, b *Run) *comparison {
 // prove.
 func alike(a, b *Run) string {
 	if a.Digest != "" && a.Digest == b.Digest {
+		if a.Verdict != b.Verdict {
+			return "The runs have the same events, but their checks or the values that nodes report differ."
+		}
 		return "The runs are identical, event for event."
 	}
 	if !slices.Equal(a.mesh.Names, b.mesh.Names) {
@@ -95,7 +98,9 @@ func outcomes(a, b *Run) []difference {
 		names = with(names, c.Name)
 	}
 	for _, name := range names {
-		if x, y := said(one, name), said(other, name); x != y {
+		fails := func(c check) bool { return c.Name == name && c.Failed }
+		known := a.hasResult() && b.hasResult() || slices.ContainsFunc(slices.Concat(one, other), fails) // a trace omits checks that passed
+		if x, y := said(one, name), said(other, name); known && x != y {
 			all = append(all, difference{Name: name, A: x, B: y})
 		}
 	}
@@ -161,6 +166,13 @@ func measures(a, b *Run) []measure {
 	for _, why := range causesOf(x, y) {
 		all = append(all, measure{"Messages lost: " + inWords(why), x.LostTo(why), y.LostTo(why), human.Count, false})
 	}
+	falseAccepted := func(r *Run) int64 {
+		if a.hasResult() && b.hasResult() {
+			return r.Metrics.Claims.FalseAccepted
+		}
+		_, lies, _ := r.claimTallies()
+		return lies.of(trace.ClaimAccepted)
+	}
 	for _, m := range []struct {
 		name string
 		of   func(*Run) int64
@@ -172,7 +184,7 @@ func measures(a, b *Run) []measure {
 		{"Packets lost on links", (*Run).gone},
 		{"Packets dropped at nodes", func(r *Run) int64 { return r.dropsAtNodes() - r.gone() }},
 		{"Segments retransmitted", func(r *Run) int64 { return r.sessions.again.sum() }},
-		{"False claims accepted", func(r *Run) int64 { return r.Metrics.Claims.FalseAccepted }},
+		{"False claims accepted", falseAccepted},
 		{"Trusted pairs at the end", func(r *Run) int64 { return r.trust.levels[trusted].sum() }},
 		{"Blocked pairs at the end", func(r *Run) int64 { return r.trust.levels[blocked].sum() }},
 	} {

@@ -37,7 +37,7 @@ func (r *Run) markedNames() []string {
 }
 
 // knowsAdversaries reports false for a trace without its scenario: events don't say who is honest.
-func (r *Run) knowsAdversaries() bool { return r.Verdict != "" || len(r.Adversaries) > 0 }
+func (r *Run) knowsAdversaries() bool { return r.hasResult() || len(r.Adversaries) > 0 }
 
 // judges is the noun for the nodes whose trust levels and decisions count.
 func (r *Run) judges() string {
@@ -143,7 +143,7 @@ func compareSuspects(a, b suspect) int {
 // running reports whether a node is up at the end. A filtered trace may lack its start.
 func (r *Run) running(n sim.NodeID) bool {
 	up, seen := r.trust.up[n]
-	return up || !seen && r.Verdict == ""
+	return up || !seen && !r.hasResult()
 }
 
 // usesTrust reports whether any trust level or claim tells something about the run.

@@ -183,7 +183,8 @@ func (s section) Two() bool { return len(s.Sides) == 2 }
 
 func (r *Run) view(id string) *view {
 	v := &view{ID: id, Run: r, Class: "yes", Lead: r.lead(), Fate: r.fate(), Checks: r.checks()}
-	if v.Failed = failures(v.Checks); len(v.Failed) > 0 {
+	v.Failed = failures(v.Checks)
+	if len(v.Failed) > 0 || r.Verdict == failed || r.Verdict == vacuous {
 		v.Class = "no"
 	}
 	if r.leadsWithTrust() {

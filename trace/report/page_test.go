@@ -214,6 +214,8 @@ func TestTwoRunsSayWhatDiffers(t *testing.T) {
 		}
 	}
 	b.Digest = a.Digest
+	assert.Contains(t, alike(a, b), "the same events, but")
+	b.Verdict = a.Verdict
 	assert.Equal(t, "The runs are identical, event for event.", compare(a, b).Said)
 }
 

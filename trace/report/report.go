@@ -60,13 +60,15 @@ type Run struct {
 	Checkpoints []trace.Checkpoint
 	Version     string // of meshsim
 	Scenario    string // resolved, as TOML
+	Program     string // the command that runs meshsim; "" means meshsim
 	Reproduce   string // command line
 	FailFile    string // what a failing run leaves; "" if it passed
 	FailFlags   string // the flags that commands need after FailFile, with a leading space
 	Explain     string // command line for a failure that leaves no file; or ""
 
 	Reached       time.Duration // how far it came; 0: to its end
-	Verdict       string        // "" if only the trace is known
+	Verdict       string        // "" if it is unknown
+	TraceOnly     bool          // there was no complete rerun, so only the verdict and the failed expectations are known
 	Stuck         string        // why the run could not go on; "" if it could
 	Expectations  []Expectation
 	Invariants    []trace.Invariant
@@ -81,6 +83,9 @@ type Run struct {
 	Arrange func([]Mark) Layout   // finds places for the nodes and for texts at links
 	Compare func(a, b string) int // orders names as people do
 }
+
+// hasResult reports whether the metrics and all checks of the run are known.
+func (r *Run) hasResult() bool { return r.Verdict != "" && !r.TraceOnly }
 
 // Expectation is one thing that was expected, and what became of it.
 type Expectation struct {

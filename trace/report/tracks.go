@@ -157,7 +157,7 @@ func (r *Run) ratePlot(shape string, top int64, label string) *plot {
 // faultTrack shows when a fault acts; of one that comes and goes, when something is down.
 func (r *Run) faultTrack(f *Fault) track {
 	t := track{Name: f.Name, Note: f.Kind, Class: "fault", Span: r.axis.stretch(f.At, f.Until), Label: scale.Moment(f.At) + " to " + scale.Moment(f.Until)}
-	if f.Effect.Vacuous() && r.Verdict != "" {
+	if f.Effect.Vacuous() && r.hasResult() {
 		t.Note += ", no effect"
 	}
 	down := r.outages.links

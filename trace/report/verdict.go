@@ -94,7 +94,9 @@ func (r *Run) lead() string {
 	text := ""
 	switch n := len(r.Expectations); {
 	case r.Verdict == "":
-		text = "The verdict is unknown, because only the trace is available."
+		text = "The verdict is unknown, because the trace ends early."
+	case r.TraceOnly:
+		text = "This is the recorded verdict. A trace lists failed expectations, but no other checks."
 	case n == 0:
 		text = "The scenario has no expectations."
 	case wrong == 0 && n == 1:

@@ -122,6 +122,7 @@ func (a *app) check(files []string, single bool, f batchFlags) error {
 	}
 	done()
 	a.warn(s)
+	a.noteCurrentCode(s)
 	one := &fileOutcome{file: files[0], took: time.Since(started)}
 	one.checked(s, out)
 	a.outcomes = []*fileOutcome{one}

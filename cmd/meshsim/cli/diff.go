@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"os"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -93,6 +94,12 @@ func (a *app) firstDifferentPacket(pathA, pathB string) (*packets.Difference, er
 // what its programs answered, which the trace at path has.
 func (a *app) stateBefore(path string, h trace.Header, event string) (*rerun.Before, error) {
 	s, err := scenarios.FromTrace(h)
+	codeMayDiffer := h.Code != "" || hasCommands(s)
+	if codeMayDiffer && event != "" {
+		if err := a.confirmTrace(path); err != nil {
+			return nil, err
+		}
+	}
 	if err != nil || path == "-" {
 		return rerun.StateBeforeWith(a.repeating(h.Code, scenarios.Options{}), h, event)
 	}
@@ -110,4 +117,16 @@ func (a *app) stateBefore(path string, h trace.Header, event string) (*rerun.Bef
 		return nil, err
 	}
 	return rerun.StateBeforeWith(o, h, event)
+}
+
+// confirmTrace returns an error unless the current code repeats the run of a trace.
+func (a *app) confirmTrace(path string) error {
+	if path == "-" {
+		return errors.New("a trace from stdin can't be read again to confirm a rerun")
+	}
+	p, err := a.recordedRun(path, scenarios.Options{Stop: a.interrupted})
+	if err == nil && p.Scenario == nil {
+		return errors.New(strings.Join(p.Notes, "; "))
+	}
+	return err
 }

@@ -88,10 +88,8 @@ func (a *app) explain(cmd *cobra.Command, name string, f explainFlags) error {
 	}
 	x, err := explanation(cmd, p, o, f)
 	done()
-	if errors.Is(err, rerun.ErrNothingFailed) {
-		a.printNotes(p.Notes)
-	}
 	if err != nil {
+		a.printNotes(p.Notes)
 		return withFile(name, err)
 	}
 	a.printNotes(x.Notes)

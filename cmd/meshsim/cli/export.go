@@ -137,7 +137,7 @@ func (a *app) export(name string, f exportFlags) error {
 		a.printNote("this export is based on the trace alone, because " + source.refusal.Error())
 	}
 	if needsRun {
-		if err := source.repeat(); err != nil {
+		if err := source.repeat(a.printNote); err != nil {
 			return withFile(source.name, err)
 		}
 	}

@@ -42,24 +42,50 @@ func (a *app) tryOtherEngine(s *exportSource) (err error) {
 	return nil
 }
 
-// noteChangedRun warns if s is a failure file of another engine, and r is not its recorded run.
+// isNewRun reports whether s is a failure file that doesn't record a run with this digest and verdict.
+// A fix can leave the digest unchanged, because it omits the values that Go nodes report.
+func isNewRun(s *scenarios.Scenario, digest, verdict string) bool {
+	return s.Record != nil && (s.Record.Digest != digest || s.Record.Code != "" && verdict != scenarios.Failed)
+}
+
+// noteChangedRun warns if s is a failure file, and r is not its recorded run.
 func (a *app) noteChangedRun(s *scenarios.Scenario, r *scenarios.Result) {
-	if record := s.Record; record != nil && record.Engine != scenarios.Engine && record.Digest != r.Digest {
-		a.printNotes([]string{"this export describes a new run: the file " + rerun.EngineError{Recorded: record.Engine}.Error()})
+	switch record := s.Record; {
+	case !isNewRun(s, r.Digest, r.Verdict):
+	case record.Engine != scenarios.Engine && record.Digest != r.Digest:
+		a.printNote("this export describes a new run: the file " + rerun.EngineError{Recorded: record.Engine}.Error())
+	default:
+		a.noteCurrentCode(s)
 	}
 }
 
-// warnOfChangedEngine warns if a change of the engine keeps r from being the run of a failure file.
-// It does so even under -q, because a pass would otherwise look like a fix.
-func (a *app) warnOfChangedEngine(s *scenarios.Scenario, r *scenarios.Result, failFast bool) {
+// runsCurrentCode reports whether s is a failure file whose runs depend on the user's code, which the file doesn't contain.
+func runsCurrentCode(s *scenarios.Scenario) bool {
+	startsPrograms := namesPrograms(s) && s.MayExec()
+	return s.Record != nil && (s.Record.Code != "" || startsPrograms)
+}
+
+func (a *app) noteCurrentCode(s *scenarios.Scenario) {
+	if runsCurrentCode(s) {
+		a.printNote("this output describes the current code, not the run recorded in " + (*schema.Scenario)(s).Origin().Name)
+	}
+}
+
+// warnOfChangedRun warns if r is not the run of a failure file. If the engine has changed,
+// it does so even under -q, because a pass would otherwise look like a fix.
+func (a *app) warnOfChangedRun(s *scenarios.Scenario, r *scenarios.Result, failFast bool) {
 	record := s.Record
-	if record == nil || record.Engine == scenarios.Engine {
+	if record == nil {
 		return
 	}
-	differs := record.Digest != "" && record.Digest != r.Digest
+	differs := record.Digest != "" && isNewRun(s, r.Digest, r.Verdict)
 	overridden := a.refuseOverrides("") != nil
 	endsElsewhere := r.Interrupted || record.FailFast != failFast && r.Verdict == scenarios.Failed
-	if differs && !overridden && !endsElsewhere {
+	switch {
+	case !differs, overridden, endsElsewhere:
+	case record.Engine == scenarios.Engine, record.Digest == r.Digest:
+		a.noteCurrentCode(s)
+	default:
 		a.stderrLine("warning: this run differs from the recorded one: %s %v",
 			(*schema.Scenario)(s).Origin().Name, rerun.EngineError{Recorded: record.Engine})
 	}

@@ -82,7 +82,7 @@ func (s *exportSource) repeatable() bool {
 
 // repeat makes a trace be exported from its run, which happens again, since the trace
 // itself has no envelopes.
-func (s *exportSource) repeat() error {
+func (s *exportSource) repeat(note func(string)) error {
 	switch {
 	case s.recorded == nil:
 		return nil
@@ -111,7 +111,11 @@ func (s *exportSource) repeat() error {
 		for err == nil {
 			_, err = s.recorded.Next()
 		}
-		if end, whole := s.recorded.End(); whole && !end.Interrupted && end.Digest != r.Digest {
+		if end, whole := s.recorded.End(); !whole || end.Interrupted {
+			if s.header.Code != "" || hasCommands(s.scenario) {
+				note("this export describes a new run with the current code; the trace ends too early to confirm it")
+			}
+		} else if end.Digest != r.Digest {
 			return withFile(s.name, fmt.Errorf("the rerun differs from the recorded run; its digest is %s", r.Digest))
 		}
 		return nil

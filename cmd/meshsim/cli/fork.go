@@ -42,6 +42,7 @@ func (a *app) fork(name string, at time.Duration) error {
 	if err != nil {
 		return err
 	}
+	a.noteCurrentCode(s)
 	o, _, done := a.watch(s.Name)
 	f, err := rerun.Fork(s, at, set, o)
 	done()

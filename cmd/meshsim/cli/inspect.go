@@ -70,10 +70,10 @@ func (a *app) inspect(name string, at time.Duration, nodes []string) error {
 	nodes = nodesOf(p.Scenario, nodes)
 	m, err := rerun.Inspect(p, at, nodes)
 	done()
+	a.printNotes(p.Notes)
 	if err != nil {
 		return withFile(name, err)
 	}
-	a.printNotes(p.Notes)
 	if a.json {
 		return a.printJSON(m)
 	}

@@ -106,11 +106,20 @@ func foundByGoTest(recorded failure.Recorded) bool {
 	return recorded.Kind == failure.Other || recorded.Kind == failure.Any
 }
 
+// warnOfGoTest warns about the failure file of a Go test's own property. It does so even
+// under -q, because the run passes while the bug exists.
+func (a *app) warnOfGoTest(s *scenarios.Scenario) {
+	if s.Record != nil && failure.Read(s.Record.Failure, s.Record.Identity).OfGoTest() {
+		a.stderrLine("warning: a Go test saved this file, and only that test can detect its failure (%s); "+
+			"a pass here doesn't mean that it is fixed", trace.Brief(s.Record.Failure))
+	}
+}
+
 // loadForRun is load, but refuses a regression test that a run would pass despite its bug.
 func (a *app) loadForRun(file string) (*scenarios.Scenario, error) {
 	if strings.HasSuffix(file, goTestSuffix) {
 		return nil, withFile(file, errors.New("only the Go test that found this failure can detect it; "+
-			"put the file in testdata/NAME OF THE TEST, and run go test"))
+			"put the file in testdata/NAME OF THE TEST, and run go test. The test must use package meshtest"))
 	}
 	return a.load(file)
 }
@@ -159,7 +168,7 @@ func (a *app) tryKept(test, original *scenarios.Scenario) (verdict, note string,
 		defer done()
 		r, err := test.Run(o)
 		if r != nil {
-			a.warnOfChangedEngine(original, r, false)
+			a.warnOfChangedRun(original, r, false)
 		}
 		switch {
 		case isCrash(err):

@@ -26,7 +26,7 @@ trace lacks what programs with the key exec printed. -q prints only the text of 
 func (a *app) logs(name, node string) error {
 	o, _, done := a.watch(name)
 	defer done()
-	run, err := a.recordedRun(name, o)
+	run, err := a.openRun(name, o, rerun.OfEvents)
 	if err != nil {
 		return err
 	}

@@ -90,7 +90,7 @@ func (a *app) repeating(code string, o scenarios.Options) scenarios.Options {
 	if code != "" {
 		return o.With(a.code.Code())
 	}
-	return o
+	return o.With(a.code.Code().ChecksOnly())
 }
 
 // Command returns the command line without running it, for programs that write its manual.

@@ -8,12 +8,24 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
-	"meshsim/trace"
 )
 
 // recordedRun returns the run that an argument stands for: of a scenario, a .fail.toml
 // or a trace.
 func (a *app) recordedRun(name string, o scenarios.Options) (*rerun.RecordedRun, error) {
+	return a.openRun(name, o, func(open opener) (*rerun.RecordedRun, error) {
+		p, err := rerun.OfEvents(open)
+		if err != nil {
+			return nil, err
+		}
+		return rerun.OfTrace(open, a.repeating(p.Trace().Code, o))
+	})
+}
+
+type opener = func() (io.ReadCloser, error)
+
+// openRun is recordedRun with a choice of how to read a trace.
+func (a *app) openRun(name string, o scenarios.Options, ofTrace func(opener) (*rerun.RecordedRun, error)) (*rerun.RecordedRun, error) {
 	f, shown, err := a.openFile(name)
 	if err != nil {
 		return a.scenarioRun(name, o) // a built-in, or a helpful error
@@ -35,27 +47,8 @@ func (a *app) recordedRun(name string, o scenarios.Options) (*rerun.RecordedRun,
 		}
 		open = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(text)), nil }
 	}
-	p, err := untilInterrupt(a.context(), func() (*rerun.RecordedRun, error) {
-		return rerun.OfTrace(open, a.repeating(recordedCode(open), o))
-	})
-	if err != nil {
-		return nil, withFile(shown, err)
-	}
-	return p, nil
-}
-
-// recordedCode returns the field code of a trace's header; "" if it can't be read.
-func recordedCode(open func() (io.ReadCloser, error)) string {
-	f, err := open()
-	if err != nil {
-		return ""
-	}
-	defer f.Close()
-	r, err := trace.NewReader(f)
-	if err != nil {
-		return ""
-	}
-	return r.Header().Code
+	p, err := untilInterrupt(a.context(), func() (*rerun.RecordedRun, error) { return ofTrace(open) })
+	return p, withFile(shown, err)
 }
 
 func (a *app) scenarioRun(name string, o scenarios.Options) (*rerun.RecordedRun, error) {

@@ -12,10 +12,12 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/internal/output/outfile"
+	"meshsim/internal/results/engines"
 	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
+	"meshsim/trace"
 	"meshsim/trace/report"
 )
 
@@ -62,7 +64,7 @@ type reported struct {
 type reportedRun struct {
 	Scenario string `json:"scenario"`
 	Seed     uint64 `json:"seed"`
-	Verdict  string `json:"verdict"` // "" if only a trace is known
+	Verdict  string `json:"verdict"` // "" if a trace ends early and can't be rerun
 	Digest   string `json:"digest"`
 }
 
@@ -108,6 +110,9 @@ func (a *app) reportRuns(args []string, out string, follow []string) error {
 		runs = append(runs, r)
 		unknown = slices.DeleteFunc(unknown, func(text string) bool { return !slices.Contains(r.Unmatched(), text) })
 		document.Runs = append(document.Runs, reportedRun{r.Name, r.Seed, r.Verdict, r.Digest})
+		if !s.past.Recorded() && isNewRun(s.scenario, r.Digest, r.Verdict) {
+			r.Name += " (new run)"
+		}
 	}
 	if done(); len(unknown) > 0 {
 		file.Abort()
@@ -160,31 +165,35 @@ func (a *app) tell(d *reported, subjects []*subject) error {
 
 // subject is a run that a page is to show.
 type subject struct {
-	name   string // the argument
-	past   *rerun.RecordedRun
-	mesh   *scenarios.Mesh // nil: only a trace is known
-	field  *draw.Field     // nil for other topologies
-	layout report.Mesh
+	name     string // the argument
+	past     *rerun.RecordedRun
+	scenario *scenarios.Scenario // nil if this engine may read the trace's scenario differently
+	mesh     *scenarios.Mesh     // likewise
+	field    *draw.Field         // nil for other topologies
+	layout   report.Mesh
 }
 
 func newSubject(name string, p *rerun.RecordedRun) (*subject, error) {
-	s := &subject{name: name, past: p}
-	if p.Scenario == nil {
+	s := &subject{name: name, past: p, scenario: p.Scenario}
+	if header := p.Trace().Header; s.scenario == nil && engines.RunsAsCurrent(header.Engine) {
+		s.scenario, _ = rerun.ScenarioOf(header, scenarios.Options{}) // p.Notes has the error
+	}
+	if s.scenario == nil {
 		outline := report.NewOutline(p.Names)
 		_, err := p.Play(outline)
 		s.layout = outline.Mesh()
 		return s, err
 	}
 	var err error
-	if s.mesh, err = p.Scenario.Mesh(); err != nil {
+	if s.mesh, err = s.scenario.Mesh(); err != nil {
 		return nil, err
 	}
-	s.field = graphview.FieldOf(p.Scenario, s.mesh)
-	s.layout = graphview.ReportMesh(p.Scenario, s.mesh, s.field)
-	if s.layout.Radio == nil || len(p.Scenario.Faults) == 0 {
+	s.field = graphview.FieldOf(s.scenario, s.mesh)
+	s.layout = graphview.ReportMesh(s.scenario, s.mesh, s.field)
+	if s.layout.Radio == nil || len(s.scenario.Faults) == 0 {
 		return s, nil
 	}
-	concrete, err := p.Scenario.SelfContained()
+	concrete, err := s.scenario.SelfContained()
 	if err != nil {
 		return nil, err
 	}
@@ -198,7 +207,7 @@ func newSubject(name string, p *rerun.RecordedRun) (*subject, error) {
 // file is the name of the page if none is given.
 func (s *subject) file(others []*subject) string {
 	name := "trace.html"
-	if x := s.past.Scenario; x != nil {
+	if x := s.scenario; x != nil {
 		name = fmt.Sprintf("%s-%d.html", scenarios.FileName(x.Name), uint64(x.Seed))
 	}
 	for _, other := range others {
@@ -211,13 +220,15 @@ func (s *subject) file(others []*subject) string {
 func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 	c := report.NewCollector(s.layout)
 	result, err := s.past.Play(c)
-	if err != nil {
+	if isCrash(err) && s.past.Recorded() {
+		s.past.Notes = append(s.past.Notes, "the run crashed: "+trace.Brief(err.Error()))
+	} else if err != nil {
 		return nil, err
 	}
-	r := &report.Run{Collector: c, Name: s.name, Notes: s.past.Notes, Compare: draw.Natural}
+	r := &report.Run{Collector: c, Program: a.program, Notes: s.past.Notes, Compare: draw.Natural}
 	r.Arrange = func(marks []report.Mark) report.Layout { return graphview.Arrange(&s.layout, s.mesh, s.field, marks) }
 	if s.mesh != nil {
-		for _, m := range s.past.Scenario.Misconducts(s.mesh) {
+		for _, m := range s.scenario.Misconducts(s.mesh) {
 			r.Adversaries = append(r.Adversaries, report.Adversary{Behaviour: m.Behaviour, Nodes: m.Nodes, From: time.Duration(m.From)})
 		}
 		for _, n := range s.mesh.Nodes {
@@ -227,8 +238,11 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 			}
 		}
 	}
-	if result == nil {
+	recorded := s.past.Trace()
+	missesFailure := result != nil && recorded.Verdict == scenarios.Failed && result.Verdict != scenarios.Failed
+	if result == nil || missesFailure {
 		r.Reproduce = a.program + " report " + shellQuote(s.name)
+		describeTrace(r, recorded)
 		return r, nil
 	}
 	if err := s.describe(r, result); err != nil {
@@ -245,9 +259,9 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 		r.Explain = a.program + " explain " + shellQuote(s.name) + s.replayFlags()
 	} else {
 		r.FailFile = fmt.Sprintf("%s-%d.fail.toml", scenarios.FileName(result.Scenario), result.Seed)
-		r.FailFlags = execFor(s.past.Scenario, r.FailFile)
+		r.FailFlags = execFor(s.scenario, r.FailFile)
 	}
-	autopsy, err := rerun.AnalyzeFailure(s.past.Scenario, result, o)
+	autopsy, err := rerun.AnalyzeFailure(s.scenario, result, o)
 	if autopsy != nil {
 		r.WithoutFaults, r.LastEvents = autopsy.WithoutFaults, dedented(autopsy.Events)
 	}
@@ -256,15 +270,26 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 
 // replayFlags returns the flags without which a recorded run can't be repeated.
 func (s *subject) replayFlags() string {
-	if hasCommands(s.past.Scenario) {
-		return execFor(s.past.Scenario, s.name)
+	if hasCommands(s.scenario) {
+		return execFor(s.scenario, "") // a trace's commands start in the working directory, wherever the trace is
 	}
 	return ""
 }
 
+// describeTrace copies the outcome that the trace records.
+func describeTrace(r *report.Run, t rerun.TraceSummary) {
+	r.Name, r.Seed, r.Version, r.Scenario = t.Scenario, uint64(t.Seed), t.Meshsim, t.ScenarioTOML
+	r.TraceOnly, r.Verdict, r.Digest, r.Checkpoints = true, t.Verdict, t.Digest, t.Checkpoints
+	for _, e := range t.Failures {
+		r.Expectations = append(r.Expectations, report.Expectation{
+			Name: e.Name, Form: e.What, Verdict: scenarios.Failed, Value: e.Detail, At: time.Duration(e.T),
+		})
+	}
+}
+
 // describe copies what the scenario and the result say.
 func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
-	header, err := s.past.Scenario.TraceHeader()
+	header, err := s.scenario.TraceHeader()
 	if err != nil {
 		return err
 	}
@@ -279,7 +304,7 @@ func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
 			Note:             e.Note,
 		})
 	}
-	concrete, err := s.past.Scenario.SelfContained() // in which chance has drawn the groups
+	concrete, err := s.scenario.SelfContained() // in which chance has drawn the groups
 	if err != nil {
 		return err
 	}

@@ -97,7 +97,7 @@ func TestReportOfAForeignTrace(t *testing.T) {
 	assert.Contains(t, got.stderr, "recorded by engine 1")
 	assert.Contains(t, got.stderr, "the end line is missing")
 	page := pageOf(t, "trace.html")
-	assert.Contains(t, page, "The verdict is unknown, because only the trace is available. 8 nodes")
+	assert.Contains(t, page, "The verdict is unknown, because the trace ends early. 8 nodes")
 	assert.Contains(t, page, "the end line is missing")
 }
 

@@ -143,7 +143,7 @@ func (a *app) runScenario(name string, f runFlags) error {
 		return err
 	}
 	a.line.clear()
-	a.warnOfChangedEngine(s, r, f.failFast)
+	a.warnOfChangedRun(s, r, f.failFast)
 	one := &fileOutcome{file: name}
 	one.judge(s, r, f.strict)
 	a.outcomes = []*fileOutcome{one}

@@ -58,7 +58,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 		}
 		o.note += "; wrote " + left + renamedNote(usualName(s, ".fail.toml"), left)
 	}
-	a.warnOfChangedEngine(s, r, f.failFast)
+	a.warnOfChangedRun(s, r, f.failFast)
 	if f.reportsCause(r) {
 		o.findCause(s, r, options)
 	}

@@ -44,6 +44,7 @@ func (a *app) runSeeds(files []string, f runFlags) error {
 		return err
 	}
 	a.warn(s)
+	a.noteCurrentCode(s)
 	o, ctx, done := a.watch(s.Name)
 	defer done()
 	o.Advance, o.FailFast = nil, f.failFast

@@ -118,7 +118,11 @@ func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 		p.Lines("", string(restrictedTOML(got.Scenario)))
 	}
 	note := p.Wording("", renamedNote(usualName(got.Scenario, ".min.fail.toml"), file))
-	p.Line(p.Wording("left %s; to see why: %s explain %s", "wrote %s; to see why it fails: %s explain %s"), file+note, a.program, shellQuote(file))
+	args := shellQuote(file)
+	if hasCommands(got.Scenario) { // other programs have recorded responses
+		args += execFor(got.Scenario, file)
+	}
+	p.Line(p.Wording("left %s; to see why: %s explain %s", "wrote %s; to see why it fails: %s explain %s"), file+note, a.program, args)
 	return p.Err
 }
 
@@ -143,6 +147,9 @@ func withAdvice(err error, s *scenarios.Scenario) error {
 	}
 	if s.Record != nil && engines.Commits[s.Record.Engine] != "" {
 		err = fmt.Errorf("%w. The file %v", err, rerun.EngineError{Recorded: s.Record.Engine})
+	}
+	if runsCurrentCode(s) {
+		err = fmt.Errorf("%w. This run used the current code, which may have changed", err)
 	}
 	if programs, _ := s.Programs(); len(programs) > 0 {
 		err = fmt.Errorf("%w. The scenario's programs were started in %q; if they are elsewhere, try --exec-dir DIR", err, s.ExecDir())
