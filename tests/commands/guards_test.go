@@ -51,7 +51,12 @@ func TestGuardOfReceivedFiles(t *testing.T) {
 	}
 	for _, verb := range []string{"replay", "explain", "inspect --at 1s", "export -o s.pcapng"} {
 		p.meshsim(refused, verb+" s-1.fail.toml", "--allow-exec.*bin/probe")
+	}
+	for _, verb := range []string{"replay", "export -o s.pcapng"} {
 		p.meshsim(refused, verb+" s.jsonl", "--allow-exec.*bin/probe")
+	}
+	for _, verb := range []string{"report", "explain", "inspect --at 0s"} {
+		p.meshsim(passed, verb+" s.jsonl", "trace alone.*--allow-exec.*bin/probe")
 	}
 	p.meshsim(passed, "logs s.jsonl", "broken")
 }

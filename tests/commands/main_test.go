@@ -17,7 +17,7 @@ import (
 var bin = os.Getenv("COMMAND_TEST_BIN")
 
 // The exit statuses of meshsim.
-const passed, failed, refused, different, vacuous = 0, 1, 2, 3, 4
+const passed, failed, refused, different, vacuous, crashed = 0, 1, 2, 3, 4, 5
 
 // project is a user's folder, with the binaries in bin.
 type project struct {

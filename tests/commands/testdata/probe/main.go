@@ -74,6 +74,7 @@ var probes = map[string]func(arg string){
 		fmt.Printf("%s memory=%d disk=%d\n", label, starts, must(f.Stat()).Size())
 		time.Sleep(time.Hour)
 	},
+	"version":  func(string) { fmt.Println("probe is buggy") },
 	"deadlock": deadlock,
 }
 
