@@ -1,31 +1,15 @@
 package meshtest
 
 import (
-	"errors"
-	"fmt"
-	"os"
-	"path/filepath"
-	"slices"
-	"strings"
+	"bytes"
 
 	"pgregory.net/rapid"
 
-	"meshsim/internal/output/outfile"
 	"meshsim/internal/output/termtext"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign"
-	"meshsim/scenarios/rerun"
-	"meshsim/scenarios/run"
-	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
-
-// attempts bounds the runs that are spent on making a failed scenario small.
-const attempts = 300
-
-// unmet is the signature of a result that a property refuses.
-const unmet campaign.Signature = "property"
 
 // Check draws scenarios with rapid and runs each with the options. A run must keep all
 // invariants and meet the scenario's expectations; holds, unless it is nil, says what else
@@ -34,41 +18,77 @@ const unmet campaign.Signature = "property"
 //
 // The smallest failing scenario is written to testdata/NAME OF THE TEST, and the log says
 // why it fails. With the flag -rapid.checks=N, N scenarios are drawn instead of 100.
+// The first failure is saved at once. Shrinking keeps to that failure, and ends before the test's -timeout.
+// Errors of holds count as the same failure if they differ only in words that contain a digit.
 //
 // "meshsim keep" turns that file into a regression test, NAME.kept.toml. Check runs those in the folder
 // first, with the options and holds but without draw. Calls that differ in these need separate subtests.
 func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scenario, holds func(*scenarios.Result) error) {
+	t.Helper()
+	c := &check{editsScenario: true}
+	c.property = func(*scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) { return nil, holds }
+	c.search(t, o, draw)
+}
+
+// Property prepares the check of one run. It returns new sinks for the run's events, and a function
+// that says afterwards what is wrong. Either may be nil. A property must not change the scenario.
+// It must take everything from that scenario, because a kept test has nothing else.
+type Property func(s *scenarios.Scenario) (sinks []trace.Sink, holds func(*scenarios.Result) error)
+
+// CheckProperty is Check for a property that needs the scenario or the events, for example to compare
+// them with a reference model. It shrinks only the draws, and never edits the scenario. The property
+// can therefore rely on whatever draw guarantees, such as a connected mesh or the time to converge.
+func CheckProperty(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scenario, property Property) {
+	t.Helper()
+	c := &check{property: property}
+	c.search(t, o, draw)
+}
+
+// check is the state of one search.
+type check struct {
+	options       scenarios.Options // without code, which goes with each scenario
+	property      Property          // may be nil
+	editsScenario bool              // shrinking goes on after rapid's
+
+	folder    string
+	smallest  *trial      // nil until a scenario fails
+	saved     string      // the path of the latest file
+	outOfTime func() bool // ends rapid's shrinking
+}
+
+func (c *check) search(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scenario) {
 	t.Helper()
 	isolated, skip := isolateHosts(t, o)
 	if skip {
 		return
 	}
 	defer fixMapOrder(fixMapOrder(false))
-	c := check{options: o.With(scenarios.Code{}), holds: holds} // the code goes with the scenario
+	c.options = o.With(scenarios.Code{})
+	c.folder = folderOf(t)
 	c.runKept(t, isolated)
-	folder := folderOf(t)
-	var smallest *scenarios.Scenario // the last that failed, since rapid tries only smaller draws
 	defer func() {
-		if smallest != nil {
-			t.Log(termtext.Escape(c.report(smallest, folder)))
+		if c.smallest != nil {
+			t.Log(termtext.Escape(c.report(t)))
 		}
 	}()
 	var verdicts tally.Tally
-	var unknown *scenarios.Scenario // of verdicts.Example
+	var unknown *trial // of verdicts.Example
 	failedBefore := t.Failed()
 	rapid.Check(t, func(attempt *rapid.T) {
-		if smallest != nil && t.Failed() && !failedBefore {
+		if c.smallest != nil && t.Failed() && !failedBefore {
 			return // rapid repeats the failure only to log its draws, which would bury the report
 		}
-		s := withIsolatedCode(draw(attempt), o, isolated)
-		r, signature, why := c.run(s, false)
-		if signature != "" {
-			smallest = s
-			attempt.Fatal(termtext.Escape(trace.Brief(why)))
+		tried := c.try(t, withIsolatedCode(draw(attempt), o, isolated))
+		if tried == c.smallest {
+			attempt.Fatal(termtext.Escape(trace.Brief(tried.why)))
+		}
+		if c.smallest != nil {
+			return
 		}
 		before := verdicts.Example
-		if verdicts.Add(r.Seed, r.Verdict, tally.GapOf(r)); verdicts.Unknown > 0 && verdicts.Example != before {
-			unknown = s
+		verdicts.Add(tried.result.Seed, tried.result.Verdict, tally.GapOf(tried.result))
+		if verdicts.Unknown > 0 && verdicts.Example != before {
+			unknown = tried
 		}
 	})
 	if t.Failed() {
@@ -80,17 +100,31 @@ func Check(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scena
 		t.Log(text)
 	}
 	if unknown != nil {
-		t.Log(termtext.Escape(c.saveUnknown(unknown, folder, verdicts.Example.Gap)))
+		unknown.why = verdicts.Example.Gap.String()
+		t.Log(termtext.Escape(c.save(unknown, "A scenario that leaves a check unknown: ")))
 	}
 }
 
-// saveUnknown writes a scenario that leaves a check unknown, and returns a line for the log.
-func (c *check) saveUnknown(s *scenarios.Scenario, folder string, gap tally.Gap) string {
-	path, err := c.save(s, folder, "A scenario that leaves a check unknown: ", gap.String())
-	if err != nil {
-		return "can't write the scenario: " + err.Error()
+// try runs a scenario of rapid's. If it is the first to fail, or fails like the first, it becomes the smallest.
+// rapid can't make that comparison, because it tells failures apart by their stack traces.
+func (c *check) try(t rapid.TB, s *scenarios.Scenario) *trial {
+	if c.smallest == nil {
+		tried := c.run(s, c.options)
+		if tried.signature != "" {
+			c.smallest = tried
+			c.outOfTime = stopBeforeTimeout(t)
+			c.save(tried, "A failing scenario, not yet shrunk: ") // the final save reports any error
+		}
+		return tried
 	}
-	return "wrote " + path
+	if tried := c.runUntil(c.outOfTime, s, c.options); tried.signature == c.smallest.signature {
+		c.smallest = tried
+		return tried
+	}
+	if c.outOfTime() && bytes.Equal(s.TOML(), c.smallest.scenario.TOML()) {
+		return c.smallest // rapid repeats each failure, and would call the test flaky
+	}
+	return nil
 }
 
 // withCode returns the scenario with the code among the options added to its own.
@@ -105,128 +139,4 @@ func withIsolatedCode(s *scenarios.Scenario, o, isolated scenarios.Options) *sce
 		return withCode(s, isolated)
 	}
 	return withCode(s, o)
-}
-
-type check struct {
-	options scenarios.Options
-	holds   func(*scenarios.Result) error
-}
-
-// run runs a scenario, and returns how it failed, if it did, and why.
-func (c *check) run(s *scenarios.Scenario, faultless bool) (r *scenarios.Result, how campaign.Signature, why string) {
-	o := c.options
-	o.WithoutFaults = o.WithoutFaults || faultless
-	r, err := s.Run(o)
-	switch how = campaign.SignatureOf(r, err); {
-	case err != nil && how == "":
-		return r, "does not run", "does not run: " + err.Error()
-	case err != nil:
-		return r, how, err.Error()
-	case how != "":
-		return r, how, r.Failure()
-	case c.holds != nil:
-		if err := c.holds(r); err != nil {
-			return r, unmet, string(unmet) + ": " + err.Error()
-		}
-	}
-	return r, "", ""
-}
-
-// report makes a failed scenario small, writes it to a folder, and says why it fails.
-func (c *check) report(s *scenarios.Scenario, folder string) string {
-	var text strings.Builder
-	if again, err := twice(s, c.options); err == nil && !again.Same {
-		return "the nodes are not deterministic, so the failure can't be shrunk or explained: " + difference(s, again)
-	}
-	shrunk, err := campaign.Shrinker{Attempts: attempts, Options: c.options, Failing: func(s *scenarios.Scenario, faultless bool) campaign.Signature {
-		_, how, _ := c.run(s, faultless)
-		return how
-	}}.Shrink(s)
-	var repair *campaign.Repair
-	if err == nil {
-		s, repair = shrunk.Scenario, shrunk.Repair
-	}
-	r, _, why := c.run(s, false)
-	fmt.Fprint(&text, termtext.Sprintf("the shrunk scenario fails: %s\n", why))
-	writeCause(&text, repair)
-	hint := ""
-	if path, err := c.save(s, folder, "The smallest failing scenario found: ", why); err != nil {
-		fmt.Fprintf(&text, "can't write the failure file: %v\n", err)
-	} else {
-		fmt.Fprintf(&text, "wrote %s\n", path)
-		hint = keepHint
-	}
-	c.explain(&text, s, r)
-	return text.String() + hint
-}
-
-// writeCause writes the result of the search for a repair, if there was a search.
-func writeCause(text *strings.Builder, repair *campaign.Repair) {
-	if repair != nil {
-		fmt.Fprint(text, termtext.Sprintf("cause: %s\n", repair.String()))
-	}
-}
-
-// explain writes why a scenario failed. r is nil if its run gave no result, as after a panic.
-func (c *check) explain(text *strings.Builder, s *scenarios.Scenario, r *scenarios.Result) {
-	if r != nil {
-		explainFailure(text, s, c.options)
-		return
-	}
-	var crash *scenarios.Crash
-	if _, err := s.Run(c.options); errors.As(err, &crash) {
-		fmt.Fprintf(text, "stack trace:\n%s\n", callsInTheNode(crash))
-	}
-}
-
-// explainFailure writes why a scenario fails, unless its run passes.
-func explainFailure(text *strings.Builder, s *scenarios.Scenario, o scenarios.Options) {
-	p, err := rerun.OfScenario(s, o)
-	if err == nil {
-		var x *rerun.Explanation
-		if x, err = rerun.ExplainFailure(p); err == nil {
-			explain(text, x)
-		}
-	}
-	if err != nil && !errors.Is(err, rerun.ErrNothingFailed) {
-		fmt.Fprintf(text, "can't explain the failure: %v\n", err)
-	}
-}
-
-// callsInTheNode returns the stack of a crash from the panic outwards, up to the world that
-// called the node.
-func callsInTheNode(crash *scenarios.Crash) string {
-	stack := string(crash.Stack)
-	stack = stack[strings.Index(stack, "\npanic(")+1:]
-	calls, _, _ := strings.Cut(stack, "\nmeshsim/scenarios/world.")
-	return calls
-}
-
-// save writes a scenario that does not pass into a folder.
-func (c *check) save(s *scenarios.Scenario, folder, title, why string) (path string, err error) {
-	whole, err := s.SelfContained()
-	if err != nil {
-		return "", err
-	}
-	whole.Comment = []string{title + trace.Brief(why)}
-	whole.Record = run.RunForRecord((*schema.Scenario)(s), why, c.options)
-	if err := os.MkdirAll(folder, 0o777); err != nil {
-		return "", err
-	}
-	path = filepath.Join(folder, scenarios.FileName(s.Name)+".fail.toml")
-	return path, outfile.WriteRegular(path, whole.TOML())
-}
-
-// explain writes an explanation as `explain` does.
-func explain(text *strings.Builder, x *rerun.Explanation) {
-	fmt.Fprint(text, termtext.Sprintf("%s\n", x.Question))
-	for _, line := range slices.Concat(x.Answer, x.Related) {
-		fmt.Fprint(text, termtext.Sprintf("  %s\n", line))
-	}
-	for _, chain := range x.Accounts {
-		fmt.Fprint(text, termtext.Sprintf("%s:\n", chain.Title))
-		for _, step := range chain.Steps {
-			fmt.Fprint(text, termtext.Sprintf("  %14v  %s\n", step.T, step.Text))
-		}
-	}
 }

@@ -2,11 +2,9 @@ package meshtest
 
 import (
 	"fmt"
-	"os"
 	"reflect"
 	"strings"
 	"testing"
-	"time"
 
 	"meshsim/internal/cmdspec"
 	"meshsim/internal/output/termtext"
@@ -50,7 +48,7 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 	case err != nil:
 		t.Fatal(termtext.Escape("meshtest.Fuzz: " + err.Error()))
 	case r.Failed > 0:
-		t.Error(termtext.Escape(reportFailures(c, r, o, folderOf(t))))
+		t.Error(termtext.Escape(reportFailures(t, c, r, o)))
 	case r.Undecided():
 		t.Error(termtext.Sprintf("%s: %s", file, r.Verdicts.Describe()))
 	case r.Faults == nil:
@@ -64,17 +62,6 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 	for _, omitted := range r.Omissions {
 		t.Log(termtext.Escape(omitted.String()))
 	}
-}
-
-// deadlineOf returns when a campaign should end, or zero if the test has no deadline. It leaves a third of
-// the time for shrinking and for later tests.
-func deadlineOf(t testing.TB) time.Time {
-	if timed, ok := t.(interface{ Deadline() (time.Time, bool) }); ok {
-		if end, ok := timed.Deadline(); ok {
-			return end.Add(-time.Until(end) / 3)
-		}
-	}
-	return time.Time{}
 }
 
 func newCampaign(file string, runs int, o scenarios.Options) (*campaign.Campaign, error) {
@@ -98,7 +85,7 @@ func newCampaign(file string, runs int, o scenarios.Options) (*campaign.Campaign
 
 // reportFailures shrinks, saves and explains the failure with the lowest seed. Other workers
 // may have found more, but those depend on timing.
-func reportFailures(c *campaign.Campaign, r *campaign.Report, o scenarios.Options, folder string) string {
+func reportFailures(t testing.TB, c *campaign.Campaign, r *campaign.Report, o scenarios.Options) string {
 	r.Signatures = r.Signatures[:1]
 	f := &r.Signatures[0]
 	var text strings.Builder
@@ -107,21 +94,35 @@ func reportFailures(c *campaign.Campaign, r *campaign.Report, o scenarios.Option
 	for line := range strings.Lines(f.Detail) {
 		detail += string(termtext.Sprintf("  %s\n", strings.TrimSuffix(line, "\n")))
 	}
-	err := os.MkdirAll(folder, 0o777)
-	if err == nil {
-		err = c.Save(r, folder)
-	}
-	if err != nil {
+	if err := saveAndShrink(t, c, r); err != nil {
 		return text.String() + detail + "can't write the failure file: " + err.Error()
 	}
 	writeCause(&text, f.Repair)
 	fmt.Fprint(&text, termtext.Sprintf("%s\n", strings.TrimSuffix("wrote "+f.File+". "+f.Recovery, ". ")))
+	if c.Stop() {
+		text.WriteString(shrinkingStopped)
+	}
 	text.WriteString(detail)
 	startsCommands := cmdspec.Any((*schema.Scenario)(c.Scenario)) // they have no recorded responses
 	shrunk, err := scenarios.Load(nil, f.File, scenarios.WithNodes(o), scenarios.WithExec(startsCommands, c.Scenario.ExecDir()))
 	if err != nil {
 		return text.String() + "can't explain the failure: " + err.Error()
 	}
-	explainFailure(&text, shrunk, scenarios.Options{})
-	return text.String() + keepHint
+	explainFailure(&text, shrunk, scenarios.Options{Stop: stopBeforeTimeout(t)})
+	return text.String() + keepHint(shrunk, f.File)
+}
+
+// saveAndShrink saves the report's one failure as it is, so that it survives a timeout, and then shrunk.
+func saveAndShrink(t testing.TB, c *campaign.Campaign, r *campaign.Report) error {
+	c.Stop = func() bool { return true }
+	if err := c.Save(r, folderOf(t)); err != nil {
+		return err
+	}
+	unshrunk := r.Signatures[0].File
+	c.Stop = stopBeforeTimeout(t)
+	if err := c.Save(r, folderOf(t)); err != nil {
+		return err
+	}
+	removeSuperseded(unshrunk, r.Signatures[0].File)
+	return nil
 }

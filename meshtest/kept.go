@@ -9,28 +9,45 @@ import (
 
 	"pgregory.net/rapid"
 
+	"meshsim/internal/output/shell"
 	"meshsim/internal/output/termtext"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 )
 
 // keepHint ends the report of a new failure.
-const keepHint = "to make the failure file a regression test, pass it to meshsim keep\n"
+func keepHint(s *scenarios.Scenario, path string) string {
+	if programs, _ := s.Programs(); len(programs) > 0 {
+		return "to make it a regression test, copy its programs beside it, and run: meshsim keep --allow-exec " + shell.Quote(path) + "\n"
+	}
+	return "to make it a regression test: meshsim keep " + shell.Quote(path) + "\n"
+}
+
+// portable escapes the characters that Windows and artifact uploads refuse in a path.
+var portable = strings.NewReplacer(`"`, "%22", "*", "%2A", ":", "%3A", "<", "%3C", ">", "%3E", "?", "%3F", "|", "%7C")
 
 // folderOf returns the folder of a test's failure files and regression tests.
-func folderOf(t rapid.TB) string { return filepath.Join("testdata", filepath.FromSlash(t.Name())) }
+func folderOf(t rapid.TB) string { return filepath.Join("testdata", portable.Replace(t.Name())) }
 
 // runKept runs the test's kept failures with the code among the options, and ends the test unless all pass.
 // It only mentions other failure files, because those may fail with correct code.
 func (c *check) runKept(t rapid.TB, code scenarios.Options) {
 	t.Helper()
-	entries, err := os.ReadDir(folderOf(t))
+	c.runKeptIn(t, folderOf(t), code)
+	if unescaped := filepath.Join("testdata", t.Name()); unescaped != folderOf(t) { // where older versions wrote
+		c.runKeptIn(t, unescaped, code)
+	}
+}
+
+func (c *check) runKeptIn(t rapid.TB, folder string, code scenarios.Options) {
+	t.Helper()
+	entries, err := os.ReadDir(folder)
 	if errors.Is(err, fs.ErrPermission) { // otherwise there is no such folder, or the test's name is not a valid path
 		t.Fatal(termtext.Escape("can't look for kept failures: " + err.Error()))
 	}
 	var skipped []string
 	for _, e := range entries {
-		switch path := filepath.Join(folderOf(t), e.Name()); {
+		switch path := filepath.Join(folder, e.Name()); {
 		case strings.HasSuffix(path, ".fail.toml"):
 			skipped = append(skipped, path)
 		case strings.HasSuffix(path, ".kept.toml"):
@@ -50,15 +67,15 @@ func (c *check) keptProblem(path string, code scenarios.Options) string {
 	if err != nil {
 		return "can't be read: " + err.Error()
 	}
-	r, how, why := c.run(s, false)
+	tried := c.run(s, c.options)
 	switch {
-	case how != "":
+	case tried.signature != "":
 		var text strings.Builder
 		s.Record = nil // it describes the run before the code changed
-		c.explain(&text, s, r)
-		return "fails: " + why + "\n" + text.String()
-	case r.Verdict == scenarios.Vacuous:
-		return "is vacuous: " + tally.GapOf(r).String()
+		tried.explain(&text, c.options)
+		return "fails: " + tried.why + "\n" + text.String()
+	case tried.result.Verdict == scenarios.Vacuous:
+		return "is vacuous: " + tally.GapOf(tried.result).String()
 	}
 	return ""
 }

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"path/filepath"
+	"sync"
 
 	"pgregory.net/rapid"
 
@@ -15,14 +16,17 @@ import (
 )
 
 // Check checks a property of drawn scenarios like rapid.Check. On failure it also
-// writes the minimised scenario to a file, which `meshsim run` runs and `meshsim
-// replay` compares without the generator. holds may add expectations to the scenario
+// writes the minimised scenario to a file. holds may add expectations to the scenario
 // before it runs it, such as numbers that must come out.
+//
+// Check can't see the options that holds runs the scenario with, so the file doesn't record
+// them, and Check runs no kept tests. To test your own code, use meshtest.CheckProperty.
 //
 // Draws start from a fixed seed unless -rapid.seed gives another.
 func Check(t rapid.TB, draw func(*rapid.T) *scenarios.Scenario, holds func(*rapid.T, *scenarios.Scenario)) {
 	t.Helper()
-	fixSeed()
+	restoreSeed := fixSeed()
+	defer restoreSeed()
 	var last *scenarios.Scenario
 	defer func() {
 		if t.Failed() && last != nil { // rapid runs the minimised one last
@@ -30,6 +34,7 @@ func Check(t rapid.TB, draw func(*rapid.T) *scenarios.Scenario, holds func(*rapi
 		}
 	}()
 	rapid.Check(t, func(rt *rapid.T) {
+		restoreSeed() // rapid has read it by now
 		last = nil
 		s := draw(rt)
 		last = s
@@ -37,12 +42,22 @@ func Check(t rapid.TB, draw func(*rapid.T) *scenarios.Scenario, holds func(*rapi
 	})
 }
 
-func fixSeed() {
-	if f := flag.Lookup("rapid.seed"); f.Value.String() == "0" {
-		if err := f.Value.Set("1"); err != nil {
-			panic(err)
-		}
+var seedLock sync.Mutex
+
+// fixSeed sets rapid's seed, unless the user has. rapid takes it only from a global flag, so
+// the caller must restore that before other tests read it.
+func fixSeed() (restore func()) {
+	seedLock.Lock()
+	seed := flag.Lookup("rapid.seed").Value
+	if seed.String() != "0" {
+		seedLock.Unlock()
+		return func() {}
 	}
+	_ = seed.Set("1") // any number is valid
+	return sync.OnceFunc(func() {
+		_ = seed.Set("0")
+		seedLock.Unlock()
+	})
 }
 
 // saveFailing writes the scenario to a file, with the digest of its run if it runs at
@@ -58,6 +73,7 @@ func saveFailing(t rapid.TB, s *scenarios.Scenario) {
 	if err := outfile.WriteRegular(file, failed.TOML()); err != nil {
 		t.Logf("can't write the scenario: %v", err)
 	} else {
-		t.Logf("to run the failing scenario: meshsim run %s", file)
+		t.Logf("wrote %s. It lacks the property and the options of its runs, so only this test is sure to repeat the failure. "+
+			"For files that record your code and can be kept as tests, use meshtest.CheckProperty.", file)
 	}
 }

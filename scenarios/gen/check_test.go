@@ -1,12 +1,14 @@
 package gen
 
 import (
+	"flag"
 	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
 )
@@ -24,4 +26,19 @@ func TestSavedScenarioReplacesALink(t *testing.T) {
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)
 	assert.Contains(t, string(text), "[record]")
+}
+
+func TestSeedIsFixedButDoesNotLeak(t *testing.T) {
+	seed := flag.Lookup("rapid.seed").Value
+	defer seed.Set(seed.String())
+	require.NoError(t, seed.Set("0"))
+	draws := func() (all []int) {
+		Check(t, func(t *rapid.T) *scenarios.Scenario {
+			all = append(all, rapid.Int().Draw(t, "n"))
+			return nil
+		}, func(t *rapid.T, _ *scenarios.Scenario) { assert.Equal(t, "0", seed.String(), "for parallel tests") })
+		return all
+	}
+	assert.Equal(t, draws(), draws())
+	assert.Equal(t, "0", seed.String())
 }

@@ -1,5 +1,5 @@
 // Package gen draws scenarios for property tests with rapid, and saves those that a
-// property fails on as files that `meshsim run` reproduces.
+// property fails on.
 // Most users don't need this package; docs/go.md lists the ones that they need.
 //
 // Check runs a property. Troubled (troubled.go), Learning and Healing (learning.go) draw

@@ -49,7 +49,8 @@ func failure(t *testing.T, holds func(*rapid.T, *scenarios.Scenario)) *scenarios
 	<-done
 	require.True(t, f.failed)
 	file := filepath.Join("testdata", "rapid", "TestFailing", "one", "drawn.fail.toml")
-	assert.Contains(t, strings.Join(f.logged, "\n"), "meshsim run "+file)
+	assert.Contains(t, strings.Join(f.logged, "\n"), "wrote "+file)
+	assert.NotContains(t, strings.Join(f.logged, "\n"), "meshsim run", "that would pass")
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)
 	s, err := scenarios.LoadBytes(text, "drawn.fail.toml")

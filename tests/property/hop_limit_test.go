@@ -1,14 +1,15 @@
 package property_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/require"
 	"gonum.org/v1/gonum/graph/path"
 	"gonum.org/v1/gonum/graph/simple"
 	"pgregory.net/rapid"
 
+	"meshsim/meshtest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
@@ -22,28 +23,38 @@ import (
 // To test your own policy, copy this file and set NewPolicy in the options.
 func TestHopLimits(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, hopLimitScenario, func(t *rapid.T, s *scenarios.Scenario) {
+	options := scenarios.Options{}
+	meshtest.CheckProperty(t, options, hopLimitScenario, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
 		seen := &hopCounter{probed: map[[2]int]bool{}}
-		result, err := s.Run(scenarios.Options{Sinks: []trace.Sink{seen}})
-		require.NoError(t, err)
-		require.LessOrEqual(t, seen.longest, int(s.Routing.MaxHops), "hops of the longest path")
-		require.Equal(t, scenarios.Passed, result.Verdict)
+		return []trace.Sink{seen}, func(*scenarios.Result) error { return checkHopLimits(s, seen) }
+	})
+}
 
-		m, err := s.Mesh()
-		require.NoError(t, err)
-		g := simple.NewDirectedGraph()
-		for _, l := range m.Links {
-			g.SetEdge(g.NewEdge(simple.Node(l.From), simple.Node(l.To)))
-		}
-		shortest := path.DijkstraAllPaths(g)
-		for from := range m.Nodes {
-			for to := range m.Nodes {
-				hops := int64(shortest.Weight(int64(from), int64(to)))
-				require.Equal(t, from != to && hops <= s.Routing.MaxHops, seen.probed[[2]int{from, to}],
-					"delivery from %s to %s, %d hops away", m.Nodes[from].ID, m.Nodes[to].ID, hops)
+func checkHopLimits(s *scenarios.Scenario, seen *hopCounter) error {
+	limit := int(s.Routing.MaxHops)
+	if seen.longest > limit {
+		return fmt.Errorf("a message took %d hops, but the limit is %d", seen.longest, limit)
+	}
+	m, err := s.Mesh()
+	if err != nil {
+		return err
+	}
+	g := simple.NewDirectedGraph()
+	for _, l := range m.Links {
+		g.SetEdge(g.NewEdge(simple.Node(l.From), simple.Node(l.To)))
+	}
+	shortest := path.DijkstraAllPaths(g)
+	for from := range m.Nodes {
+		for to := range m.Nodes {
+			hops := int(shortest.Weight(int64(from), int64(to)))
+			inReach := from != to && hops <= limit
+			if arrived := seen.probed[[2]int{from, to}]; arrived != inReach {
+				return fmt.Errorf("probe from %s to %s, %d hops away with a limit of %d: arrived is %t, want %t",
+					m.Nodes[from].ID, m.Nodes[to].ID, hops, limit, arrived, inReach)
 			}
 		}
-	})
+	}
+	return nil
 }
 
 // hopLimitScenario generates up to 50 nodes that send messages during loss and a partition.

@@ -1,16 +1,17 @@
 package property_test
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/require"
 	"gonum.org/v1/gonum/graph/path"
 	"gonum.org/v1/gonum/graph/simple"
 	"pgregory.net/rapid"
 
+	"meshsim/meshtest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
@@ -24,27 +25,34 @@ import (
 // To test your own policy, copy this file and set NewPolicy in the options.
 func TestRoutingCorrectness(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, routingScenario, func(t *rapid.T, s *scenarios.Scenario) {
+	options := scenarios.Options{}
+	meshtest.CheckProperty(t, options, routingScenario, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
 		delivered := latencyByPair{}
-		result, err := s.Run(scenarios.Options{Sinks: []trace.Sink{delivered}})
-		require.NoError(t, err)
-		require.Equal(t, scenarios.Passed, result.Verdict)
+		return []trace.Sink{delivered}, func(*scenarios.Result) error { return checkFastestPaths(s, delivered) }
+	})
+}
 
-		m, err := s.Mesh()
-		require.NoError(t, err)
-		fastest := path.DijkstraAllPaths(finalGraph(m, s.Faults[0]))
-		for from := range m.Nodes {
-			for to := range m.Nodes {
-				want := fastest.Weight(int64(from), int64(to))
-				got, arrived := delivered[[2]int{from, to}]
-				pair := m.Nodes[from].ID + " to " + m.Nodes[to].ID
-				require.Equal(t, from != to && !math.IsInf(want, 1), arrived, "delivery from %s", pair)
-				if arrived {
-					require.Equal(t, time.Duration(want), got, "latency from %s", pair)
-				}
+func checkFastestPaths(s *scenarios.Scenario, delivered latencyByPair) error {
+	m, err := s.Mesh()
+	if err != nil {
+		return err
+	}
+	fastest := path.DijkstraAllPaths(finalGraph(m, s.Faults[0]))
+	for from := range m.Nodes {
+		for to := range m.Nodes {
+			want := fastest.Weight(int64(from), int64(to))
+			connected := from != to && !math.IsInf(want, 1)
+			got, arrived := delivered[[2]int{from, to}]
+			pair := m.Nodes[from].ID + " to " + m.Nodes[to].ID
+			if arrived != connected {
+				return fmt.Errorf("message from %s: arrived is %t, want %t", pair, arrived, connected)
+			}
+			if arrived && got != time.Duration(want) {
+				return fmt.Errorf("message from %s: latency is %v, want %v", pair, got, time.Duration(want))
 			}
 		}
-	})
+	}
+	return nil
 }
 
 // routingScenario generates up to 50 nodes, a period of loss, and a partition that may never heal.

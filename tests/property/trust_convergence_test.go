@@ -1,13 +1,14 @@
 package property_test
 
 import (
+	"errors"
 	"fmt"
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/meshtest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
@@ -22,26 +23,37 @@ import (
 // To test your own policy, copy this file and set NewPolicy in the options.
 func TestTrustConvergence(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, trustScenario, func(t *rapid.T, s *scenarios.Scenario) {
+	options := scenarios.Options{}
+	meshtest.CheckProperty(t, options, trustScenario, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
 		final := levelByPair{}
-		result, err := s.Run(scenarios.Options{Sinks: []trace.Sink{final}})
-		require.NoError(t, err)
-		require.Equal(t, scenarios.Passed, result.Verdict)
-		require.True(t, result.Metrics.Trust.Converged)
+		return []trace.Sink{final}, func(r *scenarios.Result) error { return checkFinalTrust(s, r, final) }
+	})
+}
 
-		m, err := s.Mesh()
-		require.NoError(t, err)
-		closure, err := s.Closure()
-		require.NoError(t, err)
-		for node := range sim.NodeID(len(m.Nodes)) {
-			for peer := range sim.NodeID(len(m.Nodes)) {
-				if node != peer {
-					require.Equal(t, closure.Level(node, peer).String(), final[[2]sim.NodeID{node, peer}].String(),
-						"%s's trust in %s", m.Nodes[node].ID, m.Nodes[peer].ID)
-				}
+func checkFinalTrust(s *scenarios.Scenario, r *scenarios.Result, final levelByPair) error {
+	m, err := s.Mesh()
+	if err != nil {
+		return err
+	}
+	closure, err := s.Closure()
+	if err != nil {
+		return err
+	}
+	for node := range sim.NodeID(len(m.Nodes)) {
+		for peer := range sim.NodeID(len(m.Nodes)) {
+			if node == peer {
+				continue
+			}
+			got, want := final[[2]sim.NodeID{node, peer}], closure.Level(node, peer)
+			if got != want {
+				return fmt.Errorf("%s's trust in %s is %v, want %v", m.Nodes[node].ID, m.Nodes[peer].ID, got, want)
 			}
 		}
-	})
+	}
+	if !r.Metrics.Trust.Converged {
+		return errors.New("trust has not converged")
+	}
+	return nil
 }
 
 // trustScenario generates up to 50 nodes, each of which knows some of the facts. A few speakers

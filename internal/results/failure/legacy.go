@@ -20,6 +20,14 @@ var (
 	recordedTest        = regexp.MustCompile(`^(Test|Fuzz|Benchmark)\S*$`) // package gen wrote the name of the test
 )
 
+// PropertyPrefix begins the description of a failure that a property of package meshtest has found.
+const PropertyPrefix = "property: "
+
+// OfGoTest reports whether a Go test's own property found the failure, so that no run alone shows it.
+func (r Recorded) OfGoTest() bool {
+	return r.Kind == Other && strings.HasPrefix(r.Text, PropertyPrefix) || r.Kind == Any && recordedTest.MatchString(r.Text)
+}
+
 // parse reads record.failure in any form that a release has written. Text that it does not know
 // gives an identity that no failure of a run has. It can't tell where an expectation's name ends.
 func parse(text string) Identity {

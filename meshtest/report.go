@@ -1,0 +1,167 @@
+package meshtest
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"pgregory.net/rapid"
+
+	"meshsim/internal/output/outfile"
+	"meshsim/internal/output/termtext"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/trace"
+)
+
+// attempts bounds the runs that are spent on making a failed scenario small.
+const attempts = 300
+
+// report finishes shrinking the failure, saves it, and says why it fails.
+func (c *check) report(t rapid.TB) string {
+	const title = "The smallest failing scenario found: "
+	cutShort := c.outOfTime()
+	stop := stopBeforeTimeout(t)
+	wrote := c.save(c.smallest, title)
+	var cause strings.Builder
+	if s := c.smallest.scenario; c.smallest.stack == nil { // otherwise a rerun may panic too
+		if again, err := twice(s, withStop(c.options, stop)); err == nil && !again.Same && !stop() {
+			return "the nodes are not deterministic, so the failure can't be shrunk or explained: " + difference(s, again) + "\n" + wrote
+		}
+		if c.editsScenario {
+			writeCause(&cause, c.shrink(stop))
+			wrote = c.save(c.smallest, title)
+		} else if c.passesWithBuiltInNodes(stop) {
+			cause.WriteString("cause: it passes with built-in nodes\n")
+		}
+	}
+	var text strings.Builder
+	fmt.Fprint(&text, termtext.Sprintf("the shrunk scenario fails: %s\n", c.smallest.why))
+	fmt.Fprintf(&text, "%s%s\n", &cause, wrote)
+	if cutShort || stop() {
+		text.WriteString(shrinkingStopped)
+	}
+	c.smallest.explain(&text, withStop(c.options, stopBeforeTimeout(t)))
+	if c.saved != "" {
+		text.WriteString(keepHint(c.smallest.scenario, c.saved))
+	}
+	return text.String()
+}
+
+// shrink edits the smallest scenario as long as it fails in the same way. The repair may be nil.
+func (c *check) shrink(stop func() bool) *campaign.Repair {
+	failing := func(s *scenarios.Scenario, faultless bool) campaign.Signature {
+		o := c.options
+		o.WithoutFaults = o.WithoutFaults || faultless
+		return c.run(s, o).signature
+	}
+	if stop() {
+		return nil
+	}
+	shrunk, err := campaign.Shrinker{Attempts: attempts, Options: c.options, Stop: stop, Failing: failing}.Shrink(c.smallest.scenario)
+	if err != nil {
+		return nil
+	}
+	tried := c.run(shrunk.Scenario, c.options)
+	if tried.signature != c.smallest.signature {
+		return nil
+	}
+	c.smallest = tried
+	return shrunk.Repair
+}
+
+// passesWithBuiltInNodes reports whether the smallest failure needs the user's code.
+func (c *check) passesWithBuiltInNodes(stop func() bool) bool {
+	s := c.smallest.scenario
+	if s.Code().String() == "" {
+		return false
+	}
+	tried := c.runUntil(stop, s.WithNodes(scenarios.Options{}.With(s.Code().ChecksOnly())), c.options)
+	return tried.signature == "" && tried.result != nil && tried.result.Verdict == scenarios.Passed
+}
+
+// writeCause writes the result of the search for a repair, if there was a search.
+func writeCause(text *strings.Builder, repair *campaign.Repair) {
+	if repair != nil {
+		fmt.Fprint(text, termtext.Sprintf("cause: %s\n", repair.String()))
+	}
+}
+
+// explain writes why the trial failed.
+func (t *trial) explain(text *strings.Builder, o scenarios.Options) {
+	var crash *scenarios.Crash
+	switch {
+	case t.stack != nil:
+		fmt.Fprintf(text, "stack trace:\n%s\n", callsBelow(t.stack, "meshsim/meshtest."))
+	case t.result != nil:
+		explainFailure(text, t.scenario, o)
+	case errors.As(t.err, &crash):
+		fmt.Fprintf(text, "stack trace:\n%s\n", callsBelow(crash.Stack, "meshsim/scenarios/world."))
+	}
+}
+
+// explainFailure writes why a scenario fails, unless its run passes.
+func explainFailure(text *strings.Builder, s *scenarios.Scenario, o scenarios.Options) {
+	p, err := rerun.OfScenario(s, o)
+	if err == nil {
+		var x *rerun.Explanation
+		if x, err = rerun.ExplainFailure(p); err == nil {
+			explain(text, x)
+		}
+	}
+	if err != nil && !errors.Is(err, rerun.ErrNothingFailed) {
+		fmt.Fprintf(text, "can't explain the failure: %v\n", err)
+	}
+}
+
+// callsBelow returns a stack from the panic outwards, up to the package that called the user's code.
+func callsBelow(stack []byte, caller string) string {
+	text := string(stack)
+	text = text[strings.Index(text, "\npanic(")+1:]
+	calls, _, _ := strings.Cut(text, "\n"+caller)
+	return calls
+}
+
+// save writes a trial in place of the one that was saved before, and returns a line for the log.
+func (c *check) save(t *trial, title string) string {
+	whole, err := t.scenario.SelfContained()
+	if err != nil {
+		return "can't write the failure file: " + err.Error()
+	}
+	whole.Comment = []string{title + trace.Brief(t.why)}
+	whole.Record = run.RecordOf((*schema.Scenario)(t.scenario), t.why, t.result, t.err)
+	path := filepath.Join(c.folder, scenarios.FileName(t.scenario.Name)+".fail.toml")
+	if err := outfile.WriteRegular(path, whole.TOML()); err != nil {
+		return "can't write the failure file: " + err.Error()
+	}
+	removeSuperseded(c.saved, path)
+	c.saved = path
+	return "wrote " + path
+}
+
+// removeSuperseded removes the file of a failure, if any, after the shrunk one got another name.
+func removeSuperseded(old, current string) {
+	if old != "" && old != current {
+		_ = os.Remove(old) // a leftover is still a valid failure file
+	}
+}
+
+// explain writes an explanation as `explain` does.
+func explain(text *strings.Builder, x *rerun.Explanation) {
+	fmt.Fprint(text, termtext.Sprintf("%s\n", x.Question))
+	for _, line := range slices.Concat(x.Answer, x.Related) {
+		fmt.Fprint(text, termtext.Sprintf("  %s\n", line))
+	}
+	for _, chain := range x.Accounts {
+		fmt.Fprint(text, termtext.Sprintf("%s:\n", chain.Title))
+		for _, step := range chain.Steps {
+			fmt.Fprint(text, termtext.Sprintf("  %14v  %s\n", step.T, step.Text))
+		}
+	}
+}

@@ -1,0 +1,81 @@
+package meshtest
+
+import (
+	"fmt"
+	"runtime/debug"
+	"slices"
+	"strings"
+
+	"meshsim/internal/results/failure"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+	"meshsim/trace"
+)
+
+// trial is one run of a scenario, with the verdict of the property.
+type trial struct {
+	scenario *scenarios.Scenario
+	result   *scenarios.Result // nil if the run gave none, as after a panic
+	err      error             // of the run
+
+	signature campaign.Signature // "" unless it failed
+	why       string
+	stack     []byte // of a panic outside the event loop: in the property, or in a node's constructor
+}
+
+// run runs a scenario and checks the property.
+func (c *check) run(s *scenarios.Scenario, o scenarios.Options) (t *trial) {
+	t = &trial{scenario: s}
+	const inProperty, inRun = failure.PropertyPrefix + "panic: ", string(failure.Crash) + ": "
+	prefix := inProperty
+	defer func() {
+		if p := recover(); p != nil {
+			t.fail(fmt.Sprint(prefix, p))
+			t.stack = debug.Stack()
+		}
+	}()
+	var holds func(*scenarios.Result) error
+	if c.property != nil {
+		var sinks []trace.Sink
+		sinks, holds = c.property(s)
+		o.Sinks = slices.Concat(o.Sinks, sinks)
+	}
+	prefix = inRun
+	t.result, t.err = s.Run(o)
+	prefix = inProperty
+	t.signature = campaign.SignatureOf(t.result, t.err)
+	switch {
+	case t.err != nil && t.signature == "":
+		t.fail("does not run: " + t.err.Error())
+	case t.err != nil:
+		t.why = t.err.Error()
+	case t.signature != "":
+		t.why = t.result.Failure()
+	case holds != nil:
+		if err := holds(t.result); err != nil {
+			t.fail(failure.PropertyPrefix + err.Error())
+		}
+	}
+	return t
+}
+
+// runUntil is run, but returns a trial without a failure if stop ends the run or prevents it.
+func (c *check) runUntil(stop func() bool, s *scenarios.Scenario, o scenarios.Options) *trial {
+	if stop() {
+		return &trial{}
+	}
+	t := c.run(s, withStop(o, stop))
+	if stop() {
+		return &trial{}
+	}
+	return t
+}
+
+// fail records a failure that is known only by the user's text. Its signature omits the words
+// with digits, since node ids, counts and times change while a scenario shrinks.
+func (t *trial) fail(why string) {
+	line, _, _ := strings.Cut(why, "\n")
+	words := slices.DeleteFunc(strings.Fields(line), func(word string) bool { return strings.ContainsAny(word, "0123456789") })
+	t.signature = campaign.Signature(strings.Join(words, " "))
+	t.why = why
+}

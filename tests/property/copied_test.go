@@ -1,0 +1,107 @@
+package property_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/testsize"
+)
+
+// userPolicy floods. Unless FIXED is set, it drops what it should relay. The test binary is also the user's command line.
+const userPolicy = `package property_test
+
+import (
+	"os"
+	"testing"
+
+	"meshsim/cmd/meshsim/cli"
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+)
+
+func TestMain(m *testing.M) {
+	switch os.Args[0] {
+	case "meshsim":
+		os.Exit(cli.MainWith(scenarios.Options{}))
+	case "mine":
+		os.Exit(cli.MainWith(scenarios.Options{NewPolicy: newFlooder}))
+	}
+	m.Run()
+}
+
+type flooder struct{ relays bool }
+
+func newFlooder(world.NodeEnv) (mesh.ForwardingPolicy, error) { return flooder{os.Getenv("FIXED") != ""}, nil }
+
+func (f flooder) Next(v mesh.View, e *mesh.Envelope, _ sim.NodeID, buf []sim.NodeID) []sim.NodeID {
+	for _, n := range v.Neighbours() {
+		if v.Usable(e, n) && (f.relays || e.Origin == v.Self()) {
+			buf = append(buf, n)
+		}
+	}
+	return buf
+}
+`
+
+// The README tells users to copy these tests. Each must lead from a faulty policy to a regression test.
+func TestCopiedPropertiesLeadToKeptTests(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	module := copyProperties(t)
+	shell := func(t *testing.T, status int, line string) string {
+		t.Helper()
+		cmd := exec.Command("sh", "-c", line)
+		cmd.Dir = module
+		cmd.Env = append(os.Environ(), "GOWORK=off", "PATH="+module+":"+os.Getenv("PATH"))
+		out, _ := cmd.CombinedOutput()
+		require.Equal(t, status, cmd.ProcessState.ExitCode(), "%s\n%s", line, out)
+		return string(out)
+	}
+	shell(t, 0, "go test -c -o tests . && ln -s tests meshsim && ln -s tests mine")
+	for _, name := range []string{"TestRoutingCorrectness", "TestHopLimits", "TestTrustConvergence"} {
+		t.Run(name, func(t *testing.T) {
+			test := "tests -rapid.seed=1 -rapid.nofailfile -rapid.shrinktime=1s -test.run=" + name
+			log := shell(t, 1, test+" -rapid.checks=100")
+			require.Contains(t, log, "cause: it passes with built-in nodes")
+
+			file := "testdata/" + name + "/drawn.fail.toml"
+			require.Contains(t, shell(t, 2, "meshsim run "+file), "flooder")
+			require.Contains(t, shell(t, 0, "mine replay "+file), "same")
+			for verb, status := range map[string]int{"run": 0, "explain": 2, "report": 0} {
+				require.Contains(t, shell(t, status, "mine "+verb+" -q "+file), "only that test can detect", verb)
+			}
+
+			shell(t, 0, regexp.MustCompile(`meshsim keep .*`).FindString(log))
+			onlyKept := test + " -rapid.checks=0"
+			why := regexp.MustCompile(`scenario (fails: .*)`).FindStringSubmatch(log)[1]
+			require.Contains(t, shell(t, 1, onlyKept), ".kept.toml "+why)
+			shell(t, 0, "FIXED=1 "+onlyKept)
+		})
+	}
+}
+
+// copyProperties returns a module outside the repository, with the three properties and userPolicy.
+func copyProperties(t *testing.T) string {
+	root, err := filepath.Abs("../..")
+	require.NoError(t, err)
+	module := t.TempDir()
+	edit := strings.NewReplacer(
+		"module meshsim\n", "module mine\nrequire meshsim v0.0.0\nreplace meshsim => \""+root+"\"\n",
+		"scenarios.Options{}", "scenarios.Options{NewPolicy: newFlooder}",
+	)
+	for _, file := range []string{"../../go.mod", "../../go.sum", "routing_test.go", "hop_limit_test.go", "trust_convergence_test.go"} {
+		text, err := os.ReadFile(file)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(filepath.Join(module, filepath.Base(file)), []byte(edit.Replace(string(text))), 0o666))
+	}
+	require.NoError(t, os.WriteFile(filepath.Join(module, "policy_test.go"), []byte(userPolicy), 0o666))
+	return module
+}
