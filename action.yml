@@ -40,6 +40,10 @@ runs:
           case $RUNNER_OS in Windows) name=meshsim.exe ;; *) name=meshsim ;; esac
           cp -- "$BINARY" "$home/bin/$name"
           chmod +x "$home/bin/$name" # a downloaded artifact has lost its permissions
+          if [[ $("$home/bin/$name" help fuzz) != *--skip-kept* ]]; then
+            mkdir "$home/adapter"
+            install "$OLDPWD/.github/older-binary" "$home/adapter/meshsim"
+          fi
           exit
         fi
         unset GOROOT GOEXPERIMENT
@@ -65,6 +69,7 @@ runs:
       env:
         SCENARIOS: ${{ inputs.scenarios }}
       run: |
+        PATH=$(cd "$RUNNER_TEMP" && pwd)/meshsim/adapter:$PATH # exists only for an older binary
         IFS=$'\n'; set -f # each line is one argument, and meshsim expands the patterns
         # shellcheck disable=SC2086
         meshsim run --annotate --html --junit "$RUNNER_TEMP/meshsim/out/report.xml" --out "$RUNNER_TEMP/meshsim/out" -- $SCENARIOS
@@ -76,6 +81,7 @@ runs:
         FUZZ: ${{ inputs.fuzz }}
         FAULTS: ${{ inputs.faults }}
       run: |
+        PATH=$(cd "$RUNNER_TEMP" && pwd)/meshsim/adapter:$PATH # exists only for an older binary
         IFS=$'\n'; set -f
         case $FAULTS in '' | false) faults= ;; true) faults=--faults ;; *) faults=--faults=$FAULTS ;; esac
         # shellcheck disable=SC2086
