@@ -18,7 +18,7 @@ import (
 //
 // The smallest failing scenario is written to testdata/NAME OF THE TEST, and the log says
 // why it fails. With the flag -rapid.checks=N, N scenarios are drawn instead of 100.
-// The first failure is saved at once. Shrinking keeps to that failure, and ends before the test's -timeout.
+// The first failure is saved at once. Shrinking accepts only the same failure, and ends before the test's -timeout.
 // Errors of holds count as the same failure if they differ only in words that contain a digit.
 //
 // "meshsim keep" turns that file into a regression test, NAME.kept.toml. Check runs those in the folder

@@ -23,5 +23,9 @@ type TraceSummary struct {
 
 // Trace returns the summary of the trace, which is zero if there is none. Before Play, it may have only the header.
 func (p *RecordedRun) Trace() TraceSummary {
-	return TraceSummary{p.header, p.digests.checkpoints, p.failures, p.end.Digest, p.recordedVerdict()}
+	verdict := p.recordedVerdict()
+	if verdict == "" && len(p.failures) > 0 { // nothing after the cut can undo a failure
+		verdict = scenarios.Failed
+	}
+	return TraceSummary{p.header, p.digests.checkpoints, p.failures, p.end.Digest, verdict}
 }

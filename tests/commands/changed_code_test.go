@@ -129,6 +129,7 @@ func (u *user) readFixedFailure(k kind) {
 	u.run(passed, "report -o -"+file, `<title>s \(new run\) passed`, currentCode)
 	for _, verb := range []string{
 		"run", "run --runs 2", "check", "keep --name fixed", "logs", "inspect --at 9s", "export --to csv", "fork --at 1s --set link.loss=1%",
+		"fuzz --runs 1", "sweep --runs 1 --out of-failure",
 	} {
 		u.run(passed, verb+file, currentCode)
 	}
@@ -164,6 +165,10 @@ func TestChangedCodeWithUnusualTraces(t *testing.T) {
 				u.run(passed, "report s.mtrace -o -", `"no">failed<`, "warning: ")
 				u.run(passed, "explain s.mtrace", "why .* failed")
 			}
+			u.use(c.code, true)
+			u.run(passed, "run s.toml -q --trace passed.mtrace")
+			u.use(c.code, false)
+			u.run(passed, "report passed.mtrace", "s: passed", "warning: ")
 		})
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/internal/cmdspec"
+	"meshsim/internal/output/shell"
 	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
@@ -60,7 +61,7 @@ func execFor(s *scenarios.Scenario, file string) string {
 		return ""
 	}
 	if dir := filepath.Clean(s.ExecDir()); dir != filepath.Dir(file) {
-		return " --allow-exec --exec-dir " + shellQuote(dir)
+		return " --allow-exec --exec-dir " + shell.Quote(dir)
 	}
 	return " --allow-exec"
 }

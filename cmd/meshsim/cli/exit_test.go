@@ -13,6 +13,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 )
@@ -124,7 +125,7 @@ func TestWordsAndNumbers(t *testing.T) {
 		assert.Equal(t, want, console.Short(ns).String())
 	}
 	for word, want := range map[string]string{"a-b_c.d/e": "a-b_c.d/e", "": "''", "a b": "'a b'", "it's": `'it'\''s'`, "fault[0].at=3s": "'fault[0].at=3s'", "$x": "'$x'", "ü": "'ü'"} {
-		assert.Equal(t, want, shellQuote(word))
+		assert.Equal(t, want, shell.Quote(word))
 	}
 	assert.Equal(t, "1 node", console.Plural(1, "node"))
 	assert.Equal(t, "1,000 nodes", console.Plural(1000, "node"))

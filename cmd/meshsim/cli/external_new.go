@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/output/shell"
 	"meshsim/scenarios/program/starter"
 )
 
@@ -45,7 +46,7 @@ func (a *app) newExternal(dir string, files []starter.File, build, program strin
 	}
 	p.Line("next:")
 	if filepath.Clean(dir) != "." {
-		p.Line("  cd %s", shellQuote(dir))
+		p.Line("  cd %s", shell.Quote(dir))
 	}
 	if build != "" {
 		p.Line("  %s", build)

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
 )
 
@@ -120,7 +121,7 @@ func (a *app) noteSkipped(args, running []string) {
 		skipped = slices.DeleteFunc(skipped, func(name string) bool { return named[name] })
 		if len(skipped) > 0 && (isFolder(arg) || !exists(arg)) {
 			a.stderrLine("skipped %s; add %s to run such files, or make one a regression test with %s keep FILE",
-				console.Plural(int64(len(skipped)), "failure file"), shellQuote(pattern), a.program)
+				console.Plural(int64(len(skipped)), "failure file"), shell.Quote(pattern), a.program)
 		}
 	}
 }

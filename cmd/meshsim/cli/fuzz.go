@@ -16,6 +16,7 @@ import (
 	"meshsim/internal/output/cleanup"
 	"meshsim/internal/output/human"
 	"meshsim/internal/output/outfile"
+	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"
@@ -131,6 +132,7 @@ func (a *app) campaign(name string, f fuzzFlags) (*campaign.Campaign, error) {
 			return nil, err
 		}
 		a.warn(s)
+		a.noteCurrentCode(s)
 		c.Scenario, c.Seed = s, s.Seed
 		return c, nil
 	}
@@ -259,7 +261,7 @@ func (a *app) reportFuzz(c *campaign.Campaign, r *campaign.Report) error {
 		}
 		if f.File != "" {
 			p.Line(p.Wording("    left %s; again: ", "    wrote %s; to reproduce: ")+"%s fuzz %s --runs 1%s",
-				f.File+p.Wording("", renamedNote(f.UsualName, f.File)), a.program, shellQuote(f.File), execFor(s, f.File))
+				f.File+p.Wording("", renamedNote(f.UsualName, f.File)), a.program, shell.Quote(f.File), execFor(s, f.File))
 		}
 		p.shrunkRepair("    ", f.Repair)
 		if f.Recovery != "" && !a.quiet {

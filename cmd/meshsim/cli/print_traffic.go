@@ -39,7 +39,7 @@ func (p *printer) messages(all *trace.TrafficSummary, stores bool) {
 			connected = fmt.Sprintf("without those that adversaries cut off: %s of %s%s", human.Count(c.Delivered), human.Count(c.Expected-c.Undecided), console.Percent(c.Delivered, c.Expected-c.Undecided))
 		}
 	}
-	redelivered := pluralUnlessZero("%s delivered too", t.Redelivered, "duplicate")
+	redelivered := pluralUnlessZero("%s delivered to the application", t.Redelivered, "duplicate")
 	p.Rows("traffic", joinParts(", ", deliveredText(t), redelivered, pluralUnlessZero("%s discarded", t.Duplicates, "duplicate")),
 		availabilityText(t), broadcasts, lost, inFlightText(t, stores), honest, connected)
 }

@@ -12,6 +12,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/internal/output/outfile"
+	"meshsim/internal/output/shell"
 	"meshsim/internal/results/engines"
 	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios"
@@ -239,9 +240,9 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 		}
 	}
 	recorded := s.past.Trace()
-	missesFailure := result != nil && recorded.Verdict == scenarios.Failed && result.Verdict != scenarios.Failed
-	if result == nil || missesFailure {
-		r.Reproduce = a.program + " report " + shellQuote(s.name)
+	verdictChanged := result != nil && recorded.Verdict != "" && recorded.Verdict != result.Verdict
+	if result == nil || verdictChanged {
+		r.Reproduce = a.program + " report " + shell.Quote(s.name)
 		describeTrace(r, recorded)
 		return r, nil
 	}
@@ -250,13 +251,13 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 	}
 	r.Reproduce = a.commandLine(&runRequest{name: s.name}, result, "")
 	if s.past.Recorded() {
-		r.Reproduce = a.program + " replay " + shellQuote(s.name) + s.replayFlags()
+		r.Reproduce = a.program + " replay " + shell.Quote(s.name) + s.replayFlags()
 	}
 	if result.Verdict != scenarios.Failed {
 		return r, nil
 	}
 	if s.past.Recorded() { // a replay leaves no file
-		r.Explain = a.program + " explain " + shellQuote(s.name) + s.replayFlags()
+		r.Explain = a.program + " explain " + shell.Quote(s.name) + s.replayFlags()
 	} else {
 		r.FailFile = fmt.Sprintf("%s-%d.fail.toml", scenarios.FileName(result.Scenario), result.Seed)
 		r.FailFlags = execFor(s.scenario, r.FailFile)

@@ -141,6 +141,7 @@ func (a *app) load(name string) (*scenarios.Scenario, error) {
 	if err := a.checkOutputs(s); err != nil {
 		return nil, err
 	}
+	a.warnOfGoTest(s)
 	return asRecorded(s), nil
 }
 

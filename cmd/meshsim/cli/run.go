@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/internal/output/outfile"
+	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
 )
 
@@ -65,6 +66,7 @@ Exit status: 0 passed, 1 failed, 2 bad input or output that can't be written,
 	}
 	f.batchFlags.register(cmd)
 	f.trace.register(cmd)
+	registerHTML(cmd)
 	a.registerExec(cmd)
 	f.seedFlags.register(cmd, "run one scenario once for each seed in `FIRST..LAST`")
 	cmd.Flags().StringVarP(&f.out, "out", "o", ".", "write failure files to `DIR`, which is created if needed")
@@ -163,6 +165,7 @@ func (a *app) report(run *runRequest, r *scenarios.Result) error {
 	var err error
 	if failed && !run.noFile {
 		left, err = saveFailure(run.scenario, r, run.out)
+		a.outcomes[0].addSaved(left, run.scenario)
 	}
 	r.Reproduce = a.commandLine(run, r, left)
 	run.markWeakDisk(run.scenario, r, run.options)
@@ -212,9 +215,9 @@ func (a *app) nextCommands(run *runRequest, r *scenarios.Result, left string) []
 	for _, verb := range []string{"explain", "shrink", "keep"} {
 		switch {
 		case left != "" && (verb != "explain" || hasCommands(run.scenario)):
-			all = append(all, a.program+" "+verb+" "+shellQuote(left)+execFor(run.scenario, left))
+			all = append(all, a.program+" "+verb+" "+shell.Quote(left)+execFor(run.scenario, left))
 		case left != "":
-			all = append(all, a.program+" "+verb+" "+shellQuote(left))
+			all = append(all, a.program+" "+verb+" "+shell.Quote(left))
 		case verb != "keep" && run.name != "-":
 			all = append(all, a.commandOf(verb, run.name, r))
 		}
@@ -250,7 +253,7 @@ func renamedNote(usual, path string) string {
 // in the file that the run left.
 func (a *app) commandLine(run *runRequest, r *scenarios.Result, left string) string {
 	if run.name == "-" && left != "" {
-		return a.program + " run " + shellQuote(left)
+		return a.program + " run " + shell.Quote(left)
 	}
 	command := a.commandOf("run", run.name, r)
 	if run.failFast {
@@ -261,29 +264,18 @@ func (a *app) commandLine(run *runRequest, r *scenarios.Result, left string) str
 
 // commandOf returns a command for the scenario of a run, with the same overrides.
 func (a *app) commandOf(verb, name string, r *scenarios.Result) string {
-	words := []string{a.program, verb, shellQuote(name)}
+	words := []string{a.program, verb, shell.Quote(name)}
 	for _, set := range a.set {
-		words = append(words, "--set", shellQuote(set))
+		words = append(words, "--set", shell.Quote(set))
 	}
 	words = append(words, "--seed", strconv.FormatUint(r.Seed, 10))
 	if a.exec.allow {
 		words = append(words, "--allow-exec")
 	}
 	if a.exec.dir != "" {
-		words = append(words, "--exec-dir", shellQuote(a.exec.dir))
+		words = append(words, "--exec-dir", shell.Quote(a.exec.dir))
 	}
 	return strings.Join(words, " ")
-}
-
-// shellQuote quotes a word for the shell, if needed.
-func shellQuote(word string) string {
-	plain := func(c rune) bool {
-		return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || strings.ContainsRune("-_./=:,@%+", c)
-	}
-	if word != "" && strings.IndexFunc(word, func(c rune) bool { return !plain(c) }) < 0 {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
 
 // warn prints the warnings about a scenario.

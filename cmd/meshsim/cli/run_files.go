@@ -56,6 +56,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 		if left, err = saver.save(s, r, o.file); err != nil {
 			return err
 		}
+		o.addSaved(left, s)
 		o.note += "; wrote " + left + renamedNote(usualName(s, ".fail.toml"), left)
 	}
 	a.warnOfChangedRun(s, r, f.failFast)

@@ -122,6 +122,7 @@ func (a *app) reportSeeds(q *seedRuns, all []*scenarios.Result) error {
 			if q.left, err = saveFailure(s, r, q.out); err != nil {
 				return err
 			}
+			o.addSaved(q.left, s)
 			q.renamed = renamedNote(usualName(s, ".fail.toml"), q.left)
 		}
 		r.Reproduce = a.commandLine(&runRequest{runFlags: q.runFlags, name: q.name}, r, "")

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/output/shell"
 	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -111,14 +112,14 @@ func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 		fmt.Sprintf("%s, %s kept; result", console.Plural(int64(got.Attempts), "attempt"), console.Plural(int64(len(got.Kept)), "step"))), p.scenarioSize(got))
 	p.shrunkRepair("  ", got.Repair)
 	if !got.Done {
-		p.Line(p.Wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"), a.program, shellQuote(file), execFor(got.Scenario, file))
+		p.Line(p.Wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"), a.program, shell.Quote(file), execFor(got.Scenario, file))
 	}
 	if !a.quiet {
 		p.Line("")
 		p.Lines("", string(restrictedTOML(got.Scenario)))
 	}
 	note := p.Wording("", renamedNote(usualName(got.Scenario, ".min.fail.toml"), file))
-	args := shellQuote(file)
+	args := shell.Quote(file)
 	if hasCommands(got.Scenario) { // other programs have recorded responses
 		args += execFor(got.Scenario, file)
 	}

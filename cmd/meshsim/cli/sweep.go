@@ -14,6 +14,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/outfile"
+	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/scenarios/campaign/sweep"
@@ -214,6 +215,7 @@ func (a *app) sweep(name string, f sweepFlags) error {
 		return err
 	}
 	a.warn(s)
+	a.noteCurrentCode(s)
 	if f.out == "" {
 		f.out = scenarios.FileName(s.Name) + "-sweep"
 		if info, err := os.Lstat(f.out); err == nil && info.Mode()&fs.ModeSymlink != 0 {
@@ -335,13 +337,13 @@ func (a *app) reportShard(r *sweep.Results, part shard.Shard, f sweepFlags, comp
 	a.printReuse(p, r)
 	flags := ""
 	if compared != "" {
-		flags = " --compare " + shellQuote(compared)
+		flags = " --compare " + shell.Quote(compared)
 	}
 	for _, name := range f.metrics {
-		flags += " --metric " + shellQuote(name)
+		flags += " --metric " + shell.Quote(name)
 	}
 	if f.sort != "" {
-		flags += " --sort " + shellQuote(f.sort)
+		flags += " --sort " + shell.Quote(f.sort)
 	}
 	if f.strict {
 		flags += " --strict"

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/internal/output/outfile"
+	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
 	"meshsim/trace"
 )
@@ -89,9 +90,9 @@ func (f *traceFlags) check(argument string) error {
 func otherFormat(path, scenario string) string {
 	switch ending := ending(path); ending {
 	case ".csv", ".parquet", ".pcapng":
-		return fmt.Sprintf("meshsim export %s --to %s --out %s", shellQuote(scenario), ending[1:], shellQuote(path))
+		return fmt.Sprintf("meshsim export %s --to %s --out %s", shell.Quote(scenario), ending[1:], shell.Quote(path))
 	case ".html":
-		return fmt.Sprintf("meshsim report %s --out %s", shellQuote(scenario), shellQuote(path))
+		return fmt.Sprintf("meshsim report %s --out %s", shell.Quote(scenario), shell.Quote(path))
 	}
 	return ""
 }
