@@ -30,14 +30,11 @@ func (s *Set) UncheckedDeliveries(t *trace.TrafficSummary) int64 {
 	return max(missedDeliveries(&t.ClassSummary)-checked, 0)
 }
 
-// Overlooks reports whether an expectation reads a metric, and none reads its complement.
-func (s *Set) Overlooks(metric, complement string) bool {
-	reads := func(path string) bool {
-		return slices.ContainsFunc(s.all, func(x *expectation) bool {
-			return slices.ContainsFunc(x.cond.names, func(n *name) bool { return n.metric != nil && n.metric.path == path })
-		})
-	}
-	return reads(metric) && !reads(complement)
+// ReadsMetric reports whether an expectation reads a metric.
+func (s *Set) ReadsMetric(path string) bool {
+	return slices.ContainsFunc(s.all, func(x *expectation) bool {
+		return slices.ContainsFunc(x.cond.names, func(n *name) bool { return n.metric != nil && n.metric.path == path })
+	})
 }
 
 // lostToCheckedCauses returns how many losses have a cause that an expectation counts in all traffic.

@@ -222,7 +222,12 @@ func (q *failureExplainer) redelivered(d *deliveries) error {
 		return nil
 	}
 	q.addAnswer("a node forgets a message's id in a restart that loses state, or after routing.seen_max newer ones")
-	return q.messageChain(m.ID, "for example, ")
+	reached := map[sim.NodeID]bool{}
+	return q.history("the deliveries of one such message, and its receivers' restarts", func(e *trace.Event) bool {
+		delivers := e.ID == m.ID && (e.Kind == trace.EnvelopeDelivered || e.Kind == trace.SessionDeliver)
+		reached[e.Node] = reached[e.Node] || delivers
+		return delivers || e.Kind == trace.NodeUp && reached[e.Node]
+	})
 }
 
 // late explains the deliveries that missed a deadline, or the time of in_time.

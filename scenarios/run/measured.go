@@ -28,11 +28,17 @@ type Warning struct {
 func (r *execution) addMeasuredWarnings(res *Result) {
 	res.warn("hop_limit", r.hopLimitWarnings(&res.Metrics.Traffic)...)
 	res.warn("optimistic_routes", r.routeWarnings(&res.Metrics)...)
-	if n := res.Metrics.Traffic.Redelivered; n > 0 && r.expects.Overlooks("traffic.duplicates", "traffic.redelivered") {
+	reads := r.expects.ReadsMetric
+	sendsOwnMessages := r.Programs != nil || build.CodeOf(r.Scenario).NewProtocols != nil
+	if sendsOwnMessages && reads("traffic.redelivered") {
+		res.warn("own_messages", "traffic.redelivered counts only the scenario's traffic, not the messages that your code sends; "+
+			"count their repeats in your code, and report the number")
+	}
+	if n := res.Metrics.Traffic.Redelivered; n > 0 && reads("traffic.duplicates") && !reads("traffic.redelivered") {
 		res.warn("redelivered", "traffic.duplicates counts only discarded packets, so it misses "+
 			human.Plural(n, "repeated delivery", "repeated deliveries")+"; check traffic.redelivered")
 	}
-	if n := res.Metrics.Claims.Unsent; n > 0 && r.expects.Overlooks("claims.sent", "claims.unsent") {
+	if n := res.Metrics.Claims.Unsent; n > 0 && reads("claims.sent") && !reads("claims.unsent") {
 		res.warn("unsent_claims", "claims.sent omits "+human.Plural(n, "claim", "claims")+" whose sender was down or paused; check claims.unsent")
 	}
 	if res.Metrics.Radio == nil {
