@@ -173,6 +173,21 @@ func TestChangedCodeWithUnusualTraces(t *testing.T) {
 	}
 }
 
+func TestPanicGetsItsPage(t *testing.T) {
+	u := newUser(t, false)
+	u.scenario(traffic)
+	u.use("panic", false)
+	u.run(crashed, "run s.toml -q --html --out out")
+	u.run(passed, "version && cat out/s-1.html", `"no">failed<`, "the run crashed")
+}
+
+func TestRedeliveredSaysThatItMissesOwnMessages(t *testing.T) {
+	u := newUser(t, false)
+	u.scenario(traffic + "\nexpect = [{ at_end = 'traffic.redelivered == 0' }]")
+	u.use("protocol", true)
+	u.run(passed, "run s.toml", "not the messages that your code sends")
+}
+
 // Digests omit reported values, so this fix changes the verdict and nothing else.
 func TestChangedCodeWithSameEvents(t *testing.T) {
 	u := newUser(t, false)

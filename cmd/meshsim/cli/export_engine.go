@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"meshsim/internal/results/engines"
+	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
@@ -45,7 +46,12 @@ func (a *app) tryOtherEngine(s *exportSource) (err error) {
 // isNewRun reports whether s is a failure file that doesn't record a run with this digest and verdict.
 // A fix can leave the digest unchanged, because it omits the values that Go nodes report.
 func isNewRun(s *scenarios.Scenario, digest, verdict string) bool {
-	return s.Record != nil && (s.Record.Digest != digest || s.Record.Code != "" && verdict != scenarios.Failed)
+	record := s.Record
+	if record == nil {
+		return false
+	}
+	shouldFail := record.Code != "" && !failure.Read(record.Failure, record.Identity).OfGoTest()
+	return record.Digest != digest || shouldFail && verdict != scenarios.Failed
 }
 
 // noteChangedRun warns if s is a failure file, and r is not its recorded run.

@@ -7,11 +7,15 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 
 	"meshsim/internal/hosting/isolate"
+	"meshsim/internal/output/outfile"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 )
 
 // savedFailure is a failure file that this command wrote.
@@ -31,6 +35,37 @@ func (o *fileOutcome) addSaved(path string, s *scenarios.Scenario) {
 	}
 }
 
+// crashedRun is a run that ended in a panic. It has no result, and gets a failure file only for its page.
+type crashedRun struct {
+	scenario *scenarios.Scenario
+	err      error
+	folder   string
+}
+
+type crashedRuns struct {
+	mu  sync.Mutex
+	all []crashedRun
+}
+
+// add notes a run if its error is a crash.
+func (c *crashedRuns) add(s *scenarios.Scenario, err error, f runFlags) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if isCrash(err) && !f.noFile {
+		c.all = append(c.all, crashedRun{s, err, f.out})
+	}
+}
+
+func (c crashedRun) save() (path string, err error) {
+	whole, err := c.scenario.SelfContained()
+	if err != nil {
+		return "", err
+	}
+	whole.Record = run.RecordOf((*schema.Scenario)(c.scenario), c.err.Error(), nil, c.err)
+	path = run.FailurePath(c.folder, whole.Name, whole.Seed, ".fail.toml", whole.Record)
+	return path, outfile.WriteRegular(path, whole.TOML())
+}
+
 func registerHTML(cmd *cobra.Command) {
 	cmd.Flags().Bool("html", false, "write an HTML report beside each failure file, as NAME-SEED.html")
 }
@@ -40,16 +75,27 @@ func (a *app) writeFailurePages(cmd *cobra.Command) {
 	if wanted, _ := cmd.Flags().GetBool("html"); !wanted {
 		return
 	}
+	crashed := &fileOutcome{}
+	for _, c := range a.crashes.all {
+		path, err := c.save()
+		if err != nil {
+			a.stderrLine("warning: the crash of %s has no HTML report: %v", c.scenario.Name, err)
+			continue
+		}
+		crashed.addSaved(path, c.scenario)
+	}
+	saved := crashed.saved
 	for _, o := range a.outcomes {
-		for _, f := range o.saved {
-			// Recorded responses show the failure even if a program is not deterministic, so they come first.
-			err := a.writeFailurePage(f.path, nil)
-			if err != nil {
-				err = a.writeFailurePage(f.path, f.exec)
-			}
-			if err != nil && !a.interrupted() {
-				a.stderrLine("warning: %s has no HTML report: %v", f.path, err)
-			}
+		saved = append(saved, o.saved...)
+	}
+	for _, f := range saved {
+		// Recorded responses show the failure even if a program is not deterministic, so they come first.
+		err := a.writeFailurePage(f.path, nil)
+		if err != nil {
+			err = a.writeFailurePage(f.path, f.exec)
+		}
+		if err != nil && !a.interrupted() {
+			a.stderrLine("warning: %s has no HTML report: %v", f.path, err)
 		}
 	}
 }

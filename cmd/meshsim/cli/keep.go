@@ -15,6 +15,7 @@ import (
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/expect"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
@@ -111,8 +112,27 @@ func foundByGoTest(recorded failure.Recorded) bool {
 func (a *app) warnOfGoTest(s *scenarios.Scenario) {
 	if s.Record != nil && failure.Read(s.Record.Failure, s.Record.Identity).OfGoTest() {
 		a.stderrLine("warning: a Go test saved this file, and only that test can detect its failure (%s); "+
-			"a pass here doesn't mean that it is fixed", trace.Brief(s.Record.Failure))
+			"this command can't tell whether it is fixed", trace.Brief(s.Record.Failure))
 	}
+}
+
+// addGoProperty keeps the failure file of a meshtest property from passing, since no command checks that property.
+func addGoProperty(s *scenarios.Scenario, r *scenarios.Result) {
+	if s.Record == nil || r.Verdict != scenarios.Passed {
+		return
+	}
+	if recorded := failure.Read(s.Record.Failure, s.Record.Identity); recorded.Kind != failure.Other || !recorded.OfGoTest() {
+		return
+	}
+	note := "only go test can check it"
+	if r.Digest == s.Record.Digest {
+		note += "; it failed in this very run"
+	}
+	r.Verdict = scenarios.Vacuous
+	r.Expectations = append(r.Expectations, expect.Result{
+		Name: "the Go test's property", Form: expect.AtEnd, Expr: trace.Brief(s.Record.Failure),
+		Verdict: scenarios.Vacuous, Value: "not checked", Note: note,
+	})
 }
 
 // loadForRun is load, but refuses a regression test that a run would pass despite its bug.

@@ -15,7 +15,7 @@ var frozenComparison = strings.NewReplacer(
 	"one recording ends early, at event", "a record ends early; everything is the same up to event",
 	"; the runs are identical up to that event", ", its last",
 	"this run completed", "this run reached its end",
-	"use meshsim check to test whether the runs", "the command check says whether its runs",
+	"use this binary's command check to test whether the runs", "the command check says whether its runs",
 	" and earlier events", ", and further back",
 )
 

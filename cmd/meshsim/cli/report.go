@@ -221,7 +221,8 @@ func (s *subject) file(others []*subject) string {
 func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 	c := report.NewCollector(s.layout)
 	result, err := s.past.Play(c)
-	if isCrash(err) && s.past.Recorded() {
+	crashedAgain := isCrash(err) && !s.past.Recorded() && s.scenario.Record != nil
+	if crashedAgain || isCrash(err) && s.past.Recorded() {
 		s.past.Notes = append(s.past.Notes, "the run crashed: "+trace.Brief(err.Error()))
 	} else if err != nil {
 		return nil, err
@@ -240,12 +241,19 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 		}
 	}
 	recorded := s.past.Trace()
+	if crashedAgain {
+		recorded.Verdict = scenarios.Failed
+		if recorded.Header, err = s.scenario.TraceHeader(); err != nil {
+			return nil, err
+		}
+	}
 	verdictChanged := result != nil && recorded.Verdict != "" && recorded.Verdict != result.Verdict
 	if result == nil || verdictChanged {
 		r.Reproduce = a.program + " report " + shell.Quote(s.name)
 		describeTrace(r, recorded)
 		return r, nil
 	}
+	addGoProperty(s.scenario, result)
 	if err := s.describe(r, result); err != nil {
 		return nil, err
 	}

@@ -134,6 +134,7 @@ func (a *app) runScenario(name string, f runFlags) error {
 		return err
 	}
 	r, err := s.Run(o)
+	a.crashes.add(s, err, f)
 	if r == nil && !isCrash(err) {
 		file.Abort()
 		return err
@@ -146,6 +147,7 @@ func (a *app) runScenario(name string, f runFlags) error {
 	}
 	a.line.clear()
 	a.warnOfChangedRun(s, r, f.failFast)
+	addGoProperty(s, r)
 	one := &fileOutcome{file: name}
 	one.judge(s, r, f.strict)
 	a.outcomes = []*fileOutcome{one}

@@ -43,9 +43,11 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 	}
 	options := scenarios.Options{FailFast: f.failFast, Stop: func() bool { return ctx.Err() != nil }}
 	r, err := s.Run(options)
+	a.crashes.add(s, err, f)
 	if err != nil {
 		return err
 	}
+	addGoProperty(s, r)
 	o.judge(s, r, f.strict)
 	f.markWeakDisk(s, r, options)
 	if r.SafeOnExt4 {
