@@ -15,7 +15,7 @@ import (
 func (s *Scenario) TOML() []byte {
 	e := &encoder{}
 	for _, line := range s.Comment {
-		e.WriteString(strings.TrimRight("# "+escapeComment(line), " ") + "\n")
+		e.WriteString(strings.TrimRight("# "+escapeComment(line), " \t") + "\n")
 	}
 	e.table("", reflect.ValueOf(s.AsWritten().WithDefaults()).Elem())
 	return []byte(e.String())
