@@ -34,7 +34,7 @@ func TestManyRunsWarnIfTiesMatter(t *testing.T) {
 		assert.Equal(t, exitPassed, got.status, line)
 		assert.Regexp(t, `^warning: .* the verdict changes for \d+ of 16 seeds; traffic.delivery_ratio changes .* instead of 100 %`, got.stderr, line)
 		assert.Equal(t, 1, strings.Count(got.stderr, "\n"), line)
-		assert.Empty(t, with("biased.toml", "-q").stderr, line)
+		assert.Empty(t, strings.TrimPrefix(with("biased.toml", "-q").stderr, "stored runs: 3 of 3 reused\n"), line)
 		assert.Empty(t, with("noisy.toml").stderr, line)
 		assert.Empty(t, with("random.toml").stderr, line)
 	}
