@@ -26,7 +26,8 @@ func (p *RecordedRun) explainTracedFailure() (*Explanation, error) {
 	case first == nil && p.end.End && p.end.Verdict != scenarios.Failed:
 		return nil, ErrNothingFailed
 	case first == nil && p.end.End:
-		const answer = "the trace records no failed expectation, so an invariant was violated, a node panicked, a program failed or the run got stuck; " +
+		const answer = "the trace records no failed expectation, so an invariant was violated, " +
+			"a node panicked, a program failed or the run got stuck; " +
 			"only the code that recorded the run can show which"
 		return &Explanation{Question: "why the run failed", Answer: []string{answer}, Accounts: []CausalChain{}, Notes: p.Notes}, nil
 	case first == nil:

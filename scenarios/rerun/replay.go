@@ -53,7 +53,8 @@ func repeatTrace(r *trace.Reader, o scenarios.Options) (*Replayed, coverage, err
 // describes the current code.
 func (r *Replayed) blameCode(recorded, now string) *Replayed {
 	if r != nil && !r.Same && recorded != "" {
-		why := fmt.Sprintf("the nodes run Go code (%s), which may have changed since; use this binary's command check to test whether the runs are deterministic", recorded)
+		why := fmt.Sprintf("the nodes run Go code (%s), which may have changed since; "+
+			"use this binary's command check to test whether the runs are deterministic", recorded)
 		return r.withNotes(cmp.Or(build.RuntimeChange(recorded, now), why))
 	}
 	return r

@@ -104,7 +104,9 @@ func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 	}
 	if a.json {
 		kept := append([]string{}, got.Kept...)
-		return a.printJSON(shrinkDocument{file, string(got.Signature), got.Attempts, kept, got.Done, string(restrictedTOML(got.Scenario)), got.Repair})
+		return a.printJSON(shrinkDocument{
+			file, string(got.Signature), got.Attempts, kept, got.Done, string(restrictedTOML(got.Scenario)), got.Repair,
+		})
 	}
 	p.Line("%s: %s", p.Paint("failed"), got.Title())
 	p.Line("  %s: %s", p.Wording(
@@ -112,7 +114,8 @@ func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 		fmt.Sprintf("%s, %s kept; result", console.Plural(int64(got.Attempts), "attempt"), console.Plural(int64(len(got.Kept)), "step"))), p.scenarioSize(got))
 	p.shrunkRepair("  ", got.Repair)
 	if !got.Done {
-		p.Line(p.Wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"), a.program, shell.Quote(file), execFor(got.Scenario, file))
+		p.Line(p.Wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"),
+			a.program, shell.Quote(file), execFor(got.Scenario, file))
 	}
 	if !a.quiet {
 		p.Line("")
