@@ -289,7 +289,7 @@ func (c *Campaign) examineSeed(seed sim.Seed) (ran *Case, found oracle.Failure, 
 	case c.Scenario != nil:
 		return c.examine(c.Scenario.WithSeed(seed), c.oraclesOfSeed(seed), 0)
 	case c.custom():
-		return c.examine(Draw(seed).WithNodes(c.Nodes), c.oracles(), 0)
+		return c.examine(swarm.DraftLarge(seed).AnyVersion().ReadBack().WithNodes(c.Nodes), c.oracles(), 0)
 	}
 	return c.examineLarge(c.finish(swarm.DraftLarge(seed)))
 }
@@ -315,6 +315,7 @@ func (c *Campaign) examine(s *scenarios.Scenario, oracles []Oracle, events int) 
 
 // finish turns a draft into a scenario. Both methods produce the same values.
 func (c *Campaign) finish(d swarm.Draft) *scenarios.Scenario {
+	d = d.AnyVersion()
 	if takenInFull(d.Seed()) || len(c.Oracles) > 0 {
 		return d.ReadBack()
 	}

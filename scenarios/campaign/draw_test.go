@@ -21,10 +21,10 @@ func TestDraw(t *testing.T) {
 	large, used := 0, map[string]int{}
 	seeds := testsize.Pick(20, 300)
 	for seed := range sim.Seed(seeds) {
-		s := Draw(seed)
+		s := swarm.DraftLarge(seed).AnyVersion().ReadBack()
 		text := s.TOML()
 		if seed%10 == 0 {
-			require.Equal(t, string(text), string(Draw(seed).TOML()))
+			require.Equal(t, string(text), string(swarm.DraftLarge(seed).AnyVersion().ReadBack().TOML()))
 		}
 		again, err := scenarios.LoadBytes(text, "again.toml")
 		require.NoError(t, err, "%s", text)
@@ -68,11 +68,21 @@ func TestDefaultCampaignGeneratesEveryFeature(t *testing.T) {
 				drafts = append(drafts, swarm.DraftCloseUp(seed, i))
 			}
 			for _, d := range drafts {
-				for _, f := range d.FilledIn().Features() {
+				for _, f := range d.AnyVersion().FilledIn().Features() {
 					used["scenario/"+f] = true
 				}
 			}
 		}
 		assert.Empty(t, slices.DeleteFunc(expectedCoverage(), func(c string) bool { return used[c] || !strings.HasPrefix(c, "scenario/") }), "from seed %d", first)
 	}
+}
+
+func TestOnlyCampaignsDrawVersion3(t *testing.T) {
+	versions := map[int64]int{}
+	for seed := range sim.Seed(20) {
+		assert.EqualValues(t, 2, CloseUp(seed, 0).Version)
+		versions[new(Campaign).finish(swarm.DraftCloseUp(seed, 0)).Version]++
+	}
+	assert.GreaterOrEqual(t, versions[2], 5)
+	assert.GreaterOrEqual(t, versions[3], 5)
 }

@@ -51,7 +51,7 @@ func DraftCloseUp(of sim.Seed, i int) Draft {
 		repeatTraffic(w.s, w.drawsFor("again"), last.Until)
 	}
 	w.seenMax()
-	return Draft{w.s, fmt.Sprintf("close-up-%d-%d.toml", of, i)}
+	return Draft{w, fmt.Sprintf("close-up-%d-%d.toml", of, i)}
 }
 
 // ends returns the two nodes on which a close-up concentrates its traffic and its crashes.

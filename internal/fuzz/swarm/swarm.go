@@ -58,7 +58,7 @@ func DraftLarge(seed sim.Seed) Draft {
 	if w.fullSize {
 		w.converge()
 	}
-	return Draft{w.s, fmt.Sprintf("swarm-%d.toml", seed)}
+	return Draft{w, fmt.Sprintf("swarm-%d.toml", seed)}
 }
 
 // must panics if err is not nil. Generated scenarios are valid by construction, so an error is a

@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"cmp"
 	"time"
 
 	"meshsim/scenarios/schema"
@@ -26,11 +27,16 @@ func (w *swarm) converge() {
 func (w *swarm) convergenceTime() time.Duration {
 	const batch = 20 * time.Millisecond
 	r, n, hop := &w.s.Routing, time.Duration(len(w.mesh.Nodes)), w.slowestHop()
+	dead := cmp.Or(r.Dead, 4*r.Hello)
+	if (*schema.Scenario)(w.s).RepairsRoutes() {
+		dead = cmp.Or(r.Dead, 10*r.Hello)
+	}
+	dead = max(dead, 4*r.Hello) // a shorter run could cut off what was drawn for it
 	switch r.Strategy {
 	case "link_state":
-		return (5*r.Hello+r.Advertise)*11/10 + 2*batch + (n+1)*hop
+		return (dead+r.Hello+r.Advertise)*11/10 + 2*batch + (n+1)*hop
 	case "distance_vector":
-		return (7*r.Hello+4*r.Advertise)*11/10 + 4*n*(batch+hop)
+		return (dead+3*r.Hello+4*r.Advertise)*11/10 + 4*n*(batch+hop)
 	}
 	return max(time.Second, 2*n*hop)
 }

@@ -8,22 +8,22 @@ import (
 
 // Draft is a generated scenario as a Go value, in which zero means the default.
 type Draft struct {
-	scenario *scenarios.Scenario
-	file     string // file name for error messages
+	swarm *swarm
+	file  string // file name for error messages
 }
 
 // Seed returns the seed of the scenario.
-func (d Draft) Seed() sim.Seed { return d.scenario.Seed }
+func (d Draft) Seed() sim.Seed { return d.swarm.s.Seed }
 
 // ReadBack writes the scenario as TOML and parses it again.
 func (d Draft) ReadBack() *scenarios.Scenario {
-	return must(scenarios.LoadBytes(d.scenario.TOML(), d.file))
+	return must(scenarios.LoadBytes(d.swarm.s.TOML(), d.file))
 }
 
 // FilledIn is like ReadBack, but skips the TOML round trip. Errors have no line numbers, and
 // validation is left to the run.
 func (d Draft) FilledIn() *scenarios.Scenario {
-	s := (*schema.Scenario)(d.scenario).WithDefaults()
+	s := (*schema.Scenario)(d.swarm.s).WithDefaults()
 	*s.Origin() = schema.Origin{Name: d.file, Dir: ".", Decoded: true, Parsed: s.Origin().Parsed, Linted: &schema.Linted{}}
 	return (*scenarios.Scenario)(s)
 }
