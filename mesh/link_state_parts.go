@@ -99,7 +99,7 @@ func (l *LinkState) reassemble(part *advertPayload) *advertPayload {
 // MinLinkStateMTU returns the smallest MTUs that let a node's first hello and first advert pass when
 // all its neighbours are adjacent. Adverts can be split, but hellos can't.
 func MinLinkStateMTU(c RoutingConfig) (hello, advert int64) {
-	h := &helloPayload{names: c.Names, heard: c.Neighbours, seqno: 1 << 32}
+	h := &helloPayload{names: c.Names, heard: c.Neighbours, seqno: 1 << 32, sum: checksum{used: c.Repair}}
 	header, perLink := fullAdvert(c).partSize()
 	return int64(len(h.AppendJSON(nil))), min(LargestAdvert(c), header+perLink)
 }

@@ -87,6 +87,8 @@ func largestControl(b *build.Builder, at sim.NodeID) []int64 {
 		for _, l := range into[node] {
 			c.Neighbours, c.Costs = append(c.Neighbours, l.From), append(c.Costs, meanLatency(b, l))
 		}
+		wired := slices.ContainsFunc(into[node], func(l *topology.MeshLink) bool { return !l.Radio })
+		c.Repair = wired && b.Scenario.RepairsRoutes() // only then do hellos carry a checksum
 		hello, advert := mesh.MinLinkStateMTU(c)
 		sizes[node], flooded = hello, max(flooded, advert)
 	}

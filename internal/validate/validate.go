@@ -155,6 +155,24 @@ func checkRouting(s *schema.Scenario, r *schema.Report) {
 	if s.Routing.Advertise < s.Routing.Hello && !r.Touches("routing.hello_interval", "routing.advertise_interval") {
 		r.Add("routing.advertise_interval", s.Routing.Advertise, "is less than hello_interval (%s)", schema.FormatDuration(s.Routing.Hello))
 	}
+	checkRouteRepair(s, r)
+}
+
+func checkRouteRepair(s *schema.Scenario, r *schema.Report) {
+	routing := &s.Routing
+	if s.DeadInterval() < 2*routing.Hello && !r.Touches("routing.hello_interval", "routing.dead_interval") {
+		r.Add("routing.dead_interval", routing.Dead, "must be at least twice hello_interval (%s)", schema.FormatDuration(routing.Hello))
+	}
+	if routing.Learns() || r.Touches("routing.strategy") {
+		return
+	}
+	const unused = "applies only to link_state and distance_vector, not to %s"
+	if routing.Dead != 0 && !r.Touches("routing.dead_interval") {
+		r.Warn("routing.dead_interval", routing.Dead, unused, routing.Strategy)
+	}
+	if routing.Repair != nil && !r.Touches("routing.repair") {
+		r.Warn("routing.repair", *routing.Repair, unused, routing.Strategy)
+	}
 }
 
 func checkRegistry(s *schema.Scenario, r *schema.Report) {

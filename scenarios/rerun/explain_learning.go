@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -53,7 +54,8 @@ func (p *RecordedRun) routeCauses(w *eventRecorder) (map[uint64][]string, error)
 		}
 	}
 	o := &causeCollector{eventFormatter: w.eventFormatter, wanted: wanted, texts: map[uint64]string{}, nodeUps: map[uint64]clock.Time{},
-		lastHello: map[[2]sim.NodeID]clock.Time{}, helloInterval: p.Scenario.Routing.Hello}
+		lastHello: map[[2]sim.NodeID]clock.Time{}, helloInterval: p.Scenario.Routing.Hello,
+		deadInterval: (*schema.Scenario)(p.Scenario).DeadInterval()}
 	if _, err := p.play(o); err != nil {
 		return nil, err
 	}
@@ -73,6 +75,7 @@ type causeCollector struct {
 	nodeUps       map[uint64]clock.Time        // time of node_up events, by number
 	lastHello     map[[2]sim.NodeID]clock.Time // by node and neighbour
 	helloInterval time.Duration
+	deadInterval  time.Duration
 }
 
 // Emit implements trace.Sink.
@@ -97,10 +100,11 @@ func (o *causeCollector) Emit(e *trace.Event) {
 }
 
 // silentNeighbours names the neighbours that a node may just have given up on a timer:
-// those silent for about four hello intervals.
+// those silent for about the dead interval.
 func (o *causeCollector) silentNeighbours(e *trace.Event) (what string) {
+	least, most := max(o.deadInterval*5/8, o.helloInterval*3/2), o.deadInterval*23/20
 	for _, pair := range slices.SortedFunc(maps.Keys(o.lastHello), func(a, b [2]sim.NodeID) int { return int(a[1] - b[1]) }) {
-		if gap := e.T.Sub(o.lastHello[pair]); pair[0] == e.Node && gap > o.helloInterval*5/2 && gap < o.helloInterval*23/5 {
+		if gap := e.T.Sub(o.lastHello[pair]); pair[0] == e.Node && gap > least && gap < most {
 			what += fmt.Sprintf("; it has heard nothing from %s since %v", o.name(pair[1]), o.lastHello[pair])
 		}
 	}

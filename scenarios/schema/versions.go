@@ -9,6 +9,17 @@ func (s *Scenario) RandomTies() bool { return s.Ties == "random" || s.Ties == ""
 // RepairsRoutes returns the value of routing.repair.
 func (s *Scenario) RepairsRoutes() bool { return s.enabledSince(3, s.Routing.Repair) }
 
+// DeadInterval returns the value of routing.dead_interval.
+func (s *Scenario) DeadInterval() Duration {
+	switch {
+	case s.Routing.Dead != 0:
+		return s.Routing.Dead
+	case s.RepairsRoutes():
+		return 10 * s.Routing.Hello
+	}
+	return 4 * s.Routing.Hello
+}
+
 // RepairsTrust returns the value of trust.repair.
 func (s *Scenario) RepairsTrust() bool { return s.enabledSince(3, s.Trust.Repair) }
 

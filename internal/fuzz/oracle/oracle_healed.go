@@ -200,14 +200,14 @@ func (c *Case) gossips() bool {
 func (c *Case) learns() bool { return c.Scenario.Routing.Learns() }
 
 // settleTime is the time from the end of the faults to the second phase. If nodes learn their
-// routes, it is the worst-case convergence time over clean links. That is four hello intervals to
+// routes, it is the worst-case convergence time over clean links. That is the dead interval to
 // notice silence, one until both ends hear each other, one advert interval to replace lost adverts,
 // and five hello intervals for requests that were lost or came too early. All of these allow for
 // clocks that are 10 % slow and for 10 % jitter. Updates then cross the mesh three times in both
 // directions, and each node may batch them for 20 ms.
 //
-// distance_vector doesn't repeat a lost retraction, so the route expires only after four adverts
-// without it.
+// Without routing.repair, distance_vector doesn't repeat a lost retraction, so the route expires
+// only after four adverts without it.
 func (c *Case) settleTime() time.Duration {
 	if !c.learns() {
 		return maxDrain
@@ -218,10 +218,11 @@ func (c *Case) settleTime() time.Duration {
 		longest = max(longest, slices.Max(distances(links, i)))
 	}
 	r, adverts := &c.Scenario.Routing, time.Duration(1)
-	if r.Strategy == "distance_vector" {
+	s := (*schema.Scenario)(c.Scenario)
+	if r.Strategy == "distance_vector" && !s.RepairsRoutes() {
 		adverts = 4
 	}
-	return (10*r.Hello+adverts*(r.Advertise+r.Hello))*5/4 + 6*time.Duration(longest+1)*(25*time.Millisecond+evenLatency)
+	return (s.DeadInterval()+6*r.Hello+adverts*(r.Advertise+r.Hello))*5/4 + 6*time.Duration(longest+1)*(25*time.Millisecond+evenLatency)
 }
 
 // drainTime is how long the second phase continues after its messages are sent.

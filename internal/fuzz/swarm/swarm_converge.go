@@ -1,7 +1,6 @@
 package swarm
 
 import (
-	"cmp"
 	"time"
 
 	"meshsim/scenarios/schema"
@@ -27,11 +26,7 @@ func (w *swarm) converge() {
 func (w *swarm) convergenceTime() time.Duration {
 	const batch = 20 * time.Millisecond
 	r, n, hop := &w.s.Routing, time.Duration(len(w.mesh.Nodes)), w.slowestHop()
-	dead := cmp.Or(r.Dead, 4*r.Hello)
-	if (*schema.Scenario)(w.s).RepairsRoutes() {
-		dead = cmp.Or(r.Dead, 10*r.Hello)
-	}
-	dead = max(dead, 4*r.Hello) // a shorter run could cut off what was drawn for it
+	dead := max((*schema.Scenario)(w.s).DeadInterval(), 4*r.Hello) // a shorter run could cut off what was drawn for it
 	switch r.Strategy {
 	case "link_state":
 		return (dead+r.Hello+r.Advertise)*11/10 + 2*batch + (n+1)*hop

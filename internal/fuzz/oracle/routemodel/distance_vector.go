@@ -30,6 +30,7 @@ type vectorDestination struct {
 	inherited bool   // its feasibility distance predates the latest crash
 	starved   bool   // it needs a new sequence number
 	requested uint64 // the highest number that the node asked for since its last tick
+	awaited   uint64 // the number in its latest request
 }
 
 // vectorOffer is a neighbour's latest entry for a destination.
@@ -48,13 +49,15 @@ var noVectorRoute = vectorRoute{pathLabel: pathLabel{next: sim.NoNode}}
 
 func (m *vectorModel) forbids(s *routingStep) (rule, why string) {
 	switch {
+	case s.typ == "SEQNO_REQUEST" && m.repairs:
+		return "R23", "it needs no new sequence number, and has no request to relay or repeat"
 	case s.typ == "SEQNO_REQUEST":
 		return "R20", "it neither needs a new sequence number nor has a new request to relay"
 	case s.typ != "":
 		return "R19", "no route has changed, and no periodic advert is due"
 	}
 	next := m.destinations[s.node].route.next
-	if i := m.index(next); i >= 0 && s.route.next != next && m.neighbours[i].hello != nil && m.ticks-m.neighbours[i].tick >= suspectTicks {
+	if i := m.index(next); i >= 0 && s.route.next != next && m.neighbours[i].hello != nil && m.ticks-m.neighbours[i].tick >= m.suspectTicks {
 		return "R12", fmt.Sprintf("%s counts as up until %v", m.Name(next), m.neighbours[i].upUntil)
 	}
 	return m.feasibilityRule(s.node, "R7"), fmt.Sprintf("its best feasible route is %s, given the feasibility distance %v with sequence number %d",
@@ -79,7 +82,7 @@ func (m *vectorModel) start(uint64) {
 
 func (m *vectorModel) adjacencyChanged(link int, rule, why string) {
 	if m.neighbours[link].adjacent {
-		m.advertise("R19", why, []sim.NodeID{m.links[link].to}, m.reaches)
+		m.advertise("R19", why, []sim.NodeID{m.links[link].to}, m.inFullAdvert)
 	} else {
 		for _, d := range m.destinations {
 			d.offers[link] = vectorOffer{}
@@ -113,22 +116,22 @@ func (m *vectorModel) answer(from sim.NodeID, request *routingText) {
 		d.changed, m.lastChange = true, routingReason{"R20", "it can answer a request"}
 		m.batch()
 	} else {
-		m.request("it can't answer that request", *request, from)
+		m.request("R20", "it can't answer that request", *request, m.adjacent(from))
 	}
 }
 
 // request sends a request, unless the node has asked for as much since its last tick.
-func (m *vectorModel) request(why string, text routingText, except sim.NodeID) {
+func (m *vectorModel) request(rule, why string, text routingText, to []sim.NodeID) {
 	if d := &m.destinations[text.node]; text.seqno > d.requested {
-		d.requested = text.seqno
-		m.send(routingStep{rule: "R20", why: why, typ: "SEQNO_REQUEST", routingText: text, to: m.adjacent(except), radiated: true})
+		d.requested, d.awaited = text.seqno, text.seqno
+		m.send(routingStep{rule: rule, why: why, typ: "SEQNO_REQUEST", routingText: text, to: to, radiated: true})
 	}
 }
 
 func (m *vectorModel) requestStarved() {
 	for _, to := range m.byRank {
 		if m.destinations[to].starved {
-			m.request("its shortest route is infeasible", routingText{node: to, seqno: m.feasible[to].seqno + 1}, sim.NoNode)
+			m.request("R20", "its shortest route is infeasible", routingText{node: to, seqno: m.feasible[to].seqno + 1}, m.adjacent(sim.NoNode))
 		}
 	}
 }
@@ -136,7 +139,7 @@ func (m *vectorModel) requestStarved() {
 func (m *vectorModel) expire() {
 	for link := range m.links {
 		for to := range m.destinations {
-			if offer := &m.destinations[to].offers[link]; offer.valid && m.ticks-offer.tick >= advertLifetime*m.refresh {
+			if offer := &m.destinations[to].offers[link]; offer.valid && m.expired(m.ticks-offer.tick) {
 				offer.valid = false
 				m.choose("R13", m.Name(m.links[link].to)+"'s entry has expired", sim.NodeID(to))
 			}
@@ -148,7 +151,9 @@ func (m *vectorModel) tick() {
 	for i := range m.destinations {
 		m.destinations[i].requested = 0
 	}
-	if m.requestStarved(); m.ticks-m.advertised >= m.refresh {
+	m.requestStarved()
+	m.retransmit()
+	if m.ticks-m.advertised >= m.refresh {
 		m.advertised = m.ticks
 		m.advertiseAll("R19", "its advertisement interval is over")
 	}
@@ -162,12 +167,13 @@ func (m *vectorModel) endBatch() {
 	m.requestStarved()
 }
 
-func (m *vectorModel) reaches(to sim.NodeID) bool {
-	return to == m.self || m.destinations[to].route.next != sim.NoNode
+// inFullAdvert reports whether a full advertisement has a route or, with repair, a retraction for a destination (R19).
+func (m *vectorModel) inFullAdvert(to sim.NodeID) bool {
+	return to == m.self || m.destinations[to].route.next != sim.NoNode || m.repairs && m.feasible[to].seqno > 0
 }
 
 func (m *vectorModel) advertiseAll(rule, why string) {
-	m.advertise(rule, why, m.adjacent(sim.NoNode), m.reaches)
+	m.advertise(rule, why, m.adjacent(sim.NoNode), m.inFullAdvert)
 }
 
 func (m *vectorModel) advertise(rule, why string, neighbours []sim.NodeID, include func(sim.NodeID) bool) {

@@ -15,6 +15,7 @@ type linkStateModel struct {
 	adverts []storedAdvert             // by origin
 	paths   []pathLabel                // by destination
 	parts   map[sim.NodeID]advertParts // by origin
+	changed []int64                    // by origin, the tick in which its links last changed
 	seqno   uint64
 
 	// Why the node must advertise or compute routes at the end of the batch; empty if it need not.
@@ -35,6 +36,8 @@ func (m *linkStateModel) forbids(s *routingStep) (rule, why string) {
 		return "R13", "the adverts on its route have neither changed nor expired"
 	case s.typ == "":
 		return "R6", "the path search over its adverts gives this route: " + m.routeText(m.paths[s.node])
+	case m.repairs:
+		return "R22", "that advert is neither new nor due to be repeated"
 	case s.node == m.self:
 		return "R18", "its links have not changed, and no periodic advert is due"
 	}
@@ -43,6 +46,7 @@ func (m *linkStateModel) forbids(s *routingStep) (rule, why string) {
 
 func (m *linkStateModel) start(incarnation uint64) {
 	m.adverts, m.paths = make([]storedAdvert, len(m.byRank)), slices.Repeat([]pathLabel{{next: sim.NoNode}}, len(m.byRank))
+	m.changed = make([]int64, len(m.byRank))
 	m.parts = map[sim.NodeID]advertParts{}
 	m.seqno, m.stale, m.outdated = incarnation<<32, routingReason{"R18", "it has started"}, routingReason{}
 	m.batch()
@@ -65,7 +69,7 @@ func (m *linkStateModel) costChanged() {
 
 func (m *linkStateModel) receive(e *trace.Event, advert *routingText) {
 	age := int64((advert.age + m.routing.Hello - 1) / m.routing.Hello)
-	if advert.node == m.self || advert.seqno <= m.adverts[advert.node].seqno || age >= advertLifetime*m.refresh {
+	if advert.node == m.self || advert.seqno <= m.adverts[advert.node].seqno || m.expired(age) {
 		return
 	}
 	if advert.total > 0 {
@@ -79,6 +83,7 @@ func (m *linkStateModel) receive(e *trace.Event, advert *routingText) {
 
 func (m *linkStateModel) store(origin sim.NodeID, advert storedAdvert) {
 	if old := m.adverts[origin]; old.seqno == 0 || !slices.Equal(old.links, advert.links) {
+		m.changed[origin] = m.ticks
 		m.outdated = routingReason{"R6", "that is the best path over the links that both ends advertise"}
 		m.batch()
 	}
@@ -87,7 +92,7 @@ func (m *linkStateModel) store(origin sim.NodeID, advert storedAdvert) {
 
 func (m *linkStateModel) expire() {
 	for origin, advert := range m.adverts {
-		if advert.seqno > 0 && sim.NodeID(origin) != m.self && m.ticks-advert.born >= advertLifetime*m.refresh {
+		if advert.seqno > 0 && sim.NodeID(origin) != m.self && m.expired(m.ticks-advert.born) {
 			m.adverts[origin], m.outdated = storedAdvert{}, routingReason{"R13", m.Name(sim.NodeID(origin)) + "'s advert has expired"}
 			m.batch()
 		}
@@ -98,6 +103,7 @@ func (m *linkStateModel) tick() {
 	if m.ticks-m.advertised >= m.refresh {
 		m.advertiseAll("R18", "its advertisement interval is over")
 	}
+	m.retransmit()
 }
 
 func (m *linkStateModel) endBatch() {
@@ -107,6 +113,7 @@ func (m *linkStateModel) endBatch() {
 	if m.outdated.rule == "" {
 		return
 	}
+	m.updateChecksum(m.adverts)
 	old := m.paths
 	m.paths = m.shortestPaths()
 	for to, p := range m.paths {

@@ -13,11 +13,12 @@ import (
 
 // routingText is a ROUTE_HELLO, LINK_STATE, DISTANCE_VECTOR or SEQNO_REQUEST.
 type routingText struct {
-	node    sim.NodeID // an advert's origin or a request's destination
-	seqno   uint64
-	age     time.Duration
-	entries []routingEntry // the neighbours heard, links or routes
-	total   int            // in a part of an advert, the number of links in all parts
+	node     sim.NodeID // an advert's origin or a request's destination
+	seqno    uint64
+	age      time.Duration
+	entries  []routingEntry // the neighbours heard, links or routes
+	total    int            // in a part of an advert, the number of links in all parts
+	checksum string         // in a hello
 }
 
 type routingEntry struct {
@@ -41,6 +42,8 @@ func (r *replay) routingTextOf(e *trace.Event) *routingText {
 			t.node, _ = r.Mesh.Lookup(value.Str)
 		case "seqno":
 			t.seqno = value.Uint()
+		case "sum":
+			t.checksum = value.Str
 		case "total":
 			t.total = int(value.Int())
 		case "age_ns":

@@ -13,9 +13,7 @@ import (
 
 const (
 	batchDelay     = 20 * time.Millisecond
-	deadHellos     = 4              // a silent neighbour is down after so many hello intervals
-	suspectTicks   = deadHellos - 1 // after so many ticks of silence, a node sets the timer for that
-	advertLifetime = 4              // in advertisement intervals
+	advertLifetime = 4 // in advertisement intervals
 )
 
 // learner is the model of a node that learns its routes. This file has its inputs and its neighbours.
@@ -28,6 +26,11 @@ type learner struct {
 	jitter    sim.Stream
 	byRank    []sim.NodeID // all nodes
 	refresh   int64        // the advertisement interval in ticks
+
+	repairs      bool
+	dead         time.Duration // a neighbour is down after so much silence
+	suspectTicks int64         // after so many ticks of silence, the node sets the timer for that
+	checksum     string        // for its hellos; empty if they have none
 
 	isSinkhole    bool
 	forging       bool // its attack is active
@@ -56,6 +59,8 @@ type heardNeighbour struct {
 	seqno    uint64
 	listsUs  bool
 	adjacent bool
+	checksum string
+	joined   int64 // the tick in which it became adjacent, or its hellos showed a restart
 }
 
 // routingProtocol is the part of the model that depends on the strategy.
@@ -77,6 +82,10 @@ func newLearner(run *learnerRun, links linkView) *learner {
 		learnerRun: run, routing: r, refresh: int64((r.Advertise + r.Hello - 1) / r.Hello),
 		jitter: run.Scenario.Seed.Stream("node/" + run.Mesh.Nodes[run.self].Key + "/hello"), byRank: make([]sim.NodeID, len(run.Mesh.Nodes)),
 	}
+	s := (*schema.Scenario)(run.Scenario)
+	l.repairs = s.RepairsRoutes()
+	l.dead = s.DeadInterval()
+	l.suspectTicks = int64((l.dead - 1) / (r.Hello * 11 / 10))
 	rule := "R17"
 	if _, l.isSinkhole = run.attacks[run.self]; l.isSinkhole {
 		rule = "A4"
@@ -143,6 +152,7 @@ func (l *learner) handle(in input) {
 // incarnation × 2³² (R17).
 func (l *learner) start(up *trace.Event) {
 	l.neighbours, l.helloNumber = make([]heardNeighbour, len(l.links)), uint64(up.Incarnation)<<32
+	l.updateChecksum(nil)
 	l.sendHello("it has started", l.links)
 	l.setHelloTimer()
 	l.protocol.start(uint64(up.Incarnation))
@@ -168,23 +178,24 @@ func (l *learner) fire(timer input) {
 		l.updateAdjacencies()
 		l.protocol.tick()
 	case deadTimer: // it has no effect if a hello has arrived meanwhile
-		if n := &l.neighbours[timer.index]; n.hello != nil && l.ticks-n.tick >= suspectTicks {
-			n.hello, n.lost = nil, "its timeout of four hello intervals has run out"
+		superseded := slices.ContainsFunc(l.inbox.pending, func(in input) bool { return in.timer == deadTimer && in.index == timer.index })
+		if n := &l.neighbours[timer.index]; n.hello != nil && l.ticks-n.tick >= l.suspectTicks && !superseded {
+			n.hello, n.lost = nil, "its dead interval has run out"
 		}
 		l.updateAdjacencies()
 	}
 }
 
-// setDeadTimers schedules the timeout of each neighbour that has been silent for three ticks. It is down four hello
-// intervals after its last hello (R12). The clock may have jumped or the node paused since then, so the silence
-// so far counts as at least two short ticks and at most three long ones.
+// setDeadTimers schedules the timeout of each silent neighbour, at the last tick that is sure to precede it (R12).
+// The clock may have jumped or the node paused since the last hello, so the silence so far is limited to what
+// those ticks can take.
 func (l *learner) setDeadTimers() {
 	hello := l.routing.Hello
-	least, most := (suspectTicks-1)*(hello-hello/10), suspectTicks*(hello+hello/10)
+	least, most := time.Duration(l.suspectTicks-1)*(hello-hello/10), time.Duration(l.suspectTicks)*(hello+hello/10)
 	for i := range l.neighbours {
-		if n := &l.neighbours[i]; n.hello != nil && l.ticks-n.tick == suspectTicks {
+		if n := &l.neighbours[i]; n.hello != nil && l.ticks-n.tick == l.suspectTicks {
 			silence := min(max(l.inbox.local(l.now).Sub(n.heardAt), least), most)
-			n.upUntil = l.inbox.after(l.now, deadHellos*hello-silence)
+			n.upUntil = l.inbox.after(l.now, l.dead-silence)
 			l.inbox.setTimer(deadTimer, i, n.upUntil, n.hello)
 		}
 	}
@@ -210,6 +221,7 @@ func (l *learner) batch() {
 func (l *learner) sendHello(why string, over []outLink) {
 	l.helloNumber++
 	s := routingStep{rule: "R17", why: why, typ: "ROUTE_HELLO", routingText: routingText{seqno: l.helloNumber}, radiated: true}
+	s.checksum = l.checksum
 	for i := range over {
 		if l.open(&over[i]) {
 			s.to = append(s.to, over[i].to)
@@ -255,8 +267,12 @@ func (l *learner) hear(e *trace.Event, i int, hello *routingText) {
 	if i >= 0 && (l.neighbours[i].hello == nil || hello.seqno > l.neighbours[i].seqno) {
 		n := &l.neighbours[i]
 		isNew := n.hello == nil
+		if hello.seqno>>32 != n.seqno>>32 {
+			n.joined = l.ticks
+		}
+		n.checksum = hello.checksum
 		n.hello, n.tick, n.seqno = e, l.ticks, hello.seqno
-		n.heardAt, n.upUntil = l.inbox.local(l.now), l.inbox.after(l.now, deadHellos*l.routing.Hello)
+		n.heardAt, n.upUntil = l.inbox.local(l.now), l.inbox.after(l.now, l.dead)
 		if n.listsUs = listsNode(hello.entries, l.self); isNew {
 			l.greet("it hears a new neighbour", i)
 		}
@@ -295,12 +311,13 @@ func (l *learner) updateAdjacencies() {
 		switch n.adjacent = !n.adjacent; {
 		case n.adjacent:
 			why = "has become adjacent"
+			n.joined = l.ticks
 		case l.blocked(link.to):
 			rule, why = "R10", "is blocked"
 		case link.down:
 			why = "is behind a link that is down"
 		case n.hello == nil:
-			rule, why = "R12", "has been silent for four hello intervals"
+			rule, why = "R12", "has been silent for the dead interval"
 		}
 		l.protocol.adjacencyChanged(i, rule, l.Name(link.to)+" "+why)
 	}

@@ -43,7 +43,7 @@ func (l *learner) violation(rule string, e, since *trace.Event, format string, a
 		rule = "A4" // a sinkhole forges routes while it is active, and only then
 	}
 	f := record.Violation(rule, e, l.Name(l.self)+" "+format, args...).
-		Given("routing.hello_interval routing.advertise_interval").Since(since)
+		Given("routing.hello_interval routing.advertise_interval routing.dead_interval routing.repair").Since(since)
 	f.Subject, f.History = l.Name(l.self)+"'s routing", l.events[max(0, l.next-record.HistoryLength):l.next]
 	return f
 }
@@ -75,6 +75,9 @@ func (l *learner) match(e *trace.Event) *finding {
 		if want.typ == "" && got.route.cost == want.route.cost && otherHop {
 			want.rule = "R16" // rank decides between equally good next hops
 		}
+		if got.typ == want.typ && got.checksum != want.checksum {
+			want.rule = "R22"
+		}
 		return l.violation(want.rule, e, want.since, "must %s, because %s, but %s", l.stepText(want), want.why, what)
 	}
 	onRadio, extra := slices.ContainsFunc(want.to, func(to sim.NodeID) bool { return l.IsRadio(l.self, to) }), want.replaces
@@ -89,7 +92,7 @@ func (l *learner) unexpected(e *trace.Event, got *routingStep) *finding {
 	rule, why := l.protocol.forbids(got)
 	since := l.cause
 	// Requests (R20) never wait for a batch. Adverts do, and so do the routes of link_state (R6).
-	batched := got.typ != "" && rule != "R20" || rule == "R6" && l.batchEnded != e.T
+	batched := got.typ != "" && got.typ != "SEQNO_REQUEST" || rule == "R6" && l.batchEnded != e.T
 	if batch := l.inbox.findTimer(batchTimer); e.Type == "ROUTE_HELLO" {
 		rule, why = "R17", fmt.Sprintf("its next hello is due at %v", l.nextHello)
 	} else if batch != nil && batched {
@@ -112,6 +115,8 @@ func (l *learner) difference(e *trace.Event, got, want *routingStep) string {
 		return fmt.Sprintf("gives it the sequence number %s instead of %s", seqnoText(got.seqno), seqnoText(want.seqno))
 	case got.total != want.total:
 		return fmt.Sprintf("gives it a total of %d links instead of %d (0 if it is not split)", got.total, want.total)
+	case got.checksum != want.checksum:
+		return fmt.Sprintf("gives it the checksum %q instead of %q", got.checksum, want.checksum)
 	case got.age != want.age:
 		return fmt.Sprintf("gives it the age %v instead of %v", got.age, want.age)
 	}

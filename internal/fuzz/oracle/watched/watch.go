@@ -65,6 +65,8 @@ var Rules = []Watch{
 	{"Learning routes", "[R18] link-state adverts are sent on schedule, and relayed once", "routes"},
 	{"Learning routes", "[R19] distance vectors are sent on schedule, and match the selected routes", "routes"},
 	{"Learning routes", "[R20] sequence numbers are requested when a route is infeasible, and requests are answered or relayed", "routes"},
+	{"Learning routes", "[R22] link-state adverts are repeated while checksums differ", "routes"},
+	{"Learning routes", "[R23] each hop repeats an unanswered request", "routes"},
 	{"Adaptive routing", "[D1] a packet goes to the best usable neighbour, or is flooded", "adaptive"},
 	{"Adaptive routing", "[D2] estimates are weighted means of scores", "adaptive"},
 	{"Adaptive routing", "[D3] only a next hop's first valid acknowledgement scores", "adaptive"},

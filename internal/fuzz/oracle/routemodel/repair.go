@@ -1,0 +1,60 @@
+package routemodel
+
+import (
+	"encoding/binary"
+	"fmt"
+	"hash/crc32"
+	"slices"
+
+	"meshsim/sim"
+)
+
+// This file has the rules that routing.repair adds.
+
+// expired reports whether advertised information of an age in ticks is forgotten (R13).
+func (l *learner) expired(age int64) bool { return !l.repairs && age >= advertLifetime*l.refresh }
+
+func (l *learner) repairsOver(link outLink) bool { return l.repairs && !l.IsRadio(l.self, link.to) }
+
+// updateChecksum sets the checksum in the node's hellos, if they have one (R22).
+func (l *learner) updateChecksum(adverts []storedAdvert) {
+	if l.routing.Strategy != "link_state" || !slices.ContainsFunc(l.links, l.repairsOver) {
+		return
+	}
+	var all []byte
+	for origin, advert := range adverts {
+		for _, link := range advert.links {
+			all = binary.BigEndian.AppendUint64(all, uint64(origin)<<32|uint64(link.node))
+			all = binary.BigEndian.AppendUint64(all, uint64(link.cost))
+		}
+	}
+	l.checksum = fmt.Sprintf("%08x", crc32.ChecksumIEEE(all))
+}
+
+// retransmit predicts the adverts that the node repeats at a tick (R22).
+func (m *linkStateModel) retransmit() {
+	for i, n := range m.neighbours {
+		if !n.adjacent || n.checksum == m.checksum || !m.repairsOver(m.links[i]) {
+			continue
+		}
+		to := []sim.NodeID{m.links[i].to}
+		for _, origin := range m.byRank {
+			waited := m.ticks - max(m.changed[origin], n.joined)
+			due := slices.Contains([]int64{2, 4, 6, 8, 12, 16, 24, 48}, waited) || waited > 0 && waited%32 == 0
+			if due && m.adverts[origin].seqno > 0 {
+				m.sendAdvert(routingStep{rule: "R22", why: "their checksums differ", routingText: m.text(origin), to: to})
+			}
+		}
+	}
+}
+
+// retransmit predicts the requests that the node repeats at a tick (R23).
+func (m *vectorModel) retransmit() {
+	for _, to := range m.byRank {
+		d := &m.destinations[to]
+		unanswered := d.route.next != sim.NoNode && d.route.seqno < d.awaited
+		if unanswered && m.repairsOver(m.links[m.index(d.route.next)]) {
+			m.request("R23", "its request is unanswered", routingText{node: to, seqno: d.awaited}, []sim.NodeID{d.route.next})
+		}
+	}
+}
