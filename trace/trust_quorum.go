@@ -96,7 +96,8 @@ func (c *Quorum) violation(e *Event) string {
 		return ""
 	}
 	g, known := evidenceRules[e.By]
-	if !known || g.by != e.Evidence {
+	suspectsStranger := g.warned && e.Evidence == byIntroduction
+	if !known || g.by != e.Evidence && !suspectsStranger {
 		return "no rule allows this evidence"
 	}
 	k := 0
