@@ -96,11 +96,11 @@ func (t *trust) emit(e *trace.Event) {
 		c := change{pair{e.Node, e.Peer}, time.Duration(e.T), e.From, e.To, cmp.Or(e.By, e.Evidence.String())}
 		t.changed(c)
 		switch evidence := e.Evidence.String(); {
-		case evidence == "introduction":
+		case evidence == "introduction" && e.By == "":
 			if by, known := t.introduced[pair{e.Node, e.Peer}]; known {
 				t.made[by]++
 			}
-		case evidence == "conflict" || e.To == blocked:
+		case evidence == "conflict" || e.By == "warnings" || e.To == blocked:
 			t.accused(c, e.Voices)
 		}
 	}

@@ -86,8 +86,10 @@ func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event
 		switch pair := [2]sim.NodeID{e.Node, e.Peer}; e.Kind {
 		case trace.TrustUpdated:
 			to := trust.Level(e.To)
-			if to == trust.Blocked {
+			if to == trust.Blocked || (*schema.Scenario)(s).RepairsTrust() {
 				caught[pair] = caught[pair] || trust.Event(e.Evidence) == trust.Malicious || rules.OwnEvidence[e.By]
+			}
+			if to == trust.Blocked || e.By == "warnings" { // the closure has no warnings, which make a stranger probing
 				continue
 			}
 			if most == nil {

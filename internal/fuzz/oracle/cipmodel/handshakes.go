@@ -32,10 +32,13 @@ func Handshakes(run *record.Run, read Reader) *record.Finding {
 	m.ranking = r.Mesh.Ranking((*schema.Scenario)(r.Scenario))
 	m.findRequests()
 	m.peers.introduced = m.introduced
-	about := record.Kinds(trace.HandshakeCompleted, trace.HandshakeFailed, trace.HandshakeDeferred, trace.SessionOpen)
+	about := record.Kinds(trace.HandshakeCompleted, trace.HandshakeFailed, trace.HandshakeDeferred, trace.SessionOpen, trace.RouteChanged)
 	return r.Replay(about|peerTopics, nil, func(e *trace.Event) (f *finding) {
 		if r.Honest(e.Node) {
 			f = m.take(e)
+			if f == nil {
+				m.hurry(e)
+			}
 		}
 		m.peers.update(e)
 		return f

@@ -25,6 +25,7 @@ type Message struct {
 	RetryAfter                                        time.Duration
 
 	Request string     // identifies a proposal or recommendation across retries
+	About   string     // the fact of a proposal, or the subject of a recommendation
 	Relays  bool       // it is a proposal that relays another
 	Expires clock.Time // of an introduction
 	Hops    int64      // likewise

@@ -153,8 +153,8 @@ func (c *peerTable) authenticates(e *trace.Event) bool {
 
 // startsOverride reports whether an event shows a node carrying out an override. A paused node does
 // that later than the action's own event.
-func (c *peerTable) startsOverride(e *trace.Event) bool {
-	return e.Kind == trace.HandshakeStarted && e.Cause > 0 && c.Overrides(&c.Events[e.Cause-1])
+func (r *replay) startsOverride(e *trace.Event) bool {
+	return e.Kind == trace.HandshakeStarted && e.Cause > 0 && r.Overrides(&r.Events[e.Cause-1])
 }
 
 // sessionIncarnation returns the peer's incarnation in a session that opens, or 0.

@@ -2,6 +2,7 @@ package cipmodel
 
 import (
 	"slices"
+	"time"
 
 	"meshsim/clock"
 	"meshsim/internal/fuzz/oracle/machine"
@@ -17,7 +18,8 @@ func Retries(run *record.Run, read Reader) *record.Finding {
 	r := newReplay(run, read)
 	m := &retryModel{replay: r}
 	m.peers = machine.NewTable[sim.NodeID, retryPeer](r.Machine, "requests to", machine.UntilStateLost, nil)
-	return r.Replay(record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.Evicted)|record.SaidCIP|record.HeardCIP, r.Honest, m.take)
+	about := record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.Evicted, trace.RouteChanged, trace.HandshakeStarted)
+	return r.Replay(about|record.SaidCIP|record.HeardCIP, r.Honest, m.take)
 }
 
 type retryModel struct {
@@ -34,7 +36,8 @@ type retryPeer struct {
 }
 
 // retryKey identifies a request. A node can relay one introduction to a peer several times, but
-// only the retries of one request share the step that caused them.
+// only the retries of one request share the step that caused them. Endless requests have no step, since
+// a sign of life changes it.
 type retryKey struct {
 	token string
 	hops  int64
@@ -42,6 +45,8 @@ type retryKey struct {
 }
 
 type retryRequest struct {
+	Schedule
+	said  *Message // in the first try
 	ids   []string // of the messages so far
 	retry machine.Timer
 	due   clock.Time // without jitter
@@ -68,9 +73,16 @@ func (m *retryModel) take(e *trace.Event) *finding {
 		if i := slices.IndexFunc(p.pending, func(q *retryRequest) bool { return !q.doubted }); i >= 0 && e.Name == trace.EvictedRequests {
 			p.pending[i].doubted = true // the oldest request may be a relayed proposal
 		}
+	case m.ShowsLife(e):
+		m.hurry(e, e.Destination)
+	case m.startsOverride(e):
+		for _, p := range m.peers.Of(e.Node) {
+			p.letRunOut("warn", m.Name(e.Peer))
+		}
 	case said == nil || said.Sender < 0:
 	case e.Kind == trace.EnvelopeDelivered || e.Kind == trace.SessionDeliver:
 		m.gets(e, said)
+		m.hurry(e, said.Sender)
 	case said.Request != "" && !said.Relays && said.Sender == e.Node && m.PayloadOf(e).BuiltIn:
 		to, _ := record.Says(e)
 		return m.sends(e, said, to)
@@ -88,6 +100,25 @@ func (m *retryModel) gets(e *trace.Event, said *Message) {
 		}
 	case said.InReplyTo != "":
 		p.end(e, "the answer", func(q *retryRequest) bool { return slices.Contains(q.ids, said.InReplyTo) })
+	}
+}
+
+// hurry applies a peer's sign of life.
+func (m *retryModel) hurry(e *trace.Event, peer sim.NodeID) {
+	p := m.peers.Peek(e.Node, peer)
+	for _, q := range p.pending {
+		if q.Hurry() {
+			m.expectRetry(e, peer, q, m.Scenario.Handshake.Retry, 0)
+		}
+	}
+}
+
+// letRunOut limits the rounds of the requests about a fact or subject. Proposals have no goal.
+func (p *retryPeer) letRunOut(goal, about string) {
+	for _, q := range p.pending {
+		if q.said.Goal == goal && q.said.About == about {
+			q.Endless = false
+		}
 	}
 }
 
@@ -118,11 +149,22 @@ func (m *retryModel) stepOf(e *trace.Event) uint64 {
 
 func (m *retryModel) sends(e *trace.Event, said *Message, to sim.NodeID) *finding {
 	p, key := m.peers.At(e.Node, to), retryKey{said.Request, said.Hops, m.stepOf(e)}
-	q := p.requests[key]
+	endless, proposes := m.RepairsTrust() && said.Goal != "introduce", e.Type == "FACT_PROPOSE"
+	if endless {
+		key.step = 0
+	}
+	q, prompt := p.requests[key], m.Prompt(e)
+	restates := endless && proposes && prompt != nil && m.cip(prompt) != nil && m.cip(prompt).Answer != "" // see the oracle statements
 	switch {
-	case q == nil:
+	case q == nil, restates:
+		p.end(e, "", func(o *retryRequest) bool { return o == q })
+		if proposes {
+			p.letRunOut("", said.About)
+		}
 		// A step that blocks the peer may still send to it before it drops the requests.
 		q = &retryRequest{doubted: p.blocked && (e.Cause == 0 || m.Events[e.Cause-1].Kind != trace.Action)}
+		q.said = said
+		q.Endless = endless
 		if p.requests == nil {
 			p.requests = map[retryKey]*retryRequest{}
 		}
@@ -139,17 +181,22 @@ func (m *retryModel) sends(e *trace.Event, said *Message, to sim.NodeID) *findin
 	case !m.atResume(e) && m.jitter.constant(e.T-q.due, q.width):
 		return p.Violation("K6", e, "%s resends its %s to %s without random jitter", m.Name(e.Node), e.Type, m.Name(to)).Given("handshake.jitter")
 	}
-	c, before := &m.Scenario.Handshake, int64(len(q.ids))
+	wait, pause := q.Try(&m.Scenario.Handshake)
 	q.ids, q.since = append(q.ids, said.ID), e
-	if before+1 == c.Tries*c.Rounds {
+	if q.Last {
 		p.end(e, "the last try", func(o *retryRequest) bool { return o == q })
 		return nil
 	}
-	wait := c.Retry << (before % c.Tries)
+	m.expectRetry(e, to, q, wait, pause)
+	return nil
+}
+
+// expectRetry expects the next try after a timeout and a pause, which may be 0.
+func (m *retryModel) expectRetry(e *trace.Event, to sim.NodeID, q *retryRequest, wait, pause time.Duration) {
+	p, c := m.peers.Peek(e.Node, to), &m.Scenario.Handshake
 	due := fires(m.Run, e.Node, record.Window{Earliest: e.T, Latest: e.T}, wait, JitterOf(wait, c.Jitter))
-	if (before+1)%c.Tries == 0 { // the backoff is a second timer, which the node sets when the first fires
-		wait = c.Backoff << (before / c.Tries)
-		due = fires(m.Run, e.Node, due, wait, JitterOf(wait, c.Jitter))
+	if pause > 0 { // the backoff is a second timer, which the node sets when the first fires
+		due = fires(m.Run, e.Node, due, pause, JitterOf(pause, c.Jitter))
 	}
 	q.width = due.Latest - due.Earliest
 	q.due = due.Earliest + q.width/2
@@ -163,8 +210,7 @@ func (m *retryModel) sends(e *trace.Event, said *Message, to sim.NodeID) *findin
 			return nil
 		}
 		return p.Violation("K6", e, "%s does not resend its unanswered %s to %s, which is due between %v and %v after message %d",
-			m.Name(e.Node), e.Type, m.Name(to), d.Earliest, d.Latest, len(q.ids)).Given(handshakeSettings)
+			m.Name(e.Node), q.since.Type, m.Name(to), d.Earliest, d.Latest, len(q.ids)).Given(handshakeSettings)
 	}
 	p.Expect(&q.retry, d)
-	return nil
 }

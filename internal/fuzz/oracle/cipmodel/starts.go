@@ -80,6 +80,22 @@ func (m *handshakeModel) start(e *trace.Event, peer sim.NodeID, input string, ce
 	m.watch(h)
 }
 
+// hurry applies an event that may be a sign of life.
+func (m *handshakeModel) hurry(e *trace.Event) {
+	peer := e.Destination
+	if said := m.peers.accepted(e); said != nil && m.RepairsTrust() {
+		peer = said.Sender
+	} else if !m.ShowsLife(e) {
+		return
+	}
+	if h := m.ends.Find(e.Node, peer); h != nil {
+		m.keep(h, e.T, func(s *handshakeState) bool {
+			s.onSignOfLife(m.timing(e.Node))
+			return true
+		})
+	}
+}
+
 // inRankOrder checks the order of the handshakes that a node starts with.
 func (m *handshakeModel) inRankOrder(e *trace.Event) *finding {
 	if e.Cause == 0 || m.Events[e.Cause-1].Kind != trace.NodeUp {

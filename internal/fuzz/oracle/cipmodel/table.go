@@ -33,6 +33,7 @@ type handshakePhase struct {
 	confirmed     bool // the peer is known to be established too
 	intentSent    bool
 	tries, rounds int64
+	hurries       int           // how often a sign of life has started the tries over
 	wait          time.Duration // of the retry timer, without jitter; 0 if it isn't set
 	hello, ack    string        // the nonces that the node's HELLO_ACK and proof answer
 
@@ -129,6 +130,7 @@ func (s *handshakeState) try(t handshakeTiming, what, refers string) {
 func (s *handshakeState) begin() {
 	s.challenges, s.proofs, s.intents = nil, nil, nil
 	s.completed, s.confirmed, s.intentSent, s.tries, s.rounds = false, false, false, 0, 0
+	s.hurries = 0
 	s.owe(stepStart, "")
 }
 
@@ -267,7 +269,7 @@ func (s *handshakeState) timerRule() string {
 
 func (s *handshakeState) onTimer(t handshakeTiming) {
 	switch {
-	case s.is("backoff") && s.rounds >= t.Rounds:
+	case s.is("backoff") && s.rounds >= t.Rounds && !t.run.RepairsTrust():
 		s.owe(stepFail, "no answer")
 		s.end("failed")
 	case s.is("backoff"):
@@ -278,7 +280,7 @@ func (s *handshakeState) onTimer(t handshakeTiming) {
 		s.end("idle")
 	case s.tries >= t.Tries:
 		s.name = "backoff"
-		s.setTimer(t, t.Backoff<<s.rounds)
+		s.setTimer(t, Pause(t.Handshake, s.rounds))
 		s.rounds++
 	case s.is("hello_sent"):
 		s.try(t, stepHello, "")
@@ -288,6 +290,20 @@ func (s *handshakeState) onTimer(t handshakeTiming) {
 		s.askIntent(t)
 	default:
 		s.try(t, stepProof, s.ack)
+	}
+}
+
+// onSignOfLife starts the slow retries of an unfinished handshake over.
+func (s *handshakeState) onSignOfLife(t handshakeTiming) {
+	tries := s.rounds * t.Tries
+	if !s.is("backoff") {
+		tries += s.tries
+	}
+	finished := s.is("established") && s.confirmed
+	if !finished && tries >= triesBeforeHurry<<s.hurries {
+		s.tries, s.rounds = 0, 0
+		s.hurries++
+		s.setTimer(t, t.Retry)
 	}
 }
 

@@ -62,6 +62,10 @@ func (m *forwardingModel) singleHop(e *trace.Event) nextHops {
 		if route := m.learnt.Find(e.Node, e.Destination); route != nil && route.change != nil {
 			to, next.basis = route.change.Next, route.change
 		}
+		provesKey := len(e.Path) == 1 && slices.Contains([]string{"HELLO", "HELLO_ACK", "STATE_UPDATE"}, e.Type) && m.PayloadOf(e).BuiltIn
+		if provesKey && m.RepairsTrust() && (to == sim.NoNode || v.blocked(to)) {
+			to = e.Destination
+		}
 	}
 	for _, l := range v.links {
 		if (l.to == to || next.unsure) && !v.blocked(l.to) && !slices.Contains(e.Path, l.to) {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/fuzz/oracle/cipmodel"
 	"meshsim/internal/fuzz/oracle/machine"
 	"meshsim/internal/fuzz/oracle/record"
 	"meshsim/scenarios/schema"
@@ -78,14 +79,14 @@ func (m *claimsModel) newClaim(node, to sim.NodeID, fact, source string) (reacti
 }
 
 func (m *claimsModel) sendsOwn(e *trace.Event, got reaction, said *bodyText) *finding {
-	o, h := m.own.At(e.Node, said.ID), &m.Scenario.Handshake
+	o := m.own.At(e.Node, said.ID)
 	blocked, prompt := m.voter(e.Node, got.peer).level == trust.Blocked, m.trigger(e)
 	switch {
 	case o.fields == nil:
 		if f := m.makesClaim(e, o, got, said); f != nil {
 			return f
 		}
-	case !o.open || o.sent == int(h.Tries*h.Rounds):
+	case !o.open || m.givesUpAfter(o.sent):
 		return o.Violation("C11", e, "%s sends the claim %s again, although it was answered or given up", m.Name(e.Node), said.ID).Given(claimRetrySettings)
 	case blocked && o.sent > 0 && (prompt == nil || prompt.Kind != trace.NodeUp):
 		return o.Violation("C11", e, "%s retries the claim %s, although it blocks the receiver", m.Name(e.Node), said.ID)
@@ -101,11 +102,15 @@ func (m *claimsModel) sendsOwn(e *trace.Event, got reaction, said *bodyText) *fi
 	next := m.nextTry(e, o.sent)
 	if blocked {
 		o.keptUntil = e.T
-	} else if o.sent == int(h.Tries*h.Rounds) {
+	} else if m.givesUpAfter(o.sent) {
 		o.keptUntil = next.Earliest
 	}
 	m.expectRetry(e, o, next)
 	return nil
+}
+
+func (m *claimsModel) givesUpAfter(sent int) bool {
+	return !m.RepairsTrust() && int64(sent) == m.Scenario.Handshake.Tries*m.Scenario.Handshake.Rounds
 }
 
 // nextTry returns when a node retries or gives up a claim that it has sent so many times. A backoff begins
@@ -114,8 +119,8 @@ func (m *claimsModel) nextTry(e *trace.Event, sent int) record.Window {
 	h, tries := &m.Scenario.Handshake, int(m.Scenario.Handshake.Tries)
 	wait := h.Retry << ((sent - 1) % tries)
 	next := m.Fires(e.Node, record.Window{Earliest: e.T, Latest: e.T}, wait, wait/10+2*time.Nanosecond)
-	if sent%tries == 0 && sent < tries*int(h.Rounds) {
-		backoff := h.Backoff << (sent/tries - 1)
+	if sent%tries == 0 && !m.givesUpAfter(sent) {
+		backoff := cipmodel.Pause(h, int64(sent/tries-1))
 		next = m.Fires(e.Node, next, backoff, backoff/10+2*time.Nanosecond)
 	}
 	return next

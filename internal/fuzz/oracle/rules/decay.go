@@ -36,6 +36,7 @@ type silentPeer struct {
 	trusted bool
 	// The node last heard the peer between these times, by its own clock.
 	heard, heardBy clock.Time
+	heardAt        clock.Time // the true time of the latest certain sign of life
 	decay          machine.Timer
 }
 
@@ -72,6 +73,7 @@ func (m *decayModel) hears(p *silentPeer, c *record.Clock, t clock.Time, surely 
 	now := c.Local.At(t)
 	if p.heard, p.heardBy = min(p.heard, now), max(p.heardBy, now); surely {
 		p.heard, p.heardBy = now, now
+		p.heardAt = t
 	}
 	if p.decay.Cancel(); p.trusted {
 		m.expectDecay(p, c.Reaches(t, p.heardBy.Add(m.Scenario.Trust.Decay)), m.latest)
@@ -86,7 +88,11 @@ func (m *decayModel) expectDecay(p *silentPeer, due clock.Time, since *trace.Eve
 		// A skew may have set the clock back. It also leaves the pending timer as the earlier clock set it,
 		// which was at most a fifth too slow.
 		if c := m.ClockAt(node, due); c.Adjusted >= 0 {
-			if later := max(c.Reaches(due, p.heardBy.Add(limit)), c.Adjusted.Add(limit+limit/4+1)); later > due {
+			period, silentEnough := limit+limit/4+1, c.Reaches(due, p.heardBy.Add(limit))
+			if m.RepairsTrust() { // the next timer notices the jump, and the silence starts anew
+				silentEnough = min(silentEnough, m.Unpaused(node, c.Adjusted.Add(period)).Add(period))
+			}
+			if later := max(silentEnough, c.Adjusted.Add(period)); later > due {
 				m.expectDecay(p, later, since)
 				return nil
 			}
@@ -101,7 +107,7 @@ func (m *decayModel) changes(e *trace.Event, p *silentPeer) *finding {
 		if !p.decay.Pending() {
 			return p.Violation("T7", e, "%s lets its trust in %s decay, although it does not trust that peer", m.Name(e.Node), m.Name(e.Peer))
 		}
-		if silence := m.LocalTime(e).Sub(p.heard); silence < m.Scenario.Trust.Decay {
+		if silence := m.LocalTime(e).Sub(m.silentSince(p, e)); silence < m.Scenario.Trust.Decay {
 			return p.Violation("T7", e, "%s lets its trust in %s decay after only %v; it must count the silence from %v, %s",
 				m.Name(e.Node), m.Name(e.Peer), silence, p.heard, "when it last heard that peer or started").Given("trust.decay")
 		}
@@ -109,4 +115,14 @@ func (m *decayModel) changes(e *trace.Event, p *silentPeer) *finding {
 	p.trusted = trust.Level(e.To) == trust.Trusted
 	m.hears(p, m.Clock(e.Node, e), e.T, false)
 	return nil
+}
+
+// silentSince returns the earliest local time from which a node may count a peer's silence. With
+// trust.repair, that includes any time to which its clock has since been set back.
+func (m *decayModel) silentSince(p *silentPeer, e *trace.Event) clock.Time {
+	since := p.heard
+	for c := m.Clock(e.Node, e); m.RepairsTrust() && c.Adjusted >= p.heardAt; c = m.ClockAt(e.Node, c.Adjusted-1) {
+		since = min(since, c.Local.At(c.Adjusted))
+	}
+	return since
 }

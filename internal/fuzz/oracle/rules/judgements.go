@@ -19,6 +19,7 @@ type peerEvidence struct {
 
 	warnings           []*vote // about it
 	caught, denounced  bool    // by the node itself; by trusted peers, whose warnings the node relays
+	witnessed          bool    // the node's own evidence has lowered its level
 	introductionNonces map[string]bool
 }
 
@@ -117,6 +118,10 @@ func (m *trustModel) record(p *trustPeer, e *trace.Event) {
 		p.verified = nil
 	case p.level == trust.Blocked && (kind == trust.Malicious || OwnEvidence[e.By]):
 		p.caught = true
+	case p.level == trust.Blocked && kind == trust.Conflict:
+		p.caught = p.witnessed
+	case OwnEvidence[e.By]:
+		p.witnessed = m.RepairsTrust()
 	}
 	m.changed = append(m.changed, trustChange{p, p.level})
 	if m.rules.Strikes > 0 && (e.By == "contradiction" || e.By == "citation") {
@@ -168,14 +173,19 @@ func (m *trustModel) applyConsequences() {
 // overrides handles an override.
 func (m *trustModel) overrides(p *trustPeer) {
 	forgiven := p.refuted
-	if p.peerEvidence = (peerEvidence{}); m.rules.Strikes > 0 {
+	p.peerEvidence = peerEvidence{}
+	if m.rules.Strikes > 0 || m.RepairsTrust() {
 		p.refuted = forgiven
 	}
-	p.key, p.releasedKey, p.announced, p.incarnation = "", cmp.Or(p.key, p.releasedKey), nil, 0
+	p.key, p.releasedKey, p.announced = "", cmp.Or(p.key, p.releasedKey), nil
+	if !m.RepairsTrust() {
+		p.incarnation = 0
+	}
 	p.proof = nil
 	m.closePolls(p)
 	for _, other := range m.n.ranked {
 		delete(other.told, notice{p.id, actWarn})
+		other.letRunOut(trustMove{act: actWarn, peer: other.id, subject: p.id})
 	}
 	m.weigh(p, evidence{rule: "T14", kind: trust.Override})
 }

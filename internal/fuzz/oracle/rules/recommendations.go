@@ -225,6 +225,10 @@ func (m *trustModel) countWarnings() {
 		for _, v := range valid {
 			v.spent = true
 		}
-		m.weigh(subject, evidence{rule: "T12", kind: trust.Conflict, by: "warnings", votes: valid})
+		kind := trust.Conflict
+		if subject.level == trust.Unknown && m.RepairsTrust() {
+			kind = trust.Introduction
+		}
+		m.weigh(subject, evidence{rule: "T12", kind: kind, by: "warnings", votes: valid})
 	}
 }

@@ -138,6 +138,7 @@ func (m *trustModel) checkProposal(s *trustStep) {
 	carries(m, "A2", s, "version", s.said.version, version)
 	carries(m, "A2", s, "incarnation", s.said.Incarnation, m.n.up.Incarnation)
 	m.nonces[s.said.Request] = s.event
+	m.keepStatement(s)
 }
 
 // startDeceptions sets the timers of an adversary that has started.

@@ -72,6 +72,7 @@ func (r *replay) readCIP(object gjson.Result, builtIn bool) *cipText {
 		t.readExternal(r, object)
 	}
 	t.Relays = t.relayed != nil
+	t.About = cmp.Or(t.fact, t.topic)
 	return t
 }
 

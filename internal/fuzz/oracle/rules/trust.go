@@ -20,7 +20,7 @@ var trustOracles = map[string]string{
 	"R15": "polls", "T3": "polls", "T8": "polls", "T9": "polls", "T22": "polls",
 	"T6": "recommendations", "T10": "recommendations", "T11": "recommendations", "T12": "recommendations",
 	"T15": "recommendations", "T16": "recommendations", "T21": "recommendations", "T23": "recommendations",
-	"A2": "statements", "A20": "statements", "A10": "collusion", "T18": "blocks", "T19": "strikes", "T20": "strikes",
+	"A2": "statements", "A20": "statements", "T24": "statements", "A10": "collusion", "T18": "blocks", "T19": "strikes", "T20": "strikes",
 }
 
 // trustRule returns one of the oracles that share trustModel.
@@ -51,6 +51,8 @@ type trustModel struct {
 	cutOff   map[sim.NodeID]bool     // nodes whose lists in unread end early
 	firstKey map[sim.NodeID]string   // fingerprints from before any loss of identity
 	nonces   map[string]*trace.Event // of all introductions and warnings so far
+
+	stated map[pair][]*keptStatement // by author and receiver; no crash erases them
 
 	n       *trustNode     // the node whose turn it is
 	step    *inputlog.Step // in which it acts
@@ -113,7 +115,7 @@ func replayTrust(r *replay) *finding {
 		peers: machine.NewTable[sim.NodeID, trustPeer](r.Machine, "record of", machine.UntilStateLost, nil),
 	}
 	about := record.SaidCIP | record.HeardCIP | record.Kinds(trace.TrustUpdated, trace.Introduced, trace.Warned, trace.Evicted)
-	about |= record.Kinds(trace.NodeUp, trace.NodeDown, trace.Action)
+	about |= record.Kinds(trace.NodeUp, trace.NodeDown, trace.Action, trace.RouteChanged)
 	if m.rules.OnReplay == "malicious" {
 		about |= record.Rejections | record.Kinds(trace.SessionDrop)
 	}
@@ -201,8 +203,20 @@ func (m *trustModel) react(e *trace.Event) {
 		m.cancelTimers()
 	case e.Kind == trace.Action:
 		m.obeys(e)
+	case e.Kind == trace.RouteChanged:
+		m.hurry(m.peer(e.Destination))
 	case e.Kind == trace.EnvelopeDropped, e.Kind == trace.SessionDrop:
 		m.weigh(m.touch(said.Sender), evidence{rule: "H18", kind: trust.Malicious, by: "replay"})
+	default:
+		m.getsMessage(e, said)
+		m.hurry(m.peer(said.Sender))
+	}
+}
+
+// getsMessage handles a valid message.
+func (m *trustModel) getsMessage(e *trace.Event, said *cipText) {
+	switch {
+	case said.Goal == "ask": // it belongs to the handshake
 	case e.Type == "HELLO", e.Type == "HELLO_ACK", e.Type == "STATE_UPDATE":
 		m.shakesHands(e, m.peer(said.Sender), said)
 	case e.Type == "INTENT":
@@ -284,6 +298,7 @@ func (m *trustModel) shakesHands(e *trace.Event, p *trustPeer, said *cipText) {
 		}
 	}
 	p.incarnation = p.announced[p.key]
+	m.restate(p)
 	for _, q := range slices.Clone(m.n.polls) {
 		if q.author == p {
 			m.review(q)

@@ -2,8 +2,10 @@ package rules
 
 import (
 	"slices"
+	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/fuzz/oracle/cipmodel"
 	"meshsim/internal/fuzz/oracle/record"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -14,6 +16,7 @@ const maxRequests = 256
 
 // trustRequest is a proposal, question, introduction or warning that awaits an answer.
 type trustRequest struct {
+	cipmodel.Schedule
 	rule  string
 	first *trustStep
 	poll  *factPoll // nil unless it is a question
@@ -29,11 +32,7 @@ func (r *trustRequest) active() bool { return r.retry.isPending() && (r.poll == 
 
 // lapses reports whether the log leaves open that the node has given up on a request. That happens only if
 // the first try is also the last, since its timer is then one of several that the step sets.
-func (m *trustModel) lapses(r *trustRequest) bool { return m.lastTry(r) && r.retry.mayHaveFired }
-
-func (m *trustModel) lastTry(r *trustRequest) bool {
-	return int64(len(r.ids)) == m.Scenario.Handshake.Tries*m.Scenario.Handshake.Rounds
-}
+func (m *trustModel) lapses(r *trustRequest) bool { return r.Last && r.retry.mayHaveFired }
 
 // request expects a new request, and its retries.
 func (m *trustModel) request(rule string, to *trustPeer, want trustMove, q *factPoll, grounds ...*trace.Event) *trustStep {
@@ -47,6 +46,10 @@ func (m *trustModel) request(rule string, to *trustPeer, want trustMove, q *fact
 	s := m.expect(rule, want, grounds...)
 	if s != nil {
 		r := &trustRequest{rule: rule, first: s, poll: q}
+		r.Endless = m.RepairsTrust() && (want.act == actPropose || want.act == actWarn)
+		if want.act == actPropose {
+			to.letRunOut(want)
+		}
 		to.requests = append(to.requests, r)
 		m.recordTry(to, r, s)
 	}
@@ -79,20 +82,25 @@ func (m *trustModel) nextRequest() *trustStep {
 
 // recordTry records one try of a request, and expects the next. After the last one, the node gives up.
 func (m *trustModel) recordTry(to *trustPeer, r *trustRequest, s *trustStep) {
-	c, before := &m.Scenario.Handshake, int64(len(r.ids))
 	r.ids = append(r.ids, s.said.ID)
-	wait := c.Retry << (before % c.Tries)
+	wait, pause := r.Try(&m.Scenario.Handshake)
+	m.expectRetry(to, r, s, wait, pause)
+}
+
+// expectRetry sets the timer of a request, for a timeout and a pause that may be 0. s is one of its tries.
+func (m *trustModel) expectRetry(to *trustPeer, r *trustRequest, s *trustStep, wait, pause time.Duration) {
+	c := &m.Scenario.Handshake
 	jitter := jitterOf(wait, c.Jitter)
-	r.dueBy, r.backsOff = m.clock.After(m.Now(), wait+jitter), (before+1)%c.Tries == 0 && !m.lastTry(r)
+	r.dueBy, r.backsOff = m.clock.After(m.Now(), wait+jitter), pause > 0
 	due := record.Window{Earliest: m.clock.After(m.Now(), wait-jitter), Latest: m.Unpaused(to.Node(), r.dueBy)}
-	if pause := c.Backoff << (before / c.Tries); r.backsOff {
+	if r.backsOff {
 		due = m.Fires(to.Node(), due, pause, jitterOf(pause, c.Jitter))
 	}
 	r.retry.cancel()
 	r.retry = m.setTimerWithin(retryTimer, due, func() {
 		switch {
 		case m.n.inDoubt, r.poll != nil && r.poll.closed:
-		case m.lastTry(r):
+		case r.Last:
 			m.forget(to, r)
 			delete(to.told, notice{s.subject, s.act}) // it may be sent again
 		default:
@@ -101,13 +109,13 @@ func (m *trustModel) recordTry(to *trustPeer, r *trustRequest, s *trustStep) {
 				Given("handshake.retry handshake.tries handshake.backoff handshake.rounds").Since(r.first.event)
 		}
 	})
-	r.retry.alone = before > 0 && m.lastTry(r)
+	r.retry.alone = len(r.ids) > 1 && r.Last
 }
 
 // retriedBy returns the request that a step repeats, if its timer is due and may be the current one.
 func (m *trustModel) retriedBy(s *trustStep) *trustRequest {
 	for _, r := range m.peer(s.peer).requests {
-		if r.first.trustMove != s.trustMove || !r.active() || !m.isDue(r.retry) || m.lastTry(r) || !sameRequest(r.first.said, s.said) {
+		if r.first.trustMove != s.trustMove || !r.active() || !m.isDue(r.retry) || r.Last || !sameRequest(r.first.said, s.said) {
 			continue
 		}
 		timer := m.step
@@ -133,6 +141,7 @@ func (m *trustModel) answered(from *trustPeer, said *cipText) *factPoll {
 			m.n.inDoubt = m.n.inDoubt || r.first.act != actPropose && m.lapses(r) && (r.poll == nil || !r.poll.closed)
 			from.Note(m.input)
 			m.forget(from, r)
+			m.statementAnswered(from, r, said)
 			return r.poll
 		}
 	}

@@ -76,6 +76,7 @@ var trustRules = map[string]struct{ although, settings string }{
 	"T21": {"enough warners are now old enough", "trust.min_age trust.warners"},
 	"T22": {"a voter has just come of age", "trust.min_age"},
 	"T23": {"this trusted peer has not been sent that introduction", "trust.introductions trust.introduction_hops trust.introduction_expire"},
+	"T24": {"that peer has not answered the statement since either node restarted", "trust.repair"},
 }
 
 // trustMove identifies a step.
@@ -90,6 +91,8 @@ func (m *trustModel) moveOf(e *trace.Event) (move trustMove, ok bool) {
 	switch e.Kind {
 	case trace.NodeUp, trace.NodeDown, trace.Action:
 		return move, true
+	case trace.RouteChanged:
+		return move, m.ShowsLife(e)
 	case trace.TrustUpdated:
 		return changeOf(e.Peer, trust.Event(e.Evidence), e.By), true
 	case trace.Introduced:
@@ -113,7 +116,7 @@ func (m *trustModel) moveOfMessage(e *trace.Event) (move trustMove, ok bool) {
 	case !sends && !hears:
 		return move, m.rules.OnReplay == "malicious" && (e.Reason == trace.Replay || e.Why == "replay")
 	case hears, said.Goal == "ask":
-		return move, said.Goal != "ask"
+		return move, said.Goal != "ask" || hears && m.RepairsTrust()
 	case e.Type == "INTENT":
 		about := m.noticeIn(said)
 		return trustMove{about.act, to, about.subject, ""}, true

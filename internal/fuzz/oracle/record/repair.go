@@ -1,0 +1,15 @@
+package record
+
+import (
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// RepairsTrust reports whether nodes follow docs/spec/protocols.md, "Repairing trust".
+func (r *Run) RepairsTrust() bool { return (*schema.Scenario)(r.Scenario).RepairsTrust() }
+
+// ShowsLife reports whether an event is a route that counts as a sign of life from its destination.
+func (r *Run) ShowsLife(e *trace.Event) bool {
+	return e.Kind == trace.RouteChanged && e.Next != sim.NoNode && r.RepairsTrust() && r.Scenario.Routing.Learns()
+}

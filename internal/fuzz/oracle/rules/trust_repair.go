@@ -1,0 +1,76 @@
+package rules
+
+import "slices"
+
+// The part of trustModel for docs/spec/protocols.md, "Repairing trust".
+
+// keptStatement is a node's latest proposal about a fact to a peer.
+type keptStatement struct {
+	*cipText
+	ownIncarnation, peerIncarnation int64 // at the latest answer
+}
+
+// keepStatement records a new proposal.
+func (m *trustModel) keepStatement(s *trustStep) {
+	if !m.RepairsTrust() {
+		return
+	}
+	key := pair{m.n.Node(), s.peer}
+	for _, kept := range m.stated[key] {
+		if kept.fact == s.said.fact {
+			*kept = keptStatement{cipText: s.said}
+			return
+		}
+	}
+	put(&m.stated, key, append(m.stated[key], &keptStatement{cipText: s.said}))
+}
+
+func (m *trustModel) statementAnswered(by *trustPeer, r *trustRequest, answer *cipText) {
+	for _, kept := range m.stated[pair{m.n.Node(), by.id}] {
+		if kept.isSentIn(r) {
+			kept.ownIncarnation, kept.peerIncarnation = m.n.up.Incarnation, answer.Incarnation
+		}
+	}
+}
+
+func (s *keptStatement) isSentIn(r *trustRequest) bool { return r.first.said.Request == s.Request }
+
+// restate expects the statements that a newly authenticated peer may lack.
+func (m *trustModel) restate(p *trustPeer) {
+	for _, kept := range m.stated[pair{m.n.Node(), p.id}] {
+		restarted := kept.ownIncarnation != m.n.up.Incarnation || kept.peerIncarnation < p.incarnation
+		if !restarted || slices.ContainsFunc(p.requests, kept.isSentIn) {
+			continue
+		}
+		want := trustMove{act: actPropose, peer: p.id, detail: kept.fact}
+		now, _ := m.says(p, kept.fact, want)
+		switch s := m.request("T24", p, want, nil); {
+		case s == nil:
+		case now.holds != kept.holds:
+			m.checkProposal(s)
+		default:
+			carries(m, "T24", s, "proposal", s.said.Request, kept.Request)
+			carries(m, "T24", s, "holds", s.said.holds, kept.holds)
+			carries(m, "T24", s, "version", s.said.version, kept.version)
+			carries(m, "T24", s, "incarnation", s.said.Incarnation, m.n.up.Incarnation)
+		}
+	}
+}
+
+// hurry applies a peer's sign of life.
+func (m *trustModel) hurry(p *trustPeer) {
+	for _, r := range p.requests {
+		if r.Hurry() {
+			m.expectRetry(p, r, r.first, m.Scenario.Handshake.Retry, 0)
+		}
+	}
+}
+
+// letRunOut limits the rounds of the requests that repeat a step.
+func (p *trustPeer) letRunOut(step trustMove) {
+	for _, r := range p.requests {
+		if r.first.trustMove == step {
+			r.Endless = false
+		}
+	}
+}
