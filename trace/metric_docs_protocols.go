@@ -31,8 +31,11 @@ var protocolMetricDocs = map[string]string{
 		"(2) If a pair's level ever fell, rose and fell again, the final quiet period is longer than every interval between successive changes, taken over all pairs. " +
 		"(3) No handshake between running nodes is overdue, and no running node has had a `handshake_failed` with a running peer that it has not met (see `trust.met`). Failures before the node last lost its state don't count. " +
 		"(4) No running node is `probing` a running peer whose statement is missing: the peer sent or offered it a `FACT_PROPOSE` more than the grace period ago, and none has arrived since. " +
+		"A statement that the node loses with its state counts as sent at the restart. " +
 		"(5) No running node lacks a vote while it is `probing` a running peer from which it has received a `FACT_PROPOSE` since it last lost its state. It lacks a vote if it sent or offered a `FACT_PROPOSE` " +
 		"more than the grace period ago to a running, trusted peer that doesn't block it, and has since neither crashed nor received a `FACT_CONFIRM`, `FACT_CHALLENGE` or `FACT_REJECT` from that peer. " +
+		"(6) Every running node that lost the level `probing` or `trusted` for a running peer with its state " +
+		"has since reached that level again, or blocked the peer. " +
 		"Conditions 4 and 5 ignore an honest peer that stays at `probing` in the trust closure, unless the scenario has `wrong_at`, `submit` actions, Sybils or custom nodes, or is too large for the closure. " +
 		"In an expectation, the value is determined at the end of the run and applies from the last change onwards",
 	"trust.converged_at_ns": "time of the last level change between honest nodes; 0 if trust did not converge. Among expectations, only `at_end` can use it",

@@ -23,7 +23,7 @@ type TrustSummary struct {
 	Transitions int64       `json:"transitions"` // of all nodes
 	Levels      TrustLevels `json:"levels"`      // ordered pairs of honest nodes
 
-	// Trust converged if the levels between honest nodes have settled, don't oscillate, and
+	// Trust converged if the levels between honest nodes have settled, don't oscillate, are not forgotten, and
 	// don't depend on unanswered handshakes or proposals.
 	Converged     bool  `json:"converged"`
 	ConvergedAtNS int64 `json:"converged_at_ns"` // the last change; 0 if trust did not converge
@@ -88,6 +88,8 @@ type opinion struct {
 	fell   bool  // the level fell and has not risen since
 	timed  bool  // of a liar: the time until it was blocked is counted
 	swings uint8 // reversals of the level's direction, up to oscillating; it survives a crash
+
+	forgotten Trust // the highest level for an honest peer that restarts have erased; unknown once it is regained
 }
 
 // NewPeers returns the sink for a run. It uses the part of the configuration that is
@@ -189,7 +191,7 @@ func (p *Peers) measure(e *Event, o *opinion, was Trust) {
 	if e.Evidence == byConflict || e.Evidence == byMalicious {
 		p.tally(&p.trust.FalseAccusations, 1)
 	}
-	p.noteChange(o, was, p.now)
+	p.noteChange(e.Node, e.Peer, o, was, p.now)
 }
 
 // forget resets a node to its initial trust.
@@ -201,7 +203,7 @@ func (p *Peers) forget(node sim.NodeID) {
 			o.level, o.met = trusted, true
 		}
 		if !p.dishonest[node] && !p.dishonest[peer] {
-			p.noteChange(&o, was.level, p.now)
+			p.noteForgetting(node, peer, &o, was)
 		}
 		p.set(node, peer, o)
 	}

@@ -63,7 +63,12 @@ func TestMetricsOfTrust(t *testing.T) {
 		{"trust in liars does not delay convergence", []Event{meet, between(alfa, delta, meet)}, TrustSummary{
 			Transitions: 2, Levels: levels(1, 0, 0), MissedLiars: 1, DistrustNS: open(15), Converged: true, ConvergedAtNS: 10}},
 		{"the trust of liars does not count", []Event{meet, between(delta, alfa, meet)}, TrustSummary{Transitions: 2, Levels: levels(1, 0, 0), Converged: true, ConvergedAtNS: 10}},
-		{"forgetting is a change", []Event{meet, restarts(LoseState)}, TrustSummary{Transitions: 1, Levels: levels(0, 0, 0), Converged: true, ConvergedAtNS: 20}},
+		{"forgetting is not convergence", []Event{meet, restarts(LoseState)}, TrustSummary{Transitions: 1, Levels: levels(0, 0, 0)}},
+		{"nor is regaining a part", []Event{meet, verified, restarts(LoseState), meet}, TrustSummary{Transitions: 3, Levels: levels(1, 0, 0)}},
+		{"but regaining all is", []Event{meet, verified, restarts(LoseState), meet, verified}, TrustSummary{
+			Transitions: 4, Levels: levels(0, 1, 0), Converged: true, ConvergedAtNS: 50}},
+		{"forgetting is a change", []Event{meet, restarts(LoseState), down(bravo)}, TrustSummary{
+			Transitions: 1, Levels: levels(0, 0, 0), Converged: true, ConvergedAtNS: 20}},
 		{"forgetting nothing is no change", []Event{meet, between(bravo, sim.NoNode, restarts(LoseState))}, TrustSummary{Transitions: 1, Levels: levels(1, 0, 0), Converged: true, ConvergedAtNS: 10}},
 		{"an honest node accused", []Event{meet, verified, accused, caught}, TrustSummary{
 			Transitions: 4, Levels: levels(0, 0, 1), FalseBlocked: 1, FalseAccusations: 2, Converged: true, ConvergedAtNS: 40}},
@@ -138,6 +143,7 @@ func TestMetricsOfConvergence(t *testing.T) {
 type referencePair struct {
 	level                             Trust
 	met                               bool
+	lost                              []Trust // in restarts, and not regained
 	changes                           []clock.Time
 	directions                        string // of the changes: f for a fall, r for a rise
 	accusations, oscillations, voices int64
@@ -160,6 +166,7 @@ func referencePairOf(node, peer sim.NodeID, events []Event, cfg *MetricsConfig) 
 		case e.Node != node, e.Kind != NodeUp && e.Peer != peer:
 			continue
 		case e.Kind == NodeUp && e.Lose >= LoseState:
+			p.lost = append(p.lost, p.level)
 			start()
 			best = false
 		case e.Kind == HandshakeCompleted:
@@ -183,6 +190,7 @@ func referencePairOf(node, peer sim.NodeID, events []Event, cfg *MetricsConfig) 
 				}
 			}
 		}
+		p.lost = slices.DeleteFunc(p.lost, func(l Trust) bool { return p.level == blocked || good(l) <= good(p.level) })
 		if p.level != before {
 			p.changes = append(p.changes, e.T)
 			p.directions += map[bool]string{true: "f", false: "r"}[good(p.level) < good(before)]
@@ -236,6 +244,7 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 		var times Histogram
 		var changes []clock.Time
 		var ages []time.Duration
+		forgotten := false
 		oscillates, judged := false, int64(0)
 		for node := range sim.NodeID(cfg.Nodes) {
 			var trustedHonest, trustedAttackers int64
@@ -263,6 +272,7 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 					want.FalseAccusations += pair.accusations
 					changes = append(changes, pair.changes...)
 					oscillates = oscillates || fallsTwice.MatchString(pair.directions)
+					forgotten = forgotten || len(pair.lost) > 0 && running[node] && running[peer]
 					if !running[node] || !running[peer] {
 						pair.met = false
 						if !running[node] || pair.level != blocked {
@@ -303,7 +313,7 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 			}
 			changed = at
 		}
-		if end >= changed+20 && (!oscillates || end-changed > longest) {
+		if end >= changed+20 && !forgotten && (!oscillates || end-changed > longest) {
 			want.Converged, want.ConvergedAtNS = true, int64(changed)
 		}
 		require.Equal(t, want, p.counts(TrustSummary{}))

@@ -16,8 +16,10 @@ type convergence struct {
 	anyChange    bool
 	oscillates   bool // a level fell, rose and fell again
 
+	changedPair, oscillatingPair [2]sim.NodeID // the node and peer of the latest such change
+
 	// By sender and receiver, the time of the first FACT_PROPOSE since one last arrived, and since one
-	// was last answered. Polls and retries are such messages too.
+	// was last answered. Polls and retries are such messages too. One that its receiver forgets is undelivered again.
 	undelivered, unanswered []peerMap[clock.Time]
 
 	gaveUp []peerMap[bool] // by node: peers with which a handshake failed
@@ -35,7 +37,7 @@ func newConvergence(nodes int) convergence {
 }
 
 // noteChange records that an opinion between honest nodes had another level before t, if it did.
-func (c *convergence) noteChange(o *opinion, was Trust, t clock.Time) {
+func (c *convergence) noteChange(node, peer sim.NodeID, o *opinion, was Trust, t clock.Time) {
 	if o.level == was {
 		return
 	}
@@ -43,10 +45,28 @@ func (c *convergence) noteChange(o *opinion, was Trust, t clock.Time) {
 		c.longestQuiet = max(c.longestQuiet, t.Sub(c.changed))
 	}
 	c.changed, c.anyChange = t, true
+	c.changedPair = [2]sim.NodeID{node, peer}
 	if falls := rank[o.level] < rank[was]; falls == (o.swings%2 == 0) && o.swings < oscillating {
 		o.swings++
 	}
-	c.oscillates = c.oscillates || o.swings == oscillating
+	if o.swings == oscillating {
+		c.oscillates, c.oscillatingPair = true, c.changedPair
+	}
+	if o.level == blocked || rank[o.level] >= rank[o.forgotten] {
+		o.forgotten = unknown
+	}
+}
+
+// noteForgetting records what a node must learn again about an honest peer, after a restart has replaced was with o.
+func (p *Peers) noteForgetting(node, peer sim.NodeID, o *opinion, was opinion) {
+	o.forgotten = was.forgotten
+	if rank[was.level] > max(rank[o.level], rank[o.forgotten]) {
+		o.forgotten = was.level
+	}
+	if was.heard {
+		keepEarliest(&p.undelivered[peer], node, p.now)
+	}
+	p.noteChange(node, peer, o, was.level, p.now)
 }
 
 // onProposal notes that a node sent a FACT_PROPOSE to a peer.
@@ -104,34 +124,68 @@ func (p *Peers) ChangedForAdversary() clock.Time { return p.changedForAdversary 
 // End marks the end of the run, at t. Only then is it known whether trust converged.
 func (p *Peers) End(t clock.Time) {
 	p.now = t
-	quiet := t.Sub(p.changed)
-	_, _, missing := p.MissingStatement(t)
-	p.trust.Converged = quiet >= p.cfg.Settle && !(p.oscillates && quiet <= p.longestQuiet) && !p.awaitsHandshake() && !missing && !p.awaitsVote()
+	_, _, why := p.Unconverged(t)
+	p.trust.Converged = why == "" && t.Sub(p.changed) >= p.cfg.Settle
 	p.trust.ConvergedAtNS = 0
 	if p.trust.Converged {
 		p.trust.ConvergedAtNS = int64(p.changed)
 	}
 }
 
-// awaitsHandshake reports whether a handshake between running honest nodes is overdue, or was
-// given up although they have not met.
-func (p *Peers) awaitsHandshake() bool {
-	for node, started := range p.handshakes.started {
+// Unconverged finds a pair of honest nodes that would keep trust from converging if the run ended now.
+// why is a phrase to print between their names. It is empty if there is no such pair.
+func (p *Peers) Unconverged(now clock.Time) (node, peer sim.NodeID, why string) {
+	if node, peer, found := p.missingHandshake(now); found {
+		return node, peer, "has not completed its handshake with"
+	}
+	if node, peer, found := p.forgottenTrust(); found {
+		return node, peer, "lost its state, and has not regained its trust in"
+	}
+	if author, receiver, found := p.MissingStatement(now); found {
+		return receiver, author, "still lacks a statement of"
+	}
+	if node, author, found := p.missingVote(now); found {
+		return node, author, "still lacks a vote on a statement of"
+	}
+	switch quiet := now.Sub(p.changed); {
+	case p.anyChange && quiet < p.cfg.Settle:
+		return p.changedPair[0], p.changedPair[1], "has only recently changed its trust in"
+	case p.oscillates && quiet <= p.longestQuiet:
+		return p.oscillatingPair[0], p.oscillatingPair[1], "has repeatedly lost its trust in"
+	}
+	return sim.NoNode, sim.NoNode, ""
+}
+
+// missingHandshake finds running honest nodes whose handshake is overdue, or was given up although they have not met.
+func (p *Peers) missingHandshake(now clock.Time) (node, peer sim.NodeID, found bool) {
+	for node := range sim.NodeID(p.cfg.Nodes) {
 		if p.dishonest[node] || !p.up[node] {
 			continue
 		}
-		for _, start := range started {
-			if p.isHonest(start.peer) && p.up[start.peer] && p.now.Sub(start.value) > p.cfg.Grace {
-				return true
+		for _, start := range p.handshakes.started[node] {
+			if p.isHonest(start.peer) && p.up[start.peer] && now.Sub(start.value) > p.cfg.Grace {
+				return node, start.peer, true
 			}
 		}
 		for _, failed := range p.gaveUp[node] {
-			if p.isHonest(failed.peer) && p.up[failed.peer] && !p.opinion(sim.NodeID(node), failed.peer).met {
-				return true
+			if p.isHonest(failed.peer) && p.up[failed.peer] && !p.opinion(node, failed.peer).met {
+				return node, failed.peer, true
 			}
 		}
 	}
-	return false
+	return sim.NoNode, sim.NoNode, false
+}
+
+// forgottenTrust finds a running node that has not regained the level that it had for a running peer before a restart.
+func (p *Peers) forgottenTrust() (node, peer sim.NodeID, found bool) {
+	for node, opinions := range p.opinions {
+		for peer, o := range opinions {
+			if o.forgotten != unknown && p.up[node] && p.up[peer] {
+				return sim.NodeID(node), sim.NodeID(peer), true
+			}
+		}
+	}
+	return sim.NoNode, sim.NoNode, false
 }
 
 // MissingStatement finds a receiver that is probing an author whose statement is overdue at time now.
@@ -152,22 +206,22 @@ func (p *Peers) mayLearn(node, peer sim.NodeID) bool {
 	return p.cfg.Unverifiable == nil || !p.isHonest(peer) || !p.cfg.Unverifiable(node, peer)
 }
 
-// awaitsVote reports whether a node lacks an answer that could verify a statement. Events don't tell
+// missingVote finds a node that lacks an answer that could verify a statement. Events don't tell
 // polls from proposals, so any request to a trusted peer counts.
-func (p *Peers) awaitsVote() bool {
+func (p *Peers) missingVote(now clock.Time) (node, author sim.NodeID, found bool) {
 	checked := sim.NoNode
-	for node, voter := range p.overdue(p.unanswered, p.now) {
+	for node, voter := range p.overdue(p.unanswered, now) {
 		if node == checked || p.Level(node, voter) != trusted || p.Level(voter, node) == blocked {
 			continue
 		}
 		checked = node
 		for author, o := range p.opinions[node] {
 			if o.heard && p.up[author] && p.mayLearn(node, sim.NodeID(author)) {
-				return true
+				return node, sim.NodeID(author), true
 			}
 		}
 	}
-	return false
+	return sim.NoNode, sim.NoNode, false
 }
 
 // overdue yields the running senders and receivers of proposals that are older than the grace period.

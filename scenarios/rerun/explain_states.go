@@ -121,16 +121,18 @@ func (q *failureExplainer) memoryNodes(r expect.Read, at clock.Time) error {
 	return nil
 }
 
-// convergence lists the changes of trust, and the handshakes and statements that are overdue.
-func (q *failureExplainer) convergence(_ expect.Read, at clock.Time) error {
+// convergence names a pair that falls short, and lists the overdue handshakes and the changes of trust. It
+// examines the end of the run, which decides whether trust had converged at any earlier time.
+func (q *failureExplainer) convergence(expect.Read, clock.Time) error {
+	at := clock.Time(q.result.SimNS)
 	s, err := q.stateAt(at)
 	if err != nil {
 		return err
 	}
-	q.addAnswer("trust between honest nodes last changed at %v", s.metrics.Peers().Changed())
-	if author, receiver, found := s.metrics.Peers().MissingStatement(at); found {
-		q.addAnswer("a statement of %s has not reached %s, which is still probing it", s.name(author), s.name(receiver))
+	if node, peer, why := s.metrics.Peers().Unconverged(at); why != "" {
+		q.addAnswer("%s %s %s", s.name(node), why, s.name(peer))
 	}
+	q.addAnswer("trust between honest nodes last changed at %v", s.metrics.Peers().Changed())
 	if s.metrics.Summary().Handshakes.Overdue > 0 {
 		if err := q.occurrences(expect.Read{Metric: "handshakes.overdue"}, at); err != nil {
 			return err

@@ -61,6 +61,7 @@ type opinion struct {
 	heard             bool    // a proposal of the peer has arrived
 	wasDown           bool    // the peer, since its last proposal arrived
 	distrusted        bool
+	lost              []string // the levels that restarts have erased, and that have not returned
 }
 
 type society struct {
@@ -146,6 +147,10 @@ func (s *society) follow(e *event) {
 			if o := s.opinions[pair{e.Node, peer}]; o != nil {
 				o.proposals = nil
 				if e.forgets() {
+					o.lost = append(o.lost, o.level)
+					if author := s.opinions[pair{peer, e.Node}]; o.heard {
+						author.undelivered = append(author.undelivered, e.T)
+					}
 					s.change(pair{e.Node, peer}, s.initialLevel(e.Node, peer), e.T)
 					o.met, o.fell, o.gaveUp, o.heard = o.level == "trusted", false, false, false
 				}
@@ -195,6 +200,7 @@ func (s *society) change(p pair, level string, at int64) {
 		}
 	}
 	o.level = level
+	o.lost = slices.DeleteFunc(o.lost, func(lost string) bool { return level == "blocked" || rank[lost] <= rank[level] })
 }
 
 // mayLie reports whether a message that a node sends is a possible lie.
@@ -322,7 +328,7 @@ func (s *society) settled() bool {
 	return quiet >= int64(max(s.Trust.Settle, s.Trust.MinAge))
 }
 
-// unfinished reports whether a handshake, statement or vote is missing between two honest nodes.
+// unfinished reports whether a level, handshake, statement or vote is missing between two honest nodes.
 func (s *society) unfinished(p pair) bool {
 	o, back := s.opinions[p], s.opinions[pair{p[1], p[0]}]
 	overdue := func(times []int64) bool { return len(times) > 0 && s.end-times[0] > s.grace() }
@@ -330,7 +336,7 @@ func (s *society) unfinished(p pair) bool {
 		of := s.opinions[pair{p[0], author}]
 		return of != nil && of.heard && of.level == "probing" && s.up[author] && s.verifiable(p[0], author)
 	}
-	return o.gaveUp && !o.met || overdue(o.undelivered) && back.level == "probing" && s.verifiable(p[1], p[0]) ||
+	return len(o.lost) > 0 || o.gaveUp && !o.met || overdue(o.undelivered) && back.level == "probing" && s.verifiable(p[1], p[0]) ||
 		overdue(o.proposals) && o.level == "trusted" && back.level != "blocked" && slices.ContainsFunc(s.nodes, unverified)
 }
 

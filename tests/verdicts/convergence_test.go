@@ -54,3 +54,34 @@ fault = [
 		assert.False(t, r.Metrics.Trust.Converged, "second core: %v", secondCore)
 	}
 }
+
+func TestForgottenTrustIsNotConvergence(t *testing.T) {
+	t.Parallel()
+	const mesh = `version = 2
+duration = "40s"
+topology = { kind = "full", nodes = 4 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "15s", start = "2s", count = 1 }]
+fault = [{ kind = "crash", nodes = "n0", at = "10s", until = "11s", lose = "state" }]
+expect = [{ at_end = "trust.converged" }]
+`
+	for _, c := range []struct {
+		set     []string
+		trusted int64
+		want    string
+	}{
+		{nil, 9, expect.Failed},
+		{[]string{`fault[0].nodes="*"`}, 0, expect.Failed},
+		{[]string{"version=3", "trust.repair=false"}, 9, expect.Failed},
+		{[]string{"fault[0].lose=nothing"}, 12, expect.Passed},
+		{[]string{"traffic[0].count=2"}, 12, expect.Passed},
+		{[]string{"version=3"}, 12, expect.Passed},
+	} {
+		s, err := scenarios.Load(scenariotest.Files("x.toml", mesh), "x.toml", scenarios.WithSet(c.set...))
+		require.NoError(t, err)
+		r := scenariotest.Run(t, s, scenarios.Options{})
+		assert.Equal(t, c.trusted, r.Metrics.Trust.Levels.Trusted, c.set)
+		assert.Equal(t, c.want, r.Verdict, c.set)
+	}
+}

@@ -24,7 +24,7 @@ expect = [{ at_end = "trust.converged" }]
 		}
 	}
 	o := meshsim("run", "s.toml", "--set", "duration=200s", "--set", `fault=[{kind="isolate",nodes="*",at="2s"}]`)
-	assert.Regexp(t, `a statement of n0 has not reached n\d`, o.stdout)
+	assert.Regexp(t, `n\d still lacks a statement of n0`, o.stdout)
 }
 
 func TestSummaryQualifiesConvergence(t *testing.T) {
