@@ -69,6 +69,7 @@ type window struct {
 	heldSince, heldLast clock.Time
 	unproven            string     // why the last evaluation does not count, although it was not false
 	excusedUntil        clock.Time // when the last evaluation turns false, or 0; see queueing.go
+	gaps                gaps
 }
 
 var closed = window{from: clock.Never, deadline: clock.Never}
@@ -160,6 +161,7 @@ func (x *expectation) evaluate(s *Set) outcome {
 func (x *expectation) judge(s *Set, t clock.Time, o outcome) {
 	x.watchDoubt(t, o)
 	x.watchUnsent(t, o)
+	x.watchGaps(t, o)
 	if o == skipped || o == undefined {
 		return
 	}

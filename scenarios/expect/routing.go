@@ -31,9 +31,19 @@ var routingNames = []routingName{
 		signature: new(func() bool), inputs: onRoutes, read: (*Set).routesConverged,
 	},
 	{
+		NameDoc: NameDoc{"routing.honest.converged", "true or false",
+			"like `routing.converged`, but only for routes between honest nodes, which may still lead through adversaries"},
+		signature: new(func() bool), inputs: onRoutes, read: (*Set).honestRoutesConverged,
+	},
+	{
 		NameDoc: NameDoc{"routing.convergence_ns", "duration",
 			"time from the latest beginning or end of a fault, or else from the start, until `routing.converged` last became true; a lower bound while that is false"},
 		unit: duration, signature: new(func() float64), inputs: anything, timed: true, read: (*Set).convergenceTime,
+	},
+	{
+		NameDoc: NameDoc{"routing.first_convergence_ns", "duration",
+			"like `routing.convergence_ns`, but until `routing.converged` was first true, even if it did not stay true"},
+		unit: duration, signature: new(func() float64), inputs: anything, timed: true, read: (*Set).firstConvergenceTime,
 	},
 }
 
@@ -44,6 +54,7 @@ const maxSurveyNodes = 2000
 type routeSurveyor interface {
 	Reachability() forwarding.Survey
 	Convergence() forwarding.Survey
+	HonestConvergence() forwarding.Survey
 }
 
 // convergence follows routing.converged over time.
@@ -52,11 +63,14 @@ type convergence struct {
 	lastFault clock.Time // the latest beginning or end of a fault
 	held      bool       // at the latest instant
 	since     clock.Time // when held last changed
+	reached   bool       // it has held since lastFault, at least for an instant
+	first     clock.Time // the first such instant
 }
 
 var (
 	noPairs          = &doubt{"there is no pair of running nodes to check", missing}
 	noConnectedPairs = &doubt{"no two running nodes are connected, so there is no route to check", missing}
+	noHonestPairs    = &doubt{"no two running honest nodes are connected, so there is no route to check", missing}
 )
 
 // routing resolves a routing name, and reports whether the path is one.
@@ -118,13 +132,22 @@ func (s *Set) reachability() (any, forwarding.Survey) {
 }
 
 func (s *Set) routesConverged() (any, forwarding.Survey) {
-	switch v := s.survey(routeSurveyor.Convergence); {
+	return allRoutesRight(s.survey(routeSurveyor.Convergence), noConnectedPairs)
+}
+
+func (s *Set) honestRoutesConverged() (any, forwarding.Survey) {
+	return allRoutesRight(s.survey(routeSurveyor.HonestConvergence), noHonestPairs)
+}
+
+// allRoutesRight turns a survey into a truth value, or into ifEmpty if it has no route.
+func allRoutesRight(v forwarding.Survey, ifEmpty *doubt) (any, forwarding.Survey) {
+	switch {
 	case v.Wrong > 0:
 		return false, v
 	case v.Unknown > 0:
 		return &doubt{v.Why, unfinished}, v
 	case v.Right == 0:
-		return noConnectedPairs, v
+		return ifEmpty, v
 	default:
 		return true, v
 	}
@@ -137,6 +160,16 @@ func (s *Set) timeConvergence(t clock.Time) {
 	if held := is(value, true); held != c.held {
 		c.held, c.since = held, t
 	}
+	if c.held && !c.reached {
+		c.reached, c.first = true, t
+	}
+}
+
+func (s *Set) firstConvergenceTime() (any, forwarding.Survey) {
+	if c := &s.convergence; c.reached {
+		return float64(c.first - c.lastFault), forwarding.Survey{}
+	}
+	return s.convergenceTime()
 }
 
 func (s *Set) convergenceTime() (any, forwarding.Survey) {

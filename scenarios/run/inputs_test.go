@@ -29,7 +29,7 @@ func probes(s *scenarios.Scenario, claims []trace.Event) []schema.Expect {
 		oddPairs("route(a, #).up"), oddPairs("session(a, #).up"),
 		oddPairs("node(a).up && trust(a, #) in ['probing', 'blocked']"), "any(nodes, trust(nodes[0], #) == 'trusted')",
 		"route(nodes[0], nodes[-1]).up", "count(nodes, node(#).up) % 2 == 1",
-		"routing.converged", "routing.reachability > 0.7", "routing.converged && trust.transitions % 2 == 0",
+		"routing.converged", "routing.honest.converged", "routing.reachability > 0.7", "routing.converged && trust.transitions % 2 == 0",
 		"envelope.hops == 1 && routing.converged", "traffic.latency_ns.p50 < traffic.latency_ns.mean",
 		"count(nodes, node(#).traffic.undecided > 0) % 2 == 1", "sum(nodes, node(#).traffic.delivered) % 2 == 1",
 		"(traffic.duplicates + traffic.lost_by.loss + traffic.requests.unanswered + traffic.undecided) % 2 == 1",

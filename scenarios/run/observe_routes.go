@@ -26,6 +26,11 @@ func (o *observer) Convergence() forwarding.Survey {
 	return o.convergence.get(o.routes(), (*world.RouteWatch).Convergence)
 }
 
+// HonestConvergence examines the routes for routing.honest.converged.
+func (o *observer) HonestConvergence() forwarding.Survey {
+	return o.honestConvergence.get(o.routes(), (*world.RouteWatch).HonestConvergence)
+}
+
 // keptSurvey saves a pass over all pairs when an expression is evaluated because of its other inputs.
 type keptSurvey struct {
 	survey  forwarding.Survey

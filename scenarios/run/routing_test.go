@@ -17,8 +17,10 @@ const (
 	learning    = "routing = { strategy = 'link_state' }\n"
 	split       = "fault = [{ name = 'f', kind = 'partition', groups = [['n0'], ['*']], at = '10s', until = '20s' }]\n"
 	blackhole   = "adversary = [{ nodes = 'n1', behaviour = 'blackhole', at = '5s', until = '25s' }]\n"
-	blocking    = "action = [{ at = '5s', node = 'n1', kind = 'block', peer = 'n3' }]\n"
-	spentRadio  = `duration = "2h"
+	lateBlock   = "adversary = [{ nodes = 'n0', behaviour = 'blackhole' }]\n" +
+		"action = [{ at = '29s', node = 'n1', kind = 'block', peer = 'n0' }]\n"
+	blocking   = "action = [{ at = '5s', node = 'n1', kind = 'block', peer = 'n3' }]\n"
+	spentRadio = `duration = "2h"
 topology = { kind = "field", range = "3km" }
 node = [{ id = "a", x = "0km", y = "0km" }, { id = "b", x = "1km", y = "0km" }]
 radio = { preset = "long_fast", duty_cycle = "0.1%" }
@@ -65,6 +67,14 @@ func TestRoutingExpectations(t *testing.T) {
 		{"a flood ends at a block", ringOfSix + "routing.strategy = 'flood'\nfault = [{ kind = 'crash', nodes = 'n4', at = '1s' }]\n" + blocking,
 			`at_end = "routing.converged && routing.reachability < 1"`, run.Passed, 30 * time.Second, ""},
 		{"a block beside the path", blockInDeadEnd, `at_end = "routing.converged"`, run.Failed, 30 * time.Second, "hop limit"},
+		{"an adversary's stale route", lineOfThree + learning + lateBlock,
+			`at_end = "routing.honest.converged && !routing.converged"`, run.Passed, 30 * time.Second, "n0 still has a route"},
+		{"an honest stale route", lineOfThree + learning + lateBlock + "fault = [{ kind = 'isolate', nodes = 'n2', at = '29s' }]\n",
+			`at_end = "routing.honest.converged"`, run.Failed, 30 * time.Second, "n2 still has a route to n1"},
+		{"an honest route through an adversary", lineOfThree + blackhole,
+			`always = "routing.honest.converged"`, run.Failed, 5 * time.Second, "from n2 to n0 breaks at n1"},
+		{"no honest pair", lineOfThree + "adversary = [{ nodes = ['n0', 'n2'], behaviour = 'blackhole' }]\n",
+			`at_end = "routing.honest.converged"`, run.Vacuous, 30 * time.Second, ""},
 		{"no working link", lineOfThree + learning + "link = { loss = '100%' }\n",
 			`settles = "routing.converged"`, run.Vacuous, 30 * time.Second, ""},
 		{"the last link fails", lineOfThree + learning + "fault = [{ kind = 'isolate', nodes = 'n1', at = '10s' }]\n",
@@ -94,6 +104,43 @@ func TestConvergenceTimeAsFormula(t *testing.T) {
 	never := result("routing = { max_hops = 1 }").Formulas[0]
 	require.True(t, never.Censored)
 	require.Equal(t, any(float64(10*time.Second)), never.Value)
+}
+
+func TestFirstConvergence(t *testing.T) {
+	o := scenarios.Options{Formulas: []string{"routing.first_convergence_ns", "routing.convergence_ns"}}
+	const twoGaps = "adversary = [{ nodes = 'n1', behaviour = 'blackhole', at = '19s', until = '21s', every = '7s' }]\n"
+	got := scenariotest.Run(t, loadText(t, lineOfThree+split+twoGaps), o).Formulas
+	require.Equal(t, any(float64(time.Second)), got[0].Value)
+	require.Equal(t, any(float64(8*time.Second)), got[1].Value)
+
+	onlyWhileSplit := scenariotest.Run(t, loadText(t, lineOfThree+split+"routing.max_hops = 1"), o).Formulas[0]
+	require.True(t, onlyWhileSplit.Censored)
+}
+
+func TestFailedSettlesSaysForHowLong(t *testing.T) {
+	const faults = `fault = [
+  { name = 'f', kind = 'crash', nodes = 'n0', at = '2s', until = '3s', every = '20s' },
+  { kind = 'crash', nodes = 'n1', at = '15s' },
+]
+`
+	for keys, want := range map[string]string{
+		`"node('n0').up", by = '10s'`:                "false for 1s after its deadline; the last gap ended at 23s",
+		`"node('n0').up", by = '2500ms'`:             "false for 1.5s after its deadline; the last gap ended at 23s",
+		`"node('n0').up", by = '25s'`:                "",
+		`"node('n1').up", by = '20s'`:                "false for 10s after its deadline, and still false when the run ended",
+		`"node('n1').up"`:                            "false for the last 15s before the run ended",
+		`"node('n1').up", after = 'f', limit = '1s'`: "false for 7s after its deadline, and still false when the fault recurred",
+	} {
+		s := loadText(t, lineOfThree+faults+"expect = [{ settles = "+keys+" }]")
+		require.Equal(t, want, scenariotest.Run(t, s, scenarios.Options{}).Expectations[0].Note, keys)
+	}
+
+	const inHindsight = `
+traffic = [{ kind = 'handshakes', from = 'n0', to = 'n1', arrivals = 'periodic', interval = '1s', start = '8s', count = 1 }]
+expect = [{ settles = 'trust.converged', by = '5s' }]`
+	r := scenariotest.Run(t, loadText(t, lineOfThree+inHindsight), scenarios.Options{})
+	late := time.Duration(r.Metrics.Trust.ConvergedAtNS) - 5*time.Second
+	require.Contains(t, r.Expectations[0].Note, "false for "+late.String()+" after its deadline;")
 }
 
 func TestDutyCycleRecoversWithoutAnEvent(t *testing.T) {
