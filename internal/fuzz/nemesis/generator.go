@@ -148,8 +148,9 @@ func (g *Generator) extend(s *scenarios.Scenario, n int, propose func(i int) pro
 	if len(next.Faults) == len(s.Faults) {
 		return nil
 	}
-	if _, err := validate.Runnable((*schema.Scenario)(next), g.mesh); err != nil {
-		return nil // the scenario is at a limit, such as schema.MaxOutages
+	// Validate exactly as the run will. g.mesh belongs to the resolved scenario, and would draw other adversaries.
+	if _, err := validate.Runnable((*schema.Scenario)(next), nil); err != nil {
+		return nil // a fault conflicts with the scenario, or exceeds a limit such as schema.MaxOutages
 	}
 	return next
 }

@@ -232,3 +232,18 @@ fault = [{ kind = "crash", how = "term", nodes = ["n0"], at = "1s", until = "3s"
 		assert.Len(t, hit, want)
 	}
 }
+
+// A clock jump must not hit an adversary that acts in true time, whichever node the seed makes one.
+func TestFaultsKeepTheScenarioValid(t *testing.T) {
+	base := load(t, `topology = { kind = "full", nodes = 3 }
+adversary = [{ nodes = { random = 1 }, behaviour = "blackhole", at = "3s" }]
+fuzz.kinds = ["clock_jump"]`)
+	generated := 0
+	for seed := range sim.Seed(20) {
+		_, s := generate(t, base.WithSeed(seed))
+		_, err := s.Validate()
+		require.NoError(t, err, "seed %d", seed)
+		generated += len(s.Faults)
+	}
+	assert.Positive(t, generated)
+}
