@@ -17,17 +17,19 @@ import (
 	"meshsim/trace"
 )
 
-// No message exceeds the hop limit, even on the detours that loss and a partition cause. Once the
-// faults have ended, a message reaches exactly the nodes within the limit. gonum counts the hops.
+// No message exceeds the hop limit, even on the detours that loss, restarts and a partition cause. Once the
+// routes have converged, a message reaches exactly the nodes within the limit. gonum counts the hops.
 //
 // To test your own policy, copy this file and set NewPolicy in the options.
 func TestHopLimits(t *testing.T) {
 	t.Parallel()
 	options := scenarios.Options{}
-	meshtest.CheckProperty(t, options, hopLimitScenario, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
-		seen := &hopCounter{probed: map[[2]int]bool{}}
-		return []trace.Sink{seen}, func(*scenarios.Result) error { return checkHopLimits(s, seen) }
-	})
+	meshtest.CheckProperty(t, options, hopLimitScenario, hopLimitProperty)
+}
+
+func hopLimitProperty(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
+	seen := &hopCounter{probed: map[[2]int]bool{}}
+	return []trace.Sink{seen}, func(*scenarios.Result) error { return checkHopLimits(s, seen) }
 }
 
 func checkHopLimits(s *scenarios.Scenario, seen *hopCounter) error {
@@ -57,32 +59,38 @@ func checkHopLimits(s *scenarios.Scenario, seen *hopCounter) error {
 	return nil
 }
 
-// hopLimitScenario generates up to 50 nodes that send messages during loss and a partition.
-// Afterwards every node probes all others, by unicast or by broadcast.
+// hopLimitScenario generates up to 50 nodes that send messages during a partition and restarts.
+// Afterwards every node probes all others, by unicast or by broadcast. The loss lasts until that instant.
 func hopLimitScenario(t *rapid.T) *scenarios.Scenario {
-	const calm = 4 * time.Second
+	const calm, probe = 13 * time.Second, 38 * time.Second
 
 	g := gen.Connected(50).Draw(t, "graph")
 	s := g.Scenario(t)
-	s.Duration = calm + 2*time.Second
+	s.Version = 3
+	s.Duration = probe + time.Second
 	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
 	s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")
+	if rapid.IntRange(0, 3).Draw(t, "strategy") == 3 { // it costs much more than the default, shortest_path
+		s.Routing.Strategy = "link_state"
+		s.Routing.Advertise = time.Minute // repairs alone must suffice
+	}
 	s.Routing.MaxHops = rapid.Int64Range(1, 8).Draw(t, "hop limit")
 	for i := range s.Links { // with equal latencies, the fastest path has the fewest hops
 		s.Links[i].Latency = new(schema.Constant(time.Millisecond))
 	}
 
 	side := g.Some(t, 1, g.Nodes-1, "side")
-	loss := sim.Share(rapid.Int64Range(1, 50).Draw(t, "loss in percent"), 100)
+	loss := sim.Share(rapid.Int64Range(1, 10).Draw(t, "loss in percent"), 100)
 	allLinks := schema.LinkSet{schema.Drawn(int64(len(g.Pairs)))}
 	s.Faults = []schema.Fault{
-		{At: calm / 2, Until: calm, Kind: schema.Partition{Groups: [][]string{side, {"*"}}}},
-		{Until: calm, Kind: schema.LinkChange{Links: allLinks, Set: schema.LinkValues{Loss: &loss}}},
+		{At: time.Second, Until: calm, Kind: schema.Partition{Groups: [][]string{side, {"*"}}}},
+		{At: calm / 2, Until: calm, Kind: schema.NodeCrash{Nodes: g.Some(t, 1, 3, "restarted"), Lose: "state"}},
+		{Until: probe, Kind: schema.LinkChange{Links: allLinks, Set: schema.LinkValues{Loss: &loss}}},
 	}
 	to := rapid.SampledFrom([]schema.Target{{How: schema.ToEach}, {How: schema.ToAll}}).Draw(t, "to")
 	s.Traffic = []schema.Traffic{
-		{Name: "load", Kind: schema.Messages{}, To: to, Arrivals: "periodic", Start: time.Second, Interval: calm / 2, Count: 2},
-		{Name: "probe", Kind: schema.Messages{}, To: to, Arrivals: "periodic", Start: calm + time.Second, Interval: time.Second, Count: 1},
+		{Name: "load", Kind: schema.Messages{}, To: to, Arrivals: "periodic", Start: calm - time.Second, Interval: 2 * time.Second, Count: 1},
+		{Name: "probe", Kind: schema.Messages{}, To: to, Arrivals: "periodic", Start: probe, Interval: time.Millisecond, Count: 1},
 	}
 	return s
 }

@@ -19,17 +19,27 @@ import (
 	"meshsim/trace"
 )
 
-// After loss and a partition, every message between connected nodes arrives by a fastest path,
-// and no other message arrives. gonum computes the distances.
+// Under lasting loss, routes stop changing after a partition and restarts. Every message between connected
+// nodes then takes a fastest path, and no other message arrives. gonum computes the distances.
 //
 // To test your own policy, copy this file and set NewPolicy in the options.
 func TestRoutingCorrectness(t *testing.T) {
 	t.Parallel()
 	options := scenarios.Options{}
-	meshtest.CheckProperty(t, options, routingScenario, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
-		delivered := latencyByPair{}
-		return []trace.Sink{delivered}, func(*scenarios.Result) error { return checkFastestPaths(s, delivered) }
-	})
+	meshtest.CheckProperty(t, options, routingScenario, routingProperty)
+}
+
+// stableFor is how long routes must stay unchanged before the messages are sent.
+const stableFor = 5 * time.Second
+
+func routingProperty(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
+	delivered, changed := latencyByPair{}, &lastRouteChange{}
+	return []trace.Sink{delivered, changed}, func(*scenarios.Result) error {
+		if deadline := s.Traffic[0].Start - stableFor; changed.at > deadline {
+			return fmt.Errorf("a route changed at %v, want no change after %v", changed.at, deadline)
+		}
+		return checkFastestPaths(s, delivered)
+	}
 }
 
 func checkFastestPaths(s *scenarios.Scenario, delivered latencyByPair) error {
@@ -55,29 +65,38 @@ func checkFastestPaths(s *scenarios.Scenario, delivered latencyByPair) error {
 	return nil
 }
 
-// routingScenario generates up to 50 nodes, a period of loss, and a partition that may never heal.
-// Once the routes have had time to converge, every node sends one message to every other.
+// routingScenario generates up to 50 nodes, loss, restarts, and a partition that may never heal.
+// Once the routes have had time to converge, every node sends one message to every other. The loss
+// lasts until that instant, so it spares these messages but leaves no time for a lossless repair.
 func routingScenario(t *rapid.T) *scenarios.Scenario {
-	const calm, converged = 10 * time.Second, 50 * time.Second
+	const calm = 13 * time.Second // the partition outlasts the dead interval
 
 	g := gen.Connected(50).Draw(t, "graph")
 	s := g.Scenario(t)
-	s.Duration = converged + 2*time.Second
+	s.Version = 3
 	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
 	s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")
 	s.Routing.Strategy = rapid.SampledFrom([]string{"link_state", "distance_vector"}).Draw(t, "strategy")
+	probe := calm + 50*time.Second + stableFor // under distance_vector, each lost update waits for a full advertisement
+	if s.Routing.Strategy == "link_state" {
+		probe = calm + 25*time.Second + stableFor
+		s.Routing.Advertise = 20 * time.Second // repairs must do the work, which also keeps the run cheap
+	}
+	s.Duration = probe + time.Second
 
 	side := g.Some(t, 1, g.Nodes-1, "side")
 	heals := rapid.SampledFrom([]time.Duration{calm, 0}).Draw(t, "heals") // 0 means never
-	loss := sim.Share(rapid.Int64Range(1, 50).Draw(t, "loss in percent"), 100)
+	loss := sim.Share(rapid.Int64Range(1, 10).Draw(t, "loss in percent"), 100)
+	downtime := time.Duration(rapid.Int64Range(1, 12_000).Draw(t, "downtime in ms")) * time.Millisecond
 	allLinks := schema.LinkSet{schema.Drawn(int64(len(g.Pairs)))}
 	s.Faults = []schema.Fault{
-		{At: 3 * time.Second, Until: heals, Kind: schema.Partition{Groups: [][]string{side, {"*"}}}},
-		{Until: calm, Kind: schema.LinkChange{Links: allLinks, Set: schema.LinkValues{Loss: &loss}}},
+		{At: 2 * time.Second, Until: heals, Kind: schema.Partition{Groups: [][]string{side, {"*"}}}},
+		{At: calm - downtime, Until: calm, Kind: schema.NodeCrash{Nodes: g.Some(t, 1, 3, "restarted"), Lose: "state"}},
+		{Until: probe, Kind: schema.LinkChange{Links: allLinks, Set: schema.LinkValues{Loss: &loss}}},
 	}
 	s.Traffic = []schema.Traffic{{
 		Kind: schema.Messages{}, To: schema.Target{How: schema.ToEach},
-		Arrivals: "periodic", Start: converged, Interval: time.Second, Count: 1,
+		Arrivals: "periodic", Start: probe, Interval: time.Millisecond, Count: 1,
 	}}
 	return s
 }
@@ -101,5 +120,14 @@ type latencyByPair map[[2]int]time.Duration
 func (l latencyByPair) Emit(e *trace.Event) {
 	if e.Kind == trace.EnvelopeDelivered && !e.Control {
 		l[[2]int{int(e.Origin), int(e.Node)}] = e.Latency
+	}
+}
+
+// lastRouteChange is a sink that keeps the time at which a learnt route last changed.
+type lastRouteChange struct{ at time.Duration }
+
+func (l *lastRouteChange) Emit(e *trace.Event) {
+	if e.Kind == trace.RouteChanged {
+		l.at = time.Duration(e.T)
 	}
 }

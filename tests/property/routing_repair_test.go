@@ -1,0 +1,36 @@
+package property_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"meshsim/meshtest"
+	"meshsim/scenarios"
+)
+
+// The properties would prove nothing if their scenarios were easy enough for the old defaults.
+func TestRoutingGuaranteesNeedRepair(t *testing.T) {
+	t.Parallel()
+	fails := func(strategy string, draw func(*rapid.T) *scenarios.Scenario, property meshtest.Property) bool {
+		for example := range 100 {
+			s := rapid.Custom(draw).Example(example)
+			if s.Routing.Strategy != strategy {
+				continue
+			}
+			s.Version = 2
+			sinks, holds := property(s)
+			r, err := s.Run(scenarios.Options{Sinks: sinks})
+			require.NoError(t, err)
+			if holds(r) != nil {
+				return true
+			}
+		}
+		return false
+	}
+	assert.True(t, fails("link_state", routingScenario, routingProperty))
+	assert.True(t, fails("distance_vector", routingScenario, routingProperty))
+	assert.True(t, fails("link_state", hopLimitScenario, hopLimitProperty))
+}
