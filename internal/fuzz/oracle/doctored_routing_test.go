@@ -195,6 +195,26 @@ fault = [{ kind = "link_set", links = ["n0-n1"], at = "1s", set = { mtu = 60 } }
 	breach{"R13", "routes", tooMuch, shift("route_changed from_time=1s", -50*time.Millisecond)},
 )
 
+// For a second, the link passes hellos but no adverts, so n2 misses the change of n0-n1.
+var _ = doctored(`duration = "3s"
+topology = { kind = "line", nodes = 3 }
+link = { latency = "10ms" }
+routing = { strategy = "link_state", hello_interval = "100ms", repair = true }
+fault = [{ kind = "link_set", links = ["n1-n2"], at = "900ms", until = "1900ms", set = { mtu = 70 } },
+	{ kind = "link_down", links = ["n0-n1"], at = "1s" }]`,
+	breach{"R22", "routes", tooLittle, remove("envelope_sent type=LINK_STATE from_time=1500ms")},
+	breach{"R22", "routes", tooMuch, repeat("envelope_sent type=LINK_STATE from_time=1500ms", 0)},
+	breach{"R22", "routes", tooLittle, rewrite("envelope_sent type=ROUTE_HELLO from_time=1s", `"sum":"\w+"`, `"sum":"00000000"`)},
+)
+
+// n0 needs a new sequence number from n1, but its request gets no further than n2.
+var _ = doctored(routingRing+`routing = { strategy = "distance_vector", hello_interval = "100ms", repair = true }
+fault = [{ kind = "link_down", links = ["n0-n1"], at = "1s" },
+	{ kind = "link_set", links = ["n1-n2"], at = "1s", until = "1600ms", set = { loss = "100%" } }]`,
+	breach{"R23", "routes", tooLittle, remove("envelope_sent node=n2 type=SEQNO_REQUEST from_time=1300ms")},
+	breach{"R23", "routes", tooMuch, repeat("envelope_sent node=n2 type=SEQNO_REQUEST from_time=1300ms", 0)},
+)
+
 // An advert with two links has 117 bytes.
 var _ = doctored(`duration = "4s"
 topology = { kind = "line", nodes = 3 }

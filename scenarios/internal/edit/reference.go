@@ -37,6 +37,7 @@ meshsim warns about likely mistakes in a scenario, both before the run and in it
 | broadcasts and announcements with spray_and_wait, prophet or contact_graph, which drop them | ` + "`drops.no_route`" + ` |
 | a timestamp_window that is shorter than the time for which stores may hold messages, in a scenario with handshakes and with contacts or faults | ` + "`drops.stale`" + ` |
 | keys of [store] that the strategy ignores; fanout with a strategy that stores messages | |
+| routing.repair or dead_interval with a strategy other than link_state and distance_vector | |
 | with adaptive, an ack_timeout that does not exceed the round-trip time of some pairs, taken as twice the latency of the least-latency path | |
 | sources that do not know their destination at the start | ` + "`drops.unknown_peer`" + ` |
 | links, uplinks and downlinks whose offered load exceeds their bandwidth. The load is messages per second × (size + header) along each path, with shorter bursts averaged over one second. Not checked for contact plans, moving nodes and stores | ` + "`drops.queue_full`" + `; if the queue is unlimited, ` + "`traffic.in_flight`" + ` |
