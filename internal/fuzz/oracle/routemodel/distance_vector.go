@@ -131,7 +131,8 @@ func (m *vectorModel) request(rule, why string, text routingText, to []sim.NodeI
 func (m *vectorModel) requestStarved() {
 	for _, to := range m.byRank {
 		if m.destinations[to].starved {
-			m.request("R20", "its shortest route is infeasible", routingText{node: to, seqno: m.feasible[to].seqno + 1}, m.adjacent(sim.NoNode))
+			request := routingText{node: to, seqno: m.feasible[to].seqno + 1}
+			m.request("R20", "its shortest route is infeasible", request, m.adjacent(sim.NoNode))
 		}
 	}
 }
