@@ -43,15 +43,6 @@ func lintSession(s *schema.Scenario, r *schema.Report) {
 	if !s.Session.Enabled {
 		return
 	}
-	carried := func(t schema.Traffic) bool {
-		switch t.Kind.(type) {
-		case schema.Messages, schema.Requests:
-			return t.File != "" || t.Target().How != schema.ToAll
-		case schema.Facts, schema.Claims:
-			return true
-		}
-		return false
-	}
 	acts := func(a schema.Action) bool {
 		switch a.Kind.(type) {
 		case schema.Submit, schema.Claim, schema.Reconnect:
@@ -59,7 +50,18 @@ func lintSession(s *schema.Scenario, r *schema.Report) {
 		}
 		return false
 	}
-	if !build.HasPrograms(s) && !slices.ContainsFunc(s.Traffic, carried) && !slices.ContainsFunc(s.Actions, acts) {
+	if !build.HasPrograms(s) && !slices.ContainsFunc(s.Traffic, usesSessions) && !slices.ContainsFunc(s.Actions, acts) {
 		r.Warn("session", nil, "has no effect, because the scenario has no unicast messages, facts or claims")
 	}
+}
+
+// usesSessions reports whether sessions, if they are enabled, may carry the messages of a traffic entry.
+func usesSessions(t schema.Traffic) bool {
+	switch t.Kind.(type) {
+	case schema.Messages, schema.Requests:
+		return t.File != "" || t.Target().How != schema.ToAll
+	case schema.Facts, schema.Claims:
+		return true
+	}
+	return false
 }

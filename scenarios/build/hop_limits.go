@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"slices"
 
+	"meshsim/internal/core/msgtype"
 	"meshsim/mesh"
 	"meshsim/mesh/managed"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -39,6 +41,49 @@ func HopLimits(s *schema.Scenario) (lowest, highest int) {
 	return int(slices.Min(all)), int(slices.Max(all))
 }
 
+// SessionHopLimits returns a function that gives the hop limit of the packets that open, acknowledge, maintain and close a
+// session. From version 3 on, that is the highest limit of either end and of the traffic between them.
+func (b *Builder) SessionHopLimits() func(origin, peer sim.NodeID) int {
+	s := b.Scenario
+	if s.Version < 3 || !s.Session.Enabled {
+		return func(origin, _ sim.NodeID) int { return b.MaxHops(origin, -1) }
+	}
+	sends := make([]func(from, to sim.NodeID) bool, len(s.Traffic))
+	for i := range s.Traffic {
+		if s.Traffic[i].MaxHops != 0 {
+			sends[i] = b.unicastPairs(i)
+		}
+	}
+	return func(origin, peer sim.NodeID) int {
+		limit := max(b.MaxHops(origin, -1), b.MaxHops(peer, -1))
+		for i, between := range sends {
+			if between != nil && (between(origin, peer) || between(peer, origin)) {
+				limit = max(limit, b.MaxHops(origin, i))
+			}
+		}
+		return limit
+	}
+}
+
+// unicastPairs returns a test of whether a traffic entry may address a message from one node to another.
+func (b *Builder) unicastPairs(entry int) func(from, to sim.NodeID) bool {
+	if b.Scenario.Traffic[entry].File == "" {
+		d := b.Demand(entry)
+		return func(from, to sim.NodeID) bool { return slices.Contains(d.From, from) && slices.Contains(d.To, to) }
+	}
+	rows, _ := topology.Flows(b.Scenario, b.Mesh, entry) // validated
+	pairs := map[[2]sim.NodeID]bool{}
+	for _, row := range rows {
+		pairs[[2]sim.NodeID{row.Source, row.Destination}] = true
+	}
+	return func(from, to sim.NodeID) bool { return pairs[[2]sim.NodeID{from, to}] }
+}
+
+// managesSession reports whether an envelope is a segment without a message.
+func managesSession(e *mesh.Envelope) bool {
+	return e.Destination >= 0 && e.Type != "RTT_DATA" && slices.Contains(msgtype.Of(msgtype.RTT), e.Type)
+}
+
 // readHopLimits sets b.hopLimit if envelopes may differ in their limits, and indexes the traffic
 // entries that have a say in how their messages travel.
 func (b *Builder) readHopLimits() {
@@ -54,9 +99,13 @@ func (b *Builder) readHopLimits() {
 			}
 		}
 	}
+	sessionLimit := b.SessionHopLimits()
 	b.hopLimit = func(e *mesh.Envelope) int {
 		if limit := managed.AnswerLimit(e); limit != 0 {
 			return limit
+		}
+		if b.hasSessions() && managesSession(e) {
+			return sessionLimit(e.Origin, e.Destination)
 		}
 		return b.MaxHops(e.Origin, b.entryOf(e))
 	}

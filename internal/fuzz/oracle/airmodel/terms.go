@@ -2,10 +2,13 @@ package airmodel
 
 import (
 	"cmp"
+	"slices"
 
 	"meshsim/internal/fuzz/oracle/record"
 	"meshsim/mesh"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -34,7 +37,35 @@ func termsOf(r *record.Run, e *trace.Event) terms {
 	if entry := entryOf(r.Scenario.Traffic, e.Flow); entry != nil {
 		t.maxHops, t.asks = cmp.Or(entry.MaxHops, own), t.asks && (entry.Ack == nil || *entry.Ack)
 	}
+	managesSession := r.Scenario.Session.Enabled && e.Destination >= 0 && slices.Contains(sessionControl, e.Type)
+	if managesSession && r.Scenario.Version >= 3 {
+		t.maxHops = max(highestLimit(r, e.Origin, e.Destination), highestLimit(r, e.Destination, e.Origin))
+	}
 	return t
+}
+
+var sessionControl = []string{"RTT_OPEN", "RTT_ACK", "RTT_HEARTBEAT", "RTT_CLOSE"}
+
+// highestLimit returns the highest hop limit that a message from one node to another can have.
+func highestLimit(r *record.Run, from, to sim.NodeID) int64 {
+	limit := cmp.Or(r.Mesh.Nodes[from].MaxHops, r.Scenario.Routing.MaxHops)
+	for i := range r.Scenario.Traffic {
+		if own := r.Scenario.Traffic[i].MaxHops; own > limit && addresses(r, i, from, to) {
+			limit = own
+		}
+	}
+	return limit
+}
+
+// addresses reports whether a traffic entry has this source and destination.
+func addresses(r *record.Run, entry int, from, to sim.NodeID) bool {
+	if r.Scenario.Traffic[entry].File != "" {
+		rows, _ := r.Scenario.Flows(r.Mesh, entry) // the scenario has run
+		return slices.ContainsFunc(rows, func(row world.Flow) bool { return row.Source == from && row.Destination == to })
+	}
+	b := build.Builder{Scenario: (*schema.Scenario)(r.Scenario), Mesh: r.Mesh}
+	d := b.Demand(entry)
+	return slices.Contains(d.From, from) && slices.Contains(d.To, to)
 }
 
 // answerTerms follows the firmware, which counts relays rather than hops.
