@@ -135,13 +135,15 @@ func findRepair(c *control.Search, id failure.Identity) (*Repair, []control.Tria
 	i := slices.IndexFunc(c.Scenario.Expects, func(e schema.Expect) bool {
 		return id.Expr == e.Eventually+e.Within+e.Settles && id.Name == cmp.Or(e.Name, id.Expr)
 	})
-	var likely []control.Trial
+	var trials, likely []control.Trial
 	if c.Scenario.Code().String() == "" { // otherwise the code is the first suspect
 		likely = c.Likely(id.Expr)
+		if trials = c.Recovery(); trials != nil {
+			likely = nil // surviving loss is a better repair than removing it
+		}
 	}
 	late := i >= 0 && c.Late(i) // early, so that even a small budget shows it
-	var trials []control.Trial
-	if hasReplaceableCode(c.Scenario) {
+	if trials == nil && hasReplaceableCode(c.Scenario) {
 		trials = c.Try(builtInNodes)
 	}
 	if trials == nil {

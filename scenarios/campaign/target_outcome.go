@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"meshsim/internal/fuzz/oracle"
@@ -58,6 +59,10 @@ func (t *target) outcome(s *scenarios.Scenario) control.Outcome {
 	return t.outcomeOf(r)
 }
 
+var lossesOfWorkingLinks = []trace.Reason{
+	trace.Loss, trace.BurstLoss, trace.QueueFull, trace.Corrupt, trace.Collision, trace.HalfDuplex, trace.ChannelBusy,
+}
+
 // outcomeOf returns the verdict of the target expectation, or that of the run if the target is none.
 func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 	o := control.Outcome{Events: int64(r.Events), Failure: oracle.MainFailure(r, nil).Title()}
@@ -65,6 +70,8 @@ func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 	o.Delivered = traffic.Delivered
 	o.OutOfHops = traffic.LostBy.Of(trace.HopLimit.LossCause())
 	o.LostOnLinks = traffic.LostBy.Of(trace.Loss.LossCause())
+	o.Lossy = slices.ContainsFunc(lossesOfWorkingLinks, func(why trace.Reason) bool { return r.Metrics.Drops[why.String()] > 0 })
+	o.UsesTrust = r.Metrics.Handshakes.Started+r.Metrics.Trust.Transitions+r.Metrics.Claims.Sent > 0
 	if t.expectation.Kind == "" {
 		o.Verdict = r.Verdict
 	}

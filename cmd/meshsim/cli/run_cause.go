@@ -16,6 +16,9 @@ const (
 	repairEvents          = 2_200_000
 	repairRuns            = 60
 	repairRunsOfProcesses = 6 // programs and hosts take long to start
+
+	recoveryRuns      = 3 // see recoveryEvents
+	maxRecoveryEvents = 10_000_000
 )
 
 // diagnosis is what reruns reveal about the first failure of a run.
@@ -27,7 +30,7 @@ type diagnosis struct {
 // diagnose reruns a failed scenario to find the cause.
 func diagnose(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (d diagnosis, err error) {
 	o.Trace, o.Sinks, o.FailFast = nil, nil, false
-	search := campaign.Repairer{Attempts: repairRuns, Events: repairEvents, Options: o}
+	search := campaign.Repairer{Attempts: repairRuns, Events: repairEvents + recoveryEvents((*schema.Scenario)(s), r), Options: o}
 	if raw := (*schema.Scenario)(s); build.HasPrograms(raw) || build.HasHosts(raw) {
 		search.Attempts = repairRunsOfProcesses
 	}
@@ -45,6 +48,16 @@ func diagnose(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (
 		d.FailureReport, err = rerun.TraceFailure(s, r, o, faultsCleared)
 	}
 	return d, err
+}
+
+// recoveryEvents returns the further budget that lets even a large scenario try routing.repair and trust.repair.
+func recoveryEvents(s *schema.Scenario, r *scenarios.Result) int64 {
+	fragileRoutes := s.Routing.Learns() && !s.RepairsRoutes()
+	fragileTrust := r.Metrics.Trust.Transitions > 0 && !s.RepairsTrust()
+	if !fragileRoutes && !fragileTrust {
+		return 0
+	}
+	return min(recoveryRuns*int64(r.Events), maxRecoveryEvents)
 }
 
 func (d diagnosis) repaired() bool { return d.repair != nil && len(d.repair.Causes) > 0 }

@@ -28,6 +28,7 @@ type Change struct {
 	Kind, Name string
 	Value      string // "" if the part is removed
 	StandIn    bool   // a harmless fault replaces the part; see the function StandIn
+	Recovers   bool   // it lets a protocol recover, so something else triggers the failure
 	Apply      func(*scenarios.Scenario)
 
 	id string // what remains of the name when shrinking changes indexes, times and sets of nodes

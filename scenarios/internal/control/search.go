@@ -22,6 +22,9 @@ type Outcome struct {
 
 	Delivered, OutOfHops, LostOnLinks int64 // deliveries, by outcome
 
+	UsesTrust bool // nodes shook hands or sent claims
+	Lossy     bool // working links lost packets
+
 	// ByLoss is true if the expectation is about arrival, and its main cause is a loss; see run.MainLoss.
 	ByLoss bool
 
