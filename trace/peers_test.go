@@ -64,7 +64,8 @@ func TestMetricsOfTrust(t *testing.T) {
 			Transitions: 2, Levels: levels(1, 0, 0), MissedLiars: 1, DistrustNS: open(15), Converged: true, ConvergedAtNS: 10}},
 		{"the trust of liars does not count", []Event{meet, between(delta, alfa, meet)}, TrustSummary{Transitions: 2, Levels: levels(1, 0, 0), Converged: true, ConvergedAtNS: 10}},
 		{"forgetting is not convergence", []Event{meet, restarts(LoseState)}, TrustSummary{Transitions: 1, Levels: levels(0, 0, 0)}},
-		{"nor is regaining a part", []Event{meet, verified, restarts(LoseState), meet}, TrustSummary{Transitions: 3, Levels: levels(1, 0, 0)}},
+		{"nor is regaining a part", []Event{meet, verified, restarts(LoseState), meet}, TrustSummary{
+			Transitions: 3, Levels: levels(1, 0, 0)}},
 		{"but regaining all is", []Event{meet, verified, restarts(LoseState), meet, verified}, TrustSummary{
 			Transitions: 4, Levels: levels(0, 1, 0), Converged: true, ConvergedAtNS: 50}},
 		{"forgetting is a change", []Event{meet, restarts(LoseState), down(bravo)}, TrustSummary{
