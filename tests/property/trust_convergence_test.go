@@ -3,6 +3,7 @@ package property_test
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -12,40 +13,47 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
 )
 
-// Loss and a partition only delay trust. Every level ends at the trust closure, which is computed
-// from the nodes' knowledge without simulating a message.
+// enoughWitnesses is twice the default of trust.warners. Fewer accusers might be slanderers.
+const enoughWitnesses = 4
+
+// Lasting loss, a partition and restarts that lose state only delay trust. In the end, all honest
+// nodes trust each other and block the liar. See "Guarantees" in docs/protocols.md.
 //
 // To test your own policy, copy this file and set NewPolicy in the options.
 func TestTrustConvergence(t *testing.T) {
 	t.Parallel()
 	options := scenarios.Options{}
 	meshtest.CheckProperty(t, options, trustScenario, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
-		final := levelByPair{}
-		return []trace.Sink{final}, func(r *scenarios.Result) error { return checkFinalTrust(s, r, final) }
+		final, caught := levelByPair{}, witnesses{}
+		return []trace.Sink{final, caught}, func(r *scenarios.Result) error { return checkFinalTrust(s, r, final, caught) }
 	})
 }
 
-func checkFinalTrust(s *scenarios.Scenario, r *scenarios.Result, final levelByPair) error {
+func checkFinalTrust(s *scenarios.Scenario, r *scenarios.Result, final levelByPair, caught witnesses) error {
 	m, err := s.Mesh()
 	if err != nil {
 		return err
 	}
-	closure, err := s.Closure()
-	if err != nil {
-		return err
-	}
+	liar, _ := m.Lookup(s.Adversaries[0].Nodes.IDs[0])
+	exposed := len(caught) >= enoughWitnesses || s.Trust.Warnings == "relay"
 	for node := range sim.NodeID(len(m.Nodes)) {
+		adjacent := slices.ContainsFunc(m.Links, func(l topology.MeshLink) bool { return l.From == liar && l.To == node })
+		mustBlock := exposed || adjacent
 		for peer := range sim.NodeID(len(m.Nodes)) {
-			if node == peer {
+			if node == peer || node == liar || peer == liar && !mustBlock {
 				continue
 			}
-			got, want := final[[2]sim.NodeID{node, peer}], closure.Level(node, peer)
-			if got != want {
+			want := trust.Trusted
+			if peer == liar {
+				want = trust.Blocked
+			}
+			if got := final[[2]sim.NodeID{node, peer}]; got != want {
 				return fmt.Errorf("%s's trust in %s is %v, want %v", m.Nodes[node].ID, m.Nodes[peer].ID, got, want)
 			}
 		}
@@ -56,36 +64,54 @@ func checkFinalTrust(s *scenarios.Scenario, r *scenarios.Result, final levelByPa
 	return nil
 }
 
-// trustScenario generates up to 50 nodes, each of which knows some of the facts. A few speakers
-// state theirs to all nodes during loss and a partition, so only retries can complete the exchange.
-// A node that doesn't know a fact needs a quorum of trusted peers to confirm it.
+// trustScenario generates up to 49 honest nodes and a liar, with the premises of the guarantee. Honest nodes
+// state their fact only once, during the partition, so only the protocol's repairs can complete the exchange.
 func trustScenario(t *rapid.T) *scenarios.Scenario {
-	const calm, facts = 5 * time.Second, 3
-
-	g := gen.Connected(50).Draw(t, "graph")
-	s := g.Scenario(t)
-	s.Duration = 5 * time.Minute
+	honest := gen.Connected(49).Filter(func(g gen.Graph) bool { return g.Nodes > enoughWitnesses }).Draw(t, "graph")
+	picked := honest.Some(t, 3, 7, "two nodes that restart, then the liar's neighbours")
+	restarting, neighbours := picked[:2], picked[2:]
+	s := withNode(honest, neighbours).Scenario(t)
+	s.Version = 3
+	s.Duration = 10 * time.Minute
 	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
 	s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")
-	s.Trust.Quorum = rapid.Int64Range(1, 2).Draw(t, "quorum")
-	for i := range facts {
-		knownBy := g.Some(t, g.Nodes/2, g.Nodes, "known by")
-		s.Knowledge.Facts = append(s.Knowledge.Facts, schema.Fact{ID: fmt.Sprint("f", i), KnownBy: knownBy})
+	s.Link.Loss = sim.Share(rapid.Int64Range(1, 5).Draw(t, "loss in percent"), 100)
+	s.Routing.Strategy = rapid.SampledFrom([]string{"link_state", "distance_vector"}).Draw(t, "strategy")
+	s.Routing.Hello = 2 * time.Second
+	s.Routing.Advertise = time.Minute
+	s.Trust.Warnings = rapid.SampledFrom([]string{"first_hand", "relay"}).Draw(t, "warnings")
+	s.Handshake.Auto = "all"
+	s.Knowledge.Facts = []schema.Fact{{ID: "charter", KnownBy: schema.NodeList{"*"}}}
+
+	seconds := func(most int, label string) time.Duration {
+		return time.Duration(rapid.IntRange(2, most).Draw(t, label)) * time.Second
+	}
+	side := honest.Some(t, 1, honest.Nodes-1, "side")
+	s.Faults = []schema.Fault{{At: time.Second, Until: seconds(150, "heals"), Kind: schema.Partition{Groups: [][]string{side, {"*"}}}}}
+	for _, node := range restarting {
+		at := seconds(150, "crashes")
+		s.Faults = append(s.Faults, schema.Fault{At: at, Until: at + time.Second, Kind: schema.NodeCrash{Nodes: []string{node}, Lose: "state"}})
 	}
 
-	side := g.Some(t, 1, g.Nodes-1, "side")
-	loss := sim.Share(rapid.Int64Range(1, 50).Draw(t, "loss in percent"), 100)
-	allLinks := schema.LinkSet{schema.Drawn(int64(len(g.Pairs)))}
-	s.Faults = []schema.Fault{
-		{At: time.Second, Until: calm, Kind: schema.Partition{Groups: [][]string{side, {"*"}}}},
-		{Until: calm, Kind: schema.LinkChange{Links: allLinks, Set: schema.LinkValues{Loss: &loss}}},
-	}
-	speakers, all := schema.NodeSet{IDs: g.Some(t, 4, 8, "speakers")}, schema.Target{How: schema.ToEach}
+	liar := schema.NodeSet{IDs: []string{gen.ID(honest.Nodes)}}
+	s.Adversaries = []schema.Adversary{{Nodes: liar, Behaviour: schema.Lie{}, Start: seconds(60, "starts lying")}}
+	each := schema.Target{How: schema.ToEach}
 	s.Traffic = []schema.Traffic{
-		{Kind: schema.Handshakes{}, From: speakers, To: all, Arrivals: "periodic", Interval: time.Second, Count: 1},
-		{Kind: schema.Facts{}, From: speakers, To: all, Arrivals: "periodic", Start: time.Second, Interval: time.Second, Count: facts},
+		{Kind: schema.Facts{}, To: each, Arrivals: "periodic", Start: time.Second, Interval: time.Second, Count: 1},
+		{Kind: schema.Facts{}, From: liar, To: each, Arrivals: "periodic", Start: 10 * time.Second, Interval: 20 * time.Second},
 	}
 	return s
+}
+
+// withNode returns the graph with one more node, which has the given neighbours.
+func withNode(g gen.Graph, neighbours []string) gen.Graph {
+	pairs := slices.Clone(g.Pairs)
+	for i := range g.Nodes {
+		if slices.Contains(neighbours, gen.ID(i)) {
+			pairs = append(pairs, [2]int{i, g.Nodes})
+		}
+	}
+	return gen.Graph{Nodes: g.Nodes + 1, Pairs: pairs}
 }
 
 // levelByPair is a sink that keeps the latest trust level, by node and peer.
@@ -94,5 +120,17 @@ type levelByPair map[[2]sim.NodeID]trust.Level
 func (l levelByPair) Emit(e *trace.Event) {
 	if e.Kind == trace.TrustUpdated {
 		l[[2]sim.NodeID{e.Node, e.Peer}] = trust.Level(e.To)
+	}
+}
+
+// witnesses is a sink that keeps the nodes that have blocked a peer for a lie, and have not crashed since.
+type witnesses map[sim.NodeID]bool
+
+func (w witnesses) Emit(e *trace.Event) {
+	switch {
+	case e.Kind == trace.NodeDown:
+		delete(w, e.Node)
+	case e.Kind == trace.TrustUpdated && trust.Level(e.To) == trust.Blocked && e.By == "contradiction":
+		w[e.Node] = true
 	}
 }
