@@ -14,18 +14,36 @@ import (
 func TestDocsExampleCanFail(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
+	dir := readmeExample(t)
+	for _, c := range []struct{ setting, fails string }{
+		{"routing.max_hops=3", "no message runs out of hops"},
+		{"trust.warnings=none", "all block only the liar"},
+		{"handshake.auto=neighbours", "the others trust each other"},
+		{"routing.max_hops=3", "routes recover"},
+		{"routing.max_hops=3", "the split heals quickly"},
+		{"link.loss=10%", "most messages arrive after recovery"},
+	} {
+		runCommand(t, dir, "meshsim run liar.toml --set "+c.setting, "…\n  failed      "+c.fails+"\n…")
+	}
+}
+
+func TestExamplesSurviveGeneratedFaults(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	dir := readmeExample(t)
+	const passed = "fuzz: passed"
+	runCommand(t, dir, "meshsim scenario new trust.toml --example trust", omitted)
+	runCommand(t, dir, "meshsim fuzz liar.toml --faults --runs 5 | grep -o '^"+passed+"'", passed)
+	runCommand(t, dir, "meshsim fuzz trust.toml --faults --runs 2 | grep -o '^"+passed+"'", passed)
+}
+
+// readmeExample returns a new folder with the README's liar.toml.
+func readmeExample(t *testing.T) string {
 	dir := t.TempDir()
 	for _, block := range fence.FindAllStringSubmatch(read(t, repository+"README.md"), -1) {
 		if block[1] == "toml" {
 			require.NoError(t, os.WriteFile(filepath.Join(dir, "liar.toml"), []byte(block[2]), 0o666))
 		}
 	}
-	for _, c := range []struct{ setting, fails string }{
-		{"routing.max_hops=3", "no message runs out of hops"},
-		{"trust.warnings=none", "all block only the liar"},
-		{"link.loss=40%", "routes recover"},
-		{"link.loss=40%", "most messages arrive"},
-	} {
-		runCommand(t, dir, "meshsim run liar.toml --set "+c.setting, "…\n  failed      "+c.fails+"\n…")
-	}
+	return dir
 }
