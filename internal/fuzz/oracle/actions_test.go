@@ -19,7 +19,7 @@ fault = [{kind = "crash", nodes = ["n1"], at = "2s", until = "3s"}]
 action = [
   {at = "4s", node = "n1", kind = "set_human", pressure = 90},
   {at = "2500ms", node = "n1", kind = "override", peer = "n0"},
-  {at = "2500ms", node = "n0", kind = "set_presence", presence = "overloaded"},
+  {at = "2500ms", node = "honest", kind = "set_presence", presence = "overloaded"},
   {at = "0s", node = "n1", kind = "override", peer = "n0"},
 ]
 `), "actions.toml")
@@ -38,6 +38,7 @@ action = [
 		schema.Override{Peer: "n0"},
 		nil, // n1 is down
 		schema.SetPresence{Presence: "overloaded", LRI: 50},
+		nil,
 		schema.SetHuman{Presence: "focused", Affect: "neutral", Clarity: 100, Pressure: 90, Consent: "granted"},
 	}, got)
 }

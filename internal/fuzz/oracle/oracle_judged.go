@@ -80,7 +80,7 @@ func (c *Case) judgedVariant() *scenarios.Scenario {
 func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event]) string {
 	cite := func(e *trace.Event) string { c.setEvidence(s, e); return c.describe(e) }
 	var most *trust.Closure // computed at the first trust change
-	caught, actions := map[[2]sim.NodeID]bool{}, record.ActionsOf(s)
+	caught, actions := map[[2]sim.NodeID]bool{}, record.ActionsOf(s, c.Mesh)
 	deceived, relayed, honest := c.hasDeception(), s.Trust.Warnings == "relay", c.isHonest()
 	for e := range events {
 		switch pair := [2]sim.NodeID{e.Node, e.Peer}; e.Kind {

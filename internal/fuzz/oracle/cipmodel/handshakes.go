@@ -352,7 +352,7 @@ func (m *handshakeModel) output(e *trace.Event, peer sim.NodeID, step handshakeS
 		return h.Violation("H8", e, "%s after its last try in state %s, but must back off", m.describe(h, step), exhausted).Given(handshakeSettings).Since(s.cell.event)
 	case s != nil:
 		return m.wrongStep(e, h, s, step, unprompted)
-	case !m.atResume(e) && m.jitter.constant(e.T-middle, width):
+	case m.showsJitter(e) && m.jitter.constant(e.T-middle, width):
 		return h.Violation("H12", e, "%s retries its handshake with %s without random jitter", m.Name(e.Node), m.Name(peer)).Given("handshake.jitter")
 	}
 	return nil

@@ -178,7 +178,7 @@ func (m *retryModel) sends(e *trace.Event, said *Message, to sim.NodeID) *findin
 		return p.Violation("K6", e, "%s resends its %s to %s after %s", m.Name(e.Node), e.Type, m.Name(to), q.ended).Given("handshake.tries handshake.rounds").Since(q.since)
 	case q.retry.Pending() && !q.retry.Due():
 		return q.retry.Meet(e)
-	case !m.atResume(e) && m.jitter.constant(e.T-q.due, q.width):
+	case m.showsJitter(e) && m.jitter.constant(e.T-q.due, q.width):
 		return p.Violation("K6", e, "%s resends its %s to %s without random jitter", m.Name(e.Node), e.Type, m.Name(to)).Given("handshake.jitter")
 	}
 	wait, pause := q.Try(&m.Scenario.Handshake)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -15,8 +16,9 @@ import (
 type actionQueue []schema.Action
 
 // ActionsOf returns the queue of all actions of a scenario.
-func ActionsOf(s *scenarios.Scenario) actionQueue {
-	return slices.SortedStableFunc(slices.Values(s.Actions), func(a, b schema.Action) int { return cmp.Compare(a.At, b.At) })
+func ActionsOf(s *scenarios.Scenario, m *scenarios.Mesh) actionQueue {
+	all := build.ExpandActions(s.Actions, m) // an action by "honest" has an event for each node
+	return slices.SortedStableFunc(slices.Values(all), func(a, b schema.Action) int { return cmp.Compare(a.At, b.At) })
 }
 
 // Next returns the action of the next trace.Action event.
@@ -40,7 +42,7 @@ func (r *Run) Obeyed(e *trace.Event) schema.ActionKind {
 
 func (r *Run) findActions() {
 	r.actions = map[uint64]schema.ActionKind{}
-	queue, up := ActionsOf(r.Scenario), map[sim.NodeID]bool{}
+	queue, up := ActionsOf(r.Scenario, r.Mesh), map[sim.NodeID]bool{}
 	for i := range r.Index.About(Kinds(trace.NodeUp, trace.NodeDown, trace.Action)) {
 		if e := &r.Events[i]; e.Kind != trace.Action {
 			up[e.Node] = e.Kind == trace.NodeUp
