@@ -120,6 +120,8 @@ var trustNoops = []noop{
 	{"trust.anchors", "anchors", nil, "both newcomers trust all six original nodes", sets(`trust.anchors=[]`)},
 	{"node_defaults.anchors", diamond, sets(`node_defaults.anchors=["d"]`), "trust('a', 'd') == 'trusted'", sets(`node_defaults.anchors=[]`)},
 	{"trust.decay", "decay", nil, "trust in the isolated n2 falls to probing by 19.1 s", sets(`trust.decay="15s"`)},
+	{"trust.repair", town, sets(`trust.repair=true`, `traffic[0].count=1`, restartAt10s("n0", "state")),
+		"trust.levels.trusted == 12", sets(`trust.repair=false`)},
 	{"trust.strikes", "on-off-liar", nil, "every honest node blocks n5 from 7 s on", sets(`trust.strikes=0`)},
 	{"trust.strike_expire", "on-off-liar", sets(`trust.strike_expire="5s"`), "every honest node blocks n5 from 7 s on", sets(`trust.strike_expire="3s"`)},
 	{"trust.min_age", "sybils", sets(`trust.min_age="10s"`), "n0 accepts n7's claim by 36 s", sets(`trust.min_age="50s"`)},
