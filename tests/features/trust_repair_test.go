@@ -65,7 +65,9 @@ func TestTrustHealsOnlyWithRepair(t *testing.T) {
 	t.Parallel()
 	const allTrust, pairTrusts, twoNodes = "trust.levels.trusted == 30", "trust.levels.trusted == 2", "topology.nodes=2"
 	const forgiveN0 = `action=[{ at = "15s", node = "honest", kind = "override", peer = "n0" }]`
-	newKey := []string{`topology={ kind = "ring", nodes = 5 }`, restartAt10s("n0", "identity"), forgiveN0, "action[0].at=25s", "duration=40s"}
+	newKey := []string{
+		`topology={ kind = "ring", nodes = 5 }`, restartAt10s("n0", "identity"), forgiveN0, "action[0].at=25s", "duration=40s",
+	}
 	longPartition := []string{twoNodes, isolated("n0", "0s", "700s")}
 	for _, c := range []struct {
 		name, atEnd string
@@ -123,7 +125,8 @@ func TestRestatementCountsOnce(t *testing.T) {
 		"a truth":        {warnN0AboutN5(2)},
 	} {
 		for _, restart := range []string{restartAt10s("n5", "state"), restartAt10s("n0", "nothing")} {
-			assert.Equal(t, scenarios.Passed, verdictAtEnd(t, "trust('n0', 'n5') == 'probing'", append(settings, restart)), "%s, %s", name, restart)
+			assert.Equal(t, scenarios.Passed, verdictAtEnd(t, "trust('n0', 'n5') == 'probing'", append(settings, restart)),
+				"%s, %s", name, restart)
 		}
 	}
 }
@@ -153,14 +156,16 @@ func TestBuiltInTrustScenariosUnderLearntRoutes(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	adapted := map[string][]string{
-		"identity-override": {"expect[6].at_end=copies.dropped == drops.identity_conflict + drops.bad_signature + drops.no_route + drops.node_down"},
-		"decay":             {"expect[1].by=20s"}, // hellos are heard until the isolation begins
+		"identity-override": {"expect[6].at_end=copies.dropped == drops.identity_conflict + drops.bad_signature" +
+			" + drops.no_route + drops.node_down"},
+		"decay": {"expect[1].by=20s"}, // hellos are heard until the isolation begins
 	}
 	group := slices.IndexFunc(library.Groups, func(g library.Group) bool { return g.Name == "trust" })
 	for _, name := range append([]string{"identity-override"}, library.Groups[group].Scenarios...) {
 		for _, strategy := range []string{"link_state", "distance_vector"} {
 			t.Run(name+" "+strategy, func(t *testing.T) {
-				s, err := scenarios.Load(fstest.MapFS{}, name, scenarios.WithSet(append(adapted[name], "version=3", "routing.strategy="+strategy)...))
+				s, err := scenarios.Load(fstest.MapFS{}, name,
+					scenarios.WithSet(append(adapted[name], "version=3", "routing.strategy="+strategy)...))
 				require.NoError(t, err)
 				r, err := s.Run(scenarios.Options{})
 				require.NoError(t, err)
