@@ -3,6 +3,7 @@ package property_test
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"testing"
 	"time"
@@ -118,7 +119,10 @@ func withNode(g gen.Graph, neighbours []string) gen.Graph {
 type levelByPair map[[2]sim.NodeID]trust.Level
 
 func (l levelByPair) Emit(e *trace.Event) {
-	if e.Kind == trace.TrustUpdated {
+	switch {
+	case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState: // no event reports the levels that are lost
+		maps.DeleteFunc(l, func(pair [2]sim.NodeID, _ trust.Level) bool { return pair[0] == e.Node })
+	case e.Kind == trace.TrustUpdated:
 		l[[2]sim.NodeID{e.Node, e.Peer}] = trust.Level(e.To)
 	}
 }
