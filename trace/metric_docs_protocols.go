@@ -29,6 +29,7 @@ var protocolMetricDocs = map[string]string{
 		"(1) No level has changed for at least `[trust] settle`, or `min_age` if that is longer. " +
 		"This final quiet period starts at time 0 if no level ever changed. Losing state changes levels, but a crash alone does not. " +
 		"(2) If a pair's level ever fell, rose and fell again, the final quiet period is longer than every interval between successive changes, taken over all pairs. " +
+		"Losing state counts as such a fall or rise only if a fault keeps causing it: a `crash` with `every`, or `churn` until the end. " +
 		"(3) No handshake between running nodes is overdue, and no running node has had a `handshake_failed` with a running peer that it has not met (see `trust.met`). Failures before the node last lost its state don't count. " +
 		"(4) No running node is `probing` a running peer whose statement is missing: the peer sent or offered it a `FACT_PROPOSE` more than the grace period ago, and none has arrived since. " +
 		"A statement that the node loses with its state counts as sent at the restart. " +
@@ -44,6 +45,7 @@ var protocolMetricDocs = map[string]string{
 	"trust.met": "ordered pairs of running honest nodes in which the first has met the second. A node has met a peer after a `handshake_completed`, or a `trust_updated` with the evidence `handshake`. " +
 		"Any other `trust_updated` from `unknown` resets this. At the start, and after losing its state, a node has met only its anchors",
 	"trust.met_liars": "pairs of a running honest node and a liar that it has met, after that liar's first possible lie. A liar has the behaviour `lie` or `equivocate`. " +
+		"Such a pair still counts after the node loses its state. " +
 		"Its first possible lie is the first `FACT_PROPOSE`, `FACT_CONFIRM`, `FACT_CHALLENGE`, `LIP_EVIDENCE` or `LIP_CONFLICT` that it sends or offers while its `[[adversary]]` entry is active " +
 		"and a fact of its `domain` that it knows (`known_by`, `wrong_at`) is in play. A fact comes into play at the `start` of traffic of kind `facts` or `claims` in its domain, " +
 		"at a `claim` action about it, or at a `submit` action with a protocol's message type. With Sybil identities, programs or Go code, all facts are in play from time 0",

@@ -75,6 +75,10 @@ type MetricsConfig struct {
 	// Unverifiable reports whether no message can change a node's level for a peer that it is probing.
 	// Convergence doesn't wait for such a pair. It may be nil.
 	Unverifiable func(node, peer sim.NodeID) bool
+
+	// RestartsEnd means that no fault keeps erasing the state of nodes. Trust that is lost in
+	// several restarts then doesn't count as oscillating.
+	RestartsEnd bool
 }
 
 // StoreConfig has the limits of the nodes' stores.

@@ -89,7 +89,8 @@ type opinion struct {
 	timed  bool  // of a liar: the time until it was blocked is counted
 	swings uint8 // reversals of the level's direction, up to oscillating; it survives a crash
 
-	forgotten Trust // the highest level for an honest peer that restarts have erased; unknown once it is regained
+	forgotten  Trust // the highest level for an honest peer that restarts have erased; unknown once it is regained
+	forgotLiar bool  // the pair was among MetLiars when the node lost its state, so it stays there
 }
 
 // NewPeers returns the sink for a run. It uses the part of the configuration that is
@@ -192,6 +193,7 @@ func (p *Peers) measure(e *Event, o *opinion, was Trust) {
 		p.tally(&p.trust.FalseAccusations, 1)
 	}
 	p.noteChange(e.Node, e.Peer, o, was, p.now)
+	p.noteSwing(e.Node, e.Peer, o, was)
 }
 
 // forget resets a node to its initial trust.
@@ -199,6 +201,7 @@ func (p *Peers) forget(node sim.NodeID) {
 	p.gaveUp[node] = nil
 	for i, was := range p.opinions[node] {
 		peer, o := sim.NodeID(i), opinion{timed: was.timed, swings: was.swings}
+		o.forgotLiar = p.metLiar(peer, was)
 		if p.cfg.Anchors.Has(node, peer) {
 			o.level, o.met = trusted, true
 		}

@@ -94,7 +94,8 @@ func TestMetricsOfTrust(t *testing.T) {
 		{"caught again by a node that forgot it", []Event{between(alfa, delta, meet), completed, between(alfa, delta, caught), restarts(LoseState), between(alfa, delta, meet), between(alfa, delta, caught)}, TrustSummary{
 			Transitions: 4, Levels: levels(0, 0, 0), DistrustNS: at(5), Converged: true}},
 		{"blocked before it lied", []Event{between(alfa, delta, meet), between(alfa, delta, caught)}, TrustSummary{Transitions: 2, Levels: levels(0, 0, 0), Converged: true}},
-		{"met and forgotten", []Event{between(alfa, delta, meet), restarts(LoseState)}, TrustSummary{Transitions: 1, Levels: levels(0, 0, 0), Converged: true}},
+		{"met and forgotten", []Event{between(alfa, delta, meet), restarts(LoseState)}, TrustSummary{
+			Transitions: 1, Levels: levels(0, 0, 0), MissedLiars: 1, DistrustNS: open(15), Converged: true}},
 		{"met with another key", []Event{between(alfa, delta, meet), between(alfa, delta, trustMoves(unknown, probing, byIntroduction))}, TrustSummary{
 			Transitions: 2, Levels: levels(0, 0, 0), Converged: true}},
 	} {
@@ -144,6 +145,7 @@ func TestMetricsOfConvergence(t *testing.T) {
 type referencePair struct {
 	level                             Trust
 	met                               bool
+	metBeforeRestart                  bool
 	lost                              []Trust // in restarts, and not regained
 	changes                           []clock.Time
 	directions                        string // of the changes: f for a fall, r for a rise
@@ -168,6 +170,7 @@ func referencePairOf(node, peer sim.NodeID, events []Event, cfg *MetricsConfig) 
 			continue
 		case e.Kind == NodeUp && e.Lose >= LoseState:
 			p.lost = append(p.lost, p.level)
+			p.metBeforeRestart = p.metBeforeRestart || p.met
 			start()
 			best = false
 		case e.Kind == HandshakeCompleted:
@@ -185,8 +188,9 @@ func referencePairOf(node, peer sim.NodeID, events []Event, cfg *MetricsConfig) 
 			} else if good(p.level) < good(before) {
 				best = true
 			}
+			met := p.met || p.metBeforeRestart
 			for _, l := range cfg.Liars {
-				if l.Node == peer && l.Exposable && p.level == blocked && p.met && e.T >= l.Start && len(p.caught) == 0 {
+				if l.Node == peer && l.Exposable && p.level == blocked && met && e.T >= l.Start && len(p.caught) == 0 {
 					p.caught = append(p.caught, int64(e.T-l.Start))
 				}
 			}
@@ -286,7 +290,7 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 					}
 					judged += oneIf(pair.met || pair.level == blocked)
 					trustedHonest += oneIf(pair.level == trusted)
-				} else if peer == delta && pair.met && running[node] {
+				} else if peer == delta && (pair.met || pair.metBeforeRestart) && running[node] {
 					want.MetLiars++
 					if pair.level != blocked {
 						want.MissedLiars++

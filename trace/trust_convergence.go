@@ -46,14 +46,21 @@ func (c *convergence) noteChange(node, peer sim.NodeID, o *opinion, was Trust, t
 	}
 	c.changed, c.anyChange = t, true
 	c.changedPair = [2]sim.NodeID{node, peer}
+	if o.level == blocked || rank[o.level] >= rank[o.forgotten] {
+		o.forgotten = unknown
+	}
+}
+
+// noteSwing follows the direction of a level between honest nodes, to detect oscillation.
+func (c *convergence) noteSwing(node, peer sim.NodeID, o *opinion, was Trust) {
+	if o.level == was {
+		return
+	}
 	if falls := rank[o.level] < rank[was]; falls == (o.swings%2 == 0) && o.swings < oscillating {
 		o.swings++
 	}
 	if o.swings == oscillating {
-		c.oscillates, c.oscillatingPair = true, c.changedPair
-	}
-	if o.level == blocked || rank[o.level] >= rank[o.forgotten] {
-		o.forgotten = unknown
+		c.oscillates, c.oscillatingPair = true, [2]sim.NodeID{node, peer}
 	}
 }
 
@@ -67,6 +74,9 @@ func (p *Peers) noteForgetting(node, peer sim.NodeID, o *opinion, was opinion) {
 		keepEarliest(&p.undelivered[peer], node, p.now)
 	}
 	p.noteChange(node, peer, o, was.level, p.now)
+	if !p.cfg.RestartsEnd {
+		p.noteSwing(node, peer, o, was.level)
+	}
 }
 
 // onProposal notes that a node sent a FACT_PROPOSE to a peer.

@@ -35,11 +35,16 @@ func (p *Peers) onStatement(node sim.NodeID, t clock.Time) {
 	}
 }
 
+// metLiar reports whether a peer may have lied, and the holder of an opinion has met it. Forgetting a liar doesn't undo that.
+func (p *Peers) metLiar(peer sim.NodeID, o opinion) bool {
+	l := p.liars[peer]
+	return l != nil && l.lied != clock.Never && (o.met || o.forgotLiar)
+}
+
 // countLiar adds or subtracts what a running honest node's opinion of a dishonest peer
 // contributes to the metrics.
 func (p *Peers) countLiar(peer sim.NodeID, o opinion, sign int64) {
-	l := p.liars[peer]
-	if l == nil || l.lied == clock.Never || !o.met {
+	if !p.metLiar(peer, o) {
 		return
 	}
 	p.trust.MetLiars += sign
@@ -48,14 +53,14 @@ func (p *Peers) countLiar(peer sim.NodeID, o opinion, sign int64) {
 	}
 	p.trust.MissedLiars += sign
 	if !o.timed {
-		p.distrust.open.change(l.lied, sign)
+		p.distrust.open.change(p.liars[peer].lied, sign)
 	}
 }
 
 // timeDistrust measures how long an honest node took to block a liar, the first time it does.
 func (p *Peers) timeDistrust(peer sim.NodeID, o *opinion) {
 	l := p.liars[peer]
-	if l == nil || p.now < l.lied || o.level != blocked || !o.met || o.timed {
+	if !p.metLiar(peer, *o) || p.now < l.lied || o.level != blocked || o.timed {
 		return
 	}
 	o.timed = true

@@ -140,3 +140,15 @@ func outageWithin(f *schema.Fault, at, until schema.Duration, effect world.Effec
 	}
 	return o
 }
+
+// keepsErasingState reports whether a fault makes nodes lose their state again and again, until the run ends.
+func (b *Builder) keepsErasingState(f schema.Fault) bool {
+	switch k := f.Kind.(type) {
+	case schema.NodeCrash:
+		return f.Every > 0 && losses[k.Lose] >= trace.LoseState
+	case schema.Churn:
+		lasts := f.Until == 0 || f.Until >= b.Scenario.Duration
+		return lasts && losses[k.Lose] >= trace.LoseState
+	}
+	return false
+}

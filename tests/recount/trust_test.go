@@ -61,6 +61,7 @@ type opinion struct {
 	heard             bool    // a proposal of the peer has arrived
 	wasDown           bool    // the peer, since its last proposal arrived
 	distrusted        bool
+	forgotLiar        bool     // it had met the peer, which had lied, when it lost its state
 	lost              []string // the levels that restarts have erased, and that have not returned
 }
 
@@ -151,7 +152,9 @@ func (s *society) follow(e *event) {
 					if author := s.opinions[pair{peer, e.Node}]; o.heard {
 						author.undelivered = append(author.undelivered, e.T)
 					}
-					s.change(pair{e.Node, peer}, s.initialLevel(e.Node, peer), e.T)
+					_, lied := s.firstLie[peer]
+					o.forgotLiar = o.forgotLiar || lied && o.met
+					s.change(pair{e.Node, peer}, s.initialLevel(e.Node, peer), e.T, s.keepsForgetting())
 					o.met, o.fell, o.gaveUp, o.heard = o.level == "trusted", false, false, false
 				}
 			}
@@ -181,8 +184,8 @@ func (s *society) follow(e *event) {
 			s.oscillations++
 		}
 		o.fell = rank[e.To] < rank[o.level]
-		s.change(e.pair(), e.To, e.T)
-		if lie, lied := s.firstLie[e.Peer]; lied && o.met && e.To == "blocked" && !o.distrusted {
+		s.change(e.pair(), e.To, e.T, true)
+		if lie, lied := s.firstLie[e.Peer]; lied && (o.met || o.forgotLiar) && e.To == "blocked" && !o.distrusted {
 			o.distrusted = true
 			if e.T >= s.warmup {
 				s.distrust = append(s.distrust, e.T-lie)
@@ -191,11 +194,21 @@ func (s *society) follow(e *event) {
 	}
 }
 
-func (s *society) change(p pair, level string, at int64) {
+// keepsForgetting reports whether a fault erases state repeatedly until the end.
+func (r *run) keepsForgetting() bool {
+	return slices.ContainsFunc(r.Faults, func(f schema.Fault) bool {
+		crash, _ := f.Kind.(schema.NodeCrash)
+		churn, _ := f.Kind.(schema.Churn)
+		erases := func(lose string) bool { return lose == "state" || lose == "identity" }
+		return erases(crash.Lose) && f.Every > 0 || erases(churn.Lose) && (f.Until == 0 || f.Until >= r.Duration)
+	})
+}
+
+func (s *society) change(p pair, level string, at int64, maySwing bool) {
 	o := s.opinions[p]
 	if level != o.level && s.honest(p[1]) {
 		s.changes = append(s.changes, at)
-		if falls := rank[level] < rank[o.level]; falls == (o.swings%2 == 0) {
+		if falls := rank[level] < rank[o.level]; maySwing && falls == (o.swings%2 == 0) {
 			o.swings++
 		}
 	}
@@ -263,7 +276,7 @@ func (s *society) countPairs(m metrics) {
 			}
 		case s.honest(p[1]):
 			levels["unknown"]++
-		case lied && o.met && s.up[p[0]]:
+		case lied && (o.met || o.forgotLiar) && s.up[p[0]]:
 			metLiars++
 			if o.level != "blocked" {
 				missed++

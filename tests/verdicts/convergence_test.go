@@ -85,3 +85,43 @@ expect = [{ at_end = "trust.converged" }]
 		assert.Equal(t, c.want, r.Verdict, c.set)
 	}
 }
+
+// n3 can't meet the liar again after its restarts, because the liar's neighbours block it.
+const twoRestarts = `version = 3
+duration = "70s"
+topology = { kind = "ring", nodes = 6 }
+routing.strategy = "link_state"
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "2s", start = "5s", count = 3 }]
+adversary = [{ nodes = "n0", behaviour = "lie", at = "6s" }]
+fault = [
+  { kind = "crash", nodes = "n3", at = "15s", until = "16s", lose = "state" },
+  { kind = "crash", nodes = "n3", at = "50s", until = "51s", lose = "state" },
+]
+`
+
+func TestTrustAfterRepeatedRestarts(t *testing.T) {
+	t.Parallel()
+	const churn = `{kind="churn",nodes="n3",lose="state",at="1s",` +
+		`outages=[{node="n3",at="15s",until="16s"},{node="n3",at="50s",until="51s"}]`
+	for _, c := range []struct {
+		set       string
+		converged bool
+		missed    int64
+	}{
+		{"version=3", true, 0},
+		{"version=2", false, 1},
+		{"trust.warnings=none", true, 3}, // only its two neighbours block it
+		{`fault=[{kind="crash",nodes="n3",at="15s",until="16s",lose="state",every="35s"}]`, false, 0},
+		{"fault=[" + churn + "}]", false, 0},
+		{"fault=[" + churn + `,until="52s"}]`, true, 0},
+	} {
+		s, err := scenarios.Load(scenariotest.Files("x.toml", twoRestarts), "x.toml", scenarios.WithSet(c.set))
+		require.NoError(t, err)
+		got := scenariotest.Run(t, s, scenarios.Options{}).Metrics.Trust
+		assert.Equal(t, c.converged, got.Converged, c.set)
+		assert.EqualValues(t, 5, got.MetLiars, c.set)
+		assert.Equal(t, c.missed, got.MissedLiars, c.set)
+	}
+}
