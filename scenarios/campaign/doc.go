@@ -83,7 +83,7 @@
 // package nemesis.
 // TestEveryKindHasARow compares the first three.
 //
-// For a kind of failure, add a Kind to meshsim/internal/results/failure and to the enum of Stored.Kind. Return it from
-// firstFailure in scenarios/run/failure.go and FatalFailures in internal/fuzz/oracle/signature.go. Compare
+// For a kind of failure, add a Kind to meshsim/internal/results/failure and to the enum of Stored.Kind. Rank it in
+// check.NewList, and add it to TestCommandsAgreeOnTheFailure, which finds the views that lack words for it. Compare
 // identities, never descriptions: only legacy.go reads a failure from its text.
 package campaign

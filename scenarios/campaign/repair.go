@@ -8,8 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/results/check"
 	"meshsim/internal/results/failure"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/control"
 	"meshsim/scenarios/schema"
@@ -94,12 +95,13 @@ func (c Cause) change() string {
 	return "without " + c.Kind + " " + strconv.Quote(c.Name)
 }
 
-// Repair searches for a repair of the expectation that failed in a run of s. It returns nil for other
+// Repair searches for a repair of the expectation that failed first in a run of s. It returns nil for other
 // failures: a panic or a violated invariant is a bug in any scenario.
 func (p Repairer) Repair(s *scenarios.Scenario, failed *scenarios.Result) *Repair {
-	id := oracle.MainFailure(failed, nil).ID
+	checks := tally.ChecksOf(failed)
+	id := checks.First().Identity()
 	s = s.WithNodes(scenarios.Options{}.With(p.Options.Code().Over(s.Code())))
-	if id.Kind != failure.Expectation || runnable(s) != nil {
+	if id.Kind != failure.Expectation || slices.ContainsFunc(checks, check.Check.Fatal) || runnable(s) != nil {
 		return nil
 	}
 	s.Record, s.Comment = nil, nil

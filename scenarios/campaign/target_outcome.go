@@ -36,8 +36,10 @@ func (t *target) boundedRun(s *scenarios.Scenario, o scenarios.Options) (r *scen
 // adopt makes an expectation the target if it is what a Shrinker.Failing reports with this signature.
 func (t *target) adopt(s *scenarios.Scenario, signature Signature) {
 	r, _, err := t.completeRun(s)
-	if f := oracle.MainFailure(r, err); f.Signature == signature && f.ID.Kind == failure.Expectation {
-		t.expectation = f.ID
+	for _, f := range []oracle.Failure{oracle.FirstFailure(r, err), oracle.MainFailure(r, err)} {
+		if f.Signature == signature && f.ID.Kind == failure.Expectation {
+			t.expectation = f.ID
+		}
 	}
 }
 

@@ -71,25 +71,11 @@ func (r *Result) Failure() string {
 
 // firstFailure returns the identity and the description of what failed. Both are zero if nothing did.
 func (r *Result) firstFailure() (id failure.Identity, description string) {
-	if r.Program != "" { // the rest of the run is missing
-		return failure.OfProgram(r.Program), r.Program
+	c := r.checks().First()
+	if c.Invariant != nil && r.CrashBehind(*c.Invariant) != nil {
+		return failure.OfCrash(r.HostFailure.Cause), r.HostFailure.Error()
 	}
-	for _, i := range r.Invariants {
-		if crash := r.CrashBehind(i); crash != nil {
-			return failure.OfCrash(crash.Cause), crash.Error()
-		}
-		if i.Verdict == Failed {
-			return failure.Identity{Kind: failure.Invariant, Name: i.Name}, "invariant " + i.Name + ": " + i.Detail
-		}
-	}
-	for _, f := range r.Failures {
-		id = failure.Identity{Kind: failure.Expectation, Name: f.Name, Expr: f.Expr}
-		return id, fmt.Sprintf("%s (%s: %s) at %v", f.Name, f.Form, f.Expr, f.At)
-	}
-	if r.Stuck != "" {
-		id.Kind = failure.Stuck
-	}
-	return id, r.Stuck
+	return c.Identity(), c.Description()
 }
 
 // FileName replaces the characters of a name that are not safe in a file name. That includes a leading

@@ -1,6 +1,8 @@
 package run
 
 import (
+	"meshsim/clock"
+	"meshsim/internal/results/check"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/program"
 	"meshsim/sim"
@@ -91,25 +93,18 @@ type FaultResult struct {
 	Vacuous bool              `json:"vacuous"` // the run would certainly deliver the same without it
 }
 
-// setVerdict sets the verdict. A failure outweighs a vacuous expectation.
+func (r *Result) checks() check.List {
+	return check.NewList(clock.Time(r.SimNS), r.Program, r.Stuck, r.Invariants, r.Expectations, r.Failures)
+}
+
+// setVerdict sets the verdict to that of the most serious check.
 func (r *Result) setVerdict() {
-	failed := r.Stuck != "" || r.Program != ""
-	vacuous := r.Interrupted // expectations about the end were not evaluated
-	for _, e := range r.Expectations {
-		failed = failed || e.Verdict == Failed
-		vacuous = vacuous || e.Verdict == Vacuous
-	}
-	for _, i := range r.Invariants {
-		failed = failed || i.Verdict == Failed
-		vacuous = vacuous || i.Verdict == Vacuous
-	}
-	switch {
-	case failed:
-		r.Verdict = Failed
-	case vacuous:
+	r.Verdict = Passed
+	if r.Interrupted { // expectations about the end were not evaluated
 		r.Verdict = Vacuous
-	default:
-		r.Verdict = Passed
+	}
+	if all := r.checks(); len(all) > 0 && (all[0].Failed() || all[0].Verdict == Vacuous) {
+		r.Verdict = all[0].Verdict
 	}
 	r.OK = r.Verdict == Passed
 }

@@ -18,7 +18,7 @@ import (
 
 func (a *app) shrinkCommand() *cobra.Command {
 	var c campaign.Shrinker
-	var out string
+	var out, expectation string
 	cmd := &cobra.Command{
 		Use:   "shrink SCENARIO",
 		Short: "Reduce a failing scenario to a minimal one",
@@ -35,9 +35,10 @@ The result is NAME-SEED.min.fail.toml. The file is updated after each step, so i
 the smallest scenario so far if shrink is interrupted. To resume, shrink that file.`,
 		Example: "  meshsim shrink starter-1.fail.toml\n  meshsim shrink my.toml --seed 7 --attempts 500 --json",
 		Args:    argCount(1, 1), ValidArgsFunction: completeScenarios,
-		RunE: func(_ *cobra.Command, args []string) error { return a.shrink(args[0], c, out) },
+		RunE: func(_ *cobra.Command, args []string) error { return a.shrink(args[0], expectation, c, out) },
 	}
 	a.registerExec(cmd)
+	registerExpectation(cmd, &expectation)
 	cmd.Flags().IntVar(&c.Attempts, "attempts", 2000, "stop after `N` attempts")
 	cmd.Flags().StringVarP(&out, "out", "o", ".", "write NAME-SEED.min.fail.toml to `DIR`, which is created if needed")
 	registerWorkers(cmd, &c.Workers)
@@ -57,7 +58,7 @@ type shrinkDocument struct {
 	Repair *campaign.Repair `json:"repair,omitempty"`
 }
 
-func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
+func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) error {
 	attempts := c.Attempts
 	if attempts < 1 {
 		return fmt.Errorf("--attempts %d: must be at least 1", attempts)
@@ -74,6 +75,9 @@ func (a *app) shrink(name string, c campaign.Shrinker, out string) error {
 	}
 	o, ctx, done := a.watch(s.Name)
 	defer done()
+	if err := selectExpectation(s, expectation, o.Stop); err != nil {
+		return withFile(name, err)
+	}
 	c.Stop, c.Workers = o.Stop, searchWorkers(s, c.Workers)
 	saver, steps := campaign.Saver{Folder: out, From: fmt.Sprintf("%q with seed %d", s.Name, s.Seed)}, 0
 	p, line := a.printer(), a.progress("shrinking "+s.Name)

@@ -6,7 +6,9 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/results/check"
 	"meshsim/internal/results/failure"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/run"
@@ -61,7 +63,7 @@ func (f Failure) isSymptom() bool {
 // a crash of meshsim.
 func SignatureOf(r *scenarios.Result, err error) Signature { return MainFailure(r, err).Signature }
 
-// MainFailure returns the most serious failure of a run; its signature is "" if there is none.
+// MainFailure returns the failure that gives a run its signature, which is "" if there is none.
 func MainFailure(r *scenarios.Result, err error) Failure {
 	var crash *scenarios.Crash
 	if errors.As(err, &crash) {
@@ -70,34 +72,36 @@ func MainFailure(r *scenarios.Result, err error) Failure {
 	if err != nil || r == nil {
 		return Failure{}
 	}
-	if all := FatalFailures(r); len(all) > 0 {
-		return all[0]
-	}
-	for _, e := range r.Expectations {
-		if e.Verdict == scenarios.Failed {
-			return ExpectationFailure(r, e)
-		}
-	}
-	return Failure{}
+	return failureOf(r, tally.ChecksOf(r).ForSignature())
 }
 
-// FatalFailures returns the failures of a run that outrank its expectations, the most
-// serious first.
-func FatalFailures(r *scenarios.Result) (all []Failure) {
-	if r.Program != "" { // the rest of the run is missing
-		return []Failure{NewFailure(failure.OfProgram(r.Program), r.Program)}
+// FirstFailure is MainFailure for the failure that commands lead with.
+func FirstFailure(r *scenarios.Result, err error) Failure {
+	if err != nil || r == nil {
+		return MainFailure(r, err)
 	}
-	for _, i := range r.Invariants {
-		if crash := r.CrashBehind(i); crash != nil { // its message tells different bugs apart
-			all = append(all, crashFailure(crash))
-		} else if i.Verdict == scenarios.Failed {
-			all = append(all, NewFailure(failure.Identity{Kind: failure.Invariant, Name: i.Name}, "invariant "+i.Name+": "+i.Detail))
+	return failureOf(r, tally.ChecksOf(r).First())
+}
+
+// FatalFailures returns the failures of a run other than its expectations, the most serious first.
+func FatalFailures(r *scenarios.Result) (all []Failure) {
+	for _, c := range tally.ChecksOf(r) {
+		if c.Fatal() {
+			all = append(all, failureOf(r, c))
 		}
 	}
-	if r.Stuck != "" {
-		all = append(all, NewFailure(failure.Identity{Kind: failure.Stuck}, r.Stuck))
-	}
 	return all
+}
+
+// failureOf returns the failure of one of the run's checks. It is zero if the check is zero.
+func failureOf(r *scenarios.Result, c check.Check) Failure {
+	switch c.Kind {
+	case failure.Crash:
+		return crashFailure(r.HostFailure)
+	case failure.Expectation:
+		return ExpectationFailure(r, c.Expectation.Result)
+	}
+	return NewFailure(c.Identity(), c.Description())
 }
 
 // ExpectationFailure returns the failure of one of the run's expectations.

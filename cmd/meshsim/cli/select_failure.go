@@ -1,0 +1,45 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"meshsim/internal/results/failure"
+	"meshsim/internal/results/tally"
+	"meshsim/scenarios"
+	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
+)
+
+func registerExpectation(cmd *cobra.Command, name *string) {
+	cmd.Flags().StringVar(name, "expectation", "", "select the failed expectation with this `NAME` or expression, instead of the first failure")
+}
+
+// selectExpectation records a failed expectation as the scenario's failure, which blame and shrink preserve.
+// It does nothing if name is empty.
+func selectExpectation(s *scenarios.Scenario, name string, stop func() bool) error {
+	if name == "" {
+		return nil
+	}
+	r, err := s.Run(scenarios.Options{Stop: stop, OutcomeOnly: true, NoDigest: true})
+	if err != nil {
+		return err
+	}
+	if r.Interrupted {
+		return rerun.ErrInterrupted
+	}
+	checks := tally.ChecksOf(r)
+	c, err := checks.FailedExpectation(name)
+	if err != nil {
+		return err
+	}
+	if first := checks.First(); first.Kind == failure.Program || first.Kind == failure.Crash {
+		return fmt.Errorf("--expectation needs a complete run, so fix this failure first: %s", first.Identity().Title())
+	}
+	s.Record = cmp.Or(s.Record, &schema.Record{Engine: scenarios.Engine})
+	s.Record.Failure = c.Description()
+	s.Record.Identity = c.Identity().Store(s.Record.Failure)
+	return nil
+}

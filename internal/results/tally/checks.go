@@ -1,0 +1,20 @@
+package tally
+
+import (
+	"meshsim/clock"
+	"meshsim/internal/results/check"
+	"meshsim/internal/results/failure"
+	"meshsim/scenarios/run"
+)
+
+// ChecksOf returns the checks of a run. It isn't a method of the result, so that the list stays out of the public API.
+func ChecksOf(r *run.Result) check.List {
+	all := check.NewList(clock.Time(r.SimNS), r.Program, r.Stuck, r.Invariants, r.Expectations, r.Failures)
+	for i, c := range all {
+		if c.Invariant != nil && r.CrashBehind(*c.Invariant) != nil { // its message tells different bugs apart
+			all[i].Kind = failure.Crash
+			all[i].Detail = r.HostFailure.Cause
+		}
+	}
+	return all
+}
