@@ -15,10 +15,15 @@ import (
 type SetValue struct {
 	from  string
 	value any
+
+	replaced any
 }
 
 // Value returns the value, as TOML has it.
 func (v SetValue) Value() any { return v.value }
+
+// Replaced returns the value that the key had before --set, as TOML has it, or nil if it had none.
+func (v SetValue) Replaced() any { return v.replaced }
 
 // overrides are changes that the user makes to the scenario while it is loaded.
 type overrides struct {
@@ -76,7 +81,7 @@ func (o *overrides) Apply(r *Report, table map[string]any) {
 		if key, value, problem := setKey(table, expression); problem != "" {
 			r.Put(Problem{File: "--set", Key: key, Message: problem})
 		} else {
-			r.Src.Set[key] = SetValue{"--set", value}
+			r.Src.Set[key] = value
 		}
 	}
 	if o.exec != nil {
@@ -100,7 +105,7 @@ func (o *overrides) Apply(r *Report, table map[string]any) {
 	}
 	if o.seed != nil {
 		table["seed"] = int64(min(*o.seed, sim.MaxSeed+1))
-		r.Src.Set["seed"] = SetValue{"--seed", table["seed"]}
+		r.Src.Set["seed"] = SetValue{from: "--seed", value: table["seed"]}
 	}
 }
 
@@ -115,7 +120,7 @@ func (o *overrides) applyAssume(r *Report, table map[string]any) {
 		}
 		list, _ := asList(owner["assume"])
 		owner["assume"] = append(slices.Clip(list), word)
-		r.Src.Set[key] = SetValue{"--assume", owner["assume"]}
+		r.Src.Set[key] = SetValue{from: "--assume", value: owner["assume"]}
 	}
 }
 
@@ -136,31 +141,33 @@ func (o *overrides) applyEnv(r *Report, table map[string]any, text string) {
 		return
 	}
 	table["seed"] = int64(seed)
-	r.Src.Set["seed"] = SetValue{seedVariable, table["seed"]}
+	r.Src.Set["seed"] = SetValue{from: seedVariable, value: table["seed"]}
 }
 
 // setKey applies KEY=VALUE. It returns the canonical key, the value, and what is wrong
 // with the expression, or "".
-func setKey(table map[string]any, expression string) (key string, value any, problem string) {
+func setKey(table map[string]any, expression string) (key string, set SetValue, problem string) {
 	key, text, ok := strings.Cut(expression, "=")
 	key = strings.TrimSpace(key)
 	if !ok {
-		return key, nil, "has no value; allowed: KEY=VALUE such as topology.nodes=20"
+		return key, set, "has no value; allowed: KEY=VALUE such as topology.nodes=20"
 	}
 	steps, ok := parsePath(key)
 	if !ok {
-		return key, nil, "is not a key; allowed: a path such as link.latency or fault[0].at"
+		return key, set, "is not a key; allowed: a path such as link.latency or fault[0].at"
 	}
 	var at any = table
 	for i, step := range steps[:len(steps)-1] {
 		next, problem := step.enter(at, steps[i+1].index < 0)
 		if problem != "" {
-			return key, nil, problem
+			return key, set, problem
 		}
 		at = next
 	}
-	value = ParseTOMLValue(strings.TrimSpace(text))
-	return key, value, steps[len(steps)-1].Put(at, value)
+	last := steps[len(steps)-1]
+	parent, _ := at.(map[string]any)
+	set = SetValue{from: "--set", value: ParseTOMLValue(strings.TrimSpace(text)), replaced: parent[last.key]}
+	return key, set, last.Put(at, set.value)
 }
 
 // step is one key or index of a path.
