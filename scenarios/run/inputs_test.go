@@ -53,6 +53,10 @@ func probes(s *scenarios.Scenario, claims []trace.Event) []schema.Expect {
 // runBothWays requires the same results with and without tracking.
 func runBothWays(t *testing.T, s *scenarios.Scenario, claims []trace.Event) *scenarios.Result {
 	s.Expects = probes(s, claims)
+	return requireSameUntracked(t, s)
+}
+
+func requireSameUntracked(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
 	want, err := run.RunExhaustively((*schema.Scenario)(s))
 	require.NoError(t, err)
 	got := scenariotest.Run(t, s, scenarios.Options{})
@@ -92,6 +96,7 @@ fault = [{ kind = "link_down", links = ["n0->n1", "n4->n3"], at = "14s", until =
 		"copies":      "routing.strategy = 'spray_and_wait'",
 		"tables":      "routing.strategy = 'prophet'\nstore.prophet.exchange = '9s'",
 		"ageing":      "routing.strategy = 'prophet'\nstore.prophet = { gamma = '50%', unit = '200ms', exchange = '20s' }",
+		"paced plans": "routing.strategy = 'contact_graph'\nnode_defaults.uplink.bandwidth = '2kbit/s'",
 		"plans":       "routing.strategy = 'contact_graph'",
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -101,6 +106,28 @@ fault = [{ kind = "link_down", links = ["n0->n1", "n4->n3"], at = "14s", until =
 				runBothWays(t, s, nil)
 			}
 		})
+	}
+}
+
+// The usual probes ask for each pair first, which leaves nothing for a survey of floods to search.
+func TestSurveysOfFloodsAgreeWithEachPair(t *testing.T) {
+	const mesh = `duration = "12s"
+topology = { kind = "random", nodes = 9, p = "30%", connected = true }
+traffic = [{ from = "n0", interval = "1s" }]
+action = [{ at = "2s", kind = "block", node = "n1", peer = "n5" }, { at = "3s", kind = "block", node = "n2", peer = "n7" }]
+adversary = [{ nodes = "n3", behaviour = "blackhole", at = "5s", until = "8s" }]
+fault = [{ kind = "crash", nodes = "n4", at = "4s", until = "6s" }, { kind = "pause", nodes = "n6", at = "7s", until = "9s" }]
+routing.max_hops = 3
+`
+	for _, name := range []string{"flood", "gossip", "epidemic"} {
+		for seed := range sim.Seed(testsize.Pick(1, 5)) {
+			s := loadText(t, mesh+fmt.Sprintf("routing.strategy = %q", name)).WithSeed(seed)
+			for percent := 20; percent < 100; percent += 2 {
+				guard := fmt.Sprintf("routing.reachability > '%d%%'", percent)
+				s.Expects = append(s.Expects, schema.Expect{Name: fmt.Sprint(percent), Always: "len(nodes) > 0", While: guard})
+			}
+			requireSameUntracked(t, s)
+		}
 	}
 }
 
