@@ -2,11 +2,13 @@ package run
 
 import (
 	"fmt"
+	"slices"
 
 	"meshsim/internal/core/strategy"
 	"meshsim/internal/output/human"
 	"meshsim/internal/validate"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -24,8 +26,9 @@ type Warning struct {
 	Text string `json:"text"`
 }
 
-// addMeasuredWarnings adds the warnings that don't depend on the verdict. res must have its metrics.
+// addMeasuredWarnings adds the warnings that don't depend on the run's verdict. res must have its metrics.
 func (r *execution) addMeasuredWarnings(res *Result) {
+	r.addSuppressedWarnings(res)
 	res.warn("hop_limit", r.hopLimitWarnings(&res.Metrics.Traffic)...)
 	res.warn("optimistic_routes", r.routeWarnings(&res.Metrics)...)
 	reads := r.expects.ReadsMetric
@@ -47,6 +50,30 @@ func (r *execution) addMeasuredWarnings(res *Result) {
 	use := r.world.Metrics().ChannelUse()
 	res.warn("duty_cycle", r.dutyCycleWarnings(&res.Metrics, use)...)
 	res.warn("lockstep", r.lockstepWarnings(res.Metrics.Radio, use)...)
+}
+
+// withPassedExpectations returns the scenario with all other expectations blank, since they don't show that anything is intended.
+func (r *execution) withPassedExpectations() *schema.Scenario {
+	s := *r.Scenario
+	s.Expects = slices.Clone(s.Expects)
+	for i, result := range r.expects.Results() {
+		if i < len(s.Expects) && result.Verdict != Passed {
+			s.Expects[i] = schema.Expect{}
+		}
+	}
+	return &s
+}
+
+// addSuppressedWarnings adds the warnings about the scenario that an expectation suppressed, but then did not pass.
+func (r *execution) addSuppressedWarnings(res *Result) {
+	if r.Options.OutcomeOnly || r.stopped {
+		return
+	}
+	for _, warning := range validate.Unsuppressed(r.Scenario, r.withPassedExpectations(), r.Mesh) {
+		if !slices.Contains(r.Warnings, warning) {
+			res.warn("suppressed:"+warning.Key, schema.Problem{Key: warning.Key, Value: warning.Value, Message: warning.Message}.String())
+		}
+	}
 }
 
 // deliveryWarnings warns if many messages were not delivered, and no expectation is about them.
@@ -87,7 +114,7 @@ func (r *execution) hopLimitWarnings(t *trace.TrafficSummary) []string {
 	}
 	warning := fmt.Sprintf("%s cost %s of the %s; raise it to reach more distant nodes",
 		limit, human.Count(lost), human.Plural(t.Lost, "lost delivery", "lost deliveries"))
-	return validate.UnlessIntended(r.Scenario, warning, "drops.hop_limit", "traffic.lost_by.hop_limit")
+	return validate.UnlessIntended(r.withPassedExpectations(), warning, "drops.hop_limit", "traffic.lost_by.hop_limit")
 }
 
 // dutyCycleWarnings warns if a radio reached its duty cycle, or would in a longer run. No expectation
@@ -96,7 +123,7 @@ func (r *execution) dutyCycleWarnings(m *trace.Summary, use trace.ChannelUse) []
 	limit := float64(r.Mesh.Radio.DutyCycle) / float64(sim.One)
 	if dropped := m.Drops[trace.DutyCycle.String()]; dropped > 0 {
 		warning := fmt.Sprintf("radio.duty_cycle (%s of an hour) dropped %s; send less", percent(limit), human.Plural(dropped, "packet", "packets"))
-		return validate.UnlessIntended(r.Scenario, warning, "drops.duty_cycle", "traffic.lost_by.duty_cycle")
+		return validate.UnlessIntended(r.withPassedExpectations(), warning, "drops.duty_cycle", "traffic.lost_by.duty_cycle")
 	}
 	if use.Duty > limit {
 		return []string{fmt.Sprintf("%s sent for %s of the time, and at that rate would exceed radio.duty_cycle (%s of an hour); the run ended before the limit applied",
@@ -112,7 +139,7 @@ func (r *execution) lockstepWarnings(radio *trace.RadioSummary, use trace.Channe
 	}
 	warning := fmt.Sprintf("%s of the %s lost to overlapping frames came from nodes that sent at exactly the same instant, which real nodes rarely do; "+
 		`spread them out, for example with phase = "random" in periodic traffic`, human.Count(use.Simultaneous), human.Plural(use.Overlapped, "reception", "receptions"))
-	return validate.UnlessIntended(r.Scenario, warning, "radio.collision_ratio", "drops.collision", "drops.half_duplex")
+	return validate.UnlessIntended(r.withPassedExpectations(), warning, "radio.collision_ratio", "drops.collision", "drops.half_duplex")
 }
 
 func percent(fraction float64) string { return human.Percent(fraction, 'g', 3) + " %" }
