@@ -40,6 +40,8 @@ type machine struct {
 
 	countsQueued bool          // delivery ratios are ranges; see queueing.go
 	queueingTime time.Duration // the longest wait that those ranges allow for
+
+	compared *[]compared // collects the comparisons unless it is nil; see miss.go
 }
 
 func isDisjunction(n ast.Node) bool {
@@ -314,7 +316,11 @@ func (t *translator) binary(n *ast.BinaryNode) term {
 			if !isTiny(a) || !isTiny(b) {
 				m.read(a, b)
 			}
-			return compare(a, b)
+			truth := compare(a, b)
+			if m.compared != nil {
+				m.note(a, b, truth)
+			}
+			return truth
 		}
 	}
 	f, values := t.operator(n.Operator, t.windows > before), make([]any, 2)
