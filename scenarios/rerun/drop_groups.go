@@ -19,6 +19,7 @@ type dropGroups struct {
 }
 
 type dropGroup struct {
+	reason  string // the cause without its place
 	cause   string
 	n       int64
 	example trace.EnvelopeID
@@ -27,12 +28,23 @@ type dropGroup struct {
 func newDropGroups() *dropGroups { return &dropGroups{byCause: map[string]*dropGroup{}} }
 
 // add counts a drop.
-func (g *dropGroups) add(s *eventFormatter, e *trace.Event) { g.count(s.dropCause(e), 1, e.ID) }
+func (g *dropGroups) add(s *eventFormatter, e *trace.Event) {
+	if e.Kind == trace.SessionDrop || e.Kind == trace.NodeDown {
+		g.count(s.dropCause(e), 1, e.ID)
+		return
+	}
+	g.countUnder(e.Reason.String(), s.dropCause(e), 1, e.ID)
+}
 
 func (g *dropGroups) count(what string, n int64, id trace.EnvelopeID) {
+	g.countUnder(what, what, n, id)
+}
+
+// countUnder counts for a group that is ranked together with the others of its reason.
+func (g *dropGroups) countUnder(reason, what string, n int64, id trace.EnvelopeID) {
 	at := g.byCause[what]
 	if at == nil {
-		at = &dropGroup{cause: what, example: id}
+		at = &dropGroup{reason: reason, cause: what, example: id}
 		g.byCause[what] = at
 		g.all = append(g.all, at)
 	}
@@ -82,26 +94,56 @@ func (s *eventFormatter) sessionDropReason(why string) string {
 	return why
 }
 
-func (g *dropGroups) largest() *dropGroup {
-	return slices.MaxFunc(g.all, func(a, b *dropGroup) int { return cmp.Compare(a.n, b.n) })
+func (g *dropGroups) largest() *dropGroup { return g.ranked()[0] }
+
+const maxDropGroups = 6
+
+// ranked orders the groups by the total of their reason, and then by size. If they are too many to list, it merges
+// those of each reason, so that random loss on many links isn't hidden by a smaller cause in one place.
+func (g *dropGroups) ranked() (ranked []*dropGroup) {
+	totals, places := map[string]int64{}, map[string]int{}
+	for _, group := range g.all {
+		totals[group.reason] += group.n
+		places[group.reason]++
+	}
+	sorted := slices.SortedStableFunc(slices.Values(g.all), func(a, b *dropGroup) int {
+		return cmp.Or(cmp.Compare(totals[b.reason], totals[a.reason]), cmp.Compare(b.n, a.n))
+	})
+	if len(sorted) <= maxDropGroups {
+		return sorted
+	}
+	hasHotSpots := sorted[0].n*maxDropGroups >= g.total
+	if len(totals) == 1 && hasHotSpots {
+		return sorted
+	}
+	for _, group := range sorted {
+		switch n := places[group.reason]; {
+		case n == 1:
+			ranked = append(ranked, group)
+		case n > 1:
+			cause := fmt.Sprintf("%s, including %d × %s", group.reason, group.n, group.cause)
+			ranked = append(ranked, &dropGroup{group.reason, cause, totals[group.reason], group.example})
+		}
+		delete(places, group.reason)
+	}
+	return ranked
 }
 
 // lines lists the groups, largest first, and sums up all but the first few.
 func (g *dropGroups) lines(indent string) []string {
-	const most = 6
-	sorted := slices.Clone(g.all)
-	slices.SortStableFunc(sorted, func(a, b *dropGroup) int { return cmp.Compare(b.n, a.n) })
+	sorted := g.ranked()
 	var lines []string
 	var rest int64
 	for i, at := range sorted {
-		if i < most {
+		if i < maxDropGroups {
 			lines = append(lines, fmt.Sprintf("%s%d × %s", indent, at.n, at.cause))
 		} else {
 			rest += at.n
 		}
 	}
 	if rest > 0 {
-		lines = append(lines, fmt.Sprintf("%s%d more in %s", indent, rest, human.PlainPlural(len(sorted)-most, "other group", "other groups")))
+		others := human.PlainPlural(len(sorted)-maxDropGroups, "other group", "other groups")
+		lines = append(lines, fmt.Sprintf("%s%d more in %s", indent, rest, others))
 	}
 	return lines
 }

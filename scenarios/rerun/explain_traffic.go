@@ -110,7 +110,7 @@ func (d *deliveries) groupMissing(lost, inFlight []missing) *dropGroups {
 			if x.Cause(receiver) == trace.Expired.ExactCause() && d.plan != nil {
 				cause = "expired" // at all its holders at once
 			}
-			groups.count(cause+path, 1, x.ID)
+			groups.countUnder(x.Cause(receiver).String(), cause+path, 1, x.ID)
 		}
 	}
 	for _, x := range inFlight {
