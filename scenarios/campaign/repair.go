@@ -13,7 +13,6 @@ import (
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/control"
-	"meshsim/scenarios/schema"
 )
 
 // The default budget of the search for a repair. Large scenarios get minRepairRuns regardless of their events.
@@ -42,6 +41,10 @@ type Repair struct {
 
 	// FewerDeliveries is how many deliveries the repair costs, if that is over a tenth of them.
 	FewerDeliveries int64 `json:"fewer_deliveries,omitempty"`
+
+	// Fix changes other settings, so that the expectation passes although the causes above stay. Those are
+	// then only the trigger. It is nil if none was found.
+	Fix *Repair `json:"fix,omitempty"`
 }
 
 // String describes the repair in one line.
@@ -54,9 +57,13 @@ func (r *Repair) String() string {
 	case len(r.Causes) == 0:
 		return fmt.Sprintf("no repair found in %d runs", r.Runs)
 	}
-	var changes []string
+	var changes, forOthers []string
 	for _, c := range r.Causes {
-		changes = append(changes, c.change())
+		if c.ForOthers {
+			forOthers = append(forOthers, c.change())
+		} else {
+			changes = append(changes, c.change())
+		}
 	}
 	effect := "it passes "
 	if r.Causes[0].NoSubject {
@@ -65,6 +72,9 @@ func (r *Repair) String() string {
 	effect += strings.Join(changes, " and ")
 	if r.FewerDeliveries > 0 {
 		effect += fmt.Sprintf(", but deliveries fall by %d", r.FewerDeliveries)
+	}
+	if forOthers != nil {
+		effect += "; other expectations pass " + strings.Join(forOthers, " and ")
 	}
 	if r.TrueAt == 0 {
 		return effect
@@ -87,8 +97,6 @@ func (c Cause) change() string {
 		return "with " + c.Name + " = " + c.PassesWith
 	case c.Kind == control.Setting:
 		return "with " + c.Name + " unset"
-	case c.StandIn:
-		return "with a harmless fault in place of " + strconv.Quote(c.Name)
 	case c.Kind == control.Link:
 		return "without the settings of link " + c.Name
 	}
@@ -112,13 +120,15 @@ func (p Repairer) Repair(s *scenarios.Scenario, failed *scenarios.Result) *Repai
 		original = t.outcome(s)
 	}
 	t.limitEvents(original.Events)
-	repair, _ := findRepair(p.search(s, original, t.outcome), id)
+	repair, _ := findRepair(p.search(s, id, original, t.outcome), control.Undos(s))
 	return repair
 }
 
-func (p Repairer) search(s *scenarios.Scenario, original control.Outcome, run func(*scenarios.Scenario) control.Outcome) *control.Search {
+func (p Repairer) search(
+	s *scenarios.Scenario, id failure.Identity, original control.Outcome, run func(*scenarios.Scenario) control.Outcome,
+) *control.Search {
 	return &control.Search{
-		Scenario: s, Original: original, Run: run, Workers: p.Workers, Stop: p.Options.Stop, Progress: p.Progress,
+		Scenario: s, Target: id, Original: original, Run: run, Workers: p.Workers, Stop: p.Options.Stop, Progress: p.Progress,
 		Budget: control.Budget{
 			Runs:   cmp.Or(p.Attempts, repairRuns),
 			Events: cmp.Or(p.Events, max(repairEvents, minRepairRuns*original.Events)),
@@ -132,50 +142,42 @@ var builtInNodes = control.Repair{{
 	Apply: func(s *scenarios.Scenario) { *s = *withoutGoNodes(s) },
 }}
 
-// findRepair runs a search. It returns the first repair, and the trials of all that are equally small.
-func findRepair(c *control.Search, id failure.Identity) (*Repair, []control.Trial) {
-	i := slices.IndexFunc(c.Scenario.Expects, func(e schema.Expect) bool {
-		return id.Expr == e.Eventually+e.Within+e.Settles && id.Name == cmp.Or(e.Name, id.Expr)
-	})
-	var trials, likely []control.Trial
-	if c.Scenario.Code().String() == "" { // otherwise the code is the first suspect
-		likely = c.Likely(id.Expr)
-		if trials = c.Recovery(); trials != nil {
-			likely = nil // surviving loss is a better repair than removing it
-		}
+// findRepair runs a search. It returns the first repair, and the trials of all that are equally small,
+// without the changes that only other expectations need.
+func findRepair(c *control.Search, undos []control.Repair) (*Repair, []control.Trial) {
+	var found control.Findings
+	if hasReplaceableCode(c.Scenario) {
+		found.Trials = c.Try(builtInNodes)
 	}
-	late := i >= 0 && c.Late(i) // early, so that even a small budget shows it
-	if trials == nil && hasReplaceableCode(c.Scenario) {
-		trials = c.Try(builtInNodes)
+	if found.Trials == nil {
+		found = c.Find(undos)
 	}
-	if trials == nil {
-		trials = c.Find()
+	var own []control.Trial
+	for _, t := range found.Trials {
+		own = append(own, c.Own(t))
 	}
-	if likely != nil && (trials == nil || likely[0].Unmet < trials[0].Unmet) {
-		trials = likely
-	}
-	if passing := slices.IndexFunc(trials, func(t control.Trial) bool { return !t.NoSubject }); passing > 0 {
-		trials[0], trials[passing] = trials[passing], trials[0] // the first is the one to recommend
-	}
-	var trueAt time.Duration
-	if late {
-		trueAt = c.TrueAt(i)
-	}
-	repair := newRepair(c.Scenario, c, trials)
+	trueAt := c.TrueAt()
+	repair := newRepair(c.Scenario, c, found)
 	repair.TrueAt = trueAt
-	if len(trials) > 0 && c.DropsTraffic(trials[0]) {
-		repair.FewerDeliveries = c.Original.Delivered - trials[0].Delivered
+	for i, cause := range repair.Causes {
+		repair.Causes[i].ForOthers = !own[0].Touches(control.Change{Kind: cause.Kind, Name: cause.Name})
 	}
-	return repair, trials
+	if len(own) > 0 && c.DropsTraffic(found.Trials[0]) {
+		repair.FewerDeliveries = c.Original.Delivered - found.Trials[0].Delivered
+	}
+	return repair, own
 }
 
-// newRepair describes the first trial as a repair of s, which may have been shrunk since the search.
-func newRepair(s *scenarios.Scenario, c *control.Search, trials []control.Trial) *Repair {
+// newRepair describes the first trial and the fix as repairs of s, which may have been shrunk since the search.
+func newRepair(s *scenarios.Scenario, c *control.Search, found control.Findings) *Repair {
 	r := &Repair{Causes: []Cause{}, Runs: c.Spent.Runs, Done: !c.Cut}
-	if len(trials) == 0 {
+	if len(found.Trials) == 0 {
 		return r
 	}
-	first := trials[0]
+	if found.Fix != nil {
+		r.Fix = newRepair(s, c, control.Findings{Trials: []control.Trial{*found.Fix}})
+	}
+	first := found.Trials[0]
 	if first.Repair[0].Kind != control.Code {
 		first.Repair = first.Effective(s)
 		r.Set = first.Overrides(s)

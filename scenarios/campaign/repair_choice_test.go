@@ -62,8 +62,8 @@ func TestALossDoesNotShrinkToAMessageInFlight(t *testing.T) {
 	assert.Positive(t, runWith(t, got.Scenario).Metrics.Traffic.Lost)
 }
 
-func TestARepairExplainsTheStandInOfAFault(t *testing.T) {
+func TestARepairHidesTheStandInOfAFault(t *testing.T) {
 	t.Parallel()
 	s := load(t, splitGrid+`expect = [{ at_end = "traffic.lost == 0" }, { settles = "routing.converged", after = "split", limit = "1s" }]`)
-	assert.Equal(t, `it passes with a harmless fault in place of "split"`, campaign.Repairer{}.Repair(s, runWith(t, s)).String())
+	assert.Equal(t, `it passes without fault "split"`, campaign.Repairer{}.Repair(s, runWith(t, s)).String())
 }

@@ -18,7 +18,7 @@ type guard func(candidate *scenarios.Scenario) bool
 const maxControls = 3
 
 // chooseGuards examines the original, and decides what candidates must preserve besides its failure.
-func (h *shrinking) chooseGuards() {
+func (h *shrinking) chooseGuards(undos []control.Repair) {
 	s, failedAt := h.Scenario, h.target.failedAt
 	original := h.outcome(s)
 	h.target.limitEvents(original.Events)
@@ -29,7 +29,7 @@ func (h *shrinking) chooseGuards() {
 		h.limits.quiet = 0 // only an expectation that fails after the faults can lack the time to recover
 	}
 	if h.hasControls() && original.Verdict == scenarios.Failed {
-		h.findControls(original)
+		h.findControls(original, undos)
 	}
 	if len(h.controls) > 0 {
 		h.guards = append(h.guards, h.repairable)
@@ -47,8 +47,8 @@ func (h *shrinking) chooseGuards() {
 	if h.search != nil && len(h.guards) == 0 {
 		h.keepObservation(original)
 	}
-	if original.ByLoss { // a run that ends while a message is in flight would fail too
-		h.guards = append(h.guards, func(c *scenarios.Scenario) bool { return h.outcome(c).ByLoss })
+	if original.ByLoss() { // a run that ends while a message is in flight would fail too
+		h.guards = append(h.guards, func(c *scenarios.Scenario) bool { return h.outcome(c).ByLoss() })
 	}
 	if byFaults && !needsWeakDisk(s, h.Stop) { // a bug on ext4 must not shrink to a finding that is safe there
 		h.guards = append(h.guards, func(c *scenarios.Scenario) bool { return !needsWeakDisk(c, h.Stop) })
@@ -78,10 +78,10 @@ func (h *shrinking) outcome(s *scenarios.Scenario) control.Outcome {
 }
 
 // findControls spends up to half of the attempts, so that the rest can make the scenario smaller.
-func (h *shrinking) findControls(original control.Outcome) {
+func (h *shrinking) findControls(original control.Outcome, undos []control.Repair) {
 	half := max(h.Shrinker.Attempts/2, 1)
 	p := Repairer{Attempts: min(repairRuns, half), Workers: h.Workers, Options: scenarios.Options{Stop: h.Stop}, Progress: h.Searching}
-	search := p.search(h.Scenario, original, h.outcome)
+	search := p.search(h.Scenario, h.target.expectation, original, h.outcome)
 	// Faults only trigger a bug in custom nodes, so shrinking may exchange one for another.
 	if hasReplaceableCode(h.Scenario) {
 		h.controls = search.Try(builtInNodes)
@@ -90,9 +90,13 @@ func (h *shrinking) findControls(original control.Outcome) {
 		h.controls = append(h.controls, search.Try(control.NoFaults(h.Scenario))...)
 	}
 	if h.controls == nil {
-		h.controls = search.Find()
+		found := search.Find(slices.DeleteFunc(undos, func(r control.Repair) bool { return !r.SurvivesShrinking() }))
+		h.controls, h.fix = found.Trials, found.Fix
 	}
 	h.controls = h.controls[:min(len(h.controls), maxControls)]
+	if h.fix != nil {
+		h.controls = append(h.controls, *h.fix)
+	}
 	h.search = search
 	h.Shrunk.Attempts += search.Spent.Runs
 }
@@ -101,7 +105,10 @@ func (h *shrinking) findControls(original control.Outcome) {
 func (h *shrinking) repairable(c *scenarios.Scenario) bool {
 	for batch := range slices.Chunk(h.controls, max(h.Workers, 1)) {
 		passed := make([]bool, len(batch))
-		control.Parallel(len(batch), func(i int) { passed[i] = h.outcome(batch[i].Of(c)).Passed() })
+		control.Parallel(len(batch), func(i int) {
+			o := h.outcome(batch[i].Of(c))
+			passed[i] = o.Passed() && (batch[i].NoSubject || !o.NoSubject)
+		})
 		if slices.Contains(passed, false) {
 			return false
 		}

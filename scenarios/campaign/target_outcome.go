@@ -43,7 +43,16 @@ func (t *target) adopt(s *scenarios.Scenario, signature Signature) {
 	}
 }
 
+// finishedRun is a run with all faults that reached its end.
+type finishedRun struct {
+	scenario *scenarios.Scenario
+	result   *scenarios.Result
+}
+
 func (t *target) completeRun(s *scenarios.Scenario) (r *scenarios.Result, events int64, err error) {
+	if s == t.latest.scenario && !t.options.WithoutFaults && t.options.Omit == nil {
+		return t.latest.result, int64(t.latest.result.Events), nil
+	}
 	defer func() { // as the oracles do, since the failure being shrunk may be a panic while the world is built
 		if p := recover(); p != nil {
 			err = fmt.Errorf("panic: %v", p)
@@ -70,7 +79,9 @@ func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 	o := control.Outcome{Events: int64(r.Events), Failure: oracle.MainFailure(r, nil).Title()}
 	traffic := &r.Metrics.Traffic
 	o.Delivered = traffic.Delivered
-	o.OutOfHops = traffic.LostBy.Of(trace.HopLimit.LossCause())
+	o.OutOfHops = r.Metrics.Drops[trace.HopLimit.String()] > 0 || traffic.LostBy.Of(trace.HopLimit.LossCause()) > 0
+	o.Blocked = r.Metrics.Drops[trace.Blocked.String()] > 0
+	o.Unroutable = traffic.LostBy.Of(trace.NoRoute.LossCause())
 	o.LostOnLinks = traffic.LostBy.Of(trace.Loss.LossCause())
 	o.Lossy = slices.ContainsFunc(lossesOfWorkingLinks, func(why trace.Reason) bool { return r.Metrics.Drops[why.String()] > 0 })
 	o.UsesTrust = r.Metrics.Handshakes.Started+r.Metrics.Trust.Transitions+r.Metrics.Claims.Sent > 0
@@ -85,8 +96,7 @@ func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 		if e.Name == t.expectation.Name && e.Expr == t.expectation.Expr && (o.Verdict == "" || o.Passed()) {
 			o.Verdict, o.Value, o.At = e.Verdict, e.Value, time.Duration(e.AtNS)
 			o.NoSubject = e.NoSubject
-			cause := run.MainLoss(r, e.Expr)
-			o.ByLoss = cause != "" && cause != failure.UnderWay
+			o.MainLoss = run.MainLoss(r, e.Expr)
 		} else if e.NoSubject {
 			o.OtherLacksSubject = true
 		}

@@ -17,8 +17,7 @@ const (
 	repairRuns            = 60
 	repairRunsOfProcesses = 6 // programs and hosts take long to start
 
-	recoveryRuns      = 3 // see recoveryEvents
-	maxRecoveryEvents = 10_000_000
+	maxRepairEvents = 10_000_000 // see repairBudget
 )
 
 // diagnosis is what reruns reveal about the first failure of a run.
@@ -30,7 +29,7 @@ type diagnosis struct {
 // diagnose reruns a failed scenario to find the cause.
 func diagnose(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (d diagnosis, err error) {
 	o.Trace, o.Sinks, o.FailFast = nil, nil, false
-	search := campaign.Repairer{Attempts: repairRuns, Events: repairEvents + recoveryEvents((*schema.Scenario)(s), r), Options: o}
+	search := campaign.Repairer{Attempts: repairRuns, Events: repairBudget(r), Options: o}
 	if raw := (*schema.Scenario)(s); build.HasPrograms(raw) || build.HasHosts(raw) {
 		search.Attempts = repairRunsOfProcesses
 	}
@@ -50,14 +49,9 @@ func diagnose(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (
 	return d, err
 }
 
-// recoveryEvents returns the further budget that lets even a large scenario try routing.repair and trust.repair.
-func recoveryEvents(s *schema.Scenario, r *scenarios.Result) int64 {
-	fragileRoutes := s.Routing.Learns() && !s.RepairsRoutes()
-	fragileTrust := r.Metrics.Trust.Transitions > 0 && !s.RepairsTrust()
-	if !fragileRoutes && !fragileTrust {
-		return 0
-	}
-	return min(recoveryRuns*int64(r.Events), maxRecoveryEvents)
+// repairBudget returns enough events for a large scenario to search a miniature, and to confirm a trigger and a fix.
+func repairBudget(r *scenarios.Result) int64 {
+	return min(max(repairEvents, int64(r.Events)*11/4), maxRepairEvents)
 }
 
 func (d diagnosis) repaired() bool { return d.repair != nil && len(d.repair.Causes) > 0 }
@@ -65,7 +59,7 @@ func (d diagnosis) repaired() bool { return d.repair != nil && len(d.repair.Caus
 // cause returns the repair, if there is one, and then the events that led to the failure.
 func (d diagnosis) cause(limits causeLimits) (lines []string) {
 	if d.repaired() {
-		lines = append(lines, joinParts(": ", d.repair.String(), repairFlags(d.repair)))
+		lines = repairLines(d.repair)
 	}
 	if d.Cause != nil {
 		lines = append(lines, causeLines(d.Cause, limits)...)
@@ -113,10 +107,7 @@ func (o *fileOutcome) addCause(d diagnosis) {
 		return
 	}
 	text := joinParts("\n", append(d.cause(fullCause), d.reruns()...)...)
-	for _, c := range o.cases {
-		if text != "" && c.Failure != nil && (c.Name == d.What || c.Name == invariantsName) {
-			c.Failure.Text += "\ncause: " + text
-			return
-		}
+	if text != "" && o.firstFailure != nil {
+		o.firstFailure.Text += "\ncause: " + text
 	}
 }

@@ -87,8 +87,7 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 			steps = len(now.Kept)
 			err = cmp.Or(err, saver.Keep(&now))
 		}
-		line.text(line.left(float64(now.Attempts)/float64(attempts)), fmt.Sprintf("%d of at most %d attempts", now.Attempts, attempts),
-			line.rate(now.Attempts), console.Plural(int64(len(now.Kept)), "step"), p.scenarioSize(&now))
+		line.text(console.Plural(int64(now.Attempts), "attempt"), p.scenarioSize(&now))
 	}
 	got, failure := c.Shrink(s)
 	line.clear()
@@ -140,11 +139,19 @@ func (p *printer) shrunkRepair(indent string, r *campaign.Repair) {
 	case r == nil || p.Quiet:
 	case len(r.Causes) == 0:
 		p.Line("%scause unknown: %s, so the shrunk scenario may fail for another reason", indent, r.String())
-	case len(r.Set) == 0:
-		p.Line("%scause: %s", indent, r.String())
+	case r.Fix == nil:
+		p.Line("%scause: %s", indent, repairWithFlags(r))
 	default:
-		p.Line("%scause: %s (%s)", indent, r.String(), repairFlags(r))
+		p.Line("%strigger: %s", indent, repairWithFlags(r))
+		p.Line("%sfix: %s", indent, repairWithFlags(r.Fix))
 	}
+}
+
+func repairWithFlags(r *campaign.Repair) string {
+	if flags := repairFlags(r); flags != "" {
+		return r.String() + " (" + flags + ")"
+	}
+	return r.String()
 }
 
 // withAdvice adds what to try to the error for a recorded failure that no longer occurs.

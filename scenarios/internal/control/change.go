@@ -28,7 +28,6 @@ type Change struct {
 	Kind, Name string
 	Value      string // "" if the part is removed
 	StandIn    bool   // a harmless fault replaces the part; see the function StandIn
-	Recovers   bool   // it lets a protocol recover, so something else triggers the failure
 	Apply      func(*scenarios.Scenario)
 
 	id string // what remains of the name when shrinking changes indexes, times and sets of nodes
@@ -44,6 +43,16 @@ func (r Repair) Of(s *scenarios.Scenario) *scenarios.Scenario {
 		c.Apply(s)
 	}
 	return s
+}
+
+// Touches reports whether the repair changes the same part as c.
+func (r Repair) Touches(c Change) bool {
+	return slices.ContainsFunc(r, func(own Change) bool { return own.Kind == c.Kind && own.Name == c.Name })
+}
+
+// SurvivesShrinking reports whether an undo keeps its meaning in a shrunk scenario.
+func (r Repair) SurvivesShrinking() bool {
+	return isBlamed(r[0].Name) && !strings.Contains(r[0].Name, "[")
 }
 
 // Effective returns the repair without the changes whose parts the scenario lacks.

@@ -15,6 +15,10 @@ func (c *Search) moreTime() []Trial {
 		return c.longer
 	}
 	for _, n := range []time.Duration{2, 8} {
+		if c.isLarge() && c.affordable() < int(n) {
+			c.Cut = true
+			break
+		}
 		extend := func(s *scenarios.Scenario) {
 			s.Duration *= n
 			for i := range s.Expects {
@@ -27,50 +31,33 @@ func (c *Search) moreTime() []Trial {
 			return c.longer
 		}
 	}
-	c.longer = []Trial{}
+	if !c.screening {
+		c.longer = []Trial{}
+	}
 	return nil
 }
 
-// Late reports whether expectation i has a deadline, and passes with a later one.
-func (c *Search) Late(i int) bool {
-	e := c.Scenario.Expects[i]
-	return e.Eventually+e.Within+e.Settles != "" && len(c.moreTime()) > 0
+// deadline returns the expectation if it has a deadline, or else nil.
+func (c *Search) deadline() *schema.Expect {
+	for _, e := range c.Scenario.Expects {
+		if c.isTarget(e) && e.Eventually+e.Within+e.Settles != "" {
+			return &e
+		}
+	}
+	return nil
 }
 
-// TrueAt returns when the condition of the late expectation i becomes true, or 0 if that is unknown.
-// It rounds up to a millisecond. For settles and within, it bisects the deadline.
-func (c *Search) TrueAt(i int) time.Duration {
-	longer := c.longer[0]
-	s := longer.Of(c.Scenario)
-	e := s.Expects[i]
-	if e.Eventually != "" {
-		return (longer.At + time.Millisecond - 1).Truncate(time.Millisecond)
+// TrueAt returns when a condition that missed its deadline becomes true, or 0 if that is unknown.
+// It rounds up to a millisecond.
+func (c *Search) TrueAt() time.Duration {
+	e := c.deadline()
+	if e == nil {
+		return 0
 	}
-	var start time.Duration
-	deadline := func(s *scenarios.Scenario) *time.Duration { return &s.Expects[i].By }
-	if e.After != "" {
-		k := slices.IndexFunc(s.Faults, func(f schema.Fault) bool { return f.Name == e.After })
-		if k < 0 || s.Faults[k].Every != 0 || s.Faults[k].Until == 0 { // no single time starts the limit
-			return 0
-		}
-		start = s.Faults[k].Until
-		deadline = func(s *scenarios.Scenario) *time.Duration { return &s.Expects[i].Limit }
+	endsOnce := func(f schema.Fault) bool { return f.Name == e.After && f.Every == 0 && f.Until != 0 }
+	hasOneDeadline := e.After == "" || slices.ContainsFunc(c.Scenario.Faults, endsOnce)
+	if !hasOneDeadline || len(c.moreTime()) == 0 {
+		return 0
 	}
-	missed, met := *deadline(c.Scenario), *deadline(s)
-	if met == 0 {
-		missed, met = c.Scenario.Duration, s.Duration
-	}
-	for met-missed >= 2*time.Millisecond {
-		if c.affordable() <= 0 {
-			return 0
-		}
-		middle := ((missed + met) / 2).Truncate(time.Millisecond)
-		move := Change{Apply: func(s *scenarios.Scenario) { *deadline(s) = middle }}
-		if c.Try(Repair{longer.Repair[0], move}) != nil {
-			met = middle
-		} else {
-			missed = middle
-		}
-	}
-	return start + met
+	return (c.longer[0].At + time.Millisecond - 1).Truncate(time.Millisecond)
 }

@@ -1,48 +1,49 @@
 package control
 
 import (
-	"reflect"
 	"slices"
-	"strings"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/edit"
+	"meshsim/scenarios/schema"
 )
 
-// Likely tries the settings that the failed run points to, and returns the first that repairs the
-// condition. A large scenario affords so few runs that Find may never reach them; a small one skips this.
-func (c *Search) Likely(condition string) []Trial {
-	if c.Original.Events*int64(c.Budget.Runs) <= c.Budget.Events {
-		return nil
-	}
-	for _, repair := range c.suspects(condition) {
-		if passed := c.Try(repair); passed != nil {
-			return passed
+// Undos returns a repair for each --set of the scenario, which restores the value that it replaced.
+func Undos(s *scenarios.Scenario) (all []Repair) {
+	raw := (*schema.Scenario)(s)
+	for _, k := range edit.Settings(raw) {
+		set, overridden := raw.Origin().Set[k.Key]
+		switch {
+		case !overridden || k.Key == "seed": // another seed would only be luckier
+		case set.Replaced() != nil:
+			all = append(all, Repair{override(k.Key, set.Replaced())})
+		default:
+			all = append(all, unset(s, k.Key)...)
 		}
 	}
-	return nil
+	return all
 }
 
-// suspects returns the repairs for missing handshakes and for the main causes of non-delivery.
-func (c *Search) suspects(condition string) []Repair {
-	var handshakes, hops, loss []Repair
-	for _, k := range Settings(c.Scenario) {
-		switch {
-		case k.Key == "handshake.auto" && strings.Contains(condition, "trust."):
-			values := k.Alternatives()
-			if i := slices.IndexFunc(values, func(v reflect.Value) bool { return v.String() == "all" }); i >= 0 {
-				handshakes = append(handshakes, assign(c.Scenario, k.Key, values[i]))
-			}
-		case k.Key == "routing.max_hops" && c.Original.OutOfHops > 0:
-			if v, ok := k.Scaled(4); ok {
-				hops = append(hops, assign(c.Scenario, k.Key, v))
-			}
+// override returns the change that --set makes. It leaves a scenario alone that would become invalid.
+func override(key string, value any) Change {
+	text := inline(value)
+	return Change{Kind: Setting, Name: key, Value: text, Apply: func(s *scenarios.Scenario) {
+		if changed, err := s.With(scenarios.WithSet(key + "=" + text)); err == nil {
+			*s = *changed
 		}
+	}}
+}
+
+// unset returns the repair that resets a key, unless it has its default.
+func unset(s *scenarios.Scenario, key string) []Repair {
+	others := func(c Change) bool { return c.Kind != Setting || c.Name != key }
+	return slices.Collect(slices.Chunk(slices.DeleteFunc(removals(s), others), 1))
+}
+
+// lossless returns the repair that ends random loss, if that has cost deliveries.
+func (c *Search) lossless() []Repair {
+	if c.Original.LostOnLinks == 0 {
+		return nil
 	}
-	for _, removal := range removals(c.Scenario) {
-		if removal.Kind == Setting && removal.Name == "link.loss" && c.Original.LostOnLinks > 0 {
-			loss = append(loss, Repair{removal})
-		}
-	}
-	if c.Original.LostOnLinks > c.Original.OutOfHops {
-		return slices.Concat(handshakes, loss, hops)
-	}
-	return slices.Concat(handshakes, hops, loss)
+	return unset(c.Scenario, "link.loss")
 }

@@ -9,7 +9,9 @@ import (
 	"sync"
 	"time"
 
+	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
+	"meshsim/trace"
 )
 
 // Outcome is what a complete run says about the expectation. Verdict is "" if the run didn't complete.
@@ -20,13 +22,14 @@ type Outcome struct {
 	Failure        string        // the title of the run's main failure, if any
 	Events         int64
 
-	Delivered, OutOfHops, LostOnLinks int64 // deliveries, by outcome
+	Delivered, Unroutable, LostOnLinks int64 // deliveries, by outcome
 
 	UsesTrust bool // nodes shook hands or sent claims
 	Lossy     bool // working links lost packets
+	OutOfHops bool // packets exceeded the hop limit
+	Blocked   bool // nodes refused packets of blocked peers
 
-	// ByLoss is true if the expectation is about arrival, and its main cause is a loss; see run.MainLoss.
-	ByLoss bool
+	MainLoss string // see run.MainLoss
 
 	// A change may remove the subject of the expectation or of another, such as the only liar. That is
 	// a cause of the failure, so Verdict and Unmet count it as a pass, but no report may call it one.
@@ -35,6 +38,9 @@ type Outcome struct {
 
 // Passed reports whether the expectation passed or lost its subject. Any other vacuous one did not.
 func (o Outcome) Passed() bool { return o.Verdict == scenarios.Passed }
+
+// ByLoss reports whether the expectation is about arrival, and its main cause is a loss.
+func (o Outcome) ByLoss() bool { return o.MainLoss != "" && o.MainLoss != failure.UnderWay }
 
 // Trial is a repair with the outcome of its run.
 type Trial struct {
@@ -51,6 +57,7 @@ type Budget struct {
 // Search looks for the smallest repairs. Its result doesn't depend on the number of workers.
 type Search struct {
 	Scenario *scenarios.Scenario
+	Target   failure.Identity // the expectation; zero for a custom property
 	Original Outcome
 	Run      func(*scenarios.Scenario) Outcome
 	Budget   Budget
@@ -58,31 +65,38 @@ type Search struct {
 	Stop     func() bool    // may be nil
 	Progress func(runs int) // may be nil
 
-	Spent Budget
-	Cut   bool // some repairs were not tried
+	Spent     Budget
+	Cut       bool       // some repairs were not tried
+	Miniature *Miniature // nil unless Find has found one
 
-	reserved Budget  // for later stages
-	longer   []Trial // the result of moreTime; nil until it has run
+	screening   bool    // repairs must pass on the miniature first
+	smallEvents int64   // the part of Spent that miniatures took
+	reserved    Budget  // for later stages
+	longer      []Trial // the result of moreTime; nil until it has run
 }
 
-// Find returns the repairs of the first stage that makes the whole run pass, or else those of the
-// first that makes the expectation pass.
-func (c *Search) Find() []Trial {
+// smallest returns the repairs of the first stage that makes the whole run pass, or else those of the
+// first that makes the expectation pass. A large scenario settles for the latter. fix may be nil.
+func (c *Search) smallest(fix *Trial) []Trial {
 	stages := []struct {
 		run        func() []Trial
 		wide       bool // it gets only half of the remaining budget
+		beforeFix  bool // it runs even if there is a fix
 		lastResort bool // it is skipped if the expectation has a repair
 	}{
-		{run: c.Removals},
-		{run: c.allFaults},
-		{run: c.changedNumbers, wide: true},
+		{run: c.Removals, beforeFix: true},
+		{run: c.allFaults, beforeFix: true},
+		{run: c.changedNumbers, wide: true, beforeFix: !c.isLarge()},
 		{run: c.moreTime},
 		{run: c.pairs, wide: true},
+		{run: c.combined, lastResort: true},
 		{run: c.otherValues, lastResort: true},
 	}
+	fixed := fix != nil && (fix.Unmet == 0 || c.isLarge())
 	var best []Trial
 	for _, stage := range stages {
-		if stage.lastResort && best != nil {
+		repaired := best != nil || fix != nil
+		if fixed && !stage.beforeFix || repaired && stage.lastResort {
 			break
 		}
 		if stage.wide {
@@ -95,7 +109,7 @@ func (c *Search) Find() []Trial {
 		}
 		fewest := slices.MinFunc(found, func(a, b Trial) int { return cmp.Compare(a.Unmet, b.Unmet) }).Unmet
 		found = slices.DeleteFunc(found, func(t Trial) bool { return t.Unmet > fewest })
-		if fewest == 0 {
+		if fewest == 0 || c.isLarge() {
 			return found
 		}
 		if best == nil {
@@ -115,7 +129,15 @@ func (c *Search) affordable() int {
 }
 
 // Try returns the repairs that make the expectation pass, as far as the budget allows.
-func (c *Search) Try(repairs ...Repair) (passed []Trial) {
+func (c *Search) Try(repairs ...Repair) []Trial {
+	if c.screening {
+		return c.screen(repairs)
+	}
+	return c.confirm(repairs...)
+}
+
+// confirm tries repairs at full size.
+func (c *Search) confirm(repairs ...Repair) (passed []Trial) {
 	for len(repairs) > 0 && c.affordable() > 0 {
 		batch := make([]Trial, min(len(repairs), max(c.Workers, 1), c.affordable()))
 		Parallel(len(batch), func(i int) { batch[i] = Trial{repairs[i], c.Run(repairs[i].Of(c.Scenario))} })
@@ -148,9 +170,13 @@ func Parallel(n int, f func(i int)) {
 	f(0)
 }
 
-// Removals tries to remove each part on its own.
+// Removals tries to remove each part on its own. Random loss comes first if it is the largest cause.
 func (c *Search) Removals() []Trial {
-	return c.Try(slices.Collect(slices.Chunk(removals(c.Scenario), 1))...)
+	all := slices.Collect(slices.Chunk(removals(c.Scenario), 1))
+	if loss := c.lossless(); loss != nil && c.Original.MainLoss == trace.Loss.String() {
+		all = append(loss, slices.DeleteFunc(all, func(r Repair) bool { return loss[0].Touches(r[0]) })...)
+	}
+	return c.Try(all...)
 }
 
 func (c *Search) pairs() (passed []Trial) {
@@ -171,11 +197,24 @@ func (c *Search) allFaults() []Trial {
 	if len(faults) < 2 {
 		return nil
 	}
-	best := c.Try(faults)
-	for i := len(faults) - 1; i >= 0 && best != nil; i-- {
-		fewer := c.Try(slices.Delete(slices.Clone(best[0].Repair), i, i+1))
-		if fewer != nil && fewer[0].Unmet <= best[0].Unmet {
-			best = fewer
+	return c.tryTogether(faults)
+}
+
+// tryTogether tries several changes at once, and keeps those that some expectation needs.
+func (c *Search) tryTogether(changes Repair) []Trial {
+	all := c.Try(changes)
+	if all == nil {
+		return nil
+	}
+	return []Trial{c.trim(all[0], func(t Trial) bool { return t.Unmet <= all[0].Unmet })}
+}
+
+// trim drops one change after another, as long as the rest passes and is acceptable.
+func (c *Search) trim(best Trial, acceptable func(Trial) bool) Trial {
+	for i := len(best.Repair) - 1; i >= 0 && len(best.Repair) > 1; i-- {
+		fewer := c.Try(slices.Delete(slices.Clone(best.Repair), i, i+1))
+		if fewer != nil && acceptable(fewer[0]) {
+			best = fewer[0]
 		}
 	}
 	return best
@@ -215,4 +254,7 @@ func (c *Search) otherValues() []Trial {
 
 // DropsTraffic reports whether a repair costs over a tenth of the deliveries. A bound on hops or
 // latency is easy to meet by losing the messages that exceed it.
-func (c *Search) DropsTraffic(t Trial) bool { return 10*t.Delivered < 9*c.Original.Delivered }
+func (c *Search) DropsTraffic(t Trial) bool {
+	countsLess := t.Touches(Change{Kind: Setting, Name: warmupKey})
+	return !countsLess && 10*t.Delivered < 9*c.Original.Delivered
+}

@@ -1,0 +1,77 @@
+package control
+
+import (
+	"cmp"
+	"slices"
+
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/scenarios/schema"
+)
+
+// Findings is the result of a search. Every trial has passed at full size.
+type Findings struct {
+	Trials []Trial // the smallest repairs; the first is the one to report
+	Fix    *Trial  // other settings, which survive what the first repair changes; may be nil
+}
+
+// isLarge reports whether runs are so costly that the search should make as few as it can.
+func (c *Search) isLarge() bool { return c.Original.Events > 50_000 }
+
+// Find looks for the trigger of the failure, and for a fix. It suspects the user's own changes first; see Undos.
+func (c *Search) Find(undos []Repair) Findings {
+	undone := c.Try(undos...)
+	if c.isLarge() && undone == nil && c.Target.Kind != "" && !oracle.HasOwnNodes(c.Scenario) {
+		c.Miniature = c.findMiniature()
+	}
+	if c.Miniature != nil {
+		c.screening = true
+		fix := c.findFix()
+		found := newFindings(c.smallest(fix), fix)
+		if found.Trials != nil {
+			c.Cut = true
+			return found
+		}
+		c.screening = false // the miniature fails for another reason
+	}
+	fix, likely := c.findFix(), undone
+	scarce := c.isLarge() || c.Original.Events*int64(c.Budget.Runs) > c.Budget.Events
+	if scarce && likely == nil {
+		likely = c.Try(c.lossless()...)
+	}
+	if scarce && likely != nil {
+		c.Cut = true
+		return newFindings(likely, fix)
+	}
+	if fix == nil && c.deadline() != nil {
+		c.moreTime() // early, so that even a small budget shows a missed deadline
+	}
+	return newFindings(append(undone, c.smallest(fix)...), fix)
+}
+
+func hasSubject(t Trial) bool { return !t.NoSubject }
+
+func newFindings(trials []Trial, fix *Trial) Findings {
+	if fix != nil && !slices.ContainsFunc(trials, hasSubject) {
+		trials = append(trials, *fix)
+	}
+	if passing := slices.IndexFunc(trials, hasSubject); passing > 0 {
+		trials[0], trials[passing] = trials[passing], trials[0]
+	}
+	if fix != nil && slices.ContainsFunc(fix.Repair, trials[0].Touches) {
+		fix = nil
+	}
+	return Findings{trials, fix}
+}
+
+// Own returns the trial without the changes that only other expectations need.
+func (c *Search) Own(t Trial) Trial {
+	if c.Original.Unmet < 2 {
+		return t
+	}
+	return c.trim(t, hasSubject)
+}
+
+func (c *Search) isTarget(e schema.Expect) bool {
+	expr := e.Always + e.Eventually + e.Stays + e.Within + e.Settles + e.AtEnd
+	return c.Target.Expr == expr && c.Target.Name == cmp.Or(e.Name, expr)
+}

@@ -1,0 +1,102 @@
+package control
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/scenarios/schema"
+	"meshsim/trace"
+)
+
+// findFix looks for settings with which the expectation passes although all faults, adversaries and links stay.
+// It leaves half of the budget to the search for the trigger.
+func (c *Search) findFix() *Trial {
+	half := max(c.affordable(), 0) / 2
+	c.reserved = Budget{half, int64(half) * c.Original.Events}
+	defer func() { c.reserved = Budget{} }()
+
+	candidates := c.remedies()
+	if len(candidates) > 1 {
+		candidates = append(candidates, slices.Concat(candidates...))
+	}
+	for _, candidate := range candidates {
+		if passed := c.Try(candidate); passed != nil && c.isFix(passed[0]) {
+			return new(c.trim(passed[0], func(t Trial) bool { return c.isFix(t) && t.Unmet <= passed[0].Unmet }))
+		}
+	}
+	return nil
+}
+
+// isFix rejects a repair that passes at the cost of the traffic or of another expectation.
+func (c *Search) isFix(t Trial) bool {
+	return !t.NoSubject && !c.DropsTraffic(t) && t.Unmet < c.Original.Unmet
+}
+
+const warmupKey = "measure.warmup"
+
+// remedies returns the settings that the failed run points to, the most likely first.
+func (c *Search) remedies() (all []Repair) {
+	if c.Scenario.Code().String() != "" { // custom nodes may ignore all of them
+		return nil
+	}
+	s, o := (*schema.Scenario)(c.Scenario).WithDefaults(), c.Original
+	suggest := func(applies bool, key string, value any) {
+		if applies {
+			all = append(all, Repair{override(key, value)})
+		}
+	}
+	aboutTrust := strings.Contains(c.Target.Expr, "trust") || strings.Contains(c.Target.Expr, "claims")
+	attacked := aboutTrust && len(s.Adversaries) > 0
+	ignoresBlocks := o.Blocked && s.Routing.Strategy == "shortest_path"
+	hasFixedRoutes := s.Routing.Strategy == "direct" || s.Routing.Strategy == "static"
+	lacksRoutes := o.Unroutable > 0 && (o.MainLoss == "" || o.MainLoss == trace.NoRoute.String())
+	warmup := c.warmup()
+
+	suggest(aboutTrust && s.Handshake.Auto != "all", "handshake.auto", "all")
+	suggest(o.OutOfHops, "routing.max_hops", min(4*s.Routing.MaxHops, 255))
+	if keys := c.recoveryKeys(); keys != nil {
+		all = append(all, keys)
+	}
+	suggest(attacked && s.Trust.Strikes != 1, "trust.strikes", int64(1))
+	suggest(aboutTrust && s.Trust.Quorum > 1, "trust.quorum", int64(1))
+	suggest(attacked && s.Trust.Warnings != "relay", "trust.warnings", "relay")
+	suggest(ignoresBlocks || hasFixedRoutes, "routing.strategy", "link_state")
+	suggest(!aboutTrust && lacksRoutes && s.Routing.Learns() && warmup > s.Measure.Warmup, warmupKey, warmup.String())
+	return all
+}
+
+// recoveryKeys enables the recovery of the run's protocols, which is off in older scenario versions.
+func (c *Search) recoveryKeys() (keys Repair) {
+	s := (*schema.Scenario)(c.Scenario)
+	if c.Original.UsesTrust && !s.RepairsTrust() {
+		keys = append(keys, override("trust.repair", true))
+	}
+	// Without loss, routing.repair could help only by overlooking a short outage.
+	if c.Original.Lossy && s.Routing.Learns() && !s.RepairsRoutes() {
+		keys = append(keys, override("routing.repair", true))
+	}
+	return keys
+}
+
+// warmup returns a time for nodes to learn their routes. It ends before any fault or attack, which it would hide.
+func (c *Search) warmup() time.Duration {
+	s := (*schema.Scenario)(c.Scenario).WithDefaults()
+	end := min(max(s.Duration/10, 2*s.Routing.Hello), s.Duration/2)
+	for _, f := range s.Faults {
+		end = min(end, f.At)
+	}
+	for _, a := range s.Adversaries {
+		end = min(end, a.Begins())
+	}
+	return end
+}
+
+// combined tries all remedies on lossless links, for a failure with two causes.
+func (c *Search) combined() []Trial {
+	remedies, lossless := c.remedies(), c.lossless()
+	if remedies == nil || lossless == nil {
+		return nil
+	}
+	return c.tryTogether(slices.Concat(append(lossless, remedies...)...))
+}
