@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -43,7 +44,7 @@ func (c *check) run(s *scenarios.Scenario, o scenarios.Options) (t *trial) {
 	prefix = inRun
 	t.result, t.err = s.Run(o)
 	prefix = inProperty
-	t.signature = campaign.SignatureOf(t.result, t.err)
+	t.signature = oracle.FirstFailure(t.result, t.err).Signature
 	switch {
 	case t.err != nil && t.signature == "":
 		t.fail("does not run: " + t.err.Error())

@@ -1,6 +1,7 @@
 package rerun
 
 import (
+	"meshsim/clock"
 	"meshsim/internal/hosting/weakdisk"
 	"meshsim/internal/results/logline"
 	"meshsim/scenarios/build"
@@ -9,12 +10,11 @@ import (
 )
 
 // diskHistory adds what happened to hosts' disks before the failure, and whether ext4 would have prevented it.
-func (q *failureExplainer) diskHistory() error {
+func (q *failureExplainer) diskHistory(failedAt clock.Time) error {
 	s := q.run.Scenario
 	if len(s.Faults) == 0 || !build.HasHosts((*schema.Scenario)(s)) {
 		return nil
 	}
-	failedAt := FirstFailure(q.result).At
 	lines := func(wanted func(logline.Line) bool) *eventRecorder {
 		return &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool {
 			return e.T <= failedAt && logline.Is(e) && wanted(logline.Of(e))

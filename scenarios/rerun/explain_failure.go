@@ -7,6 +7,9 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/results/check"
+	"meshsim/internal/results/failure"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/run"
@@ -18,48 +21,65 @@ import (
 // ErrNothingFailed is returned if there is no failure to explain.
 var ErrNothingFailed = errors.New("nothing failed in this run; you can still explain an event, an envelope, a drop, a route, trust or a claim")
 
-// ExplainFailure says why the run failed: the first broken invariant, or else the
-// expectation that failed first.
-func ExplainFailure(p *RecordedRun) (*Explanation, error) {
+// ExplainFailure explains the failure that FirstFailure returns.
+func ExplainFailure(p *RecordedRun) (*Explanation, error) { return explainFailure(p, "") }
+
+// ExplainExpectation explains the failed expectation with a name or an expression.
+func ExplainExpectation(p *RecordedRun, name string) (*Explanation, error) {
+	whole := *p
+	if !p.Recorded() && p.Scenario.Record != nil { // fail_fast would end the run before this expectation is decided
+		record := *p.Scenario.Record
+		record.FailFast = false
+		whole.Scenario = p.Scenario.Clone()
+		whole.Scenario.Record = &record
+		whole.options.FailFast = false
+	}
+	return explainFailure(&whole, name)
+}
+
+// explainFailure explains the expectation with a name, or the first failure if name is empty.
+func explainFailure(p *RecordedRun, name string) (*Explanation, error) {
 	if p.Scenario == nil {
-		return p.explainTracedFailure()
+		return p.explainTracedFailure(name)
 	}
 	r, err := p.play(eventSink(func(*trace.Event) {}))
 	why := &failureExplainer{run: p, result: r, Explanation: Explanation{Accounts: []CausalChain{}}}
-	if crash := customPanic(err); crash != nil {
+	if crash := customPanic(err); crash != nil && name == "" {
 		return why.panicked(crash)
 	}
 	if err != nil {
 		return nil, err
 	}
 	if p.end.Verdict == scenarios.Failed && r.Verdict != scenarios.Failed { // the check that failed is missing or has changed
-		return p.explainTracedFailure()
+		return p.explainTracedFailure(name)
 	}
-	x, err := why.firstFailure()
+	checks := tally.ChecksOf(r)
+	c := checks.First()
+	if name != "" {
+		if c, err = checks.FailedExpectation(name); err != nil {
+			return nil, err
+		}
+	}
+	x, err := why.failedCheck(c)
 	if err != nil {
 		return nil, err
 	}
-	return x, why.diskHistory()
+	return x, why.diskHistory(c.At)
 }
 
-func (q *failureExplainer) firstFailure() (*Explanation, error) {
-	r := q.result
-	for _, i := range r.Invariants {
-		if crash := r.CrashBehind(i); crash != nil {
-			return q.panicked(crash)
-		}
-		if i.Verdict == scenarios.Failed {
-			return q.invariant(i)
-		}
-	}
-	switch {
-	case r.Program != "":
+func (q *failureExplainer) failedCheck(c check.Check) (*Explanation, error) {
+	switch c.Kind {
+	case failure.Program:
 		return q.program()
-	case len(r.Failures) > 0:
-		return q.expectation(r.Failures[0])
-	case r.Stuck != "":
+	case failure.Crash:
+		return q.panicked(q.result.HostFailure)
+	case failure.Invariant:
+		return q.invariant(*c.Invariant)
+	case failure.Expectation:
+		return q.expectation(*c.Expectation)
+	case failure.Stuck:
 		q.Question = "why the run is stuck"
-		q.Answer = []string{r.Stuck}
+		q.Answer = []string{c.Detail}
 		return q.done()
 	}
 	return nil, ErrNothingFailed

@@ -13,16 +13,19 @@ import (
 
 // explainTracedFailure is ExplainFailure for a run that can't be repeated. Of the reasons for a
 // verdict, a trace records only the expectations that failed.
-func (p *RecordedRun) explainTracedFailure() (*Explanation, error) {
+func (p *RecordedRun) explainTracedFailure(name string) (*Explanation, error) {
 	var first *trace.Event
 	err := p.read(eventSink(func(e *trace.Event) {
-		if e.Kind == trace.ExpectationFailed && first == nil {
+		selected := name == "" || e.Name == name
+		if e.Kind == trace.ExpectationFailed && selected && first == nil {
 			first = new(e.Clone())
 		}
 	}))
 	switch {
 	case err != nil:
 		return nil, err
+	case first == nil && name != "":
+		return nil, fmt.Errorf("the trace records no failed expectation named %q", name)
 	case first == nil && p.end.End && p.end.Verdict != scenarios.Failed:
 		return nil, ErrNothingFailed
 	case first == nil && p.end.End:

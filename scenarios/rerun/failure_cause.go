@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"meshsim/internal/results/failure"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 )
@@ -62,21 +64,20 @@ func hasSteps(c CausalChain) bool { return len(c.Steps) > 0 }
 
 // causes explains the failure that FirstFailure reports.
 func (q *failureExplainer) causes() error {
-	if q.result.Program != "" {
+	switch c := tally.ChecksOf(q.result).First(); c.Kind {
+	case failure.Program:
 		return q.programCauses()
+	case failure.Crash:
+		return q.faultsBefore(q.result.HostFailure.At)
+	case failure.Invariant:
+		return q.invariantCauses(*c.Invariant)
+	case failure.Expectation:
+		return q.expectationCauses(*c.Expectation)
 	}
-	for _, i := range q.result.Invariants {
-		if crash := q.result.CrashBehind(i); crash != nil {
-			return q.faultsBefore(crash.At)
-		}
-		if i.Verdict == scenarios.Failed {
-			return q.invariantCauses(i)
-		}
-	}
-	if len(q.result.Failures) == 0 {
-		return nil
-	}
-	f := q.result.Failures[0]
+	return nil
+}
+
+func (q *failureExplainer) expectationCauses(f expect.Failure) error {
 	if f.Seq != 0 {
 		return q.event(f.Seq)
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/results/failure"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
 	"meshsim/sim"
@@ -92,24 +94,19 @@ func withoutAdversaries(s *scenarios.Scenario) (*scenarios.Scenario, bool) {
 	return honest, err == nil
 }
 
-// FirstFailure returns the first failure, invariants before expectations: if one of
-// those breaks, the rest of the run means little. It is nil for a run without a failure. It
-// takes no further run, so events and other verdicts are missing.
+// FirstFailure returns the failure that all commands lead with: that of a program, an invariant, or else the earliest.
+// It is nil for a run without a failure. It takes no further run, so events and other verdicts are missing.
 func FirstFailure(r *scenarios.Result) *FailureReport {
-	if r.Program != "" {
-		node, why, _ := strings.Cut(program.Readable(r.Program), ": ")
-		return &FailureReport{What: "the program of " + node, At: clock.Time(r.SimNS), Value: trace.Brief(why), Nodes: []string{node}}
-	}
-	for _, i := range r.Invariants {
-		if i.Verdict == scenarios.Failed {
-			return &FailureReport{What: invariantName(i), At: clock.Time(i.AtNS), Value: i.Detail}
-		}
-	}
-	for _, f := range r.Failures {
-		return &FailureReport{What: f.Name, At: f.At, Value: f.Value, Nodes: f.Nodes}
-	}
-	if r.Stuck != "" {
-		return &FailureReport{What: "the run is stuck", At: clock.Time(r.SimNS), Value: r.Stuck}
+	switch c := tally.ChecksOf(r).First(); c.Kind {
+	case failure.Program:
+		node, why, _ := strings.Cut(program.Readable(c.Detail), ": ")
+		return &FailureReport{What: "the program of " + node, At: c.At, Value: trace.Brief(why), Nodes: []string{node}}
+	case failure.Invariant, failure.Crash:
+		return &FailureReport{What: invariantName(*c.Invariant), At: c.At, Value: c.Invariant.Detail}
+	case failure.Expectation:
+		return &FailureReport{What: c.Name, At: c.At, Value: c.Detail, Nodes: c.Expectation.Nodes}
+	case failure.Stuck:
+		return &FailureReport{What: "the run is stuck", At: c.At, Value: c.Detail}
 	}
 	return nil
 }

@@ -81,7 +81,7 @@ func outcomes(a, b *Run) []difference {
 	if a.Verdict != b.Verdict {
 		all = append(all, difference{Name: "Verdict", A: cmp.Or(a.Verdict, none), B: cmp.Or(b.Verdict, none)})
 	}
-	said := func(checks []check, name string) string {
+	said := func(checks []checkRow, name string) string {
 		for _, c := range checks {
 			if c.Name == name {
 				if c.Failed {
@@ -98,7 +98,7 @@ func outcomes(a, b *Run) []difference {
 		names = with(names, c.Name)
 	}
 	for _, name := range names {
-		fails := func(c check) bool { return c.Name == name && c.Failed }
+		fails := func(c checkRow) bool { return c.Name == name && c.Failed }
 		known := a.hasResult() && b.hasResult() || slices.ContainsFunc(slices.Concat(one, other), fails) // a trace omits checks that passed
 		if x, y := said(one, name), said(other, name); known && x != y {
 			all = append(all, difference{Name: name, A: x, B: y})

@@ -46,11 +46,11 @@ type view struct {
 	Class  string // of the verdict
 	Lead   string
 	Trust  string // the main findings, if the page leads with trust
-	Failed []check
+	Failed []checkRow
 	More   string // names the failed checks after those of Failed
 	Hints  []string
 	Fate   *fate
-	Checks []check
+	Checks []checkRow
 	Slider *slider
 }
 

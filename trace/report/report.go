@@ -80,6 +80,9 @@ type Run struct {
 	LastEvents    []string // before the failure, in words
 	Notes         []string // what is to be known of the run
 
+	ProgramFailure string // the node whose program ended the run, and its error; or ""
+	Cause          string // of the first failure, in one or more lines; or ""
+
 	Arrange func([]Mark) Layout   // finds places for the nodes and for texts at links
 	Compare func(a, b string) int // orders names as people do
 }
@@ -91,7 +94,8 @@ func (r *Run) hasResult() bool { return r.Verdict != "" && !r.TraceOnly }
 type Expectation struct {
 	Name, Form, Expr, Verdict, Value string
 
-	At time.Duration // when that was certain
+	At   time.Duration // when that was certain
+	Rank int           // failed expectations are listed by Rank, and then by At
 
 	MinDeliveryRatio float64 // the delivery ratio that it requires of all traffic; 0 if none
 	MinAvailability  float64 // likewise, the availability

@@ -9,20 +9,21 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/clock"
 	"meshsim/internal/output/human"
 	"meshsim/internal/output/scale"
+	"meshsim/internal/results/check"
+	"meshsim/internal/results/failure"
+	"meshsim/scenarios/expect"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
-// check is one thing that was expected.
-type check struct {
+// checkRow is a check as the page shows it.
+type checkRow struct {
 	Name, Expr, Found, When string
 	Note                    string
 	Failed                  bool
-
-	rank int // of a failure: what is worse comes first
-	at   time.Duration
 }
 
 const (
@@ -31,51 +32,84 @@ const (
 	vacuous = "vacuous"
 )
 
-// checks are the expectations, and the invariants as one.
-func (r *Run) checks() []check {
-	var all []check
+// failureTitles precede the name of a failed check, if it has one.
+var failureTitles = map[failure.Kind]string{
+	failure.Program:     "A program failed",
+	failure.Invariant:   "Invariant violated: ",
+	failure.Expectation: "Expectation fails: ",
+	failure.Stuck:       "The run got stuck",
+}
+
+func (r *Run) checkList() check.List {
+	var results []expect.Result
 	for _, e := range r.Expectations {
-		c := check{Name: e.Name, Expr: e.Expr, Found: abridged(e.Value), Note: e.Note, When: scale.Moment(e.At), Failed: e.Verdict != passed, rank: 1, at: e.At}
-		if e.Form == "at_end" {
-			c.When = "at the end, " + c.When
-		}
-		if e.Verdict == passed && slices.Contains([]string{"always", "stays", "settles"}, e.Form) { // the last of many evaluations proves nothing
-			c.Found = e.Form + ": " + e.Expr
-		}
-		if e.Verdict == vacuous {
-			c.Found, c.rank = cmp.Or(c.Found, "no value")+" (vacuous: never exercised)", 2
-		}
-		all = append(all, c)
+		results = append(results, e.result())
 	}
+	var found []expect.Failure
+	byRank := func(a, b Expectation) int { return cmp.Or(cmp.Compare(a.Rank, b.Rank), cmp.Compare(a.At, b.At)) }
+	for _, e := range slices.SortedStableFunc(slices.Values(r.Expectations), byRank) {
+		if e.Verdict == failed {
+			found = append(found, expect.Failure{Result: e.result(), At: clock.Time(e.At)})
+		}
+	}
+	return check.NewList(clock.Time(r.reached()), r.ProgramFailure, r.Stuck, r.Invariants, results, found)
+}
+
+func (e Expectation) result() expect.Result {
+	return expect.Result{Name: e.Name, Form: e.Form, Expr: e.Expr, Verdict: e.Verdict, Value: e.Value, AtNS: int64(e.At), Note: e.Note}
+}
+
+func (c *checkRow) describe(e expect.Result) {
+	c.Expr, c.Found, c.Note = e.Expr, abridged(e.Value), e.Note
+	if e.Form == "at_end" {
+		c.When = "at the end, " + c.When
+	}
+	if e.Verdict == passed && slices.Contains([]string{"always", "stays", "settles"}, e.Form) {
+		c.Found = e.Form + ": " + e.Expr // the last of many evaluations proves nothing
+	}
+	if e.Verdict == vacuous {
+		c.Found = cmp.Or(c.Found, "no value") + " (vacuous: never exercised)"
+	}
+}
+
+// checks returns a row for each check. The invariants that held share one.
+func (r *Run) checks() (all []checkRow) {
 	var held []string
-	for _, i := range r.Invariants {
-		if i.Verdict == failed {
-			all = append(all, check{Name: "Invariant violated: " + i.Name, Expr: "always", Found: i.Detail, When: scale.Moment(time.Duration(i.AtNS)), Failed: true})
-		} else if i.Verdict == vacuous {
-			all = append(all, check{Name: "Invariant " + i.Name, Found: i.Detail + " (vacuous)", When: scale.Moment(r.reached()), Failed: true, rank: 2})
-		} else {
-			held = append(held, i.Name)
+	for _, c := range r.checkList() {
+		row := checkRow{Name: c.Name, Found: c.Detail, When: scale.Moment(time.Duration(c.At)), Failed: c.Verdict != passed}
+		switch {
+		case c.Kind == failure.Expectation:
+			row.describe(c.Expectation.Result)
+		case c.Kind == failure.Program:
+			row.Name = failureTitles[c.Kind]
+			row.Found = trace.Brief(c.Detail)
+		case c.Kind == failure.Stuck:
+			row.Name, row.Expr = failureTitles[c.Kind], "simulated time advances"
+		case c.Failed():
+			row.Name, row.Expr = failureTitles[c.Kind]+c.Name, "always"
+		case c.Verdict == vacuous:
+			row.Name = "Invariant " + c.Name
+			row.Found += " (vacuous)"
+			row.When = scale.Moment(r.reached())
+		default:
+			held = append(held, c.Name)
+			continue
 		}
-	}
-	if r.Stuck != "" {
-		all = append(all, check{Name: "The run got stuck", Expr: "simulated time advances", Found: r.Stuck, When: scale.Moment(r.reached()), Failed: true})
+		all = append(all, row)
 	}
 	if len(held) > 0 {
 		name := "All invariants held"
 		if len(held) < len(r.Invariants) {
 			name = "The other invariants held"
 		}
-		all = append(all, check{Name: name, Found: strings.Join(held, ", ")})
+		all = append(all, checkRow{Name: name, Found: strings.Join(held, ", ")})
 	}
 	return all
 }
 
-// failures are the checks that failed: invariants first, for if one of those breaks the rest
-// means little, then what failed first.
-func failures(checks []check) []check {
-	wrong := slices.DeleteFunc(slices.Clone(checks), func(c check) bool { return !c.Failed })
-	slices.SortStableFunc(wrong, func(a, b check) int { return cmp.Or(a.rank-b.rank, cmp.Compare(a.at, b.at)) })
-	return wrong
+// failures returns the checks that did not pass.
+func failures(checks []checkRow) []checkRow {
+	return slices.DeleteFunc(slices.Clone(checks), func(c checkRow) bool { return !c.Failed })
 }
 
 // longFraction is a number with more decimals than anybody compares.
@@ -97,6 +131,8 @@ func (r *Run) lead() string {
 		text = "The verdict is unknown, because the trace ends early."
 	case r.TraceOnly:
 		text = "This is the recorded verdict. A trace lists failed expectations, but no other checks."
+	case r.endedEarly():
+		text = "The run ended early, so its checks cover only part of the scenario."
 	case n == 0:
 		text = "The scenario has no expectations."
 	case wrong == 0 && n == 1:
@@ -111,7 +147,17 @@ func (r *Run) lead() string {
 	return text + " " + human.Plural(int64(len(r.mesh.Names)), "node", "nodes") + ", " + human.Plural(int64(len(r.mesh.Links)), "link", "links") + ", " + scale.Moment(r.reached()) + " of simulated time."
 }
 
-func (r *Run) reached() time.Duration { return cmp.Or(r.Reached, r.mesh.Duration) }
+// endedEarly reports whether a failure ended the run, possibly at time 0.
+func (r *Run) endedEarly() bool {
+	return (r.ProgramFailure != "" || r.Stuck != "") && r.Reached < r.mesh.Duration
+}
+
+func (r *Run) reached() time.Duration {
+	if r.endedEarly() {
+		return r.Reached
+	}
+	return cmp.Or(r.Reached, r.mesh.Duration)
+}
 
 // fate is what became of the messages.
 type fate struct {
@@ -185,9 +231,9 @@ func (r *Run) hints() []string {
 	switch r.WithoutFaults {
 	case "":
 	case passed:
-		said = append(said, "The run passes without its faults.")
+		said = append(said, "Without the faults, the first failed check passes.")
 	case vacuous:
-		said = append(said, "Without the faults, the expectation is vacuous.")
+		said = append(said, "Without the faults, the first failed check is vacuous.")
 	default:
 		said = append(said, "The run also fails without its faults.")
 	}
@@ -274,16 +320,9 @@ func (r *Run) moments() []happening {
 	}
 	all = append(all, r.blockMoments()...)
 	all = append(all, r.mistakeMoments(4)...)
-	for _, e := range r.Expectations {
-		if e.Verdict == failed {
-			h := r.happens(e.At, "Expectation fails: "+e.Name)
-			h.Failed = true
-			all = append(all, h)
-		}
-	}
-	for _, i := range r.Invariants {
-		if i.Verdict == failed {
-			h := r.happens(time.Duration(i.AtNS), "Invariant violated: "+i.Name)
+	for _, c := range r.checkList() {
+		if c.Failed() {
+			h := r.happens(time.Duration(c.At), failureTitles[c.Kind]+c.Name)
 			h.Failed = true
 			all = append(all, h)
 		}

@@ -26,6 +26,8 @@ type explainFlags struct {
 	trust    string
 	claim    string
 	at       string
+
+	expectation string
 }
 
 func (a *app) explainCommand() *cobra.Command {
@@ -33,8 +35,8 @@ func (a *app) explainCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "explain FILE",
 		Short: "Explain a failure, an event, a drop, a route, trust or a claim",
-		Long: `Explain why something happened, from cause to effect. By default, explain the first
-violated invariant or failed expectation. If nothing failed, list the lost messages.
+		Long: `Explain why something happened, from cause to effect. By default, explain the failure
+that run lists first. If nothing failed, list the lost messages.
 
 FILE is a scenario, a failure file or a trace. meshsim reruns the scenario, so a filtered
 trace gives the same answer as a complete one. The trace's checkpoints confirm that the
@@ -69,7 +71,8 @@ does not trust B, the answer names the missing evidence.`,
 	cmd.Flags().StringVar(&f.trust, "trust", "", "for nodes `A B`, explain A's trust in B at --at (default: the end of the run)")
 	cmd.Flags().StringVar(&f.claim, "claim", "", "follow the claim with this `ID` or unique prefix, and name the rules that decided it")
 	cmd.Flags().StringVar(&f.at, "at", "", "simulated `TIME` for --route or --trust, such as 12s")
-	cmd.MarkFlagsMutuallyExclusive("envelope", "event", "drop", "route", "trust", "claim")
+	registerExpectation(cmd, &f.expectation)
+	cmd.MarkFlagsMutuallyExclusive("expectation", "envelope", "event", "drop", "route", "trust", "claim")
 	return cmd
 }
 
@@ -103,6 +106,8 @@ func (a *app) explain(cmd *cobra.Command, name string, f explainFlags) error {
 
 func explanation(cmd *cobra.Command, p *rerun.RecordedRun, o scenarios.Options, f explainFlags) (*rerun.Explanation, error) {
 	switch changed := cmd.Flags().Changed; {
+	case f.expectation != "":
+		return rerun.ExplainExpectation(p, f.expectation)
 	case changed("envelope"):
 		return rerun.ExplainEnvelope(p, f.envelope)
 	case changed("event"):

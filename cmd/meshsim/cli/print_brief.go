@@ -6,8 +6,9 @@ import (
 	"strings"
 
 	"meshsim/internal/output/termtext"
+	"meshsim/internal/results/check"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
-	"meshsim/trace"
 )
 
 // maxBriefMetrics is the number of lines of metrics and warnings that keeps the report of one failed
@@ -37,8 +38,8 @@ var identifier = regexp.MustCompile(`\w+`)
 
 // onlyExpectationsFailed reports whether a complete run failed, and only because of its expectations.
 func onlyExpectationsFailed(r *scenarios.Result) bool {
-	violated := slices.ContainsFunc(r.Invariants, func(i trace.Invariant) bool { return i.Verdict == scenarios.Failed })
-	return len(r.Failures) > 0 && !violated && !r.Interrupted && r.Program == "" && r.Stuck == ""
+	checks := tally.ChecksOf(r)
+	return checks.First().Failed() && !slices.ContainsFunc(checks, check.Check.Fatal) && !r.Interrupted
 }
 
 // briefSummary prints the metrics that concern the failed expectations, and all warnings.

@@ -1,49 +1,42 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/hosting/weakdisk"
+	"meshsim/internal/results/check"
+	"meshsim/internal/results/failure"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	nodeprogram "meshsim/scenarios/program"
 	"meshsim/scenarios/run"
 )
 
-// checkResult is the verdict of an expectation, an invariant or a program, with its description.
-type checkResult struct {
-	verdict string
-	lines   []string
-}
-
 // checks prints the verdicts of a run: failures, then vacuous expectations, then the rest.
 func (p *printer) checks(r *scenarios.Result) {
 	var passed int64
-	for i, c := range checkResults(r) {
-		if p.brief && c.verdict == scenarios.Passed {
+	held := 0
+	for i, c := range tally.ChecksOf(r) {
+		switch {
+		case c.Verdict == scenarios.Passed && c.Invariant != nil:
+			held++
+		case c.Verdict == scenarios.Passed && p.brief:
 			passed++
-			continue
+		default:
+			p.Rows(c.Verdict, checkLines(r, c)...)
 		}
-		p.Rows(c.verdict, c.lines...)
 		if i == 0 && r.SafeOnExt4 {
 			p.Rows("disk", weakdisk.Mark)
 		}
-		if i == 0 && c.verdict == scenarios.Failed && p.analyse != nil && p.Err == nil {
+		if i == 0 && c.Failed() && p.analyse != nil && p.Err == nil {
 			p.failureAnalysis(p.analyse())
 		}
 	}
 	p.Rows(scenarios.Passed, pluralUnlessZero("%s", passed, "other expectation"))
-	held := 0
-	for _, i := range r.Invariants {
-		if i.Verdict == scenarios.Passed {
-			held++
-		}
-	}
 	p.Row("invariants", "%d of %d held", held, len(r.Invariants))
 	if len(r.Expectations) == 0 {
 		p.Row("note", "the scenario has no [[expect]], so only invariants were checked")
@@ -56,35 +49,23 @@ func programFailure(r *scenarios.Result) string {
 	return "the program of " + nodeprogram.Readable(r.Program)
 }
 
-// checkResults returns the checks to print. The first is the failure that rerun.FirstFailure
-// reports, so that its analysis can follow it.
-func checkResults(r *scenarios.Result) (all []checkResult) {
-	if r.Program != "" {
-		all = append(all, checkResult{scenarios.Failed, strings.Split(programFailure(r), "\n")})
+// checkLines describes one check of a run.
+func checkLines(r *scenarios.Result, c check.Check) []string {
+	switch c.Kind {
+	case failure.Program:
+		return strings.Split(programFailure(r), "\n")
+	case failure.Crash:
+		return hostFailureLines(r.HostFailure)
+	case failure.Expectation:
+		return expectationLines(&c.Expectation.Result)
+	case failure.Stuck:
+		return []string{"the run is stuck: " + c.Detail}
 	}
-	for _, i := range r.Invariants {
-		if crash := r.CrashBehind(i); crash != nil {
-			all = append(all, checkResult{i.Verdict, hostFailureLines(crash)})
-		} else if i.Verdict == scenarios.Vacuous {
-			all = append(all, checkResult{i.Verdict, []string{"invariant " + i.Name, i.Detail}})
-		} else if i.Verdict != scenarios.Passed {
-			all = append(all, checkResult{i.Verdict, append([]string{
-				fmt.Sprintf("invariant %s, violated at %v (%s)", i.Name, time.Duration(i.AtNS), violatingEvent(i.FirstSeq)), i.Detail,
-			}, i.History.Lines()...)})
-		}
+	if !c.Failed() {
+		return []string{"invariant " + c.Name, c.Detail}
 	}
-	position := func(e expect.Result) int {
-		return slices.IndexFunc(r.Failures, func(f expect.Failure) bool { return f.Name == e.Name && f.Expr == e.Expr })
-	}
-	for _, e := range slices.SortedStableFunc(slices.Values(r.Expectations), func(a, b expect.Result) int { return cmp.Compare(position(a), position(b)) }) {
-		all = append(all, checkResult{e.Verdict, expectationLines(&e)})
-	}
-	if r.Stuck != "" {
-		all = append(all, checkResult{scenarios.Failed, []string{"the run is stuck: " + r.Stuck}})
-	}
-	rank := map[string]int{scenarios.Failed: -2, scenarios.Vacuous: -1}
-	slices.SortStableFunc(all, func(a, b checkResult) int { return cmp.Compare(rank[a.verdict], rank[b.verdict]) })
-	return all
+	title := fmt.Sprintf("invariant %s, violated at %v (%s)", c.Name, c.At, violatingEvent(c.Invariant.FirstSeq))
+	return append([]string{title, c.Detail}, c.Invariant.History.Lines()...)
 }
 
 // maxHostCalls is the number of stack frames that the summary prints for a host's failure.

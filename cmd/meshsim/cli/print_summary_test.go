@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/run"
@@ -46,11 +47,11 @@ func TestSummaryBeginsWithTheFirstFailure(t *testing.T) {
 		Expectations: []expect.Result{{Name: "good", Verdict: scenarios.Passed}, {Name: "idle", Verdict: scenarios.Vacuous}, late, early},
 		Failures:     []expect.Failure{{Result: early}, {Result: late}},
 		Invariants:   []trace.Invariant{{Name: "mine", Verdict: scenarios.Failed, FirstSeq: 7}},
-		Program:      "n0: crashed", Stuck: "a loop",
+		Program:      "n0: crashed", Stuck: "a loop", SimNS: 1,
 	}
 	var names []string
-	for _, c := range checkResults(r) {
-		names = append(names, c.lines[0])
+	for _, c := range tally.ChecksOf(r) {
+		names = append(names, checkLines(r, c)[0])
 	}
 	assert.Equal(t, []string{
 		"the program of n0: crashed", "invariant mine, violated at 0s (event #7)", "early", "late", "the run is stuck: a loop", "idle", "good",

@@ -14,8 +14,11 @@ import (
 	"meshsim/internal/output/outfile"
 	"meshsim/internal/output/shell"
 	"meshsim/internal/results/engines"
+	"meshsim/internal/results/failure"
+	"meshsim/internal/results/tally"
 	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios"
+	nodeprogram "meshsim/scenarios/program"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
@@ -270,9 +273,11 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 		r.FailFile = fmt.Sprintf("%s-%d.fail.toml", scenarios.FileName(result.Scenario), result.Seed)
 		r.FailFlags = execFor(s.scenario, r.FailFile)
 	}
-	autopsy, err := rerun.AnalyzeFailure(s.scenario, result, o)
-	if autopsy != nil {
-		r.WithoutFaults, r.LastEvents = autopsy.WithoutFaults, dedented(autopsy.Events)
+	d, err := diagnose(s.scenario, result, o)
+	if d.FailureReport != nil {
+		findings := d.cause(causeLimits{findings: fullCause.findings}) // the page lists the events separately
+		r.Cause = joinParts("\n", append(findings, d.reruns()...)...)
+		r.LastEvents = dedented(d.Events)
 	}
 	return r, err
 }
@@ -289,9 +294,9 @@ func (s *subject) replayFlags() string {
 func describeTrace(r *report.Run, t rerun.TraceSummary) {
 	r.Name, r.Seed, r.Version, r.Scenario = t.Scenario, uint64(t.Seed), t.Meshsim, t.ScenarioTOML
 	r.TraceOnly, r.Verdict, r.Digest, r.Checkpoints = true, t.Verdict, t.Digest, t.Checkpoints
-	for _, e := range t.Failures {
+	for i, e := range t.Failures {
 		r.Expectations = append(r.Expectations, report.Expectation{
-			Name: e.Name, Form: e.What, Verdict: scenarios.Failed, Value: e.Detail, At: time.Duration(e.T),
+			Name: e.Name, Form: e.What, Verdict: scenarios.Failed, Value: e.Detail, At: time.Duration(e.T), Rank: i,
 		})
 	}
 }
@@ -312,6 +317,14 @@ func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
 			MinAvailability:  e.LowerBound("traffic.availability"),
 			Note:             e.Note,
 		})
+	}
+	for i, c := range tally.ChecksOf(result) {
+		switch c.Kind {
+		case failure.Program:
+			r.ProgramFailure = nodeprogram.Readable(c.Detail)
+		case failure.Expectation:
+			r.Expectations[c.Index].Rank = i
+		}
 	}
 	concrete, err := s.scenario.SelfContained() // in which chance has drawn the groups
 	if err != nil {

@@ -60,7 +60,7 @@ func TestReportOfAFailedRun(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, []string{"abilene-partition-42.html"}, files)
 	page := pageOf(t, "abilene-partition-42.html")
-	for _, want := range []string{"at least 85 % is delivered, with p99 latency below 60 ms", "696 fewer than required", "The run passes without its faults.", "between Denver and KansasCity"} {
+	for _, want := range []string{"at least 85 % is delivered, with p99 latency below 60 ms", "696 fewer than required", "it passes with", "between Denver and KansasCity"} {
 		assert.Contains(t, page, want)
 	}
 
@@ -136,5 +136,6 @@ expect = [{ settles = "traffic.lost == 0", after = "down", limit = "100ms" }]
 `), 0o666))
 	got := meshsim("report", "s.toml", "--out", "-")
 	require.Equal(t, "s: failed  (seed 1)\n", got.stderr)
-	assert.Contains(t, got.stdout, "Without the faults, the expectation is vacuous.")
+	assert.Regexp(t, `Cause it [^:]*"down"`, visibleText(got.stdout))
+	assert.NotContains(t, got.stdout, "also fail")
 }

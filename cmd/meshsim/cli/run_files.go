@@ -13,6 +13,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/internal/hosting/weakdisk"
+	"meshsim/internal/results/failure"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
@@ -88,6 +89,11 @@ func (o *fileOutcome) judge(s *scenarios.Scenario, r *scenarios.Result, strict b
 		o.addCase(report, e.Name, schema.ElementPath("expect", i)+"."+e.Form, e.Expr, e.Verdict, what)
 	}
 	o.cases = append(o.cases, invariantCase(r))
+	first := tally.ChecksOf(r).First()
+	o.firstFailure = o.cases[len(o.cases)-1].Failure
+	if first.Kind == failure.Expectation {
+		o.firstFailure = o.cases[first.Index].Failure
+	}
 	for _, i := range r.Invariants {
 		if i.Verdict == scenarios.Vacuous {
 			o.addCase(report, "invariant "+i.Name, "history", nil, i.Verdict, i.Detail)
@@ -103,7 +109,7 @@ func (o *fileOutcome) judge(s *scenarios.Scenario, r *scenarios.Result, strict b
 	switch {
 	case r.Interrupted:
 		o.note = "interrupted"
-	case r.Program != "":
+	case first.Kind == failure.Program:
 		o.note = programFailure(r)
 	case r.Verdict == scenarios.Failed:
 		o.note = r.Failure()
@@ -176,17 +182,16 @@ const invariantsName = "invariants"
 func invariantCase(r *scenarios.Result) cireport.Case {
 	c := cireport.Case{Name: invariantsName}
 	var broken []string
-	if r.Program != "" {
-		broken = append(broken, programFailure(r))
-	}
-	for _, i := range r.Invariants {
-		if i.Verdict == scenarios.Failed {
-			broken = append(broken, fmt.Sprintf("%s: %s (at %v, %s)", i.Name, i.Detail, time.Duration(i.AtNS), violatingEvent(i.FirstSeq)))
+	for _, k := range tally.ChecksOf(r) {
+		switch i := k.Invariant; {
+		case k.Kind == failure.Program:
+			broken = append(broken, programFailure(r))
+		case k.Kind == failure.Stuck:
+			broken = append(broken, "stuck: "+k.Detail)
+		case k.Failed() && i != nil:
+			broken = append(broken, fmt.Sprintf("%s: %s (at %v, %s)", i.Name, i.Detail, k.At, violatingEvent(i.FirstSeq)))
 			broken = append(broken, i.History.Lines()...)
 		}
-	}
-	if r.Stuck != "" {
-		broken = append(broken, "stuck: "+r.Stuck)
 	}
 	if len(broken) > 0 {
 		c.Failure = &cireport.Problem{Type: scenarios.Failed, Message: trace.Brief(broken[0]), Text: strings.Join(broken, "\n")}

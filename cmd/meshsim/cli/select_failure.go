@@ -23,6 +23,9 @@ func selectExpectation(s *scenarios.Scenario, name string, stop func() bool) err
 	if name == "" {
 		return nil
 	}
+	if s.Record != nil {
+		s.Record.FailFast = false
+	}
 	r, err := s.Run(scenarios.Options{Stop: stop, OutcomeOnly: true, NoDigest: true})
 	if err != nil {
 		return err
@@ -35,8 +38,8 @@ func selectExpectation(s *scenarios.Scenario, name string, stop func() bool) err
 	if err != nil {
 		return err
 	}
-	if first := checks.First(); first.Kind == failure.Program || first.Kind == failure.Crash {
-		return fmt.Errorf("--expectation needs a complete run, so fix this failure first: %s", first.Identity().Title())
+	if !r.ReachedEnd || checks.First().Kind == failure.Program {
+		return fmt.Errorf("--expectation needs a complete run, so fix this failure first: %s", checks.ForSignature().Identity().Title())
 	}
 	s.Record = cmp.Or(s.Record, &schema.Record{Engine: scenarios.Engine})
 	s.Record.Failure = c.Description()
