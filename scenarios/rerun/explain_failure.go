@@ -12,7 +12,6 @@ import (
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
-	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -114,16 +113,8 @@ func (q *failureExplainer) scenario() *schema.Scenario {
 // watch repeats the run up to a time. attach gets its metrics before the first event, and
 // afterwards they are as an expectation saw them at that time.
 func (q *failureExplainer) watch(at clock.Time, attach func(*trace.Metrics), look eventSink) error {
-	o := q.run.options
-	o.Sinks = []trace.Sink{annotatedSink{look}}
-	w, err := run.Watch((*schema.Scenario)(q.run.Scenario), at, o, attach)
-	if err != nil {
-		return err
-	}
-	if w.Metrics().Advance(at); at == clock.Time(q.result.SimNS) {
-		w.Finish()
-	}
-	return nil
+	_, err := q.worldAt(at, attach, look)
+	return err
 }
 
 // invariant follows the event that broke an invariant back to its origin.
@@ -231,6 +222,9 @@ func (q *failureExplainer) expectation(f expect.Failure) (*Explanation, error) {
 		if err := q.event(f.Seq); err != nil {
 			return nil, err
 		}
+	}
+	if _, err := q.counterexample(f, true); err != nil {
+		return nil, err
 	}
 	for _, read := range f.Reads {
 		if err := q.read(read, f.At); err != nil {

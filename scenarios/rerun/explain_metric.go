@@ -1,6 +1,7 @@
 package rerun
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -133,12 +134,12 @@ func (q *failureExplainer) call(r expect.Read, at clock.Time) error {
 	return nil
 }
 
-// include adds another explanation.
+// include adds another explanation, except for the lines that the answer already has.
 func (q *failureExplainer) include(x *Explanation, err error) error {
 	if err != nil {
 		return err
 	}
-	q.Answer = append(q.Answer, x.Answer...)
+	q.Answer = append(q.Answer, where(x.Answer, func(line string) bool { return !slices.Contains(q.Answer, line) })...)
 	q.Accounts = append(q.Accounts, x.Accounts...)
 	return nil
 }

@@ -28,6 +28,22 @@ func TestEveryMetricIsExplained(t *testing.T) {
 	}
 }
 
+func TestEveryMetricCanLookForACounterexample(t *testing.T) {
+	testsize.FullOnly(t)
+	p, err := OfScenario(scenarioNamed(t, "false-citation"), scenarios.Options{})
+	require.NoError(t, err)
+	result, err := p.play(eventSink(func(*trace.Event) {}))
+	require.NoError(t, err)
+	for _, metric := range expect.Metrics() {
+		for _, miss := range []int{-1, 1} {
+			q := &failureExplainer{run: p, result: result}
+			f := expect.Failure{At: clock.Time(result.SimNS), Reads: []expect.Read{{Metric: metric, Miss: miss}}}
+			_, err := q.counterexample(f, false)
+			assert.NoError(t, err, metric)
+		}
+	}
+}
+
 // A violation of conservation by one packet is traced through that packet. Any other is about the totals,
 // whatever words it uses.
 func TestConservationIsExplainedByEnvelopeOrOldestPacket(t *testing.T) {

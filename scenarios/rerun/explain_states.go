@@ -2,7 +2,6 @@ package rerun
 
 import (
 	"fmt"
-	"time"
 
 	"meshsim/clock"
 	"meshsim/internal/output/human"
@@ -58,8 +57,7 @@ func (s *state) account(metric string, all []subject, describe func(subject) str
 	return a
 }
 
-// pairs lists the pairs of nodes that a trust metric counts. If they are pairs with a liar
-// that is not blocked, it explains the first.
+// pairs lists the pairs of nodes that a trust metric counts.
 func (q *failureExplainer) pairs(r expect.Read, at clock.Time) error {
 	s, err := q.stateAt(at)
 	if err != nil {
@@ -79,19 +77,7 @@ func (q *failureExplainer) pairs(r expect.Read, at clock.Time) error {
 	q.Accounts = append(q.Accounts, s.account(r.Metric, all, func(x subject) string {
 		return fmt.Sprintf("%s rates %s as %s", s.name(x.node), s.name(x.peer), s.metrics.Peers().Level(x.node, x.peer))
 	}))
-	if len(all) == 0 {
-		return nil
-	}
-	node, peer := s.name(all[0].node), s.name(all[0].peer)
-	switch first := s.metrics.TrustOfPair(all[0].node, all[0].peer); {
-	case first.MissedLiars > 0:
-		q.addAnswer("the first pair is %s and the liar %s:", node, peer)
-	case first.FalseBlocked > 0:
-		q.addAnswer("the first pair is %s and the honest node %s:", node, peer)
-	default:
-		return nil
-	}
-	return q.include(ExplainTrust(q.run, node, peer, time.Duration(at)))
+	return nil
 }
 
 // memoryNodes lists the nodes that a metric of the shared memory counts, or for the
@@ -121,22 +107,7 @@ func (q *failureExplainer) memoryNodes(r expect.Read, at clock.Time) error {
 	return nil
 }
 
-// convergence names a pair that falls short, and lists the overdue handshakes and the changes of trust. It
-// examines the end of the run, which decides whether trust had converged at any earlier time.
+// convergence lists the changes of trust until the end of the run, which decides whether trust had converged earlier.
 func (q *failureExplainer) convergence(expect.Read, clock.Time) error {
-	at := clock.Time(q.result.SimNS)
-	s, err := q.stateAt(at)
-	if err != nil {
-		return err
-	}
-	if node, peer, why := s.metrics.Peers().Unconverged(at); why != "" {
-		q.addAnswer("%s %s %s", s.name(node), why, s.name(peer))
-	}
-	q.addAnswer("trust between honest nodes last changed at %v", s.metrics.Peers().Changed())
-	if s.metrics.Summary().Handshakes.Overdue > 0 {
-		if err := q.occurrences(expect.Read{Metric: "handshakes.overdue"}, at); err != nil {
-			return err
-		}
-	}
-	return q.history("trust changes", func(e *trace.Event) bool { return e.Kind == trace.TrustUpdated && e.T <= at })
+	return q.history("trust changes", func(e *trace.Event) bool { return e.Kind == trace.TrustUpdated })
 }

@@ -32,7 +32,9 @@ func TraceFailure(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Option
 
 // findCause sets Cause and Events. It leaves them empty rather than list unrelated events.
 func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, faultsCleared bool) error {
-	if r.Events > maxCauseEvents {
+	first := tally.ChecksOf(r).First()
+	takesOneRun := first.Kind == failure.Expectation && hasCounterexample(*first.Expectation)
+	if r.Events > maxCauseEvents && !takesOneRun {
 		return nil
 	}
 	o.Answers = r.Answers()
@@ -80,6 +82,9 @@ func (q *failureExplainer) causes() error {
 func (q *failureExplainer) expectationCauses(f expect.Failure) error {
 	if f.Seq != 0 {
 		return q.event(f.Seq)
+	}
+	if found, err := q.counterexample(f, false); found || err != nil || q.result.Events > maxCauseEvents {
+		return err
 	}
 	for _, read := range decisiveReads(f.Reads) {
 		if err := q.read(read, f.At); err != nil || slices.ContainsFunc(q.Accounts, hasSteps) {

@@ -23,12 +23,16 @@ type nodeObserver struct {
 	lost        map[[2]sim.NodeID]*dropGroups     // by node and peer: messages from the peer that were lost
 }
 
+func (p *RecordedRun) newObserver(until clock.Time, nodes ...sim.NodeID) *nodeObserver {
+	return &nodeObserver{
+		eventFormatter: p.formatter(), nodes: nodes, until: until, payloads: map[trace.EnvelopeID]mesh.Payload{},
+		lastHeard: map[[2]sim.NodeID]clock.Time{}, silentSince: map[uint64]clock.Time{}, lost: map[[2]sim.NodeID]*dropGroups{},
+	}
+}
+
 // observe records what nodes hear from the start of the run until a time.
 func (p *RecordedRun) observe(until clock.Time, nodes ...sim.NodeID) (*nodeObserver, *scenarios.Result, error) {
-	b := &nodeObserver{
-		eventFormatter: p.formatter(), nodes: nodes, until: until,
-		payloads: map[trace.EnvelopeID]mesh.Payload{}, lastHeard: map[[2]sim.NodeID]clock.Time{}, silentSince: map[uint64]clock.Time{}, lost: map[[2]sim.NodeID]*dropGroups{},
-	}
+	b := p.newObserver(until, nodes...)
 	r, err := p.playWithSent(b, func(e *mesh.Envelope) {
 		if slices.Contains(nodes, e.Destination) && e.Payload != nil {
 			b.payloads[e.ID] = e.Payload

@@ -1,0 +1,71 @@
+package rerun_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/rerun"
+)
+
+// acquainted is a ring whose nodes state a fact at 1s and 3s, and claim it at 5s.
+const acquainted = `duration = "12s"
+topology = { kind = "ring", nodes = 4 }
+link.latency = "5ms"
+routing.strategy = "link_state"
+handshake.auto = "all"
+traffic = [
+  { kind = "facts", to = "each", arrivals = "periodic", interval = "2s", start = "1s", count = 2 },
+  { kind = "claims", from = "n0", to = "n1", arrivals = "periodic", interval = "1s", start = "5s", count = 1 },
+]`
+
+func TestFailuresOfTrustAndClaimsNameACounterexample(t *testing.T) {
+	const (
+		known    = "knowledge.facts = [{ id = 'f', known_by = '*' }]\n"
+		ignorant = "knowledge.facts = [{ id = 'f', known_by = 'n0..n2' }]\n"
+		mistaken = "knowledge.facts = [{ id = 'f', known_by = '*', wrong_at = 'n3' }]\n"
+		liar     = known + "adversary = [{ nodes = 'n3', behaviour = 'lie', at = '9s' }]\n"
+	)
+	for _, c := range []struct{ keys, expr, want string }{
+		{ignorant, "trust.levels.trusted == 12", "n3 knows no fact"},
+		{ignorant, "12 - trust.levels.trusted < 1", "n3 knows no fact"},
+		{ignorant, "trust.levels.trusted == 2", "as trusted (6 offending pairs"},
+		{ignorant, "trust.levels.trusted > 6 && trust.converged", "n3 knows no fact"},
+		{mistaken, "trust.levels.trusted > 0 && trust.false_blocked == 0", `n3 is mistaken about "f"`},
+		{mistaken, "trust.false_accusations == 0", `n3 is mistaken about "f"`},
+		{liar, "trust.blocked_attackers == trust.attacker_pairs", "n3 never lied"},
+		{liar, "trust('n1', 'n3') == 'blocked'", "it is set to lie from 9s"},
+		{liar + "trust.settle = '11.5s'\nfault = [{ kind = 'isolate', nodes = 'n3', at = '0s' }]", "trust.converged", "settle is 11.5s"},
+		{known + "node = [{ id = 'n2', clock_offset = '45s' }]", "trust.met == 12", "their clocks differ by 45s"},
+		{known + "fault = [{ kind = 'isolate', nodes = 'n1', at = '0s' }]", "claims.received == 1", "did not arrive"},
+		{known + "trust.quorum = 3", "claims.accepted / claims.sent == 1", "trust.quorum is 3, but n1 trusts 2 of 2"},
+		{known + "trust.min_age = '1m'", "claims.pending == 0", "because of trust.min_age"},
+	} {
+		for _, version := range []string{"version = 2", "version = 3"} {
+			s := load(t, version, acquainted, c.keys, fmt.Sprintf("expect = [{ at_end = %q }]", c.expr))
+			report, err := rerun.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+			require.NoError(t, err)
+			require.NotNil(t, report, c.expr)
+			summary := report.Cause.Answer[:min(3, len(report.Cause.Answer))]
+			assert.Contains(t, strings.Join(summary, "\n"), c.want, "%s: %s", version, c.expr)
+
+			x, err := rerun.ExplainFailure(past(t, s))
+			require.NoError(t, err)
+			assert.Subset(t, x.Answer, report.Cause.Answer, c.expr)
+			assert.NotContains(t, textOf(x), "handshakes.overdue", c.expr)
+		}
+	}
+}
+
+func TestOnlyAPassedExpectationSuppressesAWarning(t *testing.T) {
+	for trusted, want := range map[int]int{6: 0, 12: 1} {
+		s := load(t, "version = 2", acquainted, "knowledge.facts = [{ id = 'f', known_by = 'n0..n2' }]",
+			fmt.Sprintf("expect = [{ at_end = 'trust.levels.trusted == %d' }]", trusted))
+		warnings := strings.Join(run(t, s, scenarios.Options{}).Warnings, "\n")
+		assert.Equal(t, want, strings.Count(warnings, "can never convince"), trusted)
+	}
+}
