@@ -14,7 +14,7 @@ import (
 )
 
 func registerExpectation(cmd *cobra.Command, name *string) {
-	cmd.Flags().StringVar(name, "expectation", "", "select the failed expectation with this `NAME` or expression, instead of the first failure")
+	cmd.Flags().StringVar(name, "expectation", "", "select another failed expectation by its `NAME` or expression")
 }
 
 // selectExpectation records a failed expectation as the scenario's failure, which blame and shrink preserve.
