@@ -100,3 +100,16 @@ expect = [{ always = "route('n0', 'n1').up" }]
 	require.Greater(t, int(failed.Events), 50_000)
 	assert.Equal(t, []string{"fault=[]"}, campaign.Repairer{}.Repair(s, failed).Set)
 }
+
+func TestDisablingHandshakesRepairsNoFailureOfTrust(t *testing.T) {
+	t.Parallel()
+	s := load(t, `version = 3
+duration = "1s"
+topology = { kind = "line", nodes = 3 }
+handshake.auto = "all"
+action = [{ kind = "block", node = "n0", peer = "n1", at = "0.5s" }]
+expect = [{ at_end = "trust.transitions < 2" }]
+`)
+	require.True(t, runWith(t, s, "handshake.auto=none").OK)
+	assert.NotContains(t, campaign.Repairer{}.Repair(s, runWith(t, s)).String(), "handshake.auto")
+}

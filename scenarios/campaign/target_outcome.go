@@ -81,6 +81,7 @@ func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 	o.Delivered = traffic.Delivered
 	o.OutOfHops = r.Metrics.Drops[trace.HopLimit.String()] > 0 || traffic.LostBy.Of(trace.HopLimit.LossCause()) > 0
 	o.Blocked = r.Metrics.Drops[trace.Blocked.String()] > 0
+	o.Met = r.Metrics.Trust.Met
 	o.Unroutable = traffic.LostBy.Of(trace.NoRoute.LossCause())
 	o.LostOnLinks = traffic.LostBy.Of(trace.Loss.LossCause())
 	o.Lossy = slices.ContainsFunc(lossesOfWorkingLinks, func(why trace.Reason) bool { return r.Metrics.Drops[why.String()] > 0 })

@@ -33,6 +33,16 @@ func (c *Search) isFix(t Trial) bool {
 	return !t.NoSubject && !c.DropsTraffic(t) && t.Unmet < c.Original.Unmet
 }
 
+func (c *Search) isAboutTrust() bool {
+	return strings.Contains(c.Target.Expr, "trust") || strings.Contains(c.Target.Expr, "claims")
+}
+
+// disablesTrust reports whether a setting meets an expectation on trust by keeping most nodes from meeting at all.
+func (c *Search) disablesTrust(t Trial) bool {
+	changesSetting := slices.ContainsFunc(t.Repair, func(change Change) bool { return change.Kind == Setting })
+	return changesSetting && c.isAboutTrust() && 2*t.Met < c.Original.Met
+}
+
 const warmupKey = "measure.warmup"
 
 // remedies returns the settings that the failed run points to, the most likely first.
@@ -46,7 +56,7 @@ func (c *Search) remedies() (all []Repair) {
 			all = append(all, Repair{override(key, value)})
 		}
 	}
-	aboutTrust := strings.Contains(c.Target.Expr, "trust") || strings.Contains(c.Target.Expr, "claims")
+	aboutTrust := c.isAboutTrust()
 	attacked := aboutTrust && len(s.Adversaries) > 0
 	ignoresBlocks := o.Blocked && s.Routing.Strategy == "shortest_path"
 	hasFixedRoutes := s.Routing.Strategy == "direct" || s.Routing.Strategy == "static"

@@ -20,7 +20,7 @@ type Miniature struct {
 	search *Search // of the original
 }
 
-// Of returns the miniature of the original or of a variant, without the other expectations. It may be invalid.
+// Of returns the miniature of the original or of a variant. It may be invalid.
 func (m Miniature) Of(s *scenarios.Scenario) (*scenarios.Scenario, error) {
 	s, err := s.Resolved()
 	if err == nil && m.Removed != nil {
@@ -32,13 +32,16 @@ func (m Miniature) Of(s *scenarios.Scenario) (*scenarios.Scenario, error) {
 	for _, id := range m.Removed {
 		s.RemoveNode(id)
 	}
-	s.Expects = slices.DeleteFunc(s.Expects, func(e schema.Expect) bool { return !m.search.isTarget(e) })
 	if m.End > 0 {
 		s.Duration = m.End * max(s.Duration/m.search.Scenario.Duration, 1) // a repair may allow more time
 		s.Faults = slices.DeleteFunc(s.Faults, func(f schema.Fault) bool { return f.At >= s.Duration })
 		s.Adversaries = slices.DeleteFunc(s.Adversaries, func(a schema.Adversary) bool { return a.Begins() >= s.Duration })
 		s.Actions = slices.DeleteFunc(s.Actions, func(a schema.Action) bool { return a.At >= s.Duration })
 		s.Fuzz = nil // heal_by may be later
+	}
+	// Other expectations may name what is gone. Otherwise they stay: without one on delivery, a bound on latency can be vacuous.
+	if _, err := s.Validate(); err != nil {
+		s.Expects = slices.DeleteFunc(s.Expects, func(e schema.Expect) bool { return !m.search.isTarget(e) })
 	}
 	return s, nil
 }

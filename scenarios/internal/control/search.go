@@ -29,6 +29,7 @@ type Outcome struct {
 	OutOfHops bool // packets exceeded the hop limit
 	Blocked   bool // nodes refused packets of blocked peers
 
+	Met      int64  // pairs of honest nodes that have met
 	MainLoss string // see run.MainLoss
 
 	// A change may remove the subject of the expectation or of another, such as the only liar. That is
@@ -102,7 +103,7 @@ func (c *Search) smallest(fix *Trial) []Trial {
 		if stage.wide {
 			c.reserved = Budget{(c.Budget.Runs - c.Spent.Runs) / 2, (c.Budget.Events - c.Spent.Events) / 2}
 		}
-		found := stage.run()
+		found := slices.DeleteFunc(stage.run(), c.disablesTrust)
 		c.reserved = Budget{}
 		if len(found) == 0 {
 			continue
