@@ -21,6 +21,9 @@ type claimCase struct {
 
 func (c *claimCase) isUndecided() bool { return c.counts.Claims.Pending+c.counts.Claims.Disputed > 0 }
 
+// outcome groups claims. The state alone would not tell a forgotten claim from one that still waits.
+func (c *claimCase) outcome() string { return c.last.Kind.String() + " " + c.last.State }
+
 // update sets the claim's latest event, and lets the metrics count this claim alone.
 func (c *claimCase) update(last *trace.Event) {
 	claims := trace.NewClaims(1)
@@ -136,9 +139,9 @@ func (s *trustSurvey) addMissingClaim() {
 func (s *trustSurvey) explainClaim(cases []*claimCase) subject {
 	alike := map[string]int{}
 	for _, c := range cases {
-		alike[c.last.State]++
+		alike[c.outcome()]++
 	}
-	c := slices.MaxFunc(cases, func(a, b *claimCase) int { return alike[a.last.State] - alike[b.last.State] })
+	c := slices.MaxFunc(cases, func(a, b *claimCase) int { return alike[a.outcome()] - alike[b.outcome()] })
 	e, x := c.received, subject{c.received.Node, c.received.Peer}
 	status := "forgot it in a restart at " + c.last.T.String()
 	if isClaimEvent(c.last) {

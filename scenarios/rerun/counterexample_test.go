@@ -42,6 +42,8 @@ func TestFailuresOfTrustAndClaimsNameACounterexample(t *testing.T) {
 		{liar + "trust.settle = '11.5s'\nfault = [{ kind = 'isolate', nodes = 'n3', at = '0s' }]", "trust.converged", "settle is 11.5s"},
 		{known + "node = [{ id = 'n2', clock_offset = '45s' }]", "trust.met == 12", "their clocks differ by 45s"},
 		{known + "fault = [{ kind = 'isolate', nodes = 'n1', at = '0s' }]", "claims.received == 1", "did not arrive"},
+		{known + "fault = [{ kind = 'crash', nodes = 'n2', lose = 'identity', at = '6s', until = '7s' }]",
+			"trust.levels.trusted == 12", "peers refuse its new key"},
 		{known + "trust.quorum = 3", "claims.accepted / claims.sent == 1", "trust.quorum is 3, but n1 trusts 2 of 2"},
 		{known + "trust.min_age = '1m'", "claims.pending == 0", "because of trust.min_age"},
 	} {
@@ -59,6 +61,16 @@ func TestFailuresOfTrustAndClaimsNameACounterexample(t *testing.T) {
 			assert.NotContains(t, textOf(x), "handshakes.overdue", c.expr)
 		}
 	}
+}
+
+func TestOneForgottenClaimDoesNotHideSeveralThatWait(t *testing.T) {
+	s := load(t, "version = 3", strings.Replace(acquainted, "count = 1", "count = 6", 1), `trust.quorum = 3
+knowledge.facts = [{ id = "f", known_by = "*" }]
+fault = [{ kind = "crash", nodes = "n1", lose = "state", at = "5.5s", until = "5.6s" }]
+expect = [{ at_end = "claims.accepted == claims.sent" }]`)
+	report, err := rerun.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	require.NoError(t, err)
+	assert.Contains(t, report.Cause.Answer[0], "has not decided yet")
 }
 
 func TestOnlyAPassedExpectationSuppressesAWarning(t *testing.T) {

@@ -2,6 +2,7 @@ package rerun
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -183,10 +184,25 @@ func (s *trustSurvey) addOutage(node sim.NodeID) bool {
 		s.add("%s has not joined yet", state.ID)
 	case !state.Up:
 		s.add("%s has been down since %v", state.ID, e.T)
+	case e != nil && e.Lose == trace.LoseIdentity && s.isOldKeyPinned(e):
+		s.add("%s lost its identity in a restart at %v; peers refuse its new key until an override action", state.ID, e.T)
 	case e != nil:
 		s.add("%s lost its %s in a restart at %v", state.ID, e.Lose, e.T)
 	}
 	return !state.Up
+}
+
+// isOldKeyPinned reports whether some peer still holds the key that a node had before a restart.
+func (s *trustSurvey) isOldKeyPinned(restart *trace.Event) bool {
+	for peer := range sim.NodeID(len(s.names)) {
+		changes := s.trustChanges(peer, restart.Node, math.MaxUint64) // since the peer last lost its state
+		metBefore := slices.ContainsFunc(changes, func(e *trace.Event) bool { return e.Kind == trace.TrustUpdated && e.Seq < restart.Seq })
+		overridden := slices.ContainsFunc(changes, func(e *trace.Event) bool { return e.Seq > restart.Seq && e.To.String() == "unknown" })
+		if metBefore && !overridden {
+			return true
+		}
+	}
+	return false
 }
 
 // rolesOf returns the adversary entries of a node.
