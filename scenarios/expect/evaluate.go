@@ -41,7 +41,7 @@ type machine struct {
 	countsQueued bool          // delivery ratios are ranges; see queueing.go
 	queueingTime time.Duration // the longest wait that those ranges allow for
 
-	compared *[]compared // collects the comparisons unless it is nil; see miss.go
+	trial *comparisonTrial // collects the comparisons unless it is nil; see miss.go
 }
 
 func isDisjunction(n ast.Node) bool {
@@ -317,8 +317,8 @@ func (t *translator) binary(n *ast.BinaryNode) term {
 				m.read(a, b)
 			}
 			truth := compare(a, b)
-			if m.compared != nil {
-				m.note(a, b, truth)
+			if m.trial != nil {
+				return m.trial.note(a, b, truth)
 			}
 			return truth
 		}

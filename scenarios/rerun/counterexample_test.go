@@ -32,6 +32,9 @@ func TestFailuresOfTrustAndClaimsNameACounterexample(t *testing.T) {
 	)
 	for _, c := range []struct{ keys, expr, want string }{
 		{ignorant, "trust.levels.trusted == 12", "n3 knows no fact"},
+		{ignorant, "not (trust.levels.trusted < 12)", "n3 knows no fact"},
+		{ignorant, "(trust.levels.trusted > 9 || trust.met > 0) && trust.levels.trusted < 2", "as trusted (6 offending pairs"},
+		{ignorant, "(claims.sent > 9 || trust.levels.blocked > 0 || trust.met > 0) && trust.levels.trusted < 2", "as trusted (6 offending"},
 		{ignorant, "12 - trust.levels.trusted < 1", "n3 knows no fact"},
 		{ignorant, "trust.levels.trusted == 2", "as trusted (6 offending pairs"},
 		{ignorant, "trust.levels.trusted > 6 && trust.converged", "n3 knows no fact"},

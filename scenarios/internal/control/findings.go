@@ -19,7 +19,12 @@ func (c *Search) isLarge() bool { return c.Original.Events > 50_000 }
 
 // Find looks for the trigger of the failure, and for a fix. It suspects the user's own changes first; see Undos.
 func (c *Search) Find(undos []Repair) Findings {
-	undone := c.Try(undos...)
+	var undone []Trial
+	for _, t := range c.Try(undos...) {
+		if !c.disablesTrust(t) {
+			undone = append(undone, t)
+		}
+	}
 	if c.isLarge() && undone == nil && c.Target.Kind != "" && !oracle.HasOwnNodes(c.Scenario) {
 		c.Miniature = c.findMiniature()
 	}
