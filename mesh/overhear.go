@@ -47,6 +47,7 @@ func (r *Router) listen(now clock.Time, in *Input, out *Outbox) {
 	duplicate := (cancels || r.listener != nil) && r.seen.lookup(e)
 	// admit drops a duplicate unverified. If that sufficed here, a tamperer could silence its neighbours.
 	valid := (duplicate || r.listener != nil) && !r.Blocked(in.From) && !r.Blocked(e.Origin) && r.verify(e)
+	valid = valid && !r.refusesPath(e, in.From)
 	cancels = cancels && valid && duplicate && in.Signal.Radio && canceller.Cancels(View{r, hopFilterOf(e.Hops)}, e, in.From)
 	r.arrive(now, in, out)
 	if cancels {

@@ -56,7 +56,7 @@ func sharesMember(k Kind, f *field) bool {
 		switch f {
 		case fieldEventType, fieldQuestion:
 			return fieldWhat
-		case fieldContent, fieldAnswer:
+		case fieldContent, fieldAnswer, fieldModel:
 			return fieldDetail
 		case fieldHash:
 			return fieldRecord
@@ -224,6 +224,12 @@ func referenceRecord(w *bytes.Buffer, e *Event) {
 			if e.By != "" {
 				put(uint8(0))
 				text(e.By)
+			}
+		},
+		fieldModel: func() {
+			if e.Detail != "" {
+				put(uint8(254))
+				text(e.Detail)
 			}
 		},
 		fieldVoices: func() {

@@ -17,7 +17,8 @@ var InvariantDocs = []InvariantDoc{
 		"wrongly took for failed. Adversaries are exempt.", "with [stores](../spec/protocols.md#stores)"},
 	{"radio", "A node's frames never overlap, it receives nothing while it sends (unless `radio.collisions = false`), and its air time in any hour is within `radio.duty_cycle`.", "with [radios](../radio.md)"},
 	{"loop_free", "The next hops towards a destination never form a loop.", "`routing.strategy = \"distance_vector\"`"},
-	{"trust_transitions", "Trust levels change only as the [table of evidence](../spec/protocols.md#trust) allows.", "with handshakes"},
+	{"trust_transitions", "Trust levels change only as the [table of evidence](../spec/protocols.md#trust) allows. " +
+		"Under another trust model, no peer returns to `unknown`, and only an override lifts a block.", "with handshakes"},
 	{"trust_handshake", "No node trusts a peer that has not proved its identity. Anchors are exempt.", "with handshakes"},
 	{"quorum", "An honest node acts on confirmations, contradictions or warnings from others only if they come from enough distinct trusted peers. These must be older than `min_age`, which is checked unless clocks drift or jump. A block by strikes rests on enough distinct statements.", "with handshakes"},
 	{"blocked", "An honest node neither accepts nor forwards traffic from a peer that it has blocked.", "with handshakes"},

@@ -40,6 +40,7 @@ const (
 	Unheard
 	Cancelled
 	Mute
+	BadPath
 	reasonCount
 )
 
@@ -58,6 +59,7 @@ const (
 	ofStores    = "stores"
 	ofRadios    = "radios"
 	ofMuteNodes = "mute nodes"
+	ofPaths     = "checked paths"
 )
 
 // reasons is the table of reasons. Metrics, names in expectations, reports, explanations
@@ -135,6 +137,8 @@ var reasons = [reasonCount]struct {
 		doc: "the node took the packet out of its radio's queue, usually because it heard another node relay it"},
 	Mute: {name: "mute", stage: atRelay, brief: "mute node", general: Unreached, subject: ofMuteNodes,
 		doc: "the node's `role` is `mute`, so it did not relay the packet"},
+	BadPath: {name: "bad_path", stage: onTheWay, brief: "forged path", general: LossCause(BadSignature), subject: ofPaths,
+		doc: "`trust.votes` is `disjoint`, and the packet's path did not end with the neighbour that sent it"},
 }
 
 // reasonNames are the names by number, for the decoder.

@@ -46,7 +46,7 @@ func setSample(e *Event, f *field) {
 		e.Name = "split"
 	case fieldWhat:
 		e.What = "partition"
-	case fieldDetail:
+	case fieldDetail, fieldModel:
 		e.Detail = "in words"
 	case fieldLose:
 		e.Lose = LoseState
@@ -159,6 +159,7 @@ var mutations = map[*field][]func(*Event){
 	fieldIncarnation:  {addTo(fieldIncarnation)},
 	fieldName:         {func(e *Event) { e.Name = "spli" }},
 	fieldWhat:         {func(e *Event) { e.What = "link_down" }},
+	fieldModel:        {func(e *Event) { e.Detail = "score 1" }, func(e *Event) { e.Detail = "" }},
 	fieldDetail:       {func(e *Event) { e.Detail = "in other words" }},
 	fieldNext:         {func(e *Event) { e.Next = sim.NoNode }},
 	fieldMetric:       {addTo(fieldMetric)},

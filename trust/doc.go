@@ -1,17 +1,18 @@
 // Package trust holds what a node believes about its peers: one level for each, which
 // only evidence changes. The rules are in docs/spec/protocols.md, "Trust".
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// To test your own rule, implement Model and set Options.NewTrust.
 //
 // Begin with the transition table in fsm.go.
 //
 //   - fsm.go: levels, kinds of evidence, and the state machine.
+//   - model.go, beta.go: the interface of trust rules, and a rule that tolerates mistakes.
 //   - table.go: a node's levels of all peers.
 //   - tally.go, mark.go: distinct trusted voices for the same statement, and the events
 //     that brought them.
 //   - closure.go, closure_solver.go: who can come to trust whom, computed without the
 //     protocol. Tests and checks compare runs with it.
 //
-// # Consequences of the rules
+// # Consequences of the default rules
 //
 // The author of a statement can't vote on it, so a lie needs a quorum of trusted accomplices. Identities
 // cost nothing to create, so one attacker may have that many votes. "Fewer liars than the quorum" means

@@ -34,6 +34,7 @@ func Subjects(s *schema.Scenario) []expect.Subject {
 		{expect.Stores, s.Routing.Stores()},
 		{expect.Field, field},
 		{expect.Radios, s.Radio != nil},
+		{expect.CheckedPaths, s.Trust.Votes == "disjoint"},
 		{expect.MuteNodes, slices.ContainsFunc(s.Nodes, func(n schema.Node) bool { return n.Role == "mute" })},
 	} {
 		if row.present {

@@ -137,7 +137,7 @@ func (b *Builder) misbehave(r *mesh.Router, a *schema.Adversary, env world.NodeE
 	case schema.IntroduceLiars:
 		return mesh.NewFalseRecommender(r, when, mesh.Introduce, Dishonest(b.Scenario, b.Mesh))
 	case schema.SybilAttack:
-		return mesh.NewSybil(r, when, b.marked(b.unverifiableFacts()), b.Scenario.Knowledge.About(""))
+		return b.sybil(r, when)
 	}
 	panic(fmt.Sprintf("build: no node behaves as %T", a.Behaviour))
 }

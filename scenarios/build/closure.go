@@ -36,7 +36,8 @@ func (b *Builder) unverifiable() func(node, peer sim.NodeID) bool {
 	}
 	mistaken := slices.ContainsFunc(s.Knowledge.Facts, func(f schema.Fact) bool { return len(f.WrongAt) > 0 })
 	submits := slices.ContainsFunc(s.Actions, func(a schema.Action) bool { _, is := a.Kind.(schema.Submit); return is })
-	if n*n*work > ClosureWork || mistaken || submits || b.mayRaiseAnyFact() {
+	ownRule := b.Options.NewTrust != nil // it may trust more peers than the closure does
+	if n*n*work > ClosureWork || ownRule || mistaken || submits || b.mayRaiseAnyFact() {
 		return nil
 	}
 	// Most runs never ask.

@@ -3,6 +3,7 @@ package build
 import (
 	"slices"
 
+	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -32,3 +33,21 @@ func (b *Builder) colluding(r *mesh.Router, when mesh.Span, lie schema.Lie) *mes
 
 // colludes reports whether a node backs other liars.
 func (b *Builder) colludes(node sim.NodeID) bool { return slices.Contains(b.colluders(), node) }
+
+// sybil makes a node a Sybil. From version 3 on, Sybils back each other at all times: a poll may be
+// open when they start or stop lying, and they would then contradict each other.
+func (b *Builder) sybil(r *mesh.Router, when mesh.Span) mesh.Node {
+	node := mesh.NewSybil(r, when, b.marked(b.unverifiableFacts()), b.Scenario.Knowledge.About(""))
+	if b.Scenario.Version < 3 {
+		return node
+	}
+	isSybil := func(a *schema.Adversary) bool { _, is := a.Behaviour.(schema.SybilAttack); return is }
+	var sybils []sim.NodeID
+	for id, entries := range b.behaviour {
+		if slices.ContainsFunc(entries, isSybil) {
+			sybils = append(sybils, sim.NodeID(id))
+		}
+	}
+	mesh.Collude(r, mesh.Span{From: -clock.Never, To: clock.Never}, sybils)
+	return node
+}

@@ -36,7 +36,9 @@ func (b *Builder) delayToFirstLie(liars []trace.Liar) []trace.Liar {
 // mayRaiseAnyFact reports whether Sybils or custom nodes can state any fact at any time.
 func (b *Builder) mayRaiseAnyFact() bool {
 	hasSybils := slices.ContainsFunc(b.Scenario.Adversaries, func(a schema.Adversary) bool { _, is := a.Behaviour.(schema.SybilAttack); return is })
-	return hasSybils || b.Programs != nil || !b.Options.Code().IsZero()
+	code := b.Options.Code()
+	code.NewTrust = nil // a model sends no messages
+	return hasSybils || b.Programs != nil || !code.IsZero()
 }
 
 // factsRaised returns for each fact the earliest time at which a node may propose or claim

@@ -26,6 +26,8 @@ const (
 	Field       Subject = "field"
 	Radios      Subject = "radios"
 	MuteNodes   Subject = "mute nodes"
+
+	CheckedPaths Subject = "checked paths"
 )
 
 // chance says how to find a metric's subject in a run. A metric that stayed 0 without any chance

@@ -10,7 +10,7 @@ import (
 
 func TestDropReasonsAreOptionalByTheirSubject(t *testing.T) {
 	for _, r := range trace.Reasons() {
-		assert.Contains(t, []Subject{"", Stores, Radios, MuteNodes}, Subject(r.Subject()), r)
+		assert.Contains(t, []Subject{"", Stores, Radios, MuteNodes, CheckedPaths}, Subject(r.Subject()), r)
 	}
 	table := NewTable(nil)
 	always := len(table.Names)

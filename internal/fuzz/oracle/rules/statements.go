@@ -16,6 +16,7 @@ type deceiver struct {
 	lying     *adversaryEntry // nil unless it lies, equivocates or is a sybil
 	lies      map[string]bool // by fact
 	colludes  bool
+	loyal     bool              // a sybil that always backs the others
 	flips     map[peerFact]bool // of an equivocator, as far as the trace has shown them
 	campaigns []deception
 }
@@ -56,6 +57,7 @@ func (m *trustModel) readDeceivers() []deceiver {
 			case schema.Equivocate:
 				d.lying, d.flips = plan, map[peerFact]bool{}
 			case schema.SybilAttack:
+				d.loyal = m.Scenario.Version >= 3
 				d.lying, d.campaigns = plan, append(d.campaigns, deception{plan, actPropose, nil})
 				for fact := range m.domains {
 					put(&d.lies, fact, !slices.ContainsFunc(m.nodesWhere(m.Honest), func(id sim.NodeID) bool { return m.beliefs[fact][id].knows }))
@@ -114,6 +116,9 @@ func (m *trustModel) says(to *trustPeer, fact string, step trustMove) (b belief,
 // backs reports whether the current node colludes with a peer at this time.
 func (m *trustModel) backs(peer sim.NodeID) bool {
 	d := &m.deceivers[m.n.Node()]
+	if d.loyal {
+		return m.deceivers[peer].loyal
+	}
 	return d.colludes && m.deceivers[peer].colludes && m.misbehaves(d.lying)
 }
 
