@@ -105,6 +105,15 @@ func checkFactNodes(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	for i := range s.Knowledge.Facts {
 		f, path := &s.Knowledge.Facts[i], schema.ElementPath("knowledge.facts", i)
 		m.CheckNodes(r, path+".known_by", f.KnownBy)
-		m.CheckNodes(r, path+".wrong_at", f.WrongAt)
+		if hasMistakes(s.Knowledge.Facts[i]) {
+			m.CheckNodes(r, path+".wrong_at", f.WrongAt)
+		}
 	}
+}
+
+// hasMistakes reports whether a fact's wrong_at selects any node. It may be 0%, so that a sweep can start there.
+func hasMistakes(f schema.Fact) bool {
+	random, at := schema.FindRandom(f.WrongAt)
+	zeroPercent := at == 0 && len(f.WrongAt) == 1 && random.Count(1) == 0
+	return len(f.WrongAt) > 0 && !zeroPercent
 }

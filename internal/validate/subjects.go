@@ -14,7 +14,7 @@ import (
 func Subjects(s *schema.Scenario) []expect.Subject {
 	claims := schema.HasTraffic[schema.Claims](s) ||
 		slices.ContainsFunc(s.Actions, func(a schema.Action) bool { _, is := a.Kind.(schema.Claim); return is })
-	mistaken := slices.ContainsFunc(s.Knowledge.Facts, func(f schema.Fact) bool { return len(f.WrongAt) > 0 }) ||
+	mistaken := slices.ContainsFunc(s.Knowledge.Facts, hasMistakes) ||
 		slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { _, is := a.Behaviour.(schema.Lie); return is })
 	_, field := s.Topology.Kind.(schema.FieldTopology)
 	var all []expect.Subject

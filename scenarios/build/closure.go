@@ -34,7 +34,10 @@ func (b *Builder) unverifiable() func(node, peer sim.NodeID) bool {
 	if s.Trust.Introductions != "none" {
 		work += n
 	}
-	mistaken := slices.ContainsFunc(s.Knowledge.Facts, func(f schema.Fact) bool { return len(f.WrongAt) > 0 })
+	mistaken := slices.ContainsFunc(s.Knowledge.Facts, func(f schema.Fact) bool {
+		_, wrong := b.believers(&f)
+		return len(wrong) > 0
+	})
 	submits := slices.ContainsFunc(s.Actions, func(a schema.Action) bool { _, is := a.Kind.(schema.Submit); return is })
 	ownRule := b.Options.NewTrust != nil // it may trust more peers than the closure does
 	if n*n*work > ClosureWork || ownRule || mistaken || submits || b.mayRaiseAnyFact() {

@@ -78,11 +78,7 @@ func (o *overrides) Apply(r *Report, table map[string]any) {
 		}
 	}
 	for _, expression := range o.set {
-		if key, value, problem := setKey(table, expression); problem != "" {
-			r.Put(Problem{File: "--set", Key: key, Message: problem})
-		} else {
-			r.Src.Set[key] = value
-		}
+		applySet(r, table, expression)
 	}
 	if o.exec != nil {
 		o.exec(&r.Src.Exec)
@@ -142,6 +138,45 @@ func (o *overrides) applyEnv(r *Report, table map[string]any, text string) {
 	}
 	table["seed"] = int64(seed)
 	r.Src.Set["seed"] = SetValue{from: seedVariable, value: table["seed"]}
+}
+
+// everyEntry in a path stands for each index of a list.
+const everyEntry = "[*]"
+
+// applySet applies one --set. It records a path with [*] as the keys that it stands for.
+func applySet(r *Report, table map[string]any, expression string) {
+	key, text, hasValue := strings.Cut(expression, "=")
+	key = strings.TrimSpace(key)
+	if list, _, every := strings.Cut(key, everyEntry); every && hasValue {
+		entries := entriesAt(table, list)
+		if len(entries) == 0 {
+			r.Put(Problem{File: "--set", Key: key, Message: "matches nothing, because [*] doesn't follow a list with entries"})
+		}
+		for i := range entries {
+			entryKey := strings.Replace(key, everyEntry, fmt.Sprintf("[%d]", i), 1)
+			if slices.Contains(r.Src.RecordedVary, key) { // otherwise a received file could pass its values off as the user's
+				r.Src.RecordedVary = append(slices.Clip(r.Src.RecordedVary), entryKey)
+			}
+			applySet(r, table, entryKey+"="+text)
+		}
+		return
+	}
+	if key, value, problem := setKey(table, expression); problem != "" {
+		r.Put(Problem{File: "--set", Key: key, Message: problem})
+	} else {
+		r.Src.Set[key] = value
+	}
+}
+
+// entriesAt returns the list at a path, or nil if there is none.
+func entriesAt(table map[string]any, path string) []any {
+	steps, _ := parsePath(path)
+	var at any = table
+	for _, step := range steps {
+		at, _ = step.enter(at, false) // nil after a problem
+	}
+	list, _ := asList(at)
+	return list
 }
 
 // setKey applies KEY=VALUE. It returns the canonical key, the value, and what is wrong

@@ -113,7 +113,7 @@ func (v *Variations) add(path string, table map[string]any) error {
 
 // NewVariation returns a variation of a key, unless it makes no sense.
 func NewVariation(key string, values []any) (Variation, error) {
-	switch _, ok := parsePath(key); {
+	switch _, ok := parsePath(strings.ReplaceAll(key, everyEntry, "[0]")); {
 	case !ok:
 		return Variation{}, advisef("has %q, which is not a key; allowed: a path such as link.latency or fault[0].at", Shorten(key))
 	case key == "seed" || key == "sweep" || strings.HasPrefix(key, "sweep."):

@@ -41,7 +41,7 @@ func (m *Mesh) CheckNames(r *schema.Report, path string, list []string) {
 	switch pool, count := m.candidates(list, m.all()); {
 	case r.Touches(path):
 	case count == 0 && len(list) == 1:
-		r.Add(path, schema.NodeList(list), `selects no node; "0%%" is allowed only for the nodes of an [[adversary]]`)
+		r.Add(path, schema.NodeList(list), `selects no node; "0%%" is allowed only for wrong_at and the nodes of an [[adversary]]`)
 	case count > int64(len(pool)) && m.setsKnown(r):
 		r.Add(path, schema.NodeList(list), "selects %d random nodes, but there are only %d to choose from", count, len(pool))
 	}

@@ -3,6 +3,7 @@ package sweep
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -153,6 +154,13 @@ func (g *gridProblems) add(key, message string) {
 	}
 }
 
+// standsFor reports whether a varied key, which may contain [*], names a key of the scenario.
+func standsFor(varied, key string) bool {
+	pattern := strings.ReplaceAll(regexp.QuoteMeta(varied), `\[\*\]`, `\[\d+\]`)
+	matched, _ := regexp.MatchString("^"+pattern+"$", key) // quoting makes the pattern valid
+	return matched
+}
+
 // ofPoint reports why a point can't be run. A value that is wrong in itself is reported
 // once, and not for each combination.
 func (g *gridProblems) ofPoint(keys []string, values []any, err error) {
@@ -162,8 +170,9 @@ func (g *gridProblems) ofPoint(keys []string, values []any, err error) {
 		return
 	}
 	for _, p := range problems {
-		if i := slices.Index(keys, p.Key); i >= 0 && p.File == "--set" {
-			g.add(schema.JoinKey("sweep.vary", p.Key), schema.FormatRaw(values[i])+" "+p.Message)
+		i := slices.IndexFunc(keys, func(key string) bool { return standsFor(key, p.Key) })
+		if i >= 0 && p.File == "--set" {
+			g.add(schema.JoinKey("sweep.vary", keys[i]), schema.FormatRaw(values[i])+" "+p.Message)
 			continue
 		}
 		g.add("sweep.vary", fmt.Sprintf("with %s, %s", settingsText(keys, values), strings.TrimSpace(p.Key+" "+p.Value+" "+p.Message)))
