@@ -49,3 +49,14 @@ func TestDocsOfAttacks(t *testing.T) {
 		require.NoError(t, os.WriteFile(repository+"docs/attacks.svg", []byte(svg), 0o666))
 	}
 }
+
+// TestDocsOfTrustRules runs the comparison's script with one seed and little traffic, so that its keys and metrics stay valid.
+func TestDocsOfTrustRules(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	script, err := filepath.Abs(repository + "docs/trust-rules/compare.sh")
+	require.NoError(t, err)
+	dir := t.TempDir()
+	runCommand(t, dir, "sh '"+script+"' --seeds 1..1 --set 'traffic[*].count=1' >log 2>&1 && echo done || cat log", "done")
+	require.Contains(t, read(t, filepath.Join(dir, "trust-rules.svg")), "beta")
+}
