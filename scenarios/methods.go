@@ -19,7 +19,7 @@ import (
 func (s *Scenario) WithExecOf() Option { return schema.WithExecOf(in(s)) }
 
 // WithNodes returns a copy of the scenario whose nodes run the Go code of the options
-// NewPolicy, NewProtocols, NewNode and Hosts, in every run and wherever the scenario goes: in
+// NewPolicy, NewProtocols, NewTrust, NewNode and Hosts, in every run and wherever the scenario goes: in
 // Inspect and RouteAt, and in packages campaign and rerun.
 func (s *Scenario) WithNodes(o Options) *Scenario {
 	c := s.Clone()

@@ -160,9 +160,12 @@ func (s *trustSurvey) addPairLosses(x subject) {
 
 // explainPair says why a node has its level for a peer.
 func (s *trustSurvey) explainPair(x subject, title string) subject {
-	s.add("%s", title)
 	state := s.world.State(x.node)
 	record := peerRecord(&state, s.name(x.peer))
+	if record.Model != "" {
+		title += ": " + schema.OneLine(record.Model)
+	}
+	s.add("%s", title)
 	changes := s.trustChanges(x.node, x.peer, math.MaxUint64)
 	summary := s.levelSummary(x.node, x.peer, changes, &state)[0]
 	isAdversary := len(s.rolesOf(x.peer)) > 0
@@ -245,17 +248,22 @@ func (s *trustSurvey) addStatements(x subject) {
 func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 	record := peerRecord(state, s.name(x.peer))
 	lie := slices.IndexFunc(record.Said, func(said mesh.PeerStatement) bool { return strings.HasPrefix(said.Statement, "not ") })
-	switch fall := s.addFall(x, math.MaxUint64); {
+	fall := s.addFall(x, math.MaxUint64)
+	fellByConflict := fall != nil && evidenceKind(fall) != "decay"
+	switch {
 	case fall != nil && fall.To.String() == "blocked":
 		s.add("an operator has since lifted the block")
-	case fall != nil && record.Trust == "trusted":
+	case s.otherModel && (fellByConflict || lie >= 0): // a conflict may have left no event
+		s.add("the trust model does not block %s on the evidence so far", record.Peer)
+		if !fellByConflict && !knows(state.FirstHand, record.Said[lie].Statement) {
+			s.addUncheckable(x, record.Said[lie].Statement)
+		}
+	case !s.otherModel && fall != nil && record.Trust == "trusted":
 		s.add("a true statement has since restored the trust; only trust.strikes counts lies across that")
-	case fall != nil && evidenceKind(fall) != "decay":
+	case fellByConflict:
 		s.add("a block takes a second conflict in a row, unless the peer reaches trust.strikes")
 	case lie >= 0 && !knows(state.FirstHand, record.Said[lie].Statement):
-		s.add("%s can't check %s's statement %q first-hand (trust.verify is %q)",
-			state.ID, record.Peer, record.Said[lie].Statement, s.scenario.Trust.Verify)
-		s.addWitnesses(x, record.Said[lie].Statement)
+		s.addUncheckable(x, record.Said[lie].Statement)
 	case lie >= 0:
 		s.add("%s has found no conflict in %s's statement %q", state.ID, record.Peer, record.Said[lie].Statement)
 		s.addUnreliable(x.node)
@@ -265,7 +273,13 @@ func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 	s.addStatements(x)
 	warnings := where(record.Warnings, func(w mesh.KeptWarning) bool { return w.Trusted && !w.Used })
 	s.add("%s has %d of the %d new warnings that would count as a conflict (trust.warnings is %q)",
-		state.ID, len(warnings), s.scenario.Trust.Warners, s.scenario.Trust.Warnings)
+		state.ID, len(warnings)-len(record.UncountedWarnings), s.scenario.Trust.Warners, s.scenario.Trust.Warnings)
+}
+
+func (s *trustSurvey) addUncheckable(x subject, statement string) {
+	s.add("%s can't check %s's statement %q first-hand (trust.verify is %q)",
+		s.name(x.node), s.name(x.peer), statement, s.scenario.Trust.Verify)
+	s.addWitnesses(x, statement)
 }
 
 func (s *trustSurvey) whyUntrusted(x subject, state *world.State) {

@@ -21,13 +21,24 @@ type nodeObserver struct {
 	lastHeard   map[[2]sim.NodeID]clock.Time      // by node and peer: last message received
 	silentSince map[uint64]clock.Time             // by number of a decay event: when the silence began
 	lost        map[[2]sim.NodeID]*dropGroups     // by node and peer: messages from the peer that were lost
+
+	otherModel bool // levels may not follow the state machine, so its rules explain nothing
 }
 
 func (p *RecordedRun) newObserver(until clock.Time, nodes ...sim.NodeID) *nodeObserver {
 	return &nodeObserver{
 		eventFormatter: p.formatter(), nodes: nodes, until: until, payloads: map[trace.EnvelopeID]mesh.Payload{},
 		lastHeard: map[[2]sim.NodeID]clock.Time{}, silentSince: map[uint64]clock.Time{}, lost: map[[2]sim.NodeID]*dropGroups{},
+		otherModel: p.mayReplaceStateMachine(),
 	}
+}
+
+func (p *RecordedRun) mayReplaceStateMachine() bool {
+	if p.Scenario == nil {
+		return false
+	}
+	code := p.options.Code().Over(p.Scenario.Code())
+	return p.Scenario.Trust.Model == "beta" || code.NewTrust != nil || code.PerRun != nil
 }
 
 // observe records what nodes hear from the start of the run until a time.

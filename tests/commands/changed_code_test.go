@@ -31,6 +31,7 @@ type kind struct {
 var kinds = []kind{
 	{name: "policy", scenario: traffic, expect: "traffic.delivery_ratio == 1", install: goCode("policy")},
 	{name: "protocol", expect: "program('n0').answer == 42", install: goCode("protocol")},
+	{name: "trust", scenario: `handshake.auto = "all"`, expect: "trust('n0', 'n1') == 'probing'", install: goCode("trust")},
 	{
 		name: "python", scenario: `node = [{ id = "n0", exec = ["python3", "-SB", "main.py"], mode = "app" }]`,
 		expect: "program('n0').answer == 42", flags: " --allow-exec", replayed: true, install: pythonProgram,

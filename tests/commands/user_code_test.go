@@ -19,6 +19,7 @@ import (
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trust"
 )
 
 // With these variables, the test binary is one of the programs, so neither version needs a build.
@@ -39,6 +40,7 @@ var programs = map[string]scenarios.Options{
 	"panic":    {NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return policy{panics: true}, nil }},
 	"protocol": {NewProtocols: func(world.NodeEnv) ([]mesh.Protocol, error) { return []mesh.Protocol{protocol{}}, nil }},
 	"silent":   {NewProtocols: func(world.NodeEnv) ([]mesh.Protocol, error) { return []mesh.Protocol{protocol{silent: true}}, nil }},
+	"trust":    {NewTrust: func(world.NodeEnv) (trust.Model, error) { return trustModel{}, nil }},
 	"check": {AtEnd: func() error {
 		if isFixed {
 			return nil
@@ -67,6 +69,15 @@ func (p policy) Next(v mesh.View, _ *mesh.Envelope, _ sim.NodeID, buf []sim.Node
 		panic("broken")
 	}
 	return buf
+}
+
+type trustModel struct{ trust.StateMachine }
+
+func (m trustModel) Judge(e trust.Evidence) trust.Level {
+	if isFixed {
+		return m.StateMachine.Judge(e)
+	}
+	return trust.Blocked
 }
 
 var answers = map[bool]float64{false: 41, true: 42}

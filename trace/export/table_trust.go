@@ -30,12 +30,14 @@ var trustColumns = []column[trustRow]{
 	{Column{"first_block", Boolean,
 		"trust.distrust_ns counts this change: an honest node first blocks a liar that it met, after the warm-up"},
 		func(r *trustRow) cell { return r.firstBlock }},
+	{Column{"model", Text, "the trust model's view of the peer, such as its score; empty for the state machine"},
+		func(r *trustRow) cell { return text(r.model) }},
 }
 
 type trustRow struct {
-	t                          clock.Time
-	node, peer, reason, detail string
-	from, to                   trace.Trust
+	t                                 clock.Time
+	node, peer, reason, detail, model string
+	from, to                          trace.Trust
 
 	nodeIsAdversary, peerIsAdversary, sinceLie, firstBlock cell
 }
@@ -163,7 +165,7 @@ func (t *trustChanges) write(e *trace.Event, reason string, firstBlock bool) {
 	}
 	names, peer := t.run.Header.Names, &t.nodes[e.Peer]
 	writeRow(t.out, trustColumns, &trustRow{
-		t: e.T, node: names[e.Node], peer: names[e.Peer], from: e.From, to: e.To, reason: reason, detail: e.By,
+		t: e.T, node: names[e.Node], peer: names[e.Peer], from: e.From, to: e.To, reason: reason, detail: e.By, model: e.Detail,
 		nodeIsAdversary: cell{boolean: t.nodes[e.Node].adversary, null: t.run.Metrics == nil},
 		peerIsAdversary: cell{boolean: peer.adversary, null: t.run.Metrics == nil},
 		sinceLie:        cell{integer: int64(e.T - peer.firstLie), null: peer.firstLie > e.T},

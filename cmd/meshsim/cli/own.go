@@ -15,7 +15,7 @@ import (
 )
 
 // MainWith is Main for nodes of one's own: every command runs them, by the options
-// NewPolicy, NewProtocols and NewNode. The whole program is
+// NewPolicy, NewProtocols, NewTrust and NewNode. The whole program is
 //
 //	func main() { os.Exit(cli.MainWith(scenarios.Options{NewPolicy: mine.New})) }
 //

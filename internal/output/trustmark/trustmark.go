@@ -1,4 +1,4 @@
-// Package trustmark gives each trust level its colour and shape on maps.
+// Package trustmark gives each trust level its colour and shape on maps, and has the wording that views of trust share.
 package trustmark
 
 import "fmt"
@@ -26,4 +26,12 @@ var Peer = Mark{"peer", "#222222", "M0-1.5L.4-.55 1.43-.46 .65 .21 .88 1.21 0 .6
 func (m Mark) SVG(x, y, r float64) string {
 	const format = `<path d="%s" transform="translate(%.1f %.1f) scale(%.3g)" fill="%s" stroke-width="%.2g"/>`
 	return fmt.Sprintf(format, m.Path, x, y, r, m.Colour, 1/r)
+}
+
+// WhyUncounted says why a trusted peer's vote doesn't count, given the fields of a mesh.UncountedVote.
+func WhyUncounted(shared, with string) string {
+	if shared == "" {
+		return "the trust model leaves it out"
+	}
+	return "its path shares " + shared + " with that of " + with
 }

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/output/trustmark"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 )
 
@@ -21,6 +23,9 @@ func (p *printer) peerRecords(n *world.State) {
 	for _, c := range n.Claims {
 		p.Line("    claim %s from %s: %s, source %s (tier %s): %s; needs %d confirmations, confirmed by: %s, contradicted by: %s, no answer from: %s",
 			c.Claim, c.From, c.Statement, cmp.Or(c.Source, "none"), c.Tier, c.State, c.Needs, orNobody(c.Agree), orNobody(c.Contradict), orNobody(c.NotAnswered))
+		for _, v := range c.Uncounted {
+			p.Line("      the vote by %s does not count: %s", v.Peer, trustmark.WhyUncounted(v.Shared, v.With))
+		}
 	}
 }
 
@@ -36,6 +41,9 @@ func (p *printer) peerRecord(d *world.PeerRecord) {
 		text += ", caught misbehaving by this node"
 	}
 	p.Line("    peer %-12s %s", d.Peer, text)
+	if d.Model != "" {
+		p.Line("      trust model: %s", schema.OneLine(d.Model))
+	}
 	for _, s := range d.Said {
 		p.Line("      stated %s (version %d)", s.Statement, s.Version)
 	}
@@ -45,6 +53,9 @@ func (p *printer) peerRecord(d *world.PeerRecord) {
 	for _, k := range d.Kept {
 		p.Line("      %s (version %d) is being verified: %d of %d confirmations (%s), %d contradictions (%s), asked: %s",
 			k.Statement, k.Version, len(k.Confirmed), k.Needs, orNobody(k.Confirmed), len(k.Challenged), orNobody(k.Challenged), orNobody(k.Asked))
+		for _, v := range k.Uncounted {
+			p.Line("        the vote by %s does not count: %s", v.Peer, trustmark.WhyUncounted(v.Shared, v.With))
+		}
 	}
 	for _, w := range d.Warnings {
 		counts := "pending until " + w.By + " is trusted"
@@ -53,6 +64,11 @@ func (p *printer) peerRecord(d *world.PeerRecord) {
 			counts = "already applied"
 		case w.Trusted:
 			counts = "counts as a vote"
+		}
+		for _, v := range d.UncountedWarnings {
+			if v.Peer == w.By {
+				counts = "does not count: " + trustmark.WhyUncounted(v.Shared, v.With)
+			}
 		}
 		p.Line("      warning from %s (%s)", w.By, counts)
 	}
