@@ -24,6 +24,13 @@ func TestAFixSurvivesTheTriggerAndShrinking(t *testing.T) {
 	t.Parallel()
 	for want, text := range map[string]string{
 		"trust.strikes=1": `topology = { kind = "ring", nodes = 3 }` + "\n" + oneLie,
+		"trust.tolerance=1": `topology = { kind = "ring", nodes = 3 }
+handshake.auto = "all"
+trust.model = "beta"
+knowledge.facts = [{ id = "f", known_by = "*" }, { id = "g", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "1s", start = "1s", count = 2 }]
+adversary = [{ nodes = "n2", behaviour = "lie" }]
+expect = [{ at_end = "trust.missed_liars == 0" }]`,
 		"routing.max_hops=32": `topology = { kind = "ring", nodes = 12 }
 traffic = [{ from = "n0", to = "n1", rate = "2/s" }]
 fault = [{ kind = "link_down", links = ["n0-n1"], at = "2s" }]
