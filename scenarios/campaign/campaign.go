@@ -353,16 +353,26 @@ func (c *Campaign) closeUps(o *seedResult) (finished bool) {
 // custom reports whether drawn scenarios have nodes of the user's own.
 func (c *Campaign) custom() bool { return !c.Nodes.Code().IsZero() }
 
+// hasOwnProtocols reports whether the rules of the built-in protocols may not apply. A trust model keeps them.
+func (c *Campaign) hasOwnProtocols() bool {
+	code := c.Nodes.Code()
+	code.NewTrust = nil
+	return !code.IsZero() || c.Scenario != nil && oracle.HasOwnProtocols(c.Scenario)
+}
+
 // oracles returns the oracles for seeds of one scenario, and for custom nodes: the one that the
 // record names, and those that understand the nodes. Others that derive another scenario would
 // expect of that what its author did not.
 func (c *Campaign) oracles() []Oracle {
-	recorded, own := Signature(""), c.custom()
+	var recorded Signature
 	if c.Scenario != nil {
-		recorded, own = Signature(recordedFailure(c.Scenario).Signature()), own || oracle.HasOwnNodes(c.Scenario)
+		recorded = Signature(recordedFailure(c.Scenario).Signature())
 	}
+	own := c.hasOwnProtocols()
 	return slices.DeleteFunc(append(Oracles(), c.Oracles...), func(o Oracle) bool {
-		return oracle.SignatureFor(o) != recorded && (o.Judges == BuiltInNodes && own || o.Judges == OwnNodes && !own || o.Judges != OwnNodes && oracle.CostOf(o).Derives)
+		forOtherNodes := o.Judges == BuiltInNodes && own || o.Judges == OwnNodes && !own
+		generatedOnly := o.Judges != OwnNodes && oracle.CostOf(o).Derives
+		return oracle.SignatureFor(o) != recorded && (forOtherNodes || generatedOnly && c.Scenario != nil)
 	})
 }
 

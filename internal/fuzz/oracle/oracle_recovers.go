@@ -11,12 +11,8 @@ import (
 	"meshsim/trace"
 )
 
-// HasOwnNodes reports whether a scenario has custom nodes. The rules of the built-in protocols
-// don't apply to them.
-func HasOwnNodes(s *scenarios.Scenario) bool {
-	programs, err := s.Programs()
-	return err != nil || len(programs) > 0 || s.Code().String() != ""
-}
+// HasOwnNodes reports whether a scenario's nodes run any custom code.
+func HasOwnNodes(s *scenarios.Scenario) bool { return HasOwnProtocols(s) || s.Code().NewTrust != nil }
 
 // recovers compares two runs over clean links that both repeat their traffic at the end. One has
 // the scenario's faults, which are over by then, and the other has none. If every message arrives

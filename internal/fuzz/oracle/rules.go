@@ -59,7 +59,8 @@ func (c *Case) withFirstViolation(f Failure, oracles []Oracle) Failure {
 func (c *Case) behindFailure(oracles []Oracle) string {
 	var panics string
 	for _, o := range stepwiseOracles() {
-		if !slices.ContainsFunc(oracles, func(enabled Oracle) bool { return enabled.Name == o.Name }) {
+		isEnabled := slices.ContainsFunc(oracles, func(enabled Oracle) bool { return enabled.Name == o.Name })
+		if !isEnabled || !o.assumes.holdsFor(c.Scenario) {
 			continue
 		}
 		what, err := c.checkFailedRun(o)

@@ -1,6 +1,10 @@
 package swarm
 
-import "time"
+import (
+	"time"
+
+	"meshsim/sim"
+)
 
 // AnyVersion moves half of the drafts to version 3, and draws the keys that came with it. It changes d and
 // returns it. It is a separate step because users' tests rely on the scenarios of Draw and CloseUp.
@@ -13,6 +17,7 @@ func (d Draft) AnyVersion() Draft {
 		w.s.Version = 3
 	}
 	w.recovery()
+	w.trustModel()
 	if w.fullSize {
 		w.s.Duration += w.convergenceTime()
 	}
@@ -30,5 +35,21 @@ func (w *swarm) recovery() {
 	}
 	if r.Hello > 0 && w.on("routing.dead_interval", 40) { // most generated faults are shorter than ten hellos
 		r.Dead = r.Hello * time.Duration(w.drawsFor("routing.dead_interval").between(3, 7))
+	}
+}
+
+// trustModel keeps the default in most scenarios, since the strictest oracles of trust check no other.
+func (w *swarm) trustModel() {
+	t, d := &w.s.Trust, w.drawsFor("trust.model")
+	if w.on("trust.model", 16) {
+		t.Model = pick(d, "state_machine", "beta")
+	}
+	if w.on("trust.votes", 14) {
+		t.Votes = pick(d, "all", "disjoint")
+	}
+	if t.Model == "beta" && d.chance(80) {
+		t.Threshold = new(pick(d, 0, sim.Percent(50), sim.Percent(60), sim.Percent(75)))
+		t.Forgetting = new(pick(d, 0, sim.Percent(20), sim.One))
+		t.Tolerance = int64(d.between(1, 2)) // generated scenarios have few facts
 	}
 }

@@ -169,8 +169,7 @@ func (m *retryModel) sends(e *trace.Event, said *Message, to sim.NodeID) *findin
 			p.requests = map[retryKey]*retryRequest{}
 		}
 		p.requests[key], p.pending = q, append(p.pending, q)
-	case q.merged, !q.retry.Due() && m.Scenario.Trust.MinAge > 0 && said.Hops > 0 && said.Hops < m.Scenario.Trust.IntroductionHops:
-		// The end of a probation can relay an introduction again, and has the cause of an earlier step.
+	case q.merged, !q.retry.Due() && m.mayRelayAgain(said):
 		p.end(e, "", func(o *retryRequest) bool { return o == q })
 		q.merged = true
 		return nil
@@ -189,6 +188,13 @@ func (m *retryModel) sends(e *trace.Event, said *Message, to sim.NodeID) *findin
 	}
 	m.expectRetry(e, to, q, wait, pause)
 	return nil
+}
+
+// mayRelayAgain reports whether a node may relay an introduction twice with the same cause. The end of a probation has
+// the cause of an earlier step. A custom model may trust a peer in the very handshake that reveals its restart.
+func (m *retryModel) mayRelayAgain(said *Message) bool {
+	isRelayed := said.Hops > 0 && said.Hops < m.Scenario.Trust.IntroductionHops
+	return isRelayed && (m.Scenario.Trust.MinAge > 0 || m.Scenario.Code().NewTrust != nil)
 }
 
 // expectRetry expects the next try after a timeout and a pause, which may be 0.

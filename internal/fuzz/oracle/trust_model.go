@@ -1,0 +1,38 @@
+package oracle
+
+import (
+	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+)
+
+// trustAssumption says which trust models an oracle can check.
+type trustAssumption int
+
+const (
+	anyModel     trustAssumption = iota
+	builtInModel                 // levels decay, and stay within the closure
+	defaultModel                 // levels follow the state machine, and all votes count
+)
+
+// trustAssumptions lists the built-in oracles that predict decisions about trust.
+var trustAssumptions = map[string]trustAssumption{
+	"statements": defaultModel, "collusion": defaultModel, "judgements": defaultModel, "polls": defaultModel, "blocks": defaultModel,
+	"strikes": defaultModel, "recommendations": defaultModel, "claim_rules": defaultModel, "closure": defaultModel,
+	"decay": builtInModel, "judged": builtInModel,
+}
+
+func (a trustAssumption) holdsFor(s *scenarios.Scenario) bool {
+	if a == anyModel {
+		return true
+	}
+	return s.Code().NewTrust == nil && (a == builtInModel || !build.HasTrustModel((*schema.Scenario)(s)))
+}
+
+// HasOwnProtocols is HasOwnNodes without trust models, whose nodes still run the built-in protocols.
+func HasOwnProtocols(s *scenarios.Scenario) bool {
+	code := s.Code()
+	code.NewTrust = nil
+	programs, err := s.Programs()
+	return err != nil || len(programs) > 0 || code.String() != ""
+}

@@ -1,0 +1,77 @@
+package campaign
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/fuzz/swarm"
+	"meshsim/internal/testkit/testsize"
+	"meshsim/scenarios"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+	"meshsim/trust"
+)
+
+// erratic takes every liberty that a model has.
+type erratic struct {
+	trust.StateMachine
+	calls int
+}
+
+func (m *erratic) Judge(e trust.Evidence) trust.Level {
+	m.calls++
+	switch n := m.calls + int(e.Peer); {
+	case n%11 == 0:
+		return trust.Blocked
+	case n%4 == 0:
+		return e.Level
+	case n%3 != 0 && e.Authenticated:
+		return trust.Trusted
+	}
+	return trust.Probing
+}
+
+func (*erratic) Count(votes []trust.Vote) []trust.Vote { return votes[len(votes)/2:] }
+
+var erraticTrust = scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return &erratic{}, nil }}
+
+func TestTrustModelsSkipOnlyOraclesThatPredictTrust(t *testing.T) {
+	t.Parallel()
+	skipped := func(c Campaign) []string {
+		c.Runs = 1
+		r := must(c.Run())
+		assert.Empty(t, r.Signatures)
+		assert.NotContains(t, omissionsByReason(r), "custom_code")
+		return omissionsByReason(r)["trust_model"].Oracles
+	}
+	want := []string{"blocks", "claim_rules", "collusion", "judgements", "polls", "recommendations", "statements", "strikes"}
+	s := busyRing("1s")
+	assert.Empty(t, skipped(Campaign{Scenario: s}))
+	assert.ElementsMatch(t, append(want, "decay"), skipped(Campaign{Scenario: s.WithNodes(erraticTrust)}))
+	assert.ElementsMatch(t, append(want, "decay", "judged", "closure"), skipped(Campaign{Seed: 19, Nodes: erraticTrust}))
+	s.Trust.Votes = "disjoint"
+	assert.Equal(t, want, skipped(Campaign{Scenario: s}))
+}
+
+func TestTrustModelsRaiseNoAlarm(t *testing.T) {
+	t.Parallel()
+	const first = 857 // trusts a restarted peer in its handshake
+	for i := range sim.Seed(testsize.Pick(9, 90)) {
+		seed := first + i
+		s := swarm.DraftCloseUp(seed/3, int(seed/3%swarm.CloseUps)).AnyVersion().FilledIn()
+		switch seed % 3 {
+		case 0:
+			s.Trust.Model = "beta"
+			s.Trust.Tolerance = 1
+		case 1:
+			s.Trust.Votes = "disjoint"
+		default:
+			s = s.WithNodes(erraticTrust)
+		}
+		c, found, _ := oracle.Examine(s, closeUpOracles(seed, 0), oracle.Options{OutcomeOnly: true})
+		oracle.Release(c)
+		assert.Empty(t, found.Signature, "seed %d: %s", seed, found.Detail)
+	}
+}
