@@ -40,7 +40,9 @@ func missingForLies(s *schema.Scenario) string {
 
 // mayStateFacts reports whether traffic, an action, a Sybil attack or custom code can bring up a fact.
 func mayStateFacts(s *schema.Scenario) bool {
-	if build.HasPrograms(s) || !build.CodeOf(s).IsZero() {
+	code := build.CodeOf(s)
+	code.NewTrust = nil // it sends nothing
+	if build.HasPrograms(s) || !code.IsZero() {
 		return true
 	}
 	for _, a := range s.Actions {

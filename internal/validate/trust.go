@@ -28,7 +28,10 @@ func lintTrust(b *build.Builder, r *schema.Report) {
 			r.Warn(path, nil, "can't convince any node, because the scenario has no handshakes or anchors %s", intendedHint(metric))
 		}
 	}
-	if !lintQuorum(b, r) && (build.Handshaking(s) || b.Anchored()) {
+	lintTrustModel(b, r)
+	code := build.CodeOf(s)
+	closureIsBound := code.NewTrust == nil && code.PerRun == nil // a model in Go may trust without a proof
+	if !lintQuorum(b, r) && closureIsBound && (build.Handshaking(s) || b.Anchored()) {
 		lintUnreachableTrust(b, r)
 	}
 }

@@ -92,6 +92,13 @@ func attends(first, then string) []string {
 	return sets(`action=[` + set("1s", first) + set("3s", then) + `{at="2s",node="n0",kind="submit",peer="n1",type="HCP_HELLO"}]`)
 }
 
+// scored lets the beta model judge n3, which is wrong about two facts and states both.
+func scored(more ...string) []string {
+	return append(sets(`trust={model="beta",warnings="none"}`, `traffic[0].count=2`,
+		`knowledge.facts=[{id="f0",domain="town",known_by="*",wrong_at="n3"},{id="f1",domain="well",known_by="n1"},`+
+			`{id="f2",domain="town",known_by="*",wrong_at="n3"}]`), more...)
+}
+
 var noAction = sets(`action=[]`)
 
 // trustNoops is the part of the table about trust.
@@ -125,6 +132,15 @@ var trustNoops = []noop{
 	{"trust.strikes", "on-off-liar", nil, "every honest node blocks n5 from 7 s on", sets(`trust.strikes=0`)},
 	{"trust.strike_expire", "on-off-liar", sets(`trust.strike_expire="5s"`), "every honest node blocks n5 from 7 s on", sets(`trust.strike_expire="3s"`)},
 	{"trust.min_age", "sybils", sets(`trust.min_age="10s"`), "n0 accepts n7's claim by 36 s", sets(`trust.min_age="50s"`)},
+	{"trust.model=beta", town, scored(), "trust.levels.blocked == 0", sets(`trust.model="state_machine"`)},
+	{"trust.model=state_machine", town, scored(`trust.model="state_machine"`), "trust.levels.blocked == 6", sets(`trust.model="beta"`)},
+	{"trust.threshold", town, scored(`trust.threshold="80%"`), "trust.levels.trusted == 0", sets(`trust.threshold="65%"`)},
+	{"trust.tolerance", town, scored(`trust.tolerance=1`), "trust.levels.blocked == 6", sets(`trust.tolerance=4`)},
+	{"trust.forgetting", town, scored(`trust.threshold="74%"`, `trust.forgetting="20%"`),
+		"trust.levels.trusted == 0", sets(`trust.forgetting="5%"`)},
+	{"trust.votes=all", "sybils", sets(`trust.votes="all"`), "n0 accepts n7's claim by 36 s", sets(`trust.votes="disjoint"`)},
+	{"trust.votes=disjoint", "sybils", sets(`trust.votes="disjoint"`, `expect=[{name="waits",at_end="claims.pending == 1"}]`),
+		"waits", sets(`trust.votes="all"`)},
 	{"trust.settle", town, sets(`trust.settle="29500ms"`), "!trust.converged", sets(`trust.settle="5s"`)},
 
 	{"action.warn", town, told(`kind="warn",peer="n0",subject="n3"`, `trust.warners=1`), "trust('n0', 'n3') == 'probing'", noAction},
