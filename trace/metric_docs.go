@@ -78,7 +78,7 @@ var MetricDocs = map[string]string{
 
 	"drops": "Dropped packets by reason, including control traffic and suppressed transmissions. A reason that " +
 		"never occurred is 0. The result has `buffer_full` only if it occurred or the nodes have stores, and likewise " +
-		"the reasons from `collision` to `cancelled` for radios. It has `mute` only if that occurred.",
+		"the reasons from `collision` to `cancelled` for radios. It has `mute` and `bad_path` only if they occurred.",
 
 	"store": "The [stores](../spec/protocols.md#stores) in which nodes carry messages " +
 		"between contacts. The result has them only under a strategy with stores. Stored control messages count too, " +

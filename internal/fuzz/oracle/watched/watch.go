@@ -144,6 +144,8 @@ var Rules = []Watch{
 	{"Defences", "[T21] a young peer's vote doesn't count", "vote_age quorum recommendations"},
 	{"Defences", "[T22] stored votes count when the voter comes of age", "polls claim_rules"},
 	{"Repairing trust", "[T24] statements are repeated after a restart", "statements"},
+	{"Trust models", "[T25] under `beta`, levels follow the score", ""},
+	{"Trust models", "[T26] under `disjoint`, counted votes share no node", ""},
 	{"Convergence", "[T17] levels reach the closure", "closure"},
 
 	{"Claims", "[C1] the receiver's table gives a source's tier, and a false citation is a conflict", "claim_rules"},
