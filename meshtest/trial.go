@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -44,7 +43,7 @@ func (c *check) run(s *scenarios.Scenario, o scenarios.Options) (t *trial) {
 	prefix = inRun
 	t.result, t.err = s.Run(o)
 	prefix = inProperty
-	t.signature = oracle.FirstFailure(t.result, t.err).Signature
+	t.signature = campaign.LeadingSignatureOf(t.result, t.err)
 	switch {
 	case t.err != nil && t.signature == "":
 		t.fail("does not run: " + t.err.Error())

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/results/check"
 	"meshsim/internal/results/failure"
 	"meshsim/internal/results/tally"
@@ -129,6 +130,7 @@ func (p Repairer) search(
 ) *control.Search {
 	return &control.Search{
 		Scenario: s, Target: id, Original: original, Run: run, Workers: p.Workers, Stop: p.Options.Stop, Progress: p.Progress,
+		OwnNodes: oracle.HasOwnNodes(s),
 		Budget: control.Budget{
 			Runs:   cmp.Or(p.Attempts, repairRuns),
 			Events: cmp.Or(p.Events, max(repairEvents, minRepairRuns*original.Events)),

@@ -57,7 +57,7 @@ expect = [{ always = "trust.false_blocked == 0" }]
 `)
 	for _, command := range []string{"run", "explain"} {
 		got := meshsim(command, "mistake.toml")
-		assert.Regexp(t, `n0 and the honest node n1:\s+blocked since .* contradicts`, got.stdout, got.stderr)
+		assert.Regexp(t, `n0 rates n1 as blocked .*\s+blocked since .* contradicts`, got.stdout, got.stderr)
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"meshsim/internal/fuzz/oracle"
 	"meshsim/scenarios/schema"
 )
 
@@ -25,7 +24,8 @@ func (c *Search) Find(undos []Repair) Findings {
 			undone = append(undone, t)
 		}
 	}
-	if c.isLarge() && undone == nil && c.Target.Kind != "" && !oracle.HasOwnNodes(c.Scenario) {
+	canMiniaturise := c.Target.Kind != "" && !c.OwnNodes
+	if c.isLarge() && undone == nil && canMiniaturise {
 		c.Miniature = c.findMiniature()
 	}
 	if c.Miniature != nil {

@@ -59,6 +59,7 @@ type Budget struct {
 type Search struct {
 	Scenario *scenarios.Scenario
 	Target   failure.Identity // the expectation; zero for a custom property
+	OwnNodes bool             // the nodes run custom code
 	Original Outcome
 	Run      func(*scenarios.Scenario) Outcome
 	Budget   Budget
