@@ -83,6 +83,7 @@ func (x *expectation) judgeFinalState(s *Set, end clock.Time) {
 // finishWindows gives the verdict of a form with a deadline. A deadline beyond the end of
 // the run can be met, but not missed.
 func (x *expectation) finishWindows(s *Set, end clock.Time) {
+	x.cutWait(end)
 	switch {
 	case x.held:
 		x.closeSettled()

@@ -48,6 +48,8 @@ type progress struct {
 	early   int        // of those windows, the ones in which the condition held from the start
 	spoiled string     // why a window proved nothing
 
+	took time.Duration // the longest wait for the condition in any window
+
 	blindSince clock.Time    // since when the condition has been in doubt; Never if it is not
 	blind      time.Duration // for how long it was before that
 	blindWhy   string        // the cause of the current period of doubt
@@ -100,6 +102,7 @@ func (x *expectation) faultChanged(s *Set, name string, t clock.Time, ended bool
 	case !ended && x.Form == Settles:
 		x.doubtSettled(t)
 		x.watchDoubt(t, skipped)
+		x.cutWait(t)
 		x.closeSettled()
 	}
 }
@@ -226,6 +229,7 @@ func (x *expectation) meet(t clock.Time) {
 		x.early++
 	}
 	x.met++
+	x.took = max(x.took, t.Sub(x.from))
 	x.metAt, x.metText, x.window = t, x.text(), closed
 }
 
@@ -233,6 +237,13 @@ func (x *expectation) meet(t clock.Time) {
 func (x *expectation) doubtSettled(t clock.Time) {
 	if x.held && x.blindSince != clock.Never && x.heldLast < x.deadline && x.deadline <= t {
 		x.spoiled = cmp.Or(x.spoiled, fmt.Sprintf("unknown since the deadline at %v: %s", time.Duration(x.deadline), x.blindWhy))
+	}
+}
+
+// cutWait counts the wait in a window that ends unmet at t. Otherwise a slower recovery could shorten the time.
+func (x *expectation) cutWait(t clock.Time) {
+	if x.judged && !x.held {
+		x.took = max(x.took, t.Sub(x.from))
 	}
 }
 
@@ -344,9 +355,13 @@ func (x *expectation) concerned(s *Set) []string {
 }
 
 func (x *expectation) result() Result {
-	return Result{
+	r := Result{
 		Name: x.Name, Form: x.Form, Expr: x.Expr, Verdict: x.verdict,
 		Evaluations: x.evaluations, Value: x.value, AtNS: int64(x.at), Note: x.note,
 		FailsWithUnsent: x.failsWithUnsent && x.verdict == Passed,
 	}
+	if x.verdict == Passed {
+		r.TookNS = int64(x.took)
+	}
+	return r
 }

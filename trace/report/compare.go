@@ -39,7 +39,7 @@ func compare(a, b *Run) *comparison {
 		c.Many = human.Plural(int64(n), "setting differs", "settings differ")
 		c.Settings = c.Settings[:min(n, mostRows)]
 	}
-	for _, m := range measures(a, b) {
+	for _, m := range slices.Concat(recoveryMeasures(a, b), measures(a, b)) {
 		if m.a != m.b {
 			c.Numbers = append(c.Numbers, difference{m.name, m.show(m.a), m.show(m.b), m.change()})
 		}
@@ -191,6 +191,22 @@ func measures(a, b *Run) []measure {
 		all = append(all, measure{m.name, m.of(a), m.of(b), human.Count, false})
 	}
 	return append(all, latencyMeasures(x.LatencyNS, y.LatencyNS)...)
+}
+
+// recoveryMeasures compares the times of the expectations that passed in both runs. outcomes lists the others.
+func recoveryMeasures(a, b *Run) (all []measure) {
+	others := slices.Clone(b.Expectations)
+	for _, x := range a.Expectations {
+		i := slices.IndexFunc(others, func(y Expectation) bool { return y.Name == x.Name && y.Form == x.Form })
+		if i < 0 {
+			continue
+		}
+		if y := others[i]; x.Verdict == passed && y.Verdict == passed {
+			all = append(all, measure{"Time until met: " + x.Name, int64(x.Took), int64(y.Took), lasting, false})
+		}
+		others = slices.Delete(others, i, i+1) // namesakes pair up in order
+	}
+	return all
 }
 
 // latencyMeasures compares the percentiles that both runs know. A lower bound can't be compared.

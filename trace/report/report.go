@@ -101,6 +101,8 @@ type Expectation struct {
 	MinAvailability  float64 // likewise, the availability
 
 	Note string // what qualifies the verdict; or ""
+
+	Took time.Duration // how long an eventually, within or settles that passed waited for its condition
 }
 
 // Fault is a fault of the scenario.

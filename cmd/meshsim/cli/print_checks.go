@@ -84,6 +84,9 @@ func hostFailureLines(crash *scenarios.Crash) []string {
 
 // expectationLines describes an expectation and, unless it passed, the values that it found.
 func expectationLines(e *expect.Result) []string {
+	if e.TookNS > 0 {
+		return []string{fmt.Sprintf("%s  (took %v)", e.Name, console.Short(e.TookNS)), e.Note}
+	}
 	if e.Verdict == scenarios.Passed {
 		return []string{e.Name, e.Note}
 	}

@@ -316,6 +316,7 @@ func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
 			MinDeliveryRatio: max(e.LowerBound("traffic.delivery_ratio"), e.LowerBound("traffic.availability")),
 			MinAvailability:  e.LowerBound("traffic.availability"),
 			Note:             e.Note,
+			Took:             time.Duration(e.TookNS),
 		})
 	}
 	for i, c := range tally.ChecksOf(result) {

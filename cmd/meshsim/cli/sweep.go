@@ -225,9 +225,11 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	o, _, done := a.watch("sweep")
 	defer done()
 	line := a.progress("sweep of " + s.Name)
-	r, err := (&sweep.Sweep{Plan: plan, Folder: f.out, Shard: part, Workers: f.workers, Reuse: f.reuse, Stop: o.Stop, Progress: func(now sweep.Progress) {
-		line.runs(now.Finished, now.Total, now.Failed, 0)
-	}}).Run()
+	r, err := (&sweep.Sweep{
+		Plan: plan, Folder: f.out, Shard: part, Workers: f.workers, Reuse: f.reuse, Stop: o.Stop,
+		Progress: func(now sweep.Progress) { line.runs(now.Finished, now.Total, now.Failed, 0) },
+		Command:  func(r *scenarios.Result) string { return a.commandOf("run", name, r) },
+	}).Run()
 	line.clear()
 	if err != nil {
 		return err
@@ -386,6 +388,9 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 	}
 	a.printReuse(p, r)
 	if !a.quiet {
+		for _, line := range r.Conclusion(differences) {
+			p.Line("  %s", line)
+		}
 		printVacuousPoints(p, r)
 		p.Lines("", r.Text(differences, a.verbose))
 		p.warningsOfRuns(r.Warnings())

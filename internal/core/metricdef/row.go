@@ -2,6 +2,7 @@ package metricdef
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -112,5 +113,13 @@ var (
 
 // OfName is Of for a name as users write it, such as last('1s').traffic.flows.web.loss.
 func OfName(name string) Row {
+	if IsTook(name) {
+		name = anyTook
+	}
+	for _, row := range recovery {
+		if slices.Contains(strings.Fields(row.Metrics), name) {
+			return row
+		}
+	}
 	return Of(trafficPart.ReplaceAllString(arguments.ReplaceAllString(name, ""), "traffic"))
 }

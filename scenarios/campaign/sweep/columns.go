@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"meshsim/internal/core/metricdef"
 )
 
 // columnList has a paragraph for each batch of added metrics, oldest first. Their columns follow those of
@@ -17,6 +19,12 @@ var columnList string
 
 // formulaColumns stands in columnList for the user's formulas, whose columns must not move either.
 const formulaColumns = "FORMULAS"
+
+// tookColumns and requestedColumns stand likewise for the times of expectations, and for metrics recorded on request.
+const (
+	tookColumns      = "TIMES"
+	requestedColumns = "REQUESTED"
+)
 
 // columnBatches maps the names in columnList to the numbers of their paragraphs.
 var columnBatches = sync.OnceValue(func() map[string]int {
@@ -39,6 +47,12 @@ func batchOf(name string) int {
 
 // listedName returns the name of a metric in columnList, where those of all traffic stand for those of flows and classes.
 func (p *Plan) listedName(name string) string {
+	switch {
+	case metricdef.IsTook(name):
+		return tookColumns
+	case slices.Contains(p.recorded, onRequest+name):
+		return requestedColumns
+	}
 	for group, parts := range map[string][]string{"traffic.flows.": p.Flows, "traffic.classes.": p.Classes} {
 		for _, part := range parts {
 			if rest, ok := strings.CutPrefix(name, group+part+"."); ok && batchOf("traffic."+rest) != math.MaxInt {

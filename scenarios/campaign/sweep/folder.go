@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/core/metricdef"
 	"meshsim/internal/output/outfile"
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/scenarios/expect"
@@ -106,6 +107,10 @@ func load(folder string) (*Plan, shard.Shard, error) {
 	for _, recorded := range f.Metrics {
 		if match := definition.FindStringSubmatch(recorded); match != nil {
 			p.addFormula(match[1], match[2])
+		} else if name, ok := strings.CutPrefix(recorded, onRequest); ok {
+			p.addFormula(name, name)
+		} else if metricdef.IsTook(recorded) {
+			p.metrics.Names = append(p.metrics.Names, recorded)
 		}
 		used = append(used, nameOf(recorded))
 	}

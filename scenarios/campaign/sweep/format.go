@@ -7,12 +7,12 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/core/metricdef"
 	"meshsim/internal/output/human"
 	"meshsim/internal/output/scale"
 )
 
-// FormatMetric formats a value of a metric for people, with the unit that its name
-// implies.
+// FormatMetric formats a value of a metric for people, with its unit.
 func FormatMetric(name string, v float64) string {
 	switch {
 	case math.IsNaN(v):
@@ -29,16 +29,9 @@ func FormatMetric(name string, v float64) string {
 
 func percent(fraction float64) string { return human.Percent(fraction, 'g', 4) + " %" }
 
-func isTime(name string) bool {
-	group, last := splitName(name)
-	return strings.HasSuffix(last, "_ns") || strings.HasSuffix(group, "_ns") && last != "count" && last != "censored"
-}
+func isTime(name string) bool { return metricdef.UnitOf(name) == metricdef.Time }
 
-// isShare reports whether a metric is a ratio of messages. Among causes, loss is a count.
-func isShare(name string) bool {
-	group, isLoss := strings.CutSuffix(name, ".loss")
-	return strings.HasSuffix(name, "_ratio") && !strings.HasSuffix(name, "overhead_ratio") || isLoss && group != "drops" && !strings.HasSuffix(group, ".lost_by")
-}
+func isShare(name string) bool { return metricdef.UnitOf(name) == metricdef.Ratio }
 
 // format formats a value. The mean of a boolean is the percentage of true.
 func (m metric) format(v float64) string {
@@ -122,8 +115,12 @@ func legend(tables ...table) []string {
 	for _, t := range tables {
 		seeds = max(seeds, t.seeds)
 	}
+	needed := "more"
+	if seeds > 0 {
+		needed = "about " + human.Count(int64(seeds))
+	}
 	for _, entry := range [][2]string{
-		{markUnreliable, "*: the interval is unreliable; it needs about " + human.Count(int64(seeds)) + " seeds."},
+		{markUnreliable, "*: the interval is unreliable; it needs " + needed + " seeds."},
 		{markConstant, "no variance: all runs gave the same value; rare exceptions are still possible."},
 		{markNoValue, "0 of N runs: there was nothing to measure, or a formula was undefined (as in x / 0) or reached ±1e100."},
 		{markCensored, "censored: runs that ended with unfinished work. Percentiles, maxima and losses are lower bounds; means omit that work."},

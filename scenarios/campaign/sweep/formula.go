@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/core/metricdef"
 	"meshsim/internal/validate"
 	"meshsim/scenarios/schema"
 )
@@ -15,12 +16,37 @@ import (
 // are repeated if it changes. The names of all other metrics have a dot.
 var definition = regexp.MustCompile(`(?s)^\s*([A-Za-z_]\w{0,63})\s*=\s*([^=\s].*?)\s*$`)
 
+// onRequest precedes the recorded name of a built-in metric that is not in a run's result, and is read like a formula.
+const onRequest = "="
+
+// metricPath matches names such as routing.convergence_ns and link('a', 'b').loss.
+var metricPath = regexp.MustCompile(`^\w+(\.\w+|\([\w'", .-]*\))+$`)
+
+// isReadable reports whether a text has the form of a single built-in metric.
+func isReadable(text string) bool { return metricPath.MatchString(text) && strings.Contains(text, ".") }
+
+// require checks the name of a metric, and adds it if it is recorded only on request.
+func (p *Plan) require(name string) error {
+	unknown := p.checkMetric(name)
+	if unknown == nil || !isReadable(name) || len(p.Points) == 0 {
+		return unknown
+	}
+	err := p.record(name, name, onRequest+name)
+	if err == nil || p.record(name, name+" ? 1 : 0", onRequest+name) == nil { // formulas can't be boolean
+		return nil
+	}
+	if metricdef.OfName(name).Metrics != "" && strings.Contains(name, "(") { // the arguments may be wrong
+		return err
+	}
+	return unknown
+}
+
 // nameOf returns the name of a recorded metric.
 func nameOf(recorded string) string {
 	if match := definition.FindStringSubmatch(recorded); match != nil {
 		return match[1]
 	}
-	return recorded
+	return strings.TrimPrefix(recorded, onRequest)
 }
 
 // Define adds the metric that a text of the form NAME=FORMULA defines, and returns its name. It returns
@@ -28,6 +54,8 @@ func nameOf(recorded string) string {
 func (p *Plan) Define(text string) (name string, err error) {
 	match := definition.FindStringSubmatch(text)
 	switch {
+	case isReadable(text):
+		return text, nil
 	case match == nil && strings.ContainsAny(text, "=+*/(") && !slices.Contains(p.metrics.Names, text):
 		return "", errors.New("a formula needs a name of letters, digits and _; use NAME=FORMULA")
 	case match == nil:
@@ -40,8 +68,17 @@ func (p *Plan) Define(text string) (name string, err error) {
 		return name, nil
 	case slices.ContainsFunc(taken, func(other string) bool { return strings.EqualFold(other, name) }):
 		return "", fmt.Errorf("the name %s is already in use", name)
-	case p.Points[0].scenario == nil:
-		return "", errors.New("the shards did not record this formula; pass the same --metric to each shard")
+	}
+	if err := p.record(name, formula, name+"="+formula); err != nil {
+		return "", err
+	}
+	return name, nil
+}
+
+// record checks a formula at every point, and adds it to the recorded metrics under a key.
+func (p *Plan) record(name, formula, key string) error {
+	if p.Points[0].scenario == nil {
+		return errors.New("the shards did not record this formula; pass the same --metric to each shard")
 	}
 	for i := range p.Points {
 		mesh, err := p.Points[i].scenario.Mesh()
@@ -49,12 +86,12 @@ func (p *Plan) Define(text string) (name string, err error) {
 			_, err = validate.CompileFormulas((*schema.Scenario)(p.Points[i].scenario), mesh, []string{formula})
 		}
 		if err != nil {
-			return "", err
+			return err
 		}
 	}
 	p.addFormula(name, formula)
-	p.recorded = append(slices.Clip(p.recorded), name+"="+formula)
-	return name, nil
+	p.recorded = append(slices.Clip(p.recorded), key)
+	return nil
 }
 
 // addFormula appends a formula to the metrics. Formulas are always the last ones.

@@ -7,13 +7,14 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/core/metricdef"
 	"meshsim/scenarios/schema"
 )
 
 // Highlight adds a metric to the headline of the results, ahead of those that the scenario
 // asks about.
 func (p *Plan) Highlight(metric string) error {
-	if err := p.checkMetric(metric); err != nil {
+	if err := p.require(metric); err != nil {
 		return err
 	}
 	p.highlighted = append(p.highlighted, metric)
@@ -38,7 +39,7 @@ func (p *Plan) checkMetric(name string) error {
 }
 
 // Headline returns the metrics that were asked about: by Highlight, by stop_when and in
-// expectations. If there are none, it returns how much arrived, and when.
+// expectations. If there are none, it returns how much arrived, and when. The times of expectations follow.
 func (r *Results) Headline() []string {
 	asked := slices.Clone(r.Plan.highlighted)
 	if r.Plan.Stop != nil {
@@ -52,7 +53,12 @@ func (r *Results) Headline() []string {
 		}
 	}
 	if len(all) == 0 {
-		return []string{"traffic.delivery_ratio", "traffic.latency_ns.p95"}
+		all = []string{"traffic.delivery_ratio", "traffic.latency_ns.p95"}
+	}
+	for _, name := range without(r.Metrics(), all) {
+		if metricdef.IsTook(name) {
+			all = append(all, name)
+		}
 	}
 	return all
 }

@@ -33,10 +33,20 @@ type Run struct {
 	bounded  []string // the metrics whose values unfinished work may still change
 	gap      tally.Gap
 	warnings []run.Warning
+
+	unmet     string // the most serious check of a run that did not pass
+	reproduce string // the command that repeats such a run
 }
 
 func (p *Plan) newRun(r *scenarios.Result) *Run {
-	run := &Run{r.Verdict, r.Digest, p.metrics.Values(&r.Metrics), p.metrics.Bounded(&r.Metrics), tally.GapOf(r), r.KeyedWarnings}
+	run := &Run{
+		Verdict: r.Verdict, Digest: r.Digest, Values: p.metrics.Values(&r.Metrics),
+		bounded: p.metrics.Bounded(&r.Metrics), gap: tally.GapOf(r), warnings: r.KeyedWarnings,
+	}
+	p.setTimes(run, r.Expectations)
+	if r.Verdict != scenarios.Passed {
+		run.unmet = unmetCheck(r)
+	}
 	for i, reading := range r.Formulas {
 		column := len(run.Values) - len(r.Formulas) + i
 		if run.Values[column] = reading.Value; reading.Censored {
@@ -69,6 +79,9 @@ type journalLine struct {
 	Bounded  []string      `json:"bounded"`
 	Gap      tally.Gap     `json:"gap"`
 	Warnings []run.Warning `json:"warnings"`
+
+	Unmet     string `json:"unmet"`
+	Reproduce string `json:"reproduce"`
 }
 
 // runLine is a journalLine as it is written.
@@ -81,6 +94,9 @@ type runLine struct {
 	Bounded  []string       `json:"bounded,omitempty"`
 	Gap      tally.Gap      `json:"gap,omitzero"`
 	Warnings []run.Warning  `json:"warnings,omitempty"`
+
+	Unmet     string `json:"unmet,omitempty"`
+	Reproduce string `json:"reproduce,omitempty"`
 }
 
 // readJournal returns the runs in a folder that the plan's release made and that have all its
@@ -119,7 +135,9 @@ func readJournal(folder string, p *Plan) (runs map[runKey]*Run, foreign map[runK
 			foreign[runKey{line.Point, line.Seed}] = true
 		case columns != nil:
 			if values := valuesOf(line.Values, columns, zeros); values != nil {
-				runs[runKey{line.Point, line.Seed}] = &Run{line.Verdict, line.Digest, values, line.Bounded, line.Gap, line.Warnings}
+				runs[runKey{line.Point, line.Seed}] = &Run{
+					line.Verdict, line.Digest, values, line.Bounded, line.Gap, line.Warnings, line.Unmet, line.Reproduce,
+				}
 			}
 		}
 		if err == io.EOF {
@@ -200,7 +218,7 @@ func (j *journal) add(key runKey, r *Run) error {
 	for i, column := range j.columns {
 		values[i] = r.Values[column]
 	}
-	return j.write(runLine{key.point, key.seed, r.Verdict, r.Digest, values, r.bounded, r.gap, r.warnings})
+	return j.write(runLine{key.point, key.seed, r.Verdict, r.Digest, values, r.bounded, r.gap, r.warnings, r.unmet, r.reproduce})
 }
 
 // write writes a line at once, so that lines of several processes don't mix.

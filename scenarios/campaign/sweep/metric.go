@@ -23,7 +23,7 @@ var passRate = metric{name: "passed", column: -1, boolean: true}
 func (p *Plan) metric(name string) metric {
 	m := metric{name: name, column: slices.Index(p.metrics.Names, name)}
 	_, m.boolean = p.metrics.Zero(name).(bool)
-	m.formula = m.column >= len(p.metrics.Names)-len(p.formulas)
+	m.formula = m.column >= len(p.metrics.Names)-len(p.formulas) && !isReadable(name)
 	return m
 }
 
@@ -77,7 +77,7 @@ func (m metric) boundsBelow() bool {
 
 // limit returns the greatest possible value. No built-in metric is negative.
 func (m metric) limit() float64 {
-	if m.boolean || isShare(m.name) && !m.formula || m.name == "memory.completeness" || m.name == "sessions.fairness" {
+	if m.boolean || isShare(m.name) && !m.formula {
 		return 1
 	}
 	return math.Inf(1)

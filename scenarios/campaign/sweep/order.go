@@ -26,7 +26,7 @@ func (p *Plan) SortBy(text string) error {
 		return errors.New("unknown direction; allowed: METRIC, METRIC:asc, METRIC:desc")
 	}
 	if name != passRate.name {
-		if err := p.checkMetric(name); err != nil {
+		if err := p.require(name); err != nil {
 			return err
 		}
 		if p.metric(name).formula && !explicit {

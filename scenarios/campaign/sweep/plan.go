@@ -89,9 +89,10 @@ func NewPlanAtSites(s *scenarios.Scenario, each []string, sites *Sites) (*Plan, 
 	}
 	p.metrics = expect.NewTable(p.Classes, p.Flows...)
 	p.metrics.Include(func(_ string, of expect.Subject) bool { return p.has(of) })
+	p.addTimes()
 	p.recorded = p.metrics.Names
 	if p.Stop != nil {
-		if err := p.checkMetric(p.Stop.Metric); err != nil {
+		if err := p.require(p.Stop.Metric); err != nil {
 			problems.add("sweep.stop_when.metric", err.Error())
 		}
 	}

@@ -27,6 +27,7 @@ const (
 type reportPage struct {
 	CSS          template.CSS
 	Name, Lead   string
+	Conclusion   []string
 	Notes        []string
 	TOML         string
 	Points       table
@@ -89,7 +90,7 @@ func (r *Results) page(compared string) *reportPage {
 	p := &reportPage{
 		CSS: template.CSS(report.Style()), Name: r.Plan.Scenario, TOML: r.Plan.TOML, Notes: r.ReleaseNotes(),
 		Lead:   fmt.Sprintf("%d runs at %d points, seeds %v: %d passed, %d failed or were vacuous.", runs, len(r.Points), r.Plan.Seeds, runs-failed, failed),
-		Points: r.pointsTable(), Baseline: r.baselineTable(), Constant: r.constantTable(),
+		Points: r.pointsTable(), Baseline: r.baselineTable(), Constant: r.constantTable(), Conclusion: r.Conclusion(differences),
 		Changes: r.mainChanges(differences, headline), OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
 	}
 	if !r.HasChecks() {
@@ -101,7 +102,7 @@ func (r *Results) page(compared string) *reportPage {
 	if r.Missing > 0 {
 		p.Lead += fmt.Sprintf(" The sweep is incomplete: up to %d runs are missing.", r.Missing)
 	}
-	p.Legend = slices.Concat(legend(p.Points, p.Baseline, p.Changes, p.OtherChanges), r.sortNotes(), r.stopNotes())
+	p.Legend = slices.Concat(legend(p.Points, p.Baseline, p.Changes, p.OtherChanges.withoutSeeds()), r.sortNotes(), r.stopNotes())
 	p.Legend = slices.Concat(p.Legend, r.baselineNotes(), r.Plan.skipNotes(true))
 	charts := func(names []string) (all []*chart) {
 		for _, name := range names {

@@ -26,6 +26,9 @@ type Sweep struct {
 	Stop     func() bool    // polled, also during runs; true ends the sweep with the finished runs
 	Progress func(Progress) // called after every run, never concurrently
 
+	// Command returns the command line that repeats a run, without the settings of its point. It may be nil.
+	Command func(*scenarios.Result) string
+
 	mu        sync.Mutex
 	runs      map[runKey]*Run
 	journal   *journal
@@ -180,7 +183,7 @@ func (s *Sweep) work() {
 		s.mu.Lock()
 		// An interrupt may kill programs, which must not be recorded as their failure.
 		if err == nil && !r.Interrupted && (r.Program == "" || !s.stopped()) {
-			err = s.keep(key, r)
+			err = s.keep(point, key, r)
 		}
 		if err == nil && r.MachineDependent { // the tables only say that it failed
 			_, err = s.Plan.Points[point].scenario.WithSeed(key.seed).SaveFailure(s.Folder, r)
@@ -191,8 +194,11 @@ func (s *Sweep) work() {
 }
 
 // keep records a run.
-func (s *Sweep) keep(key runKey, r *scenarios.Result) error {
+func (s *Sweep) keep(point int, key runKey, r *scenarios.Result) error {
 	run := s.Plan.newRun(r)
+	if r.Verdict != scenarios.Passed {
+		run.reproduce = s.commandAt(point, r)
+	}
 	s.runs[key] = run
 	s.now.add(run)
 	if s.Progress != nil {

@@ -19,6 +19,9 @@ type table struct {
 	seeds int // that would make all its intervals reliable
 }
 
+// withoutSeeds keeps a minor table from raising the number of seeds that the legend asks for.
+func (t table) withoutSeeds() table { return table{Head: t.Head, Rows: t.Rows} }
+
 func (t table) contains(text string) bool {
 	return slices.ContainsFunc(t.Rows, func(row []string) bool { return strings.Contains(strings.Join(row, "\t"), text) })
 }

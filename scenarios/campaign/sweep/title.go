@@ -60,7 +60,7 @@ func (m metric) unit(top float64) scale.Unit {
 	switch {
 	case isTime(m.name):
 		return scale.TimeUnit(top)
-	case m.boolean || isShare(m.name) || strings.HasPrefix(m.name, "radio.duty."):
+	case m.boolean || isShare(m.name):
 		return scale.Unit{Name: "%", Size: 0.01}
 	}
 	names := []string{"", "", "millions", "billions"}

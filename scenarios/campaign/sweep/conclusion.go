@@ -1,0 +1,120 @@
+package sweep
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"meshsim/internal/core/metricdef"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/shell"
+	"meshsim/internal/results/tally"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+// maxFindings limits the failed checks, and the changes, that a conclusion lists.
+const maxFindings = 3
+
+// unmetCheck names the most serious check of a run that did not pass.
+func unmetCheck(r *scenarios.Result) string {
+	checks := tally.ChecksOf(r)
+	switch {
+	case len(checks) == 0:
+		return ""
+	case checks[0].Expectation != nil:
+		return fmt.Sprintf("expectation %q", checks[0].Name)
+	case checks[0].Invariant != nil:
+		return "invariant " + checks[0].Name
+	case r.Program != "":
+		return "a node's program"
+	}
+	return "the check for endless loops"
+}
+
+// commandAt returns the command that repeats a run at a point, or "" if there is none.
+func (s *Sweep) commandAt(point int, r *scenarios.Result) string {
+	p := s.Plan
+	addsNode := p.sites != nil && p.sites.added // the scenario's file lacks it
+	if s.Command == nil || addsNode {
+		return ""
+	}
+	command := s.Command(r)
+	for _, set := range p.sites.expand(p.Keys, p.Points[point].Values) {
+		command += " --set " + shell.Quote(set)
+	}
+	return command
+}
+
+// Conclusion says what failed, how to repeat it, and which of the differences in the headline are significant.
+func (r *Results) Conclusion(differences []Difference) []string {
+	lines := slices.Concat(r.failureFindings(), r.changeFindings(differences))
+	for i, line := range lines {
+		lines[i] = schema.OneLine(line)
+	}
+	return lines
+}
+
+// failureFindings groups the failed runs by their most serious check.
+func (r *Results) failureFindings() (lines []string) {
+	var checks []string
+	var command string
+	counts, examples := map[string]int64{}, map[string]string{}
+	for _, point := range r.Points {
+		for i, run := range point.Runs {
+			if run.Verdict != scenarios.Failed {
+				continue
+			}
+			check := cmp.Or(run.unmet, "a check that was not recorded")
+			if counts[check] == 0 {
+				checks = append(checks, check)
+				examples[check] = strings.TrimSuffix(fmt.Sprintf("seed %d, %s", point.Seeds[i], settingsText(r.Plan.Keys, point.Values)), ", ")
+				command = cmp.Or(command, run.reproduce)
+			}
+			counts[check]++
+		}
+	}
+	for _, check := range checks {
+		lines = append(lines, fmt.Sprintf("%s failed on %s, first with %s.", human.Plural(counts[check], "run", "runs"), check, examples[check]))
+	}
+	lines = firstFindings(lines, "Other failed checks")
+	if command != "" {
+		lines = append(lines, "To see why: "+command)
+	}
+	return lines
+}
+
+// changeFindings describes the significant changes in the headline, the worse ones first.
+func (r *Results) changeFindings(differences []Difference) []string {
+	if len(differences) == 0 {
+		return nil
+	}
+	var worse, others []string
+	leading := append(r.Headline(), passRate.name)
+	for _, d := range slices.Concat(r.ComparePassRates(differences[0].Key), differences) {
+		if !slices.Contains(leading, d.Metric) || !d.Clear() {
+			continue
+		}
+		where := strings.TrimSuffix(fmt.Sprintf("%s = %s instead of %s, %s", d.Key, d.To, d.From, d.Settings), ", ")
+		line := fmt.Sprintf("With %s, %s changes by %s: %s.", where, d.Metric, d.metric.formatChange(d.Change.Mean), d.result())
+		rose := d.Change.Mean > 0
+		if rose && metricdef.OfName(d.Metric).Good == metricdef.Lower || !rose && higherIsBetter(d.Metric) {
+			worse = append(worse, line)
+		} else {
+			others = append(others, line)
+		}
+	}
+	if len(worse)+len(others) == 0 {
+		return []string{"These runs establish no effect of " + differences[0].Key + " on the main metrics."}
+	}
+	return firstFindings(append(worse, others...), "Other significant changes")
+}
+
+// firstFindings replaces the lines beyond maxFindings with their number.
+func firstFindings(lines []string, rest string) []string {
+	if len(lines) <= maxFindings {
+		return lines
+	}
+	return append(lines[:maxFindings], fmt.Sprintf("%s: %d.", rest, len(lines)-maxFindings))
+}

@@ -1,0 +1,65 @@
+package sweep
+
+import (
+	"cmp"
+	"fmt"
+	"hash/crc32"
+	"regexp"
+	"slices"
+	"strings"
+
+	"meshsim/internal/core/metricdef"
+	"meshsim/scenarios/expect"
+)
+
+// maxSlug limits the part of an expectation's name in that of its metric, which also names a file.
+const maxSlug = 48
+
+var slugWord = regexp.MustCompile(`[a-z0-9]+`)
+
+// tookNames names the metrics of one scenario's timed expectations. It counts the uses of each name.
+type tookNames map[string]int
+
+// next returns the metric of the next expectation. Only namesakes depend on their order.
+func (seen tookNames) next(name string) string {
+	slug := strings.Join(slugWord.FindAllString(strings.ToLower(name), -1), "_")
+	slug = slug[:min(len(slug), maxSlug)]
+	if strings.ReplaceAll(slug, "_", " ") != name { // "x < 1" and "x > 1" must differ
+		slug += fmt.Sprintf("_%08x", crc32.ChecksumIEEE([]byte(name)))
+	}
+	seen[slug]++
+	if n := seen[slug]; n > 1 {
+		slug += fmt.Sprintf(".%d", n)
+	}
+	return metricdef.Took(slug)
+}
+
+// addTimes adds a metric for each timed expectation of any point.
+func (p *Plan) addTimes() {
+	for _, point := range p.Points {
+		names := tookNames{}
+		for _, x := range point.scenario.Expects {
+			condition := cmp.Or(x.Eventually, x.Within, x.Settles)
+			if condition == "" {
+				continue
+			}
+			if name := names.next(cmp.Or(x.Name, condition)); !slices.Contains(p.metrics.Names, name) {
+				p.metrics.Names = append(p.metrics.Names, name)
+			}
+		}
+	}
+}
+
+// setTimes records the times of the expectations that passed. The others have no value.
+func (p *Plan) setTimes(run *Run, results []expect.Result) {
+	names := tookNames{}
+	for _, e := range results {
+		if !e.Timed() {
+			continue
+		}
+		column := slices.Index(p.metrics.Names, names.next(e.Name))
+		if column >= 0 && e.Verdict == expect.Passed {
+			run.Values[column] = float64(e.TookNS)
+		}
+	}
+}
