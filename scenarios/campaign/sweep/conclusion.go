@@ -49,11 +49,7 @@ func (s *Sweep) commandAt(point int, r *scenarios.Result) string {
 
 // Conclusion says what failed, how to repeat it, and which of the differences in the headline are significant.
 func (r *Results) Conclusion(differences []Difference) []string {
-	lines := slices.Concat(r.failureFindings(), r.changeFindings(differences))
-	for i, line := range lines {
-		lines[i] = schema.OneLine(line)
-	}
-	return lines
+	return slices.Concat(r.failureFindings(), r.changeFindings(differences))
 }
 
 // failureFindings groups the failed runs by their most serious check.
@@ -76,11 +72,12 @@ func (r *Results) failureFindings() (lines []string) {
 		}
 	}
 	for _, check := range checks {
-		lines = append(lines, fmt.Sprintf("%s failed on %s, first with %s.", human.Plural(counts[check], "run", "runs"), check, examples[check]))
+		line := fmt.Sprintf("%s failed on %s, first with %s.", human.Plural(counts[check], "run", "runs"), check, examples[check])
+		lines = append(lines, schema.OneLine(line))
 	}
 	lines = firstFindings(lines, "Other failed checks")
 	if command != "" {
-		lines = append(lines, "To see why: "+command)
+		lines = append(lines, "To see why: "+schema.OneLine(command))
 	}
 	return lines
 }
@@ -97,7 +94,7 @@ func (r *Results) changeFindings(differences []Difference) []string {
 			continue
 		}
 		where := strings.TrimSuffix(fmt.Sprintf("%s = %s instead of %s, %s", d.Key, d.To, d.From, d.Settings), ", ")
-		line := fmt.Sprintf("With %s, %s changes by %s: %s.", where, d.Metric, d.metric.formatChange(d.Change.Mean), d.result())
+		line := fmt.Sprintf("With %s, %s changes by %s (%s).", schema.OneLine(where), d.Metric, d.metric.formatChange(d.Change.Mean), d.result())
 		rose := d.Change.Mean > 0
 		if rose && metricdef.OfName(d.Metric).Good == metricdef.Lower || !rose && higherIsBetter(d.Metric) {
 			worse = append(worse, line)
