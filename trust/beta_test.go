@@ -24,6 +24,19 @@ func TestBetaMatchesItsClosedForms(t *testing.T) {
 	}
 }
 
+func TestOnlyANewTruthLiftsASuspension(t *testing.T) {
+	b := &Beta{Tolerance: 4}
+	truth := Evidence{Level: Probing, Kind: Verified}
+	repeat := Evidence{Level: Probing, Kind: Verified, Repeated: true}
+	b.Judge(truth)
+	b.Judge(Evidence{Level: Trusted, Kind: Conflict, By: "warnings"})
+	assert.Equal(t, Probing, b.Judge(repeat))
+	b.Judge(Evidence{Level: Probing, Kind: Conflict})
+	assert.Equal(t, Probing, b.Judge(repeat), "after a new lie")
+	assert.Equal(t, Trusted, b.Judge(truth))
+	assert.Equal(t, Trusted, b.Judge(repeat), "after a later decay")
+}
+
 func TestEvidenceThatBetaDoesNotScore(t *testing.T) {
 	for name, c := range map[string]struct {
 		r, s uint64
