@@ -28,16 +28,14 @@ func (j *Judgement) siftsVotes() bool {
 }
 
 // voteIn returns the vote that a peer casts in an envelope. A message from a session has the path
-// of the latest data segment.
+// of the latest data segment, since nobody has checked its own origin and hops.
 func (j *Judgement) voteIn(c *Context, peer sim.NodeID, e *Envelope) trust.Vote {
-	hops := e.Hops
-	if len(hops) == 0 && c.router.sessions != nil {
-		if p := c.router.sessions.find(e.Origin); p != nil {
-			hops = p.hops
-		}
+	origin, hops := e.Origin, e.Hops
+	if s := c.router.sessions; s != nil && s.sender != nil {
+		origin, hops = s.sender.id, s.sender.hops
 	}
 	relays := hops[:max(len(hops)-1, 0)]
-	return trust.Vote{Peer: peer, Anchor: slices.Contains(j.Anchors, peer), Path: append([]sim.NodeID{e.Origin}, relays...)}
+	return trust.Vote{Peer: peer, Anchor: slices.Contains(j.Anchors, peer), Path: append([]sim.NodeID{origin}, relays...)}
 }
 
 // addVote adds the message that has just arrived to a ballot, and reports whether its sender is a new voter.

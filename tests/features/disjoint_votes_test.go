@@ -3,6 +3,7 @@ package features_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -88,6 +89,33 @@ func TestDisjointVotesStopSybils(t *testing.T) {
 			assert.Positive(t, r.badPaths)
 		})
 	}
+}
+
+// pathForger writes a direct path into the messages that it sends through sessions.
+type pathForger struct{ mesh.Node }
+
+func (f pathForger) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
+	f.Node.Step(now, in, out)
+	for _, a := range out.Acts {
+		if a.Kind == mesh.ActOffer {
+			a.Envelope.Hops = append(a.Envelope.Hops, a.Envelope.Destination)
+		}
+	}
+}
+
+func TestPathsForgedInsideSessionsAreIgnored(t *testing.T) {
+	forgers := 0
+	forging := scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) {
+		if !strings.HasPrefix(env.Names[env.Self], "n7+") {
+			return nil, nil
+		}
+		forgers++
+		node, err := env.BuiltIn()
+		return pathForger{node}, err
+	}}
+	r := runJudging(t, backedLie, forging, "session.enabled=true")
+	require.Positive(t, forgers)
+	assert.Equal(t, map[string]int{"n0": 9}, r.accepted)
 }
 
 func TestHonestPathsPassTheCheck(t *testing.T) {
