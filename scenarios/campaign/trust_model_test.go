@@ -55,6 +55,30 @@ func TestTrustModelsSkipOnlyOraclesThatPredictTrust(t *testing.T) {
 	assert.Equal(t, want, skipped(Campaign{Scenario: s}))
 }
 
+func TestRelaxedOraclesAreReported(t *testing.T) {
+	t.Parallel()
+	relaxed := func(s *scenarios.Scenario) Omission {
+		c := Campaign{Scenario: s, Runs: 1}
+		return omissionsByReason(must(c.Run()))["relaxed"]
+	}
+	s := busyRing("1s")
+	assert.Equal(t, []string{"retries"}, relaxed(s.WithNodes(erraticTrust)).Oracles)
+	s.Trust.OnReplay = "malicious"
+	assert.Empty(t, relaxed(s))
+	assert.Equal(t, "oracles relaxed in 1 run (for a custom trust model): retries, validity", relaxed(s.WithNodes(erraticTrust)).String())
+}
+
+func TestGeneratedScenariosReportSkippedTrustOracles(t *testing.T) {
+	t.Parallel()
+	s := busyRing("1s")
+	s.Trust.Votes = "disjoint"
+	ran, _, _ := oracle.Examine(s, nil, oracle.Options{})
+	defer oracle.Release(ran)
+	var result seedResult
+	new(Campaign).noteOmissions(&result, ran, nil)
+	assert.Contains(t, result.omissions, Omission{Reason: "trust_model", Oracles: []string{"polls"}, Runs: 1})
+}
+
 func TestTrustModelsRaiseNoAlarm(t *testing.T) {
 	t.Parallel()
 	const first = 857 // trusts a restarted peer in its handshake

@@ -29,6 +29,15 @@ func (a trustAssumption) holdsFor(s *scenarios.Scenario) bool {
 	return s.Code().NewTrust == nil && (a == builtInModel || !build.HasTrustModel((*schema.Scenario)(s)))
 }
 
+// IsRelaxed reports whether an oracle waives one of its rules for the scenario's custom trust model.
+// It is separate from ExtentOf, because the oracle may also check only a prefix.
+func IsRelaxed(s *scenarios.Scenario, o Oracle) bool {
+	if s.Code().NewTrust == nil {
+		return false
+	}
+	return o.Name == "retries" || o.Name == "validity" && s.Trust.OnReplay == "malicious"
+}
+
 // HasOwnProtocols is HasOwnNodes without trust models, whose nodes still run the built-in protocols.
 func HasOwnProtocols(s *scenarios.Scenario) bool {
 	code := s.Code()
