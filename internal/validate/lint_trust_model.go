@@ -18,6 +18,7 @@ func lintTrustModel(b *build.Builder, r *schema.Report) {
 			r.Warn("trust.model", t.Model, "never blocks a peer for its statements alone, because tolerance (%d) × forgetting (%v) "+
 				"is at least 1; lower one of them", beta.Tolerance, schema.FormatRatio(beta.Forgetting))
 		}
+		lintTolerance(b.Scenario, r)
 	}
 	if t.Votes != "disjoint" {
 		return
@@ -27,6 +28,16 @@ func lintTrustModel(b *build.Builder, r *schema.Report) {
 			`their warnings over other paths; use "first_hand"`)
 	}
 	lintDisjointPaths(b, r)
+}
+
+// lintTolerance warns if beta takes every liar for a mistaken node. It counts each fact once.
+func lintTolerance(s *schema.Scenario, r *schema.Report) {
+	hasLiar := slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { _, lies := a.Behaviour.(schema.Lie); return lies })
+	facts, tolerance := len(s.Knowledge.Facts), build.BetaOf(s).Tolerance
+	if hasLiar && s.Trust.Strikes == 0 && facts <= tolerance {
+		r.Warn("trust.model", s.Trust.Model, "can't block a liar for its statements, because that takes lies about more than "+
+			"trust.tolerance (%d) facts, and the scenario has %d; add facts, or set trust.strikes", tolerance, facts)
+	}
 }
 
 // lintDisjointPaths warns about honest nodes that can't reach a quorum: each neighbour or anchor brings at most one vote.

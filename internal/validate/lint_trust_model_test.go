@@ -46,3 +46,13 @@ func TestClosureDoesNotBoundAModelInGo(t *testing.T) {
 	require.NoError(t, err)
 	assert.Empty(t, r.Warnings)
 }
+
+func TestBetaNeedsMoreFactsThanItTolerates(t *testing.T) {
+	const text = lineWithFact + "trust.model = 'beta'\nadversary = [{ nodes = 'n0', behaviour = 'lie' }]\n"
+	s, err := scenarios.LoadBytes([]byte(text), "x.toml")
+	require.NoError(t, err)
+	assert.Contains(t, fmt.Sprint(s.Warnings()), "more than trust.tolerance (4) facts, and the scenario has 1")
+	s, err = s.With(scenarios.WithSet("trust.strikes=2"))
+	require.NoError(t, err)
+	assert.NotContains(t, fmt.Sprint(s.Warnings()), "tolerance")
+}

@@ -91,7 +91,8 @@ func trustScenario(t *rapid.T) *scenarios.Scenario {
 	s.Faults = []schema.Fault{{At: time.Second, Until: seconds(150, "heals"), Kind: schema.Partition{Groups: [][]string{side, {"*"}}}}}
 	for _, node := range restarting {
 		at := seconds(150, "crashes")
-		s.Faults = append(s.Faults, schema.Fault{At: at, Until: at + time.Second, Kind: schema.NodeCrash{Nodes: []string{node}, Lose: "state"}})
+		crash := schema.NodeCrash{Nodes: []string{node}, Lose: "state"}
+		s.Faults = append(s.Faults, schema.Fault{At: at, Until: at + time.Second, Kind: crash})
 	}
 
 	liar := schema.NodeSet{IDs: []string{gen.ID(honest.Nodes)}}
