@@ -111,7 +111,7 @@ func TestJudgementConfigOfNode(t *testing.T) {
 	t.Parallel()
 	b := factsOf(t, validScenario, `trust.anchors=["n3","n0"]`, `node_defaults.anchors=["n1","n3"]`, `node=[{id="n0",anchors=[]},{id="n2",anchors=["n4"]},{id="n1"},{id="n3"},{id="n4"}]`)
 	for node, want := range [][]sim.NodeID{{3}, {0, 3}, {0, 3, 4}, {0, 1}, {0, 1, 3}} {
-		assert.Equal(t, want, b.judgement(world.NodeEnv{Self: sim.NodeID(node)}).Anchors, node)
+		assert.Equal(t, want, b.judgement(&nodeParts{NodeEnv: world.NodeEnv{Self: sim.NodeID(node)}}).Anchors, node)
 	}
 	again := decode(t, string(b.Scenario.TOML()))
 	assert.Equal(t, b.Scenario.Nodes, again.Nodes)
@@ -122,13 +122,13 @@ func TestJudgementConfigOfNode(t *testing.T) {
 	assert.Equal(t, mesh.JudgementConfig{
 		Facts: standard.facts, Local: true, Quorum: true, K: 2, VerifyTimeout: 5 * clock.Second,
 		Warnings: mesh.WarnFirstHand, Warners: 2, Introductions: mesh.IntroduceNone, Hops: 1, Expire: 60 * clock.Second,
-	}, standard.judgement(world.NodeEnv{}))
+	}, standard.judgement(&nodeParts{}))
 	other := factsOf(t, validScenario, "trust.verify=local", "trust.quorum=3", "trust.verify_timeout=2s", "trust.warnings=relay", "trust.warners=4",
 		"trust.introductions=meet", "trust.introduction_hops=5", "trust.introduction_expire=7s", "trust.decay=9s")
 	assert.Equal(t, mesh.JudgementConfig{
 		Facts: other.facts, Local: true, K: 3, VerifyTimeout: 2 * clock.Second,
 		Warnings: mesh.WarnRelay, Warners: 4, Introductions: mesh.IntroduceMeet, Hops: 5, Expire: 7 * clock.Second, Decay: 9 * clock.Second,
-	}, other.judgement(world.NodeEnv{}))
-	quorum := factsOf(t, validScenario, "trust.verify=quorum").judgement(world.NodeEnv{})
+	}, other.judgement(&nodeParts{}))
+	quorum := factsOf(t, validScenario, "trust.verify=quorum").judgement(&nodeParts{})
 	assert.Equal(t, []bool{false, true}, []bool{quorum.Local, quorum.Quorum})
 }

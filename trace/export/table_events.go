@@ -14,7 +14,7 @@ var eventsTable = Table{Name: "events", Doc: "an event of the trace", Columns: e
 var eventColumns = slices.Concat(columns(envelopeColumns), payloadColumns)
 
 // addedColumns follow "because" in this order, since programs may read columns by position.
-var addedColumns = []string{"used", "rssi_mdb", "end_ns", "try", "senses", "ack", "receivers"}
+var addedColumns = []string{"used", "rssi_mdb", "end_ns", "try", "senses", "ack", "receivers", "model"}
 
 // eventRow is an event with what it takes to write it down.
 type eventRow struct {
