@@ -14,10 +14,17 @@ import (
 )
 
 func (a *app) diffCommand() *cobra.Command {
+	var f sweepDiffFlags
 	cmd := &cobra.Command{
-		Use:   "diff TRACE TRACE",
-		Short: "Find the first event that differs between two traces",
-		Long: `Print the first event that differs between two traces, the chain of events that
+		Use:   "diff BEFORE AFTER",
+		Short: "Compare two sweep folders, or find where two traces first differ",
+		Long: `For two sweep folders, pair the runs by point and seed, and say what got worse.
+The sweeps may come from different builds or scenarios. -v lists every compared metric.
+
+Exit status: 0 no regression found, 1 a verdict or metric got worse, 4 something
+could not be compared, such as a missing point or fewer than six common seeds.
+
+For two traces, print the first event that differs, the chain of events that
 caused it, and the state of the affected nodes just before it. To get that state,
 diff reruns the scenarios stored in the traces. For hosts, it also prints the bytes of
 the first packet that differs.
@@ -27,10 +34,17 @@ which part of the run differs. A truncated trace is compared up to its last even
 with a warning.
 
 Exit status: 0 same, 1 different, 2 a trace has no events.`,
-		Example: "  meshsim run detour --trace a.jsonl\n  meshsim run detour --seed 8 --trace b.jsonl\n  meshsim diff a.jsonl b.jsonl",
-		Args:    argCount(2, 2),
-		RunE:    func(_ *cobra.Command, args []string) error { return a.diff(args[0], args[1]) },
+		Example: "  meshsim sweep detour --out main\n  meshsim sweep detour --set link.loss=5% --out pr\n  meshsim diff main pr\n" +
+			"  meshsim run detour --trace a.jsonl\n  meshsim run detour --seed 8 --trace b.jsonl\n  meshsim diff a.jsonl b.jsonl",
+		Args: argCount(2, 2),
+		RunE: func(_ *cobra.Command, args []string) error {
+			if namesFolder(args[0]) || namesFolder(args[1]) {
+				return a.diffSweeps(args[0], args[1], f)
+			}
+			return a.diff(args[0], args[1])
+		},
 	}
+	f.register(cmd)
 	a.registerExplicitExec(cmd)
 	cmd.Flag("allow-exec").Usage = "allow the traces to start the binaries that their key command names"
 	return cmd

@@ -35,7 +35,7 @@ type Run struct {
 	warnings []run.Warning
 
 	unmet     string // the most serious check of a run that did not pass
-	reproduce string // the command that repeats such a run
+	reproduce string // the command that repeats the run
 }
 
 func (p *Plan) newRun(r *scenarios.Result) *Run {

@@ -196,9 +196,7 @@ func (s *Sweep) work() {
 // keep records a run.
 func (s *Sweep) keep(point int, key runKey, r *scenarios.Result) error {
 	run := s.Plan.newRun(r)
-	if r.Verdict != scenarios.Passed {
-		run.reproduce = s.commandAt(point, r)
-	}
+	run.reproduce = s.commandAt(point, r)
 	s.runs[key] = run
 	s.now.add(run)
 	if s.Progress != nil {

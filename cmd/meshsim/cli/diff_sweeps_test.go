@@ -1,0 +1,100 @@
+package cli
+
+import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+const healingRing = `version = 3
+duration = "30s"
+topology = { kind = "ring", nodes = 5 }
+link = { latency = "10ms", loss = "1%" }
+routing = { strategy = "link_state", dead_interval = "9s" }
+traffic = [{ rate = "2/s", start = "1s" }]
+fault = [{ name = "split", kind = "partition", groups = [["n0", "n1"], ["*"]], at = "3s", until = "16s" }]
+expect = [{ name = "routes recover", within = "routing.converged", after = "split", limit = "12s" }]
+`
+
+func TestDiffOfSweeps(t *testing.T) {
+	scenario(t, "mesh.toml", healingRing)
+	require.Equal(t, exitPassed, meshsim("sweep", "mesh.toml", "--out", "main").status)
+	for _, c := range []struct {
+		sweep, diff string
+		status      int
+		want        string
+	}{
+		{"", "", exitPassed, `0 of \d+ metrics worse, 0 better`},
+		{"--set link.latency=12ms", "", exitFailed, `latency_ns.mean .* worse\n(?s:.*)run mesh.toml --set link.latency=12ms --seed \d`},
+		{"--set link.latency=12ms", "--tolerance 30%", exitPassed, "no regression"},
+		{"--set link.latency=12ms", "--metric traffic.availability", exitPassed, "0 of 1 metrics"},
+		{"--set link.loss=0%", "--metric traffic.availability", exitPassed, `traffic.availability .* better`},
+		{"--set routing.hello_interval=3s", "", exitFailed, `routes_recover.took_ns .* worse`},
+		{"--set routing.max_hops=1", "--metric links.bytes", exitFailed, `20 runs have a worse verdict.*"routes recover"`},
+		{"--set link.loss=100% --set expect=[]", "--metric traffic.latency_ns.mean", exitFailed, `lost its value in 20 runs +worse`},
+		{"--set expect=[]", "", exitVacuous, "only the first sweep recorded expect.routes_recover"},
+		{"--seeds 16..21", "", exitVacuous, "common seeds: 5"},
+		{"--runs 1 --vary link.loss=1%,2%", "", exitVacuous, "lacks the point"},
+		{"--shard 0 --shards 2", "", exitVacuous, "only shard"},
+		{"--runs 1", "--metric traffic.latncy", exitBadInput, "neither sweep recorded it"},
+		{"--runs 1", "--tolerance 5", exitBadInput, "a percentage"},
+	} {
+		require.NoError(t, os.RemoveAll("pr"))
+		meshsim(strings.Fields("sweep mesh.toml --out pr " + c.sweep)...)
+		got := meshsim(strings.Fields("diff main pr " + c.diff)...)
+		assert.Equal(t, c.status, got.status, "%v\n%s", c, got.stdout)
+		assert.Regexp(t, c.want, got.stdout+got.stderr)
+	}
+}
+
+func TestDiffOfSweepsAsJSONAndMarkdown(t *testing.T) {
+	scenario(t, "mesh.toml", `version = 3
+duration = "2s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ interval = "10ms", count = 3 }]
+sweep.vary.name = ["a|<b>"]`)
+	meshsim("sweep", "mesh.toml", "--out", "main")
+	meshsim("sweep", "mesh.toml", "--out", "pr", "--set", "link.latency=3ms")
+	type change struct {
+		Metric, Result        string
+		Before, After, Change float64
+	}
+	var got struct{ Changes []change }
+	require.NoError(t, json.Unmarshal([]byte(meshsim("diff", "main", "pr", "--json").stdout), &got))
+	assert.Equal(t, change{"traffic.latency_ns.mean", "worse", 1e6, 3e6, 2e6}, got.Changes[0])
+	assert.Contains(t, meshsim("diff", "main", "pr", "--markdown").stdout, `| traffic.latency\_ns.mean at name = a\|\<b\> | 1`)
+}
+
+func TestDiffReadsTheSweepsOfReleases(t *testing.T) {
+	folders, err := filepath.Glob(repository + ".ci/compat/*/stored/sweep-part-0")
+	require.NoError(t, err)
+	require.NotEmpty(t, folders)
+	for _, folder := range folders {
+		twin := t.TempDir()
+		require.NoError(t, os.CopyFS(twin, os.DirFS(folder)))
+		got := meshsim("diff", folder, twin)
+		assert.Regexp(t, `\([1-9]\d* paired runs; 0 of [1-9]\d* metrics worse, 0 better`, got.stdout, got.stderr)
+	}
+}
+
+func TestWorkflowComparesAPullRequestWithItsBase(t *testing.T) {
+	if _, err := exec.LookPath("git"); err != nil {
+		t.Skip("needs git")
+	}
+	t.Parallel()
+	script := regexp.MustCompile("(?s)run: \\|\n(.*?)```").FindStringSubmatch(read(t, repository+"docs/howto-ci.md"))[1]
+	dir, temp := t.TempDir(), t.TempDir()
+	write(t, filepath.Join(dir, "mesh.toml"), healingRing)
+	write(t, filepath.Join(dir, "step"), script)
+	const commit = "git -c user.name=test -c user.email=test@example.invalid -c commit.gpgsign=false commit -qam change"
+	runCommand(t, dir, "git init -q && git add . && "+commit+" && sed -i.bak s/10ms/12ms/ mesh.toml && "+commit, omitted)
+	runCommand(t, dir, "RUNNER_TEMP='"+temp+"' GITHUB_STEP_SUMMARY=summary bash -eo pipefail step; echo $?", "…\n1")
+	assert.Regexp(t, `^### worse(?s:.*)latency.* \| worse \|`, read(t, filepath.Join(dir, "summary")))
+}

@@ -1,0 +1,162 @@
+package sweep
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"meshsim/internal/core/metricdef"
+)
+
+// The results of a metricChange.
+const (
+	worse         = "worse"
+	undecided     = "unknown"
+	better        = "better"
+	noClearChange = "no clear change"
+	unchanged     = "same"
+)
+
+var resultOrder = []string{worse, undecided, better, noClearChange, unchanged}
+
+// metricChange compares one metric at one point. A number that doesn't exist is nil.
+type metricChange struct {
+	Point    string   `json:"point"`
+	Metric   string   `json:"metric"`
+	Result   string   `json:"result"`
+	Before   *float64 `json:"before"` // the mean of the paired runs that have a value
+	After    *float64 `json:"after"`
+	Change   *float64 `json:"change"` // the mean of the pairs that have both values
+	Low      *float64 `json:"low"`
+	High     *float64 `json:"high"`
+	Vanished int      `json:"vanished"`          // pairs that have only the earlier value
+	Command  string   `json:"command,omitempty"` // runs the seed that suffered most
+
+	metric   metric
+	changes  []float64
+	losses   []float64 // by pair: 1 if the value vanished, −1 if it appeared
+	censored bool      // a later value omits unfinished work
+	summary  Summary   // of changes
+}
+
+// newMetricChange collects the values. was and now are the same metric, in the columns of each sweep.
+func newMetricChange(point string, was, now metric, pairs []runPair) metricChange {
+	c := metricChange{Point: point, Metric: now.name, metric: now, losses: make([]float64, len(pairs))}
+	var before, after []float64
+	worst := 0.
+	for i, p := range pairs {
+		x, hadValue := was.comparableValue(p.before)
+		y, hasValue := now.comparableValue(p.after)
+		if hadValue {
+			before = append(before, x)
+			c.losses[i]++
+		}
+		if hasValue {
+			after = append(after, y)
+			c.losses[i]--
+		}
+		harm := 0.
+		switch {
+		case hadValue && hasValue:
+			c.changes = append(c.changes, y-x)
+			c.censored = c.censored || now.isCensored(p.after) && !was.isCensored(p.before)
+			harm = c.harm(y - x)
+		case hadValue:
+			c.Vanished++
+			harm = math.Inf(1)
+		}
+		if harm > worst {
+			worst = harm
+			c.Command = p.command
+		}
+	}
+	c.Before, c.After = numberOrNil(Summarize(before).Mean), numberOrNil(Summarize(after).Mean)
+	return c
+}
+
+// comparableValue is value, except that trust which never converged has no time of convergence instead of 0.
+func (m metric) comparableValue(r *Run) (v float64, known bool) {
+	v, known = m.value(r)
+	neverConverged := m.name == "trust.converged_at_ns" && v == 0
+	return v, known && !neverConverged
+}
+
+func numberOrNil(v float64) *float64 {
+	if math.IsNaN(v) {
+		return nil
+	}
+	return &v
+}
+
+func (c *metricChange) hasValues() bool { return c.Before != nil || c.After != nil }
+
+func (c *metricChange) differs() bool {
+	return occurrences(c.changes, 0) < len(c.changes) || occurrences(c.losses, 0) < len(c.losses)
+}
+
+// harm returns a change with the sign that makes it positive if it is for the worse. If no direction is known to be
+// better, both count as worse.
+func (c *metricChange) harm(change float64) float64 {
+	good := metricdef.OfName(c.Metric).Good
+	switch {
+	case c.metric.formula && isTime(c.Metric):
+		return change
+	case c.metric.formula, good == metricdef.Neither:
+		return math.Abs(change)
+	case good == metricdef.Higher:
+		return -change
+	}
+	return change
+}
+
+// judgeChanges sets the results. Bonferroni's correction makes Confidence hold for all intervals together.
+func (d *FolderDiff) judgeChanges(tolerance float64) {
+	tests := 0
+	for i := range d.Changes {
+		if d.Changes[i].differs() {
+			tests++
+		}
+	}
+	confidence := 1 - (1-Confidence)/float64(max(tests, 1))
+	for i := range d.Changes {
+		c := &d.Changes[i]
+		c.summary = summarize(c.changes, confidence)
+		c.Change, c.Low, c.High = numberOrNil(c.summary.Mean), numberOrNil(c.summary.Low), numberOrNil(c.summary.High)
+		c.Result = c.judge(confidence, tolerance)
+		if c.Result == undecided && len(c.losses) >= minEqualPairs { // otherwise the point has its own gap
+			d.addGap("%s has both values for only %d of %d seeds", atPoint(c.Metric, c.Point), len(c.changes), len(c.losses))
+		}
+	}
+	slices.SortStableFunc(d.Changes, func(a, b metricChange) int {
+		return cmp.Compare(slices.Index(resultOrder, a.Result), slices.Index(resultOrder, b.Result))
+	})
+}
+
+func (c *metricChange) judge(confidence, tolerance float64) string {
+	switch {
+	case !c.differs():
+		return unchanged
+	case c.Before == nil:
+		return noClearChange
+	}
+	change, loss := Difference{Change: c.summary}, Difference{Change: summarize(c.losses, confidence)}
+	harm := c.harm(c.summary.Mean)
+	isClear := change.significant() && math.Abs(harm) > tolerance*math.Abs(*c.Before)
+	losesValues := loss.significant() && loss.Change.Mean > 0
+	expectationBroke := c.Vanished > 0 && metricdef.IsTook(c.Metric)
+	someSeedSuffered := slices.ContainsFunc(c.changes, func(change float64) bool { return c.harm(change) > 0 })
+	tooFew := len(c.changes) < minEqualPairs && someSeedSuffered
+	switch {
+	case isClear && harm > 0, losesValues, expectationBroke:
+		return worse
+	case c.Vanished > 0, tooFew:
+		return undecided
+	case isClear && !c.censored:
+		return better
+	}
+	return noClearChange
+}
+
+func (d *FolderDiff) changesThatAre(results ...string) []metricChange {
+	return slices.DeleteFunc(slices.Clone(d.Changes), func(c metricChange) bool { return !slices.Contains(results, c.Result) })
+}
