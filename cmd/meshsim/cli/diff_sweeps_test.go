@@ -38,6 +38,7 @@ func TestDiffOfSweeps(t *testing.T) {
 		{"--set link.loss=0%", "--metric traffic.availability", exitPassed, `traffic.availability .* better`},
 		{"--set routing.hello_interval=3s", "", exitFailed, `routes_recover.took_ns .* worse`},
 		{"--set routing.max_hops=1", "--metric links.bytes", exitFailed, `20 runs have a worse verdict.*"routes recover"`},
+		{"--set routing.max_hops=1", "-v", exitFailed, `latency_ns.mean .* −.* no clear change`},
 		{"--set link.loss=100% --set expect=[]", "--metric traffic.latency_ns.mean", exitFailed, `lost its value in 20 runs +worse`},
 		{"--set expect=[]", "", exitVacuous, "only the first sweep recorded expect.routes_recover"},
 		{"--seeds 16..21", "", exitVacuous, "common seeds: 5"},

@@ -127,9 +127,23 @@ func (d *FolderDiff) judgeChanges(tolerance float64) {
 			d.addGap("%s has both values for only %d of %d seeds", atPoint(c.Metric, c.Point), len(c.changes), len(c.losses))
 		}
 	}
+	d.discountSurvivors()
 	slices.SortStableFunc(d.Changes, func(a, b metricChange) int {
 		return cmp.Compare(slices.Index(resultOrder, a.Result), slices.Index(resultOrder, b.Result))
 	})
+}
+
+// discountSurvivors withdraws the praise for a lower latency where fewer messages arrive, since lost ones have no latency.
+func (d *FolderDiff) discountSurvivors() {
+	losesMore := map[string]bool{} // by point
+	for _, c := range d.changesThatAre(worse) {
+		losesMore[c.Point] = losesMore[c.Point] || metricdef.CountsDeliveries(c.Metric)
+	}
+	for i, c := range d.Changes {
+		if c.Result == better && losesMore[c.Point] && trafficTime.MatchString(c.Metric) {
+			d.Changes[i].Result = noClearChange
+		}
+	}
 }
 
 func (c *metricChange) judge(confidence, tolerance float64) string {
