@@ -89,7 +89,10 @@ func hopLimitScenario(t *rapid.T) *scenarios.Scenario {
 	}
 	to := rapid.SampledFrom([]schema.Target{{How: schema.ToEach}, {How: schema.ToAll}}).Draw(t, "to")
 	s.Traffic = []schema.Traffic{
-		{Name: "load", Kind: schema.Messages{}, To: to, Arrivals: "periodic", Start: calm - time.Second, Interval: 2 * time.Second, Count: 2},
+		{
+			Name: "load", Kind: schema.Messages{}, To: to, Arrivals: "periodic",
+			Start: calm - time.Second, Interval: 2 * time.Second, Count: 2,
+		},
 		{Name: "probe", Kind: schema.Messages{}, To: to, Arrivals: "periodic", Start: probe, Interval: time.Millisecond, Count: 1},
 	}
 	return s

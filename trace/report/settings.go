@@ -42,6 +42,9 @@ func settings(toml string) []setting {
 			all = append(all, setting{table, "present"})
 			continue
 		}
+		if table == "record" || strings.HasPrefix(table, "record.") { // a failure file's result is no setting
+			continue
+		}
 		path := key
 		if table != "" {
 			path = table + "." + key

@@ -60,7 +60,10 @@ func TestReportOfAFailedRun(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, []string{"abilene-partition-42.html"}, files)
 	page := pageOf(t, "abilene-partition-42.html")
-	for _, want := range []string{"at least 85 % is delivered, with p99 latency below 60 ms", "696 fewer than required", "it passes with", "between Denver and KansasCity"} {
+	for _, want := range []string{
+		"at least 85 % is delivered, with p99 latency below 60 ms", "696 fewer than required", "it passes with",
+		"between Denver and KansasCity",
+	} {
 		assert.Contains(t, page, want)
 	}
 

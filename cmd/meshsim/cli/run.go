@@ -221,7 +221,7 @@ func (a *app) nextCommands(run *runRequest, r *scenarios.Result, left string) []
 		case left != "":
 			all = append(all, a.program+" "+verb+" "+shell.Quote(left))
 		case verb != "keep" && run.name != "-":
-			all = append(all, a.commandOf(verb, run.name, r))
+			all = append(all, a.commandOf(verb, run.name, r.Seed))
 		}
 	}
 	return all
@@ -257,7 +257,7 @@ func (a *app) commandLine(run *runRequest, r *scenarios.Result, left string) str
 	if run.name == "-" && left != "" {
 		return a.program + " run " + shell.Quote(left)
 	}
-	command := a.commandOf("run", run.name, r)
+	command := a.commandOf("run", run.name, r.Seed)
 	if run.failFast {
 		command += " --fail-fast"
 	}
@@ -265,12 +265,12 @@ func (a *app) commandLine(run *runRequest, r *scenarios.Result, left string) str
 }
 
 // commandOf returns a command for the scenario of a run, with the same overrides.
-func (a *app) commandOf(verb, name string, r *scenarios.Result) string {
+func (a *app) commandOf(verb, name string, seed uint64) string {
 	words := []string{a.program, verb, shell.Quote(name)}
 	for _, set := range a.set {
 		words = append(words, "--set", shell.Quote(set))
 	}
-	words = append(words, "--seed", strconv.FormatUint(r.Seed, 10))
+	words = append(words, "--seed", strconv.FormatUint(seed, 10))
 	if a.exec.allow {
 		words = append(words, "--allow-exec")
 	}

@@ -19,6 +19,7 @@ import (
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/scenarios/campaign/sweep"
 	"meshsim/scenarios/schema"
+	"meshsim/sim"
 )
 
 // sweepFlags are the flags of `sweep`.
@@ -228,7 +229,7 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	r, err := (&sweep.Sweep{
 		Plan: plan, Folder: f.out, Shard: part, Workers: f.workers, Reuse: f.reuse, Stop: o.Stop,
 		Progress: func(now sweep.Progress) { line.runs(now.Finished, now.Total, now.Failed, 0) },
-		Command:  func(r *scenarios.Result) string { return a.commandOf("run", name, r) },
+		Command:  func(seed sim.Seed) string { return a.commandOf("run", name, uint64(seed)) },
 	}).Run()
 	line.clear()
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/sim"
 )
 
 // maxFindings limits the failed checks, and the changes, that a conclusion lists.
@@ -34,17 +35,39 @@ func unmetCheck(r *scenarios.Result) string {
 }
 
 // commandAt returns the command that repeats a run at a point, or "" if there is none.
-func (s *Sweep) commandAt(point int, r *scenarios.Result) string {
+func (s *Sweep) commandAt(point int, seed sim.Seed) string {
 	p := s.Plan
 	addsNode := p.sites != nil && p.sites.added // the scenario's file lacks it
 	if s.Command == nil || addsNode {
 		return ""
 	}
-	command := s.Command(r)
+	command := s.Command(seed)
 	for _, set := range p.sites.expand(p.Keys, p.Points[point].Values) {
 		command += " --set " + shell.Quote(set)
 	}
 	return command
+}
+
+// refreshCommands updates the commands of reused runs, which an earlier sweep may have made from another file or with other flags.
+func (s *Sweep) refreshCommands(tasks int) error {
+	done := map[runKey]bool{} // equal points share their runs
+	for task := range tasks {
+		key, _ := s.Plan.task(task, s.Shard)
+		run := s.runs[key]
+		if run == nil || done[key] {
+			continue
+		}
+		done[key] = true
+		command := s.commandAt(task%len(s.Plan.Points), key.seed)
+		if command == run.reproduce {
+			continue
+		}
+		run.reproduce = command
+		if err := s.journal.add(key, run); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Conclusion says what failed, how to repeat it, and which of the differences in the headline are significant.
@@ -65,7 +88,8 @@ func (r *Results) failureFindings() (lines []string) {
 			check := cmp.Or(run.unmet, "a check that was not recorded")
 			if counts[check] == 0 {
 				checks = append(checks, check)
-				examples[check] = strings.TrimSuffix(fmt.Sprintf("seed %d, %s", point.Seeds[i], settingsText(r.Plan.Keys, point.Values)), ", ")
+				where := settingsText(r.Plan.Keys, point.Values)
+				examples[check] = strings.TrimSuffix(fmt.Sprintf("seed %d, %s", point.Seeds[i], where), ", ")
 				command = cmp.Or(command, run.reproduce)
 			}
 			counts[check]++
@@ -94,7 +118,8 @@ func (r *Results) changeFindings(differences []Difference) []string {
 			continue
 		}
 		where := strings.TrimSuffix(fmt.Sprintf("%s = %s instead of %s, %s", d.Key, d.To, d.From, d.Settings), ", ")
-		line := fmt.Sprintf("With %s, %s changes by %s (%s).", schema.OneLine(where), d.Metric, d.metric.formatChange(d.Change.Mean), d.result())
+		change := d.metric.formatChange(d.Change.Mean)
+		line := fmt.Sprintf("With %s, %s changes by %s (%s).", schema.OneLine(where), d.Metric, change, d.result())
 		rose := d.Change.Mean > 0
 		if rose && metricdef.OfName(d.Metric).Good == metricdef.Lower || !rose && higherIsBetter(d.Metric) {
 			worse = append(worse, line)

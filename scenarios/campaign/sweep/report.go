@@ -10,7 +10,9 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/output/human"
 	"meshsim/internal/output/outfile"
+	"meshsim/scenarios"
 	"meshsim/trace/report"
 )
 
@@ -89,7 +91,7 @@ func (r *Results) page(compared string) *reportPage {
 	others, aliases := r.secondary(false)
 	p := &reportPage{
 		CSS: template.CSS(report.Style()), Name: r.Plan.Scenario, TOML: r.Plan.TOML, Notes: r.ReleaseNotes(),
-		Lead:   fmt.Sprintf("%d runs at %d points, seeds %v: %d passed, %d failed or were vacuous.", runs, len(r.Points), r.Plan.Seeds, runs-failed, failed),
+		Lead:   fmt.Sprintf("%s, seeds %v.", r.outcome(), r.Plan.Seeds),
 		Points: r.pointsTable(), Baseline: r.baselineTable(), Constant: r.constantTable(), Conclusion: r.Conclusion(differences),
 		Changes: r.mainChanges(differences, headline), OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
 	}
@@ -117,6 +119,24 @@ func (r *Results) page(compared string) *reportPage {
 		p.Headline = append(p.Headline, r.chart(passRate))
 	}
 	return p
+}
+
+// outcome states the verdict as the terminal's first line does.
+func (r *Results) outcome() string {
+	runs, failed := r.Count()
+	size := human.Plural(int64(runs), "run", "runs") + " at " + human.Plural(int64(len(r.Points)), "point", "points")
+	if failed > 0 {
+		size += fmt.Sprintf(", %d did not pass", failed)
+	}
+	if r.Missing > 0 {
+		return size
+	}
+	for _, verdict := range []string{scenarios.Failed, scenarios.Vacuous} {
+		if slices.ContainsFunc(r.Points, func(p PointRuns) bool { return p.Verdicts().Verdict() == verdict }) {
+			return verdict + " (" + size + ")"
+		}
+	}
+	return scenarios.Passed + " (" + size + ")"
 }
 
 // constantTable lists the metrics outside the headline that have the same value in every run.

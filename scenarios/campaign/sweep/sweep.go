@@ -27,7 +27,7 @@ type Sweep struct {
 	Progress func(Progress) // called after every run, never concurrently
 
 	// Command returns the command line that repeats a run, without the settings of its point. It may be nil.
-	Command func(*scenarios.Result) string
+	Command func(sim.Seed) string
 
 	mu        sync.Mutex
 	runs      map[runKey]*Run
@@ -80,6 +80,7 @@ func (s *Sweep) Run() (*Results, error) {
 	}
 	superseded := s.start(total, foreign)
 	reused := s.now.Finished
+	s.err = s.refreshCommands(total)
 	s.runRounds()
 	if err := cmp.Or(s.err, s.journal.close()); err != nil {
 		return nil, err
@@ -196,7 +197,7 @@ func (s *Sweep) work() {
 // keep records a run.
 func (s *Sweep) keep(point int, key runKey, r *scenarios.Result) error {
 	run := s.Plan.newRun(r)
-	run.reproduce = s.commandAt(point, r)
+	run.reproduce = s.commandAt(point, key.seed)
 	s.runs[key] = run
 	s.now.add(run)
 	if s.Progress != nil {

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/sim"
 )
 
 const restarting = `version = 2
@@ -31,8 +31,10 @@ func TestTimesAndConclusionSurviveAMerge(t *testing.T) {
 	require.NoError(t, p.Highlight("routing.converged"))
 	require.NoError(t, p.Highlight("routing.reachability"))
 	require.ErrorContains(t, p.Highlight("routing.reach"), "unknown metric")
-	_, err := (&Sweep{Plan: p, Folder: folder, Command: func(*scenarios.Result) string { return "RUN" }}).Run()
-	require.NoError(t, err)
+	for _, command := range []string{"OUTDATED", "RUN"} { // the second sweep reuses all runs
+		_, err := (&Sweep{Plan: p, Folder: folder, Command: func(sim.Seed) string { return command }}).Run()
+		require.NoError(t, err)
+	}
 	r, err := Merge([]string{folder}, t.TempDir())
 	require.NoError(t, err)
 	for name, want := range map[string][]any{
@@ -51,6 +53,7 @@ func TestTimesAndConclusionSurviveAMerge(t *testing.T) {
 	}
 	assert.Equal(t, want, r.Conclusion(nil))
 	assert.Contains(t, outputs(t, r)["report.html"], html.EscapeString(want[0]))
+	assert.Contains(t, outputs(t, r)["report.html"], "failed (4 runs at 2 points, 2 did not pass)")
 }
 
 func TestNamesOfTimesAreDistinct(t *testing.T) {
