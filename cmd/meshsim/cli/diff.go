@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -37,9 +38,12 @@ Exit status: 0 same, 1 different, 2 a trace has no events.`,
 		Example: "  meshsim sweep detour --out main\n  meshsim sweep detour --set link.loss=5% --out pr\n  meshsim diff main pr\n" +
 			"  meshsim run detour --trace a.jsonl\n  meshsim run detour --seed 8 --trace b.jsonl\n  meshsim diff a.jsonl b.jsonl",
 		Args: argCount(2, 2),
-		RunE: func(_ *cobra.Command, args []string) error {
+		RunE: func(cmd *cobra.Command, args []string) error {
 			if namesFolder(args[0]) || namesFolder(args[1]) {
 				return a.diffSweeps(args[0], args[1], f)
+			}
+			if slices.ContainsFunc([]string{"metric", "tolerance", "markdown"}, cmd.Flags().Changed) {
+				a.stderrLine("warning: --metric, --tolerance and --markdown have no effect on traces")
 			}
 			return a.diff(args[0], args[1])
 		},

@@ -37,12 +37,16 @@ func TestDiffOfSweeps(t *testing.T) {
 		{"--set link.latency=12ms", "--metric traffic.availability", exitPassed, "0 of 1 metrics"},
 		{"--set link.loss=0%", "--metric traffic.availability", exitPassed, `traffic.availability .* better`},
 		{"--set routing.hello_interval=3s", "", exitFailed, `routes_recover.took_ns .* worse`},
-		{"--set routing.max_hops=1", "--metric links.bytes", exitFailed, `20 runs have a worse verdict.*"routes recover"`},
+		{"--set routing.max_hops=1", "--metric links.bytes", exitFailed, `20 runs broke.*"routes recover"`},
 		{"--set routing.max_hops=1", "-v", exitFailed, `latency_ns.mean .* −.* no clear change`},
 		{"--set link.loss=100% --set expect=[]", "--metric traffic.latency_ns.mean", exitFailed, `lost its value in 20 runs +worse`},
 		{"--set expect=[]", "", exitVacuous, "only the first sweep recorded expect.routes_recover"},
 		{"--seeds 16..21", "", exitVacuous, "common seeds: 5"},
 		{"--runs 1 --vary link.loss=1%,2%", "", exitVacuous, "lacks the point"},
+		{"--runs 1 --vary routing.max_hops=1,8", "", exitFailed, "1 run broke, first seed 1 at routing.max_hops = 1"},
+		{"--set expect=[]", "--metric links.bytes", exitVacuous, "expectations fell from 1 to 0"},
+		{"--set traffic[0].rate=1/s", "", exitFailed, "traffic.delivered .* worse"},
+		{"--runs 6", "--metric trust.detection_ratio", exitVacuous, "no paired run has a value"},
 		{"--shard 0 --shards 2", "", exitVacuous, "only shard"},
 		{"--runs 1", "--metric traffic.latncy", exitBadInput, "neither sweep recorded it"},
 		{"--runs 1", "--tolerance 5", exitBadInput, "a percentage"},
@@ -53,6 +57,21 @@ func TestDiffOfSweeps(t *testing.T) {
 		assert.Equal(t, c.status, got.status, "%v\n%s", c, got.stdout)
 		assert.Regexp(t, c.want, got.stdout+got.stderr)
 	}
+}
+
+func TestDiffFindsASecondFailureInRunsThatAlreadyFail(t *testing.T) {
+	scenario(t, "mesh.toml", `version = 3
+duration = "2s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ interval = "10ms", count = 3 }]
+expect = [{ at_end = "traffic.sent == 1" }, { name = "fast", at_end = "traffic.latency_ns.max < '2ms'" }]`)
+	meshsim("sweep", "mesh.toml", "--out", "main")
+	meshsim("sweep", "mesh.toml", "--out", "same")
+	meshsim("sweep", "mesh.toml", "--out", "pr", "--set", "link.latency=3ms")
+	assert.Equal(t, exitPassed, meshsim("diff", "main", "same").status)
+	got := meshsim("diff", "main", "pr", "--metric", "links.bytes")
+	assert.Equal(t, exitFailed, got.status)
+	assert.Contains(t, got.stdout, `20 runs broke, first seed 1: failed, on expectation "fast"`)
 }
 
 func TestDiffOfSweepsAsJSONAndMarkdown(t *testing.T) {

@@ -81,7 +81,7 @@ func TestCommandLines(t *testing.T) {
 		{"fuzz detor", 2, "", `(did you mean "detour"?)`},
 		{"run", 2, "", "no arguments given; usage: meshsim run SCENARIO"},
 		{"shrink a b", 2, "", "2 arguments (a b) given; usage: meshsim shrink SCENARIO"},
-		{"diff a", 2, "", "usage: meshsim diff TRACE TRACE"},
+		{"diff a", 2, "", "usage: meshsim diff BEFORE AFTER"},
 		{"version 1", 2, "", "usage: meshsim version"},
 		{"run --sed 3 detour", 2, "", "unknown flag: --sed; allowed: --allow-exec --annotate "},
 		{"run detour --trace-from 5", 2, "", "--trace-from"},

@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -18,21 +19,36 @@ import (
 // maxFindings limits the failed checks, and the changes, that a conclusion lists.
 const maxFindings = 3
 
-// unmetCheck names the most serious check of a run that did not pass.
-func unmetCheck(r *scenarios.Result) string {
-	checks := tally.ChecksOf(r)
-	switch {
-	case len(checks) == 0:
-		return ""
-	case checks[0].Expectation != nil:
-		return fmt.Sprintf("expectation %q", checks[0].Name)
-	case checks[0].Invariant != nil:
-		return "invariant " + checks[0].Name
-	case r.Program != "":
-		return "a node's program"
+// unmetChecks names the checks that have the verdict of a run that did not pass, the most serious first.
+func unmetChecks(r *scenarios.Result) (names []string) {
+	for _, c := range tally.ChecksOf(r) {
+		switch {
+		case c.Verdict != r.Verdict:
+		case c.Expectation != nil:
+			names = append(names, fmt.Sprintf("expectation %q", c.Name))
+		case c.Invariant != nil:
+			names = append(names, "invariant "+c.Name)
+		case r.Program != "":
+			names = append(names, "a node's program")
+		default:
+			names = append(names, "the check for endless loops")
+		}
 	}
-	return "the check for endless loops"
+	return names
 }
+
+// firstCheck returns the most serious of some checks. Earlier releases recorded none.
+func firstCheck(names []string) string {
+	if len(names) == 0 {
+		return "a check that was not recorded"
+	}
+	return names[0]
+}
+
+const plainOrQuotedWords = `(?:[\w@%+=:,./ -]|'[^']*'|\\')+`
+
+// plainRunCommand matches a single command "run" without other shell syntax. A received folder may hold any text.
+var plainRunCommand = regexp.MustCompile("^" + plainOrQuotedWords + " run " + plainOrQuotedWords + "$")
 
 // commandAt returns the command that repeats a run at a point, or "" if there is none.
 func (s *Sweep) commandAt(point int, seed sim.Seed) string {
@@ -85,7 +101,7 @@ func (r *Results) failureFindings() (lines []string) {
 			if run.Verdict != scenarios.Failed {
 				continue
 			}
-			check := cmp.Or(run.unmet, "a check that was not recorded")
+			check := firstCheck(run.unmet)
 			if counts[check] == 0 {
 				checks = append(checks, check)
 				where := settingsText(r.Plan.Keys, point.Values)
@@ -121,7 +137,9 @@ func (r *Results) changeFindings(differences []Difference) []string {
 		change := d.metric.formatChange(d.Change.Mean)
 		line := fmt.Sprintf("With %s, %s changes by %s (%s).", schema.OneLine(where), d.Metric, change, d.result())
 		rose := d.Change.Mean > 0
-		if rose && metricdef.OfName(d.Metric).Good == metricdef.Lower || !rose && higherIsBetter(d.Metric) {
+		costRose := rose && metricdef.OfName(d.Metric).Good == metricdef.Lower
+		successFell := !rose && higherIsBetter(d.Metric)
+		if costRose || successFell {
 			worse = append(worse, line)
 		} else {
 			others = append(others, line)

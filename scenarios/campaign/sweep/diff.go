@@ -23,7 +23,7 @@ type FolderDiff struct {
 	Notes   []string       `json:"notes"`
 }
 
-// brokenRun is a run whose verdict got worse.
+// brokenRun is a run that has a worse verdict, or fails a further check.
 type brokenRun struct {
 	Point   string   `json:"point"`
 	Seed    sim.Seed `json:"seed"`
@@ -43,7 +43,7 @@ type runPair struct {
 var diffMetrics = []string{
 	"traffic.availability", "traffic.delivery_ratio", "traffic.latency_ns.mean", "traffic.latency_ns.p95", "links.bytes",
 	"trust.converged", "trust.levels.trusted", "trust.false_blocked", "trust.detection_ratio", "trust.distrust_ns.mean",
-	"claims.accepted", "claims.false_accepted",
+	"claims.accepted", "claims.false_accepted", "traffic.delivered", "traffic.requests.answered", "traffic.requests.round_trip_ns.mean",
 }
 
 // DiffFolders compares two stored sweeps, seed by seed. Without metrics, it compares the main ones.
@@ -61,12 +61,19 @@ func DiffFolders(beforeFolder, afterFolder string, metrics []string, tolerance f
 	if err != nil {
 		return nil, err
 	}
-	metrics, err = d.selectMetrics(before, after, metrics)
+	selected, err := d.selectMetrics(before, after, metrics)
 	if err != nil {
 		return nil, err
 	}
 	d.compareSetups(before.Plan, after.Plan)
-	d.comparePoints(before, after, afterFolder, metrics)
+	d.comparePoints(before, after, afterFolder, selected)
+	d.checkUnpaired(before, after, afterFolder)
+	for _, name := range metrics {
+		compared := slices.ContainsFunc(d.Changes, func(c metricChange) bool { return c.Metric == name })
+		if !compared && slices.Contains(selected, name) {
+			d.addGap("no paired run has a value for %s", name)
+		}
+	}
 	d.judgeChanges(tolerance)
 	switch {
 	case len(d.Broken) > 0, len(d.changesThatAre(worse)) > 0:
@@ -123,7 +130,7 @@ func (p *Plan) definitionOf(name string) string {
 func (d *FolderDiff) selectMetrics(before, after *Results, asked []string) (selected []string, err error) {
 	byDefault := len(asked) == 0
 	if byDefault {
-		asked = slices.Concat(diffMetrics, before.directedHeadline(), after.directedHeadline())
+		asked = d.mainMetrics(before, after)
 	}
 	for i, name := range asked {
 		was, now := before.Plan.definitionOf(name), after.Plan.definitionOf(name)
@@ -147,6 +154,23 @@ func (d *FolderDiff) selectMetrics(before, after *Results, asked []string) (sele
 	return selected, nil
 }
 
+// mainMetrics returns the metrics to compare by default, and notes what they leave out.
+func (d *FolderDiff) mainMetrics(before, after *Results) []string {
+	names := slices.Concat(diffMetrics, before.directedHeadline(), after.directedHeadline())
+	sent := before.Plan.metric("traffic.sent")
+	if !before.anyRun(func(run *Run) bool { n, _ := sent.value(run); return n > 0 }) {
+		d.addNote("the first sweep has no messages of [[traffic]], so delivered packets are compared instead of delivery and latency")
+		names = append(names, "copies.delivered")
+	}
+	read := namesInExpectations(after.Plan.TOML)
+	for _, name := range convergenceTimes {
+		if slices.Contains(read, name) && after.Plan.definitionOf(name) == "" {
+			d.addGap("an expectation reads %s; pass --metric %[1]s to both sweeps to record it", name)
+		}
+	}
+	return names
+}
+
 // directedHeadline returns the headline without the built-in metrics that have no better direction.
 func (r *Results) directedHeadline() []string {
 	return slices.DeleteFunc(r.Headline(), func(name string) bool {
@@ -159,8 +183,12 @@ func (d *FolderDiff) compareSetups(before, after *Plan) {
 	if before.release != after.release {
 		d.addNote("the sweeps come from %v and %v, whose metrics may differ in meaning", before.release, after.release)
 	}
-	if lost := without(expectationsIn(before.TOML), expectationsIn(after.TOML)); len(lost) > 0 {
-		d.addNote("%d of the first sweep's expectations changed or disappeared, so a pass may mean less", len(lost))
+	was, now := expectationsIn(before.TOML), expectationsIn(after.TOML)
+	switch changed := without(was, now); {
+	case len(now) < len(was):
+		d.addGap("the number of expectations fell from %d to %d", len(was), len(now))
+	case len(changed) > 0:
+		d.addNote("%d of the first sweep's expectations changed, so a pass may mean less", len(changed))
 	}
 }
 
@@ -176,10 +204,7 @@ func expectationsIn(toml string) (tables []string) {
 
 // comparePoints pairs the points by their settings, since their ids change with the scenario and the code.
 func (d *FolderDiff) comparePoints(before, after *Results, afterFolder string, metrics []string) {
-	later := map[string]*PointRuns{}
-	for i := range after.Points {
-		later[settingsText(after.Plan.Keys, after.Points[i].Values)] = &after.Points[i]
-	}
+	later := after.pointsBySettings()
 	stillUnmet := 0
 	for i := range before.Points {
 		point := settingsText(before.Plan.Keys, before.Points[i].Values)
@@ -216,31 +241,73 @@ func atPoint(subject, point string) string {
 	return subject + " at " + point
 }
 
-func pairRuns(before, after *PointRuns, keys []string, afterFolder string) (pairs []runPair) {
-	// Folders of earlier releases hold no commands, but they do hold the scenario.
-	fromPlan := "jq -r .scenario_toml " + shell.Quote(filepath.Join(afterFolder, planName)) + " | meshsim run -"
-	for _, set := range settings(keys, after.Values) {
-		fromPlan += " --set " + shell.Quote(set)
+func (r *Results) pointsBySettings() map[string]*PointRuns {
+	points := map[string]*PointRuns{}
+	for i := range r.Points {
+		points[settingsText(r.Plan.Keys, r.Points[i].Values)] = &r.Points[i]
 	}
+	return points
+}
+
+func pairRuns(before, after *PointRuns, keys []string, afterFolder string) (pairs []runPair) {
 	for i, seed := range before.Seeds {
 		if j, paired := slices.BinarySearch(after.Seeds, seed); paired {
-			command := cmp.Or(after.Runs[j].reproduce, fmt.Sprintf("%s --seed %d", fromPlan, seed))
-			pairs = append(pairs, runPair{seed, before.Runs[i], after.Runs[j], command})
+			pairs = append(pairs, runPair{seed, before.Runs[i], after.Runs[j], after.command(j, keys, afterFolder)})
 		}
 	}
 	return pairs
 }
 
+// command returns the command that repeats a run. Folders of earlier releases hold none, but they do hold the scenario.
+func (p *PointRuns) command(run int, keys []string, folder string) string {
+	if stored := p.Runs[run].reproduce; stored != "" {
+		return stored
+	}
+	command := fmt.Sprintf("jq -r .scenario_toml %s | meshsim run - --seed %d", shell.Quote(filepath.Join(folder, planName)), p.Seeds[run])
+	for _, set := range settings(keys, p.Values) {
+		command += " --set " + shell.Quote(set)
+	}
+	return command
+}
+
 // compareVerdicts records the broken runs, and counts the others that did not pass.
 func (d *FolderDiff) compareVerdicts(point string, pairs []runPair) (stillUnmet int) {
+	unclear := 0
 	for _, p := range pairs {
-		switch was, now := p.before.Verdict, p.after.Verdict; {
+		was, now := p.before.Verdict, p.after.Verdict
+		further := without(p.after.unmet, p.before.unmet)
+		checksKnown := len(p.before.unmet) > 0 && len(p.after.unmet) > 0
+		switch {
 		case now == scenarios.Passed:
-		case was == now, was == scenarios.Failed:
-			stillUnmet++
+		case was == scenarios.Failed && now == scenarios.Vacuous:
+			unclear++
+		case was != now:
+			d.Broken = append(d.Broken, brokenRun{point, p.seed, now, firstCheck(p.after.unmet), p.command})
+		case checksKnown && len(further) > 0:
+			d.Broken = append(d.Broken, brokenRun{point, p.seed, now, further[0], p.command})
+		case !checksKnown && p.before.Digest != p.after.Digest:
+			unclear++
 		default:
-			d.Broken = append(d.Broken, brokenRun{point, p.seed, now, p.after.unmet, p.command})
+			stillUnmet++
 		}
 	}
+	if unclear > 0 {
+		d.addGap("%s: %d", atPoint("runs that pass in neither sweep, perhaps for different reasons", point), unclear)
+	}
 	return stillUnmet
+}
+
+// checkUnpaired counts a failed run at a new point or seed as broken.
+func (d *FolderDiff) checkUnpaired(before, after *Results, afterFolder string) {
+	earlier := before.pointsBySettings()
+	for _, p := range after.Points {
+		point := settingsText(after.Plan.Keys, p.Values)
+		seeds := cmp.Or(earlier[point], &PointRuns{}).Seeds
+		for i, run := range p.Runs {
+			if _, paired := slices.BinarySearch(seeds, p.Seeds[i]); !paired && run.Verdict == scenarios.Failed {
+				command := p.command(i, after.Plan.Keys, afterFolder)
+				d.Broken = append(d.Broken, brokenRun{point, p.Seeds[i], run.Verdict, firstCheck(run.unmet), command})
+			}
+		}
+	}
 }

@@ -14,10 +14,11 @@ const (
 	undecided     = "unknown"
 	better        = "better"
 	noClearChange = "no clear change"
+	tolerated     = "within tolerance"
 	unchanged     = "same"
 )
 
-var resultOrder = []string{worse, undecided, better, noClearChange, unchanged}
+var resultOrder = []string{worse, undecided, better, noClearChange, tolerated, unchanged}
 
 // metricChange compares one metric at one point. A number that doesn't exist is nil.
 type metricChange struct {
@@ -36,6 +37,8 @@ type metricChange struct {
 	changes  []float64
 	losses   []float64 // by pair: 1 if the value vanished, −1 if it appeared
 	censored bool      // a later value omits unfinished work
+	outliers int       // seeds that suffered far more than seeds usually differ
+	suspect  bool      // the mean is worse by more than the tolerance, perhaps by chance
 	summary  Summary   // of changes
 }
 
@@ -70,15 +73,25 @@ func newMetricChange(point string, was, now metric, pairs []runPair) metricChang
 			c.Command = p.command
 		}
 	}
-	c.Before, c.After = numberOrNil(Summarize(before).Mean), numberOrNil(Summarize(after).Mean)
+	usual := Summarize(before)
+	c.Before, c.After = numberOrNil(usual.Mean), numberOrNil(Summarize(after).Mean)
+	extreme := max(2*(usual.Max-usual.Min), math.Abs(usual.Mean)/2)
+	for _, change := range c.changes {
+		if c.harm(change) > extreme {
+			c.outliers++
+		}
+	}
 	return c
 }
 
-// comparableValue is value, except that trust which never converged has no time of convergence instead of 0.
+var convergenceTimes = []string{"routing.convergence_ns", "routing.first_convergence_ns"}
+
+// comparableValue is value, except that trust and routes which never converged have no time of convergence.
 func (m metric) comparableValue(r *Run) (v float64, known bool) {
 	v, known = m.value(r)
-	neverConverged := m.name == "trust.converged_at_ns" && v == 0
-	return v, known && !neverConverged
+	trustUnsettled := m.name == "trust.converged_at_ns" && v == 0
+	routesUnsettled := slices.Contains(convergenceTimes, m.name) && m.isCensored(r)
+	return v, known && !trustUnsettled && !routesUnsettled
 }
 
 func numberOrNil(v float64) *float64 {
@@ -122,8 +135,13 @@ func (d *FolderDiff) judgeChanges(tolerance float64) {
 		c := &d.Changes[i]
 		c.summary = summarize(c.changes, confidence)
 		c.Change, c.Low, c.High = numberOrNil(c.summary.Mean), numberOrNil(c.summary.Low), numberOrNil(c.summary.High)
+		c.suspect = c.Before != nil && c.harm(c.summary.Mean) > tolerance*math.Abs(*c.Before)
 		c.Result = c.judge(confidence, tolerance)
-		if c.Result == undecided && len(c.losses) >= minEqualPairs { // otherwise the point has its own gap
+		switch {
+		case c.Result != undecided, len(c.losses) < minEqualPairs: // the latter point has its own gap
+		case c.collapses():
+			d.addGap("%s is far worse in %d of %d seeds; run more seeds", atPoint(c.Metric, c.Point), c.outliers, len(c.losses))
+		default:
 			d.addGap("%s has both values for only %d of %d seeds", atPoint(c.Metric, c.Point), len(c.changes), len(c.losses))
 		}
 	}
@@ -133,18 +151,22 @@ func (d *FolderDiff) judgeChanges(tolerance float64) {
 	})
 }
 
-// discountSurvivors withdraws the praise for a lower latency where fewer messages arrive, since lost ones have no latency.
+// discountSurvivors calls no latency or cost better where fewer messages arrive, since losing messages lowers both.
 func (d *FolderDiff) discountSurvivors() {
 	losesMore := map[string]bool{} // by point
 	for _, c := range d.changesThatAre(worse) {
 		losesMore[c.Point] = losesMore[c.Point] || metricdef.CountsDeliveries(c.Metric)
 	}
 	for i, c := range d.Changes {
-		if c.Result == better && losesMore[c.Point] && trafficTime.MatchString(c.Metric) {
+		fallsWithLoss := trafficTime.MatchString(c.Metric) || c.Metric == "links.bytes"
+		if c.Result == better && losesMore[c.Point] && fallsWithLoss {
 			d.Changes[i].Result = noClearChange
 		}
 	}
 }
+
+// collapses reports whether a few seeds got far worse. A t interval misses that, however large the changes are.
+func (c *metricChange) collapses() bool { return c.suspect && c.outliers >= 2 }
 
 func (c *metricChange) judge(confidence, tolerance float64) string {
 	switch {
@@ -163,10 +185,12 @@ func (c *metricChange) judge(confidence, tolerance float64) string {
 	switch {
 	case isClear && harm > 0, losesValues, expectationBroke:
 		return worse
-	case c.Vanished > 0, tooFew:
+	case c.Vanished > 0, tooFew, c.collapses():
 		return undecided
 	case isClear && !c.censored:
 		return better
+	case !isClear && change.significant():
+		return tolerated
 	}
 	return noClearChange
 }

@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -45,4 +46,15 @@ func TestAVanishedValueIsNoImprovement(t *testing.T) {
 		assert.Equal(t, want, d.Changes[0].Result)
 		assert.Equal(t, "seed 7", d.command())
 	}
+}
+
+func TestACollapseInFewSeedsDoesNotPass(t *testing.T) {
+	var pairs []runPair
+	for _, after := range append(slices.Repeat([]float64{.9}, 17), .2, .2, .2) {
+		pairs = append(pairs, runPair{before: &Run{Values: []expect.Value{.9}}, after: &Run{Values: []expect.Value{after}}})
+	}
+	m := metric{name: "traffic.availability"}
+	d := FolderDiff{Changes: []metricChange{newMetricChange("", m, m, pairs)}}
+	d.judgeChanges(.01)
+	assert.Equal(t, []string{"traffic.availability is far worse in 3 of 20 seeds; run more seeds"}, d.Gaps)
 }

@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -76,12 +75,12 @@ func (d *FolderDiff) title() string {
 func (d *FolderDiff) findings() (lines []string) {
 	if len(d.Broken) > 0 {
 		first := d.Broken[0]
-		lines = append(lines, fmt.Sprintf("%s a worse verdict, first %s: %s, on %s",
-			human.Plural(int64(len(d.Broken)), "run has", "runs have"), atPoint(fmt.Sprint("seed ", first.Seed), first.Point),
-			first.Verdict, cmp.Or(first.Check, "a check that was not recorded")))
+		lines = append(lines, fmt.Sprintf("%s, first %s: %s, on %s",
+			human.Plural(int64(len(d.Broken)), "run broke", "runs broke"), atPoint(fmt.Sprint("seed ", first.Seed), first.Point),
+			first.Verdict, first.Check))
 	}
 	for _, gap := range firstFindings(slices.Clone(d.Gaps), "further gaps, listed by --json") {
-		lines = append(lines, "not compared: "+gap)
+		lines = append(lines, "undecided: "+gap)
 	}
 	for _, note := range d.Notes {
 		lines = append(lines, "note: "+note)
@@ -93,12 +92,15 @@ func (d *FolderDiff) findings() (lines []string) {
 }
 
 func (d *FolderDiff) table(all bool) table {
-	shown := d.Changes
-	if !all {
-		shown = d.changesThatAre(worse, undecided, better)
-	}
 	t := table{Head: []string{"metric", "before", "after", "change", "result"}}
-	for _, c := range shown {
+	for _, c := range d.Changes {
+		notable := c.suspect || slices.Contains([]string{worse, undecided, better}, c.Result)
+		if !notable && !all {
+			continue
+		}
+		if c.Result == worse && c.harm(1) == c.harm(-1) {
+			c.Result = "changed, which may be worse"
+		}
 		change := withInterval(c.summary, c.metric.formatChange)
 		if c.Vanished > 0 {
 			change += fmt.Sprintf("; lost its value in %s", human.Plural(int64(c.Vanished), "run", "runs"))

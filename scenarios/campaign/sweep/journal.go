@@ -34,8 +34,8 @@ type Run struct {
 	gap      tally.Gap
 	warnings []run.Warning
 
-	unmet     string // the most serious check of a run that did not pass
-	reproduce string // the command that repeats the run
+	unmet     []string // the checks that kept the run from passing, the most serious first
+	reproduce string   // the command that repeats the run
 }
 
 func (p *Plan) newRun(r *scenarios.Result) *Run {
@@ -45,7 +45,7 @@ func (p *Plan) newRun(r *scenarios.Result) *Run {
 	}
 	p.setTimes(run, r.Expectations)
 	if r.Verdict != scenarios.Passed {
-		run.unmet = unmetCheck(r)
+		run.unmet = unmetChecks(r)
 	}
 	for i, reading := range r.Formulas {
 		column := len(run.Values) - len(r.Formulas) + i
@@ -80,8 +80,8 @@ type journalLine struct {
 	Gap      tally.Gap     `json:"gap"`
 	Warnings []run.Warning `json:"warnings"`
 
-	Unmet     string `json:"unmet"`
-	Reproduce string `json:"reproduce"`
+	Unmet     []string `json:"unmet"`
+	Reproduce string   `json:"reproduce"`
 }
 
 // runLine is a journalLine as it is written.
@@ -95,8 +95,8 @@ type runLine struct {
 	Gap      tally.Gap      `json:"gap,omitzero"`
 	Warnings []run.Warning  `json:"warnings,omitempty"`
 
-	Unmet     string `json:"unmet,omitempty"`
-	Reproduce string `json:"reproduce,omitempty"`
+	Unmet     []string `json:"unmet,omitempty"`
+	Reproduce string   `json:"reproduce,omitempty"`
 }
 
 // readJournal returns the runs in a folder that the plan's release made and that have all its
@@ -136,7 +136,8 @@ func readJournal(folder string, p *Plan) (runs map[runKey]*Run, foreign map[runK
 		case columns != nil:
 			if values := valuesOf(line.Values, columns, zeros); values != nil {
 				runs[runKey{line.Point, line.Seed}] = &Run{
-					line.Verdict, line.Digest, values, line.Bounded, line.Gap, line.Warnings, line.Unmet, line.Reproduce,
+					Verdict: line.Verdict, Digest: line.Digest, Values: values, bounded: line.Bounded, gap: line.Gap,
+					warnings: line.Warnings, unmet: line.Unmet, reproduce: plainRunCommand.FindString(line.Reproduce),
 				}
 			}
 		}

@@ -31,7 +31,7 @@ func TestTimesAndConclusionSurviveAMerge(t *testing.T) {
 	require.NoError(t, p.Highlight("routing.converged"))
 	require.NoError(t, p.Highlight("routing.reachability"))
 	require.ErrorContains(t, p.Highlight("routing.reach"), "unknown metric")
-	for _, command := range []string{"OUTDATED", "RUN"} { // the second sweep reuses all runs
+	for _, command := range []string{"meshsim run old.toml", "meshsim run new.toml"} { // the second sweep reuses all runs
 		_, err := (&Sweep{Plan: p, Folder: folder, Command: func(sim.Seed) string { return command }}).Run()
 		require.NoError(t, err)
 	}
@@ -49,7 +49,7 @@ func TestTimesAndConclusionSurviveAMerge(t *testing.T) {
 	}
 	want := []string{
 		`2 runs failed on expectation "is back", first with seed 1, fault[1].until = 4s.`,
-		`To see why: RUN --set 'fault[1].until="4s"'`,
+		`To see why: meshsim run new.toml --set 'fault[1].until="4s"'`,
 	}
 	assert.Equal(t, want, r.Conclusion(nil))
 	assert.Contains(t, outputs(t, r)["report.html"], html.EscapeString(want[0]))
@@ -66,4 +66,11 @@ func TestNamesOfTimesAreDistinct(t *testing.T) {
 func TestUnitsComeFromTheCatalogue(t *testing.T) {
 	assert.Equal(t, "50 %", FormatMetric("traffic.flows.web.availability", 0.5))
 	assert.Equal(t, "0.5", FormatMetric("traffic.lost_by.loss", 0.5))
+}
+
+func TestStoredCommandsHaveNoShellSyntax(t *testing.T) {
+	assert.Regexp(t, plainRunCommand, `./mine run 'it'\''s.toml' --seed 1 --set 'a[0]="$x;"'`)
+	for _, command := range []string{"meshsim run a; date", "meshsim run $(date)", "meshsim run 'a'|date", "date"} {
+		assert.NotRegexp(t, plainRunCommand, command)
+	}
 }
