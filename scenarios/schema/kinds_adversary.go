@@ -13,7 +13,9 @@ var adversaryKinds = tableOf([]rowOf[AdversaryKind]{
 	{"equivocate", "states each fact that it knows as true to some peers and as false to the others, chosen at random", Equivocate{}},
 	{"slander", "sends warnings about honest nodes to every peer with which it has completed a handshake. The protocols don't detect false warnings", Slander{}},
 	{"introduce_liars", "introduces all other adversaries to every peer with which it has completed a handshake. There is no penalty for a bad introduction", IntroduceLiars{}},
-	{"sybil", "runs extra identities, each with its own key: n7 adds the nodes n7+1, n7+2, …, which are linked only to n7. They all gain trust by proposing the facts that n7 knows. They then tell the same lie about facts that no honest node knows, so no honest node can contradict them. From version 3 on, they also back each other like colluding liars", SybilAttack{}},
+	{"sybil", "runs extra identities, each with its own key: n7 adds the nodes n7+1, n7+2, …, which are linked only to n7. " +
+		"They all gain trust by proposing the facts that n7 knows. They then tell the same lie about facts that no honest node knows, " +
+		"so no honest node can contradict them. From version 3 on, they also back each other like colluding liars", SybilAttack{}},
 })
 
 // Blackhole drops everything that it should forward.

@@ -156,7 +156,9 @@ type importer struct {
 // scenario is the graph as [[node]] and [[links]], with something to do.
 func (i *importer) scenario(name string, warnings []schema.Problem) *schema.Scenario {
 	base := path.Base(filepath.ToSlash(name))
-	s := &schema.Scenario{Version: 3, Name: importName(base), Seed: 1, Topology: schema.Topology{Kind: schema.OwnLinks{}}, Radio: i.Scenario.Radio}
+	s := &schema.Scenario{
+		Version: 3, Name: importName(base), Seed: 1, Topology: schema.Topology{Kind: schema.OwnLinks{}}, Radio: i.Scenario.Radio,
+	}
 	i.readEntries()
 	i.nameNodes()
 	for n, id := range i.IDs {
