@@ -84,3 +84,17 @@ func TestOnlyAPassedExpectationSuppressesAWarning(t *testing.T) {
 		assert.Equal(t, want, strings.Count(warnings, "can never convince"), trusted)
 	}
 }
+
+func TestAnOverriddenKeyIsNotBlamed(t *testing.T) {
+	s := load(t, "version = 3", acquainted, `knowledge.facts = [{ id = "f", known_by = ["n0", "n1", "n3"] }]
+fault = [{ kind = "crash", nodes = "n2", lose = "identity", at = "6s", until = "7s" }]
+action = [
+  { at = "8s", kind = "override", node = "n0", peer = "n2" },
+  { at = "8s", kind = "override", node = "n1", peer = "n2" },
+  { at = "8s", kind = "override", node = "n3", peer = "n2" },
+]
+expect = [{ at_end = "trust('n1', 'n2') == 'trusted'" }]`)
+	report, err := rerun.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	require.NoError(t, err)
+	assert.Contains(t, report.Cause.Answer, "n2 lost its identity in a restart at 7s")
+}

@@ -197,8 +197,9 @@ func (s *trustSurvey) isOldKeyPinned(restart *trace.Event) bool {
 	for peer := range sim.NodeID(len(s.names)) {
 		changes := s.trustChanges(peer, restart.Node, math.MaxUint64) // since the peer last lost its state
 		metBefore := slices.ContainsFunc(changes, func(e *trace.Event) bool { return e.Kind == trace.TrustUpdated && e.Seq < restart.Seq })
-		overridden := slices.ContainsFunc(changes, func(e *trace.Event) bool { return e.Seq > restart.Seq && e.To.String() == "unknown" })
-		if metBefore && !overridden {
+		last := s.handshakes[subject{peer, restart.Node}] // an override need not change the level
+		acceptedKey := last != nil && last.Kind == trace.HandshakeCompleted && last.Seq > restart.Seq
+		if metBefore && !acceptedKey {
 			return true
 		}
 	}
