@@ -45,10 +45,10 @@ func firstCheck(names []string) string {
 	return names[0]
 }
 
-const plainOrQuotedWords = `(?:[\w@%+=:,./ -]|'[^']*'|\\')+`
+const shellWord = `(?:[\w@%+=:,./-]|'[^']*'|\\')+`
 
-// plainRunCommand matches a single command "run" without other shell syntax. A received folder may hold any text.
-var plainRunCommand = regexp.MustCompile("^" + plainOrQuotedWords + " run " + plainOrQuotedWords + "$")
+// plainRunCommand matches a program, "run" and arguments, without other shell syntax. A received folder may hold any text.
+var plainRunCommand = regexp.MustCompile("^(?:meshsim go|" + shellWord + ") run(?: " + shellWord + ")+$")
 
 // commandAt returns the command that repeats a run at a point, or "" if there is none.
 func (s *Sweep) commandAt(point int, seed sim.Seed) string {
@@ -146,7 +146,7 @@ func (r *Results) changeFindings(differences []Difference) []string {
 		}
 	}
 	if len(worse)+len(others) == 0 {
-		return []string{"These runs establish no effect of " + differences[0].Key + " on the main metrics."}
+		return []string{"These runs show no significant effect of " + differences[0].Key + " on the main metrics."}
 	}
 	return firstFindings(append(worse, others...), "Other significant changes")
 }

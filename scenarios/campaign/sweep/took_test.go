@@ -70,7 +70,7 @@ func TestUnitsComeFromTheCatalogue(t *testing.T) {
 
 func TestStoredCommandsHaveNoShellSyntax(t *testing.T) {
 	assert.Regexp(t, plainRunCommand, `./mine run 'it'\''s.toml' --seed 1 --set 'a[0]="$x;"'`)
-	for _, command := range []string{"meshsim run a; date", "meshsim run $(date)", "meshsim run 'a'|date", "date"} {
+	for _, command := range []string{"meshsim run a; date", "meshsim run $(date)", "meshsim run 'a'|date", "sh -c date run a"} {
 		assert.NotRegexp(t, plainRunCommand, command)
 	}
 }
