@@ -6,7 +6,7 @@
 // campaign usually skips that step by starting from a [Draft]. An [Injector] adds a fault to a
 // scenario at a time that the caller chooses.
 //
-// Those two keep their released scenarios, so newer keys are drawn by [Draft.AnyVersion], which campaigns call.
+// Draw and CloseUp keep their released scenarios, so newer keys are drawn by [Draft.AnyVersion], which campaigns call.
 //
 // A covering design over a table of factors ensures that any 100 consecutive seeds have every
 // feasible pair of optional features in some scenario.
