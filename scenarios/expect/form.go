@@ -48,7 +48,8 @@ type progress struct {
 	early   int        // of those windows, the ones in which the condition held from the start
 	spoiled string     // why a window proved nothing
 
-	took time.Duration // the longest wait for the condition in any window
+	took        time.Duration // the longest wait for the condition in any window
+	tookAtLeast bool          // a wait was cut short
 
 	blindSince clock.Time    // since when the condition has been in doubt; Never if it is not
 	blind      time.Duration // for how long it was before that
@@ -244,6 +245,7 @@ func (x *expectation) doubtSettled(t clock.Time) {
 func (x *expectation) cutWait(t clock.Time) {
 	if x.judged && !x.held {
 		x.took = max(x.took, t.Sub(x.from))
+		x.tookAtLeast = true
 	}
 }
 
@@ -361,7 +363,7 @@ func (x *expectation) result() Result {
 		FailsWithUnsent: x.failsWithUnsent && x.verdict == Passed,
 	}
 	if x.verdict == Passed {
-		r.TookNS = int64(x.took)
+		r.TookNS, r.TookAtLeast = int64(x.took), x.tookAtLeast
 	}
 	return r
 }

@@ -16,6 +16,7 @@ func TestTookIsTheLongestWait(t *testing.T) {
 			require.Empty(t, problems)
 			play(t, set, newScripted(), twice+ending)
 			assert.Equal(t, want, set.Results()[0].TookNS, "%s: %s", form, ending)
+			assert.Equal(t, ending == "9s over", set.Results()[0].TookAtLeast, "%s: %s", form, ending)
 		}
 	}
 }

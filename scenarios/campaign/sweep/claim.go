@@ -64,7 +64,7 @@ func (p *Plan) isIn(folder string, part *shard.Shard) bool {
 	if err != nil || part != nil && part.String() != f.Shard.String() {
 		return false
 	}
-	text, err := p.encode(f.Shard)
+	text, err := p.encode(f.Shard, f.Requested)
 	return err == nil && bytes.Equal(text, stored)
 }
 
@@ -89,10 +89,10 @@ func (p *Plan) predecessor(folder string, part shard.Shard) (*planFile, error) {
 // otherwise pass for those of this sweep. The journal keeps their runs.
 func (p *Plan) replacePlan(folder string, part shard.Shard) error {
 	old, err := p.predecessor(folder, part)
-	if err != nil || p.isIn(folder, &part) {
+	if err != nil {
 		return err
 	}
-	if old != nil {
+	if old != nil && !p.isIn(folder, &part) {
 		if err := removeResults(folder, old.Metrics); err != nil {
 			return err
 		}

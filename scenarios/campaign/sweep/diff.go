@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -156,7 +157,7 @@ func (d *FolderDiff) selectMetrics(before, after *Results, asked []string) (sele
 
 // mainMetrics returns the metrics to compare by default, and notes what they leave out.
 func (d *FolderDiff) mainMetrics(before, after *Results) []string {
-	names := slices.Concat(diffMetrics, before.directedHeadline(), after.directedHeadline())
+	names := slices.Concat(diffMetrics, before.Plan.requested, after.Plan.requested, before.directedHeadline(), after.directedHeadline())
 	sent := before.Plan.metric("traffic.sent")
 	if !before.anyRun(func(run *Run) bool { n, _ := sent.value(run); return n > 0 }) {
 		d.addNote("the first sweep has no messages of [[traffic]], so delivered packets are compared instead of delivery and latency")
@@ -168,8 +169,14 @@ func (d *FolderDiff) mainMetrics(before, after *Results) []string {
 			d.addGap("an expectation reads %s; pass --metric %[1]s to both sweeps to record it", name)
 		}
 	}
+	if partial := without(findInExpectations(after.Plan.TOML, partialMetric), after.Metrics()); len(partial) > 0 {
+		d.addNote("values of windows, nodes and links are compared only on request; pass --metric %q to both sweeps", partial[0])
+	}
 	return names
 }
+
+// partialMetric matches metrics of part of a run, such as last('10s').traffic.loss.
+var partialMetric = regexp.MustCompile(`\w+\('[\w', .-]*'\)(\.\w+)+`)
 
 // directedHeadline returns the headline without the built-in metrics that have no better direction.
 func (r *Results) directedHeadline() []string {

@@ -152,16 +152,28 @@ func (d *FolderDiff) judgeChanges(tolerance float64) {
 }
 
 // discountSurvivors calls no latency or cost better where fewer messages arrive, since losing messages lowers both.
+// Where more arrive, a rise still counts, because it may have a cause of its own.
 func (d *FolderDiff) discountSurvivors() {
-	losesMore := map[string]bool{} // by point
-	for _, c := range d.changesThatAre(worse) {
-		losesMore[c.Point] = losesMore[c.Point] || metricdef.CountsDeliveries(c.Metric)
+	losesMore, deliversMore := map[string]bool{}, map[string]bool{} // by point
+	for _, c := range d.Changes {
+		if metricdef.CountsDeliveries(c.Metric) {
+			losesMore[c.Point] = losesMore[c.Point] || c.Result == worse
+			deliversMore[c.Point] = deliversMore[c.Point] || c.Result == better
+		}
 	}
+	tradeOff := false
 	for i, c := range d.Changes {
 		fallsWithLoss := trafficTime.MatchString(c.Metric) || c.Metric == "links.bytes"
-		if c.Result == better && losesMore[c.Point] && fallsWithLoss {
+		switch {
+		case !fallsWithLoss:
+		case c.Result == better && losesMore[c.Point]:
 			d.Changes[i].Result = noClearChange
+		case c.Result == worse && deliversMore[c.Point]:
+			tradeOff = true
 		}
+	}
+	if tradeOff {
+		d.addNote("more messages arrive, which by itself can raise latency and bytes; --metric selects what counts")
 	}
 }
 

@@ -37,6 +37,9 @@ type planFile struct {
 	Map      *siteMap         `json:"map,omitempty"`
 
 	Candidate string `json:"candidate,omitempty"`
+
+	// Requested lists the metrics of --metric, for diff. Plans that differ only in them are the same.
+	Requested []string `json:"requested,omitempty"`
 }
 
 type pointFile struct {
@@ -48,11 +51,11 @@ type pointFile struct {
 const planFormat = 1
 
 // encode returns the text of the plan's file.
-func (p *Plan) encode(part shard.Shard) ([]byte, error) {
+func (p *Plan) encode(part shard.Shard, requested []string) ([]byte, error) {
 	part.Total = max(part.Total, 1)
 	f := planFile{
 		planFormat, p.release, part, p.Scenario, p.TOML, p.Keys, nil, p.Seeds.String(), p.Stop, p.Classes, p.Flows,
-		p.recorded, p.Skipped, p.ground, p.candidate,
+		p.recorded, p.Skipped, p.ground, p.candidate, requested,
 	}
 	for _, point := range p.Points {
 		values := make([]string, len(point.Values))
@@ -67,7 +70,7 @@ func (p *Plan) encode(part shard.Shard) ([]byte, error) {
 
 // save writes the plan to a folder.
 func (p *Plan) save(folder string, part shard.Shard) error {
-	text, err := p.encode(part)
+	text, err := p.encode(part, slices.Concat(p.highlighted, without(p.requested, p.highlighted)))
 	if err != nil {
 		return err
 	}
@@ -98,6 +101,7 @@ func load(folder string) (*Plan, shard.Shard, error) {
 	}
 	p := &Plan{Scenario: f.Scenario, TOML: f.TOML, Keys: f.Keys, Stop: f.Stop, Classes: f.Classes, Flows: f.Flows, Skipped: f.Skipped, release: f.Release, recorded: f.Metrics}
 	p.candidate = f.Candidate
+	p.requested = f.Requested
 	p.metrics = expect.NewTable(p.Classes, p.Flows...)
 	p.metrics.Include(func(name string, _ expect.Subject) bool { return slices.Contains(f.Metrics, name) })
 	if f.Map != nil && f.Map.fits(len(f.Points)) {

@@ -74,16 +74,17 @@ var dottedName = regexp.MustCompile(`[\w.]+`)
 
 // namesInExpectations returns the names in the [[expect]] tables of a scenario in canonical
 // TOML. It does not load the scenario, whose files may be absent where shards are merged.
-func namesInExpectations(toml string) (names []string) {
-	inExpect := false
-	for line := range strings.Lines(toml) {
-		if strings.HasPrefix(line, "[") {
-			inExpect = strings.HasPrefix(line, "[[expect]]")
-		} else if inExpect && !strings.HasPrefix(line, "name =") {
-			names = append(names, dottedName.FindAllString(line, -1)...)
+func namesInExpectations(toml string) []string { return findInExpectations(toml, dottedName) }
+
+func findInExpectations(toml string, pattern *regexp.Regexp) (matches []string) {
+	for _, table := range expectationsIn(toml) {
+		for line := range strings.Lines(table) {
+			if !strings.HasPrefix(line, "name =") {
+				matches = append(matches, pattern.FindAllString(line, -1)...)
+			}
 		}
 	}
-	return names
+	return matches
 }
 
 // IsDetail reports whether a metric is left to the tables: those of single flows are many,

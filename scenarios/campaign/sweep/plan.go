@@ -32,6 +32,7 @@ type Plan struct {
 	release     Release  // that makes, or made, the runs
 	recorded    []string // the metrics that this release records; the others have no value
 	highlighted []string
+	requested   []string // the metrics that were highlighted when a loaded plan was saved
 	formulas    []string // of the last metrics
 	sites       *Sites   // nil unless the grid has candidate sites
 	candidate   string   // the node that is tried at the sites, or ""

@@ -58,8 +58,12 @@ func (p *Plan) setTimes(run *Run, results []expect.Result) {
 			continue
 		}
 		column := slices.Index(p.metrics.Names, names.next(e.Name))
-		if column >= 0 && e.Verdict == expect.Passed {
-			run.Values[column] = float64(e.TookNS)
+		if column < 0 || e.Verdict != expect.Passed {
+			continue
+		}
+		run.Values[column] = float64(e.TookNS)
+		if e.TookAtLeast {
+			run.bounded = append(run.bounded, p.metrics.Names[column])
 		}
 	}
 }
