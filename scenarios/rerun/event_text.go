@@ -24,6 +24,16 @@ type Step struct {
 	Grounds []Step     `json:"grounds,omitempty"` // what the step rests on, such as the messages that convinced a node
 
 	Concurrent bool `json:"concurrent,omitempty"` // in a causal history, the event did not happen before the one explained
+
+	routeCost time.Duration // of a route_changed event
+}
+
+// Readable returns Text with a route's metric as a duration instead of nanoseconds.
+func (s Step) Readable() string {
+	if s.routeCost == 0 {
+		return s.Text
+	}
+	return strings.Replace(s.Text, fmt.Sprintf("metric %d", s.routeCost), fmt.Sprintf("metric %v", s.routeCost), 1)
 }
 
 // eventFormatter puts events into words. It must observe every event first, so that it
@@ -96,6 +106,9 @@ func (s *eventFormatter) list(ids []sim.NodeID, between string) string {
 // step returns an event as a step of an explanation.
 func (s *eventFormatter) step(e *trace.Event) Step {
 	step := Step{T: e.T, Seq: e.Seq, Text: s.sentence(e)}
+	if e.Kind == trace.RouteChanged {
+		step.routeCost = time.Duration(e.Metric)
+	}
 	for _, seq := range e.Because {
 		if fault, known := s.faults[seq]; known {
 			step.Because = append(step.Because, fault)

@@ -54,6 +54,7 @@ func TestExplainLearntRoutes(t *testing.T) {
 		for i := range x.Accounts[0].Steps {
 			switch s := &x.Accounts[0].Steps[i]; {
 			case s.Text == "n0: route to n1 now via n3, metric 3000000":
+				assert.Equal(t, "n0: route to n1 now via n3, metric 3ms", s.Readable())
 				detour = s
 			case s.Text == "n0: route to n1 removed":
 				none = s

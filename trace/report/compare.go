@@ -2,13 +2,15 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
+	"meshsim/internal/core/metricdef"
 	"meshsim/internal/output/human"
 	"meshsim/internal/output/scale"
+	"meshsim/internal/results/metrictext"
 	"meshsim/trace"
 )
 
@@ -39,11 +41,7 @@ func compare(a, b *Run) *comparison {
 		c.Many = human.Plural(int64(n), "setting differs", "settings differ")
 		c.Settings = c.Settings[:min(n, mostRows)]
 	}
-	for _, m := range slices.Concat(recoveryMeasures(a, b), measures(a, b)) {
-		if m.a != m.b {
-			c.Numbers = append(c.Numbers, difference{m.name, m.show(m.a), m.show(m.b), m.change()})
-		}
-	}
+	c.Numbers = slices.Concat(recoveryMeasures(a, b), measures(a, b))
 	return c
 }
 
@@ -131,40 +129,48 @@ func changedSettings(a, b []setting) []difference {
 	return all
 }
 
-// measure is a number of both runs, with how it is written.
-type measure struct {
-	name  string
-	a, b  int64
-	show  func(int64) string
-	share bool // in percent already
-}
-
-// change is how much more or less there is in the second run.
-func (m *measure) change() string {
-	sign, more := "+", m.b-m.a
-	if more < 0 {
-		sign, more = "−", -more
+// measure returns the row for a metric of both runs, or nil if the values are equal or one is undefined.
+// The title is the metric's, unless one is given. A judged row says whether the second run is better.
+func measure[N int64 | float64](metric, title string, first, second N, judged bool) []difference {
+	a, b := float64(first), float64(second)
+	if a == b || math.IsNaN(a-b) {
+		return nil
 	}
-	text := sign + m.show(more)
+	sign, direction := "+", metricdef.Higher
+	if b < a {
+		sign, direction = "−", metricdef.Lower
+	}
+	change := sign + metrictext.Format(metric, math.Abs(b-a))
 	switch {
-	case m.a == 0 || m.b == 0 || m.share:
-	case m.b >= 3*m.a:
-		text += ", " + short(float64(m.b)/float64(m.a)) + " times A"
+	case metricdef.UnitOf(metric) == metricdef.Ratio:
+		change = strings.Replace(change, "%", "pp", 1)
+	case a == 0 || b == 0:
+	case b >= 3*a:
+		change += ", " + short(b/a) + " times A"
 	default:
-		text += ", " + sign + short(100*float64(more)/float64(m.a)) + nbsp + "%"
+		change += ", " + sign + short(100*math.Abs(b-a)/a) + nbsp + "%"
 	}
-	return text
+	switch good := metricdef.OfName(metric).Good; {
+	case !judged || good == metricdef.Neither:
+	case good == direction:
+		change += " (better)"
+	default:
+		change += " (worse)"
+	}
+	return []difference{{cmp.Or(title, metricdef.Title(metric)), metrictext.Format(metric, a), metrictext.Format(metric, b), change}}
 }
 
 // measures are the numbers that tell runs apart, most important first.
-func measures(a, b *Run) []measure {
+func measures(a, b *Run) []difference {
 	x, y := a.traffic(), b.traffic()
-	all := []measure{
-		{"Expected deliveries", x.Expected, y.Expected, human.Count, false},
-		{"Delivery ratio (%)", hundredths(x), hundredths(y), func(v int64) string { return fmt.Sprintf("%.2f", float64(v)/100) }, true},
-	}
+	ratio := func(s trace.ClassSummary) float64 { return float64(s.Delivered) / float64(decided(s)) }
+	sameLoad := x.Expected == y.Expected
+	sameWork := sameLoad && x.Delivered == y.Delivered // losing messages lowers costs and latencies
+	all := slices.Concat(
+		measure("traffic.expected", "", x.Expected, y.Expected, true),
+		measure("traffic.delivery_ratio", "", ratio(x), ratio(y), true))
 	for _, why := range causesOf(x, y) {
-		all = append(all, measure{"Messages lost: " + inWords(why), x.LostTo(why), y.LostTo(why), human.Count, false})
+		all = append(all, measure("traffic.lost_by", "Messages lost: "+inWords(why), x.LostTo(why), y.LostTo(why), sameLoad)...)
 	}
 	falseAccepted := func(r *Run) int64 {
 		if a.hasResult() && b.hasResult() {
@@ -173,28 +179,30 @@ func measures(a, b *Run) []measure {
 		_, lies, _ := r.claimTallies()
 		return lies.of(trace.ClaimAccepted)
 	}
+	allHonest := len(a.Adversaries)+len(b.Adversaries) == 0 // blocking an adversary is no mistake
 	for _, m := range []struct {
-		name string
-		of   func(*Run) int64
+		metric, title string
+		judged        bool
+		of            func(*Run) int64
 	}{
-		{"Messages in flight at the end", func(r *Run) int64 { return r.traffic().InFlight }},
-		{"Radio frames", func(r *Run) int64 { return r.channel.sentFrames() }},
-		{"Collisions", func(r *Run) int64 { return r.channel.collisions() }},
-		{"Packets carried by links", (*Run).carried},
-		{"Packets lost on links", (*Run).gone},
-		{"Packets dropped at nodes", func(r *Run) int64 { return r.dropsAtNodes() - r.gone() }},
-		{"Segments retransmitted", func(r *Run) int64 { return r.sessions.again.sum() }},
-		{"False claims accepted", falseAccepted},
-		{"Trusted pairs at the end", func(r *Run) int64 { return r.trust.levels[trusted].sum() }},
-		{"Blocked pairs at the end", func(r *Run) int64 { return r.trust.levels[blocked].sum() }},
+		{"traffic.in_flight", "", sameLoad, func(r *Run) int64 { return r.traffic().InFlight }},
+		{"radio.frames", "", sameWork, func(r *Run) int64 { return r.channel.sentFrames() }},
+		{"drops.collision", "", sameWork, func(r *Run) int64 { return r.channel.collisions() }},
+		{"links", "Packets carried by links", sameWork, (*Run).carried},
+		{"links.drops", "", sameWork, (*Run).gone},
+		{"drops", "Packets dropped at nodes", sameWork, func(r *Run) int64 { return r.dropsAtNodes() - r.gone() }},
+		{"sessions.retransmits", "", sameWork, func(r *Run) int64 { return r.sessions.again.sum() }},
+		{"claims.false_accepted", "", true, falseAccepted},
+		{"trust.levels.trusted", "", allHonest, func(r *Run) int64 { return r.trust.levels[trusted].sum() }},
+		{"trust.levels.blocked", "", allHonest, func(r *Run) int64 { return r.trust.levels[blocked].sum() }},
 	} {
-		all = append(all, measure{m.name, m.of(a), m.of(b), human.Count, false})
+		all = append(all, measure(m.metric, m.title, m.of(a), m.of(b), m.judged)...)
 	}
-	return append(all, latencyMeasures(x.LatencyNS, y.LatencyNS)...)
+	return append(all, latencyMeasures(x.LatencyNS, y.LatencyNS, sameWork)...)
 }
 
 // recoveryMeasures compares the times of the expectations that passed in both runs. outcomes lists the others.
-func recoveryMeasures(a, b *Run) (all []measure) {
+func recoveryMeasures(a, b *Run) (all []difference) {
 	others := slices.Clone(b.Expectations)
 	for _, x := range a.Expectations {
 		i := slices.IndexFunc(others, func(y Expectation) bool { return y.Name == x.Name && y.Form == x.Form })
@@ -202,7 +210,15 @@ func recoveryMeasures(a, b *Run) (all []measure) {
 			continue
 		}
 		if y := others[i]; x.Verdict == passed && y.Verdict == passed {
-			all = append(all, measure{"Time until met: " + x.Name, int64(x.Took), int64(y.Took), lasting, false})
+			for _, d := range measure(metricdef.Took("NAME"), "Time until met: "+x.Name, int64(x.Took), int64(y.Took), true) {
+				if x.TookAtLeast {
+					d.A, d.Change = "at least "+d.A, none
+				}
+				if y.TookAtLeast {
+					d.B, d.Change = "at least "+d.B, none
+				}
+				all = append(all, d)
+			}
 		}
 		others = slices.Delete(others, i, i+1) // namesakes pair up in order
 	}
@@ -210,19 +226,14 @@ func recoveryMeasures(a, b *Run) (all []measure) {
 }
 
 // latencyMeasures compares the percentiles that both runs know. A lower bound can't be compared.
-func latencyMeasures(x, y trace.LatencySummary) []measure {
-	var all []measure
+func latencyMeasures(x, y trace.LatencySummary, judged bool) (all []difference) {
 	others := percentiles(y)
 	for i, p := range percentiles(x) {
 		if x.Count > 0 && y.Count > 0 && x.Known(p.percent) && y.Known(p.percent) {
-			all = append(all, measure{"Latency, " + p.name, p.ns, others[i].ns, lasting, false})
+			all = append(all, measure("traffic.latency_ns."+p.name, "", p.ns, others[i].ns, judged)...)
 		}
 	}
 	return all
-}
-
-func hundredths(s trace.ClassSummary) int64 {
-	return int64(math.Round(1e4 * float64(s.Delivered) / float64(max(decided(s), 1))))
 }
 
 func (r *Run) carried() (sum int64) {

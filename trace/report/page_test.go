@@ -205,7 +205,7 @@ func TestTwoRunsSayWhatDiffers(t *testing.T) {
 		Said:     "The runs are identical up to 1" + nbsp + "s.",
 		Outcomes: []difference{{Name: "Verdict", A: passed, B: failed}},
 		Settings: []difference{{Name: "seed", A: "7", B: "8"}, {Name: "link.loss", A: none, B: `"1%"`}},
-		Numbers:  []difference{{"Packets lost on links", "4", "5", "+1, +25" + nbsp + "%"}},
+		Numbers:  []difference{{"Packets lost on links", "4", "5", "+1, +25" + nbsp + "% (worse)"}},
 	}, p.Compared)
 	for _, s := range p.Sections {
 		if s.ID == "links" {

@@ -102,7 +102,8 @@ type Expectation struct {
 
 	Note string // what qualifies the verdict; or ""
 
-	Took time.Duration // how long an eventually, within or settles that passed waited for its condition
+	Took        time.Duration // how long an eventually, within or settles that passed waited for its condition
+	TookAtLeast bool          // Took is a lower bound
 }
 
 // Fault is a fault of the scenario.

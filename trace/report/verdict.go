@@ -3,7 +3,6 @@ package report
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +13,7 @@ import (
 	"meshsim/internal/output/scale"
 	"meshsim/internal/results/check"
 	"meshsim/internal/results/failure"
+	"meshsim/internal/results/metrictext"
 	"meshsim/scenarios/expect"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -60,7 +60,7 @@ func (e Expectation) result() expect.Result {
 }
 
 func (c *checkRow) describe(e expect.Result) {
-	c.Expr, c.Found, c.Note = e.Expr, abridged(e.Value), e.Note
+	c.Expr, c.Found, c.Note = e.Expr, metrictext.Found(e.Expr, e.Value), e.Note
 	if e.Form == "at_end" {
 		c.When = "at the end, " + c.When
 	}
@@ -111,11 +111,6 @@ func (r *Run) checks() (all []checkRow) {
 func failures(checks []checkRow) []checkRow {
 	return slices.DeleteFunc(slices.Clone(checks), func(c checkRow) bool { return !c.Failed })
 }
-
-// longFraction is a number with more decimals than anybody compares.
-var longFraction = regexp.MustCompile(`(\.\d{4})\d+`)
-
-func abridged(value string) string { return longFraction.ReplaceAllString(value, "$1") }
 
 // lead is the verdict in a sentence.
 func (r *Run) lead() string {

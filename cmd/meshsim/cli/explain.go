@@ -211,7 +211,7 @@ func (p *printer) step(s *rerun.Step, indent string) {
 	if s.Concurrent {
 		number += " ∥"
 	}
-	p.Line("  %14s  %-8s %s%s", at, number, indent, s.Text)
+	p.Line("  %14s  %-8s %s%s", at, number, indent, p.Wording(s.Text, s.Readable()))
 	for _, b := range s.Because {
 		p.Line("  %14s  %8s %sbecause of %s", "", "", indent, b)
 	}

@@ -93,7 +93,7 @@ func TestFailingRunIsReported(t *testing.T) {
 	assert.Regexp(t, `^sad: failed .*
   failed      nothing is lost
  +at_end: traffic.delivery_ratio .*
- +found traffic.delivery_ratio = 0\.\d+ at 2s
+ +found traffic.delivery_ratio = \d\d(?:\.\d\d?)? % at 2s
   cause       it passes with link.loss unset: --set .*
  +31 of \d+ deliveries are missing:
 (?s:.*) lost on n\d → n\d \(random loss\)

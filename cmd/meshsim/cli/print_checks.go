@@ -9,6 +9,7 @@ import (
 	"meshsim/internal/hosting/weakdisk"
 	"meshsim/internal/results/check"
 	"meshsim/internal/results/failure"
+	"meshsim/internal/results/metrictext"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
@@ -84,18 +85,21 @@ func hostFailureLines(crash *scenarios.Crash) []string {
 
 // expectationLines describes an expectation and, unless it passed, the values that it found.
 func expectationLines(e *expect.Result) []string {
+	if e.TookAtLeast {
+		return []string{fmt.Sprintf("%s  (took at least %v)", e.Name, console.Short(e.TookNS)), e.Note}
+	}
 	if e.TookNS > 0 {
 		return []string{fmt.Sprintf("%s  (took %v)", e.Name, console.Short(e.TookNS)), e.Note}
 	}
 	if e.Verdict == scenarios.Passed {
 		return []string{e.Name, e.Note}
 	}
-	expected, found := "", e.Value
+	expected, found := "", metrictext.Found(e.Expr, e.Value)
 	if e.Name != e.Expr {
 		expected = e.Form + ": " + e.Expr
 	}
 	if e.Evaluations > 0 {
-		found = fmt.Sprintf("found %s at %v", e.Value, time.Duration(e.AtNS))
+		found = fmt.Sprintf("found %s at %v", found, time.Duration(e.AtNS))
 	}
 	if e.Evaluations > 1 {
 		found += ", after " + console.Plural(e.Evaluations, "evaluation")

@@ -49,7 +49,7 @@ func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 			lines = append(lines, "  … "+console.Plural(int64(omitted), "earlier event"))
 		}
 		for _, s := range steps {
-			lines = append(lines, fmt.Sprintf("  %-9v %-7s %s", console.Short(int64(s.T)), fmt.Sprintf("#%d", s.Seq), s.Text))
+			lines = append(lines, fmt.Sprintf("  %-9v %-7s %s", console.Short(int64(s.T)), fmt.Sprintf("#%d", s.Seq), s.Readable()))
 		}
 	}
 	return lines

@@ -6,6 +6,7 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/metrictext"
 	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
@@ -32,7 +33,8 @@ func (p *printer) trustSummary(r *run.Result) {
 
 func (p *printer) sharedMemory(m *trace.Summary) {
 	if s := &m.Memory; s.Records > 0 {
-		p.Rows("memory", fmt.Sprintf("%s, %s %% replicated, %s behind", console.Plural(s.Records, "record"), human.Percent(s.Completeness, 'f', 2), console.Plural(s.Behind, "node")),
+		p.Rows("memory", fmt.Sprintf("%s, %s replicated, %s behind", console.Plural(s.Records, "record"),
+			metrictext.Format("memory.completeness", s.Completeness), console.Plural(s.Behind, "node")),
 			waitingTime("time to catch up after a start", &s.SyncLatencyNS))
 	}
 }
@@ -73,7 +75,8 @@ func (p *printer) trustLevels(t *trace.TrustSummary, adversaryNS int64) {
 	}
 	var falseBlocks string
 	if t.FalseBlocked > 0 {
-		falseBlocks = fmt.Sprintf("%s (false-positive rate %s %%)", console.Plural(t.FalseBlocked, "false block"), human.Percent(t.FalsePositiveRatio, 'f', 2))
+		falseBlocks = fmt.Sprintf("%s (false-positive rate %s)", console.Plural(t.FalseBlocked, "false block"),
+			metrictext.Format("trust.false_positive_ratio", t.FalsePositiveRatio))
 	}
 	p.Rows("trust", joinParts(", ", state, console.Plural(t.Transitions, "level change"), pluralUnlessZero("%s", t.Oscillations, "oscillation"),
 		pluralUnlessZero("%s", t.FalseAccusations, "false accusation"), falseBlocks), levels)
@@ -99,7 +102,7 @@ func (p *printer) exposure(t *trace.TrustSummary) {
 	}
 	var eclipse string
 	if t.TrustedLiars > 0 {
-		eclipse = fmt.Sprintf("adversaries are up to %s %% of one node's trusted peers", human.Percent(t.EclipseRatio, 'f', 2))
+		eclipse = fmt.Sprintf("adversaries are up to %s of one node's trusted peers", metrictext.Format("trust.eclipse_ratio", t.EclipseRatio))
 	}
 	p.Rows("detection", fmt.Sprintf("%s: %s blocked%s, %s still trusted", console.Plural(t.AttackerPairs, "(honest node, adversary) pair"),
 		human.Count(t.BlockedAttackers), console.Percent(t.BlockedAttackers, t.AttackerPairs), human.Count(t.TrustedLiars)), eclipse)

@@ -33,7 +33,7 @@ func TestSummaryOfProtocols(t *testing.T) {
 		{"claims-never-arrive", []string{"fault[0].at=59s"}, []string{"259 received", " max\n              259 sent\n"}},
 		{"claims-never-arrive", []string{"fault[0].at=59s", "session.enabled=true"}, []string{"259 received", " max\n              259 sent\n"}},
 		{"memory-never-catches-up", nil, []string{"39 records, 25.21 % replicated, 5 nodes behind"}},
-		{"blocked-liar-counts-as-loss", nil, []string{"100.00 % replicated, 0 nodes behind", "blocked by 9 of 9 honest nodes"}},
+		{"blocked-liar-counts-as-loss", nil, []string{"100 % replicated, 0 nodes behind", "blocked by 9 of 9 honest nodes"}},
 		{"dead-nodes-keep-their-opinions", nil, []string{"honest nodes: 90 unknown\n"}},
 		{"random-liars-know-nothing", nil, []string{"converged at 1.02s", " trusted\n  detection", "up to 10.34 % of one node's trusted peers", "n4, n6, n13 never lied"}},
 		{"on-off-liar", nil, []string{"blocked in 0 of 5 (honest node, liar) pairs", "n5 (lie): blocked by 0 of 5 honest nodes\n"}},

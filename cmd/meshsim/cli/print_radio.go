@@ -6,6 +6,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/metrictext"
 	"meshsim/trace"
 )
 
@@ -18,21 +19,21 @@ func (p *printer) radio(r *trace.RadioSummary) {
 		p.Row("radio", "no frame was sent")
 		return
 	}
-	percent := func(fraction float64) string { return human.Percent(fraction, 'f', 1) + " %" }
 	frames := console.Plural(r.Frames, "frame")
 	if r.FramesPerMessage > 0 {
 		frames += fmt.Sprintf(" (%.1f per message)", r.FramesPerMessage)
 	}
 	collided, load := "none heard", ""
 	if r.Heard > 0 {
-		collided = percent(r.CollisionRatio) + " of receptions collided"
+		collided = metrictext.Format("radio.collision_ratio", r.CollisionRatio) + " of receptions collided"
 	}
 	if r.Busy.Max > 0 { // a trace does not tell
-		load = fmt.Sprintf("channel busy %s mean, %s max", percent(r.Busy.Mean), percent(r.Busy.Max))
+		load = fmt.Sprintf("channel busy %s mean, %s max",
+			metrictext.Format("radio.busy.mean", r.Busy.Mean), metrictext.Format("radio.busy.max", r.Busy.Max))
 	}
-	duty := "duty cycle " + percent(r.Duty.Max) + " max"
+	duty := "duty cycle " + metrictext.Format("radio.duty.max", r.Duty.Max) + " max"
 	if r.HourLeft == 0 {
-		duty += ", " + percent(r.WorstHourDuty) + " in the worst hour"
+		duty += ", " + metrictext.Format("radio.worst_hour_duty", r.WorstHourDuty) + " in the worst hour"
 	}
 	p.Rows("radio", frames+", "+collided, joinParts("; ", load, duty))
 }

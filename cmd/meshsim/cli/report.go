@@ -317,6 +317,7 @@ func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
 			MinAvailability:  e.LowerBound("traffic.availability"),
 			Note:             e.Note,
 			Took:             time.Duration(e.TookNS),
+			TookAtLeast:      e.TookAtLeast,
 		})
 	}
 	for i, c := range tally.ChecksOf(result) {

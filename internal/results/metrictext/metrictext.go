@@ -1,0 +1,95 @@
+// Package metrictext formats the values of metrics for people, in the units that metricdef gives them.
+package metrictext
+
+import (
+	"fmt"
+	"math"
+	"math/big"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/internal/core/metricdef"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/scale"
+)
+
+// Format formats a value of a metric for people, with its unit.
+func Format(name string, v float64) string {
+	switch unit := metricdef.UnitOf(name); {
+	case math.IsNaN(v):
+		return "–"
+	case unit == metricdef.Time && math.Abs(v) < math.MaxInt64:
+		return scale.Duration(time.Duration(v), 4) // scenarios accept its non-breaking spaces, but no others
+	case unit == metricdef.Ratio:
+		return human.Percent(v, 'g', 4) + " %"
+	case math.Abs(v) >= 1e3 && math.Abs(v) < 1e15:
+		return human.Thousands(fmt.Sprintf("%.0f", v))
+	}
+	return fmt.Sprintf("%.4g", v)
+}
+
+const (
+	namePattern   = `[a-z](?:[\w.]|\('[^()]*'\))*`
+	numberPattern = `\d+(?:\.\d+)?`
+)
+
+var (
+	number     = regexp.MustCompile(numberPattern)
+	connective = regexp.MustCompile(`&&|\|\||\s(?:and|or)\s`)
+	comparison = regexp.MustCompile(`^` + namePattern + `(?: *[<>=!]=? *(?:([\d.]+)|'([\d.]+) ?%'|'[\d.]+ ?[mun]?s'))?$`)
+
+	// reading also matches string values, so that their contents are skipped.
+	reading = regexp.MustCompile(` = '.*?'(?:, |$)|(` + namePattern + `)( = (?:at least |between [\d.]+ and )?[\d.]+(?:, |$))`)
+)
+
+// Found formats the values that an expectation found. It takes them as text, since a trace has nothing else.
+// A number is rounded only if that can't change the result of a comparison in expr.
+func Found(expr, values string) string {
+	limits, mayRound := limitsOf(expr)
+	return reading.ReplaceAllStringFunc(values, func(text string) string {
+		match := reading.FindStringSubmatch(text)
+		if match[1] == "" {
+			return text
+		}
+		factor, unit := big.NewRat(1, 1), ""
+		if metricdef.UnitOf(match[1]) == metricdef.Ratio {
+			factor, unit = big.NewRat(100, 1), " %"
+		}
+		return match[1] + number.ReplaceAllStringFunc(match[2], func(digits string) string {
+			v, _ := new(big.Rat).SetString(digits)
+			if mayRound {
+				v = rounded(v, limits)
+			}
+			decimals, _ := v.Mul(v, factor).FloatPrec()
+			return v.FloatString(decimals) + unit
+		})
+	})
+}
+
+// limitsOf returns 0, 1 and the numbers in expr. It reports whether expr only compares names with literals.
+func limitsOf(expr string) (limits []*big.Rat, simple bool) {
+	for _, clause := range connective.Split(expr, -1) {
+		match := comparison.FindStringSubmatch(strings.TrimSpace(clause))
+		if match == nil {
+			return nil, false
+		}
+		for _, literal := range []string{"0", "1", match[1], match[2] + "e-2"} {
+			if limit, ok := new(big.Rat).SetString(literal); ok {
+				limits = append(limits, limit)
+			}
+		}
+	}
+	return limits, true
+}
+
+// rounded rounds a decimal to four places, or to as many as keep it on the same side of every limit.
+func rounded(v *big.Rat, limits []*big.Rat) *big.Rat {
+	for decimals := 4; ; decimals++ {
+		near, _ := new(big.Rat).SetString(v.FloatString(decimals))
+		if !slices.ContainsFunc(limits, func(limit *big.Rat) bool { return near.Cmp(limit) != v.Cmp(limit) }) {
+			return near
+		}
+	}
+}
