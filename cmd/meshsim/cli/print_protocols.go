@@ -102,7 +102,8 @@ func (p *printer) exposure(t *trace.TrustSummary) {
 	}
 	var eclipse string
 	if t.TrustedLiars > 0 {
-		eclipse = fmt.Sprintf("adversaries are up to %s of one node's trusted peers", metrictext.Format("trust.eclipse_ratio", t.EclipseRatio))
+		eclipse = fmt.Sprintf("adversaries are up to %s of one node's trusted peers",
+			metrictext.Format("trust.eclipse_ratio", t.EclipseRatio))
 	}
 	p.Rows("detection", fmt.Sprintf("%s: %s blocked%s, %s still trusted", console.Plural(t.AttackerPairs, "(honest node, adversary) pair"),
 		human.Count(t.BlockedAttackers), console.Percent(t.BlockedAttackers, t.AttackerPairs), human.Count(t.TrustedLiars)), eclipse)

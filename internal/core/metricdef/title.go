@@ -6,7 +6,9 @@ import (
 )
 
 // statistics are the last parts of metric names that lead a title.
-var statistics = map[string]string{"mean": "mean", "min": "minimum", "max": "maximum", "sum": "total", "p50": "p50", "p95": "p95", "p99": "p99"}
+var statistics = map[string]string{
+	"mean": "mean", "min": "minimum", "max": "maximum", "sum": "total", "p50": "p50", "p95": "p95", "p99": "p99",
+}
 
 // titles replaces the words of a name where they would be unclear.
 var titles = map[string]string{
