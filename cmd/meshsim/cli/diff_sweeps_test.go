@@ -38,7 +38,9 @@ func TestDiffOfSweeps(t *testing.T) {
 		{"--set link.loss=0%", "--metric traffic.availability", exitPassed, `traffic.availability .* better`},
 		{"--set link.latency=12ms --metric traffic.latency_ns.min", "", exitFailed, `latency_ns.min .* worse`},
 		{"--set link.loss=0% --set link.latency=12ms", "", exitFailed, "note: more messages arrive"},
-		{"--runs 1 --set expect[0].within=last('2s').traffic.loss<1", "", exitVacuous, `--metric "last\('2s'\).traffic.loss"`},
+		{"--runs 1 --set expect[0].within=last('2s').traffic.loss<1", "", exitVacuous, `last\('2s'\).traffic.loss is compared only`},
+		{"--runs 1 --set expect[0].within=routing.reachability==1", "", exitVacuous, "an expectation reads routing.reachability"},
+		{"--runs 1 --vary duration=16001ms,30s", "", exitVacuous, "vacuous runs at new points or seeds: 1"},
 		{"--set routing.hello_interval=3s", "", exitFailed, `routes_recover.took_ns .* worse`},
 		{"--set routing.max_hops=1", "--metric links.bytes", exitFailed, `20 runs broke.*"routes recover"`},
 		{"--set routing.max_hops=1", "-v", exitFailed, `latency_ns.mean .* −.* no clear change`},
@@ -75,6 +77,33 @@ expect = [{ at_end = "traffic.sent == 1" }, { name = "fast", at_end = "traffic.l
 	got := meshsim("diff", "main", "pr", "--metric", "links.bytes")
 	assert.Equal(t, exitFailed, got.status)
 	assert.Contains(t, got.stdout, `20 runs broke, first seed 1: failed, on expectation "fast"`)
+}
+
+func TestDiffFindsASmallFlowThatDied(t *testing.T) {
+	scenario(t, "mesh.toml", `version = 3
+duration = "4s"
+topology = { kind = "line", nodes = 3 }
+traffic = [
+  { name = "bulk", from = "n0", to = "n1", interval = "1ms", count = 900 },
+  { name = "alarm", from = "n0", to = "n2", interval = "1ms", count = 1 },
+]`)
+	meshsim("sweep", "mesh.toml", "--runs", "6", "--out", "main")
+	meshsim("sweep", "mesh.toml", "--runs", "6", "--out", "pr", "--set", "routing.max_hops=1")
+	assert.Regexp(t, `flows.alarm.availability .* worse`, meshsim("diff", "main", "pr").stdout)
+}
+
+func TestDiffOfRecoveriesThatWereCutShort(t *testing.T) {
+	scenario(t, "mesh.toml", `version = 3
+duration = "9s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ from = "n0", start = "4s", interval = "1s", arrivals = "periodic", count = 3 }]
+fault = [{ name = "f", kind = "crash", nodes = "n0", at = "1s", until = "2s", every = "6s" }]
+expect = [{ name = "up", within = "traffic.sent in [1, routing.max_hops]", after = "f", limit = "3s" }]`)
+	for _, hops := range []string{"3", "2"} {
+		got := meshsim("sweep", "mesh.toml", "--out", hops, "--set", "routing.max_hops="+hops)
+		require.Equal(t, exitPassed, got.status, got.stdout+got.stderr)
+	}
+	assert.Regexp(t, `took_ns .* lost its value in 20 runs +worse`, meshsim("diff", "3", "2").stdout)
 }
 
 func TestDiffOfSweepsAsJSONAndMarkdown(t *testing.T) {

@@ -4,11 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
-	"meshsim/internal/core/metricdef"
 	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
 	"meshsim/sim"
@@ -38,13 +36,6 @@ type runPair struct {
 	seed          sim.Seed
 	before, after *Run
 	command       string // repeats after
-}
-
-// diffMetrics are compared by default, along with the headlines of both sweeps.
-var diffMetrics = []string{
-	"traffic.availability", "traffic.delivery_ratio", "traffic.latency_ns.mean", "traffic.latency_ns.p95", "links.bytes",
-	"trust.converged", "trust.levels.trusted", "trust.false_blocked", "trust.detection_ratio", "trust.distrust_ns.mean",
-	"claims.accepted", "claims.false_accepted", "traffic.delivered", "traffic.requests.answered", "traffic.requests.round_trip_ns.mean",
 }
 
 // DiffFolders compares two stored sweeps, seed by seed. Without metrics, it compares the main ones.
@@ -92,7 +83,9 @@ func (d *FolderDiff) addGap(format string, args ...any) {
 }
 
 func (d *FolderDiff) addNote(format string, args ...any) {
-	d.Notes = append(d.Notes, fmt.Sprintf(format, args...))
+	if note := fmt.Sprintf(format, args...); !slices.Contains(d.Notes, note) {
+		d.Notes = append(d.Notes, note)
+	}
 }
 
 func (d *FolderDiff) read(folder string) (*Results, error) {
@@ -115,74 +108,6 @@ func (d *FolderDiff) read(folder string) (*Results, error) {
 		d.addGap("%s is only shard %v; merge the shards first", folder, part)
 	}
 	return r, nil
-}
-
-// definitionOf returns a metric as the plan records it, with its formula if it has one, or "".
-func (p *Plan) definitionOf(name string) string {
-	for _, recorded := range p.recorded {
-		if nameOf(recorded) == name {
-			return recorded
-		}
-	}
-	return ""
-}
-
-// selectMetrics returns the metrics that both sweeps record, of those asked for or else of the main ones.
-func (d *FolderDiff) selectMetrics(before, after *Results, asked []string) (selected []string, err error) {
-	byDefault := len(asked) == 0
-	if byDefault {
-		asked = d.mainMetrics(before, after)
-	}
-	for i, name := range asked {
-		was, now := before.Plan.definitionOf(name), after.Plan.definitionOf(name)
-		switch {
-		case slices.Contains(asked[:i], name):
-		case was == "" && now == "" && byDefault:
-		case was == "" && now == "":
-			return nil, fmt.Errorf("--metric %s: neither sweep recorded it; check its name, or pass it to both sweeps", name)
-		case was == now:
-			selected = append(selected, name)
-		case was == "" && byDefault:
-			d.addNote("only the second sweep recorded %s", name)
-		case was == "":
-			d.addGap("only the second sweep recorded %s", name)
-		case now == "":
-			d.addGap("only the first sweep recorded %s", name)
-		default:
-			d.addGap("the sweeps have different formulas for %s", name)
-		}
-	}
-	return selected, nil
-}
-
-// mainMetrics returns the metrics to compare by default, and notes what they leave out.
-func (d *FolderDiff) mainMetrics(before, after *Results) []string {
-	names := slices.Concat(diffMetrics, before.Plan.requested, after.Plan.requested, before.directedHeadline(), after.directedHeadline())
-	sent := before.Plan.metric("traffic.sent")
-	if !before.anyRun(func(run *Run) bool { n, _ := sent.value(run); return n > 0 }) {
-		d.addNote("the first sweep has no messages of [[traffic]], so delivered packets are compared instead of delivery and latency")
-		names = append(names, "copies.delivered")
-	}
-	read := namesInExpectations(after.Plan.TOML)
-	for _, name := range convergenceTimes {
-		if slices.Contains(read, name) && after.Plan.definitionOf(name) == "" {
-			d.addGap("an expectation reads %s; pass --metric %[1]s to both sweeps to record it", name)
-		}
-	}
-	if partial := without(findInExpectations(after.Plan.TOML, partialMetric), after.Metrics()); len(partial) > 0 {
-		d.addNote("values of windows, nodes and links are compared only on request; pass --metric %q to both sweeps", partial[0])
-	}
-	return names
-}
-
-// partialMetric matches metrics of part of a run, such as last('10s').traffic.loss.
-var partialMetric = regexp.MustCompile(`\w+\('[\w', .-]*'\)(\.\w+)+`)
-
-// directedHeadline returns the headline without the built-in metrics that have no better direction.
-func (r *Results) directedHeadline() []string {
-	return slices.DeleteFunc(r.Headline(), func(name string) bool {
-		return !r.Plan.metric(name).formula && metricdef.OfName(name).Good == metricdef.Neither
-	})
 }
 
 // compareSetups reports differences that could hide a regression.
@@ -226,8 +151,12 @@ func (d *FolderDiff) comparePoints(before, after *Results, afterFolder string, m
 		}
 		stillUnmet += d.compareVerdicts(point, pairs)
 		for _, name := range metrics {
-			if c := newMetricChange(point, before.Plan.metric(name), after.Plan.metric(name), pairs); c.hasValues() {
+			c := newMetricChange(point, before.Plan.metric(name), after.Plan.metric(name), pairs)
+			if c.hasValues() {
 				d.Changes = append(d.Changes, c)
+			}
+			if c.cutShort > 0 {
+				d.addGap("%s is unknown in %d of %d seeds; leave more time after each fault", atPoint(name, point), c.cutShort, len(pairs))
 			}
 		}
 	}
@@ -304,17 +233,26 @@ func (d *FolderDiff) compareVerdicts(point string, pairs []runPair) (stillUnmet 
 	return stillUnmet
 }
 
-// checkUnpaired counts a failed run at a new point or seed as broken.
+// checkUnpaired counts a failed run at a new point or seed as broken, and a vacuous one as a gap.
 func (d *FolderDiff) checkUnpaired(before, after *Results, afterFolder string) {
+	vacuous := 0
 	earlier := before.pointsBySettings()
 	for _, p := range after.Points {
 		point := settingsText(after.Plan.Keys, p.Values)
 		seeds := cmp.Or(earlier[point], &PointRuns{}).Seeds
 		for i, run := range p.Runs {
-			if _, paired := slices.BinarySearch(seeds, p.Seeds[i]); !paired && run.Verdict == scenarios.Failed {
+			_, paired := slices.BinarySearch(seeds, p.Seeds[i])
+			switch {
+			case paired:
+			case run.Verdict == scenarios.Failed:
 				command := p.command(i, after.Plan.Keys, afterFolder)
 				d.Broken = append(d.Broken, brokenRun{point, p.Seeds[i], run.Verdict, firstCheck(run.unmet), command})
+			case run.Verdict == scenarios.Vacuous:
+				vacuous++
 			}
 		}
+	}
+	if vacuous > 0 {
+		d.addGap("vacuous runs at new points or seeds: %d", vacuous)
 	}
 }

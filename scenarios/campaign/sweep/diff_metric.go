@@ -37,6 +37,8 @@ type metricChange struct {
 	changes  []float64
 	losses   []float64 // by pair: 1 if the value vanished, −1 if it appeared
 	censored bool      // a later value omits unfinished work
+	unmet    bool      // the metric is the time of an expectation that no longer passes in some run
+	cutShort int       // pairs of different runs in which neither recovery finished
 	outliers int       // seeds that suffered far more than seeds usually differ
 	suspect  bool      // the mean is worse by more than the tolerance, perhaps by chance
 	summary  Summary   // of changes
@@ -66,7 +68,10 @@ func newMetricChange(point string, was, now metric, pairs []runPair) metricChang
 			harm = c.harm(y - x)
 		case hadValue:
 			c.Vanished++
+			c.unmet = c.unmet || metricdef.IsTook(now.name) && !now.isCutShort(p.after)
 			harm = math.Inf(1)
+		case now.isCutShort(p.after) && p.before.Digest != p.after.Digest:
+			c.cutShort++
 		}
 		if harm > worst {
 			worst = harm
@@ -86,12 +91,16 @@ func newMetricChange(point string, was, now metric, pairs []runPair) metricChang
 
 var convergenceTimes = []string{"routing.convergence_ns", "routing.first_convergence_ns"}
 
-// comparableValue is value, except that trust and routes which never converged have no time of convergence.
+// comparableValue is value, except that a recovery which never finished has no time.
 func (m metric) comparableValue(r *Run) (v float64, known bool) {
 	v, known = m.value(r)
 	trustUnsettled := m.name == "trust.converged_at_ns" && v == 0
-	routesUnsettled := slices.Contains(convergenceTimes, m.name) && m.isCensored(r)
-	return v, known && !trustUnsettled && !routesUnsettled
+	return v, known && !trustUnsettled && !m.isCutShort(r)
+}
+
+// isCutShort reports whether a metric is the time of a recovery that did not finish.
+func (m metric) isCutShort(r *Run) bool {
+	return (slices.Contains(convergenceTimes, m.name) || metricdef.IsTook(m.name)) && m.isCensored(r)
 }
 
 func numberOrNil(v float64) *float64 {
@@ -156,7 +165,7 @@ func (d *FolderDiff) judgeChanges(tolerance float64) {
 func (d *FolderDiff) discountSurvivors() {
 	losesMore, deliversMore := map[string]bool{}, map[string]bool{} // by point
 	for _, c := range d.Changes {
-		if metricdef.CountsDeliveries(c.Metric) {
+		if metricdef.CountsDeliveries(c.Metric) || c.Metric == "memory.completeness" {
 			losesMore[c.Point] = losesMore[c.Point] || c.Result == worse
 			deliversMore[c.Point] = deliversMore[c.Point] || c.Result == better
 		}
@@ -191,11 +200,10 @@ func (c *metricChange) judge(confidence, tolerance float64) string {
 	harm := c.harm(c.summary.Mean)
 	isClear := change.significant() && math.Abs(harm) > tolerance*math.Abs(*c.Before)
 	losesValues := loss.significant() && loss.Change.Mean > 0
-	expectationBroke := c.Vanished > 0 && metricdef.IsTook(c.Metric)
 	someSeedSuffered := slices.ContainsFunc(c.changes, func(change float64) bool { return c.harm(change) > 0 })
 	tooFew := len(c.changes) < minEqualPairs && someSeedSuffered
 	switch {
-	case isClear && harm > 0, losesValues, expectationBroke:
+	case isClear && harm > 0, losesValues, c.unmet:
 		return worse
 	case c.Vanished > 0, tooFew, c.collapses():
 		return undecided

@@ -5,27 +5,14 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"time"
 
 	"meshsim/internal/core/metricdef"
 	"meshsim/internal/output/human"
-	"meshsim/internal/output/scale"
+	"meshsim/internal/results/metrictext"
 )
 
 // FormatMetric formats a value of a metric for people, with its unit.
-func FormatMetric(name string, v float64) string {
-	switch {
-	case math.IsNaN(v):
-		return "–"
-	case isTime(name) && math.Abs(v) < math.MaxInt64:
-		return scale.Duration(time.Duration(v), 4) // scenarios accept its non-breaking spaces, but no others
-	case isShare(name):
-		return percent(v)
-	case math.Abs(v) >= 1e3 && math.Abs(v) < 1e15:
-		return human.Thousands(fmt.Sprintf("%.0f", v))
-	}
-	return fmt.Sprintf("%.4g", v)
-}
+func FormatMetric(name string, v float64) string { return metrictext.Format(name, v) }
 
 func percent(fraction float64) string { return human.Percent(fraction, 'g', 4) + " %" }
 

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/core/metricdef"
 	"meshsim/internal/output/human"
 	"meshsim/internal/output/outfile"
 	"meshsim/netmodel"
@@ -104,7 +105,7 @@ func (r *Results) maps(m metric) (all []*draw.Picture) {
 	groups, titles := r.panelsOf(others)
 	for g, points := range groups {
 		p := ground.picture()
-		p.Title, p.Ramp = m.title()+" by the site of "+ground.Node, ramp
+		p.Title, p.Ramp = metricdef.Title(m.name)+" by the site of "+ground.Node, ramp
 		p.Caption = fmt.Sprintf("%s, means of seeds %v", r.Plan.Scenario, r.Plan.Seeds)
 		if titles[g] != "" {
 			p.Caption += ", " + titles[g]
