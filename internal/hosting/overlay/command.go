@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"syscall"
 )
 
@@ -64,7 +65,11 @@ func command(line commandLine, env goEnv, cache string) (*exec.Cmd, error) {
 	if err := line.inherit(env.GOFLAGS); err != nil {
 		return nil, err
 	}
-	s, err := prepare(env, cache, line.buildsCommands(env))
+	withGuest := line.buildsCommands(env)
+	if withGuest {
+		line.rest = slices.Concat(commandFlags, line.rest) // the user's flags win
+	}
+	s, err := prepare(env, cache, withGuest)
 	if err != nil {
 		return nil, err
 	}

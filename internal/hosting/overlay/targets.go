@@ -9,21 +9,26 @@ import (
 	"strings"
 )
 
+// commandFlags keep the build folder and the state of its repository out of a command. Both would reach the digest through a
+// logged stack trace, which has paths and addresses.
+var commandFlags = []string{"-trimpath", "-buildvcs=false"}
+
 // buildsCommands reports whether the go command may produce a binary that needs the guest. Other subcommands can't have it,
 // because vet needs a real directory for each package. Programs with function hosts stay the same under build and run.
 func (line commandLine) buildsCommands(env goEnv) bool {
 	if line.verb != "build" && line.verb != "install" || env.GOOS != "linux" || env.GOARCH != "amd64" {
 		return false
 	}
-	const format = `-f={{if eq .Name "main"}}{{join .Deps " "}}{{end}}`
+	const format = `-f={{.Name}} {{join .Deps " "}}`
 	list := exec.Command("go", slices.Concat([]string{"list", line.tagsFlag(), format}, line.operands)...)
 	list.Dir = line.dir
-	programs, err := list.Output()
-	if err != nil { // as for PACKAGE@VERSION
+	packages, err := list.Output()
+	if err != nil || len(packages) == 0 { // go list rejects PACKAGE@VERSION, and finds nothing for PATH/...@VERSION
 		return true
 	}
-	for imports := range strings.Lines(string(programs)) {
-		if !slices.Contains(strings.Fields(imports), "meshsim/host") {
+	for description := range strings.Lines(string(packages)) {
+		name, imports, _ := strings.Cut(description, " ")
+		if name == "main" && !slices.Contains(strings.Fields(imports), "meshsim/host") {
 			return true
 		}
 	}
