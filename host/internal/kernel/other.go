@@ -24,6 +24,9 @@ func (*Disk) Advance(time.Duration) {}
 // FinishSyncs does nothing.
 func (*Disk) FinishSyncs() {}
 
+// Sync does nothing.
+func (*Disk) Sync() {}
+
 // Sizes returns nil.
 func (*Disk) Sizes() map[string]int64 { return nil }
 

@@ -81,6 +81,19 @@ func (d *Disk) FinishSyncs() {
 	}
 }
 
+// Sync makes all changes durable at once. No kernel may be using the disk.
+func (d *Disk) Sync() {
+	d.FinishSyncs()
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, n := range d.inodes {
+		if !n.isDir() {
+			n.endSync(n.beginSync(wholeFile))
+		}
+	}
+	d.commitThrough(d.changes)
+}
+
 // Advance sets the disk's clock, and writes back the changes that have expired meanwhile. It must precede each step
 // of the program and each power failure. Files don't change between those, so no timer is needed.
 func (d *Disk) Advance(now time.Duration) {

@@ -18,11 +18,30 @@ func (m *Machine) advanceDisk() {
 }
 
 // recoverDisk leaves the private disk as the power failure before a start has left it.
-func (m *Machine) recoverDisk() (err error) {
+func (m *Machine) recoverDisk() error {
 	if m.view.DiskKept && m.disk != nil {
 		m.losePower()
 		return nil
 	}
+	return m.formatDisk()
+}
+
+// prepareDisk erases or syncs the private disk if a command asks for that, and reports whether it can start. p may be nil.
+func (m *Machine) prepareDisk(p *wire.Program) bool {
+	switch {
+	case p == nil:
+	case p.SyncDisk:
+		m.disk.Sync()
+	case p.EraseDisk:
+		if err := m.formatDisk(); err != nil {
+			m.Fail(err.Error(), nil)
+			return false
+		}
+	}
+	return true
+}
+
+func (m *Machine) formatDisk() (err error) {
 	m.Close()
 	m.disk, err = kernel.NewDisk()
 	if err != nil || m.config.Format == nil {

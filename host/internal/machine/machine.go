@@ -97,8 +97,10 @@ func (m *Machine) Handle(in wire.Input) []wire.Action {
 		m.listBlocked()
 	case in.Kind == wire.Resume:
 		m.step(nil)
-	case in.Kind == wire.KillProgram && m.running, in.Kind == wire.RestartProgram && !m.running:
-		m.respawn(!m.running)
+	case in.Kind == wire.KillProgram && m.running:
+		m.respawn(false)
+	case in.Kind == wire.RestartProgram && !m.running:
+		m.respawn(m.prepareDisk(in.Program))
 	}
 	return m.actions
 }

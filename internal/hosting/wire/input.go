@@ -96,6 +96,9 @@ type Program struct {
 	Stdin      string
 	Files      []InitialFile // of a new disk
 	StuckSites []string      // see hostrun.Overruns
+
+	// These apply to the disk just before a RestartProgram.
+	EraseDisk, SyncDisk bool
 }
 
 // InitialFile is a file that a disk has from the beginning.
