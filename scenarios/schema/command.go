@@ -1,5 +1,8 @@
 package schema
 
+// CommandLine is a binary and its arguments.
+type CommandLine []string
+
 // Output holds regular expressions for the lines that a node's command prints on stdout or stderr.
 type Output struct {
 	Never string            `toml:"never" doc:"a regular expression; a line of output that matches it fails the run"`

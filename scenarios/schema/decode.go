@@ -104,7 +104,7 @@ func (f *Field) Want() string {
 	case f.Type.Elem().Kind() == reflect.String:
 		return "a list of strings"
 	case !IsTable(f.Type.Elem()):
-		return "a list, each entry " + Codecs[f.Type.Elem()].Want
+		return "a list, each entry " + (&Field{Type: f.Type.Elem()}).Want()
 	}
 	return "tables [[" + f.Key + "]]"
 }

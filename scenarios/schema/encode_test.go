@@ -140,6 +140,8 @@ func drawValue(t *rapid.T, f *Field, v reflect.Value) {
 		drawn = rapid.SampledFrom([]LinkSet{{"a->b"}, {"a-b", "c<->d"}, {Drawn(2)}}).Draw(t, f.Key)
 	case []string:
 		drawn = words.Draw(t, f.Key)
+	case []CommandLine:
+		drawn = []CommandLine{words.Draw(t, f.Key), words.Draw(t, f.Key)}
 	case [][]string:
 		drawn = rapid.SampledFrom([][][]string{{words.Draw(t, f.Key), words.Draw(t, f.Key)}, {{Drawn(2)}}}).Draw(t, f.Key)
 	case []NodeOutage:
