@@ -19,6 +19,7 @@ var errTooLong = fmt.Errorf("is too long with its placeholders expanded; allowed
 type Scope struct {
 	IDs     []string
 	IP      func(node int) string
+	Linked  func(from, to int) bool // if nil, all nodes are neighbours
 	Servers []int
 	Self    int
 	N       int // the number of this start of the command, from 1
@@ -110,7 +111,7 @@ func (s Scope) value(p part) (string, error) {
 func (s Scope) items(list part) (items []string, err error) {
 	size, each := 0, s
 	for _, node := range s.Servers {
-		if list.name == "peers" && node == s.Self {
+		if !s.includes(list.name, node) {
 			continue
 		}
 		each.Self = node
@@ -124,4 +125,11 @@ func (s Scope) items(list part) (items []string, err error) {
 		items = append(items, item)
 	}
 	return items, nil
+}
+
+func (s Scope) includes(list string, server int) bool {
+	if list == "neighbours" && s.Linked != nil {
+		return s.Linked(s.Self, server)
+	}
+	return list == "servers" || server != s.Self
 }

@@ -22,11 +22,26 @@ type part struct {
 const literalBrace = "{{}"
 
 var (
-	names = []string{"id", "ip", "index", "n", "servers", "peers"}
+	lists = []string{"servers", "peers", "neighbours"}
+	names = append([]string{"id", "ip", "index", "n"}, lists...)
 
-	// opening matches a name, a list's separator or dots, and a colon or closing brace. A colon before a space is YAML.
-	opening = regexp.MustCompile(`^\{([A-Za-z]\w*)(\([^(){}]*\)|\.\.\.)?(\}|:\S)`)
+	// opening matches a name, a list's separator or dots, and a closing brace or a colon with the next character unless that is a space.
+	opening = regexp.MustCompile(`^\{([A-Za-z]\w*)(\([^(){}]*\)|\.\.\.)?(\}|:\S?)`)
+
+	// spacedList matches text that is either YAML, or a list whose template begins with white space.
+	spacedList = regexp.MustCompile(`\{(` + strings.Join(lists, "|") + `):\s[^}]*\{(id|ip|index)\}`)
 )
+
+// AmbiguousList returns the name of a list that a template seems to use, but that stays text, or "" if there is none.
+func AmbiguousList(template string) string {
+	for _, m := range spacedList.FindAllStringSubmatch(template, -1) {
+		hasInnerList := slices.ContainsFunc(lists, func(name string) bool { return strings.Contains(m[0][1:], "{"+name) })
+		if !hasInnerList {
+			return m[1]
+		}
+	}
+	return ""
+}
 
 // parse splits a template into parts. In a list, it stops after the list's closing brace, and returns the rest.
 func parse(text string, inList bool) (parts []part, rest string, err error) {
@@ -69,19 +84,21 @@ func isPlaceholder(before, text string) bool {
 	switch {
 	case m == nil:
 		return false
+	case m[3] == ":": // as in YAML, whose keys have no separator or dots
+		return m[2] != "" && (slices.Contains(lists, m[1]) || schema.Nearest(m[1], lists) != "")
 	case slices.Contains(names, m[1]):
 		return true
 	case strings.HasSuffix(before, "$"), strings.HasSuffix(before, "{"):
 		return false
 	}
-	return m[3] == "}" || m[2] != "" || schema.Nearest(m[1], []string{"ip", "servers", "peers"}) != ""
+	return m[3] == "}" || m[2] != "" || schema.Nearest(m[1], append([]string{"ip"}, lists...)) != ""
 }
 
 func parsePlaceholder(text string, inList bool) (p part, rest string, err error) {
 	m := opening.FindStringSubmatch(text)
 	name, option, closed := m[1], m[2], m[3] == "}"
 	p, rest = part{name: name}, text[len(name)+len(option)+2:]
-	switch isList := name == "servers" || name == "peers"; {
+	switch isList := slices.Contains(lists, name); {
 	case isList && inList:
 		return p, "", errors.New("has a list of nodes inside another")
 	case isList:
@@ -105,5 +122,5 @@ func parsePlaceholder(text string, inList bool) (p part, rest string, err error)
 	}
 	written, _, _ := strings.Cut(text, "}")
 	return p, "", fmt.Errorf("has the unknown placeholder %s; allowed: {id} {ip} {index} {n} {ip:NODE} {servers:TEXT} "+
-		"{peers:TEXT}, and %s for a literal {", schema.RenderValue(written+"}"), literalBrace)
+		"{peers:TEXT} {neighbours:TEXT}, and %s for a literal {", schema.RenderValue(written+"}"), literalBrace)
 }

@@ -13,6 +13,7 @@ import (
 type Spec struct {
 	Table      string // the table that sets Command, such as "node[2]"
 	Command    []string
+	Setup      []schema.CommandLine // nil for a client
 	Env, Files map[string]string
 	Restart    time.Duration // 0 if an unasked exit fails the run, and for a client
 	Output     schema.Output
@@ -62,6 +63,10 @@ func resolve(d *schema.NodeDefaults, n *schema.Node, entry int) *Spec {
 	}
 	if s.Client == nil {
 		s.Restart = *cmp.Or(n.Restart, &d.Restart)
+		s.Setup = d.Setup
+		if n.Setup != nil {
+			s.Setup = n.Setup
+		}
 	}
 	return &s
 }
@@ -82,22 +87,26 @@ type Use struct {
 	Command []string
 }
 
-// Uses lists the scenario's commands, including those of faults.
+// Uses lists the scenario's commands, including set-up commands and those of faults.
 func Uses(s *schema.Scenario) (all []Use) {
-	if command := s.NodeDefaults.Command; len(command) > 0 {
-		all = append(all, Use{"node_defaults.command", command})
+	add := func(table string, command []string, setup []schema.CommandLine) {
+		all = append(all, Use{table + ".command", command})
+		for i, line := range setup {
+			all = append(all, Use{schema.ElementPath(table+".setup", i), line})
+		}
 	}
+	add("node_defaults", s.NodeDefaults.Command, s.NodeDefaults.Setup)
 	for i := range s.Nodes {
-		if command := s.Nodes[i].Command; len(command) > 0 {
-			all = append(all, Use{schema.ElementPath("node", i) + ".command", command})
+		if n := &s.Nodes[i]; n.Command != nil || n.Setup != nil {
+			add(schema.ElementPath("node", i), n.Command, n.Setup)
 		}
 	}
 	for i, f := range s.Faults {
-		if command := Upgrade(f); len(command) > 0 {
-			all = append(all, Use{schema.ElementPath("fault", i) + ".command", command})
+		if command := Upgrade(f); command != nil {
+			add(schema.ElementPath("fault", i), command, nil)
 		}
 	}
-	return all
+	return slices.DeleteFunc(all, func(u Use) bool { return len(u.Command) == 0 })
 }
 
 // Upgrade returns the command with which a fault restarts its nodes, if it names one.

@@ -30,12 +30,16 @@ func checkCommands(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		c.programs()
 	}
 	d := &s.NodeDefaults
-	defaults := schema.Node{Command: d.Command, Env: d.Env, Files: d.Files, Output: d.Output, Client: d.Client}
+	defaults := schema.Node{Command: d.Command, Setup: d.Setup, Env: d.Env, Files: d.Files, Output: d.Output, Client: d.Client}
 	if d.Restart != 0 {
 		defaults.Restart = &d.Restart
 	}
 	if hasCommands && d.Client != nil && len(d.Command) == 0 {
 		r.Add("node_defaults.client", nil, "applies only to node_defaults.command, which is missing; set client beside each command")
+	}
+	hasOnlyClients := hasCommands && len(c.scope.Servers) == 0
+	if hasOnlyClients && len(d.Setup) > 0 {
+		r.Add("node_defaults.setup", nil, "applies only to servers, but there are none")
 	}
 	c.table("node_defaults", &defaults, hasCommands)
 	for i := range s.Nodes {
@@ -44,6 +48,9 @@ func checkCommands(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		c.table(table, n, spec != nil)
 		if spec.IsClient() && n.Restart != nil {
 			r.Add(table+".restart", *n.Restart, "applies only to servers; client.every repeats a client")
+		}
+		if spec.IsClient() && len(n.Setup) > 0 {
+			r.Add(table+".setup", nil, "applies only to servers; the key files can prepare a client's disk")
 		}
 	}
 	for i, f := range s.Faults {
@@ -82,15 +89,20 @@ func (c commandCheck) programs() {
 // table checks the keys of a node, or the defaults.
 func (c commandCheck) table(table string, n *schema.Node, hasCommand bool) {
 	if !hasCommand {
-		given := []bool{len(n.Env) > 0, len(n.Files) > 0, n.Restart != nil, n.Output != nil, n.Client != nil}
-		for i, key := range []string{"env", "files", "restart", "output", "client"} {
+		given := []bool{len(n.Env) > 0, len(n.Files) > 0, n.Restart != nil, n.Output != nil, n.Client != nil, len(n.Setup) > 0}
+		for i, key := range []string{"env", "files", "restart", "output", "client", "setup"} {
 			if given[i] {
 				c.Add(table+"."+key, nil, "needs the key command; it doesn't apply to exec, go or built-in nodes")
 			}
 		}
 		return
 	}
-	c.command(table+".command", n.Command)
+	if len(n.Command) > 0 {
+		c.command(table+".command", n.Command)
+	}
+	for i, line := range n.Setup {
+		c.command(schema.ElementPath(table+".setup", i), line)
+	}
 	for _, name := range schema.SortedKeys(n.Env) {
 		key := schema.JoinKey(table+".env", name)
 		if name == "" || strings.Contains(name, "=") || hasZeroByte(name+n.Env[name]) {
@@ -110,13 +122,15 @@ func (c commandCheck) table(table string, n *schema.Node, hasCommand bool) {
 func hasZeroByte(text string) bool { return strings.Contains(text, "\x00") }
 
 func (c commandCheck) command(key string, words []string) {
-	if len(words) == 0 {
+	if len(words) == 0 || strings.TrimSpace(words[0]) == "" {
+		c.Add(key, words, `names no binary; allowed: a list such as ["bin/serf", "agent"]`)
 		return
+	}
+	for _, word := range words {
+		c.warnOfAmbiguousList(key, word)
 	}
 	binary, _ := c.scope.Text(words[0])
 	switch _, err := c.scope.Args(words[1:]); {
-	case strings.TrimSpace(words[0]) == "":
-		c.Add(key, words, `names no binary; allowed: a list such as ["bin/serf", "agent"]`)
 	case slices.ContainsFunc(words, hasZeroByte):
 		c.Add(key, words, "contains a zero byte")
 	case len(words) == 1 && (strings.Contains(words[0], " -") || strings.Contains(path.Base(words[0]), " ")):
@@ -132,6 +146,14 @@ func (c commandCheck) command(key string, words []string) {
 func (c commandCheck) template(key, text string) {
 	if _, err := c.scope.Text(text); err != nil {
 		c.Add(key, text, "%v", err)
+	}
+	c.warnOfAmbiguousList(key, text)
+}
+
+func (c commandCheck) warnOfAmbiguousList(key, text string) {
+	if name := cmdspec.AmbiguousList(text); name != "" {
+		c.Warn(key, text, "has white space after {%[1]s:, so that stays text, as in YAML; for a list of nodes, give a separator, "+
+			"which may be empty: {%[1]s():TEXT}. For text, write {{}%[1]s:", name)
 	}
 }
 
