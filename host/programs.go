@@ -53,6 +53,10 @@ func (Programs) NewCapture() func(*mesh.Envelope) []byte {
 		if !ok || !slices.Contains(hostrun.PacketTypes, e.Type) {
 			return nil
 		}
-		return capture.IP(wire.NodeID(e.Origin), wire.NodeID(e.Destination), e.Type, packet)
+		var ttl uint8
+		if p, ok := e.Payload.(*mesh.Bytes); ok {
+			ttl = p.TTL
+		}
+		return capture.IP(wire.NodeID(e.Origin), wire.NodeID(e.Destination), e.Type, packet, ttl)
 	}
 }

@@ -11,6 +11,11 @@ import (
 type Bytes struct {
 	seal
 	data []byte
+
+	// The simulator sets these fields for a host's packet. They are in neither the JSON nor the digest.
+	TTL       uint8 // as sent; 0 for other payloads
+	LinkLocal bool  // the source or the destination is a link-local address
+	MaxHops   uint8 // the limit that follows from those two; 0 if the scenario doesn't enforce it
 }
 
 const bytesPrefix, bytesSuffix = `{"base64":"`, `"}`

@@ -20,6 +20,12 @@ func checkHosts(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		if s.NodeDefaults.Strict {
 			r.Warn("node_defaults.strict", true, "has no effect without go or command")
 		}
+		if spread := s.NodeDefaults.ClockSpread; spread != nil {
+			r.Warn("node_defaults.clock_spread", *spread, "has no effect without go or command")
+		}
+		if enforce := s.NodeDefaults.EnforceTTL; enforce != nil {
+			r.Warn("node_defaults.enforce_ttl", *enforce, "has no effect without go or command")
+		}
 		return
 	}
 	host, exec, specOf := build.HostIndex(s), build.ExecIndex(s), cmdspec.Index(s)

@@ -378,8 +378,11 @@ func (v *Survey) warnWithoutPath(r *schema.Report, t *tally, of, path string) {
 		return
 	}
 	n, why := t.Unreachable, intendedHint(noPathMetric(v.Scenario))
+	oneHop := strategy.Of(v.strategy).OneHop
+	onlyHostsSend := len(v.Scenario.Traffic) == 0 && build.HasHosts(v.Scenario)
 	switch {
-	case n > 0 && !t.broadcast && strategy.Of(v.strategy).OneHop:
+	case oneHop && onlyHostsSend: // they do their own routing
+	case n > 0 && !t.broadcast && oneHop:
 		r.Warn("routing.strategy", v.strategy, "reaches only neighbours, but %s%s are not neighbours, such as %s %s", t.share(n, v), of, v.example(t), why)
 	case n > 0 && !t.broadcast && v.strategy == "static":
 		r.Warn("routing.file", v.Scenario.Routing.File, "routes %s%s to a dead end, such as %s %s", t.share(n, v), of, v.example(t), why)

@@ -88,7 +88,8 @@ func managesSession(e *mesh.Envelope) bool {
 // entries that have a say in how their messages travel.
 func (b *Builder) readHopLimits() {
 	lowest, highest := HopLimits(b.Scenario)
-	if lowest == highest && b.Scenario.Routing.Strategy != "managed_flood" {
+	hasTTLs := HasHosts(b.Scenario) && b.Scenario.EnforcesTTL()
+	if lowest == highest && b.Scenario.Routing.Strategy != "managed_flood" && !hasTTLs {
 		return
 	}
 	b.entryOfFlow = map[trace.Flow]int{}
@@ -107,7 +108,11 @@ func (b *Builder) readHopLimits() {
 		if b.hasSessions() && managesSession(e) {
 			return sessionLimit(e.Origin, e.Destination)
 		}
-		return b.MaxHops(e.Origin, b.entryOf(e))
+		limit := b.MaxHops(e.Origin, b.entryOf(e))
+		if packet, ok := e.Payload.(*mesh.Bytes); ok && packet.MaxHops != 0 {
+			return min(limit, int(packet.MaxHops))
+		}
+		return limit
 	}
 }
 

@@ -47,12 +47,13 @@ type finishingHosts interface {
 type HostRun struct {
 	Scenario string
 	Seed     sim.Seed
-	Epoch    time.Time // the date at time 0
+	Epoch    time.Time // the date at time 0, with this host's part of clock_spread
 
 	MTU         int64 // that every path allows; 0 if no link has one
 	PrivateDisk bool  // this host has its own files
 	Ext4        bool  // and a power failure keeps what ext4 would keep of them
 	Strict      bool  // calls that would reach the real machine are refused
+	EnforceTTL  bool  // packets end where their TTL or link-local scope does
 
 	// Peers is the hosts' view of the world. Nudge also takes sim.Everyone.
 	Peers interface {
@@ -309,8 +310,9 @@ func (b *Builder) hostOf(env world.NodeEnv) Host {
 	if h.host == nil {
 		s := b.Scenario
 		run := HostRun{
-			Scenario: s.Name, Seed: s.Seed, Epoch: s.Epoch, MTU: b.hostMTU, Peers: hostPeers{b}, Disks: hostPeers{b},
+			Scenario: s.Name, Seed: s.Seed, Epoch: hostEpoch(s, env), MTU: b.hostMTU, Peers: hostPeers{b}, Disks: hostPeers{b},
 			PrivateDisk: isPrivate(h.disk), Ext4: h.disk == "ext4", Strict: s.NodeDefaults.Strict || h.isCommand,
+			EnforceTTL: s.EnforcesTTL(),
 		}
 		switch {
 		case h.isCommand:
@@ -322,6 +324,14 @@ func (b *Builder) hostOf(env world.NodeEnv) Host {
 		}
 	}
 	return h.host
+}
+
+// hostEpoch returns the date at which a host's clock begins. With equal clocks, programs that seed their
+// random numbers with the time would act in lockstep.
+func hostEpoch(s *schema.Scenario, env world.NodeEnv) time.Time {
+	const purpose = 100 // the host's machine numbers its own draws from 0
+	spread := uint64(max(s.ClockSpread(), 1))
+	return s.Epoch.Add(time.Duration(env.Draws.Draw(sim.Key{}, purpose) % spread))
 }
 
 // nodeDown ends the program or the host program of a node that crashed.

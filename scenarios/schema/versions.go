@@ -1,5 +1,7 @@
 package schema
 
+import "time"
+
 // Some defaults depend on the scenario's version. Their keys stay unset unless they are given, so that
 // older scenarios keep their hashes, and --set version changes all of them together.
 
@@ -22,6 +24,20 @@ func (s *Scenario) DeadInterval() Duration {
 
 // RepairsTrust returns the value of trust.repair.
 func (s *Scenario) RepairsTrust() bool { return s.enabledSince(3, s.Trust.Repair) }
+
+// EnforcesTTL returns the value of node_defaults.enforce_ttl.
+func (s *Scenario) EnforcesTTL() bool { return s.enabledSince(3, s.NodeDefaults.EnforceTTL) }
+
+// ClockSpread returns the value of node_defaults.clock_spread.
+func (s *Scenario) ClockSpread() Duration {
+	switch {
+	case s.NodeDefaults.ClockSpread != nil:
+		return *s.NodeDefaults.ClockSpread
+	case s.Version >= 3:
+		return time.Millisecond
+	}
+	return 0
+}
 
 // enabledSince returns the value of a key that is true by default from the given version on.
 func (s *Scenario) enabledSince(version int64, key *bool) bool {

@@ -250,6 +250,8 @@ var noNoop = map[string]string{
 	"node.disk=ext4":                "needs the runtime overlay: see package host",
 	"node.disk=private":             "needs the runtime overlay: see package host",
 	"node.disk=real":                "needs the runtime overlay: see package host",
+	"node_defaults.clock_spread":    "needs the runtime overlay: see package host",
+	"node_defaults.enforce_ttl":     "needs the runtime overlay: see package host",
 	"node_defaults.strict":          "needs the runtime overlay: see package host",
 	"node_defaults.disk=ext4":       "needs the runtime overlay: see package host",
 	"node_defaults.disk=private":    "needs the runtime overlay: see package host",

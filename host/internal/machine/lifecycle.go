@@ -38,6 +38,7 @@ func (m *Machine) newNetwork() *sockets.Stack {
 	c := &m.config
 	return sockets.New(sockets.Config{
 		Self: c.Self, Names: c.Names, Incarnation: m.boots, MTU: c.MTU, Send: m.send, ShortensRead: m.shortensRead,
+		EnforceTTL: c.EnforceTTL,
 	})
 }
 

@@ -88,8 +88,8 @@ func (m *Machine) Handle(in wire.Input) []wire.Action {
 		listFiles(m, (*kernel.Disk).Hashes)
 	case !m.up: // the program has failed
 	case in.Kind == wire.Receive:
-		network, from, protocol, packet := m.network, in.From, in.Protocol, in.Packet // keeps in off the heap
-		m.step(func() { network.Receive(from, protocol, packet) })
+		network, from, protocol, packet, ttl := m.network, in.From, in.Protocol, in.Packet, in.TTL // keeps in off the heap
+		m.step(func() { network.Receive(from, protocol, packet, ttl) })
 	case in.Kind == wire.Timer && in.Tag == m.tag:
 		m.due = process.Never
 		m.step(nil)
@@ -169,8 +169,8 @@ func (m *Machine) log(level, message string) {
 }
 
 // send queues a packet of the network stack.
-func (m *Machine) send(to wire.NodeID, protocol string, packet []byte) {
-	m.Queue(wire.Action{Kind: wire.Send, To: to, Name: protocol, Data: packet})
+func (m *Machine) send(to wire.NodeID, protocol string, packet []byte, scope wire.Scope) {
+	m.Queue(wire.Action{Kind: wire.Send, To: to, Name: protocol, Data: packet, Scope: scope})
 }
 
 // note queues a call that the simulation doesn't cover, for the summary.

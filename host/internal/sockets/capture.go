@@ -23,10 +23,10 @@ type connectionEnd struct {
 }
 
 // IP converts a packet that a stack has sent to an IP packet, or to nil if it is malformed. It must get the
-// packets in the order in which they were sent.
-func (c *Capture) IP(from, to wire.NodeID, protocol string, packet []byte) []byte {
+// packets in the order in which they were sent. ttl is that of the packet's wire.Scope, or 0.
+func (c *Capture) IP(from, to wire.NodeID, protocol string, packet []byte, ttl uint8) []byte {
 	if protocol == "TCP" {
-		h, inner, ok := unwrapTCP(from, to, packet)
+		h, inner, ok := unwrapTCP(from, to, packet, ttl)
 		segment, err := tcp.Parse(inner)
 		if !ok || err != nil {
 			return nil

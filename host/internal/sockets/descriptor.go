@@ -49,9 +49,9 @@ func (d *descriptor) Open(ctx context.Context, local, remote netip.AddrPort) (io
 	case d.datagrams:
 		d.socket, err = d.stack.openUDP(d, local, remote)
 	case remote.IsValid():
-		d.socket, err = d.stack.dialTCP(ctx, local, remote, d.enabled(soReuseAddr), d.enabled(soReusePort))
+		d.socket, err = d.stack.dialTCP(ctx, d, local, remote)
 	default:
-		d.socket, err = d.stack.listenTCP(local, d.enabled(soReusePort))
+		d.socket, err = d.stack.listenTCP(d, local)
 	}
 	if local.Addr().Is6() {
 		d.options[ipv6V6Only] = 1

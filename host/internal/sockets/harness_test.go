@@ -57,7 +57,7 @@ func (n *network) restart(self wire.NodeID) {
 	n.starts++
 	h := &testHost{next: process.Never}
 	h.stack = sockets.New(sockets.Config{Self: self, Names: []string{"n0", "n1"}, Incarnation: n.starts,
-		Send: func(to wire.NodeID, protocol string, data []byte) {
+		Send: func(to wire.NodeID, protocol string, data []byte, _ wire.Scope) {
 			p := packet{n.now + latency, self, to, protocol, data}
 			n.sent = append(n.sent, p)
 			if n.drop == nil || !n.drop(p) {
@@ -88,7 +88,7 @@ func (n *network) run(host wire.NodeID, f func()) {
 		if len(n.flying) > 0 && n.flying[0].arrival <= n.hosts[first].next {
 			p := n.flying[0]
 			n.now, n.flying = p.arrival, n.flying[1:]
-			n.start(p.to, func() { n.hosts[p.to].stack.Receive(p.from, p.protocol, p.data) })
+			n.start(p.to, func() { n.hosts[p.to].stack.Receive(p.from, p.protocol, p.data, 0) })
 			continue
 		}
 		require.Less(n.t, n.hosts[first].next, limit, "the function did not return")

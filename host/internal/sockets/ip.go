@@ -1,6 +1,7 @@
 package sockets
 
 import (
+	"cmp"
 	"encoding/binary"
 	"net/netip"
 	"slices"
@@ -41,6 +42,11 @@ func (h ipHeader) arrivesOn() int {
 		return loopbackIndex
 	}
 	return ethernetIndex
+}
+
+// scope treats IPv6's hop limit 0 as 1, since only relays check it.
+func (h ipHeader) scope() wire.Scope {
+	return wire.Scope{TTL: max(h.ttl, 1), LinkLocal: h.src.IsLinkLocalUnicast() || h.dst.IsLinkLocalUnicast()}
 }
 
 func (h ipHeader) len() int {
@@ -168,7 +174,8 @@ func wrapTCP(h ipHeader, segment []byte) []byte {
 	return append(prefix[:], segment...)
 }
 
-func unwrapTCP(from, to wire.NodeID, packet []byte) (h ipHeader, segment []byte, ok bool) {
+// unwrapTCP is the inverse of wrapTCP. A ttl of 0 means the default.
+func unwrapTCP(from, to wire.NodeID, packet []byte, ttl uint8) (h ipHeader, segment []byte, ok bool) {
 	src, dst := subnet4, subnet4
 	if len(packet) >= tcpPrefixLen && packet[tcpFlagsAt] == 0 {
 		src, dst, packet = int(packet[0]), int(packet[1]), packet[tcpPrefixLen:]
@@ -176,5 +183,5 @@ func unwrapTCP(from, to wire.NodeID, packet []byte) (h ipHeader, segment []byte,
 	if max(src, dst) >= len(subnets) || (src == subnet4) != (dst == subnet4) {
 		return h, nil, false
 	}
-	return newHeader(protocolTCP, addrIn(src, from), addrIn(dst, to)), packet, true
+	return ipHeader{protocol: protocolTCP, src: addrIn(src, from), dst: addrIn(dst, to), ttl: cmp.Or(ttl, timeToLive)}, packet, true
 }

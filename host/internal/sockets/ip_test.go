@@ -22,7 +22,7 @@ func FuzzPackets(f *testing.F) {
 			require.Equal(t, p, again)
 		}
 		for _, protocol := range []string{"UDP", "TCP"} {
-			if ip := new(Capture).IP(0, 1, protocol, packet); ip != nil && ip[0] == 0x45 && protocol == "TCP" {
+			if ip := new(Capture).IP(0, 1, protocol, packet, 0); ip != nil && ip[0] == 0x45 && protocol == "TCP" {
 				require.Zero(t, checksum(ip[:ipv4HeaderLen]))
 			}
 		}

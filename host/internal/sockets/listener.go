@@ -14,12 +14,14 @@ const backlog = 4096
 
 type listener struct {
 	socket
+	descriptor *descriptor
 	handshakes []*stream
 	ready      []*stream // established, in the order in which Accept returns them
 }
 
 // listenTCP returns a listening socket. As with SO_REUSEADDR, accepted connections do not occupy the port.
-func (s *Stack) listenTCP(local netip.AddrPort, reusePort bool) (boundSocket, error) {
+func (s *Stack) listenTCP(d *descriptor, local netip.AddrPort) (boundSocket, error) {
+	reusePort := d.enabled(soReusePort)
 	shares := reusePort && local.Port() != 0
 	local, err := s.bind(local, func(a netip.AddrPort) bool {
 		for _, c := range s.streams {
@@ -32,7 +34,7 @@ func (s *Stack) listenTCP(local netip.AddrPort, reusePort bool) (boundSocket, er
 	if err != nil {
 		return nil, os.NewSyscallError("bind", err)
 	}
-	l := &listener{}
+	l := &listener{descriptor: d}
 	l.init(s, local, netip.AddrPort{})
 	l.reusePort = reusePort
 	s.listeners.add(l)
@@ -60,11 +62,12 @@ func (l *listener) Close() error {
 	})
 }
 
-func (l *listener) answer(local, remote netip.AddrPort, syn tcp.Segment) {
-	if len(l.handshakes)+len(l.ready) >= backlog {
+func (l *listener) answer(local, remote netip.AddrPort, syn tcp.Segment, synTTL uint8) {
+	ttl := l.descriptor.streamTTL(remote)
+	if len(l.handshakes)+len(l.ready) >= backlog || synTTL < ttl.minimum {
 		return
 	}
-	c, config := l.stack.newStream(local, remote)
+	c, config := l.stack.newStream(local, remote, ttl)
 	c.conn, c.listener = tcp.Accept(l.stack.now(), config, syn), l
 	l.handshakes = append(l.handshakes, c)
 	c.update()

@@ -35,6 +35,7 @@ const (
 	ipMTUDiscover   = levelIP | 10
 	ipRecvTTL       = levelIP | 12
 	ipRecvTOS       = levelIP | 13
+	ipMinTTL        = levelIP | 21
 	ipMulticastIf   = levelIP | 32
 	ipMulticastTTL  = levelIP | 33
 	ipMulticastLoop = levelIP | 34
@@ -52,6 +53,7 @@ const (
 	ipv6RecvPathMTU    = levelIPv6 | 60
 	ipv6RecvClass      = levelIPv6 | 66
 	ipv6Class          = levelIPv6 | 67
+	ipv6MinHopCount    = levelIPv6 | 73
 
 	tcpNoDelay      = levelTCP | 1
 	tcpKeepIdle     = levelTCP | 4
@@ -88,6 +90,7 @@ var intOptions = map[option]struct {
 	ipMTUDiscover:   {initial: 1, parse: between(0, 5)},
 	ipRecvTTL:       {parse: boolean},
 	ipRecvTOS:       {parse: boolean},
+	ipMinTTL:        {parse: between(0, 255)},
 	ipMulticastIf:   {parse: interfaceIndex(syscall.EADDRNOTAVAIL), onStream: syscall.EINVAL},
 	ipMulticastTTL:  {initial: 1, parse: between(0, 255), resets: true, onStream: syscall.EINVAL},
 	ipMulticastLoop: {initial: 1, parse: boolean},
@@ -103,6 +106,7 @@ var intOptions = map[option]struct {
 	ipv6RecvPathMTU:    {parse: boolean},
 	ipv6RecvClass:      {parse: boolean},
 	ipv6Class:          {parse: between(0, 255), resets: true},
+	ipv6MinHopCount:    {parse: between(0, 255)},
 
 	tcpNoDelay:      {parse: boolean},
 	tcpKeepIdle:     {initial: 7200, parse: between(1, 32767)},
@@ -146,6 +150,14 @@ func interfaceIndex(unknown error) func(int) (int, error) {
 	}
 }
 
+// hasIntOption reports whether o is one of intOptions, and simulated in this run.
+func (d *descriptor) hasIntOption(o option) bool {
+	if o == ipMinTTL || o == ipv6MinHopCount {
+		return d.stack.config.EnforceTTL
+	}
+	return intOptions[o].parse != nil
+}
+
 func (d *descriptor) option(o option) int {
 	if v, ok := d.options[o]; ok {
 		return v
@@ -171,9 +183,9 @@ func (d *descriptor) SetOption(level, number, value int) error {
 }
 
 func (d *descriptor) setOption(o option, value int) error {
-	rule, known := intOptions[o]
+	rule := intOptions[o]
 	switch {
-	case !known:
+	case !d.hasIntOption(o):
 		d.ignored(o.String())
 		return nil
 	case rule.onStream != nil && !d.datagrams:
@@ -203,6 +215,7 @@ func (d *descriptor) configureStream() {
 	if !ok {
 		return
 	}
+	c.ttl = d.streamTTL(c.remote)
 	if size := d.option(soRcvBuf); size != 0 {
 		c.conn.SetReceiveBuffer(size / 2) // Linux uses about half for data
 	}

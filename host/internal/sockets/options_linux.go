@@ -28,7 +28,7 @@ func (d *descriptor) setsockopt(o option, value []byte) error {
 		return d.requestGroup(o, request, value)
 	case o.level() == levelIP && o != ipMulticastIf && len(value) > 0 && len(value) < 4:
 		return d.setOption(o, int(value[0]))
-	case len(value) < 4 && intOptions[o].parse != nil:
+	case len(value) < 4 && d.hasIntOption(o):
 		return unix.EINVAL
 	case len(value) < 4:
 		return d.setOption(o, 0)
@@ -84,7 +84,7 @@ func (d *descriptor) getsockopt(o option) ([]byte, error) {
 		return d.multicastAddr[:], nil
 	case o == soRcvBuf, o == soSndBuf:
 		return marshalInt(cmp.Or(d.option(o), streamBuffer)), nil
-	case intOptions[o].parse != nil:
+	case d.hasIntOption(o):
 		return marshalInt(d.option(o)), nil
 	}
 	d.refused("reading " + o.String())

@@ -16,12 +16,13 @@ type Config struct {
 	Self        wire.NodeID
 	Names       []string // of all nodes, by id
 	Incarnation uint64
-	MTU         int // of every path; 0 means tcp.MTU, which is also the limit
+	MTU         int  // of every path; 0 means tcp.MTU, which is also the limit
+	EnforceTTL  bool // relays lower TTLs, so sockets can demand a minimum
 
 	// Send transmits a packet to another node, or to all neighbours if that is wire.Everyone, and may
 	// keep it. The protocol is "UDP" or "TCP".
 	// Send is called with the stack locked, so it must not call the stack.
-	Send func(to wire.NodeID, protocol string, packet []byte)
+	Send func(to wire.NodeID, protocol string, packet []byte, scope wire.Scope)
 
 	// ShortensRead, if it is not nil, decides whether a read from a stream returns only shortRead bytes, although
 	// more have arrived. It must not call the stack either.
@@ -66,15 +67,18 @@ func New(config Config) *Stack {
 func (s *Stack) Locals() *sync.Map { return &s.locals }
 
 // Receive handles a packet that another stack sent, and drops it if it is malformed. It must be called
-// inside the host's process. The stack keeps the packet but does not modify it.
-func (s *Stack) Receive(from wire.NodeID, protocol string, packet []byte) {
+// inside the host's process. The stack keeps the packet but does not modify it. ttl is as in wire.Input.
+func (s *Stack) Receive(from wire.NodeID, protocol string, packet []byte, ttl uint8) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if protocol == "TCP" {
-		if h, segment, ok := unwrapTCP(from, s.config.Self, packet); ok {
+		if h, segment, ok := unwrapTCP(from, s.config.Self, packet, ttl); ok {
 			s.receiveTCP(h, segment)
 		}
 	} else if p, ok := parseIP(packet); ok && nodeIn(p.src) == from && (slices.Contains(s.addrs[:], p.dst) || isGroup(p.dst)) {
+		if ttl != 0 {
+			p.ttl = min(p.ttl, ttl)
+		}
 		s.deliver(p.ipHeader, s.reassemble(p))
 	}
 }
@@ -116,10 +120,10 @@ func (s *Stack) send(h ipHeader, payload []byte) {
 	case s.isLocal(h.dst):
 		s.loop(h, payload)
 	case h.protocol == protocolTCP:
-		s.config.Send(to, "TCP", wrapTCP(h, payload))
+		s.config.Send(to, "TCP", wrapTCP(h, payload), h.scope())
 	default: // ICMP only reports errors of UDP, and travels under its name
 		for _, packet := range s.fragments(h, payload) {
-			s.config.Send(to, "UDP", packet)
+			s.config.Send(to, "UDP", packet, h.scope())
 		}
 	}
 }

@@ -27,11 +27,12 @@ type stream struct {
 	resetOnClose bool
 	holdsPort    bool // it was dialled without SO_REUSEADDR, so no listener can have its address
 	keepAlive    tcp.KeepAlive
+	ttl          streamTTL
 }
 
 // newStream registers a stream, and returns the configuration for its conn.
-func (s *Stack) newStream(local, remote netip.AddrPort) (*stream, tcp.Config) {
-	c := &stream{due: tcp.Never}
+func (s *Stack) newStream(local, remote netip.AddrPort, ttl streamTTL) (*stream, tcp.Config) {
+	c := &stream{due: tcp.Never, ttl: ttl}
 	c.init(s, local, remote)
 	s.streams[streamKey{local, remote}] = c
 	s.serial++
@@ -39,12 +40,15 @@ func (s *Stack) newStream(local, remote netip.AddrPort) (*stream, tcp.Config) {
 	return c, tcp.Config{
 		LocalPort: local.Port(), RemotePort: remote.Port(),
 		Incarnation: s.config.Incarnation, Serial: s.serial, MTU: s.config.MTU - h.len() + ipv4HeaderLen,
-		Send: func(seg tcp.Segment) { s.send(h, seg.Marshal()) },
+		Send: func(seg tcp.Segment) {
+			h.ttl = c.ttl.outgoing
+			s.send(h, seg.Marshal())
+		},
 	}
 }
 
 // dialTCP returns a stream once its handshake has succeeded. If ctx ends first, it returns ctx.Err().
-func (s *Stack) dialTCP(ctx context.Context, local, remote netip.AddrPort, reuseAddr, reusePort bool) (boundSocket, error) {
+func (s *Stack) dialTCP(ctx context.Context, d *descriptor, local, remote netip.AddrPort) (boundSocket, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
@@ -55,6 +59,7 @@ func (s *Stack) dialTCP(ctx context.Context, local, remote netip.AddrPort, reuse
 	if err != nil {
 		return nil, os.NewSyscallError("connect", err)
 	}
+	reusePort := d.enabled(soReusePort)
 	listening := s.listeners.inUse(reusePort && local.Port() != 0)
 	local, err = s.bind(local, func(a netip.AddrPort) bool {
 		return a == remote || listening(a) || s.streams[streamKey{a, remote}] != nil
@@ -62,8 +67,8 @@ func (s *Stack) dialTCP(ctx context.Context, local, remote netip.AddrPort, reuse
 	if err != nil {
 		return nil, os.NewSyscallError("bind", err)
 	}
-	c, config := s.newStream(local, remote)
-	c.holdsPort, c.reusePort = !reuseAddr, reusePort
+	c, config := s.newStream(local, remote, d.streamTTL(remote))
+	c.holdsPort, c.reusePort = !d.enabled(soReuseAddr), reusePort
 	c.conn = tcp.Dial(s.now(), config)
 	c.update()
 
@@ -92,11 +97,14 @@ func (s *Stack) receiveTCP(h ipHeader, packet []byte) {
 	}
 	local, remote := netip.AddrPortFrom(h.dst, seg.DstPort), netip.AddrPortFrom(h.src, seg.SrcPort)
 	if c := s.streams[streamKey{local, remote}]; c != nil {
+		if h.ttl < c.ttl.minimum {
+			return
+		}
 		c.conn.Receive(s.now(), seg)
 		c.update()
 		c.changed.Broadcast()
 	} else if l := s.listeners.find(local, remote); l != nil && seg.Opens() {
-		l.answer(local, remote, seg)
+		l.answer(local, remote, seg, h.ttl)
 	} else if reset, ok := tcp.Reset(seg); ok {
 		s.send(h.reply(protocolTCP), reset.Marshal())
 	}

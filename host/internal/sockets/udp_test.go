@@ -88,12 +88,12 @@ func TestMalformedPacketsAreDropped(t *testing.T) {
 		for size := range len(valid) {
 			short := append([]byte(nil), valid...)
 			short[3] = byte(size)
-			stack.Receive(1, "UDP", short[:size])
-			stack.Receive(1, "TCP", short[:size])
+			stack.Receive(1, "UDP", short[:size], 0)
+			stack.Receive(1, "TCP", short[:size], 0)
 		}
 		time.Sleep(time.Second)
 		assert.Len(t, n.sent, 1)
-		stack.Receive(1, "UDP", valid)
+		stack.Receive(1, "UDP", valid, 0)
 		time.Sleep(time.Second)
 		assert.Len(t, n.sent, 2)
 	})

@@ -12,7 +12,6 @@ import (
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
-	"meshsim/trace"
 )
 
 // Machine runs the program of one node, for a whole run.
@@ -55,16 +54,6 @@ func New(m Machine, env world.NodeEnv, run build.HostRun) *Host {
 // Types implements mesh.Protocol.
 func (*Host) Types() []string { return PacketTypes }
 
-// Take implements mesh.Protocol.
-func (h *Host) Take(c *mesh.Context, e *mesh.Envelope, _ sim.NodeID) trace.Reason {
-	packet, ok := mesh.BytesOf(e.Payload)
-	if !ok {
-		return trace.UnknownType
-	}
-	h.step(c, wire.Input{Kind: wire.Receive, From: wire.NodeID(e.Origin), Protocol: e.Type, Packet: packet})
-	return trace.NoReason
-}
-
 const sigterm = 15
 
 var commands = map[mesh.CommandKind]wire.InputKind{
@@ -104,11 +93,7 @@ func (h *Host) step(c *mesh.Context, in wire.Input) {
 	for _, a := range h.handle(in) {
 		switch a.Kind {
 		case wire.Send:
-			if a.To == wire.Everyone {
-				c.SendToNeighbours(a.Name, mesh.NewBytes(a.Data))
-			} else {
-				c.Send(a.Name, mesh.NewBytes(a.Data), sim.NodeID(a.To))
-			}
+			h.send(c, a)
 		case wire.Wake:
 			c.Wake(a.Wait, a.Tag)
 		case wire.Event:

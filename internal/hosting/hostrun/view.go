@@ -18,7 +18,7 @@ const diskKey = "host.disk/private"
 func NodeOf(program string, env world.NodeEnv, run build.HostRun) wire.Node {
 	return wire.Node{
 		Self: wire.NodeID(env.Self), Names: env.Names, Seed: env.Draws.Draw(sim.Key{}, 0), Epoch: run.Epoch.Sub(wire.Epoch),
-		MTU: int(run.MTU), PrivateDisk: run.PrivateDisk, Ext4: run.Ext4, Strict: run.Strict,
+		MTU: int(run.MTU), PrivateDisk: run.PrivateDisk, Ext4: run.Ext4, Strict: run.Strict, EnforceTTL: run.EnforceTTL,
 		Label: fmt.Sprintf("the program %s on node %s (scenario %q, seed %d)", program, env.Names[env.Self], run.Scenario, run.Seed),
 	}
 }

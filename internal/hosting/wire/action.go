@@ -43,9 +43,16 @@ const (
 	FaultLevel    = "FAULT"
 )
 
+// Scope says how far a packet may travel. It accompanies the packet, because TCP's encoding has no room for a TTL.
+type Scope struct {
+	TTL       uint8 // at least 1
+	LinkLocal bool
+}
+
 // Action is something that a machine asks of the simulator.
 type Action struct {
 	Kind       ActionKind
+	Scope      Scope // for Send
 	To         NodeID
 	Name, Text string
 	Data       []byte

@@ -17,7 +17,7 @@ type Node struct {
 	Epoch time.Duration // the date at time 0, relative to the variable Epoch
 	MTU   int
 
-	PrivateDisk, Ext4, Strict bool // as in build.HostRun
+	PrivateDisk, Ext4, Strict, EnforceTTL bool // as in build.HostRun
 }
 
 // Epoch is the origin of a machine's clocks.
@@ -50,6 +50,7 @@ type Input struct {
 	From     NodeID
 	Protocol string
 	Packet   []byte
+	TTL      uint8 // that the packet has left; 0 if it arrives as it was sent
 
 	Program *Program // for Boot, BootIdle and RestartProgram of a command
 }

@@ -31,7 +31,7 @@ func inHost(t *testing.T, f func()) {
 	}
 	var now time.Duration
 	var flying []packet
-	stack := sockets.New(sockets.Config{Self: 1, Names: []string{"n0", "n1"}, Send: func(_ wire.NodeID, protocol string, data []byte) {
+	stack := sockets.New(sockets.Config{Self: 1, Names: []string{"n0", "n1"}, Send: func(_ wire.NodeID, protocol string, data []byte, _ wire.Scope) {
 		if protocol == "UDP" && data[0]>>4 == 4 { // swap the addresses in the IP header
 			data[15], data[19] = data[19], data[15]
 		} else if protocol == "UDP" {
@@ -48,7 +48,7 @@ func inHost(t *testing.T, f func()) {
 		if now = next; len(flying) > 0 && flying[0].arrival <= next {
 			p := flying[0]
 			now, flying = p.arrival, flying[1:]
-			receive = func() { stack.Receive(0, p.protocol, p.data) }
+			receive = func() { stack.Receive(0, p.protocol, p.data, 0) }
 		}
 		require.Less(t, now, time.Hour, "the function did not return")
 		next = host.Step(now, now, receive)
