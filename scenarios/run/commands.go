@@ -37,6 +37,7 @@ func prepareCommands(b *build.Builder) (*commands, error) {
 	}
 	ids := b.Mesh.IDs()
 	c := &commands{builder: b, specOf: cmdspec.Index(s), scope: cmdspec.NewScope(s, ids, addressOf)}
+	c.scope.Linked = func(from, to int) bool { return b.Mesh.Link(sim.NodeID(from), sim.NodeID(to)) != nil }
 	c.hosts = make([]*command.Host, len(ids))
 	b.NewCommand = c.newHost
 	return c, nil
