@@ -23,7 +23,7 @@ import (
 func TestHostsOpenNoRealSocket(t *testing.T) {
 	r := mustRun(t, lineOf(t, "1s", "", func(*host.Host) error {
 		for range 2 {
-			_, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_DGRAM, 0)
+			_, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0)
 			assert.ErrorIs(t, err, syscall.EAFNOSUPPORT)
 		}
 		_, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_RAW, unix.NETLINK_GENERIC)
@@ -32,14 +32,14 @@ func TestHostsOpenNoRealSocket(t *testing.T) {
 		assert.ErrorIs(t, err, syscall.EAFNOSUPPORT)
 		_, _, errno := unix.Syscall(unix.SYS_IO_URING_SETUP, 1, 0, 0)
 		assert.Equal(t, syscall.ENOSYS, errno)
-		_, err = net.Listen("unix", "s")
+		_, err = net.ListenPacket("unixgram", "s")
 		assert.Error(t, err)
 		return nil
 	}))
 	require.Len(t, r.Warnings, 5, "each call once, although three hosts make it")
 	for i, call := range []string{
 		"a call of package net (a simulated host supports only TCP and UDP)",
-		"a real socket (AF_INET)", "a real socket (AF_NETLINK)", "a real socket (AF_UNIX)", "io_uring_setup",
+		"a socket (AF_INET)", "a socket (AF_NETLINK)", "a socket (AF_UNIX)", "io_uring_setup",
 	} {
 		assert.Contains(t, r.Warnings[i], "refused "+call+" from meshsim/host_test.TestHostsOpenNoRealSocket.func1 (system_test.go:")
 	}
@@ -59,10 +59,12 @@ func TestHostsDoNotSeeTheRealMachine(t *testing.T) {
 		assert.Zero(t, memory.Sys)
 		_, statErr := os.ReadFile("/proc/self/stat")
 		assert.ErrorIs(t, statErr, os.ErrNotExist)
+		_, routeErr := os.ReadFile("/proc/net/route")
+		assert.ErrorIs(t, routeErr, os.ErrNotExist)
 		return err
 	}))
 	require.Len(t, r.Warnings, 1)
-	assert.Contains(t, r.Warnings[0], `"/proc/self/stat"`)
+	assert.Contains(t, r.Warnings[0], `"/proc/net/route"`)
 	assert.Equal(t, syscall.Getpid(), os.Getpid())
 }
 

@@ -51,7 +51,7 @@ func TestTools(t *testing.T) {
 
 func TestFuzzWarnsOncePerCall(t *testing.T) {
 	p := newProject(t)
-	p.scenario(`node = [{ id = "n0", command = ["bin/probe", "scatter", "/proc/"], client = {} }]`)
+	p.scenario(`node = [{ id = "n0", command = ["bin/probe", "scatter", "/proc/net/"], client = {} }]`)
 	out := p.meshsim(passed, "fuzz s.toml --runs 3", "in 3 .*refused")
 	require.Equal(t, 1, strings.Count(out, "refused"))
 }

@@ -86,8 +86,12 @@ func getrlimit(_ *Kernel, r request) (int, error) {
 	return fill(r.pointers[1], resourceLimit(r.int(0)))
 }
 
-func setrlimit(k *Kernel, _ request) (int, error) {
-	k.Ignored("setrlimit")
+func setrlimit(k *Kernel, r request) (int, error) { return k.ignoreLimit(r.int(0)) }
+
+func (k *Kernel) ignoreLimit(resource int) (int, error) {
+	if resource != unix.RLIMIT_NOFILE && resource != unix.RLIMIT_CORE { // daemons routinely set these
+		k.Ignored("setrlimit")
+	}
 	return 0, nil
 }
 
@@ -97,7 +101,7 @@ func prlimit(k *Kernel, r request) (int, error) {
 	}
 	fillOptional(r.pointers[3], resourceLimit(r.int(1)))
 	if r.pointers[2] != nil {
-		return setrlimit(k, r)
+		return k.ignoreLimit(r.int(1))
 	}
 	return 0, nil
 }

@@ -72,7 +72,10 @@ func (k *Kernel) onRealPath(c call, name string, r request) (int, error) {
 	opens := r.trap == unix.SYS_OPENAT
 	writes := c.onPath.writes != nil && c.onPath.writes(r) && !(opens && slices.Contains(streams, name))
 	readsMachine := opens && isWithin(name, "/sys")
+	hidden := isWithin(name, "/proc") || k.config.Strict && readsMachine
 	switch {
+	case hidden && !writes && !describesNetwork(name):
+		return 0, unix.ENOENT // without a note, since libraries routinely probe for limits and statistics, and do without them
 	case isWithin(name, "/proc"):
 		k.notePath("refused "+c.name, name, "/proc describes the real machine")
 		return 0, unix.ENOENT
@@ -95,6 +98,11 @@ func (k *Kernel) onRealPath(c call, name string, r request) (int, error) {
 		k.notePath("wrote a real file", name, `with disk = "private", each host has its own files`)
 	}
 	return n, err
+}
+
+// describesNetwork reports whether a file lists interfaces, routes or neighbours, which a daemon may really need.
+func describesNetwork(name string) bool {
+	return isWithin(name, "/proc/net") || isWithin(name, "/sys/class/net")
 }
 
 // onPrivatePath takes a path both resolved and as the program gave it.
@@ -139,6 +147,17 @@ func (k *Kernel) resolve(dir int, name string) (string, error) {
 		base = h.path()
 	}
 	return k.walk(base, name)
+}
+
+// IsPrivatePath reports whether a path of the program lies on its private disk.
+func (k *Kernel) IsPrivatePath(name string) bool {
+	if k.config.Disk == nil {
+		return false
+	}
+	k.config.Disk.mu.Lock()
+	defer k.config.Disk.mu.Unlock()
+	name, err := k.resolve(unix.AT_FDCWD, name)
+	return err != nil || isPrivate(name) // the disk reports the error when the path is used
 }
 
 // walk joins two paths. Unlike path.Join, it requires a directory before each "." and "..".
@@ -188,6 +207,8 @@ func (k *Kernel) open(e entry, r request) (int, error) {
 		return 0, unix.EISDIR
 	case !e.isDir() && flags&unix.O_DIRECTORY != 0:
 		return 0, unix.ENOTDIR
+	case e.mode&unix.S_IFMT == unix.S_IFSOCK:
+		return 0, unix.ENXIO
 	case flags&unix.O_TRUNC != 0:
 		if err := d.resize(e.inode, 0); err != nil {
 			return 0, err
@@ -201,6 +222,18 @@ func (k *Kernel) mkdir(e entry, r request) (int, error) {
 		return 0, unix.EEXIST
 	}
 	return 0, k.config.Disk.create(&e, unix.S_IFDIR|uint32(r.int(2))&0o777&^k.umask)
+}
+
+// mknod creates only the file of a Unix listener.
+func (k *Kernel) mknod(e entry, r request) (int, error) {
+	switch {
+	case r.int(2)&unix.S_IFMT != unix.S_IFSOCK:
+		k.Refused("mknodat on a private disk")
+		return 0, unix.ENOSYS
+	case e.inode != nil:
+		return 0, unix.EEXIST
+	}
+	return 0, k.config.Disk.create(&e, unix.S_IFSOCK|uint32(r.int(2))&0o777&^k.umask)
 }
 
 // removable returns why an entry can't be removed or replaced, by a call that expects a directory or a file.
