@@ -91,6 +91,7 @@ type failureExplainer struct {
 	result *scenarios.Result
 
 	faultsCleared bool // the run is known to fail without faults, so they are no cause
+	showsLog      bool // an account has the last log lines
 }
 
 func (q *failureExplainer) done() (*Explanation, error) {
@@ -238,6 +239,10 @@ func (q *failureExplainer) expectation(f expect.Failure) (*Explanation, error) {
 		if err := q.lastEvents(f); err != nil {
 			return nil, err
 		}
+	} else if q.hasHosts() {
+		if err := q.logsBefore(f.At, f.Value); err != nil {
+			return nil, err
+		}
 	}
 	if err := q.hostLiveness(f.At); err != nil {
 		return nil, err
@@ -315,7 +320,7 @@ func (q *failureExplainer) circumstances(f expect.Failure) error {
 			return err
 		}
 	}
-	hasCode := !q.run.Scenario.Code().IsZero() || !q.run.options.Code().IsZero()
+	hasCode := q.hasHosts() || !q.run.Scenario.Code().IsZero() || !q.run.options.Code().IsZero()
 	if programs, _ := q.run.Scenario.Programs(); len(programs) == 0 && !hasCode {
 		return nil // built-in nodes have no events of their own, so save a rerun
 	}
@@ -327,7 +332,7 @@ func (q *failureExplainer) circumstances(f expect.Failure) error {
 
 // lastEvents lists the last events before the failure.
 func (q *failureExplainer) lastEvents(f expect.Failure) error {
-	t := &recentEvents{names: q.run.Names, until: f.At}
+	t := &recentEvents{names: q.run.Names, until: f.At, omitsLog: q.showsLog, ofHosts: q.hasHosts()}
 	for _, id := range f.Nodes {
 		for n, name := range q.run.Names {
 			if name == id {
@@ -344,6 +349,8 @@ func (q *failureExplainer) lastEvents(f expect.Failure) error {
 	for i := range t.last {
 		a.Steps = append(a.Steps, s.step(&t.last[i]))
 	}
-	q.Accounts = append(q.Accounts, a)
+	if hasSteps(a) || !t.ofHosts {
+		q.Accounts = append(q.Accounts, a)
+	}
 	return nil
 }

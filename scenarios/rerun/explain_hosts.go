@@ -22,6 +22,8 @@ const (
 	rareRepeats = 3 // in the whole run, for a rare line
 )
 
+func (q *failureExplainer) hasHosts() bool { return build.HasHosts((*schema.Scenario)(q.run.Scenario)) }
+
 // hostLiveness compares the hosts with those of a run without faults, if an expectation fails after the faults
 // have ended.
 func (q *failureExplainer) hostLiveness(failedAt clock.Time) error {
@@ -51,7 +53,7 @@ func (q *failureExplainer) hostLiveness(failedAt clock.Time) error {
 
 // lockWaiters shows the goroutines that may be in a deadlock: they wait for a mutex from before the failure until the end.
 func (q *failureExplainer) lockWaiters(failedAt clock.Time) error {
-	if !build.HasHosts((*schema.Scenario)(q.run.Scenario)) {
+	if !q.hasHosts() {
 		return nil
 	}
 	end := clock.Time(q.result.SimNS)
@@ -88,9 +90,7 @@ func goroutines(title string, stuck []liveness.Stuck, end clock.Time) CausalChai
 func repeatedLines(signs *liveness.Signs, format *eventFormatter) CausalChain {
 	chain := CausalChain{Title: "log lines that keep repeating after the last fault"}
 	for _, line := range signs.Repeated[max(len(signs.Repeated)-maxSigns, 0):] {
-		step := format.step(line.Event)
-		step.Text = fmt.Sprintf("%s times, last: %s", human.Count(int64(line.InQuiet)), step.Text)
-		chain.Steps = append(chain.Steps, step)
+		chain.Steps = append(chain.Steps, format.repeatedStep(line.Event, int64(line.InQuiet)))
 	}
 	return chain
 }

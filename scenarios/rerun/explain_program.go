@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/output/human"
 	"meshsim/internal/results/logline"
 	"meshsim/scenarios/program"
 	"meshsim/sim"
@@ -72,7 +73,11 @@ func (q *failureExplainer) faultsBefore(at clock.Time) error {
 		return nil
 	}
 	crashed := map[sim.NodeID]bool{}
+	begun := map[uint64]string{} // the names of faults, by event
 	err := q.history("faults before the failure", func(e *trace.Event) bool {
+		if e.Kind == trace.FaultBegin {
+			begun[e.Seq] = e.Name
+		}
 		if e.Kind == trace.NodeDown {
 			crashed[e.Node] = true
 		}
@@ -80,6 +85,19 @@ func (q *failureExplainer) faultsBefore(at clock.Time) error {
 	})
 	if last := len(q.Accounts) - 1; err == nil && len(q.Accounts[last].Steps) == 0 {
 		q.Accounts = q.Accounts[:last]
+	} else if err == nil && q.hasHosts() {
+		return q.addFaultKeys(q.Accounts[last].Steps, begun)
+	}
+	return err
+}
+
+// addFaultKeys says what each fault affects. A kill leaves its node up, so no event names that.
+func (q *failureExplainer) addFaultKeys(steps []Step, begun map[uint64]string) error {
+	keys, err := q.run.faultKeys()
+	for i, step := range steps {
+		if text := keys[begun[step.Seq]]; text != "" {
+			steps[i].Text += " (" + human.ClipBytes(text, maxDetailBytes) + ")"
+		}
 	}
 	return err
 }

@@ -6,6 +6,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/results/failure"
+	"meshsim/internal/results/logline"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
@@ -136,6 +137,9 @@ type recentEvents struct {
 	nodes []sim.NodeID
 	until clock.Time
 	last  []trace.Event
+
+	omitsLog bool
+	ofHosts  bool // whose packets are opaque, so only drops say anything
 }
 
 // Emit implements trace.Sink.
@@ -151,6 +155,10 @@ func (t *recentEvents) Emit(e *trace.Event) {
 
 func (t *recentEvents) isRelevant(e *trace.Event) bool {
 	if e.Kind == trace.ProgramAnswer && e.Detail == "{}" || isIdleTimer(e) { // the program did nothing new
+		return false
+	}
+	isRoutinePacket := e.Kind == trace.PayloadBytes || ofPacket(e) && e.Kind != trace.EnvelopeDropped
+	if t.ofHosts && isRoutinePacket || t.omitsLog && logline.Is(e) {
 		return false
 	}
 	if len(t.nodes) == 0 {

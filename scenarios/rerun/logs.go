@@ -3,6 +3,7 @@ package rerun
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -11,6 +12,7 @@ import (
 	"meshsim/internal/output/human"
 	"meshsim/internal/results/logline"
 	"meshsim/scenarios/program"
+	"meshsim/scenarios/run"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -148,14 +150,11 @@ func (t logTail) latest(n int, nodes ...sim.NodeID) []*trace.Event {
 
 // logsBefore adds the latest log lines up to a time, and prefers the nodes that text names.
 func (q *failureExplainer) logsBefore(at clock.Time, text string) error {
-	tail := logTail{}
-	_, err := q.run.play(eventSink(func(e *trace.Event) {
-		if logline.Is(e) && e.T <= at {
-			tail.add(e)
-		}
-	}))
-	if len(tail) == 0 {
-		return err
+	lines, err := q.distinctLogLines(at)
+	tail, times := logTail{}, map[uint64]int64{}
+	for _, line := range lines {
+		tail.add(line.last)
+		times[line.last.Seq] = line.times
 	}
 	var named []sim.NodeID
 	for id, name := range q.run.Names {
@@ -163,10 +162,70 @@ func (q *failureExplainer) logsBefore(at clock.Time, text string) error {
 			named = append(named, sim.NodeID(id))
 		}
 	}
-	chain, s := CausalChain{Title: "the last log lines before the failure"}, q.run.formatter()
-	for _, e := range tail.latest(maxLogLines, named...) {
-		chain.Steps = append(chain.Steps, s.step(e))
+	format := q.run.formatter()
+	add := func(title string, events []*trace.Event) {
+		chain := CausalChain{Title: title}
+		for _, e := range events {
+			chain.Steps = append(chain.Steps, format.repeatedStep(e, times[e.Seq]))
+		}
+		if hasSteps(chain) {
+			q.Accounts = append(q.Accounts, chain)
+		}
 	}
-	q.Accounts = append(q.Accounts, chain)
+	latest := tail.latest(maxLogLines, named...)
+	add("the last log lines before the failure", latest)
+	add("other log lines that repeat, most frequent first", mostRepeated(lines, latest))
+	q.showsLog = len(lines) > 0
 	return err
+}
+
+// distinctLine counts the log lines of one node that have the same template.
+type distinctLine struct {
+	last  *trace.Event
+	times int64
+}
+
+func templateOf(e *trace.Event) string { return run.MaskNumbers(logline.Of(e).Text()) }
+
+// distinctLogLines returns the lines up to a time, in the order of their last occurrence.
+func (q *failureExplainer) distinctLogLines(at clock.Time) ([]distinctLine, error) {
+	type key struct {
+		node     sim.NodeID
+		template string
+	}
+	lines := map[key]distinctLine{}
+	_, err := q.run.play(eventSink(func(e *trace.Event) {
+		if logline.Is(e) && e.T <= at {
+			k := key{e.Node, templateOf(e)}
+			lines[k] = distinctLine{new(e.Clone()), lines[k].times + 1}
+		}
+	}))
+	return slices.SortedFunc(maps.Values(lines), func(a, b distinctLine) int { return cmp.Compare(a.last.Seq, b.last.Seq) }), err
+}
+
+// mostRepeated returns the frequent lines that are unlike those shown. It lists each template once, so that a line
+// which all nodes log can't hide the complaint of one.
+func mostRepeated(lines []distinctLine, shown []*trace.Event) (events []*trace.Event) {
+	listed := map[string]bool{}
+	for _, e := range shown {
+		listed[templateOf(e)] = true
+	}
+	frequent := where(lines, func(l distinctLine) bool { return l.times > rareRepeats })
+	slices.SortStableFunc(frequent, func(a, b distinctLine) int { return cmp.Compare(b.times, a.times) })
+	for _, line := range frequent {
+		if template := templateOf(line.last); !listed[template] && len(events) < maxLogLines {
+			listed[template] = true
+			events = append(events, line.last)
+		}
+	}
+	return events
+}
+
+// repeatedStep describes the last of some similar events.
+func (s *eventFormatter) repeatedStep(e *trace.Event, times int64) Step {
+	step := s.step(e)
+	if times > 1 {
+		step.Text = fmt.Sprintf("%s times, last: %s", human.Count(times), step.Text)
+	}
+	return step
 }

@@ -88,5 +88,6 @@ func TestLogLinesDoNotDisplaceOtherEvents(t *testing.T) {
 
 func TestFailedExpectationShowsLogsOfItsNode(t *testing.T) {
 	logs, _ := explainedSteps(t, loggingRun(t, fiveNodes+"[[expect]]\nat_end = \"program('n2').ticks < 0\"\n", true, false))
-	assert.GreaterOrEqual(t, strings.Count(strings.Join(logs, "\n"), "n2 logs"), 4)
+	require.Len(t, logs, 5, "each node has one distinct line")
+	assert.Regexp(t, `0 times, last: n2 logs WARN a <line> tick=\d+ i=9`, strings.Join(logs, "\n"))
 }

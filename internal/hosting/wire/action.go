@@ -31,6 +31,9 @@ const (
 // OverrunCause is the Text of the Fail that follows Overran. It omits the limit, because it is part of the digest.
 const OverrunCause = "watchdog: the program ran too long without blocking (a machine-dependent verdict)"
 
+// AcceptWait is the Name of a Blocked whose goroutine waits for a new connection.
+const AcceptWait = "socket Accept"
+
 // Unlogged is the Tag of a Fail whose cause lies outside the run, and so must stay out of its log.
 const Unlogged = 1
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/hosting/wire"
 	"meshsim/internal/results/logline"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
@@ -155,7 +156,8 @@ func (o *observation) places(atLeast time.Duration) map[string]bool {
 func (o *observation) stuck(usual map[string]bool, atLeast time.Duration) (all []Stuck) {
 	index := map[[2]string]int{} // by node and place
 	for _, g := range o.blocked {
-		if g.For < atLeast || usual[place(g)] {
+		lacksWork := g.Reason == wire.AcceptWait
+		if g.For < atLeast || usual[place(g)] || lacksWork {
 			continue
 		}
 		key := [2]string{g.Node, place(g)}
