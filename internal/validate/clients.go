@@ -13,6 +13,7 @@ var reportName = regexp.MustCompile(`^[A-Za-z_]\w{0,63}$`)
 
 func checkOutput(r *schema.Report, table string, o *schema.Output) {
 	checkPattern(r, table+".never", o.Never)
+	warnIfNoLineMatches(r, table+".never", o.Never)
 	for _, name := range schema.SortedKeys(o.Count) {
 		key := schema.JoinKey(table+".count", name)
 		if !reportName.MatchString(name) || slices.Contains(cmdspec.Reports, name) {
@@ -20,6 +21,7 @@ func checkOutput(r *schema.Report, table string, o *schema.Output) {
 				"and none of %s", strings.Join(cmdspec.Reports, " "))
 		}
 		checkPattern(r, key, o.Count[name])
+		warnIfNoLineMatches(r, key, o.Count[name])
 	}
 }
 
@@ -52,6 +54,8 @@ func (c commandCheck) client(table string, client *schema.Client) {
 			c.Add(key, p.pattern, "applies only to op = [%q, …]", p.op)
 		case p.key == "result" && re.NumSubexp() != 1:
 			c.Add(key, p.pattern, `needs exactly one group, around the value, as in 'value: (\S+)'`)
+		case p.key != "result":
+			warnIfNoLineMatches(c.Report, key, p.pattern)
 		}
 	}
 }

@@ -4,11 +4,13 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/internal/cmdspec"
 	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/control"
 	"meshsim/scenarios/internal/liveness"
+	"meshsim/scenarios/schema"
 )
 
 // guard reports whether a candidate that fails like the original still does so for the same reason.
@@ -46,6 +48,10 @@ func (h *shrinking) chooseGuards(undos []control.Repair) {
 	}
 	if h.search != nil && len(h.guards) == 0 {
 		h.keepObservation(original)
+	}
+	hasWorkingServers := cmdspec.Any((*schema.Scenario)(s)) && !original.LacksServer
+	if hasWorkingServers && h.hasControls() { // without its server, almost any expectation would fail
+		h.guards = append(h.guards, func(c *scenarios.Scenario) bool { return !h.outcome(c).LacksServer })
 	}
 	if original.ByLoss() { // a run that ends while a message is in flight would fail too
 		h.guards = append(h.guards, func(c *scenarios.Scenario) bool { return h.outcome(c).ByLoss() })

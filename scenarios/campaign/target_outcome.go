@@ -7,6 +7,7 @@ import (
 
 	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/results/failure"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/control"
 	"meshsim/scenarios/run"
@@ -81,6 +82,7 @@ func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 	o.Delivered = traffic.Delivered
 	o.OutOfHops = r.Metrics.Drops[trace.HopLimit.String()] > 0 || traffic.LostBy.Of(trace.HopLimit.LossCause()) > 0
 	o.Blocked = r.Metrics.Drops[trace.Blocked.String()] > 0
+	o.LacksServer = tally.LacksServer(r)
 	o.Met = r.Metrics.Trust.Met
 	o.Unroutable = traffic.LostBy.Of(trace.NoRoute.LossCause())
 	o.LostOnLinks = traffic.LostBy.Of(trace.Loss.LossCause())

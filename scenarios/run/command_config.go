@@ -21,6 +21,7 @@ func (c *commands) config(node sim.NodeID) command.Config {
 	}
 	config := command.Config{
 		Program: func(n int) wire.Program { return c.program(spec, scopeOf(n)) },
+		Upgrade: func() string { return c.builder.World.UpgradeOf(node) },
 		Restart: spec.Restart, Never: optionalPattern(spec.Output.Never), Count: map[string]*regexp.Regexp{},
 	}
 	for name, pattern := range spec.Output.Count {

@@ -28,6 +28,7 @@ func (r *execution) fillHosts(res *Result) {
 	}
 	res.Invariants = append(res.Invariants, invariant)
 	if res.ReachedEnd {
+		r.commands.judgeServers(res)
 		res.Invariants = append(res.Invariants, r.commands.checkClients()...)
 	}
 	res.MachineDependent = r.HostOverran()

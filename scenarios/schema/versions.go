@@ -39,6 +39,9 @@ func (s *Scenario) ClockSpread() Duration {
 	return 0
 }
 
+// ServersMustStart returns the value of node_defaults.must_start.
+func (s *Scenario) ServersMustStart() bool { return s.enabledSince(3, s.NodeDefaults.MustStart) }
+
 // enabledSince returns the value of a key that is true by default from the given version on.
 func (s *Scenario) enabledSince(version int64, key *bool) bool {
 	if key != nil {

@@ -69,6 +69,14 @@ func (w *World) CommandOf(id sim.NodeID) []string {
 	return nil
 }
 
+// UpgradeOf returns the name of the fault whose command CommandOf returns, or "".
+func (w *World) UpgradeOf(id sim.NodeID) string {
+	if f := w.nodes[id].faults; f != nil {
+		return f.upgrade
+	}
+	return ""
+}
+
 // filter keeps a node that starts from starting its program.
 func (Kill) filter(_ *World, _ sim.NodeID, in *mesh.Input) trace.Reason {
 	if in.Kind == mesh.Start {

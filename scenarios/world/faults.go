@@ -145,6 +145,7 @@ func (w *World) switchOutage(f *Fault, state *faultState, k int, begins bool, ca
 		w.nodes[node].setActive(activeFault{o.id, effect}, begins)
 		if !begins && len(f.Command) > 0 { // also if another fault keeps the node down
 			w.nodes[node].faults.command = f.Command
+			w.nodes[node].faults.upgrade = f.Name
 			w.blame(o.id, mesh.Do)
 		}
 	}

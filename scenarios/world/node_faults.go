@@ -31,6 +31,7 @@ type nodeFaults struct {
 	keyLossCrash netmodel.FaultID // the crash in which the node last lost its identity
 
 	command []string // see CommandOf
+	upgrade string   // see UpgradeOf
 
 	deferred []deferred // in the order in which the inputs came
 

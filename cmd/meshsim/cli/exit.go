@@ -40,7 +40,8 @@ var statuses = []exitMeaning{
 	{exitBadInput, "bad input or usage, the output can't be written, the file needs another engine version, the trace has no events, " +
 		"or the process of a run's hosts died"},
 	{exitFailed, "an expectation or invariant failed; `fuzz`: a run failed; `diff`: the traces differ"},
-	{exitVacuous, "vacuous: a check was unknown in some run, or no run of a scenario exercised all checks; `--strict`: a fault certainly had no effect; " +
+	{exitVacuous, "vacuous: a check was unknown in some run, or no run of a scenario exercised all checks; " +
+		"`--strict`: a fault certainly had no effect, or a server never worked; " +
 		"`fuzz`: `--faults` affected no passing run, or a feature never occurred in 200 or more generated scenarios"},
 	{exitPassed, "passed; `check`, `replay`, `diff`: no difference; `report`: the page was written, whatever the verdict"},
 }

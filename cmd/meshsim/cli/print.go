@@ -8,6 +8,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/check"
 	"meshsim/scenarios"
 	"meshsim/trace"
 )
@@ -40,6 +41,11 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 		for _, e := range r.Expectations {
 			if e.Verdict != scenarios.Passed {
 				p.Row(e.Verdict, "%s", e.Name)
+			}
+		}
+		for _, i := range r.Invariants {
+			if i.Name == check.ServersStart && i.Verdict != scenarios.Passed {
+				p.Row(i.Verdict, "%s", i.Detail)
 			}
 		}
 		for _, f := range r.Faults {

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -72,7 +73,7 @@ Exit status: 0 passed, 1 failed, 2 bad input or output that can't be written,
 	cmd.Flags().StringVarP(&f.out, "out", "o", ".", "write failure files to `DIR`, which is created if needed")
 	cmd.Flags().BoolVar(&f.noFile, "no-file", false, "do not write a failure file")
 	cmd.Flags().BoolVar(&f.noRerun, "no-rerun", false, "do not rerun a failed scenario to find the cause")
-	cmd.Flags().BoolVar(&f.strict, "strict", false, "exit with status 4 if a fault certainly had no effect")
+	cmd.Flags().BoolVar(&f.strict, "strict", false, "exit with status 4 if a fault certainly had no effect, or a server never worked")
 	cmd.Flags().BoolVar(&f.failFast, "fail-fast", false, "end the run at the first failed expectation")
 	cmd.Flags().BoolVar(&f.hashFiles, "hash-files", false, "add a hash of each host's files to the JSON of a single run")
 	return cmd
@@ -214,7 +215,11 @@ func (a *app) report(run *runRequest, r *scenarios.Result) error {
 // the scenario, which must not come from stdin.
 func (a *app) nextCommands(run *runRequest, r *scenarios.Result, left string) []string {
 	var all []string
-	for _, verb := range []string{"explain", "shrink", "keep"} {
+	verbs := []string{"explain", "shrink", "keep"}
+	if hasCommands(run.scenario) {
+		verbs = slices.Insert(verbs, 0, "logs")
+	}
+	for _, verb := range verbs {
 		switch {
 		case left != "" && (verb != "explain" || hasCommands(run.scenario)):
 			all = append(all, a.program+" "+verb+" "+shell.Quote(left)+execFor(run.scenario, left))

@@ -13,6 +13,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/internal/hosting/weakdisk"
+	"meshsim/internal/results/check"
 	"meshsim/internal/results/failure"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
@@ -76,6 +77,9 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 
 // judge says how a run went, and where the scenario says what was not met.
 func (o *fileOutcome) judge(s *scenarios.Scenario, r *scenarios.Result, strict bool) {
+	if strict {
+		tally.RequireServers(r)
+	}
 	o.status = verdictStatus(r, strict)
 	o.took = time.Duration(r.WallNS)
 	report := (*schema.Scenario)(s).NewReport()
@@ -96,7 +100,7 @@ func (o *fileOutcome) judge(s *scenarios.Scenario, r *scenarios.Result, strict b
 	}
 	for _, i := range r.Invariants {
 		if i.Verdict == scenarios.Vacuous {
-			o.addCase(report, "invariant "+i.Name, "history", nil, i.Verdict, i.Detail)
+			o.addCase(report, "invariant "+i.Name, keyOfInvariant(i.Name), nil, i.Verdict, i.Detail)
 		}
 	}
 	if strict {
@@ -118,6 +122,14 @@ func (o *fileOutcome) judge(s *scenarios.Scenario, r *scenarios.Result, strict b
 	case len(o.failures) > 0:
 		o.note = o.failures[0].Message
 	}
+}
+
+// keyOfInvariant returns the key of the scenario to which reports attach a vacuous invariant.
+func keyOfInvariant(name string) string {
+	if name == check.ServersStart {
+		return "node_defaults.must_start"
+	}
+	return "history"
 }
 
 // addCase adds the test case for a key of the scenario. Unless it passed, what describes the

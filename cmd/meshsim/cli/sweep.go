@@ -136,7 +136,7 @@ shards must come from the same release of meshsim, which may be an older one.`,
 }
 
 func registerStrictSweep(cmd *cobra.Command, strict *bool) {
-	cmd.Flags().BoolVar(strict, "strict", false, "exit with status 4 if any run was vacuous")
+	cmd.Flags().BoolVar(strict, "strict", false, "exit with status 4 if any run was vacuous, or a server never worked")
 	// MESHSIM_STRICT is older than this flag, and must go on affecting only run.
 	ignoreVariables(cmd, "strict")
 }
@@ -293,6 +293,9 @@ func (f *sweepFlags) apply(s *scenarios.Scenario, set []string) (compared string
 func (a *app) setSweepStatus(r *sweep.Results, strict bool) {
 	if r.Interrupted {
 		a.setStatus(exitInterrupted)
+	}
+	if strict && r.Warnings().LackServer() {
+		a.setStatus(exitVacuous)
 	}
 	for _, p := range r.Points {
 		a.setStatus(statusOf(p.Verdicts().Verdict()))

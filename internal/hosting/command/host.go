@@ -17,6 +17,8 @@ import (
 type Config struct {
 	// Program describes the n-th start, counting from 1. Its path must be absolute, and the binary must have the overlay.
 	Program func(n int) wire.Program
+	// Upgrade names the fault whose command Program now uses. It returns "" for the node's own command.
+	Upgrade func() string
 
 	Restart time.Duration             // after a server exits unasked; if 0, that fails the run
 	Never   *regexp.Regexp            // a line that matches fails the run
@@ -48,6 +50,8 @@ func New(c Config, env world.NodeEnv, run build.HostRun) *Host {
 		return p
 	}
 	s := newSupervisor(c, &child{limit: replyLimit})
+	s.node = env.Names[env.Self]
+	s.now = func() time.Duration { return time.Duration(env.Now()) }
 	return &Host{hostrun.New(s, env, run), s, env}
 }
 

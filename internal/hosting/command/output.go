@@ -82,6 +82,7 @@ func (s *supervisor) line(text []byte, complete bool) {
 	} else if len(text) > 0 {
 		s.current.lastLine = string(text)
 		s.log(s.current.lastLine)
+		s.warnOfRecoveredPanic(text)
 		s.current.negative = s.current.negative || s.isNegative(text)
 	}
 	if matches(s.Never, text) {

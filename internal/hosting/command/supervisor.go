@@ -18,8 +18,9 @@ const (
 )
 
 const (
-	noStatus     = -1      // until the first run ends
-	killedStatus = 128 + 9 // as a shell shows SIGKILL
+	noStatus         = -1      // until the first run ends
+	killedStatus     = 128 + 9 // as a shell shows SIGKILL
+	terminatedStatus = 128 + 15
 
 	alarmBit = 1 << 55 // distinguishes the supervisor's timers from the machine's
 )
@@ -35,6 +36,8 @@ type remote interface {
 type supervisor struct {
 	Config
 	machine remote
+	node    string
+	now     func() time.Duration // true time
 
 	view    wire.View     // of the current input
 	actions []wire.Action // its result
@@ -51,6 +54,10 @@ type supervisor struct {
 	previous     ending // of the last run that has ended
 	unaskedExits int    // of a server that is then restarted
 	lastUnasked  ending
+
+	serving       *serverRun // nil unless a server runs
+	byUpgrade     map[string]Starts
+	stoppingSince time.Duration
 
 	lastSuccess time.Duration // of a client, in true time; until then, its first start
 	done        bool          // the client needs no further run
@@ -80,7 +87,7 @@ func newSupervisor(c Config, machine remote) *supervisor {
 	for name := range c.Count {
 		reports[name] = 0
 	}
-	return &supervisor{Config: c, machine: machine, alarm: alarmBit, reports: reports}
+	return &supervisor{Config: c, machine: machine, alarm: alarmBit, reports: reports, byUpgrade: map[string]Starts{}}
 }
 
 // Handle implements hostrun.Machine.
@@ -96,12 +103,14 @@ func (s *supervisor) Handle(in wire.Input) []wire.Action {
 		s.interrupted()
 		return nil // a node without power can't act
 	case wire.KillProgram:
+		s.warnOfKill()
 		s.kill()
 		s.interrupted()
 	case wire.Signal:
 		s.cancelAlarm()
 		if s.running {
 			s.stopping = true
+			s.stoppingSince = s.now()
 			s.step(in)
 		}
 	case wire.RestartProgram:
@@ -183,6 +192,8 @@ func (s *supervisor) start(in wire.Input) {
 	s.reports[reportRuns]++
 	if s.Client != nil {
 		s.clientStarts()
+	} else {
+		s.serving = &serverRun{s.Upgrade(), s.now()}
 	}
 	in.Program = new(s.Program(s.starts))
 	s.step(in)
@@ -201,6 +212,7 @@ func (s *supervisor) interrupted() {
 	s.cancelAlarm()
 	if s.running {
 		s.ended(killedStatus, false)
+		s.serverEnded(false)
 	}
 }
 
@@ -220,6 +232,7 @@ func (s *supervisor) exited(exit wire.Action) {
 	switch {
 	case s.stopping: // even with status 0, a client may not have done its work
 		s.ended(status, false)
+		s.warnOfFailedStop(status)
 	case isClient:
 		s.ended(status, s.completeOperation(status))
 		s.scheduleClient(status)
@@ -230,8 +243,9 @@ func (s *supervisor) exited(exit wire.Action) {
 		s.setAlarm(s.Restart)
 	default:
 		s.ended(status, false)
-		s.fail(fmt.Sprintf("the server exited unasked with status %d; if it may exit, set the key client or restart", status), nil)
+		s.fail(s.previous.unasked(), nil)
 	}
+	s.serverEnded(!s.stopping)
 }
 
 // ended updates the reports after a run.

@@ -54,6 +54,7 @@ type faults map[time.Duration]wire.InputKind // by second
 type outcome struct {
 	*Host
 	calls, failure string
+	notes          string
 	log, history   []string
 }
 
@@ -61,6 +62,7 @@ type outcome struct {
 func simulate(c Config, replies []reply, plan faults) (o outcome) {
 	const end = 10 * time.Second
 	c.Program = func(int) wire.Program { return wire.Program{} }
+	c.Upgrade = func() string { return "" }
 	fake := &fakeChild{replies: replies}
 	env := world.NodeEnv{Names: []string{"n0"}, Now: func() clock.Time { return clock.Time(end) }}
 	o.Host = &Host{supervisor: newSupervisor(c, fake), env: env}
@@ -68,7 +70,9 @@ func simulate(c Config, replies []reply, plan faults) (o outcome) {
 	for second, kind := range plan {
 		due[second*time.Second] = []wire.Input{{Kind: kind}}
 	}
-	for now := time.Duration(0); now < end && o.failure == ""; now += time.Second {
+	var now time.Duration
+	o.supervisor.now = func() time.Duration { return now }
+	for ; now < end && o.failure == ""; now += time.Second {
 		for _, in := range due[now] {
 			in.TrueTime = now
 			for _, a := range o.supervisor.Handle(in) {
@@ -77,6 +81,8 @@ func simulate(c Config, replies []reply, plan faults) (o outcome) {
 					due[now+a.Wait] = append(due[now+a.Wait], wire.Input{Kind: wire.Timer, Tag: a.Tag})
 				case wire.Log:
 					o.log = append(o.log, a.Text)
+				case wire.Note:
+					o.notes += a.Text
 				case wire.Event:
 					o.history = append(o.history, a.Text)
 				case wire.Fail:

@@ -29,6 +29,8 @@ type Outcome struct {
 	OutOfHops bool // packets exceeded the hop limit
 	Blocked   bool // nodes refused packets of blocked peers
 
+	LacksServer bool // see tally.LacksServer
+
 	Met      int64  // pairs of honest nodes that have met
 	MainLoss string // see run.MainLoss
 

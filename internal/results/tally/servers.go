@@ -1,0 +1,36 @@
+package tally
+
+import (
+	"slices"
+
+	"meshsim/internal/results/check"
+	"meshsim/scenarios/run"
+	"meshsim/trace"
+)
+
+// LacksServer reports whether a server or upgrade never ran or exited at every start, whether or not that decides the verdict.
+func LacksServer(r *run.Result) bool {
+	isUnmet := func(i trace.Invariant) bool { return i.Name == check.ServersStart && i.Verdict != run.Passed }
+	return slices.ContainsFunc(r.Invariants, isUnmet) || slices.ContainsFunc(r.KeyedWarnings, isOfServer)
+}
+
+// LackServer reports whether a run has warned of such a server.
+func (all Warnings) LackServer() bool {
+	return slices.ContainsFunc(all, func(w Warning) bool { return isOfServer(w.Warning) })
+}
+
+// RequireServers makes a run vacuous if it has warned of such a server. Setting must_start instead would change the scenario's hash.
+func RequireServers(r *run.Result) {
+	i := slices.IndexFunc(r.KeyedWarnings, isOfServer)
+	if i < 0 {
+		return
+	}
+	unmet := trace.Invariant{Name: check.ServersStart, Evaluations: 1, Verdict: run.Vacuous, Detail: r.KeyedWarnings[i].Text}
+	r.Invariants = append(r.Invariants, unmet)
+	r.MeasuredWarnings = slices.DeleteFunc(r.MeasuredWarnings, func(text string) bool { return text == unmet.Detail })
+	if r.OK {
+		r.Verdict, r.OK = run.Vacuous, false
+	}
+}
+
+func isOfServer(w run.Warning) bool { return w.Kind == check.ServersStart }

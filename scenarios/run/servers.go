@@ -1,0 +1,73 @@
+package run
+
+import (
+	"cmp"
+	"fmt"
+
+	"meshsim/internal/cmdspec"
+	"meshsim/internal/hosting/command"
+	"meshsim/internal/results/check"
+	"meshsim/trace"
+)
+
+// judgeServers adds the invariant check.ServersStart to the result of a complete run, or else its warning.
+func (c *commands) judgeServers(res *Result) {
+	if c == nil || len(c.scope.Servers) == 0 {
+		return
+	}
+	switch result := c.checkServers(); {
+	case c.builder.Scenario.ServersMustStart():
+		res.Invariants = append(res.Invariants, result)
+	case result.Verdict != Passed:
+		res.warn(check.ServersStart, result.Detail)
+	}
+}
+
+// checkServers is vacuous unless each command of each server has run. Other seeds can make up for a command that
+// faults kept from starting, but not for one that started and failed.
+func (c *commands) checkServers() trace.Invariant {
+	result := trace.Invariant{Name: check.ServersStart, Verdict: Passed}
+	var broken, missing string
+	upgrades := c.upgrades()
+	for _, node := range c.scope.Servers {
+		id := c.scope.IDs[node]
+		for _, upgrade := range append([]string{""}, upgrades[id]...) {
+			result.Evaluations++
+			subject := "the server " + id
+			if upgrade != "" {
+				subject = fmt.Sprintf("the command that fault %q gives %s", upgrade, id)
+			}
+			var starts command.Starts
+			if h := c.hosts[node]; h != nil {
+				starts = h.StartsOf(upgrade)
+			}
+			if why := starts.Failure(); why != "" {
+				broken = cmp.Or(broken, subject+" "+why)
+			} else if starts.NeverRan() {
+				missing = cmp.Or(missing, subject+" never ran")
+			}
+		}
+	}
+	result.Detail = cmp.Or(broken, missing)
+	if result.Detail != "" {
+		result.Verdict = Vacuous
+		result.Unexercised = broken == ""
+	}
+	return result
+}
+
+// upgrades returns the names of the faults that replace each node's command.
+func (c *commands) upgrades() map[string][]string {
+	b := c.builder
+	byNode := map[string][]string{}
+	for _, f := range b.Scenario.Faults {
+		if len(cmdspec.Upgrade(f)) == 0 || b.Options.WithoutFaults {
+			continue
+		}
+		on, _ := b.Mesh.Targets(f.Kind) // validated
+		for _, id := range b.Mesh.IDsOf(on.Nodes) {
+			byNode[id] = append(byNode[id], f.Name)
+		}
+	}
+	return byNode
+}
