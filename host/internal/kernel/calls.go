@@ -62,9 +62,10 @@ func (k *Kernel) Syscall(trap uintptr, words [6]uintptr, pointers [6]unsafe.Poin
 func (k *Kernel) dispatch(r request) (int, error) {
 	c, fd := calls[r.trap], r.int(0)
 	h := k.handles[fd]
+	socket, isSocket := k.socketAt(fd)
 	switch {
-	case k.IsRouteSocket(fd) && r.words[0] == uintptr(fd): // and not the low half of a pointer
-		return k.onRouteSocket(r)
+	case isSocket && r.words[0] == uintptr(fd): // and not the low half of a pointer
+		return k.onSocket(socket, r)
 	case c.always != nil:
 		return c.always(k, r)
 	case c.onPath.exists():

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"meshsim/host/internal/process"
+	"meshsim/host/internal/sockets"
 )
 
 type soundDisk struct{}
@@ -39,8 +40,13 @@ func (h testHost) run(program func()) string {
 		config.Disk, config.Faults = must(NewDisk()), soundDisk{}
 		defer config.Disk.Close()
 	}
+	config.Network = sockets.New(sockets.Config{Names: []string{"n0"}})
 	k, finished := New(config), false
-	p := process.New(h.seed, k, func(v any) { lines = append(lines, fmt.Sprint("panic: ", v)) })
+	system := &struct {
+		*Kernel
+		*sockets.Stack
+	}{k, config.Network}
+	p := process.New(h.seed, system, func(v any) { lines = append(lines, fmt.Sprint("panic: ", v)) })
 	for next := p.Step(0, 0, func() { program(); finished = true }); next != process.Never; {
 		next = p.Step(next, next, nil)
 	}

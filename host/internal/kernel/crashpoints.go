@@ -49,6 +49,10 @@ func (k *Kernel) operation(r request) (op Operation, file func() string) {
 		return k.pathOperation(Remove, "", r.int(0), r.string(1))
 	case unix.SYS_MKDIRAT:
 		return k.pathOperation("", Create, r.int(0), r.string(1))
+	case unix.SYS_MKNODAT:
+		if r.int(2)&unix.S_IFMT == unix.S_IFSOCK {
+			return k.pathOperation("", Create, r.int(0), r.string(1))
+		}
 	case unix.SYS_LINKAT:
 		return k.pathOperation("", Create, r.int(2), r.string(3))
 	case unix.SYS_OPENAT:

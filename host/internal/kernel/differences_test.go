@@ -53,7 +53,7 @@ var fileDifferences = []struct {
 		func(int) bool {
 			return errorOf(unix.Write(must(unix.Open("f", unix.O_RDWR|unix.O_DIRECT, 0)), make([]byte, 513)[1:])) == nil
 		}},
-	{"Symbolic links, special files and extended attributes are refused.", "A disk stores only files and directories.",
+	{"Symbolic links, pipes, devices and extended attributes are refused.", "A disk stores only files, directories and sockets.",
 		func(int) bool {
 			return unix.Symlink("f", "l") == unix.ENOSYS && unix.Mkfifo("p", 0o600) == unix.ENOSYS &&
 				unix.Setxattr("f", "user.a", nil, 0) == unix.ENOSYS

@@ -27,7 +27,7 @@ type files struct {
 	locks    map[*inode][]lock
 	unlocked chan struct{} // closed when a lock is released; nil while nobody waits for that
 
-	routeSockets sync.Map // by descriptor; a host without a disk has no mutex
+	sockets sync.Map // by descriptor; a host without a disk has no mutex
 }
 
 func (f *files) init() {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"meshsim/host/internal/process"
+	"meshsim/host/internal/sockets"
 )
 
 // The private directories. The program starts in DataDir.
@@ -28,6 +29,7 @@ type Config struct {
 	Incarnation uint64
 	Disk        *Disk  // nil if the host uses real files
 	Device      uint64 // the number under which this incarnation sees Disk
+	Network     *sockets.Stack
 	Notes       *Notes
 	Faults      Faults // required with a Disk
 	Strict      bool   // calls that would reach the real machine are refused

@@ -34,7 +34,7 @@ type call struct {
 	// changesReal marks a call that would change the real machine even through a read-only descriptor.
 	changesReal bool
 
-	// onSocket marks a call that package net answers for a simulated socket.
+	// onSocket marks a call that only simulated sockets answer.
 	onSocket bool
 
 	onFile func(*Kernel, *handle, request) (int, error) // for a private descriptor as its first argument
@@ -113,7 +113,7 @@ var calls = map[uintptr]call{
 	unix.SYS_FCHOWNAT:          {pointers: []int{1}, onPath: pathCall{at: true, writes: always, do: existing(succeed)}},
 	unix.SYS_UTIMENSAT:         {pointers: []int{1, 2}, onPath: pathCall{at: true, writes: always, do: existing(setTimes)}},
 	unix.SYS_SYMLINKAT:         {pointers: []int{0, 2}, onPath: pathCall{at: true, skip: 1, writes: always}},
-	unix.SYS_MKNODAT:           {pointers: []int{1}, onPath: pathCall{at: true, writes: always}},
+	unix.SYS_MKNODAT:           {pointers: []int{1}, onPath: pathCall{at: true, writes: always, do: (*Kernel).mknod}},
 	unix.SYS_SETXATTR:          {pointers: []int{0, 1, 2}, onPath: pathCall{writes: always}},
 	unix.SYS_LSETXATTR:         {pointers: []int{0, 1, 2}, onPath: pathCall{writes: always}},
 	unix.SYS_REMOVEXATTR:       {pointers: []int{0, 1}, onPath: pathCall{writes: always}},

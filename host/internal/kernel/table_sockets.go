@@ -22,7 +22,9 @@ var socketCalls = map[uintptr]call{
 	unix.SYS_RECVFROM:    {onSocket: true},
 	unix.SYS_GETSOCKNAME: {onSocket: true},
 	unix.SYS_GETPEERNAME: {onSocket: true},
-	unix.SYS_BIND:        {pointers: []int{1}, class: passed}, // except on a route socket
+	unix.SYS_BIND:        {pointers: []int{1}, onSocket: true},
+	unix.SYS_CONNECT:     {pointers: []int{1}, onSocket: true},
+	unix.SYS_SHUTDOWN:    {onSocket: true},
 	unix.SYS_POLL:        {pointers: []int{0}, always: (*Kernel).poll},
 	unix.SYS_PPOLL:       {pointers: []int{0, 2}, always: (*Kernel).poll},
 }
@@ -37,6 +39,6 @@ func refuseSocket(k *Kernel, r request) (int, error) {
 	if !named {
 		family = fmt.Sprint("family ", r.int(0))
 	}
-	k.Refused("a real socket (" + family + ")")
+	k.config.Notes.add("refused a socket ("+family+")", "; outside package net, only UDP sockets are simulated")
 	return 0, unix.EAFNOSUPPORT
 }

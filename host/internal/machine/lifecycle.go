@@ -67,7 +67,7 @@ func (m *Machine) spawn(withProgram bool, prepare func()) {
 	}
 	m.kernel = kernel.New(kernel.Config{
 		Name: c.Names[c.Self], Node: int(c.Self), Incarnation: m.incarnations, Disk: m.disk, Device: m.device(), Notes: &m.notes,
-		Faults: &m.fileFaults, Strict: c.Strict,
+		Faults: &m.fileFaults, Strict: c.Strict, Network: m.network,
 	})
 	system := &System{m.network, m.kernel}
 	value, main := any(system), func() {}

@@ -21,11 +21,15 @@ type mmsghdr struct {
 	length uint32
 }
 
-// Syscall answers a system call on the socket without blocking. The error is an Errno, and ENOSYS if the call is not
+// Syscall answers a system call on the socket. The error is an Errno, and ENOSYS if the call is not
 // simulated. The pointers may point into the caller's stack, so nothing made from them may be stored on the heap.
 func (d *descriptor) Syscall(trap uintptr, words [6]uintptr, pointers [6]unsafe.Pointer) (int, error) {
 	d.stack.mu.Lock()
 	defer d.stack.mu.Unlock()
+	return d.call(trap, words, pointers)
+}
+
+func (d *descriptor) call(trap uintptr, words [6]uintptr, pointers [6]unsafe.Pointer) (int, error) {
 	number := func(i int) int { return int(int32(words[i])) }
 	bytes := func(i int) []byte { return array((*byte)(pointers[i]), int(words[i+1])) }
 	switch trap {
@@ -93,6 +97,9 @@ func batch(call func(*unix.Msghdr, int) (int, error), messages []mmsghdr, flags 
 			return i, nil
 		}
 		messages[i].length = uint32(n)
+		if flags&unix.MSG_WAITFORONE != 0 {
+			flags |= unix.MSG_DONTWAIT
+		}
 	}
 	return len(messages), nil
 }
@@ -115,6 +122,9 @@ func (d *descriptor) receive(size, flags int) (m datagram, err error) {
 	}
 	switch s := d.socket.(type) {
 	case *udpSocket:
+		if d.blockingReceive != nil && flags&unix.MSG_DONTWAIT == 0 {
+			return d.blockingReceive(flags&unix.MSG_PEEK != 0)
+		}
 		return s.receive(flags&unix.MSG_PEEK != 0)
 	case *stream:
 		m.data, err = s.tryRead(size, flags&unix.MSG_PEEK != 0)
@@ -150,7 +160,7 @@ func (d *descriptor) recvmsg(h *unix.Msghdr, flags int) (n int, _ error) {
 	putSockaddr(d.inFamily(m.from), h.Name, &h.Namelen)
 	room := array(h.Control, int(h.Controllen))
 	h.Controllen, h.Flags = 0, 0
-	if d.datagrams {
+	if m.from.IsValid() { // neither a stream nor a shutdown
 		control, truncated := d.marshalControl(m.header, len(room))
 		h.Controllen = uint64(copy(room, control))
 		h.Flags = int32(unix.MSG_CTRUNC*boolInt(truncated) | unix.MSG_TRUNC*boolInt(n < len(m.data)))

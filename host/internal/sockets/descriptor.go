@@ -20,6 +20,8 @@ type descriptor struct {
 	groups        []*membership
 	filter        filter
 
+	blockingReceive func(peek bool) (datagram, error) // nil if package net opened the socket
+
 	refused, ignored func(call string) // add a warning to the run's summary
 }
 
@@ -93,6 +95,8 @@ func (d *descriptor) Addrs() (local, remote netip.AddrPort) {
 	}
 	return d.inFamily(local), d.inFamily(remote)
 }
+
+func (d *descriptor) bound() bool { return d.socket != nil && d.socket.base().local.Port() != 0 }
 
 // disconnected reports whether the socket had a TCP connection that has ended, which also frees its port.
 func (d *descriptor) disconnected() bool {

@@ -69,9 +69,10 @@ func TestHostsReachNoRealSocket(t *testing.T) {
 	newNetwork(t).run(0, func() {
 		assert.ErrorIs(t, errOf(net.Dial("tcp", l.Addr().String())), syscall.ECONNREFUSED)
 		assert.NoError(t, errOf(net.Listen("tcp", l.Addr().String())), "the real listener has this port")
+		assert.NoError(t, errOf(net.Listen("unix", path)))
 		for i, err := range []error{
 			errOf(client.Write([]byte("leak"))), client.Close(), errOf(net.FileListener(file)),
-			errOf(net.Listen("unix", path)), errOf(net.ListenPacket("ip4:icmp", "")),
+			errOf(net.ListenPacket("unixgram", path)), errOf(net.ListenPacket("ip4:icmp", "")),
 			errOf(must(net.ListenUDP("udp", nil)).File()),
 		} {
 			assert.ErrorIs(t, err, errors.ErrUnsupported, i)

@@ -190,7 +190,7 @@ func (d *descriptor) setOption(o option, value int) error {
 		return nil
 	case rule.onStream != nil && !d.datagrams:
 		return rule.onStream
-	case o == ipv6V6Only && d.socket != nil && !d.disconnected():
+	case o == ipv6V6Only && d.bound() && !d.disconnected():
 		return syscall.EINVAL
 	case o == tcpNoDelay && value == 0:
 		d.ignored("a request for Nagle's algorithm")

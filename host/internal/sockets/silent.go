@@ -2,7 +2,7 @@ package sockets
 
 import "net/netip"
 
-// silentSocket never receives anything. An os.File waits on one in place of a route socket of package kernel.
+// silentSocket never receives anything. It stands for a route socket of package kernel, or for a Unix listener.
 type silentSocket struct{ socket }
 
 // NewSilentSocket returns a silentSocket.

@@ -54,14 +54,18 @@ func (s *socket) setDeadline(d *deadline, t time.Time) error {
 		return errClosed
 	}
 	d.clear()
-	if t.IsZero() {
-		return nil
+	if !t.IsZero() {
+		s.arm(d, time.Until(t))
 	}
-	left := time.Until(t)
+	return nil
+}
+
+// arm makes a cleared deadline pass after some time.
+func (s *socket) arm(d *deadline, left time.Duration) {
 	if left <= 0 {
 		d.passed = true
 		s.changed.Broadcast()
-		return nil
+		return
 	}
 	var timer *time.Timer
 	timer = time.AfterFunc(left, func() {
@@ -73,7 +77,6 @@ func (s *socket) setDeadline(d *deadline, t time.Time) error {
 		}
 	})
 	d.timer = timer
-	return nil
 }
 
 func (d *deadline) clear() {

@@ -11,6 +11,8 @@ var (
 	netOptionsSource string
 	//go:embed net_udp.go.txt
 	netUDPSource string
+	//go:embed net_unix.go.txt
+	netUnixSource string
 	//go:embed net_raw.go.txt
 	netRawSource string
 	//go:embed net_poll.go.txt
@@ -25,6 +27,7 @@ var netFiles = map[string]string{
 	"net/sim_fd.go":      netFDSource,
 	"net/sim_options.go": netOptionsSource,
 	"net/sim_udp.go":     netUDPSource,
+	"net/sim_unix.go":    netUnixSource,
 	"net/http/sim.go":    httpSource,
 
 	"internal/poll/sim.go": pollSource,
@@ -75,25 +78,26 @@ var netEdits = []edit{
 
 	// A host opens no real socket.
 	{"net/sock_posix.go", 1, "\ts, err := sysSocket(family, sotype, proto)\n",
-		"if simNet() != nil { return nil, errSimNetwork.refuse() }\n$0"},
-	inHost("net/file_unix.go", 1, "func dupFileSocket(f *os.File) (int, error)", "-1, errSimFile.refuse()"),
+		"if n := simNet(); n != nil { return simOpenUnix(ctx, n, net, sotype, laddr, raddr, ctrlCtxFn) }\n$0"},
+	{"net/unixsock_posix.go", 1, "ln.path[0] != '@' && ln.unlink", "$0 && ln.fd.pfd.ownsFile()"},
+	inHost("net/file_posix.go", 1, "func newFileFD(f *os.File) (*netFD, error)", "simFileFD(n, f)"),
 	inHost("net/mptcpsock_linux.go", 1, "func supportsMultipathTCP() bool", "false"),
 
-	// A route socket is unknown to the real poller, and to the runtime's fcntl, through which os.NewFile reads its flags.
+	// A socket from syscall.Socket is unknown to the real poller, and to the runtime's fcntl, which os.NewFile calls.
 	{"internal/syscall/unix/fcntl_unix.go", 1, "func Fcntl(fd int, cmd int, arg int) (int, error) {", `$0
 if fd >= syscall.SimFirstFile {
 	r, _, errno := syscall.Syscall(syscall.SYS_FCNTL, uintptr(fd), uintptr(cmd), uintptr(arg))
 	if errno != 0 { return -1, errno }
 	return int(r), nil
 }`},
-	{"internal/poll/fd_poll_runtime.go", 1, "type pollDesc struct {", "$0\nsilent simSilentSocket"},
+	{"internal/poll/fd_poll_runtime.go", 1, "type pollDesc struct {", "$0\nsocket simSocket"},
 	{"internal/poll/fd_poll_runtime.go", 1, "init(fd *FD) error {", "$0\nif pd.simInit(fd.Sysfd) { return nil }"},
-	{"internal/poll/fd_poll_runtime.go", 1, "evict() {", "$0\nif pd.simSilent() { pd.silent.Close() }"},
-	{"internal/poll/fd_poll_runtime.go", 1, "pollable() bool {", "$0\nif pd.simSilent() { return true }"},
+	{"internal/poll/fd_poll_runtime.go", 1, "evict() {", "$0\nif pd.simulated() { pd.socket.Close() }"},
+	{"internal/poll/fd_poll_runtime.go", 1, "pollable() bool {", "$0\nif pd.simulated() { return true }"},
 	{"internal/poll/fd_poll_runtime.go", 1, "wait(mode int, isFile bool) error {",
-		"$0\nif pd.simSilent() { return pd.simWait(isFile) }"},
+		"$0\nif pd.simulated() { return pd.simWait(isFile) }"},
 	{"internal/poll/fd_poll_runtime.go", 1, "\tif fd.pd.runtimeCtx == 0 {",
-		"if fd.pd.simSilent() { if mode == 'w' { return nil }; return fd.pd.silent.SetReadDeadline(t) }\n$0"},
+		"if fd.pd.simulated() { if mode == 'w' { return nil }; return fd.pd.socket.SetReadDeadline(t) }\n$0"},
 
 	// A goroutine may block while it uses a simulated descriptor, so those that wait for it must give up their turn.
 	{"internal/poll/fd_mutex.go", 1, "type fdMutex struct {\n\tstate uint64", "$0\nsimulated bool"},

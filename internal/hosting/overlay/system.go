@@ -22,9 +22,11 @@ func guardID(call string, count int) edit {
 }
 
 // intercept returns an edit that lets a host answer the system calls of a function in package syscall.
+// The second result of a successful call is a register that Linux preserves, so it still holds an argument.
 func intercept(signature, args string) edit {
 	return edit{"syscall/syscall_linux.go", 1, "func " + signature + " (r1, r2 uintptr, err Errno) {",
-		"$0\nif r, err, handled := simSyscall(" + args + "); handled { return r, 0, err }"}
+		"$0\nif r, err, handled := simSyscall(" + args + "); handled { " +
+			`if err != 0 { return r, 0, err }; if runtime.GOARCH == "arm64" { return r, a2, 0 }; return r, a3, 0 }`}
 }
 
 // systemEdits keep the real machine from a host. Package host/internal/kernel has the other side.
