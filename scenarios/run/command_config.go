@@ -20,9 +20,14 @@ func (c *commands) config(node sim.NodeID) command.Config {
 		return scope
 	}
 	config := command.Config{
-		Program: func(n int) wire.Program { return c.program(spec, scopeOf(n)) },
+		Program: func(n int) wire.Program {
+			return c.program(spec.Upgraded(c.builder.World.CommandOf(node)), spec, scopeOf(n))
+		},
 		Upgrade: func() string { return c.builder.World.UpgradeOf(node) },
 		Restart: spec.Restart, Never: optionalPattern(spec.Output.Never), Count: map[string]*regexp.Regexp{},
+	}
+	for _, line := range spec.Setup {
+		config.Setup = append(config.Setup, func(n int) wire.Program { return c.program(line, spec, scopeOf(n)) })
 	}
 	for name, pattern := range spec.Output.Count {
 		config.Count[name] = regexp.MustCompile(pattern) // validated
@@ -41,8 +46,7 @@ func (c *commands) config(node sim.NodeID) command.Config {
 
 // program describes one start. It checks the binary again, which may have been replaced during the run. A
 // refused one has no path, and so can't start.
-func (c *commands) program(spec *cmdspec.Spec, scope cmdspec.Scope) wire.Program {
-	words := spec.Upgraded(c.builder.World.CommandOf(sim.NodeID(scope.Self)))
+func (c *commands) program(words []string, spec *cmdspec.Spec, scope cmdspec.Scope) wire.Program {
 	path, err := findBinary(c.builder.Scenario, words[0])
 	c.noteError(scope, err)
 	p := wire.Program{Path: path, Args: append([]string{words[0]}, c.expandWords(scope, words[1:])...)}

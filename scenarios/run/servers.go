@@ -3,6 +3,7 @@ package run
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"meshsim/internal/cmdspec"
 	"meshsim/internal/hosting/command"
@@ -15,8 +16,10 @@ func (c *commands) judgeServers(res *Result) {
 	if c == nil || len(c.scope.Servers) == 0 {
 		return
 	}
+	hasSetup := slices.ContainsFunc(c.scope.Servers, func(node int) bool { return len(c.specOf(c.scope.IDs[node]).Setup) > 0 })
+	s := c.builder.Scenario
 	switch result := c.checkServers(); {
-	case c.builder.Scenario.ServersMustStart():
+	case s.ServersMustStart(), hasSetup && s.NodeDefaults.MustStart == nil: // no older scenario has set-up
 		res.Invariants = append(res.Invariants, result)
 	case result.Verdict != Passed:
 		res.warn(check.ServersStart, result.Detail)
@@ -31,6 +34,9 @@ func (c *commands) checkServers() trace.Invariant {
 	upgrades := c.upgrades()
 	for _, node := range c.scope.Servers {
 		id := c.scope.IDs[node]
+		if h := c.hosts[node]; h != nil && h.UnfinishedSetup() != "" {
+			broken = cmp.Or(broken, "the server "+id+" could not start, because "+h.UnfinishedSetup())
+		}
 		for _, upgrade := range append([]string{""}, upgrades[id]...) {
 			result.Evaluations++
 			subject := "the server " + id

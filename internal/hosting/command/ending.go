@@ -24,10 +24,9 @@ func (e ending) String() string {
 	return text
 }
 
-// unasked describes the exit of a server that fails the run. Only the first line enters the digest and identifies
+// withLastLine completes the text of an exit that fails the run. Only the first line enters the digest and identifies
 // the failure, so the program's words, which often have a time, go on the second.
-func (e ending) unasked() string {
-	text := fmt.Sprintf("the server exited unasked with status %d; if it may exit, set the key client or restart", e.status)
+func (e ending) withLastLine(text string) string {
 	if e.lastLine != "" {
 		text += fmt.Sprintf("\nits last line was %.500q", hostrun.StableText(e.lastLine))
 	}

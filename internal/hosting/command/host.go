@@ -17,6 +17,8 @@ import (
 type Config struct {
 	// Program describes the n-th start, counting from 1. Its path must be absolute, and the binary must have the overlay.
 	Program func(n int) wire.Program
+	// Setup likewise describes the commands that precede the n-th start of a server if its disk is new.
+	Setup []func(n int) wire.Program
 	// Upgrade names the fault whose command Program now uses. It returns "" for the node's own command.
 	Upgrade func() string
 
@@ -43,11 +45,16 @@ type Host struct {
 
 // New returns the host of a node. Its process starts when the node does, and ends with Close.
 func New(c Config, env world.NodeEnv, run build.HostRun) *Host {
-	program := c.Program
-	c.Program = func(n int) wire.Program {
-		p := program(n)
-		p.Node, p.StuckSites = hostrun.NodeOf(p.Args[0], env, run), hostrun.Overruns.Sites()
-		return p
+	onNode := func(program func(int) wire.Program) func(int) wire.Program {
+		return func(n int) wire.Program {
+			p := program(n)
+			p.Node, p.StuckSites = hostrun.NodeOf(p.Args[0], env, run), hostrun.Overruns.Sites()
+			return p
+		}
+	}
+	c.Program = onNode(c.Program)
+	for i, program := range c.Setup {
+		c.Setup[i] = onNode(program)
 	}
 	s := newSupervisor(c, &child{limit: replyLimit})
 	s.node = env.Names[env.Self]

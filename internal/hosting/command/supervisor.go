@@ -44,6 +44,7 @@ type supervisor struct {
 	timer   uint64        // the tag of the machine's current timer
 	alarm   uint64        // the tag of the timer for the next start or timeout
 
+	setup    setupState
 	starts   int
 	running  bool
 	stopping bool       // a fault has asked the program to end
@@ -172,10 +173,16 @@ func (s *supervisor) step(in wire.Input) {
 			s.queue(a)
 		}
 	}
+	if s.setup.succeeded {
+		s.continueSetup()
+	}
 }
 
 func (s *supervisor) boot(in wire.Input) {
 	s.flush(killedStatus) // the lines that a power failure has cut off
+	if !in.DiskKept {
+		s.setup.pending = len(s.Setup) > 0
+	}
 	if in.Kind == wire.Boot && !s.done {
 		s.start(in)
 		return
@@ -184,19 +191,32 @@ func (s *supervisor) boot(in wire.Input) {
 	s.step(in)
 }
 
-// start runs the program, with a Boot or a RestartProgram.
+// start runs the program or its set-up, with a Boot or a RestartProgram.
 func (s *supervisor) start(in wire.Input) {
+	if s.setup.pending {
+		s.startSetup(in, 0)
+		return
+	}
+	in.Program = s.nextProgram()
+	s.step(in)
+}
+
+func (s *supervisor) beginRun() {
 	s.cancelAlarm()
-	s.starts++
 	s.running, s.stopping, s.current = true, false, invocation{counts: map[string]int{}}
+}
+
+// nextProgram records a start of the server or client, and describes it.
+func (s *supervisor) nextProgram() *wire.Program {
+	s.beginRun()
+	s.starts++
 	s.reports[reportRuns]++
 	if s.Client != nil {
 		s.clientStarts()
 	} else {
 		s.serving = &serverRun{s.Upgrade(), s.now()}
 	}
-	in.Program = new(s.Program(s.starts))
-	s.step(in)
+	return new(s.Program(s.starts))
 }
 
 func (s *supervisor) kill() {
@@ -233,6 +253,9 @@ func (s *supervisor) exited(exit wire.Action) {
 	case s.stopping: // even with status 0, a client may not have done its work
 		s.ended(status, false)
 		s.warnOfFailedStop(status)
+	case s.setup.pending:
+		s.ended(status, false)
+		s.setupExited(status)
 	case isClient:
 		s.ended(status, s.completeOperation(status))
 		s.scheduleClient(status)
@@ -243,14 +266,18 @@ func (s *supervisor) exited(exit wire.Action) {
 		s.setAlarm(s.Restart)
 	default:
 		s.ended(status, false)
-		s.fail(s.previous.unasked(), nil)
+		cause := fmt.Sprintf("the server exited unasked with status %d; if it may exit, set the key client or restart", status)
+		s.fail(s.previous.withLastLine(cause), nil)
 	}
 	s.serverEnded(!s.stopping)
 }
 
 // ended updates the reports after a run.
 func (s *supervisor) ended(status int, succeeded bool) {
-	s.running, s.reports[reportStatus] = false, float64(status)
+	s.running = false
+	if !s.setup.pending {
+		s.reports[reportStatus] = float64(status)
+	}
 	s.previous = ending{status, s.current.timedOut, s.current.lastLine}
 	if s.Client != nil {
 		s.reportClient(succeeded)
