@@ -87,7 +87,7 @@ func TestUnixListenerLeavesRealFilesAlone(t *testing.T) {
 
 func TestDialOfOpenUnixListenerIsRefused(t *testing.T) {
 	assert.Contains(t, testHost{}.run(func() {
-		must(net.Listen("unix", "s"))
+		assert.NoError(t, errorOf(net.Listen("unix", "s")))
 		assert.ErrorIs(t, errorOf(net.Dial("unix", "/data/s")), errors.ErrUnsupported)
 	}), "refused a call of package net")
 }
