@@ -28,6 +28,7 @@ func TestOnlyCommandsGetTheGuest(t *testing.T) {
 	enterModule(t)
 	for args, want := range map[string]bool{
 		"build -C daemon -o x": true, "install ./...": true, "build ./hosts ./host": false,
+		"install example.com/m/cmd/...@v1.0.0": true,
 		"vet ./daemon": false, "test ./daemon": false,
 	} {
 		line, err := parseArgs(strings.Fields(args))
@@ -54,4 +55,17 @@ func TestInstallWarnsOfAnOrdinaryBinary(t *testing.T) {
 	warnOfReplacements(&warnings, cmd, len(line.operands))
 	require.Contains(t, warnings.String(), filepath.Join(bin, "daemon"))
 	require.NotContains(t, warnings.String(), filepath.Join(bin, "hosts"))
+}
+
+func TestOnlyCommandsAreTrimmed(t *testing.T) {
+	env, cache := installedGo(t), t.TempDir()
+	env.GOOS, env.GOARCH = "linux", "amd64"
+	enterModule(t)
+	for target, want := range map[string]bool{"./daemon": true, "./hosts": false} {
+		line, err := parseArgs([]string{"build", target})
+		require.NoError(t, err)
+		cmd, err := command(line, env, cache)
+		require.NoError(t, err)
+		require.Equal(t, want, strings.HasSuffix(cmd.String(), " -trimpath -buildvcs=false "+target), cmd.String())
+	}
 }
