@@ -38,7 +38,9 @@ func TestPlaceholders(t *testing.T) {
 }
 
 func TestOtherBracesStayText(t *testing.T) {
-	texts := []string{`{"id":{}}`, "a { id: 1 }", "{ip: x}", "{port:80}", "${HOME}", "{{.ID}}{{end}}", "x{2,3}", "{peers: []}", "{f(x): 1}", "{ip:", "}{"}
+	texts := []string{
+		`{"id":{}}`, "a { id: 1 }", "{ip: x}", "{port:80}", "${HOME}", "{{.ID}}{{end}}", "x{2,3}", "{peers: []}", "{f(x): 1}", "{ip:", "}{",
+	}
 	got, err := scope.Args(texts)
 	require.NoError(t, err)
 	assert.Equal(t, texts, got)

@@ -29,7 +29,7 @@ func TestOnlyCommandsGetTheGuest(t *testing.T) {
 	for args, want := range map[string]bool{
 		"build -C daemon -o x": true, "install ./...": true, "build ./hosts ./host": false,
 		"install example.com/m/cmd/...@v1.0.0": true,
-		"vet ./daemon": false, "test ./daemon": false,
+		"vet ./daemon":                         false, "test ./daemon": false,
 	} {
 		line, err := parseArgs(strings.Fields(args))
 		require.NoError(t, err)
