@@ -91,7 +91,6 @@ type failureExplainer struct {
 	result *scenarios.Result
 
 	faultsCleared bool // the run is known to fail without faults, so they are no cause
-	showsLog      bool // an account has the last log lines
 }
 
 func (q *failureExplainer) done() (*Explanation, error) {
@@ -332,7 +331,7 @@ func (q *failureExplainer) circumstances(f expect.Failure) error {
 
 // lastEvents lists the last events before the failure.
 func (q *failureExplainer) lastEvents(f expect.Failure) error {
-	t := &recentEvents{names: q.run.Names, until: f.At, omitsLog: q.showsLog, ofHosts: q.hasHosts()}
+	t := &recentEvents{names: q.run.Names, until: f.At, ofHosts: q.hasHosts()}
 	for _, id := range f.Nodes {
 		for n, name := range q.run.Names {
 			if name == id {

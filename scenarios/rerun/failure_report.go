@@ -6,7 +6,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/results/failure"
-	"meshsim/internal/results/logline"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
@@ -138,8 +137,7 @@ type recentEvents struct {
 	until clock.Time
 	last  []trace.Event
 
-	omitsLog bool
-	ofHosts  bool // whose packets are opaque, so only drops say anything
+	ofHosts bool // whose packets are opaque, and whose own events and logs are listed separately
 }
 
 // Emit implements trace.Sink.
@@ -158,7 +156,7 @@ func (t *recentEvents) isRelevant(e *trace.Event) bool {
 		return false
 	}
 	isRoutinePacket := e.Kind == trace.PayloadBytes || ofPacket(e) && e.Kind != trace.EnvelopeDropped
-	if t.ofHosts && isRoutinePacket || t.omitsLog && logline.Is(e) {
+	if t.ofHosts && (isRoutinePacket || e.Kind == trace.ProgramEvent) {
 		return false
 	}
 	if len(t.nodes) == 0 {

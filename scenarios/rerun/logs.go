@@ -175,7 +175,6 @@ func (q *failureExplainer) logsBefore(at clock.Time, text string) error {
 	latest := tail.latest(maxLogLines, named...)
 	add("the last log lines before the failure", latest)
 	add("other log lines that repeat, most frequent first", mostRepeated(lines, latest))
-	q.showsLog = len(lines) > 0
 	return err
 }
 

@@ -257,6 +257,8 @@ func (a *app) reportFuzz(c *campaign.Campaign, r *campaign.Report) error {
 				if f.File != "" {
 					p.Line("      These events are from seed %d. If the file below was shrunk, its events differ.", f.Seeds[0])
 				}
+			} else if ok && s != nil && hasCommands(s) { // a server's last words
+				p.Line("    %s", firstSentence(details))
 			}
 		}
 		if f.File != "" {

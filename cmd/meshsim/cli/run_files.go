@@ -115,6 +115,8 @@ func (o *fileOutcome) judge(s *scenarios.Scenario, r *scenarios.Result, strict b
 		o.note = "interrupted"
 	case first.Kind == failure.Program:
 		o.note = programFailure(r)
+	case first.Kind == failure.Crash:
+		o.note = trace.Brief(r.Failure())
 	case r.Verdict == scenarios.Failed:
 		o.note = r.Failure()
 	case r.Verdict == scenarios.Vacuous:
