@@ -186,7 +186,7 @@ jobs:
           go-version-file: examples/hosts/go.mod
           cache-dependency-path: examples/hosts/go.sum
       - run: bash .ci/bugs
-  daemons: # every night: serf, etcd and NATS run as commands, with their own clients
+  daemons: # every night: serf, etcd, NATS and Yggdrasil run as commands, with their own clients
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     timeout-minutes: 90
