@@ -23,11 +23,13 @@ type Scope struct {
 	Servers []int
 	Self    int
 	N       int // the number of this start of the command, from 1
+
+	beforeVersion3 bool // see originalLists
 }
 
 // NewScope returns the scope of the first node. Copy it, and set Self and N.
 func NewScope(s *schema.Scenario, ids []string, ip func(node int) string) Scope {
-	scope, specOf := Scope{IDs: ids, IP: ip, N: 1}, Index(s)
+	scope, specOf := Scope{IDs: ids, IP: ip, N: 1, beforeVersion3: s.Version < 3}, Index(s)
 	for i, id := range ids {
 		if spec := specOf(id); spec != nil && !spec.IsClient() {
 			scope.Servers = append(scope.Servers, i)
@@ -38,17 +40,25 @@ func NewScope(s *schema.Scenario, ids []string, ip func(node int) string) Scope 
 
 // Text expands the placeholders in a text. Errors read as the predicate of a key.
 func (s Scope) Text(template string) (string, error) {
-	parts, _, err := parse(template, false)
+	parts, _, err := s.parse(template, false)
 	if err != nil {
 		return "", err
 	}
 	return s.expand(parts)
 }
 
+// NeedsVersion3 reports whether a template has a list that stays text only because the scenario is older.
+func (s Scope) NeedsVersion3(template string) bool {
+	parts, _, _ := s.parse(template, false)
+	s.beforeVersion3 = false
+	newer, _, err := s.parse(template, false)
+	return err == nil && len(newer) != len(parts)
+}
+
 // Args expands the words of a command. A word such as {peers...:-join={ip}} becomes one word per node.
 func (s Scope) Args(templates []string) (args []string, err error) {
 	for _, template := range templates {
-		parts, _, err := parse(template, false)
+		parts, _, err := s.parse(template, false)
 		if err != nil {
 			return nil, err
 		}

@@ -84,3 +84,21 @@ func TestAmbiguousList(t *testing.T) {
 		assert.Equal(t, want, AmbiguousList(template), template)
 	}
 }
+
+func TestOlderScenariosKeepTheirText(t *testing.T) {
+	older := scope
+	older.beforeVersion3 = true
+	for text, isListNow := range map[string]bool{
+		"${neighbours}": true, "{{neighbours}}": true, "{neighbours:3}": true, "{neighbours(): x}": true,
+		"{neighbors:x}": false, "{peer(a): x}": false, "{neighbours:[": false,
+	} {
+		got, err := older.Text(text)
+		require.NoError(t, err, text)
+		assert.Equal(t, text, got)
+		assert.Equal(t, isListNow, older.NeedsVersion3(text), text)
+		assert.False(t, scope.NeedsVersion3(text), text)
+	}
+	args, err := older.Args([]string{"{neighbours}", "{neighbours(,):{ip}}", "{neighbours...:-{id}}", "{peers(): {id}}"})
+	require.NoError(t, err)
+	assert.Equal(t, []string{"c", "10.0.0.3", "-c", " a c"}, args)
+}

@@ -22,8 +22,11 @@ type part struct {
 const literalBrace = "{{}"
 
 var (
-	lists = []string{"servers", "peers", "neighbours"}
-	names = append([]string{"id", "ip", "index", "n"}, lists...)
+	lists   = []string{"servers", "peers", "neighbours"}
+	scalars = []string{"id", "ip", "index", "n"}
+
+	// Before version 3, any other list expands only in the forms that could not be text, such as {neighbours(,):x}.
+	originalLists = []string{"servers", "peers"}
 
 	// opening matches a name, a list's separator or dots, and a closing brace or a colon with the next character unless that is a space.
 	opening = regexp.MustCompile(`^\{([A-Za-z]\w*)(\([^(){}]*\)|\.\.\.)?(\}|:\S?)`)
@@ -44,7 +47,7 @@ func AmbiguousList(template string) string {
 }
 
 // parse splits a template into parts. In a list, it stops after the list's closing brace, and returns the rest.
-func parse(text string, inList bool) (parts []part, rest string, err error) {
+func (s Scope) parse(text string, inList bool) (parts []part, rest string, err error) {
 	depth := 0 // of braces that are text
 	for at := 0; at < len(text); {
 		p, size := part{text: text[at : at+1]}, 1
@@ -52,8 +55,8 @@ func parse(text string, inList bool) (parts []part, rest string, err error) {
 		case strings.HasPrefix(text[at:], literalBrace):
 			size = len(literalBrace)
 			depth++
-		case text[at] == '{' && isPlaceholder(text[:at], text[at:]):
-			if p, rest, err = parsePlaceholder(text[at:], inList); err != nil {
+		case text[at] == '{' && s.isPlaceholder(text[:at], text[at:]):
+			if p, rest, err = s.parsePlaceholder(text[at:], inList); err != nil {
 				return nil, "", err
 			}
 			size = len(text) - at - len(rest)
@@ -79,22 +82,29 @@ func parse(text string, inList bool) (parts []part, rest string, err error) {
 
 // isPlaceholder tells placeholders, including misspelt ones, from the braces of other languages, such as
 // {"a":1}, {port:80}, ${HOME} and {{end}}.
-func isPlaceholder(before, text string) bool {
+func (s Scope) isPlaceholder(before, text string) bool {
 	m := opening.FindStringSubmatch(text)
-	switch {
-	case m == nil:
+	if m == nil {
 		return false
-	case m[3] == ":": // as in YAML, whose keys have no separator or dots
-		return m[2] != "" && (slices.Contains(lists, m[1]) || schema.Nearest(m[1], lists) != "")
-	case slices.Contains(names, m[1]):
+	}
+	name, hasOption, end := m[1], m[2] != "", m[3]
+	reserved := lists
+	if s.beforeVersion3 {
+		reserved = originalLists
+	}
+	switch isList := slices.Contains(reserved, name); {
+	case end == ":": // as in YAML, whose keys have no separator or dots
+		isMisspelt := !s.beforeVersion3 && schema.Nearest(name, reserved) != ""
+		return hasOption && (isList || isMisspelt)
+	case isList, slices.Contains(scalars, name):
 		return true
 	case strings.HasSuffix(before, "$"), strings.HasSuffix(before, "{"):
 		return false
 	}
-	return m[3] == "}" || m[2] != "" || schema.Nearest(m[1], append([]string{"ip"}, lists...)) != ""
+	return end == "}" || hasOption || schema.Nearest(name, append([]string{"ip"}, reserved...)) != ""
 }
 
-func parsePlaceholder(text string, inList bool) (p part, rest string, err error) {
+func (s Scope) parsePlaceholder(text string, inList bool) (p part, rest string, err error) {
 	m := opening.FindStringSubmatch(text)
 	name, option, closed := m[1], m[2], m[3] == "}"
 	p, rest = part{name: name}, text[len(name)+len(option)+2:]
@@ -107,13 +117,13 @@ func parsePlaceholder(text string, inList bool) (p part, rest string, err error)
 			p.text = strings.Trim(option, "()")
 		}
 		if !closed {
-			p.item, rest, err = parse(rest, true)
+			p.item, rest, err = s.parse(rest, true)
 		}
 		return p, rest, err
 	case name == "args":
 		return p, "", errors.New("has {args}, which is allowed only once, as a whole argument in the command of a crash")
 	case option != "":
-	case closed && slices.Contains(names, name):
+	case closed && slices.Contains(scalars, name):
 		return p, rest, nil
 	case name == "ip":
 		if p.text, rest, closed = strings.Cut(rest, "}"); closed && p.text != "" {

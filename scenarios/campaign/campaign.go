@@ -100,6 +100,11 @@ type Report struct {
 
 	Omissions []Omission  `json:"omissions,omitempty"` // checks that were left out
 	Sizes     []SizeRange `json:"sizes,omitempty"`     // of each seed's large scenario; nil for Campaign.Scenario
+
+	// VacuousFile is where Save wrote the first run that is unknown because a server never worked.
+	VacuousFile string `json:"vacuous_file,omitempty"`
+
+	brokenServer *scenarios.Scenario // of that run
 }
 
 // Failure is all failures of one signature. For hosts, those that have none of their Signs in common are separate.
@@ -170,6 +175,8 @@ type seedResult struct {
 	omissions  []Omission // one per oracle and run
 	events     int        // recorded in the longest run
 	nodes      int        // of the large generated scenario, or 0
+
+	brokenServer *scenarios.Scenario // see Report
 }
 
 // count counts a finished run of the campaign's scenario, whose failure, if any, is o.failed.
@@ -184,7 +191,12 @@ func (o *seedResult) count(r *scenarios.Result) {
 	if r.Verdict == scenarios.Vacuous {
 		o.vacuous++
 	}
-	o.verdicts.Add(uint64(o.seed), r.Verdict, tally.GapOf(r))
+	gap := tally.GapOf(r)
+	o.verdicts.Add(uint64(o.seed), r.Verdict, gap)
+	isUnknown := r.Verdict == scenarios.Vacuous && !gap.Unexercised
+	if isUnknown && tally.LacksServer(r) {
+		o.brokenServer = cmp.Or(o.brokenServer, o.scenario)
+	}
 }
 
 // Run runs the campaign. Failing runs are part of the report; the error is about a
@@ -382,6 +394,9 @@ func (r *Report) add(o *seedResult) {
 	r.Runs++
 	r.Vacuous += o.vacuous
 	r.Verdicts.Merge(o.verdicts)
+	if s := o.brokenServer; s != nil && (r.brokenServer == nil || s.Seed < r.brokenServer.Seed) {
+		r.brokenServer = s
+	}
 	r.Warnings.Merge(o.warnings...)
 	r.Coverage.add(o.shown)
 	for _, omitted := range o.omissions {

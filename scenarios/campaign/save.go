@@ -68,3 +68,26 @@ func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 	}
 	return nil
 }
+
+// saveBrokenServer writes r.VacuousFile. Without the generated faults in it, the server's logs would be out of reach.
+func (r *Report) saveBrokenServer(folder string, stop func() bool) error {
+	s := r.brokenServer
+	whole, err := s.SelfContained()
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(folder, 0o777); err != nil {
+		return err
+	}
+	whole.Record = recordRun(s, "", stop)
+	path := run.FailurePath(folder, s.Name, s.Seed, ".vacuous.fail.toml", whole.Record)
+	whole.Comment = []string{
+		"A run that is vacuous, because a server never worked.",
+		nextStep(whole.Record, "logs "+filepath.Base(path)+" --allow-exec"),
+	}
+	if err := outfile.WriteRegular(path, whole.TOML()); err != nil {
+		return err
+	}
+	r.VacuousFile = path
+	return nil
+}

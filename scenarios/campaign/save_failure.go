@@ -31,6 +31,9 @@ func (c *Campaign) Save(r *Report, folder string) error {
 			errs = append(errs, err)
 		}
 	}
+	if r.brokenServer != nil {
+		errs = append(errs, r.saveBrokenServer(folder, stopRecording))
+	}
 	return errors.Join(errs...)
 }
 

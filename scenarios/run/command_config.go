@@ -23,8 +23,9 @@ func (c *commands) config(node sim.NodeID) command.Config {
 		Program: func(n int) wire.Program {
 			return c.program(spec.Upgraded(c.builder.World.CommandOf(node)), spec, scopeOf(n))
 		},
-		Upgrade: func() string { return c.builder.World.UpgradeOf(node) },
-		Restart: spec.Restart, Never: optionalPattern(spec.Output.Never), Count: map[string]*regexp.Regexp{},
+		Upgrade:     func() string { return c.builder.World.UpgradeOf(node) },
+		FaultBegins: c.faultBegins,
+		Restart:     spec.Restart, Never: optionalPattern(spec.Output.Never), Count: map[string]*regexp.Regexp{},
 	}
 	for _, line := range spec.Setup {
 		config.Setup = append(config.Setup, func(n int) wire.Program { return c.program(line, spec, scopeOf(n)) })

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"meshsim/internal/cmdspec"
 	"meshsim/internal/hosting/command"
@@ -76,4 +77,19 @@ func (c *commands) upgrades() map[string][]string {
 		}
 	}
 	return byNode
+}
+
+// faultBegins implements command.Config.FaultBegins.
+func (c *commands) faultBegins(from, to time.Duration) bool {
+	if c.builder.Options.WithoutFaults {
+		return false
+	}
+	for _, f := range c.builder.Faults {
+		for _, outage := range f.Outages {
+			if at := time.Duration(outage.At); from <= at && at <= to {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -30,7 +30,8 @@ func TestBrokenServersDoNotPass(t *testing.T) {
 			p.meshsim(passed, "run s.toml --set version=3 --set node_defaults.must_start=false", "warning .*"+why)
 			p.meshsim(vacuous, "run s.toml --set version=3 -q", why)
 			p.meshsim(vacuous, "fuzz s.toml --set node_defaults.must_start=true --runs 1", why)
-			p.meshsim(vacuous, "sweep s.toml --strict --seeds 1..2", why)
+			p.meshsim(vacuous, "sweep s.toml --strict --seeds 1..2", "2 did not pass", "unknown.*"+why)
+			p.meshsim(passed, "sweep s.toml --reuse --seeds 1..2 -q", "0 did not pass")
 			p.meshsim(vacuous, "run s.toml --strict --seeds 1..2 --junit j.xml", why)
 			require.Regexp(t, "<failure.*"+why, p.read(p.path("j.xml")))
 		})
@@ -47,6 +48,34 @@ func TestOnlyAPreventedUpgradeIsUnexercised(t *testing.T) {
 	p.meshsim(vacuous, run, "nothing was tested")
 	p.scenario(keys, upgradeTo("exit"), "8s")
 	p.meshsim(vacuous, run, "left a check unknown")
+}
+
+func TestGeneratedFaultsThatPreventAnUpgrade(t *testing.T) {
+	p := newProject(t)
+	p.scenario(restartingServer+`node_defaults.must_start = true
+fuzz = { kinds = ["crash"], heal_by = "9s" }
+fault = [%s, { kind = "crash", nodes = ["n0"], at = "6100ms" }]`, upgradeTo("count"))
+	p.meshsim(passed, "run s.toml")
+	p.meshsim(passed, "fuzz s.toml --faults --runs 2", "left something untested.*gives n0 never ran")
+}
+
+func TestSlowRestartLoop(t *testing.T) {
+	p := newProject(t)
+	p.scenario(`node = [{ id = "n0", command = ["bin/probe", "sleep", "6s"], restart = "1s" }]`)
+	p.meshsim(vacuous, "run s.toml --strict", "every start.*cut short after 3s would count after 6s")
+	p.write("s.toml", p.read(p.path("s.toml"))+`
+fault = [{ kind = "disk", effect = "full", nodes = ["n0"], at = "5s", until = "7s" }]`)
+	p.meshsim(passed, "run s.toml --set version=3") // the fault may explain the only exit
+}
+
+func TestFuzzSavesARestartLoop(t *testing.T) {
+	p := newProject(t)
+	p.scenario(restartingServer+"fault = [%s]", upgradeTo("exit"))
+	const file = "found/s-1.vacuous.fail.toml --allow-exec --exec-dir ."
+	p.meshsim(vacuous, "fuzz s.toml --set version=3 --faults=crash --runs 1 --out found", "meshsim logs "+file)
+	p.meshsim(passed, "logs "+file, "status 3")
+	p.meshsim(passed, "replay "+file, "^same$")
+	p.meshsim(vacuous, "run "+file, "every start")
 }
 
 func TestShrinkingKeepsServersRunning(t *testing.T) {

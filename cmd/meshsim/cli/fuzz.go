@@ -196,9 +196,9 @@ func (a *app) fuzz(name string, f fuzzFlags) (*fileOutcome, error) {
 		if err := os.MkdirAll(f.out, 0o777); err != nil {
 			return nil, err
 		}
-		err = c.Save(r, f.out)
-		a.unsaved.Store(false)
 	}
+	err = c.Save(r, f.out)
+	a.unsaved.Store(false)
 	r.Interrupted = a.interrupted() // perhaps while shrinking
 	outcome := fuzzOutcome(name, r, time.Since(started))
 	outcome.cases = append(outcome.cases, omittedCases(r)...)
@@ -206,6 +206,9 @@ func (a *app) fuzz(name string, f fuzzFlags) (*fileOutcome, error) {
 	for _, found := range r.Signatures {
 		outfile.Protect(found.File) // a later scenario may have the same name and failure
 		outcome.addSaved(found.File, c.Scenario)
+	}
+	if r.VacuousFile != "" {
+		outfile.Protect(r.VacuousFile)
 	}
 	a.warnAboutFuzzedTies(c)
 	done()

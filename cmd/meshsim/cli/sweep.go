@@ -124,7 +124,7 @@ shards must come from the same release of meshsim, which may be an older one.`,
 			if err := highlight(r.Plan, metrics, sort); err != nil {
 				return err
 			}
-			a.setSweepStatus(r, strict)
+			a.judgeSweep(r, strict)
 			return a.reportSweep(r, out, compare)
 		},
 	}
@@ -238,7 +238,7 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	if part.Index == 0 { // every shard would repeat the same runs
 		a.warnAboutTies(r, f.workers, o.Stop)
 	}
-	a.setSweepStatus(r, f.strict)
+	a.judgeSweep(r, f.strict)
 	if !part.IsWhole() {
 		return a.reportShard(r, part, f, compared)
 	}
@@ -289,13 +289,13 @@ func (f *sweepFlags) apply(s *scenarios.Scenario, set []string) (compared string
 	return compared, errors.Join(errs...)
 }
 
-// setSweepStatus sets the exit status for all runs.
-func (a *app) setSweepStatus(r *sweep.Results, strict bool) {
+// judgeSweep applies --strict to the runs, and sets the exit status.
+func (a *app) judgeSweep(r *sweep.Results, strict bool) {
 	if r.Interrupted {
 		a.setStatus(exitInterrupted)
 	}
-	if strict && r.Warnings().LackServer() {
-		a.setStatus(exitVacuous)
+	if strict {
+		r.RequireServers()
 	}
 	for _, p := range r.Points {
 		a.setStatus(statusOf(p.Verdicts().Verdict()))

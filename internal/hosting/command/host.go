@@ -21,6 +21,8 @@ type Config struct {
 	Setup []func(n int) wire.Program
 	// Upgrade names the fault whose command Program now uses. It returns "" for the node's own command.
 	Upgrade func() string
+	// FaultBegins reports whether any outage begins in an interval of true time, including its ends.
+	FaultBegins func(from, to time.Duration) bool
 
 	Restart time.Duration             // after a server exits unasked; if 0, that fails the run
 	Never   *regexp.Regexp            // a line that matches fails the run

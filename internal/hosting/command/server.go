@@ -11,27 +11,53 @@ import (
 
 // Starts summarizes the runs of one of a server's commands: its own, or that of an upgrade.
 type Starts struct {
-	exits             int           // that no fault asked for
-	shortest, longest time.Duration // of the runs that ended so
-	last              ending
+	exits      uptimes // of the runs that ended although no fault asked for that
+	unprovoked uptimes // of those among them during which no fault began
+	last       ending
 
 	survived time.Duration // the longest run that lasted until a fault or the end
 }
 
-// NeverRan reports whether the command has had no time to run.
-func (s Starts) NeverRan() bool { return s.exits == 0 && s.survived == 0 }
+type uptimes struct {
+	count             int
+	shortest, longest time.Duration
+}
 
-// Failure describes a command that has exited at every start, and returns "" for any other. A restart loop is usually
-// in the middle of a run when a fault or the end comes, so that run counts only if it has outlasted the failed ones.
-func (s Starts) Failure() string {
-	var needed time.Duration
-	if s.exits > 1 {
-		needed = min(s.longest, 2*s.shortest)
+func (u *uptimes) add(uptime time.Duration) {
+	if u.count == 0 || uptime < u.shortest {
+		u.shortest = uptime
 	}
-	if s.exits == 0 || s.survived > needed {
+	u.longest = max(u.longest, uptime)
+	u.count++
+}
+
+// NeverRan reports whether the command has had no time to run.
+func (s Starts) NeverRan() bool { return s.exits.count == 0 && s.survived == 0 }
+
+// Failure describes a command that has exited at every start, and returns "" for any other.
+func (s Starts) Failure() string {
+	needed := s.neededUptime()
+	if s.exits.count == 0 || s.survived > needed {
 		return ""
 	}
-	return fmt.Sprint("exited at every start, and last ", s.last)
+	text := fmt.Sprint("exited at every start, and last ", s.last)
+	if s.survived > 0 {
+		text += fmt.Sprintf("; one that was cut short after %v would count after %v",
+			s.survived.Round(time.Millisecond), needed.Round(time.Millisecond))
+	}
+	return text
+}
+
+// neededUptime returns how long a run must last to show that the command works. A restart loop is usually in the middle
+// of a run when a fault or the end comes, so that run must clearly outlast the failed ones. Less is needed if faults
+// may have made a working server exit.
+func (s Starts) neededUptime() time.Duration {
+	spread := s.unprovoked.longest - s.unprovoked.shortest
+	needed := s.unprovoked.longest + spread
+	if s.exits.count > 1 {
+		needed = max(needed, min(s.exits.longest, 2*s.exits.shortest))
+	}
+	return needed
 }
 
 // StartsOf returns the record of a server's command, given a result of Config.Upgrade.
@@ -59,12 +85,11 @@ func (s *supervisor) serverEnded(unasked bool) {
 	}
 	starts, uptime := s.byUpgrade[s.serving.upgrade], s.uptime()
 	if unasked {
-		if starts.exits == 0 || uptime < starts.shortest {
-			starts.shortest = uptime
+		starts.exits.add(uptime)
+		if !s.FaultBegins(s.serving.since, s.now()) {
+			starts.unprovoked.add(uptime)
 		}
-		starts.longest = max(starts.longest, uptime)
 		starts.last = s.previous
-		starts.exits++
 	} else {
 		starts.survived = max(starts.survived, uptime)
 	}

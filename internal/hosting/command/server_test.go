@@ -12,16 +12,20 @@ func TestRestartLoops(t *testing.T) {
 		exitsAfter []time.Duration
 		survives   time.Duration
 		failure    string
+		faulty     bool
 	}{
 		"healthy":              {survives: 1},
 		"only start":           {exitsAfter: []time.Duration{0}, failure: "every start"},
 		"cut short by the end": {exitsAfter: []time.Duration{30, 30}, survives: 29, failure: "every start"},
 		"irregular":            {exitsAfter: []time.Duration{30, 20}, survives: 25, failure: "every start"},
 		"waits for a peer":     {exitsAfter: []time.Duration{30, 30}, survives: 31},
-		"one late exit":        {exitsAfter: []time.Duration{50}, survives: 5},
-		"recovers":             {exitsAfter: []time.Duration{50, 0, 0}, survives: 5},
+		"one late exit":        {exitsAfter: []time.Duration{50}, survives: 5, faulty: true},
+		"slow loop":            {exitsAfter: []time.Duration{6}, survives: 3, failure: "every start"},
+		"random delays":        {exitsAfter: []time.Duration{1, 20, 9}, survives: 25, failure: "every start"},
+		"loop under faults":    {exitsAfter: []time.Duration{30, 30}, survives: 29, faulty: true, failure: "every start"},
+		"recovers":             {exitsAfter: []time.Duration{50, 0, 0}, survives: 5, faulty: true},
 	} {
-		s := newSupervisor(Config{}, nil)
+		s := newSupervisor(Config{FaultBegins: func(_, _ time.Duration) bool { return c.faulty }}, nil)
 		s.now = func() time.Duration { return 0 }
 		for _, uptime := range c.exitsAfter {
 			s.serving = &serverRun{since: -uptime}

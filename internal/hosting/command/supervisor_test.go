@@ -63,6 +63,7 @@ func simulate(c Config, replies []reply, plan faults) (o outcome) {
 	const end = 10 * time.Second
 	c.Program = func(int) wire.Program { return wire.Program{} }
 	c.Upgrade = func() string { return "" }
+	c.FaultBegins = func(_, _ time.Duration) bool { return false }
 	fake := &fakeChild{replies: replies}
 	env := world.NodeEnv{Names: []string{"n0"}, Now: func() clock.Time { return clock.Time(end) }}
 	o.Host = &Host{supervisor: newSupervisor(c, fake), env: env}

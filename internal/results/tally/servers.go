@@ -14,18 +14,22 @@ func LacksServer(r *run.Result) bool {
 	return slices.ContainsFunc(r.Invariants, isUnmet) || slices.ContainsFunc(r.KeyedWarnings, isOfServer)
 }
 
-// LackServer reports whether a run has warned of such a server.
-func (all Warnings) LackServer() bool {
-	return slices.ContainsFunc(all, func(w Warning) bool { return isOfServer(w.Warning) })
+// ServerGap returns the gap that RequireServers would give a run with these warnings, if any.
+func ServerGap(warnings []run.Warning) (gap Gap, found bool) {
+	i := slices.IndexFunc(warnings, isOfServer)
+	if i < 0 {
+		return Gap{}, false
+	}
+	return Gap{Check: "invariant " + check.ServersStart, Note: warnings[i].Text}, true
 }
 
 // RequireServers makes a run vacuous if it has warned of such a server. Setting must_start instead would change the scenario's hash.
 func RequireServers(r *run.Result) {
-	i := slices.IndexFunc(r.KeyedWarnings, isOfServer)
-	if i < 0 {
+	gap, found := ServerGap(r.KeyedWarnings)
+	if !found {
 		return
 	}
-	unmet := trace.Invariant{Name: check.ServersStart, Evaluations: 1, Verdict: run.Vacuous, Detail: r.KeyedWarnings[i].Text}
+	unmet := trace.Invariant{Name: check.ServersStart, Evaluations: 1, Verdict: run.Vacuous, Detail: gap.Note}
 	r.Invariants = append(r.Invariants, unmet)
 	r.MeasuredWarnings = slices.DeleteFunc(r.MeasuredWarnings, func(text string) bool { return text == unmet.Detail })
 	if r.OK {

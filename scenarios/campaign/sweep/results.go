@@ -97,6 +97,28 @@ func (p *PointRuns) Verdicts() (t tally.Tally) {
 	return t
 }
 
+// RequireServers makes the runs vacuous that passed with a warning that a server never worked, as --strict does.
+// The stored runs keep their verdicts.
+func (r *Results) RequireServers() {
+	for _, p := range r.Points {
+		for _, run := range p.Runs {
+			gap, found := tally.ServerGap(run.warnings)
+			if !found || run.Verdict != scenarios.Passed {
+				continue
+			}
+			run.Verdict = scenarios.Vacuous
+			run.gap = gap
+			run.unmet = []string{gap.Check}
+			if run.reproduce != "" {
+				run.reproduce += " --strict"
+			}
+		}
+	}
+	if r.baseline != nil {
+		r.baseline.RequireServers()
+	}
+}
+
 // Warnings counts the measured warnings of all runs.
 func (r *Results) Warnings() (all tally.Warnings) {
 	for _, p := range r.Points {
