@@ -27,6 +27,7 @@ func (c *commands) config(node sim.NodeID) command.Config {
 		FaultBegins: c.faultBegins,
 		Restart:     spec.Restart, Never: optionalPattern(spec.Output.Never), Count: map[string]*regexp.Regexp{},
 	}
+	config.ForgetsReports = c.builder.Scenario.Version >= 3 && !spec.IsClient()
 	for _, line := range spec.Setup {
 		config.Setup = append(config.Setup, func(n int) wire.Program { return c.program(line, spec, scopeOf(n)) })
 	}

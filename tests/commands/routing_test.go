@@ -3,6 +3,7 @@
 package commands
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -37,4 +38,23 @@ func TestSimulatorDoesNotRelayForADaemon(t *testing.T) {
 	const toAll = `run ring.toml --set routing.strategy=shortest_path --set node_defaults.command=["bin/probe","route","{peers...:{id}}"]`
 	p.meshsim(passed, toAll)
 	p.meshsim(failed, toAll+" --set version=2", "a UDP packet with TTL 1 crossed 2 links")
+}
+
+func TestRouterWithANewDiskRejoins(t *testing.T) {
+	p := newProject(t)
+	p.write("ring.toml", ringWithCrash(`lose = "identity"`))
+	p.meshsim(passed, "run ring.toml")
+	p.meshsim(failed, "run ring.toml --no-rerun --set version=2", "to erase only its disk")
+}
+
+func TestUpgradeDoesNotInheritReports(t *testing.T) {
+	p := newProject(t)
+	keys, _, _ := strings.Cut(ringWithCrash(`how = "term", command = ["bin/probe", "sleep", "1h"]`), "expect =")
+	p.write("ring.toml", keys+`expect = [{ at_end = "program('n4').heard == 5" }]`)
+	p.meshsim(vacuous, "run ring.toml", "n4 did not report heard")
+	p.meshsim(passed, "run ring.toml --set version=2")
+}
+
+func ringWithCrash(keys string) string {
+	return strings.Replace(ringOfRouters, "fault = [", `fault = [{ kind = "crash", nodes = ["n4"], at = "8s", until = "9s", `+keys+" }, ", 1)
 }

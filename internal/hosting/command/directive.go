@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -61,13 +62,23 @@ func (s *supervisor) report(name, number string) error {
 	switch {
 	case err != nil || math.IsNaN(value) || math.IsInf(value, 0):
 		return errors.New("a report needs a name and a finite number")
-	case s.Count[name] != nil || slices.Contains(cmdspec.Reports, name):
+	case s.isBuiltInReport(name):
 		return fmt.Errorf("meshsim itself reports %s; use another name", name)
 	case !known && len(s.reports) >= maxReports:
 		return fmt.Errorf("a node can have at most %d reports", maxReports)
 	}
 	s.reports[name] = value
 	return nil
+}
+
+func (s *supervisor) isBuiltInReport(name string) bool {
+	return s.Count[name] != nil || slices.Contains(cmdspec.Reports, name)
+}
+
+// forgetReports keeps a server that no longer works from passing with the numbers of its predecessor. It waits for the
+// next start, so that expectations see a number that is printed just before an exit.
+func (s *supervisor) forgetReports() {
+	maps.DeleteFunc(s.reports, func(name string, _ float64) bool { return !s.isBuiltInReport(name) })
 }
 
 func cutWord(text string) (word, rest string) {

@@ -202,6 +202,9 @@ func (s *supervisor) start(in wire.Input) {
 }
 
 func (s *supervisor) beginRun() {
+	if s.ForgetsReports {
+		s.forgetReports()
+	}
 	s.cancelAlarm()
 	s.running, s.stopping, s.current = true, false, invocation{counts: map[string]int{}}
 }
