@@ -59,7 +59,8 @@ func warnOfLostKeys(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		}
 		on, _ := m.Targets(f.Kind) // the fault's own check reports the error
 		if slices.ContainsFunc(m.IDsOf(on.Nodes), isHost) {
-			r.Warn(path+".lose", "identity", "makes other nodes drop a host's packets as bad_signature; to erase only its disk, set version = 3")
+			r.Warn(path+".lose", "identity",
+				"makes other nodes drop a host's packets as bad_signature; to erase only its disk, set version = 3")
 		}
 	}
 }
