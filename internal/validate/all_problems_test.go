@@ -53,7 +53,7 @@ x.toml:8: links[0]: has no ends; allowed: from and to for one direction, between
 x.toml:11: links[1].between = ["n0", "n1", "n2"]: has 3 entries; allowed: 2
 x.toml:14: links[2].between = ["n0", "n1"]: can't be combined with from and to; allowed: from and to for one direction, between for both
 x.toml:17: routing.file = "no.csv": there is no such file
-x.toml:18: routing.max_hop = 3: is not a key; allowed: strategy max_hops fanout file seen_max hello_interval advertise_interval repair dead_interval ack_timeout rate_limit rate_burst jitter managed (did you mean "max_hops"?)
+x.toml:18: routing.max_hop = 3: is not a key (did you mean "max_hops"?); allowed: strategy max_hops fanout file seen_max hello_interval advertise_interval repair dead_interval ack_timeout rate_limit rate_burst jitter managed
 x.toml:21: traffic[0].from = "x9": is not a node
 x.toml:23: traffic[1].file = "no.csv": there is no such file
 x.toml:24: traffic[1].colour = "red": is not a key; allowed: name kind type from to arrivals phase rate interval size start stop count class deadline file max_hops ack
@@ -107,7 +107,7 @@ at_end = "topology.nodes > 3 && node('a').up"
 at_end = "node('z').up && route('a', \"b\").up"
 [[expect]]
 at_end = "node('z').pu"
-`, `x.toml:4: topology.kind = "rnig": is not known; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field (did you mean "ring"?)
+`, `x.toml:4: topology.kind = "rnig": is not known (did you mean "ring"?); allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field
 x.toml:8: links[1]: has no ends; allowed: from and to for one direction, between = [a, b] for both
 x.toml:30: expect[2].at_end = "node('z').pu": column N: node(…) has no such field, only up, traffic`},
 	{"a misspelt table is not absent", scenariotest.Ring + `[[ndoe]]
@@ -122,10 +122,10 @@ form = "n0"
 to = "n1"
 [[expect]]
 at_end = "fault('split').active && node('a').up"
-`, `x.toml:6: ndoe = [{…}]: is not a key; allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "node"?)
-x.toml:8: fualt = [{…}]: is not a key; allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "fault"?)
-x.toml:11: traffic[0].rtae = "1/s": is not a key; allowed: name kind type from to arrivals phase rate interval size start stop count class deadline file max_hops ack (did you mean "rate"?)
-x.toml:14: links[0].form = "n0": is not a key; allowed: from to between latency loss burst_loss bandwidth queue queue_policy duplicate reorder corrupt mtu header fifo zero_latency wired path_loss (did you mean "from"?)`},
+`, `x.toml:6: ndoe = [{…}]: is not a key (did you mean "node"?); allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files
+x.toml:8: fualt = [{…}]: is not a key (did you mean "fault"?); allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files
+x.toml:11: traffic[0].rtae = "1/s": is not a key (did you mean "rate"?); allowed: name kind type from to arrivals phase rate interval size start stop count class deadline file max_hops ack
+x.toml:14: links[0].form = "n0": is not a key (did you mean "from"?); allowed: from to between latency loss burst_loss bandwidth queue queue_policy duplicate reorder corrupt mtu header fifo zero_latency wired path_loss`},
 	{"names of a bad fault are unsure", scenariotest.Ring + `[[fault]]
 nmae = "split"
 kind = "link_down"
@@ -149,7 +149,7 @@ at_end = "link.bandwidth > 5"
 [[expect]]
 while = 3
 always = "link.losss < 2"
-`, `x.toml:7: fault[0].nmae = "split": is not a key; allowed: name kind links at until every (did you mean "name"?)
+`, `x.toml:7: fault[0].nmae = "split": is not a key (did you mean "name"?); allowed: name kind links at until every
 x.toml:9: fault[0].at = 3: has no unit; allowed: a duration such as "20ms"
 x.toml:12: traffic[0].rate = "1.0000001/m": has too many decimal places; use interval to give the exact value
 x.toml:13: traffic[0].class = 5: is an integer; allowed: a string
@@ -157,13 +157,13 @@ x.toml:15: link.bandwidth = "3": has no unit; units: bit/s kbit/s Mbit/s Gbit/s 
 x.toml:27: expect[4].while = 3: is an integer; allowed: a string
 x.toml:28: expect[4].always = "link.losss < 2": column N: unknown name link.losss (did you mean link.loss?)`},
 	{"a key twice, once misspelt", scenariotest.Ring + "Nodes = 9\n" + scenariotest.Messages + "rate = \"1/s\"\nfrom = \"x9\"\n",
-		`x.toml:6: topology.Nodes = 9: is not a key; allowed: kind nodes (did you mean "nodes"?)
+		`x.toml:6: topology.Nodes = 9: is not a key (did you mean "nodes"?); allowed: kind nodes
 x.toml:10: traffic[0].from = "x9": is not a node`},
 	{"nodes that are no tables", "node = [\"a\", \"b\"]\n" + scenariotest.Ring + scenariotest.Messages + "rate = \"1/s\"\nfrom = \"a\"\n",
 		`x.toml:1: node[0] = "a": is a string; allowed: a table [node]
 x.toml:1: node[1] = "b": is a string; allowed: a table [node]`},
 	{"a node that has no place", scenariotest.Ring + "[[node]]\nid = \"n7\"\n" + scenariotest.Messages + "rate = \"1/s\"\nfrom = [\"n7\", \"x9\"]\n",
-		`x.toml:7: node[0].id = "n7": is not a node of this topology; allowed: n0 … n4, or 5 entries that name them all (did you mean "n0"?)
+		`x.toml:7: node[0].id = "n7": is not a node of this topology (did you mean "n0"?); allowed: n0 … n4, or 5 entries that name them all
 x.toml:11: traffic[0].from[1] = "x9": is not a node`},
 	{"links that name the nodes", "version = 1\nduration = \"1s\"\n[topology]\nkind = \"links\"\n[[links]]\nbetween = [\"a\", \"b\"]\n[[links]]\nbetween = [\"c\"]\n" + scenariotest.Messages + "rate = \"1/s\"\nfrom = [\"c\", \"a\"]\n",
 		`x.toml:8: links[1].between = ["c"]: has 1 entries; allowed: 2`},
@@ -203,7 +203,7 @@ func TestOverridesOfUnknownTables(t *testing.T) {
 	}{
 		{[]string{"laser.power=3"}, `--set: laser.power = 3: is not a key; allowed: ` + top},
 		{[]string{"wisdom.warners=3", "wisdom.quorum=2"}, "--set: wisdom.quorum = 2: is not a key; allowed: " + top + "\n--set: wisdom.warners = 3: is not a key; allowed: " + top},
-		{[]string{"Link.latency=7ms"}, `--set: Link.latency = "7ms": is not a key; allowed: ` + top + ` (did you mean "link.latency"?)`},
+		{[]string{"Link.latency=7ms"}, `--set: Link.latency = "7ms": is not a key (did you mean "link.latency"?); allowed: ` + top},
 		{[]string{"link.latency.mean=7ms"}, `--set: link.latency = {…}: has the unknown kind "mean"; allowed: ` + scenariotest.LatencyKinds},
 	} {
 		_, err := scenarios.LoadBytes([]byte(scenariotest.Ring), "x.toml", scenarios.WithSet(c.set...))

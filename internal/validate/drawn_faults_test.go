@@ -16,7 +16,7 @@ import (
 
 const (
 	wantNodes  = `allowed: an id, "honest", "adversaries", a list of these, "*", { random = N } or { all_but = [ids] }`
-	wantGroups = `allowed: lists of ids, or { random = N }`
+	wantGroups = `allowed: a list of groups such as ["n0", "n1"], "n2..n5" and "*", or { random = N }`
 	wantOutage = `allowed: a table { node = "n3", at = "1s", until = "2s" }`
 )
 
@@ -39,7 +39,7 @@ func TestBadFaults(t *testing.T) {
 		{"groups of ids", "kind = \"partition\"\nat = \"1s\"\ngroups = [\"n0\", \"n1\"]\n", `x.toml:9: fault[0].groups = ["n0", "n1"]: entry 0 is a string; ` + wantGroups},
 		{"empty group", "kind = \"partition\"\nat = \"1s\"\ngroups = [[\"n0\"], []]\n", `x.toml:9: fault[0].groups[1] = []: is empty; allowed: a list of ids, or "*" for the remaining nodes`},
 		{"mode beside groups", "kind = \"partition\"\nat = \"1s\"\ngroups = [[\"n0\"], [\"*\"]]\nmode = \"halves\"\n", `x.toml:10: fault[0].mode = "halves": can't be combined with groups; remove one of them`},
-		{"mode", "kind = \"partition\"\nat = \"1s\"\nmode = \"halvs\"\n", `x.toml:9: fault[0].mode = "halvs": is not known; allowed: uniform isolate halves (did you mean "halves"?)`},
+		{"mode", "kind = \"partition\"\nat = \"1s\"\nmode = \"halvs\"\n", `x.toml:9: fault[0].mode = "halvs": is not known (did you mean "halves"?); allowed: uniform isolate halves`},
 		{"isolate of nobody known", "kind = \"isolate\"\nat = \"1s\"\nnodes = [\"n1\", \"n9\"]\n", `x.toml:9: fault[0].nodes[1] = "n9": is not a node (did you mean "n0"?)`},
 		{"churn without times", churn, "x.toml:6: fault[0].mean_up: is missing; required unless outages is set\nx.toml:6: fault[0].mean_down: is missing; required unless outages is set"},
 		{"times and nodes", "kind = \"churn\"\nat = \"1s\"\nnodes = \"n9\"\nmean_up = 3\n", `x.toml:6: fault[0].mean_down: is missing; required unless outages is set
@@ -53,7 +53,7 @@ x.toml:13: fault[0].min_down = "2s": is above mean_down; allowed: at most 1s`},
 		{"swizzle without end", "kind = \"swizzle\"\nat = \"1s\"\nnodes = \"*\"\n", `x.toml:6: fault[0].until: is missing; required for a swizzle, which restores all its links by that time`},
 		{"too many outages", "kind = \"churn\"\nat = \"1s\"\nnodes = \"*\"\nmean_up = \"10us\"\nmean_down = \"10us\"\n", "x.toml:6: fault[0]: " + build.TooManyOutages},
 		{"outages that are none", churn + "outages = \"n1\"\n", `x.toml:11: fault[0].outages = "n1": is a string; allowed: a list, each entry a table { node = "n3", at = "1s", until = "2s" }`},
-		{"outages, keys", churn + "outages = [\n{ nod = \"n1\", at = \"1s\" },\n{ at = \"1s\" },\n{ node = \"n1\", at = 1 },\n7,\n{ node = \"n1\", at = \"1s\", until = \"0s\" }]\n", `x.toml:12: fault[0].outages[0] = {…}: has the unknown key "nod"; allowed: node, at, until (did you mean "node"?)
+		{"outages, keys", churn + "outages = [\n{ nod = \"n1\", at = \"1s\" },\n{ at = \"1s\" },\n{ node = \"n1\", at = 1 },\n7,\n{ node = \"n1\", at = \"1s\", until = \"0s\" }]\n", `x.toml:12: fault[0].outages[0] = {…}: has the unknown key "nod" (did you mean "node"?); allowed: node, at, until
 x.toml:13: fault[0].outages[1] = {…}: node is missing; ` + wantOutage + `
 x.toml:14: fault[0].outages[2] = {…}: at has no unit; ` + wantOutage + `
 x.toml:15: fault[0].outages[3] = 7: is an integer; ` + wantOutage + `

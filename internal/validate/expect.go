@@ -11,6 +11,8 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/cmdspec"
 	"meshsim/internal/core/metricdef"
+	"meshsim/internal/output/suggest"
+	"meshsim/internal/units"
 	"meshsim/mesh"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/expect"
@@ -51,6 +53,10 @@ func checkExpect(s *schema.Scenario, r *schema.Report, i int) {
 		return
 	case 1:
 	default:
+		if takesBy := x.Eventually != "" || x.Settles != ""; takesBy && units.IsQuantity(x.Within) {
+			r.Add(path+".within", x.Within, "takes an expression, not a time%s", suggest.Hint("by"))
+			return
+		}
 		r.Add(path+"."+specs[1].Form, specs[1].Expr, "can't be combined with %s; allowed: exactly one of %s", specs[0].Form, formKeys)
 		return
 	}
@@ -122,7 +128,7 @@ func CompileFormulas(s *schema.Scenario, m *topology.Mesh, texts []string) (*exp
 
 // expectEnv returns the names that expressions can use. s has its defaults.
 func expectEnv(s *schema.Scenario, m *topology.Mesh) expect.Env {
-	env := expect.Env{Nodes: m.IDs(), Constants: constants(s), Nearest: schema.Nearest, Subjects: Subjects(s)}
+	env := expect.Env{Nodes: m.IDs(), Constants: constants(s), Nearest: suggest.Word, Subjects: Subjects(s)}
 	env.HasDeadline = func(of trace.Part, requests bool) bool { return hasDeadline(s, of, requests) }
 	if !m.LinksOpen && !m.NodesOpen {
 		env.HasLink = func(a, b string) bool {

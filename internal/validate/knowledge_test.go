@@ -45,12 +45,12 @@ x.toml:13: knowledge.sources[1].uri = "u": is already used by knowledge.sources[
 x.toml:10: knowledge.facts[0].wrong_at[1] = "n1": is named twice`},
 		{"all and one more", facts + "id = \"a\"\nknown_by = [\"*\", \"n1\"]\n", `x.toml:8: knowledge.facts[0].known_by = ["*", "n1"]: can't combine "*" (all nodes) with other entries; allowed: an id, "honest", "adversaries", a list of these, "*", { random = N } or { all_but = [ids] }`},
 		{"too many", facts + "id = \"a\"\nknown_by = { random = 6 }\n", `x.toml:8: knowledge.facts[0].known_by = { random = 6 }: is more than the mesh has; allowed: 1 … 5`},
-		{"tier", sources + "uri = \"u\"\ntier = \"mediun\"\n", `x.toml:8: knowledge.sources[0].tier = "mediun": is not known; allowed: unknown low medium high blocked (did you mean "medium"?)`},
+		{"tier", sources + "uri = \"u\"\ntier = \"mediun\"\n", `x.toml:8: knowledge.sources[0].tier = "mediun": is not known (did you mean "medium"?); allowed: unknown low medium high blocked`},
 		{"says what is no fact", facts + "id = \"fact1\"\n" + sources + "uri = \"u\"\nsays = [\"fact2\",\n\"fact1\",\n\"fact1\"]\n",
 			`x.toml:10: knowledge.sources[0].says[0] = "fact2": is not the id of a fact (did you mean "fact1"?)
 x.toml:12: knowledge.sources[0].says[2] = "fact1": is named twice`},
 		{"a fact with a problem is one all the same", facts + "id = 3\n" + sources + "uri = \"u\"\nsays = [\"f1\"]\n" + tells + "domain = \"d\"\n", `x.toml:7: knowledge.facts[0].id = 3: is an integer; allowed: a string`},
-		{"misspelt knowledge", "[knowlege]\n" + tells + "domain = \"d\"\n", `x.toml:6: knowlege = {…}: is not a key; allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "knowledge"?)`},
+		{"misspelt knowledge", "[knowlege]\n" + tells + "domain = \"d\"\n", `x.toml:6: knowlege = {…}: is not a key (did you mean "knowledge"?); allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files`},
 		{"domain", wise + tells + "domain = \"see\"\n", `x.toml:15: traffic[0].domain = "see": is not the domain of a fact (did you mean "sea"?)`},
 		{"source", wise + claims + "source = \"https://y\"\n", `x.toml:15: traffic[0].source = "https://y": is not the uri of a source (did you mean "https://x"?)`},
 		{"no facts", tells, `x.toml:6: traffic[0]: has no facts to send; add facts to [knowledge]`},
@@ -70,7 +70,7 @@ func TestBadTrust(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ name, text, want string }{
 		{"words", "[trust]\nverify = \"quorun\"\nwarnings = \"first\"\nintroductions = \"all\"\nclaims_overflow = \"drop\"\n",
-			`x.toml:7: trust.verify = "quorun": is not known; allowed: local_or_quorum local quorum (did you mean "quorum"?)
+			`x.toml:7: trust.verify = "quorun": is not known (did you mean "quorum"?); allowed: local_or_quorum local quorum
 x.toml:8: trust.warnings = "first": is not known; allowed: first_hand relay none
 x.toml:9: trust.introductions = "all": is not known; allowed: none tell meet
 x.toml:10: trust.claims_overflow = "drop": is not known; allowed: drop_oldest drop_newest error block`},

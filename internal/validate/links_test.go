@@ -24,7 +24,7 @@ func TestBadWires(t *testing.T) {
 		{"burst loss without r", "[link]\nburst_loss = { p = \"1%\" }\n", `x.toml:7: link.burst_loss = {…}: r is missing; ` + wantBurst},
 		{"burst loss without unit", "[link]\nburst_loss = { p = 0.01, r = \"1%\" }\n", `x.toml:7: link.burst_loss = {…}: p is ambiguous; write "0.01%" or "1%"`},
 		{"burst loss above one", "[link]\nburst_loss = { p = \"1%\", r = \"1%\", bad = \"101%\" }\n", `x.toml:7: link.burst_loss = {…}: bad is above 100%; ` + wantBurst},
-		{"burst loss, unknown key", "[link]\nburst_loss = { p = \"1%\", r = \"1%\", god = \"1%\" }\n", `x.toml:7: link.burst_loss = {…}: has the unknown key "god"; allowed: p, r, good, bad (did you mean "good"?)`},
+		{"burst loss, unknown key", "[link]\nburst_loss = { p = \"1%\", r = \"1%\", god = \"1%\" }\n", `x.toml:7: link.burst_loss = {…}: has the unknown key "god" (did you mean "good"?); allowed: p, r, good, bad`},
 		{"corrupt", "[link]\ncorrupt = 1\n", `x.toml:7: link.corrupt = 1: is ambiguous; write "1%" or "100%"`},
 		{"reorder", "[link]\nreorder = \"-1%\"\n", `x.toml:7: link.reorder = "-1%": must not be negative; allowed: a percentage such as "1.5%"`},
 		{"mtu of zero", "[link]\nmtu = 0\n", `x.toml:7: link.mtu = 0: is out of range; allowed: 1 … 1073741824`},
@@ -37,8 +37,8 @@ x.toml:10: links[0].burst_loss = 3: is an integer; ` + wantBurst},
 		{"uplink of zero", "[node_defaults]\nuplink = \"0bit/s\"\n", `x.toml:7: node_defaults.uplink = "0bit/s": must be at least 1bit/s; omit it for "unlimited", and use a fault for a dead link`},
 		{"downlink, queue alone", "[node_defaults]\ndownlink = { queue = 3 }\n", `x.toml:7: node_defaults.downlink = {…}: bandwidth is missing; ` + wantAccess},
 		{"downlink, bad queue", "[[node]]\nid = \"n1\"\ndownlink = { bandwidth = \"1Mbit/s\", queue = -3 }\n", `x.toml:8: node[0].downlink = {…}: queue is out of range; allowed: 0 … 1099511627776 packets`},
-		{"uplink, unknown key", "[[node]]\nid = \"n1\"\nuplink = { bandwith = \"1Mbit/s\" }\n", `x.toml:8: node[0].uplink = {…}: has the unknown key "bandwith"; allowed: bandwidth, queue (did you mean "bandwidth"?)`},
-		{"key of a node among the defaults", "[node_defaults]\nuplnk = \"1Mbit/s\"\n", `x.toml:7: node_defaults.uplnk = "1Mbit/s": is not a key; allowed: kind address capabilities anchors uplink downlink start clock_offset clock_drift_ppm exec mode go disk strict params clock_spread enforce_ttl command env files restart output client setup must_start (did you mean "uplink"?)`},
+		{"uplink, unknown key", "[[node]]\nid = \"n1\"\nuplink = { bandwith = \"1Mbit/s\" }\n", `x.toml:8: node[0].uplink = {…}: has the unknown key "bandwith" (did you mean "bandwidth"?); allowed: bandwidth, queue`},
+		{"key of a node among the defaults", "[node_defaults]\nuplnk = \"1Mbit/s\"\n", `x.toml:7: node_defaults.uplnk = "1Mbit/s": is not a key (did you mean "uplink"?); allowed: kind address capabilities anchors uplink downlink start clock_offset clock_drift_ppm exec mode go disk strict params clock_spread enforce_ttl command env files restart output client setup must_start`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+c.text), "x.toml")

@@ -151,7 +151,7 @@ func (t *Table) findHeader(first []Row, assume *Assumptions) {
 					return
 				}
 				if like := t.suggest(cell, []string{c.Name}); like != "" {
-					t.Problem = &Problem{Line: row.Line, Key: cell, Message: "is not a column; allowed: " + columnNames(t.Columns) + like}
+					t.Problem = &Problem{Line: row.Line, Key: cell, Message: "is not a column" + like + "; allowed: " + columnNames(t.Columns)}
 				}
 			}
 			return
@@ -165,7 +165,7 @@ func (t *Table) misspelled(first Row) bool {
 	for _, cell := range first.Cells {
 		for _, c := range t.Columns {
 			if like := t.suggest(cell, []string{c.Name}); like != "" && c.Name != "" {
-				t.Problem = &Problem{Line: first.Line, Key: cell, Message: "is not a column; allowed: " + columnNames(t.Columns) + like}
+				t.Problem = &Problem{Line: first.Line, Key: cell, Message: "is not a column" + like + "; allowed: " + columnNames(t.Columns)}
 				return true
 			}
 		}

@@ -48,7 +48,7 @@ func SetKey(entry any, key string, raw any) (problem string) {
 	}
 	value := reflect.New(f.Type).Elem()
 	if f.Kind {
-		d.kind("", nil, raw, f, value)
+		d.kind("", key, nil, raw, f, value)
 	} else {
 		d.field(key, raw, f, value)
 	}

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"github.com/BurntSushi/toml"
+
+	"meshsim/internal/output/suggest"
 )
 
 // ParseTOML parses a text into tables. A problem is a syntax error on the given line.
@@ -49,7 +51,11 @@ func (d decoder) table(path string, m map[string]any, v reflect.Value) {
 	for i := range s.Fields {
 		f := s.Fields[i]
 		known[f.Key] = true
-		raw, given := m[f.Key]
+		key := f.Key
+		if f.Kind {
+			key = s.keyOfKind(m)
+		}
+		raw, given := m[key]
 		if f.Kind && !given && f.DefaultText != "" {
 			raw, given = f.DefaultText, true
 		}
@@ -57,7 +63,7 @@ func (d decoder) table(path string, m map[string]any, v reflect.Value) {
 		case !given:
 			d.missingKey(path, f, v.Field(f.Index))
 		case f.Kind:
-			chosen = d.kind(path, m, raw, f, v.Field(f.Index))
+			chosen = d.kind(path, key, m, raw, f, v.Field(f.Index))
 		default:
 			d.field(JoinKey(path, f.Key), raw, f, v.Field(f.Index))
 		}
@@ -67,9 +73,11 @@ func (d decoder) table(path string, m map[string]any, v reflect.Value) {
 
 // missingKey sets the default of a missing key; tables get the defaults of their keys.
 func (d decoder) missingKey(path string, f *Field, v reflect.Value) {
-	if f.Required {
-		want := f.Want()
-		d.Add(JoinKey(path, f.Key), nil, "is missing; allowed: %s", want)
+	switch key := JoinKey(path, f.Key); {
+	case key == "version":
+		d.Add(key, nil, "is missing; begin the file with version = %d, the newest", *f.Max)
+	case f.Required:
+		d.Add(key, nil, "is missing; allowed: %s", f.Want())
 	}
 	switch {
 	case f.Fallback.IsValid():
@@ -110,15 +118,19 @@ func (f *Field) Want() string {
 }
 
 // kind reads the key that names a kind and, from the same table, the keys of that kind.
-func (d decoder) kind(path string, m map[string]any, raw any, f *Field, v reflect.Value) reflect.Type {
+// After reporting an unknown kind, it goes on with the likely one, so that its keys are checked too.
+func (d decoder) kind(path, key string, m map[string]any, raw any, f *Field, v reflect.Value) reflect.Type {
 	name, ok := raw.(string)
 	if !ok {
-		d.Add(JoinKey(path, f.Key), raw, "is %s; allowed: %s", typeName(raw), f.Want())
+		d.Add(JoinKey(path, key), raw, "is %s; allowed: %s", typeName(raw), f.Want())
 		return nil
 	}
 	t := KindType(f.Type, name)
 	if t == nil {
-		d.Add(JoinKey(path, f.Key), raw, "is not known; allowed: %s%s", f.Want(), Suggest(name, f.Enum))
+		d.Add(JoinKey(path, key), raw, "is not known%s", suggest.Choices(name, f.Enum))
+		t = KindType(f.Type, suggest.Word(name, f.Enum))
+	}
+	if t == nil {
 		return nil
 	}
 	row := reflect.New(t).Elem()
@@ -131,57 +143,6 @@ func (d decoder) kind(path string, m map[string]any, raw any, f *Field, v reflec
 	d.table(path, own, row)
 	v.Set(row)
 	return t
-}
-
-// unknownKeys reports the keys of m that the table does not have.
-func (d decoder) unknownKeys(path string, m map[string]any, s *schema, known map[string]bool, chosen reflect.Type) {
-	kindField := s.kindField()
-	for _, key := range SortedKeys(m) {
-		if known[key] {
-			continue
-		}
-		var others []string
-		if kindField != nil {
-			if chosen != nil && Schemas[chosen].ByKey[key] != nil {
-				continue
-			}
-			others = kindsWith(kindField.Type, key)
-		}
-		full, allowed := JoinKey(path, key), s.Keys(chosen)
-		switch {
-		case len(others) > 0 && chosen == nil: // the kind is wrong or missing, so the allowed keys are unknown
-		case len(others) > 0:
-			d.Add(full, m[key], "applies only to %s %s; allowed: %s", kindField.Key, strings.Join(others, ", "), strings.Join(allowed, " "))
-		default:
-			d.unknownKey(path, key, m, allowed)
-		}
-	}
-}
-
-// unknownKey reports one unknown key. If the key exists only because overrides such as
-// --set created it, each of those overrides is reported instead.
-func (d decoder) unknownKey(path, key string, m map[string]any, allowed []string) {
-	near := Nearest(key, allowed)
-	if _, given := m[near]; near != "" && !given {
-		d.touch(JoinKey(path, near)) // it is misspelt, so do not report it as missing too
-	}
-	full, value := JoinKey(path, key), m[key]
-	wrong := []string{full}
-	if _, inText := d.Src.Lines[full]; !inText {
-		if set := d.Src.setBelow(full); len(set) > 0 {
-			wrong = set
-		}
-	}
-	for _, k := range wrong {
-		rest, hint := k[len(full):], ""
-		if near != "" {
-			hint = fmt.Sprintf(" (did you mean %q?)", near+rest)
-		}
-		if rest != "" {
-			value = d.Src.Set[k].value
-		}
-		d.Add(k, value, "is not a key; allowed: %s%s", strings.Join(allowed, " "), hint)
-	}
 }
 
 // field decodes one key.

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"meshsim/internal/output/suggest"
 )
 
 // Drawn returns the entry that stands for n randomly drawn nodes in a NodeList, n pairs
@@ -54,6 +56,12 @@ func parseGroups(raw any) ([][]string, error) {
 	}
 	groups := make([][]string, len(list))
 	for i, raw := range list {
+		text, _ := raw.(string)
+		if isSetOrRange(text) { // not a single id: ["a", "b"] may well be meant as one group
+			raw = []any{text}
+		} else if first, last, ok := suggest.Range(text); ok {
+			return nil, fmt.Errorf("entry %d is not a range%s", i, suggest.Hint(Shorten(first+".."+last)))
+		}
 		entries, ok := raw.([]any)
 		if !ok {
 			return nil, fmt.Errorf("entry %d is %s", i, typeName(raw))
@@ -68,6 +76,12 @@ func parseGroups(raw any) ([][]string, error) {
 		groups[i] = ids
 	}
 	return groups, nil
+}
+
+func isSetOrRange(text string) bool {
+	ids, err := expandRange(text)
+	isRange := err != nil || ids[0] != text
+	return isRange || text == Everyone || text == Honest || text == Adversaries
 }
 
 func formatGroups(groups [][]string) string {

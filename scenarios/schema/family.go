@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
+
+	"meshsim/internal/output/suggest"
 )
 
 // A family is a type whose values are either plain, such as "20ms", or of a kind with
@@ -66,7 +68,7 @@ func (d decoder) family(path string, raw any, v reflect.Value) bool {
 	for _, name := range SortedKeys(table) {
 		t := KindType(KindsOf(v.Type()), name)
 		if t == nil {
-			d.Add(path, raw, "has the unknown kind %q; allowed: %s%s", Shorten(name), strings.Join(names, " "), Suggest(name, names))
+			d.Add(path, raw, "has the unknown kind %q%s", Shorten(name), suggest.Choices(name, names))
 			continue
 		}
 		if len(table) > 1 {

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"meshsim/internal/output/suggest"
 )
 
 // Fuzz is the table [fuzz]: the fault model for generated faults. It does not affect a run.
@@ -36,7 +38,7 @@ func FuzzKinds(names []string) ([]string, error) {
 	allowed := slices.Concat(fuzzGroups, fuzzKinds)
 	for _, name := range names {
 		if !slices.Contains(allowed, name) {
-			return nil, advisef("has the unknown kind %q; allowed: %s%s", name, strings.Join(allowed, " "), Suggest(name, allowed))
+			return nil, advisef("has the unknown kind %q%s", name, suggest.Choices(name, allowed))
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(fuzzKinds), func(kind string) bool {

@@ -6,6 +6,8 @@ import (
 	"reflect"
 	"regexp"
 	"strings"
+
+	"meshsim/internal/output/suggest"
 )
 
 // Decode stores the parameters in the value that into points to; see world.Params.Decode. The
@@ -113,8 +115,8 @@ func decodeParamStruct(path string, table map[string]any, v reflect.Value) error
 		field, known := fields[key]
 		if !known {
 			allowed := SortedKeys(fields)
-			return fmt.Errorf("%s is not a key; allowed: %s%s", JoinKey(path, key),
-				cmp.Or(strings.Join(allowed, " "), "none, because the struct has no exported fields"), Suggest(key, allowed))
+			return fmt.Errorf("%s is not a key%s; allowed: %s", JoinKey(path, key),
+				suggest.Hint(suggest.Word(key, allowed)), cmp.Or(strings.Join(allowed, " "), "none, because the struct has no exported fields"))
 		}
 		if err := decodeParam(JoinKey(path, key), table[key], field); err != nil {
 			return err

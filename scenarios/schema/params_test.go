@@ -49,7 +49,7 @@ func TestDecodeParams(t *testing.T) {
 
 func TestBadParams(t *testing.T) {
 	for text, want := range map[string]string{
-		`{ tik = "1s" }`:           `params.tik is not a key; allowed: done log loss max_rtt_jitter on peer_ids ranks tick weight (did you mean "tick"?)`,
+		`{ tik = "1s" }`:           `params.tik is not a key (did you mean "tick"?); allowed: done log loss max_rtt_jitter on peer_ids ranks tick weight`,
 		`{ skipped = 1 }`:          `params.skipped is not a key`,
 		`{ log = { kept = 1 } }`:   `params.log.kept is not a key; allowed: batch keep`,
 		`{ tick = 10 }`:            `params.tick = 10 has no unit; allowed: a duration such as "20ms"`,

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"meshsim/internal/output/suggest"
 )
 
 // Problem is one error or warning about a scenario or a file that it names.
@@ -190,53 +192,7 @@ func (r *Report) compare(a, b Problem) int {
 }
 
 // Nearest returns the candidate that word is most likely a misspelling of, or "".
-func Nearest(word string, candidates []string) string {
-	const longest = 64 // longest word that is compared, since the cost is quadratic
-	w := []rune(word)
-	if len(w) > longest {
-		return ""
-	}
-	best, least := "", max(1, len(w)/3)+1
-	for _, c := range candidates {
-		if r := []rune(c); len(r) <= longest {
-			if d := distance(w, r); d < least && d < len(r) {
-				best, least = c, d
-			}
-		}
-	}
-	return best
-}
-
-// distance is the optimal string alignment distance, ignoring case: insertions, deletions,
-// substitutions and swaps of neighbouring letters.
-func distance(a, b []rune) int {
-	a, b = []rune(strings.ToLower(string(a))), []rune(strings.ToLower(string(b)))
-	before, prev := make([]int, len(b)+1), make([]int, len(b)+1)
-	for j := range prev {
-		prev[j] = j
-	}
-	for i := range a {
-		row := make([]int, len(b)+1)
-		row[0] = i + 1
-		for j := range b {
-			cost := 1
-			if a[i] == b[j] {
-				cost = 0
-			}
-			row[j+1] = min(prev[j+1]+1, row[j]+1, prev[j]+cost)
-			if i > 0 && j > 0 && a[i] == b[j-1] && a[i-1] == b[j] {
-				row[j+1] = min(row[j+1], before[j-1]+1)
-			}
-		}
-		before, prev = prev, row
-	}
-	return prev[len(b)]
-}
+func Nearest(word string, candidates []string) string { return suggest.Spelling(word, candidates) }
 
 // Suggest returns " (did you mean …?)" with the candidate nearest to word, or "".
-func Suggest(word string, candidates []string) string {
-	if best := Nearest(word, candidates); best != "" {
-		return fmt.Sprintf(" (did you mean %q?)", best)
-	}
-	return ""
-}
+func Suggest(word string, candidates []string) string { return suggest.Hint(Nearest(word, candidates)) }

@@ -49,7 +49,7 @@ var Codecs = codecTable(
 	codecOf("number", "a number such as 0.5", fromNumber(parseNumber), formatNumber),
 	codecOf("string array object", nodeForms, parseNodeSet, formatNodeSet),
 	codecOf("string array object", nodeForms, parseNodeList, formatNodeList),
-	codecOf("array object", "lists of ids, or { random = N }", parseGroups, formatGroups),
+	codecOf("array object", `a list of groups such as ["n0", "n1"], "n2..n5" and "*", or { random = N }`, parseGroups, formatGroups),
 	codecOf("object", "a table { node = \"n3\", at = \"1s\", until = \"2s\" }", parseNodeOutage, formatNodeOutage),
 	codecOf("object", "a table { link = \"n3-n7\", at = \"1s\", until = \"2s\" }", parseLinkOutage, formatLinkOutage),
 	codecOf("string object", "a duration such as \"200ms\", or { uniform = [\"0s\", \"200ms\"] }", parseStartTime, formatStartTime),

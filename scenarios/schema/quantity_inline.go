@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"meshsim/internal/output/suggest"
 )
 
 // inlineKey is a key of an inline table.
@@ -22,7 +24,7 @@ func parseInline(table map[string]any, keys ...inlineKey) error {
 	}
 	for _, key := range SortedKeys(table) {
 		if !slices.Contains(names, key) {
-			return advisef("has the unknown key %q; allowed: %s%s", Shorten(key), strings.Join(names, ", "), Suggest(key, names))
+			return advisef("has the unknown key %q%s; allowed: %s", Shorten(key), suggest.Hint(suggest.Word(key, names)), strings.Join(names, ", "))
 		}
 	}
 	for _, k := range keys {

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/internal/output/suggest"
 	"meshsim/internal/units"
 )
 
@@ -58,7 +59,7 @@ func parseUniformStart(kinds map[string]any) (StartTime, error) {
 	var bounds any
 	for _, kind := range SortedKeys(kinds) {
 		if bounds != nil || !sameName(kind, "uniform") {
-			return StartTime{}, advisef("has the unknown kind %q; allowed: uniform%s", Shorten(kind), Suggest(kind, []string{"uniform"}))
+			return StartTime{}, advisef("has the unknown kind %q%s", Shorten(kind), suggest.Choices(kind, []string{"uniform"}))
 		}
 		bounds = kinds[kind]
 	}

@@ -53,7 +53,7 @@ func parseWithUnit(s string, d *units.Dimension) (int64, error) {
 // withAdvice adds the usual units to an error about a unit. The readings of an ambiguous value are advice already.
 func withAdvice(err error, d *units.Dimension) error {
 	if unknown, ok := errors.AsType[units.UnitError](err); ok {
-		return advisef("%w; units: %s%s", err, d.Symbols, Suggest(unknown.Name, strings.Fields(d.Symbols)))
+		return advisef("%w%s; units: %s", err, Suggest(unknown.Name, strings.Fields(d.Symbols)), d.Symbols)
 	}
 	if _, ok := errors.AsType[units.AmbiguousError](err); ok {
 		return advice{err}

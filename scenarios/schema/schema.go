@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"meshsim/internal/output/suggest"
 )
 
 // schema lists the keys of one table, read from the tags of its struct.
@@ -189,7 +191,7 @@ func (f *Field) check(v reflect.Value) string {
 				return ""
 			}
 		}
-		return "is not known; allowed: " + strings.Join(f.Enum, " ") + Suggest(v.String(), f.Enum)
+		return "is not known" + suggest.Choices(v.String(), f.Enum)
 	}
 	if f.min != nil && v.Int() < *f.min || f.Max != nil && v.Int() > *f.Max {
 		return "is out of range; allowed: " + f.Bounds()

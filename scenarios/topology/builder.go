@@ -172,7 +172,8 @@ func (g *Builder) nameNodes(n int64) {
 	}
 	for i, node := range nodes {
 		if _, known := g.positions[node.ID]; !known {
-			g.Report.Add(schema.ElementPath("node", i)+".id", node.ID, "is not a node of this topology; allowed: n0 … n%d, or %d entries that name them all%s", n-1, n, g.Suggest(node.ID))
+			g.Report.Add(schema.ElementPath("node", i)+".id", node.ID,
+				"is not a node of this topology%s; allowed: n0 … n%d, or %d entries that name them all", g.Suggest(node.ID), n-1, n)
 			g.addNode(node.ID) // so that other uses of this id are not reported too
 		}
 	}

@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"meshsim/internal/output/suggest"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -90,10 +91,15 @@ func (m *Mesh) checkIDs(r *schema.Report, path string, ids []string, skip int) {
 
 // suggestName is Suggest for a key that also takes the node sets.
 func (m *Mesh) suggestName(name string) string {
+	if first, last, ok := suggest.Range(name); ok {
+		if _, known := m.Lookup(first); known {
+			return suggest.Hint(first + ".." + last)
+		}
+	}
 	if hint := m.Suggest(name); hint != "" {
 		return hint
 	}
-	return schema.Suggest(name, []string{schema.Honest, schema.Adversaries})
+	return suggest.Hint(suggest.Word(name, []string{schema.Honest, schema.Adversaries}))
 }
 
 // setsKnown reports whether the scenario has no problems that affect the node sets.

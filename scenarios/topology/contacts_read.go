@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/output/suggest"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 )
@@ -202,7 +203,7 @@ func (p *planner) readConnectivity(text string) {
 		switch state := strings.ToLower(row.text("state")); {
 		case row.bad:
 		case state != "up" && state != "down":
-			row.problem("state", "is not known; allowed: up down%s", schema.Suggest(state, []string{"up", "down"}))
+			row.problem("state", "is not known%s", suggest.Choices(state, []string{"up", "down"}))
 		case state == "up" && isOpen:
 			row.warning("state", "%s and %s are already connected (line %d); skipped", ids[0], ids[1], since.row.line)
 		case state == "up":

@@ -283,7 +283,9 @@ func (a *assumed) eachRowOf(r *schema.Report, t *netfile.Table, file string, f f
 	}
 	for i, name := range t.Header {
 		if name != "" && !slices.Contains(t.Places, i) && !a.assume.SetsAside(name) {
-			r.Put(schema.Problem{File: file, Line: 1, Key: name, Warning: true, Message: "is not a known column and is ignored; known columns: " + strings.Join(row.columns, ",") + schema.Suggest(name, row.columns)})
+			message := "is not a known column and is ignored" + schema.Suggest(name, row.columns) +
+				"; known columns: " + strings.Join(row.columns, ",")
+			r.Put(schema.Problem{File: file, Line: 1, Key: name, Warning: true, Message: message})
 		}
 	}
 	for line := range t.Rows() {

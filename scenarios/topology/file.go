@@ -9,6 +9,7 @@ import (
 	"strings"
 	"unicode"
 
+	"meshsim/internal/output/suggest"
 	"meshsim/netmodel"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
@@ -301,7 +302,7 @@ func (row *csvRow) both() bool {
 	text := row.text("direction")
 	both, known := netfile.Direction(cmp.Or(text, "both"))
 	if !known {
-		row.problem("direction", "is not known; allowed: both forward%s", schema.Suggest(strings.ToLower(text), []string{"both", "forward"}))
+		row.problem("direction", "is not known%s", suggest.Choices(text, []string{"both", "forward"}))
 	}
 	return both
 }

@@ -114,7 +114,7 @@ func TestBadTableFiles(t *testing.T) {
 	const links = "source,target\na,b\nb,c\n"
 	for _, c := range []struct{ name, text, csv, want string }{
 		{"l.csv", "", "", "l.csv:1: is empty; allowed: a network with at least one node"},
-		{"l.csv", "", "source,traget\n", "l.csv:1: traget: is not a column; allowed: source,target,latency,loss,bandwidth,queue,direction (did you mean \"target\"?)"},
+		{"l.csv", "", "source,traget\n", "l.csv:1: traget: is not a column (did you mean \"target\"?); allowed: source,target,latency,loss,bandwidth,queue,direction"},
 		{"l.csv", "", "source,target\na\nb,\n", "l.csv:2: target = \"\": is empty; allowed: a node id\nl.csv:3: target = \"\": is empty; allowed: a node id"},
 		{"l.csv", "", "source,target\na,\"b\nc", "l.csv:3: syntax: extraneous or missing \" in quoted-field"},
 		{"l.csv", "", "source,target\na,b\x00", "l.csv:1: is a binary file, not text"},

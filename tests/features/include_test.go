@@ -103,7 +103,7 @@ func TestIncludeErrors(t *testing.T) {
 		"missing": {map[string]string{"a.toml": head}, `a.toml:3: include = "b.toml": there is no such file`},
 		"a value": {map[string]string{"a.toml": head, "b.toml": "[link]\nloss = 5\n"}, `b.toml:2: link.loss = 5: has no unit; allowed: a percentage such as "1.5%"`},
 		"an entry": {map[string]string{"a.toml": head, "b.toml": "\n\n[[traffic]]\nrat = \"1/s\"\n"},
-			`b.toml:4: traffic[1].rat = "1/s": is not a key; allowed: name kind type from to arrivals phase rate interval size start stop count class deadline file max_hops ack (did you mean "rate"?)`},
+			`b.toml:4: traffic[1].rat = "1/s": is not a key (did you mean "rate"?); allowed: name kind type from to arrivals phase rate interval size start stop count class deadline file max_hops ack`},
 		"syntax": {map[string]string{"a.toml": head, "b.toml": "[link\n"}, "b.toml:2: syntax: "},
 		"itself": {map[string]string{"a.toml": head, "b.toml": "include = [\"a.toml\"]\n"}, `b.toml:1: include = "a.toml": includes itself: a.toml → b.toml → a.toml`},
 		"depth":  {deep, `7:1: include = "8": is nested too deeply; allowed: 8 levels`},

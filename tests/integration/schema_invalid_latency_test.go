@@ -22,7 +22,7 @@ func TestBadLatencies(t *testing.T) {
 		`{ normal = { mean = "20ms" } }`:                                        `link.latency.normal.stddev: is missing; allowed: a duration such as "20ms"`,
 		`{ normal = { mean = "20ms", stddev = "4ms", max = "1s" } }`:            `link.latency.normal.max = "1s": is not a key; allowed: mean stddev min`,
 		`{ normal = { mean = "25h", stddev = "4ms" } }`:                         `link.latency.normal.mean = "25h": is out of range; allowed: 0s … 24h`,
-		`{ normal = { mean = "1ms", stdev = "4ms" } }`:                          "link.latency.normal.stddev: is missing; allowed: a duration such as \"20ms\"\nx.toml:7: link.latency.normal.stdev = \"4ms\": is not a key; allowed: mean stddev min (did you mean \"stddev\"?)",
+		`{ normal = { mean = "1ms", stdev = "4ms" } }`:                          "link.latency.normal.stddev: is missing; allowed: a duration such as \"20ms\"\nx.toml:7: link.latency.normal.stdev = \"4ms\": is not a key (did you mean \"stddev\"?); allowed: mean stddev min",
 		`{ lognormal = { median = "0s", sigma = 0.5 } }`:                        `link.latency.lognormal.median = "0s": is out of range; allowed: 1ns … 24h`,
 		`{ lognormal = { median = "1ms", sigma = "0.5" } }`:                     `link.latency.lognormal.sigma = "0.5": is a string; allowed: a number such as 0.5`,
 		`{ lognormal = { median = "1ms", sigma = 10.5 } }`:                      `link.latency.lognormal.sigma = 10.5: is out of range; allowed: 0 … 10`,
@@ -58,7 +58,7 @@ func TestBadLatencies(t *testing.T) {
 		`{ uniform = [64] }`:       `traffic[0].size.uniform.max: is missing; allowed: a number of bytes, or a size such as "1kB"`,
 		`{ uniform = [64, 63] }`:   `traffic[0].size.uniform.max = 63: is below min; allowed: at least 64`,
 		`{ empirical = "no.csv" }`: `traffic[0].size.empirical.file = "no.csv": there is no such file`,
-		`{ exponental = 500 }`:     `traffic[0].size = {…}: has the unknown kind "exponental"; allowed: ` + kindsOfSize + ` (did you mean "exponential"?)`,
+		`{ exponental = 500 }`:     `traffic[0].size = {…}: has the unknown kind "exponental" (did you mean "exponential"?); allowed: ` + kindsOfSize,
 	} {
 		_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+scenariotest.Messages+"rate = \"1/s\"\nsize = "+text+"\n"), "x.toml")
 		assert.EqualError(t, err, "x.toml:9: "+want, text)
@@ -106,7 +106,7 @@ func TestBadSampleFiles(t *testing.T) {
 	for _, c := range []struct{ text, file, want string }{
 		{empirical, "latency\n0s\n25h\n", "f.csv:2: latency = \"0s\": must be at least 1ns unless the same table has zero_latency = true\nf.csv:3: latency = \"25h\": is out of range; allowed: at most 24h"},
 		{empirical, "latency,weight\n1ms,-1\n,2\n", "f.csv:2: weight = \"-1\": is out of range; allowed: 0 … 4294967296\nf.csv:3: latency: is missing"},
-		{empirical, "latncy\n1ms\n", "f.csv:1: latncy: is not a column; allowed: latency,weight (did you mean \"latency\"?)"},
+		{empirical, "latncy\n1ms\n", "f.csv:1: latncy: is not a column (did you mean \"latency\"?); allowed: latency,weight"},
 		{empirical, "latency\n", `x.toml:7: link.latency.empirical.file = "f.csv": has no rows`},
 		{empirical, "", `f.csv:1: is empty; allowed: a header with latency,weight`},
 		{empirical, "latency,weight\n1ms,0\n", `x.toml:7: link.latency.empirical.file = "f.csv": empirical latency: the weights are all 0`},

@@ -14,7 +14,7 @@ import (
 
 // Each text is refused with exactly these lines.
 var badInput = []struct{ name, text, want string }{
-	{"empty file", "", `x.toml:1: version: is missing; allowed: an integer
+	{"empty file", "", `x.toml:1: version: is missing; begin the file with version = 3, the newest
 x.toml:1: duration: is missing; allowed: a duration such as "20ms"
 x.toml:1: topology: is missing; allowed: a table [topology]`},
 	{"unknown key", "zzz = \"a\"\n" + scenariotest.Ring, `x.toml:1: zzz = "a": is not a key; allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files`},
@@ -24,13 +24,13 @@ x.toml:9: memory.sync_interval = "0s": is out of range; allowed: 1ms … 8760h`}
 	{"reflections not for all", scenariotest.Ring + "[[traffic]]\nkind = \"reflections\"\nrate = \"1/s\"\nto = \"n1\"\nsize = 1048577", `x.toml:9: traffic[0].to = "n1": can't be set for reflections, which are always broadcast; omit it or use "*"
 x.toml:10: traffic[0].size = 1048577: is too large for a reflection; allowed: up to 1048576 bytes`},
 	{"reflections from a file", scenariotest.Ring + "[[traffic]]\nkind = \"reflections\"\nfile = \"x.csv\"", `x.toml:8: traffic[0].file = "x.csv": applies only to the kind messages`},
-	{"letters swapped", "nmae = \"a\"\n" + scenariotest.Ring, `x.toml:1: nmae = "a": is not a key; allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "name"?)`},
-	{"unknown key, near one", "durations = 3\n" + scenariotest.Ring, `x.toml:1: durations = 3: is not a key; allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files (did you mean "duration"?)`},
-	{"key in the wrong case", scenariotest.Ring + "Nodes = 2\n", `x.toml:6: topology.Nodes = 2: is not a key; allowed: kind nodes (did you mean "nodes"?)`},
+	{"letters swapped", "nmae = \"a\"\n" + scenariotest.Ring, `x.toml:1: nmae = "a": is not a key (did you mean "name"?); allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files`},
+	{"unknown key, near one", "durations = 3\n" + scenariotest.Ring, `x.toml:1: durations = 3: is not a key (did you mean "duration"?); allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files`},
+	{"key in the wrong case", scenariotest.Ring + "Nodes = 2\n", `x.toml:6: topology.Nodes = 2: is not a key (did you mean "nodes"?); allowed: kind nodes`},
 	{"unknown table", scenariotest.Ring + "[laser]\npower = 3\n", `x.toml:6: laser = {…}: is not a key; allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files`},
 	{"version", strings.Replace(scenariotest.Ring, "version = 1", "version = 4", 1), `x.toml:1: version = 4: is out of range; allowed: 1 … 3`},
 	{"missing kind", "version = 1\nduration = \"1s\"\n[topology]\nnodes = 3\n", `x.toml:3: topology.kind: is missing; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`},
-	{"unknown kind", strings.Replace(scenariotest.Ring, `"ring"`, `"rong"`, 1), `x.toml:4: topology.kind = "rong": is not known; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field (did you mean "ring"?)`},
+	{"unknown kind", strings.Replace(scenariotest.Ring, `"ring"`, `"rong"`, 1), `x.toml:4: topology.kind = "rong": is not known (did you mean "ring"?); allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`},
 	{"kind of a wrong type", strings.Replace(scenariotest.Ring, `"ring"`, `7`, 1), `x.toml:4: topology.kind = 7: is an integer; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`},
 	{"key of another kind", scenariotest.Ring + scenariotest.Messages + "rate = \"1/s\"\n[[fault]]\nkind = \"link_down\"\nat = \"1s\"\nlinks = [\"n0-n1\"]\ngroups = [[\"n0\"], [\"*\"]]\n", `x.toml:13: fault[0].groups = [["n0"], ["*"]]: applies only to kind partition; allowed: name kind links at until every`},
 	{"missing key of a kind", scenariotest.Ring + "[[fault]]\nkind = \"partition\"\nat = \"1s\"\n", `x.toml:6: fault[0].groups: is missing; allowed: groups or mode`},
@@ -38,7 +38,7 @@ x.toml:10: traffic[0].size = 1048577: is too large for a reflection; allowed: up
 	{"no unit", strings.Replace(scenariotest.Ring, `"10s"`, `10`, 1), `x.toml:2: duration = 10: has no unit; allowed: a duration such as "20ms"`},
 	{"no unit in a string", strings.Replace(scenariotest.Ring, `"10s"`, `"10"`, 1), `x.toml:2: duration = "10": has no unit; units: ns us µs ms s m h d`},
 	{"unknown unit", strings.Replace(scenariotest.Ring, `"10s"`, `"10moons"`, 1), `x.toml:2: duration = "10moons": has the unknown unit "moons"; units: ns us µs ms s m h d`},
-	{"unit of another quantity", scenariotest.Ring + "[link]\nbandwidth = \"10Mbitt/s\"\n", `x.toml:7: link.bandwidth = "10Mbitt/s": has the unknown unit "Mbitt/s"; units: bit/s kbit/s Mbit/s Gbit/s bps kbps Mbps Gbps (did you mean "Mbit/s"?)`},
+	{"unit of another quantity", scenariotest.Ring + "[link]\nbandwidth = \"10Mbitt/s\"\n", `x.toml:7: link.bandwidth = "10Mbitt/s": has the unknown unit "Mbitt/s" (did you mean "Mbit/s"?); units: bit/s kbit/s Mbit/s Gbit/s bps kbps Mbps Gbps`},
 	{"negative duration", strings.Replace(scenariotest.Ring, `"10s"`, `"-10s"`, 1), `x.toml:2: duration = "-10s": must not be negative; allowed: a duration such as "20ms"`},
 	{"zero duration", strings.Replace(scenariotest.Ring, `"10s"`, `"0s"`, 1), `x.toml:2: duration = "0s": is out of range; allowed: 1ns … 8760h`},
 	{"huge duration", strings.Replace(scenariotest.Ring, `"10s"`, `"99999999999h"`, 1), `x.toml:2: duration = "99999999999h": is too large; allowed: a duration such as "20ms"`},
@@ -56,7 +56,7 @@ x.toml:10: traffic[0].size = 1048577: is too large for a reflection; allowed: up
 	{"bandwidth of zero", scenariotest.Ring + "[link]\nbandwidth = \"0bit/s\"\n", `x.toml:7: link.bandwidth = "0bit/s": must be at least 1bit/s; omit it for "unlimited", and use a fault for a dead link`},
 	{"queue", scenariotest.Ring + "[link]\nqueue = -1\n", `x.toml:7: link.queue = -1: is out of range; allowed: 0 … 1099511627776 packets`},
 	{"latency of zero", scenariotest.Ring + "[link]\nlatency = \"0s\"\n", `x.toml:7: link.latency = "0s": must be at least "1ns" unless zero_latency = true`},
-	{"latency kind", scenariotest.Ring + "[link]\nlatency = { unifrom = { min = \"1ms\", max = \"2ms\" } }\n", `x.toml:7: link.latency = {…}: has the unknown kind "unifrom"; allowed: ` + scenariotest.LatencyKinds + ` (did you mean "uniform"?)`},
+	{"latency kind", scenariotest.Ring + "[link]\nlatency = { unifrom = { min = \"1ms\", max = \"2ms\" } }\n", `x.toml:7: link.latency = {…}: has the unknown kind "unifrom" (did you mean "uniform"?); allowed: ` + scenariotest.LatencyKinds},
 	{"latency turned round", scenariotest.Ring + "[link]\nlatency = { uniform = { min = \"3ms\", max = \"2ms\" } }\n", `x.toml:7: link.latency.uniform.max = "2ms": is below min; allowed: at least 3ms`},
 	{"latency without max", scenariotest.Ring + "[link]\nlatency = { uniform = { min = \"3ms\" } }\n", `x.toml:7: link.latency.uniform.max: is missing; allowed: a duration such as "20ms"`},
 	{"seed too large", "seed = 9007199254740992\n" + scenariotest.Ring, `x.toml:1: seed = 9007199254740992: is out of range; allowed: 0 … 9007199254740991 (2⁵³−1)`},
@@ -66,14 +66,14 @@ x.toml:10: traffic[0].size = 1048577: is too large for a reflection; allowed: up
 	{"handshakes with everyone at once", scenariotest.Ring + "[[traffic]]\nkind = \"handshakes\"\nto = \"*\"\ninterval = \"1s\"\n", `x.toml:8: traffic[0].to = "*": is a broadcast; allowed with handshakes: ids, "random", "each"`},
 	{"handshakes from a file", scenariotest.Ring + "[[traffic]]\nkind = \"handshakes\"\nfile = \"flows.csv\"\n", `x.toml:8: traffic[0].file = "flows.csv": applies only to the kind messages; allowed with handshakes: from, to and arrivals`},
 	{"word not in the list", scenariotest.Ring + "[routing]\nstrategy = \"ospf\"\n", `x.toml:7: routing.strategy = "ospf": is not known; allowed: direct flood gossip shortest_path static link_state distance_vector adaptive managed_flood epidemic spray_and_wait prophet contact_graph`},
-	{"near word", scenariotest.Ring + "[routing]\nstrategy = \"flod\"\n", `x.toml:7: routing.strategy = "flod": is not known; allowed: direct flood gossip shortest_path static link_state distance_vector adaptive managed_flood epidemic spray_and_wait prophet contact_graph (did you mean "flood"?)`},
+	{"near word", scenariotest.Ring + "[routing]\nstrategy = \"flod\"\n", `x.toml:7: routing.strategy = "flod": is not known (did you mean "flood"?); allowed: direct flood gossip shortest_path static link_state distance_vector adaptive managed_flood epidemic spray_and_wait prophet contact_graph`},
 	{"table for a value", scenariotest.Ring + "[link.loss]\na = 1\n", `x.toml:6: link.loss = {…}: is a table; allowed: a percentage such as "1.5%"`},
 	{"value for a table", "link = 3\n" + scenariotest.Ring, `x.toml:1: link = 3: is an integer; allowed: a table [link]`},
 	{"table for tables", scenariotest.Ring + "[traffic]\nkind = \"messages\"\n", `x.toml:6: traffic = {…}: is a table; allowed: tables [[traffic]]`},
 	{"number among strings", scenariotest.Ring + "[[node]]\nid = \"n1\"\ncapabilities = [\"a\",\n 3]\n", `x.toml:9: node[0].capabilities[1] = 3: is an integer; allowed: a string`},
 	{"duplicate node ids", scenariotest.Ring + "[[node]]\nid = \"n1\"\n[[node]]\nid = \"n1\"\n", `x.toml:9: node[1].id = "n1": is already used by node[0]; names must be unique`},
 	{"duplicate node keys", scenariotest.Ring + "[[node]]\nid = \"n1\"\nkey = \"n2\"\n", `x.toml:8: node[0].key = "n2": is the key of both n1 and n2; keys must be unique (the default key is the node's id)`},
-	{"node not in the topology", scenariotest.Ring + "[[node]]\nid = \"n7\"\n", `x.toml:7: node[0].id = "n7": is not a node of this topology; allowed: n0 … n4, or 5 entries that name them all (did you mean "n0"?)`},
+	{"node not in the topology", scenariotest.Ring + "[[node]]\nid = \"n7\"\n", `x.toml:7: node[0].id = "n7": is not a node of this topology (did you mean "n0"?); allowed: n0 … n4, or 5 entries that name them all`},
 	{"reserved id", scenariotest.Ring + "[[node]]\nid = \"each\"\n", `x.toml:7: node[0].id = "each": is a reserved word; choose another id`},
 	{"link to an unknown node", scenariotest.Ring + "[[links]]\nbetween = [\"n0\", \"m1\"]\n", `x.toml:7: links[0].between[1] = "m1": is not a node (did you mean "n1"?)`},
 	{"link to itself", scenariotest.Ring + "[[links]]\nfrom = \"n0\"\nto = \"n0\"\n", `x.toml:8: links[0].to = "n0": links n0 to itself`},
@@ -104,7 +104,7 @@ x.toml:9: traffic[0].file = "flows.csv": there is no such file`},
 	{"crash of a node twice", scenariotest.Ring + "[[fault]]\nat = \"1s\"\nkind = \"crash\"\nnodes = [\"n1\", \"n1\"]\n", `x.toml:9: fault[0].nodes[1] = "n1": is named twice`},
 	{"pause of all and one more", scenariotest.Ring + "[[fault]]\nat = \"1s\"\nkind = \"pause\"\nnodes = [\"*\", \"n1\"]\n", `x.toml:9: fault[0].nodes = ["*", "n1"]: can't combine "*" (all nodes) with other entries; allowed: an id, "honest", "adversaries", a list of these, "*", { random = N } or { all_but = [ids] }`},
 	{"pause of a table", scenariotest.Ring + "[[fault]]\nat = \"1s\"\nkind = \"pause\"\nnodes = { rnd = 2 }\n", `x.toml:9: fault[0].nodes = {…}: is a table with keys other than random or all_but; allowed: an id, "honest", "adversaries", a list of these, "*", { random = N } or { all_but = [ids] }`},
-	{"what a crash loses", scenariotest.Ring + "[[fault]]\nat = \"1s\"\nkind = \"crash\"\nnodes = \"n1\"\nlose = \"stat\"\n", `x.toml:10: fault[0].lose = "stat": is not known; allowed: nothing state identity (did you mean "state"?)`},
+	{"what a crash loses", scenariotest.Ring + "[[fault]]\nat = \"1s\"\nkind = \"crash\"\nnodes = \"n1\"\nlose = \"stat\"\n", `x.toml:10: fault[0].lose = "stat": is not known (did you mean "state"?); allowed: nothing state identity`},
 	{"what a pause loses", scenariotest.Ring + "[[fault]]\nat = \"1s\"\nkind = \"pause\"\nnodes = \"n1\"\nlose = \"state\"\n", `x.toml:10: fault[0].lose = "state": applies only to kind crash, churn; allowed: name kind nodes at until every`},
 	{"skew of nothing", scenariotest.Ring + "[[fault]]\nat = \"1s\"\nkind = \"clock_skew\"\nnodes = \"n1\"\n", `x.toml:6: fault[0].offset: is missing; set a non-zero offset or drift_ppm`},
 	{"skew of a year and more", scenariotest.Ring + "[[fault]]\nat = \"1s\"\nkind = \"clock_skew\"\nnodes = \"n1\"\noffset = \"-8761h\"\ndrift_ppm = -100000.001\n", `x.toml:10: fault[0].offset = "-8761h": is out of range; allowed: -8760h … 8760h
@@ -116,7 +116,7 @@ x.toml:11: fault[0].drift_ppm = -100000.001: is out of range; allowed: -100000 �
 	{"start turned round", scenariotest.Ring + "[node_defaults]\nstart = { uniform = [\"2s\", \"1s\"] }\n", `x.toml:7: node_defaults.start = {…}: uniform has a minimum above its maximum; allowed: a duration such as "200ms", or { uniform = ["0s", "200ms"] }`},
 	{"start of three", scenariotest.Ring + "[node_defaults]\nstart = { uniform = [\"2s\", \"1s\", \"3s\"] }\n", `x.toml:7: node_defaults.start = {…}: uniform has 3 entries; allowed: a duration such as "200ms", or { uniform = ["0s", "200ms"] }`},
 	{"start without unit", scenariotest.Ring + "[[node]]\nid = \"n1\"\nstart = { uniform = [1, \"1s\"] }\n", `x.toml:8: node[0].start = {…}: uniform[0] has no unit; allowed: a duration such as "200ms", or { uniform = ["0s", "200ms"] }`},
-	{"start of another kind", scenariotest.Ring + "[[node]]\nid = \"n1\"\nstart = { unifrom = [\"0s\", \"1s\"] }\n", `x.toml:8: node[0].start = {…}: has the unknown kind "unifrom"; allowed: uniform (did you mean "uniform"?)`},
+	{"start of another kind", scenariotest.Ring + "[[node]]\nid = \"n1\"\nstart = { unifrom = [\"0s\", \"1s\"] }\n", `x.toml:8: node[0].start = {…}: has the unknown kind "unifrom" (did you mean "uniform"?); allowed: uniform`},
 	{"start as in a latency", scenariotest.Ring + "[[node]]\nid = \"n1\"\nstart = { uniform = { min = \"0s\", max = \"1s\" } }\n", `x.toml:8: node[0].start = {…}: uniform is a table; allowed: a duration such as "200ms", or { uniform = ["0s", "200ms"] }`},
 	{"start after a year", scenariotest.Ring + "[node_defaults]\nstart = \"8761h\"\n", `x.toml:7: node_defaults.start = "8761h": must be at most 8760h; allowed: a duration such as "200ms", or { uniform = ["0s", "200ms"] }`},
 	{"negative start", scenariotest.Ring + "[node_defaults]\nstart = \"-1s\"\n", `x.toml:7: node_defaults.start = "-1s": must not be negative; allowed: a duration such as "200ms", or { uniform = ["0s", "200ms"] }`},
@@ -136,7 +136,7 @@ x.toml:13: expect[0].after = "f": never ends; give the fault an until`},
 	{"not UTF-8", "name = \"\xff\"", `x.toml: is not valid UTF-8; save the file as UTF-8`},
 	{"all at once, by line", "duration = 3\nversion = 1\n[topology]\nkind = \"ring\"\nnode = 5\n[link]\nloss = 1\n", `x.toml:1: duration = 3: has no unit; allowed: a duration such as "20ms"
 x.toml:3: topology.nodes: is missing; allowed: an integer
-x.toml:5: topology.node = 5: is not a key; allowed: kind nodes (did you mean "nodes"?)
+x.toml:5: topology.node = 5: is not a key (did you mean "nodes"?); allowed: kind nodes
 x.toml:7: link.loss = 1: is ambiguous; write "1%" or "100%"`},
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/output/suggest"
 	nodeprogram "meshsim/scenarios/program"
 	"meshsim/scenarios/program/starter"
 	"meshsim/scenarios/rerun"
@@ -46,7 +47,7 @@ Existing files are kept, with a warning if they differ from the starter's.
 			i := slices.Index(names, lang)
 			switch {
 			case i < 0:
-				return fmt.Errorf("--lang %s: unknown language; allowed: %s", lang, strings.Join(names, " "))
+				return fmt.Errorf("--lang %s: unknown language%s", lang, suggest.Choices(lang, names))
 			case example == "":
 				return a.newExternal(args[0], starter.Languages[i].Files(), starter.Languages[i].Build, a.program)
 			case example == "host" && lang != "go" && cmd.Flags().Changed("lang"):

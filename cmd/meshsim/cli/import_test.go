@@ -75,7 +75,7 @@ func TestImportOfBadInput(t *testing.T) {
 		"scenario import x.txt --format gml": "x.txt:1: has no graph; allowed: graph [ node [ id 0 ] … ]\n",
 		"scenario import none --format gml":  "none: no such file\n",
 		"scenario import . --format gml":     ".: must be a file, not a folder\n",
-		"scenario import x.txt --format doc": "x.txt: \"doc\" is not a known format; allowed: " + formats + " (did you mean \"dot\"?)\n",
+		"scenario import x.txt --format doc": "x.txt: \"doc\" is not a known format (did you mean \"dot\"?); allowed: " + formats + "\n",
 		"scenario import -":                  "import -: --format is missing; allowed: " + formats + "\n",
 		"scenario import - --format json":    "<stdin>:1: is empty; allowed: a network with at least one node\n",
 	} {

@@ -91,6 +91,8 @@ a point exercised all checks (with --strict: any run was vacuous); 130 interrupt
 	cmd.Flags().StringVar(&f.sites, "sites", "", "with `NODE=FILE`, try the node at each site in the file")
 	cmd.Flags().StringVar(&f.compare, "compare", "", "like --vary `KEY=A,B`, and compare each value with the first")
 	cmd.Flags().BoolVar(&f.reuse, "reuse", false, "reuse the stored runs of programs, commands and custom Go code, which must be unchanged")
+	_ = cmd.RegisterFlagCompletionFunc("vary", completeSetting)
+	_ = cmd.RegisterFlagCompletionFunc("compare", completeSetting)
 	registerMetric(cmd, &f.metrics, &f.sort)
 	registerStrictSweep(cmd, &f.strict)
 	registerWorkers(cmd, &f.workers)
@@ -144,6 +146,8 @@ func registerStrictSweep(cmd *cobra.Command, strict *bool) {
 func registerMetric(cmd *cobra.Command, metrics *[]string, sort *string) {
 	cmd.Flags().StringVar(sort, "sort", "", "rank the points by `METRIC`, worst first; append :asc or :desc to set the direction")
 	cmd.Flags().StringArrayVar(metrics, "metric", nil, "show the metric `NAME` first; NAME=FORMULA also defines it (repeatable)")
+	_ = cmd.RegisterFlagCompletionFunc("sort", completeMetric)
+	_ = cmd.RegisterFlagCompletionFunc("metric", completeMetric)
 }
 
 // highlight applies --metric and --sort.

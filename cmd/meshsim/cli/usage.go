@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -11,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"meshsim/internal/output/suggest"
 	"meshsim/scenarios"
 )
 
@@ -87,7 +89,6 @@ func argCount(least, most int) cobra.PositionalArgs {
 
 // requireSubcommand makes cmd a command that only has subcommands.
 func (a *app) requireSubcommand(cmd *cobra.Command) {
-	cmd.SuggestionsMinimumDistance = 2
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		if len(args) > 0 {
 			return unknownCommand(cmd, args[0])
@@ -96,44 +97,47 @@ func (a *app) requireSubcommand(cmd *cobra.Command) {
 	}
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if a.json {
-			return fmt.Errorf("%s --json: a command is missing; %s", cmd.CommandPath(), allowedCommands(cmd))
+			return fmt.Errorf("%s --json: a command is missing; allowed: %s", cmd.CommandPath(), strings.Join(subcommandNames(cmd), " "))
 		}
 		return cmd.Help()
 	}
 }
 
 func unknownCommand(cmd *cobra.Command, word string) error {
-	hint := ""
-	if near := cmd.SuggestionsFor(word); len(near) > 0 {
-		hint = fmt.Sprintf(" (did you mean %q?)", near[0])
-	}
+	allowed := subcommandNames(cmd)
+	guess := suggest.Word(word, allowed)
 	for _, group := range cmd.Commands() {
 		if found, _, _ := group.Find([]string{word}); found != group {
-			hint = fmt.Sprintf(" (did you mean %q?)", group.Name()+" "+found.Name())
+			guess = group.Name() + " " + found.Name()
 			break
 		}
 	}
-	return fmt.Errorf("%s has no command %q; %s%s", cmd.CommandPath(), word, allowedCommands(cmd), hint)
+	return fmt.Errorf("%s has no command %q%s; allowed: %s", cmd.CommandPath(), word, suggest.Hint(guess), strings.Join(allowed, " "))
 }
 
-func allowedCommands(cmd *cobra.Command) string {
-	allowed := "allowed:"
+func subcommandNames(cmd *cobra.Command) (names []string) {
 	for _, c := range cmd.Commands() {
 		if c.IsAvailableCommand() {
-			allowed += " " + c.Name()
+			names = append(names, c.Name())
 		}
 	}
-	return allowed
+	return names
 }
 
 // flagError adds the known flags, or the usage, to an error about flags.
 func flagError(cmd *cobra.Command, err error) error {
-	if !errors.As(err, new(*pflag.NotExistError)) {
+	unknown, ok := errors.AsType[*pflag.NotExistError](err)
+	if !ok {
 		return fmt.Errorf("%w; usage: %s", err, cmd.UseLine())
 	}
-	allowed := "allowed:"
-	cmd.Flags().VisitAll(func(f *pflag.Flag) { allowed += " --" + f.Name })
-	return fmt.Errorf("%w; %s", err, allowed)
+	var allowed []string
+	cmd.Flags().VisitAll(func(f *pflag.Flag) { allowed = append(allowed, f.Name) })
+	name, _, _ := strings.Cut(cmp.Or(unknown.GetSpecifiedShortnames(), unknown.GetSpecifiedName()), "=") // -seed=1 counts as shorthands
+	guess := suggest.Word(name, allowed)
+	if guess != "" {
+		guess = "--" + guess
+	}
+	return fmt.Errorf("%w%s; allowed: --%s", err, suggest.Hint(guess), strings.Join(allowed, " --"))
 }
 
 // helpCommand is like cobra's, but reports an unknown command as an error.

@@ -69,7 +69,7 @@ func TestCommandLines(t *testing.T) {
 		{"__complete run det", 0, "detour\tA ring", "ShellCompDirectiveDefault"},
 		{"", 0, "Run scenarios:", ""},
 
-		{"rnu", 2, "", `no command "rnu"; allowed: run sweep fuzz demo explain inspect logs shrink blame keep fork replay diff check report export topology scenario external go version completion (did you mean "run"?)`},
+		{"rnu", 2, "", `no command "rnu" (did you mean "run"?); allowed: run sweep fuzz demo explain inspect logs shrink blame keep fork replay diff check report export topology scenario external go version completion`},
 		{"scenario lst", 2, "", `(did you mean "list"?)`},
 		{"help rnu", 2, "", `(did you mean "run"?)`},
 		{"praise x", 2, "", `no command "praise"`},
@@ -83,7 +83,7 @@ func TestCommandLines(t *testing.T) {
 		{"shrink a b", 2, "", "2 arguments (a b) given; usage: meshsim shrink SCENARIO"},
 		{"diff a", 2, "", "usage: meshsim diff BEFORE AFTER"},
 		{"version 1", 2, "", "usage: meshsim version"},
-		{"run --sed 3 detour", 2, "", "unknown flag: --sed; allowed: --allow-exec --annotate "},
+		{"run --sed 3 detour", 2, "", "unknown flag: --sed (did you mean \"--seed\"?); allowed: --allow-exec --annotate "},
 		{"run detour --trace-from 5", 2, "", "--trace-from"},
 		{"run detour --trace-from 5s", 2, "", "need --trace FILE"},
 		{"run detour --trace x --trace-from 5s --trace-to 4s", 2, "", "invalid time range"},

@@ -2,13 +2,12 @@ package sweep
 
 import (
 	"errors"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	"meshsim/internal/core/metricdef"
-	"meshsim/scenarios/schema"
+	"meshsim/internal/output/suggest"
 )
 
 // Highlight adds a metric to the headline of the results, ahead of those that the scenario
@@ -25,17 +24,7 @@ func (p *Plan) checkMetric(name string) error {
 	if slices.Contains(p.metrics.Names, name) {
 		return nil
 	}
-	hint := schema.Suggest(name, p.metrics.Names)
-	if i := slices.IndexFunc(p.metrics.Names, func(known string) bool { return strings.Contains(known, "."+name) }); i >= 0 && hint == "" {
-		hint = fmt.Sprintf(" (did you mean %q?)", p.metrics.Names[i])
-	} else if hint == "" { // a misspelt last part
-		for _, known := range p.metrics.Names {
-			if _, last := splitName(known); hint == "" && schema.Nearest(name, []string{last}) != "" {
-				hint = fmt.Sprintf(" (did you mean %q?)", known)
-			}
-		}
-	}
-	return errors.New("unknown metric; use the same names as in expectations" + hint)
+	return errors.New("unknown metric" + suggest.Hint(suggest.Word(name, p.metrics.Names)) + "; use the same names as in expectations")
 }
 
 // Headline returns the metrics that were asked about: by Highlight, by stop_when and in

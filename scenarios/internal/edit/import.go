@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/output/suggest"
 	"meshsim/netmodel"
 	"meshsim/scenarios/internal/load"
 	"meshsim/scenarios/netfile"
@@ -52,7 +53,7 @@ func ImportFiles(fsys fs.FS, names []string, options ...schema.Option) (*schema.
 // name is for messages.
 func ImportReader(r io.Reader, name, format string, options ...schema.Option) (*schema.Scenario, error) {
 	if !slices.Contains(ImportFormats, format) {
-		message := fmt.Sprintf("%q is not a known format; allowed: %s%s", schema.Shorten(format), strings.Join(ImportFormats, " "), schema.Suggest(format, ImportFormats))
+		message := fmt.Sprintf("%q is not a known format%s", schema.Shorten(format), suggest.Choices(format, ImportFormats))
 		return nil, schema.Errors{{File: name, Message: message}}
 	}
 	data, err := topology.ReadAll(r, topology.MaxTableBytes)

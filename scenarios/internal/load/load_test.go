@@ -134,7 +134,7 @@ func TestOverrides(t *testing.T) {
 	_, err = s.With(scenarios.WithSet("duration=1ns", "fault[0].links[0]=n3-n5"))
 	assert.EqualError(t, err, `--set: fault[0].links[0] = "n3-n5": is not a link of this mesh`)
 	_, err = s.With(scenarios.WithSet("topology.kind=rong"))
-	assert.EqualError(t, err, `--set: topology.kind = "rong": is not known; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field (did you mean "ring"?)`)
+	assert.EqualError(t, err, `--set: topology.kind = "rong": is not known (did you mean "ring"?); allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`)
 }
 
 func TestBadOverrides(t *testing.T) {
@@ -143,7 +143,7 @@ func TestBadOverrides(t *testing.T) {
 	for expression, want := range map[string]string{
 		"topology.nodes":         `--set: topology.nodes: has no value; allowed: KEY=VALUE such as topology.nodes=20`,
 		"topology.nodes=many":    `--set: topology.nodes = "many": is a string; allowed: an integer`,
-		"topology.nods=5":        `--set: topology.nods = 5: is not a key; allowed: kind nodes (did you mean "nodes"?)`,
+		"topology.nods=5":        `--set: topology.nods = 5: is not a key (did you mean "nodes"?); allowed: kind nodes`,
 		"fault[1].at=1s":         `--set: fault[1].at: there is no entry 1; the list has 1, indexed from 0`,
 		"fault.at=1s":            `--set: fault.at: at is inside a list of tables, not a table; select an entry by index, as in [0].at`,
 		"link[0].latency=1s":     `--set: link[0].latency: [0] is not in a list`,
