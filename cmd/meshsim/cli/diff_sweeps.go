@@ -50,14 +50,15 @@ func (a *app) diffSweeps(before, after string, f sweepDiffFlags) error {
 	if a.json {
 		return a.printJSON(d)
 	}
+	p := a.printer()
 	text := d.Text(a.verbose)
 	if f.markdown {
 		text = d.Markdown(a.verbose)
+		p.Layout.Width = 0
 	}
 	if a.quiet {
 		text, _, _ = strings.Cut(text, "\n")
 	}
-	p := a.printer()
 	p.Lines("", strings.TrimSuffix(text, "\n"))
 	return p.Err
 }

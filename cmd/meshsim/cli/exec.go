@@ -8,7 +8,6 @@ import (
 
 	"meshsim/internal/cmdspec"
 	"meshsim/internal/output/shell"
-	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -95,6 +94,6 @@ func (a *app) printProgram() func(node, line string) {
 	return func(node, line string) {
 		mu.Lock()
 		defer mu.Unlock()
-		a.stderrLine("%s: %s", node, termtext.Trusted(termtext.Escape(line))) // keeps the tabs of a stack trace
+		a.errPrinter().Verbatim("", node+": "+line) // keeps the tabs of a stack trace
 	}
 }

@@ -92,7 +92,7 @@ func (a *app) finish(err error) int {
 		if p.File == "" {
 			line = "meshsim: " + line
 		}
-		fmt.Fprintln(a.err, line)
+		a.errPrinter().Lines("", line)
 	}
 	if a.json {
 		_ = a.printJSON(errorDocument{Errors: problems}) // an error is already reported

@@ -96,7 +96,7 @@ func exportFormatList() string {
 func exportTableList() string {
 	var b strings.Builder
 	for _, t := range export.Tables {
-		fmt.Fprintf(&b, "  %-10s a row is %s\n", t.Name, t.Doc)
+		fmt.Fprintf(&b, "  %-10s  a row is %s\n", t.Name, t.Doc)
 	}
 	return b.String()
 }

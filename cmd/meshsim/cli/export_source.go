@@ -167,7 +167,7 @@ func (a *app) exportScenario(name string) (*exportSource, error) {
 		done(1)
 		a.noteChangedRun(s, r)
 		p := a.printer()
-		p.W, p.Colour = a.err, false
+		p.Printer = *a.errPrinter()
 		p.result(r, true, false)
 		return nil
 	}

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -39,12 +38,13 @@ func (a *app) newExternal(dir string, files []starter.File, build, program strin
 		p.Line("kept the existing %s", strings.Join(got.Kept, " "))
 	}
 	for _, warning := range got.Warnings {
-		fmt.Fprintln(a.err, "warning:", warning)
+		a.errPrinter().Lines("", "warning: "+warning)
 	}
 	if a.quiet || len(got.Warnings) > 0 {
 		return p.Err
 	}
 	p.Line("next:")
+	p.Layout.Width = 0 // only commands follow
 	if filepath.Clean(dir) != "." {
 		p.Line("  cd %s", shell.Quote(dir))
 	}

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/cmd/meshsim/cli/internal/nodeview"
 	"meshsim/internal/output/human"
+	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 )
@@ -111,11 +113,15 @@ func (p *printer) snapshot(m *scenarios.Snapshot, full bool) {
 		}
 		return
 	}
-	p.Line("  %-16s %-6s %9s %6s %7s %8s %7s  %s", "node", "state", "arriving", "held", "waiting", "at links", "timers", "unavailable links")
+	const row = "  %-16v %-6v %9v %6v %7v %8v %7v  %v"
+	rows := []string{fmt.Sprintf(row, "node", "state", "arriving", "held", "waiting", "at links", "timers", "unavailable links")}
 	for i := range m.Nodes {
 		n := &m.Nodes[i]
-		p.Line("  %-16s %-6s %9d %6d %7d %8d %7d  %s", n.ID, nodeview.UpOrDown(n), n.Arriving, n.Kept, n.Waiting, n.AtLinks, n.Timers, nodeview.UnavailableLinks(n))
+		text := termtext.Sprintf(row,
+			n.ID, nodeview.UpOrDown(n), n.Arriving, n.Kept, n.Waiting, n.AtLinks, n.Timers, nodeview.UnavailableLinks(n))
+		rows = append(rows, string(text))
 	}
+	p.Lines("", strings.Join(rows, "\n"))
 }
 
 // totals prints what has happened up to the time of a snapshot.

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -67,14 +66,14 @@ func (a *app) languageTopic() *cobra.Command {
 		if a.verbose {
 			text = languageText()
 		}
-		fmt.Fprint(cmd.OutOrStdout(), text)
+		a.printHelp(cmd, text)
 	})
 	return topic
 }
 
-// languageText formats the full reference for a terminal.
+// languageText returns the full reference, with a line for each paragraph.
 func languageText() string {
-	const longest, width = 26, 100
+	const longest = 26
 	var b strings.Builder
 	for i, s := range expect.Language() {
 		if i > 0 {
@@ -82,7 +81,7 @@ func languageText() string {
 		}
 		b.WriteString(s.Title + "\n")
 		if s.Text != "" {
-			b.WriteString("  " + wrapped(s.Text, width-2, "  ") + "\n")
+			b.WriteString("  " + strings.Join(strings.Fields(s.Text), " ") + "\n")
 		}
 		for _, row := range s.Rows {
 			name, indent := row[0], strings.Repeat(" ", longest+4)
@@ -91,29 +90,8 @@ func languageText() string {
 			} else {
 				name += strings.Repeat(" ", longest+2-len([]rune(name)))
 			}
-			b.WriteString(strings.TrimRight("  "+name+wrapped(row[1], width-longest-4, indent), " \n") + "\n")
+			b.WriteString(strings.TrimRight("  "+name+row[1], " \n") + "\n")
 		}
-	}
-	return b.String()
-}
-
-// wrapped breaks a text into lines, and indents all but the first.
-func wrapped(text string, width int, indent string) string {
-	var b strings.Builder
-	used := 0
-	for word := range strings.FieldsSeq(text) {
-		n := len([]rune(word))
-		switch {
-		case used == 0:
-		case used+1+n > width:
-			b.WriteString("\n" + indent)
-			used = 0
-		default:
-			b.WriteByte(' ')
-			used++
-		}
-		b.WriteString(word)
-		used += n
 	}
 	return b.String()
 }

@@ -38,6 +38,7 @@ func (a *app) logs(name, node string) error {
 		return a.printJSON(map[string]any{"lines": lines})
 	}
 	p := a.printer()
+	p.Layout.Width = 0 // logs are data
 	for _, l := range lines {
 		if a.quiet {
 			p.Line("%s", l.Text())

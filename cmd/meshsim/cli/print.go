@@ -74,7 +74,7 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 		p.checkpoints(r.Checkpoints)
 		if crash := r.HostFailure; crash != nil && crash.Stack != nil {
 			p.Line("")
-			p.Lines("  ", strings.ReplaceAll(strings.TrimSpace(string(crash.Stack)), "\t", "    "))
+			p.Verbatim("  ", strings.ReplaceAll(strings.TrimSpace(string(crash.Stack)), "\t", "    "))
 		}
 	}
 }

@@ -78,6 +78,7 @@ func (p *printer) capture(print func(*printer)) (lines []termtext.Trusted) {
 	var text strings.Builder
 	buffered := *p
 	buffered.W = &text
+	buffered.Layout.Width = 0 // callers count whole lines, and wrap them when they print them
 	print(&buffered)
 	for line := range strings.Lines(text.String()) {
 		lines = append(lines, termtext.Trusted(strings.TrimSuffix(line, "\n")))

@@ -97,12 +97,24 @@ func (p *progressLine) text(parts ...string) {
 	}
 	p.shown = now
 	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
-	line := termtext.Sprintf("%s  %s", p.label, strings.Join(parts, ", "))
+	line := p.fit(strings.Join(parts, ", "), terminalWidth(p.w))
 	if p.plain {
 		fmt.Fprintln(p.w, line)
 		return
 	}
 	fmt.Fprintf(p.w, "\r%s\x1b[K", line)
+}
+
+// fit returns the label and the state, clipped to a width unless that is 0. A carriage return can't erase
+// a line that has wrapped, and some terminals wrap as soon as the last column is used.
+func (p *progressLine) fit(state string, width int) string {
+	label := string(termtext.Sprintf("%s", p.label))
+	state = string(termtext.Sprintf("  %s", state))
+	if width == 0 {
+		return label + state
+	}
+	label = console.Clip(label, max(width/3, width-1-console.Width(state)))
+	return console.Clip(label+state, width-1)
 }
 
 func latest(a, b time.Time) time.Time {

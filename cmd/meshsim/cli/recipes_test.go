@@ -259,5 +259,5 @@ func TestLanguageHelpFitsTwoScreens(t *testing.T) {
 		assert.LessOrEqual(t, len([]rune(line)), 80, line)
 	}
 	assert.Contains(t, help, "meshsim help language -v")
-	assert.Equal(t, languageText(), meshsim("help", "language", "-v").stdout)
+	assert.Equal(t, strings.Fields(languageText()), strings.Fields(meshsim("help", "language", "-v").stdout))
 }

@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"sync/atomic"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
@@ -32,6 +32,7 @@ type app struct {
 	outputs []string // the files that flags name
 
 	program string            // how the user calls it
+	phrases *regexp.Regexp    // see console.Phrases
 	code    scenarios.Options // Go code of the nodes; zero: built-in ones
 
 	checkSize func(nodes int64) error // see schema.WithSizeCheck; may be nil
@@ -93,6 +94,7 @@ Exit status:
 	f.BoolVarP(&a.verbose, "verbose", "v", false, "print details: deliveries over time, traffic classes, flows, links and intermediate digests")
 	f.BoolVar(&a.noColor, "no-color", false, "disable colour, like NO_COLOR")
 	a.addCommands(root)
+	a.fitTerminal(root)
 	root.SetFlagErrorFunc(flagError)
 	a.requireSubcommand(root)
 	help := root.RunE
@@ -168,13 +170,17 @@ func (a *app) watch(name string) (o scenarios.Options, ctx context.Context, done
 // printer returns a printer to stdout.
 func (a *app) printer() *printer {
 	refused := os.Getenv("NO_COLOR") != "" || isDumb()
-	return &printer{Printer: console.Printer{W: a.out, Colour: a.colour && !a.noColor && !refused, Quiet: a.quiet}}
+	colour := a.colour && !a.noColor && !refused
+	return &printer{Printer: console.Printer{W: a.out, Colour: colour, Quiet: a.quiet, Layout: a.layout(a.out)}}
 }
 
-// stderrLine prints a line to stderr, as a printer does.
-func (a *app) stderrLine(format string, args ...any) {
-	fmt.Fprintln(a.err, termtext.Sprintf(format, args...))
+// errPrinter returns a printer to stderr.
+func (a *app) errPrinter() *console.Printer {
+	return &console.Printer{W: a.err, Quiet: a.quiet, Layout: a.layout(a.rawErr)}
 }
+
+// stderrLine prints a line to stderr.
+func (a *app) stderrLine(format string, args ...any) { a.errPrinter().Line(format, args...) }
 
 func isTerminal(w io.Writer) bool {
 	if s, ok := w.(*stream); ok {

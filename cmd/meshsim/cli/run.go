@@ -195,7 +195,7 @@ func (a *app) report(run *runRequest, r *scenarios.Result) error {
 	p := a.printer()
 	p.scenario, p.arrived, p.nodes = run.scenario, run.arrived, run.nodes
 	if run.trace.toStdout() {
-		p.W, p.Colour = a.err, false
+		p.Printer = *a.errPrinter()
 	}
 	if failed && !run.noRerun {
 		p.analyse = analyse

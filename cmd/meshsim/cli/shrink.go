@@ -122,7 +122,7 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 	}
 	if !a.quiet {
 		p.Line("")
-		p.Lines("", string(restrictedTOML(got.Scenario)))
+		p.Verbatim("", string(restrictedTOML(got.Scenario)))
 	}
 	note := p.Wording("", renamedNote(usualName(got.Scenario, ".min.fail.toml"), file))
 	args := shell.Quote(file)

@@ -3,8 +3,8 @@ package console
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
-	"text/tabwriter"
 	"unicode/utf8"
 
 	"meshsim/internal/output/termtext"
@@ -17,32 +17,50 @@ type Printer struct {
 	W      io.Writer
 	Colour bool
 	Quiet  bool // selects the frozen wording of -q
+	Layout Layout
 	Err    error
 }
 
-// Line prints one line.
-func (p *Printer) Line(format string, args ...any) {
+// Line prints one line, wrapped to fit the layout.
+func (p *Printer) Line(format string, args ...any) { p.print(termtext.Sprintf(format, args...), 0) }
+
+func (p *Printer) print(text termtext.Trusted, indent int) {
+	for whole := range strings.SplitSeq(string(text), "\n") {
+		for _, line := range p.Layout.wrap(whole, indent) {
+			p.write(line)
+		}
+	}
+}
+
+// write escapes workflow commands again, because wrapping can move one to the start of a line.
+func (p *Printer) write(line string) {
 	if p.Err == nil {
-		_, p.Err = fmt.Fprintln(p.W, termtext.Sprintf(format, args...))
+		_, p.Err = fmt.Fprintln(p.W, termtext.Sprintf("%s", termtext.Trusted(line)))
 	}
 }
 
-// Lines prints a text of several lines, each with the indentation.
+// Lines prints a text of several lines, each with the indentation. Blank lines set its tables apart.
 func (p *Printer) Lines(indent, text string) {
-	for line := range strings.SplitSeq(text, "\n") {
-		p.Line("%s%s", indent, termtext.Trusted(termtext.Escape(line)))
+	for rest := strings.Split(termtext.Escape(text), "\n"); len(rest) > 0; {
+		end := max(1, slices.Index(append(rest, ""), ""))
+		for _, line := range p.Layout.fitTable(rest[:end]) {
+			p.print(termtext.Trusted(indent+line), 0)
+		}
+		rest = rest[end:]
 	}
 }
 
-// Columns returns a writer that aligns cells, which end with tabs.
-func (p *Printer) Columns(flags uint) *tabwriter.Writer {
-	return tabwriter.NewWriter(termtext.Writer{W: p.W}, 0, 0, 3, ' ', flags)
+// Verbatim is Lines for data and code, which must not be wrapped.
+func (p *Printer) Verbatim(indent, text string) {
+	for line := range strings.SplitSeq(termtext.Escape(text), "\n") {
+		p.write(indent + line)
+	}
 }
 
 // Row prints a line with a label, or a verdict, in front.
 func (p *Printer) Row(label, format string, args ...any) {
 	gap := strings.Repeat(" ", max(0, labelWidth-utf8.RuneCountInString(label)))
-	p.Line("  %s%s%s", p.Paint(label), gap, termtext.Sprintf(format, args...))
+	p.print(termtext.Sprintf("  %s%s%s", p.Paint(label), gap, termtext.Sprintf(format, args...)), 2+labelWidth)
 }
 
 // Rows prints the lines that are not empty, the first of them with the label.

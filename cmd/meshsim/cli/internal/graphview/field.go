@@ -2,10 +2,10 @@ package graphview
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"strconv"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
@@ -92,7 +92,7 @@ func (p *printer) field(v *View, verbose bool) {
 	}
 }
 
-func (p *printer) positionTable(t *tabwriter.Writer, v *View) {
+func (p *printer) positionTable(t io.Writer, v *View) {
 	fmt.Fprintf(t, "\n  node\tposition\t\t\n")
 	for _, at := range v.sortedPositions() {
 		fmt.Fprintf(t, "  %s\t%s\t\n", at.Node, strings.Join(at.coordinates(), "\t"))

@@ -3,6 +3,7 @@ package graphview
 import (
 	"cmp"
 	"fmt"
+	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -358,7 +359,7 @@ func (p *printer) topologyTables(v *View) {
 const maxRouteLines = 1000
 
 // linkTable prints a line for each direction of a link.
-func (p *printer) linkTable(t *tabwriter.Writer, v *View) {
+func (p *printer) linkTable(t io.Writer, v *View) {
 	loads := map[[2]string]int{}
 	for _, l := range v.LinkLoads {
 		loads[[2]string(l.Link)] = l.Routes

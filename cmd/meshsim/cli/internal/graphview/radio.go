@@ -3,8 +3,8 @@ package graphview
 import (
 	"cmp"
 	"fmt"
+	"io"
 	"slices"
-	"text/tabwriter"
 	"time"
 
 	"meshsim/clock"
@@ -170,7 +170,7 @@ func (p *printer) levels(c *Channel) {
 }
 
 // radioTable prints a line for each direction of a radio link.
-func (p *printer) radioTable(t *tabwriter.Writer, c *Channel, routes func(from, to string) string) {
+func (p *printer) radioTable(t io.Writer, c *Channel, routes func(from, to string) string) {
 	fmt.Fprintf(t, "\n  radio link\tlevel (dBm)\tmargin (dB)\troutes (both directions)\t\n")
 	for _, l := range c.Links {
 		fmt.Fprintf(t, "  %s → %s\t%s\t%s\t%s\t\n", l.From, l.To, cell(l.Level, 1), cell(l.Margin, 1), routes(l.From, l.To))
