@@ -50,9 +50,9 @@ scenarios, a folder or a pattern such as 'net-*.toml' print a table, worst verdi
 The worst verdict sets the exit status. In a folder, meshsim runs the *.toml files and
 skips subfolders and failure files; keep turns a failure file into a test that it runs.
 
---seeds or --runs runs one scenario with many seeds, and prints the pass rate and the spread
-of each metric. A seed that leaves a check unexercised is tolerated if another seed
-passes, except with --strict.
+--seeds or --runs runs one scenario with many seeds, and prints the pass rate and the main
+metrics; -v shows the spread of each metric. A seed that leaves a check unexercised is
+tolerated if another seed passes, except with --strict.
 
 Exit status: 0 passed, 1 failed, 2 bad input or output that can't be written,
 4 vacuous (a check was never exercised, or stayed unknown), 130 interrupted.`,
