@@ -24,6 +24,7 @@ func (f *sweepDiffFlags) register(cmd *cobra.Command) {
 	cmd.Flags().StringArrayVar(&f.metrics, "metric", nil, "for sweeps: compare the metric `NAME` instead of the main ones; repeatable")
 	cmd.Flags().StringVar(&f.tolerance, "tolerance", "1%", "for sweeps: the `PERCENT` of its earlier mean by which a metric may get worse")
 	cmd.Flags().BoolVar(&f.markdown, "markdown", false, "for sweeps: print Markdown, for the summary of a CI job")
+	_ = cmd.RegisterFlagCompletionFunc("metric", completeMetric)
 }
 
 func namesFolder(path string) bool {

@@ -12,6 +12,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/packets"
 	"meshsim/internal/output/outfile"
+	"meshsim/internal/output/suggest"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"
 	"meshsim/trace/export"
@@ -215,7 +216,7 @@ func (f *exportFlags) format() (*export.Format, error) {
 	case f.table != "" && !format.Tables:
 		return nil, fmt.Errorf("--table %s: %s has no tables; use csv or parquet", f.table, format.Name)
 	case f.table != "" && !slices.Contains(export.TableNames(), f.table):
-		return nil, fmt.Errorf("--table %s: unknown table; allowed: %s", f.table, strings.Join(export.TableNames(), " "))
+		return nil, fmt.Errorf("--table %s: unknown table%s", f.table, suggest.Choices(f.table, export.TableNames()))
 	case f.envelope != "" && format.Name != "lamport":
 		return nil, errors.New("--envelope: applies only to the format lamport")
 	case f.exact && format.Name != "csv":
@@ -245,7 +246,7 @@ func (f *exportFlags) cut(names []string) (export.Cut, error) {
 	for _, name := range f.kinds {
 		i := slices.Index(kindNames(), name)
 		if i < 0 {
-			problems = append(problems, fmt.Errorf("--kinds %s: unknown event kind; allowed: %s", name, strings.Join(kindNames(), " ")))
+			problems = append(problems, fmt.Errorf("--kinds %s: unknown event kind%s", name, suggest.Choices(name, kindNames())))
 			continue
 		}
 		c.Kinds = append(c.Kinds, trace.Kinds()[i])

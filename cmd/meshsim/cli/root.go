@@ -93,6 +93,7 @@ Exit status:
 	f.BoolVarP(&a.quiet, "quiet", "q", false, "print only names and verdicts")
 	f.BoolVarP(&a.verbose, "verbose", "v", false, "print details: deliveries over time, traffic classes, flows, links and intermediate digests")
 	f.BoolVar(&a.noColor, "no-color", false, "disable colour, like NO_COLOR")
+	_ = root.RegisterFlagCompletionFunc("set", completeSetting)
 	a.addCommands(root)
 	a.fitTerminal(root)
 	root.SetFlagErrorFunc(flagError)
