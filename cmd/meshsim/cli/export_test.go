@@ -96,7 +96,7 @@ func TestExportRefuses(t *testing.T) {
 		"s.toml":                                      "meshsim: --to FORMAT is missing; allowed: csv parquet pcapng perfetto wire dot graphml lamport\n",
 		"s.toml --to xls":                             "meshsim: --to xls: unknown format; allowed: csv parquet pcapng perfetto wire dot graphml lamport\n",
 		"s.toml --out a.xls":                          "meshsim: --out a.xls: unknown file extension; add --to FORMAT; allowed: csv parquet pcapng perfetto wire dot graphml lamport\n",
-		"s.toml --to csv --table event":               "meshsim: --table event: unknown table; allowed: events messages nodes links flows sessions seconds deliveries positions radios trust queues\n",
+		"s.toml --to csv --table event":               "meshsim: --table event: unknown table (did you mean \"events\"?); allowed: events messages nodes links flows sessions seconds deliveries positions radios trust queues\n",
 		"s.toml --to dot --table links":               "meshsim: --table links: dot has no tables; use csv or parquet\n",
 		"s.toml --to dot --exact":                     "meshsim: --exact: applies only to csv; dot never alters text\n",
 		"s.toml --to csv --nodes n0,n9":               "meshsim: --nodes n9: unknown node; allowed: n0 n1\n",
