@@ -34,7 +34,7 @@ func TestFuzzFaults(t *testing.T) {
 		{"ring.toml --faults crash", 2, "write --faults=crash"},
 		{"--faults crash,pause ring.toml", 2, "write --faults=crash,pause"},
 		{"--faults", 2, "--faults needs a SCENARIO"},
-		{"ring.toml --faults=crush", 2, `--faults has the unknown kind "crush"; allowed: crash partition`},
+		{"ring.toml --faults=crush", 2, `--faults has the unknown kind "crush" (did you mean "crash"?); allowed: crash partition`},
 		{"ring.toml --faults=", 2, "can't be empty"},
 		{`ring.toml --set fuzz.kinds=["crush"]`, 2, `unknown kind "crush"`},
 		{`ring.toml --set fuzz.kinds=[]`, 2, "is empty"},
