@@ -58,24 +58,24 @@ func (r *Repair) String() string {
 	case len(r.Causes) == 0:
 		return fmt.Sprintf("no repair found in %d runs", r.Runs)
 	}
-	var changes, forOthers []string
+	var changes, forOthers []Cause
 	for _, c := range r.Causes {
 		if c.ForOthers {
-			forOthers = append(forOthers, c.change())
+			forOthers = append(forOthers, c)
 		} else {
-			changes = append(changes, c.change())
+			changes = append(changes, c)
 		}
 	}
 	effect := "it passes "
 	if r.Causes[0].NoSubject {
 		effect = "it has nothing to check "
 	}
-	effect += strings.Join(changes, " and ")
+	effect += describeChanges(changes)
 	if r.FewerDeliveries > 0 {
 		effect += fmt.Sprintf(", but deliveries fall by %d", r.FewerDeliveries)
 	}
 	if forOthers != nil {
-		effect += "; other expectations pass " + strings.Join(forOthers, " and ")
+		effect += "; other expectations pass " + describeChanges(forOthers)
 	}
 	if r.TrueAt == 0 {
 		return effect
@@ -85,6 +85,26 @@ func (r *Repair) String() string {
 		return late
 	}
 	return late + "; " + effect
+}
+
+// maxNamedFaults limits the removed faults that a description names, since fuzz can generate dozens.
+const maxNamedFaults = 3
+
+// describeChanges describes what a repair does to several causes.
+func describeChanges(causes []Cause) string {
+	var all, faults, others []string
+	for _, c := range causes {
+		all = append(all, c.change())
+		if c.Kind == control.Fault && c.PassesWith == "" {
+			faults = append(faults, strconv.Quote(c.Name))
+		} else {
+			others = append(others, c.change())
+		}
+	}
+	if len(faults) > maxNamedFaults {
+		all = slices.Insert(others, 0, fmt.Sprintf("without %d faults (%s, …)", len(faults), strings.Join(faults[:maxNamedFaults], ", ")))
+	}
+	return strings.Join(all, " and ")
 }
 
 // change describes what a repair does to the cause.
@@ -97,7 +117,7 @@ func (c Cause) change() string {
 	case c.PassesWith != "":
 		return "with " + c.Name + " = " + c.PassesWith
 	case c.Kind == control.Setting:
-		return "with " + c.Name + " unset"
+		return "with the default " + c.Name
 	case c.Kind == control.Link:
 		return "without the settings of link " + c.Name
 	}

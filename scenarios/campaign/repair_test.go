@@ -86,7 +86,7 @@ traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "1s", sta
 expect = [{ at_end = "traffic.latency_ns.max == '10ms'" }]`: `it passes with link.latency = "5ms"`,
 		`link.loss = "100%"
 routing.max_hops = 1
-expect = [{ at_end = "traffic.delivered == 1" }]`: "it passes with link.loss unset and with routing.max_hops unset",
+expect = [{ at_end = "traffic.delivered == 1" }]`: "it passes with the default link.loss and with the default routing.max_hops",
 	} {
 		s := load(t, line+text)
 		got := campaign.Repairer{}.Repair(s, runWith(t, s))
@@ -144,7 +144,7 @@ func TestAPropertyHasAControlAndAnEventLimit(t *testing.T) {
 		return ""
 	}}.Shrink(causeCase(t, "burst", "expect=[]"))
 	require.NoError(t, err)
-	assert.Equal(t, "it passes with link.loss unset", got.Repair.String())
+	assert.Equal(t, "it passes with the default link.loss", got.Repair.String())
 	assert.GreaterOrEqual(t, int(runWith(t, got.Scenario, "link.loss=0%").Metrics.Traffic.Delivered), 100)
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/abridge"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -25,7 +26,12 @@ type Explanation struct {
 	SafeOnExt4 bool `json:"safe_on_ext4,omitempty"`
 
 	Envelope json.RawMessage `json:"envelope,omitempty"` // as it was sent; absent if only a trace is known, or a session carried the message
+
+	hintCarrier
 }
+
+// hintCarrier keeps the embedded field unexported.
+type hintCarrier = abridge.Carrier
 
 // CausalChain is what led to something, event by event.
 type CausalChain struct {

@@ -209,7 +209,7 @@ func (q *failureExplainer) protocolTimes(r expect.Read, at clock.Time) error {
 	if r.Metric == name+".count" || s.Count > 0 && !strings.Contains(r.Metric, "censored") && s.Known(percentileOf(r.Metric)) {
 		return q.occurrences(expect.Read{Metric: name + ".count"}, at)
 	}
-	censored := expect.Read{Metric: name + ".censored"}
+	censored := expect.Read{Metric: name + ".censored", Miss: 1} // unfinished cases are never healthy
 	switch name {
 	case "trust.distrust_ns":
 		return q.pairs(censored, at)

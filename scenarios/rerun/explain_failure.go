@@ -7,8 +7,10 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/results/abridge"
 	"meshsim/internal/results/check"
 	"meshsim/internal/results/failure"
+	"meshsim/internal/results/metrictext"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
@@ -91,6 +93,7 @@ type failureExplainer struct {
 	result *scenarios.Result
 
 	faultsCleared bool // the run is known to fail without faults, so they are no cause
+	missKnown     bool // some metric of the failed expectation is known to be too low or too high
 }
 
 func (q *failureExplainer) done() (*Explanation, error) {
@@ -218,6 +221,8 @@ func (q *failureExplainer) expectation(f expect.Failure) (*Explanation, error) {
 	q.Question = fmt.Sprintf("why %q failed at %v", f.Name, f.At)
 	q.addAnswer("expected (%s): %s", strings.ReplaceAll(f.Form, "_", " "), f.Expr)
 	q.addAnswer("found: %s", f.Value)
+	abridge.HintsOf(q).Answers = map[string]string{"found: " + f.Value: "found: " + metrictext.Found(f.Expr, f.Value)}
+	q.missKnown = slices.ContainsFunc(f.Reads, func(r expect.Read) bool { return r.Miss != 0 })
 	if f.Seq != 0 {
 		if err := q.event(f.Seq); err != nil {
 			return nil, err

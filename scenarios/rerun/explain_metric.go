@@ -65,9 +65,13 @@ func (q *failureExplainer) contacts(expect.Read, clock.Time) error {
 
 // pairsOf explains a ratio by the pairs that some other metrics count.
 func pairsOf(metrics ...string) metricExplainer {
-	return func(q *failureExplainer, _ expect.Read, at clock.Time) error {
+	return func(q *failureExplainer, r expect.Read, at clock.Time) error {
 		for _, metric := range metrics {
-			if err := q.pairs(expect.Read{Metric: metric}, at); err != nil {
+			count := expect.Read{Metric: metric, Miss: r.Miss}
+			if metric != pairCountOf(r.Metric) { // it falls as the ratio rises
+				count.Miss = -r.Miss
+			}
+			if err := q.pairs(count, at); err != nil {
 				return err
 			}
 		}

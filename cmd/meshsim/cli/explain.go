@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/abridge"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"
@@ -100,7 +102,7 @@ func (a *app) explain(cmd *cobra.Command, name string, f explainFlags) error {
 		return a.printJSON(x)
 	}
 	out := a.printer()
-	out.explanation(x, a.quiet)
+	out.explanation(x, a.verbose)
 	return out.Err
 }
 
@@ -154,18 +156,24 @@ func explainPair(flag, pair, when string, explain func(a, b string, at time.Dura
 	return explain(ends[0], ends[1], at)
 }
 
-func (p *printer) explanation(x *rerun.Explanation, quiet bool) {
+func (p *printer) explanation(x *rerun.Explanation, verbose bool) {
+	hints := abridge.HintsOf(x)
 	p.Line("%s", x.Question)
 	for _, l := range x.Answer {
-		p.Line("  %s", l)
+		p.Line("  %s", p.Wording(l, cmp.Or(hints.Answers[l], l)))
 	}
-	if quiet {
+	if p.Quiet {
 		return
 	}
 	for _, l := range x.Related {
 		p.Line("  %s", l)
 	}
+	omitted := false
 	for _, account := range x.Accounts {
+		if !verbose && slices.Contains(hints.Healthy, account.Title) {
+			omitted = omitted || len(account.Steps) > 0
+			continue
+		}
 		p.Line("")
 		p.Line("%s:", account.Title)
 		if len(account.Steps) == 0 {
@@ -178,6 +186,10 @@ func (p *printer) explanation(x *rerun.Explanation, quiet bool) {
 			p.step(&s, "")
 		}
 		p.historyLegend(&account)
+	}
+	if omitted {
+		p.Line("")
+		p.Line("-v also lists the pairs that did not cause the failure.")
 	}
 }
 

@@ -94,7 +94,7 @@ func TestFailingRunIsReported(t *testing.T) {
   failed      nothing is lost
  +at_end: traffic.delivery_ratio .*
  +found traffic.delivery_ratio = \d\d(?:\.\d\d?)? % at 2s
-  cause       it passes with link.loss unset: --set .*
+  cause       it passes with the default link.loss: --set .*
  +31 of \d+ deliveries are missing:
 (?s:.*) lost on n\d → n\d \(random loss\)
 `, got.stdout)

@@ -68,8 +68,8 @@ Runs are checked by oracles, which are rules that hold for any scenario:
 - after all faults end, messages reach every node within the hop limit
 - metrics add up, are not negative, and exclude the warm-up
 
-docs/reference/oracles.md has the full list. The summary names those that skipped
-SCENARIO, or stopped at --max-events. For each kind of failure, fuzz writes a
+docs/reference/oracles.md has the full list. The summary reports the checks that were cut short,
+and -v also names the oracles that don't apply. For each kind of failure, fuzz writes a
 failure file, NAME-SEED.fail.toml. After Ctrl-C, it reports the runs that finished.
 
 Exit status: 0 passed; 1 a run failed; 4 coverage gap: an event kind, drop reason
@@ -283,7 +283,7 @@ func (a *app) reportFuzz(c *campaign.Campaign, r *campaign.Report) error {
 	}
 	if !a.quiet {
 		p.warningsOfRuns(r.Warnings)
-		campaignview.Scope(&p.Printer, r)
+		campaignview.Scope(&p.Printer, r, a.verbose)
 	}
 	return p.Err
 }

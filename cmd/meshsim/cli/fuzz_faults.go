@@ -75,7 +75,10 @@ func (a *app) reportFaults(p *printer, c *campaign.Campaign, r *campaign.Report)
 	}
 	switch s, f := c.Scenario, r.Faults; {
 	case f != nil:
-		campaignview.Faults(&p.Printer, f, c.TimeSpent())
+		campaignview.Faults(&p.Printer, f)
+		if a.verbose && f.Runs > 0 {
+			p.Line("  time spent searching: %s", c.TimeSpent())
+		}
 	case s.Record != nil: // a failure file is fuzzed to repeat one run
 	case len(s.Faults) == 0:
 		p.Line("  the scenario has no faults, so only the seed varies; add --faults to generate some")

@@ -87,6 +87,9 @@ func (p *printer) liars(t *trace.TrustSummary) {
 	var blocked, delay string
 	if t.MetLiars > 0 {
 		blocked = fmt.Sprintf("blocked in %s of %s", human.Count(t.MetLiars-t.MissedLiars), console.Plural(t.MetLiars, "(honest node, liar) pair"))
+		if t.MetAttackers < t.AttackerPairs {
+			blocked += " that met"
+		}
 	}
 	if d := &t.DistrustNS; d.Count > 0 || d.Censored != t.MissedLiars { // otherwise it repeats that none is blocked
 		delay = waitingTime("time to block", d)
@@ -105,7 +108,9 @@ func (p *printer) exposure(t *trace.TrustSummary) {
 		eclipse = fmt.Sprintf("adversaries are up to %s of one node's trusted peers",
 			metrictext.Format("trust.eclipse_ratio", t.EclipseRatio))
 	}
-	p.Rows("detection", fmt.Sprintf("%s: %s blocked%s, %s still trusted", console.Plural(t.AttackerPairs, "(honest node, adversary) pair"),
+	pairs := console.Plural(t.AttackerPairs, "(honest node, adversary) pair") +
+		unlessZero(", including %s that never met", t.AttackerPairs-t.MetAttackers)
+	p.Rows("detection", fmt.Sprintf("%s: %s blocked%s, %s still trusted", pairs,
 		human.Count(t.BlockedAttackers), console.Percent(t.BlockedAttackers, t.AttackerPairs), human.Count(t.TrustedLiars)), eclipse)
 }
 

@@ -11,7 +11,7 @@ func TestJUnitHasTheCause(t *testing.T) {
 	scenario(t, "sad.toml", failing)
 	for args, want := range map[string]int{"sad.toml": 1, "sad.toml -q": 1, "sad.toml --json": 1, ".": 1, "sad.toml --seeds 3..4": 1, ". --no-rerun": 0} {
 		assert.Equal(t, exitFailed, meshsim(strings.Fields("run --junit r.xml "+args)...).status, args)
-		assert.Equal(t, want, strings.Count(read(t, "r.xml"), "cause: it passes with link.loss unset"), args)
+		assert.Equal(t, want, strings.Count(read(t, "r.xml"), "cause: it passes with the default link.loss"), args)
 	}
 }
 

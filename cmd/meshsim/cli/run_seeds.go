@@ -162,10 +162,39 @@ func (a *app) printSeeds(outcomes []*fileOutcome, found *sweep.Results) error {
 	return a.printJSON(d)
 }
 
-// printSpread prints the pass rate, and the metrics that are not 0 in all
-// runs.
+// The size of the screen that the summary of many seeds fits.
+const (
+	screenColumns = 80
+	screenLines   = 24
+)
+
+// printSpread prints the summary with as many of the main metrics as fit the screen. Failures and
+// warnings displace metrics, and are never omitted.
 func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
+	metrics := found.Headline()
+	metrics = metrics[:min(len(metrics), screenLines)]
+	for !a.quiet && !a.verbose && len(metrics) > 0 && a.summaryHeight(q, found, metrics) > screenLines {
+		metrics = metrics[:len(metrics)-1]
+	}
 	p := a.printer()
+	a.seedsSummary(p, q, found, metrics)
+	return p.Err
+}
+
+// summaryHeight counts the lines that the summary takes on the screen, with the scenario's warnings above it.
+func (a *app) summaryHeight(q *seedRuns, found *sweep.Results, metrics []string) int {
+	var text strings.Builder
+	p := a.printer()
+	p.W = &text
+	p.Layout.Width = screenColumns
+	for _, w := range q.scenario.Warnings() {
+		p.Line("%s", w)
+	}
+	a.seedsSummary(p, q, found, metrics)
+	return strings.Count(text.String(), "\n")
+}
+
+func (a *app) seedsSummary(p *printer, q *seedRuns, found *sweep.Results, metrics []string) {
 	runs, _ := found.Count()
 	if count := console.Plural(int64(runs), "run"); found.HasChecks() || a.quiet || a.status != exitPassed {
 		p.Line("%s: %s  (%s of %s passed, seeds %v)", q.scenario.Name, p.Paint(a.verdictOfAll()), found.Points[0].PassedShare(), count, q.plan.Seeds)
@@ -174,12 +203,19 @@ func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 	}
 	p.seedsOf("did not pass", q.results, func(r *scenarios.Result) bool { return !r.OK })
 	if !a.quiet && runs > 0 {
+		for _, line := range found.Conclusion(nil) {
+			p.Line("  %s", line)
+		}
 		p.seedsOf(weakdisk.Label, q.results, func(r *scenarios.Result) bool { return r.SafeOnExt4 })
 		if text := found.Points[0].Verdicts().Describe(); text != "" {
 			p.Line("  %s", text)
 		}
 		p.warningsOfRuns(warningsOf(q.results))
-		p.Lines("", strings.TrimSuffix(found.Spread(0, a.verbose), "\n"))
+		if a.verbose {
+			p.Lines("", strings.TrimSuffix(found.Spread(0, true), "\n"))
+		} else {
+			p.means(found, metrics)
+		}
 	}
 	switch {
 	case q.left == "":
@@ -188,7 +224,24 @@ func (a *app) printSpread(q *seedRuns, found *sweep.Results) error {
 	default:
 		p.nextSteps(q.left, q.renamed, a.nextCommands(&runRequest{scenario: q.scenario}, nil, q.left))
 	}
-	return p.Err
+}
+
+// means prints the pass rate and some metrics, with the legend that ends a sweep's summary.
+func (p *printer) means(found *sweep.Results, metrics []string) {
+	if len(metrics) > 0 {
+		t := p.Columns(0)
+		fmt.Fprint(t, "\n  metric\tmean (95 % CI)\n")
+		if found.HasChecks() {
+			metrics = append([]string{"passed"}, metrics...)
+		}
+		for _, name := range metrics {
+			fmt.Fprintf(t, "  %s\t%s\n", name, found.Estimate(0, name))
+		}
+		paragraphs := strings.Split(found.Text(nil, false), "\n\n")
+		fmt.Fprint(t, "\n", paragraphs[len(paragraphs)-1])
+		p.Err = t.Flush()
+	}
+	p.Line("  -v shows all metrics, with their ranges.")
 }
 
 // seedsOf prints the seeds of the matching results, if there are any.

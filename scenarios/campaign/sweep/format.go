@@ -123,8 +123,11 @@ func legend(tables ...table) []string {
 	return lines
 }
 
-// Estimate describes the mean of a metric at a point, with its interval.
+// Estimate describes the mean of a metric at a point, with its interval. "passed" is the pass rate.
 func (r *Results) Estimate(point int, metric string) string {
+	if metric == passRate.name {
+		return passRate.estimate(r.Points[point].PassRate())
+	}
 	m := r.Plan.metric(metric)
 	return m.estimate(m.summarize(r.Points[point].Runs, Confidence))
 }

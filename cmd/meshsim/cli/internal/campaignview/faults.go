@@ -11,8 +11,8 @@ import (
 	"meshsim/scenarios/campaign"
 )
 
-// Faults prints which faults a campaign generated, which kinds it left untested, and how it spent its time.
-func Faults(p *console.Printer, f *campaign.FaultReport, timeSpent string) {
+// Faults prints which faults a campaign generated, and which kinds it left untested.
+func Faults(p *console.Printer, f *campaign.FaultReport) {
 	var total int64
 	var counts []string
 	for _, kind := range slices.Sorted(maps.Keys(f.Injected)) {
@@ -26,8 +26,5 @@ func Faults(p *console.Printer, f *campaign.FaultReport, timeSpent string) {
 	}
 	for _, line := range f.Untested() {
 		p.Line("  %s", line)
-	}
-	if f.Runs > 0 {
-		p.Line("  time spent searching: %s", timeSpent)
 	}
 }

@@ -1,0 +1,104 @@
+package cli
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/cmd/meshsim/cli/internal/campaignview"
+	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/scenarios/campaign"
+)
+
+// The liar n0 is out of reach of n3 and n4. Only n1 blocks it, and then relays no more of its lies.
+const distantLiar = `version = 3
+duration = "8s"
+topology = { kind = "line", nodes = 5 }
+routing.max_hops = 2
+handshake.auto = "all"
+trust.warnings = "none"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "1s" }]
+adversary = [{ nodes = ["n0"], behaviour = "lie", at = "3s" }]
+expect = [{ at_end = "trust.detection_ratio == 1" }]`
+
+func TestManySeedsFitTheScreen(t *testing.T) {
+	text := "version = 3\nduration = '2s'\ntopology = { kind = 'line', nodes = 4 }\ntraffic = [{ rate = '50/s' }]\n"
+	for i := range 30 {
+		text += fmt.Sprintf("[[expect]]\nname = 'step %d'\neventually = 'traffic.delivered > %[1]d'\n", i)
+	}
+	scenario(t, "s.toml", text+"[[expect]]\nname = 'lossless'\nat_end = 'traffic.lost == 0'")
+	for command, want := range map[string]string{
+		"run s.toml --runs 3":                          `passed +100 % \(29.24 to 100 %\)\n  traffic.delivered `,
+		"run s.toml --runs 3 --set routing.max_hops=2": `3 runs failed on expectation "lossless".*\n.*max_hops = 2 cost`,
+		"fuzz s.toml --runs 1":                         `skipped \d+ oracles that can't check scenario files`,
+	} {
+		got := meshsim(strings.Fields(command)...)
+		assert.Regexp(t, want, got.stdout, got.stderr)
+		var screen strings.Builder
+		p := console.Printer{W: &screen, Layout: console.Layout{Width: 80, Hang: 2, Phrases: console.Phrases("meshsim")}}
+		p.Lines("", strings.TrimSpace(got.stderr+got.stdout))
+		assert.LessOrEqual(t, strings.Count(screen.String(), "\n"), 24, screen.String())
+	}
+	assert.Contains(t, meshsim("run", "s.toml", "--runs", "2", "-v").stdout, "expect.step_29.took_ns")
+	assert.Contains(t, meshsim("fuzz", "s.toml", "--runs", "1", "-v").stdout, "clean_flood")
+}
+
+func TestChecksThatWereCutShortStayNamed(t *testing.T) {
+	var text strings.Builder
+	campaignview.Scope(&console.Printer{W: &text}, &campaign.Report{Omissions: []campaign.Omission{
+		{Reason: "custom_code", Oracles: []string{"a", "b"}, Runs: 3},
+		{Reason: "relaxed", Oracles: []string{"c"}, Runs: 3},
+		{Reason: "too_long", Oracles: []string{"d"}, Runs: 2},
+		{Reason: "too_long", Oracles: []string{"e"}, Runs: 1},
+		{Reason: "trust_model", Oracles: []string{"a", "f"}, Runs: 3},
+	}}, false)
+	assert.Equal(t, `  oracles relaxed in 3 runs (for a custom trust model): c
+  oracles skipped in 2 runs (too long to record): d; in 1 run: e
+  skipped 3 oracles that can't check custom code or other trust models (see -v)
+`, text.String())
+}
+
+func TestTheFirstCommandPassesWithoutCaveats(t *testing.T) {
+	got := meshsim("run", "liars-partition", "--strict", "--no-file")
+	assert.Zero(t, got.status)
+	assert.NotContains(t, got.stdout, "false at the end")
+	for set, fails := range map[string]string{
+		"traffic[0].start=9s":  "every honest peer trusts both liars",
+		"traffic[1].start=26s": "during the partition",
+		"fault[0].until=12s":   "during the partition",
+	} {
+		assert.Contains(t, meshsim("run", "liars-partition", "-q", "--no-file", "--set", set).stdout, "failed      "+fails, set)
+	}
+}
+
+func TestExplainIsShortOnlyForPeople(t *testing.T) {
+	scenario(t, "s.toml", distantLiar)
+	const blockers = "cases counted by trust.blocked_attackers"
+	explain := func(args ...string) string {
+		return meshsim(append([]string{"explain", "s.toml", "--set", "topology.nodes=4"}, args...)...).stdout
+	}
+	assert.Contains(t, explain(), "found: trust.detection_ratio = 33.33 %\n")
+	assert.NotContains(t, explain(), blockers)
+	assert.Contains(t, explain("-v"), blockers)
+	assert.Contains(t, explain("--set", "expect[0].at_end=trust.detection_ratio == 0"), blockers)
+	assert.Contains(t, explain("-q"), "= 0.3333333333333333\n")
+	assert.Regexp(t, `= 0.3333333333333333".*`+blockers, explain("--json"))
+}
+
+func TestCountsOfPairsSayWhyTheyDiffer(t *testing.T) {
+	scenario(t, "s.toml", distantLiar)
+	got := meshsim("run", "s.toml", "--no-rerun", "-v").stdout
+	assert.Contains(t, got, "blocked in 1 of 2 (honest node, liar) pairs that met")
+	assert.Contains(t, got, "4 (honest node, adversary) pairs, including 2 that never met: 1 blocked")
+}
+
+func TestACauseCountsManyFaults(t *testing.T) {
+	r := &campaign.Repair{Causes: []campaign.Cause{{Kind: "setting", Name: "link.loss"}}}
+	for i := range 30 {
+		r.Causes = append(r.Causes, campaign.Cause{Kind: "fault", Name: fmt.Sprint("f", i)})
+	}
+	assert.Equal(t, `it passes without 30 faults ("f0", "f1", "f2", …) and with the default link.loss`, repairWithFlags(r))
+}

@@ -1,0 +1,16 @@
+// Package abridge tells printers how to shorten an explanation, whose own text is frozen for -q and --json.
+package abridge
+
+// Hints say how to shorten one explanation.
+type Hints struct {
+	Answers map[string]string // lines of the answer, and their forms with units and rounded values
+	Healthy []string          // titles of the accounts that list only cases that are not at fault
+}
+
+// Carrier attaches hints to a public type that embeds it, without adding to that type's API.
+type Carrier struct{ hints Hints }
+
+func (c *Carrier) carried() *Hints { return &c.hints }
+
+// HintsOf returns the hints of a value that embeds a Carrier.
+func HintsOf(x interface{ carried() *Hints }) *Hints { return x.carried() }
