@@ -71,6 +71,10 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	if errors.As(err, new(changedNetworkError)) {
 		return p.withoutRerun("because " + err.Error()), nil
 	}
+	filesMayDiffer := engines.OnlyFilesMayDiffer(p.header.Engine, len(p.header.Files))
+	if err != nil && filesMayDiffer {
+		return p.withoutRerun("which " + EngineError{p.header.Engine}.Error()), nil
+	}
 	sameEngine := engines.RunsAsCurrent(p.header.Engine)
 	if !sameEngine {
 		repeats, err := repeatsWholeRun(open, o)
@@ -102,6 +106,9 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	}
 	if errors.Is(err, ErrInterrupted) {
 		return nil, err
+	}
+	if err != nil && filesMayDiffer {
+		err = fmt.Errorf("%w; the trace %w", err, EngineError{p.header.Engine})
 	}
 	if err != nil {
 		return p.withoutRerun("because " + err.Error()), nil

@@ -34,6 +34,9 @@ func Trace(r *trace.Reader, o scenarios.Options) (*Replayed, error) {
 		return nil, EngineError{header.Engine}
 	}
 	out, _, err := repeatTrace(r, o)
+	if engines.OnlyFilesMayDiffer(header.Engine, len(header.Files)) {
+		return refuseChanged(header.Engine, header.Code, out, err)
+	}
 	return out.blameCode(header.Code, o.Code().String()), err
 }
 

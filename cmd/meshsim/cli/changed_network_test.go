@@ -55,6 +55,25 @@ func TestStoredFilesOfATrackWithCells(t *testing.T) {
 	}
 }
 
+// Engine 6 wrote these files. It read the same nodes, but kept the worse of two parallel links.
+func TestStoredFilesWithParallelLinks(t *testing.T) {
+	folder := t.TempDir()
+	require.NoError(t, os.CopyFS(folder, os.DirFS("testdata/parallel")))
+	t.Chdir(folder)
+	for command, status := range map[string]int{
+		"replay radios.mtrace.zst":           exitBadInput,
+		"export radios.mtrace.zst --to wire": exitBadInput,
+		"explain radios.mtrace.zst":          exitPassed,
+		"report radios.mtrace.zst":           exitPassed,
+		"replay radios.toml":                 exitBadInput,
+		"run radios.toml":                    exitPassed,
+	} {
+		got := meshsim(strings.Fields(command)...)
+		assert.Equal(t, status, got.status, command)
+		assert.Contains(t, got.stdout+got.stderr, "commit 21b4bf4f", command)
+	}
+}
+
 func TestTracesOfEngine6KeepTheirReruns(t *testing.T) {
 	scenario(t, "sad.toml", failing)
 	meshsim("run", "sad.toml", "--trace", "a.jsonl")

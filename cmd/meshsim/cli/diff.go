@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/packets"
+	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"
@@ -113,7 +114,8 @@ func (a *app) firstDifferentPacket(pathA, pathB string) (*packets.Difference, er
 func (a *app) stateBefore(path string, h trace.Header, event string) (*rerun.Before, error) {
 	s, err := scenarios.FromTrace(h)
 	codeMayDiffer := h.Code != "" || hasCommands(s)
-	if codeMayDiffer && event != "" {
+	filesMayDiffer := engines.OnlyFilesMayDiffer(h.Engine, len(h.Files))
+	if (codeMayDiffer || filesMayDiffer) && event != "" {
 		if err := a.confirmTrace(path); err != nil {
 			return nil, err
 		}

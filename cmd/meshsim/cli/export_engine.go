@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"os"
 
 	"meshsim/internal/results/engines"
 	"meshsim/internal/results/failure"
@@ -14,8 +15,14 @@ import (
 // finds that out in a run of its own, since output to a pipe can't be taken back. It consumes
 // the events of a trace of another engine. It fails if the trace's network is now read differently.
 func (a *app) tryOtherEngine(s *exportSource) (err error) {
-	if s.refusal != nil || s.recorded == nil || engines.RunsAsCurrent(s.header.Engine) {
+	filesMayDiffer := engines.OnlyFilesMayDiffer(s.header.Engine, len(s.header.Files))
+	runsAlike := engines.RunsAsCurrent(s.header.Engine) && !filesMayDiffer
+	if s.refusal != nil || s.recorded == nil || runsAlike {
 		return s.refusal
+	}
+	if info, err := os.Stat(s.name); err == nil && info.Mode().IsRegular() && filesMayDiffer {
+		s.refusal = a.replayRefusal(s.name) // unlike the trial below, it accepts an interrupted run
+		return nil
 	}
 	s.refusal = rerun.EngineError{Recorded: s.header.Engine}
 	if s.scenario == nil || s.header.Engine < 1 || s.header.Engine > scenarios.Engine {
@@ -41,6 +48,17 @@ func (a *app) tryOtherEngine(s *exportSource) (err error) {
 		s.refusal, s.options.Answers = nil, o.Answers
 	}
 	return nil
+}
+
+// replayRefusal returns the error with which replay refuses a trace, or nil.
+func (a *app) replayRefusal(path string) error {
+	t, err := a.openTrace(path)
+	if err != nil {
+		return err
+	}
+	defer t.Close()
+	_, err = rerun.Trace(t.Reader, a.repeating(t.Header().Code, scenarios.Options{Stop: a.interrupted}))
+	return err
 }
 
 // isNewRun reports whether s is a failure file that doesn't record a run with this digest and verdict.

@@ -179,7 +179,9 @@ type subject struct {
 
 func newSubject(name string, p *rerun.RecordedRun) (*subject, error) {
 	s := &subject{name: name, past: p, scenario: p.Scenario}
-	if header := p.Trace().Header; s.scenario == nil && engines.RunsAsCurrent(header.Engine) {
+	header := p.Trace().Header
+	readAlike := engines.RunsAsCurrent(header.Engine) && !engines.OnlyFilesMayDiffer(header.Engine, len(header.Files))
+	if s.scenario == nil && readAlike {
 		s.scenario, _ = rerun.ScenarioOf(header, scenarios.Options{}) // p.Notes has the error
 	}
 	if s.scenario == nil {

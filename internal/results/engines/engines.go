@@ -6,5 +6,9 @@ package engines
 var Commits = map[int64]string{1: "ed8857b", 2: "bb0481a", 3: "8253161", 4: "af0fe70e", 5: "3e9a8707", 6: "21b4bf4f"}
 
 // RunsAsCurrent reports whether an engine runs every scenario as the current one does, provided that
-// the scenario's files still yield the same nodes. Its traces can be rerun without a trial.
+// the scenario's files are still read alike.
 func RunsAsCurrent(engine int64) bool { return engine == 6 || engine == 7 }
+
+// OnlyFilesMayDiffer reports whether a record of such an engine embeds files, which may now be read
+// differently. Equal nodes don't rule that out, because links have changed too.
+func OnlyFilesMayDiffer(engine int64, files int) bool { return engine == 6 && files > 0 }
