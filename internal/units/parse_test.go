@@ -16,7 +16,7 @@ var spellings = map[*Dimension]map[string]int64{
 	Bytes:     {"1500 bytes": 1500, "2kiB": 2048, "1 kilobyte": 1000, "8 kbit": 1000},
 	BitRate:   {"100Mb/s": 1e8, "1 mbps": 1e6, "1MB/s": 8e6, "1kb/s": 1000, "2 megabits per second": 2e6, "1Gbit": 1e9, "1B/s": 8},
 	Distance:  {"2 Kilometres": 2e9, "-10 ft": -3_048_000},
-	Speed:     {"1 m/sec": 3600e6, "5 kph": 5e9, "1 mile per hour": 1_609_344_000, "1 knot": 1852e6},
+	Speed:     {"1 m/sec": 3600e6, "5 kph": 5e9, "3 mph": 4_828_032_000, "1 mile per hour": 1_609_344_000, "1 knot": 1852e6},
 	Frequency: {"10/sec": 864_000, "1 per hour": 24, "1 Hz": 86_400, "1pps": 86_400, "2 msgs/min": 2880},
 	Packets:   {"100 packets": 100},
 	Power:     {"+20 dbm": 20_000},

@@ -32,9 +32,16 @@ func parseLinks(b *builder, text string) {
 		b.problem(1, header, nil, "holds two coordinates in one cell; split it into the columns lat and lon, or x and y")
 		return
 	}
-	if !b.plausibleLinks(t) {
+	headerLine := 0
+	if len(b.rules.Assume.Columns) > 0 {
+		t.skipReplacedHeader()
+	} else if t.Header == nil {
+		headerLine = t.useUnknownHeader()
+	}
+	if !b.plausibleLinks(t) { // an unknown header still counts against the guess
 		return
 	}
+	t.from = max(t.from, headerLine+1)
 	t.survey(&b.rules.Assume)
 	b.decimal = t.Decimal
 	for _, n := range t.Notes {

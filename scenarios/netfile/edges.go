@@ -99,7 +99,7 @@ func (b *builder) room(further, line int) {
 	}
 }
 
-// join makes links of the edges. Of parallel ones that with the least latency stays.
+// join makes links of the edges. Of parallel ones the best stays.
 func (b *builder) join() {
 	directions := 0
 	for e := range b.edges.all() {
@@ -161,7 +161,7 @@ func (b *builder) ends(e *edge) (nodes [2]int, ok bool) {
 	return nodes, ok
 }
 
-// merge adds a direction, or combines it with an earlier one. If the two are parallel links, the quicker
+// merge adds a direction, or combines it with an earlier one. If the two are parallel links, the better
 // stays, and merge returns the line of the earlier; otherwise it returns 0.
 func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values, reverse bool) (first int) {
 	l := Link{From: ends[0], To: ends[1], Line: int(e.line), Entry: int(e.entry), Known: v.known, Latency: v.latency, Loss: sim.Ratio(v.loss), Bandwidth: v.bandwidth, Own: v.words}
@@ -186,7 +186,7 @@ func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values, 
 		return 0
 	case measured && borrowed == b.borrowed[i] && b.mergeLosses(i, &l):
 		return 0
-	case b.latencyOf(&l) < b.latencyOf(old):
+	case b.isBetter(&l, old):
 		l.Line = first // of which later ones are told
 		*old, b.borrowed[i] = l, borrowed
 	}
@@ -229,6 +229,14 @@ func (b *builder) mergeLosses(index int32, l *Link) bool {
 		b.note(Problem{Line: l.Line, Message: "repeats a link that has a loss; using the mean"})
 	}
 	return true
+}
+
+// isBetter compares parallel links by latency, and then by loss. A missing loss may be a missing measurement.
+func (b *builder) isBetter(l, other *Link) bool {
+	if b.latencyOf(l) != b.latencyOf(other) {
+		return b.latencyOf(l) < b.latencyOf(other)
+	}
+	return l.Known&other.Known&HasLoss != 0 && l.Loss < other.Loss
 }
 
 func (b *builder) latencyOf(l *Link) int64 {

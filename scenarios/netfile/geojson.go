@@ -33,10 +33,15 @@ func (b *builder) features(top jsonValue) (points, lines []jsonValue) {
 			all = append(all, feature)
 		}
 	}
+	sitesHaveEnds := slices.ContainsFunc(all, func(feature jsonValue) bool { // such as the dates start and end
+		return feature.get("geometry").get("type").cell() == "Point" && namesEnds(feature)
+	})
 	for _, feature := range all {
 		switch kind := feature.get("geometry").get("type").cell(); {
 		case feature.get("properties").get("proposed").cell() == "true": // topology --suggest wrote it
 			b.note(Problem{Line: feature.line(), Key: "proposed", Value: "true", Message: "marks a link that doesn't exist yet; ignored"})
+		case kind == "" && !sitesHaveEnds && namesEnds(feature):
+			lines = append(lines, feature)
 		case kind == "Point", kind == "", kind == "MultiPoint" && len(positionsOf(feature)) == 1:
 			points = append(points, feature)
 		case strings.HasSuffix(kind, "LineString"):
@@ -46,6 +51,18 @@ func (b *builder) features(top jsonValue) (points, lines []jsonValue) {
 		}
 	}
 	return points, lines
+}
+
+// namesEnds reports whether the properties of a feature name both ends of a link.
+func namesEnds(feature jsonValue) bool {
+	var names []string
+	for name, v := range feature.get("properties").members() {
+		if v.cell() != "" {
+			names = append(names, name)
+		}
+	}
+	_, named := endsIn(names)
+	return named
 }
 
 // positionsOf returns the longitude and latitude of each position of a feature.
@@ -128,6 +145,9 @@ func (b *builder) namePoints(header []string, rows []Row) {
 // geoJSON reads the points of a file.
 func (r *locator) geoJSON(text string) {
 	if documents, ok := jsonDocuments(r.builder, []byte(text)); ok {
+		if len(documents) > 1 {
+			r.furtherDocument(documents[1].line())
+		}
 		points, _ := r.features(documents[0])
 		r.readSites(r.pointSheet(points))
 	}

@@ -73,7 +73,7 @@ func parseJSON(b *builder, text string) {
 			shape.read(r, top)
 			b.at = place{}
 			if len(documents) > 1 && !b.full {
-				b.notes.Add("graphs", 1, Problem{Line: documents[1].line(), Message: "the file has several documents; reading only the first network"})
+				b.furtherDocument(documents[1].line())
 			}
 			return
 		}

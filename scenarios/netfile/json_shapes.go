@@ -158,23 +158,28 @@ func (r *jsonReader) olsr(top jsonValue) {
 // "srl1:e1-1".
 func (r *jsonReader) containerlab(top jsonValue) {
 	topology := top.get("topology")
+	declared := map[string]bool{}
 	for name, v := range topology.get("nodes").members() {
+		declared[name] = true
 		r.b.node(attribute{"nodes", name, v.line()}, nil)
 	}
 	r.b.network.Edges, r.b.listed, r.b.implied = "links", true, true
 	r.list("links", topology.get("links"), func(v jsonValue) {
 		var ends [2]attribute
 		points := v.get("endpoints")
-		if points.in == nil && v.get("endpoint").in != nil {
-			r.b.note(Problem{Line: v.line(), Message: "is a link to the host; ignored"})
-			return
-		}
+		toHost := points.in == nil && v.get("endpoint").in != nil
 		for i, point := range points.items() {
 			end := r.end("endpoints", point)
 			if text, ok := end.text(); ok && i < 2 {
 				node, _, _ := strings.Cut(text, ":")
 				ends[i] = attribute{"endpoints", node, end.line}
+				isReserved := node == "host" || node == "macvlan" || node == "mgmt-net"
+				toHost = toHost || isReserved && !declared[node]
 			}
+		}
+		if toHost {
+			r.b.note(Problem{Line: v.line(), Message: "is a link to the host; ignored"})
+			return
 		}
 		for name, value := range v.members() {
 			if name != "endpoints" && name != "vars" && name != "type" {

@@ -18,7 +18,7 @@ func (b *builder) weigh(attributes []attribute) (there, back values) {
 	units := b.unitsOf(attributes)
 	for _, a := range attributes {
 		m := b.meanings.find(ofLink, a.name)
-		if m.unit == 0 {
+		if units[m.key] != 0 && (m.unit == 0 || !b.namesUnit(a.name)) {
 			m.unit = units[m.key]
 		}
 		text, scalar := a.text()
@@ -123,6 +123,11 @@ func (b *builder) passedOver(line int, name, chosen, what string) {
 		message = fmt.Sprintf("is ignored because %[1]s also gives the %[2]s (--assume %[1]s=comment overrides this)", chosen, what)
 	}
 	b.note(Problem{Line: line, Key: name, Message: message})
+}
+
+// namesUnit reports whether the name of an attribute has a unit, as opposed to one that the user assumes.
+func (b *builder) namesUnit(name string) bool {
+	return meaningOf(ofLink, b.rules.Assume.renamed(name)).unit != 0
 }
 
 // unitsOf are the units that attributes such as bandwidth_unit give to bare numbers.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -61,10 +62,13 @@ func withoutComments(text string) string {
 // What ping prints, in several languages and on several systems.
 var (
 	pingHead    = regexp.MustCompile(`(?mi)^(?:Ping wird ausgef\S+ f\S+|Haciendo ping a|PING|Pinging) (\S+)`)
-	pingSender  = regexp.MustCompile(`\d bytes from (\S+?)[:,]? (?:\(\S+ )?(?:icmp_)?[sr]eq=`)
+	pingSender  = regexp.MustCompile(`\d bytes from (\S+?)[:,]? (?:\(\S+ )?(?:icmp_)?[sr]eq=|Reply from (\S+): (?:bytes|time)[=<]`)
 	pingReply   = regexp.MustCompile(`(?i)(?:time|zeit|temps|tiempo|tempo|tijd|durata)\s*[=<]\s*([0-9]+(?:[.,][0-9]+)?)\s*(ms|us|s)\b`)
 	pingSummary = regexp.MustCompile(`min/avg/max\S* = [0-9.]+/([0-9.]+)/`)
 	pingLoss    = regexp.MustCompile(`([0-9]+(?:[.,][0-9]+)?)\s*% `)
+
+	windowsError = regexp.MustCompile(`(?m)^(?:Reply from|Antwort von|Respuesta desde) \S+: [^=<\n]+$`)
+	windowsSent  = regexp.MustCompile(`(?:Sent|Gesendet|enviados) = (\d+)`)
 )
 
 // PingTimes are the round trips in ns that a log of ping or fping reports, with the line
@@ -104,16 +108,30 @@ func parsePing(b *builder, text string) {
 			b.note(Problem{Line: p.line, Message: "using the mean round-trip time and ignoring jitter"})
 			attributes = append(attributes, attribute{"rtt", mean, p.line})
 		}
-		if lost := pingLoss.FindStringSubmatch(p.text); lost != nil {
-			attributes = append(attributes, b.roundTripLoss(strings.Replace(lost[1], ",", ".", 1), p.line)...)
-		}
+		attributes = append(attributes, b.roundTripLoss(percentLost(p.text), p.line)...)
 		b.edge(attribute{"from", "here", p.line}, attribute{"to", p.host, p.line}, p.line, bothWays, attributes)
 	}
 }
 
+// percentLost returns the loss in the log of one host, or "".
+func percentLost(text string) string {
+	sent := windowsSent.FindStringSubmatch(text)
+	if sent != nil && windowsError.MatchString(text) { // Windows counts "host unreachable" as received
+		requests, _ := layout.Number(sent[1])
+		replies := float64(len(pingReply.FindAllStringIndex(text, -1)))
+		return fmt.Sprint(100 * (requests - replies) / max(requests, 1))
+	}
+	if lost := pingLoss.FindStringSubmatch(text); lost != nil {
+		return strings.Replace(lost[1], ",", ".", 1)
+	}
+	return ""
+}
+
 // pingsByHead cuts a log where ping says whom it asks.
 func pingsByHead(text string) (parts []pinged) {
-	heads := pingHead.FindAllStringSubmatchIndex(text, -1)
+	heads := slices.DeleteFunc(pingHead.FindAllStringSubmatchIndex(text, -1), func(head []int) bool {
+		return strings.HasPrefix(text[head[0]:], "Ping statistics for ")
+	})
 	line, counted := 1, 0
 	for i, head := range heads {
 		line, counted = line+strings.Count(text[counted:head[0]], "\n"), head[0]
@@ -121,7 +139,11 @@ func pingsByHead(text string) (parts []pinged) {
 		if i+1 < len(heads) {
 			end = heads[i+1][0]
 		}
-		parts = append(parts, pinged{text[head[2]:head[3]], text[head[0]:end], line})
+		part := text[head[0]:end]
+		isCommand := strings.HasPrefix(part, "ping ") && end < len(text) && !strings.Contains(strings.TrimSpace(part), "\n")
+		if !isCommand {
+			parts = append(parts, pinged{text[head[2]:head[3]], part, line})
+		}
 	}
 	return parts
 }
@@ -133,7 +155,7 @@ func pingsBySender(text string) (parts []pinged) {
 	for row := range strings.Lines(text) {
 		line++
 		if sender := pingSender.FindStringSubmatch(row); sender != nil {
-			if host = sender[1]; rows[host] == nil {
+			if host = sender[1] + sender[2]; rows[host] == nil {
 				parts = append(parts, pinged{host: host, line: line})
 			}
 		}

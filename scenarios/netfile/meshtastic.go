@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-
-	"go.yaml.in/yaml/v3"
 )
 
 // This file converts the lists of nodes of Meshtastic's tools to sheets.
@@ -88,13 +86,12 @@ func isYAMLTrue(word string) bool {
 
 // meshtasticator reads nodeConfig.yaml, which maps the numbers of nodes to their settings.
 func (r *locator) meshtasticator(text string) {
-	var document yaml.Node
-	if err := yaml.Unmarshal([]byte(text), &document); err != nil || len(document.Content) == 0 {
-		r.stop(1, "syntax: %s", yamlError(err))
+	root := r.firstYAMLDocument(text)
+	if root == nil {
 		return
 	}
 	var rows []Row
-	for nodes := document.Content[0].Content; len(nodes) > 1; nodes = nodes[2:] {
+	for nodes := root.Content; len(nodes) > 1; nodes = nodes[2:] {
 		var v map[string]string
 		if err := nodes[1].Decode(&v); err != nil {
 			r.stop(nodes[0].Line, "is not a node of nodeConfig.yaml; allowed: a number, and below it x, y, isRouter and the like")

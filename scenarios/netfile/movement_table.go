@@ -171,6 +171,7 @@ func (r *sheetReader) prepare(moving bool) {
 	assume := &r.rules.Assume
 	if len(assume.Columns) > 0 {
 		r.width = len(r.Header)
+		r.skipReplacedHeader()
 	}
 	r.numeric = []int{r.Places[timeColumn]}
 	if !r.onEarth { // degrees have no thousands

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/scenarios/internal/calendar"
 	"meshsim/scenarios/internal/layout"
 )
 
@@ -126,7 +127,7 @@ func (r *locator) gpx(text string) {
 			if track != nil && e.parent != segment && v["time"] != "" {
 				resumedAt = cmp.Or(resumedAt, e.line)
 			}
-			track, segment = append(track, e.row("", v["time"], v["lat"], v["lon"])...), e.parent
+			track, segment = append(track, e.row("", withZone(v["time"]), v["lat"], v["lon"])...), e.parent
 		case "trk":
 			add(e, "track", track)
 			track = nil
@@ -142,6 +143,14 @@ func (r *locator) gpx(text string) {
 	if resumedAt > 0 { // GPX starts a segment when reception was lost, however briefly
 		r.notes.Add("gaps", 0, Problem{Line: resumedAt, Message: "starts a new segment of its track; " + acrossGap})
 	}
+}
+
+// withZone marks a time that has no zone as UTC, which GPX prescribes.
+func withZone(text string) string {
+	if calendar.LacksZone(text) {
+		return text + "Z"
+	}
+	return text
 }
 
 // timedPoints drops the points of a GPX track that have no time. A single point needs none.

@@ -119,3 +119,8 @@ func (b *builder) furtherGraph(line int) {
 	b.at = place{}
 	b.notes.Add("graphs", 1, Problem{Line: line, Message: "has more than one graph; reading only the first"})
 }
+
+// furtherDocument notes that a JSON or YAML file has more than one document.
+func (b *builder) furtherDocument(line int) {
+	b.notes.Add("graphs", 1, Problem{Line: line, Message: "the file has several documents; reading only the first network"})
+}

@@ -412,11 +412,13 @@ func (a *app) loadTopology(names ...string) (*scenarios.Scenario, error) {
 		Routing: schema.Routing{MaxHops: 255}, // avoids warnings about the hop limit
 	}
 	s, err := network.With(options...)
-	if err != nil && topology.HasPositions(name, a.assume) {
+	var problems scenarios.Errors
+	errors.As(err, &problems)
+	hasRange := slices.ContainsFunc(problems, func(p schema.Problem) bool { return p.Key == "topology.range" })
+	if hasRange || err != nil && topology.HasPositions(name, a.assume) {
 		return imported()
 	}
-	var problems scenarios.Errors
-	if errors.As(err, &problems) {
+	if problems != nil {
 		for i := range problems { // name the file, not a key of the scenario made here
 			if p := &problems[i]; p.Key == "topology.path" {
 				p.Key, p.Value, p.File = "", "", cmp.Or(p.File, name)

@@ -78,3 +78,13 @@ func parseDate(text, order string) (day time.Time, ok bool) {
 	}
 	return time.Time{}, false
 }
+
+// LacksZone reports whether a text is a time without a zone, to which Z can be appended.
+func LacksZone(text string) bool {
+	s, err := parseTimestamp(text)
+	if err != nil || s.zoned {
+		return false
+	}
+	s, err = parseTimestamp(text + "Z")
+	return err == nil && s.zoned
+}

@@ -191,6 +191,11 @@ func TestImportOfMovementWithoutAHeader(t *testing.T) {
 	reach := schema.WithSet("topology.range=50m")
 	_, err := importOf("ferry.csv", text, reach)
 	assert.ErrorContains(t, err, "ferry.csv: was read as links, but topology.range needs positions")
+	const numbers = "3 15.0 40 75\n3 20.0 45 80\n4 15.0 10 20\n"
+	_, err = importOf("walk.csv", numbers, reach)
+	assert.ErrorContains(t, err, "walk.csv: has no header, and topology.range needs positions")
+	_, err = importOf("walk.csv", numbers, reach, schema.WithAssume("columns=node,time,x,y"))
+	assert.NoError(t, err)
 	s, err := importOf("ferry.csv", text, reach, schema.WithAssume("columns=time,node,x,y"))
 	require.NoError(t, err)
 	assert.Len(t, s.Mobility, 1)

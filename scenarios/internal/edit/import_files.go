@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"time"
 
@@ -26,6 +27,8 @@ type input struct {
 
 	contents netfile.Contents
 	activity bool // it is SUMO's activity file
+
+	bareNumbers bool // it begins with a row of numbers, and the user hasn't named the columns
 }
 
 // embedded returns the name under which a scenario reads the file.
@@ -36,6 +39,8 @@ func (in *input) embedded() string {
 	return in.name + "." + in.extension
 }
 
+var rowOfNumbers = regexp.MustCompile(`^\s*-?\d[-+\d.eE,;|\s]*$`)
+
 // classify unpacks the file, and guesses its contents.
 func (in *input) classify(words []string) (err error) {
 	if in.data, err = topology.Gunzip(in.data); err != nil {
@@ -45,6 +50,7 @@ func (in *input) classify(words []string) (err error) {
 	format, _ := netfile.FormatOf(in.extension)
 	text, _, _ := netfile.Text(in.data[:min(len(in.data), 1<<12)], assume.Encoding)
 	in.contents, in.activity = netfile.ContentsOf(format, in.data, assume), netfile.IsActivity(text)
+	in.bareNumbers = len(assume.Columns) == 0 && rowOfNumbers.MatchString(topology.FirstLine(text))
 	return nil
 }
 
@@ -69,8 +75,13 @@ func importFiles(files []input, options []schema.Option) (*schema.Scenario, erro
 	_, ranged := rangeOf(options)
 	located := first.contents != netfile.OtherContents
 	if known && !(located && (ranged || len(files) > 1)) {
+		needsPositions := ranged && overridden(options, "topology", "kind") == nil
+		if needsPositions && first.bareNumbers {
+			return nil, schema.Errors{{File: first.name, Message: "has no header, and topology.range needs positions; " +
+				"name the columns with --assume columns=node,time,x,y, columns=time,node,x,y or columns=name,x,y"}}
+		}
 		g, notes, err := readLinks(files, radio, options)
-		if err == nil && ranged && overridden(options, "topology", "kind") == nil {
+		if err == nil && needsPositions {
 			return nil, schema.Errors{{File: first.name, Message: "was read as links, but topology.range needs positions; " +
 				"add the header name,x,y or time,node,x,y, or name the columns with --assume columns=…"}}
 		}

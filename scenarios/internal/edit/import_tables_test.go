@@ -14,6 +14,7 @@ import (
 	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 const (
@@ -230,6 +231,7 @@ func TestFlowFilesAsPeopleHaveThem(t *testing.T) {
 
 	s := scenariotest.MustParse(t, scenario, "f.csv", "time,from,to,class,deadline_ms,kind,reply size\n"+
 		"08:00:00,n0,n1,voice,0.5,,\n08:00:00.25,n1,n0,bulk,,requests,900\n")
+	assert.Equal(t, "t1-2", topology.Completed((*schema.Scenario)(s).WithDefaults()).Traffic[1].Name)
 	traffic := scenariotest.Run(t, s, scenarios.Options{}).Metrics.Traffic
 	assert.Len(t, traffic.Classes, 2)
 	assert.EqualValues(t, 1, traffic.Late)

@@ -1,0 +1,86 @@
+package netfile
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+
+	"meshsim/scenarios/internal/layout"
+)
+
+// This file recognises a header by its form, if it has no known names or the user has replaced them.
+
+var (
+	valueCell    = regexp.MustCompile(`^([-+−.]|[NSEW] ?)?\d|\d[.,°]`)
+	nodeHeader   = regexp.MustCompile(`node|site|host|router|vertex`)
+	linkIDHeader = regexp.MustCompile(`^((link|edge|row)(id|no|nr|number|index)?|no|nr|index|)$`)
+)
+
+// wordsAboveNumbers returns the first row, and reports whether it is a header. A row of data could have
+// words above numbers too, but its names would appear again.
+func (t *Table) wordsAboveNumbers() (first Row, isHeader bool) {
+	words, numeric := map[string]bool{}, map[int]bool{}
+	for row := range t.Rows() {
+		if first.Cells == nil {
+			if t.Repeats(row) || slices.ContainsFunc(row.Cells, valueCell.MatchString) {
+				return first, false
+			}
+			first = Row{Line: row.Line, Cells: slices.Clone(row.Cells)}
+			for _, cell := range row.Cells {
+				words[cell] = !IsNothing(cell)
+			}
+			continue
+		}
+		for i, cell := range row.Cells {
+			if words[cell] {
+				return first, false
+			}
+			soFar, seen := numeric[i]
+			mayBeNumeric := (soFar || !seen) && words[cellAt(first, i)]
+			if mayBeNumeric && !IsNothing(cell) {
+				_, numeric[i] = layout.Number(cell)
+			}
+		}
+	}
+	for i := 2; i < len(first.Cells); i++ {
+		if numeric[i] {
+			return first, true
+		}
+	}
+	return first, numeric[0] && numeric[1] // numbers at only one end may be the names of clients
+}
+
+// skipReplacedHeader skips the header of a table whose columns the user has named.
+func (t *Table) skipReplacedHeader() {
+	header, found := t.wordsAboveNumbers()
+	isLetterPair := len(header.Cells) == 2 && len(header.Cells[0]+header.Cells[1]) == 2 // linkTable offers to read a,b as a link
+	if found && !isLetterPair && t.source == nil {
+		t.from = header.Line + 1
+		t.Notes = append(t.Notes, Problem{Line: header.Line, Message: "looks like a header; skipped", Warning: true})
+	}
+}
+
+// useUnknownHeader chooses the ends of links by the header of a table that seemed to have none. It returns its line, or 0.
+func (t *Table) useUnknownHeader() (line int) {
+	header, found := t.wordsAboveNumbers()
+	if !found {
+		return 0
+	}
+	ends := likelyEnds(header.Cells)
+	copy(t.Places, ends)
+	t.Notes = []Problem{{Line: header.Line, Message: fmt.Sprintf("has an unknown header; assuming that columns %d and %d are "+
+		"source and target, and ignoring any others (--assume columns=… names them)", ends[0]+1, ends[1]+1)}}
+	return header.Line
+}
+
+// likelyEnds returns the indexes of the two columns that name nodes.
+func likelyEnds(header []string) []int {
+	if len(header) > 2 {
+		namesNodes := func(i int) bool { return nodeHeader.MatchString(spelled(header[i])) }
+		nodesFollow := !namesNodes(0) && namesNodes(1) && namesNodes(2)
+		if nodesFollow || linkIDHeader.MatchString(spelled(header[0])) {
+			return []int{1, 2}
+		}
+	}
+	return []int{0, 1}
+}
