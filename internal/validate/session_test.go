@@ -15,7 +15,7 @@ func TestBadSessions(t *testing.T) {
 	t.Parallel()
 	const act = "[[action]]\nat = \"1s\"\nnode = \"n0\"\n"
 	for _, c := range []struct{ text, want string }{
-		{"[session]\noverflow = \"drop\"\n", `x.toml:7: session.overflow = "drop": is not known; allowed: error drop_oldest drop_newest block`},
+		{"[session]\noverflow = \"drop\"\n", `x.toml:7: session.overflow = "drop": is not known (did you mean "drop_oldest"?); allowed: error drop_oldest drop_newest block`},
 		{"[session]\nmax_queue = 0\nwindow = 65537\n", `x.toml:7: session.max_queue = 0: is out of range; allowed: 1 … 1048576
 x.toml:8: session.window = 65537: is out of range; allowed: 1 … 65536`},
 		{"[session]\nheartbeat = \"2s\"\n", `x.toml:6: session.heartbeat_timeout = "1s": must be longer than heartbeat (2s)`},

@@ -1,6 +1,7 @@
 package expect
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -141,13 +142,12 @@ func (r *resolver) elsewhere(word string) string {
 		}
 	}
 	if len(found) == 0 {
-		return ""
+		return r.env.didYouMean("", word, slices.SortedFunc(slices.Values(keysOf(r.metrics().byPath)), generalFirst))
 	}
-	slices.SortFunc(found, func(a, b string) int { // the most general one first
-		if n := strings.Count(a, ".") - strings.Count(b, "."); n != 0 {
-			return n
-		}
-		return strings.Compare(a, b)
-	})
+	slices.SortFunc(found, generalFirst)
 	return " (did you mean " + strings.Join(found[:min(len(found), 3)], ", ") + "?)"
+}
+
+func generalFirst(a, b string) int {
+	return cmp.Or(strings.Count(a, ".")-strings.Count(b, "."), strings.Compare(a, b))
 }

@@ -72,7 +72,7 @@ func TestLiteralProblems(t *testing.T) {
 		{`topology.nodes = 3000: is out of range; allowed: 1 … 2500`, func(s *scenarios.Scenario) { s.Topology.Kind = schema.Full{Nodes: 3000} }},
 		{`link.loss = "200%": is out of range; allowed: a percentage such as "1.5%"`, func(s *scenarios.Scenario) { s.Link.Loss = 2 * sim.One }},
 		{`link.latency = "-1ns": is out of range; allowed: 0s … 24h`, func(s *scenarios.Scenario) { s.Link.Latency = schema.Constant(-1) }},
-		{`routing.strategy = "ospf": is not known; allowed: direct flood gossip shortest_path static link_state distance_vector adaptive managed_flood epidemic spray_and_wait prophet contact_graph`, func(s *scenarios.Scenario) { s.Routing.Strategy = "ospf" }},
+		{`routing.strategy = "ospf": is not known (did you mean "link_state"?); allowed: direct flood gossip shortest_path static link_state distance_vector adaptive managed_flood epidemic spray_and_wait prophet contact_graph`, func(s *scenarios.Scenario) { s.Routing.Strategy = "ospf" }},
 		{`traffic[0].to = []: is out of range; allowed: an id, "honest", "adversaries", a list of these, "random", "each", "*" or { all_but = [ids] }`, func(s *scenarios.Scenario) { s.Traffic[0].To = schema.Target{How: schema.ToNodes} }},
 		{`links[0].header = -1: is out of range; allowed: 0 … 65535`, func(s *scenarios.Scenario) {
 			s.Links = []schema.Links{{Between: []string{"n0", "n1"}, Header: new(int64(-1))}}

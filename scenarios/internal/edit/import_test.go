@@ -136,8 +136,9 @@ func TestImportErrors(t *testing.T) {
 		assert.EqualError(t, err, want)
 	}
 	_, err := scenarios.ImportReader(strings.NewReader("{}"), "<stdin>", "jsn")
-	assert.EqualError(t, err, "<stdin>: \"jsn\" is not a known format; allowed: gml graphml dot gv csv tsv edges edgelist json cyjs geojson yaml yml intra sndlib "+
-		"movements ns_movements tcl gpx one if wml glomo_mobility glomo_nodes txt log xml (did you mean \"json\"?)")
+	assert.EqualError(t, err, "<stdin>: \"jsn\" is not a known format (did you mean \"json\"?); "+
+		"allowed: gml graphml dot gv csv tsv edges edgelist json cyjs geojson yaml yml intra sndlib "+
+		"movements ns_movements tcl gpx one if wml glomo_mobility glomo_nodes txt log xml")
 	_, err = scenarios.ImportReader(strings.NewReader("{"), "<stdin>", "json")
 	assert.EqualError(t, err, `<stdin>:1: syntax: unexpected end of file`)
 }
