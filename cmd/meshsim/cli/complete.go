@@ -20,6 +20,9 @@ func completeMetric(_ *cobra.Command, _ []string, typed string) ([]string, cobra
 func completeSetting(_ *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
 	const directive = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 	path, _, hasValue := strings.Cut(typed, "=")
+	if hasValue && strings.Contains(path, "[") {
+		return nil, directive // cobra's script for bash would insert the key again, because it escapes brackets inconsistently
+	}
 	parts := strings.Split(path, ".")
 	fields := fieldsIn(reflect.TypeFor[schema.Scenario]())
 	for _, part := range parts[:len(parts)-1] {

@@ -15,6 +15,7 @@ func TestCompleteSettingsAndMetrics(t *testing.T) {
 		"run --set topology.kind=ri":             "topology.kind=ring :6",
 		"run --set routing.repair=t":             "routing.repair=true :6",
 		"run --set link.loss=0.":                 ":6",
+		"run --set fault[0].kind=cr":             ":6",
 		"run --set seed.x.y":                     ":6",
 		"sweep --vary routing.strategy=flood,go": "routing.strategy=flood,gossip :6",
 		"sweep --metric traffic.delivery_r":      "traffic.delivery_ratio :4",

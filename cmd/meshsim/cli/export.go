@@ -246,7 +246,7 @@ func (f *exportFlags) cut(names []string) (export.Cut, error) {
 	for _, name := range f.kinds {
 		i := slices.Index(kindNames(), name)
 		if i < 0 {
-			problems = append(problems, fmt.Errorf("--kinds %s: unknown event kind%s", name, suggest.Choices(name, kindNames())))
+			problems = append(problems, fmt.Errorf("--kinds %s: unknown event kind; allowed: %s", name, strings.Join(kindNames(), " ")))
 			continue
 		}
 		c.Kinds = append(c.Kinds, trace.Kinds()[i])
