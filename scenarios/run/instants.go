@@ -22,7 +22,7 @@ func (r *execution) readsInstants() bool {
 
 func (r *execution) instant(t clock.Time) {
 	r.latest = t
-	r.expects.Instant(t)
+	r.evaluate(r.expects.Instant, t)
 	if r.formulas != nil {
 		r.formulas.Instant(t)
 	}

@@ -1,7 +1,9 @@
 package run
 
 import (
+	"meshsim/clock"
 	"meshsim/internal/core/forwarding"
+	"meshsim/internal/results/routestate"
 	"meshsim/scenarios/world"
 )
 
@@ -14,7 +16,12 @@ func (o *observer) routes() *world.RouteWatch {
 }
 
 // RouteVersion rises whenever an earlier answer about routes may have become wrong.
-func (o *observer) RouteVersion() uint64 { return o.routes().Version() }
+func (o *observer) RouteVersion() uint64 {
+	version := o.routes().Version()
+	o.convergence.confirm(version)
+	o.honestConvergence.confirm(version)
+	return version
+}
 
 // Reachability examines the routes for routing.reachability.
 func (o *observer) Reachability() forwarding.Survey {
@@ -36,11 +43,43 @@ type keptSurvey struct {
 	survey  forwarding.Survey
 	version uint64
 	valid   bool
+	current bool // the evaluation in progress has read the survey, or found the routes unchanged
 }
 
 func (k *keptSurvey) get(w *world.RouteWatch, examine func(*world.RouteWatch) forwarding.Survey) forwarding.Survey {
 	if version := w.Version(); !k.valid || version != k.version {
-		*k = keptSurvey{examine(w), version, true}
+		*k = keptSurvey{survey: examine(w), version: version, valid: true}
 	}
+	k.current = true
 	return k.survey
+}
+
+func (k *keptSurvey) confirm(version uint64) {
+	if k.valid && k.version == version {
+		k.current = true
+	}
+}
+
+func (k *keptSurvey) state() routestate.State {
+	switch {
+	case !k.current:
+	case k.survey.Wrong > 0:
+		return routestate.Unconverged
+	case k.survey.Right > 0 && k.survey.Unknown == 0:
+		return routestate.Converged
+	}
+	return routestate.Unknown
+}
+
+// evaluate runs one step of the expectations, and tells the sinks what it found out about convergence.
+// It examines no route itself, so a listener changes neither the cost nor the result of a run.
+func (r *execution) evaluate(step func(clock.Time), t clock.Time) {
+	all, honest := &r.observer.convergence, &r.observer.honestConvergence
+	all.current, honest.current = false, false
+	step(t)
+	for _, sink := range r.Options.Sinks {
+		if listen := routestate.ListenerOf(sink); listen != nil {
+			listen(t, all.state(), honest.state())
+		}
+	}
 }

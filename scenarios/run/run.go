@@ -56,6 +56,7 @@ type execution struct {
 	*build.Builder
 	world    *world.World
 	expects  *expect.Set
+	observer *observer            // of expects
 	formulas *expect.Formulas     // nil if there are none
 	harms    *trace.AttackImpacts // nil: all nodes are honest
 	writer   *trace.Writer
@@ -141,7 +142,8 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	r.tellNotes(r.Notes())
 	r.expects.OnFailure, r.expects.InputsLost = r.fail, r.inputsLost
 	r.expects.StopWhen(r.stopRequested)
-	r.expects.Watch(r.newObserver(r.expects.Instant))
+	r.observer = r.newObserver(func(t clock.Time) { r.evaluate(r.expects.Instant, t) })
+	r.expects.Watch(r.observer)
 	if r.formulas != nil {
 		r.formulas.Watch(r.newObserver(r.formulas.Instant))
 	}
@@ -234,7 +236,8 @@ func (r *execution) run() (result *Result, err error) {
 	}
 	r.world.Finish()
 	r.checkEnd(reached)
-	if r.expects.End(r.world.Now()); r.formulas != nil {
+	r.evaluate(r.expects.End, r.world.Now())
+	if r.formulas != nil {
 		result.Formulas = r.formulas.End(r.world.Now())
 	}
 	r.fill(result)

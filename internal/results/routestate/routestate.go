@@ -1,0 +1,27 @@
+package routestate
+
+import "meshsim/clock"
+
+// State is a value of routing.converged or routing.honest.converged. States are bits, so that they can form sets.
+type State uint8
+
+// The states of the routes.
+const (
+	Converged State = 1 << iota
+	Unconverged
+	Unknown // not measured, or undefined
+)
+
+// Listener receives the state of all routes, and of those between honest nodes. Both last until the next call.
+// A sink embeds it, which adds no method to the sink's public API.
+type Listener func(t clock.Time, all, honest State)
+
+func (l Listener) listener() Listener { return l }
+
+// ListenerOf returns the Listener that a sink embeds, or nil.
+func ListenerOf(sink any) Listener {
+	if s, ok := sink.(interface{ listener() Listener }); ok {
+		return s.listener()
+	}
+	return nil
+}
