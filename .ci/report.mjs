@@ -130,12 +130,17 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
     const legend = await page.locator('.chooser .level').all()
     assert.equal(legend.length, 4)
     for (const entry of legend) {
-      const [count, level] = (await entry.innerText()).trim().split(' ')
+      const count = parseInt(await entry.innerText()), level = await entry.locator('path').getAttribute('data-name')
       const look = await entry.locator('path').evaluate(mark => mark.getAttribute('d') + getComputedStyle(mark).fill)
       assert.deepEqual(nodes.filter(n => n.honest && n.level === level).map(n => n.look), Array(+count).fill(look))
     }
   }
   await agrees('n7', 45)
+  assert.equal(await page.locator('.chooser .level').last().innerText(), '48 block n7')
+  const looks = await page.locator('.fate li .bad').evaluateAll(all => all.map(e => getComputedStyle(e).background))
+  assert(looks.length > 3 && new Set(looks).size === looks.length, 'each cause of loss has its own look')
+  assert((await page.locator('.tracks .plot').first().boundingBox()).width > 600, 'the timeline has room')
+  assert.equal(await page.locator('.tracks text:not(.tick,.failure),.net .mark').count(), 0, 'a label covers data')
   for (const seconds of [.5, 19, 27]) {
     await page.locator('#time input').fill(String(2 * seconds))
     await agrees('n7', seconds)
@@ -263,5 +268,12 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.html'))) {
   await page.locator('#time input').press('End')
   assert.deepEqual((await page.locator('.now').allInnerTexts()).map(t => t.split(/[:,]/)[0]), ['60\u00a0s', '60\u00a0s'])
   await close(page, 'one slider moves two runs')
+}
+
+for (const width of [390, 1100]) {
+  const page = await open('sweep/report.html', { viewport: { width, height: 800 } })
+  const edges = await page.locator('#comparison+.wide td').evaluateAll(all => all.map(e => e.getBoundingClientRect().right))
+  assert(edges.length > 0 && Math.max(...edges) <= width)
+  await close(page, `a sweep's comparison fits ${width} pixels`)
 }
 await browser.close()

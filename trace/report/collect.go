@@ -3,6 +3,8 @@ package report
 import (
 	"cmp"
 
+	"meshsim/clock"
+	"meshsim/internal/results/routestate"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -32,6 +34,9 @@ type Collector struct {
 	channel  *channel // nil without radios
 	stores   *stores  // nil until a node stores a message
 
+	routeListener
+	routes, honestRoutes *routeLane
+
 	dropFilter trace.DropFilter
 }
 
@@ -47,6 +52,11 @@ func NewCollector(m Mesh) *Collector {
 	c.sessions = newSessions(c.axis, len(m.Names))
 	c.queues = newQueues(c.axis, m)
 	c.outages = newOutages(c.axis, m.Down)
+	c.routes, c.honestRoutes = newRouteLane(c.axis), newRouteLane(c.axis)
+	c.routeListener = func(t clock.Time, all, honest routestate.State) {
+		c.routes.sample(t, all)
+		c.honestRoutes.sample(t, honest)
+	}
 	if m.Field != nil {
 		c.up = newUpLinks(c.axis, m.Field)
 	}

@@ -57,8 +57,9 @@ func (r *Run) latency(within latencyRange) *latencyView {
 		columns[i] = float64(upto - before)
 		before, top = upto, max(top, columns[i])
 	}
-	v := &latencyView{Plot: &plot{Columns: latencyBins, Height: height, Layers: []layer{{"soft", area(columns, top*1.05, height)}}, Label: "latency histogram"}}
-	v.Plot.linearAxis(top*1.05, 1)
+	top *= 1.55 // leaves room above the bars for the labels of the percentiles
+	v := &latencyView{Plot: &plot{Columns: latencyBins, Height: height, Layers: []layer{{"soft", area(columns, top, height)}}, Label: "latency histogram"}}
+	v.Plot.linearAxis(top, 1)
 	v.Said = latencySentence(traffic)
 	for i, q := range percentiles(s) {
 		x, line, text := within.share(q.ns), 17*(3-i), q.name+" "+percentileText(s, q.percent, q.ns)

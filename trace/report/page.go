@@ -78,11 +78,12 @@ type side struct {
 }
 
 type meshSide struct {
-	Picture *picture
-	Tracks  []track
-	Shades  []stretch
-	Ticks   []tick
-	Moments []happening
+	Picture  *picture
+	Tracks   []track
+	Shades   []stretch
+	Ticks    []tick
+	Moments  []happening
+	Failures []tick // one for each time at which checks failed
 }
 
 type scenarioSide struct {
@@ -207,6 +208,12 @@ func (r *Run) view(id string) *view {
 
 func (r *Run) meshSide(top *scales) *meshSide {
 	m := &meshSide{Picture: r.picture(), Tracks: r.tracks(top), Ticks: r.axis.ticks(), Moments: r.moments()}
+	for _, h := range m.Moments {
+		mark := tick{r.axis.share(h.t), h.At}
+		if h.Failed && !slices.Contains(m.Failures, mark) {
+			m.Failures = append(m.Failures, mark)
+		}
+	}
 	for _, f := range r.Faults {
 		m.Shades = append(m.Shades, r.active(&f)...)
 	}

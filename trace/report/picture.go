@@ -97,7 +97,9 @@ func (r *Run) picture() *picture {
 	}
 	var busiest, lossiest []int
 	plain := field != nil && (field.Moves || !r.links.drawn) // links have no traffic until a time is selected
-	if !plain {
+	// Among many nodes, a text on a link would cover its neighbours.
+	many := len(r.mesh.Names) > 24
+	if !plain && !many {
 		busiest, lossiest = r.notable()
 	}
 	var marks []Mark
@@ -113,7 +115,7 @@ func (r *Run) picture() *picture {
 			marks = append(marks, Mark{i, human.Plural(n, "packet", "packets")})
 		}
 	}
-	p := &picture{Layout: r.Arrange(marks), Many: len(r.mesh.Names) > 24 || field != nil, Traffic: r.links.drawn}
+	p := &picture{Layout: r.Arrange(marks), Many: many || field != nil, Traffic: r.links.drawn}
 	p.Stores = r.stores != nil && r.nodes.drawn
 	p.Trust = r.trustChooser()
 	p.Crowded = p.Radius < 5

@@ -18,10 +18,14 @@ type track struct {
 	Name, Note string
 	Class      string
 	Plot       *plot
+	Key        []swatch
 	Bars       []stretch // of a fault: when it acts
 	Span       stretch
 	Label      string
 }
+
+// swatch explains a colour. It stands above the plot, where it covers no data.
+type swatch struct{ Class, Text string }
 
 // stretch is a part of the time axis, in percent.
 type stretch struct{ From, Width float64 }
@@ -104,6 +108,9 @@ func (r *Run) tracks(s *scales) []track {
 	for i := range r.Faults {
 		all = append(all, r.faultTrack(&r.Faults[i]))
 	}
+	if !r.TraceOnly { // a rerun with another verdict doesn't show what the recorded run measured
+		all = slices.Concat(all, r.routes.tracks("Routes"), r.honestRoutes.tracks("Routes between honest nodes"))
+	}
 	if s.messages > 0 {
 		all = append(all, r.messageTrack(s))
 	}
@@ -117,10 +124,10 @@ func (r *Run) tracks(s *scales) []track {
 		all = append(all, r.stores.track(s.stored))
 	}
 	if s.pairs > 0 {
-		all = append(all, track{Name: "Trust", Note: "(node, peer) pairs at each level", Plot: r.trustPlot(&r.trust.levels, s.pairs)})
+		all = append(all, r.trustTrack("Trust", "(node, peer) pairs", &r.trust.levels, s.pairs))
 	}
 	if levels, ok := r.adversaryLevels(); ok {
-		all = append(all, track{Name: "Trust in adversaries", Note: "(honest node, adversary) pairs", Plot: r.trustPlot(&levels, s.adversaryPairs)})
+		all = append(all, r.trustTrack("Trust in adversaries", "(honest node, adversary) pairs", &levels, s.adversaryPairs))
 	}
 	if s.mistakes > 0 {
 		all = append(all, r.mistakeTrack(s))
@@ -198,44 +205,9 @@ func (r *Run) messageTrack(s *scales) track {
 	due, got := r.dueOverTime(), r.gotOverTime()
 	p := &plot{Columns: r.axis.n, Height: height, Label: human.Count(got.sum()) + " of " + human.Count(due.sum()) + " messages delivered"}
 	p.Layers = []layer{{"bad", due.area(s.messages, height)}, {"good", got.area(s.messages, height)}}
-	if at, low := calmest(got.floats(), r.axis.n/7); low > float64(s.messages)/4 {
-		p.Texts = append(p.Texts, note{100*float64(at)/float64(r.axis.n) + 0.8, height - 5, "on", "start", "delivered"})
-	}
-	missing := due.minus(got)
-	if at, gap := widest(missing.floats(), r.axis.n/12); gap > float64(s.messages)/5 {
-		y := height - int((float64(got[at])+gap/2)/float64(s.messages)*height) + 4
-		p.Texts = append(p.Texts, note{100 * (float64(at) + 0.5) / float64(r.axis.n), y, "on mid", "middle", "not delivered"})
-	}
+	key := []swatch{{"good", "delivered"}, {"bad", "not delivered"}}
 	p.rateAxis(s.messages, r.axis)
-	return track{Name: "Messages", Note: "expected deliveries/s, by send time", Plot: p}
-}
-
-// calmest is where the least of a window of values is greatest: room for a text.
-func calmest(values []float64, window int) (at int, least float64) {
-	least = -1
-	for i := 0; i+max(window, 1) <= len(values); i++ {
-		if low := slices.Min(values[i : i+max(window, 1)]); low > least {
-			at, least = i, low
-		}
-	}
-	return at, least
-}
-
-// widest is the middle of the values of at least half the greatest, if they are more
-// than a few.
-func widest(values []float64, few int) (at int, middle float64) {
-	top := slices.Max(values)
-	var high []int
-	for i, v := range values {
-		if v >= top/2 && v > 0 {
-			high = append(high, i)
-		}
-	}
-	if len(high) <= few {
-		return 0, 0
-	}
-	at = high[len(high)/2]
-	return at, values[at]
+	return track{Name: "Messages", Note: "expected deliveries/s, by send time", Plot: p, Key: key}
 }
 
 const bandHeight = 76
@@ -266,7 +238,6 @@ func (r *Run) latencyTrack(s *scales) track {
 	y, ticks, logarithmic := s.latencyScale()
 	p := &plot{Columns: r.axis.n, Height: bandHeight, Label: "latency over time"}
 	var band, line path
-	room := make([]float64, r.axis.n)
 	drawing := false
 	for i := range r.messages.latencies {
 		h := &r.messages.latencies[i]
@@ -275,7 +246,6 @@ func (r *Run) latencyTrack(s *scales) track {
 			continue
 		}
 		middle, top := y(float64(h.Percentile(50))), y(float64(h.Percentile(95)))
-		room[i] = middle - top
 		band.to("M", float64(i), top)
 		band.to("h", 1)
 		band.to("V", middle)
@@ -293,28 +263,11 @@ func (r *Run) latencyTrack(s *scales) track {
 	for _, v := range ticks {
 		p.gridLine(y(v), lasting(int64(v)))
 	}
-	p.Texts = append(p.Texts, r.bandTexts(room, y, bandHeight)...)
 	t := track{Name: "Latency", Note: "p50 (line) to p95, by send time", Plot: p}
 	if logarithmic {
 		t.Note += ", logarithmic scale"
 	}
 	return t
-}
-
-// bandTexts say what the edges of the band are, where they are far enough apart.
-func (r *Run) bandTexts(room []float64, y func(float64) float64, height int) []note {
-	at, gap := calmest(room, r.axis.n/7)
-	h := &r.messages.latencies[at]
-	if gap <= 0 || h.Summary().Count == 0 {
-		return nil
-	}
-	x := 100*float64(at)/float64(r.axis.n) + 0.8
-	top, middle := int(y(float64(h.Percentile(95)))), int(y(float64(h.Percentile(50))))
-	texts := []note{{x, max(12, top-5), "hi", "start", "p95"}}
-	if gap > 9 {
-		texts = append(texts, note{x, min(height-3, middle+14), "hi", "start", "p50"})
-	}
-	return texts
 }
 
 func (r *Run) mistakeTrack(s *scales) track {
@@ -325,26 +278,17 @@ func (r *Run) mistakeTrack(s *scales) track {
 	return track{Name: "False claims accepted", Note: "running total", Plot: p}
 }
 
-// trustPlot stacks the pairs at each level, given their changes, on an axis up to top.
-func (r *Run) trustPlot(l *[blocked + 1]series, top int64) *plot {
+// trustTrack stacks the pairs at each level, given their changes, on an axis up to top.
+func (r *Run) trustTrack(name, unit string, l *[blocked + 1]series, top int64) track {
 	const height = 56
 	good, met, bad := l[trusted].running(), l[probing].running(), l[blocked].running()
 	p := &plot{Columns: r.axis.n, Height: height, Layers: []layer{
-		{"bad", good.plus(met).plus(bad).area(top, height)}, {"soft", good.plus(met).area(top, height)}, {"good", good.area(top, height)},
+		{"blocked", good.plus(met).plus(bad).area(top, height)}, {"soft", good.plus(met).area(top, height)}, {"good", good.area(top, height)},
 	}}
-	base, end := 0.0, r.axis.n-1
-	for _, part := range []struct {
-		n           int32
-		text, class string
-	}{{good[end], "trusted", "on"}, {met[end], "probing", "hi"}, {bad[end], "blocked", "on mid"}} {
-		if high := float64(part.n) / float64(top) * height; high > 13 {
-			p.Texts = append(p.Texts, note{99, height - int(base+high/2) + 4, part.class, "end", part.text})
-		}
-		base += float64(part.n) / float64(top) * height
-	}
+	end := r.axis.n - 1
 	p.linearAxis(float64(top), 1)
 	p.Label = human.Count(int64(good[end])) + " trusted, " + human.Count(int64(met[end])) + " probing, " + human.Count(int64(bad[end])) + " blocked at the end"
-	return p
+	return track{Name: name, Note: unit, Plot: p, Key: []swatch{{"good", "trusted"}, {"soft", "probing"}, {"blocked", "blocked"}}}
 }
 
 const dropHeight = 22

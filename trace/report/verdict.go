@@ -168,6 +168,13 @@ type fatePart struct {
 	Class       string
 }
 
+// lossClass gives each cause of loss its own look: three shades, first plain and then with patterns.
+func lossClass(rank int) string {
+	shades := []string{"b0", "b2", "deep"}
+	patterns := []string{"", " hatched", " striped", " dotted"}
+	return "bad " + shades[rank%len(shades)] + patterns[rank/len(shades)%len(patterns)]
+}
+
 // omittedDeliveries returns the number of deliveries that only availability counts.
 func omittedDeliveries(s trace.ClassSummary) int64 { return max(s.Due-s.Expected, 0) }
 
@@ -180,11 +187,13 @@ func (r *Run) fate() *fate {
 	due := decided(m) + omitted
 	f := &fate{Share: percent(m.Delivered, due), Total: human.Plural(due, "message", "messages")}
 	f.Parts = append(f.Parts, fatePart{m.Delivered, human.Count(m.Delivered), "delivered", "good"})
-	for i, why := range causesOf(m) {
-		f.Parts = append(f.Parts, fatePart{m.LostTo(why), human.Count(m.LostTo(why)), "lost (" + inWords(why) + ")", "bad b" + strconv.Itoa(min(i, 2))})
+	causes := causesOf(m)
+	for i, why := range causes {
+		f.Parts = append(f.Parts, fatePart{m.LostTo(why), human.Count(m.LostTo(why)), "lost (" + inWords(why) + ")", lossClass(i)})
 	}
 	if omitted > 0 {
-		f.Parts = append(f.Parts, fatePart{omitted, human.Count(omitted), "unsent, or broadcast to a node that was down; not part of the delivery ratio", "bad b2"})
+		const what = "unsent, or broadcast to a node that was down; not part of the delivery ratio"
+		f.Parts = append(f.Parts, fatePart{omitted, human.Count(omitted), what, lossClass(len(causes))})
 	}
 	if overdue := m.InFlight - m.Undecided; overdue > 0 {
 		state := "overdue"

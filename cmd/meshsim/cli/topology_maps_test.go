@@ -22,10 +22,10 @@ fault = [
   { kind = "crash", nodes = "n4", at = "28s" },
 ]`)
 	for flags, wants := range map[string][]string{
-		"--at 14s":           {">n1, peer, adversary<", ">n0, blocked<", ">n2, trusted<", "trusted (3)", "blocked (1)"},
-		"--at 14s --peer n2": {">n2, peer<", ">n0, trusted<", "blocked (0)"},
+		"--at 14s":           {">n1, peer, adversary<", ">n0, blocked<", ">n2, trusted<", ">3 trust n1<", ">1 blocks n1<"},
+		"--at 14s --peer n2": {">n2, peer<", ">n0, trusted<", ">0 block n2<"},
 		"--peer n4":          {">n4 (down)<"},
-		"":                   {">n2, blocked<", ">n4, down<", "blocked (3)"},
+		"":                   {">n2, blocked<", ">n4, down<", ">3 block n1<"},
 	} {
 		got := meshsim(strings.Fields("topology s.toml --by-trust --format svg " + flags)...)
 		for _, want := range wants {

@@ -10,13 +10,28 @@ type Mark struct {
 	Path   string // SVG path data around the origin, for a node of radius 1
 }
 
-// Levels is indexed by trust level. Blue and orange suit colour-blind readers, and the
-// colours differ in lightness, so that they also work in greyscale.
+// Levels is indexed by trust level. The colours differ in lightness, for colour-blind readers and greyscale.
+// None is orange, which means loss or failure: to block a liar is a success.
 var Levels = [...]Mark{
 	{"unknown", "#ffffff", "M-.65 0a.65 .65 0 1 0 1.3 0a.65 .65 0 1 0-1.3 0Z"}, // small circle
 	{"probing", "#b3cee6", "M0-1.2L1.15 .8H-1.15Z"},                            // triangle
 	{"trusted", "#1f5a92", "M-1 0a1 1 0 1 0 2 0a1 1 0 1 0-2 0Z"},               // circle
-	{"blocked", "#e46c2c", "M-.9-.9H.9V.9H-.9Z"},                               // square
+	{"blocked", "#b080d0", "M-.9-.9H.9V.9H-.9Z"},                               // square
+}
+
+var verbs = map[string]struct{ one, many string }{
+	"unknown": {"doesn't know", "don't know"},
+	"probing": {"probes", "probe"},
+	"trusted": {"trusts", "trust"},
+	"blocked": {"blocks", "block"},
+}
+
+// Verb says what n nodes at this level do, as in "48 block n7". "48 blocked" would read as an outage.
+func (m Mark) Verb(n int) string {
+	if n == 1 {
+		return verbs[m.Name].one
+	}
+	return verbs[m.Name].many
 }
 
 // Peer is the star that marks the peer whom the levels refer to.

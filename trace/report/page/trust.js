@@ -35,7 +35,10 @@ function trustMap(run, picture, chooser) {
       if (!dead.has(i) && !node.matches('.liar')) counts[level]++
     })
     nodes.forEach((node, i) => { if (shown && dead.has(i)) node.classList.add('off') })
-    legend.forEach((entry, level) => { find('b', entry).textContent = counts[level] })
+    legend.forEach((entry, level) => {
+      find('b', entry).textContent = counts[level]
+      find('span', entry).textContent = `${counts[level] === 1 ? entry.dataset.one : entry.dataset.many} ${select.value}`
+    })
     picture.parentNode.classList.toggle('by-trust', shown)
     find('.no', chooser).textContent = missing ? `This report has no trust levels for ${missing}.`
       : peer >= 0 && !held ? 'The run has too many trust changes to show this time. Use topology --by-trust.' : ''

@@ -66,8 +66,12 @@ func (m *TrustMap) paint(p *draw.Picture) {
 		}
 	}
 	p.Legend = []draw.Symbol{{Text: peer, SVG: trustmark.Peer.SVG}}
-	for i, mark := range append(trustmark.Levels[:], downCross, adversaryRing) {
-		if i < len(trustmark.Levels) || counts[mark] > 0 {
+	for _, mark := range trustmark.Levels {
+		text := fmt.Sprintf("%d %s %s", counts[mark], mark.Verb(counts[mark]), p.Nodes[m.peer].ID)
+		p.Legend = append(p.Legend, draw.Symbol{Text: text, SVG: mark.SVG})
+	}
+	for _, mark := range []trustmark.Mark{downCross, adversaryRing} {
+		if counts[mark] > 0 {
 			p.Legend = append(p.Legend, draw.Symbol{Text: fmt.Sprintf("%s (%d)", mark.Name, counts[mark]), SVG: mark.SVG})
 		}
 	}
