@@ -57,6 +57,7 @@ func Phrases(command string) *regexp.Regexp {
 		"`[^`]*`",
 		set + `(?: ` + set + `)*`,
 		`--[a-z-]+ (?:` + quoted + `|[^ -])`,
+		`\{".*\}`, // an event as JSON
 		`[^ ]+ %`,
 		`[^ ]`,
 	}, "|") + `)[^ ]*`)
