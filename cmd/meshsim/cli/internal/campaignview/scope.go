@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/output/human"
 	"meshsim/scenarios/campaign"
 )
@@ -30,11 +29,11 @@ func Scope(p *console.Printer, r *campaign.Report, verbose bool) {
 }
 
 // inapplicableTo has the reasons for an omission that neither more runs nor higher limits would remove.
-var inapplicableTo = map[oracle.Extent]string{
-	oracle.CustomCode:    "custom code",
-	oracle.GeneratedOnly: "scenario files",
-	oracle.MovingRadios:  "moving radios",
-	oracle.TrustModel:    "other trust models",
+var inapplicableTo = map[string]string{
+	"custom_code":    "custom code",
+	"generated_only": "scenario files",
+	"moving_radios":  "moving radios",
+	"trust_model":    "other trust models",
 }
 
 // briefOmissions prints a line for each reason why checks were cut short, and one for all oracles that can't apply.
@@ -42,13 +41,13 @@ var inapplicableTo = map[oracle.Extent]string{
 func briefOmissions(p *console.Printer, omissions []campaign.Omission) {
 	var lines, subjects, inapplicable []string
 	for i, o := range omissions {
-		switch reason := oracle.Extent(o.Reason); {
-		case inapplicableTo[reason] != "":
-			subjects = append(subjects, inapplicableTo[reason])
+		switch {
+		case inapplicableTo[o.Reason] != "":
+			subjects = append(subjects, inapplicableTo[o.Reason])
 			inapplicable = append(inapplicable, o.Oracles...)
 		case i == 0 || o.Reason != omissions[i-1].Reason:
 			lines = append(lines, o.String())
-		case reason != oracle.Cut: // its first line counts the runs for all oracles
+		case o.Reason != "cut": // its first line counts the runs for all oracles
 			lines[len(lines)-1] += fmt.Sprintf("; in %s: %s", console.Plural(int64(o.Runs), "run"), strings.Join(o.Oracles, ", "))
 		}
 	}
