@@ -28,6 +28,7 @@ func TestPingOfEachSystem(t *testing.T) {
 		summary = "\r\nPing statistics for x:\r\n    Packets: Sent = 4, "
 		bsd     = "PING x (192.0.2.7): 56 data bytes\n64 bytes from 192.0.2.7: icmp_seq=0 ttl=64 time=8.000 ms\n" +
 			"Request timeout for icmp_seq 1\n\n--- x ping statistics ---\n4 packets transmitted, 1 packets received, 75.0% packet loss\n"
+		ipv6 = "PING6(56=40+8+8 bytes) me --> y\n16 bytes from y, icmp_seq=0 hlim=64 time=2.000 ms\n"
 	)
 	timedOut := reply + strings.Repeat("Request timed out.\r\n", 3) + summary + "Received = 1, Lost = 3 (75% loss),\r\n"
 	unreachable := strings.Repeat("Reply from y: Destination host unreachable.\r\n", 3) + summary + "Received = 4, Lost = 0 (0% loss),\r\n"
@@ -37,6 +38,8 @@ func TestPingOfEachSystem(t *testing.T) {
 		{"Windows without a head", Log, timedOut, want, "equal loss"},
 		{"unreachable", Log, head + reply + unreachable, want, "equal loss"},
 		{"two logs", Log, head + timedOut + strings.ReplaceAll(bsd, "x", "y"), want + ", " + strings.ReplaceAll(want, "x", "y"), "equal loss"},
+		{"then IPv6", Log, bsd + ipv6, want + ", " + both("here", "y", "1000000ns"), "equal loss"},
+		{"IPv6 first", Log, ipv6 + bsd, both("here", "y", "1000000ns") + ", " + want, "equal loss"},
 		{"BSD", Log, bsd, want, "equal loss"},
 		{"with its command", Log, "ping -c 4 x\n" + bsd, want, "equal loss"},
 		{"only the command names the host", Log, "ping x\nRisposta da x: byte=32 durata=8ms\n", both("here", "x", "4000000ns"), "the mean"},
@@ -64,6 +67,11 @@ func TestUnknownHeaders(t *testing.T) {
 		{"head,tail,km,year\n7,8,60,1\n8,9,,2\n", "", chain, "columns 1 and 2"},
 		{"Von;Nach;km\np;q;1,5\n", "", both("p", "q", ""), "columns 1 and 2"},
 		{"radio,sent,lost,busy\np,1,0,0\nq,2,0,0\n", "", "", "isolated pairs"},
+		{"Quelle,Senke,Dauer\np,q,5ms\n", "", both("p", "q", ""), "columns 1 and 2"},
+		{"edge,core,km\np,q,5\n", "", both("p", "q", ""), "columns 1 and 2"},
+		{"p,q,<1\nr,s,3\n", "", "p>q, q>p, r>s, s>r", "has no header"},
+		{"p,q,unknown\nr,s,3\n", "", "p>q, q>p, r>s, s>r", "has no header"},
+		{"r1,r2,fast\nr3,r4,3\n", "columns=source,target,comment", "r1>r2, r2>r1, r3>r4, r4>r3", ""},
 		{"hub,gw\ngw,1\n", "", "hub>gw, gw>hub, gw>n1, n1>gw", "has no header"},
 		{"p,q,fast\nq,r,3\n", "", "p>q, q>p, q>r, r>q", "has no header"},
 		{"p,q,n/a\nr,s,3\n", "", "p>q, q>p, r>s, s>r", "has no header"},

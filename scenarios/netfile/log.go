@@ -59,9 +59,12 @@ func withoutComments(text string) string {
 	return ""
 }
 
+const pingVerbs = `Ping wird ausgef\S+ f\S+|Haciendo ping a|PING|Pinging`
+
 // What ping prints, in several languages and on several systems.
 var (
-	pingHead    = regexp.MustCompile(`(?mi)^(?:Ping wird ausgef\S+ f\S+|Haciendo ping a|PING|Pinging) (\S+)`)
+	pingHead    = regexp.MustCompile(`(?mi)^(?:` + pingVerbs + `) (\S+)`)
+	anyPingHead = regexp.MustCompile(`(?mi)^(?:` + pingVerbs + `|PING6?\(.* -->) (\S+)`) // with BSD's for IPv6
 	pingSender  = regexp.MustCompile(`\d bytes from (\S+?)[:,]? (?:\(\S+ )?(?:icmp_)?[sr]eq=|Reply from (\S+): (?:bytes|time)[=<]`)
 	pingReply   = regexp.MustCompile(`(?i)(?:time|zeit|temps|tiempo|tempo|tijd|durata)\s*[=<]\s*([0-9]+(?:[.,][0-9]+)?)\s*(ms|us|s)\b`)
 	pingSummary = regexp.MustCompile(`min/avg/max\S* = [0-9.]+/([0-9.]+)/`)
@@ -129,7 +132,10 @@ func percentLost(text string) string {
 
 // pingsByHead cuts a log where ping says whom it asks.
 func pingsByHead(text string) (parts []pinged) {
-	heads := slices.DeleteFunc(pingHead.FindAllStringSubmatchIndex(text, -1), func(head []int) bool {
+	if !pingHead.MatchString(text) {
+		return nil // a log of only PING6 is sorted by sender, since a multicast address has several
+	}
+	heads := slices.DeleteFunc(anyPingHead.FindAllStringSubmatchIndex(text, -1), func(head []int) bool {
 		return strings.HasPrefix(text[head[0]:], "Ping statistics for ")
 	})
 	line, counted := 1, 0

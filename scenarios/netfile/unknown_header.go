@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"meshsim/scenarios/internal/layout"
 )
@@ -11,13 +12,14 @@ import (
 // This file recognises a header by its form, if it has no known names or the user has replaced them.
 
 var (
-	valueCell    = regexp.MustCompile(`^([-+−.]|[NSEW] ?)?\d|\d[.,°]`)
+	valueCell    = regexp.MustCompile(`^([-+−.]|[NSEW<>~≈] ?)?\d|\d[.,°]|^(?i:unknown|tbd|unreachable)$`)
+	measurement  = regexp.MustCompile(`^\d[\d.,]* ?([mµun]?s|k?m|%)$`)
 	nodeHeader   = regexp.MustCompile(`node|site|host|router|vertex`)
 	linkIDHeader = regexp.MustCompile(`^((link|edge|row)(id|no|nr|number|index)?|no|nr|index|)$`)
 )
 
 // wordsAboveNumbers returns the first row, and reports whether it is a header. A row of data could have
-// words above numbers too, but its names would appear again.
+// words above numbers too, but its names would appear again, perhaps with other numbers.
 func (t *Table) wordsAboveNumbers() (first Row, isHeader bool) {
 	words, numeric := map[string]bool{}, map[int]bool{}
 	for row := range t.Rows() {
@@ -27,18 +29,18 @@ func (t *Table) wordsAboveNumbers() (first Row, isHeader bool) {
 			}
 			first = Row{Line: row.Line, Cells: slices.Clone(row.Cells)}
 			for _, cell := range row.Cells {
-				words[cell] = !IsNothing(cell)
+				words[namePattern(cell)] = !IsNothing(cell)
 			}
 			continue
 		}
 		for i, cell := range row.Cells {
-			if words[cell] {
+			if words[namePattern(cell)] {
 				return first, false
 			}
 			soFar, seen := numeric[i]
-			mayBeNumeric := (soFar || !seen) && words[cellAt(first, i)]
+			mayBeNumeric := (soFar || !seen) && words[namePattern(cellAt(first, i))]
 			if mayBeNumeric && !IsNothing(cell) {
-				_, numeric[i] = layout.Number(cell)
+				numeric[i] = isMeasurement(cell)
 			}
 		}
 	}
@@ -48,6 +50,19 @@ func (t *Table) wordsAboveNumbers() (first Row, isHeader bool) {
 		}
 	}
 	return first, numeric[0] && numeric[1] // numbers at only one end may be the names of clients
+}
+
+// namePattern is the same for names that differ only in their final number, such as r1 and r27.
+func namePattern(name string) string {
+	if stem := strings.TrimRight(name, "0123456789"); stem != name {
+		return stem + "0"
+	}
+	return name
+}
+
+func isMeasurement(cell string) bool {
+	_, isNumber := layout.Number(cell)
+	return isNumber || measurement.MatchString(cell)
 }
 
 // skipReplacedHeader skips the header of a table whose columns the user has named.
@@ -66,7 +81,7 @@ func (t *Table) useUnknownHeader() (line int) {
 	if !found {
 		return 0
 	}
-	ends := likelyEnds(header.Cells)
+	ends := t.likelyEnds(header)
 	copy(t.Places, ends)
 	t.Notes = []Problem{{Line: header.Line, Message: fmt.Sprintf("has an unknown header; assuming that columns %d and %d are "+
 		"source and target, and ignoring any others (--assume columns=… names them)", ends[0]+1, ends[1]+1)}}
@@ -74,13 +89,26 @@ func (t *Table) useUnknownHeader() (line int) {
 }
 
 // likelyEnds returns the indexes of the two columns that name nodes.
-func likelyEnds(header []string) []int {
-	if len(header) > 2 {
-		namesNodes := func(i int) bool { return nodeHeader.MatchString(spelled(header[i])) }
+func (t *Table) likelyEnds(header Row) []int {
+	if len(header.Cells) > 2 {
+		namesNodes := func(i int) bool { return nodeHeader.MatchString(spelled(header.Cells[i])) }
 		nodesFollow := !namesNodes(0) && namesNodes(1) && namesNodes(2)
-		if nodesFollow || linkIDHeader.MatchString(spelled(header[0])) {
+		beginsWithID := linkIDHeader.MatchString(spelled(header.Cells[0])) && t.columnsAreAlike(header, 1, 2) // not edge,core,km
+		if nodesFollow || beginsWithID {
 			return []int{1, 2}
 		}
 	}
 	return []int{0, 1}
+}
+
+// columnsAreAlike reports whether some row below the header has numbers in both columns, or in neither.
+func (t *Table) columnsAreAlike(header Row, i, j int) bool {
+	for row := range t.Rows() {
+		a, b := cellAt(row, i), cellAt(row, j)
+		hasData := row.Line > header.Line && !IsNothing(a) && !IsNothing(b)
+		if hasData && isMeasurement(a) == isMeasurement(b) {
+			return true
+		}
+	}
+	return false
 }
