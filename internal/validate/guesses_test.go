@@ -13,7 +13,9 @@ import (
 
 func TestGuessesAreCorrectedInOneRound(t *testing.T) {
 	for text, wanted := range map[string][]string{
-		`routing = { ttl = 8, protocol = "ospf" }`:                            {`(did you mean "max_hops"?); allowed`, `"strategy"?`, `"link_state"?`},
+		`routing = { ttl = 8, protocol = "ospf" }`:                            {`"max_hops"?); allowed`, `"strategy"?`, `"link_state"?`},
+		`flows = [{ src = "n0" }]`:                                            {`"traffic"?`, `"from"?`},
+		`fault = [{ kind = "restart", at = "0s", node = "n1" }]`:              {`"crash"?`, `"nodes"?`},
 		`link.jitter = "5ms"`:                                                 {"(write latency = { normal"},
 		`adversary = [{ behavior = "liar", count = 2 }]`:                      {`"behaviour"?`, `"lie"?`, "(write nodes =", "can't deceive"},
 		`faults = [{ type = "partition", groups = ["n0-n2"], duration = 1 }]`: {`"fault"?`, `"kind"?`, `"n0..n2"?`, "(write until"},

@@ -16,6 +16,7 @@ var synonyms = map[string]string{
 	"source": "from", "src": "from", "destination": "to", "dst": "to", "time": "at duration", "start": "at", "end": "until stop",
 	"liar": "lie", "attacker": "adversary", "assert": "expect at_end", "kill": "crash", "split": "partition",
 	"flooding": "flood", "ospf": "link_state", "rip": "distance_vector", "output": "out", "jobs": "workers",
+	"flow": "traffic", "flows": "traffic", "drop": "loss", "restart": "crash", "reboot": "crash", "olsr": "link_state",
 }
 
 // Word returns the candidate that an unknown word most likely stands for, or "". It is only for messages.
