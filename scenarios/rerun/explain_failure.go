@@ -108,6 +108,12 @@ func (q *failureExplainer) addAnswer(format string, args ...any) {
 	q.Answer = append(q.Answer, fmt.Sprintf(format, args...))
 }
 
+// addValues adds the values that an expression read. Without the expression, they get units but aren't rounded.
+func (q *failureExplainer) addValues(label, expr, values string) {
+	q.Answer = append(q.Answer, label+values)
+	abridge.HintsOf(q).Answers = map[string]string{label + values: label + metrictext.Found(expr, values)}
+}
+
 // scenario returns the scenario of the run with its defaults.
 func (q *failureExplainer) scenario() *schema.Scenario {
 	return (*schema.Scenario)(q.run.Scenario).WithDefaults()
@@ -220,8 +226,7 @@ func (q *failureExplainer) packetPath(at *trace.Event) error {
 func (q *failureExplainer) expectation(f expect.Failure) (*Explanation, error) {
 	q.Question = fmt.Sprintf("why %q failed at %v", f.Name, f.At)
 	q.addAnswer("expected (%s): %s", strings.ReplaceAll(f.Form, "_", " "), f.Expr)
-	q.addAnswer("found: %s", f.Value)
-	abridge.HintsOf(q).Answers = map[string]string{"found: " + f.Value: "found: " + metrictext.Found(f.Expr, f.Value)}
+	q.addValues("found: ", f.Expr, f.Value)
 	q.missKnown = slices.ContainsFunc(f.Reads, func(r expect.Read) bool { return r.Miss != 0 })
 	if f.Seq != 0 {
 		if err := q.event(f.Seq); err != nil {

@@ -38,7 +38,11 @@ func (p *RecordedRun) explainTracedFailure(name string) (*Explanation, error) {
 	}
 	why := &failureExplainer{run: p, Explanation: Explanation{Accounts: []CausalChain{}}}
 	why.Question = fmt.Sprintf("why %q failed at %v", first.Name, first.T)
-	why.addAnswer("recorded (%s): %s", strings.ReplaceAll(first.What, "_", " "), first.Detail)
+	expr := ""
+	if strings.ContainsAny(first.Name, "<=>") { // an expectation without a name is called by its expression
+		expr = first.Name
+	}
+	why.addValues("recorded ("+strings.ReplaceAll(first.What, "_", " ")+"): ", expr, first.Detail)
 	if first.Cause != 0 {
 		if err := why.event(first.Cause); err != nil {
 			return nil, err

@@ -74,6 +74,17 @@ func TestStoredFilesWithParallelLinks(t *testing.T) {
 	}
 }
 
+// Engine 6 wrote this trace, of parallel links and two flow files with different classes.
+func TestChangedTraceIsReadWithoutARerun(t *testing.T) {
+	const file = "testdata/parallel/flows.mtrace.zst"
+	got := meshsim("export", file, "--to", "csv", "--table", "messages", "--out", "-")
+	assert.Equal(t, exitPassed, got.status)
+	assert.Contains(t, got.stderr, "their rows have no class")
+	assert.Equal(t, 4, strings.Count(got.stdout, "\n"), "a header and three messages")
+	assert.Regexp(t, `recorded \(at end\): traffic.delivery_ratio = (33.33|66.67) %\n`, meshsim("explain", file).stdout)
+	assert.Regexp(t, `= 0\.\d{16}\n`, meshsim("explain", file, "-q").stdout)
+}
+
 func TestTracesOfEngine6KeepTheirReruns(t *testing.T) {
 	scenario(t, "sad.toml", failing)
 	meshsim("run", "sad.toml", "--trace", "a.jsonl")

@@ -189,7 +189,7 @@ func (p *printer) explanation(x *rerun.Explanation, verbose bool) {
 	}
 	if omitted {
 		p.Line("")
-		p.Line("-v also lists the pairs that did not cause the failure.")
+		p.Line("-v lists all the pairs that these metrics count.")
 	}
 }
 

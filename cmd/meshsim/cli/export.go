@@ -129,13 +129,17 @@ func (a *app) export(name string, f exportFlags) error {
 	defer source.close()
 	hostPacket, lacksBytes := packets.ForExport(format, source.header, source.scenario, source.text)
 	confused := f.showsClasses() && source.confusesFlowFiles()
-	needsRun := format.Envelopes || hostPacket != nil || confused && source.repeatable()
+	needsBytes := format.Envelopes || hostPacket != nil
+	needsRun := needsBytes || confused && source.repeatable()
 	if needsRun || f.table == "positions" { // neither is in the events
 		if err := a.tryOtherEngine(source); err != nil {
 			return withFile(source.name, err)
 		}
 	} else if source.refusal != nil {
 		a.printNote("this export is based on the trace alone, because " + source.refusal.Error())
+	}
+	if source.refusal != nil && source.isFile() { // its events are still unread, and lack only the classes
+		needsRun = needsBytes
 	}
 	if needsRun {
 		if err := source.repeat(a.printNote); err != nil {

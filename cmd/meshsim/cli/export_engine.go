@@ -2,7 +2,6 @@ package cli
 
 import (
 	"fmt"
-	"os"
 
 	"meshsim/internal/results/engines"
 	"meshsim/internal/results/failure"
@@ -20,7 +19,7 @@ func (a *app) tryOtherEngine(s *exportSource) (err error) {
 	if s.refusal != nil || s.recorded == nil || runsAlike {
 		return s.refusal
 	}
-	if info, err := os.Stat(s.name); err == nil && info.Mode().IsRegular() && filesMayDiffer {
+	if filesMayDiffer && s.isFile() {
 		s.refusal = a.replayRefusal(s.name) // unlike the trial below, it accepts an interrupted run
 		return nil
 	}

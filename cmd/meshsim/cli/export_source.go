@@ -74,6 +74,12 @@ func (a *app) exportSource(name string) (*exportSource, error) {
 	return s, nil
 }
 
+// isFile reports whether the source can be opened again, unlike a pipe.
+func (s *exportSource) isFile() bool {
+	info, err := os.Stat(s.name)
+	return err == nil && info.Mode().IsRegular()
+}
+
 // repeatable reports whether a rerun is sure to yield the events of the trace.
 func (s *exportSource) repeatable() bool {
 	sameEngine := engines.RunsAsCurrent(s.header.Engine) && s.refusal == nil
