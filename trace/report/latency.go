@@ -58,7 +58,8 @@ func (r *Run) latency(within latencyRange) *latencyView {
 		before, top = upto, max(top, columns[i])
 	}
 	top *= 1.55 // leaves room above the bars for the labels of the percentiles
-	v := &latencyView{Plot: &plot{Columns: latencyBins, Height: height, Layers: []layer{{"soft", area(columns, top, height)}}, Label: "latency histogram"}}
+	bars := []layer{{"soft", area(columns, top, height)}}
+	v := &latencyView{Plot: &plot{Columns: latencyBins, Height: height, Layers: bars, Label: "latency histogram"}}
 	v.Plot.linearAxis(top, 1)
 	v.Said = latencySentence(traffic)
 	for i, q := range percentiles(s) {
