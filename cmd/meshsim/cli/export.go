@@ -129,29 +129,15 @@ func (a *app) export(name string, f exportFlags) error {
 	defer source.close()
 	hostPacket, lacksBytes := packets.ForExport(format, source.header, source.scenario, source.text)
 	confused := f.showsClasses() && source.confusesFlowFiles()
-	needsBytes := format.Envelopes || hostPacket != nil
-	needsRun := needsBytes || confused && source.repeatable()
-	if needsRun || f.table == "positions" { // neither is in the events
-		if err := a.tryOtherEngine(source); err != nil {
-			return withFile(source.name, err)
-		}
-	} else if source.refusal != nil {
-		a.printNote("this export is based on the trace alone, because " + source.refusal.Error())
-	}
-	if source.refusal != nil && source.isFile() { // its events are still unread, and lack only the classes
-		needsRun = needsBytes
-	}
-	if needsRun {
-		if err := source.repeat(a.printNote); err != nil {
-			return withFile(source.name, err)
-		}
+	if err := a.chooseEvents(source, f.table, format.Envelopes || hostPacket != nil, confused); err != nil {
+		return withFile(source.name, err)
 	}
 	run := &export.Run{Envelope: source.text.JSON, Header: source.header, Classes: source.classes(), Table: f.table, Exact: f.exact}
 	if run.HostPacket = hostPacket; lacksBytes {
 		a.printNotes([]string{"a trace has only hashes of the hosts' packets; " +
 			"to get their bytes, export it with the binary and engine that recorded it"})
 	}
-	if confused && !needsRun {
+	if confused && !source.repeated {
 		a.printNotes([]string{"this trace doesn't tell flow files apart, and a rerun can't replace it, " +
 			"so their rows have no class; export the scenario to get it"})
 	}

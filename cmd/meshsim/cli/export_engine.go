@@ -10,6 +10,25 @@ import (
 	"meshsim/scenarios/schema"
 )
 
+// chooseEvents replaces a trace with a rerun if the export needs the bytes of packets, or if a rerun can add missing classes.
+func (a *app) chooseEvents(s *exportSource, table string, needsBytes, lacksClasses bool) error {
+	needsRun := needsBytes || lacksClasses && s.repeatable()
+	if needsRun || table == "positions" { // neither is in the events
+		if err := a.tryOtherEngine(s); err != nil {
+			return err
+		}
+	} else if s.refusal != nil {
+		a.printNote("this export is based on the trace alone, because " + s.refusal.Error())
+	}
+	if s.refusal != nil && s.isFile() { // its events are still unread, and lack only the classes
+		needsRun = needsBytes
+	}
+	if !needsRun {
+		return nil
+	}
+	return s.repeat(a.printNote)
+}
+
 // tryOtherEngine sets s.refusal unless this engine repeats the whole run of the trace. It
 // finds that out in a run of its own, since output to a pipe can't be taken back. It consumes
 // the events of a trace of another engine. It fails if the trace's network is now read differently.
