@@ -310,9 +310,9 @@ def check_ids(trace: str, names: list[str]) -> None:
     same(f"{trace}: ids that dot draws", sorted(labels), want)
 
 
-def answer(python: str, page: str = PAGE) -> Any:
+def answer(python: str) -> Any:
     """Value of the last expression of an example."""
-    prelude = re.findall(r"```python\n(import .+?)```", page, re.S)[0]
+    prelude = re.findall(r"```python\n(import .+?)```", GUIDE, re.S)[0]
     *first, last = ast.parse(prelude + python).body
     if not isinstance(last, ast.Expr):
         sys.exit(f"an example ends without an answer:\n{python}")
@@ -340,10 +340,10 @@ def plain(value: Any) -> str:
 
 
 def check_questions() -> None:
-    """The page's examples and QUESTIONS agree in SQL and in pandas."""
+    """The guide's examples and QUESTIONS agree in SQL and in pandas."""
     for command in re.findall(r"^\$ (.+)", PAGE, re.M):
         run("bash", "-euc", command)
-    for table in ("events", "links"):
+    for table in ("deliveries", "events", "links"):
         for ending in ("csv", "parquet"):
             out = ["--table", table, "--out", f"{table}.{ending}"]
             run("meshsim", "export", "run.jsonl.zst", *out)
@@ -352,10 +352,10 @@ def check_questions() -> None:
     for command in re.findall(r"`(meshsim export run[^`]+)` \|", PAGE):
         run("bash", "-euc", command)
     questions = re.findall(
-        r"^### ([^\n]+\?)\n+```sql\n(.+?)```\n+```python\n(.+?)```",
-        PAGE, re.S | re.M,
+        r"^## ([^\n]+\?)\n+```sql\n(.+?)```\n+```python\n(.+?)```",
+        GUIDE, re.S | re.M,
     )
-    same("questions on the page", len(questions), 2)
+    same("questions in the guide", len(questions), GUIDE.count("```sql"))
     questions += QUESTIONS
     answers = sql(*(question[1] for question in questions))
     for (title, _, python), rows in zip(questions, answers):
@@ -370,13 +370,13 @@ def check_guide() -> None:
     for command in re.findall(r"^\$ (.+)", GUIDE, re.M):
         run("bash", "-euc", command)
     examples = re.findall(
-        r"```sql\n(.+?)```\n+```python\n(.+?)```\n+```text\n(.+?)```",
+        r"```sql\n([^`]+)```\n+```python\n([^`]+)```\n+```text\n(.+?)```",
         GUIDE, re.S,
     )
-    same("examples in the guide", len(examples), GUIDE.count("```sql"))
+    same("examples in the guide", len(examples), GUIDE.count("```text"))
     for query, python, shown in examples:
         want = [line.split() for line in shown.splitlines()]
-        results = sql(query)[0], rows_of(answer(python, GUIDE))
+        results = sql(query)[0], rows_of(answer(python))
         for tool, rows in zip(("SQL", "pandas"), results):
             got = [[str(value) for value in row] for row in rows]
             same(f"guide: {want[0][0]} in {tool}", got, want)
@@ -387,11 +387,11 @@ def check_time_to_block() -> None:
     result = json.loads(run("meshsim", "run", "liars-partition", "--json"))
     want = result["metrics"]["trust"]["distrust_ns"]
     (python,) = re.findall(r"```python\n(trust = .+?)```", GUIDE, re.S)
-    same("time to block", answer(python, GUIDE), (want["mean"], want["max"]))
+    same("time to block", answer(python), (want["mean"], want["max"]))
 
 
 def check_metrics(scenario: str, *options: str) -> None:
-    """The page's first two queries and the table flows agree with the run."""
+    """The guide's first two queries and the table flows agree with the run."""
     done = subprocess.run(
         ["meshsim", "run", scenario, *options, "--json"],
         capture_output=True, check=False,
@@ -402,7 +402,7 @@ def check_metrics(scenario: str, *options: str) -> None:
         run("meshsim", "export", scenario, *options, *out)
     columns = "expected, delivered, lost, hops_max, latency_p95_ns"
     (queried,), reasons, (flow,) = sql(
-        *re.findall(r"```sql\n(SELECT .+?)```", PAGE, re.S)[:2],
+        *re.findall(r"```sql\n(SELECT .+?)```", GUIDE, re.S)[:2],
         f"SELECT {columns} FROM 'flows.parquet'",
     )
     counts = [want[key] for key in ("expected", "delivered", "lost")]

@@ -74,12 +74,13 @@ func slug(title string) string {
 }
 
 // wordLimits hold the docs to a length that people read. Words are counted as by wc -w. The generated
-// docs/reference has no limit.
+// docs/reference has no limit, and neither has the page on upgrading.
 var wordLimits = []struct {
 	patterns []string
 	most     int
 }{
-	{[]string{"docs/*.md"}, 27_000},
+	{[]string{"docs/*.md"}, 25_000},
+	{[]string{"CHANGELOG.md"}, 599},
 	{[]string{"docs/spec/*.md", "docs/dev/*.md"}, 33_000},
 }
 
@@ -87,11 +88,26 @@ func TestDocsAreShort(t *testing.T) {
 	for _, limit := range wordLimits {
 		words := 0
 		for _, page := range glob(t, limit.patterns...) {
-			words += len(strings.Fields(readText(t, page)))
+			if filepath.Base(page) != "upgrading.md" {
+				words += len(strings.Fields(readText(t, page)))
+			}
 		}
 		assert.LessOrEqual(t, words, limit.most, "words in %v: cut something before you add", limit.patterns)
 	}
 	assert.Less(t, strings.Count(readText(t, "README.md"), "\n"), 120, "lines in README.md")
+}
+
+// A reader who follows two pages in one folder must not overwrite a file of the first.
+func TestAFileNameMeansOneFile(t *testing.T) {
+	definition := regexp.MustCompile(`(?m)^(?:# |\$ meshsim scenario new )([\w.-]+\.(?:toml|csv|py))\b`)
+	pageOf := map[string]string{}
+	for _, page := range glob(t, "README.md", "docs/*.md") {
+		for _, m := range definition.FindAllStringSubmatch(readText(t, page), -1) {
+			assert.Empty(t, pageOf[m[1]], "%s defines %s again", page, m[1])
+			pageOf[m[1]] = page
+		}
+	}
+	assert.Contains(t, pageOf, "liar.toml")
 }
 
 // A page outside these folders, or a hand-written one in docs/reference, would escape the limits.
