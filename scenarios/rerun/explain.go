@@ -27,11 +27,8 @@ type Explanation struct {
 
 	Envelope json.RawMessage `json:"envelope,omitempty"` // as it was sent; absent if only a trace is known, or a session carried the message
 
-	hintCarrier
+	Hints abridge.Hints `json:"-"` // for meshsim's own printers
 }
-
-// hintCarrier keeps the embedded field unexported.
-type hintCarrier = abridge.Carrier
 
 // CausalChain is what led to something, event by event.
 type CausalChain struct {

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/results/abridge"
 	"meshsim/internal/results/check"
 	"meshsim/internal/results/failure"
 	"meshsim/internal/results/metrictext"
@@ -111,7 +110,7 @@ func (q *failureExplainer) addAnswer(format string, args ...any) {
 // addValues adds the values that an expression read. Without the expression, they get units but aren't rounded.
 func (q *failureExplainer) addValues(label, expr, values string) {
 	q.Answer = append(q.Answer, label+values)
-	abridge.HintsOf(q).Answers = map[string]string{label + values: label + metrictext.Found(expr, values)}
+	q.Hints.Answers = map[string]string{label + values: label + metrictext.Found(expr, values)}
 }
 
 // scenario returns the scenario of the run with its defaults.

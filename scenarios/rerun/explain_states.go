@@ -5,7 +5,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/output/human"
-	"meshsim/internal/results/abridge"
 	"meshsim/scenarios/expect"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -79,8 +78,7 @@ func (q *failureExplainer) pairs(r expect.Read, at clock.Time) error {
 		return fmt.Sprintf("%s rates %s as %s", s.name(x.node), s.name(x.peer), s.metrics.Peers().Level(x.node, x.peer))
 	}))
 	if q.missKnown && r.Miss <= 0 { // the pairs that a metric counts are at fault only if there are too many
-		hints := abridge.HintsOf(q)
-		hints.Healthy = append(hints.Healthy, q.Accounts[len(q.Accounts)-1].Title)
+		q.Hints.Healthy = append(q.Hints.Healthy, q.Accounts[len(q.Accounts)-1].Title)
 	}
 	return nil
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/internal/output/human"
-	"meshsim/internal/results/abridge"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"
@@ -157,7 +156,7 @@ func explainPair(flag, pair, when string, explain func(a, b string, at time.Dura
 }
 
 func (p *printer) explanation(x *rerun.Explanation, verbose bool) {
-	hints := abridge.HintsOf(x)
+	hints := x.Hints
 	p.Line("%s", x.Question)
 	for _, l := range x.Answer {
 		p.Line("  %s", p.Wording(l, cmp.Or(hints.Answers[l], l)))

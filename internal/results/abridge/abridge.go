@@ -6,11 +6,3 @@ type Hints struct {
 	Answers map[string]string // lines of the answer, and their forms with units and rounded values
 	Healthy []string          // titles of the accounts that list only cases that are not at fault
 }
-
-// Carrier attaches hints to a public type that embeds it, without adding to that type's API.
-type Carrier struct{ hints Hints }
-
-func (c *Carrier) carried() *Hints { return &c.hints }
-
-// HintsOf returns the hints of a value that embeds a Carrier.
-func HintsOf(x interface{ carried() *Hints }) *Hints { return x.carried() }
