@@ -12,11 +12,13 @@
 //
 //	mesh                 Node, ForwardingPolicy, Protocol, Envelope
 //	scenarios/world      NodeEnv: what a node is created with
+//	trust                Model: the rule by which a node judges its peers
 //	sim, clock           numbers of nodes, random draws, virtual time
 //	host                 ordinary Go network code as a node
 //	meshtest             property tests on drawn meshes
 //	cmd/meshsim/cli      MainWith: all commands for your nodes
 //
 // docs/go.md has a first program, and says which packages are stable. Programs that use
-// meshsim are in the folder examples, and most things have an Example of their own.
+// meshsim are in the folder examples, and package scenarios has Examples of a custom policy,
+// protocol, node and check.
 package meshsim

@@ -1,8 +1,8 @@
-// Package clock defines time in a simulation: virtual nanoseconds since the scenario's
-// epoch, and the local clocks of nodes, which may be wrong. Nothing here, nor anywhere
-// else on the run path, reads a wall clock.
+// Package clock defines virtual time and the local clocks of nodes.
 //
-//   - time.go: Time, the true virtual time of a run. Begin here.
-//   - clock.go: Clock, which maps true time to the reading of a node's clock, with an
-//     offset and a drift.
+//   - A [Time] is an instant, in nanoseconds since the scenario's epoch. Use [Time.Add] and [Time.Sub]
+//     with ordinary durations. [Never] is later than every instant of a run.
+//   - A [Clock] converts true time to a node's local time, which may have an offset and a [Drift].
+//
+// Events carry true time, whereas a node is given its local time. Neither depends on the wall clock.
 package clock

@@ -1,12 +1,21 @@
-// Package mesh implements one node of a trust-aware mesh network as a deterministic state
-// machine. Node.Step gets the time and one Input, and fills an Outbox with what the node
-// does. A node sees its neighbours, never the network; docs/spec/protocols.md describes what it
-// does, rule by rule.
+// Package mesh implements the nodes of a trust-aware mesh, and the interfaces for writing your own.
 //
-// Begin with node.go (Node, Input, Outbox) and router.go (Router, the built-in node). A
-// Router forwards envelopes by a ForwardingPolicy and hands those for itself to its
-// protocols.
+// Implement the smallest interface that does the job, and register it in [meshsim/scenarios.Options]:
 //
+//   - A [ForwardingPolicy] chooses the next hops from a [View] of the neighbours. Set NewPolicy.
+//   - A [Protocol] adds message types to the built-in node, and acts through a [Context]. Set NewProtocols.
+//   - A [Node] replaces or wraps the built-in node. Each step handles one [Input], and writes the node's
+//     actions to an [Outbox]. Set NewNode.
+//
+// An [Envelope] is a message with its routing header. [NewBytes] and [BytesOf] write and read a payload.
+//
+// A node is a deterministic state machine that sees its neighbours, never the network. The built-in
+// node, [Router], forwards envelopes by its policy and passes those addressed to it to its protocols.
+// docs/go.md has a first program, and docs/spec/protocols.md has the rules of the built-in protocols.
+//
+// # Files
+//
+//	node, custom                             inputs and actions of a node
 //	envelope, payload, canonical, json       the message, its JSON and its canonical form
 //	author, sign, key*, id                   who writes and signs envelopes
 //	router, seen_set, seen_store, registry   forwarding, duplicates, known peers

@@ -19,9 +19,11 @@ type Envelope struct {
 	Origin      sim.NodeID
 	Destination sim.NodeID // sim.Everyone for a broadcast
 	Payload     Payload    // nil: {}
-	Hops        []sim.NodeID
-	Created     clock.Time // by the origin's own clock
-	Sign        Signature
+	// Hops lists the nodes that this copy has reached, in order, without the origin. It is empty at
+	// the origin, and ends with the receiver on arrival. [Envelope.Path] includes the origin.
+	Hops    []sim.NodeID
+	Created clock.Time // by the origin's own clock
+	Sign    Signature
 
 	// What the simulation knows of the message beyond its fields on the wire.
 	Size    int64   // payload bytes

@@ -1,22 +1,13 @@
-// Package netmodel decides what happens on the links. For each copy of a message that a
-// node hands to a link, a Network returns when it arrives, or why it does not. It also
-// knows which faults are active, and the shortest paths over the links that are up. It
-// schedules nothing: the caller owns the clock.
+// Package netmodel decides when a packet arrives over a link, or why it doesn't.
 // Most users don't need this package; docs/go.md lists the ones that they need.
 //
-// Begin with Network.Carry in network.go, and LinkSpec in link.go.
+//   - A [LinkSpec] describes one direction of a link, such as its [Latency], loss, bandwidth and [Queue].
+//   - [New] builds a [Network] from links.
+//   - [Network.Carry] sends one packet (a "copy" of a message) and fills in its [Verdict].
+//   - [Network.Begin] and [Network.End] start and stop a [Fault].
+//   - [Network.NextHop] follows the shortest path over the links that are up.
 //
-//   - network.go, link*.go, outcome.go: the links, what they do to a copy, and the verdict.
-//   - transmitter.go, access_link.go, queue_policy.go, codel.go: bandwidth, shared uplinks
-//     and downlinks, and queues.
-//   - latency*.go, profile.go, burst.go: distributions of latency, recorded links, and
-//     burst loss.
-//   - fault*.go, contact.go: faults, one file for each kind, and contacts.
-//   - routes.go, dijkstra.go: shortest paths, with global knowledge; route_changes.go and
-//     tree_repair.go after a change, hop_*.go in large networks, route_island.go in
-//     small components.
-//   - topology*.go, place.go, geo.go: generators of graphs, places of nodes, and latency
-//     by distance.
+// A Network schedules nothing, because its caller owns the clock.
 //
 // # Design decisions
 //
@@ -33,4 +24,18 @@
 //   - A disconnected random topology is generated again. Repairing it would change the distribution.
 //
 // docs/dev/extending.md says how to add a topology, a distribution, a link setting or a fault.
+//
+// # Files
+//
+//   - network.go, link*.go, outcome.go: the links, what they do to a copy, and the verdict.
+//   - transmitter.go, access_link.go, queue_policy.go, codel.go: bandwidth, shared uplinks
+//     and downlinks, and queues.
+//   - latency*.go, profile.go, burst.go: distributions of latency, recorded links, and
+//     burst loss.
+//   - fault*.go, contact.go: faults, one file for each kind, and contacts.
+//   - routes.go, dijkstra.go: shortest paths, with global knowledge; route_changes.go and
+//     tree_repair.go after a change, hop_*.go in large networks, route_island.go in
+//     small components.
+//   - topology*.go, place.go, geo.go: generators of graphs, places of nodes, and latency
+//     by distance.
 package netmodel

@@ -1,20 +1,28 @@
-// Package scenarios runs simulations of meshes: Load a scenario from a TOML file or the
-// built-in library, or write it as a Go literal; then Run it and read the Result.
+// Package scenarios loads and runs simulations of meshes.
+//
+//   - [Load] reads a [Scenario] from a TOML file or the built-in [Library]. [WithSeed] and [WithSet]
+//     override its values. To write one as a Go literal, use the types of [meshsim/scenarios/schema].
+//   - [Scenario.Run] returns a [Result] with the verdict and metrics; [run.Result] lists its fields.
+//   - [Options] adds your own nodes, trust rules and checks to a run; [build.Options] lists its fields.
+//   - [Scenario.Inspect] shows the state of the nodes at a given time.
+//
+// For example:
 //
 //	s, err := scenarios.Load(nil, "partition-heals", scenarios.WithSeed(7))
 //	…
 //	result, err := s.Run(scenarios.Options{})
 //
-// This package is a thin front door. The work is done in the packages below it, in this
-// order:
+// Package [meshsim/scenarios/campaign] runs a scenario many times to find failures, and
+// [meshsim/scenarios/rerun] repeats a run to explain it.
 //
-//	schema             the scenario language: TOML to Go and back
-//	topology           the graph of the mesh
-//	internal/validate  errors and warnings before a run
-//	build              the configuration of the world
-//	world, expect      the running mesh, and its expectations
-//	run                one run with its result
+// # Deprecated names
 //
-// Package campaign runs a scenario many times to find failures, and rerun repeats a run to
-// explain it. Functions are in scenarios.go, methods of Scenario in methods.go.
+// Most names in the index are aliases for names that moved, nearly all to package schema. They keep
+// working, but new code needs none of them, and "go fix" replaces them. To skip them, read these
+// instead of "go doc -all":
+//
+//	go doc meshsim/scenarios.Scenario          loading and running
+//	go doc meshsim/scenarios/schema.Scenario   the fields of a scenario
+//	go doc meshsim/scenarios/build.Options     the options of a run
+//	go doc meshsim/scenarios/run.Result        its result
 package scenarios

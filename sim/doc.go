@@ -1,18 +1,14 @@
-// Package sim is the kernel of the simulator: an ordered event queue with a virtual
-// clock, and random draws that depend only on the seed and on the message they decide
-// about. It knows nothing of networks or protocols.
+// Package sim provides node numbers, probabilities and reproducible random numbers.
 //
-// Begin with Engine in engine.go, and Stream in draw.go.
+//   - A [NodeID] is a node's number in a run. Its name is Names[id] in [meshsim/scenarios/world.NodeEnv].
+//   - A [Ratio] is a fraction in billionths. Write one with [Percent].
+//   - A [Stream] gives random numbers that depend only on the [Seed], the stream's name and the
+//     arguments of [Stream.Draw], so change the [Key] to get a new number. A custom node has a
+//     stream in NodeEnv.Draws.
+//   - [Ratio.Hit] turns a random number into a decision, and [Below] turns it into an index.
 //
-//   - engine.go, queue.go, tournament.go, lane.go: the event loop, its queue, the tournament
-//     tree that orders it, and a list for events that come in order.
-//   - ties.go: the order of simultaneous events by priority.
-//   - draw.go: seeds, and streams of draws by key.
-//   - ranking.go: orders of the nodes, by key or by seed, for choices between equals.
-//   - ratio.go, weighted.go: probabilities, and choices by weight.
-//   - exp.go, normal.go, float.go: samples of distributions, with the same bits on every
-//     architecture.
-//   - id.go: numbers of nodes.
+// [Engine] is the simulator's event queue, which nodes never use directly. It knows nothing of
+// networks or protocols.
 //
 // # Design decisions
 //

@@ -1,15 +1,18 @@
-// Package trace records a run as one ordered stream of events, and derives from that stream
-// the run's digest, metrics, invariant checks and trace files.
+// Package trace defines the events of a run, and the metrics, checks and trace files derived from them.
 //
-// A simulation passes each Event to a Recorder. The Recorder numbers it and hands it to the
-// Digest, the Observers (ledger, metrics and invariant checkers) and any further sinks,
-// always in that order. A Writer is a sink that saves the events as JSON lines or in a
-// binary format. A Reader yields them again, and Diff finds the first difference between
-// two runs.
+//   - An [Event] has a [Kind], a time, a node and a [Payload]. [Describe] formats it as a line of text.
+//   - [NewCheck], [NewEventCheck] and [NewEndCheck] create invariants for NewChecks in
+//     [meshsim/scenarios.Options].
+//   - A [Sink] in Options.Sinks receives the events as they happen.
+//   - [Summary] holds the metrics of a result.
+//   - [NewReader] reads a trace file, and [Diff] finds the first difference between two traces.
 //
-// Two tables define the events. The table of kinds (kinds.go) lists the fields of each
-// Kind. The table of fields (fields.go) gives each field's key, type, member of Payload and
-// description. The digest, the encoders, the decoders and the reference follow both tables.
+// # Recording
+//
+// A simulation passes each event to a [Recorder]. The Recorder numbers it and hands it to the
+// [Digest], the [Observers] (ledger, metrics and invariant checkers) and any further sinks,
+// always in that order. A [Writer] is a sink that saves the events as JSON lines or in a
+// binary format.
 //
 // The following must hold:
 //
@@ -19,7 +22,7 @@
 //     recording needs no allocation. Use Event.Clone to keep one.
 //   - The bytes of an event's record, documented at Digest, change only together with
 //     RecordVersion.
-//   - The fast paths for envelope events produce the same bytes as the tables.
+//   - The fast paths for envelope events produce the same bytes as the tables of kinds and fields.
 //
 // # Design decisions
 //
@@ -30,4 +33,10 @@
 //     same bytes everywhere.
 //
 // docs/dev/extending.md says how to add an event, a drop reason, an invariant or a metric.
+//
+// # Files
+//
+// Two tables define the events. The table of kinds (kinds.go) lists the fields of each
+// Kind. The table of fields (fields.go) gives each field's key, type, member of Payload and
+// description. The digest, the encoders, the decoders and the reference follow both tables.
 package trace

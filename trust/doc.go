@@ -1,16 +1,13 @@
-// Package trust holds what a node believes about its peers: one level for each, which
-// only evidence changes. The rules are in docs/spec/protocols.md, "Trust".
-// To test your own rule, implement Model and set Options.NewTrust.
+// Package trust defines the rules by which a node judges its peers.
 //
-// Begin with the transition table in fsm.go.
+//   - A node keeps a [Level] for each peer, which only [Evidence] changes.
+//   - A [Model] chooses the new level, and decides whether a [Vote] counts. To test your own,
+//     set NewTrust in [meshsim/scenarios.Options].
+//   - [StateMachine] is the default model. Embed it to change only part of the rule.
+//   - [Beta] is a model that keeps a reputation score, and so tolerates mistakes.
 //
-//   - fsm.go: levels, kinds of evidence, and the state machine.
-//   - model.go, beta.go: the interface of trust rules, and a rule that tolerates mistakes.
-//   - table.go: a node's levels of all peers.
-//   - tally.go, mark.go: distinct trusted voices for the same statement, and the events
-//     that brought them.
-//   - closure.go, closure_solver.go: who can come to trust whom, computed without the
-//     protocol. Tests and checks compare runs with it.
+// [ComputeClosure] works out who can come to trust whom without running the protocol, so that checks
+// can compare a run with it. The default rules are in docs/spec/protocols.md, "Trust".
 //
 // # Consequences of the default rules
 //
