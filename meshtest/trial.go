@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"meshsim/internal/results/failure"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/trace"
@@ -43,7 +44,7 @@ func (c *check) run(s *scenarios.Scenario, o scenarios.Options) (t *trial) {
 	prefix = inRun
 	t.result, t.err = s.Run(o)
 	prefix = inProperty
-	t.signature = campaign.LeadingSignatureOf(t.result, t.err)
+	t.signature = leadingSignature(t.result, t.err)
 	switch {
 	case t.err != nil && t.signature == "":
 		t.fail("does not run: " + t.err.Error())
@@ -57,6 +58,17 @@ func (c *check) run(s *scenarios.Scenario, o scenarios.Options) (t *trial) {
 		}
 	}
 	return t
+}
+
+// leadingSignature is campaign.SignatureOf for the failure that the commands lead with. Of several failed
+// expectations, that is the earliest, whereas SignatureOf takes the first in the file.
+func leadingSignature(r *scenarios.Result, err error) campaign.Signature {
+	if err == nil && r != nil {
+		if first := tally.ChecksOf(r).First(); first.Kind == failure.Expectation {
+			return campaign.Signature(tally.ExpectationIdentity(r, first.Expectation.Result).Signature())
+		}
+	}
+	return campaign.SignatureOf(r, err)
 }
 
 // runUntil is run, but returns a trial without a failure if stop ends the run or prevents it.

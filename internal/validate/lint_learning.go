@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -88,7 +89,7 @@ func largestControl(b *build.Builder, at sim.NodeID) []int64 {
 			c.Neighbours, c.Costs = append(c.Neighbours, l.From), append(c.Costs, meanLatency(b, l))
 		}
 		wired := slices.ContainsFunc(into[node], func(l *topology.MeshLink) bool { return !l.Radio })
-		c.Repair = wired && b.Scenario.RepairsRoutes() // only then do hellos carry a checksum
+		c.Repair = wired && effective.RepairsRoutes(b.Scenario) // only then do hellos carry a checksum
 		hello, advert := mesh.MinLinkStateMTU(c)
 		sizes[node], flooded = hello, max(flooded, advert)
 	}

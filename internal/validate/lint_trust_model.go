@@ -3,6 +3,7 @@ package validate
 import (
 	"slices"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/output/human"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -14,7 +15,7 @@ func lintTrustModel(b *build.Builder, r *schema.Report) {
 	t := &b.Scenario.Trust
 	if t.Model == "beta" {
 		// The count of false statements approaches 1/forgetting.
-		if beta := build.BetaOf(b.Scenario); int64(beta.Tolerance)*int64(beta.Forgetting) >= int64(sim.One) {
+		if beta := effective.Beta(b.Scenario); int64(beta.Tolerance)*int64(beta.Forgetting) >= int64(sim.One) {
 			r.Warn("trust.model", t.Model, "never blocks a peer for its statements alone, because tolerance (%d) × forgetting (%v) "+
 				"is at least 1; lower one of them", beta.Tolerance, schema.FormatRatio(beta.Forgetting))
 		}
@@ -33,7 +34,7 @@ func lintTrustModel(b *build.Builder, r *schema.Report) {
 // lintTolerance warns if beta takes every liar for a mistaken node. It counts each fact once.
 func lintTolerance(s *schema.Scenario, r *schema.Report) {
 	hasLiar := slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { _, lies := a.Behaviour.(schema.Lie); return lies })
-	facts, tolerance := len(s.Knowledge.Facts), build.BetaOf(s).Tolerance
+	facts, tolerance := len(s.Knowledge.Facts), effective.Beta(s).Tolerance
 	if hasLiar && s.Trust.Strikes == 0 && facts <= tolerance {
 		r.Warn("trust.model", s.Trust.Model, "can't block a liar for its statements, because that takes lies about more than "+
 			"trust.tolerance (%d) facts, and the scenario has %d; add facts, or set trust.strikes", tolerance, facts)

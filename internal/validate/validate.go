@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"meshsim/internal/core/strategy"
+	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -160,7 +161,7 @@ func checkRouting(s *schema.Scenario, r *schema.Report) {
 
 func checkRouteRepair(s *schema.Scenario, r *schema.Report) {
 	routing := &s.Routing
-	if s.DeadInterval() < 2*routing.Hello && !r.Touches("routing.hello_interval", "routing.dead_interval") {
+	if effective.DeadInterval(s) < 2*routing.Hello && !r.Touches("routing.hello_interval", "routing.dead_interval") {
 		r.Add("routing.dead_interval", routing.Dead, "must be at least twice hello_interval (%s)", schema.FormatDuration(routing.Hello))
 	}
 	if routing.Learns() || r.Touches("routing.strategy") {

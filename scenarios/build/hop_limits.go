@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"meshsim/internal/core/msgtype"
+	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/mesh/managed"
 	"meshsim/scenarios/schema"
@@ -88,7 +89,7 @@ func managesSession(e *mesh.Envelope) bool {
 // entries that have a say in how their messages travel.
 func (b *Builder) readHopLimits() {
 	lowest, highest := HopLimits(b.Scenario)
-	hasTTLs := HasHosts(b.Scenario) && b.Scenario.EnforcesTTL()
+	hasTTLs := HasHosts(b.Scenario) && effective.EnforcesTTL(b.Scenario)
 	if lowest == highest && b.Scenario.Routing.Strategy != "managed_flood" && !hasTTLs {
 		return
 	}

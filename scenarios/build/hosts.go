@@ -11,6 +11,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/cmdspec"
+	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/scenarios/schema"
@@ -318,7 +319,7 @@ func (b *Builder) hostOf(env world.NodeEnv) Host {
 		run := HostRun{
 			Scenario: s.Name, Seed: s.Seed, Epoch: hostEpoch(s, env), MTU: b.hostMTU, Peers: hostPeers{b}, Disks: hostPeers{b},
 			PrivateDisk: isPrivate(h.disk), Ext4: h.disk == "ext4", Strict: s.NodeDefaults.Strict || h.isCommand,
-			EnforceTTL: s.EnforcesTTL(),
+			EnforceTTL: effective.EnforcesTTL(s),
 		}
 		switch {
 		case h.isCommand:
@@ -336,7 +337,7 @@ func (b *Builder) hostOf(env world.NodeEnv) Host {
 // random numbers with the time would act in lockstep.
 func hostEpoch(s *schema.Scenario, env world.NodeEnv) time.Time {
 	const purpose = 100 // the host's machine numbers its own draws from 0
-	spread := uint64(max(s.ClockSpread(), 1))
+	spread := uint64(max(effective.ClockSpread(s), 1))
 	return s.Epoch.Add(time.Duration(env.Draws.Draw(sim.Key{}, purpose) % spread))
 }
 

@@ -54,12 +54,6 @@ type Signature = oracle.Signature
 // a crash of meshsim.
 func SignatureOf(r *scenarios.Result, err error) Signature { return oracle.SignatureOf(r, err) }
 
-// LeadingSignatureOf is SignatureOf for the failure that the commands lead with. Of several failed expectations,
-// that is the earliest, whereas SignatureOf takes the first in the file.
-func LeadingSignatureOf(r *scenarios.Result, err error) Signature {
-	return oracle.FirstFailure(r, err).Signature
-}
-
 // Watch names the oracles and invariants that check one rule of docs/spec/protocols.md or docs/spec/radio.md.
 // Its fields are:
 //

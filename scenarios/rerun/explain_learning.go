@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -55,7 +56,7 @@ func (p *RecordedRun) routeCauses(w *eventRecorder) (map[uint64][]string, error)
 	}
 	o := &causeCollector{eventFormatter: w.eventFormatter, wanted: wanted, texts: map[uint64]string{}, nodeUps: map[uint64]clock.Time{},
 		lastHello: map[[2]sim.NodeID]clock.Time{}, helloInterval: p.Scenario.Routing.Hello,
-		deadInterval: (*schema.Scenario)(p.Scenario).DeadInterval()}
+		deadInterval: effective.DeadInterval((*schema.Scenario)(p.Scenario))}
 	if _, err := p.play(o); err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/internal/cmdspec"
+	"meshsim/internal/effective"
 	"meshsim/internal/hosting/command"
 	"meshsim/internal/results/check"
 	"meshsim/trace"
@@ -20,7 +21,7 @@ func (c *commands) judgeServers(res *Result) {
 	hasSetup := slices.ContainsFunc(c.scope.Servers, func(node int) bool { return len(c.specOf(c.scope.IDs[node]).Setup) > 0 })
 	s := c.builder.Scenario
 	switch result := c.checkServers(); {
-	case s.ServersMustStart(), hasSetup && s.NodeDefaults.MustStart == nil: // no older scenario has set-up
+	case effective.ServersMustStart(s), hasSetup && s.NodeDefaults.MustStart == nil: // no older scenario has set-up
 		res.Invariants = append(res.Invariants, result)
 	case result.Verdict != Passed:
 		res.warn(check.ServersStart, result.Detail)

@@ -17,7 +17,7 @@ var layers = []struct {
 	{"simulation", []string{"netmodel", "mesh", "trust", "rtt", "trace", "scenarios/world", "scenarios/expect", "internal/core"}},
 	{"one run", []string{
 		"scenarios", "netmodel/graph", "trace/analysis", "trace/export", "trace/report", "internal/validate", "internal/cmdspec", "internal/results",
-		"internal/hosting/command", "internal/hosting/hostrun", "internal/hosting/overlay", "internal/hosting/wire",
+		"internal/effective", "internal/hosting/command", "internal/hosting/hostrun", "internal/hosting/overlay", "internal/hosting/wire",
 	}},
 	{"search and hosts", []string{"scenarios/campaign", "scenarios/rerun", "scenarios/gen", "scenarios/internal/liveness", "scenarios/internal/control", "host", "internal/fuzz", "internal/hosting"}},
 	{"commands", []string{"cmd", "meshtest", "scenarios/campaign/plants", "internal/testkit", "tests"}},

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/oracle/airmodel"
 	"meshsim/internal/fuzz/oracle/record"
 	"meshsim/scenarios"
@@ -219,10 +220,11 @@ func (c *Case) settleTime() time.Duration {
 	}
 	r, adverts := &c.Scenario.Routing, time.Duration(1)
 	s := (*schema.Scenario)(c.Scenario)
-	if r.Strategy == "distance_vector" && !s.RepairsRoutes() {
+	if r.Strategy == "distance_vector" && !effective.RepairsRoutes(s) {
 		adverts = 4
 	}
-	return (s.DeadInterval()+6*r.Hello+adverts*(r.Advertise+r.Hello))*5/4 + 6*time.Duration(longest+1)*(25*time.Millisecond+evenLatency)
+	timers := effective.DeadInterval(s) + 6*r.Hello + adverts*(r.Advertise+r.Hello)
+	return timers*5/4 + 6*time.Duration(longest+1)*(25*time.Millisecond+evenLatency)
 }
 
 // drainTime is how long the second phase continues after its messages are sent.

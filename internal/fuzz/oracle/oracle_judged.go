@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/oracle/record"
 	"meshsim/internal/fuzz/oracle/rules"
 	"meshsim/scenarios"
@@ -86,7 +87,7 @@ func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event
 		switch pair := [2]sim.NodeID{e.Node, e.Peer}; e.Kind {
 		case trace.TrustUpdated:
 			to := trust.Level(e.To)
-			if to == trust.Blocked || (*schema.Scenario)(s).RepairsTrust() {
+			if to == trust.Blocked || effective.RepairsTrust((*schema.Scenario)(s)) {
 				caught[pair] = caught[pair] || trust.Event(e.Evidence) == trust.Malicious || rules.OwnEvidence[e.By]
 			}
 			if to == trust.Blocked || e.By == "warnings" { // the closure has no warnings, which make a stranger probing

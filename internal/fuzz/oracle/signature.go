@@ -11,7 +11,6 @@ import (
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
-	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
 
@@ -106,7 +105,7 @@ func failureOf(r *scenarios.Result, c check.Check) Failure {
 
 // ExpectationFailure returns the failure of one of the run's expectations.
 func ExpectationFailure(r *scenarios.Result, e expect.Result) Failure {
-	id := failure.Identity{Kind: failure.Expectation, Name: e.Name, Expr: e.Expr, Cause: run.MainLoss(r, e.Expr)}
+	id := tally.ExpectationIdentity(r, e)
 	return NewFailure(id, fmt.Sprintf("%s (%s: %s) at %v", e.Name, e.Form, e.Expr, time.Duration(e.AtNS)))
 }
 

@@ -2,8 +2,6 @@ package oracle
 
 import (
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
-	"meshsim/scenarios/schema"
 )
 
 // trustAssumption says which trust models an oracle can check.
@@ -26,7 +24,8 @@ func (a trustAssumption) holdsFor(s *scenarios.Scenario) bool {
 	if a == anyModel {
 		return true
 	}
-	return s.Code().NewTrust == nil && (a == builtInModel || !build.HasTrustModel((*schema.Scenario)(s)))
+	plainStateMachine := s.Trust.Model != "beta" && s.Trust.Votes != "disjoint"
+	return s.Code().NewTrust == nil && (a == builtInModel || plainStateMachine)
 }
 
 // IsRelaxed reports whether an oracle waives one of its rules for the scenario's custom trust model.

@@ -3,6 +3,7 @@ package swarm
 import (
 	"time"
 
+	"meshsim/internal/effective"
 	"meshsim/scenarios/schema"
 )
 
@@ -26,7 +27,8 @@ func (w *swarm) converge() {
 func (w *swarm) convergenceTime() time.Duration {
 	const batch = 20 * time.Millisecond
 	r, n, hop := &w.s.Routing, time.Duration(len(w.mesh.Nodes)), w.slowestHop()
-	dead := max((*schema.Scenario)(w.s).DeadInterval(), 4*r.Hello) // a shorter run could cut off what was drawn for it
+	// A shorter run could cut off what was drawn for it.
+	dead := max(effective.DeadInterval((*schema.Scenario)(w.s)), 4*r.Hello)
 	switch r.Strategy {
 	case "link_state":
 		return (dead+r.Hello+r.Advertise)*11/10 + 2*batch + (n+1)*hop

@@ -4,6 +4,7 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/results/check"
 	"meshsim/internal/results/failure"
+	"meshsim/scenarios/expect"
 	"meshsim/scenarios/run"
 )
 
@@ -17,4 +18,9 @@ func ChecksOf(r *run.Result) check.List {
 		}
 	}
 	return all
+}
+
+// ExpectationIdentity identifies a failed expectation of a run, with the main reason for the losses that it reads.
+func ExpectationIdentity(r *run.Result, e expect.Result) failure.Identity {
+	return failure.Identity{Kind: failure.Expectation, Name: e.Name, Expr: e.Expr, Cause: run.MainLoss(r, e.Expr)}
 }

@@ -54,7 +54,8 @@ func (p *Plan) addTimes() {
 func (p *Plan) setTimes(run *Run, results []expect.Result) {
 	names := tookNames{}
 	for _, e := range results {
-		if !e.Timed() {
+		waits := e.Form == expect.Eventually || e.Form == expect.Within || e.Form == expect.Settles
+		if !waits {
 			continue
 		}
 		column := slices.Index(p.metrics.Names, names.next(e.Name))

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
@@ -82,11 +83,11 @@ func (c *Search) remedies() (all []Repair) {
 // recoveryKeys enables the recovery of the run's protocols, which is off in older scenario versions.
 func (c *Search) recoveryKeys() (keys Repair) {
 	s := (*schema.Scenario)(c.Scenario)
-	if c.Original.UsesTrust && !s.RepairsTrust() {
+	if c.Original.UsesTrust && !effective.RepairsTrust(s) {
 		keys = append(keys, override("trust.repair", true))
 	}
 	// Without loss, routing.repair could help only by overlooking a short outage.
-	if c.Original.Lossy && s.Routing.Learns() && !s.RepairsRoutes() {
+	if c.Original.Lossy && s.Routing.Learns() && !effective.RepairsRoutes(s) {
 		keys = append(keys, override("routing.repair", true))
 	}
 	return keys

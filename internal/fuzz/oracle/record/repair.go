@@ -1,13 +1,14 @@
 package record
 
 import (
+	"meshsim/internal/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
 // RepairsTrust reports whether nodes follow docs/spec/protocols.md, "Repairing trust".
-func (r *Run) RepairsTrust() bool { return (*schema.Scenario)(r.Scenario).RepairsTrust() }
+func (r *Run) RepairsTrust() bool { return effective.RepairsTrust((*schema.Scenario)(r.Scenario)) }
 
 // ShowsLife reports whether an event is a route that counts as a sign of life from its destination.
 func (r *Run) ShowsLife(e *trace.Event) bool {

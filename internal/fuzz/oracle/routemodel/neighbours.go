@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -83,8 +84,8 @@ func newLearner(run *learnerRun, links linkView) *learner {
 		jitter: run.Scenario.Seed.Stream("node/" + run.Mesh.Nodes[run.self].Key + "/hello"), byRank: make([]sim.NodeID, len(run.Mesh.Nodes)),
 	}
 	s := (*schema.Scenario)(run.Scenario)
-	l.repairs = s.RepairsRoutes()
-	l.dead = s.DeadInterval()
+	l.repairs = effective.RepairsRoutes(s)
+	l.dead = effective.DeadInterval(s)
 	l.suspectTicks = int64((l.dead - 1) / (r.Hello * 11 / 10))
 	rule := "R17"
 	if _, l.isSinkhole = run.attacks[run.self]; l.isSinkhole {

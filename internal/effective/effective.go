@@ -1,0 +1,66 @@
+// Package effective returns the values of scenario keys whose defaults are applied only when they are read.
+// Such keys stay unset unless they are given, so that older scenarios keep their hashes.
+package effective
+
+import (
+	"cmp"
+	"time"
+
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trust"
+)
+
+// RepairsRoutes returns the value of routing.repair.
+func RepairsRoutes(s *schema.Scenario) bool { return enabledSince(s, 3, s.Routing.Repair) }
+
+// DeadInterval returns the value of routing.dead_interval.
+func DeadInterval(s *schema.Scenario) time.Duration {
+	switch {
+	case s.Routing.Dead != 0:
+		return s.Routing.Dead
+	case RepairsRoutes(s):
+		return 10 * s.Routing.Hello
+	}
+	return 4 * s.Routing.Hello
+}
+
+// RepairsTrust returns the value of trust.repair.
+func RepairsTrust(s *schema.Scenario) bool { return enabledSince(s, 3, s.Trust.Repair) }
+
+// EnforcesTTL returns the value of node_defaults.enforce_ttl.
+func EnforcesTTL(s *schema.Scenario) bool { return enabledSince(s, 3, s.NodeDefaults.EnforceTTL) }
+
+// ClockSpread returns the value of node_defaults.clock_spread.
+func ClockSpread(s *schema.Scenario) time.Duration {
+	switch {
+	case s.NodeDefaults.ClockSpread != nil:
+		return *s.NodeDefaults.ClockSpread
+	case s.Version >= 3:
+		return time.Millisecond
+	}
+	return 0
+}
+
+// ServersMustStart returns the value of node_defaults.must_start.
+func ServersMustStart(s *schema.Scenario) bool { return enabledSince(s, 3, s.NodeDefaults.MustStart) }
+
+// enabledSince returns the value of a key that is true by default from the given version on.
+func enabledSince(s *schema.Scenario, version int64, key *bool) bool {
+	if key != nil {
+		return *key
+	}
+	return s.Version >= version
+}
+
+// Beta returns a new Beta model with a scenario's parameters, or their defaults.
+func Beta(s *schema.Scenario) *trust.Beta {
+	beta := &trust.Beta{Threshold: sim.Percent(65), Forgetting: sim.Percent(5), Tolerance: int(cmp.Or(s.Trust.Tolerance, 4))}
+	if s.Trust.Threshold != nil {
+		beta.Threshold = *s.Trust.Threshold
+	}
+	if s.Trust.Forgetting != nil {
+		beta.Forgetting = *s.Trust.Forgetting
+	}
+	return beta
+}
