@@ -98,7 +98,7 @@ for dir in engine-*; do
 	done <digests.tsv
 	for file in *.jsonl.zst *.jsonl *.mtrace *.fail.toml; do check_trace "$file"; done
 	for file in *.jsonl.zst *.jsonl *.mtrace; do check_questions "$file"; done
-	check_trust
+	[ ! -f trust.toml ] || check_trust
 	for file in *.json; do
 		[ ! -f "${file%.json}.toml" ] || check_result "$file"
 	done
