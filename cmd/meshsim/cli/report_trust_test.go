@@ -77,6 +77,15 @@ func exportChanges(t *testing.T, file string) (all exportedChanges) {
 	return all
 }
 
+// html/template takes an attribute such as data-one for an event handler, and puts its value in quotes.
+func TestTheTrustLegendHasPlainVerbs(t *testing.T) {
+	scenario(t, "s.toml", distantLiar)
+	meshsim("report", "s.toml", "--out", "s.html")
+	page, err := os.ReadFile("s.html")
+	require.NoError(t, err)
+	assert.Equal(t, `="blocks"`, regexp.MustCompile(`="(&#34;)?blocks(&#34;)?"`).FindString(string(page)))
+}
+
 var htmlTag = regexp.MustCompile(`<[^>]*>`)
 
 // visibleText replaces tags and runs of white space with single spaces.

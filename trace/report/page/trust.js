@@ -37,7 +37,7 @@ function trustMap(run, picture, chooser) {
     nodes.forEach((node, i) => { if (shown && dead.has(i)) node.classList.add('off') })
     legend.forEach((entry, level) => {
       find('b', entry).textContent = counts[level]
-      find('span', entry).textContent = `${counts[level] === 1 ? entry.dataset.one : entry.dataset.many} ${select.value}`
+      find('span', entry).textContent = `${counts[level] === 1 ? entry.dataset.singular : entry.dataset.plural} ${select.value}`
     })
     picture.parentNode.classList.toggle('by-trust', shown)
     find('.no', chooser).textContent = missing ? `This report has no trust levels for ${missing}.`
