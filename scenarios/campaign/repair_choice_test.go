@@ -32,6 +32,25 @@ func TestOneRunFindsTheSettingThatTheFailurePointsTo(t *testing.T) {
 	}
 }
 
+func TestOneRunFindsThatWarningsAreOff(t *testing.T) {
+	t.Parallel()
+	s := load(t, `version = 3
+duration = "8s"
+topology = { kind = "full", nodes = 6 }
+handshake.auto = "all"
+trust.warnings = "none"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [
+  { kind = "facts", from = "honest", to = "each", arrivals = "periodic", interval = "1s" },
+  { kind = "facts", from = "n0", to = "n1", arrivals = "periodic", interval = "1s" },
+  { kind = "facts", from = "n0", to = "n2", arrivals = "periodic", interval = "1s" },
+]
+adversary = [{ nodes = "n0", behaviour = "lie", at = "3s" }]
+expect = [{ at_end = "trust.detection_ratio == 1" }]`)
+	got := campaign.Repairer{Attempts: 1}.Repair(s, runWith(t, s))
+	assert.Equal(t, []string{"trust.warnings=relay"}, got.Set)
+}
+
 func TestARepairDoesNotSilentlyDropTheTraffic(t *testing.T) {
 	t.Parallel()
 	const short = `expect = [{ at_end = "traffic.hops.max <= 2" }]`

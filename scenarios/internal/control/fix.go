@@ -61,6 +61,7 @@ func (c *Search) remedies() (all []Repair) {
 	attacked := aboutTrust && len(s.Adversaries) > 0
 	isBeta := s.Trust.Model == "beta"           // a single strike would overrule its scores
 	limitsSybils := s.Trust.Votes == "disjoint" // a quorum of 1 or relayed warnings would undo that
+	mayRelay := attacked && !limitsSybils
 	ignoresBlocks := o.Blocked && s.Routing.Strategy == "shortest_path"
 	hasFixedRoutes := s.Routing.Strategy == "direct" || s.Routing.Strategy == "static"
 	lacksRoutes := o.Unroutable > 0 && (o.MainLoss == "" || o.MainLoss == trace.NoRoute.String())
@@ -71,10 +72,11 @@ func (c *Search) remedies() (all []Repair) {
 	if keys := c.recoveryKeys(); keys != nil {
 		all = append(all, keys)
 	}
+	suggest(mayRelay && s.Trust.Warnings == "none", "trust.warnings", "relay") // a disabled defence is the first suspect
 	suggest(attacked && isBeta && s.Trust.Tolerance != 1, "trust.tolerance", int64(1))
 	suggest(attacked && !isBeta && s.Trust.Strikes != 1, "trust.strikes", int64(1))
 	suggest(aboutTrust && !limitsSybils && s.Trust.Quorum > 1, "trust.quorum", int64(1))
-	suggest(attacked && !limitsSybils && s.Trust.Warnings != "relay", "trust.warnings", "relay")
+	suggest(mayRelay && s.Trust.Warnings == "first_hand", "trust.warnings", "relay")
 	suggest(ignoresBlocks || hasFixedRoutes, "routing.strategy", "link_state")
 	suggest(!aboutTrust && lacksRoutes && s.Routing.Learns() && warmup > s.Measure.Warmup, warmupKey, warmup.String())
 	return all
