@@ -57,6 +57,9 @@ func (s *state) account(metric string, all []subject, describe func(subject) str
 	return a
 }
 
+// examplePairs limits the pairs in a short explanation, since dozens would push the cause off the screen.
+const examplePairs = 3
+
 // pairs lists the pairs of nodes that a trust metric counts.
 func (q *failureExplainer) pairs(r expect.Read, at clock.Time) error {
 	s, err := q.stateAt(at)
@@ -77,9 +80,14 @@ func (q *failureExplainer) pairs(r expect.Read, at clock.Time) error {
 	q.Accounts = append(q.Accounts, s.account(r.Metric, all, func(x subject) string {
 		return fmt.Sprintf("%s rates %s as %s", s.name(x.node), s.name(x.peer), s.metrics.Peers().Level(x.node, x.peer))
 	}))
+	shown := min(len(all), examplePairs)
 	if q.missKnown && r.Miss <= 0 { // the pairs that a metric counts are at fault only if there are too many
-		q.Hints.Healthy = append(q.Hints.Healthy, q.Accounts[len(q.Accounts)-1].Title)
+		shown = 0
 	}
+	if q.Hints.Cases == nil {
+		q.Hints.Cases = map[string]int{}
+	}
+	q.Hints.Cases[q.Accounts[len(q.Accounts)-1].Title] = shown
 	return nil
 }
 

@@ -88,11 +88,29 @@ func TestExplainIsShortOnlyForPeople(t *testing.T) {
 	assert.Regexp(t, `= 0.3333333333333333".*`+blockers, explain("--json"))
 }
 
+func TestExplainShowsOnlyAFewPairs(t *testing.T) {
+	scenario(t, "s.toml", distantLiar)
+	const title = "cases counted by trust.trusted_liars"
+	assert.NotContains(t, meshsim("explain", "s.toml").stdout, title, "nobody trusts the liar")
+
+	unnoticed := strings.Fields("explain s.toml --set topology.kind=star --set topology.nodes=8 --set adversary[0].at=7.5s")
+	_, cases, _ := strings.Cut(meshsim(unnoticed...).stdout, title)
+	assert.Equal(t, 3, strings.Count(cases, "rates n0 as trusted"))
+	assert.Contains(t, cases, "-v lists more")
+	_, cases, _ = strings.Cut(meshsim(append(unnoticed, "-v")...).stdout, title)
+	assert.Equal(t, 7, strings.Count(cases, "rates n0 as trusted"))
+}
+
 func TestCountsOfPairsSayWhyTheyDiffer(t *testing.T) {
 	scenario(t, "s.toml", distantLiar)
 	got := meshsim("run", "s.toml", "--no-rerun", "-v").stdout
 	assert.Contains(t, got, "blocked in 1 of 2 (honest node, liar) pairs that met")
-	assert.Contains(t, got, "4 (honest node, adversary) pairs, including 2 that never met: 1 blocked")
+	assert.Contains(t, got, "4 (honest node, adversary) pairs, including 2 without a current handshake: 1 blocked")
+
+	const n2Forgets = `fault=[{kind="crash", nodes="n2", at="6s", until="7s", lose="state"}]`
+	got = meshsim("run", "s.toml", "--no-rerun", "-v", "--set", n2Forgets).stdout
+	assert.Contains(t, got, "blocked in 1 of 2 (honest node, liar) pairs that met")
+	assert.Contains(t, got, "including 3 without a current handshake")
 }
 
 func TestACauseCountsManyFaults(t *testing.T) {

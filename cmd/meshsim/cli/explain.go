@@ -169,9 +169,13 @@ func (p *printer) explanation(x *rerun.Explanation, verbose bool) {
 	}
 	omitted := false
 	for _, account := range x.Accounts {
-		if !verbose && slices.Contains(hints.Healthy, account.Title) {
-			omitted = omitted || len(account.Steps) > 0
-			continue
+		if shown, limited := hints.Cases[account.Title]; limited && !verbose {
+			omitted = omitted || len(account.Steps) > shown
+			if shown == 0 {
+				continue
+			}
+			account.Steps = account.Steps[:min(shown, len(account.Steps))]
+			account.Left = 0
 		}
 		p.Line("")
 		p.Line("%s:", account.Title)
@@ -188,7 +192,7 @@ func (p *printer) explanation(x *rerun.Explanation, verbose bool) {
 	}
 	if omitted {
 		p.Line("")
-		p.Line("-v lists all the pairs that these metrics count.")
+		p.Line("-v lists more of the pairs that these metrics count.")
 	}
 }
 

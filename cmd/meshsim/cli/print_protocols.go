@@ -109,7 +109,7 @@ func (p *printer) exposure(t *trace.TrustSummary) {
 			metrictext.Format("trust.eclipse_ratio", t.EclipseRatio))
 	}
 	pairs := console.Plural(t.AttackerPairs, "(honest node, adversary) pair") +
-		unlessZero(", including %s that never met", t.AttackerPairs-t.MetAttackers)
+		unlessZero(", including %s without a current handshake", t.AttackerPairs-t.MetAttackers) // a restart may have erased one
 	p.Rows("detection", fmt.Sprintf("%s: %s blocked%s, %s still trusted", pairs,
 		human.Count(t.BlockedAttackers), console.Percent(t.BlockedAttackers, t.AttackerPairs), human.Count(t.TrustedLiars)), eclipse)
 }

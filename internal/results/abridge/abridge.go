@@ -4,5 +4,5 @@ package abridge
 // Hints say how to shorten one explanation.
 type Hints struct {
 	Answers map[string]string // lines of the answer, and their forms with units and rounded values
-	Healthy []string          // titles of the accounts that list only cases that are not at fault
+	Cases   map[string]int    // titles of the accounts that list similar cases, and how many of those are worth showing
 }
