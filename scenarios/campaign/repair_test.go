@@ -84,6 +84,8 @@ traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "1s", sta
 		`expect = [{ at_end = "traffic.delivered == 2" }]`:                                      "no small change makes it pass",
 		`link.latency = "10ms"
 expect = [{ at_end = "traffic.latency_ns.max == '10ms'" }]`: `it passes with link.latency = "5ms"`,
+		`session.window = 4
+expect = [{ at_end = "traffic.delivered == 1 and sessions.opened > 0" }]`: "it passes with session.enabled = true",
 		`link.loss = "100%"
 routing.max_hops = 1
 expect = [{ at_end = "traffic.delivered == 1" }]`: "it passes with the default link.loss and with the default routing.max_hops",

@@ -5,7 +5,9 @@ package control
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -94,6 +96,7 @@ func (c *Search) smallest(fix *Trial) []Trial {
 		{run: c.moreTime},
 		{run: c.pairs, wide: true},
 		{run: c.combined, lastResort: true},
+		{run: c.forgottenSessions, lastResort: true},
 		{run: c.otherValues, lastResort: true},
 	}
 	fixed := fix != nil && (fix.Unmet == 0 || c.isLarge())
@@ -237,6 +240,15 @@ func (c *Search) changedNumbers() (passed []Trial) {
 		passed = append(passed, c.Try(repairs...)...)
 	}
 	return passed
+}
+
+// forgottenSessions enables the sessions of a scenario that configures them but leaves them off.
+func (c *Search) forgottenSessions() []Trial {
+	configured := slices.ContainsFunc(omissions(c.Scenario), func(o Change) bool { return strings.HasPrefix(o.Name, "session.") })
+	if !configured || c.Scenario.Session.Enabled {
+		return nil
+	}
+	return c.Try(assign(c.Scenario, "session.enabled", reflect.ValueOf(true)))
 }
 
 // otherValues quadruples each default, such as max_hops. If that doesn't help, it tries the other values of enums.
