@@ -83,7 +83,7 @@ func TestReportOfAFailedTrace(t *testing.T) {
 	page := meshsim("report", "run.mtrace", "abilene-partition", "--out", "-").stdout
 	assert.True(t, strings.Contains(page, "meshsim explain run.mtrace"), "explain")
 	assert.False(t, strings.Contains(page, ".fail.toml"), ".fail.toml")
-	assert.True(t, strings.Contains(page, "<td>77.14</td><td>87.26</td>"), "the shares that run prints")
+	assert.True(t, strings.Contains(page, "<td>77.14 %</td><td>87.26 %</td>"), "the shares that run prints")
 }
 
 // The trace of another engine is shown as far as it goes.
