@@ -52,7 +52,7 @@ func TestUpgradeDoesNotInheritReports(t *testing.T) {
 	keys, _, _ := strings.Cut(ringWithCrash(`how = "term", command = ["bin/probe", "sleep", "1h"]`), "expect =")
 	p.write("ring.toml", keys+`expect = [{ at_end = "program('n4').heard == 5" }]`)
 	p.meshsim(vacuous, "run ring.toml", "n4 did not report heard")
-	p.meshsim(passed, "run ring.toml --set version=2")
+	p.meshsim(passed, "run ring.toml --set version=2", `n4 kept its report "heard" across a restart`)
 }
 
 func ringWithCrash(keys string) string {

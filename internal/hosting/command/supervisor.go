@@ -204,6 +204,8 @@ func (s *supervisor) start(in wire.Input) {
 func (s *supervisor) beginRun() {
 	if s.ForgetsReports {
 		s.forgetReports()
+	} else if s.Client == nil {
+		s.warnOfKeptReports()
 	}
 	s.cancelAlarm()
 	s.running, s.stopping, s.current = true, false, invocation{counts: map[string]int{}}
