@@ -54,7 +54,10 @@ func warnOfLostKeys(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	}
 	for i, f := range s.Faults {
 		path := schema.ElementPath("fault", i)
-		if crash, _ := f.Kind.(schema.NodeCrash); crash.Lose != "identity" || r.Touches(path) {
+		crash, _ := f.Kind.(schema.NodeCrash)
+		churn, _ := f.Kind.(schema.Churn)
+		losesIdentity := crash.Lose == "identity" || churn.Lose == "identity"
+		if !losesIdentity || r.Touches(path) {
 			continue
 		}
 		on, _ := m.Targets(f.Kind) // the fault's own check reports the error

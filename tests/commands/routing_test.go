@@ -45,6 +45,10 @@ func TestRouterWithANewDiskRejoins(t *testing.T) {
 	p.write("ring.toml", ringWithCrash(`lose = "identity"`))
 	p.meshsim(passed, "run ring.toml")
 	p.meshsim(failed, "run ring.toml --no-rerun --set version=2", "to erase only its disk")
+
+	const churn = `fault = [{ kind = "churn", nodes = ["n4"], at = "1s", mean_up = "5s", mean_down = "1s", lose = "identity" }, `
+	p.write("churn.toml", strings.Replace(ringOfRouters, "fault = [", churn, 1))
+	p.meshsim(passed, "scenario validate churn.toml --set version=2", "to erase only its disk")
 }
 
 func TestUpgradeDoesNotInheritReports(t *testing.T) {
