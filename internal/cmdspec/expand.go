@@ -29,7 +29,8 @@ type Scope struct {
 
 // NewScope returns the scope of the first node. Copy it, and set Self and N.
 func NewScope(s *schema.Scenario, ids []string, ip func(node int) string) Scope {
-	scope, specOf := Scope{IDs: ids, IP: ip, N: 1, beforeVersion3: s.Version < 3}, Index(s)
+	scope := Scope{IDs: ids, IP: ip, N: 1, beforeVersion3: s.Version < 3}
+	specOf := Index(s)
 	for i, id := range ids {
 		if spec := specOf(id); spec != nil && !spec.IsClient() {
 			scope.Servers = append(scope.Servers, i)

@@ -92,7 +92,8 @@ func (s Scope) isPlaceholder(before, text string) bool {
 	if s.beforeVersion3 {
 		reserved = originalLists
 	}
-	switch isList := slices.Contains(reserved, name); {
+	isList := slices.Contains(reserved, name)
+	switch {
 	case end == ":": // as in YAML, whose keys have no separator or dots
 		isMisspelt := !s.beforeVersion3 && schema.Nearest(name, reserved) != ""
 		return hasOption && (isList || isMisspelt)

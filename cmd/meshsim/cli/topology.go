@@ -415,7 +415,8 @@ func (a *app) loadTopology(names ...string) (*scenarios.Scenario, error) {
 	var problems scenarios.Errors
 	errors.As(err, &problems)
 	hasRange := slices.ContainsFunc(problems, func(p schema.Problem) bool { return p.Key == "topology.range" })
-	if hasRange || err != nil && topology.HasPositions(name, a.assume) {
+	isField := hasRange || err != nil && topology.HasPositions(name, a.assume)
+	if isField {
 		return imported()
 	}
 	if problems != nil {
