@@ -166,6 +166,9 @@ func (x *expectation) scrutinize(s *Set) *doubt {
 func (n *name) question(v any) any {
 	s := n.set
 	n.noSubject = false
+	if s.machine.excusesLies && n.awaitsLie() {
+		return 0.0
+	}
 	if n.survivors != nil {
 		if why := n.survivors.bias(s, n.expectation, n.title(), n.metric, n.part()); why != "" {
 			return &doubt{why, missing}

@@ -32,6 +32,7 @@ type machine struct {
 
 	disjunction  bool      // the outermost operator of a strict evaluation is "or"
 	doubtsTotals bool      // a strict evaluation applies the rule of totals.go
+	excusesLies  bool      // it accepts 0 for metrics that no lie has reached; see no_lie.go
 	operands     []operand // of its unfinished comparisons
 	tested       bool      // one of its comparisons read a name that doesn't lack its subject
 

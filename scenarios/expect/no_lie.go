@@ -1,0 +1,60 @@
+package expect
+
+import "slices"
+
+// awaitsLie reports whether a name measures the response to lies, and none has reached an honest node.
+func (n *name) awaitsLie() bool {
+	if n.metric == nil {
+		return false
+	}
+	sum := &n.set.metrics.sum
+	if n.set.subjects[Attackers] && sum.Trust.AttackerPairs == 0 {
+		return false // no honest node is left to tell
+	}
+	switch path := n.metric.path; {
+	case isAmong(path, "claims.false_accepted claims.false_received"):
+		return sum.Claims.FalseReceived == 0
+	case isAmong(path, "trust.missed_liars trust.met_liars trust.distrust_ns"):
+		return sum.Trust.MetLiars == 0 && sum.Trust.DistrustNS.Count == 0
+	case path == "trust.trusted_liars":
+		return sum.Trust.TrustedLiars == 0 && knownAttackers(sum, nil) == 0
+	}
+	return false
+}
+
+// onlyAwaitsLies reports whether nothing but a lie could have changed the condition's value.
+func (c *condition) onlyAwaitsLies() bool {
+	readsMore := slices.ContainsFunc(c.names, func(n *name) bool { return !n.constant && !n.awaitsLie() })
+	return !readsMore && slices.ContainsFunc(c.names, (*name).awaitsLie)
+}
+
+// lacksOnlyLies reports whether a vacuous expectation would have passed if the absence of lies counted
+// as evidence. It overwrites the state of the last strict evaluation.
+func (x *expectation) lacksOnlyLies(s *Set) bool {
+	s.summary()
+	if x.perEvent || x.flaw(s) != "" {
+		return false
+	}
+	decidedAtEnd := !x.once && x.Form != Settles
+	if x.guard != nil {
+		applies, _ := x.guard.peek(s, false)
+		if x.guard.doubt != nil && applies != true {
+			return false
+		}
+		if applies == false && x.evaluations == 0 && x.guard.onlyAwaitsLies() {
+			return true
+		}
+		decidedAtEnd = decidedAtEnd && applies == true
+	}
+	evaluated := x.evaluations > 0 || x.unproven != "" || x.spoiled != "" || x.cond.doubt != nil
+	if !evaluated || !slices.ContainsFunc(x.cond.names, (*name).awaitsLie) {
+		return false
+	}
+	if !decidedAtEnd && !x.cond.onlyAwaitsLies() {
+		return false // the final state doesn't show what the other terms were when it mattered
+	}
+	s.machine.excusesLies, s.machine.doubtsTotals = true, true
+	truth, _ := x.cond.peek(s, true)
+	s.machine.excusesLies = false
+	return truth == true
+}
