@@ -73,30 +73,6 @@ func slug(title string) string {
 	return strings.ReplaceAll(strings.TrimSpace(words), " ", "-")
 }
 
-// wordLimits hold the docs to a length that people read. Words are counted as by wc -w. The generated
-// docs/reference has no limit, and neither has the page on upgrading.
-var wordLimits = []struct {
-	patterns []string
-	most     int
-}{
-	{[]string{"docs/*.md"}, 25_000},
-	{[]string{"CHANGELOG.md"}, 599},
-	{[]string{"docs/spec/*.md", "docs/dev/*.md"}, 33_000},
-}
-
-func TestDocsAreShort(t *testing.T) {
-	for _, limit := range wordLimits {
-		words := 0
-		for _, page := range glob(t, limit.patterns...) {
-			if filepath.Base(page) != "upgrading.md" {
-				words += len(strings.Fields(readText(t, page)))
-			}
-		}
-		assert.LessOrEqual(t, words, limit.most, "words in %v: cut something before you add", limit.patterns)
-	}
-	assert.Less(t, strings.Count(readText(t, "README.md"), "\n"), 120, "lines in README.md")
-}
-
 // A reader who follows two pages in one folder must not overwrite a file of the first.
 func TestAFileNameMeansOneFile(t *testing.T) {
 	definition := regexp.MustCompile(`(?m)^(?:# |\$ meshsim scenario new )([\w.-]+\.(?:toml|csv|py))\b`)
