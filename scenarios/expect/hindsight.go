@@ -1,6 +1,10 @@
 package expect
 
-import "meshsim/clock"
+import (
+	"slices"
+
+	"meshsim/clock"
+)
 
 // Trust has converged from its last change on, but only the end of the run shows which
 // change was the last one. So an expectation that reads trust.converged is evaluated
@@ -54,6 +58,21 @@ func (s *Set) doubtConvergence(x *expectation) {
 	if trust := &s.metrics.sum.Trust; x.verdict == Passed && trust.Converged && trust.Met == 0 {
 		x.verdict, x.note = Vacuous, noHonestHandshake
 	}
+}
+
+// ConvergedWithoutTrust reports whether an expectation on the convergence of trust has passed although
+// no honest node trusts another, and no expectation checks that. It must be called after End.
+func (s *Set) ConvergedWithoutTrust() bool {
+	ofConvergence := func(n *name) bool { return isAmong(n.path, "trust.converged trust.converged_at_ns") }
+	passed := slices.ContainsFunc(s.all, func(x *expectation) bool {
+		return x.verdict == Passed && slices.ContainsFunc(x.cond.names, ofConvergence)
+	})
+	if !passed || s.ReadsMetric("trust.levels.trusted") || s.ReadsMetric("trust.levels.probing") {
+		return false
+	}
+	s.summary()
+	trust := &s.metrics.sum.Trust
+	return trust.Converged && trust.Levels.Trusted == 0
 }
 
 // copyProgress copies the progress of another expectation for the same spec. The guard

@@ -42,6 +42,8 @@ type eventFormatter struct {
 	names  []string
 	faults map[uint64]string // by number of their fault_begin
 
+	blockActions map[uint64]sim.NodeID // the blocked peers, by number of the action's event
+
 	hostOf   func(id string) (program, table string) // nil if the scenario is unknown
 	hasRadio map[sim.NodeID]bool                     // likewise
 
@@ -49,7 +51,7 @@ type eventFormatter struct {
 }
 
 func newEventFormatter(names []string) *eventFormatter {
-	return &eventFormatter{names: names, faults: map[uint64]string{}}
+	return &eventFormatter{names: names, faults: map[uint64]string{}, blockActions: map[uint64]sim.NodeID{}}
 }
 
 // formatter returns an eventFormatter that knows the scenario.
@@ -79,6 +81,9 @@ func radiosOf(s *scenarios.Scenario, names []string) map[sim.NodeID]bool {
 }
 
 func (s *eventFormatter) observe(e *trace.Event) {
+	if e.Kind == trace.Action && e.What == "block" {
+		s.blockActions[e.Seq] = e.Peer
+	}
 	if e.Kind == trace.FaultBegin {
 		s.faults[e.Seq] = fmt.Sprintf("%s, which began at %v", faultName(e), e.T)
 	}

@@ -204,6 +204,7 @@ func (n *phaseCollector) finish(t clock.Time) []Phase {
 func (n *phaseCollector) Emit(e *trace.Event) {
 	n.applyChanges(e.T)
 	if e.Kind == trace.Action {
+		n.observe(e)
 		n.startPhase(e.T)
 	}
 	c := n.current()

@@ -31,6 +31,7 @@ func (r *execution) addMeasuredWarnings(res *Result) {
 	r.addSuppressedWarnings(res)
 	res.warn("hop_limit", r.hopLimitWarnings(&res.Metrics.Traffic)...)
 	res.warn("optimistic_routes", r.routeWarnings(&res.Metrics)...)
+	r.addTrustWarnings(res)
 	reads := r.expects.ReadsMetric
 	sendsOwnMessages := r.Programs != nil || build.CodeOf(r.Scenario).NewProtocols != nil
 	if sendsOwnMessages && reads("traffic.redelivered") {

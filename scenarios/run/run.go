@@ -69,6 +69,8 @@ type execution struct {
 
 	unchecked uncheckedHistory
 
+	lostAtBlockedRelays int64 // see watchBlockedRelays
+
 	endChecks []trace.EndChecker
 }
 
@@ -111,6 +113,7 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	}
 	r.watchEnd(&config)
 	r.watchHistory(&config)
+	r.watchBlockedRelays(&config)
 	if len(b.Scenario.Adversaries) > 0 {
 		r.harms = b.Harms()
 		config.Sinks = append(config.Sinks, r.harms)

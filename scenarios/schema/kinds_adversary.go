@@ -58,7 +58,7 @@ type Equivocate struct{}
 
 // Slander warns peers about honest nodes.
 type Slander struct {
-	Targets NodeList `toml:"targets" required:"true" doc:"the nodes to slander"`
+	Targets NodeList `toml:"targets" required:"true" doc:"the nodes to slander. With random, each slanderer draws its own, so name the targets if several should accuse the same node"`
 }
 
 // IntroduceLiars introduces other adversaries.

@@ -96,7 +96,7 @@ func (w *World) interceptInput(id sim.NodeID, cause uint64) bool {
 	}
 	switch {
 	case !p.up:
-		w.discardInput(id, in, trace.NodeIsDown, p.crashCause(), cause)
+		w.discardInput(id, in, w.engine.Now(), trace.NodeIsDown, p.crashCause(), cause)
 		return true
 	case !p.ready:
 		p.faults.deferred = append(p.faults.deferred, deferred{w.engine.Now(), *in, cause, firstActive[Pause](p), w.inputs.setIn})
@@ -115,7 +115,7 @@ func (w *World) interceptInput(id sim.NodeID, cause uint64) bool {
 		if effect, ok := f.effect.(inputFilter); ok {
 			w.expose(f.id) // it may change the input
 			if why := effect.filter(w, id, in); why != trace.NoReason {
-				w.discardInput(id, in, why, f.id, cause)
+				w.discardInput(id, in, w.engine.Now(), why, f.id, cause)
 				return true
 			}
 			if in.Envelope != nil { // the filter may have changed it
@@ -126,17 +126,22 @@ func (w *World) interceptInput(id sim.NodeID, cause uint64) bool {
 	return false
 }
 
-// discardInput accounts for an input that a node never handles.
-func (w *World) discardInput(id sim.NodeID, in *mesh.Input, why trace.Reason, fault netmodel.FaultID, cause uint64) {
+// discardInput accounts for an input that a node never handles. Nothing is unsent if it was due while the id
+// was not in use, because another id then sends the node's traffic.
+func (w *World) discardInput(id sim.NodeID, in *mesh.Input, due clock.Time, why trace.Reason, fault netmodel.FaultID, cause uint64) {
 	switch in.Kind {
 	case mesh.Arrive:
 		w.dropAtNode(id, in.Envelope, why, fault, cause)
 		return
 	case mesh.Submit:
-		w.recordUnsent(in.Envelope, why, fault, cause)
+		if w.inUse(id, due) {
+			w.recordUnsent(in.Envelope, why, fault, cause)
+		}
 		w.recycle(in.Envelope)
 	case mesh.Do:
-		w.reportUnsentStatement(id, in, w.engine.Now())
+		if w.inUse(id, due) {
+			w.reportUnsentStatement(id, in, w.engine.Now())
+		}
 	case mesh.LinkCost:
 		w.nodes[id].costsChanged = true
 	}

@@ -1,6 +1,7 @@
 package world
 
 import (
+	"meshsim/clock"
 	"meshsim/netmodel"
 	"meshsim/sim"
 )
@@ -19,6 +20,12 @@ func (w *World) scheduleStops() {
 func (w *World) retired(id sim.NodeID) bool {
 	stop := w.config.Nodes[id].Stop
 	return stop != 0 && stop <= w.engine.Now()
+}
+
+// inUse reports whether an id has joined by t, and not yet retired.
+func (w *World) inUse(id sim.NodeID, t clock.Time) bool {
+	spec := &w.config.Nodes[id]
+	return spec.Joins <= t && (spec.Stop == 0 || t < spec.Stop)
 }
 
 // retire stops a node as a crash would, but for good.

@@ -105,6 +105,12 @@ var recipeCases = map[string]recipeCase{
 		needs:  []string{recipeFacts, recipeLiar},
 		breaks: []string{`knowledge.facts[0].known_by=["n7"]`},
 	},
+	"some node blocks each adversary": {
+		setup:  recipeTrust,
+		needs:  []string{recipeFacts, recipeLiar},
+		breaks: []string{`knowledge.facts[0].known_by=["n7"]`},
+		passes: []string{`handshake.auto=neighbours`},
+	},
 	"no honest node is ever blocked": {
 		setup:  recipeTrust + recipeLiar,
 		needs:  []string{recipeFacts},

@@ -1,0 +1,38 @@
+package run
+
+import (
+	"slices"
+
+	"meshsim/internal/output/human"
+	"meshsim/internal/validate"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+)
+
+// watchBlockedRelays counts the packets between honest nodes that shortest_path loses at blocked relays.
+func (r *execution) watchBlockedRelays(config *world.Config) {
+	if r.Scenario.Routing.Strategy != "shortest_path" || r.Options.NewPolicy != nil || !config.Meets {
+		return
+	}
+	dishonest := config.Dishonest
+	config.OnBlockedRelay = func(origin, destination sim.NodeID) {
+		if !slices.Contains(dishonest, origin) && !slices.Contains(dishonest, destination) {
+			r.lostAtBlockedRelays++
+		}
+	}
+}
+
+// addTrustWarnings warns about results that make a defence look better or worse than it is.
+func (r *execution) addTrustWarnings(res *Result) {
+	if r.expects.ConvergedWithoutTrust() {
+		res.warn("no_trust", "trust has converged, but no honest node trusts another; add an expectation on trust.levels.trusted")
+	}
+	if r.lostAtBlockedRelays > 0 {
+		warning := "shortest_path doesn't avoid blocked relays, and lost " + human.Plural(r.lostAtBlockedRelays, "packet", "packets") +
+			` between honest nodes there; routing.strategy = "link_state" looks for a detour`
+		res.warn("blocked_relay", validate.UnlessIntended(r.withPassedExpectations(), warning, "drops.no_route", "drops.blocked")...)
+	}
+	if r.IgnoredBlock {
+		res.warn("ignored_block", `mesh.Block had no effect, because the nodes of this scenario keep no trust levels; set handshake.auto = "neighbours"`)
+	}
+}
