@@ -15,6 +15,9 @@ inputs:
   faults:
     description: Faults to generate while fuzzing. Either true, false, or a list of kinds such as crash,partition.
     default: 'false'
+  adversaries:
+    description: Maximum number of nodes that misbehave in generated attacks while fuzzing. If empty, each scenario's fuzz.adversaries applies.
+    default: ''
   binary:
     description: Path of your own binary, built with cli.MainWith, for scenarios that need custom Go code. If empty, the action builds meshsim.
     default: ''
@@ -80,12 +83,14 @@ runs:
         SCENARIOS: ${{ inputs.scenarios }}
         FUZZ: ${{ inputs.fuzz }}
         FAULTS: ${{ inputs.faults }}
+        ADVERSARIES: ${{ inputs.adversaries }}
       run: |
         PATH=$(cd "$RUNNER_TEMP" && pwd)/meshsim/adapter:$PATH # exists only for an older binary
         IFS=$'\n'; set -f
         case $FAULTS in '' | false) faults= ;; true) faults=--faults ;; *) faults=--faults=$FAULTS ;; esac
         # shellcheck disable=SC2086
-        meshsim fuzz ${faults:+"$faults"} --skip-kept --seed "$((GITHUB_RUN_NUMBER * 1000000))" --time "$FUZZ" \
+        meshsim fuzz ${faults:+"$faults"} ${ADVERSARIES:+"--adversaries=$ADVERSARIES"} \
+          --skip-kept --seed "$((GITHUB_RUN_NUMBER * 1000000))" --time "$FUZZ" \
           --html --junit "$RUNNER_TEMP/meshsim/out/fuzz-1.xml" --out "$RUNNER_TEMP/meshsim/out" -- $SCENARIOS
     - uses: actions/upload-artifact@v7
       if: ${{ !cancelled() && inputs.scenarios != '' }}

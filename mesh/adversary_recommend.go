@@ -62,6 +62,7 @@ func (a *FalseRecommender) recommend(now clock.Time, out *Outbox) {
 				continue
 			}
 			a.told[about] = struct{}{}
+			a.noteRecommendation(a.kind)
 			a.Router.Step(now, &Input{Kind: Do, From: sim.NoNode, Command: &Command{Kind: a.kind, Peer: m.Peer, Subject: subject}}, out)
 		}
 	}

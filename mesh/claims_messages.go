@@ -85,6 +85,9 @@ type citation struct {
 
 func (l *Claims) send(c *Context, peer sim.NodeID, m lipMessage) {
 	m.facts = l.Facts
+	if m.typ == typeLIPEvidence || m.typ == typeLIPConflict {
+		c.router.noteStatement(l.Facts, m.statement)
+	}
 	c.Send(m.typ, &m, peer)
 }
 

@@ -14,6 +14,9 @@ func (h *Handshakes) send(c *Context, p *handshake, typ string, payload cipPaylo
 		receiver: p.peer, receiverKey: p.key, senderView: h.Trust.Level(p.peer), state: h.state, cipPayload: payload,
 	}
 	h.buf = m.signAndSeal(h.buf)
+	if m.fact != nil && m.fact.relay == nil && m.asserts() {
+		c.router.noteStatement(h.judgement.Facts, statement{m.fact.fact, m.fact.holds})
+	}
 	c.Send(typ, m, p.peer)
 	return m.id
 }

@@ -14,7 +14,8 @@ import (
 )
 
 // Fuzz runs a scenario file with consecutive seeds, starting at its own, as `meshsim fuzz` does.
-// If the file has a [fuzz] table, even an empty one, each seed also gets generated faults. The
+// If the file has a [fuzz] table, even an empty one, each seed also gets generated faults. With
+// fuzz.adversaries, it gets generated adversaries instead, and faults only if fuzz.kinds is set. The
 // options may set only Processes, Exec and Go code: hosts, nodes, protocols, policies and checks.
 //
 // Fuzz stops at the first failure. It shrinks and explains it, and writes it to the folder
@@ -50,13 +51,20 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 	case r.Failed > 0:
 		t.Error(termtext.Escape(reportFailures(t, c, r, o)))
 	case r.Undecided():
-		t.Error(termtext.Sprintf("%s: %s", file, r.Verdicts.Describe()))
+		t.Error(termtext.Sprintf("%s: %s", file, r.Vacuity()))
+	case r.Faults == nil && r.Adversaries != nil:
+		t.Log(termtext.Sprintf("%s: no generated faults, because fuzz.kinds is not set", file))
 	case r.Faults == nil:
 		t.Log(termtext.Sprintf("%s: %d seeds without generated faults, %d vacuous", file, r.Runs, r.Vacuous))
 	default:
 		t.Log(termtext.Sprintf("%s: %d seeds, %d runs with generated faults, %d vacuous", file, r.Runs, r.Faults.Runs, r.Vacuous))
 		for _, line := range r.Faults.Untested() {
 			t.Log(line)
+		}
+	}
+	if r.Adversaries != nil && r.Failed == 0 {
+		for _, line := range r.Adversaries.Summary() {
+			t.Log(termtext.Escape(line))
 		}
 	}
 	for _, omitted := range r.Omissions {
@@ -77,10 +85,15 @@ func newCampaign(file string, runs int, o scenarios.Options) (*campaign.Campaign
 	if err != nil {
 		return nil, err
 	}
-	return &campaign.Campaign{
-		Scenario: s, Seed: s.Seed, Runs: runs, FailFast: true, KeepNodes: true, Attempts: attempts,
-		Faults: s.Fuzz != nil && s.Record == nil, // a failure file already has its faults
-	}, nil
+	c := &campaign.Campaign{Scenario: s, Seed: s.Seed, Runs: runs, FailFast: true, KeepNodes: true, Attempts: attempts}
+	if s.Fuzz == nil || s.Record != nil { // a failure file already has its faults and adversaries
+		return c, nil
+	}
+	if s.Fuzz.Adversaries == 0 && len(s.Fuzz.Behaviours) > 0 {
+		return nil, fmt.Errorf("%s: fuzz.behaviours has no effect without fuzz.adversaries", file)
+	}
+	c.Faults = s.Fuzz.Adversaries == 0 || len(s.Fuzz.Kinds) > 0
+	return c, nil
 }
 
 // reportFailures shrinks, saves and explains the failure with the lowest seed. Other workers
@@ -96,6 +109,9 @@ func reportFailures(t testing.TB, c *campaign.Campaign, r *campaign.Report, o sc
 	}
 	if err := saveAndShrink(t, c, r); err != nil {
 		return text.String() + detail + "can't write the failure file: " + err.Error()
+	}
+	if f.Attack != nil {
+		fmt.Fprint(&text, termtext.Sprintf("attack: %s\n", f.Attack.String()))
 	}
 	writeCause(&text, f.Repair)
 	fmt.Fprint(&text, termtext.Sprintf("%s\n", strings.TrimSuffix("wrote "+f.File+". "+f.Recovery, ". ")))

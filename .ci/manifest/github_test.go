@@ -162,6 +162,14 @@ func TestAction(t *testing.T) {
 	expect(t, "JUnit", contents(t, artifact+"/fuzz-1.xml"), `failures="0" errors="0"`)
 }
 
+func TestActionPassesAdversaries(t *testing.T) {
+	r := newRunner(t)
+	r.values["github.event_name"] = "schedule"
+	r.values["inputs.adversaries"] = "999"
+	r.job(append([]step{{Uses: "OWNER/meshsim"}}, r.action()[1:]...), false)
+	expect(t, "log", r.log, "too many adversaries (999)")
+}
+
 func TestActionPassesFaults(t *testing.T) {
 	r := newRunner(t)
 	steps := append([]step{{Uses: "OWNER/meshsim"}}, r.action()[1:]...) // without the installation

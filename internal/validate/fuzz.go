@@ -1,6 +1,10 @@
 package validate
 
 import (
+	"reflect"
+	"slices"
+
+	"meshsim/internal/output/suggest"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -24,5 +28,25 @@ func checkFuzz(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 			"is within measure.warmup (%s), so checks on traffic cover only the time after the generated faults",
 			schema.FormatDuration(s.Measure.Warmup))
 	}
+	checkBehaviours(f.Behaviours, r)
 	m.CheckIDs(r, "fuzz.spare", f.Spare)
+}
+
+// Rejoin stands for the key rejoin_after in fuzz.behaviours.
+const Rejoin = "rejoin"
+
+func checkBehaviours(names []string, r *schema.Report) {
+	var allowed []string
+	for _, row := range schema.Kinds[reflect.TypeFor[schema.AdversaryKind]()] {
+		allowed = append(allowed, row.Name)
+	}
+	allowed = append(allowed, Rejoin)
+	for _, name := range names {
+		if !slices.Contains(allowed, name) {
+			r.Add("fuzz.behaviours", names, "has the unknown behaviour %q%s", name, suggest.Choices(name, allowed))
+		}
+	}
+	if names != nil && !slices.ContainsFunc(names, func(name string) bool { return name != Rejoin }) {
+		r.Add("fuzz.behaviours", names, "needs a behaviour other than rejoin; omit it to generate all")
+	}
 }

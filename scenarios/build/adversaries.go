@@ -18,6 +18,7 @@ import (
 // readAdversaries resolves which nodes misbehave, and how.
 func (b *Builder) readAdversaries() {
 	b.behaviour, b.sinkholes = make([][]*schema.Adversary, len(b.Mesh.Nodes)), nil
+	b.deceptions = make([]mesh.Deceptions, len(b.Mesh.Nodes))
 	for i := range b.Scenario.Adversaries {
 		for _, id := range b.Adversaries(i) {
 			b.behaviour[id] = append(b.behaviour[id], &b.Scenario.Adversaries[i])
@@ -91,6 +92,9 @@ func Misconducts(s *schema.Scenario, m *topology.Mesh) []AdversarySchedule {
 // adversary wraps the router of a node in the behaviours of its [[adversary]] entries, if any.
 func (b *Builder) adversary(r *mesh.Router, env world.NodeEnv) (mesh.Node, error) {
 	entries := b.behaviour[env.Self]
+	if len(entries) > 0 {
+		mesh.CountDeceptions(r, &b.deceptions[env.Self])
+	}
 	var behaviours []mesh.Node
 	for i, a := range entries {
 		for _, other := range entries[:i] {

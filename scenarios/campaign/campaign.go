@@ -63,6 +63,9 @@ type Campaign struct {
 
 	spent map[string]time.Duration // see TimeSpent
 	usage *usage                   // of the current Run
+
+	started time.Time               // of the current Run
+	observe func(*scenarios.Result) // sees each examined run before it is counted; may be nil
 }
 
 // Progress is how far a campaign has come.
@@ -91,6 +94,8 @@ type Report struct {
 
 	Vacuous int          `json:"vacuous,omitempty"` // runs of Campaign.Scenario with that verdict
 	Faults  *FaultReport `json:"faults,omitempty"`  // nil without Campaign.Faults
+
+	Adversaries *AttackReport `json:"adversaries,omitempty"` // nil without the key fuzz.adversaries
 
 	// Verdicts counts the runs of Campaign.Scenario. A run that no generated fault affected is unexercised.
 	Verdicts tally.Tally `json:"verdicts,omitzero"`
@@ -129,6 +134,10 @@ type Failure struct {
 	// SafeOnExt4 says that the failure needs a weaker file system; see docs/spec/disks.md.
 	// Such failures are separate from others with the same signature.
 	SafeOnExt4 bool `json:"safe_on_ext4,omitempty"`
+
+	// Attack is that of the first one, or nil unless generated adversaries cause the failure.
+	// Attacks that differ in their behaviours, size or Cut are separate failures.
+	Attack *Attack `json:"attack,omitempty"`
 
 	first *scenarios.Scenario
 	id    failure.Identity // of the first one
@@ -170,7 +179,9 @@ type seedResult struct {
 	vacuous    int             // runs
 	verdicts   tally.Tally
 	warnings   tally.Warnings
-	faults     *FaultReport // nil if none were generated
+	faults     *FaultReport  // nil if none were generated
+	attacks    *AttackReport // likewise
+	attack     *Attack       // see Failure
 	spent      map[string]time.Duration
 	omissions  []Omission // one per oracle and run
 	events     int        // recorded in the longest run
@@ -214,21 +225,27 @@ func (c *Campaign) Run() (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	started := time.Now()
+	c.started = time.Now()
 	r := &Report{Seed: uint64(c.Seed), Signatures: []Failure{}}
 	if c.Faults {
 		r.Faults, c.spent = newFaultReport(), map[string]time.Duration{}
 	}
+	if c.generatesAdversaries() {
+		r.Adversaries = newAttackReport(c.Scenario)
+	}
 	c.usage = &usage{}
-	if err := c.runAll(r, started); err != nil {
+	if err := c.runAll(r); err != nil {
 		return nil, err
 	}
 	if c.Faults {
 		r.Faults.findUntested(kinds)
 	}
+	if r.Adversaries != nil {
+		r.Adversaries.finish()
+	}
 	slices.SortFunc(r.Signatures, func(a, b Failure) int { return cmp.Compare(a.Seeds[0], b.Seeds[0]) })
 	r.Signatures, r.Omissions = mergeAlike(r.Signatures), groupOmissions(r.Omissions)
-	if took := time.Since(started).Seconds(); took > 0 {
+	if took := time.Since(c.started).Seconds(); took > 0 {
 		r.PerSecond = float64(int(100*float64(r.Runs)/took)) / 100
 	}
 	if r.Interrupted = c.stopped(); c.Scenario == nil && !c.custom() {
@@ -249,6 +266,9 @@ func (c *Campaign) runSeed(seed sim.Seed) (o seedResult, finished bool, err erro
 			o, finished = seedResult{seed: seed, scenario: &scenarios.Scenario{Name: "swarm", Seed: seed}, failed: failed}, true
 		}
 	}()
+	if c.generatesAdversaries() {
+		return c.searchAttack(seed)
+	}
 	if c.Faults {
 		return c.searchFaults(seed)
 	}
@@ -322,7 +342,13 @@ func (c *Campaign) samplesRepeats() bool {
 // examine runs a scenario, for so many events or, with 0, to its end, and asks the oracles. Those of
 // the user's own may read anything of a result, so nothing is left out for them.
 func (c *Campaign) examine(s *scenarios.Scenario, oracles []Oracle, events int) (ran *Case, found oracle.Failure, finished bool) {
-	return oracle.Examine(s, oracles, oracle.Options{Stop: c.Stop, CutAfter: events, MaxEvents: c.eventLimit(), OutcomeOnly: len(c.Oracles) == 0, InFull: takenInFull(s.Seed)})
+	ran, found, finished = oracle.Examine(s, oracles, oracle.Options{
+		Stop: c.Stop, CutAfter: events, MaxEvents: c.eventLimit(), OutcomeOnly: len(c.Oracles) == 0, InFull: takenInFull(s.Seed),
+	})
+	if c.observe != nil && ran.Result != nil {
+		c.observe(ran.Result)
+	}
+	return ran, found, finished
 }
 
 // finish turns a draft into a scenario. Both methods produce the same values.
@@ -405,6 +431,9 @@ func (r *Report) add(o *seedResult) {
 	if o.nodes > 0 {
 		r.addSize(o.nodes)
 	}
+	if o.attacks != nil {
+		r.Adversaries.add(o.attacks)
+	}
 	if o.faults != nil {
 		r.Faults.add(o.faults)
 	}
@@ -413,7 +442,8 @@ func (r *Report) add(o *seedResult) {
 	}
 	r.Failed++
 	i := slices.IndexFunc(r.Signatures, func(f Failure) bool {
-		return f.Signature == o.failed.Signature && f.SafeOnExt4 == o.safeOnExt4 && slices.Equal(f.Signs, o.signs)
+		sameCause := f.SafeOnExt4 == o.safeOnExt4 && f.Attack.alike(o.attack)
+		return f.Signature == o.failed.Signature && sameCause && slices.Equal(f.Signs, o.signs)
 	})
 	if i < 0 {
 		i = len(r.Signatures)
@@ -424,5 +454,6 @@ func (r *Report) add(o *seedResult) {
 	at, _ := slices.BinarySearch(f.Seeds, uint64(o.seed)) // not the scenario's seed, which differs in a small one
 	if f.Seeds = slices.Insert(f.Seeds, at, uint64(o.seed)); at == 0 {
 		f.Detail, f.id, f.first = o.failed.Detail, o.failed.ID, o.scenario
+		f.Attack = o.attack
 	}
 }

@@ -80,8 +80,25 @@ func (c *Campaign) TimeSpent() string {
 
 // Undecided reports whether a campaign of one scenario is vacuous: no run failed, but one left a
 // check unknown, or none passed. With generated faults, a run passes only if one had an effect.
+// With generated adversaries, each check must pass under some active attack, but not all under the same.
 func (r *Report) Undecided() bool {
+	if r.Adversaries != nil {
+		return r.Failed == 0 && r.Vacuity() != ""
+	}
 	return r.Failed == 0 && (r.Verdicts.Verdict() == scenarios.Vacuous || r.Faults != nil && r.Faults.Runs == 0)
+}
+
+// Vacuity says in one line what a campaign of one scenario left unknown or untested, or returns "".
+func (r *Report) Vacuity() string {
+	switch {
+	case r.Adversaries == nil || r.Verdicts.Unknown > 0:
+		return r.Verdicts.Describe()
+	case r.Failed > 0:
+		return ""
+	case r.Faults != nil && len(r.Faults.NoEffect) == len(r.Faults.Injected):
+		return unaffected.String()
+	}
+	return r.Adversaries.gap
 }
 
 // checkFaults checks the campaign's settings for generated faults, and returns the requested kinds.

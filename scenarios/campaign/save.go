@@ -46,6 +46,7 @@ func (w *Saver) Keep(s *Shrunk) error {
 func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 	small := s.Scenario.Clone()
 	record.Identity = s.found.ID.Store(s.Title())
+	s.Attack.addTo(record)
 	name := filepath.Base(run.FailurePath(w.Folder, small.Name, small.Seed, ".min.fail.toml", record))
 	command := "explain " + name
 	if cmdspec.Any((*schema.Scenario)(small)) {

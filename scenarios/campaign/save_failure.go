@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
@@ -56,25 +57,33 @@ func delayed(stop func() bool, delay time.Duration) func() bool {
 func (f *Failure) shrunk(c *Campaign) (*scenarios.Scenario, oracle.Failure, string) {
 	const resume = "Shrinking was interrupted; shrink this file to resume."
 	original := f.found()
-	if c.stopped() {
+	if f.Attack != nil && f.Attack.Minimal {
+		return f.first, original, "Only the attack was shrunk."
+	}
+	stop := c.stopped
+	if c.generatesAdversaries() {
+		stop = c.outOfTime
+	}
+	if f.Attack != nil || stop() {
 		return f.first, original, resume
 	}
-	t := newTarget(f.first, asRecorded(original), append(Oracles(), c.Oracles...), c.Stop)
+	t := newTarget(f.first, asRecorded(original), append(Oracles(), c.Oracles...), stop)
 	t.fullRuns = true
-	shrunk, err := Shrinker{Attempts: cmp.Or(c.Attempts, defaultAttempts), Stop: c.Stop, KeepNodes: c.KeepNodes, Workers: c.Workers}.shrink(f.first, t)
+	shrunk, err := Shrinker{Attempts: cmp.Or(c.Attempts, defaultAttempts), Stop: stop, KeepNodes: c.KeepNodes, Workers: c.Workers}.shrink(f.first, t)
 	switch {
-	case err != nil && c.stopped():
+	case err != nil && stop():
 		return f.first, original, resume
 	case err != nil:
 		return f.first, original, "It could not be shrunk."
 	}
 	how := fmt.Sprintf("Shrinking attempts: %d, successful: %d.", shrunk.Attempts, len(shrunk.Kept))
-	if c.stopped() {
+	if stop() {
 		how += " " + resume
 	} else if f.Recovery = describeRecovery(shrunk.Scenario, t); f.Recovery != "" {
 		how += " " + f.Recovery
 	}
 	f.Repair = shrunk.Repair
+	f.Attack = shrunk.Attack
 	f.SafeOnExt4 = f.SafeOnExt4 && needsWeakDisk(shrunk.Scenario, c.Stop) // the smaller scenario may fail on ext4 too
 	return shrunk.Scenario, shrunk.found, how
 }
@@ -87,6 +96,10 @@ func (f *Failure) save(c *Campaign, folder string, stopRecording func() bool) (p
 	}
 	whole.Record = recordRun(small, found.Title(), stopRecording)
 	whole.Record.Identity = found.ID.Store(found.Title())
+	f.Attack.addTo(whole.Record)
+	if f.Attack != nil && slices.ContainsFunc(whole.Adversaries, isHarmless) {
+		how += " The entry with share 0% does nothing, but preserves the run's timing and random choices."
+	}
 	if whole.Record.Digest == "" && c.stopped() {
 		how += " Until then, replay compares only the failure, because the file has no digest."
 	}

@@ -46,7 +46,8 @@ func mergeAlike(all []Failure) []Failure {
 	merged := all[:0]
 	for _, f := range all {
 		i := slices.IndexFunc(merged, func(m Failure) bool {
-			return m.Signature == f.Signature && m.SafeOnExt4 == f.SafeOnExt4 && liveness.Alike(m.Signs, f.Signs)
+			sameCause := m.SafeOnExt4 == f.SafeOnExt4 && m.Attack.alike(f.Attack)
+			return m.Signature == f.Signature && sameCause && liveness.Alike(m.Signs, f.Signs)
 		})
 		if i < 0 {
 			merged = append(merged, f)

@@ -13,13 +13,13 @@ import (
 
 // runAll runs seeds on several goroutines until a limit is reached. Runs share nothing,
 // and their results are merged in any order.
-func (c *Campaign) runAll(r *Report, started time.Time) (err error) {
+func (c *Campaign) runAll(r *Report) (err error) {
 	var next atomic.Int64
 	var mu sync.Mutex
 	var wg sync.WaitGroup
 	var wrong, broken atomic.Bool // an error; a failed run
 	enough := func(i int64) bool {
-		return c.Runs > 0 && i >= int64(c.Runs) || c.Time > 0 && time.Since(started) >= c.Time || c.stopped() ||
+		return c.Runs > 0 && i >= int64(c.Runs) || c.Time > 0 && time.Since(c.started) >= c.Time || c.stopped() ||
 			wrong.Load() || c.FailFast && broken.Load() || uint64(c.Seed)+uint64(i) > uint64(sim.MaxSeed)
 	}
 	step := int64(max(c.Shard.Total, 1))

@@ -19,6 +19,9 @@ type AdversaryResult struct {
 	FalseAccepted      int64    `json:"false_accepted"`       // false claims of these nodes that honest nodes accepted
 	FalseAcceptedTotal int64    `json:"false_accepted_total"` // the same for all senders: honest nodes repeat what they accepted
 	NeverLied          []string `json:"never_lied"`           // nodes with the behaviour lie or equivocate that certainly told no lie
+
+	Deceptions int64    `json:"-"` // the lies, false warnings or introductions that the entry made its nodes send
+	Replaced   []string `json:"-"` // nodes whose custom code lacks the behaviour
 }
 
 func (r *execution) adversaryResults() []AdversaryResult {
@@ -33,6 +36,10 @@ func (r *execution) adversaryResults() []AdversaryResult {
 		for _, id := range nodes {
 			name := r.Mesh.Nodes[id].ID
 			result.Nodes = append(result.Nodes, name)
+			result.Deceptions += r.Deceptions(i, id)
+			if r.IsReplaced(id) {
+				result.Replaced = append(result.Replaced, name)
+			}
 			if !r.AnswersForLies(i, id) {
 				continue
 			}

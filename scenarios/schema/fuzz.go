@@ -8,15 +8,18 @@ import (
 	"meshsim/internal/output/suggest"
 )
 
-// Fuzz is the table [fuzz]: the fault model for generated faults. It does not affect a run.
+// Fuzz is the table [fuzz]: the limits of generated faults and adversaries. It does not affect a run.
 type Fuzz struct {
 	Kinds     []string `toml:"kinds" zero:"kept" doc:"kinds of faults to generate: crash_keep_state, crash_lose_state, crash_kill, pause, stall, partition_twoway, partition_oneway, link_down, oneway_link, hold, delay, loss, duplicate, clock_jump, permanent_crash, disk. crash and partition select their variants; default: all but permanent_crash and disk. crash_kill and stall need hosts, and disk needs private disks"`
 	MaxDown   int64    `toml:"max_down" min:"1" max:"1000000" doc:"maximum number of nodes that are crashed, paused or not yet started at the same time, counting the scenario's own faults but no clients; default: the largest minority, and at least 1"`
-	Spare     []string `toml:"spare" text:"nodes" doc:"nodes that generated faults don't target. Their links are affected only by partitions that cut off other nodes"`
+	Spare     []string `toml:"spare" text:"nodes" doc:"nodes that generated faults don't target, and that never become generated adversaries, although they may be slandered. Their links are affected only by partitions that cut off other nodes"`
 	HealBy    Duration `toml:"heal_by" min:"1ns" max:"8760h" doc:"time by which all generated faults have ended; default: 60 % of the way through the measured window. If it is set, shrinking keeps the fault model and the recovery time from heal_by to the end of the run"`
 	KeepNodes bool     `toml:"keep_nodes" default:"false" doc:"shrinking removes no nodes or links, as quorum protocols require. It never does if a node has a command"`
 
 	CrashClients bool `toml:"crash_clients" default:"false" doc:"generated crashes and disk faults also hit nodes with the key client"`
+
+	Adversaries int64    `toml:"adversaries" min:"1" max:"1000000" doc:"maximum number of nodes that fuzz turns into adversaries, in place of the [[adversary]] entries. They begin by heal_by, and may never stop; default: none"`
+	Behaviours  []string `toml:"behaviours" zero:"kept" doc:"behaviours of generated adversaries: those of [[adversary]], and rejoin for whitewashing; default: all that have something to act on in the scenario"`
 }
 
 // fuzzKinds are the kinds of generated faults.

@@ -29,7 +29,8 @@ func TestDocsOfAttacks(t *testing.T) {
 	)
 	page := read(t, attacksPage)
 	require.Contains(t, page, chart)
-	script := fence.FindStringSubmatch(page)[2]
+	_, section, _ := strings.Cut(page, "## Rerun it")
+	script := fence.FindStringSubmatch(section)[2]
 	require.Contains(t, script, seeds)
 	if !*update {
 		script = strings.ReplaceAll(script, seeds, "--seeds 1..1")

@@ -101,6 +101,9 @@ func (a *app) explain(cmd *cobra.Command, name string, f explainFlags) error {
 		return a.printJSON(x)
 	}
 	out := a.printer()
+	if s := p.Scenario; s != nil && s.Record != nil && s.Record.Attack != "" {
+		out.Line("recorded attack: %s", s.Record.Attack)
+	}
 	out.explanation(x, a.verbose)
 	return out.Err
 }

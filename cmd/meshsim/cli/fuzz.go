@@ -27,7 +27,7 @@ type fuzzFlags struct {
 	shardFlags
 	reports                 reportFlags
 	runs, workers, attempts int
-	maxEvents               int
+	maxEvents, adversaries  int
 	time                    time.Duration
 	out                     string
 	faults                  string
@@ -58,6 +58,10 @@ that are random, sustained, or aimed at rare events and packets. They fall insid
 window, and the scenario's [fuzz] table limits them; see docs/howto-faults.md. Hosts also crash
 between file operations, and --faults=default,disk makes their disks fail too.
 
+--adversaries K replaces the adversaries of SCENARIO by up to K random nodes, which drop, lie,
+slander or misbehave in other ways. The scenario's expectations judge each attack. Only the
+attack is shrunk, never your settings. Rare attacks take about 500 seeds; see docs/attacks.md.
+
 Runs are checked by oracles, which are rules that hold for any scenario:
 
 - all built-in invariants hold
@@ -75,14 +79,19 @@ failure file, NAME-SEED.fail.toml. After Ctrl-C, it reports the runs that finish
 Exit status: 0 passed; 1 a run failed; 4 coverage gap: an event kind, drop reason
 or scenario key never occurred in ` + fmt.Sprint(campaign.EnoughRuns) + ` or more generated scenarios;
 also 4 if a run of SCENARIO left a check unknown, or if each run left one unexercised or
-was unaffected by --faults; 130 interrupted.`,
-		Example: "  meshsim fuzz --time 10m --out failures\n  meshsim fuzz --seed 1000 --runs 500 --json\n  meshsim fuzz my.toml --runs 200\n  meshsim fuzz scenarios/ --time 2m --html --out failures\n  meshsim fuzz my.toml --faults=crash,partition --keep-nodes\n  meshsim fuzz --runs 8000 --shard 0/8",
+was unaffected by --faults, or if no attack of --adversaries tested some check; 130 interrupted.`,
+		Example: "  meshsim fuzz --time 10m --out failures\n  meshsim fuzz --seed 1000 --runs 500 --json\n  meshsim fuzz my.toml --runs 200\n  meshsim fuzz scenarios/ --time 2m --html --out failures\n  meshsim fuzz my.toml --faults=crash,partition --keep-nodes\n  meshsim fuzz my.toml --adversaries 2 --runs 500\n  meshsim fuzz --runs 8000 --shard 0/8",
 		Args:    f.checkDetachedKinds, ValidArgsFunction: completeSeveral,
 		RunE: func(_ *cobra.Command, args []string) error {
 			if f.time > 0 && !cmd.Flags().Changed("runs") {
 				f.runs = 0
 			} else if f.runs < 1 {
 				return fmt.Errorf("--runs %d: must be at least 1", f.runs)
+			}
+			if cmd.Flags().Changed("adversaries") {
+				if err := a.setAdversaries(args, f.adversaries); err != nil {
+					return err
+				}
 			}
 			return a.fuzzAll(args, f)
 		},
@@ -92,6 +101,7 @@ was unaffected by --faults; 130 interrupted.`,
 	f.reports.register(cmd)
 	registerHTML(cmd)
 	registerFaults(cmd, &f.faults)
+	cmd.Flags().IntVar(&f.adversaries, "adversaries", 0, "generate attacks on SCENARIO by up to `K` nodes; sets fuzz.adversaries")
 	registerKeepNodes(cmd, &f.keepNodes)
 	cmd.Flags().IntVar(&f.runs, "runs", 100, "run `N` seeds; unlimited if only --time is given")
 	cmd.Flags().Var((*timeFlag)(&f.time), "time", "stop starting runs after this wall-clock time, such as 90s or 10m")
@@ -162,6 +172,9 @@ func (a *app) fuzz(name string, f fuzzFlags) (*fileOutcome, error) {
 	c, err := a.campaign(name, f)
 	if err != nil {
 		return nil, err
+	}
+	if f.adversaries > 0 && c.Scenario.Record != nil {
+		return nil, errors.New("--adversaries doesn't apply to a failure file, which holds one run; use the original scenario")
 	}
 	if f.faults != "" {
 		if err := setFaults(c, f.faults); err != nil {
@@ -244,7 +257,7 @@ func (a *app) reportFuzz(c *campaign.Campaign, r *campaign.Report) error {
 	s, word := c.Scenario, fuzzVerdict(r, c.Scenario == nil)
 	p := a.printer()
 	unit := "run"
-	if r.Faults != nil {
+	if r.Faults != nil || r.Adversaries != nil {
 		unit = "seed" // each has several runs
 	}
 	p.Line("fuzz: %s  (%s)", p.Paint(word), p.Wording(
@@ -252,6 +265,7 @@ func (a *app) reportFuzz(c *campaign.Campaign, r *campaign.Report) error {
 		fmt.Sprintf("%s starting at seed %d, %s failed, %.1f %ss/s", console.Plural(int64(r.Runs), unit), r.Seed, human.Count(int64(r.Failed)), r.PerSecond, unit)))
 	for _, f := range r.Signatures {
 		p.Line("  %s: %s, first with seed %d", f.Title(), p.Wording(fmt.Sprintf("%d times", f.Count), console.Plural(int64(f.Count), unit)), f.Seeds[0])
+		a.reportAttack(p, s, &f)
 		if !a.quiet {
 			p.Line("    %s", firstSentence(f.Detail))
 			campaignview.Signs(&p.Printer, &f)

@@ -73,6 +73,7 @@ func (a *app) reportFaults(p *printer, c *campaign.Campaign, r *campaign.Report)
 	if a.quiet {
 		return
 	}
+	p.attackCoverage(c.Scenario, r)
 	switch s, f := c.Scenario, r.Faults; {
 	case f != nil:
 		campaignview.Faults(&p.Printer, f)
@@ -80,12 +81,13 @@ func (a *app) reportFaults(p *printer, c *campaign.Campaign, r *campaign.Report)
 			p.Line("  time spent searching: %s", c.TimeSpent())
 		}
 	case s.Record != nil: // a failure file is fuzzed to repeat one run
+	case r.Adversaries != nil:
 	case len(s.Faults) == 0:
 		p.Line("  the scenario has no faults, so only the seed varies; add --faults to generate some")
 	case s.Fuzz != nil:
 		p.Line("  the fault model in [fuzz] generates no faults without --faults")
 	}
-	if text := r.Verdicts.Describe(); text != "" {
+	if text := r.Vacuity(); text != "" {
 		p.Line("  %s", text)
 	}
 	if r.Verdicts.Unknown > 0 {

@@ -48,6 +48,9 @@ func fuzzOutcome(name string, r *campaign.Report, took time.Duration) *fileOutco
 			seeds += fmt.Sprintf(" and %d more", more)
 		}
 		lines := []string{f.Detail, "seeds: " + seeds}
+		if f.Attack != nil {
+			lines = append(lines, "attack: "+f.Attack.String())
+		}
 		if f.SafeOnExt4 {
 			lines = append(lines, weakdisk.Mark)
 		}
@@ -69,7 +72,7 @@ func fuzzOutcome(name string, r *campaign.Report, took time.Duration) *fileOutco
 	case exitInterrupted:
 		c.Skipped = &cireport.Skip{Message: "the campaign was interrupted"}
 	case exitVacuous:
-		if o.note = cmp.Or(r.Verdicts.Describe(), "no run finished"); !r.Undecided() {
+		if o.note = cmp.Or(r.Vacuity(), "no run finished"); !r.Undecided() {
 			o.note = "coverage gap: " + strings.Join(slices.Concat(r.Coverage.Never, r.Coverage.Strange), ", ")
 		}
 		c.Failure = &cireport.Problem{Type: scenarios.Vacuous, Message: o.note, Text: o.note}

@@ -158,6 +158,9 @@ func regressionTest(s *scenarios.Scenario, folder, name string) (test *scenarios
 	}
 	draft.Name = name
 	draft.Comment = []string{"Regression test. It failed with: " + trace.Brief(s.Record.Failure)}
+	if s.Record.Attack != "" {
+		draft.Comment = append(draft.Comment, "The attack: "+trace.Brief(s.Record.Attack))
+	}
 	draft.Record, draft.Sweep = nil, nil
 	// Built-in nodes would pass the test of a custom policy, so the file must still name the code.
 	if needsCode(s) && !needsCode(draft) {

@@ -24,11 +24,15 @@ const (
 type diagnosis struct {
 	*rerun.FailureReport
 	repair *campaign.Repair // nil unless an expectation failed
+	attack string           // the generated attack that the run's failure file records, or ""
 }
 
 // diagnose reruns a failed scenario to find the cause.
 func diagnose(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (d diagnosis, err error) {
 	o.Trace, o.Sinks, o.FailFast = nil, nil, false
+	if s.Record != nil && s.Record.Digest == r.Digest {
+		d.attack = s.Record.Attack
+	}
 	search := campaign.Repairer{Attempts: repairRuns, Events: repairBudget(r), Options: o}
 	if raw := (*schema.Scenario)(s); build.HasPrograms(raw) || build.HasHosts(raw) {
 		search.Attempts = repairRunsOfProcesses
@@ -58,8 +62,11 @@ func (d diagnosis) repaired() bool { return d.repair != nil && len(d.repair.Caus
 
 // cause returns the repair, if there is one, and then the events that led to the failure.
 func (d diagnosis) cause(limits causeLimits) (lines []string) {
+	if d.attack != "" {
+		lines = append(lines, "attack: "+d.attack)
+	}
 	if d.repaired() {
-		lines = repairLines(d.repair)
+		lines = append(lines, repairLines(d.repair)...)
 	}
 	if d.Cause != nil {
 		lines = append(lines, causeLines(d.Cause, limits)...)

@@ -29,7 +29,8 @@ only the steps after which that repair still works. If the scenario's [fuzz] tab
 heal_by, the result stays within that fault model.
 
 Given a failure file (.fail.toml), shrink preserves the recorded failure. If that
-failure no longer occurs, it exits with status 2.
+failure no longer occurs, it exits with status 2. If the file records a generated attack,
+shrink changes only adversaries and generated faults, so that your defences stay as they are.
 
 The result is NAME-SEED.min.fail.toml. The file is updated after each step, so it holds
 the smallest scenario so far if shrink is interrupted. To resume, shrink that file.`,
@@ -115,6 +116,9 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 	p.Line("  %s: %s", p.Wording(
 		fmt.Sprintf("%d attempts, %d steps", got.Attempts, len(got.Kept)),
 		fmt.Sprintf("%s, %s kept; result", console.Plural(int64(got.Attempts), "attempt"), console.Plural(int64(len(got.Kept)), "step"))), p.scenarioSize(got))
+	if got.Attack != nil {
+		p.Line("  attack: %s", got.Attack.String())
+	}
 	p.shrunkRepair("  ", got.Repair)
 	if !got.Done {
 		p.Line(p.Wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"),

@@ -1,9 +1,10 @@
-// Package nemesis generates faults for a user's scenario. The name is Jepsen's.
+// Package nemesis generates faults and adversaries for a user's scenario. The name is Jepsen's.
 //
 // A [Model] (model.go) holds the limits of the [fuzz] table, and says which faults break them. A
 // [Generator] (generator.go) adds faults within those limits, at random times, sustained
 // (sustained.go), or aimed at a moment, a packet (packet.go) or file operations (files.go).
-// kinds.go has one row for each kind of fault.
+// kinds.go has one row for each kind of fault. [Attack] (attack.go) generates a coalition of
+// adversaries, from the rows of behaviours.go.
 //
 // # Kinds
 //

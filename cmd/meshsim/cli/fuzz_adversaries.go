@@ -1,0 +1,44 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+
+	"meshsim/internal/output/shell"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+)
+
+// setAdversaries applies --adversaries to the scenarios that will be loaded.
+func (a *app) setAdversaries(args []string, nodes int) error {
+	if len(args) == 0 {
+		return errors.New("--adversaries needs a SCENARIO, whose expectations judge the attacks")
+	}
+	if nodes < 1 {
+		return fmt.Errorf("--adversaries %d: must be at least 1", nodes)
+	}
+	a.set = append(a.set, fmt.Sprintf("fuzz.adversaries=%d", nodes))
+	return nil
+}
+
+// reportAttack prints the generated attack that caused a failure, if any.
+func (a *app) reportAttack(p *printer, s *scenarios.Scenario, f *campaign.Failure) {
+	if f.Attack == nil {
+		return
+	}
+	p.Line("    attack: %s", f.Attack.String())
+	if !f.Attack.Minimal && f.File != "" && !a.quiet {
+		p.Line("    shrinking stopped early; to resume: %s shrink %s%s", a.program, shell.Quote(f.File), execFor(s, f.File))
+	}
+}
+
+// attackCoverage says what the generated adversaries of a campaign did.
+func (p *printer) attackCoverage(s *scenarios.Scenario, r *campaign.Report) {
+	if r.Adversaries != nil {
+		for _, line := range r.Adversaries.Summary() {
+			p.Line("  %s", line)
+		}
+	} else if s.Record == nil && s.Fuzz != nil && len(s.Fuzz.Behaviours) > 0 {
+		p.Line("  fuzz.behaviours generates no attacks without --adversaries")
+	}
+}

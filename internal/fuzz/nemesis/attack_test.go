@@ -1,0 +1,45 @@
+package nemesis
+
+import (
+	"reflect"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+func TestAttacksCoverAllBehavioursWithinTheModel(t *testing.T) {
+	s := loadText(t, `version = 3
+duration = "60s"
+topology = { kind = "ring", nodes = 6 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+adversary = [{ nodes = "n0", behaviour = "lie" }]
+fuzz = { adversaries = 2, spare = ["n0"], heal_by = "20s" }`)
+	seen := map[string]bool{}
+	for seed := range sim.Seed(100) {
+		attacked, err := Attack(s.WithSeed(seed))
+		require.NoError(t, err)
+		for _, a := range attacked.Adversaries {
+			seen[schema.KindName(a.Behaviour)] = true
+			assert.Equal(t, attacked.Adversaries[0].Nodes, a.Nodes)
+			assert.LessOrEqual(t, len(a.Nodes.IDs), 2)
+			assert.NotContains(t, a.Nodes.IDs, "n0")
+			assert.LessOrEqual(t, a.Start, 20*time.Second)
+		}
+	}
+	for _, row := range schema.Kinds[reflect.TypeFor[schema.AdversaryKind]()] {
+		assert.True(t, seen[row.Name], row.Name)
+	}
+}
+
+func loadText(t *testing.T, text string) *scenarios.Scenario {
+	s, err := scenarios.LoadBytes([]byte(text), "s.toml")
+	require.NoError(t, err)
+	return s
+}

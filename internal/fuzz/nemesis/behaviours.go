@@ -1,0 +1,89 @@
+package nemesis
+
+import (
+	"cmp"
+	"slices"
+
+	"meshsim/internal/validate"
+	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// maxFurtherIDs bounds the ids that a Sybil or a whitewasher adds to its own.
+const maxFurtherIDs = 4
+
+// behaviour is something that generated adversaries can do.
+type behaviour struct {
+	name    string
+	applies func(*schema.Scenario) bool // whether the scenario gives it something to act on
+
+	// set gives the behaviour to an entry that has its nodes and times.
+	set func(*Generator, *schema.Adversary)
+}
+
+var behaviours = []behaviour{
+	{"blackhole", always, fixed(schema.Blackhole{})},
+	{"grayhole", always, func(g *Generator, a *schema.Adversary) { a.Behaviour = schema.Grayhole{Share: pick(g, fractions)} }},
+	{"sinkhole", always, fixed(schema.Sinkhole{})},
+	{"tamper", always, func(g *Generator, a *schema.Adversary) { a.Behaviour = schema.Tamper{Share: pick(g, fractions)} }},
+	{"delay", always, (*Generator).setDelay},
+	{"flood", always, (*Generator).setFlood},
+	{"replay", func(s *schema.Scenario) bool { return build.Handshaking(s) || s.Session.Enabled }, fixed(schema.Replay{})},
+	{"lie", hasFacts, (*Generator).setLie},
+	{"equivocate", hasFacts, fixed(schema.Equivocate{})},
+	{"slander", build.Handshaking, (*Generator).setSlander},
+	{"introduce_liars", build.Handshaking, fixed(schema.IntroduceLiars{})},
+	{"sybil", hasFacts, (*Generator).setSybil},
+}
+
+var fractions = []schema.Ratio{sim.Percent(10), sim.Percent(50), sim.Percent(90)}
+
+func always(*schema.Scenario) bool { return true }
+
+func hasFacts(s *schema.Scenario) bool { return len(s.Knowledge.Facts) > 0 }
+
+func fixed(kind schema.AdversaryKind) func(*Generator, *schema.Adversary) {
+	return func(_ *Generator, a *schema.Adversary) { a.Behaviour = kind }
+}
+
+// Behaviours returns the names in fuzz.behaviours, or else those that have something to act on.
+func Behaviours(s *scenarios.Scenario) (names []string) {
+	if s.Fuzz != nil && len(s.Fuzz.Behaviours) > 0 {
+		return s.Fuzz.Behaviours
+	}
+	complete := (*schema.Scenario)(s).WithDefaults()
+	for _, b := range behaviours {
+		if b.applies(complete) {
+			names = append(names, b.name)
+		}
+	}
+	if build.Handshaking(complete) {
+		names = append(names, validate.Rejoin)
+	}
+	return names
+}
+
+func (g *Generator) setDelay(a *schema.Adversary) {
+	a.Behaviour = schema.Delay{By: rounded(g.logUniform(g.Until>>10, g.Until>>1))}
+}
+
+func (g *Generator) setSybil(a *schema.Adversary) {
+	a.Behaviour = schema.SybilAttack{Count: 1 + g.Int64N(maxFurtherIDs)}
+}
+
+func (g *Generator) setLie(a *schema.Adversary) {
+	domains := []string{""} // all of them
+	for _, f := range g.base.Knowledge.Facts {
+		domains = append(domains, cmp.Or(f.Domain, "general"))
+	}
+	slices.Sort(domains)
+	a.Behaviour = schema.Lie{Domain: pick(g, slices.Compact(domains)), Collude: g.IntN(2) == 0}
+}
+
+func (g *Generator) setSlander(a *schema.Adversary) {
+	honest := without(g.mesh.IDsOf(g.mesh.Primary()), func(id string) bool { return slices.Contains(a.Nodes.IDs, id) })
+	target := pick(g, []string{schema.Honest, pick(g, honest)})
+	a.Behaviour = schema.Slander{Targets: schema.NodeList{target}}
+}

@@ -1,0 +1,58 @@
+package meshtest_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/clock"
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/world"
+	"meshsim/trust"
+)
+
+// hasty blocks a peer at the first conflict, even if that is hearsay.
+type hasty struct{ trust.StateMachine }
+
+func (m hasty) Judge(e trust.Evidence) trust.Level {
+	if e.Kind == trust.Conflict {
+		return trust.Blocked
+	}
+	return m.StateMachine.Judge(e)
+}
+
+type inertNode struct{}
+
+func (inertNode) Step(clock.Time, *mesh.Input, *mesh.Outbox) {}
+
+func TestFuzzGeneratesAdversaries(t *testing.T) {
+	const text = `version = 3
+duration = "8s"
+topology = { kind = "full", nodes = 4 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "4s", start = "100ms" }]
+expect = [{ always = "trust.false_blocked == 0" }]
+[fuzz]
+behaviours = ["slander"]
+`
+	model := scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return hasty{}, nil }}
+	whole := scenarios.Options{NewNode: func(world.NodeEnv) (mesh.Node, error) { return inertNode{}, nil }}
+	for _, c := range []struct {
+		keys    string
+		options scenarios.Options
+		failed  bool
+		log     string
+	}{
+		{"adversaries = 2", scenarios.Options{}, false, "had an active attack"},
+		{"adversaries = 2\nkinds = ['pause']", scenarios.Options{}, false, "runs with generated faults"},
+		{"adversaries = 2", model, true, "attack: n"},
+		{"adversaries = 2", whole, true, "can't misbehave"},
+		{"", model, true, "no effect without fuzz.adversaries"},
+	} {
+		r := fuzzText(t, text+c.keys, 4, c.options)
+		assert.Equal(t, c.failed, r.failed, r.log.String())
+		assert.Contains(t, r.log.String(), c.log)
+	}
+}

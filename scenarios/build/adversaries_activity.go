@@ -1,0 +1,30 @@
+package build
+
+import (
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// Deceptions returns how many deceptive messages a node has sent because of an [[adversary]] entry.
+func (b *Builder) Deceptions(entry int, node sim.NodeID) int64 {
+	sent := b.deceptions[node]
+	switch b.Scenario.Adversaries[entry].Behaviour.(type) {
+	case schema.Lie, schema.Equivocate:
+		return sent.Lies
+	case schema.Slander:
+		return sent.Warnings
+	case schema.IntroduceLiars:
+		return sent.Introductions
+	case schema.SybilAttack:
+		if b.Mesh.Nodes[node].Host != "" { // a further id also multiplies its node's other behaviours
+			return sent.Lies + sent.Warnings + sent.Introductions
+		}
+		return sent.Lies
+	}
+	return 0
+}
+
+// IsReplaced reports whether custom code has replaced a built-in node, and so its behaviours too.
+func (b *Builder) IsReplaced(node sim.NodeID) bool {
+	return b.custom[node].whole != nil && b.custom[node].inside == nil
+}

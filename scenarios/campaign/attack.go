@@ -1,0 +1,169 @@
+package campaign
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"meshsim/internal/output/human"
+	"meshsim/internal/validate"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+)
+
+// Attack describes the generated adversaries that cause a failure.
+type Attack struct {
+	Description string   `json:"description"` // such as "n3 takes new ids and slanders n1"
+	Nodes       int      `json:"nodes"`       // without their further ids
+	Behaviours  []string `json:"behaviours"`  // as in fuzz.behaviours, sorted
+	Cut         bool     `json:"cut"`         // all paths between some honest nodes cross the adversaries
+	Minimal     bool     `json:"minimal"`     // false if shrinking ran out of time or attempts
+
+	ownFaults int // the user's, which precede the generated ones
+}
+
+// addTo marks a record as that of a generated attack, unless a is nil.
+func (a *Attack) addTo(record *schema.Record) {
+	if a != nil {
+		record.Attack = a.String()
+		record.OwnFaults = int64(a.ownFaults)
+	}
+}
+
+// String returns the description, with a remark on a cut.
+func (a *Attack) String() string {
+	if a.Cut {
+		return a.Description + " (cut: some honest nodes are connected only through adversaries)"
+	}
+	return a.Description
+}
+
+// alike reports whether two failures belong to one group. Either attack may be nil.
+func (a *Attack) alike(b *Attack) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Nodes == b.Nodes && a.Cut == b.Cut && slices.Equal(a.Behaviours, b.Behaviours)
+}
+
+// attackOf describes the adversaries of a valid scenario, whose entries all have the same nodes.
+func attackOf(s *scenarios.Scenario) *Attack {
+	members := s.Adversaries[0].Nodes.IDs
+	var clauses []string
+	add := func(verb, object string) {
+		if len(members) == 1 {
+			verb += "s"
+		}
+		clauses = append(clauses, strings.TrimSpace(verb+" "+object))
+	}
+	for _, a := range s.Adversaries {
+		if a.RejoinAfter > 0 {
+			add("take", "new ids")
+		}
+		if !isHarmless(a) {
+			verb, object := describeBehaviour(a.Behaviour)
+			add(verb, object)
+			clauses[len(clauses)-1] += describeSchedule(a)
+		}
+	}
+	return &Attack{
+		Description: joinWithAnd(members) + " " + joinWithAnd(clauses),
+		Nodes:       len(members),
+		Behaviours:  behavioursOf(s),
+		Cut:         adversariesCut(s),
+	}
+}
+
+func describeBehaviour(kind schema.AdversaryKind) (verb, object string) {
+	switch k := kind.(type) {
+	case schema.Blackhole:
+		return "drop", "all packets"
+	case schema.Grayhole:
+		return "drop", fmt.Sprintf("%v of the packets", k.Share)
+	case schema.Sinkhole:
+		return "lure", "packets into a sinkhole"
+	case schema.Tamper:
+		return "alter", fmt.Sprintf("%v of the packets", k.Share)
+	case schema.Delay:
+		return "delay", fmt.Sprintf("packets by %v", k.By)
+	case schema.Flood:
+		return "flood", "the mesh at " + strings.Trim(schema.FormatValue(reflect.ValueOf(k.Rate)), `"`)
+	case schema.Replay:
+		return "replay", "messages"
+	case schema.Lie:
+		if k.Collude {
+			object = "in collusion "
+		}
+		if k.Domain != "" {
+			object += "about " + schema.Quote(k.Domain)
+		}
+		return "lie", object
+	case schema.Slander:
+		if slices.Equal(k.Targets, schema.NodeList{schema.Honest}) {
+			return "slander", "all honest nodes"
+		}
+		if len(k.Targets) > 1 { // a failure file lists the honest nodes
+			return "slander", fmt.Sprintf("%d nodes", len(k.Targets))
+		}
+		return "slander", joinWithAnd(k.Targets)
+	case schema.IntroduceLiars:
+		return "introduce", "accomplices"
+	case schema.SybilAttack:
+		return "run", human.Plural(k.Count, "Sybil", "Sybils")
+	}
+	return schema.KindName(kind), ""
+}
+
+func describeSchedule(a schema.Adversary) string {
+	switch {
+	case a.Every > 0:
+		return fmt.Sprintf(" for %v in every %v", a.Stop-a.Start, a.Every)
+	case a.Stop > 0:
+		return fmt.Sprintf(" from %v to %v", a.Start, a.Stop)
+	case a.Start > 0:
+		return fmt.Sprintf(" after %v", a.Start)
+	}
+	return ""
+}
+
+func joinWithAnd(items []string) string {
+	last := len(items) - 1
+	if last < 1 {
+		return strings.Join(items, "")
+	}
+	return strings.Join(items[:last], ", ") + " and " + items[last]
+}
+
+// behavioursOf returns the sorted names of what a scenario's adversaries do.
+func behavioursOf(s *scenarios.Scenario) (names []string) {
+	for _, a := range s.Adversaries {
+		if !isHarmless(a) {
+			names = append(names, schema.KindName(a.Behaviour))
+		}
+		if a.RejoinAfter > 0 {
+			names = append(names, validate.Rejoin)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func adversariesCut(s *scenarios.Scenario) bool {
+	m, err := s.Mesh()
+	if err != nil {
+		return false
+	}
+	g := topology.Forwarding((*schema.Scenario)(s).WithDefaults(), m)
+	whole, safe := g.Reach(nil), g.Reach(m.Named([]string{schema.Adversaries}))
+	honest := m.Named([]string{schema.Honest})
+	for _, from := range honest {
+		for _, to := range honest {
+			if whole.Connects(from, to) && !safe.Connects(from, to) {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,121 @@
+package campaign
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+const village = `version = 3
+name = "village"
+duration = "8s"
+topology = { kind = "full", nodes = 6 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "4s", start = "100ms" }]
+`
+
+const mutualTrust = `expect = [{ at_end = "trust.levels.trusted == len(honest) * (len(honest) - 1)" }]` + "\n"
+
+// shrunkAttack shrinks the adversaries of a failing scenario as if they were generated.
+func shrunkAttack(t *testing.T, text string) *Shrunk {
+	s := loadText(t, text)
+	found := oracle.MainFailure(s.Run(scenarios.Options{}))
+	require.NotEmpty(t, found.Signature)
+	return Shrinker{Attempts: 100}.shrinkAttack(s, found, newTarget(s, asRecorded(found), nil, nil), s)
+}
+
+func TestAttackShrinksToWhatBeatsTheDefence(t *testing.T) {
+	t.Parallel()
+	got := shrunkAttack(t, village+mutualTrust+`trust.warners = 3
+adversary = [
+  { nodes = ["n0..n3"], behaviour = "delay", by = "1s" },
+  { nodes = ["n0..n3"], behaviour = "slander", targets = "n5", start = "1s", stop = "3s", every = "4s" },
+]`)
+	want := Attack{Description: "n0, n1 and n2 slander n5", Nodes: 3, Behaviours: []string{"slander"}, Minimal: true}
+	assert.Equal(t, want, *got.Attack)
+	assert.EqualValues(t, 3, got.Scenario.Trust.Warners)
+}
+
+func TestAttackKeepsTheMembersThatAnExpectationCounts(t *testing.T) {
+	t.Parallel()
+	got := shrunkAttack(t, village+`expect = [{ at_end = "trust.levels.trusted == 4 * 3" }]
+adversary = [{ nodes = ["n0", "n1"], behaviour = "slander", targets = "n5" }]`)
+	assert.Equal(t, 2, got.Attack.Nodes)
+}
+
+func TestEntryThatOnlyShiftsRandomChoicesIsNoPartOfTheAttack(t *testing.T) {
+	t.Parallel()
+	const line = `version = 3
+duration = "2s"
+topology = { kind = "line", nodes = 3 }
+fuzz.behaviours = ["grayhole", "flood"]
+traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "1s", start = "1ms", count = 1 }]
+adversary = [{ nodes = "n1", behaviour = "grayhole", share = "50%" }, { nodes = "n1", behaviour = "flood", rate = "1/s" }]
+expect = [{ at_end = "traffic.delivered == 1" }]
+`
+	disarmed := 0
+	for s := loadText(t, line); s.Seed < 16; s = s.WithSeed(s.Seed + 1) {
+		if must(s.Run(scenarios.Options{})).OK {
+			continue
+		}
+		got := shrunkAttack(t, string(s.TOML()))
+		assert.Equal(t, "n1 drops 50% of the packets", got.Attack.Description)
+		assert.True(t, got.Attack.Cut)
+		disarmed += len(got.Scenario.Adversaries) - 1
+	}
+	assert.Positive(t, disarmed)
+}
+
+func TestShrinkingAttacksRespectsTheLimits(t *testing.T) {
+	t.Parallel()
+	s := loadText(t, village+mutualTrust+`fuzz = { adversaries = 4, behaviours = ["slander"] }`)
+	seed := must((&Campaign{Scenario: s, Seed: 1, Runs: 3}).Run()).Signatures[0].first.Seed
+	for name, c := range map[string]Campaign{
+		"none":     {},
+		"attempts": {Attempts: 1},
+		"time":     {Time: time.Second, started: time.Now().Add(-time.Minute)},
+		"deadline": {Deadline: time.Now().Add(-time.Minute)},
+	} {
+		c.Scenario, c.usage = s, &usage{}
+		o, _, err := c.searchAttack(seed)
+		require.NoError(t, err)
+		assert.Equal(t, name == "none", o.attack.Minimal, name)
+	}
+}
+
+func TestOnlyFalseStatementsCountAsLies(t *testing.T) {
+	t.Parallel()
+	s := loadText(t, village+`adversary = [{ nodes = "n0", behaviour = "lie" }]`)
+	assert.Positive(t, must(s.Run(scenarios.Options{})).Adversaries[0].Deceptions)
+
+	s.Knowledge.Facts = append(s.Knowledge.Facts, s.Knowledge.Facts[0])
+	s.Knowledge.Facts[1].ID, s.Knowledge.Facts[1].Domain = "g", "unspoken"
+	s.Traffic[0].Kind = schema.Facts{Domain: "general"}
+	s.Adversaries[0].Behaviour = schema.Lie{Domain: "unspoken"}
+	assert.Zero(t, must(s.Run(scenarios.Options{})).Adversaries[0].Deceptions)
+}
+
+func TestSurvivorPasses(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	s := scenariotest.Load(t, "../../docs/attacks/survivor.toml")
+	s.Fuzz = &schema.Fuzz{Adversaries: 1}
+	r := must((&Campaign{Scenario: s, Seed: 1, Runs: 12}).Run())
+	assert.Empty(t, r.Signatures)
+	assert.False(t, r.Undecided(), r.Vacuity())
+}
+
+func loadText(t *testing.T, text string) *scenarios.Scenario {
+	s, err := scenarios.LoadBytes([]byte(text), "s.toml")
+	require.NoError(t, err)
+	return s
+}
