@@ -81,11 +81,11 @@ func describeBehaviour(kind schema.AdversaryKind) (verb, object string) {
 	case schema.Blackhole:
 		return "drop", "all packets"
 	case schema.Grayhole:
-		return "drop", fmt.Sprintf("%v of the packets", k.Share)
+		return "drop", schema.FormatRatio(k.Share) + " of the packets"
 	case schema.Sinkhole:
 		return "lure", "packets into a sinkhole"
 	case schema.Tamper:
-		return "alter", fmt.Sprintf("%v of the packets", k.Share)
+		return "alter", schema.FormatRatio(k.Share) + " of the packets"
 	case schema.Delay:
 		return "delay", fmt.Sprintf("packets by %v", k.By)
 	case schema.Flood:

@@ -74,14 +74,14 @@ func TestFuzzAdversariesVerdicts(t *testing.T) {
 
 func TestFailureFileOfAnAttack(t *testing.T) {
 	scenario(t, "s.toml", gossips+`fault = [{ name = "mine", kind = "pause", nodes = ["n0"], at = "7s", until = "7001ms" }]`)
-	got := meshsim(strings.Fields("fuzz s.toml --adversaries 3 --runs 6 --shard 1/2 --attempts 1 --json --html --junit r.xml")...)
+	got := process(t, nil, strings.Fields("fuzz s.toml --adversaries 3 --runs 6 --shard 1/2 --attempts 1 --json --html --junit r.xml")...)
 	var r campaign.Report
 	require.NoError(t, json.Unmarshal([]byte(got.stdout), &r))
 	require.Len(t, r.Signatures, 1)
 	assert.Equal(t, 3, r.Adversaries.Seeds)
 	file, attack := r.Signatures[0].File, r.Signatures[0].Attack.Description
 	assert.Contains(t, read(t, "r.xml"), attack)
-	assert.Contains(t, read(t, strings.TrimSuffix(file, ".toml")+".html"), attack)
+	assert.Contains(t, read(t, strings.TrimSuffix(file, ".fail.toml")+".html"), attack)
 	for command, want := range map[string]string{
 		"replay":               "same",
 		"explain":              attack,
