@@ -242,7 +242,15 @@ func (m *cipMessage) appendIntent(b []byte) []byte {
 	}
 	b = append(b, `,"nonce":`...)
 	b = appendBase64(b, w.nonce[:])
-	b = append(b, `,"priority":"normal","topic":`...)
+	b = append(b, `,"priority":"normal"`...)
+	if len(w.statements) > 0 {
+		b = append(b, `,"proof":[`...)
+		for _, s := range w.statements {
+			b = append(s.AppendJSON(b), ',')
+		}
+		b[len(b)-1] = ']'
+	}
+	b = append(b, `,"topic":`...)
 	return m.codec.appendNode(b, w.subject)
 }
 

@@ -1,6 +1,8 @@
 package mesh
 
 import (
+	"encoding/json"
+
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -92,7 +94,7 @@ func (h *Handshakes) readPayload(c *Context, m *cipMessage, o object, mayRelay b
 		}
 	case typeStateUpdate:
 	case typeIntent:
-		return h.readIntent(c, m, o)
+		return h.readIntent(c, m, o, mayRelay)
 	case typeDecisionShare:
 		m.decision, m.retryAfterMS = o.object("decision").text("choice"), int64(min(o.number("retry_after"), maxRetryAfterMS))
 		if !o.has("in_reply_to") {
@@ -128,7 +130,7 @@ func (h *Handshakes) latestIntent(peer sim.NodeID) token {
 
 // readIntent reads an INTENT. Introductions and warnings are those of built-in nodes; any
 // other goal is between applications, and is answered like a wish to meet.
-func (h *Handshakes) readIntent(_ *Context, m *cipMessage, o object) bool {
+func (h *Handshakes) readIntent(c *Context, m *cipMessage, o object, mayRelay bool) bool {
 	m.goal = o.text("goal")
 	if m.goal != goalIntroduce && m.goal != goalWarn {
 		m.goal = ""
@@ -149,8 +151,25 @@ func (h *Handshakes) readIntent(_ *Context, m *cipMessage, o object) bool {
 			w.expires = at
 		}
 	}
+	if mayRelay && h.judgement.Warnings == WarnProof {
+		w.statements = h.readProof(c, m)
+	}
 	m.recommendation = w
 	return true
+}
+
+// readProof returns the readable statements in a warning.
+func (h *Handshakes) readProof(c *Context, m *cipMessage) (statements []*cipMessage) {
+	var texts []json.RawMessage
+	if list, found := memberOf(m.outside.text, "payload", "proof"); !found || json.Unmarshal([]byte(list), &texts) != nil {
+		return nil
+	}
+	for _, text := range texts[:min(len(texts), maxLies)] {
+		if s := h.read(c, RawPayload(text), false); s != nil {
+			statements = append(statements, s)
+		}
+	}
+	return statements
 }
 
 // readFact reads a message about a fact. An answer need not repeat the statement: it

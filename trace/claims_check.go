@@ -16,7 +16,7 @@ var claimSteps = [claimStateCount][]ClaimState{
 // stands for a full queue.
 var claimRules = [claimStateCount][]int64{
 	ClaimAccepted: {5, 6, 7},
-	ClaimRejected: {1, 7},
+	ClaimRejected: {1, 7, 8},
 	ClaimDisputed: {3},
 	ClaimDropped:  {0},
 }

@@ -24,6 +24,7 @@ var evidenceRules = map[string]struct {
 	"citation":      {by: byConflict},
 	"strikes":       {by: byConflict},
 	"equivocation":  {by: byMalicious},
+	"proof":         {by: byMalicious},
 	"replay":        {by: byMalicious},
 }
 

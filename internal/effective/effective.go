@@ -28,6 +28,9 @@ func DeadInterval(s *schema.Scenario) time.Duration {
 // RepairsTrust returns the value of trust.repair.
 func RepairsTrust(s *schema.Scenario) bool { return enabledSince(s, 3, s.Trust.Repair) }
 
+// KnowledgeFirst returns the value of trust.knowledge_first.
+func KnowledgeFirst(s *schema.Scenario) bool { return enabledSince(s, 4, s.Trust.KnowledgeFirst) }
+
 // EnforcesTTL returns the value of node_defaults.enforce_ttl.
 func EnforcesTTL(s *schema.Scenario) bool { return enabledSince(s, 3, s.NodeDefaults.EnforceTTL) }
 

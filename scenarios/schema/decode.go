@@ -302,6 +302,9 @@ func (s *Scenario) Decode(r *Report, table map[string]any) {
 	if routing, _ := table["routing"].(map[string]any); s.Routing.Stores() && routing["max_hops"] == nil {
 		s.Routing.MaxHops = storeMaxHops
 	}
+	if trust, _ := table["trust"].(map[string]any); trust["warnings"] == nil {
+		s.Trust.Warnings = DefaultWarnings(s.Version)
+	}
 	s.nameEntries()
 }
 

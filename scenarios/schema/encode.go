@@ -13,7 +13,7 @@ import (
 // without those that have their default, except version, name, seed, duration and the
 // names of entries. Decoding it gives the same scenario.
 func (s *Scenario) TOML() []byte {
-	e := &encoder{}
+	e := &encoder{version: s.Version}
 	for _, line := range s.Comment {
 		e.WriteString(strings.TrimRight("# "+escapeComment(line), " \t") + "\n")
 	}
@@ -43,7 +43,10 @@ func (f *Fault) KindKeys() string {
 }
 
 // encoder writes tables: the plain values first, then the nested tables.
-type encoder struct{ strings.Builder }
+type encoder struct {
+	strings.Builder
+	version int64 // of the scenario
+}
 
 func (e *encoder) table(path string, v reflect.Value) {
 	e.values(v)
@@ -80,7 +83,7 @@ func (e *encoder) tablesWithin(path string, v reflect.Value) {
 
 // inner writes the table [path], unless all its keys have their defaults.
 func (e *encoder) inner(path string, v reflect.Value, always bool) {
-	body := &encoder{}
+	body := &encoder{version: e.version}
 	body.table(path, v)
 	if always || body.Len() > 0 {
 		e.WriteString("\n[" + path + "]\n" + body.String())
@@ -102,7 +105,7 @@ func (e *encoder) values(v reflect.Value) {
 			e.pair(f.Key, FormatValue(fv.Elem()))
 			continue
 		}
-		if f.shape != plainValue || !f.Required && !f.always && f.isDefaultIn(v) {
+		if f.shape != plainValue || !f.Required && !f.always && f.isDefaultIn(v, e.version) {
 			continue
 		}
 		if f.Type.Kind() == reflect.Slice && f.Type.Elem().Kind() == reflect.Struct && fv.Len() > 0 {

@@ -338,6 +338,9 @@ func (s *Scenario) WithDefaults() *Scenario {
 	if full.Routing.Stores() && full.Routing.MaxHops == 0 {
 		full.Routing.MaxHops = storeMaxHops
 	}
+	if full.Trust.Warnings == "" {
+		full.Trust.Warnings = DefaultWarnings(s.Version)
+	}
 	setDefaults(reflect.ValueOf(&full).Elem())
 	full.nameEntries()
 	return &full

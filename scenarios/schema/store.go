@@ -48,7 +48,12 @@ func (s *Scenario) StoreSettings() Store {
 const storeMaxHops = 255
 
 // isDefaultIn is IsDefault for the field of a table, whose other keys may decide the default.
-func (f *Field) isDefaultIn(table reflect.Value) bool {
+func (f *Field) isDefaultIn(table reflect.Value, version int64) bool {
+	if f.Key == "warnings" {
+		if t, ok := table.Interface().(Trust); ok {
+			return t.Warnings == DefaultWarnings(version)
+		}
+	}
 	if f.Key == "max_hops" {
 		if r, ok := table.Interface().(Routing); ok && r.Stores() {
 			return r.MaxHops == storeMaxHops

@@ -4,5 +4,13 @@ package schema
 // older scenarios keep their hashes, and --set version changes all of them together.
 // Package internal/effective has the defaults of version 3.
 
+// DefaultWarnings returns the default of trust.warnings. That key is always set, as it was before version 4.
+func DefaultWarnings(version int64) string {
+	if version >= 4 {
+		return "proof"
+	}
+	return "first_hand"
+}
+
 // RandomTies reports whether the seed decides ties.
 func (s *Scenario) RandomTies() bool { return s.Ties == "random" || s.Ties == "" && s.Version >= 2 }

@@ -61,7 +61,7 @@ func (c *Search) remedies() (all []Repair) {
 	attacked := aboutTrust && len(s.Adversaries) > 0
 	isBeta := s.Trust.Model == "beta"           // a single strike would overrule its scores
 	limitsSybils := s.Trust.Votes == "disjoint" // a quorum of 1 or relayed warnings would undo that
-	mayRelay := attacked && !limitsSybils
+	mayRelay := attacked && !limitsSybils && s.Version < 4
 	ignoresBlocks := o.Blocked && s.Routing.Strategy == "shortest_path"
 	hasFixedRoutes := s.Routing.Strategy == "direct" || s.Routing.Strategy == "static"
 	lacksRoutes := o.Unroutable > 0 && (o.MainLoss == "" || o.MainLoss == trace.NoRoute.String())
@@ -72,6 +72,7 @@ func (c *Search) remedies() (all []Repair) {
 	if keys := c.recoveryKeys(); keys != nil {
 		all = append(all, keys)
 	}
+	suggest(attacked && s.Version >= 4 && s.Trust.Warnings != "proof", "trust.warnings", "proof")
 	suggest(mayRelay && s.Trust.Warnings == "none", "trust.warnings", "relay") // a disabled defence is the first suspect
 	suggest(attacked && isBeta && s.Trust.Tolerance != 1, "trust.tolerance", int64(1))
 	suggest(attacked && !isBeta && s.Trust.Strikes != 1, "trust.strikes", int64(1))

@@ -70,7 +70,11 @@ func (m *retryModel) take(e *trace.Event) *finding {
 		p.end(e, "blocking it", func(*retryRequest) bool { return p.blocked })
 	case e.Kind == trace.Evicted:
 		p := m.peers.At(e.Node, e.Peer)
-		if i := slices.IndexFunc(p.pending, func(q *retryRequest) bool { return !q.doubted }); i >= 0 && e.Name == trace.EvictedRequests {
+		i := slices.IndexFunc(p.pending, func(q *retryRequest) bool { return !q.doubted && !q.Endless })
+		if i < 0 || m.Scenario.Version < 4 {
+			i = slices.IndexFunc(p.pending, func(q *retryRequest) bool { return !q.doubted })
+		}
+		if i >= 0 && e.Name == trace.EvictedRequests {
 			p.pending[i].doubted = true // the oldest request may be a relayed proposal
 		}
 	case m.ShowsLife(e):

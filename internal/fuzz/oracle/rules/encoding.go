@@ -174,7 +174,7 @@ func misfit(text gjson.Result, f form) string {
 	if !text.Get("cip").Exists() {
 		return ""
 	}
-	optional := map[string]string{"STATE_UPDATE": "answer", "FACT_PROPOSE": "relay_of"}[f.typ]
+	optional := map[string]string{"STATE_UPDATE": "answer", "FACT_PROPOSE": "relay_of", "INTENT": "proof"}[f.typ]
 	for key := range text.Get("payload").ForEach {
 		covers := func(path string) bool { return strings.HasPrefix(path+".", "payload."+key.Str+".") }
 		if key.Str != optional && !slices.ContainsFunc(required, covers) {
