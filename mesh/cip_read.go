@@ -161,7 +161,8 @@ func (h *Handshakes) readIntent(c *Context, m *cipMessage, o object, mayRelay bo
 // readProof returns the readable statements in a warning.
 func (h *Handshakes) readProof(c *Context, m *cipMessage) (statements []*cipMessage) {
 	var texts []json.RawMessage
-	if list, found := memberOf(m.outside.text, "payload", "proof"); !found || json.Unmarshal([]byte(list), &texts) != nil {
+	list, found := memberOf(m.outside.text, "payload", "proof")
+	if !found || json.Unmarshal([]byte(list), &texts) != nil {
 		return nil
 	}
 	for _, text := range texts[:min(len(texts), maxLies)] {

@@ -16,7 +16,8 @@ const maxLies = 64
 type charges struct {
 	lies         []*cipMessage // false proposals that the node judged itself, oldest first
 	equivocation []*cipMessage // two opposite statements, or nil
-	proof        []*cipMessage // statements that convict the peer; nil unless it is blocked
+	conviction   *trial        // nil unless the peer is blocked
+	failed       []*trial      // the latest received proof with each outcome, oldest first
 	forgiven     *clock.Time   // of the latest override; nothing signed until then is proof
 }
 
@@ -39,35 +40,68 @@ func (j *Judgement) awaitsProof(c *Context, e trust.Evidence) bool {
 	return len(lies) < 2 && !j.convicts(c, e.Peer, lies)
 }
 
-// takeProof blocks the subject of a warning if its statements convict it. Otherwise nothing
-// changes, so that an incomplete proof can't use up the statements of a later one.
+// assembleProof looks for a proof among the statements that the node heard from a peer that it has blocked.
+func (j *Judgement) assembleProof(c *Context, peer sim.NodeID) {
+	f := j.state(peer)
+	if j.Warnings != WarnProof || f.conviction != nil {
+		return
+	}
+	if t := j.tryProof(c, sim.NoNode, peer, slices.Concat(f.equivocation, f.lies)); t.convicts() {
+		f.conviction = t
+	}
+}
+
+// takeProof blocks the subject of a warning if its statements convict it. Otherwise they are kept only
+// for inspection, so that an incomplete proof can't use up the statements of a later one.
 func (j *Judgement) takeProof(c *Context, from sim.NodeID, w *recommendationPayload) {
 	f := j.state(w.subject)
-	if f.proof != nil {
+	if f.conviction != nil {
 		return
 	}
-	if f.proof = j.proofAmong(c, w.subject, w.statements); f.proof == nil {
-		return
+	t := j.tryProof(c, from, w.subject, w.statements)
+	if t.convicts() {
+		f.conviction = t
+		c.Tell(trace.Event{Kind: trace.Warned, Peer: from, Payload: trace.Payload{Subject: w.subject}})
+		j.applyEvidence(c, w.subject, trust.Malicious, byProof, nil)
+		if j.h.Trust.Blocked(w.subject) {
+			j.recommendToAll(c, w.subject) // in case it was blocked before
+			return
+		}
+		f.conviction = nil
+		t.outcome = ProofExcused
 	}
-	c.Tell(trace.Event{Kind: trace.Warned, Peer: from, Payload: trace.Payload{Subject: w.subject}})
-	j.applyEvidence(c, w.subject, trust.Malicious, byProof, nil)
-	if j.h.Trust.Blocked(w.subject) {
-		j.recommendToAll(c, w.subject) // in case it was blocked before
-	} else {
-		f.proof = nil // the model or an accomplice excuses it
+	f.failed = slices.DeleteFunc(f.failed, func(old *trial) bool { return old.outcome == t.outcome })
+	f.failed = append(f.failed, t)
+}
+
+// exhibits returns the statements for a warning. Without a proof, a slanderer or an operator sends what there is.
+func (f *charges) exhibits() []*cipMessage {
+	if f.conviction != nil {
+		return f.conviction.statements
 	}
+	return slices.Clone(f.lies)
+}
+
+// carriesProof reports whether a payload is a warning with statements, which may need a session to fragment it.
+func carriesProof(p Payload) bool {
+	m, ok := p.(*cipMessage)
+	return ok && m.recommendation != nil && len(m.recommendation.statements) > 0
 }
 
 // owesProof reports whether the node passes a proof to a peer. A witness tells everyone. The
 // others tell their neighbours, so that the proof outlives the witness at one message per link.
 func (j *Judgement) owesProof(c *Context, f *peerState, to sim.NodeID) bool {
-	return f.proof != nil && (f.hasEvidence || c.router.neighbourSet.has(to))
+	return f.conviction != nil && (f.hasEvidence || c.router.neighbourSet.has(to))
 }
 
 // offerProof sends a proof to an authenticated peer. That needs no trust, which challenges can withhold.
 func (j *Judgement) offerProof(c *Context, to, subject sim.NodeID) {
 	f := j.states[subject]
-	if f != nil && j.owesProof(c, f, to) && j.Authenticated(to) && !j.h.Trust.Blocked(to) && j.markTold(to, notice{subject, true}, 1) {
+	if f == nil || !j.owesProof(c, f, to) {
+		return
+	}
+	listens := j.Authenticated(to) && !j.h.Trust.Blocked(to)
+	if listens && j.markTold(to, notice{subject, true}, 1) {
 		j.warn(c, to, subject)
 	}
 }
@@ -79,68 +113,4 @@ func (j *Judgement) offerProofs(c *Context, to sim.NodeID) {
 			j.offerProof(c, to, subject)
 		}
 	}
-}
-
-// proofAmong returns statements that convict a peer, none of them needless, or nil.
-func (j *Judgement) proofAmong(c *Context, peer sim.NodeID, statements []*cipMessage) []*cipMessage {
-	var valid, lies []*cipMessage
-	for _, m := range statements {
-		if !j.admits(c, peer, m) {
-			continue
-		}
-		if i := slices.IndexFunc(valid, m.opposes); i >= 0 {
-			return []*cipMessage{valid[i], m}
-		}
-		valid = append(valid, m)
-		isRetry := slices.ContainsFunc(lies, func(o *cipMessage) bool { return o.fact.proposal == m.fact.proposal })
-		if m.typ == typeFactPropose && j.contradicts(m.fact) && !isRetry {
-			lies = append(lies, m)
-		}
-	}
-	if !j.convicts(c, peer, lies) {
-		return nil
-	}
-	for i := 0; i < len(lies); {
-		if rest := slices.Concat(lies[:i], lies[i+1:]); j.convicts(c, peer, rest) {
-			lies = rest
-		} else {
-			i++
-		}
-	}
-	return lies
-}
-
-// admits reports whether a message is a peer's own, unforgiven statement about a fact. A poll's
-// question is not: it repeats another node's statement over the signature of the one that asks.
-func (j *Judgement) admits(c *Context, peer sim.NodeID, m *cipMessage) bool {
-	forgiven := j.state(peer).forgiven
-	return m.fact != nil && m.fact.fact >= 0 && m.asserts() && m.fact.relay == nil &&
-		m.sender == peer && m.key == c.router.pinned(peer) && m.verify() &&
-		(forgiven == nil || m.timestamp > *forgiven)
-}
-
-// opposes reports whether two statements by one key are an equivocation.
-func (m *cipMessage) opposes(o *cipMessage) bool {
-	return m.fact.fact == o.fact.fact && m.incarnation == o.incarnation && m.fact.version == o.fact.version && m.fact.holds != o.fact.holds
-}
-
-// convicts reports whether lies in a row would block a trusted peer without a record. The node's
-// own record is left out, so that all nodes that know the facts reach the same verdict.
-func (j *Judgement) convicts(c *Context, peer sim.NodeID, lies []*cipMessage) bool {
-	if len(lies) == 0 {
-		return false
-	}
-	model := trust.Model(trust.StateMachine{})
-	if j.BlankModel != nil {
-		model = j.BlankModel()
-	}
-	e := trust.Evidence{Now: c.Now, Peer: peer, Level: trust.Trusted, Authenticated: true, Kind: trust.Conflict, By: byContradiction}
-	for i, m := range lies {
-		e.Fact, e.Domain = j.Facts.All[m.fact.fact].ID, j.Facts.All[m.fact.fact].Domain
-		e.Repeated = slices.ContainsFunc(lies[:i], func(o *cipMessage) bool { return o.fact.fact == m.fact.fact })
-		if e.Level = model.Judge(e); e.Level == trust.Blocked || i+1 == j.Strikes {
-			return true
-		}
-	}
-	return false
 }

@@ -31,6 +31,16 @@ func RepairsTrust(s *schema.Scenario) bool { return enabledSince(s, 3, s.Trust.R
 // KnowledgeFirst returns the value of trust.knowledge_first.
 func KnowledgeFirst(s *schema.Scenario) bool { return enabledSince(s, 4, s.Trust.KnowledgeFirst) }
 
+// Proofs reports whether warnings carry proof.
+func Proofs(s *schema.Scenario) bool {
+	return cmp.Or(s.Trust.Warnings, schema.DefaultWarnings(s.Version)) == "proof"
+}
+
+// AsksUncountedVoters reports whether nodes ask voters again if the paths of their votes overlap.
+func AsksUncountedVoters(s *schema.Scenario) bool {
+	return s.Version >= 4 && s.Trust.Votes == "disjoint"
+}
+
 // EnforcesTTL returns the value of node_defaults.enforce_ttl.
 func EnforcesTTL(s *schema.Scenario) bool { return enabledSince(s, 3, s.NodeDefaults.EnforceTTL) }
 
