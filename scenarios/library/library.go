@@ -46,7 +46,7 @@ var Groups = []Group{
 	}},
 	{"trust", "how trust is established and liars are detected", []string{
 		"one-liar", "liars-partition", "on-off-liar", "equivocation", "slander", "slander-relayed", "introductions", "anchors", "decay", "override",
-		"collusion", "whitewashing",
+		"collusion", "coalition", "whitewashing",
 	}},
 	{"adversaries on messages", "nodes that drop or alter messages", []string{
 		"blackhole", "blackhole-ring", "tamper", "rate-limit",
