@@ -26,7 +26,7 @@ func lintTrustModel(b *build.Builder, r *schema.Report) {
 	}
 	if t.Warnings == "relay" {
 		r.Warn("trust.warnings", t.Warnings, `lets Sybils get around trust.votes = "disjoint", because honest nodes repeat `+
-			`their warnings over other paths; use "first_hand"`)
+			`their warnings over other paths; use %q`, schema.DefaultWarnings(b.Scenario.Version))
 	}
 	lintDisjointPaths(b, r)
 }

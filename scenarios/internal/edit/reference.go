@@ -45,6 +45,8 @@ meshsim warns about likely mistakes in a scenario, both before the run and in it
 | messages whose smallest possible size exceeds the mtu of every link of their source, unless sessions fragment them | ` + "`drops.mtu`" + ` |
 | with link_state and distance_vector, links that exist in one direction only, which these strategies do not use | ` + "`drops.no_route`" + ` |
 | with link_state and distance_vector, links whose mtu is too small for control messages that will certainly be sent | ` + "`drops.mtu`" + ` |
+| with trust.warnings = "proof", links whose mtu is too small for a proof, unless sessions fragment it | ` + "`drops.mtu`" + ` |
+| trust.warners with trust.warnings = "proof", which ignores it | |
 | adversaries with behaviour replay, or the action set_presence, in a scenario without handshakes | |
 | traffic of kind facts or claims in a scenario without handshakes or anchors | ` + "`trust.levels`" + ` for facts, ` + "`claims.pending`" + ` for claims |
 | with verify = "quorum", facts known to fewer nodes than the quorum, not counting the proposer | ` + "`trust.levels`" + ` |
