@@ -48,7 +48,7 @@ traffic = [
 adversary = [{ nodes = "n0", behaviour = "lie", at = "3s" }]
 expect = [{ at_end = "trust.detection_ratio == 1" }]`)
 	got := campaign.Repairer{Attempts: 1}.Repair(s, runWith(t, s))
-	assert.Equal(t, []string{"trust.warnings=relay"}, got.Set)
+	assert.Equal(t, []string{"trust.warnings=proof"}, got.Set)
 }
 
 func TestARepairDoesNotSilentlyDropTheTraffic(t *testing.T) {

@@ -82,6 +82,9 @@ func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 	o.Delivered = traffic.Delivered
 	o.OutOfHops = r.Metrics.Drops[trace.HopLimit.String()] > 0 || traffic.LostBy.Of(trace.HopLimit.LossCause()) > 0
 	o.Blocked = r.Metrics.Drops[trace.Blocked.String()] > 0
+	o.Oversized = r.Metrics.Drops[trace.MTU.String()] > 0
+	o.Accused = r.Metrics.Trust.FalseAccusations > 0
+	o.Deceived = r.Metrics.Claims.FalseAccepted > 0
 	o.LacksServer = tally.LacksServer(r)
 	o.Met = r.Metrics.Trust.Met
 	o.Unroutable = traffic.LostBy.Of(trace.NoRoute.LossCause())

@@ -61,7 +61,10 @@ func (c *Search) remedies() (all []Repair) {
 	attacked := aboutTrust && len(s.Adversaries) > 0
 	isBeta := s.Trust.Model == "beta"           // a single strike would overrule its scores
 	limitsSybils := s.Trust.Votes == "disjoint" // a quorum of 1 or relayed warnings would undo that
-	mayRelay := attacked && !limitsSybils && s.Version < 4
+	hasProofs := effective.Proofs(s)
+	misled := attacked && (o.Accused || o.Deceived)
+	mayProve := attacked && !hasProofs && !misled // otherwise hearsayKeys has it
+	mayRelay := mayProve && !limitsSybils && s.Version < 4
 	ignoresBlocks := o.Blocked && s.Routing.Strategy == "shortest_path"
 	hasFixedRoutes := s.Routing.Strategy == "direct" || s.Routing.Strategy == "static"
 	lacksRoutes := o.Unroutable > 0 && (o.MainLoss == "" || o.MainLoss == trace.NoRoute.String())
@@ -72,15 +75,32 @@ func (c *Search) remedies() (all []Repair) {
 	if keys := c.recoveryKeys(); keys != nil {
 		all = append(all, keys)
 	}
-	suggest(attacked && s.Version >= 4 && s.Trust.Warnings != "proof", "trust.warnings", "proof")
-	suggest(mayRelay && s.Trust.Warnings == "none", "trust.warnings", "relay") // a disabled defence is the first suspect
+	if keys := hearsayKeys(s); misled && keys != nil {
+		all = append(all, keys)
+	}
+	suggest(aboutTrust && hasProofs && o.Oversized && !s.Session.Enabled, "session.enabled", true)
+	suggest(aboutTrust && hasProofs && o.Accused && !isBeta, "trust.model", "beta") // it tolerates honest mistakes
+	suggest(mayProve && s.Trust.Warnings == "none", "trust.warnings", "proof")      // a disabled defence is the first suspect
+	suggest(mayRelay && s.Trust.Warnings == "none", "trust.warnings", "relay")
 	suggest(attacked && isBeta && s.Trust.Tolerance != 1, "trust.tolerance", int64(1))
 	suggest(attacked && !isBeta && s.Trust.Strikes != 1, "trust.strikes", int64(1))
 	suggest(aboutTrust && !limitsSybils && s.Trust.Quorum > 1, "trust.quorum", int64(1))
+	suggest(mayProve && s.Trust.Warnings != "none", "trust.warnings", "proof")
 	suggest(mayRelay && s.Trust.Warnings == "first_hand", "trust.warnings", "relay")
 	suggest(ignoresBlocks || hasFixedRoutes, "routing.strategy", "link_state")
 	suggest(!aboutTrust && lacksRoutes && s.Routing.Learns() && warmup > s.Measure.Warmup, warmupKey, warmup.String())
 	return all
+}
+
+// hearsayKeys keeps nodes from believing what they can't check, as version 4 does.
+func hearsayKeys(s *schema.Scenario) (keys Repair) {
+	if !effective.Proofs(s) {
+		keys = append(keys, override("trust.warnings", "proof"))
+	}
+	if !effective.KnowledgeFirst(s) {
+		keys = append(keys, override("trust.knowledge_first", true))
+	}
+	return keys
 }
 
 // recoveryKeys enables the recovery of the run's protocols, which is off in older scenario versions.

@@ -30,6 +30,9 @@ type Outcome struct {
 	Lossy     bool // working links lost packets
 	OutOfHops bool // packets exceeded the hop limit
 	Blocked   bool // nodes refused packets of blocked peers
+	Oversized bool // packets exceeded an mtu
+	Accused   bool // honest nodes lowered their trust in honest peers
+	Deceived  bool // honest nodes accepted false claims
 
 	LacksServer bool // see tally.LacksServer
 

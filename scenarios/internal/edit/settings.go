@@ -21,6 +21,13 @@ type Setting struct {
 func Settings(s *schema.Scenario) []Setting {
 	var all settingList
 	all.table("", reflect.ValueOf(s.WithDefaults()).Elem(), nil)
+	for i, k := range all {
+		if k.Key == "trust.warnings" { // its default depends on the version
+			field := *k.field
+			field.Fallback = reflect.ValueOf(schema.DefaultWarnings(s.Version))
+			all[i].field = &field
+		}
+	}
 	return all
 }
 

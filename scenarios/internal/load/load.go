@@ -74,6 +74,9 @@ func With(s *schema.Scenario, options ...schema.Option) (*schema.Scenario, error
 		}
 		return nil, problems
 	}
+	if setsWarnings(s) {
+		rememberWarnings(changed.Origin())
+	}
 	changed.Origin().Lines, changed.Origin().Linted = nil, &schema.Linted{}
 	return changed, nil
 }
@@ -148,6 +151,8 @@ func (src source) fill(s *schema.Scenario, r *schema.Report, table map[string]an
 	origin, kind := s.Origin(), src.kind
 	if src.base == nil { // a copy inherits the restrictions in its origin
 		kind = kindOfTable(table, kind)
+	} else if setsWarnings(src.base) {
+		restoreWarnings(src.base, table)
 	}
 	strictest := include(r, table, kind)
 	origin.Exec.Recorded = origin.Exec.Recorded || strictest != scenarioFile
