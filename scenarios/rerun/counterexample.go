@@ -60,7 +60,7 @@ func (q *failureExplainer) counterexample(f expect.Failure, detailed bool) (foun
 		example = s.pairExample
 	}
 	pair := example(reads)
-	q.Answer = append(q.Answer, s.lines...)
+	q.Answer = append(q.Answer, s.answer()...)
 	if detailed && pair != noPair && reads[0].Call == "" { // a call has its own explanation
 		x, err := ExplainTrust(q.run, s.name(pair.node), s.name(pair.peer), time.Duration(at))
 		if err != nil {

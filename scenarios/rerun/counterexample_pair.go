@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/output/human"
 	"meshsim/mesh"
 	"meshsim/scenarios/expect"
@@ -69,7 +70,7 @@ func (s *trustSurvey) pairExample(reads []expect.Read) subject {
 		return noPair
 	}
 	return s.explainLatest("the last block of an adversary", s.lastEvent(func(e *trace.Event) bool {
-		return e.Kind == trace.TrustUpdated && e.To.String() == "blocked" && len(s.rolesOf(e.Node)) == 0 && len(s.rolesOf(e.Peer)) > 0
+		return s.isHonestBlock(e) && len(s.rolesOf(e.Peer)) > 0
 	}))
 }
 
@@ -127,7 +128,8 @@ func (s *trustSurvey) explainLatest(title string, e *trace.Event) subject {
 	}
 	x := subject{e.Node, e.Peer}
 	s.add("%s: %s rated %s as %s at %v, because %s", title, s.name(x.node), s.name(x.peer), e.To, e.T, s.reason(e))
-	s.addFall(x, e.Seq)
+	s.noteAccusation(e)
+	s.noteAccusation(s.addFall(x, e.Seq))
 	s.addUnreliable(append([]sim.NodeID{x.node, x.peer}, e.Voices...)...)
 	s.addDelays(x)
 	return x
@@ -173,6 +175,7 @@ func (s *trustSurvey) explainPair(x subject, title string) subject {
 	case record.Trust == "blocked":
 		s.add("%s", summary)
 		if block := s.blockOf(x.node, x.peer); block != nil {
+			s.noteAccusation(block)
 			s.addUnreliable(append([]sim.NodeID{x.node, x.peer}, block.Voices...)...)
 		}
 		s.lines = append(s.lines, s.strikes(changes)...)
@@ -248,6 +251,9 @@ func (s *trustSurvey) addStatements(x subject) {
 func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 	record := peerRecord(state, s.name(x.peer))
 	lie := slices.IndexFunc(record.Said, func(said mesh.PeerStatement) bool { return strings.HasPrefix(said.Statement, "not ") })
+	if effective.Proofs(s.scenario) {
+		s.noteUnconvinced(x)
+	}
 	fall := s.addFall(x, math.MaxUint64)
 	fellByConflict := fall != nil && evidenceKind(fall) != "decay"
 	switch {
@@ -271,6 +277,9 @@ func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 		s.add("%s holds no false statement by %s", state.ID, record.Peer)
 	}
 	s.addStatements(x)
+	if effective.Proofs(s.scenario) {
+		return
+	}
 	warnings := where(record.Warnings, func(w mesh.KeptWarning) bool { return w.Trusted && !w.Used })
 	s.add("%s has %d of the %d new warnings that would count as a conflict (trust.warnings is %q)",
 		state.ID, len(warnings)-len(record.UncountedWarnings), s.scenario.Trust.Warners, s.scenario.Trust.Warnings)
@@ -279,12 +288,17 @@ func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 func (s *trustSurvey) addUncheckable(x subject, statement string) {
 	s.add("%s can't check %s's statement %q first-hand (trust.verify is %q)",
 		s.name(x.node), s.name(x.peer), statement, s.scenario.Trust.Verify)
+	if effective.KnowledgeFirst(s.scenario) {
+		s.noteLimit("with trust.knowledge_first = true, votes never lower trust, so only nodes that know a fact (known_by) block those who lie about it")
+		return
+	}
 	s.addWitnesses(x, statement)
 }
 
 func (s *trustSurvey) whyUntrusted(x subject, state *world.State) {
 	record := peerRecord(state, s.name(x.peer))
 	if fall := s.addFall(x, math.MaxUint64); fall != nil {
+		s.noteAccusation(fall)
 		s.addUnreliable(append([]sim.NodeID{x.node, x.peer}, fall.Voices...)...)
 	}
 	switch {

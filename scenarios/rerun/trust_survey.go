@@ -29,6 +29,7 @@ type trustSurvey struct {
 	counted     *trace.Event             // the latest change of trust that raised the metric in question
 
 	lines []string // the explanation
+	limit string   // see noteLimit
 }
 
 // protocolMessage is the outcome of a message between two nodes' protocols.

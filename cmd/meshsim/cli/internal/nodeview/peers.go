@@ -7,6 +7,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/trustmark"
+	"meshsim/internal/results/prooftext"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 )
@@ -56,6 +57,9 @@ func (p *printer) peerRecord(d *world.PeerRecord) {
 		for _, v := range k.Uncounted {
 			p.Line("        the vote by %s does not count: %s", v.Peer, trustmark.WhyUncounted(v.Shared, v.With))
 		}
+	}
+	for _, line := range prooftext.Lines(d) {
+		p.Line("      %s", line)
 	}
 	for _, w := range d.Warnings {
 		counts := "pending until " + w.By + " is trusted"
