@@ -66,8 +66,8 @@ type SignedStatement struct {
 // recordCharges adds the statements that are held against a peer to its record.
 func (j *Judgement) recordCharges(d *PeerRecord, f *charges) {
 	d.Lies = j.signedStatements(f.lies)
-	if f.conviction != nil {
-		d.Conviction = new(j.proofRecord(f.conviction))
+	if f.convictions != nil {
+		d.Conviction = new(j.proofRecord(f.convictions[0]))
 	}
 	for _, t := range f.failed {
 		d.FailedProofs = append(d.FailedProofs, j.proofRecord(t))

@@ -12,11 +12,14 @@ import (
 // maxLies bounds the false proposals that a node keeps for each peer, and the statements in a proof.
 const maxLies = 64
 
+// maxConvictions bounds the proofs that a node keeps against each peer; further ones are ignored.
+const maxConvictions = 8
+
 // charges holds a peer's signed statements that count against it under WarnProof.
 type charges struct {
 	lies         []*cipMessage // false proposals that the node judged itself, oldest first
 	equivocation []*cipMessage // two opposite statements, or nil
-	conviction   *trial        // nil unless the peer is blocked
+	convictions  []*trial      // oldest first; nil unless the peer is blocked
 	failed       []*trial      // the latest received proof with each outcome, oldest first
 	forgiven     *clock.Time   // of the latest override; nothing signed until then is proof
 }
@@ -43,11 +46,11 @@ func (j *Judgement) awaitsProof(c *Context, e trust.Evidence) bool {
 // assembleProof looks for a proof among the statements that the node heard from a peer that it has blocked.
 func (j *Judgement) assembleProof(c *Context, peer sim.NodeID) {
 	f := j.state(peer)
-	if j.Warnings != WarnProof || f.conviction != nil {
+	if j.Warnings != WarnProof || f.convictions != nil {
 		return
 	}
 	if t := j.tryProof(c, sim.NoNode, peer, slices.Concat(f.equivocation, f.lies)); t.convicts() {
-		f.conviction = t
+		f.convictions = []*trial{t}
 	}
 }
 
@@ -55,29 +58,34 @@ func (j *Judgement) assembleProof(c *Context, peer sim.NodeID) {
 // for inspection, so that an incomplete proof can't use up the statements of a later one.
 func (j *Judgement) takeProof(c *Context, from sim.NodeID, w *recommendationPayload) {
 	f := j.state(w.subject)
-	if f.conviction != nil {
+	t := j.tryProof(c, from, w.subject, w.statements)
+	if f.convictions != nil && !f.gainsFrom(t) {
 		return
 	}
-	t := j.tryProof(c, from, w.subject, w.statements)
 	if t.convicts() {
-		f.conviction = t
+		f.convictions = append(f.convictions, t)
 		c.Tell(trace.Event{Kind: trace.Warned, Peer: from, Payload: trace.Payload{Subject: w.subject}})
 		j.applyEvidence(c, w.subject, trust.Malicious, byProof, nil)
 		if j.h.Trust.Blocked(w.subject) {
 			j.recommendToAll(c, w.subject) // in case it was blocked before
 			return
 		}
-		f.conviction = nil
+		f.convictions = nil
 		t.outcome = ProofExcused
 	}
 	f.failed = slices.DeleteFunc(f.failed, func(old *trial) bool { return old.outcome == t.outcome })
 	f.failed = append(f.failed, t)
 }
 
+// gainsFrom reports whether a further proof could convince a node that can't check the earlier ones.
+func (f *charges) gainsFrom(t *trial) bool {
+	return t.convicts() && len(f.convictions) < maxConvictions && !slices.ContainsFunc(f.convictions, t.needsFactsOf)
+}
+
 // exhibits returns the statements for a warning. Without a proof, a slanderer or an operator sends what there is.
 func (f *charges) exhibits() []*cipMessage {
-	if f.conviction != nil {
-		return f.conviction.statements
+	if f.convictions != nil {
+		return f.convictions[0].statements
 	}
 	return slices.Clone(f.lies)
 }
@@ -88,21 +96,20 @@ func carriesProof(p Payload) bool {
 	return ok && m.recommendation != nil && len(m.recommendation.statements) > 0
 }
 
-// owesProof reports whether the node passes a proof to a peer. A witness tells everyone. The
-// others tell their neighbours, so that the proof outlives the witness at one message per link.
-func (j *Judgement) owesProof(c *Context, f *peerState, to sim.NodeID) bool {
-	return f.conviction != nil && (f.hasEvidence || c.router.neighbourSet.has(to))
-}
-
-// offerProof sends a proof to an authenticated peer. That needs no trust, which challenges can withhold.
+// offerProof sends the proofs against a subject to an authenticated peer. That needs no trust, which
+// challenges can withhold. A witness sends its proof to everyone. All nodes tell their neighbours, so
+// that a proof outlives its witness at one message per link.
 func (j *Judgement) offerProof(c *Context, to, subject sim.NodeID) {
 	f := j.states[subject]
-	if f == nil || !j.owesProof(c, f, to) {
+	if f == nil || f.convictions == nil {
 		return
 	}
-	listens := j.Authenticated(to) && !j.h.Trust.Blocked(to)
-	if listens && j.markTold(to, notice{subject, true}, 1) {
-		j.warn(c, to, subject)
+	listens := j.trusts(to) || j.Authenticated(to) && !j.h.Trust.Blocked(to)
+	for i, t := range f.convictions {
+		inReach := i == 0 && f.hasEvidence || c.router.neighbourSet.has(to)
+		if listens && inReach && j.markTold(to, notice{subject, true}, i+1) {
+			j.sendWarning(c, to, subject, t.statements)
+		}
 	}
 }
 

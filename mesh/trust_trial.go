@@ -20,6 +20,19 @@ type trial struct {
 
 func (t *trial) convicts() bool { return t.outcome == ProofLies || t.outcome == ProofEquivocation }
 
+// needsFactsOf reports whether every node that can check this proof can check another. An equivocation needs no facts.
+func (t *trial) needsFactsOf(other *trial) bool {
+	if other.outcome == ProofEquivocation {
+		return true
+	}
+	for _, m := range other.statements {
+		if !slices.ContainsFunc(t.statements, func(own *cipMessage) bool { return own.fact.fact == m.fact.fact }) {
+			return false
+		}
+	}
+	return t.outcome == ProofLies
+}
+
 // tryProof decides whether statements convict a peer.
 func (j *Judgement) tryProof(c *Context, from, peer sim.NodeID, statements []*cipMessage) *trial {
 	var genuine, lies []*cipMessage
