@@ -77,12 +77,13 @@ func TestDefaultCampaignGeneratesEveryFeature(t *testing.T) {
 	}
 }
 
-func TestOnlyCampaignsDrawVersion3(t *testing.T) {
+func TestOnlyCampaignsDrawNewerVersions(t *testing.T) {
 	versions := map[int64]int{}
-	for seed := range sim.Seed(20) {
+	for seed := range sim.Seed(40) {
 		assert.EqualValues(t, 2, CloseUp(seed, 0).Version)
 		versions[new(Campaign).finish(swarm.DraftCloseUp(seed, 0)).Version]++
 	}
 	assert.GreaterOrEqual(t, versions[2], 5)
 	assert.GreaterOrEqual(t, versions[3], 5)
+	assert.GreaterOrEqual(t, versions[4], 5)
 }

@@ -49,7 +49,7 @@ func TestDoctored(t *testing.T) {
 		var checked bool
 		for _, b := range breaches[text] {
 			t.Run(b.rule+" "+b.by+" "+string(b.direction), func(t *testing.T) {
-				s, err := scenarios.LoadBytes([]byte("version = 1\n"+text), "doctored.toml")
+				s, err := scenarios.LoadBytes([]byte(withVersion(text)), "doctored.toml")
 				require.NoError(t, err)
 				if !checked {
 					_, found, _ := Examine(s, ruleOracles(), Options{})
@@ -151,4 +151,12 @@ func named(t *testing.T, name string) Oracle {
 	o, ok := Named(Signature("oracle " + name))
 	require.True(t, ok, name)
 	return o
+}
+
+// withVersion gives a scenario version 1, unless it begins with another.
+func withVersion(text string) string {
+	if strings.HasPrefix(text, "version") {
+		return text
+	}
+	return "version = 1\n" + text
 }

@@ -83,12 +83,17 @@ func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event
 	var most *trust.Closure // computed at the first trust change
 	caught, actions := map[[2]sim.NodeID]bool{}, record.ActionsOf(s, c.Mesh)
 	deceived, relayed, honest := c.hasDeception(), s.Trust.Warnings == "relay", c.isHonest()
+	proofs := effective.Proofs((*schema.Scenario)(s))
+	mistakes := slices.ContainsFunc(s.Knowledge.Facts, func(f schema.Fact) bool { return len(f.WrongAt) > 0 })
 	for e := range events {
 		switch pair := [2]sim.NodeID{e.Node, e.Peer}; e.Kind {
 		case trace.TrustUpdated:
 			to := trust.Level(e.To)
 			if to == trust.Blocked || effective.RepairsTrust((*schema.Scenario)(s)) {
 				caught[pair] = caught[pair] || trust.Event(e.Evidence) == trust.Malicious || rules.OwnEvidence[e.By]
+			}
+			if proofs && to == trust.Blocked { // a node passes a proof on, whatever caused its own block
+				caught[pair] = true
 			}
 			if to == trust.Blocked || e.By == "warnings" { // the closure has no warnings, which make a stranger probing
 				continue
@@ -105,6 +110,9 @@ func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event
 				caught[[2]sim.NodeID{e.Node, subject}] = true
 			}
 		case trace.Warned:
+			if proofs && !mistakes && honest(e.Subject) {
+				return fmt.Sprintf("%s accepts a proof against %s, which is truthful: %s", c.name(e.Node), c.name(e.Subject), cite(e))
+			}
 			if !caught[[2]sim.NodeID{e.Peer, e.Subject}] && honest(e.Peer) && !relayed {
 				return fmt.Sprintf("%s warns about %s without having caught it misbehaving: %s", c.name(e.Peer), c.name(e.Subject), cite(e))
 			}

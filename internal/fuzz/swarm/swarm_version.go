@@ -3,10 +3,12 @@ package swarm
 import (
 	"time"
 
+	"meshsim/internal/effective"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
-// AnyVersion moves half of the drafts to version 3, and draws the keys that came with it. It changes d and
+// AnyVersion moves half of the drafts to version 3 or 4, and draws the keys that came with them. It changes d and
 // returns it. It is a separate step because users' tests rely on the scenarios of Draw and CloseUp.
 func (d Draft) AnyVersion() Draft {
 	w := d.swarm
@@ -14,10 +16,11 @@ func (d Draft) AnyVersion() Draft {
 		w.s.Duration -= w.convergenceTime()
 	}
 	if w.on("version", 50) {
-		w.s.Version = 3
+		w.s.Version = pick[int64](w.drawsFor("version"), 3, 4)
 	}
 	w.recovery()
 	w.trustModel()
+	w.hearsay()
 	if w.fullSize {
 		w.s.Duration += w.convergenceTime()
 	}
@@ -35,6 +38,20 @@ func (w *swarm) recovery() {
 	}
 	if r.Hello > 0 && w.on("routing.dead_interval", 40) { // most generated faults are shorter than ten hellos
 		r.Dead = r.Hello * time.Duration(w.drawsFor("routing.dead_interval").between(3, 7))
+	}
+}
+
+// hearsay mostly gives version 4 its proofs, and sometimes overrides the version's defaults for hearsay.
+func (w *swarm) hearsay() {
+	percent := 15
+	if schema.DefaultWarnings(w.s.Version) == "proof" {
+		percent = 70
+	}
+	if w.on("trust.warnings=proof", percent) {
+		w.s.Trust.Warnings = "proof"
+	}
+	if w.on("trust.knowledge_first", 15) {
+		w.s.Trust.KnowledgeFirst = new(!effective.KnowledgeFirst((*schema.Scenario)(w.s)))
 	}
 }
 

@@ -69,13 +69,8 @@ func (m *retryModel) take(e *trace.Event) *finding {
 		p.blocked = trust.Level(e.To) == trust.Blocked
 		p.end(e, "blocking it", func(*retryRequest) bool { return p.blocked })
 	case e.Kind == trace.Evicted:
-		p := m.peers.At(e.Node, e.Peer)
-		i := slices.IndexFunc(p.pending, func(q *retryRequest) bool { return !q.doubted && !q.Endless })
-		if i < 0 || m.Scenario.Version < 4 {
-			i = slices.IndexFunc(p.pending, func(q *retryRequest) bool { return !q.doubted })
-		}
-		if i >= 0 && e.Name == trace.EvictedRequests {
-			p.pending[i].doubted = true // the oldest request may be a relayed proposal
+		if e.Name == trace.EvictedRequests {
+			m.evicts(m.peers.At(e.Node, e.Peer))
 		}
 	case m.ShowsLife(e):
 		m.hurry(e, e.Destination)
@@ -92,6 +87,28 @@ func (m *retryModel) take(e *trace.Event) *finding {
 		return m.sends(e, said, to)
 	}
 	return nil
+}
+
+// evicts doubts the request that a full list drops, unless it drops a relayed proposal.
+func (m *retryModel) evicts(p *retryPeer) {
+	kept := slices.DeleteFunc(slices.Clone(p.pending), func(q *retryRequest) bool { return q.doubted })
+	if len(kept) > 0 {
+		Victim(m.Run, kept, func(q *retryRequest) (bool, bool) { return q.said.Goal == "warn", q.Endless }).doubted = true
+	}
+}
+
+// Victim returns the request that a full list evicts. The requests are in order of age.
+func Victim[R any](run *record.Run, requests []R, classify func(R) (warns, endless bool)) R {
+	if run.UsesProofs() {
+		for _, wantEndless := range []bool{false, true} {
+			for _, r := range requests {
+				if warns, endless := classify(r); !warns && endless == wantEndless {
+					return r
+				}
+			}
+		}
+	}
+	return requests[0]
 }
 
 func (m *retryModel) gets(e *trace.Event, said *Message) {

@@ -96,6 +96,7 @@ func (m *claimsModel) receives(e *trace.Event, from sim.NodeID, said *bodyText) 
 		m.oweAnswer(e, c, c.state, said.Fact, said.Holds)
 		return
 	}
+	c.denied = m.knowledge.beliefs[said.Fact][e.Node] == belief{knows: true, holds: !said.Holds}
 	c.cited = m.citation(said.Source, said.Fact, said.Holds)
 	if c.proven = c.cited.Evidence; !m.PayloadOf(e).BuiltIn { // its evidence may be a copy of the source's signature
 		c.cited.Evidence, c.proven = said.Evidence, c.proven && said.Evidence && m.guess(e.Node)
@@ -172,6 +173,8 @@ func (m *claimsModel) verdictOn(c *claim, sender sim.NodeID, same, other int) cl
 	case c.cited.Tier == "blocked" || level == trust.Blocked:
 		return claimVerdict{1, "rejected"}
 	case m.node(c.Node()).overloaded:
+	case c.denied && m.KnowledgeFirst():
+		return claimVerdict{8, "rejected"}
 	case disputed && same >= k && other < k:
 		return claimVerdict{7, "accepted"}
 	case disputed && other >= k && same < k:
@@ -191,7 +194,7 @@ func (s citedSource) credible() bool { return s.Tier == "medium" || s.Tier == "h
 
 // countVotes returns the peers whose votes for one side count, and those whose votes may count: they
 // come of age in this instant, unless it is over.
-func (m *claimsModel) countVotes(c *claim, agree, over bool) (sure, maybe []sim.NodeID) {
+func (m *claimState) countVotes(c *claim, agree, over bool) (sure, maybe []sim.NodeID) {
 	for peer, vote := range c.votes {
 		switch v := m.voter(c.Node(), peer); {
 		case !vote.knows || vote.agrees != agree || v.level != trust.Trusted || !v.authenticated:
@@ -246,7 +249,7 @@ func (m *claimsModel) decides(e *trace.Event) *finding {
 		return c.Violation("C3", e, "%s makes the claim %s %s by rule %d, but %s", who, e.Claim, e.State, e.Rule, why).Given(claimRuleSettings).Since(c.received)
 	}
 	var sure, maybe []sim.NodeID
-	if e.Rule != 1 && e.Rule != 5 {
+	if e.Rule != 1 && e.Rule != 5 && e.Rule != 8 {
 		sure, maybe = m.countVotes(c, e.State == "accepted", false)
 	}
 	if got := slices.DeleteFunc(slices.Clone(e.Voices), func(p sim.NodeID) bool { return slices.Contains(maybe, p) }); !slices.Equal(got, sure) {

@@ -75,7 +75,12 @@ func (m *claimsModel) answered(e *trace.Event, from sim.NodeID, said *bodyText) 
 func (m *claimsModel) newClaim(node, to sim.NodeID, fact, source string) (reaction, bool) {
 	knows, holds, _ := m.believes(node, fact)
 	id := fmt.Sprintf("%s/%s/%d", m.Name(node), m.Name(to), m.made[pair{node, to}]+1)
-	return reaction{"LIP_EVIDENCE", to, bodyText{ID: id, Fact: fact, Holds: holds, citedSource: m.citation(source, fact, holds)}}, knows
+	cited := m.citation(source, fact, holds)
+	secondHand := knows && !m.knowledge.beliefs[fact][node].knows
+	if m.KnowledgeFirst() && secondHand && !cited.Evidence {
+		cited = citedSource{}
+	}
+	return reaction{"LIP_EVIDENCE", to, bodyText{ID: id, Fact: fact, Holds: holds, citedSource: cited}}, knows
 }
 
 func (m *claimsModel) sendsOwn(e *trace.Event, got reaction, said *bodyText) *finding {

@@ -39,6 +39,7 @@ type claim struct {
 	cited    citedSource
 	state    string
 	proven   bool // by the source's signature
+	denied   bool // by the node's first-hand knowledge
 	accused  bool // of a false citation
 	votes    map[sim.NodeID]*claimVote
 	review   machine.Timer // runs at the end of an instant in which something changed
@@ -49,6 +50,7 @@ type claim struct {
 type claimVote struct {
 	knows, agrees bool
 	answered      bool
+	delivery      *trace.Event // of its latest answer
 	asked         int
 	dueAgain      string // why the peer is due again, although it knew nothing
 }
@@ -196,6 +198,7 @@ func (m *claimState) trackVote(e *trace.Event) *claim {
 	from, _ := record.Heard(e)
 	if v := c.votes[from]; v != nil && said.InReplyTo == "LIP_FETCH" && said.Fact == c.received.Statement {
 		v.answered, v.knows, v.agrees = true, e.Type != "LIP_REJECT", said.Holds == c.received.Holds
+		v.delivery = e
 		return c
 	}
 	return nil

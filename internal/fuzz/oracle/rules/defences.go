@@ -18,10 +18,10 @@ type strike struct {
 }
 
 // strike counts a conflict, and expects the Nth strike to block the peer.
-func (m *trustModel) strike(p *trustPeer, conflict *trace.Event) {
-	expire, delivery := m.rules.StrikeExpire, append(slices.Clone(conflict.Because), conflict.Cause)[0]
+func (m *trustModel) strike(p *trustPeer, delivery *trace.Event) {
+	expire := m.rules.StrikeExpire
 	p.strikes = slices.DeleteFunc(p.strikes, func(s strike) bool { return expire > 0 && m.localNow().Sub(s.at) >= expire })
-	p.strikes = append(p.strikes, strike{m.localNow(), &m.Events[max(delivery, 1)-1]})
+	p.strikes = append(p.strikes, strike{m.localNow(), delivery})
 	if len(p.strikes) < int(m.rules.Strikes) {
 		return
 	}

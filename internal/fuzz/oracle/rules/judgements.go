@@ -16,6 +16,7 @@ type peerEvidence struct {
 	verified map[string]int64           // by fact: the newest version that verified it
 	refuted  map[string]bool            // proposals that counted against it
 	strikes  []strike
+	dossier
 
 	warnings           []*vote // about it
 	caught, denounced  bool    // by the node itself; by trusted peers, whose warnings the node relays
@@ -116,6 +117,7 @@ func (m *trustModel) record(p *trustPeer, e *trace.Event) {
 	switch kind := trust.Event(e.Evidence); {
 	case kind == trust.Decay: // the next true statement verifies the peer again
 		p.verified = nil
+	case e.By == "proof": // the node is no witness
 	case p.level == trust.Blocked && (kind == trust.Malicious || OwnEvidence[e.By]):
 		p.caught = true
 	case p.level == trust.Blocked && kind == trust.Conflict:
@@ -125,7 +127,8 @@ func (m *trustModel) record(p *trustPeer, e *trace.Event) {
 	}
 	m.changed = append(m.changed, trustChange{p, p.level})
 	if m.rules.Strikes > 0 && (e.By == "contradiction" || e.By == "citation") {
-		m.strike(p, e)
+		delivery := append(slices.Clone(e.Because), e.Cause)[0]
+		m.strike(p, &m.Events[max(delivery, 1)-1])
 	}
 	m.applyConsequences()
 }
@@ -160,6 +163,7 @@ func (m *trustModel) applyConsequences() {
 				r.retry.cancel()
 			}
 			c.peer.requests = nil
+			m.assembleProof(c.peer)
 			m.spread(c.peer)
 		}
 		// A change may expose false citations, which the claims rule checks.
@@ -174,6 +178,7 @@ func (m *trustModel) applyConsequences() {
 func (m *trustModel) overrides(p *trustPeer) {
 	forgiven := p.refuted
 	p.peerEvidence = peerEvidence{}
+	p.forgivenAt = new(m.localNow())
 	if m.rules.Strikes > 0 || m.RepairsTrust() {
 		p.refuted = forgiven
 	}
@@ -283,6 +288,7 @@ func (m *trustModel) equivocates(p *trustPeer, s *heardStatement) bool {
 	}
 	opposite := s.Incarnation == before.Incarnation && s.version == before.version && s.holds != before.holds
 	if opposite {
+		p.opposites = []*cipText{before.cipText, s.cipText}
 		m.weigh(p, evidence{rule: "T5", kind: trust.Malicious, by: "equivocation", delivery: before.delivery})
 	}
 	return opposite
@@ -290,14 +296,30 @@ func (m *trustModel) equivocates(p *trustPeer, s *heardStatement) bool {
 
 // refute counts a statement that contradicts first-hand knowledge, once per proposal.
 func (m *trustModel) refute(p *trustPeer, s *heardStatement, delivery *trace.Event) {
-	if !p.refuted[s.Request] {
-		put(&p.refuted, s.Request, true)
-		rule := "T4"
-		if m.rules.Strikes > 0 {
-			rule = "T19"
-		}
-		m.weigh(p, evidence{rule: rule, kind: trust.Conflict, by: "contradiction", delivery: delivery})
+	if p.refuted[s.Request] {
+		return
 	}
+	put(&p.refuted, s.Request, true)
+	if m.UsesProofs() {
+		p.addLie(s.cipText)
+	}
+	switch {
+	case !m.awaitsSecondLie(p):
+		m.weigh(p, evidence{rule: m.ruleForLie(p), kind: trust.Conflict, by: "contradiction", delivery: delivery})
+	case m.rules.Strikes > 0 && !m.backs(p.id):
+		m.strike(p, cmp.Or(delivery, m.input))
+	}
+}
+
+// ruleForLie returns the rule that decides what a peer's false proposal does to its level.
+func (m *trustModel) ruleForLie(p *trustPeer) string {
+	switch {
+	case m.UsesProofs() && p.level == trust.Probing:
+		return "T28"
+	case m.rules.Strikes > 0:
+		return "T19"
+	}
+	return "T4"
 }
 
 func (m *trustModel) belief(fact string) belief {

@@ -42,11 +42,13 @@ func (m *trustModel) brief(to *trustPeer) {
 	}
 }
 
-// spread expects all trusted peers to be told about a subject.
+// spread expects all trusted peers to be told about a subject. A proof also goes to untrusted ones.
 func (m *trustModel) spread(subject *trustPeer) {
 	for _, to := range m.n.ranked {
 		if to.level == trust.Trusted {
 			m.tell(to, subject)
+		} else {
+			m.passProof(to, subject)
 		}
 	}
 }
@@ -55,6 +57,8 @@ func (m *trustModel) spread(subject *trustPeer) {
 func (m *trustModel) tell(to, subject *trustPeer) {
 	switch {
 	case to == subject:
+	case m.UsesProofs() && subject.level == trust.Blocked:
+		m.passProof(to, subject)
 	case subject.denounced || subject.caught && m.rules.Warnings != "none":
 		if about := (notice{subject.id, actWarn}); m.isNews(to, about, 1) {
 			m.recommend("T11", to, about, nil)
@@ -113,6 +117,8 @@ func (m *trustModel) recommend(rule string, to *trustPeer, about notice, relayed
 	if about.act == actIntroduce {
 		carries(m, rule, s, "hops", s.said.Hops, m.rules.IntroductionHops)
 		carries(m, rule, s, "expires", s.said.Expires, s.said.Timestamp.Add(m.rules.IntroductionExpire))
+	} else {
+		m.checkProof(rule, s, subject)
 	}
 	if first := m.nonces[s.said.Request]; first != nil {
 		m.fail(to, rule, s.event, "%s reuses a nonce to %s", m.Name(to.Node()), m.words(s.trustMove)).Since(first)
@@ -133,6 +139,8 @@ func (m *trustModel) getsRecommendation(from *trustPeer, said *cipText) {
 	}
 	switch subject := m.touch(about.subject); {
 	case subject == from, subject.id == from.Node():
+	case about.act == actWarn && m.UsesProofs():
+		m.getsProof(from, subject, said)
 	case about.act == actWarn:
 		if !slices.ContainsFunc(subject.warnings, func(v *vote) bool { return v.by == from }) {
 			subject.warnings = append(subject.warnings, &vote{by: from, key: from.key, delivery: m.input})

@@ -21,6 +21,7 @@ func rounds(r *replay) *finding {
 	}
 	return r.followExactly(claimTopics|record.Kinds(trace.NodeDown)|record.HeardCIP, func(r *replay) stepFunc {
 		m := &roundsModel{claimState: newClaimState(r), changedAt: map[sim.NodeID]clock.Time{}, ranking: r.Mesh.Ranking((*schema.Scenario)(r.Scenario))}
+		m.anchors = r.Scenario.Anchors(r.Mesh)
 		m.peers = machine.NewTable[sim.NodeID, polledPeer](r.Machine, "trust in", machine.UntilStateLost, nil)
 		return m.take
 	})
@@ -29,6 +30,7 @@ func rounds(r *replay) *finding {
 type roundsModel struct {
 	*claimState
 	ranking   sim.Ranking
+	anchors   trace.Anchors
 	changedAt map[sim.NodeID]clock.Time // the latest change of a trust level or a claim's state
 	peers     *machine.Table[sim.NodeID, polledPeer]
 }
@@ -49,6 +51,7 @@ type claimPoll struct {
 	asked           []sim.NodeID // in the latest round
 	next            []sim.NodeID // the candidates that it has not asked, in order
 	pauses          int
+	sinceRecount    int // rounds that have ended
 	timer           machine.Timer
 
 	inputAt  clock.Time
@@ -194,6 +197,8 @@ func (c *claim) whyDue(peer sim.NodeID) string {
 	switch v := c.votes[peer]; {
 	case v == nil:
 		return "it trusts that peer and has never asked it"
+	case v.knows:
+		return "the path of that peer's vote overlapped another"
 	case v.dueAgain != "" && v.asked == 0:
 		return "that peer has not voted and is due again after " + v.dueAgain
 	}
@@ -240,16 +245,23 @@ func (m *roundsModel) settleAt(c *claim, timer *machine.Timer, e *trace.Event, a
 		if c.pausing {
 			rule = "C5"
 		}
-		if c.expire(at); c.asking || m.node(e.Node).overloaded {
+		m.expire(c, at)
+		if c.uncertain || c.asking || m.node(e.Node).overloaded {
 			return nil
 		}
 		if due := m.candidates(c); len(due) > 0 {
+			if c.hasVoted(due[0]) {
+				rule = "C12"
+			}
 			return c.Violation(rule, e, "%s does not poll %s about the claim %s at %v, although no round is running and %s", who, m.Name(due[0]), c.received.Claim, at, c.whyDue(due[0])).Given(roundSettings)
 		}
 		for _, v := range c.votes {
 			if !v.knows && !c.pausing {
 				m.beginPause(c, e, at)
 			}
+		}
+		if !c.pausing && len(m.overlapping(c, at)) > 0 {
+			m.beginPause(c, e, at)
 		}
 		return nil
 	}})
@@ -267,8 +279,9 @@ func (m *roundsModel) beginPause(c *claim, e *trace.Event, at clock.Time) {
 }
 
 // expire ends a round or pause whose time is up.
-func (c *claim) expire(now clock.Time) {
+func (m *roundsModel) expire(c *claim, now clock.Time) {
 	if now >= c.ends {
+		m.recount(c, now)
 		if c.pausing {
 			c.forgetIgnorance("the end of a pause between rounds")
 		}
@@ -281,7 +294,8 @@ func (m *roundsModel) candidates(c *claim) (due []sim.NodeID) {
 	node, sender := c.Node(), c.received.Peer
 	vote := func(peer sim.NodeID) *claimVote { return cmp.Or(c.votes[peer], &claimVote{}) }
 	for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
-		if peer != node && peer != sender && m.voter(node, peer).level == trust.Trusted && !vote(peer).knows && (c.uncertain || !vote(peer).answered) {
+		mayBeDue := c.uncertain && (!c.hasVoted(peer) || m.Recounts())
+		if peer != node && peer != sender && m.voter(node, peer).level == trust.Trusted && (mayBeDue || !vote(peer).answered) {
 			due = append(due, peer)
 		}
 	}
@@ -310,13 +324,17 @@ func (m *roundsModel) checkQuery(e *trace.Event, c *claim) *finding {
 	distrusted := changed && m.voter(e.Node, to).level != trust.Trusted // perhaps only after the node had chosen it
 	c.uncertain = c.uncertain || distrusted
 	wrong := func(rule, why string, args ...any) *finding {
+		if m.Recounts() && c.hasVoted(to) {
+			rule = "C12"
+		}
 		return c.Violation(rule, e, "%s polls %s about the claim %s, but %s", who, m.Name(to), said.ID, fmt.Sprintf(why, args...)).Given(roundSettings)
 	}
 	if c.asked == nil || c.began != e.T {
 		if c.asking && e.T < c.ends {
 			return wrong("C4", "the previous round lasts until %v", c.ends)
 		}
-		if c.expire(e.T); c.pausing && !c.uncertain && len(m.candidates(c)) == 0 {
+		m.expire(c, e.T)
+		if c.pausing && !c.uncertain && len(m.candidates(c)) == 0 {
 			return wrong("C5", "the pause lasts until %v", c.ends)
 		}
 		m.beginRound(e, c)

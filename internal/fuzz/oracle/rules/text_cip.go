@@ -33,6 +33,9 @@ type cipText struct {
 	relayed *cipText // the proposal that this one relays, or nil
 	reason  string   // of a challenge or rejection
 
+	wireType string
+	proof    []*cipText // the statements in a warning
+
 	external bool
 	unsigned bool
 	domain   string // of an external statement
@@ -54,6 +57,8 @@ func (r *replay) readCIP(object gjson.Result, builtIn bool) *cipText {
 		switch key.Str {
 		case "msg_id":
 			t.ID = v.Str
+		case "type":
+			t.wireType = v.Str
 		case "payload":
 			t.readPayload(r, v)
 		case "sender":
@@ -110,6 +115,9 @@ func (t *cipText) readExternal(r *replay, text gjson.Result) {
 		t.Request, t.Hops = cmp.Or(t.Request, base64.StdEncoding.EncodeToString(id[:])), min(max(number("hops"), 1), 255)
 		nonce, _ := base64.StdEncoding.DecodeString(t.Request)
 		t.Opaque = t.Hops > 1 && len(nonce) != len(id) // it is relayed with another nonce
+		if r.UsesProofs() && len(t.proof) > 0 {        // only the holder of a key can verify a modelled signature
+			t.Opaque = true
+		}
 		if _, err := time.Parse(time.RFC3339, payload.Get("expires").Str); err != nil {
 			t.Expires = t.Timestamp.Add(r.Scenario.Trust.IntroductionExpire)
 		}
@@ -179,6 +187,10 @@ func (t *cipText) readPayload(r *replay, object gjson.Result) {
 			t.holds = v.Bool()
 		case "version":
 			t.version = v.Int()
+		case "proof":
+			for _, statement := range v.Array() {
+				t.proof = append(t.proof, r.readCIP(statement, isBuiltInProposal(statement)))
+			}
 		case "relay_of":
 			t.relayed = r.readCIP(v, isBuiltInProposal(v))
 		case "reason", "notes":

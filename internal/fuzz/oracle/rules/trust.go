@@ -19,7 +19,7 @@ import (
 var trustOracles = map[string]string{
 	"R15": "polls", "T3": "polls", "T8": "polls", "T9": "polls", "T22": "polls",
 	"T6": "recommendations", "T10": "recommendations", "T11": "recommendations", "T12": "recommendations",
-	"T15": "recommendations", "T16": "recommendations", "T21": "recommendations", "T23": "recommendations",
+	"T15": "recommendations", "T16": "recommendations", "T21": "recommendations", "T23": "recommendations", "T29": "recommendations",
 	"A2": "statements", "A20": "statements", "T24": "statements", "A10": "collusion", "T18": "blocks", "T19": "strikes", "T20": "strikes",
 }
 
@@ -298,6 +298,9 @@ func (m *trustModel) shakesHands(e *trace.Event, p *trustPeer, said *cipText) {
 		}
 	}
 	p.incarnation = p.announced[p.key]
+	for _, subject := range m.n.ranked {
+		m.passProof(p, subject)
+	}
 	m.restate(p)
 	for _, q := range slices.Clone(m.n.polls) {
 		if q.author == p {

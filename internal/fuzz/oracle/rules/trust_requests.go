@@ -38,10 +38,11 @@ func (m *trustModel) lapses(r *trustRequest) bool { return r.Last && r.retry.may
 func (m *trustModel) request(rule string, to *trustPeer, want trustMove, q *factPoll, grounds ...*trace.Event) *trustStep {
 	if len(to.requests) == maxRequests {
 		m.n.inDoubt = m.n.inDoubt || slices.ContainsFunc(to.requests, m.lapses)
-		if to.requests[0].active() {
-			m.expect("T16", trustMove{act: actEvict, peer: to.id, detail: trace.EvictedRequests}, to.requests[0].first.event)
+		victim := cipmodel.Victim(m.Run, to.requests, func(r *trustRequest) (bool, bool) { return r.first.act == actWarn, r.Endless })
+		if victim.active() {
+			m.expect("T16", trustMove{act: actEvict, peer: to.id, detail: trace.EvictedRequests}, victim.first.event)
 		}
-		m.forget(to, to.requests[0])
+		m.forget(to, victim)
 	}
 	s := m.expect(rule, want, grounds...)
 	if s != nil {
@@ -131,7 +132,7 @@ func (m *trustModel) retriedBy(s *trustStep) *trustRequest {
 
 func sameRequest(a, b *cipText) bool {
 	return a.Request == b.Request && a.Hops == b.Hops && a.Expires == b.Expires && a.holds == b.holds && a.version == b.version &&
-		(a.relayed == nil || a.relayed.ID == b.relayed.ID)
+		(a.relayed == nil || a.relayed.ID == b.relayed.ID) && messageIDs(a.proof) == messageIDs(b.proof)
 }
 
 // answered ends the request that a message answers, and returns its poll, if any.

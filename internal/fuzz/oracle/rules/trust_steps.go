@@ -47,7 +47,7 @@ var trustActs = [...]struct{ rule, words string }{
 // rulesByDetail holds the rule for each kind of evidence, reason in an answer, and bounded list.
 var rulesByDetail = map[string]string{
 	"local": "T2", "quorum": "T3", "contradiction": "T4", "challenges": "T9", "equivocation": "T5", "replay": "H18",
-	"introduction": "T6", "warnings": "T12", "override": "T14", "block": "T18", "strikes": "T20",
+	"introduction": "T6", "warnings": "T12", "override": "T14", "block": "T18", "strikes": "T20", "proof": "T27",
 	"conflict": "K2", "insufficient_evidence": "K3", "cannot_verify": "K4", "blocked": "K5", trace.EvictedIntroductions: "T15",
 }
 
@@ -77,6 +77,9 @@ var trustRules = map[string]struct{ although, settings string }{
 	"T22": {"a voter has just come of age", "trust.min_age"},
 	"T23": {"this trusted peer has not been sent that introduction", "trust.introductions trust.introduction_hops trust.introduction_expire"},
 	"T24": {"that peer has not answered the statement since either node restarted", "trust.repair"},
+	"T27": {"the statements in the warning convict its subject", "trust.warnings knowledge.facts"},
+	"T28": {"the peer has told enough lies for a proof", "trust.warnings trust.strikes"},
+	"T29": {"it has a proof that this authenticated peer has not been sent", "trust.warnings"},
 }
 
 // trustMove identifies a step.
@@ -261,14 +264,18 @@ func (m *trustModel) ruleAgainst(s *trustStep) string {
 		return cmp.Or(rulesByDetail[s.said.reason], "K1")
 	case s.detail == "introduction" && m.peer(s.peer).level == trust.Blocked:
 		return "T10"
-	case s.detail == "contradiction" && m.rules.Strikes > 0:
-		return "T19"
+	case s.detail == "contradiction":
+		return m.ruleForLie(m.peer(s.peer))
 	case s.act == actChange && q >= 0 && slices.ContainsFunc(s.event.Voices, func(id sim.NodeID) bool { return m.peer(id).young }):
 		return "T22"
 	case s.act == actChange, s.act == actEvict:
 		return cmp.Or(rulesByDetail[s.detail], trustActs[s.act].rule)
 	case slices.ContainsFunc(m.n.deceptions, func(d deceptionState) bool { return d.act == s.act }):
 		return "A20"
+	case s.act == actRecordWarning && m.UsesProofs():
+		return "T27"
+	case s.act == actWarn && m.UsesProofs():
+		return "T29"
 	}
 	return trustActs[s.act].rule
 }

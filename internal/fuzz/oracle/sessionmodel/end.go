@@ -53,7 +53,7 @@ func (s *end) take(e *trace.Event, g *Segment) *finding {
 	switch e.Kind {
 	case trace.SessionOffer:
 		s.model.offers[e.ID] = e
-		if want := channelOf(e.Type); e.Channel != want {
+		if want := s.model.channelOf(e); e.Channel != want {
 			return s.violation(because("S2", ""), e, "%s offers %s to its session with %s on the channel %s; expected: %q", s.who(), e.Type, s.whom(), e.Channel, want)
 		}
 		if s.memory.blocked {

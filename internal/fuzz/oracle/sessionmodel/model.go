@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tidwall/gjson"
+
 	"meshsim/internal/fuzz/oracle/machine"
 	"meshsim/internal/fuzz/oracle/record"
 	"meshsim/mesh"
@@ -200,9 +202,11 @@ func (m *model) at(e *trace.Event, peer sim.NodeID, g *Segment) *finding {
 	return f
 }
 
-// channelOf returns the channel of a message type, and "" for protocols that don't use sessions.
-func channelOf(typ string) string {
-	switch {
+// channelOf returns the channel of a message, and "" for protocols that don't use sessions.
+func (m *model) channelOf(e *trace.Event) string {
+	switch typ := e.Type; {
+	case typ == "INTENT" && m.PayloadOf(e).BuiltIn && gjson.Get(m.PayloadOf(e).Text, "payload.proof").Exists():
+		return "knowledge"
 	case strings.HasSuffix(typ, "_REPLY"):
 		return "state"
 	case strings.HasPrefix(typ, "HCP_"):
@@ -221,5 +225,5 @@ func (m *model) needsSession(e *trace.Event) bool {
 	if e.Type == "FLOOD_ACK" { // applications may use the name too
 		return !e.IsFloodAck()
 	}
-	return !mesh.IsProtocolType(e.Type) || m.PayloadOf(e).BuiltIn && channelOf(e.Type) != ""
+	return !mesh.IsProtocolType(e.Type) || m.PayloadOf(e).BuiltIn && m.channelOf(e) != ""
 }
