@@ -37,10 +37,16 @@ func (m *cipMessage) challengeText() string {
 // from its sender.
 func (h *Handshakes) readOutside(c *Context, e *Envelope, p RawPayload) Payload {
 	m := h.read(c, p, true)
-	if m == nil || m.isUnsigned() && m.sender != e.Origin {
+	if m == nil || m.sender != e.Origin && h.needsOwnEnvelope(c, m) {
 		return nil
 	}
 	return m
+}
+
+// needsOwnEnvelope reports whether only the envelope can show who wrote a message. Anybody can make
+// a new key, so a relay could shake hands in another node's name, and get it blocked by lying.
+func (h *Handshakes) needsOwnEnvelope(c *Context, m *cipMessage) bool {
+	return m.isUnsigned() || h.judgement.Warnings == WarnProof && m.key != c.router.pinned(m.sender)
 }
 
 // read reads a message. mayRelay allows it to contain another one.
@@ -203,7 +209,7 @@ func (h *Handshakes) readFact(c *Context, m *cipMessage, o object, mayRelay bool
 	case typeFactChallenge:
 		f.reason = o.text("reason")
 	}
-	if f.fact < 0 {
+	if f.fact < 0 && m.receiver == h.Identity.ID { // another node may have asked the opposite under the same id
 		asked := h.judgement.proposed(m.sender, m.inReplyTo)
 		if asked == nil {
 			return true

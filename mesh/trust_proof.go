@@ -43,6 +43,14 @@ func (j *Judgement) awaitsProof(c *Context, e trust.Evidence) bool {
 	return len(lies) < 2 && !j.convicts(c, e.Peer, lies)
 }
 
+// strikesAwaitProof is awaitsProof for strikes. They expire by their arrival, but a proof shows only when
+// they were signed. A limit that no proof can hold is applied at once.
+func (j *Judgement) strikesAwaitProof(c *Context, peer sim.NodeID) bool {
+	f := j.state(peer)
+	onlyLies := !slices.ContainsFunc(f.strikes, func(s strike) bool { return s.by != byContradiction })
+	return j.Warnings == WarnProof && onlyLies && j.Strikes <= maxLies && !j.convicts(c, peer, f.lies)
+}
+
 // assembleProof looks for a proof among the statements that the node heard from a peer that it has blocked.
 func (j *Judgement) assembleProof(c *Context, peer sim.NodeID) {
 	f := j.state(peer)

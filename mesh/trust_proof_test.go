@@ -160,6 +160,26 @@ func TestStrikesInAProofExpire(t *testing.T) {
 	assert.Equal(t, "blocked", s.present(false, lieAt(time.Second), lieAt(2*time.Second), lieAt(1)).Trust)
 }
 
+func TestDelayedLiesStrikeOutOnlyWithAProof(t *testing.T) {
+	t.Parallel()
+	s := newCourt(t, func(c *JudgementConfig) {
+		c.Strikes, c.StrikeExpire = 2, time.Second
+		c.BlankModel = func() trust.Model { return &trust.Beta{Tolerance: 4} }
+		c.Model = c.BlankModel()
+	})
+	deliver := func(lie *cipMessage) PeerRecord {
+		e := s.nodes[2].author.Write(s.engine.Now(), nil, typeFactPropose, 0, lie)
+		e.Hops = []sim.NodeID{0}
+		s.step(0, Input{Kind: Arrive, From: 2}, e)
+		return s.hs[0].judgement.peerRecord(2)
+	}
+	deliver(s.states(2, 1, false, func(m *cipMessage) { m.timestamp = m.timestamp.Add(-time.Second) }))
+	assert.NotEqual(t, "blocked", deliver(s.states(2, 1, false)).Trust)
+	record := deliver(s.states(2, 1, false))
+	assert.Equal(t, "blocked", record.Trust)
+	assert.NotNil(t, record.Conviction)
+}
+
 func TestPendingWarningsOutlastOtherRequests(t *testing.T) {
 	t.Parallel()
 	for warnings, kept := range map[Warnings]bool{WarnProof: true, WarnFirstHand: false} {
