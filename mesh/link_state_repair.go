@@ -46,7 +46,8 @@ func (l *LinkState) updateChecksum() {
 func (l *LinkState) retransmit(c *Context) {
 	for i := range l.links {
 		link := &l.links[i]
-		if link.adjacent && link.sum != l.sum && l.retransmitsTo(c, link.to) {
+		if link.adjacent && link.sum != l.sum && (link.stuck || !l.Damping) && l.retransmitsTo(c, link.to) {
+			link.stuck = false
 			l.sendDatabase(c, link.to, func(e *advertEntry) bool { return resendDue(l.ticks - max(e.changed, link.joined)) })
 		}
 	}

@@ -14,6 +14,9 @@ import (
 // RepairsRoutes returns the value of routing.repair.
 func RepairsRoutes(s *schema.Scenario) bool { return enabledSince(s, 3, s.Routing.Repair) }
 
+// DampsRoutes returns the value of routing.damping.
+func DampsRoutes(s *schema.Scenario) bool { return enabledSince(s, 4, s.Routing.Damping) }
+
 // DeadInterval returns the value of routing.dead_interval.
 func DeadInterval(s *schema.Scenario) time.Duration {
 	switch {

@@ -171,6 +171,9 @@ func checkRouteRepair(s *schema.Scenario, r *schema.Report) {
 	if routing.Dead != 0 && !r.Touches("routing.dead_interval") {
 		r.Warn("routing.dead_interval", routing.Dead, unused, routing.Strategy)
 	}
+	if routing.Damping != nil && !r.Touches("routing.damping") {
+		r.Warn("routing.damping", *routing.Damping, unused, routing.Strategy)
+	}
 	if routing.Repair != nil && !r.Touches("routing.repair") {
 		r.Warn("routing.repair", *routing.Repair, unused, routing.Strategy)
 	}
