@@ -43,18 +43,30 @@ func (l *LinkState) updateChecksum() {
 
 // retransmit sends the adverts that are due to each neighbour whose checksum differs. Every advert backs
 // off on its own, so a recent change is repaired quickly, without the rest of the database.
+//
+// Checksums also differ while adverts are queued, and copies would only lengthen that queue. So Damping
+// postpones them until a hello shows that the neighbour makes no progress.
 func (l *LinkState) retransmit(c *Context) {
 	for i := range l.links {
 		link := &l.links[i]
-		if link.adjacent && link.sum != l.sum && (link.stuck || !l.Damping) && l.retransmitsTo(c, link.to) {
+		switch {
+		case !link.adjacent || link.sum == l.sum || !l.retransmitsTo(c, link.to):
+			link.postponed = 0
+		case l.Damping && !link.stuck:
+			link.postponed++
+		default:
+			l.sendDatabase(c, link.to, func(e *advertEntry) bool {
+				return resendDue(l.ticks-max(e.changed, link.joined), link.postponed)
+			})
 			link.stuck = false
-			l.sendDatabase(c, link.to, func(e *advertEntry) bool { return resendDue(l.ticks - max(e.changed, link.joined)) })
+			link.postponed = 0
 		}
 	}
 }
 
-// resendDue reports whether to repeat an advert so many ticks after it was first sent: after 2, 4, 6, 8, 12, 16, 24, 32, 48, ….
-func resendDue(ticks uint64) bool {
+// resendDue reports whether to repeat an advert so many ticks after it was first sent: after 2, 4, 6, 8, 12, 16, 24,
+// 32, 48, …, or up to postponed ticks later.
+func resendDue(ticks, postponed uint64) bool {
 	gap := uint64(1) << bits.Len64(ticks/4)
-	return ticks > 0 && ticks%min(max(gap, minResendGap), maxResendGap) == 0
+	return ticks >= minResendGap && ticks%min(max(gap, minResendGap), maxResendGap) <= postponed
 }

@@ -115,7 +115,7 @@ func (m *vectorModel) answer(from sim.NodeID, request *routingText) {
 	if request.node == m.self || d.route.next != sim.NoNode && d.route.seqno >= request.seqno {
 		d.changed, m.lastChange = true, routingReason{"R20", "it can answer a request"}
 		m.batch()
-	} else {
+	} else if !m.damps || d.route.next != sim.NoNode {
 		m.request("R20", "it can't answer that request", *request, m.adjacent(from))
 	}
 }

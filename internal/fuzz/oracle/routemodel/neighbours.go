@@ -29,6 +29,7 @@ type learner struct {
 	refresh   int64        // the advertisement interval in ticks
 
 	repairs      bool
+	damps        bool
 	dead         time.Duration // a neighbour is down after so much silence
 	suspectTicks int64         // after so many ticks of silence, the node sets the timer for that
 	checksum     string        // for its hellos; empty if they have none
@@ -62,6 +63,9 @@ type heardNeighbour struct {
 	adjacent bool
 	checksum string
 	joined   int64 // the tick in which it became adjacent, or its hellos showed a restart
+
+	stalled   bool    // its latest hello repeated its checksum, and has not yet released any resends
+	postponed []int64 // the ticks whose resends it is still owed
 }
 
 // routingProtocol is the part of the model that depends on the strategy.
@@ -85,6 +89,7 @@ func newLearner(run *learnerRun, links linkView) *learner {
 	}
 	s := (*schema.Scenario)(run.Scenario)
 	l.repairs = effective.RepairsRoutes(s)
+	l.damps = effective.DampsRoutes(s)
 	l.dead = effective.DeadInterval(s)
 	l.suspectTicks = int64((l.dead - 1) / (r.Hello * 11 / 10))
 	rule := "R17"
@@ -271,6 +276,7 @@ func (l *learner) hear(e *trace.Event, i int, hello *routingText) {
 		if hello.seqno>>32 != n.seqno>>32 {
 			n.joined = l.ticks
 		}
+		n.stalled = n.checksum == hello.checksum
 		n.checksum = hello.checksum
 		n.hello, n.tick, n.seqno = e, l.ticks, hello.seqno
 		n.heardAt, n.upUntil = l.inbox.local(l.now), l.inbox.after(l.now, l.dead)

@@ -33,14 +33,24 @@ func (l *learner) updateChecksum(adverts []storedAdvert) {
 
 // retransmit predicts the adverts that the node repeats at a tick (R22).
 func (m *linkStateModel) retransmit() {
-	for i, n := range m.neighbours {
+	for i := range m.neighbours {
+		n := &m.neighbours[i]
+		ticks := append(n.postponed, m.ticks)
+		n.postponed = nil
 		if !n.adjacent || n.checksum == m.checksum || !m.repairsOver(m.links[i]) {
 			continue
 		}
+		if m.damps && !n.stalled {
+			n.postponed = ticks
+			continue
+		}
+		n.stalled = false
 		to := []sim.NodeID{m.links[i].to}
 		for _, origin := range m.byRank {
-			waited := m.ticks - max(m.changed[origin], n.joined)
-			due := slices.Contains([]int64{2, 4, 6, 8, 12, 16, 24, 48}, waited) || waited > 0 && waited%32 == 0
+			due := slices.ContainsFunc(ticks, func(tick int64) bool {
+				waited := tick - max(m.changed[origin], n.joined)
+				return slices.Contains([]int64{2, 4, 6, 8, 12, 16, 24, 48}, waited) || waited > 0 && waited%32 == 0
+			})
 			if due && m.adverts[origin].seqno > 0 {
 				m.sendAdvert(routingStep{rule: "R22", why: "their checksums differ", routingText: m.text(origin), to: to})
 			}
