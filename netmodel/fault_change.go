@@ -81,17 +81,13 @@ func (l *link) specOf(c *change) *LinkSpec {
 func (n *Network) Bandwidth(from, to sim.NodeID) int64 { return n.link(from, to).spec.Bandwidth }
 
 // updateChanges recomputes what the active faults make of links, and tells routing which
-// mean latencies changed.
+// costs changed.
 func (n *Network) updateChanges(links []int32) {
 	n.disturb(links...)
 	for _, i := range links {
-		l := &n.links[i]
-		before := l.spec.Latency.Mean()
-		n.setChange(l, n.changeOf(i))
-		if now := l.spec.Latency.Mean(); now != before {
-			n.routes.setMean(i, now)
-		}
+		n.setChange(&n.links[i], n.changeOf(i))
 	}
+	n.updateCosts(links)
 	n.avoidStalls()
 }
 

@@ -24,6 +24,7 @@ type Network struct {
 	active []activeFault
 	off    []bool // by node: routing treats its links as down
 	routes *routes
+	etx    bool // see UseETX
 
 	// The routes that packets take now, and took before the latest change. They are the same as routes
 	// unless a link is stalled; see UpdateStalls.
@@ -110,7 +111,7 @@ func (n *Network) Neighbours(id sim.NodeID) []sim.NodeID {
 	return n.to[lo:hi:hi]
 }
 
-// Costs returns the mean latencies of the links to the Neighbours of a node, as routing
+// Costs returns the costs of the links to the Neighbours of a node, as routing
 // currently knows them. The slice belongs to the network: do not change it.
 func (n *Network) Costs(id sim.NodeID) []time.Duration {
 	return n.routes.links.mean[n.first[id]:n.first[id+1]]

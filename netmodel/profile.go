@@ -38,6 +38,8 @@ type profile struct {
 	volume work // that the bandwidths carry in one period
 	stalls bool // a row has a bandwidth of 0
 	cuts   bool // a row loses everything
+
+	meanLoss sim.Ratio
 }
 
 // Recorded returns the latency of a link that follows a profile. The loss and bandwidth
@@ -56,7 +58,9 @@ func Recorded(p Profile) (Latency, error) {
 		own.cuts = own.cuts || p.Loss && row.Loss == sim.One
 		own.volume = own.volume.plus(product(uint64(row.Bandwidth), uint64(own.endOf(i)-row.At)))
 	}
-	return Latency{mean: own.mean(), profile: own}, nil
+	own.meanLoss = sim.Ratio(own.mean(func(row ProfileRow) uint64 { return uint64(row.Loss) }))
+	latency := own.mean(func(row ProfileRow) uint64 { return uint64(row.Latency) })
+	return Latency{mean: time.Duration(latency), profile: own}, nil
 }
 
 func (p *Profile) check() error {
@@ -82,18 +86,18 @@ func (p *Profile) check() error {
 	return nil
 }
 
-// mean returns the mean latency, weighted by time, in 128 bits.
-func (p *profile) mean() time.Duration {
+// mean returns the mean of a column, weighted by time, in 128 bits.
+func (p *profile) mean(column func(ProfileRow) uint64) uint64 {
 	var high, low uint64
 	for i, row := range p.Rows {
-		h, l := bits.Mul64(uint64(p.endOf(i)-row.At), uint64(row.Latency))
+		h, l := bits.Mul64(uint64(p.endOf(i)-row.At), column(row))
 		var carry uint64
 		low, carry = bits.Add64(low, l, 0)
 		high += h + carry
 	}
 	low, carry := bits.Add64(low, uint64(p.period)/2, 0)
 	q, _ := bits.Div64(high+carry, low, uint64(p.period))
-	return time.Duration(q)
+	return q
 }
 
 // endOf returns when a row ends within the period.

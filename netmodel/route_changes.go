@@ -81,7 +81,7 @@ func (r *routes) swapWithPrevious() {
 	}
 }
 
-// CostChanges calls yield for every link whose mean latency changed with the latest Begin
+// CostChanges calls yield for every link whose cost changed with the latest Begin
 // or End, in the order of the links.
 func (n *Network) CostChanges(yield func(e Ends, mean time.Duration)) {
 	for _, w := range n.routes.change.oldMeans {

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"time"
 
+	"meshsim/internal/core/strategy"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trust"
@@ -16,6 +17,11 @@ func RepairsRoutes(s *schema.Scenario) bool { return enabledSince(s, 3, s.Routin
 
 // DampsRoutes returns the value of routing.damping.
 func DampsRoutes(s *schema.Scenario) bool { return enabledSince(s, 4, s.Routing.Damping) }
+
+// UsesETX reports whether routing.metric is etx, and applies to the strategy.
+func UsesETX(s *schema.Scenario) bool {
+	return s.Routing.Metric == "etx" && strategy.Of(s.Routing.Strategy).Reads("routing.metric")
+}
 
 // DeadInterval returns the value of routing.dead_interval.
 func DeadInterval(s *schema.Scenario) time.Duration {

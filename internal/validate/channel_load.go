@@ -159,7 +159,7 @@ func (c *channel) addRouting() {
 		config.Self, config.Neighbours, config.Costs = sim.NodeID(node), config.Neighbours[:0], config.Costs[:0]
 		for _, l := range links {
 			size += len(c.Mesh.Nodes[l.To].ID) + len(`"",`)
-			config.Neighbours, config.Costs = append(config.Neighbours, l.To), append(config.Costs, meanLatency(c.Builder, l))
+			config.Neighbours, config.Costs = append(config.Neighbours, l.To), append(config.Costs, c.Mesh.Cost(l))
 		}
 		if c.onAir(sim.NodeID(node)) {
 			hellos.sending[node] = c.air(float64(size)) / r.Hello.Seconds()

@@ -76,7 +76,7 @@ func largestControl(b *build.Builder, at sim.NodeID) []int64 {
 		for _, node := range reached {
 			names = append(names, b.Mesh.Nodes[node].ID)
 			for _, l := range into[node] {
-				nearest = min(nearest, meanLatency(b, l))
+				nearest = min(nearest, b.Mesh.Cost(l))
 			}
 		}
 		return slices.Repeat([]int64{mesh.LargestVectors(names, nearest)}, len(b.Mesh.Nodes))
@@ -86,7 +86,7 @@ func largestControl(b *build.Builder, at sim.NodeID) []int64 {
 	for _, node := range reached {
 		c.Self, c.Neighbours, c.Costs = node, c.Neighbours[:0], c.Costs[:0]
 		for _, l := range into[node] {
-			c.Neighbours, c.Costs = append(c.Neighbours, l.From), append(c.Costs, meanLatency(b, l))
+			c.Neighbours, c.Costs = append(c.Neighbours, l.From), append(c.Costs, b.Mesh.Cost(l))
 		}
 		wired := slices.ContainsFunc(into[node], func(l *topology.MeshLink) bool { return !l.Radio })
 		c.Repair = wired && effective.RepairsRoutes(b.Scenario) // only then do hellos carry a checksum
@@ -97,14 +97,6 @@ func largestControl(b *build.Builder, at sim.NodeID) []int64 {
 		sizes[node] = max(hello, flooded)
 	}
 	return sizes
-}
-
-func meanLatency(b *build.Builder, l *topology.MeshLink) schema.Duration {
-	latency, err := b.Mesh.LatencyModel(l)
-	if err != nil {
-		return 0 // the file was validated
-	}
-	return latency.Mean()
 }
 
 // component returns the nodes that a node reaches over links that exist in both

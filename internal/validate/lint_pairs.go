@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/internal/core/strategy"
+	"meshsim/internal/effective"
 	"meshsim/netmodel"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -145,6 +146,9 @@ func (v *Survey) routerOver(links []*topology.MeshLink) *netmodel.Router {
 	router, err := netmodel.NewRouter(v.Keys(), len(links), func(i int) netmodel.LinkSpec {
 		spec, err := v.Link(links[i])
 		refused = refused || err != nil
+		if effective.UsesETX(v.Scenario) { // a router minimises latency
+			spec.Latency = netmodel.Constant(v.Mesh.Cost(links[i]))
+		}
 		return spec
 	})
 	if err != nil || refused {

@@ -150,6 +150,9 @@ func checkRouting(s *schema.Scenario, r *schema.Report) {
 	if s.Routing.AckTimeout != 0 && !routing.Reads("routing.ack_timeout") && !r.Touches("routing.strategy", "routing.ack_timeout") {
 		r.Warn("routing.ack_timeout", s.Routing.AckTimeout, "applies only to the adaptive strategy, not to %s", s.Routing.Strategy)
 	}
+	if s.Routing.Metric != "" && !routing.Reads("routing.metric") && !r.Touches("routing.strategy", "routing.metric") {
+		r.Warn("routing.metric", s.Routing.Metric, "applies only to shortest_path, link_state and distance_vector, not to %s", s.Routing.Strategy)
+	}
 	if s.Routing.RateBurst != 0 && s.Routing.RateLimit == 0 && !r.Touches("routing.rate_limit", "routing.rate_burst") {
 		r.Add("routing.rate_burst", s.Routing.RateBurst, "has no effect without routing.rate_limit")
 	}

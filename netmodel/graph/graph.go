@@ -13,7 +13,7 @@ import (
 // Link is one direction of a link.
 type Link struct {
 	From, To  int
-	Latency   time.Duration // mean propagation delay, 0 or more; the cost of the link in routes
+	Latency   time.Duration // mean propagation delay, 0 or more; the default cost of the link in routes
 	Bandwidth int64         // bit/s; 0: unlimited
 }
 
@@ -36,6 +36,8 @@ type Graph struct {
 	// there are no nodes.
 	router  *netmodel.Router
 	ranking sim.Ranking // of the router
+
+	cost func(from, to int) time.Duration // nil: the latency; see SetCosts
 }
 
 // New returns a graph of named nodes. Names should be in the order of the nodes' keys,
@@ -192,6 +194,9 @@ func (g *Graph) Without(nodes []int, links [][2]int) (left *Graph, now []int) {
 	left, err := New(names, rest)
 	if err == nil && len(names) > 0 {
 		err = left.Restrict(g.restrictions(now))
+	}
+	if err == nil && g.cost != nil {
+		err = left.SetCosts(func(from, to int) time.Duration { return g.cost(int(kept[from]), int(kept[to])) })
 	}
 	if err != nil {
 		panic(fmt.Sprintf("graph: a part of a valid graph is invalid: %v", err)) // fewer nodes only widen the limits

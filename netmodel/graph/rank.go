@@ -47,7 +47,12 @@ func CheckRankSize(nodes int64) error {
 func (g *Graph) RankFailures(unlimited bool) ([]Failure, error) {
 	n := len(g.names)
 	t := newPathTree(g)
-	if steps := t.estimate(); steps > maxRankSteps && !unlimited {
+	steps := t.estimate()
+	if g.cost != nil && steps <= maxRankSteps {
+		const searchSteps = 8 // per node and link, for the two searches of a pair in measureDetours
+		steps += searchSteps * int64(n) * int64(n) * int64(n+len(g.links))
+	}
+	if steps > maxRankSteps && !unlimited {
 		return nil, &CostError{steps, maxRankSteps}
 	}
 	impacts := make([]impact, n+len(g.edges)) // nodes, then edges
@@ -62,6 +67,9 @@ func (g *Graph) RankFailures(unlimited bool) ([]Failure, error) {
 			t.reroute(subtree[1:], v, &impacts[v])
 			t.reroute(subtree, none, &impacts[n+g.edge(int(t.parent[v]), int(v))])
 		}
+	}
+	if g.cost != nil {
+		g.measureDetours(impacts)
 	}
 	failures := make([]Failure, len(impacts))
 	for i, x := range impacts {
@@ -88,6 +96,14 @@ type impact struct {
 	cutWeight        float64
 	added            sum // latency, of the pairs that become slower
 	maxAdded         int64
+}
+
+// addLatency counts a pair if it becomes slower.
+func (x *impact) addLatency(added int64) {
+	if added > 0 {
+		x.added.add(added)
+		x.maxAdded = max(x.maxAdded, added)
+	}
 }
 
 const (
@@ -253,9 +269,8 @@ func (t *pathTree) reroute(below []int32, failed int32, x *impact) {
 			if t.weights != nil {
 				x.cutWeight += t.weights[v]
 			}
-		} else if added := detour[v] - t.distance[v]; added > 0 {
-			x.added.add(added)
-			x.maxAdded = max(x.maxAdded, added)
+		} else {
+			x.addLatency(detour[v] - t.distance[v])
 		}
 		detour[v] = t.distance[v]
 	}

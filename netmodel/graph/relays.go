@@ -42,7 +42,11 @@ func (g *Graph) makeRouter() (err error) {
 	}
 	g.router, err = netmodel.NewRouter(g.namesOf(g.owner), len(links), func(i int) netmodel.LinkSpec {
 		l := &links[i]
-		return netmodel.LinkSpec{From: sim.NodeID(l.From), To: sim.NodeID(l.To), Latency: netmodel.Constant(l.Latency), Bandwidth: l.Bandwidth}
+		cost := l.Latency
+		if g.cost != nil {
+			cost = g.cost(l.From, g.owner[l.To])
+		}
+		return netmodel.LinkSpec{From: sim.NodeID(l.From), To: sim.NodeID(l.To), Latency: netmodel.Constant(cost), Bandwidth: l.Bandwidth}
 	})
 	if err == nil {
 		g.SetRanking(g.ranking)

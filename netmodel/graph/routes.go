@@ -19,7 +19,7 @@ type Route struct {
 func (r *Route) Hops() int { return len(r.Path) - 1 }
 
 // Route returns the path that shortest_path takes in a run while everything is up: the
-// one with the least sum of mean latencies. If several nodes can be next on such a path,
+// one with the least cost (see SetCosts). If several nodes can be next on such a path,
 // SetRanking decides between them. The route of a node to itself has only that node. It
 // reports false if there is no path.
 func (g *Graph) Route(source, destination int) (Route, bool) {
@@ -37,10 +37,15 @@ func (g *Graph) Route(source, destination int) (Route, bool) {
 
 // Distance returns the latency and the number of links of a route, without its path.
 func (g *Graph) Distance(source, destination int) (latency time.Duration, hops int, ok bool) {
+	vertex := destination
 	if source != destination {
-		destination = g.sink[destination]
+		vertex = g.sink[destination]
 	}
-	return g.router.Distance(sim.NodeID(source), sim.NodeID(destination))
+	latency, hops, ok = g.router.Distance(sim.NodeID(source), sim.NodeID(vertex))
+	if ok && g.cost != nil {
+		latency = g.routeLatency(source, destination)
+	}
+	return latency, hops, ok
 }
 
 // nextHop returns the second node of a route, which must exist.
@@ -86,7 +91,7 @@ func (g *Graph) Loads() []int {
 }
 
 // Paths returns the k shortest paths without repeated nodes, or fewer if there are fewer,
-// sorted by latency, then by their nodes. The first is the Route. The method is J. Y.
+// sorted by cost, then by their nodes. The first is the Route. The method is J. Y.
 // Yen, "Finding the K Shortest Loopless Paths in a Network", Management Science 17(11),
 // 1971. gonum's version adds latencies as floats, which are inexact above 104 days, and
 // does not define the order of equal paths.
@@ -109,7 +114,7 @@ func (g *Graph) Paths(source, destination, k int) []Route {
 		if len(candidates) == 0 {
 			break
 		}
-		next := slices.MinFunc(candidates, compareRoutes)
+		next := slices.MinFunc(candidates, g.compareRoutes)
 		candidates = slices.DeleteFunc(candidates, next.samePath) // it may have been found more than once
 		found = append(found, next)
 	}
@@ -149,6 +154,6 @@ func (g *Graph) spurPath(found []Route, root []int, destination int) (Route, boo
 
 func (r Route) samePath(other Route) bool { return slices.Equal(r.Path, other.Path) }
 
-func compareRoutes(a, b Route) int {
-	return cmp.Or(cmp.Compare(a.Latency, b.Latency), slices.Compare(a.Path, b.Path))
+func (g *Graph) compareRoutes(a, b Route) int {
+	return cmp.Or(cmp.Compare(g.routeCost(a), g.routeCost(b)), slices.Compare(a.Path, b.Path))
 }

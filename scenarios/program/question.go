@@ -32,8 +32,16 @@ func (h *Host) addName(key string, id sim.NodeID) {
 
 func (h *Host) addLatency(neighbour sim.NodeID) {
 	if i := slices.Index(h.env.Neighbours, neighbour); i >= 0 {
-		h.question = strconv.AppendInt(append(h.question, `,"latency_ns":`...), int64(h.costs[i]), 10)
+		h.question = h.appendLink(h.question, i)
 	}
+}
+
+// appendLink appends the latency of the link to neighbour i, and its cost if the metric is not latency.
+func (h *Host) appendLink(b []byte, i int) []byte {
+	if h.env.Latency == nil {
+		return fmt.Appendf(b, `,"latency_ns":%d`, h.costs[i])
+	}
+	return fmt.Appendf(b, `,"latency_ns":%d,"cost_ns":%d`, h.env.Latency(h.env.Self, h.env.Neighbours[i]), h.costs[i])
 }
 
 // addEnvelope adds the envelope without its signature, which depends on how signatures are
@@ -65,7 +73,8 @@ func (h *Host) addStart(in *mesh.Input) {
 		if i > 0 {
 			b = append(b, ',')
 		}
-		b = fmt.Appendf(b, `{"id":%s,"latency_ns":%d}`, trace.AppendJSONString(nil, h.env.Names[n]), int64(h.costs[i]))
+		b = fmt.Appendf(b, `{"id":%s`, trace.AppendJSONString(nil, h.env.Names[n]))
+		b = append(h.appendLink(b, i), '}')
 	}
 	b = append(b, `],"state":`...)
 	if h.state == nil {

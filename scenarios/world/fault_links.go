@@ -72,7 +72,7 @@ func (w *World) reportLinks(links []netmodel.Ends, k trace.Kind, change mesh.Inp
 	w.reportRoutes(cause)
 }
 
-// reportCosts informs the sending ends of links whose mean latency was changed by a fault.
+// reportCosts informs the sending ends of links whose cost was changed by a fault.
 func (w *World) reportCosts(id netmodel.FaultID, cause uint64) {
 	w.net.CostChanges(func(l netmodel.Ends, mean time.Duration) {
 		if w.nodes[l.From].heeds(mesh.LinkCost) {

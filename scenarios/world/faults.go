@@ -149,7 +149,7 @@ func (w *World) switchOutage(f *Fault, state *faultState, k int, begins bool, ca
 			w.blame(o.id, mesh.Do)
 		}
 	}
-	if oracleSees(effect) {
+	if w.oracleSees(effect) {
 		w.envs.oracle.watch(state, begins)
 	}
 	state.switching = true
@@ -162,14 +162,15 @@ func (w *World) switchOutage(f *Fault, state *faultState, k int, begins bool, ca
 }
 
 // oracleSees reports whether an effect changes the links or nodes that the oracle knows.
-func oracleSees(effect Effect) bool {
+func (w *World) oracleSees(effect Effect) bool {
 	switch e := effect.(type) {
 	case Crash:
 		return true
 	case LinkEffect:
 		_, down := e.Fault.(netmodel.LinkDownFault)
 		change, _ := e.Fault.(netmodel.LinkSetFault)
-		return down || change.Set.Latency != nil
+		setsLoss := change.Set.Loss != nil || change.Set.BurstLoss != nil || change.Set.Corrupt != nil
+		return down || change.Set.Latency != nil || w.config.ETX && setsLoss
 	}
 	return false
 }
