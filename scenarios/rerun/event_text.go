@@ -6,8 +6,10 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/effective"
 	"meshsim/internal/output/human"
 	"meshsim/internal/results/logline"
+	"meshsim/netmodel"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -26,14 +28,19 @@ type Step struct {
 	Concurrent bool `json:"concurrent,omitempty"` // in a causal history, the event did not happen before the one explained
 
 	routeCost time.Duration // of a route_changed event
+	etx       bool          // routeCost counts transmissions
 }
 
-// Readable returns Text with a route's metric as a duration instead of nanoseconds.
+// Readable returns Text with a route's metric as a duration or ETX instead of nanoseconds.
 func (s Step) Readable() string {
 	if s.routeCost == 0 {
 		return s.Text
 	}
-	return strings.Replace(s.Text, fmt.Sprintf("metric %d", s.routeCost), fmt.Sprintf("metric %v", s.routeCost), 1)
+	cost := fmt.Sprintf("metric %v", s.routeCost)
+	if s.etx {
+		cost = fmt.Sprintf("ETX %.2f", float64(s.routeCost)/float64(netmodel.ETXUnit))
+	}
+	return strings.Replace(s.Text, fmt.Sprintf("metric %d", s.routeCost), cost, 1)
 }
 
 // eventFormatter puts events into words. It must observe every event first, so that it
@@ -48,6 +55,7 @@ type eventFormatter struct {
 	hasRadio map[sim.NodeID]bool                     // likewise
 
 	blockTimeout time.Duration // of sessions; 0 if the scenario is unknown
+	etx          bool          // the routing metric is ETX
 }
 
 func newEventFormatter(names []string) *eventFormatter {
@@ -60,6 +68,7 @@ func (p *RecordedRun) formatter() *eventFormatter {
 	if p.Scenario != nil {
 		s.hostOf = build.HostIndex((*schema.Scenario)(p.Scenario))
 		s.blockTimeout = p.Scenario.Session.BlockTimeout
+		s.etx = effective.UsesETX((*schema.Scenario)(p.Scenario))
 		s.hasRadio = radiosOf(p.Scenario, p.Names)
 	}
 	return s
@@ -113,6 +122,7 @@ func (s *eventFormatter) step(e *trace.Event) Step {
 	step := Step{T: e.T, Seq: e.Seq, Text: s.sentence(e)}
 	if e.Kind == trace.RouteChanged {
 		step.routeCost = time.Duration(e.Metric)
+		step.etx = s.etx
 	}
 	for _, seq := range e.Because {
 		if fault, known := s.faults[seq]; known {

@@ -123,3 +123,13 @@ func TestInspectWhatNodesKnow(t *testing.T) {
 	k = knows("distance_vector", "n0", 14500*time.Millisecond)
 	assert.Equal(t, mesh.KnownRoute{Destination: "n1", Feasible: mesh.Feasible{MetricNS: ms(3), Seqno: 2}}, k.Routes[0], "it has no route any more")
 }
+
+func TestExplainETX(t *testing.T) {
+	x, err := rerun.ExplainRoute(past(t, load(t, learning+"'link_state'\nmetric = 'etx'")), "n0", "n1", 16*time.Second)
+	require.NoError(t, err)
+	var texts []string
+	for _, s := range x.Accounts[0].Steps {
+		texts = append(texts, s.Readable())
+	}
+	assert.Contains(t, texts, "n0: route to n1 now via n3, ETX 3.00")
+}

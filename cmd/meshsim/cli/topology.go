@@ -51,7 +51,7 @@ central nodes and routes.
 FILE is a network file: ` + scenarios.NetworkFormats() + `.
 
 Hop counts ignore link direction and include only connected pairs. Routes follow link
-direction and minimise mean latency, like shortest_path in a run. PageRank also follows
+direction and minimise routing.metric, like shortest_path in a run. PageRank also follows
 link direction, with a damping factor of 0.85. -v adds tables, and --json includes all
 routes and ranks. Measures that would be slow on a large graph are listed as omitted;
 --all computes them.

@@ -23,7 +23,7 @@ type linkView struct {
 
 type outLink struct {
 	to      sim.NodeID
-	cost    time.Duration // mean latency
+	cost    time.Duration
 	down    bool
 	changed *trace.Event // the latest link_down or link_up
 }
@@ -36,20 +36,12 @@ func (r *replay) linkViews() []linkView {
 	views := make([]linkView, len(r.Mesh.Nodes))
 	for i := range r.Mesh.Links {
 		l := &r.Mesh.Links[i]
-		views[l.From].links = append(views[l.From].links, outLink{to: l.To, cost: r.meanLatency(l)})
+		views[l.From].links = append(views[l.From].links, outLink{to: l.To, cost: r.linkCost(l.From, l.To, nil)})
 	}
 	for _, c := range slices.Backward(r.Mesh.Contacts) { // a link's first contact decides its state at time 0, which has no event
 		views[c.From].link(c.To).down = c.Start > 0
 	}
 	return views
-}
-
-func (r *replay) meanLatency(l *topology.MeshLink) time.Duration {
-	model, err := r.Mesh.LatencyModel(l)
-	if err != nil {
-		panic("routemodel: a latency of a finished run is invalid: " + err.Error())
-	}
-	return model.Mean()
 }
 
 // index returns the position of the link to a node, or −1 if there is none.
@@ -91,17 +83,12 @@ func (v *linkView) update(e *trace.Event) {
 	}
 }
 
-// costChange is a new mean latency of a link.
-type costChange struct {
-	topology.Ends
-	cost time.Duration
-}
-
 // linkSetting is a link after an event that begins or ends a link_set fault on it.
 type linkSetting struct {
-	topology.MeshLink // with the latency and the bandwidth that are in force
+	topology.MeshLink // with the latency, bandwidth and losses that are in force
 	since             *trace.Event
 	ownRate           bool // a fault's bandwidth overrides the profile
+	ownLoss           bool // likewise for its loss
 }
 
 // linkSettings returns what link_set faults make of links, in order. Where faults overlap, the one that
@@ -141,26 +128,20 @@ func (r *replay) linkSettings() (all []linkSetting) {
 func (s *linkSetting) apply(set schema.LinkValues) {
 	if set.Latency != nil {
 		s.Latency, s.ZeroLatency, s.ownRate = *set.Latency, set.ZeroLatency != nil && *set.ZeroLatency, false
+		s.ownLoss = false
+	}
+	if set.Loss != nil {
+		s.Loss, s.ownLoss = *set.Loss, true
+	}
+	if set.BurstLoss != nil {
+		s.BurstLoss = *set.BurstLoss
+	}
+	if set.Corrupt != nil {
+		s.Corrupt = *set.Corrupt
 	}
 	if set.Bandwidth != nil {
 		s.Bandwidth, s.ownRate = *set.Bandwidth, true
 	}
-}
-
-// costChanges returns the changes that link_set faults make, by the event that begins or ends the fault.
-func (r *replay) costChanges() map[uint64][]costChange {
-	changes, costs := map[uint64][]costChange{}, map[topology.Ends]time.Duration{}
-	for _, s := range r.linkSettings() {
-		ends := topology.Ends{From: s.From, To: s.To}
-		before, known := costs[ends]
-		if !known {
-			before = r.meanLatency(r.Mesh.Link(s.From, s.To))
-		}
-		if costs[ends] = r.meanLatency(&s.MeshLink); costs[ends] != before {
-			changes[s.since.Seq] = append(changes[s.since.Seq], costChange{ends, costs[ends]})
-		}
-	}
-	return changes
 }
 
 // isControl reports whether an envelope is a routing message, which goes to neighbours only.

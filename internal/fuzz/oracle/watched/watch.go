@@ -50,7 +50,7 @@ var Rules = []Watch{
 	{"Routing strategies", "[R1] `direct` sends only to the destination", "forwarding healed"},
 	{"Routing strategies", "[R2] a flood sends 2E − n + 1 packets", "clean_flood forwarding"},
 	{"Routing strategies", "[R3] `gossip` sends to `fanout` neighbours", "forwarding"},
-	{"Routing strategies", "[R4] `shortest_path` minimises mean latency", "forwarding"},
+	{"Routing strategies", "[R4] `shortest_path` minimises the sum of link costs", "forwarding"},
 	{"Routing strategies", "[R5] `static` follows its table", "forwarding healed"},
 	{"Routing strategies", "[R6] `link_state` needs adverts from both ends of a link", "routes forwarding"},
 	{"Routing strategies", "[R7] `distance_vector` takes the shortest feasible route, and forms no loops", "loop_free routes forwarding"},
@@ -213,7 +213,7 @@ var Rules = []Watch{
 	{"Adversaries", "[A11] an adversary rejoins under new ids", "rejoins"},
 
 	{"Topology and settings", "[N15] a generated topology follows its definition", "shape"},
-	{"Topology and settings", "[N13] a link has the scenario's values, and costs its mean latency", "wires"},
+	{"Topology and settings", "[N13] a link has the scenario's values, and by default costs its mean latency", "wires"},
 	{"Topology and settings", "[N16] the nodes of a field start and move as the scenario says", "tracks"},
 	{"Topology and settings", "[N17] a link of a field is up while its nodes are in range", "tracks"},
 	{"Accepting a packet", "[N12] each packet is transmitted or dropped once, with its size", "wires"},
