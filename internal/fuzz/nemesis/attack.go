@@ -84,22 +84,25 @@ func (g *Generator) checkCandidates(candidates []sim.NodeID) error {
 func (g *Generator) coalition(members []string) (entries []schema.Adversary) {
 	names := Behaviours(g.base)
 	allowed := without(behaviours, func(b behaviour) bool { return !slices.Contains(names, b.name) })
-	for _, b := range sample(g, allowed, 1+g.IntN(min(maxBehaviours, len(allowed)))) {
+	chosen := sample(g, allowed, 1+g.IntN(min(maxBehaviours, len(allowed))))
+	hasSybils := slices.ContainsFunc(chosen, func(b behaviour) bool { return b.name == "sybil" })
+	whitewashes := slices.Contains(names, validate.Rejoin) && !hasSybils && g.IntN(3) == 0
+	for _, b := range chosen {
 		a := g.scheduledEntry(members)
+		if whitewashes { // with a schedule, most of its ids would never misbehave
+			a = schema.Adversary{Nodes: a.Nodes}
+		}
 		b.set(g, &a)
 		conflicts := slices.ContainsFunc(entries, func(other schema.Adversary) bool { return !validate.Compatible(&a, &other) })
 		if !conflicts {
 			entries = append(entries, a)
 		}
 	}
-	hasSybils := slices.ContainsFunc(entries, func(a schema.Adversary) bool {
-		_, is := a.Behaviour.(schema.SybilAttack)
-		return is
-	})
-	if slices.Contains(names, validate.Rejoin) && !hasSybils && g.IntN(3) == 0 {
+	if whitewashes {
 		first := &entries[0]
 		first.Rejoins = 1 + g.Int64N(maxFurtherIDs)
-		first.RejoinAfter = g.upTo((g.Until - first.Start) / time.Duration(first.Rejoins))
+		longest := max(time.Millisecond, rounded(g.Until/time.Duration(first.Rejoins))) // gives each id time to earn trust
+		first.RejoinAfter = pick(g, []time.Duration{longest, g.upTo(longest)})
 	}
 	return entries
 }
