@@ -19,6 +19,7 @@ func (d Draft) AnyVersion() Draft {
 		w.s.Version = pick[int64](w.drawsFor("version"), 3, 4)
 	}
 	w.recovery()
+	w.routeMetric()
 	w.trustModel()
 	w.hearsay()
 	if w.fullSize {
@@ -33,11 +34,23 @@ func (w *swarm) recovery() {
 	if w.on("routing.repair", 15) {
 		r.Repair = new(w.s.Version < 3)
 	}
+	if w.on("routing.damping", 20) {
+		r.Damping = new(w.s.Version < 4)
+	}
 	if w.on("trust.repair", 15) {
 		w.s.Trust.Repair = new(w.s.Version < 3)
 	}
 	if r.Hello > 0 && w.on("routing.dead_interval", 40) { // most generated faults are shorter than ten hellos
 		r.Dead = r.Hello * time.Duration(w.drawsFor("routing.dead_interval").between(3, 7))
+	}
+}
+
+// routeMetric sometimes makes routes prefer reliable links.
+func (w *swarm) routeMetric() {
+	r := &w.s.Routing
+	usesCosts := r.Learns() || r.Strategy == "shortest_path"
+	if usesCosts && w.on("routing.metric", 25) {
+		r.Metric = "etx"
 	}
 }
 
