@@ -57,6 +57,30 @@ func TestAdvertsAreRepeatedUntilChecksumsAgree(t *testing.T) {
 	}
 }
 
+func TestDampingPostponesResendsWhileTheNeighbourMakesProgress(t *testing.T) {
+	c := repairingConfig()
+	c.Damping = true
+	l := NewLinkState(c)
+	g := newRig(t, l)
+	g.start(1)
+	g.advert(3, 7, 4, 0, 8)
+	g.makeAdjacent(2)
+	var got []uint32
+	for tick := uint32(1); tick <= 24; tick++ {
+		hello := &helloPayload{names: l.Names, heard: []sim.NodeID{1}, seqno: uint64(1 + tick), sum: checksum{min(tick, 8), true}}
+		hello.computeSeal(hello, nil)
+		g.resetLog()
+		if tick != 16 { // silence is no sign that the neighbour is stuck
+			g.receive(2, typeHello, hello)
+		}
+		g.ticks(1)
+		if slices.ContainsFunc(g.messages, func(m string) bool { return strings.Contains(m, `"origin":"n007"`) }) {
+			got = append(got, tick)
+		}
+	}
+	assert.Equal(t, []uint32{9, 12, 17, 24}, got)
+}
+
 func TestRequestsAndRetractionsAreRepeated(t *testing.T) {
 	g := newRig(t, NewDistanceVector(repairingConfig(), &StableStorage{}))
 	g.start(1)

@@ -73,7 +73,7 @@ func routingScenario(t *rapid.T) *scenarios.Scenario {
 
 	g := gen.Connected(50).Draw(t, "graph")
 	s := g.Scenario(t)
-	s.Version = 3
+	s.Version = rapid.SampledFrom([]int64{4, 3}).Draw(t, "version")
 	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
 	s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")
 	s.Routing.Strategy = rapid.SampledFrom([]string{"link_state", "distance_vector"}).Draw(t, "strategy")

@@ -1,0 +1,101 @@
+package property_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"meshsim/meshtest"
+	"meshsim/scenarios"
+	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// Some time after the last fault, a mesh sends about as many control packets as one that had the final
+// topology from the start. Unlike the oracles, this property knows none of the protocols' rules.
+func TestControlTrafficDiesDown(t *testing.T) {
+	t.Parallel()
+	meshtest.CheckProperty(t, scenarios.Options{}, disturbedScenario, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
+		return nil, func(r *scenarios.Result) error { return checkControlRate(s, r) }
+	})
+}
+
+func TestControlTrafficNeedsDamping(t *testing.T) {
+	t.Parallel()
+	check := func(s *scenarios.Scenario, damping bool) error {
+		s.Routing.Damping = &damping
+		r, err := s.Run(scenarios.Options{})
+		require.NoError(t, err)
+		return checkControlRate(s, r)
+	}
+	storms := map[string]bool{}
+	for example := 0; example < 200 && len(storms) < 2; example++ {
+		s := rapid.Custom(disturbedScenario).Example(example)
+		if !storms[s.Routing.Strategy] && check(s, false) != nil {
+			require.NoError(t, check(s, true))
+			storms[s.Routing.Strategy] = true
+		}
+	}
+	require.Equal(t, map[string]bool{"link_state": true, "distance_vector": true}, storms)
+}
+
+func checkControlRate(s *scenarios.Scenario, r *scenarios.Result) error {
+	calm := s.Clone()
+	calm.Link.Bandwidth = 0 // otherwise a storm that follows the cold start would count as normal
+	calm.Faults = nil
+	for _, f := range s.Faults {
+		if f.Until == 0 {
+			f.At = 0
+			calm.Faults = append(calm.Faults, f)
+		}
+	}
+	reference, err := calm.Run(scenarios.Options{})
+	if err != nil {
+		return err
+	}
+	got, want := r.Metrics.Control.Transmissions, reference.Metrics.Control.Transmissions
+	if slack := want / 4; got < want-slack || got > want+slack {
+		return fmt.Errorf("%d control packets after %v, want %d ± %d", got, s.Measure.Warmup, want, slack)
+	}
+	return nil
+}
+
+// disturbedScenario generates up to 30 nodes, a partition and crashes, either of which may be permanent.
+func disturbedScenario(t *rapid.T) *scenarios.Scenario {
+	const begin, end = 10 * time.Second, 30 * time.Second
+
+	g := gen.Connected(30).Draw(t, "graph")
+	s := g.Scenario(t)
+	s.Version = 4
+	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
+	s.Routing.Strategy = rapid.SampledFrom([]string{"link_state", "distance_vector"}).Draw(t, "strategy")
+	s.Measure.Warmup = end + 40*time.Second
+	s.Duration = s.Measure.Warmup + 30*time.Second
+
+	longest := rapid.SampledFrom([]int{1000, 10, 300, 2}).Draw(t, "longest latency in ms")
+	for i := range s.Links {
+		latency := time.Duration(rapid.IntRange(longest/2, longest).Draw(t, "latency in ms")) * time.Millisecond
+		s.Links[i].Latency = new(schema.Constant(latency))
+	}
+	room := rapid.SampledFrom([]schema.BitRate{1, 1, 2, 0}).Draw(t, "room") // 0 means unlimited
+	s.Link.Bandwidth = room * enoughBandwidth(g)
+
+	until := rapid.SampledFrom([]time.Duration{end, 0}) // 0 means never
+	partition := schema.Partition{Groups: [][]string{g.Some(t, max(1, g.Nodes/4), g.Nodes-1, "side"), {"*"}}}
+	crash := schema.NodeCrash{Nodes: g.Some(t, 1, 3, "crashed"), Lose: "state"}
+	s.Faults = []schema.Fault{
+		{At: begin, Until: until.Draw(t, "heals"), Kind: partition},
+		{At: begin, Until: until.Draw(t, "restarts"), Kind: crash},
+	}
+	return s
+}
+
+// enoughBandwidth is the measured premise of the guarantee in docs/protocols.md.
+func enoughBandwidth(g gen.Graph) schema.BitRate {
+	return schema.BitRate(1000 + 130*(g.Nodes+len(g.Pairs)))
+}
