@@ -58,6 +58,7 @@ type deliveries struct {
 	arrived                  []arrival
 	lost, overdue, undecided []missing
 
+	loads     linkLoads
 	owners    map[trace.Flow]build.FlowOwner
 	deadlines map[string]time.Duration // by traffic entry
 	plan      *contactPlan             // nil without stores
@@ -88,7 +89,12 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 		},
 		OnEvent: noteLoss,
 	})
+	d.loads = linkLoads{}
+	measured := q.measured(at)
 	observe := func(e *trace.Event) {
+		if measured(e) {
+			d.loads.observe(e)
+		}
 		d.observe(e)
 		tracker.Emit(e)
 		if e.Kind == trace.MessageUnsent {

@@ -87,6 +87,7 @@ func (q *failureExplainer) listMissing(d *deliveries, lost, overdue []missing) e
 	groups := d.groupMissing(lost, overdue)
 	switch {
 	case groups.total > 0:
+		q.controlLoad(d, lost, overdue)
 		if err := q.listGroups(groups, fmt.Sprintf("%d of %s missing", groups.total, human.PlainPlural(d.decided(), "delivery is", "deliveries are"))); err != nil {
 			return err
 		}

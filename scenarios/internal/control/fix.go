@@ -71,10 +71,12 @@ func (c *Search) remedies() (all []Repair) {
 	warmup := c.warmup()
 
 	suggest(aboutTrust && s.Handshake.Auto != "all", "handshake.auto", "all")
+	suggest(c.mayNeedDamping(s), "routing.damping", true)
 	suggest(o.OutOfHops, "routing.max_hops", min(4*s.Routing.MaxHops, 255))
 	if keys := c.recoveryKeys(); keys != nil {
 		all = append(all, keys)
 	}
+	suggest(c.mayNeedETX(s), "routing.metric", "etx")
 	if keys := hearsayKeys(s); misled && keys != nil {
 		all = append(all, keys)
 	}

@@ -1,0 +1,49 @@
+package cli
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestCauseNamesDampingForCirclingRequests(t *testing.T) {
+	scenario(t, "s.toml", `version = 3
+duration = "60s"
+measure.warmup = "50s"
+topology = { kind = "grid", rows = 5, columns = 5 }
+link.latency = "300ms"
+routing.strategy = "distance_vector"
+fault = [{ kind = "crash", nodes = "n20..n24", at = "20s" }]
+expect = [{ at_end = "control.transmissions < 1100" }]`)
+	assert.Contains(t, meshsim("run", "s.toml").stdout, "--set routing.damping=true")
+}
+
+func TestCauseNamesControlTrafficOnCongestedLinks(t *testing.T) {
+	scenario(t, "s.toml", `version = 3
+duration = "40s"
+topology = { kind = "ring", nodes = 6 }
+link.bandwidth = "1000bit/s"
+routing.strategy = "link_state"
+measure = { warmup = "10s", drain = "5s" }
+traffic = [{ from = "n0", to = "n1", interval = "1s", size = 10 }]
+expect = [{ at_end = "traffic.delivery_ratio == 1" }]`)
+	const cause, key = "control traffic, mainly LINK_STATE", "routing.damping = true"
+	for _, queue := range []string{"link.queue=unlimited", "link.queue=2"} {
+		out := meshsim("run", "s.toml", "--set", queue).stdout
+		assert.Contains(t, out, cause, queue)
+		assert.Contains(t, out, key, queue)
+	}
+	overloaded := meshsim("run", "s.toml", "--set", "link.bandwidth=100kbit/s", "--set", "traffic[0].size=20000").stdout
+	assert.Contains(t, overloaded, "missing")
+	assert.NotContains(t, overloaded, "control traffic")
+}
+
+func TestCauseNamesETXForALossyShortcut(t *testing.T) {
+	scenario(t, "s.toml", `version = 3
+duration = "10s"
+topology.kind = "links"
+links = [{ between = ["a", "b"], loss = "60%" }, { between = ["a", "c"] }, { between = ["c", "b"] }]
+traffic = [{ from = "a", to = "b", rate = "5/s" }]
+expect = [{ at_end = "traffic.delivery_ratio > '95%'" }]`)
+	assert.Contains(t, meshsim("run", "s.toml").stdout, `routing.metric = "etx"`)
+}

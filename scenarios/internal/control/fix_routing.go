@@ -1,0 +1,54 @@
+package control
+
+import (
+	"slices"
+	"strings"
+
+	"meshsim/internal/effective"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/trace"
+)
+
+// mayNeedDamping reports whether repeated routing messages may have caused the failure. They do harm
+// only where they compete for bandwidth, or where the expectation counts them.
+func (c *Search) mayNeedDamping(s *schema.Scenario) bool {
+	repeats := s.Routing.Strategy == "distance_vector" || s.Routing.Strategy == "link_state" && effective.RepairsRoutes(s)
+	if !repeats || effective.DampsRoutes(s) || c.failsByRandomLoss() {
+		return false
+	}
+	counted := strings.Contains(c.Target.Expr, "control") || strings.Contains(c.Target.Expr, "links.")
+	slow := c.hasLink(func(l topology.MeshLink) bool { return l.Bandwidth > 0 })
+	slowed := changesLinks(s, func(v schema.LinkValues) bool { return v.Bandwidth != nil })
+	return counted || slow || slowed
+}
+
+// mayNeedETX reports whether messages were lost on links that routes could avoid.
+func (c *Search) mayNeedETX(s *schema.Scenario) bool {
+	usesCosts := s.Routing.Learns() || s.Routing.Strategy == "shortest_path"
+	if !usesCosts || s.Routing.Metric == "etx" || !c.Original.Lossy {
+		return false
+	}
+	hasOtherCause := c.Original.ByLoss() && !c.failsByRandomLoss()
+	uneven := c.hasLink(func(l topology.MeshLink) bool { return l.Loss != s.Link.Loss })
+	changed := changesLinks(s, func(v schema.LinkValues) bool { return v.Loss != nil })
+	notFromDefault := s.Link.Loss == 0 && c.failsByRandomLoss() // such as bursts or distance
+	return !hasOtherCause && (uneven || changed || notFromDefault)
+}
+
+func (c *Search) failsByRandomLoss() bool {
+	return c.Original.MainLoss == trace.Loss.String() || c.Original.MainLoss == trace.BurstLoss.String()
+}
+
+func (c *Search) hasLink(matches func(topology.MeshLink) bool) bool {
+	m, err := c.Scenario.Mesh()
+	return err == nil && slices.ContainsFunc(m.Links, matches)
+}
+
+// changesLinks reports whether a fault sets matching values.
+func changesLinks(s *schema.Scenario, matches func(schema.LinkValues) bool) bool {
+	return slices.ContainsFunc(s.Faults, func(f schema.Fault) bool {
+		change, ok := f.Kind.(schema.LinkChange)
+		return ok && matches(change.Set)
+	})
+}
