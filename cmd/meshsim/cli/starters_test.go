@@ -1,13 +1,19 @@
 package cli
 
 import (
+	"fmt"
+	"path/filepath"
 	"regexp"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testkit/testsize"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 func TestTrustStarterPasses(t *testing.T) {
@@ -35,4 +41,63 @@ func TestTrustStarterFailsAsItsCommentsSay(t *testing.T) {
 func TestUnknownStarter(t *testing.T) {
 	want := outcome{2, "", "meshsim: --example ../x: unknown example; allowed: trust\n"}
 	assert.Equal(t, want, meshsim("scenario", "new", "--example", "../x"))
+}
+
+func TestPlainStarterPassesWithTheStrategiesThatItSuggests(t *testing.T) {
+	t.Chdir(t.TempDir())
+	require.Zero(t, meshsim("scenario", "new", "my.toml").status)
+	line := regexp.MustCompile(`strategy = "(\w+)" +# also try: (.*)`).FindStringSubmatch(read(t, "my.toml"))
+	require.NotNil(t, line)
+	for _, strategy := range append(strings.Split(line[2], ", "), line[1]) {
+		got := meshsim("run", "my.toml", "--strict", "--seeds", testsize.Pick("1..1", "1..5"), "--set", "routing.strategy="+strategy)
+		assert.Zero(t, got.status, "%s: %s%s", strategy, got.stdout, got.stderr)
+	}
+}
+
+func TestPlainStarterSurvivesGeneratedFaults(t *testing.T) {
+	t.Chdir(t.TempDir())
+	require.Zero(t, meshsim("scenario", "new", "my.toml").status)
+	got := meshsim("fuzz", "my.toml", "--faults", "--runs", testsize.Pick("1", "10"))
+	assert.Zero(t, got.status, got.stdout)
+}
+
+// An example says nothing about recovery if its fault breaks nothing, or ends before the nodes notice it.
+func TestFaultsOfExamplesMatter(t *testing.T) {
+	t.Run("plain", func(t *testing.T) { checkFaultsMatter(t, string(scenarios.Starter())) })
+	t.Run("README", func(t *testing.T) { checkFaultsMatter(t, read(t, filepath.Join(readmeExample(t), "liar.toml"))) })
+	for _, name := range strings.Fields(starterNames()) {
+		t.Run(name, func(t *testing.T) {
+			testsize.FullOnly(t)
+			checkFaultsMatter(t, meshsim("scenario", "new", "--example", name).stdout)
+		})
+	}
+}
+
+// checkFaultsMatter checks that each fault makes the nodes withdraw routes, and that the conditions
+// that must settle become false during the fault, but stay true without it.
+func checkFaultsMatter(t *testing.T, text string) {
+	s, err := scenarios.LoadBytes([]byte(text), "example.toml")
+	require.NoError(t, err)
+	require.NotEmpty(t, s.Faults)
+	s.Adversaries = nil // blocking them breaks routes too, which could hide a harmless fault
+	passes := func(faults []schema.Fault, expects []schema.Expect) {
+		probe := *s
+		probe.Faults, probe.Expects = faults, expects
+		got := meshsimReading(string(probe.TOML()), "run", "-", "--strict", "--no-rerun", "--no-file")
+		assert.Zero(t, got.status, got.stdout+got.stderr)
+	}
+	for i, fault := range s.Faults {
+		during := fmt.Sprintf("fault('%s').active and ", fault.Name)
+		with := []schema.Expect{{Eventually: during + "routing.converged and routing.reachability < 1"}}
+		var without []schema.Expect
+		for _, e := range s.Expects {
+			if e.Settles != "" && (e.After == "" || e.After == fault.Name) {
+				with = append(with, schema.Expect{Eventually: during + "not (" + e.Settles + ")"})
+				without = append(without, schema.Expect{Stays: e.Settles, From: fault.At})
+			}
+		}
+		require.NotEmpty(t, without, "nothing asserts recovery from %q", fault.Name)
+		passes(s.Faults, with)
+		passes(slices.Delete(slices.Clone(s.Faults), i, i+1), without)
+	}
 }
