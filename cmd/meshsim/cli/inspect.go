@@ -12,10 +12,12 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/cmd/meshsim/cli/internal/nodeview"
+	"meshsim/internal/effective"
 	"meshsim/internal/output/human"
 	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 )
 
 func (a *app) inspectCommand() *cobra.Command {
@@ -86,11 +88,12 @@ func (a *app) inspect(name string, at time.Duration, nodes []string) error {
 			out.called = func(id string) string { return called(mesh, id) }
 		}
 	}
-	out.snapshot(m, len(nodes) > 0 || a.verbose)
+	etx := p.Scenario != nil && effective.UsesETX((*schema.Scenario)(p.Scenario))
+	out.snapshot(m, len(nodes) > 0 || a.verbose, etx)
 	return out.Err
 }
 
-func (p *printer) snapshot(m *scenarios.Snapshot, full bool) {
+func (p *printer) snapshot(m *scenarios.Snapshot, full, etx bool) {
 	if slices.Contains(m.Missing, "metrics") {
 		p.Line("at %v", time.Duration(m.TNS))
 	} else {
@@ -109,7 +112,7 @@ func (p *printer) snapshot(m *scenarios.Snapshot, full bool) {
 	}
 	if full {
 		for i := range m.Nodes {
-			nodeview.Print(&p.Printer, p.name, &m.Nodes[i])
+			nodeview.Print(&p.Printer, p.name, &m.Nodes[i], etx)
 		}
 		return
 	}

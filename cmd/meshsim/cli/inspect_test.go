@@ -24,6 +24,21 @@ func TestFaultyNodesAreShown(t *testing.T) {
 	assert.Contains(t, told, "b: node restarted (incarnation 5), lost its identity\n")
 }
 
+func TestInspectShowsCostsInTheUnitOfTheMetric(t *testing.T) {
+	for routing, want := range map[string]string{
+		`strategy = "link_state"`:                      `(?s)cost 7ms.*n1 \(7ms\)`,
+		`strategy = "link_state", metric = "etx"`:      `(?s)cost ETX 1\.23.*n1 \(ETX 1\.23\)`,
+		`strategy = "distance_vector", metric = "etx"`: `metric ETX 1\.23, .* distance ETX 1\.23`,
+	} {
+		scenario(t, "s.toml", `version = 4
+duration = "20s"
+topology = { kind = "line", nodes = 2 }
+link = { latency = "7ms", loss = "10%" }
+routing = { `+routing+" }")
+		assert.Regexp(t, want, meshsim("inspect", "s.toml", "--at", "20s", "--node", "n0").stdout)
+	}
+}
+
 // Where nodes meet, the whole mesh has ranks; a node alone, or a mesh where nobody
 // meets, has none.
 func TestInspectRanksByTrust(t *testing.T) {

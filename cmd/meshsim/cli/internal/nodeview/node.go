@@ -8,6 +8,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/human"
+	"meshsim/netmodel"
 	"meshsim/scenarios/world"
 )
 
@@ -15,11 +16,12 @@ import (
 type printer struct {
 	*console.Printer
 	name func(id string) string
+	etx  bool
 }
 
-// Print prints everything about a node.
-func Print(out *console.Printer, name func(id string) string, n *world.State) {
-	(&printer{out, name}).node(n)
+// Print prints everything about a node. With etx, its routing costs count transmissions.
+func Print(out *console.Printer, name func(id string) string, n *world.State, etx bool) {
+	(&printer{out, name, etx}).node(n)
 }
 
 // PrintTraced prints nodes whose state comes from the events of a trace.
@@ -93,22 +95,30 @@ func (p *printer) learntRoutes(k *world.Knowledge) {
 				state = "heard, not adjacent"
 			}
 		}
-		p.Line("      neighbour %-12s %s, cost %v", a.Neighbour, state, time.Duration(a.CostNS))
+		p.Line("      neighbour %-12s %s, cost %v", a.Neighbour, state, p.cost(a.CostNS))
 	}
 	for _, a := range k.Adverts {
 		var links []string
 		for _, l := range a.Links {
-			links = append(links, fmt.Sprintf("%s (%v)", l.To, time.Duration(l.CostNS)))
+			links = append(links, fmt.Sprintf("%s (%v)", l.To, p.cost(l.CostNS)))
 		}
 		p.Line("      advertisement %d from %s, %v old: %s", a.Seqno, a.Origin, time.Duration(a.AgeNS), strings.Join(links, ", "))
 	}
 	for _, r := range k.Routes {
 		route := "none"
 		if r.Next != "" {
-			route = fmt.Sprintf("via %s, metric %v, sequence number %d", r.Next, time.Duration(r.MetricNS), r.Seqno)
+			route = fmt.Sprintf("via %s, metric %v, sequence number %d", r.Next, p.cost(r.MetricNS), r.Seqno)
 		}
-		p.Line("      route to %s: %s; feasibility distance %v at sequence number %d", r.Destination, route, time.Duration(r.Feasible.MetricNS), r.Feasible.Seqno)
+		p.Line("      route to %s: %s; feasibility distance %v at sequence number %d", r.Destination, route, p.cost(r.Feasible.MetricNS), r.Feasible.Seqno)
 	}
+}
+
+// cost formats the cost of a link or route in the unit of the routing metric.
+func (p *printer) cost(ns int64) string {
+	if p.etx {
+		return fmt.Sprintf("ETX %.2f", float64(ns)/float64(netmodel.ETXUnit))
+	}
+	return time.Duration(ns).String()
 }
 
 // peerStates prints the handshakes and sessions of a node.
