@@ -47,3 +47,16 @@ traffic = [{ from = "a", to = "b", rate = "5/s" }]
 expect = [{ at_end = "traffic.delivery_ratio > '95%'" }]`)
 	assert.Contains(t, meshsim("run", "s.toml").stdout, `routing.metric = "etx"`)
 }
+
+func TestCauseNamesETXForCorruptionAndBursts(t *testing.T) {
+	for _, setting := range []string{`corrupt = "60%"`, `burst_loss = { p = "30%", r = "20%" }`} {
+		scenario(t, "s.toml", `version = 4
+duration = "10s"
+topology.kind = "links"
+link.loss = "0.1%"
+links = [{ between = ["a", "b"], `+setting+` }, { between = ["a", "c"] }, { between = ["c", "b"] }]
+traffic = [{ from = "a", to = "b", rate = "5/s" }]
+expect = [{ at_end = "traffic.delivery_ratio > '95%'" }]`)
+		assert.Contains(t, meshsim("run", "s.toml").stdout, "--set routing.metric=etx", setting)
+	}
+}

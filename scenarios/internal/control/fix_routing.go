@@ -30,14 +30,16 @@ func (c *Search) mayNeedETX(s *schema.Scenario) bool {
 		return false
 	}
 	hasOtherCause := c.Original.ByLoss() && !c.failsByRandomLoss()
-	uneven := c.hasLink(func(l topology.MeshLink) bool { return l.Loss != s.Link.Loss })
-	changed := changesLinks(s, func(v schema.LinkValues) bool { return v.Loss != nil })
+	uneven := c.hasLink(func(l topology.MeshLink) bool {
+		return l.Loss != s.Link.Loss || l.BurstLoss != s.Link.BurstLoss || l.Corrupt != s.Link.Corrupt
+	})
+	changed := changesLinks(s, func(v schema.LinkValues) bool { return v.Loss != nil || v.BurstLoss != nil || v.Corrupt != nil })
 	notFromDefault := s.Link.Loss == 0 && c.failsByRandomLoss() // such as bursts or distance
 	return !hasOtherCause && (uneven || changed || notFromDefault)
 }
 
 func (c *Search) failsByRandomLoss() bool {
-	return c.Original.MainLoss == trace.Loss.String() || c.Original.MainLoss == trace.BurstLoss.String()
+	return slices.Contains([]string{trace.Loss.String(), trace.BurstLoss.String(), trace.Corrupt.String()}, c.Original.MainLoss)
 }
 
 func (c *Search) hasLink(matches func(topology.MeshLink) bool) bool {
