@@ -146,6 +146,12 @@ var trustNoops = []noop{
 	{"action.warn", town, told(`kind="warn",peer="n0",subject="n3"`, `trust.warners=1`), "trust('n0', 'n3') == 'probing'", noAction},
 	{"trust.warners", town, told(`kind="warn",peer="n0",subject="n3"`, `trust.warners=1`), "trust('n0', 'n3') == 'probing'", sets(`trust.warners=2`)},
 	{"trust.warnings=first_hand", "one-liar", sets(`trust.warnings="first_hand"`), "all nine honest nodes detect the liar", sets(`trust.warnings="none"`)},
+	{"trust.warnings=proof", "one-liar", sets(`trust.warnings="proof"`, `knowledge.facts[1].known_by="*"`, `knowledge.facts[2].known_by="*"`,
+		`traffic[1].from="n9"`, `traffic[1].to="n0"`, `traffic[1].start="9s"`), // a single witness
+		"all nine honest nodes detect the liar", sets(`trust.warnings="first_hand"`)},
+	{"trust.knowledge_first", town, sets(`trust.knowledge_first=true`, `knowledge.facts[1].known_by="*"`,
+		`adversary=[{nodes="n1..n3",behaviour="lie",domain="well",collude=true}]`),
+		"claims.rejected == 1 && claims.false_accepted == 0", sets(`trust.knowledge_first=false`)},
 	{"trust.warnings=relay", "slander-relayed", nil, "an honest node is blocked by 11 s", sets(`trust.warnings="first_hand"`)},
 	{"trust.warnings=none", "one-liar", sets(`trust.warnings="none"`, `trust.verify="local"`, `expect=[{name="unwarned",at_end="trust('n5', 'n9') == 'trusted'"}]`), "unwarned", sets(`trust.warnings="first_hand"`)},
 	{"action.block", town, told(`kind="block",peer="n0"`), "trust.false_blocked == 1", noAction},
