@@ -34,7 +34,7 @@ var table = []Strategy{
 	{Name: "gossip", Floods: true, Broadcasts: true,
 		Doc: "sends to a few random neighbours"},
 	{Name: "shortest_path", SinglePath: true, Plans: true, Broadcasts: true, Keys: []string{"routing.metric"},
-		Doc: "follows the fastest path, with global knowledge of the links"},
+		Doc: "follows the cheapest path (by default the fastest), with global knowledge of the links"},
 	{Name: "static", SinglePath: true, Broadcasts: true, Keys: []string{"routing.file"},
 		Doc: "follows a routing table from a file"},
 	{Name: "link_state", SinglePath: true, Learns: true, Broadcasts: true, Keys: []string{"routing.metric"},
