@@ -41,7 +41,7 @@ type Result struct {
 	Reproduce      string             `json:"reproduce"`
 
 	Code     string           `json:"code,omitempty"`    // the Go types that took the place of built-in nodes or policies
-	Stuck    string           `json:"stuck,omitempty"`   // the endless loop of events without delay that ended the run
+	Stuck    string           `json:"stuck,omitempty"`   // the packet storm, or endless loop of events without delay, that ended the run
 	Program  string           `json:"program,omitempty"` // the program that could not go on, which ended the run, and why
 	Failures []expect.Failure `json:"-"`                 // in the order in which they were found
 
@@ -50,6 +50,8 @@ type Result struct {
 	AdversaryTrustNS int64            `json:"-"` // when an honest node's trust in an adversary last changed
 	Whitewashing     bool             `json:"-"` // an adversary has several ids in turn, which all count in the trust metrics
 	Formulas         []expect.Reading `json:"-"` // as in Options.Formulas
+
+	WholeNodes []sim.NodeID `json:"-"` // those in which custom code or a program replaced the built-in node and its routing
 
 	ReachedEnd bool `json:"-"` // the whole duration was simulated, though a program may have failed on stopping
 

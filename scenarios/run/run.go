@@ -333,6 +333,7 @@ func (r *execution) fill(res *Result) {
 	res.Warnings = append(res.Warnings, r.notes...)
 	r.addMeasuredWarnings(res)
 	res.Code = r.Code()
+	res.WholeNodes = r.WholeNodes()
 	res.Program, res.answers, res.programs = r.programFailure(), r.answers, build.ProgramFiles(r.Scenario)
 	res.Metrics.Programs = r.reports()
 	res.Interrupted = r.stopped && res.Program == ""

@@ -208,19 +208,19 @@ func (w *World) handOverWithRadio(t *transceiver, a *mesh.Act) (cause uint64) {
 }
 
 // eachRadioCopy is eachCopy for the copies that wait at a radio or are in its frames. t may be nil.
-func (w *World) eachRadioCopy(t *transceiver, f func(trace.EnvelopeID, []sim.NodeID, int32, trace.Place)) {
+func (w *World) eachRadioCopy(t *transceiver, f func(*mesh.Envelope, []sim.NodeID, int32, trace.Place)) {
 	if t == nil {
 		return
 	}
 	t.eachOutgoing(func(o *outgoing) {
 		if o.waits {
-			f(o.envelope.ID, w.pathOf(o.envelope), trace.HandOver, trace.InQueue)
+			f(o.envelope, w.pathOf(o.envelope), trace.HandOver, trace.InQueue)
 		}
 	})
 	for _, frame := range t.frames {
 		for i := range frame.hearers {
 			if h, e := &frame.hearers[i], frame.of.envelope; h.transmitted != 0 {
-				f(e.ID, append(w.pathOf(e), h.link.to), 0, trace.OnLink)
+				f(e, append(w.pathOf(e), h.link.to), 0, trace.OnLink)
 			}
 		}
 	}
@@ -230,7 +230,7 @@ func (w *World) eachRadioCopy(t *transceiver, f func(trace.EnvelopeID, []sim.Nod
 // node, to its state.
 func (w *World) countRadioCopies(id sim.NodeID, s *State) {
 	for i := range w.nodes {
-		w.eachRadioCopy(w.nodes[i].radio, func(_ trace.EnvelopeID, path []sim.NodeID, _ int32, at trace.Place) {
+		w.eachRadioCopy(w.nodes[i].radio, func(_ *mesh.Envelope, path []sim.NodeID, _ int32, at trace.Place) {
 			switch {
 			case at == trace.InQueue && sim.NodeID(i) == id:
 				s.AtLinks++

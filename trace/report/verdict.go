@@ -84,7 +84,7 @@ func (r *Run) checks() (all []checkRow) {
 			row.Name = failureTitles[c.Kind]
 			row.Found = trace.Brief(c.Detail)
 		case c.Kind == failure.Stuck:
-			row.Name, row.Expr = failureTitles[c.Kind], "simulated time advances"
+			row.Name, row.Expr = failureTitles[c.Kind], "no endless loop or packet storm"
 		case c.Failed():
 			row.Name, row.Expr = failureTitles[c.Kind]+c.Name, "always"
 		case c.Verdict == vacuous:

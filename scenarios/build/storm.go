@@ -1,0 +1,14 @@
+package build
+
+import "cmp"
+
+const defaultMaxInFlight = 2_000_000
+
+// maxInFlight returns the limit that stops a packet storm. Built-in nodes need none.
+func (b *Builder) maxInFlight() int64 {
+	if b.Options.Code().String() == "" && b.Programs == nil && b.hosts == nil {
+		return 0
+	}
+	allNodesFlood := int64(len(b.Mesh.Nodes)) * int64(len(b.Mesh.Links))
+	return cmp.Or(b.Scenario.Wire.MaxInFlight, max(defaultMaxInFlight, allNodesFlood))
+}
