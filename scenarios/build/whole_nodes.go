@@ -6,9 +6,8 @@ import "meshsim/sim"
 // They are known once the world is built.
 func (b *Builder) WholeNodes() (ids []sim.NodeID) {
 	for id := range sim.NodeID(len(b.custom)) {
-		own, program := &b.custom[id], b.Programs.Of(id)
-		isGoNode := own.whole != nil && own.inside == nil
-		if isGoNode || program != nil && !program.App {
+		program := b.Programs.Of(id)
+		if b.IsReplaced(id) || program != nil && !program.App {
 			ids = append(ids, id)
 		}
 	}

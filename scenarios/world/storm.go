@@ -10,6 +10,7 @@ import (
 
 // storm is the state of the check of Config.MaxInFlight.
 type storm struct {
+	submitted   int    // messages of the scenario's traffic so far
 	allowance   int64  // packets above the limit at which the next count is due
 	description string // "" unless a storm has ended the run
 }
@@ -32,7 +33,9 @@ func (w *World) checkStorm() {
 	var total int64
 	var commonest string
 	w.eachCopy(func(e *mesh.Envelope, _ []sim.NodeID, _ int32, _ trace.Place) {
-		if e.Flow.Name != "" && byMessage[e.ID] < perFlood {
+		copies := byMessage[e.ID]
+		isTraffic := e.Flow.Name != "" && (copies > 0 || len(byMessage) < w.storm.submitted) // programs name flows too
+		if isTraffic && copies < perFlood {
 			byMessage[e.ID]++
 			return
 		}
