@@ -68,7 +68,7 @@ func (c *Context) answer(m *Envelope, a Answer, incarnation uint64) {
 		return
 	}
 	if c.router.listener != nil {
-		e.Payload = c.router.listener.Reply(m)
+		c.router.askPolicy(m, func(m *Envelope) { e.Payload = c.router.listener.Reply(m) })
 	}
 	author.identity.Sign(e)
 	c.router.seen.add(e) // its id may be known: a request that was forgotten is answered again

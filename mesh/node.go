@@ -14,8 +14,7 @@ import (
 // and the node's own state: no wall clock, no goroutine, no map order.
 type Node interface {
 	// Step handles one input at the node's own time now, which may go backwards if its
-	// clock is set back. The input, its envelope and its Hops, and the outbox are valid
-	// during the call only.
+	// clock is set back. A custom node may keep the input and its envelope, but not the outbox.
 	//
 	// A Start after the first one ends a crash that left the node's memory intact:
 	// timers set before it never fire, and envelopes held before it no longer belong to
@@ -261,7 +260,13 @@ func (v View) Self() sim.NodeID { return v.router.self }
 
 // Neighbours returns the nodes that share a link with this one, in key order. They
 // include those whose link is down, where copies are lost.
-func (v View) Neighbours() []sim.NodeID { return v.router.neighbours }
+func (v View) Neighbours() []sim.NodeID {
+	r := v.router
+	if r.customPolicy {
+		return append(r.newList(), r.neighbours...)
+	}
+	return r.neighbours
+}
 
 // Blocked reports whether the node blocks a peer.
 func (v View) Blocked(id sim.NodeID) bool { return v.router.Blocked(id) }
@@ -279,7 +284,8 @@ func (v View) Usable(e *Envelope, next sim.NodeID) bool {
 // policy.
 type ForwardingPolicy interface {
 	// Next appends the neighbours that get e, in key order, to buf. The envelope came
-	// from neighbour from, or from NoNode at its origin, and must not be changed.
+	// from neighbour from, or from NoNode at its origin, and must not be changed. If e.IsProbe(),
+	// Next must not learn, count, send or advance a generator, and should return all candidates.
 	Next(v View, e *Envelope, from sim.NodeID, buf []sim.NodeID) []sim.NodeID
 }
 

@@ -1,6 +1,7 @@
 package mesh
 
 import (
+	"slices"
 	"time"
 
 	"meshsim/clock"
@@ -29,6 +30,10 @@ type Queued struct {
 // its id. Wires get no copy. It does nothing if the node would not radiate the copy as a new one.
 func (c *Context) RelayAgain(e *Envelope, from sim.NodeID) {
 	if air, radiates := c.router.timing(View{c.router, hopFilterOf(e.Hops)}, e, from); radiates {
+		if c.router.customPolicy { // it may go on to reorder the hops
+			e = new(*e)
+			e.Hops = slices.Clone(e.Hops)
+		}
 		c.out.nextAct(ActRelayAgain, e).Air = c.out.keepAir(air)
 	}
 }
@@ -48,13 +53,17 @@ func (r *Router) listen(now clock.Time, in *Input, out *Outbox) {
 	// admit drops a duplicate unverified. If that sufficed here, a tamperer could silence its neighbours.
 	valid := (duplicate || r.listener != nil) && !r.Blocked(in.From) && !r.Blocked(e.Origin) && r.verify(e)
 	valid = valid && !r.refusesPath(e, in.From)
-	cancels = cancels && valid && duplicate && in.Signal.Radio && canceller.Cancels(View{r, hopFilterOf(e.Hops)}, e, in.From)
+	cancels = cancels && valid && duplicate && in.Signal.Radio
+	if cancels {
+		r.askPolicy(e, func(e *Envelope) { cancels = canceller.Cancels(View{r, hopFilterOf(e.Hops)}, e, in.From) })
+	}
 	r.arrive(now, in, out)
 	if cancels {
 		out.Cancel(e.ID)
 	}
 	if valid && r.listener != nil {
-		r.listener.Hear(r.protocols.context(0, now, out), e, in.From, duplicate)
+		c := r.protocols.context(0, now, out)
+		r.askPolicy(e, func(e *Envelope) { r.listener.Hear(c, e, in.From, duplicate) })
 	}
 	r.signal = Signal{}
 }

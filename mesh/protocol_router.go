@@ -21,6 +21,9 @@ type ProtocolRouter struct {
 	ctx    Context        // of the current step
 	timer  Input          // the current timer, with the tag that its protocol knows
 	rest   int            // index of the CatchAll, or a constant below
+
+	customFirst bool // the first protocol is a custom policy
+	customLast  int  // see Config.CustomProtocols
 }
 
 type ownedType struct {
@@ -92,7 +95,7 @@ func (p *ProtocolRouter) tell(now clock.Time, in *Input, out *Outbox) {
 		i := int(in.Tag >> tagBits)
 		p.timer = *in
 		p.timer.Tag &= 1<<tagBits - 1
-		p.all[i].Tell(p.context(i, now, out), &p.timer)
+		p.all[i].Tell(p.context(i, now, out), p.inputFor(i, &p.timer))
 		return
 	}
 	if in.Kind == Start { // sessions restart first, because other protocols may send as they start
@@ -103,7 +106,7 @@ func (p *ProtocolRouter) tell(now clock.Time, in *Input, out *Outbox) {
 		}
 	}
 	for i, protocol := range p.all {
-		protocol.Tell(p.context(i, now, out), in)
+		protocol.Tell(p.context(i, now, out), p.inputFor(i, in))
 	}
 }
 
@@ -174,7 +177,7 @@ func (p *ProtocolRouter) dispatch(c *Context, m *Envelope, from sim.NodeID) (rea
 		}
 		before := c.protocol
 		c.protocol = uint64(i)
-		reason = p.all[i].Take(c, m, from)
+		reason = p.take(i, c, m, from)
 		c.protocol = before
 		return reason
 	}

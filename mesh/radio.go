@@ -111,7 +111,7 @@ func (r *Router) radiate(e *Envelope, from sim.NodeID, out *Outbox) bool {
 	}
 	var wired []sim.NodeID
 	if len(r.radio.Wired) > 0 {
-		wired = r.policy.Next(v, e, from, out.recipientBuf(len(r.neighbours)))
+		wired = r.next(v, e, from, out.recipientBuf(len(r.neighbours)))
 	}
 	if r.shuffles {
 		r.shuffleCopies(e, wired)
@@ -138,7 +138,9 @@ func (r *Router) timing(v View, e *Envelope, from sim.NodeID) (Air, bool) {
 func (r *Router) airOf(v View, e *Envelope, from sim.NodeID) (Air, bool) {
 	switch p := r.policy.(type) {
 	case RadiatingPolicy:
-		air, radiates := p.Radiates(v, e, from)
+		var air Air
+		var radiates bool
+		r.askPolicy(e, func(e *Envelope) { air, radiates = p.Radiates(v, e, from) })
 		air.mustBeValid()
 		return air, radiates
 	case Flood:

@@ -20,6 +20,10 @@ func NewProbe(origin, destination sim.NodeID) Envelope {
 	return Envelope{Origin: origin, Destination: destination, Key: probeKey}
 }
 
+// IsProbe reports whether the envelope is only a question about a route, from an expectation or an
+// inspection. It has no id, type or payload, and code that gets one must not change its state.
+func (e *Envelope) IsProbe() bool { return e.ID == trace.EnvelopeID{} && e.Type == "" }
+
 // Route appends to buf where the node would forward an envelope from the given
 // neighbour, or from NoNode at its origin.
 func (r *Router) Route(e *Envelope, from sim.NodeID, buf []sim.NodeID) []sim.NodeID {
@@ -27,7 +31,7 @@ func (r *Router) Route(e *Envelope, from sim.NodeID, buf []sim.NodeID) []sim.Nod
 	if e.Destination == r.self || r.refuseForward(e, visited) != trace.NoReason {
 		return buf
 	}
-	return r.policy.Next(View{r, visited}, e, from, buf)
+	return r.next(View{r, visited}, e, from, buf)
 }
 
 // WhyNoRoute returns the reason why Route has no neighbour for an envelope. It is Blocked
@@ -38,7 +42,10 @@ func (r *Router) WhyNoRoute(e *Envelope) trace.Reason {
 		return reason
 	}
 	if p, single := r.policy.(*SinglePath); single {
-		if next, ok := p.Rule(View{r, visited}, e); ok && r.Blocked(next) {
+		var next sim.NodeID
+		var ok bool
+		r.askPolicy(e, func(e *Envelope) { next, ok = p.Rule(View{r, visited}, e) })
+		if ok && r.Blocked(next) {
 			return trace.Blocked
 		}
 	}

@@ -41,6 +41,8 @@ type Keyring struct {
 	types   [16]typeCode  // hashes of recent message types, by length
 	scratch []byte
 	outside map[[ed25519.PublicKeySize]byte]*PublicKey // of programs
+
+	onChange func(typ string, p Payload) // see WatchPayloads
 }
 
 // typeCode is a message type and its hash.
@@ -103,6 +105,9 @@ func (id Identity) Renewed(seed sim.Seed, key string, n uint64) Identity {
 // e.Origin.
 func (id Identity) Sign(e *Envelope) {
 	e.verified = nil
+	if id.ring.onChange != nil {
+		e.signed = id.ring.watch(e.Payload)
+	}
 	if id.ring.codec == nil {
 		to, exists := id.ring.nameOf(e.Destination)
 		known := &id.ring.keys[e.Origin]

@@ -85,7 +85,7 @@ func (j *Judgement) sift(votes, spent []trust.Vote) (counted []sim.NodeID, uncou
 	if len(votes) == 0 {
 		return nil, uncounted
 	}
-	chosen := j.Model.Count(slices.Clone(votes))
+	chosen := j.Model.Count(j.copyVotes(votes))
 	for _, v := range votes {
 		if slices.ContainsFunc(chosen, func(c trust.Vote) bool { return c.Peer == v.Peer }) {
 			counted = append(counted, v.Peer)

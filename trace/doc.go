@@ -18,7 +18,7 @@
 //
 //   - Sinks only observe. They cannot change the run, and they work alike on a live run
 //     and on a trace file. A file lacks only Flow.File and the facts passed to WithMetrics.
-//   - An event and its slices are valid only during the call that receives them, so that
+//   - For built-in sinks, an event and its slices are valid only during the call that receives them, so that
 //     recording needs no allocation. Use Event.Clone to keep one.
 //   - The bytes of an event's record, documented at Digest, change only together with
 //     RecordVersion.

@@ -8,8 +8,8 @@ import (
 	"meshsim/sim"
 )
 
-// Event is one thing that happened. Sinks get a pointer that is valid during the call
-// only, as are its slices.
+// Event is one thing that happened. In a run, users' sinks and checks get a copy that they may
+// keep. For built-in sinks, the event and its slices are valid during the call only.
 type Event struct {
 	Kind    Kind
 	T       clock.Time
@@ -31,6 +31,13 @@ type Event struct {
 func (e *Event) Clone() Event {
 	// The lists are named here because the table's accessors would move c to the heap.
 	c := *e
+	c.Because, c.Path, c.Voices = slices.Clone(e.Because), slices.Clone(e.Path), slices.Clone(e.Voices)
+	return c
+}
+
+// heapCopy is Clone without the intermediate copies of a large value.
+func (e *Event) heapCopy() *Event {
+	c := new(*e)
 	c.Because, c.Path, c.Voices = slices.Clone(e.Because), slices.Clone(e.Path), slices.Clone(e.Voices)
 	return c
 }

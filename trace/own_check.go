@@ -7,8 +7,7 @@ type ownCheck struct {
 }
 
 // NewCheck returns an invariant that gets every event of a run in order. broken returns what
-// is wrong, or "". It may keep state, and must not keep the event, which is valid during the
-// call only.
+// is wrong, or "". It may keep state, including the event.
 func NewCheck(name string, broken func(*Event) string) CheckingSink {
 	return &ownCheck{newViolationLog(name, nil), broken}
 }
@@ -16,7 +15,7 @@ func NewCheck(name string, broken func(*Event) string) CheckingSink {
 // Emit implements Sink.
 func (c *ownCheck) Emit(e *Event) {
 	c.Evaluations++
-	if what := c.broken(e); what != "" {
+	if what := c.broken(e.heapCopy()); what != "" {
 		c.violated(e.T, e.Seq, func() string { return what })
 	}
 }

@@ -1,6 +1,9 @@
 package trace
 
-import "meshsim/clock"
+import (
+	"meshsim/clock"
+	"meshsim/internal/core/usercode"
+)
 
 // Sink gets events in order.
 type Sink interface {
@@ -13,6 +16,11 @@ type Selective interface {
 	Sink
 	Reads(Kind) bool
 }
+
+// copyingSink gives a user's sink events that it may keep and change.
+type copyingSink struct{ Sink }
+
+func (c copyingSink) Emit(e *Event) { c.Sink.Emit(e.heapCopy()) }
 
 // Checkpoint is the state of the digest at one point of a run.
 type Checkpoint struct {
@@ -57,8 +65,12 @@ func NewRecorderWithoutDigest(o *Observers, sinks ...Sink) *Recorder {
 func newRecorder(d *Digest, o *Observers, sinks []Sink) *Recorder {
 	h := &Recorder{digest: d, observers: o, sinks: sinks}
 	for _, s := range sinks {
+		reader := s
+		if usercode.Type(s) {
+			reader = copyingSink{s}
+		}
 		if _, ok := s.(AnnotatedSink); ok {
-			h.annotated = append(h.annotated, s)
+			h.annotated = append(h.annotated, reader)
 			o.Metrics.misses.active, o.Metrics.misses.annotates = true, true
 		}
 		if w, ok := s.(*Writer); ok && d != nil && w.follow(d) {
@@ -67,7 +79,7 @@ func newRecorder(d *Digest, o *Observers, sinks []Sink) *Recorder {
 		selective, selects := s.(Selective)
 		for _, k := range Kinds() {
 			if !selects || selective.Reads(k) {
-				h.readers[k] = append(h.readers[k], s)
+				h.readers[k] = append(h.readers[k], reader)
 			}
 		}
 	}

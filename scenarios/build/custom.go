@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"weak"
 
 	"meshsim/internal/core/msgtype"
 	"meshsim/mesh"
@@ -18,6 +19,8 @@ type customNode struct {
 	inside  mesh.Node // the built-in node that whole asked for, to wrap it
 	routing bool      // the node has a policy of its own
 	types   []string  // Go types of all that is custom
+
+	blankModel weak.Pointer[byte] // the latest trust model on which it tried a proof
 }
 
 func (c *customNode) note(what string, value any) {
@@ -29,6 +32,7 @@ func (b *Builder) readCustom(c *world.Config) {
 	c.HashBytes = b.Options.Code().String() != "" || b.hosts != nil
 	if b.Options.NewNode != nil {
 		c.Wrapped = func(id sim.NodeID) mesh.Node { return b.custom[id].inside }
+		c.OwnNode = func(id sim.NodeID) bool { return b.custom[id].whole != nil }
 	}
 	if b.Options.NewPolicy != nil {
 		c.OwnRoutes = func(id sim.NodeID) bool { return b.custom[id].routing }
@@ -50,7 +54,7 @@ func (b *Builder) node(env world.NodeEnv) (mesh.Node, error) {
 		return node, err
 	}
 	if b.Options.NewNode != nil {
-		node, err := b.Options.NewNode(env)
+		node, err := b.Options.NewNode(b.userEnv(env))
 		if node != nil && own.inside == nil && b.isHost(env.Self) {
 			return nil, errors.New("its host program needs the built-in node, but Options.NewNode replaces that; wrap NodeEnv.BuiltIn instead")
 		}
@@ -70,7 +74,7 @@ func (b *Builder) customRouting(env world.NodeEnv) (mesh.ForwardingPolicy, []mes
 	if b.Options.NewPolicy == nil {
 		return nil, nil, nil
 	}
-	policy, err := b.Options.NewPolicy(env)
+	policy, err := b.Options.NewPolicy(b.userEnv(env))
 	if policy == nil {
 		return nil, nil, err
 	}
@@ -87,7 +91,7 @@ func (b *Builder) customProtocols(env world.NodeEnv) ([]mesh.Protocol, error) {
 	if b.Options.NewProtocols == nil {
 		return nil, nil
 	}
-	all, err := b.Options.NewProtocols(env)
+	all, err := b.Options.NewProtocols(b.userEnv(env))
 	for _, p := range all {
 		b.custom[env.Self].note("protocol", p)
 	}

@@ -6,6 +6,8 @@ import (
 	"sync"
 
 	"meshsim/internal/output/termtext"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
 )
 
 // told are the notes that stderr has got: a property test runs a scenario a hundred times.
@@ -16,10 +18,14 @@ var told sync.Map
 func (r *execution) tellNotes(notes []string) {
 	r.notes = append(r.notes, notes...)
 	for _, note := range notes {
-		if r.Options.OnNote != nil {
-			r.Options.OnNote(note)
-		} else if _, again := told.LoadOrStore(note, true); !again {
-			fmt.Fprint(os.Stderr, termtext.Sprintf("meshsim: scenario %q: %s\n", r.Scenario.Name, note))
-		}
+		tellNote(r.Scenario, &r.Options, note)
+	}
+}
+
+func tellNote(s *schema.Scenario, o *build.Options, note string) {
+	if o.OnNote != nil {
+		o.OnNote(note)
+	} else if _, again := told.LoadOrStore(note, true); !again {
+		fmt.Fprint(os.Stderr, termtext.Sprintf("meshsim: scenario %q: %s\n", s.Name, note))
 	}
 }

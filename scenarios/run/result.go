@@ -70,6 +70,7 @@ type Result struct {
 	// FileHashes has the hosts' files at the end, by keys such as n1:"/data/log". It needs Options.HashFiles.
 	FileHashes map[string]string `json:"file_hashes,omitempty"`
 
+	probed   bool // users' code was asked for routes before the end
 	failFast bool // Options.FailFast
 	answers  *program.Recording
 	programs map[string]string // SHA-256 of the programs' files

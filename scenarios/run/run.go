@@ -71,6 +71,8 @@ type execution struct {
 
 	lostAtBlockedRelays int64 // see watchBlockedRelays
 
+	changedPayload string // describes the first payload that changed after it was sent
+
 	endChecks []trace.EndChecker
 }
 
@@ -134,7 +136,8 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 		r.answers = &program.Recording{}
 		config.Sinks = append(config.Sinks, r.answers)
 	}
-	config.Stop, config.OnSent, config.OnOffered = r.interrupted, o.OnSent, o.OnOffered
+	config.Stop = r.interrupted
+	r.watchUserCode(&config)
 	if err := b.StartHosts(); err != nil {
 		return nil, err
 	}
@@ -232,7 +235,9 @@ func (r *execution) run() (result *Result, err error) {
 	if !r.stopped && r.Programs.Finish(r.world) != nil {
 		r.stopped = true
 	}
+	r.tellNotes(r.OwnershipNotes())
 	result = r.result()
+	result.probed = r.world.Probed()
 	result.ReachedEnd = reached == world.Reached && r.world.Now() == end
 	if reached == world.Stuck {
 		result.Stuck = r.world.Cycle()
@@ -340,6 +345,9 @@ func (r *execution) fill(res *Result) {
 	res.Failures, res.failFast = r.failures, r.Options.FailFast
 	r.fillHosts(res)
 	r.suggestCommand(res)
+	if r.changedPayload != "" {
+		res.distrust(r.Scenario, &r.Options, "unchanged_payloads", r.changedPayload)
+	}
 	res.setVerdict()
 	if res.OK {
 		res.warn("undelivered", r.deliveryWarnings(&res.Metrics.Traffic)...)

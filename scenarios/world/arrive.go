@@ -57,6 +57,10 @@ func (w *World) enterNode(e *event) {
 // relay is the step of a built-in node for a copy that only passes through it. It is a
 // fast path, which nodes with an active fault don't take.
 func (w *World) relay(p *nodeState, e *event) {
+	if p.customPolicy {
+		w.relayCustom(e)
+		return
+	}
 	to, refused := p.router.Relay(p.now(w.engine.Now()), e.envelope, e.from, w.recipients)
 	w.fill(e.envelope)
 	moved := false

@@ -68,6 +68,9 @@ func (w *World) Invariants() []trace.Invariant {
 	all := make([]trace.Invariant, len(w.checkers))
 	for i, c := range w.checkers {
 		all[i] = c.Result()
+		if all[i].Violations > 0 { // whatever verdict a custom check gives
+			all[i].Verdict = "failed"
+		}
 	}
 	return all
 }
@@ -237,7 +240,7 @@ func (w *World) nextHops(id sim.NodeID) []NextHops {
 			continue
 		}
 		hops := NextHops{Destination: w.names[to], Next: []string{}}
-		for _, next := range router.Route(&mesh.Envelope{Origin: id, Destination: to}, sim.NoNode, nil) {
+		for _, next := range w.askRoute(id, router, &mesh.Envelope{Origin: id, Destination: to}, sim.NoNode, nil) {
 			hops.Next = append(hops.Next, w.names[next])
 		}
 		all = append(all, hops)

@@ -234,6 +234,12 @@ func (c *checker) check() (*checked, error) {
 			}
 		}
 	}
+	if !out.OK {
+		return out, nil
+	}
+	if d := checkProbes(c.scenario, c.options, r); d.Fatal {
+		out.OK, out.LikelyCause = false, d.Text
+	}
 	return out, nil
 }
 

@@ -148,6 +148,7 @@ func (a *app) runScenario(name string, f runFlags) error {
 	}
 	a.line.clear()
 	a.warnOfChangedRun(s, r, f.failFast)
+	checkProbes(s, o, r)
 	addGoProperty(s, r)
 	one := &fileOutcome{file: name}
 	one.judge(s, r, f.strict)

@@ -49,6 +49,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 	if err != nil {
 		return err
 	}
+	checkProbes(s, options, r)
 	addGoProperty(s, r)
 	o.judge(s, r, f.strict)
 	f.markWeakDisk(s, r, options)

@@ -59,6 +59,9 @@ func (a *app) runSeeds(files []string, f runFlags) error {
 		seeded := s.WithSeed(plan.Seeds.At(i))
 		if all[i], errs[i] = seeded.Run(o); errs[i] == nil {
 			f.markWeakDisk(seeded, all[i], o)
+			if i == 0 {
+				checkProbes(seeded, o, all[i])
+			}
 		}
 	}, func(done, i int) {
 		r := all[i]

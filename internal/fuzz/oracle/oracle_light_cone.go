@@ -60,6 +60,9 @@ func (c *Case) withoutFault(gone int) string {
 	s.Session.MTU = build.SessionMTU((*schema.Scenario)(c.Scenario), c.Mesh) // its default depends on the faults
 	at := clock.Time(fault.At)
 	if leak := c.outside(s, scenarios.Options{}, []analysis.Change{{At: at}}); leak != nil {
+		if c.checkProbes().Text != "" { // removing the expectations has changed the run, which is reported as such
+			return ""
+		}
 		return fmt.Sprintf("removing the fault %s, which starts at %v, changes an earlier event at %s: %s with the fault, %s without",
 			fault.Name, at, c.name(leak.Node), c.cite(leak.A), c.describe(leak.B))
 	}

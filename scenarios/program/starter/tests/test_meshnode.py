@@ -31,6 +31,19 @@ class Recorder(Node):
 run(Recorder)
 """
 
+EDITOR = """
+from meshnode import Node, run
+
+class Editor(Node):
+    def on_start(self):
+        value = {"n": 1}
+        self.send("a", "NOTE", value)
+        self.save(value)
+        value["n"] = 2
+
+run(Editor)
+"""
+
 RELAY = """
 from meshnode import Air, Node, run
 
@@ -47,6 +60,11 @@ run(Relay)
 
 
 class MeshnodeTest(unittest.TestCase):
+    def test_send_and_save_take_a_snapshot(self) -> None:
+        started = Asked(EDITOR).started
+        self.assertEqual(started["send"][0]["envelope"]["payload"], {"n": 1})
+        self.assertEqual(started["state"], {"n": 1})
+
     def test_methods_are_called(self) -> None:
         p = Asked(RECORDER, incarnation=2, state={"x": 1})
         self.assertEqual(p.started["report"], {"lives": 2})

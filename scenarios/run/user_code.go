@@ -1,0 +1,88 @@
+package run
+
+import (
+	"fmt"
+
+	"meshsim/internal/core/usercode"
+	"meshsim/mesh"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
+	"meshsim/trace"
+)
+
+// watchUserCode passes on the hooks for envelopes, and looks out for payloads that change.
+func (r *execution) watchUserCode(c *world.Config) {
+	o := &r.Options
+	c.OnSent, c.OnOffered = withCopies(o.OnSent), withCopies(o.OnOffered)
+	if o.NewNode == nil && o.NewPolicy == nil && o.NewProtocols == nil {
+		return
+	}
+	c.OnChangedPayload = func(typ string, p mesh.Payload) {
+		r.changedPayload = fmt.Sprintf("the payload (%T) of a message of type %s changed after it was sent; copy its maps and slices, or use mesh.NewBytes", p, typ)
+	}
+}
+
+func withCopies(hook func(*mesh.Envelope)) func(*mesh.Envelope) {
+	if hook == nil || !usercode.Func(hook) {
+		return hook
+	}
+	return func(e *mesh.Envelope) {
+		given := mesh.NewEnvelope()
+		given.Become(e)
+		hook(given)
+	}
+}
+
+// distrust reports that users' code has made a result unreliable. It returns whether that prevents a pass.
+func (r *Result) distrust(s *schema.Scenario, o *build.Options, kind, why string) bool {
+	if s.WithDefaults().Version < 4 {
+		r.warn(kind, why)
+		tellNote(s, o, why)
+		return false
+	}
+	r.Invariants = append(r.Invariants, trace.Invariant{Name: kind, Evaluations: 1, Verdict: Vacuous, Detail: why})
+	r.setVerdict()
+	return true
+}
+
+// Disturbance says that probes have changed a run.
+type Disturbance struct {
+	Text  string
+	Fatal bool // it prevents a pass; in versions 1 to 3, it is only a warning
+}
+
+// Probed reports whether CheckProbes would repeat the run.
+func Probed(r *Result) bool { return r != nil && r.probed && r.ReachedEnd }
+
+// CheckProbes repeats a run that asked users' code for routes, this time without asking. If the two differ,
+// it adds that to r; otherwise it returns zero. Run never calls it, since it repeats the code's side effects.
+func CheckProbes(s *schema.Scenario, o build.Options, r *Result) Disturbance {
+	if !Probed(r) {
+		return Disturbance{}
+	}
+	quiet := o.SameRun()
+	quiet.OutcomeOnly = true
+	quiet.OnNote = func(string) {}
+	_ = leaveOut(s.Record, &quiet) // the first run has accepted the record
+	first := r
+	if r.Digest == "" {
+		probing := quiet
+		probing.Formulas = o.Formulas
+		if first, _ = Run(s, probing); !Probed(first) {
+			return Disturbance{}
+		}
+	}
+	bare := s.Clone()
+	bare.Expects, bare.Record, bare.Sweep = nil, nil, nil
+	again, err := Run(bare, quiet)
+	if err == nil && (again.Interrupted || again.Digest == first.Digest) {
+		return Disturbance{}
+	}
+	text := "the run differs without its route checks, so either they change your code's state or it is nondeterministic; " +
+		"Next and Route must change nothing if Envelope.IsProbe is true"
+	if err != nil {
+		text += "; without the checks: " + err.Error()
+	}
+	return Disturbance{Text: text, Fatal: r.distrust(s, &o, "harmless_probes", text)}
+}

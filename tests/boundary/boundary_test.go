@@ -1,0 +1,167 @@
+// Package boundary_test checks that ordinary code gets right results at every extension point.
+package boundary_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+const (
+	grid = `topology = { kind = "grid", rows = 2, columns = 3 }
+`
+	traffic = `traffic = [{ from = ["n0", "n2"], to = ["n5"], rate = "2/s", stop = "5s" }]
+`
+	wires    = grid + traffic
+	probed   = wires + `expect = [{ always = "routing.reachability >= 0" }]`
+	sessions = wires + `session.enabled = true`
+	requests = grid + `traffic = [{ kind = "requests", from = "n0", to = ["n5"], rate = "2/s" }]`
+	radios   = traffic + `topology = { kind = "field", nodes = 6, area = "4km", range = "3km" }
+radio.preset = "short_fast"`
+	votes = `topology = { kind = "full", nodes = 5 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "a", known_by = "*" }, { id = "b", known_by = ["n0", "n1", "n2", "n3"] }]
+traffic = [{ kind = "facts", from = ["n0", "n1", "n2", "n3"], to = ["n4"], rate = "1/s", start = "2s" }]
+`
+	proofs = votes + `adversary = [{ nodes = "n0", behaviour = "lie" }]`
+)
+
+func load(t *testing.T, version int, text string) *scenarios.Scenario {
+	s, err := scenarios.LoadBytes(fmt.Appendf(nil, "version = %d\nduration = \"12s\"\n%s", version, text), "boundary.toml")
+	require.NoError(t, err)
+	return s
+}
+
+func runChecked(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
+	o.OnNote = func(string) {}
+	r, err := s.Run(o)
+	require.NoError(t, err)
+	run.CheckProbes((*schema.Scenario)(s), o, r)
+	return r
+}
+
+func TestCarelessCodeRunsLikeCarefulCodeOrIsTold(t *testing.T) {
+	for _, c := range []struct {
+		name, scenario string
+		version        int
+		points         []string
+		says, verdict  string // for careless code; "" if it must run like careful code
+	}{
+		{name: "constructors", scenario: wires, version: 3, points: []string{"NewPolicy", "NewProtocols", "NewNode", "NewTrust", "NewChecks"}},
+		{name: "wires", scenario: wires, version: 4, points: []string{"Next", "Neighbours", "result of Next", "Hear", "Take", "Tell", "Step", "Sink", "Check", "OnSent"}},
+		{name: "radios", scenario: radios, version: 4, points: []string{"NewPolicy", "Radiates", "Cancels", "Hear", "Take", "Step", "Acts", "Sink"}},
+		{name: "probes", scenario: wires + `expect = [{ at_end = "routing.converged" }]`, version: 4, points: []string{"Next", "result of Next", "Route"}},
+		{name: "sessions", scenario: sessions, version: 4, points: []string{"OnOffered", "Next", "Step", "Acts"}},
+		{name: "requests", scenario: requests, version: 4, points: []string{"Reply"}},
+		{name: "votes", scenario: votes, version: 3, points: []string{"Judge", "Count"}},
+		{"proofs", proofs, 4, []string{"registered model"}, "NodeEnv.Trial", scenarios.Passed},
+		{"warning", wires, 3, []string{"payload"}, "changed after it was sent", scenarios.Passed},
+		{"wires", wires, 4, []string{"payload"}, "changed after it was sent", scenarios.Vacuous},
+		{"radios", radios, 4, []string{"payload"}, "changed after it was sent", scenarios.Vacuous},
+		{"warning", probed, 3, []string{"probe"}, "IsProbe", scenarios.Passed},
+		{"wires", probed, 4, []string{"probe"}, "IsProbe", scenarios.Vacuous},
+	} {
+		for _, point := range c.points {
+			t.Run(c.name+"/"+point, func(t *testing.T) {
+				s := load(t, c.version, c.scenario)
+				careful, careless := &user{point: point, careful: true}, &user{point: point}
+				want, got := runChecked(t, s, careful.options()), runChecked(t, s, careless.options())
+				require.NotEmpty(t, careful.kept, "the scenario must reach the extension point")
+				require.True(t, want.OK, "%v %v", want.Invariants, want.Expectations)
+				if c.says != "" {
+					assert.NotContains(t, fmt.Sprint(want.Warnings), c.says)
+					assert.Contains(t, fmt.Sprint(got.Warnings, got.Invariants), c.says)
+					assert.Equal(t, c.verdict, got.Verdict)
+					return
+				}
+				assert.True(t, got.OK)
+				assert.Equal(t, want.Digest, got.Digest)
+				assert.Equal(t, careful.memory(t), careless.memory(t), "what the code kept has changed")
+			})
+		}
+	}
+}
+
+func TestSameSeedOracleFindsDisturbingProbes(t *testing.T) {
+	for version, want := range map[int]string{3: "^$", 4: "same_seed"} {
+		s := load(t, version, probed).WithNodes((&user{point: "probe"}).options())
+		_, found, _ := oracle.Examine(s, oracle.Oracles()[:1], oracle.Options{})
+		assert.Regexp(t, want, string(found.Signature), found.Detail)
+	}
+}
+
+// onDemand drops old messages, and tells a neighbour about each one that it forwards.
+type onDemand struct {
+	policy
+	env     world.NodeEnv
+	context *mesh.Context
+	counts  counts
+}
+
+func (*onDemand) Types() []string                       { return []string{"X"} }
+func (p *onDemand) Tell(c *mesh.Context, _ *mesh.Input) { p.context = c }
+
+func (p *onDemand) Take(*mesh.Context, *mesh.Envelope, sim.NodeID) trace.Reason {
+	p.counts["received"]++
+	return trace.NoReason
+}
+
+func (p *onDemand) Hear(_ *mesh.Context, e *mesh.Envelope, _ sim.NodeID, _ bool) {
+	if !e.Broadcast() && e.Destination != p.env.Self {
+		p.counts["overheard"]++
+	}
+}
+
+func (p *onDemand) Next(_ mesh.View, e *mesh.Envelope, _ sim.NodeID, buf []sim.NodeID) []sim.NodeID {
+	if p.env.Now().Sub(e.Created) > time.Second {
+		return buf
+	}
+	next, _ := p.env.Oracle.NextHop(p.env.Self, e.Destination)
+	buf = append(buf, next)
+	if !e.IsProbe() {
+		p.counts["sent"]++
+		p.counts["lag"] += int(p.env.Now().Sub(p.context.Now))
+		p.context.SendControl("X", mesh.NewBytes(nil), p.env.Neighbours[:1])
+	}
+	return buf
+}
+
+func TestPolicyMaySendFromNextAndDropOldMessages(t *testing.T) {
+	n := counts{}
+	s := load(t, 4, wires+`expect = [{ at_end = "routing.converged" }, { at_end = "traffic.delivery_ratio == 1" }]`)
+	r := runChecked(t, s, scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
+		return &onDemand{env: env, counts: n}, nil
+	}})
+	assert.True(t, r.OK, r.Expectations)
+	assert.Positive(t, n["sent"])
+	assert.Equal(t, n["sent"], n["received"])
+	assert.Zero(t, n["lag"], "Context.Now is out of date")
+	assert.Zero(t, n["overheard"], "on wires, Hear gets no transit packets")
+}
+
+type violated string
+
+func (violated) Emit(*trace.Event) {}
+
+func (v violated) Result() trace.Invariant {
+	return trace.Invariant{Name: "mine", Violations: 3, Verdict: string(v)}
+}
+
+func TestCheckWithViolationsFails(t *testing.T) {
+	for _, verdict := range []violated{"", "FAIL", "passed", "vacuous"} {
+		o := scenarios.Options{NewChecks: func([]string) []trace.CheckingSink { return []trace.CheckingSink{verdict} }}
+		assert.Equal(t, scenarios.Failed, runChecked(t, load(t, 3, wires), o).Verdict, verdict)
+	}
+}
