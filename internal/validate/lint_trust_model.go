@@ -8,6 +8,7 @@ import (
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/trust"
 )
 
 // lintTrustModel warns about settings that defeat the scenario's trust rule.
@@ -19,7 +20,7 @@ func lintTrustModel(b *build.Builder, r *schema.Report) {
 			r.Warn("trust.model", t.Model, "never blocks a peer for its statements alone, because tolerance (%d) × forgetting (%v) "+
 				"is at least 1; lower one of them", beta.Tolerance, schema.FormatRatio(beta.Forgetting))
 		}
-		lintTolerance(b.Scenario, r)
+		lintBetaFacts(b.Scenario, r)
 	}
 	if t.Votes != "disjoint" {
 		return
@@ -31,14 +32,34 @@ func lintTrustModel(b *build.Builder, r *schema.Report) {
 	lintDisjointPaths(b, r)
 }
 
-// lintTolerance warns if beta takes every liar for a mistaken node. It counts each fact once.
-func lintTolerance(s *schema.Scenario, r *schema.Report) {
-	hasLiar := slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { _, lies := a.Behaviour.(schema.Lie); return lies })
-	facts, tolerance := len(s.Knowledge.Facts), effective.Beta(s).Tolerance
-	if hasLiar && s.Trust.Strikes == 0 && facts <= tolerance {
-		r.Warn("trust.model", s.Trust.Model, "can't block a liar for its statements, because that takes lies about more than "+
-			"trust.tolerance (%d) facts, and the scenario has %d; add facts, or set trust.strikes", tolerance, facts)
+// lintBetaFacts warns if the scenario has too few facts for beta, which counts each of them once.
+func lintBetaFacts(s *schema.Scenario, r *schema.Report) {
+	facts, beta := len(s.Knowledge.Facts), effective.Beta(s)
+	if facts > 0 && !betaReaches(s, trust.Verified, trust.Trusted) {
+		r.Warn("trust.threshold", beta.Threshold, "is out of reach, even for a peer that states every fact correctly (the scenario has %d); "+
+			"lower it or trust.forgetting, or add facts", facts)
 	}
+	hasLiar := slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { _, lies := a.Behaviour.(schema.Lie); return lies })
+	switch {
+	case !hasLiar || s.Trust.Strikes > 0:
+	case facts <= beta.Tolerance:
+		r.Warn("trust.model", s.Trust.Model, "can't block a liar for its statements, because that takes lies about more than "+
+			"trust.tolerance (%d) facts, and the scenario has %d; add facts, or set trust.strikes", beta.Tolerance, facts)
+	case !betaReaches(s, trust.Conflict, trust.Blocked):
+		r.Warn("trust.model", s.Trust.Model, "can't block a liar for its statements, even if it lies about all %d facts; "+
+			"lower trust.tolerance or trust.forgetting, raise trust.threshold, or set trust.strikes", facts)
+	}
+}
+
+// betaReaches reports whether a new peer reaches a level if every fact gives the same evidence about it.
+func betaReaches(s *schema.Scenario, evidence trust.Event, level trust.Level) bool {
+	beta := effective.Beta(s)
+	for range s.Knowledge.Facts {
+		if beta.Judge(trust.Evidence{Level: trust.Probing, Authenticated: true, Kind: evidence}) == level {
+			return true
+		}
+	}
+	return false
 }
 
 // lintDisjointPaths warns about honest nodes that can't reach a quorum: each neighbour or anchor brings at most one vote.

@@ -56,3 +56,20 @@ func TestBetaNeedsMoreFactsThanItTolerates(t *testing.T) {
 	require.NoError(t, err)
 	assert.NotContains(t, fmt.Sprint(s.Warnings()), "tolerance")
 }
+
+func TestBetaIsTriedOnTheFacts(t *testing.T) {
+	warnings := func(facts int, setting string) string {
+		list := ""
+		for i := range facts {
+			list += fmt.Sprintf("{ id = 'f%d', known_by = '*' },", i)
+		}
+		s, err := scenarios.LoadBytes([]byte(lineWithFact+"adversary = [{ nodes = 'n0', behaviour = 'lie' }]"), "x.toml",
+			scenarios.WithSet("trust.model=beta", "knowledge.facts=["+list+"]", setting))
+		require.NoError(t, err)
+		return fmt.Sprint(s.Warnings())
+	}
+	assert.Contains(t, warnings(13, "trust.tolerance=10"), "can't block")
+	assert.NotContains(t, warnings(14, "trust.tolerance=10"), "can't block")
+	assert.Contains(t, warnings(1, "trust.threshold=70%"), "out of reach")
+	assert.NotContains(t, warnings(2, "trust.threshold=70%"), "out of reach")
+}
