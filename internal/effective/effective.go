@@ -42,7 +42,7 @@ func KnowledgeFirst(s *schema.Scenario) bool { return enabledSince(s, 4, s.Trust
 
 // Proofs reports whether warnings carry proof.
 func Proofs(s *schema.Scenario) bool {
-	return cmp.Or(s.Trust.Warnings, schema.DefaultWarnings(s.Version)) == "proof"
+	return s.TrustWarnings() == "proof"
 }
 
 // AsksUncountedVoters reports whether nodes ask voters again if the paths of their votes overlap.

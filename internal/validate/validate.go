@@ -28,6 +28,7 @@ func ValidMesh(s *schema.Scenario) (m *topology.Mesh, warnings []schema.Problem,
 	m, r := checkAll(full, nil)
 	if r.ErrorCount() == 0 {
 		lintOnce(full, r, m)
+		LintUnnamed(full, r)
 	}
 	warnings, err = r.Result()
 	return m, warnings, err

@@ -48,7 +48,7 @@ func CheckTable(r *Report, path string, v reflect.Value) {
 // checkField checks a key of the table at a path. Every run checks hundreds of keys, so the
 // path of the key itself is put together only where it is needed.
 func checkField(r *Report, table string, f *Field, v reflect.Value) {
-	if !r.Src.Decoded {
+	if !r.Src.Decoded || r.Src.noTinyRatios && isTinyRatio(v) {
 		warnOfLiteral(r, table, f.Key, v)
 	}
 	hasDefault := f.Fallback.IsValid()

@@ -15,6 +15,7 @@ type Completion struct {
 func (s *Scenario) Complete(add func(c *Completion) bool) {
 	c, before := &Completion{}, *s
 	if add(c) {
+		s.origin.noTinyRatios = false // a column may have one
 		c.before, c.after = before.Clone(), s.Clone()
 	}
 	s.origin.Completion = c

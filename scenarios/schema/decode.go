@@ -197,6 +197,9 @@ func (d decoder) value(path string, raw any, f *Field, v reflect.Value) bool {
 			return false
 		}
 		v.Set(reflect.ValueOf(value))
+		if isTinyRatio(v) {
+			d.Src.noTinyRatios = false
+		}
 		return true
 	}
 	switch v.Kind() {
@@ -298,12 +301,14 @@ func SortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys
 
 // Decode fills the scenario from a table.
 func (s *Scenario) Decode(r *Report, table map[string]any) {
+	r.Src.noTinyRatios = true
 	decoder{r}.table("", table, reflect.ValueOf(s).Elem())
 	if routing, _ := table["routing"].(map[string]any); s.Routing.Stores() && routing["max_hops"] == nil {
 		s.Routing.MaxHops = storeMaxHops
 	}
 	if trust, _ := table["trust"].(map[string]any); trust["warnings"] == nil {
-		s.Trust.Warnings = DefaultWarnings(s.Version)
+		s.origin.impliedWarnings = strings.Clone(DefaultWarnings(s.Version))
+		s.Trust.Warnings = s.origin.impliedWarnings
 	}
 	s.nameEntries()
 }

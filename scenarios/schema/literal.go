@@ -6,12 +6,17 @@ import "reflect"
 // Ratio(5) is no 5 %, but five billionths.
 const probablyPercent = 100
 
+func isTinyRatio(v reflect.Value) bool {
+	isRatio := v.Type() == reflect.TypeFor[Ratio]() || v.Type() == reflect.TypeFor[Probability]()
+	return isRatio && v.Uint() > 0 && v.Uint() <= probablyPercent
+}
+
 // warnOfLiteral warns of what a Go literal says differently than a text: it takes numbers
 // without a unit, and knows no absent key.
 func warnOfLiteral(r *Report, table, key string, v reflect.Value) {
 	switch v.Type() {
 	case reflect.TypeFor[Ratio](), reflect.TypeFor[Probability]():
-		if q := Ratio(v.Uint()); q > 0 && q <= probablyPercent {
+		if q := Ratio(v.Uint()); isTinyRatio(v) {
 			r.Warn(JoinKey(table, key), q, "is almost zero, because a Ratio is in billionths; for %d%% write sim.Percent(%d)", q, q)
 		}
 	case reflect.TypeFor[BurstLoss]():

@@ -15,6 +15,10 @@ import (
 type schema struct {
 	Fields []*Field
 	ByKey  map[string]*Field
+
+	// Every run searches these for edits several times.
+	tables    []*Field // tables, and lists of them
+	defaulted []*Field // the kind, and the keys whose zero a default replaces
 }
 
 // Field is a key of a table.
@@ -123,6 +127,12 @@ func newSchema(t reflect.Type) *schema {
 	}
 	for _, f := range s.Fields {
 		s.ByKey[f.Key] = f
+		switch {
+		case f.shape == plainTable, f.shape == optionalTable, f.shape == tableList:
+			s.tables = append(s.tables, f)
+		case f.Kind, f.Fallback.IsValid() && !f.Fallback.IsZero() && !f.keepZero:
+			s.defaulted = append(s.defaulted, f)
+		}
 	}
 	return s
 }
@@ -282,6 +292,12 @@ func setDefaults(v reflect.Value) {
 }
 
 func setKindDefaults(f *Field, v reflect.Value) {
+	if kind := v.Elem(); kind.Kind() == reflect.Pointer { // &Ring{} has the methods of Ring{}
+		v.SetZero()
+		if !kind.IsNil() {
+			v.Set(kind.Elem())
+		}
+	}
 	if v.IsNil() && f.DefaultText != "" {
 		v.Set(reflect.Zero(KindType(f.Type, f.DefaultText)))
 	}
@@ -329,21 +345,24 @@ func (s *Scenario) nameEntries() {
 }
 
 // WithDefaults returns the scenario with every key set: s itself if it was decoded from
-// TOML, otherwise a copy in which zero fields have their defaults.
+// TOML and no edit has left a gap, otherwise a copy in which zero fields have their defaults.
 func (s *Scenario) WithDefaults() *Scenario {
 	if s.origin.Decoded {
-		return s
+		return s.withEditsCompleted()
 	}
 	full := *s
-	if full.Routing.Stores() && full.Routing.MaxHops == 0 {
-		full.Routing.MaxHops = storeMaxHops
-	}
-	if full.Trust.Warnings == "" {
-		full.Trust.Warnings = DefaultWarnings(s.Version)
-	}
+	full.setDependentDefaults()
 	setDefaults(reflect.ValueOf(&full).Elem())
 	full.nameEntries()
 	return &full
+}
+
+// setDependentDefaults sets the defaults that depend on other keys.
+func (s *Scenario) setDependentDefaults() {
+	if s.Routing.Stores() && s.Routing.MaxHops == 0 {
+		s.Routing.MaxHops = storeMaxHops
+	}
+	s.Trust.Warnings = s.TrustWarnings()
 }
 
 // Worsens reports whether a new value would do more harm than the old one, by the tag

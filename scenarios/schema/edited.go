@@ -1,0 +1,86 @@
+package schema
+
+import (
+	"reflect"
+	"slices"
+	"strconv"
+)
+
+// withEditsCompleted gives defaults and names to what Go code has put into a decoded scenario.
+// A table is known to be a Go literal if it has a value that the decoder never leaves.
+func (s *Scenario) withEditsCompleted() *Scenario {
+	hasLiteral := false
+	eachLiteral(reflect.ValueOf(s).Elem(), func(reflect.Value) { hasLiteral = true })
+	// Names enter the digest. Before version 4, entries that lack nothing else have always run without them.
+	needsNames := s.Version >= 4 && s.hasUnnamedEntries()
+	if !hasLiteral && !needsNames && s.Trust.Warnings == s.TrustWarnings() {
+		return s
+	}
+	full := s.Clone()
+	full.setDependentDefaults()
+	eachLiteral(reflect.ValueOf(full).Elem(), setDefaults)
+	nameFreely(full.Traffic, "t", func(t *Traffic) *string { return &t.Name })
+	nameFreely(full.Faults, "f", func(f *Fault) *string { return &f.Name })
+	return full
+}
+
+func (s *Scenario) hasUnnamedEntries() bool {
+	return slices.ContainsFunc(s.Traffic, func(t Traffic) bool { return t.Name == "" }) ||
+		slices.ContainsFunc(s.Faults, func(f Fault) bool { return f.Name == "" })
+}
+
+// eachLiteral visits the outermost literals among the tables inside v.
+func eachLiteral(v reflect.Value, visit func(reflect.Value)) {
+	table := func(t reflect.Value) {
+		if isLiteral(t) {
+			visit(t)
+		} else {
+			eachLiteral(t, visit)
+		}
+	}
+	for _, f := range Schemas[v.Type()].tables {
+		switch fv := v.Field(f.Index); {
+		case f.shape == tableList:
+			for i := range fv.Len() {
+				table(fv.Index(i))
+			}
+		case f.shape == plainTable || !fv.IsNil():
+			table(reflect.Indirect(fv))
+		}
+	}
+}
+
+// isLiteral reports whether a table has a pointer for its kind, or an invalid zero in a key with a default.
+func isLiteral(v reflect.Value) bool {
+	return slices.ContainsFunc(Schemas[v.Type()].defaulted, func(f *Field) bool {
+		fv := v.Field(f.Index)
+		switch {
+		case f.Kind && fv.IsNil():
+			return f.DefaultText != ""
+		case f.Kind:
+			return fv.Elem().Kind() == reflect.Pointer || isLiteral(fv.Elem())
+		case !fv.IsZero():
+			return false
+		}
+		r := Report{Src: &Origin{Decoded: true}}
+		checkField(&r, "", f, fv)
+		return r.ErrorCount() > 0
+	})
+}
+
+// nameFreely is like nameEntries, but skips names in use, because an edit may have moved their entries.
+func nameFreely[T any](entries []T, prefix string, name func(*T) *string) {
+	used := map[string]bool{}
+	for i := range entries {
+		used[*name(&entries[i])] = true
+	}
+	for i := range entries {
+		own := name(&entries[i])
+		for n := i + 1; *own == ""; n++ {
+			if candidate := prefix + strconv.Itoa(n); !used[candidate] {
+				*own = candidate
+				used[candidate] = true
+			}
+		}
+	}
+}

@@ -1,0 +1,101 @@
+package property_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"meshsim/meshtest"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+func loadForEditing(t require.TestingT, set ...string) *scenarios.Scenario {
+	s, err := scenarios.LoadBytes([]byte(`version = 3
+duration = "3s"
+topology = { kind = "line", nodes = 4 }
+handshake = { auto = "all", jitter = "0%" }
+traffic = [{ rate = "2/s" }, { rate = "1/s" }]
+expect = [{ at_end = "traffic.sent > 9999" }]
+`), "edited.toml", scenarios.WithSet(set...))
+	require.NoError(t, err)
+	return s
+}
+
+func TestEditedScenariosReplay(t *testing.T) {
+	t.Parallel()
+	folder := t.TempDir()
+	rapid.Check(t, func(t *rapid.T) {
+		s := loadForEditing(t, fmt.Sprint("version=", rapid.IntRange(1, 4).Draw(t, "version")))
+		for i, edit := range []func(){
+			func() { s.Version = 4 },
+			func() { s.Topology.Kind = &schema.Ring{Nodes: 5} },
+			func() { s.Link = meshtest.Links().Draw(t, "link") },
+			func() { s.Routing = schema.Routing{Strategy: "flood"} },
+			func() { s.Trust = schema.Trust{Quorum: 1} },
+			func() { s.Traffic = append(s.Traffic[1:], schema.Traffic{Interval: time.Second}) },
+			func() {
+				s.Faults = append(s.Faults, schema.Fault{At: time.Second, Kind: &schema.NodeCrash{Nodes: []string{"n1"}}})
+			},
+			func() { s.Faults = append(s.Faults, meshtest.Faults(s).Draw(t, "fault")) },
+		} {
+			if rapid.IntRange(0, 2).Draw(t, fmt.Sprint("edit ", i)) == 2 {
+				edit()
+			}
+		}
+		r, err := s.Run(scenarios.Options{})
+		require.NoError(t, err)
+		path, err := s.SaveFailure(folder, r)
+		require.NoError(t, err)
+		saved, err := scenarios.Load(nil, path)
+		require.NoError(t, err)
+		require.Zero(t, saved.Handshake.Jitter)
+		require.Equal(t, schema.DefaultWarnings(s.Version), saved.Trust.Warnings)
+		again, err := saved.Run(scenarios.Options{})
+		require.NoError(t, err)
+		if again.Digest != r.Digest {
+			require.Less(t, s.Version, int64(4))
+			require.Contains(t, fmt.Sprint(r.Warnings), "no saved file can reproduce")
+		}
+	})
+}
+
+func TestEditedEntriesStayUnnamedBeforeVersion4(t *testing.T) {
+	s := loadForEditing(t)
+	s.Faults = []schema.Fault{{At: time.Second, Kind: schema.Isolate{Nodes: []string{"n1"}}}}
+	r, err := s.Run(scenarios.Options{})
+	require.NoError(t, err)
+	assert.Empty(t, r.Faults[0].Name)
+	assert.Contains(t, fmt.Sprint(r.Warnings), "fault[0].name: is missing")
+	s.Version = 4
+	assert.NotContains(t, fmt.Sprint(s.Warnings()), "is missing")
+}
+
+func TestEditedVersionKeepsChosenWarnings(t *testing.T) {
+	inFile, inGo := loadForEditing(t, "trust.warnings=first_hand"), loadForEditing(t)
+	inGo.Trust.Warnings = "first_hand"
+	for _, s := range []*scenarios.Scenario{inFile, inGo} {
+		s.Version = 4
+		assert.Contains(t, string(s.TOML()), `warnings = "first_hand"`)
+	}
+}
+
+func TestEditedRatioWithoutAUnit(t *testing.T) {
+	s := loadForEditing(t, "link.loss=1%")
+	s.Link.Loss = 5
+	assert.Contains(t, fmt.Sprint(s.Warnings()), "almost zero")
+	assert.NotContains(t, fmt.Sprint(loadForEditing(t, "link.loss=0.000001%").Warnings()), "almost zero")
+}
+
+func TestPointerKindsInALiteral(t *testing.T) {
+	s := &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: &schema.Ring{Nodes: 5}}}
+	_, err := s.Run(scenarios.Options{})
+	require.NoError(t, err)
+	s.Topology.Kind = (*schema.Ring)(nil)
+	_, err = s.Validate()
+	assert.ErrorContains(t, err, "is missing")
+}
