@@ -20,6 +20,8 @@ import (
 // why it fails. With the flag -rapid.checks=N, N scenarios are drawn instead of 100.
 // The first failure is saved at once. Shrinking accepts only the same failure, and ends before the test's -timeout.
 // Errors of holds count as the same failure if they differ only in words that contain a digit.
+// A scenario that fails through t.Error or t.Fatal is saved too, but not shrunk.
+// A search that runs nothing fails, and one that -timeout cuts short prints a warning.
 //
 // "meshsim keep" turns that file into a regression test, NAME.kept.toml. Check runs those in the folder
 // first, with the options and holds but without draw. Calls that differ in these need separate subtests.
@@ -51,9 +53,12 @@ type check struct {
 	editsScenario bool              // shrinking goes on after rapid's
 
 	folder    string
+	suffix    string      // follows the scenario's name in that of its file
 	smallest  *trial      // nil until a scenario fails
 	saved     string      // the path of the latest file
 	outOfTime func() bool // ends rapid's shrinking
+	usedT     bool        // the user's code has failed the test itself
+	kept      int         // regression tests that have passed
 }
 
 func (c *check) search(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *scenarios.Scenario) {
@@ -73,9 +78,9 @@ func (c *check) search(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *sce
 	}()
 	var verdicts tally.Tally
 	var unknown *trial // of verdicts.Example
-	failedBefore := t.Failed()
+	passed := 0
 	rapid.Check(t, func(attempt *rapid.T) {
-		if c.smallest != nil && t.Failed() && !failedBefore {
+		if c.smallest != nil && t.Failed() && !c.usedT {
 			return // rapid repeats the failure only to log its draws, which would bury the report
 		}
 		tried := c.try(t, withIsolatedCode(draw(attempt), o, isolated))
@@ -85,6 +90,7 @@ func (c *check) search(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *sce
 		if c.smallest != nil {
 			return
 		}
+		passed++
 		before := verdicts.Example
 		verdicts.Add(tried.result.Seed, tried.result.Verdict, tally.GapOf(tried.result))
 		if verdicts.Unknown > 0 && verdicts.Example != before {
@@ -94,6 +100,7 @@ func (c *check) search(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *sce
 	if t.Failed() {
 		return
 	}
+	c.checkExtent(t, passed)
 	if text := termtext.Escape(verdicts.Describe()); verdicts.Verdict() == scenarios.Vacuous {
 		t.Errorf("%s", text)
 	} else if text != "" {
@@ -109,7 +116,7 @@ func (c *check) search(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *sce
 // rapid can't make that comparison, because it tells failures apart by their stack traces.
 func (c *check) try(t rapid.TB, s *scenarios.Scenario) *trial {
 	if c.smallest == nil {
-		tried := c.run(s, c.options)
+		tried := c.runFor(t, s)
 		if tried.signature != "" {
 			c.smallest = tried
 			c.outOfTime = stopBeforeTimeout(t)
@@ -117,11 +124,14 @@ func (c *check) try(t rapid.TB, s *scenarios.Scenario) *trial {
 		}
 		return tried
 	}
-	if tried := c.runUntil(c.outOfTime, s, c.options); tried.signature == c.smallest.signature {
+	stop := func() bool { return c.usedT || c.outOfTime() }
+	tried := c.runUntil(stop, s, c.options)
+	c.usedT = c.usedT || t.Failed()
+	if tried.signature == c.smallest.signature {
 		c.smallest = tried
 		return tried
 	}
-	if c.outOfTime() && bytes.Equal(s.TOML(), c.smallest.scenario.TOML()) {
+	if stop() && bytes.Equal(s.TOML(), c.smallest.scenario.TOML()) {
 		return c.smallest // rapid repeats each failure, and would call the test flaky
 	}
 	return nil

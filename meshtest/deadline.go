@@ -1,6 +1,10 @@
 package meshtest
 
 import (
+	"flag"
+	"fmt"
+	"os"
+	"testing"
 	"time"
 
 	"pgregory.net/rapid"
@@ -32,4 +36,23 @@ func withStop(o scenarios.Options, stop func() bool) scenarios.Options {
 	own := o.Stop
 	o.Stop = func() bool { return stop() || own != nil && own() }
 	return o
+}
+
+// checkExtent fails a search that ran nothing, and warns if rapid ended it early.
+func (c *check) checkExtent(t rapid.TB, passed int) {
+	t.Helper()
+	if passed+c.kept == 0 {
+		t.Fatal("the search ran no scenario; raise -rapid.checks, which -short divides by 5")
+	}
+	checks := flag.Lookup("rapid.checks")
+	if checks == nil { // the test has replaced flag.CommandLine
+		return
+	}
+	wanted := checks.Value.(flag.Getter).Get().(int)
+	if testing.Short() {
+		wanted /= 5
+	}
+	if passed < wanted { // t.Log would need -v
+		fmt.Fprintf(os.Stderr, "meshtest: warning: %s: -timeout cut the search short after %d of %d scenarios\n", t.Name(), passed, wanted)
+	}
 }

@@ -44,7 +44,15 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 	}
 	new(check).runKept(t, o)
 	c.Deadline = deadlineOf(t)
+	watched := &suspects{t: t}
+	c.Watch, c.Stop = watched.watch, watched.found.Load
 	r, err := c.Run()
+	if watched.found.Load() {
+		t.Error(termtext.Escape(watched.report()))
+		if err == nil && r.Failed == 0 {
+			return
+		}
+	}
 	switch {
 	case err != nil:
 		t.Fatal(termtext.Escape("meshtest.Fuzz: " + err.Error()))

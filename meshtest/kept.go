@@ -51,9 +51,10 @@ func (c *check) runKeptIn(t rapid.TB, folder string, code scenarios.Options) {
 		case strings.HasSuffix(path, ".fail.toml"):
 			skipped = append(skipped, path)
 		case strings.HasSuffix(path, ".kept.toml"):
-			if problem := c.keptProblem(path, code); problem != "" {
+			if problem := c.keptProblem(t, path, code); problem != "" {
 				t.Fatal(termtext.Escape("the regression test " + path + " " + problem))
 			}
+			c.kept++
 		}
 	}
 	if len(skipped) > 0 {
@@ -62,13 +63,15 @@ func (c *check) runKeptIn(t rapid.TB, folder string, code scenarios.Options) {
 }
 
 // keptProblem says why a kept failure does not pass, or returns "".
-func (c *check) keptProblem(path string, code scenarios.Options) string {
+func (c *check) keptProblem(t rapid.TB, path string, code scenarios.Options) string {
 	s, err := scenarios.Load(nil, path, scenarios.WithNodes(code), scenarios.WithExec(code.Exec.Allow, code.Exec.Dir))
 	if err != nil {
 		return "can't be read: " + err.Error()
 	}
-	tried := c.run(s, c.options)
+	tried := c.runFor(t, s)
 	switch {
+	case c.usedT:
+		return "fails: " + tried.why
 	case tried.signature != "":
 		var text strings.Builder
 		s.Record = nil // it describes the run before the code changed

@@ -22,11 +22,28 @@ type trial struct {
 	signature campaign.Signature // "" unless it failed
 	why       string
 	stack     []byte // of a panic outside the event loop: in the property, or in a node's constructor
+	exited    bool   // t.Fatal, t.Skip or runtime.Goexit ended it
 }
 
-// run runs a scenario and checks the property.
-func (c *check) run(s *scenarios.Scenario, o scenarios.Options) (t *trial) {
-	t = &trial{scenario: s}
+// run runs a scenario and checks the property, on a goroutine of its own so that the search survives t.Fatal.
+func (c *check) run(s *scenarios.Scenario, o scenarios.Options) *trial {
+	t := &trial{scenario: s, exited: true}
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		c.judge(t, o)
+		t.exited = false
+	}()
+	<-done
+	if t.exited {
+		t.fail(failedThroughT)
+	}
+	return t
+}
+
+// judge fills in the outcome of a trial.
+func (c *check) judge(t *trial, o scenarios.Options) {
+	s := t.scenario
 	const inProperty, inRun = failure.PropertyPrefix + "panic: ", string(failure.Crash) + ": "
 	prefix := inProperty
 	defer func() {
@@ -57,7 +74,6 @@ func (c *check) run(s *scenarios.Scenario, o scenarios.Options) (t *trial) {
 			t.fail(failure.PropertyPrefix + err.Error())
 		}
 	}
-	return t
 }
 
 // leadingSignature is campaign.SignatureOf for the failure that the commands lead with. Of several failed

@@ -3,6 +3,7 @@ package meshtest
 import (
 	"bytes"
 	"fmt"
+	"time"
 
 	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
@@ -18,7 +19,7 @@ type TestingT interface {
 
 // SameTwice runs a scenario twice, and fails the test with the first event that differs.
 // Nodes that read the wall clock, range over a map, start goroutines or share a variable
-// between runs are found that way.
+// between runs are found that way. The last values of Report and the results of expectations must agree too.
 func SameTwice(t TestingT, s *scenarios.Scenario, o scenarios.Options) {
 	t.Helper()
 	o, skip := isolateHosts(t, o.With(o.Code().Over(s.Code())))
@@ -30,8 +31,12 @@ func SameTwice(t TestingT, s *scenarios.Scenario, o scenarios.Options) {
 	switch {
 	case err != nil:
 		t.Errorf("%s", termtext.Escape(err.Error()))
-	case !again.Same:
-		t.Errorf("%s", difference(s, again))
+	case !again.events.Same:
+		t.Errorf("%s", difference(s, again.events))
+	default:
+		if a, b := reported(again.first), reported(again.second); a != b {
+			t.Errorf("%s", termtext.Sprintf("two runs of %q with seed %d report different values:\n  first run:  %s\n  second run: %s", s.Name, s.Seed, a, b))
+		}
 	}
 }
 
@@ -40,27 +45,55 @@ func difference(s *scenarios.Scenario, again *rerun.Replayed) string {
 	return string(termtext.Sprintf("two runs of %q with seed %d diverge at %v, event #%d:\n  first run:  %s\n  second run: %s", s.Name, s.Seed, d.T, d.Seq, d.A, d.B))
 }
 
-func twice(s *scenarios.Scenario, o scenarios.Options) (*rerun.Replayed, error) {
+// reported describes what a result shows of the nodes' calls of Report, which are not events.
+func reported(r *scenarios.Result) string {
+	text := fmt.Sprint(r.Metrics.Programs)
+	for _, e := range r.Expectations {
+		text += fmt.Sprintf("; %s %s at %v (%s)", e.Name, e.Verdict, time.Duration(e.AtNS), e.Value)
+	}
+	return text
+}
+
+// repetition is the outcome of two runs of one scenario.
+type repetition struct {
+	first, second *scenarios.Result
+	events        *rerun.Replayed
+}
+
+func twice(s *scenarios.Scenario, o scenarios.Options) (*repetition, error) {
+	first, a, err := traced(s, o)
+	if err != nil {
+		return nil, fmt.Errorf("the first run: %w", err)
+	}
+	o.Sinks = nil
+	second, b, err := traced(s, o)
+	if err != nil {
+		return nil, fmt.Errorf("the second run: %w", err)
+	}
+	if second.Interrupted {
+		return nil, rerun.ErrInterrupted
+	}
+	events, err := rerun.Traces(a, b)
+	return &repetition{first, second, events}, err
+}
+
+// traced runs a scenario with a trace in memory.
+func traced(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, *trace.Reader, error) {
 	header, err := s.TraceHeader()
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	var record bytes.Buffer
-	first := o
-	first.Trace = func(names []string) (*trace.Writer, error) {
+	o.Trace = func(names []string) (*trace.Writer, error) {
 		return trace.NewBinaryWriter(&record, names, header, trace.Filter{Level: trace.LevelAll})
 	}
-	r, err := s.Run(first)
+	r, err := s.Run(o)
 	if err == nil && r.MachineDependent { // equal traces would prove nothing
 		err = r.HostFailure
 	}
 	if err != nil {
-		return nil, fmt.Errorf("the first run: %w", err)
+		return nil, nil, err
 	}
 	reader, err := trace.NewReader(&record)
-	if err != nil {
-		return nil, err
-	}
-	o.Trace = nil
-	return rerun.Compare(reader, s, o)
+	return r, reader, err
 }

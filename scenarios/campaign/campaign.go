@@ -51,6 +51,10 @@ type Campaign struct {
 	Stop     func() bool    // polled, also during runs; true ends the campaign with the finished runs
 	Progress func(Progress) // called after every run, never concurrently
 
+	// Watch, unless nil, is called concurrently before each scenario of the search is run and checked. Its result
+	// is called afterwards, and told whether t.Fatal or runtime.Goexit ended the run.
+	Watch func(*scenarios.Scenario) func(exited bool)
+
 	// Elsewhere runs a scenario in a new process and returns its digest. It is called
 	// for every 50th seed; nil: never.
 	Elsewhere func(*scenarios.Scenario) (digest string, err error)
@@ -342,6 +346,10 @@ func (c *Campaign) samplesRepeats() bool {
 // examine runs a scenario, for so many events or, with 0, to its end, and asks the oracles. Those of
 // the user's own may read anything of a result, so nothing is left out for them.
 func (c *Campaign) examine(s *scenarios.Scenario, oracles []Oracle, events int) (ran *Case, found oracle.Failure, finished bool) {
+	if c.Watch != nil {
+		done := c.Watch(s)
+		defer func() { done(ran == nil) }()
+	}
 	ran, found, finished = oracle.Examine(s, oracles, oracle.Options{
 		Stop: c.Stop, CutAfter: events, MaxEvents: c.eventLimit(), OutcomeOnly: len(c.Oracles) == 0, InFull: takenInFull(s.Seed),
 	})

@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"cmp"
+	"fmt"
 	"os"
 	"runtime"
 	"sync"
@@ -32,9 +33,20 @@ func (c *Campaign) runAll(r *Report) (err error) {
 		}
 	}
 	work = func() {
+		var running *sim.Seed
+		defer func() {
+			if running != nil {
+				mu.Lock()
+				defer mu.Unlock()
+				err = cmp.Or(err, fmt.Errorf("t.Fatal or runtime.Goexit ended the run with seed %d; return an error instead", *running))
+				wrong.Store(true)
+			}
+		}()
 		for i := take(); !enough(i); i = take() {
 			began := time.Now()
-			o, finished, problem := c.runSeed(c.Seed + sim.Seed(i))
+			running = new(c.Seed + sim.Seed(i))
+			o, finished, problem := c.runSeed(*running)
+			running = nil
 			mu.Lock()
 			if problem != nil {
 				err = cmp.Or(err, problem)
