@@ -75,6 +75,8 @@ func TestCopiedPropertiesLeadToKeptTests(t *testing.T) {
 			file := "testdata/" + name + "/drawn.fail.toml"
 			require.Contains(t, shell(t, 2, "meshsim run "+file), "flooder")
 			require.Contains(t, shell(t, 0, "mine replay "+file), "same")
+			require.NotContains(t, shell(t, 0, "cat "+file), `"n6"`, "at most six nodes")
+			require.Contains(t, shell(t, 0, "! mine shrink "+file), "let that test draw smaller meshes")
 			for verb, status := range map[string]int{"run": 4, "explain": 2, "report": 0} {
 				require.Contains(t, shell(t, status, "mine "+verb+" -q "+file), "only that test can detect", verb)
 			}

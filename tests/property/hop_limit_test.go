@@ -24,7 +24,10 @@ import (
 func TestHopLimits(t *testing.T) {
 	t.Parallel()
 	options := scenarios.Options{}
-	meshtest.CheckProperty(t, options, hopLimitScenario, hopLimitProperty)
+	for _, nodes := range []int{5, 12, 50} { // small meshes first, because large ones hardly shrink
+		draw := func(t *rapid.T) *scenarios.Scenario { return hopLimitScenario(t, nodes) }
+		meshtest.CheckProperty(t, options, draw, hopLimitProperty)
+	}
 }
 
 func hopLimitProperty(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
@@ -59,14 +62,14 @@ func checkHopLimits(s *scenarios.Scenario, seen *hopCounter) error {
 	return nil
 }
 
-// hopLimitScenario generates up to 50 nodes that send messages during a partition and restarts.
+// hopLimitScenario generates nodes that send messages during a partition and restarts.
 // Afterwards every node probes all others, by unicast or by broadcast. The loss lasts until that instant.
-func hopLimitScenario(t *rapid.T) *scenarios.Scenario {
+func hopLimitScenario(t *rapid.T, maxNodes int) *scenarios.Scenario {
 	const calm, probe = 13 * time.Second, 38 * time.Second
 
-	g := gen.Connected(50).Draw(t, "graph")
+	g := gen.Connected(maxNodes).Draw(t, "graph")
 	s := g.Scenario(t)
-	s.Version = 3
+	s.Version = rapid.SampledFrom([]int64{4, 3}).Draw(t, "version")
 	s.Duration = probe + time.Second
 	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
 	s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")

@@ -14,9 +14,9 @@ import (
 // The properties would prove nothing if their scenarios were easy enough for the old defaults.
 func TestRoutingGuaranteesNeedRepair(t *testing.T) {
 	t.Parallel()
-	fails := func(strategy string, draw func(*rapid.T) *scenarios.Scenario, property meshtest.Property) bool {
+	fails := func(strategy string, draw func(*rapid.T, int) *scenarios.Scenario, property meshtest.Property) bool {
 		for example := range 100 {
-			s := rapid.Custom(draw).Example(example)
+			s := rapid.Custom(func(t *rapid.T) *scenarios.Scenario { return draw(t, 50) }).Example(example)
 			if s.Routing.Strategy != strategy {
 				continue
 			}

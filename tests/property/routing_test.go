@@ -26,7 +26,10 @@ import (
 func TestRoutingCorrectness(t *testing.T) {
 	t.Parallel()
 	options := scenarios.Options{}
-	meshtest.CheckProperty(t, options, routingScenario, routingProperty)
+	for _, nodes := range []int{5, 12, 50} { // small meshes first, because large ones hardly shrink
+		draw := func(t *rapid.T) *scenarios.Scenario { return routingScenario(t, nodes) }
+		meshtest.CheckProperty(t, options, draw, routingProperty)
+	}
 }
 
 // stableFor is how long routes must stay unchanged before the messages are sent.
@@ -65,13 +68,13 @@ func checkFastestPaths(s *scenarios.Scenario, delivered latencyByPair) error {
 	return nil
 }
 
-// routingScenario generates up to 50 nodes, loss, restarts, and a partition that may never heal.
+// routingScenario generates nodes, loss, restarts, and a partition that may never heal.
 // Once the routes have had time to converge, every node sends one message to every other. The loss
 // lasts until that instant, so it spares these messages but leaves no time for a lossless repair.
-func routingScenario(t *rapid.T) *scenarios.Scenario {
+func routingScenario(t *rapid.T, maxNodes int) *scenarios.Scenario {
 	const calm = 13 * time.Second // the partition outlasts the dead interval
 
-	g := gen.Connected(50).Draw(t, "graph")
+	g := gen.Connected(maxNodes).Draw(t, "graph")
 	s := g.Scenario(t)
 	s.Version = rapid.SampledFrom([]int64{4, 3}).Draw(t, "version")
 	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))

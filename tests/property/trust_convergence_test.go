@@ -26,14 +26,19 @@ const enoughWitnesses = 4
 // Lasting loss, a partition and restarts that lose state only delay trust. In the end, all honest
 // nodes trust each other and block the liar. See "Guarantees" in docs/protocols.md.
 //
-// To test your own policy, copy this file and set NewPolicy in the options.
+// To test your own policy or trust model, copy this file and set NewPolicy or NewTrust in the options.
 func TestTrustConvergence(t *testing.T) {
 	t.Parallel()
 	options := scenarios.Options{}
-	meshtest.CheckProperty(t, options, trustScenario, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
-		final, caught := levelByPair{}, witnesses{}
-		return []trace.Sink{final, caught}, func(r *scenarios.Result) error { return checkFinalTrust(s, r, final, caught) }
-	})
+	for _, nodes := range []int{6, 12, 50} { // small meshes first, because large ones hardly shrink
+		draw := func(t *rapid.T) *scenarios.Scenario { return trustScenario(t, nodes) }
+		meshtest.CheckProperty(t, options, draw, trustProperty)
+	}
+}
+
+func trustProperty(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
+	final, caught := levelByPair{}, witnesses{}
+	return []trace.Sink{final, caught}, func(r *scenarios.Result) error { return checkFinalTrust(s, r, final, caught) }
 }
 
 func checkFinalTrust(s *scenarios.Scenario, r *scenarios.Result, final levelByPair, caught witnesses) error {
@@ -42,7 +47,7 @@ func checkFinalTrust(s *scenarios.Scenario, r *scenarios.Result, final levelByPa
 		return err
 	}
 	liar, _ := m.Lookup(s.Adversaries[0].Nodes.IDs[0])
-	exposed := len(caught) >= enoughWitnesses || s.Trust.Warnings == "relay"
+	exposed := len(caught) >= enoughWitnesses || s.Trust.Warnings != "first_hand"
 	for node := range sim.NodeID(len(m.Nodes)) {
 		adjacent := slices.ContainsFunc(m.Links, func(l topology.MeshLink) bool { return l.From == liar && l.To == node })
 		mustBlock := exposed || adjacent
@@ -65,14 +70,14 @@ func checkFinalTrust(s *scenarios.Scenario, r *scenarios.Result, final levelByPa
 	return nil
 }
 
-// trustScenario generates up to 49 honest nodes and a liar, with the premises of the guarantee. Honest nodes
+// trustScenario generates honest nodes and a liar, with the premises of the guarantee. Honest nodes
 // state their fact only once, during the partition, so only the protocol's repairs can complete the exchange.
-func trustScenario(t *rapid.T) *scenarios.Scenario {
-	honest := gen.Connected(49).Filter(func(g gen.Graph) bool { return g.Nodes > enoughWitnesses }).Draw(t, "graph")
+func trustScenario(t *rapid.T, maxNodes int) *scenarios.Scenario {
+	honest := gen.Connected(maxNodes-1).Filter(func(g gen.Graph) bool { return g.Nodes > enoughWitnesses }).Draw(t, "graph")
 	picked := honest.Some(t, 3, 7, "two nodes that restart, then the liar's neighbours")
 	restarting, neighbours := picked[:2], picked[2:]
 	s := withNode(honest, neighbours).Scenario(t)
-	s.Version = 3
+	s.Version = rapid.SampledFrom([]int64{4, 3}).Draw(t, "version")
 	s.Duration = 10 * time.Minute
 	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
 	s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")
@@ -80,7 +85,7 @@ func trustScenario(t *rapid.T) *scenarios.Scenario {
 	s.Routing.Strategy = rapid.SampledFrom([]string{"link_state", "distance_vector"}).Draw(t, "strategy")
 	s.Routing.Hello = 2 * time.Second
 	s.Routing.Advertise = time.Minute
-	s.Trust.Warnings = rapid.SampledFrom([]string{"first_hand", "relay"}).Draw(t, "warnings")
+	s.Trust.Warnings = rapid.SampledFrom([]string{"proof", "first_hand", "relay"}).Draw(t, "warnings")
 	s.Handshake.Auto = "all"
 	s.Knowledge.Facts = []schema.Fact{{ID: "charter", KnownBy: schema.NodeList{"*"}}}
 

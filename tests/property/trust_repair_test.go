@@ -14,7 +14,7 @@ import (
 func TestTrustGuaranteeNeedsRepair(t *testing.T) {
 	t.Parallel()
 	for example := range 5 {
-		s := rapid.Custom(trustScenario).Example(example)
+		s := rapid.Custom(func(t *rapid.T) *scenarios.Scenario { return trustScenario(t, 50) }).Example(example)
 		s.Trust.Repair = new(false)
 		final, caught := levelByPair{}, witnesses{}
 		r, err := s.Run(scenarios.Options{Sinks: []trace.Sink{final, caught}})
