@@ -8,6 +8,7 @@ import (
 	"meshsim/internal/output/termtext"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
 
@@ -78,6 +79,7 @@ func (c *check) search(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *sce
 	}()
 	var verdicts tally.Tally
 	var unknown *trial // of verdicts.Example
+	var probed *trial  // the longest run that asked the user's code for routes
 	passed := 0
 	rapid.Check(t, func(attempt *rapid.T) {
 		if c.smallest != nil && t.Failed() && !c.usedT {
@@ -91,6 +93,9 @@ func (c *check) search(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *sce
 			return
 		}
 		passed++
+		if run.Probed(tried.result) && (probed == nil || tried.result.Events > probed.result.Events) {
+			probed = tried
+		}
 		before := verdicts.Example
 		verdicts.Add(tried.result.Seed, tried.result.Verdict, tally.GapOf(tried.result))
 		if verdicts.Unknown > 0 && verdicts.Example != before {
@@ -101,6 +106,9 @@ func (c *check) search(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *sce
 		return
 	}
 	c.checkExtent(t, passed)
+	if probed != nil {
+		checkProbes(t, probed.scenario, c.options, probed.result)
+	}
 	if text := termtext.Escape(verdicts.Describe()); verdicts.Verdict() == scenarios.Vacuous {
 		t.Errorf("%s", text)
 	} else if text != "" {

@@ -8,6 +8,8 @@ import (
 	"meshsim/internal/output/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -37,6 +39,15 @@ func SameTwice(t TestingT, s *scenarios.Scenario, o scenarios.Options) {
 		if a, b := reported(again.first), reported(again.second); a != b {
 			t.Errorf("%s", termtext.Sprintf("two runs of %q with seed %d report different values:\n  first run:  %s\n  second run: %s", s.Name, s.Seed, a, b))
 		}
+		checkProbes(t, withCode(s, o), o, again.first)
+	}
+}
+
+// checkProbes fails the test if route checks have changed a run. In versions 1 to 3, that is only a note.
+func checkProbes(t TestingT, s *scenarios.Scenario, o scenarios.Options, r *scenarios.Result) {
+	t.Helper()
+	if d := run.CheckProbes((*schema.Scenario)(s), o, r); d.Fatal {
+		t.Errorf("%s", termtext.Sprintf("%q with seed %d: %s", s.Name, s.Seed, d.Text))
 	}
 }
 

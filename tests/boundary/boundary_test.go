@@ -8,9 +8,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 
 	"meshsim/internal/fuzz/oracle"
 	"meshsim/mesh"
+	"meshsim/meshtest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
@@ -164,4 +166,21 @@ func TestCheckWithViolationsFails(t *testing.T) {
 		o := scenarios.Options{NewChecks: func([]string) []trace.CheckingSink { return []trace.CheckingSink{verdict} }}
 		assert.Equal(t, scenarios.Failed, runChecked(t, load(t, 3, wires), o).Verdict, verdict)
 	}
+}
+
+// errorLog is a test that collects its errors instead of failing.
+type errorLog struct {
+	*testing.T
+	text string
+}
+
+func (l *errorLog) Errorf(format string, args ...any) { l.text += fmt.Sprintf(format, args...) }
+
+func TestMeshtestFindsDisturbingProbes(t *testing.T) {
+	s, o := load(t, 4, probed), scenarios.Options{NewPolicy: (&user{point: "probe"}).options().NewPolicy}
+	twice, search := &errorLog{T: t}, &errorLog{T: t}
+	meshtest.SameTwice(twice, s, o)
+	assert.Contains(t, twice.text, "IsProbe")
+	meshtest.Check(search, o, func(*rapid.T) *scenarios.Scenario { return s }, nil)
+	assert.Contains(t, search.text, "IsProbe")
 }
