@@ -3,7 +3,7 @@ package usercode
 
 import (
 	"reflect"
-	"runtime"
+	"runtime" //meshsim:allow import: it only looks up the name of a function
 	"strings"
 )
 
