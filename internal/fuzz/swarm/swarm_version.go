@@ -49,8 +49,8 @@ func (w *swarm) recovery() {
 func (w *swarm) routeMetric() {
 	r := &w.s.Routing
 	usesCosts := r.Learns() || r.Strategy == "shortest_path"
-	if usesCosts && w.on("routing.metric", 25) {
-		r.Metric = "etx"
+	if usesCosts && w.on("routing.metric", 40) {
+		r.Metric = pick(w.drawsFor("routing.metric"), "etx", "etx", "latency")
 	}
 }
 
