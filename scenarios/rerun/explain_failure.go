@@ -349,7 +349,12 @@ func (q *failureExplainer) lastEvents(f expect.Failure) error {
 		}
 	}
 	s := q.run.formatter()
-	both := eventSink(func(e *trace.Event) { s.observe(e); t.Emit(e) })
+	both := eventSink(func(e *trace.Event) {
+		s.observe(e)
+		if !q.run.isUnusedRoute(q.result, e) {
+			t.Emit(e)
+		}
+	})
 	if _, err := q.run.play(both); err != nil {
 		return err
 	}

@@ -17,9 +17,11 @@ import (
 // that nodes learn, it also says what caused each change.
 func (p *RecordedRun) routeChanges(title, a, b string, until clock.Time) (CausalChain, error) {
 	w := p.watchRoute(a, b, until)
-	if _, err := p.play(w); err != nil {
+	r, err := p.play(w)
+	if err != nil {
 		return CausalChain{}, err
 	}
+	w.events = where(w.events, func(e trace.Event) bool { return !p.isUnusedRoute(r, &e) })
 	account := w.describe(title, w.events)
 	if p.Scenario == nil || !p.Scenario.Routing.Learns() {
 		return account, nil

@@ -62,6 +62,9 @@ func ExplainLosses(p *RecordedRun) (*Explanation, error) {
 		if more := l.messages - int64(len(names)); more > 0 {
 			names = append(names, "and "+human.Plural(more, "more message", "more messages"))
 		}
+		if duplicate := trace.Duplicate.ExactCause(); r != nil && cause == duplicate.String() {
+			cause = tally.LossName(r, duplicate)
+		}
 		q.addAnswer("%s × %s: %s", human.Count(l.deliveries), cause, strings.Join(names, ", "))
 	}
 	q.addAnswer("--envelope NAME follows one of them; `export FILE --to csv --table deliveries` lists all")

@@ -51,11 +51,14 @@ func Logs(p *RecordedRun, node string) ([]LogLine, error) {
 	if h := p.header; h.From != 0 || h.To != 0 || len(h.Nodes) > 0 {
 		p.addNote("the trace is filtered by time or node, so lines may be missing")
 	}
-	if p.open != nil && collect.hasPrograms {
+	playsFailureFile := p.open == nil && collect.hasPrograms && !p.Scenario.MayExec()
+	if playsFailureFile {
+		p.addNote("a failure file doesn't record what programs print; pass --allow-exec to run them and see that")
+	} else if p.open != nil && collect.hasPrograms {
 		p.addNote("a trace doesn't record what programs print; pass the scenario to see that")
 	}
 	lines := slices.DeleteFunc(collect.finish(), func(l LogLine) bool { return node != "" && l.Node != node })
-	if len(lines) == 0 {
+	if len(lines) == 0 && !playsFailureFile {
 		p.addNote("no log lines; a host program writes them with Host.Logger, and other programs to stderr")
 	}
 	return lines, err

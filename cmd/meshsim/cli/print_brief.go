@@ -29,7 +29,7 @@ var metricSubjects = []struct {
 	{"mobility", func(p *printer, r *scenarios.Result) { p.mobility(r.Metrics.Mobility) }},
 	{"requests late", func(p *printer, r *scenarios.Result) { p.requests(&r.Metrics.Traffic.ClassSummary) }},
 	{"latency_ns hops envelope", func(p *printer, r *scenarios.Result) { p.latency(&r.Metrics.Traffic.ClassSummary) }},
-	{"traffic drops route routing", func(p *printer, r *scenarios.Result) { p.messages(&r.Metrics.Traffic, r.Metrics.Store != nil) }},
+	{"traffic drops route routing", (*printer).messages},
 	{"radio", func(p *printer, r *scenarios.Result) { p.radio(r.Metrics.Radio) }},
 	{"link links control copies drops", func(p *printer, r *scenarios.Result) { p.network(&r.Metrics, r.HostBytes, false) }},
 }

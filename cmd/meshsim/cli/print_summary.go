@@ -21,23 +21,26 @@ import (
 // data are omitted.
 func (p *printer) summary(r *scenarios.Result, verbose bool) {
 	m := &r.Metrics
-	subjects := []func(*trace.Summary){p.applicationTraffic, func(*trace.Summary) { p.peers(r) }}
+	subjects := []func(*scenarios.Result){p.applicationTraffic, p.peers}
 	if isAboutPeers(r) {
 		slices.Reverse(subjects)
 	}
 	for _, print := range subjects {
-		print(m)
+		print(r)
 	}
 	for _, a := range r.Adversaries {
 		p.adversary(&a)
 	}
 	for _, f := range r.Faults {
+		if len(r.WholeNodes) > 0 && p.scenario != nil && p.scenario.Routing.Strategy == "shortest_path" {
+			f.Effect.Routes = 0 // the count includes routes that these nodes don't have
+		}
 		p.fault(&f, r.SimNS)
 	}
 	p.radio(m.Radio)
 	p.network(m, r.HostBytes, verbose)
 	if p.scenario != nil {
-		p.assumptions(p.scenario, r.Code)
+		p.assumptions(p.scenario, r)
 		p.tiesNote(p.scenario)
 	}
 	p.Row("time", "%v simulated in %v%s, %s", time.Duration(r.SimNS), console.Short(r.WallNS), speedText(r.SimNS, r.WallNS), console.Plural(int64(r.Events), "event"))
@@ -135,18 +138,20 @@ func (p *printer) drops(m *trace.Summary) {
 
 // dropsText lists the reasons for which packets were dropped.
 func dropsText(drops map[string]int64) string {
-	return byFrequency(trace.Reasons(), func(r trace.Reason) int64 { return drops[r.String()] })
+	return byFrequency(trace.Reasons(), trace.Reason.String, func(r trace.Reason) int64 { return drops[r.String()] })
 }
 
 // lossesText lists the causes of lost messages.
-func lossesText(t *trace.ClassSummary) string { return byFrequency(trace.ExactCauses(), t.LostTo) }
+func lossesText(t *trace.ClassSummary) string {
+	return byFrequency(trace.ExactCauses(), trace.LossCause.String, t.LostTo)
+}
 
 // byFrequency lists the causes that occurred with their counts, the most frequent first.
-func byFrequency[T fmt.Stringer](causes []T, occurred func(T) int64) string {
+func byFrequency[T any](causes []T, name func(T) string, occurred func(T) int64) string {
 	var parts []string
 	for _, c := range slices.SortedStableFunc(slices.Values(causes), func(a, b T) int { return cmp.Compare(occurred(b), occurred(a)) }) {
 		if n := occurred(c); n != 0 {
-			parts = append(parts, human.Count(n)+" "+c.String())
+			parts = append(parts, human.Count(n)+" "+name(c))
 		}
 	}
 	return strings.Join(parts, ", ")
@@ -178,11 +183,20 @@ func (p *printer) fault(f *run.FaultResult, endNS int64) {
 	p.Row("fault", "%s %q, %s", f.Kind, f.Name, joinParts(": ", when, effect))
 }
 
-// assumptions prints the defaults that users tend not to expect.
-func (p *printer) assumptions(s *scenarios.Scenario, code string) {
-	p.Rows("code", code)
-	if s.Routing.Strategy == "shortest_path" && !strings.Contains(code, "policy ") {
+// idealRouting says which nodes use shortest_path, if any do.
+func (p *printer) idealRouting(s *scenarios.Scenario, wholeNodes int) {
+	if wholeNodes == 0 {
 		p.Row("routing", "shortest_path (idealised: every node knows the whole topology)")
+	} else if m, err := s.Mesh(); err == nil && wholeNodes < len(m.Nodes) {
+		p.Row("routing", "shortest_path (idealised: built-in nodes know the whole topology)")
+	}
+}
+
+// assumptions prints the defaults that users tend not to expect.
+func (p *printer) assumptions(s *scenarios.Scenario, r *scenarios.Result) {
+	p.Rows("code", r.Code)
+	if s.Routing.Strategy == "shortest_path" && !strings.Contains(r.Code, "policy ") {
+		p.idealRouting(s, len(r.WholeNodes))
 	}
 	var random []*schema.Traffic
 	for i := range s.Traffic {

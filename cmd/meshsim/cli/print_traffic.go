@@ -5,13 +5,16 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/tally"
+	"meshsim/scenarios"
 	"meshsim/trace"
 )
 
 // applicationTraffic prints the outcome of the applications' messages.
-func (p *printer) applicationTraffic(m *trace.Summary) {
+func (p *printer) applicationTraffic(r *scenarios.Result) {
+	m := &r.Metrics
 	t := &m.Traffic
-	p.messages(t, m.Store != nil)
+	p.messages(r)
 	p.latency(&t.ClassSummary)
 	p.requests(&t.ClassSummary)
 	p.sessions(&m.Sessions)
@@ -20,7 +23,8 @@ func (p *printer) applicationTraffic(m *trace.Summary) {
 }
 
 // messages prints how many messages were delivered, lost and in flight.
-func (p *printer) messages(all *trace.TrafficSummary, stores bool) {
+func (p *printer) messages(r *scenarios.Result) {
+	all := &r.Metrics.Traffic
 	t := &all.ClassSummary
 	if t.Expected == 0 {
 		p.Rows("traffic", pluralUnlessZero("%s sent, but no delivery was expected", t.Sent, "message"), availabilityText(t))
@@ -31,7 +35,8 @@ func (p *printer) messages(all *trace.TrafficSummary, stores bool) {
 		broadcasts = console.Plural(t.Sent, "message") + " sent; a broadcast counts as one delivery per receiver"
 	}
 	if t.Lost > 0 {
-		lost = human.Count(t.Lost) + " lost: " + lossesText(t)
+		name := func(c trace.LossCause) string { return tally.LossName(r, c) }
+		lost = human.Count(t.Lost) + " lost: " + byFrequency(trace.ExactCauses(), name, t.LostTo)
 	}
 	if h := all.Honest; h != nil && h.Expected > 0 {
 		honest = "between honest nodes: " + deliveredText(h)
@@ -41,7 +46,7 @@ func (p *printer) messages(all *trace.TrafficSummary, stores bool) {
 	}
 	redelivered := pluralUnlessZero("%s delivered to the application", t.Redelivered, "duplicate")
 	p.Rows("traffic", joinParts(", ", deliveredText(t), redelivered, pluralUnlessZero("%s discarded", t.Duplicates, "duplicate")),
-		availabilityText(t), broadcasts, lost, inFlightText(t, stores), honest, connected)
+		availabilityText(t), broadcasts, lost, inFlightText(t, r.Metrics.Store != nil), honest, connected)
 }
 
 // deliveredText returns the deliveries with their ratio, which excludes undecided ones.
