@@ -2,7 +2,8 @@ package build
 
 import "cmp"
 
-const defaultMaxInFlight = 2_000_000
+// defaultMaxInFlight lets a storm end within 2 GB of memory.
+const defaultMaxInFlight = 1_000_000
 
 // maxInFlight returns the limit that stops a packet storm. Built-in nodes need none.
 func (b *Builder) maxInFlight() int64 {
