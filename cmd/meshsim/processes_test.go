@@ -6,6 +6,7 @@ import (
 	"bufio"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"os"
 	"os/exec"
 	"runtime"
@@ -21,6 +22,8 @@ import (
 	"meshsim/scenarios"
 )
 
+var drawnAtStart = rand.Int()
+
 // setUpCommand is the start of a user's main function. The value of asCommand selects a variant.
 func setUpCommand() scenarios.Options {
 	o := scenarios.Options{Hosts: commandPrograms}
@@ -29,6 +32,9 @@ func setUpCommand() scenarios.Options {
 		o.Processes = scenarios.SharedProcess
 	case "separate":
 		o.Processes = scenarios.SeparateProcesses
+	case "initializer":
+		o.Processes = scenarios.SeparateProcesses
+		fmt.Fprintln(os.Stderr, "drew", drawnAtStart)
 	case "stdin":
 		o.Processes = scenarios.SeparateProcesses
 		fmt.Scanln()
@@ -63,6 +69,14 @@ func TestSharedProcessKeepsState(t *testing.T) {
 	out, err := twoSeeds(t, "shared").Output()
 	require.EqualError(t, err, "exit status 1")
 	require.Contains(t, string(out), "the state of another run")
+}
+
+func TestInitializersDrawTheSameInEveryProcess(t *testing.T) {
+	out, err := twoSeeds(t, "initializer").CombinedOutput()
+	require.NoError(t, err, string(out))
+	processes := strings.Count(string(out), "drew ")
+	require.Greater(t, processes, 1)
+	require.Equal(t, processes, strings.Count(string(out), fmt.Sprintln("drew", drawnAtStart)))
 }
 
 func TestSeparateProcessesRefuseStdin(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 )
 
 // InChild reports whether this process was started for the hosts of a run. It should then skip all other work.
-func InChild() bool { return self.Key != "" }
+func InChild() bool { return ownKey != "" }
 
 // ballastBytes delay the garbage collector. With more, a short run spends the gain on touching new pages.
 const ballastBytes = 16 << 20
@@ -27,7 +27,7 @@ const gcPercent, defaultGCPercent = 200, 100
 // process must then end, and a status other than 0 fails the run. failed, unless it is nil, reports whether
 // the test in which the hosts run has failed.
 func Serve(key string, o build.Options, failed func() bool) bool {
-	if key != self.Key {
+	if key != ownKey {
 		return false
 	}
 	defer followParent()()

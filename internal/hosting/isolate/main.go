@@ -34,7 +34,7 @@ func Main(o scenarios.Options, c Config, command func(scenarios.Options) int) in
 	commands.Unlock()
 	key := fmt.Sprint("main ", call)
 	if InChild() {
-		status, known := self.Statuses[call]
+		status, known := self().Statuses[call]
 		if !known {
 			Serve(key, o, nil) // the parent notices if this is not its call
 			os.Exit(0)

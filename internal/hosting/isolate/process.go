@@ -29,9 +29,9 @@ func Tie(cmd *exec.Cmd) { cmd.Env = append(cmd.Environ(), origin{Parent: os.Getp
 func followParent() (stop func()) {
 	stopped := make(chan struct{})
 	var watcher sync.WaitGroup
-	if self.Parent != 0 {
+	if self().Parent != 0 {
 		watcher.Go(func() {
-			for os.Getppid() == self.Parent {
+			for os.Getppid() == self().Parent {
 				select {
 				case <-stopped:
 					return
