@@ -10,7 +10,17 @@ func (k *Keyring) WatchPayloads(changed func(typ string, p Payload)) { k.onChang
 type signedPayload struct {
 	ring        *Keyring
 	payload     Payload
-	fingerprint uint64
+	fingerprint fingerprint
+	varies      bool // it is known to render its items in varying order
+}
+
+// fingerprint holds hashes of the members and elements in a payload's JSON.
+type fingerprint struct{ inOrder, anyOrder uint64 }
+
+func (f *fingerprint) add(item uint64) {
+	hash := mum(item, salts[0])
+	f.inOrder = f.inOrder*257 + hash
+	f.anyOrder += hash
 }
 
 // watch returns nil for a payload that can't change.
@@ -19,19 +29,34 @@ func (k *Keyring) watch(p Payload) *signedPayload {
 	if p == nil || !raw && !usercode.Type(p) {
 		return nil
 	}
-	return &signedPayload{k, p, k.fingerprint(p)}
+	return &signedPayload{ring: k, payload: p, fingerprint: k.fingerprint(p)}
 }
 
 func (s *signedPayload) check(typ string) {
-	if k := s.ring; k.onChange != nil && k.fingerprint(s.payload) != s.fingerprint {
+	if k := s.ring; k.onChange != nil && s.changed() {
 		k.onChange(typ, s.payload)
 		k.onChange = nil
 	}
 }
 
-// fingerprint hashes a payload's JSON. It ignores the order of members and elements, which varies if they
-// come from a map.
-func (k *Keyring) fingerprint(p Payload) (sum uint64) {
+// changed reports whether the payload differs from the signed one. A new order counts only if it is
+// stable, because items that come from a map have no order.
+func (s *signedPayload) changed() bool {
+	const renderings = 1000 // a small map repeats its order up to 7 times in 8
+	now := s.ring.fingerprint(s.payload)
+	if now == s.fingerprint {
+		return false
+	}
+	if now.anyOrder != s.fingerprint.anyOrder {
+		return true
+	}
+	for i := 0; i < renderings && !s.varies; i++ {
+		s.varies = s.ring.fingerprint(s.payload) != now
+	}
+	return !s.varies
+}
+
+func (k *Keyring) fingerprint(p Payload) (f fingerprint) {
 	defer func() { _ = recover() }() // a sealed payload can do without a working AppendJSON
 	k.scratch = p.AppendJSON(k.scratch[:0])
 	var item uint64
@@ -39,11 +64,12 @@ func (k *Keyring) fingerprint(p Payload) (sum uint64) {
 		switch c {
 		case ' ', '\n', '\t':
 		case ',', '{', '}', '[', ']':
-			sum += mum(item, salts[0])
+			f.add(item)
 			item = 0
 		default:
 			item = item*257 + uint64(c)
 		}
 	}
-	return sum + mum(item, salts[0])
+	f.add(item)
+	return f
 }

@@ -63,6 +63,16 @@ func (n *Network) cost(link int32) time.Duration {
 	return ETX(spec, nil)
 }
 
+// CostsOverwritten reports whether a caller has changed a list that Costs returned.
+func (n *Network) CostsOverwritten() bool {
+	for i, cost := range n.routes.links.mean {
+		if cost != n.cost(int32(i)) {
+			return true
+		}
+	}
+	return false
+}
+
 // updateCosts tells routing which costs differ after a change of these links.
 func (n *Network) updateCosts(changed []int32) {
 	links := changed

@@ -64,5 +64,8 @@ func (w *World) askRoute(id sim.NodeID, router Router, probe *mesh.Envelope, fro
 	return buf
 }
 
+// CostsOverwritten reports whether a node has written to NodeEnv.Costs.
+func (w *World) CostsOverwritten() bool { return w.net.CostsOverwritten() }
+
 // Probed reports whether a custom node or policy has been asked for a route.
 func (w *World) Probed() bool { return w.probed }

@@ -28,6 +28,7 @@ const (
 `
 	wires    = grid + traffic
 	probed   = wires + `expect = [{ always = "routing.reachability >= 0" }]`
+	uneven   = wires + `links = [{ between = ["n0", "n1"], latency = "77ms" }]`
 	sessions = wires + `session.enabled = true`
 	requests = grid + `traffic = [{ kind = "requests", from = "n0", to = ["n5"], rate = "2/s" }]`
 	radios   = traffic + `topology = { kind = "field", nodes = 6, area = "4km", range = "3km" }
@@ -72,6 +73,9 @@ func TestCarelessCodeRunsLikeCarefulCodeOrIsTold(t *testing.T) {
 		{"warning", wires, 3, []string{"payload"}, "changed after it was sent", scenarios.Passed},
 		{"wires", wires, 4, []string{"payload"}, "changed after it was sent", scenarios.Vacuous},
 		{"radios", radios, 4, []string{"payload"}, "changed after it was sent", scenarios.Vacuous},
+		{"wires", wires, 4, []string{"payload's order"}, "changed after it was sent", scenarios.Vacuous},
+		{"warning", uneven, 3, []string{"Costs"}, "NodeEnv.Costs", scenarios.Passed},
+		{"wires", uneven, 4, []string{"Costs"}, "NodeEnv.Costs", scenarios.Vacuous},
 		{"warning", probed, 3, []string{"probe"}, "IsProbe", scenarios.Passed},
 		{"wires", probed, 4, []string{"probe"}, "IsProbe", scenarios.Vacuous},
 	} {

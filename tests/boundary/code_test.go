@@ -79,6 +79,7 @@ func (u *user) options() scenarios.Options {
 		},
 		NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
 			u.keepEnv("NewPolicy", env)
+			keepList(u, "Costs", env.Costs)
 			return &policy{user: u}, nil
 		},
 		NewProtocols: func(env world.NodeEnv) ([]mesh.Protocol, error) {
@@ -160,6 +161,14 @@ func (c counts) AppendJSON(b []byte) []byte {
 	return append(b, '}')
 }
 
+// pair is a payload in which order matters.
+type pair []int
+
+func (pair) Size() int64  { return 11 }
+func (pair) Code() uint64 { return 2 }
+
+func (p pair) AppendJSON(b []byte) []byte { return fmt.Appendf(b, `{"v":[%d,%d]}`, p[0], p[1]) }
+
 type protocol struct{ *user }
 
 func (protocol) Types() []string { return []string{"X"} }
@@ -183,6 +192,9 @@ func (p protocol) Tell(c *mesh.Context, in *mesh.Input) {
 			c.Send("X", maps.Clone(state), sim.Everyone)
 		}
 		state["a"], state["b"] = 2, 1
+		ordered := pair{1, 0}
+		c.Send("X", ordered, sim.Everyone)
+		keepList(p.user, "payload's order", ordered)
 	}
 }
 
