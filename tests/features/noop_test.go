@@ -222,6 +222,7 @@ func TestEveryFeatureHasItsNoOp(t *testing.T) {
 var noNoop = map[string]string{
 	"topology.file.assume":          "how a file is read; see package netfile",
 	"topology.contacts.assume":      "how a file is read; see package netfile",
+	"mesh.max_in_flight":            "limits only custom code; see the tests of storms",
 	"traffic.name":                  "a name",
 	"fault.name":                    "a name",
 	"node.address":                  "described to others, decides nothing",

@@ -14,7 +14,7 @@ import (
 
 // Each text is refused with exactly these lines.
 var badInput = []struct{ name, text, want string }{
-	{"empty file", "", `x.toml:1: version: is missing; begin the file with version = 3, the newest
+	{"empty file", "", `x.toml:1: version: is missing; begin the file with version = 4, the newest
 x.toml:1: duration: is missing; allowed: a duration such as "20ms"
 x.toml:1: topology: is missing; allowed: a table [topology]`},
 	{"unknown key", "zzz = \"a\"\n" + scenariotest.Ring, `x.toml:1: zzz = "a": is not a key; allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files`},
