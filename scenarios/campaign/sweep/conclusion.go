@@ -50,6 +50,14 @@ const shellWord = `(?:[\w@%+=:,./-]|'[^']*'|\\')+`
 // plainRunCommand matches a program, "run" and arguments, without other shell syntax. A received folder may hold any text.
 var plainRunCommand = regexp.MustCompile("^(?:meshsim go|" + shellWord + ") run(?: " + shellWord + ")+$")
 
+// storedCommand returns a command from a journal, or "" if it must not be suggested.
+func storedCommand(text string) string {
+	if strings.Contains(text, " run - ") { // earlier releases stored this, although stdin is gone
+		return ""
+	}
+	return plainRunCommand.FindString(text)
+}
+
 // commandAt returns the command that repeats a run at a point, or "" if there is none.
 func (s *Sweep) commandAt(point int, seed sim.Seed) string {
 	p := s.Plan

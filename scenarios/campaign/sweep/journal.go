@@ -66,7 +66,7 @@ type runKey struct {
 type journalHead struct {
 	Release
 	Metrics []string `json:"metrics"`
-	Restart bool     `json:"restart,omitempty"` // the earlier lines no longer count
+	transition
 }
 
 type journalLine struct {
@@ -102,13 +102,19 @@ type runLine struct {
 // readJournal returns the runs in a folder that the plan's release made and that have all its
 // metrics. It also returns the keys of the runs that other releases made.
 func readJournal(folder string, p *Plan) (runs map[runKey]*Run, foreign map[runKey]bool, err error) {
-	runs, foreign = map[runKey]*Run{}, map[runKey]bool{}
+	h, err := readHistory(folder, p)
+	return h.runs, h.foreign, err
+}
+
+// readHistory is readJournal with the suspended runs.
+func readHistory(folder string, p *Plan) (history, error) {
+	h := history{runs: map[runKey]*Run{}, suspended: map[runKey]*Run{}, foreign: map[runKey]bool{}}
 	f, err := os.Open(filepath.Join(folder, journalName))
 	if errors.Is(err, fs.ErrNotExist) {
-		return runs, foreign, nil
+		return h, nil
 	}
 	if err != nil {
-		return nil, nil, err
+		return history{}, err
 	}
 	defer f.Close()
 	zeros := make([]expect.Value, len(p.metrics.Names))
@@ -127,25 +133,22 @@ func readJournal(folder string, p *Plan) (runs map[runKey]*Run, foreign map[runK
 		case d.Decode(&line) != nil: // cut off
 		case line.Metrics != nil:
 			release, columns = line.Release, p.columnsIn(line.Metrics)
-			if line.Restart {
-				clear(runs)
-				clear(foreign)
-			}
+			h.apply(line.transition)
 		case release != p.release:
-			foreign[runKey{line.Point, line.Seed}] = true
+			h.foreign[runKey{line.Point, line.Seed}] = true
 		case columns != nil:
 			if values := valuesOf(line.Values, columns, zeros); values != nil {
-				runs[runKey{line.Point, line.Seed}] = &Run{
+				h.add(runKey{line.Point, line.Seed}, &Run{
 					Verdict: line.Verdict, Digest: line.Digest, Values: values, bounded: line.Bounded, gap: line.Gap,
-					warnings: line.Warnings, unmet: line.Unmet, reproduce: plainRunCommand.FindString(line.Reproduce),
-				}
+					warnings: line.Warnings, unmet: line.Unmet, reproduce: storedCommand(line.Reproduce),
+				})
 			}
 		}
 		if err == io.EOF {
-			return runs, foreign, nil
+			return h, nil
 		}
 		if err != nil {
-			return nil, nil, err
+			return history{}, err
 		}
 	}
 }
@@ -199,7 +202,7 @@ type journal struct {
 	columns []int // of the recorded metrics in the values of a Run
 }
 
-func openJournal(folder string, p *Plan, restart bool) (*journal, error) {
+func openJournal(folder string, p *Plan, t transition) (*journal, error) {
 	f, err := os.OpenFile(filepath.Join(folder, journalName), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o666)
 	if err != nil {
 		return nil, err
@@ -209,7 +212,7 @@ func openJournal(folder string, p *Plan, restart bool) (*journal, error) {
 		j.columns = append(j.columns, slices.Index(p.metrics.Names, nameOf(name)))
 	}
 	if _, err = f.WriteString("\n"); err == nil { // ends a line that was cut off
-		err = j.write(journalHead{p.release, p.recorded, restart})
+		err = j.write(journalHead{p.release, p.recorded, t})
 	}
 	return j, err
 }

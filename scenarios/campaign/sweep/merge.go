@@ -133,7 +133,7 @@ func (p *Plan) keepMerged(runs map[runKey]*Run, folder string) (*Results, error)
 	if err != nil {
 		return nil, err
 	}
-	j, err := openJournal(folder, p, false)
+	j, err := openJournal(folder, p, transition{})
 	if err != nil {
 		return nil, err
 	}

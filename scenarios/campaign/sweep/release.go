@@ -36,7 +36,11 @@ func (r *Results) ReleaseNotes() (notes []string) {
 			r.Plan.release, missing))
 	}
 	if r.superseded > 0 {
-		notes = append(notes, fmt.Sprintf("%d stored runs come from a different release and are run again; their results remain in %s", r.superseded, journalName))
+		notes = append(notes, supersededNote(r.superseded))
 	}
 	return notes
+}
+
+func supersededNote(runs int) string {
+	return fmt.Sprintf("%d stored runs come from a different release and are run again; their results remain in %s", runs, journalName)
 }

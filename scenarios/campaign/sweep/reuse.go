@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"meshsim/internal/cmdspec"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 )
@@ -18,16 +19,50 @@ func (p Point) hasUserCode() bool {
 	return build.HasPrograms(s) || cmdspec.Any(s) || !build.CodeOf(s).IsZero()
 }
 
-// whyRestart returns why the stored runs can't be reused, or "" if they can.
+// decideReuse returns what becomes of the stored runs and, if the sweep starts over, why.
 // samePlan says that the last sweep in the folder had this plan.
-func (s *Sweep) whyRestart(stored *Results, samePlan bool) (string, error) {
+func (s *Sweep) decideReuse(h history, samePlan bool) (t transition, why string, err error) {
 	if !slices.ContainsFunc(s.Plan.Points, Point.hasUserCode) {
-		return "", nil
+		return transition{}, "", nil
 	}
+	stored := s.Plan.results(h.runs, s.Shard)
 	resumes := samePlan && stored.Missing > 0
 	if !resumes && !s.Reuse {
-		return "your code may have changed; if it hasn't, --reuse saves time", nil
+		return transition{Restart: true, Suspend: true}, "your code may have changed; if it hasn't, --reuse saves time", nil
 	}
+	why, err = s.sampleChange(stored)
+	if s.Reuse && why == "" && err == nil { // the newer runs can't vouch for the suspended ones
+		why, err = s.sampleChange(s.Plan.results(h.suspended, s.Shard))
+		t.Restore = why == "" && !s.stopped()
+	}
+	t.Restart = why != ""
+	return t, why, err
+}
+
+// announceRepeats says which stored runs will be repeated, while the user can still prevent it.
+func (s *Sweep) announceRepeats(h history, superseded int) {
+	if s.Notice == nil {
+		return
+	}
+	if n := len(h.suspended); n > 0 && !s.Reuse {
+		s.Notice(fmt.Sprintf("this sweep replaces %s, because your code may have changed; if it hasn't, interrupt it and add --reuse",
+			human.Plural(int64(n), "stored run", "stored runs")))
+	}
+	if superseded > 0 {
+		s.Notice(supersededNote(superseded))
+	}
+}
+
+// retireSuspended records that a finished sweep has replaced the suspended runs.
+func (s *Sweep) retireSuspended() error {
+	if s.err != nil || s.stopped() || !slices.ContainsFunc(s.Plan.Points, Point.hasUserCode) {
+		return nil
+	}
+	return s.journal.write(journalHead{s.Plan.release, s.Plan.recorded, transition{Retire: true}})
+}
+
+// sampleChange repeats a sample of the stored runs, and describes the first that differs, if any.
+func (s *Sweep) sampleChange(stored *Results) (string, error) {
 	// Points may have different programs, and a fix may change only the runs that failed.
 	type sample struct{ programs, verdict string }
 	repeated := map[sample]bool{}

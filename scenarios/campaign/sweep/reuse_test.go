@@ -47,11 +47,23 @@ func TestReuseOfAProgramsRuns(t *testing.T) {
 		{"resumed without the runs before the fix", "1", "1..5", false, 1, 2, 3, 0},
 		{"resumed with another value", "2", "1..5", false, 2, 0, 2, 0},
 		{"resumed, but broken", "0", "1..5", false, never, 0, 5, 5},
+		{"extended and interrupted", "0", "1..6", false, 1, 0, 1, 1},
+		{"a plain resume takes no suspended run", "0", "1..6", false, 1, 1, 2, 2},
+		{"nor does an interrupted sample", "0", "1..6", true, 0, 2, 2, 2},
+		{"reuse restores them", "0", "1..6", true, never, 5, 6, 6},
+		{"they stay restored", "0", "1..6", true, never, 6, 6, 6},
+		{"a repeated run differs", "1", "1..6", false, 1, 0, 1, 0},
+		{"which retires the others", "1", "1..6", true, never, 1, 6, 0},
+		{"changed and interrupted at once", "0", "1..6", false, 0, 0, 0, 0},
+		{"suspended runs are sampled", "0", "1..6", true, never, 0, 6, 6},
+		{"a shorter sweep finishes", "0", "1..2", false, never, 0, 2, 2},
+		{"which retires the others too", "0", "1..6", true, never, 2, 6, 6},
 	} {
 		t.Setenv("HEALTH", step.health)
 		made := 0
 		r, err := (&Sweep{
 			Plan: programPlan(t, step.seeds), Folder: folder, Workers: 1, Reuse: step.reuse,
+			Notice:   func(string) { assert.Zero(t, made, "the notice comes before the first run") },
 			Progress: func(Progress) { made++ }, Stop: func() bool { return made == step.stopAfter },
 		}).Run()
 		require.NoError(t, err, step.name)
@@ -85,4 +97,9 @@ func TestKindsOfUserCode(t *testing.T) {
 	daemon := &scenarios.Scenario{Nodes: []schema.Node{{ID: "n0"}}}
 	daemon.Nodes[0].Command = []string{"bin/daemon"}
 	assert.True(t, Point{scenario: daemon}.hasUserCode())
+}
+
+func TestStoredCommandsDoNotReadStdin(t *testing.T) {
+	assert.Empty(t, storedCommand("meshsim run - --seed 1"))
+	assert.NotEmpty(t, storedCommand("meshsim run s.toml --seed 1"))
 }

@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"runtime"
 	"sync"
 
@@ -25,6 +26,7 @@ type Sweep struct {
 
 	Stop     func() bool    // polled, also during runs; true ends the sweep with the finished runs
 	Progress func(Progress) // called after every run, never concurrently
+	Notice   func(string)   // told before the first run which stored runs will be repeated; may be nil
 
 	// Command returns the command line that repeats a run, without the settings of its point. It may be nil.
 	Command func(sim.Seed) string
@@ -57,32 +59,35 @@ func (s *Sweep) Run() (*Results, error) {
 		return nil, err
 	}
 	defer release()
-	var foreign map[runKey]bool
-	if s.runs, foreign, err = readJournal(s.Folder, s.Plan); err != nil {
-		return nil, err
-	}
-	stored := s.Plan.results(s.runs, s.Shard)
-	whyRestart, err := s.whyRestart(stored, samePlan)
+	h, err := readHistory(s.Folder, s.Plan)
 	if err != nil {
 		return nil, err
 	}
-	restart := whyRestart != ""
-	if restart {
-		clear(s.runs)
+	stored, _ := s.Plan.results(h.runs, s.Shard).Count()
+	change, whyRestart, err := s.decideReuse(h, samePlan)
+	if err != nil {
+		return nil, err
 	}
-	if restart && samePlan { // otherwise claim has removed the old results
+	foreign := maps.Clone(h.foreign) // a restart forgets them
+	h.apply(change)
+	s.runs = h.runs
+	if change.Restore {
+		stored, _ = s.Plan.results(h.runs, s.Shard).Count()
+	}
+	if change.Restart && samePlan { // otherwise claim has removed the old results
 		if err := removeResults(s.Folder, s.Plan.recorded); err != nil {
 			return nil, err
 		}
 	}
-	if s.journal, err = openJournal(s.Folder, s.Plan, restart); err != nil {
+	if s.journal, err = openJournal(s.Folder, s.Plan, change); err != nil {
 		return nil, err
 	}
 	superseded := s.start(total, foreign)
+	s.announceRepeats(h, superseded)
 	reused := s.now.Finished
 	s.err = s.refreshCommands(total)
 	s.runRounds()
-	if err := cmp.Or(s.err, s.journal.close()); err != nil {
+	if err := cmp.Or(s.err, s.retireSuspended(), s.journal.close()); err != nil {
 		return nil, err
 	}
 	r := s.Plan.results(s.runs, s.Shard)
@@ -91,7 +96,7 @@ func (s *Sweep) Run() (*Results, error) {
 	}
 	r.Interrupted, r.superseded = s.stopped(), superseded
 	r.Reused, r.whyRestarted = reused, whyRestart
-	r.stored, _ = stored.Count()
+	r.stored = stored
 	return r, nil
 }
 
