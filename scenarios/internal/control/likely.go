@@ -15,6 +15,8 @@ func Undos(s *scenarios.Scenario) (all []Repair) {
 		set, overridden := raw.Origin().Set[k.Key]
 		switch {
 		case !overridden || k.Key == "seed": // another seed would only be luckier
+		case set.Replaced() != nil && raw.Origin().Exec.Recorded:
+			// The sender's value was never checked. As an override, it could name any local file.
 		case set.Replaced() != nil:
 			all = append(all, Repair{override(k.Key, set.Replaced())})
 		default:
