@@ -7,7 +7,7 @@ branding:
   color: blue
 inputs:
   scenarios:
-    description: Files, folders and patterns such as tests/**/*.toml, one per line. If empty, the action only installs meshsim.
+    description: Files, folders and patterns such as scenarios/**, one per line. A plain folder excludes its subfolders. If empty, the action only installs meshsim.
     default: scenarios
   fuzz:
     description: How long a scheduled workflow fuzzes each scenario. If empty, fuzzing is disabled.

@@ -1,4 +1,4 @@
-# Runs the scenarios in scenarios/ on GitLab CI. Copy this into .gitlab-ci.yml. Merge requests
+# Runs the scenarios below scenarios/ on GitLab CI. Copy this into .gitlab-ci.yml. Merge requests
 # show each failed expectation at its line. Scheduled pipelines also fuzz each scenario with
 # new seeds. Add --faults to the fuzz command to generate faults too.
 variables:
@@ -19,7 +19,7 @@ variables:
 scenarios:
   extends: .meshsim
   script:
-    - meshsim run scenarios --html --junit meshsim-out/report.xml --code-quality meshsim-out/quality.json --out meshsim-out
+    - meshsim run 'scenarios/**' --html --junit meshsim-out/report.xml --code-quality meshsim-out/quality.json --out meshsim-out
   artifacts:
     reports:
       junit: meshsim-out/report.xml
@@ -30,7 +30,7 @@ fuzz:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   script:
-    - meshsim fuzz scenarios --seed "$((CI_PIPELINE_IID * 1000000))" --time 2m --html --junit meshsim-out/fuzz.xml --out meshsim-out
+    - meshsim fuzz 'scenarios/**' --seed "$((CI_PIPELINE_IID * 1000000))" --time 2m --html --junit meshsim-out/fuzz.xml --out meshsim-out
   artifacts:
     reports:
       junit: meshsim-out/fuzz.xml

@@ -143,12 +143,13 @@ func (r *runner) action() []step {
 func TestAction(t *testing.T) {
 	r := newRunner(t)
 	steps, artifact := r.action(), r.artifacts+"/meshsim"
+	write(t, "scenarios/a/b/deep.toml", failing)
 	r.job(steps, true)
+	expect(t, "log", r.log, "::warning title=meshsim::skipped 1 scenario in scenarios/a/b;")
 	expectFiles(t, artifact, "report.xml")
 
 	r.values["github.event_name"], r.values["inputs.scenarios"] = "schedule", "scenarios/**/*.toml\n"
 	write(t, "scenarios/a/shallow.toml", passing) // all that the shell would make of the pattern
-	write(t, "scenarios/a/b/deep.toml", failing)
 	r.job(steps, false)
 	expect(t, "log", r.log, "::error file=scenarios/a/b/deep.toml,line=9,", "passed        scenarios/good one.toml",
 		"fuzzing scenarios/good one.toml\n", "fuzzing scenarios/a/b/deep.toml\n")

@@ -63,4 +63,8 @@ func TestGitLab(t *testing.T) {
 	expect(t, "JUnit", contents(t, reports["junit"]), `failures="0"`)
 	write(t, "scenarios/old.kept.toml", failing)
 	run(file.Fuzz, 0, "fuzz.xml")
+
+	write(t, "scenarios/old.kept.toml", passing)
+	write(t, "scenarios/a/b/deep.toml", failing)
+	run(file.Scenarios, 1, "quality.json", "report.xml", "scenario-1.fail.toml", "scenario-1.html")
 }

@@ -66,3 +66,55 @@ func TestProgramsStartOnlyWithTheFlag(t *testing.T) {
 	assert.Equal(t, exitPassed, meshsim("replay", "t.jsonl").status)
 	assert.Equal(t, exitBadInput, meshsim("replay", "t.jsonl", "--allow-exec").status)
 }
+
+const wantsSpeed = `version = 3
+duration = "3s"
+traffic = [{ rate = "5/s", stop = "2s" }]
+expect = [{ at_end = "traffic.latency_ns.max < '100ms'" }]
+`
+
+func TestSuggestedCommandKeepsAssumptions(t *testing.T) {
+	scenario(t, "s.toml", wantsSpeed+`topology = { kind = "file", path = "net.csv" }`)
+	write(t, "net.csv", "source,target,latency\na,b,1\n")
+	require.Equal(t, exitPassed, meshsim("run", "s.toml").status)
+	got := meshsim("sweep", "s.toml", "--assume", "latency=s", "--runs", "1")
+	command := regexp.MustCompile(`To see why: meshsim (.*)`).FindStringSubmatch(got.stdout)
+	require.NotNil(t, command, got.stdout)
+	assert.Equal(t, exitFailed, meshsim(strings.Fields(command[1])...).status)
+}
+
+func TestNoSuggestedCommandReadsStdin(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, line := range []string{"sweep - --runs 1", "run - --no-file", "run - --runs 2 --no-file", "demo -", "report - --out page.html"} {
+		got := meshsimReading(failing, strings.Fields(line)...)
+		require.NotEqual(t, exitBadInput, got.status, got.stderr)
+		assert.NotRegexp(t, `meshsim \w+ - `, got.stdout, line)
+	}
+	page, err := os.ReadFile("page.html")
+	require.NoError(t, err)
+	assert.Empty(t, regexp.MustCompile(`meshsim \w+ -[ <].*`).FindString(string(page)))
+}
+
+func TestUndoReadsNoFileForAReceivedScenario(t *testing.T) {
+	const text = wantsSpeed + "topology = { kind = 'line', nodes = 2 }\nlink.latency = { empirical = { file = 'local.csv' } }"
+	scenario(t, "local.csv", "latency\n1ms\n")
+	for name, reads := range map[string]bool{"own.toml": true, "received.fail.toml": false} {
+		write(t, name, text)
+		got := meshsim("blame", name, "--set", "link.latency=500ms")
+		require.NotEqual(t, exitBadInput, got.status, got.stderr)
+		assert.Equal(t, reads, strings.Contains(got.stdout, "local.csv"), got.stdout)
+	}
+}
+
+func TestReplayNotesACorrectedVerdict(t *testing.T) {
+	scenario(t, "s.toml", failing)
+	meshsim("run", "s.toml", "--no-rerun")
+	const file, note = "sad-3.fail.toml", "the recorded failure doesn't occur"
+	got := meshsim("replay", file)
+	assert.NotContains(t, got.stdout+got.stderr, note)
+	text, err := os.ReadFile(file)
+	require.NoError(t, err)
+	write(t, file, strings.ReplaceAll(string(text), "== 1.0", "<= 1.0"))
+	got = meshsim("replay", file)
+	assert.Contains(t, got.stdout+got.stderr, note)
+}

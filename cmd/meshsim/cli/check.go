@@ -44,7 +44,7 @@ watchdog stops a host: check then writes a failure file and exits with status 1.
 		Example: "  meshsim check abilene-partition\n  meshsim check my.toml --seed 7 --json",
 		Args:    someScenarios, ValidArgsFunction: completeSeveral,
 		RunE: func(_ *cobra.Command, args []string) error {
-			files, single, err := scenarioFiles(args)
+			files, single, err := a.selectScenarios(args)
 			if err = errors.Join(err, f.check()); err != nil {
 				return err
 			}

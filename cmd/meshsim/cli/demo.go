@@ -91,7 +91,9 @@ func (a *app) timeline(name string) (*rerun.Timeline, error) {
 	}
 	a.setStatus(verdictStatus(timeline.Result, false))
 	timeline.Result.Metrics.OmitDetails()
-	timeline.Result.Reproduce = a.commandLine(&runRequest{name: name}, timeline.Result, "")
+	if a.json || !isStream(name) {
+		timeline.Result.Reproduce = a.commandLine(&runRequest{name: name}, timeline.Result, "")
+	}
 	return timeline, nil
 }
 
@@ -112,7 +114,9 @@ func (p *printer) timeline(s *rerun.Timeline) {
 	p.checks(s.Result)
 	p.Line("")
 	p.verdict(s.Result)
-	p.Line("For all metrics: %s", s.Result.Reproduce)
+	if s.Result.Reproduce != "" {
+		p.Line("For all metrics: %s", s.Result.Reproduce)
+	}
 }
 
 func (p *printer) phase(phase *rerun.Phase) {

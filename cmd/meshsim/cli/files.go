@@ -19,8 +19,8 @@ import (
 
 // scenarioFiles returns the scenarios that arguments name: files, built-ins, -, folders,
 // and patterns that the shell has left alone. single reports that it is one scenario,
-// named as such: the command then prints its result alone.
-func scenarioFiles(args []string) (names []string, single bool, err error) {
+// named as such: the command then prints its result alone. folders are those that it listed.
+func scenarioFiles(args []string) (names, folders []string, single bool, err error) {
 	single = len(args) == 1
 	var problems []error
 	for _, arg := range args {
@@ -40,11 +40,12 @@ func scenarioFiles(args []string) (names []string, single bool, err error) {
 				continue
 			}
 			single = false
+			folders = append(folders, name)
 			inside, err := scenariosIn(name)
 			names, problems = append(names, inside...), append(problems, err)
 		}
 	}
-	return unique(names), single, errors.Join(problems...)
+	return unique(names), unique(folders), single, errors.Join(problems...)
 }
 
 // glob returns the sorted names that match a pattern. In it, ** crosses folders, and a
@@ -124,6 +125,15 @@ func (a *app) noteSkipped(args, running []string) {
 				console.Plural(int64(len(skipped)), "failure file"), shell.Quote(pattern), a.program)
 		}
 	}
+}
+
+// isStream reports whether an argument names stdin or a pipe, which can be read only once.
+func isStream(name string) bool {
+	if name == "-" || name == "/dev/stdin" || strings.HasPrefix(name, "/dev/fd/") {
+		return true
+	}
+	info, err := os.Stat(name)
+	return err == nil && !info.Mode().IsRegular() && !info.IsDir()
 }
 
 func exists(name string) bool {

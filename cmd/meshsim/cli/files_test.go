@@ -39,7 +39,7 @@ func TestPatterns(t *testing.T) {
 		{pattern: "t/a**.toml", problem: "** must come first or after a slash"},
 		{pattern: "t/**/[.toml", problem: "syntax error in pattern"},
 	} {
-		names, single, err := scenarioFiles([]string{c.pattern})
+		names, _, single, err := scenarioFiles([]string{c.pattern})
 		if c.problem != "" {
 			assert.ErrorContains(t, err, c.problem, c.pattern)
 			continue

@@ -12,7 +12,7 @@ import (
 
 // fuzzAll fuzzes the scenarios that the arguments name, or generated ones if there are no arguments.
 func (a *app) fuzzAll(args []string, f fuzzFlags) error {
-	files, single, err := scenarioFiles(args)
+	files, single, err := a.selectScenarios(args)
 	if len(args) == 0 {
 		files, single = []string{""}, true
 	}

@@ -245,6 +245,9 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 			}
 		}
 	}
+	if isStream(s.name) { // no command can read it again
+		defer func() { r.Reproduce, r.Explain, r.FailFile = "", "", "" }()
+	}
 	recorded := s.past.Trace()
 	if crashedAgain {
 		recorded.Verdict = scenarios.Failed

@@ -27,6 +27,7 @@ type app struct {
 	status int       // the most serious so far
 
 	outcomes []*fileOutcome // of the scenarios, for the reports that CI systems read
+	skipped  []string       // warnings about subfolders, for annotations
 	crashes  crashedRuns    // for --html
 
 	outputs []string // the files that flags name

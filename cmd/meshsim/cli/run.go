@@ -49,6 +49,7 @@ SCENARIO is a TOML file, the name of a built-in scenario, or - for stdin. Severa
 scenarios, a folder or a pattern such as 'net-*.toml' print a table, worst verdict first.
 The worst verdict sets the exit status. In a folder, meshsim runs the *.toml files and
 skips subfolders and failure files; keep turns a failure file into a test that it runs.
+The pattern 'FOLDER/**' includes subfolders.
 
 --seeds or --runs runs one scenario with many seeds, and prints the pass rate and the main
 metrics; -v shows the spread of each metric. A seed that leaves a check unexercised is
@@ -96,7 +97,7 @@ func (a *app) runScenarios(args []string, f runFlags) error {
 	if info, err := os.Stat(f.out); err == nil && !info.IsDir() {
 		return fmt.Errorf("--out %s: not a folder", f.out)
 	}
-	files, single, err := scenarioFiles(args)
+	files, single, err := a.selectScenarios(args)
 	a.noteSkipped(args, files)
 	outfile.Protect(files...) // one may fail, and be saved, before another is read
 	switch err = errors.Join(err, f.check(), a.resolveSeeds(&f.seedFlags)); {
@@ -226,7 +227,7 @@ func (a *app) nextCommands(run *runRequest, r *scenarios.Result, left string) []
 			all = append(all, a.program+" "+verb+" "+shell.Quote(left)+execFor(run.scenario, left))
 		case left != "":
 			all = append(all, a.program+" "+verb+" "+shell.Quote(left))
-		case verb != "keep" && run.name != "-":
+		case verb != "keep" && !isStream(run.name):
 			all = append(all, a.commandOf(verb, run.name, r.Seed))
 		}
 	}
@@ -260,8 +261,8 @@ func renamedNote(usual, path string) string {
 // commandLine returns the command that repeats the run. A failed scenario from stdin is
 // in the file that the run left.
 func (a *app) commandLine(run *runRequest, r *scenarios.Result, left string) string {
-	if run.name == "-" && left != "" {
-		return a.program + " run " + shell.Quote(left)
+	if isStream(run.name) && left != "" {
+		return a.program + " run " + shell.Quote(left) + execFor(run.scenario, left)
 	}
 	command := a.commandOf("run", run.name, r.Seed)
 	if run.failFast {
@@ -275,6 +276,9 @@ func (a *app) commandOf(verb, name string, seed uint64) string {
 	words := []string{a.program, verb, shell.Quote(name)}
 	for _, set := range a.set {
 		words = append(words, "--set", shell.Quote(set))
+	}
+	for _, assumption := range a.assume {
+		words = append(words, "--assume", shell.Quote(assumption))
 	}
 	words = append(words, "--seed", strconv.FormatUint(seed, 10))
 	if a.exec.allow {

@@ -127,6 +127,7 @@ shards must come from the same release of meshsim, which may be an older one.`,
 				return err
 			}
 			a.judgeSweep(r, strict)
+			a.printNotes(r.ReleaseNotes())
 			return a.reportSweep(r, out, compare)
 		},
 	}
@@ -230,11 +231,15 @@ func (a *app) sweep(name string, f sweepFlags) error {
 	o, _, done := a.watch("sweep")
 	defer done()
 	line := a.progress("sweep of " + s.Name)
-	r, err := (&sweep.Sweep{
+	job := &sweep.Sweep{
 		Plan: plan, Folder: f.out, Shard: part, Workers: f.workers, Reuse: f.reuse, Stop: o.Stop,
 		Progress: func(now sweep.Progress) { line.runs(now.Finished, now.Total, now.Failed, 0) },
-		Command:  func(seed sim.Seed) string { return a.commandOf("run", name, uint64(seed)) },
-	}).Run()
+		Notice:   func(note string) { a.stderrLine("warning: %s", note) },
+	}
+	if !isStream(name) {
+		job.Command = func(seed sim.Seed) string { return a.commandOf("run", name, uint64(seed)) }
+	}
+	r, err := job.Run()
 	line.clear()
 	if err != nil {
 		return err
@@ -336,7 +341,6 @@ func (a *app) printReuse(p *printer, r *sweep.Results) {
 }
 
 func (a *app) reportShard(r *sweep.Results, part shard.Shard, f sweepFlags, compared string) error {
-	a.printNotes(r.ReleaseNotes())
 	d := a.sweepDocument(r, f.out)
 	if a.json {
 		d.Shard = &part
@@ -367,7 +371,6 @@ func (a *app) reportShard(r *sweep.Results, part shard.Shard, f sweepFlags, comp
 }
 
 func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
-	a.printNotes(r.ReleaseNotes())
 	notes, err := r.Write(folder, compared)
 	if err != nil {
 		return err

@@ -298,5 +298,6 @@ func TestSweepSaysWhatItReused(t *testing.T) {
 	write(t, "imported.sh", `echo '{"report":{"ok":0}}'`)
 	got := sweep()
 	assert.Equal(t, exitFailed, got.status)
+	assert.Contains(t, got.stderr, "this sweep replaces 2 stored runs")
 	assert.Contains(t, got.stdout, "stored runs: 0 of 2 reused, because your code may have changed")
 }

@@ -21,7 +21,7 @@ pattern such as 'net-*.toml', validate prints a table with the worst result firs
 		Example: "  meshsim scenario validate my.toml --json\n  meshsim scenario validate scenarios/",
 		Args:    someScenarios, ValidArgsFunction: completeSeveral,
 		RunE: func(_ *cobra.Command, args []string) error {
-			files, single, err := scenarioFiles(args)
+			files, single, err := a.selectScenarios(args)
 			switch err = errors.Join(err, f.check()); {
 			case err != nil:
 				return err

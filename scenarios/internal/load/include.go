@@ -72,6 +72,7 @@ func (x *includer) add(p *schema.Part, kind fileKind, chain []string, place func
 			report(name, "is nested too deeply; allowed: 8 levels")
 		case !x.seen[file]:
 			x.seen[file] = true
+			x.report.Src.IncludedFiles = append(x.report.Src.IncludedFiles, file)
 			part, partKind, err := x.read(file)
 			if err != nil {
 				report(name, err.Error())

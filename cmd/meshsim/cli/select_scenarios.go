@@ -1,0 +1,102 @@
+package cli
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/output/shell"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+)
+
+// selectScenarios is scenarioFiles without the incomplete files that the others include.
+// It warns about scenarios in subfolders that no argument names.
+func (a *app) selectScenarios(args []string) (names []string, single bool, err error) {
+	names, folders, single, err := scenarioFiles(args)
+	if single {
+		return names, true, err
+	}
+	isFragment := a.fragmentsOf(names)
+	covered := map[string]bool{}
+	for _, name := range names {
+		covered[absolutePath(name)] = true
+	}
+	for _, folder := range folders {
+		var skipped []string
+		// The function ignores errors, because an unreadable subfolder must not fail the command.
+		_ = fs.WalkDir(os.DirFS(folder), ".", func(path string, _ fs.DirEntry, _ error) error {
+			name := filepath.Join(folder, path)
+			unlisted := isScenarioFile(name) && !covered[absolutePath(name)]
+			if unlisted && mayHaveKey(name, "topology", "duration", "include") && !isFragment(name) {
+				covered[absolutePath(name)] = true
+				skipped = append(skipped, filepath.Dir(name))
+			}
+			return nil
+		})
+		a.warnOfSubfolders(folder, skipped)
+	}
+	return slices.DeleteFunc(names, isFragment), false, err
+}
+
+var literalPattern = strings.NewReplacer("[", "[[]", "*", "[*]", "?", "[?]", "{", `\{`, "}", `\}`)
+
+// warnOfSubfolders takes the subfolder of each skipped scenario. It warns even with -q and --json, which CI jobs use.
+func (a *app) warnOfSubfolders(folder string, skipped []string) {
+	if len(skipped) == 0 {
+		return
+	}
+	count := console.Plural(int64(len(skipped)), "scenario")
+	where := strings.Join(console.Abridged(unique(skipped), 5), ", ")
+	pattern := shell.Quote(filepath.Join(literalPattern.Replace(folder), "**"))
+	warning := fmt.Sprintf("skipped %s in %s; to include subfolders, use %s", count, where, pattern)
+	a.stderrLine("warning: %s", warning)
+	a.skipped = append(a.skipped, warning)
+}
+
+// fragmentsOf returns a test for files that lack a required key, and that a valid scenario among names includes.
+func (a *app) fragmentsOf(names []string) func(name string) bool {
+	options, _ := a.options() // the command reports bad flags
+	options = append(options, scenarios.WithNodes(a.code))
+	included := map[string]bool{}
+	for _, name := range names {
+		if !mayHaveKey(name, "include") { // loading a large network twice is slow
+			continue
+		}
+		if s, err := scenarios.Load(nil, name, options...); err == nil {
+			for _, file := range (*schema.Scenario)(s).Origin().IncludedFiles {
+				included[absolutePath(file)] = true
+			}
+		}
+	}
+	lacksValue := func(p scenarios.Problem) bool { return p.Key != "" && p.Value == "" && !p.Warning }
+	return func(name string) bool {
+		if !included[absolutePath(name)] {
+			return false
+		}
+		_, err := scenarios.Load(nil, name, options...)
+		return slices.ContainsFunc(problemsOf(err), lacksValue)
+	}
+}
+
+// mayHaveKey reports whether a file has one of the top-level keys, or can't be read as TOML. It leaves streams unread.
+func mayHaveKey(name string, keys ...string) bool {
+	if isStream(name) {
+		return false
+	}
+	text, err := topology.ReadLimited(schema.Disk, name, schema.MaxScenarioBytes)
+	table, _, _, problem := schema.ParseTOML(string(text))
+	return err != nil || problem != "" || slices.ContainsFunc(keys, func(key string) bool { return table[key] != nil })
+}
+
+func absolutePath(name string) string {
+	if whole, err := filepath.Abs(name); err == nil {
+		return whole
+	}
+	return name
+}
