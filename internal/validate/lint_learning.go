@@ -35,8 +35,14 @@ func lintOneWay(b *build.Builder, r *schema.Report) {
 		}
 	}
 	if n > 0 && !isIntended(b.Scenario, "drops.no_route") {
-		r.Warn("routing.strategy", b.Scenario.Routing.Strategy, "uses only two-way links, but %d of the %d links are one-way, such as %s %s",
-			n, len(b.Mesh.Links), b.Mesh.LinkName(first), intendedHint("drops.no_route"))
+		hint := ""
+		for _, entry := range b.Scenario.Links {
+			if entry.From != "" {
+				hint = "; in [[links]], use between instead of from and to"
+			}
+		}
+		r.Warn("routing.strategy", b.Scenario.Routing.Strategy, "uses only two-way links, but %d of the %d links are one-way, such as %s%s %s",
+			n, len(b.Mesh.Links), b.Mesh.LinkName(first), hint, intendedHint("drops.no_route"))
 	}
 }
 

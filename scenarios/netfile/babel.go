@@ -11,6 +11,7 @@ import (
 // babelDump is what one babeld says of itself and its neighbours.
 type babelDump struct {
 	self       string
+	addresses  []string // of its interfaces
 	neighbours []babelNeighbour
 	ids        map[string]string // router ids by the address of a neighbour
 }
@@ -25,15 +26,36 @@ type babelNeighbour struct {
 func parseBabel(b *builder, text string) {
 	b.implied, b.directed, b.endNames = true, true, [2]string{"neighbour", "my-id"}
 	dumps := babelDumps(text)
-	heard := map[[2]string]bool{} // directions that a dump tells of
+	nameByInterface(dumps)
+	dumped := map[string]bool{}
+	for _, d := range dumps {
+		dumped[d.self] = true
+	}
 	for _, d := range dumps {
 		for _, n := range d.neighbours {
-			heard[[2]string{d.id(n), d.self}] = true
+			b.babelLink(d, n, dumped[d.id(n)])
+		}
+	}
+}
+
+// nameByInterface identifies each neighbour whose address belongs to exactly one node. Routes
+// alone don't suffice, because they expire on a bad link.
+func nameByInterface(dumps []*babelDump) {
+	owners := map[string]string{}
+	for _, d := range dumps {
+		for _, address := range d.addresses {
+			if owner, seen := owners[address]; !seen {
+				owners[address] = d.self
+			} else if owner != d.self {
+				owners[address] = ""
+			}
 		}
 	}
 	for _, d := range dumps {
 		for _, n := range d.neighbours {
-			b.babelLink(d, n, heard[[2]string{d.self, d.id(n)}])
+			if address := n.words["address"]; address != "" && owners[address] != d.self {
+				d.ids[address] = cmp.Or(d.ids[address], owners[address])
+			}
 		}
 	}
 }
@@ -71,6 +93,8 @@ func (d *babelDump) add(line int, words []string) {
 		pairs[words[i]] = words[i+1]
 	}
 	switch words[1] {
+	case "interface":
+		d.addresses = append(d.addresses, pairs["ipv6"])
 	case "neighbour":
 		d.neighbours = append(d.neighbours, babelNeighbour{line, pairs})
 	case "route":
@@ -86,9 +110,9 @@ func (d *babelDump) id(n babelNeighbour) string {
 	return cmp.Or(d.ids[address], address)
 }
 
-// babelLink adds the link from a neighbour, and that to it unless the neighbour's own dump
-// tells of it. The hellos that arrived of the last 16 tell the loss.
-func (b *builder) babelLink(d *babelDump, n babelNeighbour, told bool) {
+// babelLink adds the link from a neighbour, and that to it unless the file has the neighbour's
+// own dump. The hellos that arrived of the last 16 tell the loss.
+func (b *builder) babelLink(d *babelDump, n babelNeighbour, dumped bool) {
 	var both []attribute
 	if rtt := n.words["rtt"]; strings.Trim(rtt, "0.") != "" {
 		both = append(both, attribute{"rtt", rtt + "ms", n.line})
@@ -99,7 +123,7 @@ func (b *builder) babelLink(d *babelDump, n babelNeighbour, told bool) {
 	}
 	source, target := attribute{"neighbour", d.id(n), n.line}, attribute{"my-id", d.self, n.line}
 	b.edge(source, target, n.line, oneWay, from)
-	if !told {
+	if !dumped && n.words["txcost"] != "65535" { // an infinite cost means that the neighbour doesn't hear this node
 		b.note(Problem{Line: n.line, Message: "the file has no dump from this neighbour, so the loss towards it is unknown; using the default"})
 		b.edge(target, source, n.line, oneWay, both)
 	}

@@ -29,14 +29,17 @@ type builder struct {
 	listed   bool      // those that it makes are worth a note: the file has a list of nodes
 	counted  bool      // edges may name nodes by their position in the list
 	tabular  bool      // the edges are rows of a table, so a,b and b,a are the two directions of one link
+	timed    bool      // the table has a time column, so repeated rows are measurements
 	decimal  Decimal   // how numbers are written
 	at       place     // what is read, for the keys of problems
 
 	meanings meanings
 	readings readings
-	levels   map[int32]levelSum // by index in network.Links
-	losses   map[int32]levelSum // likewise
-	borrowed []bool             // likewise: the values are those of the opposite direction
+	levels   map[int32]levelSum  // by index in network.Links
+	losses   map[int32]levelSum  // likewise
+	means    map[int32]linkMeans // likewise
+	kept     map[int32]int       // likewise: the line of a parallel link that replaced the first
+	borrowed []bool              // likewise: the values are those of the opposite direction
 	notes    Notes
 
 	plane               []planePoint
@@ -76,6 +79,7 @@ func (p place) key(attribute string) string {
 func newBuilder(rules Rules) *builder {
 	b := &builder{rules: rules, byName: map[string]int{}, endNames: [2]string{"source", "target"}}
 	b.rules.summary, b.losses = cmp.Or(rules.summary, &summary{}), map[int32]levelSum{}
+	b.means, b.kept = map[int32]linkMeans{}, map[int32]int{}
 	b.meanings.Assumptions = &b.rules.Assume
 	b.meanings.known, b.meanings.keys, b.levels = [2]map[string]meaning{{}, {}}, map[string]keyColumn{}, map[int32]levelSum{}
 	return b

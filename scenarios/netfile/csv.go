@@ -33,13 +33,20 @@ func parseLinks(b *builder, text string) {
 		return
 	}
 	headerLine := 0
+	var guessedHeader []string
 	if len(b.rules.Assume.Columns) > 0 {
 		t.skipReplacedHeader()
+	} else if t.Problem != nil {
+		guessedHeader = t.guessEnds(&b.rules.Assume)
 	} else if t.Header == nil {
 		headerLine = t.useUnknownHeader()
 	}
 	if !b.plausibleLinks(t) { // an unknown header still counts against the guess
 		return
+	}
+	if guessedHeader != nil {
+		t.Header = guessedHeader
+		t.others()
 	}
 	t.from = max(t.from, headerLine+1)
 	t.survey(&b.rules.Assume)
@@ -52,6 +59,7 @@ func parseLinks(b *builder, text string) {
 		return
 	}
 	b.tabular = true
+	b.timed = hasTimeColumn(t.Header, &b.rules.Assume)
 	for end, meaning := range b.endNames {
 		b.rules.summary.column(t.title(end), meaning)
 	}

@@ -1,6 +1,7 @@
 package netfile
 
 import (
+	"cmp"
 	"fmt"
 	"iter"
 
@@ -109,6 +110,8 @@ func (b *builder) join() {
 	}
 	at := make(map[[2]int32]int32, directions) // to network.Links
 	b.network.Links = make([]Link, 0, directions)
+	var parallel *note
+	var example int32 // the link that the note describes
 	for e := range b.edges.taken() {
 		b.at = place{b.network.Edges, int(e.entry)}
 		ends, ok := b.ends(e)
@@ -122,18 +125,37 @@ func (b *builder) join() {
 			continue
 		}
 		first := b.merge(at, ends, e, &e.there, false)
+		if parallel == nil {
+			example = at[[2]int32{int32(ends[0]), int32(ends[1])}]
+		}
 		if b.leadsBack(e) {
 			back := &e.there
 			if e.back != nil {
 				back = e.back
 			}
-			first = max(first, b.merge(at, [2]int{ends[1], ends[0]}, e, back, true))
+			firstBack := b.merge(at, [2]int{ends[1], ends[0]}, e, back, true)
+			if parallel == nil && firstBack > first {
+				example = at[[2]int32{int32(ends[1]), int32(ends[0])}]
+			}
+			first = max(first, firstBack)
 		}
 		if first > 0 {
 			a, z := b.network.Nodes[ends[0]].ID, b.network.Nodes[ends[1]].ID
-			b.notes.Add("parallel", 1, b.keyed(Problem{Line: int(e.line), Message: fmt.Sprintf("%s and %s are also linked on line %d; using the lowest latency", a, z, first)}))
+			parallel = b.notes.Add("parallel", 1, b.keyed(Problem{Line: int(e.line), Message: fmt.Sprintf("%s and %s are also linked on line %d", a, z, first)}))
 		}
 	}
+	if parallel != nil { // only now is it known which link stays
+		parallel.Message += "; using " + b.keptLink(example, parallel.Line)
+	}
+}
+
+// keptLink names the parallel link that stays: by its entry if the first two share a line, as in compact JSON.
+func (b *builder) keptLink(index int32, secondLine int) string {
+	l := &b.network.Links[index]
+	if l.Line == secondLine && b.network.Edges != "" {
+		return b.network.Key(l, "")
+	}
+	return fmt.Sprintf("the link on line %d", cmp.Or(b.kept[index], l.Line))
 }
 
 func (b *builder) leadsBack(e *edge) bool {
@@ -184,9 +206,14 @@ func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values, 
 	case borrowed != b.borrowed[i]:
 		b.keepOwn(i, l)
 		return 0
+	case b.timed && !l.hasDistribution() && !old.hasDistribution():
+		b.average(i, &l)
+		return 0
 	case measured && borrowed == b.borrowed[i] && b.mergeLosses(i, &l):
 		return 0
 	case b.isBetter(&l, old):
+		b.kept[i] = l.Line
+		delete(b.means, i)
 		l.Line = first // of which later ones are told
 		*old, b.borrowed[i] = l, borrowed
 	}
@@ -207,6 +234,8 @@ func (b *builder) keepOwn(index int32, other Link) {
 		*own, other = other, *own
 		b.borrowed[index] = false
 		delete(b.losses, index)
+		delete(b.means, index)
+		delete(b.kept, index)
 	}
 	if other.Known&^own.Known != 0 || other.Own != nil && own.Own == nil {
 		b.note(Problem{Line: own.Line, Message: "lacks a value that the opposite direction has; using the default"})
@@ -231,10 +260,21 @@ func (b *builder) mergeLosses(index int32, l *Link) bool {
 	return true
 }
 
-// isBetter compares parallel links by latency, and then by loss. A missing loss may be a missing measurement.
+// isBetter compares parallel links by latency, and then by loss. In a table, an empty cell is a
+// missing measurement, so it never beats a value.
 func (b *builder) isBetter(l, other *Link) bool {
+	onlyOneHas := func(v Values) bool { return b.tabular && (l.Known^other.Known)&v != 0 }
+	if onlyOneHas(HasLatency) {
+		return l.Known&HasLatency != 0
+	}
 	if b.latencyOf(l) != b.latencyOf(other) {
 		return b.latencyOf(l) < b.latencyOf(other)
+	}
+	if onlyOneHas(HasLoss) {
+		return l.Known&HasLoss != 0
+	}
+	if l.Loss == other.Loss && onlyOneHas(HasBandwidth) {
+		return l.Known&HasBandwidth != 0
 	}
 	return l.Known&other.Known&HasLoss != 0 && l.Loss < other.Loss
 }

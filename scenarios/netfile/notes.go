@@ -77,7 +77,26 @@ func listed(names []string, of string) string {
 	if len(names) > most {
 		text += ", …"
 	}
+	if of == "link" {
+		for _, name := range names[:min(len(names), most)] {
+			text += assumeHint(name)
+		}
+	}
 	return text
+}
+
+// assumeHint returns the option that reads an attribute whose name ends in a known one, such as LinkDelay, or "".
+func assumeHint(name string) string {
+	words := wordsOf(name)
+	for i := 1; i < len(words); i++ {
+		known := strings.Join(words[i:], "_")
+		k := meaningOf(ofLink, known).key
+		isBandwidth := k == bandwidth && !strings.EqualFold(known, "rate") // not error_rate
+		if k == latency || k == roundTrip || k == loss || isBandwidth {
+			return fmt.Sprintf(" (--assume %s=%s reads the %s)", strings.Join(words, "_"), known, k)
+		}
+	}
+	return ""
 }
 
 // note counts what the network can do without, by its message.

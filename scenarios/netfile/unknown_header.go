@@ -15,6 +15,7 @@ var (
 	valueCell    = regexp.MustCompile(`^([-+−.]|[NSEW<>~≈] ?)?\d|\d[.,°]|^(?i:unknown|tbd|unreachable)$`)
 	measurement  = regexp.MustCompile(`^\d[\d.,]* ?([mµun]?s|k?m|%)$`)
 	nodeHeader   = regexp.MustCompile(`node|site|host|router|vertex`)
+	endHeader    = regexp.MustCompile(`^(node|site|host|router|vertex|device|station|peer|endpoint)(name|id)?[abz]?$`)
 	linkIDHeader = regexp.MustCompile(`^((link|edge|row)(id|no|nr|number|index)?|no|nr|index|)$`)
 )
 
@@ -79,6 +80,9 @@ func (t *Table) skipReplacedHeader() {
 func (t *Table) useUnknownHeader() (line int) {
 	header, found := t.wordsAboveNumbers()
 	if !found {
+		if namesNodeColumn(cellAt(header, 0)) && namesNodeColumn(cellAt(header, 1)) && len(t.Notes) > 0 {
+			t.Notes[0].Message += "; if this line is a header, rename its first two columns to source and target"
+		}
 		return 0
 	}
 	ends := t.likelyEnds(header)
@@ -86,6 +90,39 @@ func (t *Table) useUnknownHeader() (line int) {
 	t.Notes = []Problem{{Line: header.Line, Message: fmt.Sprintf("has an unknown header; assuming that columns %d and %d are "+
 		"source and target, and ignoring any others (--assume columns=… names them)", ends[0]+1, ends[1]+1)}}
 	return header.Line
+}
+
+func namesNodeColumn(header string) bool { return endHeader.MatchString(spelled(header)) }
+
+// guessEnds accepts a table that was refused because its header has no known pair of ends, and
+// returns that header. It returns nil if the likely columns seem to mean something else.
+func (t *Table) guessEnds(assume *Assumptions) []string {
+	var header Row
+	for row := range t.all() {
+		header = row
+		break
+	}
+	if len(header.Cells) < 2 || slices.ContainsFunc(header.Cells, valueCell.MatchString) {
+		return nil
+	}
+	guess := Table{text: t.text, separator: t.separator, suggest: t.suggest, from: header.Line + 1, width: len(header.Cells)}
+	guess.Columns, guess.Places = endColumns(endWords[0]), guess.likelyEnds(header)
+	for end, place := range guess.Places {
+		name := header.Cells[place]
+		isEndWord := slices.ContainsFunc(endWords, func(pair [2]string) bool { return pair[end] == spelled(name) })
+		hasMeaning := meaningOf(ofLink, name).key != unknown || meaningOf(ofNode, name).key != unknown || hasTimeColumn([]string{name}, assume)
+		mayBeEnd := t.Header == nil && t.namesValues() && !hasMeaning
+		if !isEndWord && !namesNodeColumn(name) && !mayBeEnd {
+			return nil
+		}
+	}
+	if !guess.columnsAreAlike(header, guess.Places[0], guess.Places[1]) {
+		return nil
+	}
+	guess.Notes = []Problem{{Line: header.Line, Message: fmt.Sprintf("assuming that columns %d and %d are source and target "+
+		"(--assume columns=… overrides this)", guess.Places[0]+1, guess.Places[1]+1)}}
+	*t = guess
+	return header.Cells
 }
 
 // likelyEnds returns the indexes of the two columns that name nodes.

@@ -86,6 +86,9 @@ func (d decoder) unknownKey(path, key string, m map[string]any, s *schema, allow
 		if near != "" {
 			hint = suggest.Hint(near + rest)
 		}
+		if full == "topology.links" {
+			hint = " (write [[links]] entries at the top level)"
+		}
 		if rest != "" {
 			value = d.Src.Set[k].value
 		}

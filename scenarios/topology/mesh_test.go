@@ -103,7 +103,7 @@ b,c,"{ uniform = { min = ""1ms"", max = ""2ms"" } }",,,5
 	warnings, err := s.Validate()
 	require.NoError(t, err)
 	require.Len(t, warnings, 2)
-	assert.Equal(t, "l.csv:5: warning: a and b are also linked on line 3; using the lowest latency", warnings[0].String())
+	assert.Equal(t, "l.csv:5: warning: a and b are also linked on line 3; using the link on line 5", warnings[0].String())
 	assert.Equal(t, "l.csv:6: warning: a is linked to itself; link ignored", warnings[1].String())
 }
 
@@ -292,4 +292,15 @@ id = "n2"
 		got = append(got, n.ID+" "+n.Kind+" "+n.Address+" "+strings.Join(n.Capabilities, ","))
 	}
 	assert.Equal(t, []string{"n0 router 10.0.0.1 relay", "n1 service 10.0.0.1 store", "n2 router 10.0.0.1 relay"}, got)
+}
+
+func TestHintsForOwnLinks(t *testing.T) {
+	t.Parallel()
+	const head = "version = 4\nname = \"x\"\nduration = \"1s\"\ntopology.kind = \"links\"\n"
+	const links = `links = [{ between = ["hub", "shop1..shop6"] }]`
+	warnings, err := scenariotest.MustParse(t, head+links).Validate()
+	require.NoError(t, err)
+	assert.Contains(t, fmt.Sprint(warnings), `"shop1..shop6": looks like a set of nodes`)
+	_, err = scenariotest.Parse(head + "topology." + links)
+	assert.ErrorContains(t, err, "write [[links]] entries")
 }

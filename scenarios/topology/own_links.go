@@ -1,6 +1,13 @@
 package topology
 
-import "meshsim/scenarios/schema"
+import (
+	"regexp"
+
+	"meshsim/scenarios/schema"
+)
+
+// looksLikeSet matches the ranges and wildcards that other keys accept.
+var looksLikeSet = regexp.MustCompile(`\d\.\..*\d$|\*`)
 
 // ownLinks applies [[links]]: each entry changes an existing link or adds one.
 func (g *Builder) ownLinks() {
@@ -22,6 +29,9 @@ func (g *Builder) ownLinks() {
 				ok, g.linksOpen = false, true
 			} else if !known {
 				position = g.addNode(id)
+				if looksLikeSet.MatchString(id) {
+					g.Warn(path+keys[k], id, "looks like a set of nodes, but names a single node; write one entry for each link")
+				}
 			}
 			ends[k] = position
 		}

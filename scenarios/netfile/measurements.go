@@ -1,0 +1,54 @@
+package netfile
+
+import (
+	"cmp"
+
+	"meshsim/sim"
+)
+
+// This file averages the rows of a table of links that has a time column.
+
+func hasTimeColumn(header []string, assume *Assumptions) bool {
+	found, _ := places([]Column{{Name: "time", Also: TimeNames}, DateColumn}, header, assume)
+	return found[0] >= 0 || found[1] >= 0
+}
+
+// runningMean uses floats, because the sum of a long log could overflow an integer.
+type runningMean struct{ sum, count float64 }
+
+// add counts a value if it was measured, and returns the mean so far.
+func (m *runningMean) add(value int64, measured bool) int64 {
+	if measured {
+		m.sum += float64(value)
+		m.count++
+	}
+	return int64(m.sum / max(m.count, 1))
+}
+
+// linkMeans holds the measurements of one direction.
+type linkMeans struct{ latency, loss, bandwidth runningMean }
+
+// add counts a row, and stores the new means in link.
+func (m *linkMeans) add(row, link *Link) {
+	link.Latency = m.latency.add(row.Latency, row.Known&HasLatency != 0)
+	link.Loss = sim.Ratio(m.loss.add(int64(row.Loss), row.Known&HasLoss != 0))
+	link.Bandwidth = m.bandwidth.add(row.Bandwidth, row.Known&HasBandwidth != 0)
+	link.Known |= row.Known
+	link.Own = cmp.Or(link.Own, row.Own)
+}
+
+// average merges a further measurement into a direction.
+func (b *builder) average(index int32, row *Link) {
+	link := &b.network.Links[index]
+	means, started := b.means[index]
+	if !started {
+		means.add(link, link)
+	}
+	means.add(row, link)
+	b.means[index] = means
+	if !b.borrowed[index] && link.Known&^hasLevel != 0 {
+		b.note(Problem{Line: row.Line, Message: "repeats a link in a table with a time column; using the mean of each value"})
+	}
+}
+
+func (l *Link) hasDistribution() bool { return l.Own != nil && l.Own.Latency != "" }

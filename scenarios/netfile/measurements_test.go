@@ -1,0 +1,44 @@
+package netfile
+
+import "testing"
+
+func TestRepeatedRows(t *testing.T) {
+	const plain = "from,to,latency_ms,loss_pct,bandwidth_bps\n"
+	const timed = "time," + plain
+	both := func(values string) string { return "p>q " + values + ", q>p " + values }
+	checkReadings(t, []reading{
+		{"an outage", CSV, timed + "10:00,p,q,80,0\n10:05,p,q,,100\n10:10,p,q,84,0\n", both("82000000ns 333333333ppb"), "the mean"},
+		{"an outage first", CSV, timed + "1,p,q,,100\n2,p,q,80,,2000\n3,p,q,84,0,4000\n", both("82000000ns 500000000ppb 3000bit/s"), "the mean"},
+		{"each direction", CSV, timed + "1,p,q,2\n2,p,q,4\n3,q,p,10\n4,q,p,20\n5,p,q,6\n", "p>q 4000000ns, q>p 15000000ns", "the mean"},
+		{"no time column", CSV, plain + "p,q,90,40\np,q,85,35\np,q,80,1\n", both("80000000ns 10000000ppb"), "using the link on line 4"},
+		{"one line", JSON, `{"links":[["p","q",{"latency_ms":4}],["p","q",{"latency_ms":3}]]}`, both("3000000ns"), "using links[1]"},
+		{"a missing latency", CSV, plain + "p,q,,100\np,q,80,1\np,q,,100\n", both("80000000ns 10000000ppb"), "using the link on line 3"},
+		{"a missing loss", CSV, plain + "p,q,80\np,q,80,1\n", both("80000000ns 10000000ppb"), "using the link on line 3"},
+		{"a missing bandwidth", CSV, plain + "p,q,80\np,q,80,,2000\n", both("80000000ns 2000bit/s"), "using the link on line 3"},
+	})
+}
+
+func TestUnfamiliarHeaders(t *testing.T) {
+	const link = "p>q 3000000ns, q>p 3000000ns"
+	checkReadings(t, []reading{
+		{"unknown ends", CSV, "Device A,Device B,Latency (ms)\np,q,3\n", link, "columns 1 and 2"},
+		{"one known end", CSV, "Node,Target,latency_ms\np,q,3\n", link, "columns 1 and 2"},
+		{"a time is no end", CSV, "time,probe,latency_ms\n10:00,q,3\n", "", "has no columns for the two ends"},
+		{"only words", CSV, "DeviceA,DeviceB,Medium\np,q,fibre\n", "DeviceA>DeviceB, DeviceB>DeviceA, p>q, q>p", "if this line is a header"},
+		{"unknown values", CSV, "from,to,link_delay_ms\np,q,3\n", "p>q, q>p", "--assume link_delay_ms=delay_ms"},
+	})
+}
+
+func TestNeighboursOfBabeld(t *testing.T) {
+	dump := func(id, address string) string {
+		return "my-id " + id + "\nadd interface e up true ipv6 " + address + "\n"
+	}
+	hears := func(address string) string { return "add neighbour 1 address " + address + " txcost 256\n" }
+	p, q := dump("p", "fe80::1"), dump("q", "fe80::2")
+	checkReadings(t, []reading{
+		{"expired routes", Log, p + hears("fe80::2") + q + hears("fe80::1"), "q>p, p>q", ""},
+		{"one way", Log, p + hears("fe80::2") + q, "q>p", ""},
+		{"an infinite cost", Log, p + "add neighbour 1 address q txcost 65535\n", "q>p", ""},
+		{"a shared address", Log, p + hears("fe80::2") + q + dump("r", "fe80::2"), "fe80::2>p, p>fe80::2", "no dump"},
+	})
+}
