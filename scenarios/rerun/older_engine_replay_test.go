@@ -10,9 +10,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
 	"meshsim/trace"
 )
 
@@ -101,4 +104,33 @@ func TestFailureFileOfAnOlderEngineIsTried(t *testing.T) {
 	_, err = rerun.Record(s, scenarios.Options{})
 	assert.ErrorAs(t, err, new(rerun.EngineError))
 	assert.ErrorContains(t, err, "records too little")
+}
+
+func TestChangedFileOfEngine7NamesItsCommit(t *testing.T) {
+	t.Parallel()
+	stored := func(latency string) []string {
+		s := scenariotest.MustParse(t, scenariotest.FileTopology+"[[traffic]]\nrate = \"10/s\"\n", "l.csv", "from,to,latency\np,q,"+latency)
+		return withHeaderValue(t, record(t, s, scenarios.Options{}, everything), "engine", scenarios.Engine, 7)
+	}
+	alike := stored("82ms")
+	out, err := rerun.Trace(reader(t, alike), scenarios.Options{})
+	require.NoError(t, err)
+	assert.Equal(t, &rerun.Replayed{Same: true}, out)
+
+	_, err = rerun.Trace(reader(t, slices.Concat(alike[:1], stored("1ms")[1:])), scenarios.Options{})
+	assert.ErrorContains(t, err, "commit 7b1116c4")
+}
+
+func TestChangedCodeRunOfEngine7NamesItsCommit(t *testing.T) {
+	t.Parallel()
+	o := scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }}
+	for _, engine := range []int64{7, scenarios.Engine} {
+		s := load(t, cut)
+		s.Record = &schema.Record{Engine: engine, Digest: strings.Repeat("0", 32), Code: o.Code().String()}
+		out, err := rerun.Record(s, o)
+		require.NoError(t, err)
+		assert.False(t, out.Same)
+		assert.Equal(t, engine == 7, strings.Contains(out.Note, "was recorded by engine"), out.Note)
+		assert.Equal(t, engine == 7, strings.Contains(out.Note, "commit 7b1116c4"), out.Note)
+	}
 }

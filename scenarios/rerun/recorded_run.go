@@ -107,7 +107,8 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	if errors.Is(err, ErrInterrupted) {
 		return nil, err
 	}
-	if err != nil && filesMayDiffer {
+	mayBeCorrected := engines.PredatesCorrections(p.header.Engine) && len(p.header.Files) > 0 && errors.Is(err, errRerunDiffers)
+	if err != nil && filesMayDiffer || mayBeCorrected {
 		err = fmt.Errorf("%w; the trace %w", err, EngineError{p.header.Engine})
 	}
 	if err != nil {

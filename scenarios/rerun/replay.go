@@ -5,9 +5,11 @@ import (
 	"errors"
 	"fmt"
 
+	"meshsim/internal/cmdspec"
 	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -37,7 +39,32 @@ func Trace(r *trace.Reader, o scenarios.Options) (*Replayed, error) {
 	if engines.OnlyFilesMayDiffer(header.Engine, len(header.Files)) {
 		return refuseChanged(header.Engine, header.Code, out, err)
 	}
-	return out.blameCode(header.Code, o.Code().String()), err
+	out = out.blameCode(header.Code, o.Code().String())
+	if !engines.PredatesCorrections(header.Engine) || err == nil && out.Same {
+		return out, err
+	}
+	s, loadErr := scenarios.FromTrace(header)
+	switch {
+	case header.Code != "", loadErr == nil && hasPrograms(s):
+		return out.blameEngine(header.Engine), err
+	case len(header.Files) > 0:
+		return refuseChanged(header.Engine, "", out, err)
+	}
+	return out, err
+}
+
+func hasPrograms(s *scenarios.Scenario) bool {
+	programs, _ := s.Programs() // the rerun has reported any error
+	return len(programs) > 0 || cmdspec.Any((*schema.Scenario)(s))
+}
+
+// blameEngine names the commit that can repeat a run of the user's code, if a correction may have changed it.
+// The difference is still reported, because a change to that code is the likelier cause.
+func (r *Replayed) blameEngine(engine int64) *Replayed {
+	if r == nil || r.Same || !engines.PredatesCorrections(engine) {
+		return r
+	}
+	return r.withNotes("a correction to meshsim may have changed the run: the file " + EngineError{engine}.Error())
 }
 
 // repeatTrace compares a trace, of any engine, with a run of its scenario.
@@ -196,6 +223,9 @@ func Record(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error) {
 	// A failure file doesn't list its nodes, so only its digest can show that a network is read as before.
 	case engine == scenarios.Engine, engines.RunsAsCurrent(engine) && len(s.Files) == 0:
 		out, err := compareRecord(s, o)
+		if s.Record.Code != "" || hasPrograms(s) {
+			out = out.blameEngine(engine)
+		}
 		return out.withNotes(changedBinaries(s, s.Record.Programs)...), err
 	case !isOlder(engine):
 		return nil, EngineError{engine}

@@ -12,3 +12,8 @@ func RunsAsCurrent(engine int64) bool { return engine >= 6 && engine <= 8 }
 // OnlyFilesMayDiffer reports whether a record of such an engine embeds files, which may now be read
 // differently. Equal nodes don't rule that out, because links have changed too.
 func OnlyFilesMayDiffer(engine int64, files int) bool { return engine == 6 && files > 0 }
+
+// PredatesCorrections reports whether an engine misread logs of measurements and babeld's dumps, and could
+// corrupt the runs of custom code and programs. Few records are affected, so unlike with
+// OnlyFilesMayDiffer, a record is trusted unless a rerun differs.
+func PredatesCorrections(engine int64) bool { return engine == 6 || engine == 7 }
