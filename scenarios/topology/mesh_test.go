@@ -296,7 +296,7 @@ id = "n2"
 
 func TestHintsForOwnLinks(t *testing.T) {
 	t.Parallel()
-	const head = "version = 4\nname = \"x\"\nduration = \"1s\"\ntopology.kind = \"links\"\n"
+	const head = "topology.kind = \"links\"\n"
 	const links = `links = [{ between = ["hub", "shop1..shop6"] }]`
 	warnings, err := scenariotest.MustParse(t, head+links).Validate()
 	require.NoError(t, err)
