@@ -13,6 +13,7 @@ import (
 // counts as a claim of its own.
 type claimTransit struct {
 	from      clock.Time // end of the warm-up
+	to        clock.Time // start of the drain
 	dishonest []bool
 	lastFetch uint64 // number of the latest event that delivered a LIP_FETCH
 
@@ -27,10 +28,29 @@ type claimTransit struct {
 	lastArrival uint64 // number of the latest event that delivered a message in flight
 	lastArrived *sentClaim
 
-	arrived, lost, inFlight int64
+	arrived, lost, inFlight claimCount
 	unsent                  int64
 	missing                 openWork // claims of honest senders that are in flight or lost
 	decision                durations
+}
+
+// claimCount counts claims, except those of the drain that have had no time for a decision. The
+// drain's other claims must count, because their decisions do.
+type claimCount struct {
+	certain int64
+	ofDrain openWork // undecided
+}
+
+func (n *claimCount) change(cl *sentClaim, sign int64) {
+	if cl.inDrain && !cl.decided {
+		n.ofDrain.change(cl.sent, sign)
+	} else {
+		n.certain += sign
+	}
+}
+
+func (n *claimCount) total(grace time.Duration, now clock.Time) int64 {
+	return n.certain + n.ofDrain.olderThan(grace, now)
 }
 
 type claimKey struct {
@@ -42,6 +62,7 @@ type claimKey struct {
 type sentClaim struct {
 	honest           bool       // its sender is
 	sent             clock.Time // its first message
+	inDrain          bool       // that message was sent during the drain
 	ended            clock.Time // when it arrived, or its last message was lost
 	open             int        // messages in flight
 	arrived, decided bool
@@ -49,7 +70,7 @@ type sentClaim struct {
 
 func newClaimTransit(cfg MetricsConfig, dishonest []bool) *claimTransit {
 	return &claimTransit{
-		from: cfg.From, dishonest: dishonest, claims: make(map[claimKey]*sentClaim), messages: make(map[EnvelopeID]*sentClaim),
+		from: cfg.From, to: cfg.To, dishonest: dishonest, claims: make(map[claimKey]*sentClaim), messages: make(map[EnvelopeID]*sentClaim),
 		offered: make([][]EnvelopeID, cfg.Nodes),
 	}
 }
@@ -71,13 +92,13 @@ func (c *claimTransit) count(cl *sentClaim, sign int64) {
 	measured := true
 	switch {
 	case !cl.arrived && cl.open > 0:
-		c.inFlight += sign
+		c.inFlight.change(cl, sign)
 	case cl.ended < c.from:
 		measured = false
 	case cl.arrived:
-		c.arrived += sign
+		c.arrived.change(cl, sign)
 	default:
-		c.lost += sign
+		c.lost.change(cl, sign)
 	}
 	missing := measured && cl.honest && !cl.arrived
 	if missing {
@@ -100,7 +121,7 @@ func (c *claimTransit) send(e *Event, to sim.NodeID) {
 	if named && cl != nil {
 		c.count(cl, -1)
 	} else {
-		cl = &sentClaim{honest: !c.dishonest[e.Node], sent: e.T}
+		cl = &sentClaim{honest: !c.dishonest[e.Node], sent: e.T, inDrain: e.T > c.to}
 	}
 	if named {
 		c.claims[key] = cl
@@ -190,8 +211,8 @@ func (c *claimTransit) onClaim(e *Event) {
 
 func (c *claimTransit) fill(s *ClaimSummary, grace time.Duration, now clock.Time) {
 	c.countDropped()
-	s.Lost, s.InFlight, s.Overdue = c.lost, c.inFlight, c.missing.olderThan(grace, now)
-	s.Sent, s.Unsent = c.arrived+s.Lost+s.InFlight, c.unsent
+	s.Lost, s.InFlight, s.Overdue = c.lost.total(grace, now), c.inFlight.total(grace, now), c.missing.olderThan(grace, now)
+	s.Sent, s.Unsent = c.arrived.total(grace, now)+s.Lost+s.InFlight, c.unsent
 }
 
 func (c *claimTransit) decisionTimes(grace time.Duration, now clock.Time) LatencySummary {

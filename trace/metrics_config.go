@@ -30,6 +30,9 @@ type MetricsConfig struct {
 
 	Floods bool // nodes flood unicast messages too
 
+	// PlansWithinLimit means that the hop limit may rule out a route without causing a drop.
+	PlansWithinLimit bool
+
 	Anchors Anchors       // peers trusted from the start
 	Liars   []Liar        // the dishonest nodes whose discovery is measured
 	Settle  time.Duration // trust has not converged unless it was unchanged for this long at the end

@@ -20,8 +20,10 @@ type MemorySummary struct {
 type SharedMemory struct {
 	limit     int64          // records that a node keeps
 	from      clock.Time     // end of the warm-up
+	to        clock.Time     // start of the drain
 	numbers   map[string]int // of records: the index in published, or −1 for a dishonest author
 	published []clock.Time   // when the records of honest authors appeared
+	measured  int            // how many of them, from the first, count towards completeness
 	nodes     []memoryNode
 
 	// Of running honest nodes.
@@ -35,7 +37,7 @@ type memoryNode struct {
 	up, dishonest bool
 
 	has      []uint64 // a bit for each record received since the node last lost its state
-	received int64    // number of those bits
+	received int64    // number of those bits, of measured records
 	next     int      // the first record that it lacks
 
 	target int        // records published before its latest start
@@ -49,7 +51,7 @@ func (n *memoryNode) hasRecord(i int) bool { return i/64 < len(n.has) && n.has[i
 // NewSharedMemory returns the sink for a mesh of that many nodes, each of which keeps
 // up to limit records.
 func NewSharedMemory(nodes int, limit int64) *SharedMemory {
-	return &SharedMemory{limit: limit, numbers: map[string]int{}, nodes: make([]memoryNode, nodes)}
+	return &SharedMemory{limit: limit, to: clock.Never, numbers: map[string]int{}, nodes: make([]memoryNode, nodes)}
 }
 
 // Reads implements Selective.
@@ -100,6 +102,9 @@ func (s *SharedMemory) number(e *Event) int {
 	}
 	i = len(s.published)
 	s.numbers[e.Record], s.published = i, append(s.published, e.T)
+	if e.T <= s.to || s.published[0] > s.to { // the drain counts only if it has all the records
+		s.measured++
+	}
 	for k := range s.nodes {
 		if n := &s.nodes[k]; n.up && n.next == i {
 			s.lacking.add(e.T)
@@ -113,7 +118,9 @@ func (s *SharedMemory) receive(n *memoryNode, record int, t clock.Time) {
 		n.has = append(n.has, 0)
 	}
 	n.has[record/64] |= 1 << (record % 64)
-	n.received++
+	if record < s.measured {
+		n.received++
+	}
 	wasCatchingUp := n.catchingUp()
 	for n.hasRecord(n.next) {
 		n.next++
@@ -140,6 +147,6 @@ func (s *SharedMemory) count(n *memoryNode, sign int64) {
 
 // fill updates a summary, except for the latency.
 func (s *SharedMemory) fill(m *MemorySummary, grace time.Duration, now clock.Time) {
-	m.Records, m.Completeness = int64(len(s.numbers)), ratio(s.held, int64(len(s.published))*s.up)
+	m.Records, m.Completeness = int64(len(s.numbers)), ratio(s.held, int64(s.measured)*s.up)
 	m.Behind = s.sync.open.len() + s.lacking.olderThan(grace, now)
 }

@@ -243,6 +243,7 @@ func (c *Campaign) Run() (*Report, error) {
 	}
 	if c.Faults {
 		r.Faults.findUntested(kinds)
+		c.advise(r)
 	}
 	if r.Adversaries != nil {
 		r.Adversaries.finish()

@@ -30,6 +30,9 @@ type FaultReport struct {
 	NotInjected []string `json:"not_injected"` // they fit no node or link, or no seed chose them
 	NoEffect    []string `json:"no_effect"`    // they were injected, but never had an effect
 
+	EndNS  int64    `json:"end_ns"`           // when all generated faults have ended
+	Advice []string `json:"advice,omitempty"` // about expectations that the faults can fail whatever the protocol does
+
 	effective map[string]bool // by kind
 }
 

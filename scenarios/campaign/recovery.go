@@ -27,8 +27,10 @@ func describeRecovery(s *scenarios.Scenario, t *target) string {
 		return ""
 	}
 	times := fmt.Sprintf("with %v instead of %v after the last fault", (3 * quiet).Round(time.Millisecond), quiet.Round(time.Millisecond))
-	switch {
-	case slices.ContainsFunc(r.Expectations, t.isExpectation):
+	switch i := slices.IndexFunc(r.Expectations, t.isExpectation); {
+	case i >= 0 && slices.ContainsFunc(expect.NamesIn(r.Expectations[i].Expr), isRatioOfWholeRun):
+		return "It persists " + times + ", but a ratio over the whole run includes the losses during faults."
+	case i >= 0:
 		return "It persists " + times + "."
 	case r.Verdict == scenarios.Passed:
 		return "It passes " + times + ". Either recovery is only slow, which may still be a bug, or the longer run dilutes a ratio."

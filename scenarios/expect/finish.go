@@ -188,10 +188,13 @@ func (x *expectation) notes(s *Set, end clock.Time) string {
 	if x.blind > 0 && !x.once {
 		notes = append(notes, fmt.Sprintf("could not be evaluated for %v of %v (%s)", x.blind.Round(time.Microsecond), time.Duration(end), x.longestWhy))
 	}
-	if x.once && x.early == x.met {
+	if (x.once || x.After != "") && x.early == x.met {
 		when := "at the start"
 		if x.After != "" {
 			when = "when the fault ended"
+		}
+		if x.outage.longest > 0 {
+			when += fmt.Sprintf(", but false for %v during it", rounded(x.outage.longest))
 		}
 		notes = append(notes, "already true "+when)
 	}

@@ -23,6 +23,7 @@ type expectation struct {
 	ofSegments    bool // names the envelopes of sessions
 
 	progress
+	probe condition // a copy of cond for timing outages, whose errors and doubts must not reach the verdict
 
 	hypothesis bool         // its assumption may prove wrong, so failures are not reported yet
 	converged  *expectation // see hindsight.go; nil if it does not read trust.converged
@@ -41,6 +42,8 @@ type progress struct {
 	unresolved  bool   // the last evaluation was unknown, apart from those of empty last(…) windows
 
 	failsWithUnsent bool // see unsent.go
+
+	outage outage
 
 	met     int        // windows whose deadline was met
 	metAt   clock.Time // when the last of them was
@@ -96,6 +99,7 @@ func (x *expectation) faultChanged(s *Set, name string, t clock.Time, ended bool
 		return
 	}
 	x.expire(s, t)
+	x.followFault(t, ended)
 	switch {
 	case x.verdict != "":
 	case ended && x.from == clock.Never:
@@ -117,6 +121,8 @@ func (x *expectation) step(s *Set, t clock.Time) {
 		x.judge(s, t, x.excuseQueueing(s, t, x.evaluate(s)))
 	case x.Form == Stays && !x.perEvent:
 		x.before = x.excuseQueueing(s, t, x.evaluate(s))
+	case x.outage.watched:
+		x.watchOutage(s, t)
 	}
 }
 
@@ -364,6 +370,9 @@ func (x *expectation) result() Result {
 	}
 	if x.verdict == Passed {
 		r.TookNS, r.TookAtLeast = int64(x.took), x.tookAtLeast
+		if x.early == x.met && x.outage.failover > x.Limit {
+			r.SlowFailover = x.outage.failover
+		}
 	}
 	return r
 }

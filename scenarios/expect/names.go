@@ -3,7 +3,11 @@ package expect
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
+
+	"github.com/expr-lang/expr/ast"
+	"github.com/expr-lang/expr/parser"
 
 	"meshsim/trace"
 )
@@ -88,4 +92,49 @@ func sampleArguments(of []argument) (args [2]string) {
 // Metrics returns every metric, for a scenario without classes and flows.
 func Metrics() []string {
 	return keysOf(plainMetrics().byPath)
+}
+
+// NamesIn returns the names that an expression reads, sorted, or nil if it can't be parsed. Calls
+// appear without their arguments: traffic.lost, route().up, last().traffic.in_time().
+func NamesIn(expression string) []string {
+	tree, err := parser.Parse(floatLargeIntegers(expression))
+	if err != nil {
+		return nil
+	}
+	var names, variables []string
+	index := map[ast.Node]int{} // in names
+	begin := func(node ast.Node, name string) {
+		index[node] = len(names)
+		names = append(names, name)
+	}
+	extend := func(node, prefix ast.Node, suffix string) {
+		if i, ok := index[prefix]; ok {
+			index[node] = i
+			names[i] += suffix
+		}
+	}
+	ast.Walk(&tree.Node, visitor(func(node ast.Node) {
+		switch n := node.(type) {
+		case *ast.IdentifierNode:
+			begin(n, n.Value)
+		case *ast.CallNode:
+			extend(n, n.Callee, "()")
+		case *ast.MemberNode:
+			if call, ok := n.Node.(*ast.BuiltinNode); ok && call.Name == "last" {
+				begin(call, "last()")
+			}
+			if key, ok := n.Property.(*ast.StringNode); ok {
+				extend(n, n.Node, "."+key.Value)
+			} else {
+				extend(n, n.Node, "[]")
+			}
+		case *ast.VariableDeclaratorNode:
+			variables = append(variables, n.Name)
+		}
+	}))
+	names = slices.DeleteFunc(names, func(name string) bool {
+		return slices.Contains(variables, name[:strings.IndexAny(name+".", ".[(")])
+	})
+	slices.Sort(names)
+	return slices.Compact(names)
 }

@@ -93,13 +93,34 @@ func (p *part) update(s *Set) {
 // metric returns a function that reads a metric of the part for a name. A name such as
 // node(#).traffic.lost stands for the metric that it read last.
 func (p *part) metric(s *Set, n *name, m *metric) func() any {
+	isVolume := m.ofWindow && !s.numeric && isAmong(m.path, volumes)
+	var atLeast number
 	return func() any {
 		n.metric = m
 		if p.update(s); !p.says {
 			return p.tooShort
 		}
+		if isVolume && p.missesMessages(n.inAtEnd) {
+			return atLeast.of(interval{m.get().(float64), infinity, unmeasured})
+		}
 		return s.read(m)
 	}
+}
+
+// volumes are the counts that fall as a window leaves the measured time, however healthy the mesh is.
+const volumes = "traffic.sent traffic.due traffic.expected traffic.delivered traffic.latency_ns.count"
+
+var unmeasured = &doubt{"messages of the warm-up and the drain are not measured", idle}
+
+// missesMessages reports whether the volumes of a window are only lower bounds. The window of
+// at_end always overlaps the drain, so it stands for its measured part, if it has one.
+func (p *part) missesMessages(atEnd bool) bool {
+	source, ok := p.source.(interface{ Measured() (some, all bool) })
+	if !ok {
+		return false
+	}
+	some, all := source.Measured()
+	return !some || !all && !atEnd
 }
 
 // inTime returns a function that reads the share of messages that took no longer than a

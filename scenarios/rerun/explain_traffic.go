@@ -215,6 +215,17 @@ func (q *failureExplainer) duplicates(d *deliveries) error {
 	return q.messageChain(m.ID, "the message with the most duplicates, ")
 }
 
+// outOfHops lists all missing deliveries if sessions or stores hide which ones ran out of hops.
+func (q *failureExplainer) outOfHops(d *deliveries) error {
+	n := d.summary.OutOfHops
+	if n == d.summary.LostBy[trace.HopLimit] {
+		d.read.Metric = "traffic.lost_by.hop_limit"
+		return q.lost(d)
+	}
+	q.addAnswer("%s may have run out of hops", human.PlainPlural(n, "delivery", "deliveries"))
+	return q.undelivered(d)
+}
+
 // redelivered follows the message that was delivered again most often.
 func (q *failureExplainer) redelivered(d *deliveries) error {
 	q.addAnswer("%s", human.PlainPlural(d.summary.Redelivered, "delivery was repeated", "deliveries were repeated"))

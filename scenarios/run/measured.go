@@ -3,6 +3,7 @@ package run
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"meshsim/internal/core/strategy"
 	"meshsim/internal/output/human"
@@ -32,6 +33,7 @@ func (r *execution) addMeasuredWarnings(res *Result) {
 	res.warn("hop_limit", r.hopLimitWarnings(&res.Metrics.Traffic)...)
 	res.warn("optimistic_routes", r.routeWarnings(&res.Metrics)...)
 	r.addTrustWarnings(res)
+	r.addFailoverWarnings(res)
 	reads := r.expects.ReadsMetric
 	sendsOwnMessages := r.Programs != nil || build.CodeOf(r.Scenario).NewProtocols != nil
 	if sendsOwnMessages && reads("traffic.redelivered") {
@@ -51,6 +53,16 @@ func (r *execution) addMeasuredWarnings(res *Result) {
 	use := r.world.Metrics().ChannelUse()
 	res.warn("duty_cycle", r.dutyCycleWarnings(&res.Metrics, use)...)
 	res.warn("lockstep", r.lockstepWarnings(res.Metrics.Radio, use)...)
+}
+
+// addFailoverWarnings warns about expectations that look like tests of a failover, but passed despite a slow one.
+func (r *execution) addFailoverWarnings(res *Result) {
+	for _, x := range r.expects.Results() {
+		if x.SlowFailover > 0 {
+			res.warn("failover:"+x.Name, fmt.Sprintf("%q passed despite an outage of %v, because its limit counts from the end of the fault; "+
+				"to test a failover, use settles with by instead of after and limit", x.Name, x.SlowFailover.Round(time.Microsecond)))
+		}
+	}
 }
 
 // withPassedExpectations returns the scenario with all other expectations blank, since they don't show that anything is intended.
@@ -115,7 +127,7 @@ func (r *execution) hopLimitWarnings(t *trace.TrafficSummary) []string {
 	}
 	warning := fmt.Sprintf("%s cost %s of the %s; raise it to reach more distant nodes",
 		limit, human.Count(lost), human.Plural(t.Lost, "lost delivery", "lost deliveries"))
-	return validate.UnlessIntended(r.withPassedExpectations(), warning, "drops.hop_limit", "traffic.lost_by.hop_limit")
+	return validate.UnlessIntended(r.withPassedExpectations(), warning, "drops.hop_limit", "traffic.lost_by.hop_limit", "traffic.out_of_hops")
 }
 
 // dutyCycleWarnings warns if a radio reached its duty cycle, or would in a longer run. No expectation

@@ -192,6 +192,7 @@ var naturalExpectations = []struct {
 	{withMessages, "traffic.latency_ns.p95 < '100ms'", undelivered},
 	{withMessages, "traffic.latency_ns.mean < '100ms'", undelivered},
 	{withMessages, "traffic.hops.max <= 2", []breakage{nothingArrives}},
+	{withMessages, "traffic.out_of_hops == 0", []breakage{nothingArrives}},
 	{withMessages, "traffic.duplicates + traffic.redelivered == 0", []breakage{nothingArrives}},
 	{withMessages, "traffic.last_delivery_ns > '59s'", []breakage{nothingArrives}},
 	{withMessages, "traffic.in_flight < 50", unfinished},
@@ -289,7 +290,7 @@ func judge(t *testing.T, workload string, b breakage, expr string) []expect.Resu
 		text = sixNodes + workload + b.toml
 	}
 	text += fmt.Sprintf("[[expect]]\nname = 'at the end'\nat_end = %q\n", expr)
-	if !strings.Contains(expr, ".waiting.") && !strings.Contains(expr, "converged_at") {
+	if !strings.Contains(expr, ".waiting.") && !strings.Contains(expr, "out_of_hops") && !strings.Contains(expr, "converged_at") {
 		text += fmt.Sprintf("[[expect]]\nname = 'in the last second'\nstays = %q\nfrom = '59s'\n", expr)
 	}
 	s, err := scenarios.LoadBytes([]byte(text), "six.toml")

@@ -67,6 +67,28 @@ trust = { anchors = ["n0", "n2", "n3", "n4"] }
 knowledge = { facts = [{ id = "f1", known_by = ["n1"], wrong_at = ["n2", "n3", "n4"] }] }
 action = [{ at = "1s", node = "n1", kind = "claim", peer = "n0", fact = "f1" }]`
 
+const shortReach = `
+duration = "5s"
+topology = { kind = "line", nodes = 5 }
+routing.max_hops = 2
+adversary = [{ nodes = "n4", behaviour = "blackhole" }]
+traffic = [{ from = "n0", to = "each", interval = "1s", class = "far" }]
+`
+
+// busyDrain sends claims and records until its last instant.
+const busyDrain = `
+duration = "10s"
+topology = { kind = "full", nodes = 3 }
+link.latency = "5ms"
+measure.drain = "5s"
+handshake.auto = "all"
+knowledge.facts = [{ id = "c", known_by = "n0" }]
+traffic = [
+  { kind = "claims", from = "n0", to = "each", arrivals = "periodic", interval = "2s", start = "2s" },
+  { kind = "reflections", arrivals = "periodic", interval = "2s", start = "2s" },
+]
+`
+
 // In youngVoters, trust is quiet for longer than settle, but not for min_age.
 const youngVoters = `topology = { kind = "full", nodes = 3 }
 handshake = { auto = "all" }
@@ -142,6 +164,10 @@ func cases(t *testing.T) (all []testCase) {
 	for _, c := range [][2]string{{"rare-states", rareStates}, {"outvoted-claim", outvotedClaim}, {"honest-backlog", honestBacklog}, {"held-and-cut", heldAndCut}} {
 		all = append(all, testCase{c[0], func() *scenarios.Scenario { return scenariotest.MustParse(t, c[1]) }})
 	}
+	for _, keys := range []string{"session.enabled = true", "routing.strategy = 'epidemic'", "routing.strategy = 'contact_graph'"} {
+		all = append(all, testCase{"short-reach " + keys, func() *scenarios.Scenario { return scenariotest.MustParse(t, shortReach+keys) }})
+	}
+	all = append(all, testCase{"busy-drain", func() *scenarios.Scenario { return scenariotest.MustParse(t, busyDrain) }})
 	return append(all, testCase{"long-whitewash", func() *scenarios.Scenario {
 		return must(scenarios.Load(scenariotest.Files("x.toml", longWhitewash), "x.toml"))
 	}})

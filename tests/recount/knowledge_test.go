@@ -124,14 +124,16 @@ func (r *run) sentClaims(m metrics, envelopes map[string]*envelope, contents map
 			}
 		}
 		age, missing := r.end-tries[0].T, state != "arrived" && ended >= r.warmup && r.honest(key[0])
-		if ended >= r.warmup {
+		decision := r.firstDecision(key, outcome[key[2]])
+		tooRecent := age < int64(r.Measure.Drain) && age <= r.grace() && decision == nil
+		if ended >= r.warmup && !tooRecent {
 			n["sent"]++
 			n[state]++
 		}
 		if missing && age > r.grace() {
 			n["overdue"]++
 		}
-		switch decision := r.firstDecision(key, outcome[key[2]]); {
+		switch {
 		case decision == nil && (missing || state == "arrived"):
 			ages = append(ages, age)
 		case decision != nil && decision.T >= r.warmup:
@@ -201,13 +203,17 @@ func (r *run) memory(m metrics) {
 			}
 		}
 	}
+	measured := slices.DeleteFunc(slices.Clone(records), func(e *event) bool { return r.end-e.T < int64(r.Measure.Drain) })
+	if len(measured) == 0 {
+		measured = records
+	}
 	running, received, behind := 0, 0, 0
 	for _, node := range r.nodes {
 		if !s.up[node] || !r.honest(node) {
 			continue
 		}
 		running++
-		received += min(countIf(records, func(e *event) bool { return has[pair{node, e.Record}] }), int(r.SharedMemory().Limit))
+		received += min(countIf(measured, func(e *event) bool { return has[pair{node, e.Record}] }), int(r.SharedMemory().Limit))
 		if lacks(node, func(e *event) bool { return r.end-e.T > r.grace() }) {
 			behind++
 		}
@@ -215,6 +221,6 @@ func (r *run) memory(m metrics) {
 			ages = append(ages, r.end-since)
 		}
 	}
-	m.set("memory", metrics{"records": len(appeared), "completeness": ratio(received, running*len(records)), "behind": behind})
+	m.set("memory", metrics{"records": len(appeared), "completeness": ratio(received, running*len(measured)), "behind": behind})
 	m.times("memory.sync_latency_ns", synced, r.censored(synced, ages))
 }

@@ -220,6 +220,7 @@ func (l *ledger) countDeliveries(m metrics, prefix string, due int, deliveries [
 			n["late"]++
 		}
 	}
+	n["out_of_hops"] = l.outOfHops(deliveries)
 	for key, v := range n {
 		m[prefix+"."+key] = v
 	}
@@ -230,6 +231,17 @@ func (l *ledger) countDeliveries(m metrics, prefix string, due int, deliveries [
 		"loss": ratio(n["lost"], delivered+n["lost"]), "last_delivery_ns": last, "hops.mean": ratio(hops, int64(delivered)), "hops.max": maxHops,
 	})
 	m.times(prefix+".latency_ns", latencies, overdue)
+}
+
+func (l *ledger) outOfHops(deliveries []*delivery) int {
+	kept := l.Routing.Stores() || slices.ContainsFunc(l.events, func(e *event) bool { return e.Kind == "session_offer" })
+	reached := slices.ContainsFunc(l.events, func(e *event) bool { return e.Kind == "envelope_dropped" && e.Reason == "hop_limit" })
+	planned := l.Routing.Strategy == "contact_graph" && int(l.Routing.MaxHops) < len(l.nodes)-1
+	causes := []string{"", "overflow", "session_end", "unreached", "no_route", "node_down", "expired", "buffer_full"}
+	return countIf(deliveries, func(d *delivery) bool {
+		suspect := d.arrival == nil && !d.undecided && slices.Contains(causes, d.lostBy)
+		return d.lostBy == "hop_limit" || suspect && kept && (reached || planned)
+	})
 }
 
 func (l *ledger) countRequests(m metrics, prefix string, requests []*request) {

@@ -88,6 +88,9 @@ func expectationLines(e *expect.Result) []string {
 	if e.TookAtLeast {
 		return []string{fmt.Sprintf("%s  (took at least %v)", e.Name, console.Short(e.TookNS)), e.Note}
 	}
+	if e.TookNS > 0 && e.TookNS == e.AtNS { // counted from the start of the run
+		return []string{fmt.Sprintf("%s  (at %v)", e.Name, console.Short(e.AtNS)), e.Note}
+	}
 	if e.TookNS > 0 {
 		return []string{fmt.Sprintf("%s  (took %v)", e.Name, console.Short(e.TookNS)), e.Note}
 	}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"regexp"
@@ -29,6 +30,8 @@ knowledge.facts = [{ id = "charter", known_by = "*" }]
 `
 	recipeSplit = `fault = [{ name = "split", kind = "partition", groups = [["n0..n3"], ["*"]], at = "10s", until = "16s" }]
 `
+	recipeCrash = `fault = [{ kind = "crash", nodes = ["n1", "n3"], at = "10s" }]
+`
 	recipeLiar = `adversary = [{ nodes = "n7", behaviour = "lie", at = "10s" }]
 `
 	recipeMessages = `traffic = [{ rate = "1/s", start = "5s" }]
@@ -48,6 +51,7 @@ knowledge.facts = [{ id = "charter", known_by = "*" }]
 
 // A recipeCase has a healthy mesh for a recipe, and ways to break it.
 type recipeCase struct {
+	mesh        string   // replaces recipeMesh
 	setup       string   // added to recipeMesh
 	needs       []string // added too; the recipe must not pass if any one of these is missing
 	breaks      []string // settings, each of which must make the recipe fail
@@ -60,6 +64,7 @@ type recipeCase struct {
 const (
 	withSessions       = `session.enabled=true`
 	withStores         = `routing.strategy=epidemic measure.drain=1s`
+	withWarmUpAndDrain = `measure={warmup="4s",drain="5s"}`
 	withSlowLinks      = `link.latency=300ms`
 	withCrashedSenders = `fault=[{kind="crash",nodes=["n0","n9"],at="6s"},` +
 		`{name="split",kind="partition",groups=[["n0..n3"],["*"]],at="6s",until="6001ms"}]`
@@ -85,6 +90,12 @@ var recipeCases = map[string]recipeCase{
 		breaks:    []string{`fault=[{kind="crash",nodes="n0",at="20s",until="21s"}]`},
 		failsWith: []string{withCrashedSenders},
 	},
+	"the route fails over within 2 s": {
+		setup:     recipeCrash,
+		breaks:    []string{`routing.max_hops=2`, `routing.strategy=link_state`},
+		failsWith: []string{withCrashedSenders},
+		mesh:      strings.Replace(recipeMesh, "link_state", "shortest_path", 1),
+	},
 	"messages arrive within 8 hops": {
 		needs:     []string{recipeMessages},
 		breaks:    []string{`topology={kind="line",nodes=12}`, `routing.max_hops=2`},
@@ -93,7 +104,8 @@ var recipeCases = map[string]recipeCase{
 	"no message runs out of hops": {
 		needs:  []string{recipeMessages},
 		breaks: []string{`routing.max_hops=2`, `routing={strategy="flood",max_hops=2}`, `routing={strategy="contact_graph",max_hops=2}`},
-		passes: []string{`routing={strategy="flood",max_hops=3} fault=[{kind="isolate",nodes="*",at="30s"}]`},
+		passes: []string{`routing={strategy="flood",max_hops=3} fault=[{kind="isolate",nodes="*",at="30s"}]`,
+			`routing.strategy=contact_graph fault=[{kind="isolate",nodes="*",at="30s"}]`},
 	},
 	"every liar is blocked": {
 		setup:  recipeTrust,
@@ -129,8 +141,8 @@ var recipeCases = map[string]recipeCase{
 	},
 	"traffic never stops for 2 s": {
 		needs:  []string{recipeMessages},
-		breaks: []string{`fault=[{kind="crash",nodes="*",at="20s",until="23s"}]`},
-		passes: []string{`link.latency=2100ms routing.strategy=shortest_path`},
+		breaks: []string{`fault=[{kind="crash",nodes="*",at="20s",until="23s"}]`, `fault=[{kind="crash",nodes="*",at="32s"}] measure.drain=5s`},
+		passes: []string{`link.latency=2100ms routing.strategy=shortest_path`, `measure={warmup="15s",drain="5s"}`, `measure.drain=1999ms`},
 	},
 	"no message is delivered twice": {
 		needs: []string{recipeMessages},
@@ -157,6 +169,7 @@ var recipeCases = map[string]recipeCase{
 		setup:     recipeTrust,
 		needs:     []string{recipeClaims},
 		breaks:    []string{`knowledge.facts[0].known_by=["n0"]`, `traffic[1].to=n1 ` + withCrashedSenders},
+		passes:    []string{`traffic[1]={kind="claims",arrivals="periodic",interval="10s",start="10s"} ` + withWarmUpAndDrain},
 		failsWith: []string{withCrashedSenders},
 	},
 	"a slow reader loses nothing": {
@@ -204,7 +217,7 @@ func TestRecipes(t *testing.T) {
 	assert.ElementsMatch(t, slices.Collect(maps.Keys(recipes)), slices.Collect(maps.Keys(recipeCases)), "each recipe needs a case")
 	for name, c := range recipeCases {
 		t.Run(name, func(t *testing.T) {
-			healthy := recipeMesh + c.setup + strings.Join(c.needs, "") + recipes[name]
+			healthy := cmp.Or(c.mesh, recipeMesh) + c.setup + strings.Join(c.needs, "") + recipes[name]
 			assert.Equal(t, "passed", recipeVerdict(t, healthy), "on the healthy mesh")
 			require.NotEmpty(t, c.breaks)
 			for _, setting := range c.breaks {
@@ -226,8 +239,8 @@ func TestRecipesInOtherMeshes(t *testing.T) {
 	recipes := readRecipes(t)
 	for name, c := range recipeCases {
 		t.Run(name, func(t *testing.T) {
-			text := recipeMesh + c.setup + strings.Join(c.needs, "") + recipes[name]
-			for _, variant := range []string{withSessions, withStores, withSlowLinks, withCrashedSenders} {
+			text := cmp.Or(c.mesh, recipeMesh) + c.setup + strings.Join(c.needs, "") + recipes[name]
+			for _, variant := range []string{withSessions, withStores, withSlowLinks, withWarmUpAndDrain, withCrashedSenders} {
 				if variant == withStores && strings.Contains(text, recipeSessions) {
 					continue // they can't be combined
 				}

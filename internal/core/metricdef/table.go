@@ -17,7 +17,7 @@ var Table = []Row{
 	{"traffic.loss", Samples, Fraction, Lower, never},
 	{"traffic.lost", ExpectedMessages, Amount, Lower, never},
 	{"traffic.lost_by", ExpectedMessages, Amount, Lower, oneCause},
-	{"traffic.lost_by.hop_limit traffic.duplicates traffic.redelivered", Deliveries, Amount, Lower, safety},
+	{"traffic.lost_by.hop_limit traffic.out_of_hops traffic.duplicates traffic.redelivered", Deliveries, Amount, Lower, safety},
 	{"traffic.in_flight traffic.undecided traffic.waiting", ExpectedMessages, Amount, Neither, never},
 	{"traffic.late", Deadlines, Amount, Lower, never},
 	{"traffic.last_delivery_ns", Deliveries, Amount, Neither, never},

@@ -24,7 +24,8 @@ func Faults(p *console.Printer, f *campaign.FaultReport) {
 	if total > 0 {
 		p.Line("    %s", strings.Join(counts, ", "))
 	}
-	for _, line := range f.Untested() {
+	p.Line("  all generated faults end by %v (fuzz.heal_by)", console.Short(f.EndNS))
+	for _, line := range slices.Concat(f.Untested(), f.Advice) {
 		p.Line("  %s", line)
 	}
 }

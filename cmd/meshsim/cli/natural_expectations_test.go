@@ -1,0 +1,61 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+const ringWithOrders = `version = 3
+duration = "60s"
+topology = { kind = "ring", nodes = 5 }
+routing.strategy = "link_state"
+traffic = [{ from = "n0", to = "n2", rate = "5/s" }]
+`
+
+// saidAbout returns the output of a command for ringWithOrders and more keys, without line breaks.
+func saidAbout(keys, command string) string {
+	out := meshsimReading(ringWithOrders+keys, strings.Fields(command)...)
+	return strings.Join(strings.Fields(out.stdout+out.stderr), " ")
+}
+
+func TestSlowFailoverIsNoSilentPass(t *testing.T) {
+	const crash = `fault = [{ name = "crash", kind = "crash", nodes = "n1", at = "10s", until = "40s" }]` + "\n"
+	for _, form := range []string{"settles", "within"} {
+		keys := crash + `expect = [{ ` + form + ` = "route('n0', 'n2').up", after = "crash", limit = "2s" }]`
+		assert.Regexp(t, `passed despite an outage of \d\.\d+s`, saidAbout(keys, "run - --no-file"))
+		inTime := saidAbout(keys, "run - --no-file --set expect[0].limit=15s")
+		assert.Contains(t, inTime, "already true when the fault ended, but false for")
+		assert.NotContains(t, inTime, "despite")
+	}
+	assert.Contains(t, saidAbout(crash+`expect = [{ settles = "route('n0', 'n2').up", by = "25s" }]`, "run - --no-file"), "(at 1")
+}
+
+func TestWindowsInTheDrain(t *testing.T) {
+	for expectation, want := range map[string]string{
+		`at_end = "last('2s').traffic.delivered == 0"`:        "vacuous",
+		`at_end = "last('9s').traffic.delivered > 100"`:       "failed",
+		`stays = "last('2s').traffic.sent > 0", from = "58s"`: "vacuous",
+		`stays = "last('4s').traffic.sent > 3"`:               "passed",
+	} {
+		text := ringWithOrders + "expect = [{ " + expectation + " }]"
+		assert.Equal(t, want, recipeVerdict(t, text, "--set", "measure.drain=5s"), expectation)
+	}
+}
+
+func TestFuzzAdvisesOnImpossibleExpectations(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const command = "fuzz - --faults=crash --runs 1"
+	said := saidAbout(`expect = [
+  { name = "early", settles = "routing.converged", by = "30s" },
+  { name = "whole", at_end = "traffic.availability == 1" },
+  { name = "steady", stays = "route('n0', 'n2').up", from = "10s" },
+  { name = "late", settles = "routing.converged", by = "59s" },
+  { name = "recent", at_end = "last('5s').traffic.availability == 1" },
+]`, command)
+	for _, want := range []string{"faults end by 36s", `"early" is due at 30s`, `"whole" counts`, "last(…)", "fuzz.spare", `"steady" must hold`} {
+		assert.Contains(t, said, want)
+	}
+	assert.NotRegexp(t, `"late"|"recent"`, said)
+}
