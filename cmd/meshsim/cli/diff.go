@@ -115,7 +115,8 @@ func (a *app) stateBefore(path string, h trace.Header, event string) (*rerun.Bef
 	s, err := scenarios.FromTrace(h)
 	codeMayDiffer := h.Code != "" || hasCommands(s)
 	filesMayDiffer := engines.OnlyFilesMayDiffer(h.Engine, len(h.Files))
-	if (codeMayDiffer || filesMayDiffer) && event != "" {
+	mayBeMisread := engines.PredatesCorrections(h.Engine) && len(h.Files) > 0 && path != "-"
+	if (codeMayDiffer || filesMayDiffer || mayBeMisread) && event != "" {
 		if err := a.confirmTrace(path); err != nil {
 			return nil, err
 		}
