@@ -150,3 +150,45 @@ func TestWorkflowComparesAPullRequestWithItsBase(t *testing.T) {
 	runCommand(t, dir, "RUNNER_TEMP='"+temp+"' GITHUB_STEP_SUMMARY=summary bash -eo pipefail step; echo $?", "…\n1")
 	assert.Regexp(t, `^### worse(?s:.*)latency.* \| worse \|`, read(t, filepath.Join(dir, "summary")))
 }
+
+func TestDiffFailsARegressionAndPassesItsRepair(t *testing.T) {
+	const line = `version = 3
+duration = "3s"
+topology = { kind = "line", nodes = 3 }
+traffic = [{ from = "n0", rate = "400/s" }]
+expect = [{ at_end = "traffic.availability > '70%'" }]`
+	const sybils = `version = 3
+duration = "20s"
+topology = { kind = "full", nodes = 5 }
+link.latency = "10ms"
+handshake.auto = "all"
+trust.votes = "disjoint"
+knowledge.facts = [{ id = "a", domain = "a", known_by = "*" }, { id = "b", domain = "b", known_by = "adversaries" }]
+traffic = [
+  { kind = "facts", domain = "a", to = "each", arrivals = "periodic", interval = "1s", start = "1s", count = 1 },
+  { kind = "claims", domain = "b", from = "n0", to = "each", arrivals = "periodic", interval = "1s", start = "10s", count = 1 },
+  { kind = "claims", domain = "a", from = "n1", to = "each", arrivals = "periodic", interval = "1s", start = "10s", count = 1 },
+]
+adversary = [{ nodes = "n0", behaviour = "sybil", count = 3, at = "5s" }]`
+	for _, c := range []struct{ toml, set, regression, repair, exempt string }{
+		{line, "link.loss=0.5%", `availability .* worse`, `availability .* better`, ""},
+		{line, "link.loss=10%", `availability .* worse`, `links.bytes .* not judged`, "links.bytes"},
+		{line, "routing.max_hops=1", "8 runs broke", "8 failed runs now pass", "traffic.latency_ns.mean"},
+		{line, "traffic[0].size=900", `links.bytes .* worse`, `links.bytes .* better`, ""},
+		{sybils, "trust.votes=all", `false_accepted .* worse`, `claims.accepted .* not judged`, "claims.accepted"},
+		{sybils, "link.latency=40ms", `send_to_decision_ns.mean .* worse`, `converged_at_ns .* better`, ""},
+		{sybils, "traffic[2].to=n2", `true claims accepted .* worse`, `true claims accepted .* better`, ""},
+	} {
+		t.Run(c.set, func(t *testing.T) {
+			scenario(t, "mesh.toml", c.toml)
+			meshsim("sweep", "mesh.toml", "--runs", "8", "--out", "good")
+			meshsim("sweep", "mesh.toml", "--runs", "8", "--out", "bad", "--set", c.set)
+			assert.Regexp(t, `^worse(?s:.*)`+c.regression, meshsim("diff", "good", "bad").stdout)
+			assert.Regexp(t, `^no regression(?s:.*)`+c.repair, meshsim("diff", "bad", "good").stdout)
+			if c.exempt != "" {
+				assert.Regexp(t, `"`+c.exempt+`"[^}]*"informational": ?true`, meshsim("diff", "bad", "good", "--json").stdout)
+				assert.Equal(t, exitFailed, meshsim("diff", "bad", "good", "--metric", c.exempt).status)
+			}
+		})
+	}
+}

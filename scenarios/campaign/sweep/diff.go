@@ -3,11 +3,10 @@ package sweep
 import (
 	"cmp"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 
-	"meshsim/internal/output/shell"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios"
 	"meshsim/sim"
 )
@@ -35,7 +34,6 @@ type brokenRun struct {
 type runPair struct {
 	seed          sim.Seed
 	before, after *Run
-	command       string // repeats after
 }
 
 // DiffFolders compares two stored sweeps, seed by seed. Without metrics, it compares the main ones.
@@ -53,20 +51,34 @@ func DiffFolders(beforeFolder, afterFolder string, metrics []string, tolerance f
 	if err != nil {
 		return nil, err
 	}
-	selected, err := d.selectMetrics(before, after, metrics)
-	if err != nil {
+	if err := d.compare(before, after, metrics, tolerance); err != nil {
 		return nil, err
 	}
+	return d, nil
+}
+
+func (d *FolderDiff) compare(before, after *Results, metrics []string, tolerance float64) error {
+	selected, err := d.selectMetrics(before, after, metrics)
+	if err != nil {
+		return err
+	}
 	d.compareSetups(before.Plan, after.Plan)
-	d.comparePoints(before, after, afterFolder, selected)
-	d.checkUnpaired(before, after, afterFolder)
+	d.comparePoints(before, after, selected)
+	d.checkUnpaired(before, after)
 	for _, name := range metrics {
 		compared := slices.ContainsFunc(d.Changes, func(c metricChange) bool { return c.Metric == name })
 		if !compared && slices.Contains(selected, name) {
 			d.addGap("no paired run has a value for %s", name)
 		}
 	}
+	if len(metrics) == 0 {
+		d.addTrueClaims(before.Plan, after.Plan)
+	}
 	d.judgeChanges(tolerance)
+	if len(metrics) == 0 {
+		d.markInformational(before, after, tolerance)
+	}
+	d.concludeChanges()
 	switch {
 	case len(d.Broken) > 0, len(d.changesThatAre(worse)) > 0:
 		d.Verdict = scenarios.Failed
@@ -75,7 +87,7 @@ func DiffFolders(beforeFolder, afterFolder string, metrics []string, tolerance f
 	default:
 		d.Verdict = scenarios.Passed
 	}
-	return d, nil
+	return nil
 }
 
 func (d *FolderDiff) addGap(format string, args ...any) {
@@ -135,21 +147,26 @@ func expectationsIn(toml string) (tables []string) {
 }
 
 // comparePoints pairs the points by their settings, since their ids change with the scenario and the code.
-func (d *FolderDiff) comparePoints(before, after *Results, afterFolder string, metrics []string) {
+func (d *FolderDiff) comparePoints(before, after *Results, metrics []string) {
 	later := after.pointsBySettings()
-	stillUnmet := 0
+	stillUnmet, repaired := 0, 0
 	for i := range before.Points {
 		point := settingsText(before.Plan.Keys, before.Points[i].Values)
 		if later[point] == nil {
 			d.addGap("the second sweep lacks the point with %s", cmp.Or(point, "no varied key"))
 			continue
 		}
-		pairs := pairRuns(&before.Points[i], later[point], after.Plan.Keys, afterFolder)
+		pairs := pairRuns(&before.Points[i], later[point])
 		d.Pairs += len(pairs)
 		if len(pairs) < minEqualPairs {
 			d.addGap("%s: %d, but a comparison needs %d", atPoint("common seeds", point), len(pairs), minEqualPairs)
 		}
 		stillUnmet += d.compareVerdicts(point, pairs)
+		for _, p := range pairs {
+			if p.before.Verdict == scenarios.Failed && p.after.Verdict == scenarios.Passed {
+				repaired++
+			}
+		}
 		for _, name := range metrics {
 			c := newMetricChange(point, before.Plan.metric(name), after.Plan.metric(name), pairs)
 			if c.hasValues() {
@@ -159,6 +176,9 @@ func (d *FolderDiff) comparePoints(before, after *Results, afterFolder string, m
 				d.addGap("%s is unknown in %d of %d seeds; leave more time after each fault", atPoint(name, point), c.cutShort, len(pairs))
 			}
 		}
+	}
+	if repaired > 0 {
+		d.addNote("%s", human.Plural(int64(repaired), "failed run now passes", "failed runs now pass"))
 	}
 	if stillUnmet > 0 {
 		d.addNote("%d of the paired runs passed in neither sweep", stillUnmet)
@@ -185,42 +205,74 @@ func (r *Results) pointsBySettings() map[string]*PointRuns {
 	return points
 }
 
-func pairRuns(before, after *PointRuns, keys []string, afterFolder string) (pairs []runPair) {
+func pairRuns(before, after *PointRuns) (pairs []runPair) {
 	for i, seed := range before.Seeds {
 		if j, paired := slices.BinarySearch(after.Seeds, seed); paired {
-			pairs = append(pairs, runPair{seed, before.Runs[i], after.Runs[j], after.command(j, keys, afterFolder)})
+			pairs = append(pairs, runPair{seed, before.Runs[i], after.Runs[j]})
 		}
 	}
 	return pairs
 }
 
-// command returns the command that repeats a run. Folders of earlier releases hold none, but they do hold the scenario.
-func (p *PointRuns) command(run int, keys []string, folder string) string {
-	if stored := p.Runs[run].reproduce; stored != "" {
-		return stored
+// comparePassRates returns the expectations that already failed on some seeds, and don't fail significantly more often.
+// Any change redraws which seeds those are, so a single run says nothing about them.
+func (d *FolderDiff) comparePassRates(point string, pairs []runPair) (steady []string) {
+	var checks []string
+	for _, p := range pairs {
+		checks = append(checks, without(p.before.failedExpectations(), checks)...)
 	}
-	command := fmt.Sprintf("jq -r .scenario_toml %s | meshsim run - --seed %d", shell.Quote(filepath.Join(folder, planName)), p.Seeds[run])
-	for _, set := range settings(keys, p.Values) {
-		command += " --set " + shell.Quote(set)
+	for _, check := range checks {
+		both, broke, repaired := 0, 0, 0
+		for _, p := range pairs {
+			failed := slices.Contains(p.before.failedExpectations(), check)
+			fails := slices.Contains(p.after.failedExpectations(), check)
+			switch {
+			case failed && fails:
+				both++
+			case failed:
+				repaired++
+			case fails:
+				broke++
+			}
+		}
+		if low, _ := pairedProportions(broke, repaired, len(pairs)); low <= 0 {
+			steady = append(steady, check)
+		}
+		if broke > 0 {
+			d.addNote("%s failed in %d of %d seeds, and now fails in %d", atPoint(check, point), both+repaired, len(pairs), both+broke)
+		}
 	}
-	return command
+	return steady
+}
+
+// failedExpectations omits invariants and other checks. Journals store the kind of a check as its first word.
+func (r *Run) failedExpectations() []string {
+	return slices.DeleteFunc(slices.Clone(r.unmet), func(check string) bool {
+		return r.Verdict != scenarios.Failed || !strings.HasPrefix(check, "expectation ")
+	})
 }
 
 // compareVerdicts records the broken runs, and counts the others that did not pass.
 func (d *FolderDiff) compareVerdicts(point string, pairs []runPair) (stillUnmet int) {
 	unclear := 0
+	steady := d.comparePassRates(point, pairs)
 	for _, p := range pairs {
 		was, now := p.before.Verdict, p.after.Verdict
-		further := without(p.after.unmet, p.before.unmet)
+		unmet := p.after.unmet
+		if now == scenarios.Failed {
+			unmet = without(unmet, steady)
+		}
+		onlySteady := len(unmet) == 0 && len(p.after.unmet) > 0
+		further := without(unmet, p.before.unmet)
 		checksKnown := len(p.before.unmet) > 0 && len(p.after.unmet) > 0
 		switch {
-		case now == scenarios.Passed:
+		case now == scenarios.Passed, was != now && onlySteady:
 		case was == scenarios.Failed && now == scenarios.Vacuous:
 			unclear++
 		case was != now:
-			d.Broken = append(d.Broken, brokenRun{point, p.seed, now, firstCheck(p.after.unmet), p.command})
+			d.Broken = append(d.Broken, brokenRun{point, p.seed, now, firstCheck(unmet), p.after.reproduce})
 		case checksKnown && len(further) > 0:
-			d.Broken = append(d.Broken, brokenRun{point, p.seed, now, further[0], p.command})
+			d.Broken = append(d.Broken, brokenRun{point, p.seed, now, further[0], p.after.reproduce})
 		case !checksKnown && p.before.Digest != p.after.Digest:
 			unclear++
 		default:
@@ -234,7 +286,7 @@ func (d *FolderDiff) compareVerdicts(point string, pairs []runPair) (stillUnmet 
 }
 
 // checkUnpaired counts a failed run at a new point or seed as broken, and a vacuous one as a gap.
-func (d *FolderDiff) checkUnpaired(before, after *Results, afterFolder string) {
+func (d *FolderDiff) checkUnpaired(before, after *Results) {
 	vacuous := 0
 	earlier := before.pointsBySettings()
 	for _, p := range after.Points {
@@ -245,8 +297,7 @@ func (d *FolderDiff) checkUnpaired(before, after *Results, afterFolder string) {
 			switch {
 			case paired:
 			case run.Verdict == scenarios.Failed:
-				command := p.command(i, after.Plan.Keys, afterFolder)
-				d.Broken = append(d.Broken, brokenRun{point, p.Seeds[i], run.Verdict, firstCheck(run.unmet), command})
+				d.Broken = append(d.Broken, brokenRun{point, p.Seeds[i], run.Verdict, firstCheck(run.unmet), run.reproduce})
 			case run.Verdict == scenarios.Vacuous:
 				vacuous++
 			}

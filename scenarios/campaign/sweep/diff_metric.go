@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"meshsim/internal/core/metricdef"
+	"meshsim/scenarios"
+	"meshsim/sim"
 )
 
 // The results of a metricChange.
@@ -33,7 +35,12 @@ type metricChange struct {
 	Vanished int      `json:"vanished"`          // pairs that have only the earlier value
 	Command  string   `json:"command,omitempty"` // runs the seed that suffered most
 
+	Informational bool `json:"informational,omitempty"` // the result doesn't decide the verdict
+
 	metric   metric
+	pairs    []runPair
+	worst    *sim.Seed // the seed that suffered most
+	sporadic bool      // the first sweep also lacks values by chance, so only their rate counts
 	changes  []float64
 	losses   []float64 // by pair: 1 if the value vanished, −1 if it appeared
 	censored bool      // a later value omits unfinished work
@@ -46,7 +53,7 @@ type metricChange struct {
 
 // newMetricChange collects the values. was and now are the same metric, in the columns of each sweep.
 func newMetricChange(point string, was, now metric, pairs []runPair) metricChange {
-	c := metricChange{Point: point, Metric: now.name, metric: now, losses: make([]float64, len(pairs))}
+	c := metricChange{Point: point, Metric: now.name, metric: now, pairs: pairs, losses: make([]float64, len(pairs))}
 	var before, after []float64
 	worst := 0.
 	for i, p := range pairs {
@@ -60,6 +67,8 @@ func newMetricChange(point string, was, now metric, pairs []runPair) metricChang
 			after = append(after, y)
 			c.losses[i]--
 		}
+		failedBefore := metricdef.IsTook(now.name) && p.before.Verdict == scenarios.Failed
+		c.sporadic = c.sporadic || !hadValue && (hasValue || failedBefore)
 		harm := 0.
 		switch {
 		case hadValue && hasValue:
@@ -75,12 +84,17 @@ func newMetricChange(point string, was, now metric, pairs []runPair) metricChang
 		}
 		if harm > worst {
 			worst = harm
-			c.Command = p.command
+			c.worst = &p.seed
+			c.Command = p.after.reproduce
 		}
 	}
 	usual := Summarize(before)
 	c.Before, c.After = numberOrNil(usual.Mean), numberOrNil(Summarize(after).Mean)
-	extreme := max(2*(usual.Max-usual.Min), math.Abs(usual.Mean)/2)
+	large := math.Abs(usual.Mean) / 2 // times and counts have long tails
+	if c.isSuccessRatio() || !c.someSeedImproved() {
+		large = math.Abs(usual.Mean) / 10
+	}
+	extreme := max(2*(usual.Max-usual.Min), large)
 	for _, change := range c.changes {
 		if c.harm(change) > extreme {
 			c.outliers++
@@ -116,10 +130,33 @@ func (c *metricChange) differs() bool {
 	return occurrences(c.changes, 0) < len(c.changes) || occurrences(c.losses, 0) < len(c.losses)
 }
 
+func (c *metricChange) someSeedSuffered() bool {
+	return slices.ContainsFunc(c.changes, func(change float64) bool { return c.harm(change) > 0 })
+}
+
+func (c *metricChange) someSeedImproved() bool {
+	return slices.ContainsFunc(c.changes, func(change float64) bool { return c.harm(change) < 0 })
+}
+
+// isSuccessRatio excludes the index of fairness, whose distance from 1 counts no failures.
+func (c *metricChange) isSuccessRatio() bool {
+	return metricdef.OfName(c.metric.name).Range == metricdef.Fraction && c.harm(1) < 0 && c.Metric != "sessions.fairness"
+}
+
+// allowance returns the largest change that is tolerated. Near 100 %, a small part of a success ratio is a multiple
+// of its failures, so these may at most double.
+func (c *metricChange) allowance(tolerance float64) float64 {
+	allowed := tolerance * math.Abs(*c.Before)
+	if c.isSuccessRatio() && c.After != nil {
+		return min(allowed, 1-max(*c.Before, *c.After))
+	}
+	return allowed
+}
+
 // harm returns a change with the sign that makes it positive if it is for the worse. If no direction is known to be
 // better, both count as worse.
 func (c *metricChange) harm(change float64) float64 {
-	good := metricdef.OfName(c.Metric).Good
+	good := metricdef.OfName(c.metric.name).Good
 	switch {
 	case c.metric.formula && isTime(c.Metric):
 		return change
@@ -144,10 +181,16 @@ func (d *FolderDiff) judgeChanges(tolerance float64) {
 		c := &d.Changes[i]
 		c.summary = summarize(c.changes, confidence)
 		c.Change, c.Low, c.High = numberOrNil(c.summary.Mean), numberOrNil(c.summary.Low), numberOrNil(c.summary.High)
-		c.suspect = c.Before != nil && c.harm(c.summary.Mean) > tolerance*math.Abs(*c.Before)
+		c.suspect = c.Before != nil && c.harm(c.summary.Mean) > c.allowance(tolerance)
 		c.Result = c.judge(confidence, tolerance)
+	}
+}
+
+// concludeChanges reports the undecided metrics, and puts the worst first.
+func (d *FolderDiff) concludeChanges() {
+	for _, c := range d.changesThatAre(undecided) {
 		switch {
-		case c.Result != undecided, len(c.losses) < minEqualPairs: // the latter point has its own gap
+		case len(c.losses) < minEqualPairs: // the point has its own gap
 		case c.collapses():
 			d.addGap("%s is far worse in %d of %d seeds; run more seeds", atPoint(c.Metric, c.Point), c.outliers, len(c.losses))
 		default:
@@ -161,7 +204,6 @@ func (d *FolderDiff) judgeChanges(tolerance float64) {
 }
 
 // discountSurvivors calls no latency or cost better where fewer messages arrive, since losing messages lowers both.
-// Where more arrive, a rise still counts, because it may have a cause of its own.
 func (d *FolderDiff) discountSurvivors() {
 	losesMore, deliversMore := map[string]bool{}, map[string]bool{} // by point
 	for _, c := range d.Changes {
@@ -177,7 +219,7 @@ func (d *FolderDiff) discountSurvivors() {
 		case !fallsWithLoss:
 		case c.Result == better && losesMore[c.Point]:
 			d.Changes[i].Result = noClearChange
-		case c.Result == worse && deliversMore[c.Point]:
+		case c.Result == worse && deliversMore[c.Point] && !c.Informational:
 			tradeOff = true
 		}
 	}
@@ -198,16 +240,15 @@ func (c *metricChange) judge(confidence, tolerance float64) string {
 	}
 	change, loss := Difference{Change: c.summary}, Difference{Change: summarize(c.losses, confidence)}
 	harm := c.harm(c.summary.Mean)
-	isClear := change.significant() && math.Abs(harm) > tolerance*math.Abs(*c.Before)
+	isClear := change.significant() && math.Abs(harm) > c.allowance(tolerance)
 	losesValues := loss.significant() && loss.Change.Mean > 0
-	someSeedSuffered := slices.ContainsFunc(c.changes, func(change float64) bool { return c.harm(change) > 0 })
-	tooFew := len(c.changes) < minEqualPairs && someSeedSuffered
+	tooFew := len(c.changes) < minEqualPairs && c.someSeedSuffered()
 	switch {
-	case isClear && harm > 0, losesValues, c.unmet:
+	case isClear && harm > 0, losesValues, c.unmet && !c.sporadic:
 		return worse
-	case c.Vanished > 0, tooFew, c.collapses():
+	case c.Vanished > 0 && !c.sporadic, tooFew, c.collapses():
 		return undecided
-	case isClear && !c.censored:
+	case isClear && !c.censored && c.Vanished == 0:
 		return better
 	case !isClear && change.significant():
 		return tolerated
@@ -215,6 +256,9 @@ func (c *metricChange) judge(confidence, tolerance float64) string {
 	return noClearChange
 }
 
+// changesThatAre omits informational rows.
 func (d *FolderDiff) changesThatAre(results ...string) []metricChange {
-	return slices.DeleteFunc(slices.Clone(d.Changes), func(c metricChange) bool { return !slices.Contains(results, c.Result) })
+	return slices.DeleteFunc(slices.Clone(d.Changes), func(c metricChange) bool {
+		return c.Informational || !slices.Contains(results, c.Result)
+	})
 }

@@ -26,6 +26,7 @@ func TestNoiseRarelyCountsAsWorse(t *testing.T) {
 			d.Changes = append(d.Changes, newMetricChange("", m, m, pairs))
 		}
 		d.judgeChanges(0)
+		d.concludeChanges()
 		if d.Changes[0].Result == worse {
 			alarms++
 		}
@@ -39,7 +40,7 @@ func TestAVanishedValueIsNoImprovement(t *testing.T) {
 		pairs = append(pairs, runPair{before: &Run{Values: []expect.Value{2.}}, after: &Run{Values: []expect.Value{1.}}})
 	}
 	pairs[7].after.Values[0] = nil
-	pairs[7].command = "seed 7"
+	pairs[7].after.reproduce = "seed 7"
 	for name, want := range map[string]string{"traffic.latency_ns.mean": undecided, "expect.heals.took_ns": worse} {
 		d := FolderDiff{Changes: []metricChange{newMetricChange("", metric{name: name}, metric{name: name}, pairs)}}
 		d.judgeChanges(0)
@@ -50,11 +51,12 @@ func TestAVanishedValueIsNoImprovement(t *testing.T) {
 
 func TestACollapseInFewSeedsDoesNotPass(t *testing.T) {
 	var pairs []runPair
-	for _, after := range append(slices.Repeat([]float64{.9}, 17), .2, .2, .2) {
+	for _, after := range append(slices.Repeat([]float64{.9}, 17), .6, .6, .6) {
 		pairs = append(pairs, runPair{before: &Run{Values: []expect.Value{.9}}, after: &Run{Values: []expect.Value{after}}})
 	}
 	m := metric{name: "traffic.availability"}
 	d := FolderDiff{Changes: []metricChange{newMetricChange("", m, m, pairs)}}
 	d.judgeChanges(.01)
+	d.concludeChanges()
 	assert.Equal(t, []string{"traffic.availability is far worse in 3 of 20 seeds; run more seeds"}, d.Gaps)
 }

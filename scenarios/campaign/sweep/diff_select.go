@@ -14,7 +14,7 @@ var diffMetrics = []string{
 	"traffic.availability", "traffic.delivery_ratio", "traffic.latency_ns.mean", "traffic.latency_ns.p95", "links.bytes",
 	"trust.converged", "trust.levels.trusted", "trust.false_blocked", "trust.detection_ratio", "trust.distrust_ns.mean",
 	"claims.accepted", "claims.false_accepted", "traffic.delivered", "traffic.requests.answered", "traffic.requests.round_trip_ns.mean",
-	"memory.completeness", "memory.sync_latency_ns.mean",
+	"memory.completeness", "memory.sync_latency_ns.mean", "trust.converged_at_ns", "claims.send_to_decision_ns.mean", "traffic.redelivered",
 }
 
 // flowOutcome matches further default metrics, because a large flow hides a small one in the totals.
@@ -61,10 +61,11 @@ func (d *FolderDiff) selectMetrics(before, after *Results, asked []string) (sele
 // mainMetrics returns the metrics to compare by default, and notes what they leave out.
 func (d *FolderDiff) mainMetrics(before, after *Results) []string {
 	names := slices.Concat(diffMetrics, before.Plan.requested, after.Plan.requested, before.directedHeadline(), after.directedHeadline())
-	sent := before.Plan.metric("traffic.sent")
-	if !before.anyRun(func(run *Run) bool { n, _ := sent.value(run); return n > 0 }) {
-		d.addNote("the first sweep has no messages of [[traffic]], so delivered packets are compared instead of delivery and latency")
+	if !before.hasAny("traffic.sent") {
 		names = append(names, "copies.delivered")
+	}
+	if !before.hasOutcomes() {
+		d.addNote("the first sweep has no messages of [[traffic]], so delivered packets are compared instead of delivery and latency")
 	}
 	for _, name := range before.Metrics() {
 		if flowOutcome.MatchString(name) {

@@ -71,13 +71,18 @@ func (d *FolderDiff) title() string {
 		len(d.changesThatAre(worse)), len(d.Changes), len(d.changesThatAre(better)))
 }
 
-// findings returns a line for the broken runs, and one for each gap and note.
+// findings returns a line for the broken runs or for a worst seed without a command, and one for each gap and note.
 func (d *FolderDiff) findings() (lines []string) {
 	if len(d.Broken) > 0 {
 		first := d.Broken[0]
 		lines = append(lines, fmt.Sprintf("%s, first %s: %s, on %s",
 			human.Plural(int64(len(d.Broken)), "run broke", "runs broke"), atPoint(fmt.Sprint("seed ", first.Seed), first.Point),
 			first.Verdict, first.Check))
+	}
+	if suspects := d.changesThatAre(worse, undecided); len(d.Broken) == 0 && len(suspects) > 0 {
+		if c := suspects[0]; c.Command == "" && c.worst != nil {
+			lines = append(lines, atPoint(fmt.Sprint("seed ", *c.worst), c.Point)+" suffered most")
+		}
 	}
 	for _, gap := range firstFindings(slices.Clone(d.Gaps), "further gaps, listed by --json") {
 		lines = append(lines, "undecided: "+gap)
@@ -100,6 +105,9 @@ func (d *FolderDiff) table(all bool) table {
 		}
 		if c.Result == worse && c.harm(1) == c.harm(-1) {
 			c.Result = "changed, which may be worse"
+		}
+		if c.Informational {
+			c.Result = "not judged"
 		}
 		change := withInterval(c.summary, c.metric.formatChange)
 		if c.Vanished > 0 {

@@ -49,7 +49,7 @@ func Phrases(command string) *regexp.Regexp {
 	const (
 		quoted   = `'[^']*'(?:\\''[^']*')*` // as shell.Quote writes it
 		argument = `(?:` + quoted + `|[^ ;]+)`
-		prefix   = `(?:[A-Z]+=` + argument + ` |jq(?: ` + argument + `)+ \| )?`
+		prefix   = `(?:[A-Z]+=` + argument + ` )?`
 		set      = `--set ` + argument
 	)
 	return regexp.MustCompile(` +` + prefix + command + `(?: +` + argument + `)+;?| *\(?(?:` + strings.Join([]string{

@@ -38,7 +38,6 @@ func TestCommandsStayWhole(t *testing.T) {
 	for _, command := range []string{
 		`meshsim run 'my; own  file.toml' --seed 3`,
 		`--set 'name="it'\''s a; b"' --set link.loss=1%`,
-		`jq -r .scenario_toml 'a b/plan.json' | meshsim run - --seed 1`,
 		`{"text":"two words"}`,
 		`GOBIN='/a b' meshsim go install example.com/x@v1`,
 		"`meshsim go run . …`",

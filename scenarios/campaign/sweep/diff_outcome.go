@@ -1,0 +1,127 @@
+package sweep
+
+import (
+	"slices"
+	"strings"
+
+	"meshsim/internal/core/metricdef"
+	"meshsim/scenarios/expect"
+)
+
+// number returns a metric of a run, or 0 if it has none.
+func (p *Plan) number(name string, r *Run) float64 {
+	if !slices.Contains(p.metrics.Names, name) {
+		return 0
+	}
+	v, _ := p.metric(name).value(r)
+	return v
+}
+
+// hasAny reports whether one of the metrics is positive in some run.
+func (r *Results) hasAny(names ...string) bool {
+	return r.anyRun(func(run *Run) bool {
+		return slices.ContainsFunc(names, func(name string) bool { return r.Plan.number(name, run) > 0 })
+	})
+}
+
+// hasOutcomes reports whether the sweep has a better measure of success than delivered packets.
+func (r *Results) hasOutcomes() bool {
+	timesRouting := r.hasAny("control_bytes.link_state", "control_bytes.distance_vector") && slices.ContainsFunc(r.Metrics(), metricdef.IsTook)
+	return timesRouting || r.hasAny("traffic.sent", "handshakes.started", "claims.sent", "memory.records")
+}
+
+const trueClaims = "true claims accepted"
+
+// addTrueClaims adds a row for the part of claims.accepted that is better if higher.
+func (d *FolderDiff) addTrueClaims(before, after *Plan) {
+	accepted := metric{name: "claims.accepted"}
+	truePart := func(p *Plan, r *Run) *Run {
+		count := p.number(accepted.name, r) - p.number("claims.false_accepted", r)
+		return &Run{Values: []expect.Value{count}, reproduce: r.reproduce}
+	}
+	for _, all := range d.Changes {
+		if all.Metric != accepted.name {
+			continue
+		}
+		var pairs []runPair
+		for _, p := range all.pairs {
+			pairs = append(pairs, runPair{p.seed, truePart(before, p.before), truePart(after, p.after)})
+		}
+		c := newMetricChange(all.Point, accepted, accepted, pairs)
+		c.Metric = trueClaims
+		c.pairs = all.pairs // with all their columns
+		d.Changes = append(d.Changes, c)
+	}
+}
+
+// markInformational exempts the rows that mix good and bad events, or that rose because more was achieved.
+func (d *FolderDiff) markInformational(before, after *Results, tolerance float64) {
+	requested := slices.Concat(before.Plan.requested, after.Plan.requested)
+	hasOutcomes := before.hasOutcomes()
+	// Of the traffic only deliveries count, so that its cost is judged in bytes per message.
+	worthBytes := []string{"traffic.delivered", "trust.", "claims.false_accepted", trueClaims, "memory.", "expect."}
+	if !hasOutcomes {
+		worthBytes = append(worthBytes, "copies.delivered")
+	}
+	for i := range d.Changes {
+		c := &d.Changes[i]
+		switch {
+		case slices.Contains(requested, c.Metric):
+		case c.Metric == "claims.accepted", c.Metric == "copies.delivered" && hasOutcomes:
+			c.Informational = true
+		case c.Result != worse && c.Result != undecided:
+		case c.Metric == "links.bytes":
+			gain := d.gain(c.Point, worthBytes...)
+			c.Informational = gain > 0 && c.summary.Mean / *c.Before <= gain+tolerance
+		case c.Metric == "trust.converged_at_ns":
+			c.Informational = d.gain(c.Point, "trust.levels.trusted") > tolerance
+		case c.Metric == "claims.send_to_decision_ns.mean" && d.gain(c.Point, "claims.false_accepted") > tolerance:
+			c.Informational = true
+		default:
+			c.Informational = c.roseWithFinishedCases(before.Plan, after.Plan, tolerance)
+		}
+	}
+}
+
+// gain returns the largest relative improvement at a point, among the metrics with one of the prefixes.
+func (d *FolderDiff) gain(point string, prefixes ...string) (largest float64) {
+	for _, c := range d.Changes {
+		matches := slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(c.Metric, prefix) })
+		if c.Point == point && matches && c.improved() {
+			largest = max(largest, -c.harm(c.summary.Mean) / *c.Before)
+		}
+	}
+	return largest
+}
+
+// improved also accepts a gain in too few seeds to be significant, if no other seed suffered.
+func (c *metricChange) improved() bool {
+	return c.Result == better || c.someSeedImproved() && !c.someSeedSuffered()
+}
+
+// roseWithFinishedCases reports whether the metric belongs to a latency whose mean rose, but would not have without
+// the cases that only the second sweep finished. It assumes that those were the slowest.
+func (c *metricChange) roseWithFinishedCases(before, after *Plan, tolerance float64) bool {
+	latency, _ := splitName(c.Metric)
+	var extras []float64
+	var allowed, withExtras, withoutExtras float64
+	for _, p := range c.pairs {
+		if after.number("traffic.due", p.after) != before.number("traffic.due", p.before) {
+			return false // more load is no achievement
+		}
+		count := before.number(latency+".count", p.before)
+		if count == 0 {
+			continue
+		}
+		extra := after.number(latency+".count", p.after) - count
+		extras = append(extras, extra)
+		mean := after.number(latency+".mean", p.after)
+		allowed += before.number(latency+".mean", p.before) * (1 + tolerance)
+		withExtras += mean
+		relief := max(extra, 0) * (after.number(latency+".max", p.after) - mean) / count
+		withoutExtras += max(mean-relief, after.number(latency+".min", p.after))
+	}
+	extra := Summarize(extras)
+	finishesMore := extra.Min >= 0 || extra.Low > 0
+	return finishesMore && withExtras > allowed && withoutExtras <= allowed
+}
