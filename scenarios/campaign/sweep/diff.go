@@ -214,6 +214,9 @@ func pairRuns(before, after *PointRuns) (pairs []runPair) {
 	return pairs
 }
 
+// minOneSidedBreaks is how many seeds chance rarely breaks without repairing any.
+const minOneSidedBreaks = 4
+
 // comparePassRates returns the expectations that already failed on some seeds, and don't fail significantly more often.
 // Any change redraws which seeds those are, so a single run says nothing about them.
 func (d *FolderDiff) comparePassRates(point string, pairs []runPair) (steady []string) {
@@ -237,6 +240,9 @@ func (d *FolderDiff) comparePassRates(point string, pairs []runPair) (steady []s
 		}
 		if low, _ := pairedProportions(broke, repaired, len(pairs)); low <= 0 {
 			steady = append(steady, check)
+			if broke >= minOneSidedBreaks && repaired == 0 {
+				d.addGap("%s broke in %d seeds and was repaired in none; run more seeds", atPoint(check, point), broke)
+			}
 		}
 		if broke > 0 {
 			d.addNote("%s failed in %d of %d seeds, and now fails in %d", atPoint(check, point), both+repaired, len(pairs), both+broke)

@@ -100,7 +100,30 @@ func newMetricChange(point string, was, now metric, pairs []runPair) metricChang
 			c.outliers++
 		}
 	}
+	c.outliers = max(c.outliers, c.seedsBehindDoubling())
 	return c
+}
+
+// seedsBehindDoubling counts the seeds that suffered if a cost, or the failures of a success ratio, more than doubled
+// and a sign test rules out chance. Uneven changes widen a t interval even if all of them are for the worse.
+func (c *metricChange) seedsBehindDoubling() (suffered int) {
+	for _, change := range c.changes {
+		if c.harm(change) > 0 {
+			suffered++
+		}
+	}
+	hasDirection := c.harm(1) != c.harm(-1)
+	if suffered < minEqualPairs || c.someSeedImproved() || !hasDirection {
+		return 0
+	}
+	cost := math.Abs(*c.Before)
+	if c.isSuccessRatio() {
+		cost = 1 - cost
+	}
+	if c.harm(*c.After-*c.Before) <= cost {
+		return 0
+	}
+	return suffered
 }
 
 var convergenceTimes = []string{"routing.convergence_ns", "routing.first_convergence_ns"}
