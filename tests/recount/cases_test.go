@@ -68,7 +68,6 @@ knowledge = { facts = [{ id = "f1", known_by = ["n1"], wrong_at = ["n2", "n3", "
 action = [{ at = "1s", node = "n1", kind = "claim", peer = "n0", fact = "f1" }]`
 
 const shortReach = `
-duration = "5s"
 topology = { kind = "line", nodes = 5 }
 routing.max_hops = 2
 adversary = [{ nodes = "n4", behaviour = "blackhole" }]
@@ -76,7 +75,7 @@ traffic = [{ from = "n0", to = "each", interval = "1s", class = "far" }]
 `
 
 // busyDrain sends claims and records until its last instant.
-const busyDrain = `
+const busyDrain = `version = 1
 duration = "10s"
 topology = { kind = "full", nodes = 3 }
 link.latency = "5ms"
@@ -167,7 +166,7 @@ func cases(t *testing.T) (all []testCase) {
 	for _, keys := range []string{"session.enabled = true", "routing.strategy = 'epidemic'", "routing.strategy = 'contact_graph'"} {
 		all = append(all, testCase{"short-reach " + keys, func() *scenarios.Scenario { return scenariotest.MustParse(t, shortReach+keys) }})
 	}
-	all = append(all, testCase{"busy-drain", func() *scenarios.Scenario { return scenariotest.MustParse(t, busyDrain) }})
+	all = append(all, testCase{"busy-drain", func() *scenarios.Scenario { return must(scenarios.LoadBytes([]byte(busyDrain), "x.toml")) }})
 	return append(all, testCase{"long-whitewash", func() *scenarios.Scenario {
 		return must(scenarios.Load(scenariotest.Files("x.toml", longWhitewash), "x.toml"))
 	}})

@@ -235,7 +235,7 @@ func (l *ledger) countDeliveries(m metrics, prefix string, due int, deliveries [
 
 func (l *ledger) outOfHops(deliveries []*delivery) int {
 	kept := l.Routing.Stores() || slices.ContainsFunc(l.events, func(e *event) bool { return e.Kind == "session_offer" })
-	reached := slices.ContainsFunc(l.events, func(e *event) bool { return e.Kind == "envelope_dropped" && e.Reason == "hop_limit" })
+	reached := slices.ContainsFunc(l.events, func(e *event) bool { return e.is("envelope_dropped", "envelope_suppressed") && e.Reason == "hop_limit" })
 	planned := l.Routing.Strategy == "contact_graph" && int(l.Routing.MaxHops) < len(l.nodes)-1
 	causes := []string{"", "overflow", "session_end", "unreached", "no_route", "node_down", "expired", "buffer_full"}
 	return countIf(deliveries, func(d *delivery) bool {
