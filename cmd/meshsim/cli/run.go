@@ -60,7 +60,7 @@ Exit status: 0 passed, 1 failed, 2 bad input or output that can't be written,
 		Example: `  meshsim run abilene-partition
   meshsim run my.toml --seed 0x2a --set link.loss=2% --trace run.jsonl.zst
   meshsim run detour --json | jq .metrics.traffic.delivery_ratio
-  meshsim run scenarios/ --junit report.xml
+  meshsim run 'scenarios/**' --junit report.xml
   meshsim run my.toml --seeds 1..100`,
 		Args:              someScenarios,
 		ValidArgsFunction: completeSeveral,

@@ -167,10 +167,11 @@ func (c *metricChange) isSuccessRatio() bool {
 }
 
 // allowance returns the largest change that is tolerated. Near 100 %, a small part of a success ratio is a multiple
-// of its failures, so these may at most double.
+// of its failures, so these may at most double, unless the user has raised the tolerance.
 func (c *metricChange) allowance(tolerance float64) float64 {
 	allowed := tolerance * math.Abs(*c.Before)
-	if c.isSuccessRatio() && c.After != nil {
+	const defaultTolerance = 0.01
+	if c.isSuccessRatio() && c.After != nil && tolerance <= defaultTolerance {
 		return min(allowed, 1-max(*c.Before, *c.After))
 	}
 	return allowed

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -26,6 +27,9 @@ func (r *Results) hasAny(names ...string) bool {
 
 // hasOutcomes reports whether the sweep has a better measure of success than delivered packets.
 func (r *Results) hasOutcomes() bool {
+	if r.hasAny("control_bytes.other") && !r.hasAny("traffic.sent") { // no other metric shows a custom protocol's losses
+		return false
+	}
 	timesRouting := r.hasAny("control_bytes.link_state", "control_bytes.distance_vector") && slices.ContainsFunc(r.Metrics(), metricdef.IsTook)
 	return timesRouting || r.hasAny("traffic.sent", "handshakes.started", "claims.sent", "memory.records")
 }
@@ -71,11 +75,10 @@ func (d *FolderDiff) markInformational(before, after *Results, tolerance float64
 			c.Informational = true
 		case c.Result != worse && c.Result != undecided:
 		case c.Metric == "links.bytes":
-			gain := d.gain(c.Point, worthBytes...)
-			c.Informational = gain > 0 && c.summary.Mean / *c.Before <= gain+tolerance
+			c.Informational = c.isPaidFor(d.gain(c.Point, worthBytes...), tolerance)
 		case c.Metric == "trust.converged_at_ns":
-			c.Informational = d.gain(c.Point, "trust.levels.trusted") > tolerance
-		case c.Metric == "claims.send_to_decision_ns.mean" && d.gain(c.Point, "claims.false_accepted") > tolerance:
+			c.Informational = c.isPaidFor(d.gain(c.Point, "trust.levels.trusted"), tolerance)
+		case c.Metric == "claims.send_to_decision_ns.mean" && c.isPaidFor(d.gain(c.Point, "claims.false_accepted"), tolerance):
 			c.Informational = true
 		default:
 			c.Informational = c.roseWithFinishedCases(before.Plan, after.Plan, tolerance)
@@ -83,12 +86,22 @@ func (d *FolderDiff) markInformational(before, after *Results, tolerance float64
 	}
 }
 
+// isPaidFor reports whether a cost rose by no greater fraction than an outcome improved.
+func (c *metricChange) isPaidFor(gain, tolerance float64) bool {
+	if len(c.changes) == 0 { // the gain left nothing to measure
+		return gain > tolerance
+	}
+	return gain > 0 && c.summary.Mean <= (gain+tolerance)*(*c.Before)
+}
+
 // gain returns the largest relative improvement at a point, among the metrics with one of the prefixes.
+// A gain from zero counts as a doubling, or it would excuse any cost.
 func (d *FolderDiff) gain(point string, prefixes ...string) (largest float64) {
 	for _, c := range d.Changes {
 		matches := slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(c.Metric, prefix) })
 		if c.Point == point && matches && c.improved() {
-			largest = max(largest, -c.harm(c.summary.Mean) / *c.Before)
+			improvement := -c.harm(c.summary.Mean)
+			largest = max(largest, improvement/cmp.Or(*c.Before, improvement))
 		}
 	}
 	return largest
@@ -104,7 +117,7 @@ func (c *metricChange) improved() bool {
 func (c *metricChange) roseWithFinishedCases(before, after *Plan, tolerance float64) bool {
 	latency, _ := splitName(c.Metric)
 	var extras []float64
-	var allowed, withExtras, withoutExtras float64
+	var finished, added, allowed, withExtras, withoutExtras float64
 	for _, p := range c.pairs {
 		if after.number("traffic.due", p.after) != before.number("traffic.due", p.before) {
 			return false // more load is no achievement
@@ -115,6 +128,8 @@ func (c *metricChange) roseWithFinishedCases(before, after *Plan, tolerance floa
 		}
 		extra := after.number(latency+".count", p.after) - count
 		extras = append(extras, extra)
+		finished += count
+		added += extra
 		mean := after.number(latency+".mean", p.after)
 		allowed += before.number(latency+".mean", p.before) * (1 + tolerance)
 		withExtras += mean
@@ -123,5 +138,6 @@ func (c *metricChange) roseWithFinishedCases(before, after *Plan, tolerance floa
 	}
 	extra := Summarize(extras)
 	finishesMore := extra.Min >= 0 || extra.Low > 0
-	return finishesMore && withExtras > allowed && withoutExtras <= allowed
+	extrasExplainRise := withExtras > allowed && withoutExtras <= allowed
+	return finishesMore && extrasExplainRise && c.isPaidFor(added/finished, tolerance)
 }

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -42,4 +43,34 @@ func TestDiffNamesOnlyTheSeedIfNoCommandWasStored(t *testing.T) {
 	d.judgeChanges(0)
 	assert.Contains(t, d.Text(false), "seed 7 at a = 1 suffered most")
 	assert.NotContains(t, d.Text(false), commandHeading)
+}
+
+func TestGainsExcuseCostsOnlyInProportion(t *testing.T) {
+	change := func(name string, before, after float64) metricChange {
+		m := metric{name: name}
+		pair := runPair{before: &Run{Values: []expect.Value{before}}, after: &Run{Values: []expect.Value{after}}}
+		return newMetricChange("", m, m, slices.Repeat([]runPair{pair}, 10))
+	}
+	for _, c := range []struct {
+		trusted float64 // pairs before; 12 afterwards
+		cost    string
+		factor  float64
+		excused bool
+	}{
+		{9, "trust.converged_at_ns", 1.2, true},
+		{9, "trust.converged_at_ns", 8, false},
+		{0, "links.bytes", 1.5, true},
+		{0, "links.bytes", 90, false},
+	} {
+		d := FolderDiff{Changes: []metricChange{change(c.cost, 100, 100*c.factor), change("trust.levels.trusted", c.trusted, 12)}}
+		d.judgeChanges(0.01)
+		assert.Equal(t, c.excused, d.Changes[0].isPaidFor(d.gain("", "trust.levels"), 0.01), "%v", c)
+	}
+
+	delivery := change("traffic.delivery_ratio", 1, 0.995)
+	d := FolderDiff{Changes: []metricChange{delivery}}
+	for tolerance, want := range map[float64]string{0.01: worse, 0.05: tolerated} {
+		d.judgeChanges(tolerance)
+		assert.Equal(t, want, d.Changes[0].Result)
+	}
 }
