@@ -16,22 +16,23 @@ type attribute struct {
 
 // builder puts a Network together for any of the readers.
 type builder struct {
-	rules    Rules
-	network  Network
-	full     bool           // enough problems, or a bound was passed: nothing more is read
-	wrong    bool           // a problem that is no warning was found
-	byName   map[string]int // ids that were met, to names
-	names    []name
-	edges    edges
-	directed bool      // edges that do not say go one way
-	endNames [2]string // of edges, in messages
-	implied  bool      // an edge makes the nodes that it names
-	listed   bool      // those that it makes are worth a note: the file has a list of nodes
-	counted  bool      // edges may name nodes by their position in the list
-	tabular  bool      // the edges are rows of a table, so a,b and b,a are the two directions of one link
-	timed    bool      // the table has a time column, so repeated rows are measurements
-	decimal  Decimal   // how numbers are written
-	at       place     // what is read, for the keys of problems
+	rules      Rules
+	network    Network
+	full       bool           // enough problems, or a bound was passed: nothing more is read
+	wrong      bool           // a problem that is no warning was found
+	byName     map[string]int // ids that were met, to names
+	names      []name
+	edges      edges
+	directed   bool      // edges that do not say go one way
+	endNames   [2]string // of edges, in messages
+	implied    bool      // an edge makes the nodes that it names
+	listed     bool      // those that it makes are worth a note: the file has a list of nodes
+	counted    bool      // edges may name nodes by their position in the list
+	tabular    bool      // the edges are rows of a table, so a,b and b,a are the two directions of one link
+	timed      bool      // the table has a time column, so repeated rows are measurements
+	asymmetric bool      // some row gives its two directions different values
+	decimal    Decimal   // how numbers are written
+	at         place     // what is read, for the keys of problems
 
 	meanings meanings
 	readings readings

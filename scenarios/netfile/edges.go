@@ -88,6 +88,7 @@ func (b *builder) link(ends [2]int, line int, w way, there, back values) {
 		e := edge{ends: [2]int32{int32(ends[0]), int32(ends[1])}, line: int32(line), entry: int32(b.at.index), way: w, there: there}
 		if back != there && w != oneWay {
 			e.back = &back
+			b.asymmetric = b.asymmetric || !back.sameNumbers(&there)
 		}
 		b.edges.add(e)
 	}
@@ -189,7 +190,8 @@ func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values, 
 	l := Link{From: ends[0], To: ends[1], Line: int(e.line), Entry: int(e.entry), Known: v.known, Latency: v.latency, Loss: sim.Ratio(v.loss), Bandwidth: v.bandwidth, Own: v.words}
 	l.Level, l.Mirrored = v.level, reverse && v.level == e.there.level && b.network.Levels
 	measured := b.network.Levels || b.tabular && e.way != bothWays
-	borrowed := measured && reverse && v.sameNumbers(&e.there)
+	logsBothWays := b.timed && b.asymmetric && !b.network.Levels // then equal values are a coincidence
+	borrowed := measured && reverse && v.sameNumbers(&e.there) && !logsBothWays
 	key := [2]int32{int32(ends[0]), int32(ends[1])}
 	i, known := at[key]
 	if !known {
