@@ -197,6 +197,8 @@ func (x *expectation) notes(s *Set, end clock.Time) string {
 			when += fmt.Sprintf(", but false for %v during it", rounded(x.outage.longest))
 		}
 		notes = append(notes, "already true "+when)
+	} else if x.outage.longest > x.Limit {
+		notes = append(notes, fmt.Sprintf("false for %v during the fault; the limit counts from its end", rounded(x.outage.longest)))
 	}
 	if x.once && !x.perEvent {
 		if v, _ := x.cond.peek(s, false); v == false {

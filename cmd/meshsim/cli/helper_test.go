@@ -21,6 +21,7 @@ import (
 var program string
 
 func TestMain(m *testing.M) {
+	exitIfLearner()
 	dir, err := os.MkdirTemp("", "meshsim-test-")
 	if err != nil {
 		panic(err)

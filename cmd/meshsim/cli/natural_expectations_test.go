@@ -1,10 +1,12 @@
 package cli
 
 import (
+	"os"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 const ringWithOrders = `version = 3
@@ -28,6 +30,8 @@ func TestSlowFailoverIsNoSilentPass(t *testing.T) {
 		inTime := saidAbout(keys, "run - --no-file --set expect[0].limit=15s")
 		assert.Contains(t, inTime, "already true when the fault ended, but false for")
 		assert.NotContains(t, inTime, "despite")
+		neverFailsOver := saidAbout(keys, "run - --no-file --set fault[0].until=15s --set fault[0].lose=state")
+		assert.Contains(t, neverFailsOver, "false for 5s during the fault")
 	}
 	assert.Contains(t, saidAbout(crash+`expect = [{ settles = "route('n0', 'n2').up", by = "25s" }]`, "run - --no-file"), "(at 1")
 }
@@ -58,4 +62,14 @@ func TestFuzzAdvisesOnImpossibleExpectations(t *testing.T) {
 		assert.Contains(t, said, want)
 	}
 	assert.NotRegexp(t, `"late"|"recent"`, said)
+}
+
+func TestDiffPassesTheRemovalOfAnUndetectedAdversary(t *testing.T) {
+	t.Chdir(t.TempDir())
+	require.NoError(t, os.WriteFile("ring.toml", []byte(ringWithOrders), 0o666))
+	meshsim("sweep", "ring.toml", "--runs", "6", "--out", "healthy")
+	meshsim("sweep", "ring.toml", "--runs", "6", "--out", "attacked", "--set", `adversary=[{nodes="n1",behaviour="blackhole",at="30s"}]`)
+	assert.Equal(t, exitFailed, meshsim("diff", "healthy", "attacked").status)
+	undone := meshsim("diff", "attacked", "healthy")
+	assert.Equal(t, exitPassed, undone.status, undone.stdout)
 }

@@ -74,6 +74,8 @@ func (d *FolderDiff) markInformational(before, after *Results, tolerance float64
 		case c.Metric == "claims.accepted", c.Metric == "copies.delivered" && hasOutcomes:
 			c.Informational = true
 		case c.Result != worse && c.Result != undecided:
+		case c.Metric == "trust.detection_ratio": // 0 can't fall, but disappears with the adversaries
+			c.Informational = *c.Before == 0
 		case c.Metric == "links.bytes":
 			c.Informational = c.isPaidFor(d.gain(c.Point, worthBytes...), tolerance)
 		case c.Metric == "trust.converged_at_ns":

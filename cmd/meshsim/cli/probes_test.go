@@ -1,0 +1,87 @@
+package cli
+
+import (
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+)
+
+// learner is a policy that uses its neighbours in turn.
+type learner struct {
+	turn       int
+	fromProbes bool
+}
+
+func (l *learner) Next(v mesh.View, e *mesh.Envelope, _ sim.NodeID, buf []sim.NodeID) []sim.NodeID {
+	if l.fromProbes || !e.IsProbe() {
+		l.turn++
+	}
+	all := v.Neighbours()
+	for i := range all {
+		if n := all[(i+l.turn)%len(all)]; v.Usable(e, n) {
+			return append(buf, n)
+		}
+	}
+	return buf
+}
+
+const learnsFrom = "TEST_POLICY_LEARNS_FROM"
+
+// exitIfLearner lets the test binary act as a user's program, because check starts its own executable again.
+func exitIfLearner() {
+	source := os.Getenv(learnsFrom)
+	if source == "" {
+		return
+	}
+	os.Exit(MainWith(scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) {
+		return &learner{fromProbes: source == "probes"}, nil
+	}}))
+}
+
+func TestLearningFromProbesNeverPasses(t *testing.T) {
+	const scenario = `version = 4
+duration = "3s"
+topology = { kind = "full", nodes = 4 }
+traffic = [{ rate = "5/s" }]
+expect = [{ always = "route('n0', 'n2').up" }]
+`
+	self, err := os.Executable()
+	require.NoError(t, err)
+	for _, source := range []string{"messages", "probes"} {
+		t.Chdir(t.TempDir())
+		require.NoError(t, os.WriteFile("mesh.toml", []byte(scenario), 0o666))
+		for _, c := range []struct {
+			command string
+			status  int
+		}{
+			{"run mesh.toml", exitVacuous},
+			{"run .", exitVacuous},
+			{"run mesh.toml --runs 2", exitVacuous},
+			{"check mesh.toml", exitNotDeterministic},
+			{"sweep mesh.toml --out runs --seeds 1..3", exitVacuous},
+			{"sweep mesh.toml --out runs --seeds 2..3 --reuse", exitVacuous}, // omits the seed that was checked
+			{"fuzz mesh.toml --runs 1", exitFailed},
+		} {
+			t.Run(source+"/"+c.command, func(t *testing.T) {
+				cmd := exec.Command(self, strings.Fields(c.command)...)
+				cmd.Env = append(os.Environ(), learnsFrom+"="+source)
+				out, err := cmd.CombinedOutput()
+				if source == "messages" {
+					assert.NoError(t, err, "%s", out)
+					return
+				}
+				assert.Equal(t, c.status, cmd.ProcessState.ExitCode(), "%s", out)
+				assert.Regexp(t, "IsProbe|harmless_probes", string(out))
+			})
+		}
+	}
+}
