@@ -41,8 +41,9 @@ type Envelope struct {
 	Hint int32  // see trace.Event
 	row  uint32 // index at which a SeenStore last found the id; may be stale
 
-	verified *envelopeKey   // verifies the signature, as far as known; nil: not checked yet
-	signed   *signedPayload // nil unless the payload is watched for changes
+	watch uint32 // serial number of the signedPayload, or 0; a pointer would enlarge every envelope
+
+	verified *envelopeKey // verifies the signature, as far as known; nil: not checked yet
 
 	pathBuf []sim.NodeID // buffer for the origin, followed by Hops; a plain copy of the envelope shares it and must not call Become
 }

@@ -12,10 +12,8 @@ import (
 
 // WithCopy calls use with a copy of the envelope, which it may keep. Edits made during the call are
 // applied to e, unless they only reorder the hops.
-func (e *Envelope) WithCopy(use func(*Envelope)) {
-	if e.signed != nil {
-		e.signed.check(e.Type)
-	}
+func (e *Envelope) WithCopy(ring *Keyring, use func(*Envelope)) {
+	ring.checkPayload(e)
 	given := NewEnvelope()
 	given.Become(e)
 	use(given)
@@ -64,7 +62,7 @@ func (r *Router) askPolicy(e *Envelope, method func(*Envelope)) {
 	if p.customFirst { // the timers that it sets are its own, whichever protocol is sending
 		p.ctx.protocol = 0
 	}
-	e.WithCopy(method)
+	e.WithCopy(r.keyring, method)
 	p.ctx.protocol = caller
 }
 
@@ -106,6 +104,6 @@ func (p *ProtocolRouter) take(i int, c *Context, m *Envelope, from sim.NodeID) (
 	if !p.isCustom(i) {
 		return p.all[i].Take(c, m, from)
 	}
-	m.WithCopy(func(m *Envelope) { reason = p.all[i].Take(c, m, from) })
+	m.WithCopy(c.router.keyring, func(m *Envelope) { reason = p.all[i].Take(c, m, from) })
 	return reason
 }

@@ -4,7 +4,13 @@ import "meshsim/internal/core/usercode"
 
 // WatchPayloads has changed called for the first custom payload that users' code receives with other
 // content than it was signed with. Payloads are opaque, so they can't be copied instead.
-func (k *Keyring) WatchPayloads(changed func(typ string, p Payload)) { k.onChange = changed }
+func (k *Keyring) WatchPayloads(changed func(typ string, p Payload)) {
+	k.onChange = changed
+	k.watched = map[uint32]*signedPayload{}
+}
+
+// maxWatched bounds the payloads that are kept for comparison; the oldest is forgotten.
+const maxWatched = 100_000
 
 // signedPayload is a custom payload, with its fingerprint at the time of signing.
 type signedPayload struct {
@@ -23,18 +29,24 @@ func (f *fingerprint) add(item uint64) {
 	f.anyOrder += hash
 }
 
-// watch returns nil for a payload that can't change.
-func (k *Keyring) watch(p Payload) *signedPayload {
+// watch returns a payload's serial number, or 0 if it can't change.
+func (k *Keyring) watch(p Payload) uint32 {
 	_, raw := p.(RawPayload)
 	if p == nil || !raw && !usercode.Type(p) {
-		return nil
+		return 0
 	}
-	return &signedPayload{ring: k, payload: p, fingerprint: k.fingerprint(p)}
+	k.serial++
+	delete(k.watched, k.serial-maxWatched)
+	k.watched[k.serial] = &signedPayload{ring: k, payload: p, fingerprint: k.fingerprint(p)}
+	return k.serial
 }
 
-func (s *signedPayload) check(typ string) {
-	if k := s.ring; k.onChange != nil && s.changed() {
-		k.onChange(typ, s.payload)
+func (k *Keyring) checkPayload(e *Envelope) {
+	if e.watch == 0 || k.onChange == nil {
+		return
+	}
+	if s := k.watched[e.watch]; s != nil && s.changed() {
+		k.onChange(e.Type, s.payload)
 		k.onChange = nil
 	}
 }

@@ -43,6 +43,8 @@ type Keyring struct {
 	outside map[[ed25519.PublicKeySize]byte]*PublicKey // of programs
 
 	onChange func(typ string, p Payload) // see WatchPayloads
+	watched  map[uint32]*signedPayload   // by serial number
+	serial   uint32                      // of the latest of them
 }
 
 // typeCode is a message type and its hash.
@@ -106,7 +108,7 @@ func (id Identity) Renewed(seed sim.Seed, key string, n uint64) Identity {
 func (id Identity) Sign(e *Envelope) {
 	e.verified = nil
 	if id.ring.onChange != nil {
-		e.signed = id.ring.watch(e.Payload)
+		e.watch = id.ring.watch(e.Payload)
 	}
 	if id.ring.codec == nil {
 		to, exists := id.ring.nameOf(e.Destination)

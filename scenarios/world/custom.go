@@ -24,7 +24,7 @@ func (w *World) stepOnCopies(node mesh.Node, now clock.Time) {
 	if original == nil {
 		node.Step(now, in, &w.out)
 	} else {
-		original.WithCopy(func(given *mesh.Envelope) {
+		original.WithCopy(w.envs.keyring, func(given *mesh.Envelope) {
 			in.Envelope = given
 			node.Step(now, in, &w.out)
 			for i := range w.out.Acts {
@@ -60,7 +60,7 @@ func (w *World) askRoute(id sim.NodeID, router Router, probe *mesh.Envelope, fro
 	if !p.customNode {
 		return router.Route(probe, from, buf)
 	}
-	probe.WithCopy(func(e *mesh.Envelope) { buf = append(buf, router.Route(e, from, nil)...) })
+	probe.WithCopy(w.envs.keyring, func(e *mesh.Envelope) { buf = append(buf, router.Route(e, from, nil)...) })
 	return buf
 }
 
