@@ -188,7 +188,7 @@ func (x *expectation) notes(s *Set, end clock.Time) string {
 	if x.blind > 0 && !x.once {
 		notes = append(notes, fmt.Sprintf("could not be evaluated for %v of %v (%s)", x.blind.Round(time.Microsecond), time.Duration(end), x.longestWhy))
 	}
-	if (x.once || x.After != "") && x.early == x.met {
+	if (x.once || x.outage.longest > 0) && x.early == x.met {
 		when := "at the start"
 		if x.After != "" {
 			when = "when the fault ended"
