@@ -166,8 +166,9 @@ func TestAction(t *testing.T) {
 func TestActionPassesAdversaries(t *testing.T) {
 	r := newRunner(t)
 	r.values["github.event_name"] = "schedule"
+	steps := append([]step{{Uses: "OWNER/meshsim"}}, r.action()[1:]...)
 	r.values["inputs.adversaries"] = "999"
-	r.job(append([]step{{Uses: "OWNER/meshsim"}}, r.action()[1:]...), false)
+	r.job(steps, false)
 	expect(t, "log", r.log, "too many adversaries (999)")
 }
 

@@ -113,6 +113,11 @@ action = [{ at = "550ms", node = "n2", kind = "claim", peer = "n0", fact = "f" }
 fault = [{ kind = "crash", nodes = "n2", at = "0.5s", until = "0.6s", lose = "state" }]
 `
 
+const tooFar = `topology = { kind = "line", nodes = 4 }
+routing.max_hops = 2
+traffic = [{ from = "n0", to = "n3", interval = "10ms", count = 2 }]
+`
+
 func TestExplanationsAccountForEveryCount(t *testing.T) {
 	testsize.FullOnly(t)
 	seen := map[string]bool{}
@@ -136,6 +141,7 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 	checkCounts(t, tooManyPolls(t), trace.AllTraffic, seen)
 	checkCounts(t, scenariotest.MustParse(t, rejectedTruth), trace.AllTraffic, seen)
 	checkCounts(t, scenariotest.MustParse(t, forgetfulNode), trace.AllTraffic, seen)
+	checkCounts(t, scenariotest.MustParse(t, tooFar), trace.AllTraffic, seen)
 	missed := slices.DeleteFunc(expect.Metrics(), func(metric string) bool {
 		return seen[metric] || notACount.MatchString(metric) || strings.HasPrefix(metric, "drops.") || strings.HasPrefix(metric, "control_bytes.") || strings.HasPrefix(metric, "traffic.lost_by.")
 	})

@@ -115,7 +115,7 @@ func naturalChecks(healthy *scenarios.Result, only []string) (all []naturalCheck
 		}
 		all = append(all, naturalCheck{name, schema.Expect{Name: "at_end " + expr, AtEnd: expr}})
 		switch {
-		case name == "trust.converged_at_ns": // only at_end can read it
+		case name == "trust.converged_at_ns", strings.HasSuffix(name, ".out_of_hops"): // only at_end can read them
 		case needsTime(name):
 			all = append(all, naturalCheck{name, schema.Expect{Name: "stays " + expr, Stays: expr, From: 9500 * time.Millisecond}})
 		default:
