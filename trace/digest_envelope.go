@@ -161,19 +161,22 @@ func putNode(b *recordBuf, i uint16, id sim.NodeID) uint16 {
 // overlapping, stores, which is faster than a call to copy.
 func putString(b *recordBuf, i uint16, s string) uint16 {
 	i = putLength(b, i, len(s))
-	n := uint16(len(s))
+	end := i + uint16(len(s))
 	switch {
-	case len(s) > 8:
-		copy(b[i:], s)
-	case len(s) >= 4:
-		binary.LittleEndian.PutUint32(b[i:], word(s))
-		binary.LittleEndian.PutUint32(b[i+n-4:], word(s[len(s)-4:]))
+	case len(s) >= 4: // a call of copy would make every string pay for a stack frame
+		binary.LittleEndian.PutUint32(b[end-4:], word(s[len(s)-4:]))
+		for ; len(s) > 4; s = s[4:] {
+			binary.LittleEndian.PutUint32(b[i:], word(s))
+			i += 4
+		}
 	case len(s) > 0:
 		b[i] = s[0]
-		b[i+n/2] = s[len(s)/2]
-		b[i+n-1] = s[len(s)-1]
+		b[end-1] = s[len(s)-1]
+		if len(s) == 3 {
+			b[i+1] = s[1]
+		}
 	}
-	return i + n
+	return end
 }
 
 // word returns the first four bytes of s.
