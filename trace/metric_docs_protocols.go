@@ -71,7 +71,8 @@ var protocolMetricDocs = map[string]string{
 	"claims": "Claims sent to honest nodes. A claim is `pending` from its `claim_received`, and then has the state of its last `claim_resolved`. " +
 		"`accepted`, `rejected` and `dropped` are final, and stay counted when the node forgets the claim. Claims that become final during the warm-up don't count, " +
 		"and those that arrive or are lost during it don't count as sent. " +
-		"A claim that is first sent during the drain counts as sent, lost or in flight only once it is accepted, rejected or older than the grace period.",
+		"A claim that is first sent during the drain counts as sent, lost or in flight " +
+		"only once it is accepted, rejected or older than the grace period.",
 	"claims.received":       "pending + accepted + rejected + disputed + dropped. A claim that is forgotten and received again counts twice",
 	"claims.pending":        "claims waiting for confirmation, including those at a crashed node",
 	"claims.accepted":       "claims accepted",
@@ -97,7 +98,9 @@ var protocolMetricDocs = map[string]string{
 		"A node has received a record if it has had a `memory_updated` for it since it last lost its state. Apart from `memory.records`, only honest nodes and records of honest authors count.",
 	"memory.records": "records that have appeared, including during the warm-up",
 	"memory.completeness": "fraction of all records that a node has received, averaged over running nodes. " +
-		"Records that appear during the drain don't count, unless there are no others. A node's count is capped at `[memory] limit`, and is 0 for a program in mode `node`. The metric is 0 if there are no records or no running nodes",
+		"Records that appear during the drain don't count, unless there are no others. " +
+		"A node's count is capped at `[memory] limit`, and is 0 for a program in mode `node`. " +
+		"The metric is 0 if there are no records or no running nodes",
 	"memory.behind": "running nodes that are missing a record that appeared before their last `node_up` or is older than the grace period",
 	"memory.sync_latency_ns": "time from a `node_up` at which a node is missing records until it has all records that appeared before its last `node_up`. Catching up during the warm-up does not count. " +
 		"If the node crashes again before it has caught up, the time still counts from the earlier start. Running nodes that have not caught up are censored " +

@@ -33,6 +33,7 @@ func (r *execution) addTrustWarnings(res *Result) {
 		res.warn("blocked_relay", validate.UnlessIntended(r.withPassedExpectations(), warning, "drops.no_route", "drops.blocked")...)
 	}
 	if r.IgnoredBlock {
-		res.warn("ignored_block", `mesh.Block had no effect, because the nodes of this scenario keep no trust levels; set handshake.auto = "neighbours"`)
+		res.warn("ignored_block",
+			`mesh.Block had no effect, because the nodes of this scenario keep no trust levels; set handshake.auto = "neighbours"`)
 	}
 }

@@ -346,7 +346,8 @@ func (r *execution) fill(res *Result) {
 	r.fillHosts(res)
 	r.suggestCommand(res)
 	if res.Code != "" && r.world.CostsOverwritten() {
-		res.distrust(r.Scenario, &r.Options, "unchanged_costs", "your code changed NodeEnv.Costs, which built-in routing reads too; copy it first")
+		res.distrust(r.Scenario, &r.Options, "unchanged_costs",
+			"your code changed NodeEnv.Costs, which built-in routing reads too; copy it first")
 	}
 	if r.changedPayload != "" {
 		res.distrust(r.Scenario, &r.Options, "unchanged_payloads", r.changedPayload)

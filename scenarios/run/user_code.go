@@ -19,7 +19,8 @@ func (r *execution) watchUserCode(c *world.Config) {
 		return
 	}
 	c.OnChangedPayload = func(typ string, p mesh.Payload) {
-		r.changedPayload = fmt.Sprintf("the payload (%T) of a message of type %s changed after it was sent; copy its maps and slices, or use mesh.NewBytes", p, typ)
+		r.changedPayload = fmt.Sprintf("the payload (%T) of a message of type %s changed after it was sent; "+
+			"copy its maps and slices, or use mesh.NewBytes", p, typ)
 	}
 }
 
