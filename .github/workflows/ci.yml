@@ -52,6 +52,10 @@ jobs:
           go-version-file: go.mod
           cache-dependency-path: go.sum
       - run: go run ./cmd/meshsim fuzz --seed "$((GITHUB_RUN_NUMBER * 1000000))" --time 60m --out failures
+      - name: the trust starter with generated faults, and all oracles on every run
+        run: >-
+          go run ./cmd/meshsim fuzz cmd/meshsim/cli/starters/trust.toml --faults --set fuzz.sample_oracles=false
+          --seed "$((GITHUB_RUN_NUMBER * 1000))" --time 10m --out failures
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

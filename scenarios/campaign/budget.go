@@ -91,10 +91,11 @@ func runsIf(all []Oracle, granted func(c *Case, o Oracle) bool) []Oracle {
 func (c *Campaign) examineLarge(s *scenarios.Scenario) (ran *Case, found oracle.Failure, finished bool) {
 	oracles := append(largeOracles(s.Seed), c.Oracles...)
 	if !unlimited(s.Seed) && !swarm.FullSize(s.Seed) && len(c.Oracles) == 0 {
-		if ran, found, finished = c.examine(s, oracles, enoughEvents); found.Signature == "" || !oracle.WasCut(ran) {
+		ran, found, finished = c.examine(s, oracles, oracle.Options{CutAfter: enoughEvents})
+		if found.Signature == "" || !oracle.WasCut(ran) {
 			return ran, found, finished
 		}
 		oracle.Release(ran)
 	}
-	return c.examine(s, oracles, 0)
+	return c.examine(s, oracles, oracle.Options{})
 }

@@ -324,9 +324,9 @@ func (c *Campaign) compareElsewhere(ran *Case) (found oracle.Failure, finished b
 func (c *Campaign) examineSeed(seed sim.Seed) (ran *Case, found oracle.Failure, finished bool) {
 	switch {
 	case c.Scenario != nil:
-		return c.examine(c.Scenario.WithSeed(seed), c.oraclesOfSeed(seed), 0)
+		return c.examine(c.Scenario.WithSeed(seed), c.oraclesOfSeed(seed), oracle.Options{})
 	case c.custom():
-		return c.examine(swarm.DraftLarge(seed).AnyVersion().ReadBack().WithNodes(c.Nodes), c.oracles(), 0)
+		return c.examine(swarm.DraftLarge(seed).AnyVersion().ReadBack().WithNodes(c.Nodes), c.oracles(), oracle.Options{})
 	}
 	return c.examineLarge(c.finish(swarm.DraftLarge(seed)))
 }
@@ -344,16 +344,17 @@ func (c *Campaign) samplesRepeats() bool {
 	return c.Scenario.Record == nil && build.HasHosts((*schema.Scenario)(c.Scenario))
 }
 
-// examine runs a scenario, for so many events or, with 0, to its end, and asks the oracles. Those of
-// the user's own may read anything of a result, so nothing is left out for them.
-func (c *Campaign) examine(s *scenarios.Scenario, oracles []Oracle, events int) (ran *Case, found oracle.Failure, finished bool) {
+// examine runs a scenario and checks it with the oracles. It adds the campaign's settings to the options.
+func (c *Campaign) examine(s *scenarios.Scenario, oracles []Oracle, o oracle.Options) (ran *Case, found oracle.Failure, finished bool) {
 	if c.Watch != nil {
 		done := c.Watch(s)
 		defer func() { done(ran == nil) }()
 	}
-	ran, found, finished = oracle.Examine(s, oracles, oracle.Options{
-		Stop: c.Stop, CutAfter: events, MaxEvents: c.eventLimit(), OutcomeOnly: len(c.Oracles) == 0, InFull: takenInFull(s.Seed),
-	})
+	o.Stop = c.Stop
+	o.MaxEvents = c.eventLimit()
+	o.OutcomeOnly = len(c.Oracles) == 0 // custom oracles may read any part of a result
+	o.InFull = takenInFull(s.Seed)
+	ran, found, finished = oracle.Examine(s, oracles, o)
 	if c.observe != nil && ran.Result != nil {
 		c.observe(ran.Result)
 	}
@@ -382,7 +383,7 @@ func (c *Campaign) closeUps(o *seedResult) (finished bool) {
 		} else {
 			break
 		}
-		ran, found, finished := c.examine(s, closeUpOracles(o.seed, i), 0)
+		ran, found, finished := c.examine(s, closeUpOracles(o.seed, i), oracle.Options{})
 		if !finished {
 			return false
 		}

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/clock"
+	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/nemesis"
 	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/results/tally"
@@ -264,7 +266,11 @@ func (h *faultSearch) run(how *search, parent, s *scenarios.Scenario) (finished 
 		name = repeated
 	}
 	defer func(start time.Time) { h.result.spent[name] += time.Since(start) }(time.Now())
-	ran, found, finished := h.examine(s, oracles, 0)
+	var options oracle.Options
+	if !first && h.samplesEventOracles() {
+		options.AimUntil = clock.Time(h.generator.Until)
+	}
+	ran, found, finished := h.examine(s, oracles, options)
 	defer oracle.Release(ran)
 	if finished && first && found.Signature == "" {
 		found, finished, err = h.compareElsewhere(ran)
@@ -308,6 +314,16 @@ func (h *faultSearch) run(how *search, parent, s *scenarios.Scenario) (finished 
 // repeatEvery is how many seeds share one use of the oracles that repeat a run or ignore its
 // faults, which would otherwise take most of the time.
 const repeatEvery = 5
+
+// samplesEventOracles reports whether the oracles that read events check only the first run of a seed. Without
+// custom code they can find only bugs of meshsim, and they take three times as long as the run.
+func (c *Campaign) samplesEventOracles() bool {
+	s := (*schema.Scenario)(c.Scenario)
+	hasGoCode := len(c.Oracles) > 0 || !c.Scenario.Code().IsZero()
+	hasCustomCode := hasGoCode || c.hasOwnProtocols() || build.HasHosts(s)
+	isFailureFile := s.Record != nil // its failure may be that of an oracle
+	return effective.SamplesOracles(s) && !hasCustomCode && !isFailureFile
+}
 
 // unaffected is the gap of a run that passed without testing a generated fault.
 var unaffected = tally.Gap{Check: "generated faults", Note: "none had an effect", Unexercised: true}

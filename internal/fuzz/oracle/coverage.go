@@ -90,8 +90,11 @@ const maxLookahead = 1000
 // e, the node then sent something, and its next message came from another. It returns the times of
 // the node's last send and of that arrival.
 func Contest(c *Case, e *trace.Event) (sent, arrival clock.Time, ok bool) {
+	if e.Kind != trace.ProgramEvent { // the record may lack the causes of other events; see Options.AimUntil
+		return 0, 0, false
+	}
 	cause := c.record.Prompt(e)
-	if e.Kind != trace.ProgramEvent || cause == nil {
+	if cause == nil {
 		return 0, 0, false
 	}
 	first, ok := record.Heard(cause)

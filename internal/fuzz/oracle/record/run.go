@@ -34,6 +34,8 @@ type Run struct {
 	CutAfter int  // after this many events, finish the current instant and stop; 0 for no limit
 	Cut      bool // the run was stopped by CutAfter
 
+	AimUntil clock.Time // unless 0, keep only the events before it at which faults can be aimed
+
 	SinceWarmUp [256]int64 // numbered events by kind, including those that were not kept
 
 	payloads          []Payload
@@ -63,6 +65,8 @@ func (r *Run) Emit(e *trace.Event) {
 	}
 	switch {
 	case r.Full, r.Cut, e.Seq == 0:
+	case r.OnlyForAiming() && !r.canAimAt(e):
+		r.Index.present |= Kinds(e.Kind) // for the campaign's coverage
 	case r.CutAfter > 0 && len(r.Events) >= r.CutAfter && e.T > r.Events[len(r.Events)-1].T:
 		r.Cut = true
 		r.endBefore(e.T)
@@ -76,6 +80,14 @@ func (r *Run) Emit(e *trace.Event) {
 		r.addToIndex(e)
 		r.Recording.Emit(e)
 	}
+}
+
+// OnlyForAiming reports whether the record omits events, payloads and inputs, so that no oracle can check it.
+func (r *Run) OnlyForAiming() bool { return r.AimUntil > 0 }
+
+func (r *Run) canAimAt(e *trace.Event) bool {
+	isHop := e.Kind == trace.EnvelopeTransmitted || e.Kind == trace.EnvelopeForwarded
+	return e.T < r.AimUntil && !isHop
 }
 
 // endBefore ends the record with the last event before an instant. Given only part of that instant,
@@ -134,7 +146,9 @@ func (r *Run) Replies(e *trace.Event, to sim.NodeID, typ string) (all []*trace.E
 // Options extends o so that the record captures the run.
 func (r *Run) Options(o scenarios.Options) scenarios.Options {
 	o.Sinks = append(o.Sinks, r)
-	o.OnSent, o.OnOffered = r.hearSent, r.hear
+	if !r.OnlyForAiming() {
+		o.OnSent, o.OnOffered = r.hearSent, r.hear
+	}
 	stop := o.Stop
 	o.Stop = func() bool { return r.Cut || stop != nil && stop() }
 	return o

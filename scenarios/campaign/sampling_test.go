@@ -1,0 +1,121 @@
+package campaign
+
+import (
+	"os"
+	"regexp"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+const trustingRing = `version = 4
+duration = "4s"
+topology = { kind = "ring", nodes = 5 }
+link.loss = "2%"
+routing.strategy = "link_state"
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "1s" }, { rate = "5/s" }]
+adversary = [{ nodes = ["n0"], behaviour = "lie", at = "2.5s" }]
+`
+
+func withSampling(s *scenarios.Scenario, sample bool) *scenarios.Scenario {
+	s = s.Clone()
+	if s.Fuzz == nil {
+		s.Fuzz = &schema.Fuzz{}
+	}
+	s.Fuzz.SampleOracles = &sample
+	return s
+}
+
+func TestWhichCampaignsSampleEventOracles(t *testing.T) {
+	t.Parallel()
+	current, older := busyRing("1s"), busyRing("1s")
+	current.Version, older.Version = 4, 3
+	failureFile := current.Clone()
+	failureFile.Record = &schema.Record{}
+	for name, c := range map[string]struct {
+		Campaign
+		samples bool
+	}{
+		"version 4":            {Campaign{Scenario: current}, true},
+		"version 4, opted out": {Campaign{Scenario: withSampling(current, false)}, false},
+		"version 3":            {Campaign{Scenario: older}, false},
+		"version 3, opted in":  {Campaign{Scenario: withSampling(older, true)}, true},
+		"a failure file":       {Campaign{Scenario: failureFile}, false},
+		"a custom trust model": {Campaign{Scenario: current.WithNodes(erraticTrust)}, false},
+		"a custom oracle":      {Campaign{Scenario: current, Oracles: []Oracle{{Name: "own", Check: func(*Case) string { return "" }}}}, false},
+	} {
+		c.Seed, c.Runs, c.Faults = 2, 1, true
+		r := must(c.Run())
+		require.Empty(t, r.Signatures, name)
+		require.Greater(t, r.Faults.Runs, 1, name)
+		skipped := omissionsByReason(r)["later_run"]
+		if !c.samples {
+			assert.Zero(t, skipped, name)
+			continue
+		}
+		assert.Equal(t, r.Faults.Runs-1, skipped.Runs, name)
+		assert.Contains(t, skipped.Oracles, "forwarding", name)
+		assert.NotContains(t, skipped.Oracles, "metrics", name)
+	}
+}
+
+func TestSamplingChangesNoFaultsAndNoVerdicts(t *testing.T) {
+	t.Parallel()
+	s := must(scenarios.LoadBytes([]byte(trustingRing+`expect = [{ at_end = "traffic.availability > '65%'" }]`), "ring.toml"))
+	failedLater := 0
+	for seed := range 8 {
+		fuzz := func(sample bool) (r *Report, faults [][]schema.Fault) {
+			c := &Campaign{Scenario: withSampling(s, sample), Seed: sim.Seed(seed), Runs: 1, Faults: true}
+			c.Watch = func(s *scenarios.Scenario) func(bool) {
+				faults = append(faults, s.Faults)
+				return func(bool) {}
+			}
+			return must(c.Run()), faults
+		}
+		want, wantFaults := fuzz(false)
+		got, gotFaults := fuzz(true)
+		assert.Equal(t, wantFaults, gotFaults, "seed %d", seed)
+		assert.Equal(t, want.Verdicts, got.Verdicts, "seed %d", seed)
+		assert.Equal(t, want.Coverage, got.Coverage, "seed %d", seed)
+		if got.Failed > 0 && len(gotFaults) > 1 {
+			failedLater++
+		}
+	}
+	assert.Positive(t, failedLater, "no expectation failed in a sampled run")
+}
+
+// Sampled oracles against all, on the same seeds in turn. Five seeds include one that repeats its first run.
+func BenchmarkSampledOracles(b *testing.B) {
+	firstExample := regexp.MustCompile("(?s)```toml\n(.*?)```")
+	for _, c := range []struct {
+		name string
+		text []byte
+	}{
+		{"README", firstExample.FindSubmatch(must(os.ReadFile("../../README.md")))[1]},
+		{"trust starter", must(os.ReadFile("../../cmd/meshsim/cli/starters/trust.toml"))},
+	} {
+		b.Run(c.name, func(b *testing.B) {
+			s := must(scenarios.LoadBytes(c.text, "example.toml"))
+			took := map[bool]time.Duration{}
+			for b.Loop() {
+				for seed := range sim.Seed(repeatEvery) {
+					for _, sample := range []bool{false, true} {
+						started := time.Now()
+						r := must((&Campaign{Scenario: withSampling(s, sample), Seed: seed + 1, Runs: 1, Faults: true}).Run())
+						took[sample] += time.Since(started)
+						require.Empty(b, r.Signatures)
+					}
+				}
+			}
+			b.ReportMetric(took[false].Seconds()/took[true].Seconds(), "times-the-seeds")
+		})
+	}
+}
