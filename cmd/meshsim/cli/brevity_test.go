@@ -33,7 +33,7 @@ func TestManySeedsFitTheScreen(t *testing.T) {
 	for command, want := range map[string]string{
 		"run s.toml --runs 3":                          `passed +100 % \(29.24 to 100 %\)\n  traffic.delivered `,
 		"run s.toml --runs 3 --set routing.max_hops=2": `3 runs failed on expectation "lossless".*\n.*max_hops = 2 cost`,
-		"fuzz s.toml --runs 1":                         `skipped \d+ oracles that can't check scenario files`,
+		"fuzz s.toml --runs 1":                         `only some runs got all checks of determinism`,
 	} {
 		got := meshsim(strings.Fields(command)...)
 		assert.Regexp(t, want, got.stdout, got.stderr)
@@ -44,6 +44,19 @@ func TestManySeedsFitTheScreen(t *testing.T) {
 	}
 	assert.Contains(t, meshsim("run", "s.toml", "--runs", "2", "-v").stdout, "expect.step_29.took_ns")
 	assert.Contains(t, meshsim("fuzz", "s.toml", "--runs", "1", "-v").stdout, "clean_flood")
+}
+
+func TestPassingFuzzIsBrief(t *testing.T) {
+	scenario(t, "s.toml", "version = 4\nduration = '2s'\ntopology = { kind = 'ring', nodes = 4 }\ntraffic = [{ rate = '50/s' }]")
+	const command = "fuzz s.toml --faults=crash,pause --runs 3"
+	got := meshsim(strings.Fields(command)...)
+	assert.Zero(t, got.status, got.stderr)
+	assert.LessOrEqual(t, strings.Count(got.stdout, "\n"), 5, got.stdout)
+	assert.Contains(t, got.stdout, "event oracles checked only each seed's first run")
+	assert.NotRegexp(t, "light_cone|written_out|forwarding", got.stdout)
+
+	assert.Regexp(t, "first run of each seed.*forwarding", meshsim(strings.Fields(command+" -v")...).stdout)
+	assert.NotContains(t, meshsim(strings.Fields(command+allOracles)...).stdout, "first run")
 }
 
 func TestChecksThatWereCutShortStayNamed(t *testing.T) {

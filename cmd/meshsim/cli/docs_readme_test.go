@@ -27,14 +27,17 @@ func TestDocsExampleCanFail(t *testing.T) {
 	}
 }
 
+// allOracles makes fuzz look for bugs of meshsim in every run.
+const allOracles = " --set fuzz.sample_oracles=false"
+
 func TestExamplesSurviveGeneratedFaults(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	dir := readmeExample(t)
 	const passed = "fuzz: passed"
 	runCommand(t, dir, "meshsim scenario new trust.toml --example trust", omitted)
-	runCommand(t, dir, "meshsim fuzz liar.toml --faults --runs 5 | grep -o '^"+passed+"'", passed)
-	runCommand(t, dir, "meshsim fuzz trust.toml --faults --runs 2 | grep -o '^"+passed+"'", passed)
+	runCommand(t, dir, "meshsim fuzz liar.toml --faults --runs 5"+allOracles+" | grep -o '^"+passed+"'", passed)
+	runCommand(t, dir, "meshsim fuzz trust.toml --faults --runs 2"+allOracles+" | grep -o '^"+passed+"'", passed)
 }
 
 // readmeExample returns a new folder with the README's liar.toml.

@@ -72,9 +72,9 @@ Runs are checked by oracles, which are rules that hold for any scenario:
 - after all faults end, messages reach every node within the hop limit
 - metrics add up, are not negative, and exclude the warm-up
 
-docs/reference/oracles.md has the full list. The summary reports the checks that were cut short,
-and -v also names the oracles that don't apply. For each kind of failure, fuzz writes a
-failure file, NAME-SEED.fail.toml. After Ctrl-C, it reports the runs that finished.
+docs/reference/oracles.md has the full list. The summary reports the checks that were sampled
+or cut short, and -v names every oracle that skipped a run. For each kind of failure, fuzz writes
+a failure file, NAME-SEED.fail.toml. After Ctrl-C, it reports the runs that finished.
 
 Exit status: 0 passed; 1 a run failed; 4 coverage gap: an event kind, drop reason
 or scenario key never occurred in ` + fmt.Sprint(campaign.EnoughRuns) + ` or more generated scenarios;
@@ -267,7 +267,11 @@ func (a *app) reportFuzz(c *campaign.Campaign, r *campaign.Report) error {
 		p.Line("  %s: %s, first with seed %d", f.Title(), p.Wording(fmt.Sprintf("%d times", f.Count), console.Plural(int64(f.Count), unit)), f.Seeds[0])
 		a.reportAttack(p, s, &f)
 		if !a.quiet {
-			p.Line("    %s", firstSentence(f.Detail))
+			origin := ""
+			if f.Repair != nil { // its times and ids are those of the shrunk file
+				origin = "before shrinking: "
+			}
+			p.Line("    %s%s", origin, firstSentence(f.Detail))
 			campaignview.Signs(&p.Printer, &f)
 			if _, details, ok := strings.Cut(f.Detail, "\n"); ok && f.HasEvidence() {
 				p.Lines("      ", details)

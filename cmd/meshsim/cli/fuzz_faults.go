@@ -76,7 +76,7 @@ func (a *app) reportFaults(p *printer, c *campaign.Campaign, r *campaign.Report)
 	p.attackCoverage(c.Scenario, r)
 	switch s, f := c.Scenario, r.Faults; {
 	case f != nil:
-		campaignview.Faults(&p.Printer, f)
+		campaignview.Faults(&p.Printer, f, a.verbose)
 		if a.verbose && f.Runs > 0 {
 			p.Line("  time spent searching: %s", c.TimeSpent())
 		}

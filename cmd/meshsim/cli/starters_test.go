@@ -57,7 +57,7 @@ func TestPlainStarterPassesWithTheStrategiesThatItSuggests(t *testing.T) {
 func TestPlainStarterSurvivesGeneratedFaults(t *testing.T) {
 	t.Chdir(t.TempDir())
 	require.Zero(t, meshsim("scenario", "new", "my.toml").status)
-	got := meshsim("fuzz", "my.toml", "--faults", "--runs", testsize.Pick("1", "10"))
+	got := meshsim(strings.Fields("fuzz my.toml --faults --runs " + testsize.Pick("1", "10") + allOracles)...)
 	assert.Zero(t, got.status, got.stdout)
 }
 

@@ -12,19 +12,18 @@ import (
 )
 
 // Faults prints which faults a campaign generated, and which kinds it left untested.
-func Faults(p *console.Printer, f *campaign.FaultReport) {
+func Faults(p *console.Printer, f *campaign.FaultReport, verbose bool) {
 	var total int64
 	var counts []string
 	for _, kind := range slices.Sorted(maps.Keys(f.Injected)) {
 		n := int64(f.Injected[kind])
 		total, counts = total+n, append(counts, human.Count(n)+" "+kind)
 	}
-	p.Line("  injected %s in %s, %s aimed at events",
-		console.Plural(total, "fault"), console.Plural(int64(f.Runs), "run"), human.Count(int64(f.Aimed)))
-	if total > 0 {
-		p.Line("    %s", strings.Join(counts, ", "))
+	p.Line("  injected %s of %s in %s; all end by %v (fuzz.heal_by)", console.Plural(total, "fault"),
+		console.Plural(int64(len(counts)), "kind"), console.Plural(int64(f.Runs), "run"), console.Short(f.EndNS))
+	if verbose && total > 0 {
+		p.Line("    %s; %s aimed at events", strings.Join(counts, ", "), human.Count(int64(f.Aimed)))
 	}
-	p.Line("  all generated faults end by %v (fuzz.heal_by)", console.Short(f.EndNS))
 	for _, line := range slices.Concat(f.Untested(), f.Advice) {
 		p.Line("  %s", line)
 	}
