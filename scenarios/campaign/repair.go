@@ -46,6 +46,9 @@ type Repair struct {
 	// Fix changes other settings, so that the expectation passes although the causes above stay. Those are
 	// then only the trigger. It is nil if none was found.
 	Fix *Repair `json:"fix,omitempty"`
+
+	// NewLinks says that the repair is of a shrunk scenario with links that the original lacks.
+	NewLinks bool `json:"new_links,omitempty"`
 }
 
 // String describes the repair in one line.
@@ -193,6 +196,7 @@ func findRepair(c *control.Search, undos []control.Repair) (*Repair, []control.T
 // newRepair describes the first trial and the fix as repairs of s, which may have been shrunk since the search.
 func newRepair(s *scenarios.Scenario, c *control.Search, found control.Findings) *Repair {
 	r := &Repair{Causes: []Cause{}, Runs: c.Spent.Runs, Done: !c.Cut}
+	r.NewLinks = s != c.Scenario && hasNewLinks(s, c.Scenario)
 	if len(found.Trials) == 0 {
 		return r
 	}
@@ -206,6 +210,25 @@ func newRepair(s *scenarios.Scenario, c *control.Search, found control.Findings)
 	}
 	r.Causes = causesOf(first)
 	return r
+}
+
+func hasNewLinks(shrunk, original *scenarios.Scenario) bool {
+	small, err := shrunk.Mesh()
+	if err != nil {
+		return false
+	}
+	large, err := original.Mesh()
+	if err != nil {
+		return false
+	}
+	for _, l := range small.Links {
+		from, hasFrom := large.Lookup(small.Nodes[l.From].ID)
+		to, hasTo := large.Lookup(small.Nodes[l.To].ID)
+		if !hasFrom || !hasTo || large.Link(from, to) == nil {
+			return true
+		}
+	}
+	return false
 }
 
 func causesOf(t control.Trial) (all []Cause) {

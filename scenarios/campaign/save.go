@@ -53,7 +53,7 @@ func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 		command += " --allow-exec"
 	}
 	small.Comment = []string{
-		fmt.Sprintf("The smallest failing scenario found by shrinking %s: %s.", w.From, s.Title()),
+		fmt.Sprintf("The smallest failing scenario found by shrinking %s: %s.", w.From, s.Title()) + s.linksNote(),
 		fmt.Sprintf("Shrinking attempts: %d, successful: %d; %s.", s.Attempts, len(s.Kept), map[bool]string{true: "no further reduction was found", false: "stopped early, so shrink this file to resume"}[s.Done]),
 		nextStep(record, command),
 	}
@@ -68,6 +68,14 @@ func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 		return os.Remove(before)
 	}
 	return nil
+}
+
+// linksNote returns a sentence to append to the file's comment, or "".
+func (s *Shrunk) linksNote() string {
+	if s.Repair == nil || !s.Repair.NewLinks {
+		return ""
+	}
+	return " It has links that the original lacks."
 }
 
 // saveBrokenServer writes r.VacuousFile. Without the generated faults in it, the server's logs would be out of reach.

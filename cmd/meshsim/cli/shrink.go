@@ -139,8 +139,13 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 
 // shrunkRepair says what repairs a shrunk scenario. r may be nil.
 func (p *printer) shrunkRepair(indent string, r *campaign.Repair) {
+	if r == nil || p.Quiet {
+		return
+	}
+	if r.NewLinks {
+		p.Line("%sthe shrunk scenario has links that the original lacks", indent)
+	}
 	switch {
-	case r == nil || p.Quiet:
 	case len(r.Causes) == 0:
 		p.Line("%scause unknown: %s, so the shrunk scenario may fail for another reason", indent, r.String())
 	case r.Fix == nil:

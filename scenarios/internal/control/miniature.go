@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"meshsim/scenarios"
@@ -11,13 +12,14 @@ import (
 	"meshsim/sim"
 )
 
-// Miniature is a part of a large scenario that fails the same expectation: a few connected nodes, the time
+// Miniature is a reduced form of a large scenario that fails the same expectation: a few nodes, the time
 // up to the failure, or both. Its runs are cheap, but prove nothing, so they only select what to try at full size.
 type Miniature struct {
 	Removed []string      // nodes
 	End     time.Duration // of the run; 0 if it isn't cut
 
-	search *Search // of the original
+	mergedInto map[string]string // the kept node that inherits each node's links; nil if those are removed too
+	search     *Search           // of the original
 }
 
 // Of returns the miniature of the original or of a variant. It may be invalid.
@@ -28,6 +30,9 @@ func (m Miniature) Of(s *scenarios.Scenario) (*scenarios.Scenario, error) {
 	}
 	if err != nil {
 		return nil, err
+	}
+	if m.mergedInto != nil {
+		s.Links = append(s.Links, m.inheritedLinks(s.Links)...)
 	}
 	for _, id := range m.Removed {
 		s.RemoveNode(id)
@@ -58,14 +63,16 @@ func (m Miniature) Run(s *scenarios.Scenario) Outcome {
 	return o
 }
 
-// findMiniature returns nil if it finds none for about a quarter of the original's events.
+// findMiniature returns nil if it finds none within a small part of the budget.
 func (c *Search) findMiniature() *Miniature {
+	maxEvents := min(max(c.Budget.Events/12, c.Original.Events/4), c.Original.Events)
 	for _, m := range c.miniatures() {
-		if c.affordable() <= 0 || c.smallEvents > c.Original.Events/4 {
+		if c.affordable() <= 0 || c.smallEvents > maxEvents {
 			break
 		}
 		o := m.Run(c.Scenario)
-		if o.Verdict == scenarios.Failed && o.MainLoss == c.Original.MainLoss && o.Events < c.Original.Events/3 {
+		failsAlike := o.Verdict == scenarios.Failed && o.MainLoss == c.Original.MainLoss
+		if failsAlike && o.Events < c.Original.Events/3 && !m.mayFailByMerging() {
 			return &m
 		}
 	}
@@ -84,8 +91,15 @@ func (c *Search) miniatures() (all []Miniature) {
 		if len(mesh.Nodes) < 3*size || len(mesh.Nodes) > maxNodes {
 			break
 		}
+		second := len(all) + 1 // the budget may not cover all neighbourhoods
 		for _, removed := range outsideNeighbourhoods(mesh, c.centres(mesh), size) {
-			all = append(all, Miniature{removed, end, c})
+			all = append(all, Miniature{Removed: removed, End: end, search: c})
+		}
+		if mesh.Radio == nil { // a new link would have no plausible signal level
+			m := c.merged(mesh, size, end)
+			if kept := len(mesh.Nodes) - len(m.Removed); kept >= size && kept < 2*size {
+				all = slices.Insert(all, second, m)
+			}
 		}
 	}
 	if end > 0 {
@@ -112,22 +126,43 @@ func (c *Search) earlyEnd() time.Duration {
 
 // centres returns all nodes. Those that the scenario names most often, such as adversaries, come first.
 func (c *Search) centres(mesh *scenarios.Mesh) []sim.NodeID {
-	mentions := map[string]int{}
-	if s, err := c.Scenario.Resolved(); err == nil {
-		s.Links, s.Nodes, s.Files = nil, nil, nil
-		for _, word := range nodeName.FindAllString(string(s.TOML()), -1) {
-			mentions[word]++
-		}
+	mentions := make([]int, len(mesh.Nodes))
+	for _, n := range slices.Concat(c.mentions(mesh)...) {
+		mentions[n]++
 	}
 	all := make([]sim.NodeID, len(mesh.Nodes))
 	for i := range all {
 		all[i] = sim.NodeID(i)
 	}
-	slices.SortStableFunc(all, func(a, b sim.NodeID) int { return cmp.Compare(mentions[mesh.Nodes[b].ID], mentions[mesh.Nodes[a].ID]) })
+	slices.SortStableFunc(all, func(a, b sim.NodeID) int { return cmp.Compare(mentions[b], mentions[a]) })
 	return all
 }
 
-var nodeName = regexp.MustCompile(`\w+`)
+// mentions returns the nodes that each key outside the topology names.
+func (c *Search) mentions(mesh *scenarios.Mesh) (lists [][]sim.NodeID) {
+	s, err := c.Scenario.Resolved()
+	if err != nil {
+		return nil
+	}
+	s.Links, s.Nodes, s.Files = nil, nil, nil
+	for line := range strings.Lines(string(s.TOML())) {
+		lists = append(lists, nodesIn(line, mesh))
+	}
+	return lists
+}
+
+func nodesIn(text string, mesh *scenarios.Mesh) (nodes []sim.NodeID) {
+	for _, word := range nodeName.FindAllString(text, -1) {
+		if n, ok := mesh.Lookup(word); ok && mesh.Nodes[n].ID == word { // Lookup would take any number for a node
+			nodes = append(nodes, n)
+		} else if strings.Contains(word, "-") { // it may be a link
+			nodes = append(nodes, nodesIn(strings.ReplaceAll(word, "-", " "), mesh)...)
+		}
+	}
+	return nodes
+}
+
+var nodeName = regexp.MustCompile(`[\w.-]+`)
 
 // outsideNeighbourhoods picks a few connected sets of nodes of one size, and returns the nodes outside each.
 func outsideNeighbourhoods(mesh *scenarios.Mesh, centres []sim.NodeID, size int) (all [][]string) {
@@ -168,7 +203,9 @@ func (c *Search) screen(repairs []Repair) (passed []Trial) {
 		if c.affordable() <= 0 || c.smallEvents > c.Budget.Events/4 {
 			break
 		}
-		if c.Miniature.Run(repair.Of(c.Scenario)).Passed() {
+		o := c.Miniature.Run(repair.Of(c.Scenario))
+		untestable := o.Verdict == "" && repair[0].StandIn // it acts on a random link, which the miniature may lack
+		if o.Passed() || untestable {
 			passed = append(passed, c.confirm(repair)...)
 		}
 		if slices.ContainsFunc(passed, hasSubject) {

@@ -1,0 +1,80 @@
+package campaign_test
+
+import (
+	"os"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/testsize"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+	"meshsim/trace"
+)
+
+// shrinkDistant shrinks a failure that needs distant nodes. It counts the runs with over half of the nodes.
+func shrinkDistant(t testing.TB, name string) (small *campaign.Shrunk, fullRuns int) {
+	s, err := scenarios.Load(os.DirFS("testdata/distant"), name+".toml")
+	require.NoError(t, err)
+	mesh, err := s.Mesh()
+	require.NoError(t, err)
+	s = s.WithNodes(scenarios.Options{NewChecks: func(names []string) []trace.CheckingSink {
+		if len(names) > len(mesh.Nodes)/2 {
+			fullRuns++
+		}
+		return nil
+	}})
+	small, err = campaign.Shrinker{Attempts: 200}.Shrink(s) // as in a campaign
+	require.NoError(t, err)
+	return small, fullRuns
+}
+
+func TestDistantFailuresShrinkOnASmallMesh(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	for name, fix := range map[string]string{"far": "expect[0].limit=5s", "fragile": "trust.repair=true"} {
+		t.Run(name, func(t *testing.T) {
+			small, fullRuns := shrinkDistant(t, name)
+			t.Logf("%d full-size runs", fullRuns)
+			assert.Positive(t, fullRuns)
+			assert.LessOrEqual(t, fullRuns, 8)
+			assert.Equal(t, scenarios.Failed, runWith(t, small.Scenario).Verdict)
+			assert.Equal(t, scenarios.Passed, runWith(t, small.Scenario, fix).Verdict)
+			if name == "far" {
+				assert.Contains(t, savedText(t, small), "It has links that the original lacks.")
+			}
+		})
+	}
+}
+
+func TestAPartOfTheMeshHasNoNewLinks(t *testing.T) {
+	t.Parallel()
+	small, err := campaign.Shrinker{}.Shrink(load(t, `version = 3
+duration = "2s"
+topology = { kind = "line", nodes = 3 }
+fault = [{ kind = "link_down", links = ["n0-n1"], at = "1s" }]
+expect = [{ always = "route('n0', 'n1').up" }]`))
+	require.NoError(t, err)
+	assert.NotContains(t, savedText(t, small), "the original lacks")
+}
+
+func savedText(t *testing.T, small *campaign.Shrunk) string {
+	path, err := (&campaign.Saver{Folder: t.TempDir()}).Save(small, nil)
+	require.NoError(t, err)
+	text, err := os.ReadFile(path)
+	require.NoError(t, err)
+	return string(text)
+}
+
+func BenchmarkShrinkDistant(b *testing.B) {
+	for _, name := range []string{"far", "fragile"} {
+		b.Run(name, func(b *testing.B) {
+			var fullRuns int
+			for b.Loop() {
+				_, fullRuns = shrinkDistant(b, name)
+			}
+			b.ReportMetric(float64(fullRuns), "full-size-runs")
+		})
+	}
+}
