@@ -17,16 +17,23 @@ import (
 // that nodes learn, it also says what caused each change.
 func (p *RecordedRun) routeChanges(title, a, b string, until clock.Time) (CausalChain, error) {
 	w := p.watchRoute(a, b, until)
-	r, err := p.play(w)
+	learns := p.Scenario != nil && p.Scenario.Routing.Learns()
+	causes := []uint64{0} // by event number
+	r, err := p.play(eventSink(func(e *trace.Event) {
+		w.Emit(e)
+		if learns && e.Seq == uint64(len(causes)) {
+			causes = append(causes, e.Cause)
+		}
+	}))
 	if err != nil {
 		return CausalChain{}, err
 	}
 	w.events = where(w.events, func(e trace.Event) bool { return !p.isUnusedRoute(r, &e) })
 	account := w.describe(title, w.events)
-	if p.Scenario == nil || !p.Scenario.Routing.Learns() {
+	if !learns {
 		return account, nil
 	}
-	origins, err := p.routeCauses(w)
+	origins, err := p.routeCauses(w, causes)
 	for i := range account.Steps {
 		if because := origins[account.Steps[i].Seq]; because != nil {
 			account.Steps[i].Because = because
@@ -39,15 +46,7 @@ func (p *RecordedRun) routeChanges(title, a, b string, until clock.Time) (Causal
 // last message received, and the start of the chain of causes. A chain that starts with
 // a node_up consists of timers, each set by the one before: then a neighbour fell
 // silent, or an advert expired.
-func (p *RecordedRun) routeCauses(w *eventRecorder) (map[uint64][]string, error) {
-	causes := []uint64{0} // by event number
-	if _, err := p.play(eventSink(func(e *trace.Event) {
-		if e.Seq == uint64(len(causes)) {
-			causes = append(causes, e.Cause)
-		}
-	})); err != nil {
-		return nil, err
-	}
+func (p *RecordedRun) routeCauses(w *eventRecorder, causes []uint64) (map[uint64][]string, error) {
 	chains, wanted := map[uint64][]uint64{}, map[uint64]bool{}
 	for i := range w.events {
 		if e := &w.events[i]; e.Kind == trace.RouteChanged {
