@@ -38,3 +38,11 @@ func TestExplainDefences(t *testing.T) {
 		assert.Regexp(t, c.want, tree(x))
 	}
 }
+
+func TestExplainNamesTheThresholdOfBeta(t *testing.T) {
+	s, err := scenarios.Load(fstest.MapFS{}, "on-off-liar", scenarios.WithSet("trust.model=beta", "trust.threshold=99%"))
+	require.NoError(t, err)
+	x, err := rerun.ExplainTrust(past(t, s), "n0", "n1", 5*time.Second)
+	require.NoError(t, err)
+	assert.Contains(t, tree(x), "trusts no score below 0.990 (trust.threshold)")
+}

@@ -4,8 +4,10 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -22,23 +24,27 @@ type nodeObserver struct {
 	silentSince map[uint64]clock.Time             // by number of a decay event: when the silence began
 	lost        map[[2]sim.NodeID]*dropGroups     // by node and peer: messages from the peer that were lost
 
-	otherModel bool // levels may not follow the state machine, so its rules explain nothing
+	otherModel bool      // levels may not follow the state machine, so its rules explain nothing
+	threshold  sim.Ratio // of the built-in beta model; 0 with any other
 }
 
 func (p *RecordedRun) newObserver(until clock.Time, nodes ...sim.NodeID) *nodeObserver {
-	return &nodeObserver{
+	b := &nodeObserver{
 		eventFormatter: p.formatter(), nodes: nodes, until: until, payloads: map[trace.EnvelopeID]mesh.Payload{},
 		lastHeard: map[[2]sim.NodeID]clock.Time{}, silentSince: map[uint64]clock.Time{}, lost: map[[2]sim.NodeID]*dropGroups{},
-		otherModel: p.mayReplaceStateMachine(),
 	}
-}
-
-func (p *RecordedRun) mayReplaceStateMachine() bool {
 	if p.Scenario == nil {
-		return false
+		return b
 	}
 	code := p.options.Code().Over(p.Scenario.Code())
-	return p.Scenario.Trust.Model == "beta" || code.NewTrust != nil || code.PerRun != nil
+	switch {
+	case code.NewTrust != nil || code.PerRun != nil:
+		b.otherModel = true
+	case p.Scenario.Trust.Model == "beta":
+		b.otherModel = true
+		b.threshold = effective.Beta((*schema.Scenario)(p.Scenario)).Threshold
+	}
+	return b
 }
 
 // observe records what nodes hear from the start of the run until a time.
