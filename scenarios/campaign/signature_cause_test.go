@@ -54,3 +54,22 @@ name = "all arrive"
 		assert.Equal(t, want, campaign.SignatureOf(s.Run(scenarios.Options{})), expression)
 	}
 }
+
+func TestUnsentMessagesAreNotUnderWay(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ expression, drain, want string }{
+		{"traffic.delivered == traffic.due", "0s", "node_down"},
+		{"traffic.delivered >= 80", "1s", "node_down"},
+		{"traffic.delivered == traffic.expected", "0s", "messages under way at the end"},
+	} {
+		s := load(t, `version = 1
+duration = "10s"
+topology = { kind = "line", nodes = 2 }
+link.latency = "300ms"
+measure.drain = "`+c.drain+`"
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms" }]
+fault = [{ kind = "crash", nodes = "n0", at = "0s", until = "5s" }]
+expect = [{ name = "all", at_end = "`+c.expression+`" }]`)
+		assert.EqualValues(t, "expectation all: "+c.want, failingRun(s, false), c.expression)
+	}
+}

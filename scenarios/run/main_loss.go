@@ -2,6 +2,7 @@ package run
 
 import (
 	"math"
+	"slices"
 
 	"meshsim/internal/results/failure"
 	"meshsim/scenarios/expect"
@@ -17,8 +18,14 @@ func MainLoss(r *Result, expression string) string {
 		if f.Expr != expression {
 			continue
 		}
+		readsDue := slices.ContainsFunc(f.Reads, func(read expect.Read) bool { return read.Metric == "traffic.due" })
 		for _, read := range f.Reads {
-			if cause, ofArrival := mainLossOf(read, messagesOf(read, &r.Metrics.Traffic)); ofArrival {
+			t := messagesOf(read, &r.Metrics.Traffic)
+			allSentArrived := t.Lost == 0 && t.InFlight == 0
+			if read.Metric == "traffic.delivered" && (readsDue || allSentArrived) {
+				read.Metric = "traffic.availability" // unsent messages count too
+			}
+			if cause, ofArrival := mainLossOf(read, t); ofArrival {
 				return cause
 			}
 		}
