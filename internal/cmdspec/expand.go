@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/internal/effective"
 	"meshsim/scenarios/schema"
 )
 
@@ -29,7 +30,7 @@ type Scope struct {
 
 // NewScope returns the scope of the first node. Copy it, and set Self and N.
 func NewScope(s *schema.Scenario, ids []string, ip func(node int) string) Scope {
-	scope := Scope{IDs: ids, IP: ip, N: 1, beforeVersion3: s.Version < 3}
+	scope := Scope{IDs: ids, IP: ip, N: 1, beforeVersion3: !effective.HasAllPlaceholders(s)}
 	specOf := Index(s)
 	for i, id := range ids {
 		if spec := specOf(id); spec != nil && !spec.IsClient() {

@@ -1,5 +1,6 @@
 // Package effective returns the values of scenario keys whose defaults are applied only when they are read.
 // Such keys stay unset unless they are given, so that older scenarios keep their hashes.
+// It also names each behaviour that depends on the scenario's version.
 package effective
 
 import (
@@ -66,6 +67,24 @@ func ClockSpread(s *schema.Scenario) time.Duration {
 
 // ServersMustStart returns the value of node_defaults.must_start.
 func ServersMustStart(s *schema.Scenario) bool { return enabledSince(s, 3, s.NodeDefaults.MustStart) }
+
+// ServersForgetReports reports whether each start of a server discards the numbers that it printed before.
+func ServersForgetReports(s *schema.Scenario) bool { return s.Version >= 3 }
+
+// HasAllPlaceholders reports whether commands expand the newer placeholders too, and reject misspelt ones.
+func HasAllPlaceholders(s *schema.Scenario) bool { return s.Version >= 3 }
+
+// HostsKeepKeys reports whether a host that needs no handshake keeps its key when its disk is erased.
+func HostsKeepKeys(s *schema.Scenario) bool { return s.Version >= 3 }
+
+// SessionsUseHighestHopLimit reports whether a session's control packets get the highest limit of its ends and traffic.
+func SessionsUseHighestHopLimit(s *schema.Scenario) bool { return s.Version >= 3 }
+
+// SybilsAlwaysCollude reports whether Sybils back each other even while they are not lying.
+func SybilsAlwaysCollude(s *schema.Scenario) bool { return s.Version >= 3 }
+
+// UnreliableCodePreventsPass reports whether a run is vacuous if users' code has made its result unreliable.
+func UnreliableCodePreventsPass(s *schema.Scenario) bool { return s.Version >= 4 }
 
 // enabledSince returns the value of a key that is true by default from the given version on.
 func enabledSince(s *schema.Scenario, version int64, key *bool) bool {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"meshsim/internal/cmdspec"
+	"meshsim/internal/effective"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -44,7 +45,7 @@ func checkHosts(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 
 // warnOfLostKeys reports the faults of an older scenario that cut a host off when they erase its disk.
 func warnOfLostKeys(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
-	if s.Version >= 3 {
+	if effective.HostsKeepKeys(s) {
 		return
 	}
 	host := build.HostIndex(s)

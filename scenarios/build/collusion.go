@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -38,7 +39,7 @@ func (b *Builder) colludes(node sim.NodeID) bool { return slices.Contains(b.coll
 // open when they start or stop lying, and they would then contradict each other.
 func (b *Builder) sybil(r *mesh.Router, when mesh.Span) mesh.Node {
 	node := mesh.NewSybil(r, when, b.marked(b.unverifiableFacts()), b.Scenario.Knowledge.About(""))
-	if b.Scenario.Version < 3 {
+	if !effective.SybilsAlwaysCollude(b.Scenario) {
 		return node
 	}
 	isSybil := func(a *schema.Adversary) bool { _, is := a.Behaviour.(schema.SybilAttack); return is }

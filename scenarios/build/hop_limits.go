@@ -46,7 +46,7 @@ func HopLimits(s *schema.Scenario) (lowest, highest int) {
 // session. From version 3 on, that is the highest limit of either end and of the traffic between them.
 func (b *Builder) SessionHopLimits() func(origin, peer sim.NodeID) int {
 	s := b.Scenario
-	if s.Version < 3 || !s.Session.Enabled {
+	if !effective.SessionsUseHighestHopLimit(s) || !s.Session.Enabled {
 		return func(origin, _ sim.NodeID) int { return b.MaxHops(origin, -1) }
 	}
 	sends := make([]func(from, to sim.NodeID) bool, len(s.Traffic))

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"meshsim/internal/core/usercode"
+	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -37,7 +38,7 @@ func withCopies(hook func(*mesh.Envelope)) func(*mesh.Envelope) {
 
 // distrust reports that users' code has made a result unreliable. It returns whether that prevents a pass.
 func (r *Result) distrust(s *schema.Scenario, o *build.Options, kind, why string) bool {
-	if s.WithDefaults().Version < 4 {
+	if !effective.UnreliableCodePreventsPass(s.WithDefaults()) {
 		r.warn(kind, why)
 		tellNote(s, o, why)
 		return false

@@ -31,14 +31,15 @@ func (d Draft) AnyVersion() Draft {
 // recovery sometimes overrides the version's defaults for repairs.
 func (w *swarm) recovery() {
 	r := &w.s.Routing
+	defaults := &schema.Scenario{Version: w.s.Version}
 	if w.on("routing.repair", 15) {
-		r.Repair = new(w.s.Version < 3)
+		r.Repair = new(!effective.RepairsRoutes(defaults))
 	}
 	if w.on("routing.damping", 20) {
-		r.Damping = new(w.s.Version < 4)
+		r.Damping = new(!effective.DampsRoutes(defaults))
 	}
 	if w.on("trust.repair", 15) {
-		w.s.Trust.Repair = new(w.s.Version < 3)
+		w.s.Trust.Repair = new(!effective.RepairsTrust(defaults))
 	}
 	if r.Hello > 0 && w.on("routing.dead_interval", 40) { // most generated faults are shorter than ten hellos
 		r.Dead = r.Hello * time.Duration(w.drawsFor("routing.dead_interval").between(3, 7))
