@@ -100,7 +100,7 @@ func (a *app) timeline(name string) (*rerun.Timeline, error) {
 func (p *printer) timeline(s *rerun.Timeline) {
 	p.Line("%s", s.Result.Scenario)
 	p.Line("")
-	for _, line := range s.About {
+	for _, line := range reflow(s.About, p.Layout.Width) {
 		p.Line("  %s", line)
 	}
 	p.Line("")
@@ -117,6 +117,22 @@ func (p *printer) timeline(s *rerun.Timeline) {
 	if s.Result.Reproduce != "" {
 		p.Line("For all metrics: %s", s.Result.Reproduce)
 	}
+}
+
+// reflow joins the lines of each paragraph of a comment, if the terminal would wrap them a second time.
+func reflow(comment []string, width int) (lines []string) {
+	if width == 0 || !slices.ContainsFunc(comment, func(line string) bool { return console.Width("  "+line) > width }) {
+		return comment
+	}
+	isProse := func(line string) bool { return line != "" && line[0] != ' ' && !strings.HasPrefix(line, "- ") }
+	for i, line := range comment {
+		if i > 0 && isProse(comment[i-1]) && isProse(line) {
+			lines[len(lines)-1] += " " + line
+		} else {
+			lines = append(lines, line)
+		}
+	}
+	return lines
 }
 
 func (p *printer) phase(phase *rerun.Phase) {

@@ -139,3 +139,10 @@ func TestSuspectsInOrderOfTime(t *testing.T) {
 	assert.Contains(t, text, "  … and 1 more suspects.\n")
 	assert.Equal(t, maxSuspects, strings.Count(text, "an adversary"))
 }
+
+func TestReflow(t *testing.T) {
+	comment := []string{"one two", "three:", "  meshsim run", "four", "", "five", "- six"}
+	assert.Equal(t, comment, reflow(comment, 0))
+	assert.Equal(t, comment, reflow(comment, 15))
+	assert.Equal(t, append([]string{"one two three:"}, comment[2:]...), reflow(comment, 14))
+}

@@ -29,7 +29,8 @@ func (t *Table) Flush() error {
 }
 
 // fitTable splits a wide table into several. Each repeats the leading columns that tell the rows
-// apart. Lines that fit, or that are not a table, stay as they are.
+// apart. Long labels get their own lines instead, if that keeps the table whole. Lines that fit, or
+// that are not a table, stay as they are.
 func (l Layout) fitTable(lines []string) []string {
 	if l.Width == 0 || widest(lines) <= l.Width {
 		return lines
@@ -42,6 +43,10 @@ func (l Layout) fitTable(lines []string) []string {
 	for len(values) > 1 && hasDuplicates(labels) {
 		labels = beside(labels, values[0])
 		values = values[1:]
+	}
+	hasLongLabels := widest(labels) > l.Width/4
+	if rows := stacked(labels, values); hasLongLabels && len(values) > 1 && widest(rows) <= l.Width {
+		return rows
 	}
 	var done []string
 	part := labels
@@ -85,6 +90,18 @@ func cutColumns(lines []string) (columns [][]string) {
 		columns = slices.Insert(columns, 0, column)
 	}
 	return columns
+}
+
+// stacked puts the values of each row below its label.
+func stacked(labels []string, values [][]string) (lines []string) {
+	rows := slices.Repeat([]string{"  "}, len(labels))
+	for _, column := range values {
+		rows = beside(rows, column)
+	}
+	for i, label := range labels {
+		lines = append(lines, label, rows[i])
+	}
+	return lines
 }
 
 // records lists each row with a line per cell, for a screen that has no room for columns.

@@ -70,3 +70,13 @@ func TestClip(t *testing.T) {
 	assert.Equal(t, "abc…", Clip("abcde", 4))
 	assert.Equal(t, "東…", Clip("東京都", 4))
 }
+
+func TestLongLabelsDoNotSplitATable(t *testing.T) {
+	assert.Equal(t, `
+  metric
+    before  after  result
+  traffic.availability
+    90 %    80 %   worse`, fitted(32, `
+  metric                 before   after   result
+  traffic.availability   90 %     80 %    worse`))
+}
