@@ -38,6 +38,11 @@ func expectForms(x *schema.Expect) (specs []expect.Spec) {
 	return specs
 }
 
+// usesIn returns the names that an expectation and its guard read.
+func usesIn(spec expect.Spec) []expect.Use {
+	return append(expect.UsesIn(spec.Expr), expect.UsesIn(spec.While)...)
+}
+
 const formKeys = "always eventually stays within settles at_end"
 
 // checkExpect checks an entry except its expressions.
@@ -219,7 +224,7 @@ func checkExpressions(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 			continue
 		}
 		text := forms[0].Expr + " " + forms[0].While
-		if usesInvalidKey(s, r, text) {
+		if slices.ContainsFunc(usesIn(forms[0]), func(use expect.Use) bool { return usesInvalidKey(s, r, use.Text) }) {
 			continue
 		}
 		if m.NodesOpen {
@@ -281,18 +286,18 @@ func faultNamesUncertain(s *schema.Scenario, r *schema.Report) bool {
 	return len(s.Faults) == 0 && r.Touches("fault")
 }
 
-// usesInvalidKey reports whether an expression uses a key that has no value because of
+// usesInvalidKey reports whether a name refers to a key that has no value because of
 // another problem.
-func usesInvalidKey(s *schema.Scenario, r *schema.Report, expression string) bool {
-	if s.Topology.Kind == nil && strings.Contains(expression, "topology.") {
+func usesInvalidKey(s *schema.Scenario, r *schema.Report, name string) bool {
+	if s.Topology.Kind == nil && strings.HasPrefix(name, "topology.") {
 		return true
 	}
 	for _, key := range schema.SortedKeys(r.Touched) {
 		table, isKind := strings.CutSuffix(key, ".kind")
 		switch {
-		case isKind && strings.Contains(expression, table+"."),
-			strings.HasSuffix(key, ".class") && strings.Contains(expression, ".classes."),
-			strings.Contains(key, ".") && strings.Contains(expression, key):
+		case isKind && strings.HasPrefix(name, table+"."),
+			strings.HasSuffix(key, ".class") && strings.Contains(name, ".classes."),
+			strings.Contains(key, ".") && strings.HasPrefix(name, key):
 			return true
 		}
 	}

@@ -1,11 +1,11 @@
 package validate
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -43,7 +43,7 @@ func checkPrograms(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	for i := range s.Expects {
 		for _, x := range expectForms(&s.Expects[i]) {
 			key := schema.ElementPath("expect", i) + "." + x.Form
-			if routeCall.MatchString(x.Expr+" "+x.While) && !r.Touches(key) {
+			if slices.ContainsFunc(usesIn(x), isRouteCall) && !r.Touches(key) {
 				r.Add(key, x.Expr, "uses route(…), but the program of %s does its own routing, which meshsim can't inspect; use mode = \"app\", or an expectation about messages", inNodeMode[0])
 			}
 		}
@@ -73,7 +73,7 @@ func warnOfChanges(s *schema.Scenario, r *schema.Report) {
 	}
 }
 
-var routeCall = regexp.MustCompile(`\broute\s*\(`)
+func isRouteCall(use expect.Use) bool { return strings.HasPrefix(use.Name, "route()") }
 
 func checkExec(r *schema.Report, path string, command []string) {
 	key := path + ".exec"

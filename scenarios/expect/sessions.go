@@ -4,12 +4,25 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/expr-lang/expr/ast"
+
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
 // sessionTypes is the prefix of the types of envelopes that sessions exchange.
 const sessionTypes = "RTT_"
+
+// namesSessionType reports whether a string in an expression is such a type, or a pattern for one.
+func (c *compiler) namesSessionType(expression string) (found bool) {
+	ownNames := slices.Concat(c.env.Nodes, c.env.Faults, c.env.Flows, c.env.Classes)
+	walkText(expression, func(node ast.Node) {
+		if s, ok := node.(*ast.StringNode); ok && strings.Contains(s.Value, sessionTypes) {
+			found = found || !slices.Contains(ownNames, s.Value)
+		}
+	})
+	return found
+}
 
 // view is what an envelope event stands for. A message in a session has no envelope of its own, so
 // the events of its segments and its delivery are presented as if it had one.

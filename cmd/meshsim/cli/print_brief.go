@@ -9,6 +9,7 @@ import (
 	"meshsim/internal/results/check"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
+	"meshsim/scenarios/expect"
 )
 
 // maxBriefMetrics is the number of lines of metrics and warnings that keeps the report of one failed
@@ -34,7 +35,18 @@ var metricSubjects = []struct {
 	{"link links control copies drops", func(p *printer, r *scenarios.Result) { p.network(&r.Metrics, r.HostBytes, false) }},
 }
 
-var identifier = regexp.MustCompile(`\w+`)
+// userChosenPart matches the part of a name that users choose: a flow, a class or a program's report.
+var userChosenPart = regexp.MustCompile(`\.(?:flows|classes)\.[^.]+|^(program)\(\).*`)
+
+// subjectsIn returns the built-in parts of the names that an expression reads, in order.
+func subjectsIn(expression string) (parts []string) {
+	for _, use := range expect.UsesIn(expression) {
+		for part := range strings.SplitSeq(userChosenPart.ReplaceAllString(use.Name, "$1"), ".") {
+			parts = append(parts, strings.TrimRight(part, "()[]"))
+		}
+	}
+	return parts
+}
 
 // onlyExpectationsFailed reports whether a complete run failed, and only because of its expectations.
 func onlyExpectationsFailed(r *scenarios.Result) bool {
@@ -46,7 +58,7 @@ func onlyExpectationsFailed(r *scenarios.Result) bool {
 func (p *printer) briefSummary(r *scenarios.Result) {
 	var names []string
 	for _, f := range r.Failures {
-		names = append(names, identifier.FindAllString(f.Expr, -1)...)
+		names = append(names, subjectsIn(f.Expr)...)
 	}
 	metrics := p.capture(func(p *printer) {
 		for _, subject := range metricSubjects {

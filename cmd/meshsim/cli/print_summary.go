@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -46,21 +45,25 @@ func (p *printer) summary(r *scenarios.Result, verbose bool) {
 	p.Row("time", "%v simulated in %v%s, %s", time.Duration(r.SimNS), console.Short(r.WallNS), speedText(r.SimNS, r.WallNS), console.Plural(int64(r.Events), "event"))
 }
 
-// subjectName matches the metrics and calls about traffic, and in its group those about peers.
-var subjectName = regexp.MustCompile(`\b(?:traffic|sessions?|(trust|claims?|handshakes?|memory))[.(]`)
-
 // isAboutPeers reports whether trust and the protocols behind it matter more to a run than
 // application traffic does. Its first failure decides, or else its first expectation about either.
 func isAboutPeers(r *scenarios.Result) bool {
-	var expressions []string
+	var subjects []string
 	for _, f := range r.Failures {
-		expressions = append(expressions, f.Expr)
+		subjects = append(subjects, subjectsIn(f.Expr)...)
 	}
 	for _, e := range r.Expectations {
-		expressions = append(expressions, e.Expr)
+		subjects = append(subjects, subjectsIn(e.Expr)...)
 	}
-	match := subjectName.FindStringSubmatch(strings.Join(expressions, " "))
-	return match != nil && match[1] != ""
+	for _, subject := range subjects {
+		switch subject {
+		case "traffic", "session", "sessions":
+			return false
+		case "trust", "claim", "claims", "handshake", "handshakes", "memory":
+			return true
+		}
+	}
+	return false
 }
 
 // speedText formats simulated time per wall time, with two significant digits for slow runs.

@@ -76,23 +76,22 @@ func (d *FolderDiff) mainMetrics(before, after *Results) []string {
 	return names
 }
 
-// partialMetric matches metrics of part of a run, such as last('10s').traffic.loss or program(#).score.
-var partialMetric = regexp.MustCompile(`\b(last|node|link|program)\([^()]*\)(\.\w+)+`)
+// partialMetric matches the names of metrics of part of a run, such as last().traffic.loss or program().score.
+var partialMetric = regexp.MustCompile(`^(last|node|link|program)\(\)\.`)
 
 // reportUnrecorded names the metrics that expectations read, but that sweeps record only on request.
 func (d *FolderDiff) reportUnrecorded(before, after *Plan) {
 	for _, name := range append([]string{"routing.reachability"}, convergenceTimes...) {
 		lacks := func(p *Plan) bool {
-			return slices.Contains(namesInExpectations(p.TOML), name) && p.definitionOf(name) == ""
+			return slices.Contains(p.namesInExpectations(p.TOML), name) && p.definitionOf(name) == ""
 		}
 		if lacks(before) || lacks(after) {
 			d.addGap("an expectation reads %s; pass --metric %[1]s to both sweeps to record it", name)
 		}
 	}
-	for _, name := range findInExpectations(after.TOML, partialMetric) {
-		name = strings.NewReplacer(`\"`, "'", `"`, "'").Replace(name)
-		switch {
-		case after.definitionOf(name) != "":
+	for _, use := range usesInExpectations(after.TOML) {
+		switch name := use.Text; {
+		case !partialMetric.MatchString(use.Name), after.definitionOf(name) != "":
 		case strings.Contains(name, "#"):
 			d.addNote("%s is compared only in a formula; pass --metric NAME=FORMULA to both sweeps", name)
 		default:

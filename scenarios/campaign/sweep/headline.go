@@ -4,10 +4,12 @@ import (
 	"errors"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"meshsim/internal/core/metricdef"
 	"meshsim/internal/output/suggest"
+	"meshsim/scenarios/expect"
 )
 
 // Highlight adds a metric to the headline of the results, ahead of those that the scenario
@@ -36,7 +38,7 @@ func (r *Results) Headline() []string {
 	}
 	asked = append(asked, r.Metrics()[len(r.Metrics())-len(r.Plan.formulas):]...) // a merge need not name them again
 	var all []string
-	for _, name := range append(asked, namesInExpectations(r.Plan.TOML)...) {
+	for _, name := range append(asked, r.Plan.namesInExpectations(r.Plan.TOML)...) {
 		if slices.Contains(r.Metrics(), name) && !slices.Contains(all, name) {
 			all = append(all, name)
 		}
@@ -59,21 +61,32 @@ func (r *Results) HasChecks() bool {
 		slices.ContainsFunc(r.Plan.Keys, func(key string) bool { return strings.HasPrefix(key, "expect") })
 }
 
-var dottedName = regexp.MustCompile(`[\w.]+`)
+var flowPrefix = regexp.MustCompile(`^traffic\.flows\.[^.]+\.`)
 
-// namesInExpectations returns the names in the [[expect]] tables of a scenario in canonical
+// namesInExpectations returns the names that a scenario's expectations read, as the plan's columns spell them.
+func (p *Plan) namesInExpectations(scenario string) (names []string) {
+	for _, use := range usesInExpectations(scenario) {
+		if len(p.Flows) == 0 && p.definitionOf(use.Name) == "" { // the only flow has no columns of its own
+			use.Name = flowPrefix.ReplaceAllString(use.Name, "traffic.")
+		}
+		names = append(names, use.Name)
+	}
+	return names
+}
+
+// usesInExpectations returns the names in the [[expect]] tables of a scenario in canonical
 // TOML. It does not load the scenario, whose files may be absent where shards are merged.
-func namesInExpectations(toml string) []string { return findInExpectations(toml, dottedName) }
-
-func findInExpectations(toml string, pattern *regexp.Regexp) (matches []string) {
-	for _, table := range expectationsIn(toml) {
+func usesInExpectations(scenario string) (uses []expect.Use) {
+	for _, table := range expectationsIn(scenario) {
 		for line := range strings.Lines(table) {
-			if !strings.HasPrefix(line, "name =") {
-				matches = append(matches, pattern.FindAllString(line, -1)...)
+			switch key, value, _ := strings.Cut(strings.TrimSpace(line), " = "); key {
+			case expect.Always, expect.Eventually, expect.Stays, expect.Within, expect.Settles, expect.AtEnd, "while":
+				expression, _ := strconv.Unquote(value) // canonical strings are valid in Go too
+				uses = append(uses, expect.UsesIn(expression)...)
 			}
 		}
 	}
-	return matches
+	return uses
 }
 
 // IsDetail reports whether a metric is left to the tables: those of single flows are many,

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -90,15 +89,10 @@ func (c *tieCheck) changes() (changes []string) {
 	return changes
 }
 
-var flowPrefix = regexp.MustCompile(`^traffic\.flows\.\w+\.`)
-
 // watched returns the verdict and the metrics that expectations name.
 func (c *tieCheck) watched() []metric {
 	watched := []metric{passRate}
-	for _, name := range namesInExpectations(string(c.point.scenario.TOML())) {
-		if len(c.plan.Flows) == 0 { // the only flow has no columns of its own
-			name = flowPrefix.ReplaceAllString(name, "traffic.")
-		}
+	for _, name := range c.plan.namesInExpectations(string(c.point.scenario.TOML())) {
 		if slices.Contains(c.plan.metrics.Names, name) && !slices.Contains(watched, c.plan.metric(name)) {
 			watched = append(watched, c.plan.metric(name))
 		}
