@@ -34,7 +34,7 @@ func (h *shrinking) chooseGuards(undos []control.Repair) {
 		h.findControls(original, undos)
 	}
 	if len(h.controls) > 0 {
-		h.guards = append(h.guards, h.repairable)
+		h.guards = append(h.guards, h.repairedBy(h.controls))
 	} else if byFaults {
 		h.guards = append(h.guards, needsFaults)
 	}
@@ -104,22 +104,45 @@ func (h *shrinking) findControls(original control.Outcome, undos []control.Repai
 		h.controls = append(h.controls, *h.fix)
 	}
 	h.search = search
+	h.seeksFixes = true
 	h.Shrunk.Attempts += search.Spent.Runs
 }
 
-// repairable reports whether the repairs of the original make a candidate pass.
-func (h *shrinking) repairable(c *scenarios.Scenario) bool {
-	for batch := range slices.Chunk(h.controls, max(h.Workers, 1)) {
-		passed := make([]bool, len(batch))
-		control.Parallel(len(batch), func(i int) {
-			o := h.outcome(batch[i].Of(c))
-			passed[i] = o.Passed() && (batch[i].NoSubject || !o.NoSubject)
-		})
-		if slices.Contains(passed, false) {
-			return false
-		}
+// keepFixes finds the fixes that later candidates must preserve besides the controls, since the user may
+// choose any of them. That takes many runs, so it waits until the scenario is small enough.
+func (h *shrinking) keepFixes() {
+	if !h.seeksFixes {
+		return
 	}
-	return true
+	events := h.search.Original.Events
+	if len(h.Kept) > 0 {
+		events = h.target.outcome(h.Scenario).Events
+	}
+	if events > control.MaxVariedEvents {
+		return
+	}
+	maxRuns := min(h.Shrinker.Attempts/2-h.search.Spent.Runs, h.Shrinker.Attempts-h.Shrunk.Attempts)
+	fixes, runs := h.search.Fixes(h.Scenario, maxRuns)
+	h.guards = slices.Insert(h.guards, 0, h.repairedBy(fixes))
+	h.seeksFixes = false
+	h.Shrunk.Attempts += runs
+}
+
+// repairedBy requires that each of the repairs makes a candidate pass.
+func (h *shrinking) repairedBy(repairs []control.Trial) guard {
+	return func(c *scenarios.Scenario) bool {
+		for batch := range slices.Chunk(repairs, max(h.Workers, 1)) {
+			passed := make([]bool, len(batch))
+			control.Parallel(len(batch), func(i int) {
+				o := h.outcome(batch[i].Of(c))
+				passed[i] = o.Passed() && (batch[i].NoSubject || !o.NoSubject)
+			})
+			if slices.Contains(passed, false) {
+				return false
+			}
+		}
+		return true
+	}
 }
 
 // keepObservation guards an expectation that has no control, and so may itself be wrong. If an idle mesh

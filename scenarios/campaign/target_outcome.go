@@ -87,6 +87,8 @@ func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 	o.Deceived = r.Metrics.Claims.FalseAccepted > 0
 	o.LacksServer = tally.LacksServer(r)
 	o.Met = r.Metrics.Trust.Met
+	o.Trusted = r.Metrics.Trust.Levels.Trusted
+	o.TrueClaims = r.Metrics.Claims.Accepted - r.Metrics.Claims.FalseAccepted
 	o.Unroutable = traffic.LostBy.Of(trace.NoRoute.LossCause())
 	o.LostOnLinks = traffic.LostBy.Of(trace.Loss.LossCause())
 	o.Lossy = slices.ContainsFunc(lossesOfWorkingLinks, func(why trace.Reason) bool { return r.Metrics.Drops[why.String()] > 0 })

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/expect"
 	"meshsim/scenarios/internal/edit"
 	"meshsim/scenarios/schema"
 )
@@ -48,6 +49,10 @@ func (r Repair) Of(s *scenarios.Scenario) *scenarios.Scenario {
 // Touches reports whether the repair changes the same part as c.
 func (r Repair) Touches(c Change) bool {
 	return slices.ContainsFunc(r, func(own Change) bool { return own.Kind == c.Kind && own.Name == c.Name })
+}
+
+func (r Repair) changesSetting() bool {
+	return slices.ContainsFunc(r, func(c Change) bool { return c.Kind == Setting })
 }
 
 // SurvivesShrinking reports whether an undo keeps its meaning in a shrunk scenario.
@@ -110,9 +115,13 @@ func removals(original *scenarios.Scenario) Repair {
 // StandIn returns what remains of a fault that is taken out: nothing, or, if an expectation
 // names it, a fault at the same times that does no harm.
 func StandIn(s *scenarios.Scenario, f schema.Fault) []schema.Fault {
+	mayName := func(use expect.Use) bool {
+		isComputed := !strings.HasPrefix(use.Text, "fault('")
+		return isUnder(use.Name, "fault()") && (isComputed || isUnder(use.Text, "fault('"+f.Name+"')"))
+	}
 	if !slices.ContainsFunc(s.Expects, func(e schema.Expect) bool {
-		text := e.Always + e.Eventually + e.Stays + e.Within + e.Settles + e.AtEnd + e.While
-		return e.After == f.Name || strings.Contains(text, "fault") && strings.Contains(text, f.Name)
+		uses := append(expect.UsesIn(expressionOf(e)), expect.UsesIn(e.While)...)
+		return e.After == f.Name || slices.ContainsFunc(uses, mayName)
 	}) {
 		return nil
 	}
@@ -120,13 +129,18 @@ func StandIn(s *scenarios.Scenario, f schema.Fault) []schema.Fault {
 	return []schema.Fault{f}
 }
 
-// blamedTables are the tables whose keys can cause a failure. What the scenario asks for,
-// such as its traffic and expectations, can't.
-var blamedTables = []string{"link", "links", "node_defaults", "node", "registry", "routing", "mesh", "handshake", "trust", "session", "memory"}
+// exemptTables hold what the scenario asks for, and the entries that are blamed only as a whole.
+var exemptTables = []string{"measure", "topology", "mobility", "knowledge.facts", "traffic", "history", "fault", "adversary", "action"}
 
-func isBlamed(key string) bool {
-	end := strings.IndexAny(key, ".[")
-	return end > 0 && slices.Contains(blamedTables, key[:end])
+// isBlamed reports whether a key can cause a failure.
+func isBlamed(key string) bool { return strings.Contains(key, ".") && !isUnder(key, exemptTables...) }
+
+// isUnder reports whether a key or a name in an expression is one of the paths, or lies below one.
+func isUnder(name string, paths ...string) bool {
+	return slices.ContainsFunc(paths, func(path string) bool {
+		rest, found := strings.CutPrefix(name, path)
+		return found && (rest == "" || strings.ContainsAny(rest[:1], ".[("))
+	})
 }
 
 // Settings lists the keys that can cause a failure.

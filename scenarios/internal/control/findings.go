@@ -18,6 +18,20 @@ func (c *Search) isLarge() bool { return c.Original.Events > 50_000 }
 
 // Find looks for the trigger of the failure, and for a fix. It suspects the user's own changes first; see Undos.
 func (c *Search) Find(undos []Repair) Findings {
+	found := c.findTrigger(undos)
+	lacksFix := found.Trials != nil && found.Fix == nil && !found.Trials[0].changesSetting()
+	isTooLarge := !c.screening && c.Original.Events > MaxVariedEvents
+	if !lacksFix || isTooLarge || c.hasCustomCode() {
+		return found
+	}
+	cut := c.Cut
+	fix := c.derivedFix(c.isAdvisable)
+	c.Cut = cut // the search for the trigger is no less complete
+	return newFindings(found.Trials, fix)
+}
+
+// findTrigger is Find with only those fixes that the failed run points to.
+func (c *Search) findTrigger(undos []Repair) Findings {
 	var undone []Trial
 	for _, t := range c.Try(undos...) {
 		if !c.disablesTrust(t) {
@@ -76,7 +90,11 @@ func (c *Search) Own(t Trial) Trial {
 	return c.trim(t, hasSubject)
 }
 
+func expressionOf(e schema.Expect) string {
+	return e.Always + e.Eventually + e.Stays + e.Within + e.Settles + e.AtEnd
+}
+
 func (c *Search) isTarget(e schema.Expect) bool {
-	expr := e.Always + e.Eventually + e.Stays + e.Within + e.Settles + e.AtEnd
+	expr := expressionOf(e)
 	return c.Target.Expr == expr && c.Target.Name == cmp.Or(e.Name, expr)
 }

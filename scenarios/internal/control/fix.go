@@ -2,10 +2,10 @@ package control
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"meshsim/internal/effective"
+	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
@@ -29,24 +29,37 @@ func (c *Search) findFix() *Trial {
 	return nil
 }
 
-// isFix rejects a repair that passes at the cost of the traffic or of another expectation.
+// isFix rejects a repair that passes at the cost of the traffic, of trust or of another expectation.
 func (c *Search) isFix(t Trial) bool {
-	return !t.NoSubject && !c.DropsTraffic(t) && t.Unmet < c.Original.Unmet
+	isCostly := c.DropsTraffic(t) || c.dropsTrust(t)
+	return t.Passed() && !t.NoSubject && !isCostly && t.Unmet < max(c.Original.Unmet, 1) // Unmet omits a custom property
 }
 
-func (c *Search) isAboutTrust() bool {
-	return strings.Contains(c.Target.Expr, "trust") || strings.Contains(c.Target.Expr, "claims")
+// reads reports whether the expectation reads a name in one of the groups.
+func (c *Search) reads(groups ...string) bool {
+	return slices.ContainsFunc(expect.NamesIn(c.Target.Expr), func(name string) bool { return isUnder(name, groups...) })
 }
 
-// disablesTrust reports whether a setting meets an expectation on trust by keeping most nodes from meeting at all.
+func (c *Search) isAboutTrust() bool { return c.reads("trust", "claims", "claim") }
+
+// dropsTrust reports whether a repair loses most of the meetings, trusted pairs or true claims.
+func (c *Search) dropsTrust(t Trial) bool {
+	o := c.Original
+	if t.Touches(Change{Kind: Setting, Name: warmupKey}) { // it only counts fewer
+		o.TrueClaims = 0
+	}
+	return 2*t.Met < o.Met || 2*t.Trusted < o.Trusted || 2*t.TrueClaims < o.TrueClaims
+}
+
+// disablesTrust reports whether a setting meets an expectation on trust by leaving little trust to check.
 func (c *Search) disablesTrust(t Trial) bool {
-	changesSetting := slices.ContainsFunc(t.Repair, func(change Change) bool { return change.Kind == Setting })
-	return changesSetting && c.isAboutTrust() && 2*t.Met < c.Original.Met
+	return t.changesSetting() && c.isAboutTrust() && c.dropsTrust(t)
 }
 
 const warmupKey = "measure.warmup"
 
-// remedies returns the settings that the failed run points to, the most likely first.
+// remedies returns the settings that the failed run points to, the most likely first. They are a shortcut
+// for scenarios that can afford only a few runs; derivedFix needs no entry here.
 func (c *Search) remedies() (all []Repair) {
 	if c.Scenario.Code().String() != "" { // custom nodes may ignore all of them
 		return nil
@@ -59,12 +72,10 @@ func (c *Search) remedies() (all []Repair) {
 	}
 	aboutTrust := c.isAboutTrust()
 	attacked := aboutTrust && len(s.Adversaries) > 0
-	isBeta := s.Trust.Model == "beta"           // a single strike would overrule its scores
-	limitsSybils := s.Trust.Votes == "disjoint" // a quorum of 1 or relayed warnings would undo that
+	isBeta := s.Trust.Model == "beta" // a single strike would overrule its scores
 	hasProofs := effective.Proofs(s)
 	misled := attacked && (o.Accused || o.Deceived)
 	mayProve := attacked && !hasProofs && !misled // otherwise hearsayKeys has it
-	mayRelay := mayProve && !limitsSybils && s.Version < 4
 	ignoresBlocks := o.Blocked && s.Routing.Strategy == "shortest_path"
 	hasFixedRoutes := s.Routing.Strategy == "direct" || s.Routing.Strategy == "static"
 	lacksRoutes := o.Unroutable > 0 && (o.MainLoss == "" || o.MainLoss == trace.NoRoute.String())
@@ -83,13 +94,10 @@ func (c *Search) remedies() (all []Repair) {
 	suggest(aboutTrust && hasProofs && o.Oversized && !s.Session.Enabled, "session.enabled", true)
 	suggest(aboutTrust && hasProofs && o.Accused && !isBeta, "trust.model", "beta") // it tolerates honest mistakes
 	suggest(mayProve && s.Trust.Warnings == "none", "trust.warnings", "proof")      // a disabled defence is the first suspect
-	suggest(mayRelay && s.Trust.Warnings == "none", "trust.warnings", "relay")
 	suggest(attacked && isBeta && s.Trust.Tolerance != 1, "trust.tolerance", int64(1))
 	suggest(attacked && !isBeta && s.Trust.Strikes != 1, "trust.strikes", int64(1))
-	suggest(aboutTrust && !limitsSybils && s.Trust.Quorum > 1, "trust.quorum", int64(1))
 	suggest(mayProve && s.Trust.Warnings != "none", "trust.warnings", "proof")
-	suggest(mayRelay && s.Trust.Warnings == "first_hand", "trust.warnings", "relay")
-	suggest(ignoresBlocks || hasFixedRoutes, "routing.strategy", "link_state")
+	suggest(ignoresBlocks || hasFixedRoutes, strategyKey, "link_state")
 	suggest(!aboutTrust && lacksRoutes && s.Routing.Learns() && warmup > s.Measure.Warmup, warmupKey, warmup.String())
 	return all
 }

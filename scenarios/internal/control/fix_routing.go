@@ -2,7 +2,6 @@ package control
 
 import (
 	"slices"
-	"strings"
 
 	"meshsim/internal/effective"
 	"meshsim/scenarios/schema"
@@ -17,10 +16,19 @@ func (c *Search) mayNeedDamping(s *schema.Scenario) bool {
 	if !repeats || effective.DampsRoutes(s) || c.failsByRandomLoss() {
 		return false
 	}
-	counted := strings.Contains(c.Target.Expr, "control") || strings.Contains(c.Target.Expr, "links.")
-	slow := c.hasLink(func(l topology.MeshLink) bool { return l.Bandwidth > 0 })
 	slowed := changesLinks(s, func(v schema.LinkValues) bool { return v.Bandwidth != nil })
-	return counted || slow || slowed
+	return c.reads("control", "links") || slowed || c.limitsBandwidth()
+}
+
+// limitsBandwidth reports whether a link, or a node's uplink or downlink, may have a limit.
+func (c *Search) limitsBandwidth() bool {
+	isShared := func(n topology.MeshNode) bool { return n.Uplink.Bandwidth > 0 || n.Downlink.Bandwidth > 0 }
+	isSlow := func(l topology.MeshLink) bool {
+		_, hasProfile := l.Latency.Kind.(schema.ProfileLatency)
+		return l.Bandwidth > 0 || hasProfile
+	}
+	m, err := c.Scenario.Mesh()
+	return err == nil && (slices.ContainsFunc(m.Nodes, isShared) || slices.ContainsFunc(m.Links, isSlow))
 }
 
 // mayNeedETX reports whether messages were lost on links that routes could avoid.

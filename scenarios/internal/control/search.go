@@ -5,9 +5,7 @@ package control
 
 import (
 	"cmp"
-	"reflect"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -36,8 +34,9 @@ type Outcome struct {
 
 	LacksServer bool // see tally.LacksServer
 
-	Met      int64  // pairs of honest nodes that have met
-	MainLoss string // see run.MainLoss
+	Met, Trusted int64  // pairs of honest nodes
+	TrueClaims   int64  // that were accepted
+	MainLoss     string // see run.MainLoss
 
 	// A change may remove the subject of the expectation or of another, such as the only liar. That is
 	// a cause of the failure, so Verdict and Unmet count it as a pass, but no report may call it one.
@@ -82,6 +81,8 @@ type Search struct {
 	smallEvents int64   // the part of Spent that miniatures took
 	reserved    Budget  // for later stages
 	longer      []Trial // the result of moreTime; nil until it has run
+
+	varied map[string]Outcome // the runs of vary, by key=value
 }
 
 // smallest returns the repairs of the first stage that makes the whole run pass, or else those of the
@@ -99,7 +100,6 @@ func (c *Search) smallest(fix *Trial) []Trial {
 		{run: c.moreTime},
 		{run: c.pairs, wide: true},
 		{run: c.combined, lastResort: true},
-		{run: c.forgottenSessions, lastResort: true},
 		{run: c.otherValues, lastResort: true},
 	}
 	fixed := fix != nil && (fix.Unmet == 0 || c.isLarge())
@@ -156,18 +156,23 @@ func (c *Search) confirm(repairs ...Repair) (passed []Trial) {
 				break
 			}
 			repairs = repairs[1:]
-			c.Spent.Runs++
-			c.Spent.Events += t.Events
+			c.spend(t.Outcome)
 			if t.Passed() {
 				passed = append(passed, t)
-			}
-			if c.Progress != nil {
-				c.Progress(c.Spent.Runs)
 			}
 		}
 	}
 	c.Cut = c.Cut || len(repairs) > 0
 	return passed
+}
+
+// spend charges a run to the budget.
+func (c *Search) spend(o Outcome) {
+	c.Spent.Runs++
+	c.Spent.Events += o.Events
+	if c.Progress != nil {
+		c.Progress(c.Spent.Runs)
+	}
 }
 
 // Parallel calls f(0) to f(n-1) concurrently, the first on the caller's goroutine. n must be positive.
@@ -245,31 +250,17 @@ func (c *Search) changedNumbers() (passed []Trial) {
 	return passed
 }
 
-// forgottenSessions enables the sessions of a scenario that configures them but leaves them off.
-func (c *Search) forgottenSessions() []Trial {
-	configured := slices.ContainsFunc(omissions(c.Scenario), func(o Change) bool { return strings.HasPrefix(o.Name, "session.") })
-	if !configured || c.Scenario.Session.Enabled {
-		return nil
+// otherValues varies the keys of the protocols in use. With no other cause to name, even an inadvisable change will do.
+func (c *Search) otherValues() []Trial {
+	for _, allowed := range []func(Repair) bool{c.isAdvisable, anyRepair} {
+		if fix := c.derivedFix(allowed); fix != nil {
+			return []Trial{*fix}
+		}
 	}
-	return c.Try(assign(c.Scenario, "session.enabled", reflect.ValueOf(true)))
+	return nil
 }
 
-// otherValues quadruples each default, such as max_hops. If that doesn't help, it tries the other values of enums.
-func (c *Search) otherValues() []Trial {
-	var numbers, enums []Repair
-	for _, k := range Settings(c.Scenario) {
-		if v, ok := k.Scaled(4); ok && k.IsDefault() {
-			numbers = append(numbers, assign(c.Scenario, k.Key, v))
-		}
-		for _, v := range k.Alternatives() {
-			enums = append(enums, assign(c.Scenario, k.Key, v))
-		}
-	}
-	if passed := slices.DeleteFunc(c.Try(numbers...), c.DropsTraffic); len(passed) > 0 {
-		return passed
-	}
-	return slices.DeleteFunc(c.Try(enums...), c.DropsTraffic)
-}
+func anyRepair(Repair) bool { return true }
 
 // DropsTraffic reports whether a repair costs over a tenth of the deliveries. A bound on hops or
 // latency is easy to meet by losing the messages that exceed it.

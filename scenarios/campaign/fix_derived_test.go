@@ -1,0 +1,53 @@
+package campaign_test
+
+import (
+	"cmp"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/testsize"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+)
+
+func TestAShrunkFailurePassesWithTheUsersOwnFix(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		file, suggested, own string
+		quick                bool
+	}{
+		{"duty", `radio={preset="long_slow"}`, "radio.preset=short_fast", false},
+		{"lifetime", "store={}", "store.lifetime=3h", false},
+		{"source", "knowledge.sources[0].tier=medium", "knowledge.sources[0].tier=high", false},
+		{"grayhole", "routing.strategy=adaptive", "routing.strategy=flood", false},
+		{"reconnect", "session.reconnect_max=2.5s", "session.reconnect_max=1s", false},
+		{"dead-interval", "routing.dead_interval=2.5s", "routing.dead_interval=3s", false},
+		{"sybil", "trust.votes=disjoint", "trust.votes=disjoint", false},
+		{"flow-name", "measure.warmup=2s", "routing.strategy=flood", true},
+		{"retransmit", "link.loss=0%", "session.enabled=true", true},
+	} {
+		t.Run(c.file, func(t *testing.T) {
+			if !c.quick {
+				testsize.FullOnly(t)
+			}
+			small, err := campaign.Shrinker{}.Shrink(causeCase(t, c.file))
+			require.NoError(t, err)
+			assert.True(t, small.Done)
+			assert.Equal(t, []string{c.suggested}, cmp.Or(small.Repair.Fix, small.Repair).Set)
+			assert.Equal(t, scenarios.Failed, runWith(t, small.Scenario).Verdict)
+			assert.True(t, runWith(t, small.Scenario, c.own).OK, "%s", small.Scenario.TOML())
+		})
+	}
+}
+
+func TestNoCapacityShrinksToZero(t *testing.T) {
+	t.Parallel()
+	var steps []string
+	for _, r := range causeCase(t, "duty").Simpler() {
+		steps = append(steps, r.What)
+	}
+	assert.Contains(t, steps, `radio.duty_cycle = "10%"`)
+	assert.NotContains(t, steps, `radio.duty_cycle = "0%"`)
+}

@@ -1,0 +1,99 @@
+package control
+
+import (
+	"slices"
+
+	"meshsim/internal/core/strategy"
+	"meshsim/internal/effective"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+const (
+	// MaxVariedEvents is the size of the largest run for which it pays to vary every key.
+	MaxVariedEvents = 250_000
+
+	maxConfirmations = 2  // full-size runs for the fixes of a miniature
+	maxFixes         = 16 // see Fixes
+)
+
+// derivedFix returns the first allowed variation that is a fix, or nil. It takes at most half of the remaining events.
+func (c *Search) derivedFix(allowed func(Repair) bool) *Trial {
+	budget := Budget{c.Budget.Runs - c.Spent.Runs, (c.Budget.Events - c.Spent.Events) / 2}
+	if !c.screening {
+		c.reserved = Budget{Events: budget.Events}
+		defer func() { c.reserved = Budget{} }()
+		for fixes := range c.variations(allowed) {
+			return &fixes[0]
+		}
+		return nil
+	}
+	small, err := c.Miniature.Of(c.Scenario)
+	if err != nil || c.affordable() <= 0 {
+		return nil
+	}
+	screen := c.on(small, budget)
+	defer func() { c.Spent.Events += screen.Spent.Events }()
+	left := maxConfirmations
+	for fixes := range screen.variations(allowed) {
+		if passed := c.confirm(fixes[0].Repair); passed != nil && c.isFix(passed[0]) {
+			return &passed[0]
+		}
+		if left--; left == 0 {
+			break
+		}
+	}
+	return nil
+}
+
+// on returns a search with a budget of its own, for the scenario or a smaller form of it.
+func (c *Search) on(s *scenarios.Scenario, budget Budget) *Search {
+	other := &Search{Scenario: s, Target: c.Target, Run: c.Run, Budget: budget, Stop: c.Stop}
+	if s == c.Scenario {
+		other.Original, other.varied = c.Original, c.varied
+	} else {
+		other.Original = c.Run(s)
+	}
+	return other
+}
+
+// Fixes returns the changes of one key that fix the scenario or a smaller form of it, and the runs that it made.
+// The user may choose any of them, advisable or not. If there are too many, each key keeps its best.
+func (c *Search) Fixes(s *scenarios.Scenario, maxRuns int) (all []Trial, runs int) {
+	if c.hasCustomCode() || c.Target.Kind == "" {
+		return nil, 0
+	}
+	search := c.on(s, Budget{maxRuns, c.Budget.Events})
+	byKey := slices.Collect(search.variations(anyRepair))
+	for i := range maxFixes {
+		for _, fixes := range byKey {
+			if i < len(fixes) && len(all) < maxFixes {
+				all = append(all, fixes[i])
+			}
+		}
+	}
+	return all, search.Spent.Runs
+}
+
+// hasCustomCode reports whether nodes may ignore the keys of the built-in protocols.
+func (c *Search) hasCustomCode() bool { return c.OwnNodes || c.Scenario.Code().String() != "" }
+
+// isAdvisable rejects a variation that evades the question, or gives up a defence that this run happens not to need.
+func (c *Search) isAdvisable(r Repair) bool {
+	if isEnvironment(r[0].Name) || r[0].Value == "false" {
+		return false
+	}
+	old, now := (*schema.Scenario)(c.Scenario).WithDefaults(), (*schema.Scenario)(r.Of(c.Scenario))
+	if r[0].Name == strategyKey {
+		routing := strategy.Of(now.Routing.Strategy)
+		lacksSubject := c.reads("routing", "route", "control") && !routing.Learns
+		return !routing.Plans && !lacksSubject && routing.Stores == old.Routing.Stores()
+	}
+	admitsSybils := limitsSybils(old) && !limitsSybils(now)
+	admitsHearsay := effective.Proofs(old) && !effective.Proofs(now)
+	return !admitsSybils && !admitsHearsay
+}
+
+func limitsSybils(s *schema.Scenario) bool {
+	return s.Trust.Votes == "disjoint" && s.Trust.Quorum > 1 && s.Trust.Warners > 1 && s.Trust.Warnings != "relay"
+}

@@ -1,0 +1,182 @@
+package control
+
+import (
+	"cmp"
+	"iter"
+	"reflect"
+	"slices"
+	"strings"
+
+	"meshsim/internal/effective"
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/edit"
+	"meshsim/scenarios/schema"
+)
+
+const strategyKey = "routing.strategy"
+
+// isEnvironment reports whether a key describes the network, as opposed to its protocols.
+func isEnvironment(key string) bool { return isUnder(key, "link", "links", "node", "node_defaults") }
+
+// isAssumption reports whether a key belongs to the simulator's model, which no deployment can change.
+func isAssumption(key string) bool {
+	return isUnder(key, "mesh", "trust.settle", "radio.collisions", "radio.exponent", "radio.lock", "radio.noise")
+}
+
+// tunables returns the keys of the protocols in use, with their effective values, in groups from the most promising on.
+func (c *Search) tunables() (groups [6][]edit.Setting) {
+	s := effective.Explicit((*schema.Scenario)(c.Scenario))
+	aboutTrust := c.isAboutTrust()
+	all := slices.DeleteFunc(Settings((*scenarios.Scenario)(s)), func(k edit.Setting) bool {
+		switch {
+		case isEnvironment(k.Key):
+			return k.IsDefault() && k.Alternatives() == nil
+		case isUnder(k.Key, "session"):
+			return !s.Session.Enabled && k.Key != "session.enabled"
+		case isUnder(k.Key, "registry"):
+			return s.Registry == schema.Registry{Start: "all"} // there is nothing to discover
+		case isUnder(k.Key, "trust", "handshake", "knowledge"):
+			return !c.Original.UsesTrust && !aboutTrust
+		}
+		return isAssumption(k.Key)
+	})
+	rank := func(k edit.Setting) int {
+		table, _, _ := strings.Cut(k.Key, ".")
+		isSubject := c.reads(table, table+"s") || aboutTrust && isUnder(k.Key, "trust", "knowledge")
+		switch {
+		case isEnvironment(k.Key):
+			return 5
+		case k.Key == strategyKey: // tuning a protocol is a smaller change than replacing it
+			return 3
+		case k.Key == "session.enabled":
+			return 4
+		case isSubject && k.Alternatives() != nil:
+			return 0
+		case isSubject || isUnder(k.Key, "session", "store"):
+			return 1
+		}
+		return 2
+	}
+	for _, k := range all {
+		i := rank(k)
+		groups[i] = append(groups[i], k)
+	}
+	return groups
+}
+
+// variations tries the allowed changes of each key, and yields the fixes of one key at a time, the best first.
+func (c *Search) variations(allowed func(Repair) bool) iter.Seq[[]Trial] {
+	return func(yield func([]Trial) bool) {
+		for _, group := range c.tunables() {
+			var byKey [][]Trial
+			for _, k := range group {
+				if fixes := c.fixesOf(k, allowed); fixes != nil {
+					byKey = append(byKey, fixes)
+				}
+			}
+			slices.SortStableFunc(byKey, func(a, b []Trial) int {
+				return cmp.Or(c.merit(b)-c.merit(a), byEvents(a[0], b[0]))
+			})
+			for _, fixes := range byKey {
+				if !yield(fixes) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// merit rates the fixes of a key. Several working values are less likely to be luck, but overhead counts for more.
+func (c *Search) merit(fixes []Trial) int {
+	if c.addsOverhead(fixes[0]) {
+		return 0
+	}
+	return len(fixes)
+}
+
+func (c *Search) addsOverhead(t Trial) bool { return t.Events > c.Original.Events*3/2 }
+
+func byEvents(a, b Trial) int { return cmp.Compare(a.Events, b.Events) }
+
+func (c *Search) fixesOf(k edit.Setting, allowed func(Repair) bool) (fixes []Trial) {
+	for _, v := range k.Choices(c.Scenario.Duration) {
+		if t := c.vary(k, v, allowed); c.isFix(t) {
+			fixes = append(fixes, t)
+		}
+	}
+	slices.SortStableFunc(fixes, byEvents)
+	up, down := c.multiples(k, allowed, 16, 4, 2), c.multiples(k, allowed, 1./4, 1./2, 1./16)
+	switch { // if both directions help alike, that is luck
+	case len(up) > len(down):
+		return up
+	case len(down) > len(up):
+		return down
+	}
+	return fixes
+}
+
+// multiples returns the fixes that scale a key. If the first factor has no effect, it tries no other.
+func (c *Search) multiples(k edit.Setting, allowed func(Repair) bool, factors ...float64) (fixes []Trial) {
+	scaled := k.Tuned
+	if isEnvironment(k.Key) {
+		scaled = k.Scaled
+	}
+	costly := false
+	for _, factor := range factors {
+		v, ok := scaled(factor)
+		if !ok || costly && factor < 1./4 { // a timer that fires ever more often
+			continue
+		}
+		t := c.vary(k, v, allowed)
+		costly = costly || c.addsOverhead(t)
+		isRepeated := func(f Trial) bool { return f.Repair[0].Value == t.Repair[0].Value } // at a bound
+		switch {
+		case t.Outcome == c.Original && factor == factors[0]:
+			return fixes
+		case !c.isFix(t) || slices.ContainsFunc(fixes, isRepeated):
+		case factor == 4: // the best: it has a margin, but isn't extreme
+			fixes = slices.Insert(fixes, 0, t)
+		default:
+			fixes = append(fixes, t)
+		}
+	}
+	return fixes
+}
+
+// vary runs the scenario with another value for a key. The trial has no verdict if the run was skipped.
+func (c *Search) vary(k edit.Setting, v reflect.Value, allowed func(Repair) bool) Trial {
+	text := schema.FormatValue(v)
+	repair := Repair{override(k.Key, schema.ParseTOMLValue(text))} // unlike assign, it creates an implied table
+	if strings.Contains(k.Key, "[") {
+		repair = assign(c.Scenario, k.Key, v)
+	}
+	if o, known := c.varied[k.Key+"="+text]; known && allowed(repair) {
+		return Trial{repair, o}
+	}
+	if c.affordable() <= 0 {
+		c.Cut = true
+		return Trial{}
+	}
+	s := repair.Of(c.Scenario)
+	if !c.takesEffect(s, k.Key) || !allowed(repair) {
+		return Trial{}
+	}
+	o := c.Run(s)
+	c.spend(o)
+	if c.varied == nil {
+		c.varied = map[string]Outcome{}
+	}
+	c.varied[k.Key+"="+text] = o
+	return Trial{repair, o}
+}
+
+// takesEffect reports whether a variant is valid, differs from the scenario, and has no new warning about the key,
+// such as that its strategy ignores it.
+func (c *Search) takesEffect(variant *scenarios.Scenario, key string) bool {
+	if slices.Equal(variant.TOML(), c.Scenario.TOML()) {
+		return false
+	}
+	isAboutKey := func(p scenarios.Problem) bool { return isUnder(key, p.Key) }
+	warnings, err := variant.Validate()
+	return err == nil && (!slices.ContainsFunc(warnings, isAboutKey) || slices.ContainsFunc(c.Scenario.Warnings(), isAboutKey))
+}

@@ -1,0 +1,109 @@
+package control
+
+import (
+	"reflect"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/results/failure"
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/edit"
+	"meshsim/scenarios/schema"
+)
+
+// stubSearch returns a search in which the given function replaces the simulator.
+func stubSearch(t *testing.T, text, expr string, run func(*scenarios.Scenario) Outcome) *Search {
+	t.Helper()
+	s, err := scenarios.LoadBytes([]byte("version = 3\nduration = '9s'\ntopology = { kind = 'line', nodes = 2 }\n"+text), "s.toml")
+	require.NoError(t, err)
+	target := failure.Identity{Kind: failure.Expectation, Expr: expr}
+	return &Search{Scenario: s, Target: target, Original: run(s), Run: run, Budget: Budget{1000, 1000}}
+}
+
+func alwaysFails(*scenarios.Scenario) Outcome { return Outcome{Verdict: scenarios.Failed, Unmet: 1} }
+
+// A new key is covered by its type. This test fails if that type has no variations yet.
+func TestEveryKeyOfAProtocolIsVaried(t *testing.T) {
+	c := stubSearch(t, "session.enabled = true\nregistry.start = 'none'\nmemory = {}\nstore = { size = 5 }", "trust.converged", alwaysFails)
+	groups := c.tunables()
+	all := slices.Concat(groups[:]...)
+	for table, value := range map[string]any{
+		"routing": schema.Routing{}, "store": schema.Store{}, "store.prophet": schema.Prophet{}, "session": schema.Session{},
+		"trust": schema.Trust{}, "handshake": schema.Handshake{}, "memory": schema.Memory{}, "registry": schema.Registry{},
+	} {
+		for _, f := range schema.Schemas[reflect.TypeOf(value)].Fields {
+			key := table + "." + f.Key
+			if isUnder(key, "routing.file", "routing.managed", "trust.anchors", "trust.settle") || schema.IsTable(f.Type) {
+				continue
+			}
+			assert.True(t, slices.ContainsFunc(all, func(k edit.Setting) bool {
+				_, scales := k.Tuned(4)
+				return k.Key == key && (scales || k.Choices(c.Scenario.Duration) != nil)
+			}), key)
+		}
+	}
+}
+
+func TestFixesComeFromTheEffectiveDefaults(t *testing.T) {
+	for want, text := range map[string]string{
+		`routing.dead_interval="2.5s"`:  "routing.strategy = 'link_state'",
+		"store.copies=96":               "routing.strategy = 'spray_and_wait'",
+		"radio.queue=256":               "radio.preset = 'short_fast'",
+		"session.fast_retransmit=false": "session.enabled = true",
+	} {
+		c := stubSearch(t, text, "traffic.lost == 0", alwaysFails)
+		fixed, err := c.Scenario.With(scenarios.WithSet(want))
+		require.NoError(t, err)
+		c.Run = func(s *scenarios.Scenario) Outcome {
+			assert.Equal(t, c.Scenario.Trust, s.Trust, "trust is not in use")
+			if slices.Equal(s.TOML(), fixed.TOML()) {
+				return Outcome{Verdict: scenarios.Passed}
+			}
+			return c.Original
+		}
+		fixes, _ := c.Fixes(c.Scenario, 1000)
+		require.Len(t, fixes, 1, want)
+		assert.Equal(t, want, fixes[0].Repair[0].Name+"="+fixes[0].Repair[0].Value)
+	}
+}
+
+func TestAFixKeepsTrustAndTrueClaims(t *testing.T) {
+	for after, isFix := range map[Outcome]bool{{Trusted: 2, TrueClaims: 7}: true, {Trusted: 2}: false, {TrueClaims: 7}: false} {
+		after.Verdict = scenarios.Passed
+		c := stubSearch(t, "", "claims.false_accepted == 0", func(s *scenarios.Scenario) Outcome {
+			if s.Trust.Quorum > 2 {
+				return after
+			}
+			return Outcome{Verdict: scenarios.Failed, Unmet: 1, Trusted: 2, TrueClaims: 7}
+		})
+		assert.Equal(t, isFix, c.Find(nil).Trials != nil, "%+v", after)
+	}
+}
+
+func TestAdviceGivesUpNoDefence(t *testing.T) {
+	c := stubSearch(t, "trust = { votes = 'disjoint', warnings = 'proof' }", "routing.converged", alwaysFails)
+	for key, value := range map[string]any{"trust.quorum": int64(1), "trust.warnings": "none", "trust.repair": false, strategyKey: "flood"} {
+		assert.False(t, c.isAdvisable(Repair{override(key, value)}), key)
+	}
+	assert.True(t, c.isAdvisable(Repair{override("trust.quorum", int64(4))}))
+}
+
+func TestDampingIsSuspectedWhereAdvertsMatter(t *testing.T) {
+	suspects := func(text, expr string) bool {
+		c := stubSearch(t, "routing.strategy = 'link_state'\n"+text, expr, alwaysFails)
+		return c.mayNeedDamping((*schema.Scenario)(c.Scenario))
+	}
+	assert.True(t, suspects("", "control.transmissions < 9"))
+	assert.True(t, suspects("node_defaults.uplink = '1kbit/s'", "traffic.lost == 0"))
+	assert.False(t, suspects("", "traffic.flows.control.lost == 0"))
+}
+
+func TestOnlyANamedFaultHasAStandIn(t *testing.T) {
+	for expr, want := range map[string]int{`fault("cut").active`: 1, "fault('cut2').active": 0, "traffic.flows.default_cut.lost == 0": 0} {
+		s := &scenarios.Scenario{Expects: []schema.Expect{{Always: expr}}}
+		assert.Len(t, StandIn(s, schema.Fault{Name: "cut"}), want, expr)
+	}
+}
