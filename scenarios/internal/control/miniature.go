@@ -97,7 +97,7 @@ func (c *Search) miniatures() (all []Miniature) {
 		}
 		if mesh.Radio == nil { // a new link would have no plausible signal level
 			m := c.merged(mesh, size, end)
-			if kept := len(mesh.Nodes) - len(m.Removed); kept >= size && kept < 2*size {
+			if kept := len(mesh.Nodes) - len(m.Removed); kept > size/2 && kept < 2*size {
 				all = slices.Insert(all, second, m)
 			}
 		}
