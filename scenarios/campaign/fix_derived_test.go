@@ -26,7 +26,7 @@ func TestAShrunkFailurePassesWithTheUsersOwnFix(t *testing.T) {
 		{"dead-interval", "routing.dead_interval=2.5s", "routing.dead_interval=3s", false},
 		{"sybil", "trust.votes=disjoint", "trust.votes=disjoint", false},
 		{"flow-name", "measure.warmup=2s", "routing.strategy=flood", true},
-		{"retransmit", "link.loss=0%", "session.enabled=true", true},
+		{"lossy-square", "link.loss=0%", "routing.strategy=flood", true},
 	} {
 		t.Run(c.file, func(t *testing.T) {
 			if !c.quick {

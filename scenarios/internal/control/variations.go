@@ -23,6 +23,9 @@ func isAssumption(key string) bool {
 	return isUnder(key, "mesh", "trust.settle", "radio.collisions", "radio.exponent", "radio.lock", "radio.noise")
 }
 
+// isSwitch reports whether a key starts a protocol, and so matters even if that is not in use.
+func isSwitch(key string) bool { return isUnder(key, "session.enabled", "handshake.auto") }
+
 // tunables returns the keys of the protocols in use, with their effective values, in groups from the most promising on.
 func (c *Search) tunables() (groups [6][]edit.Setting) {
 	s := effective.Explicit((*schema.Scenario)(c.Scenario))
@@ -31,8 +34,10 @@ func (c *Search) tunables() (groups [6][]edit.Setting) {
 		switch {
 		case isEnvironment(k.Key):
 			return k.IsDefault() && k.Alternatives() == nil
+		case isSwitch(k.Key):
+			return false
 		case isUnder(k.Key, "session"):
-			return !s.Session.Enabled && k.Key != "session.enabled"
+			return !s.Session.Enabled
 		case isUnder(k.Key, "registry"):
 			return s.Registry == schema.Registry{Start: "all"} // there is nothing to discover
 		case isUnder(k.Key, "trust", "handshake", "knowledge"):
@@ -48,7 +53,7 @@ func (c *Search) tunables() (groups [6][]edit.Setting) {
 			return 5
 		case k.Key == strategyKey: // tuning a protocol is a smaller change than replacing it
 			return 3
-		case k.Key == "session.enabled":
+		case isSwitch(k.Key) && !isSubject:
 			return 4
 		case isSubject && k.Alternatives() != nil:
 			return 0

@@ -50,6 +50,7 @@ func TestEveryKeyOfAProtocolIsVaried(t *testing.T) {
 func TestFixesComeFromTheEffectiveDefaults(t *testing.T) {
 	for want, text := range map[string]string{
 		`routing.dead_interval="2.5s"`:  "routing.strategy = 'link_state'",
+		`handshake.auto="all"`:          "",
 		"store.copies=96":               "routing.strategy = 'spray_and_wait'",
 		"radio.queue=256":               "radio.preset = 'short_fast'",
 		"session.fast_retransmit=false": "session.enabled = true",
