@@ -51,3 +51,13 @@ func TestNoCapacityShrinksToZero(t *testing.T) {
 	assert.Contains(t, steps, `radio.duty_cycle = "10%"`)
 	assert.NotContains(t, steps, `radio.duty_cycle = "0%"`)
 }
+
+func TestRoundingAddsNoNodes(t *testing.T) {
+	t.Parallel()
+	var steps []string
+	for _, r := range causeCase(t, "lifetime").Simpler() {
+		steps = append(steps, r.What)
+	}
+	assert.Contains(t, steps, "topology.nodes = 10")
+	assert.NotContains(t, steps, "topology.nodes = 20")
+}

@@ -47,7 +47,7 @@ type Repair struct {
 	// then only the trigger. It is nil if none was found.
 	Fix *Repair `json:"fix,omitempty"`
 
-	// NewLinks says that the repair is of a shrunk scenario with links that the original lacks.
+	// NewLinks reports whether the shrunk scenario has links that the original lacks.
 	NewLinks bool `json:"new_links,omitempty"`
 }
 

@@ -123,9 +123,16 @@ func (h *shrinking) keepFixes() {
 	}
 	maxRuns := min(h.Shrinker.Attempts/2-h.search.Spent.Runs, h.Shrinker.Attempts-h.Shrunk.Attempts)
 	fixes, runs := h.search.Fixes(h.Scenario, maxRuns)
-	h.guards = slices.Insert(h.guards, 0, h.repairedBy(fixes))
+	h.guards = slices.Insert(h.guards, 0, h.repairedBy(slices.DeleteFunc(fixes, h.isControl)))
 	h.seeksFixes = false
 	h.Shrunk.Attempts += runs
+}
+
+// isControl reports whether a change of one key is among the controls.
+func (h *shrinking) isControl(fix control.Trial) bool {
+	return slices.ContainsFunc(h.controls, func(t control.Trial) bool {
+		return len(t.Repair) == 1 && t.Touches(fix.Repair[0]) && t.Repair[0].Value == fix.Repair[0].Value
+	})
 }
 
 // repairedBy requires that each of the repairs makes a candidate pass.

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testkit/testsize"
+	"meshsim/scenarios"
 )
 
 // TestKeptTestsPassAfterTheRealFix checks that shrinking preserves what a fix needs, without being told the fix.
@@ -21,7 +22,7 @@ func TestKeptTestsPassAfterTheRealFix(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, files, 20)
 
-	var unrepaired []string
+	var unrepaired, large []string
 	for _, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".toml")
 		t.Run(name, func(t *testing.T) {
@@ -36,7 +37,16 @@ func TestKeptTestsPassAfterTheRealFix(t *testing.T) {
 			shrunk := meshsim("shrink", file, "--workers", "1", "--out", dir)
 			require.Equal(t, exitPassed, status("keep", filepath.Join(dir, name+"-1.min.fail.toml")), shrunk.stderr)
 			kept := filepath.Join(dir, name+"-1.kept.toml")
-			require.Equal(t, exitFailed, status("run", kept), "the kept test without the fix")
+			small, err := scenarios.Load(os.DirFS(dir), filepath.Base(kept))
+			require.NoError(t, err)
+			result, err := small.Run(scenarios.Options{}) // the command would search for the cause again
+			require.NoError(t, err)
+			require.Equal(t, scenarios.Failed, result.Verdict, "the kept test without the fix")
+			mesh, err := small.Mesh()
+			require.NoError(t, err)
+			if len(mesh.Nodes) > 6 {
+				large = append(large, name)
+			}
 			if status("run", kept, "--set", fix) != exitPassed {
 				unrepaired = append(unrepaired, name)
 				t.Logf("%s does not repair the kept test:\n%s", fix, shrunk.stdout)
@@ -44,4 +54,6 @@ func TestKeptTestsPassAfterTheRealFix(t *testing.T) {
 		})
 	}
 	assert.LessOrEqual(t, len(unrepaired), 2, "not repaired: %v", unrepaired)
+	// One needs a route beyond the hop limit, and the other a crowd to carry the copies.
+	assert.Subset(t, []string{"routing-valley", "stores-copies"}, large, "more than six nodes")
 }

@@ -13,8 +13,8 @@ const (
 	// MaxVariedEvents is the size of the largest run for which it pays to vary every key.
 	MaxVariedEvents = 250_000
 
-	maxConfirmations = 2  // full-size runs for the fixes of a miniature
-	maxFixes         = 16 // see Fixes
+	maxConfirmations = 2 // full-size runs for the fixes of a miniature
+	maxFixes         = 8 // see Fixes
 )
 
 // derivedFix returns the first allowed variation that is a fix, or nil. It takes at most half of the remaining events.

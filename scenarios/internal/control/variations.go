@@ -20,13 +20,14 @@ func isEnvironment(key string) bool { return isUnder(key, "link", "links", "node
 
 // isAssumption reports whether a key belongs to the simulator's model, which no deployment can change.
 func isAssumption(key string) bool {
-	return isUnder(key, "mesh", "trust.settle", "radio.collisions", "radio.exponent", "radio.lock", "radio.noise")
+	return isUnder(key, "mesh", "trust.settle",
+		"radio.collisions", "radio.capture", "radio.lock", "radio.noise", "radio.exponent", "radio.loss_1m", "radio.shadowing")
 }
 
 // isSwitch reports whether a key starts a protocol, and so matters even if that is not in use.
 func isSwitch(key string) bool { return isUnder(key, "session.enabled", "handshake.auto") }
 
-// tunables returns the keys of the protocols in use, with their effective values, in groups from the most promising on.
+// tunables returns the keys of the protocols in use, with their effective values, grouped by priority.
 func (c *Search) tunables() (groups [6][]edit.Setting) {
 	s := effective.Explicit((*schema.Scenario)(c.Scenario))
 	aboutTrust := c.isAboutTrust()
@@ -121,19 +122,26 @@ func (c *Search) fixesOf(k edit.Setting, allowed func(Repair) bool) (fixes []Tri
 }
 
 // multiples returns the fixes that scale a key. If the first factor has no effect, it tries no other.
+// If only a small step helps, that is probably luck, unless the key is a count, such as a quorum.
 func (c *Search) multiples(k edit.Setting, allowed func(Repair) bool, factors ...float64) (fixes []Trial) {
 	scaled := k.Tuned
 	if isEnvironment(k.Key) {
 		scaled = k.Scaled
 	}
-	costly := false
+	var costly, failed bool
 	for _, factor := range factors {
 		v, ok := scaled(factor)
 		if !ok || costly && factor < 1./4 { // a timer that fires ever more often
 			continue
 		}
+		_, isCount := v.Interface().(int64)
+		isSmallStep := factor == 2 || factor == 1./2
+		if isSmallStep && failed && !isCount {
+			continue
+		}
 		t := c.vary(k, v, allowed)
 		costly = costly || c.addsOverhead(t)
+		failed = t.Verdict == scenarios.Failed
 		isRepeated := func(f Trial) bool { return f.Repair[0].Value == t.Repair[0].Value } // at a bound
 		switch {
 		case t.Outcome == c.Original && factor == factors[0]:
@@ -151,7 +159,7 @@ func (c *Search) multiples(k edit.Setting, allowed func(Repair) bool, factors ..
 // vary runs the scenario with another value for a key. The trial has no verdict if the run was skipped.
 func (c *Search) vary(k edit.Setting, v reflect.Value, allowed func(Repair) bool) Trial {
 	text := schema.FormatValue(v)
-	repair := Repair{override(k.Key, schema.ParseTOMLValue(text))} // unlike assign, it creates an implied table
+	repair := tune(k.Key, text)
 	if strings.Contains(k.Key, "[") {
 		repair = assign(c.Scenario, k.Key, v)
 	}
@@ -163,7 +171,7 @@ func (c *Search) vary(k edit.Setting, v reflect.Value, allowed func(Repair) bool
 		return Trial{}
 	}
 	s := repair.Of(c.Scenario)
-	if !c.takesEffect(s, k.Key) || !allowed(repair) {
+	if c.replacesRadios(s) || !c.takesEffect(s, k.Key) || !allowed(repair) {
 		return Trial{}
 	}
 	o := c.Run(s)
@@ -175,6 +183,24 @@ func (c *Search) vary(k edit.Setting, v reflect.Value, allowed func(Repair) bool
 	return Trial{repair, o}
 }
 
+// tune returns the repair that sets a key of a protocol. Unlike assign, it creates an implied table.
+func tune(key, value string) Repair {
+	change := override(key, schema.ParseTOMLValue(value))
+	set := change.Apply
+	change.Apply = func(s *scenarios.Scenario) {
+		expects := s.Expects
+		s.Expects = nil // they are slow to validate, and the run validates them anyway
+		set(s)
+		s.Expects = expects
+	}
+	return Repair{change}
+}
+
+// replacesRadios reports whether a variant needs other hardware.
+func (c *Search) replacesRadios(variant *scenarios.Scenario) bool {
+	return c.Scenario.Radio != nil && c.Scenario.Radio.IsLoRa() != variant.Radio.IsLoRa()
+}
+
 // takesEffect reports whether a variant is valid, differs from the scenario, and has no new warning about the key,
 // such as that its strategy ignores it.
 func (c *Search) takesEffect(variant *scenarios.Scenario, key string) bool {
@@ -182,6 +208,8 @@ func (c *Search) takesEffect(variant *scenarios.Scenario, key string) bool {
 		return false
 	}
 	isAboutKey := func(p scenarios.Problem) bool { return isUnder(key, p.Key) }
-	warnings, err := variant.Validate()
+	settings := variant.Clone()
+	settings.Expects = nil // see tune
+	warnings, err := settings.Validate()
 	return err == nil && (!slices.ContainsFunc(warnings, isAboutKey) || slices.ContainsFunc(c.Scenario.Warnings(), isAboutKey))
 }

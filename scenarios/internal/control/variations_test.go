@@ -71,6 +71,18 @@ func TestFixesComeFromTheEffectiveDefaults(t *testing.T) {
 	}
 }
 
+func TestAFixKeepsTheRadioHardware(t *testing.T) {
+	c := stubSearch(t, "radio.preset = 'long_slow'", "traffic.lost == 0", func(s *scenarios.Scenario) Outcome {
+		if s.Radio.Preset == "short_fast" || !s.Radio.IsLoRa() {
+			return Outcome{Verdict: scenarios.Passed}
+		}
+		return alwaysFails(s)
+	})
+	fixes, _ := c.Fixes(c.Scenario, 1000)
+	require.Len(t, fixes, 1)
+	assert.Equal(t, `"short_fast"`, fixes[0].Repair[0].Value)
+}
+
 func TestAFixKeepsTrustAndTrueClaims(t *testing.T) {
 	for after, isFix := range map[Outcome]bool{{Trusted: 2, TrueClaims: 7}: true, {Trusted: 2}: false, {TrueClaims: 7}: false} {
 		after.Verdict = scenarios.Passed
