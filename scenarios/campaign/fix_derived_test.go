@@ -26,7 +26,7 @@ func TestAShrunkFailurePassesWithTheUsersOwnFix(t *testing.T) {
 		{"dead-interval", "routing.dead_interval=2.5s", "routing.dead_interval=3s", false},
 		{"sybil", "trust.votes=disjoint", "trust.votes=disjoint", false},
 		{"flow-name", "measure.warmup=2s", "routing.strategy=flood", true},
-		{"lossy-square", "link.loss=0%", "routing.strategy=flood", true},
+		{"lossy-square", "routing.strategy=flood", "routing.strategy=gossip", true},
 	} {
 		t.Run(c.file, func(t *testing.T) {
 			if !c.quick {
@@ -60,4 +60,28 @@ func TestRoundingAddsNoNodes(t *testing.T) {
 	}
 	assert.Contains(t, steps, "topology.nodes = 10")
 	assert.NotContains(t, steps, "topology.nodes = 20")
+}
+
+func TestLossyLinksAreOnlyTheTrigger(t *testing.T) {
+	t.Parallel()
+	s := causeCase(t, "lossy-square")
+	repair := campaign.Repairer{}.Repair(s, runWith(t, s))
+	assert.Equal(t, []string{"link.loss=0%"}, repair.Set)
+	require.NotNil(t, repair.Fix)
+	assert.True(t, runWith(t, s, repair.Fix.Set...).OK)
+}
+
+func TestARepairThatCutsLongPathsStatesItsCost(t *testing.T) {
+	t.Parallel()
+	s := load(t, `version = 4
+duration = "10s"
+topology = { kind = "line", nodes = 8 }
+routing.max_hops = 12
+traffic = [{ rate = "3/s" }]
+expect = [{ at_end = "traffic.hops.max <= 6" }]`)
+	failed := runWith(t, s)
+	repair := campaign.Repairer{}.Repair(s, failed)
+	require.Equal(t, []string{"routing.max_hops=6"}, repair.Set)
+	assert.Positive(t, repair.FewerDeliveries)
+	assert.Less(t, 10*repair.FewerDeliveries, failed.Metrics.Traffic.Delivered)
 }

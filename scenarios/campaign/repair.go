@@ -40,7 +40,7 @@ type Repair struct {
 	Runs   int           `json:"runs"`
 	Done   bool          `json:"done"` // false if the budget or Stop cut the search short
 
-	// FewerDeliveries is how many deliveries the repair costs, if that is over a tenth of them.
+	// FewerDeliveries is how many deliveries the repair costs, if that is over a tenth of them or due to the hop limit.
 	FewerDeliveries int64 `json:"fewer_deliveries,omitempty"`
 
 	// Fix changes other settings, so that the expectation passes although the causes above stay. Those are

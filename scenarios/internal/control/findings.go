@@ -19,7 +19,7 @@ func (c *Search) isLarge() bool { return c.Original.Events > 50_000 }
 // Find looks for the trigger of the failure, and for a fix. It suspects the user's own changes first; see Undos.
 func (c *Search) Find(undos []Repair) Findings {
 	found := c.findTrigger(undos)
-	lacksFix := found.Trials != nil && found.Fix == nil && !found.Trials[0].changesSetting()
+	lacksFix := found.Trials != nil && found.Fix == nil && !slices.ContainsFunc(found.Trials[0].Repair, c.isAdoptable)
 	isTooLarge := !c.screening && c.Original.Events > MaxVariedEvents
 	if !lacksFix || isTooLarge || c.hasCustomCode() {
 		return found
@@ -28,6 +28,11 @@ func (c *Search) Find(undos []Repair) Findings {
 	fix := c.derivedFix(c.isAdvisable)
 	c.Cut = cut // the search for the trigger is no less complete
 	return newFindings(found.Trials, fix)
+}
+
+// isAdoptable reports whether a user could deploy a change, unlike lossless links or the removal of a fault.
+func (c *Search) isAdoptable(change Change) bool {
+	return change.Kind == Setting && c.isAdvisable(Repair{change})
 }
 
 // findTrigger is Find with only those fixes that the failed run points to.

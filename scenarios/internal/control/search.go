@@ -262,9 +262,11 @@ func (c *Search) otherValues() []Trial {
 
 func anyRepair(Repair) bool { return true }
 
-// DropsTraffic reports whether a repair costs over a tenth of the deliveries. A bound on hops or
-// latency is easy to meet by losing the messages that exceed it.
+// DropsTraffic reports whether a repair costs over a tenth of the deliveries, or any by a new shortage
+// of hops. A bound on hops or latency is easy to meet by losing the messages that exceed it.
 func (c *Search) DropsTraffic(t Trial) bool {
 	countsLess := t.Touches(Change{Kind: Setting, Name: warmupKey})
-	return !countsLess && 10*t.Delivered < 9*c.Original.Delivered
+	losesMany := 10*t.Delivered < 9*c.Original.Delivered
+	cutsLongPaths := t.OutOfHops && !c.Original.OutOfHops && t.Delivered < c.Original.Delivered
+	return !countsLess && (losesMany || cutsLongPaths)
 }
