@@ -29,7 +29,7 @@ type builder struct {
 	listed     bool      // those that it makes are worth a note: the file has a list of nodes
 	counted    bool      // edges may name nodes by their position in the list
 	tabular    bool      // the edges are rows of a table, so a,b and b,a are the two directions of one link
-	timed      bool      // the table has a time column, so repeated rows are measurements
+	timeTitles []string  // the headers of the table's time and date columns
 	asymmetric bool      // some row gives its two directions different values
 	decimal    Decimal   // how numbers are written
 	at         place     // what is read, for the keys of problems

@@ -59,7 +59,7 @@ func parseLinks(b *builder, text string) {
 		return
 	}
 	b.tabular = true
-	b.timed = hasTimeColumn(t.Header, &b.rules.Assume)
+	b.timeTitles = timeTitles(t.Header, &b.rules.Assume)
 	for end, meaning := range b.endNames {
 		b.rules.summary.column(t.title(end), meaning)
 	}

@@ -190,7 +190,7 @@ func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values, 
 	l := Link{From: ends[0], To: ends[1], Line: int(e.line), Entry: int(e.entry), Known: v.known, Latency: v.latency, Loss: sim.Ratio(v.loss), Bandwidth: v.bandwidth, Own: v.words}
 	l.Level, l.Mirrored = v.level, reverse && v.level == e.there.level && b.network.Levels
 	measured := b.network.Levels || b.tabular && e.way != bothWays
-	logsBothWays := b.timed && b.asymmetric && !b.network.Levels // then equal values are a coincidence
+	logsBothWays := b.timed() && b.asymmetric && !b.network.Levels // then equal values are a coincidence
 	borrowed := measured && reverse && v.sameNumbers(&e.there) && !logsBothWays
 	key := [2]int32{int32(ends[0]), int32(ends[1])}
 	i, known := at[key]
@@ -208,7 +208,7 @@ func (b *builder) merge(at map[[2]int32]int32, ends [2]int, e *edge, v *values, 
 	case borrowed != b.borrowed[i]:
 		b.keepOwn(i, l)
 		return 0
-	case b.timed && !l.hasDistribution() && !old.hasDistribution():
+	case b.timed() && !l.hasDistribution() && !old.hasDistribution():
 		b.average(i, &l)
 		return 0
 	case measured && borrowed == b.borrowed[i] && b.mergeLosses(i, &l):

@@ -64,6 +64,8 @@ func (b *builder) setLinkKey(settings *Settings, a attribute) {
 	_, scalar := a.text()
 	if c := b.linkKey(a.name); c.key != "" && scalar {
 		c.set(settings, a, b.decimal, b.note)
+	} else if slices.Contains(b.timeTitles, a.name) {
+		b.noteTimeColumn(a)
 	} else if !isEnd(a.name) {
 		b.strange(ofLink, a)
 	}

@@ -8,9 +8,24 @@ import (
 
 // This file averages the rows of a table of links that has a time column.
 
-func hasTimeColumn(header []string, assume *Assumptions) bool {
+// timeTitles returns the headers of the time and date columns.
+func timeTitles(header []string, assume *Assumptions) (titles []string) {
 	found, _ := places([]Column{{Name: "time", Also: TimeNames}, DateColumn}, header, assume)
-	return found[0] >= 0 || found[1] >= 0
+	for _, place := range found {
+		if place >= 0 {
+			titles = append(titles, header[place])
+		}
+	}
+	return titles
+}
+
+// timed reports whether repeated rows are measurements of one link.
+func (b *builder) timed() bool { return len(b.timeTitles) > 0 }
+
+// noteTimeColumn warns even if no row repeats, because the user may have meant a schedule or a latency.
+func (b *builder) noteTimeColumn(a attribute) {
+	const message = "only marks repeated rows as measurements to average; links don't change over time"
+	b.notes.Add("time column", 0, Problem{Line: a.line, Key: a.name, Message: message})
 }
 
 // runningMean uses floats, because the sum of a long log could overflow an integer.

@@ -1,6 +1,10 @@
 package netfile
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
 
 func TestRepeatedRows(t *testing.T) {
 	const plain = "from,to,latency_ms,loss_pct,bandwidth_bps\n"
@@ -18,6 +22,15 @@ func TestRepeatedRows(t *testing.T) {
 		{"a missing loss", CSV, plain + "p,q,80\np,q,80,1\n", both("80000000ns 10000000ppb"), "using the link on line 3"},
 		{"a missing bandwidth", CSV, plain + "p,q,80\np,q,80,,2000\n", both("80000000ns 2000bit/s"), "using the link on line 3"},
 	})
+}
+
+func TestTimeColumnIsNotReportedAsIgnored(t *testing.T) {
+	for header, cells := range map[string]string{"time": "10:00", "Time (s)": "5", "date,time": "2026-03-01,10:00"} {
+		row := cells + ",p,q,2,rain\n"
+		_, problems := parse(CSV, []byte(header+",from,to,latency_ms,weather\n"+row+row), 100, 100)
+		assert.Contains(t, told(problems), "only marks repeated rows as measurements to average", header)
+		assert.Contains(t, told(problems), "ignored 1 unknown link attribute: weather", header)
+	}
 }
 
 func TestUnfamiliarHeaders(t *testing.T) {

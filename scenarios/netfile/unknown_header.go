@@ -110,7 +110,8 @@ func (t *Table) guessEnds(assume *Assumptions) []string {
 	for end, place := range guess.Places {
 		name := header.Cells[place]
 		isEndWord := slices.ContainsFunc(endWords, func(pair [2]string) bool { return pair[end] == spelled(name) })
-		hasMeaning := meaningOf(ofLink, name).key != unknown || meaningOf(ofNode, name).key != unknown || hasTimeColumn([]string{name}, assume)
+		isTime := len(timeTitles([]string{name}, assume)) > 0
+		hasMeaning := meaningOf(ofLink, name).key != unknown || meaningOf(ofNode, name).key != unknown || isTime
 		mayBeEnd := t.Header == nil && t.namesValues() && !hasMeaning
 		if !isEndWord && !namesNodeColumn(name) && !mayBeEnd {
 			return nil
