@@ -20,7 +20,7 @@ type Group struct {
 // Groups has every built-in scenario once, in the order in which to read them.
 var Groups = []Group{
 	{"start here", "a tour of the main features", []string{
-		"three-nodes", "abilene-partition", "detour", "full-stack", "workload",
+		"liar", "three-nodes", "abilene-partition", "detour", "full-stack", "workload",
 	}},
 	{"networks", "generated topologies, real networks, contact plans", []string{
 		"nsfnet", "geant2001", "karate", "freifunk-cloud", "small-world", "geometric", "satellite-passes", "store-and-forward",

@@ -34,9 +34,14 @@ func collect(t *testing.T, name string) (*Collector, *scenarios.Result) {
 
 // The page counts by itself, message by message; the metrics of the run are the model.
 func TestPageAgreesWithTheResult(t *testing.T) {
-	for i, e := range scenarios.Library() {
+	quick := map[string]bool{
+		"claim-partition": true, "detour": true, "forgetful-claims": true, "heartbeat": true, "liars-partition": true,
+		"moon-rovers": true, "overloaded-peer": true, "routing-geant": true, "slander-relayed": true, "swizzle": true,
+		"web4-handshake": true,
+	}
+	for _, e := range scenarios.Library() {
 		t.Run(e.Name, func(t *testing.T) {
-			if i%8 != 7 {
+			if !quick[e.Name] {
 				testsize.FullOnly(t)
 			}
 			c, r := collect(t, e.Name)

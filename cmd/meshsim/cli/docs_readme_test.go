@@ -10,6 +10,17 @@ import (
 	"meshsim/internal/testkit/testsize"
 )
 
+func TestDocsExampleIsBuiltIn(t *testing.T) {
+	builtIn := meshsim("scenario", "show", "liar").stdout
+	require.Equal(t, "# liar.toml\n"+builtIn, read(t, filepath.Join(readmeExample(t), "liar.toml")))
+}
+
+// The README shows an attack on warnings without proof, and says that the same search fails against proofs.
+func TestDocsAttackFailsAgainstProofs(t *testing.T) {
+	got := meshsim("fuzz", "coalition", "--adversaries", "3", "--runs", "5", "--out", t.TempDir())
+	require.Zero(t, got.status, got.stdout+got.stderr)
+}
+
 // An example whose expectations can't fail would teach readers to write false passes.
 func TestDocsExampleCanFail(t *testing.T) {
 	testsize.FullOnly(t)

@@ -6,7 +6,9 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -41,7 +43,7 @@ func (a *app) scenarioList() *cobra.Command {
 			switch {
 			case a.json:
 				return a.printJSON(struct {
-					Scenarios []scenarios.Entry `json:"scenarios"`
+					Scenarios []listedScenario `json:"scenarios"`
 				}{entries})
 			case a.quiet:
 				p := a.printer()
@@ -58,18 +60,33 @@ func (a *app) scenarioList() *cobra.Command {
 	}
 }
 
+// listedScenario is one row of scenario list.
+type listedScenario struct {
+	scenarios.Entry
+	Version int `json:"version"`
+}
+
+// versionLine finds the version of a built-in scenario without loading its network and data files.
+var versionLine = regexp.MustCompile(`(?m)^version = (\d+)`)
+
 // scenariosWith returns the built-in scenarios that have all words in their name, subject
 // or text, whatever their case.
-func scenariosWith(words []string) []scenarios.Entry {
-	return slices.DeleteFunc(scenarios.Library(), func(e scenarios.Entry) bool {
+func scenariosWith(words []string) []listedScenario {
+	var found []listedScenario
+	for _, e := range scenarios.Library() {
 		text, _ := scenarios.Builtin(e.Name) // it is in the list
 		all := strings.ToLower(e.Name + "\n" + e.Group + "\n" + string(text))
-		return slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(all, strings.ToLower(w)) })
-	})
+		if slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(all, strings.ToLower(w)) }) {
+			continue
+		}
+		version, _ := strconv.Atoi(string(versionLine.FindSubmatch(text)[1])) // the pattern matches only digits
+		found = append(found, listedScenario{Entry: e, Version: version})
+	}
+	return found
 }
 
 // tour has one scenario for each of the main subjects that the first group lacks.
-var tour = []string{"lora-town", "village-bus", "one-liar", "blackhole-ring", "slow-reader"}
+var tour = []string{"lora-town", "village-bus", "blackhole-ring", "slow-reader"}
 
 // withTour returns the groups with the tour added to the first. library.Groups can't repeat a scenario,
 // because --json reports one group for each.
@@ -80,15 +97,15 @@ func withTour(groups []library.Group) []library.Group {
 }
 
 // printGroups lists built-in scenarios under the subjects that they are about.
-func (a *app) printGroups(groups []library.Group, entries []scenarios.Entry) error {
+func (a *app) printGroups(groups []library.Group, entries []listedScenario) error {
 	p := a.printer()
-	described := map[string]string{}
+	byName := map[string]listedScenario{}
 	first := true
 	for _, e := range entries {
-		described[e.Name] = e.Description
+		byName[e.Name] = e
 	}
 	for _, g := range groups {
-		listed := slices.DeleteFunc(slices.Clone(g.Scenarios), func(name string) bool { _, found := described[name]; return !found })
+		listed := slices.DeleteFunc(slices.Clone(g.Scenarios), func(name string) bool { _, found := byName[name]; return !found })
 		if len(listed) == 0 {
 			continue
 		}
@@ -102,7 +119,7 @@ func (a *app) printGroups(groups []library.Group, entries []scenarios.Entry) err
 			width = max(width, len(name))
 		}
 		for _, name := range listed {
-			p.Line("  %-*s  %s", width, name, described[name])
+			p.Line("v%d %-*s  %s", byName[name].Version, width, name, byName[name].Description)
 		}
 	}
 	return p.Err

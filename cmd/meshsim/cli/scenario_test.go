@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -38,7 +39,20 @@ func TestScenarioListFitsATerminal(t *testing.T) {
 	}
 	for _, e := range scenarios.Library() {
 		assert.Regexp(t, `^[A-Z].*\.$`, e.Description, "%s: the first comment line must be a whole sentence", e.Name)
-		assert.Regexp(t, `(?m)^  `+e.Name+` +`+regexp.QuoteMeta(e.Description)+`$`, list)
+		assert.Regexp(t, `(?m)^v\d `+e.Name+` +`+regexp.QuoteMeta(e.Description)+`$`, list)
+	}
+}
+
+func TestScenarioListShowsVersions(t *testing.T) {
+	list := meshsim("scenario", "list").stdout
+	inJSON := map[any]any{}
+	for _, entry := range document(t, meshsim("scenario", "list", "--json").stdout)["scenarios"].([]any) {
+		fields := entry.(map[string]any)
+		inJSON[fields["name"]] = fields["version"]
+	}
+	for name, version := range map[string]int{"workload": 1, "detour": 2, "liar": 4} {
+		assert.Contains(t, list, fmt.Sprintf("\nv%d %s ", version, name))
+		assert.EqualValues(t, version, inJSON[name], name)
 	}
 }
 
