@@ -4,6 +4,7 @@ import "meshsim/internal/core/usercode"
 
 // WatchPayloads has changed called for the first custom payload that users' code receives with other
 // content than it was signed with. Payloads are opaque, so they can't be copied instead.
+// Until then, it is called with a nil payload for each one that is too old to compare.
 func (k *Keyring) WatchPayloads(changed func(typ string, p Payload)) {
 	k.onChange = changed
 	k.watched = map[uint32]*signedPayload{}
@@ -45,7 +46,10 @@ func (k *Keyring) checkPayload(e *Envelope) {
 	if e.watch == 0 || k.onChange == nil {
 		return
 	}
-	if s := k.watched[e.watch]; s != nil && s.changed() {
+	switch s := k.watched[e.watch]; {
+	case s == nil:
+		k.onChange(e.Type, nil)
+	case s.changed():
 		k.onChange(e.Type, s.payload)
 		k.onChange = nil
 	}

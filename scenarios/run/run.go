@@ -71,7 +71,8 @@ type execution struct {
 
 	lostAtBlockedRelays int64 // see watchBlockedRelays
 
-	changedPayload string // describes the first payload that changed after it was sent
+	changedPayload    string // describes the first payload that changed after it was sent
+	uncheckedPayloads bool   // some were received too late to tell
 
 	endChecks []trace.EndChecker
 }
@@ -351,6 +352,8 @@ func (r *execution) fill(res *Result) {
 	}
 	if r.changedPayload != "" {
 		res.distrust(r.Scenario, &r.Options, "unchanged_payloads", r.changedPayload)
+	} else if r.uncheckedPayloads {
+		res.warn("unchecked_payloads", "some payloads were not checked for changes, because too many newer ones were sent before they arrived")
 	}
 	res.setVerdict()
 	if res.OK {

@@ -20,6 +20,10 @@ func (r *execution) watchUserCode(c *world.Config) {
 		return
 	}
 	c.OnChangedPayload = func(typ string, p mesh.Payload) {
+		if p == nil {
+			r.uncheckedPayloads = true
+			return
+		}
 		r.changedPayload = fmt.Sprintf("the payload (%T) of a message of type %s changed after it was sent; "+
 			"copy its maps and slices, or use mesh.NewBytes", p, typ)
 	}
