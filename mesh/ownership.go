@@ -45,8 +45,9 @@ func (in *Input) Clone() *Input {
 	return &c
 }
 
-// Transit is Relay for a custom policy, which needs an outbox because Next may send. Unlike Step, it doesn't call Hear.
-func (r *Router) Transit(now clock.Time, in *Input, out *Outbox) {
+// Transit is Router.Relay for a custom policy, which needs an outbox because Next may send. Unlike Step, it
+// doesn't call Hear. It is not a method, so that the types that embed a Router don't inherit it.
+func Transit(r *Router, now clock.Time, in *Input, out *Outbox) {
 	r.protocols.ctx.Now, r.protocols.ctx.out = now, out
 	r.arrive(now, in, out)
 }

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/internal/core/proofs"
 	"meshsim/sim"
 	"meshsim/trust"
 )
@@ -76,26 +77,26 @@ func (s *court) present(asText bool, statements ...*cipMessage) PeerRecord {
 }
 
 // worthless returns statements that add nothing to one lie by n2 about a, by their flaws.
-func (s *court) worthless(lie *cipMessage) map[ProofOutcome][]*cipMessage {
+func (s *court) worthless(lie *cipMessage) map[proofs.Outcome][]*cipMessage {
 	byOther := s.states(1, 0, false)
-	return map[ProofOutcome][]*cipMessage{
-		ProofBadSignature: {
+	return map[proofs.Outcome][]*cipMessage{
+		proofs.BadSignature: {
 			altered(lie, func(m *cipMessage) { m.fact.holds = true }),
 			altered(lie, func(m *cipMessage) { m.fact.proposal[1]++ }),
 			altered(s.states(2, 1, true), func(m *cipMessage) { m.fact.holds = false }),
 			altered(byOther, func(m *cipMessage) { m.sender, m.key = 2, lie.key }),
 			altered(s.states(2, 0, false), func(m *cipMessage) { m.signature = nil }),
 		},
-		ProofWrongAuthor: {byOther, s.states(1, 0, true), s.states(2, 0, false, func(m *cipMessage) { m.sender = 1 })},
-		ProofWrongKey:    {s.states(1, 0, false, func(m *cipMessage) { m.sender = 2 })},
-		ProofRepeated:    {lie, s.sign(2, typeFactPropose, lie.cipPayload)},
-		ProofUnknownFact: {s.states(2, 2, false)},
-		ProofAgrees: {
+		proofs.WrongAuthor: {byOther, s.states(1, 0, true), s.states(2, 0, false, func(m *cipMessage) { m.sender = 1 })},
+		proofs.WrongKey:    {s.states(1, 0, false, func(m *cipMessage) { m.sender = 2 })},
+		proofs.Repeated:    {lie, s.sign(2, typeFactPropose, lie.cipPayload)},
+		proofs.UnknownFact: {s.states(2, 2, false)},
+		proofs.Agrees: {
 			s.states(2, 1, true),
 			s.states(2, 0, true, func(m *cipMessage) { m.fact.version++ }),
 			s.states(2, 0, true, func(m *cipMessage) { m.incarnation++ }),
 		},
-		ProofNoProposal: {
+		proofs.NoProposal: {
 			s.states(2, 0, false, func(m *cipMessage) { m.fact.relay = byOther }),
 			s.states(2, 0, false, func(m *cipMessage) { m.typ = typeFactConfirm }),
 			s.states(2, 0, true, func(m *cipMessage) { m.typ = typeFactReject }),
@@ -106,7 +107,7 @@ func (s *court) worthless(lie *cipMessage) map[ProofOutcome][]*cipMessage {
 
 func TestAlteredRepeatedOrMisattributedStatementsConvictNobody(t *testing.T) {
 	t.Parallel()
-	flaws := []ProofOutcome{ProofBadSignature, ProofWrongAuthor, ProofWrongKey, ProofRepeated, ProofUnknownFact, ProofAgrees, ProofNoProposal}
+	flaws := []proofs.Outcome{proofs.BadSignature, proofs.WrongAuthor, proofs.WrongKey, proofs.Repeated, proofs.UnknownFact, proofs.Agrees, proofs.NoProposal}
 	rapid.Check(t, func(r *rapid.T) {
 		s := newCourt(t, nil)
 		lie := s.states(2, 0, false)
@@ -127,7 +128,7 @@ func TestAlteredRepeatedOrMisattributedStatementsConvictNobody(t *testing.T) {
 func TestFailedProofsKeepTheirReasons(t *testing.T) {
 	t.Parallel()
 	s := newCourt(t, nil)
-	outcome := func(statements ...*cipMessage) ProofOutcome {
+	outcome := func(statements ...*cipMessage) proofs.Outcome {
 		failed := s.present(false, statements...).FailedProofs
 		require.NotEmpty(t, failed)
 		return failed[len(failed)-1].Outcome
@@ -138,13 +139,13 @@ func TestFailedProofsKeepTheirReasons(t *testing.T) {
 			assert.Equal(t, flaw, outcome(lie, m))
 		}
 	}
-	assert.Equal(t, ProofTooFew, outcome(lie))
-	assert.Equal(t, ProofEmpty, outcome())
+	assert.Equal(t, proofs.TooFew, outcome(lie))
+	assert.Equal(t, proofs.Empty, outcome())
 	assert.Len(t, s.present(false).FailedProofs, 9, "one for each outcome")
 	s.command(0, Command{Kind: Override, Peer: 2})
 	s.run(time.Second)
-	assert.Equal(t, ProofForgiven, outcome(lie, second))
-	assert.Equal(t, ProofEquivocation, s.present(false, s.states(2, 2, true), s.states(2, 2, false)).Conviction.Outcome)
+	assert.Equal(t, proofs.Forgiven, outcome(lie, second))
+	assert.Equal(t, proofs.Equivocation, s.present(false, s.states(2, 2, true), s.states(2, 2, false)).Conviction.Outcome)
 }
 
 func TestStrikesInAProofExpire(t *testing.T) {

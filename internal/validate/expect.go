@@ -10,6 +10,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/cmdspec"
+	"meshsim/internal/core/exprsyntax"
 	"meshsim/internal/core/metricdef"
 	"meshsim/internal/output/suggest"
 	"meshsim/internal/units"
@@ -39,8 +40,8 @@ func expectForms(x *schema.Expect) (specs []expect.Spec) {
 }
 
 // usesIn returns the names that an expectation and its guard read.
-func usesIn(spec expect.Spec) []expect.Use {
-	return append(expect.UsesIn(spec.Expr), expect.UsesIn(spec.While)...)
+func usesIn(spec expect.Spec) []exprsyntax.Use {
+	return append(exprsyntax.UsesIn(spec.Expr), exprsyntax.UsesIn(spec.While)...)
 }
 
 const formKeys = "always eventually stays within settles at_end"
@@ -224,7 +225,7 @@ func checkExpressions(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 			continue
 		}
 		text := forms[0].Expr + " " + forms[0].While
-		if slices.ContainsFunc(usesIn(forms[0]), func(use expect.Use) bool { return usesInvalidKey(s, r, use.Text) }) {
+		if slices.ContainsFunc(usesIn(forms[0]), func(use exprsyntax.Use) bool { return usesInvalidKey(s, r, use.Text) }) {
 			continue
 		}
 		if m.NodesOpen {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/core/exprsyntax"
 	"meshsim/scenarios/build"
-	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -73,7 +73,7 @@ func warnOfChanges(s *schema.Scenario, r *schema.Report) {
 	}
 }
 
-func isRouteCall(use expect.Use) bool { return strings.HasPrefix(use.Name, "route()") }
+func isRouteCall(use exprsyntax.Use) bool { return strings.HasPrefix(use.Name, "route()") }
 
 func checkExec(r *schema.Report, path string, command []string) {
 	key := path + ".exec"

@@ -6,9 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/expr-lang/expr/ast"
-	"github.com/expr-lang/expr/parser"
-
+	"meshsim/internal/core/exprsyntax"
 	"meshsim/trace"
 )
 
@@ -98,67 +96,9 @@ func Metrics() []string {
 // appear without their arguments: traffic.lost, route().up, last().traffic.in_time().
 func NamesIn(expression string) []string {
 	var names []string
-	for _, use := range UsesIn(expression) {
+	for _, use := range exprsyntax.UsesIn(expression) {
 		names = append(names, use.Name)
 	}
 	slices.Sort(names)
 	return slices.Compact(names)
-}
-
-// Use is an occurrence of a name in an expression.
-type Use struct {
-	Name       string // as NamesIn returns it
-	Text       string // with its arguments and indices, such as node('a').up
-	EqualsZero bool   // it is the left side of == 0
-}
-
-// UsesIn returns the names that an expression reads, in order, or nil if it can't be parsed.
-func UsesIn(expression string) []Use {
-	var uses []Use
-	var variables []string
-	index := map[ast.Node]int{} // in uses
-	begin := func(node ast.Node, name string) {
-		index[node] = len(uses)
-		uses = append(uses, Use{Name: name, Text: name})
-	}
-	extend := func(node, prefix ast.Node, suffix string) {
-		if i, ok := index[prefix]; ok {
-			index[node] = i
-			uses[i].Name += suffix
-			uses[i].Text = strings.ReplaceAll(node.String(), `"`, "'")
-		}
-	}
-	walkText(expression, func(node ast.Node) {
-		switch n := node.(type) {
-		case *ast.IdentifierNode:
-			begin(n, n.Value)
-		case *ast.CallNode:
-			extend(n, n.Callee, "()")
-		case *ast.MemberNode:
-			if call, ok := n.Node.(*ast.BuiltinNode); ok && call.Name == "last" {
-				begin(call, "last()")
-			}
-			if key, ok := n.Property.(*ast.StringNode); ok {
-				extend(n, n.Node, "."+key.Value)
-			} else {
-				extend(n, n.Node, "[]")
-			}
-		case *ast.BinaryNode:
-			if i, ok := index[n.Left]; ok {
-				uses[i].EqualsZero = n.Operator == "==" && n.Right.String() == "0"
-			}
-		case *ast.VariableDeclaratorNode:
-			variables = append(variables, n.Name)
-		}
-	})
-	return slices.DeleteFunc(uses, func(use Use) bool {
-		return slices.Contains(variables, use.Name[:strings.IndexAny(use.Name+".", ".[(")])
-	})
-}
-
-// walkText visits the nodes of an expression, children first, if it can be parsed.
-func walkText(expression string, visit visitor) {
-	if tree, err := parser.Parse(floatLargeIntegers(expression)); err == nil {
-		ast.Walk(&tree.Node, visit)
-	}
 }

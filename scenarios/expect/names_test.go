@@ -19,11 +19,3 @@ func TestNamesIn(t *testing.T) {
 		assert.Equal(t, want, strings.Join(NamesIn(expression), " "), expression)
 	}
 }
-
-func TestUsesIn(t *testing.T) {
-	assert.Equal(t, []Use{
-		{Name: "traffic[].size", Text: "traffic[0].size"},
-		{Name: "last().traffic.lost", Text: "last('1s').traffic.lost", EqualsZero: true},
-		{Name: "drops.mtu", Text: "drops.mtu"},
-	}, UsesIn(`traffic[0].size > 0 and last("1s").traffic.lost == 0 and drops['mtu'] == 0.5`))
-}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 
+	"meshsim/internal/core/exprsyntax"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -16,7 +17,7 @@ const sessionTypes = "RTT_"
 // namesSessionType reports whether a string in an expression is such a type, or a pattern for one.
 func (c *compiler) namesSessionType(expression string) (found bool) {
 	ownNames := slices.Concat(c.env.Nodes, c.env.Faults, c.env.Flows, c.env.Classes)
-	walkText(expression, func(node ast.Node) {
+	exprsyntax.Walk(expression, func(node ast.Node) {
 		if s, ok := node.(*ast.StringNode); ok && strings.Contains(s.Value, sessionTypes) {
 			found = found || !slices.Contains(ownNames, s.Value)
 		}

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/expr-lang/expr/ast"
+
+	"meshsim/internal/core/exprsyntax"
 )
 
 // A string that is compared with something that can never be that string makes != true
@@ -29,20 +31,16 @@ type vocabularyCheck struct {
 	bound map[ast.Node]ast.Node // the list of each #, and the value of each variable
 }
 
-type visitor func(ast.Node)
-
-func (v visitor) Visit(node *ast.Node) { v(*node) }
-
 func (r *resolver) checkVocabulary(root *ast.Node) {
 	c := vocabularyCheck{r, map[ast.Node]ast.Node{}}
-	ast.Walk(root, visitor(c.bind))
-	ast.Walk(root, visitor(c.check))
+	ast.Walk(root, exprsyntax.Visitor(c.bind))
+	ast.Walk(root, exprsyntax.Visitor(c.check))
 }
 
 // bind records what # and variables stand for. Inner scopes are visited first.
 func (c vocabularyCheck) bind(node ast.Node) {
 	bindIn := func(scope *ast.Node, value ast.Node, refers func(ast.Node) bool) {
-		ast.Walk(scope, visitor(func(n ast.Node) {
+		ast.Walk(scope, exprsyntax.Visitor(func(n ast.Node) {
 			if c.bound[n] == nil && refers(n) {
 				c.bound[n] = value
 			}

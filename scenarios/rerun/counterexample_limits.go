@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/core/proofs"
 	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/sim"
@@ -53,7 +54,7 @@ func (s *trustSurvey) noteAccusation(e *trace.Event) {
 // noteMistakes says if an honest peer was convicted because it or its judge is mistaken.
 func (s *trustSurvey) noteMistakes(x subject) {
 	proof := s.recordOf(x).Conviction
-	if proof == nil || proof.Outcome != mesh.ProofLies {
+	if proof == nil || proof.Outcome != proofs.Lies {
 		return
 	}
 	mistaken := x.node
@@ -86,7 +87,7 @@ func (s *trustSurvey) convictions(peer sim.NodeID) (all []mesh.ProofRecord) {
 func (s *trustSurvey) uncheckableFact(node sim.NodeID, proof mesh.ProofRecord) string {
 	firstHand := s.world.State(node).FirstHand
 	for _, signed := range proof.Statements {
-		if proof.Outcome != mesh.ProofEquivocation && !knows(firstHand, signed.Statement) {
+		if proof.Outcome != proofs.Equivocation && !knows(firstHand, signed.Statement) {
 			return strings.TrimPrefix(signed.Statement, "not ")
 		}
 	}
@@ -96,23 +97,23 @@ func (s *trustSurvey) uncheckableFact(node sim.NodeID, proof mesh.ProofRecord) s
 // noteUnconvinced says why the proofs that other nodes hold have not made a node block an adversary.
 func (s *trustSurvey) noteUnconvinced(x subject) {
 	node, peer := s.name(x.node), s.name(x.peer)
-	proofs := s.convictions(x.peer)
-	if len(proofs) == 0 {
+	convictions := s.convictions(x.peer)
+	if len(convictions) == 0 {
 		if block := s.lastEvent(func(e *trace.Event) bool { return s.isHonestBlock(e) && e.Peer == x.peer }); block != nil {
 			s.noteLimit(`%s blocked %s, but no honest node holds a proof, which trust.warnings = "proof" requires for a warning`,
 				s.name(block.Node), peer)
 		}
 		return
 	}
-	canCheck := slices.ContainsFunc(proofs, func(p mesh.ProofRecord) bool { return s.uncheckableFact(x.node, p) == "" })
+	canCheck := slices.ContainsFunc(convictions, func(p mesh.ProofRecord) bool { return s.uncheckableFact(x.node, p) == "" })
 	switch {
 	case !canCheck:
 		s.noteLimit(`%s can't check %q (known_by), so with trust.warnings = "proof" it ignores the proof against %s; `+
-			`"first_hand" and "relay" accept hearsay, including slander`, node, s.uncheckableFact(x.node, proofs[0]), peer)
+			`"first_hand" and "relay" accept hearsay, including slander`, node, s.uncheckableFact(x.node, convictions[0]), peer)
 		return
 	case s.hasHeardProof(x):
 		return
-	case s.hasIgnorantNode(proofs[0]):
+	case s.hasIgnorantNode(convictions[0]):
 		s.noteLimit(`%s holds no proof against %s, although others do; with trust.warnings = "proof", `+
 			`nodes that can't check its facts (known_by) don't pass it on`, node, peer)
 	default:
@@ -127,7 +128,7 @@ func (s *trustSurvey) isHonestBlock(e *trace.Event) bool {
 
 // hasHeardProof reports whether a node refused a proof, or blocked the peer before an override.
 func (s *trustSurvey) hasHeardProof(x subject) bool {
-	refused := slices.ContainsFunc(s.recordOf(x).FailedProofs, func(p mesh.ProofRecord) bool { return p.Outcome != mesh.ProofEmpty })
+	refused := slices.ContainsFunc(s.recordOf(x).FailedProofs, func(p mesh.ProofRecord) bool { return p.Outcome != proofs.Empty })
 	return refused || slices.ContainsFunc(s.trustChanges(x.node, x.peer, math.MaxUint64), s.isHonestBlock)
 }
 

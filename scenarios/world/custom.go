@@ -10,7 +10,7 @@ import (
 func (w *World) stepCustom(p *nodeState, now clock.Time) {
 	switch {
 	case w.inTransit:
-		p.router.Transit(now, &w.in, &w.out)
+		mesh.Transit(p.router, now, &w.in, &w.out)
 	case p.customNode:
 		w.stepOnCopies(p.node, now)
 	default:

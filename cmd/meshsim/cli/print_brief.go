@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/core/exprsyntax"
 	"meshsim/internal/output/termtext"
 	"meshsim/internal/results/check"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
 )
 
 // maxBriefMetrics is the number of lines of metrics and warnings that keeps the report of one failed
@@ -40,7 +40,7 @@ var userChosenPart = regexp.MustCompile(`\.(?:flows|classes)\.[^.]+|^(program)\(
 
 // subjectsIn returns the built-in parts of the names that an expression reads, in order.
 func subjectsIn(expression string) (parts []string) {
-	for _, use := range expect.UsesIn(expression) {
+	for _, use := range exprsyntax.UsesIn(expression) {
 		for part := range strings.SplitSeq(userChosenPart.ReplaceAllString(use.Name, "$1"), ".") {
 			parts = append(parts, strings.TrimRight(part, "()[]"))
 		}

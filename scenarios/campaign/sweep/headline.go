@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/internal/core/exprsyntax"
 	"meshsim/internal/core/metricdef"
 	"meshsim/internal/output/suggest"
 	"meshsim/scenarios/expect"
@@ -76,13 +77,13 @@ func (p *Plan) namesInExpectations(scenario string) (names []string) {
 
 // usesInExpectations returns the names in the [[expect]] tables of a scenario in canonical
 // TOML. It does not load the scenario, whose files may be absent where shards are merged.
-func usesInExpectations(scenario string) (uses []expect.Use) {
+func usesInExpectations(scenario string) (uses []exprsyntax.Use) {
 	for _, table := range expectationsIn(scenario) {
 		for line := range strings.Lines(table) {
 			switch key, value, _ := strings.Cut(strings.TrimSpace(line), " = "); key {
 			case expect.Always, expect.Eventually, expect.Stays, expect.Within, expect.Settles, expect.AtEnd, "while":
 				expression, _ := strconv.Unquote(value) // canonical strings are valid in Go too
-				uses = append(uses, expect.UsesIn(expression)...)
+				uses = append(uses, exprsyntax.UsesIn(expression)...)
 			}
 		}
 	}

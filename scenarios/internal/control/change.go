@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/core/exprsyntax"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
 	"meshsim/scenarios/internal/edit"
 	"meshsim/scenarios/schema"
 )
@@ -115,12 +115,12 @@ func removals(original *scenarios.Scenario) Repair {
 // StandIn returns what remains of a fault that is taken out: nothing, or, if an expectation
 // names it, a fault at the same times that does no harm.
 func StandIn(s *scenarios.Scenario, f schema.Fault) []schema.Fault {
-	mayName := func(use expect.Use) bool {
+	mayName := func(use exprsyntax.Use) bool {
 		isComputed := !strings.HasPrefix(use.Text, "fault('")
 		return isUnder(use.Name, "fault()") && (isComputed || isUnder(use.Text, "fault('"+f.Name+"')"))
 	}
 	if !slices.ContainsFunc(s.Expects, func(e schema.Expect) bool {
-		uses := append(expect.UsesIn(expressionOf(e)), expect.UsesIn(e.While)...)
+		uses := append(exprsyntax.UsesIn(expressionOf(e)), exprsyntax.UsesIn(e.While)...)
 		return e.After == f.Name || slices.ContainsFunc(uses, mayName)
 	}) {
 		return nil

@@ -1,4 +1,4 @@
-package expect
+package exprsyntax
 
 import (
 	"testing"
@@ -16,6 +16,14 @@ func TestLargeIntegerLiteralsBecomeDoubles(t *testing.T) {
 		"é == 3000000000 ":               "é == 3000000000.0 ",
 		"'unclosed 3000000000":           "'unclosed 3000000000",
 	} {
-		assert.Equal(t, want, floatLargeIntegers(text))
+		assert.Equal(t, want, FloatLargeIntegers(text))
 	}
+}
+
+func TestUsesIn(t *testing.T) {
+	assert.Equal(t, []Use{
+		{Name: "traffic[].size", Text: "traffic[0].size"},
+		{Name: "last().traffic.lost", Text: "last('1s').traffic.lost", EqualsZero: true},
+		{Name: "drops.mtu", Text: "drops.mtu"},
+	}, UsesIn(`traffic[0].size > 0 and last("1s").traffic.lost == 0 and drops['mtu'] == 0.5`))
 }

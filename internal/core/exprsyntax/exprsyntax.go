@@ -1,0 +1,101 @@
+// Package exprsyntax reads the syntax of expressions, without a scenario.
+package exprsyntax
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/expr-lang/expr/ast"
+	"github.com/expr-lang/expr/file"
+	"github.com/expr-lang/expr/parser"
+	"github.com/expr-lang/expr/parser/lexer"
+)
+
+// Use is an occurrence of a name in an expression.
+type Use struct {
+	Name       string // without arguments and indices, such as node().up
+	Text       string // with its arguments and indices, such as node('a').up
+	EqualsZero bool   // it is the left side of == 0
+}
+
+// UsesIn returns the names that an expression reads, in order, or nil if it can't be parsed.
+func UsesIn(expression string) []Use {
+	var uses []Use
+	var variables []string
+	index := map[ast.Node]int{} // in uses
+	begin := func(node ast.Node, name string) {
+		index[node] = len(uses)
+		uses = append(uses, Use{Name: name, Text: name})
+	}
+	extend := func(node, prefix ast.Node, suffix string) {
+		if i, ok := index[prefix]; ok {
+			index[node] = i
+			uses[i].Name += suffix
+			uses[i].Text = strings.ReplaceAll(node.String(), `"`, "'")
+		}
+	}
+	Walk(expression, func(node ast.Node) {
+		switch n := node.(type) {
+		case *ast.IdentifierNode:
+			begin(n, n.Value)
+		case *ast.CallNode:
+			extend(n, n.Callee, "()")
+		case *ast.MemberNode:
+			if call, ok := n.Node.(*ast.BuiltinNode); ok && call.Name == "last" {
+				begin(call, "last()")
+			}
+			if key, ok := n.Property.(*ast.StringNode); ok {
+				extend(n, n.Node, "."+key.Value)
+			} else {
+				extend(n, n.Node, "[]")
+			}
+		case *ast.BinaryNode:
+			if i, ok := index[n.Left]; ok {
+				uses[i].EqualsZero = n.Operator == "==" && n.Right.String() == "0"
+			}
+		case *ast.VariableDeclaratorNode:
+			variables = append(variables, n.Name)
+		}
+	})
+	return slices.DeleteFunc(uses, func(use Use) bool {
+		return slices.Contains(variables, use.Name[:strings.IndexAny(use.Name+".", ".[(")])
+	})
+}
+
+// Walk visits the nodes of an expression, children first, if it can be parsed.
+func Walk(expression string, visit Visitor) {
+	if tree, err := parser.Parse(FloatLargeIntegers(expression)); err == nil {
+		ast.Walk(&tree.Node, visit)
+	}
+}
+
+// Visitor adapts a function to ast.Visitor.
+type Visitor func(ast.Node)
+
+// Visit implements ast.Visitor.
+func (v Visitor) Visit(node *ast.Node) { v(*node) }
+
+// FloatLargeIntegers writes integer literals of 2³¹ and more as floats, which all numbers
+// become anyway. Package expr parses integers into an int, so it would refuse them on
+// 32-bit machines. Text that can't be parsed is returned unchanged, for the compiler to
+// report.
+func FloatLargeIntegers(text string) string {
+	tokens, err := lexer.Lex(file.NewSource(text))
+	if err != nil {
+		return text
+	}
+	var b strings.Builder
+	runes, done := []rune(text), 0
+	for _, t := range tokens {
+		if t.Kind != lexer.Number {
+			continue
+		}
+		if n, err := strconv.ParseInt(strings.ReplaceAll(t.Value, "_", ""), 10, 64); err == nil && n >= 1<<31 {
+			b.WriteString(string(runes[done:t.To]) + ".0")
+			done = t.To
+		}
+	}
+	b.WriteString(string(runes[done:]))
+	return b.String()
+}
