@@ -56,11 +56,11 @@ the messages received, the peers whose votes counted, and why A trusted those pe
 does not trust B, the answer names the missing evidence.`,
 		Example: `  meshsim explain starter-1.fail.toml
   meshsim explain abilene-partition --route Seattle NewYork --at 12s
-  meshsim explain run.jsonl.zst --event 2210
-  meshsim explain run.jsonl.zst --drop 2211
-  meshsim explain run.jsonl.zst --envelope t1/3
-  meshsim explain run.jsonl.zst --trust Alice Bob --at 12s
-  meshsim explain run.jsonl.zst --claim 7c01`,
+  meshsim explain run.mtrace.zst --event 2210
+  meshsim explain run.mtrace.zst --drop 2211
+  meshsim explain run.mtrace.zst --envelope t1/3
+  meshsim explain run.mtrace.zst --trust Alice Bob --at 12s
+  meshsim explain run.mtrace.zst --claim 7c01`,
 		Args: argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.explain(cmd, args[0], f) },
 	}

@@ -49,8 +49,8 @@ events, such as a message, is written in full if any of its events is selected.
 
 Exit status: 0 the output was written, whatever the verdict; 2 bad input, or the output
 can't be written; 130 interrupted, and no file was written.`,
-		Example: `  meshsim run my.toml --trace run.jsonl.zst
-  meshsim export run.jsonl.zst --out run.parquet
+		Example: `  meshsim run my.toml --trace run.mtrace.zst
+  meshsim export run.mtrace.zst --out run.parquet
   meshsim export abilene-partition --table messages --to csv | head
   meshsim export detour --out detour.pcapng --nodes n0,n1 --from-time 5s`,
 		Args:              argCount(1, 1),

@@ -45,7 +45,7 @@ the same, starting from all nodes. Reputation is (r+1)/(r+s+2) for a node that r
 trust and s nodes block. --json lists the ranks of all nodes. The ranks do not affect
 the simulation.`,
 		Example: `  meshsim inspect abilene-partition --at 12s
-  meshsim inspect run.jsonl.zst --at 1.5s --node Denver --json`,
+  meshsim inspect run.mtrace.zst --at 1.5s --node Denver --json`,
 		Args: argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if !cmd.Flags().Changed("at") {

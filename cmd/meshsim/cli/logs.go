@@ -15,7 +15,7 @@ func (a *app) logsCommand() *cobra.Command {
 		Long: `Show what Go programs logged through Host.Logger, and what other programs printed or failed
 with, with the simulated time and the node. FILE is a scenario, a failure file or a trace, but a
 trace lacks what programs with the key exec printed. -q prints only the text of each line.`,
-		Example: "  meshsim logs run.jsonl.zst n2",
+		Example: "  meshsim logs run.mtrace.zst n2",
 		Args:    argCount(1, 2), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.logs(args[0], strings.Join(args[1:], "")) },
 	}

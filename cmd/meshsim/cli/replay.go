@@ -32,7 +32,7 @@ the commit that can repeat it.
 
 Exit status: 0 same, 3 different, whatever the scenario's verdict; 2 the file needs
 another engine version, or the trace has no events.`,
-		Example: "  meshsim replay run.jsonl.zst\n  meshsim replay starter-1.fail.toml --json",
+		Example: "  meshsim replay run.mtrace.zst\n  meshsim replay starter-1.fail.toml --json",
 		Args:    argCount(1, 1),
 		RunE:    func(_ *cobra.Command, args []string) error { return a.replay(args[0]) },
 	}

@@ -58,7 +58,7 @@ tolerated if another seed passes, except with --strict.
 Exit status: 0 passed, 1 failed, 2 bad input or output that can't be written,
 4 vacuous (a check was never exercised, or stayed unknown), 130 interrupted.`,
 		Example: `  meshsim run abilene-partition
-  meshsim run my.toml --seed 0x2a --set link.loss=2% --trace run.jsonl.zst
+  meshsim run my.toml --seed 0x2a --set link.loss=2% --trace run.mtrace.zst
   meshsim run detour --json | jq .metrics.traffic.delivery_ratio
   meshsim run 'scenarios/**' --junit report.xml
   meshsim run my.toml --seeds 1..100`,
