@@ -346,11 +346,11 @@ def check_questions() -> None:
     for table in ("deliveries", "events", "links"):
         for ending in ("csv", "parquet"):
             out = ["--table", table, "--out", f"{table}.{ending}"]
-            run("meshsim", "export", "run.jsonl.zst", *out)
+            run("meshsim", "export", "run.mtrace.zst", *out)
     out = ["--seed", "7", "--out", "seed7.parquet"]
     run("meshsim", "export", "abilene-partition", *out)
-    for command in re.findall(r"`(meshsim export run[^`]+)` \|", PAGE):
-        run("bash", "-euc", command)
+    for extension in re.findall(r"`(\.\w+)` \|$", PAGE, re.M):
+        run("meshsim", "export", "run.mtrace.zst", "--out", "run" + extension)
     questions = re.findall(
         r"^## ([^\n]+\?)\n+```sql\n(.+?)```\n+```python\n(.+?)```",
         GUIDE, re.S | re.M,

@@ -17,9 +17,9 @@ var update = flag.Bool("update", false, "rewrite the generated parts of the docs
 // formatTable returns the table of formats in Markdown.
 func formatTable() string {
 	var b strings.Builder
-	b.WriteString("| format | contents | open it with | command |\n|---|---|---|---|\n")
+	b.WriteString("| format | contents | open it with | extension |\n|---|---|---|---|\n")
 	for _, f := range Formats {
-		fmt.Fprintf(&b, "| `%s` | %s | %s | `meshsim export run.jsonl.zst --out run%s` |\n", f.Name, f.Doc, f.Opens, f.Endings[0])
+		fmt.Fprintf(&b, "| `%s` | %s | %s | `%s` |\n", f.Name, f.Doc, f.Opens, f.Endings[0])
 	}
 	return b.String()
 }
