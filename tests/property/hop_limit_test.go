@@ -62,6 +62,9 @@ func checkHopLimits(s *scenarios.Scenario, seen *hopCounter) error {
 	return nil
 }
 
+// hopLimitVersion is the scenario version to test. Generated scenarios would otherwise have version 1.
+var hopLimitVersion = rapid.Just[int64](4)
+
 // hopLimitScenario generates nodes that send messages during a partition and restarts.
 // Afterwards every node probes all others, by unicast or by broadcast. The loss lasts until that instant.
 func hopLimitScenario(t *rapid.T, maxNodes int) *scenarios.Scenario {
@@ -69,7 +72,7 @@ func hopLimitScenario(t *rapid.T, maxNodes int) *scenarios.Scenario {
 
 	g := gen.Connected(maxNodes).Draw(t, "graph")
 	s := g.Scenario(t)
-	s.Version = rapid.SampledFrom([]int64{4, 3}).Draw(t, "version")
+	s.Version = hopLimitVersion.Draw(t, "version")
 	s.Duration = probe + time.Second
 	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
 	s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")

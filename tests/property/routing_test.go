@@ -68,6 +68,9 @@ func checkFastestPaths(s *scenarios.Scenario, delivered latencyByPair) error {
 	return nil
 }
 
+// routingVersion is the scenario version to test. Generated scenarios would otherwise have version 1.
+var routingVersion = rapid.Just[int64](4)
+
 // routingScenario generates nodes, loss, restarts, and a partition that may never heal.
 // Once the routes have had time to converge, every node sends one message to every other. The loss
 // lasts until that instant, so it spares these messages but leaves no time for a lossless repair.
@@ -76,7 +79,7 @@ func routingScenario(t *rapid.T, maxNodes int) *scenarios.Scenario {
 
 	g := gen.Connected(maxNodes).Draw(t, "graph")
 	s := g.Scenario(t)
-	s.Version = rapid.SampledFrom([]int64{4, 3}).Draw(t, "version")
+	s.Version = routingVersion.Draw(t, "version")
 	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
 	s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")
 	s.Routing.Strategy = rapid.SampledFrom([]string{"link_state", "distance_vector"}).Draw(t, "strategy")

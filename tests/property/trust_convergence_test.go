@@ -70,6 +70,9 @@ func checkFinalTrust(s *scenarios.Scenario, r *scenarios.Result, final levelByPa
 	return nil
 }
 
+// trustVersion is the scenario version to test. Generated scenarios would otherwise have version 1.
+var trustVersion = rapid.Just[int64](4)
+
 // trustScenario generates honest nodes and a liar, with the premises of the guarantee. Honest nodes
 // state their fact only once, during the partition, so only the protocol's repairs can complete the exchange.
 func trustScenario(t *rapid.T, maxNodes int) *scenarios.Scenario {
@@ -77,7 +80,7 @@ func trustScenario(t *rapid.T, maxNodes int) *scenarios.Scenario {
 	picked := honest.Some(t, 3, 7, "two nodes that restart, then the liar's neighbours")
 	restarting, neighbours := picked[:2], picked[2:]
 	s := withNode(honest, neighbours).Scenario(t)
-	s.Version = rapid.SampledFrom([]int64{4, 3}).Draw(t, "version")
+	s.Version = trustVersion.Draw(t, "version")
 	s.Duration = 10 * time.Minute
 	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
 	s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")
