@@ -16,7 +16,7 @@ import (
 // ring is a ring of six nodes that write to each other for five seconds.
 func ring() *scenarios.Scenario {
 	return &scenarios.Scenario{
-		Name: "ring", Seed: 1, Duration: 5 * time.Second,
+		Version: 4, Name: "ring", Seed: 1, Duration: 5 * time.Second,
 		Topology: schema.Topology{Kind: schema.Ring{Nodes: 6}},
 		Link:     schema.Link{Latency: schema.Constant(10 * time.Millisecond)},
 		Traffic: []schema.Traffic{{
@@ -111,7 +111,7 @@ func Example_linkModel() {
 	s.Link.Latency = schema.Latency{Kind: schema.EmpiricalLatency{File: "radio.csv"}}
 	show(s, scenarios.Options{})
 	// Output:
-	// passed: 120 of 120 arrive, after 30.375ms on average
+	// passed: 120 of 120 arrive, after 28.791666ms on average
 }
 
 // A fault of one's own is a schedule: here the links of n0 are down for the first tenth of
