@@ -58,6 +58,7 @@ func TestDocsOfTrustRules(t *testing.T) {
 	script, err := filepath.Abs(repository + "docs/trust-rules/compare.sh")
 	require.NoError(t, err)
 	dir := t.TempDir()
-	runCommand(t, dir, "sh '"+script+"' --seeds 1..1 --set 'traffic[*].count=1' >log 2>&1 && echo done || cat log", "done")
+	const shortRuns = "--seeds 1..1 --set 'traffic[*].count=1' --set duration=35s" // the claims are sent at 30 s
+	runCommand(t, dir, "sh '"+script+"' "+shortRuns+" >log 2>&1 && echo done || cat log", "done")
 	require.Contains(t, read(t, filepath.Join(dir, "trust-rules.svg")), "beta")
 }
