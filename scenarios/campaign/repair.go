@@ -124,7 +124,7 @@ func (c Cause) change() string {
 	case c.Kind == control.Link:
 		return "without the settings of link " + c.Name
 	}
-	return "without " + c.Kind + " " + strconv.Quote(c.Name)
+	return "without " + c.Kind + " " + strconv.Quote(strings.TrimSpace(c.Name)) // random adversaries have no ids to list
 }
 
 // Repair searches for a repair of the expectation that failed first in a run of s. It returns nil for other
