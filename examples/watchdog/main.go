@@ -18,7 +18,8 @@
 //   - A selective dropper can stay below the threshold of one missing acknowledgement in three.
 //   - Heavy loss, or four link delays that exceed the timeout, make honest nodes look like droppers.
 //   - A dropper can forge its acknowledgements, or hide behind an accomplice that never reports it.
-//     A scenario's adversaries do neither: they run the watchdog honestly.
+//     By withholding them, it can cast suspicion on the relay before it.
+//     A scenario's adversaries do none of this: they run the watchdog honestly.
 //   - Each neighbour must lose six messages first, and again after a restart that loses its state.
 //     So an attack that starts late breaks the scenario's expectation, as fuzz finds.
 //   - Suspects are never forgiven. They include an honest node that crashes, and the relay before it.

@@ -67,12 +67,12 @@ func (w *watchdog) Unwrap() mesh.Node { return w.inner }
 func (w *watchdog) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	switch {
 	case in.Kind == mesh.Start:
-		clear(w.pending) // a crash cancels their timers
+		clear(w.pending) // a crash has cancelled the timers that would remove them
 		w.inner.Step(now, in, out)
 	case in.Kind == mesh.OwnTimer:
 		w.expire(now, in.Tag, out)
 	case in.Kind == mesh.LinkCost && w.suspects[in.From]:
-		w.raiseCost(now, in.From, out) // or the new cost would undo the penalty
+		w.raiseCost(now, in.From, out) // passing the new cost on would undo the penalty
 	case in.Kind == mesh.Arrive && (in.Envelope.Type == received || in.Envelope.Type == relayed):
 		w.receiveAck(now, in, out)
 	case in.Envelope != nil && !in.Envelope.Control && !in.Envelope.Broadcast():
@@ -89,7 +89,8 @@ func (w *watchdog) watch(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	if in.Kind == mesh.Arrive {
 		previous = in.From
 	}
-	if len(e.Hops) > 1 && w.env.Keyring.Verify(e) {
+	wasRelayed := len(e.Hops) > 1
+	if wasRelayed && w.env.Keyring.Verify(e) {
 		w.sendAck(now, received, tagOf(e), previous, out)
 	}
 	w.inner.Step(now, in, out)
@@ -110,6 +111,7 @@ func (w *watchdog) sendAck(now clock.Time, typ string, tag uint64, to sim.NodeID
 	out.Send(ack, []sim.NodeID{to})
 }
 
+// receiveAck credits the neighbour that relayed a message, or passes the news back if this node relayed it.
 func (w *watchdog) receiveAck(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	out.Deliver(in.Envelope)
 	data, _ := mesh.BytesOf(in.Envelope.Payload)
