@@ -10,7 +10,7 @@ import (
 type ProofRecord struct {
 	From       string            `json:"from,omitempty"` // the warner; "" if the node is the witness
 	AtNS       int64             `json:"at_ns"`          // by the node's own clock
-	Outcome    proofs.Outcome    `json:"outcome"`
+	Outcome    proofs.Outcome    `json:"outcome"`        // "lies" and "equivocation" convict; any other says why the proof failed
 	Statements []SignedStatement `json:"statements,omitempty"`
 }
 

@@ -107,7 +107,9 @@ func (s *court) worthless(lie *cipMessage) map[proofs.Outcome][]*cipMessage {
 
 func TestAlteredRepeatedOrMisattributedStatementsConvictNobody(t *testing.T) {
 	t.Parallel()
-	flaws := []proofs.Outcome{proofs.BadSignature, proofs.WrongAuthor, proofs.WrongKey, proofs.Repeated, proofs.UnknownFact, proofs.Agrees, proofs.NoProposal}
+	flaws := []proofs.Outcome{
+		proofs.BadSignature, proofs.WrongAuthor, proofs.WrongKey, proofs.Repeated, proofs.UnknownFact, proofs.Agrees, proofs.NoProposal,
+	}
 	rapid.Check(t, func(r *rapid.T) {
 		s := newCourt(t, nil)
 		lie := s.states(2, 0, false)

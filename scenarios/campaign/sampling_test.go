@@ -40,6 +40,7 @@ func TestWhichCampaignsSampleEventOracles(t *testing.T) {
 	current.Version, older.Version = 4, 3
 	failureFile := current.Clone()
 	failureFile.Record = &schema.Record{}
+	own := Oracle{Name: "own", Check: func(*Case) string { return "" }}
 	for name, c := range map[string]struct {
 		Campaign
 		samples bool
@@ -50,7 +51,7 @@ func TestWhichCampaignsSampleEventOracles(t *testing.T) {
 		"version 3, opted in":  {Campaign{Scenario: withSampling(older, true)}, true},
 		"a failure file":       {Campaign{Scenario: failureFile}, false},
 		"a custom trust model": {Campaign{Scenario: current.WithNodes(erraticTrust)}, false},
-		"a custom oracle":      {Campaign{Scenario: current, Oracles: []Oracle{{Name: "own", Check: func(*Case) string { return "" }}}}, false},
+		"a custom oracle":      {Campaign{Scenario: current, Oracles: []Oracle{own}}, false},
 	} {
 		c.Seed, c.Runs, c.Faults = 2, 1, true
 		r := must(c.Run())

@@ -353,7 +353,8 @@ func (r *execution) fill(res *Result) {
 	if r.changedPayload != "" {
 		res.distrust(r.Scenario, &r.Options, "unchanged_payloads", r.changedPayload)
 	} else if r.uncheckedPayloads {
-		res.warn("unchecked_payloads", "some payloads were not checked for changes, because too many newer ones were sent before they arrived")
+		res.warn("unchecked_payloads",
+			"some payloads were not checked for changes, because too many newer ones were sent before they arrived")
 	}
 	res.setVerdict()
 	if res.OK {

@@ -37,7 +37,8 @@ with a warning.
 
 Exit status: 0 same, 1 different, 2 a trace has no events.`,
 		Example: "  meshsim sweep detour --out main\n  meshsim sweep detour --set link.loss=5% --out pr\n  meshsim diff main pr\n" +
-			"  meshsim run detour --trace a.jsonl\n  meshsim run detour --seed 8 --trace b.jsonl\n  meshsim diff a.jsonl b.jsonl",
+			"  meshsim run detour --trace a.mtrace.zst\n  meshsim run detour --seed 8 --trace b.mtrace.zst\n" +
+			"  meshsim diff a.mtrace.zst b.mtrace.zst",
 		Args: argCount(2, 2),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if namesFolder(args[0]) || namesFolder(args[1]) {

@@ -58,7 +58,9 @@ func TestFuzzAdvisesOnImpossibleExpectations(t *testing.T) {
   { name = "late", settles = "routing.converged", by = "59s" },
   { name = "recent", at_end = "last('5s').traffic.availability == 1" },
 ]`, command)
-	for _, want := range []string{"all end by 36s", `"early" is due at 30s`, `"whole" counts`, "last(…)", "fuzz.spare", `"steady" must hold`} {
+	for _, want := range []string{
+		"all end by 36s", `"early" is due at 30s`, `"whole" counts`, "last(…)", "fuzz.spare", `"steady" must hold`,
+	} {
 		assert.Contains(t, said, want)
 	}
 	assert.NotRegexp(t, `"late"|"recent"`, said)

@@ -49,7 +49,7 @@ Exit status: 0 report written, whatever the verdict; 2 invalid input or write er
 130 interrupted.`,
 		Example: `  meshsim report abilene-partition
   meshsim report starter-1.fail.toml --out failure.html
-  meshsim report before.jsonl.zst after.jsonl.zst --out change.html`,
+  meshsim report before.mtrace.zst after.mtrace.zst --out change.html`,
 		Args: argCount(1, 2), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.reportRuns(args, out, follow) },
 	}
