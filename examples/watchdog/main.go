@@ -4,6 +4,7 @@
 //	go run . fuzz holes.toml --adversaries 2
 //
 // It uses two-hop acknowledgements, because nodes don't overhear each other's unicast packets.
+// It raises the cost of links to suspects, so it needs link_state or distance_vector.
 // These are the mean delivery ratios on 20 meshes, from "go test -v -run Delivery -seeds 20":
 //
 //	six of 30 nodes are        without   with the watchdog
@@ -23,7 +24,6 @@
 //   - Each neighbour must lose six messages first, and again after a restart that loses its state.
 //     So an attack that starts late breaks the scenario's expectation, as fuzz finds.
 //   - Suspects are never forgiven. They include an honest node that crashes, and the relay before it.
-//   - The strategy shortest_path ignores the raised costs.
 package main
 
 import (
