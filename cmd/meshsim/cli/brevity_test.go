@@ -74,7 +74,7 @@ func TestChecksThatWereCutShortStayNamed(t *testing.T) {
 `, text.String())
 }
 
-func TestTheFirstCommandPassesWithoutCaveats(t *testing.T) {
+func TestLiarsPartitionPassesWithoutCaveats(t *testing.T) {
 	got := meshsim("run", "liars-partition", "--strict", "--no-file")
 	assert.Zero(t, got.status)
 	assert.NotContains(t, got.stdout, "false at the end")
