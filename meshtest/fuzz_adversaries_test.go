@@ -56,3 +56,16 @@ behaviours = ["slander"]
 		assert.Contains(t, r.log.String(), c.log)
 	}
 }
+
+func TestFuzzListsAFewPairsAndCountsTheRest(t *testing.T) {
+	r := fuzzText(t, `version = 4
+duration = "8s"
+topology = { kind = "full", nodes = 6 }
+handshake.auto = "all"
+trust.model = "beta"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "2s", start = "1s" }]
+expect = [{ at_end = "trust.missed_liars == 0" }]
+fuzz = { adversaries = 1, behaviours = ["lie"] }`, 2, scenarios.Options{})
+	assert.Regexp(t, `counted by trust.missed_liars:\n(.* rates .*\n){3}.* 2 of 5 omitted`, r.log.String())
+}

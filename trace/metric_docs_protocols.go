@@ -41,7 +41,8 @@ var protocolMetricDocs = map[string]string{
 		"In an expectation, the value is determined at the end of the run and applies from the last change onwards",
 	"trust.converged_at_ns": "time of the last level change between honest nodes; 0 if trust did not converge. Among expectations, only `at_end` can use it",
 	"trust.false_blocked":   "the same as `trust.levels.blocked`",
-	"trust.missed_liars":    "undetected (node, liar) pairs: those in `trust.met_liars` where the node has not blocked the liar",
+	"trust.missed_liars": "undetected (node, liar) pairs: those in `trust.met_liars` where the node has not blocked the liar. " +
+		"Even one lie counts, including one that no trust model sees because it is lost, can't be checked, or is only an answer",
 	"trust.met": "ordered pairs of running honest nodes in which the first has met the second. A node has met a peer after a `handshake_completed`, or a `trust_updated` with the evidence `handshake`. " +
 		"Any other `trust_updated` from `unknown` resets this. At the start, and after losing its state, a node has met only its anchors",
 	"trust.met_liars": "pairs of a running honest node and a liar that it has met, after that liar's first possible lie. A liar has the behaviour `lie` or `equivocate`. " +
@@ -63,7 +64,7 @@ var protocolMetricDocs = map[string]string{
 	"trust.blocked_attackers":    "pairs in `trust.attacker_pairs` at `blocked`, whatever the reason for the block",
 	"trust.trusted_liars":        "pairs in `trust.attacker_pairs` at `trusted`",
 	"trust.eclipse_ratio":        "the largest fraction of adversaries among the trusted peers of one running honest node. Honest peers count only while they are running. Undefined if no such node trusts a peer",
-	"trust.detection_ratio":      "the detection rate: blocked_attackers / attacker_pairs. A node that never met an adversary counts as not having detected it; `trust.missed_liars` counts only nodes that could have",
+	"trust.detection_ratio":      "the detection rate: blocked_attackers / attacker_pairs. A node that never met an adversary counts as not having detected it; `trust.missed_liars` counts only nodes that have met a liar",
 	"trust.false_positive_ratio": "the false-positive rate: false_blocked / the pairs that are in `trust.met` or `trust.false_blocked`",
 	"trust.distrust_ns": "time from a liar's first possible lie until an honest node that has met the liar next blocks it, measured once per pair. " +
 		"Pairs in `trust.missed_liars` without such a block are censored. It may overestimate the time, but never underestimates it",

@@ -10,7 +10,8 @@ models() {
 		--metric trust.detection_ratio --metric trust.distrust_ns.mean "$@"
 }
 models -o mistakes --vary 'knowledge.facts[*].wrong_at.random=0%,4%,10%' "$@"
-cp mistakes/plots/trust.false_positive_ratio.svg trust-rules.svg
+sed 's/Knowledge facts\[\*\] wrong at random/Nodes mistaken about each fact/g' \
+	mistakes/plots/trust.false_positive_ratio.svg >trust-rules.svg
 models -o rare-lies --set 'adversary[0].every=5s' "$@"
 models -o whitewashing --set 'adversary=[{nodes={random=3}, behaviour="lie", at="6s", rejoin_after="4s", rejoins=5}]' "$@"
 

@@ -120,6 +120,9 @@ func (b *Builder) Notes() []string {
 			missing, shortList(nodes[missing]),
 		)
 	}
+	if b.Options.NewTrust != nil && b.Scenario.Trust.Model == "beta" {
+		notes = append(notes, `the model from NewTrust replaces trust.model = "beta"`)
+	}
 	if b.hasZeroBeta {
 		notes = append(notes, "NewTrust returns a trust.Beta whose Threshold is zero, so no lie costs a peer its trust; set all its fields")
 	}

@@ -9,6 +9,7 @@ import (
 	"meshsim/internal/output/human"
 	"meshsim/internal/validate"
 	"meshsim/scenarios"
+	"meshsim/scenarios/internal/control"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -62,7 +63,7 @@ func attackOf(s *scenarios.Scenario) *Attack {
 		if a.RejoinAfter > 0 {
 			add("take", "new ids")
 		}
-		if !isHarmless(a) {
+		if !control.IsHarmless(a) {
 			verb, object := describeBehaviour(a.Behaviour)
 			add(verb, object)
 			clauses[len(clauses)-1] += describeSchedule(a)
@@ -139,7 +140,7 @@ func joinWithAnd(items []string) string {
 // behavioursOf returns the sorted names of what a scenario's adversaries do.
 func behavioursOf(s *scenarios.Scenario) (names []string) {
 	for _, a := range s.Adversaries {
-		if !isHarmless(a) {
+		if !control.IsHarmless(a) {
 			names = append(names, schema.KindName(a.Behaviour))
 		}
 		if a.RejoinAfter > 0 {

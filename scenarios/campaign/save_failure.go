@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/output/outfile"
 	"meshsim/scenarios"
+	"meshsim/scenarios/internal/control"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
@@ -97,7 +98,7 @@ func (f *Failure) save(c *Campaign, folder string, stopRecording func() bool) (p
 	whole.Record = recordRun(small, found.Title(), stopRecording)
 	whole.Record.Identity = found.ID.Store(found.Title())
 	f.Attack.addTo(whole.Record)
-	if f.Attack != nil && slices.ContainsFunc(whole.Adversaries, isHarmless) {
+	if f.Attack != nil && slices.ContainsFunc(whole.Adversaries, control.IsHarmless) {
 		how += " The entry with share 0% does nothing, but preserves the run's timing and random choices."
 	}
 	if whole.Record.Digest == "" && c.stopped() {

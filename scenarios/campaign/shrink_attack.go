@@ -8,18 +8,14 @@ import (
 	"meshsim/internal/fuzz/oracle"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/internal/control"
 	"meshsim/scenarios/schema"
 )
-
-// harmless are behaviours that affect 0 % of the packets. A node can have each only once.
-var harmless = []schema.AdversaryKind{schema.Grayhole{}, schema.Tamper{}}
-
-func isHarmless(a schema.Adversary) bool { return slices.Contains(harmless, a.Behaviour) }
 
 // withHarmlessAdversaries returns a scenario in which the same nodes count as adversaries, but do nothing.
 func withHarmlessAdversaries(s *scenarios.Scenario) *scenarios.Scenario {
 	idle := s.Clone()
-	idle.Adversaries = []schema.Adversary{{Nodes: idle.Adversaries[0].Nodes, Behaviour: harmless[0]}}
+	idle.Adversaries = []schema.Adversary{{Nodes: idle.Adversaries[0].Nodes, Behaviour: control.Harmless[0]}}
 	return idle
 }
 
@@ -114,7 +110,7 @@ func (h *attackShrinking) behaviours() {
 			}
 		})
 		mayHaveToStay := a.RejoinAfter > 0 || len(h.Scenario.Adversaries) == 2
-		if !removed && mayHaveToStay && !isHarmless(a) {
+		if !removed && mayHaveToStay && !control.IsHarmless(a) {
 			h.try(what, func(s *scenarios.Scenario) { disarm(s, i) })
 		}
 	}
@@ -124,7 +120,7 @@ func (h *attackShrinking) behaviours() {
 func disarm(s *scenarios.Scenario, entry int) {
 	others := slices.Concat(s.Adversaries[:entry], s.Adversaries[entry+1:])
 	a := s.Adversaries[entry]
-	for _, kind := range harmless {
+	for _, kind := range control.Harmless {
 		a.Behaviour = kind
 		if !slices.ContainsFunc(others, func(other schema.Adversary) bool { return build.Contradiction(&a, &other) != "" }) {
 			s.Adversaries[entry] = a
@@ -148,7 +144,7 @@ func (h *attackShrinking) members() {
 func (h *attackShrinking) entries() {
 	mayDropAll := slices.Contains(nemesis.Behaviours(h.base), "blackhole")
 	for i, a := range h.Scenario.Adversaries {
-		if mayDropAll && build.ForwardsBadly(a.Behaviour) && !isHarmless(a) { // so that one weak spot makes one group
+		if mayDropAll && build.ForwardsBadly(a.Behaviour) && !control.IsHarmless(a) { // so that one weak spot makes one group
 			h.try("blackhole instead", func(s *scenarios.Scenario) { s.Adversaries[i].Behaviour = schema.Blackhole{} })
 		}
 		for _, step := range simplerEntries {

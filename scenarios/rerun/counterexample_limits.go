@@ -9,6 +9,7 @@ import (
 	"meshsim/internal/core/proofs"
 	"meshsim/internal/effective"
 	"meshsim/mesh"
+	"meshsim/scenarios/run"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -120,6 +121,28 @@ func (s *trustSurvey) noteUnconvinced(x subject) {
 		s.add("%s holds no proof against %s, although others do", node, peer)
 	}
 	s.addLosses("with warnings or other intents for "+node, func(m *protocolMessage) bool { return m.typ == "INTENT" && m.to == x.node })
+}
+
+// noteUnseenLies says if no trust model could have blocked a liar, because none was given one of its lies.
+func (s *trustSurvey) noteUnseenLies(peer sim.NodeID) {
+	lies := func(a run.AdversaryResult) bool { return a.Behaviour == "lie" || a.Behaviour == "equivocate" }
+	if !slices.ContainsFunc(s.rolesOf(peer), lies) {
+		return
+	}
+	for node := range sim.NodeID(len(s.names)) {
+		if len(s.rolesOf(node)) == 0 && s.recordOf(subject{node, peer}).Conflicts > 0 {
+			return
+		}
+	}
+	forgets := func(e *trace.Event) bool {
+		return e.Kind == trace.NodeUp && e.Lose >= trace.LoseState && len(s.rolesOf(e.Node)) == 0
+	}
+	caveat := ""
+	if s.lastEvent(forgets) != nil {
+		caveat = " (unless it has since lost its state)"
+	}
+	s.noteLimit("no honest node judged a false proposal by %s%s; no trust model sees lies that are lost, "+
+		"can't be checked, or are only answers", s.name(peer), caveat)
 }
 
 func (s *trustSurvey) isHonestBlock(e *trace.Event) bool {

@@ -259,11 +259,10 @@ func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 	switch {
 	case fall != nil && fall.To.String() == "blocked":
 		s.add("an operator has since lifted the block")
-	case s.otherModel && (fellByConflict || lie >= 0): // a conflict may have left no event
+	case record.Conflicts > 0 && !fellByConflict:
+		s.add("%s, but the trust model does not block %s for that", describeConflicts(state.ID, record), record.Peer)
+	case s.otherModel && fellByConflict:
 		s.add("the trust model does not block %s on the evidence so far", record.Peer)
-		if !fellByConflict && !knows(state.FirstHand, record.Said[lie].Statement) {
-			s.addUncheckable(x, record.Said[lie].Statement)
-		}
 	case !s.otherModel && fall != nil && record.Trust == "trusted":
 		s.add("a true statement has since restored the trust; only trust.strikes counts lies across that")
 	case fellByConflict:
@@ -274,8 +273,9 @@ func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 		s.add("%s has found no conflict in %s's statement %q", state.ID, record.Peer, record.Said[lie].Statement)
 		s.addUnreliable(x.node)
 	default:
-		s.add("%s holds no false statement by %s", state.ID, record.Peer)
+		s.add("%s has detected no false statement by %s", state.ID, record.Peer)
 	}
+	s.noteUnseenLies(x.peer)
 	s.addStatements(x)
 	if effective.Proofs(s.scenario) {
 		return

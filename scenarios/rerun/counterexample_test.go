@@ -98,3 +98,32 @@ expect = [{ at_end = "trust('n1', 'n2') == 'trusted'" }]`)
 	require.NoError(t, err)
 	assert.Contains(t, report.Cause.Answer, "n2 lost its identity in a restart at 7s")
 }
+
+func TestToleratedLiesAreToldFromUnseenOnes(t *testing.T) {
+	const (
+		keys = `trust = { model = "beta", threshold = "40%" }
+knowledge.facts = [{ id = "f", known_by = "*" }]
+adversary = [{ nodes = "n3", behaviour = "lie", at = "2s", until = "6s" }]
+expect = [{ at_end = "trust.missed_liars == 0" }]`
+		judged = "n0 judged 2 statements by n3 false, first at 3.005s"
+		unseen = "no honest node judged a false proposal by n3"
+		crash  = `fault = [{ kind = "crash", nodes = "n2", lose = "state", at = "6s", until = "6.5s" }]`
+	)
+	proposes := strings.Replace(acquainted, "count = 2", "count = 5", 1) // so a truth follows the lies
+	onlyAnswers := strings.Replace(proposes, `to = "each"`, `from = "n0..n2", to = "each"`, 1)
+	for _, c := range []struct{ base, fault, want, not string }{
+		{proposes, "", judged, unseen},
+		{onlyAnswers, "", unseen + ";", "does not block"},
+		{onlyAnswers, crash, unseen + " (unless", "does not block"},
+	} {
+		s := load(t, "version = 4", c.base, keys, c.fault)
+		report, err := rerun.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+		require.NoError(t, err)
+		assert.Contains(t, strings.Join(report.Cause.Answer[:3], "\n"), c.want)
+		assert.NotContains(t, textOf(report.Cause), c.not)
+
+		x, err := rerun.ExplainTrust(past(t, s), "n0", "n3", rerun.AtTheEnd)
+		require.NoError(t, err)
+		assert.Equal(t, c.want == judged, strings.Contains(textOf(x), judged))
+	}
+}

@@ -1,9 +1,11 @@
 package boundary_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
@@ -18,4 +20,18 @@ func TestZeroBetaGetsANote(t *testing.T) {
 		OnNote:   func(note string) { notes += note },
 	})
 	assert.Contains(t, notes, "Threshold is zero")
+}
+
+func TestAReplacedModelGetsANote(t *testing.T) {
+	for model, want := range map[string]bool{"beta": true, "state_machine": false} {
+		text := "version = 4\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }\nhandshake.auto = 'all'"
+		s, err := scenarios.LoadBytes([]byte(text), "s.toml", scenarios.WithSet("trust.model="+model))
+		require.NoError(t, err)
+		var notes string
+		scenariotest.Run(t, s, scenarios.Options{
+			NewTrust: func(world.NodeEnv) (trust.Model, error) { return trust.StateMachine{}, nil },
+			OnNote:   func(note string) { notes += note },
+		})
+		assert.Equal(t, want, strings.Contains(notes, "replaces trust.model"), model)
+	}
 }

@@ -62,6 +62,7 @@ func TestChangedCode(t *testing.T) {
 			u.run(failed, "sweep s.toml --runs 1 --shard 0/1 --out shard")
 			assert.NotContains(t, u.run(passed, "report -o - out/failed.jsonl"+k.traceFlags(), ">failed<"), "trace alone")
 			assert.NotContains(t, u.run(passed, "report -o - "+k.failureFile(), ">failed<"), currentCode)
+			assert.NotContains(t, u.run(failed, "fuzz --runs 1 --attempts 1 "+k.failureFile()), "not the run recorded")
 			assert.NotEmpty(t, u.followed)
 
 			k.install(u, true)

@@ -103,7 +103,7 @@ func (a *app) noteChangedRun(s *scenarios.Scenario, r *scenarios.Result) {
 	case record.Engine != scenarios.Engine && record.Digest != r.Digest:
 		a.printNote("this export describes a new run: the file " + rerun.EngineError{Recorded: record.Engine}.Error())
 	default:
-		a.noteCurrentCode(s)
+		a.noteChangedCode(s)
 	}
 }
 
@@ -113,7 +113,16 @@ func runsCurrentCode(s *scenarios.Scenario) bool {
 	return s.Record != nil && (s.Record.Code != "" || startsPrograms)
 }
 
+// noteCurrentCode is for commands that don't compare their runs with the recorded one.
 func (a *app) noteCurrentCode(s *scenarios.Scenario) {
+	if runsCurrentCode(s) {
+		a.printNote("this output describes the current code; replay checks whether that still gives the run recorded in " +
+			(*schema.Scenario)(s).Origin().Name)
+	}
+}
+
+// noteChangedCode is for a run that is known to differ from the recorded one.
+func (a *app) noteChangedCode(s *scenarios.Scenario) {
 	if runsCurrentCode(s) {
 		a.printNote("this output describes the current code, not the run recorded in " + (*schema.Scenario)(s).Origin().Name)
 	}
@@ -132,7 +141,7 @@ func (a *app) warnOfChangedRun(s *scenarios.Scenario, r *scenarios.Result, failF
 	switch {
 	case !differs, overridden, endsElsewhere:
 	case record.Engine == scenarios.Engine, record.Digest == r.Digest:
-		a.noteCurrentCode(s)
+		a.noteChangedCode(s)
 	default:
 		a.stderrLine("warning: this run differs from the recorded one: %s %v",
 			(*schema.Scenario)(s).Origin().Name, rerun.EngineError{Recorded: record.Engine})

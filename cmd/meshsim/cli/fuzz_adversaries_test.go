@@ -87,6 +87,7 @@ func TestFailureFileOfAnAttack(t *testing.T) {
 		"explain":              attack,
 		"keep":                 "failed",
 		"shrink":               `name = "mine"`,
+		"shrink --attempts 1":  "only the attack is shrunk",
 		"fuzz --runs 1":        "attack: ",
 		"fuzz --adversaries 1": "doesn't apply to a failure file",
 	} {

@@ -118,6 +118,9 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 		fmt.Sprintf("%s, %s kept; result", console.Plural(int64(got.Attempts), "attempt"), console.Plural(int64(len(got.Kept)), "step"))), p.scenarioSize(got))
 	if got.Attack != nil {
 		p.Line("  attack: %s", got.Attack.String())
+		if !a.quiet {
+			p.Line("  only the attack is shrunk; the network, traffic and defences stay as they are")
+		}
 	}
 	p.shrunkRepair("  ", got.Repair)
 	if !got.Done {

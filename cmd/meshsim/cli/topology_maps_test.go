@@ -32,6 +32,9 @@ fault = [
 			assert.Contains(t, got.stdout, want, "%s: %s", flags, got.stderr)
 		}
 		assert.Equal(t, strings.Contains(flags, "14s"), strings.Contains(got.stdout, "link cut by a fault"), flags)
+		if flags == "" {
+			assert.Regexp(t, `>n4, down</title><path [^>]*fill="#`, got.stdout, "an outline is too faint")
+		}
 	}
 }
 

@@ -79,6 +79,9 @@ func Parts(s *scenarios.Scenario) []Change {
 		}})
 	}
 	for i, a := range s.Adversaries {
+		if isInert(s, a) {
+			continue
+		}
 		id, nodes := schema.KindName(a.Behaviour), strings.Join(a.Nodes.IDs, " ")
 		if spared, others := schema.Excepted(a.Nodes.IDs); others {
 			nodes = "all but " + strings.Join(spared, " ")
@@ -94,6 +97,21 @@ func Parts(s *scenarios.Scenario) []Change {
 		}})
 	}
 	return append(all, omissions(s)...)
+}
+
+// Harmless are behaviours that affect 0 % of the packets. A node can have each only once.
+var Harmless = []schema.AdversaryKind{schema.Grayhole{}, schema.Tamper{}}
+
+// IsHarmless reports whether an entry's behaviour does nothing.
+func IsHarmless(a schema.Adversary) bool { return slices.Contains(Harmless, a.Behaviour) }
+
+// isInert reports whether an entry only preserves random choices. A harmless entry can still be a cause
+// if it makes its nodes rejoin, or if they would count as honest without it.
+func isInert(s *scenarios.Scenario, a schema.Adversary) bool {
+	armsSameNodes := func(other schema.Adversary) bool {
+		return !IsHarmless(other) && len(a.Nodes.IDs) > 0 && slices.Equal(a.Nodes.IDs, other.Nodes.IDs)
+	}
+	return IsHarmless(a) && a.RejoinAfter == 0 && slices.ContainsFunc(s.Adversaries, armsSameNodes)
 }
 
 // removals is like Parts, but each change finds its part by name.

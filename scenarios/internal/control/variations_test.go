@@ -120,3 +120,17 @@ func TestOnlyANamedFaultHasAStandIn(t *testing.T) {
 		assert.Len(t, StandIn(s, schema.Fault{Name: "cut"}), want, expr)
 	}
 }
+
+func TestAnInertAdversaryIsNoCause(t *testing.T) {
+	for keys, want := range map[string]bool{
+		"nodes = 'n0', share = '0%'":                      false,
+		"nodes = 'n0', share = '1%'":                      true,
+		"nodes = 'n1', share = '0%'":                      true,
+		"nodes = 'n0', share = '0%', rejoin_after = '1s'": true,
+	} {
+		text := "handshake.auto = 'all'\nknowledge.facts = [{ id = 'f', known_by = '*' }]\n" +
+			"adversary = [{ nodes = 'n0', behaviour = 'lie' }, { behaviour = 'grayhole', " + keys + " }]"
+		parts := Parts(stubSearch(t, text, "trust.converged", alwaysFails).Scenario)
+		assert.Equal(t, want, slices.ContainsFunc(parts, func(c Change) bool { return c.id == "grayhole" }), keys)
+	}
+}

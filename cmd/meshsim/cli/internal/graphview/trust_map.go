@@ -37,7 +37,9 @@ func NewTrustMap(s *scenarios.Scenario, mesh *scenarios.Mesh, state *scenarios.S
 
 var (
 	adversaryRing = trustmark.Mark{Name: "adversary", Colour: "none", Path: "M-1.6 0a1.6 1.6 0 1 0 3.2 0a1.6 1.6 0 1 0-3.2 0Z"}
-	downCross     = trustmark.Mark{Name: "down", Colour: "none", Path: "M-1-1L1 1M-1 1L1-1"}
+	downCross     = trustmark.Mark{
+		Name: "down", Colour: "#222222", Path: "M-1-.7L-.7-1L1 .7L.7 1ZM.7-1L1-.7L-.7 1L-1 .7Z",
+	}
 )
 
 // paint gives each node the symbol of its trust level, and marks the links that faults have cut.
