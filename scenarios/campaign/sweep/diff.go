@@ -78,6 +78,9 @@ func (d *FolderDiff) compare(before, after *Results, metrics []string, tolerance
 	if len(metrics) == 0 {
 		d.markInformational(before, after, tolerance)
 	}
+	if len(metrics) == 0 && tolerance <= defaultTolerance {
+		d.compareCauses(before.Plan, after.Plan)
+	}
 	d.concludeChanges()
 	switch {
 	case len(d.Broken) > 0, len(d.changesThatAre(worse)) > 0:
@@ -245,7 +248,8 @@ func (d *FolderDiff) comparePassRates(point string, pairs []runPair) (steady []s
 			}
 		}
 		if broke > 0 {
-			d.addNote("%s failed in %d of %d seeds, and now fails in %d", atPoint(check, point), both+repaired, len(pairs), both+broke)
+			d.addNote("%s failed in %d of %d seeds, and now fails in %d, including %d where it didn't before",
+				atPoint(check, point), both+repaired, len(pairs), both+broke, broke)
 		}
 	}
 	return steady

@@ -78,9 +78,12 @@ func newMetricChange(point string, was, now metric, pairs []runPair) metricChang
 		case hadValue:
 			c.Vanished++
 			c.unmet = c.unmet || metricdef.IsTook(now.name) && !now.isCutShort(p.after)
-			harm = math.Inf(1)
+			harm = math.MaxFloat64
 		case now.isCutShort(p.after) && p.before.Digest != p.after.Digest:
 			c.cutShort++
+		}
+		if p.before.Verdict == scenarios.Failed {
+			harm /= 2 // its old failure would distract from the change
 		}
 		if harm > worst {
 			worst = harm
@@ -166,11 +169,12 @@ func (c *metricChange) isSuccessRatio() bool {
 	return metricdef.OfName(c.metric.name).Range == metricdef.Fraction && c.harm(1) < 0 && c.Metric != "sessions.fairness"
 }
 
+const defaultTolerance = 0.01
+
 // allowance returns the largest change that is tolerated. Near 100 %, a small part of a success ratio is a multiple
 // of its failures, so these may at most double, unless the user has raised the tolerance.
 func (c *metricChange) allowance(tolerance float64) float64 {
 	allowed := tolerance * math.Abs(*c.Before)
-	const defaultTolerance = 0.01
 	if c.isSuccessRatio() && c.After != nil && tolerance <= defaultTolerance {
 		return min(allowed, 1-max(*c.Before, *c.After))
 	}

@@ -39,23 +39,29 @@ const trueClaims = "true claims accepted"
 // addTrueClaims adds a row for the part of claims.accepted that is better if higher.
 func (d *FolderDiff) addTrueClaims(before, after *Plan) {
 	accepted := metric{name: "claims.accepted"}
-	truePart := func(p *Plan, r *Run) *Run {
-		count := p.number(accepted.name, r) - p.number("claims.false_accepted", r)
-		return &Run{Values: []expect.Value{count}, reproduce: r.reproduce}
+	truePart := func(p *Plan, r *Run) float64 {
+		return p.number(accepted.name, r) - p.number("claims.false_accepted", r)
 	}
 	for _, all := range d.Changes {
-		if all.Metric != accepted.name {
-			continue
+		if all.Metric == accepted.name {
+			d.Changes = append(d.Changes, all.derive(trueClaims, accepted, before, after, truePart))
 		}
-		var pairs []runPair
-		for _, p := range all.pairs {
-			pairs = append(pairs, runPair{p.seed, truePart(before, p.before), truePart(after, p.after)})
-		}
-		c := newMetricChange(all.Point, accepted, accepted, pairs)
-		c.Metric = trueClaims
-		c.pairs = all.pairs // with all their columns
-		d.Changes = append(d.Changes, c)
 	}
+}
+
+// derive compares a value computed from the runs of c. It has the direction and format of the metric like.
+func (c *metricChange) derive(name string, like metric, before, after *Plan, value func(*Plan, *Run) float64) metricChange {
+	reduced := func(p *Plan, r *Run) *Run {
+		return &Run{Verdict: r.Verdict, Values: []expect.Value{value(p, r)}, reproduce: r.reproduce}
+	}
+	var pairs []runPair
+	for _, p := range c.pairs {
+		pairs = append(pairs, runPair{p.seed, reduced(before, p.before), reduced(after, p.after)})
+	}
+	derived := newMetricChange(c.Point, like, like, pairs)
+	derived.Metric = name
+	derived.pairs = c.pairs // with all their columns
+	return derived
 }
 
 // markInformational exempts the rows that mix good and bad events, or that rose because more was achieved.

@@ -74,3 +74,23 @@ func TestGainsExcuseCostsOnlyInProportion(t *testing.T) {
 		assert.Equal(t, want, d.Changes[0].Result)
 	}
 }
+
+func TestDiffPrefersASeedThatPassedBefore(t *testing.T) {
+	m := metric{name: "links.bytes"}
+	run := func(verdict string, bytes float64) *Run { return &Run{Verdict: verdict, Values: []expect.Value{bytes}} }
+	for rise, want := range map[float64]int{6: 2, 4: 1} {
+		c := newMetricChange("", m, m, []runPair{
+			{1, run(scenarios.Failed, 0), run(scenarios.Failed, 10)},
+			{2, run(scenarios.Passed, 0), run(scenarios.Passed, rise)},
+		})
+		assert.EqualValues(t, want, *c.worst)
+	}
+}
+
+func TestDiffSaysThatOtherSeedsFail(t *testing.T) {
+	failed := &Run{Verdict: scenarios.Failed, unmet: []string{`expectation "a"`}}
+	passed := &Run{Verdict: scenarios.Passed}
+	var d FolderDiff
+	d.comparePassRates("", []runPair{{1, failed, passed}, {2, failed, failed}, {3, passed, failed}})
+	assert.Equal(t, []string{`expectation "a" failed in 2 of 3 seeds, and now fails in 2, including 1 where it didn't before`}, d.Notes)
+}

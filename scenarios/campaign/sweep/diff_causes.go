@@ -1,0 +1,60 @@
+package sweep
+
+import (
+	"slices"
+	"strings"
+
+	"gonum.org/v1/gonum/stat/distuv"
+)
+
+// minLossRise is the smallest rise of losses that matters, as a fraction of the expected deliveries.
+const minLossRise = 0.001
+
+// compareCauses reports the causes of loss that more than doubled, which lasting loss can hide in the totals.
+// Causes may merely trade places, so one leaves a gap only if the total rose too.
+func (d *FolderDiff) compareCauses(before, after *Plan) {
+	var causes []metricChange
+	for _, delivery := range d.changesThatAre(noClearChange, tolerated, unchanged) {
+		if delivery.Metric != "traffic.delivery_ratio" {
+			continue
+		}
+		for _, name := range after.metrics.Names {
+			if strings.HasPrefix(name, "traffic.lost_by.") {
+				causes = append(causes, delivery.lossShare(name, before, after))
+			}
+		}
+	}
+	causes = slices.DeleteFunc(causes, func(c metricChange) bool { return !c.differs() })
+	const alpha = (1 - Confidence) / 2
+	for _, c := range causes {
+		chance := signTest(c.changes)
+		if *c.After-*c.Before <= max(*c.Before, minLossRise) || chance > alpha {
+			continue
+		}
+		total := c.lossShare("traffic.lost", before, after)
+		losesMore := *total.After-*total.Before > minLossRise && d.gain(c.Point, "traffic.availability") == 0
+		if !losesMore && before.release != after.release {
+			continue // releases attribute losses differently, and compareSetups has warned
+		}
+		report := d.addNote
+		if losesMore && chance <= alpha/float64(len(causes)) {
+			report = d.addGap
+		}
+		report("%s rose from %s to %s of deliveries, and all losses went from %s to %s; see seed %v",
+			atPoint(c.Metric, c.Point), c.format(c.Before), c.format(c.After), c.format(total.Before), c.format(total.After), *c.worst)
+	}
+}
+
+// lossShare compares a count of losses in the runs of c. It divides by the expected deliveries, since the load may differ.
+func (c *metricChange) lossShare(name string, before, after *Plan) metricChange {
+	return c.derive(name, metric{name: "traffic.loss"}, before, after, func(p *Plan, r *Run) float64 {
+		return p.number(name, r) / max(p.number("traffic.expected", r), 1)
+	})
+}
+
+// signTest returns the probability that at least as many changes are rises by chance. Unlike a t test, it suits long tails.
+func signTest(changes []float64) float64 {
+	falls := slices.DeleteFunc(slices.Clone(changes), func(change float64) bool { return change >= 0 })
+	differing := len(changes) - occurrences(changes, 0)
+	return portable(distuv.Binomial{N: float64(differing), P: 0.5}.CDF(float64(len(falls))))
+}
