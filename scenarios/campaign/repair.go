@@ -24,6 +24,7 @@ const (
 )
 
 // Repairer looks for the smallest change that makes a failed expectation pass.
+// Heavy probing of custom routes counts towards Events.
 type Repairer struct {
 	Attempts int               // maximum number of runs; 0 means 200
 	Events   int64             // budget of all runs; 0 means ten million, or 20 times the original's if that is more
@@ -141,10 +142,17 @@ func (p Repairer) Repair(s *scenarios.Scenario, failed *scenarios.Result) *Repai
 	original := t.outcomeOf(failed)
 	if failed.SimNS < int64(s.Duration) { // it ended at its first failure, so its size is unknown
 		t.maxEvents = p.Events
+		t.maxProbeCost = p.Events
 		original = t.outcome(s)
+	} else if p.Events > 0 { // its probes must not rule out cheap reruns, such as that with built-in nodes
+		original.Events = min(original.Events, max(int64(failed.Events), p.Events/2))
 	}
 	t.limitEvents(original.Events)
+	if p.Events > 0 {
+		t.maxProbeCost = min(t.maxProbeCost, p.Events)
+	}
 	repair, _ := findRepair(p.search(s, id, original, t.outcome), control.Undos(s))
+	repair.Done = repair.Done && !t.abandoned.Load()
 	return repair
 }
 

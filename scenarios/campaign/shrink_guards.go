@@ -103,6 +103,7 @@ func (h *shrinking) findControls(original control.Outcome, undos []control.Repai
 	if h.fix != nil {
 		h.controls = append(h.controls, *h.fix)
 	}
+	search.Cut = search.Cut || h.target.abandoned.Load()
 	h.search = search
 	h.seeksFixes = true
 	h.Shrunk.Attempts += search.Spent.Runs

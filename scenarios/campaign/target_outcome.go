@@ -7,6 +7,7 @@ import (
 
 	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/results/failure"
+	"meshsim/internal/results/routestate"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/control"
@@ -14,24 +15,57 @@ import (
 	"meshsim/trace"
 )
 
+// Searches count probes of custom routing as events.
+const (
+	probesPerEvent = 2         // these take about as long as one event
+	freeProbes     = 250_000   // per run, so that small runs are compared by their events alone
+	spareProbeCost = 1_000_000 // a repaired mesh probes far more, since a survey ends at the first broken route
+)
+
+// runSize is the work of a run. As a sink, it follows a run in progress.
+type runSize struct {
+	routestate.Probes
+	events int64
+}
+
+func sizeOfRun(r *scenarios.Result) runSize { return runSize{*routestate.ProbesOf(r), int64(r.Events)} }
+
+func (n *runSize) Emit(*trace.Event) { n.events++ }
+
+func (n runSize) probeCost() int64 { return max(int64(n.Probes)-freeProbes, 0) / probesPerEvent }
+
+func (n runSize) cost() int64 { return n.events + n.probeCost() }
+
 // limitEvents bounds all further runs by the size of the original. A small edit, such as omitting
 // the count of a burst, can make a run arbitrarily large.
-func (t *target) limitEvents(original int64) { t.maxEvents = 10*original + 20_000 }
+func (t *target) limitEvents(original int64) {
+	t.maxEvents = 10*original + 20_000
+	t.maxProbeCost = 10*original + spareProbeCost
+}
 
 func (t *target) tooLarge(events int64) bool { return t.maxEvents > 0 && events > t.maxEvents }
 
-type eventCounter int64
+// abandons reports whether a run has exceeded a limit.
+func (t *target) abandons(n runSize) bool {
+	if t.maxProbeCost > 0 && n.probeCost() > t.maxProbeCost {
+		t.abandoned.Store(true)
+		return true
+	}
+	return t.tooLarge(n.events)
+}
 
-func (n *eventCounter) Emit(*trace.Event) { *n++ }
+func (t *target) runsTooLong(s *scenarios.Scenario) bool {
+	_, size, _ := t.completeRun(s)
+	return t.abandons(size)
+}
 
-// boundedRun runs a scenario, and interrupts it at the event limit.
-func (t *target) boundedRun(s *scenarios.Scenario, o scenarios.Options) (r *scenarios.Result, events int64, err error) {
-	var n eventCounter
-	o.Sinks, o.OutcomeOnly, o.NoDigest = []trace.Sink{&n}, true, true
-	o.Stop = func() bool { return t.tooLarge(int64(n)) || t.stop != nil && t.stop() }
+// boundedRun runs a scenario, and interrupts it at the limit of events or probes.
+func (t *target) boundedRun(s *scenarios.Scenario, o scenarios.Options) (r *scenarios.Result, size runSize, err error) {
+	o.Sinks, o.OutcomeOnly, o.NoDigest = []trace.Sink{&size}, true, true
+	o.Stop = func() bool { return t.abandons(size) || t.stop != nil && t.stop() }
 	o.OnNote = func(string) {} // about a scenario that the user never wrote
 	r, err = s.Run(o)
-	return r, int64(n), err
+	return r, size, err
 }
 
 // adopt makes an expectation the target if it is what a Shrinker.Failing reports with this signature.
@@ -50,9 +84,9 @@ type finishedRun struct {
 	result   *scenarios.Result
 }
 
-func (t *target) completeRun(s *scenarios.Scenario) (r *scenarios.Result, events int64, err error) {
+func (t *target) completeRun(s *scenarios.Scenario) (r *scenarios.Result, size runSize, err error) {
 	if s == t.latest.scenario && !t.options.WithoutFaults && t.options.Omit == nil {
-		return t.latest.result, int64(t.latest.result.Events), nil
+		return t.latest.result, sizeOfRun(t.latest.result), nil
 	}
 	defer func() { // as the oracles do, since the failure being shrunk may be a panic while the world is built
 		if p := recover(); p != nil {
@@ -64,9 +98,9 @@ func (t *target) completeRun(s *scenarios.Scenario) (r *scenarios.Result, events
 
 // outcome runs a scenario to its end. It may be called concurrently.
 func (t *target) outcome(s *scenarios.Scenario) control.Outcome {
-	r, events, err := t.completeRun(s)
+	r, size, err := t.completeRun(s)
 	if err != nil || r.Interrupted || len(oracle.FatalFailures(r)) > 0 {
-		return control.Outcome{Events: events}
+		return control.Outcome{Events: size.cost()}
 	}
 	return t.outcomeOf(r)
 }
@@ -77,7 +111,7 @@ var lossesOfWorkingLinks = []trace.Reason{
 
 // outcomeOf returns the verdict of the target expectation, or that of the run if the target is none.
 func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
-	o := control.Outcome{Events: int64(r.Events), Failure: oracle.MainFailure(r, nil).Title()}
+	o := control.Outcome{Events: sizeOfRun(r).cost(), Failure: oracle.MainFailure(r, nil).Title()}
 	traffic := &r.Metrics.Traffic
 	o.Delivered = traffic.Delivered
 	o.OutOfHops = r.Metrics.Drops[trace.HopLimit.String()] > 0 || traffic.LostBy.Of(trace.HopLimit.LossCause()) > 0

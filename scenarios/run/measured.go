@@ -125,9 +125,18 @@ func (r *execution) hopLimitWarnings(t *trace.TrafficSummary) []string {
 	if lowest != highest {
 		limit = fmt.Sprintf("max_hops, which is %d to %d,", lowest, highest)
 	}
-	warning := fmt.Sprintf("%s cost %s of the %s; raise it to reach more distant nodes",
-		limit, human.Count(lost), human.Plural(t.Lost, "lost delivery", "lost deliveries"))
-	return validate.UnlessIntended(r.withPassedExpectations(), warning, "drops.hop_limit", "traffic.lost_by.hop_limit", "traffic.out_of_hops")
+	advice := "raise it to allow longer paths"
+	if r.observer.customRoutes || strategy.Of(r.Scenario.Routing.Strategy).Learns {
+		advice = "if the shortest paths fit this limit, look for stale or wandering routes, such as those to a crashed node"
+	}
+	warning := fmt.Sprintf("%s cost %s of the %s; %s",
+		limit, human.Count(lost), human.Plural(t.Lost, "lost delivery", "lost deliveries"), advice)
+	metrics := []string{"drops.hop_limit", "traffic.lost_by.hop_limit", "traffic.out_of_hops"}
+	hinted := validate.UnlessIntended(r.withPassedExpectations(), warning, metrics...)
+	if hinted != nil && slices.ContainsFunc(metrics, r.expects.ReadsMetric) {
+		return []string{warning} // the hint would ask for an expectation that exists
+	}
+	return hinted
 }
 
 // dutyCycleWarnings warns if a radio reached its duty cycle, or would in a longer run. No expectation

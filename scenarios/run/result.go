@@ -74,6 +74,8 @@ type Result struct {
 	failFast bool // Options.FailFast
 	answers  *program.Recording
 	programs map[string]string // SHA-256 of the programs' files
+
+	probes `json:"-"`
 }
 
 // Answers plays what the programs of nodes answered, for Options.Answers; nil if no node

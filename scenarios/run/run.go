@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/results/routestate"
 	"meshsim/internal/validate"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/expect"
@@ -66,6 +67,8 @@ type execution struct {
 	notes    []string // what the scenario asks of custom nodes in vain
 	stopped  bool
 	latest   clock.Time // the last instant that was evaluated
+
+	probesNoted bool // see reportProbes
 
 	unchecked uncheckedHistory
 
@@ -193,6 +196,9 @@ func activeFaults(b *build.Builder) []world.Fault {
 
 // interrupted reports whether the run has to end early, for any reason.
 func (r *execution) interrupted() bool {
+	if r.world.Probed() {
+		r.reportProbes()
+	}
 	return r.stopRequested() || r.Options.FailFast && len(r.failures) > 0
 }
 
@@ -316,6 +322,7 @@ func Reference(s *schema.Origin) string {
 func (r *execution) fill(res *Result) {
 	w := r.world
 	res.Digest, res.Events, res.Steps, res.Checkpoints = w.Digest(), w.Events(), w.Steps(), w.Checkpoints()
+	res.probes = *routestate.ProbesOf(w)
 	res.SimNS = int64(w.Now())
 	res.Metrics = w.Metrics().Summary()
 	res.Metrics.Links.By = r.linkDetails()

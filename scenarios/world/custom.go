@@ -2,6 +2,7 @@ package world
 
 import (
 	"meshsim/clock"
+	"meshsim/internal/results/routestate"
 	"meshsim/mesh"
 	"meshsim/sim"
 )
@@ -46,13 +47,15 @@ func (w *World) relayCustom(e *event) {
 	w.inTransit = false
 }
 
+type probes = routestate.Probes
+
 // askRoute appends to buf where a node would send a probe.
 func (w *World) askRoute(id sim.NodeID, router Router, probe *mesh.Envelope, from sim.NodeID, buf []sim.NodeID) []sim.NodeID {
 	p := &w.nodes[id]
 	if !p.customNode && !p.customPolicy {
 		return router.Route(probe, from, buf)
 	}
-	w.probed = true
+	w.probes++
 	if w.config.Metrics.Stores == nil { // custom code may drop old messages; stores expect undated probes
 		probe.Sent = w.Now()
 		probe.Created = w.nodes[probe.Origin].now(w.Now())
@@ -68,4 +71,4 @@ func (w *World) askRoute(id sim.NodeID, router Router, probe *mesh.Envelope, fro
 func (w *World) CostsOverwritten() bool { return w.net.CostsOverwritten() }
 
 // Probed reports whether a custom node or policy has been asked for a route.
-func (w *World) Probed() bool { return w.probed }
+func (w *World) Probed() bool { return w.probes > 0 }

@@ -1,0 +1,69 @@
+package campaign
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+)
+
+// towards routes along a line of up to ten nodes.
+type towards struct {
+	self   sim.NodeID
+	probes *int64
+}
+
+func (p towards) Next(_ mesh.View, e *mesh.Envelope, _ sim.NodeID, buf []sim.NodeID) []sim.NodeID {
+	if e.IsProbe() {
+		*p.probes++
+	}
+	if e.Destination < p.self {
+		return append(buf, p.self-1)
+	}
+	return append(buf, p.self+1)
+}
+
+func probedLine(t *testing.T, text string) (s *scenarios.Scenario, probes *int64) {
+	t.Helper()
+	probes = new(int64)
+	policy := func(env world.NodeEnv) (mesh.ForwardingPolicy, error) { return towards{env.Self, probes}, nil }
+	s, err := scenarios.LoadBytes([]byte(`version = 4
+duration = "20s"
+routing.max_hops = 16
+link.latency = "1ms"
+topology = { kind = "line", nodes = 10 }
+traffic = [{ from = "n0", to = "n9", arrivals = "periodic", interval = "53ms" }]
+`+text), "line.toml")
+	require.NoError(t, err)
+	return s.WithNodes(scenarios.Options{NewPolicy: policy}), probes
+}
+
+func TestHeavyProbingIsNotedAndCharged(t *testing.T) {
+	t.Parallel()
+	s, probes := probedLine(t, `expect = [{ always = "routing.converged" }, { at_end = "traffic.delivered == 0" }]`)
+	var notedAt []int64
+	r := must(s.Run(scenarios.Options{OnNote: func(note string) {
+		assert.Contains(t, note, "route checks make this run slow")
+		notedAt = append(notedAt, *probes)
+	}}))
+	require.Len(t, notedAt, 1)
+	assert.InDelta(t, 1_050_000, notedAt[0], 50_000)
+	assert.Equal(t, int64(r.Events)+(*probes-250_000)/2, new(target).outcomeOf(r).Events)
+	assert.Equal(t, 1, Repairer{Attempts: 1, Events: 50_000}.Repair(s, r).Runs, "built-in nodes are still tried")
+}
+
+func TestRepairAbandonsRerunThatProbesHeavily(t *testing.T) {
+	t.Parallel()
+	s, probes := probedLine(t, `adversary = [{ nodes = "n4", behaviour = "blackhole" }]
+expect = [{ always = "routing.honest.converged" }]`)
+	failed := must(s.Run(scenarios.Options{OnNote: func(note string) { t.Error(note) }}))
+	repair := Repairer{Events: 100_000}.Repair(s, failed)
+	assert.Empty(t, repair.Causes, "an abandoned run is no pass")
+	assert.False(t, repair.Done)
+	assert.InDelta(t, 490_000, *probes, 40_000, "a whole run without the adversary takes over a million")
+}

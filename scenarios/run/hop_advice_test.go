@@ -1,0 +1,47 @@
+package run_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+)
+
+type fixedHop sim.NodeID
+
+func (h fixedHop) Next(_ mesh.View, _ *mesh.Envelope, _ sim.NodeID, buf []sim.NodeID) []sim.NodeID {
+	return append(buf, sim.NodeID(h))
+}
+
+func TestHopLimitAdvice(t *testing.T) {
+	t.Parallel()
+	const ring = `version = 4
+duration = "2s"
+topology = { kind = "ring", nodes = 8 }
+routing.max_hops = 2
+traffic = [{ from = "n0", to = "n3", arrivals = "periodic", interval = "1s", count = 1 }]
+`
+	clockwise := scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
+		return fixedHop((env.Self + 1) % 8), nil
+	}}
+	for _, c := range []struct {
+		options      scenarios.Options
+		expect, want string
+	}{
+		{scenarios.Options{}, "", "raise it to allow longer paths (if intended, add an expectation on drops.hop_limit)"},
+		{clockwise, `expect = [{ at_end = "traffic.out_of_hops == 0" }]`,
+			"if the shortest paths fit this limit, look for stale or wandering routes, such as those to a crashed node"},
+	} {
+		s, err := scenarios.LoadBytes([]byte(ring+c.expect), "ring.toml")
+		require.NoError(t, err)
+		want := run.Warning{Kind: "hop_limit", Text: "routing.max_hops = 2 cost 1 of the 1 lost delivery; " + c.want}
+		assert.Contains(t, scenariotest.Run(t, s, c.options).KeyedWarnings, want)
+	}
+}
