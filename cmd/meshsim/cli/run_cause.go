@@ -30,6 +30,7 @@ type diagnosis struct {
 // diagnose reruns a failed scenario to find the cause.
 func diagnose(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (d diagnosis, err error) {
 	o.Trace, o.Sinks, o.FailFast = nil, nil, false
+	o.OnNote = func(string) {} // the first run has printed them
 	if s.Record != nil && s.Record.Digest == r.Digest {
 		d.attack = s.Record.Attack
 	}
