@@ -62,7 +62,8 @@ func TestChangedCode(t *testing.T) {
 			u.run(failed, "sweep s.toml --runs 1 --shard 0/1 --out shard")
 			assert.NotContains(t, u.run(passed, "report -o - out/failed.jsonl"+k.traceFlags(), ">failed<"), "trace alone")
 			assert.NotContains(t, u.run(passed, "report -o - "+k.failureFile(), ">failed<"), currentCode)
-			assert.NotContains(t, u.run(failed, "fuzz --runs 1 --attempts 1 "+k.failureFile()), "not the run recorded")
+			_, reproduced := u.shell("meshsim fuzz --runs 1 --attempts 1 --out again " + k.failureFile())
+			assert.Contains(t, reproduced, "replay checks whether", "the code is unchanged")
 			assert.NotEmpty(t, u.followed)
 
 			k.install(u, true)
