@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/core/usercode"
 	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/results/failure"
-	"meshsim/internal/results/routestate"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/control"
@@ -24,11 +24,11 @@ const (
 
 // runSize is the work of a run. As a sink, it follows a run in progress.
 type runSize struct {
-	routestate.Probes
+	usercode.Probes
 	events int64
 }
 
-func sizeOfRun(r *scenarios.Result) runSize { return runSize{*routestate.ProbesOf(r), int64(r.Events)} }
+func sizeOfRun(r *scenarios.Result) runSize { return runSize{*usercode.ProbesOf(r), int64(r.Events)} }
 
 func (n *runSize) Emit(*trace.Event) { n.events++ }
 

@@ -1,8 +1,8 @@
 package run
 
-import "meshsim/internal/results/routestate"
+import "meshsim/internal/core/usercode"
 
-type probes = routestate.Probes
+type probes = usercode.Probes
 
 // A run probes heavily if that has taken about a second, and longer than its events.
 const (
@@ -12,9 +12,9 @@ const (
 
 // reportProbes updates the sinks that count probes, and tells the user once if probes slow the run down.
 func (r *execution) reportProbes() {
-	n := *routestate.ProbesOf(r.world)
+	n := *usercode.ProbesOf(r.world)
 	for _, sink := range r.Options.Sinks {
-		if counter := routestate.ProbesOf(sink); counter != nil {
+		if counter := usercode.ProbesOf(sink); counter != nil {
 			*counter = n
 		}
 	}

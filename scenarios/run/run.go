@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/results/routestate"
+	"meshsim/internal/core/usercode"
 	"meshsim/internal/validate"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/expect"
@@ -322,7 +322,7 @@ func Reference(s *schema.Origin) string {
 func (r *execution) fill(res *Result) {
 	w := r.world
 	res.Digest, res.Events, res.Steps, res.Checkpoints = w.Digest(), w.Events(), w.Steps(), w.Checkpoints()
-	res.probes = *routestate.ProbesOf(w)
+	res.probes = *usercode.ProbesOf(w)
 	res.SimNS = int64(w.Now())
 	res.Metrics = w.Metrics().Summary()
 	res.Metrics.Links.By = r.linkDetails()

@@ -2,7 +2,7 @@ package world
 
 import (
 	"meshsim/clock"
-	"meshsim/internal/results/routestate"
+	"meshsim/internal/core/usercode"
 	"meshsim/mesh"
 	"meshsim/sim"
 )
@@ -47,7 +47,7 @@ func (w *World) relayCustom(e *event) {
 	w.inTransit = false
 }
 
-type probes = routestate.Probes
+type probes = usercode.Probes
 
 // askRoute appends to buf where a node would send a probe.
 func (w *World) askRoute(id sim.NodeID, router Router, probe *mesh.Envelope, from sim.NodeID, buf []sim.NodeID) []sim.NodeID {

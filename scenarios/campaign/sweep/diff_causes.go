@@ -3,8 +3,6 @@ package sweep
 import (
 	"slices"
 	"strings"
-
-	"gonum.org/v1/gonum/stat/distuv"
 )
 
 // minLossRise is the smallest rise of losses that matters, as a fraction of the expected deliveries.
@@ -50,11 +48,4 @@ func (c *metricChange) lossShare(name string, before, after *Plan) metricChange 
 	return c.derive(name, metric{name: "traffic.loss"}, before, after, func(p *Plan, r *Run) float64 {
 		return p.number(name, r) / max(p.number("traffic.expected", r), 1)
 	})
-}
-
-// signTest returns the probability that at least as many changes are rises by chance. Unlike a t test, it suits long tails.
-func signTest(changes []float64) float64 {
-	falls := slices.DeleteFunc(slices.Clone(changes), func(change float64) bool { return change >= 0 })
-	differing := len(changes) - occurrences(changes, 0)
-	return portable(distuv.Binomial{N: float64(differing), P: 0.5}.CDF(float64(len(falls))))
 }

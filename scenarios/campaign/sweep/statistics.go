@@ -192,3 +192,10 @@ func portable(v float64) float64 {
 	short, _ := strconv.ParseFloat(strconv.FormatFloat(v, 'g', 10, 64), 64)
 	return short
 }
+
+// signTest returns the probability that at least as many changes are rises by chance. Unlike a t test, it suits long tails.
+func signTest(changes []float64) float64 {
+	falls := slices.DeleteFunc(slices.Clone(changes), func(change float64) bool { return change >= 0 })
+	differing := len(changes) - occurrences(changes, 0)
+	return portable(distuv.Binomial{N: float64(differing), P: 0.5}.CDF(float64(len(falls))))
+}

@@ -1,4 +1,4 @@
-package routestate
+package usercode
 
 // Probes counts how often custom code was asked for a next hop, which takes time but causes no event.
 // Worlds, results and sinks embed it, which adds nothing to their public API.
