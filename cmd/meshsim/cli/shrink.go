@@ -123,6 +123,9 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 		}
 	}
 	p.shrunkRepair("  ", got.Repair)
+	if got.Scenario.Seed != s.Seed && !a.quiet {
+		p.Line("  shrinking changed the seed from %d to %d, which the file's name shows", s.Seed, got.Scenario.Seed)
+	}
 	if !got.Done {
 		p.Line(p.Wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"),
 			a.program, shell.Quote(file), execFor(got.Scenario, file))

@@ -19,3 +19,14 @@ expect = [{ at_end = "route('n0', 'n39').up" }]
 	assert.Contains(t, meshsim("shrink", "ends.toml", "--attempts", "4").stdout, note)
 	assert.NotContains(t, meshsim("shrink", "ends.toml", "--attempts", "4", "--keep-nodes").stdout, note)
 }
+
+func TestShrinkSaysThatItChangedTheSeed(t *testing.T) {
+	scenario(t, "s.toml", `version = 4
+duration = "1s"
+topology = { kind = "line", nodes = 2 }
+fault = [{ kind = "crash", nodes = "n1", at = "0.5s" }]
+expect = [{ at_end = "node('n1').up" }]
+`)
+	assert.Contains(t, meshsim("shrink", "s.toml", "--seed", "7").stdout, "changed the seed from 7 to 1")
+	assert.NotContains(t, meshsim("shrink", "s.toml").stdout, "changed the seed")
+}

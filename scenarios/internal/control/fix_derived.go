@@ -39,7 +39,8 @@ func (c *Search) derivedFix(allowed func(Repair) bool) *Trial {
 		if passed := c.confirm(fixes[0].Repair); passed != nil && c.isFix(passed[0]) {
 			return &passed[0]
 		}
-		if left--; left == 0 {
+		left--
+		if left == 0 {
 			break
 		}
 	}

@@ -27,8 +27,19 @@ func isAssumption(key string) bool {
 // isSwitch reports whether a key starts a protocol, and so matters even if that is not in use.
 func isSwitch(key string) bool { return isUnder(key, "session.enabled", "handshake.auto") }
 
+// The priorities of keys, from the most promising on. The subject is the protocol that the expectation reads.
+const (
+	subjectChoices = iota
+	subjectParameters
+	otherParameters
+	routingStrategy // tuning a protocol is a smaller change than replacing it
+	otherSwitches
+	environmentKeys
+	numPriorities
+)
+
 // tunables returns the keys of the protocols in use, with their effective values, grouped by priority.
-func (c *Search) tunables() (groups [6][]edit.Setting) {
+func (c *Search) tunables() (groups [numPriorities][]edit.Setting) {
 	s := effective.Explicit((*schema.Scenario)(c.Scenario))
 	aboutTrust := c.isAboutTrust()
 	all := slices.DeleteFunc(Settings((*scenarios.Scenario)(s)), func(k edit.Setting) bool {
@@ -51,17 +62,17 @@ func (c *Search) tunables() (groups [6][]edit.Setting) {
 		isSubject := c.reads(table, table+"s") || aboutTrust && isUnder(k.Key, "trust", "knowledge")
 		switch {
 		case isEnvironment(k.Key):
-			return 5
-		case k.Key == strategyKey: // tuning a protocol is a smaller change than replacing it
-			return 3
+			return environmentKeys
+		case k.Key == strategyKey:
+			return routingStrategy
 		case isSwitch(k.Key) && !isSubject:
-			return 4
+			return otherSwitches
 		case isSubject && k.Alternatives() != nil:
-			return 0
+			return subjectChoices
 		case isSubject || isUnder(k.Key, "session", "store"):
-			return 1
+			return subjectParameters
 		}
-		return 2
+		return otherParameters
 	}
 	for _, k := range all {
 		i := rank(k)
