@@ -176,7 +176,7 @@ func TestActionPassesFaults(t *testing.T) {
 	r := newRunner(t)
 	steps := append([]step{{Uses: "OWNER/meshsim"}}, r.action()[1:]...) // without the installation
 	r.values["github.event_name"] = "schedule"
-	for faults, want := range map[string]string{"true": "injected ", "pause": " pause\n", "": "only the seed varies"} {
+	for faults, want := range map[string]string{"true": "injected ", "pause": " of 1 kind ", "": "only the seed varies"} {
 		r.values["inputs.faults"], r.log = faults, ""
 		r.run(steps)
 		expect(t, "log", r.log, want)
