@@ -28,20 +28,20 @@ topology = { kind = "ring", nodes = 8 }
 routing.max_hops = 2
 traffic = [{ from = "n0", to = "n3", arrivals = "periodic", interval = "1s", count = 1 }]
 `
+	const warning = "routing.max_hops = 2 cost 1 of the 1 lost delivery; raise it if paths need more hops, or else look for stale routes"
 	clockwise := scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
 		return fixedHop((env.Self + 1) % 8), nil
 	}}
 	for _, c := range []struct {
 		options      scenarios.Options
-		expect, want string
+		expect, hint string
 	}{
-		{scenarios.Options{}, "", "raise it to allow longer paths (if intended, add an expectation on drops.hop_limit)"},
-		{clockwise, `expect = [{ at_end = "traffic.out_of_hops == 0" }]`,
-			"if the shortest paths fit this limit, look for stale or wandering routes, such as those to a crashed node"},
+		{scenarios.Options{}, "", " (if intended, add an expectation on drops.hop_limit)"},
+		{clockwise, `expect = [{ at_end = "traffic.out_of_hops == 0" }]`, ""},
 	} {
 		s, err := scenarios.LoadBytes([]byte(ring+c.expect), "ring.toml")
 		require.NoError(t, err)
-		want := run.Warning{Kind: "hop_limit", Text: "routing.max_hops = 2 cost 1 of the 1 lost delivery; " + c.want}
+		want := run.Warning{Kind: "hop_limit", Text: warning + c.hint}
 		assert.Contains(t, scenariotest.Run(t, s, c.options).KeyedWarnings, want)
 	}
 }

@@ -125,10 +125,7 @@ func (r *execution) hopLimitWarnings(t *trace.TrafficSummary) []string {
 	if lowest != highest {
 		limit = fmt.Sprintf("max_hops, which is %d to %d,", lowest, highest)
 	}
-	advice := "raise it to allow longer paths"
-	if r.observer.customRoutes || strategy.Of(r.Scenario.Routing.Strategy).Learns {
-		advice = "if the shortest paths fit this limit, look for stale or wandering routes, such as those to a crashed node"
-	}
+	const advice = "raise it if paths need more hops, or else look for stale routes"
 	warning := fmt.Sprintf("%s cost %s of the %s; %s",
 		limit, human.Count(lost), human.Plural(t.Lost, "lost delivery", "lost deliveries"), advice)
 	metrics := []string{"drops.hop_limit", "traffic.lost_by.hop_limit", "traffic.out_of_hops"}
