@@ -112,6 +112,11 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 			file, string(got.Signature), got.Attempts, kept, got.Done, string(restrictedTOML(got.Scenario)), got.Repair,
 		})
 	}
+	return a.reportShrunk(p, s, got, file)
+}
+
+// reportShrunk prints the result of shrinking, which has been saved in the file.
+func (a *app) reportShrunk(p *printer, original *scenarios.Scenario, got *campaign.Shrunk, file string) error {
 	p.Line("%s: %s", p.Paint("failed"), got.Title())
 	p.Line("  %s: %s", p.Wording(
 		fmt.Sprintf("%d attempts, %d steps", got.Attempts, len(got.Kept)),
@@ -123,8 +128,8 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 		}
 	}
 	p.shrunkRepair("  ", got.Repair)
-	if got.Scenario.Seed != s.Seed && !a.quiet {
-		p.Line("  shrinking changed the seed from %d to %d, which the file's name shows", s.Seed, got.Scenario.Seed)
+	if got.Scenario.Seed != original.Seed && !a.quiet {
+		p.Line("  shrinking changed the seed from %d to %d, which the file's name shows", original.Seed, got.Scenario.Seed)
 	}
 	if !got.Done {
 		p.Line(p.Wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"),
