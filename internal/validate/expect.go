@@ -80,25 +80,17 @@ func checkExpect(s *schema.Scenario, r *schema.Report, i int) {
 	}
 }
 
-var (
-	connective = regexp.MustCompile(`\band\b|\bor\b|&&|\|\|`)
-	comparison = regexp.MustCompile(`^\s*((?:[\w.]|\([^()]*\))+)\s*([<>]=?)\s*([0-9.]+)\s*$`) // a name, an operator and a number
-)
-
 // lintRanges warns about a comparison that holds for a metric's whole range, such as traffic.loss < 5.
 func lintRanges(r *schema.Report, key, text string) {
-	for _, term := range connective.Split(text, -1) {
-		m := comparison.FindStringSubmatch(term)
-		if m == nil {
-			continue
-		}
-		name, op, number := m[1], m[2], m[3]
-		limit, _ := strconv.ParseFloat(number, 64) // the compiler reports a malformed number
-		switch values := metricdef.OfName(name).Range; {
-		case values == metricdef.Fraction && (op == "<" && limit > 1 || op == "<=" && limit >= 1):
-			r.Warn(key, text, "compares %s with %s, which is always true, because a ratio is at most 1; for a percentage write '%s%%'", name, number, number)
-		case values != metricdef.Any && op == ">=" && limit == 0:
-			r.Warn(key, text, "compares %s with %s, which is always true, because it is never negative", name, number)
+	for _, use := range exprsyntax.UsesIn(text) {
+		number := strconv.FormatFloat(use.Number, 'f', -1, 64)
+		allowsOne := use.Operator == "<" && use.Number > 1 || use.Operator == "<=" && use.Number >= 1
+		switch values := metricdef.OfName(use.Name).Range; {
+		case values == metricdef.Fraction && allowsOne:
+			r.Warn(key, text, "compares %s with %s, which is always true, because a ratio is at most 1; for a percentage write '%s%%'",
+				use.Text, number, number)
+		case values != metricdef.Any && use.Operator == ">=" && use.Number == 0:
+			r.Warn(key, text, "compares %s with %s, which is always true, because it is never negative", use.Text, number)
 		}
 	}
 }

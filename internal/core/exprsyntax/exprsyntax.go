@@ -14,9 +14,25 @@ import (
 
 // Use is an occurrence of a name in an expression.
 type Use struct {
-	Name       string // without arguments and indices, such as node().up
-	Text       string // with its arguments and indices, such as node('a').up
-	EqualsZero bool   // it is the left side of == 0
+	Name string // without arguments and indices, such as node().up
+	Text string // with its arguments and indices, such as node('a').up
+
+	// If the name is compared with a plain number, these describe the comparison with the name on its left.
+	Operator string
+	Number   float64
+}
+
+// mirrored maps each comparison to the one that holds when its sides are swapped.
+var mirrored = map[string]string{"==": "==", "!=": "!=", "<": ">", "<=": ">=", ">": "<", ">=": "<="}
+
+// compareWith records a comparison if its other side is a plain number.
+func (u *Use) compareWith(operator string, other ast.Node) {
+	switch number := other.(type) {
+	case *ast.IntegerNode:
+		u.Operator, u.Number = operator, float64(number.Value)
+	case *ast.FloatNode:
+		u.Operator, u.Number = operator, number.Value
+	}
 }
 
 // UsesIn returns the names that an expression reads, in order, or nil if it can't be parsed.
@@ -51,8 +67,12 @@ func UsesIn(expression string) []Use {
 				extend(n, n.Node, "[]")
 			}
 		case *ast.BinaryNode:
-			if i, ok := index[n.Left]; ok {
-				uses[i].EqualsZero = n.Operator == "==" && n.Right.String() == "0"
+			swapped, isComparison := mirrored[n.Operator]
+			if i, ok := index[n.Left]; ok && isComparison {
+				uses[i].compareWith(n.Operator, n.Right)
+			}
+			if i, ok := index[n.Right]; ok && isComparison {
+				uses[i].compareWith(swapped, n.Left)
 			}
 		case *ast.VariableDeclaratorNode:
 			variables = append(variables, n.Name)

@@ -22,8 +22,9 @@ func TestLargeIntegerLiteralsBecomeDoubles(t *testing.T) {
 
 func TestUsesIn(t *testing.T) {
 	assert.Equal(t, []Use{
-		{Name: "traffic[].size", Text: "traffic[0].size"},
-		{Name: "last().traffic.lost", Text: "last('1s').traffic.lost", EqualsZero: true},
-		{Name: "drops.mtu", Text: "drops.mtu"},
-	}, UsesIn(`traffic[0].size > 0 and last("1s").traffic.lost == 0 and drops['mtu'] == 0.5`))
+		{Name: "traffic[].size", Text: "traffic[0].size", Operator: ">"},
+		{Name: "last().traffic.lost", Text: "last('1s').traffic.lost", Operator: "=="},
+		{Name: "drops.mtu", Text: "drops.mtu", Operator: ">=", Number: 0.5},
+		{Name: "drops.loss", Text: "drops.loss"},
+	}, UsesIn(`traffic[0].size > 0 and last("1s").traffic.lost == 0 and 0.5 <= drops['mtu'] and drops.loss * 2 < 3`))
 }
