@@ -34,10 +34,10 @@ func TestExplainCountsAsTheMetricsDo(t *testing.T) {
 	unreached := m.LostBy.Of(trace.Unreached)
 	require.Positive(t, unreached)
 	for expr, want := range map[string]string{
-		"traffic.lost == 0":              fmt.Sprintf("%d of %d deliveries are missing", m.Lost, m.Expected-m.Undecided),
+		"traffic.lost == 0":              fmt.Sprintf("%d of %d deliveries are missing:", m.Lost, m.Expected-m.Undecided),
 		"traffic.delivery_ratio == 1":    fmt.Sprintf("%d of %d deliveries are missing", m.Lost+m.InFlight-m.Undecided, m.Expected-m.Undecided),
 		"traffic.in_flight == 0":         fmt.Sprintf("%d × still in flight", m.InFlight),
-		"traffic.lost_by.unreached == 0": fmt.Sprintf("%d of %d deliveries are missing", unreached, m.Expected-m.Undecided),
+		"traffic.lost_by.unreached == 0": fmt.Sprintf("%d of %d deliveries are missing, besides %d losses", unreached, m.Expected-m.Undecided, m.Lost-unreached),
 		"traffic.lost_by.mtu == 1":       "no message is missing for that reason",
 	} {
 		x, err := rerun.ExplainFailure(past(t, load(t, gossiping, fmt.Sprintf("[[expect]]\nat_end = %q", expr))))

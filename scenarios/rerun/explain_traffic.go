@@ -88,7 +88,11 @@ func (q *failureExplainer) listMissing(d *deliveries, lost, overdue []missing) e
 	switch {
 	case groups.total > 0:
 		q.controlLoad(d, lost, overdue)
-		if err := q.listGroups(groups, fmt.Sprintf("%d of %s missing", groups.total, human.PlainPlural(d.decided(), "delivery is", "deliveries are"))); err != nil {
+		heading := fmt.Sprintf("%d of %s missing", groups.total, human.PlainPlural(d.decided(), "delivery is", "deliveries are"))
+		if others := total(d.lost) - total(lost); others > 0 {
+			heading += fmt.Sprintf(", besides %s that this metric doesn't count", human.PlainPlural(others, "loss", "losses"))
+		}
+		if err := q.listGroups(groups, heading); err != nil {
 			return err
 		}
 		return q.congestion(d, lost, overdue)
