@@ -86,6 +86,9 @@ func SybilsAlwaysCollude(s *schema.Scenario) bool { return s.Version >= 3 }
 // UnreliableCodePreventsPass reports whether a run is vacuous if users' code has made its result unreliable.
 func UnreliableCodePreventsPass(s *schema.Scenario) bool { return s.Version >= 4 }
 
+// DiffJudgesCauses reports whether a doubled cause of loss prevents a pass when sweeps of this scenario version are compared.
+func DiffJudgesCauses(version int64) bool { return version >= 4 }
+
 // enabledSince returns the value of a key that is true by default from the given version on.
 func enabledSince(s *schema.Scenario, version int64, key *bool) bool {
 	if key != nil {

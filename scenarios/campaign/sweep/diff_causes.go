@@ -3,21 +3,24 @@ package sweep
 import (
 	"slices"
 	"strings"
+
+	"meshsim/internal/effective"
+	"meshsim/scenarios/schema"
 )
 
 // minLossRise is the smallest rise of losses that matters, as a fraction of the expected deliveries.
 const minLossRise = 0.001
 
-// compareCauses reports the causes of loss that more than doubled, which lasting loss can hide in the totals.
-// Causes may merely trade places, so one leaves a gap only if the total rose too.
+// compareCauses reports the causes of loss that more than doubled. On lossy links, the totals hardly show such a change.
+// One cause may merely replace another, so it prevents a pass only if the total rose too.
 func (d *FolderDiff) compareCauses(before, after *Plan) {
 	var causes []metricChange
 	for _, delivery := range d.changesThatAre(noClearChange, tolerated, unchanged) {
 		if delivery.Metric != "traffic.delivery_ratio" {
 			continue
 		}
-		for _, name := range after.metrics.Names {
-			if strings.HasPrefix(name, "traffic.lost_by.") {
+		for _, name := range after.recorded {
+			if strings.HasPrefix(name, "traffic.lost_by.") && before.definitionOf(name) != "" {
 				causes = append(causes, delivery.lossShare(name, before, after))
 			}
 		}
@@ -26,7 +29,8 @@ func (d *FolderDiff) compareCauses(before, after *Plan) {
 	const alpha = (1 - Confidence) / 2
 	for _, c := range causes {
 		chance := signTest(c.changes)
-		if *c.After-*c.Before <= max(*c.Before, minLossRise) || chance > alpha {
+		doubled := *c.After-*c.Before > max(*c.Before, minLossRise)
+		if !doubled || chance > alpha {
 			continue
 		}
 		total := c.lossShare("traffic.lost", before, after)
@@ -35,7 +39,8 @@ func (d *FolderDiff) compareCauses(before, after *Plan) {
 			continue // releases attribute losses differently, and compareSetups has warned
 		}
 		report := d.addNote
-		if losesMore && chance <= alpha/float64(len(causes)) {
+		significant := chance <= alpha/float64(len(causes))
+		if losesMore && significant && effective.DiffJudgesCauses(after.scenarioVersion()) {
 			report = d.addGap
 		}
 		report("%s rose from %s to %s of deliveries, and all losses went from %s to %s; see seed %v",
@@ -48,4 +53,11 @@ func (c *metricChange) lossShare(name string, before, after *Plan) metricChange 
 	return c.derive(name, metric{name: "traffic.loss"}, before, after, func(p *Plan, r *Run) float64 {
 		return p.number(name, r) / max(p.number("traffic.expected", r), 1)
 	})
+}
+
+// scenarioVersion returns the version of the plan's scenario, or 0 if that can't be read.
+func (p *Plan) scenarioVersion() int64 {
+	keys, _, _, _ := schema.ParseTOML(p.TOML)
+	version, _ := keys["version"].(int64)
+	return version
 }

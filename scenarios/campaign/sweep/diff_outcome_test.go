@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,7 +17,7 @@ type metricValues = map[string]float64
 
 // fakeSweep returns passed runs for the seeds from 1. Metrics that values omits are 0.
 func fakeSweep(seeds int, values func(seed int) metricValues) *Results {
-	plan := &Plan{metrics: expect.NewTable(nil)}
+	plan := &Plan{TOML: "version = 4", metrics: expect.NewTable(nil)}
 	plan.recorded = plan.metrics.Names
 	var point PointRuns
 	for seed := 1; seed <= seeds; seed++ {
@@ -80,6 +81,19 @@ func TestDiffReportsACauseOfLossThatDoubled(t *testing.T) {
 	}, d.Gaps)
 	assert.Equal(t, scenarios.Passed, diffOf(t, before, after, 0.05).Verdict)
 	assert.Equal(t, scenarios.Passed, diffOf(t, before, after, defaultTolerance, "traffic.delivery_ratio").Verdict)
+}
+
+func TestADoubledCauseKeepsTheStatusOfOlderSweeps(t *testing.T) {
+	before := constantSweep(withLosses(10000, 3000, 20))
+	after := constantSweep(withLosses(10000, 3000, 60))
+	after.Plan.TOML = "version = 3"
+	d := diffOf(t, before, after, defaultTolerance)
+	assert.Equal(t, scenarios.Passed, d.Verdict)
+	assert.Contains(t, d.Text(false), "no_route rose")
+
+	isCause := func(name string) bool { return name == "traffic.lost_by.no_route" }
+	before.Plan.recorded = slices.DeleteFunc(slices.Clone(before.Plan.recorded), isCause)
+	assert.NotContains(t, diffOf(t, before, after, defaultTolerance).Text(false), "no_route rose", "an unrecorded cause is not 0")
 }
 
 func TestDiffNeedsMoreSeedsToBlameOneOfSeveralCauses(t *testing.T) {
