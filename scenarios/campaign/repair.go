@@ -144,8 +144,10 @@ func (p Repairer) Repair(s *scenarios.Scenario, failed *scenarios.Result) *Repai
 		t.maxEvents = p.Events
 		t.maxProbeCost = p.Events
 		original = t.outcome(s)
-	} else if p.Events > 0 { // its probes must not rule out cheap reruns, such as that with built-in nodes
-		original.Events = min(original.Events, max(int64(failed.Events), p.Events/2))
+	} else if p.Events > 0 {
+		// Reruns, such as that with built-in nodes, may probe far less. So probes alone must leave the budget for two.
+		maxCost := max(int64(failed.Events), p.Events/2)
+		original.Events = min(original.Events, maxCost)
 	}
 	t.limitEvents(original.Events)
 	if p.Events > 0 {

@@ -74,7 +74,9 @@ func (h *attackShrinking) try(what string, change func(*scenarios.Scenario)) boo
 	h.Shrunk.Attempts++
 	found, kept := h.target.run(s, scenarios.Options{})
 	if kept && len(s.Adversaries[0].Nodes.IDs) < h.Attack.Nodes { // an expectation may assume their number
+		restore := h.target.liftProbeLimit()
 		_, failsAnyway := h.target.run(withHarmlessAdversaries(s), scenarios.Options{})
+		restore()
 		interrupted := h.Stop != nil && h.Stop()
 		kept = !failsAnyway && !interrupted
 	}

@@ -25,7 +25,11 @@ func (h *shrinking) chooseGuards(undos []control.Repair) {
 	original := h.outcome(s)
 	h.target.limitEvents(original.Events)
 
-	needsFaults := func(c *scenarios.Scenario) bool { return h.Failing(c, true) != h.Signature }
+	needsFaults := func(c *scenarios.Scenario) bool {
+		restore := h.target.liftProbeLimit()
+		defer restore()
+		return h.Failing(c, true) != h.Signature
+	}
 	byFaults := len(s.Faults) > 0 && needsFaults(s)
 	if !h.limits.hasModel && (!byFaults || failedAt <= s.Duration-h.limits.quiet) {
 		h.limits.quiet = 0 // only an expectation that fails after the faults can lack the time to recover

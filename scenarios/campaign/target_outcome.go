@@ -43,6 +43,14 @@ func (t *target) limitEvents(original int64) {
 	t.maxProbeCost = 10*original + spareProbeCost
 }
 
+// liftProbeLimit is for runs that test whether the failure needs some part. If such a run were abandoned,
+// it would seem to pass without that part.
+func (t *target) liftProbeLimit() (restore func()) {
+	limit := t.maxProbeCost
+	t.maxProbeCost = 0
+	return func() { t.maxProbeCost = limit }
+}
+
 func (t *target) tooLarge(events int64) bool { return t.maxEvents > 0 && events > t.maxEvents }
 
 // abandons reports whether a run has exceeded a limit.

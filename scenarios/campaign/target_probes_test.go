@@ -2,10 +2,12 @@ package campaign
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/results/failure"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
@@ -66,4 +68,19 @@ expect = [{ always = "routing.honest.converged" }]`)
 	assert.Empty(t, repair.Causes, "an abandoned run is no pass")
 	assert.False(t, repair.Done)
 	assert.InDelta(t, 490_000, *probes, 40_000, "a whole run without the adversary takes over a million")
+}
+
+// With one attacker, the expectation fails even if that is harmless. The run that shows this probes heavily.
+func TestAnAbandonedControlDoesNotShrinkAnAttack(t *testing.T) {
+	t.Parallel()
+	s, _ := probedLine(t, `adversary = [{ nodes = ["n1", "n2"], behaviour = "blackhole" }]
+expect = [{ always = "routing.honest.converged" }, { name = "all arrive", at_end = "traffic.lost == 0 and len(honest) == 8" }]`)
+	s.Duration = 6 * time.Second
+	id := failure.Identity{Kind: failure.Expectation, Name: "all arrive"}
+	limited := &target{recorded: failure.Recorded{Identity: id}, expectation: id, maxProbeCost: 1}
+	found, fails := limited.run(s, scenarios.Options{})
+	require.True(t, fails)
+	shrunk := Shrinker{Attempts: 20}.shrinkAttack(s, found, limited, s)
+	assert.Equal(t, 2, shrunk.Attack.Nodes)
+	assert.EqualValues(t, 1, limited.maxProbeCost)
 }

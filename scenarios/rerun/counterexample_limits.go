@@ -129,20 +129,25 @@ func (s *trustSurvey) noteUnseenLies(peer sim.NodeID) {
 	if !slices.ContainsFunc(s.rolesOf(peer), lies) {
 		return
 	}
+	isMistake := func(statement string) bool { return strings.HasPrefix(statement, "not ") }
 	for node := range sim.NodeID(len(s.names)) {
-		if len(s.rolesOf(node)) == 0 && s.recordOf(subject{node, peer}).Conflicts > 0 {
+		if len(s.rolesOf(node)) > 0 {
+			continue
+		}
+		mayBelieveLies := slices.ContainsFunc(s.world.State(node).FirstHand, isMistake)
+		if mayBelieveLies || s.recordOf(subject{node, peer}).Conflicts > 0 {
 			return
 		}
 	}
 	forgets := func(e *trace.Event) bool {
 		return e.Kind == trace.NodeUp && e.Lose >= trace.LoseState && len(s.rolesOf(e.Node)) == 0
 	}
-	caveat := ""
+	const unseen = "trust models don't see lies that are lost or can't be checked, nor false answers that don't contradict the liar itself"
 	if s.lastEvent(forgets) != nil {
-		caveat = " (unless it has since lost its state)"
+		s.add("no honest node remembers a false proposal by %s, but restarts may have erased one; %s", s.name(peer), unseen)
+		return
 	}
-	s.noteLimit("no honest node judged a false proposal by %s%s; no trust model sees lies that are lost, "+
-		"can't be checked, or are only answers", s.name(peer), caveat)
+	s.noteLimit("no honest node judged a false proposal by %s; %s", s.name(peer), unseen)
 }
 
 func (s *trustSurvey) isHonestBlock(e *trace.Event) bool {

@@ -260,7 +260,10 @@ func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 	case fall != nil && fall.To.String() == "blocked":
 		s.add("an operator has since lifted the block")
 	case record.Conflicts > 0 && !fellByConflict:
-		s.add("%s, but the trust model does not block %s for that", describeConflicts(state.ID, record), record.Peer)
+		s.add("%s, but that was not enough for a block", describeConflicts(state.ID, record))
+		if len(record.Lies) == 1 {
+			s.add(`with trust.warnings = "proof", a block waits for a second lie, unless the first is a proof on its own`)
+		}
 	case s.otherModel && fellByConflict:
 		s.add("the trust model does not block %s on the evidence so far", record.Peer)
 	case !s.otherModel && fall != nil && record.Trust == "trusted":

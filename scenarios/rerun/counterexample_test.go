@@ -113,17 +113,33 @@ expect = [{ at_end = "trust.missed_liars == 0" }]`
 	onlyAnswers := strings.Replace(proposes, `to = "each"`, `from = "n0..n2", to = "each"`, 1)
 	for _, c := range []struct{ base, fault, want, not string }{
 		{proposes, "", judged, unseen},
-		{onlyAnswers, "", unseen + ";", "does not block"},
-		{onlyAnswers, crash, unseen + " (unless", "does not block"},
+		{onlyAnswers, "", unseen + ";", "not enough"},
+		{onlyAnswers, crash, "restarts may have erased one", unseen},
 	} {
 		s := load(t, "version = 4", c.base, keys, c.fault)
 		report, err := rerun.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
 		require.NoError(t, err)
-		assert.Contains(t, strings.Join(report.Cause.Answer[:3], "\n"), c.want)
+		assert.Contains(t, strings.Join(report.Cause.Answer[:3], "\n"), c.want, textOf(report.Cause))
 		assert.NotContains(t, textOf(report.Cause), c.not)
 
 		x, err := rerun.ExplainTrust(past(t, s), "n0", "n3", rerun.AtTheEnd)
 		require.NoError(t, err)
 		assert.Equal(t, c.want == judged, strings.Contains(textOf(x), judged))
+	}
+}
+
+func TestAMissedLiarIsNotBlamedOnTheWrongCause(t *testing.T) {
+	for _, c := range []struct{ mistakes, want, not string }{
+		{"", "a block waits for a second lie", "trust model"},
+		{`, wrong_at = "n0..n2"`, "is mistaken about", "no honest node judged"},
+	} {
+		s := load(t, "version = 4", strings.Replace(acquainted, "count = 2", "count = 1", 1),
+			`knowledge.facts = [{ id = "f", known_by = "*"`+c.mistakes+` }]
+adversary = [{ nodes = "n3", behaviour = "lie", until = "2s" }]
+expect = [{ at_end = "trust.missed_liars == 0" }]`)
+		report, err := rerun.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+		require.NoError(t, err)
+		assert.Contains(t, textOf(report.Cause), c.want)
+		assert.NotContains(t, textOf(report.Cause), c.not)
 	}
 }

@@ -28,5 +28,6 @@ fault = [{ kind = "crash", nodes = "n1", at = "0.5s" }]
 expect = [{ at_end = "node('n1').up" }]
 `)
 	assert.Contains(t, meshsim("shrink", "s.toml", "--seed", "7").stdout, "changed the seed from 7 to 1")
+	assert.NotContains(t, meshsim("shrink", "s.toml", "--seed", "7", "-q").stdout, "changed the seed")
 	assert.NotContains(t, meshsim("shrink", "s.toml").stdout, "changed the seed")
 }

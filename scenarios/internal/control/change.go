@@ -31,7 +31,8 @@ type Change struct {
 	StandIn    bool   // a harmless fault replaces the part; see the function StandIn
 	Apply      func(*scenarios.Scenario)
 
-	id string // what remains of the name when shrinking changes indexes, times and sets of nodes
+	id    string // what remains of the name when shrinking changes indexes, times and sets of nodes
+	inert bool   // it is no cause on its own; see isInert
 }
 
 // Repair turns a failing scenario into its control. It also applies to shrunk forms of that scenario.
@@ -79,14 +80,11 @@ func Parts(s *scenarios.Scenario) []Change {
 		}})
 	}
 	for i, a := range s.Adversaries {
-		if isInert(s, a) {
-			continue
-		}
 		id, nodes := schema.KindName(a.Behaviour), strings.Join(a.Nodes.IDs, " ")
 		if spared, others := schema.Excepted(a.Nodes.IDs); others {
 			nodes = "all but " + strings.Join(spared, " ")
 		}
-		all = append(all, Change{Kind: Adversary, Name: id + " " + nodes, id: id, Apply: func(s *scenarios.Scenario) {
+		all = append(all, Change{Kind: Adversary, Name: id + " " + nodes, id: id, inert: isInert(s, a), Apply: func(s *scenarios.Scenario) {
 			s.Adversaries = slices.Delete(s.Adversaries, i, i+1)
 		}})
 	}

@@ -187,7 +187,8 @@ func Parallel(n int, f func(i int)) {
 
 // Removals tries to remove each part on its own. Random loss comes first if it is the largest cause.
 func (c *Search) Removals() []Trial {
-	all := slices.Collect(slices.Chunk(removals(c.Scenario), 1))
+	parts := slices.DeleteFunc(removals(c.Scenario), func(part Change) bool { return part.inert })
+	all := slices.Collect(slices.Chunk(parts, 1))
 	if loss := c.lossless(); loss != nil && c.Original.MainLoss == trace.Loss.String() {
 		all = append(loss, slices.DeleteFunc(all, func(r Repair) bool { return loss[0].Touches(r[0]) })...)
 	}

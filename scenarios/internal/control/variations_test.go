@@ -121,7 +121,7 @@ func TestOnlyANamedFaultHasAStandIn(t *testing.T) {
 	}
 }
 
-func TestAnInertAdversaryIsNoCause(t *testing.T) {
+func TestAnInertAdversaryIsNoCauseOnItsOwn(t *testing.T) {
 	for keys, want := range map[string]bool{
 		"nodes = 'n0', share = '0%'":                      false,
 		"nodes = 'n0', share = '1%'":                      true,
@@ -130,7 +130,16 @@ func TestAnInertAdversaryIsNoCause(t *testing.T) {
 	} {
 		text := "handshake.auto = 'all'\nknowledge.facts = [{ id = 'f', known_by = '*' }]\n" +
 			"adversary = [{ nodes = 'n0', behaviour = 'lie' }, { behaviour = 'grayhole', " + keys + " }]"
-		parts := Parts(stubSearch(t, text, "trust.converged", alwaysFails).Scenario)
-		assert.Equal(t, want, slices.ContainsFunc(parts, func(c Change) bool { return c.id == "grayhole" }), keys)
+		passingWith := func(entries int) *Search {
+			return stubSearch(t, text, "trust.converged", func(s *scenarios.Scenario) Outcome {
+				if len(s.Adversaries) == entries {
+					return Outcome{Verdict: scenarios.Passed}
+				}
+				return alwaysFails(s)
+			})
+		}
+		removesGrayhole := func(trial Trial) bool { return trial.Repair[0].id == "grayhole" }
+		assert.Equal(t, want, slices.ContainsFunc(passingWith(1).Removals(), removesGrayhole), keys)
+		assert.Len(t, passingWith(0).pairs(), 1, "both entries together can be the cause")
 	}
 }
