@@ -353,6 +353,7 @@ func (r *execution) fill(res *Result) {
 	res.Failures, res.failFast = r.failures, r.Options.FailFast
 	r.fillHosts(res)
 	r.suggestCommand(res)
+	r.checkRecordedCode(res)
 	if res.Code != "" && r.world.CostsOverwritten() {
 		res.distrust(r.Scenario, &r.Options, "unchanged_costs",
 			"your code changed NodeEnv.Costs, which built-in routing reads too; copy it first")
