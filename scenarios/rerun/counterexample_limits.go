@@ -107,7 +107,11 @@ func (s *trustSurvey) noteUnconvinced(x subject) {
 		return
 	}
 	canCheck := slices.ContainsFunc(convictions, func(p mesh.ProofRecord) bool { return s.uncheckableFact(x.node, p) == "" })
+	excused := slices.ContainsFunc(s.recordOf(x).FailedProofs, func(p mesh.ProofRecord) bool { return p.Outcome == proofs.Excused })
 	switch {
+	case excused:
+		s.noteLimit("%s received a valid proof against %s, but its trust model did not block for it", node, peer)
+		return
 	case !canCheck:
 		s.noteLimit(`%s can't check %q (known_by), so with trust.warnings = "proof" it ignores the proof against %s; `+
 			`"first_hand" and "relay" accept hearsay, including slander`, node, s.uncheckableFact(x.node, convictions[0]), peer)
@@ -139,9 +143,12 @@ func (s *trustSurvey) noteUnseenLies(peer sim.NodeID) {
 			return
 		}
 	}
-	forgets := func(e *trace.Event) bool {
-		return e.Kind == trace.NodeUp && e.Lose >= trace.LoseState && len(s.rolesOf(e.Node)) == 0
+	if !slices.ContainsFunc(s.rolesOf(peer), func(a run.AdversaryResult) bool { return a.Deceptions > 0 }) {
+		s.noteLimit("%s said nothing that it knew to be false, but counts as a liar because it spoke while its entry was active; "+
+			"check that entry's domain and times", s.name(peer))
+		return
 	}
+	forgets := func(e *trace.Event) bool { return losesState(e) && len(s.rolesOf(e.Node)) == 0 }
 	const unseen = "trust models don't see lies that are lost or can't be checked, nor false answers that don't contradict the liar itself"
 	if s.lastEvent(forgets) != nil {
 		s.add("no honest node remembers a false proposal by %s, but restarts may have erased one; %s", s.name(peer), unseen)
@@ -149,6 +156,8 @@ func (s *trustSurvey) noteUnseenLies(peer sim.NodeID) {
 	}
 	s.noteLimit("no honest node judged a false proposal by %s; %s", s.name(peer), unseen)
 }
+
+func losesState(e *trace.Event) bool { return e.Kind == trace.NodeUp && e.Lose >= trace.LoseState }
 
 func (s *trustSurvey) isHonestBlock(e *trace.Event) bool {
 	return e.Kind == trace.TrustUpdated && e.To == blocked && len(s.rolesOf(e.Node)) == 0

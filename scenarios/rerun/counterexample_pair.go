@@ -256,6 +256,7 @@ func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 	}
 	fall := s.addFall(x, math.MaxUint64)
 	fellByConflict := fall != nil && evidenceKind(fall) != "decay"
+	amnesia := s.lastEvent(func(e *trace.Event) bool { return losesState(e) && e.Node == x.node })
 	switch {
 	case fall != nil && fall.To.String() == "blocked":
 		s.add("an operator has since lifted the block")
@@ -275,6 +276,8 @@ func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 	case lie >= 0:
 		s.add("%s has found no conflict in %s's statement %q", state.ID, record.Peer, record.Said[lie].Statement)
 		s.addUnreliable(x.node)
+	case amnesia != nil:
+		s.add("%s has detected no false statement by %s since it lost its state at %v", state.ID, record.Peer, amnesia.T)
 	default:
 		s.add("%s has detected no false statement by %s", state.ID, record.Peer)
 	}

@@ -10,6 +10,8 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/world"
+	"meshsim/trust"
 )
 
 // acquainted is a ring whose nodes state a fact at 1s and 3s, and claim it at 5s.
@@ -142,4 +144,41 @@ expect = [{ at_end = "trust.missed_liars == 0" }]`)
 		assert.Contains(t, textOf(report.Cause), c.want)
 		assert.NotContains(t, textOf(report.Cause), c.not)
 	}
+}
+
+// deaf ignores proofs.
+type deaf struct{ trust.StateMachine }
+
+func (d deaf) Judge(e trust.Evidence) trust.Level {
+	if e.Kind == trust.Malicious {
+		return e.Level
+	}
+	return d.StateMachine.Judge(e)
+}
+
+func TestTheSummarySaysWhyALiarWasMissed(t *testing.T) {
+	const base = `version = 4
+duration = "20s"
+topology = { kind = "full", nodes = 3 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "a", domain = "x", known_by = "*" }, { id = "b", domain = "y", known_by = "*" }]
+expect = [{ at_end = "trust.missed_liars == 0" }]
+traffic = [{ kind = "facts", from = "n2", arrivals = "periodic", interval = "2s", start = "1s", %s }]
+adversary = [{ nodes = "n2", behaviour = "lie", %s }]`
+	const crash = `fault = [{ kind = "crash", nodes = "n0", at = "9s", until = "10s", lose = "state" }]`
+	o := scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return deaf{}, nil }}
+	for _, c := range []struct{ traffic, liar, fault, want string }{
+		{`to = "each", count = 1`, `domain = "y"`, "", "n2 said nothing that it knew to be false"},
+		{`to = "n1", count = 4`, `at = "0s"`, "", "n0 received a valid proof against n2"},
+		{`to = "each", count = 4`, `until = "2s"`, crash, "since it lost its state at 10s"},
+	} {
+		s := load(t, fmt.Sprintf(base, c.traffic, c.liar), c.fault)
+		report, err := rerun.TraceFailure(s, run(t, s, o), o, false)
+		require.NoError(t, err)
+		assert.Contains(t, strings.Join(report.Cause.Answer[:3], "\n"), c.want)
+	}
+	oneLie := load(t, fmt.Sprintf(base, `to = "each", count = 1`, `at = "0s"`))
+	x, err := rerun.ExplainTrust(past(t, oneLie), "n0", "n2", rerun.AtTheEnd)
+	require.NoError(t, err)
+	assert.Contains(t, textOf(x), `"not a" (version 1) contradicts what it knows`)
 }
