@@ -10,6 +10,7 @@ import (
 	"meshsim/internal/validate"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/control"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -22,7 +23,9 @@ type Attack struct {
 	Cut         bool     `json:"cut"`         // all paths between some honest nodes cross the adversaries
 	Minimal     bool     `json:"minimal"`     // false if shrinking ran out of time or attempts
 
-	ownFaults int // the user's, which precede the generated ones
+	ownFaults int  // the user's, which precede the generated ones
+	recurs    bool // a behaviour is switched on and off
+	truthful  bool // its liars told no lie
 }
 
 // addTo marks a record as that of a generated attack, unless a is nil.
@@ -46,7 +49,8 @@ func (a *Attack) alike(b *Attack) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return a.Nodes == b.Nodes && a.Cut == b.Cut && slices.Equal(a.Behaviours, b.Behaviours)
+	sameConduct := slices.Equal(a.Behaviours, b.Behaviours) && a.recurs == b.recurs && a.truthful == b.truthful
+	return a.Nodes == b.Nodes && a.Cut == b.Cut && sameConduct
 }
 
 // attackOf describes the adversaries of a valid scenario, whose entries all have the same nodes.
@@ -167,4 +171,11 @@ func adversariesCut(s *scenarios.Scenario) bool {
 		}
 	}
 	return false
+}
+
+// hasTruthfulLiars reports whether an entry that should have lied never did. Its nodes can still count as missed liars.
+func hasTruthfulLiars(r *scenarios.Result) bool {
+	return r != nil && slices.ContainsFunc(r.Adversaries, func(a run.AdversaryResult) bool {
+		return a.Behaviour == schema.KindName(schema.Lie{}) && a.Deceptions == 0
+	})
 }

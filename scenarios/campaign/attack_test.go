@@ -119,3 +119,26 @@ func loadText(t *testing.T, text string) *scenarios.Scenario {
 	require.NoError(t, err)
 	return s
 }
+
+func TestAShrunkLiarStillLies(t *testing.T) {
+	t.Parallel()
+	// Statements alternate between the domains, so the liar's first period has no lie.
+	const text = `version = 4
+duration = "9s"
+topology = { kind = "full", nodes = 3 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "a", domain = "x", known_by = "*" }, { id = "b", domain = "y", known_by = "*" }]
+traffic = [{ kind = "facts", from = "n2", to = "each", arrivals = "periodic", interval = "2s", start = "1s" }]
+expect = [{ at_end = "trust.missed_liars == 0" }]
+adversary = [{ nodes = ["n2"], behaviour = "lie", domain = "y", stop = "1500ms"`
+	shrink := func(schedule string) *Attack {
+		s := loadText(t, text+schedule+" }]")
+		return must(Shrinker{Attempts: 50}.shrinkRecordedAttack(s, newTarget(s, recordedFailure(s), nil, nil), 0)).Attack
+	}
+	recurring := shrink(`, every = "6s"`)
+	assert.True(t, recurring.recurs)
+	assert.NotContains(t, recurring.Description, "no lie")
+	assert.Contains(t, shrink("").Description, "no lie was actually sent")
+	assert.False(t, new(Attack).alike(&Attack{recurs: true}))
+	assert.False(t, new(Attack).alike(&Attack{truthful: true}))
+}
