@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -10,9 +11,11 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/sim"
 )
 
-// Saver writes the results of Shrink to a folder, as NAME-SEED.min.fail.toml.
+// Saver writes the results of Shrink to a folder, as NAME-SEED.min.fail.toml. SEED is that of the result,
+// or that of the original if the file would otherwise replace a different result.
 type Saver struct {
 	Folder string
 	From   string // describes the original
@@ -44,11 +47,29 @@ func (w *Saver) Keep(s *Shrunk) error {
 
 // write also removes the previous file if the seed in its name has changed.
 func (w *Saver) write(s *Shrunk, record *schema.Record) error {
-	small := s.Scenario.Clone()
 	record.Identity = s.found.ID.Store(s.Title())
 	s.Attack.addTo(record)
-	name := filepath.Base(run.FailurePath(w.Folder, small.Name, small.Seed, ".min.fail.toml", record))
-	command := "explain " + name
+	path, text := w.render(s, record, s.Scenario.Seed)
+	if s.original != nil && path != w.path && holdsOtherText(path, text) { // many failures shrink to seed 1
+		path, text = w.render(s, record, s.original.Seed)
+	}
+	w.saved, w.record = s.Scenario, record
+	before := w.path
+	w.path = path
+	if err := outfile.WriteRegular(w.path, text); err != nil {
+		return err
+	}
+	if before != "" && before != w.path {
+		return os.Remove(before)
+	}
+	return nil
+}
+
+// render returns the path and the text of a file that is named after the seed.
+func (w *Saver) render(s *Shrunk, record *schema.Record, seed sim.Seed) (path string, text []byte) {
+	small := s.Scenario.Clone()
+	path = run.FailurePath(w.Folder, small.Name, seed, ".min.fail.toml", record)
+	command := "explain " + filepath.Base(path)
 	if cmdspec.Any((*schema.Scenario)(small)) {
 		command += " --allow-exec"
 	}
@@ -58,16 +79,15 @@ func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 		nextStep(record, command),
 	}
 	small.Record = record
-	w.saved, w.record = s.Scenario, record
-	before := w.path
-	w.path = filepath.Join(w.Folder, name)
-	if err := outfile.WriteRegular(w.path, small.TOML()); err != nil {
-		return err
+	return path, small.TOML()
+}
+
+func holdsOtherText(path string, text []byte) bool {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // reading a pipe may never end
+		return false
 	}
-	if before != "" && before != w.path {
-		return os.Remove(before)
-	}
-	return nil
+	old, err := os.ReadFile(path)
+	return err != nil || !bytes.Equal(old, text)
 }
 
 // linksNote returns a sentence to append to the file's comment, or "".

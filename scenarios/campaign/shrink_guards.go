@@ -44,6 +44,9 @@ func (h *shrinking) chooseGuards(undos []control.Repair) {
 	}
 	if len(h.controls) > 0 && h.controls[0].Repair[0].Kind == control.Code {
 		h.limits.connected = connected(s)
+		if original.CustomControl {
+			h.limits.keepTimeToLearn(s, failedAt)
+		}
 	} else if h.needsCode(s) {
 		h.guards = append(h.guards, h.needsCode)
 	}

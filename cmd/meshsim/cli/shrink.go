@@ -33,7 +33,9 @@ failure no longer occurs, it exits with status 2. If the file records a generate
 shrink changes only adversaries and generated faults, so that your defences stay as they are.
 
 The result is NAME-SEED.min.fail.toml. The file is updated after each step, so it holds
-the smallest scenario so far if shrink is interrupted. To resume, shrink that file.`,
+the smallest scenario so far if shrink is interrupted. To resume, shrink that file.
+Shrinking may change the seed. The name keeps the original seed if the file would
+otherwise replace a different result.`,
 		Example: "  meshsim shrink starter-1.fail.toml\n  meshsim shrink my.toml --seed 7 --attempts 500 --json",
 		Args:    argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.shrink(args[0], expectation, c, out) },
@@ -129,7 +131,7 @@ func (a *app) reportShrunk(p *printer, original *scenarios.Scenario, got *campai
 	}
 	p.shrunkRepair("  ", got.Repair)
 	if got.Scenario.Seed != original.Seed && !a.quiet {
-		p.Line("  shrinking changed the seed from %d to %d, which the file's name shows", original.Seed, got.Scenario.Seed)
+		p.Line("  shrinking changed the seed from %d to %d", original.Seed, got.Scenario.Seed)
 	}
 	if !got.Done {
 		p.Line(p.Wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"),

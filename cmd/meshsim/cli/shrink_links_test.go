@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"os"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 func TestShrinkPointsOutNewLinks(t *testing.T) {
@@ -30,4 +32,25 @@ expect = [{ at_end = "node('n1').up" }]
 	assert.Contains(t, meshsim("shrink", "s.toml", "--seed", "7").stdout, "changed the seed from 7 to 1")
 	assert.NotContains(t, meshsim("shrink", "s.toml", "--seed", "7", "-q").stdout, "changed the seed")
 	assert.NotContains(t, meshsim("shrink", "s.toml").stdout, "changed the seed")
+}
+
+func TestShrinkKeepsTheResultOfAnotherSeed(t *testing.T) {
+	scenario(t, "s.toml", `version = 4
+name = "s"
+duration = "1s"
+topology = { kind = "file", path = "net.csv" }
+fault = [{ kind = "crash", nodes = "n1", at = "0.5s" }]
+expect = [{ at_end = "node('n1').up" }]
+`)
+	require.NoError(t, os.WriteFile("net.csv", []byte("source,target\nn0,n1\nn1,n2\n"), 0o666))
+	for _, seed := range []string{"7", "7", "8"} {
+		meshsim("shrink", "s.toml", "--seed", seed)
+	}
+	assert.NoFileExists(t, "s-7.min.fail.toml", "the same result keeps its name")
+	for file, origin := range map[string]string{"s-1.min.fail.toml": "with seed 7", "s-8.min.fail.toml": "with seed 8"} {
+		text, err := os.ReadFile(file)
+		require.NoError(t, err)
+		assert.Contains(t, string(text), origin)
+		assert.NotContains(t, string(text), "net.csv", "the result no longer needs this file")
+	}
 }

@@ -32,7 +32,8 @@ type Outcome struct {
 	Accused   bool // honest nodes lowered their trust in honest peers
 	Deceived  bool // honest nodes accepted false claims
 
-	LacksServer bool // see tally.LacksServer
+	LacksServer   bool // see tally.LacksServer
+	CustomControl bool // a custom protocol sent control messages
 
 	Met, Trusted int64  // pairs of honest nodes
 	TrueClaims   int64  // that were accepted
