@@ -12,7 +12,7 @@ type Model interface {
 	// except for Override, after which it should forget the peer. Its answer to Override and Block
 	// is ignored, and a Handshake never leaves a peer Unknown. Returning a peer to Unknown, or
 	// trusting one that has never authenticated, violates an invariant. If warnings carry proof,
-	// Blocked for a first lie is ignored, unless that lie would block a trusted peer too.
+	// an answer of Blocked to a peer's first lie is ignored, unless that lie would block a trusted peer too.
 	Judge(Evidence) Level
 	// Count returns those of the votes for one side that count towards the quorum; added votes are
 	// ignored. It may change the slice, but not the model, because inspections call it too.

@@ -145,7 +145,8 @@ func (p Repairer) Repair(s *scenarios.Scenario, failed *scenarios.Result) *Repai
 		t.maxProbeCost = p.Events
 		original = t.outcome(s)
 	} else if p.Events > 0 {
-		// Reruns, such as that with built-in nodes, may probe far less. So probes alone must leave the budget for two.
+		// Reruns, such as that with built-in nodes, may probe far less. The original's probes
+		// therefore count only so far that the budget still allows two reruns.
 		maxCost := max(int64(failed.Events), p.Events/2)
 		original.Events = min(original.Events, maxCost)
 	}

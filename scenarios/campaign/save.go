@@ -1,10 +1,10 @@
 package campaign
 
 import (
-	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"meshsim/internal/cmdspec"
 	"meshsim/internal/output/outfile"
@@ -14,11 +14,13 @@ import (
 	"meshsim/sim"
 )
 
-// Saver writes the results of Shrink to a folder, as NAME-SEED.min.fail.toml. SEED is that of the result,
-// or that of the original if the file would otherwise replace a different result.
+const shrunkEnding = ".min.fail.toml"
+
+// Saver writes the results of Shrink to a folder, as NAME-SEED.min.fail.toml.
 type Saver struct {
 	Folder string
 	From   string // describes the original
+	Moved  string // set to the new path of another original's result, if that had the same name
 
 	path   string              // of the last file written
 	saved  *scenarios.Scenario // the scenario in that file
@@ -47,16 +49,29 @@ func (w *Saver) Keep(s *Shrunk) error {
 
 // write also removes the previous file if the seed in its name has changed.
 func (w *Saver) write(s *Shrunk, record *schema.Record) error {
+	small := s.Scenario.Clone()
 	record.Identity = s.found.ID.Store(s.Title())
 	s.Attack.addTo(record)
-	path, text := w.render(s, record, s.Scenario.Seed)
-	if s.original != nil && path != w.path && holdsOtherText(path, text) { // many failures shrink to seed 1
-		path, text = w.render(s, record, s.original.Seed)
+	name := filepath.Base(run.FailurePath(w.Folder, small.Name, small.Seed, shrunkEnding, record))
+	command := "explain " + name
+	if cmdspec.Any((*schema.Scenario)(small)) {
+		command += " --allow-exec"
 	}
+	small.Comment = []string{
+		w.heading() + s.Title() + "." + s.linksNote(),
+		fmt.Sprintf("Shrinking attempts: %d, successful: %d; %s.", s.Attempts, len(s.Kept), map[bool]string{true: "no further reduction was found", false: "stopped early, so shrink this file to resume"}[s.Done]),
+		nextStep(record, command),
+	}
+	small.Record = record
 	w.saved, w.record = s.Scenario, record
 	before := w.path
-	w.path = path
-	if err := outfile.WriteRegular(w.path, text); err != nil {
+	w.path = filepath.Join(w.Folder, name)
+	if w.path != before {
+		if err := w.moveOtherResult(); err != nil {
+			return err
+		}
+	}
+	if err := outfile.WriteRegular(w.path, small.TOML()); err != nil {
 		return err
 	}
 	if before != "" && before != w.path {
@@ -65,29 +80,22 @@ func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 	return nil
 }
 
-// render returns the path and the text of a file that is named after the seed.
-func (w *Saver) render(s *Shrunk, record *schema.Record, seed sim.Seed) (path string, text []byte) {
-	small := s.Scenario.Clone()
-	path = run.FailurePath(w.Folder, small.Name, seed, ".min.fail.toml", record)
-	command := "explain " + filepath.Base(path)
-	if cmdspec.Any((*schema.Scenario)(small)) {
-		command += " --allow-exec"
-	}
-	small.Comment = []string{
-		fmt.Sprintf("The smallest failing scenario found by shrinking %s: %s.", w.From, s.Title()) + s.linksNote(),
-		fmt.Sprintf("Shrinking attempts: %d, successful: %d; %s.", s.Attempts, len(s.Kept), map[bool]string{true: "no further reduction was found", false: "stopped early, so shrink this file to resume"}[s.Done]),
-		nextStep(record, command),
-	}
-	small.Record = record
-	return path, small.TOML()
+// heading starts the file's comment, and so marks the results of one original.
+func (w *Saver) heading() string {
+	return "The smallest failing scenario found by shrinking " + w.From + ": "
 }
 
-func holdsOtherText(path string, text []byte) bool {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // reading a pipe may never end
-		return false
+// moveOtherResult renames the file at w.path if it came from another original, since many shrink to seed 1.
+func (w *Saver) moveOtherResult() error {
+	if info, err := os.Lstat(w.path); err != nil || !info.Mode().IsRegular() {
+		return nil
 	}
-	old, err := os.ReadFile(path)
-	return err != nil || !bytes.Equal(old, text)
+	old, err := os.ReadFile(w.path)
+	if err != nil || strings.Contains(string(old), w.heading()) {
+		return err
+	}
+	w.Moved = fmt.Sprintf("%s-%06x%s", strings.TrimSuffix(w.path, shrunkEnding), sim.Hash(string(old))>>40, shrunkEnding)
+	return os.Rename(w.path, w.Moved)
 }
 
 // linksNote returns a sentence to append to the file's comment, or "".

@@ -79,7 +79,7 @@ func (h *attackShrinking) try(what string, change func(*scenarios.Scenario)) boo
 	h.Shrunk.Attempts++
 	found, kept := h.target.run(s, scenarios.Options{})
 	truthful := h.target.truthful
-	if truthful && !h.Attack.truthful { // no trust rule could pass such a test
+	if truthful && !h.Attack.truthful { // no trust rule could detect such a liar
 		kept = false
 	}
 	if kept && len(s.Adversaries[0].Nodes.IDs) < h.Attack.Nodes { // an expectation may assume their number

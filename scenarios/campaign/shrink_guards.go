@@ -45,7 +45,7 @@ func (h *shrinking) chooseGuards(undos []control.Repair) {
 	if len(h.controls) > 0 && h.controls[0].Repair[0].Kind == control.Code {
 		h.limits.connected = connected(s)
 		if original.CustomControl {
-			h.limits.keepTimeToLearn(s, failedAt)
+			h.limits.learning = learningTime{original: s, failedAt: failedAt, modelled: h.limits.hasModel && byFaults}
 		}
 	} else if h.needsCode(s) {
 		h.guards = append(h.guards, h.needsCode)

@@ -65,3 +65,22 @@ expect = [{ at_end = "`+check+`" }]`)
 		assert.Equal(t, scenarios.Passed, fixed.Verdict, "%s", small.Scenario.TOML())
 	}
 }
+
+func TestLearningTimeGuardsEachFlowAndFault(t *testing.T) {
+	s := loadText(t, `version = 4
+duration = "40s"
+topology = { kind = "full", nodes = 3 }
+traffic = [{ rate = "1/s" }, { rate = "1/s", start = "10s" }]
+fault = [{ kind = "crash", nodes = "n1", at = "22s" }]`)
+	for change, want := range map[string]struct{ plain, modelled bool }{
+		"fault=[]":             {true, true},
+		"traffic[1].start=20s": {true, true},
+		"traffic[1].start=0s":  {false, false},
+		"fault[0].at=30s":      {false, true},
+		"duration=30s":         {false, true},
+	} {
+		candidate := must(s.With(scenarios.WithSet(change)))
+		assert.Equal(t, want.plain, learningTime{s, s.Duration, false}.remainsIn(candidate), change)
+		assert.Equal(t, want.modelled, learningTime{s, s.Duration, true}.remainsIn(candidate), change)
+	}
+}

@@ -2,7 +2,6 @@ package campaign
 
 import (
 	"cmp"
-	"math"
 	"reflect"
 	"slices"
 	"strings"
@@ -25,7 +24,7 @@ type limits struct {
 	// upgrades stay as they are. Otherwise they could overlap, skip a version, or leave a mix that nobody supports.
 	upgrades []schema.Fault
 
-	minDuration, minLead time.Duration // see keepTimeToLearn
+	learning learningTime
 
 	hasModel bool
 	recovery time.Duration       // from heal_by to the end of the run
@@ -59,27 +58,9 @@ func limitsOf(s *scenarios.Scenario) (l limits, err error) {
 	return l, nil
 }
 
-// keepTimeToLearn is for custom protocols. Built-in nodes may know their routes from the start, so their pass
-// doesn't show that a correct protocol would have had the time to learn them.
-func (l *limits) keepTimeToLearn(original *scenarios.Scenario, failedAt time.Duration) {
-	l.minLead = leadTime(original)
-	if !l.hasModel { // a model states how much time the protocol needs
-		l.minDuration = failedAt
-	}
-}
-
-// leadTime returns the time before which no traffic is measured.
-func leadTime(s *scenarios.Scenario) time.Duration {
-	lead := time.Duration(math.MaxInt64)
-	for _, flow := range s.Traffic {
-		lead = min(lead, flow.Start)
-	}
-	return max(lead, s.Measure.Warmup)
-}
-
 // allow reports whether a candidate is within the limits of the original.
 func (l limits) allow(candidate *scenarios.Scenario) bool {
-	if candidate.Duration < l.minDuration || leadTime(candidate) < l.minLead {
+	if !l.learning.remainsIn(candidate) {
 		return false
 	}
 	c, err := limitsOf(candidate)

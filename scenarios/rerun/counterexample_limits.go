@@ -133,6 +133,11 @@ func (s *trustSurvey) noteUnseenLies(peer sim.NodeID) {
 	if !slices.ContainsFunc(s.rolesOf(peer), lies) {
 		return
 	}
+	if !slices.ContainsFunc(s.rolesOf(peer), func(a run.AdversaryResult) bool { return a.Deceptions > 0 }) {
+		s.noteLimit("%s said nothing that it knew to be false, but counts as a liar because it spoke while its entry was active; "+
+			"check that entry's domain and times", s.name(peer))
+		return
+	}
 	isMistake := func(statement string) bool { return strings.HasPrefix(statement, "not ") }
 	for node := range sim.NodeID(len(s.names)) {
 		if len(s.rolesOf(node)) > 0 {
@@ -142,11 +147,6 @@ func (s *trustSurvey) noteUnseenLies(peer sim.NodeID) {
 		if mayBelieveLies || s.recordOf(subject{node, peer}).Conflicts > 0 {
 			return
 		}
-	}
-	if !slices.ContainsFunc(s.rolesOf(peer), func(a run.AdversaryResult) bool { return a.Deceptions > 0 }) {
-		s.noteLimit("%s said nothing that it knew to be false, but counts as a liar because it spoke while its entry was active; "+
-			"check that entry's domain and times", s.name(peer))
-		return
 	}
 	forgets := func(e *trace.Event) bool { return losesState(e) && len(s.rolesOf(e.Node)) == 0 }
 	const unseen = "trust models don't see lies that are lost or can't be checked, nor false answers that don't contradict the liar itself"

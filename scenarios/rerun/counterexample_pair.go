@@ -263,7 +263,7 @@ func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 	case record.Conflicts > 0 && !fellByConflict:
 		s.add("%s, but that was not enough for a block", describeConflicts(state.ID, record))
 		if len(record.Lies) == 1 {
-			s.add(`with trust.warnings = "proof", a block waits for a second lie, unless the first is a proof on its own`)
+			s.add(`with trust.warnings = "proof", a block waits for a second lie even if the model asks for it, unless the first is a proof`)
 		}
 	case s.otherModel && fellByConflict:
 		s.add("the trust model does not block %s on the evidence so far", record.Peer)

@@ -34,8 +34,8 @@ shrink changes only adversaries and generated faults, so that your defences stay
 
 The result is NAME-SEED.min.fail.toml. The file is updated after each step, so it holds
 the smallest scenario so far if shrink is interrupted. To resume, shrink that file.
-Shrinking may change the seed. The name keeps the original seed if the file would
-otherwise replace a different result.`,
+Shrinking may change the seed. If the result of another seed has the same name, that
+file is renamed.`,
 		Example: "  meshsim shrink starter-1.fail.toml\n  meshsim shrink my.toml --seed 7 --attempts 500 --json",
 		Args:    argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.shrink(args[0], expectation, c, out) },
@@ -108,6 +108,9 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 	if err != nil {
 		return err
 	}
+	if saver.Moved != "" {
+		a.printNote("an earlier result had the same name, and is now " + saver.Moved)
+	}
 	if a.json {
 		kept := append([]string{}, got.Kept...)
 		return a.printJSON(shrinkDocument{
@@ -131,7 +134,7 @@ func (a *app) reportShrunk(p *printer, original *scenarios.Scenario, got *campai
 	}
 	p.shrunkRepair("  ", got.Repair)
 	if got.Scenario.Seed != original.Seed && !a.quiet {
-		p.Line("  shrinking changed the seed from %d to %d", original.Seed, got.Scenario.Seed)
+		p.Line("  shrinking changed the seed from %d to %d, which the file's name shows", original.Seed, got.Scenario.Seed)
 	}
 	if !got.Done {
 		p.Line(p.Wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"),

@@ -2,6 +2,8 @@ package cli
 
 import (
 	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -44,10 +46,13 @@ expect = [{ at_end = "node('n1').up" }]
 `)
 	require.NoError(t, os.WriteFile("net.csv", []byte("source,target\nn0,n1\nn1,n2\n"), 0o666))
 	for _, seed := range []string{"7", "7", "8"} {
-		meshsim("shrink", "s.toml", "--seed", seed)
+		got := meshsim("shrink", "s.toml", "--seed", seed)
+		assert.Equal(t, seed == "8", strings.Contains(got.stderr, "an earlier result"), seed)
 	}
-	assert.NoFileExists(t, "s-7.min.fail.toml", "the same result keeps its name")
-	for file, origin := range map[string]string{"s-1.min.fail.toml": "with seed 7", "s-8.min.fail.toml": "with seed 8"} {
+	moved, err := filepath.Glob("s-1-*.min.fail.toml")
+	require.NoError(t, err)
+	require.Len(t, moved, 1)
+	for file, origin := range map[string]string{moved[0]: "with seed 7", "s-1.min.fail.toml": "with seed 8"} {
 		text, err := os.ReadFile(file)
 		require.NoError(t, err)
 		assert.Contains(t, string(text), origin)
