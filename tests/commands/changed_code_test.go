@@ -64,6 +64,10 @@ func TestChangedCode(t *testing.T) {
 			assert.NotContains(t, u.run(passed, "report -o - "+k.failureFile(), ">failed<"), currentCode)
 			_, reproduced := u.shell("meshsim fuzz --runs 1 --attempts 1 --out again " + k.failureFile())
 			assert.Contains(t, reproduced, "replay checks whether", "the code is unchanged")
+			if k.name == "policy" {
+				_, shrunk := u.shell("meshsim shrink --attempts 4 --out again " + k.failureFile())
+				assert.Contains(t, shrunk, "if it still fails after your fix, check the original")
+			}
 			assert.NotEmpty(t, u.followed)
 
 			k.install(u, true)

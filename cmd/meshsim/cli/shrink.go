@@ -170,6 +170,9 @@ func (p *printer) shrunkRepair(indent string, r *campaign.Repair) {
 		p.Line("%strigger: %s", indent, repairWithFlags(r))
 		p.Line("%sfix: %s", indent, repairWithFlags(r.Fix))
 	}
+	if len(r.Causes) > 0 && r.Causes[0].Kind == "code" {
+		p.Line("%sa shrunk scenario can demand more of your code; if it still fails after your fix, check the original", indent)
+	}
 }
 
 func repairWithFlags(r *campaign.Repair) string {
