@@ -65,7 +65,7 @@ func TestChangedCode(t *testing.T) {
 			_, reproduced := u.shell("meshsim fuzz --runs 1 --attempts 1 --out again " + k.failureFile())
 			assert.Contains(t, reproduced, "replay checks whether", "the code is unchanged")
 			if k.name == "policy" {
-				_, shrunk := u.shell("meshsim shrink --attempts 4 --out again " + k.failureFile())
+				_, shrunk := u.shell("bin/policy shrink --attempts 4 --out again " + k.failureFile())
 				assert.Contains(t, shrunk, "if it still fails after your fix, check the original")
 			}
 			assert.NotEmpty(t, u.followed)
