@@ -8,6 +8,7 @@ import (
 	"weak"
 
 	"meshsim/internal/core/msgtype"
+	"meshsim/internal/core/usercode"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -23,7 +24,7 @@ type customNode struct {
 	blankModel weak.Pointer[byte] // the latest trust model on which it tried a proof
 }
 
-func (c *customNode) note(what string, value any) {
+func (c *customNode) note(what usercode.Kind, value any) {
 	c.types = append(c.types, fmt.Sprintf("%s %T", what, value))
 }
 
@@ -60,7 +61,7 @@ func (b *Builder) node(env world.NodeEnv) (mesh.Node, error) {
 		}
 		if node != nil || err != nil {
 			own.whole = node
-			own.note("node", node)
+			own.note(usercode.Node, node)
 			return node, err
 		}
 	}
@@ -79,7 +80,7 @@ func (b *Builder) customRouting(env world.NodeEnv) (mesh.ForwardingPolicy, []mes
 		return nil, nil, err
 	}
 	b.custom[env.Self].routing = true
-	b.custom[env.Self].note("policy", policy)
+	b.custom[env.Self].note(usercode.Policy, policy)
 	if protocol, speaks := policy.(mesh.Protocol); speaks {
 		return policy, []mesh.Protocol{protocol}, err
 	}
@@ -93,7 +94,7 @@ func (b *Builder) customProtocols(env world.NodeEnv) ([]mesh.Protocol, error) {
 	}
 	all, err := b.Options.NewProtocols(b.userEnv(env))
 	for _, p := range all {
-		b.custom[env.Self].note("protocol", p)
+		b.custom[env.Self].note(usercode.Protocol, p)
 	}
 	return all, err
 }

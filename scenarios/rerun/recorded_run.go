@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 
+	"meshsim/internal/core/usercode"
 	"meshsim/internal/results/engines"
 	"meshsim/mesh"
 	"meshsim/scenarios"
@@ -210,6 +211,8 @@ func (p *RecordedRun) noteChanges(r *scenarios.Result) {
 	case verdict != "" && verdict != r.Verdict: // digests don't cover checks
 		p.Notes = append(p.Notes, fmt.Sprintf("the recorded verdict is %q, but this binary's checks give %q for the same events", verdict, r.Verdict))
 	case p.Recorded(), record == nil:
+	case usercode.Missing(record.Code, r.Code) != "":
+		p.addNote("this output describes a new run: " + usercode.Missing(record.Code, r.Code))
 	case isFixed(record, r):
 		p.addNote("this output describes a new run: " + fixedNote)
 	case record.Digest == r.Digest:

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"meshsim/internal/cmdspec"
+	"meshsim/internal/core/usercode"
 	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
@@ -254,6 +255,9 @@ func compareRecord(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error
 	out := &Replayed{
 		FirstDifference: &trace.Difference{A: s.Record.Digest, B: r.Digest, Causes: []string{}},
 		Note:            "the file records only the digest, which differs",
+	}
+	if missing := usercode.Missing(s.Record.Code, r.Code); missing != "" {
+		return out.withNotes(missing), nil
 	}
 	return out.blameCode(s.Record.Code, r.Code), nil
 }

@@ -40,6 +40,13 @@ func withCopies(hook func(*mesh.Envelope)) func(*mesh.Envelope) {
 	}
 }
 
+// checkRecordedCode keeps a regression test from passing with built-in code in place of the code that it tests.
+func (r *execution) checkRecordedCode(res *Result) {
+	if missing := usercode.Missing(build.RecordedCode(r.Scenario), res.Code); missing != "" && !res.Interrupted {
+		res.distrust(r.Scenario, &r.Options, "recorded_code", missing+"; if that is intended, edit record.code")
+	}
+}
+
 // distrust reports that users' code has made a result unreliable. It returns whether that prevents a pass.
 func (r *Result) distrust(s *schema.Scenario, o *build.Options, kind, why string) bool {
 	if !effective.UnreliableCodePreventsPass(s.WithDefaults()) {

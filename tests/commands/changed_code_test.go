@@ -62,10 +62,11 @@ func TestChangedCode(t *testing.T) {
 			u.run(failed, "sweep s.toml --runs 1 --shard 0/1 --out shard")
 			assert.NotContains(t, u.run(passed, "report -o - out/failed.jsonl"+k.traceFlags(), ">failed<"), "trace alone")
 			assert.NotContains(t, u.run(passed, "report -o - "+k.failureFile(), ">failed<"), currentCode)
-			_, reproduced := u.shell("meshsim fuzz --runs 1 --attempts 1 --out again " + k.failureFile())
+			_, reproduced := u.shell(u.program + " fuzz --runs 1 --attempts 1 --out again " + k.failureFile())
 			assert.Contains(t, reproduced, "replay checks whether", "the code is unchanged")
+			assert.Contains(t, reproduced, "fuzz: failed")
 			if k.name == "policy" {
-				_, shrunk := u.shell("bin/policy shrink --attempts 4 --out again " + k.failureFile())
+				_, shrunk := u.shell(u.program + " shrink --attempts 4 --out again " + k.failureFile())
 				assert.Contains(t, shrunk, "if it still fails after your fix, check the original")
 			}
 			assert.NotEmpty(t, u.followed)
@@ -293,5 +294,18 @@ func (u *user) follow(output string) {
 		u.Log("followed:", line)
 		assert.Equal(u, want, status, "suggested: %s\n%.600s", line, out)
 		u.follow(out)
+	}
+}
+
+func TestCommandsNameTheCodeThatIsMissing(t *testing.T) {
+	u := newUser(t, false)
+	u.scenario("%s\nexpect = [{ at_end = 'traffic.delivery_ratio == 1' }]", traffic)
+	u.use("policy", false)
+	status, out := u.shell(u.program + " run s.toml --out out")
+	require.Equal(t, failed, status, out)
+	u.use("protocol", true)
+	for _, verb := range []string{"run", "replay", "explain"} {
+		status, out := u.shell(u.program + " " + verb + " out/s-1.fail.toml")
+		assert.Contains(t, out, "the recorded run had a custom policy, but this run has none", "%s: status %d", verb, status)
 	}
 }
