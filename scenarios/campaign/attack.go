@@ -25,7 +25,7 @@ type Attack struct {
 
 	ownFaults int  // the user's, which precede the generated ones
 	recurs    bool // a behaviour is switched on and off
-	truthful  bool // its liars told no lie
+	noLies    bool // its liars told no lie
 }
 
 // addTo marks a record as that of a generated attack, unless a is nil.
@@ -49,8 +49,8 @@ func (a *Attack) alike(b *Attack) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	sameConduct := slices.Equal(a.Behaviours, b.Behaviours) && a.recurs == b.recurs && a.truthful == b.truthful
-	return a.Nodes == b.Nodes && a.Cut == b.Cut && sameConduct
+	sameBehaviour := slices.Equal(a.Behaviours, b.Behaviours) && a.recurs == b.recurs && a.noLies == b.noLies
+	return a.Nodes == b.Nodes && a.Cut == b.Cut && sameBehaviour
 }
 
 // attackOf describes the adversaries of a valid scenario, whose entries all have the same nodes.
@@ -173,8 +173,8 @@ func adversariesCut(s *scenarios.Scenario) bool {
 	return false
 }
 
-// hasTruthfulLiars reports whether an entry that should have lied never did. Its nodes can still count as missed liars.
-func hasTruthfulLiars(r *scenarios.Result) bool {
+// hasIdleLiar reports whether an entry that should have lied never did. Its nodes can still count as missed liars.
+func hasIdleLiar(r *scenarios.Result) bool {
 	return r != nil && slices.ContainsFunc(r.Adversaries, func(a run.AdversaryResult) bool {
 		return a.Behaviour == schema.KindName(schema.Lie{}) && a.Deceptions == 0
 	})

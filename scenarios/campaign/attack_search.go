@@ -139,7 +139,7 @@ func (h *attackSearch) attribute(o *seedResult) {
 	shrinker := Shrinker{Attempts: cmp.Or(h.Attempts, defaultAttempts), Stop: h.outOfTime}
 	t := newTarget(o.scenario, asRecorded(found), nil, h.outOfTime)
 	t.limitEvents(sizeOfRun(h.latest).cost())
-	t.truthful = hasTruthfulLiars(h.latest)
+	t.noLies = hasIdleLiar(h.latest)
 	shrunk := shrinker.shrinkAttack(o.scenario, found, t, h.Scenario)
 	o.scenario, o.failed, o.attack = shrunk.Scenario, shrunk.found, shrunk.Attack
 	h.report.Active = 1 // further ids can do harm without sending anything deceptive

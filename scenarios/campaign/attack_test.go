@@ -140,5 +140,5 @@ adversary = [{ nodes = ["n2"], behaviour = "lie", domain = "y", stop = "1500ms"`
 	assert.NotContains(t, recurring.Description, "no lie")
 	assert.Contains(t, shrink("").Description, "no lie was actually sent")
 	assert.False(t, new(Attack).alike(&Attack{recurs: true}))
-	assert.False(t, new(Attack).alike(&Attack{truthful: true}))
+	assert.False(t, new(Attack).alike(&Attack{noLies: true}))
 }

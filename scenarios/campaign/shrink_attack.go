@@ -40,7 +40,7 @@ type attackShrinking struct {
 func (c Shrinker) shrinkAttack(s *scenarios.Scenario, found oracle.Failure, t *target, base *scenarios.Scenario) *Shrunk {
 	h := &attackShrinking{shrinking: shrinking{Shrinker: c, target: t}, base: base, tried: map[string]bool{string(s.TOML()): true}}
 	h.stop = c.Stop
-	h.adopt(s, found, t.truthful)
+	h.adopt(s, found, t.noLies)
 	for before := -1; before != len(h.Kept); {
 		before = len(h.Kept)
 		h.faults()
@@ -53,13 +53,13 @@ func (c Shrinker) shrinkAttack(s *scenarios.Scenario, found oracle.Failure, t *t
 	return &h.Shrunk
 }
 
-func (h *attackShrinking) adopt(s *scenarios.Scenario, found oracle.Failure, truthful bool) {
+func (h *attackShrinking) adopt(s *scenarios.Scenario, found oracle.Failure, noLies bool) {
 	h.Scenario, h.Signature, h.found = s, found.Signature, found
 	h.Attack = attackOf(s)
 	h.Attack.ownFaults = len(h.base.Faults)
 	h.Attack.recurs = slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { return a.Every > 0 })
-	h.Attack.truthful = truthful
-	if truthful {
+	h.Attack.noLies = noLies
+	if noLies {
 		h.Attack.Description += ", but no lie was actually sent"
 	}
 }
@@ -78,8 +78,8 @@ func (h *attackShrinking) try(what string, change func(*scenarios.Scenario)) boo
 	h.tried[text] = true
 	h.Shrunk.Attempts++
 	found, kept := h.target.run(s, scenarios.Options{})
-	truthful := h.target.truthful
-	if truthful && !h.Attack.truthful { // no trust rule could detect such a liar
+	noLies := h.target.noLies
+	if noLies && !h.Attack.noLies { // no trust rule could detect such a liar
 		kept = false
 	}
 	if kept && len(s.Adversaries[0].Nodes.IDs) < h.Attack.Nodes { // an expectation may assume their number
@@ -90,7 +90,7 @@ func (h *attackShrinking) try(what string, change func(*scenarios.Scenario)) boo
 		kept = !failsAnyway && !interrupted
 	}
 	if kept {
-		h.adopt(s, found, truthful)
+		h.adopt(s, found, noLies)
 		h.Kept = append(h.Kept, what)
 	}
 	if h.Progress != nil {

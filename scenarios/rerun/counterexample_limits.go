@@ -134,8 +134,7 @@ func (s *trustSurvey) noteUnseenLies(peer sim.NodeID) {
 		return
 	}
 	if !slices.ContainsFunc(s.rolesOf(peer), func(a run.AdversaryResult) bool { return a.Deceptions > 0 }) {
-		s.noteLimit("%s said nothing that it knew to be false, but counts as a liar because it spoke while its entry was active; "+
-			"check that entry's domain and times", s.name(peer))
+		s.noteLimit("%s said nothing that it knew to be false; check the domain and times of its [[adversary]] entry", s.name(peer))
 		return
 	}
 	isMistake := func(statement string) bool { return strings.HasPrefix(statement, "not ") }
@@ -149,7 +148,7 @@ func (s *trustSurvey) noteUnseenLies(peer sim.NodeID) {
 		}
 	}
 	forgets := func(e *trace.Event) bool { return losesState(e) && len(s.rolesOf(e.Node)) == 0 }
-	const unseen = "trust models don't see lies that are lost or can't be checked, nor false answers that don't contradict the liar itself"
+	const unseen = "trust models don't see lost or uncheckable lies, and see false answers only if the liar contradicts itself"
 	if s.lastEvent(forgets) != nil {
 		s.add("no honest node remembers a false proposal by %s, but restarts may have erased one; %s", s.name(peer), unseen)
 		return

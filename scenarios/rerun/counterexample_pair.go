@@ -256,14 +256,14 @@ func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 	}
 	fall := s.addFall(x, math.MaxUint64)
 	fellByConflict := fall != nil && evidenceKind(fall) != "decay"
-	amnesia := s.lastEvent(func(e *trace.Event) bool { return losesState(e) && e.Node == x.node })
+	stateLoss := s.lastEvent(func(e *trace.Event) bool { return losesState(e) && e.Node == x.node })
 	switch {
 	case fall != nil && fall.To.String() == "blocked":
 		s.add("an operator has since lifted the block")
 	case record.Conflicts > 0 && !fellByConflict:
 		s.add("%s, but that was not enough for a block", describeConflicts(state.ID, record))
 		if len(record.Lies) == 1 {
-			s.add(`with trust.warnings = "proof", a block waits for a second lie even if the model asks for it, unless the first is a proof`)
+			s.add(`with trust.warnings = "proof", a block waits for a second lie even if the model asks for it, unless one lie convicts`)
 		}
 	case s.otherModel && fellByConflict:
 		s.add("the trust model does not block %s on the evidence so far", record.Peer)
@@ -276,8 +276,8 @@ func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 	case lie >= 0:
 		s.add("%s has found no conflict in %s's statement %q", state.ID, record.Peer, record.Said[lie].Statement)
 		s.addUnreliable(x.node)
-	case amnesia != nil:
-		s.add("%s has detected no false statement by %s since it lost its state at %v", state.ID, record.Peer, amnesia.T)
+	case stateLoss != nil:
+		s.add("%s has detected no false statement by %s since it lost its state at %v", state.ID, record.Peer, stateLoss.T)
 	default:
 		s.add("%s has detected no false statement by %s", state.ID, record.Peer)
 	}
