@@ -301,7 +301,7 @@ func TestCommandsNameTheCodeThatIsMissing(t *testing.T) {
 	u := newUser(t, false)
 	u.scenario("%s\nexpect = [{ at_end = 'traffic.delivery_ratio == 1' }]", traffic)
 	u.use("policy", false)
-	status, out := u.shell(u.program + " run s.toml --out out")
+	status, out := u.shell(u.program + " run s.toml --set version=4 --out out") // older versions warn in any command
 	require.Equal(t, failed, status, out)
 	u.use("protocol", true)
 	for _, verb := range []string{"run", "replay", "explain"} {
