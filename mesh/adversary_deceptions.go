@@ -5,6 +5,8 @@ type Deceptions struct {
 	Lies          int64 // statements, claims and votes that contradict its first-hand knowledge
 	Warnings      int64
 	Introductions int64
+
+	QueuedLies int64 // statements and claims that were lies when they began to wait for the pacer
 }
 
 // CountDeceptions makes the behaviours that wrap a router add to a count.
@@ -12,19 +14,31 @@ func CountDeceptions(r *Router, count *Deceptions) { r.deceptions = count }
 
 // noteStatement counts a statement that the node is sending, if it is a lie.
 func (r *Router) noteStatement(facts *Facts, s statement) {
-	if r.deceptions == nil || s.fact < 0 {
-		return
-	}
-	if holds, knows := facts.All[s.fact].Known[r.self].holds(); knows && holds != s.holds {
+	if r.isLie(facts, s) {
 		r.deceptions.Lies++
 	}
 }
 
-// noteRecommendation counts a baseless warning or introduction.
-func (r *Router) noteRecommendation(kind CommandKind) {
+// noteQueuedStatement is noteStatement for a statement that has to wait for its turn.
+func (r *Router) noteQueuedStatement(facts *Facts, s statement) {
+	if r.isLie(facts, s) {
+		r.deceptions.QueuedLies++
+	}
+}
+
+func (r *Router) isLie(facts *Facts, s statement) bool {
+	if r.deceptions == nil || s.fact < 0 {
+		return false
+	}
+	holds, knows := facts.All[s.fact].Known[r.self].holds()
+	return knows && holds != s.holds
+}
+
+// noteRecommendation counts a baseless warning or introduction that the node is sending.
+func (r *Router) noteRecommendation(goal string) {
 	switch {
 	case r.deceptions == nil:
-	case kind == Warn:
+	case goal == goalWarn:
 		r.deceptions.Warnings++
 	default:
 		r.deceptions.Introductions++

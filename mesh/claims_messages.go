@@ -88,7 +88,11 @@ func (l *Claims) send(c *Context, peer sim.NodeID, m lipMessage) {
 	if m.typ == typeLIPEvidence || m.typ == typeLIPConflict {
 		c.router.noteStatement(l.Facts, m.statement)
 	}
+	first := len(c.out.Acts)
 	c.Send(m.typ, &m, peer)
+	if p := c.router.pacer(); p != nil && m.isRequest() {
+		p.sent(c, peer, c.out.Acts[first:], m.Size(), awaitedAnswer{id: m.exchangeID(), timed: true})
+	}
 }
 
 // ClaimID returns the id of the claim that the message makes, or "". The metrics need it to

@@ -17,7 +17,11 @@ func (h *Handshakes) send(c *Context, p *handshake, typ string, payload cipPaylo
 	if m.fact != nil && m.fact.relay == nil && m.asserts() {
 		c.router.noteStatement(h.judgement.Facts, statement{m.fact.fact, m.fact.holds})
 	}
+	first := len(c.out.Acts)
 	c.Send(typ, m, p.peer)
+	if awaited, ok := m.awaitedAnswer(); ok && h.pacer != nil {
+		h.pacer.sent(c, p.peer, c.out.Acts[first:], m.Size(), awaited)
+	}
 	return m.id
 }
 

@@ -5,8 +5,10 @@ import "slices"
 // HeedsLinks reports whether the router may react to NeighbourUp, NeighbourDown or LinkCost.
 func (r *Router) HeedsLinks() bool {
 	return slices.ContainsFunc(r.protocols.all, func(p Protocol) bool {
-		switch p.(type) {
-		case *Announcer, *Application, *Claims, *Handshakes, *HCP, *Sessions:
+		switch p := p.(type) {
+		case *Handshakes:
+			return p.Pacing != nil && p.Pacing.InContact != nil
+		case *Announcer, *Application, *Claims, *HCP, *Sessions:
 			return false
 		}
 		return true // as any unknown protocol may

@@ -51,6 +51,9 @@ func (j *Judgement) restate(c *Context, p *handshake) {
 		if pending || answered {
 			continue
 		}
+		if t := j.state(p.peer).topics[own.fact]; t != nil {
+			t.answered = false // the peer may have forgotten it, so this is no routine
+		}
 		if j.statement(c, p.peer, own.fact).holds == own.holds {
 			j.sendProposal(c, p.peer, own.factPayload)
 		} else {

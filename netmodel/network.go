@@ -203,6 +203,9 @@ func (n *Network) Held(from, to sim.NodeID) Outcome {
 	return fate
 }
 
+// InContact reports whether a link is in contact. Faults have no effect on that.
+func (n *Network) InContact(from, to sim.NodeID) bool { return !n.link(from, to).outOfContact }
+
 // Stopped returns what faults would do to a copy that is handed over now, without
 // counting it: LinkDown, Partitioned, Kept or Arrives.
 func (n *Network) Stopped(from, to sim.NodeID) Outcome {

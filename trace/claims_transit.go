@@ -8,7 +8,7 @@ import (
 	"meshsim/sim"
 )
 
-// claimTransit follows claims from their first message to an honest node until their decision.
+// claimTransit follows claims to honest nodes from their first message, or their request_queued, until their decision.
 // Events don't say which claim a message carries; Metrics.NameClaim does. A message without a name
 // counts as a claim of its own.
 type claimTransit struct {
@@ -65,6 +65,7 @@ type sentClaim struct {
 	inDrain          bool       // that message was sent during the drain
 	ended            clock.Time // when it arrived, or its last message was lost
 	open             int        // messages in flight
+	queued           bool       // its first message waits for its turn
 	arrived, decided bool
 }
 
@@ -91,7 +92,7 @@ func (m *Metrics) UnsentClaim(receiver sim.NodeID, due clock.Time) {
 func (c *claimTransit) count(cl *sentClaim, sign int64) {
 	measured := true
 	switch {
-	case !cl.arrived && cl.open > 0:
+	case !cl.arrived && (cl.open > 0 || cl.queued):
 		c.inFlight.change(cl, sign)
 	case cl.ended < c.from:
 		measured = false
@@ -106,6 +107,15 @@ func (c *claimTransit) count(cl *sentClaim, sign int64) {
 	}
 	if !cl.decided && (missing || cl.arrived) { // no decision is due on a lie that was kept out
 		c.decision.open.change(cl.sent, sign)
+	}
+}
+
+// queue handles a claim that begins to wait for its turn.
+func (c *claimTransit) queue(e *Event) {
+	if e.Peer >= 0 && !c.dishonest[e.Peer] {
+		cl := &sentClaim{honest: !c.dishonest[e.Node], sent: e.T, inDrain: e.T > c.to, queued: true}
+		c.claims[claimKey{nodePair{e.Node, e.Peer}, e.Claim}] = cl
+		c.count(cl, +1)
 	}
 }
 
@@ -127,6 +137,7 @@ func (c *claimTransit) send(e *Event, to sim.NodeID) {
 		c.claims[key] = cl
 	}
 	cl.open++
+	cl.queued = false
 	c.count(cl, +1)
 	c.messages[e.ID] = cl
 	switch {

@@ -38,6 +38,9 @@ func DeadInterval(s *schema.Scenario) time.Duration {
 // RepairsTrust returns the value of trust.repair.
 func RepairsTrust(s *schema.Scenario) bool { return enabledSince(s, 3, s.Trust.Repair) }
 
+// Paces returns the value of trust.pacing.
+func Paces(s *schema.Scenario) bool { return enabledSince(s, 5, s.Trust.Pacing) }
+
 // KnowledgeFirst returns the value of trust.knowledge_first.
 func KnowledgeFirst(s *schema.Scenario) bool { return enabledSince(s, 4, s.Trust.KnowledgeFirst) }
 

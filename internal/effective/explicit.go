@@ -25,6 +25,7 @@ func Explicit(s *schema.Scenario) *schema.Scenario {
 
 	beta := Beta(s)
 	s.Trust.Repair = new(RepairsTrust(s))
+	s.Trust.Pacing = new(Paces(s))
 	s.Trust.KnowledgeFirst = new(KnowledgeFirst(s))
 	s.Trust.Threshold = &beta.Threshold
 	s.Trust.Forgetting = &beta.Forgetting

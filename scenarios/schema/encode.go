@@ -13,7 +13,7 @@ import (
 // without those that have their default, except version, name, seed, duration and the
 // names of entries. Decoding it gives the same scenario.
 func (s *Scenario) TOML() []byte {
-	e := &encoder{version: s.Version}
+	e := &encoder{scenario: s}
 	for _, line := range s.Comment {
 		e.WriteString(strings.TrimRight("# "+escapeComment(line), " \t") + "\n")
 	}
@@ -37,7 +37,7 @@ func escapeComment(text string) string {
 
 // KindKeys returns the keys of the fault's kind on one line, such as `nodes = "n1"`.
 func (f *Fault) KindKeys() string {
-	e := &encoder{}
+	e := &encoder{scenario: new(Scenario)}
 	e.values(reflect.ValueOf(f.Kind))
 	return strings.NewReplacer("[\n  ", "[", ",\n  ", ", ", ",\n]", "]", "\n", ", ").Replace(strings.TrimSpace(e.String()))
 }
@@ -45,7 +45,7 @@ func (f *Fault) KindKeys() string {
 // encoder writes tables: the plain values first, then the nested tables.
 type encoder struct {
 	strings.Builder
-	version int64 // of the scenario
+	scenario *Scenario // that the tables belong to
 }
 
 func (e *encoder) table(path string, v reflect.Value) {
@@ -83,7 +83,7 @@ func (e *encoder) tablesWithin(path string, v reflect.Value) {
 
 // inner writes the table [path], unless all its keys have their defaults.
 func (e *encoder) inner(path string, v reflect.Value, always bool) {
-	body := &encoder{version: e.version}
+	body := &encoder{scenario: e.scenario}
 	body.table(path, v)
 	if always || body.Len() > 0 {
 		e.WriteString("\n[" + path + "]\n" + body.String())
@@ -105,7 +105,7 @@ func (e *encoder) values(v reflect.Value) {
 			e.pair(f.Key, FormatValue(fv.Elem()))
 			continue
 		}
-		if f.shape != plainValue || !f.Required && !f.always && f.isDefaultIn(v, e.version) {
+		if f.shape != plainValue || !f.Required && !f.always && f.isDefaultIn(v, e.scenario) {
 			continue
 		}
 		if f.Type.Kind() == reflect.Slice && f.Type.Elem().Kind() == reflect.Struct && fv.Len() > 0 {

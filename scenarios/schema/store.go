@@ -48,10 +48,13 @@ func (s *Scenario) StoreSettings() Store {
 const storeMaxHops = 255
 
 // isDefaultIn is IsDefault for the field of a table, whose other keys may decide the default.
-func (f *Field) isDefaultIn(table reflect.Value, version int64) bool {
+func (f *Field) isDefaultIn(table reflect.Value, s *Scenario) bool {
+	if f.Key == "timestamp_window" && s.mustWriteWindow() {
+		return false
+	}
 	if f.Key == "warnings" {
 		if t, ok := table.Interface().(Trust); ok {
-			return t.Warnings == DefaultWarnings(version)
+			return t.Warnings == DefaultWarnings(s.Version)
 		}
 	}
 	if f.Key == "max_hops" {

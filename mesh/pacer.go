@@ -1,0 +1,315 @@
+package mesh
+
+import (
+	"slices"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/internal/core/pacing"
+	"meshsim/sim"
+)
+
+const (
+	tagPace = 1 << 52 // serial; between the tags of handshakes and those of a Judgement
+
+	openTurn = 4 // in one of this many turns, routine requests don't yield
+)
+
+// pacer decides when a node's requests leave (docs/spec/protocols.md, "Pacing"). It works behind the
+// protocols' own timers: they say when a try is due, and start again when it is sent. Answers never wait.
+//
+// Each peer has a lane of topics, on each of which at most one request waits. The lanes of a medium
+// take turns, and each turn pauses the medium for a share of time.
+type pacer struct {
+	*pacing.Config
+	h            *Handshakes
+	lanes        []*lane // by peer; nil before the first message
+	wires, radio medium
+
+	current  *topic     // whose turn it is, or nil
+	handling bool       // a message is being handled, and may yet make waiting requests needless
+	lateAt   clock.Time // when a message last came from a peer with a long round trip
+
+	timer  uint64     // serial of the latest timer; earlier ones are void
+	wakeAt clock.Time // when it fires, or clock.Never
+}
+
+// medium is the radio channel, or all wires together.
+type medium struct {
+	ring   []*lane    // those with waiting requests, in the order of their turns
+	holder *topic     // whose request has paused the medium, or nil
+	freeAt clock.Time // the end of that pause
+	turns  uint64     // that caused a pause
+}
+
+// lane is the state of the requests to one peer.
+type lane struct {
+	peer    sim.NodeID
+	waiting []*topic // oldest first
+	queued  bool     // it is in a ring
+	byRadio bool     // the latest request used a radio
+	away    bool     // the peer is a neighbour whose contact has ended
+	roundTrip
+}
+
+// topic is what successive requests to a peer are about: a handshake, fact, poll, recommendation or claim.
+type topic struct {
+	pacer *pacer // that the other fields belong to; a topic may outlive it in a crash
+	next  try    // that waits for a turn, or nil
+
+	sent, answered bool          // ever
+	sentAt         clock.Time    // of the latest request
+	patience       time.Duration // the least wait for its answer; 0 after an answer
+}
+
+// try is a transmission of a request that is due.
+type try interface {
+	needed() bool
+	rank() rank
+	send(*Context)
+}
+
+// rank orders the requests to one peer. The highest goes first.
+type rank int
+
+const (
+	rankRoutine rank = iota // restates a fact that the peer has answered
+	rankOther
+	rankTrust // handshakes and statements
+	rankWarning
+)
+
+// newPacer returns the pacer for an incarnation of a node, or nil if the node doesn't pace.
+func newPacer(h *Handshakes) *pacer {
+	if h.Pacing == nil {
+		return nil
+	}
+	return &pacer{Config: h.Pacing, h: h, lanes: make([]*lane, len(h.peers)), wakeAt: clock.Never}
+}
+
+// pacer returns the node's pacer, or nil.
+func (r *Router) pacer() *pacer {
+	if h := r.handshakes(); h != nil {
+		return h.pacer
+	}
+	return nil
+}
+
+func (p *pacer) lane(peer sim.NodeID) *lane {
+	if p.lanes[peer] == nil {
+		p.lanes[peer] = &lane{peer: peer, byRadio: p.NeedsRadio(peer)}
+	}
+	return p.lanes[peer]
+}
+
+func (p *pacer) mediumOf(l *lane) *medium {
+	if l.byRadio {
+		return &p.radio
+	}
+	return &p.wires
+}
+
+// submit sends a request now or in its turn. It takes the place of one that waits on the same topic.
+func (p *pacer) submit(c *Context, to sim.NodeID, t *topic, r try) {
+	if t.pacer != nil && t.pacer != p {
+		*t = topic{}
+	}
+	t.pacer = p
+	l := p.lane(to)
+	if t.next == nil {
+		if len(l.waiting) == cap(l.waiting) { // prune only before growing, for constant amortized time
+			l.waiting = slices.DeleteFunc(l.waiting, (*topic).lapse)
+			l.waiting = slices.Grow(l.waiting, len(l.waiting))
+		}
+		l.waiting = append(l.waiting, t)
+	}
+	t.next = r
+	p.enqueue(l)
+	p.serve(c)
+}
+
+// lapse discards the waiting request if it has become needless, and reports that.
+func (t *topic) lapse() bool {
+	if !t.next.needed() {
+		t.next = nil
+	}
+	return t.next == nil
+}
+
+// enqueue gives a lane the last turn, if it needs one and has none.
+func (p *pacer) enqueue(l *lane) {
+	if !l.queued && len(l.waiting) > 0 {
+		m := p.mediumOf(l)
+		m.ring, l.queued = append(m.ring, l), true
+	}
+}
+
+// onLink gives a neighbour that comes into contact the next turn, because the contact may be short.
+func (p *pacer) onLink(neighbour sim.NodeID) {
+	if p == nil || p.InContact == nil {
+		return
+	}
+	l := p.lane(neighbour)
+	wasAway := l.away
+	l.away = !p.InContact(neighbour)
+	if m := p.mediumOf(l); wasAway && !l.away && l.queued {
+		copy(m.ring[1:], m.ring[:slices.Index(m.ring, l)])
+		m.ring[0] = l
+	}
+}
+
+func (p *pacer) onTimer(c *Context, serial uint64) {
+	if serial == p.timer {
+		p.wakeAt = clock.Never
+		p.serve(c)
+	}
+}
+
+// serve sends all requests that may leave, and sets the timer for the next one.
+func (p *pacer) serve(c *Context) {
+	if p.handling || p.current != nil {
+		return
+	}
+	now, due := p.Now(), clock.Never
+	for p.takeTurn(c, &p.wires, now, &due) || p.takeTurn(c, &p.radio, now, &due) {
+		due = clock.Never
+	}
+	if due < p.wakeAt {
+		p.timer++
+		p.wakeAt = due
+		c.router.protocols.runAs(c, p.h, func() { c.Wake(due.Sub(now), tagPace|p.timer) })
+	}
+}
+
+// takeTurn sends the next request on a medium. If none may leave, it lowers due to the time when one may, and returns false.
+func (p *pacer) takeTurn(c *Context, m *medium, now clock.Time, due *clock.Time) bool {
+	if len(m.ring) == 0 {
+		return false
+	}
+	if m.holder != nil && now < m.freeAt {
+		*due = min(*due, m.freeAt)
+		return false
+	}
+	l, t := p.choose(m, now, due)
+	m.ring = slices.DeleteFunc(m.ring, func(o *lane) bool {
+		o.queued = o != l && len(o.waiting) > 0
+		return !o.queued
+	})
+	if t == nil {
+		return false
+	}
+	l.remove(t)
+	r := t.next
+	t.next, p.current = nil, t
+	r.send(c)
+	p.current = nil
+	p.enqueue(l)
+	return true
+}
+
+// choose returns the lane and topic whose turn it is, or nil if all must rest.
+func (p *pacer) choose(m *medium, now clock.Time, due *clock.Time) (first *lane, routine *topic) {
+	open := m.turns%openTurn == 0
+	for _, l := range m.ring {
+		switch t := p.best(l, open, now, due); {
+		case t == nil:
+		case open || t.next.rank() > rankRoutine:
+			return l, t
+		case first == nil:
+			first, routine = l, t
+		}
+	}
+	return first, routine
+}
+
+// best returns the oldest of a lane's highest-ranking requests that have rested and are still needed, or nil.
+func (p *pacer) best(l *lane, open bool, now clock.Time, due *clock.Time) *topic {
+	for {
+		var best *topic
+		var highest rank
+		for _, t := range l.waiting {
+			r := t.next.rank()
+			if open && r == rankRoutine {
+				r = rankTrust
+			}
+			if rested := p.restEnd(l, t); t.sent && now < rested {
+				*due = min(*due, rested)
+			} else if best == nil || r > highest {
+				best, highest = t, r
+			}
+		}
+		if best == nil || !best.lapse() {
+			return best
+		}
+		l.remove(best)
+	}
+}
+
+func (l *lane) remove(t *topic) {
+	i := slices.Index(l.waiting, t)
+	l.waiting = slices.Delete(l.waiting, i, i+1)
+}
+
+// sent notes a message that awaits an answer; acts are what the router did with it. Outside a turn,
+// the message is the next step of a handshake, which causes no pause.
+func (p *pacer) sent(c *Context, to sim.NodeID, acts []Act, bytes int64, awaited awaitedAnswer) {
+	if acts[0].Kind == ActDrop {
+		return // it has no route, and so costs nothing
+	}
+	l, t, now := p.lane(to), p.current, p.Now()
+	if t == nil {
+		t = &p.h.peer(to).topic
+	} else if i := slices.IndexFunc(acts, func(a Act) bool { return a.Kind == ActSend }); i >= 0 {
+		l.byRadio = p.NeedsRadio(to) || c.router.usesRadio(&acts[i])
+	}
+	share := p.share(c, l, bytes)
+	if p.current != nil && share > 0 {
+		draw := p.h.Chance.Draw(sim.Key{N: p.wires.turns + p.radio.turns}, uint32(p.h.incarnation))
+		p.mediumOf(l).pause(t, now, share/2+time.Duration(sim.Below(draw, uint64(share))))
+	}
+	t.sent, t.sentAt, t.patience = true, now, max(share, p.MinRest)
+	awaited.topic, awaited.since = t, now
+	l.await(awaited)
+}
+
+// usesRadio reports whether an act sends a frame. Sending to the node itself means storing.
+func (r *Router) usesRadio(a *Act) bool {
+	return r.radio != nil && (a.Air != nil || r.radio.reachesAny(a.To) && a.To[0] != r.self)
+}
+
+func (p *pacer) share(c *Context, l *lane, bytes int64) time.Duration {
+	if !l.byRadio {
+		return p.WireShare(bytes)
+	}
+	isNeighbour := c.router.neighbourSet.has(l.peer) && (p.InContact == nil || p.InContact(l.peer))
+	return p.RadioShare(bytes, !isNeighbour)
+}
+
+// pause begins a pause. It extends the current one if a request has taken this medium in another's turn.
+func (m *medium) pause(t *topic, now clock.Time, span time.Duration) {
+	if m.holder == nil || m.freeAt < now {
+		m.freeAt = now
+	}
+	m.holder, m.freeAt = t, m.freeAt.Add(span)
+	m.turns++
+}
+
+// receive notes a valid message, which may answer a request. The caller must handle it, and then call resume.
+func (p *pacer) receive(from sim.NodeID, inReplyTo token) {
+	l, now := p.lane(from), p.Now()
+	if t := l.answer(inReplyTo, now); t != nil {
+		t.answered, t.patience = true, 0
+		if t == p.wires.holder { // on a radio, an answer doesn't show that there is room
+			p.wires.holder = nil
+		}
+	}
+	if l.spacing() > p.h.Retry {
+		p.lateAt = now
+	}
+	p.handling = true
+}
+
+func (p *pacer) resume(c *Context) {
+	p.handling = false
+	p.serve(c)
+}
