@@ -12,7 +12,7 @@ import (
 const (
 	tagPace = 1 << 52 // serial; between the tags of handshakes and those of a Judgement
 
-	openTurn = 4 // in one of this many turns, routine requests don't yield
+	openTurn = 4 // one in this many turns is open, at random, since a fixed cycle could always miss the same peers
 )
 
 // pacer decides when a node's requests leave (docs/spec/protocols.md, "Pacing"). It works behind the
@@ -30,6 +30,7 @@ type pacer struct {
 	handling bool       // a message is being handled, and may yet make waiting requests needless
 	lateAt   clock.Time // when a message last came from a peer with a long round trip
 
+	pauses uint64     // so far
 	timer  uint64     // serial of the latest timer; earlier ones are void
 	wakeAt clock.Time // when it fires, or clock.Never
 }
@@ -39,7 +40,7 @@ type medium struct {
 	ring   []*lane    // those with waiting requests, in the order of their turns
 	holder *topic     // whose request has paused the medium, or nil
 	freeAt clock.Time // the end of that pause
-	turns  uint64     // that caused a pause
+	open   bool       // the next turn ignores all ranks below rankWarning, so that no request starves
 }
 
 // lane is the state of the requests to one peer.
@@ -75,7 +76,8 @@ type rank int
 const (
 	rankRoutine rank = iota // restates a fact that the peer has answered
 	rankOther
-	rankTrust // handshakes and statements
+	rankQuestion // finishes work, whereas a claim starts more
+	rankTrust    // handshakes and statements
 	rankWarning
 )
 
@@ -209,11 +211,10 @@ func (p *pacer) takeTurn(c *Context, m *medium, now clock.Time, due *clock.Time)
 
 // choose returns the lane and topic whose turn it is, or nil if all must rest.
 func (p *pacer) choose(m *medium, now clock.Time, due *clock.Time) (first *lane, routine *topic) {
-	open := m.turns%openTurn == 0
 	for _, l := range m.ring {
-		switch t := p.best(l, open, now, due); {
+		switch t := p.best(l, m.open, now, due); {
 		case t == nil:
-		case open || t.next.rank() > rankRoutine:
+		case m.open || t.next.rank() > rankRoutine:
 			return l, t
 		case first == nil:
 			first, routine = l, t
@@ -229,8 +230,8 @@ func (p *pacer) best(l *lane, open bool, now clock.Time, due *clock.Time) *topic
 		var highest rank
 		for _, t := range l.waiting {
 			r := t.next.rank()
-			if open && r == rankRoutine {
-				r = rankTrust
+			if open {
+				r = max(r, rankTrust)
 			}
 			if rested := p.restEnd(l, t); t.sent && now < rested {
 				*due = min(*due, rested)
@@ -251,7 +252,7 @@ func (l *lane) remove(t *topic) {
 }
 
 // sent notes a message that awaits an answer; acts are what the router did with it. Outside a turn,
-// the message is the next step of a handshake, which causes no pause.
+// the message is the next step of a handshake.
 func (p *pacer) sent(c *Context, to sim.NodeID, acts []Act, bytes int64, awaited awaitedAnswer) {
 	if acts[0].Kind == ActDrop {
 		return // it has no route, and so costs nothing
@@ -263,9 +264,10 @@ func (p *pacer) sent(c *Context, to sim.NodeID, acts []Act, bytes int64, awaited
 		l.byRadio = p.NeedsRadio(to) || c.router.usesRadio(&acts[i])
 	}
 	share := p.share(c, l, bytes)
-	if p.current != nil && share > 0 {
-		draw := p.h.Chance.Draw(sim.Key{N: p.wires.turns + p.radio.turns}, uint32(p.h.incarnation))
-		p.mediumOf(l).pause(t, now, share/2+time.Duration(sim.Below(draw, uint64(share))))
+	// A share of wires has no room for the proof and the INTENT that follow a HELLO.
+	followsHello := awaited.timed && !l.byRadio
+	if share > 0 && (p.current != nil || followsHello) {
+		p.pause(p.mediumOf(l), t, share)
 	}
 	t.sent, t.sentAt, t.patience = true, now, max(share, p.MinRest)
 	awaited.topic, awaited.since = t, now
@@ -285,13 +287,15 @@ func (p *pacer) share(c *Context, l *lane, bytes int64) time.Duration {
 	return p.RadioShare(bytes, !isNeighbour)
 }
 
-// pause begins a pause. It extends the current one if a request has taken this medium in another's turn.
-func (m *medium) pause(t *topic, now clock.Time, span time.Duration) {
-	if m.holder == nil || m.freeAt < now {
+// pause pauses a medium for a share ± 50 %, after any pause that is still running.
+func (p *pacer) pause(m *medium, t *topic, share time.Duration) {
+	p.pauses++
+	random := p.h.Chance.Block(sim.Key{N: p.pauses}, uint32(p.h.incarnation), 0)
+	if now := p.Now(); m.holder == nil || m.freeAt < now {
 		m.freeAt = now
 	}
-	m.holder, m.freeAt = t, m.freeAt.Add(span)
-	m.turns++
+	m.holder, m.freeAt = t, m.freeAt.Add(share/2+time.Duration(sim.Below(random[0], uint64(share))))
+	m.open = random[1]%openTurn == 0
 }
 
 // receive notes a valid message, which may answer a request. The caller must handle it, and then call resume.

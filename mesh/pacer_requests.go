@@ -66,7 +66,9 @@ func (t trustTry) rank() rank {
 	switch kind := t.a.kind(); {
 	case kind == pacing.Warning:
 		return rankWarning
-	case kind != pacing.Statement:
+	case kind == pacing.Question:
+		return rankQuestion
+	case kind == pacing.Introduction:
 		return rankOther
 	case t.a.topic.answered:
 		return rankRoutine
@@ -160,7 +162,7 @@ func (q claimQuestion) needed() bool {
 	return undecided && !q.cl.vote(q.peer).answered && q.l.Trusts.Level(q.peer) == trust.Trusted
 }
 
-func (q claimQuestion) rank() rank { return rankOther }
+func (q claimQuestion) rank() rank { return rankQuestion }
 
 func (q claimQuestion) send(c *Context) {
 	q.l.send(c, q.peer, lipMessage{lipExchange: lipQuery, claim: q.cl.id, statement: q.cl.statement})

@@ -12,6 +12,10 @@ const (
 	maxRoundTrip    = time.Minute // bounds the rest that a slow or paused peer can cause
 	quietRetries    = 12          // retry intervals without a late message, after which a delay has ended
 	maxAwaited      = 64          // answers from one peer; the oldest is forgotten
+
+	// No queue is growing if messages that are steadySpan apart differ in age by less than steadyChange.
+	steadySpan   = 500 * time.Millisecond
+	steadyChange = 50 * time.Millisecond
 )
 
 // roundTrip estimates how long a peer takes to answer. A growing queue delays the answers that would
@@ -20,10 +24,10 @@ type roundTrip struct {
 	awaited []awaitedAnswer
 	sample  time.Duration // the latest one
 
-	heard  bool
-	age    time.Duration // of the latest message, including the offset between the two clocks
-	growth time.Duration // of that age since the sample
-	jump   time.Duration // the largest part of the growth between two successive messages
+	heard   bool
+	heardAt clock.Time
+	age     time.Duration // of the latest message, including the offset between the two clocks
+	growth  time.Duration // of that age since the sample
 }
 
 // awaitedAnswer stands for a message that has not been answered.
@@ -51,7 +55,7 @@ func (r *roundTrip) answer(id token, now clock.Time) *topic {
 	a := r.awaited[i]
 	r.awaited = slices.Delete(r.awaited, i, i+1)
 	if a.timed {
-		r.sample, r.growth, r.jump = now.Sub(a.since), 0, 0
+		r.sample, r.growth = now.Sub(a.since), 0
 	}
 	return a.topic
 }
@@ -61,22 +65,22 @@ func (r *roundTrip) indexOf(id token) int {
 }
 
 // noteAge notes the age of a message. Only changes count, so the offset of the peer's clock cancels out.
-func (r *roundTrip) noteAge(age time.Duration) {
+// A clock that is set back also makes messages look older, but unlike a queue, always by the same amount.
+func (r *roundTrip) noteAge(timestamp, now clock.Time) {
+	age := now.Sub(timestamp)
 	if r.heard {
-		r.growth += age - r.age
-		r.jump = max(r.jump, age-r.age)
+		change := age - r.age
+		r.growth += change
+		if steady := now.Sub(r.heardAt) >= steadySpan && change.Abs() < steadyChange; steady {
+			r.growth = min(r.growth, 0) // negative growth stays, to cancel a later, opposite step
+		}
 	}
-	r.heard, r.age = true, age
+	r.heard, r.heardAt, r.age = true, now, age
 }
 
-// spacing returns the least time between two requests on a topic. It discounts the largest jump in
-// age: a clock that is set back causes a single one, while a queue grows from message to message.
+// spacing returns the least time between two requests on a topic.
 func (r *roundTrip) spacing() time.Duration {
-	growth := r.growth
-	if growth > 0 {
-		growth = max(0, growth-r.jump)
-	}
-	return roundTripsApart * min(r.sample+2*growth, maxRoundTrip)
+	return roundTripsApart * min(r.sample+2*r.growth, maxRoundTrip)
 }
 
 // restEnd returns when the next request may follow the one that was sent on a topic.
