@@ -20,6 +20,7 @@ type claimTransit struct {
 	claims    map[claimKey]*sentClaim
 	messages  map[EnvelopeID]*sentClaim // those in flight
 	offered   [][]EnvelopeID            // by sender: messages offered to sessions, some of which have ended
+	queued    [][]*sentClaim            // by sender, oldest first: claims that waited for their turn, some of which have left
 	dropped   EnvelopeID                // lost at droppedAt, unless a duplicate follows; zero if there is none
 	droppedAt clock.Time
 
@@ -66,13 +67,14 @@ type sentClaim struct {
 	ended            clock.Time // when it arrived, or its last message was lost
 	open             int        // messages in flight
 	queued           bool       // its first message waits for its turn
+	unsent           bool       // no message has had its name
 	arrived, decided bool
 }
 
 func newClaimTransit(cfg MetricsConfig, dishonest []bool) *claimTransit {
 	return &claimTransit{
 		from: cfg.From, to: cfg.To, dishonest: dishonest, claims: make(map[claimKey]*sentClaim), messages: make(map[EnvelopeID]*sentClaim),
-		offered: make([][]EnvelopeID, cfg.Nodes),
+		offered: make([][]EnvelopeID, cfg.Nodes), queued: make([][]*sentClaim, cfg.Nodes),
 	}
 }
 
@@ -113,10 +115,27 @@ func (c *claimTransit) count(cl *sentClaim, sign int64) {
 // queue handles a claim that begins to wait for its turn.
 func (c *claimTransit) queue(e *Event) {
 	if e.Peer >= 0 && !c.dishonest[e.Peer] {
-		cl := &sentClaim{honest: !c.dishonest[e.Node], sent: e.T, inDrain: e.T > c.to, queued: true}
+		cl := &sentClaim{honest: !c.dishonest[e.Node], sent: e.T, inDrain: e.T > c.to, queued: true, unsent: true}
 		c.claims[claimKey{nodePair{e.Node, e.Peer}, e.Claim}] = cl
+		c.queued[e.Node] = append(c.queued[e.Node], cl)
 		c.count(cl, +1)
 	}
+}
+
+// loseQueued loses the oldest claim that waits at a node, and reports whether there was one. Like any
+// lost claim, it is in flight again if the node sends it after all.
+func (c *claimTransit) loseQueued(node sim.NodeID, t clock.Time) bool {
+	for len(c.queued[node]) > 0 {
+		cl := c.queued[node][0]
+		c.queued[node] = c.queued[node][1:]
+		if cl.queued {
+			c.count(cl, -1)
+			cl.queued, cl.ended = false, t
+			c.count(cl, +1)
+			return true
+		}
+	}
+	return false
 }
 
 // send handles a LIP_EVIDENCE that is sent or offered to a session. One that answers a
@@ -137,7 +156,7 @@ func (c *claimTransit) send(e *Event, to sim.NodeID) {
 		c.claims[key] = cl
 	}
 	cl.open++
-	cl.queued = false
+	cl.queued, cl.unsent = false, false
 	c.count(cl, +1)
 	c.messages[e.ID] = cl
 	switch {
@@ -153,12 +172,14 @@ func (c *claimTransit) send(e *Event, to sim.NodeID) {
 	}
 }
 
-// crash loses the messages in the sessions of a node.
+// crash loses the messages in the sessions of a node, and the claims that wait there.
 func (c *claimTransit) crash(node sim.NodeID, t clock.Time) {
 	for _, id := range c.offered[node] {
 		c.end(id, t, false)
 	}
 	c.offered[node] = nil
+	for c.loseQueued(node, t) {
+	}
 }
 
 // drop handles the end of a message's last copy. The loss is counted later, because a link
@@ -207,6 +228,12 @@ func (c *claimTransit) end(id EnvelopeID, t clock.Time, arrived bool) {
 func (c *claimTransit) onClaim(e *Event) {
 	key := claimKey{nodePair{e.Peer, e.Node}, e.Claim}
 	cl, state := c.claims[key], claimStateOf(e.State)
+	if e.Kind == ClaimReceived && cl != nil && cl.unsent { // its message had no name, and has been counted
+		c.count(cl, -1)
+		cl.queued = false
+		delete(c.claims, key)
+		cl = nil
+	}
 	switch {
 	case e.Kind == ClaimReceived && cl == nil && e.Cause == c.lastArrival:
 		c.claims[key] = c.lastArrived
