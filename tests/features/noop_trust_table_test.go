@@ -149,6 +149,8 @@ var trustNoops = []noop{
 	{"trust.warnings=proof", "one-liar", sets(`trust.warnings="proof"`, `knowledge.facts[1].known_by="*"`, `knowledge.facts[2].known_by="*"`,
 		`traffic[1].from="n9"`, `traffic[1].to="n0"`, `traffic[1].start="9s"`), // a single witness
 		"all nine honest nodes detect the liar", sets(`trust.warnings="first_hand"`)},
+	{"trust.pacing", town, sets(`trust.pacing=true`, `link.bandwidth="4kbit/s"`, `duration="3m"`),
+		"links.bytes < 150000", sets(`trust.pacing=false`)},
 	{"trust.knowledge_first", town, sets(`trust.knowledge_first=true`, `knowledge.facts[1].known_by="*"`,
 		`adversary=[{nodes="n1..n3",behaviour="lie",domain="well",collude=true}]`),
 		"claims.rejected == 1 && claims.false_accepted == 0", sets(`trust.knowledge_first=false`)},

@@ -71,7 +71,7 @@ func checkFinalTrust(s *scenarios.Scenario, r *scenarios.Result, final levelByPa
 }
 
 // trustVersion is the scenario version to test. Generated scenarios would otherwise have version 1.
-var trustVersion = rapid.Just[int64](4)
+var trustVersion = rapid.Just[int64](5)
 
 // trustScenario generates honest nodes and a liar, with the premises of the guarantee. Honest nodes
 // state their fact only once, during the partition, so only the protocol's repairs can complete the exchange.
