@@ -26,6 +26,7 @@
 //	handshake*, cip_messages                 the CIP handshake
 //	trust*, fact                             how a node judges its peers
 //	claims*                                  LIP: claims from outside sources
+//	pacer*                                   when the requests of these three leave
 //	hcp*, human                              HCP: the consent of a node's human
 //	session*                                 transport sessions over package rtt
 //	shared_memory*, announce, application    the remaining protocols
