@@ -19,6 +19,8 @@ const (
 	heartbeatBytes    = 274
 	segmentBytes      = 490 // added to a message in a session
 	handshakeBytes    = 700 // also of the answer to a poll
+	proposalBytes     = 720
+	claimBytes        = 480 // also of its answer
 	pollBytes         = 1500
 	routeAckBytes     = 148
 )
@@ -35,6 +37,7 @@ type airUse struct {
 	at, until schema.Duration
 	sending   []float64 // by node: the fraction of the time from at to until
 	bothWays  bool      // destinations send as much as sources
+	ofTrust   bool      // facts or claims, which trust.pacing limits
 	triggers  *airUse   // for hellos: the advertisements, which lost hellos also cause
 }
 
@@ -71,6 +74,9 @@ func newChannel(b *build.Builder, demands []build.Demand) *channel {
 	for _, d := range demands {
 		if d.Entry >= 0 && b.Scenario.Traffic[d.Entry].Counts() && d.Rate > 0 {
 			byEntry[d.Entry] = append(byEntry[d.Entry], d)
+		} else if requests, answerBytes, ok := trustDemand(b, d); ok && !d.Lone {
+			requests.Size += answerBytes // both directions share the channel
+			byEntry[d.Entry] = append(byEntry[d.Entry], requests)
 		}
 	}
 	for i, own := range byEntry {
@@ -78,6 +84,7 @@ func newChannel(b *build.Builder, demands []build.Demand) *channel {
 			c.addTraffic(i, own)
 		}
 	}
+	c.limitPaced()
 	c.addHeartbeats(slices.Concat(byEntry...))
 	c.addRouting()
 	if every := b.Scenario.Registry.Announce; every > 0 {
@@ -100,6 +107,7 @@ func (c *channel) periodic(key string, every schema.Duration) *airUse {
 func (c *channel) addTraffic(i int, demands []build.Demand) {
 	t, path := &c.Scenario.Traffic[i], schema.ElementPath("traffic", i)
 	u := c.periodic(path+".interval", t.Interval)
+	u.ofTrust = !t.Counts()
 	if t.File != "" {
 		u.key, u.value = path+".file", t.File
 	} else if t.Rate != 0 {

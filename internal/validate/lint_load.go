@@ -18,6 +18,7 @@ import (
 // their ends, in messages per second.
 type loads struct {
 	limited bool                // something has a bandwidth; otherwise loads are not computed
+	offered []build.Demand      // by demand; see wireDemand
 	paths   map[loadKey]float64 // of messages with a single path
 	floods  map[int]float64     // by demand: floods, on every link, minus spared
 	spared  map[loadKey]float64
@@ -32,7 +33,8 @@ func (v *Survey) prepareLoads() {
 	v.paths, v.floods, v.spared = map[loadKey]float64{}, map[int]float64{}, map[loadKey]float64{}
 	v.origins = make([][]int, len(v.Mesh.Nodes))
 	for k := range v.demands {
-		if d := &v.demands[k]; v.floodsFor(d) && !v.gossips() && !d.Lone && !v.Scenario.Routing.Stores() {
+		v.offered = append(v.offered, wireDemand(v.Builder, v.demands[k]))
+		if d := &v.offered[k]; v.floodsFor(d) && !v.gossips() && !d.Lone && !v.Scenario.Routing.Stores() {
 			for _, s := range d.From {
 				v.origins[s] = append(v.origins[s], k)
 			}
@@ -59,7 +61,7 @@ func (v *Survey) gossips() bool { return v.Scenario.Routing.Fanout > 0 || v.stra
 // tree of next hops, beginning with the farthest nodes. Messages without a path, or
 // beyond the hop limit, are ignored.
 func (v *Survey) loadPaths(k int, to sim.NodeID) {
-	d := &v.demands[k]
+	d := &v.offered[k]
 	if !v.limited || d.Lone || v.floodsFor(d) || !v.hasSinglePath() {
 		return
 	}
@@ -87,7 +89,7 @@ func (v *Survey) loadPaths(k int, to sim.NodeID) {
 // loadFlood adds the floods that start at a node. A flood crosses every link except those
 // on which a node would return the first copy to its sender.
 func (v *Survey) loadFlood(k int, origin sim.NodeID) {
-	d := &v.demands[k]
+	d := &v.offered[k]
 	rate := d.Rate
 	if d.Each {
 		rate = float64(rate * float64(destinationCount(d, origin)))
@@ -142,7 +144,7 @@ func (v *Survey) Offers() (all []offer) {
 	scale := float64(len(v.Mesh.Nodes)) / float64(len(v.sample))
 	sums := map[loadKey]float64{} // by transmitter
 	add := func(key loadKey, rate float64) {
-		l, d := &v.Mesh.Links[key.link], &v.demands[key.demand]
+		l, d := &v.Mesh.Links[key.link], &v.offered[key.demand]
 		bits := float64(rate*scale) * 8 * (d.Size + float64(l.Header))
 		links, nodes := len(v.Mesh.Links), len(v.Mesh.Nodes)
 		for _, line := range [3]int{key.link, links + int(l.From), links + nodes + int(l.To)} {
@@ -162,7 +164,7 @@ func (v *Survey) Offers() (all []offer) {
 		}
 	}
 	for key, bits := range sums {
-		d := &v.demands[key.demand]
+		d := &v.offered[key.demand]
 		all = append(all, offer{key.link, key.demand, d.At, bits}, offer{key.link, key.demand, d.Until, -bits})
 	}
 	slices.SortFunc(all, func(a, b offer) int {
@@ -216,17 +218,23 @@ type overload struct {
 	line int
 	bits float64 // highest load, in bits per second
 	load float64 // highest load, relative to the bandwidth
+
+	ofTrust bool // facts and claims are most of the load when the overload begins
 }
 
 // overloads returns all overloaded transmitters, the worst first.
 func (v *Survey) overloads() (all []overload) {
 	const tolerance = 1e-9 // rounding errors of sums
-	now, line := 0.0, -1
+	now, trust, line := 0.0, 0.0, -1
 	for _, o := range v.Offers() {
 		if o.Line != line {
-			now, line = 0, o.Line
+			now, trust, line = 0, 0, o.Line
 		}
 		now += o.Change
+		switch v.Scenario.Traffic[v.offered[o.demand].Entry].Kind.(type) {
+		case schema.Facts, schema.Claims:
+			trust += o.Change
+		}
 		load := now / float64(v.transmitter(line).Bandwidth)
 		if load <= 1+tolerance {
 			continue
@@ -234,7 +242,7 @@ func (v *Survey) overloads() (all []overload) {
 		if n := len(all); n > 0 && all[n-1].line == line {
 			all[n-1].bits, all[n-1].load = max(all[n-1].bits, now), max(all[n-1].load, load)
 		} else {
-			all = append(all, overload{line, now, load})
+			all = append(all, overload{line, now, load, 2*trust > now})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b overload) int { return -cmp.Compare(a.load, b.load) })
@@ -266,6 +274,9 @@ func (v *Survey) warnLoads(r *schema.Report) {
 			why = "; its queue is unlimited and grows without bound during the overload " + intendedHint("traffic.in_flight")
 		} else {
 			why = " " + why
+		}
+		if o.ofTrust {
+			more += "; set trust.pacing = true to limit facts and claims"
 		}
 		name, key, value := v.transmitterName(o.line)
 		r.Warn(key, value, "%s has an offered load of %s, %s %% of its bandwidth%s%s", name, formatBitRate(o.bits, float64(line.Bandwidth)), formatExcess(100*o.load), more, why)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/internal/core/strategy"
+	"meshsim/internal/effective"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -14,6 +15,9 @@ import (
 
 // maxBusy is the channel utilization above which collisions lose many frames.
 const maxBusy = 0.25
+
+// FullChannel is the utilization above which a channel counts as congested. It leaves room for pacedBusy.
+const FullChannel = 0.4
 
 // lintRadio warns about traffic and timers that don't fit the channel.
 func lintRadio(b *build.Builder, r *schema.Report, demands []build.Demand) {
@@ -27,7 +31,10 @@ func lintRadio(b *build.Builder, r *schema.Report, demands []build.Demand) {
 	if b.Mesh.Radio.DutyCycle < sim.One && !isIntended(b.Scenario, "drops.duty_cycle") {
 		c.warnOversized(r, demands)
 	}
-	c.warnTimeouts(r, demands)
+	if slices.ContainsFunc(c.All(), c.onAir) {
+		c.warnTrustTimeouts(r)
+		c.warnTimeouts(r, demands)
+	}
 }
 
 // overloadMetrics are the metrics on which an expectation marks a busy channel as intended.
@@ -40,6 +47,11 @@ func UnlessIntended(s *schema.Scenario, warning string, metrics ...string) []str
 		return nil
 	}
 	return []string{warning + " " + intendedHint(metrics[0])}
+}
+
+// UnlessOverloadIntended is UnlessIntended for a warning about a busy channel.
+func UnlessOverloadIntended(s *schema.Scenario, warning string) []string {
+	return UnlessIntended(s, warning, append([]string{"radio.busy.max"}, overloadMetrics...)...)
 }
 
 // warnOversized warns about messages that the duty cycle never allows.
@@ -97,15 +109,24 @@ func (c *channel) peak(loads [][]float64) (most float64, node int, active []int)
 }
 
 // warnBusy warns if the channel at a node is busier than maxBusy. Each use gets an equal part of the limit,
-// and those above their part get a warning with an interval that fits it.
+// and those above their part get a warning with an interval that fits it. Paced uses need no other
+// interval, and count only towards FullChannel.
 func (c *channel) warnBusy(r *schema.Report) {
 	const shown = 4
 	loads := c.loads()
 	most, node, active := c.peak(loads)
-	if most <= maxBusy {
+	paced := 0.0
+	for _, k := range active {
+		if c.isPaced(c.uses[k]) {
+			paced += loads[k][node]
+		}
+	}
+	room := min(maxBusy, FullChannel-paced)
+	if most-paced <= room {
 		return
 	}
-	part := maxBusy / float64(len(active))
+	active = slices.DeleteFunc(active, func(k int) bool { return c.isPaced(c.uses[k]) })
+	part := room / float64(len(active))
 	fitting := func(u *airUse) float64 { // the least interval, in seconds
 		seconds := u.interval.Seconds() * slices.Max(c.busy(u)) / part
 		if adverts := u.triggers; adverts != nil {
@@ -121,6 +142,9 @@ func (c *channel) warnBusy(r *schema.Report) {
 		u, advice := c.uses[k], "send fewer messages"
 		if seconds := fitting(u); seconds > 0 && seconds < (8760*time.Hour).Seconds() {
 			advice = fmt.Sprintf("an interval of %q would fit", roundUp(seconds))
+		}
+		if u.ofTrust {
+			advice = pacingRemedy + advice
 		}
 		r.Warn(u.key, u.value, "the channel at %s is offered frames for %s of the time; frames collide often above %s; %s %s",
 			c.Mesh.Nodes[node].ID, percent(most), percent(maxBusy), advice, intendedHint("radio.busy.max"))
@@ -146,33 +170,59 @@ func roundUp(seconds float64) string {
 // warnTimeouts warns about timers that expire before a question and its answer have been sent.
 func (c *channel) warnTimeouts(r *schema.Report, demands []build.Demand) {
 	s, size := c.Scenario, 0.0
-	if !slices.ContainsFunc(c.All(), c.onAir) {
-		return
-	}
 	for _, d := range demands {
 		size = max(size, d.Size)
 	}
 	hops, sessions := float64(max(c.hops, 1)), s.Session.Enabled
-	polls := schema.HasTraffic[schema.Facts](s) && s.Trust.Verify != "local"
-	for _, t := range []struct {
-		key     string
-		value   schema.Duration
-		applies bool
-		what    string
-		needs   float64
-	}{
-		{"handshake.retry", s.Handshake.Retry, build.Handshaking(s), "a handshake message and its answer", 2 * c.air(handshakeBytes)},
-		{"trust.verify_timeout", s.Trust.VerifyTimeout, polls, "a poll and its answer", c.air(pollBytes) + c.air(handshakeBytes)},
-		{"trust.timestamp_window", s.Trust.Window, c.Meets(), "a handshake message", c.air(handshakeBytes)},
+	for _, t := range []timeout{
 		{"session.heartbeat_timeout", s.Session.HeartbeatTimeout, sessions, "a heartbeat in each direction", 2 * hops * c.air(heartbeatBytes)},
 		{"session.reconnect_min", s.Session.ReconnectMin, sessions, "a connection request and its answer", 2 * hops * c.air(heartbeatBytes)},
 		{"session.rto_min", s.Session.RTOMin, sessions, "a segment and its acknowledgement", hops * (c.air(size+segmentBytes) + c.air(heartbeatBytes))},
 		{"routing.ack_timeout", s.Routing.AckWait(), strategy.Of(s.Routing.Strategy).Reads("routing.ack_timeout") && c.hops > 0, "a message and its acknowledgement", hops * (c.air(size) + c.air(routeAckBytes))},
 		{"store.retry", s.StoreSettings().Retry, strategy.Of(s.Routing.Strategy).Reads("store.retry"), "a request and the stored message", c.air(routeAckBytes) + c.air(size)},
 	} {
-		if t.applies && t.value.Seconds() < t.needs {
-			r.Warn(t.key, t.value, "is shorter than the air time of %s, which is about %s; %q would leave time for back-offs and queues",
-				t.what, roundUp(t.needs), roundUp(2*t.needs))
-		}
+		t.warn(r, "")
+	}
+}
+
+// warnTrustTimeouts is warnTimeouts for the timers that need no tuning with trust.pacing.
+func (c *channel) warnTrustTimeouts(r *schema.Report) {
+	s, handshake := c.Scenario, c.air(handshakeBytes)
+	longest, air := "a handshake message", handshake
+	if effective.Proofs(s) && missingForLies(s) == "" {
+		longest, air = "a proof", c.air(float64(proofSize(c.Builder)))
+	}
+	retry := timeout{"handshake.retry", s.Handshake.Retry, build.Handshaking(s), longest + " and its answer", air + handshake}
+	n := float64(len(slices.DeleteFunc(slices.Clone(c.All()), func(node sim.NodeID) bool { return !c.onAir(node) })))
+	if burst := n * (n - 1) / 2 * handshake; s.Handshake.Auto == "all" && burst > retry.needs { // all pairs start together
+		retry.what, retry.needs = "one handshake message for each pair of nodes", burst
+	}
+	polls := schema.HasTraffic[schema.Facts](s) && s.Trust.Verify != "local"
+	verify := timeout{"trust.verify_timeout", s.Trust.VerifyTimeout, polls, "a poll and its answer", c.air(pollBytes) + handshake}
+	window := timeout{"trust.timestamp_window", s.Trust.Window, c.Meets(), longest, air}
+	if !effective.Paces(s) {
+		retry.warn(r, pacingRemedy)
+		verify.warn(r, pacingRemedy)
+	}
+	if s.GivesTimestampWindow() {
+		window.warn(r, "")
+	} else if !effective.Paces(s) {
+		window.warn(r, pacingRemedy)
+	}
+}
+
+// timeout is a timer, and the exchange that it must outlast.
+type timeout struct {
+	key     string
+	value   schema.Duration
+	applies bool
+	what    string
+	needs   float64 // seconds
+}
+
+func (t timeout) warn(r *schema.Report, firstRemedy string) {
+	if t.applies && t.value.Seconds() < t.needs {
+		r.Warn(t.key, t.value, "is shorter than the air time of %s, which is about %s; %s%q would leave time for back-offs and queues",
+			t.what, roundUp(t.needs), firstRemedy, roundUp(2*t.needs))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"meshsim/internal/core/strategy"
+	"meshsim/internal/effective"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 )
@@ -50,14 +51,21 @@ func checkStore(s *schema.Scenario, r *schema.Report) {
 // lintStale warns about protocol messages that may wait in a store until their receivers reject them.
 func lintStale(b *build.Builder, r *schema.Report) {
 	s := b.Scenario
+	remedy := ""
+	if !s.GivesTimestampWindow() {
+		if effective.Paces(s) {
+			return
+		}
+		remedy = "; set trust.pacing = true, or raise both this key and handshake.retry"
+	}
 	wait := s.Duration
 	if lifetime := s.StoreSettings().Lifetime; lifetime > 0 {
 		wait = min(wait, lifetime)
 	}
 	interrupted := len(b.Mesh.Contacts) > 0 || len(s.Faults) > 0
 	if s.Routing.Stores() && b.Meets() && interrupted && wait > s.Trust.Window && !isIntended(s, "drops.stale") {
-		r.Warn("trust.timestamp_window", s.Trust.Window, "is shorter than the %s for which nodes may store a message, so messages of handshakes, trust and claims may be rejected as stale %s",
-			schema.FormatDuration(wait), intendedHint("drops.stale"))
+		r.Warn("trust.timestamp_window", s.Trust.Window, "is shorter than the %s for which nodes may store a message, so messages of handshakes, trust and claims may be rejected as stale%s %s",
+			schema.FormatDuration(wait), remedy, intendedHint("drops.stale"))
 	}
 }
 
