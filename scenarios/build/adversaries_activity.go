@@ -24,6 +24,11 @@ func (b *Builder) Deceptions(entry int, node sim.NodeID) int64 {
 	return 0
 }
 
+// LiesHeldBack reports whether an adversary has queued lies for its pacer, but sent none.
+func (b *Builder) LiesHeldBack(node sim.NodeID) bool {
+	return b.deceptions[node].QueuedLies > 0 && b.deceptions[node].Lies == 0
+}
+
 // IsReplaced reports whether custom code has replaced a built-in node, and so its behaviours too.
 func (b *Builder) IsReplaced(node sim.NodeID) bool {
 	return b.custom[node].whole != nil && b.custom[node].inside == nil

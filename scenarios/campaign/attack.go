@@ -176,6 +176,7 @@ func adversariesCut(s *scenarios.Scenario) bool {
 // hasIdleLiar reports whether an entry that should have lied never did. Its nodes can still count as missed liars.
 func hasIdleLiar(r *scenarios.Result) bool {
 	return r != nil && slices.ContainsFunc(r.Adversaries, func(a run.AdversaryResult) bool {
-		return a.Behaviour == schema.KindName(schema.Lie{}) && a.Deceptions == 0
+		meantToLie := a.Behaviour == schema.KindName(schema.Lie{}) || len(a.HeldBack) > 0
+		return meantToLie && a.Deceptions == 0
 	})
 }

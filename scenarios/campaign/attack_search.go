@@ -127,6 +127,15 @@ func acted(a run.AdversaryResult, trust *trace.TrustSummary) bool {
 	return a.Deceptions > 0 || a.Harm != trace.AttackImpact{}
 }
 
+// onlyQueuedLies reports whether the whole attack consisted of lies that never got their turns.
+func onlyQueuedLies(r *scenarios.Result) bool {
+	heldBack := func(a run.AdversaryResult) bool { return len(a.HeldBack) > 0 }
+	didMore := func(a run.AdversaryResult) bool {
+		return acted(a, &r.Metrics.Trust) || a.Behaviour == schema.KindName(schema.SybilAttack{})
+	}
+	return slices.ContainsFunc(r.Adversaries, heldBack) && !slices.ContainsFunc(r.Adversaries, didMore) && !r.Whitewashing
+}
+
 // attribute decides whether the attack caused a seed's failure, and shrinks it if so. That can't wait
 // until the failures are grouped, because common attacks would then hide rare ones.
 func (h *attackSearch) attribute(o *seedResult) {
@@ -134,6 +143,12 @@ func (h *attackSearch) attribute(o *seedResult) {
 	found, caused := h.causedFailure(idle)
 	if !caused {
 		h.attributeElsewhere(o, idle)
+		return
+	}
+	if found.ID.Kind == failure.Expectation && onlyQueuedLies(h.latest) {
+		o.verdicts.Failed--
+		o.verdicts.Add(uint64(o.seed), scenarios.Vacuous, unattacked)
+		o.failed = oracle.Failure{}
 		return
 	}
 	shrinker := Shrinker{Attempts: cmp.Or(h.Attempts, defaultAttempts), Stop: h.outOfTime}

@@ -142,3 +142,30 @@ adversary = [{ nodes = ["n2"], behaviour = "lie", domain = "y", stop = "1500ms"`
 	assert.False(t, new(Attack).alike(&Attack{recurs: true}))
 	assert.False(t, new(Attack).alike(&Attack{noLies: true}))
 }
+
+func TestLiesThatNeverGotTheirTurnAreNoAttack(t *testing.T) {
+	t.Parallel()
+	// The liar's true answers about g make it count as missed.
+	s := loadText(t, `version = 5
+duration = "310s"
+topology = { kind = "full", nodes = 2 }
+radio.preset = "long_fast"
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", domain = "x", known_by = "*" }, { id = "g", domain = "y", known_by = "*" }]
+traffic = [
+  { kind = "facts", from = "n0", domain = "y", arrivals = "periodic", interval = "1h", start = "280s" },
+  { kind = "facts", from = "n0", domain = "x", arrivals = "periodic", interval = "1h", start = "281s" },
+  { kind = "facts", from = "n1", domain = "y", arrivals = "periodic", interval = "1h", start = "287s" },
+]
+adversary = [{ nodes = "n0", behaviour = "lie", domain = "x" }]
+fuzz.behaviours = ["lie"]
+expect = [{ at_end = "trust.missed_liars == 0" }]`)
+	h := &attackSearch{Campaign: &Campaign{Scenario: s}, report: newAttackReport(s)}
+	h.observe(scenariotest.Run(t, s, scenarios.Options{}))
+	require.Equal(t, scenarios.Failed, h.latest.Verdict)
+	o := seedResult{scenario: s, failed: oracle.MainFailure(h.latest, nil)}
+	h.attribute(&o)
+	assert.Nil(t, o.attack)
+	assert.Zero(t, o.failed)
+	assert.Zero(t, h.report.Active)
+}

@@ -9,6 +9,7 @@ import (
 	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/results/failure"
 	"meshsim/internal/results/tally"
+	"meshsim/internal/validate"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/control"
 	"meshsim/scenarios/run"
@@ -117,6 +118,22 @@ var lossesOfWorkingLinks = []trace.Reason{
 	trace.Loss, trace.BurstLoss, trace.QueueFull, trace.Corrupt, trace.Collision, trace.HalfDuplex, trace.ChannelBusy,
 }
 
+// isCongested reports whether a link, channel or store was full at some time.
+func isCongested(m *trace.Summary) bool {
+	const longWait = time.Second // the default of handshake.retry
+	for _, link := range m.Links.By {
+		if time.Duration(link.WaitMaxNS) > longWait {
+			return true
+		}
+	}
+	for _, overflow := range []trace.Reason{trace.QueueFull, trace.BufferFull, trace.ChannelBusy} {
+		if m.Drops[overflow.String()] > 0 {
+			return true
+		}
+	}
+	return m.Radio != nil && m.Radio.Busy.Max > validate.FullChannel
+}
+
 // outcomeOf returns the verdict of the target expectation, or that of the run if the target is none.
 func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 	o := control.Outcome{Events: sizeOfRun(r).cost(), Failure: oracle.MainFailure(r, nil).Title()}
@@ -126,6 +143,8 @@ func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 	o.OutOfHops = r.Metrics.Drops[trace.HopLimit.String()] > 0 || traffic.LostBy.Of(trace.HopLimit.LossCause()) > 0
 	o.Blocked = r.Metrics.Drops[trace.Blocked.String()] > 0
 	o.Oversized = r.Metrics.Drops[trace.MTU.String()] > 0
+	o.Congested = isCongested(&r.Metrics)
+	o.TrustDominates = validate.TrustDominates(&r.Metrics)
 	o.Accused = r.Metrics.Trust.FalseAccusations > 0
 	o.Deceived = r.Metrics.Claims.FalseAccepted > 0
 	o.LacksServer = tally.LacksServer(r)

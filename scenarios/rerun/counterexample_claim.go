@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/core/pacing"
 	"meshsim/internal/output/human"
 	"meshsim/mesh"
 	"meshsim/scenarios/expect"
@@ -89,6 +90,9 @@ func (s *trustSurvey) claimExample(reads []expect.Read) subject {
 	needsArrival := r.Miss < 0 && r.Metric != "claims.sent" || ofTransit
 	missing := total.Lost + total.InFlight
 	if strings.HasPrefix(r.Metric, "claims.send_to_decision_ns.") || needsArrival && missing > int64(len(cases)) {
+		if r.Metric != "claims.lost" {
+			s.addWaiting(func(w request) bool { return w.kind == pacing.Claim && len(s.rolesOf(w.to)) == 0 })
+		}
 		s.addMissingClaim()
 	}
 	switch {
@@ -96,6 +100,7 @@ func (s *trustSurvey) claimExample(reads []expect.Read) subject {
 		return s.explainClaim(cases)
 	case r.Call != "":
 		s.add("%s has not received claim %s", r.Args[1], r.Args[0])
+		s.addWaiting(func(w request) bool { return w.kind == pacing.Claim && w.claim == r.Args[0] })
 		s.addLosses("with claims for "+r.Args[1], func(m *protocolMessage) bool { return m.isClaim && s.name(m.to) == r.Args[1] })
 	case len(s.lines) > 0:
 	case total.Unsent > 0:

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/core/pacing"
 	"meshsim/internal/core/proofs"
 	"meshsim/internal/effective"
 	"meshsim/mesh"
@@ -24,8 +25,15 @@ func (s *trustSurvey) noteLimit(format string, args ...any) {
 	}
 }
 
-// answer returns the explanation, with the limit where a summary shows it.
+// answer returns the explanation, with the limit and any relevant bottleneck where a summary shows them.
 func (s *trustSurvey) answer() []string {
+	switch full := s.bottleneck(); {
+	case full == "" || len(s.lines) == 0:
+	case s.delayed:
+		s.lines = slices.Insert(s.lines, 1, full)
+	default:
+		s.lines = append(s.lines, full)
+	}
 	if s.limit == "" {
 		return s.lines
 	}
@@ -118,6 +126,7 @@ func (s *trustSurvey) noteUnconvinced(x subject) {
 		return
 	case s.hasHeardProof(x):
 		return
+	case s.addWaiting(func(r request) bool { return r.kind == pacing.Warning && x == subject{r.to, r.about} }):
 	case s.hasIgnorantNode(convictions[0]):
 		s.noteLimit(`%s holds no proof against %s, although others do; with trust.warnings = "proof", `+
 			`nodes that can't check its facts (known_by) don't pass it on`, node, peer)
@@ -126,6 +135,8 @@ func (s *trustSurvey) noteUnconvinced(x subject) {
 	}
 	s.addLosses("with warnings or other intents for "+node, func(m *protocolMessage) bool { return m.typ == "INTENT" && m.to == x.node })
 }
+
+const pacedLies = "with trust.pacing, a statement or claim is a lie only if its turn comes during the attack"
 
 // noteUnseenLies says if no trust model could have blocked a liar, because none was given one of its lies.
 func (s *trustSurvey) noteUnseenLies(peer sim.NodeID) {
@@ -148,7 +159,10 @@ func (s *trustSurvey) noteUnseenLies(peer sim.NodeID) {
 		}
 	}
 	forgets := func(e *trace.Event) bool { return losesState(e) && len(s.rolesOf(e.Node)) == 0 }
-	const unseen = "trust models don't see lost or uncheckable lies, and see false answers only if the liar contradicts itself"
+	unseen := "trust models don't see lost or uncheckable lies, and see false answers only if the liar contradicts itself"
+	if effective.Paces(s.scenario) {
+		unseen += "; " + pacedLies
+	}
 	if s.lastEvent(forgets) != nil {
 		s.add("no honest node remembers a false proposal by %s, but restarts may have erased one; %s", s.name(peer), unseen)
 		return

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/core/pacing"
 	"meshsim/internal/effective"
 	"meshsim/internal/output/human"
 	"meshsim/mesh"
@@ -137,6 +138,7 @@ func (s *trustSurvey) explainLatest(title string, e *trace.Event) subject {
 
 // addDelays lists what may have held up a change of trust.
 func (s *trustSurvey) addDelays(x subject) {
+	s.delayed = true
 	s.addOutage(x.node)
 	s.addOutage(x.peer)
 	s.addPairLosses(x)
@@ -201,6 +203,11 @@ func (s *trustSurvey) addInnocence(x subject) bool {
 	peer := x.peer
 	roles := s.rolesOf(peer)
 	switch {
+	case slices.ContainsFunc(roles, func(a run.AdversaryResult) bool { return slices.Contains(a.HeldBack, s.name(peer)) }):
+		s.add("%s queued lies, but sent none: %s", s.name(peer), pacedLies)
+		s.addStatements(x)
+	case s.world.Metrics().Peers().NeverLied(peer) && s.addWaiting(x.isStatement):
+		s.add("%s has sent no lie so far", s.name(peer))
 	case s.world.Metrics().Peers().NeverLied(peer):
 		s.add("%s never lied: while it was active, it made no statement about a fact that it lies about", s.name(peer))
 		for i, a := range s.scenario.Adversaries {
@@ -217,10 +224,22 @@ func (s *trustSurvey) addInnocence(x subject) bool {
 	return true
 }
 
-func (s *trustSurvey) whyUnmet(x subject, state *world.State) {
-	if skew := time.Duration(state.ClockNS - s.world.State(x.peer).ClockNS).Abs(); skew > s.scenario.Trust.Window {
-		s.add("their clocks differ by %v, which exceeds trust.timestamp_window (%v)", skew, s.scenario.Trust.Window)
+// addSkew says if the clocks of a pair are too far apart for a handshake, which needs both directions.
+func (s *trustSurvey) addSkew(x subject) {
+	skew, window := time.Duration(s.world.State(x.node).ClockNS-s.world.State(x.peer).ClockNS).Abs(), s.scenario.Trust.Window
+	switch {
+	case skew <= window:
+	case s.maxAge > window:
+		s.add("their clocks differ by %v; without trust.timestamp_window, a timestamp may be %v old, but only %v ahead",
+			skew, s.maxAge.Round(time.Second), window)
+	default:
+		s.add("their clocks differ by %v, which exceeds trust.timestamp_window (%v)", skew, window)
 	}
+}
+
+func (s *trustSurvey) whyUnmet(x subject, state *world.State) {
+	s.addSkew(x)
+	s.addWaiting(x.isHandshake)
 	e, other := s.handshakes[x], s.handshakes[subject{x.peer, x.node}]
 	if e == nil || other != nil && other.Detail != "" && e.Kind != trace.HandshakeFailed { // only the peer has a reason
 		e = other
@@ -238,10 +257,12 @@ func (s *trustSurvey) addStatements(x subject) {
 	node, peer := s.name(x.node), s.name(x.peer)
 	isStatement := func(m *protocolMessage) bool { return m.typ == "FACT_PROPOSE" && x == subject{m.to, m.from} }
 	s.addLosses("with "+peer+"'s statements to "+node, isStatement)
-	switch sent := where(s.messages, isStatement); len(sent) {
-	case 0:
+	waits := s.addWaiting(x.isStatement)
+	switch sent := where(s.messages, isStatement); {
+	case len(sent) == 0 && waits:
+	case len(sent) == 0:
 		s.add("by %v, %s had sent %s no statement; check from, to, start and domain of the facts traffic", s.until, peer, node)
-	case 1:
+	case len(sent) == 1:
 		s.add("%s sent %s its only statement at %v", peer, node, sent[0].sent)
 	default:
 		s.add("%s sent %s its first statement at %v, and its last at %v", peer, node, sent[0].sent, sent[len(sent)-1].sent)
@@ -334,6 +355,9 @@ func (s *trustSurvey) addVoters(node sim.NodeID, silent, young []string) {
 		s.add("%s not count yet, because of trust.min_age (%v)",
 			human.PlainPlural(len(young), "vote does", "votes do"), s.scenario.Trust.MinAge)
 	}
+	s.addWaiting(func(r request) bool {
+		return r.kind == pacing.Question && r.from == node && slices.Contains(silent, s.name(r.to))
+	})
 	s.addLosses("between "+s.name(node)+" and the peers that it asked", func(m *protocolMessage) bool {
 		return m.from == node && slices.Contains(silent, s.name(m.to)) || m.to == node && slices.Contains(silent, s.name(m.from))
 	})

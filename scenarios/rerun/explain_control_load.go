@@ -67,6 +67,9 @@ func (q *failureExplainer) controlLoad(d *deliveries, lost, overdue []missing) {
 	}
 	largest := slices.MaxFunc(slices.Sorted(maps.Keys(byType)), func(a, b string) int { return cmp.Compare(byType[a], byType[b]) })
 	q.addAnswer("control traffic, mainly %s, is %s of the load on the congested links", largest, percentText(float64(control)/float64(all)))
+	if isOfTrust(largest) && !effective.Paces(s) {
+		q.addAnswer(pacingAdvice)
+	}
 	resendsAdverts := slices.Contains(msgtype.Of(msgtype.LinkState), largest) && effective.RepairsRoutes(s)
 	if (resendsAdverts || largest == "SEQNO_REQUEST") && !effective.DampsRoutes(s) {
 		q.addAnswer("routing.damping = true (the default from version 4) repeats fewer of these messages")

@@ -5,9 +5,12 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/effective"
 	"meshsim/internal/output/human"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -21,15 +24,19 @@ type trustSurvey struct {
 
 	world       *world.World
 	scenario    *schema.Scenario
+	maxAge      time.Duration // of a timestamp
 	adversaries []run.AdversaryResult
 	messages    []*protocolMessage
 	byID        map[trace.EnvelopeID]*protocolMessage
 	lastFetch   uint64                   // number of the latest event that delivered a LIP_FETCH
 	handshakes  map[subject]*trace.Event // the latest event of each
 	counted     *trace.Event             // the latest change of trust that raised the metric in question
+	usages      usages
+	backlog     backlog // empty without pacing
 
-	lines []string // the explanation
-	limit string   // see noteLimit
+	lines   []string // the explanation
+	limit   string   // see noteLimit
+	delayed bool     // the explanation involves late or lost messages
 }
 
 // protocolMessage is the outcome of a message between two nodes' protocols.
@@ -66,7 +73,13 @@ func (q *failureExplainer) surveyTrust(at clock.Time, metric string) (s *trustSu
 	s = &trustSurvey{
 		trustExplainer: &trustExplainer{nodeObserver: q.run.newObserver(at)}, scenario: q.scenario(), adversaries: q.result.Adversaries,
 		byID: map[trace.EnvelopeID]*protocolMessage{}, handshakes: map[subject]*trace.Event{},
+		usages: usages{by: map[subject]*usage{}}, backlog: backlog{},
 	}
+	mesh, err := q.run.Scenario.Mesh()
+	if err != nil {
+		return nil, err
+	}
+	s.maxAge = (&build.Builder{Scenario: s.scenario, Mesh: mesh}).MaxMessageAge()
 	var metrics *trace.Metrics
 	var summary trace.Summary
 	s.world, err = q.worldAt(at, func(m *trace.Metrics) { metrics = m }, func(e *trace.Event) {
@@ -85,6 +98,10 @@ func (q *failureExplainer) surveyTrust(at clock.Time, metric string) (s *trustSu
 
 func (s *trustSurvey) record(e *trace.Event) {
 	s.observe(e)
+	s.usages.observe(e)
+	if effective.Paces(s.scenario) {
+		s.backlog.observe(e)
+	}
 	switch e.Kind {
 	case trace.TrustUpdated:
 		s.silentSince[e.Seq] = s.lastHeard[[2]sim.NodeID{e.Node, e.Peer}]
@@ -147,6 +164,7 @@ func (s *trustSurvey) addLosses(what string, match func(*protocolMessage) bool) 
 	if len(missing) == 0 {
 		return
 	}
+	s.delayed = true
 	count := map[string]int{}
 	typical := missing[0]
 	for _, m := range missing {

@@ -21,6 +21,7 @@ type AdversaryResult struct {
 	NeverLied          []string `json:"never_lied"`           // nodes with the behaviour lie or equivocate that certainly told no lie
 
 	Deceptions int64    `json:"-"` // the lies, false warnings or introductions that the entry made its nodes send
+	HeldBack   []string `json:"-"` // nodes whose lies waited for their turns (trust.pacing), and were never sent
 	Replaced   []string `json:"-"` // nodes whose custom code lacks the behaviour
 }
 
@@ -44,6 +45,9 @@ func (r *execution) adversaryResults() []AdversaryResult {
 				continue
 			}
 			result.FalseAccepted += claims.FalseAcceptedFrom(id)
+			if r.LiesHeldBack(id) {
+				result.HeldBack = append(result.HeldBack, name)
+			}
 			if peers.NeverLied(id) {
 				result.NeverLied = append(result.NeverLied, name)
 			}

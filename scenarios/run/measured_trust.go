@@ -32,6 +32,13 @@ func (r *execution) addTrustWarnings(res *Result) {
 			` between honest nodes there; routing.strategy = "link_state" looks for a detour`
 		res.warn("blocked_relay", validate.UnlessIntended(r.withPassedExpectations(), warning, "drops.no_route", "drops.blocked")...)
 	}
+	for _, a := range res.Adversaries {
+		if len(a.HeldBack) > 0 {
+			res.warn("unsent_lies", a.HeldBack[0]+" sent no lie, because none got its turn (trust.pacing) during the attack; "+
+				"lengthen the attack or the run")
+			break
+		}
+	}
 	if r.IgnoredBlock {
 		res.warn("ignored_block",
 			`mesh.Block had no effect, because the nodes of this scenario keep no trust levels; set handshake.auto = "neighbours"`)

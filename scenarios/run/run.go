@@ -368,6 +368,7 @@ func (r *execution) fill(res *Result) {
 	if res.OK {
 		res.warn("undelivered", r.deliveryWarnings(&res.Metrics.Traffic)...)
 	}
+	res.warn("busy_channel", r.busyWarnings(&res.Metrics)...) // last, so that older warnings keep their indexes
 }
 
 // inputsLost reports whether a fault has discarded or delayed an input of a node.

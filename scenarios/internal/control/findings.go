@@ -74,12 +74,20 @@ func (c *Search) findTrigger(undos []Repair) Findings {
 
 func hasSubject(t Trial) bool { return !t.NoSubject }
 
+func changesCapacity(c Change) bool {
+	return c.Kind == Setting &&
+		isUnder(c.Name, "link.bandwidth", "link.queue", "node_defaults.uplink", "node_defaults.downlink", "radio", "store.size")
+}
+
 func newFindings(trials []Trial, fix *Trial) Findings {
 	if fix != nil && !slices.ContainsFunc(trials, hasSubject) {
 		trials = append(trials, *fix)
 	}
 	if passing := slices.IndexFunc(trials, hasSubject); passing > 0 {
 		trials[0], trials[passing] = trials[passing], trials[0]
+	}
+	if fix != nil && fix.onlyPaces() && fix.Unmet <= trials[0].Unmet && slices.ContainsFunc(trials[0].Repair, changesCapacity) {
+		trials = slices.Insert(trials, 0, *fix) // pacing costs less than hardware
 	}
 	if fix != nil && slices.ContainsFunc(fix.Repair, trials[0].Touches) {
 		fix = nil

@@ -22,7 +22,11 @@ func (c *Search) findFix() *Trial {
 		candidates = append(candidates, slices.Concat(candidates...))
 	}
 	for _, candidate := range candidates {
-		if passed := c.Try(candidate); passed != nil && c.isFix(passed[0]) {
+		try := c.Try
+		if candidate.onlyPaces() { // a miniature has another load
+			try = c.confirm
+		}
+		if passed := try(candidate); passed != nil && c.isFix(passed[0]) {
 			return new(c.trim(passed[0], func(t Trial) bool { return c.isFix(t) && t.Unmet <= passed[0].Unmet }))
 		}
 	}
@@ -56,7 +60,14 @@ func (c *Search) disablesTrust(t Trial) bool {
 	return t.changesSetting() && c.isAboutTrust() && c.dropsTrust(t)
 }
 
-const warmupKey = "measure.warmup"
+const (
+	warmupKey = "measure.warmup"
+	pacingKey = "trust.pacing"
+)
+
+func (r Repair) onlyPaces() bool {
+	return len(r) == 1 && r[0].Name == pacingKey && r[0].Value == "true"
+}
 
 // remedies returns the settings that the failed run points to, the most likely first. They are a shortcut
 // for scenarios that can afford only a few runs; derivedFix needs no entry here.
@@ -81,6 +92,7 @@ func (c *Search) remedies() (all []Repair) {
 	lacksRoutes := o.Unroutable > 0 && (o.MainLoss == "" || o.MainLoss == trace.NoRoute.String())
 	warmup := c.warmup()
 
+	suggest(o.Congested && (aboutTrust || o.TrustDominates) && !effective.Paces(s), pacingKey, true)
 	suggest(aboutTrust && s.Handshake.Auto != "all", "handshake.auto", "all")
 	suggest(c.mayNeedDamping(s), "routing.damping", true)
 	suggest(o.OutOfHops, "routing.max_hops", min(4*s.Routing.MaxHops, 255))

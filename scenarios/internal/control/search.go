@@ -29,11 +29,13 @@ type Outcome struct {
 	OutOfHops bool // packets exceeded the hop limit
 	Blocked   bool // nodes refused packets of blocked peers
 	Oversized bool // packets exceeded an mtu
+	Congested bool // a link, channel or store was full
 	Accused   bool // honest nodes lowered their trust in honest peers
 	Deceived  bool // honest nodes accepted false claims
 
-	LacksServer   bool // see tally.LacksServer
-	CustomControl bool // a custom protocol sent control messages
+	LacksServer    bool // see tally.LacksServer
+	TrustDominates bool // see validate.TrustDominates
+	CustomControl  bool // a custom protocol sent control messages
 
 	Met, Trusted int64  // pairs of honest nodes
 	TrueClaims   int64  // that were accepted

@@ -1,0 +1,127 @@
+package verdicts
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/rerun"
+)
+
+const smallCrowd = `version = 4
+duration = "2m"
+topology = { kind = "line", nodes = 4 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "2s", start = "1s" }]
+expect = [{ at_end = "trust.levels.trusted == 12" }]`
+
+const (
+	thinWires = "link.bandwidth=9600bit/s "
+	slowRadio = "radio.preset=long_fast topology.kind=full "
+	tinyStore = `routing.strategy=epidemic store.size=1 duration=10s fault=[{kind="isolate",nodes="n3",at="0s"}] `
+	briefLiar = `version=5 radio.preset=short_fast topology.kind=full duration=5m expect[0].at_end=trust.detection_ratio==1 ` +
+		`adversary=[{nodes="n0",behaviour="lie",at="201s",until="201.01s"}] `
+	manyClaims = `version=5 traffic[0].kind=claims handshake.auto=none `
+)
+
+// crowdWith loads smallCrowd with overrides that spaces separate.
+func crowdWith(t *testing.T, set string, more ...string) *scenarios.Scenario {
+	t.Helper()
+	s, err := scenarios.LoadReader(nil, strings.NewReader(smallCrowd), "x.toml", scenarios.WithSet(append(strings.Fields(set), more...)...))
+	require.NoError(t, err, set)
+	return s
+}
+
+func TestEstimatesIncludeTrustAndKnowPacing(t *testing.T) {
+	t.Parallel()
+	const chat = `version=5 duration=1h traffic=[{kind="facts",to="each",interval="2s"},{from="n0",size=40,interval=`
+	for _, c := range []struct{ set, want string }{
+		{"link.bandwidth=20kbit/s", "set trust.pacing = true to limit facts"},
+		{thinWires + "traffic[0].kind=claims", "set trust.pacing = true to limit facts"},
+		{thinWires + "version=5", ""},
+		{slowRadio, "set trust.pacing = true; without it, an interval"},
+		{slowRadio, "one handshake message for each pair"},
+		{slowRadio + "topology.nodes=2", "a proof and its answer"},
+		{slowRadio + "version=5", ""},
+		{slowRadio + "version=5 trust.timestamp_window=9s", "air time of a proof"},
+		{slowRadio + chat + `"4s"}]`, `an interval of "4.6s" would fit`},
+		{slowRadio + chat + `"4.6s"}]`, ""},
+		{tinyStore + "duration=1h", "as stale; set trust.pacing = true"},
+		{tinyStore + "duration=1h version=5", ""},
+		{tinyStore + "duration=1h version=5 trust.timestamp_window=30s", "as stale ("},
+	} {
+		got := scenariotest.Warnings(crowdWith(t, c.set))
+		assert.Contains(t, got, c.want, c.set)
+		assert.Equal(t, c.want == "", got == "", "%s: %s", c.set, got)
+	}
+}
+
+func TestRunsWarnOfBusyChannelsAndUnsentLies(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ set, want string }{
+		{slowRadio, "most of the load, so set trust.pacing = true"},
+		{slowRadio + "expect[0].at_end=radio.busy.max>0.5", ""},
+		{slowRadio + "version=5 duration=3h traffic[0].interval=1m", ""},
+		{briefLiar, "n0 sent no lie"},
+	} {
+		got := strings.Join(scenariotest.Run(t, crowdWith(t, c.set), scenarios.Options{}).MeasuredWarnings, "\n")
+		assert.Contains(t, got, c.want, c.set)
+		assert.Equal(t, c.want == "", got == "", "%s: %s", c.set, got)
+	}
+}
+
+func TestCausesNameBottlenecksAndWaitingRequests(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ set, want, not string }{
+		{thinWires, `link n.->n. was full.*mainly .*--set trust.pacing=true`, "its turn"},
+		{slowRadio, `channel at n. was busy.*mainly HELLO.*--set trust.pacing=true`, "its turn"},
+		{tinyStore, `store of n. was full.*--set trust.pacing=true`, "its turn"},
+		{slowRadio + "version=5", "handshake for n. has been waiting for its turn", "--set"},
+		{slowRadio + "version=5 duration=1h traffic[0].start=3540s", "statement for n. has been waiting", "no statement"},
+		{slowRadio + manyClaims + "expect[0].at_end=claims.received>99", "claim for n. has been waiting", "only the facts"},
+		{thinWires + `version=5 node=[{id="n0",clock_offset="2m"}]`, "52m5s old, but only 30s ahead", "exceeds"},
+		{`version=5 duration=9s fault=[{kind="isolate",nodes="n3",at="0s"}]`, "did not arrive", "its turn|was full"},
+		{briefLiar, "n0 queued lies, but sent none", "check the domain"},
+	} {
+		s := crowdWith(t, c.set)
+		report, err := rerun.TraceFailure(s, scenariotest.Run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+		require.NoError(t, err)
+		require.NotNil(t, report, c.set)
+		lines := report.Cause.Answer
+		assert.Regexp(t, c.want, strings.Join(lines[:min(3, len(lines))], "\n"), c.set)
+		assert.NotRegexp(t, c.not, strings.Join(lines, "\n"), c.set)
+	}
+}
+
+func TestExplainKnowsWaitingRequests(t *testing.T) {
+	t.Parallel()
+	p, err := rerun.OfScenario(crowdWith(t, slowRadio+"version=5 traffic[0].kind=claims duration=6s"), scenarios.Options{})
+	require.NoError(t, err)
+	x, err := rerun.ExplainClaim(p, "n0/n1/3")
+	require.NoError(t, err)
+	assert.Equal(t, []string{"n0's claim for n1 has been waiting for its turn since 5s (trust.pacing)"}, x.Answer)
+	x, err = rerun.ExplainTrust(p, "n1", "n3", rerun.AtTheEnd)
+	require.NoError(t, err)
+	assert.Contains(t, x.Answer[1], "waiting for its turn")
+}
+
+func TestFixesForCongestionWorkAsPrinted(t *testing.T) {
+	t.Parallel()
+	for set, want := range map[string]string{
+		thinWires:                                "trust.pacing=true",
+		thinWires + "trust.timestamp_window=30s": "trust.pacing=true trust.timestamp_window=30s",
+		"version=5 link={bandwidth='9600bit/s',latency='20s'} duration=1h traffic[0].interval=10m trust.timestamp_window=30s": "trust={}",
+	} {
+		s := crowdWith(t, set)
+		repair := campaign.Repairer{Attempts: 20}.Repair(s, scenariotest.Run(t, s, scenarios.Options{}))
+		require.NotNil(t, repair, set)
+		assert.Equal(t, want, strings.Join(repair.Set, " "))
+		assert.True(t, scenariotest.Run(t, crowdWith(t, set, repair.Set...), scenarios.Options{}).OK, set)
+	}
+}
