@@ -60,7 +60,8 @@
 //	node/KEY/adaptive         whether to flood: message
 //	node/KEY/hello            jitter: hello number, with the incarnation in its upper half
 //	node/KEY/handshake        nonces, challenges, message ids (words 0 and 1) and jitter (word 0):
-//	                          (peer, sample number for that peer); copy is the incarnation
+//	                          (peer, sample number for that peer); copy is the incarnation;
+//	                          the pacer's pauses (word 0) and open turns (word 1): (0, pause number)
 //	node/KEY/session          reconnect jitter: as for handshake
 //	node/KEY/sync             polling order: (peer, incarnation in which the log began);
 //	                          jitter: (0, timer number), copy 1

@@ -80,6 +80,15 @@ func TestGivenWindowIsWrittenOnlyWithPacing(t *testing.T) {
 	assert.NotContains(t, written("version=4", given), "timestamp_window")
 }
 
+func TestGivenWindowSurvivesAChangeOfVersion(t *testing.T) {
+	t.Parallel()
+	s, err := scenarios.LoadBytes([]byte(acquainted+`trust.timestamp_window = "30s"`), "x.toml")
+	require.NoError(t, err)
+	s, err = s.With(scenarios.WithSet("version=5"))
+	require.NoError(t, err)
+	assert.Contains(t, string(s.TOML()), "timestamp_window")
+}
+
 // The step makes n0's messages look 22 s old. A statement that is then lost must still be retried soon.
 func TestClockStepIsNotTakenForAQueue(t *testing.T) {
 	t.Parallel()

@@ -30,12 +30,7 @@ func Undos(s *scenarios.Scenario) (all []Repair) {
 func override(key string, value any) Change {
 	text := inline(value)
 	return Change{Kind: Setting, Name: key, Value: text, Apply: func(s *scenarios.Scenario) {
-		set := []string{key + "=" + text}
-		if key == pacingKey && (*schema.Scenario)(s).GivesTimestampWindow() {
-			// With would forget a window that equals its default, whereas --set on the user's file keeps it.
-			set = append(set, "trust.timestamp_window="+schema.FormatDuration(s.Trust.Window))
-		}
-		if changed, err := s.With(scenarios.WithSet(set...)); err == nil {
+		if changed, err := s.With(scenarios.WithSet(key + "=" + text)); err == nil {
 			*s = *changed
 		}
 	}}

@@ -151,8 +151,8 @@ func (src source) fill(s *schema.Scenario, r *schema.Report, table map[string]an
 	origin, kind := s.Origin(), src.kind
 	if src.base == nil { // a copy inherits the restrictions in its origin
 		kind = kindOfTable(table, kind)
-	} else if setsWarnings(src.base) {
-		restoreWarnings(src.base, table)
+	} else {
+		restoreGivenDefaults(src.base, table)
 	}
 	strictest := include(r, table, kind)
 	origin.Exec.Recorded = origin.Exec.Recorded || strictest != scenarioFile
