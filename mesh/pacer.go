@@ -30,7 +30,9 @@ type pacer struct {
 	handling bool       // a message is being handled, and may yet make waiting requests needless
 	lateAt   clock.Time // when a message last came from a peer with a long round trip
 
-	pauses uint64     // so far
+	pauses   uint64 // so far
+	requests int64  // likewise
+
 	timer  uint64     // serial of the latest timer; earlier ones are void
 	wakeAt clock.Time // when it fires, or clock.Never
 }
@@ -55,8 +57,9 @@ type lane struct {
 
 // topic is what successive requests to a peer are about: a handshake, fact, poll, recommendation or claim.
 type topic struct {
-	pacer *pacer // that the other fields belong to; a topic may outlive it in a crash
-	next  try    // that waits for a turn, or nil
+	pacer  *pacer // that the other fields belong to; a topic may outlive it in a crash
+	next   try    // that waits for a turn, or nil
+	unsent int64  // the index of that request in the trace, until its first turn; otherwise 0
 
 	sent, answered bool          // ever
 	sentAt         clock.Time    // of the latest request
@@ -111,16 +114,21 @@ func (p *pacer) mediumOf(l *lane) *medium {
 	return &p.wires
 }
 
-// submit sends a request now or in its turn. It takes the place of one that waits on the same topic.
-func (p *pacer) submit(c *Context, to sim.NodeID, t *topic, r try) {
+// adopt resets a topic that has outlived an earlier pacer.
+func (p *pacer) adopt(t *topic) {
 	if t.pacer != nil && t.pacer != p {
 		*t = topic{}
 	}
 	t.pacer = p
+}
+
+// submit sends a request now or in its turn. It takes the place of one that waits on the same topic.
+func (p *pacer) submit(c *Context, to sim.NodeID, t *topic, r try) {
+	p.adopt(t)
 	l := p.lane(to)
 	if t.next == nil {
 		if len(l.waiting) == cap(l.waiting) { // prune only before growing, for constant amortized time
-			l.waiting = slices.DeleteFunc(l.waiting, (*topic).lapse)
+			l.waiting = slices.DeleteFunc(l.waiting, func(o *topic) bool { return o.lapse(c, to) })
 			l.waiting = slices.Grow(l.waiting, len(l.waiting))
 		}
 		l.waiting = append(l.waiting, t)
@@ -131,8 +139,9 @@ func (p *pacer) submit(c *Context, to sim.NodeID, t *topic, r try) {
 }
 
 // lapse discards the waiting request if it has become needless, and reports that.
-func (t *topic) lapse() bool {
+func (t *topic) lapse(c *Context, to sim.NodeID) bool {
 	if !t.next.needed() {
+		t.recordDequeued(c, to, pacing.Lapsed)
 		t.next = nil
 	}
 	return t.next == nil
@@ -192,7 +201,7 @@ func (p *pacer) takeTurn(c *Context, m *medium, now clock.Time, due *clock.Time)
 		*due = min(*due, m.freeAt)
 		return false
 	}
-	l, t := p.choose(m, now, due)
+	l, t := p.choose(c, m, now, due)
 	m.ring = slices.DeleteFunc(m.ring, func(o *lane) bool {
 		o.queued = o != l && len(o.waiting) > 0
 		return !o.queued
@@ -201,6 +210,7 @@ func (p *pacer) takeTurn(c *Context, m *medium, now clock.Time, due *clock.Time)
 		return false
 	}
 	l.remove(t)
+	t.recordDequeued(c, l.peer, pacing.Sent)
 	r := t.next
 	t.next, p.current = nil, t
 	r.send(c)
@@ -210,9 +220,9 @@ func (p *pacer) takeTurn(c *Context, m *medium, now clock.Time, due *clock.Time)
 }
 
 // choose returns the lane and topic whose turn it is, or nil if all must rest.
-func (p *pacer) choose(m *medium, now clock.Time, due *clock.Time) (first *lane, routine *topic) {
+func (p *pacer) choose(c *Context, m *medium, now clock.Time, due *clock.Time) (first *lane, routine *topic) {
 	for _, l := range m.ring {
-		switch t := p.best(l, m.open, now, due); {
+		switch t := p.best(c, l, m.open, now, due); {
 		case t == nil:
 		case m.open || t.next.rank() > rankRoutine:
 			return l, t
@@ -224,7 +234,7 @@ func (p *pacer) choose(m *medium, now clock.Time, due *clock.Time) (first *lane,
 }
 
 // best returns the oldest of a lane's highest-ranking requests that have rested and are still needed, or nil.
-func (p *pacer) best(l *lane, open bool, now clock.Time, due *clock.Time) *topic {
+func (p *pacer) best(c *Context, l *lane, open bool, now clock.Time, due *clock.Time) *topic {
 	for {
 		var best *topic
 		var highest rank
@@ -239,7 +249,7 @@ func (p *pacer) best(l *lane, open bool, now clock.Time, due *clock.Time) *topic
 				best, highest = t, r
 			}
 		}
-		if best == nil || !best.lapse() {
+		if best == nil || !best.lapse(c, l.peer) {
 			return best
 		}
 		l.remove(best)

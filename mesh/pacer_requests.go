@@ -114,7 +114,7 @@ func (j *Judgement) queue(c *Context, a *pendingRequest) {
 	default:
 		a.topic, e.Subject = new(topic), a.payload.recommendation.subject
 	}
-	c.requestQueued(a.peer, e)
+	j.h.pacer.recordQueued(c, a.peer, a.topic, e)
 }
 
 // submit hands the next try to the pacer. Of two requests on a topic, only the newer one goes on.
@@ -175,10 +175,11 @@ func (q claimQuestion) ask(c *Context) {
 		q.send(c)
 		return
 	}
-	c.requestQueued(q.peer, trace.Payload{
+	t := q.cl.topics.of(q.peer)
+	p.recordQueued(c, q.peer, t, trace.Payload{
 		Type: typeLIPFetch, What: pacing.Question, Subject: q.cl.sender, Statement: q.l.Facts.All[q.cl.fact].ID, Claim: q.cl.id,
 	})
-	p.submit(c, q.peer, q.cl.topics.of(q.peer), q)
+	p.submit(c, q.peer, t, q)
 }
 
 func (m *lipMessage) isRequest() bool { return m.lipExchange == lipClaim || m.lipExchange == lipQuery }
@@ -186,9 +187,28 @@ func (m *lipMessage) isRequest() bool { return m.lipExchange == lipClaim || m.li
 // exchangeID is the same in a request and in its answer.
 func (m *lipMessage) exchangeID() token { return xxh3.HashString128(m.claim).Bytes() }
 
-// requestQueued records a new request, so that the metrics know of it while it waits.
-func (c *Context) requestQueued(to sim.NodeID, p trace.Payload) {
-	c.Tell(trace.Event{Kind: trace.RequestQueued, Peer: to, Payload: p})
+// recordQueued records a new request, so that the metrics know of it while it waits.
+func (p *pacer) recordQueued(c *Context, to sim.NodeID, t *topic, e trace.Payload) {
+	p.adopt(t)
+	if t.unsent == 0 {
+		p.requests++
+		t.unsent = p.requests
+	}
+	e.Index = t.unsent
+	c.Tell(trace.Event{Kind: trace.RequestQueued, Peer: to, Payload: e})
+}
+
+// recordDequeued records the end of that wait, unless only a retry was waiting.
+func (t *topic) recordDequeued(c *Context, to sim.NodeID, why string) {
+	if t.unsent == 0 {
+		return
+	}
+	e := trace.Payload{Index: t.unsent, Why: why}
+	if claim, ok := t.next.(claimTry); ok {
+		e.Claim = claim.o.message.claim
+	}
+	t.unsent = 0
+	c.Tell(trace.Event{Kind: trace.RequestDequeued, Peer: to, Payload: e})
 }
 
 // topics holds the topics of one kind, such as a poll's questions by voter.

@@ -20,7 +20,7 @@ type claimTransit struct {
 	claims    map[claimKey]*sentClaim
 	messages  map[EnvelopeID]*sentClaim // those in flight
 	offered   [][]EnvelopeID            // by sender: messages offered to sessions, some of which have ended
-	queued    [][]*sentClaim            // by sender, oldest first: claims that waited for their turn, some of which have left
+	queued    [][]*sentClaim            // by sender: claims that waited for their turn, some of which have left
 	dropped   EnvelopeID                // lost at droppedAt, unless a duplicate follows; zero if there is none
 	droppedAt clock.Time
 
@@ -122,20 +122,14 @@ func (c *claimTransit) queue(e *Event) {
 	}
 }
 
-// loseQueued loses the oldest claim that waits at a node, and reports whether there was one. Like any
-// lost claim, it is in flight again if the node sends it after all.
-func (c *claimTransit) loseQueued(node sim.NodeID, t clock.Time) bool {
-	for len(c.queued[node]) > 0 {
-		cl := c.queued[node][0]
-		c.queued[node] = c.queued[node][1:]
-		if cl.queued {
-			c.count(cl, -1)
-			cl.queued, cl.ended = false, t
-			c.count(cl, +1)
-			return true
-		}
+// loseQueued loses a claim if it still waits. Like any lost claim, it is in flight again if the node
+// sends it after all. cl may be nil.
+func (c *claimTransit) loseQueued(cl *sentClaim, t clock.Time) {
+	if cl != nil && cl.queued {
+		c.count(cl, -1)
+		cl.queued, cl.ended = false, t
+		c.count(cl, +1)
 	}
-	return false
 }
 
 // send handles a LIP_EVIDENCE that is sent or offered to a session. One that answers a
@@ -178,8 +172,10 @@ func (c *claimTransit) crash(node sim.NodeID, t clock.Time) {
 		c.end(id, t, false)
 	}
 	c.offered[node] = nil
-	for c.loseQueued(node, t) {
+	for _, cl := range c.queued[node] {
+		c.loseQueued(cl, t)
 	}
+	c.queued[node] = nil
 }
 
 // drop handles the end of a message's last copy. The loss is counted later, because a link

@@ -146,6 +146,7 @@ func (p *Peers) Emit(e *Event) {
 		p.setUp(e.Node, true)
 	case NodeDown:
 		p.setUp(e.Node, false)
+		p.loseWaiting(e.Node)
 		p.unanswered[e.Node] = nil
 	}
 }

@@ -24,8 +24,7 @@ type convergence struct {
 
 	gaveUp []peerMap[bool] // by node: peers with which a handshake failed
 
-	// By receiver and subject, when an introduction was first queued since one last arrived.
-	unintroduced []peerMap[clock.Time]
+	waiting [][]waitingRequest // by sender, ordered by index
 }
 
 // oscillating is the number of swings of a level that fell, rose and fell again.
@@ -33,10 +32,10 @@ const oscillating = 3
 
 func newConvergence(nodes int) convergence {
 	return convergence{
-		undelivered:  make([]peerMap[clock.Time], nodes),
-		unanswered:   make([]peerMap[clock.Time], nodes),
-		gaveUp:       make([]peerMap[bool], nodes),
-		unintroduced: make([]peerMap[clock.Time], nodes),
+		undelivered: make([]peerMap[clock.Time], nodes),
+		unanswered:  make([]peerMap[clock.Time], nodes),
+		gaveUp:      make([]peerMap[bool], nodes),
+		waiting:     make([][]waitingRequest, nodes),
 	}
 }
 
@@ -90,13 +89,6 @@ func (p *Peers) onProposal(node, peer sim.NodeID, t clock.Time) {
 	}
 	keepEarliest(&p.undelivered[node], peer, t)
 	keepEarliest(&p.unanswered[node], peer, t)
-}
-
-// onIntroductionQueued notes an introduction that waits for its turn.
-func (p *Peers) onIntroductionQueued(e *Event) {
-	if p.isHonest(e.Node) && p.isHonest(e.Peer) && p.isHonest(e.Subject) && e.Subject != e.Peer {
-		keepEarliest(&p.unintroduced[e.Peer], e.Subject, e.T)
-	}
 }
 
 // UnsentStatement notes, after all events so far, that a crash or pause kept an author from sending a statement.
@@ -168,10 +160,8 @@ func (p *Peers) Unconverged(now clock.Time) (node, peer sim.NodeID, why string) 
 	if node, author, found := p.missingVote(now); found {
 		return node, author, "still lacks a vote on a statement of"
 	}
-	for node, subject := range p.overdue(p.unintroduced, now) {
-		if p.Level(node, subject) == unknown {
-			return node, subject, "still lacks an introduction of"
-		}
+	if node, peer, why := p.missingRequest(now); why != "" {
+		return node, peer, why
 	}
 	switch quiet := now.Sub(p.changed); {
 	case p.anyChange && quiet < p.cfg.Settle:

@@ -18,6 +18,13 @@ const (
 	Claim        = "claim"
 )
 
+// The reasons in request_dequeued events.
+const (
+	Sent    = "sent"
+	Lapsed  = "lapsed"
+	Evicted = "evicted" // only claims; other evicted requests lapse
+)
+
 // Config describes the surroundings of one node.
 type Config struct {
 	Nodes   int               // that compete for a medium
