@@ -144,6 +144,7 @@ func (t *target) outcomeOf(r *scenarios.Result) control.Outcome {
 	o.Blocked = r.Metrics.Drops[trace.Blocked.String()] > 0
 	o.Oversized = r.Metrics.Drops[trace.MTU.String()] > 0
 	o.Congested = isCongested(&r.Metrics)
+	o.Throttled = r.Metrics.Claims.Overdue+r.Metrics.Trust.Evicted.Claims > 0
 	o.TrustDominates = validate.TrustDominates(&r.Metrics)
 	o.Accused = r.Metrics.Trust.FalseAccusations > 0
 	o.Deceived = r.Metrics.Claims.FalseAccepted > 0

@@ -17,62 +17,84 @@ import (
 // handshakeRequest is the kind of request that has no request_queued event.
 const handshakeRequest = "handshake"
 
-// request is a paced request that has not been sent yet.
+// request is a paced request that has not been sent.
 type request struct {
-	from, to  sim.NodeID
-	kind, typ string
-	about     sim.NodeID // the subject of a warning
-	claim     string
-	since     clock.Time
-	seq       uint64
+	from, to sim.NodeID
+	kind     string
+	about    sim.NodeID // the subject of a warning or question
+	claim    string
+	since    clock.Time
+	seq      uint64
+	fate     string // why it stopped waiting; "" if it still does
 }
 
-// backlog holds the requests of a paced run that wait for their first turn, by sender and receiver. Events don't
-// say which request a message carries, so when in doubt, it takes a request as sent.
-type backlog map[subject][]request
+// backlog holds the requests of a paced run that wait for their first turn, and the claims that missed it.
+type backlog map[requestID]request
+
+// requestID identifies a request. A claim has only its id, and a handshake has no index.
+type requestID struct {
+	subject
+	index int64
+	claim string
+}
 
 func (b backlog) observe(e *trace.Event) {
-	pair := subject{e.Node, e.Peer}
+	id := requestID{subject: subject{e.Node, e.Peer}}
 	switch e.Kind {
-	case trace.RequestQueued:
-		b[pair] = append(b[pair], request{e.Node, e.Peer, e.What, e.Type, e.Subject, e.Claim, e.T, e.Seq})
-	case trace.HandshakeStarted:
-		b[pair] = append(b[pair], request{from: e.Node, to: e.Peer, kind: handshakeRequest, typ: "HELLO", since: e.T, seq: e.Seq})
-	case trace.HandshakeCompleted, trace.HandshakeFailed:
-		b.remove(pair, "HELLO")
-	case trace.EnvelopeSent:
-		b.remove(subject{e.Node, e.Destination}, e.Type)
-	case trace.SessionOffer:
-		b.remove(pair, e.Type)
-	case trace.NodeDown:
-		maps.DeleteFunc(b, func(x subject, _ []request) bool { return x.node == e.Node })
-	case trace.TrustUpdated:
-		if e.To == blocked {
-			delete(b, pair)
+	case trace.RequestQueued, trace.RequestDequeued:
+		if id.index = e.Index; e.Claim != "" && e.What != pacing.Question {
+			id = requestID{claim: e.Claim}
 		}
+		b.follow(id, e)
+	case trace.ClaimReceived:
+		delete(b, requestID{claim: e.Claim})
+	case trace.HandshakeStarted:
+		b[id] = request{from: e.Node, to: e.Peer, kind: handshakeRequest, since: e.T, seq: e.Seq}
+	case trace.HandshakeCompleted, trace.HandshakeFailed:
+		delete(b, id)
+	case trace.EnvelopeSent:
+		if e.Type == "HELLO" || e.Type == "HELLO_ACK" {
+			delete(b, requestID{subject: subject{e.Node, e.Destination}})
+		}
+	case trace.NodeDown:
+		b.crash(e)
 	}
 }
 
-// remove removes the requests that a message of some type may have carried or made needless.
-func (b backlog) remove(pair subject, typ string) {
-	matches := func(r request) bool { return r.typ == typ || r.kind == handshakeRequest && typ == "HELLO_ACK" }
-	switch i := slices.IndexFunc(b[pair], matches); {
-	case i < 0:
-	case b[pair][i].kind == pacing.Claim: // claims leave in order, and never replace each other
-		b[pair] = slices.Delete(b[pair], i, i+1)
-	default:
-		b[pair] = slices.DeleteFunc(b[pair], matches)
+func (b backlog) follow(id requestID, e *trace.Event) {
+	switch r, waits := b[id]; {
+	case e.Why == pacing.Evicted:
+		r.fate = fmt.Sprintf("was evicted at %v, because too many claims were waiting for their turns", e.T)
+		b[id] = r
+	case e.Kind == trace.RequestDequeued:
+		delete(b, id)
+	case !waits:
+		b[id] = request{from: e.Node, to: e.Peer, kind: e.What, about: e.Subject, claim: e.Claim, since: e.T, seq: e.Seq}
+	}
+}
+
+func (b backlog) crash(e *trace.Event) {
+	for id, r := range b {
+		switch {
+		case r.from != e.Node || r.fate != "":
+		case r.kind == pacing.Claim:
+			r.fate = fmt.Sprintf("was still waiting for its turn when the node went down at %v", e.T)
+			b[id] = r
+		default:
+			delete(b, id)
+		}
 	}
 }
 
 // describe returns a line about the oldest request that matches, or nil.
 func (b backlog) describe(names []string, match func(request) bool) []string {
-	all := where(slices.Concat(slices.Collect(maps.Values(b))...), match)
+	all := where(slices.Collect(maps.Values(b)), match)
 	if len(all) == 0 {
 		return nil
 	}
 	r := slices.MinFunc(all, func(a, b request) int { return cmp.Compare(a.seq, b.seq) })
-	return []string{fmt.Sprintf("%s's %s for %s has been waiting for its turn since %v (trust.pacing)", names[r.from], r.kind, names[r.to], r.since)}
+	fate := cmp.Or(r.fate, fmt.Sprintf("has been waiting for its turn since %v", r.since))
+	return []string{fmt.Sprintf("%s's %s for %s %s (trust.pacing)", names[r.from], r.kind, names[r.to], fate)}
 }
 
 // waiting repeats a paced run, and describes the oldest matching request that waits at a time.

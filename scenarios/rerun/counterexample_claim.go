@@ -90,9 +90,10 @@ func (s *trustSurvey) claimExample(reads []expect.Read) subject {
 	needsArrival := r.Miss < 0 && r.Metric != "claims.sent" || ofTransit
 	missing := total.Lost + total.InFlight
 	if strings.HasPrefix(r.Metric, "claims.send_to_decision_ns.") || needsArrival && missing > int64(len(cases)) {
-		if r.Metric != "claims.lost" {
-			s.addWaiting(func(w request) bool { return w.kind == pacing.Claim && len(s.rolesOf(w.to)) == 0 })
-		}
+		s.addWaiting(func(w request) bool {
+			counts := r.Metric != "claims.lost" || w.fate != ""
+			return w.kind == pacing.Claim && len(s.rolesOf(w.to)) == 0 && counts
+		})
 		s.addMissingClaim()
 	}
 	switch {
@@ -192,7 +193,7 @@ func (s *trustSurvey) whyUndecided(x subject, id string) {
 		return
 	}
 	s.addWitnesses(x, c.Statement)
-	s.addVoters(x.node, c.NotAnswered, c.TooYoung)
+	s.addVoters(x.node, c.Claim, c.NotAnswered, c.TooYoung)
 	for _, line := range missingVoices(c) {
 		s.add("%s", strings.TrimSpace(line))
 	}

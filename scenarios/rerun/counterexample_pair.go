@@ -335,7 +335,7 @@ func (s *trustSurvey) whyUntrusted(x subject, state *world.State) {
 			s.add("%s does not know %q first-hand, so it needs confirmations", state.ID, kept.Statement)
 		}
 		s.addWitnesses(x, kept.Statement)
-		s.addVoters(x.node, kept.Asked, kept.TooYoung)
+		s.addVoters(x.node, "", kept.Asked, kept.TooYoung)
 	case len(record.Said) > 0:
 	case len(s.world.State(x.peer).FirstHand) == 0:
 		s.add("%s knows no fact first-hand (known_by), so it has nothing to prove itself with", record.Peer)
@@ -349,14 +349,14 @@ func (s *trustSurvey) whyUntrusted(x subject, state *world.State) {
 	}
 }
 
-// addVoters says why votes that a node asked for are missing, or don't count.
-func (s *trustSurvey) addVoters(node sim.NodeID, silent, young []string) {
+// addVoters says why votes that a node asked for are missing, or don't count. claim is "" in a poll about a statement.
+func (s *trustSurvey) addVoters(node sim.NodeID, claim string, silent, young []string) {
 	if len(young) > 0 {
 		s.add("%s not count yet, because of trust.min_age (%v)",
 			human.PlainPlural(len(young), "vote does", "votes do"), s.scenario.Trust.MinAge)
 	}
 	s.addWaiting(func(r request) bool {
-		return r.kind == pacing.Question && r.from == node && slices.Contains(silent, s.name(r.to))
+		return r.kind == pacing.Question && r.from == node && r.claim == claim && slices.Contains(silent, s.name(r.to))
 	})
 	s.addLosses("between "+s.name(node)+" and the peers that it asked", func(m *protocolMessage) bool {
 		return m.from == node && slices.Contains(silent, s.name(m.to)) || m.to == node && slices.Contains(silent, s.name(m.from))

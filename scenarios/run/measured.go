@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"meshsim/internal/core/strategy"
-	"meshsim/internal/effective"
 	"meshsim/internal/output/human"
 	"meshsim/internal/validate"
 	"meshsim/scenarios/build"
@@ -135,23 +134,6 @@ func (r *execution) hopLimitWarnings(t *trace.TrafficSummary) []string {
 		return []string{warning} // the hint would ask for an expectation that exists
 	}
 	return hinted
-}
-
-// busyWarnings warns about a congested channel. The estimate before the run misses retries and movement.
-func (r *execution) busyWarnings(m *trace.Summary) []string {
-	if m.Radio == nil || m.Radio.Busy.Max <= validate.FullChannel {
-		return nil
-	}
-	advice := "send less, or use a faster radio"
-	switch {
-	case validate.TrustDominates(m) && !effective.Paces(r.Scenario):
-		advice = "trust and claims are most of the load, so set trust.pacing = true"
-	case 2*m.Control.Bytes > m.Links.Bytes:
-		advice = "control messages are most of the load; see the metric control_bytes"
-	}
-	warning := fmt.Sprintf("the radio channel was busy %s of the time at the busiest node, which delays or loses frames; %s",
-		percent(m.Radio.Busy.Max), advice)
-	return validate.UnlessOverloadIntended(r.withPassedExpectations(), warning)
 }
 
 // dutyCycleWarnings warns if a radio reached its duty cycle, or would in a longer run. No expectation

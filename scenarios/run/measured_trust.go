@@ -1,8 +1,10 @@
 package run
 
 import (
+	"fmt"
 	"slices"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/output/human"
 	"meshsim/internal/validate"
 	"meshsim/scenarios/world"
@@ -38,6 +40,11 @@ func (r *execution) addTrustWarnings(res *Result) {
 				"lengthen the attack or the run")
 			break
 		}
+	}
+	if evicted := res.Metrics.Trust.Evicted.Claims; evicted > 0 && effective.Paces(r.Scenario) {
+		warning := fmt.Sprintf("nodes gave up %d of their claims, because too many were unanswered or waiting for their turns; "+
+			"make fewer claims, or set trust.pacing = false if the links have room", evicted)
+		res.warn("evicted_claims", validate.UnlessIntended(r.withPassedExpectations(), warning, "trust.evicted")...)
 	}
 	if r.IgnoredBlock {
 		res.warn("ignored_block",

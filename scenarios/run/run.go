@@ -369,6 +369,7 @@ func (r *execution) fill(res *Result) {
 		res.warn("undelivered", r.deliveryWarnings(&res.Metrics.Traffic)...)
 	}
 	res.warn("busy_channel", r.busyWarnings(&res.Metrics)...) // last, so that older warnings keep their indexes
+	res.warn("full_link", r.fullLinkWarnings(&res.Metrics)...)
 }
 
 // inputsLost reports whether a fault has discarded or delayed an input of a node.

@@ -28,6 +28,7 @@ const (
 	briefLiar = `version=5 radio.preset=short_fast topology.kind=full duration=5m expect[0].at_end=trust.detection_ratio==1 ` +
 		`adversary=[{nodes="n0",behaviour="lie",at="201s",until="201.01s"}] `
 	manyClaims = `version=5 traffic[0].kind=claims handshake.auto=none `
+	claimBurst = thinWires + manyClaims + `traffic[0].from=n0 traffic[0].interval=1ms traffic[0].count=400 `
 )
 
 // crowdWith loads smallCrowd with overrides that spaces separate.
@@ -69,6 +70,10 @@ func TestRunsWarnOfBusyChannelsAndUnsentLies(t *testing.T) {
 		{slowRadio + "expect[0].at_end=radio.busy.max>0.5", ""},
 		{slowRadio + "version=5 duration=3h traffic[0].interval=1m", ""},
 		{briefLiar, "n0 sent no lie"},
+		{thinWires, "was full, which delayed or dropped its packets; trust and claims"},
+		{thinWires + "link.queue=3", "was full"},
+		{thinWires + "version=5", ""},
+		{claimBurst, "nodes gave up"},
 	} {
 		got := strings.Join(scenariotest.Run(t, crowdWith(t, c.set), scenarios.Options{}).MeasuredWarnings, "\n")
 		assert.Contains(t, got, c.want, c.set)
@@ -87,6 +92,7 @@ func TestCausesNameBottlenecksAndWaitingRequests(t *testing.T) {
 		{slowRadio + manyClaims + "expect[0].at_end=claims.received>99", "claim for n. has been waiting", "only the facts"},
 		{thinWires + `version=5 node=[{id="n0",clock_offset="2m"}]`, "52m5s old, but only 30s ahead", "exceeds"},
 		{`version=5 duration=9s fault=[{kind="isolate",nodes="n3",at="0s"}]`, "did not arrive", "its turn|was full"},
+		{claimBurst + "expect[0].at_end=claims.lost==0", "claim for n. was evicted", "has been waiting"},
 		{briefLiar, "n0 queued lies, but sent none", "check the domain"},
 	} {
 		s := crowdWith(t, c.set)

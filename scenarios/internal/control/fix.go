@@ -109,6 +109,7 @@ func (c *Search) remedies() (all []Repair) {
 	suggest(attacked && isBeta && s.Trust.Tolerance != 1, "trust.tolerance", int64(1))
 	suggest(attacked && !isBeta && s.Trust.Strikes != 1, "trust.strikes", int64(1))
 	suggest(mayProve && s.Trust.Warnings != "none", "trust.warnings", "proof")
+	suggest(o.Throttled && !o.Congested && effective.Paces(s), pacingKey, false)
 	suggest(ignoresBlocks || hasFixedRoutes, strategyKey, "link_state")
 	suggest(!aboutTrust && lacksRoutes && s.Routing.Learns() && warmup > s.Measure.Warmup, warmupKey, warmup.String())
 	return all

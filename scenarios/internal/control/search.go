@@ -30,6 +30,7 @@ type Outcome struct {
 	Blocked   bool // nodes refused packets of blocked peers
 	Oversized bool // packets exceeded an mtu
 	Congested bool // a link, channel or store was full
+	Throttled bool // claims were overdue or evicted
 	Accused   bool // honest nodes lowered their trust in honest peers
 	Deceived  bool // honest nodes accepted false claims
 
