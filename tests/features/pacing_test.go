@@ -95,7 +95,7 @@ func TestClockStepIsNotTakenForAQueue(t *testing.T) {
 	for _, ends := range [][2]string{{"n0", "n1"}, {"n1", "n0"}} {
 		from, to := ends[0], ends[1]
 		assert.Equal(t, scenarios.Passed, pacedVerdict(t, fmt.Sprintf("trust(%q, %q) == 'trusted'", to, from), `duration="15s"`,
-			`fault=[{kind="clock_skew",nodes="n0",offset="22s",at="0s",until="4s"}, {kind="isolate",nodes="n0",at="9.9s",until="10.1s"}]`,
+			`fault=[{kind="clock_skew",nodes="n0",offset="-22s",at="4s"}, {kind="isolate",nodes="n0",at="9.9s",until="10.1s"}]`,
 			`routing.strategy="direct"`,
 			fmt.Sprintf(`traffic=[{kind="facts",from=%q,to=%q,arrivals="periodic",interval="1h",start="10s"},`+
 				`{kind="facts",from=%[2]q,to=%[1]q,arrivals="periodic",interval="2s",start="5s"}]`, from, to)), from)

@@ -14,7 +14,7 @@ import (
 
 // Each text is refused with exactly these lines.
 var badInput = []struct{ name, text, want string }{
-	{"empty file", "", `x.toml:1: version: is missing; begin the file with version = 4, the newest
+	{"empty file", "", `x.toml:1: version: is missing; begin the file with version = 5, the newest
 x.toml:1: duration: is missing; allowed: a duration such as "20ms"
 x.toml:1: topology: is missing; allowed: a table [topology]`},
 	{"unknown key", "zzz = \"a\"\n" + scenariotest.Ring, `x.toml:1: zzz = "a": is not a key; allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files`},
@@ -28,7 +28,7 @@ x.toml:10: traffic[0].size = 1048577: is too large for a reflection; allowed: up
 	{"unknown key, near one", "durations = 3\n" + scenariotest.Ring, `x.toml:1: durations = 3: is not a key (did you mean "duration"?); allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files`},
 	{"key in the wrong case", scenariotest.Ring + "Nodes = 2\n", `x.toml:6: topology.Nodes = 2: is not a key (did you mean "nodes"?); allowed: kind nodes`},
 	{"unknown table", scenariotest.Ring + "[laser]\npower = 3\n", `x.toml:6: laser = {…}: is not a key; allowed: version name seed duration epoch ties include assume measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files`},
-	{"version", strings.Replace(scenariotest.Ring, "version = 1", "version = 5", 1), `x.toml:1: version = 5: is out of range; allowed: 1 … 4`},
+	{"version", strings.Replace(scenariotest.Ring, "version = 1", "version = 6", 1), `x.toml:1: version = 6: is out of range; allowed: 1 … 5`},
 	{"missing kind", "version = 1\nduration = \"1s\"\n[topology]\nnodes = 3\n", `x.toml:3: topology.kind: is missing; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`},
 	{"unknown kind", strings.Replace(scenariotest.Ring, `"ring"`, `"rong"`, 1), `x.toml:4: topology.kind = "rong": is not known (did you mean "ring"?); allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`},
 	{"kind of a wrong type", strings.Replace(scenariotest.Ring, `"ring"`, `7`, 1), `x.toml:4: topology.kind = 7: is an integer; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`},
