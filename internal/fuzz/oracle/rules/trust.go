@@ -259,6 +259,7 @@ func (m *trustModel) starts(e *trace.Event) {
 
 // obeys handles an operator's action.
 func (m *trustModel) obeys(e *trace.Event) {
+	m.takeRouteChanges(e)
 	switch action := m.Obeyed(e).(type) {
 	case schema.Block:
 		m.weigh(m.touch(e.Peer), evidence{rule: "T18", kind: trust.Block})

@@ -1,6 +1,10 @@
 package rules
 
-import "slices"
+import (
+	"slices"
+
+	"meshsim/trace"
+)
 
 // The part of trustModel for docs/spec/protocols.md, "Repairing trust".
 
@@ -63,6 +67,18 @@ func (m *trustModel) hurry(p *trustPeer) {
 		if r.Hurry() {
 			m.expectRetry(p, r, r.first, m.Scenario.Handshake.Retry, 0)
 		}
+	}
+}
+
+// takeRouteChanges applies the routes that a node updates before it obeys an action, such as those through
+// a peer that it has just blocked.
+func (m *trustModel) takeRouteChanges(action *trace.Event) {
+	for unread := &m.unread[action.Node]; len(*unread) > 0; *unread = (*unread)[1:] {
+		e := (*unread)[0].input
+		if e == nil || e.Kind != trace.RouteChanged || e.Cause != action.Seq || e.T != m.Now() {
+			return
+		}
+		m.hurry(m.peer(e.Destination))
 	}
 }
 
