@@ -64,6 +64,7 @@ type handshakeEnd struct {
 	peer      sim.NodeID
 	states    []handshakeState // the possible ones
 	askedFrom clock.Time       // from then on, traffic may start the handshake
+	steppedAt clock.Time       // of its latest step, which may begin a rest
 	next      machine.Timer    // the earliest time at which a state may become impossible
 }
 
@@ -224,7 +225,7 @@ func (m *handshakeModel) branch(h *handshakeEnd, now clock.Time) {
 			h.add(&s)
 		}
 		if s := h.states[i]; s.isDue(now) && s.tries >= m.Scenario.Handshake.Tries && !s.is("backoff") {
-			fired := record.Window{Earliest: s.earliest, Latest: min(s.latest, now)}
+			fired := record.Window{Earliest: s.earliest, Latest: min(m.deadline(h, &s), now)}
 			if s.onTimer(handshakeTiming{&m.Scenario.Handshake, m.Run, h.Node(), fired}); len(s.owed) == 0 {
 				h.add(&s)
 			}
@@ -273,6 +274,10 @@ func (m *handshakeModel) deadline(h *handshakeEnd, s *handshakeState) clock.Time
 		return max(m.Now(), m.Unpaused(h.Node(), s.cell.event.T))
 	case len(s.owed) > 0:
 		return m.Now()
+	case s.is("queued"):
+		return m.LatestTurn(h.Node(), s.latest)
+	case s.wait != 0 && m.Paces():
+		return m.LatestRetry(h.Node(), h.peer, max(s.latest, h.steppedAt))
 	case s.wait != 0:
 		return s.latest
 	}
@@ -327,11 +332,12 @@ func (m *handshakeModel) input(e *trace.Event, peer sim.NodeID, rule, input stri
 func (m *handshakeModel) output(e *trace.Event, peer sim.NodeID, step handshakeStep) *finding {
 	h, prompt := m.ends.At(e.Node, peer), m.Prompt(e)
 	unprompted := prompt == nil || prompt.Kind != trace.EnvelopeDelivered
+	h.steppedAt = e.T
 	var middle, width clock.Time
 	exhausted := "" // the state, if the timer ends a round
 	s := m.keep(h, e.T, func(s *handshakeState) bool {
 		switch {
-		case unprompted && s.isDue(e.T):
+		case (unprompted || m.Paces()) && s.isDue(e.T): // any answer may end a pause
 			middle, width = s.earliest+(s.latest-s.earliest)/2, s.latest-s.earliest
 			s.cell = handshakeCell{s.timerRule(), "its retry timer", s.name, e}
 			if s.onTimer(m.timing(h.Node())); s.is("backoff") {

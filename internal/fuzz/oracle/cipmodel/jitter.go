@@ -26,9 +26,10 @@ func fires(r *record.Run, node sim.NodeID, set record.Window, wait, jitter time.
 // atResume reports whether an event happens as its node's pause ends. The time of a timer then says nothing about its jitter.
 func (r *replay) atResume(e *trace.Event) bool { return r.Clock(e.Node, e).Resumed == e.T }
 
-// showsJitter reports whether the time of a retry should be random. A pause widens its interval even without jitter.
+// showsJitter reports whether the time of a retry should be random. A pause widens its interval even without jitter,
+// and a rest hides it.
 func (r *replay) showsJitter(e *trace.Event) bool {
-	return r.Scenario.Handshake.Jitter > 0 && !r.atResume(e)
+	return r.Scenario.Handshake.Jitter > 0 && !r.atResume(e) && !r.Paces()
 }
 
 // jitterWatch detects jitter that isn't random.

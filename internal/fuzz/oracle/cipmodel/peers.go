@@ -148,7 +148,7 @@ func (c *peerTable) written(e *trace.Event) *Message {
 // authenticates reports whether a node takes the message of an event as the answer to its challenge.
 func (c *peerTable) authenticates(e *trace.Event) bool {
 	said := c.accepted(e)
-	return said != nil && said.Answer != "" && len(c.Replies(e, said.Sender, "STATE_UPDATE")) > 0
+	return said != nil && said.Answer != "" && c.Confirms(e, said.Sender)
 }
 
 // startsOverride reports whether an event shows a node carrying out an override. A paused node does

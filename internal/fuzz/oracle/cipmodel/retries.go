@@ -16,28 +16,36 @@ import (
 // "Facts". Relayed proposals are left out, because their polls decide when they stop.
 func Retries(run *record.Run, read Reader) *record.Finding {
 	r := newReplay(run, read)
-	m := &retryModel{replay: r}
+	m := &retryModel{replay: r, forgiven: map[forgiveness]bool{}}
 	m.peers = machine.NewTable[sim.NodeID, retryPeer](r.Machine, "requests to", machine.UntilStateLost, nil)
-	about := record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.Evicted, trace.RouteChanged, trace.HandshakeStarted)
+	about := record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.Evicted, trace.RouteChanged, trace.HandshakeStarted, trace.RequestQueued)
 	return r.Replay(about|record.SaidCIP|record.HeardCIP, r.Honest, m.take)
 }
 
 type retryModel struct {
 	*replay
-	peers  *machine.Table[sim.NodeID, retryPeer]
-	jitter jitterWatch
+	peers    *machine.Table[sim.NodeID, retryPeer]
+	jitter   jitterWatch
+	forgiven map[forgiveness]bool
+}
+
+// forgiveness is a node and the subject of its override.
+type forgiveness struct {
+	node    sim.NodeID
+	subject string
 }
 
 type retryPeer struct {
 	machine.State
 	blocked  bool
+	evicted  bool // with pacing: the node has dropped a request, and the model can't tell which
 	requests map[retryKey]*retryRequest
 	pending  []*retryRequest // those with a retry left, oldest first
 }
 
 // retryKey identifies a request. A node can relay one introduction to a peer several times, but
 // only the retries of one request share the step that caused them. Endless requests have no step, since
-// a sign of life changes it.
+// a sign of life changes it. Nor do paced ones.
 type retryKey struct {
 	token string
 	hops  int64
@@ -52,10 +60,11 @@ type retryRequest struct {
 	due   clock.Time // without jitter
 	width clock.Time // of the interval that jitter allows
 
-	ended   string       // why there is no further retry
-	since   *trace.Event // the latest try, or what ended the request
-	doubted bool         // the node may have dropped it
-	merged  bool         // several requests have its key, so none is checked
+	ended    string       // why there is no further retry
+	since    *trace.Event // the latest try, or what ended the request
+	doubted  bool         // the node may have dropped it
+	restated bool         // its next message may begin a new request
+	merged   bool         // several requests have its key, so none is checked
 }
 
 func (m *retryModel) take(e *trace.Event) *finding {
@@ -72,9 +81,14 @@ func (m *retryModel) take(e *trace.Event) *finding {
 		if e.Name == trace.EvictedRequests {
 			m.evicts(m.peers.At(e.Node, e.Peer))
 		}
+	case e.Kind == trace.RequestQueued:
+		if e.What == record.QueuedStatement {
+			m.queuesStatement(e)
+		}
 	case m.ShowsLife(e):
 		m.hurry(e, e.Destination)
 	case m.startsOverride(e):
+		m.forgiven[forgiveness{e.Node, m.Name(e.Peer)}] = true
 		for _, p := range m.peers.Of(e.Node) {
 			p.letRunOut("warn", m.Name(e.Peer))
 		}
@@ -89,8 +103,34 @@ func (m *retryModel) take(e *trace.Event) *finding {
 	return nil
 }
 
+// queuesStatement applies a paced statement, which may replace earlier ones, or restate one that has ended.
+func (m *retryModel) queuesStatement(e *trace.Event) {
+	p := m.peers.At(e.Node, e.Peer)
+	m.supersede(p, e.Statement)
+	if m.followsProof(e) {
+		for _, q := range p.requests {
+			q.restated = q.restated || q.said.Goal == "" && q.said.About == e.Statement && (q.ended != "" || p.evicted)
+		}
+	}
+}
+
+// supersede applies a new statement to the earlier ones about its fact.
+func (m *retryModel) supersede(p *retryPeer, fact string) {
+	p.letRunOut("", fact)
+	for _, q := range p.pending {
+		q.doubted = q.doubted || m.Paces() && q.said.Goal == "" && q.said.About == fact
+	}
+}
+
+// followsProof reports whether the answer to a challenge prompts an event. See the oracle statements.
+func (m *retryModel) followsProof(e *trace.Event) bool {
+	prompt := m.Prompt(e)
+	return prompt != nil && m.cip(prompt) != nil && m.cip(prompt).Answer != ""
+}
+
 // evicts doubts the request that a full list drops, unless it drops a relayed proposal.
 func (m *retryModel) evicts(p *retryPeer) {
+	p.evicted = m.Paces()
 	kept := slices.DeleteFunc(slices.Clone(p.pending), func(q *retryRequest) bool { return q.doubted })
 	if len(kept) > 0 {
 		Victim(m.Run, kept, func(q *retryRequest) (bool, bool) { return q.said.Goal == "warn", q.Endless }).doubted = true
@@ -171,26 +211,28 @@ func (m *retryModel) stepOf(e *trace.Event) uint64 {
 func (m *retryModel) sends(e *trace.Event, said *Message, to sim.NodeID) *finding {
 	p, key := m.peers.At(e.Node, to), retryKey{said.Request, said.Hops, m.stepOf(e)}
 	endless, proposes := m.RepairsTrust() && said.Goal != "introduce", e.Type == "FACT_PROPOSE"
-	if endless {
+	if endless || m.Paces() {
 		key.step = 0
 	}
-	q, prompt := p.requests[key], m.Prompt(e)
-	restates := endless && proposes && prompt != nil && m.cip(prompt) != nil && m.cip(prompt).Answer != "" // see the oracle statements
+	q := p.requests[key]
+	restates := endless && proposes && !m.Paces() && m.followsProof(e)
 	switch {
-	case q == nil, restates:
+	case q == nil, restates, q.restated:
 		p.end(e, "", func(o *retryRequest) bool { return o == q })
 		if proposes {
-			p.letRunOut("", said.About)
+			m.supersede(p, said.About)
 		}
 		// A step that blocks the peer may still send to it before it drops the requests.
 		q = &retryRequest{doubted: p.blocked && (e.Cause == 0 || m.Events[e.Cause-1].Kind != trace.Action)}
 		q.said = said
 		q.Endless = endless
+		q.merged = m.Paces() && said.Goal == "warn" && m.forgiven[forgiveness{e.Node, said.About}] // perhaps while it waited
+		q.doubted = q.doubted || q.merged
 		if p.requests == nil {
 			p.requests = map[retryKey]*retryRequest{}
 		}
 		p.requests[key], p.pending = q, append(p.pending, q)
-	case q.merged, !q.retry.Due() && m.mayRelayAgain(said):
+	case q.merged, (!q.retry.Due() || m.Paces()) && m.mayRelayAgain(said):
 		p.end(e, "", func(o *retryRequest) bool { return o == q })
 		q.merged = true
 		return nil
@@ -213,9 +255,10 @@ func (m *retryModel) sends(e *trace.Event, said *Message, to sim.NodeID) *findin
 
 // mayRelayAgain reports whether a node may relay an introduction twice with the same cause. The end of a probation has
 // the cause of an earlier step. A custom model may trust a peer in the very handshake that reveals its restart.
+// With pacing, causes don't identify requests.
 func (m *retryModel) mayRelayAgain(said *Message) bool {
 	isRelayed := said.Hops > 0 && said.Hops < m.Scenario.Trust.IntroductionHops
-	return isRelayed && (m.Scenario.Trust.MinAge > 0 || m.Scenario.Code().NewTrust != nil)
+	return isRelayed && (m.Paces() || m.Scenario.Trust.MinAge > 0 || m.Scenario.Code().NewTrust != nil)
 }
 
 // expectRetry expects the next try after a timeout and a pause, which may be 0.
@@ -229,10 +272,10 @@ func (m *retryModel) expectRetry(e *trace.Event, to sim.NodeID, q *retryRequest,
 	q.due = due.Earliest + q.width/2
 	d := machine.Deadline{
 		Rule: "K6", Action: "resend an unanswered request", Settings: handshakeSettings,
-		Earliest: due.Earliest, Latest: due.Latest, Adjusted: true,
+		Earliest: due.Earliest, Latest: m.LatestRetry(e.Node, to, due.Latest), Adjusted: true,
 	}
 	d.Then = func() *finding {
-		if q.doubted {
+		if q.doubted || p.evicted {
 			p.end(e, "omitting a retry", func(o *retryRequest) bool { return o == q })
 			return nil
 		}

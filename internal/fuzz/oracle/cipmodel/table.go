@@ -27,7 +27,7 @@ type handshakeState struct {
 
 // handshakePhase is the comparable part of a state.
 type handshakePhase struct {
-	name          string // the column of the table
+	name          string // the column of the table, or "queued" while the first HELLO waits for its turn
 	initiator     bool
 	completed     bool // in this attempt
 	confirmed     bool // the peer is known to be established too
@@ -144,6 +144,10 @@ func (s *handshakeState) end(name string) {
 func (s *handshakeState) onStart(t handshakeTiming) {
 	if s.initiator = true; s.is("idle", "failed") {
 		s.begin()
+		if t.run.Paces() { // the turn is like a timer that is due at once
+			s.name, s.wait, s.earliest, s.latest = "queued", time.Nanosecond, t.when.Earliest, t.when.Latest
+			return
+		}
 		s.name = "hello_sent"
 		s.try(t, stepHello, "")
 	}
@@ -157,7 +161,7 @@ func (s *handshakeState) learn(said *Message, known *keyRecord) {
 			before = max(before, s.inSession)
 		}
 	}
-	if s.incarnation = max(before, said.Incarnation); before != 0 && s.incarnation > before && !s.is("idle", "failed") {
+	if s.incarnation = max(before, said.Incarnation); before != 0 && s.incarnation > before && !s.is("idle", "failed", "queued") {
 		hellos := slices.DeleteFunc(slices.Clone(s.challenges), func(c handshakeStep) bool { return c.what != stepHello })
 		s.begin()
 		s.challenges = hellos
@@ -259,6 +263,8 @@ func (s *handshakeState) onDecision(t handshakeTiming, said *Message) {
 // timerRule returns the rule that governs the retry timer.
 func (s *handshakeState) timerRule() string {
 	switch {
+	case s.is("queued"):
+		return "H19"
 	case !s.is("established") || !s.confirmed:
 		return "H8"
 	case s.tries == 0:
@@ -272,7 +278,7 @@ func (s *handshakeState) onTimer(t handshakeTiming) {
 	case s.is("backoff") && s.rounds >= t.Rounds && !t.run.RepairsTrust():
 		s.owe(stepFail, "no answer")
 		s.end("failed")
-	case s.is("backoff"):
+	case s.is("backoff", "queued"):
 		s.name, s.tries = "hello_sent", 0
 		s.try(t, stepHello, "")
 	case s.tries >= t.Tries && s.is("ack_sent") && !s.initiator:

@@ -22,6 +22,7 @@ import (
 func Validity(run *record.Run, read Reader) *record.Finding {
 	r := newReplay(run, read)
 	m := &validityModel{replay: r, peers: newPeerTable(r), used: map[string]*trace.Event{}, fingerprints: make([]string, len(r.Mesh.Nodes))}
+	m.maxAge = r.MaxAge()
 	about := peerTopics | record.Rejections | record.Kinds(trace.SessionOpen, trace.SessionDrop)
 	for i := range r.Index.About(record.Kinds(trace.NodeUp)) {
 		if r.Events[i].Lose == trace.LoseIdentity {
@@ -48,6 +49,7 @@ func Validity(run *record.Run, read Reader) *record.Finding {
 type validityModel struct {
 	*replay
 	peers        *peerTable
+	maxAge       time.Duration
 	used         map[string]*trace.Event // ids, nonces and challenges of all messages so far
 	fingerprints []string                // by node, from its latest message
 	signedWith   []int                   // the key of each envelope; nil if no node loses its key
@@ -183,7 +185,7 @@ func (m *validityModel) tests(e *trace.Event, said *Message, p *peerRecord) [7]v
 	if e.Kind == trace.EnvelopeDropped {
 		from = e.Origin
 	}
-	late := m.age(e, said).Abs() > m.Scenario.Trust.Window
+	late := m.age(e, said) > m.maxAge || -m.age(e, said) > m.Scenario.Trust.Window
 	dated := said.Incarnation != 0
 	return [...]validityTest{
 		{"W1", "unknown_type", unsigned && from != said.Sender, external && !m.isPlainHello(e, said), "is unsigned and comes from another node"},

@@ -21,6 +21,13 @@ type Payload struct {
 	Parsed any
 }
 
+// member returns the first string with a key, or "". The text must be canonical, and the string without escapes.
+func (p *Payload) member(key string) string {
+	_, rest, _ := strings.Cut(p.Text, `"`+key+`":"`)
+	value, _, _ := strings.Cut(rest, `"`)
+	return value
+}
+
 // hear stores the payload of a protocol message. It is called before the event that sends or offers
 // the message.
 func (r *Run) hear(e *mesh.Envelope) {

@@ -50,6 +50,7 @@ type Run struct {
 	effects   effects
 	clocks    *clocks // nil until first needed
 	dishonest []bool  // by node; likewise
+	paces     []pace  // likewise
 
 	actions map[uint64]schema.ActionKind // by event number (see Obeyed); nil until first needed
 	shared  map[string]*Finding          // see Shared
@@ -141,6 +142,14 @@ func (r *Run) Replies(e *trace.Event, to sim.NodeID, typ string) (all []*trace.E
 		}
 	}
 	return all
+}
+
+// Confirms reports whether a node replies to a peer's message with a STATE_UPDATE. With pacing, the message
+// may also release the retry of an earlier one.
+func (r *Run) Confirms(e *trace.Event, peer sim.NodeID) bool {
+	return slices.ContainsFunc(r.Replies(e, peer, "STATE_UPDATE"), func(reply *trace.Event) bool {
+		return !r.Paces() || strings.Contains(r.PayloadOf(e).Text, r.PayloadOf(reply).member("in_reply_to"))
+	})
 }
 
 // Options extends o so that the record captures the run.
@@ -250,7 +259,7 @@ func IsSegment(e *trace.Event) bool { return strings.HasPrefix(e.Type, "RTT_") }
 // Reindex rebuilds the index after a test has changed the events. Envelopes keep their numbers, and
 // therefore their payloads.
 func (r *Run) Reindex() {
-	r.shared, r.clocks = nil, nil
+	r.shared, r.clocks, r.paces = nil, nil, nil
 	r.Index.Briefs, r.Index.byTopic, r.Index.present, r.effects, r.actions = nil, nil, 0, effects{}, nil
 	for i := range r.Events {
 		r.addToIndex(&r.Events[i])

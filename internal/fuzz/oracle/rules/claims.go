@@ -19,7 +19,7 @@ func claims(r *replay) *finding {
 	if len(r.Scenario.Knowledge.Facts) == 0 || !r.Index.Has(record.LIPMessages) && len(r.Scenario.Actions) == 0 {
 		return nil
 	}
-	return r.followExactly(claimTopics|record.Kinds(trace.NodeDown, trace.Evicted), func(r *replay) stepFunc {
+	return r.followExactly(claimTopics|record.Kinds(trace.NodeDown, trace.Evicted, trace.RequestQueued), func(r *replay) stepFunc {
 		m := &claimsModel{claimState: newClaimState(r), duties: newDuties(r, false), knowledge: r.knowledgeAtStart(), renewed: map[sim.NodeID]bool{}, made: map[pair]int{}}
 		m.own = machine.NewTable[string, ownClaim](r.Machine, "own claim", machine.UntilStateLost, nil)
 		for i := range r.Index.About(record.Kinds(trace.NodeUp)) {

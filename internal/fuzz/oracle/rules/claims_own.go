@@ -19,10 +19,12 @@ import (
 type ownClaim struct {
 	machine.State
 	reaction
-	open      bool       // the node may still retry it
-	sent      int        // times since the node started
-	keptUntil clock.Time // from then on, the node may have given up
-	retry     machine.Timer
+	open        bool       // the node may still retry it
+	sent        int        // times since the node started
+	sentBlocked bool       // the latest try followed a block, which doesn't stop one that waits for its turn
+	keptUntil   clock.Time // from then on, the node may have given up
+	retry       machine.Timer
+	sources     []string // that it may cite, while it waits for its first turn
 }
 
 const claimRetrySettings = "handshake.retry handshake.tries handshake.backoff handshake.rounds"
@@ -35,9 +37,11 @@ func (m *claimsModel) checkOwn(e *trace.Event) *finding {
 	case e.Kind == trace.Action:
 		if a, ok := m.Obeyed(e).(schema.Claim); ok {
 			if want, knows := m.newClaim(e.Node, e.Peer, a.Fact, a.Source); knows {
-				m.owe(&m.node(e.Node).State, "C10", "action", e, want)
+				m.owe(&m.node(e.Node).State, "C10", "action", e, m.asMade(want))
 			}
 		}
+	case e.Kind == trace.RequestQueued && e.What == record.QueuedClaim:
+		return m.queuesClaim(e)
 	case e.Kind == trace.Evicted && e.Name == trace.EvictedClaims:
 		return m.evictsOwn(e)
 	case e.Kind == trace.NodeDown, e.Kind == trace.NodeUp, e.Kind == trace.TrustUpdated && trust.Level(e.To) == trust.Blocked:
@@ -87,13 +91,17 @@ func (m *claimsModel) sendsOwn(e *trace.Event, got reaction, said *bodyText) *fi
 	o := m.own.At(e.Node, said.ID)
 	blocked, prompt := m.voter(e.Node, got.peer).level == trust.Blocked, m.trigger(e)
 	switch {
+	case o.sources != nil && o.open:
+		if f := m.settlesClaim(e, o, got); f != nil {
+			return f
+		}
 	case o.fields == nil:
-		if f := m.makesClaim(e, o, got, said); f != nil {
+		if f := m.makesClaim(e, o, got, said.Fact); f != nil {
 			return f
 		}
 	case !o.open || m.givesUpAfter(o.sent):
 		return o.Violation("C11", e, "%s sends the claim %s again, although it was answered or given up", m.Name(e.Node), said.ID).Given(claimRetrySettings)
-	case blocked && o.sent > 0 && (prompt == nil || prompt.Kind != trace.NodeUp):
+	case blocked && o.sent > 0 && (prompt == nil || prompt.Kind != trace.NodeUp) && (!m.Paces() || o.sentBlocked):
 		return o.Violation("C11", e, "%s retries the claim %s, although it blocks the receiver", m.Name(e.Node), said.ID)
 	case got != o.reaction:
 		m.owe(&o.State, "C11", "", e, o.reaction)
@@ -104,6 +112,7 @@ func (m *claimsModel) sendsOwn(e *trace.Event, got reaction, said *bodyText) *fi
 		}
 	}
 	o.reaction, o.open, o.sent, o.keptUntil = got, true, o.sent+1, clock.Never
+	o.sources, o.sentBlocked = nil, blocked
 	next := m.nextTry(e, o.sent)
 	if blocked {
 		o.keptUntil = e.T
@@ -131,24 +140,36 @@ func (m *claimsModel) nextTry(e *trace.Event, sent int) record.Window {
 	return next
 }
 
-// makesClaim checks the first transmission of a claim against the action or traffic that asks for it.
-func (m *claimsModel) makesClaim(e *trace.Event, o *ownClaim, got reaction, said *bodyText) *finding {
+// makesClaim checks a new claim against the action or traffic that asks for it.
+func (m *claimsModel) makesClaim(e *trace.Event, o *ownClaim, got reaction, fact string) *finding {
 	if prompt := m.trigger(e); prompt == nil || prompt.Kind != trace.Action {
-		var want reaction
-		for i := range m.Scenario.Traffic {
-			t := &m.Scenario.Traffic[i]
-			if k, ok := t.Kind.(schema.Claims); ok && want != got {
-				if next, knows := m.newClaim(e.Node, got.peer, m.factInTurn(e, t, k.Domain, said.Fact), k.Source); knows {
-					want = next
-				}
-			}
-		}
-		if want.fields != nil {
-			m.owe(&o.State, "C10", "traffic", e, want)
-		}
+		m.oweToTraffic(e, o, got, fact)
+	} else if a, ok := m.Obeyed(prompt).(schema.Claim); ok {
+		o.sources = []string{a.Source}
 	}
 	m.made[pair{e.Node, got.peer}]++
 	return m.perform("C10", e, got)
+}
+
+// oweToTraffic predicts a claim of the traffic, preferring an entry that explains the given one.
+func (m *claimsModel) oweToTraffic(e *trace.Event, o *ownClaim, got reaction, fact string) {
+	var want reaction
+	for i := range m.Scenario.Traffic {
+		t := &m.Scenario.Traffic[i]
+		k, ok := t.Kind.(schema.Claims)
+		if !ok {
+			continue
+		}
+		switch next, knows := m.newClaim(e.Node, got.peer, m.factInTurn(e, t, k.Domain, fact), k.Source); {
+		case knows && m.asMade(next) == got:
+			want, o.sources = got, append(o.sources, k.Source)
+		case knows && want != got:
+			want = m.asMade(next)
+		}
+	}
+	if want.fields != nil {
+		m.owe(&o.State, "C10", "traffic", e, want)
+	}
 }
 
 // factInTurn returns the fact that an arrival of traffic is about, or "" if the node knows none. If the
@@ -176,6 +197,11 @@ func (m *claimsModel) factInTurn(e *trace.Event, t *schema.Traffic, domain, clai
 }
 
 func (m *claimsModel) expectRetry(e *trace.Event, o *ownClaim, due record.Window) {
+	if o.sent == 0 {
+		due.Latest = m.LatestTurn(e.Node, due.Latest)
+	} else {
+		due.Latest = m.LatestRetry(e.Node, o.peer, due.Latest)
+	}
 	o.Expect(&o.retry, machine.Deadline{
 		Rule: "C11", Action: "retry an unanswered claim", Settings: claimRetrySettings,
 		Earliest: due.Earliest, Latest: due.Latest, Adjusted: true,

@@ -52,6 +52,7 @@ type claimVote struct {
 	answered      bool
 	delivery      *trace.Event // of its latest answer
 	asked         int
+	queued        bool   // a question to it waits for its turn
 	dueAgain      string // why the peer is due again, although it knew nothing
 }
 
@@ -145,6 +146,11 @@ func (m *claimState) track(e *trace.Event) (c *claim) {
 	case trace.ClaimResolved:
 		if c = m.claims.At(e.Node, e.Claim); c.undecided() {
 			m.resolve(n, c, e.State)
+		}
+	case trace.RequestQueued:
+		if e.Type == "LIP_FETCH" && m.claims.Peek(e.Node, e.Claim).undecided() {
+			c = m.claims.At(e.Node, e.Claim)
+			c.votes[e.Peer] = cmp.Or(c.votes[e.Peer], &claimVote{})
 		}
 	default:
 		return m.trackVote(e)

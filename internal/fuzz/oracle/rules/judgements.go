@@ -214,7 +214,7 @@ func (m *trustModel) getsProposal(from *trustPeer, said *cipText) {
 		if forged && author.level != trust.Blocked {
 			reason = "bad_signature"
 		}
-		if _, version := m.says(from, s.fact, trustMove{}); author != from {
+		if _, version := m.says(from, s.fact, nil); author != from {
 			m.answer(from, said, factAnswer{"K5", "FACT_REJECT", reason, false, version})
 		}
 		return
@@ -236,7 +236,7 @@ type factAnswer struct {
 
 // opinion returns the current node's answer to a valid statement.
 func (m *trustModel) opinion(to *trustPeer, s *heardStatement) (a factAnswer) {
-	switch own, version := m.says(to, s.fact, trustMove{act: actAnswer, peer: to.id}); {
+	switch own, version := m.says(to, s.fact, m.upcoming(trustMove{act: actAnswer, peer: to.id})); {
 	case own.knows && own.holds == s.holds:
 		a = factAnswer{"K1", "FACT_CONFIRM", "", own.holds, version}
 	case own.knows:

@@ -123,6 +123,21 @@ func (m *trustModel) ask(q *factPoll) {
 		if question == nil {
 			return
 		}
+		m.checkQuestion(question, s.cipText)
+		if q.asked, q.last = append(q.asked, p), p; !q.timeout.isPending() {
+			wait := m.RetryWait(m.n.Node(), m.localNow(), m.rules.VerifyTimeout)
+			q.timeout = m.setTimer(pollTimer, m.localNow().Add(wait), func() { m.pollTimesOut(q) })
+			q.round = question.event
+		}
+	}
+}
+
+// checkQuestion checks that a new question repeats a statement.
+func (m *trustModel) checkQuestion(question *trustStep, s *cipText) {
+	if question.isQueued() {
+		question.said.relayed = s
+	}
+	question.whenSent(func(question *trustStep) {
 		carries(m, "T8", question, "the relayed msg_id", question.said.relayed.ID, s.ID)
 		if !s.external {
 			carries(m, "T8", question, "proposal", question.said.Request, s.Request)
@@ -130,12 +145,7 @@ func (m *trustModel) ask(q *factPoll) {
 		carries(m, "T8", question, "holds", question.said.holds, s.holds)
 		carries(m, "T8", question, "version", question.said.version, s.version)
 		carries(m, "T8", question, "incarnation", question.said.Incarnation, m.n.up.Incarnation)
-		if q.asked, q.last = append(q.asked, p), p; !q.timeout.isPending() {
-			wait := m.RetryWait(m.n.Node(), m.localNow(), m.rules.VerifyTimeout)
-			q.timeout = m.setTimer(pollTimer, m.localNow().Add(wait), func() { m.pollTimesOut(q) })
-			q.round = question.event
-		}
-	}
+	})
 }
 
 // pollTimesOut starts the next round. Late answers to earlier rounds still count.
@@ -150,6 +160,7 @@ func (m *trustModel) stopAsking(q *factPoll) {
 		for _, r := range p.requests {
 			if r.poll == q {
 				r.retry.cancel()
+				r.stopped = true
 			}
 		}
 	}
@@ -160,11 +171,19 @@ func (m *trustModel) stopAsking(q *factPoll) {
 // pollOf returns the open poll to which a step belongs, or nil.
 func (m *trustModel) pollOf(s *trustStep) *factPoll {
 	for _, q := range m.n.polls {
-		if s.act == actPoll && q.statement.ID == s.said.relayed.ID {
+		if q.asks(s) {
 			return q
 		}
 	}
 	return nil
+}
+
+// asks reports whether a step may be a question of the poll.
+func (q *factPoll) asks(s *trustStep) bool {
+	if s.act == actPoll && s.isQueued() {
+		return q.author.id == s.subject && q.statement.fact == s.detail
+	}
+	return s.act == actPoll && q.statement.ID == s.said.relayed.ID
 }
 
 // getsAnswer handles the answer to a proposal. The first answer of each peer to a poll is its vote.

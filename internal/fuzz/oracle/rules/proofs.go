@@ -140,15 +140,15 @@ func (m *trustModel) passProof(to, subject *trustPeer) {
 	}
 }
 
-// checkProof checks the statements in a new warning that a rule calls for.
-func (m *trustModel) checkProof(rule string, s *trustStep, subject *trustPeer) {
-	want := subject.lies
-	if rule == "T29" { // passProof has just counted it
-		want = subject.proofs[m.peer(s.peer).told[notice{subject.id, actWarn}]-1]
-	} else if subject.proofs != nil {
-		want = subject.proofs[0]
+// proofFor returns the statements for a new warning that a rule calls for.
+func proofFor(rule string, to, subject *trustPeer) []*cipText {
+	switch {
+	case rule == "T29": // passProof has just counted it
+		return subject.proofs[to.told[notice{subject.id, actWarn}]-1]
+	case subject.proofs != nil:
+		return subject.proofs[0]
 	}
-	carries(m, "T29", s, "the statements", messageIDs(s.said.proof), messageIDs(want))
+	return subject.lies
 }
 
 func messageIDs(messages []*cipText) string {

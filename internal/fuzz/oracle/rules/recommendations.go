@@ -105,8 +105,18 @@ func (m *trustModel) recommend(rule string, to *trustPeer, about notice, relayed
 		}
 		return
 	}
-	if subject.key != unusedKey {
-		carries(m, rule, s, "fingerprint", s.said.topicKey, subject.key)
+	if relayed != nil && s.isQueued() {
+		s.said.Request, s.said.Hops = relayed.Request, relayed.Hops-1
+	}
+	key, proof := subject.key, messageIDs(proofFor(rule, to, subject))
+	s.whenSent(func(s *trustStep) { m.checkRecommendation(rule, s, key, proof, relayed) })
+}
+
+// checkRecommendation checks the first message of an introduction or warning, given its subject's key and the
+// ids of the statements against it.
+func (m *trustModel) checkRecommendation(rule string, s *trustStep, key, proof string, relayed *heldIntroduction) {
+	if key != unusedKey {
+		carries(m, rule, s, "fingerprint", s.said.topicKey, key)
 	}
 	if relayed != nil {
 		carries(m, rule, s, "hops", s.said.Hops, relayed.Hops-1)
@@ -114,14 +124,14 @@ func (m *trustModel) recommend(rule string, to *trustPeer, about notice, relayed
 		carries(m, rule, s, "nonce", s.said.Request, relayed.Request)
 		return
 	}
-	if about.act == actIntroduce {
+	if s.act == actIntroduce {
 		carries(m, rule, s, "hops", s.said.Hops, m.rules.IntroductionHops)
 		carries(m, rule, s, "expires", s.said.Expires, s.said.Timestamp.Add(m.rules.IntroductionExpire))
 	} else {
-		m.checkProof(rule, s, subject)
+		carries(m, "T29", s, "the statements", messageIDs(s.said.proof), proof)
 	}
 	if first := m.nonces[s.said.Request]; first != nil {
-		m.fail(to, rule, s.event, "%s reuses a nonce to %s", m.Name(to.Node()), m.words(s.trustMove)).Since(first)
+		m.fail(m.peer(s.peer), rule, s.event, "%s reuses a nonce to %s", m.Name(s.event.Node), m.words(s.trustMove)).Since(first)
 	}
 	m.nonces[s.said.Request] = s.event
 }

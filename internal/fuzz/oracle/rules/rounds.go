@@ -19,7 +19,7 @@ func rounds(r *replay) *finding {
 	if !r.Index.Has(record.Kinds(trace.ClaimReceived)) {
 		return nil
 	}
-	return r.followExactly(claimTopics|record.Kinds(trace.NodeDown)|record.HeardCIP, func(r *replay) stepFunc {
+	return r.followExactly(claimTopics|record.Kinds(trace.NodeDown, trace.RequestQueued)|record.HeardCIP, func(r *replay) stepFunc {
 		m := &roundsModel{claimState: newClaimState(r), changedAt: map[sim.NodeID]clock.Time{}, ranking: r.Mesh.Ranking((*schema.Scenario)(r.Scenario))}
 		m.anchors = r.Scenario.Anchors(r.Mesh)
 		m.peers = machine.NewTable[sim.NodeID, polledPeer](r.Machine, "trust in", machine.UntilStateLost, nil)
@@ -77,8 +77,18 @@ func (m *roundsModel) take(e *trace.Event) *finding {
 	switch c := m.track(e); {
 	case e.Kind == trace.ClaimReceived:
 		m.receives(e, c)
+	case e.Type == "LIP_FETCH" && e.Kind == trace.RequestQueued:
+		said := &bodyText{ID: e.Claim, Query: e.Statement}
+		if c != nil {
+			said.Holds, c.votes[e.Peer].queued = c.received.Holds, true
+		}
+		return m.checkQuery(e, c, e.Peer, said)
 	case e.Type == "LIP_FETCH" && !heard && m.lip(e) != nil:
-		return m.checkQuery(e, c)
+		to, _ := record.Says(e)
+		if m.Paces() && c != nil {
+			return m.checkPacedQuery(e, c, to)
+		}
+		return m.checkQuery(e, c, to, m.lip(e))
 	case c != nil && heard:
 		c.input(e.T, true)
 		c.uncertain = c.uncertain || c.agedAt == e.T
@@ -112,7 +122,7 @@ func (m *roundsModel) hearsCIP(e *trace.Event) {
 		return
 	}
 	for effect := range m.CausedBy(e) {
-		if peer, says := record.Says(effect); says && effect.Type == "STATE_UPDATE" {
+		if peer, says := record.Says(effect); says && effect.Type == "STATE_UPDATE" && m.Confirms(e, peer) {
 			m.voter(e.Node, peer).authenticated = true
 			m.renew(e, peer, e.T)
 		}
@@ -309,9 +319,8 @@ func (m *roundsModel) rank(c *claim) sim.Ranking {
 }
 
 // checkQuery checks one question of a round.
-func (m *roundsModel) checkQuery(e *trace.Event, c *claim) *finding {
-	to, _ := record.Says(e)
-	who, said := m.Name(e.Node), m.lip(e)
+func (m *roundsModel) checkQuery(e *trace.Event, c *claim, to sim.NodeID, said *bodyText) *finding {
+	who := m.Name(e.Node)
 	late, changed := m.sendsLate(e)
 	switch {
 	case c == nil && changed:
@@ -348,7 +357,7 @@ func (m *roundsModel) checkQuery(e *trace.Event, c *claim) *finding {
 // sendsLate reports whether a question may be out of order, and whether the node's state may have changed
 // since it was decided. A store sends at the end of the step, after the questions that it can't take.
 func (m *roundsModel) sendsLate(e *trace.Event) (late, changed bool) {
-	stores := m.Scenario.Routing.Stores()
+	stores := m.Scenario.Routing.Stores() && e.Kind != trace.RequestQueued
 	changed = stores && m.changedAt[e.Node] == e.T
 	return changed || stores && m.Scenario.Registry.Start != "all", changed
 }

@@ -31,6 +31,7 @@ var All = []Rule{
 	{"segments", "sessions send, acknowledge, retransmit and deliver exactly as a reference model says, within their credit, congestion window and pacing", segments},
 	{"queues", "sessions drop messages only when full and according to their policy, and send heartbeats, close and reopen on schedule", queues},
 	{"validity", "CIP messages describe their sender correctly, and nodes refuse stale, replayed and forged ones, but no others", cipRule(cipmodel.Validity)},
+	{"pacing", "with trust.pacing, nodes pause after each request, and are not idle while one waits", turns},
 	{"handshakes", "nodes start handshakes when they must, and send exactly the messages that the state table gives, on time", cipRule(cipmodel.Handshakes)},
 	{"retries", "nodes retry unanswered proposals, introductions and warnings with exponential backoff, and stop after a response or the last attempt", cipRule(cipmodel.Retries)},
 	{"statements", "nodes propose only facts that they know, liars say the opposite while they are active, and slanderers, introducers and sybils approach each peer once", trustRule("statements")},

@@ -94,8 +94,8 @@ func (m *trustModel) nodesWhere(is func(sim.NodeID) bool) (all []sim.NodeID) {
 func (m *trustModel) misbehaves(a *adversaryEntry) bool { return a.activeAt(m.localNow()) }
 
 // says returns what the current node tells a peer about a fact, and in which version. An equivocator's
-// first statement to each peer is random, so it is taken from the step that makes it.
-func (m *trustModel) says(to *trustPeer, fact string, step trustMove) (b belief, version int64) {
+// first statement to each peer is random, so it is taken from the step that makes it, which may be nil.
+func (m *trustModel) says(to *trustPeer, fact string, step *trustStep) (b belief, version int64) {
 	d, key := &m.deceivers[m.n.Node()], peerFact{to.id, fact}
 	b, version = m.belief(fact), 1+m.n.raised[fact]
 	if d.lies[fact] {
@@ -105,9 +105,12 @@ func (m *trustModel) says(to *trustPeer, fact string, step trustMove) (b belief,
 		}
 	}
 	if d.flips != nil && b.knows && m.misbehaves(d.lying) {
-		_, known := d.flips[key]
-		if i := m.indexOf(step); !known && i >= 0 {
-			d.flips[key] = m.unread[m.n.Node()][i].said.holds != b.holds
+		switch _, known := d.flips[key]; {
+		case known, step == nil:
+		case step.isQueued():
+			m.n.inDoubt = true
+		default:
+			d.flips[key] = step.said.holds != b.holds
 		}
 		b.holds = b.holds != d.flips[key]
 	}
@@ -126,7 +129,7 @@ func (m *trustModel) backs(peer sim.NodeID) bool {
 // backProposal expects a colluder to confirm an accomplice's proposal. If that departs from its other
 // statements, the vote has a version of its own.
 func (m *trustModel) backProposal(to *trustPeer, said *cipText) {
-	b, version := m.says(to, said.fact, trustMove{})
+	b, version := m.says(to, said.fact, nil)
 	if !b.knows || b.holds != said.relayed.holds {
 		version++
 		put(&m.n.raised, said.fact, m.n.raised[said.fact]+2)
@@ -136,7 +139,13 @@ func (m *trustModel) backProposal(to *trustPeer, said *cipText) {
 
 // checkProposal checks the content of the next step, a new proposal.
 func (m *trustModel) checkProposal(s *trustStep) {
-	b, version := m.says(m.peer(s.peer), s.detail, s.trustMove)
+	s.whenSent(m.checkStatement)
+	m.keepStatement(s)
+}
+
+// checkStatement checks the first message of a new proposal.
+func (m *trustModel) checkStatement(s *trustStep) {
+	b, version := m.says(m.peer(s.peer), s.detail, s)
 	if !b.knows {
 		m.fail(m.peer(s.peer), "A2", s.event, "%s proposes the fact %s, which it does not know", m.Name(s.event.Node), s.detail).Given("knowledge.facts")
 	}
@@ -144,7 +153,6 @@ func (m *trustModel) checkProposal(s *trustStep) {
 	carries(m, "A2", s, "version", s.said.version, version)
 	carries(m, "A2", s, "incarnation", s.said.Incarnation, m.n.up.Incarnation)
 	m.nonces[s.said.Request] = s.event
-	m.keepStatement(s)
 }
 
 // startDeceptions sets the timers of an adversary that has started.

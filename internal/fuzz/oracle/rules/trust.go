@@ -52,7 +52,8 @@ type trustModel struct {
 	firstKey map[sim.NodeID]string   // fingerprints from before any loss of identity
 	nonces   map[string]*trace.Event // of all introductions and warnings so far
 
-	stated map[pair][]*keptStatement // by author and receiver; no crash erases them
+	stated  map[pair][]*keptStatement // by author and receiver; no crash erases them
+	doubted map[sim.NodeID]bool       // paced nodes stay in doubt, since the model has lost track of those statements
 
 	n       *trustNode     // the node whose turn it is
 	step    *inputlog.Step // in which it acts
@@ -115,20 +116,23 @@ func replayTrust(r *replay) *finding {
 		peers: machine.NewTable[sim.NodeID, trustPeer](r.Machine, "record of", machine.UntilStateLost, nil),
 	}
 	about := record.SaidCIP | record.HeardCIP | record.Kinds(trace.TrustUpdated, trace.Introduced, trace.Warned, trace.Evicted)
-	about |= record.Kinds(trace.NodeUp, trace.NodeDown, trace.Action, trace.RouteChanged)
+	about |= record.Kinds(trace.NodeUp, trace.NodeDown, trace.Action, trace.RouteChanged, trace.RequestQueued)
 	if m.rules.OnReplay == "malicious" {
 		about |= record.Rejections | record.Kinds(trace.SessionDrop)
 	}
 	m.knowledge, m.ranking = r.knowledgeAtStart(), r.Mesh.Ranking((*schema.Scenario)(r.Scenario))
 	m.deceivers = m.readDeceivers()
 	m.readSteps(about)
-	return r.Replay(about, func(node sim.NodeID) bool { return len(m.unread[node]) > 0 }, m.take)
+	return r.Replay(about, func(node sim.NodeID) bool { return len(m.unread[node]) > 0 || m.Paces() }, m.take)
 }
 
 // take follows a node up to an event.
 func (m *trustModel) take(e *trace.Event) *finding {
 	for unread := &m.unread[e.Node]; m.failure == nil && len(*unread) > 0 && (*unread)[0].position() <= e.Seq; {
 		m.takeNext(e.Node)
+	}
+	if m.isPacedTry(e) {
+		m.takeTry(e)
 	}
 	if !m.isDelayed(e) {
 		return m.failure
@@ -177,8 +181,12 @@ func (m *trustModel) turn(node sim.NodeID, step *inputlog.Step, act func()) {
 	if m.clock = m.ClockIn(node, step); step.First == 0 { // a timer that the log lacks
 		m.clock = m.ClockAt(node, step.T)
 	}
+	m.n.inDoubt = m.n.inDoubt || m.doubted[node]
 	if len(m.unread[node]) > 0 || !m.cutOff[node] {
 		act()
+	}
+	if m.n.inDoubt && m.Paces() {
+		put(&m.doubted, node, true)
 	}
 }
 
@@ -280,7 +288,7 @@ func (m *trustModel) recommendByAction(id string, act trustAct) {
 // shakesHands follows a handshake. A node replies with a STATE_UPDATE if and only if a peer has answered
 // one of its challenges, as the handshakes rule checks.
 func (m *trustModel) shakesHands(e *trace.Event, p *trustPeer, said *cipText) {
-	proves := said.Answer != "" && m.Replies(e, p.id, "STATE_UPDATE") != nil
+	proves := said.Answer != "" && m.Confirms(e, p.id)
 	if e.Type == "HELLO" || e.Type == "HELLO_ACK" && proves {
 		put(&p.announced, said.Fingerprint, max(p.announced[said.Fingerprint], said.Incarnation))
 	}

@@ -18,6 +18,8 @@ type trustStep struct {
 	said   *cipText       // nil unless the step is a message
 	input  *trace.Event   // the event of an input; nil for a timer
 	logged *inputlog.Step // of a timer, or of an input that a pause has delayed
+
+	checkFirstTry func(*trustStep) // of a queued request
 }
 
 func (s *trustStep) at() clock.Time {
@@ -64,10 +66,13 @@ func (m *trustModel) readSteps(about record.Topics) {
 			if step := m.HandledIn(e); step != nil {
 				delayed[step.ID] = e
 			}
+		case m.isPacedTry(e):
+		case ok && e.Kind == trace.RequestQueued:
+			m.unread[b.Node] = append(m.unread[b.Node], trustStep{trustMove: move, event: e, said: &cipText{fact: e.Statement}})
 		case ok && move.act == actInput:
-			m.unread[b.Node] = append(m.unread[b.Node], trustStep{move, e, m.cip(e), e, nil})
+			m.unread[b.Node] = append(m.unread[b.Node], trustStep{trustMove: move, event: e, said: m.cip(e), input: e})
 		case ok:
-			m.unread[b.Node] = append(m.unread[b.Node], trustStep{move, e, m.cip(e), nil, nil})
+			m.unread[b.Node] = append(m.unread[b.Node], trustStep{trustMove: move, event: e, said: m.cip(e)})
 		}
 	}
 	for node := range logs {

@@ -37,7 +37,9 @@ func (m *trustModel) statementAnswered(by *trustPeer, r *trustRequest, answer *c
 	}
 }
 
-func (s *keptStatement) isSentIn(r *trustRequest) bool { return r.first.said.Request == s.Request }
+func (s *keptStatement) isSentIn(r *trustRequest) bool {
+	return r.first.said == s.cipText || s.Request != "" && r.first.said.Request == s.Request
+}
 
 // restate expects the statements that a newly authenticated peer may lack.
 func (m *trustModel) restate(p *trustPeer) {
@@ -47,18 +49,27 @@ func (m *trustModel) restate(p *trustPeer) {
 			continue
 		}
 		want := trustMove{act: actPropose, peer: p.id, detail: kept.fact}
-		now, _ := m.says(p, kept.fact, want)
+		now, _ := m.says(p, kept.fact, m.upcoming(want))
 		switch s := m.request("T24", p, want, nil); {
 		case s == nil:
-		case now.holds != kept.holds:
+		case now.holds != kept.holds, kept.Request == "": // or it never had its turn
 			m.checkProposal(s)
 		default:
-			carries(m, "T24", s, "proposal", s.said.Request, kept.Request)
-			carries(m, "T24", s, "holds", s.said.holds, kept.holds)
-			carries(m, "T24", s, "version", s.said.version, kept.version)
-			carries(m, "T24", s, "incarnation", s.said.Incarnation, m.n.up.Incarnation)
+			m.checkRestatement(s, kept.cipText)
 		}
 	}
+}
+
+func (m *trustModel) checkRestatement(s *trustStep, kept *cipText) {
+	if s.isQueued() {
+		s.said.Request = kept.Request
+	}
+	s.whenSent(func(s *trustStep) {
+		carries(m, "T24", s, "proposal", s.said.Request, kept.Request)
+		carries(m, "T24", s, "holds", s.said.holds, kept.holds)
+		carries(m, "T24", s, "version", s.said.version, kept.version)
+		carries(m, "T24", s, "incarnation", s.said.Incarnation, m.n.up.Incarnation)
+	})
 }
 
 // hurry applies a peer's sign of life.

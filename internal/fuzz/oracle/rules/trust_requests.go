@@ -24,6 +24,7 @@ type trustRequest struct {
 	retry *trustTimer
 
 	dueBy    clock.Time // when that timer is due at the latest, even if the node is paused then
+	stopped  bool       // its round is over, but a try may still wait for its turn
 	backsOff bool       // the next try begins a new round, and so follows a second timer
 }
 
@@ -31,13 +32,16 @@ type trustRequest struct {
 func (r *trustRequest) active() bool { return r.retry.isPending() && (r.poll == nil || !r.poll.closed) }
 
 // lapses reports whether the log leaves open that the node has given up on a request. That happens only if
-// the first try is also the last, since its timer is then one of several that the step sets.
-func (m *trustModel) lapses(r *trustRequest) bool { return r.Last && r.retry.mayHaveFired }
+// the first try is also the last, since its timer is then one of several that the step sets. With pacing, any
+// step may set several.
+func (m *trustModel) lapses(r *trustRequest) bool {
+	return r.Last && r.retry != nil && (r.retry.mayHaveFired || m.Paces() && m.isDue(r.retry))
+}
 
 // request expects a new request, and its retries.
 func (m *trustModel) request(rule string, to *trustPeer, want trustMove, q *factPoll, grounds ...*trace.Event) *trustStep {
 	if len(to.requests) == maxRequests {
-		m.n.inDoubt = m.n.inDoubt || slices.ContainsFunc(to.requests, m.lapses)
+		m.n.inDoubt = m.n.inDoubt || m.Paces() || slices.ContainsFunc(to.requests, m.lapses) // replacements leave no event
 		victim := cipmodel.Victim(m.Run, to.requests, func(r *trustRequest) (bool, bool) { return r.first.act == actWarn, r.Endless })
 		if victim.active() {
 			m.expect("T16", trustMove{act: actEvict, peer: to.id, detail: trace.EvictedRequests}, victim.first.event)
@@ -48,11 +52,13 @@ func (m *trustModel) request(rule string, to *trustPeer, want trustMove, q *fact
 	if s != nil {
 		r := &trustRequest{rule: rule, first: s, poll: q}
 		r.Endless = m.RepairsTrust() && (want.act == actPropose || want.act == actWarn)
-		if want.act == actPropose {
+		if want.act == actPropose && !m.Paces() { // an earlier try of this step would seem to be the last
 			to.letRunOut(want)
 		}
 		to.requests = append(to.requests, r)
-		m.recordTry(to, r, s)
+		if !s.isQueued() {
+			m.recordTry(to, r, s)
+		}
 	}
 	return s
 }
@@ -90,6 +96,9 @@ func (m *trustModel) recordTry(to *trustPeer, r *trustRequest, s *trustStep) {
 
 // expectRetry sets the timer of a request, for a timeout and a pause that may be 0. s is one of its tries.
 func (m *trustModel) expectRetry(to *trustPeer, r *trustRequest, s *trustStep, wait, pause time.Duration) {
+	if m.Paces() && (!r.Last || r.stopped) { // the oracle retries checks the bounds
+		return
+	}
 	c := &m.Scenario.Handshake
 	jitter := jitterOf(wait, c.Jitter)
 	r.dueBy, r.backsOff = m.clock.After(m.Now(), wait+jitter), pause > 0
@@ -110,7 +119,7 @@ func (m *trustModel) expectRetry(to *trustPeer, r *trustRequest, s *trustStep, w
 				Given("handshake.retry handshake.tries handshake.backoff handshake.rounds").Since(r.first.event)
 		}
 	})
-	r.retry.alone = len(r.ids) > 1 && r.Last
+	r.retry.alone = len(r.ids) > 1 && r.Last && !m.Paces()
 }
 
 // retriedBy returns the request that a step repeats, if its timer is due and may be the current one.

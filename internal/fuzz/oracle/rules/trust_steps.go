@@ -98,6 +98,8 @@ func (m *trustModel) moveOf(e *trace.Event) (move trustMove, ok bool) {
 		return move, m.ShowsLife(e)
 	case trace.TrustUpdated:
 		return changeOf(e.Peer, trust.Event(e.Evidence), e.By), true
+	case trace.RequestQueued:
+		return moveOfQueued(e)
 	case trace.Introduced:
 		return trustMove{actRecordIntroduction, e.Peer, e.Subject, ""}, true
 	case trace.Warned:
@@ -245,6 +247,14 @@ func (m *trustModel) indexOf(want trustMove) int {
 		}
 	}
 	return -1
+}
+
+// upcoming returns the step that indexOf finds, or nil.
+func (m *trustModel) upcoming(want trustMove) *trustStep {
+	if i := m.indexOf(want); i >= 0 {
+		return &m.unread[m.n.Node()][i]
+	}
+	return nil
 }
 
 // followsBlock reports whether a step is a message that the node drops for a block that is yet to come.

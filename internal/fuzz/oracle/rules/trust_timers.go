@@ -164,10 +164,7 @@ func (m *trustModel) isLastChance(t *trustTimer) bool {
 
 // explainByTimer fires the timer that causes a step, after the probations that end before.
 func (m *trustModel) explainByTimer(s *trustStep, due []*trustTimer) {
-	var timeout *trustTimer
-	if q := m.pollOf(m.nextRequest()); q != nil && slices.Contains(due, q.timeout) {
-		timeout = q.timeout
-	}
+	timeout := m.timeoutBehind(m.nextRequest(), due)
 	// The first question of a new round may have the same text as a retry.
 	if r := m.retriedBy(s); r != nil && (timeout == nil || r.dueBy < timeout.Earliest) {
 		m.recordTry(m.peer(s.peer), r, m.consume())

@@ -140,6 +140,7 @@ var Rules = []Watch{
 	{"Proofs", "[T27] a warning convicts only by the subject's own statements", "judgements judged"},
 	{"Proofs", "[T28] a witness waits for a second lie", "judgements"},
 	{"Proofs", "[T29] witnesses send proofs to all peers, and other nodes to their neighbours", "recommendations"},
+	{"Pacing", "[T30] a node pauses after each request, and is not idle while one waits", "pacing"},
 	{"Bounds", "[T15] waiting introductions are bounded", "recommendations"},
 	{"Bounds", "[T16] evictions are recorded", "recommendations"},
 	{"Defences", "[T19] each false proposal or citation is one strike", "strikes"},
