@@ -121,6 +121,20 @@ routing = { strategy = "distance_vector", hello_interval = "200ms" }
 traffic = [{ to = "each", type = "LIP_FETCH", interval = "1s" }]
 `
 
+// In waitingIntroduction, nothing but an introduction that can't arrive keeps trust from converging.
+const waitingIntroduction = `topology = { kind = "full", nodes = 3 }
+link.bandwidth = "100bit/s"
+trust.pacing = true
+action = [{ at = "1s", node = "n0", kind = "introduce", peer = "n1", subject = "n2" }]`
+
+// In waitingClaims, claims wait for their turns when n0 crashes, and when the run ends.
+const waitingClaims = `topology = { kind = "full", nodes = 3 }
+link.bandwidth = "8kbit/s"
+trust.pacing = true
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "claims", to = "each", interval = "300ms" }]
+fault = [{ kind = "crash", nodes = "n0", at = "5s", until = "6s", lose = "nothing" }]`
+
 func cases(t *testing.T) (all []testCase) {
 	add := func(name string, seed int, scenario func() *scenarios.Scenario) {
 		all = append(all, testCase{name, scenario},
@@ -133,6 +147,16 @@ func cases(t *testing.T) (all []testCase) {
 		if testsize.Full || slices.Contains(quickCloseUps, i) {
 			add(fmt.Sprint("closeup-", i), 2*i+1, func() *scenarios.Scenario { return campaign.CloseUp(sim.Seed(i), 0) })
 		}
+	}
+	for i := range testsize.Pick(3, 40) {
+		add(fmt.Sprint("paced-", i), i, func() *scenarios.Scenario {
+			s := campaign.CloseUp(sim.Seed(i), 1)
+			s.Trust.Pacing = new(true)
+			return s
+		})
+	}
+	for i, text := range []string{waitingIntroduction, waitingClaims} {
+		add(fmt.Sprint("paced-waiting-", i), i, func() *scenarios.Scenario { return scenariotest.MustParse(t, text) })
 	}
 	for i, name := range builtins {
 		add(name, i, func() *scenarios.Scenario { return scenariotest.Load(t, name) })

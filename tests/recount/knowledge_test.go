@@ -103,6 +103,9 @@ func (r *run) sentClaims(m metrics, envelopes map[string]*envelope, contents map
 	sent, outcome := r.claimMessages(envelopes)
 	messages := map[[3]string][]*event{} // by sender, receiver and claim
 	for _, e := range r.events {
+		if e.Kind == "request_queued" && e.What == "claim" && r.honest(e.Peer) {
+			messages[[3]string{e.Node, e.Peer, e.Claim}] = []*event{e}
+		}
 		if sent[e.ID] == e {
 			key := [3]string{e.Node, e.Peer, cmp.Or(contents[e.ID].claim, e.ID)}
 			messages[key] = append(messages[key], e)
@@ -113,7 +116,11 @@ func (r *run) sentClaims(m metrics, envelopes map[string]*envelope, contents map
 	for key, tries := range messages {
 		state, ended := "lost", int64(0)
 		for _, e := range tries {
-			switch end := outcome[e.ID]; {
+			end := outcome[e.ID]
+			if e.Kind == "request_queued" {
+				end = r.endOfWait(tries)
+			}
+			switch {
 			case end != nil && end.is("envelope_delivered", "session_deliver") && (state != "arrived" || end.T < ended):
 				state, ended = "arrived", end.T
 			case state == "arrived":
@@ -149,6 +156,19 @@ func (r *run) sentClaims(m metrics, envelopes map[string]*envelope, contents map
 		m["claims."+key] = v
 	}
 	m.times("claims.send_to_decision_ns", decisions, r.censored(decisions, ages))
+}
+
+// endOfWait returns the first message of a queued claim, or else its sender's next crash, or nil.
+func (r *run) endOfWait(tries []*event) *event {
+	if len(tries) > 1 {
+		return tries[1]
+	}
+	for _, e := range r.events {
+		if e.Kind == "node_down" && e.Node == tries[0].Node && e.Seq > tries[0].Seq {
+			return e
+		}
+	}
+	return nil
 }
 
 func (r *run) allStartAtOnce() bool {

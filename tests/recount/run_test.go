@@ -29,7 +29,7 @@ type event struct {
 
 type payload struct {
 	ID, Type, Origin, Destination, Reason, Layer         string
-	Name, Lose, From, To, Claim, State, Record           string
+	Name, Lose, From, To, Claim, State, Record, Subject  string
 	Evidence                                             string `json:"event"`
 	What                                                 string `json:"kind"`
 	Flow                                                 any

@@ -58,6 +58,7 @@ type opinion struct {
 	swings            int     // progress through fall, rise, fall
 	proposals         []int64 // times of the unanswered ones
 	undelivered       []int64 // times of the proposals since one last reached the peer
+	introductions     []int64 // times at which one of the peer was queued for the node, since one last arrived
 	heard             bool    // a proposal of the peer has arrived
 	wasDown           bool    // the peer, since its last proposal arrived
 	distrusted        bool
@@ -89,6 +90,7 @@ func (r *run) handshakesAndTrust(m metrics) {
 	for _, e := range r.events {
 		s.apply(e)
 		s.follow(e)
+		s.followIntroductions(e)
 		if e.Kind == "trust_updated" && e.T >= r.warmup && r.honest(e.Node) {
 			votes += len(e.Voices)
 			if r.honest(e.Peer) && (e.Evidence == "conflict" || e.Evidence == "malicious") {
@@ -171,7 +173,7 @@ func (s *society) follow(e *event) {
 		o.met = true
 	case e.Kind == "handshake_failed":
 		o.gaveUp = true
-	case e.is("envelope_sent", "session_offer") && e.Type == "FACT_PROPOSE":
+	case e.is("envelope_sent", "session_offer", "request_queued") && e.Type == "FACT_PROPOSE":
 		o.proposals, o.undelivered = append(o.proposals, e.T), append(o.undelivered, e.T)
 	case e.is("envelope_delivered", "session_deliver") && e.Type == "FACT_PROPOSE" && s.honest(p[1]):
 		o.heard, s.opinions[pair{p[1], p[0]}].undelivered = true, nil
@@ -191,6 +193,15 @@ func (s *society) follow(e *event) {
 				s.distrust = append(s.distrust, e.T-lie)
 			}
 		}
+	}
+}
+
+func (s *society) followIntroductions(e *event) {
+	if o := s.opinions[pair{e.Peer, e.Subject}]; o != nil && e.Kind == "request_queued" && e.What == "introduction" && s.honest(e.Node) {
+		o.introductions = append(o.introductions, e.T)
+	}
+	if o := s.opinions[pair{e.Node, e.Subject}]; o != nil && e.Kind == "introduction" {
+		o.introductions = nil
 	}
 }
 
@@ -341,7 +352,7 @@ func (s *society) settled() bool {
 	return quiet >= int64(max(s.Trust.Settle, s.Trust.MinAge))
 }
 
-// unfinished reports whether a level, handshake, statement or vote is missing between two honest nodes.
+// unfinished reports whether a level, handshake, statement, introduction or vote is missing between two honest nodes.
 func (s *society) unfinished(p pair) bool {
 	o, back := s.opinions[p], s.opinions[pair{p[1], p[0]}]
 	overdue := func(times []int64) bool { return len(times) > 0 && s.end-times[0] > s.grace() }
@@ -350,6 +361,7 @@ func (s *society) unfinished(p pair) bool {
 		return of != nil && of.heard && of.level == "probing" && s.up[author] && s.verifiable(p[0], author)
 	}
 	return len(o.lost) > 0 || o.gaveUp && !o.met || overdue(o.undelivered) && back.level == "probing" && s.verifiable(p[1], p[0]) ||
+		overdue(o.introductions) && o.level == "unknown" ||
 		overdue(o.proposals) && o.level == "trusted" && back.level != "blocked" && slices.ContainsFunc(s.nodes, unverified)
 }
 
