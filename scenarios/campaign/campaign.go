@@ -254,7 +254,7 @@ func (c *Campaign) Run() (*Report, error) {
 		r.PerSecond = float64(int(100*float64(r.Runs)/took)) / 100
 	}
 	if r.Interrupted = c.stopped(); c.Scenario == nil && !c.custom() {
-		r.Coverage.finish(expectedCoverage())
+		r.Coverage.finish(slices.DeleteFunc(expectedCoverage(), c.neverDraws))
 	} else {
 		r.Coverage.finish(nil)
 	}
@@ -363,8 +363,10 @@ func (c *Campaign) examine(s *scenarios.Scenario, oracles []Oracle, o oracle.Opt
 
 // finish turns a draft into a scenario. Both methods produce the same values.
 func (c *Campaign) finish(d swarm.Draft) *scenarios.Scenario {
-	d = d.AnyVersion()
-	if takenInFull(d.Seed()) || len(c.Oracles) > 0 {
+	if c.hasUserCode() {
+		return d.AnyVersion().ReadBack()
+	}
+	if d = d.UpToLatest(); takenInFull(d.Seed()) {
 		return d.ReadBack()
 	}
 	return d.FilledIn()
@@ -400,6 +402,9 @@ func (c *Campaign) closeUps(o *seedResult) (finished bool) {
 
 // custom reports whether drawn scenarios have nodes of the user's own.
 func (c *Campaign) custom() bool { return !c.Nodes.Code().IsZero() }
+
+// hasUserCode reports whether the user's nodes or oracles see the drawn scenarios.
+func (c *Campaign) hasUserCode() bool { return c.custom() || len(c.Oracles) > 0 }
 
 // hasOwnProtocols reports whether the rules of the built-in protocols may not apply. A trust model keeps them.
 func (c *Campaign) hasOwnProtocols() bool {

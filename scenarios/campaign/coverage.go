@@ -121,6 +121,11 @@ func expectedCoverage() []string {
 	return all
 }
 
+// neverDraws reports whether the campaign's generator omits a part of expectedCoverage.
+func (c *Campaign) neverDraws(what string) bool {
+	return c.hasUserCode() && (what == "event/request_queued" || what == "scenario/trust.pacing")
+}
+
 // addCoverage adds what the case showed to a set.
 func addCoverage(seen map[string]bool, c *Case) {
 	for _, k := range trace.Kinds() {

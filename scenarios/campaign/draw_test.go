@@ -5,13 +5,16 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/swarm"
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -21,10 +24,10 @@ func TestDraw(t *testing.T) {
 	large, used := 0, map[string]int{}
 	seeds := testsize.Pick(20, 300)
 	for seed := range sim.Seed(seeds) {
-		s := swarm.DraftLarge(seed).AnyVersion().ReadBack()
+		s := swarm.DraftLarge(seed).UpToLatest().ReadBack()
 		text := s.TOML()
 		if seed%10 == 0 {
-			require.Equal(t, string(text), string(swarm.DraftLarge(seed).AnyVersion().ReadBack().TOML()))
+			require.Equal(t, string(text), string(swarm.DraftLarge(seed).UpToLatest().ReadBack().TOML()))
 		}
 		again, err := scenarios.LoadBytes(text, "again.toml")
 		require.NoError(t, err, "%s", text)
@@ -68,7 +71,7 @@ func TestDefaultCampaignGeneratesEveryFeature(t *testing.T) {
 				drafts = append(drafts, swarm.DraftCloseUp(seed, i))
 			}
 			for _, d := range drafts {
-				for _, f := range d.AnyVersion().FilledIn().Features() {
+				for _, f := range d.UpToLatest().FilledIn().Features() {
 					used["scenario/"+f] = true
 				}
 			}
@@ -79,11 +82,29 @@ func TestDefaultCampaignGeneratesEveryFeature(t *testing.T) {
 
 func TestOnlyCampaignsDrawNewerVersions(t *testing.T) {
 	versions := map[int64]int{}
-	for seed := range sim.Seed(40) {
+	for seed := range sim.Seed(80) {
 		assert.EqualValues(t, 2, CloseUp(seed, 0).Version)
 		versions[new(Campaign).finish(swarm.DraftCloseUp(seed, 0)).Version]++
 	}
 	assert.GreaterOrEqual(t, versions[2], 5)
 	assert.GreaterOrEqual(t, versions[3], 5)
 	assert.GreaterOrEqual(t, versions[4], 5)
+	assert.GreaterOrEqual(t, versions[5], 5)
+}
+
+func TestOnlyCampaignsWithoutUserCodeDrawPacing(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	type drawn struct{ version5, paces, givesWindow bool }
+	seen, users := map[drawn]bool{}, &Campaign{Oracles: []Oracle{{Name: "own"}}}
+	for seed := range sim.Seed(150) {
+		s := (*schema.Scenario)(new(Campaign).finish(swarm.DraftCloseUp(seed, 0)))
+		seen[drawn{s.Version == 5, effective.Paces(s), effective.Paces(s) && s.GivesTimestampWindow()}] = true
+		assert.Equal(t, s.Trust.Window != 30*time.Second, s.GivesTimestampWindow(), "seed %d", seed)
+		if seed < 30 {
+			old := users.finish(swarm.DraftCloseUp(seed, 0))
+			assert.True(t, old.Version <= 4 && old.Trust.Pacing == nil, "seed %d", seed)
+		}
+	}
+	assert.Len(t, seen, 6, "old and new versions: unpaced, and paced with and without a window")
 }

@@ -6,7 +6,8 @@
 // campaign usually skips that step by starting from a [Draft]. An [Injector] adds a fault to a
 // scenario at a time that the caller chooses.
 //
-// Draw and CloseUp keep their released scenarios, so newer keys are drawn by [Draft.AnyVersion], which campaigns call.
+// Draw and CloseUp keep their released scenarios, so newer keys are drawn by [Draft.UpToLatest], which campaigns call.
+// With users' code they call [Draft.AnyVersion], which stops at version 4.
 //
 // A covering design over a table of factors ensures that any 100 consecutive seeds have every
 // feasible pair of optional features in some scenario.

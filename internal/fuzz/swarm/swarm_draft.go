@@ -24,6 +24,7 @@ func (d Draft) ReadBack() *scenarios.Scenario {
 // validation is left to the run.
 func (d Draft) FilledIn() *scenarios.Scenario {
 	s := (*schema.Scenario)(d.swarm.s).WithDefaults()
-	*s.Origin() = schema.Origin{Name: d.file, Dir: ".", Decoded: true, Parsed: s.Origin().Parsed, Linted: &schema.Linted{}}
+	o := s.Origin() // it also records which keys were omitted
+	o.Name, o.Dir, o.Decoded, o.Linted = d.file, ".", true, &schema.Linted{}
 	return (*scenarios.Scenario)(s)
 }

@@ -14,7 +14,7 @@ func TestDraftHasTheValuesThatItsTextHas(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for seed := range sim.Seed(300) {
-		for _, d := range []Draft{DraftLarge(seed).AnyVersion(), DraftCloseUp(seed, int(seed%CloseUps)).AnyVersion()} {
+		for _, d := range []Draft{DraftLarge(seed).UpToLatest(), DraftCloseUp(seed, int(seed%CloseUps)).UpToLatest()} {
 			got, want := reflect.ValueOf(*d.FilledIn()), reflect.ValueOf(*d.ReadBack())
 			for _, f := range reflect.VisibleFields(schema.TypeOfScenario) {
 				if !f.IsExported() {

@@ -10,13 +10,22 @@ import (
 
 // AnyVersion moves half of the drafts to version 3 or 4, and draws the keys that came with them. It changes d and
 // returns it. It is a separate step because users' tests rely on the scenarios of Draw and CloseUp.
-func (d Draft) AnyVersion() Draft {
+func (d Draft) AnyVersion() Draft { return d.withVersion(false) }
+
+// UpToLatest is like AnyVersion, but also draws version 5 and pacing. It is for campaigns without users'
+// code, which may rely on requests leaving at once.
+func (d Draft) UpToLatest() Draft { return d.withVersion(true) }
+
+func (d Draft) withVersion(latest bool) Draft {
 	w := d.swarm
 	if w.fullSize { // the keys change how long routes take to converge
 		w.s.Duration -= w.convergenceTime()
 	}
 	if w.on("version", 50) {
 		w.s.Version = pick[int64](w.drawsFor("version"), 3, 4)
+	}
+	if latest {
+		w.pacing()
 	}
 	w.recovery()
 	w.routeMetric()
@@ -26,6 +35,23 @@ func (d Draft) AnyVersion() Draft {
 		w.s.Duration += w.convergenceTime()
 	}
 	return d
+}
+
+// pacing draws version 5, and sometimes overrides the version's default for pacing. Half of these
+// scenarios get the default timers, which pacing is meant to make sufficient.
+func (w *swarm) pacing() {
+	s, overrides := (*schema.Scenario)(w.s), 10
+	latest := w.on("version 5", 30)
+	if latest {
+		s.Version, overrides = 5, 20
+	}
+	if w.on("trust.pacing", overrides) {
+		s.Trust.Pacing = new(!effective.Paces(s))
+	}
+	if (latest || effective.Paces(s)) && w.on("default timers", 50) {
+		s.Handshake = schema.Handshake{Auto: s.Handshake.Auto}
+		s.Trust.VerifyTimeout, s.Trust.Window = 0, 0
+	}
 }
 
 // recovery sometimes overrides the version's defaults for repairs.
