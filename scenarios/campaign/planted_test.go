@@ -4,6 +4,7 @@ package campaign
 
 import (
 	"errors"
+	"os"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -62,6 +63,23 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		assert.Contains(t, why.Answer[0], want.says)
 		if bug != planted.MapRange { // of which two runs more may happen to have the same events
 			assert.NotEmpty(t, why.Accounts, want.by)
+		}
+	}
+}
+
+// It isn't parallel, because the active bug is global.
+func TestPlantedBugsAreFoundInAPacedRun(t *testing.T) {
+	defer func() { planted.Bug = planted.None }()
+	s, err := scenarios.Load(os.DirFS("testdata"), "reach.toml")
+	require.NoError(t, err)
+	for bug, rule := range map[planted.Kind]string{
+		planted.OneLieConvicts: "[T27]", planted.ForgivenConvicts: "[T27]", planted.EquivocationIgnored: "[T27]", planted.HearsayCited: "[C10]",
+	} {
+		planted.Bug = bug
+		r, err := (&Campaign{Scenario: s, Seed: 1, Runs: 1}).Run()
+		require.NoError(t, err)
+		if name := planted.Names()[bug-1]; assert.NotEmpty(t, r.Signatures, name) {
+			assert.Contains(t, r.Signatures[0].Detail, rule, name)
 		}
 	}
 }

@@ -11,7 +11,7 @@ const Variable = "MESHSIM_PLANTED"
 // Kind identifies a bug.
 type Kind uint8
 
-// These are the bugs, grouped by package.
+// These are the bugs, grouped by package. Their values are released, so new ones go last.
 const (
 	None Kind = iota
 
@@ -78,6 +78,11 @@ const (
 	AckWhileSending
 	PreviousHopDeaf
 	BackoffCounter
+
+	OneLieConvicts
+	ForgivenConvicts
+	EquivocationIgnored
+	HearsayCited
 
 	count
 )
@@ -157,6 +162,11 @@ var rows = [count]Row{
 	AckWhileSending: {"ack_while_sending", "scenarios/world", "a radio acknowledges a frame although it has committed one of its own", ""},
 	PreviousHopDeaf: {"previous_hop_deaf", "scenarios/world", "a radiated frame has no packet for the previous hop", ""},
 	BackoffCounter:  {"backoff_counter", "scenarios/world", "a radio adds a global counter to the random number of its back-off", ""},
+
+	OneLieConvicts:      {"one_lie_convicts", "mesh", "a warning with a single lie convicts its subject", ""},
+	ForgivenConvicts:    {"forgiven_convicts", "mesh", "lies from before an override count in a proof", ""},
+	EquivocationIgnored: {"equivocation_ignored", "mesh", "a node ignores a warning that proves an equivocation", ""},
+	HearsayCited:        {"hearsay_cited", "mesh", "a second-hand claim cites a source that doesn't support it", ""},
 }
 
 // Rows returns all bugs.

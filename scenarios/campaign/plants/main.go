@@ -29,6 +29,9 @@ import (
 
 const commandTimeout = 10 * time.Minute // for one command
 
+// reach is tried on the bugs that the generated scenarios miss.
+const reach = "scenarios/campaign/testdata/reach.toml"
+
 const header = `| bug | description | found by | runs to find | runs to shrink | nodes | faults | explanation |
 |---|---|---|---|---|---|---|---|`
 
@@ -107,11 +110,18 @@ func (h *runner) line(row planted.Row) (text string, found bool, err error) {
 	if err := h.run(row, &report, "fuzz", "--seed", "1", "--runs", fmt.Sprint(h.runs), "--fail-fast", "--attempts", "1", "--out", out); err != nil {
 		return "", false, err
 	}
+	where := ""
 	if len(report.Signatures) == 0 {
-		return fmt.Sprintf("%s – | – | – | – | – | not found in %d runs |", begins, report.Runs), false, nil
+		where = " of " + filepath.Base(reach)
+		if err := h.run(row, &report, "fuzz", reach, "--seed", "1", "--runs", "1", "--attempts", "1", "--out", out); err != nil {
+			return "", false, err
+		}
+	}
+	if len(report.Signatures) == 0 {
+		return fmt.Sprintf("%s – | – | – | – | – | not found in %d runs |", begins, h.runs), false, nil
 	}
 	first := report.Signatures[0]
-	begins += fmt.Sprintf(" %s | %d |", first.Signature, first.Seeds[0])
+	begins += fmt.Sprintf(" %s | %d%s |", first.Signature, first.Seeds[0], where)
 	var shrunk struct {
 		File, TOML string
 		Attempts   int
