@@ -36,6 +36,7 @@ type payload struct {
 	Path, Voices, Receivers                              []string
 	Control, Injected, Holds, Ack                        bool
 	N, Size, Hops, Copy, Copies, Reconnects, Try, Senses int64
+	Index                                                int64
 	SegmentHops                                          int64 `json:"segment_hops"`
 	Start                                                int64 `json:"start_ns"`
 	End                                                  int64 `json:"end_ns"`

@@ -58,7 +58,6 @@ type opinion struct {
 	swings            int     // progress through fall, rise, fall
 	proposals         []int64 // times of the unanswered ones
 	undelivered       []int64 // times of the proposals since one last reached the peer
-	introductions     []int64 // times at which one of the peer was queued for the node, since one last arrived
 	heard             bool    // a proposal of the peer has arrived
 	wasDown           bool    // the peer, since its last proposal arrived
 	distrusted        bool
@@ -73,6 +72,7 @@ type society struct {
 	changes      []int64 // times at which a level between honest nodes changed
 	distrust     []int64
 	oscillations int
+	queued       []*event
 	closure      *trust.Closure // computed on demand
 }
 
@@ -89,8 +89,8 @@ func (r *run) handshakesAndTrust(m metrics) {
 	transitions, accusations, votes := countIf(r.events, func(e *event) bool { return e.Kind == "trust_updated" }), 0, 0
 	for _, e := range r.events {
 		s.apply(e)
+		s.followRequests(e)
 		s.follow(e)
-		s.followIntroductions(e)
 		if e.Kind == "trust_updated" && e.T >= r.warmup && r.honest(e.Node) {
 			votes += len(e.Voices)
 			if r.honest(e.Peer) && (e.Evidence == "conflict" || e.Evidence == "malicious") {
@@ -173,7 +173,7 @@ func (s *society) follow(e *event) {
 		o.met = true
 	case e.Kind == "handshake_failed":
 		o.gaveUp = true
-	case e.is("envelope_sent", "session_offer", "request_queued") && e.Type == "FACT_PROPOSE":
+	case e.is("envelope_sent", "session_offer") && e.Type == "FACT_PROPOSE":
 		o.proposals, o.undelivered = append(o.proposals, e.T), append(o.undelivered, e.T)
 	case e.is("envelope_delivered", "session_deliver") && e.Type == "FACT_PROPOSE" && s.honest(p[1]):
 		o.heard, s.opinions[pair{p[1], p[0]}].undelivered = true, nil
@@ -196,13 +196,39 @@ func (s *society) follow(e *event) {
 	}
 }
 
-func (s *society) followIntroductions(e *event) {
-	if o := s.opinions[pair{e.Peer, e.Subject}]; o != nil && e.Kind == "request_queued" && e.What == "introduction" && s.honest(e.Node) {
-		o.introductions = append(o.introductions, e.T)
+// followRequests keeps the request_queued events of the trust protocol whose requests still wait.
+func (s *society) followRequests(e *event) {
+	same := func(q *event) bool { return q.Node == e.Node && q.Index == e.Index }
+	switch {
+	case e.Kind == "request_queued" && e.Claim == "" && !slices.ContainsFunc(s.queued, same):
+		s.queued = append(s.queued, e)
+	case e.is("request_dequeued", "node_down"):
+		s.queued = slices.DeleteFunc(s.queued, func(q *event) bool {
+			crashed := e.Kind == "node_down" && q.Node == e.Node
+			countsAsSent := crashed && q.What == "statement" || same(q) && e.Reason == "sent" && q.Type == "FACT_PROPOSE"
+			if o := s.opinions[q.pair()]; o != nil && countsAsSent {
+				o.proposals, o.undelivered = append(o.proposals, q.T), append(o.undelivered, q.T)
+			}
+			return crashed || same(q)
+		})
 	}
-	if o := s.opinions[pair{e.Node, e.Subject}]; o != nil && e.Kind == "introduction" {
-		o.introductions = nil
-	}
+}
+
+// awaitsTurn reports whether a queued request is overdue, and could change a level.
+func (s *society) awaitsTurn(p pair) bool {
+	level := s.opinions[p].level
+	mayVerify := func() bool { return level == "probing" && s.verifiable(p[0], p[1]) }
+	return slices.ContainsFunc(s.queued, func(q *event) bool {
+		switch listener := s.opinions[pair{q.Peer, q.Node}]; {
+		case listener == nil || listener.level == "blocked" || !s.up[q.Peer] || s.end-q.T <= s.grace():
+			return false
+		case q.What == "statement":
+			return p == pair{q.Peer, q.Node} && mayVerify()
+		case q.What == "question":
+			return p == pair{q.Node, q.Subject} && mayVerify()
+		}
+		return p == pair{q.Peer, q.Subject} && (level == "unknown" || q.What == "warning" && level != "blocked")
+	})
 }
 
 // keepsForgetting reports whether a fault erases state repeatedly until the end.
@@ -352,7 +378,7 @@ func (s *society) settled() bool {
 	return quiet >= int64(max(s.Trust.Settle, s.Trust.MinAge))
 }
 
-// unfinished reports whether a level, handshake, statement, introduction or vote is missing between two honest nodes.
+// unfinished reports whether a level, handshake, statement, request or vote is missing between two honest nodes.
 func (s *society) unfinished(p pair) bool {
 	o, back := s.opinions[p], s.opinions[pair{p[1], p[0]}]
 	overdue := func(times []int64) bool { return len(times) > 0 && s.end-times[0] > s.grace() }
@@ -361,7 +387,7 @@ func (s *society) unfinished(p pair) bool {
 		return of != nil && of.heard && of.level == "probing" && s.up[author] && s.verifiable(p[0], author)
 	}
 	return len(o.lost) > 0 || o.gaveUp && !o.met || overdue(o.undelivered) && back.level == "probing" && s.verifiable(p[1], p[0]) ||
-		overdue(o.introductions) && o.level == "unknown" ||
+		s.awaitsTurn(p) ||
 		overdue(o.proposals) && o.level == "trusted" && back.level != "blocked" && slices.ContainsFunc(s.nodes, unverified)
 }
 
