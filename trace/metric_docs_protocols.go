@@ -37,10 +37,11 @@ var protocolMetricDocs = map[string]string{
 		"more than the grace period ago to a running, trusted peer that doesn't block it, and has since neither crashed nor received a `FACT_CONFIRM`, `FACT_CHALLENGE` or `FACT_REJECT` from that peer. " +
 		"(6) Every running node that lost the level `probing` or `trusted` for a running peer with its state " +
 		"has since reached that level again, or blocked the peer. " +
-		"(7) With `trust.pacing`, no request has waited for its first turn for longer than the grace period while it could change a level: " +
+		"(7) With `trust.pacing`, no request has waited for its first turn for longer than the grace period if its receiver is honest and running, neither end blocks the other, and it is " +
 		"a statement by or a question about a `probing` peer, an introduction of an `unknown` one, or anybody's warning about one that isn't blocked. " +
+		"An honest node's introduction counts until one arrives. " +
 		"A `FACT_PROPOSE` that leaves, or a statement that a crash discards, counts as sent when it was queued. " +
-		"Conditions 4, 5 and 7 ignore an honest peer that stays at `probing` in the trust closure, unless the scenario has `wrong_at`, `submit` actions, Sybils or custom nodes, or is too large for the closure. " +
+		"The conditions on statements and votes ignore an honest peer that stays at `probing` in the trust closure, unless the scenario has `wrong_at`, `submit` actions, Sybils or custom nodes, or is too large for the closure. " +
 		"In an expectation, the value is determined at the end of the run and applies from the last change onwards",
 	"trust.converged_at_ns": "time of the last level change between honest nodes; 0 if trust did not converge. Among expectations, only `at_end` can use it",
 	"trust.false_blocked":   "the same as `trust.levels.blocked`",

@@ -24,7 +24,8 @@ type convergence struct {
 
 	gaveUp []peerMap[bool] // by node: peers with which a handshake failed
 
-	waiting [][]waitingRequest // by sender, ordered by index
+	waiting      [][]waitingRequest    // by sender, ordered by index
+	unintroduced []peerMap[clock.Time] // by receiver and subject: when an introduction that has left, but not arrived, was queued
 }
 
 // oscillating is the number of swings of a level that fell, rose and fell again.
@@ -32,10 +33,11 @@ const oscillating = 3
 
 func newConvergence(nodes int) convergence {
 	return convergence{
-		undelivered: make([]peerMap[clock.Time], nodes),
-		unanswered:  make([]peerMap[clock.Time], nodes),
-		gaveUp:      make([]peerMap[bool], nodes),
-		waiting:     make([][]waitingRequest, nodes),
+		undelivered:  make([]peerMap[clock.Time], nodes),
+		unanswered:   make([]peerMap[clock.Time], nodes),
+		gaveUp:       make([]peerMap[bool], nodes),
+		waiting:      make([][]waitingRequest, nodes),
+		unintroduced: make([]peerMap[clock.Time], nodes),
 	}
 }
 

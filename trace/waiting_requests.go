@@ -37,8 +37,12 @@ func (p *Peers) onRequest(e *Event) {
 	case e.Kind == RequestQueued && !found && p.isHonest(e.Peer):
 		p.waiting[e.Node] = slices.Insert(waiting, i, waitingRequest{e.Index, e.What, e.Peer, e.Subject, e.T})
 	case e.Kind == RequestDequeued && found:
-		if r := waiting[i]; e.Why == pacing.Sent && (r.kind == pacing.Statement || r.kind == pacing.Question) {
-			p.onProposal(e.Node, r.peer, r.since) // its grace period doesn't start over
+		switch r := waiting[i]; { // its grace period doesn't start over
+		case e.Why != pacing.Sent:
+		case r.kind == pacing.Statement, r.kind == pacing.Question:
+			p.onProposal(e.Node, r.peer, r.since)
+		case r.kind == pacing.Introduction && p.isHonest(e.Node) && p.isHonest(r.subject):
+			keepEarliest(&p.unintroduced[r.peer], r.subject, r.since)
 		}
 		p.waiting[e.Node] = slices.Delete(waiting, i, i+1)
 	}
@@ -54,11 +58,12 @@ func (p *Peers) loseWaiting(node sim.NodeID) {
 	p.waiting[node] = nil
 }
 
-// missingRequest is Unconverged for overdue requests that wait for their turns, and could change a level.
+// missingRequest is Unconverged for paced requests that are overdue, and could change a level.
 func (p *Peers) missingRequest(now clock.Time) (node, peer sim.NodeID, why string) {
 	for sender := range sim.NodeID(len(p.waiting)) {
 		for _, r := range p.waiting[sender] {
-			if now.Sub(r.since) <= p.cfg.Grace || !p.up[r.peer] || p.Level(r.peer, sender) == blocked {
+			refused := p.Level(r.peer, sender) == blocked || p.Level(sender, r.peer) == blocked
+			if now.Sub(r.since) <= p.cfg.Grace || !p.up[r.peer] || refused {
 				continue
 			}
 			node, peer = r.peer, r.subject
@@ -73,6 +78,11 @@ func (p *Peers) missingRequest(now clock.Time) (node, peer sim.NodeID, why strin
 			}
 		}
 	}
+	for node, subject := range p.overdue(p.unintroduced, now) {
+		if why = p.awaits(pacing.Introduction, node, subject); why != "" {
+			return node, subject, why
+		}
+	}
 	return sim.NoNode, sim.NoNode, ""
 }
 
@@ -85,7 +95,7 @@ func (p *Peers) awaits(kind string, node, peer sim.NodeID) string {
 	case kind == pacing.Question && p.mayLearn(node, peer):
 		return "still lacks a vote on a statement of"
 	case kind == pacing.Introduction && p.Level(node, peer) == unknown:
-		return "has yet to receive a queued introduction of"
+		return "still lacks an introduction of"
 	case kind == pacing.Warning && p.Level(node, peer) != blocked:
 		return "has yet to receive a queued warning about"
 	}

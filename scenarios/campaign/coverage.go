@@ -123,7 +123,7 @@ func expectedCoverage() []string {
 
 // neverDraws reports whether the campaign's generator omits a part of expectedCoverage.
 func (c *Campaign) neverDraws(what string) bool {
-	return c.hasUserCode() && (what == "event/request_queued" || what == "scenario/trust.pacing")
+	return c.hasUserCode() && (what == "event/request_queued" || what == "event/request_dequeued" || what == "scenario/trust.pacing")
 }
 
 // addCoverage adds what the case showed to a set.

@@ -58,6 +58,10 @@ func (b backlog) observe(e *trace.Event) {
 		}
 	case trace.NodeDown:
 		b.crash(e)
+	case trace.TrustUpdated:
+		if e.To == blocked {
+			maps.DeleteFunc(b, func(other requestID, _ request) bool { return other.subject == id.subject })
+		}
 	}
 }
 

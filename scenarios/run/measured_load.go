@@ -2,8 +2,6 @@ package run
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"time"
 
 	"meshsim/internal/effective"
@@ -27,7 +25,12 @@ func (r *execution) fullLinkWarnings(m *trace.Summary) []string {
 		return nil
 	}
 	worst, busy := "", int64(r.Scenario.Duration/2)
-	for _, name := range slices.Sorted(maps.Keys(m.Links.By)) {
+	for i := range r.Mesh.Links {
+		link := &r.Mesh.Links[i]
+		if link.Radio {
+			continue
+		}
+		name := r.Mesh.Nodes[link.From].ID + "->" + r.Mesh.Nodes[link.To].ID
 		l := m.Links.By[name]
 		delays := l.WaitNS > 10*l.BusyNS && l.WaitNS/max(1, l.Transmissions) > int64(time.Second)
 		overflows := m.Drops[trace.QueueFull.String()] > 0 && 4*(l.Copies-l.Transmissions) > l.Copies
@@ -39,7 +42,7 @@ func (r *execution) fullLinkWarnings(m *trace.Summary) []string {
 		return nil
 	}
 	warning := fmt.Sprintf("link %s was full, which delayed or dropped its packets; %s", worst, r.loadAdvice(m))
-	return validate.UnlessOverloadIntended(r.withPassedExpectations(), warning)
+	return validate.UnlessIntended(r.withPassedExpectations(), warning, "control.bytes", "drops.queue_full")
 }
 
 func controlDominates(m *trace.Summary) bool { return 2*m.Control.Bytes > m.Links.Bytes }

@@ -58,6 +58,7 @@ type opinion struct {
 	swings            int     // progress through fall, rise, fall
 	proposals         []int64 // times of the unanswered ones
 	undelivered       []int64 // times of the proposals since one last reached the peer
+	introductions     []int64 // of the peer, that have left for the node since one last arrived
 	heard             bool    // a proposal of the peer has arrived
 	wasDown           bool    // the peer, since its last proposal arrived
 	distrusted        bool
@@ -202,12 +203,18 @@ func (s *society) followRequests(e *event) {
 	switch {
 	case e.Kind == "request_queued" && e.Claim == "" && !slices.ContainsFunc(s.queued, same):
 		s.queued = append(s.queued, e)
+	case e.Kind == "introduction" && s.opinions[pair{e.Node, e.Subject}] != nil:
+		s.opinions[pair{e.Node, e.Subject}].introductions = nil
 	case e.is("request_dequeued", "node_down"):
 		s.queued = slices.DeleteFunc(s.queued, func(q *event) bool {
 			crashed := e.Kind == "node_down" && q.Node == e.Node
 			countsAsSent := crashed && q.What == "statement" || same(q) && e.Reason == "sent" && q.Type == "FACT_PROPOSE"
 			if o := s.opinions[q.pair()]; o != nil && countsAsSent {
 				o.proposals, o.undelivered = append(o.proposals, q.T), append(o.undelivered, q.T)
+			}
+			introduces := same(q) && e.Reason == "sent" && q.What == "introduction" && s.honest(q.Node)
+			if o := s.opinions[pair{q.Peer, q.Subject}]; o != nil && introduces {
+				o.introductions = append(o.introductions, q.T)
 			}
 			return crashed || same(q)
 		})
@@ -221,6 +228,8 @@ func (s *society) awaitsTurn(p pair) bool {
 	return slices.ContainsFunc(s.queued, func(q *event) bool {
 		switch listener := s.opinions[pair{q.Peer, q.Node}]; {
 		case listener == nil || listener.level == "blocked" || !s.up[q.Peer] || s.end-q.T <= s.grace():
+			return false
+		case s.opinions[q.pair()] != nil && s.opinions[q.pair()].level == "blocked":
 			return false
 		case q.What == "statement":
 			return p == pair{q.Peer, q.Node} && mayVerify()
@@ -387,7 +396,7 @@ func (s *society) unfinished(p pair) bool {
 		return of != nil && of.heard && of.level == "probing" && s.up[author] && s.verifiable(p[0], author)
 	}
 	return len(o.lost) > 0 || o.gaveUp && !o.met || overdue(o.undelivered) && back.level == "probing" && s.verifiable(p[1], p[0]) ||
-		s.awaitsTurn(p) ||
+		s.awaitsTurn(p) || overdue(o.introductions) && o.level == "unknown" ||
 		overdue(o.proposals) && o.level == "trusted" && back.level != "blocked" && slices.ContainsFunc(s.nodes, unverified)
 }
 
