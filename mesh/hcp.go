@@ -17,6 +17,9 @@ import (
 // HCP_HELLO and HCP_INTENT come from applications, which submit them like any message.
 // Their content is between the application and the human.
 type HCP struct {
+	// Stable keeps the human's state through crashes. If it is nil, that state is lost with the node's.
+	Stable *StableStorage
+
 	self       sim.NodeID
 	human      HumanState
 	requesters []requester // in the order of the node's ranking
@@ -86,6 +89,9 @@ func (h *HCP) Types() []string { return msgtype.Of(msgtype.HCP) }
 
 // Tell implements Protocol.
 func (h *HCP) Tell(c *Context, in *Input) {
+	if in.Kind == Start && h.Stable != nil && h.Stable.Human != nil {
+		h.setHuman(c, *h.Stable.Human)
+	}
 	if in.Kind == Do && in.Command.Kind == SetHuman {
 		h.setHuman(c, in.Command.Human)
 	}
@@ -98,6 +104,9 @@ func (h *HCP) setHuman(c *Context, human HumanState) {
 		return
 	}
 	h.human = human
+	if h.Stable != nil {
+		h.Stable.Human = &human
+	}
 	for i := range h.requesters {
 		g := &h.requesters[i]
 		if g.subscribed {

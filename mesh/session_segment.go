@@ -15,7 +15,7 @@ import (
 //	 "sack":[[5,6]],"seq":9,"size":200,"to":{"fingerprint":"…","incarnation":1}}
 //
 // Only RTT_DATA has channel, index, message, seq and size; only RTT_CLOSE has final and
-// reason. Once a message was sent again, there are also retry and retry_echo. A
+// reason. After a retransmission or probe, there are also retry and retry_echo. A
 // fragment has offset and more, and only the id of its message.
 type rttSegment struct {
 	seal

@@ -18,6 +18,7 @@ type syncRequest struct {
 	limit uint64 // most records wanted
 	log   uint64 // the log that since refers to; 0: none known
 	since uint64 // position of the first record wanted
+	sum   uint32 // checksum of the requester's records; 0: none
 
 	fromOutside bool // by a program, which asks once for all that it can get
 }
@@ -34,7 +35,11 @@ func (q *syncRequest) render(w *sealer) {
 	w.number(`,"limit":`, q.limit)
 	w.number(`,"log":`, q.log)
 	w.number(`,"position":`, q.since)
-	w.text = append(w.text, `,"since":null}`...)
+	w.text = append(w.text, `,"since":null`...)
+	if q.sum != 0 {
+		w.number(`,"sum":`, uint64(q.sum))
+	}
+	w.text = append(w.text, '}')
 }
 
 // syncChunk is part of a log:

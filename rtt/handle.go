@@ -62,6 +62,10 @@ func (s *Session[K, M]) handleCurrent(now clock.Time, g *Segment[K, M], known bo
 	switch g.Kind {
 	case Open:
 		s.newSegment(now, Ack)
+	case Heartbeat:
+		if g.Retry > 0 && s.cfg.Resilient { // a probe
+			s.receive.retry, s.ackPending = max(s.receive.retry, g.Retry), true
+		}
 	case Data:
 		return s.handleData(g)
 	}
@@ -93,7 +97,7 @@ func (s *Session[K, M]) resetSession(why Reason) {
 		s.markClosed(why)
 		s.state = idle
 	}
-	s.abandon(s.established)
+	s.abandon(s.established && !s.keepsQueue(why))
 }
 
 // answerEnded replies to a segment of a session that has ended for good. If the peer

@@ -26,7 +26,7 @@ func (s *Session[K, M]) retransmitTimeout(now clock.Time) {
 	if f := d.flight.at(seq); f.state == segmentLost {
 		d.lost--
 	} else {
-		s.window.InFlight -= f.size // it counts once, however often it is sent
+		s.window.InFlight -= s.charge(f.size) // it counts once, however often it is sent
 		if !t.replaced {
 			t.replaced, t.from = true, f.at
 		}
@@ -74,6 +74,9 @@ func (s *Session[K, M]) overdue(f *sent[M], enough bool) clock.Time {
 	if !enough {
 		wait = max(wait, s.rtt.SRTT+s.rtt.Margin())
 	}
+	if s.cfg.Resilient {
+		wait = min(wait, s.longestWait())
+	}
 	return f.at.Add(wait)
 }
 
@@ -94,7 +97,7 @@ func (s *Session[K, M]) endTimeouts(now clock.Time) {
 func (s *Session[K, M]) markLost(now clock.Time, f *sent[M]) {
 	f.state = segmentLost
 	s.send.lost++
-	s.window.OnLost(now, f.at, f.size, s.rtt.PersistentSpan())
+	s.window.OnLost(now, f.at, s.charge(f.size), s.rtt.PersistentSpan())
 }
 
 // markAllLost marks everything in flight as lost.

@@ -130,7 +130,8 @@ func (s *Session[K, M]) admit(now clock.Time, ch Channel, m queued[M]) Outcome {
 		s.stats.DroppedNewest++
 		return Refused
 	case Block:
-		if s.state == suspended || s.state == opening && s.openCount > 0 {
+		reconnects := s.state == opening && s.openCount > 0
+		if s.state == suspended || reconnects && !s.cfg.Resilient {
 			s.stats.Errors++
 			return NotConnected
 		}

@@ -19,6 +19,8 @@ type sender[M any] struct {
 	lossAt        clock.Time           // when the next segment will count as lost, unless it arrives; or Never
 	retransmitAt  clock.Time           // retransmission timer; Never while nothing is in flight
 	paceAt        clock.Time           // when the pacer releases the next segment; Never if it holds none back
+	probes        int                  // since the latest progress
+	quietFrom     clock.Time           // of the latest transmission, probe or progress
 	timeouts      timeouts             // without an answer
 	answered      uint64               // number of the transmission that answered the latest time-out
 }
@@ -70,6 +72,7 @@ func (s *Session[K, M]) sendData(now clock.Time) {
 			s.window.Limited = false
 			return
 		}
+		size = s.charge(size)
 		if s.cfg.Congestion && !s.window.CanSend(size) {
 			s.window.Limited = true
 			return
@@ -108,13 +111,14 @@ func (s *Session[K, M]) transmit(now clock.Time, seq uint64) {
 	d := &s.send
 	f := d.flight.at(seq)
 	d.transmissions++
+	d.quietFrom = now
 	f.state, f.transmission, f.roundTrip = segmentInFlight, d.transmissions, s.rtt.Latest
 	f.at, f.before = now, f.at
 	if f.tries++; f.tries > 1 {
 		s.stats.Retransmits++
 		s.emit(Event{Kind: Retransmitted, Channel: f.channel, Seq: seq, Count: f.tries})
 	}
-	s.window.InFlight += f.size
+	s.window.InFlight += s.charge(f.size)
 	if d.retransmitAt == clock.Never { // RFC 6298, (5.1)
 		d.retransmitAt = s.timeoutFrom(now)
 	}
@@ -124,4 +128,28 @@ func (s *Session[K, M]) transmit(now clock.Time, seq uint64) {
 	if f.tries > 1 {
 		g.Retry = f.transmission
 	}
+}
+
+// minCharge stands for the header of a small message, and its place in every queue.
+const minCharge = 100
+
+// charge returns how many bytes of the congestion window a segment takes.
+func (s *Session[K, M]) charge(size int) int {
+	if !s.cfg.Resilient {
+		return size
+	}
+	return min(max(size, minCharge), s.cfg.MaxSegment)
+}
+
+// Stalled reports whether the session holds a message of a channel, and is closed or has an unanswered time-out.
+func (s *Session[K, M]) Stalled(ch Channel) bool {
+	if s.state == open && s.send.timeouts.first == 0 {
+		return false
+	}
+	for seq := s.send.flight.base; seq < s.send.flight.end; seq++ {
+		if s.send.flight.at(seq).channel == ch {
+			return true
+		}
+	}
+	return s.queue.head(ch) != nil
 }

@@ -54,6 +54,15 @@ func AsksUncountedVoters(s *schema.Scenario) bool {
 	return s.Version >= 4 && s.Trust.Votes == "disjoint"
 }
 
+// ResilientSessions reports whether sessions probe, outlast silence, and fit their segments to slow links.
+func ResilientSessions(s *schema.Scenario) bool { return s.Version >= 5 }
+
+// ResilientMemory reports whether shared memory compares checksums, asks neighbours, and fits its chunks to the links.
+func ResilientMemory(s *schema.Scenario) bool { return s.Version >= 5 }
+
+// RestoresLostState reports whether consent survives crashes, and nodes renew handshakes that only their peers remember.
+func RestoresLostState(s *schema.Scenario) bool { return s.Version >= 5 }
+
 // EnforcesTTL returns the value of node_defaults.enforce_ttl.
 func EnforcesTTL(s *schema.Scenario) bool { return enabledSince(s, 3, s.NodeDefaults.EnforceTTL) }
 

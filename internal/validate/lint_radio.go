@@ -204,7 +204,7 @@ func (c *channel) warnTrustTimeouts(r *schema.Report) {
 		retry.warn(r, pacingRemedy)
 		verify.warn(r, pacingRemedy)
 	}
-	if s.GivesTimestampWindow() {
+	if s.Chooses("trust.timestamp_window") {
 		window.warn(r, "")
 	} else if !effective.Paces(s) {
 		window.warn(r, pacingRemedy)

@@ -52,7 +52,7 @@ func checkStore(s *schema.Scenario, r *schema.Report) {
 func lintStale(b *build.Builder, r *schema.Report) {
 	s := b.Scenario
 	remedy := ""
-	if !s.GivesTimestampWindow() {
+	if !s.Chooses("trust.timestamp_window") {
 		if effective.Paces(s) {
 			return
 		}

@@ -236,7 +236,7 @@ func (b *Builder) SelectHosts() error {
 		return nil
 	}
 	programOf, diskOf, commandOf := HostIndex(b.Scenario), diskKeys(b.Scenario), cmdspec.Index(b.Scenario)
-	b.hosts, b.hostMTU = make([]nodeHost, len(b.Mesh.Nodes)), smallestMTU(b.Scenario, b.Mesh)
+	b.hosts, b.hostMTU = make([]nodeHost, len(b.Mesh.Nodes)), smallestMTU(b.Scenario, b.Mesh, mesh.MinSessionMTU)
 	for i, n := range b.Mesh.Nodes {
 		b.hosts[i].program, _ = programOf(n.ID)
 		b.hosts[i].disk, b.hosts[i].isCommand = diskOf(n.ID), commandOf(n.ID) != nil

@@ -3,6 +3,7 @@ package build
 import (
 	"time"
 
+	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -30,6 +31,7 @@ func (b *Builder) memory(n *nodeParts) mesh.Protocol {
 	m := b.sharedMemory()
 	return mesh.NewSharedMemory(mesh.SharedMemoryConfig{
 		Registry: n.registry, Sync: time.Duration(m.Sync), ChunkSize: int(m.ChunkSize), Limit: int(m.Limit), Chance: n.Sync, Quiet: !b.sharesMemory(),
+		Resilient: effective.ResilientMemory(b.Scenario), MTU: b.chunkLimit(),
 	})
 }
 
@@ -40,4 +42,12 @@ func (b *Builder) sharedMemory() schema.Memory {
 		s = &schema.Scenario{Memory: &schema.Memory{}} // for the defaults
 	}
 	return s.SharedMemory()
+}
+
+// chunkLimit returns mesh.SharedMemoryConfig.MTU.
+func (b *Builder) chunkLimit() int64 {
+	if !effective.ResilientMemory(b.Scenario) {
+		return 0
+	}
+	return lowerLimit(b.media().mtu, oneSecondOf(b.media().slowest))
 }

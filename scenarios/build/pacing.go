@@ -18,16 +18,17 @@ const (
 	longestAge = 24 * time.Hour
 )
 
-// media is what pacing needs to know about the whole mesh. It ignores faults, which lie in the future.
+// media is what the protocols need to know about the whole mesh. Its rates ignore faults, which lie in the future.
 type media struct {
 	nodes   int          // without the later ids of whitewashers
 	slowest int64        // bit/s of the slowest link or radio; 0: unlimited
+	mtu     int64        // the smallest of any link or fault; 0: none
 	island  []sim.NodeID // by node: the first of the nodes that wires connect it with
 }
 
 func (b *Builder) media() *media {
 	if b.knownMedia == nil {
-		b.knownMedia = &media{slowest: slowestRate(b.Mesh), island: wiredIslands(b.Mesh)}
+		b.knownMedia = &media{slowest: slowestRate(b.Mesh), mtu: smallestMTU(b.Scenario, b.Mesh, 1), island: wiredIslands(b.Mesh)}
 		for i := range b.Mesh.Nodes {
 			if b.Mesh.Nodes[i].Joins == 0 {
 				b.knownMedia.nodes++
@@ -67,12 +68,12 @@ func (b *Builder) pacing(env world.NodeEnv) *pacing.Config {
 func (b *Builder) MaxMessageAge() time.Duration {
 	s := b.Scenario
 	switch {
-	case !effective.Paces(s) || s.GivesTimestampWindow():
+	case !effective.Paces(s) || s.Chooses("trust.timestamp_window"):
 		return s.Trust.Window
 	case s.Routing.Stores():
 		return longestAge
 	}
-	return min(longestAge, s.Trust.Window*fastRate/time.Duration(lowerRate(fastRate, b.media().slowest)))
+	return min(longestAge, s.Trust.Window*fastRate/time.Duration(lowerLimit(fastRate, b.media().slowest)))
 }
 
 // slowestWire returns pacing.Config.Bandwidth for a node.
@@ -86,7 +87,7 @@ func slowestWire(m *topology.Mesh, env world.NodeEnv) func() int64 {
 	return func() int64 {
 		rate := accessRate(&m.Nodes[env.Self])
 		for _, l := range limited {
-			if lower := lowerRate(rate, int64(l.Bandwidth)); lower != rate && env.InContact(l.To) {
+			if lower := lowerLimit(rate, int64(l.Bandwidth)); lower != rate && env.InContact(l.To) {
 				rate = lower
 			}
 		}
@@ -97,25 +98,25 @@ func slowestWire(m *topology.Mesh, env world.NodeEnv) func() int64 {
 func slowestRate(m *topology.Mesh) (rate int64) {
 	for i := range m.Links {
 		if l := &m.Links[i]; !l.Radio {
-			rate = lowerRate(rate, int64(l.Bandwidth))
+			rate = lowerLimit(rate, int64(l.Bandwidth))
 		}
 	}
 	for i := range m.Nodes {
-		rate = lowerRate(rate, accessRate(&m.Nodes[i]))
+		rate = lowerLimit(rate, accessRate(&m.Nodes[i]))
 	}
 	if m.Radio != nil {
 		const bytes = 4000 // several frames, so that their overhead counts
-		rate = lowerRate(rate, max(1, 8*bytes*int64(time.Second)/max(1, int64(m.Radio.AirTime(bytes)))))
+		rate = lowerLimit(rate, max(1, 8*bytes*int64(time.Second)/max(1, int64(m.Radio.AirTime(bytes)))))
 	}
 	return rate
 }
 
 func accessRate(n *topology.MeshNode) int64 {
-	return lowerRate(int64(n.Uplink.Bandwidth), int64(n.Downlink.Bandwidth))
+	return lowerLimit(int64(n.Uplink.Bandwidth), int64(n.Downlink.Bandwidth))
 }
 
-// lowerRate returns the lower of two rates, where 0 means no limit.
-func lowerRate(a, b int64) int64 {
+// lowerLimit returns the lower of two limits, where 0 means none.
+func lowerLimit(a, b int64) int64 {
 	if b > 0 && (a <= 0 || b < a) {
 		return b
 	}

@@ -3,6 +3,7 @@ package build
 import (
 	"time"
 
+	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/rtt"
 	"meshsim/scenarios/schema"
@@ -30,13 +31,27 @@ func SessionMTU(s *schema.Scenario, m *topology.Mesh) int64 {
 	if s.Session.MTU > 0 || !s.Session.Enabled {
 		return s.Session.MTU
 	}
-	return smallestMTU(s, m)
+	mtu := smallestMTU(s, m, mesh.MinSessionMTU)
+	if effective.ResilientSessions(s) {
+		return lowerLimit(mtu, oneSecondOf(slowestRate(m)))
+	}
+	return mtu
 }
 
-// smallestMTU returns the smallest mtu of any link or fault that a transport can work with, or 0.
-func smallestMTU(s *schema.Scenario, m *topology.Mesh) (least int64) {
+// oneSecondOf returns the size of the largest packet that doesn't hold up a link of some bit/s for long,
+// or 0 if there is no limit.
+func oneSecondOf(rate int64) int64 {
+	const least, most = 4000, 1 << 30 // below the first, headers would cost too much
+	if rate == 0 || rate/8 > most {
+		return 0
+	}
+	return max(rate/8, least)
+}
+
+// smallestMTU returns the smallest mtu of any link or fault that is at least usable, or 0.
+func smallestMTU(s *schema.Scenario, m *topology.Mesh, usable int64) (least int64) {
 	fit := func(mtu int64) {
-		if mtu >= mesh.MinSessionMTU && (least == 0 || mtu < least) {
+		if mtu >= usable && (least == 0 || mtu < least) {
 			least = mtu
 		}
 	}
@@ -60,8 +75,10 @@ func (b *Builder) hasSessions() bool { return b.Scenario.Session.Enabled }
 
 // sessions returns the session protocol of a node.
 func (b *Builder) sessions(n *nodeParts) mesh.Protocol {
+	c := sessionConfig(&b.Scenario.Session)
+	c.Resilient = effective.ResilientSessions(b.Scenario)
 	return mesh.NewSessions(mesh.SessionConfig{
-		Session: sessionConfig(&b.Scenario.Session), Identity: n.Identity, Names: n.Names, Registry: n.registry, Chance: n.Session,
+		Session: c, Identity: n.Identity, Names: n.Names, Registry: n.registry, Chance: n.Session,
 		MTU: b.sessionMTU,
 	})
 }

@@ -99,8 +99,8 @@ func TestOnlyCampaignsWithoutUserCodeDrawPacing(t *testing.T) {
 	seen, users := map[drawn]bool{}, &Campaign{Oracles: []Oracle{{Name: "own"}}}
 	for seed := range sim.Seed(150) {
 		s := (*schema.Scenario)(new(Campaign).finish(swarm.DraftCloseUp(seed, 0)))
-		seen[drawn{s.Version == 5, effective.Paces(s), effective.Paces(s) && s.GivesTimestampWindow()}] = true
-		assert.Equal(t, s.Trust.Window != 30*time.Second, s.GivesTimestampWindow(), "seed %d", seed)
+		seen[drawn{s.Version == 5, effective.Paces(s), effective.Paces(s) && s.Chooses("trust.timestamp_window")}] = true
+		assert.Equal(t, s.Trust.Window != 30*time.Second, s.Chooses("trust.timestamp_window"), "seed %d", seed)
 		if seed < 30 {
 			old := users.finish(swarm.DraftCloseUp(seed, 0))
 			assert.True(t, old.Version <= 4 && old.Trust.Pacing == nil, "seed %d", seed)

@@ -306,9 +306,8 @@ func (s *Scenario) Decode(r *Report, table map[string]any) {
 	if routing, _ := table["routing"].(map[string]any); s.Routing.Stores() && routing["max_hops"] == nil {
 		s.Routing.MaxHops = storeMaxHops
 	}
-	trust, _ := table["trust"].(map[string]any)
-	s.origin.impliedWindow = trust["timestamp_window"] == nil
-	if trust["warnings"] == nil {
+	s.implyAbsent(table)
+	if trust, _ := table["trust"].(map[string]any); trust["warnings"] == nil {
 		s.origin.impliedWarnings = strings.Clone(DefaultWarnings(s.Version))
 		s.Trust.Warnings = s.origin.impliedWarnings
 	}

@@ -363,7 +363,7 @@ func (s *Scenario) setDependentDefaults() {
 		s.Routing.MaxHops = storeMaxHops
 	}
 	s.Trust.Warnings = s.TrustWarnings()
-	s.origin.impliedWindow = !s.GivesTimestampWindow()
+	s.imply(s.omits)
 }
 
 // Worsens reports whether a new value would do more harm than the old one, by the tag

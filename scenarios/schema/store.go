@@ -49,8 +49,8 @@ const storeMaxHops = 255
 
 // isDefaultIn is IsDefault for the field of a table, whose other keys may decide the default.
 func (f *Field) isDefaultIn(table reflect.Value, s *Scenario) bool {
-	if f.Key == "timestamp_window" && s.mustWriteWindow() {
-		return false
+	if omitted, applies := s.omitsDependent(table.Type(), f.Key); applies {
+		return omitted
 	}
 	if f.Key == "warnings" {
 		if t, ok := table.Interface().(Trust); ok {

@@ -1,9 +1,6 @@
 package schema
 
-import (
-	"reflect"
-	"time"
-)
+import "reflect"
 
 // Some defaults depend on the scenario's version. Their keys stay unset unless they are given, so that
 // older scenarios keep their hashes, and --set version changes all of them together.
@@ -26,22 +23,6 @@ func (s *Scenario) TrustWarnings() string {
 		return DefaultWarnings(s.Version)
 	}
 	return s.Trust.Warnings
-}
-
-// defaultWindow is the default of trust.timestamp_window.
-const defaultWindow = 30 * time.Second
-
-// GivesTimestampWindow reports whether the file or Go code has set trust.timestamp_window. With pacing,
-// setting it to its default differs from omitting it.
-func (s *Scenario) GivesTimestampWindow() bool {
-	omitted := s.Trust.Window == 0 || s.Trust.Window == defaultWindow && s.origin.impliedWindow
-	return !omitted
-}
-
-// mustWriteWindow reports whether trust.timestamp_window must be written even if it has its default.
-// Scenarios that predate pacing omit it, and so keep their hashes.
-func (s *Scenario) mustWriteWindow() bool {
-	return (s.Version >= 5 || s.Trust.Pacing != nil) && s.GivesTimestampWindow()
 }
 
 // RandomTies reports whether the seed decides ties.

@@ -139,6 +139,9 @@ func (w *World) discardInput(id sim.NodeID, in *mesh.Input, due clock.Time, why 
 		}
 		w.recycle(in.Envelope)
 	case mesh.Do:
+		if in.Command.Kind == mesh.SetHuman && why == trace.NodeIsDown { // a human doesn't need a running node to change
+			w.envs.stable[id].Human = new(in.Command.Human)
+		}
 		if w.inUse(id, due) {
 			w.reportUnsentStatement(id, in, w.engine.Now())
 		}

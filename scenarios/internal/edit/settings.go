@@ -21,10 +21,15 @@ type Setting struct {
 func Settings(s *schema.Scenario) []Setting {
 	var all settingList
 	all.table("", reflect.ValueOf(s.WithDefaults()).Elem(), nil)
+	defaults := map[string]any{"trust.warnings": schema.DefaultWarnings(s.Version)} // that depend on other keys
+	for _, key := range schema.DependentKeys() {
+		without := *s
+		defaults[key] = without.Omit(key)
+	}
 	for i, k := range all {
-		if k.Key == "trust.warnings" { // its default depends on the version
+		if value, depends := defaults[k.Key]; depends {
 			field := *k.field
-			field.Fallback = reflect.ValueOf(schema.DefaultWarnings(s.Version))
+			field.Fallback = reflect.ValueOf(value)
 			all[i].field = &field
 		}
 	}

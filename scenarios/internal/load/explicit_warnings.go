@@ -15,25 +15,14 @@ func setsWarnings(s *schema.Scenario) bool {
 	return s.Trust.Warnings != "" && s.Origin().Gives(warningsKey)
 }
 
-// restoreGivenDefaults puts the user's values back into the table of a copy of base. That includes
-// trust.timestamp_window, whose default depends on pacing.
-func restoreGivenDefaults(base *schema.Scenario, table map[string]any) {
-	if setsWarnings(base) {
-		trustTable(table)["warnings"] = base.Trust.Warnings
-	}
-	if base.GivesTimestampWindow() {
-		trustTable(table)["timestamp_window"] = schema.FormatDuration(base.Trust.Window)
-	}
-}
-
-// trustTable returns [trust], creating it if needed.
-func trustTable(table map[string]any) map[string]any {
+// restoreWarnings puts the user's value back into the table of a copy of base.
+func restoreWarnings(base *schema.Scenario, table map[string]any) {
 	trust, ok := table["trust"].(map[string]any)
 	if !ok {
 		trust = map[string]any{}
 		table["trust"] = trust
 	}
-	return trust
+	trust["warnings"] = base.Trust.Warnings
 }
 
 // rememberWarnings gives the key a place in a copy, which has no lines, so that further copies keep it too.

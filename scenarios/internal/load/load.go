@@ -152,7 +152,10 @@ func (src source) fill(s *schema.Scenario, r *schema.Report, table map[string]an
 	if src.base == nil { // a copy inherits the restrictions in its origin
 		kind = kindOfTable(table, kind)
 	} else {
-		restoreGivenDefaults(src.base, table)
+		src.base.WriteChosen(table)
+		if setsWarnings(src.base) {
+			restoreWarnings(src.base, table)
+		}
 	}
 	strictest := include(r, table, kind)
 	origin.Exec.Recorded = origin.Exec.Recorded || strictest != scenarioFile

@@ -97,7 +97,7 @@ func (r *Run) ContinuesHandshake(e *trace.Event) bool {
 func (r *Run) MaxAge() time.Duration {
 	const day, fastRate, sampleBytes = 24 * time.Hour, 1_000_000, 4000
 	switch s := (*schema.Scenario)(r.Scenario); {
-	case !r.Paces() || s.GivesTimestampWindow():
+	case !r.Paces() || s.Chooses("trust.timestamp_window"):
 		return s.Trust.Window
 	case s.Routing.Stores():
 		return day

@@ -1,0 +1,157 @@
+package schema
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+)
+
+// dependentKey is a key for which omission differs from any fixed value, since version 5. Released code
+// reads its field, so the field always has a value, and the scenario's origin records whether that is implied.
+type dependentKey struct {
+	path    string
+	field   func(*Scenario) any // returns a pointer
+	implied func(*Scenario) any // given the keys before it; later ones are zero if they are omitted
+}
+
+const heartbeatsPerTimeout = 4
+
+var dependentKeys = [...]dependentKey{
+	{
+		"trust.timestamp_window",
+		func(s *Scenario) any { return &s.Trust.Window },
+		func(*Scenario) any { return 30 * time.Second }, // pacing then accepts older messages
+	},
+	{
+		"trust.claims_overflow",
+		func(s *Scenario) any { return &s.Trust.ClaimsOverflow },
+		func(s *Scenario) any {
+			if s.Version < 5 {
+				return "drop_newest"
+			}
+			return "fair"
+		},
+	},
+	{
+		"session.heartbeat_timeout",
+		func(s *Scenario) any { return &s.Session.HeartbeatTimeout },
+		func(s *Scenario) any {
+			switch {
+			case s.Version < 5:
+				return time.Second
+			case s.Session.Heartbeat > 0:
+				return heartbeatsPerTimeout * validHeartbeat(s.Session.Heartbeat)
+			}
+			return 40 * time.Second
+		},
+	},
+	{
+		"session.heartbeat",
+		func(s *Scenario) any { return &s.Session.Heartbeat },
+		func(s *Scenario) any {
+			if s.Version < 5 {
+				return 250 * time.Millisecond
+			}
+			return validHeartbeat(s.Session.HeartbeatTimeout / heartbeatsPerTimeout)
+		},
+	},
+}
+
+func validHeartbeat(d time.Duration) time.Duration { return min(max(d, time.Millisecond), time.Hour) }
+
+// impliedValues holds the value that each omitted key got, or nil if the key was given.
+type impliedValues [4]any
+
+func (k *dependentKey) in(s *Scenario) reflect.Value { return reflect.ValueOf(k.field(s)).Elem() }
+
+func (s *Scenario) omits(i int) bool {
+	v := dependentKeys[i].in(s)
+	return v.IsZero() || v.Interface() == s.origin.implied[i]
+}
+
+func dependentIndex(path string) int {
+	return slices.IndexFunc(dependentKeys[:], func(k dependentKey) bool { return k.path == path })
+}
+
+// DependentKeys lists the keys whose omission may differ from writing out their defaults.
+func DependentKeys() (paths []string) {
+	for _, k := range dependentKeys {
+		paths = append(paths, k.path)
+	}
+	return paths
+}
+
+// Chooses reports whether the file or Go code has set one of the DependentKeys.
+func (s *Scenario) Chooses(path string) bool { return !s.omits(dependentIndex(path)) }
+
+// Omit removes one of the DependentKeys, and returns the value that it has then.
+func (s *Scenario) Omit(path string) any {
+	v := dependentKeys[dependentIndex(path)].in(s)
+	v.SetZero()
+	s.imply(s.omits)
+	return v.Interface()
+}
+
+// WriteChosen adds the DependentKeys that are set to a table for Decode. The text of an older scenario
+// lacks those that have their old defaults, so a change of version would otherwise replace them.
+func (s *Scenario) WriteChosen(root map[string]any) {
+	for i, k := range dependentKeys {
+		if s.omits(i) {
+			continue
+		}
+		name, key, _ := strings.Cut(k.path, ".")
+		table, ok := root[name].(map[string]any)
+		if !ok {
+			table = map[string]any{}
+			root[name] = table
+		}
+		table[key] = k.in(s).Interface()
+		if d, ok := table[key].(Duration); ok {
+			table[key] = FormatDuration(d)
+		}
+	}
+}
+
+// imply gives the omitted keys their values.
+func (s *Scenario) imply(omitted func(int) bool) {
+	var missing [len(dependentKeys)]bool
+	for i, k := range dependentKeys {
+		if missing[i] = omitted(i); missing[i] {
+			k.in(s).SetZero()
+		}
+	}
+	s.origin.implied = impliedValues{}
+	for i, k := range dependentKeys {
+		if missing[i] {
+			s.origin.implied[i] = k.implied(s)
+			k.in(s).Set(reflect.ValueOf(s.origin.implied[i]))
+		}
+	}
+}
+
+// implyAbsent is imply for the keys that a decoded table lacks.
+func (s *Scenario) implyAbsent(root map[string]any) {
+	s.imply(func(i int) bool {
+		name, key, _ := strings.Cut(dependentKeys[i].path, ".")
+		table, _ := root[name].(map[string]any)
+		return table[key] == nil
+	})
+}
+
+// impliesOtherValues reports whether an edit has outdated an implied value.
+func (s *Scenario) impliesOtherValues() bool {
+	fresh := *s
+	fresh.imply(fresh.omits)
+	return slices.ContainsFunc(dependentKeys[:], func(k dependentKey) bool { return !k.in(s).Equal(k.in(&fresh)) })
+}
+
+// omitsDependent reports whether a key of a table is omitted, if it is written whenever it is given.
+// That doesn't apply to older scenarios, which must keep their hashes.
+func (s *Scenario) omitsDependent(table reflect.Type, key string) (omitted, applies bool) {
+	if s.Version < 5 && s.Trust.Pacing == nil {
+		return false, false
+	}
+	i := dependentIndex(strings.ToLower(table.Name()) + "." + key)
+	return i >= 0 && s.omits(i), i >= 0
+}
