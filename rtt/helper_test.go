@@ -159,7 +159,7 @@ func checkSession(t tb, s *testSession) {
 		case segmentLost:
 			lost++
 		case segmentInFlight:
-			flight += f.size
+			flight += s.charge(f.size)
 		}
 	}
 	must(lost == s.send.lost, "lost segments are counted")
