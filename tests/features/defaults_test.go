@@ -1,0 +1,89 @@
+package features_test
+
+import (
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+func verdictOfFile(t *testing.T, file string, settings ...string) string {
+	t.Helper()
+	return scenariotest.Run(t, scenariotest.Load(t, file, scenarios.WithSet(settings...)), scenarios.Options{}).Verdict
+}
+
+// Each file needs a rule of version 5 for sessions, claims, memory or lost state.
+func TestDefaultsNeedVersion5(t *testing.T) {
+	t.Parallel()
+	files, err := filepath.Glob("testdata/defaults/*.toml")
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		assert.Equal(t, scenarios.Passed, verdictOfFile(t, file), file)
+		assert.Equal(t, scenarios.Failed, verdictOfFile(t, file, "version=4"), file)
+	}
+}
+
+func TestConsentIsRevokedWhileTheNodeIsDown(t *testing.T) {
+	t.Parallel()
+	for _, lose := range []string{"nothing", "state"} {
+		during := sets("action[0].at=10.5s", "fault[0].lose="+lose)
+		assert.Equal(t, scenarios.Passed, verdictOfFile(t, "testdata/defaults/revoked.toml", during...), lose)
+		assert.Equal(t, scenarios.Failed, verdictOfFile(t, "testdata/defaults/revoked.toml", append(during, "version=4")...), lose)
+	}
+}
+
+func TestFairQueueReplacesOnlyASendersOwnStaleClaims(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ sender, at, want string }{
+		{"n2", "30m", "claims.pending == 65 and claims.received == 65"},
+		{"n1", "30m", "claims.pending == 64 and claim('n1/n0/1', 'n0') == 'dropped'"},
+		{"n1", "2m", "claims.pending == 64 and claims.received == 64"},
+	} {
+		assert.Equal(t, scenarios.Passed, verdictOfFile(t, "testdata/defaults/clog.toml", `knowledge.facts[2].known_by=["n1","n2"]`,
+			"action[0].node="+c.sender, "action[0].at="+c.at, "duration="+c.at+"30s", "expect[0].at_end="+c.want), c)
+	}
+}
+
+func TestHeartbeatDefaultsDependOnEachOther(t *testing.T) {
+	t.Parallel()
+	timers := func(s *scenarios.Scenario) string {
+		full := (*schema.Scenario)(s).WithDefaults()
+		return full.Session.Heartbeat.String() + " " + full.Session.HeartbeatTimeout.String()
+	}
+	for given, want := range map[string]string{
+		``:                          "10s 40s",
+		`heartbeat = "2s"`:          "2s 8s",
+		`heartbeat = "250ms"`:       "250ms 1s",
+		`heartbeat_timeout = "1s"`:  "250ms 1s",
+		`heartbeat_timeout = "24h"`: "1h0m0s 24h0m0s",
+
+		`heartbeat = "10s", heartbeat_timeout = "1m"`: "10s 1m0s",
+	} {
+		text := []byte(acquainted + "session = {" + given + "}")
+		s, err := scenarios.LoadBytes(text, "x.toml", scenarios.WithSet("version=5"))
+		require.NoError(t, err)
+		assert.Equal(t, want, timers(s), given)
+		assert.Equal(t, want, timers(scenariotest.Reread(t, s)), "written out: %s", given)
+		if old, err := scenarios.LoadBytes(text, "x.toml"); err == nil {
+			copied, err := old.With(scenarios.WithSet("version=5"))
+			require.NoError(t, err)
+			assert.Equal(t, want, timers(copied), "copied: %s", given)
+			old.Version = 5
+			assert.Equal(t, want, timers(old), "edited: %s", given)
+		}
+	}
+	assert.Equal(t, "1s 4s", timers(&scenarios.Scenario{Version: 5, Session: schema.Session{Heartbeat: time.Second}}))
+}
+
+func TestProbesDoNotPostponeTimeOuts(t *testing.T) {
+	t.Parallel()
+	assert.Equal(t, scenarios.Passed, verdictOfFile(t, "testdata/defaults/unsent.toml", "session.fast_retransmit=false",
+		`fault=[{kind="isolate",nodes="n1",at="34.9s",until="35.1s"}]`))
+}
