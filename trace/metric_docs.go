@@ -35,7 +35,8 @@ var MetricDocs = map[string]string{
 		"receiver has [its own cause](../spec/verdicts.md#cause-of-loss), usually the " +
 		"[reason](events.md#drop-reasons) for a drop. A `rate_limited` drop counts as `overflow`. `unreached` means " +
 		"that no node chose a link towards the receiver. In a session, the first loss counts: `overflow` if the queue " +
-		"discarded the message, `session_end` if the session ended permanently, `node_down` if the sender crashed, " +
+		"discarded the message, `session_end` if the session ended permanently or the receiver crashed before reading it, " +
+		"`node_down` if the sender crashed, " +
 		"and otherwise the reason why a node rejected it",
 	"traffic.out_of_hops": "missed deliveries that the hop limit may have prevented; only in `at_end`. It equals " +
 		"`lost_by.hop_limit`, except with sessions and stores, which keep such messages. With those it is an upper bound: " +
@@ -158,7 +159,8 @@ var MetricDocs = map[string]string{
 	"sessions.retransmits": "segments retransmitted",
 	"sessions.overflow":    "messages that found the queue full",
 	"sessions.lost": "messages that were unread or unacknowledged (even if delivered) when a session ended " +
-		"permanently, and undelivered messages whose sender crashed. Includes control messages",
+		"permanently, and undelivered messages whose sender crashed. Includes control messages, " +
+		"except those that were unread when their receiver crashed",
 	"sessions.stalled": "overdue application messages still held by sessions",
 	"sessions.fairness": "Jain's fairness index of the bytes delivered, over all ordered pairs that offered " +
 		"measured application messages; 0 if nothing was delivered",

@@ -21,11 +21,17 @@ func (annotatedSink) ReadsAnnotations() {}
 func (p *RecordedRun) followReceivers(id trace.EnvelopeID) (follow eventSink, missed func() []string) {
 	var m *message
 	w := p.formatter()
-	tracker := delivery.NewTracker(len(p.Names), 1, delivery.Hooks[messageHistory]{
-		OnSent: func(sent *message, _ *trace.Event) { m = sent }, OnEvent: noteLoss,
+	tracker := delivery.NewTracker(len(p.Names), maxEnded, delivery.Hooks[messageHistory]{
+		OnSent: func(sent *message, _ *trace.Event) {
+			if sent.ID == id {
+				m = sent
+			}
+		},
+		OnEvent: noteLoss,
 	})
 	follow = func(e *trace.Event) {
-		if w.observe(e); e.ID == id || e.Kind == trace.NodeUp || e.Kind == trace.NodeDown {
+		ofSession := e.Segment() || e.Kind.OfMessage() && !e.Kind.OfEnvelope()
+		if w.observe(e); e.ID == id || ofSession || e.Kind == trace.NodeUp || e.Kind == trace.NodeDown {
 			tracker.Emit(e)
 		}
 	}
@@ -35,6 +41,9 @@ func (p *RecordedRun) followReceivers(id trace.EnvelopeID) (follow eventSink, mi
 // missedReceivers names each receiver that missed a message, with its cause. It returns nil if
 // there is none, or if the message took a single path, since its last event then says it all.
 func (s *eventFormatter) missedReceivers(m *message) []string {
+	if m != nil && lostUnread(m) { // the crash is not among its events
+		return []string{fmt.Sprintf("it was lost at %v: %s", m.Data.lastDrop.T, s.lossCause(m, m.Destination))}
+	}
 	if m == nil || m.Destination != sim.Everyone && m.Miss(m.Destination) == nil {
 		return nil
 	}
@@ -69,6 +78,8 @@ func (s *eventFormatter) lossCause(m *message, receiver sim.NodeID) string {
 	switch miss := m.Miss(receiver); {
 	case miss == nil && m.Data.lastDrop == nil:
 		return "never forwarded to the receiver"
+	case lostUnread(m):
+		return fmt.Sprintf("session_end: %s crashed before reading it", s.name(receiver))
 	case miss == nil:
 		return s.dropCause(m.Data.lastDrop)
 	case miss.Node == sim.NoNode:
@@ -80,4 +91,10 @@ func (s *eventFormatter) lossCause(m *message, receiver sim.NodeID) string {
 	default:
 		return s.dropCause(miss)
 	}
+}
+
+// lostUnread reports whether a message was in its receiver's session when that node crashed.
+func lostUnread(m *message) bool {
+	drop := m.Data.lastDrop
+	return m.Lost() > 0 && drop != nil && drop.Kind == trace.NodeDown && drop.Node == m.Destination
 }

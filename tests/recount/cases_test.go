@@ -53,6 +53,17 @@ session = { enabled = true }
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "50ms", count = 40 }]
 action = [{ at = "1s", node = "n1", kind = "disconnect", peer = "n0" }]`
 
+// In unreadMessages, a slow reader crashes with requests and replies, of which some are not acknowledged yet.
+const unreadMessages = `topology = { kind = "line", nodes = 2 }
+link = { latency = "30ms", loss = "5%" }
+session = { enabled = true, read_interval = "100ms", mtu = 900 }
+traffic = [{ kind = "requests", arrivals = "periodic", interval = "30ms", count = 80, size = 600 }]
+fault = [{ kind = "crash", nodes = "n1", at = "2s", until = "3s" }]`
+
+// junk has control traffic that belongs to no protocol.
+const junk = `topology = { kind = "line", nodes = 2 }
+adversary = [{ nodes = "n1", behaviour = "flood", rate = "1/s" }]`
+
 // In cutOffPairs, a grayhole splits the honest nodes of a line.
 const cutOffPairs = `topology = { kind = "line", nodes = 5 }
 link = { latency = "90ms" }
@@ -164,6 +175,8 @@ func cases(t *testing.T) (all []testCase) {
 	add("evictions", 0, func() *scenarios.Scenario { return scenariotest.MustParse(t, scenariotest.Evictions) })
 	add("cut-off", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs) })
 	add("cut-off-sessions", 2, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs+"session.enabled = true") })
+	add("unread", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, unreadMessages) })
+	add("junk", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, junk) })
 	add("vectors", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, vectors) })
 	add("runners", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, runners) })
 	for seed, found := sim.Seed(1000), 0; found < testsize.Pick(0, 25); seed++ {

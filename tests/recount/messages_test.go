@@ -30,6 +30,8 @@ type message struct {
 	*event
 	entry *entry
 	due   map[string]*delivery // by receiver
+
+	reached bool // one of its segments was delivered
 }
 
 // delivery is one message for one receiver. It has arrived, is lost, or is in flight.
@@ -66,6 +68,8 @@ type ledger struct {
 	open       map[pair]bool     // sessions
 	opening    entry             // only its longest path and transmission, of RTT_OPEN and RTT_ACK
 	duplicates []*event
+	offers     map[pair][]*message
+	unread     map[string]*event // by message: the crash of its receiver
 	byID       map[string]*message
 	requests   map[requestKey]*request
 }
@@ -84,6 +88,7 @@ func sessionLoss(reason string) string {
 func (r *run) followMessages(envelopes map[string]*envelope) *ledger {
 	l := &ledger{state: r.newState(), byID: map[string]*message{}, requests: map[requestKey]*request{}}
 	l.unsent, l.open = maps.Clone(r.firstUnsent), map[pair]bool{}
+	l.offers, l.unread = map[pair][]*message{}, map[string]*event{}
 	for _, t := range r.Traffic {
 		l.entries = append(l.entries, &entry{Traffic: t})
 	}
@@ -93,6 +98,7 @@ func (r *run) followMessages(envelopes map[string]*envelope) *ledger {
 		switch {
 		case e.Kind == "node_down":
 			l.endSessions(e.Node)
+			l.loseUnread(e)
 		case e.is("session_open", "session_close"):
 			l.open[e.pair()] = e.Kind == "session_open"
 		case e.undisturbed() && (e.Type == "RTT_OPEN" || e.Type == "RTT_ACK"):
@@ -104,6 +110,8 @@ func (r *run) followMessages(envelopes map[string]*envelope) *ledger {
 			r.noteTransmission(l.entryOf(e), e)
 		case e.Reason == "duplicate" && (e.Destination == e.Node || e.Destination == "*") && l.measured(envelopes[e.ID].sent):
 			l.duplicates = append(l.duplicates, e)
+		case e.Kind == "envelope_delivered" && e.Type == "RTT_DATA":
+			l.noteSegment(envelopes[e.ID].sent)
 		case m == nil:
 		case e.is("envelope_delivered", "session_deliver"):
 			if d := m.dueAt(e.Node); d.arrival == nil {
@@ -168,6 +176,9 @@ func (l *ledger) submit(e *event) {
 		m.entry.lastOpening = e
 	}
 	l.byID[e.ID] = m
+	if e.Kind == "session_offer" {
+		l.offers[e.pair()] = append(l.offers[e.pair()], m)
+	}
 	for _, n := range l.nodes {
 		if n == e.Peer || e.Peer == "*" && n != e.Node && l.up[n] {
 			m.dueAt(n)
@@ -195,6 +206,27 @@ func (l *ledger) endSessions(node string) {
 	for _, m := range l.byID {
 		if d := m.due[m.Peer]; m.Kind == "session_offer" && m.Node == node && d.arrival == nil && d.lostBy == "" {
 			d.lostBy = "node_down"
+		}
+	}
+}
+
+func (m *message) inSession() bool { return m.due[m.Peer].arrival == nil && m.due[m.Peer].lostBy == "" }
+
+// noteSegment marks the oldest message that a delivered segment can belong to.
+func (l *ledger) noteSegment(sent *event) {
+	for _, m := range l.offers[sent.pair()] {
+		if m.N == sent.N && m.Flow == sent.Flow && !m.reached && m.inSession() {
+			m.reached = true
+			return
+		}
+	}
+}
+
+// loseUnread loses the messages that a crashed node had received but not read.
+func (l *ledger) loseUnread(crash *event) {
+	for id, m := range l.byID {
+		if m.reached && m.Peer == crash.Node && m.inSession() {
+			m.due[m.Peer].lostBy, l.unread[id] = "session_end", crash
 		}
 	}
 }

@@ -270,7 +270,7 @@ func (l *ledger) countRequests(m metrics, prefix string, requests []*request) {
 
 func (l *ledger) sessions(m metrics) {
 	held, bytes := map[string]*event{}, map[pair]float64{}
-	lost := l.count("session_drop", func(e *event) bool { return e.Reason == "lost" })
+	lost := l.count("session_drop", func(e *event) bool { return e.Reason == "lost" && l.unread[e.ID] == nil })
 	for _, e := range l.events {
 		switch e.Kind {
 		case "session_offer":
@@ -282,7 +282,7 @@ func (l *ledger) sessions(m metrics) {
 			delete(held, e.ID)
 		case "node_down":
 			before := len(held)
-			maps.DeleteFunc(held, func(_ string, offer *event) bool { return offer.Node == e.Node })
+			maps.DeleteFunc(held, func(id string, offer *event) bool { return offer.Node == e.Node || l.unread[id] == e })
 			if e.T >= l.warmup {
 				lost += before - len(held)
 			}

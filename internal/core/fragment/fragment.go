@@ -1,4 +1,5 @@
-// Package fragment decides how sessions split messages that exceed their MTU.
+// Package fragment decides how sessions split messages that exceed their MTU, and matches
+// segments with their messages.
 package fragment
 
 // The most bytes that a segment without selective ranges adds to its data. They allow for

@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/internal/core/fragment"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -28,11 +29,23 @@ type Tracker[T any] struct {
 	hooks     Hooks[T]
 	running   nodeSet
 	known     map[trace.EnvelopeID]*Message[T]
-	inSession []map[trace.EnvelopeID]*Message[T] // by origin
-	retired   []*Message[T]                      // messages whose copies had all ended, oldest first
-	postponed map[trace.EnvelopeID]clock.Time    // when the messages that wait at paused senders were due
+	inSession []map[trace.EnvelopeID]*Message[T] // by origin, and also by receiver once a segment has arrived
+	awaited   fragment.Awaited[segmentName, *Message[T]]
+	retired   []*Message[T]                   // messages whose copies had all ended, oldest first
+	postponed map[trace.EnvelopeID]clock.Time // when the messages that wait at paused senders were due
 	remember  int
 	submitted int
+}
+
+// segmentName is what the events of a message and of its segments have in common.
+type segmentName struct {
+	flow     trace.Flow
+	n        int64
+	from, to sim.NodeID
+}
+
+func (m *Message[T]) segmentName() segmentName {
+	return segmentName{m.Flow, m.N, m.Origin, m.Destination}
 }
 
 // NewTracker returns a tracker for a mesh of that many nodes. It remembers the latest
@@ -42,7 +55,7 @@ func NewTracker[T any](nodes, remember int, hooks Hooks[T]) *Tracker[T] {
 	return &Tracker[T]{
 		hooks: hooks, running: make(nodeSet, nodes/64+1), known: map[trace.EnvelopeID]*Message[T]{},
 		inSession: make([]map[trace.EnvelopeID]*Message[T], nodes), remember: remember,
-		postponed: map[trace.EnvelopeID]clock.Time{},
+		postponed: map[trace.EnvelopeID]clock.Time{}, awaited: fragment.Awaited[segmentName, *Message[T]]{},
 	}
 }
 
@@ -54,8 +67,16 @@ func (t *Tracker[T]) Emit(e *trace.Event) {
 	case e.Kind == trace.NodeDown:
 		t.running.remove(e.Node)
 		for _, m := range inOrder(t.inSession[e.Node]) {
-			m.giveUp(e, trace.LossCause(trace.NodeIsDown))
+			cause := trace.SessionEnd
+			if m.Origin == e.Node {
+				cause = trace.LossCause(trace.NodeIsDown)
+			}
+			m.giveUp(e, cause)
 			t.update(m, e)
+		}
+	case e.Kind == trace.EnvelopeDelivered && e.Segment():
+		if m, ok := t.awaited.Arrive(segmentName{e.Flow, e.N, e.Origin, e.Node}); ok {
+			t.hold(e.Node, m)
 		}
 	case e.AwaitsSender():
 		t.postponed[e.ID] = e.T
@@ -94,10 +115,8 @@ func (t *Tracker[T]) submit(e *trace.Event) *Message[T] {
 	switch {
 	case e.Kind == trace.SessionOffer:
 		m.InSession, m.Destination = true, e.Peer
-		if t.inSession[m.Origin] == nil {
-			t.inSession[m.Origin] = map[trace.EnvelopeID]*Message[T]{}
-		}
-		t.inSession[m.Origin][m.ID] = m
+		t.hold(m.Origin, m)
+		t.awaited.Add(m.segmentName(), m)
 	case m.Destination == sim.Everyone:
 		m.awaited, m.reached = slices.Clone(t.running), make(nodeSet, len(t.running))
 		m.awaited.remove(m.Origin)
@@ -111,6 +130,14 @@ func (t *Tracker[T]) submit(e *trace.Event) *Message[T] {
 	return m
 }
 
+// hold records that a message in a session is lost if the node crashes.
+func (t *Tracker[T]) hold(node sim.NodeID, m *Message[T]) {
+	if t.inSession[node] == nil {
+		t.inSession[node] = map[trace.EnvelopeID]*Message[T]{}
+	}
+	t.inSession[node][m.ID] = m
+}
+
 // update reports an event of a message, and retires the message if no copy of it is left.
 func (t *Tracker[T]) update(m *Message[T], e *trace.Event) {
 	if t.hooks.OnEvent != nil {
@@ -119,7 +146,11 @@ func (t *Tracker[T]) update(m *Message[T], e *trace.Event) {
 	if m.open() || m.retired {
 		return
 	}
-	delete(t.inSession[m.Origin], m.ID)
+	if m.InSession {
+		delete(t.inSession[m.Origin], m.ID)
+		delete(t.inSession[m.Destination], m.ID)
+		t.awaited.Remove(m.segmentName(), m)
+	}
 	m.retired = true
 	if t.retired = append(t.retired, m); len(t.retired) <= t.remember {
 		return
