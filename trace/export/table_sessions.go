@@ -13,7 +13,7 @@ import (
 var sessionsTable = Table{
 	Name: "sessions", Doc: "one end of a session, from open to close", Columns: columns(sessionColumns),
 	open: func(r *Run, out rowWriter) rows {
-		return &sessions{names: r.Header.Names, current: map[[2]sim.NodeID]*sessionRow{}, cut: r.chosen, out: out}
+		return &sessions{names: r.Header.Names, current: map[[2]sim.NodeID]*sessionRow{}, latest: map[[2]sim.NodeID]*sessionRow{}, cut: r.chosen, out: out}
 	},
 }
 
@@ -28,7 +28,7 @@ var sessionColumns = []column[sessionRow]{
 	{Column{"delivered", Integer, "messages delivered to the node"}, func(s *sessionRow) cell { return integer(s.delivered) }},
 	{Column{"bytes", Integer, "bytes delivered to the node"}, func(s *sessionRow) cell { return integer(s.bytes) }},
 	{Column{"retransmits", Integer, "segments that the node retransmitted"}, func(s *sessionRow) cell { return integer(s.retransmits) }},
-	{Column{"overflows", Integer, "messages that found the node's queue full"}, func(s *sessionRow) cell { return integer(s.overflows) }},
+	{Column{"overflows", Integer, "messages that found the node's queue full, up to the next opening"}, func(s *sessionRow) cell { return integer(s.overflows) }},
 }
 
 // sessionRow is one opening of a session at one end.
@@ -39,12 +39,16 @@ type sessionRow struct {
 	reason                                               string
 	reconnects, delivered, bytes, retransmits, overflows int64
 	chosen                                               bool // an event of it is in the cut
+	final                                                bool // no further event counts in it
 }
 
-// sessions follows the sessions that are open, by their ends.
+// sessions follows the sessions by their ends. A closed session still queues and delivers
+// messages, which count in its latest row, or before any opening in its first.
 type sessions struct {
 	names   []string
-	current map[[2]sim.NodeID]*sessionRow
+	current map[[2]sim.NodeID]*sessionRow // open ones
+	latest  map[[2]sim.NodeID]*sessionRow
+	closed  []*sessionRow // not written yet, in order of closing
 	cut     *chosen
 	out     rowWriter
 }
@@ -56,17 +60,17 @@ func (t *sessions) Emit(e *trace.Event) {
 		t.down(e)
 		return
 	case e.Kind == trace.SessionOpen:
-		t.close(key) // one that came back without having closed
-		t.current[key] = &sessionRow{
-			session: e.Session, node: nameOf(t.names, e.Node), peer: nameOf(t.names, e.Peer), opened: e.T, reconnects: e.Reconnects,
-		}
+		t.begin(key, e)
 	case e.Kind < trace.SessionOpen || e.Kind > trace.SessionDrop:
 		return
 	}
-	s := t.current[key]
-	if s == nil {
+	if t.current[key] == nil && e.Kind != trace.SessionOverflow && e.Kind != trace.SessionDeliver {
 		return
 	}
+	if t.latest[key] == nil {
+		t.latest[key] = &sessionRow{}
+	}
+	s := t.latest[key]
 	s.chosen = s.chosen || t.cut.has(e)
 	switch e.Kind {
 	case trace.SessionClose:
@@ -82,13 +86,35 @@ func (t *sessions) Emit(e *trace.Event) {
 	}
 }
 
-// close writes the session that one end has with another, if there is one.
+// begin starts the row of an opening.
+func (t *sessions) begin(key [2]sim.NodeID, e *trace.Event) {
+	t.close(key) // one that came back without having closed
+	s := cmp.Or(t.latest[key], &sessionRow{})
+	if hasOpened := s.node != ""; hasOpened {
+		s.final = true
+		s = &sessionRow{}
+	}
+	s.session, s.opened, s.reconnects = e.Session, e.T, e.Reconnects
+	s.node, s.peer = nameOf(t.names, e.Node), nameOf(t.names, e.Peer)
+	t.current[key], t.latest[key] = s, s
+	for len(t.closed) > 0 && t.closed[0].final {
+		t.writeOldest()
+	}
+}
+
+// close ends the session that one end has with another, if there is one.
 func (t *sessions) close(key [2]sim.NodeID) {
-	s := t.current[key]
-	delete(t.current, key)
-	if s != nil && s.chosen {
+	if s := t.current[key]; s != nil {
+		delete(t.current, key)
+		t.closed = append(t.closed, s)
+	}
+}
+
+func (t *sessions) writeOldest() {
+	if s := t.closed[0]; s.chosen {
 		writeRow(t.out, sessionColumns, s)
 	}
+	t.closed = t.closed[1:]
 }
 
 // down closes the sessions of a node that went down, of which no event tells.
@@ -109,5 +135,8 @@ func (t *sessions) open() [][2]sim.NodeID {
 func (t *sessions) finish() {
 	for _, key := range t.open() {
 		t.close(key)
+	}
+	for len(t.closed) > 0 {
+		t.writeOldest()
 	}
 }
