@@ -2,8 +2,10 @@ package validate
 
 import (
 	"fmt"
+	"math"
 	"slices"
 
+	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -39,7 +41,7 @@ func lintMTU(b *build.Builder, r *schema.Report, entry int, demands []build.Dema
 		limit, inSession := most[from], b.Scenario.Session.Enabled && d.To != nil
 		if limit > 0 && bytes > limit && (!inSession || segment == 0 || segment > limit) {
 			if inSession {
-				hint = fmt.Sprintf("; sessions fragment messages only for links with an mtu of at least %d", max(segment, mesh.MinSessionMTU))
+				hint = fmt.Sprintf("; sessions fragment messages only for links with an mtu of at least %d", max(b.Scenario.Session.MTU, mesh.MinSessionMTU))
 			}
 			stuck++
 			largest, size = max(largest, limit), max(size, bytes)
@@ -103,4 +105,48 @@ func leastSize(b *build.Builder, i int) int64 {
 		}
 	}
 	return 0
+}
+
+// narrowestLink returns the link with the smallest mtu, or nil if none has one.
+func narrowestLink(m *topology.Mesh) (narrowest *topology.MeshLink) {
+	for i := range m.Links {
+		if l := &m.Links[i]; l.MTU > 0 && (narrowest == nil || l.MTU < narrowest.MTU) {
+			narrowest = l
+		}
+	}
+	return narrowest
+}
+
+// The most bytes that a chunk of memory adds to its records, and a record to its text and author.
+const chunkOverhead, recordOverhead = 100, 68
+
+// lintChunks warns about a link that drops the chunks with which shared memory catches up.
+func lintChunks(b *build.Builder, r *schema.Report, demands []build.Demand) {
+	s, link := b.Scenario, narrowestLink(b.Mesh)
+	if link == nil || !schema.HasTraffic[schema.Reflections](s) || effective.ResilientMemory(s) || isIntended(s, "drops.mtu") {
+		return
+	}
+	var record int64 // bytes of the largest
+	var count float64
+	for _, d := range demands {
+		if _, writes := s.Traffic[d.Entry].Kind.(schema.Reflections); !writes {
+			continue
+		}
+		text := int64(largestSize(b, &d))
+		for _, author := range d.From {
+			record = max(record, text+recordOverhead+int64(len(b.Mesh.Nodes[author].ID)))
+			count += d.Rate * (d.Until - d.At).Seconds()
+		}
+	}
+	memory := s.SharedMemory()
+	chunk := chunkOverhead + record*min(memory.ChunkSize, memory.Limit, int64(math.Round(count)))
+	if record == 0 || chunk <= link.MTU {
+		return
+	}
+	remedy := fmt.Sprintf("raise the mtu to %d", chunk)
+	if fitting := (link.MTU - chunkOverhead) / record; fitting > 0 {
+		remedy = fmt.Sprintf("set version = 5, or lower it to %d", fitting)
+	}
+	r.Warn("memory.chunk_size", memory.ChunkSize, "allows chunks of about %d bytes, but link %s has an mtu of %d, so missed records may never arrive; %s %s",
+		chunk, b.Mesh.LinkName(link), link.MTU, remedy, intendedHint("drops.mtu"))
 }

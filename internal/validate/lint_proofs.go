@@ -6,7 +6,6 @@ import (
 	"meshsim/internal/effective"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
-	"meshsim/scenarios/topology"
 	"meshsim/trust"
 )
 
@@ -36,12 +35,7 @@ func lintProofs(b *build.Builder, r *schema.Report) {
 // lintProofMTU warns about links that drop proofs. It needs no liar, since fuzz may add one.
 func lintProofMTU(b *build.Builder, r *schema.Report) {
 	size, segment := proofSize(b), build.SessionMTU(b.Scenario, b.Mesh)
-	var narrowest *topology.MeshLink
-	for i := range b.Mesh.Links {
-		if l := &b.Mesh.Links[i]; l.MTU > 0 && (narrowest == nil || l.MTU < narrowest.MTU) {
-			narrowest = l
-		}
-	}
+	narrowest := narrowestLink(b.Mesh)
 	if narrowest == nil || narrowest.MTU >= size {
 		return
 	}

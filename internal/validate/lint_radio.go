@@ -58,8 +58,9 @@ func UnlessOverloadIntended(s *schema.Scenario, warning string) []string {
 func (c *channel) warnOversized(r *schema.Report, demands []build.Demand) {
 	duty := c.Mesh.Radio.DutyCycle
 	fraction := float64(duty) / float64(sim.One)
+	segment := segmentLimit(c.Builder)
 	for _, d := range demands {
-		if air := c.air(d.Size); d.Entry >= 0 && air > fraction*time.Hour.Seconds() && slices.ContainsFunc(d.From, c.onAir) {
+		if air := c.air(packetData(&d, segment)); d.Entry >= 0 && air > fraction*time.Hour.Seconds() && slices.ContainsFunc(d.From, c.onAir) {
 			r.Warn("radio.duty_cycle", duty, "allows less air time per hour than the %s of one message of traffic %s, which is never sent %s",
 				roundUp(air), schema.Quote(c.Scenario.Traffic[d.Entry].Name), intendedHint("drops.duty_cycle"))
 			return
@@ -169,9 +170,9 @@ func roundUp(seconds float64) string {
 
 // warnTimeouts warns about timers that expire before a question and its answer have been sent.
 func (c *channel) warnTimeouts(r *schema.Report, demands []build.Demand) {
-	s, size := c.Scenario, 0.0
+	s, size, segment := c.Scenario, 0.0, segmentLimit(c.Builder)
 	for _, d := range demands {
-		size = max(size, d.Size)
+		size = max(size, packetData(&d, segment))
 	}
 	hops, sessions := float64(max(c.hops, 1)), s.Session.Enabled
 	for _, t := range []timeout{
