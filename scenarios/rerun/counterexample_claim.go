@@ -101,6 +101,7 @@ func (s *trustSurvey) claimExample(reads []expect.Read) subject {
 		return s.explainClaim(cases)
 	case r.Call != "":
 		s.add("%s has not received claim %s", r.Args[1], r.Args[0])
+		s.addFullQueue(r.Args[1])
 		s.addWaiting(func(w request) bool { return w.kind == pacing.Claim && w.claim == r.Args[0] })
 		s.addLosses("with claims for "+r.Args[1], func(m *protocolMessage) bool { return m.isClaim && s.name(m.to) == r.Args[1] })
 	case len(s.lines) > 0:
@@ -114,6 +115,15 @@ func (s *trustSurvey) claimExample(reads []expect.Read) subject {
 			s.until, human.PlainPlural(total.Sent, "claim was", "claims were"))
 	}
 	return noPair
+}
+
+// addFullQueue says if a node turns claims away, which no event shows.
+func (s *trustSurvey) addFullQueue(node string) {
+	t := &s.scenario.Trust
+	waiting := where(s.claimCases(), func(c *claimCase) bool { return c.isUndecided() && s.name(c.received.Node) == node })
+	if int64(len(waiting)) >= t.ClaimsMax && (t.ClaimsOverflow == "fair" || t.ClaimsOverflow == "block") {
+		s.add("its queue is full (trust.claims_max is %d), so it may ignore claims until their senders repeat them", t.ClaimsMax)
+	}
 }
 
 // addMissingClaim names a claim whose message did not arrive, preferably one that no retry got through.
@@ -167,6 +177,9 @@ func (s *trustSurvey) explainClaim(cases []*claimCase) subject {
 		s.whyUndecided(x, e.Claim)
 	case c.last.State == "dropped":
 		s.add("trust.claims_max is %d", s.scenario.Trust.ClaimsMax)
+		if s.scenario.Trust.ClaimsOverflow == "fair" {
+			s.add("the queue was full, so a newer claim of the same sender replaced this undecided one")
+		}
 	case c.last.State == "rejected" && s.level(x) == "blocked":
 		s.explainPair(x, s.rating(x))
 	case c.last.T > e.T:
