@@ -15,6 +15,7 @@ type claimTransit struct {
 	from      clock.Time // end of the warm-up
 	to        clock.Time // start of the drain
 	dishonest []bool
+	hasQueue  []bool // by node: it has recorded a claim_received
 	lastFetch uint64 // number of the latest event that delivered a LIP_FETCH
 
 	claims    map[claimKey]*sentClaim
@@ -67,14 +68,16 @@ type sentClaim struct {
 	ended            clock.Time // when it arrived, or its last message was lost
 	open             int        // messages in flight
 	queued           bool       // its first message waits for its turn
-	unsent           bool       // no message has had its name
+	unsent           bool       // it was queued, and no message has had its name
+	named            bool       // a message has had its name
+	received         bool       // its receiver has recorded it
 	arrived, decided bool
 }
 
 func newClaimTransit(cfg MetricsConfig, dishonest []bool) *claimTransit {
 	return &claimTransit{
 		from: cfg.From, to: cfg.To, dishonest: dishonest, claims: make(map[claimKey]*sentClaim), messages: make(map[EnvelopeID]*sentClaim),
-		offered: make([][]EnvelopeID, cfg.Nodes), queued: make([][]*sentClaim, cfg.Nodes),
+		offered: make([][]EnvelopeID, cfg.Nodes), queued: make([][]*sentClaim, cfg.Nodes), hasQueue: make([]bool, cfg.Nodes),
 	}
 }
 
@@ -150,7 +153,7 @@ func (c *claimTransit) send(e *Event, to sim.NodeID) {
 		c.claims[key] = cl
 	}
 	cl.open++
-	cl.queued, cl.unsent = false, false
+	cl.queued, cl.unsent, cl.named = false, false, named
 	c.count(cl, +1)
 	c.messages[e.ID] = cl
 	switch {
@@ -202,7 +205,10 @@ func (c *claimTransit) countDropped() {
 // arrive handles the delivery of a message.
 func (c *claimTransit) arrive(e *Event) {
 	c.lastArrival, c.lastArrived = e.Seq, c.messages[e.ID]
-	c.end(e.ID, e.T, true)
+	// A full queue may ignore the claim, so it arrives only with claim_received. Programs never record that event.
+	cl := c.lastArrived
+	mayBeIgnored := cl != nil && cl.named && !cl.received && c.hasQueue[e.Node]
+	c.end(e.ID, e.T, !mayBeIgnored)
 }
 
 // end counts a message as arrived or lost, if it is in flight.
@@ -230,8 +236,11 @@ func (c *claimTransit) onClaim(e *Event) {
 		delete(c.claims, key)
 		cl = nil
 	}
+	c.hasQueue[e.Node] = true
 	switch {
-	case e.Kind == ClaimReceived && cl == nil && e.Cause == c.lastArrival:
+	case e.Kind == ClaimReceived && cl != nil:
+		c.receive(cl, e)
+	case e.Kind == ClaimReceived && e.Cause == c.lastArrival:
 		c.claims[key] = c.lastArrived
 	case e.Kind == ClaimReceived || cl == nil || cl.decided:
 	case state == ClaimAccepted || state == ClaimRejected || state == ClaimDropped && e.T < c.from:
@@ -239,6 +248,16 @@ func (c *claimTransit) onClaim(e *Event) {
 		if cl.decided = true; e.T >= c.from {
 			c.decision.finished.Add(int64(e.T.Sub(cl.sent)))
 		}
+		c.count(cl, +1)
+	}
+}
+
+// receive lets a claim arrive, if its own message has just been delivered.
+func (c *claimTransit) receive(cl *sentClaim, e *Event) {
+	cl.received = true
+	if !cl.arrived && cl == c.lastArrived {
+		c.count(cl, -1)
+		cl.arrived, cl.ended = true, e.T
 		c.count(cl, +1)
 	}
 }

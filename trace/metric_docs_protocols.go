@@ -90,7 +90,7 @@ var protocolMetricDocs = map[string]string{
 	"claims.true_rejected":  "rejected claims that are true, from any sender",
 	"claims.sent": "claims sent to honest nodes, each counted once however often it is retried. A claim travels in a `LIP_EVIDENCE` whose `cause` is not the delivery of a `LIP_FETCH`. " +
 		"Each claim has arrived, is lost or is in flight. Events don't name the claim in a message, so a summary from a trace alone counts each message as a claim",
-	"claims.lost": "claims whose messages have all been lost so far: dropped, or held by the session of a sender that crashed. With `trust.pacing`, also claims that an eviction or a crash kept from their first turn. A retry takes the loss back. A broadcast claim is lost immediately, because nodes reject it",
+	"claims.lost": "claims whose messages have all been lost so far: dropped, ignored by a full queue, or held by the session of a sender that crashed. With `trust.pacing`, also claims that an eviction or a crash kept from their first turn. A retry takes the loss back. A broadcast claim is lost immediately, because nodes reject it",
 	"claims.unsent": "claims for honest nodes that were not sent, because their sender was down, or is paused at the end of the run. " +
 		"They cause no event, so a summary from a trace alone has none",
 	"claims.in_flight": "claims that have not arrived, and have a message in flight or wait for their first turn under `trust.pacing`",

@@ -95,6 +95,9 @@ func (s *trustSurvey) claimExample(reads []expect.Read) subject {
 			return w.kind == pacing.Claim && len(s.rolesOf(w.to)) == 0 && counts
 		})
 		s.addMissingClaim()
+		if total.Lost > 0 && r.Call == "" {
+			s.addFullQueue("")
+		}
 	}
 	switch {
 	case len(cases) > 0:
@@ -117,12 +120,26 @@ func (s *trustSurvey) claimExample(reads []expect.Read) subject {
 	return noPair
 }
 
-// addFullQueue says if a node turns claims away, which no event shows.
+// addFullQueue says if a node may have turned claims away, which no event shows. "" stands for any node.
 func (s *trustSurvey) addFullQueue(node string) {
 	t := &s.scenario.Trust
-	waiting := where(s.claimCases(), func(c *claimCase) bool { return c.isUndecided() && s.name(c.received.Node) == node })
-	if int64(len(waiting)) >= t.ClaimsMax && (t.ClaimsOverflow == "fair" || t.ClaimsOverflow == "block") {
-		s.add("its queue is full (trust.claims_max is %d), so it may ignore claims until their senders repeat them", t.ClaimsMax)
+	if t.ClaimsOverflow != "fair" && t.ClaimsOverflow != "block" {
+		return
+	}
+	waiting := make([]int64, len(s.names))
+	for _, e := range s.events {
+		switch {
+		case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
+			waiting[e.Node] = 0
+		case e.Kind == trace.ClaimResolved && e.State != trace.ClaimDisputed.String():
+			waiting[e.Node]--
+		case e.Kind == trace.ClaimReceived:
+			if waiting[e.Node]++; waiting[e.Node] >= t.ClaimsMax && (node == "" || node == s.name(e.Node)) {
+				s.add("%s's queue was full at %v (trust.claims_max is %d); a full queue ignores claims until their senders repeat them",
+					s.name(e.Node), e.T, t.ClaimsMax)
+				return
+			}
+		}
 	}
 }
 

@@ -11,7 +11,8 @@ import (
 
 func TestExplainFullQueueOfClaims(t *testing.T) {
 	for check, want := range map[string]string{
-		"claim('n1/n0/3', 'n0') == 'accepted'": "its queue is full (trust.claims_max is 1)",
+		"claim('n1/n0/3', 'n0') == 'accepted'": "n0's queue was full at 5",
+		"claims.lost == 0":                     "n0's queue was full at 5",
 		"claims.dropped == 0":                  "a newer claim of the same sender replaced",
 	} {
 		x, err := rerun.ExplainFailure(past(t, load(t, `version = 5

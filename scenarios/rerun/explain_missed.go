@@ -42,7 +42,7 @@ func (p *RecordedRun) followReceivers(id trace.EnvelopeID) (follow eventSink, mi
 // there is none, or if the message took a single path, since its last event then says it all.
 func (s *eventFormatter) missedReceivers(m *message) []string {
 	if m != nil && lostUnread(m) { // the crash is not among its events
-		return []string{fmt.Sprintf("it was lost at %v: %s", m.Data.lastDrop.T, s.lossCause(m, m.Destination))}
+		return []string{fmt.Sprintf("lost unread when %s crashed at %v", s.name(m.Destination), m.Data.lastDrop.T)}
 	}
 	if m == nil || m.Destination != sim.Everyone && m.Miss(m.Destination) == nil {
 		return nil

@@ -19,5 +19,5 @@ fault = [{ kind = "crash", nodes = "n1", at = "2s" }]`)
 	offer := firstEvent(t, s, func(e *trace.Event) bool { return e.Kind == trace.SessionOffer && e.N == 2 })
 	x, err := rerun.ExplainEnvelope(past(t, s), offer.ID.String())
 	require.NoError(t, err)
-	assert.Contains(t, textOf(x), "it was lost at 2s: session_end: n1 crashed before reading it")
+	assert.Contains(t, textOf(x), "lost unread when n1 crashed at 2s")
 }

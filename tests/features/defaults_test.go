@@ -44,11 +44,17 @@ func TestFairQueueReplacesOnlyASendersOwnStaleClaims(t *testing.T) {
 	for _, c := range []struct{ sender, at, want string }{
 		{"n2", "30m", "claims.pending == 65 and claims.received == 65"},
 		{"n1", "30m", "claims.pending == 64 and claim('n1/n0/1', 'n0') == 'dropped'"},
-		{"n1", "2m", "claims.pending == 64 and claims.received == 64"},
+		{"n1", "2m", "claims.pending == 64 and claims.received == 64 and claims.lost == 1"},
 	} {
 		assert.Equal(t, scenarios.Passed, verdictOfFile(t, "testdata/defaults/clog.toml", `knowledge.facts[2].known_by=["n1","n2"]`,
 			"action[0].node="+c.sender, "action[0].at="+c.at, "duration="+c.at+"30s", "expect[0].at_end="+c.want), c)
 	}
+}
+
+func TestAdmittedClaimIsNeverLost(t *testing.T) {
+	t.Parallel()
+	assert.Equal(t, scenarios.Passed, verdictOfFile(t, "testdata/defaults/clog.toml", "duration=3m", "action[0].at=2m",
+		`expect=[{always="claims.lost == 0"}]`))
 }
 
 func TestHeartbeatDefaultsDependOnEachOther(t *testing.T) {

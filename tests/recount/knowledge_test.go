@@ -121,7 +121,7 @@ func (r *run) sentClaims(m metrics, envelopes map[string]*envelope, contents map
 				end = r.endOfWait(tries)
 			}
 			switch {
-			case end != nil && end.is("envelope_delivered", "session_deliver") && (state != "arrived" || end.T < ended):
+			case end != nil && end.is("envelope_delivered", "session_deliver") && !r.ignores(end, contents[e.ID].claim) && (state != "arrived" || end.T < ended):
 				state, ended = "arrived", end.T
 			case state == "arrived":
 			case end == nil:
@@ -156,6 +156,19 @@ func (r *run) sentClaims(m metrics, envelopes map[string]*envelope, contents map
 		m["claims."+key] = v
 	}
 	m.times("claims.send_to_decision_ns", decisions, r.censored(decisions, ages))
+}
+
+// ignores reports whether a node that holds claims has not recorded a delivered one.
+func (r *run) ignores(delivery *event, claim string) (ignored bool) {
+	for _, e := range r.events {
+		if e.Kind == "claim_received" && e.Node == delivery.Node && (e.Seq < delivery.Seq || e.Cause == delivery.Seq) {
+			if e.Claim == claim {
+				return false
+			}
+			ignored = claim != ""
+		}
+	}
+	return ignored
 }
 
 // endOfWait returns the first message of a queued claim, or else its sender's next crash, or nil.
