@@ -73,7 +73,7 @@ func TestBadTrust(t *testing.T) {
 			`x.toml:7: trust.verify = "quorun": is not known (did you mean "quorum"?); allowed: local_or_quorum local quorum
 x.toml:8: trust.warnings = "first": is not known (did you mean "first_hand"?); allowed: first_hand relay none proof
 x.toml:9: trust.introductions = "all": is not known; allowed: none tell meet
-x.toml:10: trust.claims_overflow = "drop": is not known (did you mean "drop_oldest"?); allowed: drop_oldest drop_newest error block`},
+x.toml:10: trust.claims_overflow = "drop": is not known (did you mean "drop_oldest"?); allowed: drop_oldest drop_newest error block fair`},
 		{"bounds", "[trust]\nquorum = 0\nwarners = 0\nintroduction_hops = 256\nverify_timeout = \"0s\"\ndecay = \"0s\"\nintroduction_expire = \"0s\"\nsettle = \"0s\"\nclaims_max = 0\n",
 			`x.toml:7: trust.quorum = 0: is out of range; allowed: 1 … 100000
 x.toml:8: trust.warners = 0: is out of range; allowed: 1 … 100000

@@ -123,7 +123,7 @@ const chunkOverhead, recordOverhead = 100, 68
 // lintChunks warns about a link that drops the chunks with which shared memory catches up.
 func lintChunks(b *build.Builder, r *schema.Report, demands []build.Demand) {
 	s, link := b.Scenario, narrowestLink(b.Mesh)
-	if link == nil || !schema.HasTraffic[schema.Reflections](s) || effective.ResilientMemory(s) || isIntended(s, "drops.mtu") {
+	if link == nil || !schema.HasTraffic[schema.Reflections](s) || isIntended(s, "drops.mtu") {
 		return
 	}
 	var record int64 // bytes of the largest
@@ -140,6 +140,9 @@ func lintChunks(b *build.Builder, r *schema.Report, demands []build.Demand) {
 	}
 	memory := s.SharedMemory()
 	chunk := chunkOverhead + record*min(memory.ChunkSize, memory.Limit, int64(math.Round(count)))
+	if effective.ResilientMemory(s) { // a chunk has only as many records as fit, but at least one
+		chunk = chunkOverhead + record
+	}
 	if record == 0 || chunk <= link.MTU {
 		return
 	}

@@ -27,9 +27,10 @@ func (v *Survey) warnSlowSegments(r *schema.Report) {
 		remedy = "set version = 5, or raise it"
 	}
 	r.Warn("session.heartbeat_timeout", s.Session.HeartbeatTimeout,
-		"is shorter than the %s needed to transmit a segment of traffic %s from %s to %s, so the session times out and the message arrives late or never; %s to %q %s",
+		"is shorter than the %s needed to transmit a segment of traffic %s from %s to %s, so the session times out and the message arrives late or never; "+
+			"%s to %q and heartbeat to %q %s",
 		roundUp(slowest.seconds), schema.Quote(s.Traffic[slowest.entry].Name), v.Mesh.Nodes[slowest.from].ID, v.Mesh.Nodes[slowest.to].ID,
-		remedy, roundUp(2*slowest.seconds), intendedHint("sessions.reconnects"))
+		remedy, roundUp(2*slowest.seconds), roundUp(slowest.seconds/2), intendedHint("sessions.reconnects"))
 }
 
 // transfer is the transmission of one segment along its path.

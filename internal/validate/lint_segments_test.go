@@ -33,9 +33,9 @@ expect = [{ at_end = "memory.completeness == 1" }]
 		version       int
 		text, warning string
 	}{
-		{4, large, `set version = 5, or raise it to "4.9s"`},
+		{4, large, `set version = 5, or raise it to "4.9s" and heartbeat to "1.3s"`},
 		{5, large, ""},
-		{4, large + "session.heartbeat_timeout = '4.9s'", ""},
+		{4, large + "session.heartbeat_timeout = '4.9s'\nsession.heartbeat = '1.3s'", ""},
 		{4, large + "session.mtu = 1500", ""},
 		{4, message(`to = "n1", size = "100kB"`), ""},
 		{4, strings.Replace(message(`to = "n2", size = "100kB"`), "traffic.delivery_ratio == 1", "sessions.closed == 0", 1), "from n0 to n2"},
@@ -49,6 +49,8 @@ expect = [{ at_end = "memory.completeness == 1" }]
 		{4, records + "link.mtu = 1500\nmemory.chunk_size = 5", ""},
 		{4, records + "link.mtu = 300", "raise the mtu to 2800"},
 		{4, records + "link.mtu = 2800", ""},
+		{5, records + "link.mtu = 300", "raise the mtu to 370"},
+		{5, records + "link.mtu = 370", ""},
 	} {
 		text := fmt.Sprintf("version = %d\nduration = '1m'\ntopology = { kind = 'line', nodes = 3 }\n%s", c.version, c.text)
 		s, err := scenarios.LoadBytes([]byte(text), "x.toml")

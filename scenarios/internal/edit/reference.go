@@ -46,7 +46,7 @@ meshsim warns about likely mistakes in a scenario, both before the run and in it
 | with link_state and distance_vector, links that exist in one direction only, which these strategies do not use | ` + "`drops.no_route`" + ` |
 | with link_state and distance_vector, links whose mtu is too small for control messages that will certainly be sent | ` + "`drops.mtu`" + ` |
 | with trust.warnings = "proof", links whose mtu is too small for a proof, unless sessions fragment it | ` + "`drops.mtu`" + ` |
-| before version 5, chunks of shared memory that can exceed the mtu of a link | ` + "`drops.mtu`" + ` |
+| chunks of shared memory that can exceed the mtu of a link; from version 5 on, only chunks of one record can | ` + "`drops.mtu`" + ` |
 | before version 5 or with on_reconnect = "clear", segments that take longer to transmit along their path than session.heartbeat_timeout. Only checked for fixed wires and strategies with a single path | ` + "`sessions.reconnects`" + ` |
 | trust.warners with trust.warnings = "proof", which ignores it | |
 | adversaries with behaviour replay, or the action set_presence, in a scenario without handshakes | |
