@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/oracle/sessionmodel"
 	"meshsim/internal/fuzz/traits"
 	"meshsim/scenarios"
@@ -14,7 +15,9 @@ import (
 )
 
 // sessions checks in every run that no message keeps waiting for queue space after its session has
-// closed. It then reruns the scenario's messages through sessions, first with the scenario's links
+// closed, unless the session keeps its unsent messages.
+//
+// It then reruns the scenario's messages through sessions, first with the scenario's links
 // and faults, then over clean links until the sessions drain. Between nodes that never went down,
 // each message must be read exactly once, unless its session's queue was full or the session
 // discards messages on a reconnect. No message may be lost without an event.
@@ -47,8 +50,11 @@ func sessions(c *Case) string {
 
 // waitsOn is sessions without the variant.
 func waitsOn(c *Case) string {
-	own := newLedger()
+	own, resilient := newLedger(), effective.ResilientSessions((*schema.Scenario)(c.Scenario))
 	for e := range c.events(ledgerKinds) {
+		if e.Kind == trace.SessionClose && resilient && sessionmodel.KeepsUnsent(c.Scenario.Session.OnReconnect, e.Why) {
+			continue
+		}
 		own.add(e)
 	}
 	if m := own.waited; m != nil {
@@ -177,6 +183,9 @@ func (c *Case) sessionVariant() *scenarios.Scenario {
 		}
 	}
 	s.Duration = over + c.resumeTime(t, fragments)
+	if effective.ResilientSessions((*schema.Scenario)(s)) { // one wait for a probe, and one until its loss is overdue
+		s.Duration += 2 * max(sessionmodel.LongestProbeWait, t.Heartbeat)
+	}
 	return s
 }
 

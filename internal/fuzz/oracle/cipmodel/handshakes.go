@@ -37,6 +37,7 @@ func Handshakes(run *record.Run, read Reader) *record.Finding {
 		if r.Honest(e.Node) {
 			f = m.take(e)
 			if f == nil {
+				m.renews(e)
 				m.hurry(e)
 			}
 		}

@@ -61,8 +61,9 @@ type peerRecord struct {
 	level       trust.Level
 	changed     clock.Time // when the level last did
 	pinned      int
-	released    int // the key that was pinned before an override
-	envelopeKey int // verifies the peer's envelopes, even while no key is pinned
+	proven      bool // the peer has answered a challenge, which an anchor need not do
+	released    int  // the key that was pinned before an override
+	envelopeKey int  // verifies the peer's envelopes, even while no key is pinned
 	keys        []*keyRecord
 	waiting     []introduction // until the peer is trusted
 	external    bool           // the node accepted an unpredictable message or a foreign key in its name, so the other fields may be wrong
@@ -240,6 +241,7 @@ func (c *peerTable) accept(e *trace.Event, said *Message, p *peerRecord) {
 		k.incarnation = max(k.incarnation, said.Incarnation)
 	}
 	if proven {
+		p.proven = true
 		if p.released != 0 && p.released != number {
 			p.level = trust.Unknown
 		}

@@ -240,6 +240,8 @@ func (m *retryModel) sends(e *trace.Event, said *Message, to sim.NodeID) *findin
 		return p.Violation("K6", e, "%s resends its %s to %s after %s", m.Name(e.Node), e.Type, m.Name(to), q.ended).Given("handshake.tries handshake.rounds").Since(q.since)
 	case q.retry.Pending() && !q.retry.Due():
 		return q.retry.Meet(e)
+	case e.Kind == trace.SessionOffer && m.Stalls.Certain(e.Node, to, q.due-q.width/2, e.T):
+		return p.Violation("K6", e, "%s resends its %s to %s, although their session is stalled", m.Name(e.Node), e.Type, m.Name(to)).Since(q.since)
 	case m.showsJitter(e) && m.jitter.constant(e.T-q.due, q.width):
 		return p.Violation("K6", e, "%s resends its %s to %s without random jitter", m.Name(e.Node), e.Type, m.Name(to)).Given("handshake.jitter")
 	}
@@ -270,6 +272,9 @@ func (m *retryModel) expectRetry(e *trace.Event, to sim.NodeID, q *retryRequest,
 	}
 	q.width = due.Latest - due.Earliest
 	q.due = due.Earliest + q.width/2
+	if q.since.Kind == trace.SessionOffer {
+		due.Latest = m.AfterStalls(e.Node, to, due)
+	}
 	d := machine.Deadline{
 		Rule: "K6", Action: "resend an unanswered request", Settings: handshakeSettings,
 		Earliest: due.Earliest, Latest: m.LatestRetry(e.Node, to, due.Latest), Adjusted: true,

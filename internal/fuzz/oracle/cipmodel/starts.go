@@ -80,6 +80,24 @@ func (m *handshakeModel) start(e *trace.Event, peer sim.NodeID, input string, ce
 	m.watch(h)
 }
 
+// renews starts an idle handshake if a stranger's message shows that it has pinned the node's key.
+func (m *handshakeModel) renews(e *trace.Event) {
+	said := m.peers.accepted(e)
+	if !m.RestoresLostState() || said == nil || said.ReceiverKey == "" || !m.PayloadOf(e).BuiltIn {
+		return
+	}
+	if m.peers.keyNumbers[said.ReceiverKey] != m.peers.lives[e.Node].key || m.peers.Peek(e.Node, said.Sender).pinned != 0 {
+		return
+	}
+	m.keep(m.ends.At(e.Node, said.Sender), e.T, func(s *handshakeState) bool {
+		if s.is("idle") {
+			s.cell = handshakeCell{"H19", "a message from a stranger that has pinned its key", s.name, e}
+			s.onStart(m.timing(e.Node))
+		}
+		return true
+	})
+}
+
 // hurry applies an event that may be a sign of life.
 func (m *handshakeModel) hurry(e *trace.Event) {
 	peer := e.Destination

@@ -155,6 +155,10 @@ func (m *validityModel) states(e *trace.Event, said *Message) *finding {
 	case p.external:
 	case said.View != view && (e.Copies > 0 || p.changed != e.T): // a store records its messages after the rest of the step
 		return wrong("trust level", said.View, view)
+	case m.RestoresLostState() && !p.proven:
+		if said.ReceiverKey != "" {
+			return wrong("receiver's fingerprint", said.ReceiverKey, "none before a handshake")
+		}
 	case (said.ReceiverKey == "") != (p.pinned == 0) || pinned != 0 && pinned != p.pinned:
 		return wrong("receiver's fingerprint", fmt.Sprintf("%q", said.ReceiverKey), []string{"none, since no key is pinned", "that of the pinned key"}[min(p.pinned, 1)])
 	}

@@ -41,12 +41,19 @@ func (r *Run) Obeyed(e *trace.Event) schema.ActionKind {
 }
 
 func (r *Run) findActions() {
-	r.actions = map[uint64]schema.ActionKind{}
+	r.actions, r.humans = map[uint64]schema.ActionKind{}, nil
 	queue, up := ActionsOf(r.Scenario, r.Mesh), map[sim.NodeID]bool{}
 	for i := range r.Index.About(Kinds(trace.NodeUp, trace.NodeDown, trace.Action)) {
-		if e := &r.Events[i]; e.Kind != trace.Action {
+		e := &r.Events[i]
+		if e.Kind != trace.Action {
 			up[e.Node] = e.Kind == trace.NodeUp
-		} else if action := queue.Next(); up[e.Node] {
+			continue
+		}
+		action := queue.Next()
+		if set, ok := action.(schema.SetHuman); ok {
+			r.humans = append(r.humans, humanChange{e, set})
+		}
+		if up[e.Node] {
 			r.actions[e.Seq] = action
 		}
 	}
@@ -56,4 +63,22 @@ func (r *Run) findActions() {
 func (r *Run) Overrides(e *trace.Event) bool {
 	_, ok := r.Obeyed(e).(schema.Override)
 	return ok
+}
+
+type humanChange struct {
+	event *trace.Event
+	state schema.SetHuman
+}
+
+// HumanBefore returns the latest set_human action for the node of an event, even if the node was down then.
+func (r *Run) HumanBefore(e *trace.Event) (set schema.SetHuman, found bool) {
+	if r.actions == nil {
+		r.findActions()
+	}
+	for _, h := range r.humans {
+		if h.event.Node == e.Node && h.event.Seq < e.Seq {
+			set, found = h.state, true
+		}
+	}
+	return set, found
 }

@@ -95,7 +95,7 @@ func (r *Run) ContinuesHandshake(e *trace.Event) bool {
 
 // MaxAge returns how far the timestamp of a valid message may lie in the past.
 func (r *Run) MaxAge() time.Duration {
-	const day, fastRate, sampleBytes = 24 * time.Hour, 1_000_000, 4000
+	const day, fastRate = 24 * time.Hour, 1_000_000
 	switch s := (*schema.Scenario)(r.Scenario); {
 	case !r.Paces() || s.Chooses("trust.timestamp_window"):
 		return s.Trust.Window
@@ -103,13 +103,21 @@ func (r *Run) MaxAge() time.Duration {
 		return day
 	}
 	slowest := pace{rate: fastRate}
+	slowest.limit(r.SlowestRate())
+	return min(day, 30*time.Second*fastRate/time.Duration(slowest.rate))
+}
+
+// SlowestRate returns the bit/s of the slowest link or radio without faults, or 0 if there is no limit.
+func (r *Run) SlowestRate() int64 {
+	const sampleBytes = 4000
+	var slowest pace
 	for _, p := range r.allPaces() {
 		slowest.limit(p.rate)
 	}
 	if radio := r.Mesh.Radio; radio != nil {
 		slowest.limit(max(1, int64(8*sampleBytes*time.Second/max(1, radio.AirTime(sampleBytes)))))
 	}
-	return min(day, 30*time.Second*fastRate/time.Duration(slowest.rate))
+	return slowest.rate
 }
 
 // driftMargin returns a factor that covers any drift of a node's clock.

@@ -23,3 +23,8 @@ func (r *Run) KnowledgeFirst() bool { return effective.KnowledgeFirst((*schema.S
 
 // Recounts reports whether nodes ask voters again if the paths of their votes overlap.
 func (r *Run) Recounts() bool { return effective.AsksUncountedVoters((*schema.Scenario)(r.Scenario)) }
+
+// RestoresLostState reports whether consent survives crashes, and nodes renew handshakes that only their peers remember.
+func (r *Run) RestoresLostState() bool {
+	return effective.RestoresLostState((*schema.Scenario)(r.Scenario))
+}

@@ -46,12 +46,15 @@ type Run struct {
 
 	inputs [][]inputlog.Step // by node
 
+	Stalls Stalls // empty until the session model has run
+
 	Index     Index
 	effects   effects
 	clocks    *clocks // nil until first needed
 	dishonest []bool  // by node; likewise
 	paces     []pace  // likewise
 
+	humans  []humanChange                // found with the actions
 	actions map[uint64]schema.ActionKind // by event number (see Obeyed); nil until first needed
 	shared  map[string]*Finding          // see Shared
 }
@@ -259,7 +262,7 @@ func IsSegment(e *trace.Event) bool { return strings.HasPrefix(e.Type, "RTT_") }
 // Reindex rebuilds the index after a test has changed the events. Envelopes keep their numbers, and
 // therefore their payloads.
 func (r *Run) Reindex() {
-	r.shared, r.clocks, r.paces = nil, nil, nil
+	r.shared, r.clocks, r.paces, r.Stalls = nil, nil, nil, Stalls{}
 	r.Index.Briefs, r.Index.byTopic, r.Index.present, r.effects, r.actions = nil, nil, 0, effects{}, nil
 	for i := range r.Events {
 		r.addToIndex(&r.Events[i])

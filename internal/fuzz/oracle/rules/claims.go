@@ -82,7 +82,7 @@ func (m *claimsModel) check(e *trace.Event) *finding {
 
 // receives predicts how a node treats a claim that arrives.
 func (m *claimsModel) receives(e *trace.Event, from sim.NodeID, said *bodyText) {
-	c, t := m.claims.At(e.Node, said.ID), &m.Scenario.Trust
+	c := m.claims.At(e.Node, said.ID)
 	if c.received != nil && c.received.Peer != from { // another claim, which violates an invariant unless a full queue blocks it
 		c = m.claims.At(e.Node, said.ID+" from "+m.Name(from))
 	}
@@ -101,7 +101,7 @@ func (m *claimsModel) receives(e *trace.Event, from sim.NodeID, said *bodyText) 
 	if c.proven = c.cited.Evidence; !m.PayloadOf(e).BuiltIn { // its evidence may be a copy of the source's signature
 		c.cited.Evidence, c.proven = said.Evidence, c.proven && said.Evidence && m.guess(e.Node)
 	}
-	if len(m.node(e.Node).waiting) >= int(t.ClaimsMax) && t.ClaimsOverflow == "block" && m.verdictOn(c, from, 0, 0).state == "" {
+	if m.verdictOn(c, from, 0, 0).state == "" && m.turnsAway(e, from) {
 		return
 	}
 	want := bodyText{ID: said.ID, Fact: said.Fact, Holds: said.Holds, citedSource: citedSource{Source: said.Source, Tier: cmp.Or(c.cited.Tier, "unknown")}}
@@ -233,6 +233,9 @@ func (m *claimsModel) decides(e *trace.Event) *finding {
 		m.oweAnswer(e, c, e.State, c.received.Statement, c.received.Holds)
 	}
 	if e.State == "dropped" {
+		if m.isFair() {
+			return m.perform("C7", e, droppedClaimOf(c.received.Peer))
+		}
 		queue := m.node(e.Node).waiting
 		victim := queue[len(queue)-1]
 		if t.ClaimsOverflow == "drop_oldest" {
@@ -303,7 +306,7 @@ func (m *claimsModel) reviewAt(c *claim, e *trace.Event, at clock.Time) {
 		if c.miscited() && m.voter(e.Node, sender).authenticated && !m.renewed[sender] {
 			return c.Violation("C1", e, "%s holds no conflict against %s, whose claim %s cites %s for something that it doesn't say", who, m.Name(sender), id, c.cited.Source).Given("knowledge.sources").Since(c.received)
 		}
-		if queue := m.node(e.Node).waiting; len(queue) > int(m.Scenario.Trust.ClaimsMax) {
+		if queue := m.node(e.Node).waiting; len(queue) > int(m.Scenario.Trust.ClaimsMax) && !m.isFair() {
 			return c.Violation("C7", e, "%s lets %d claims wait, which exceeds the limit", who, len(queue)).Given(claimQueueSettings)
 		}
 		next := clock.Never

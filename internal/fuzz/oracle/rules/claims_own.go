@@ -24,7 +24,8 @@ type ownClaim struct {
 	sentBlocked bool       // the latest try followed a block, which doesn't stop one that waits for its turn
 	keptUntil   clock.Time // from then on, the node may have given up
 	retry       machine.Timer
-	sources     []string // that it may cite, while it waits for its first turn
+	dueFrom     clock.Time // the earliest time of that retry
+	sources     []string   // that it may cite, while it waits for its first turn
 }
 
 const claimRetrySettings = "handshake.retry handshake.tries handshake.backoff handshake.rounds"
@@ -103,6 +104,8 @@ func (m *claimsModel) sendsOwn(e *trace.Event, got reaction, said *bodyText) *fi
 		return o.Violation("C11", e, "%s sends the claim %s again, although it was answered or given up", m.Name(e.Node), said.ID).Given(claimRetrySettings)
 	case blocked && o.sent > 0 && (prompt == nil || prompt.Kind != trace.NodeUp) && (!m.Paces() || o.sentBlocked):
 		return o.Violation("C11", e, "%s retries the claim %s, although it blocks the receiver", m.Name(e.Node), said.ID)
+	case o.sent > 0 && m.Stalls.Certain(e.Node, o.peer, o.dueFrom, e.T):
+		return o.Violation("C11", e, "%s retries the claim %s, although its session is stalled", m.Name(e.Node), said.ID)
 	case got != o.reaction:
 		m.owe(&o.State, "C11", "", e, o.reaction)
 		return m.perform("C11", e, got)
@@ -197,9 +200,13 @@ func (m *claimsModel) factInTurn(e *trace.Event, t *schema.Traffic, domain, clai
 }
 
 func (m *claimsModel) expectRetry(e *trace.Event, o *ownClaim, due record.Window) {
+	o.dueFrom = due.Earliest
 	if o.sent == 0 {
 		due.Latest = m.LatestTurn(e.Node, due.Latest)
 	} else {
+		if !m.givesUpAfter(o.sent) {
+			due.Latest = m.AfterStalls(e.Node, o.peer, due)
+		}
 		due.Latest = m.LatestRetry(e.Node, o.peer, due.Latest)
 	}
 	o.Expect(&o.retry, machine.Deadline{

@@ -201,7 +201,10 @@ func (m *claimState) trackVote(e *trace.Event) *claim {
 		c.votes[to] = cmp.Or(c.votes[to], &claimVote{})
 		return c
 	}
-	from, _ := record.Heard(e)
+	from, heard := record.Heard(e)
+	if heard && c.votes[from] == nil && said.InReplyTo == "LIP_FETCH" && m.mayHaveSkipped(c, from) && m.guess(e.Node) {
+		c.votes[from] = &claimVote{} // the peer answers a question from before a crash
+	}
 	if v := c.votes[from]; v != nil && said.InReplyTo == "LIP_FETCH" && said.Fact == c.received.Statement {
 		v.answered, v.knows, v.agrees = true, e.Type != "LIP_REJECT", said.Holds == c.received.Holds
 		v.delivery = e

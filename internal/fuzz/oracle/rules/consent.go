@@ -21,7 +21,7 @@ func consent(r *replay) *finding {
 	if !r.Index.Has(record.HCPMessages) {
 		return nil
 	}
-	return r.followExactly(record.Kinds(trace.TrustUpdated, trace.Action)|record.HCPMessages, func(r *replay) stepFunc {
+	return r.followExactly(record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.Action)|record.HCPMessages, func(r *replay) stepFunc {
 		m := &consentModel{replay: r, duties: newDuties(r, true)}
 		m.humans = machine.NewTable(r.Machine, "human", machine.UntilStateLost, func(h *humanState, _ struct{}) { h.human = atEase })
 		m.requests = machine.NewTable[sim.NodeID, consentRequest](r.Machine, "requester", machine.UntilStateLost, nil)
@@ -62,7 +62,11 @@ type consentModel struct {
 
 func (m *consentModel) take(e *trace.Event) *finding {
 	h := m.humans.Peek(e.Node, struct{}{})
-	if set, ok := m.Obeyed(e).(schema.SetHuman); ok && human(set) != h.human {
+	set, ok := m.Obeyed(e).(schema.SetHuman)
+	if e.Kind == trace.NodeUp && m.RestoresLostState() {
+		set, ok = m.HumanBefore(e)
+	}
+	if ok && human(set) != h.human {
 		h.human = human(set)
 		m.notifies(e, h.human)
 	} else if e.Kind == trace.TrustUpdated {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/oracle/machine"
 	"meshsim/internal/fuzz/oracle/record"
 	"meshsim/scenarios/schema"
@@ -22,7 +23,10 @@ func records(r *replay) *finding {
 	}
 	about := record.Kinds(trace.NodeUp, trace.LinkUp, trace.NodeDown, trace.TrustUpdated, trace.MemoryUpdated) | record.MemoryMessages
 	return r.followExactly(about, func(r *replay) stepFunc {
-		m := &recordsModel{replay: r, duties: newDuties(r, true), settings: settings, sizes: map[string]int{}}
+		m := &recordsModel{replay: r, duties: newDuties(r, true), settings: settings, sizes: map[string]int{}, room: frameRoom}
+		if effective.ResilientMemory((*schema.Scenario)(r.Scenario)) {
+			m.resilient, m.room = true, r.chunkRoom()
+		}
 		m.logs = machine.NewTable(r.Machine, "log", machine.UntilStateLost, func(l *memoryLog, _ struct{}) { l.places = map[string]int{} })
 		m.peers = machine.NewTable[sim.NodeID, memoryPeer](r.Machine, "position in the log of", machine.UntilStateLost, nil)
 		return m.take
@@ -36,6 +40,9 @@ type recordsModel struct {
 	logs     *machine.Table[struct{}, memoryLog]
 	peers    *machine.Table[sim.NodeID, memoryPeer]
 	sizes    map[string]int // by record
+
+	resilient bool // the rules of version 5 apply
+	room      int  // bytes for the records of a chunk
 }
 
 // memoryLog is a node's log, and its schedule of requests.
@@ -44,6 +51,7 @@ type memoryLog struct {
 	id       uint64 // the incarnation in which it began
 	records  []string
 	places   map[string]int // by record: the length of the log after it was added
+	sum      uint32         // of the hashes of the records; 0 before version 5
 	unpushed string         // a new record of its own
 
 	up         bool
@@ -55,6 +63,7 @@ type memoryLog struct {
 	alone      bool // the node may have had nobody to ask, so that its timer fired without a trace
 
 	prompted, timer machine.Timer
+	neighbour       neighbourTurn
 }
 
 // memoryPeer is what a node knows about a peer's log.
@@ -138,6 +147,9 @@ func (m *recordsModel) message(e *trace.Event, l *memoryLog) *finding {
 func (m *recordsModel) learns(e *trace.Event, l *memoryLog, from sim.NodeID, id string, size int) {
 	if place := l.places[id]; place == 0 || len(l.records)-place >= 2*int(m.settings.Limit) {
 		l.records = append(l.records, id)
+		if m.resilient {
+			l.sum += uint32(sim.Hash(id))
+		}
 		l.places[id], m.sizes[id], l.hasRecords = len(l.records), size, true
 		m.owe(&l.State, "M4", memorySettings, e, reaction{"memory_updated", from, syncText{Records: id}})
 		m.arm(e, l)
@@ -151,13 +163,16 @@ func (m *recordsModel) answers(e *trace.Event, l *memoryLog, asked *syncText) {
 		want.Since = asked.Position
 	}
 	want.Position = min(max(want.Since, want.End-min(want.End, uint64(m.settings.Limit))), want.End)
-	most := uint64(m.settings.ChunkSize)
-	if p := m.PayloadOf(e); !p.BuiltIn && gjson.Get(p.Text, "log").Type == gjson.Null {
-		most = externalChunkSize
+	if asked.Sum != 0 && asked.Sum == l.sum && asked.End == want.End {
+		want.Position = want.End
 	}
-	chunk, size := l.records[want.Position:min(want.End, want.Position+min(most, max(asked.Limit, 1)))], 1<<10
+	most, room := uint64(m.settings.ChunkSize), m.room
+	if p := m.PayloadOf(e); !p.BuiltIn && gjson.Get(p.Text, "log").Type == gjson.Null {
+		most, room = externalChunkSize, frameRoom
+	}
+	chunk := l.records[want.Position:min(want.End, want.Position+min(most, max(asked.Limit, 1)))]
 	for i, id := range chunk {
-		if size += m.sizes[id] + 1; size > 1<<20 && i > 0 {
+		if room -= m.sizes[id] + 1; room < 0 && i > 0 {
 			chunk = chunk[:i]
 			break
 		}
@@ -202,7 +217,7 @@ func (m *recordsModel) readsChunk(e *trace.Event, l *memoryLog, chunk *syncText)
 
 func (m *recordsModel) oweRequest(e *trace.Event, l *memoryLog, to sim.NodeID) {
 	p := m.peers.At(e.Node, to)
-	want := syncText{Log: p.log, Position: p.next, End: uint64(len(l.records)), Limit: uint64(m.settings.ChunkSize)}
+	want := syncText{Log: p.log, Position: p.next, End: uint64(len(l.records)), Limit: uint64(m.settings.ChunkSize), Sum: l.sum}
 	if p.external {
 		want.Limit = externalChunkSize
 	}
@@ -263,6 +278,10 @@ func (m *recordsModel) requests(e *trace.Event, l *memoryLog, to sim.NodeID, sai
 	if prompt != nil && prompt.Kind == trace.EnvelopeDelivered {
 		return m.perform("M2", e, got)
 	}
+	if step := l.neighbour.step; step != nil && e.Seq < step.End {
+		return m.asksNeighbour(e, l, got)
+	}
+	m.expectNeighbour(e, l, to)
 	f := m.takesTurn(e, l, to)
 	switch {
 	case prompt != nil && (l.prompted.Pending() || l.alone):

@@ -25,7 +25,11 @@ type replay struct {
 	latest  *trace.Event            // the event that the replay has reached; for a late input, that is a later one
 }
 
-func newReplay(r *record.Run) *replay { return &replay{Run: r, Machine: machine.New(r)} }
+func newReplay(r *record.Run) *replay {
+	p := &replay{Run: r, Machine: machine.New(r)}
+	p.findStalls()
+	return p
+}
 
 type finding = record.Finding
 

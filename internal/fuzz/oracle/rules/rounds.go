@@ -74,6 +74,9 @@ func (m *roundsModel) take(e *trace.Event) *finding {
 	if e.Kind == trace.TrustUpdated || e.Kind == trace.ClaimResolved {
 		m.changedAt[e.Node] = e.T
 	}
+	if f := m.checkStaleness(e); f != nil {
+		return f
+	}
 	switch c := m.track(e); {
 	case e.Kind == trace.ClaimReceived:
 		m.receives(e, c)
@@ -246,6 +249,7 @@ func (m *roundsModel) stir(c *claim, e *trace.Event, at clock.Time, decisive boo
 func (m *roundsModel) settleAt(c *claim, timer *machine.Timer, e *trace.Event, at clock.Time) {
 	c.Expect(timer, machine.Deadline{Latest: at, Adjusted: true, Then: func() *finding {
 		who, t, rule := m.Name(e.Node), &m.Scenario.Trust, "C4"
+		m.allowForStalls(c)
 		if c.uncertain {
 			return nil
 		}
@@ -330,6 +334,7 @@ func (m *roundsModel) checkQuery(e *trace.Event, c *claim, to sim.NodeID, said *
 	case late:
 		c.unordered, c.uncertain = true, c.uncertain || c.inputAt == e.T && c.inputs > 1
 	}
+	m.allowForStalls(c)
 	distrusted := changed && m.voter(e.Node, to).level != trust.Trusted // perhaps only after the node had chosen it
 	c.uncertain = c.uncertain || distrusted
 	wrong := func(rule, why string, args ...any) *finding {
@@ -375,13 +380,15 @@ func (m *roundsModel) beginRound(e *trace.Event, c *claim) {
 // checkQuestion adds a question to the current round, or says why the node must not ask it.
 func (m *roundsModel) checkQuestion(c *claim, to sim.NodeID, said *bodyText, late, distrusted bool) string {
 	first := slices.IndexFunc(c.next, func(p sim.NodeID) bool {
-		return !c.unordered || p == to || c.votes[p] == nil && !late && m.rank(c).Less(p, to)
+		return !c.unordered || p == to || c.votes[p] == nil && !late && !m.mayHaveSkipped(c, p) && m.rank(c).Less(p, to)
 	})
 	switch i := slices.Index(c.next, to); {
 	case *said != bodyText{ID: said.ID, Query: c.received.Statement, Holds: c.received.Holds}:
 		return "the question doesn't repeat the claim's statement"
 	case m.node(c.Node()).overloaded:
 		return "it is overloaded"
+	case m.Stalls.Certain(c.Node(), to, m.Now(), m.Now()):
+		return "their session is stalled"
 	case len(c.asked) >= 2*int(m.Scenario.Trust.Quorum):
 		return fmt.Sprintf("it has already asked %d peers in this round", len(c.asked))
 	case distrusted:

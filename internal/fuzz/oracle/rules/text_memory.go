@@ -13,6 +13,7 @@ type syncText struct {
 	Since    uint64 `json:"since"`
 	End      uint64 `json:"end"`
 	Limit    uint64 `json:"limit"`
+	Sum      uint32 `json:"sum"`
 	Count    uint64 `json:"chunk_size"`
 	Records  string `json:"records"` // their ids, separated by spaces
 }
@@ -28,6 +29,8 @@ func (t *syncText) read(object gjson.Result) {
 			t.Log = v.Uint()
 		case "position":
 			t.Position = v.Uint()
+		case "sum":
+			t.Sum = uint32(v.Uint())
 		case "since":
 			t.Since = v.Uint()
 		case "chunk_size":

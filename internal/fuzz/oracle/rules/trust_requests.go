@@ -26,6 +26,7 @@ type trustRequest struct {
 	dueBy    clock.Time // when that timer is due at the latest, even if the node is paused then
 	stopped  bool       // its round is over, but a try may still wait for its turn
 	backsOff bool       // the next try begins a new round, and so follows a second timer
+	stalls   bool       // a stalled session may add any number of timers
 }
 
 // active reports whether the node still retries a request, or waits for the answer to its last try.
@@ -106,6 +107,11 @@ func (m *trustModel) expectRetry(to *trustPeer, r *trustRequest, s *trustStep, w
 	if r.backsOff {
 		due = m.Fires(to.Node(), due, pause, jitterOf(pause, c.Jitter))
 	}
+	r.stalls = !r.Last && s.event.Kind == trace.SessionOffer && m.Stalls.Possible(to.Node(), to.id, due.Earliest, due.Latest)
+	if r.stalls {
+		due.Latest = m.AfterStalls(to.Node(), to.id, due)
+		r.dueBy = due.Latest
+	}
 	r.retry.cancel()
 	r.retry = m.setTimerWithin(retryTimer, due, func() {
 		switch {
@@ -130,6 +136,9 @@ func (m *trustModel) retriedBy(s *trustStep) *trustRequest {
 		}
 		timer := m.step
 		if r.backsOff {
+			timer = m.setterOf(m.n.Node(), timer)
+		}
+		for r.stalls && timer != nil && timer.SetIn > r.retry.setIn {
 			timer = m.setterOf(m.n.Node(), timer)
 		}
 		if timer != nil && timer.SetIn == r.retry.setIn {

@@ -26,9 +26,12 @@ type connection struct {
 	opened               name  // the name under which it last opened
 	opens                int64 // how often, including sessions that were cleared
 	heard, spoke         clock.Time
+	openedAt             clock.Time
+	keptAttempt          bool // the latest close made no segment stale
 
 	backOff, delay time.Duration // before the next RTT_OPEN, without and with jitter
 	retryAt        clock.Time
+	waits          int    // since it began to open
 	draws          uint64 // of jitter, so far
 	segmentsSent   uint64 // selects the jitter of the other timers
 }
@@ -37,7 +40,7 @@ type connection struct {
 func (s *end) send(typ string, why reason) *Segment {
 	s.segments = append(s.segments, step{kind: trace.EnvelopeSent, word: typ, key: s.memory.key, reason: why, cause: s.cause, segment: Segment{
 		From: s.model.incarnation(s.Node()), To: s.theirs, Number: s.number, Attempt: s.attempt, Echo: s.peerAttempt,
-		Ack: s.next, Sack: s.ranges(), Credit: s.grant(), RetryEcho: s.retry,
+		Ack: s.next, Sack: s.ranges(s.model.resilient), Credit: s.grant(), RetryEcho: s.retry,
 	}})
 	s.spoke, s.granted, s.ackDue = s.now, s.grant(), reason{}
 	s.segmentsSent++
@@ -50,7 +53,7 @@ func (s *end) sendClose(number uint64, word string, final bool, why reason) {
 }
 
 func (s *end) connect(why reason) {
-	s.phase, s.backOff = opening, 0
+	s.phase, s.backOff, s.waits = opening, 0, 0
 	s.sendOpen(why)
 }
 
@@ -64,6 +67,7 @@ func (s *end) wait() {
 	m, c := s.model, s.model.config
 	s.backOff = min(max(2*s.backOff, c.ReconnectMin), c.ReconnectMax)
 	s.draws++
+	s.waits++
 	stream := m.Scenario.Seed.Stream("node/" + m.Mesh.Nodes[s.Node()].Key + "/session")
 	draw := stream.Draw(sim.Key{Source: sim.Hash(m.Mesh.Nodes[s.peer].Key), N: s.draws}, uint32(m.incarnation(s.Node())))
 	jitter := sim.ScaleHalfUp(uint64(s.backOff), uint64(c.Jitter), uint64(sim.One))
@@ -77,9 +81,11 @@ func (s *end) backOffReason() reason {
 
 // establish opens the session.
 func (s *end) establish(why reason) {
-	if s.established {
+	s.openedAt, s.probes, s.memory.open = s.now, 0, true
+	if s.established && !s.keptAttempt {
 		s.resume()
 	}
+	s.timeoutAt, s.lossAt = max(s.timeoutAt, s.now), max(s.lossAt, s.now)
 	s.opened = name{[2]sim.NodeID{s.Node(), s.peer}, [2]uint64{s.model.incarnation(s.Node()), s.theirs}, s.number}
 	if n := &s.opened; s.peer < s.Node() {
 		n.nodes, n.incarnations = [2]sim.NodeID{s.peer, s.Node()}, [2]uint64{s.theirs, n.incarnations[0]}
@@ -89,12 +95,22 @@ func (s *end) establish(why reason) {
 	s.opens++
 }
 
-// leave ends the current attempt, and closes the session if it is open.
+// leave closes the session if it is open. That ends the current attempt, unless the session outlasts silence.
 func (s *end) leave(word string, why reason) {
 	if s.phase == open {
 		s.notice(step{kind: trace.SessionClose, word: word, reason: why})
 	}
-	s.attempt++
+	s.memory.open = false
+	s.keptAttempt = word == "heartbeat_timeout" && s.model.keepsUnsent(word)
+	if !s.keptAttempt {
+		s.attempt++
+	}
+	if !s.model.keepsUnsent(word) {
+		s.failWaiting()
+	}
+}
+
+func (s *end) failWaiting() {
 	for _, w := range s.waiting {
 		s.drop(w.offer, "disconnected", because("S6", "the session closes while the message waits for room"))
 	}
@@ -108,7 +124,7 @@ func (s *end) interrupt(word string, why reason) {
 		s.discard(true, because("S11", "it clears the session at a reconnect"))
 		s.number, s.opens = s.number+1, opens
 	}
-	s.phase, s.backOff = opening, 0
+	s.phase, s.backOff, s.waits = opening, 0, 0
 	s.wait()
 }
 
@@ -143,11 +159,14 @@ func (s *end) supersede(word string, why reason) {
 		s.leave(word, why)
 		s.phase = idle
 	}
-	s.discard(s.established, why)
+	s.discard(s.established && !s.model.keepsUnsent(word), why)
 }
 
 // discard gives up all that belongs to the session's name and, if queued is set, its send queue.
 func (s *end) discard(queued bool, why reason) {
+	if queued && s.model.resilient {
+		s.failWaiting()
+	}
 	for _, f := range s.sent[s.base:] {
 		if !f.more {
 			s.drop(f.offer, "lost", why)
@@ -262,11 +281,14 @@ func (s *end) accept(e *trace.Event, g *Segment) (trace.Reason, reason) {
 	}
 	s.heard, s.peerAttempt = s.now, g.Attempt
 	if g.To == 0 || g.To == s.model.incarnation(s.Node()) {
-		s.acknowledge(g)
+		s.acknowledge(e.Type, g)
 	}
-	if opens {
+	switch {
+	case opens:
 		s.send("RTT_ACK", because("S3", "an RTT_OPEN has arrived"))
-	} else if e.Type == "RTT_DATA" {
+	case e.Type == "RTT_HEARTBEAT" && g.Retry > 0 && s.model.resilient:
+		s.retry, s.ackDue = max(s.retry, g.Retry), because("S3", "a probe has arrived")
+	case e.Type == "RTT_DATA":
 		return s.store(e, g)
 	}
 	return trace.NoReason, reason{}

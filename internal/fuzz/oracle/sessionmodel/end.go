@@ -68,10 +68,12 @@ func (s *end) take(e *trace.Event, g *Segment) *finding {
 	return s.handle(e, g, e.T, c)
 }
 
-// handle predicts the steps that an offer, a block, a segment or an action calls for.
+// handle predicts the steps that an offer, a block, a segment, a restart or an action calls for.
 func (s *end) handle(e *trace.Event, g *Segment, t clock.Time, c *record.Clock) (f *finding) {
-	if f = s.missing(false); f != nil {
-		return f
+	// Other protocols start first, so their offers may precede the RTT_OPEN of a restart.
+	starting := e.Kind == trace.SessionOffer && s.cause != nil && s.cause.Kind == trace.NodeUp && s.inputAt == t
+	if omission := s.missing(false); omission != nil && !starting {
+		return omission
 	}
 	s.begin(t, c)
 	s.cause = e
@@ -91,8 +93,13 @@ func (s *end) handle(e *trace.Event, g *Segment, t clock.Time, c *record.Clock) 
 		s.offer(e)
 	case e.Kind == trace.TrustUpdated:
 		s.terminate("blocked", because("S12", "it has blocked the peer"))
+	case e.Kind == trace.NodeUp:
+		s.connect(because("S16", "the session was open when the node crashed"))
 	case e.Kind != trace.Action:
 		f, s.mustDeliver = s.arrive(e, g), true
+		if s.model.resilient && s.phase == idle && s.hasData() {
+			s.connect(because("S16", "it has unsent messages for the restarted peer"))
+		}
 	case e.What == "disconnect":
 		s.disconnect()
 	case s.phase == idle || s.phase == suspended:
@@ -111,6 +118,8 @@ func (s *end) proceed() {
 	}
 	s.sendData()
 	switch c := s.model.config; {
+	case s.now >= s.probeAt():
+		s.probe()
 	case s.ackDue.rule != "":
 		s.send("RTT_ACK", s.ackDue)
 	case 2*(s.grant()-s.granted) >= uint64(c.Window):
@@ -141,6 +150,7 @@ func (s *end) deadline() (due clock.Time, rule string) {
 		consider(s.lossAt, "L4")
 		consider(s.paceAt, "L7")
 		consider(s.heartbeatAt(), "S7")
+		consider(s.probeAt(), "S7")
 		consider(s.heard.Add(c.HeartbeatTimeout), "S8")
 	case opening:
 		consider(s.retryAt, "S9")

@@ -56,6 +56,7 @@ func (m *model) catchUp(id sim.NodeID, until clock.Time, seq uint64) (f *finding
 		switch _, ofSessions := step.Owner.(*mesh.Sessions); {
 		case step.Kind == mesh.Start:
 			n.now, n.local = step.T, m.ClockIn(id, step).Local.At(step.T)
+			f = m.reopen(id, step)
 		case step.Kind == mesh.Do:
 			if i := slices.IndexFunc(n.commands, func(e *trace.Event) bool { return e.Seq == step.Cause }); i >= 0 {
 				f = m.obey(n.commands[i], step.T, m.ClockIn(id, step))
@@ -87,6 +88,9 @@ func (n *node) takeTimer(step *inputlog.Step) *timer {
 
 // setTimer ends an input. The end replaces its timer only if it needs an earlier one, so a timer may find nothing to do.
 func (s *end) setTimer() {
+	if s.model.resilient {
+		s.model.Stalls.Set(s.Node(), s.peer, s.inputAt, s.stalled())
+	}
 	due, rule := s.deadline()
 	if len(s.deliveries) > 0 {
 		due, rule = s.now, "S14"

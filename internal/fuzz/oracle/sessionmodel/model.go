@@ -6,6 +6,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/oracle/machine"
 	"meshsim/internal/fuzz/oracle/record"
 	"meshsim/mesh"
@@ -39,13 +40,18 @@ type Segment struct {
 }
 
 // Check returns the first violation in a run, or nil. parse returns the segment that an event is
-// about, or nil.
+// about, or nil. Check also fills in r.Stalls.
 func Check(r *record.Run, parse func(*trace.Event) *Segment) *record.Finding {
 	if !r.Scenario.Session.Enabled {
 		return nil
 	}
 	m := newModel(r, parse)
-	return m.Replay(topics, nil, m.take)
+	r.Stalls = record.Stalls{}
+	f := m.Replay(topics, nil, m.take)
+	for _, exempt := range m.exempt {
+		r.Stalls.Unknown = append(r.Stalls.Unknown, m.resilient && (exempt || f != nil))
+	}
+	return f
 }
 
 var topics = record.RTTMessages | record.Rejections | record.Kinds(
@@ -59,6 +65,8 @@ type model struct {
 	config *schema.Session
 	mtu    int64 // 0 for no limit
 	parse  func(*trace.Event) *Segment
+
+	resilient bool // the rules of version 5 apply
 
 	nodes  []node
 	peers  *machine.Table[sim.NodeID, peerMemory]
@@ -75,6 +83,7 @@ type model struct {
 type peerMemory struct {
 	machine.State
 	blocked     bool
+	open        bool   // their session is open, or was when the node crashed
 	pinned, key int    // the peer's key that the node has pinned, and the one that its sessions use
 	incarnation uint64 // with which a session last opened
 }
@@ -92,6 +101,7 @@ func newModel(r *record.Run, parse func(*trace.Event) *Segment) *model {
 		parse: parse, nodes: make([]node, len(r.Mesh.Nodes)), keys: make([][]int, len(r.Mesh.Nodes)),
 		exempt: make([]bool, len(r.Mesh.Nodes)), offers: map[trace.EnvelopeID]*trace.Event{},
 		toKey: map[*Segment]int{}, ids: map[name]uint64{}, named: map[uint64]bool{},
+		resilient: effective.ResilientSessions((*schema.Scenario)(r.Scenario)),
 	}
 	for node, n := range r.Mesh.Nodes {
 		m.nodes[node].steps = r.Inputs(sim.NodeID(node))
@@ -131,12 +141,16 @@ func (m *model) take(e *trace.Event) *finding {
 	switch n := &m.nodes[e.Node]; {
 	case e.Kind == trace.NodeDown:
 		*n = node{steps: n.steps}
+		for peer := range m.ends.Of(e.Node) {
+			m.Stalls.Set(e.Node, peer, e.T, false)
+		}
 	case e.Kind == trace.NodeUp:
 		key := m.key(e.Node, m.incarnation(e.Node))
 		if e.Lose == trace.LoseIdentity {
 			key++
 		}
 		m.keys[e.Node], n.up = append(m.keys[e.Node], key), true
+		m.awaitStart(e)
 	case m.exempt[e.Node]:
 	case e.Kind == trace.HandshakeCompleted:
 		m.pin(e)

@@ -63,11 +63,11 @@ func (p *path) grow(now clock.Time, f *flight) {
 	case f.at <= p.recovery:
 		p.changed = "it did not grow during recovery"
 	case p.window < p.threshold:
-		p.window, p.changed = p.window+f.size, "it grew in slow start"
-	case p.progress+f.size < p.window:
-		p.progress, p.changed = p.progress+f.size, "congestion avoidance had counted less than a window"
+		p.window, p.changed = p.window+f.cost, "it grew in slow start"
+	case p.progress+f.cost < p.window:
+		p.progress, p.changed = p.progress+f.cost, "congestion avoidance had counted less than a window"
 	default:
-		p.window, p.progress, p.changed = p.window+datagram, p.progress+f.size-p.window, "it grew by a segment in congestion avoidance"
+		p.window, p.progress, p.changed = p.window+datagram, p.progress+f.cost-p.window, "it grew by a segment in congestion avoidance"
 	}
 }
 

@@ -15,6 +15,7 @@ type receiver struct {
 	next, unread uint64 // the first sequence number that has not arrived, and the first that is not read
 	expected     [3]struct{ index, offset uint64 }
 	retry        uint64 // the newest that has arrived
+	lastSeq      uint64 // of the latest arrival
 	granted      uint64 // credit in the latest segment
 	ackDue       reason // zero if none is
 }
@@ -35,6 +36,7 @@ func (s *end) store(e *trace.Event, g *Segment) (trace.Reason, reason) {
 		return trace.Replay, why
 	}
 	s.retry, s.ackDue = max(s.retry, g.Retry), because("S3", "a data segment has arrived")
+	s.lastSeq = g.Seq
 	for uint64(len(s.slots)) <= g.Seq {
 		s.slots = append(s.slots, slot{})
 	}
@@ -116,7 +118,8 @@ func (s *end) discardReceived(why reason) {
 }
 
 // ranges returns the highest ranges that have arrived after the first gap, in descending order.
-func (r *receiver) ranges() (all [][2]uint64) {
+// If withLatest is set, the last one gives way to a lower one with the latest arrival.
+func (r *receiver) ranges(withLatest bool) (all [][2]uint64) {
 	for seq := uint64(len(r.slots)); seq > r.next; seq-- {
 		switch last := len(all) - 1; {
 		case r.slots[seq-1].Segment == nil:
@@ -124,6 +127,8 @@ func (r *receiver) ranges() (all [][2]uint64) {
 			all[last][0]--
 		case len(all) < maxRanges:
 			all = append(all, [2]uint64{seq - 1, seq})
+		case withLatest && r.next < r.lastSeq && r.lastSeq < all[last][0]:
+			all[last] = [2]uint64{seq - 1, seq}
 		}
 	}
 	return all

@@ -18,6 +18,8 @@ type sender struct {
 	arrived       uint64 // the newest transmission known to have arrived
 	answered      uint64 // the transmission that answered the latest timeouts
 	episode       episode
+	probes        int        // since the latest progress
+	quietSince    clock.Time // the latest transmission, probe or progress
 	path
 
 	timeoutAt, lossAt, paceAt clock.Time // Never if the timer isn't running
@@ -29,6 +31,7 @@ type sender struct {
 type flight struct {
 	fragment
 	state        flightState
+	cost         uint64 // see model.cost
 	tries        int
 	first, at    clock.Time    // its first and last transmission
 	transmission uint64        // number of the last
@@ -77,7 +80,7 @@ func (d *sender) outstanding(yield func(uint64, *flight) bool) {
 func (d *sender) inFlight() (bytes uint64) {
 	for _, f := range d.outstanding {
 		if f.state == flying {
-			bytes += f.size
+			bytes += f.cost
 		}
 	}
 	return bytes
@@ -104,6 +107,11 @@ func (s *end) mayAdd() bool {
 
 func (s *end) newReno() bool { return s.model.config.Congestion == "newreno" }
 
+func (s *end) fastRetransmit() bool {
+	fast := s.model.config.FastRetransmit
+	return fast == nil || *fast
+}
+
 // sendData sends what the credit, the congestion window and the pacer allow.
 func (s *end) sendData() {
 	s.paceAt = clock.Never
@@ -113,11 +121,11 @@ func (s *end) sendData() {
 			return
 		}
 		why := because("S4", "the message is next in its send queue, and the peer has granted credit up to %d", s.credit)
-		if bytes := s.inFlight(); s.newReno() {
-			if bytes > 0 && bytes+next.size > s.window {
+		if bytes, cost := s.inFlight(), s.model.cost(next.size); s.newReno() {
+			if bytes > 0 && bytes+cost > s.window {
 				return
 			}
-			switch at := s.release(next.size); {
+			switch at := s.release(cost); {
 			case bytes == 0:
 			case at > s.now:
 				s.paceAt = at
@@ -125,9 +133,9 @@ func (s *end) sendData() {
 			case at == s.now:
 				why = because("L7", "the pacer releases it, at two windows per SRTT of %v, and %v", s.srtt, windowText(s.path))
 			case s.window != initialWindow || s.recovery >= 0:
-				why = because("L6", "it has credit, its %d bytes fit beside %d in flight, the pacer has room, and %v", next.size, bytes, windowText(s.path))
+				why = because("L6", "it has credit, its %d bytes fit beside %d in flight, the pacer has room, and %v", cost, bytes, windowText(s.path))
 			}
-			s.charge(s.now, next.size)
+			s.charge(s.now, cost)
 		}
 		if seq == uint64(len(s.sent)) {
 			s.sendNew(next, why)
@@ -168,18 +176,19 @@ func (s *end) obstacle(seq uint64) reason {
 	case s.paceAt != clock.Never:
 		return because("L7", "the pacer holds it until %v: its bucket had %d bytes at %v, SRTT is %v, and %v", s.paceAt, s.bucket, s.bucketAt, s.srtt, windowText(s.path))
 	}
-	return because("L6", "its %d bytes don't fit beside %d in flight: %v", next.size, s.inFlight(), windowText(s.path))
+	return because("L6", "its %d bytes don't fit beside %d in flight: %v", s.model.cost(next.size), s.inFlight(), windowText(s.path))
 }
 
 func (s *end) sendNew(f fragment, why reason) {
 	s.dequeue(f)
-	s.sent = append(s.sent, flight{fragment: f, first: s.now})
+	s.sent = append(s.sent, flight{fragment: f, cost: s.model.cost(f.size), first: s.now})
 	s.transmit(uint64(len(s.sent)-1), why)
 }
 
 func (s *end) transmit(seq uint64, why reason) {
 	f := &s.sent[seq]
 	s.transmissions++
+	s.quietSince = s.now
 	f.state, f.tries, f.at, f.transmission, f.roundTrip = flying, f.tries+1, s.now, s.transmissions, s.latest
 	if s.timeoutAt == clock.Never {
 		s.restartTimeout("a segment was sent")
@@ -242,9 +251,12 @@ func (s *end) timeOut() {
 }
 
 // acknowledge applies the acknowledgements and the credit in a segment from the peer.
-func (s *end) acknowledge(g *Segment) {
+func (s *end) acknowledge(typ string, g *Segment) {
 	if g.Ack > uint64(len(s.sent)) || g.RetryEcho > s.transmissions {
 		return
+	}
+	if g.Credit > s.credit {
+		s.probes = 0
 	}
 	before := s.arrived
 	s.credit, s.arrived = max(s.credit, g.Credit), max(s.arrived, g.RetryEcho)
@@ -266,13 +278,20 @@ func (s *end) acknowledge(g *Segment) {
 	}
 	switch {
 	case last == nil:
+	case s.model.resilient && (typ == "RTT_OPEN" || typ == "RTT_HEARTBEAT" || s.now == s.openedAt || g.RetryEcho > last.transmission):
+		// The segment may repeat a lost acknowledgement, so its delay is no round trip.
 	case last.tries == 1 || last.transmission == g.RetryEcho:
 		s.measure(s.now.Sub(last.at))
 	case last.tries == 2 && last.transmission > g.RetryEcho:
 		s.measure(s.now.Sub(last.first))
 	}
-	if last != nil || s.arrived > before {
+	echoCounts := s.fastRetransmit() || !s.model.resilient
+	if last != nil || s.arrived > before && echoCounts {
 		s.restartTimeout("a new acknowledgement arrived")
+		s.quietSince = s.now
+		if s.base < uint64(len(s.sent)) {
+			s.probes = 0
+		}
 	}
 	if g.Ack > s.base && s.arrived < s.episode.first {
 		s.episode.replaced = nil
@@ -283,7 +302,7 @@ func (s *end) acknowledge(g *Segment) {
 
 // evidence returns the transmission whose arrival shows that earlier, overdue ones are lost.
 func (s *end) evidence() uint64 {
-	if fast := s.model.config.FastRetransmit; fast == nil || *fast {
+	if s.fastRetransmit() {
 		return s.arrived
 	}
 	return s.answered
@@ -291,10 +310,14 @@ func (s *end) evidence() uint64 {
 
 // overdue returns when an overtaken segment counts as lost.
 func (s *end) overdue(f *flight) clock.Time {
-	if f.transmission+packetThreshold <= s.evidence() {
-		return f.at.Add(f.roundTrip + granularity)
+	wait := f.roundTrip + granularity
+	if f.transmission+packetThreshold > s.evidence() {
+		wait = max(wait, s.usual())
 	}
-	return f.at.Add(max(f.roundTrip+granularity, s.usual()))
+	if s.model.resilient {
+		wait = min(wait, s.model.longestWait())
+	}
+	return f.at.Add(wait)
 }
 
 // detectLosses ends the timeouts that are answered, and declares overdue segments lost.

@@ -174,6 +174,8 @@ func (s *end) forbidden(e *trace.Event, got *step) reason {
 		return because("S4", "it grants credit up to %d, but its reader has freed only %d segments and is busy until %v", got.segment.Credit, s.unread, s.nextRead)
 	case got.word == "RTT_ACK":
 		return because("S3", "it has nothing to acknowledge, and less than half a window to grant beyond %d", s.granted)
+	case got.word == "RTT_HEARTBEAT" && got.segment.Retry > 0:
+		return because("S7", "no probe is due, after %d probes and silence since %v (%v)", s.probes, s.quietSince, estimateText(s.path))
 	case got.word == "RTT_HEARTBEAT":
 		return because("S7", "it last sent a segment at %v", s.spoke)
 	}

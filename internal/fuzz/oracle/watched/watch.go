@@ -158,7 +158,7 @@ var Rules = []Watch{
 	{"Claims", "[C4] waiting claims are polled", "rounds"},
 	{"Claims", "[C5] peers that knew nothing are asked again", "rounds"},
 	{"Claims", "[C6] every claim is accounted for", "claims claim_rules"},
-	{"Claims", "[C7] the queue follows its overflow policy", "claim_rules"},
+	{"Claims", "[C7] the queue follows its overflow policy", "claim_rules rounds"},
 	{"Claims", "[C8] nodes vote what they know or have accepted", "claim_rules"},
 	{"Claims", "[C9] claims are answered", "claim_rules"},
 	{"Claims", "[C10] nodes claim what they believe, under a new id", "claim_rules"},
