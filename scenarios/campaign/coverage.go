@@ -123,7 +123,8 @@ func expectedCoverage() []string {
 
 // neverDraws reports whether the campaign's generator omits a part of expectedCoverage.
 func (c *Campaign) neverDraws(what string) bool {
-	return c.hasUserCode() && (what == "event/request_queued" || what == "event/request_dequeued" || what == "scenario/trust.pacing")
+	onlyLatest := []string{"event/request_queued", "event/request_dequeued", "scenario/trust.pacing", "scenario/trust.claims_overflow=fair"}
+	return c.hasUserCode() && slices.Contains(onlyLatest, what)
 }
 
 // addCoverage adds what the case showed to a set.

@@ -176,7 +176,7 @@ func trustFactors() []factor {
 		key("trust.verify", 75, 75, knowledge),
 		key("trust.warnings", 75, 75, knowledge).except("proof"), // see AnyVersion
 		key("trust.introductions", 55, 65, knowledge).except("none"),
-		key("trust.claims_overflow", 55, 55, with("traffic.kind=claims")),
+		key("trust.claims_overflow", 55, 55, with("traffic.kind=claims")).except("fair"), // see UpToLatest
 		feature("trust.introduction_expire", 45, 45, with("trust.introductions")),
 		feature("trust.introductions_max", 45, 55, with("trust.introductions")),
 		feature("trust.decay", 15, 15, knowledge),

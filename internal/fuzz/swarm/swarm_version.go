@@ -12,8 +12,8 @@ import (
 // returns it. It is a separate step because users' tests rely on the scenarios of Draw and CloseUp.
 func (d Draft) AnyVersion() Draft { return d.withVersion(false) }
 
-// UpToLatest is like AnyVersion, but also draws version 5 and pacing. It is for campaigns without users'
-// code, which may rely on requests leaving at once.
+// UpToLatest is like AnyVersion, but also draws version 5, pacing and the fair queue of claims. It is for
+// campaigns without users' code, which may rely on requests leaving at once.
 func (d Draft) UpToLatest() Draft { return d.withVersion(true) }
 
 func (d Draft) withVersion(latest bool) Draft {
@@ -26,6 +26,7 @@ func (d Draft) withVersion(latest bool) Draft {
 	}
 	if latest {
 		w.pacing()
+		w.transport()
 	}
 	w.recovery()
 	w.routeMetric()
@@ -51,6 +52,25 @@ func (w *swarm) pacing() {
 	if (latest || effective.Paces(s)) && w.on("default timers", 50) {
 		s.Handshake = schema.Handshake{Auto: s.Handshake.Auto}
 		s.Trust.VerifyTimeout, s.Trust.Window = 0, 0
+	}
+}
+
+// transport often gives version 5 its default heartbeats, and any version the fair queue of claims.
+func (w *swarm) transport() {
+	s, fair := &w.s.Session, 15
+	if w.s.Version >= 5 {
+		fair = 60
+		switch pick(w.drawsFor("session/defaults"), "both", "both", "timeout", "neither", "neither") {
+		case "both":
+			if s.Heartbeat <= 10*time.Second { // a longer one keeps a long run within its budget
+				s.Heartbeat, s.HeartbeatTimeout = 0, 0
+			}
+		case "timeout":
+			s.HeartbeatTimeout = 0
+		}
+	}
+	if w.has("trust.claims_overflow") && w.on("trust.claims_overflow=fair", fair) {
+		w.s.Trust.ClaimsOverflow = "fair"
 	}
 }
 
