@@ -5,6 +5,8 @@ import (
 	"sort"
 	"time"
 
+	"github.com/tidwall/gjson"
+
 	"meshsim/clock"
 	"meshsim/internal/effective"
 	"meshsim/scenarios/schema"
@@ -178,6 +180,9 @@ func (r *Run) findPauses() {
 		e := &r.Events[i]
 		p := &r.paces[e.Node]
 		if from, heard := Heard(e); heard {
+			if author, named := r.cipSender(e); named { // a replay also counts towards its author's round trip
+				from = author
+			}
 			if _, before := p.firstHeard[from]; !before {
 				p.firstHeard[from] = e.T
 			}
@@ -185,6 +190,14 @@ func (r *Run) findPauses() {
 			r.addPause(e)
 		}
 	}
+}
+
+// cipSender returns the node that a CIP message names as its sender.
+func (r *Run) cipSender(e *trace.Event) (sim.NodeID, bool) {
+	if p := r.PayloadOf(e); p.IsCIP {
+		return r.Mesh.Lookup(gjson.Get(p.Text, "sender.agent_id").Str)
+	}
+	return sim.NoNode, false
 }
 
 // addPause adds the longest pause that a request can cause.
