@@ -86,6 +86,8 @@ func (s *eventFormatter) sessionDropReason(why string) string {
 		return "the send queue stayed full for " + timeout + " (session.block_timeout)"
 	case why == "timeout":
 		return "the send queue stayed full for too long (session.block_timeout)"
+	case why == "lost":
+		return "its session ended for good, as when the peer restarts"
 	case why == "disconnected":
 		return "the session was disconnected while the send queue was full (session.max_queue)"
 	case trace.LostIn(why) == trace.Overflow:
