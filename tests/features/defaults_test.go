@@ -93,3 +93,12 @@ func TestProbesDoNotPostponeTimeOuts(t *testing.T) {
 	assert.Equal(t, scenarios.Passed, verdictOfFile(t, "testdata/defaults/unsent.toml", "session.fast_retransmit=false",
 		`fault=[{kind="isolate",nodes="n1",at="34.9s",until="35.1s"}]`))
 }
+
+func TestProbesAndChecksumsFitTheSchemas(t *testing.T) {
+	t.Parallel()
+	envelope := envelopeSchema(t)
+	for name, typ := range map[string]string{"stall": "RTT_HEARTBEAT", "mtu": "SYNC_GRAPH_REQUEST"} {
+		s := scenariotest.Load(t, "testdata/defaults/"+name+".toml", scenarios.WithSet("duration=55s"))
+		assert.NotZero(t, readEnvelopes(t, envelope, s)[typ], name)
+	}
+}

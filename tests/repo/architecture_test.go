@@ -48,6 +48,7 @@ var confined = map[string][]string{
 	"github.com/spf13/":           {"cmd/meshsim/cli/*.go"},
 	"github.com/stretchr/testify": {},
 	"github.com/tidwall/gjson": {"scenarios/netfile/json.go", "internal/fuzz/oracle/rules/*.go", "internal/fuzz/oracle/routemodel/messages.go",
+		"internal/fuzz/oracle/record/pacing.go",
 		"internal/fuzz/oracle/sessionmodel/model.go",
 		"internal/fuzz/oracle/storemodel/control.go",
 		"internal/fuzz/oracle/cipmodel/*.go"},

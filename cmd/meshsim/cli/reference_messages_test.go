@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/core/msgtype"
 	"meshsim/mesh"
 )
 
@@ -41,9 +42,11 @@ func messageSchema(t *testing.T) string {
 		}
 		payload := object{"$ref": m.Payload}
 		if strings.HasPrefix(m.Payload, "{") {
-			var example any
+			var example object
 			require.NoError(t, json.Unmarshal([]byte(m.Payload), &example), m.Name)
-			payload = schemaOf(t, example)
+			full := maps.Clone(example)
+			maps.Copy(full, msgtype.Optional[m.Name])
+			payload = schemaOf(t, example, full)
 		}
 		payload["description"] = m.Doc
 		all = append(all, object{"if": object{"properties": object{"type": object{"const": m.Name}}}, "then": object{"properties": object{"payload": payload}}})

@@ -20,6 +20,13 @@ const (
 // acknowledgements. Under other strategies, applications may use the name.
 const FloodAck = "FLOOD_ACK"
 
+// Optional has, by type, examples of the members that only some payloads have.
+var Optional = map[string]map[string]any{
+	"ROUTE_HELLO":        {"sum": "5d1c0e3a"},
+	"LINK_STATE":         {"total": 40.0},
+	"SYNC_GRAPH_REQUEST": {"sum": 7.0},
+}
+
 // All lists the message types of all protocols. It must not be modified.
 var All = []Type{
 	message("ROUTE_HELLO", Neighbours, `{"heard":["n2"],"seqno":7}`, "announces the sender to its neighbours, and lists the neighbours that it hears"),
@@ -73,11 +80,11 @@ var All = []Type{
 	message("RTT_OPEN", RTT, "rtt.schema.json#/$defs/state", "opens or reopens a session"),
 	message("RTT_DATA", RTT, "rtt.schema.json#/$defs/data", "carries a message"),
 	message("RTT_ACK", RTT, "rtt.schema.json#/$defs/state", "acknowledges received segments"),
-	message("RTT_HEARTBEAT", RTT, "rtt.schema.json#/$defs/state", "shows that the sender is alive"),
+	message("RTT_HEARTBEAT", RTT, "rtt.schema.json#/$defs/state", "shows that the sender is alive; with `retry`, it asks for an acknowledgement"),
 	message("RTT_CLOSE", RTT, "rtt.schema.json#/$defs/close", "ends a session, or refuses it"),
 
 	message("PUSH_REFLECTION", SharedMemory, `{"author":"n1","id":"7c9e6679-7425-40de-944b-e07fc1f90ae7","text":"xxxx"}`, "broadcasts a new record"),
-	message("SYNC_GRAPH_REQUEST", SharedMemory, `{"end":5,"limit":32,"log":1,"position":64,"since":null}`, "asks for the records that the sender has missed"),
+	message("SYNC_GRAPH_REQUEST", SharedMemory, `{"end":5,"limit":32,"log":1,"position":64,"since":null}`, "asks for the records that the sender has missed; `sum` is an optional checksum of those that it has"),
 	message(
 		"SYNC_GRAPH_CHUNK", SharedMemory,
 		`{"chunk":[{"author":"n1","id":"7c9e6679-7425-40de-944b-e07fc1f90ae7","text":"xxxx"}],"chunk_size":1,"end":65,"log":1,"position":64,"since":64}`,

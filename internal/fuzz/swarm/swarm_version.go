@@ -58,7 +58,7 @@ func (w *swarm) pacing() {
 // transport often gives version 5 its default heartbeats, and any version the fair queue of claims.
 func (w *swarm) transport() {
 	s, fair := &w.s.Session, 15
-	if w.s.Version >= 5 {
+	if effective.ResilientSessions((*schema.Scenario)(w.s)) {
 		fair = 60
 		switch pick(w.drawsFor("session/defaults"), "both", "both", "timeout", "neither", "neither") {
 		case "both":
