@@ -309,13 +309,13 @@ func TestProgramsShareMemory(t *testing.T) {
 // programs take.
 func TestChunksFitIntoFrames(t *testing.T) {
 	large, small := recordCodec.NewRecord(idOf(1), 0, MaxRecord).(*Record), recordCodec.NewRecord(idOf(2), 0, 400_000).(*Record)
-	assert.Len(t, inFrame([]*Record{large, small}), 1, "at least one")
+	assert.Len(t, inFrame([]*Record{large, small}, maxFrame-frameHead), 1, "at least one")
 	alone := &syncChunk{records: []*Record{recordCodec.NewFramedRecord(idOf(1), 0, MaxRecord).(*Record)}}
 	text := recordCodec.AppendEnvelope(nil, &Envelope{Type: typeSyncChunk, Payload: alone, Hops: []sim.NodeID{1, 2}})
 	assert.InDelta(t, maxFrame, len(text), frameHead)
 	assert.LessOrEqual(t, len(text), maxFrame)
-	assert.Len(t, inFrame([]*Record{small, small, small}), 2)
-	assert.Empty(t, inFrame(nil))
+	assert.Len(t, inFrame([]*Record{small, small, small}, maxFrame-frameHead), 2)
+	assert.Empty(t, inFrame(nil, maxFrame-frameHead))
 }
 
 func TestProgramsAnnounceThemselves(t *testing.T) {
