@@ -18,8 +18,8 @@ import (
 	"meshsim/scenarios/gen"
 )
 
-// The guarantees in docs/spec/protocols.md, "Guarantees of sessions, claims and memory". No generator sets a
-// timer. Invariants check in every run that delivery is in order and at most once.
+// The guarantees in docs/spec/guarantees.md. No generator sets a timer.
+// Invariants check in every run that delivery is in order and at most once.
 var transportGuarantees = []struct {
 	name string
 	draw func(*rapid.T) *scenarios.Scenario

@@ -13,8 +13,8 @@ fault = [
   { kind = "link_down", links = ["n0-n1"], at = "1s", until = "4s" },
   { kind = "crash", nodes = ["n1"], at = "6s", until = "6500ms", lose = "nothing" },
 ]`,
-	breach{"S7", "queues", tooLittle, remove(`envelope_sent type=RTT_HEARTBEAT has="retry":`)},
-	breach{"S7", "queues", tooMuch, repeat(`envelope_sent type=RTT_HEARTBEAT has="retry":`, time.Millisecond)},
+	breach{"S17", "segments", tooLittle, remove(`envelope_sent type=RTT_HEARTBEAT has="retry":`)},
+	breach{"S17", "segments", tooMuch, repeat(`envelope_sent type=RTT_HEARTBEAT has="retry":`, time.Millisecond)},
 	breach{"S15", "queues", tooMuch, rewrite("envelope_sent type=RTT_OPEN from_time=2s", `"attempt":1`, `"attempt":2`)},
 	breach{"S16", "segments", tooLittle, remove("envelope_sent node=n1 type=RTT_OPEN from_time=6s")},
 )

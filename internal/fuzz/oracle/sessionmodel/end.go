@@ -150,7 +150,7 @@ func (s *end) deadline() (due clock.Time, rule string) {
 		consider(s.lossAt, "L4")
 		consider(s.paceAt, "L7")
 		consider(s.heartbeatAt(), "S7")
-		consider(s.probeAt(), "S7")
+		consider(s.probeAt(), "S17")
 		consider(s.heard.Add(c.HeartbeatTimeout), "S8")
 	case opening:
 		consider(s.retryAt, "S9")

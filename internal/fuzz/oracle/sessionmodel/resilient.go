@@ -57,7 +57,7 @@ func (s *end) probeAt() clock.Time {
 }
 
 func (s *end) probe() {
-	why := because("S7", "it has awaited an acknowledgement or credit since %v, after %d probes (%v)", s.quietSince, s.probes, estimateText(s.path))
+	why := because("S17", "it has awaited an acknowledgement or credit since %v, after %d probes (%v)", s.quietSince, s.probes, estimateText(s.path))
 	s.transmissions++
 	s.probes, s.quietSince = s.probes+1, s.now
 	s.send("RTT_HEARTBEAT", why).Retry = s.transmissions

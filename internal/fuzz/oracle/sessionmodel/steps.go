@@ -36,6 +36,7 @@ func (r reason) String() string { return fmt.Sprintf(r.format, r.args...) }
 var settings = map[string]string{
 	"S4": "session.window session.read_interval", "S5": "session.max_queue session.overflow", "S6": "session.overflow session.block_timeout",
 	"S7": "session.heartbeat", "S8": "session.heartbeat_timeout", "S9": "session.reconnect_min session.reconnect_max session.jitter",
+	"S17": "session.rto_min session.heartbeat",
 	"S10": "session.window", "S11": "session.on_reconnect", "S15": "session.on_reconnect", "S13": "session.mtu", "S14": "session.mtu",
 	"L2": "session.rto_min session.rto_max session.fast_retransmit", "L3": "session.rto_min session.rto_max", "L4": "session.fast_retransmit",
 	"L5": "session.on_reconnect", "L6": "session.congestion", "L7": "session.congestion",
@@ -175,7 +176,7 @@ func (s *end) forbidden(e *trace.Event, got *step) reason {
 	case got.word == "RTT_ACK":
 		return because("S3", "it has nothing to acknowledge, and less than half a window to grant beyond %d", s.granted)
 	case got.word == "RTT_HEARTBEAT" && got.segment.Retry > 0:
-		return because("S7", "no probe is due, after %d probes and silence since %v (%v)", s.probes, s.quietSince, estimateText(s.path))
+		return because("S17", "no probe is due, after %d probes and silence since %v (%v)", s.probes, s.quietSince, estimateText(s.path))
 	case got.word == "RTT_HEARTBEAT":
 		return because("S7", "it last sent a segment at %v", s.spoke)
 	}

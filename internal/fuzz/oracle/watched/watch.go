@@ -193,6 +193,7 @@ var Rules = []Watch{
 	{"Loss recovery", "[L5] a reconnect resends missing segments", "segments"},
 	{"Loss recovery", "[L6] the congestion window grows with acknowledgements and halves once per round trip with losses", "segments"},
 	{"Loss recovery", "[L7] data is paced, in bursts of at most the initial window", "segments"},
+	{"Sessions in version 5", "[S17] a sender that awaits an acknowledgement or credit sends probes", "segments"},
 
 	{"Shared memory", "[M1] new records are broadcast once", "records"},
 	{"Shared memory", "[M2] nodes ask their peers in turn, on schedule, for new records only", "records"},
