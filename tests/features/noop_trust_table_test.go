@@ -185,8 +185,8 @@ var trustNoops = []noop{
 	{"trust.claims_overflow=drop_newest", town, crowded(`trust.claims_overflow="drop_newest"`), "claim('n1/n0/3', 'n0') == 'dropped' && control.envelopes == 91", sets(`trust.claims_overflow="drop_oldest"`)},
 	{"trust.claims_overflow=drop_oldest", town, crowded(`trust.claims_overflow="drop_oldest"`), "claim('n1/n0/1', 'n0') == 'dropped'", sets(`trust.claims_overflow="drop_newest"`)},
 	{"trust.claims_overflow=error", town, crowded(`trust.claims_overflow="error"`), "claims.dropped == 1 && control.envelopes == 88", sets(`trust.claims_overflow="drop_newest"`)}, // three repetitions less
-	{"trust.claims_overflow=fair", town, crowded(`trust.claims_overflow="fair"`), "claims.received == 2 && claims.dropped == 0", sets(`trust.claims_overflow="drop_newest"`)},
-	{"trust.claims_overflow=block", town, crowded(`trust.claims_overflow="block"`), "claims.received == 2 && claims.dropped == 0", sets(`trust.claims_overflow="drop_newest"`)},
+	{"trust.claims_overflow=fair", town, crowded(`trust.claims_overflow="fair"`), "claims.received == 2 && claims.lost == 1", sets(`trust.claims_overflow="drop_newest"`)},
+	{"trust.claims_overflow=block", town, crowded(`trust.claims_overflow="block"`), "claims.received == 2 && claims.lost == 1", sets(`trust.claims_overflow="drop_newest"`)},
 
 	// A visit that is accepted is three messages: HELLO, its answer and what the human
 	// is like. Of changes after that one tells.
