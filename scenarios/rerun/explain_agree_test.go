@@ -191,8 +191,6 @@ func TestOnlyFalseAcceptancesAreListed(t *testing.T) {
 // Work that has ended must leave the list, and not other work in its place.
 func TestListedWorkIsStillOpen(t *testing.T) {
 	testsize.FullOnly(t)
-	var steps []Step
-	var events map[uint64]trace.Event
 	for metric, ends := range map[string]func(begin, e *trace.Event) bool{
 		"claims.pending": func(begin, e *trace.Event) bool {
 			return e.Node == begin.Node && (e.Kind == trace.ClaimResolved && e.Claim == begin.Claim || e.Kind == trace.NodeUp)
@@ -201,13 +199,13 @@ func TestListedWorkIsStillOpen(t *testing.T) {
 			return e.ID == begin.ID && (e.Kind == trace.EnvelopeDelivered || e.Kind == trace.EnvelopeDropped)
 		},
 		"claims.overdue": func(begin, e *trace.Event) bool {
-			return e.Kind == trace.ClaimReceived && events[e.Cause].ID == begin.ID // a full queue ignores some deliveries
+			return e.Kind == trace.EnvelopeDelivered && e.ID == begin.ID
 		},
 		"handshakes.pending": func(begin, e *trace.Event) bool {
 			return e.Node == begin.Node && (e.Kind == trace.NodeDown || e.Peer == begin.Peer && e.Kind >= trace.HandshakeStarted && e.Kind <= trace.HandshakeFailed)
 		},
 	} {
-		steps, events = listed(t, "testdata/unfinished-protocols.toml", metric)
+		steps, events := listed(t, "testdata/unfinished-protocols.toml", metric)
 		for _, step := range steps {
 			begin := events[step.Seq]
 			for _, e := range events {

@@ -120,7 +120,7 @@ func subjectOf(e *trace.Event) (node, peer sim.NodeID, id string) {
 	case e.Kind.OfMessage():
 		return e.Node, e.Peer, e.ID.String()
 	}
-	return e.Node, e.Peer, ""
+	return e.Node, e.Peer, e.Claim
 }
 
 // add records a change. A decrease takes back the increase with the same id, and then the oldest
@@ -140,7 +140,8 @@ func (all increases) add(e *trace.Event, by int64) {
 	}
 	for _, peer := range peers {
 		for list := all[node][peer]; by < 0 && len(list) > 0; all[node][peer] = list {
-			i := max(slices.IndexFunc(list, func(x increase) bool { return x.id == id }), 0)
+			same := func(x increase) bool { return x.id == id || e.Claim != "" && x.id == e.Claim }
+			i := max(slices.IndexFunc(list, same), 0)
 			by += list[i].n
 			list = slices.Delete(list, i, i+1)
 		}
@@ -169,8 +170,15 @@ func (q *failureExplainer) occurrences(r expect.Read, at clock.Time) error {
 	all := increases{}
 	// A handshake that replaces a pending one leaves the number as it is.
 	replaces := r.Metric == "handshakes.pending" || r.Metric == "handshakes.overdue"
+	var delivery trace.Event // the latest one
 	value, err := q.changes(r.Metric, at, func(e *trace.Event) bool { return !e.Kind.OfEnvelope() || e.Type == "LIP_EVIDENCE" }, func(e *trace.Event, by int64) {
+		if e.Kind == trace.EnvelopeDelivered || e.Kind == trace.SessionDeliver {
+			delivery = e.Clone()
+		}
 		switch {
+		case by < 0 && e.Kind == trace.ClaimReceived: // it ends the transit of the message that was just delivered
+			delivery.Claim = e.Claim
+			all.add(&delivery, by)
 		case by != 0:
 			all.add(e, by)
 		case replaces && e.Kind == trace.HandshakeStarted:
