@@ -48,9 +48,13 @@ var kindDocs = [kindCount]string{
 	RadioMissed:        "one try of a unicast frame, or an acknowledgement, from node fails to reach peer",
 	EnvelopeSuppressed: "the node doesn't relay an envelope that it got from peer (layer node), or a fault keeps it from sending to peer (layer wire); counts as a drop, but is not part of the digest",
 	DeliveryMissed:     "the last packet of a message that took several paths has ended, and these receivers missed it because it was stopped at the node, or on its link to peer (layer wire); a later event for the same receiver replaces this one; not part of the digest",
-	RequestQueued:      "with trust.pacing, the node has a new statement, question, warning, introduction or claim for peer; if it replaces one that waits, it has the same index",
-	RequestDequeued:    "a queued request is sent for the first time, has lapsed because it is needless, or is an evicted claim; a crash ends all waits without this event",
-	MessageUnsent:      "a message to peer is due, but the node is down or paused; if it is sent after the pause, it counts from this event; not part of the digest",
+
+	RequestQueued: "with trust.pacing, the node has a new statement, question, warning, introduction or claim for peer; " +
+		"if it replaces one that waits, it has the same index",
+	RequestDequeued: "a queued request is sent for the first time, has lapsed because it is needless, or is an evicted claim; " +
+		"a crash ends all waits without this event",
+
+	MessageUnsent: "a message to peer is due, but the node is down or paused; if it is sent after the pause, it counts from this event; not part of the digest",
 }
 
 // Doc describes events of this kind, in Markdown.

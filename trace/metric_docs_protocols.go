@@ -37,11 +37,14 @@ var protocolMetricDocs = map[string]string{
 		"more than the grace period ago to a running, trusted peer that doesn't block it, and has since neither crashed nor received a `FACT_CONFIRM`, `FACT_CHALLENGE` or `FACT_REJECT` from that peer. " +
 		"(6) Every running node that lost the level `probing` or `trusted` for a running peer with its state " +
 		"has since reached that level again, or blocked the peer. " +
-		"(7) With `trust.pacing`, no request has waited for its first turn for longer than the grace period if its receiver is honest and running, neither end blocks the other, and it is " +
-		"a statement by or a question about a `probing` peer, an introduction of an `unknown` one, or anybody's warning about one that isn't blocked. " +
+		"(7) With `trust.pacing`, no request has waited for its first turn for longer than the grace period " +
+		"if its receiver is honest and running, neither end blocks the other, and it is " +
+		"a statement by or a question about a `probing` peer, an introduction of an `unknown` one, " +
+		"or anybody's warning about one that isn't blocked. " +
 		"An honest node's introduction counts until one arrives. " +
 		"A `FACT_PROPOSE` that leaves, or a statement that a crash discards, counts as sent when it was queued. " +
-		"The conditions on statements and votes ignore an honest peer that stays at `probing` in the trust closure, unless the scenario has `wrong_at`, `submit` actions, Sybils or custom nodes, or is too large for the closure. " +
+		"The conditions on statements and votes ignore an honest peer that stays at `probing` in the trust closure, " +
+		"unless the scenario has `wrong_at`, `submit` actions, Sybils or custom nodes, or is too large for the closure. " +
 		"In an expectation, the value is determined at the end of the run and applies from the last change onwards",
 	"trust.converged_at_ns": "time of the last level change between honest nodes; 0 if trust did not converge. Among expectations, only `at_end` can use it",
 	"trust.false_blocked":   "the same as `trust.levels.blocked`",
@@ -90,12 +93,16 @@ var protocolMetricDocs = map[string]string{
 	"claims.true_rejected":  "rejected claims that are true, from any sender",
 	"claims.sent": "claims sent to honest nodes, each counted once however often it is retried. A claim travels in a `LIP_EVIDENCE` whose `cause` is not the delivery of a `LIP_FETCH`. " +
 		"Each claim has arrived, is lost or is in flight. Events don't name the claim in a message, so a summary from a trace alone counts each message as a claim",
-	"claims.lost": "claims whose messages have all been lost so far: dropped, ignored by a full queue, or held by the session of a sender that crashed. With `trust.pacing`, also claims that an eviction or a crash kept from their first turn. A retry takes the loss back. A broadcast claim is lost immediately, because nodes reject it",
+	"claims.lost": "claims whose messages have all been lost so far: dropped, ignored by a full queue, " +
+		"or held by the session of a sender that crashed. " +
+		"With `trust.pacing`, also claims that an eviction or a crash kept from their first turn. " +
+		"A retry takes the loss back. A broadcast claim is lost immediately, because nodes reject it",
 	"claims.unsent": "claims for honest nodes that were not sent, because their sender was down, or is paused at the end of the run. " +
 		"They cause no event, so a summary from a trace alone has none",
 	"claims.in_flight": "claims that have not arrived, and have a message in flight or wait for their first turn under `trust.pacing`",
 	"claims.overdue":   "claims of honest senders that are older than the grace period, and are in flight or lost",
-	"claims.send_to_decision_ns": "time from a claim's first message, or its `request_queued`, until it is first accepted or rejected. Undecided claims are censored as in `claims.decision_ns`, " +
+	"claims.send_to_decision_ns": "time from a claim's first message, or its `request_queued`, " +
+		"until it is first accepted or rejected. Undecided claims are censored as in `claims.decision_ns`, " +
 		"including those of honest senders that have not arrived",
 	"claims.decision_ns": "time from the receipt of a claim until it is accepted or rejected. Pending, disputed and dropped claims are censored " +
 		"if the time since their receipt exceeds the grace period or the longest finished duration (0 if there is none)",

@@ -41,7 +41,8 @@ func lintMTU(b *build.Builder, r *schema.Report, entry int, demands []build.Dema
 		limit, inSession := most[from], b.Scenario.Session.Enabled && d.To != nil
 		if limit > 0 && bytes > limit && (!inSession || segment == 0 || segment > limit) {
 			if inSession {
-				hint = fmt.Sprintf("; sessions fragment messages only for links with an mtu of at least %d", max(b.Scenario.Session.MTU, mesh.MinSessionMTU))
+				hint = fmt.Sprintf("; sessions fragment messages only for links with an mtu of at least %d",
+					max(b.Scenario.Session.MTU, mesh.MinSessionMTU))
 			}
 			stuck++
 			largest, size = max(largest, limit), max(size, bytes)
@@ -150,6 +151,7 @@ func lintChunks(b *build.Builder, r *schema.Report, demands []build.Demand) {
 	if fitting := (link.MTU - chunkOverhead) / record; fitting > 0 {
 		remedy = fmt.Sprintf("set version = 5, or lower it to %d", fitting)
 	}
-	r.Warn("memory.chunk_size", memory.ChunkSize, "allows chunks of about %d bytes, but link %s has an mtu of %d, so missed records may never arrive; %s %s",
+	r.Warn("memory.chunk_size", memory.ChunkSize,
+		"allows chunks of about %d bytes, but link %s has an mtu of %d, so missed records may never arrive; %s %s",
 		chunk, b.Mesh.LinkName(link), link.MTU, remedy, intendedHint("drops.mtu"))
 }

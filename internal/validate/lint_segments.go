@@ -27,7 +27,8 @@ func (v *Survey) warnSlowSegments(r *schema.Report) {
 		remedy = "set version = 5, or raise it"
 	}
 	r.Warn("session.heartbeat_timeout", s.Session.HeartbeatTimeout,
-		"is shorter than the %s needed to transmit a segment of traffic %s from %s to %s, so the session times out and the message arrives late or never; "+
+		"is shorter than the %s needed to transmit a segment of traffic %s from %s to %s, "+
+			"so the session times out and the message arrives late or never; "+
 			"%s to %q and heartbeat to %q %s",
 		roundUp(slowest.seconds), schema.Quote(s.Traffic[slowest.entry].Name), v.Mesh.Nodes[slowest.from].ID, v.Mesh.Nodes[slowest.to].ID,
 		remedy, roundUp(2*slowest.seconds), roundUp(slowest.seconds/2), intendedHint("sessions.reconnects"))
@@ -88,7 +89,8 @@ func (v *Survey) sessionFlows() [][]*build.Demand {
 func (v *Survey) transmitTime(from, to sim.NodeID, bytes float64) (seconds float64) {
 	for at := from; at != to && v.next[at] != sim.NoNode; at = v.next[at] {
 		l := &v.Mesh.Links[v.linkIndex(at, v.next[at])]
-		for _, rate := range [...]float64{float64(v.Mesh.Nodes[at].Uplink.Bandwidth), float64(l.Bandwidth), float64(v.Mesh.Nodes[l.To].Downlink.Bandwidth)} {
+		uplink, downlink := v.Mesh.Nodes[at].Uplink.Bandwidth, v.Mesh.Nodes[l.To].Downlink.Bandwidth
+		for _, rate := range [...]float64{float64(uplink), float64(l.Bandwidth), float64(downlink)} {
 			if rate > 0 && !l.Radio {
 				seconds += 8 * (bytes + float64(l.Header)) / rate
 			}

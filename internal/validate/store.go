@@ -64,7 +64,8 @@ func lintStale(b *build.Builder, r *schema.Report) {
 	}
 	interrupted := len(b.Mesh.Contacts) > 0 || len(s.Faults) > 0
 	if s.Routing.Stores() && b.Meets() && interrupted && wait > s.Trust.Window && !isIntended(s, "drops.stale") {
-		r.Warn("trust.timestamp_window", s.Trust.Window, "is shorter than the %s for which nodes may store a message, so messages of handshakes, trust and claims may be rejected as stale%s %s",
+		r.Warn("trust.timestamp_window", s.Trust.Window, "is shorter than the %s for which nodes may store a message, "+
+			"so messages of handshakes, trust and claims may be rejected as stale%s %s",
 			schema.FormatDuration(wait), remedy, intendedHint("drops.stale"))
 	}
 }

@@ -13,7 +13,10 @@ import (
 var sessionsTable = Table{
 	Name: "sessions", Doc: "one end of a session, from open to close", Columns: columns(sessionColumns),
 	open: func(r *Run, out rowWriter) rows {
-		return &sessions{names: r.Header.Names, current: map[[2]sim.NodeID]*sessionRow{}, latest: map[[2]sim.NodeID]*sessionRow{}, cut: r.chosen, out: out}
+		return &sessions{
+			names: r.Header.Names, cut: r.chosen, out: out,
+			current: map[[2]sim.NodeID]*sessionRow{}, latest: map[[2]sim.NodeID]*sessionRow{},
+		}
 	},
 }
 
@@ -28,7 +31,8 @@ var sessionColumns = []column[sessionRow]{
 	{Column{"delivered", Integer, "messages delivered to the node"}, func(s *sessionRow) cell { return integer(s.delivered) }},
 	{Column{"bytes", Integer, "bytes delivered to the node"}, func(s *sessionRow) cell { return integer(s.bytes) }},
 	{Column{"retransmits", Integer, "segments that the node retransmitted"}, func(s *sessionRow) cell { return integer(s.retransmits) }},
-	{Column{"overflows", Integer, "messages that found the node's queue full, up to the next opening"}, func(s *sessionRow) cell { return integer(s.overflows) }},
+	{Column{"overflows", Integer, "messages that found the node's queue full, up to the next opening"},
+		func(s *sessionRow) cell { return integer(s.overflows) }},
 }
 
 // sessionRow is one opening of a session at one end.

@@ -64,11 +64,13 @@ func (m *roundsModel) checkStaleness(e *trace.Event) *finding {
 		counted := !c.uncertain && c.inputAt != e.T && c.ends != e.T // pauses are counted at the end of an instant
 		switch stale := c.pauses >= stalePauses; {
 		case counted && !stale && c == dropped:
-			return c.Violation("C7", e, "%s replaces the claim %s, which has begun only %d pauses", m.Name(e.Node), e.Claim, c.pauses).Given(claimQueueSettings)
+			return c.Violation("C7", e, "%s replaces the claim %s, which has begun only %d pauses",
+				m.Name(e.Node), e.Claim, c.pauses).Given(claimQueueSettings)
 		case c == dropped:
 			return nil
 		case counted && stale:
-			return c.Violation("C7", e, "%s keeps the stale claim %s, although its sender needs the room", m.Name(e.Node), c.received.Claim).Given(claimQueueSettings)
+			return c.Violation("C7", e, "%s keeps the stale claim %s, although its sender needs the room",
+				m.Name(e.Node), c.received.Claim).Given(claimQueueSettings)
 		}
 	}
 	return nil
