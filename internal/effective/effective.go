@@ -63,6 +63,9 @@ func ResilientMemory(s *schema.Scenario) bool { return s.Version >= 5 }
 // RestoresLostState reports whether consent survives crashes, and nodes renew handshakes that only their peers remember.
 func RestoresLostState(s *schema.Scenario) bool { return s.Version >= 5 }
 
+// CurrentNeighbours reports whether a node's neighbours are its current contacts, instead of all that it ever has.
+func CurrentNeighbours(s *schema.Scenario) bool { return s.Version >= 5 || s.Routing.SilentBreaks }
+
 // EnforcesTTL returns the value of node_defaults.enforce_ttl.
 func EnforcesTTL(s *schema.Scenario) bool { return enabledSince(s, 3, s.NodeDefaults.EnforceTTL) }
 

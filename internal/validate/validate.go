@@ -171,6 +171,9 @@ func checkRouteRepair(s *schema.Scenario, r *schema.Report) {
 	if routing.Learns() || r.Touches("routing.strategy") {
 		return
 	}
+	if routing.SilentBreaks {
+		r.Add("routing.silent_breaks", true, "needs link_state or distance_vector, because %s sends no hellos", routing.Strategy)
+	}
 	const unused = "applies only to link_state and distance_vector, not to %s"
 	if routing.Dead != 0 && !r.Touches("routing.dead_interval") {
 		r.Warn("routing.dead_interval", routing.Dead, unused, routing.Strategy)

@@ -54,7 +54,7 @@ func (b *Builder) pacing(env world.NodeEnv) *pacing.Config {
 	if m.Radio != nil {
 		c.AirTime = m.Radio.AirTime
 	}
-	if len(m.Contacts) > 0 {
+	if len(m.Contacts) > 0 || env.Contacts != nil {
 		c.InContact = env.InContact
 	}
 	if b.Scenario.Routing.Stores() {

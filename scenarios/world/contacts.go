@@ -3,6 +3,7 @@ package world
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"meshsim/clock"
 	"meshsim/mesh"
@@ -27,6 +28,9 @@ type Contact struct {
 // so it acts before faults and traffic.
 type Contacts struct {
 	Plan []Contact // in any order
+
+	Current bool          // a node's neighbours are its current contacts, instead of all that it ever has
+	Silence time.Duration // from the end of a contact until the node learns of it; needs Current
 
 	events []contactEvent
 }
@@ -60,6 +64,7 @@ func (c *Contacts) Start(s *Schedule) {
 	}
 	s.net.SetContact(away, false)
 	s.setInRange(away, false)
+	s.listInitialNeighbours()
 	slices.SortStableFunc(changes, func(a, b contactChange) int { return cmp.Compare(a.at, b.at) })
 	c.events = groupByTime(changes)
 	for k := range c.events {
@@ -90,15 +95,28 @@ func groupByTime(changes []contactChange) (turns []contactEvent) {
 	return turns
 }
 
-// Do implements Source. The tag is the index of the event.
+const tagReveal = 1 << 63
+
+// Do implements Source. The tag is the index of the event, with tagReveal once its silence is over.
 func (c *Contacts) Do(s *Schedule, tag uint64) {
+	if tag&tagReveal != 0 {
+		s.revealBreaks(&c.events[tag&^tagReveal])
+		return
+	}
 	turn := &c.events[tag]
 	down := s.net.SetContact(turn.down, false)
 	s.freeUplinks(netmodel.NoFault)
 	s.setInRange(turn.down, false)
-	s.reportLinks(down, trace.LinkDown, mesh.NeighbourDown, 0)
+	if c.Silence > 0 && len(turn.down) > 0 {
+		s.breakSilently(turn.down, down)
+		s.At(turn.at.Add(c.Silence), tag|tagReveal)
+	} else {
+		s.setNeighbours(turn.down, false)
+		s.reportLinks(down, trace.LinkDown, mesh.NeighbourDown, 0)
+	}
 	s.reviseLinks(netmodel.NoFault, false)
 	s.setInRange(turn.up, true)
+	s.setNeighbours(turn.up, true)
 	s.reportLinks(s.net.SetContact(turn.up, true), trace.LinkUp, mesh.NeighbourUp, 0)
 	if len(s.faults) > 0 {
 		s.exposeHeldDown(turn.up)

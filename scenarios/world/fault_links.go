@@ -63,11 +63,13 @@ func (w *World) updateStalls() bool {
 }
 
 // reportLinks records links that went up or down, and the resulting changes of routes. It
-// informs the sending ends of the links.
+// informs the sending ends of the links, except of the end of a break that they never learnt of.
 func (w *World) reportLinks(links []netmodel.Ends, k trace.Kind, change mesh.InputKind, cause uint64) {
 	for _, l := range w.shuffledLinks(links) {
 		seq := w.emitFact(trace.Event{Kind: k, Node: l.From, Peer: l.To}, cause)
-		w.input(l.From, mesh.Input{Kind: change, From: l.To}, seq)
+		if missedBreak := w.neighbourhoods.takeUnreported(l) != 0; !missedBreak {
+			w.input(l.From, mesh.Input{Kind: change, From: l.To}, seq)
+		}
 	}
 	w.reportRoutes(cause)
 }
