@@ -49,14 +49,17 @@ func (d *detector) Tell(c *mesh.Context, in *mesh.Input) {
 		return
 	}
 	for _, n := range d.env.Neighbours { // a slice: the order of a map would differ between runs
-		if in.Kind == mesh.Start {
+		if !d.env.InContact(n) { // a node that is out of range owes no pings
+			d.heard[n] = c.Now
+			d.suspected = slices.DeleteFunc(d.suspected, func(id sim.NodeID) bool { return id == n })
+		} else if in.Kind == mesh.Start {
 			d.heard[n] = c.Now
 		} else if c.Now.Sub(d.heard[n]) > silence && !slices.Contains(d.suspected, n) {
 			d.suspected = append(d.suspected, n)
 			d.tell(c, "suspected", n)
 		}
 	}
-	c.SendControl("PING", ping, d.env.Neighbours)
+	c.SendToNeighbours("PING", ping)
 	c.Report("suspects", float64(len(d.suspected)))
 	c.Wake(interval, 0)
 }

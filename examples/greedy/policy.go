@@ -15,13 +15,14 @@ const rows, columns = 4, 5
 // greedy hands an envelope to the neighbour that is nearest to its destination. It knows
 // no routes, only which of its own links are down.
 type greedy struct {
+	env   world.NodeEnv
 	place []int // by NodeID
 	down  map[sim.NodeID]bool
 }
 
 // newGreedy makes the policy of one node.
 func newGreedy(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
-	p := &greedy{place: make([]int, len(env.Names)), down: map[sim.NodeID]bool{}}
+	p := &greedy{env: env, place: make([]int, len(env.Names)), down: map[sim.NodeID]bool{}}
 	for id, name := range env.Names {
 		if _, err := fmt.Sscanf(name, "n%d", &p.place[id]); err != nil || p.place[id] >= rows*columns {
 			return nil, fmt.Errorf("greedy routes on a torus of %d × %d nodes n0, n1, …, and has no place for %s", rows, columns, name)
@@ -65,9 +66,14 @@ func (p *greedy) Take(*mesh.Context, *mesh.Envelope, sim.NodeID) trace.Reason {
 // Tell implements mesh.Protocol.
 func (p *greedy) Tell(c *mesh.Context, in *mesh.Input) {
 	switch in.Kind {
-	case mesh.Start: // every link counts as up
-		clear(p.down)
+	case mesh.Start: // every link that is in contact counts as up
+		for _, n := range p.env.Neighbours {
+			p.down[n] = !p.env.InContact(n)
+		}
 	case mesh.NeighbourDown:
+		if p.down[in.From] {
+			return
+		}
 		p.down[in.From] = true
 		c.RouteChanged(in.From, sim.NoNode, 0, 0) // so that the result says what the fault did
 	case mesh.NeighbourUp:

@@ -24,6 +24,7 @@
 //   - Each neighbour must lose six messages first, and again after a restart that loses its state.
 //     So an attack that starts late breaks the scenario's expectation, as fuzz finds.
 //   - Suspects are never forgiven. They include an honest node that crashes, and the relay before it.
+//     With routing.silent_breaks, they also include a neighbour that moves out of range.
 package main
 
 import (

@@ -16,12 +16,16 @@ import (
 
 // notes holds the node's state.
 type notes struct {
-	peers []Peer
-	notes []string
+	peers      []Peer
+	neighbours []Neighbour // in contact now; in mode "node", send through these
+	notes      []string
 }
 
 // handle responds to a request. Virtual time does not advance while it runs.
 func (n *notes) handle(q *Question) (a Answer) {
+	if q.Neighbours != nil {
+		n.neighbours = slices.DeleteFunc(q.Neighbours, func(peer Neighbour) bool { return peer.Away })
+	}
 	switch q.Type {
 	case "start":
 		n.peers = q.Peers
@@ -64,6 +68,8 @@ type Question struct {
 	Now     int64 // ns since the epoch, by the node's clock
 	Mono    int64 // ns since the node last started
 
+	Neighbours []Neighbour // on start, and whenever they have changed; otherwise nil
+
 	// start
 	ID          string
 	Mode        string
@@ -71,7 +77,6 @@ type Question struct {
 	Incarnation int
 	MaxHops     int `json:"max_hops"`
 	Peers       []Peer
-	Neighbours  []Neighbour
 	State       json.RawMessage            // saved before the restart
 	Store       map[string]json.RawMessage // survives lose = "state" too
 	Params      json.RawMessage            // from the scenario; nil if there are none
@@ -100,6 +105,7 @@ type Peer struct{ ID, Address string }
 type Neighbour struct {
 	ID        string
 	LatencyNS int64 `json:"latency_ns"`
+	Away      bool  // not in contact now
 }
 
 // Answer is the response to a request. Every field is optional.

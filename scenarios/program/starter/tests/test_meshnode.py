@@ -85,6 +85,24 @@ class MeshnodeTest(unittest.TestCase):
         self.assertEqual(p.ask("link_cost", peer="a", latency_ns=9), {})
         self.assertEqual(p.stop(), (0, "", "got NOTE\nbye\n"))
 
+    def test_neighbours_are_current_contacts(self) -> None:
+        a, c = {"id": "a", "latency_ns": 5}, {"id": "c", "latency_ns": 7}
+        p = Asked(RECORDER, neighbours=[a, {**c, "away": True}])
+
+        def neighbours() -> Any:
+            return p.ask("tell", message="self.save(self.neighbours)")["state"]
+
+        self.assertEqual(p.ask("neighbour_down", peer="c"), {})
+        p.ask("link_cost", peer="c", latency_ns=7)
+        self.assertIn("events", p.ask("neighbour_down", peer="a"))  # a fault
+        self.assertEqual(neighbours(), {"a": 5})
+        p.ask("timer", tag="x", neighbours=[c])
+        self.assertEqual(neighbours(), {"c": 7})
+        gone = p.ask("neighbour_down", peer="c", neighbours=[])
+        self.assertIn("events", gone)
+        self.assertEqual(neighbours(), {})
+        p.stop()
+
     def test_answers(self) -> None:
         p = Asked(RECORDER)
         for code, answer in {
