@@ -30,7 +30,11 @@ func ValidMesh(s *schema.Scenario) (m *topology.Mesh, warnings []schema.Problem,
 		lintOnce(full, r, m)
 		LintUnnamed(full, r)
 	}
-	warnings, err = r.Result()
+	if warnings, err = r.Result(); err == nil {
+		last := full.NewReport() // sorted by line, these would move the warnings that scripts read by index
+		lintNeighbours(full, last, m)
+		warnings = append(warnings, last.Problems...)
+	}
 	return m, warnings, err
 }
 
