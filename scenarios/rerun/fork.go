@@ -177,16 +177,18 @@ func (f *Forked) run(a, b *scenarios.Scenario, announced []string, o scenarios.O
 		return err
 	}
 	headerA.Level, headerB.Level = trace.LevelAll, trace.LevelAll
+	otherLinks := a.Duration != b.Duration && len(a.Mobility) > 0
 	var errA error
 	next, stop := iter.Pull(func(yield func(*trace.Event) bool) {
 		own, left := o, false
-		own.Sinks = []trace.Sink{&unannounced{names: announced, emit: func(e *trace.Event) { left = left || !yield(e) }}}
+		emit := func(e *trace.Event) { left = left || !yield(e) }
+		own.Sinks = []trace.Sink{&unannounced{names: announced, otherLinks: otherLinks, emit: emit}}
 		own.Stop = func() bool { return left || o.Stop != nil && o.Stop() }
 		f.A, errA = runToEnd(a, own)
 	})
 	defer stop()
 	live := trace.NewComparison(&liveStream{headerA, next}, headerB)
-	o.Sinks = []trace.Sink{&unannounced{names: announced, emit: live.Emit}}
+	o.Sinks = []trace.Sink{&unannounced{names: announced, otherLinks: otherLinks, emit: live.Emit}}
 	if f.B, err = runToEnd(b, o); err != nil {
 		return err
 	}
@@ -225,20 +227,27 @@ type unannounced struct {
 	emit    func(*trace.Event)
 	skipped []uint64
 	event   trace.Event
+
+	otherLinks bool // programs are told of other future contacts, so only what they answer is compared
 }
 
 // Emit implements trace.Sink.
 func (u *unannounced) Emit(e *trace.Event) {
-	if (e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd) && slices.Contains(u.names, e.Name) {
+	announces := (e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd) && slices.Contains(u.names, e.Name)
+	ignoresRequest := u.otherLinks && e.Kind == trace.ProgramAnswer
+	if announces || ignoresRequest && e.Detail == "{}" {
 		u.skipped = append(u.skipped, e.Seq)
 		return
 	}
-	if len(u.skipped) == 0 {
+	if len(u.skipped) == 0 && !ignoresRequest {
 		u.emit(e)
 		return
 	}
 	because := u.event.Because[:0]
 	u.event = *e
+	if ignoresRequest {
+		u.event.Record = ""
+	}
 	u.event.Seq, u.event.Cause = u.renumber(e.Seq), u.renumber(e.Cause)
 	u.event.Because = because
 	for _, seq := range e.Because {

@@ -14,11 +14,12 @@ import (
 // linksFrom gives the links of b the values of a, and changes them by faults at a time. It
 // does nothing if faults can't make the difference, such as another queue policy.
 func linksFrom(b, a *scenarios.Scenario, at time.Duration) {
-	changes := linkChanges(a, b)
+	old := a.Clone()
+	old.Duration = b.Duration // moving nodes have more links in a longer run
+	changes := linkChanges(old, b)
 	if len(changes) == 0 {
 		return
 	}
-	old := a.Clone()
 	b.Link, b.Links = old.Link, old.Links
 	running := inEffect(b.Faults, at, changes)
 	add := func(change schema.LinkChange, until time.Duration) {

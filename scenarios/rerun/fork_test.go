@@ -1,6 +1,7 @@
 package rerun_test
 
 import (
+	"os/exec"
 	"testing"
 	"time"
 
@@ -50,4 +51,26 @@ func TestFork(t *testing.T) {
 	}
 	_, err := rerun.Fork(s, 4*time.Second, []string{"link.loss=1%"}, scenarios.Options{})
 	assert.ErrorContains(t, err, "is outside the run")
+}
+
+func TestForkLengthensARunWithMovingNodes(t *testing.T) {
+	t.Parallel()
+	const field = `
+duration = "10s"
+topology = { kind = "field", nodes = 8, area = "200m", range = "80m" }
+mobility = [{ kind = "random_waypoint", speed = "3m/s", pause = "0s" }]
+routing.strategy = "gossip"
+traffic = [{ rate = "1/s" }]
+`
+	const program = `node_defaults = { mode = "app", exec = ["sh", "-c", '''
+while read -r q; do case $q in *'"type":"stop"'*) exit ;; *) echo '{}' ;; esac; done'''] }`
+	fork := func(text string) error {
+		_, err := rerun.Fork(load(t, text), 9*time.Second, []string{"duration=1m", "link.loss=50%"}, scenarios.Options{})
+		return err
+	}
+	require.ErrorContains(t, fork("version = 4"+field), "changes the past")
+	require.NoError(t, fork("version = 5"+field))
+	if _, err := exec.LookPath("sh"); err == nil {
+		require.NoError(t, fork("version = 5"+field+program))
+	}
 }

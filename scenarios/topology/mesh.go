@@ -9,6 +9,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"meshsim/clock"
+	"meshsim/internal/effective"
 	"meshsim/netmodel"
 	"meshsim/netmodel/mobility"
 	"meshsim/netmodel/radio"
@@ -215,6 +216,8 @@ func (m *Mesh) CheckLinks(r *schema.Report, path string, set schema.LinkSet) (en
 		found, problem := m.ResolveLink(text)
 		if problem != "" {
 			r.Add(place, text, "%s", problem)
+		} else if len(found) == 0 && !m.NodesOpen && !m.LinksOpen {
+			r.Warn(place, text, "has no effect, because these nodes don't meet during the run")
 		}
 		for _, e := range found {
 			if seen[e] {
@@ -235,10 +238,16 @@ func (m *Mesh) ResolveLink(text string) (ends []Ends, problem string) {
 			ends = append(ends, e)
 		}
 	}
-	if len(named) > 0 && len(ends) == 0 && !m.LinksOpen {
+	if len(named) > 0 && len(ends) == 0 && !m.LinksOpen && !m.mayMeetLater(named[0]) {
 		return nil, "is not a link of this mesh"
 	}
 	return ends, problem
+}
+
+// mayMeetLater reports whether a longer run with the same past could have a link. Shortening that run must leave it valid.
+func (m *Mesh) mayMeetLater(e Ends) bool {
+	s := m.scenario
+	return s != nil && len(s.Mobility) > 0 && effective.CurrentNeighbours(s) && e.From != e.To
 }
 
 func (m *Mesh) hasLink(e Ends) bool { return m.Link(e.From, e.To) != nil }
