@@ -7,6 +7,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
+	"meshsim/scenarios/internal/control"
 	"meshsim/scenarios/schema"
 )
 
@@ -23,7 +24,7 @@ func describeRecovery(s *scenarios.Scenario, t *target) string {
 		return ""
 	}
 	r, err := longer.Run(scenarios.Options{Stop: t.stop, OutcomeOnly: true})
-	if err != nil || r.Interrupted {
+	if err != nil || r.Interrupted || !control.KeepsPast(s, longer.Duration, t.stop) {
 		return ""
 	}
 	times := fmt.Sprintf("with %v instead of %v after the last fault", (3 * quiet).Round(time.Millisecond), quiet.Round(time.Millisecond))

@@ -63,8 +63,11 @@ func (r Repair) SurvivesShrinking() bool {
 
 // Effective returns the repair without the changes whose parts the scenario lacks.
 func (r Repair) Effective(s *scenarios.Scenario) Repair {
-	text := s.TOML()
-	return slices.DeleteFunc(slices.Clone(r), func(c Change) bool { return bytes.Equal(Repair{c}.Of(s).TOML(), text) })
+	return slices.DeleteFunc(slices.Clone(r), func(c Change) bool {
+		before := s.TOML()
+		s = Repair{c}.Of(s) // in turn, because a value may be valid only after an earlier change
+		return bytes.Equal(s.TOML(), before)
+	})
 }
 
 // NoFaults returns the repair that removes all faults.
