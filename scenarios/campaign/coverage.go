@@ -123,7 +123,10 @@ func expectedCoverage() []string {
 
 // neverDraws reports whether the campaign's generator omits a part of expectedCoverage.
 func (c *Campaign) neverDraws(what string) bool {
-	onlyLatest := []string{"event/request_queued", "event/request_dequeued", "scenario/trust.pacing", "scenario/trust.claims_overflow=fair"}
+	onlyLatest := []string{
+		"event/request_queued", "event/request_dequeued", "scenario/trust.pacing", "scenario/trust.claims_overflow=fair",
+		"scenario/routing.silent_breaks",
+	}
 	return c.hasUserCode() && slices.Contains(onlyLatest, what)
 }
 

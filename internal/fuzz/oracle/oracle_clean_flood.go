@@ -43,7 +43,7 @@ func cleanFlood(c *Case) string {
 	if s.Duration = maxDrain; s.Radio != nil {
 		s.Duration = 24 * time.Hour // LoRa frames can take seconds each
 	}
-	s.Routing.Strategy, s.Routing.File, s.Routing.MaxHops, s.Routing.Fanout, s.Routing.SeenMax = "flood", "", 255, 0, 65536
+	routeBy(s, "flood")
 	s.Traffic = []schema.Traffic{{Name: "flood", Kind: schema.Messages{Type: "MESSAGE"}, Size: schema.Bytes(200), From: schema.NodeSet{IDs: []string{c.Mesh.Nodes[source].ID}},
 		To: schema.Target{How: schema.ToAll}, Arrivals: "periodic", Interval: time.Second, Count: 1}}
 	back := &floodRecorder{Case: c}

@@ -92,7 +92,7 @@ func (c *Case) closureVariant() (*scenarios.Scenario, *trust.Closure) {
 	setLatencies(s, evenLatency)
 	s.Expects, s.Registry, s.Measure, s.Memory, s.Adversaries = nil, fullRegistry, schema.Measure{}, nil, nil
 	s.Session.Enabled = false // facts are retried anyway
-	s.Routing.Strategy, s.Routing.File, s.Routing.MaxHops, s.Routing.Fanout, s.Routing.SeenMax = "shortest_path", "", 255, 0, 65536
+	routeBy(s, "shortest_path")
 	h, t := &s.Handshake, &s.Trust
 	h.Retry, h.Tries, h.Backoff, h.Rounds, h.RetryAfter = 100*time.Millisecond, 3, 200*time.Millisecond, 16, 100*time.Millisecond
 	t.Window, t.OnReplay, t.Decay, t.IntroductionExpire, t.IntroductionsMax = time.Hour, "drop", 0, time.Hour, 0

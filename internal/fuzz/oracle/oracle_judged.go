@@ -65,7 +65,7 @@ func (c *Case) judgedVariant() *scenarios.Scenario {
 	setLatencies(s, evenLatency)
 	s.Link.Loss = schema.Ratio(50_000_000)
 	s.Expects, s.Registry, s.Measure, s.Memory = nil, fullRegistry, schema.Measure{}, nil
-	s.Routing.Strategy, s.Routing.File, s.Routing.MaxHops, s.Routing.Fanout, s.Routing.SeenMax = "shortest_path", "", 255, 0, 65536
+	routeBy(s, "shortest_path")
 	s.Handshake.Retry, s.Handshake.Tries, s.Trust.Window = 100*time.Millisecond, 5, time.Hour
 	s.Faults = slices.DeleteFunc(s.Faults, func(f schema.Fault) bool { _, crash := f.Kind.(schema.NodeCrash); return !crash })
 	s.Traffic = slices.DeleteFunc(s.Traffic, func(t schema.Traffic) bool {

@@ -38,7 +38,7 @@ func remembered(c *Case) string {
 	forwardingOnly(s)
 	setLatencies(s, evenLatency)
 	s.Expects, s.Registry, s.Measure = nil, fullRegistry, schema.Measure{}
-	s.Routing.Strategy, s.Routing.File, s.Routing.MaxHops, s.Routing.Fanout, s.Routing.SeenMax = "shortest_path", "", 255, 0, 65536
+	routeBy(s, "shortest_path")
 	s.Memory = &schema.Memory{Sync: time.Second, ChunkSize: 3, Limit: 65536}
 	s.Faults = []schema.Fault{{Name: "late", Until: over, Kind: schema.Isolate{Nodes: schema.NodeList{c.Mesh.Nodes[n/2].ID}}}}
 	s.Duration = over + time.Minute

@@ -152,7 +152,7 @@ func (c *Case) sessionVariant() *scenarios.Scenario {
 	t.Enabled, t.RTOMax, t.ReconnectMax = true, max(t.RTOMin, min(t.RTOMax, 5*time.Second)), max(t.ReconnectMin, min(t.ReconnectMax, 2*time.Second))
 	t.HeartbeatTimeout = max(t.HeartbeatTimeout, 2*t.Heartbeat+400*time.Millisecond)
 	s.Expects, s.Registry, s.Measure, s.Memory, s.Knowledge = nil, fullRegistry, schema.Measure{}, nil, schema.Knowledge{}
-	s.Routing.Strategy, s.Routing.File, s.Routing.MaxHops, s.Routing.Fanout, s.Routing.SeenMax = "shortest_path", "", 255, 0, 65536
+	routeBy(s, "shortest_path")
 	s.Faults = slices.DeleteFunc(s.Faults, func(f schema.Fault) bool { return f.At >= over })
 	for i := range s.Faults {
 		s.Faults[i] = EndedBy(over, s.Faults[i])

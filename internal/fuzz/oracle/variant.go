@@ -76,6 +76,12 @@ func cleanLinks(s *scenarios.Scenario) {
 	}
 }
 
+// routeBy replaces the routing with a strategy that needs no hellos, and lifts its limits.
+func routeBy(s *scenarios.Scenario, strategy string) {
+	r := &s.Routing
+	r.Strategy, r.File, r.MaxHops, r.Fanout, r.SeenMax, r.SilentBreaks = strategy, "", 255, 0, 65536, false
+}
+
 // forwardingOnly removes handshakes, trust anchors, actions, adversaries, sessions and roles.
 func forwardingOnly(s *scenarios.Scenario) {
 	s.Handshake.Auto, s.Actions, s.Adversaries = "none", nil, nil

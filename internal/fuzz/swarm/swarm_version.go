@@ -12,8 +12,8 @@ import (
 // returns it. It is a separate step because users' tests rely on the scenarios of Draw and CloseUp.
 func (d Draft) AnyVersion() Draft { return d.withVersion(false) }
 
-// UpToLatest is like AnyVersion, but also draws version 5, pacing and the fair queue of claims. It is for
-// campaigns without users' code, which may rely on requests leaving at once.
+// UpToLatest is like AnyVersion, but also draws version 5, pacing, silent breaks and the fair queue of claims.
+// It is for campaigns without users' code, which may rely on requests leaving at once.
 func (d Draft) UpToLatest() Draft { return d.withVersion(true) }
 
 func (d Draft) withVersion(latest bool) Draft {
@@ -27,6 +27,7 @@ func (d Draft) withVersion(latest bool) Draft {
 	if latest {
 		w.pacing()
 		w.transport()
+		w.silentBreaks()
 	}
 	w.recovery()
 	w.routeMetric()
@@ -72,6 +73,13 @@ func (w *swarm) transport() {
 	if w.has("trust.claims_overflow") && w.on("trust.claims_overflow=fair", fair) {
 		w.s.Trust.ClaimsOverflow = "fair"
 	}
+}
+
+// silentBreaks often hides the ends of contacts from nodes that send hellos.
+func (w *swarm) silentBreaks() {
+	_, planned := w.s.Topology.Kind.(schema.ContactPlan)
+	hasContacts := planned || len(w.s.Mobility) > 0
+	w.s.Routing.SilentBreaks = hasContacts && w.s.Routing.Learns() && w.on("routing.silent_breaks", 50)
 }
 
 // recovery sometimes overrides the version's defaults for repairs.

@@ -120,7 +120,7 @@ func (m *model) addFrame(e *trace.Event) {
 	sender.sent, sender.signals = append(sender.sent, f), append(sender.signals, &signal{frame: f, at: e.Node})
 	for i := range m.byRadio[e.Node] {
 		l := &m.byRadio[e.Node][i]
-		if l.To == e.Peer {
+		if l.To == e.Peer && !(e.Ack && m.Away(e, l.To)) {
 			f.absence = l.blocked(e.T)
 		}
 		if l.blocked(e.T) == trace.NoReason {

@@ -31,6 +31,7 @@ func Handshakes(run *record.Run, read Reader) *record.Finding {
 	m.sources = machine.NewTable[string, handshakeSource](r.Machine, "traffic", machine.UntilCrash, nil)
 	m.ranking = r.Mesh.Ranking((*schema.Scenario)(r.Scenario))
 	m.findRequests()
+	r.OnGreeting(m.greets)
 	m.peers.introduced = m.introduced
 	about := record.Kinds(trace.HandshakeCompleted, trace.HandshakeFailed, trace.HandshakeDeferred, trace.SessionOpen, trace.RouteChanged)
 	return r.Replay(about|peerTopics, nil, func(e *trace.Event) (f *finding) {

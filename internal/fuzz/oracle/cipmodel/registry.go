@@ -108,8 +108,7 @@ func (m *registryModel) learns(e *trace.Event, peer sim.NodeID, certain bool) {
 
 // consults checks whether a node is right to treat an envelope's destination as known, or as unknown.
 func (m *registryModel) consults(e *trace.Event, known bool) *finding {
-	g := &m.Scenario.Registry
-	if g.Start == "all" || g.Start == "neighbours" && m.Mesh.Link(e.Node, e.Destination) != nil {
+	if m.Registered(e, e.Destination) {
 		if known {
 			return nil
 		}

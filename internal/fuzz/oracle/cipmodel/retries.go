@@ -18,6 +18,7 @@ func Retries(run *record.Run, read Reader) *record.Finding {
 	r := newReplay(run, read)
 	m := &retryModel{replay: r, forgiven: map[forgiveness]bool{}}
 	m.peers = machine.NewTable[sim.NodeID, retryPeer](r.Machine, "requests to", machine.UntilStateLost, nil)
+	r.OnGreeting(func(e *trace.Event) { m.hurry(e, e.Peer) })
 	about := record.Kinds(trace.NodeUp, trace.TrustUpdated, trace.Evicted, trace.RouteChanged, trace.HandshakeStarted, trace.RequestQueued)
 	return r.Replay(about|record.SaidCIP|record.HeardCIP, r.Honest, m.take)
 }

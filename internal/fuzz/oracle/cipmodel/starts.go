@@ -34,7 +34,7 @@ func (m *handshakeModel) restarts(e *trace.Event) {
 		return
 	}
 	for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
-		if m.isAuto(e.Node, peer) {
+		if m.isAuto(e, peer) {
 			m.start(e, peer, "its startup with handshake.auto", true, nil)
 		}
 	}
@@ -106,6 +106,18 @@ func (m *handshakeModel) hurry(e *trace.Event) {
 	} else if !m.ShowsLife(e) {
 		return
 	}
+	m.signOfLife(e, peer)
+}
+
+// greets applies a meeting under handshake.auto = "neighbours".
+func (m *handshakeModel) greets(e *trace.Event) {
+	if m.RepairsTrust() {
+		m.signOfLife(e, e.Peer)
+	}
+	m.start(e, e.Peer, "a new contact with handshake.auto", true, nil)
+}
+
+func (m *handshakeModel) signOfLife(e *trace.Event, peer sim.NodeID) {
 	if h := m.ends.Find(e.Node, peer); h != nil {
 		m.keep(h, e.T, func(s *handshakeState) bool {
 			s.onSignOfLife(m.timing(e.Node))
@@ -120,15 +132,15 @@ func (m *handshakeModel) inRankOrder(e *trace.Event) *finding {
 		return nil
 	}
 	before := m.lastAuto
-	if m.lastAuto = e; before == nil || before.Cause != e.Cause || before.T != e.T || !m.isAuto(e.Node, e.Peer) || m.ranking.Of(e.Node).Less(before.Peer, e.Peer) {
+	if m.lastAuto = e; before == nil || before.Cause != e.Cause || before.T != e.T || !m.isAuto(e, e.Peer) || m.ranking.Of(e.Node).Less(before.Peer, e.Peer) {
 		return nil
 	}
 	return record.Violation("H19", e, "%s starts its handshake with %s after that with %s, against its ranking", m.Name(e.Node), m.Name(e.Peer), m.Name(before.Peer)).Given("ties").Since(before)
 }
 
-func (m *handshakeModel) isAuto(node, peer sim.NodeID) bool {
+func (m *handshakeModel) isAuto(e *trace.Event, peer sim.NodeID) bool {
 	auto := m.Scenario.Handshake.Auto
-	return peer != node && m.Mesh.Nodes[peer].Joins == 0 && (auto == "all" || auto == "neighbours" && m.Mesh.Link(node, peer) != nil)
+	return peer != e.Node && m.Mesh.Nodes[peer].Joins == 0 && (auto == "all" || auto == "neighbours" && m.IsNeighbour(e, peer))
 }
 
 // handshakeTraffic is a traffic entry of the kind handshakes. With a flow file, its lists are nil.

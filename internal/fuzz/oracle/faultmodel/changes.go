@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/internal/fuzz/oracle/record"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -153,7 +154,7 @@ func (p *planner) addStarts() {
 
 func (p *planner) addContacts() {
 	var o *Outage
-	for _, c := range p.Mesh.Contacts {
+	for _, c := range record.Contacts(p.Scenario, p.Mesh) {
 		if link := (topology.Ends{From: c.From, To: c.To}); o == nil || o.Links[0] != link {
 			if o = (&Outage{Effect: OutOfContact, Links: []topology.Ends{link}}); c.Start > 0 {
 				p.initial = append(p.initial, o)

@@ -22,6 +22,9 @@ type Machine struct {
 	set       int                // number of deadlines so far
 	crashes   map[sim.NodeID]int // so far
 	abandoned []sim.NodeID
+
+	meetings []meeting // those that are still to come
+	greet    func(*trace.Event)
 }
 
 // New returns a machine without tables.
@@ -36,6 +39,9 @@ func (m *Machine) Replay(about record.Topics, judged func(sim.NodeID) bool, step
 	for i, b := range m.run.Index.About(about | restarts) {
 		if judged != nil && (b.Node < 0 || !judged(b.Node)) || slices.Contains(m.abandoned, b.Node) {
 			continue
+		}
+		if f := m.meetBefore(i + 1); f != nil {
+			return f
 		}
 		if f := m.advance(b.T); f != nil {
 			return f
@@ -56,6 +62,9 @@ func (m *Machine) Replay(about record.Topics, judged func(sim.NodeID) bool, step
 		if f := step(e); f != nil {
 			return f
 		}
+	}
+	if f := m.meetBefore(len(m.run.Events) + 1); f != nil {
+		return f
 	}
 	return m.advance(clock.Time(m.run.Scenario.Duration))
 }

@@ -11,6 +11,7 @@ import (
 	"meshsim/internal/core/inputlog"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -53,6 +54,9 @@ type Run struct {
 	clocks    *clocks // nil until first needed
 	dishonest []bool  // by node; likewise
 	paces     []pace  // likewise
+
+	terms map[topology.Ends][]term // nil until first needed
+	news  *linkNews                // likewise
 
 	humans  []humanChange                // found with the actions
 	actions map[uint64]schema.ActionKind // by event number (see Obeyed); nil until first needed
@@ -262,7 +266,7 @@ func IsSegment(e *trace.Event) bool { return strings.HasPrefix(e.Type, "RTT_") }
 // Reindex rebuilds the index after a test has changed the events. Envelopes keep their numbers, and
 // therefore their payloads.
 func (r *Run) Reindex() {
-	r.shared, r.clocks, r.paces, r.Stalls = nil, nil, nil, Stalls{}
+	r.shared, r.clocks, r.paces, r.news, r.Stalls = nil, nil, nil, nil, Stalls{}
 	r.Index.Briefs, r.Index.byTopic, r.Index.present, r.effects, r.actions = nil, nil, 0, effects{}, nil
 	for i := range r.Events {
 		r.addToIndex(&r.Events[i])

@@ -227,7 +227,7 @@ func (m *adaptiveModel) track(e *trace.Event) (*adaptivePacket, bool) {
 func (m *adaptiveModel) usable(e *trace.Event) (all []sim.NodeID) {
 	v := &m.nodes[e.Node].view
 	for _, l := range v.links {
-		if v.open(&l) && !slices.Contains(e.Path, l.to) {
+		if v.open(&l) && !slices.Contains(e.Path, l.to) && !m.Away(e, l.to) {
 			all = append(all, l.to)
 		}
 	}

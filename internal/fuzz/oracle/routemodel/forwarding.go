@@ -339,8 +339,8 @@ func (m *forwardingModel) forwards(e *trace.Event) *finding {
 	if refused, f := m.checkRefusal(e); refused {
 		return f
 	}
-	who, unicast, start := m.Name(e.Node), e.Destination != sim.Everyone, m.Scenario.Registry.Start
-	known := !unicast || start == "all" || start == "neighbours" && m.views[e.Node].link(e.Destination) != nil
+	who, unicast := m.Name(e.Node), e.Destination != sim.Everyone
+	known := !unicast || m.Registered(e, e.Destination)
 	switch dropped := e.Reason == trace.UnknownPeer; { // the rule registry follows the peers that a node learns
 	case dropped && known:
 		return record.Violation("F5", e, "%s drops a packet for %s as unknown_peer, but starts with that destination in its registry", who, m.addressee(e.Destination)).Given("registry.start")

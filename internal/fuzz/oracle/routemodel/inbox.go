@@ -95,10 +95,10 @@ func (b *inbox) observe(e *trace.Event) {
 		b.running, b.pending = false, nil
 	case trace.LinkUp:
 		b.actual.update(e)
-		b.add(input{kind: mesh.NeighbourUp, peer: e.Peer, at: e.T, since: e})
+		b.add(input{kind: mesh.NeighbourUp, peer: e.Peer, at: b.run.ToldAt(e), since: e})
 	case trace.LinkDown:
 		b.actual.update(e)
-		b.add(input{kind: mesh.NeighbourDown, peer: e.Peer, at: e.T, since: e})
+		b.add(input{kind: mesh.NeighbourDown, peer: e.Peer, at: b.run.ToldAt(e), since: e})
 	case trace.TrustUpdated:
 		b.view.update(e)
 	case trace.Action:
@@ -121,7 +121,8 @@ func (b *inbox) boot(up *trace.Event) {
 			b.add(input{kind: mesh.LinkCost, peer: l.to, cost: l.cost, at: up.T, since: up})
 		}
 		if l.down {
-			b.add(input{kind: mesh.NeighbourDown, peer: l.to, at: up.T, since: cmp.Or(l.changed, up)})
+			since := cmp.Or(l.changed, up)
+			b.add(input{kind: mesh.NeighbourDown, peer: l.to, at: max(up.T, b.run.ToldAt(since)), since: since})
 		}
 	}
 	b.missedCosts = false
@@ -135,7 +136,7 @@ func (b *inbox) changeCost(fault *trace.Event, c costChange) {
 
 // add queues an input behind those that are due no later. A node that is down loses it.
 func (b *inbox) add(in input) {
-	if b.running {
+	if b.running && in.at != clock.Never {
 		b.pending = slices.Insert(b.pending, sort.Search(len(b.pending), func(i int) bool { return b.pending[i].at > in.at }), in)
 	}
 }

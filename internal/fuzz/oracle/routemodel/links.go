@@ -38,7 +38,8 @@ func (r *replay) linkViews() []linkView {
 		l := &r.Mesh.Links[i]
 		views[l.From].links = append(views[l.From].links, outLink{to: l.To, cost: r.linkCost(l.From, l.To, nil)})
 	}
-	for _, c := range slices.Backward(r.Mesh.Contacts) { // a link's first contact decides its state at time 0, which has no event
+	// A link's first contact decides its state at time 0, which has no event.
+	for _, c := range slices.Backward(record.Contacts(r.Scenario, r.Mesh)) {
 		views[c.From].link(c.To).down = c.Start > 0
 	}
 	return views

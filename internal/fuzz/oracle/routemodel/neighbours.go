@@ -32,6 +32,7 @@ type learner struct {
 	damps        bool
 	dead         time.Duration // a neighbour is down after so much silence
 	suspectTicks int64         // after so many ticks of silence, the node sets the timer for that
+	sums         bool          // it has had a neighbour to which it resends adverts
 	checksum     string        // for its hellos; empty if they have none
 
 	isSinkhole    bool
@@ -144,6 +145,10 @@ func (l *learner) handle(in input) {
 		n.hello, n.lost = nil, "its link failed"
 		l.updateAdjacencies()
 	case mesh.NeighbourUp:
+		if m, ok := l.protocol.(*linkStateModel); ok && !l.sums && l.repairsOver(*l.link(in.peer)) {
+			l.sums = true
+			l.updateChecksum(m.adverts)
+		}
 		l.greet("its link has come up", l.index(in.peer))
 		l.updateAdjacencies()
 	case mesh.LinkCost:
@@ -158,6 +163,10 @@ func (l *learner) handle(in input) {
 // incarnation × 2³² (R17).
 func (l *learner) start(up *trace.Event) {
 	l.neighbours, l.helloNumber = make([]heardNeighbour, len(l.links)), uint64(up.Incarnation)<<32
+	for i := range l.links {
+		l.links[i].down = l.Away(up, l.links[i].to)
+	}
+	l.checksum, l.sums = "", slices.ContainsFunc(l.links, func(link outLink) bool { return !link.down && l.repairsOver(link) })
 	l.updateChecksum(nil)
 	l.sendHello("it has started", l.links)
 	l.setHelloTimer()
@@ -270,7 +279,7 @@ func (l *learner) checkReplacement(hello *trace.Event, extra bool) *finding {
 
 // hear handles a hello over the reverse of link i. It ignores one that a later hello has overtaken.
 func (l *learner) hear(e *trace.Event, i int, hello *routingText) {
-	if i >= 0 && (l.neighbours[i].hello == nil || hello.seqno > l.neighbours[i].seqno) {
+	if i >= 0 && !l.Away(e, e.Peer) && (l.neighbours[i].hello == nil || hello.seqno > l.neighbours[i].seqno) {
 		n := &l.neighbours[i]
 		isNew := n.hello == nil
 		if hello.seqno>>32 != n.seqno>>32 {

@@ -30,7 +30,7 @@ func (m *forwardingModel) nextHops(e *trace.Event) nextHops {
 	}
 	next := nextHops{rule: "R2", among: m.buffer[:0], radiated: m.Mesh.Nodes[e.Node].Radio && airmodel.Radiates(m.routing, e)}
 	for _, l := range v.links {
-		if l.to != previousHop(e) && !v.blocked(l.to) {
+		if l.to != previousHop(e) && !v.blocked(l.to) && !m.Away(e, l.to) {
 			next.among = append(next.among, l.to)
 		}
 	}
@@ -68,7 +68,7 @@ func (m *forwardingModel) singleHop(e *trace.Event) nextHops {
 		}
 	}
 	for _, l := range v.links {
-		if (l.to == to || next.unsure) && !v.blocked(l.to) && !slices.Contains(e.Path, l.to) {
+		if (l.to == to || next.unsure) && !v.blocked(l.to) && !slices.Contains(e.Path, l.to) && !m.Away(e, l.to) {
 			next.among, next.count = append(next.among, l.to), 1
 		}
 	}

@@ -18,7 +18,7 @@ func (l *learner) repairsOver(link outLink) bool { return l.repairs && !l.IsRadi
 
 // updateChecksum sets the checksum in the node's hellos, if they have one (R22).
 func (l *learner) updateChecksum(adverts []storedAdvert) {
-	if l.routing.Strategy != "link_state" || !slices.ContainsFunc(l.links, l.repairsOver) {
+	if l.routing.Strategy != "link_state" || !l.sums {
 		return
 	}
 	var all []byte

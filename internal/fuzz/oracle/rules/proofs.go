@@ -133,7 +133,7 @@ func (m *trustModel) passProof(to, subject *trustPeer) {
 	listens := to.level == trust.Trusted || to.level != trust.Blocked && to.key != ""
 	about := notice{subject.id, actWarn}
 	for i := range subject.proofs {
-		inReach := subject.caught && i == 0 || m.Mesh.Link(to.Node(), to.id) != nil
+		inReach := subject.caught && i == 0 || m.Mesh.Link(to.Node(), to.id) != nil && !m.AwayIn(m.step, to.Node(), to.id)
 		if listens && inReach && m.isNews(to, about, int64(i+1)) {
 			m.recommend("T29", to, about, nil)
 		}

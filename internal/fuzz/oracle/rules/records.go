@@ -6,6 +6,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"meshsim/clock"
 	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/oracle/machine"
 	"meshsim/internal/fuzz/oracle/record"
@@ -74,6 +75,8 @@ type memoryPeer struct {
 	external  bool // it has sent a full chunk without a position
 	turn      int  // number of its latest turn, from 1
 	waitsFrom int  // number of turns when the node unblocked it
+
+	asked *trace.Event // the request of its latest turn
 }
 
 const memorySettings = "memory.sync_interval memory.chunk_size memory.limit"
@@ -93,13 +96,13 @@ func (m *recordsModel) take(e *trace.Event) *finding {
 	case trace.NodeDown:
 		l.up = false
 	case trace.LinkUp:
-		if l.up {
+		if l.up && m.ToldAt(e) != clock.Never {
 			m.prompt(e, l)
 		}
 	case trace.TrustUpdated:
 		if p := m.peers.Peek(e.Node, e.Peer); p.blocked != (trust.Level(e.To) == trust.Blocked) {
 			p.blocked, p.waitsFrom = !p.blocked, l.turns
-			l.alone = l.alone || m.isAlone(l)
+			l.alone = l.alone || m.isAlone(e)
 		}
 	case trace.MemoryUpdated:
 		if e.Peer == sim.NoNode && l.places[e.Record] == 0 { // a store delays the push until the end of the step
@@ -226,8 +229,8 @@ func (m *recordsModel) oweRequest(e *trace.Event, l *memoryLog, to sim.NodeID) {
 
 // prompt expects a request at once, after a start or a link that comes up.
 func (m *recordsModel) prompt(e *trace.Event, l *memoryLog) {
-	l.answered, l.alone = false, l.alone || m.isAlone(l)
-	if !m.isAlone(l) {
+	l.answered, l.alone = false, l.alone || m.isAlone(e)
+	if !m.isAlone(e) {
 		l.Expect(&l.prompted, machine.Deadline{Latest: e.T, Then: func() *finding {
 			return l.Violation("M2", e, "%s does not ask a peer for records, which is due at %v", m.Name(e.Node), m.Now())
 		}})
@@ -250,22 +253,18 @@ func (m *recordsModel) arm(e *trace.Event, l *memoryLog) {
 	}})
 }
 
-// surelyAsks reports whether a peer certainly takes part in a node's turns.
-func (m *recordsModel) surelyAsks(node, peer sim.NodeID) bool {
-	g, p := &m.Scenario.Registry, m.peers.Peek(node, peer)
-	if peer == node || p.blocked {
+// surelyAsks reports whether a peer certainly takes part in a node's turns from an event on.
+func (m *recordsModel) surelyAsks(e *trace.Event, peer sim.NodeID) bool {
+	p := m.peers.Peek(e.Node, peer)
+	if peer == e.Node || p.blocked {
 		return false
 	}
-	if g.Start == "all" || p.turn > 0 && g.Expire == 0 {
-		return true
-	}
-	_, linked := m.Mesh.Find(node, peer)
-	return g.Start == "neighbours" && linked
+	return p.turn > 0 && m.Scenario.Registry.Expire == 0 || m.Registered(e, peer)
 }
 
-func (m *recordsModel) isAlone(l *memoryLog) bool {
+func (m *recordsModel) isAlone(e *trace.Event) bool {
 	for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
-		if m.surelyAsks(l.Node(), peer) {
+		if m.surelyAsks(e, peer) {
 			return false
 		}
 	}
@@ -288,7 +287,7 @@ func (m *recordsModel) requests(e *trace.Event, l *memoryLog, to sim.NodeID, sai
 		l.prompted.Cancel()
 	case l.alone:
 		l.timer.Cancel()
-		l.alone = m.isAlone(l)
+		l.alone = m.isAlone(e)
 	case l.timer.Pending():
 		f = cmp.Or(l.timer.Meet(e), f)
 	default:
@@ -313,11 +312,11 @@ func (m *recordsModel) takesTurn(e *trace.Event, l *memoryLog, to sim.NodeID) *f
 		return p.Violation("M2", e, "%s asks %s for records, which is itself or a peer that it blocks", who, m.Name(to))
 	}
 	for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
-		if other := m.peers.Peek(e.Node, peer); max(other.turn, other.waitsFrom) < p.turn && m.surelyAsks(e.Node, peer) {
+		if other := m.peers.Peek(e.Node, peer); max(other.turn, other.waitsFrom) < p.turn && m.surelyAsks(p.asked, peer) {
 			return p.Violation("M2", e, "%s asks %s for records again before %s has had its turn", who, m.Name(to), m.Name(peer))
 		}
 	}
 	l.turns++
-	p.turn = l.turns
+	p.turn, p.asked = l.turns, e
 	return nil
 }

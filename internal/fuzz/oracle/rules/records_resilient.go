@@ -70,11 +70,11 @@ func (m *recordsModel) expectNeighbour(e *trace.Event, l *memoryLog, asked sim.N
 	t.step, t.eligible = step, nil
 	t.followLinks(m.Inputs(e.Node))
 	for peer := range sim.NodeID(len(m.Mesh.Nodes)) {
-		if _, linked := m.Mesh.Find(e.Node, peer); linked && peer != asked && !t.down[peer] && !m.peers.Peek(e.Node, peer).blocked {
+		if m.IsNeighbour(e, peer) && peer != asked && !t.down[peer] && !m.peers.Peek(e.Node, peer).blocked {
 			t.eligible = append(t.eligible, peer)
 		}
 	}
-	if slices.ContainsFunc(t.eligible, func(peer sim.NodeID) bool { return m.surelyAsks(e.Node, peer) }) {
+	if slices.ContainsFunc(t.eligible, func(peer sim.NodeID) bool { return m.surelyAsks(e, peer) }) {
 		l.Expect(&t.timer, machine.Deadline{Rule: "M2", Action: "also ask a neighbour for records", Earliest: e.T, Latest: e.T})
 	}
 }

@@ -116,7 +116,7 @@ func replayTrust(r *replay) *finding {
 		peers: machine.NewTable[sim.NodeID, trustPeer](r.Machine, "record of", machine.UntilStateLost, nil),
 	}
 	about := record.SaidCIP | record.HeardCIP | record.Kinds(trace.TrustUpdated, trace.Introduced, trace.Warned, trace.Evicted)
-	about |= record.Kinds(trace.NodeUp, trace.NodeDown, trace.Action, trace.RouteChanged, trace.RequestQueued)
+	about |= record.Kinds(trace.NodeUp, trace.NodeDown, trace.Action, trace.RouteChanged, trace.RequestQueued, trace.LinkUp)
 	if m.rules.OnReplay == "malicious" {
 		about |= record.Rejections | record.Kinds(trace.SessionDrop)
 	}
@@ -211,6 +211,8 @@ func (m *trustModel) react(e *trace.Event) {
 		m.cancelTimers()
 	case e.Kind == trace.Action:
 		m.obeys(e)
+	case e.Kind == trace.LinkUp:
+		m.meets(e, m.peer(e.Peer))
 	case e.Kind == trace.RouteChanged:
 		m.hurry(m.peer(e.Destination))
 	case e.Kind == trace.EnvelopeDropped, e.Kind == trace.SessionDrop:
@@ -263,6 +265,17 @@ func (m *trustModel) starts(e *trace.Event) {
 	}
 	m.applyConsequences()
 	m.startDeceptions()
+}
+
+// meets handles a contact that begins.
+func (m *trustModel) meets(e *trace.Event, p *trustPeer) {
+	m.takeRouteChanges(e)
+	if m.Greets() {
+		m.hurry(p)
+	}
+	for _, subject := range m.n.ranked {
+		m.passProof(p, subject)
+	}
 }
 
 // obeys handles an operator's action.

@@ -99,7 +99,8 @@ func (m *trustModel) isTrustTimer(node sim.NodeID, s *inputlog.Step) bool {
 	return ofHandshakes || s.Kind == mesh.Timer && s.Owner == nil && m.deceivers[node].campaigns != nil
 }
 
-// isDelayed reports whether an event is a start or action that must wait for the end of a pause.
+// isDelayed reports whether an event is a start or action that must wait for the end of a pause, or a
+// meeting, which may have to. The input log gives their place.
 func (m *trustModel) isDelayed(e *trace.Event) bool {
-	return (e.Kind == trace.NodeUp || e.Kind == trace.Action) && m.Clock(e.Node, e).Paused
+	return (e.Kind == trace.NodeUp || e.Kind == trace.Action) && m.Clock(e.Node, e).Paused || m.Meeting(e) != nil
 }

@@ -139,7 +139,7 @@ func (m *model) addNodes(stores *machine.Table[struct{}, store]) {
 	for _, l := range m.Mesh.Links {
 		m.nodes[l.From].links = append(m.nodes[l.From].links, l.To)
 	}
-	for _, c := range slices.Backward(m.Mesh.Contacts) {
+	for _, c := range slices.Backward(record.Contacts(m.Scenario, m.Mesh)) {
 		m.nodes[c.From].linksDown[c.To] = c.Start > 0
 	}
 	for i, a := range s.Misconducts(m.Mesh) {
