@@ -1,10 +1,12 @@
 package oracle
 
+import "meshsim/scenarios/schema"
+
 // n0 is with n1 until 2s, and with n2 from 3s on.
-const twoContacts = `version = 5
+var twoContacts = `version = 5
 duration = "6s"
 topology = { kind = "contacts", path = "plan.csv" }
-files."plan.csv" = "from,to,start,end\nn0,n1,0s,2s\nn0,n2,3s,6s\n"
+files."plan.csv" = "` + schema.Pack([]byte("from,to,start,end\nn0,n1,0s,2s\nn0,n2,3s,6s\n")) + `"
 link.latency = "10ms"
 `
 
@@ -29,5 +31,5 @@ var _ = doctored(twoContacts+`handshake.auto = "neighbours"`,
 
 var _ = doctored(twoContacts+`routing = { strategy = "link_state", hello_interval = "500ms", dead_interval = "2s", silent_breaks = true }`,
 	breach{"N1", "outages", tooMuch, ranWith("routing.silent_breaks=false")},
-	breach{"R18", "routes", tooMuch, ranWith("routing.silent_breaks=false")},
+	breach{"R13", "routes", tooMuch, ranWith("routing.silent_breaks=false")},
 )

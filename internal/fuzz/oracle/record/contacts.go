@@ -17,7 +17,7 @@ import (
 	"meshsim/trace"
 )
 
-// The model of docs/spec/protocols.md, "Neighbours". It computes what nodes know from the scenario's times.
+// The model of neighbours in docs/spec/protocols.md, "Peers". It computes what nodes know from the scenario's times.
 
 // Contacts returns the contacts of a run by link and time, including those of adversaries' new ids.
 func Contacts(s *scenarios.Scenario, m *scenarios.Mesh) []world.Contact {
