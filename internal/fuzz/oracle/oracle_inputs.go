@@ -23,7 +23,7 @@ func (c *Case) lostInput() *record.Finding {
 		switch w, told := waiting[e.Node], c.record.ToldAt(e); {
 		case told > e.T: // routes checks that the node learns of it then
 			if step := c.record.HandledIn(e); step != nil && step.T < told {
-				return record.Violation("N1", e, "%s learns of this %s event at %v, although the break is silent", c.name(e.Node), e.Kind, step.T).
+				return record.Violation("N1", e, "%s learns of this silent %s at %v", c.name(e.Node), e.Kind, step.T).
 					Given("routing.silent_breaks routing.dead_interval")
 			}
 		case w != nil && e.Kind == trace.NodeDown && e.T <= c.record.Unpaused(e.Node, w.T): // the crash discards it
