@@ -59,7 +59,7 @@ func (d *detector) Tell(c *mesh.Context, in *mesh.Input) {
 			d.tell(c, "suspected", n)
 		}
 	}
-	c.SendToNeighbours("PING", ping)
+	c.SendControl("PING", ping, d.env.Neighbours)
 	c.Report("suspects", float64(len(d.suspected)))
 	c.Wake(interval, 0)
 }

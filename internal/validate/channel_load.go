@@ -56,9 +56,8 @@ type channel struct {
 	behind []float64
 }
 
-func newChannel(b *build.Builder, demands []build.Demand) *channel {
-	n := len(b.Mesh.Nodes)
-	c := &channel{Builder: b, out: make([][]*topology.MeshLink, n), via: make([]*topology.MeshLink, n), depth: make([]int, n), heard: make([]int, n), behind: make([]float64, n)}
+// linksAtHalfTime returns the links that are in contact in the middle of the run. Those of the whole run never coexist.
+func linksAtHalfTime(b *build.Builder) (links []*topology.MeshLink) {
 	up, middle := map[topology.Ends]bool{}, clock.Time(b.Scenario.Duration/2)
 	for _, contact := range b.Mesh.Contacts {
 		ends := topology.Ends{From: contact.From, To: contact.To}
@@ -67,8 +66,17 @@ func newChannel(b *build.Builder, demands []build.Demand) *channel {
 	for i := range b.Mesh.Links {
 		l := &b.Mesh.Links[i]
 		if isUp, planned := up[topology.Ends{From: l.From, To: l.To}]; isUp || !planned {
-			c.out[l.From] = append(c.out[l.From], l)
+			links = append(links, l)
 		}
+	}
+	return links
+}
+
+func newChannel(b *build.Builder, demands []build.Demand) *channel {
+	n := len(b.Mesh.Nodes)
+	c := &channel{Builder: b, out: make([][]*topology.MeshLink, n), via: make([]*topology.MeshLink, n), depth: make([]int, n), heard: make([]int, n), behind: make([]float64, n)}
+	for _, l := range linksAtHalfTime(b) {
+		c.out[l.From] = append(c.out[l.From], l)
 	}
 	byEntry := make([][]build.Demand, len(b.Scenario.Traffic))
 	for _, d := range demands {

@@ -89,7 +89,12 @@ func largestControl(b *build.Builder, at sim.NodeID) []int64 {
 	}
 	c := mesh.RoutingConfig{Names: b.Mesh.IDs()}
 	sizes, flooded := make([]int64, len(c.Names)), int64(0)
+	coexists := map[*topology.MeshLink]bool{}
+	for _, l := range linksAtHalfTime(b) {
+		coexists[l] = true
+	}
 	for _, node := range reached {
+		into[node] = slices.DeleteFunc(into[node], func(l *topology.MeshLink) bool { return !coexists[l] })
 		c.Self, c.Neighbours, c.Costs = node, c.Neighbours[:0], c.Costs[:0]
 		for _, l := range into[node] {
 			c.Neighbours, c.Costs = append(c.Neighbours, l.From), append(c.Costs, b.Mesh.Cost(l))

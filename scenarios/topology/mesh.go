@@ -247,7 +247,8 @@ func (m *Mesh) ResolveLink(text string) (ends []Ends, problem string) {
 // mayMeetLater reports whether a longer run with the same past could have a link. Shortening that run must leave it valid.
 func (m *Mesh) mayMeetLater(e Ends) bool {
 	s := m.scenario
-	return s != nil && len(s.Mobility) > 0 && effective.CurrentNeighbours(s) && e.From != e.To
+	moves := m.Tracks != nil && (m.Tracks[e.From].Moves() || m.Tracks[e.To].Moves())
+	return moves && s != nil && effective.CurrentNeighbours(s) && e.From != e.To
 }
 
 func (m *Mesh) hasLink(e Ends) bool { return m.Link(e.From, e.To) != nil }

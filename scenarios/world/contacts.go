@@ -70,6 +70,11 @@ func (c *Contacts) Start(s *Schedule) {
 	for k := range c.events {
 		s.At(c.events[k].at, uint64(k))
 	}
+	for k, turn := range c.events { // now, so that they too precede the faults and packets of their instants
+		if c.Silence > 0 && len(turn.down) > 0 {
+			s.At(turn.at.Add(c.Silence), uint64(k)|tagReveal)
+		}
+	}
 }
 
 // contactChange is a link that comes up or goes down.
@@ -109,7 +114,6 @@ func (c *Contacts) Do(s *Schedule, tag uint64) {
 	s.setInRange(turn.down, false)
 	if c.Silence > 0 && len(turn.down) > 0 {
 		s.breakSilently(turn.down, down)
-		s.At(turn.at.Add(c.Silence), tag|tagReveal)
 	} else {
 		s.setNeighbours(turn.down, false)
 		s.reportLinks(down, trace.LinkDown, mesh.NeighbourDown, 0)
@@ -120,5 +124,6 @@ func (c *Contacts) Do(s *Schedule, tag uint64) {
 	s.reportLinks(s.net.SetContact(turn.up, true), trace.LinkUp, mesh.NeighbourUp, 0)
 	if len(s.faults) > 0 {
 		s.exposeHeldDown(turn.up)
+		s.reportBreaks(turn.up) // a fault that began during a silent break keeps the link down
 	}
 }

@@ -84,7 +84,12 @@ func (w *World) revealBreaks(turn *contactEvent) {
 		return w.net.InContact(l.From, l.To) || w.neighbourhoods.endedAt[l] != turn.at
 	})
 	w.setNeighbours(gone, false)
-	for _, l := range w.shuffledLinks(gone) {
+	w.reportBreaks(gone)
+}
+
+// reportBreaks tells the nodes that still take one of these links for up that it is down.
+func (w *World) reportBreaks(links []netmodel.Ends) {
+	for _, l := range w.shuffledLinks(links) {
 		if cause := w.neighbourhoods.takeUnreported(l); cause != 0 {
 			w.input(l.From, mesh.Input{Kind: mesh.NeighbourDown, From: l.To}, cause)
 		}

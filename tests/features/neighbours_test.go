@@ -37,10 +37,11 @@ func TestGossipSpendsItsFanoutOnCurrentContacts(t *testing.T) {
 	assert.Greater(t, delivered/sent, 0.75)
 }
 
-func TestLaterIDsOfAWhitewasherAreNoNeighbours(t *testing.T) {
+func TestUnusedIDsOfAWhitewasherAreNoNeighbours(t *testing.T) {
 	t.Parallel()
 	r, _ := scenariotest.Events(t, gossipingWalkers, "duration=1m", "mobility=[]", `topology={kind="grid",rows=4,columns=4}`,
-		`adversary=[{nodes=["n5","n10"],behaviour="blackhole",at="30s",rejoin_after="4s",rejoins=6}]`)
+		`adversary=[{nodes=["n5","n10"],behaviour="lie",at="10s",rejoin_after="1s",rejoins=6}]`, `traffic[0].from="n0..n3"`, `traffic[0].to="n15"`,
+		`knowledge.facts=[{id="a",known_by="*"}]`)
 	assert.EqualValues(t, r.Metrics.Traffic.Sent, r.Metrics.Traffic.Delivered)
 }
 
@@ -80,6 +81,10 @@ func TestWhatANodeLearnsOfItsContacts(t *testing.T) {
 		"a restart reveals nothing": {
 			silent + "fault = [{ kind = 'crash', nodes = 'a', at = '16s', until = '17s' }]", []string{"25s down false", "40s up true"},
 		},
+		"a fault begins during a break": {
+			silent + "fault = [{ kind = 'link_down', links = ['a-b'], at = '11s', until = '13s' }]",
+			[]string{"12s down true", "13s up true", "25s down false", "40s up true"},
+		},
 		"a fault is still reported": {
 			silent + "fault = [{ kind = 'link_down', links = ['a-b'], at = '8s', until = '11s' }]",
 			[]string{"8s down true", "12s up true", "25s down false", "40s up true"},
@@ -101,4 +106,19 @@ func TestSilentBreaksNeedHellos(t *testing.T) {
 	t.Parallel()
 	_, err := scenarios.LoadBytes([]byte(gossipingWalkers+"routing.silent_breaks = true"), "s.toml")
 	assert.ErrorContains(t, err, "needs link_state or distance_vector")
+}
+
+func TestALinkBetweenFixedNodesMustExist(t *testing.T) {
+	t.Parallel()
+	_, err := scenarios.LoadBytes([]byte(gossipingWalkers+`node = [{ id = "n0", x = "0m", y = "0m" }, { id = "n1", x = "200m", y = "0m" }]
+fault = [{ kind = "link_down", links = ["n0-n1"], at = "1s" }]`), "s.toml", scenarios.WithSet(`mobility[0].nodes="n2..n19"`))
+	assert.ErrorContains(t, err, "is not a link")
+}
+
+func TestHellosAreSizedByCurrentContacts(t *testing.T) {
+	t.Parallel()
+	s, err := scenarios.LoadBytes([]byte(gossipingWalkers+"link.mtu = 250"), "s.toml", scenarios.WithSet("duration=30m"),
+		scenarios.WithSet("routing.strategy=link_state"), scenarios.WithSet("topology.nodes=50"), scenarios.WithSet("topology.range=50m"))
+	require.NoError(t, err)
+	assert.NotContains(t, scenariotest.Warnings(s), "too large")
 }

@@ -24,8 +24,12 @@ func Contacts(s *scenarios.Scenario, m *scenarios.Mesh) []world.Contact {
 	all := slices.Clip(m.Contacts)
 	for i := range m.Links {
 		l := &m.Links[i]
-		if joins := max(m.Nodes[l.From].Joins, m.Nodes[l.To].Joins); joins > 0 && effective.CurrentNeighbours((*schema.Scenario)(s)) {
-			all = append(all, world.Contact{From: l.From, To: l.To, Start: joins, End: clock.Never})
+		span := world.Contact{From: l.From, To: l.To, End: clock.Never}
+		for _, n := range []*topology.MeshNode{&m.Nodes[l.From], &m.Nodes[l.To]} {
+			span.Start, span.End = max(span.Start, n.Joins-1), min(span.End, cmp.Or(n.Leaves, clock.Never))
+		}
+		if limited := span.Start > 0 || span.End != clock.Never; limited && effective.CurrentNeighbours((*schema.Scenario)(s)) {
+			all = append(all, span)
 		}
 	}
 	return all
@@ -191,9 +195,9 @@ func (r *Run) linkNews() *linkNews {
 		switch due, silent := n.told[breaks[link]]; {
 		case e.Kind == trace.LinkDown:
 			if breaks[link] = e.Seq; e.Cause == 0 && r.Scenario.Routing.SilentBreaks {
-				n.told[e.Seq] = r.neighbourUntil(e)
+				n.told[e.Seq] = r.silenceEnd(e)
 			}
-		case silent && e.T <= due:
+		case silent && e.T <= due && e.Cause == 0:
 			n.told[breaks[link]], n.told[e.Seq] = clock.Never, clock.Never
 		default:
 			n.ups[e.Node] = append(n.ups[e.Node], handledEvent{e, r.HandledIn(e)})
@@ -203,13 +207,13 @@ func (r *Run) linkNews() *linkNews {
 	return n
 }
 
-// neighbourUntil returns when the peer of a silent break ceases to be a neighbour.
-func (r *Run) neighbourUntil(down *trace.Event) clock.Time {
-	until := down.T
+// silenceEnd returns when the dead interval after a silent break ends, or the next contact begins if that is sooner.
+func (r *Run) silenceEnd(down *trace.Event) clock.Time {
+	end := down.T.Add(effective.DeadInterval((*schema.Scenario)(r.Scenario)))
 	for _, t := range r.termsOf(down.Node, down.Peer) {
-		if t.from.at <= until {
-			until = max(until, t.until.at)
+		if t.from.at > down.T {
+			return min(end, t.from.at)
 		}
 	}
-	return until
+	return end
 }
