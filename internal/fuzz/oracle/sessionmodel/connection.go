@@ -93,6 +93,9 @@ func (s *end) establish(why reason) {
 	s.notice(step{kind: trace.SessionOpen, n: uint64(s.opens), reason: why})
 	s.phase, s.established, s.memory.incarnation = open, true, s.theirs
 	s.opens++
+	if s.transmissions == 0 {
+		s.quietSince = s.now
+	}
 }
 
 // leave closes the session if it is open. That ends the current attempt, unless the session outlasts silence.
