@@ -80,6 +80,9 @@ func ClockSpread(s *schema.Scenario) time.Duration {
 	return 0
 }
 
+// RefusesMisreadings reports whether an expression that can't mean what it says is an error, not a warning.
+func RefusesMisreadings(s *schema.Scenario) bool { return s.Version >= 5 }
+
 // ServersMustStart returns the value of node_defaults.must_start.
 func ServersMustStart(s *schema.Scenario) bool { return enabledSince(s, 3, s.NodeDefaults.MustStart) }
 

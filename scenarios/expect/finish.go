@@ -191,7 +191,7 @@ func (x *expectation) notes(s *Set, end clock.Time) string {
 	if (x.once || x.outage.longest > 0) && x.early == x.met {
 		when := "at the start"
 		if x.After != "" {
-			when = "when the fault ended"
+			when = "when " + x.opening()
 		}
 		if x.outage.longest > 0 {
 			when += fmt.Sprintf(", but false for %v during it", rounded(x.outage.longest))

@@ -21,6 +21,7 @@ type expectation struct {
 	onlyDelivered bool // reads what only delivered envelopes have
 	readsType     bool // reads envelope.type
 	ofSegments    bool // names the envelopes of sessions
+	endless       bool // the fault that After names has no end
 
 	progress
 	probe condition // a copy of cond for timing outages, whose errors and doubts must not reach the verdict
@@ -44,6 +45,7 @@ type progress struct {
 	failsWithUnsent bool // see unsent.go
 
 	outage outage
+	begun  bool // the endless fault has begun
 
 	met     int        // windows whose deadline was met
 	metAt   clock.Time // when the last of them was
@@ -93,12 +95,18 @@ func newExpectation(spec Spec, cond, guard *condition) *expectation {
 
 // faultChanged opens a window when the fault ends. One that is still open is kept: its
 // deadline is the earlier one, and what meets it meets both. The window of settles closes
-// when the fault recurs.
+// when the fault recurs. A fault without an end has one window, from its beginning.
 func (x *expectation) faultChanged(s *Set, name string, t clock.Time, ended bool) {
 	if x.After != name || x.verdict != "" {
 		return
 	}
 	x.expire(s, t)
+	if x.endless {
+		if !x.begun {
+			x.begun, x.from, x.deadline = true, t, t.Add(x.Limit)
+		}
+		return
+	}
 	x.followFault(t, ended)
 	switch {
 	case x.verdict != "":
@@ -273,8 +281,16 @@ func (x *expectation) missed(s *Set, t clock.Time) {
 		x.vacuous(t, x.spoiled)
 		return
 	}
-	x.spoiled = cmp.Or(x.spoiled, "never evaluated after the fault ended at "+time.Duration(x.from).String())
+	x.spoiled = cmp.Or(x.spoiled, "never evaluated after "+x.opening()+" at "+time.Duration(x.from).String())
 	x.window = closed // a later occurrence may still fail
+}
+
+// opening names what opens a window of an expectation with After.
+func (x *expectation) opening() string {
+	if x.endless {
+		return "the fault began"
+	}
+	return "the fault ended"
 }
 
 // watchDoubt adds up the time during which the condition was neither true nor false.

@@ -60,7 +60,7 @@ func (r *execution) addFailoverWarnings(res *Result) {
 	for _, x := range r.expects.Results() {
 		if x.SlowFailover > 0 {
 			res.warn("failover:"+x.Name, fmt.Sprintf("%q passed despite an outage of %v, because its limit counts from the end of the fault; "+
-				"to test a failover, use settles with by instead of after and limit", x.Name, x.SlowFailover.Round(time.Microsecond)))
+				"to test a failover, remove the fault's until", x.Name, x.SlowFailover.Round(time.Microsecond)))
 		}
 	}
 }

@@ -124,8 +124,7 @@ x.toml:11: fault[0].drift_ppm = -100000.001: is out of range; allowed: -100000 â
 	{"link of an unknown node", scenariotest.Ring + "[[fault]]\nkind = \"link_down\"\nat = \"1s\"\nlinks = [[\"n0\", \"k1\"]]\n", `x.toml:9: fault[0].links[0] = "n0<->k1": names the unknown node "k1" (did you mean "n1"?)`},
 	{"expectation without form", scenariotest.Ring + "[[expect]]\nname = \"x\"\n", `x.toml:6: expect[0]: has no expression; allowed: exactly one of always eventually stays within settles at_end`},
 	{"expectation with two forms", scenariotest.Ring + "[[expect]]\nalways = \"true\"\nat_end = \"true\"\n", `x.toml:8: expect[0].at_end = "true": can't be combined with always; allowed: exactly one of always eventually stays within settles at_end`},
-	{"within without limit", scenariotest.Ring + "[[fault]]\nname = \"f\"\nkind = \"link_down\"\nlinks = [\"n0-n1\"]\nat = \"1s\"\n[[expect]]\nwithin = \"node('n0').up\"\nafter = \"f\"\n", `x.toml:11: expect[0].limit: is missing; allowed: a duration such as "5s"
-x.toml:13: expect[0].after = "f": never ends; give the fault an until`},
+	{"within without limit", scenariotest.Ring + "[[fault]]\nname = \"f\"\nkind = \"link_down\"\nlinks = [\"n0-n1\"]\nat = \"1s\"\n[[expect]]\nwithin = \"node('n0').up\"\nafter = \"f\"\n", `x.toml:11: expect[0].limit: is missing; allowed: a duration such as "5s"`},
 	{"unknown name in an expression", scenariotest.Ring + "[[expect]]\nname = \"x\"\nat_end = \"trafic.sent > 0\"\n", `x.toml:8: expect[0].at_end = "trafic.sent > 0": column 1: unknown name trafic (did you mean traffic?)`},
 	{"missing file", strings.Replace(strings.Replace(scenariotest.Ring, `"ring"`, `"file"`, 1), "nodes = 5", "path = \"no.csv\"", 1), `x.toml:5: topology.path = "no.csv": there is no such file`},
 	{"syntax", "version = = 1\n", `x.toml:1: syntax: expected value but found '=' instead`},
