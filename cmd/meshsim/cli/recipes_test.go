@@ -30,7 +30,7 @@ knowledge.facts = [{ id = "charter", known_by = "*" }]
 `
 	recipeSplit = `fault = [{ name = "split", kind = "partition", groups = [["n0..n3"], ["*"]], at = "10s", until = "16s" }]
 `
-	recipeCrash = `fault = [{ name="crash",kind = "crash", nodes = ["n1", "n3"], at = "10s" }]
+	recipeCrash = `fault = [{ name = "crash", kind = "crash", nodes = ["n1", "n3"], at = "10s" }]
 `
 	recipeLiar = `adversary = [{ nodes = "n7", behaviour = "lie", at = "10s" }]
 `
