@@ -22,7 +22,8 @@ type sweepDiffFlags struct {
 
 func (f *sweepDiffFlags) register(cmd *cobra.Command) {
 	cmd.Flags().StringArrayVar(&f.metrics, "metric", nil, "for sweeps: compare the metric `NAME` instead of the main ones; repeatable")
-	cmd.Flags().StringVar(&f.tolerance, "tolerance", "1%", "for sweeps: the `PERCENT` of its earlier mean by which a metric may get worse")
+	cmd.Flags().StringVar(&f.tolerance, "tolerance", "1%",
+		"for sweeps: the `PERCENT` of its earlier mean by which a metric may get worse; up to 1%, doubled losses fail too")
 	cmd.Flags().BoolVar(&f.markdown, "markdown", false, "for sweeps: print Markdown, for the summary of a CI job")
 	_ = cmd.RegisterFlagCompletionFunc("metric", completeMetric)
 }

@@ -50,7 +50,7 @@ func TestDiffOfSweeps(t *testing.T) {
 		{"--runs 1 --vary link.loss=1%,2%", "", exitVacuous, "lacks the point"},
 		{"--runs 1 --vary routing.max_hops=1,8", "", exitFailed, "1 run broke, first seed 1 at routing.max_hops = 1"},
 		{"--set expect=[]", "--metric links.bytes", exitVacuous, "expectations fell from 1 to 0"},
-		{"--set traffic[0].rate=1/s", "", exitFailed, "traffic.delivered .* worse"},
+		{"--set traffic[0].rate=1/s", "", exitPassed, "traffic.delivered fell only along with traffic.due"},
 		{"--runs 6", "--metric trust.detection_ratio", exitVacuous, "no paired run has a value"},
 		{"--shard 0 --shards 2", "", exitVacuous, "only shard"},
 		{"--runs 1", "--metric traffic.latncy", exitBadInput, "neither sweep recorded it"},

@@ -58,6 +58,7 @@ func DiffFolders(beforeFolder, afterFolder string, metrics []string, tolerance f
 }
 
 func (d *FolderDiff) compare(before, after *Results, metrics []string, tolerance float64) error {
+	d.alignNames(before, after.Plan, metrics)
 	selected, err := d.selectMetrics(before, after, metrics)
 	if err != nil {
 		return err
@@ -81,7 +82,7 @@ func (d *FolderDiff) compare(before, after *Results, metrics []string, tolerance
 	if len(metrics) == 0 && tolerance <= defaultTolerance {
 		d.compareCauses(before.Plan, after.Plan)
 	}
-	d.concludeChanges()
+	d.concludeChanges(tolerance)
 	switch {
 	case len(d.Broken) > 0, len(d.changesThatAre(worse)) > 0:
 		d.Verdict = scenarios.Failed
@@ -130,8 +131,9 @@ func (d *FolderDiff) compareSetups(before, after *Plan) {
 	if before.release != after.release {
 		d.addNote("the sweeps come from %v and %v, whose metrics may differ in meaning", before.release, after.release)
 	}
-	was, now := expectationsIn(before.TOML), expectationsIn(after.TOML)
-	switch changed := without(was, now); {
+	was, now := before.entries("expect"), after.entries("expect")
+	isKept := func(a entry) bool { return slices.ContainsFunc(now, func(b entry) bool { return sameKeys(a, b) }) }
+	switch changed := slices.DeleteFunc(slices.Clone(was), isKept); {
 	case len(now) < len(was):
 		d.addGap("the number of expectations fell from %d to %d", len(was), len(now))
 	case len(changed) > 0:

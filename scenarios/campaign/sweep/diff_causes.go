@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -15,12 +16,15 @@ const minLossRise = 0.001
 // One cause may merely replace another, so it prevents a pass only if the total rose too.
 func (d *FolderDiff) compareCauses(before, after *Plan) {
 	var causes []metricChange
-	for _, delivery := range d.changesThatAre(noClearChange, tolerated, unchanged) {
+	for _, delivery := range d.Changes {
 		if delivery.Metric != "traffic.delivery_ratio" {
 			continue
 		}
+		delivery = *cmp.Or(d.honestRow(&delivery, before, after), &delivery)
+		isSteady := slices.Contains([]string{noClearChange, tolerated, unchanged}, delivery.Result)
+		traffic, _ := splitName(delivery.Metric)
 		for _, name := range after.recorded {
-			if strings.HasPrefix(name, "traffic.lost_by.") && before.definitionOf(name) != "" {
+			if isSteady && strings.HasPrefix(name, traffic+".lost_by.") && before.definitionOf(name) != "" {
 				causes = append(causes, delivery.lossShare(name, before, after))
 			}
 		}
@@ -33,8 +37,9 @@ func (d *FolderDiff) compareCauses(before, after *Plan) {
 		if !doubled || chance > alpha {
 			continue
 		}
-		total := c.lossShare("traffic.lost", before, after)
-		losesMore := *total.After-*total.Before > minLossRise && d.gain(c.Point, "traffic.availability") == 0
+		traffic, _, _ := strings.Cut(c.Metric, ".lost_by.")
+		total := c.lossShare(traffic+".lost", before, after)
+		losesMore := *total.After-*total.Before > minLossRise && d.gain(c.Point, traffic+".availability") == 0
 		if !losesMore && before.release != after.release {
 			continue // releases attribute losses differently, and compareSetups has warned
 		}
@@ -50,8 +55,9 @@ func (d *FolderDiff) compareCauses(before, after *Plan) {
 
 // lossShare compares a count of losses in the runs of c. It divides by the expected deliveries, since the load may differ.
 func (c *metricChange) lossShare(name string, before, after *Plan) metricChange {
+	traffic, _, _ := strings.Cut(name, ".lost")
 	return c.derive(name, metric{name: "traffic.loss"}, before, after, func(p *Plan, r *Run) float64 {
-		return p.number(name, r) / max(p.number("traffic.expected", r), 1)
+		return p.number(name, r) / max(p.number(traffic+".expected", r), 1)
 	})
 }
 

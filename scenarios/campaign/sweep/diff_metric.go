@@ -214,8 +214,13 @@ func (d *FolderDiff) judgeChanges(tolerance float64) {
 	}
 }
 
-// concludeChanges reports the undecided metrics, and puts the worst first.
-func (d *FolderDiff) concludeChanges() {
+// concludeChanges reports the undecided metrics and those that fail within the tolerance, and puts the worst first.
+func (d *FolderDiff) concludeChanges(tolerance float64) {
+	for _, c := range d.changesThatAre(worse) {
+		if c.suspect && c.Vanished == 0 && c.harm(c.summary.Mean) <= tolerance*math.Abs(*c.Before) {
+			d.addNote("the failures behind %s more than doubled; a --tolerance above 1%% accepts that", c.Metric)
+		}
+	}
 	for _, c := range d.changesThatAre(undecided) {
 		switch {
 		case len(c.losses) < minEqualPairs: // the point has its own gap

@@ -26,7 +26,7 @@ func TestNoiseRarelyCountsAsWorse(t *testing.T) {
 			d.Changes = append(d.Changes, newMetricChange("", m, m, pairs))
 		}
 		d.judgeChanges(0)
-		d.concludeChanges()
+		d.concludeChanges(defaultTolerance)
 		if d.Changes[0].Result == worse {
 			alarms++
 		}
@@ -57,6 +57,6 @@ func TestACollapseInFewSeedsDoesNotPass(t *testing.T) {
 	m := metric{name: "traffic.availability"}
 	d := FolderDiff{Changes: []metricChange{newMetricChange("", m, m, pairs)}}
 	d.judgeChanges(.01)
-	d.concludeChanges()
+	d.concludeChanges(defaultTolerance)
 	assert.Equal(t, []string{"traffic.availability is far worse in 3 of 20 seeds; run more seeds"}, d.Gaps)
 }

@@ -68,8 +68,9 @@ func (c *metricChange) derive(name string, like metric, before, after *Plan, val
 func (d *FolderDiff) markInformational(before, after *Results, tolerance float64) {
 	requested := slices.Concat(before.Plan.requested, after.Plan.requested)
 	hasOutcomes := before.hasOutcomes()
-	// Of the traffic only deliveries count, so that its cost is judged in bytes per message.
-	worthBytes := []string{"traffic.delivered", "trust.", "claims.false_accepted", trueClaims, "memory.", "expect."}
+	offers := changedOffers(before, after)
+	// Deliveries count instead of their ratio, so that the cost is judged in bytes per message.
+	worthBytes := []string{"traffic.delivered", "traffic.latency_ns.mean", "trust.", "claims.false_accepted", trueClaims, "memory.", "expect."}
 	if !hasOutcomes {
 		worthBytes = append(worthBytes, "copies.delivered")
 	}
@@ -80,6 +81,11 @@ func (d *FolderDiff) markInformational(before, after *Results, tolerance float64
 		case c.Metric == "claims.accepted", c.Metric == "copies.delivered" && hasOutcomes:
 			c.Informational = true
 		case c.Result != worse && c.Result != undecided:
+		case d.honestRow(c, before.Plan, after.Plan) != nil, d.followsFromBlocking(c, before.Plan, after.Plan, tolerance):
+			c.Informational = true
+		case offers[c.Metric] != "" && c.keepsShareOf(offers[c.Metric], before.Plan, after.Plan, tolerance):
+			c.Informational = true
+			d.addNote("%s fell only along with %s, so a pass may mean less", c.Metric, offers[c.Metric])
 		case c.Metric == "trust.detection_ratio": // 0 can't fall, but disappears with the adversaries
 			c.Informational = *c.Before == 0
 		case c.Metric == "links.bytes":
@@ -92,6 +98,33 @@ func (d *FolderDiff) markInformational(before, after *Results, tolerance float64
 			c.Informational = c.roseWithFinishedCases(before.Plan, after.Plan, tolerance)
 		}
 	}
+}
+
+// changedOffers maps counts of arrivals to the counts of what was offered, where offering less is no fault:
+// the user has edited the load, or the packets only serve built-in routing, which expectations check.
+func changedOffers(before, after *Results) map[string]string {
+	offers := map[string]string{}
+	if !slices.EqualFunc(before.Plan.entries("traffic"), after.Plan.entries("traffic"), sameKeys) {
+		for _, traffic := range []string{"traffic.", "traffic.honest."} {
+			offers[traffic+"delivered"] = traffic + "due"
+			offers[traffic+"requests.answered"] = traffic + "requests.sent"
+		}
+	}
+	routes := before.hasAny("control_bytes.link_state", "control_bytes.distance_vector", "control_bytes.adaptive")
+	if routes && !before.hasAny("control_bytes.other") && before.HasChecks() {
+		offers["copies.delivered"] = "copies.created"
+	}
+	return offers
+}
+
+// keepsShareOf reports whether another count fell, and the metric is no worse as a share of it.
+func (c *metricChange) keepsShareOf(whole string, before, after *Plan, tolerance float64) bool {
+	share := c.derive(c.Metric, metric{name: c.Metric}, before, after, func(p *Plan, r *Run) float64 {
+		return p.number(c.Metric, r) / max(p.number(whole, r), 1)
+	})
+	share.summary = Summarize(share.changes)
+	was, now := c.means(whole, before, after)
+	return now < was*(1-tolerance) && share.judge(Confidence, tolerance) != worse && share.outliers < 2
 }
 
 // isPaidFor reports whether a cost rose by no greater fraction than an outcome improved.

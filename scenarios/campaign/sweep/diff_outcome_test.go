@@ -148,3 +148,23 @@ func TestDiffIgnoresCausesThatTradePlacesBetweenReleases(t *testing.T) {
 		assert.Equal(t, want, strings.Contains(d.Text(false), "no_route"))
 	}
 }
+
+func TestDiffSaysWhenDoubledLossesOverruleTheTolerance(t *testing.T) {
+	for lost, want := range map[float64]bool{30: false, 50: true, 500: false} {
+		d := diffOf(t, constantSweep(withLosses(10000, 20, 0)), constantSweep(withLosses(10000, lost, 0)), defaultTolerance)
+		assert.Equal(t, want, strings.Contains(d.Text(false), "a --tolerance above 1% accepts that"), lost)
+	}
+}
+
+func TestDiffLetsLatencyPayForBytes(t *testing.T) {
+	before := constantSweep(metricValues{"traffic.latency_ns.mean": 100, "links.bytes": 100})
+	for bytes, want := range map[float64]string{109: scenarios.Passed, 113: scenarios.Failed} {
+		after := constantSweep(metricValues{"traffic.latency_ns.mean": 90, "links.bytes": bytes})
+		assert.Equal(t, want, diffOf(t, before, after, defaultTolerance).Verdict, bytes)
+	}
+}
+
+func TestDiffFailsALoadThatFellWithoutAnEdit(t *testing.T) {
+	load := func(n float64) *Results { return constantSweep(metricValues{"traffic.due": n, "traffic.delivered": n}) }
+	assert.Equal(t, scenarios.Failed, diffOf(t, load(100), load(50), defaultTolerance).Verdict)
+}

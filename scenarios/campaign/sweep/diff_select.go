@@ -61,6 +61,13 @@ func (d *FolderDiff) selectMetrics(before, after *Results, asked []string) (sele
 // mainMetrics returns the metrics to compare by default, and notes what they leave out.
 func (d *FolderDiff) mainMetrics(before, after *Results) []string {
 	names := slices.Concat(diffMetrics, before.Plan.requested, after.Plan.requested, before.directedHeadline(), after.directedHeadline())
+	if after.hasAny("trust.blocked_attackers") {
+		for _, name := range names {
+			if before.Plan.definitionOf(honestPart(name)) != "" && after.Plan.definitionOf(honestPart(name)) != "" {
+				names = append(names, honestPart(name))
+			}
+		}
+	}
 	if !before.hasAny("traffic.sent") {
 		names = append(names, "copies.delivered")
 	}
