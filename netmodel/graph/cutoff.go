@@ -18,9 +18,19 @@ type Cutoff struct {
 // descending weight and then number of nodes. It also returns the nodes that have no route anyway.
 // weights is indexed by node. A large graph gives a CostError, unless unlimited is set.
 func (g *Graph) RankCutoffs(target int, weights []float64, unlimited bool) (ranked []Cutoff, unreachable []string, err error) {
+	return g.RankCutoffsFromAll([]int{target}, weights, unlimited)
+}
+
+// RankCutoffsFromAll is RankCutoffs for nodes that need a route to any one of some distinct targets.
+// If there are several, their own failures are ranked too.
+func (g *Graph) RankCutoffsFromAll(targets []int, weights []float64, unlimited bool) (ranked []Cutoff, unreachable []string, err error) {
 	t := newPathTree(g)
 	t.out, t.in, t.weights = t.in, t.out, weights // routes lead to the root
-	t.grow(int32(target))
+	root := int32(targets[0])
+	if len(targets) > 1 {
+		root = t.addRoot(targets)
+	}
+	t.grow(root)
 	if steps := t.rerouteSteps(); steps > maxRankSteps && !unlimited {
 		return nil, nil, &CostError{steps, maxRankSteps}
 	}
@@ -28,13 +38,13 @@ func (g *Graph) RankCutoffs(target int, weights []float64, unlimited bool) (rank
 	for v, name := range g.names {
 		if t.distance[v] == infinite {
 			unreachable = append(unreachable, name)
-		} else if v != target {
+		} else if int32(v) != root {
 			var node, link impact
 			subtree := t.order[t.index[v]:][:t.size[v]]
 			t.reroute(subtree[1:], int32(v), &node)
 			t.reroute(subtree, none, &link)
 			ranked = append(ranked, Cutoff{"node", name, nil, node.cut + 1, node.cutWeight + weights[v]})
-			if link.cut > 0 {
+			if link.cut > 0 && !slices.Contains(targets, v) {
 				ends := g.namesOf(g.edges[g.edge(int(t.parent[v]), v)][:])
 				ranked = append(ranked, Cutoff{"link", ends[0] + "-" + ends[1], ends, link.cut, link.cutWeight})
 			}
@@ -42,4 +52,17 @@ func (g *Graph) RankCutoffs(target int, weights []float64, unlimited bool) (rank
 	}
 	slices.SortStableFunc(ranked, func(a, b Cutoff) int { return cmp.Or(cmp.Compare(b.Weight, a.Weight), b.Nodes-a.Nodes) })
 	return ranked, unreachable, nil
+}
+
+// addRoot adds a node that reaches each of its children at no cost.
+func (t *pathTree) addRoot(children []int) int32 {
+	root := int32(len(t.out))
+	t.out, t.in, t.relays = append(t.out, nil), append(t.in, nil), append(t.relays, true)
+	t.distance, t.detour = append(t.distance, 0), append(t.detour, 0)
+	t.parent, t.index, t.size = append(t.parent, 0), append(t.index, 0), append(t.size, 0)
+	for _, v := range children {
+		t.out[root] = append(t.out[root], arc{int32(v), 0})
+		t.relays[v] = true // real routes end here, so it need not be a relay
+	}
+	return root
 }

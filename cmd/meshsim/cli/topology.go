@@ -24,7 +24,8 @@ type topologyFlags struct {
 	cut, add []string
 	rank     bool
 	suggest  int
-	from, to string
+	from, to string // to is the last of targets
+	targets  []string
 	paths    int
 	all      bool
 	trust    bool
@@ -81,7 +82,8 @@ their route, then by the mean latency added to the remaining pairs.
 
 --rank --to NODE, without --from, ranks failures by the nodes that lose their route to
 NODE, including a failed node itself. --weight sums a column of a table of nodes instead,
-such as households; an empty cell is 0. --out draws the result as SVG.
+such as households; an empty cell is 0. --out draws the result as SVG. With several --to,
+a route to any of them suffices.
 
 --suggest picks new two-way links between unlinked nodes, one at a time. Each is the link
 that most reduces the sum of pairs cut over all single failures; ties go to the shortest
@@ -122,6 +124,12 @@ func (a *app) topologyCommand() *cobra.Command {
 		Args:              argCount(1, mostNetworkFiles),
 		ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if n := len(f.targets); n > 0 {
+				f.to = f.targets[n-1]
+			}
+			if len(f.targets) > 1 && f.from != "" {
+				a.stderrLine("warning: with --from, only the last --to counts")
+			}
 			changed := cmd.Flags().Changed
 			if err := errors.Join(f.readAt(changed("at")), f.readMaxLength(), f.check(changed("paths"), changed("suggest"))); err != nil {
 				return err
@@ -147,7 +155,8 @@ func (f *topologyFlags) register(cmd *cobra.Command) {
 	cmd.Flags().IntVar(&f.suggest, "suggest", 0, "suggest up to `N` new links that reduce the effect of single failures")
 	cmd.Flags().StringVar(&f.maxLength, "max-length", "", "suggest only links of up to this `DISTANCE`, such as 5km")
 	cmd.Flags().StringVar(&f.from, "from", "", "show paths from `NODE`, with --to")
-	cmd.Flags().StringVar(&f.to, "to", "", "show paths to `NODE`, with --from; or rank failures by what they cut off from it, with --rank")
+	cmd.Flags().StringArrayVar(&f.targets, "to", nil,
+		"show paths to `NODE`, with --from; or rank failures by what they cut off from it, with --rank (then repeatable)")
 	cmd.Flags().StringVar(&f.weight, "weight", "", "weight the nodes of --rank --to by `[FILE:]COLUMN` of a table, such as households")
 	cmd.Flags().StringVar(&f.peer, "peer", "", "draw the trust in `NODE`, with --by-trust (default: first adversary, or first node)")
 	cmd.Flags().IntVar(&f.paths, "paths", 3, "show `K` paths")

@@ -88,3 +88,14 @@ func TestWeightHeadersWithPunctuation(t *testing.T) {
 		assert.Equal(t, plain.stderr, got.stderr, header)
 	}
 }
+
+func TestCutoffsFromSeveralGateways(t *testing.T) {
+	scenario(t, "net.csv", "source,target\ng,a\na,h\nh,b\n")
+	c := topologyJSON(t, "net.csv", "--rank", "--to", "g", "--to", "h", "--to", "h").Cutoffs
+	got := map[string]int{}
+	for _, f := range c.Failures {
+		got[f.Name] = f.Nodes
+	}
+	assert.Equal(t, map[string]int{"h": 2, "g": 1, "a": 1, "b": 1, "b-h": 1}, got)
+	assert.Equal(t, []string{"g", "h"}, c.Targets)
+}

@@ -47,17 +47,25 @@ func (f *topologyFlags) findWeakPoints(v *graphview.View, mesh *scenarios.Mesh, 
 	return weakPointError(flag, err)
 }
 
-// ranksCutoffs reports whether --rank is about the routes to one node.
+// ranksCutoffs reports whether --rank is about the routes to the --to nodes.
 func (f *topologyFlags) ranksCutoffs() bool { return f.rank && f.to != "" && f.from == "" }
 
 // rankCutoffs answers --rank --to. left and now are the results of Graph.Without.
 func (f *topologyFlags) rankCutoffs(mesh *scenarios.Mesh, left *graph.Graph, now []int) (*graphview.Cutoffs, error) {
-	to, err := mesh.ResolveNode(f.to)
-	if err != nil {
-		return nil, flagProblems("--to", err)
-	}
-	if now[to] < 0 {
-		return nil, errors.New("--cut can't remove the --to node")
+	c := &graphview.Cutoffs{Weight: f.source.column}
+	var targets []int
+	for _, name := range f.targets {
+		to, err := mesh.ResolveNode(name)
+		if err != nil {
+			return nil, flagProblems("--to", err)
+		}
+		if now[to] < 0 {
+			return nil, errors.New("--cut can't remove the --to node")
+		}
+		c.To = mesh.Nodes[to].ID
+		if !slices.Contains(targets, now[to]) {
+			targets, c.Targets = append(targets, now[to]), append(c.Targets, c.To)
+		}
 	}
 	weights := slices.Repeat([]float64{1}, left.Nodes())
 	if f.weights != nil {
@@ -65,8 +73,8 @@ func (f *topologyFlags) rankCutoffs(mesh *scenarios.Mesh, left *graph.Graph, now
 			weights[i] = f.weights[left.Name(i)]
 		}
 	}
-	c := &graphview.Cutoffs{To: mesh.Nodes[to].ID, Weight: f.source.column}
-	c.Failures, c.Unreachable, err = left.RankCutoffs(now[to], weights, f.all)
+	var err error
+	c.Failures, c.Unreachable, err = left.RankCutoffsFromAll(targets, weights, f.all)
 	for i, failure := range c.Failures {
 		if ends := failure.Between; ends != nil {
 			c.Failures[i].Name = mesh.CutName(ends[0], ends[1])
