@@ -2,6 +2,7 @@ package netfile
 
 import (
 	"cmp"
+	"strconv"
 
 	"meshsim/sim"
 )
@@ -62,7 +63,11 @@ func (b *builder) average(index int32, row *Link) {
 	means.add(row, link)
 	b.means[index] = means
 	if !b.borrowed[index] && link.Known&^hasLevel != 0 {
-		b.note(Problem{Line: row.Line, Message: "repeats a link in a table with a time column; using the mean of each value"})
+		message := "repeats a link in a table with a time column; using the mean of each value ("
+		for _, title := range b.timeTitles {
+			message += "--assume " + strconv.Quote(title+"=comment") + " "
+		}
+		b.note(Problem{Line: row.Line, Message: message + "reads parallel links instead)"})
 	}
 }
 

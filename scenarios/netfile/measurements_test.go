@@ -57,3 +57,16 @@ func TestNeighboursOfBabeld(t *testing.T) {
 		{"a shared address", Log, p + hears("fe80::2") + q + dump("r", "fe80::2"), "fe80::2>p, p>fe80::2", "no dump"},
 	})
 }
+
+func TestAveragingNamesTheColumnToSetAside(t *testing.T) {
+	_, problems := parse(CSV, []byte("from,to,latency_ms,date\np,q,4,2021-03-01\np,q,600,2019-07-12\n"), 100, 100)
+	assert.Contains(t, told(problems), `--assume "date=comment"`)
+}
+
+func TestETXCoversBothDirections(t *testing.T) {
+	checkReadings(t, []reading{
+		{"a square", CSV, "from,to,etx\np,q,4\n", "p>q 500000000ppb, q>p 500000000ppb", ""},
+		{"a decimal comma", CSV, "from;to;etx\np;q;6,25\n", "p>q 600000000ppb, q>p 600000000ppb", ""},
+		{"olsrd's Ethernet", CSV, "from,to,etx\np,q,0.1\n", "p>q, q>p", "at least 1"},
+	})
+}

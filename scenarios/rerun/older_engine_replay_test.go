@@ -106,11 +106,16 @@ func TestFailureFileOfAnOlderEngineIsTried(t *testing.T) {
 	assert.ErrorContains(t, err, "records too little")
 }
 
-func TestChangedFileOfEngine7NamesItsCommit(t *testing.T) {
+func TestChangedFileOfOlderEngineNamesItsCommit(t *testing.T) {
 	t.Parallel()
+	checkChangedFile(t, 7, "7b1116c4")
+	checkChangedFile(t, 8, "7c0782ca")
+}
+
+func checkChangedFile(t *testing.T, engine int, commit string) {
 	stored := func(latency string) []string {
 		s := scenariotest.MustParse(t, scenariotest.FileTopology+"[[traffic]]\nrate = \"10/s\"\n", "l.csv", "from,to,latency\np,q,"+latency)
-		return withHeaderValue(t, record(t, s, scenarios.Options{}, everything), "engine", scenarios.Engine, 7)
+		return withHeaderValue(t, record(t, s, scenarios.Options{}, everything), "engine", scenarios.Engine, engine)
 	}
 	alike := stored("82ms")
 	out, err := rerun.Trace(reader(t, alike), scenarios.Options{})
@@ -118,13 +123,13 @@ func TestChangedFileOfEngine7NamesItsCommit(t *testing.T) {
 	assert.Equal(t, &rerun.Replayed{Same: true}, out)
 
 	_, err = rerun.Trace(reader(t, slices.Concat(alike[:1], stored("1ms")[1:])), scenarios.Options{})
-	assert.ErrorContains(t, err, "commit 7b1116c4")
+	assert.ErrorContains(t, err, "commit "+commit)
 }
 
 func TestChangedCodeRunOfEngine7NamesItsCommit(t *testing.T) {
 	t.Parallel()
 	o := scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }}
-	for _, engine := range []int64{7, scenarios.Engine} {
+	for _, engine := range []int64{7, 8, scenarios.Engine} {
 		s := load(t, cut)
 		s.Record = &schema.Record{Engine: engine, Digest: strings.Repeat("0", 32), Code: o.Code().String()}
 		out, err := rerun.Record(s, o)

@@ -47,7 +47,7 @@ func Trace(r *trace.Reader, o scenarios.Options) (*Replayed, error) {
 	s, loadErr := scenarios.FromTrace(header)
 	switch {
 	case header.Code != "", loadErr == nil && hasPrograms(s):
-		return out.blameEngine(header.Engine), err
+		return out.blameEngine(header.Engine, len(header.Files)), err
 	case len(header.Files) > 0:
 		return refuseChanged(header.Engine, "", out, err)
 	}
@@ -61,8 +61,9 @@ func hasPrograms(s *scenarios.Scenario) bool {
 
 // blameEngine names the commit that can repeat a run of the user's code, if a correction may have changed it.
 // The difference is still reported, because a change to that code is the likelier cause.
-func (r *Replayed) blameEngine(engine int64) *Replayed {
-	if r == nil || r.Same || !engines.PredatesCorrections(engine) {
+func (r *Replayed) blameEngine(engine int64, files int) *Replayed {
+	mayBeCorrected := engines.CouldCorruptCode(engine) || engines.PredatesCorrections(engine) && files > 0
+	if r == nil || r.Same || !mayBeCorrected {
 		return r
 	}
 	return r.withNotes("a correction to meshsim may have changed the run: the file " + EngineError{engine}.Error())
@@ -225,7 +226,7 @@ func Record(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error) {
 	case engine == scenarios.Engine, engines.RunsAsCurrent(engine) && len(s.Files) == 0:
 		out, err := compareRecord(s, o)
 		if s.Record.Code != "" || hasPrograms(s) {
-			out = out.blameEngine(engine)
+			out = out.blameEngine(engine, len(s.Files))
 		}
 		return out.withNotes(changedBinaries(s, s.Record.Programs)...), err
 	case !isOlder(engine):

@@ -22,6 +22,9 @@ func (p *planner) readTimes(row *csvRow, at *span) {
 		row.warning("date", "is ignored, since start and end are durations")
 	}
 	read("start", &at.start)
+	if row.text("end") == "-1" { // an open end, as in the reference plans of CCSDS
+		return
+	}
 	if !p.durations {
 		read("end", &at.end)
 	} else if row.planTime("end", &at.end); at.end != forever {

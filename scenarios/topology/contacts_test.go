@@ -256,3 +256,19 @@ func TestMeshAt(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, "a>b b>a b>c", scenariotest.Arrows(all), "the union")
 }
+
+func TestOppositeRowsWithOtherValuesAreDirections(t *testing.T) {
+	t.Parallel()
+	for rows, want := range map[string]string{
+		"a,b,0,9,1kbit/s\nb,a,0,9,2kbit/s":              "a>b 0s..9s, b>a 0s..9s at 1000 and 2000",
+		"a,b,0,-1,1kbit/s\nb,a,2,3,2kbit/s":             "a>b 0s.., b>a 2s..3s at 1000 and 2000",
+		"a,b,0,9,1kbit/s\nb,a,2,3,1kbit/s":              "a>b 0s..9s, b>a 0s..9s at 1000 and 1000",
+		"a,b,0,2,1kbit/s\nb,a,2,3,2kbit/s":              "a>b 0s..3s, b>a 0s..3s at 1000 and 1000",
+		"a,b,0,9,1kbit/s,both\nb,a,2,3,2kbit/s,forward": "a>b 0s..9s, b>a 0s..9s at 1000 and 1000",
+	} {
+		const header = "source,target,contact_start(s),contact_end(s),bandwidth,direction\n"
+		m, err := scenariotest.MustParse(t, scenariotest.ContactsTopology, "plan", header+rows).Mesh()
+		require.NoError(t, err)
+		assert.Equal(t, want, fmt.Sprintf("%s at %d and %d", planText(m), m.Links[0].Bandwidth, m.Links[1].Bandwidth))
+	}
+}

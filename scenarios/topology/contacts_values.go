@@ -18,7 +18,7 @@ func (p *planner) setValues(ends [2]int, spans []span) {
 	changes := false
 	first := linkValues{}
 	for _, s := range spans {
-		changes = changes || differs(first.latency, s.values.latency) || differs(first.loss, s.values.loss) || differs(first.bandwidth, s.values.bandwidth)
+		changes = changes || first.contradict(s.values)
 		if differs(first.queue, s.values.queue) {
 			p.notes.Add("queue", 1, netfile.Problem{Line: s.line, Key: "queue", Message: "differs between contacts; using the first"})
 		}
@@ -54,6 +54,10 @@ type borrowing struct {
 
 // differs reports whether two values are given that are not the same.
 func differs[T comparable](a, b *T) bool { return a != nil && b != nil && *a != *b }
+
+func (v linkValues) contradict(w linkValues) bool {
+	return differs(v.latency, w.latency) || differs(v.loss, w.loss) || differs(v.bandwidth, w.bandwidth)
+}
 
 // take adds what others say: what is not known yet, or all.
 func (v *linkValues) take(from linkValues, all bool) {

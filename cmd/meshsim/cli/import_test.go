@@ -119,3 +119,12 @@ func TestNetworkInTheWrongPlace(t *testing.T) {
 	assert.Equal(t, 0, meshsimReading(got.stdout, "run", "-", "-q").status)
 	assert.Equal(t, 0, meshsim("topology", "zero.json", "--set", "link.zero_latency=true").status)
 }
+
+func TestImportRecognisesPlansOfIONAndHDTN(t *testing.T) {
+	const ion = "m horizon +0\na contact +0 +90 7 8 5000\n"
+	const hdtn = `{"contacts": [{"source": 1, "dest": 2, "startTime": 0, "endTime": 9}]}`
+	for name, text := range map[string]string{"p.txt": ion, "p.ionrc": ion, "p.json": hdtn} {
+		scenario(t, name, text)
+		assert.Contains(t, meshsim("scenario", "import", name).stderr, "looks like a contact plan", name)
+	}
+}

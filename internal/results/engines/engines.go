@@ -13,7 +13,9 @@ func RunsAsCurrent(engine int64) bool { return engine >= 6 && engine <= 9 }
 // differently. Equal nodes don't rule that out, because links have changed too.
 func OnlyFilesMayDiffer(engine int64, files int) bool { return engine == 6 && files > 0 }
 
-// PredatesCorrections reports whether an engine misread logs of measurements and babeld's dumps, and could
-// corrupt the runs of custom code and programs. Few records are affected, so unlike with
-// OnlyFilesMayDiffer, a record is trusted unless a rerun differs.
-func PredatesCorrections(engine int64) bool { return engine == 6 || engine == 7 }
+// PredatesCorrections reports whether an engine misread some files, such as contact tables and ETX values.
+// Few records are affected, so unlike with OnlyFilesMayDiffer, a record is trusted unless a rerun differs.
+func PredatesCorrections(engine int64) bool { return engine >= 6 && engine <= 8 }
+
+// CouldCorruptCode reports whether such an engine could also corrupt the runs of custom code and programs.
+func CouldCorruptCode(engine int64) bool { return engine == 6 || engine == 7 }

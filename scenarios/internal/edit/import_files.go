@@ -96,7 +96,11 @@ func importFiles(files []input, options []schema.Option) (*schema.Scenario, erro
 		return importField(files, radio, options)
 	}
 	text, _, problem := netfile.Text(first.data, "")
-	problem = cmp.Or(problem, netfile.Unsupported(text), "has no known file extension; allowed: "+topology.NetworkExtensions)
+	unknown := "has no known file extension; allowed: " + topology.NetworkExtensions
+	if topology.IsContactPlan(text) {
+		unknown += "; it " + topology.ContactPlanHint
+	}
+	problem = cmp.Or(problem, netfile.Unsupported(text), unknown)
 	return nil, schema.Errors{{File: first.name, Message: problem}}
 }
 
