@@ -16,7 +16,9 @@ var contactColumns = []column{
 	{Name: "source", Also: append([]string{"src", "from"}, netfile.EndNames(0)...), Required: true},
 	{Name: "target", Also: append([]string{"destination", "dst", "dest", "to"}, netfile.EndNames(1)...), Required: true},
 	{Name: "start", Also: []string{"start_time", "begin", "start_date", "start_utc", "start_time_utc", "contact_start"}, Required: true},
-	{Name: "end", Also: []string{"end_time", "stop", "stop_time", "end_date", "end_utc", "end_time_utc", "duration", "contact_end"}, Required: true},
+	{Name: "end", Required: true, Also: []string{
+		"end_time", "stop", "stop_time", "end_date", "end_utc", "end_time_utc", "duration", "contact_end",
+	}},
 	{Name: "latency", Also: []string{"latency_ms", "latency_s", "latency_us", "delay", "delay_ms", "delay_s", "owlt"}}, {Name: "loss", Also: []string{"packet_loss"}},
 	{Name: "bandwidth", Also: []string{"rate"}}, {Name: "queue"}, {Name: "direction"}, {Name: "date", Also: []string{"day"}},
 }

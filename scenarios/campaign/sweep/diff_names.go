@@ -22,7 +22,8 @@ func (p *Plan) entries(key string) (all []entry) {
 	scenario, _, _, _ := schema.ParseTOML(p.TOML)
 	tables, _ := scenario[key].([]map[string]any)
 	for i, t := range tables {
-		name := cmp.Or(t["name"], t[expect.Always], t[expect.Eventually], t[expect.Stays], t[expect.Within], t[expect.Settles], t[expect.AtEnd])
+		name := cmp.Or(t["name"], t[expect.Always], t[expect.Eventually], t[expect.Stays],
+			t[expect.Within], t[expect.Settles], t[expect.AtEnd])
 		delete(t, "name")
 		all = append(all, entry{fmt.Sprint(name), key == "traffic" && name == fmt.Sprint("t", i+1), t})
 	}

@@ -70,7 +70,9 @@ func (d *FolderDiff) markInformational(before, after *Results, tolerance float64
 	hasOutcomes := before.hasOutcomes()
 	offers := changedOffers(before, after)
 	// Deliveries count instead of their ratio, so that the cost is judged in bytes per message.
-	worthBytes := []string{"traffic.delivered", "traffic.latency_ns.mean", "trust.", "claims.false_accepted", trueClaims, "memory.", "expect."}
+	worthBytes := []string{
+		"traffic.delivered", "traffic.latency_ns.mean", "trust.", "claims.false_accepted", trueClaims, "memory.", "expect.",
+	}
 	if !hasOutcomes {
 		worthBytes = append(worthBytes, "copies.delivered")
 	}
