@@ -167,9 +167,9 @@ func TestActionPassesAdversaries(t *testing.T) {
 	r := newRunner(t)
 	r.values["github.event_name"] = "schedule"
 	steps := append([]step{{Uses: "OWNER/meshsim"}}, r.action()[1:]...)
-	r.values["inputs.adversaries"] = "999"
+	r.values["inputs.adversaries"] = "-7"
 	r.job(steps, false)
-	expect(t, "log", r.log, "too many adversaries (999)")
+	expect(t, "log", r.log, "--adversaries -7: must be at least 1")
 }
 
 func TestActionPassesFaults(t *testing.T) {

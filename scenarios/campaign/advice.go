@@ -23,8 +23,15 @@ func (c *Campaign) advise(r *Report) {
 	crashes := f.Injected["crash_keep_state"]+f.Injected["crash_lose_state"] > 0
 	for _, x := range c.Scenario.Expects {
 		expression := cmp.Or(x.Always, x.Eventually, x.Stays, x.Within, x.Settles, x.AtEnd)
+		name := cmp.Or(x.Name, expression)
 		add := func(text string) {
-			f.Advice = append(f.Advice, fmt.Sprintf("%q %s", cmp.Or(x.Name, expression), text))
+			advice := fmt.Sprintf("%q %s", name, text)
+			f.Advice = append(f.Advice, advice)
+			for i := range r.Signatures {
+				if found := &r.Signatures[i]; found.id.Name == name && found.id.Expr == expression {
+					found.Hints = append(found.Hints, advice)
+				}
+			}
 		}
 		if x.By > 0 && x.By <= model.Until {
 			add("is due at " + schema.FormatDuration(x.By) + ", but faults last until " + end + "; raise its by, or lower fuzz.heal_by")

@@ -34,5 +34,8 @@ func saveCompared(path string, s *scenarios.Scenario, signature Signature, stop 
 		oracle.FirstLine(found.Detail),
 		nextStep(whole.Record, oracle.NextQuestion(c, filepath.Base(to))),
 	}
-	return to, outfile.WriteRegular(to, whole.TOML())
+	if err := outfile.WriteRegular(to, whole.TOML()); err != nil {
+		return "", err
+	}
+	return to, nil
 }

@@ -85,6 +85,8 @@ type checked struct {
 	FirstPacket *packets.Difference `json:"first_packet,omitempty"`
 
 	File string `json:"file,omitempty"` // the failure file of a run that the watchdog stopped
+
+	ScenarioWarnings []string `json:"scenario_warnings,omitempty"`
 }
 
 // verdict returns the exit status, and a word for it.
@@ -156,6 +158,8 @@ func (a *app) checkFile(ctx context.Context, file string, o scenarios.Options, f
 // checked fills the outcome of a scenario that was checked.
 func (o *fileOutcome) checked(s *scenarios.Scenario, out *checked) {
 	o.document, o.note = out, "digest "+out.Digest
+	o.warnings = s.Warnings()
+	out.ScenarioWarnings = o.warnings.texts()
 	c := cireport.Case{Name: "deterministic"}
 	if !out.OK {
 		status, word := out.verdict()

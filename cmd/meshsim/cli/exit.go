@@ -95,7 +95,7 @@ func (a *app) finish(err error) int {
 		a.errPrinter().Lines("", line)
 	}
 	if a.json {
-		_ = a.printJSON(errorDocument{Errors: problems}) // an error is already reported
+		_ = a.printJSON(errorDocument{Errors: problems, fuzzDocument: a.searched}) // an error is already reported
 	}
 	return a.status
 }
@@ -104,6 +104,8 @@ func (a *app) finish(err error) int {
 type errorDocument struct {
 	OK     bool             `json:"ok"`
 	Errors scenarios.Errors `json:"errors"`
+
+	*fuzzDocument // see app.searched
 }
 
 // problemsOf splits an error into its problems, one for each line of output.

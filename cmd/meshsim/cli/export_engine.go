@@ -129,11 +129,11 @@ func (a *app) noteChangedCode(s *scenarios.Scenario) {
 }
 
 // warnOfChangedRun warns if r is not the run of a failure file. If the engine has changed,
-// it does so even under -q, because a pass would otherwise look like a fix.
-func (a *app) warnOfChangedRun(s *scenarios.Scenario, r *scenarios.Result, failFast bool) {
+// it does so even under -q, because a pass would otherwise look like a fix, and returns the warning.
+func (a *app) warnOfChangedRun(s *scenarios.Scenario, r *scenarios.Result, failFast bool) (warning string) {
 	record := s.Record
 	if record == nil {
-		return
+		return ""
 	}
 	differs := record.Digest != "" && isNewRun(s, r.Digest, r.Verdict)
 	overridden := a.refuseOverrides("") != nil
@@ -143,7 +143,9 @@ func (a *app) warnOfChangedRun(s *scenarios.Scenario, r *scenarios.Result, failF
 	case record.Engine == scenarios.Engine, record.Digest == r.Digest:
 		a.noteChangedCode(s)
 	default:
-		a.stderrLine("warning: this run differs from the recorded one: %s %v",
+		warning = fmt.Sprintf("this run differs from the recorded one: %s %v",
 			(*schema.Scenario)(s).Origin().Name, rerun.EngineError{Recorded: record.Engine})
+		a.stderrLine("warning: %s", warning)
 	}
+	return warning
 }

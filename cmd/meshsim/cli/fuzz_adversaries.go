@@ -3,10 +3,12 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/sim"
 )
 
 // setAdversaries applies --adversaries to the scenarios that will be loaded.
@@ -19,6 +21,28 @@ func (a *app) setAdversaries(args []string, nodes int) error {
 	}
 	a.set = append(a.set, fmt.Sprintf("fuzz.adversaries=%d", nodes))
 	return nil
+}
+
+// fitAdversaries lowers --adversaries for one of several scenarios that is too small for it. It returns its warning, or "".
+func (a *app) fitAdversaries(s *scenarios.Scenario, f fuzzFlags) string {
+	if !f.several || f.adversaries == 0 {
+		return ""
+	}
+	m, err := s.Mesh()
+	if err != nil { // the campaign reports it
+		return ""
+	}
+	const minHonest = 2
+	spare := m.Named(s.Fuzz.Spare)
+	candidates := slices.DeleteFunc(slices.Clone(m.Primary()), func(n sim.NodeID) bool { return slices.Contains(spare, n) })
+	limit := min(len(candidates), len(m.Primary())-minHonest)
+	if limit < 1 || limit >= f.adversaries {
+		return ""
+	}
+	s.Fuzz.Adversaries = int64(limit)
+	warning := fmt.Sprintf("lowered --adversaries to %d for %s, because two nodes and all in fuzz.spare must stay honest", limit, s.Name)
+	a.stderrLine("warning: %s", warning)
+	return warning
 }
 
 // reportAttack prints the generated attack that caused a failure, if any.

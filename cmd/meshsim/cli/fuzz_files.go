@@ -44,7 +44,9 @@ func (a *app) fuzzAll(args []string, f fuzzFlags) error {
 	}
 	a.outcomes = []*fileOutcome{o}
 	a.setStatus(o.status)
-	if a.json {
+	if d, ok := o.document.(fuzzDocument); ok && len(problemsOf(err)) > 0 {
+		a.searched = &d
+	} else if a.json {
 		return errors.Join(err, a.printJSON(o.document))
 	}
 	return err
@@ -52,6 +54,7 @@ func (a *app) fuzzAll(args []string, f fuzzFlags) error {
 
 // fuzzFiles fuzzes one scenario after another, because each campaign uses all workers.
 func (a *app) fuzzFiles(files []string, f fuzzFlags) error {
+	f.several = true
 	all := make([]*fileOutcome, len(files))
 	for i, file := range files {
 		all[i] = &fileOutcome{file: file, status: exitInterrupted, note: "not started"}
@@ -70,5 +73,5 @@ func (a *app) fuzzFiles(files []string, f fuzzFlags) error {
 			a.fail(all[i], err)
 		}
 	}
-	return a.finishBatch(&batch{good: scenarios.Passed}, all)
+	return a.finishBatch(&batch{good: scenarios.Passed, warned: true}, all)
 }

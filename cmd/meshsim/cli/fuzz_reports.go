@@ -20,6 +20,8 @@ type fuzzDocument struct {
 	*campaign.Report
 	Verdict string `json:"verdict"`
 	OK      bool   `json:"ok"`
+
+	ScenarioWarnings []string `json:"scenario_warnings,omitempty"`
 }
 
 func fuzzVerdict(r *campaign.Report, generated bool) string {
@@ -57,6 +59,9 @@ func fuzzOutcome(name string, r *campaign.Report, took time.Duration) *fileOutco
 		if f.File != "" {
 			lines = append(lines, "failure file: "+f.File)
 		}
+		for _, hint := range f.Hints {
+			lines = append(lines, "hint: "+hint)
+		}
 		problem := &cireport.Problem{Type: scenarios.Failed, Message: trace.Brief(f.Detail), Text: strings.Join(lines, "\n")}
 		if f.HasEvidence() {
 			problem.Message = firstSentence(f.Detail)
@@ -79,6 +84,20 @@ func fuzzOutcome(name string, r *campaign.Report, took time.Duration) *fileOutco
 	}
 	o.cases = []cireport.Case{c}
 	return o
+}
+
+// warningsOfCampaign returns the measured warnings, and the advice that belongs to no failure.
+func warningsOfCampaign(r *campaign.Report) (all warnings) {
+	all.addCounted(r.Warnings)
+	if r.Faults == nil {
+		return all
+	}
+	for _, advice := range r.Faults.Advice {
+		if !slices.ContainsFunc(r.Signatures, func(f campaign.Failure) bool { return slices.Contains(f.Hints, advice) }) {
+			all.add(advice)
+		}
+	}
+	return all
 }
 
 // omittedCases returns a skipped test case if runs were too long to check in full.

@@ -262,6 +262,10 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 		return r, nil
 	}
 	addGoProperty(s.scenario, result)
+	for _, w := range warningsOfRun(s.scenario, result) {
+		w.File = "" // the page shows the scenario with other line numbers
+		r.Notes = append(r.Notes, w.String())
+	}
 	if err := s.describe(r, result); err != nil {
 		return nil, err
 	}

@@ -29,6 +29,7 @@ type app struct {
 	outcomes []*fileOutcome // of the scenarios, for the reports that CI systems read
 	skipped  []string       // warnings about subfolders, for annotations
 	crashes  crashedRuns    // for --html
+	searched *fuzzDocument  // of a campaign whose failures could not be saved, or nil
 
 	outputs []string // the files that flags name
 

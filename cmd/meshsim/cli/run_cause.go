@@ -25,6 +25,7 @@ type diagnosis struct {
 	*rerun.FailureReport
 	repair *campaign.Repair // nil unless an expectation failed
 	attack string           // the generated attack that the run's failure file records, or ""
+	hints  []string         // likewise
 }
 
 // diagnose reruns a failed scenario to find the cause.
@@ -32,7 +33,7 @@ func diagnose(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (
 	o.Trace, o.Sinks, o.FailFast = nil, nil, false
 	o.OnNote = func(string) {} // the first run has printed them
 	if s.Record != nil && s.Record.Digest == r.Digest {
-		d.attack = s.Record.Attack
+		d.attack, d.hints = s.Record.Attack, s.Record.Hints
 	}
 	search := campaign.Repairer{Attempts: repairRuns, Events: repairBudget(r), Options: o}
 	if raw := (*schema.Scenario)(s); build.HasPrograms(raw) || build.HasHosts(raw) {
@@ -68,6 +69,9 @@ func (d diagnosis) cause(limits causeLimits) (lines []string) {
 	}
 	if d.repaired() {
 		lines = append(lines, repairLines(d.repair)...)
+	}
+	for _, hint := range d.hints {
+		lines = append(lines, "hint from fuzz: "+hint)
 	}
 	if d.Cause != nil {
 		lines = append(lines, causeLines(d.Cause, limits)...)

@@ -52,6 +52,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 	checkProbes(s, options, r)
 	addGoProperty(s, r)
 	o.judge(s, r, f.strict)
+	o.warnings = warningsOfRun(s, r)
 	f.markWeakDisk(s, r, options)
 	if r.SafeOnExt4 {
 		o.note += "; " + weakdisk.Label
@@ -64,7 +65,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 		o.addSaved(left, s)
 		o.note += "; wrote " + left + renamedNote(usualName(s, ".fail.toml"), left)
 	}
-	a.warnOfChangedRun(s, r, f.failFast)
+	o.warnings.add(a.warnOfChangedRun(s, r, f.failFast))
 	if f.reportsCause(r) {
 		o.findCause(s, r, options)
 	}

@@ -11,6 +11,7 @@ import (
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/sweep"
+	"meshsim/sim"
 )
 
 // seedsDocument is the JSON document of `run --seeds`.
@@ -78,15 +79,16 @@ func (a *app) runSeeds(files []string, f runFlags) error {
 	if err := errors.Join(errs...); err != nil {
 		return err
 	}
+	q := &seedRuns{runFlags: f, name: files[0], scenario: s, plan: plan}
 	if ctx.Err() == nil {
 		whole := all
 		if f.failFast { // runs that ended early can't be compared
 			whole = nil
 		}
-		a.warnAboutTies(plan.Collect(whole), f.workers, o.Stop)
+		q.ties = a.warnAboutTies(plan.Collect(whole), f.workers, o.Stop)
 	}
 	done()
-	return a.reportSeeds(&seedRuns{runFlags: f, name: files[0], scenario: s, plan: plan}, all)
+	return a.reportSeeds(q, all)
 }
 
 // seedRuns are the runs of `run --seeds`, for its report.
@@ -98,6 +100,7 @@ type seedRuns struct {
 	results  []*scenarios.Result // that were not interrupted, in the order of seeds
 	left     string              // file of the first that failed
 	renamed  string              // see renamedNote
+	ties     string              // see warnAboutTies
 }
 
 func (a *app) reportSeeds(q *seedRuns, all []*scenarios.Result) error {
@@ -113,6 +116,7 @@ func (a *app) reportSeeds(q *seedRuns, all []*scenarios.Result) error {
 		s := q.scenario.WithSeed(q.plan.Seeds.At(i))
 		o := &fileOutcome{file: q.name}
 		o.judge(s, r, q.strict)
+		a.noteStuck(r)
 		if !diagnosed && q.reportsCause(r) {
 			diagnosed = true
 			o.findCause(s, r, scenarios.Options{Stop: a.interrupted})
@@ -135,6 +139,12 @@ func (a *app) reportSeeds(q *seedRuns, all []*scenarios.Result) error {
 		outcomes = append(outcomes, o)
 	}
 	a.outcomes = outcomes
+	if len(outcomes) > 0 { // reports give each warning once, not for every seed
+		first := outcomes[0]
+		first.warnings = warningsOfRun(q.scenario.WithSeed(sim.Seed(q.results[0].Seed)), q.results[0])
+		first.warnings.addCounted(warningsOf(q.results))
+		first.warnings.add(q.ties)
+	}
 	found := q.plan.Collect(q.results)
 	verdict := found.Points[0].Verdicts().Verdict()
 	for i, o := range outcomes {

@@ -128,6 +128,9 @@ shards must come from the same release of meshsim, which may be an older one.`,
 			}
 			a.judgeSweep(r, strict)
 			a.printNotes(r.ReleaseNotes())
+			if !a.json {
+				a.printNotes(r.Plan.Warnings)
+			}
 			return a.reportSweep(r, out, compare)
 		},
 	}

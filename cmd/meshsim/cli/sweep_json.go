@@ -26,6 +26,8 @@ type sweepDocument struct {
 	Skipped     []sweep.Skipped   `json:"skipped,omitempty"`
 	Differences []sweptDifference `json:"differences,omitempty"`
 	Warnings    tally.Warnings    `json:"warnings,omitempty"`
+
+	ScenarioWarnings []string `json:"scenario_warnings,omitempty"`
 }
 
 type sweptPoint struct {
@@ -40,7 +42,7 @@ type sweptPoint struct {
 func (a *app) sweepDocument(r *sweep.Results, folder string) *sweepDocument {
 	d := &sweepDocument{Folder: folder, Release: r.Release(), Missing: r.Missing, Interrupted: r.Interrupted, Sort: r.Plan.Sorting, Skipped: r.Plan.Skipped}
 	d.Runs, d.Failed = r.Count()
-	d.Reused, d.Warnings = r.Reused, r.Warnings()
+	d.Reused, d.Warnings, d.ScenarioWarnings = r.Reused, r.Warnings(), r.Plan.Warnings
 	d.OK = a.status == exitPassed
 	headline := r.Headline()
 	d.Points = sweptPoints(r, headline)

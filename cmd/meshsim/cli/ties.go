@@ -10,30 +10,32 @@ import (
 )
 
 // warnAboutTies makes a few extra runs of an ordered scenario with random ties, and warns if they
-// end differently. With -q nobody would see the warning, so there are no such runs.
-func (a *app) warnAboutTies(r *sweep.Results, workers int, stop func() bool) {
+// end differently. With -q nobody would see the warning, so there are no such runs. It returns the warning, or "".
+func (a *app) warnAboutTies(r *sweep.Results, workers int, stop func() bool) string {
 	if a.quiet {
-		return
+		return ""
 	}
-	if warning := r.CheckTies(workers, stop); warning != "" {
+	warning := r.CheckTies(workers, stop)
+	if warning != "" {
 		a.printNote(warning)
 	}
+	return warning
 }
 
 // warnAboutFuzzedTies is warnAboutTies for the scenario of a campaign. A failure file is fuzzed to
 // repeat one run, and gets no further ones.
-func (a *app) warnAboutFuzzedTies(c *campaign.Campaign) {
+func (a *app) warnAboutFuzzedTies(c *campaign.Campaign) string {
 	if c.Scenario == nil || c.Scenario.Record != nil || c.Shard.Index > 0 {
-		return
+		return ""
 	}
 	s := c.Scenario.WithSeed(c.Seed)
 	s.Sweep = &schema.Sweep{Seeds: schema.SeedRange{First: c.Seed, Last: c.Seed}}
 	plan, err := sweep.NewPlan(s)
 	if err != nil {
-		return
+		return ""
 	}
 	started := time.Now()
-	a.warnAboutTies(plan.Collect(nil), c.Workers, func() bool { return c.Stop() || c.Time > 0 && time.Since(started) > c.Time/4 })
+	return a.warnAboutTies(plan.Collect(nil), c.Workers, func() bool { return c.Stop() || c.Time > 0 && time.Since(started) > c.Time/4 })
 }
 
 // tiesNote tells the reader of a single run that it may favour or hinder adversaries by their names.

@@ -75,7 +75,8 @@ func (a *app) validated(name string) (o *fileOutcome, s *scenarios.Scenario) {
 		o.document = v
 		return o, nil
 	}
-	v.Warnings = append(v.Warnings, s.Warnings()...)
+	o.warnings = s.Warnings()
+	v.Warnings = append(v.Warnings, o.warnings...)
 	if n := len(v.Warnings); n > 0 {
 		o.note = console.Plural(int64(n), "warning")
 	}

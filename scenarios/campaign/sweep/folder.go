@@ -40,6 +40,8 @@ type planFile struct {
 
 	// Requested lists the metrics of --metric, for diff. Plans that differ only in them are the same.
 	Requested []string `json:"requested,omitempty"`
+
+	Warnings []string `json:"scenario_warnings,omitempty"`
 }
 
 type pointFile struct {
@@ -55,7 +57,7 @@ func (p *Plan) encode(part shard.Shard, requested []string) ([]byte, error) {
 	part.Total = max(part.Total, 1)
 	f := planFile{
 		planFormat, p.release, part, p.Scenario, p.TOML, p.Keys, nil, p.Seeds.String(), p.Stop, p.Classes, p.Flows,
-		p.recorded, p.Skipped, p.ground, p.candidate, requested,
+		p.recorded, p.Skipped, p.ground, p.candidate, requested, p.Warnings,
 	}
 	for _, point := range p.Points {
 		values := make([]string, len(point.Values))
@@ -102,6 +104,7 @@ func load(folder string) (*Plan, shard.Shard, error) {
 	p := &Plan{Scenario: f.Scenario, TOML: f.TOML, Keys: f.Keys, Stop: f.Stop, Classes: f.Classes, Flows: f.Flows, Skipped: f.Skipped, release: f.Release, recorded: f.Metrics}
 	p.candidate = f.Candidate
 	p.requested = f.Requested
+	p.Warnings = f.Warnings
 	p.metrics = expect.NewTable(p.Classes, p.Flows...)
 	p.metrics.Include(func(name string, _ expect.Subject) bool { return slices.Contains(f.Metrics, name) })
 	if f.Map != nil && f.Map.fits(len(f.Points)) {

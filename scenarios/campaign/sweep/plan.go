@@ -27,6 +27,7 @@ type Plan struct {
 	Flows    []string         // traffic entries likewise, if there are several
 	Skipped  []Skipped        // see NewPlanForEach
 	Sorting  *Sorting         // see SortBy; nil for the order of the grid
+	Warnings []string         // about the scenario, without files and lines, which may differ between shards
 
 	metrics     *expect.Table
 	release     Release  // that makes, or made, the runs
@@ -63,6 +64,10 @@ func NewPlanAtSites(s *scenarios.Scenario, each []string, sites *Sites) (*Plan, 
 		settings.Seeds = schema.SeedRange{First: 1, Last: 20}
 	}
 	p := &Plan{Scenario: s.Name, TOML: string(s.TOML()), Seeds: settings.Seeds, Stop: settings.StopWhen, release: thisRelease, sites: sites}
+	for _, w := range s.Warnings() {
+		w.File, w.Warning = "", false
+		p.Warnings = append(p.Warnings, w.String())
+	}
 	if sites != nil {
 		p.candidate = sites.node
 		settings.Vary.Keys = append([]schema.Variation{{Key: sites.key, Values: sites.names}}, settings.Vary.Keys...)

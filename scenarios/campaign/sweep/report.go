@@ -98,6 +98,7 @@ func (r *Results) page(compared string) *reportPage {
 	if !r.HasChecks() {
 		p.Lead = fmt.Sprintf("%d runs at %d points, seeds %v. The scenario has no expectations.", runs, len(r.Points), r.Plan.Seeds)
 	}
+	p.Notes = append(p.Notes, r.Plan.Warnings...)
 	for _, w := range r.Warnings() {
 		p.Notes = append(p.Notes, "Measured "+w.String())
 	}

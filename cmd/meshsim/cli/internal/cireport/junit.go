@@ -36,7 +36,7 @@ type junitSuite struct {
 }
 
 // Case is an expectation, or something else that a scenario is tested for. WriteJUnit
-// sets ClassName and Time.
+// sets ClassName, Time and Output.
 type Case struct {
 	Name      string   `xml:"name,attr"`
 	ClassName string   `xml:"classname,attr"`
@@ -46,6 +46,7 @@ type Case struct {
 	Failure   *Problem `xml:"failure"`
 	Error     *Problem `xml:"error"`
 	Skipped   *Skip    `xml:"skipped"`
+	Output    string   `xml:"system-out,omitempty"`
 }
 
 // The test cases that stand for a whole scenario.
@@ -81,6 +82,9 @@ func WriteJUnit(path, command string, all []Outcome) error {
 			c.Name = uniqueName(uses, c.ClassName, c.Name)
 			if i == 0 { // a run is not timed by expectation
 				c.Time = suite.Time
+				for _, w := range o.Warnings { // GitLab shows the output of cases, but not of suites
+					c.Output += w.String() + "\n"
+				}
 			}
 			if c.Failure != nil {
 				suite.Failures++

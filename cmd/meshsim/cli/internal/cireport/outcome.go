@@ -22,6 +22,7 @@ type Outcome struct {
 	Note        string           // one line about the verdict, or ""
 	Errors      scenarios.Errors // the reasons why there is no result
 	Failures    scenarios.Errors // the keys of the scenario that were not satisfied
+	Warnings    []scenarios.Problem
 	Cases       []Case
 	Took        time.Duration
 }
