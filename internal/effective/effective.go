@@ -86,6 +86,9 @@ func RefusesMisreadings(s *schema.Scenario) bool { return s.Version >= 5 }
 // ServersMustStart returns the value of node_defaults.must_start.
 func ServersMustStart(s *schema.Scenario) bool { return enabledSince(s, 3, s.NodeDefaults.MustStart) }
 
+// DrawsOnOffLiars reports whether some generated liars switch on and off as often as they speak.
+func DrawsOnOffLiars(s *schema.Scenario) bool { return s.Version >= 5 }
+
 // ServersForgetReports reports whether each start of a server discards the numbers that it printed before.
 func ServersForgetReports(s *schema.Scenario) bool { return s.Version >= 3 }
 

@@ -43,3 +43,26 @@ func loadText(t *testing.T, text string) *scenarios.Scenario {
 	require.NoError(t, err)
 	return s
 }
+
+func TestOnlyVersion5DrawsLiarsThatAlternate(t *testing.T) {
+	alternating := func(version, pace string) (n int) {
+		s := loadText(t, "version = "+version+`
+duration = "60s"
+topology = { kind = "full", nodes = 3 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+fuzz = { adversaries = 1, behaviours = ["lie"] }
+traffic = [{ kind = "facts", to = "each", `+pace+" }]")
+		for seed := range sim.Seed(60) {
+			attacked, err := Attack(s.WithSeed(seed))
+			require.NoError(t, err)
+			if a := attacked.Adversaries[0]; a.Stop-a.Start == time.Second/2 && a.Every == time.Second {
+				n++
+			}
+		}
+		return n
+	}
+	assert.InDelta(t, 20, alternating("5", `interval = "500ms"`), 10)
+	assert.InDelta(t, 20, alternating("5", `rate = "2/s"`), 10)
+	assert.Zero(t, alternating("4", `interval = "500ms"`))
+}

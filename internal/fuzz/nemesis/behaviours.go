@@ -3,7 +3,9 @@ package nemesis
 import (
 	"cmp"
 	"slices"
+	"time"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/validate"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
@@ -80,6 +82,28 @@ func (g *Generator) setLie(a *schema.Adversary) {
 	}
 	slices.Sort(domains)
 	a.Behaviour = schema.Lie{Domain: pick(g, slices.Compact(domains)), Collude: g.IntN(2) == 0}
+	if effective.DrawsOnOffLiars((*schema.Scenario)(g.base)) && a.Stop > 0 && g.IntN(2) == 0 {
+		g.alternate(a)
+	}
+}
+
+// alternate makes every other statement a lie. A liar escapes only if it switches about as often as it speaks,
+// which random periods seldom do.
+func (g *Generator) alternate(a *schema.Adversary) {
+	var gaps []time.Duration
+	for _, t := range g.base.Traffic {
+		gap := t.Interval
+		if num, den := t.Rate.Gap(); den > 0 {
+			gap = time.Duration(num / den)
+		}
+		if _, states := t.Kind.(schema.Facts); states && gap > 0 && gap < g.base.Duration/2 {
+			gaps = append(gaps, gap)
+		}
+	}
+	if len(gaps) > 0 {
+		gap := pick(g, gaps)
+		a.Stop, a.Every = a.Start+gap, 2*gap
+	}
 }
 
 func (g *Generator) setSlander(a *schema.Adversary) {
