@@ -49,7 +49,13 @@ var protocolMetricDocs = map[string]string{
 	"trust.converged_at_ns": "time of the last level change between honest nodes; 0 if trust did not converge. Among expectations, only `at_end` can use it",
 	"trust.false_blocked":   "the same as `trust.levels.blocked`",
 	"trust.missed_liars": "undetected (node, liar) pairs: those in `trust.met_liars` where the node has not blocked the liar. " +
-		"Even one lie counts, including one that no trust model sees because it is lost, can't be checked, or is only an answer",
+		"Even one lie counts, including one that no trust model sees because it is lost, can't be checked, or is only an answer. " +
+		"To test a trust rule, use `trust.tolerated_lies`",
+	"trust.judged_lies": "false proposals, false citations and equivocations that honest nodes detected first-hand " +
+		"in adversaries that they did not block yet, including during the warm-up. Votes and warnings don't count",
+	"trust.tolerated_lies": "the most `trust.judged_lies` that one node has had from one peer without blocking it: " +
+		"2 if it blocks at the third. A later block or crash doesn't lower it. " +
+		"A pair's count restarts when the node loses its state or overrides the peer, and each id of a peer has its own count",
 	"trust.met": "ordered pairs of running honest nodes in which the first has met the second. A node has met a peer after a `handshake_completed`, or a `trust_updated` with the evidence `handshake`. " +
 		"Any other `trust_updated` from `unknown` resets this. At the start, and after losing its state, a node has met only its anchors",
 	"trust.met_liars": "pairs of a running honest node and a liar that it has met, after that liar's first possible lie. A liar has the behaviour `lie` or `equivocate`. " +

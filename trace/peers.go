@@ -49,6 +49,9 @@ type TrustSummary struct {
 	EclipseRatio       float64 `json:"eclipse_ratio"`        // the largest fraction of adversaries among one node's trusted peers
 	DetectionRatio     float64 `json:"detection_ratio"`      // BlockedAttackers / AttackerPairs
 	FalsePositiveRatio float64 `json:"false_positive_ratio"` // FalseBlocked / the pairs that are in Met or FalseBlocked
+
+	JudgedLies    int64 `json:"judged_lies"`    // statements of adversaries that honest nodes themselves found to be false
+	ToleratedLies int64 `json:"tolerated_lies"` // the most of these that one node has ever had from one peer without blocking it
 }
 
 // Anchors are, by node, the peers that it trusts from the start; nil: none.
@@ -78,6 +81,7 @@ type Peers struct {
 	exposure
 
 	changedForAdversary clock.Time
+	mostTolerant        [2]sim.NodeID // the node and peer that first reached ToleratedLies
 }
 
 // opinion is a node's view of a peer.

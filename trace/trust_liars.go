@@ -74,6 +74,23 @@ func (p *Peers) distrustTimes(now clock.Time) LatencySummary {
 	return p.distrust.censoring(p.distrust.open.len(), now)
 }
 
+// JudgedLie notes that a node has found a peer's statement to be false. tolerated is the number of such
+// statements that it remembers, without this one if it now blocks the peer. No event shows a lie that changes no level.
+func (p *Peers) JudgedLie(node, peer sim.NodeID, tolerated int64) {
+	if p.dishonest[node] || !p.dishonest[peer] {
+		return
+	}
+	p.trust.JudgedLies++
+	if tolerated > p.trust.ToleratedLies {
+		p.trust.ToleratedLies, p.mostTolerant = tolerated, [2]sim.NodeID{node, peer}
+	}
+}
+
+// MostTolerant returns TrustSummary.ToleratedLies and, unless that is 0, the first pair that reached it.
+func (p *Peers) MostTolerant() (node, peer sim.NodeID, lies int64) {
+	return p.mostTolerant[0], p.mostTolerant[1], p.trust.ToleratedLies
+}
+
 // NeverLied reports whether a node is an exposable liar that has certainly told no lie.
 func (p *Peers) NeverLied(node sim.NodeID) bool {
 	l := p.liars[node]

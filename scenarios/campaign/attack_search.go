@@ -77,9 +77,10 @@ func (c *Campaign) searchAttack(seed sim.Seed) (o seedResult, finished bool, err
 // observe records which behaviours acted in a run, and which checks they tested.
 func (h *attackSearch) observe(r *scenarios.Result) {
 	h.latest = r
-	active := false
+	active, harmedPackets := false, false
 	for _, a := range r.Adversaries {
 		h.replaced = append(h.replaced, a.Replaced...)
+		harmedPackets = harmedPackets || a.Harm != trace.AttackImpact{}
 		if acted(a, &r.Metrics.Trust) {
 			h.report.Acted[a.Behaviour] = 1
 			active = true
@@ -105,6 +106,9 @@ func (h *attackSearch) observe(r *scenarios.Result) {
 		// A generated liar may be blocked in time, or lie about something else. If that left the
 		// check unknown, no defence could pass a campaign.
 		e.Unexercised = e.Unexercised || e.NoLie
+		if e.LostClaims && harmedPackets { // the usual remedy, a limit on claims.lost, can't hold against droppers
+			e.Unexercised, e.Note = true, "too many claims were lost during the attack"
+		}
 		check := fmt.Sprintf("expectation %q", e.Name)
 		seen[e.Name]++
 		if seen[e.Name] > 1 {
@@ -215,7 +219,7 @@ func (h *attackSearch) attributeElsewhere(o *seedResult, idle *scenarios.Scenari
 	o.verdicts.Add(uint64(o.seed), scenarios.Vacuous, tally.Gap{
 		Check: fmt.Sprintf("expectation %q", o.failed.ID.Name),
 		Note: "it fails even if the adversaries do nothing; count nodes with len(honest), " +
-			"check detection with trust.missed_liars, and list the nodes that it names in fuzz.spare",
+			"check detection with trust.tolerated_lies, and list the nodes that it names in fuzz.spare",
 	})
 	o.failed = oracle.Failure{}
 }

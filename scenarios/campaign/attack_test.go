@@ -169,3 +169,30 @@ expect = [{ at_end = "trust.missed_liars == 0" }]`)
 	assert.Zero(t, o.failed)
 	assert.Zero(t, h.report.Active)
 }
+
+func TestOnlyAnAttackExcusesLostClaims(t *testing.T) {
+	t.Parallel()
+	const (
+		line = `version = 4
+duration = "20s"
+topology = { kind = "line", nodes = 3 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "claims", from = "n0", to = "n2", arrivals = "periodic", interval = "1s", start = "1s" }]
+`
+		dropper = `adversary = [{ nodes = "n1", behaviour = "blackhole", at = "5s" }]` + "\n"
+		crash   = `fault = [{ kind = "crash", nodes = "n1", at = "5s" }]` + "\n"
+		check   = `expect = [{ at_end = "claims.true_rejected == 0`
+	)
+	for text, want := range map[string]bool{
+		dropper + check:         true,
+		dropper + crash + check: false,
+		dropper + check + " and traffic.delivery_ratio == 1": false,
+	} {
+		s := loadText(t, line+text+`" }]`+"\nfuzz.behaviours = ['blackhole']")
+		h := &attackSearch{Campaign: &Campaign{Scenario: s}, report: newAttackReport(s)}
+		h.observe(scenariotest.Run(t, s, scenarios.Options{}))
+		assert.Equal(t, scenarios.Vacuous, h.latest.Expectations[0].Verdict, text)
+		assert.Equal(t, want, h.latest.Expectations[0].Unexercised, text)
+	}
+}

@@ -59,6 +59,7 @@ var chances = map[metricdef.Subject]*chance{
 	metricdef.HonestPeers:       {Handshakes, noHonestHandshake, judgedPeers},
 	metricdef.AnyPeers:          {Handshakes, "no running honest node has completed a handshake", knownPeers},
 	metricdef.MetLiars:          {Liars, noLiarHandshake, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.MetLiars }},
+	metricdef.JudgedLies:        {Attackers, "no honest node judged a lie", judgedLies},
 	metricdef.MetAttackers:      {Attackers, "no honest node met or blocked an adversary", knownAttackers},
 	metricdef.AttackerPairs:     {Attackers, "no honest node is running", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.AttackerPairs }},
 	metricdef.SentClaims:        {Claims, "no claim was sent", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Sent }},
@@ -88,6 +89,8 @@ func knownPeers(s *trace.Summary, t *trace.ClassSummary) int64 {
 func knownAttackers(s *trace.Summary, _ *trace.ClassSummary) int64 {
 	return s.Trust.MetAttackers + s.Trust.BlockedAttackers
 }
+
+func judgedLies(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.JudgedLies }
 
 func trueClaims(s *trace.Summary, _ *trace.ClassSummary) int64 {
 	return s.Claims.Received - s.Claims.FalseReceived
@@ -169,7 +172,7 @@ func (n *name) question(v any) any {
 	if s.machine.excusesLies && n.awaitsLie() {
 		return 0.0
 	}
-	if n.survivors != nil {
+	if n.survivors != nil && !n.excusesLostClaims() {
 		if why := n.survivors.bias(s, n.expectation, n.title(), n.metric, n.part()); why != "" {
 			return &doubt{why, missing}
 		}

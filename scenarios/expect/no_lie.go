@@ -16,16 +16,36 @@ func (n *name) awaitsLie() bool {
 		return sum.Claims.FalseReceived == 0
 	case isAmong(path, "trust.missed_liars trust.met_liars trust.distrust_ns"):
 		return sum.Trust.MetLiars == 0 && sum.Trust.DistrustNS.Count == 0
+	case n.countsJudgedLies():
+		return sum.Trust.JudgedLies == 0
 	case path == "trust.trusted_liars":
 		return sum.Trust.TrustedLiars == 0 && knownAttackers(sum, nil) == 0
 	}
 	return false
 }
 
-// onlyAwaitsLies reports whether nothing but a lie could have changed the condition's value.
+func (n *name) countsJudgedLies() bool {
+	return n.metric != nil && isAmong(n.metric.path, "trust.judged_lies trust.tolerated_lies")
+}
+
+func (c *condition) readsOnlyJudgedLies() bool {
+	return !slices.ContainsFunc(c.names, func(n *name) bool { return !n.constant && !n.countsJudgedLies() })
+}
+
+// excusesLostClaims reports whether a name omits too many lost claims, and lacksOnlyClaims is overlooking that.
+func (n *name) excusesLostClaims() bool {
+	if n.survivors == nil || !n.set.machine.excusesClaims || !isAmong(n.metric.path, "claims") {
+		return false
+	}
+	return n.survivors.bias(n.set, n.expectation, n.title(), n.metric, n.part()) != ""
+}
+
+func (n *name) isExcused() bool { return n.awaitsLie() || n.excusesLostClaims() }
+
+// onlyAwaitsLies reports whether nothing but a lie or an excused claim could have changed the condition's value.
 func (c *condition) onlyAwaitsLies() bool {
-	readsMore := slices.ContainsFunc(c.names, func(n *name) bool { return !n.constant && !n.awaitsLie() })
-	return !readsMore && slices.ContainsFunc(c.names, (*name).awaitsLie)
+	readsMore := slices.ContainsFunc(c.names, func(n *name) bool { return !n.constant && !n.isExcused() })
+	return !readsMore && slices.ContainsFunc(c.names, (*name).isExcused)
 }
 
 // lacksOnlyLies reports whether a vacuous expectation would have passed if the absence of lies counted
@@ -47,7 +67,7 @@ func (x *expectation) lacksOnlyLies(s *Set) bool {
 		decidedAtEnd = decidedAtEnd && applies == true
 	}
 	evaluated := x.evaluations > 0 || x.unproven != "" || x.spoiled != "" || x.cond.doubt != nil
-	if !evaluated || !slices.ContainsFunc(x.cond.names, (*name).awaitsLie) {
+	if !evaluated || !slices.ContainsFunc(x.cond.names, (*name).isExcused) {
 		return false
 	}
 	if !decidedAtEnd && !x.cond.onlyAwaitsLies() {
@@ -57,4 +77,11 @@ func (x *expectation) lacksOnlyLies(s *Set) bool {
 	truth, _ := x.cond.peek(s, true)
 	s.machine.excusesLies = false
 	return truth == true
+}
+
+// lacksOnlyClaims is lacksOnlyLies, but also overlooks the claims that were lost.
+func (x *expectation) lacksOnlyClaims(s *Set) bool {
+	s.machine.excusesClaims = true
+	defer func() { s.machine.excusesClaims = false }()
+	return x.lacksOnlyLies(s)
 }

@@ -13,7 +13,7 @@ import (
 // totals are the metrics that usually are only the reference that another one is compared with.
 var totals = []string{
 	"claims.sent", "claims.received", "claims.false_received",
-	"trust.met", "trust.met_liars", "trust.met_attackers", "trust.attacker_pairs",
+	"trust.met", "trust.met_liars", "trust.met_attackers", "trust.attacker_pairs", "trust.judged_lies",
 }
 
 // topicOf returns the group of a metric, or the name of a call.

@@ -46,6 +46,8 @@ func (s *trustSurvey) pairExample(reads []expect.Read) subject {
 			return noPair
 		}
 		return s.explainPair(x, s.rating(x))
+	case r.Metric == "trust.tolerated_lies", r.Metric == "trust.judged_lies":
+		return s.explainTolerance()
 	case isConvergence(r):
 		node, peer, why := s.world.Metrics().Peers().Unconverged(s.until)
 		if why != "" {
@@ -73,6 +75,18 @@ func (s *trustSurvey) pairExample(reads []expect.Read) subject {
 	return s.explainLatest("the last block of an adversary", s.lastEvent(func(e *trace.Event) bool {
 		return s.isHonestBlock(e) && len(s.rolesOf(e.Peer)) > 0
 	}))
+}
+
+// explainTolerance names the pair behind trust.tolerated_lies.
+func (s *trustSurvey) explainTolerance() subject {
+	node, peer, lies := s.world.Metrics().Peers().MostTolerant()
+	if lies == 0 {
+		s.add("no honest node judged a lie without blocking its author")
+		return noPair
+	}
+	x := subject{node, peer}
+	return s.explainPair(x, fmt.Sprintf("%s tolerated %s from %s, and now rates it as %s",
+		s.name(node), human.PlainPlural(lies, "lie", "lies"), s.name(peer), s.level(x)))
 }
 
 // offendingPairs asks the metrics which pairs they count. If they are too low, it returns the pairs that they miss.

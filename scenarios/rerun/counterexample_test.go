@@ -182,3 +182,18 @@ adversary = [{ nodes = "n2", behaviour = "lie", %s }]`
 	require.NoError(t, err)
 	assert.Contains(t, textOf(x), `"not a" (version 1) contradicts what it knows`)
 }
+
+func TestTooManyToleratedLiesNameThePair(t *testing.T) {
+	s := load(t, `version = 4
+duration = "10s"
+topology = { kind = "full", nodes = 3 }
+handshake.auto = "all"
+trust.model = "beta"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "facts", from = "n2", to = "n1", arrivals = "periodic", interval = "2s", start = "1s" }]
+adversary = [{ nodes = "n2", behaviour = "lie" }]
+expect = [{ at_end = "trust.tolerated_lies <= 2" }]`)
+	report, err := rerun.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	require.NoError(t, err)
+	assert.Contains(t, textOf(report.Cause), "n1 tolerated 5 lies from n2")
+}

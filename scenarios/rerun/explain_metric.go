@@ -53,7 +53,7 @@ var metricExplainers = []struct {
 	{"trust.eclipse_ratio", pairsOf("trust.trusted_liars")},
 	{"trust.detection_ratio", pairsOf("trust.blocked_attackers", "trust.trusted_liars")},
 	{"trust.false_positive_ratio", pairsOf("trust.false_blocked")},
-	{"trust.converged trust.converged_at_ns", (*failureExplainer).convergence},
+	{"trust.converged trust.converged_at_ns trust.judged_lies trust.tolerated_lies", (*failureExplainer).convergence},
 	{"memory.behind memory.completeness", (*failureExplainer).memoryNodes},
 	{"mobility", (*failureExplainer).contacts},
 	{"handshakes trust claims sessions memory", (*failureExplainer).occurrences},

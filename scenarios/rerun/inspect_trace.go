@@ -128,6 +128,8 @@ type tracedState struct {
 	last      clock.Time // of the latest event, counted or not
 	faults    []string
 	nodes     []tracedNode
+
+	mayHaveLies bool
 }
 
 // tracedNode is the state of a node as last recorded. The maps are by peer or destination.
@@ -146,6 +148,7 @@ func newTracedState(h *trace.Header, c *world.Config, until clock.Time) *tracedS
 	ledger := trace.NewLedger(len(h.Names), c.SeenMax)
 	s := &tracedState{
 		header: h, until: until, digest: trace.NewDigest(h.Names), complete: h.Complete(), faults: []string{}, nodes: make([]tracedNode, len(h.Names)),
+		mayHaveLies: len(c.Dishonest) > 0,
 		observers: trace.Observers{
 			Ledger: ledger, Metrics: trace.NewMetrics(ledger, metrics), Conservation: trace.NewConservation(ledger, h.Names), Effects: trace.NewEffects(),
 			HopLimit: trace.NewHopLimitCheck(c.MaxHops, h.Names), NoRevisit: trace.NewNoRevisit(ledger, h.Names, c.Dishonest...),
@@ -250,6 +253,9 @@ func (s *tracedState) snapshot(nodes []sim.NodeID) *scenarios.Snapshot {
 		clear(m.Metrics.ControlBytes)
 		if m.Metrics.Radio != nil { // nor who overhears a frame
 			m.Missing = append(m.Missing, "metrics.radio.busy")
+		}
+		if s.mayHaveLies { // nor the lies that change no level
+			m.Missing = append(m.Missing, "metrics.trust.judged_lies", "metrics.trust.tolerated_lies")
 		}
 	} else {
 		m.Missing = append(m.Missing, "events", "digest", "metrics")

@@ -243,6 +243,8 @@ var naturalExpectations = []struct {
 	{withTrust, "trust.false_accusations == 0", []breakage{nothingArrives, nobodyMeets}},
 	{withTrust, "trust.evicted.introductions + trust.evicted.relays + trust.evicted.requests + trust.evicted.polls + trust.evicted.claims == 0", []breakage{nothingArrives, nobodyMeets}},
 	{withLiar, "trust.missed_liars == 0", []breakage{nobodyMeets, halfCutOff}},
+	{withLiar, "trust.tolerated_lies <= 2", []breakage{nobodyMeets, nothingArrives}},
+	{withLiar, "trust.judged_lies > 0", []breakage{nobodyMeets}},
 	{withLiar, "trust.met_liars == 5", []breakage{nobodyMeets, fewMeet}},
 	{withLiar, "trust.trusted_liars == 0", []breakage{nobodyMeets, halfCutOff}},
 	{withLiar, "trust.eclipse_ratio < '10%'", []breakage{nobodyMeets, halfCutOff}},

@@ -32,6 +32,9 @@ var neverNonZero = map[string]string{
 
 	"claims.unsent": "no event shows an unsent claim; tests/verdicts checks the count",
 
+	"trust.judged_lies":    "no event shows a lie that changes no level; tests/verdicts checks the count",
+	"trust.tolerated_lies": "likewise",
+
 	"trust.evicted.polls": "needs more than maxEvents events; counted like every other list",
 }
 

@@ -105,6 +105,10 @@ func (r *run) handshakesAndTrust(m metrics) {
 	}
 	s.countPairs(m)
 	s.exposure(m)
+	m.set("trust", metrics{"judged_lies": 0, "tolerated_lies": 0})
+	if len(r.adversaries) > 0 && len(r.Knowledge.Facts) > 0 {
+		m.set("trust", metrics{"judged_lies": unknown{}, "tolerated_lies": unknown{}})
+	}
 	converged, at := r.handshakes(m, s.up) == 0 && s.settled(), int64(0)
 	if converged && len(s.changes) > 0 {
 		at = s.changes[len(s.changes)-1]

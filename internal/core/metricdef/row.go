@@ -37,6 +37,7 @@ const (
 	HonestPeers
 	AnyPeers
 	MetLiars
+	JudgedLies
 	MetAttackers
 	AttackerPairs
 	SentClaims
