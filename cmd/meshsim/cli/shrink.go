@@ -170,6 +170,11 @@ func (p *printer) shrunkRepair(indent string, r *campaign.Repair) {
 		p.Line("%strigger: %s", indent, repairWithFlags(r))
 		p.Line("%sfix: %s", indent, repairWithFlags(r.Fix))
 	}
+	if e := cmp.Or(r.Fix, r).Evidence; e != nil && e.Seeds > 0 {
+		p.Line("%sevidence: %s (unshrunk, with no new faults)", indent, e.String())
+	} else if e != nil {
+		p.Line("%sevidence: %s", indent, e.String())
+	}
 	if len(r.Causes) > 0 && r.Causes[0].Kind == "code" {
 		p.Line("%sa shrunk scenario can demand more of your code; if it still fails after your fix, check the original", indent)
 	}

@@ -164,15 +164,31 @@ func isUnder(name string, paths ...string) bool {
 
 // Settings lists the keys that can cause a failure.
 func Settings(s *scenarios.Scenario) []edit.Setting {
-	return slices.DeleteFunc(edit.Settings((*schema.Scenario)(s)), func(k edit.Setting) bool { return !isBlamed(k.Key) })
+	all := edit.Settings((*schema.Scenario)(s))
+	isTopology := topologyKeys(all)
+	return slices.DeleteFunc(all, func(k edit.Setting) bool { return !isBlamed(k.Key) || isTopology(k.Key) })
+}
+
+// topologyKeys returns a test for the keys of [[links]] that too many entries set to be exceptions, such as measured latencies.
+func topologyKeys(all []edit.Setting) func(key string) bool {
+	const maxExceptions = 3
+	fieldOf := func(key string) string { return key[strings.Index(key, ".")+1:] }
+	uses := map[string]int{}
+	for _, k := range all {
+		if isUnder(k.Key, "links") && !k.IsDefault() {
+			uses[fieldOf(k.Key)]++
+		}
+	}
+	return func(key string) bool { return isUnder(key, "links") && uses[fieldOf(key)] > maxExceptions }
 }
 
 // omissions resets the settings that differ from their defaults. All keys of an entry
 // [[links]] count as one.
 func omissions(s *scenarios.Scenario) []Change {
 	var all []Change
+	isTopology := topologyKeys(edit.Settings((*schema.Scenario)(s)))
 	for _, e := range edit.Simpler((*schema.Scenario)(s)) {
-		if !isBlamed(e.Omits) {
+		if !isBlamed(e.Omits) || isTopology(e.Omits) {
 			continue
 		}
 		key := locate(s, e.Omits)

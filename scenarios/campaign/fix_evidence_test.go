@@ -1,0 +1,71 @@
+package campaign_test
+
+import (
+	"cmp"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/testsize"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+	"meshsim/sim"
+)
+
+func TestTheEvidenceOfAFixCanBeRecounted(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ file, seed, fix string }{
+		{"heartbeats", "2", "session.heartbeat_timeout=4s"},
+		{"fanout", "14", "routing.fanout=6"},
+	} {
+		s := causeCase(t, c.file, "seed="+c.seed)
+		repair := campaign.Repairer{}.Repair(s, runWith(t, s))
+		fix := cmp.Or(repair.Fix, repair)
+		require.Equal(t, []string{c.fix}, fix.Set)
+		want := campaign.Evidence{}
+		for want.FailedWithout < 12 && want.Seeds < 100 {
+			want.Seeds++
+			other := s.WithSeed(s.Seed + sim.Seed(want.Seeds))
+			if runWith(t, other).Verdict == scenarios.Failed {
+				want.FailedWithout++
+			}
+			if !runWith(t, other, c.fix).OK {
+				want.FailedWith++
+			}
+		}
+		assert.Equal(t, &want, fix.Evidence, c.file)
+	}
+}
+
+func TestAFixOfCostlyRunsHoldsOnItsSeedOnly(t *testing.T) {
+	t.Parallel()
+	s := causeCase(t, "fanout", "seed=14")
+	failed := runWith(t, s)
+	repair := campaign.Repairer{Events: 15 * int64(failed.Events)}.Repair(s, failed)
+	assert.Equal(t, "on this seed only", cmp.Or(repair.Fix, repair).Evidence.String())
+}
+
+func TestTheFixIsASettingOfAProtocol(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		file, trigger, fix string
+		quick              bool
+	}{
+		{"lossy-detour", "c – d", "routing.metric=etx", true},
+		{"small-window", "link.latency", "session.window=256", true},
+		{"blocked-relay", "lie n6", "routing.strategy=link_state", false},
+		{"storm", "link.latency", "routing.damping=true", false},
+	} {
+		t.Run(c.file, func(t *testing.T) {
+			if !c.quick {
+				testsize.FullOnly(t)
+			}
+			s := causeCase(t, c.file)
+			repair := campaign.Repairer{}.Repair(s, runWith(t, s))
+			require.NotNil(t, repair.Fix)
+			assert.Equal(t, c.trigger, repair.Causes[0].Name)
+			assert.Equal(t, []string{c.fix}, repair.Fix.Set)
+		})
+	}
+}
