@@ -95,6 +95,7 @@ func TestFailingRunIsReported(t *testing.T) {
  +at_end: traffic.delivery_ratio .*
  +found traffic.delivery_ratio = \d\d(?:\.\d\d?)? % at 2s
   cause       it passes with the default link.loss: --set .*
+              evidence: of 12 other seeds, 12 fail without this change and 1 with it
  +31 of \d+ deliveries are missing:
 (?s:.*) lost on n\d → n\d \(random loss\)
 `, got.stdout)
