@@ -171,7 +171,7 @@ func (p *printer) shrunkRepair(indent string, r *campaign.Repair) {
 		p.Line("%sfix: %s", indent, repairWithFlags(r.Fix))
 	}
 	if e := cmp.Or(r.Fix, r).Evidence; e != nil && e.Seeds > 0 {
-		p.Line("%sevidence: %s (unshrunk, with no new faults)", indent, e.String())
+		p.Line("%sevidence: %s (before shrinking)", indent, e.String())
 	} else if e != nil {
 		p.Line("%sevidence: %s", indent, e.String())
 	}

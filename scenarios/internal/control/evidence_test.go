@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/sim"
 )
 
 func TestOtherSeedsRefuteALuckyRepair(t *testing.T) {
@@ -23,4 +24,10 @@ func TestOtherSeedsRefuteALuckyRepair(t *testing.T) {
 	require.Len(t, passed, 1)
 	assert.Equal(t, "5", passed[0].Repair[0].Value)
 	assert.Equal(t, Evidence{Seeds: 60, FailedWithout: 12}, passed[0].Evidence)
+
+	c = &Search{Scenario: s, Original: run(s), Run: run, Budget: Budget{200, 1000}}
+	c.Redraw = func(sim.Seed) *scenarios.Scenario { return s.WithSeed(0) } // other faults never make it fail
+	passed = c.Try(tune("routing.max_hops", "5"))
+	require.Len(t, passed, 1)
+	assert.Zero(t, passed[0].Evidence)
 }
