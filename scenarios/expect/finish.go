@@ -94,6 +94,8 @@ func (x *expectation) finishWindows(s *Set, end clock.Time) {
 	case x.verdict != "":
 	case x.spoiled != "":
 		x.vacuous(end, x.spoiled)
+	case x.endless && x.once && x.early > 0:
+		x.vacuous(end, "already true when the fault began, so later harm went unchecked; use settles instead of within")
 	case x.met > 0:
 		x.verdict, x.at, x.value = Passed, x.metAt, x.metText
 	case x.from != clock.Never:

@@ -59,6 +59,13 @@ func (c vocabularyCheck) pairsNodeWithItself(call *ast.CallNode) bool {
 }
 
 func (c vocabularyCheck) isPercentage(node ast.Node) bool {
+	if n, ok := c.valueOf(node).(*ast.BinaryNode); ok && n.Operator == "-" {
+		whole, isInteger := n.Left.(*ast.IntegerNode)
+		return isInteger && whole.Value == 1 && c.isPercentage(n.Right)
+	}
+	if n, ok := c.valueOf(node).(*ast.FloatNode); ok && 0 < n.Value && n.Value < 1 {
+		return true
+	}
 	return c.literals[c.valueOf(node)] == ratio
 }
 
@@ -66,6 +73,9 @@ func (c vocabularyCheck) isPercentage(node ast.Node) bool {
 func (c vocabularyCheck) isCount(node ast.Node) bool {
 	switch n := c.valueOf(node).(type) {
 	case *ast.BuiltinNode:
+		if isAmong(n.Name, "min max abs int float") {
+			return !slices.ContainsFunc(n.Arguments, func(a ast.Node) bool { return !c.isCount(a) })
+		}
 		return n.Name == "count" || n.Name == "len"
 	case *ast.BinaryNode:
 		return isAmong(n.Operator, "+ -") && c.isCount(n.Left) && c.isCount(n.Right)

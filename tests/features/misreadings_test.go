@@ -25,6 +25,10 @@ func TestExpressionsMustMeanWhatTheySay(t *testing.T) {
 	const count, pair, discarded, fine = "a count with a percentage", "the same node twice", "join conditions with and", ""
 	for _, c := range []struct{ expression, want string }{
 		{"traffic.delivered >= '99%'", count},
+		{"traffic.delivered >= 1 - '1%'", count},
+		{"min(traffic.delivered, traffic.sent) >= '99%'", count},
+		{"traffic.delivered >= (1 - '1%') * traffic.sent", fine},
+		{"traffic.delivered >= 0.99", count},
 		{"'5%' > drops.loss", count},
 		{"traffic.flows.t1.delivered >= '99%'", count},
 		{"traffic.honest.lost_by.loss < '1%'", count},
@@ -73,5 +77,14 @@ func TestALimitCountsFromTheBeginningOfAnEndlessFault(t *testing.T) {
 		r, _ = scenariotest.Events(t, text, "expect[0].limit=11s")
 		assert.Equal(t, scenarios.Passed, r.Verdict, form)
 		assert.InDelta(t, 9.5, time.Duration(r.Expectations[0].TookNS).Seconds(), 0.6, "the dead interval")
+	}
+}
+
+func TestTheStateBeforeTheHarmOfAnEndlessFaultIsNoRecovery(t *testing.T) {
+	t.Parallel()
+	for form, want := range map[string]string{"settles": scenarios.Failed, "within": scenarios.Vacuous} {
+		text := fmt.Sprintf(`%sexpect = [{ %s = "last('9s').traffic.availability >= '90%%'", after = "crash", limit = "5s" }]`, failover, form)
+		r, _ := scenariotest.Events(t, text, "fault[0].nodes=n2")
+		assert.Equal(t, want, r.Verdict, form)
 	}
 }
