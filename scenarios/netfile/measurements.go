@@ -2,8 +2,8 @@ package netfile
 
 import (
 	"cmp"
-	"strconv"
 
+	"meshsim/internal/output/shell"
 	"meshsim/sim"
 )
 
@@ -65,7 +65,7 @@ func (b *builder) average(index int32, row *Link) {
 	if !b.borrowed[index] && link.Known&^hasLevel != 0 {
 		message := "repeats a link in a table with a time column; using the mean of each value ("
 		for _, title := range b.timeTitles {
-			message += "--assume " + strconv.Quote(title+"=comment") + " "
+			message += "--assume " + shell.Quote(title+"=comment") + " "
 		}
 		b.note(Problem{Line: row.Line, Message: message + "reads parallel links instead)"})
 	}

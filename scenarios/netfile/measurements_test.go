@@ -60,7 +60,7 @@ func TestNeighboursOfBabeld(t *testing.T) {
 
 func TestAveragingNamesTheColumnToSetAside(t *testing.T) {
 	_, problems := parse(CSV, []byte("from,to,latency_ms,date\np,q,4,2021-03-01\np,q,600,2019-07-12\n"), 100, 100)
-	assert.Contains(t, told(problems), `--assume "date=comment"`)
+	assert.Contains(t, told(problems), `--assume date=comment`)
 }
 
 func TestETXCoversBothDirections(t *testing.T) {

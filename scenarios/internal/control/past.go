@@ -41,6 +41,12 @@ func KeepsPast(s *scenarios.Scenario, duration time.Duration, stop func() bool) 
 	return original != "" && original == digestOf(other, end)
 }
 
+// coversOriginal reports whether a repair's duration is fair. A shorter run may merely end before the failure.
+func (c *Search) coversOriginal(r Repair) bool {
+	duration := r.Of(c.Scenario).Duration
+	return duration >= c.Scenario.Duration && KeepsPast(c.Scenario, duration, c.Stop)
+}
+
 // past is a sink that digests the events before a time.
 type past struct {
 	digest *trace.Digest
