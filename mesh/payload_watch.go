@@ -89,3 +89,9 @@ func (k *Keyring) fingerprint(p Payload) (f fingerprint) {
 	f.add(item)
 	return f
 }
+
+func init() {
+	usercode.MarkBuiltIn(new(announcement), new(cipMessage), new(lipMessage), new(vectorPayload), new(requestPayload), new(hcpMessage),
+		new(advertPayload), new(helloPayload), new(Bytes), new(OpenPayload), new(rttSegment), new(syncRequest),
+		new(syncChunk), new(Record))
+}

@@ -75,6 +75,9 @@ func (c *check) search(t rapid.TB, o scenarios.Options, draw func(*rapid.T) *sce
 	defer func() {
 		if c.smallest != nil {
 			t.Log(termtext.Escape(c.report(t)))
+			if !c.usedT {
+				checkProbes(t, c.smallest.scenario, withStop(c.options, stopBeforeTimeout(t)), c.smallest.result)
+			}
 		}
 	}()
 	var verdicts tally.Tally

@@ -69,9 +69,11 @@ func (c *check) keptProblem(t rapid.TB, path string, code scenarios.Options) str
 		return "can't be read: " + err.Error()
 	}
 	tried := c.runFor(t, s)
-	switch {
-	case c.usedT:
+	if c.usedT {
 		return "fails: " + tried.why
+	}
+	checkProbes(t, s, c.options, tried.result)
+	switch {
 	case tried.signature != "":
 		var text strings.Builder
 		s.Record = nil // it describes the run before the code changed

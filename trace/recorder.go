@@ -158,3 +158,9 @@ func (h *Recorder) Checkpoints() []Checkpoint {
 	}
 	return h.digest.Checkpoints()
 }
+
+func init() {
+	usercode.MarkBuiltIn(new(Writer), new(AttackImpacts), new(ClaimCheck), new(LoopFree), new(Radios), new(SessionOnce),
+		new(ChannelOrder), new(Stores), new(TrustTransitions), new(TrustHandshake), new(Quorum), new(BlockedCheck),
+		new(ownCheck), new(endCheck), new(eventCheck))
+}

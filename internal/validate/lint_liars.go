@@ -40,9 +40,7 @@ func missingForLies(s *schema.Scenario) string {
 
 // mayStateFacts reports whether traffic, an action, a Sybil attack or custom code can bring up a fact.
 func mayStateFacts(s *schema.Scenario) bool {
-	code := build.CodeOf(s)
-	code.NewTrust = nil // it sends nothing
-	if build.HasPrograms(s) || !code.IsZero() {
+	if build.HasPrograms(s) || build.Describe(s).ChangesProtocols() {
 		return true
 	}
 	for _, a := range s.Actions {

@@ -38,14 +38,12 @@ func usesOfNeighbours(s *schema.Scenario) (uses []string) {
 			uses = append(uses, name)
 		}
 	}
-	code := build.CodeOf(s)
-	code.Hosts, code.NewTrust = nil, nil // these leave the choice of neighbours to the built-in node
 	add(hasFanout(s), "the fanout")
 	add(s.Registry.Start == "neighbours", "registry.start")
 	add(s.Handshake.Auto == "neighbours", "handshake.auto")
 	add(slices.ContainsFunc(s.Faults, drawsLinks), "faults on random links")
 	add(s.Radio != nil && strategy.Of(s.Routing.Strategy).OneHop, "direct routing on radios")
-	add(code.String() != "" || build.HasPrograms(s), "any use of neighbours in your code")
+	add(build.Describe(s).SendsMessages || build.HasPrograms(s), "any use of neighbours in your code")
 	return uses
 }
 

@@ -30,8 +30,7 @@ func lintTrust(b *build.Builder, r *schema.Report) {
 	}
 	lintTrustModel(b, r)
 	lintProofs(b, r)
-	code := build.CodeOf(s)
-	closureIsBound := code.NewTrust == nil && code.PerRun == nil // a model in Go may trust without a proof
+	closureIsBound := !build.Describe(s).ChangesTrust // a model in Go may trust without a proof
 	if !lintQuorum(b, r) && closureIsBound && (build.Handshaking(s) || b.Anchored()) {
 		lintUnreachableTrust(b, r)
 	}

@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 
+	"meshsim/internal/core/usercode"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -61,3 +62,5 @@ func (a *ack) Size() int64 { return a.size }
 
 // Code implements mesh.SealedPayload.
 func (a *ack) Code() uint64 { return a.code }
+
+func init() { usercode.MarkBuiltIn(new(ack)) }

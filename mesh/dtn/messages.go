@@ -5,6 +5,7 @@ import (
 
 	"github.com/zeebo/xxh3"
 
+	"meshsim/internal/core/usercode"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -180,3 +181,5 @@ func (p *payload) Size() int64 { return p.size }
 
 // Code implements mesh.SealedPayload.
 func (p *payload) Code() uint64 { return p.code }
+
+func init() { usercode.MarkBuiltIn(new(payload)) }

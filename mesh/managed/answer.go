@@ -3,6 +3,7 @@ package managed
 import (
 	"strconv"
 
+	"meshsim/internal/core/usercode"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -44,3 +45,5 @@ func (a *answer) Size() int64 { return ackBytes }
 
 // Code implements mesh.SealedPayload.
 func (a *answer) Code() uint64 { return sim.Hash(string(a.AppendJSON(nil))) }
+
+func init() { usercode.MarkBuiltIn(new(answer)) }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"weak"
 
 	"meshsim/internal/core/msgtype"
 	"meshsim/internal/core/usercode"
@@ -20,8 +19,6 @@ type customNode struct {
 	inside  mesh.Node // the built-in node that whole asked for, to wrap it
 	routing bool      // the node has a policy of its own
 	types   []string  // Go types of all that is custom
-
-	blankModel weak.Pointer[byte] // the latest trust model on which it tried a proof
 }
 
 func (c *customNode) note(what usercode.Kind, value any) {
@@ -30,7 +27,7 @@ func (c *customNode) note(what usercode.Kind, value any) {
 
 // readCustom tells the world what it must know of custom nodes.
 func (b *Builder) readCustom(c *world.Config) {
-	c.HashBytes = b.Options.Code().String() != "" || b.hosts != nil
+	c.HashBytes = b.Options.Code().facts().ChangesNodes() || b.hosts != nil
 	if b.Options.NewNode != nil {
 		c.Wrapped = func(id sim.NodeID) mesh.Node { return b.custom[id].inside }
 		c.OwnNode = func(id sim.NodeID) bool { return b.custom[id].whole != nil }

@@ -36,9 +36,7 @@ func (b *Builder) delayToFirstLie(liars []trace.Liar) []trace.Liar {
 // mayRaiseAnyFact reports whether Sybils or custom nodes can state any fact at any time.
 func (b *Builder) mayRaiseAnyFact() bool {
 	hasSybils := slices.ContainsFunc(b.Scenario.Adversaries, func(a schema.Adversary) bool { _, is := a.Behaviour.(schema.SybilAttack); return is })
-	code := b.Options.Code()
-	code.NewTrust = nil // a model sends no messages
-	return hasSybils || b.Programs != nil || !code.IsZero()
+	return hasSybils || b.Programs != nil || b.Options.Code().facts().ChangesProtocols()
 }
 
 // factsRaised returns for each fact the earliest time at which a node may propose or claim

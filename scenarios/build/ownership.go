@@ -1,10 +1,7 @@
 package build
 
 import (
-	"reflect"
-	"runtime"
 	"slices"
-	"weak"
 
 	"meshsim/scenarios/world"
 )
@@ -32,44 +29,10 @@ func (b *Builder) userEnv(env world.NodeEnv) world.NodeEnv {
 	return env
 }
 
-// OwnershipNotes reports, after a run, what users' code has changed or kept by mistake.
+// OwnershipNotes reports, after a run, what users' code has changed by mistake.
 func (b *Builder) OwnershipNotes() (notes []string) {
 	if b.sharedNames != nil && !slices.Equal(b.sharedNames, b.Mesh.IDs()) {
 		notes = append(notes, "your code changed NodeEnv.Names, which all nodes share in a mesh of this size; copy it first")
 	}
-	if b.holdsBlankModel() {
-		runtime.GC() // meshsim has dropped them all, so only users' code can keep one alive
-	}
-	if b.holdsBlankModel() {
-		notes = append(notes, "your code kept a blank trust model that was created only to try a proof, and may mistake it for the node's own; "+
-			"NewTrust must not register a model if NodeEnv.Trial is set")
-	}
 	return notes
-}
-
-func (b *Builder) holdsBlankModel() bool {
-	return slices.ContainsFunc(b.custom, func(c customNode) bool { return c.blankModel.Value() != nil })
-}
-
-// memoryOf returns a weak pointer to an object that a value keeps alive, or zero if it finds none.
-func memoryOf(v reflect.Value) (none weak.Pointer[byte]) {
-	const tiny = 16 // smaller objects may share an allocation, and so outlive their last use
-	switch v.Kind() {
-	case reflect.Map:
-		return weak.Make((*byte)(v.UnsafePointer()))
-	case reflect.Pointer:
-		if v.Type().Elem().Size() < tiny {
-			return memoryOf(v.Elem())
-		}
-		return weak.Make((*byte)(v.UnsafePointer()))
-	case reflect.Interface:
-		return memoryOf(v.Elem())
-	case reflect.Struct:
-		for i := range v.NumField() {
-			if p := memoryOf(v.Field(i)); p != none {
-				return p
-			}
-		}
-	}
-	return none
 }

@@ -7,7 +7,7 @@ const defaultMaxInFlight = 1_000_000
 
 // maxInFlight returns the limit that stops a packet storm. Built-in nodes need none.
 func (b *Builder) maxInFlight() int64 {
-	if b.Options.Code().String() == "" && b.Programs == nil && b.hosts == nil {
+	if !b.Options.Code().facts().ChangesNodes() && b.Programs == nil && b.hosts == nil {
 		return 0
 	}
 	allNodesFlood := int64(len(b.Mesh.Nodes)) * int64(len(b.Mesh.Links))

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"meshsim/internal/core/usercode"
 	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/fuzz/oracle/watched"
 	"meshsim/internal/fuzz/swarm"
@@ -75,3 +76,5 @@ func Draw(seed sim.Seed) *scenarios.Scenario { return swarm.Draw(seed) }
 // timeouts, while some of them fail and restart. It runs faster than a scenario from Draw, and
 // reaches deeper into the protocols.
 func CloseUp(of sim.Seed, i int) *scenarios.Scenario { return swarm.CloseUp(of, i) }
+
+func init() { usercode.MarkBuiltIn(new(runSize)) }

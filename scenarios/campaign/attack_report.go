@@ -68,7 +68,7 @@ func (r *AttackReport) findGap() string {
 	if r.Active == 0 {
 		return "no generated adversary had a chance to misbehave, so nothing was tested"
 	}
-	hasOwnChecks := len(r.scenario.Expects) > 0 || r.scenario.History != nil || r.scenario.Code().NewChecks != nil
+	hasOwnChecks := len(r.scenario.Expects) > 0 || r.scenario.History != nil || build.Describe((*schema.Scenario)(r.scenario)).AddsChecks
 	if !hasOwnChecks {
 		return "the scenario has no [[expect]], so no attack could fail it"
 	}
@@ -122,8 +122,7 @@ func (r *AttackReport) Summary() []string {
 
 // hasCustomMessages reports whether users' code may send messages, which no behaviour can forge.
 func hasCustomMessages(s *scenarios.Scenario) bool {
-	code := s.Code()
 	programs, _ := s.Programs() // the scenario has run
-	hasGoCode := code.NewNode != nil || code.NewPolicy != nil || code.NewProtocols != nil
+	hasGoCode := build.Describe((*schema.Scenario)(s)).SendsMessages
 	return hasGoCode || len(programs) > 0 || build.HasHosts((*schema.Scenario)(s))
 }

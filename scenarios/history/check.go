@@ -9,6 +9,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"meshsim/internal/core/usercode"
 	"meshsim/scenarios/expect"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -193,3 +194,5 @@ func (c *check) findViolation() (ops []*operation, seq uint64, err error) {
 func Checked(checks []trace.CheckingSink) bool {
 	return slices.ContainsFunc(checks, func(c trace.CheckingSink) bool { _, ok := c.(*check); return ok })
 }
+
+func init() { usercode.MarkBuiltIn(new(check)) }

@@ -7,6 +7,7 @@ import (
 	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -36,9 +37,8 @@ func (p *RecordedRun) newObserver(until clock.Time, nodes ...sim.NodeID) *nodeOb
 	if p.Scenario == nil {
 		return b
 	}
-	code := p.options.Code().Over(p.Scenario.Code())
 	switch {
-	case code.NewTrust != nil || code.PerRun != nil:
+	case build.Describe(build.WithCode((*schema.Scenario)(p.Scenario), &p.options)).ChangesTrust:
 		b.otherModel = true
 	case p.Scenario.Trust.Model == "beta":
 		b.otherModel = true

@@ -10,6 +10,7 @@ import (
 	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
@@ -118,7 +119,7 @@ func compare(r *trace.Reader, s *scenarios.Scenario, o scenarios.Options) (*Repl
 		stopped = stopped || stop != nil && stop()
 		return stopped
 	}
-	result, err := s.Run(o)
+	result, err := run.Checked((*schema.Scenario)(s), o)
 	if err != nil {
 		return nil, 0, err
 	}

@@ -1,15 +1,25 @@
 package rerun
 
-import "meshsim/scenarios"
+import (
+	"meshsim/internal/core/usercode"
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+)
 
 // ErrInterrupted is returned when Options.Stop ended a run before there was an answer.
 var ErrInterrupted = scenarios.ErrInterrupted
 
 // runToEnd runs the scenario to its end; an interrupted run is an error.
 func runToEnd(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
-	r, err := s.Run(o)
+	r, err := run.Checked((*schema.Scenario)(s), o)
 	if err == nil && r.Interrupted {
 		return nil, ErrInterrupted
 	}
 	return r, err
+}
+
+func init() {
+	usercode.MarkBuiltIn(eventSink(nil), annotatedSink{}, new(eventRecorder), new(recentEvents), new(history), new(unannounced),
+		new(lossyComparer), new(nodeObserver), new(phaseCollector))
 }

@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/results/delivery"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -66,7 +67,7 @@ func BuildTimeline(s *scenarios.Scenario, o scenarios.Options) (*Timeline, error
 	n := newPhaseCollector(m.IDs(), s.Anchors(m), s.Misconducts(m), clock.Time(s.Duration))
 	n.hostOf = build.HostIndex((*schema.Scenario)(s))
 	o.Sinks = []trace.Sink{n}
-	r, err := s.Run(o)
+	r, err := run.Checked((*schema.Scenario)(s), o)
 	if err != nil {
 		return nil, err
 	}

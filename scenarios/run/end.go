@@ -6,16 +6,6 @@ import (
 	"meshsim/trace"
 )
 
-// usePerRun replaces Options.PerRun with the code that it creates for this run.
-func usePerRun(b *build.Builder) error {
-	if b.Options.PerRun == nil {
-		return nil
-	}
-	code, err := b.Options.Code().ForRun(b.Mesh.IDs())
-	b.Options = b.Options.With(code)
-	return err
-}
-
 // watchEnd adds Options.AtEnd to the checks, and remembers those that wait for the end.
 func (r *execution) watchEnd(c *world.Config) {
 	if r.Options.AtEnd != nil {

@@ -32,7 +32,7 @@ func (r *Result) Record(description string) *schema.Record {
 // result, as after a panic, the record has no digest. It still names the programs
 // and the Go code, because without them the file would run built-in nodes and might pass.
 func RecordOf(s *schema.Scenario, description string, r *Result, err error) *schema.Record {
-	record := &schema.Record{Engine: Engine, Failure: description, Programs: build.ProgramFiles(s), Code: build.CodeOf(s).String()}
+	record := &schema.Record{Engine: Engine, Failure: description, Programs: build.ProgramFiles(s), Code: codeToRecord(s)}
 	var crash *Crash
 	switch {
 	case r != nil:

@@ -12,7 +12,7 @@ func (r *execution) watchHistory(config *world.Config) {
 	switch {
 	case r.Scenario.History != nil:
 		config.Checks = append(config.Checks, history.BuiltIn(r.Scenario.History.Model, r.Mesh.IDs()))
-	case !history.Checked(config.Checks) && (r.Programs != nil || r.commands != nil || r.Options.Code().String() != ""):
+	case !history.Checked(config.Checks) && (r.Programs != nil || r.commands != nil || r.userCode.ChangesNodes()):
 		config.Sinks = append(config.Sinks, &r.unchecked)
 	}
 	for _, check := range config.Checks {

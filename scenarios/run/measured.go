@@ -35,7 +35,7 @@ func (r *execution) addMeasuredWarnings(res *Result) {
 	r.addTrustWarnings(res)
 	r.addFailoverWarnings(res)
 	reads := r.expects.ReadsMetric
-	sendsOwnMessages := r.Programs != nil || build.CodeOf(r.Scenario).NewProtocols != nil
+	sendsOwnMessages := r.Programs != nil || r.Options.NewProtocols != nil
 	if sendsOwnMessages && reads("traffic.redelivered") {
 		res.warn("own_messages", "traffic.redelivered counts only the scenario's traffic, not the messages that your code sends; "+
 			"count their repeats in your code, and report the number")

@@ -35,7 +35,7 @@ func TraceHeader(s *schema.Scenario) (trace.Header, error) {
 	}
 	return trace.Header{
 		Meshsim: Version, Engine: Engine, Scenario: whole.Name, ScenarioSHA256: sum, ScenarioTOML: string(whole.TOML()),
-		Files: files, Programs: build.ProgramFiles(s), Code: build.CodeOf(s).String(), Seed: whole.Seed, Epoch: whole.Epoch, Names: m.IDs(),
+		Files: files, Programs: build.ProgramFiles(s), Code: codeToRecord(s), Seed: whole.Seed, Epoch: whole.Epoch, Names: m.IDs(),
 	}, nil
 }
 
@@ -72,7 +72,7 @@ func StateBefore(s *schema.Scenario, seq uint64, ids []string, o build.Options) 
 		return nil, err
 	}
 	shot.run = r
-	if _, err := r.run(); err != nil {
+	if _, err := r.run(nil); err != nil {
 		return nil, err
 	}
 	return shot.states, nil

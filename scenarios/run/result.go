@@ -75,6 +75,8 @@ type Result struct {
 	answers  *program.Recording
 	programs map[string]string // SHA-256 of the programs' files
 
+	disturbance *Disturbance // nil until CheckProbes has repeated the run
+
 	probes `json:"-"`
 }
 

@@ -35,7 +35,16 @@ func Run(s *schema.Scenario, o build.Options) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r.run()
+	return r.run(nil)
+}
+
+// Checked is Run followed by CheckProbes, with the final verdict in the trace too. Commands get their verdicts from it.
+func Checked(s *schema.Scenario, o build.Options) (*Result, error) {
+	r, err := prepare(s, o)
+	if err != nil {
+		return nil, err
+	}
+	return r.run(func(result *Result) { CheckProbes(s, o, result) })
 }
 
 // World returns the world of the scenario before its first event, for callers that
@@ -55,6 +64,7 @@ func World(s *schema.Scenario, o build.Options) (*world.World, error) {
 // execution is a run in progress: the world, and what evaluates it.
 type execution struct {
 	*build.Builder
+	userCode usercode.Facts
 	world    *world.World
 	expects  *expect.Set
 	observer *observer            // of expects
@@ -70,7 +80,8 @@ type execution struct {
 
 	probesNoted bool // see reportProbes
 
-	unchecked uncheckedHistory
+	unchecked  uncheckedHistory
+	endedEarly bool
 
 	lostAtBlockedRelays int64 // see watchBlockedRelays
 
@@ -81,13 +92,11 @@ type execution struct {
 }
 
 func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
-	b, err := newBuilder(build.WithCode(s, &o), o)
+	r, err := newExecution(s, o)
 	if err != nil {
 		return nil, err
 	}
-	if err := usePerRun(b); err != nil {
-		return nil, err
-	}
+	b := r.Builder
 	if err := build.CheckCode(b.Scenario, b.Options.Code()); err != nil {
 		return nil, err
 	}
@@ -100,7 +109,6 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	if err := leaveOut(s.Record, &b.Options); err != nil {
 		return nil, err
 	}
-	r := &execution{Builder: b}
 	if r.commands, err = prepareCommands(b); err != nil {
 		return nil, err
 	}
@@ -171,11 +179,24 @@ func (r *execution) newWorld(config world.Config) (err error) {
 	return err
 }
 
-// newBuilder validates a scenario and returns its builder.
-func newBuilder(s *schema.Scenario, o build.Options) (b *build.Builder, err error) {
+// newExecution validates a scenario, and creates its builder and the code of this run.
+func newExecution(s *schema.Scenario, o build.Options) (*execution, error) {
+	s = topology.Completed(build.WithCode(s, &o))
+	var names []string
+	if build.CodeOf(s).PerRun != nil { // the warnings depend on its result, and a run may call it only once
+		m, err := validate.Runnable(s, nil)
+		if err != nil {
+			return nil, err
+		}
+		names = m.IDs()
+	}
+	code, facts, err := build.CodeForRun(s, names)
+	if err != nil {
+		return nil, err
+	}
 	var m *topology.Mesh
 	var warnings []schema.Problem
-	if s = topology.Completed(s); o.OutcomeOnly {
+	if o.OutcomeOnly {
 		m, err = validate.Runnable(s, nil)
 	} else {
 		m, warnings, err = validate.ValidMesh(s)
@@ -183,7 +204,12 @@ func newBuilder(s *schema.Scenario, o build.Options) (b *build.Builder, err erro
 	if err != nil {
 		return nil, err
 	}
-	return build.NewBuilder(s, m, o, warnings)
+	b, err := build.NewBuilder(s, m, o, warnings)
+	if err != nil {
+		return nil, err
+	}
+	b.Options = b.Options.With(code)
+	return &execution{Builder: b, userCode: facts}, nil
 }
 
 // activeFaults returns the faults that are applied in this run.
@@ -226,7 +252,22 @@ func (r *execution) fail(f expect.Failure) {
 	}
 }
 
-func (r *execution) run() (result *Result, err error) {
+// run lets check, which may be nil, amend the result after the hosts have ended, and before the trace does.
+func (r *execution) run(check func(*Result)) (*Result, error) {
+	result, err := r.simulate()
+	if err != nil {
+		return nil, err
+	}
+	if check != nil {
+		check(result)
+	}
+	if r.writer != nil {
+		err = r.writer.End(result.Events, result.Digest, result.Verdict, r.endedEarly || result.Interrupted)
+	}
+	return result, err
+}
+
+func (r *execution) simulate() (result *Result, err error) {
 	defer r.Close()
 	if err := r.StartPrograms(); err != nil {
 		return nil, err
@@ -263,10 +304,7 @@ func (r *execution) run() (result *Result, err error) {
 		return nil, err
 	}
 	result.WallNS = int64(time.Since(started))
-	if r.writer != nil {
-		early := reached != world.Stuck && r.world.Failure() == "" && r.world.Now() < end
-		return result, r.writer.End(result.Events, result.Digest, result.Verdict, early || result.Interrupted)
-	}
+	r.endedEarly = reached != world.Stuck && r.world.Failure() == "" && r.world.Now() < end
 	return result, nil
 }
 

@@ -11,7 +11,7 @@ import (
 // reads the record before the end, and in which no code of the user's gets or makes events.
 func (r *execution) usesSecondCore() bool {
 	o := &r.Options
-	return o.SecondCore && !r.readsInstants() && len(o.Sinks) == 0 && o.Code().IsZero() && r.Programs == nil && r.commands == nil
+	return o.SecondCore && !r.readsInstants() && len(o.Sinks) == 0 && !r.userCode.Any() && r.Programs == nil && r.commands == nil
 }
 
 // secondCore is a trace.Worker with a goroutine. Only empty batches come back, so the scheduler

@@ -7,6 +7,8 @@ import (
 	"meshsim/internal/effective"
 	"meshsim/mesh"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/expect"
+	"meshsim/scenarios/program"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
@@ -16,7 +18,7 @@ import (
 func (r *execution) watchUserCode(c *world.Config) {
 	o := &r.Options
 	c.OnSent, c.OnOffered = withCopies(o.OnSent), withCopies(o.OnOffered)
-	if o.NewNode == nil && o.NewPolicy == nil && o.NewProtocols == nil {
+	if !r.userCode.SendsMessages {
 		return
 	}
 	c.OnChangedPayload = func(typ string, p mesh.Payload) {
@@ -30,14 +32,22 @@ func (r *execution) watchUserCode(c *world.Config) {
 }
 
 func withCopies(hook func(*mesh.Envelope)) func(*mesh.Envelope) {
-	if hook == nil || !usercode.Func(hook) {
-		return hook
+	if hook == nil {
+		return nil
 	}
 	return func(e *mesh.Envelope) {
 		given := mesh.NewEnvelope()
 		given.Become(e)
 		hook(given)
 	}
+}
+
+// codeToRecord names the options without which a scenario would give another run.
+func codeToRecord(s *schema.Scenario) string {
+	if !build.Describe(s).ChangesNodes() {
+		return ""
+	}
+	return build.CodeOf(s).String()
 }
 
 // checkRecordedCode keeps a regression test from passing with built-in code in place of the code that it tests.
@@ -74,6 +84,13 @@ func CheckProbes(s *schema.Scenario, o build.Options, r *Result) Disturbance {
 	if !Probed(r) {
 		return Disturbance{}
 	}
+	if r.disturbance == nil {
+		r.disturbance = new(repeatWithoutProbes(s, o, r))
+	}
+	return *r.disturbance
+}
+
+func repeatWithoutProbes(s *schema.Scenario, o build.Options, r *Result) Disturbance {
 	quiet := o.SameRun()
 	quiet.OutcomeOnly = true
 	quiet.OnNote = func(string) {}
@@ -89,6 +106,10 @@ func CheckProbes(s *schema.Scenario, o build.Options, r *Result) Disturbance {
 	bare := s.Clone()
 	bare.Expects, bare.Record, bare.Sweep = nil, nil, nil
 	again, err := Run(bare, quiet)
+	if err == nil && again.Interrupted && r.OK { // it must not be stored as a pass
+		r.Interrupted = true
+		r.setVerdict()
+	}
 	if err == nil && (again.Interrupted || again.Digest == first.Digest) {
 		return Disturbance{}
 	}
@@ -98,4 +119,8 @@ func CheckProbes(s *schema.Scenario, o build.Options, r *Result) Disturbance {
 		text += "; without the checks: " + err.Error()
 	}
 	return Disturbance{Text: text, Fatal: r.distrust(s, &o, "harmless_probes", text)}
+}
+
+func init() {
+	usercode.MarkBuiltIn(new(expect.Set), new(expect.Formulas), new(uncheckedHistory), new(program.Recording))
 }

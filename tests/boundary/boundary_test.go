@@ -49,9 +49,8 @@ func load(t *testing.T, version int, text string) *scenarios.Scenario {
 
 func runChecked(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
 	o.OnNote = func(string) {}
-	r, err := s.Run(o)
+	r, err := run.Checked((*schema.Scenario)(s), o)
 	require.NoError(t, err)
-	run.CheckProbes((*schema.Scenario)(s), o, r)
 	return r
 }
 
@@ -69,7 +68,6 @@ func TestCarelessCodeRunsLikeCarefulCodeOrIsTold(t *testing.T) {
 		{name: "sessions", scenario: sessions, version: 4, points: []string{"OnOffered", "Next", "Step", "Acts"}},
 		{name: "requests", scenario: requests, version: 4, points: []string{"Reply"}},
 		{name: "votes", scenario: votes, version: 3, points: []string{"Judge", "Count"}},
-		{"proofs", proofs, 4, []string{"registered model"}, "NodeEnv.Trial", scenarios.Passed},
 		{"warning", wires, 3, []string{"payload"}, "changed after it was sent", scenarios.Passed},
 		{"wires", wires, 4, []string{"payload"}, "changed after it was sent", scenarios.Vacuous},
 		{"radios", radios, 4, []string{"payload"}, "changed after it was sent", scenarios.Vacuous},

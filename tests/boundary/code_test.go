@@ -88,11 +88,7 @@ func (u *user) options() scenarios.Options {
 		},
 		NewTrust: func(env world.NodeEnv) (trust.Model, error) {
 			u.keepEnv("NewTrust", env)
-			m := &model{user: u}
-			if u.point == "registered model" && !(u.careful && env.Trial) {
-				u.kept = append(u.kept, m)
-			}
-			return m, nil
+			return &model{user: u}, nil
 		},
 		NewNode: func(env world.NodeEnv) (mesh.Node, error) {
 			u.keepEnv("NewNode", env)

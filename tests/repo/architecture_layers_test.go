@@ -51,7 +51,7 @@ var bans = []ban{
 		rule:   "oracles are independent of the generators and of the algorithms that they check",
 		from:   oracles,
 		to:     append([]string{"rtt", "mesh/adaptive", "mesh/dtn", "mesh/managed", "mesh/ratelimit", "netmodel/radio", "netmodel/graph", "internal/core"}, generators...),
-		except: []string{"internal/core/inputlog"},
+		except: []string{"internal/core/inputlog", "internal/core/usercode"},
 	},
 	{rule: "only campaigns use the fuzzer", to: []string{"internal/fuzz"}, except: []string{"scenarios/campaign"}},
 	{

@@ -21,6 +21,8 @@ import (
 	"meshsim/internal/output/cleanup"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/sim/planted"
 	"meshsim/trace"
 )
@@ -241,7 +243,7 @@ func (c *checker) check() (*checked, error) {
 	if !out.OK {
 		return out, nil
 	}
-	if d := checkProbes(c.scenario, c.options, r); d.Fatal {
+	if d := run.CheckProbes((*schema.Scenario)(c.scenario), c.options, r); d.Fatal {
 		out.OK, out.LikelyCause = false, d.Text
 	}
 	return out, nil

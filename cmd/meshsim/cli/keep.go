@@ -189,7 +189,7 @@ func (a *app) tryKept(test, original *scenarios.Scenario) (verdict, note string,
 	if test.CheckCode() == nil {
 		o, _, done := a.watch(test.Name)
 		defer done()
-		r, err := test.Run(o)
+		r, err := runChecked(test, o)
 		if r != nil {
 			a.warnOfChangedRun(original, r, false)
 		}

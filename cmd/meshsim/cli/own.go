@@ -12,6 +12,8 @@ import (
 
 	"meshsim/internal/hosting/isolate"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 )
 
 // MainWith is Main for nodes of one's own: every command runs them, by the options
@@ -97,4 +99,8 @@ func (a *app) repeating(code string, o scenarios.Options) scenarios.Options {
 func Command() *cobra.Command {
 	a := &app{in: os.Stdin, out: os.Stdout, err: os.Stderr, program: defaultProgram}
 	return a.root()
+}
+
+func runChecked(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+	return run.Checked((*schema.Scenario)(s), o)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
+	"meshsim/internal/core/usercode"
 	"meshsim/internal/output/outfile"
 	"meshsim/internal/output/shell"
 	"meshsim/internal/results/engines"
@@ -22,6 +23,7 @@ import (
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
+	"meshsim/trace/export"
 	"meshsim/trace/report"
 )
 
@@ -381,4 +383,8 @@ func (s *subject) groups(kind schema.FaultKind) []int {
 		}
 	}
 	return of
+}
+
+func init() {
+	usercode.MarkBuiltIn(new(report.Collector), new(export.Writer), new(deliveries), new(nodeCounts))
 }

@@ -44,12 +44,11 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 		return err
 	}
 	options := scenarios.Options{FailFast: f.failFast, Stop: func() bool { return ctx.Err() != nil }}
-	r, err := s.Run(options)
+	r, err := runChecked(s, options)
 	a.crashes.add(s, err, f)
 	if err != nil {
 		return err
 	}
-	checkProbes(s, options, r)
 	addGoProperty(s, r)
 	o.judge(s, r, f.strict)
 	o.warnings = warningsOfRun(s, r)

@@ -58,11 +58,8 @@ func (a *app) runSeeds(files []string, f runFlags) error {
 			return
 		}
 		seeded := s.WithSeed(plan.Seeds.At(i))
-		if all[i], errs[i] = seeded.Run(o); errs[i] == nil {
+		if all[i], errs[i] = runChecked(seeded, o); errs[i] == nil {
 			f.markWeakDisk(seeded, all[i], o)
-			if i == 0 {
-				checkProbes(seeded, o, all[i])
-			}
 		}
 	}, func(done, i int) {
 		r := all[i]

@@ -1,28 +1,17 @@
 // Package usercode tells users' code from meshsim's own. Only the former needs copies of what it is given.
 package usercode
 
-import (
-	"reflect"
-	"runtime" //meshsim:allow import: it only looks up the name of a function
-	"strings"
-)
+import "reflect"
 
-// Type reports whether a user has declared the type of v, which must not be nil.
-func Type(v any) bool {
-	t := reflect.TypeOf(v)
-	if t.Kind() == reflect.Pointer {
-		t = t.Elem()
+// builtIn holds exact types, because a marker method would also mark users' types that embed ours.
+var builtIn = map[reflect.Type]bool{}
+
+// MarkBuiltIn spares the types of some values the copies and checks that users' code gets. Only init may call it.
+func MarkBuiltIn(values ...any) {
+	for _, v := range values {
+		builtIn[reflect.TypeOf(v)] = true
 	}
-	return isUsers(t.PkgPath())
 }
 
-// Func reports whether a user has declared a function, which must not be nil.
-func Func(f any) bool {
-	path, _, _ := strings.Cut(runtime.FuncForPC(reflect.ValueOf(f).Pointer()).Name(), ".")
-	return isUsers(path)
-}
-
-// isUsers counts examples and external tests as users, so that they see what users see.
-func isUsers(path string) bool {
-	return !strings.HasPrefix(path, "meshsim/") || strings.HasPrefix(path, "meshsim/examples/") || strings.HasSuffix(path, "_test")
-}
+// Type reports whether v counts as users' code, as everything does that isn't marked.
+func Type(v any) bool { return !builtIn[reflect.TypeOf(v)] }

@@ -107,8 +107,7 @@ func (m *outageModel) knowsOfCrash(e *trace.Event) bool {
 	if m.Scenario.Routing.Strategy != "shortest_path" || e.Destination == sim.Everyone || e.ByRadio() || m.Events[max(1, e.Cause)-1].T != e.T {
 		return false
 	}
-	own := m.Scenario.Code()
-	return own.NewPolicy == nil && own.NewNode == nil && own.PerRun == nil && !m.replacedByProgram(e.Node)
+	return !codeOf(m.Scenario).ChangesRoutes && !m.replacedByProgram(e.Node)
 }
 
 // replacedByProgram reports whether a node runs a program in mode "node", which chooses its own links.

@@ -12,7 +12,7 @@ import (
 )
 
 // HasOwnNodes reports whether a scenario's nodes run any custom code.
-func HasOwnNodes(s *scenarios.Scenario) bool { return HasOwnProtocols(s) || s.Code().NewTrust != nil }
+func HasOwnNodes(s *scenarios.Scenario) bool { return HasOwnProtocols(s) || codeOf(s).ChangesTrust }
 
 // recovers compares two runs over clean links that both repeat their traffic at the end. One has
 // the scenario's faults, which are over by then, and the other has none. If every message arrives

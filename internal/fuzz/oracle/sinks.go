@@ -3,6 +3,8 @@ package oracle
 import (
 	"slices"
 
+	"meshsim/internal/core/usercode"
+	"meshsim/internal/fuzz/oracle/record"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
 )
@@ -32,4 +34,9 @@ func (d *divergence) Emit(e *trace.Event) {
 	default:
 		d.first = cloneEvent(e)
 	}
+}
+
+func init() {
+	usercode.MarkBuiltIn(new(record.Run), only{}, new(floodRecorder), new(deliveries), new(probeRecorder), new(packetAges),
+		new(outsideOf), new(firstMissing), new(longestChain))
 }

@@ -1,7 +1,10 @@
 package oracle
 
 import (
+	"meshsim/internal/core/usercode"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
 )
 
 // trustAssumption says which trust models an oracle can check.
@@ -25,13 +28,13 @@ func (a trustAssumption) holdsFor(s *scenarios.Scenario) bool {
 		return true
 	}
 	plainStateMachine := s.Trust.Model != "beta" && s.Trust.Votes != "disjoint"
-	return s.Code().NewTrust == nil && (a == builtInModel || plainStateMachine)
+	return !codeOf(s).ChangesTrust && (a == builtInModel || plainStateMachine)
 }
 
 // IsRelaxed reports whether an oracle waives one of its rules for the scenario's custom trust model.
 // It is separate from ExtentOf, because the oracle may also check only a prefix.
 func IsRelaxed(s *scenarios.Scenario, o Oracle) bool {
-	if s.Code().NewTrust == nil {
+	if !codeOf(s).ChangesTrust {
 		return false
 	}
 	return o.Name == "retries" || o.Name == "validity" && s.Trust.OnReplay == "malicious"
@@ -39,8 +42,8 @@ func IsRelaxed(s *scenarios.Scenario, o Oracle) bool {
 
 // HasOwnProtocols is HasOwnNodes without trust models, whose nodes still run the built-in protocols.
 func HasOwnProtocols(s *scenarios.Scenario) bool {
-	code := s.Code()
-	code.NewTrust = nil
 	programs, err := s.Programs()
-	return err != nil || len(programs) > 0 || code.String() != ""
+	return err != nil || len(programs) > 0 || codeOf(s).ChangesProtocols()
 }
+
+func codeOf(s *scenarios.Scenario) usercode.Facts { return build.Describe((*schema.Scenario)(s)) }

@@ -89,10 +89,5 @@ func plainText(v any) string {
 
 // run runs the point with one seed.
 func (p *Point) run(seed sim.Seed, formulas []string, stop func() bool) (*scenarios.Result, error) {
-	return p.scenario.WithSeed(seed).Run(scenarios.Options{Stop: stop, Formulas: formulas})
-}
-
-// checkProbes adds to one of the point's results whether route checks have changed the run.
-func (p *Point) checkProbes(r *scenarios.Result, stop func() bool) {
-	run.CheckProbes((*schema.Scenario)(p.scenario.WithSeed(sim.Seed(r.Seed))), scenarios.Options{Stop: stop}, r)
+	return run.Checked((*schema.Scenario)(p.scenario.WithSeed(seed)), scenarios.Options{Stop: stop, Formulas: formulas})
 }

@@ -79,9 +79,6 @@ func (s *Sweep) sampleChange(stored *Results) (string, error) {
 			}
 			repeated[kind] = true
 			r, err := point.run(at.Seeds[n], s.Plan.formulas, s.Stop)
-			if err == nil { // the seed whose probes were checked may not be among the reused ones
-				point.checkProbes(r, s.Stop)
-			}
 			if err != nil || s.stopped() { // an interrupted run shows no change
 				return "", err
 			}

@@ -186,9 +186,6 @@ func (s *Sweep) work() {
 			return
 		}
 		r, err := s.Plan.Points[point].run(key.seed, s.Plan.formulas, s.Stop)
-		if err == nil && key.seed == s.Plan.Seeds.At(0) {
-			s.Plan.Points[point].checkProbes(r, s.Stop)
-		}
 		s.mu.Lock()
 		// An interrupt may kill programs, which must not be recorded as their failure.
 		if err == nil && !r.Interrupted && (r.Program == "" || !s.stopped()) {

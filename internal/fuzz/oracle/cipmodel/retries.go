@@ -7,6 +7,8 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/fuzz/oracle/machine"
 	"meshsim/internal/fuzz/oracle/record"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -261,7 +263,7 @@ func (m *retryModel) sends(e *trace.Event, said *Message, to sim.NodeID) *findin
 // With pacing, causes don't identify requests.
 func (m *retryModel) mayRelayAgain(said *Message) bool {
 	isRelayed := said.Hops > 0 && said.Hops < m.Scenario.Trust.IntroductionHops
-	return isRelayed && (m.Paces() || m.Scenario.Trust.MinAge > 0 || m.Scenario.Code().NewTrust != nil)
+	return isRelayed && (m.Paces() || m.Scenario.Trust.MinAge > 0 || build.Describe((*schema.Scenario)(m.Scenario)).ChangesTrust)
 }
 
 // expectRetry expects the next try after a timeout and a pause, which may be 0.

@@ -1,0 +1,5 @@
+package control
+
+import "meshsim/internal/core/usercode"
+
+func init() { usercode.MarkBuiltIn(new(past)) }
