@@ -1,5 +1,6 @@
-// Package boundary_test checks that ordinary code gets right results at every extension point.
-package boundary_test
+// Package boundary checks that ordinary code gets right results at every extension point.
+// Its import path is like that of a user's folder in a clone.
+package boundary
 
 import (
 	"fmt"
@@ -84,6 +85,10 @@ func TestCarelessCodeRunsLikeCarefulCodeOrIsTold(t *testing.T) {
 				want, got := runChecked(t, s, careful.options()), runChecked(t, s, careless.options())
 				require.NotEmpty(t, careful.kept, "the scenario must reach the extension point")
 				require.True(t, want.OK, "%v %v", want.Invariants, want.Expectations)
+				perRun := runChecked(t, s, (&user{point: point}).throughPerRun())
+				assert.Equal(t, got.Digest, perRun.Digest)
+				assert.Equal(t, got.Invariants, perRun.Invariants)
+				assert.Equal(t, got.Warnings, perRun.Warnings)
 				if c.says != "" {
 					assert.NotContains(t, fmt.Sprint(want.Warnings), c.says)
 					assert.Contains(t, fmt.Sprint(got.Warnings, got.Invariants), c.says)
@@ -185,4 +190,34 @@ func TestMeshtestFindsDisturbingProbes(t *testing.T) {
 	assert.Contains(t, twice.text, "IsProbe")
 	meshtest.Check(search, o, func(*rapid.T) *scenarios.Scenario { return s }, nil)
 	assert.Contains(t, search.text, "IsProbe")
+}
+
+// FailNow lets the test go on after rapid has found a failure.
+func (l *errorLog) FailNow() {}
+
+func (l *errorLog) Failed() bool { return l.text != "" }
+
+func TestMeshtestChecksProbesOfFailingRun(t *testing.T) {
+	t.Chdir(t.TempDir())
+	s := load(t, 4, wires+`expect = [{ always = "routing.reachability >= 0" }, { at_end = "traffic.sent == 0" }]`)
+	search, o := &errorLog{T: t}, scenarios.Options{NewPolicy: (&user{point: "probe"}).options().NewPolicy}
+	meshtest.CheckProperty(search, o, func(*rapid.T) *scenarios.Scenario { return s }, nil)
+	assert.Contains(t, search.text, "IsProbe")
+}
+
+func TestRunCallsPerRunOnce(t *testing.T) {
+	calls := 0
+	_, err := load(t, 4, proofs).Run(scenarios.Options{PerRun: func([]string) scenarios.Code { calls++; return scenarios.Code{} }})
+	require.NoError(t, err)
+	assert.Equal(t, 1, calls)
+}
+
+func TestInterruptedCheckOfProbesIsNoPass(t *testing.T) {
+	runs := 0
+	r := runChecked(t, load(t, 4, probed), scenarios.Options{
+		PerRun: func([]string) scenarios.Code { runs++; return (&user{point: "probe"}).code() },
+		Stop:   func() bool { return runs > 1 },
+	})
+	assert.True(t, r.Interrupted)
+	assert.False(t, r.OK)
 }

@@ -1,4 +1,4 @@
-package boundary_test
+package boundary
 
 import (
 	"encoding/json"
@@ -67,6 +67,12 @@ func (u *user) keepEnv(point string, env world.NodeEnv) {
 }
 
 func (u *user) Emit(e *trace.Event) { u.keepEvent("Sink", e) }
+
+func (u *user) code() scenarios.Code { return new(u.options()).Code() }
+
+func (u *user) throughPerRun() scenarios.Options {
+	return u.options().With(scenarios.Code{PerRun: func([]string) scenarios.Code { return u.code() }})
+}
 
 func (u *user) options() scenarios.Options {
 	return scenarios.Options{

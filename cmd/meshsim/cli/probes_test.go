@@ -47,18 +47,19 @@ func exitIfLearner() {
 	}}))
 }
 
-func TestLearningFromProbesNeverPasses(t *testing.T) {
-	const scenario = `version = 4
+const probedScenario = `version = 4
 duration = "3s"
 topology = { kind = "full", nodes = 4 }
 traffic = [{ rate = "5/s" }]
 expect = [{ always = "route('n0', 'n2').up" }]
 `
+
+func TestLearningFromProbesNeverPasses(t *testing.T) {
 	self, err := os.Executable()
 	require.NoError(t, err)
 	for _, source := range []string{"messages", "probes"} {
 		t.Chdir(t.TempDir())
-		require.NoError(t, os.WriteFile("mesh.toml", []byte(scenario), 0o666))
+		require.NoError(t, os.WriteFile("mesh.toml", []byte(probedScenario), 0o666))
 		for _, c := range []struct {
 			command string
 			status  int
@@ -68,7 +69,7 @@ expect = [{ always = "route('n0', 'n2').up" }]
 			{"run mesh.toml --runs 2", exitVacuous},
 			{"check mesh.toml", exitNotDeterministic},
 			{"sweep mesh.toml --out runs --seeds 1..3", exitVacuous},
-			{"sweep mesh.toml --out runs --seeds 2..3 --reuse", exitVacuous}, // omits the seed that was checked
+			{"sweep mesh.toml --out runs --seeds 2..3 --reuse", exitVacuous},
 			{"fuzz mesh.toml --runs 1", exitFailed},
 		} {
 			t.Run(source+"/"+c.command, func(t *testing.T) {
@@ -84,4 +85,26 @@ expect = [{ always = "route('n0', 'n2').up" }]
 			})
 		}
 	}
+}
+
+func TestDisturbedRunHasOneVerdict(t *testing.T) {
+	t.Chdir(t.TempDir())
+	require.NoError(t, os.WriteFile("s.toml", []byte(probedScenario), 0o666))
+	code := scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return &learner{fromProbes: true}, nil }}
+	output := func(command string) string {
+		got := withCode(code, strings.Fields(command)...)
+		return got.stdout + got.stderr
+	}
+	output("run s.toml --trace t.jsonl")
+	assert.True(t, strings.Contains(read(t, "t.jsonl"), `"verdict":"vacuous"`))
+	assert.NotContains(t, output("replay t.jsonl"), "verdict changed")
+	for _, source := range []string{"s.toml", "t.jsonl"} {
+		assert.Contains(t, output("explain "+source), "vacuous")
+		output("report " + source + " -o page.html")
+		title, _, _ := strings.Cut(read(t, "page.html"), "</title>")
+		assert.Contains(t, title, "vacuous")
+	}
+	assert.Equal(t, 3, strings.Count(output("run s.toml --seeds 1..3 --json"), `"harmless_probes"`))
+	output("sweep s.toml --out runs --seeds 1..3")
+	assert.Contains(t, output("sweep s.toml --out runs --seeds 1..3 --reuse"), "3 of 3 reused")
 }
