@@ -20,5 +20,5 @@ func RunExhaustively(s *schema.Scenario) (*Result, error) {
 	o := r.newObserver(r.expects.Instant)
 	o.customRoutes = true
 	r.expects.Watch(forgetfulObserver{observer: o})
-	return r.run()
+	return r.run(nil)
 }
