@@ -52,6 +52,10 @@ func Transit(r *Router, now clock.Time, in *Input, out *Outbox) {
 	r.arrive(now, in, out)
 }
 
+// WatchFacts has a router call f with each event that its protocols tell, whichever outbox a wrapper gives it.
+// It is for the world, not for nodes.
+func WatchFacts(r *Router, f func(*trace.Event)) { r.onFact = f }
+
 // askPolicy calls a method of the policy with an envelope.
 func (r *Router) askPolicy(e *Envelope, method func(*Envelope)) {
 	if !r.customPolicy {

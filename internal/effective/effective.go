@@ -16,6 +16,12 @@ import (
 // RepairsRoutes returns the value of routing.repair.
 func RepairsRoutes(s *schema.Scenario) bool { return enabledSince(s, 3, s.Routing.Repair) }
 
+// AssumesLocalState returns the value of routing.local_state. perRun is whether the code comes from Options.PerRun,
+// whose purpose is to share state.
+func AssumesLocalState(s *schema.Scenario, perRun bool) bool {
+	return enabledSince(s, 5, s.Routing.LocalState) && (!perRun || s.Routing.LocalState != nil)
+}
+
 // DampsRoutes returns the value of routing.damping.
 func DampsRoutes(s *schema.Scenario) bool { return enabledSince(s, 4, s.Routing.Damping) }
 

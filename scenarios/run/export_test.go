@@ -1,6 +1,7 @@
 package run
 
 import (
+	"meshsim/internal/core/usercode"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 )
@@ -11,6 +12,16 @@ type forgetfulObserver struct {
 	RouteVersion, ProtocolEvents struct{}
 }
 
+// RunAsIfLong is Run without the start in which route checks ask all nodes.
+func RunAsIfLong(s *schema.Scenario, o build.Options) (*Result, error) {
+	r, err := prepare(s, o)
+	if err != nil {
+		return nil, err
+	}
+	*usercode.ProbesOf(r.world) = usercode.HeavyProbes + 1
+	return r.run()
+}
+
 // RunExhaustively is Run, but searches every route and fills every metric at every instant.
 func RunExhaustively(s *schema.Scenario) (*Result, error) {
 	r, err := prepare(s, build.Options{})
@@ -18,7 +29,7 @@ func RunExhaustively(s *schema.Scenario) (*Result, error) {
 		return nil, err
 	}
 	o := r.newObserver(r.expects.Instant)
-	o.customRoutes = true
+	o.customRoutes, o.local = true, nil
 	r.expects.Watch(forgetfulObserver{observer: o})
 	return r.run(nil)
 }

@@ -11,6 +11,7 @@ import (
 func (o *observer) routes() *world.RouteWatch {
 	if o.watch == nil {
 		o.watch = o.world.WatchRoutes(o.strategy, o.customRoutes, o.onInstant)
+		o.watch.AssumeLocalState(o.local)
 	}
 	return o.watch
 }

@@ -1,14 +1,15 @@
 package run
 
-import "meshsim/internal/core/usercode"
+import (
+	"meshsim/internal/core/usercode"
+	"meshsim/internal/effective"
+	"meshsim/scenarios/build"
+)
 
 type probes = usercode.Probes
 
 // A run probes heavily if that has taken about a second, and longer than its events.
-const (
-	heavyProbes         = 1_000_000
-	heavyProbesPerEvent = 10
-)
+const heavyProbesPerEvent = 10
 
 // reportProbes updates the sinks that count probes, and tells the user once if probes slow the run down.
 func (r *execution) reportProbes() {
@@ -18,10 +19,36 @@ func (r *execution) reportProbes() {
 			*counter = n
 		}
 	}
-	if !r.probesNoted && uint64(n) > max(heavyProbes, heavyProbesPerEvent*r.world.Events()) {
+	keepsRoutes := r.local != nil && r.local.Dropped == ""
+	if !r.probesNoted && !keepsRoutes && uint64(n) > max(usercode.HeavyProbes, heavyProbesPerEvent*r.world.Events()) {
 		r.probesNoted = true
-		r.tellNotes([]string{"route checks make this run slow: custom routes can change at any time, " +
+		note := "route checks make this run slow: custom routes can change at any time, " +
 			"so they are probed again at every instant; check routing.converged and the like with at_end, " +
-			"or watch a few pairs with route(a, b).up"})
+			"or watch a few pairs with route(a, b).up"
+		if r.local != nil {
+			note += "; routing.local_state doesn't apply, because " + r.local.Dropped
+		} else if r.Programs == nil {
+			note += "; if your nodes share no state, set routing.local_state = true instead"
+		}
+		r.tellNotes([]string{note})
+	}
+}
+
+// assumeLocalState applies routing.local_state, which doesn't cover programs.
+func (r *execution) assumeLocalState() {
+	if r.Programs == nil && effective.AssumesLocalState(r.Scenario, build.CodeOf(r.Scenario).PerRun != nil) {
+		r.local = &usercode.LocalState{}
+	}
+}
+
+// reportLocalState says so if route checks have relied on routing.local_state.
+func (r *execution) reportLocalState(res *Result) {
+	const remedy = "if nodes share state or take the time from a probe, set routing.local_state = false"
+	switch {
+	case r.local == nil:
+	case r.local.Inexact:
+		res.distrust(r.Scenario, &r.Options, "local_state", "route checks are not exact, because "+r.local.Dropped+"; "+remedy)
+	case r.local.ReliedOn:
+		res.warn("local_state", "route checks assumed that only a node's own steps change its routing state; "+remedy)
 	}
 }

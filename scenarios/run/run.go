@@ -89,6 +89,8 @@ type execution struct {
 	uncheckedPayloads bool   // some were received too late to tell
 
 	endChecks []trace.EndChecker
+
+	local *usercode.LocalState // nil unless route checks assume that
 }
 
 func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
@@ -160,6 +162,7 @@ func prepare(s *schema.Scenario, o build.Options) (*execution, error) {
 	r.tellNotes(r.Notes())
 	r.expects.OnFailure, r.expects.InputsLost = r.fail, r.inputsLost
 	r.expects.StopWhen(r.stopRequested)
+	r.assumeLocalState()
 	r.observer = r.newObserver(func(t clock.Time) { r.evaluate(r.expects.Instant, t) })
 	r.expects.Watch(r.observer)
 	if r.formulas != nil {
@@ -408,6 +411,7 @@ func (r *execution) fill(res *Result) {
 	}
 	res.warn("busy_channel", r.busyWarnings(&res.Metrics)...) // last, so that older warnings keep their indexes
 	res.warn("full_link", r.fullLinkWarnings(&res.Metrics)...)
+	r.reportLocalState(res)
 }
 
 // inputsLost reports whether a fault has discarded or delayed an input of a node.

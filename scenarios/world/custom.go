@@ -8,7 +8,11 @@ import (
 )
 
 // stepCustom is Node.Step for a node that is the user's, or has the user's policy.
-func (w *World) stepCustom(p *nodeState, now clock.Time) {
+func (w *World) stepCustom(id sim.NodeID, p *nodeState, now clock.Time) {
+	for _, r := range w.watches {
+		r.verifyAnswers(id)
+	}
+	w.out.Reset() // a probe may have sent something
 	switch {
 	case w.inTransit:
 		mesh.Transit(p.router, now, &w.in, &w.out)
@@ -60,6 +64,8 @@ func (w *World) askRoute(id sim.NodeID, router Router, probe *mesh.Envelope, fro
 		probe.Sent = w.Now()
 		probe.Created = w.nodes[probe.Origin].now(w.Now())
 	}
+	w.answering = p
+	defer func() { w.answering = nil }()
 	if !p.customNode {
 		return router.Route(probe, from, buf)
 	}

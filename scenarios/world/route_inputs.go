@@ -19,6 +19,7 @@ import (
 //	adversaries' periods, link profiles           the search sets a time of expiry
 //	duty cycles                                   polled, and a spent one expires
 //	estimates, stores, ageing, contact plans      see route_strategies.go
+//	users' code                                   see route_custom.go and route_wrappers.go
 //	anything else                                 the search is volatile, and is not kept
 //
 // A search calls the read methods, which do nothing if it has no watch.
@@ -36,6 +37,10 @@ type nodeInputs struct {
 	sessions    []sessionInput
 	polled      bool    // it is in RouteWatch.radios
 	spent       [2]bool // by packetKind: the duty cycle has no room
+
+	parts   nodeParts
+	answers []answer
+	stepped bool // it has stepped, or the scenario has acted, since it gave the answers
 }
 
 type sessionInput struct {
@@ -69,14 +74,10 @@ func (r *RouteWatch) stepped(id sim.NodeID) {
 	if w.in.Kind == mesh.Start {
 		r.changed |= maskOf(id)
 	}
+	r.examineParts(id)
 	r.examineStrategy(id)
 	for i := range w.out.Facts {
-		switch e := &w.out.Facts[i]; {
-		case e.Kind == trace.RouteChanged:
-			r.nextHopChanged(id, e.Destination)
-		case e.Kind == trace.Evicted, e.Kind == trace.TrustUpdated && (trust.Level(e.From) == trust.Blocked || trust.Level(e.To) == trust.Blocked):
-			r.changed |= maskOf(id)
-		}
+		r.examineFact(id, &w.out.Facts[i])
 	}
 	node, builtIn := ask[watchedNode](w, id)
 	if !builtIn {
@@ -92,6 +93,15 @@ func (r *RouteWatch) stepped(id sim.NodeID) {
 			r.discard(id, s.peer, allNodes)
 			r.discard(s.peer, id, allNodes)
 		}
+	}
+}
+
+func (r *RouteWatch) examineFact(id sim.NodeID, e *trace.Event) {
+	switch {
+	case e.Kind == trace.RouteChanged:
+		r.nextHopChanged(id, e.Destination)
+	case e.Kind == trace.Evicted, e.Kind == trace.TrustUpdated && (trust.Level(e.From) == trust.Blocked || trust.Level(e.To) == trust.Blocked):
+		r.changed |= maskOf(id)
 	}
 }
 
@@ -137,6 +147,10 @@ func (r *RouteWatch) readLink(from, to sim.NodeID) {
 	}
 	until, volatile := r.w.net.ForecastExpiry(r.w.engine.Now(), from, to, !r.strategy.SinglePath) // only copies race
 	r.expires = min(r.expires, until)
+	if len(r.asked) > 0 { // users' code may send copies under any strategy
+		until, _ = r.w.net.ForecastExpiry(r.w.engine.Now(), from, to, true)
+		r.keepUntil(until)
+	}
 	r.inputs.nodes |= maskOf(to)
 	r.inputs.volatile = r.inputs.volatile || volatile
 }

@@ -223,6 +223,7 @@ var noNoop = map[string]string{
 	"topology.file.assume":          "how a file is read; see package netfile",
 	"topology.contacts.assume":      "how a file is read; see package netfile",
 	"mesh.max_in_flight":            "limits only custom code; see the tests of storms",
+	"routing.local_state":           "only for custom code; see local_state_test.go in scenarios/run",
 	"traffic.name":                  "a name",
 	"fault.name":                    "a name",
 	"node.address":                  "described to others, decides nothing",
