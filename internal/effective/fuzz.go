@@ -10,3 +10,7 @@ func SamplesOracles(s *schema.Scenario) bool {
 	}
 	return enabledSince(s, 4, key)
 }
+
+// SamplesAllSearches reports whether fuzz.sample_oracles also covers generated adversaries, and users' trust
+// models and checks.
+func SamplesAllSearches(s *schema.Scenario) bool { return s.Version >= 5 }

@@ -39,7 +39,7 @@ var unattacked = tally.Gap{Check: "generated adversaries", Note: "none had a cha
 func (c *Campaign) searchAttack(seed sim.Seed) (o seedResult, finished bool, err error) {
 	h := &attackSearch{Campaign: c, report: newAttackReport(c.Scenario)}
 	attacked := *c
-	attacked.observe = h.observe
+	attacked.attack = h
 	if attacked.Scenario, err = nemesis.Attack(c.Scenario.WithSeed(seed)); err != nil {
 		return o, false, err
 	}
@@ -77,10 +77,9 @@ func (c *Campaign) searchAttack(seed sim.Seed) (o seedResult, finished bool, err
 // observe records which behaviours acted in a run, and which checks they tested.
 func (h *attackSearch) observe(r *scenarios.Result) {
 	h.latest = r
-	active, harmedPackets := false, false
+	active := false
 	for _, a := range r.Adversaries {
 		h.replaced = append(h.replaced, a.Replaced...)
-		harmedPackets = harmedPackets || a.Harm != trace.AttackImpact{}
 		if acted(a, &r.Metrics.Trust) {
 			h.report.Acted[a.Behaviour] = 1
 			active = true
@@ -101,14 +100,7 @@ func (h *attackSearch) observe(r *scenarios.Result) {
 		}
 	}
 	seen := map[string]int{}
-	for i := range r.Expectations {
-		e := &r.Expectations[i]
-		// A generated liar may be blocked in time, or lie about something else. If that left the
-		// check unknown, no defence could pass a campaign.
-		e.Unexercised = e.Unexercised || e.NoLie
-		if e.LostClaims && harmedPackets { // the usual remedy, a limit on claims.lost, can't hold against droppers
-			e.Unexercised, e.Note = true, "too many claims were lost during the attack"
-		}
+	for _, e := range r.Expectations {
 		check := fmt.Sprintf("expectation %q", e.Name)
 		seen[e.Name]++
 		if seen[e.Name] > 1 {
@@ -119,6 +111,26 @@ func (h *attackSearch) observe(r *scenarios.Result) {
 	for _, invariant := range r.Invariants {
 		note("invariant "+invariant.Name, invariant.Verdict, false)
 	}
+}
+
+// gapOf is tally.GapOf, but counts the checks that a generated attack left open as unexercised.
+func (c *Campaign) gapOf(r *scenarios.Result) tally.Gap {
+	if c.attack == nil {
+		return tally.GapOf(r)
+	}
+	harmedPackets := slices.ContainsFunc(r.Adversaries, func(a run.AdversaryResult) bool { return a.Harm != trace.AttackImpact{} })
+	excused := *r
+	excused.Expectations = slices.Clone(r.Expectations)
+	for i := range excused.Expectations {
+		e := &excused.Expectations[i]
+		// A generated liar may be blocked in time, or lie about something else. If that left the
+		// check unknown, no defence could pass a campaign.
+		e.Unexercised = e.Unexercised || e.NoLie
+		if e.LostClaims && harmedPackets { // the usual remedy, a limit on claims.lost, can't hold against droppers
+			e.Unexercised, e.Note = true, "too many claims were lost during the attack"
+		}
+	}
+	return tally.GapOf(&excused)
 }
 
 // acted reports whether an entry put the honest nodes to a test. Recommendations don't, if their senders

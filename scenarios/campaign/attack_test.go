@@ -193,6 +193,7 @@ traffic = [{ kind = "claims", from = "n0", to = "n2", arrivals = "periodic", int
 		h := &attackSearch{Campaign: &Campaign{Scenario: s}, report: newAttackReport(s)}
 		h.observe(scenariotest.Run(t, s, scenarios.Options{}))
 		assert.Equal(t, scenarios.Vacuous, h.latest.Expectations[0].Verdict, text)
-		assert.Equal(t, want, h.latest.Expectations[0].Unexercised, text)
+		assert.Equal(t, want, (&Campaign{attack: h}).gapOf(h.latest).Unexercised, text)
+		assert.False(t, h.gapOf(h.latest).Unexercised, "the result itself must not change: %s", text)
 	}
 }

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"encoding/json"
 	"os"
 	"regexp"
 	"testing"
@@ -9,9 +10,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/trust"
 )
 
 const trustingRing = `version = 4
@@ -38,6 +42,8 @@ func TestWhichCampaignsSampleEventOracles(t *testing.T) {
 	t.Parallel()
 	current, older := busyRing("1s"), busyRing("1s")
 	current.Version, older.Version = 4, 3
+	latest := busyRing("1s")
+	latest.Version = 5
 	failureFile := current.Clone()
 	failureFile.Record = &schema.Record{}
 	own := Oracle{Name: "own", Check: func(*Case) string { return "" }}
@@ -51,6 +57,7 @@ func TestWhichCampaignsSampleEventOracles(t *testing.T) {
 		"version 3, opted in":  {Campaign{Scenario: withSampling(older, true)}, true},
 		"a failure file":       {Campaign{Scenario: failureFile}, false},
 		"a custom trust model": {Campaign{Scenario: current.WithNodes(erraticTrust)}, false},
+		"that in version 5":    {Campaign{Scenario: latest.WithNodes(erraticTrust)}, true},
 		"a custom oracle":      {Campaign{Scenario: current, Oracles: []Oracle{own}}, false},
 	} {
 		c.Seed, c.Runs, c.Faults = 2, 1, true
@@ -91,6 +98,79 @@ func TestSamplingChangesNoFaultsAndNoVerdicts(t *testing.T) {
 		}
 	}
 	assert.Positive(t, failedLater, "no expectation failed in a sampled run")
+}
+
+func attackedRing(version int64) *scenarios.Scenario {
+	const search = `fuzz.adversaries = 1
+expect = [{ at_end = "traffic.availability > '88%'" }]`
+	s := must(scenarios.LoadBytes([]byte(trustingRing+search), "ring.toml"))
+	s.Version = version
+	return s
+}
+
+var customRule = scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return &tunedRule{}, nil }}
+
+func TestWhichCampaignsSampleSeeds(t *testing.T) {
+	t.Parallel()
+	plain := attackedRing(5)
+	plain.Fuzz = nil
+	policy := scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return mesh.Flood{}, nil }}
+	for name, c := range map[string]struct {
+		scenario *scenarios.Scenario
+		skipped  int
+	}{
+		"version 5":    {attackedRing(5), 1},
+		"a trust rule": {attackedRing(5).WithNodes(customRule), 1},
+		"a policy":     {attackedRing(5).WithNodes(policy), 0},
+		"opted out":    {withSampling(attackedRing(5), false), 0},
+		"version 4":    {attackedRing(4), 0},
+		"no search":    {plain, 0},
+	} {
+		c.scenario.Expects = nil
+		r := must((&Campaign{Scenario: c.scenario, Seed: 4, Runs: 3}).Run()) // 4 is the first, and 6 has its turn
+		require.Empty(t, r.Signatures, name)
+		skipped := map[string]int{}
+		for _, o := range r.Omissions {
+			for _, oracle := range o.Oracles {
+				skipped[o.Reason+" "+oracle] += o.Runs
+			}
+		}
+		assert.Equal(t, c.skipped, skipped["other_seed wires"], name)
+		assert.Equal(t, c.skipped, skipped["sampled same_seed"], name)
+		assert.Zero(t, skipped["other_seed metrics"], name)
+	}
+}
+
+func TestSamplingChangesNoAttacksAndNoVerdicts(t *testing.T) {
+	t.Parallel()
+	fuzz := func(sample bool) (r *Report, events int64) {
+		c := &Campaign{Scenario: withSampling(attackedRing(5), sample), Seed: 1, Runs: 15, Attempts: 1}
+		r = must(c.Run())
+		r.Omissions, r.PerSecond = nil, 0
+		return r, c.usage.events
+	}
+	want, wantEvents := fuzz(false)
+	got, gotEvents := fuzz(true)
+	require.Positive(t, want.Failed)
+	require.Positive(t, want.Verdicts.Passed)
+	assert.JSONEq(t, string(must(json.Marshal(want))), string(must(json.Marshal(got))))
+	assert.Equal(t, wantEvents, gotEvents, "these decide how many workers fit in memory")
+}
+
+// Five attacks on a custom trust rule, with sampled oracles and with all.
+func BenchmarkSampledAttacks(b *testing.B) {
+	s := must(scenarios.LoadBytes(must(os.ReadFile("testdata/attack.toml")), "attack.toml")).WithNodes(customRule)
+	s.Fuzz.Adversaries = 2
+	took := map[bool]time.Duration{}
+	for b.Loop() {
+		for _, sample := range []bool{false, true} {
+			started := time.Now()
+			r := must((&Campaign{Scenario: withSampling(s, sample), Seed: 1, Runs: repeatEvery, Workers: 1}).Run())
+			took[sample] += time.Since(started)
+			require.Empty(b, r.Signatures)
+		}
+	}
+	b.ReportMetric(took[false].Seconds()/took[true].Seconds(), "times-the-seeds")
 }
 
 // Sampled oracles against all, on the same seeds in turn. Five seeds include one that repeats its first run.

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -98,4 +99,35 @@ func TestTrustModelsRaiseNoAlarm(t *testing.T) {
 		oracle.Release(c)
 		assert.Empty(t, found.Signature, "seed %d: %s", seed, found.Detail)
 	}
+}
+
+// tunedRule has a setting, which meshsim can't tell from records.
+type tunedRule struct {
+	trust.StateMachine
+	Domain string
+}
+
+func TestDrawnScenariosDropProofsOnlyForRefusedModels(t *testing.T) {
+	t.Parallel()
+	const proofs = "scenario/trust.warnings=proof"
+	seed := sim.Seed(4) // draws proofs
+	fuzz := func(c Campaign) *Report {
+		c.Seed, c.Runs = seed, 1
+		return must(c.Run())
+	}
+	returning := func(m trust.Model, err error) scenarios.Options {
+		return scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return m, err }}
+	}
+	r := fuzz(Campaign{Nodes: customRule})
+	assert.Contains(t, r.Coverage.Seen, proofs)
+	assert.NotContains(t, omissionsByReason(r), noProofs)
+
+	shared := returning(&tunedRule{}, nil)
+	r = fuzz(Campaign{Nodes: shared})
+	assert.Empty(t, r.Signatures)
+	assert.NotContains(t, r.Coverage.Seen, proofs)
+	assert.Contains(t, omissionsByReason(r)[noProofs].String(), "left proofs out of 1 run")
+
+	assert.Equal(t, 1, fuzz(Campaign{Nodes: returning(nil, errors.New("no weights"))}).Failed)
+	assert.Equal(t, 1, fuzz(Campaign{Scenario: loadText(t, trustingRing).WithNodes(shared)}).Failed, "the file asks for proofs")
 }

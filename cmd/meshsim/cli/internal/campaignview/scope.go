@@ -37,8 +37,9 @@ var inapplicableTo = map[string]string{
 
 // sampling describes the omissions that save time by design.
 var sampling = map[string]string{
-	"later_run": "event oracles checked only each seed's first run (fuzz.sample_oracles)",
-	"sampled":   "only some runs got all checks of determinism",
+	"later_run":  "event oracles checked only each seed's first run (fuzz.sample_oracles)",
+	"other_seed": "event oracles checked only one seed in five (fuzz.sample_oracles)",
+	"sampled":    "only some runs got all checks of determinism",
 }
 
 // briefOmissions prints a line for each reason why checks were cut short, one for what was sampled, and one

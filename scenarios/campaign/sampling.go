@@ -1,0 +1,48 @@
+package campaign
+
+import (
+	"slices"
+
+	"meshsim/internal/effective"
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// repeatEvery is how many seeds share one use of the oracles that would otherwise take most of the time.
+const repeatEvery = 5
+
+// getsAllOracles reports whether sampling spares a seed without generated faults. It spares the first one,
+// so that a failing seed also fails alone.
+func (c *Campaign) getsAllOracles(seed sim.Seed) bool { return seed%repeatEvery == 1 || seed == c.Seed }
+
+// oraclesOfSeed returns those of c.oracles that check a seed without generated faults.
+func (c *Campaign) oraclesOfSeed(seed sim.Seed) []Oracle {
+	if c.Scenario != nil && c.samplesRepeats() && !c.getsAllOracles(seed) {
+		return slices.DeleteFunc(c.oracles(), func(o Oracle) bool { return oracle.CostOf(o).Repeats })
+	}
+	return c.oracles()
+}
+
+// samplesRepeats reports whether only some seeds get the oracles that repeat a run. Hosts make that expensive.
+func (c *Campaign) samplesRepeats() bool {
+	return c.samplesAttacks() || c.Scenario.Record == nil && build.HasHosts((*schema.Scenario)(c.Scenario))
+}
+
+// samplesAttacks reports whether the oracles that read events or repeat a run check only some generated attacks.
+func (c *Campaign) samplesAttacks() bool {
+	return c.attack != nil && effective.SamplesAllSearches((*schema.Scenario)(c.Scenario)) && c.samplesEventOracles()
+}
+
+// samplesEventOracles reports whether the oracles that read events may skip runs of a search. With the built-in
+// protocols they look for bugs of meshsim, and they take three times as long as the run.
+func (c *Campaign) samplesEventOracles() bool {
+	s := (*schema.Scenario)(c.Scenario)
+	if build.Describe(s).Any() && !effective.SamplesAllSearches(s) {
+		return false
+	}
+	checksUsersCode := len(c.Oracles) > 0 || c.hasOwnProtocols() || build.HasHosts(s)
+	isFailureFile := s.Record != nil // its failure may be that of an oracle
+	return effective.SamplesOracles(s) && !checksUsersCode && !isFailureFile
+}
