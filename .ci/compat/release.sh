@@ -2,38 +2,10 @@
 #   stored_engine  the engine that wrote its files
 #   earlier        the releases after bb0481a whose stored files its commands use
 # It then continues in a copy of its stored/, and exits with $failed.
-set -uo pipefail
-: "${MESHSIM:?usage: MESHSIM=/path/to/meshsim check.sh}"
-for tool in jq python3; do command -v $tool >/dev/null || { echo "$tool is missing" >&2; exit 2; }; done
-m=$(realpath "$MESHSIM") || exit 2
-unset "${!MESHSIM@}"
-export LC_ALL=C MESHSIM_WORKERS=1
-here=$(cd "$(dirname "$0")" && pwd)
-release=${here##*/}
-tmp=$(mktemp -d)
-trap 'rm -rf "$tmp"' EXIT
-cp -r "$here/stored" "$tmp/stored" && chmod -R u+w "$tmp" && cd "$tmp/stored" || exit 2
-PATH=$(python3 -c 'import os, sys; print(os.path.dirname(sys.executable))'):$PATH # a shim starts slowly
-engine=$("$m" version | sed -nE 's/.*engine ([0-9]+).*/\1/p')
-[ -n "$engine" ] || { echo "no engine in: $("$m" version)" >&2; exit 2; }
-. "$here/../corrections.sh"
-failed=0
-bad() { echo "FAIL $release: $*"; failed=1; }
-# must STATUS ARGUMENT…: the command ends with this status; what it said is in $tmp/out and $tmp/err.
-must() {
-	local want=$1 rc; shift
-	"$m" "$@" >"$tmp/out" 2>"$tmp/err" </dev/null; rc=$?
-	[ $rc = "$want" ] || { bad "$*: exit $rc, stored: $want: $(head -c 300 "$tmp/err")"; return 1; }
-}
+. "$(dirname "$0")/../commands.sh"
+export MESHSIM_WORKERS=1
 
-# Commands and flags, short ones too. A line of flags.tsv is a command ("-": none) and its flags.
-while IFS=$'\t' read -r verb flags; do
-	[ "$verb" = - ] && verb=
-	must 0 help $verb || continue
-	grep -qE "^ +meshsim $verb" "$tmp/out" || bad "the command $verb is gone"
-	have=" $(sed -nE 's/^ +((-[a-zA-Z]), )?(--[a-z-]+)([ [].*)?$/\3 \2/p' "$tmp/out" | tr '\n' ' ')"
-	for flag in $flags; do [[ $have == *" $flag "* ]] || bad "the flag $flag of meshsim $verb is gone"; done
-done <"$here/flags.tsv"
+check_flags 'help VERB' ' ['
 must 0 scenario list -q
 lost=$(comm -23 <(sort built-in.txt) <(tr -s ' \t' '\n' <"$tmp/out" | sort -u))
 [ -z "$lost" ] || bad "built-in scenarios that are gone:" $lost
@@ -57,12 +29,6 @@ done <"$here/digests.tsv"
 
 # Answers in JSON: every stored key with its type; as answers.tsv says, also with its value, unless that is
 # a version, a wall time or words for people.
-flat() { # WITH_VALUES FILE
-	jq -c --argjson values "$1" 'paths as $p | getpath($p) as $v | ($p | map(if type == "number" then "[]" else . end)) as $key
-		| {key: $key}, (select($v | type | IN("object", "array", "null") | not) | {key: $key, type: ($v | type)},
-			(select($values and ([$p[] | IN("wall_ns", "meshsim", "reproduce")] | any | not) and ($v | tostring | contains(" ") | not)) | {at: $p, value: $v}))' "$2" | sort -u
-}
-lost_from() { comm -23 <(flat "$2" "answers/$1.json") <(flat "$2" "$tmp/out") | head -5; } # NAME WITH_VALUES
 while IFS=$'\t' read -r name status compared command; do
 	[[ $name == \#* ]] && continue
 	set -f; must "$status" --json $command; rc=$?; set +f
@@ -87,19 +53,10 @@ for file in alone/*; do
 	must 0 report "$file" --out page.html
 done
 
-# Exports of stored traces, called TRACE--TABLE.csv: the stored columns in their order, further ones behind them; and the stored rows.
+# Exports of stored traces, called TRACE--TABLE.csv.
 for file in exports/*.csv; do
-	name=$(basename "$file" .csv); trace=${name%--*} table=${name#*--}
-	must 0 export "$trace" --table "$table" --to csv || continue
-	columns=$(head -1 "$file" | tr -d '\r')
-	if [ "$table" = events ]; then # its columns follow the fields of events, so that new ones may stand anywhere
-		lost=$(comm -23 <(tr , '\n' <<<"$columns" | sort) <(head -1 "$tmp/out" | tr -d '\r' | tr , '\n' | sort))
-		[ -z "$lost" ] || bad "columns of the table events that are gone:" $lost
-	elif [[ "$(head -1 "$tmp/out" | tr -d '\r')," != "$columns,"* ]]; then
-		bad "columns of the table $table: $(head -1 "$tmp/out"); stored: $columns"
-	else
-		cmp -s <(cut -d, -f"1-$(tr , '\n' <<<"$columns" | wc -l)" "$tmp/out" | tr -d '\r') <(tr -d '\r' <"$file") || bad "rows of the table $table of $trace differ"
-	fi
+	name=$(basename "$file" .csv)
+	check_export "${name%--*}" "${name#*--}" "$file"
 done
 
 # The tables of a sweep over KEY in DIR, compared with sweep-runs.csv and sweep-summary.csv.
