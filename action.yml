@@ -27,8 +27,8 @@ inputs:
 runs:
   using: composite
   steps:
-    # Not setup-go: it would change PATH and GOTOOLCHAIN for the rest of the caller's job.
     - name: install meshsim
+      id: install
       shell: bash
       working-directory: ${{ github.action_path }}
       env:
@@ -49,6 +49,28 @@ runs:
           fi
           exit
         fi
+        # A ref such as main can move, and hashFiles sees only the workspace.
+        sum=$(command -v sha256sum || command -v shasum) || exit 0
+        hash=$({
+          find . -name .git -prune -o -type f -exec "$sum" {} + | LC_ALL=C sort
+          GOTOOLCHAIN=local go env GOVERSION GOFLAGS CGO_ENABLED 2>/dev/null || true
+        } | "$sum")
+        echo "key=meshsim-$RUNNER_OS-$RUNNER_ARCH-${hash%% *}" >>"$GITHUB_OUTPUT"
+    - uses: actions/cache/restore@v5
+      id: cache
+      if: ${{ steps.install.outputs.key != '' }}
+      with:
+        path: ${{ runner.temp }}/meshsim/bin
+        key: ${{ steps.install.outputs.key }}
+    # Not setup-go: it would change PATH and GOTOOLCHAIN for the rest of the caller's job.
+    - name: build meshsim
+      if: ${{ inputs.binary == '' }}
+      shell: bash
+      working-directory: ${{ github.action_path }}
+      run: |
+        home=$RUNNER_TEMP/meshsim
+        if "$home/bin/meshsim" version 2>/dev/null; then exit; fi
+        rm -f "$home"/bin/* # a binary from another runner may lack its libraries here
         unset GOROOT GOEXPERIMENT
         export GOTOOLCHAIN=local GOWORK=off GO111MODULE=on
         go=go
@@ -66,6 +88,12 @@ runs:
           go=$home/go/bin/go
         fi
         GOOS=$("$go" env GOHOSTOS) GOARCH=$("$go" env GOHOSTARCH) "$go" build -mod=readonly -buildvcs=false -o "$home/bin/" ./cmd/meshsim
+    # Not actions/cache: it saves nothing if a scenario fails.
+    - uses: actions/cache/save@v5
+      if: ${{ steps.install.outputs.key != '' && steps.cache.outputs.cache-hit != 'true' }}
+      with:
+        path: ${{ runner.temp }}/meshsim/bin
+        key: ${{ steps.install.outputs.key }}
     - name: run scenarios
       if: ${{ inputs.scenarios != '' }}
       shell: bash

@@ -12,16 +12,16 @@ import (
 )
 
 type step struct {
-	Name, If, Uses, Shell, Run string
-	Folder                     string `json:"working-directory"`
-	With, Env                  map[string]string
+	Name, ID, If, Uses, Shell, Run string
+	Folder                         string `json:"working-directory"`
+	With, Env                      map[string]string
 }
 
 // runner imitates a self-hosted runner of GitHub, whose workspace is the current folder.
 type runner struct {
 	t         *testing.T
 	temp      string            // RUNNER_TEMP
-	files     string            // folder of GITHUB_PATH and GITHUB_ENV
+	files     string            // folder of GITHUB_PATH, GITHUB_ENV, GITHUB_OUTPUT and the cache
 	artifacts string            // folder of the uploaded artifacts
 	env       []string          // the caller's environment
 	values    map[string]string // of expressions
@@ -44,7 +44,7 @@ var expression = regexp.MustCompile(`\$\{\{ (.*?) }}`)
 func (r *runner) expand(text string) string {
 	return expression.ReplaceAllStringFunc(text, func(e string) string {
 		value, ok := r.values[expression.FindStringSubmatch(e)[1]]
-		if !ok {
+		if !ok && !strings.HasPrefix(e, "${{ steps.") { // an output that was not set is empty
 			r.t.Fatalf("%s: this test does not know the value", e)
 		}
 		return value
@@ -78,12 +78,17 @@ func (r *runner) run(steps []step) {
 			continue
 		}
 		path := r.expand(s.With["path"])
+		cached := filepath.Join(r.files, "cache", r.expand(s.With["key"]))
 		switch action, _, _ := strings.Cut(s.Uses, "@"); action {
 		case "":
 			r.script(s)
 		case "actions/checkout":
 		case "OWNER/meshsim": // the action has tests of its own, and linking takes seconds
 			write(r.t, r.files+"/path", filepath.Dir(meshsim)+"\n")
+		case "actions/cache/restore":
+			r.values["steps."+s.ID+".outputs.cache-hit"] = strconv.FormatBool(os.CopyFS(path, os.DirFS(cached)) == nil)
+		case "actions/cache/save":
+			must(r.t, os.CopyFS(cached, os.DirFS(path)))
 		case "actions/upload-artifact":
 			artifact := filepath.Join(r.artifacts, r.expand(s.With["name"]))
 			must(r.t, os.RemoveAll(artifact))
@@ -107,7 +112,12 @@ func (r *runner) script(s step) {
 	for name, value := range s.Env {
 		env = append(env, name+"="+r.expand(value))
 	}
-	out, status := shell(r.t, r.expand(s.Folder), r.expand(s.Run), append(env, "PATH="+path)...)
+	write(r.t, r.files+"/output", "")
+	out, status := shell(r.t, r.expand(s.Folder), r.expand(s.Run), append(env, "PATH="+path, "GITHUB_OUTPUT="+r.files+"/output")...)
+	for line := range strings.Lines(contents(r.t, r.files+"/output")) {
+		name, value, _ := strings.Cut(strings.TrimSpace(line), "=")
+		r.values["steps."+s.ID+".outputs."+name] = value
+	}
 	r.log, r.failed = r.log+out, r.failed || status != 0
 }
 
@@ -163,10 +173,32 @@ func TestAction(t *testing.T) {
 	expect(t, "JUnit", contents(t, artifact+"/fuzz-1.xml"), `failures="0" errors="0"`)
 }
 
+// installSteps is how many of the action's steps provide its binary.
+const installSteps = 4
+
+func TestActionCachesItsBinary(t *testing.T) {
+	r, source, bin := newRunner(t), t.TempDir(), t.TempDir()
+	const fakeGo = "#!/bin/sh\ncase $1 in env) echo local ;; build) echo compiling; cp main \"$RUNNER_TEMP/meshsim/bin/meshsim\" ;; esac\n"
+	write(t, bin+"/go", fakeGo)
+	t.Setenv("PATH", bin+":"+os.Getenv("PATH"))
+	r.values["github.action_path"] = source
+	const failsScenarios, neverStarts = `[ "$1" = version ]`, "exit 127"
+	for i, c := range []struct {
+		main     string
+		compiles bool
+	}{{failsScenarios, true}, {failsScenarios, false}, {neverStarts, true}, {neverStarts, true}} {
+		write(t, source+"/main", "#!/bin/sh\n"+c.main)
+		r.job(r.action(), false)
+		if compiled := strings.Contains(r.log, "compiling"); compiled != c.compiles {
+			t.Errorf("job %d compiled: %t", i, compiled)
+		}
+	}
+}
+
 func TestActionPassesAdversaries(t *testing.T) {
 	r := newRunner(t)
 	r.values["github.event_name"] = "schedule"
-	steps := append([]step{{Uses: "OWNER/meshsim"}}, r.action()[1:]...)
+	steps := append([]step{{Uses: "OWNER/meshsim"}}, r.action()[installSteps:]...)
 	r.values["inputs.adversaries"] = "-7"
 	r.job(steps, false)
 	expect(t, "log", r.log, "--adversaries -7: must be at least 1")
@@ -174,7 +206,7 @@ func TestActionPassesAdversaries(t *testing.T) {
 
 func TestActionPassesFaults(t *testing.T) {
 	r := newRunner(t)
-	steps := append([]step{{Uses: "OWNER/meshsim"}}, r.action()[1:]...) // without the installation
+	steps := append([]step{{Uses: "OWNER/meshsim"}}, r.action()[installSteps:]...) // without the installation
 	r.values["github.event_name"] = "schedule"
 	for faults, want := range map[string]string{"true": "injected ", "pause": " of 1 kind ", "": "only the seed varies"} {
 		r.values["inputs.faults"], r.log = faults, ""
