@@ -3,8 +3,6 @@ package trace
 import (
 	"math"
 	"math/bits"
-	"slices"
-	"time"
 )
 
 // LatencySummary describes a distribution of times.
@@ -44,16 +42,6 @@ type censored struct {
 	n   int64
 	sum wideSum
 	age func(k int64) int64 // of the kth oldest, from 1
-}
-
-// censoredAt returns the unfinished cases with these ages. It sorts the slice.
-func censoredAt(ages []time.Duration) censored {
-	slices.Sort(ages)
-	c := censored{n: int64(len(ages)), age: func(k int64) int64 { return int64(ages[int64(len(ages))-k]) }}
-	for _, age := range ages {
-		c.sum.add(int64(age))
-	}
-	return c
 }
 
 // samples are the finished cases of a distribution.

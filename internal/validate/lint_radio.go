@@ -68,13 +68,6 @@ func (c *channel) warnOversized(r *schema.Report, demands []build.Demand) {
 	}
 }
 
-// ChannelPeak returns the highest load that is offered to the channel at any node.
-func (v *Survey) ChannelPeak() float64 {
-	c := newChannel(v.Builder, v.demands)
-	most, _, _ := c.peak(c.loads())
-	return most
-}
-
 func (c *channel) loads() [][]float64 {
 	loads := make([][]float64, len(c.uses))
 	for k, u := range c.uses {

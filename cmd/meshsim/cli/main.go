@@ -17,11 +17,6 @@ func Main() int { return MainWith(scenarios.Options{}) }
 const defaultProgram = "meshsim"
 
 // execute runs one command line and returns its exit status.
-func execute(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
-	a := &app{in: stdin, out: &pipeWriter{w: stdout}, err: stderr}
-	return a.execute(args, isTerminal(stdout))
-}
-
 func (a *app) execute(args []string, colour bool) int {
 	defer outfile.Guard()()
 	a.colour = colour
