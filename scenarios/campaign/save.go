@@ -51,6 +51,7 @@ func (w *Saver) Keep(s *Shrunk) error {
 func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 	small := s.Scenario.Clone()
 	record.Identity = s.found.ID.Store(s.Title())
+	record.Original = w.From
 	s.Attack.addTo(record)
 	name := filepath.Base(run.FailurePath(w.Folder, small.Name, small.Seed, shrunkEnding, record))
 	command := "explain " + name
@@ -58,7 +59,7 @@ func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 		command += " --allow-exec"
 	}
 	small.Comment = []string{
-		w.heading() + s.Title() + "." + s.linksNote(),
+		"The smallest failing scenario found by shrinking " + w.From + ": " + s.Title() + "." + s.linksNote(),
 		fmt.Sprintf("Shrinking attempts: %d, successful: %d; %s.", s.Attempts, len(s.Kept), map[bool]string{true: "no further reduction was found", false: "stopped early, so shrink this file to resume"}[s.Done]),
 		nextStep(record, command),
 	}
@@ -80,18 +81,13 @@ func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 	return nil
 }
 
-// heading starts the file's comment, and so marks the results of one original.
-func (w *Saver) heading() string {
-	return "The smallest failing scenario found by shrinking " + w.From + ": "
-}
-
 // moveOtherResult renames the file at w.path if it came from another original, since many shrink to seed 1.
 func (w *Saver) moveOtherResult() error {
 	if info, err := os.Lstat(w.path); err != nil || !info.Mode().IsRegular() {
 		return nil
 	}
 	old, err := os.ReadFile(w.path)
-	if err != nil || strings.Contains(string(old), w.heading()) {
+	if err != nil || schema.FailureRecord(old).Original == w.From {
 		return err
 	}
 	w.Moved = fmt.Sprintf("%s-%06x%s", strings.TrimSuffix(w.path, shrunkEnding), sim.Hash(string(old))>>40, shrunkEnding)

@@ -18,12 +18,12 @@ func RecordedFailure(text []byte) (description, cause string) {
 func FailureRecord(text []byte) Record {
 	var s struct {
 		Record struct {
-			Failure, Cause string
-			Identity       *failure.Stored
+			Failure, Cause, Original string
+			Identity                 *failure.Stored
 		}
 	}
 	if err := toml.Unmarshal(text, &s); err != nil {
 		return Record{}
 	}
-	return Record{Failure: s.Record.Failure, Cause: s.Record.Cause, Identity: s.Record.Identity}
+	return Record{Failure: s.Record.Failure, Cause: s.Record.Cause, Identity: s.Record.Identity, Original: s.Record.Original}
 }

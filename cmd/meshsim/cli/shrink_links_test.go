@@ -48,6 +48,10 @@ expect = [{ at_end = "node('n1').up" }]
 	for _, seed := range []string{"7", "7", "8"} {
 		got := meshsim("shrink", "s.toml", "--seed", seed)
 		assert.Equal(t, seed == "8", strings.Contains(got.stderr, "an earlier result"), seed)
+		text, err := os.ReadFile("s-1.min.fail.toml")
+		require.NoError(t, err)
+		_, uncommented, _ := strings.Cut(string(text), "\n")
+		require.NoError(t, os.WriteFile("s-1.min.fail.toml", []byte(uncommented), 0o666))
 	}
 	moved, err := filepath.Glob("s-1-*.min.fail.toml")
 	require.NoError(t, err)
