@@ -307,10 +307,6 @@ func (s *Scenario) Decode(r *Report, table map[string]any) {
 		s.Routing.MaxHops = storeMaxHops
 	}
 	s.implyAbsent(table)
-	if trust, _ := table["trust"].(map[string]any); trust["warnings"] == nil {
-		s.origin.impliedWarnings = strings.Clone(DefaultWarnings(s.Version))
-		s.Trust.Warnings = s.origin.impliedWarnings
-	}
 	s.nameEntries()
 }
 

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// dependentKey is a key for which omission differs from any fixed value, since version 5. Released code
+// dependentKey is a key for which omission differs from any fixed value. Released code
 // reads its field, so the field always has a value, and the scenario's origin records whether that is implied.
 type dependentKey struct {
 	path    string
@@ -15,9 +15,17 @@ type dependentKey struct {
 	implied func(*Scenario) any // given the keys before it; later ones are zero if they are omitted
 }
 
-const heartbeatsPerTimeout = 4
+const (
+	warningsKey          = "trust.warnings"
+	heartbeatsPerTimeout = 4
+)
 
 var dependentKeys = [...]dependentKey{
+	{
+		warningsKey,
+		func(s *Scenario) any { return &s.Trust.Warnings },
+		func(s *Scenario) any { return DefaultWarnings(s.Version) },
+	},
 	{
 		"trust.timestamp_window",
 		func(s *Scenario) any { return &s.Trust.Window },
@@ -61,12 +69,16 @@ var dependentKeys = [...]dependentKey{
 func validHeartbeat(d time.Duration) time.Duration { return min(max(d, time.Millisecond), time.Hour) }
 
 // impliedValues holds the value that each omitted key got, or nil if the key was given.
-type impliedValues [4]any
+type impliedValues [5]any
 
 func (k *dependentKey) in(s *Scenario) reflect.Value { return reflect.ValueOf(k.field(s)).Elem() }
 
 func (s *Scenario) omits(i int) bool {
 	v := dependentKeys[i].in(s)
+	if word, ok := s.origin.implied[i].(string); ok {
+		// Comparing the texts would overrule released code that sets Version = 4 and then asks for "first_hand".
+		return v.IsZero() || v.Pointer() == reflect.ValueOf(word).Pointer()
+	}
 	return v.IsZero() || v.Interface() == s.origin.implied[i]
 }
 
@@ -125,6 +137,9 @@ func (s *Scenario) imply(omitted func(int) bool) {
 	for i, k := range dependentKeys {
 		if missing[i] {
 			s.origin.implied[i] = k.implied(s)
+			if word, ok := s.origin.implied[i].(string); ok {
+				s.origin.implied[i] = strings.Clone(word) // see omits
+			}
 			k.in(s).Set(reflect.ValueOf(s.origin.implied[i]))
 		}
 	}

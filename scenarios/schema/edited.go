@@ -13,7 +13,7 @@ func (s *Scenario) withEditsCompleted() *Scenario {
 	eachLiteral(reflect.ValueOf(s).Elem(), func(reflect.Value) { hasLiteral = true })
 	// Names enter the digest. Before version 4, entries that lack nothing else have always run without them.
 	needsNames := s.Version >= 4 && s.hasUnnamedEntries()
-	if !hasLiteral && !needsNames && s.Trust.Warnings == s.TrustWarnings() && !s.impliesOtherValues() {
+	if !hasLiteral && !needsNames && !s.impliesOtherValues() {
 		return s
 	}
 	full := s.Clone()

@@ -362,7 +362,6 @@ func (s *Scenario) setDependentDefaults() {
 	if s.Routing.Stores() && s.Routing.MaxHops == 0 {
 		s.Routing.MaxHops = storeMaxHops
 	}
-	s.Trust.Warnings = s.TrustWarnings()
 	s.imply(s.omits)
 }
 

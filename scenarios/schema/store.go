@@ -49,13 +49,13 @@ const storeMaxHops = 255
 
 // isDefaultIn is IsDefault for the field of a table, whose other keys may decide the default.
 func (f *Field) isDefaultIn(table reflect.Value, s *Scenario) bool {
-	if omitted, applies := s.omitsDependent(table.Type(), f.Key); applies {
-		return omitted
-	}
-	if f.Key == "warnings" {
+	if f.Key == "warnings" { // unlike other dependent keys, it runs alike whether it is chosen or not
 		if t, ok := table.Interface().(Trust); ok {
 			return t.Warnings == DefaultWarnings(s.Version)
 		}
+	}
+	if omitted, applies := s.omitsDependent(table.Type(), f.Key); applies {
+		return omitted
 	}
 	if f.Key == "max_hops" {
 		if r, ok := table.Interface().(Routing); ok && r.Stores() {

@@ -1,7 +1,5 @@
 package schema
 
-import "reflect"
-
 // Some defaults depend on the scenario's version. Their keys stay unset unless they are given, so that
 // older scenarios keep their hashes, and --set version changes all of them together.
 // Package internal/effective has the defaults of version 3.
@@ -17,9 +15,7 @@ func DefaultWarnings(version int64) string {
 // TrustWarnings returns the value of trust.warnings in a run. Unless the file or Go code has set that key,
 // it is the default of the current Version.
 func (s *Scenario) TrustWarnings() string {
-	// Comparing the texts would overrule code that sets Version = 4 and then asks for "first_hand".
-	untouched := reflect.ValueOf(s.Trust.Warnings).Pointer() == reflect.ValueOf(s.origin.impliedWarnings).Pointer()
-	if s.Trust.Warnings == "" || untouched {
+	if !s.Chooses(warningsKey) {
 		return DefaultWarnings(s.Version)
 	}
 	return s.Trust.Warnings

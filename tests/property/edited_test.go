@@ -79,8 +79,28 @@ func TestEditedVersionKeepsChosenWarnings(t *testing.T) {
 	inFile, inGo := loadForEditing(t, "trust.warnings=first_hand"), loadForEditing(t)
 	inGo.Trust.Warnings = "first_hand"
 	for _, s := range []*scenarios.Scenario{inFile, inGo} {
+		copied, err := s.With(scenarios.WithSet("seed=2"))
+		require.NoError(t, err)
+		copied, err = copied.With(scenarios.WithSet("version=4"))
+		require.NoError(t, err)
+		assert.Equal(t, "first_hand", copied.Trust.Warnings)
 		s.Version = 4
 		assert.Contains(t, string(s.TOML()), `warnings = "first_hand"`)
+	}
+}
+
+func TestEditedZeroNamesTheKeysThatItResets(t *testing.T) {
+	s := loadForEditing(t, "session.jitter=0%")
+	s.Routing = schema.Routing{Strategy: "flood"}
+	s.Traffic = append(s.Traffic, schema.Traffic{Interval: time.Second})
+	assert.NotContains(t, fmt.Sprint(s.Warnings()), "invalid zero", "literals expect defaults")
+
+	s = loadForEditing(t, "session.jitter=0%")
+	s.Session.BlockTimeout, s.Routing.MaxHops, s.Trust.Quorum = 0, 0, 0
+	r, err := s.Run(scenarios.Options{})
+	require.NoError(t, err)
+	for _, want := range []string{"block_timeout = ", `jitter = "10%"`, "zeros: max_hops = 8", "zeros: quorum = 2"} {
+		assert.Contains(t, fmt.Sprint(r.Warnings), want)
 	}
 }
 

@@ -21,7 +21,7 @@ type Setting struct {
 func Settings(s *schema.Scenario) []Setting {
 	var all settingList
 	all.table("", reflect.ValueOf(s.WithDefaults()).Elem(), nil)
-	defaults := map[string]any{"trust.warnings": schema.DefaultWarnings(s.Version)} // that depend on other keys
+	defaults := map[string]any{} // that depend on other keys
 	for _, key := range schema.DependentKeys() {
 		without := *s
 		defaults[key] = without.Omit(key)

@@ -74,9 +74,6 @@ func With(s *schema.Scenario, options ...schema.Option) (*schema.Scenario, error
 		}
 		return nil, problems
 	}
-	if setsWarnings(s) {
-		rememberWarnings(changed.Origin())
-	}
 	changed.Origin().Lines, changed.Origin().Linted = nil, &schema.Linted{}
 	return changed, nil
 }
@@ -153,9 +150,6 @@ func (src source) fill(s *schema.Scenario, r *schema.Report, table map[string]an
 		kind = kindOfTable(table, kind)
 	} else {
 		src.base.WriteChosen(table)
-		if setsWarnings(src.base) {
-			restoreWarnings(src.base, table)
-		}
 	}
 	strictest := include(r, table, kind)
 	origin.Exec.Recorded = origin.Exec.Recorded || strictest != scenarioFile
