@@ -86,7 +86,7 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 	p, line := a.printer(), a.progress("shrinking "+s.Name)
 	c.Searching = func(runs int) { line.text("looking for a repair", console.Plural(int64(runs), "run")) }
 	c.Progress = func(now campaign.Shrunk) {
-		if len(now.Kept) > steps {
+		if len(now.Kept) != steps {
 			steps = len(now.Kept)
 			err = cmp.Or(err, saver.Keep(&now))
 		}
