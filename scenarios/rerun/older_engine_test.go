@@ -23,6 +23,6 @@ func TestEveryOlderEngineHasItsLastCommit(t *testing.T) {
 		assert.Regexp(t, fmt.Sprintf("(?m)^\\| %d \\| \\d+ \\| `%s` \\|", engine, commit), string(page))
 		assert.ErrorContains(t, EngineError{engine}, commit)
 	}
-	assert.True(t, engines.RunsAsCurrent(scenarios.Engine))
+	assert.Equal(t, engines.Same, engines.Compare(scenarios.Engine, map[string]string{"net.csv": ""}))
 	assert.ErrorContains(t, EngineError{scenarios.Engine + 1}, "newer")
 }

@@ -72,11 +72,11 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	if errors.As(err, new(changedNetworkError)) {
 		return p.withoutRerun("because " + err.Error()), nil
 	}
-	filesMayDiffer := engines.OnlyFilesMayDiffer(p.header.Engine, len(p.header.Files))
-	if err != nil && filesMayDiffer {
+	likeness := engines.Compare(p.header.Engine, p.header.Files)
+	if err != nil && likeness == engines.OftenMisread {
 		return p.withoutRerun("which " + EngineError{p.header.Engine}.Error()), nil
 	}
-	sameEngine := engines.RunsAsCurrent(p.header.Engine)
+	sameEngine := likeness != engines.Different
 	if !sameEngine {
 		repeats, err := repeatsWholeRun(open, o)
 		if err != nil {
@@ -108,8 +108,8 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	if errors.Is(err, ErrInterrupted) {
 		return nil, err
 	}
-	mayBeCorrected := engines.PredatesCorrections(p.header.Engine) && len(p.header.Files) > 0 && errors.Is(err, errRerunDiffers)
-	if err != nil && filesMayDiffer || mayBeCorrected {
+	mayBeCorrected := likeness == engines.RarelyMisread && errors.Is(err, errRerunDiffers)
+	if err != nil && likeness == engines.OftenMisread || mayBeCorrected {
 		err = fmt.Errorf("%w; the trace %w", err, EngineError{p.header.Engine})
 	}
 	if err != nil {

@@ -30,26 +30,27 @@ var errEmptyTrace = errors.New("contains no events")
 // EngineError.
 func Trace(r *trace.Reader, o scenarios.Options) (*Replayed, error) {
 	header := r.Header()
+	likeness := engines.Compare(header.Engine, header.Files)
 	switch {
-	case engines.RunsAsCurrent(header.Engine):
+	case likeness != engines.Different:
 	case isOlder(header.Engine):
 		return olderTrace(r, o)
 	default:
 		return nil, EngineError{header.Engine}
 	}
 	out, _, err := repeatTrace(r, o)
-	if engines.OnlyFilesMayDiffer(header.Engine, len(header.Files)) {
+	if likeness == engines.OftenMisread {
 		return refuseChanged(header.Engine, header.Code, out, err)
 	}
 	out = out.blameCode(header.Code, o.Code().String())
-	if !engines.PredatesCorrections(header.Engine) || err == nil && out.Same {
+	if header.Engine == scenarios.Engine || err == nil && out.Same {
 		return out, err
 	}
 	s, loadErr := scenarios.FromTrace(header)
 	switch {
 	case header.Code != "", loadErr == nil && hasPrograms(s):
-		return out.blameEngine(header.Engine, len(header.Files)), err
-	case len(header.Files) > 0:
+		return out.blameEngine(header.Engine, header.Files), err
+	case likeness == engines.RarelyMisread:
 		return refuseChanged(header.Engine, "", out, err)
 	}
 	return out, err
@@ -62,8 +63,8 @@ func hasPrograms(s *scenarios.Scenario) bool {
 
 // blameEngine names the commit that can repeat a run of the user's code, if a correction may have changed it.
 // The difference is still reported, because a change to that code is the likelier cause.
-func (r *Replayed) blameEngine(engine int64, files int) *Replayed {
-	mayBeCorrected := engines.CouldCorruptCode(engine) || engines.PredatesCorrections(engine) && files > 0
+func (r *Replayed) blameEngine(engine int64, files map[string]string) *Replayed {
+	mayBeCorrected := engines.CouldCorruptCode(engine) || engines.Compare(engine, files) != engines.Same
 	if r == nil || r.Same || !mayBeCorrected {
 		return r
 	}
@@ -224,10 +225,10 @@ func Record(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error) {
 	case engine == 0 && s.Record.Digest == "":
 		return nil, errors.New("its [record] section describes no run to compare with")
 	// A failure file doesn't list its nodes, so only its digest can show that a network is read as before.
-	case engine == scenarios.Engine, engines.RunsAsCurrent(engine) && len(s.Files) == 0:
+	case engines.Compare(engine, s.Files) == engines.Same:
 		out, err := compareRecord(s, o)
 		if s.Record.Code != "" || hasPrograms(s) {
-			out = out.blameEngine(engine, len(s.Files))
+			out = out.blameEngine(engine, s.Files)
 		}
 		return out.withNotes(changedBinaries(s, s.Record.Programs)...), err
 	case !isOlder(engine):

@@ -34,7 +34,7 @@ func StateBeforeWith(o scenarios.Options, h trace.Header, event string) (*Before
 	if err := json.Unmarshal([]byte(event), &of); err != nil || of.Node == "" {
 		return nil, err
 	}
-	if !engines.RunsAsCurrent(h.Engine) {
+	if engines.Compare(h.Engine, h.Files) == engines.Different {
 		return nil, EngineError{h.Engine}
 	}
 	s, err := ScenarioOf(h, o)

@@ -117,9 +117,9 @@ func (a *app) firstDifferentPacket(pathA, pathB string) (*packets.Difference, er
 func (a *app) stateBefore(path string, h trace.Header, event string) (*rerun.Before, error) {
 	s, err := scenarios.FromTrace(h)
 	codeMayDiffer := h.Code != "" || hasCommands(s)
-	filesMayDiffer := engines.OnlyFilesMayDiffer(h.Engine, len(h.Files))
-	mayBeMisread := engines.PredatesCorrections(h.Engine) && len(h.Files) > 0 && path != "-"
-	if (codeMayDiffer || filesMayDiffer || mayBeMisread) && event != "" {
+	likeness := engines.Compare(h.Engine, h.Files)
+	filesMayDiffer := likeness == engines.OftenMisread || likeness == engines.RarelyMisread && path != "-"
+	if (codeMayDiffer || filesMayDiffer) && event != "" {
 		if err := a.confirmTrace(path); err != nil {
 			return nil, err
 		}

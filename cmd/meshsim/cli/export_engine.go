@@ -33,8 +33,10 @@ func (a *app) chooseEvents(s *exportSource, table string, needsBytes, lacksClass
 // finds that out in a run of its own, since output to a pipe can't be taken back. It consumes
 // the events of a trace of another engine. It fails if the trace's network is now read differently.
 func (a *app) tryOtherEngine(s *exportSource) (err error) {
-	filesMayDiffer := engines.OnlyFilesMayDiffer(s.header.Engine, len(s.header.Files)) || s.needsFileCheck()
-	runsAlike := engines.RunsAsCurrent(s.header.Engine) && !filesMayDiffer
+	likeness := engines.Compare(s.header.Engine, s.header.Files)
+	canReplay := s.isFile() && s.header.Code == "" && !hasCommands(s.scenario)
+	filesMayDiffer := likeness == engines.OftenMisread || likeness == engines.RarelyMisread && canReplay
+	runsAlike := likeness != engines.Different && !filesMayDiffer
 	if s.refusal != nil || s.recorded == nil || runsAlike {
 		return s.refusal
 	}
@@ -66,12 +68,6 @@ func (a *app) tryOtherEngine(s *exportSource) (err error) {
 		s.refusal, s.options.Answers = nil, o.Answers
 	}
 	return nil
-}
-
-// needsFileCheck reports whether a trace's files may have been misread, and a replay can find that out.
-func (s *exportSource) needsFileCheck() bool {
-	canReplay := s.isFile() && s.header.Code == "" && !hasCommands(s.scenario)
-	return engines.PredatesCorrections(s.header.Engine) && len(s.header.Files) > 0 && canReplay
 }
 
 // replayRefusal returns the error with which replay refuses a trace, or nil.

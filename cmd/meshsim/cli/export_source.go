@@ -82,7 +82,7 @@ func (s *exportSource) isFile() bool {
 
 // repeatable reports whether a rerun is sure to yield the events of the trace.
 func (s *exportSource) repeatable() bool {
-	sameEngine := engines.RunsAsCurrent(s.header.Engine) && s.refusal == nil
+	sameEngine := engines.Compare(s.header.Engine, s.header.Files) != engines.Different && s.refusal == nil
 	return sameEngine && s.header.Code == "" && s.header.Complete() && !hasCommands(s.scenario)
 }
 

@@ -182,7 +182,7 @@ type subject struct {
 func newSubject(name string, p *rerun.RecordedRun) (*subject, error) {
 	s := &subject{name: name, past: p, scenario: p.Scenario}
 	header := p.Trace().Header
-	readAlike := engines.RunsAsCurrent(header.Engine) && !engines.OnlyFilesMayDiffer(header.Engine, len(header.Files))
+	readAlike := engines.Compare(header.Engine, header.Files) <= engines.RarelyMisread
 	if s.scenario == nil && readAlike {
 		s.scenario, _ = rerun.ScenarioOf(header, scenarios.Options{}) // p.Notes has the error
 	}

@@ -5,17 +5,29 @@ package engines
 // docs/spec/determinism.md says what changed after each of them.
 var Commits = map[int64]string{1: "ed8857b", 2: "bb0481a", 3: "8253161", 4: "af0fe70e", 5: "3e9a8707", 6: "21b4bf4f", 7: "7b1116c4", 8: "7c0782ca"}
 
-// RunsAsCurrent reports whether an engine runs every scenario as the current one does, provided that
-// the scenario's files are still read alike.
-func RunsAsCurrent(engine int64) bool { return engine >= 6 && engine <= 9 }
+// Likeness says how far the current engine can be trusted to repeat a record, from most to least.
+type Likeness int
 
-// OnlyFilesMayDiffer reports whether a record of such an engine embeds files, which may now be read
-// differently. Equal nodes don't rule that out, because links have changed too.
-func OnlyFilesMayDiffer(engine int64, files int) bool { return engine == 6 && files > 0 }
+// The degrees of likeness.
+const (
+	Same          Likeness = iota
+	RarelyMisread          // a few of its files, such as contact tables, were misread: trust it unless a rerun differs
+	OftenMisread           // its files may give other links, even between the same nodes: only a rerun confirms it
+	Different              // any scenario may run differently
+)
 
-// PredatesCorrections reports whether an engine misread some files, such as contact tables and ETX values.
-// Few records are affected, so unlike with OnlyFilesMayDiffer, a record is trusted unless a rerun differs.
-func PredatesCorrections(engine int64) bool { return engine >= 6 && engine <= 8 }
+// Compare returns the likeness of a record that an engine wrote, with its embedded files.
+func Compare(engine int64, files map[string]string) Likeness {
+	switch {
+	case engine < 6 || engine > 9:
+		return Different
+	case engine == 9 || len(files) == 0:
+		return Same
+	case engine == 6:
+		return OftenMisread
+	}
+	return RarelyMisread
+}
 
-// CouldCorruptCode reports whether such an engine could also corrupt the runs of custom code and programs.
+// CouldCorruptCode reports whether an engine that is not Different could corrupt the runs of custom code and programs.
 func CouldCorruptCode(engine int64) bool { return engine == 6 || engine == 7 }

@@ -59,7 +59,7 @@ func ForExport(f *export.Format, h trace.Header, s *scenarios.Scenario, text *re
 		return nil, false
 	}
 	capture := newCapture(s)
-	if capture == nil || !engines.RunsAsCurrent(h.Engine) {
+	if capture == nil || engines.Compare(h.Engine, h.Files) == engines.Different {
 		return nil, true
 	}
 	return func() []byte { return capture(text.Latest()) }, false
