@@ -33,10 +33,7 @@ func ValidMesh(s *schema.Scenario) (m *topology.Mesh, warnings []schema.Problem,
 	if warnings, err = r.Result(); err == nil {
 		last := full.NewReport() // sorted by line, these would move the warnings that scripts read by index
 		lintNeighbours(full, last, m)
-		if s.Origin().Decoded && full != s {
-			lintZeros(last, "", reflect.ValueOf(s).Elem(), reflect.ValueOf(s.WithDefaults()).Elem())
-		}
-		warnings = append(warnings, last.Problems...)
+		warnings = append(append(warnings, last.Problems...), full.Origin().Zeros...)
 	}
 	return m, warnings, err
 }

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // withEditsCompleted gives defaults and names to what Go code has put into a decoded scenario.
@@ -19,9 +20,41 @@ func (s *Scenario) withEditsCompleted() *Scenario {
 	full := s.Clone()
 	full.setDependentDefaults()
 	eachLiteral(reflect.ValueOf(full).Elem(), setDefaults)
+	full.origin.noteZeros("", reflect.ValueOf(s).Elem(), reflect.ValueOf(full).Elem())
 	nameFreely(full.Traffic, "t", func(t *Traffic) *string { return &t.Name })
 	nameFreely(full.Faults, "f", func(f *Fault) *string { return &f.Name })
 	return full
+}
+
+// noteZeros warns about the tables of a loaded scenario that an invalid zero has made look like Go literals.
+// It compares a table with its completed form. A real literal leaves most keys zero, and expects their defaults.
+func (s *Origin) noteZeros(path string, edited, full reflect.Value) {
+	var changed []string
+	kept := 0
+	for _, f := range Schemas[edited.Type()].Fields {
+		old, now := edited.Field(f.Index), full.Field(f.Index)
+		switch {
+		case f.Kind && !old.IsNil() && !now.IsNil() && old.Elem().Type() == now.Elem().Type():
+			s.noteZeros(path, old.Elem(), now.Elem())
+		case f.shape == plainTable, f.shape == optionalTable && !old.IsNil():
+			s.noteZeros(JoinKey(path, f.Key), reflect.Indirect(old), reflect.Indirect(now))
+		case f.shape == tableList:
+			for i := range old.Len() {
+				s.noteZeros(ElementPath(JoinKey(path, f.Key), i), old.Index(i), now.Index(i))
+			}
+		case f.Kind || !f.Fallback.IsValid() || f.Fallback.IsZero() || now.IsZero():
+		case old.IsZero():
+			changed = append(changed, f.Key+" = "+FormatValue(now))
+		default:
+			kept++
+		}
+	}
+	if len(changed) > 0 && kept >= len(changed) {
+		s.Zeros = append(slices.Clip(s.Zeros), Problem{ // without a place, because the zero is not in the file
+			Key: path, Warning: true,
+			Message: "has an invalid zero from Go code, so the run uses defaults instead of zeros: " + strings.Join(changed, ", "),
+		})
+	}
 }
 
 func (s *Scenario) hasUnnamedEntries() bool {

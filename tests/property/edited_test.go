@@ -102,6 +102,9 @@ func TestEditedZeroNamesTheKeysThatItResets(t *testing.T) {
 	for _, want := range []string{"block_timeout = ", `jitter = "10%"`, "zeros: max_hops = 8", "zeros: quorum = 2"} {
 		assert.Contains(t, fmt.Sprint(r.Warnings), want)
 	}
+	copied, err := s.With(scenarios.WithSet("seed=2"))
+	require.NoError(t, err)
+	assert.Len(t, copied.Warnings(), 3)
 }
 
 func TestEditedRatioWithoutAUnit(t *testing.T) {
