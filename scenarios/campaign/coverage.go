@@ -68,6 +68,7 @@ var notExpected = map[string]string{
 	"scenario/node_defaults.env":        "needs commands",
 	"scenario/node_defaults.files":      "needs commands",
 	"scenario/node_defaults.setup":      "needs commands",
+	"scenario/routing.local_state":      "needs custom code",
 	"scenario/mesh.max_in_flight":       "limits the storms of custom code",
 	"scenario/node_defaults.must_start": "needs commands",
 	"scenario/node_defaults.restart":    "needs commands",

@@ -19,7 +19,7 @@ func RunAsIfLong(s *schema.Scenario, o build.Options) (*Result, error) {
 		return nil, err
 	}
 	*usercode.ProbesOf(r.world) = usercode.HeavyProbes + 1
-	return r.run()
+	return r.run(nil)
 }
 
 // RunExhaustively is Run, but searches every route and fills every metric at every instant.
