@@ -59,7 +59,7 @@ func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 		command += " --allow-exec"
 	}
 	small.Comment = []string{
-		"The smallest failing scenario found by shrinking " + w.From + ": " + s.Title() + "." + s.linksNote(),
+		"The smallest failing scenario found by shrinking " + w.From + ": " + s.Title() + "." + s.notes(),
 		fmt.Sprintf("Shrinking attempts: %d, successful: %d; %s.", s.Attempts, len(s.Kept), map[bool]string{true: "no further reduction was found", false: "stopped early, so shrink this file to resume"}[s.Done]),
 		nextStep(record, command),
 	}
@@ -94,12 +94,15 @@ func (w *Saver) moveOtherResult() error {
 	return os.Rename(w.path, w.Moved)
 }
 
-// linksNote returns a sentence to append to the file's comment, or "".
-func (s *Shrunk) linksNote() string {
-	if s.Repair == nil || !s.Repair.NewLinks {
-		return ""
+// notes returns sentences to append to the file's comment, or "".
+func (s *Shrunk) notes() (text string) {
+	if s.Repair != nil && s.Repair.NewLinks {
+		text = " It has links that the original lacks."
 	}
-	return " It has links that the original lacks."
+	if s.Caveat != "" {
+		text += " Note: " + s.Caveat + "."
+	}
+	return text
 }
 
 // saveBrokenServer writes r.VacuousFile. Without the generated faults in it, the server's logs would be out of reach.
