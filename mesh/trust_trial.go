@@ -6,6 +6,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/core/proofs"
+	"meshsim/internal/core/usercode"
 	"meshsim/sim"
 	"meshsim/trust"
 )
@@ -149,7 +150,8 @@ func (j *Judgement) blankModelBlocks(c *Context, peer sim.NodeID, lies []*cipMes
 		e.Level = checkedLevel(model, model.Judge(e))
 	}
 	if j.Model.Describe(peer) != before { // repeating one lie would then add up to a conviction
-		panic(fmt.Sprintf("the trust model %T shares its records with the model that tries a proof; NewTrust must return an independent one if NodeEnv.Trial is set", j.Model))
+		panic(usercode.Refusal(fmt.Sprintf("the trust model %T shares its records with the model that tries a proof; "+
+			"NewTrust must return an independent one if NodeEnv.Trial is set", j.Model)))
 	}
 	return e.Level == trust.Blocked
 }

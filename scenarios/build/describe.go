@@ -1,18 +1,16 @@
 package build
 
 import (
-	"sync"
+	"sync/atomic"
 
 	"meshsim/internal/core/usercode"
 	"meshsim/scenarios/schema"
-	"meshsim/scenarios/topology"
 )
 
-// describedCode is code with its facts. Copies of a scenario share it, so that PerRun is asked only once.
+// describedCode is code with the facts of its first run. Copies of a scenario share it.
 type describedCode struct {
 	Code
-	once  sync.Once
-	known usercode.Facts
+	known atomic.Pointer[usercode.Facts]
 }
 
 // Attach returns the value of Origin.Code that gives a scenario this code.
@@ -20,30 +18,23 @@ func Attach(c Code) any {
 	if c.PerRun == nil {
 		return c
 	}
-	return &describedCode{Code: c, known: c.facts()}
+	return &describedCode{Code: c}
 }
 
-// Describe says what the Go code of a valid scenario does. It calls PerRun if no run has done so yet.
+// Describe says what the Go code of a scenario does. It never calls PerRun, which may reset state that a program
+// reads after a run. So until CodeForRun has been called, it assumes that PerRun does everything.
 func Describe(s *schema.Scenario) usercode.Facts {
-	d, ok := s.Origin().Code.(*describedCode)
-	if !ok {
-		return CodeOf(s).facts()
+	if d, ok := s.Origin().Code.(*describedCode); ok && d.known.Load() != nil {
+		return *d.known.Load()
 	}
-	d.once.Do(func() {
-		defer func() { _ = recover() }() // the run reports panics and errors
-		if m, err := topology.New(s); err == nil {
-			code, _ := d.ForRun(m.IDs())
-			d.known = code.facts()
-		}
-	})
-	return d.known
+	return CodeOf(s).facts()
 }
 
 // CodeForRun returns the code of one run of a scenario, and what it does.
 func CodeForRun(s *schema.Scenario, names []string) (Code, usercode.Facts, error) {
 	code, err := CodeOf(s).ForRun(names)
 	if d, ok := s.Origin().Code.(*describedCode); ok {
-		d.once.Do(func() { d.known = code.facts() })
+		d.known.CompareAndSwap(nil, new(code.facts()))
 	}
 	return code, code.facts(), err
 }

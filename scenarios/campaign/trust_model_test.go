@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"errors"
+	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -130,4 +131,47 @@ func TestDrawnScenariosDropProofsOnlyForRefusedModels(t *testing.T) {
 
 	assert.Equal(t, 1, fuzz(Campaign{Nodes: returning(nil, errors.New("no weights"))}).Failed)
 	assert.Equal(t, 1, fuzz(Campaign{Scenario: loadText(t, trustingRing).WithNodes(shared)}).Failed, "the file asks for proofs")
+}
+
+// countingRule is a value, so only a proof shows that its copies share their records.
+type countingRule struct {
+	trust.StateMachine
+	judged *int
+}
+
+func (r countingRule) Judge(e trust.Evidence) trust.Level {
+	*r.judged++
+	return r.StateMachine.Judge(e)
+}
+
+func (r countingRule) Describe(sim.NodeID) string { return strconv.Itoa(*r.judged) }
+
+func TestOnlyARefusalDuringARunDropsProofs(t *testing.T) {
+	t.Parallel()
+	s := loadText(t, `version = 4
+duration = "12s"
+topology = { kind = "line", nodes = 4 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "a", known_by = "*" }]
+traffic = [{ kind = "facts", from = "n0", to = ["n1"], arrivals = "periodic", interval = "1s", start = "4s" }]
+adversary = [{ nodes = "n0", behaviour = "lie" }]`)
+	for rule, want := range map[countingRule]bool{{judged: new(0)}: true, {judged: nil}: false} {
+		s := s.WithNodes(scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return rule, nil }})
+		_, found, _ := oracle.Examine(s, nil, oracle.Options{})
+		assert.NotEmpty(t, found.Signature)
+		assert.Equal(t, want, new(Campaign).mayLackTrialModels(s, found), found.Detail)
+	}
+}
+
+func TestChecksFromPerRunAreNoCustomNodes(t *testing.T) {
+	t.Parallel()
+	calls := 0
+	c := &Campaign{Seed: 1, Nodes: scenarios.Options{PerRun: func([]string) scenarios.Code {
+		calls++
+		return scenarios.Code{AtEnd: func() error { return nil }}
+	}}}
+	c.describeCode()
+	assert.False(t, c.hasOwnProtocols())
+	assert.False(t, hasReplaceableCode(c.firstDrawn))
+	assert.Equal(t, 1, calls)
 }

@@ -37,8 +37,9 @@ func (p *RecordedRun) newObserver(until clock.Time, nodes ...sim.NodeID) *nodeOb
 	if p.Scenario == nil {
 		return b
 	}
+	_, code, _ := build.CodeForRun(build.WithCode((*schema.Scenario)(p.Scenario), &p.options), p.Names) // the rerun reports errors
 	switch {
-	case build.Describe(build.WithCode((*schema.Scenario)(p.Scenario), &p.options)).ChangesTrust:
+	case code.ChangesTrust:
 		b.otherModel = true
 	case p.Scenario.Trust.Model == "beta":
 		b.otherModel = true

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/core/usercode"
 	"meshsim/netmodel"
 	"meshsim/sim"
 )
@@ -23,7 +24,11 @@ type Crash struct {
 	Node     string // the node whose step panicked; "" if the panic was outside of a step
 	Trigger  uint64 // number of the event that triggered that step; 0 if there is none
 	Host     bool   // Node's host program panicked, returned an error or called Failf
+
+	refusal
 }
+
+type refusal = usercode.Refusal
 
 // Error describes the crash in one line, without the stack.
 func (c *Crash) Error() string {
@@ -117,6 +122,7 @@ func (r *execution) recoverCrash(result **Result, err *error) {
 		return
 	}
 	crash := r.crash(r.causeOf(p), debug.Stack())
+	crash.refusal, _ = p.(refusal)
 	for name := range crash.frames {
 		if name == "meshsim/scenarios/world.(*World).step" { // a flag for this would slow down every step
 			crash.Node, crash.Trigger = r.world.LatestStep()

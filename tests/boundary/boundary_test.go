@@ -221,3 +221,23 @@ func TestInterruptedCheckOfProbesIsNoPass(t *testing.T) {
 	assert.True(t, r.Interrupted)
 	assert.False(t, r.OK)
 }
+
+func TestValidationAndRecordsNeverCallPerRun(t *testing.T) {
+	s := load(t, 4, proofs).WithNodes(scenarios.Options{PerRun: func([]string) scenarios.Code {
+		t.Error("this would reset the state of the latest run")
+		return scenarios.Code{}
+	}})
+	_, err := s.Validate()
+	require.NoError(t, err)
+	_, err = s.TraceHeader()
+	require.NoError(t, err)
+	assert.Equal(t, "PerRun", run.RecordOf((*schema.Scenario)(s), "failed", nil, nil).Code)
+}
+
+func TestCopyStillGivesWarnings(t *testing.T) {
+	for text, want := range map[string]bool{"": false, "trust.warnings = 'first_hand'\n": true} {
+		copied, err := load(t, 3, text+wires).With(scenarios.WithSet("seed=2"))
+		require.NoError(t, err)
+		assert.Equal(t, want, copied.Gives("trust.warnings"))
+	}
+}

@@ -12,6 +12,8 @@ import (
 	"meshsim/internal/output/outfile"
 	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -67,7 +69,12 @@ func (f *traceFlags) open(s *scenarios.Scenario, argument string, o *scenarios.O
 	if ending(f.path) == binaryTrace {
 		newWriter = trace.NewBinaryWriter
 	}
-	o.Trace = func(names []string) (*trace.Writer, error) { return newWriter(file, names, header, filter) }
+	o.Trace = func(names []string) (*trace.Writer, error) {
+		if !build.Describe((*schema.Scenario)(s)).ChangesNodes() { // only now has PerRun been called
+			header.Code = ""
+		}
+		return newWriter(file, names, header, filter)
+	}
 	return file, nil
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/core/usercode"
 	"meshsim/internal/results/check"
 	"meshsim/internal/results/failure"
 	"meshsim/internal/results/tally"
@@ -36,11 +37,12 @@ type Failure struct {
 	Signature Signature
 	Detail    string
 	ID        failure.Identity
+	Refused   bool // the run crashed with a usercode.Refusal
 }
 
 // NewFailure returns the failure with an identity and a description.
 func NewFailure(id failure.Identity, detail string) Failure {
-	return Failure{Signature(id.Signature()), detail, id}
+	return Failure{Signature: Signature(id.Signature()), Detail: detail, ID: id}
 }
 
 // OtherFailure returns a failure that has no identity besides its signature, such as DoesNotRun.
@@ -66,7 +68,9 @@ func SignatureOf(r *scenarios.Result, err error) Signature { return MainFailure(
 func MainFailure(r *scenarios.Result, err error) Failure {
 	var crash *scenarios.Crash
 	if errors.As(err, &crash) {
-		return NewFailure(failure.OfCrash(crash.Cause), errorText(err))
+		f := NewFailure(failure.OfCrash(crash.Cause), errorText(err))
+		f.Refused = usercode.Refused(crash)
+		return f
 	}
 	if err != nil || r == nil {
 		return Failure{}

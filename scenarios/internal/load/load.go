@@ -75,6 +75,11 @@ func With(s *schema.Scenario, options ...schema.Option) (*schema.Scenario, error
 		}
 		return nil, problems
 	}
+	if key := "trust.warnings"; src.Gives(key) { // in released versions, Gives knows this key in copies too
+		places := map[string]schema.Place{key: {File: src.Name}}
+		maps.Copy(places, changed.Origin().Included)
+		changed.Origin().Included = places
+	}
 	changed.Origin().Lines, changed.Origin().Linted = nil, &schema.Linted{}
 	return changed, nil
 }

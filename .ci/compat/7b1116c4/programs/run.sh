@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# run.sh SRC: builds and runs the trust rule of this folder, which was written against commit 7b1116c4, with the
+# run.sh SRC: builds and runs the trust rules of this folder, which were written against commit 7b1116c4, with the
 # meshsim in SRC. It compiles with the caller's Go flags. Exit status: 0 all as it was, 1 something is not.
 . "$(dirname "$0")/../../module.sh"
 module
@@ -11,5 +11,7 @@ says 1 'the liar is blocked' run scores-1.fail.toml --out out
 stored_engine=7
 # Both recordings are one case.
 for file in scores.mtrace.zst scores-1.fail.toml; do check_replay 7b1116c4/programs "$program" $file; done
-[ $failed = 0 ] && echo "ok   patience"
+build shared
+says 0 'fuzz: passed' fuzz --runs 4
+[ $failed = 0 ] && echo "ok   patience, shared"
 exit $failed
