@@ -7,25 +7,19 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// describedCode is code with the facts of its first run. Copies of a scenario share it.
-type describedCode struct {
-	Code
-	known atomic.Pointer[usercode.Facts]
-}
-
 // Attach returns the value of Origin.Code that gives a scenario this code.
-func Attach(c Code) any {
-	if c.PerRun == nil {
-		return c
+func Attach(c Code) Code {
+	if c.firstRun = nil; c.PerRun != nil {
+		c.firstRun = new(atomic.Pointer[usercode.Facts])
 	}
-	return &describedCode{Code: c}
+	return c
 }
 
 // Describe says what the Go code of a scenario does. It never calls PerRun, which may reset state that a program
 // reads after a run. So until CodeForRun has been called, it assumes that PerRun does everything.
 func Describe(s *schema.Scenario) usercode.Facts {
-	if d, ok := s.Origin().Code.(*describedCode); ok && d.known.Load() != nil {
-		return *d.known.Load()
+	if known := CodeOf(s).firstRun; known != nil && known.Load() != nil {
+		return *known.Load()
 	}
 	return CodeOf(s).facts()
 }
@@ -33,8 +27,8 @@ func Describe(s *schema.Scenario) usercode.Facts {
 // CodeForRun returns the code of one run of a scenario, and what it does.
 func CodeForRun(s *schema.Scenario, names []string) (Code, usercode.Facts, error) {
 	code, err := CodeOf(s).ForRun(names)
-	if d, ok := s.Origin().Code.(*describedCode); ok {
-		d.known.CompareAndSwap(nil, new(code.facts()))
+	if known := CodeOf(s).firstRun; known != nil {
+		known.CompareAndSwap(nil, new(code.facts()))
 	}
 	return code, code.facts(), err
 }
