@@ -181,6 +181,9 @@ func (n *name) question(v any) any {
 		return &doubt{"no node received a claim with the id '" + n.args[0] + "'", missing}
 	}
 	s.machine.operands = append(s.machine.operands, operand{name: n, zero: n.metric != nil && v == any(0.0)})
+	if lies, exact := v.(float64); exact && lies > 0 && n.awaitsBlock() {
+		return interval{lies, infinity, &doubt{n.title() + ": no liar was blocked, so nodes might tolerate more lies", missing}}
+	}
 	if v != any(0.0) {
 		return v
 	}

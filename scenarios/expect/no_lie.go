@@ -17,11 +17,20 @@ func (n *name) awaitsLie() bool {
 	case isAmong(path, "trust.missed_liars trust.met_liars trust.distrust_ns"):
 		return sum.Trust.MetLiars == 0 && sum.Trust.DistrustNS.Count == 0
 	case n.countsJudgedLies():
-		return sum.Trust.JudgedLies == 0
+		return sum.Trust.JudgedLies == 0 || n.awaitsBlock()
 	case path == "trust.trusted_liars":
 		return sum.Trust.TrustedLiars == 0 && knownAttackers(sum, nil) == 0
 	}
 	return false
+}
+
+// awaitsBlock reports whether the name is trust.tolerated_lies, and the run has yet to show that any number of lies blocks.
+func (n *name) awaitsBlock() bool {
+	if n.metric == nil || n.metric.path != "trust.tolerated_lies" {
+		return false
+	}
+	t := &n.set.metrics.sum.Trust
+	return t.BlockedAttackers == 0 && t.DistrustNS.Count == 0
 }
 
 func (n *name) countsJudgedLies() bool {

@@ -49,6 +49,7 @@ func (r *execution) reportLocalState(res *Result) {
 	case r.local.Inexact:
 		res.distrust(r.Scenario, &r.Options, "local_state", "route checks are not exact, because "+r.local.Dropped+"; "+remedy)
 	case r.local.ReliedOn:
-		res.warn("local_state", "route checks assumed that only a node's own steps change its routing state; "+remedy)
+		res.warn("local_state", "route checks assumed that only a node's own steps change its routing state, "+
+			"so a brief gap from another cause can go unseen; "+remedy)
 	}
 }

@@ -46,6 +46,7 @@ expect = [{ always = "trust.tolerated_lies <= 2" }]
 		{liar + `action = [{ kind = "override", node = "n0", peer = "n1", at = "14s" }]`, 9, 6, scenarios.Failed},
 		{`adversary = [{ nodes = "n1", behaviour = "lie", rejoin_after = "12s", rejoins = 1 }]`, 10, 6, scenarios.Failed},
 		{`adversary = [{ nodes = "n1", behaviour = "lie", at = "1.5s", until = "2.5s" }]`, 0, 0, scenarios.Vacuous},
+		{`adversary = [{ nodes = "n1", behaviour = "lie", at = "2s", until = "6s" }]`, 2, 2, scenarios.Vacuous},
 	} {
 		s, err := scenarios.LoadBytes([]byte(base+c.text), "s.toml")
 		require.NoError(t, err)
@@ -53,6 +54,6 @@ expect = [{ always = "trust.tolerated_lies <= 2" }]
 		assert.Equal(t, c.judged, got.Metrics.Trust.JudgedLies, c.text)
 		assert.Equal(t, c.tolerated, got.Metrics.Trust.ToleratedLies, c.text)
 		assert.Equal(t, c.verdict, got.Expectations[0].Verdict, c.text)
-		assert.Equal(t, c.judged == 0, got.Expectations[0].Unexercised, c.text)
+		assert.Equal(t, c.verdict == scenarios.Vacuous, got.Expectations[0].Unexercised, c.text)
 	}
 }
