@@ -23,7 +23,7 @@ func (s *Scenario) WithExecOf() Option { return schema.WithExecOf(in(s)) }
 // Inspect and RouteAt, and in packages campaign and rerun.
 func (s *Scenario) WithNodes(o Options) *Scenario {
 	c := s.Clone()
-	in(c).Origin().Code = build.Attach(o.Code())
+	in(c).Origin().Code = o.Code()
 	return c
 }
 

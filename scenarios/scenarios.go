@@ -146,7 +146,7 @@ func WithExec(allow bool, dir string) Option { return schema.WithExec(allow, dir
 
 // WithNodes lets the scenario's nodes run the Go code of these options; see
 // Scenario.WithNodes.
-func WithNodes(o Options) Option { return schema.WithCode(build.Attach(o.Code())) }
+func WithNodes(o Options) Option { return schema.WithCode(o.Code()) }
 
 // WithAssume says how to read ambiguous parts of the scenario's files, like --assume:
 // "loss=percent", "weight=latency_ms".

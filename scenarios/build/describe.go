@@ -7,8 +7,8 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// Attach returns the value of Origin.Code that gives a scenario this code.
-func Attach(c Code) Code {
+// undescribed returns the code with an empty place for the facts of its first run.
+func (c Code) undescribed() Code {
 	if c.firstRun = nil; c.PerRun != nil {
 		c.firstRun = new(atomic.Pointer[usercode.Facts])
 	}

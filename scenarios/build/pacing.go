@@ -46,7 +46,7 @@ func (b *Builder) pacing(env world.NodeEnv) *pacing.Config {
 	m, all := b.Mesh, b.media()
 	floods := strategy.Of(b.Scenario.Routing.Strategy).Floods
 	c := &pacing.Config{
-		Nodes: all.nodes, Now: env.Monotonic, Bandwidth: slowestWire(m, env),
+		Nodes: all.nodes, Now: env.Monotonic, Bandwidth: slowestWire(m, env), MaxAge: b.MaxMessageAge(),
 		NeedsRadio: func(peer sim.NodeID) bool {
 			return m.Radio != nil && (floods || all.island[peer] != all.island[env.Self])
 		},

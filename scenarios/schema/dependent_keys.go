@@ -86,26 +86,22 @@ func dependentIndex(path string) int {
 	return slices.IndexFunc(dependentKeys[:], func(k dependentKey) bool { return k.path == path })
 }
 
-// DependentKeys lists the keys whose omission may differ from writing out their defaults.
-func DependentKeys() (paths []string) {
-	for _, k := range dependentKeys {
-		paths = append(paths, k.path)
-	}
-	return paths
-}
-
-// Chooses reports whether the file or Go code has set one of the DependentKeys.
+// Chooses reports whether the file or Go code has set a key whose omission differs from any fixed value.
 func (s *Scenario) Chooses(path string) bool { return !s.omits(dependentIndex(path)) }
 
-// Omit removes one of the DependentKeys, and returns the value that it has then.
+// Omit removes such a key, and returns the value that it has then. For any other key, it only returns nil.
 func (s *Scenario) Omit(path string) any {
-	v := dependentKeys[dependentIndex(path)].in(s)
+	i := dependentIndex(path)
+	if i < 0 {
+		return nil
+	}
+	v := dependentKeys[i].in(s)
 	v.SetZero()
 	s.imply(s.omits)
 	return v.Interface()
 }
 
-// WriteChosen adds the DependentKeys that are set to a table for Decode. The text of an older scenario
+// WriteChosen adds those of them that are set to a table for Decode. The text of an older scenario
 // lacks those that have their old defaults, so a change of version would otherwise replace them.
 func (s *Scenario) WriteChosen(root map[string]any) {
 	for i, k := range dependentKeys {

@@ -29,6 +29,7 @@ const (
 type Config struct {
 	Nodes   int               // that compete for a medium
 	MinRest time.Duration     // the least wait for an answer
+	MaxAge  time.Duration     // how far a timestamp may lie in the past
 	Now     func() clock.Time // the node's monotonic clock
 
 	// Bandwidth returns the bit/s of the node's slowest wire that is in contact, or 0 if there is no limit.

@@ -21,13 +21,10 @@ type Setting struct {
 func Settings(s *schema.Scenario) []Setting {
 	var all settingList
 	all.table("", reflect.ValueOf(s.WithDefaults()).Elem(), nil)
-	defaults := map[string]any{} // that depend on other keys
-	for _, key := range schema.DependentKeys() {
-		without := *s
-		defaults[key] = without.Omit(key)
-	}
+	without := *s
 	for i, k := range all {
-		if value, depends := defaults[k.Key]; depends {
+		if value := without.Omit(k.Key); value != nil { // its default depends on other keys
+			without = *s
 			field := *k.field
 			field.Fallback = reflect.ValueOf(value)
 			all[i].field = &field
