@@ -15,6 +15,10 @@ import (
 func collect(t *testing.T, name string) (*Collector, *scenarios.Result) {
 	s, err := scenarios.Load(nil, name)
 	require.NoError(t, err)
+	return collectScenario(t, s)
+}
+
+func collectScenario(t *testing.T, s *scenarios.Scenario) (*Collector, *scenarios.Result) {
 	m, err := s.Mesh()
 	require.NoError(t, err)
 	mesh := Mesh{
@@ -30,6 +34,41 @@ func collect(t *testing.T, name string) (*Collector, *scenarios.Result) {
 	r, err := s.Run(scenarios.Options{Sinks: []trace.Sink{c}})
 	require.NoError(t, err)
 	return c, r
+}
+
+func TestPicturesOmitOnlyUndecidedMessages(t *testing.T) {
+	const busy = `version = 5
+duration = "5s"
+topology = { kind = "full", nodes = 4 }
+link.latency = "200ms"
+traffic = [{ rate = "20/s" }, { from = "n0", to = "n1", rate = "20/s" }]
+`
+	for name, setting := range map[string]string{"healthy": "", "drain": `measure.drain = "1s"`, "backlog": `link.bandwidth = "10kbit/s"`} {
+		t.Run(name, func(t *testing.T) {
+			s, err := scenarios.LoadBytes([]byte(busy+setting), "busy.toml")
+			require.NoError(t, err)
+			c, result := collectScenario(t, s)
+			r := small(c.mesh.Names)
+			r.Collector, r.Metrics = c, result.Metrics
+			newPage([]*Run{r})
+			want := decided(r.traffic()) - r.traffic().Delivered
+			assert.Equal(t, name == "backlog", want > 0)
+			assert.Equal(t, want, c.dueOverTime().sum()-c.gotOverTime().sum(), "in the timeline")
+			var missing int64
+			for _, p := range c.messages.pairs {
+				missing += int64(p.due - p.got)
+			}
+			assert.Equal(t, want, missing, "in the matrix")
+		})
+	}
+}
+
+func TestLegendSaysThatUnsentMessagesCount(t *testing.T) {
+	r := small([]string{"a", "b", "c", "d"})
+	r.Metrics.Traffic.ClassSummary = trace.ClassSummary{Sent: 6, Expected: 6, Delivered: 6, Due: 8}
+	f := r.fate()
+	assert.Equal(t, percent(6, 8), f.Share)
+	assert.Contains(t, f.Parts[1].What, "counted here")
 }
 
 // The page counts by itself, message by message; the metrics of the run are the model.

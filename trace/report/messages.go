@@ -1,6 +1,7 @@
 package report
 
 import (
+	"slices"
 	"time"
 
 	"meshsim/internal/results/delivery"
@@ -36,6 +37,7 @@ type flow struct {
 	name     string
 	due, got series
 	measured tally
+	inFlight []*message // at the end, oldest first
 }
 
 // tally counts the deliveries of measured messages.
@@ -110,17 +112,53 @@ func (m *messages) delivered(one *message, e *trace.Event) {
 
 func (m *messages) ended(one *message) {
 	m.journeys.ended(one, m.measures(one))
-	step := m.axis.at(one.Sent)
-	one.Data.due[step] += int32(one.Expected)
-	one.Data.got[step] += int32(one.Delivered)
-	if m.pairs != nil && one.Destination != sim.Everyone {
-		p := &m.pairs[int(one.Origin)*len(m.nodes.all)+int(one.Destination)]
-		p.due++
-		p.got += int32(one.Delivered)
+	m.plot(one, one.Expected, one.Delivered)
+	if one.InFlight() > 0 {
+		one.Data.inFlight = append(one.Data.inFlight, one)
 	}
 	if m.measures(one) {
 		m.measured.add(one)
 		one.Data.measured.add(one)
+	}
+}
+
+// plot adds deliveries of a message to the timeline and the matrix.
+func (m *messages) plot(one *message, due, got int64) {
+	step := m.axis.at(one.Sent)
+	one.Data.due[step] += int32(due)
+	one.Data.got[step] += int32(got)
+	if m.pairs != nil && one.Destination != sim.Everyone {
+		p := &m.pairs[int(one.Origin)*len(m.nodes.all)+int(one.Destination)]
+		p.due += int32(due)
+		p.got += int32(got)
+	}
+}
+
+// omitUndecided takes the deliveries that are too recent to count out of the timeline and the matrix.
+// The run reports only their number, so it takes the youngest of each flow.
+func (r *Run) omitUndecided() {
+	traffic := &r.Metrics.Traffic
+	ofFlowFiles := traffic.Undecided // they have no summary of their own
+	for _, f := range r.messages.order {
+		ofFlowFiles -= traffic.Flows[f.name].Undecided
+	}
+	for _, f := range r.messages.order {
+		left := ofFlowFiles
+		if s, known := traffic.Flows[f.name]; known {
+			left = s.Undecided
+		}
+		slowest := time.Duration(f.measured.summary().LatencyNS.Max)
+		for _, one := range slices.Backward(f.inFlight) {
+			isRecent := one.Stored() == 0 && r.reached()-time.Duration(one.Sent) <= slowest
+			if r.messages.measures(one) {
+				n := min(left, one.InFlight())
+				r.messages.plot(one, -n, 0)
+				left -= n
+			} else if isRecent { // the run doesn't judge the messages of the drain
+				r.messages.plot(one, -one.InFlight(), 0)
+			}
+		}
+		f.inFlight = nil
 	}
 }
 

@@ -105,6 +105,7 @@ func newPage(runs []*Run) *page {
 	for _, r := range runs {
 		r.outages.finish(len(r.mesh.Names), r.mesh.Links)
 		r.messages.Finish()
+		r.omitUndecided()
 		r.queues.finish(r.mesh.Duration)
 		if r.up != nil {
 			r.up.finish()

@@ -192,7 +192,7 @@ func (r *Run) fate() *fate {
 		f.Parts = append(f.Parts, fatePart{m.LostTo(why), human.Count(m.LostTo(why)), "lost (" + inWords(why) + ")", lossClass(i)})
 	}
 	if omitted > 0 {
-		const what = "unsent, or broadcast to a node that was down; not part of the delivery ratio"
+		const what = "unsent, or broadcast to a node that was down; counted here and in availability"
 		f.Parts = append(f.Parts, fatePart{omitted, human.Count(omitted), what, lossClass(len(causes))})
 	}
 	if overdue := m.InFlight - m.Undecided; overdue > 0 {
