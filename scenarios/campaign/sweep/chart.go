@@ -22,6 +22,7 @@ type chart struct {
 	Key           string // explains dashed bars and hollow symbols
 	Aliases       string // other metrics with the same values
 	Width, Height int
+	Right, Middle int    // of the x axis
 	XKey, LineKey string // "" if there is none
 	Slanted       bool   // the labels of the x axis don't fit side by side
 	KeyY          int    // of XKey in a panel
@@ -166,6 +167,8 @@ func (r *Results) chart(m metric) *chart {
 	if x.logarithmic {
 		c.XKey += " (log scale)"
 	}
+	c.Width += x.right - plotRight
+	c.Right, c.Middle = x.right, (plotLeft+x.right)/2
 	c.Slanted = x.slanted()
 	if c.Slanted {
 		height += slantHeight
@@ -188,6 +191,9 @@ func (r *Results) chart(m metric) *chart {
 	}
 	return c
 }
+
+// Wide reports whether the chart needs a row of the page to itself.
+func (c *chart) Wide() bool { return c.Width > chartWidth }
 
 // markKey explains the marks that some of the points have.
 func markKey(at []Summary) string {

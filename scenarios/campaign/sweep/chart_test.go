@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
@@ -25,6 +26,16 @@ func TestQuantitiesArePlacedToScale(t *testing.T) {
 	x := newXAxis([]string{"0%", "0.1%", "40%"})
 	assert.Equal(t, x.at("0%", 0, 5), x.at("0%", 4, 5), "series are not shifted")
 	assert.Len(t, x.labels(), 2)
+}
+
+func TestEveryCategoryIsLabelled(t *testing.T) {
+	var names []string
+	for i := range 30 {
+		names = append(names, "n"+strconv.Itoa(i))
+	}
+	labels := newXAxis(names).labels()
+	assert.Len(t, labels, len(names))
+	assert.GreaterOrEqual(t, labels[1].At-labels[0].At, float64(minLabelGap))
 }
 
 func TestSeriesDifferWithoutColour(t *testing.T) {

@@ -23,13 +23,15 @@ const (
 type xAxis struct {
 	values               []string
 	centres              []float64
+	right                int // where the axis ends
 	numeric, logarithmic bool
 }
 
 func newXAxis(values []string) xAxis {
 	numbers := quantities(values)
-	x := xAxis{values: values, numeric: numbers != nil && slices.Min(numbers) < slices.Max(numbers)}
+	x := xAxis{values: values, right: plotRight, numeric: numbers != nil && slices.Min(numbers) < slices.Max(numbers)}
 	if !x.numeric {
+		x.right = max(plotRight, plotLeft+minLabelGap*len(values)) // a reader can't interpolate a missing name
 		for i := range values {
 			x.centres = append(x.centres, plotLeft+x.columnWidth()*(float64(i)+0.5))
 		}
@@ -92,7 +94,7 @@ func magnitude(quantity any) float64 {
 	return float64(reflect.ValueOf(quantity).Int())
 }
 
-func (x xAxis) columnWidth() float64 { return float64(plotRight-plotLeft) / float64(len(x.values)) }
+func (x xAxis) columnWidth() float64 { return float64(x.right-plotLeft) / float64(len(x.values)) }
 
 // at returns the position of a value in one of n series. Within a category, the series stand side by side.
 func (x xAxis) at(value string, series, n int) float64 {
@@ -107,13 +109,12 @@ func (x xAxis) slanted() bool {
 	return !x.numeric && slices.ContainsFunc(x.values, func(text string) bool { return float64(textWidth(text)) > x.columnWidth() })
 }
 
-// labels omits any label that would overlap an earlier one.
+// labels omits any quantity that would overlap an earlier one.
 func (x xAxis) labels() (marks []mark) {
-	slanted := x.slanted()
 	for i, text := range x.values {
 		overlaps := func(m mark) bool {
 			gap := math.Abs(m.At - x.centres[i])
-			return slanted && gap < minLabelGap || x.numeric && gap < float64(textWidth(text+m.Text)/2+12)
+			return x.numeric && gap < float64(textWidth(text+m.Text)/2+12)
 		}
 		if !slices.ContainsFunc(marks, overlaps) {
 			marks = append(marks, mark{rounded(x.centres[i]), human.Shorten(text, max(int(x.columnWidth()/charWidth), maxSlantedLabel))})
