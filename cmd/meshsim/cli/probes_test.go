@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
@@ -84,6 +85,27 @@ func TestLearningFromProbesNeverPasses(t *testing.T) {
 				assert.Regexp(t, "IsProbe|harmless_probes", string(out))
 			})
 		}
+	}
+}
+
+func TestRerunsWarnOfSlowRouteChecksOnce(t *testing.T) {
+	testsize.FullOnly(t)
+	self, err := os.Executable()
+	require.NoError(t, err)
+	t.Chdir(t.TempDir())
+	require.NoError(t, os.WriteFile("s.toml", []byte(`version = 4
+duration = "10s"
+topology = { kind = "line", nodes = 10 }
+routing.max_hops = 16
+traffic = [{ from = "n0", to = "n9", rate = "40/s" }]
+expect = [{ always = "routing.reachability > 0" }, { at_end = "traffic.delivered == 0" }]
+`), 0o666))
+	for _, command := range []string{"run s.toml --no-rerun --no-file --trace t.jsonl", "explain t.jsonl", "report t.jsonl"} {
+		cmd := exec.Command(self, strings.Fields(command)...)
+		var stderr strings.Builder
+		cmd.Env, cmd.Stderr = append(os.Environ(), learnsFrom+"=messages"), &stderr
+		exitStatus(t, cmd.Run())
+		assert.Equal(t, 1, strings.Count(stderr.String(), "route checks make this run slow"), "%s: %s", command, &stderr)
 	}
 }
 

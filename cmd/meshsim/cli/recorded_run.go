@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"io"
 	"os"
+	"sync"
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
@@ -61,6 +62,16 @@ func (a *app) scenarioRun(name string, o scenarios.Options) (*rerun.RecordedRun,
 
 // printNote prints a caveat about a run as a warning.
 func (a *app) printNote(note string) { a.printNotes([]string{note}) }
+
+// printEachNoteOnce returns a printNote for repeated runs, which may be concurrent.
+func (a *app) printEachNoteOnce() func(string) {
+	var printed sync.Map
+	return func(note string) {
+		if _, again := printed.LoadOrStore(note, true); !again {
+			a.printNote(note)
+		}
+	}
+}
 
 // printNotes prints caveats about a run as warnings.
 func (a *app) printNotes(notes []string) {

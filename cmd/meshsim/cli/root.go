@@ -164,7 +164,7 @@ func (a *app) refuseOverrides(verb string) error {
 func (a *app) watch(name string) (o scenarios.Options, ctx context.Context, done func()) {
 	o.Stop = a.interrupted
 	o.OnStderr = a.printProgram()
-	o.OnNote = a.printNote
+	o.OnNote = a.printEachNoteOnce()
 	a.line = a.progress(name)
 	o.Advance = a.line.simulated
 	return o, a.context(), func() { a.line.clear() }
