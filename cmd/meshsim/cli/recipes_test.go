@@ -66,7 +66,7 @@ const (
 	withStores         = `routing.strategy=epidemic measure.drain=1s`
 	withWarmUpAndDrain = `measure={warmup="4s",drain="5s"}`
 	withSlowLinks      = `link.latency=300ms`
-	withCrashedSenders = `fault=[{kind="crash",nodes=["n0","n9"],at="6s"},` +
+	withCrashedSenders = `fault=[{name="crash",kind="crash",nodes=["n0","n9"],at="6s"},` +
 		`{name="split",kind="partition",groups=[["n0..n3"],["*"]],at="6s",until="6001ms"}]`
 )
 
@@ -95,6 +95,12 @@ var recipeCases = map[string]recipeCase{
 		breaks:    []string{`routing.max_hops=2`, `routing.strategy=link_state`},
 		failsWith: []string{withCrashedSenders},
 		mesh:      strings.Replace(recipeMesh, "link_state", "shortest_path", 1),
+	},
+	"every node reaches a gateway within 15 s": {
+		setup: recipeCrash,
+		breaks: []string{`fault[0].nodes=["n1","n6"]`, `fault[0].nodes=["n1","n3","n4","n8"]`, `fault[0].nodes="*"`,
+			`fault[0].nodes=["n1","n2","n5","n7"] routing.dead_interval=20s`},
+		passes: []string{`fault[0].nodes="n6"`},
 	},
 	"messages arrive within 8 hops": {
 		needs:     []string{recipeMessages},
