@@ -53,6 +53,9 @@ func (r *execution) loadAdvice(m *trace.Summary) string {
 		return "trust and claims are most of the load, so set trust.pacing = true"
 	case validate.TrustDominates(m):
 		return "trust and claims are most of the load, which peaks while nodes shake hands"
+	case 2*m.ControlBytes["rtt"] > m.Links.Bytes:
+		return "sessions are most of the load, with their heartbeats, acknowledgements and any facts or claims; " +
+			"send less often or between fewer pairs, or set session.enabled = false"
 	case controlDominates(m):
 		return "control messages are most of the load; see the metric control_bytes"
 	}

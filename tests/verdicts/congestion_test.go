@@ -73,6 +73,7 @@ func TestRunsWarnOfBusyChannelsAndUnsentLies(t *testing.T) {
 		{thinWires, "was full, which delayed or dropped its packets; trust and claims"},
 		{thinWires + "link.queue=3", "was full"},
 		{thinWires + "version=5", ""},
+		{thinWires + "version=5 session.enabled=true session.heartbeat=500ms", "sessions are most of the load"},
 		{claimBurst, "nodes gave up"},
 	} {
 		got := strings.Join(scenariotest.Run(t, crowdWith(t, c.set), scenarios.Options{}).MeasuredWarnings, "\n")
