@@ -18,7 +18,7 @@ import (
 // None of these files sets a timer.
 func TestTrustConvergesOnEachMedium(t *testing.T) {
 	t.Parallel()
-	quick := []string{"9k6-12", "lora-8"}
+	quick := []string{"9k6-12", "lora-8", "64k-sessions"}
 	for _, name := range testsize.Pick(quick, append(quick, "64k-claims", "802154", "stores", "250k-50-once", "two-sites")) {
 		t.Run(name, func(t *testing.T) {
 			s := scenariotest.Load(t, "testdata/pacing/"+name+".toml")

@@ -77,11 +77,12 @@ func (r *Run) LatestRetry(node, peer sim.NodeID, due clock.Time) clock.Time {
 
 // ShortestPause returns for how long a request pauses a node at least, unless it is answered on a wire.
 // That is 0 if the trace doesn't show the request's medium or its rate.
-func (r *Run) ShortestPause(node sim.NodeID, bytes int64) time.Duration {
+func (r *Run) ShortestPause(e *trace.Event) time.Duration {
+	node, bytes := e.Node, int64(len(r.PayloadOf(e).Text))
 	var share time.Duration
 	switch p := &r.allPaces()[node]; {
 	case r.Mesh.Radio == nil && len(r.Mesh.Contacts) == 0:
-		share = p.wireShare(bytes)
+		share = p.wireShare(e, bytes)
 	case r.Mesh.Radio != nil && !p.wired:
 		share = time.Duration(8*p.nodes) * r.Mesh.Radio.AirTime(bytes)
 	}
@@ -136,9 +137,12 @@ func (p *pace) limit(rate int64) {
 	}
 }
 
-func (p *pace) wireShare(bytes int64) time.Duration {
+func (p *pace) wireShare(request *trace.Event, bytes int64) time.Duration {
 	if p.rate == 0 {
 		return 0
+	}
+	if request.Kind == trace.SessionOffer {
+		bytes *= 4
 	}
 	return time.Duration(p.nodes * (8 * bytes * int64(time.Second) / p.rate))
 }
@@ -203,7 +207,7 @@ func (r *Run) cipSender(e *trace.Event) (sim.NodeID, bool) {
 // addPause adds the longest pause that a request can cause.
 func (r *Run) addPause(e *trace.Event) {
 	p, at, bytes := &r.paces[e.Node], e.T, int64(len(r.PayloadOf(e).Text))
-	share, begins, previousEnd := p.wireShare(bytes), at, at
+	share, begins, previousEnd := p.wireShare(e, bytes), at, at
 	if n := len(p.pauses); n > 0 {
 		previousEnd = max(at, p.pauses[n-1].Latest)
 	}

@@ -116,7 +116,7 @@ func (m *turnsModel) sends(e *trace.Event, to sim.NodeID) *finding {
 	}
 	if !m.isDroppedAtOnce(e) {
 		n.request, n.peer = e, to
-		n.freeAt = e.T.Add(m.ShortestPause(e.Node, int64(len(m.PayloadOf(e).Text))))
+		n.freeAt = e.T.Add(m.ShortestPause(e))
 	}
 	return nil
 }
