@@ -137,6 +137,9 @@ func (c *channel) warnBusy(r *schema.Report) {
 		if seconds := fitting(u); seconds > 0 && seconds < (8760*time.Hour).Seconds() {
 			advice = fmt.Sprintf("an interval of %q would fit", roundUp(seconds))
 		}
+		if isHello := u.triggers != nil; isHello && c.Scenario.Routing.SilentBreaks {
+			advice += ", but would hide silent breaks for longer, which can lose more messages than it saves"
+		}
 		if u.ofTrust {
 			advice = pacingRemedy + advice
 		}
