@@ -9,7 +9,7 @@ import (
 )
 
 func TestFutureContactsChangeNothing(t *testing.T) {
-	s, err := scenarios.Load(nil, "torus.toml", scenarios.WithSet("version=5", "duration=10s", "fault=[]",
+	s, err := scenarios.Load(nil, "torus.toml", scenarios.WithSet("duration=10s", "fault=[]",
 		`topology={ kind = "field", nodes = 20, area = "300m", range = "90m" }`,
 		`mobility=[{ kind = "random_waypoint", speed = "3m/s", pause = "0s" }]`,
 		`expect=[]`))

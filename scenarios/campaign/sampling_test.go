@@ -3,7 +3,6 @@ package campaign
 import (
 	"encoding/json"
 	"os"
-	"regexp"
 	"testing"
 	"time"
 
@@ -175,12 +174,11 @@ func BenchmarkSampledAttacks(b *testing.B) {
 
 // Sampled oracles against all, on the same seeds in turn. Five seeds include one that repeats its first run.
 func BenchmarkSampledOracles(b *testing.B) {
-	firstExample := regexp.MustCompile("(?s)```toml\n(.*?)```")
 	for _, c := range []struct {
 		name string
 		text []byte
 	}{
-		{"README", firstExample.FindSubmatch(must(os.ReadFile("../../README.md")))[1]},
+		{"liar", must(os.ReadFile("../library/liar.toml"))},
 		{"trust starter", must(os.ReadFile("../../cmd/meshsim/cli/starters/trust.toml"))},
 	} {
 		b.Run(c.name, func(b *testing.B) {

@@ -20,7 +20,7 @@ type Group struct {
 // Groups has every built-in scenario once, in the order in which to read them.
 var Groups = []Group{
 	{"start here", "a tour of the main features", []string{
-		"liar", "three-nodes", "abilene-partition", "detour", "full-stack", "workload",
+		"turncoat", "three-nodes", "abilene-partition", "detour", "full-stack", "workload",
 	}},
 	{"networks", "generated topologies, real networks, contact plans", []string{
 		"nsfnet", "geant2001", "karate", "freifunk-cloud", "small-world", "geometric", "satellite-passes", "store-and-forward",
@@ -46,7 +46,7 @@ var Groups = []Group{
 	}},
 	{"trust", "how trust is established and liars are detected", []string{
 		"one-liar", "liars-partition", "on-off-liar", "equivocation", "slander", "slander-relayed", "introductions", "anchors", "decay", "override",
-		"collusion", "coalition", "whitewashing",
+		"collusion", "coalition", "whitewashing", "liar",
 	}},
 	{"adversaries on messages", "nodes that drop or alter messages", []string{
 		"blackhole", "blackhole-ring", "tamper", "rate-limit",

@@ -3,10 +3,8 @@ package property_test
 import "pgregory.net/rapid"
 
 // The three properties that users copy test one version. All versions from 3 on give the same guarantees,
-// so here those that differ share each property's runs.
+// so here they share each property's runs.
 func init() {
-	both := rapid.SampledFrom([]int64{4, 3})
-	routingVersion = both
-	hopLimitVersion = both
-	trustVersion = rapid.SampledFrom([]int64{5, 4, 3})
+	versions := rapid.SampledFrom([]int64{5, 4, 3})
+	routingVersion, hopLimitVersion, trustVersion = versions, versions, versions
 }

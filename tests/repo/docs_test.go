@@ -83,7 +83,7 @@ func TestAFileNameMeansOneFile(t *testing.T) {
 			pageOf[m[1]] = page
 		}
 	}
-	assert.Contains(t, pageOf, "liar.toml")
+	assert.Contains(t, pageOf, "turncoat.toml")
 }
 
 // A page outside these folders, or a hand-written one in docs/reference, would escape the limits.

@@ -2,9 +2,7 @@ package cli
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -22,30 +20,15 @@ func TestDocsOfAttacks(t *testing.T) {
 		testsize.FullOnly(t)
 	}
 	t.Parallel()
-	const (
-		seeds    = "--seeds 1..30"
-		scenario = "tests/features/testdata/adaptive/small-world.toml"
-		chart    = "sinkhole/plots/traffic.connected.delivery_ratio.svg"
-	)
-	page := read(t, attacksPage)
-	require.Contains(t, page, chart)
-	_, section, _ := strings.Cut(page, "## Rerun it")
-	script := fence.FindStringSubmatch(section)[2]
-	require.Contains(t, script, seeds)
-	if !*update {
-		script = strings.ReplaceAll(script, seeds, "--seeds 1..1")
+	script, err := filepath.Abs(repository + "docs/attacks/defences.sh")
+	require.NoError(t, err)
+	seeds := "1..1"
+	if *update {
+		seeds = "" // the script's default
 	}
-
 	dir := t.TempDir()
-	require.NoError(t, os.MkdirAll(filepath.Join(dir, filepath.Dir(scenario)), 0o777))
-	require.NoError(t, os.WriteFile(filepath.Join(dir, scenario), []byte(read(t, repository+scenario)), 0o666))
-	cmd := exec.Command("sh", "-ec", script)
-	cmd.Dir = dir
-	cmd.Env = append(os.Environ(), "PATH="+filepath.Dir(program)+string(filepath.ListSeparator)+os.Getenv("PATH"))
-	out, err := cmd.CombinedOutput()
-	require.NoError(t, err, "%s", out)
-
-	svg := read(t, filepath.Join(dir, chart))
+	runCommand(t, dir, "SEEDS="+seeds+" sh '"+script+"' >log 2>&1 && echo done || cat log", "done")
+	svg := read(t, filepath.Join(dir, "attacks.svg"))
 	if *update {
 		require.NoError(t, os.WriteFile(repository+"docs/attacks.svg", []byte(svg), 0o666))
 	}

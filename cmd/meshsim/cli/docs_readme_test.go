@@ -11,8 +11,8 @@ import (
 )
 
 func TestDocsExampleIsBuiltIn(t *testing.T) {
-	builtIn := meshsim("scenario", "show", "liar").stdout
-	require.Equal(t, "# liar.toml\n"+builtIn, read(t, filepath.Join(readmeExample(t), "liar.toml")))
+	builtIn := meshsim("scenario", "show", "turncoat").stdout
+	require.Equal(t, "# turncoat.toml\n"+builtIn, read(t, filepath.Join(readmeExample(t), "turncoat.toml")))
 }
 
 // The README shows an attack on warnings without proof, and says that the same search fails against proofs.
@@ -28,13 +28,14 @@ func TestDocsExampleCanFail(t *testing.T) {
 	dir := readmeExample(t)
 	for _, c := range []struct{ setting, fails string }{
 		{"routing.max_hops=3", "no message runs out of hops"},
-		{"trust.warnings=none", "all block only the liar"},
+		{"trust.warnings=none", "all block the liar"},
+		{"'knowledge.facts[0].wrong_at=n5'", "nobody else is blocked"},
 		{"handshake.auto=neighbours", "the others trust each other"},
 		{"routing.max_hops=3", "routes recover"},
 		{"routing.max_hops=3", "the split heals quickly"},
 		{"link.loss=10%", "most messages arrive after recovery"},
 	} {
-		runCommand(t, dir, "meshsim run liar.toml --set "+c.setting, "…\n  failed      "+c.fails+"\n…")
+		runCommand(t, dir, "meshsim run turncoat.toml --set "+c.setting, "…\n  failed      "+c.fails+"\n…")
 	}
 }
 
@@ -47,16 +48,16 @@ func TestExamplesSurviveGeneratedFaults(t *testing.T) {
 	dir := readmeExample(t)
 	const passed = "fuzz: passed"
 	runCommand(t, dir, "meshsim scenario new trust.toml --example trust", omitted)
-	runCommand(t, dir, "meshsim fuzz liar.toml --faults --runs 5"+allOracles+" | grep -o '^"+passed+"'", passed)
+	runCommand(t, dir, "meshsim fuzz turncoat.toml --faults --runs 5"+allOracles+" | grep -o '^"+passed+"'", passed)
 	runCommand(t, dir, "meshsim fuzz trust.toml --faults --runs 2"+allOracles+" | grep -o '^"+passed+"'", passed)
 }
 
-// readmeExample returns a new folder with the README's liar.toml.
+// readmeExample returns a new folder with the README's turncoat.toml.
 func readmeExample(t *testing.T) string {
 	dir := t.TempDir()
 	for _, block := range fence.FindAllStringSubmatch(read(t, repository+"README.md"), -1) {
 		if block[1] == "toml" {
-			require.NoError(t, os.WriteFile(filepath.Join(dir, "liar.toml"), []byte(block[2]), 0o666))
+			require.NoError(t, os.WriteFile(filepath.Join(dir, "turncoat.toml"), []byte(block[2]), 0o666))
 		}
 	}
 	return dir

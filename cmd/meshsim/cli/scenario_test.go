@@ -50,7 +50,7 @@ func TestScenarioListShowsVersions(t *testing.T) {
 		fields := entry.(map[string]any)
 		inJSON[fields["name"]] = fields["version"]
 	}
-	for name, version := range map[string]int{"workload": 1, "detour": 2, "liar": 4} {
+	for name, version := range map[string]int{"workload": 1, "detour": 2, "liar": 4, "turncoat": 5} {
 		assert.Contains(t, list, fmt.Sprintf("\nv%d %s ", version, name))
 		assert.EqualValues(t, version, inJSON[name], name)
 	}

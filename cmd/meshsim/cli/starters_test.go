@@ -64,7 +64,7 @@ func TestPlainStarterSurvivesGeneratedFaults(t *testing.T) {
 // An example says nothing about recovery if its fault breaks nothing, or ends before the nodes notice it.
 func TestFaultsOfExamplesMatter(t *testing.T) {
 	t.Run("plain", func(t *testing.T) { checkFaultsMatter(t, string(scenarios.Starter())) })
-	t.Run("README", func(t *testing.T) { checkFaultsMatter(t, read(t, filepath.Join(readmeExample(t), "liar.toml"))) })
+	t.Run("README", func(t *testing.T) { checkFaultsMatter(t, read(t, filepath.Join(readmeExample(t), "turncoat.toml"))) })
 	for _, name := range strings.Fields(starterNames()) {
 		t.Run(name, func(t *testing.T) {
 			testsize.FullOnly(t)

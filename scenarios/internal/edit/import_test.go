@@ -42,7 +42,7 @@ edge [ source 2 target 2 ] ]`)
 # Note: line 6: edge[1]: n1 and n0 are also linked on line 5; using the link on line 5
 # Note: line 7: edge[2].loss = 0.1: has no unit; assuming a fraction from 0 to 1 (--assume loss=percent overrides this)
 # Note: line 9: edge[4]: n2 is linked to itself; link ignored
-version = 4
+version = 5
 name = "square"
 seed = 1
 duration = "10s"
