@@ -74,7 +74,10 @@ func linksAtHalfTime(b *build.Builder) (links []*topology.MeshLink) {
 
 func newChannel(b *build.Builder, demands []build.Demand) *channel {
 	n := len(b.Mesh.Nodes)
-	c := &channel{Builder: b, out: make([][]*topology.MeshLink, n), via: make([]*topology.MeshLink, n), depth: make([]int, n), heard: make([]int, n), behind: make([]float64, n)}
+	c := &channel{
+		Builder: b, out: make([][]*topology.MeshLink, n), via: make([]*topology.MeshLink, n),
+		depth: make([]int, n), heard: make([]int, n), behind: make([]float64, n),
+	}
 	for _, l := range linksAtHalfTime(b) {
 		c.out[l.From] = append(c.out[l.From], l)
 	}

@@ -161,9 +161,12 @@ func TestChangeWithoutAStepIsExactOrReported(t *testing.T) {
 		more        string
 		from, until time.Duration
 	}{
-		"in turn":        {"", 2000 * ms, 3000 * ms},
-		"at the end":     {"", 9999 * ms, time.Hour},
-		"before a step":  {"[[traffic]]\nfrom = 'n6'\nto = 'n7'\narrivals = 'periodic'\ninterval = '1ms'\nstart = '2s'\nstop = '2100ms'", 2050 * ms, 2051 * ms},
+		"in turn":    {"", 2000 * ms, 3000 * ms},
+		"at the end": {"", 9999 * ms, time.Hour},
+		"before a step": {
+			"[[traffic]]\nfrom = 'n6'\nto = 'n7'\narrivals = 'periodic'\ninterval = '1ms'\nstart = '2s'\nstop = '2100ms'",
+			2050 * ms, 2051 * ms,
+		},
 		"before a fault": {"[[fault]]\nkind = 'link_down'\nlinks = ['n7->n6']\nat = '2050ms'", 2049 * ms, time.Hour},
 	} {
 		t.Run(name, func(t *testing.T) {

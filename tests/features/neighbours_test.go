@@ -40,8 +40,8 @@ func TestGossipSpendsItsFanoutOnCurrentContacts(t *testing.T) {
 func TestUnusedIDsOfAWhitewasherAreNoNeighbours(t *testing.T) {
 	t.Parallel()
 	r, _ := scenariotest.Events(t, gossipingWalkers, "duration=1m", "mobility=[]", `topology={kind="grid",rows=4,columns=4}`,
-		`adversary=[{nodes=["n5","n10"],behaviour="lie",at="10s",rejoin_after="1s",rejoins=6}]`, `traffic[0].from="n0..n3"`, `traffic[0].to="n15"`,
-		`knowledge.facts=[{id="a",known_by="*"}]`)
+		`adversary=[{nodes=["n5","n10"],behaviour="lie",at="10s",rejoin_after="1s",rejoins=6}]`,
+		`traffic[0].from="n0..n3"`, `traffic[0].to="n15"`, `knowledge.facts=[{id="a",known_by="*"}]`)
 	assert.EqualValues(t, r.Metrics.Traffic.Sent, r.Metrics.Traffic.Delivered)
 }
 

@@ -71,8 +71,8 @@ func disturbedScenario(t *rapid.T) *scenarios.Scenario {
 
 	g := gen.Connected(30).Draw(t, "graph")
 	s := g.Scenario(t)
-	s.Version = 4
 	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
+	s.Version = 5 - int64(s.Seed%2)
 	s.Routing.Strategy = rapid.SampledFrom([]string{"link_state", "distance_vector"}).Draw(t, "strategy")
 	s.Measure.Warmup = end + 40*time.Second
 	s.Duration = s.Measure.Warmup + 30*time.Second

@@ -197,5 +197,8 @@ const nodeSetsText = "\n" +
 	"`{ random = 3, among = \"honest\" }` picks random nodes from a set. A list may contain one such table, which adds nodes that are not already in the list: " +
 	"`[\"adversaries\", { random = 9 }]`. An empty set is an error wherever a node is required.\n\n" +
 	"`{ random = \"20%\" }` picks a percentage of the candidate nodes or links, rounded to the nearest number (halves up) and at least one. " +
-	"With the same seed, a larger percentage includes the choices of a smaller one. From version 5 on, only links that are in contact when a fault begins are counted; each later one is picked with that probability. Only `[[adversary]]` accepts `\"0%\"`, which selects no node, " +
+	"With the same seed, a larger percentage includes the choices of a smaller one. " +
+	"From version 5 on, only links that are in contact when a fault begins are counted; " +
+	"each later one is picked with that probability. " +
+	"Only `[[adversary]]` accepts `\"0%\"`, which selects no node, " +
 	"so that a sweep can start without attackers: `--vary 'adversary[0].nodes.random=0%,10%,20%'`. Actions on `\"adversaries\"` are then skipped.\n"

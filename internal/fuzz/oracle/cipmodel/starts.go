@@ -132,7 +132,9 @@ func (m *handshakeModel) inRankOrder(e *trace.Event) *finding {
 		return nil
 	}
 	before := m.lastAuto
-	if m.lastAuto = e; before == nil || before.Cause != e.Cause || before.T != e.T || !m.isAuto(e, e.Peer) || m.ranking.Of(e.Node).Less(before.Peer, e.Peer) {
+	m.lastAuto = e
+	firstOfStep := before == nil || before.Cause != e.Cause || before.T != e.T
+	if firstOfStep || !m.isAuto(e, e.Peer) || m.ranking.Of(e.Node).Less(before.Peer, e.Peer) {
 		return nil
 	}
 	return record.Violation("H19", e, "%s starts its handshake with %s after that with %s, against its ranking", m.Name(e.Node), m.Name(e.Peer), m.Name(before.Peer)).Given("ties").Since(before)
