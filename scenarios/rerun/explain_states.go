@@ -122,3 +122,9 @@ func (q *failureExplainer) memoryNodes(r expect.Read, at clock.Time) error {
 func (q *failureExplainer) convergence(expect.Read, clock.Time) error {
 	return q.history("trust changes", func(e *trace.Event) bool { return e.Kind == trace.TrustUpdated })
 }
+
+// lies explains a count of judged lies, of which the trace has only the effects.
+func (q *failureExplainer) lies(r expect.Read, at clock.Time) error {
+	q.addAnswer("%s totals %v so far; events show only the lies that changed a trust level", r.Metric, r.Value)
+	return q.convergence(r, at)
+}

@@ -49,6 +49,10 @@ func TestInspectOfEventsAgreesWithTheRun(t *testing.T) {
 				require.NoError(t, err)
 				want.Metrics.Links.Bytes, want.Metrics.Control.Bytes, want.Metrics.Data.Bytes = 0, 0, 0
 				clear(want.Metrics.ControlBytes)
+				if trust := &want.Metrics.Trust; trust.JudgedLies > 0 {
+					assert.Subset(t, got.Missing, []string{"metrics.trust.judged_lies", "metrics.trust.tolerated_lies"})
+					trust.JudgedLies, trust.ToleratedLies = 0, 0
+				}
 				assert.Equal(t, want.Metrics, got.Metrics)
 				assert.Equal(t, []any{want.Events, want.Digest, want.Faults, want.Trust}, []any{got.Events, got.Digest, got.Faults, got.Trust})
 				require.Len(t, got.Nodes, len(want.Nodes))
