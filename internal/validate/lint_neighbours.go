@@ -15,7 +15,8 @@ import (
 
 // lintNeighbours warns about silent breaks without contacts, and about results that depend on peers that are out of contact.
 func lintNeighbours(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
-	if s.Routing.SilentBreaks && len(m.Contacts)+len(s.Mobility) == 0 {
+	rejoins := slices.ContainsFunc(m.Nodes, func(n topology.MeshNode) bool { return n.Joins > 0 })
+	if s.Routing.SilentBreaks && !rejoins && len(m.Contacts)+len(s.Mobility) == 0 {
 		r.Warn("routing.silent_breaks", true, "applies only to contact plans and moving nodes, not to faults")
 	}
 	if effective.CurrentNeighbours(s) {
@@ -26,7 +27,7 @@ func lintNeighbours(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	if uses := usesOfNeighbours(s); uses != nil && slices.ContainsFunc(m.Contacts, isPartial) {
 		r.Warn("version", s.Version, bias, "all past and future contacts", strings.Join(uses, " and "))
 	}
-	if hasFanout(s) && slices.ContainsFunc(m.Nodes, func(n topology.MeshNode) bool { return n.Joins > 0 }) {
+	if hasFanout(s) && rejoins {
 		r.Warn("version", s.Version, bias, "the future ids of adversaries with rejoin_after", "the fanout")
 	}
 }

@@ -308,7 +308,7 @@ var noops = []noop{
 		"control.transmissions < 1100", sets(`routing.damping=false`)},
 	{"routing.silent_breaks", pairs, sets(`duration="60s"`, `topology={kind="field",nodes=10,area="400m",range="250m"}`,
 		`mobility=[{kind="random_waypoint",speed="20m/s",pause="0s"}]`, `traffic=[{interval="1s",start="5s"}]`,
-		`routing={strategy="link_state",silent_breaks=true}`), "traffic.delivery_ratio < '90%'", sets(`routing.silent_breaks=false`)},
+		`routing={strategy="link_state",silent_breaks=true}`), "traffic.lost_by.link_down > 20", sets(`routing.silent_breaks=false`)},
 	{"routing.repair", pairs, sets(`duration="30s"`, `link.loss="40%"`, `routing={strategy="link_state",hello_interval="100ms",repair=true}`,
 		`routing.advertise_interval="1h"`), "routing.convergence_ns < '10s'", sets(`routing.repair=false`)},
 	{"routing.dead_interval", pairs, sets(`duration="4s"`, `routing={strategy="link_state",dead_interval="2s"}`,

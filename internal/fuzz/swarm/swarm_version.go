@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"slices"
 	"time"
 
 	"meshsim/internal/effective"
@@ -78,8 +79,12 @@ func (w *swarm) transport() {
 // silentBreaks often hides the ends of contacts from nodes that send hellos.
 func (w *swarm) silentBreaks() {
 	_, planned := w.s.Topology.Kind.(schema.ContactPlan)
-	hasContacts := planned || len(w.s.Mobility) > 0
-	w.s.Routing.SilentBreaks = hasContacts && w.s.Routing.Learns() && w.on("routing.silent_breaks", 50)
+	rejoins := slices.ContainsFunc(w.s.Adversaries, func(a schema.Adversary) bool { return a.RejoinAfter != 0 })
+	percent := 15 // without contacts, the oracles check that the key hides no link fault
+	if planned || rejoins || len(w.s.Mobility) > 0 {
+		percent = 60
+	}
+	w.s.Routing.SilentBreaks = w.s.Routing.Learns() && w.on("routing.silent_breaks", percent)
 }
 
 // recovery sometimes overrides the version's defaults for repairs.
