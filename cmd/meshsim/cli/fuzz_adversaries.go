@@ -5,11 +5,18 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/spf13/cobra"
+
 	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/sim"
 )
+
+func registerAdversaries(cmd *cobra.Command, nodes *int) {
+	cmd.Flags().IntVar(nodes, "adversaries", 0,
+		"generate attacks on SCENARIO by up to `K` nodes, fewer if one of several scenarios is too small; sets fuzz.adversaries")
+}
 
 // setAdversaries applies --adversaries to the scenarios that will be loaded.
 func (a *app) setAdversaries(args []string, nodes int) error {
