@@ -172,5 +172,11 @@ func (s *end) examine() *finding {
 	if f := cmp.Or(s.fire(now, m.ClockAt(s.Node(), now)), s.missing(true)); f != nil || m.Result.Stuck != "" {
 		return f
 	}
-	return s.violation(because(rule, ""), s.cause, "%s does not handle the timer of its session with %s at %v", s.who(), s.whom(), s.now)
+	return s.violation(because(rule, ""), s.cause, "%s does not handle the timer of its session with %s at %v%s",
+		s.who(), s.whom(), s.now, roundTripTimers[rule])
+}
+
+// roundTripTimers names, by rule, the timers that a wrong estimate of the round trip can move.
+var roundTripTimers = map[string]string{
+	"L2": " (retransmission timeout)", "L3": " (retransmission timeout)", "L4": " (loss timeout)", "S17": " (probe timeout)",
 }
