@@ -19,7 +19,7 @@ import pandas as pd  # type: ignore
 
 HERE = Path(__file__).resolve().parent
 PAGE = (HERE.parent / "docs" / "exports.md").read_text(encoding="utf-8")
-GUIDE = (HERE.parent / "docs" / "howto-analyse.md").read_text(encoding="utf-8")
+GUIDE = PAGE.split("## Queries in pandas and DuckDB")[1]
 RECIPES = dict(re.findall(r"### ([^\n]+).+?```sql\n(.+?)```", GUIDE, re.S))
 
 # Ids that CSV, HTML, SQL, DOT or XML could take for more than text. A scenario
@@ -376,12 +376,6 @@ def check_questions() -> None:
         same(title, rows_of(answer(python)), want)
 
 
-def check_guide() -> None:
-    """The guide's commands succeed."""
-    for command in re.findall(r"^\$ (.+)", GUIDE, re.M):
-        run("bash", "-euc", command)
-
-
 def export_restarts(name: str, duration: str, *tables: str) -> Any:
     """Exports a run in which nodes restart, and returns its metrics."""
     scenario = HERE.parent / "trace" / "export" / "testdata" / f"{name}.toml"
@@ -495,8 +489,6 @@ def main() -> None:
     check_wireshark()
     check_metrics("torus-gossip")
     check_metrics("abilene-partition", "--set", "routing.strategy=flood")
-    print("-- docs/howto-analyse.md")
-    check_guide()
     checks = [check_trust, check_pacer, check_stores, check_air]
     same("recipes with a check", len(checks), len(RECIPES))
     for check in checks:

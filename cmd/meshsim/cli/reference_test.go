@@ -56,7 +56,7 @@ func TestReference(t *testing.T) {
 
 // networkPage lists what the readers of network files know.
 func networkPage(t *testing.T) string {
-	p := newPage(t, "Network files", "The formats, columns and attributes that meshsim reads from network files. For usage, see [Networks from files](../networks.md). Column, key and attribute names are case-insensitive, and spaces, `_` and `-` in them are ignored. A name may end in a unit: `latency_ms`, `Delay (s)`, `loss %`. With the prefix `source_` or `target_`, a value applies only to the direction that starts at that end.")
+	p := newPage(t, "Network files", "The formats, columns and attributes that meshsim reads from network files. For usage, see [Importing network files](../networks.md). Column, key and attribute names are case-insensitive, and spaces, `_` and `-` in them are ignored. A name may end in a unit: `latency_ms`, `Delay (s)`, `loss %`. With the prefix `source_` or `target_`, a value applies only to the direction that starts at that end.")
 	for _, topic := range netfile.Reference() {
 		p.text("\n## %s", topic.Title)
 		if topic.About != "" {
