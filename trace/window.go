@@ -23,6 +23,8 @@ type window struct {
 	cohorts []cohort // oldest first
 	sum     cohort
 
+	lastServed clock.Time // the latest time at which a message was submitted that has arrived
+
 	arrivals []arrival       // oldest first
 	sorted   []time.Duration // their latencies; nil until a percentile is read
 	took     wideSum         // of these
@@ -134,6 +136,7 @@ func (w *window) deliver(now clock.Time, latency time.Duration) {
 	if c == nil {
 		return
 	}
+	w.lastServed = max(w.lastServed, c.at)
 	c.delivered++
 	w.sum.delivered++
 	if c.inTime == nil {

@@ -58,7 +58,9 @@ func (x *expectation) judgeFinalState(s *Set, end clock.Time) {
 		x.judge(s, end, o) // otherwise it only repeats the last instant, and is not counted
 	}
 	x.watchUnsent(clock.Never, o) // the final state counts whatever the deadline
+	x.watchUnjudged(o)
 	x.watchDoubt(end, skipped)
+	leftUnjudged := o == undefined && x.unjudged.tooRecent > 0 // no event may have followed their deadline
 	d := x.cond.doubt
 	switch {
 	case x.verdict != "" || o == skipped || o == fails:
@@ -72,7 +74,7 @@ func (x *expectation) judgeFinalState(s *Set, end clock.Time) {
 	case d == nil || !x.held && x.Form == Settles:
 	case d.weight > idle:
 		x.vacuous(end, d.why)
-	case x.unresolved:
+	case x.unresolved || leftUnjudged:
 		s.summary()
 		if t := &s.metrics.sum.Traffic; t.InFlight > t.Undecided {
 			x.vacuous(end, fmt.Sprintf("overdue messages: %d", t.InFlight-t.Undecided))
@@ -183,6 +185,9 @@ func (x *expectation) notes(s *Set, end clock.Time) string {
 	var notes []string
 	if x.failsWithUnsent {
 		notes = append(notes, unsentNote)
+	}
+	if n := x.unjudged.tooRecent; n > 0 {
+		notes = append(notes, fmt.Sprintf("messages too recent to judge: %d", n))
 	}
 	if x.remark != "" {
 		notes = append(notes, x.remark)

@@ -20,6 +20,8 @@ func Language() []Section {
 		{"traffic.flows.t1.…", "the traffic metrics for one [[traffic]] entry"},
 		{"node('a').traffic.…", "the traffic metrics for the messages that a node sent"},
 		{"last('10s').traffic.…", "the traffic metrics " + strings.Join(trace.WindowKeys, ", ") + " and in_time, for the messages sent during the last 10 s; also with classes and flows. The ratios exclude messages that may still arrive, and a window with only such messages is ignored. Evaluation starts once the run has lasted that long or has ended"},
+		{"last('10s').traffic.in_time('2s')", "if the limit is at most a third of the window, " +
+			"a message in flight counts only once it has missed the limit"},
 		{"traffic.honest.…", "the traffic metrics for deliveries between honest nodes; also with classes and flows, and after last(…) and node(…)"},
 		{"nodes, honest, adversaries", "the lists of all nodes, honest nodes and adversaries"},
 		{"routing.max_hops", "the value of any scenario key; index lists as in traffic[0].size"},

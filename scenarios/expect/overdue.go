@@ -6,6 +6,9 @@ import "fmt"
 // just read. It returns "" if there are none.
 func (c *condition) overdueNote(s *Set) string {
 	for _, n := range c.names {
+		if n.hasExactDeadline() { // its messages are late, however long the run goes on
+			continue
+		}
 		countsOverdue := n.isDeliveryRatio() || n.isMetric("traffic.in_time traffic.latency_ns")
 		if !n.read || n.of.Last == 0 || !countsOverdue {
 			continue
@@ -13,7 +16,7 @@ func (c *condition) overdueNote(s *Set) string {
 		window := &s.part(n.part()).sum
 		if overdue := window.InFlight - window.Undecided; overdue > 0 {
 			return fmt.Sprintf("overdue deliveries in the last %v: %d of %d; "+
-				"if the end of the run cut them off, it may help to extend duration and measure.drain equally, by less than the window",
+				"if they are only slow, check in_time(…) with a limit of at most a third of the window, and unsent == 0",
 				n.of.Last, overdue, window.Due-window.Undecided)
 		}
 	}

@@ -22,11 +22,6 @@ type TrafficPart interface {
 	InTime(longest time.Duration) (n, of int64)
 }
 
-// deadlinePart is a TrafficPart that can tell which messages may still arrive in time.
-type deadlinePart interface {
-	NotYetDue(longest time.Duration) int64
-}
-
 // unknownPart is a part of the traffic of which a World says nothing.
 type unknownPart struct{}
 
@@ -121,44 +116,6 @@ func (p *part) missesMessages(atEnd bool) bool {
 	}
 	some, all := source.Measured()
 	return !some || !all && !atEnd
-}
-
-// inTime returns a function that reads the share of messages that took no longer than a
-// time.
-func (p *part) inTime(s *Set, longest time.Duration) func() any {
-	if !slices.Contains(p.limits, longest) {
-		p.limits = append(p.limits, longest)
-	}
-	last, none := new(box[float64]), &doubt{noneExpected, missing}
-	if p.of.Last > 0 {
-		none.weight = idle
-	}
-	var n, of int64
-	pending := &bound{work: notYetDue, limits: func(open float64) (lo, hi float64) {
-		return float64(n) / float64(of), (float64(n) + open) / float64(of)
-	}}
-	pending.count = func() int64 {
-		if source, ok := p.source.(deadlinePart); ok {
-			return source.NotYetDue(longest)
-		}
-		return 0
-	}
-	return func() any {
-		p.update(s)
-		n, of = p.source.InTime(longest)
-		switch {
-		case !p.says:
-			return p.tooShort
-		case of == 0:
-			return none
-		}
-		if bounds := pending.value(); bounds != nil && s.numeric {
-			s.censored = true
-		} else if bounds != nil {
-			return bounds
-		}
-		return last.of(float64(n) / float64(of))
-	}
 }
 
 // selection is what an expression says before the name of a metric, such as last('10s').
@@ -321,7 +278,7 @@ func (r *resolver) inTimeCall(node *ast.Node, call *ast.CallNode) {
 	field := "in_time('" + text.Value + "')"
 	n := &name{path: s.title + "." + field, unit: ratio, metric: &metric{path: "traffic.in_time", limit: time.Duration(longest)}, of: s.Part, partial: true}
 	r.partName(node, n, s, field, func(p *part) func() any {
-		read := p.inTime(r.set, time.Duration(longest))
+		read := p.inTime(r.set, n)
 		return func() any {
 			n.metric.messages = &p.sum
 			return read()

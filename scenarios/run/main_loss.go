@@ -62,7 +62,11 @@ func mainLossOf(read expect.Read, t trace.ClassSummary) (what string, ofArrival 
 	case "traffic.requests.timed_out":
 		most = t.Requests.TimedOut - t.Requests.Unanswered
 	case "traffic.in_time":
+		// This estimate extends a window's ratio to the whole run, so it can invent slow messages.
 		most = int64(math.Floor(float64((1-read.Value)*float64(t.Expected-t.Undecided))+0.5)) - t.Lost
+		if noneWasSlow := t.LatencyNS.Max <= int64(read.InTime); noneWasSlow && read.Of.Last > 0 {
+			most = 0
+		}
 	default:
 		return "", false
 	}

@@ -72,7 +72,7 @@ session = { enabled = true, max_queue = 1000 }
 				twice := loadWithProfile(t, line+expectation+c.text+c.lateText, c.rows+c.lateRows)
 				result := scenariotest.Run(t, twice, scenarios.Options{}).Expectations[0]
 				assert.Equal(t, scenarios.Failed, result.Verdict)
-				assert.Regexp(t, `overdue deliveries in the last 10s: \d+ of \d+; .* duration and measure.drain`, result.Note)
+				assert.Regexp(t, `overdue deliveries in the last 10s: \d+ of \d+; .* in_time.* unsent == 0`, result.Note)
 			})
 		}
 	}
@@ -87,13 +87,13 @@ session.enabled = true
 traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "200ms" }]
 fault = [{ kind = "isolate", nodes = "n1", at = "17s" }]
 expect = [
-  { at_end = "last('10s').traffic.in_time('200ms') > '95%'" },
+  { at_end = "last('5s').traffic.in_time('2s') > '95%'" },
   { at_end = "last('10s').traffic.latency_ns.p95 < '200ms'" },
 ]
 `, "")
 	for _, result := range scenariotest.Run(t, s, scenarios.Options{}).Expectations {
 		assert.Equal(t, scenarios.Failed, result.Verdict, result.Expr)
-		assert.Contains(t, result.Note, "extend duration and measure.drain equally", result.Expr)
+		assert.Contains(t, result.Note, "a limit of at most a third of the window", result.Expr)
 	}
 }
 
