@@ -3,6 +3,8 @@ package expect
 import (
 	"slices"
 	"time"
+
+	"meshsim/clock"
 )
 
 // Other metrics guess from a message's age whether it will still arrive. in_time states a deadline, so in
@@ -49,16 +51,20 @@ func (p *part) inTime(s *Set, n *name) func() any {
 		p.update(s)
 		n.unjudged = unjudged{}
 		arrived, of = p.source.InTime(limit)
+		if source, ok := p.source.(deadlinePart); ok {
+			open = source.NotYetDue(limit)
+		}
+		judged := of - open
+		if isExact && judged < p.sum.Expected {
+			n.waitedAt = s.moment
+		}
 		switch {
 		case !p.says:
 			return p.tooShort
 		case of == 0:
 			return none
 		}
-		if source, ok := p.source.(deadlinePart); ok {
-			open = source.NotYetDue(limit)
-		}
-		if judged := of - open; isExact && judged > 0 {
+		if isExact && judged > 0 {
 			n.unjudged.tooRecent = p.sum.Expected - judged
 			if source, ok := p.source.(stallingPart); ok && open > 0 {
 				n.unjudged.stalled = source.Stalled(limit)
@@ -86,5 +92,28 @@ func (x *expectation) watchUnjudged(o outcome) {
 			x.unjudged.tooRecent = max(x.unjudged.tooRecent, n.unjudged.tooRecent)
 			x.unjudged.stalled = max(x.unjudged.stalled, n.unjudged.stalled)
 		}
+	}
+}
+
+// Only instants with events are evaluated. If none follows for most of a window, a message can miss its
+// deadline and leave the window unseen.
+const escapedNote = "messages missed the limit of in_time, but may have left the window before the next event; " +
+	"lengthen the window, or send more often"
+
+// predictEscape records when the messages that were too recent at t may begin to leave their window.
+func (x *expectation) predictEscape(s *Set, t clock.Time) {
+	x.escapeAt = clock.Never
+	for _, n := range x.cond.names {
+		if n.waitedAt == s.moment {
+			x.escapeAt = min(x.escapeAt, t.Add(n.of.Last-n.metric.limit))
+		}
+	}
+}
+
+// watchEscape notes if that time has come without another evaluation, although the condition had to hold.
+func (x *expectation) watchEscape(t clock.Time) {
+	mustHold := x.Form == Always || x.Form == Stays || x.held && t > x.deadline
+	if mustHold && !x.perEvent && x.escapeAt != 0 && t >= x.escapeAt {
+		x.escaped = true
 	}
 }

@@ -60,7 +60,6 @@ func (x *expectation) judgeFinalState(s *Set, end clock.Time) {
 	x.watchUnsent(clock.Never, o) // the final state counts whatever the deadline
 	x.watchUnjudged(o)
 	x.watchDoubt(end, skipped)
-	leftUnjudged := o == undefined && x.unjudged.tooRecent > 0 // no event may have followed their deadline
 	d := x.cond.doubt
 	switch {
 	case x.verdict != "" || o == skipped || o == fails:
@@ -74,7 +73,7 @@ func (x *expectation) judgeFinalState(s *Set, end clock.Time) {
 	case d == nil || !x.held && x.Form == Settles:
 	case d.weight > idle:
 		x.vacuous(end, d.why)
-	case x.unresolved || leftUnjudged:
+	case x.unresolved:
 		s.summary()
 		if t := &s.metrics.sum.Traffic; t.InFlight > t.Undecided {
 			x.vacuous(end, fmt.Sprintf("overdue messages: %d", t.InFlight-t.Undecided))
@@ -161,6 +160,9 @@ func (x *expectation) hadNoMessages(s *Set, n *name) bool {
 
 // flaw says why an expectation proves nothing although its evaluations held, or returns "".
 func (x *expectation) flaw(s *Set) string {
+	if x.escaped {
+		return escapedNote
+	}
 	why := x.cond.flaw()
 	if x.guard != nil {
 		why = cmp.Or(why, x.guard.flaw())

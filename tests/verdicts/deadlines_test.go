@@ -91,6 +91,23 @@ interval = "500ms"
 	}
 }
 
+func TestLateMessagesDoNotLeaveAWindowUnseen(t *testing.T) {
+	t.Parallel()
+	const pair = `version = 5
+duration = "60s"
+topology = { kind = "line", nodes = 2 }
+link.latency = "5ms"
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = %q, stop = "21s" }]
+fault = [{ kind = "hold", links = ["n0-n1"], at = "19900ms", until = %q }]
+`
+	for until, want := range map[string]string{"21s": scenarios.Passed, "25s": scenarios.Failed, "45s": scenarios.Vacuous} {
+		for _, interval := range []string{"500ms", "10s"} {
+			result := runWithCheck(t, fmt.Sprintf(pair, interval, until), "always", "last('9s').traffic.in_time('2s') == 1")
+			assert.Equal(t, want, result.Expectations[0].Verdict, "every %s, held until %s", interval, until)
+		}
+	}
+}
+
 const busyRing = `version = 5
 duration = "60s"
 topology = { kind = "ring", nodes = 6 }
