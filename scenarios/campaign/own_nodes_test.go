@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
@@ -44,4 +45,17 @@ func TestOraclesOfOwnPolicies(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, 1, r.Runs)
 	assert.Empty(t, r.Signatures)
+}
+
+// Seeds 17, 45 and 75 have stores with a long backlog on slow radios. Seed 76 is shorter than its handshakes.
+func TestWrapperThatChangesNothingPasses(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	wrap := func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }
+	r, err := (&Campaign{Seed: 1, Runs: 100, Nodes: scenarios.Options{NewNode: wrap}}).Run()
+	require.NoError(t, err)
+	assert.Equal(t, 100, r.Runs)
+	for _, f := range r.Signatures {
+		t.Errorf("seeds %v: %s: %s", f.Seeds, f.Signature, f.Detail)
+	}
 }

@@ -69,7 +69,7 @@ duration = "200ms"
 kind = "ring"
 nodes = 4
 [link]
-latency = "5ms"
+latency = "15ms"
 loss = "2%%"
 [node_defaults]
 exec = [%q, %q]
