@@ -8,7 +8,6 @@ import (
 
 	"meshsim/internal/cmdspec"
 	"meshsim/internal/output/outfile"
-	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -22,39 +21,31 @@ type Saver struct {
 	From   string // describes the original
 	Moved  string // set to the new path of another original's result, if that had the same name
 
-	path   string              // of the last file written
-	saved  *scenarios.Scenario // the scenario in that file
-	record *schema.Record      // and its record
+	file failureFile
 }
 
 // Save writes a shrunk scenario with a record of its run, so that it can be replayed,
 // explained and shrunk further. It returns the path of the file. The record has no
 // digest if stop, which is polled, ends that run, unless Keep has already recorded it.
 func (w *Saver) Save(s *Shrunk, stop func() bool) (path string, err error) {
-	record := recordRun(s.Scenario, s.Title(), delayed(stop, recordingTime))
-	if record.Digest == "" && w.saved == s.Scenario {
-		record = w.record
+	if err = w.write(s, delayed(stop, recordingTime)); err == nil {
+		_, err = saveCompared(w.file.path, s.Scenario, s.Signature, stop)
 	}
-	if err = w.write(s, record); err == nil {
-		_, err = saveCompared(w.path, s.Scenario, s.Signature, stop)
-	}
-	return w.path, err
+	return w.file.path, err
 }
 
 // Keep runs the smallest scenario so far and writes it, so that it can be replayed even if
 // the process is killed.
-func (w *Saver) Keep(s *Shrunk) error {
-	return w.write(s, recordRun(s.Scenario, s.Title(), s.stop))
-}
+func (w *Saver) Keep(s *Shrunk) error { return w.write(s, s.stop) }
 
-// write also removes the previous file if the seed in its name has changed.
-func (w *Saver) write(s *Shrunk, record *schema.Record) error {
+func (w *Saver) write(s *Shrunk, stop func() bool) error {
+	record := w.file.recordOf(s.Scenario, s.Title(), stop)
 	small := s.Scenario.Clone()
 	record.Identity = s.found.ID.Store(s.Title())
 	record.Original = w.From
 	s.Attack.addTo(record)
-	name := filepath.Base(run.FailurePath(w.Folder, small.Name, small.Seed, shrunkEnding, record))
-	command := "explain " + name
+	path := w.file.nextPath(w.Folder, small, shrunkEnding, record)
+	command := "explain " + filepath.Base(path)
 	if cmdspec.Any((*schema.Scenario)(small)) {
 		command += " --allow-exec"
 	}
@@ -64,34 +55,22 @@ func (w *Saver) write(s *Shrunk, record *schema.Record) error {
 		nextStep(record, command),
 	}
 	small.Record = record
-	w.saved, w.record = s.Scenario, record
-	before := w.path
-	w.path = filepath.Join(w.Folder, name)
-	if w.path != before {
-		if err := w.moveOtherResult(); err != nil {
+	if path != w.file.path {
+		if err := w.moveOtherResult(path); err != nil {
 			return err
 		}
 	}
-	if err := outfile.WriteRegular(w.path, small.TOML()); err != nil {
-		return err
-	}
-	if before != "" && before != w.path {
-		return os.Remove(before)
-	}
-	return nil
+	return w.file.replace(path, small)
 }
 
-// moveOtherResult renames the file at w.path if it came from another original, since many shrink to seed 1.
-func (w *Saver) moveOtherResult() error {
-	if info, err := os.Lstat(w.path); err != nil || !info.Mode().IsRegular() {
-		return nil
-	}
-	old, err := os.ReadFile(w.path)
-	if err != nil || schema.FailureRecord(old).Original == w.From {
+// moveOtherResult renames the file at path if it came from another original, since many shrink to seed 1.
+func (w *Saver) moveOtherResult(path string) error {
+	old, err := readIfRegular(path)
+	if err != nil || old == nil || schema.FailureRecord(old).Original == w.From {
 		return err
 	}
-	w.Moved = fmt.Sprintf("%s-%06x%s", strings.TrimSuffix(w.path, shrunkEnding), sim.Hash(string(old))>>40, shrunkEnding)
-	return os.Rename(w.path, w.Moved)
+	w.Moved = fmt.Sprintf("%s-%06x%s", strings.TrimSuffix(path, shrunkEnding), sim.Hash(string(old))>>40, shrunkEnding)
+	return os.Rename(path, w.Moved)
 }
 
 // notes returns sentences to append to the file's comment, or "".

@@ -65,7 +65,7 @@ var (
 	imageLink = regexp.MustCompile(`!\[[^]]*\]\(([^)]+\.svg)\)`)
 	fence     = regexp.MustCompile("(?ms)^```(\\w*)\n(.*?)^```$")
 	fileName  = regexp.MustCompile(`^# ([\w.-]+\.(?:toml|csv|py))\n`)
-	wallTime  = regexp.MustCompile(`simulated in \S+ \(×[\d,.]+ real time\)|[\d,.]+ (?:runs|seeds)/s`)
+	wallTime  = regexp.MustCompile(`simulated in \S+ \(×[\d,.]+ real time\)|[\d,.]+ (?:runs/s|seeds/s|s/run|s/seed)`)
 )
 
 // compareImage compares an image in the docs with the file of the same name in dir.

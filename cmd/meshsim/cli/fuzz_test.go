@@ -86,3 +86,20 @@ func TestFuzzPrintsEvidenceButNoStack(t *testing.T) {
 		assert.Equal(t, printed, strings.Contains(out.String(), "\n      earlier: a step\n      These events are from seed 5."), signature)
 	}
 }
+
+func TestFuzzAnnouncesEachFailureOnce(t *testing.T) {
+	scenario(t, "sad.toml", failing)
+	args := []string{"fuzz", "sad.toml", "--runs", "3", "--workers", "1", "--attempts", "1", "--out", "found"}
+	stderr := meshsim(args...).stderr
+	assert.Contains(t, stderr, "found a failure with seed 3: expectation nothing is lost: loss; saved as found/sad-3.fail.toml\n")
+	assert.Equal(t, 1, strings.Count(stderr, "found a failure"))
+	for _, flag := range []string{"-q", "--json"} {
+		assert.NotContains(t, meshsim(append(args, flag)...).stderr, "found a failure", flag)
+	}
+}
+
+func TestFormatFuzzRate(t *testing.T) {
+	for perSecond, want := range map[float64]string{2.5: "2.5 seeds/s", 0.004: "250.0 s/seed", 0: "0.0 seeds/s"} {
+		assert.Equal(t, want, formatFuzzRate(perSecond, "seed"))
+	}
+}

@@ -1,0 +1,149 @@
+package campaign
+
+import (
+	"slices"
+
+	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/results/failure"
+	"meshsim/internal/results/tally"
+	"meshsim/scenarios"
+)
+
+// Report is the result of a campaign. Except for the rate, it depends only on the first
+// seed and the number of runs, not on the number of workers.
+type Report struct {
+	Runs        int       `json:"runs"`
+	Failed      int       `json:"failed"`
+	Signatures  []Failure `json:"signatures"` // sorted by their first seed
+	Coverage    Coverage  `json:"coverage"`
+	PerSecond   float64   `json:"runs_per_second"`
+	Seed        uint64    `json:"seed"`
+	Interrupted bool      `json:"interrupted"`
+
+	Vacuous int          `json:"vacuous,omitempty"` // runs of Campaign.Scenario with that verdict
+	Faults  *FaultReport `json:"faults,omitempty"`  // nil without Campaign.Faults
+
+	Adversaries *AttackReport `json:"adversaries,omitempty"` // nil without the key fuzz.adversaries
+
+	// Verdicts counts the runs of Campaign.Scenario. A run that no generated fault affected is unexercised.
+	Verdicts tally.Tally `json:"verdicts,omitzero"`
+
+	// AllWarnings counts the warnings in the runs of Campaign.Scenario, and Warnings only the measured ones.
+	AllWarnings tally.Warnings `json:"all_warnings,omitempty"`
+	Warnings    tally.Warnings `json:"warnings,omitempty"`
+
+	Omissions []Omission  `json:"omissions,omitempty"` // checks that were left out
+	Sizes     []SizeRange `json:"sizes,omitempty"`     // of each seed's large scenario; nil for Campaign.Scenario
+
+	// VacuousFile is where Save wrote the first run that is unknown because a server never worked.
+	VacuousFile string `json:"vacuous_file,omitempty"`
+
+	brokenServer *scenarios.Scenario // of that run
+
+	earlyFiles map[uint64]*failureFile // written to Campaign.Folder by Run, by seed
+}
+
+// Failure is all failures of one signature. For hosts, those that have none of their Signs in common are separate.
+type Failure struct {
+	Signature Signature `json:"signature"`
+	Detail    string    `json:"detail"` // of the first one
+	Count     int       `json:"count"`
+	Seeds     []uint64  `json:"seeds"`
+	File      string    `json:"file"`               // where Save wrote it
+	Compared  string    `json:"compared,omitempty"` // likewise the run with which an oracle compares it
+	Recovery  string    `json:"recovery,omitempty"` // set by Save: whether a failure at the end persists with more quiet time
+
+	// Hints help to judge the failure: the FaultReport.Advice about its expectation and, after Save,
+	// Recovery and whether it needs no attack.
+	Hints []string `json:"hints,omitempty"`
+
+	// UsualName is the name that Save gives File unless an earlier failure has taken it.
+	UsualName string `json:"-"`
+
+	// Repair makes the saved scenario pass; see Shrunk.Repair.
+	Repair *Repair `json:"repair,omitempty"`
+
+	// Signs are the goroutines that stay blocked after the faults of the first one, and the log lines that keep repeating.
+	Signs []string `json:"signs,omitempty"`
+
+	// SafeOnExt4 says that the failure needs a weaker file system; see docs/spec/disks.md.
+	// Such failures are separate from others with the same signature.
+	SafeOnExt4 bool `json:"safe_on_ext4,omitempty"`
+
+	// Attack is that of the first one, or nil unless generated adversaries cause the failure.
+	// Attacks that differ in their behaviours, size or Cut are separate failures.
+	Attack *Attack `json:"attack,omitempty"`
+
+	first *scenarios.Scenario
+	id    failure.Identity // of the first one
+}
+
+// Title describes the failure like the signature, but with the numbers of an error message intact.
+func (f *Failure) Title() string { return f.found().Title() }
+
+// HasEvidence reports whether Detail is a summary line followed by evidence, rather than by a stack
+// or a program's output.
+func (f *Failure) HasEvidence() bool {
+	kind := f.found().ID.Kind
+	return kind == failure.Oracle || kind == failure.Invariant || kind == failure.Stuck
+}
+
+// found returns the first failure.
+func (f *Failure) found() oracle.Failure {
+	id := f.id
+	if id.Kind == "" { // f was read from JSON, or made by the caller
+		id = failure.OfSignature(string(f.Signature), f.Detail)
+	}
+	return oracle.Failure{Signature: f.Signature, Detail: f.Detail, ID: id}
+}
+
+// Gaps reports whether the campaign was long enough to show everything, and did not. It
+// is meaningful only for drawn scenarios.
+func (r *Report) Gaps() bool {
+	return r.Runs >= EnoughRuns && len(r.Coverage.Never)+len(r.Coverage.Strange) > 0
+}
+
+// add adds one run to the report, which keeps only the first scenario of each
+// signature and set of signs.
+func (r *Report) add(o *seedResult) {
+	r.Runs++
+	r.Vacuous += o.vacuous
+	r.Verdicts.Merge(o.verdicts)
+	if s := o.brokenServer; s != nil && (r.brokenServer == nil || s.Seed < r.brokenServer.Seed) {
+		r.brokenServer = s
+	}
+	r.AllWarnings.Merge(o.warnings...)
+	r.Warnings.Merge(o.measured...)
+	r.Coverage.add(o.shown)
+	for _, omitted := range o.omissions {
+		r.addOmission(omitted)
+	}
+	if o.nodes > 0 {
+		r.addSize(o.nodes)
+	}
+	if o.attacks != nil {
+		r.Adversaries.add(o.attacks)
+	}
+	if o.faults != nil {
+		r.Faults.add(o.faults)
+	}
+	if o.failed.Signature == "" {
+		return
+	}
+	r.Failed++
+	i := slices.IndexFunc(r.Signatures, func(f Failure) bool {
+		sameCause := f.SafeOnExt4 == o.safeOnExt4 && f.Attack.alike(o.attack)
+		return f.Signature == o.failed.Signature && sameCause && slices.Equal(f.Signs, o.signs)
+	})
+	if i < 0 {
+		i = len(r.Signatures)
+		r.Signatures = append(r.Signatures, Failure{Signature: o.failed.Signature, Signs: o.signs, SafeOnExt4: o.safeOnExt4})
+	}
+	f := &r.Signatures[i]
+	f.Count++
+	at, _ := slices.BinarySearch(f.Seeds, uint64(o.seed)) // not the scenario's seed, which differs in a small one
+	if f.Seeds = slices.Insert(f.Seeds, at, uint64(o.seed)); at == 0 {
+		f.Detail, f.id, f.first = o.failed.Detail, o.failed.ID, o.scenario
+		f.Attack = o.attack
+	}
+}
