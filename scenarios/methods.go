@@ -140,7 +140,7 @@ func (s *Scenario) Inspect(t schema.Duration, ids []string, o Options) (*Snapsho
 // written out, and the link values of the plan are in [[links]]. ok is false if the
 // topology is not a contact plan.
 func (s *Scenario) ExplicitPlan() (x *Scenario, ok bool) {
-	y, fine := topology.ExplicitPlan(in(s))
+	y, fine := edit.ExplicitPlan(in(s))
 	return (*Scenario)(y), fine
 }
 

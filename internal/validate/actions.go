@@ -6,8 +6,8 @@ import (
 	"meshsim/scenarios/topology"
 )
 
-// Names reports whether the action refers to a node.
-func Names(a *schema.Action, id string) bool {
+// namesNode reports whether the action refers to a node.
+func namesNode(a *schema.Action, id string) bool {
 	if a.Node == id {
 		return true
 	}
@@ -44,7 +44,7 @@ func mayBeSkipped(a *schema.Action, m *topology.Mesh) bool {
 	if a.Kind == (schema.Block{Peer: schema.Adversaries}) && a.Node != schema.Adversaries {
 		return true
 	}
-	return a.Kind != nil && Names(a, schema.Adversaries) && m.HasAdversaryEntries() && len(m.Named([]string{schema.Adversaries})) == 0
+	return a.Kind != nil && namesNode(a, schema.Adversaries) && m.HasAdversaryEntries() && len(m.Named([]string{schema.Adversaries})) == 0
 }
 
 // checkActionNodes reports nodes of an action that do not exist or are named twice. It returns

@@ -86,7 +86,6 @@ var notExpected = map[string]string{
 	"scenario/history":                  "needs Go nodes or programs",
 	"scenario/name":                     "a name",
 	"scenario/node.address":             "for people",
-	"scenario/node.label":               "for people",
 	"scenario/node_defaults.address":    "for people",
 	"scenario/node_defaults.capabil":    "not used by any protocol yet",
 	"scenario/node_defaults.kind":       "as node.kind, which is drawn",

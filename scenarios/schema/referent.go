@@ -3,8 +3,9 @@ package schema
 import (
 	"errors"
 	"reflect"
-	"slices"
 	"strings"
+
+	"meshsim/internal/mention/nodekey"
 )
 
 // Referent says what the value of a key refers to.
@@ -16,9 +17,6 @@ const (
 	RefersToNodeList          // the key accepts ids only in a list
 	RefersToLink              // the key accepts the name of a link
 )
-
-// nodeKeys are the keys whose plain strings are ids of nodes.
-var nodeKeys = []string{"node", "peer", "subject", "from", "to", "between", "groups"}
 
 // ReferentOf returns what a key of the scenario, such as fault[0].nodes, refers to.
 func ReferentOf(s *Scenario, key string) (Referent, error) {
@@ -53,7 +51,7 @@ func ReferentOf(s *Scenario, key string) (Referent, error) {
 	case t == reflect.TypeFor[LinkSet](), isString && name == "link":
 		return RefersToLink, nil
 	case t == reflect.TypeFor[NodeList](), t == reflect.TypeFor[NodeSet](), t == reflect.TypeFor[Target](),
-		isString && (slices.Contains(nodeKeys, name) || field.Tag.Get("text") == "nodes"):
+		isString && nodekey.Is(name):
 		return RefersToNode, nil
 	case field.Tag.Get("text") == "nodes", name == "groups" && v.Type() == reflect.TypeFor[[]string]():
 		return RefersToNodeList, nil

@@ -13,7 +13,7 @@ import (
 // returns it. It is a separate step because users' tests rely on the scenarios of Draw and CloseUp.
 func (d Draft) AnyVersion() Draft { return d.withVersion(false) }
 
-// UpToLatest is like AnyVersion, but also draws version 5, pacing, silent breaks and the fair queue of claims.
+// UpToLatest is like AnyVersion, but also draws version 5, pacing, silent breaks, labels and the fair queue of claims.
 // It is for campaigns without users' code, which may rely on requests leaving at once.
 func (d Draft) UpToLatest() Draft { return d.withVersion(true) }
 
@@ -36,6 +36,9 @@ func (d Draft) withVersion(latest bool) Draft {
 	w.hearsay()
 	if w.fullSize {
 		w.s.Duration += w.convergenceTime()
+	}
+	if latest {
+		w.labels()
 	}
 	return d
 }

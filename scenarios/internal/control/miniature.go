@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/mention"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -144,13 +145,35 @@ func (c *Search) mentions(mesh *scenarios.Mesh) (lists [][]sim.NodeID) {
 	if err != nil {
 		return nil
 	}
-	s.Links, s.Nodes, s.Files = nil, nil, nil
-	for line := range strings.Lines(string(s.TOML())) {
-		lists = append(lists, nodesIn(line, mesh))
+	s.Links, s.Nodes = nil, nil
+	mention.Visit(func(names []string, ofLinks bool) {
+		var nodes []sim.NodeID
+		for _, name := range names {
+			nodes = append(nodes, nodesNamed(name, ofLinks, mesh)...)
+		}
+		lists = append(lists, nodes)
+	}, (*schema.Scenario)(s))
+	for _, x := range s.Expects {
+		for _, expression := range []string{x.Always, x.Eventually, x.Stays, x.Within, x.Settles, x.AtEnd, x.While, x.After} {
+			lists = append(lists, nodesIn(expression, mesh))
+		}
 	}
 	return lists
 }
 
+// nodesNamed returns a node or the ends of a link, or nil if the mesh has none with this name.
+func nodesNamed(name string, isLink bool, mesh *scenarios.Mesh) []sim.NodeID {
+	if isLink {
+		if ends, _ := mesh.ResolveLink(name); len(ends) > 0 {
+			return []sim.NodeID{ends[0].From, ends[0].To}
+		}
+	} else if n, known := mesh.Lookup(name); known {
+		return []sim.NodeID{n}
+	}
+	return nil
+}
+
+// nodesIn returns the nodes whose ids occur in an expression.
 func nodesIn(text string, mesh *scenarios.Mesh) (nodes []sim.NodeID) {
 	for _, word := range nodeName.FindAllString(text, -1) {
 		if n, ok := mesh.Lookup(word); ok && mesh.Nodes[n].ID == word { // Lookup would take any number for a node

@@ -42,7 +42,11 @@ func CheckTracks(s *scenarios.Scenario, m *topology.Mesh, area schema.Area) stri
 		if own := given[n.ID]; own != nil && own.X != nil {
 			w.start = point{X: int64(*own.X), Y: int64(*own.Y)}
 		}
-		named := slices.IndexFunc(walks, func(walk schema.RandomWaypoint) bool { return slices.Contains(walk.Nodes.IDs, n.ID) })
+		namesNode := func(name string) bool {
+			node, known := m.Lookup(name)
+			return known && int(node) == i
+		}
+		named := slices.IndexFunc(walks, func(walk schema.RandomWaypoint) bool { return slices.ContainsFunc(walk.Nodes.IDs, namesNode) })
 		problem, agrees := w.check(track, nil), false
 		for k := range walks {
 			if named >= 0 && k != named {

@@ -1,0 +1,113 @@
+package edit
+
+import (
+	"bytes"
+	"regexp"
+	"slices"
+
+	"golang.org/x/text/unicode/norm"
+
+	"meshsim/internal/mention"
+	"meshsim/scenarios/netfile"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+)
+
+// nameByID replaces the other names of nodes by their ids. It skips the subjects of actions,
+// because events quote those as written, so they are part of the digest.
+func nameByID(s *schema.Scenario, m *topology.Mesh) {
+	written := slices.Clone(s.Actions)
+	mention.Edit(byID(m), s)
+	for i := range s.Actions {
+		switch k := s.Actions[i].Kind.(type) {
+		case schema.Introduce:
+			k.Subject = written[i].Kind.(schema.Introduce).Subject
+			s.Actions[i].Kind = k
+		case schema.Warn:
+			k.Subject = written[i].Kind.(schema.Warn).Subject
+			s.Actions[i].Kind = k
+		}
+	}
+}
+
+var tableCell = regexp.MustCompile(`[^\s,;|"]+`)
+
+// replaceAddresses deals with the further addresses of nodes that nameByID leaves, since only the network file
+// defines those. In files of routes and flows, they become ids. A subject's address becomes its label in m.
+func replaceAddresses(s *schema.Scenario, m *topology.Mesh) {
+	if _, fromFile := s.Topology.Kind.(schema.LinkFile); !fromFile {
+		return
+	}
+	replaceAddressesInFile(s, m, s.Routing.File)
+	for i := range s.Traffic {
+		replaceAddressesInFile(s, m, s.Traffic[i].File)
+	}
+	mention.Visit(func(names []string, _ bool) {
+		for _, name := range names {
+			if node := withAddress(m, name); node != nil {
+				node.Label = name
+			}
+		}
+	}, &s.Actions)
+}
+
+func replaceAddressesInFile(s *schema.Scenario, m *topology.Mesh, file string) {
+	if file == "" {
+		return
+	}
+	text, _ := topology.ReadFile(s, file) // validation reports a missing file
+	edited := tableCell.ReplaceAllFunc(text, func(cell []byte) []byte {
+		if node := withAddress(m, string(cell)); node != nil {
+			return []byte(node.ID)
+		}
+		return cell
+	})
+	if !bytes.Equal(edited, text) {
+		s.Embed(file, edited)
+	}
+}
+
+// withAddress returns the node that has a name other than as its id or label, or nil.
+func withAddress(m *topology.Mesh, name string) *topology.MeshNode {
+	n, known := m.Lookup(name)
+	if !known {
+		return nil
+	}
+	node := &m.Nodes[n]
+	asID, _ := netfile.NodeID(name)
+	if node.ID == name || node.ID == asID || norm.NFC.String(node.Label) == norm.NFC.String(name) {
+		return nil
+	}
+	return node
+}
+
+// byID is the rule that names nodes by their ids, instead of the other names that a network file gives them.
+func byID(m *topology.Mesh) mention.Rule {
+	return func(names []string, ofLinks bool) []string {
+		names = slices.Clone(names)
+		for i, name := range names {
+			if ofLinks {
+				names[i] = linkByID(m, name)
+			} else if n, known := m.Lookup(name); known {
+				names[i] = m.Nodes[n].ID
+			}
+		}
+		return names
+	}
+}
+
+// linkByID names a link by the ids of its ends. It keeps their order, which is that of a fault's events.
+func linkByID(m *topology.Mesh, name string) string {
+	directions, _ := m.ResolveLink(name)
+	if len(directions) == 0 {
+		return name
+	}
+	from, to := m.Nodes[directions[0].From].ID, m.Nodes[directions[0].To].ID
+	switch {
+	case endsAt(name, from) && endsAt(name, to):
+		return name
+	case len(directions) == 1:
+		return from + "->" + to
+	}
+	return from + "<->" + to
+}
