@@ -15,6 +15,9 @@ inputs:
   faults:
     description: Faults to generate while fuzzing. Either true, false, or a list of kinds such as crash,partition.
     default: 'false'
+  judge:
+    description: How generated faults are judged, which needs the input faults. With recovery, the mesh must stay safe during them and work again afterwards. With all, every expectation applies as written. If empty, each scenario's fuzz.judge applies.
+    default: ''
   adversaries:
     description: Maximum number of nodes that misbehave in generated attacks while fuzzing. If empty, each scenario's fuzz.adversaries applies.
     default: ''
@@ -111,13 +114,14 @@ runs:
         SCENARIOS: ${{ inputs.scenarios }}
         FUZZ: ${{ inputs.fuzz }}
         FAULTS: ${{ inputs.faults }}
+        JUDGE: ${{ inputs.judge }}
         ADVERSARIES: ${{ inputs.adversaries }}
       run: |
         PATH=$(cd "$RUNNER_TEMP" && pwd)/meshsim/adapter:$PATH # exists only for an older binary
         IFS=$'\n'; set -f
         case $FAULTS in '' | false) faults= ;; true) faults=--faults ;; *) faults=--faults=$FAULTS ;; esac
         # shellcheck disable=SC2086
-        meshsim fuzz ${faults:+"$faults"} ${ADVERSARIES:+"--adversaries=$ADVERSARIES"} \
+        meshsim fuzz ${faults:+"$faults"} ${JUDGE:+"--judge=$JUDGE"} ${ADVERSARIES:+"--adversaries=$ADVERSARIES"} \
           --skip-kept --seed "$((GITHUB_RUN_NUMBER * 1000000))" --time "$FUZZ" \
           --annotate --html --junit "$RUNNER_TEMP/meshsim/out/fuzz-1.xml" --out "$RUNNER_TEMP/meshsim/out" -- $SCENARIOS
     - uses: actions/upload-artifact@v7

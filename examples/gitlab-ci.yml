@@ -1,6 +1,6 @@
 # Runs the scenarios below scenarios/ on GitLab CI. Copy this into .gitlab-ci.yml. Merge requests
 # show each failed expectation at its line. Scheduled pipelines also fuzz each scenario with
-# new seeds. Add --faults to the fuzz command to generate faults too.
+# new seeds and generated faults, and check that the mesh stays safe and recovers.
 variables:
   MESHSIM: https://gitlab.example/tools/meshsim.git # URL of the meshsim repository
 
@@ -30,7 +30,7 @@ fuzz:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   script:
-    - meshsim fuzz 'scenarios/**' --seed "$((CI_PIPELINE_IID * 1000000))" --time 2m --html --junit meshsim-out/fuzz.xml --code-quality meshsim-out/fuzz-quality.json --out meshsim-out
+    - meshsim fuzz 'scenarios/**' --faults --judge recovery --seed "$((CI_PIPELINE_IID * 1000000))" --time 2m --html --junit meshsim-out/fuzz.xml --code-quality meshsim-out/fuzz-quality.json --out meshsim-out
   artifacts:
     reports:
       junit: meshsim-out/fuzz.xml

@@ -9,6 +9,7 @@ import (
 	"meshsim/internal/cmdspec"
 	"meshsim/internal/output/human"
 	"meshsim/internal/output/termtext"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"
@@ -74,6 +75,11 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 			file, human.PlainPlural(r.Runs, "seed", "seeds"), r.Faults.Runs, r.Vacuous))
 		for _, line := range r.Faults.Untested() {
 			t.Log(line)
+		}
+	}
+	if r.Faults != nil {
+		for _, line := range tally.DescribeJudged(r.Faults.Judged, r.Runs) {
+			t.Log(termtext.Escape(line))
 		}
 	}
 	if r.Adversaries != nil && r.Failed == 0 {

@@ -213,6 +213,9 @@ func TestActionPassesFaults(t *testing.T) {
 		r.run(steps)
 		expect(t, "log", r.log, want)
 	}
+	r.values["inputs.faults"], r.values["inputs.judge"] = "true", "recovery"
+	r.run(steps)
+	expect(t, "JUnit", contents(t, r.artifacts+"/meshsim/fuzz-1.xml"), "judged ")
 	const text = "crash $(touch ran) *"
 	r.values["inputs.faults"] = text
 	r.job(steps, false)

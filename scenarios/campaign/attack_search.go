@@ -221,7 +221,7 @@ func (h *attackSearch) attributeElsewhere(o *seedResult, idle *scenarios.Scenari
 	byDefinition := o.failed.ID.Kind == failure.Expectation
 	if byDefinition && len(idle.Faults) > len(h.Scenario.Faults) {
 		calm := idle.Clone()
-		calm.Faults = h.Scenario.Faults
+		calm.Faults = calm.Faults[:len(h.Scenario.Faults)]
 		_, byDefinition = t.run(calm, scenarios.Options{})
 	}
 	if !byDefinition {

@@ -3,8 +3,10 @@ package campaign
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	"meshsim/internal/core/metricdef"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/internal/control"
@@ -28,8 +30,9 @@ func describeRecovery(s *scenarios.Scenario, t *target) string {
 		return ""
 	}
 	times := fmt.Sprintf("with %v instead of %v after the last fault", (3 * quiet).Round(time.Millisecond), quiet.Round(time.Millisecond))
+	measuresFaults := s.Measure.Warmup < s.Duration-quiet
 	switch i := slices.IndexFunc(r.Expectations, t.isExpectation); {
-	case i >= 0 && slices.ContainsFunc(expect.NamesIn(r.Expectations[i].Expr), isRatioOfWholeRun):
+	case i >= 0 && measuresFaults && slices.ContainsFunc(expect.NamesIn(r.Expectations[i].Expr), isRatioOfWholeRun):
 		return "It persists " + times + ", but a ratio over the whole run includes the losses during faults."
 	case i >= 0:
 		return "It persists " + times + "."
@@ -37,4 +40,9 @@ func describeRecovery(s *scenarios.Scenario, t *target) string {
 		return "It passes " + times + ". Either recovery is only slow, which may still be a bug, or the longer run dilutes a ratio."
 	}
 	return ""
+}
+
+// isRatioOfWholeRun reports whether a name is a ratio of traffic without a window.
+func isRatioOfWholeRun(name string) bool {
+	return strings.HasPrefix(strings.TrimPrefix(name, "node()."), "traffic.") && metricdef.OfName(name).Range == metricdef.Fraction
 }

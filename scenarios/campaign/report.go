@@ -74,8 +74,9 @@ type Failure struct {
 	// Attacks that differ in their behaviours, size or Cut are separate failures.
 	Attack *Attack `json:"attack,omitempty"`
 
-	first *scenarios.Scenario
-	id    failure.Identity // of the first one
+	first   *scenarios.Scenario
+	id      failure.Identity // of the first one
+	judging judging          // likewise
 }
 
 // Title describes the failure like the signature, but with the numbers of an error message intact.
@@ -144,6 +145,6 @@ func (r *Report) add(o *seedResult) {
 	at, _ := slices.BinarySearch(f.Seeds, uint64(o.seed)) // not the scenario's seed, which differs in a small one
 	if f.Seeds = slices.Insert(f.Seeds, at, uint64(o.seed)); at == 0 {
 		f.Detail, f.id, f.first = o.failed.Detail, o.failed.ID, o.scenario
-		f.Attack = o.attack
+		f.Attack, f.judging = o.attack, o.judging
 	}
 }

@@ -16,6 +16,8 @@ type Fuzz struct {
 	HealBy    Duration `toml:"heal_by" min:"1ns" max:"8760h" doc:"time by which all generated faults have ended; default: 60 % of the way through the measured window. If it is set, shrinking keeps the fault model and the recovery time from heal_by to the end of the run"`
 	KeepNodes bool     `toml:"keep_nodes" default:"false" doc:"shrinking removes no nodes or links, as quorum protocols require. It never does if a node has a command"`
 
+	Judge string `toml:"judge" enum:"all recovery" doc:"how runs with generated faults are judged. all checks the expectations as written. recovery checks their conditions on service only in extra time after the run, and the rest as written (see docs/howto-faults.md); default: all"`
+
 	CrashClients bool `toml:"crash_clients" default:"false" doc:"generated crashes and disk faults also hit nodes with the key client"`
 
 	SampleOracles *bool `toml:"sample_oracles" doc:"with generated faults and no custom code, event oracles check only the first run of each seed. From version 5 on, that includes custom trust rules and checks, and with only generated adversaries they check one seed in five; default: true from version 4 on"`

@@ -1,14 +1,17 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/campaignview"
 	"meshsim/internal/output/shell"
+	"meshsim/internal/output/suggest"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"
 )
@@ -19,6 +22,10 @@ const defaultKinds = "default"
 func registerFaults(cmd *cobra.Command, kinds *string) {
 	cmd.Flags().StringVar(kinds, "faults", "", "generate faults for SCENARIO; --faults=`KINDS` selects kinds, such as crash,partition")
 	cmd.Flags().Lookup("faults").NoOptDefVal = defaultKinds
+}
+
+func registerJudge(cmd *cobra.Command, judge *string) {
+	cmd.Flags().StringVar(judge, "judge", "", "with --faults, judge by this `RULE`: all or recovery (default: fuzz.judge, or all)")
 }
 
 func registerKeepNodes(cmd *cobra.Command, keep *bool) {
@@ -38,16 +45,33 @@ func (f *fuzzFlags) checkDetachedKinds(_ *cobra.Command, args []string) error {
 	return nil
 }
 
-// setFaults applies --faults to a campaign.
-func setFaults(c *campaign.Campaign, kinds string) error {
+// setFaults applies --faults and --judge to a campaign.
+func setFaults(c *campaign.Campaign, kinds, judge string) error {
 	if c.Scenario == nil {
 		return errors.New("--faults needs a SCENARIO, because generated scenarios already have faults")
+	}
+	if judge != "" {
+		c.Scenario.Fuzz = cmp.Or(c.Scenario.Fuzz, &schema.Fuzz{})
+		c.Scenario.Fuzz.Judge = judge
 	}
 	if c.Faults = true; kinds != defaultKinds {
 		c.FaultKinds = expandKinds(kinds, c.Scenario.Fuzz)
 	}
 	if _, err := schema.FuzzKinds(c.FaultKinds); err != nil {
 		return fmt.Errorf("--faults %w", err)
+	}
+	return nil
+}
+
+// checkJudge checks the value of --judge.
+func (f *fuzzFlags) checkJudge() error {
+	switch rules := []string{"all", "recovery"}; {
+	case f.judge == "":
+		return nil
+	case !slices.Contains(rules, f.judge):
+		return fmt.Errorf("--judge has the unknown rule %q%s", f.judge, suggest.Choices(f.judge, rules))
+	case f.faults == "":
+		return errors.New("--judge needs --faults, because it says how generated faults are judged")
 	}
 	return nil
 }
@@ -76,7 +100,7 @@ func (a *app) reportFaults(p *printer, c *campaign.Campaign, r *campaign.Report)
 	p.attackCoverage(c.Scenario, r)
 	switch s, f := c.Scenario, r.Faults; {
 	case f != nil:
-		campaignview.Faults(&p.Printer, f, a.verbose)
+		campaignview.Faults(&p.Printer, f, r.Runs, a.verbose)
 		if a.verbose && f.Runs > 0 {
 			p.Line("  time spent searching: %s", c.TimeSpent())
 		}

@@ -10,6 +10,7 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/campaignview"
 	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/internal/hosting/weakdisk"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/trace"
@@ -66,13 +67,13 @@ func fuzzOutcome(name string, r *campaign.Report, took time.Duration) *fileOutco
 		if f.HasEvidence() {
 			problem.Message = firstSentence(f.Detail)
 		}
-		o.cases = append(o.cases, cireport.Case{Name: campaignview.CaseName(r, &f), Failure: problem})
+		o.cases = append(o.cases, cireport.Case{Name: campaignview.CaseName(r, &f), Failure: problem, Output: judgedText(r)})
 		o.failures = append(o.failures, scenarios.Problem{Key: string(f.Signature), Message: problem.Message + "; " + strings.Join(lines[1:], "; ")})
 	}
 	if len(o.cases) > 0 {
 		return o
 	}
-	c := cireport.Case{Name: "fuzzing finds no failure"}
+	c := cireport.Case{Name: "fuzzing finds no failure", Output: judgedText(r)}
 	switch status {
 	case exitInterrupted:
 		c.Skipped = &cireport.Skip{Message: "the campaign was interrupted"}
@@ -84,6 +85,14 @@ func fuzzOutcome(name string, r *campaign.Report, took time.Duration) *fileOutco
 	}
 	o.cases = []cireport.Case{c}
 	return o
+}
+
+// judgedText says when each condition was checked, if the campaign judged recovery.
+func judgedText(r *campaign.Report) string {
+	if r.Faults == nil || len(r.Faults.Judged) == 0 {
+		return ""
+	}
+	return strings.Join(tally.DescribeJudged(r.Faults.Judged, r.Runs), "\n") + "\n"
 }
 
 // warningsOfCampaign returns the runs' warnings, and the advice that belongs to no failure.

@@ -61,11 +61,8 @@ func TestFuzzAdvisesOnImpossibleExpectations(t *testing.T) {
   { name = "late", settles = "routing.converged", by = "59s" },
   { name = "recent", at_end = "last('5s').traffic.availability == 1" },
 ]`, command)
-	for _, want := range []string{
-		"all end by 36s", `"early" is due at 30s`, `"whole" counts`, "last(…)", "fuzz.spare", `"steady" must hold`,
-	} {
-		assert.Contains(t, said, want)
-	}
+	assert.Contains(t, said, "all end by 36s")
+	assert.Regexp(t, `may fail "early", "(whole|steady)" .* --judge recovery`, said)
 	assert.NotRegexp(t, `"late"|"recent"`, said)
 }
 
@@ -77,4 +74,9 @@ func TestDiffPassesTheRemovalOfAnUndetectedAdversary(t *testing.T) {
 	assert.Equal(t, exitFailed, meshsim("diff", "healthy", "attacked").status)
 	undone := meshsim("diff", "attacked", "healthy")
 	assert.Equal(t, exitPassed, undone.status, undone.stdout)
+}
+
+func TestJudgeRefusesMistakes(t *testing.T) {
+	assert.Contains(t, meshsim("fuzz", "turncoat", "--judge", "recovery").stderr, "--judge needs --faults")
+	assert.Contains(t, meshsim("fuzz", "turncoat", "--faults", "--judge", "recover").stderr, `"recovery"`)
 }

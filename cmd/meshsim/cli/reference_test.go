@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/core/metricdef"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/library"
@@ -217,6 +218,12 @@ func metricPage(t *testing.T) string {
 	for _, n := range expect.Names() {
 		p.row(code(n.Name), n.Value, n.Doc)
 	}
+	p.text("\n## Service\n\n`fuzz --faults --judge recovery` [postpones](../howto-faults.md#judge-recovery) conditions that ask for a minimum of service. " +
+		"Only these names and `trust('a', 'b')` measure service. All others, such as `traffic.lost`, are judged during the faults too.")
+	p.table("names", "conditions on service")
+	listed := func(s metricdef.Service) string { return "`" + strings.Join(metricdef.ServiceMetrics(s), "`, `") + "`" }
+	p.row(listed(metricdef.Quality), "any limit that better service also meets")
+	p.row(listed(metricdef.Count), "the same, but only in a window, as a fraction of a total, or compared with 0")
 	return p.String()
 }
 

@@ -31,12 +31,12 @@ name = "early"
 duration = "10s"
 topology = { kind = "full", nodes = 3 }
 traffic = [{ from = "n0", to = "n1", rate = "5/s" }]
-expect = [{ name = "arrives", eventually = "traffic.delivered > 900", by = "2s" }]
+expect = [{ name = "arrives", eventually = "last('1s').traffic.delivered > 900", by = "2s" }]
 `
 
 func TestAllOutputsHaveWarningsAndHints(t *testing.T) {
 	testsize.FullOnly(t)
-	const validation, measured, hint = "always true", "the radio channel was busy", "is due at 2s, but faults last until"
+	const validation, measured, hint = "always true", "the radio channel was busy", "add --judge recovery"
 	const ci = "text json annotations r.xml q.json"
 	both := []string{validation, measured}
 	for _, c := range []struct {
@@ -55,7 +55,7 @@ func TestAllOutputsHaveWarningsAndHints(t *testing.T) {
 		{"report f/s.toml --out p.html", "p.html", both},
 		{"sweep f/s.toml --runs 2 --out o", "text json o/report.html", both},
 		{"fuzz e.toml --faults --runs 1 --attempts 5 --html", ci + " early-1.fail.toml early-1.html", []string{hint}},
-		{"fuzz e.toml --faults=duplicate --runs 1 --set expect[0].eventually=traffic.sent>0", ci, []string{hint}},
+		{"fuzz e.toml --faults=duplicate --runs 1 --set expect[0].eventually=traffic.delivered>0", ci, []string{hint}},
 		{"fuzz e.toml --adversaries 1 --runs 1 --attempts 5 --html", ci + " early-1.fail.toml early-1.html", []string{"needs no attack"}},
 		{"sweep merge part --out o", "text json o/report.html", both},
 	} {

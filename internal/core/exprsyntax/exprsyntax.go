@@ -22,8 +22,8 @@ type Use struct {
 	Number   float64
 }
 
-// mirrored maps each comparison to the one that holds when its sides are swapped.
-var mirrored = map[string]string{"==": "==", "!=": "!=", "<": ">", "<=": ">=", ">": "<", ">=": "<="}
+// Mirrored maps each comparison to the one that holds when its sides are swapped.
+var Mirrored = map[string]string{"==": "==", "!=": "!=", "<": ">", "<=": ">=", ">": "<", ">=": "<="}
 
 // compareWith records a comparison if its other side is a plain number.
 func (u *Use) compareWith(operator string, other ast.Node) {
@@ -36,7 +36,20 @@ func (u *Use) compareWith(operator string, other ast.Node) {
 }
 
 // UsesIn returns the names that an expression reads, in order, or nil if it can't be parsed.
-func UsesIn(expression string) []Use {
+func UsesIn(expression string) []Use { return UsesOf(Parse(expression)) }
+
+// NameOf returns the Name of a node that is one use, such as route(#, 'a').up, or else "".
+func NameOf(node ast.Node) string {
+	if uses := UsesOf(node); len(uses) > 0 && uses[0].Text == textOf(node) {
+		return uses[0].Name
+	}
+	return ""
+}
+
+func textOf(node ast.Node) string { return strings.ReplaceAll(node.String(), `"`, "'") }
+
+// UsesOf is UsesIn for a part of an expression.
+func UsesOf(root ast.Node) []Use {
 	var uses []Use
 	var variables []string
 	index := map[ast.Node]int{} // in uses
@@ -48,10 +61,10 @@ func UsesIn(expression string) []Use {
 		if i, ok := index[prefix]; ok {
 			index[node] = i
 			uses[i].Name += suffix
-			uses[i].Text = strings.ReplaceAll(node.String(), `"`, "'")
+			uses[i].Text = textOf(node)
 		}
 	}
-	Walk(expression, func(node ast.Node) {
+	walk(root, func(node ast.Node) {
 		switch n := node.(type) {
 		case *ast.IdentifierNode:
 			begin(n, n.Value)
@@ -67,7 +80,7 @@ func UsesIn(expression string) []Use {
 				extend(n, n.Node, "[]")
 			}
 		case *ast.BinaryNode:
-			swapped, isComparison := mirrored[n.Operator]
+			swapped, isComparison := Mirrored[n.Operator]
 			if i, ok := index[n.Left]; ok && isComparison {
 				uses[i].compareWith(n.Operator, n.Right)
 			}
@@ -84,10 +97,21 @@ func UsesIn(expression string) []Use {
 }
 
 // Walk visits the nodes of an expression, children first, if it can be parsed.
-func Walk(expression string, visit Visitor) {
-	if tree, err := parser.Parse(FloatLargeIntegers(expression)); err == nil {
-		ast.Walk(&tree.Node, visit)
+func Walk(expression string, visit Visitor) { walk(Parse(expression), visit) }
+
+func walk(root ast.Node, visit Visitor) {
+	if root != nil {
+		ast.Walk(&root, visit)
 	}
+}
+
+// Parse returns the syntax tree of an expression, or nil if it can't be parsed.
+func Parse(expression string) ast.Node {
+	tree, err := parser.Parse(FloatLargeIntegers(expression))
+	if err != nil {
+		return nil
+	}
+	return tree.Node
 }
 
 // Visitor adapts a function to ast.Visitor.

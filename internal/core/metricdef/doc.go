@@ -1,4 +1,5 @@
-// Package metricdef has the table that gives each metric's title, subject, range, unit and good direction.
+// Package metricdef has the table that gives each metric's title, subject, range, unit and good direction,
+// and says whether it measures service.
 // Vacuous verdicts, the warning about comparisons that are always true, and the order of a sweep's
 // points follow from it. tests/verdicts checks each row against dead networks.
 package metricdef

@@ -13,6 +13,7 @@ type Row struct {
 	Range   Range
 	Good    Direction
 	Holds   Excuse
+	Service Service
 }
 
 // Subject is a metric's opportunity to rise above 0. Without it, a value of 0 proves nothing.
@@ -117,10 +118,16 @@ func OfName(name string) Row {
 	if IsTook(name) {
 		name = anyTook
 	}
+	path := PathOf(name)
 	for _, row := range recovery {
-		if slices.Contains(strings.Fields(row.Metrics), name) {
+		if slices.Contains(strings.Fields(row.Metrics), path) {
 			return row
 		}
 	}
-	return Of(trafficPart.ReplaceAllString(arguments.ReplaceAllString(name, ""), "traffic"))
+	return Of(path)
+}
+
+// PathOf removes the arguments and the selection of traffic from a name.
+func PathOf(name string) string {
+	return trafficPart.ReplaceAllString(arguments.ReplaceAllString(name, ""), "traffic")
 }

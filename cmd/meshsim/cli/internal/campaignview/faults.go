@@ -8,11 +8,12 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios/campaign"
 )
 
-// Faults prints which faults a campaign generated, and which kinds it left untested.
-func Faults(p *console.Printer, f *campaign.FaultReport, verbose bool) {
+// Faults prints which faults a campaign generated, how it judged them, and which kinds it left untested.
+func Faults(p *console.Printer, f *campaign.FaultReport, seeds int, verbose bool) {
 	var total int64
 	var counts []string
 	for _, kind := range slices.Sorted(maps.Keys(f.Injected)) {
@@ -24,7 +25,7 @@ func Faults(p *console.Printer, f *campaign.FaultReport, verbose bool) {
 	if verbose && total > 0 {
 		p.Line("    %s; %s aimed at events", strings.Join(counts, ", "), human.Count(int64(f.Aimed)))
 	}
-	for _, line := range slices.Concat(f.Untested(), f.Advice) {
+	for _, line := range slices.Concat(tally.DescribeJudged(f.Judged, seeds), f.Untested(), f.Advice) {
 		p.Line("  %s", line)
 	}
 }

@@ -1,0 +1,35 @@
+package exprsyntax
+
+import (
+	"github.com/expr-lang/expr/ast"
+	"github.com/expr-lang/expr/file"
+	"github.com/expr-lang/expr/parser/lexer"
+)
+
+// Conjuncts splits an expression at its outermost "and"s. The parts keep the user's spelling.
+func Conjuncts(expression string) []string {
+	root, ok := Parse(expression).(*ast.BinaryNode)
+	tokens, err := lexer.Lex(file.NewSource(expression))
+	if err != nil || !ok || root.Operator != "and" && root.Operator != "&&" {
+		return []string{expression}
+	}
+	var parts []string
+	runes, first, depth := []rune(expression), 0, 0
+	for i, t := range tokens {
+		switch {
+		case t.Is(lexer.Bracket, "(", "[", "{"):
+			depth++
+		case t.Is(lexer.Bracket):
+			depth--
+		case t.Is(lexer.EOF), depth == 0 && t.Is(lexer.Operator, "and", "&&") && !isKey(tokens, i):
+			parts = append(parts, string(runes[tokens[first].From:tokens[i-1].To]))
+			first = i + 1
+		}
+	}
+	return parts
+}
+
+// isKey reports whether a token follows a dot, as in traffic.flows.and.
+func isKey(tokens []lexer.Token, i int) bool {
+	return i > 0 && tokens[i-1].Is(lexer.Operator, ".", "?.")
+}

@@ -1,0 +1,153 @@
+package recovery
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/expr-lang/expr/ast"
+
+	"meshsim/clock"
+	"meshsim/internal/core/exprsyntax"
+	"meshsim/internal/core/metricdef"
+	"meshsim/netmodel/mobility"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
+)
+
+// Each function named doubtAbout… returns the reason to judge a condition as written, or "" if it finds none.
+
+// doubtAboutNames explains a condition that doesn't ask for service, where users might think that it does.
+func doubtAboutNames(text string) string {
+	for _, use := range exprsyntax.UsesIn(text) {
+		if strings.HasPrefix(use.Name, "program()") {
+			return "meshsim can't tell what a program's report measures"
+		}
+		if service, _ := metricdef.ServiceOf(use.Name); service != metricdef.NoService {
+			return "it isn't just a minimum of service, or it depends on the length of the run"
+		}
+	}
+	return ""
+}
+
+// doubtAboutForm applies to all conditions of an expectation.
+func doubtAboutForm(s *scenarios.Scenario, x *schema.Expect, conditions []string) string {
+	isRecurringCause := func(f schema.Fault) bool { return f.Name == x.After && f.Every > 0 }
+	staysAsWritten := func(text string) bool { return !asksForService(text) || doubtAboutCondition(s, x, text) != "" }
+	needsOneInstant := x.Eventually != "" || x.Within != ""
+	switch {
+	case x.While != "":
+		return "the key while says when it applies"
+	case x.After != "" && slices.ContainsFunc(s.Faults, isRecurringCause):
+		return "it follows a recurring fault"
+	case needsOneInstant && len(conditions) > 1 && slices.ContainsFunc(conditions, staysAsWritten):
+		return "it must hold at the same instant as the expectation's other conditions"
+	}
+	return ""
+}
+
+func doubtAboutCondition(s *scenarios.Scenario, x *schema.Expect, text string) string {
+	if longestWindow(text) > s.Duration {
+		return "its window is longer than the run"
+	}
+	isContinuous := x.Always != "" || x.Stays != ""
+	for _, use := range exprsyntax.UsesIn(text) {
+		if isContinuous && strings.HasPrefix(use.Name, "trust") {
+			return "trust and blocks that must always hold must survive faults"
+		}
+		if doubt := doubtAboutWorkload(s, use.Name); doubt != "" {
+			return doubt
+		}
+	}
+	return ""
+}
+
+// doubtAboutWorkload finds messages that a name counts, and that the extra time would lack. The other
+// traffic would then hide their loss.
+func doubtAboutWorkload(s *scenarios.Scenario, name string) string {
+	for _, t := range s.Traffic {
+		if !counts(name, &t) {
+			continue
+		}
+		if t.Count > 0 || t.File != "" || stopsEarly(&t, s.Duration) {
+			return fmt.Sprintf("the traffic %q may end before the extra time (stop, count or file)", t.Name)
+		}
+		if t.Interval > s.Duration/2 {
+			return fmt.Sprintf("the traffic %q is too rare for the extra time", t.Name)
+		}
+	}
+	for _, a := range s.Actions {
+		var sent schema.Traffic
+		switch a.Kind.(type) {
+		case schema.Submit:
+			sent.Kind = schema.Messages{}
+		case schema.Claim:
+			sent.Kind = schema.Claims{}
+		default:
+			continue
+		}
+		if counts(name, &sent) {
+			return "it counts the message of an action, which doesn't recur in the extra time"
+		}
+	}
+	return ""
+}
+
+// counts reports whether a name may count the messages of a traffic entry.
+func counts(name string, t *schema.Traffic) bool {
+	path := strings.Split(name, ".")
+	if _, isClaims := t.Kind.(schema.Claims); isClaims {
+		return path[0] == "claims"
+	}
+	excludes := func(group, member string) bool {
+		i := slices.Index(path, group)
+		return i >= 0 && !strings.HasPrefix(strings.Join(path[i+1:], "."), member+".")
+	}
+	return isWorkload(t) && slices.Contains(path, "traffic") && !excludes("flows", t.Name) && !excludes("classes", t.Class)
+}
+
+// doubtAboutExtraTime checks that the network of a scenario in the stage AfterFaults is defined until its end.
+func doubtAboutExtraTime(longer *scenarios.Scenario) string {
+	const invalid = "the scenario isn't valid with extra time: "
+	if _, err := longer.Validate(); err != nil {
+		return invalid + err.Error()
+	}
+	m, err := longer.Mesh()
+	if err != nil {
+		return invalid + err.Error()
+	}
+	end := clock.Time(longer.Duration)
+	if _, isPlanned := longer.Topology.Kind.(schema.ContactPlan); isPlanned {
+		// A link that is up when the plan ends stays up, which doesn't make the plan longer.
+		changesLater := func(c world.Contact) bool { return c.Start >= end || c.End >= end && c.End != clock.Never }
+		if len(m.Contacts) > 0 && !slices.ContainsFunc(m.Contacts, changesLater) {
+			return "the contact plan ends before " + schema.FormatDuration(longer.Duration)
+		}
+	}
+	isRecorded := func(entry schema.Mobility) bool {
+		_, ok := entry.Kind.(schema.MovementFile)
+		return ok
+	}
+	lasts := func(track mobility.Track) bool { return len(track) > 0 && track[len(track)-1].T >= end }
+	if slices.ContainsFunc(longer.Mobility, isRecorded) && !slices.ContainsFunc(m.Tracks, lasts) {
+		return "the movement file ends before " + schema.FormatDuration(longer.Duration)
+	}
+	return ""
+}
+
+// longestWindow returns the longest argument of last(…) in an expression, or 0.
+func longestWindow(text string) (longest time.Duration) {
+	exprsyntax.Walk(text, func(n ast.Node) {
+		call, ok := n.(*ast.BuiltinNode)
+		if !ok || call.Name != "last" || len(call.Arguments) != 1 {
+			return
+		}
+		if argument, ok := call.Arguments[0].(*ast.StringNode); ok {
+			length, _ := schema.ParseDuration(argument.Value) // the scenario is valid
+			longest = max(longest, length)
+		}
+	})
+	return longest
+}

@@ -1,0 +1,149 @@
+package recovery
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/internal/core/exprsyntax"
+	"meshsim/internal/results/tally"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+// Plan says when each condition of a scenario is judged. It never changes.
+type Plan struct {
+	scenario   *scenarios.Scenario // without generated faults
+	conditions []condition         // in the order of the scenario
+	extra      time.Duration       // added to the scenario's duration
+}
+
+// condition is an operand of an expression's outermost "and".
+type condition struct {
+	expectation int // index in the scenario
+	text        string
+	later       bool   // it is judged in the extra time
+	doubt       string // why it is judged as written, although it may concern service
+}
+
+// NewPlan divides the expectations of a valid scenario.
+func NewPlan(s *scenarios.Scenario) *Plan {
+	p := &Plan{scenario: s, extra: (s.Duration + s.Measure.Drain) / 2}
+	for i := range s.Expects {
+		p.conditions = append(p.conditions, divide(s, i)...)
+	}
+	for _, c := range p.conditions {
+		if c.later { // one window fills, and at least one is judged
+			p.extra = max(p.extra, 2*longestWindow(c.text)+s.Measure.Drain)
+		}
+	}
+	if !p.HasExtraTime() {
+		return p
+	}
+	if doubt := doubtAboutExtraTime(p.Scenario(AfterFaults, s)); doubt != "" {
+		return p.leaving(p.postponed(), doubt)
+	}
+	return p
+}
+
+// divide returns the conditions of one expectation.
+func divide(s *scenarios.Scenario, index int) (all []condition) {
+	x := &s.Expects[index]
+	texts := exprsyntax.Conjuncts(*expression(x))
+	for _, text := range texts {
+		c := condition{expectation: index, text: text}
+		if asksForService(text) {
+			c.doubt = cmp.Or(doubtAboutForm(s, x, texts), doubtAboutCondition(s, x, text))
+			c.later = c.doubt == ""
+		} else {
+			c.doubt = doubtAboutNames(text)
+		}
+		all = append(all, c)
+	}
+	return all
+}
+
+// expression returns the field that holds an expectation's expression.
+func expression(x *schema.Expect) *string {
+	for _, text := range []*string{&x.Always, &x.Eventually, &x.Stays, &x.Within, &x.Settles} {
+		if *text != "" {
+			return text
+		}
+	}
+	return &x.AtEnd
+}
+
+// HasExtraTime reports whether any condition is judged in the stage AfterFaults.
+func (p *Plan) HasExtraTime() bool { return len(p.postponed()) > 0 }
+
+// postponed returns the indices of the expectations that have a part in the stage AfterFaults.
+func (p *Plan) postponed() (indices []int) {
+	for _, c := range p.conditions {
+		if c.later {
+			indices = append(indices, c.expectation)
+		}
+	}
+	return slices.Compact(indices)
+}
+
+// leaving returns a plan that judges some expectations as written.
+func (p *Plan) leaving(expectations []int, doubt string) *Plan {
+	next := *p
+	next.conditions = slices.Clone(p.conditions)
+	for i := range next.conditions {
+		if c := &next.conditions[i]; c.later && slices.Contains(expectations, c.expectation) {
+			c.later, c.doubt = false, doubt
+		}
+	}
+	return &next
+}
+
+// Revised returns a plan without the conditions that the extra time can't judge, or nil if there are none.
+// It compares two runs of the stage AfterFaults: a condition that passes in neither says nothing about
+// recovery. For example, a program may have ended its work, or the scenario's own fault may have no end.
+func (p *Plan) Revised(withFaults, withoutFaults *scenarios.Result) *Plan {
+	var unfit []int
+	for i, index := range p.postponed() {
+		if withFaults.Expectations[i].Verdict != scenarios.Passed && withoutFaults.Expectations[i].Verdict != scenarios.Passed {
+			unfit = append(unfit, index)
+		}
+	}
+	if unfit == nil {
+		return nil
+	}
+	return p.leaving(unfit, "in the extra time, it doesn't pass even without generated faults")
+}
+
+// part returns the conditions of an expectation that are judged later, or the others. It is "" if there are none.
+func (p *Plan) part(index int, later bool) string {
+	var texts []string
+	isWhole := true
+	for _, c := range p.conditions {
+		switch {
+		case c.expectation != index:
+		case c.later == later:
+			texts = append(texts, c.text)
+		default:
+			isWhole = false
+		}
+	}
+	if isWhole {
+		return *expression(&p.scenario.Expects[index])
+	}
+	return strings.Join(texts, " and ")
+}
+
+// Judged describes the plan for the report of one seed.
+func (p *Plan) Judged() (all []tally.Judged) {
+	end := p.scenario.Duration
+	for i, c := range p.conditions {
+		x := &p.scenario.Expects[c.expectation]
+		j := tally.Judged{Index: i, Name: cmp.Or(x.Name, *expression(x)), Expr: c.text, UntilNS: int64(end), Why: c.doubt, Seeds: 1}
+		if c.later {
+			j.FromNS, j.UntilNS = int64(end), int64(end+p.extra)
+		}
+		all = append(all, j)
+	}
+	return all
+}

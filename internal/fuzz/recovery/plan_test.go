@@ -1,0 +1,137 @@
+package recovery
+
+import (
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/core/exprsyntax"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+func TestAsksForService(t *testing.T) {
+	for _, text := range []string{
+		"traffic.availability >= '99%'",
+		"0.9 < traffic.flows.web.delivery_ratio",
+		"traffic.availability == '100%'",
+		"traffic.unsent == 0",
+		"traffic.latency_ns.p99 < '1s'",
+		"traffic.in_time('1s') * (traffic.availability / traffic.delivery_ratio) >= '90%'",
+		"last('2s').traffic.latency_ns.count > 5",
+		"(claims.accepted + claims.rejected) / (claims.sent + claims.unsent) >= '95%'",
+		"routing.converged",
+		"all(nodes, node(#).traffic.due == 0 or node(#).traffic.availability > 0.9)",
+		"all(nodes, not node(#).up or route(#, 'a').up or route(#, 'b').up)",
+		"trust.levels.trusted == len(honest) * (len(honest) - 1)",
+		"count(adversaries, let a = #; any(honest, trust(#, a) == 'blocked')) / len(adversaries) == 1",
+	} {
+		assert.True(t, asksForService(text), text)
+	}
+	for _, text := range []string{
+		"traffic.lost == 0",
+		"traffic.delivered == traffic.due",
+		"traffic.delivered >= 100",
+		"traffic.delivered / len(nodes) >= 100",
+		"traffic.delivered == 0",
+		"traffic.latency_ns.sum < '1s'",
+		"traffic.latency_ns.count < 5",
+		"traffic.availability < 0.5",
+		"0.5 > traffic.availability",
+		"traffic.hops.max <= 4",
+		"trust.levels.trusted == 1",
+		"trust('a', 'b') != 'trusted'",
+		"claims.rejected / claims.sent == 1",
+		"not route('a', 'b').up",
+		"none(nodes, route(#, 'a').up)",
+		"routing.converged or trust.false_blocked == 0",
+		"all(nodes, node(#).up and node(#).traffic.redelivered == 0)",
+		"program('a').availability > 0",
+		"(",
+	} {
+		assert.False(t, asksForService(text), text)
+	}
+}
+
+func TestConjuncts(t *testing.T) {
+	for text, want := range map[string][]string{
+		`a == "ö's and" && (b and c) and all(d, # and e > '1s')`: {`a == "ö's and"`, "(b and c)", "all(d, # and e > '1s')"},
+		"a.and > 1.0 // why\nand not b":                          {"a.and > 1.0", "not b"},
+		"a and b or c":                                           {"a and b or c"},
+		"a and b ? c : d":                                        {"a and b ? c : d"},
+		"let x = 1; a and x":                                     {"let x = 1; a and x"},
+	} {
+		assert.Equal(t, want, exprsyntax.Conjuncts(text))
+	}
+}
+
+func load(t *testing.T, set ...string) *scenarios.Scenario {
+	files := fstest.MapFS{
+		"s.toml": {Data: []byte(`version = 5
+duration = "40s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ name = "a", rate = "1/s" }, { name = "b", rate = "1/s" }]
+expect = [{ name = "x", at_end = "traffic.availability > 0.9" }]`)},
+		"short.csv": {Data: []byte("source,target,start,end\nn0,n1,0s,40s\n")},
+		"long.csv":  {Data: []byte("source,target,start,end\nn0,n1,0s,40s\nn0,n1,41s,90s\n")},
+		"moves.csv": {Data: []byte("time,node,x,y\n0s,n0,0m,0m\n0s,n1,1m,0m\n40s,n1,5m,0m\n")},
+	}
+	s, err := scenarios.Load(files, "s.toml", scenarios.WithSet(set...))
+	require.NoError(t, err)
+	return s
+}
+
+func TestDoubts(t *testing.T) {
+	const field, moves = `topology={kind="field",nodes=2,range="9m",area=["9m","9m"]}`, `mobility=[{kind="file",path="moves.csv"}]`
+	for _, c := range []struct {
+		why string // empty if the first condition is judged later
+		set []string
+	}{
+		{"", nil},
+		{"", []string{"traffic[1].stop=38s"}},
+		{`"b" may end`, []string{"traffic[1].stop=20s"}},
+		{`"b" may end`, []string{"traffic[1].count=5"}},
+		{"", []string{"traffic[1].count=5", "expect[0].at_end=traffic.flows.a.loss < 0.1"}},
+		{"too rare", []string{`traffic=[{interval="30s"}]`}},
+		{"longer than the run", []string{"expect[0].at_end=last('1h').traffic.loss < 0.1"}},
+		{"length of the run", []string{"expect[0].at_end=traffic.delivered > 9"}},
+		{"while", []string{`expect=[{always="routing.converged",while="node('n0').up"}]`}},
+		{"same instant", []string{`expect=[{eventually="routing.converged and traffic.lost == 0"}]`}},
+		{"must survive", []string{"handshake.auto=all", `expect=[{stays="trust('n0', 'n1') == 'trusted'",from="9s"}]`}},
+		{"recurring", []string{
+			`fault=[{name="f",kind="crash",nodes="n0",at="1s",until="2s",every="9s"}]`,
+			`expect=[{settles="routing.converged",after="f",limit="1s"}]`,
+		}},
+		{"contact plan", []string{`topology={kind="contacts",path="short.csv"}`}},
+		{"", []string{`topology={kind="contacts",path="long.csv"}`}},
+		{"movement file", []string{field, moves}},
+		{"", []string{field, moves, "duration=20s"}},
+	} {
+		first := NewPlan(load(t, c.set...)).Judged()[0]
+		assert.Equal(t, c.why == "", first.FromNS > 0, "%v: %s", c.set, first.Why)
+		assert.Contains(t, first.Why, c.why, c.set)
+	}
+}
+
+func TestStages(t *testing.T) {
+	const second, window = time.Second, "last('15s').traffic.loss < 0.1"
+	s := load(t, "traffic[0].stop=38s",
+		`fault=[{kind="crash",nodes="n0",at="1s",until="40s"}]`,
+		`expect=[{name="x",always="traffic.redelivered == 0 and `+window+`"}, {name="y",eventually="routing.converged",by="5s"}]`)
+	original, p := s.TOML(), NewPlan(s)
+	generated := s.Clone()
+	generated.Faults = append(generated.Faults, s.Faults[0])
+
+	assert.Equal(t, []schema.Expect{{Name: "x", Always: "traffic.redelivered == 0"}}, p.Scenario(DuringFaults, generated).Expects)
+	after := p.Scenario(AfterFaults, generated)
+	assert.Equal(t, []schema.Expect{{Name: "x", Stays: window, From: 55 * second}, {Name: "y", AtEnd: "routing.converged"}}, after.Expects)
+	assert.Equal(t, 40*second, after.Measure.Warmup)
+	assert.Equal(t, 70*second, after.Duration)
+	assert.Equal(t, 68*second, after.Traffic[0].Stop)
+	assert.Equal(t, 70*second, after.Faults[0].Until, "the scenario's own fault")
+	assert.Equal(t, 40*second, after.Faults[1].Until, "a generated fault")
+	assert.Equal(t, original, p.Scenario(WithoutFaults, generated).TOML())
+}

@@ -1,0 +1,57 @@
+package tally
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/scenarios/schema"
+)
+
+// Judged says when a campaign with fuzz.judge = "recovery" checked one condition of an expectation.
+type Judged struct {
+	Index   int    `json:"index"` // among all conditions of the scenario
+	Name    string `json:"name"`  // of the expectation
+	Expr    string `json:"expr"`
+	FromNS  int64  `json:"from_ns"` // 0 if it was checked as written
+	UntilNS int64  `json:"until_ns"`
+	Why     string `json:"why,omitempty"` // it was checked as written, although it may concern service
+	Seeds   int    `json:"seeds"`         // that checked it this way
+}
+
+// MergeJudged adds the counts of other seeds. The result does not depend on the order of seeds.
+func MergeJudged(all, others []Judged) []Judged {
+	for _, other := range others {
+		i, found := slices.BinarySearchFunc(all, other, func(a, b Judged) int {
+			return cmp.Or(a.Index-b.Index, strings.Compare(a.Why, b.Why))
+		})
+		if found {
+			all[i].Seeds += other.Seeds
+		} else {
+			all = slices.Insert(all, i, other)
+		}
+	}
+	return all
+}
+
+// DescribeJudged returns a line for each condition of a campaign with the given number of seeds.
+func DescribeJudged(all []Judged, seeds int) (lines []string) {
+	for _, j := range all {
+		line := "judged as written"
+		if j.FromNS > 0 {
+			from, until := time.Duration(j.FromNS), time.Duration(j.UntilNS)
+			line = "judged only after recovery, from " + schema.FormatDuration(from) + " to " + schema.FormatDuration(until)
+		}
+		if j.Seeds < seeds {
+			line += fmt.Sprintf(", in %d of %d seeds", j.Seeds, seeds)
+		}
+		line += ": " + strings.Join(strings.Fields(j.Expr), " ")
+		if j.Why != "" {
+			line += " (" + j.Why + ")"
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}

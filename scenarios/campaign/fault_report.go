@@ -1,0 +1,101 @@
+package campaign
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/internal/results/tally"
+	"meshsim/scenarios"
+)
+
+// FaultReport counts the faults that a campaign generated. Each seed has several runs: some with a
+// schedule of their own, and others that each add aimed faults to an earlier run.
+type FaultReport struct {
+	Runs     int            `json:"runs"`
+	Decided  int            `json:"decided"`  // runs that failed, or passed although a generated fault had an effect
+	Injected map[string]int `json:"injected"` // by kind; a fault that later runs inherit counts once
+	Aimed    int            `json:"aimed"`    // how many of those were aimed at an event, a packet or a file operation
+
+	// The requested kinds that were not tested.
+	NotInjected []string `json:"not_injected"` // they fit no node or link, or no seed chose them
+	NoEffect    []string `json:"no_effect"`    // they were injected, but never had an effect
+
+	EndNS  int64    `json:"end_ns"`           // when all generated faults have ended
+	Advice []string `json:"advice,omitempty"` // about expectations that the faults can fail whatever the protocol does
+
+	Judged []tally.Judged `json:"judged,omitempty"` // with fuzz.judge = "recovery"
+
+	effective map[string]bool // by kind
+}
+
+func newFaultReport() *FaultReport {
+	return &FaultReport{Injected: map[string]int{}, effective: map[string]bool{}}
+}
+
+func (r *FaultReport) add(other *FaultReport) {
+	r.Runs += other.Runs
+	r.Decided += other.Decided
+	r.Aimed += other.Aimed
+	r.Judged = tally.MergeJudged(r.Judged, other.Judged)
+	for kind, n := range other.Injected {
+		r.Injected[kind] += n
+		r.effective[kind] = r.effective[kind] || other.effective[kind]
+	}
+}
+
+// findUntested sets NotInjected and NoEffect after the last run.
+func (r *FaultReport) findUntested(requested []string) {
+	r.NotInjected = slices.DeleteFunc(slices.Clone(requested), func(kind string) bool { return r.Injected[kind] > 0 })
+	r.NoEffect = slices.DeleteFunc(slices.Clone(requested), func(kind string) bool { return r.Injected[kind] == 0 || r.effective[kind] })
+}
+
+// Untested describes the requested kinds that were not tested, in up to two lines.
+func (r *FaultReport) Untested() (lines []string) {
+	if len(r.NotInjected) > 0 {
+		lines = append(lines, "never injected: "+strings.Join(r.NotInjected, ", ")+" (no node or link allows it, or there were too few seeds)")
+	}
+	if len(r.NoEffect) > 0 {
+		lines = append(lines, "never had an effect: "+strings.Join(r.NoEffect, ", "))
+	}
+	return lines
+}
+
+// TimeSpent says how the workers of the last Run divided their time between the kinds of runs with generated
+// faults. It is not part of the report, because it varies.
+func (c *Campaign) TimeSpent() string {
+	var total time.Duration
+	for _, d := range c.spent {
+		total += d
+	}
+	var shares []string
+	for _, name := range slices.Sorted(maps.Keys(c.spent)) {
+		shares = append(shares, fmt.Sprintf("%d %% %s", (100*c.spent[name]+total/2)/max(total, 1), name))
+	}
+	return strings.Join(shares, ", ")
+}
+
+// Undecided reports whether a campaign of one scenario is vacuous: no run failed, but one left a
+// check unknown, or none passed. With generated faults, a run passes only if one had an effect.
+// With generated adversaries, each check must pass under some active attack, but not all under the same.
+func (r *Report) Undecided() bool {
+	if r.Adversaries != nil {
+		return r.Failed == 0 && r.Vacuity() != ""
+	}
+	return r.Failed == 0 && (r.Verdicts.Verdict() == scenarios.Vacuous || r.Faults != nil && r.Faults.Runs == 0)
+}
+
+// Vacuity says in one line what a campaign of one scenario left unknown or untested, or returns "".
+func (r *Report) Vacuity() string {
+	switch {
+	case r.Adversaries == nil || r.Verdicts.Unknown > 0:
+		return r.Verdicts.Describe()
+	case r.Failed > 0:
+		return ""
+	case r.Faults != nil && len(r.Faults.NoEffect) == len(r.Faults.Injected):
+		return unaffected.String()
+	}
+	return r.Adversaries.gap
+}

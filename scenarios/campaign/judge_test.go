@@ -1,0 +1,110 @@
+package campaign_test
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/testsize"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+)
+
+func judgeRecovery(t *testing.T, name string, seeds int, set ...string) (*campaign.Campaign, *campaign.Report) {
+	s, err := scenarios.Load(nil, "testdata/recovery/"+name+".toml", scenarios.WithSet(append(set, "fuzz.judge=recovery")...))
+	require.NoError(t, err)
+	c := &campaign.Campaign{Scenario: s, Seed: 1, Runs: seeds, Faults: true, FailFast: true, Workers: 1, Attempts: 20}
+	r, err := c.Run()
+	require.NoError(t, err)
+	return c, r
+}
+
+// The beginnings of the hints that say which run has failed.
+const (
+	duringFaults  = ""
+	withoutFaults = "It needs no generated fault"
+	afterFaults   = "It failed in the extra time"
+)
+
+// recoveryFailures has the reason for which each mesh fails. All other meshes must pass.
+var recoveryFailures = map[string]struct{ expectation, when string }{
+	"broken/dup-flood":             {"once", duringFaults},
+	"broken/durable":               {"nothing is lost", duringFaults},
+	"broken/ends-count":            {"arrive", duringFaults},
+	"broken/false-claim":           {"no false claim", duringFaults},
+	"broken/honest-blocked":        {"no false block", duringFaults},
+	"broken/hops-limit":            {"out of hops", duringFaults},
+	"broken/leak-backup":           {"metered link stays idle", duringFaults},
+	"broken/own-deadline":          {"failover", withoutFaults},
+	"broken/routes-dead-vector":    {"always reach", afterFaults},
+	"broken/routes-static":         {"keeps arriving", afterFaults},
+	"broken/session-no-retransmit": {"answered", afterFaults},
+	"broken/trust-no-repair":       {"converged", afterFaults},
+	"broken/until-end-attack":      {"arrive", afterFaults},
+	"broken/volume-budget":         {"budget", duringFaults},
+
+	// Generated faults reveal real flaws in two of the healthy meshes.
+	"healthy/store-split":   {"once", duringFaults},     // a receiver loses its state, and gets a stored message again
+	"healthy/trust-mistake": {"converged", afterFaults}, // a node is down when its only statement of a fact is due
+}
+
+func TestRecoveryTellsHealthyFromBroken(t *testing.T) {
+	testsize.FullOnly(t)
+	for folder, seeds := range map[string]int{"healthy": 4, "broken": 12} {
+		files, _ := filepath.Glob("testdata/recovery/" + folder + "/*.toml")
+		require.NotEmpty(t, files)
+		for _, file := range files {
+			name := folder + "/" + strings.TrimSuffix(filepath.Base(file), ".toml")
+			t.Run(name, func(t *testing.T) {
+				_, r := judgeRecovery(t, name, seeds)
+				want, fails := recoveryFailures[name]
+				if !fails {
+					require.Equal(t, "healthy", folder)
+					for _, f := range r.Signatures {
+						t.Errorf("seed %d: %s %s", f.Seeds[0], f.Detail, f.Hints)
+					}
+					assert.False(t, r.Undecided(), r.Vacuity())
+					return
+				}
+				require.Len(t, r.Signatures, 1)
+				found := r.Signatures[0]
+				assert.Contains(t, found.Signature, "expectation "+want.expectation)
+				if want.when == duringFaults {
+					assert.Empty(t, found.Hints)
+				} else {
+					assert.Contains(t, strings.Join(found.Hints, "\n"), want.when)
+				}
+			})
+		}
+	}
+}
+
+func TestFailureToRecoverIsAnOrdinaryScenario(t *testing.T) {
+	c, r := judgeRecovery(t, "broken/until-end-attack", 12)
+	require.NoError(t, c.Save(r, t.TempDir()))
+	require.Len(t, r.Signatures, 1)
+	saved, err := scenarios.Load(nil, r.Signatures[0].File)
+	require.NoError(t, err)
+	assert.Empty(t, saved.Fuzz.Judge)
+	assert.Greater(t, saved.Measure.Warmup, saved.Fuzz.HealBy, "shrinking keeps the time to recover")
+	result, err := saved.Run(scenarios.Options{})
+	require.NoError(t, err)
+	assert.Equal(t, scenarios.Failed, result.Verdict)
+}
+
+func TestRecoveryDoesNotWarnAboutItsOwnScenarios(t *testing.T) {
+	_, r := judgeRecovery(t, "broken/hops-limit", 4, "routing.max_hops=9")
+	assert.Equal(t, r.Faults.Runs, r.Verdicts.Passed+r.Verdicts.Unexercised)
+	assert.Empty(t, r.AllWarnings)
+}
+
+func TestConditionThatExtraTimeCannotJudgeStays(t *testing.T) {
+	_, r := judgeRecovery(t, "broken/leak-backup", 2,
+		`fault=[{kind="crash",nodes="n2",at="35s"}]`, `expect=[{eventually="route('n0', 'n2').up"}]`)
+	assert.Zero(t, r.Failed)
+	require.Len(t, r.Faults.Judged, 1)
+	assert.Contains(t, r.Faults.Judged[0].Why, "even without generated faults")
+}
