@@ -117,6 +117,7 @@ jobs:
           cache-dependency-path: go.sum
       # rapid adds 0, 1, 3, 6, … to its seed, so nearby seeds would repeat each other's examples.
       - run: RAPID_SEED="$((GITHUB_RUN_NUMBER * 1000000))" go test -tags full -timeout 85m ./...
+      - run: go test -tags full ./scenarios/campaign -run TestWrapperThatChangesNothingPasses -wrapper-seeds 100
   races: # every night: the packages with goroutines; what a run consists of has none
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest

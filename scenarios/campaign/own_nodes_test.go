@@ -1,6 +1,8 @@
 package campaign
 
 import (
+	"flag"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -47,15 +49,24 @@ func TestOraclesOfOwnPolicies(t *testing.T) {
 	assert.Empty(t, r.Signatures)
 }
 
+var wrapperSeeds = flag.Int("wrapper-seeds", 4, "TestWrapperThatChangesNothingPasses also runs the seeds from 1 to this")
+
 // Seeds 17, 45 and 75 have stores with a long backlog on slow radios. Seed 76 is shorter than its handshakes.
 func TestWrapperThatChangesNothingPasses(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	wrap := func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }
-	r, err := (&Campaign{Seed: 1, Runs: 100, Nodes: scenarios.Options{NewNode: wrap}}).Run()
-	require.NoError(t, err)
-	assert.Equal(t, 100, r.Runs)
-	for _, f := range r.Signatures {
-		t.Errorf("seeds %v: %s: %s", f.Seeds, f.Signature, f.Detail)
+	seeds := []sim.Seed{17, 45, 75, 76}
+	for i := range *wrapperSeeds {
+		seeds = append(seeds, sim.Seed(i+1))
+	}
+	slices.Sort(seeds)
+	for _, seed := range slices.Compact(seeds) {
+		r, err := (&Campaign{Seed: seed, Runs: 1, Nodes: scenarios.Options{NewNode: wrap}}).Run()
+		require.NoError(t, err)
+		assert.Equal(t, 1, r.Runs)
+		for _, f := range r.Signatures {
+			t.Errorf("seed %d: %s: %s", seed, f.Signature, f.Detail)
+		}
 	}
 }
