@@ -45,19 +45,61 @@ func writeTownFiles(t *testing.T) string {
 	return dir
 }
 
-// These names would create no further ids, so a defence would pass without an attack.
-func TestAdversariesThatAddNodesNeedIDs(t *testing.T) {
-	path := filepath.Join(writeTownFiles(t), "attack.toml")
-	for file, keys := range map[string]string{
-		"towns.gml":  `behaviour = "sybil", count = 2`,
-		"towns.json": `behaviour = "blackhole", rejoin_after = "1s"`,
-	} {
-		require.NoError(t, os.WriteFile(path, fmt.Appendf(nil, `version = 5
+const attackByName = `version = 5
 duration = "2s"
 topology = { kind = "file", path = %q }
-adversary = [{ nodes = "Oslo", %s }]`, file, keys), 0o666))
-		_, err := scenarios.Load(nil, path)
-		assert.ErrorContains(t, err, "must be the node's id", file)
+handshake.auto = "all"
+knowledge.facts = [{ id = "sky", known_by = "*" }]
+adversary = [{ %s }]
+traffic = [{ from = "Oslo", to = "Riga", rate = "5/s" }]
+fault = [{ kind = "link_down", links = ["Bergen-Oslo"], at = "1s" }]
+expect = [{ at_end = "traffic.delivery_ratio >= '99%%'" }]
+`
+
+// allIDs is like nodeIDs, but includes the further identities of adversaries.
+func allIDs(t *testing.T, s *scenarios.Scenario) []string {
+	m, err := s.Mesh()
+	require.NoError(t, err)
+	return m.IDs()
+}
+
+func TestAdversariesThatAddNodesNeedIDs(t *testing.T) {
+	t.Parallel()
+	const sybil, rejoin = `behaviour = "sybil", count = 2, `, `behaviour = "blackhole", rejoin_after = "1s", `
+	path := filepath.Join(writeTownFiles(t), "attack.toml")
+	for name, c := range map[string]struct {
+		file, keys, suggestedID string
+		nodes                   int
+	}{
+		"sybil by label":    {"towns.gml", sybil + `nodes = "Bergen"`, "n1", 4},
+		"sybil by number":   {"towns.gml", sybil + `nodes = "1"`, "n1", 4},
+		"sybil by address":  {"towns.json", sybil + `nodes = "Bergen"`, "b", 4},
+		"rejoin by address": {"towns.json", rejoin + `nodes = ["Bergen", "d"]`, "b", 5},
+		"rejoin by label":   {"towns.gml", rejoin + `nodes = "Bergen"`, "", 5},
+	} {
+		t.Run(name, func(t *testing.T) {
+			require.NoError(t, os.WriteFile(path, fmt.Appendf(nil, attackByName, c.file, c.keys), 0o666))
+			s, err := scenarios.Load(nil, path)
+			require.NoError(t, err)
+			assert.Len(t, allIDs(t, s), c.nodes)
+			if x, err := s.Explicit(); c.file == "towns.json" {
+				assert.ErrorContains(t, err, "by its address")
+			} else if assert.NoError(t, err) {
+				assert.Equal(t, allIDs(t, s), allIDs(t, x))
+			}
+			_, err = Shrinker{Attempts: 20}.Shrink(s)
+			require.NoError(t, err)
+
+			s.Expects = nil
+			r, err := (&Campaign{Scenario: s, Seed: 4, Runs: 1}).Run()
+			require.NoError(t, err)
+			assert.Empty(t, r.Signatures)
+			if warnings := fmt.Sprint(r.AllWarnings); c.suggestedID == "" {
+				assert.NotContains(t, warnings, "no identities")
+			} else {
+				assert.Contains(t, warnings, fmt.Sprintf("no identities are created for it; write %q", c.suggestedID))
+			}
+		})
 	}
 }
 

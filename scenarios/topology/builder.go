@@ -353,7 +353,6 @@ func (g *Builder) finish() *Mesh {
 	m.Contacts = g.plan(m)
 	g.setTracks(m)
 	g.checkKeys(m)
-	g.checkHostNames(m)
 	return m
 }
 

@@ -192,18 +192,3 @@ func (m *Mesh) listedGroups(r *schema.Report, path string, groups [][]string) (o
 	}
 	return out, in, sets
 }
-
-// checkHostNames refuses the names for which sybils and rejoin have created no further ids, because
-// those run before the mesh knows all names. The attack would be missing without notice.
-func (g *Builder) checkHostNames(m *Mesh) {
-	for i, a := range g.Scenario.Adversaries {
-		_, isSybil := a.Behaviour.(schema.SybilAttack)
-		for _, name := range a.Nodes.IDs {
-			needsID := isSybil || a.RejoinAfter != 0 && g.aliases[name] != ""
-			if n, known := m.Lookup(name); needsID && known && m.Nodes[n].ID != name {
-				g.Report.Add(schema.ElementPath("adversary", i)+".nodes", name,
-					"must be the node's id, %s, because this entry adds nodes to the mesh", schema.Quote(m.Nodes[n].ID))
-			}
-		}
-	}
-}

@@ -2,22 +2,30 @@ package edit
 
 import (
 	"bytes"
+	"fmt"
 	"regexp"
 	"slices"
 
 	"golang.org/x/text/unicode/norm"
 
 	"meshsim/internal/mention"
+	"meshsim/internal/validate"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
 
 // nameByID replaces the other names of nodes by their ids. It skips the subjects of actions,
-// because events quote those as written, so they are part of the digest.
+// because events quote those as written, so they are part of the digest. It also skips misnamed hosts,
+// whose ids would add nodes to the mesh.
 func nameByID(s *schema.Scenario, m *topology.Mesh) {
-	written := slices.Clone(s.Actions)
+	written, adversaries := slices.Clone(s.Actions), slices.Clone(s.Adversaries)
 	mention.Edit(byID(m), s)
+	for i, a := range adversaries {
+		if len(validate.MisnamedHosts(&a, m)) > 0 {
+			s.Adversaries[i].Nodes = a.Nodes
+		}
+	}
 	for i := range s.Actions {
 		switch k := s.Actions[i].Kind.(type) {
 		case schema.Introduce:
@@ -28,6 +36,18 @@ func nameByID(s *schema.Scenario, m *topology.Mesh) {
 			s.Actions[i].Kind = k
 		}
 	}
+}
+
+// checkHostAddresses returns an error if a misnamed host has a name that only the network file defines.
+func checkHostAddresses(s *schema.Scenario, m *topology.Mesh) error {
+	for i := range s.Adversaries {
+		for _, name := range validate.MisnamedHosts(&s.Adversaries[i], m) {
+			if node := withAddress(m, name); node != nil {
+				return fmt.Errorf("can't list the links, because adversary[%d] names the node %q by its address %q", i, node.ID, name)
+			}
+		}
+	}
+	return nil
 }
 
 var tableCell = regexp.MustCompile(`[^\s,;|"]+`)

@@ -7,6 +7,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/fuzz/oracle/record"
+	"meshsim/internal/validate"
 	"meshsim/trace"
 )
 
@@ -19,8 +20,9 @@ func rejoins(r *replay) *finding {
 		if a.RejoinAfter == 0 || len(r.Events) == 0 {
 			continue
 		}
+		misnamed := r.Mesh.Named(validate.MisnamedHosts(a, r.Mesh)) // validation warns that they never rejoin
 		for _, node := range r.Mesh.AdversaryNodes(r.Scenario.Seed, i, a.Nodes) {
-			if r.Mesh.Nodes[node].Host != "" {
+			if r.Mesh.Nodes[node].Host != "" || slices.Contains(misnamed, node) {
 				continue
 			}
 			host := r.Name(node)

@@ -31,6 +31,7 @@ func Scope(p *console.Printer, r *campaign.Report, verbose bool) {
 // inapplicableTo has the reasons for an omission that neither more runs nor higher limits would remove.
 var inapplicableTo = map[string]string{
 	"custom_code":   "custom code",
+	"misnamed_host": "adversaries that are not named by id",
 	"moving_radios": "moving radios",
 	"trust_model":   "other trust models",
 }
