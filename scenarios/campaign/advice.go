@@ -24,7 +24,7 @@ func (c *Campaign) advise(r *Report) {
 	}
 	for i := range r.Signatures {
 		f := &r.Signatures[i]
-		if hint := f.judging.hint(c.Scenario.Duration); hint != "" {
+		if hint := c.stageHint(f); hint != "" {
 			f.Hints = append(f.Hints, hint)
 		}
 	}

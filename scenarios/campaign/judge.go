@@ -29,15 +29,20 @@ func (j judging) of(s *scenarios.Scenario) *scenarios.Scenario {
 	return j.plan.Scenario(j.stage, s)
 }
 
-// hint says what a failure in this kind of run means, or returns "".
-func (j judging) hint(duration time.Duration) string {
+// stageHint says what the kind of run means for a failure, or returns "".
+func (c *Campaign) stageHint(f *Failure) string {
 	switch {
-	case j.plan == nil || j.stage == recovery.DuringFaults:
+	case f.judging.plan == nil:
 		return ""
-	case j.stage == recovery.WithoutFaults:
-		return "It needs no generated fault: with this seed, the scenario fails as written."
+	case f.judging.stage == recovery.WithoutFaults:
+		return "It needs no generated fault."
+	case f.judging.stage == recovery.AfterFaults:
+		return "It failed in the extra time for judging recovery, which began at " + schema.FormatDuration(c.Scenario.Duration) + "."
 	}
-	return "It failed in the extra time for judging recovery, which began at " + schema.FormatDuration(duration) + "."
+	if doubt := f.judging.plan.DoubtAbout(f.id.Expr); doubt != "" {
+		return "It was judged during the faults, which may fail even a healthy mesh: " + doubt + "."
+	}
+	return ""
 }
 
 // redrawLike returns control.Search.Redraw for a failure under generated faults.
@@ -48,7 +53,7 @@ func (c *Campaign) redrawLike(f *Failure) func(sim.Seed) *scenarios.Scenario {
 // searchRecovery is searchFaults for a campaign that judges recovery.
 func (c *Campaign) searchRecovery(seed sim.Seed) (o seedResult, finished bool, err error) {
 	plan := recovery.NewPlan(c.Scenario.WithSeed(seed))
-	for { // each revision leaves fewer expectations in the extra time
+	for { // each revision after the first leaves fewer expectations in the extra time
 		h := c.newFaultSearch(seed, plan)
 		h.result.faults.Judged = plan.Judged()
 		if finished = h.judgeWithoutFaults(); finished && h.result.failed.Signature == "" {

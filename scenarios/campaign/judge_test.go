@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -25,6 +26,7 @@ func judgeRecovery(t *testing.T, name string, seeds int, set ...string) (*campai
 // The beginnings of the hints that say which run has failed.
 const (
 	duringFaults  = ""
+	inDoubt       = "It was judged during the faults"
 	withoutFaults = "It needs no generated fault"
 	afterFaults   = "It failed in the extra time"
 )
@@ -33,7 +35,7 @@ const (
 var recoveryFailures = map[string]struct{ expectation, when string }{
 	"broken/dup-flood":             {"once", duringFaults},
 	"broken/durable":               {"nothing is lost", duringFaults},
-	"broken/ends-count":            {"arrive", duringFaults},
+	"broken/ends-count":            {"arrive", inDoubt},
 	"broken/false-claim":           {"no false claim", duringFaults},
 	"broken/honest-blocked":        {"no false block", duringFaults},
 	"broken/hops-limit":            {"out of hops", duringFaults},
@@ -107,4 +109,10 @@ func TestConditionThatExtraTimeCannotJudgeStays(t *testing.T) {
 	assert.Zero(t, r.Failed)
 	require.Len(t, r.Faults.Judged, 1)
 	assert.Contains(t, r.Faults.Judged[0].Why, "even without generated faults")
+}
+
+func TestSparseTrafficGetsMoreExtraTime(t *testing.T) {
+	_, r := judgeRecovery(t, "broken/hops-limit", 8, "routing.max_hops=9", `traffic=[{from="n0",to="n2",interval="15s"}]`)
+	assert.Zero(t, r.Failed)
+	assert.Equal(t, 120*time.Second, time.Duration(r.Faults.Judged[1].UntilNS))
 }

@@ -99,6 +99,8 @@ func (a *app) reportFaults(p *printer, c *campaign.Campaign, r *campaign.Report)
 	}
 	p.attackCoverage(c.Scenario, r)
 	switch s, f := c.Scenario, r.Faults; {
+	case f != nil && f.Runs == 0 && r.Failed > 0:
+		p.Line("  injected no faults, because each seed failed without them")
 	case f != nil:
 		campaignview.Faults(&p.Printer, f, r.Runs, a.verbose)
 		if a.verbose && f.Runs > 0 {

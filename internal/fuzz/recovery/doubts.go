@@ -4,9 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
-
-	"github.com/expr-lang/expr/ast"
 
 	"meshsim/clock"
 	"meshsim/internal/core/exprsyntax"
@@ -119,11 +116,12 @@ func doubtAboutExtraTime(longer *scenarios.Scenario) string {
 		return invalid + err.Error()
 	}
 	end := clock.Time(longer.Duration)
+	tooShort := " ends before " + schema.FormatDuration(longer.Duration) + "; extend it, or lower duration"
 	if _, isPlanned := longer.Topology.Kind.(schema.ContactPlan); isPlanned {
 		// A link that is up when the plan ends stays up, which doesn't make the plan longer.
 		changesLater := func(c world.Contact) bool { return c.Start >= end || c.End >= end && c.End != clock.Never }
 		if len(m.Contacts) > 0 && !slices.ContainsFunc(m.Contacts, changesLater) {
-			return "the contact plan ends before " + schema.FormatDuration(longer.Duration)
+			return "the contact plan" + tooShort
 		}
 	}
 	isRecorded := func(entry schema.Mobility) bool {
@@ -132,22 +130,7 @@ func doubtAboutExtraTime(longer *scenarios.Scenario) string {
 	}
 	lasts := func(track mobility.Track) bool { return len(track) > 0 && track[len(track)-1].T >= end }
 	if slices.ContainsFunc(longer.Mobility, isRecorded) && !slices.ContainsFunc(m.Tracks, lasts) {
-		return "the movement file ends before " + schema.FormatDuration(longer.Duration)
+		return "the movement file" + tooShort
 	}
 	return ""
-}
-
-// longestWindow returns the longest argument of last(…) in an expression, or 0.
-func longestWindow(text string) (longest time.Duration) {
-	exprsyntax.Walk(text, func(n ast.Node) {
-		call, ok := n.(*ast.BuiltinNode)
-		if !ok || call.Name != "last" || len(call.Arguments) != 1 {
-			return
-		}
-		if argument, ok := call.Arguments[0].(*ast.StringNode); ok {
-			length, _ := schema.ParseDuration(argument.Value) // the scenario is valid
-			longest = max(longest, length)
-		}
-	})
-	return longest
 }

@@ -17,6 +17,7 @@ type Plan struct {
 	scenario   *scenarios.Scenario // without generated faults
 	conditions []condition         // in the order of the scenario
 	extra      time.Duration       // added to the scenario's duration
+	lengthened bool                // by Revised
 }
 
 // condition is an operand of an expression's outermost "and".
@@ -34,8 +35,9 @@ func NewPlan(s *scenarios.Scenario) *Plan {
 		p.conditions = append(p.conditions, divide(s, i)...)
 	}
 	for _, c := range p.conditions {
-		if c.later { // one window fills, and at least one is judged
-			p.extra = max(p.extra, 2*longestWindow(c.text)+s.Measure.Drain)
+		if c.later { // a window must fill, or a deadline pass, before the condition can fail
+			wait := max(longestWindow(c.text), min(longestDeadline(s, c.text), s.Duration))
+			p.extra = max(p.extra, 2*wait+s.Measure.Drain)
 		}
 	}
 	if !p.HasExtraTime() {
@@ -99,9 +101,11 @@ func (p *Plan) leaving(expectations []int, doubt string) *Plan {
 	return &next
 }
 
-// Revised returns a plan without the conditions that the extra time can't judge, or nil if there are none.
-// It compares two runs of the stage AfterFaults: a condition that passes in neither says nothing about
-// recovery. For example, a program may have ended its work, or the scenario's own fault may have no end.
+// Revised returns a better plan if the extra time can't judge some condition, and otherwise nil. It compares two
+// runs of the stage AfterFaults: a condition that passes in neither says nothing about recovery.
+//
+// The first revision lengthens the extra time, which may have had too few messages for a ratio. Later ones leave the
+// condition as written. For example, a program may have ended its work, or the scenario's own fault may have no end.
 func (p *Plan) Revised(withFaults, withoutFaults *scenarios.Result) *Plan {
 	var unfit []int
 	for i, index := range p.postponed() {
@@ -111,6 +115,11 @@ func (p *Plan) Revised(withFaults, withoutFaults *scenarios.Result) *Plan {
 	}
 	if unfit == nil {
 		return nil
+	}
+	longer := *p
+	longer.extra, longer.lengthened = 4*p.extra, true
+	if !p.lengthened && doubtAboutExtraTime(longer.Scenario(AfterFaults, p.scenario)) == "" {
+		return &longer
 	}
 	return p.leaving(unfit, "in the extra time, it doesn't pass even without generated faults")
 }
@@ -132,6 +141,16 @@ func (p *Plan) part(index int, later bool) string {
 		return *expression(&p.scenario.Expects[index])
 	}
 	return strings.Join(texts, " and ")
+}
+
+// DoubtAbout says why an expression of the stage DuringFaults has a condition on service, or returns "".
+func (p *Plan) DoubtAbout(expression string) string {
+	for _, c := range p.conditions {
+		if !c.later && asksForService(c.text) && p.part(c.expectation, false) == expression {
+			return c.doubt
+		}
+	}
+	return ""
 }
 
 // Judged describes the plan for the report of one seed.

@@ -135,3 +135,9 @@ func TestStages(t *testing.T) {
 	assert.Equal(t, 40*second, after.Faults[1].Until, "a generated fault")
 	assert.Equal(t, original, p.Scenario(WithoutFaults, generated).TOML())
 }
+
+func TestExtraTimeOutlastsDeadlines(t *testing.T) {
+	for _, text := range []string{"traffic.in_time('25s') > 0.9", "traffic.late == 0"} {
+		assert.Equal(t, 50*time.Second, NewPlan(load(t, "traffic[0].deadline=25s", "expect[0].at_end="+text)).extra, text)
+	}
+}

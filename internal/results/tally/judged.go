@@ -25,7 +25,7 @@ type Judged struct {
 func MergeJudged(all, others []Judged) []Judged {
 	for _, other := range others {
 		i, found := slices.BinarySearchFunc(all, other, func(a, b Judged) int {
-			return cmp.Or(a.Index-b.Index, strings.Compare(a.Why, b.Why))
+			return cmp.Or(a.Index-b.Index, strings.Compare(a.Why, b.Why), cmp.Compare(a.UntilNS, b.UntilNS))
 		})
 		if found {
 			all[i].Seeds += other.Seeds
