@@ -35,12 +35,12 @@ func (c *Campaign) stageHint(f *Failure) string {
 	case f.judging.plan == nil:
 		return ""
 	case f.judging.stage == recovery.WithoutFaults:
-		return "It needs no generated fault."
+		return "It fails without generated faults too."
 	case f.judging.stage == recovery.AfterFaults:
 		return "It failed in the extra time for judging recovery, which began at " + schema.FormatDuration(c.Scenario.Duration) + "."
 	}
 	if doubt := f.judging.plan.DoubtAbout(f.id.Expr); doubt != "" {
-		return "It was judged during the faults, which may fail even a healthy mesh: " + doubt + "."
+		return "It was judged during the faults (" + doubt + "). They may therefore fail it even in a healthy mesh."
 	}
 	return ""
 }

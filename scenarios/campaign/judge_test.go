@@ -27,7 +27,7 @@ func judgeRecovery(t *testing.T, name string, seeds int, set ...string) (*campai
 const (
 	duringFaults  = ""
 	inDoubt       = "It was judged during the faults"
-	withoutFaults = "It needs no generated fault"
+	withoutFaults = "It fails without generated faults too"
 	afterFaults   = "It failed in the extra time"
 )
 

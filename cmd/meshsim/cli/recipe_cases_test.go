@@ -259,7 +259,7 @@ var recipeCases = map[string]map[string]recipeCase{
 		},
 	},
 	"docs/howto-faults.md": {
-		"little is lost": {
+		"arrives": {
 			breaks: []string{`link.loss=20%`},
 			diesAt: 8 * time.Second,
 		},

@@ -1,6 +1,8 @@
 package exprsyntax
 
 import (
+	"strings"
+
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/file"
 	"github.com/expr-lang/expr/parser/lexer"
@@ -26,7 +28,19 @@ func Conjuncts(expression string) []string {
 			first = i + 1
 		}
 	}
-	return parts
+	if len(parts) == 1 { // the "and" is in parentheses, or stands for a chain such as 0 < x < 1
+		inner, isOpened := strings.CutPrefix(parts[0], "(")
+		inner, isClosed := strings.CutSuffix(inner, ")")
+		if !isOpened || !isClosed || Parse(inner) == nil {
+			return parts
+		}
+		parts[0] = inner
+	}
+	var all []string
+	for _, part := range parts {
+		all = append(all, Conjuncts(part)...)
+	}
+	return all
 }
 
 // isKey reports whether a token follows a dot, as in traffic.flows.and.

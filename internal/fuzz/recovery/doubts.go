@@ -23,7 +23,7 @@ func doubtAboutNames(text string) string {
 			return "meshsim can't tell what a program's report measures"
 		}
 		if service, _ := metricdef.ServiceOf(use.Name); service != metricdef.NoService {
-			return "it isn't just a minimum of service, or it depends on the length of the run"
+			return "only a minimum that suits any length of the run, such as a ratio >= '90%', can be postponed"
 		}
 	}
 	return ""

@@ -121,7 +121,7 @@ func (p *Plan) Revised(withFaults, withoutFaults *scenarios.Result) *Plan {
 	if !p.lengthened && doubtAboutExtraTime(longer.Scenario(AfterFaults, p.scenario)) == "" {
 		return &longer
 	}
-	return p.leaving(unfit, "in the extra time, it doesn't pass even without generated faults")
+	return p.leaving(unfit, "in the extra time, its expectation doesn't pass even without generated faults")
 }
 
 // part returns the conditions of an expectation that are judged later, or the others. It is "" if there are none.

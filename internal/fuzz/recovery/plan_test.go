@@ -24,6 +24,8 @@ func TestAsksForService(t *testing.T) {
 		"last('2s').traffic.latency_ns.count > 5",
 		"(claims.accepted + claims.rejected) / (claims.sent + claims.unsent) >= '95%'",
 		"routing.converged",
+		"routing.converged == true",
+		"traffic.delivered >= 0.9 * traffic.due",
 		"all(nodes, node(#).traffic.due == 0 or node(#).traffic.availability > 0.9)",
 		"all(nodes, not node(#).up or route(#, 'a').up or route(#, 'b').up)",
 		"trust.levels.trusted == len(honest) * (len(honest) - 1)",
@@ -50,6 +52,8 @@ func TestAsksForService(t *testing.T) {
 		"routing.converged or trust.false_blocked == 0",
 		"all(nodes, node(#).up and node(#).traffic.redelivered == 0)",
 		"program('a').availability > 0",
+		"routing.converged == false",
+		"traffic.delivered <= traffic.due * 0.1",
 		"(",
 	} {
 		assert.False(t, asksForService(text), text)
@@ -58,8 +62,10 @@ func TestAsksForService(t *testing.T) {
 
 func TestConjuncts(t *testing.T) {
 	for text, want := range map[string][]string{
-		`a == "ö's and" && (b and c) and all(d, # and e > '1s')`: {`a == "ö's and"`, "(b and c)", "all(d, # and e > '1s')"},
+		`a == "ö's and" && (b and c) and all(d, # and e > '1s')`: {`a == "ö's and"`, "b", "c", "all(d, # and e > '1s')"},
 		"a.and > 1.0 // why\nand not b":                          {"a.and > 1.0", "not b"},
+		"((a and (b or c)))":                                     {"a", "(b or c)"},
+		"(0 < a < 1)":                                            {"0 < a < 1"},
 		"a and b or c":                                           {"a and b or c"},
 		"a and b ? c : d":                                        {"a and b ? c : d"},
 		"let x = 1; a and x":                                     {"let x = 1; a and x"},

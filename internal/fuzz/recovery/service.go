@@ -61,6 +61,16 @@ func (s scope) isMinimum(term ast.Node, operator string, limit ast.Node) bool {
 		isFinal := level.Value == "trusted" || level.Value == "blocked"
 		return operator == "==" && isFinal || operator == ">=" || operator == ">"
 	}
+	if truth, ok := limit.(*ast.BoolNode); ok {
+		return operator == "==" && truth.Value && s.isService(term)
+	}
+	if product, ok := limit.(*ast.BinaryNode); ok && product.Operator == "*" && !s.isFixed(limit) {
+		fraction, total := product.Left, product.Right // as in traffic.delivered >= 0.9 * traffic.due
+		if s.isFixed(total) {
+			fraction, total = total, fraction
+		}
+		term, limit = &ast.BinaryNode{Operator: "/", Left: term, Right: total}, fraction
+	}
 	m := s.measureOf(term)
 	dependsOnDuration := m.service == metricdef.Count && !isNumber(limit, 0)
 	if m.service == metricdef.NoService || dependsOnDuration || !s.isFixed(limit) {

@@ -67,14 +67,23 @@ func (p *Plan) extend(s *scenarios.Scenario) {
 			}
 		}
 	}
+	prolong := func(until *time.Duration) {
+		endsWithMeasurement := *until > 0 && *until == end-s.Measure.Drain // a later end may be meant to precede the end of the run
+		if *until >= end || endsWithMeasurement {
+			*until += p.extra
+		}
+	}
 	for i := range p.scenario.Faults { // the generated faults follow these
 		if f := &s.Faults[i]; f.Every == 0 || f.At >= end {
-			postpone(&f.At, &f.Until)
+			postpone(&f.At)
+			prolong(&f.Until)
 		}
 	}
 	for i := range s.Adversaries {
 		if a := &s.Adversaries[i]; a.Every == 0 {
-			postpone(a.At, &a.Until, &a.Start, &a.Stop)
+			postpone(a.At, &a.Start)
+			prolong(&a.Until)
+			prolong(&a.Stop)
 		}
 	}
 	for i := range s.Actions {
