@@ -37,7 +37,15 @@ knowledge.facts = [{ id = "charter", known_by = "*" }]
   { kind = "claims", rate = "1/s", start = "8s", stop = "20s" },
 ]
 `
+	recipeWitnesses = `handshake.auto = "all"
+knowledge.facts = [{ id = "charter", known_by = "*" }, { id = "bridge", known_by = ["n1", "n4..n8"] }]
+`
+	recipeOneClaim = `action = [{ kind = "claim", node = "n1", peer = "n2", fact = "bridge", at = "12s" }]
+`
 )
+
+// loopingRoutes is the file loop.csv, in which n0 and n1 point at each other.
+const loopingRoutes = "node,destination,next\nn0,n2,n1\nn1,n2,n0\n"
 
 // someLateAndSomeUnsent has two faults that each affect less than 5 % of recipeMessages, but more together.
 const someLateAndSomeUnsent = `fault=[{kind="crash",nodes="*",at="38700ms"},` +
@@ -96,6 +104,11 @@ var recipeCases = map[string]map[string]recipeCase{
 			diesAt:    36 * time.Second,
 			failsWith: []string{withCrashedSenders},
 		},
+		"no message is lost in a loop": {
+			needs:     []string{recipeMessages},
+			breaks:    []string{`routing.max_hops=2`, `routing={strategy="static",file="loop.csv"} traffic[0].from=n0 traffic[0].to=n2`},
+			failsWith: []string{withCrashedSenders},
+		},
 		"messages arrive within 8 hops": {
 			diesAt:    36 * time.Second,
 			needs:     []string{recipeMessages},
@@ -107,6 +120,16 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`routing.max_hops=2`, `routing={strategy="flood",max_hops=2}`, `routing={strategy="contact_graph",max_hops=2}`},
 			passes: []string{`routing={strategy="flood",max_hops=3} fault=[{kind="isolate",nodes="*",at="30s"}]`,
 				`routing.strategy=contact_graph fault=[{kind="isolate",nodes="*",at="30s"}]`},
+		},
+		"n0 and n5 complete a handshake": {
+			needs:  []string{recipeTrust},
+			breaks: []string{`handshake.auto=neighbours`, `fault=[{kind="isolate",nodes="n5",at="0s",until="21s"}]`},
+		},
+		"the liar is blocked within 10 s after healing": {
+			setup:     recipeTrust + recipeSplit,
+			needs:     []string{recipeFacts, recipeLiar},
+			breaks:    []string{`knowledge.facts[0].known_by=["n4..n11"]`, `traffic[0].interval=25s`},
+			failsWith: []string{withCrashedSenders},
 		},
 		"every liar is blocked": {
 			setup:  recipeTrust,
@@ -176,6 +199,13 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks:    []string{`knowledge.facts[0].known_by=["n0"]`, `traffic[1].to=n1 ` + withCrashedSenders},
 			passes:    []string{`traffic[1]={kind="claims",arrivals="periodic",interval="10s",start="10s"} ` + withWarmUpAndDrain},
 			failsWith: []string{withCrashedSenders},
+		},
+		"the claim is held during the partition": {
+			with:        `traffic[0].interval=1s`,
+			setup:       recipeWitnesses + recipeFacts + recipeSplit,
+			needs:       []string{recipeOneClaim},
+			breaks:      []string{`fault[0].groups=[["n11"],["*"]]`, `knowledge.facts[1].known_by=["n0","n1","n3"] fault[0].until=39s`},
+			vacuousWith: withCrashedSenders, // that partition ends before the claim
 		},
 		"a slow reader loses nothing": {
 			with:      `duration=45s`,

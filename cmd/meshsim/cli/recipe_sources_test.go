@@ -105,6 +105,7 @@ func enterFolderFor(t *testing.T, file string) {
 	standIn := read(t, repository+"cmd/meshsim/cli/testdata/standin.py")
 	t.Chdir(dir)
 	write(t, "standin.py", standIn)
+	write(t, "loop.csv", loopingRoutes)
 	for _, block := range fence.FindAllStringSubmatch(text, -1) {
 		if name := fileName.FindStringSubmatch(block[2]); name != nil {
 			write(t, name[1], block[2])
