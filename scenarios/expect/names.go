@@ -34,7 +34,8 @@ var nameDocs = map[string]string{
 	"trust":   "node a's trust level for node b; undefined while a is down",
 	"program": "the latest number that node a's program or Go code reported under this name; " +
 		"undefined before the first report and while a is down or its program is killed",
-	"claim": "the state of claim c at node a; `''` if a never received it; undefined while a is down",
+	"claim": "the state at node a of the claim with id c, which is SENDER/RECEIVER/N, such as `'n0/n1/1'`; " +
+		"`''` if a never received it; undefined while a is down",
 }
 
 // Names returns the fields of envelope, the calls and the routing names, for the reference page.

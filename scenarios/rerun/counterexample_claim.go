@@ -107,6 +107,7 @@ func (s *trustSurvey) claimExample(reads []expect.Read) subject {
 		s.addFullQueue(r.Args[1])
 		s.addWaiting(func(w request) bool { return w.kind == pacing.Claim && w.claim == r.Args[0] })
 		s.addLosses("with claims for "+r.Args[1], func(m *protocolMessage) bool { return m.isClaim && s.name(m.to) == r.Args[1] })
+		s.addClaimIDs()
 	case len(s.lines) > 0:
 	case total.Unsent > 0:
 		s.add("%s due while the sender was down or paused", human.PlainPlural(total.Unsent, "claim was", "claims were"))
@@ -118,6 +119,15 @@ func (s *trustSurvey) claimExample(reads []expect.Read) subject {
 			s.until, human.PlainPlural(total.Sent, "claim was", "claims were"))
 	}
 	return noPair
+}
+
+// addClaimIDs lists the claims that did arrive, in case an expectation has the wrong id.
+func (s *trustSurvey) addClaimIDs() {
+	var ids claimIDs
+	for i := range s.events {
+		ids.note(&s.events[i])
+	}
+	s.add("%s", ids.hint())
 }
 
 // addFullQueue says if a node may have turned claims away, which no event shows. "" stands for any node.

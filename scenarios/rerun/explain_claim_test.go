@@ -162,5 +162,21 @@ at n2
 	_, err = rerun.ExplainClaim(p, "7d")
 	assert.EqualError(t, err, `3 claim ids begin with "7d", such as 7d02 and 7d0; give a longer prefix`)
 	_, err = rerun.ExplainClaim(p, "x")
-	assert.EqualError(t, err, `there is no claim "x" in this run`)
+	assert.ErrorContains(t, err, `there is no claim "x" in this run`)
+}
+
+func TestWrongClaimIDListsTheRightOnes(t *testing.T) {
+	p := past(t, load(t, `version = 5
+duration = "3s"
+topology = { kind = "full", nodes = 2 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "bridge", known_by = "n0" }]
+action = [{ at = "2s", kind = "claim", node = "n0", peer = "n1", fact = "bridge" }]
+expect = [{ at_end = "claim('bridge', 'n1') == 'pending'" }]`))
+	const hint = `a claim's id is SENDER/RECEIVER/N, and nodes received n0/n1/1 ("bridge")`
+	_, err := rerun.ExplainClaim(p, "bridge")
+	assert.EqualError(t, err, `there is no claim "bridge" in this run; `+hint)
+	x, err := rerun.ExplainFailure(p)
+	require.NoError(t, err)
+	assert.Contains(t, textOf(x), hint)
 }

@@ -60,7 +60,7 @@ does not trust B, the answer names the missing evidence.`,
   meshsim explain run.mtrace.zst --drop 2211
   meshsim explain run.mtrace.zst --envelope t1/3
   meshsim explain run.mtrace.zst --trust Alice Bob --at 12s
-  meshsim explain run.mtrace.zst --claim 7c01`,
+  meshsim explain run.mtrace.zst --claim n0/n1/1`,
 		Args: argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.explain(cmd, args[0], f) },
 	}
@@ -70,7 +70,8 @@ does not trust B, the answer names the missing evidence.`,
 	cmd.Flags().Var((*eventNumber)(&f.drop), "drop", "explain the packet drop with event number `SEQ`")
 	cmd.Flags().StringVar(&f.route, "route", "", "show the route between nodes `A B` at the time given by --at")
 	cmd.Flags().StringVar(&f.trust, "trust", "", "for nodes `A B`, explain A's trust in B at --at (default: the end of the run)")
-	cmd.Flags().StringVar(&f.claim, "claim", "", "follow the claim with this `ID` or unique prefix, and name the rules that decided it")
+	cmd.Flags().StringVar(&f.claim, "claim", "",
+		"follow the claim with this `ID` (SENDER/RECEIVER/N) or unique prefix, and name the rules that decided it")
 	cmd.Flags().StringVar(&f.at, "at", "", "simulated `TIME` for --route or --trust, such as 12s")
 	registerExpectation(cmd, &f.expectation)
 	cmd.MarkFlagsMutuallyExclusive("expectation", "envelope", "event", "drop", "route", "trust", "claim")
