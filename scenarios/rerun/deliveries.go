@@ -23,6 +23,7 @@ type messageHistory struct {
 	arrivals []arrival
 	lastDrop *trace.Event   // its cause of loss, unless it has a delivery_missed; nil if there is none
 	drops    []*trace.Event // candidates for lastDrop: a later delivery of a broadcast can make an earlier one decisive
+	returned *trace.Event   // the first drop of a unicast packet that came back to a node on its path
 	lostAt   clock.Time     // when its last copy ended
 	open     bool
 }
@@ -130,7 +131,11 @@ func noteLoss(m *message, e *trace.Event) {
 		}
 		h.drops = append(h.drops, new(e.Clone()))
 	}
-	h.lastDrop = nil
+	isUnicastDuplicate := e.Reason == trace.Duplicate && m.Destination != sim.Everyone
+	if isUnicastDuplicate && h.returned == nil && closedLoop(e.Path) != nil {
+		h.returned = new(e.Clone())
+	}
+	h.lastDrop = h.returned // any other drop is a better cause
 	if i, found := slices.BinarySearchFunc(h.drops, m.DropSeq, func(d *trace.Event, seq uint64) int { return cmp.Compare(d.Seq, seq) }); found {
 		h.lastDrop = h.drops[i]
 	}

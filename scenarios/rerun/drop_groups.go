@@ -65,7 +65,7 @@ func (s *eventFormatter) dropCause(e *trace.Event) string {
 	case trace.NodeDown:
 		why = "node_down (session)"
 	}
-	what := fmt.Sprintf("%s at %s", why, s.location(e))
+	what := fmt.Sprintf("%s at %s", why, s.location(e)) + s.loopNote(s.loops.ofDrop(e))
 	var faults []string
 	for _, seq := range e.Because {
 		if fault, known := s.faults[seq]; known {

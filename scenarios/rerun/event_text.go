@@ -56,6 +56,7 @@ type eventFormatter struct {
 
 	blockTimeout time.Duration // of sessions; 0 if the scenario is unknown
 	etx          bool          // the routing metric is ETX
+	loops        loopFinder
 }
 
 func newEventFormatter(names []string) *eventFormatter {
@@ -70,6 +71,7 @@ func (p *RecordedRun) formatter() *eventFormatter {
 		s.blockTimeout = p.Scenario.Session.BlockTimeout
 		s.etx = effective.UsesETX((*schema.Scenario)(p.Scenario))
 		s.hasRadio = radiosOf(p.Scenario, p.Names)
+		s.loops = p.loopFinder()
 	}
 	return s
 }
@@ -299,13 +301,13 @@ func (s *eventFormatter) dropped(e *trace.Event) string {
 	case trace.Loop:
 		return fmt.Sprintf("%s drops it: it has already passed through its destination %s", node, s.name(e.Destination))
 	case trace.NoRoute:
-		return fmt.Sprintf("%s drops it: there is no route to %s", node, s.name(e.Destination))
+		return fmt.Sprintf("%s drops it: there is no route to %s", node, s.name(e.Destination)) + s.loopNote(s.loops.ofDrop(e))
 	case trace.UnknownPeer:
 		return fmt.Sprintf("%s drops it: %s is an unknown peer", node, s.name(e.Destination))
 	case trace.Blocked:
 		return node + " drops it: the origin, previous hop or destination is blocked"
 	case trace.Duplicate:
-		return node + " drops it as a duplicate"
+		return node + " drops it as a duplicate" + s.loopNote(s.loops.ofDrop(e))
 	case trace.BadSignature:
 		return node + " drops it: the signature is invalid"
 	case trace.RateLimited:

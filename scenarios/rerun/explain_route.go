@@ -38,7 +38,7 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 		}
 		x.Answer = append(x.Answer, "a message would not arrive now: "+route.Stop, later)
 	} else {
-		x.Answer = append(x.Answer, "a packet would not arrive: "+route.Stop)
+		x.Answer = append(x.Answer, "a packet would not arrive: "+route.Stop+p.formatter().routeLoopNote(route.Path, b))
 		if len(route.Path) > 1 {
 			x.Answer = append(x.Answer, "it would get as far as "+strings.Join(route.Path, " → "))
 		}

@@ -14,6 +14,9 @@ var requestedChecks = map[string]func(path string) bool{
 	"undelivered":   metricdef.CountsDeliveries,
 	"no_trust":      func(path string) bool { return path == "trust.levels.trusted" },
 	"unsent_claims": func(path string) bool { return path == "claims.unsent" },
+
+	"loop:no_route":  func(path string) bool { return path == "traffic.lost_by.no_route" || path == "drops.no_route" },
+	"loop:duplicate": func(path string) bool { return path == "traffic.lost_by.duplicate" || path == "drops.duplicate" },
 }
 
 // DropFalseWarnings removes the warnings that a run with generated faults has only because its scenario is

@@ -1,0 +1,101 @@
+package rerun
+
+import (
+	"slices"
+
+	"meshsim/internal/core/strategy"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// loopFinder proves routing loops, which events report only as duplicate or no_route.
+// The zero value finds none.
+type loopFinder struct {
+	singlePath bool                         // false for floods, whose packets return by design
+	next       map[[2]sim.NodeID]sim.NodeID // the static routes, by node and destination
+}
+
+// loopFinder needs the scenario.
+func (p *RecordedRun) loopFinder() loopFinder {
+	s := (*schema.Scenario)(p.Scenario)
+	isDefault := s.Routing.Strategy == "" // a Go literal may omit shortest_path
+	f := loopFinder{singlePath: isDefault || strategy.Of(s.Routing.Strategy).SinglePath}
+	code := p.options.Code().Over(build.CodeOf(s))
+	if s.Routing.Strategy == "static" && code.NewPolicy == nil && code.NewNode == nil {
+		f.next = staticRoutes(s)
+	}
+	return f
+}
+
+// staticRoutes returns nil if the scenario is invalid, which its run reports.
+func staticRoutes(s *schema.Scenario) map[[2]sim.NodeID]sim.NodeID {
+	m, err := topology.New(s)
+	if err != nil {
+		return nil
+	}
+	routes, err := topology.Routes(s, m)
+	if err != nil {
+		return nil
+	}
+	next := map[[2]sim.NodeID]sim.NodeID{}
+	for _, r := range routes {
+		next[[2]sim.NodeID{r.Node, r.Destination}] = r.Next
+	}
+	return next
+}
+
+// ofDrop returns the loop that ended a packet, or nil if none can be proved.
+func (f loopFinder) ofDrop(e *trace.Event) []sim.NodeID {
+	if !f.singlePath || e.Destination == sim.Everyone || len(e.Path) == 0 {
+		return nil
+	}
+	switch e.Reason {
+	case trace.Duplicate:
+		return closedLoop(e.Path)
+	case trace.NoRoute:
+		return f.ofNextHop(e.Path, e.Destination)
+	}
+	return nil
+}
+
+// ofNextHop returns the loop that the static route of a path's last node would close, or nil.
+func (f loopFinder) ofNextHop(path []sim.NodeID, destination sim.NodeID) []sim.NodeID {
+	next, ok := f.next[[2]sim.NodeID{path[len(path)-1], destination}]
+	if !ok {
+		return nil
+	}
+	return closedLoop(append(slices.Clone(path), next))
+}
+
+// closedLoop returns the path from the first visit of its last node, or nil if that is the only visit.
+func closedLoop(path []sim.NodeID) []sim.NodeID {
+	if len(path) == 0 {
+		return nil
+	}
+	last := len(path) - 1
+	if first := slices.Index(path, path[last]); first < last {
+		return path[first:]
+	}
+	return nil
+}
+
+// loopNote returns a remark to append to the description of a drop, or "" if loop is nil.
+func (s *eventFormatter) loopNote(loop []sim.NodeID) string {
+	if loop == nil {
+		return ""
+	}
+	return " (routing loop: " + s.list(loop, " → ") + ")"
+}
+
+// routeLoopNote is loopNote for a route that stops at the end of path.
+func (s *eventFormatter) routeLoopNote(path []string, destination string) string {
+	id := func(name string) sim.NodeID { return sim.NodeID(slices.Index(s.names, name)) }
+	nodes := make([]sim.NodeID, len(path))
+	for i, name := range path {
+		nodes[i] = id(name)
+	}
+	return s.loopNote(s.loops.ofNextHop(nodes, id(destination)))
+}
