@@ -151,6 +151,9 @@ func (h *HCP) requester(c *Context, peer sim.NodeID) *requester {
 func (h *HCP) decide(c *Context, g *requester, checkedIn bool) {
 	r := gate(&h.human, checkedIn)
 	g.checkInPending = r.decision == decisionCheckIn
+	c.Tell(trace.Event{Kind: trace.ConsentDecided, Peer: g.peer, Payload: trace.Payload{
+		ID: g.id, Type: g.typ, State: r.decision, Why: r.rationale,
+	}})
 	h.send(c, g.peer, hcpMessage{typ: typeHCPDecision, inReplyTo: g.id, rule: r})
 	if g.typ == typeHCPHello && r.decision == decisionAccepted {
 		g.subscribed = true

@@ -5,7 +5,7 @@ import "meshsim/clock"
 // IsAnnotation reports whether events of this kind only explain a run. They have Seq 0 and are not
 // part of the digest, so adding or correcting them changes no run.
 func (k Kind) IsAnnotation() bool {
-	return k == EnvelopeSuppressed || k == DeliveryMissed || k == MessageUnsent
+	return k == EnvelopeSuppressed || k == DeliveryMissed || k == MessageUnsent || k == ConsentDecided
 }
 
 // AnnotatedSink is a sink that also gets annotations. A Recorder passes them to no other sink.
@@ -37,6 +37,8 @@ func (h *Recorder) Annotate(e *Event) {
 		h.observers.suppress(e)
 	case MessageUnsent:
 		h.observers.Metrics.onUnsent(e)
+	case ConsentDecided:
+		h.observers.Metrics.onConsent(e)
 	default:
 		return
 	}

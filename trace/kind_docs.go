@@ -55,6 +55,8 @@ var kindDocs = [kindCount]string{
 		"a crash ends all waits without this event",
 
 	MessageUnsent: "a message to peer is due, but the node is down or paused; if it is sent after the pause, it counts from this event; not part of the digest",
+
+	ConsentDecided: "the node decides on a request from peer to its human; not part of the digest",
 }
 
 // Doc describes events of this kind, in Markdown.

@@ -66,8 +66,12 @@ func (o *Observers) Emit(e *Event) {
 
 // onOther handles an event that is not about an envelope.
 func (o *Observers) onOther(e *Event) {
-	if e.Kind == MessageUnsent {
+	switch e.Kind {
+	case MessageUnsent:
 		o.Metrics.onUnsent(e)
+		return
+	case ConsentDecided:
+		o.Metrics.onConsent(e)
 		return
 	}
 	if e.EndsTransfer() {

@@ -3,6 +3,8 @@ package validate
 import (
 	"slices"
 
+	"meshsim/internal/core/msgtype"
+	"meshsim/mesh"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
@@ -31,6 +33,7 @@ func Subjects(s *schema.Scenario) []expect.Subject {
 		{expect.FalseClaims, claims && mistaken},
 		{expect.Sessions, s.Session.Enabled},
 		{expect.Records, schema.HasTraffic[schema.Reflections](s)},
+		{expect.ConsentRequests, asksForConsent(s)},
 		{expect.Stores, s.Routing.Stores()},
 		{expect.Field, field},
 		{expect.Radios, s.Radio != nil},
@@ -42,6 +45,25 @@ func Subjects(s *schema.Scenario) []expect.Subject {
 		}
 	}
 	return all
+}
+
+// asksForConsent reports whether an action or a traffic entry sends requests to a human.
+func asksForConsent(s *schema.Scenario) bool {
+	var types []string
+	for _, a := range s.Actions {
+		if submit, ok := a.Kind.(schema.Submit); ok {
+			types = append(types, submit.Type)
+		}
+	}
+	for _, t := range s.Traffic {
+		switch kind := t.Kind.(type) {
+		case schema.Messages:
+			types = append(types, kind.Type)
+		case schema.Requests:
+			types = append(types, kind.Type)
+		}
+	}
+	return slices.ContainsFunc(types, func(typ string) bool { return mesh.RequestTo(typ) == msgtype.HCP })
 }
 
 // mayHaveEvidence reports whether anything could make a built-in node accuse or block a peer.

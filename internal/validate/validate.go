@@ -33,6 +33,7 @@ func ValidMesh(s *schema.Scenario) (m *topology.Mesh, warnings []schema.Problem,
 	if warnings, err = r.Result(); err == nil {
 		last := full.NewReport() // sorted by line, these would move the warnings that scripts read by index
 		lintNeighbours(full, last, m)
+		lintImplicitGrants(s, last, m)
 		warnings = append(append(warnings, last.Problems...), full.Origin().Zeros...)
 	}
 	return m, warnings, err

@@ -28,6 +28,7 @@ var notExpected = map[string]string{
 	"event/message_unsent":        "as expectation_failed",
 	"event/envelope_suppressed":   "as expectation_failed",
 	"event/delivery_missed":       "as expectation_failed",
+	"event/consent_decided":       "as expectation_failed",
 	"drop/loop":                   "needs a node that forwards messages for itself",
 	"drop/bad_path":               "needs a custom relay that falsifies paths",
 	"drop/program":                "needs programs",

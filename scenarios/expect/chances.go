@@ -27,7 +27,8 @@ const (
 	Radios      Subject = "radios"
 	MuteNodes   Subject = "mute nodes"
 
-	CheckedPaths Subject = "checked paths"
+	CheckedPaths    Subject = "checked paths"
+	ConsentRequests Subject = "consent requests"
 )
 
 // chance says how to find a metric's subject in a run. A metric that stayed 0 without any chance
@@ -68,6 +69,7 @@ var chances = map[metricdef.Subject]*chance{
 	metricdef.FalseClaims:       {FalseClaims, "no honest node received a false claim", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.FalseReceived }},
 	metricdef.Sessions:          {Sessions, "no session was opened", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Sessions.Opened }},
 	metricdef.Records:           {Records, "no record was created", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Memory.Records }},
+	metricdef.ConsentDecisions:  {ConsentRequests, "no consent request was decided", consentDecisions},
 	metricdef.StoredMessages:    {Stores, "no message was stored", storedMessages},
 	metricdef.SentFrames:        {Radios, noFrame, framesSent},
 	metricdef.HeardFrames:       {Radios, noneHeard, framesHeard},
@@ -94,6 +96,11 @@ func judgedLies(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.
 
 func trueClaims(s *trace.Summary, _ *trace.ClassSummary) int64 {
 	return s.Claims.Received - s.Claims.FalseReceived
+}
+
+func consentDecisions(s *trace.Summary, _ *trace.ClassSummary) int64 {
+	c := &s.Consent
+	return c.Accepted + c.Refused + c.Deferred + c.CheckIn
 }
 
 func storedMessages(s *trace.Summary, _ *trace.ClassSummary) int64 {

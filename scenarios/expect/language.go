@@ -37,7 +37,11 @@ func Language() []Section {
 		{"Functions", "In a condition, # is the current element of the list.", functions},
 		{"Names", "", names},
 	}
-	for _, group := range []string{"traffic", "copies", "drops", "links", "control", "data", "control_bytes", "handshakes", "trust", "claims", "sessions", "memory"} {
+	groups := []string{
+		"traffic", "copies", "drops", "links", "control", "data", "control_bytes",
+		"handshakes", "trust", "claims", "sessions", "memory", "consent",
+	}
+	for _, group := range groups {
 		all = append(all, Section{"Metrics: " + group, withoutMarks(trace.MetricDocs[group]), metricRows(group)})
 	}
 	return append(all,

@@ -23,6 +23,7 @@ var optionalMetrics = []struct {
 	{Stores, "store control_bytes.store"},
 	{Field, "mobility"},
 	{Radios, "radio"},
+	{ConsentRequests, "consent"},
 }
 
 // subjectOf returns the subject of an optional metric, or "".

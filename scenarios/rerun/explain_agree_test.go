@@ -124,6 +124,7 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 	names := []string{
 		"testdata/unfinished-traffic.toml", "testdata/unfinished-sessions.toml", "testdata/unfinished-protocols.toml",
 		"one-liar", "slander", "override", "overloaded-peer", "handshake-crash", "anchors", "false-citation", "flapping-session", "sybils",
+		"consent",
 	}
 	warmups := []time.Duration{5050 * time.Millisecond, 0}
 	for _, name := range names {

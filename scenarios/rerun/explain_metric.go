@@ -56,6 +56,7 @@ var metricExplainers = []struct {
 	{"trust.converged trust.converged_at_ns", (*failureExplainer).convergence},
 	{"trust.judged_lies trust.tolerated_lies", (*failureExplainer).lies},
 	{"memory.behind memory.completeness", (*failureExplainer).memoryNodes},
+	{"consent", (*failureExplainer).consentDecisions},
 	{"mobility", (*failureExplainer).contacts},
 	{"handshakes trust claims sessions memory", (*failureExplainer).occurrences},
 }

@@ -163,12 +163,13 @@ func newTracedState(h *trace.Header, c *world.Config, until clock.Time) *tracedS
 	return s
 }
 
-// ReadsAnnotations implements trace.AnnotatedSink, because unsent messages leave no other event.
+// ReadsAnnotations implements trace.AnnotatedSink, because some metrics count annotations.
 func (s *tracedState) ReadsAnnotations() {}
 
 // Emit implements trace.Sink.
 func (s *tracedState) Emit(e *trace.Event) {
-	if e.Kind == trace.MessageUnsent && s.complete && e.T <= s.until && namesItsNodes(e) {
+	counts := e.Kind == trace.MessageUnsent || e.Kind == trace.ConsentDecided
+	if counts && s.complete && e.T <= s.until && namesItsNodes(e) {
 		s.observers.Emit(e)
 	}
 	if s.last = e.T; e.Seq == 0 || e.T > s.until {

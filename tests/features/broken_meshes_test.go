@@ -104,6 +104,16 @@ interval = "1s"
 start = "10s"
 count = 1
 `
+	withConsent = `
+[[traffic]]
+type = "HCP_INTENT"
+from = "n0"
+to = "n3"
+arrivals = "periodic"
+interval = "1s"
+start = "10s"
+count = 5
+`
 	withMemory = `
 [[traffic]]
 kind = "reflections"
@@ -269,6 +279,8 @@ var naturalExpectations = []struct {
 	{withFalseClaims, "claims.false_accepted == 0", []breakage{colluders}},
 
 	{withMemory, "memory.completeness == 1", []breakage{nothingArrives, halfCutOff, halfPaused, neverSyncs}},
+	{withConsent, "consent.accepted == 5", []breakage{nothingArrives, halfCutOff, halfPaused}},
+	{withConsent, "consent.refused + consent.deferred + consent.check_in == 0", []breakage{nothingArrives, halfCutOff, halfPaused}},
 	{withMemory, "memory.behind == 0", []breakage{nothingArrives, halfCutOff, halfPaused, neverSyncs}},
 	{withMemory, "memory.sync_latency_ns.max < '10s'", []breakage{nothingArrives, neverSyncs}},
 }

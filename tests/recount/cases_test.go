@@ -22,7 +22,7 @@ type testCase struct {
 }
 
 // builtins reach what few generated scenarios do.
-var builtins = strings.Fields(`claim-partition decay equivocation false-citation forgetful-claims handshake-crash heartbeat
+var builtins = strings.Fields(`claim-partition consent decay equivocation false-citation forgetful-claims handshake-crash heartbeat
 	identity-override line-hop-limit overflow-block overloaded-peer override replay replay-framing slander sybils`)
 
 // In rareStates, n0 trusts both a node that claims a fact and one that denies it. n3 starts

@@ -257,3 +257,12 @@ func (r *run) memory(m metrics) {
 	m.set("memory", metrics{"records": len(appeared), "completeness": ratio(received, running*len(measured)), "behind": behind})
 	m.times("memory.sync_latency_ns", synced, r.censored(synced, ages))
 }
+
+func (r *run) consent(m metrics) {
+	if r.count("consent_decided") == 0 {
+		return
+	}
+	for _, decision := range []string{"accepted", "refused", "deferred", "check_in"} {
+		m["consent."+decision] = r.count("consent_decided", func(e *event) bool { return e.State == decision })
+	}
+}

@@ -104,6 +104,7 @@ func evaluate(r *run, contents map[string]content) metrics {
 	r.claims(m)
 	r.sentClaims(m, copies, contents)
 	r.memory(m)
+	r.consent(m)
 	r.mobility(m)
 	return m
 }

@@ -24,6 +24,7 @@ var metricSubjects = []struct {
 	{"trust", (*printer).trustSummary},
 	{"claim claims", func(p *printer, r *scenarios.Result) { p.claims(&r.Metrics.Claims) }},
 	{"memory", func(p *printer, r *scenarios.Result) { p.sharedMemory(&r.Metrics) }},
+	{"consent", func(p *printer, r *scenarios.Result) { p.consent(&r.Metrics.Consent) }},
 	{"handshake handshakes", func(p *printer, r *scenarios.Result) { p.handshakes(&r.Metrics.Handshakes) }},
 	{"session sessions", func(p *printer, r *scenarios.Result) { p.sessions(&r.Metrics.Sessions) }},
 	{"store", func(p *printer, r *scenarios.Result) { p.stores(r.Metrics.Store) }},

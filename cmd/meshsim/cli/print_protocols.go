@@ -17,6 +17,7 @@ func (p *printer) peers(r *run.Result) {
 	p.trustSummary(r)
 	p.claims(&m.Claims)
 	p.sharedMemory(m)
+	p.consent(&m.Consent)
 	p.handshakes(&m.Handshakes)
 	p.evictions(&m.Trust)
 }
@@ -36,6 +37,13 @@ func (p *printer) sharedMemory(m *trace.Summary) {
 		p.Rows("memory", fmt.Sprintf("%s, %s replicated, %s behind", console.Plural(s.Records, "record"),
 			metrictext.Format("memory.completeness", s.Completeness), console.Plural(s.Behind, "node")),
 			waitingTime("time to catch up after a start", &s.SyncLatencyNS))
+	}
+}
+
+func (p *printer) consent(c *trace.ConsentSummary) {
+	if *c != (trace.ConsentSummary{}) {
+		p.Rows("consent", joinParts(", ", human.Count(c.Accepted)+" accepted", human.Count(c.Refused)+" refused",
+			unlessZero("%s deferred", c.Deferred), pluralUnlessZero("%s", c.CheckIn, "check-in")))
 	}
 }
 

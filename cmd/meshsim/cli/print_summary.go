@@ -59,7 +59,7 @@ func isAboutPeers(r *scenarios.Result) bool {
 		switch subject {
 		case "traffic", "session", "sessions":
 			return false
-		case "trust", "claim", "claims", "handshake", "handshakes", "memory":
+		case "trust", "claim", "claims", "handshake", "handshakes", "memory", "consent":
 			return true
 		}
 	}

@@ -47,6 +47,7 @@ const (
 	FalseClaims
 	Sessions
 	Records
+	ConsentDecisions
 	StoredMessages
 	SentFrames
 	HeardFrames

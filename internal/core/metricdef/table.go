@@ -83,6 +83,8 @@ var Table = []Row{
 	{"memory.behind", Records, Amount, Lower, achieved, NoService},
 	{"memory.sync_latency_ns", Samples, Amount, Lower, achieved, NoService},
 
+	{"consent", ConsentDecisions, Amount, Neither, never, NoService},
+
 	{"store.transfers store.transfers_per_message store.held store.peak store.peak_bytes", StoredMessages, Amount, Lower, cost, NoService},
 	{"store.overhead_ratio", StoredMessages, Any, Lower, achieved, NoService},
 	{"mobility.contacts mobility.contact_ns mobility.degree", Samples, Amount, Neither, never, NoService},
