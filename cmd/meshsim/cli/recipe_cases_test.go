@@ -42,10 +42,18 @@ knowledge.facts = [{ id = "charter", known_by = "*" }, { id = "bridge", known_by
 `
 	recipeOneClaim = `action = [{ kind = "claim", node = "n1", peer = "n2", fact = "bridge", at = "12s" }]
 `
+	recipeRevocation = `action = [{ kind = "set_human", node = "n2", consent = "revoked", at = "1s" }]
+`
+	recipeIntents = `traffic = [{ type = "HCP_INTENT", from = "n1", to = "n2", rate = "1/s", start = "5s" }]
+`
 )
 
 // loopingRoutes is the file loop.csv, in which n0 and n1 point at each other.
 const loopingRoutes = "node,destination,next\nn0,n2,n1\nn1,n2,n0\n"
+
+// implicitGrant undoes recipeRevocation with an action that omits the key consent.
+const implicitGrant = `action=[{kind="set_human",node="n2",consent="revoked",at="1s"},` +
+	`{kind="set_human",node="n2",pressure=10,at="20s"}]`
 
 // someLateAndSomeUnsent has two faults that each affect less than 5 % of recipeMessages, but more together.
 const someLateAndSomeUnsent = `fault=[{kind="crash",nodes="*",at="38700ms"},` +
@@ -206,6 +214,11 @@ var recipeCases = map[string]map[string]recipeCase{
 			needs:       []string{recipeOneClaim},
 			breaks:      []string{`fault[0].groups=[["n11"],["*"]]`, `knowledge.facts[1].known_by=["n0","n1","n3"] fault[0].until=39s`},
 			vacuousWith: withCrashedSenders, // that partition ends before the claim
+		},
+		"nothing is accepted without consent": {
+			needs:  []string{recipeRevocation, recipeIntents},
+			breaks: []string{implicitGrant, `action[0].consent=limited`, `action[0].at=20s`},
+			passes: []string{`action[0].at=20s measure.warmup=21s`},
 		},
 		"a slow reader loses nothing": {
 			with:      `duration=45s`,
