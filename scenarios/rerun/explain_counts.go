@@ -32,7 +32,10 @@ func field(s *trace.Summary, metric string) reflect.Value {
 			v = v.Elem()
 		}
 		fields := reflect.VisibleFields(v.Type())
-		i := slices.IndexFunc(fields, func(f reflect.StructField) bool { return strings.TrimSuffix(f.Tag.Get("json"), ",omitempty") == key })
+		i := slices.IndexFunc(fields, func(f reflect.StructField) bool {
+			name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+			return name == key
+		})
 		v = v.FieldByIndex(fields[i].Index)
 	}
 	return v
