@@ -3,6 +3,7 @@ package validate
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -38,12 +39,13 @@ func lintImplicitGrants(s *schema.Scenario, r *schema.Report, m *topology.Mesh) 
 	}
 }
 
-// textOmitsConsent reports whether the user's text has an action without the key consent. Copies and
-// records can't tell: they come from the canonical form, which drops an explicit default too.
+// textOmitsConsent reports whether the user's text has an action without the key consent. Copies, records
+// and kept files can't tell: they come from the canonical form, which drops an explicit default too.
 func textOmitsConsent(src *schema.Origin, action string) bool {
 	_, allReplaced := src.Set["action"]
 	_, replaced := src.Set[action]
-	if src.Exec.Recorded || allReplaced || replaced {
+	isGenerated := src.Exec.Recorded || strings.HasSuffix(src.Name, ".kept.toml")
+	if isGenerated || allReplaced || replaced {
 		return false
 	}
 	return src.Gives(action+".kind") && !src.Gives(action+".consent")

@@ -93,3 +93,12 @@ func TestConsentInCopiesAndGoCode(t *testing.T) {
 	s.Actions[3].Kind = schema.SetHuman{Clarity: 100}
 	assert.Contains(t, scenariotest.Warnings(s), implicitGrant)
 }
+
+func TestKeptFilesDoNotWarnAboutConsent(t *testing.T) {
+	text := "version = 5\n" + strings.Replace(consentRequests, `, consent = "granted"`, "", 1)
+	for name, warns := range map[string]bool{"x.toml": true, "x.kept.toml": false} {
+		s, err := scenarios.LoadBytes([]byte(text), name)
+		require.NoError(t, err)
+		assert.Equal(t, warns, strings.Contains(scenariotest.Warnings(s), implicitGrant), name)
+	}
+}
