@@ -137,7 +137,7 @@ var recipeCases = map[string]map[string]recipeCase{
 			setup:     recipeTrust + recipeSplit,
 			needs:     []string{recipeFacts, recipeLiar},
 			breaks:    []string{`knowledge.facts[0].known_by=["n4..n11"]`, `traffic[0].interval=25s`},
-			failsWith: []string{withCrashedSenders},
+			failsWith: []string{withCrashedSenders}, // that partition heals 13 s before the second lie
 		},
 		"every liar is blocked": {
 			setup:  recipeTrust,
