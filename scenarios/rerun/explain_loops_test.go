@@ -15,6 +15,7 @@ import (
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 const (
@@ -106,7 +107,6 @@ func TestLoopCounterWarns(t *testing.T) {
 		"healthy":         {scenario: brokenRing, condition: noLoops},
 		"no relays":       {scenario: loopRing + `routing.strategy = "direct"`, condition: noLoops},
 		"flood":           {scenario: isolated + "\nrouting.strategy = 'flood'", condition: noLoops},
-		"broadcasts":      {scenario: strings.Replace(isolated, `to = "n2"`, `to = "*"`, 1), condition: noLoops},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var causes []string
@@ -119,4 +119,20 @@ func TestLoopCounterWarns(t *testing.T) {
 			assert.Equal(t, c.want, strings.Join(causes, " "))
 		})
 	}
+}
+
+// deadEnd has no next hop for any message.
+type deadEnd struct{}
+
+func (deadEnd) Next(_ mesh.View, _ *mesh.Envelope, _ sim.NodeID, buf []sim.NodeID) []sim.NodeID {
+	return buf
+}
+
+func TestLoopWarningIgnoresBroadcasts(t *testing.T) {
+	broadcasts := strings.Replace(loopRing, `to = "n2"`, `to = "*"`, 1)
+	options := scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return deadEnd{}, nil }}
+	r := run(t, expecting(t, broadcasts, "drops.loop == 0"), options)
+	require.True(t, r.OK)
+	require.Positive(t, r.Metrics.Traffic.LostTo(trace.NoRoute.ExactCause()))
+	assert.NotContains(t, fmt.Sprint(r.Warnings), "routing loop")
 }

@@ -105,7 +105,7 @@ func (q *failureExplainer) listMissing(d *deliveries, lost, overdue []missing) e
 		}
 		return q.congestion(d, lost, overdue)
 	case len(d.lost)+len(d.overdue) > 0:
-		q.addAnswer("no message is missing for that reason")
+		q.addAnswer("%s counts none of the missing deliveries", d.read.Metric)
 	case len(d.undecided) > 0:
 		q.addOnce("every message arrived, except those too recent to count")
 	default:
