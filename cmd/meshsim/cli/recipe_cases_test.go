@@ -215,6 +215,12 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks:      []string{`fault[0].groups=[["n11"],["*"]]`, `knowledge.facts[1].known_by=["n0","n1","n3"] fault[0].until=39s`},
 			vacuousWith: withCrashedSenders, // that partition ends before the claim
 		},
+		"the held claim is accepted in the end": {
+			with:   `traffic[0].interval=1s`,
+			setup:  recipeWitnesses + recipeFacts + recipeSplit,
+			needs:  []string{recipeOneClaim},
+			breaks: []string{`fault[0].until=40s`, `knowledge.facts[1].known_by=["n1"]`},
+		},
 		"nothing is accepted without consent": {
 			needs:  []string{recipeRevocation, recipeIntents},
 			breaks: []string{implicitGrant, `action[0].consent=limited`, `action[0].at=20s`},
