@@ -13,12 +13,13 @@ import (
 )
 
 // lintLearning warns about links that routing protocols can't use: those in one direction
-// only, and those whose mtu is too small for control messages.
+// only, those that lose too many hellos, and those whose mtu is too small for control messages.
 func lintLearning(b *build.Builder, r *schema.Report) {
 	if !b.Scenario.Routing.Learns() {
 		return
 	}
 	lintOneWay(b, r)
+	lintWeakLinks(b, r)
 	if !isIntended(b.Scenario, "drops.mtu") {
 		lintControlMTU(b, r)
 	}

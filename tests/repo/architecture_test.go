@@ -39,7 +39,7 @@ var offRunPath = []string{
 
 // confined lists in which files other modules may be imported. Tests are exempt.
 var confined = map[string][]string{
-	"gonum.org/v1/":               {"scenarios/campaign/sweep/statistics.go", "netmodel/graph/*.go", "netmodel/graph/draw/*.go", "netmodel/generat*.go"},
+	"gonum.org/v1/":               {"scenarios/campaign/sweep/statistics.go", "netmodel/graph/*.go", "netmodel/graph/draw/*.go", "netmodel/generat*.go", "internal/core/backbone/*.go"},
 	"github.com/BurntSushi/toml":  {"scenarios/schema/*.go", "tests/planted/edits.go"},
 	"github.com/anishathalye/":    {"scenarios/history/*.go"},
 	"github.com/bmatcuk/":         {"cmd/meshsim/cli/files.go"},

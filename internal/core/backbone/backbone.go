@@ -1,0 +1,49 @@
+// Package backbone finds the links that a mesh needs: those of its minimum spanning tree.
+package backbone
+
+import (
+	"cmp"
+	"slices"
+
+	"gonum.org/v1/gonum/graph/path"
+	"gonum.org/v1/gonum/graph/simple"
+
+	"meshsim/sim"
+)
+
+// Link is one direction of a link.
+type Link struct {
+	From, To sim.NodeID
+	Cost     float64 // such as its loss or latency
+}
+
+// Split divides links into the two-way links that connect the mesh at the least cost, and the rest. Every detour
+// around a needed link has a link that costs at least as much. Both lists begin with the costliest link, and
+// have only the costlier direction of each. The order of the input decides ties.
+func Split(links []Link) (needed, spare []Link) {
+	links = slices.Clone(links)
+	slices.SortStableFunc(links, func(a, b Link) int { return cmp.Compare(b.Cost, a.Cost) })
+
+	var pairs []Link
+	ranks := map[[2]sim.NodeID]int{}
+	twoWay := simple.NewWeightedUndirectedGraph(0, 0)
+	for _, l := range links {
+		if rank, hasReverse := ranks[[2]sim.NodeID{l.To, l.From}]; hasReverse {
+			// Kruskal breaks ties in map order, so the weights are ranks, which have none.
+			twoWay.SetWeightedEdge(simple.WeightedEdge{F: simple.Node(l.From), T: simple.Node(l.To), W: float64(-rank)})
+		} else {
+			ranks[[2]sim.NodeID{l.From, l.To}] = len(pairs)
+			pairs = append(pairs, l)
+		}
+	}
+	tree := simple.NewWeightedUndirectedGraph(0, 0)
+	path.Kruskal(tree, twoWay)
+	for _, l := range pairs {
+		if tree.HasEdgeBetween(int64(l.From), int64(l.To)) {
+			needed = append(needed, l)
+		} else {
+			spare = append(spare, l)
+		}
+	}
+	return needed, spare
+}

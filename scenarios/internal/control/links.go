@@ -1,0 +1,153 @@
+package control
+
+import (
+	"cmp"
+	"slices"
+
+	"meshsim/internal/core/backbone"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+)
+
+// linkProperty is a respect in which one link can be worse than the others.
+type linkProperty struct {
+	key     string
+	cost    func(*schema.Link) float64 // grows as the link gets worse
+	improve func(entry *schema.Links, median schema.Link)
+}
+
+const lossKey = "loss"
+
+var linkProperties = []linkProperty{
+	{
+		key:     lossKey,
+		cost:    func(l *schema.Link) float64 { return float64(l.Loss) },
+		improve: func(e *schema.Links, _ schema.Link) { e.Loss = new(schema.Ratio) },
+	},
+	{
+		key:     "bandwidth",
+		cost:    func(l *schema.Link) float64 { return costOfLimit(l.Bandwidth) },
+		improve: func(e *schema.Links, median schema.Link) { e.Bandwidth = &median.Bandwidth },
+	},
+	{
+		key: "latency",
+		cost: func(l *schema.Link) float64 {
+			mean, _ := topology.MeanLatency(l.Latency)
+			return float64(mean)
+		},
+		improve: func(e *schema.Links, median schema.Link) { e.Latency = &median.Latency },
+	},
+	{
+		key:     "mtu",
+		cost:    func(l *schema.Link) float64 { return costOfLimit(l.MTU) },
+		improve: func(e *schema.Links, median schema.Link) { e.MTU = new(cmp.Or(median.MTU, largestMTU)) },
+	},
+}
+
+const largestMTU = 1 << 30
+
+// costOfLimit returns the cost of a capacity, where 0 means unlimited.
+func costOfLimit[T ~int64](limit T) float64 {
+	if limit <= 0 {
+		return 0
+	}
+	return 1 / float64(limit)
+}
+
+// badLinks tries to improve the links that are far worse than most, and keeps as few changes as it can.
+// It begins with the worst link that the mesh needs, since routes may well avoid the others.
+func (c *Search) badLinks() []Trial {
+	m, err := c.Scenario.Mesh()
+	if err != nil || len(m.Links) == 0 {
+		return nil
+	}
+	for _, property := range linkProperties {
+		if property.key == lossKey && !c.Original.Lossy {
+			continue
+		}
+		needed, spare := property.suspects(m, c.Scenario.Link)
+		all := slices.Concat(needed, spare)
+		for _, n := range slices.Compact([]int{min(1, len(needed)), len(needed), len(all)}) {
+			if n == 0 {
+				continue
+			}
+			if passed := c.Try(all[:n]); passed != nil {
+				return []Trial{c.narrow(passed[0])}
+			}
+		}
+	}
+	return nil
+}
+
+// suspects returns a change for each of the worst links, the worst first; see backbone.Split.
+func (p linkProperty) suspects(m *scenarios.Mesh, defaults schema.Link) (needed, spare Repair) {
+	const farWorse, maxSuspects = 4, 8
+	links := make([]backbone.Link, len(m.Links))
+	for i := range m.Links {
+		l := &m.Links[i]
+		links[i] = backbone.Link{From: l.From, To: l.To, Cost: p.cost(&l.Link)}
+	}
+	slices.SortStableFunc(links, func(a, b backbone.Link) int { return cmp.Compare(b.Cost, a.Cost) })
+	median := links[len(links)/2]
+	limit := farWorse * median.Cost
+	if p.key == lossKey { // a link that loses most packets is bad on any map, unless [link] is to blame
+		limit = max(min(2*median.Cost, float64(sim.One/2)), p.cost(&defaults))
+	}
+	if links[0].Cost <= limit {
+		return nil, nil
+	}
+	changesOf := func(links []backbone.Link) (changes Repair) {
+		for _, l := range links {
+			if l.Cost > limit && len(changes) < maxSuspects {
+				changes = append(changes, p.change(m.Nodes[l.From].ID, m.Nodes[l.To].ID, m.Link(median.From, median.To).Link))
+			}
+		}
+		return changes
+	}
+	neededLinks, spareLinks := backbone.Split(links)
+	return changesOf(neededLinks), changesOf(spareLinks)
+}
+
+// change improves both directions of a link.
+func (p linkProperty) change(from, to string, median schema.Link) Change {
+	a, b := min(from, to), max(from, to)
+	improve := func(e *schema.Links) { p.improve(e, median) }
+	value, _ := valueAfter(schema.Links{}, p.key, improve)
+	return Change{Kind: Link, Name: a + " – " + b, Value: p.key + " = " + value, Apply: func(s *scenarios.Scenario) {
+		changeLink(s, a, b, improve)
+		changeLink(s, b, a, improve)
+	}}
+}
+
+// changeLink changes the entry for one direction of a link, if the scenario still has it.
+func changeLink(s *scenarios.Scenario, from, to string, change func(*schema.Links)) {
+	m, err := s.Mesh()
+	if err != nil {
+		return
+	}
+	find := func(from, to string) *topology.MeshLink { // entries may name nodes by their labels
+		a, hasFrom := m.Lookup(from)
+		b, hasTo := m.Lookup(to)
+		if !hasFrom || !hasTo {
+			return nil
+		}
+		return m.Link(a, b)
+	}
+	link := find(from, to)
+	if link == nil {
+		return
+	}
+	i := slices.IndexFunc(s.Links, func(e schema.Links) bool {
+		if ends := e.Between; len(ends) == 2 {
+			return find(ends[0], ends[1]) == link || find(ends[1], ends[0]) == link
+		}
+		return find(e.From, e.To) == link
+	})
+	if i < 0 {
+		i = len(s.Links)
+		s.Links = append(s.Links, schema.Links{From: from, To: to})
+	}
+	change(&s.Links[i])
+}
