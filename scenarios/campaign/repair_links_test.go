@@ -30,11 +30,11 @@ duration = "4s"
 traffic = [{ from = "n0", to = "n5", rate = "10/s" }]
 expect = [{ at_end = "traffic.delivery_ratio > '85%' && traffic.latency_ns.p50 < '50ms'" }]
 `
-	const oneEntry, allLoss = "without the settings of link n2 – n3", "without random loss on any link"
+	const allLoss = "without random loss on any link"
 	for _, c := range []struct{ source, key, usual, middle, want string }{
-		{"entries", "bandwidth", "20Mbit/s", "10kbit/s", oneEntry},
-		{"entries", "latency", "2ms", "600ms", oneEntry},
-		{"entries", "loss", "0.1%", "60%", oneEntry},
+		{"entries", "bandwidth", "20Mbit/s", "10kbit/s", `with bandwidth = "20Mbit/s" on link n2 – n3`},
+		{"entries", "latency", "2ms", "600ms", `with latency = "2ms" on link n2 – n3`},
+		{"entries", "loss", "0.1%", "60%", `with loss = "0%" on link n2 – n3`},
 		{"entries", "loss", "20%", "25%", allLoss},
 		{"file", "loss", "20%", "25%", allLoss},
 		{"file", "loss", "0.1%", "60%", `with loss = "0%" on link n2 – n3`},
@@ -77,4 +77,23 @@ expect = [{ stays = "!session('n0', 'n1').up", from = "5s" }]
 `
 	assert.Equal(t, []string{"session.heartbeat_timeout=1s"}, workingRepair(t, load(t, deadPeer)).Set)
 	assert.Contains(t, workingRepair(t, load(t, deadPeer+"session.heartbeat = '5s'")).Set, "session.heartbeat=250ms")
+}
+
+func TestRepairsPreferTheLinksThatTheMeshNeeds(t *testing.T) {
+	const mostlyUseless = `version = 5
+duration = "4s"
+topology = { kind = "line", nodes = 7 }
+routing.metric = "etx"
+traffic = [{ from = "n0", to = "n6", rate = "10/s" }]
+expect = [{ at_end = "traffic.delivery_ratio > '85%'" }]
+links = [
+  { between = ["n0", "n1"], loss = "60%" },
+  { between = ["n1", "n3"], loss = "95%" }, { between = ["n1", "n4"], loss = "95%" },
+  { between = ["n2", "n4"], loss = "95%" }, { between = ["n2", "n5"], loss = "95%" },
+`
+	s := load(t, mostlyUseless+"]")
+	assert.Equal(t, []string{"links[0].loss=0%"}, campaign.Repairer{Attempts: 1}.Repair(s, runWith(t, s)).Set)
+
+	s = load(t, mostlyUseless+`{ between = ["n5", "n6"], loss = "70%" }]`)
+	assert.Equal(t, `it passes with loss = "0%" on links n5 – n6, n0 – n1`, workingRepair(t, s).String())
 }

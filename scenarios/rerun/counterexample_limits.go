@@ -121,8 +121,8 @@ func (s *trustSurvey) noteUnconvinced(x subject) {
 		s.noteLimit("%s received a valid proof against %s, but its trust model did not block for it", node, peer)
 		return
 	case !canCheck:
-		s.noteLimit(`%s can't check %q (known_by), so with trust.warnings = "proof" it ignores the proof against %s; `+
-			`"first_hand" and "relay" accept hearsay, including slander`, node, s.uncheckableFact(x.node, convictions[0]), peer)
+		s.noteLimit(`%s can't check %q (known_by), so with trust.warnings = "proof" it ignores the proof against %s`,
+			node, s.uncheckableFact(x.node, convictions[0]), peer)
 		return
 	case s.hasHeardProof(x):
 		return

@@ -63,6 +63,8 @@ func (c *Search) badLinks() []Trial {
 	if err != nil || len(m.Links) == 0 {
 		return nil
 	}
+	release := c.reserveHalf()
+	defer release()
 	for _, property := range linkProperties {
 		if property.key == lossKey && !c.Original.Lossy {
 			continue
@@ -74,6 +76,7 @@ func (c *Search) badLinks() []Trial {
 				continue
 			}
 			if passed := c.Try(all[:n]); passed != nil {
+				release()
 				return []Trial{c.narrow(passed[0])}
 			}
 		}

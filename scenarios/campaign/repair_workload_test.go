@@ -1,0 +1,65 @@
+package campaign_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/scenarios/campaign"
+)
+
+func TestRepairsNameKnowledgeAndTraffic(t *testing.T) {
+	t.Parallel()
+	const healthy = `version = 5
+duration = "10s"
+topology = { kind = "line", nodes = 3 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "1s" }]
+expect = [{ at_end = "trust.levels.trusted == 6" }]
+`
+	for key, mistake := range map[string][2]string{
+		"knowledge.facts[0].known_by": {`"*"`, `["n0"]`},
+		"knowledge.facts[0].wrong_at": {`"*"`, `"*", wrong_at = ["n1"]`},
+		"traffic[0].interval":         {`"1s"`, `"12s"`},
+		"traffic[0].start":            {`"1s"`, `"1s", start = "9.5s"`},
+		"traffic[0].stop":             {`"1s"`, `"1s", stop = "0.5s"`},
+		"traffic[0].count":            {`"1s"`, `"1s", count = 1`},
+		"traffic[0].from":             {`"1s"`, `"1s", from = "n0"`},
+		"traffic[0].to":               {`"each"`, `["n0", "n1"]`},
+	} {
+		t.Run(key, func(t *testing.T) {
+			s := load(t, strings.Replace(healthy, mistake[0], mistake[1], 1))
+			assert.Contains(t, workingRepair(t, s).String(), key)
+		})
+	}
+}
+
+func TestMoreTrafficIsNoRepairForLosses(t *testing.T) {
+	t.Parallel()
+	s := load(t, `version = 5
+duration = "10s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ rate = "5/s", stop = "2s" }]
+fault = [{ kind = "link_down", links = ["n0-n1"], at = "1s", until = "2s" }]
+expect = [{ at_end = "traffic.availability > '80%'" }]`)
+	assert.True(t, runWith(t, s, "traffic[0].stop=10s").OK)
+	if fix := workingRepair(t, s).Fix; fix != nil {
+		assert.NotContains(t, fix.String(), "traffic")
+	}
+}
+
+func TestMessagesThatTheEndCutsOffNeedADrain(t *testing.T) {
+	t.Parallel()
+	const text = `version = 5
+duration = "10s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms" }]
+expect = [{ at_end = "traffic.delivered == traffic.sent" }]
+`
+	assert.Equal(t, []string{"duration=11s", "measure.drain=1s"}, workingRepair(t, load(t, text+"link.latency = '500ms'")).Set)
+
+	overloaded := load(t, text+"link.bandwidth = '15kbit/s'")
+	assert.Contains(t, campaign.Repairer{Attempts: 12}.Repair(overloaded, runWith(t, overloaded)).String(), "link.bandwidth")
+}
