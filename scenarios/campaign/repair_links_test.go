@@ -16,7 +16,7 @@ import (
 // workingRepair returns the repair of a failure, and checks that its --set flags make the run pass.
 func workingRepair(t *testing.T, s *scenarios.Scenario) *campaign.Repair {
 	t.Helper()
-	repair := campaign.Repairer{Attempts: 12}.Repair(s, runWith(t, s))
+	repair := campaign.Repairer{Attempts: 20}.Repair(s, runWith(t, s))
 	require.NotNil(t, repair)
 	repaired, err := s.With(scenarios.WithSet(repair.Set...))
 	require.NoError(t, err)

@@ -17,17 +17,18 @@ topology = { kind = "line", nodes = 3 }
 handshake.auto = "all"
 knowledge.facts = [{ id = "f", known_by = "*" }]
 traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "1s" }]
-expect = [{ at_end = "trust.levels.trusted == 6" }]
+adversary = [{ nodes = "n2", behaviour = "lie", at = "3s", until = "8s" }]
+expect = [{ at_end = "trust('n0', 'n2') == 'blocked' && trust('n0', 'n1') == 'trusted'" }]
 `
 	for key, mistake := range map[string][2]string{
-		"knowledge.facts[0].known_by": {`"*"`, `["n0"]`},
+		"knowledge.facts[0].known_by": {`"*"`, `["n1", "n2"]`},
 		"knowledge.facts[0].wrong_at": {`"*"`, `"*", wrong_at = ["n1"]`},
-		"traffic[0].interval":         {`"1s"`, `"12s"`},
+		"traffic[0].interval":         {`"1s"`, `"8s"`},
 		"traffic[0].start":            {`"1s"`, `"1s", start = "9.5s"`},
 		"traffic[0].stop":             {`"1s"`, `"1s", stop = "0.5s"`},
 		"traffic[0].count":            {`"1s"`, `"1s", count = 1`},
 		"traffic[0].from":             {`"1s"`, `"1s", from = "n0"`},
-		"traffic[0].to":               {`"each"`, `["n0", "n1"]`},
+		"traffic[0].to":               {`"each"`, `["n1", "n2"]`},
 	} {
 		t.Run(key, func(t *testing.T) {
 			s := load(t, strings.Replace(healthy, mistake[0], mistake[1], 1))
@@ -60,6 +61,6 @@ expect = [{ at_end = "traffic.delivered == traffic.sent" }]
 `
 	assert.Equal(t, []string{"duration=11s", "measure.drain=1s"}, workingRepair(t, load(t, text+"link.latency = '500ms'")).Set)
 
-	overloaded := load(t, text+"link.bandwidth = '15kbit/s'")
+	overloaded := load(t, text+"link.bandwidth = '12kbit/s'")
 	assert.Contains(t, campaign.Repairer{Attempts: 12}.Repair(overloaded, runWith(t, overloaded)).String(), "link.bandwidth")
 }

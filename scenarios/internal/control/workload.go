@@ -16,7 +16,12 @@ func isWorkload(key string) bool { return isUnder(key, "traffic", "knowledge.fac
 // which would meet almost any expectation.
 func (c *Search) workload() []Trial {
 	c.variedWorkload = true
-	for _, changes := range slices.Concat(c.knowledgeRepairs(), c.trafficRepairs()) {
+	return c.firstFix(slices.Concat(c.knowledgeRepairs(), c.trafficRepairs()))
+}
+
+// firstFix returns the first repair that is a fix, without the changes that it doesn't need.
+func (c *Search) firstFix(repairs []Repair) []Trial {
+	for _, changes := range repairs {
 		if len(changes) == 0 {
 			continue
 		}
