@@ -56,11 +56,11 @@ func TestMessagesThatTheEndCutsOffNeedADrain(t *testing.T) {
 	const text = `version = 5
 duration = "10s"
 topology = { kind = "line", nodes = 2 }
-traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms" }]
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms", start = "10ms" }]
 expect = [{ at_end = "traffic.delivered == traffic.sent" }]
 `
 	assert.Equal(t, []string{"duration=11s", "measure.drain=1s"}, workingRepair(t, load(t, text+"link.latency = '500ms'")).Set)
 
-	overloaded := load(t, text+"link.bandwidth = '12kbit/s'")
+	overloaded := load(t, text+"link.bandwidth = '15kbit/s'")
 	assert.Contains(t, campaign.Repairer{Attempts: 12}.Repair(overloaded, runWith(t, overloaded)).String(), "link.bandwidth")
 }
