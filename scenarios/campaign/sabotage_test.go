@@ -127,11 +127,19 @@ func smallBuiltIns(t *testing.T) (all []*scenarios.Scenario) {
 	return all
 }
 
-// TestSabotage breaks passing scenarios in known ways. Blame should name the break and at most one other
-// cause, and undoing the break should repair the shrunk scenario.
+// TestSabotage breaks passing scenarios in known ways. The cause should name the break,
+// and undoing the break should repair the shrunk scenario.
 func TestSabotage(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
+	t.Run("random", judgeRandomBreaks)
+	for _, m := range mistakes {
+		t.Run("mistake/"+m.file+"/"+m.key, m.judge)
+	}
+}
+
+// judgeRandomBreaks allows blame one other cause besides the break.
+func judgeRandomBreaks(t *testing.T) {
 	r, passing := rand.New(rand.NewPCG(*breakSeed, 0)), smallBuiltIns(t)
 	generators := []func(*rand.Rand, *scenarios.Scenario) sabotage{addFault, addAdversary, changeSetting}
 	var named, repaired int
@@ -158,7 +166,7 @@ func TestSabotage(t *testing.T) {
 		if smallVerdict(small.Scenario, 1e6) == scenarios.Passed {
 			repaired++
 		} else {
-			t.Logf("%s, %s %s: not repaired; %v", b.broken.Name, b.kind, b.name, small.Repair)
+			t.Logf("%s, %s %s: not repaired; %v\n%s", b.broken.Name, b.kind, b.name, small.Repair, small.Scenario.TOML())
 		}
 	}
 	t.Logf("of %d breaks in %d scenarios, %d named and %d repaired", *breakCount, len(passing), named, repaired)

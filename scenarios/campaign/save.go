@@ -74,14 +74,11 @@ func (w *Saver) moveOtherResult(path string) error {
 }
 
 // notes returns sentences to append to the file's comment, or "".
-func (s *Shrunk) notes() (text string) {
+func (s *Shrunk) notes() string {
 	if s.Repair != nil && s.Repair.NewLinks {
-		text = " It has links that the original lacks."
+		return " It has links that the original lacks."
 	}
-	if s.Caveat != "" {
-		text += " Note: " + s.Caveat + "."
-	}
-	return text
+	return ""
 }
 
 // saveBrokenServer writes r.VacuousFile. Without the generated faults in it, the server's logs would be out of reach.

@@ -3,6 +3,7 @@ package campaign_test
 import (
 	"testing"
 	"testing/fstest"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -67,4 +68,47 @@ expect = [{ at_end = "traffic.lost == 0" }]
 	for _, setting := range []string{"anchors = ", "max_hops = 7", "max_hops = 13"} {
 		assert.Contains(t, string(got.Scenario.TOML()), setting)
 	}
+}
+
+// Any smaller workload would fail too, even after the user has corrected the bound.
+func TestShrinkingWithoutARepairKeepsTheWorkloadAndItsTime(t *testing.T) {
+	t.Parallel()
+	got, err := campaign.Shrinker{}.Shrink(load(t, `version = 5
+duration = "4s"
+topology = { kind = "line", nodes = 5 }
+traffic = [{ from = "n1", to = "n3", arrivals = "periodic", interval = "1s", count = 3 }]
+expect = [{ at_end = "traffic.delivered == 3000000" }]
+`))
+	require.NoError(t, err)
+	require.Empty(t, got.Repair.Causes)
+	assert.NotEmpty(t, got.Kept)
+	assert.EqualValues(t, 3, runWith(t, got.Scenario).Metrics.Traffic.Delivered)
+}
+
+func TestShrinkingStopsHalvingAtAReadableTime(t *testing.T) {
+	t.Parallel()
+	got, err := campaign.Shrinker{}.Shrink(load(t, `version = 5
+duration = "10s"
+fuzz.heal_by = "7s"
+topology = { kind = "line", nodes = 2 }
+link.loss = "100%"
+traffic = [{ from = "n0", to = "n1", rate = "5/s" }]
+expect = [{ at_end = "traffic.lost == 0" }]
+`))
+	require.NoError(t, err)
+	assert.Equal(t, 100*time.Millisecond, got.Scenario.Fuzz.HealBy)
+}
+
+// With the default latency, which is the repair, even a line would meet the deadline.
+func TestShrinkingDoesNotSpendAGenerousRepairOnLongerRoutes(t *testing.T) {
+	t.Parallel()
+	got, err := campaign.Shrinker{}.Shrink(load(t, `version = 5
+duration = "1s"
+topology = { kind = "full", nodes = 4 }
+link.latency = "100ms"
+handshake.auto = "all"
+expect = [{ eventually = "handshakes.completed == 12", by = "150ms" }]
+`))
+	require.NoError(t, err)
+	assert.True(t, runWith(t, got.Scenario, "link.latency=40ms").OK, "%s", got.Scenario.TOML())
 }

@@ -112,9 +112,6 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 	if saver.Moved != "" {
 		a.printNote("an earlier result had the same name, and is now " + saver.Moved)
 	}
-	if got.Caveat != "" {
-		a.printNote(got.Caveat)
-	}
 	if a.json {
 		kept := append([]string{}, got.Kept...)
 		return a.printJSON(shrinkDocument{
