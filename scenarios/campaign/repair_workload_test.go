@@ -64,3 +64,48 @@ expect = [{ at_end = "traffic.delivered == traffic.sent" }]
 	overloaded := load(t, text+"link.bandwidth = '15kbit/s'")
 	assert.Contains(t, campaign.Repairer{Attempts: 12}.Repair(overloaded, runWith(t, overloaded)).String(), "link.bandwidth")
 }
+
+func TestSlightOverloadIsNoMissingDrain(t *testing.T) {
+	t.Parallel()
+	const text = `version = 5
+duration = "5s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "25ms", size = 1000 }]
+expect = [{ at_end = "traffic.delivered == traffic.sent" }]
+link.bandwidth = "314kbit/s"`
+	s := load(t, text)
+	failed := runWith(t, s)
+	assert.InDelta(t, 3, failed.Metrics.Traffic.Waiting.Queues, 2)
+	assert.Contains(t, campaign.Repairer{Attempts: 12}.Repair(s, failed).String(), "link.bandwidth")
+}
+
+func TestRepairNamesASourceThatLacksTheFact(t *testing.T) {
+	t.Parallel()
+	s := load(t, `version = 5
+duration = "20s"
+topology = { kind = "line", nodes = 2 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", domain = "ops", known_by = "*" }, { id = "g", domain = "news", known_by = "n0" }]
+knowledge.sources = [{ uri = "wire", tier = "high", says = ["f"] }]
+traffic = [
+  { kind = "facts", domain = "ops", to = "each", interval = "1s", count = 3 },
+  { kind = "claims", domain = "news", source = "wire", from = "n0", interval = "1s", start = "10s", stop = "15s" },
+]
+expect = [{ at_end = "claims.accepted == claims.sent" }]`)
+	assert.Contains(t, workingRepair(t, s).String(), "knowledge.sources[0].says")
+}
+
+func TestShrinkingLeavesTimeForMoreStatements(t *testing.T) {
+	t.Parallel()
+	shrunk, err := campaign.Shrinker{}.Shrink(load(t, `version = 5
+duration = "40s"
+topology = { kind = "line", nodes = 2 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+adversary = [{ nodes = "n1", behaviour = "lie" }]
+traffic = [{ kind = "facts", from = "n1", to = "each", arrivals = "periodic", interval = "5s", start = "4s", count = 1 }]
+expect = [{ at_end = "trust.missed_liars == 0" }]`))
+	if assert.NoError(t, err) {
+		assert.True(t, runWith(t, shrunk.Scenario, "traffic[0].count=6").OK)
+	}
+}

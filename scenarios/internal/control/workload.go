@@ -19,6 +19,14 @@ func (c *Search) workload() []Trial {
 	return c.firstFix(slices.Concat(c.knowledgeRepairs(), c.trafficRepairs()))
 }
 
+// UntriedWorkload varies knowledge and traffic, unless the search has already done so.
+func (c *Search) UntriedWorkload() []Trial {
+	if c.variedWorkload {
+		return nil
+	}
+	return c.workload()
+}
+
 // firstFix returns the first repair that is a fix, without the changes that it doesn't need.
 func (c *Search) firstFix(repairs []Repair) []Trial {
 	for _, changes := range repairs {
@@ -32,14 +40,19 @@ func (c *Search) firstFix(repairs []Repair) []Trial {
 	return nil
 }
 
-// knowledgeRepairs returns a repair for each key of the facts. A repair is empty if it would change no fact.
+// knowledgeRepairs returns a repair for each key of the facts and sources. It is empty if it would change nothing.
 func (c *Search) knowledgeRepairs() []Repair {
 	if !c.Original.UsesTrust && !c.isAboutTrust() {
 		return nil
 	}
+	var allFacts []string
+	for _, f := range c.Scenario.Knowledge.Facts {
+		allFacts = append(allFacts, f.ID)
+	}
 	return []Repair{
 		c.changeFacts("wrong_at", func(f *schema.Fact) { f.WrongAt = nil }),
 		c.changeFacts("known_by", func(f *schema.Fact) { f.KnownBy = schema.NodeList{"*"} }),
+		c.changeSources("says", func(s *schema.Source) { s.Says = slices.Clone(allFacts) }),
 	}
 }
 
@@ -91,37 +104,37 @@ func ofStatements(change func(*schema.Traffic)) func(*schema.Traffic) {
 	}
 }
 
-// changeFacts changes a key of each fact. It finds them by id, since shrinking changes their indexes.
-func (c *Search) changeFacts(key string, change func(*schema.Fact)) (all Repair) {
-	for i, fact := range c.Scenario.Knowledge.Facts {
-		value, differs := valueAfter(fact, key, change)
-		if !differs {
-			continue
-		}
-		apply := func(s *scenarios.Scenario) {
-			if j := slices.IndexFunc(s.Knowledge.Facts, func(f schema.Fact) bool { return f.ID == fact.ID }); j >= 0 {
-				change(&s.Knowledge.Facts[j])
-			}
-		}
-		name := schema.JoinKey(schema.ElementPath("knowledge.facts", i), key)
-		all = append(all, Change{Kind: Setting, Name: name, Value: value, Apply: apply})
-	}
-	return all
+func (c *Search) changeFacts(key string, change func(*schema.Fact)) Repair {
+	facts := func(s *scenarios.Scenario) []schema.Fact { return s.Knowledge.Facts }
+	return changeEntries(c.Scenario, "knowledge.facts", key, facts, func(f schema.Fact) string { return f.ID }, change)
 }
 
-// changeTraffic is like changeFacts for the entries of [[traffic]].
-func (c *Search) changeTraffic(key string, change func(*schema.Traffic)) (all Repair) {
-	for i, entry := range c.Scenario.Traffic {
+func (c *Search) changeSources(key string, change func(*schema.Source)) Repair {
+	sources := func(s *scenarios.Scenario) []schema.Source { return s.Knowledge.Sources }
+	return changeEntries(c.Scenario, "knowledge.sources", key, sources, func(s schema.Source) string { return s.URI }, change)
+}
+
+func (c *Search) changeTraffic(key string, change func(*schema.Traffic)) Repair {
+	traffic := func(s *scenarios.Scenario) []schema.Traffic { return s.Traffic }
+	return changeEntries(c.Scenario, "traffic", key, traffic, func(t schema.Traffic) string { return t.Name }, change)
+}
+
+// changeEntries changes a key of each entry of a table. It finds them by id, since shrinking changes their indexes.
+func changeEntries[T any](
+	original *scenarios.Scenario, table, key string,
+	entries func(*scenarios.Scenario) []T, id func(T) string, change func(*T),
+) (all Repair) {
+	for i, entry := range entries(original) {
 		value, differs := valueAfter(entry, key, change)
 		if !differs {
 			continue
 		}
 		apply := func(s *scenarios.Scenario) {
-			if j := slices.IndexFunc(s.Traffic, func(t schema.Traffic) bool { return t.Name == entry.Name }); j >= 0 {
-				change(&s.Traffic[j])
+			if j := slices.IndexFunc(entries(s), func(e T) bool { return id(e) == id(entry) }); j >= 0 {
+				change(&entries(s)[j])
 			}
 		}
-		name := schema.JoinKey(schema.ElementPath("traffic", i), key)
+		name := schema.JoinKey(schema.ElementPath(table, i), key)
 		all = append(all, Change{Kind: Setting, Name: name, Value: value, Apply: apply})
 	}
 	return all

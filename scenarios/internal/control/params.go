@@ -1,0 +1,46 @@
+package control
+
+import (
+	"time"
+
+	"meshsim/scenarios/schema"
+)
+
+// ParamFix returns a fix that scales one parameter of the custom nodes, or nil. It applies only to lost messages,
+// since tuning would merely hide other bugs.
+func (c *Search) ParamFix() *Trial {
+	if !c.Original.ByLoss() {
+		return nil
+	}
+	params := c.Scenario.NodeDefaults.Params
+	var repairs []Repair
+	for _, factor := range []float64{4, 1. / 4, 16, 1. / 16} {
+		for _, key := range schema.SortedKeys(params) {
+			if value, ok := scaledParam(params[key], factor); ok {
+				repairs = append(repairs, Repair{override(schema.JoinKey("node_defaults.params", key), value)})
+			}
+		}
+	}
+	if passed := c.firstFix(repairs); passed != nil {
+		return &passed[0]
+	}
+	return nil
+}
+
+// scaledParam scales an integer or a duration. The result must be positive, since zero often disables a feature.
+func scaledParam(value any, factor float64) (scaled any, ok bool) {
+	scale := func(n int64) (int64, bool) {
+		product := float64(n) * factor
+		return int64(product), product >= 1 && product < 1<<62
+	}
+	switch v := value.(type) {
+	case int64:
+		return scale(v)
+	case string:
+		if d, err := time.ParseDuration(v); err == nil {
+			n, ok := scale(int64(d))
+			return schema.FormatDuration(time.Duration(n)), ok
+		}
+	}
+	return nil, false
+}
