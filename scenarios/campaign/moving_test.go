@@ -58,7 +58,7 @@ expect = [{ always = "drops.loss == 0" }]`))
 	assert.Less(t, shrunk.Scenario.Duration, 10*time.Second)
 }
 
-func TestSilentBreaksAreATriggerAndFasterHellosTheFix(t *testing.T) {
+func TestFasterHellosRepairSilentBreaks(t *testing.T) {
 	t.Parallel()
 	blamed, err := campaign.Blamer{}.Blame(parseWhole(t, `version = 5
 duration = "30s"
@@ -67,9 +67,7 @@ routing = { strategy = "link_state", silent_breaks = true, hello_interval = "2s"
 traffic = [{ from = "a", to = "b", rate = "10/s", start = "10s", stop = "25s" }]
 expect = [{ at_end = "traffic.delivery_ratio > 0.9" }]`, "plan", "source,target,start,end\na,b,0s,15s\na,c,0s,30s\nb,c,0s,30s\n"))
 	require.NoError(t, err)
-	assert.Equal(t, []string{"routing.silent_breaks=false"}, blamed.Repair.Set)
-	require.NotNil(t, blamed.Repair.Fix)
-	assert.Equal(t, []string{"routing.dead_interval=750ms", "routing.hello_interval=250ms"}, blamed.Repair.Fix.Set)
+	assert.Equal(t, []string{"routing.dead_interval=750ms", "routing.hello_interval=250ms"}, blamed.Repair.Set)
 }
 
 // parseWhole reads a scenario that has its own version and duration.

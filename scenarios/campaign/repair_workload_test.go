@@ -70,7 +70,7 @@ func TestSlightOverloadIsNoMissingDrain(t *testing.T) {
 	const text = `version = 5
 duration = "5s"
 topology = { kind = "line", nodes = 2 }
-traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "25ms", size = 1000 }]
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "25ms", start = "10ms", size = 1000 }]
 expect = [{ at_end = "traffic.delivered == traffic.sent" }]
 link.bandwidth = "314kbit/s"`
 	s := load(t, text)
