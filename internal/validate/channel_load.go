@@ -38,7 +38,7 @@ type airUse struct {
 	sending   []float64 // by node: the fraction of the time from at to until
 	bothWays  bool      // destinations send as much as sources
 	ofTrust   bool      // facts or claims, which trust.pacing limits
-	triggers  *airUse   // for hellos: the advertisements, which lost hellos also cause
+	adverts   *airUse   // for hellos: the advertisements, which lost hellos may trigger
 }
 
 // channel estimates the air time that a scenario offers, without collisions, retries and faults.
@@ -157,7 +157,7 @@ func (c *channel) addHeartbeats(traffic []build.Demand) {
 		beats = append(beats, d)
 	}
 	if beats != nil {
-		u := c.periodic("session.heartbeat", session.Heartbeat)
+		u := c.periodic(heartbeatKey, session.Heartbeat)
 		u.bothWays = true
 		c.send(u, beats)
 	}
@@ -169,8 +169,8 @@ func (c *channel) addRouting() {
 	if !r.Learns() {
 		return
 	}
-	hellos, adverts := c.periodic("routing.hello_interval", r.Hello), c.periodic("routing.advertise_interval", r.Advertise)
-	hellos.triggers = adverts
+	hellos, adverts := c.periodic(helloKey, r.Hello), c.periodic(advertiseKey, r.Advertise)
+	hellos.adverts = adverts
 	config := mesh.RoutingConfig{Names: c.Mesh.IDs()}
 	advertised := 0.0 // air time that one node spends on a round of advertisements
 	for node, links := range c.out {

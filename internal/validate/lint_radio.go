@@ -102,7 +102,7 @@ func (c *channel) peak(loads [][]float64) (most float64, node int, active []int)
 	return most, node, active
 }
 
-// warnBusy warns if the channel at a node is busier than maxBusy. Each use gets an equal part of the limit,
+// warnBusy warns if the channel at a node is busier than maxBusy. Each use gets a part of the limit,
 // and those above their part get a warning with an interval that fits it. Paced uses need no other
 // interval, and count only towards FullChannel.
 func (c *channel) warnBusy(r *schema.Report) {
@@ -120,31 +120,18 @@ func (c *channel) warnBusy(r *schema.Report) {
 		return
 	}
 	active = slices.DeleteFunc(active, func(k int) bool { return c.isPaced(c.uses[k]) })
-	part := room / float64(len(active))
-	fitting := func(u *airUse) float64 { // the least interval, in seconds
-		seconds := u.interval.Seconds() * slices.Max(c.busy(u)) / part
-		if adverts := u.triggers; adverts != nil {
-			// With more frequent hellos, collisions and triggered advertisements feed each other.
-			seconds = max(seconds, adverts.interval.Seconds()*slices.Max(c.busy(adverts))/part/2)
-		}
-		return seconds
+	var needs []float64
+	for _, k := range active {
+		needs = append(needs, slices.Max(loads[k]))
 	}
+	part := c.partOf(room, needs)
 	active = slices.DeleteFunc(active, func(k int) bool {
-		return slices.Max(loads[k]) <= part && fitting(c.uses[k]) <= c.uses[k].interval.Seconds()
+		return slices.Max(loads[k]) <= part && c.fitting(c.uses[k], part) <= c.uses[k].interval.Seconds()
 	})
 	for _, k := range active[:min(len(active), shown)] {
-		u, advice := c.uses[k], "send fewer messages"
-		if seconds := fitting(u); seconds > 0 && seconds < (8760*time.Hour).Seconds() {
-			advice = fmt.Sprintf("an interval of %q would fit", roundUp(seconds))
-		}
-		if isHello := u.triggers != nil; isHello && c.Scenario.Routing.SilentBreaks {
-			advice += ", but would hide silent breaks for longer, which can lose more messages than it saves"
-		}
-		if u.ofTrust {
-			advice = pacingRemedy + advice
-		}
+		u := c.uses[k]
 		r.Warn(u.key, u.value, "the channel at %s is offered frames for %s of the time; frames collide often above %s; %s %s",
-			c.Mesh.Nodes[node].ID, percent(most), percent(maxBusy), advice, intendedHint("radio.busy.max"))
+			c.Mesh.Nodes[node].ID, percent(most), percent(maxBusy), c.busyAdvice(u, part), intendedHint("radio.busy.max"))
 	}
 }
 
@@ -156,12 +143,14 @@ func percent(fraction float64) string {
 }
 
 // roundUp formats a time, rounded up to two digits.
-func roundUp(seconds float64) string {
+func roundUp(seconds float64) string { return schema.FormatDuration(roundedUp(seconds)) }
+
+func roundedUp(seconds float64) schema.Duration {
 	d, unit := schema.Duration(math.Ceil(seconds*1e9)), schema.Duration(1)
 	for d/unit >= 100 {
 		unit *= 10
 	}
-	return schema.FormatDuration((d + unit - 1) / unit * unit)
+	return (d + unit - 1) / unit * unit
 }
 
 // warnTimeouts warns about timers that expire before a question and its answer have been sent.

@@ -166,6 +166,7 @@ func checkRouting(s *schema.Scenario, r *schema.Report) {
 		r.Add("routing.advertise_interval", s.Routing.Advertise, "is less than hello_interval (%s)", schema.FormatDuration(s.Routing.Hello))
 	}
 	checkRouteRepair(s, r)
+	checkPeriodic(s, r)
 }
 
 func checkRouteRepair(s *schema.Scenario, r *schema.Report) {

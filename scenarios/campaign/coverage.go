@@ -126,7 +126,7 @@ func expectedCoverage() []string {
 func (c *Campaign) neverDraws(what string) bool {
 	onlyLatest := []string{
 		"event/request_queued", "event/request_dequeued", "scenario/trust.pacing", "scenario/trust.claims_overflow=fair",
-		"scenario/routing.silent_breaks", "scenario/trust.pacing_rate",
+		"scenario/routing.silent_breaks", "scenario/routing.periodic", "scenario/trust.pacing_rate",
 	}
 	return c.hasUserCode() && slices.Contains(onlyLatest, what)
 }

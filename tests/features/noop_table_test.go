@@ -306,6 +306,8 @@ var noops = []noop{
 	{"routing.damping", pairs, sets(`duration="60s"`, `measure.warmup="50s"`, `traffic=[]`, `topology={kind="grid",rows=5,columns=5}`, `link.latency="300ms"`,
 		`routing={strategy="distance_vector",repair=true,damping=true}`, `fault=[{kind="crash",nodes="n20..n24",at="20s"}]`),
 		"control.transmissions < 1100", sets(`routing.damping=false`)},
+	{"routing.periodic", pairs, sets(`duration="30s"`, `routing={strategy="link_state",periodic=true}`),
+		"routing.convergence_ns > '1s'", sets(`routing.periodic=false`)},
 	{"routing.silent_breaks", pairs, sets(`duration="60s"`, `topology={kind="field",nodes=10,area="400m",range="250m"}`,
 		`mobility=[{kind="random_waypoint",speed="20m/s",pause="0s"}]`, `traffic=[{interval="1s",start="5s"}]`,
 		`routing={strategy="link_state",silent_breaks=true}`), "traffic.lost_by.link_down > 20", sets(`routing.silent_breaks=false`)},

@@ -62,7 +62,7 @@ func TestProtocolsOfModelGuideUnderLossAndCut(t *testing.T) {
 		// Wi-Fi's retries hide this loss, so only unstable routes cost messages.
 		{name: "Babel", medium: wifi, delivery: 0.98, detects: 48 * time.Second},
 		{name: "OLSR", medium: wifi, delivery: 0.98, detects: 20 * time.Second},
-		{name: "B.A.T.M.A.N.", medium: wifi, delivery: 0.98, detects: 5 * time.Second},
+		{name: "B.A.T.M.A.N.", medium: wifi, delivery: 0.98, detects: 20 * time.Second},
 		// Without retries, 0.99³ of the messages arrive. The minimum is four standard errors lower.
 		{name: "OSPF", medium: wire, delivery: 0.9, detects: 40 * time.Second},
 		{name: "Meshtastic", medium: lora, delivery: 0.9},
@@ -116,5 +116,10 @@ func TestExampleOfModelGuideUsesItsTableWithoutWarnings(t *testing.T) {
 		result := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
 		assert.Equal(t, scenarios.Passed, result.Verdict, "seed %d", seed)
 		assert.Empty(t, result.Warnings, "seed %d", seed)
+
+		s, err = scenarios.Load(dir, "community.toml", scenarios.WithSet(fmt.Sprintf("seed=%d", seed), "fault[0].until=45s",
+			`expect=[{settles="all(nodes, # == 'library' or route('library', #).up)", after="failure", limit="10s"}]`))
+		require.NoError(t, err)
+		assert.Equal(t, scenarios.Passed, scenariotest.Run(t, s, scenarios.Options{NoDigest: true}).Verdict, "restart, seed %d", seed)
 	}
 }

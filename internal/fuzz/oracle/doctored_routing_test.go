@@ -156,6 +156,11 @@ action = [{ at = "3s", node = "n0", kind = "block", peer = "n3" }]`,
 	breach{"R18", "routes", tooLittle, rewrite("envelope_sent node=n0 type=LINK_STATE from_time=2500ms", `"age_ns":\d+`, `"age_ns":7`)},
 )
 
+var _ = doctored(routingRing+`routing = { strategy = "link_state", hello_interval = "100ms", advertise_interval = "400ms", periodic = true }
+fault = [{ kind = "crash", nodes = ["n1"], at = "1s", until = "2s" }]`,
+	breach{"R14", "routes", tooMuch, ranWith("routing.periodic=false")}, // a database is sent during the first batch
+)
+
 var _ = doctored(routingRing+`routing = { strategy = "distance_vector", hello_interval = "100ms", advertise_interval = "200ms" }
 traffic = [{ from = "n0", to = "n2", start = "500ms", rate = "1/s", count = 1, arrivals = "periodic" }]
 fault = [{ kind = "crash", nodes = ["n0"], at = "900ms", until = "1100ms", lose = "state" }, { kind = "link_down", links = ["n0-n1"], at = "1s", until = "2s" }]`,

@@ -13,8 +13,8 @@ import (
 // returns it. It is a separate step because users' tests rely on the scenarios of Draw and CloseUp.
 func (d Draft) AnyVersion() Draft { return d.withVersion(false) }
 
-// UpToLatest is like AnyVersion, but also draws version 5, pacing, silent breaks, labels and the fair queue of claims.
-// It is for campaigns without users' code, which may rely on requests leaving at once.
+// UpToLatest is like AnyVersion, but also draws version 5, pacing, silent breaks, periodic adverts, labels and the fair
+// queue of claims. It is for campaigns without users' code, which may rely on requests leaving at once.
 func (d Draft) UpToLatest() Draft { return d.withVersion(true) }
 
 func (d Draft) withVersion(latest bool) Draft {
@@ -29,6 +29,7 @@ func (d Draft) withVersion(latest bool) Draft {
 		w.pacing()
 		w.transport()
 		w.silentBreaks()
+		w.s.Routing.Periodic = w.s.Routing.Strategy == "link_state" && w.on("routing.periodic", 35)
 	}
 	w.recovery()
 	w.routeMetric()

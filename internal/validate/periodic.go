@@ -1,0 +1,29 @@
+package validate
+
+import "meshsim/scenarios/schema"
+
+const periodicKey = "routing.periodic"
+
+// PeriodicRemedy is the advice for a channel that adverts jam.
+const PeriodicRemedy = "set routing.periodic = true, so that changes trigger no adverts"
+
+// SuitsPeriodic reports whether a scenario lacks routing.periodic, and could set it without a warning.
+func SuitsPeriodic(s *schema.Scenario) bool {
+	return !s.Routing.Periodic && s.Routing.Strategy == "link_state" && !advertisesRarely(s)
+}
+
+func advertisesRarely(s *schema.Scenario) bool { return s.Routing.Advertise > s.Duration/4 }
+
+// checkPeriodic warns if routing.periodic has no effect, or may leave much of the run without routes.
+func checkPeriodic(s *schema.Scenario, r *schema.Report) {
+	if !s.Routing.Periodic || r.Touches("routing.strategy", periodicKey) {
+		return
+	}
+	switch {
+	case s.Routing.Strategy != "link_state":
+		r.Warn(periodicKey, true, "applies only to link_state, not to %s", s.Routing.Strategy)
+	case advertisesRarely(s) && !r.Touches("duration", advertiseKey):
+		r.Warn(periodicKey, true, "can delay the first routes and each change by advertise_interval (%s), "+
+			"which is over a quarter of the run; shorten that interval, or run for longer", schema.FormatDuration(s.Routing.Advertise))
+	}
+}
