@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"meshsim/internal/core/backbone"
 	"meshsim/netmodel"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios/schema"
@@ -26,7 +27,8 @@ func (l AddedLink) String() string {
 }
 
 // AddLinks adds links, named as in a LinkSet, with the values of [link]. If one direction of a
-// link exists, only the other is added. A direction with total loss is replaced.
+// link exists, only the other is added. A direction with total loss is replaced, and so is a
+// link that exists in all named directions, but loses over 90 %.
 func (m *Mesh) AddLinks(names []string) (added []AddedLink, err error) {
 	var errs []error
 	for _, name := range names {
@@ -48,7 +50,10 @@ func (m *Mesh) addLink(name string) (AddedLink, error) {
 		return AddedLink{}, errors.New("links a node to itself; name two different nodes")
 	}
 	works := func(e Ends) bool { return m.hasLink(e) && !m.Link(e.From, e.To).LosesAll() }
-	if ends = slices.DeleteFunc(ends, works); len(ends) == 0 {
+	isWeak := func(e Ends) bool { return m.Link(e.From, e.To).Loss > backbone.MaxBackupLoss }
+	if missing := slices.DeleteFunc(slices.Clone(ends), works); len(missing) > 0 {
+		ends = missing
+	} else if !slices.ContainsFunc(ends, isWeak) {
 		return AddedLink{}, errors.New("is already a link of this mesh")
 	}
 	link := MeshLink{Link: m.scenario.Link}

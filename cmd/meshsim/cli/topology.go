@@ -62,6 +62,10 @@ routing strategy. They never pass through a mute node, or use a one-way link tha
 strategy refuses for unicast messages. The other measures describe all links. Cut points
 and bridges ignore the direction of the remaining links; --rank doesn't.
 
+A link that loses over 90 % is no backup. Unless the mesh needs it, cut points, bridges,
+--cut, --rank and --suggest omit it in text and SVG. -q and the other formats count it;
+--json has the figures without it in without_weak_backups.
+
 Faults are ignored. For a contact plan or moving nodes, all links that are ever up are
 included, or with --at only those that are up at that time. The nodes of a field are
 shown where they are at that time, or at the start. Drawings of a field are to scale,
@@ -286,12 +290,14 @@ func (f *topologyFlags) view(name string, s *scenarios.Scenario, mesh *scenarios
 	}
 	v.Locate(s, mesh)
 	v.Listen(s, mesh)
+	v.FindWeakLinks(s, mesh)
 	return v, nil
 }
 
 func (a *app) printTopology(v *graphview.View, mesh *scenarios.Mesh, format string, f topologyFlags) error {
 	routes := (a.json || a.verbose && format == "") && !f.rank && f.suggest == 0 // they can take gigabytes
 	v.Summary = v.Graph.Summarize(graph.Want{All: f.all, Routes: routes})
+	a.discountWeakBackups(v, format)
 	if format != "" {
 		return a.draw(v, mesh, format, f.out)
 	}
@@ -364,24 +370,19 @@ func (f *topologyFlags) answer(v *graphview.View, mesh *scenarios.Mesh) error {
 	if err != nil {
 		return flagProblems("--cut", err)
 	}
-	if len(f.cut) > 0 {
-		if why := v.Graph.AllPairsCost(); why != "" && !f.all {
-			return fmt.Errorf("--cut compares the routes of all pairs, which %s; use --all to run it anyway", why)
-		}
-		v.Cut = v.Graph.Lose(nodes, links)
+	v.MaxMetres = f.maxMetres
+	if v.Resilience, err = f.analyseFailures(mesh, v.Graph, nodes, links); err != nil {
+		return err
 	}
-	if f.from == "" && !f.rank && f.suggest == 0 {
-		return nil
-	}
-	left, now := v.Graph.Without(nodes, links)
-	if f.ranksCutoffs() {
-		if v.Cutoffs, err = f.rankCutoffs(mesh, left, now); err != nil {
+	if w := v.WithoutWeak; w != nil {
+		if w.Resilience, err = f.analyseFailures(mesh, w.Graph, nodes, links); err != nil {
 			return err
 		}
 	}
-	if err := f.findWeakPoints(v, mesh, left); err != nil || f.from == "" {
-		return err
+	if f.from == "" {
+		return nil
 	}
+	left, now := v.Graph.Without(nodes, links)
 	from, err := mesh.ResolveNode(f.from)
 	to, other := mesh.ResolveNode(f.to)
 	if err != nil || other != nil {

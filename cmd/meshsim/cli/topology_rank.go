@@ -32,17 +32,51 @@ func (f *topologyFlags) readMaxLength() error {
 	return nil
 }
 
+// analyseFailures answers --cut, --rank and --suggest for a graph. nodes and links are those of --cut.
+func (f *topologyFlags) analyseFailures(mesh *scenarios.Mesh, g *graph.Graph, nodes []int, links [][2]int) (r graphview.Resilience, err error) {
+	if len(f.cut) > 0 {
+		if why := g.AllPairsCost(); why != "" && !f.all {
+			return r, fmt.Errorf("--cut compares the routes of all pairs, which %s; use --all to run it anyway", why)
+		}
+		r.Cut = g.Lose(nodes, links)
+	}
+	if !f.rank && f.suggest == 0 {
+		return r, nil
+	}
+	left, now := g.Without(nodes, links)
+	if f.ranksCutoffs() {
+		if r.Cutoffs, err = f.rankCutoffs(mesh, left, now); err != nil {
+			return r, err
+		}
+	}
+	err = f.findWeakPoints(&r, mesh, left)
+	return r, err
+}
+
+// discountWeakBackups omits weak backups from output for people. Output for programs keeps its meaning.
+func (a *app) discountWeakBackups(v *graphview.View, format string) {
+	switch {
+	case v.WithoutWeak == nil || a.json || a.quiet:
+	case format == "":
+		v.DiscountWeakBackups()
+	case format == "svg":
+		v.DiscountWeakBackups()
+		a.stderrLine("note: the analysis of failures omits %s", v.WithoutWeak.String())
+	default:
+		a.stderrLine("note: unlike text and SVG, this format counts as backups %s", v.WithoutWeak.String())
+	}
+}
+
 // findWeakPoints computes what --rank and --suggest ask for, in the graph that --cut leaves.
-func (f *topologyFlags) findWeakPoints(v *graphview.View, mesh *scenarios.Mesh, left *graph.Graph) (err error) {
+func (f *topologyFlags) findWeakPoints(r *graphview.Resilience, mesh *scenarios.Mesh, left *graph.Graph) (err error) {
 	flag := "--rank"
 	if f.rank && !f.ranksCutoffs() {
-		v.Failures, err = mesh.RankFailures(left, f.all)
+		r.Failures, err = mesh.RankFailures(left, f.all)
 	}
 	if err == nil && f.suggest > 0 {
 		flag = "--suggest"
-		v.MaxMetres = f.maxMetres
-		v.Suggestions, err = mesh.SuggestLinksWithin(left, f.suggest, cmp.Or(f.maxMetres/1000, math.Inf(1)), f.all)
-		v.NoLinkHelps = len(v.Suggestions) < f.suggest
+		r.Suggestions, err = mesh.SuggestLinksWithin(left, f.suggest, cmp.Or(f.maxMetres/1000, math.Inf(1)), f.all)
+		r.NoLinkHelps = len(r.Suggestions) < f.suggest
 	}
 	return weakPointError(flag, err)
 }

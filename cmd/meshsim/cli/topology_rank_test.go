@@ -112,3 +112,27 @@ fault = [{ kind = "crash", nodes = "n0", at = "1s" }]
 	}
 	assert.Contains(t, meshsim(strings.Fields("sweep s.toml -q --out from --seeds 1..1 --vary-each traffic[0].from")...).stdout, "skipped 1 invalid point\n")
 }
+
+func TestAWeakLinkIsNoBackup(t *testing.T) {
+	scenario(t, "net.csv", "source,target,loss\nx,y,1%\ny,z,20%\nx,z,95%\n")
+	text := meshsim("topology", "net.csv", "--rank", "--suggest", "1").stdout
+	assert.Regexp(t, `node y +2 `, text)
+	for _, want := range []string{"y–z loses 20 %", "over 90 % loss: x–z", "y (single point", "1. x–z: 0 pairs"} {
+		assert.Contains(t, text, want)
+	}
+	assert.Contains(t, meshsim("topology", "net.csv", "--cut", "y", "--cut", "x-z").stdout, "2 disconnected")
+	assert.Contains(t, meshsim("topology", "net.csv", "--rank", "-q").stdout, " 0 pairs cut")
+
+	v := topologyJSON(t, "net.csv", "--rank")
+	assert.Empty(t, v.ArticulationPoints)
+	assert.Zero(t, v.Failures[0].PairsCut)
+	assert.Equal(t, 4, v.WithoutWeak.Failures[0].PairsCut)
+	assert.Nil(t, topologyJSON(t, "net.csv", "--add", "x-z").WithoutWeak)
+}
+
+func TestNeededAndTolerableLinksStay(t *testing.T) {
+	for _, links := range []string{"y,z,95%,both", "y,z,95%,forward", "y,z,0%,both\nx,z,90%,both"} {
+		scenario(t, "net.csv", "source,target,loss,direction\nx,y,0%,both\n"+links)
+		assert.Nil(t, topologyJSON(t, "net.csv").WithoutWeak, links)
+	}
+}

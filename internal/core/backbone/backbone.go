@@ -11,6 +11,9 @@ import (
 	"meshsim/sim"
 )
 
+// MaxBackupLoss is the highest loss at which a link can replace another. olsrd refuses worse links.
+const MaxBackupLoss = sim.One / 10 * 9
+
 // Link is one direction of a link.
 type Link struct {
 	From, To sim.NodeID

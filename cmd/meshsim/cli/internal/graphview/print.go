@@ -162,6 +162,7 @@ func (p *printer) distances(v *View) {
 
 // weakPoints prints the nodes and links that hold the graph together.
 func (p *printer) weakPoints(v *View) {
+	p.weakLinks(v)
 	p.Row("cut points", "%s", failurePoints(v.ArticulationPoints))
 	p.Row("bridges", "%s", failurePoints(linkPairs(v.Bridges)))
 	if v.AlgebraicConnectivity != nil {

@@ -18,14 +18,12 @@ type View struct {
 	Positions []Position `json:"positions,omitempty"`    // in a field, at At or at the start
 	Radio     *Channel   `json:"radio,omitempty"`
 
-	Pair *graph.Pair `json:"pair,omitempty"` // with --from and --to
-	Cut  *graph.Loss `json:"cut,omitempty"`  // with --cut
+	Pair  *graph.Pair          `json:"pair,omitempty"`  // with --from and --to
+	Added []topology.AddedLink `json:"added,omitempty"` // with --add
+	Resilience
 
-	Added       []topology.AddedLink `json:"added,omitempty"`                 // with --add
-	Failures    []graph.Failure      `json:"failures,omitzero"`               // with --rank
-	Cutoffs     *Cutoffs             `json:"cutoffs,omitempty"`               // instead, with --rank --to and no --from
-	Suggestions []graph.Suggestion   `json:"suggestions,omitzero"`            // with --suggest
-	NoLinkHelps bool                 `json:"no_further_link_helps,omitempty"` // there are fewer suggestions than requested
+	WeakestNeeded *LossyLink          `json:"weakest_needed_link,omitempty"`
+	WithoutWeak   *WithoutWeakBackups `json:"without_weak_backups,omitempty"`
 
 	Trust    *run.TrustRanks `json:"trust,omitempty"` // with --by-trust
 	TrustMap *TrustMap       `json:"-"`               // if that is drawn as SVG
@@ -36,4 +34,13 @@ type View struct {
 
 	Title     string  `json:"-"` // of pictures; "" for Scenario
 	MaxMetres float64 `json:"-"` // with --max-length
+}
+
+// Resilience holds the answers to the flags about failures.
+type Resilience struct {
+	Cut         *graph.Loss        `json:"cut,omitempty"`                   // with --cut
+	Failures    []graph.Failure    `json:"failures,omitzero"`               // with --rank
+	Cutoffs     *Cutoffs           `json:"cutoffs,omitempty"`               // instead, with --rank --to and no --from
+	Suggestions []graph.Suggestion `json:"suggestions,omitzero"`            // with --suggest
+	NoLinkHelps bool               `json:"no_further_link_helps,omitempty"` // there are fewer suggestions than requested
 }
