@@ -25,7 +25,7 @@ func (s *Set) sumVisible(t *trace.TrafficSummary, visible func(*name, *trace.Cla
 			continue
 		}
 		for _, n := range x.cond.names {
-			if !n.isMetric("traffic") {
+			if !n.isMetric("traffic") || n.isMetric("traffic.delivered") && x.cond.onlyAccounts() {
 				continue
 			}
 			of, messages := s.concernOf(n, t)
@@ -83,9 +83,10 @@ func (s *Set) ReadsMetric(path string) bool {
 // lostToCheckedCauses returns how many losses have a cause that an expectation counts in all traffic.
 func (s *Set) lostToCheckedCauses(t *trace.ClassSummary) (n int64) {
 	cover := lossCover{Set: s}
+	checks := slices.DeleteFunc(slices.Clone(s.lossChecks), func(check lossCheck) bool { return s.all[check.expectation].cond.onlyAccounts() })
 	for _, cause := range trace.ExactCauses() {
 		var most int64
-		for _, check := range s.lossChecks {
+		for _, check := range checks {
 			if check.lasts && check.of == trace.AllTraffic {
 				most = max(most, cover.countedWithCause(check.path, cause, t))
 			}

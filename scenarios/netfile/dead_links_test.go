@@ -35,3 +35,35 @@ func TestFilesOfDaemons(t *testing.T) {
 		{"olsrd", DOT, `digraph { x -> p [label="HNA"] }`, "x>p", "jsoninfo"},
 	})
 }
+
+func TestStatusOfLinks(t *testing.T) {
+	const dead = "nothing arrives"
+	checkReadings(t, []reading{
+		{"up", CSV, "source,target,status\nx,y,up\n", "x>y, y>x", ""},
+		{"unknown", CSV, "source,target,status\nx,y,planned\n", "x>y, y>x", "status"},
+		{"CSV", CSV, "source,target,Status\nx,y,DOWN\n", "", dead},
+		{"DOT", DOT, `graph { x -- y [status=down] }`, "", dead},
+		{"GML", GML, `graph [ node [ id 0 ] node [ id 1 ] edge [ source 0 target 1 status "down" ] ]`, "", dead},
+		{"GraphML", GraphML, `<graphml><key id="s" for="edge" attr.name="status"/><graph><node id="x"/><node id="y"/>
+			<edge source="x" target="y"><data key="s">down</data></edge></graph></graphml>`, "", dead},
+		{"OpenWISP", JSON, `{"links":[{"source":"x","target":"y","properties":{"status":"down"}}]}`, "", dead},
+		{"Web4", JSON, `{"edges":[{"source":"x","target":"y","relation":"routes","status":"down"}]}`, "", dead},
+		{"containerlab", YAML, "topology:\n  nodes: {p: {}, q: {}}\n  links: [{endpoints: [p, q], status: down}]", "", dead},
+	})
+}
+
+func TestCommunityMaps(t *testing.T) {
+	meshviewer := func(online, source, target string) string {
+		return `{"nodes":[{"node_id":"x","is_online":true},{"node_id":"y","is_online":` + online + `}],
+			"links":[{"source":"x","target":"y","source_tq":` + source + `,"target_tq":` + target + `}]}`
+	}
+	const half = "x>y 500000000ppb, y>x 500000000ppb"
+	checkReadings(t, []reading{
+		{"no report from the target", JSON, meshviewer("true", "0.5", "0"), half, "only one end"},
+		{"no report from the source", JSON, meshviewer("true", "0.00", "0.5"), half, "only one end"},
+		{"no report at all", JSON, meshviewer("true", "0", "0"), "x>y 1000000000ppb, y>x 1000000000ppb", ""},
+		{"an offline node", JSON, meshviewer("false", "0.5", "0"), "x>y 500000000ppb, y>x 1000000000ppb", "is_online"},
+		{"olsrd's default metric", JSON, `{"type":"NetworkGraph","protocol":"olsrv1","metric":"",
+			"nodes":[{"id":"x"},{"id":"y","local_addresses":["y2"]}],"links":[{"source":"x","target":"y2","cost":4}]}`, half, ""},
+	})
+}

@@ -38,7 +38,7 @@ func (r *jsonReader) web4(top jsonValue) {
 			return
 		}
 		if ends, ok := r.ends(v); ok {
-			r.b.edge(ends[0], ends[1], v.line(), oneWay, r.attributes(v.get("metadata"), nil, false))
+			r.b.edge(ends[0], ends[1], v.line(), oneWay, withStatus(v, r.attributes(v.get("metadata"), nil, false)))
 		}
 	})
 	if others > 0 {

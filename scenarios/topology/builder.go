@@ -55,6 +55,8 @@ type Builder struct {
 
 	// Problems of the scenario leave it open whether there are more nodes or links.
 	nodesOpen, linksOpen bool
+
+	keepsWires bool // see KeepWires
 }
 
 // Draft is one direction of a link between two positions.

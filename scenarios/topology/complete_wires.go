@@ -13,7 +13,7 @@ func separatesMedia(s *schema.Scenario) bool { return s.Radio != nil && s.Radio.
 
 // addWires makes wires of a map's tunnels and cables under the Wi-Fi preset, and warns under other radios.
 func (c *completer) addWires(network *netfile.Network) {
-	if c.s.Radio == nil || !slices.ContainsFunc(network.Links, func(l netfile.Link) bool { return l.Wired }) {
+	if c.s.Radio == nil || !hasWires(network) {
 		return
 	}
 	entries := newLinkEntries(c.s)
@@ -33,5 +33,25 @@ func (c *completer) addWires(network *netfile.Network) {
 	if firstOnAir > 0 {
 		c.noteOnLinks(firstOnAir, `has tunnels or cables, which become radio links and share the channel; `+
 			`give them wired = true in [[links]], or use radio.preset = "wifi"`)
+	}
+}
+
+func hasWires(network *netfile.Network) bool {
+	return network != nil && slices.ContainsFunc(network.Links, func(l netfile.Link) bool { return l.Wired })
+}
+
+// KeepWires reads a map's tunnels and cables as the Wi-Fi preset would, if the scenario has no radio.
+// An import calls it before Draw, because its scenario may get a radio later, when the map is gone.
+func (g *Builder) KeepWires(k schema.LinkFile) {
+	quiet := NewBuilder(g.Scenario.NewReport(), g.Scenario)
+	if g.Scenario.Radio != nil || !hasWires(quiet.readNetwork(k)) {
+		return
+	}
+	g.keepsWires, quiet.keepsWires = true, true
+	network, entries := cmp.Or(quiet.readNetwork(k), &netfile.Network{}), newLinkEntries(g.Scenario)
+	for _, l := range network.Links {
+		if l.Wired {
+			entries.of([2]string{network.Nodes[l.From].ID, network.Nodes[l.To].ID}).Wired = true
+		}
 	}
 }

@@ -21,6 +21,7 @@ var contactColumns = []column{
 	}},
 	{Name: "latency", Also: []string{"latency_ms", "latency_s", "latency_us", "delay", "delay_ms", "delay_s", "owlt"}}, {Name: "loss", Also: []string{"packet_loss"}},
 	{Name: "bandwidth", Also: []string{"rate"}}, {Name: "queue"}, {Name: "direction"}, {Name: "date", Also: []string{"day"}},
+	{Name: "status"},
 }
 
 const endColumn = 3 // of contactColumns

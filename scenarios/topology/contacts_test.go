@@ -117,7 +117,7 @@ func TestBadContactPlans(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
 		"":                              `plan:1: is not a contact plan in a known format; allowed: ` + topology.PlanFormats,
-		"source,target,start\na,b,1s\n": `plan:1: end: is missing; allowed: source,target,start,end,latency,loss,bandwidth,queue,direction,date`,
+		"source,target,start\na,b,1s\n": `plan:1: end: is missing; allowed: source,target,start,end,latency,loss,bandwidth,queue,direction,date,status`,
 		"source,target,start,end,latency,direction\na,b,2s,2s,,\na,b,1,2s,,\na,,1s,2s,0s,\na,c,1s,2s,0s,up\na,b,9999h,2s,,\n":  "plan:5: direction = \"up\": is not known; allowed: both forward\nplan:6: start = \"9999h\": is out of range; allowed: at most 8760h",
 		"1 CONN a b up\n0.5 CONN c d up\n1 CONN a b down\nx CONN a b up\n2 CONN a b sideways\n3 CONN a b\n4 CONN a b up x y\n": "plan:2: time = \"0.5\": is earlier than the time on line 1\nplan:4: time = \"x\": is not a time; allowed: seconds such as 12.5\nplan:5: state = \"sideways\": is not known; allowed: up down\nplan:6: has 4 words; allowed: TIME CONN A B up|down\nplan:7: has 7 words; allowed: TIME CONN A B up|down",
 		"20 1 2\n20.5.1 1 2\n40 1\n40 1 a->b\n99999999999999999999 1 2\n99999999999 1 2\n":                                     "plan:2: t = \"20.5.1\": \"20.5.1\" is not a number; allowed: seconds, exact to 1ns\nplan:3: has 2 words; allowed: t i j, or t i j and two groups; name any other columns, as with --assume columns=source,target,start,end\nplan:5: t = \"99999999999999999999\": is too large; allowed: seconds, exact to 1ns\nplan:6: t = \"99999999999\": is too large; allowed: seconds, exact to 1ns",

@@ -115,3 +115,9 @@ func TestParallelMediaKeepTheirOwnLosses(t *testing.T) {
 	}
 	require.Contains(t, scenariotest.Warnings(s), `"laser": is no known medium`)
 }
+
+func TestAContactThatIsDownIsDead(t *testing.T) {
+	m, _ := scenariotest.Graph(t, withNetwork(t, "contacts", "plan.csv", "source,target,start,end,status\nx,y,0s,9s,up\nx,z,0s,9s,down\n", ""))
+	require.NotNil(t, m.Link(0, 1))
+	require.Nil(t, m.Link(0, 2))
+}

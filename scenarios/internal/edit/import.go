@@ -73,6 +73,9 @@ func importLinks(g *topology.Builder, name string, notes []schema.Problem, optio
 	i := &importer{Builder: g, floods: flooding != nil}
 	notes = append(notes, flooding...)
 	s := i.scenario(name, notes)
+	if !i.floods && needsETX(s, options) {
+		s.Routing.Metric = "etx"
+	}
 	for _, assumed := range i.assumed() {
 		notes = append(notes, schema.Problem{File: name, Message: assumed, Warning: true})
 	}

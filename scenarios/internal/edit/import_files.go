@@ -145,6 +145,7 @@ func readLinks(files []input, radio *schema.Radio, options []schema.Option) (*to
 	raw = topology.Completed(raw)
 	g := topology.NewBuilder(raw.NewReport(), raw)
 	if g.ReportCompletion() {
+		g.KeepWires(kind)
 		g.Draw(kind)
 	}
 	notes, err := resultOf(raw, g.Report, files)

@@ -96,3 +96,36 @@ func TestImportedIslandsFailUntilTheyAreConnected(t *testing.T) {
 		assert.Equal(t, scenarios.Passed, scenariotest.Run(t, s, scenarios.Options{}).Verdict)
 	}
 }
+
+func TestImportChoosesETXWhereItApplies(t *testing.T) {
+	const links = "source,target,tq\nx,y,1\ny,z,1\nx,z,0.05\n"
+	for set, want := range map[string]string{
+		"radio.preset=wifi":                             "etx",
+		"radio.preset=wifi routing.strategy=link_state": "etx",
+		"radio.preset=wifi routing.metric=latency":      "latency",
+		"radio.preset=wifi routing.strategy=direct":     "",
+		"radio.preset=long_fast":                        "",
+	} {
+		s, err := scenarios.ImportReader(strings.NewReader(links), "map.csv", "csv", scenarios.WithSet(strings.Fields(set)...))
+		require.NoError(t, err, set)
+		assert.Equal(t, want, s.Routing.Metric, set)
+	}
+}
+
+func TestImportedTunnelsStayWires(t *testing.T) {
+	for _, column := range []string{"type", "link_type"} {
+		s := importText(t, "map.csv", "source,target,tq,"+column+"\np,q,0.2,wifi\np,q,1,vpn\np,r,1,wifi\n")
+		assert.Empty(t, s.Warnings())
+		s, err := s.With(scenarios.WithSet("radio.preset=wifi"))
+		require.NoError(t, err)
+		m, _ := scenariotest.Graph(t, s)
+		assert.False(t, m.Link(0, 1).Radio, column)
+		assert.Zero(t, m.Link(0, 1).Loss, column)
+		assert.True(t, m.Link(0, 2).Radio, column)
+	}
+}
+
+func TestImportedExpectationHidesNoLosses(t *testing.T) {
+	result := scenariotest.Run(t, importText(t, "map.csv", "source,target,loss\np,q,80%\n"), scenarios.Options{})
+	assert.Contains(t, fmt.Sprint(result.Warnings), "were not delivered")
+}
