@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -45,4 +46,20 @@ func TestWiFiRowsOfModelGuideOnFiftyNodes(t *testing.T) {
 			"routing.silent_breaks=true", fmt.Sprintf("routing.dead_interval=%ds", c.deadSeconds))
 	}
 	check("OLSR", 0.95, `topology={kind="field",nodes=50,area="100m"}`, "radio.loss_1m=46.678dB")
+}
+
+// ns-3's OLSR delivers 92 % of these flows on the same tracks.
+func TestOLSRRowOfModelGuideOnTracksComparedWithNS3(t *testing.T) {
+	testsize.FullOnly(t)
+	var flows []string
+	for i := range 10 {
+		flows = append(flows, fmt.Sprintf(`{from="n%d",to="n%d",rate="4/s",size=64,start="20s",stop="40s"}`, i, i+10))
+	}
+	set := append(guideProtocols(t)["OLSR"], "routing.silent_breaks=true", "routing.dead_interval=6s",
+		"traffic=["+strings.Join(flows, ",")+"]")
+	const tracks = `mobility = [{ kind = "file", path = "testdata/waypoints.tcl" }]`
+	s, err := scenarios.LoadBytes([]byte(adHocField+tracks), "x.toml", scenarios.WithSet(set...))
+	require.NoError(t, err)
+	m := scenariotest.Run(t, s, scenarios.Options{NoDigest: true}).Metrics
+	assert.GreaterOrEqual(t, m.Traffic.DeliveryRatio, 0.8)
 }
