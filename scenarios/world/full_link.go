@@ -15,6 +15,12 @@ const (
 	jamPackets = 10               // on a slow link, even a few packets ahead take long
 )
 
+// A short run ends before any wait reaches jamTime. There, a long queue makes up for a shorter wait.
+const (
+	shortJamTime    = time.Second
+	shortJamPackets = 3 * jamPackets
+)
+
 // FullLink is a congested wired link, uplink or downlink.
 type FullLink struct {
 	From, To sim.NodeID // To is sim.NoNode for an uplink, and From for a downlink
@@ -57,13 +63,15 @@ func (w *World) countSenderOverflow(from, to sim.NodeID) {
 }
 
 // isFull reports whether a transmitter was congested at some time.
-func isFull(s *netmodel.Stats, dropped overflows) bool {
+func (w *World) isFull(s *netmodel.Stats, dropped overflows) bool {
 	if s == nil {
 		return false
 	}
 	wait := time.Duration(min(s.WaitMaxNS, s.BusyNS)) // any longer wait was for the uplink
 	delayed := wait > jamTime && s.QueueMax >= jamPackets
-	return delayed || dropped.peak >= jamPackets
+	measured := w.config.Duration.Sub(w.config.Metrics.From)
+	delayedInShortRun := wait > max(shortJamTime, measured/4) && s.QueueMax >= shortJamPackets
+	return delayed || delayedInShortRun || dropped.peak >= jamPackets
 }
 
 // WasFull reports whether a wired link, its sender's uplink or its receiver's downlink was full after the warm-up.
@@ -73,9 +81,9 @@ func (w *World) WasFull(from, to sim.NodeID) bool {
 	}
 	uplink, _ := w.net.AccessStats(from)
 	_, downlink := w.net.AccessStats(to)
-	return isFull(uplink, w.overflows[[2]sim.NodeID{from, sim.NoNode}]) ||
-		isFull(new(w.net.QueueStats(from, to)), w.overflows[[2]sim.NodeID{from, to}]) ||
-		isFull(downlink, w.overflows[[2]sim.NodeID{sim.NoNode, to}])
+	return w.isFull(uplink, w.overflows[[2]sim.NodeID{from, sim.NoNode}]) ||
+		w.isFull(new(w.net.QueueStats(from, to)), w.overflows[[2]sim.NodeID{from, to}]) ||
+		w.isFull(downlink, w.overflows[[2]sim.NodeID{sim.NoNode, to}])
 }
 
 // FullestLink returns the full link that held up the most packets after the warm-up, or nil if none was full.
@@ -83,7 +91,7 @@ func (w *World) FullestLink() *FullLink {
 	var worst FullLink
 	consider := func(from, to sim.NodeID, s *netmodel.Stats) {
 		dropped := w.overflows[[2]sim.NodeID{from, to}]
-		if isFull(s, dropped) && s.QueueMax+dropped.total > worst.Packets {
+		if w.isFull(s, dropped) && s.QueueMax+dropped.total > worst.Packets {
 			worst = FullLink{From: from, To: to, Packets: s.QueueMax + dropped.total}
 		}
 	}

@@ -120,6 +120,21 @@ func TestOnlyAJamMakesALinkFullHoweverLongTheRun(t *testing.T) {
 	}
 }
 
+func TestAShortRunShowsAJamButAPacedStartIsNone(t *testing.T) {
+	t.Parallel()
+	const ring = `version=5 topology={kind="ring",nodes=10} link.bandwidth=64kbit/s ` +
+		`traffic=[{kind="facts",to="each",interval="5s"},{rate="1/s"}] `
+	for set, want := range map[string]bool{
+		"duration=5s trust.pacing=false":  true,
+		"duration=10s trust.pacing=false": true,
+		"duration=2s":                     false,
+		"duration=10s":                    false,
+	} {
+		got := strings.Join(scenariotest.Run(t, crowdWith(t, ring+set), scenarios.Options{}).MeasuredWarnings, "\n")
+		assert.Equal(t, want, strings.Contains(got, "was full"), "%s: %s", set, got)
+	}
+}
+
 func TestCausesNameBottlenecksAndWaitingRequests(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ set, want, not string }{
