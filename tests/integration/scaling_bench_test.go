@@ -35,22 +35,28 @@ type job struct{ nodes, minutes, perHour int }
 
 var usualJob = job{nodes: 20, minutes: 10, perHour: 12}
 
-// costPerEvent returns the least time per event of a few runs, in ns, after loading.
-func costPerEvent(b *testing.B, s strategy.Strategy, medium string, j job) float64 {
-	text := fmt.Sprintf(`version = 2
+// routingScenario returns the text of a scenario of BenchmarkScaling.
+func routingScenario(s strategy.Strategy, medium string, j job) string {
+	return fmt.Sprintf(`version = 2
 duration = "%dm"
 %s
 routing = { strategy = %q, max_hops = 32, hello_interval = "10s", advertise_interval = "60s" }
 traffic = [{ from = { random = 10 }, rate = "%d/h", size = 20 }]
 `, j.minutes, medium, s.Name, j.perHour)
+}
+
+// costPerEvent returns the least time per event of a few runs, in ns, after loading.
+func costPerEvent(b *testing.B, text string, o scenarios.Options) float64 {
 	scenario, err := scenarios.LoadBytes([]byte(text), "scaling.toml")
 	require.NoError(b, err)
 	least := math.Inf(1)
 	for spent, runs := int64(0), 0; spent < 1e8 && runs < 20; runs++ {
 		runtime.GC()
-		r, err := scenario.Run(scenarios.Options{OutcomeOnly: true})
+		start := b.Elapsed()
+		r, err := scenario.Run(o)
+		took := (b.Elapsed() - start).Nanoseconds()
 		require.NoError(b, err)
-		least, spent = min(least, float64(r.WallNS)/float64(r.Events)), spent+r.WallNS
+		least, spent = min(least, float64(took)/float64(r.Events)), spent+took
 	}
 	return least
 }
@@ -64,7 +70,9 @@ func BenchmarkScaling(b *testing.B) {
 				continue
 			}
 			b.Run(s.Name+"/"+medium.name, func(b *testing.B) {
-				cost := func(j job) float64 { return costPerEvent(b, s, medium.text(j.nodes), j) }
+				cost := func(j job) float64 {
+					return costPerEvent(b, routingScenario(s, medium.text(j.nodes), j), scenarios.Options{OutcomeOnly: true})
+				}
 				for b.Loop() {
 					usual, u := cost(usualJob), usualJob
 					b.ReportMetric(usual, "ns/event")
@@ -74,5 +82,30 @@ func BenchmarkScaling(b *testing.B) {
 				}
 			})
 		}
+	}
+}
+
+// BenchmarkScalingOfForecast does the same for nodes and facts when no quorum can form. Neighbours then
+// stay at probing, so the forecast of trust has to examine every author.
+func BenchmarkScalingOfForecast(b *testing.B) {
+	cost := func(nodes, facts int) float64 {
+		text := fmt.Sprintf(`version = 5
+duration = "30s"
+topology = { kind = "grid", rows = 10, columns = %d }
+routing.max_hops = 64
+handshake.auto = "neighbours"
+trust.verify = "quorum"
+traffic = [{ kind = "facts", interval = "10s" }]
+`, nodes/10)
+		for i := range facts {
+			text += fmt.Sprintf("[[knowledge.facts]]\nid = 'f%d'\nknown_by = '*'\n", i)
+		}
+		return costPerEvent(b, text, scenarios.Options{})
+	}
+	for b.Loop() {
+		usual := cost(50, 10)
+		b.ReportMetric(usual, "ns/event")
+		b.ReportMetric(cost(500, 10)/usual, "x/nodes")
+		b.ReportMetric(cost(50, 100)/usual, "x/facts")
 	}
 }
