@@ -75,13 +75,13 @@ func TestCrashesAreReported(t *testing.T) {
 }
 
 func TestClosedStdout(t *testing.T) {
-	l := &pipeWriter{w: closedPipe{}}
+	l := &stream{w: closedPipe{}}
 	for range 2 {
 		n, err := l.Write([]byte("abc"))
 		assert.Equal(t, 3, n)
 		assert.NoError(t, err)
 	}
-	l = &pipeWriter{w: fullDisk{}}
+	l = &stream{w: fullDisk{}}
 	_, err := l.Write([]byte("abc"))
 	assert.Equal(t, syscall.ENOSPC, err)
 }

@@ -79,3 +79,32 @@ func TestExportOfAnIncompleteTraceSaysSoInEveryFormat(t *testing.T) {
 		}
 	}
 }
+
+func TestExportOfAStoppedRunEndsWithItsTrace(t *testing.T) {
+	scenario(t, "s.toml", lossyFlood+`expect = [{ always = "traffic.sent < 5" }]`)
+	record := func(flags ...string) string {
+		args := append([]string{"run", "s.toml", "--no-rerun", "--trace", "t.jsonl"}, flags...)
+		require.Equal(t, exitFailed, meshsim(args...).status)
+		return read(t, "t.jsonl")
+	}
+	messagesOf := func(text string) outcome {
+		write(t, "t.jsonl", text)
+		got := meshsim("export", "t.jsonl", "--to", "csv", "--table", "messages")
+		require.Equal(t, exitPassed, got.status, got.stderr)
+		assert.Contains(t, got.stderr, "covers only the recorded part")
+		return got
+	}
+	want := messagesOf(record("--fail-fast")).stdout
+	for _, level := range []string{"summary", "protocol"} {
+		assert.Equal(t, want, messagesOf(record("--fail-fast", "--trace-level", level)).stdout, level)
+	}
+
+	truncated, _, _ := strings.Cut(record("--fail-fast", "--trace-level", "protocol"), `{"end":`)
+	got := messagesOf(truncated)
+	assert.Equal(t, strings.Count(want, "\n"), strings.Count(got.stdout, "\n"))
+	assert.Contains(t, got.stderr, "may be wrong")
+
+	whole := strings.Replace(record("--trace-level", "protocol"), `,"interrupted":false`, "", 1)
+	interruptedLater := strings.TrimSuffix(whole, "}\n") + `,"interrupted":true}` + "\n"
+	assert.Greater(t, strings.Count(messagesOf(interruptedLater).stdout, "\n"), strings.Count(want, "\n"))
+}

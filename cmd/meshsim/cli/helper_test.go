@@ -154,6 +154,6 @@ at_end = "traffic.sent > 100000000000"
 
 // execute runs one command line and returns its exit status.
 func execute(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
-	a := &app{in: stdin, out: &pipeWriter{w: stdout}, err: stderr}
+	a := &app{in: stdin, out: &stream{w: stdout}, err: stderr}
 	return a.execute(args, isTerminal(stdout))
 }

@@ -10,7 +10,6 @@ import (
 	"os/exec"
 	"os/signal"
 	"slices"
-	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -67,7 +66,7 @@ const forwardsSignals = "forwards signals"
 func (a *app) supervise(args []string, signals <-chan os.Signal, command func() int) int {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	out, err := &stream{w: a.out}, &stream{w: a.err}
+	out, err := asStream(a.out), asStream(a.err)
 	a.ctx, a.out, a.err = ctx, out, err
 	var status int
 	done := make(chan struct{})
@@ -130,7 +129,7 @@ func awaitSaving(done <-chan struct{}, signals <-chan os.Signal, stderr io.Write
 func abandon(args []string, out, err *stream, done <-chan struct{}, cause error) (ended chan struct{}) {
 	out.muted.Store(true)
 	err.muted.Store(true)
-	last := &app{out: out.w, err: err.w, rawErr: err.w}
+	last := &app{out: &stream{w: out.w}, err: err.w, rawErr: err.w}
 	cmd, _, _ := last.root().Find(args)
 	// This must follow root, which resets the flags. Stdout has one document at most.
 	last.json = wantsJSON(args) && !out.used.Load()
@@ -197,21 +196,6 @@ func runChild(cmd *exec.Cmd) error {
 	}
 	defer forget()
 	return cmd.Wait()
-}
-
-// stream is the stdout or stderr of a command that may be abandoned. It has no lock, since a
-// write may block forever.
-type stream struct {
-	w           io.Writer
-	used, muted atomic.Bool
-}
-
-func (s *stream) Write(b []byte) (int, error) {
-	s.used.Store(true) // first, so that abandon sees every write that it doesn't prevent
-	if s.muted.Load() {
-		return len(b), nil
-	}
-	return s.w.Write(b)
 }
 
 // clearLine returns the text that erases a progress line from w.

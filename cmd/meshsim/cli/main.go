@@ -47,23 +47,3 @@ func (a *app) printData(write func(io.Writer) error) error {
 	err := write(w)
 	return cmp.Or(err, w.Close())
 }
-
-// pipeWriter is a stdout whose reader may go away. Writes after that are dropped
-// without an error, so that `meshsim … | head` ends quietly and with the status of the
-// run.
-type pipeWriter struct {
-	w      io.Writer
-	closed bool
-}
-
-func (l *pipeWriter) Write(b []byte) (int, error) {
-	if l.closed {
-		return len(b), nil
-	}
-	n, err := l.w.Write(b)
-	if isClosedPipe(err) {
-		l.closed = true
-		return len(b), nil
-	}
-	return n, err
-}

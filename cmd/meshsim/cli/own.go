@@ -30,7 +30,7 @@ import (
 // it. That command can no longer print, create output files or start programs. Until it ends,
 // other code that uses meshsim's packages can't create files or start programs either, so exit soon.
 func MainWith(o scenarios.Options) int {
-	a := &app{in: os.Stdin, out: &pipeWriter{w: os.Stdout}, err: os.Stderr, fatal: make(chan error, 1)}
+	a := &app{in: os.Stdin, out: &stream{w: os.Stdout}, err: os.Stderr, fatal: make(chan error, 1)}
 	return isolate.Main(o, isolate.Config{Abort: a.abort, Interrupted: a.interrupted}, a.main)
 }
 

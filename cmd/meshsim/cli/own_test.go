@@ -29,7 +29,7 @@ func own(args ...string) outcome { return ownWith(backwards{}, args...) }
 
 func ownWith(policy mesh.ForwardingPolicy, args ...string) outcome {
 	var stdout, stderr bytes.Buffer
-	a := &app{in: strings.NewReader(""), out: &pipeWriter{w: &stdout}, err: &stderr, program: "mine"}
+	a := &app{in: strings.NewReader(""), out: &stream{w: &stdout}, err: &stderr, program: "mine"}
 	a.code.NewPolicy = func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return policy, nil }
 	status := a.execute(args, false)
 	return outcome{status, stdout.String(), stderr.String()}

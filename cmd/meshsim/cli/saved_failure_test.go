@@ -78,7 +78,7 @@ func TestErrorOfAProgramKeepsItsDigits(t *testing.T) {
 
 func withCode(code scenarios.Options, args ...string) outcome {
 	var stdout, stderr bytes.Buffer
-	a := &app{in: strings.NewReader(""), out: &pipeWriter{w: &stdout}, err: &stderr, program: "mine", code: code}
+	a := &app{in: strings.NewReader(""), out: &stream{w: &stdout}, err: &stderr, program: "mine", code: code}
 	status := a.execute(args, false)
 	return outcome{status, stdout.String(), stderr.String()}
 }

@@ -21,8 +21,6 @@ func terminalWidth(w io.Writer) int {
 	switch w := w.(type) {
 	case *stream:
 		return terminalWidth(w.w)
-	case *pipeWriter:
-		return terminalWidth(w.w)
 	case *os.File:
 		if width, _, err := term.GetSize(int(w.Fd())); err == nil {
 			return width
