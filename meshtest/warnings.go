@@ -14,18 +14,20 @@ import (
 // warned holds the kinds of warning that each test has printed, since a test may make several searches.
 var warned sync.Map
 
-// printWarnings prints each kind of warning once per test. It uses stderr, because t.Log would need -v.
+// printWarnings prints each kind of warning once per test. If the tests pass, go test shows
+// them only with -v, or without a package argument.
 func printWarnings(t TestingT, all tally.Warnings, o scenarios.Options) {
 	name := "test"
 	if named, ok := t.(interface{ Name() string }); ok {
 		name = named.Name()
 	}
 	for _, w := range all {
-		if w.Source == run.FromCode && o.OnNote != nil { // the test handles these itself
+		isHandledByTest := w.Source == run.FromCode && o.OnNote != nil
+		if w.Allowed || isHandledByTest {
 			continue
 		}
 		if _, again := warned.LoadOrStore([2]string{name, w.Kind}, true); !again {
-			fmt.Fprint(os.Stderr, termtext.Sprintf("meshtest: warning: %s: %s\n", name, w.String()))
+			fmt.Fprint(os.Stderr, termtext.Sprintf("meshtest: warning: %s: %s\n", name, w.Describe()))
 		}
 	}
 }

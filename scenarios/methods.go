@@ -1,8 +1,6 @@
 package scenarios
 
 import (
-	"slices"
-
 	"meshsim/internal/validate"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/internal/edit"
@@ -192,16 +190,20 @@ func (s *Scenario) Gives(key string) bool { return in(s).Origin().Gives(key) }
 // Errors and has all problems; warnings do not prevent a run.
 func (s *Scenario) Validate() (warnings []Problem, err error) {
 	warnings, err = validate.Validate(in(s))
-	return withoutLints(warnings), err
+	return s.remaining(warnings), err
 }
 
-// withoutLints copies problems without the field Lint, so that callers can compare them with literals.
-func withoutLints(problems []Problem) []Problem {
-	copies := slices.Clone(problems)
-	for i := range copies {
-		copies[i].Lint = ""
+// remaining returns the warnings that allow_warnings doesn't accept. It clears the field Lint, so that
+// callers can compare them with literals.
+func (s *Scenario) remaining(warnings []Problem) (left []Problem) {
+	notices := run.NoticesOf(in(s), warnings)
+	for i, w := range warnings {
+		if !notices[i].Allowed {
+			w.Lint = ""
+			left = append(left, w)
+		}
 	}
-	return copies
+	return left
 }
 
 // ImportNotes returns what Import left out, added and assumed. It is empty for other
@@ -209,4 +211,4 @@ func withoutLints(problems []Problem) []Problem {
 func (s *Scenario) ImportNotes() []Problem { return in(s).Origin().Notes }
 
 // Warnings returns the warnings of Validate.
-func (s *Scenario) Warnings() []Problem { return withoutLints(validate.Warnings(in(s))) }
+func (s *Scenario) Warnings() []Problem { return s.remaining(validate.Warnings(in(s))) }

@@ -66,6 +66,7 @@ func check(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *topology.Mes
 	if len(s.Include) > 0 {
 		r.Add("include", s.Include, "is supported only in scenario files")
 	}
+	checkAllowedWarnings(s, r)
 	checkTimes(s, r)
 	checkGeo(s, r)
 	checkField(s, r)

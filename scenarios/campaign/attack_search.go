@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"meshsim/internal/fuzz/nemesis"
@@ -55,8 +54,6 @@ func (c *Campaign) searchAttack(seed sim.Seed) (o seedResult, finished bool, err
 		return o, false, fmt.Errorf("%s can't misbehave, because Options.NewNode replaces it; "+
 			"wrap NodeEnv.BuiltIn, or list such nodes in fuzz.spare", schema.Quote(h.replaced[0]))
 	}
-	// The user can't act on lints of generated adversaries, and the report says which behaviours never acted.
-	o.warnings = slices.DeleteFunc(o.warnings, func(w tally.Warning) bool { return strings.HasPrefix(w.Kind, "scenario:adversary[") })
 	// Other failures are bugs in any scenario, so Save shrinks them without restraint.
 	if kind := o.failed.ID.Kind; kind == failure.Expectation || kind == failure.Invariant {
 		h.attribute(&o)

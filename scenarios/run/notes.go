@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"meshsim/internal/output/termtext"
+	"meshsim/internal/results/warnname"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 )
@@ -18,14 +19,17 @@ var told sync.Map
 func (r *execution) tellNotes(notes []build.Note) {
 	r.notes = append(r.notes, notes...)
 	for _, note := range notes {
-		tellNote(r.Scenario, &r.Options, note.Text)
+		tellNote(r.Scenario, &r.Options, note.Kind, note.Text)
 	}
 }
 
-func tellNote(s *schema.Scenario, o *build.Options, note string) {
+func tellNote(s *schema.Scenario, o *build.Options, kind, note string) {
+	if warnname.Allows(s.AllowWarnings, kind) {
+		return
+	}
 	if o.OnNote != nil {
 		o.OnNote(note)
 	} else if _, again := told.LoadOrStore(note, true); !again {
-		fmt.Fprint(os.Stderr, termtext.Sprintf("meshsim: scenario %q: %s\n", s.Name, note))
+		fmt.Fprint(os.Stderr, termtext.Sprintf("meshsim: scenario %q: %s [%s]\n", s.Name, note, kind))
 	}
 }

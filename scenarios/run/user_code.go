@@ -61,7 +61,7 @@ func (r *execution) checkRecordedCode(res *Result) {
 func (r *Result) distrust(s *schema.Scenario, o *build.Options, kind, why string) bool {
 	if !effective.UnreliableCodePreventsPass(s.WithDefaults()) {
 		r.warn(kind, why)
-		tellNote(s, o, why)
+		tellNote(s, o, kind, why)
 		return false
 	}
 	r.Invariants = append(r.Invariants, trace.Invariant{Name: kind, Evaluations: 1, Verdict: Vacuous, Detail: why})

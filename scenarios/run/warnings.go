@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"meshsim/internal/results/warnname"
 	"meshsim/scenarios/schema"
 )
 
@@ -24,6 +25,9 @@ type Notice struct {
 	Source Source `json:"source,omitempty"`
 	File   string `json:"file,omitempty"`
 	Line   int    `json:"line,omitempty"`
+
+	Key     string `json:"key,omitempty"`     // the key of the scenario that a lint is about
+	Allowed bool   `json:"allowed,omitempty"` // allow_warnings accepts it
 }
 
 // Problem returns the warning in the form that validation uses.
@@ -37,9 +41,9 @@ func NoticesOf(s *schema.Scenario, warnings []schema.Problem) (all []Notice) {
 	places := s.NewReport()
 	uses := map[string]int{}
 	for _, p := range warnings {
-		source, kind := FromScenario, "scenario:"+p.Key
+		source, key, kind := FromScenario, p.Key, "scenario:"+p.Key
 		if fileOfKey, _ := places.Place(p.Key); p.File != "" && p.File != fileOfKey {
-			source, kind = FromDataFile, "file:"+filepath.Base(p.File)+":"+p.Key
+			source, key, kind = FromDataFile, "", "file:"+filepath.Base(p.File)+":"+p.Key
 		}
 		if p.Lint != "" {
 			kind += "@" + p.Lint
@@ -48,14 +52,21 @@ func NoticesOf(s *schema.Scenario, warnings []schema.Problem) (all []Notice) {
 			kind += fmt.Sprintf("#%d", uses[kind])
 		}
 		text := schema.Problem{Key: p.Key, Value: p.Value, Message: p.Message}.String()
-		all = append(all, Notice{Warning{kind, text}, source, p.File, p.Line})
+		all = append(all, Notice{
+			Warning: Warning{kind, text}, Source: source, File: p.File, Line: p.Line,
+			Key: key, Allowed: warnname.Allows(s.AllowWarnings, kind),
+		})
 	}
 	return all
 }
 
 // add is the only way for a warning into a result. It keeps the narrower lists in step with AllWarnings.
 func (r *Result) add(n Notice) {
+	n.Allowed = warnname.Allows(r.allowWarnings, n.Kind)
 	r.AllWarnings = append(r.AllWarnings, n)
+	if n.Allowed {
+		return
+	}
 	text := n.Text
 	switch n.Source {
 	case FromScenario, FromDataFile:

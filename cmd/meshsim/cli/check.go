@@ -54,6 +54,7 @@ watchdog stops a host: check then writes a failure file and exits with status 1.
 		},
 	}
 	a.registerExec(cmd)
+	a.registerDenyWarnings(cmd)
 	f.register(cmd)
 	return cmd
 }
@@ -127,13 +128,14 @@ func (a *app) check(files []string, single bool, f batchFlags) error {
 	}
 	done()
 	for _, w := range out.AllWarnings {
-		if w.Source != run.FromCode && !a.json && !a.quiet { // the run has printed its notes on code
-			a.stderrLine("%s", w.Problem())
+		if !a.json {
+			a.printWarning(withoutPrintedText(w))
 		}
 	}
 	a.noteCurrentCode(s)
 	one := &fileOutcome{file: files[0], took: time.Since(started)}
 	one.checked(s, out)
+	a.judgeWarnings(one)
 	a.outcomes = []*fileOutcome{one}
 	return a.reportCheck(s.Name, out)
 }

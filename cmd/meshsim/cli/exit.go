@@ -43,6 +43,7 @@ var statuses = []exitMeaning{
 	{exitFailed, "an expectation or invariant failed; `fuzz`: a run failed; `diff`: the traces differ"},
 	{exitVacuous, "vacuous: a check was unknown in some run, or no run of a scenario exercised all checks; " +
 		"`--strict`: a fault certainly had no effect, or a server never worked; " +
+		"`--deny-warnings`: a warning remains; " +
 		"`fuzz`: `--faults` affected no passing run, or a feature never occurred in 200 or more generated scenarios"},
 	{exitPassed, "passed; `check`, `replay`, `diff`: no difference; `report`: the page was written, whatever the verdict"},
 }
@@ -72,6 +73,7 @@ func (a *app) setStatus(status int) {
 
 // finish reports the error, if there is one, and returns the exit status.
 func (a *app) finish(err error) int {
+	a.explainDenials()
 	problems := problemsOf(err)
 	var bug *scenarios.Crash
 	switch {

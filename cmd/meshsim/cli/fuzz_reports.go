@@ -96,14 +96,14 @@ func judgedText(r *campaign.Report) string {
 }
 
 // warningsOfCampaign returns the runs' warnings, and the advice that belongs to no failure.
-func warningsOfCampaign(r *campaign.Report) (all warnings) {
+func warningsOfCampaign(s *scenarios.Scenario, r *campaign.Report) (all warnings) {
 	all.addCounted(r.AllWarnings)
 	if r.Faults == nil {
 		return all
 	}
 	for _, advice := range r.Faults.Advice {
 		if !slices.ContainsFunc(r.Signatures, func(f campaign.Failure) bool { return slices.Contains(f.Hints, advice) }) {
-			all.add("fault_advice", advice)
+			all.add(s, "fault_advice", advice)
 		}
 	}
 	return all

@@ -9,7 +9,9 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/human"
 	"meshsim/internal/results/check"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
 
@@ -62,7 +64,7 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 		return
 	}
 	p.summary(r, verbose)
-	p.measuredWarnings(r)
+	p.runWarnings(r, verbose)
 	if verbose {
 		if p.arrived != nil {
 			p.deliveries(p.arrived)
@@ -79,9 +81,15 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 	}
 }
 
-func (p *printer) measuredWarnings(r *scenarios.Result) {
-	for _, warning := range r.MeasuredWarnings {
-		p.Row("warning", "%s", warning)
+// runWarnings prints the warnings that arose during a run.
+func (p *printer) runWarnings(r *scenarios.Result, verbose bool) {
+	for _, w := range r.AllWarnings {
+		isLint := w.Source == run.FromScenario || w.Source == run.FromDataFile
+		isCheck := slices.ContainsFunc(r.Invariants, func(i trace.Invariant) bool { return i.Name == w.Kind && i.Detail == w.Text })
+		isPrintedElsewhere := isLint || isCheck // --strict turns a warning into a check
+		if !isPrintedElsewhere && (verbose || !w.Allowed) {
+			p.Row("warning", "%s", tally.Named(withoutPrintedText(w)).Text)
+		}
 	}
 }
 

@@ -77,7 +77,7 @@ func (p *printer) briefSummary(r *scenarios.Result) {
 			}
 		}
 		p.tiesNote(p.scenario)
-		p.measuredWarnings(r)
+		p.runWarnings(r, false)
 	})
 	room := max(0, maxBriefMetrics*len(r.Failures)-len(warnings)-len(p.scenario.Warnings()))
 	for _, line := range slices.Concat(metrics[:min(room, len(metrics))], warnings) {

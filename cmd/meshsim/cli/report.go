@@ -264,7 +264,7 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 		return r, nil
 	}
 	addGoProperty(s.scenario, result)
-	for _, w := range result.AllWarnings {
+	for _, w := range warnings(result.AllWarnings).remaining() {
 		w.File = "" // the page shows the scenario with other line numbers
 		r.Notes = append(r.Notes, w.Problem().String())
 	}

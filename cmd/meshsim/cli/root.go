@@ -55,7 +55,9 @@ type app struct {
 	noColor bool
 	exec    execFlags
 
-	announced map[string]run.Notice // by kind; see announcer
+	denyWarnings bool
+	denied       []*fileOutcome        // see judgeWarnings
+	announced    map[string]run.Notice // by kind; see announcer
 }
 
 func (a *app) root() *cobra.Command {

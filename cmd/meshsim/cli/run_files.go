@@ -64,7 +64,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 		o.addSaved(left, s)
 		o.note += "; wrote " + left + renamedNote(usualName(s, ".fail.toml"), left)
 	}
-	o.warnings.add("changed_run", a.warnOfChangedRun(s, r, f.failFast))
+	o.warnings.add(s, "changed_run", a.warnOfChangedRun(s, r, f.failFast))
 	if f.reportsCause(r) {
 		o.findCause(s, r, options)
 	}

@@ -10,14 +10,15 @@ import (
 )
 
 // warnAboutTies makes a few extra runs of an ordered scenario with random ties, and warns if they
-// end differently. With -q nobody would see the warning, so there are no such runs. It returns the warning, or "".
-func (a *app) warnAboutTies(r *sweep.Results, workers int, stop func() bool) string {
-	if a.quiet {
+// end differently. With -q nobody would see the warning, so there are no such runs unless it
+// would change the exit status. It returns the warning, or "".
+func (a *app) warnAboutTies(s *scenarios.Scenario, r *sweep.Results, workers int, stop func() bool) string {
+	if a.quiet && !a.denyWarnings {
 		return ""
 	}
 	warning := r.CheckTies(workers, stop)
 	if warning != "" {
-		a.printNote(warning)
+		a.printWarning(commandWarning(s, "ties", warning))
 	}
 	return warning
 }
@@ -35,7 +36,7 @@ func (a *app) warnAboutFuzzedTies(c *campaign.Campaign) string {
 		return ""
 	}
 	started := time.Now()
-	return a.warnAboutTies(plan.Collect(nil), c.Workers, func() bool { return c.Stop() || c.Time > 0 && time.Since(started) > c.Time/4 })
+	return a.warnAboutTies(s, plan.Collect(nil), c.Workers, func() bool { return c.Stop() || c.Time > 0 && time.Since(started) > c.Time/4 })
 }
 
 // tiesNote tells the reader of a single run that it may favour or hinder adversaries by their names.

@@ -35,6 +35,7 @@ pattern such as 'net-*.toml', validate prints a table with the worst result firs
 		},
 	}
 	f.register(cmd)
+	a.registerDenyWarnings(cmd)
 	return cmd
 }
 
@@ -47,6 +48,7 @@ type validity struct {
 
 func (a *app) validate(name string) error {
 	o, s := a.validated(name)
+	a.judgeWarnings(o)
 	a.setStatus(o.status)
 	a.outcomes = []*fileOutcome{o}
 	if a.json {
@@ -57,7 +59,7 @@ func (a *app) validate(name string) error {
 	}
 	a.warn(s)
 	p := a.printer()
-	p.Line("%s: %s", name, p.Paint("ok"))
+	p.Line("%s: %s", name, p.Paint(o.word("ok")))
 	return p.Err
 }
 

@@ -72,8 +72,8 @@ func countKinds(value any, runs map[string]int) {
 			n, _ := w["runs"].(float64) // a single run has no count
 			runs[w["kind"].(string)] += max(1, int(n))
 		}
-		for _, field := range v {
-			countKinds(field, runs)
+		if list == nil { // otherwise it sums up the lists below it
+			countKinds(v["runs"], runs)
 		}
 	}
 }

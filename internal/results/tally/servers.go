@@ -11,11 +11,11 @@ import (
 // LacksServer reports whether a server or upgrade never ran or exited at every start, whether or not that decides the verdict.
 func LacksServer(r *run.Result) bool {
 	isUnmet := func(i trace.Invariant) bool { return i.Name == check.ServersStart && i.Verdict != run.Passed }
-	return slices.ContainsFunc(r.Invariants, isUnmet) || slices.ContainsFunc(r.KeyedWarnings, isOfServer)
+	return slices.ContainsFunc(r.Invariants, isUnmet) || slices.ContainsFunc(r.AllWarnings, isOfServer)
 }
 
 // ServerGap returns the gap that RequireServers would give a run with these warnings, if any.
-func ServerGap(warnings []run.Warning) (gap Gap, found bool) {
+func ServerGap(warnings []run.Notice) (gap Gap, found bool) {
 	i := slices.IndexFunc(warnings, isOfServer)
 	if i < 0 {
 		return Gap{}, false
@@ -25,7 +25,7 @@ func ServerGap(warnings []run.Warning) (gap Gap, found bool) {
 
 // RequireServers makes a run vacuous if it has warned of such a server. Setting must_start instead would change the scenario's hash.
 func RequireServers(r *run.Result) {
-	gap, found := ServerGap(r.KeyedWarnings)
+	gap, found := ServerGap(r.AllWarnings)
 	if !found {
 		return
 	}
@@ -37,4 +37,4 @@ func RequireServers(r *run.Result) {
 	}
 }
 
-func isOfServer(w run.Warning) bool { return w.Kind == check.ServersStart }
+func isOfServer(w run.Notice) bool { return w.Kind == check.ServersStart }

@@ -6,7 +6,10 @@ import (
 	"strings"
 
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/warnname"
+	"meshsim/internal/validate"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 )
 
 // Warning counts the runs that have one kind of warning. Its text is from the lowest seed.
@@ -48,7 +51,11 @@ func (all *Warnings) Merge(others ...Warning) {
 		}
 		w := &(*all)[i]
 		runs := w.Runs + other.Runs
-		if other.Seed < w.Seed {
+		isBetterExample := other.Seed < w.Seed
+		if w.Allowed != other.Allowed { // a sweep can vary allow_warnings
+			isBetterExample = w.Allowed
+		}
+		if isBetterExample {
 			*w = other
 		}
 		w.Runs = runs
@@ -62,3 +69,21 @@ func (w Warning) String() string {
 	}
 	return fmt.Sprintf("in %s, first at %s: %s", human.Plural(int64(w.Runs), "run", "runs"), where, w.Text)
 }
+
+// Named returns a warning as people see it: with its name after its text.
+func Named(w run.Notice) run.Notice {
+	w.Text += " [" + warnname.Of(w.Kind) + "]"
+	if w.Allowed {
+		w.Text += " (allowed)"
+	}
+	return w
+}
+
+// Describe is String with the warning's name.
+func (w Warning) Describe() string {
+	w.Notice = Named(w.Notice)
+	return w.String()
+}
+
+// Lints returns the warnings of a scenario's validation.
+func Lints(s *schema.Scenario) []run.Notice { return run.NoticesOf(s, validate.Warnings(s)) }

@@ -32,7 +32,7 @@ type Run struct {
 
 	bounded  []string // the metrics whose values unfinished work may still change
 	gap      tally.Gap
-	warnings []run.Warning // the measured ones
+	warnings []run.Warning // the measured ones, unless they are allowed
 	notices  []run.Notice  // the others; nil if an older release stored the run
 
 	unmet     []string // the checks that kept the run from passing, the most serious first

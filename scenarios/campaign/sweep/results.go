@@ -102,7 +102,7 @@ func (p *PointRuns) Verdicts() (t tally.Tally) {
 func (r *Results) RequireServers() {
 	for _, p := range r.Points {
 		for _, run := range p.Runs {
-			gap, found := tally.ServerGap(run.warnings)
+			gap, found := tally.ServerGap(r.Plan.warningsOf(run))
 			if !found || run.Verdict != scenarios.Passed {
 				continue
 			}

@@ -29,12 +29,14 @@ type Sweep struct {
 	Progress func(Progress) // called after every run, never concurrently
 	Notice   func(string)   // told before the first run which stored runs will be repeated; may be nil
 
-	// OnWarning, unless nil, gets the warnings of each new run. It is never called concurrently.
+	// OnWarning, unless nil, gets the lints of the first new run before it starts, and then the warnings of
+	// each new run. It is never called concurrently.
 	OnWarning func(run.Notice)
 
 	// Command returns the command line that repeats a run, without the settings of its point. It may be nil.
 	Command func(sim.Seed) string
 
+	firstRun  sync.Once
 	mu        sync.Mutex
 	runs      map[runKey]*Run
 	journal   *journal
@@ -189,6 +191,7 @@ func (s *Sweep) work() {
 		if !ok {
 			return
 		}
+		s.firstRun.Do(func() { s.announceLints(point, key.seed) })
 		r, err := s.Plan.Points[point].run(key.seed, s.Plan.formulas, s.Stop)
 		s.mu.Lock()
 		// An interrupt may kill programs, which must not be recorded as their failure.

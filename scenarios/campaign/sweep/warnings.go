@@ -6,6 +6,8 @@ import (
 
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
 )
 
 // Warnings counts the measured warnings of all runs.
@@ -30,12 +32,13 @@ func (r *Results) AllWarnings() (all tally.Warnings) {
 	return all
 }
 
-// noticesToStore returns the warnings that were not measured. It omits their places, which may differ between shards.
+// noticesToStore returns the warnings that KeyedWarnings lacks. It omits their places, which may differ between shards.
 func noticesToStore(r *run.Result) []run.Notice {
 	notices := []run.Notice{}
 	for _, w := range r.AllWarnings {
-		if w.Source != run.FromRun {
-			notices = append(notices, run.Notice{Warning: w.Warning, Source: w.Source})
+		if w.Source != run.FromRun || w.Allowed {
+			w.File, w.Line = "", 0
+			notices = append(notices, w)
 		}
 	}
 	return notices
@@ -54,4 +57,15 @@ func (p *Plan) warningsOf(stored *Run) []run.Notice {
 		all = append(all, run.Notice{Warning: w})
 	}
 	return all
+}
+
+// announceLints reports the lints of a run before it starts, since it may take long.
+func (s *Sweep) announceLints(point int, seed sim.Seed) {
+	if s.OnWarning == nil {
+		return
+	}
+	seeded := s.Plan.Points[point].scenario.WithSeed(seed)
+	for _, w := range tally.Lints((*schema.Scenario)(seeded)) {
+		s.OnWarning(w)
+	}
 }

@@ -34,10 +34,10 @@ func (f featureList) sorted() []string {
 	return slices.Compact(f)
 }
 
-// readings lists the keys that say how files are read. The tests of package netfile cover
-// them.
+// readings lists the keys that say how files and warnings are read. The tests of the packages netfile
+// and cli cover them.
 var readings = []string{
-	"assume", "topology.file.assume", "topology.contacts.assume",
+	"allow_warnings", "assume", "topology.file.assume", "topology.contacts.assume",
 	"topology.file.sites", "topology.contacts.sites", "topology.field.sites", "mobility.file.activity",
 }
 

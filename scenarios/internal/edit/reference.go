@@ -2,10 +2,12 @@ package edit
 
 import (
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
 
+	"meshsim/internal/results/warnname"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 )
@@ -20,7 +22,18 @@ func Reference() string {
 	writeFamily(&b, "Latencies", schema.TypeOfLatency)
 	writeFamily(&b, "Sizes", schema.TypeOfSize)
 	b.WriteString(lintWarnings)
+	writeWarningNames(&b)
 	return b.String()
+}
+
+func writeWarningNames(b *strings.Builder) {
+	b.WriteString("\n## Warning names\n\n" +
+		"A name starts with its family, and may continue after a colon, as in `unsent:EXPECTATION`. " +
+		"`allow_warnings` takes names, and any family except `scenario` and `file`.\n\n" +
+		"| family | meaning |\n|---|---|\n")
+	for _, family := range slices.Sorted(maps.Keys(warnname.Families)) {
+		fmt.Fprintf(b, "| `%s` | %s |\n", family, warnname.Families[family])
+	}
 }
 
 // lintWarnings is the section on the warnings of lint.

@@ -1,0 +1,47 @@
+package cli
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"meshsim/cmd/meshsim/cli/internal/cireport"
+	"meshsim/internal/results/warnname"
+	"meshsim/scenarios"
+)
+
+func (a *app) registerDenyWarnings(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&a.denyWarnings, "deny-warnings", false,
+		"exit with status 4 instead of 0 if a warning is not in allow_warnings")
+}
+
+// judgeWarnings applies --deny-warnings to an outcome and to the exit status. It must not be called concurrently.
+func (a *app) judgeWarnings(o *fileOutcome) {
+	if !a.denyWarnings || o.status != exitPassed {
+		return
+	}
+	var names, texts []string
+	for _, w := range o.warnings.remaining() {
+		names = append(names, strconv.Quote(warnname.Of(w.Kind)))
+		texts = append(texts, w.Problem().String())
+	}
+	if len(names) == 0 {
+		return
+	}
+	slices.Sort(names)
+	o.status, o.note = exitVacuous, "--deny-warnings rejects "+strings.Join(slices.Compact(names), ", ")
+	o.failures = nil // those of a pass were tolerated, and reports would give them as the reason
+	problem := &cireport.Problem{Type: scenarios.Vacuous, Message: o.note, Text: strings.Join(texts, "\n")}
+	o.cases = append(o.cases, cireport.Case{Name: "no warning remains", Failure: problem})
+	a.denied = append(a.denied, o)
+	a.setStatus(o.status)
+}
+
+// explainDenials says why passes ended with status 4, even under -q and --json.
+func (a *app) explainDenials() {
+	for _, o := range a.denied {
+		a.stderrLine("%s: %s; fix each warning, or add its name to allow_warnings", o.file, o.note)
+	}
+}
