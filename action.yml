@@ -21,6 +21,9 @@ inputs:
   adversaries:
     description: Maximum number of nodes that misbehave in generated attacks while fuzzing. If empty, each scenario's fuzz.adversaries applies.
     default: ''
+  deny-warnings:
+    description: If true, a warning fails the job unless the scenario's allow_warnings names it.
+    default: 'false'
   binary:
     description: Path of your own binary, built with cli.MainWith, for scenarios that need custom Go code. If empty, the action builds meshsim.
     default: ''
@@ -102,16 +105,19 @@ runs:
       shell: bash
       env:
         SCENARIOS: ${{ inputs.scenarios }}
+        DENY_WARNINGS: ${{ inputs.deny-warnings }}
       run: |
         PATH=$(cd "$RUNNER_TEMP" && pwd)/meshsim/adapter:$PATH # exists only for an older binary
         IFS=$'\n'; set -f # each line is one argument, and meshsim expands the patterns
+        case $DENY_WARNINGS in '' | false) deny= ;; *) deny=--deny-warnings=$DENY_WARNINGS ;; esac
         # shellcheck disable=SC2086
-        meshsim run --annotate --html --junit "$RUNNER_TEMP/meshsim/out/report.xml" --out "$RUNNER_TEMP/meshsim/out" -- $SCENARIOS
+        meshsim run ${deny:+"$deny"} --annotate --html --junit "$RUNNER_TEMP/meshsim/out/report.xml" --out "$RUNNER_TEMP/meshsim/out" -- $SCENARIOS
     - name: fuzz on fresh seeds
       if: ${{ !cancelled() && github.event_name == 'schedule' && inputs.scenarios != '' && inputs.fuzz != '' }}
       shell: bash
       env:
         SCENARIOS: ${{ inputs.scenarios }}
+        DENY_WARNINGS: ${{ inputs.deny-warnings }}
         FUZZ: ${{ inputs.fuzz }}
         FAULTS: ${{ inputs.faults }}
         JUDGE: ${{ inputs.judge }}
@@ -120,8 +126,9 @@ runs:
         PATH=$(cd "$RUNNER_TEMP" && pwd)/meshsim/adapter:$PATH # exists only for an older binary
         IFS=$'\n'; set -f
         case $FAULTS in '' | false) faults= ;; true) faults=--faults ;; *) faults=--faults=$FAULTS ;; esac
+        case $DENY_WARNINGS in '' | false) deny= ;; *) deny=--deny-warnings=$DENY_WARNINGS ;; esac
         # shellcheck disable=SC2086
-        meshsim fuzz ${faults:+"$faults"} ${JUDGE:+"--judge=$JUDGE"} ${ADVERSARIES:+"--adversaries=$ADVERSARIES"} \
+        meshsim fuzz ${faults:+"$faults"} ${JUDGE:+"--judge=$JUDGE"} ${ADVERSARIES:+"--adversaries=$ADVERSARIES"} ${deny:+"$deny"} \
           --skip-kept --seed "$((GITHUB_RUN_NUMBER * 1000000))" --time "$FUZZ" \
           --annotate --html --junit "$RUNNER_TEMP/meshsim/out/fuzz-1.xml" --out "$RUNNER_TEMP/meshsim/out" -- $SCENARIOS
     - uses: actions/upload-artifact@v7

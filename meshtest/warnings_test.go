@@ -19,6 +19,8 @@ duration = "3s"
 topology = { kind = "line", nodes = 2 }
 node_defaults.params = { unread = 1 }
 link.loss = "80%"
+routing.ack_timeout = "1s"
+allow_warnings = ["scenario:routing.ack_timeout"]
 routing.dead_interval = "20s"
 traffic = [{ from = "n0", to = "n1", rate = "5/s" }]
 `), 0o666))
@@ -42,7 +44,8 @@ traffic = [{ from = "n0", to = "n1", rate = "5/s" }]
 			search(t)
 			printed, err := os.ReadFile("stderr")
 			require.NoError(t, err)
-			for _, want := range []string{"were not delivered", "no node reads", `routing.dead_interval = "20s"`} {
+			assert.NotContains(t, string(printed), "ack_timeout")
+			for _, want := range []string{"[undelivered]", "no node reads", `routing.dead_interval = "20s"`} {
 				assert.Equal(t, 1, strings.Count(string(printed), want), "%s", printed)
 			}
 		})

@@ -1,0 +1,126 @@
+package cli
+
+import (
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/campaign/sweep"
+	"meshsim/scenarios/run"
+)
+
+// warnsThrice passes with a lint, a measured warning and a note on code.
+const warnsThrice = `version = 5
+duration = "3s"
+topology = { kind = "line", nodes = 2 }
+node_defaults.params = { unread = 1 }
+link.loss = "80%"
+routing.dead_interval = "20s"
+traffic = [{ from = "n0", to = "n1", rate = "9/s" }]
+`
+
+const allowAll = ` --set allow_warnings=["scenario:routing.dead_interval","undelivered","unread_default_params"]`
+
+func TestWarningsAreDeniedUnlessAllowed(t *testing.T) {
+	for _, command := range []string{
+		"run s.toml", "run .", "run s.toml --runs 2", "fuzz s.toml --runs 1", "fuzz . --runs 1",
+		"check s.toml", "check .", "scenario validate s.toml", "scenario validate .", "sweep s.toml --runs 2",
+	} {
+		t.Run(command, func(t *testing.T) {
+			scenario(t, "s.toml", warnsThrice)
+			hasReports := !strings.HasPrefix(command, "sweep")
+			if hasReports {
+				command += " --junit r.xml --annotate"
+			}
+			output := func(status int, flags string) string {
+				got := process(t, nil, strings.Fields(command+flags)...)
+				require.Equal(t, status, got.status, "%s: %v", flags, got)
+				if hasReports {
+					assert.Equal(t, status != exitPassed, strings.Contains(read(t, "r.xml"), "<failure"), flags)
+					assert.Equal(t, status != exitPassed, strings.Contains(got.stderr, "::error"), flags)
+				}
+				return got.stdout + got.stderr
+			}
+			plain, denied := output(exitPassed, ""), output(exitVacuous, " --deny-warnings -q")
+			listed := output(exitPassed, " --deny-warnings -v"+allowAll)
+			assert.NotRegexp(t, `warning\b|no node reads`, output(exitPassed, " --deny-warnings"+allowAll))
+			names := []string{"scenario:routing.dead_interval"}
+			if !strings.Contains(command, "validate") {
+				names = append(names, "undelivered", "unread_default_params")
+			}
+			for _, name := range names {
+				assert.Contains(t, plain, "["+name+"]")
+				assert.Contains(t, denied, `"`+name+`"`)
+				assert.Contains(t, listed, "["+name+"] (allowed)")
+			}
+		})
+	}
+}
+
+func TestAllowedWarningsChangeNothingElse(t *testing.T) {
+	scenario(t, "s.toml", warnsThrice)
+	call := func(line string) outcome { return meshsim(strings.Fields(line)...) }
+	plain, allowed := document(t, call("run s.toml --json").stdout), document(t, call("run s.toml --json"+allowAll).stdout)
+	assert.Equal(t, plain["digest"], allowed["digest"])
+	assert.Empty(t, allowed["warnings"])
+	assert.Len(t, document(t, call("run s.toml --runs 2 --json").stdout)["all_warnings"], 3)
+	assert.Equal(t, exitFailed, call(`run s.toml --deny-warnings --no-rerun --set expect=[{at_end="traffic.lost==0"}]`).status)
+
+	call("sweep s.toml --runs 2 --out all" + allowAll)
+	call(`sweep s.toml --runs 2 --out some --set allow_warnings=["undelivered"]`)
+	assert.Equal(t, exitPassed, call("sweep merge all --out a --deny-warnings").status)
+	assert.Equal(t, exitVacuous, call("sweep merge some --out b --deny-warnings").status)
+}
+
+func TestBadNamesOfWarningsAreRefused(t *testing.T) {
+	for entry, want := range map[string]string{
+		"undeliverd":             `did you mean "undelivered"`,
+		"scenario":               "full name",
+		"file":                   "full name",
+		"scenario:link@0123abcd": `write "scenario:link"`,
+	} {
+		scenario(t, "s.toml", warnsThrice+`allow_warnings = ["`+entry+`"]`)
+		got := meshsim("run", "s.toml")
+		assert.Equal(t, exitBadInput, got.status)
+		assert.Regexp(t, "s.toml:8: allow_warnings.*"+want, got.stderr)
+	}
+}
+
+func TestCampaignsWarnOnlyAboutTheUsersFaults(t *testing.T) {
+	scenario(t, "s.toml", `version = 5
+duration = "20s"
+topology = { kind = "ring", nodes = 4 }
+routing = { strategy = "link_state", metric = "etx" }
+fault = [{ kind = "link_down", links = ["n0-n1"], at = "30s" }]
+`)
+	got := meshsim(strings.Fields("fuzz s.toml --faults --runs 8 --json")...)
+	assert.Contains(t, got.stdout, "scenario:fault[0].at")
+	assert.NotRegexp(t, `scenario:fault\[[1-9]`, got.stdout)
+}
+
+func TestLintsAreAnnouncedBeforeTheFirstRunEnds(t *testing.T) {
+	scenario(t, "s.toml", warnsThrice)
+	s, err := scenarios.Load(nil, "s.toml", scenarios.WithSet("duration=1h"))
+	require.NoError(t, err)
+	var heard atomic.Bool
+	hear := func(run.Notice) { heard.Store(true) }
+	r, err := (&campaign.Campaign{Scenario: s, Seed: 1, Runs: 1, OnWarning: hear, Stop: heard.Load}).Run()
+	require.NoError(t, err)
+	assert.Zero(t, r.Runs)
+
+	heard.Store(false)
+	plan, err := sweep.NewPlan(s)
+	require.NoError(t, err)
+	swept, err := (&sweep.Sweep{Plan: plan, Folder: "o", Workers: 1, OnWarning: hear, Stop: heard.Load}).Run()
+	require.NoError(t, err)
+	runs, _ := swept.Count()
+	assert.Zero(t, runs)
+
+	// A run prints its notes when it starts.
+	assert.Regexp(t, `(?s)dead_interval.*no node reads`, meshsim("run", "s.toml", "--runs", "2").stderr)
+}
