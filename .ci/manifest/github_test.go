@@ -338,3 +338,16 @@ func TestSweepWorkflow(t *testing.T) {
 	}
 	expectFiles(t, ".", "my.toml", "scenarios")
 }
+
+func TestActionDeniesWarnings(t *testing.T) {
+	r := newRunner(t)
+	steps := append([]step{{Uses: "OWNER/meshsim"}}, r.action()[installSteps:]...)
+	write(t, "warns.toml", "routing.dead_interval = \"20s\"\n"+passing)
+	r.values["github.event_name"], r.values["inputs.scenarios"] = "schedule", "warns.toml"
+	r.job(steps, true)
+	r.values["inputs.deny-warnings"] = "true"
+	r.job(steps, false)
+	for _, report := range []string{"report.xml", "fuzz-1.xml"} {
+		expect(t, report, contents(t, r.artifacts+"/meshsim/"+report), "--deny-warnings rejects")
+	}
+}
