@@ -332,7 +332,7 @@ func (a *app) reportCheck(name string, out *checked) error {
 	status, word := out.verdict()
 	a.setStatus(status)
 	if a.json {
-		return a.printJSON(out)
+		return a.printJSON(a.judgedDocument(a.outcomes[0]))
 	}
 	p := a.printer()
 	p.Line("%s: %s  (digest %s)", name, p.Paint(word), out.Digest)

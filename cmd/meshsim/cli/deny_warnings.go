@@ -39,6 +39,28 @@ func (a *app) judgeWarnings(o *fileOutcome) {
 	a.setStatus(o.status)
 }
 
+// judgedDocument returns the JSON document of an outcome, in which "ok" is false if its warnings were denied.
+// It changes a copy, because the run keeps its verdict.
+func (a *app) judgedDocument(o *fileOutcome) any {
+	if !slices.Contains(a.denied, o) {
+		return o.document
+	}
+	switch d := o.document.(type) {
+	case *scenarios.Result:
+		denied := *d
+		denied.OK = false
+		return &denied
+	case *checked:
+		denied := *d
+		denied.OK = false
+		return &denied
+	case validity:
+		d.OK = false
+		return d
+	}
+	return o.document // fuzz builds its document after judgeWarnings
+}
+
 // explainDenials says why passes ended with status 4, even under -q and --json.
 func (a *app) explainDenials() {
 	for _, o := range a.denied {

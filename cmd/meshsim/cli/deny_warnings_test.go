@@ -49,6 +49,11 @@ func TestWarningsAreDeniedUnlessAllowed(t *testing.T) {
 			plain, denied := output(exitPassed, ""), output(exitVacuous, " --deny-warnings -q")
 			listed := output(exitPassed, " --deny-warnings -v"+allowAll)
 			assert.NotRegexp(t, `warning\b|no node reads`, output(exitPassed, " --deny-warnings"+allowAll))
+			asJSON := output(exitVacuous, " --deny-warnings --json")
+			assert.Contains(t, asJSON, `"ok":false`)
+			if listsSeeds := strings.HasPrefix(command, "run s.toml --runs"); !listsSeeds {
+				assert.NotContains(t, asJSON, `"ok":true`)
+			}
 			names := []string{"scenario:routing.dead_interval"}
 			if !strings.Contains(command, "validate") {
 				names = append(names, "undelivered", "unread_default_params")
@@ -75,6 +80,17 @@ func TestAllowedWarningsChangeNothingElse(t *testing.T) {
 	call(`sweep s.toml --runs 2 --out some --set allow_warnings=["undelivered"]`)
 	assert.Equal(t, exitPassed, call("sweep merge all --out a --deny-warnings").status)
 	assert.Equal(t, exitVacuous, call("sweep merge some --out b --deny-warnings").status)
+}
+
+func TestChangedRunCanBeAllowed(t *testing.T) {
+	recorded := read(t, "testdata/cells/split.toml")
+	scenario(t, "s.toml", recorded)
+	assert.Contains(t, meshsim("run", "s.toml").stderr, "[changed_run]")
+
+	scenario(t, "s.toml", "allow_warnings = ['changed_run']\n"+recorded)
+	assert.NotContains(t, meshsim("run", "s.toml").stderr, "differs")
+	assert.NotContains(t, meshsim("run", "s.toml", "-q").stderr, "differs")
+	assert.Contains(t, meshsim("run", "s.toml", "-v").stderr, "[changed_run] (allowed)")
 }
 
 func TestBadNamesOfWarningsAreRefused(t *testing.T) {

@@ -48,11 +48,7 @@ func (a *app) fitAdversaries(s *scenarios.Scenario, f fuzzFlags) string {
 	}
 	s.Fuzz.Adversaries = int64(limit)
 	warning := fmt.Sprintf("lowered --adversaries to %d for %s, because two nodes and all in fuzz.spare must stay honest", limit, s.Name)
-	w := commandWarning(s, "lowered_adversaries", warning)
-	if a.quiet && !w.Allowed { // -q has this warning too, without its name
-		a.stderrLine("%s", w.Problem())
-	}
-	a.printWarning(w)
+	a.printEvenIfQuiet(commandWarning(s, "lowered_adversaries", warning))
 	return warning
 }
 

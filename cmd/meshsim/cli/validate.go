@@ -52,7 +52,7 @@ func (a *app) validate(name string) error {
 	a.setStatus(o.status)
 	a.outcomes = []*fileOutcome{o}
 	if a.json {
-		return a.printJSON(o.document)
+		return a.printJSON(a.judgedDocument(o))
 	}
 	if s == nil {
 		return o.errors
