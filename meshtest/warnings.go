@@ -1,6 +1,7 @@
 package meshtest
 
 import (
+	"flag"
 	"fmt"
 	"os"
 	"sync"
@@ -23,7 +24,8 @@ func printWarnings(t TestingT, all tally.Warnings, o scenarios.Options) {
 	}
 	for _, w := range all {
 		isHandledByTest := w.Source == run.FromCode && o.OnNote != nil
-		if w.Allowed || isHandledByTest {
+		isHidden := w.Allowed && !isVerbose()
+		if isHidden || isHandledByTest {
 			continue
 		}
 		if _, again := warned.LoadOrStore([2]string{name, w.Kind}, true); !again {
@@ -38,4 +40,10 @@ func withoutPrintedNotes(o scenarios.Options) scenarios.Options {
 		o.OnNote = func(string) {}
 	}
 	return o
+}
+
+// isVerbose is like testing.Verbose, but doesn't panic outside a test binary.
+func isVerbose() bool {
+	verbose := flag.Lookup("test.v")
+	return verbose != nil && verbose.Value.String() != "false"
 }

@@ -1,6 +1,7 @@
 package meshtest
 
 import (
+	"flag"
 	"os"
 	"strings"
 	"testing"
@@ -40,11 +41,19 @@ traffic = [{ from = "n0", to = "n1", rate = "5/s" }]
 			defer func(original *os.File) { os.Stderr = original }(os.Stderr)
 			os.Stderr = file
 			warned.Clear() // for -count
+			defer flag.Set("test.v", flag.Lookup("test.v").Value.String())
+			require.NoError(t, flag.Set("test.v", "false"))
 			search(t)
+			brief, err := os.ReadFile("stderr")
+			require.NoError(t, err)
+			assert.Contains(t, string(brief), "[undelivered]")
+			assert.NotContains(t, string(brief), "ack_timeout")
+
+			require.NoError(t, flag.Set("test.v", "true"))
 			search(t)
 			printed, err := os.ReadFile("stderr")
 			require.NoError(t, err)
-			assert.NotContains(t, string(printed), "ack_timeout")
+			assert.Contains(t, string(printed), "[scenario:routing.ack_timeout] (allowed)")
 			for _, want := range []string{"[undelivered]", "no node reads", `routing.dead_interval = "20s"`} {
 				assert.Equal(t, 1, strings.Count(string(printed), want), "%s", printed)
 			}
