@@ -112,7 +112,8 @@ func TestFailingRunIsReported(t *testing.T) {
 	for _, command := range lines[:3] {
 		assert.Regexp(t, "sad|nothing is lost", sh(t, command), command)
 	}
-	assert.FileExists(t, "sad-3.min.fail.toml")
+	shrunk, _ := filepath.Glob("sad-*.min.fail.toml") // shrinking may change the seed
+	assert.Len(t, shrunk, 1)
 }
 
 // The adversary alone breaks the expectation. Where fault and adversary each do, the cause

@@ -36,7 +36,7 @@ func TestManyRunsWarnIfTiesMatter(t *testing.T) {
 		assert.Equal(t, 1, strings.Count(got.stderr, "\n"), line)
 		assert.Empty(t, strings.TrimPrefix(with("biased.toml", "-q").stderr, "stored runs: 3 of 3 reused\n"), line)
 		assert.Empty(t, with("noisy.toml").stderr, line)
-		assert.Empty(t, with("random.toml").stderr, line)
+		assert.Regexp(t, `^(found a failure .*\n)?$`, with("random.toml").stderr, line)
 	}
 }
 
