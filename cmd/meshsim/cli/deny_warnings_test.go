@@ -140,3 +140,10 @@ func TestLintsAreAnnouncedBeforeTheFirstRunEnds(t *testing.T) {
 	// A run prints its notes when it starts.
 	assert.Regexp(t, `(?s)dead_interval.*no node reads`, meshsim("run", "s.toml", "--runs", "2").stderr)
 }
+
+func TestDeniedSeedsAreNotCalledVacuous(t *testing.T) {
+	scenario(t, "s.toml", warnsThrice)
+	got := meshsim("run", "s.toml", "--runs", "2", "--deny-warnings")
+	assert.Equal(t, exitVacuous, got.status)
+	assert.NotContains(t, got.stdout, "vacuous")
+}
