@@ -53,7 +53,7 @@ func TestFuzzWarnsOncePerCall(t *testing.T) {
 	p := newProject(t)
 	p.scenario(`node = [{ id = "n0", command = ["bin/probe", "scatter", "/proc/net/"], client = {} }]`)
 	out := p.meshsim(passed, "fuzz s.toml --runs 3", "in 3 .*refused")
-	require.Equal(t, 1, strings.Count(out, "refused"))
+	require.Equal(t, 1, strings.Count(out, ": hosts: refused"), "the warning's name in brackets is no second warning")
 }
 
 func TestExplainShowsBlockedGoroutines(t *testing.T) {
