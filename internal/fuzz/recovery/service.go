@@ -58,8 +58,7 @@ func (s scope) quantifiesService(call *ast.BuiltinNode) bool {
 // isMinimum reports whether a comparison holds for all service from some level upwards.
 func (s scope) isMinimum(term ast.Node, operator string, limit ast.Node) bool {
 	if level, ok := limit.(*ast.StringNode); ok && exprsyntax.NameOf(term) == "trust()" {
-		isFinal := level.Value == "trusted" || level.Value == "blocked"
-		return operator == "==" && isFinal || operator == ">=" || operator == ">"
+		return slices.Contains(trustProgress[operator], level.Value)
 	}
 	if truth, ok := limit.(*ast.BoolNode); ok {
 		return operator == "==" && truth.Value && s.isService(term)
@@ -84,6 +83,14 @@ func (s scope) isMinimum(term ast.Node, operator string, limit ast.Node) bool {
 		return operator == "<" || operator == "<=" || operator == "==" && isNumber(limit, 0)
 	}
 	return false
+}
+
+// trustProgress lists, by operator, the levels that ask for the progress of trust. A comparison such as
+// > 'blocked' forbids a block, which is safety.
+var trustProgress = map[string][]string{
+	"==": {"trusted", "blocked"},
+	">=": {"probing", "trusted"},
+	">":  {"unknown", "probing"},
 }
 
 // allPairs are the limits that no count of pairs can exceed.
