@@ -53,11 +53,6 @@ var recoveryFailures = map[string]struct{ expectation, when string }{
 	"healthy/trust-mistake": {"converged", afterFaults}, // a node is down when its only statement of a fact is due
 }
 
-// recoveryWarnings has the passes that --deny-warnings rejects. All others must have no remaining warning.
-var recoveryWarnings = map[string][]string{
-	"healthy/wire-split": {"hop_limit"}, // under generated faults, an occasional message runs out of hops
-}
-
 func remainingWarnings(r *campaign.Report) (kinds []string) {
 	for _, w := range r.AllWarnings {
 		if !w.Allowed {
@@ -83,7 +78,7 @@ func TestRecoveryTellsHealthyFromBroken(t *testing.T) {
 						t.Errorf("seed %d: %s %s", f.Seeds[0], f.Detail, f.Hints)
 					}
 					assert.False(t, r.Undecided(), r.Vacuity())
-					assert.Equal(t, recoveryWarnings[name], remainingWarnings(r))
+					assert.Empty(t, remainingWarnings(r))
 					return
 				}
 				require.Len(t, r.Signatures, 1)

@@ -2,7 +2,9 @@ package run
 
 import (
 	"fmt"
+	"maps"
 	"path/filepath"
+	"slices"
 
 	"meshsim/internal/results/warnname"
 	"meshsim/scenarios/schema"
@@ -40,10 +42,14 @@ func (n Notice) Problem() schema.Problem {
 func NoticesOf(s *schema.Scenario, warnings []schema.Problem) (all []Notice) {
 	places := s.NewReport()
 	uses := map[string]int{}
-	for _, p := range warnings {
+	keyless := map[string][]int{} // by name, the indexes of the data files' warnings that have no column
+	for i, p := range warnings {
 		source, key, kind := FromScenario, p.Key, "scenario:"+p.Key
 		if fileOfKey, _ := places.Place(p.Key); p.File != "" && p.File != fileOfKey {
 			source, key, kind = FromDataFile, "", "file:"+filepath.Base(p.File)+":"+p.Key
+		}
+		if source == FromDataFile && p.Key == "" {
+			keyless[kind] = append(keyless[kind], i)
 		}
 		if p.Lint != "" {
 			kind += "@" + p.Lint
@@ -57,12 +63,22 @@ func NoticesOf(s *schema.Scenario, warnings []schema.Problem) (all []Notice) {
 			Key: key, Allowed: warnname.Allows(s.AllowWarnings, kind),
 		})
 	}
+	for _, name := range slices.Sorted(maps.Keys(keyless)) {
+		if err := warnname.CheckShared(s.AllowWarnings, name, len(keyless[name])); err != nil {
+			for _, i := range keyless[name] {
+				all[i].Allowed = false
+				all[i].Text += " (" + err.Error() + ")"
+			}
+		}
+	}
 	return all
 }
 
 // add is the only way for a warning into a result. It keeps the narrower lists in step with AllWarnings.
 func (r *Result) add(n Notice) {
-	n.Allowed = warnname.Allows(r.allowWarnings, n.Kind)
+	if n.Source == FromRun || n.Source == FromCode { // NoticesOf has judged the others
+		n.Allowed = warnname.Allows(r.allowWarnings, n.Kind)
+	}
 	r.AllWarnings = append(r.AllWarnings, n)
 	if n.Allowed {
 		return

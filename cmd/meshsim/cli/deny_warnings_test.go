@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"os"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -8,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/campaign/sweep"
@@ -146,4 +148,40 @@ func TestDeniedSeedsAreNotCalledVacuous(t *testing.T) {
 	got := meshsim("run", "s.toml", "--runs", "2", "--deny-warnings")
 	assert.Equal(t, exitVacuous, got.status)
 	assert.NotContains(t, got.stdout, "vacuous")
+}
+
+func TestAllowedWarningOfAFileHidesNoOther(t *testing.T) {
+	const selfLink, alsoMisspelt = "source,target,loss\na,b,5%\nb,b,0%\n", "source,target,los\na,b,5%\nb,b,0%\n"
+	for _, c := range []struct {
+		links, allowed string
+		status         int
+	}{
+		{selfLink, `"file:l.csv:"`, exitPassed},
+		{alsoMisspelt, `"file:l.csv:"`, exitVacuous},
+		{alsoMisspelt, `"file:l.csv:", "file:l.csv:"`, exitPassed},
+		{alsoMisspelt, `"file:l.csv:", "file:l.csv"`, exitPassed},
+	} {
+		scenario(t, "s.toml", `version = 5
+duration = "1s"
+topology = { kind = "file", path = "l.csv" }
+allow_warnings = [`+c.allowed+`]`)
+		require.NoError(t, os.WriteFile("l.csv", []byte(c.links), 0o600))
+		for _, command := range []string{"run", "scenario validate", "run --runs 2", "fuzz --runs 1", "sweep --runs 1"} {
+			got := meshsim(strings.Fields(command + " s.toml --deny-warnings")...)
+			assert.Equal(t, c.status, got.status, "%s, %v: %v", command, c, got)
+			if c.status != exitPassed {
+				assert.Contains(t, got.stderr, "attribute: los (2 warnings have this name", command)
+			}
+		}
+	}
+}
+
+func TestSmallExamplesGiveNoWarningUnderGeneratedFaults(t *testing.T) {
+	testsize.FullOnly(t)
+	_, example, _ := strings.Cut(read(t, "../../../README.md"), "```toml\n")
+	example, _, _ = strings.Cut(example, "```")
+	scenario(t, "readme.toml", example)
+	require.Equal(t, exitPassed, meshsim("scenario", "new", "plain.toml").status)
+	got := meshsim(strings.Fields("fuzz readme.toml plain.toml --faults --judge recovery --deny-warnings --seed 1 --runs 8")...)
+	assert.Equal(t, exitPassed, got.status, got)
 }

@@ -45,6 +45,17 @@ func Check(entry string) error {
 	return nil
 }
 
+// CheckShared returns an error if the entries list a name less often than unrelated warnings share it.
+// Otherwise, accepting a harmless warning about a file would hide a later mistake in that file.
+func CheckShared(entries []string, name string, warnings int) error {
+	others := slices.DeleteFunc(slices.Clone(entries), func(entry string) bool { return entry == name })
+	listed := len(entries) - len(others)
+	if listed == 0 || listed >= warnings || Allows(others, name) {
+		return nil
+	}
+	return fmt.Errorf("%d warnings have this name; to accept them, list it %[1]d times in allow_warnings", warnings)
+}
+
 func familyOf(name string) string {
 	family, _, _ := strings.Cut(name, ":")
 	return family

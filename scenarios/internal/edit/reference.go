@@ -30,6 +30,9 @@ func writeWarningNames(b *strings.Builder) {
 	b.WriteString("\n## Warning names\n\n" +
 		"A name starts with its family, and may continue after a colon, as in `unsent:EXPECTATION`. " +
 		"`allow_warnings` takes names, and any family except `scenario` and `file`.\n\n" +
+		"A data file's warnings that concern no column share a name such as `file:links.csv:`. " +
+		"List it once for each of them, so that a new one is still reported. " +
+		"Without the last colon, it accepts every warning about that file.\n\n" +
 		"| family | meaning |\n|---|---|\n")
 	for _, family := range slices.Sorted(maps.Keys(warnname.Families)) {
 		fmt.Fprintf(b, "| `%s` | %s |\n", family, warnname.Families[family])
