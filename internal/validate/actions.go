@@ -44,7 +44,8 @@ func mayBeSkipped(a *schema.Action, m *topology.Mesh) bool {
 	if a.Kind == (schema.Block{Peer: schema.Adversaries}) && a.Node != schema.Adversaries {
 		return true
 	}
-	return a.Kind != nil && namesNode(a, schema.Adversaries) && m.HasAdversaryEntries() && len(m.Named([]string{schema.Adversaries})) == 0
+	namesAdversaries := a.Kind != nil && namesNode(a, schema.Adversaries)
+	return namesAdversaries && m.HasAdversaryEntries() && len(m.Named([]string{schema.Adversaries})) == 0
 }
 
 // checkActionNodes reports nodes of an action that do not exist or are named twice. It returns

@@ -84,7 +84,8 @@ func (r *Report) Undecided() bool {
 	if r.Adversaries != nil {
 		return r.Failed == 0 && r.Vacuity() != ""
 	}
-	return r.Failed == 0 && (r.Verdicts.Verdict() == scenarios.Vacuous || r.Faults != nil && r.Faults.Runs == 0)
+	testedNoFault := r.Faults != nil && r.Faults.Runs == 0
+	return r.Failed == 0 && (r.Verdicts.Verdict() == scenarios.Vacuous || testedNoFault)
 }
 
 // Vacuity says in one line what a campaign of one scenario left unknown or untested, or returns "".

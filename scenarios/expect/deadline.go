@@ -112,8 +112,10 @@ func (x *expectation) predictEscape(s *Set, t clock.Time) {
 
 // watchEscape notes if that time has come without another evaluation, although the condition had to hold.
 func (x *expectation) watchEscape(t clock.Time) {
-	mustHold := x.Form == Always || x.Form == Stays || x.held && t > x.deadline
-	if mustHold && !x.perEvent && x.escapeAt != 0 && t >= x.escapeAt {
+	hasSettled := x.held && t > x.deadline
+	mustHold := x.Form == Always || x.Form == Stays || hasSettled
+	timeHasCome := x.escapeAt != 0 && t >= x.escapeAt
+	if mustHold && !x.perEvent && timeHasCome {
 		x.escaped = true
 	}
 }

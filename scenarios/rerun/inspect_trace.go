@@ -169,7 +169,8 @@ func (s *tracedState) ReadsAnnotations() {}
 // Emit implements trace.Sink.
 func (s *tracedState) Emit(e *trace.Event) {
 	counts := e.Kind == trace.MessageUnsent || e.Kind == trace.ConsentDecided
-	if counts && s.complete && e.T <= s.until && namesItsNodes(e) {
+	isMeasured := s.complete && e.T <= s.until
+	if counts && isMeasured && namesItsNodes(e) {
 		s.observers.Emit(e)
 	}
 	if s.last = e.T; e.Seq == 0 || e.T > s.until {

@@ -33,7 +33,9 @@ func (f *topologyFlags) readMaxLength() error {
 }
 
 // analyseFailures answers --cut, --rank and --suggest for a graph. nodes and links are those of --cut.
-func (f *topologyFlags) analyseFailures(mesh *scenarios.Mesh, g *graph.Graph, nodes []int, links [][2]int) (r graphview.Resilience, err error) {
+func (f *topologyFlags) analyseFailures(
+	mesh *scenarios.Mesh, g *graph.Graph, nodes []int, links [][2]int,
+) (r graphview.Resilience, err error) {
 	if len(f.cut) > 0 {
 		if why := g.AllPairsCost(); why != "" && !f.all {
 			return r, fmt.Errorf("--cut compares the routes of all pairs, which %s; use --all to run it anyway", why)

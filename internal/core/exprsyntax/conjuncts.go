@@ -12,18 +12,20 @@ import (
 func Conjuncts(expression string) []string {
 	root, ok := Parse(expression).(*ast.BinaryNode)
 	tokens, err := lexer.Lex(file.NewSource(expression))
-	if err != nil || !ok || root.Operator != "and" && root.Operator != "&&" {
+	isConjunction := ok && (root.Operator == "and" || root.Operator == "&&")
+	if err != nil || !isConjunction {
 		return []string{expression}
 	}
 	var parts []string
 	runes, first, depth := []rune(expression), 0, 0
 	for i, t := range tokens {
+		isAnd := t.Is(lexer.Operator, "and", "&&") && !isKey(tokens, i)
 		switch {
 		case t.Is(lexer.Bracket, "(", "[", "{"):
 			depth++
 		case t.Is(lexer.Bracket):
 			depth--
-		case t.Is(lexer.EOF), depth == 0 && t.Is(lexer.Operator, "and", "&&") && !isKey(tokens, i):
+		case t.Is(lexer.EOF), depth == 0 && isAnd:
 			parts = append(parts, string(runes[tokens[first].From:tokens[i-1].To]))
 			first = i + 1
 		}

@@ -102,7 +102,8 @@ func counts(name string, t *schema.Traffic) bool {
 		i := slices.Index(path, group)
 		return i >= 0 && !strings.HasPrefix(strings.Join(path[i+1:], "."), member+".")
 	}
-	return isWorkload(t) && slices.Contains(path, "traffic") && !excludes("flows", t.Name) && !excludes("classes", t.Class)
+	isExcluded := excludes("flows", t.Name) || excludes("classes", t.Class)
+	return isWorkload(t) && slices.Contains(path, "traffic") && !isExcluded
 }
 
 // doubtAboutExtraTime checks that the network of a scenario in the stage AfterFaults is defined until its end.

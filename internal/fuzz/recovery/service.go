@@ -38,7 +38,10 @@ func (s scope) isService(condition ast.Node) bool {
 			return s.isService(n.Left) && s.isService(n.Right)
 		case "or", "||":
 			left, right := s.isService(n.Left), s.isService(n.Right)
-			return left && right || left && s.isExemption(n.Right) || right && s.isExemption(n.Left)
+			if left {
+				return right || s.isExemption(n.Right)
+			}
+			return right && s.isExemption(n.Left)
 		}
 		return s.isMinimum(n.Left, n.Operator, n.Right) || s.isMinimum(n.Right, exprsyntax.Mirrored[n.Operator], n.Left)
 	}
