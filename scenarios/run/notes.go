@@ -27,9 +27,14 @@ func tellNote(s *schema.Scenario, o *build.Options, kind, note string) {
 	if warnname.Allows(s.AllowWarnings, kind) {
 		return
 	}
-	if o.OnNote != nil {
+	switch {
+	case o.OnNote != nil:
 		o.OnNote(note)
-	} else if _, again := told.LoadOrStore(note, true); !again {
-		fmt.Fprint(os.Stderr, termtext.Sprintf("meshsim: scenario %q: %s [%s]\n", s.Name, note, kind))
+	case o.OnNamedNote != nil:
+		o.OnNamedNote(kind, note)
+	default:
+		if _, again := told.LoadOrStore(note, true); !again {
+			fmt.Fprint(os.Stderr, termtext.Sprintf("meshsim: scenario %q: %s [%s]\n", s.Name, note, kind))
+		}
 	}
 }

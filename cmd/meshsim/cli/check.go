@@ -128,8 +128,8 @@ func (a *app) check(files []string, single bool, f batchFlags) error {
 	}
 	done()
 	for _, w := range out.AllWarnings {
-		if !a.json {
-			a.printWarning(withoutPrintedText(w))
+		if !a.json && !isPrintedByRun(w) {
+			a.printWarning(w)
 		}
 	}
 	a.noteCurrentCode(s)

@@ -12,6 +12,9 @@ import (
 	"meshsim/scenarios"
 )
 
+// deniedWord describes a pass that --deny-warnings rejects. Its status is that of a vacuous run.
+const deniedWord = "denied"
+
 func (a *app) registerDenyWarnings(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&a.denyWarnings, "deny-warnings", false,
 		"exit with status 4 instead of 0 if a warning is not in allow_warnings")
@@ -31,9 +34,28 @@ func (a *app) judgeWarnings(o *fileOutcome) {
 		return
 	}
 	slices.Sort(names)
-	o.status, o.note = exitVacuous, "--deny-warnings rejects "+strings.Join(slices.Compact(names), ", ")
+	o.note = "--deny-warnings rejects " + strings.Join(slices.Compact(names), ", ")
+	a.deny(o, o.note+"; fix each warning, or add its name to allow_warnings", strings.Join(texts, "\n"))
+}
+
+// judgeSkipped applies --deny-warnings to the warnings about subfolders, once the scenarios have set the status.
+// Those warnings belong to no scenario, so only other arguments can answer them.
+func (a *app) judgeSkipped() {
+	if !a.denyWarnings || a.status != exitPassed {
+		return
+	}
+	for _, folder := range a.skipped {
+		pattern := patternIn(folder.file, "*.toml")
+		a.deny(folder, "--deny-warnings rejects skipped subfolders; to skip them on purpose, use "+pattern, folder.note)
+		a.outcomes = append(a.outcomes, folder)
+	}
+}
+
+// deny rejects a pass. Only CI reports show the details.
+func (a *app) deny(o *fileOutcome, why, details string) {
+	o.status, o.denial = exitVacuous, why
 	o.failures = nil // those of a pass were tolerated, and reports would give them as the reason
-	problem := &cireport.Problem{Type: scenarios.Vacuous, Message: o.note, Text: strings.Join(texts, "\n")}
+	problem := &cireport.Problem{Type: deniedWord, Message: why, Text: details}
 	o.cases = append(o.cases, cireport.Case{Name: "no warning remains", Failure: problem})
 	a.denied = append(a.denied, o)
 	a.setStatus(o.status)
@@ -42,7 +64,7 @@ func (a *app) judgeWarnings(o *fileOutcome) {
 // judgedDocument returns the JSON document of an outcome, in which "ok" is false if its warnings were denied.
 // It changes a copy, because the run keeps its verdict.
 func (a *app) judgedDocument(o *fileOutcome) any {
-	if !slices.Contains(a.denied, o) {
+	if o.denial == "" {
 		return o.document
 	}
 	switch d := o.document.(type) {
@@ -64,6 +86,6 @@ func (a *app) judgedDocument(o *fileOutcome) any {
 // explainDenials says why passes ended with status 4, even under -q and --json.
 func (a *app) explainDenials() {
 	for _, o := range a.denied {
-		a.stderrLine("%s: %s; fix each warning, or add its name to allow_warnings", o.file, o.note)
+		a.stderrLine("%s: %s", o.file, o.denial)
 	}
 }

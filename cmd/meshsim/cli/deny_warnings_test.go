@@ -49,6 +49,8 @@ func TestWarningsAreDeniedUnlessAllowed(t *testing.T) {
 				return got.stdout + got.stderr
 			}
 			plain, denied := output(exitPassed, ""), output(exitVacuous, " --deny-warnings -q")
+			assert.NotContains(t, denied, "vacuous")
+			assert.NotRegexp(t, `(?m)read params$`, plain, "a note on code lacks its name")
 			listed := output(exitPassed, " --deny-warnings -v"+allowAll)
 			assert.NotRegexp(t, `warning\b|no node reads`, output(exitPassed, " --deny-warnings"+allowAll))
 			asJSON := output(exitVacuous, " --deny-warnings --json")
@@ -148,6 +150,22 @@ func TestDeniedSeedsAreNotCalledVacuous(t *testing.T) {
 	got := meshsim("run", "s.toml", "--runs", "2", "--deny-warnings")
 	assert.Equal(t, exitVacuous, got.status)
 	assert.NotContains(t, got.stdout, "vacuous")
+}
+
+func TestSkippedSubfoldersAreDenied(t *testing.T) {
+	const clean = "version = 5\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }"
+	writeTree(t, "t", map[string]string{"a.kept.toml": clean, "sub/b.toml": clean})
+	for _, command := range []string{"run", "run --runs 2", "scenario validate", "fuzz --skip-kept"} {
+		args := strings.Fields(command + " --deny-warnings --json --junit r.xml")
+		got := meshsim(append(args, "t")...)
+		assert.Equal(t, exitVacuous, got.status, command)
+		assert.Equal(t, false, document(t, got.stdout)["ok"], command)
+		assert.Regexp(t, "<failure.*skipped 1 scenario", read(t, "r.xml"), command)
+		for _, pattern := range []string{"t/*.toml", "t/**"} {
+			assert.Contains(t, got.stderr, "'"+pattern+"'", command)
+		}
+		assert.Equal(t, exitPassed, meshsim(append(args, "t/*.toml")...).status, command)
+	}
 }
 
 func TestAllowedWarningOfAFileHidesNoOther(t *testing.T) {

@@ -31,9 +31,11 @@ func (a *app) fuzzAll(args []string, f fuzzFlags) error {
 	switch {
 	case len(files) == 0 && !f.skipKept:
 		return errors.New("there are only kept tests and failure files; to fuzz one, name it")
-	case len(files) == 0 && a.json:
-		return a.printJSON(batchDocument{OK: true, Runs: []json.RawMessage{}})
 	case len(files) == 0:
+		a.judgeSkipped()
+		if a.json {
+			return a.printJSON(batchDocument{OK: a.status == exitPassed, Runs: []json.RawMessage{}})
+		}
 		return nil
 	case !single:
 		return a.fuzzFiles(files, f)

@@ -86,9 +86,9 @@ func (p *printer) runWarnings(r *scenarios.Result, verbose bool) {
 	for _, w := range r.AllWarnings {
 		isLint := w.Source == run.FromScenario || w.Source == run.FromDataFile
 		isCheck := slices.ContainsFunc(r.Invariants, func(i trace.Invariant) bool { return i.Name == w.Kind && i.Detail == w.Text })
-		isPrintedElsewhere := isLint || isCheck // --strict turns a warning into a check
+		isPrintedElsewhere := isLint || isPrintedByRun(w) || isCheck // --strict turns a warning into a check
 		if !isPrintedElsewhere && (verbose || !w.Allowed) {
-			p.Row("warning", "%s", tally.Named(withoutPrintedText(w)).Text)
+			p.Row("warning", "%s", tally.Named(w).Text)
 		}
 	}
 }

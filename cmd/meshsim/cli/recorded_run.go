@@ -9,6 +9,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
 )
 
 // recordedRun returns the run that an argument stands for: of a scenario, a .fail.toml
@@ -63,12 +64,12 @@ func (a *app) scenarioRun(name string, o scenarios.Options) (*rerun.RecordedRun,
 // printNote prints a caveat about a run as a warning.
 func (a *app) printNote(note string) { a.printNotes([]string{note}) }
 
-// printEachNoteOnce returns a printNote for repeated runs, which may be concurrent.
-func (a *app) printEachNoteOnce() func(string) {
+// printEachNoteOnce returns an OnNamedNote for repeated runs, which may be concurrent.
+func (a *app) printEachNoteOnce() func(name, note string) {
 	var printed sync.Map
-	return func(note string) {
+	return func(name, note string) {
 		if _, again := printed.LoadOrStore(note, true); !again {
-			a.printNote(note)
+			a.printWarning(run.Notice{Warning: run.Warning{Kind: name, Text: note}})
 		}
 	}
 }

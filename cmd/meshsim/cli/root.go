@@ -27,7 +27,7 @@ type app struct {
 	status int       // the most serious so far
 
 	outcomes []*fileOutcome // of the scenarios, for the reports that CI systems read
-	skipped  []string       // warnings about subfolders, for annotations
+	skipped  []*fileOutcome // the folders with skipped subfolders; each note is the warning
 	crashes  crashedRuns    // for --html
 	searched *fuzzDocument  // of a campaign whose failures could not be saved, or nil
 
@@ -168,7 +168,7 @@ func (a *app) refuseOverrides(verb string) error {
 func (a *app) watch(name string) (o scenarios.Options, ctx context.Context, done func()) {
 	o.Stop = a.interrupted
 	o.OnStderr = a.printProgram()
-	o.OnNote = a.printEachNoteOnce()
+	o.OnNamedNote = a.printEachNoteOnce()
 	a.line = a.progress(name)
 	o.Advance = a.line.simulated
 	return o, a.context(), func() { a.line.clear() }

@@ -46,6 +46,11 @@ func (a *app) selectScenarios(args []string) (names []string, single bool, err e
 
 var literalPattern = strings.NewReplacer("[", "[[]", "*", "[*]", "?", "[?]", "{", `\{`, "}", `\}`)
 
+// patternIn returns the quoted argument that applies a pattern to a folder.
+func patternIn(folder, pattern string) string {
+	return shell.Quote(filepath.Join(literalPattern.Replace(folder), pattern))
+}
+
 // warnOfSubfolders takes the subfolder of each skipped scenario. It warns even with -q and --json, which CI jobs use.
 func (a *app) warnOfSubfolders(folder string, skipped []string) {
 	if len(skipped) == 0 {
@@ -53,10 +58,9 @@ func (a *app) warnOfSubfolders(folder string, skipped []string) {
 	}
 	count := console.Plural(int64(len(skipped)), "scenario")
 	where := strings.Join(console.Abridged(unique(skipped), 5), ", ")
-	pattern := shell.Quote(filepath.Join(literalPattern.Replace(folder), "**"))
-	warning := fmt.Sprintf("skipped %s in %s; to include subfolders, use %s", count, where, pattern)
+	warning := fmt.Sprintf("skipped %s in %s; to include subfolders, use %s", count, where, patternIn(folder, "**"))
 	a.stderrLine("warning: %s", warning)
-	a.skipped = append(a.skipped, warning)
+	a.skipped = append(a.skipped, &fileOutcome{file: folder, note: warning})
 }
 
 // fragmentsOf returns a test for files that lack a required key, and that a valid scenario among names includes.

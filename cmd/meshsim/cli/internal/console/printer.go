@@ -81,7 +81,7 @@ func (p *Printer) Paint(word string) termtext.Trusted {
 		code = "32" // green
 	case scenarios.Failed, "different":
 		code = "31" // red
-	case scenarios.Vacuous, "interrupted":
+	case scenarios.Vacuous, "denied", "interrupted":
 		code = "33" // yellow
 	}
 	if !p.Colour || code == "" {
