@@ -19,7 +19,7 @@ route -o ideal --set routing.strategy=shortest_path \
 	--set 'action=[{at="0s",kind="block",node="honest",peer="adversaries"}]'
 route -o sinkhole --vary $both,distance_vector --set 'adversary[0].behaviour=sinkhole' \
 	--vary 'adversary[0].nodes.random=0%,10%,20%,30%,40%'
-cp sinkhole/plots/traffic.connected.delivery_ratio.svg attacks.svg
+sed 's/Adversary\[0\] nodes random/Sinkholes/g' sinkhole/plots/traffic.connected.delivery_ratio.svg >attacks.svg
 route -o random --vary $both --vary 'adversary[0].behaviour=blackhole,sinkhole' \
 	--set 'traffic=[{from="*",rate="1/s"}]'
 

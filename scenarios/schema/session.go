@@ -1,6 +1,9 @@
 package schema
 
 // Session configures the transport sessions between peers.
+//
+// To change the heartbeats of a loaded scenario, use With and WithSet of package scenarios. If Go code assigns
+// one of the two heartbeat fields, and the file omitted the other, the other follows it with a warning.
 type Session struct {
 	Enabled bool `toml:"enabled" default:"false" doc:"send unicast application messages, facts, proofs, claims and HCP through sessions (one per pair of peers), which deliver them in order and without duplicates. Without sessions, they are sent as plain envelopes and may be lost"`
 

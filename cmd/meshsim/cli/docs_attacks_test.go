@@ -29,6 +29,7 @@ func TestDocsOfAttacks(t *testing.T) {
 	dir := t.TempDir()
 	runCommand(t, dir, "SEEDS="+seeds+" sh '"+script+"' >log 2>&1 && echo done || cat log", "done")
 	svg := read(t, filepath.Join(dir, "attacks.svg"))
+	require.Contains(t, svg, ">Sinkholes<")
 	if *update {
 		require.NoError(t, os.WriteFile(repository+"docs/attacks.svg", []byte(svg), 0o666))
 	}

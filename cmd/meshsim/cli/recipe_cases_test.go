@@ -183,6 +183,12 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`routing={strategy="flood",seen_max=1,max_hops=3} traffic[0].to="*" traffic[0].count=3 ` +
 				`fault=[{kind="crash",nodes="n0",at="20s",until="21s",lose="state"}]`},
 		},
+		"all messages are sent, and 95 % arrive within 200 ms": {
+			diesAt:    36 * time.Second,
+			needs:     []string{recipeMessages},
+			breaks:    []string{`link.latency=90ms`, `link.loss=5%`, someLateAndSomeUnsent},
+			failsWith: []string{withSlowLinks, withCrashedSenders},
+		},
 		"95 % of messages arrive within 200 ms": {
 			diesAt:    36 * time.Second,
 			needs:     []string{recipeMessages},
