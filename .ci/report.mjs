@@ -158,6 +158,13 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
   await close(page, 'the map shows the exported trust levels, by keyboard and by link')
 }
 
+{
+  const page = await open('failed.html', { viewport: { width: 1300, height: 900 } })
+  const { width } = await page.locator('dt:text-is("Cause") + dd').boundingBox()
+  assert(width > 800, `the cause is ${width} pixels wide`)
+  await close(page, 'a cause uses the width of the page')
+}
+
 for (const file of ['town.html', 'mesh.html', 'failed.html', 'radio.html']) {
   const page = await open(file, { viewport: { width: 1300, height: 900 } })
   for (const part of ['h1', '.outcome', '#time', '.net']) {
