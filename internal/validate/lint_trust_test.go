@@ -15,7 +15,7 @@ import (
 func TestLintOfWhoCanNeverTrust(t *testing.T) {
 	t.Parallel()
 	never := func(n, of int, why string) string {
-		return fmt.Sprintf("x.toml:6: warning: traffic[0]: can never convince the destination for %d of the %d ordered pairs (%.3g %%) whose source knows a fact, such as %s (if intended, add an expectation on trust.levels)", n, of, 100*float64(n)/float64(of), why)
+		return fmt.Sprintf("x.toml:6: warning: traffic[0]: can never convince the destination for %d of the %d ordered pairs (%.3g %%) whose source knows a fact, such as %s (if intended, add an expectation on trust.levels.trusted)", n, of, 100*float64(n)/float64(of), why)
 	}
 	const fact = "[[traffic]]\nkind = \"facts\"\nto = \"each\"\nrate = \"1/s\"\n[[knowledge.facts]]\nid = \"f1\"\n"
 	const three = fact + "known_by = [\"n0\", \"n1\", \"n2\"]\n"

@@ -16,15 +16,16 @@ func lintTrust(b *build.Builder, r *schema.Report) {
 	s := b.Scenario
 	b.LintKnowledge(r)
 	for i := range s.Traffic {
-		path, metric := schema.ElementPath("traffic", i), "claims.pending"
+		path := schema.ElementPath("traffic", i)
+		group, metric := "claims.pending", "claims.pending" // any metric of the group silences the warning
 		switch s.Traffic[i].Kind.(type) {
 		case schema.Facts:
-			metric = "trust.levels"
+			group, metric = "trust.levels", "trust.levels.trusted"
 		case schema.Claims:
 		default:
 			continue
 		}
-		if !build.Handshaking(s) && !b.Anchored() && !isIntended(s, metric) {
+		if !build.Handshaking(s) && !b.Anchored() && !isIntended(s, group) {
 			r.Warn(path, nil, "can't convince any node, because the scenario has no handshakes or anchors %s", intendedHint(metric))
 		}
 	}
@@ -54,7 +55,8 @@ func lintQuorum(b *build.Builder, r *schema.Report) bool {
 	if int64(most) >= s.Trust.Quorum {
 		return false
 	}
-	r.Warn("trust.quorum", s.Trust.Quorum, "can never be reached: apart from its proposer, each fact is known to at most %d of the nodes %s", most, intendedHint("trust.levels"))
+	r.Warn("trust.quorum", s.Trust.Quorum, "can never be reached: apart from its proposer, each fact is known to at most %d of the nodes %s",
+		most, intendedHint("trust.levels.trusted"))
 	return true
 }
 
@@ -101,5 +103,5 @@ func warnUnreachableTrust(b *build.Builder, r *schema.Report, i int, p *trust.Cl
 	}
 	never := h.Unproven + h.Strangers
 	r.Warn(schema.ElementPath("traffic", i), nil, "can never convince the destination for %d of the %d ordered pairs (%.3g %%) whose source knows a fact, such as %s → %s, %s %s",
-		never, h.Pairs, 100*float64(never)/float64(h.Pairs), b.Mesh.Nodes[h.Peer].ID, b.Mesh.Nodes[h.Node].ID, why, intendedHint("trust.levels"))
+		never, h.Pairs, 100*float64(never)/float64(h.Pairs), b.Mesh.Nodes[h.Peer].ID, b.Mesh.Nodes[h.Node].ID, why, intendedHint("trust.levels.trusted"))
 }

@@ -150,6 +150,11 @@ func (q *failureExplainer) include(x *Explanation, err error) error {
 		return err
 	}
 	q.Answer = append(q.Answer, where(x.Answer, func(line string) bool { return !slices.Contains(q.Answer, line) })...)
+	for _, line := range x.Answer {
+		if forPeople := x.Hints.Answers[line]; forPeople != "" {
+			q.Hints.Reword(line, forPeople)
+		}
+	}
 	q.Accounts = append(q.Accounts, x.Accounts...)
 	return nil
 }

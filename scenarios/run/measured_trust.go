@@ -44,7 +44,7 @@ func (r *execution) addTrustWarnings(res *Result) {
 	if evicted := res.Metrics.Trust.Evicted.Claims; evicted > 0 && effective.Paces(r.Scenario) {
 		warning := fmt.Sprintf("nodes gave up %d of their claims, because too many were unanswered or waiting for their turns; "+
 			"make fewer claims, or set trust.pacing = false if the links have room", evicted)
-		res.warn("evicted_claims", validate.UnlessIntended(r.withPassedExpectations(), warning, "trust.evicted")...)
+		res.warn("evicted_claims", validate.UnlessIntended(r.withPassedExpectations(), warning, "trust.evicted.claims", "trust.evicted")...)
 	}
 	if r.IgnoredBlock {
 		res.warn("ignored_block",

@@ -17,7 +17,7 @@ func (r *execution) reportTrustOutlook(res *Result) {
 	res.TrustOutlook = outlook
 	if res.Metrics.Trust.Converged && outlook.Doubt != "" {
 		res.warn("unforeseen_trust", "trust counts as converged, but meshsim can't foresee further changes from "+outlook.Doubt+
-			"; compare trust.levels with those of a longer run")
+			"; compare trust.levels.trusted and trust.levels.blocked with those of a longer run")
 	}
 	if !outlook.Grows {
 		return

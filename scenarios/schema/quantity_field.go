@@ -128,6 +128,10 @@ func parsePairOf[T any](raw any, parse func(any) (T, error)) (first, second T, e
 	list, isList := raw.([]any)
 	if !isList {
 		first, err = parse(raw)
+		if errors.As(err, new(units.UnitError)) {
+			// The text may be a pair, such as "1km x 2km". A plain error makes Explain add the accepted form.
+			err = errors.New(err.Error())
+		}
 		return first, first, err
 	}
 	if len(list) != 2 {

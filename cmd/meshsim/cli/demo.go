@@ -118,7 +118,7 @@ func (p *printer) timeline(s *rerun.Timeline) {
 	}
 	p.Line("")
 	p.Line("Expectations:")
-	p.checks(s.Result)
+	p.checks(s.Result, false)
 	p.Line("")
 	p.verdict(s.Result)
 	if s.Result.Reproduce != "" {

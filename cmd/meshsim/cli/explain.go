@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -162,8 +161,12 @@ func explainPair(flag, pair, when string, explain func(a, b string, at time.Dura
 func (p *printer) explanation(x *rerun.Explanation, verbose bool) {
 	hints := x.Hints
 	p.Line("%s", x.Question)
-	for _, l := range x.Answer {
-		p.Line("  %s", p.Wording(l, cmp.Or(hints.Answers[l], l)))
+	answer := x.Answer
+	if !p.Quiet {
+		answer = hints.ForPeople(answer)
+	}
+	for _, l := range answer {
+		p.Line("  %s", l)
 	}
 	if p.Quiet {
 		return

@@ -93,7 +93,8 @@ func TestPlannedLinkIsDownBeforeItsFirstContact(t *testing.T) {
 
 func TestFieldWithoutATime(t *testing.T) {
 	inWalkers(t)
-	assert.Contains(t, meshsim("topology", "walkers.toml").stdout, "all links that are ever up, and the positions at 0s")
+	assert.Regexp(t, `figures cover all links that are ever up.*\s+use --at TIME.*\s+degree`, meshsim("topology", "walkers.toml").stdout)
+	assert.NotContains(t, meshsim("topology", "walkers.toml", "--at", "1s").stdout, "ever up")
 	assert.Contains(t, meshsim("topology", "walkers.toml", "--format", "dot").stdout, `"walkers (all links that are ever up, positions at 0s), seed 1"`)
 	assert.NotContains(t, meshsim("topology", "walkers.toml", "--at", "1m").stdout, "ever up")
 	svg := meshsim("topology", "walkers.toml", "--format", "svg")

@@ -57,7 +57,7 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 		}
 		return
 	}
-	p.checks(r)
+	p.checks(r, verbose)
 	p.Line("")
 	if p.brief {
 		p.briefSummary(r)

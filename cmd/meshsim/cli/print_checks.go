@@ -17,7 +17,7 @@ import (
 )
 
 // checks prints the verdicts of a run: failures, then vacuous expectations, then the rest.
-func (p *printer) checks(r *scenarios.Result) {
+func (p *printer) checks(r *scenarios.Result, verbose bool) {
 	var passed int64
 	held := 0
 	for i, c := range tally.ChecksOf(r) {
@@ -27,7 +27,7 @@ func (p *printer) checks(r *scenarios.Result) {
 		case c.Verdict == scenarios.Passed && p.brief:
 			passed++
 		default:
-			p.Rows(c.Verdict, checkLines(r, c)...)
+			p.Rows(c.Verdict, checkLines(r, c, verbose)...)
 		}
 		if i == 0 && r.SafeOnExt4 {
 			p.Rows("disk", weakdisk.Mark)
@@ -50,14 +50,14 @@ func programFailure(r *scenarios.Result) string {
 }
 
 // checkLines describes one check of a run.
-func checkLines(r *scenarios.Result, c check.Check) []string {
+func checkLines(r *scenarios.Result, c check.Check, verbose bool) []string {
 	switch c.Kind {
 	case failure.Program:
 		return strings.Split(programFailure(r), "\n")
 	case failure.Crash:
 		return hostFailureLines(r.HostFailure)
 	case failure.Expectation:
-		return expectationLines(&c.Expectation.Result)
+		return expectationLines(&c.Expectation.Result, verbose)
 	case failure.Stuck:
 		return []string{"the run is stuck: " + c.Detail}
 	}
@@ -84,7 +84,7 @@ func hostFailureLines(crash *scenarios.Crash) []string {
 }
 
 // expectationLines describes an expectation and, unless it passed, the values that it found.
-func expectationLines(e *expect.Result) []string {
+func expectationLines(e *expect.Result, verbose bool) []string {
 	if e.TookAtLeast {
 		return []string{fmt.Sprintf("%s  (took at least %v)", e.Name, console.Short(e.TookNS)), e.Note}
 	}
@@ -104,7 +104,7 @@ func expectationLines(e *expect.Result) []string {
 	if e.Evaluations > 0 {
 		found = fmt.Sprintf("found %s at %v", found, console.Short(e.AtNS))
 	}
-	if e.Evaluations > 1 {
+	if verbose && e.Evaluations > 1 {
 		found += ", after " + console.Plural(e.Evaluations, "evaluation")
 	}
 	return []string{e.Name, expected, joinParts("; ", found, e.Note)}

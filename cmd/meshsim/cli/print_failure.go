@@ -36,7 +36,7 @@ func (p *printer) failureAnalysis(d diagnosis) {
 
 // causeLines abridges an explanation to its findings and the last events of its first chains.
 func causeLines(x *rerun.Explanation, limits causeLimits) []string {
-	lines := slices.Concat(x.Answer, x.Related)
+	lines := slices.Concat(x.Hints.ForPeople(x.Answer), x.Related)
 	if len(lines) > limits.findings+1 { // "and 1 more" would save no line
 		lines = console.Abridged(lines, limits.findings)
 	}

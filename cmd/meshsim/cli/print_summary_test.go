@@ -53,7 +53,7 @@ func TestSummaryBeginsWithTheFirstFailure(t *testing.T) {
 	}
 	var names []string
 	for _, c := range tally.ChecksOf(r) {
-		names = append(names, checkLines(r, c)[0])
+		names = append(names, checkLines(r, c, false)[0])
 	}
 	assert.Equal(t, []string{
 		"the program of n0: crashed", "invariant mine, violated at 0s (event #7)", "early", "late", "the run is stuck: a loop", "idle", "good",

@@ -1,8 +1,33 @@
 // Package abridge tells printers how to shorten an explanation, whose own text is frozen for -q and --json.
 package abridge
 
+import "slices"
+
 // Hints say how to shorten one explanation.
 type Hints struct {
-	Answers map[string]string // lines of the answer, and their forms with units and rounded values
+	Answers map[string]string // lines of the answer, and their forms for people, such as with rounded values
 	Cases   map[string]int    // titles of the accounts that list similar cases, and how many of those are worth showing
+}
+
+// Reword gives a line of the answer a form for people, unless it has one.
+func (h *Hints) Reword(line, forPeople string) {
+	if h.Answers == nil {
+		h.Answers = map[string]string{}
+	}
+	if h.Answers[line] == "" {
+		h.Answers[line] = forPeople
+	}
+}
+
+// ForPeople returns the reworded answer. It omits a line whose new form would repeat another line.
+func (h Hints) ForPeople(answer []string) (lines []string) {
+	for _, line := range answer {
+		switch reworded := h.Answers[line]; {
+		case reworded == "" || reworded == line:
+			lines = append(lines, line)
+		case !slices.Contains(answer, reworded):
+			lines = append(lines, reworded)
+		}
+	}
+	return lines
 }

@@ -75,10 +75,10 @@ func (p *printer) field(v *View, verbose bool) {
 	if v.Moving > 0 {
 		motion = human.Plural(int64(v.Moving), "node moves", "nodes move")
 	}
-	p.Row("field", "%s × %s, %s", draw.Distance(width), draw.Distance(height), motion)
 	if v.mergesTimes() {
-		p.Row("shown", "all links that are ever up, and the positions at 0s; use --at TIME for one moment")
+		motion += "; the positions are those at 0s"
 	}
+	p.Row("field", "%s × %s, %s", draw.Distance(width), draw.Distance(height), motion)
 	if verbose {
 		return
 	}

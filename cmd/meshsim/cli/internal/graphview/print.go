@@ -111,6 +111,10 @@ func (v *View) Print(out *console.Printer, name func(id string) string, verbose 
 		if v.Radio != nil {
 			p.channel(v.Radio)
 		}
+		if v.mergesTimes() {
+			p.Rows("note", "the figures cover all links that are ever up, so real paths can be longer or missing",
+				"use --at TIME for one moment")
+		}
 		p.distances(v)
 		p.weakPoints(v)
 		p.centrality(v)
