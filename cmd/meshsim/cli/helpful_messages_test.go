@@ -66,3 +66,19 @@ func TestOnlyScriptsGetABareTrustLevel(t *testing.T) {
 	}
 	assert.Regexp(t, bare, meshsim("explain", "s.toml", "--trust", "n0", "n1", "-q").stdout)
 }
+
+func TestFuzzSuggestsACommandThatItsFixAppliesTo(t *testing.T) {
+	scenario(t, "s.toml", `version = 5
+duration = "2s"
+topology = { kind = "line", nodes = 3 }
+routing.max_hops = 1
+traffic = [{ from = "n0", to = "n2", rate = "9/s" }]
+expect = [{ at_end = "traffic.lost == 0" }]`)
+	found := meshsim("fuzz", "s.toml", "--runs", "1").stdout
+	match := regexp.MustCompile(`(?s)to reproduce: \S+ run (\S+).*\(--set (\S+)\)`).FindStringSubmatch(found)
+	require.NotNil(t, match, found)
+	file, fix := match[1], match[2]
+	assert.Equal(t, exitFailed, meshsim("run", file).status)
+	assert.Equal(t, exitPassed, meshsim("run", file, "--set", fix).status)
+	assert.Contains(t, meshsim("keep", file).stdout, "its own copy of the network")
+}
