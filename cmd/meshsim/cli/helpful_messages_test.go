@@ -2,6 +2,7 @@ package cli
 
 import (
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -81,4 +82,16 @@ expect = [{ at_end = "traffic.lost == 0" }]`)
 	assert.Equal(t, exitFailed, meshsim("run", file).status)
 	assert.Equal(t, exitPassed, meshsim("run", file, "--set", fix).status)
 	assert.Contains(t, meshsim("keep", file).stdout, "its own copy of the network")
+}
+
+func TestSummaryRefersOnceToWarningsOfOneName(t *testing.T) {
+	scenario(t, "s.toml", `version = 5
+duration = "2s"
+topology = { kind = "line", nodes = 3 }
+routing.max_hops = 1
+traffic = [{ from = "n0", to = "n2", rate = "9/s" }, { from = "n2", to = "n0", rate = "9/s" }]`)
+	got := meshsim("fuzz", "s.toml", "--runs", "1")
+	const name = "[scenario:routing.max_hops]"
+	assert.Equal(t, 2, strings.Count(got.stderr, name), got.stderr)
+	assert.Equal(t, 1, strings.Count(got.stdout, name), got.stdout)
 }

@@ -96,7 +96,7 @@ func (a *app) keep(file, folder, name string) error {
 	p.Line("wrote %s", path)
 	if !a.quiet {
 		p.Row(cmp.Or(verdict, "not checked"), "%s", note)
-		p.Row("note", "the test has its own copy of the network and settings, so make any fix to them there too")
+		p.Row("note", "the test has its own copy of the network and settings; if you correct those, correct the copy too")
 	}
 	return p.Err
 }
