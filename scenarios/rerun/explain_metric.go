@@ -124,9 +124,7 @@ func (q *failureExplainer) call(r expect.Read, at clock.Time) error {
 			return q.include(x, nil)
 		}
 	case "node":
-		return q.history("events at "+a, func(e *trace.Event) bool {
-			return e.Node != sim.NoNode && q.run.Names[e.Node] == a && !ofPacket(e) && e.Kind != trace.RouteChanged && e.T <= at
-		})
+		return q.nodeHistory(a, r.Field, at)
 	case "session":
 		if s := q.scenario().Session; s.Enabled {
 			q.addOnce("a session closes after receiving nothing for session.heartbeat_timeout = " + s.HeartbeatTimeout.String())
@@ -142,6 +140,22 @@ func (q *failureExplainer) call(r expect.Read, at clock.Time) error {
 		return q.link(r, at)
 	}
 	return nil
+}
+
+// nodeHistory explains a field of node(id) by the node's events.
+func (q *failureExplainer) nodeHistory(id, field string, at clock.Time) error {
+	wentDown := false
+	err := q.history("events at "+id, func(e *trace.Event) bool {
+		if e.Node == sim.NoNode || q.run.Names[e.Node] != id || e.T > at {
+			return false
+		}
+		wentDown = wentDown || e.Kind == trace.NodeDown
+		return !ofPacket(e) && e.Kind != trace.RouteChanged
+	})
+	if err == nil && field == "up" && !wentDown { // its handshakes would only bury the cause
+		q.Hints.Limit(q.Accounts[len(q.Accounts)-1].Title, 0)
+	}
+	return err
 }
 
 // include adds another explanation, except for the lines that the answer already has.

@@ -84,10 +84,7 @@ func (q *failureExplainer) pairs(r expect.Read, at clock.Time) error {
 	if q.missKnown && r.Miss <= 0 { // the pairs that a metric counts are at fault only if there are too many
 		shown = 0
 	}
-	if q.Hints.Cases == nil {
-		q.Hints.Cases = map[string]int{}
-	}
-	q.Hints.Cases[q.Accounts[len(q.Accounts)-1].Title] = shown
+	q.Hints.Limit(q.Accounts[len(q.Accounts)-1].Title, shown)
 	return nil
 }
 

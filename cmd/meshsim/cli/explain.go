@@ -199,7 +199,7 @@ func (p *printer) explanation(x *rerun.Explanation, verbose bool) {
 	}
 	if omitted {
 		p.Line("")
-		p.Line("-v lists more of the pairs that these metrics count.")
+		p.Line("-v lists more cases and events.")
 	}
 }
 

@@ -95,3 +95,26 @@ traffic = [{ from = "n0", to = "n2", rate = "9/s" }, { from = "n2", to = "n0", r
 	assert.Equal(t, 2, strings.Count(got.stderr, name), got.stderr)
 	assert.Equal(t, 1, strings.Count(got.stdout, name), got.stdout)
 }
+
+func TestARepairSaysIfTheRunStillFails(t *testing.T) {
+	for other, fails := range map[string]bool{"traffic.sent > 0": false, "len(nodes) == 9": true} {
+		scenario(t, "s.toml", `version = 5
+duration = "2s"
+topology = { kind = "line", nodes = 3 }
+routing.max_hops = 1
+traffic = [{ from = "n0", to = "n2", rate = "9/s" }]
+expect = [{ at_end = "traffic.lost == 0" }, { at_end = "`+other+`" }]`)
+		got := meshsim("run", "s.toml").stdout
+		require.Contains(t, got, "--set routing.max_hops=8")
+		assert.Equal(t, fails, strings.Contains(got, "although another check fails"), got)
+	}
+}
+
+func TestExplainOmitsTheHistoryOfANodeThatStayedUp(t *testing.T) {
+	scenario(t, "s.toml", twoNodesWithAFact+`fault = [{ kind = "crash", nodes = "n1", at = "5s" }]
+expect = [{ at_end = "node('n0').up == node('n1').up" }]`)
+	got := meshsim("explain", "s.toml").stdout
+	assert.Contains(t, got, "events at n1")
+	assert.NotContains(t, got, "events at n0")
+	assert.Contains(t, meshsim("explain", "s.toml", "-v").stdout, "events at n0")
+}

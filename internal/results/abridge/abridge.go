@@ -9,6 +9,14 @@ type Hints struct {
 	Cases   map[string]int    // titles of the accounts that list similar cases, and how many of those are worth showing
 }
 
+// Limit sets how many steps of an account are worth showing.
+func (h *Hints) Limit(title string, steps int) {
+	if h.Cases == nil {
+		h.Cases = map[string]int{}
+	}
+	h.Cases[title] = steps
+}
+
 // Reword gives a line of the answer a form for people, unless it has one.
 func (h *Hints) Reword(line, forPeople string) {
 	if h.Answers == nil {
