@@ -103,5 +103,6 @@ func warnUnreachableTrust(b *build.Builder, r *schema.Report, i int, p *trust.Cl
 	}
 	never := h.Unproven + h.Strangers
 	r.Warn(schema.ElementPath("traffic", i), nil, "can never convince the destination for %d of the %d ordered pairs (%.3g %%) whose source knows a fact, such as %s → %s, %s %s",
-		never, h.Pairs, 100*float64(never)/float64(h.Pairs), b.Mesh.Nodes[h.Peer].ID, b.Mesh.Nodes[h.Node].ID, why, intendedHint("trust.levels.trusted"))
+		never, h.Pairs, 100*float64(never)/float64(h.Pairs), b.Mesh.Nodes[h.Peer].ID, b.Mesh.Nodes[h.Node].ID,
+		why, intendedHint("trust.levels.trusted"))
 }

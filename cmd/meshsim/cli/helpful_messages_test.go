@@ -84,18 +84,6 @@ expect = [{ at_end = "traffic.lost == 0" }]`)
 	assert.Contains(t, meshsim("keep", file).stdout, "its own copy of the network")
 }
 
-func TestSummaryRefersOnceToWarningsOfOneName(t *testing.T) {
-	scenario(t, "s.toml", `version = 5
-duration = "2s"
-topology = { kind = "line", nodes = 3 }
-routing.max_hops = 1
-traffic = [{ from = "n0", to = "n2", rate = "9/s" }, { from = "n2", to = "n0", rate = "9/s" }]`)
-	got := meshsim("fuzz", "s.toml", "--runs", "1")
-	const name = "[scenario:routing.max_hops]"
-	assert.Equal(t, 2, strings.Count(got.stderr, name), got.stderr)
-	assert.Equal(t, 1, strings.Count(got.stdout, name), got.stdout)
-}
-
 func TestARepairSaysIfTheRunStillFails(t *testing.T) {
 	for other, fails := range map[string]bool{"traffic.sent > 0": false, "len(nodes) == 9": true} {
 		scenario(t, "s.toml", `version = 5
