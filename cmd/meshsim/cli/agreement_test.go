@@ -133,8 +133,8 @@ func assertAgreement(t *testing.T, code scenarios.Options, ranked []plantedFailu
 	}
 	views := map[string]string{"run": command("run", "--junit", "r.xml"), "explain": command("explain"), "blame": command("blame", attempts)}
 	_, page, _ := strings.Cut(command("report", "--out", "-"), `<em class="no">failed</em>`)
-	views["page"], _, _ = strings.Cut(page, "</section>")
-	views["page"] = visibleText(views["page"])
+	failures, _, _ := strings.Cut(page, "</section>")
+	views["page"] = visibleText(failures + causeOnPage.FindString(page))
 	for _, c := range readJUnit(t).Suites[0].Cases {
 		if c.Failure == nil {
 			continue
@@ -173,6 +173,7 @@ func assertAgreement(t *testing.T, code scenarios.Options, ranked []plantedFailu
 }
 
 var (
+	causeOnPage = regexp.MustCompile(`(?s)<dl class="cause">.*?</dl>`)
 	printedSet  = regexp.MustCompile(`--set (?:'([^']*)'|([^\s)]+))`)
 	printedSets = regexp.MustCompile(`(?:` + printedSet.String() + ` ?)+`)
 )
