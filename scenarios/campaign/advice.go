@@ -8,19 +8,13 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/fuzz/nemesis"
 	"meshsim/internal/fuzz/recovery"
 )
 
-// advise adds to a report when its faults end, and how to read its failures.
+// advise adds to a report how to read its failures.
 func (c *Campaign) advise(r *Report) {
-	model, err := nemesis.NewModel(c.withFaultKinds(c.Scenario))
-	if err != nil { // checkFaults has reported it
-		return
-	}
-	r.Faults.EndNS = int64(model.Until)
-	if !c.judgesRecovery() {
-		c.suggestRecovery(r, model.Until)
+	if !recovery.PlanOf(c.Scenario).HasControl() {
+		c.suggestRecovery(r, time.Duration(r.Faults.EndNS))
 	}
 	for i := range r.Signatures {
 		f := &r.Signatures[i]

@@ -14,7 +14,6 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
-	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -35,43 +34,55 @@ type attackSearch struct {
 // unattacked is the gap of a run that passed without testing a generated adversary.
 var unattacked = tally.Gap{Check: "generated adversaries", Note: "none had a chance to misbehave", Unexercised: true}
 
-// searchAttack runs a seed as if the user had written its generated adversaries, and shrinks them if it fails.
-func (c *Campaign) searchAttack(seed sim.Seed) (o seedResult, finished bool, err error) {
-	h := &attackSearch{Campaign: c, report: newAttackReport(c.Scenario)}
-	attacked := *c
-	attacked.attack = h
-	if attacked.Scenario, err = nemesis.Attack(c.Scenario.WithSeed(seed)); err != nil {
-		return o, false, err
+// underAttack returns a searcher that runs a seed as if the user had written its generated adversaries.
+func (c *Campaign) underAttack(search searcher) searcher {
+	return func(o *seedResult, s *scenarios.Scenario) error {
+		attacked, err := nemesis.Attack(s.WithSeed(o.seed))
+		if err != nil {
+			return err
+		}
+		if err := search(o, attacked); err != nil {
+			return err
+		}
+		return (&attackSearch{Campaign: c, report: newAttackReport(s)}).review(o, attacked)
 	}
+}
+
+// review voids the trials that didn't test the attack, and shrinks the attack if it caused a failure.
+func (h *attackSearch) review(o *seedResult, attacked *scenarios.Scenario) error {
 	h.report.Seeds = 1
-	for _, name := range behavioursOf(attacked.Scenario) {
+	for _, name := range behavioursOf(attacked) {
 		h.report.Generated[name] = 1
 	}
-	if o, finished, err = attacked.runSeed(seed); !finished {
-		return o, false, err
+	for _, t := range slices.Concat(o.superseded, o.trials) {
+		for _, r := range t.results {
+			h.observe(r)
+		}
 	}
 	if len(h.replaced) > 0 {
-		return o, false, fmt.Errorf("%s can't misbehave, because Options.NewNode replaces it; "+
+		return fmt.Errorf("%s can't misbehave, because Options.NewNode replaces it; "+
 			"wrap NodeEnv.BuiltIn, or list such nodes in fuzz.spare", schema.Quote(h.replaced[0]))
 	}
 	// Other failures are bugs in any scenario, so Save shrinks them without restraint.
 	if kind := o.failed.ID.Kind; kind == failure.Expectation || kind == failure.Invariant {
-		h.attribute(&o)
-	}
-	if h.report.Active == 0 {
-		for range o.verdicts.Passed {
-			o.verdicts.Add(uint64(seed), scenarios.Vacuous, unattacked)
+		if gap := h.attribute(o); gap != nil {
+			o.failed, o.trials[len(o.trials)-1].voidedBy = oracle.Failure{}, gap
 		}
-		o.verdicts.Passed = 0
-	} else {
-		for _, id := range attacked.Scenario.Adversaries[0].Nodes.IDs {
+	}
+	for i, t := range o.trials {
+		if h.report.Active == 0 && t.verdict == scenarios.Passed {
+			o.trials[i].voidedBy = &unattacked
+		}
+	}
+	if h.report.Active > 0 {
+		for _, id := range attacked.Adversaries[0].Nodes.IDs {
 			h.report.Attackers[id] = 1
 		}
 	}
 	if h.latest != nil { // after a panic, it is unknown what the adversaries did
 		o.attacks = h.report
 	}
-	return o, true, nil
+	return nil
 }
 
 // observe records which behaviours acted in a run, and which checks they tested.
@@ -115,7 +126,7 @@ func (h *attackSearch) observe(r *scenarios.Result) {
 
 // gapOf is tally.GapOf, but counts the checks that a generated attack left open as unexercised.
 func (c *Campaign) gapOf(r *scenarios.Result) tally.Gap {
-	if c.attack == nil {
+	if !c.generatesAdversaries() {
 		return tally.GapOf(r)
 	}
 	harmedPackets := slices.ContainsFunc(r.Adversaries, func(a run.AdversaryResult) bool { return a.Harm != trace.AttackImpact{} })
@@ -154,18 +165,15 @@ func onlyQueuedLies(r *scenarios.Result) bool {
 
 // attribute decides whether the attack caused a seed's failure, and shrinks it if so. That can't wait
 // until the failures are grouped, because common attacks would then hide rare ones.
-func (h *attackSearch) attribute(o *seedResult) {
+// It returns a gap if the failure doesn't count.
+func (h *attackSearch) attribute(o *seedResult) *tally.Gap {
 	idle := withHarmlessAdversaries(o.scenario)
 	found, caused := h.causedFailure(idle)
 	if !caused {
-		h.attributeElsewhere(o, idle)
-		return
+		return h.attributeElsewhere(o, idle)
 	}
 	if found.ID.Kind == failure.Expectation && onlyQueuedLies(h.latest) {
-		o.verdicts.Failed--
-		o.verdicts.Add(uint64(o.seed), scenarios.Vacuous, unattacked)
-		o.failed = oracle.Failure{}
-		return
+		return &unattacked
 	}
 	shrinker := Shrinker{Attempts: cmp.Or(h.Attempts, defaultAttempts), Stop: h.outOfTime}
 	t := newTarget(o.scenario, asRecorded(found), nil, h.outOfTime)
@@ -177,6 +185,7 @@ func (h *attackSearch) attribute(o *seedResult) {
 	for _, name := range o.attack.Behaviours {
 		h.report.Acted[name] = h.report.Generated[name]
 	}
+	return nil
 }
 
 // causedFailure returns the first failure of the latest run that doesn't occur with idle adversaries.
@@ -207,13 +216,13 @@ func failuresOf(r *scenarios.Result) []oracle.Failure {
 
 // attributeElsewhere handles a failure that occurs with idle adversaries too. Unless it occurs without any
 // adversaries, or needs generated faults, the expectation fails merely because some nodes count as adversaries.
-func (h *attackSearch) attributeElsewhere(o *seedResult, idle *scenarios.Scenario) {
+func (h *attackSearch) attributeElsewhere(o *seedResult, idle *scenarios.Scenario) *tally.Gap {
 	t := newTarget(idle, asRecorded(o.failed), nil, h.Stop)
 	honest := idle.Clone()
 	honest.Adversaries = nil
 	if found, fails := t.run(honest, scenarios.Options{}); fails {
 		o.scenario, o.failed = honest, found
-		return
+		return nil
 	}
 	byDefinition := o.failed.ID.Kind == failure.Expectation
 	if byDefinition && len(idle.Faults) > len(h.Scenario.Faults) {
@@ -225,15 +234,13 @@ func (h *attackSearch) attributeElsewhere(o *seedResult, idle *scenarios.Scenari
 		if found, fails := t.run(idle, scenarios.Options{}); fails {
 			o.scenario, o.failed = idle, found
 		}
-		return
+		return nil
 	}
-	o.verdicts.Failed--
-	o.verdicts.Add(uint64(o.seed), scenarios.Vacuous, tally.Gap{
+	return &tally.Gap{
 		Check: fmt.Sprintf("expectation %q", o.failed.ID.Name),
 		Note: "it fails even if the adversaries do nothing; count nodes with len(honest), " +
 			"check detection with trust.tolerated_lies, and list the nodes that it names in fuzz.spare",
-	})
-	o.failed = oracle.Failure{}
+	}
 }
 
 // outOfTime reports whether the shrinking of attacks must end.

@@ -89,7 +89,7 @@ func TestShrinkingAttacksRespectsTheLimits(t *testing.T) {
 		"deadline": {Deadline: time.Now().Add(-time.Minute)},
 	} {
 		c.Scenario, c.usage = s, &usage{}
-		o, _, err := c.searchAttack(seed)
+		o, err := c.runSeed(c.chooseSearch(), seed)
 		require.NoError(t, err)
 		assert.Equal(t, name == "none", o.attack.Minimal, name)
 	}
@@ -167,9 +167,8 @@ expect = [{ at_end = "trust.missed_liars == 0" }]`)
 	h.observe(scenariotest.Run(t, s, scenarios.Options{}))
 	require.Equal(t, scenarios.Failed, h.latest.Verdict)
 	o := seedResult{scenario: s, failed: oracle.MainFailure(h.latest, nil)}
-	h.attribute(&o)
+	assert.Equal(t, &unattacked, h.attribute(&o))
 	assert.Nil(t, o.attack)
-	assert.Zero(t, o.failed)
 	assert.Zero(t, h.report.Active)
 }
 
@@ -196,7 +195,8 @@ traffic = [{ kind = "claims", from = "n0", to = "n2", arrivals = "periodic", int
 		h := &attackSearch{Campaign: &Campaign{Scenario: s}, report: newAttackReport(s)}
 		h.observe(scenariotest.Run(t, s, scenarios.Options{}))
 		assert.Equal(t, scenarios.Vacuous, h.latest.Expectations[0].Verdict, text)
-		assert.Equal(t, want, (&Campaign{attack: h}).gapOf(h.latest).Unexercised, text)
+		attacking := Campaign{Scenario: &scenarios.Scenario{Fuzz: &schema.Fuzz{Adversaries: 1}}}
+		assert.Equal(t, want, attacking.gapOf(h.latest).Unexercised, text)
 		assert.False(t, h.gapOf(h.latest).Unexercised, "the result itself must not change: %s", text)
 	}
 }

@@ -25,8 +25,8 @@ func BenchmarkSwarm(b *testing.B) {
 		b.Run(fmt.Sprintf("nodes=%d", nodes), func(b *testing.B) {
 			c, seeds, i := &Campaign{}, seedsOf(nodes, 40), 0
 			for b.Loop() {
-				if _, finished, err := c.runSeed(seeds[i%len(seeds)]); err != nil || !finished {
-					b.Fatal(finished, err)
+				if _, err := c.runSeed(c.drawn, seeds[i%len(seeds)]); err != nil {
+					b.Fatal(err)
 				}
 				i++
 			}

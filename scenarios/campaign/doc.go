@@ -21,7 +21,8 @@
 //
 // This package is the driver. It generates scenarios with internal/fuzz/swarm and faults with
 // internal/fuzz/nemesis, and checks runs with internal/fuzz/oracle. It alone decides how much work
-// each seed gets.
+// each seed gets. Start with seed.go, which chooses the search. Under generated faults, a plan from
+// internal/fuzz/recovery says which runs judge which expectations; see judge.go.
 //
 // Two delivery failures count as the same failure only if their main drop reason matches. Otherwise
 // shrinking would end at one message in flight, which explains nothing.

@@ -28,6 +28,7 @@ type FaultReport struct {
 
 	Judged []tally.Judged `json:"judged,omitempty"` // with fuzz.judge = "recovery"
 
+	requested []string        // kinds
 	effective map[string]bool // by kind
 }
 
@@ -37,7 +38,6 @@ func newFaultReport() *FaultReport {
 
 func (r *FaultReport) add(other *FaultReport) {
 	r.Runs += other.Runs
-	r.Decided += other.Decided
 	r.Aimed += other.Aimed
 	r.Judged = tally.MergeJudged(r.Judged, other.Judged)
 	for kind, n := range other.Injected {
@@ -47,9 +47,9 @@ func (r *FaultReport) add(other *FaultReport) {
 }
 
 // findUntested sets NotInjected and NoEffect after the last run.
-func (r *FaultReport) findUntested(requested []string) {
-	r.NotInjected = slices.DeleteFunc(slices.Clone(requested), func(kind string) bool { return r.Injected[kind] > 0 })
-	r.NoEffect = slices.DeleteFunc(slices.Clone(requested), func(kind string) bool { return r.Injected[kind] == 0 || r.effective[kind] })
+func (r *FaultReport) findUntested() {
+	r.NotInjected = slices.DeleteFunc(slices.Clone(r.requested), func(kind string) bool { return r.Injected[kind] > 0 })
+	r.NoEffect = slices.DeleteFunc(slices.Clone(r.requested), func(kind string) bool { return r.Injected[kind] == 0 || r.effective[kind] })
 }
 
 // Untested describes the requested kinds that were not tested, in up to two lines.

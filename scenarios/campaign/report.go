@@ -104,15 +104,11 @@ func (r *Report) Gaps() bool {
 	return r.Runs >= EnoughRuns && len(r.Coverage.Never)+len(r.Coverage.Strange) > 0
 }
 
-// add adds one run to the report, which keeps only the first scenario of each
+// add adds one seed to the report, which keeps only the first scenario of each
 // signature and set of signs.
 func (r *Report) add(o *seedResult) {
 	r.Runs++
-	r.Vacuous += o.vacuous
-	r.Verdicts.Merge(o.verdicts)
-	if s := o.brokenServer; s != nil && (r.brokenServer == nil || s.Seed < r.brokenServer.Seed) {
-		r.brokenServer = s
-	}
+	r.countTrials(o)
 	r.AllWarnings.Merge(o.warnings...)
 	r.Warnings.Merge(o.measured...)
 	r.Coverage.add(o.shown)
@@ -147,4 +143,26 @@ func (r *Report) add(o *seedResult) {
 		f.Detail, f.id, f.first = o.failed.Detail, o.failed.ID, o.scenario
 		f.Attack, f.judging = o.attack, o.judging
 	}
+}
+
+func (r *Report) countTrials(o *seedResult) {
+	var voided tally.Tally // merged last, since a run's own gap is the better example
+	for _, t := range o.trials {
+		if t.voidedBy != nil {
+			voided.Add(uint64(o.seed), scenarios.Vacuous, *t.voidedBy)
+		} else if t.verdict != "" {
+			r.Verdicts.Add(uint64(o.seed), t.verdict, t.gap)
+		}
+		if r.Faults != nil && (t.verdict == scenarios.Passed || t.verdict == scenarios.Failed) {
+			r.Faults.Decided++
+		}
+		if t.verdict == scenarios.Vacuous && t.gap != unaffected {
+			r.Vacuous++
+			isFirst := r.brokenServer == nil || o.seed < r.brokenServer.Seed
+			if isFirst && !t.gap.Unexercised && tally.LacksServer(t.results[len(t.results)-1]) {
+				r.brokenServer = t.scenario
+			}
+		}
+	}
+	r.Verdicts.Merge(voided)
 }

@@ -19,20 +19,16 @@ func (c *Campaign) getsAllOracles(seed sim.Seed) bool { return seed%repeatEvery 
 
 // oraclesOfSeed returns those of c.oracles that check a seed without generated faults.
 func (c *Campaign) oraclesOfSeed(seed sim.Seed) []Oracle {
-	if c.Scenario != nil && c.samplesRepeats() && !c.getsAllOracles(seed) {
+	repeatsAreCostly := c.Scenario.Record == nil && build.HasHosts((*schema.Scenario)(c.Scenario))
+	if (repeatsAreCostly || c.samplesAttacks()) && !c.getsAllOracles(seed) {
 		return slices.DeleteFunc(c.oracles(), func(o Oracle) bool { return oracle.CostOf(o).Repeats })
 	}
 	return c.oracles()
 }
 
-// samplesRepeats reports whether only some seeds get the oracles that repeat a run. Hosts make that expensive.
-func (c *Campaign) samplesRepeats() bool {
-	return c.samplesAttacks() || c.Scenario.Record == nil && build.HasHosts((*schema.Scenario)(c.Scenario))
-}
-
 // samplesAttacks reports whether the oracles that read events or repeat a run check only some generated attacks.
 func (c *Campaign) samplesAttacks() bool {
-	return c.attack != nil && effective.SamplesAllSearches((*schema.Scenario)(c.Scenario)) && c.samplesEventOracles()
+	return c.generatesAdversaries() && effective.SamplesAllSearches((*schema.Scenario)(c.Scenario)) && c.samplesEventOracles()
 }
 
 // samplesEventOracles reports whether the oracles that read events may skip runs of a search. With the built-in

@@ -11,6 +11,7 @@ import (
 	"meshsim/internal/fuzz/swarm"
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trust"
@@ -160,7 +161,7 @@ adversary = [{ nodes = "n0", behaviour = "lie" }]`)
 		s := s.WithNodes(scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return rule, nil }})
 		_, found, _ := oracle.Examine(s, nil, oracle.Options{})
 		assert.NotEmpty(t, found.Signature)
-		assert.Equal(t, want, new(Campaign).mayLackTrialModels(s, found), found.Detail)
+		assert.Equal(t, want, mayLackTrialModels((*schema.Scenario)(s), found), found.Detail)
 	}
 }
 

@@ -3,6 +3,7 @@ package campaign
 import (
 	"cmp"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/fuzz/swarm"
 	"meshsim/scenarios"
@@ -43,4 +44,30 @@ func (c *Campaign) hasOwnProtocols() bool {
 		return oracle.HasOwnProtocols(s)
 	}
 	return c.custom() && oracle.HasOwnProtocols(c.drawCustom(c.Seed))
+}
+
+// drawnWithCode is the searcher that generates one scenario for custom nodes.
+func (c *Campaign) drawnWithCode(o *seedResult, _ *scenarios.Scenario) error {
+	ran, found, err := c.examine(c.drawCustom(o.seed), c.oracles(), oracle.Options{})
+	dropsProofs := mayLackTrialModels((*schema.Scenario)(ran.Scenario), found)
+	if dropsProofs {
+		oracle.Release(ran)
+		s := c.drawCustom(o.seed)
+		s.Trust.Warnings = "first_hand"
+		ran, found, err = c.examine(s, c.oracles(), oracle.Options{})
+	}
+	if err == nil {
+		err = c.conclude(o, ran, found, c.oracles())
+	}
+	if dropsProofs && o.failed.Signature == "" {
+		o.omissions = append(o.omissions, Omission{Reason: noProofs, Oracles: []string{}, Runs: 1})
+	}
+	return err
+}
+
+// mayLackTrialModels reports whether a drawn scenario may have refused the user's trust model because of proofs,
+// which the user never asked for. Any other error recurs without them.
+func mayLackTrialModels(s *schema.Scenario, found oracle.Failure) bool {
+	refused := found.Refused || found.Signature == oracle.DoesNotRun
+	return refused && effective.Proofs(s) && build.Describe(s).ChangesTrust
 }

@@ -30,8 +30,14 @@ func (c *Campaign) announceLints() {
 	}
 }
 
-// dropGeneratedLints removes the warnings about entries that the user can't edit.
-func (c *Campaign) dropGeneratedLints(o *seedResult) {
+// collectWarnings gathers the warnings of a seed's trials, except those about entries that the user can't edit.
+func (c *Campaign) collectWarnings(o *seedResult) {
+	for _, t := range o.trials {
+		for _, r := range t.results {
+			o.warnings.Add(uint64(o.seed), "", r.AllWarnings)
+			o.measured.AddMeasured(uint64(o.seed), "", r.KeyedWarnings)
+		}
+	}
 	o.warnings = slices.DeleteFunc(o.warnings, func(w tally.Warning) bool { return c.isGenerated(w.Key) })
 }
 

@@ -26,6 +26,7 @@ const (
 type Generator struct {
 	*Model
 	*rand.Rand
+	Added []schema.Fault // by the latest schedule, without those that it inherits
 
 	base      *scenarios.Scenario
 	enabled   []kind       // for this seed
@@ -120,7 +121,7 @@ type proposal struct {
 // extend returns a copy of s with up to n more faults, or nil if it could add none. It calls
 // propose for the i-th one until the model allows the result.
 func (g *Generator) extend(s *scenarios.Scenario, n int, propose func(i int) proposal) *scenarios.Scenario {
-	if len(g.targets) == 0 {
+	if g.Added = nil; len(g.targets) == 0 {
 		return nil
 	}
 	next := s.Clone()
@@ -152,6 +153,7 @@ func (g *Generator) extend(s *scenarios.Scenario, n int, propose func(i int) pro
 	if _, err := validate.Runnable((*schema.Scenario)(next), nil); err != nil {
 		return nil // a fault conflicts with the scenario, or exceeds a limit such as schema.MaxOutages
 	}
+	g.Added = next.Faults[len(s.Faults):]
 	return next
 }
 

@@ -115,3 +115,5 @@ func TestOracleWithoutAFurtherRunJudgesTheRunItself(t *testing.T) {
 	denied := runsIf(drawnOracles(), func(*Case, Oracle) bool { return false })
 	assert.Contains(t, denied[slices.IndexFunc(denied, func(o Oracle) bool { return o.Name == "sessions" })].Check(c), "is still waiting")
 }
+
+func needsFurtherRun(o Oracle) bool { return oracle.CostOf(o).Derives || oracle.CostOf(o).Repeats }

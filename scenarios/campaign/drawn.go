@@ -9,6 +9,57 @@ import (
 	"meshsim/sim"
 )
 
+// drawn is the searcher that generates one large scenario, and then several small ones.
+func (c *Campaign) drawn(o *seedResult, _ *scenarios.Scenario) error {
+	ran, found, err := c.examineLarge(c.finish(swarm.DraftLarge(o.seed)))
+	if err == nil {
+		err = c.conclude(o, ran, found, nil)
+	}
+	if err != nil || o.failed.Signature != "" {
+		return err
+	}
+	return c.closeUps(o)
+}
+
+// finish turns a draft into a scenario. Both methods produce the same values.
+func (c *Campaign) finish(d swarm.Draft) *scenarios.Scenario {
+	if c.hasUserCode() {
+		return d.AnyVersion().ReadBack()
+	}
+	if d = d.UpToLatest(); takenInFull(d.Seed()) {
+		return d.ReadBack()
+	}
+	return d.FilledIn()
+}
+
+// closeUps runs the small scenarios of a seed, until one fails.
+func (c *Campaign) closeUps(o *seedResult) error {
+	injector := swarm.NewInjector(o.seed)
+	steer := newSteering(injector.Choose)
+	for i := range swarm.CloseUps + aimedRuns {
+		var s *scenarios.Scenario
+		if i < swarm.CloseUps {
+			s = c.finish(swarm.DraftCloseUp(o.seed, i))
+		} else if m := steer.rarest(false); m != nil {
+			s = injector.Inject(m.scenario, m.at, m.mesh.Nodes[m.node].ID, m.mesh.Nodes[m.peer].ID)
+		} else {
+			break
+		}
+		ran, found, err := c.examine(s, closeUpOracles(o.seed, i), oracle.Options{})
+		if err != nil {
+			return err
+		}
+		if addCoverage(o.shown, ran); found.Signature != "" {
+			o.scenario, o.failed = s, oracle.WithRootCause(ran, found)
+			return nil
+		}
+		c.noteOmissions(o, ran, nil)
+		steer.add(ran)
+		oracle.Release(ran)
+	}
+	return nil
+}
+
 // A few large scenarios would take most of the time of a campaign, and show few more bugs than the
 // others: what they do late, they mostly did before. So a campaign limits what it spends on a
 // drawn scenario. All limits count events, so that a seed is examined the same way everywhere.
@@ -27,11 +78,6 @@ const (
 
 // unlimited reports whether a seed is spared all limits, so that long runs get examined too.
 func unlimited(seed sim.Seed) bool { return seed%newProcessEvery == 0 }
-
-func needsFurtherRun(o Oracle) bool {
-	cost := oracle.CostOf(o)
-	return cost.Derives || cost.Repeats
-}
 
 // drawnOracles returns the oracles for drawn scenarios, whose nodes are built in.
 func drawnOracles() []Oracle {
@@ -71,7 +117,7 @@ func closeUpOracles(of sim.Seed, i int) []Oracle {
 // runsIf changes the oracles that need a further run so that they make it only if it is granted.
 func runsIf(all []Oracle, granted func(c *Case, o Oracle) bool) []Oracle {
 	for i, o := range all {
-		if !needsFurtherRun(o) {
+		if cost := oracle.CostOf(o); !cost.Derives && !cost.Repeats {
 			continue
 		}
 		all[i].Check = func(c *Case) string {
@@ -88,12 +134,12 @@ func runsIf(all []Oracle, granted func(c *Case, o Oracle) bool) []Oracle {
 
 // examineLarge is examine for the large scenario of a seed. What fails in a run that was cut off is
 // examined again as a whole, since that is what gets saved and shrunk.
-func (c *Campaign) examineLarge(s *scenarios.Scenario) (ran *Case, found oracle.Failure, finished bool) {
+func (c *Campaign) examineLarge(s *scenarios.Scenario) (ran *Case, found oracle.Failure, err error) {
 	oracles := append(largeOracles(s.Seed), c.Oracles...)
 	if !unlimited(s.Seed) && !swarm.FullSize(s.Seed) && len(c.Oracles) == 0 {
-		ran, found, finished = c.examine(s, oracles, oracle.Options{CutAfter: enoughEvents})
+		ran, found, err = c.examine(s, oracles, oracle.Options{CutAfter: enoughEvents})
 		if found.Signature == "" || !oracle.WasCut(ran) {
-			return ran, found, finished
+			return ran, found, err
 		}
 		oracle.Release(ran)
 	}
