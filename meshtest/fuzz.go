@@ -76,6 +76,9 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 		for _, line := range r.Faults.Untested() {
 			t.Log(line)
 		}
+		if line := r.Faults.NeverDown.Describe(); line != "" {
+			t.Log(line)
+		}
 	}
 	if r.Faults != nil {
 		for _, line := range tally.DescribeJudged(r.Faults.Judged, r.Runs) {

@@ -23,22 +23,27 @@ type FaultReport struct {
 	NotInjected []string `json:"not_injected"` // they fit no node or link, or no seed chose them
 	NoEffect    []string `json:"no_effect"`    // they were injected, but never had an effect
 
+	NeverDown tally.Untried `json:"never_down"`
+
 	EndNS  int64    `json:"end_ns"`           // when all generated faults have ended
 	Advice []string `json:"advice,omitempty"` // about expectations that the faults can fail whatever the protocol does
 
 	Judged []tally.Judged `json:"judged,omitempty"` // with fuzz.judge = "recovery"
 
-	requested []string        // kinds
-	effective map[string]bool // by kind
+	requested    []string        // kinds
+	effective    map[string]bool // by kind
+	nodes, links tally.Tried
 }
 
 func newFaultReport() *FaultReport {
-	return &FaultReport{Injected: map[string]int{}, effective: map[string]bool{}}
+	return &FaultReport{Injected: map[string]int{}, effective: map[string]bool{}, nodes: tally.Tried{}, links: tally.Tried{}}
 }
 
 func (r *FaultReport) add(other *FaultReport) {
 	r.Runs += other.Runs
 	r.Aimed += other.Aimed
+	r.nodes.Merge(other.nodes)
+	r.links.Merge(other.links)
 	r.Judged = tally.MergeJudged(r.Judged, other.Judged)
 	for kind, n := range other.Injected {
 		r.Injected[kind] += n
@@ -46,8 +51,10 @@ func (r *FaultReport) add(other *FaultReport) {
 	}
 }
 
-// findUntested sets NotInjected and NoEffect after the last run.
+// findUntested sets NotInjected, NoEffect and NeverDown after the last run.
 func (r *FaultReport) findUntested() {
+	r.NeverDown.Nodes, r.NeverDown.AllNodes = r.nodes.Missed(), len(r.nodes)
+	r.NeverDown.Links, r.NeverDown.AllLinks = r.links.Missed(), len(r.links)
 	r.NotInjected = slices.DeleteFunc(slices.Clone(r.requested), func(kind string) bool { return r.Injected[kind] > 0 })
 	r.NoEffect = slices.DeleteFunc(slices.Clone(r.requested), func(kind string) bool { return r.Injected[kind] == 0 || r.effective[kind] })
 }

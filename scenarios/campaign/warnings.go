@@ -33,6 +33,9 @@ func (c *Campaign) announceLints() {
 // collectWarnings gathers the warnings of a seed's trials, except those about entries that the user can't edit.
 func (c *Campaign) collectWarnings(o *seedResult) {
 	for _, t := range o.trials {
+		if t.muted {
+			continue
+		}
 		for _, r := range t.results {
 			o.warnings.Add(uint64(o.seed), "", r.AllWarnings)
 			o.measured.AddMeasured(uint64(o.seed), "", r.KeyedWarnings)

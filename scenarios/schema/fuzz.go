@@ -10,7 +10,7 @@ import (
 
 // Fuzz is the table [fuzz]: the limits of generated faults and adversaries. It does not affect a run.
 type Fuzz struct {
-	Kinds     []string `toml:"kinds" zero:"kept" doc:"kinds of faults to generate: crash_keep_state, crash_lose_state, crash_kill, pause, stall, partition_twoway, partition_oneway, link_down, oneway_link, hold, delay, loss, duplicate, clock_jump, permanent_crash, disk. crash and partition select their variants; default: all but permanent_crash and disk. crash_kill and stall need hosts, and disk needs private disks"`
+	Kinds     []string `toml:"kinds" zero:"kept" doc:"kinds of faults to generate: crash_keep_state, crash_lose_state, crash_kill, pause, stall, partition_twoway, partition_oneway, link_down, oneway_link, hold, delay, loss, duplicate, clock_jump, permanent_crash, disk. crash and partition select their variants, and \"default\" the default kinds: all but permanent_crash and disk. crash_kill and stall need hosts, and disk needs private disks"`
 	MaxDown   int64    `toml:"max_down" min:"1" max:"1000000" doc:"maximum number of nodes that are crashed, paused or not yet started at the same time, counting the scenario's own faults but no clients; default: the largest minority, and at least 1"`
 	Spare     []string `toml:"spare" text:"nodes" doc:"nodes that generated faults don't target, and that never become generated adversaries, although they may be slandered. Their links are affected only by partitions that cut off other nodes"`
 	HealBy    Duration `toml:"heal_by" min:"1ns" max:"8760h" doc:"time by which all generated faults have ended; default: 60 % of the way through the measured window. If it is set, shrinking keeps the fault model and the recovery time from heal_by to the end of the run"`
@@ -37,20 +37,24 @@ var fuzzKinds = []string{
 // stop when their disk fails.
 var onRequest = []string{"permanent_crash", "disk"}
 
+// defaultKinds selects the kinds that are not onRequest.
+const defaultKinds = "default"
+
 // fuzzGroups select all kinds whose names begin with them.
 var fuzzGroups = []string{"crash", "partition"}
 
 // FuzzKinds returns the kinds of generated faults that the names select, or the default ones if there are no names.
 func FuzzKinds(names []string) ([]string, error) {
-	allowed := slices.Concat(fuzzGroups, fuzzKinds)
+	allowed := slices.Concat(fuzzGroups, fuzzKinds, []string{defaultKinds})
 	for _, name := range names {
 		if !slices.Contains(allowed, name) {
 			return nil, advisef("has the unknown kind %q%s", name, suggest.Choices(name, allowed))
 		}
 	}
+	wantsDefaults := len(names) == 0 || slices.Contains(names, defaultKinds)
 	return slices.DeleteFunc(slices.Clone(fuzzKinds), func(kind string) bool {
-		if len(names) == 0 {
-			return slices.Contains(onRequest, kind)
+		if wantsDefaults && !slices.Contains(onRequest, kind) {
+			return false
 		}
 		return !slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(kind, name) })
 	}), nil

@@ -2,7 +2,7 @@
 //
 // A [Model] (model.go) holds the limits of the [fuzz] table, and says which faults break them. A
 // [Generator] (generator.go) adds faults within those limits, at random times, sustained
-// (sustained.go), or aimed at a moment, a packet (packet.go) or file operations (files.go).
+// (sustained.go), rolling (rolling.go), or aimed at a moment, a packet (packet.go) or file operations (files.go).
 // kinds.go has one row for each kind of fault. [Attack] (attack.go) generates a coalition of
 // adversaries, from the rows of behaviours.go.
 //
@@ -16,8 +16,8 @@
 //
 // # The runs of a seed
 //
-// Package campaign gives each seed five or six runs, or ten to thirteen with hosts. The numbers are fixed, and
-// follow from what each kind of run found in the examples:
+// Package campaign gives each seed five or six runs, or ten to thirteen with hosts, and two more on a large mesh.
+// The numbers are fixed, and follow from what each kind of run found in the examples:
 //
 //	faults             runs          with hosts
 //	random             1             1
@@ -25,6 +25,7 @@
 //	aimed at a packet  1 in 4 seeds  1
 //	sustained          1 in 4 seeds  6
 //	aimed at files     0             3, if a host changes its private disk
+//	rolling            2             2, both only with over 12 nodes
 //
 // A random run has up to eight faults at random times, from a random subset of the kinds other than hold,
 // oneway_link and duplicate. A run that is aimed at a packet repeats the random run, and loses, delays or
@@ -40,6 +41,9 @@
 // A run that is aimed at files has a series of crashes that each wait for a file operation. They don't depend on
 // the times of an earlier run, so one run can have many, and shrinking can remove any of them. In one of these runs,
 // each kill is followed by a power failure during the next commit.
+//
+// The rolling runs take down each link and each node once. Random faults reach few parts of a large mesh, and aiming
+// follows rare events, which a link with steady traffic lacks. reach.go tells which parts were never down for long.
 //
 // One seed in five repeats its first run, to check determinism. With hosts, that also holds without --faults,
 // except that the first seed is always checked.

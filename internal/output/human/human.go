@@ -70,3 +70,11 @@ func cut(s string, limit, keep int) string {
 	}
 	return s
 }
+
+// List joins at most limit names, and counts the rest, as in "a, b and 2 more".
+func List(names []string, limit int) string {
+	if len(names) <= limit {
+		return strings.Join(names, ", ")
+	}
+	return strings.Join(names[:limit], ", ") + " and " + Count(int64(len(names)-limit)) + " more"
+}

@@ -29,3 +29,15 @@ func Faults(p *console.Printer, f *campaign.FaultReport, seeds int, verbose bool
 		p.Line("  %s", line)
 	}
 }
+
+// NeverDown prints how many nodes and links were never down for long, and with verbose their names.
+func NeverDown(p *console.Printer, u tally.Untried, verbose bool) {
+	switch line := u.Describe(); {
+	case line == "":
+	case verbose:
+		p.Line("  %s", line)
+		p.Line("    %s", strings.Join(slices.Concat(u.Nodes, u.Links), ", "))
+	default:
+		p.Line("  %s (-v names them)", line)
+	}
+}

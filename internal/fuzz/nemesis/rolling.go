@@ -1,0 +1,201 @@
+package nemesis
+
+import (
+	"cmp"
+	"math/bits"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+)
+
+const (
+	minRollingNodes = 13  // in a smaller mesh, random faults soon reach every node
+	maxRolling      = 126 // outages in a schedule, which fill six lanes
+)
+
+// The kinds that take a part down for a while, in order of preference.
+var (
+	linkOutages = []string{"link_down", "oneway_link"}
+	nodeOutages = []string{"crash_lose_state", "crash_keep_state", "crash_kill", "pause"}
+)
+
+const permanentCrash = "permanent_crash"
+
+func (m *Model) isLarge() bool { return len(m.mesh.Primary()) >= minRollingNodes }
+
+// RollLinks returns the scenario with each link down once. It returns nil for a small mesh, or if the model
+// allows no such fault.
+func (g *Generator) RollLinks(load Load) *scenarios.Scenario {
+	if !g.isLarge() {
+		return nil
+	}
+	var links []proposal
+	for _, pair := range g.targetPairs() {
+		links = append(links, proposal{node: pair.From, link: &pair})
+	}
+	return g.newRoller(linkOutages).roll(links, load, nil)
+}
+
+// RollNodes is like RollLinks for nodes.
+func (g *Generator) RollNodes(load Load) *scenarios.Scenario {
+	if !g.isLarge() {
+		return nil
+	}
+	r := g.newRoller(nodeOutages)
+	var nodes []proposal
+	for _, node := range without(g.targets, r.isAdversary) {
+		nodes = append(nodes, proposal{node: node})
+	}
+	return r.roll(nodes, load, g.cutVertices())
+}
+
+// targetPairs returns the links between nodes that aren't spared.
+func (g *Generator) targetPairs() []topology.LinkPair {
+	return without(g.pairs, func(p topology.LinkPair) bool { return !g.mayTarget(p.From) || !g.mayTarget(p.To) })
+}
+
+// cutVertices returns the targets whose loss splits the mesh.
+func (g *Generator) cutVertices() []sim.NodeID {
+	graph, err := g.mesh.Graph()
+	if err != nil { // the runs report it
+		return nil
+	}
+	var nodes []sim.NodeID
+	cuts, _ := graph.CutPoints()
+	for _, n := range cuts {
+		if g.mayTarget(sim.NodeID(n)) {
+			nodes = append(nodes, sim.NodeID(n))
+		}
+	}
+	return nodes
+}
+
+func (m *Model) firstAllowed(names ...string) (k kind, found bool) {
+	for _, name := range names {
+		if i := slices.IndexFunc(m.kinds, func(k kind) bool { return k.name == name }); i >= 0 {
+			return m.kinds[i], true
+		}
+	}
+	return kind{}, false
+}
+
+// roller generates one schedule of rolling outages.
+type roller struct {
+	*Generator
+	outageKinds []string
+	random      *rand.Rand // its own, so that the order doesn't depend on earlier schedules
+
+	// Expectations may rely on attacks and actions, which a node that is down would miss.
+	adversaries []sim.NodeID
+	actions     map[sim.NodeID][]time.Duration
+}
+
+func (g *Generator) newRoller(outageKinds []string) *roller {
+	r := &roller{
+		Generator: g, outageKinds: outageKinds, actions: map[sim.NodeID][]time.Duration{},
+		random: rand.New(&source{stream: g.base.Seed.Stream("nemesis/rolling/" + outageKinds[0])}),
+	}
+	mesh, _ := g.base.Mesh() // the scenario is valid; g.mesh could have other random adversaries
+	r.adversaries = mesh.Named([]string{schema.Adversaries})
+	for _, a := range g.base.Actions {
+		for _, node := range mesh.Named([]string{a.Node}) {
+			r.actions[node] = append(r.actions[node], a.At)
+		}
+	}
+	return r
+}
+
+func (r *roller) isAdversary(node sim.NodeID) bool {
+	_, found := slices.BinarySearch(r.adversaries, node)
+	return found
+}
+
+func (r *roller) actsBetween(node sim.NodeID, from, until time.Duration) bool {
+	return slices.ContainsFunc(r.actions[node], func(at time.Duration) bool { return from <= at && at <= until })
+}
+
+// roll takes each part down once. If the model allows it, a node then crashes for good.
+func (r *roller) roll(parts []proposal, load Load, cutVertices []sim.NodeID) *scenarios.Scenario {
+	if len(parts) == 0 {
+		return nil
+	}
+	r.shuffleByLoad(parts, load)
+	parts = parts[:min(len(parts), maxRolling)]
+	span := r.span()
+	permanent, endsForGood := r.firstAllowed(permanentCrash)
+	if endsForGood {
+		span = r.round(span - max(span/100, 1))
+	}
+	all := r.inLanes(parts, span)
+	if victim, found := r.victim(parts, cutVertices, r.From+span); found && endsForGood {
+		all = append(all, proposal{kind: permanent, node: victim, at: r.From + span})
+	}
+	return r.extend(r.base, len(all), func(i int) proposal { return all[i] })
+}
+
+// shuffleByLoad puts the parts in a random order, in which loaded ones tend to come first.
+func (r *roller) shuffleByLoad(parts []proposal, load Load) {
+	idle := int64(loadPerFlow/len(parts)) + 1 // an idle part may hold state, or be a backup
+	rank := map[part]int64{}
+	for _, p := range parts {
+		rank[p.part()] = r.random.Int64() / (idle + load[p.part()])
+	}
+	slices.SortStableFunc(parts, func(a, b proposal) int { return cmp.Compare(rank[a.part()], rank[b.part()]) })
+}
+
+// inLanes gives each part its outage. Two parts divide the span between them, the next four divide it again, then
+// eight, and so on. Each of these lanes has one part down at a time, and one run tests all time scales.
+func (r *roller) inLanes(parts []proposal, span time.Duration) (outages []proposal) {
+	k, allowed := r.firstAllowed(r.outageKinds...)
+	if !allowed {
+		return nil
+	}
+	shift := r.random.IntN(maxRolling)
+	for i, p := range parts {
+		slots := time.Duration(1) << (bits.Len(uint(i+2)) - 1)
+		slot := time.Duration(i+shift) % slots
+		from, until := r.From+r.round(span*slot/slots), r.From+r.round(span*(slot+1)/slots)
+		missesAction := p.link == nil && r.actsBetween(p.node, from, until)
+		if from < until && !missesAction {
+			p.kind, p.at, p.length = k, from, until-from
+			outages = append(outages, p)
+		}
+	}
+	return outages
+}
+
+// victim chooses the node that crashes for good. Consecutive seeds take the cut vertices in turn.
+// Without any, it is a node of the first possible part.
+func (r *roller) victim(parts []proposal, cutVertices []sim.NodeID, at time.Duration) (node sim.NodeID, found bool) {
+	mustStay := func(n sim.NodeID) bool { return !r.mayCrash(n) || r.isAdversary(n) || r.actsBetween(n, at, r.end) }
+	if cuts := without(cutVertices, mustStay); len(cuts) > 0 {
+		return cuts[r.base.Seed%sim.Seed(len(cuts))], true
+	}
+	for _, p := range parts {
+		if n := p.part()[r.random.IntN(2)]; !mustStay(n) {
+			return n, true
+		}
+	}
+	return 0, false
+}
+
+// round truncates a time to a power of ten of at most a thousandth of the span, so that it is easy to read.
+func (m *Model) round(d time.Duration) time.Duration {
+	unit := time.Duration(1)
+	for 10*unit <= m.span()/1000 {
+		unit *= 10
+	}
+	return d.Truncate(unit)
+}
+
+func (p proposal) part() part {
+	if p.link == nil {
+		return nodePart(p.node)
+	}
+	return linkPart(p.link.From, p.link.To)
+}

@@ -1,0 +1,64 @@
+package campaign_test
+
+import (
+	"cmp"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/testsize"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+)
+
+func TestTwoSeedsFindTheWeakPoint(t *testing.T) {
+	testsize.FullOnly(t)
+	for name, repair := range map[string]string{"hop-link": "traffic[0].max_hops=64", "cut-idle": `fuzz.spare=["n7"]`} {
+		_, weak := judgeRecovery(t, "../weak/"+name, 2)
+		assert.Equal(t, 1, weak.Failed, name)
+		_, repaired := judgeRecovery(t, "../weak/"+name, 2, repair)
+		assert.Zero(t, repaired.Failed, name)
+		assert.False(t, repaired.Undecided(), name)
+		untried := repaired.Faults.NeverDown
+		assert.NotEmpty(t, untried.Links, name)
+		assert.GreaterOrEqual(t, untried.AllLinks-len(untried.Links), 30, name)
+	}
+}
+
+func TestRollingFailureGetsItsOutageAndATestedFix(t *testing.T) {
+	testsize.FullOnly(t)
+	for name, want := range map[string]struct{ outage, fix string }{
+		"hop-link":     {"link_down of n21<->n39 from", "traffic[0].max_hops"},
+		"quiet-sensor": {" n5", "n36 – n9"},
+	} {
+		c, r := judgeRecovery(t, "../weak/"+name, 2)
+		c.Attempts = 80
+		require.NoError(t, c.Save(r, t.TempDir()))
+		f := r.Signatures[0]
+		require.Len(t, f.Faults, 1, name)
+		assert.Contains(t, f.Faults[0], want.outage)
+		fix := cmp.Or(f.Repair.Fix, f.Repair)
+		assert.Equal(t, want.fix, fix.Causes[0].Name)
+		assert.GreaterOrEqual(t, fix.Evidence.FailedWithout, 4, name)
+		saved, err := scenarios.Load(nil, f.File)
+		require.NoError(t, err)
+		assert.Len(t, saved.Faults, 1, name)
+	}
+}
+
+// On a line, rolling outages lose most messages.
+func TestPassingRollingRunsAddNoWarnings(t *testing.T) {
+	s, err := scenarios.LoadBytes([]byte(`version = 5
+duration = "10s"
+topology = { kind = "line", nodes = 13 }
+routing.max_hops = 16
+fuzz = { kinds = ["link_down"], heal_by = "10s" }
+traffic = [{ from = "n0", to = "n12", interval = "250ms" }]
+expect = [{ at_end = "traffic.out_of_hops == 0" }]`), "line.toml")
+	require.NoError(t, err)
+	r, err := (&campaign.Campaign{Scenario: s, Seed: 2, Runs: 1, Faults: true}).Run()
+	require.NoError(t, err)
+	assert.Empty(t, r.Faults.NeverDown.Links)
+	assert.Empty(t, r.AllWarnings)
+}

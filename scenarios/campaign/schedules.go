@@ -1,0 +1,85 @@
+package campaign
+
+import (
+	"cmp"
+
+	"meshsim/internal/fuzz/nemesis"
+	"meshsim/scenarios"
+	"meshsim/sim"
+)
+
+// schedule is a way to choose the faults of a run.
+type schedule struct {
+	name   string                                 // for Campaign.TimeSpent
+	next   func(*faultSearch) *scenarios.Scenario // returns nil if it has no faults to add
+	steers bool                                   // later runs may aim at this one
+	rolls  bool                                   // it takes down every link or node
+}
+
+const (
+	aimedFaults    = "aimed faults"
+	rollingOutages = "rolling outages"
+)
+
+var (
+	sustained   = &schedule{name: "sustained faults", next: func(h *faultSearch) *scenarios.Scenario { return h.generator.Sustained() }}
+	scattered   = &schedule{name: "random faults", next: func(h *faultSearch) *scenarios.Scenario { return h.generator.Schedule() }, steers: true}
+	atEvent     = &schedule{name: aimedFaults, next: (*faultSearch).aimAtEvent, steers: true}
+	atRestart   = &schedule{name: aimedFaults, next: (*faultSearch).aimRestart, steers: true}
+	atPacket    = &schedule{name: aimedFaults, next: func(h *faultSearch) *scenarios.Scenario { return h.generator.AimAtPacket(h.scattered, h.packets) }}
+	atFiles     = &schedule{name: aimedFaults, next: func(h *faultSearch) *scenarios.Scenario { return h.generator.AimAtFiles(h.fileOperations) }}
+	atReopening = &schedule{name: aimedFaults, next: func(h *faultSearch) *scenarios.Scenario { return h.generator.AimAtReopening(h.fileOperations) }}
+	everyLink   = &schedule{name: rollingOutages, next: func(h *faultSearch) *scenarios.Scenario { return h.generator.RollLinks(h.load) }, rolls: true}
+	everyNode   = &schedule{name: rollingOutages, next: func(h *faultSearch) *scenarios.Scenario { return h.generator.RollNodes(h.load) }, rolls: true}
+)
+
+// A mix divides the time of a campaign between the schedules. It depends only on the seed, so that one seed reproduces
+// a failure. Aimed faults find most bugs of state machines, whose events say where to aim. For hosts, sustained faults find more.
+// Add a schedule at the end, so that each seed still finds what it found.
+var (
+	usualMix = []*schedule{scattered, atEvent, atRestart, atEvent, atRestart, sustained.inTurn(0), atPacket.inTurn(1), everyLink, everyNode}
+	hostMix  = []*schedule{
+		sustained, sustained, scattered, atEvent, atRestart, atPacket, sustained, sustained, sustained, sustained,
+		atFiles, atReopening, atFiles, everyLink, everyNode,
+	}
+)
+
+// inTurn limits a schedule to one seed in four, and to the seeds for which the earlier ones have no fault.
+func (how *schedule) inTurn(turn sim.Seed) *schedule {
+	return &schedule{name: how.name, next: func(h *faultSearch) *scenarios.Scenario {
+		if h.base.Seed%4 != turn && len(h.result.faults.Injected) > 0 {
+			return nil
+		}
+		return how.next(h)
+	}}
+}
+
+// aimRestart prefers to restart a node for which two peers compete.
+func (h *faultSearch) aimRestart() *scenarios.Scenario {
+	if m := h.steering.rarest(true); m != nil {
+		if s := h.generator.Restart(m.scenario, m.node, m.idleFrom, m.idleUntil); s != nil {
+			return s
+		}
+	}
+	return h.aimAtEvent()
+}
+
+func (h *faultSearch) aimAtEvent() *scenarios.Scenario {
+	if m := h.steering.rare(); m != nil {
+		return h.generator.Aim(m.scenario, m.at, m.node, m.peer)
+	}
+	return nil
+}
+
+// redraw returns the campaign's scenario with another seed and its faults, for the kind of run that failed.
+func (c *Campaign) redraw(failed judging, seed sim.Seed) *scenarios.Scenario {
+	s := c.withFaultKinds(c.Scenario.WithSeed(seed))
+	how := failed.schedule // other faults would rarely hit the same weak point
+	if how == nil || !how.rolls {
+		how = []*schedule{scattered, sustained}[seed%2] // these need no earlier run to aim at
+	}
+	if g, err := nemesis.NewGenerator(s); err == nil { // otherwise the run has no verdict either
+		s = cmp.Or(how.next(&faultSearch{generator: g, load: failed.load}), s)
+	}
+	return failed.plan.Scenario(failed.stage, s)
+}
