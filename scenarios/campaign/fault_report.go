@@ -43,7 +43,11 @@ func (r *FaultReport) add(other *FaultReport) {
 	r.Runs += other.Runs
 	r.Aimed += other.Aimed
 	r.nodes.Merge(other.nodes)
+	known := len(r.links)
 	r.links.Merge(other.links)
+	if fewest := min(known, len(other.links)); fewest > 0 && fewest < len(r.links) {
+		r.NeverDown.Varies = true
+	}
 	r.Judged = tally.MergeJudged(r.Judged, other.Judged)
 	for kind, n := range other.Injected {
 		r.Injected[kind] += n

@@ -60,7 +60,7 @@ type Failure struct {
 	// UsualName is the name that Save gives File unless an earlier failure has taken it.
 	UsualName string `json:"-"`
 
-	// Faults describes the generated faults that the first one needs, in the campaign's own mesh. Save sets it.
+	// Faults describes the generated faults of the first one that shrinking has left, in the campaign's own mesh. Save sets it.
 	Faults []string `json:"faults,omitempty"`
 
 	// Repair makes the saved scenario pass; see Shrunk.Repair.

@@ -51,7 +51,8 @@ func (c *Campaign) pace(seeds, workers int, left time.Duration) {
 	if u := c.usage; u.events > 0 {
 		perEvent = max(u.took/time.Duration(u.events), 1)
 	} else if c.Faults {
-		perEvent *= time.Duration(len(usualMix))
+		const runsPerSeed = 6
+		perEvent *= runsPerSeed
 	}
 	rounds := max((seeds+workers-1)/workers, 1)
 	c.usage.limit.Store(max(int64(left/perEvent)/int64(rounds), minPacedEvents))

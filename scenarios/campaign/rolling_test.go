@@ -47,7 +47,7 @@ func TestRollingFailureGetsItsOutageAndATestedFix(t *testing.T) {
 	}
 }
 
-// On a line, rolling outages lose most messages.
+// On a line, any long outage loses many messages.
 func TestPassingRollingRunsAddNoWarnings(t *testing.T) {
 	s, err := scenarios.LoadBytes([]byte(`version = 5
 duration = "10s"
@@ -60,5 +60,6 @@ expect = [{ at_end = "traffic.out_of_hops == 0" }]`), "line.toml")
 	r, err := (&campaign.Campaign{Scenario: s, Seed: 2, Runs: 1, Faults: true}).Run()
 	require.NoError(t, err)
 	assert.Empty(t, r.Faults.NeverDown.Links)
-	assert.Empty(t, r.AllWarnings)
+	require.Len(t, r.AllWarnings, 1)
+	assert.Equal(t, r.Faults.Runs-1, r.AllWarnings[0].Runs, "all runs warn, except the rolling one")
 }

@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"meshsim/internal/fuzz/nemesis"
@@ -48,6 +49,9 @@ func describeFaults(s *scenarios.Scenario, faults []schema.Fault) (lines []strin
 	mesh, err := s.Mesh()
 	if err != nil {
 		return nil
+	}
+	if len(faults) > manyFaults {
+		return []string{fmt.Sprintf("%d generated faults, which shrinking has not narrowed down", len(faults))}
 	}
 	byTime := func(a, b schema.Fault) int { return cmp.Compare(a.At, b.At) }
 	for _, f := range slices.SortedStableFunc(slices.Values(faults), byTime) {

@@ -34,7 +34,8 @@ func Describe(mesh *scenarios.Mesh, f schema.Fault) string {
 			detail = ""
 		}
 	case schema.LinkChange:
-		if kind = "duplication"; k.Set.Loss != nil {
+		kind = "duplication"
+		if k.Set.Loss != nil {
 			kind = "packet loss"
 		}
 	}

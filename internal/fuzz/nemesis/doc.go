@@ -42,7 +42,7 @@
 // the times of an earlier run, so one run can have many, and shrinking can remove any of them. In one of these runs,
 // each kill is followed by a power failure during the next commit.
 //
-// The rolling runs take down each link and each node once. Random faults reach few parts of a large mesh, and aiming
+// The rolling runs take down up to 126 links or nodes once. Random faults reach few parts of a large mesh, and aiming
 // follows rare events, which a link with steady traffic lacks. reach.go tells which parts were never down for long.
 //
 // One seed in five repeats its first run, to check determinism. With hosts, that also holds without --faults,

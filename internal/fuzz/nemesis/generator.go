@@ -121,7 +121,8 @@ type proposal struct {
 // extend returns a copy of s with up to n more faults, or nil if it could add none. It calls
 // propose for the i-th one until the model allows the result.
 func (g *Generator) extend(s *scenarios.Scenario, n int, propose func(i int) proposal) *scenarios.Scenario {
-	if g.Added = nil; len(g.targets) == 0 {
+	g.Added = nil
+	if len(g.targets) == 0 {
 		return nil
 	}
 	next := s.Clone()

@@ -28,8 +28,8 @@ const permanentCrash = "permanent_crash"
 
 func (m *Model) isLarge() bool { return len(m.mesh.Primary()) >= minRollingNodes }
 
-// RollLinks returns the scenario with each link down once. It returns nil for a small mesh, or if the model
-// allows no such fault.
+// RollLinks returns the scenario with up to maxRolling links down once, and a final crash; see roll.
+// It returns nil for a small mesh, or if the model allows neither.
 func (g *Generator) RollLinks(load Load) *scenarios.Scenario {
 	if !g.isLarge() {
 		return nil

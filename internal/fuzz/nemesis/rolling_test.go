@@ -49,8 +49,8 @@ func TestRollingTakesEachPartDownOnce(t *testing.T) {
 
 func TestLoadedLinkGetsTheLongestOutage(t *testing.T) {
 	for seed := range sim.Seed(5) {
-		first := onLine(t, seed, "").RollLinks(Load{linkPart(4, 5): 1000 * loadPerFlow}).Faults[0]
-		assert.Equal(t, schema.LinkDown{Links: schema.LinkSet{"n4<->n5"}}, first.Kind)
+		first := onLine(t, seed, "").RollLinks(Load{linkPart(0, 1): 1000 * loadPerFlow}).Faults[0]
+		assert.Equal(t, schema.LinkDown{Links: schema.LinkSet{"n0<->n1"}}, first.Kind)
 		assert.Equal(t, 6*time.Second, first.Until-first.At)
 	}
 }
@@ -101,10 +101,12 @@ action = [{ at = "5s", node = "honest", kind = "block", peer = "adversaries" }, 
 }
 
 func TestPermanentCrashTakesCutVerticesInTurn(t *testing.T) {
-	for seed := range sim.Seed(15) {
-		s := onLine(t, seed, `fuzz.kinds = ["permanent_crash"]`).RollNodes(nil)
-		assert.Equal(t, []string{fmt.Sprintf("n%d", 1+seed%14)}, crashed(s.Faults))
+	var inner, victims []string
+	for seed := range sim.Seed(14) {
+		inner = append(inner, fmt.Sprintf("n%d", 1+seed))
+		victims = append(victims, crashed(onLine(t, seed, `fuzz.kinds = ["permanent_crash"]`).RollNodes(nil).Faults)...)
 	}
+	assert.ElementsMatch(t, inner, victims)
 }
 
 func TestReachCountsLongOutagesThatTheModelAllows(t *testing.T) {

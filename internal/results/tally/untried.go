@@ -14,8 +14,9 @@ type Untried struct {
 	MinNS    int64    `json:"min_ns"` // the shortest outage that counts
 	Nodes    []string `json:"nodes"`
 	Links    []string `json:"links"`
-	AllNodes int      `json:"all_nodes"` // that the model may take down
-	AllLinks int      `json:"all_links"` // likewise, in the mesh of any seed
+	AllNodes int      `json:"all_nodes"`        // that the model may take down
+	AllLinks int      `json:"all_links"`        // likewise, in the mesh of any seed
+	Varies   bool     `json:"varies,omitempty"` // the seeds have different links
 }
 
 // Tried says of each node or link, by name, whether it was down for long.
@@ -48,6 +49,9 @@ func (u Untried) Describe() string {
 	}
 	if len(u.Links) > 0 {
 		counts = append(counts, human.Count(int64(len(u.Links)))+" of "+human.Plural(int64(u.AllLinks), "link", "links"))
+	}
+	if len(u.Links) > 0 && u.Varies {
+		counts = append(counts, "counted over the different meshes of all seeds")
 	}
 	if counts == nil {
 		return ""

@@ -36,7 +36,12 @@ func NeverDown(p *console.Printer, u tally.Untried, verbose bool) {
 	case line == "":
 	case verbose:
 		p.Line("  %s", line)
-		p.Line("    %s", strings.Join(slices.Concat(u.Nodes, u.Links), ", "))
+		const perLine = 10
+		for _, names := range [][]string{u.Nodes, u.Links} {
+			for some := range slices.Chunk(names, perLine) {
+				p.Line("    %s", strings.Join(some, ", "))
+			}
+		}
 	default:
 		p.Line("  %s (-v names them)", line)
 	}
