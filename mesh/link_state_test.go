@@ -236,3 +236,29 @@ func TestControlTypesBelongToTheirProtocol(t *testing.T) {
 		assert.Equal(t, []act{dropped(trace.UnknownType)}, acts)
 	}
 }
+
+func TestPeriodicAdvertsKeepTheirPhaseWhileLinksChange(t *testing.T) {
+	phases := map[int]bool{}
+	for seed := range sim.Seed(30) {
+		config := rigConfig()
+		config.Periodic, config.Chance = true, seed.Stream("hello")
+		g := newRig(t, NewLinkState(config))
+		g.start(1)
+		g.makeAdjacent(2)
+		var ticks []int
+		for tick := range 3 * rigRefresh {
+			g.resetLog()
+			g.step(Input{Kind: LinkCost, From: 2, Cost: time.Duration(1 + tick)})
+			g.settle()
+			g.keepAdjacent(1, 2)
+			if len(g.messagesOf(typeLinkState)) > 0 {
+				ticks = append(ticks, tick)
+			}
+		}
+		if assert.NotEmpty(t, ticks) {
+			assert.Equal(t, []int{ticks[0], ticks[0] + rigRefresh, ticks[0] + 2*rigRefresh}, ticks)
+			phases[ticks[0]] = true
+		}
+	}
+	assert.Len(t, phases, rigRefresh)
+}

@@ -25,7 +25,7 @@ func lintRadio(b *build.Builder, r *schema.Report, demands []build.Demand) {
 		return
 	}
 	c := newChannel(b, demands)
-	if !slices.ContainsFunc(overloadMetrics, func(metric string) bool { return isIntended(b.Scenario, metric) }) {
+	if !IsAnswered(b.Scenario, "busy_channel") {
 		c.warnBusy(r)
 	}
 	if b.Mesh.Radio.DutyCycle < sim.One && !isIntended(b.Scenario, "drops.duty_cycle") {
@@ -35,23 +35,6 @@ func lintRadio(b *build.Builder, r *schema.Report, demands []build.Demand) {
 		c.warnTrustTimeouts(r)
 		c.warnTimeouts(r, demands)
 	}
-}
-
-// overloadMetrics are the metrics on which an expectation marks a busy channel as intended.
-var overloadMetrics = []string{"radio.busy", "radio.collision_ratio", "drops.collision", "drops.channel_busy", "drops.queue_full"}
-
-// UnlessIntended returns a warning with a hint on how to silence it, or nothing if an expectation on
-// one of the metrics shows that the scenario means it.
-func UnlessIntended(s *schema.Scenario, warning string, metrics ...string) []string {
-	if slices.ContainsFunc(metrics, func(metric string) bool { return isIntended(s, metric) }) {
-		return nil
-	}
-	return []string{warning + " " + intendedHint(metrics[0])}
-}
-
-// UnlessOverloadIntended is UnlessIntended for a warning about a busy channel.
-func UnlessOverloadIntended(s *schema.Scenario, warning string) []string {
-	return UnlessIntended(s, warning, append([]string{"radio.busy.max"}, overloadMetrics...)...)
 }
 
 // warnOversized warns about messages that the duty cycle never allows.

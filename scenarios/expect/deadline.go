@@ -101,11 +101,18 @@ const escapedNote = "messages missed the limit of in_time, but may have left the
 	"lengthen the window, or send more often"
 
 // predictEscape records when the messages that were too recent at t may begin to leave their window.
+// For stays, t may precede the checks, whose first one then uses the evaluation at t.
 func (x *expectation) predictEscape(s *Set, t clock.Time) {
 	x.escapeAt = clock.Never
+	isEarly := x.Form == Stays && t < x.from
 	for _, n := range x.cond.names {
-		if n.waitedAt == s.moment {
-			x.escapeAt = min(x.escapeAt, t.Add(n.of.Last-n.metric.limit))
+		leavesBeforeChecks := isEarly && t.Add(n.of.Last) <= x.from
+		if n.waitedAt == s.moment && !leavesBeforeChecks {
+			leaves := t.Add(n.of.Last - n.metric.limit)
+			if isEarly { // any evaluation up to that instant replaces this one
+				leaves = max(leaves, x.from+1)
+			}
+			x.escapeAt = min(x.escapeAt, leaves)
 		}
 	}
 }

@@ -148,3 +148,11 @@ func TestExplainAnswersFromEvents(t *testing.T) {
 		assert.Regexp(t, want, x.Answer[0])
 	}
 }
+
+func TestInspectOfEventsCountsConsent(t *testing.T) {
+	s, err := scenarios.Load(nil, "consent")
+	require.NoError(t, err)
+	got, err := rerun.Inspect(ofOlderEngine(t, record(t, s, scenarios.Options{}, everything)), s.Duration, nil)
+	require.NoError(t, err)
+	assert.Equal(t, trace.ConsentSummary{Accepted: 2, Refused: 1, Deferred: 1, CheckIn: 1}, got.Metrics.Consent)
+}

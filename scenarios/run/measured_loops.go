@@ -8,6 +8,7 @@ import (
 	"meshsim/internal/core/metricdef"
 	"meshsim/internal/core/strategy"
 	"meshsim/internal/output/human"
+	"meshsim/internal/validate"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
@@ -23,7 +24,7 @@ func (r *execution) addLoopWarnings(res *Result) {
 	}
 	for _, reason := range []trace.Reason{trace.NoRoute, trace.Duplicate} {
 		cause := reason.String()
-		isChecked := r.expects.ReadsMetric("traffic.lost_by."+cause) || r.expects.ReadsMetric("drops."+cause)
+		isChecked := validate.IsAnswered(r.Scenario, "loop:"+cause)
 		if losses := r.unicastLosses(&res.Metrics, reason); losses != "" && !isChecked {
 			res.warn("loop:"+cause, fmt.Sprintf("%q passed, but %s, which is how a routing loop can end; "+
 				"the loop counters miss that, so also check traffic.lost_by.%s", results[i].Name, losses, cause))

@@ -32,7 +32,7 @@ func (r *execution) addTrustWarnings(res *Result) {
 	if r.lostAtBlockedRelays > 0 {
 		warning := "shortest_path doesn't avoid blocked relays, and lost " + human.Plural(r.lostAtBlockedRelays, "packet", "packets") +
 			` between honest nodes there; routing.strategy = "link_state" looks for a detour`
-		res.warn("blocked_relay", validate.UnlessIntended(r.withPassedExpectations(), warning, "drops.no_route", "drops.blocked")...)
+		res.warn("blocked_relay", validate.UnlessIntended(r.withPassedExpectations(), warning, validate.IntendedBy("blocked_relay"))...)
 	}
 	for _, a := range res.Adversaries {
 		if len(a.HeldBack) > 0 {
@@ -44,7 +44,7 @@ func (r *execution) addTrustWarnings(res *Result) {
 	if evicted := res.Metrics.Trust.Evicted.Claims; evicted > 0 && effective.Paces(r.Scenario) {
 		warning := fmt.Sprintf("nodes gave up %d of their claims, because too many were unanswered or waiting for their turns; "+
 			"make fewer claims, or set trust.pacing = false if the links have room", evicted)
-		res.warn("evicted_claims", validate.UnlessIntended(r.withPassedExpectations(), warning, "trust.evicted.claims", "trust.evicted")...)
+		res.warn("evicted_claims", validate.UnlessIntended(r.withPassedExpectations(), warning, validate.IntendedBy("evicted_claims"))...)
 	}
 	if r.IgnoredBlock {
 		res.warn("ignored_block",

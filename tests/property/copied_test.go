@@ -13,18 +13,21 @@ import (
 	"meshsim/internal/testkit/testsize"
 )
 
-// userPolicy floods. Unless FIXED is set, it drops what it should relay. The test binary is also the user's command line.
+// userPolicy floods. Unless FIXED is set, it drops what it should relay. FIXED also selects other correct code.
+// The test binary is also the user's command line.
 const userPolicy = `package property_test
 
 import (
 	"os"
 	"testing"
+	"time"
 
 	"meshsim/cmd/meshsim/cli"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/trust"
 )
 
 func TestMain(m *testing.M) {
@@ -35,6 +38,25 @@ func TestMain(m *testing.M) {
 		os.Exit(cli.MainWith(scenarios.Options{NewPolicy: newFlooder}))
 	}
 	m.Run()
+}
+
+func userCode() scenarios.Options {
+	switch os.Getenv("FIXED") {
+	case "path":
+		return scenarios.Options{NewPolicy: newSinglePath}
+	case "rule":
+		return scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return ownRule{}, nil }}
+	}
+	return scenarios.Options{NewPolicy: newFlooder}
+}
+
+type ownRule struct{ trust.StateMachine }
+
+func newSinglePath(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
+	return mesh.NewLinkState(mesh.RoutingConfig{
+		Self: env.Self, Names: env.Names, Neighbours: env.Neighbours, Costs: env.Costs, Chance: env.Hello,
+		Hello: time.Second, Dead: 10 * time.Second, Advertise: time.Minute, Repair: true, Damping: true,
+	}), nil
 }
 
 type flooder struct{ relays bool }
@@ -51,7 +73,8 @@ func (f flooder) Next(v mesh.View, e *mesh.Envelope, _ sim.NodeID, buf []sim.Nod
 }
 `
 
-// The README tells users to copy these tests. Each must lead from a faulty policy to a regression test.
+// The README tells users to copy these tests. Each must lead from a faulty policy to a regression test,
+// and accept correct code.
 func TestCopiedPropertiesLeadToKeptTests(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
@@ -85,7 +108,9 @@ func TestCopiedPropertiesLeadToKeptTests(t *testing.T) {
 			onlyKept := test + " -rapid.checks=0"
 			why := regexp.MustCompile(`scenario (fails: .*)`).FindStringSubmatch(log)[1]
 			require.Contains(t, shell(t, 1, onlyKept), ".kept.toml "+why)
-			shell(t, 0, "FIXED=1 "+onlyKept)
+			for _, correct := range []string{"flood", "path", "rule"} {
+				shell(t, 0, "FIXED="+correct+" "+test+" -rapid.checks=10")
+			}
 		})
 	}
 }
@@ -97,7 +122,8 @@ func copyProperties(t *testing.T) string {
 	module := t.TempDir()
 	edit := strings.NewReplacer(
 		"module meshsim\n", "module mine\nrequire meshsim v0.0.0\nreplace meshsim => \""+root+"\"\n",
-		"scenarios.Options{}", "scenarios.Options{NewPolicy: newFlooder}",
+		"scenarios.Options{}", "userCode()",
+		", 12, 50}", ", 12}",
 	)
 	for _, file := range []string{"../../go.mod", "../../go.sum", "routing_test.go", "hop_limit_test.go", "trust_convergence_test.go"} {
 		text, err := os.ReadFile(file)

@@ -9,7 +9,6 @@ import (
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
-	"meshsim/trace"
 )
 
 // TestTrustConvergence would prove nothing if its scenarios were easy enough for the old defaults.
@@ -19,10 +18,10 @@ func TestTrustGuaranteeNeedsRepair(t *testing.T) {
 	for example := range 5 {
 		s := rapid.Custom(func(t *rapid.T) *scenarios.Scenario { return trustScenario(t, gen.Connected(49)) }).Example(example)
 		s.Trust.Repair = new(false)
-		final, caught := levelByPair{}, witnesses{}
-		r, err := s.Run(scenarios.Options{Sinks: []trace.Sink{final, caught}})
+		sinks, holds := trustProperty(s)
+		r, err := s.Run(scenarios.Options{Sinks: sinks})
 		require.NoError(t, err)
-		if checkFinalTrust(s, r, final, caught) != nil {
+		if holds(r) != nil {
 			return
 		}
 	}

@@ -44,6 +44,7 @@ func TestPropertiesCatchWrongCode(t *testing.T) {
 		{"an ignored retraction", routing, wrongNode(ignoreRetractions), staleRoute},
 		{"a routing loop", routing, routeInCircles, lostMessage},
 		{"a hop limit one too high", hops, shiftHopLimit(+1), "hops, but the limit is"},
+		{"an ignored limit of a flow", hops, ignoreLimitOfFlows, "hops, but the limit is"},
 		{"a hop limit one too low", hops, shiftHopLimit(-1), lostMessage},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -98,6 +99,10 @@ func shiftHopLimit(by int64) wrongCode {
 	return func(s *scenarios.Scenario, _ *scenarios.Options) {
 		s.Routing.MaxHops = max(1, s.Routing.MaxHops+by) // 0 would mean the default
 	}
+}
+
+func ignoreLimitOfFlows(s *scenarios.Scenario, _ *scenarios.Options) {
+	s.Traffic[0].MaxHops, s.Traffic[1].MaxHops = 0, 0
 }
 
 // believeUnknownFacts makes all nodes confirm the newcomer's fact without asking an expert.

@@ -130,7 +130,7 @@ var recipeCases = map[string]map[string]recipeCase{
 				`routing.strategy=contact_graph fault=[{kind="isolate",nodes="*",at="30s"}]`},
 		},
 		"n0 and n5 complete a handshake": {
-			needs:  []string{recipeTrust},
+			needs:  []string{"handshake.auto = \"all\"\n"},
 			breaks: []string{`handshake.auto=neighbours`, `fault=[{kind="isolate",nodes="n5",at="0s",until="21s"}]`},
 		},
 		"the liar is blocked within 10 s after healing": {
@@ -208,6 +208,7 @@ var recipeCases = map[string]map[string]recipeCase{
 			vacuousWith: withCrashedSenders, // too many claims are lost on their way to those nodes
 		},
 		"95 % of claims are decided, and no true one is rejected": {
+			recurring: `traffic[1].stop=38s`,
 			setup:     recipeTrust,
 			needs:     []string{recipeClaims},
 			breaks:    []string{`knowledge.facts[0].known_by=["n0"]`, `traffic[1].to=n1 ` + withCrashedSenders},
@@ -240,8 +241,9 @@ var recipeCases = map[string]map[string]recipeCase{
 			failsWith: []string{withCrashedSenders},
 		},
 		"the session is back within 10 s": {
-			setup: recipeSplit + recipeSessions,
-			needs: []string{recipeBurst},
+			recurring: `traffic=[{from="n0",to="n5",interval="1s",start="5s"}]`,
+			setup:     recipeSplit + recipeSessions,
+			needs:     []string{recipeBurst},
 			breaks: []string{`adversary=[{nodes=["n1","n3","n4","n8"],behaviour="blackhole",at="15s",until="36s"}]`,
 				`duration=90s fault[0].until=60s session={enabled=true,reconnect_min="30s",reconnect_max="30s"}`},
 			failsWith: []string{withCrashedSenders},

@@ -28,6 +28,7 @@ type recipeCase struct {
 	setup       string        // added to recipeMesh
 	needs       []string      // added too; the recipe must not pass if any one of these is missing
 	with        string        // settings for every run, such as the fix for a guide's failing example
+	recurring   string        // settings that make the traffic recur, if the recipe needs that under generated faults
 	breaks      []string      // settings, each of which must make the recipe fail
 	passes      []string      // settings that must not
 	silences    []string      // breaks that stop a program from reporting, so the recipe must be vacuous

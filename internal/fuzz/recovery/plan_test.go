@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"strings"
 	"testing"
 	"testing/fstest"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/core/exprsyntax"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
@@ -24,6 +26,7 @@ func TestAsksForService(t *testing.T) {
 		"last('2s').traffic.latency_ns.count > 5",
 		"(claims.accepted + claims.rejected) / (claims.sent + claims.unsent) >= '95%'",
 		"routing.converged",
+		"consent.accepted >= 0.95 * traffic.sent",
 		"routing.converged == true",
 		"trust('a', 'b') >= 'probing'",
 		"traffic.delivered >= 0.9 * traffic.due",
@@ -36,6 +39,8 @@ func TestAsksForService(t *testing.T) {
 	}
 	for _, text := range []string{
 		"traffic.lost == 0",
+		"consent.accepted == 0",
+		"sessions.opened == 0 or session('a', 'b').up",
 		"traffic.delivered == traffic.due",
 		"traffic.delivered >= 100",
 		"traffic.delivered / len(nodes) >= 100",
@@ -105,6 +110,9 @@ func TestDoubts(t *testing.T) {
 		{`"b" may end`, []string{"traffic[1].count=5"}},
 		{"", []string{"traffic[1].count=5", "expect[0].at_end=traffic.flows.a.loss < 0.1"}},
 		{"too rare", []string{`traffic=[{interval="30s"}]`}},
+		{"too rare", []string{`traffic=[{rate="0.01/s"}]`}},
+		{"a stop after", []string{"traffic[1].count=5"}},
+		{"", []string{`action=[{kind="submit",at="1s",node="n0",peer="n1"}]`}},
 		{"longer than the run", []string{"expect[0].at_end=last('1h').traffic.loss < 0.1"}},
 		{"length of the run", []string{"expect[0].at_end=traffic.delivered > 9"}},
 		{"while", []string{`expect=[{always="routing.converged",while="node('n0').up"}]`}},
@@ -149,4 +157,25 @@ func TestExtraTimeOutlastsDeadlines(t *testing.T) {
 	for _, text := range []string{"traffic.in_time('25s') > 0.9", "traffic.late == 0"} {
 		assert.Equal(t, 50*time.Second, NewPlan(load(t, "traffic[0].deadline=25s", "expect[0].at_end="+text)).extra, text)
 	}
+}
+
+func TestProgramIsTheReasonInAnyOrder(t *testing.T) {
+	for _, text := range []string{"program('a').got >= traffic.delivered", "traffic.delivered <= program('a').got"} {
+		assert.Contains(t, doubtAboutNames(text), "program's report", text)
+	}
+}
+
+func TestPostponedZeroLossPointsToTheCounter(t *testing.T) {
+	for text, hasHint := range map[string]bool{"traffic.loss == 0": true, "traffic.flows.a.loss <= '0%'": true, "traffic.loss < 0.1": false} {
+		line := tally.DescribeJudged(NewPlan(load(t, "expect[0].at_end="+text)).Judged(), 1)[0]
+		assert.Equal(t, hasHint, strings.Contains(line, "traffic.lost == 0"), line)
+	}
+}
+
+func TestExtraTimeHoldsTwoIntervalsAndTheTimeToSettle(t *testing.T) {
+	assert.Equal(t, 42*time.Second, NewPlan(load(t, `traffic=[{interval="15s",stop="28s"}]`)).extra)
+	s := load(t, `expect=[{settles="routing.converged",by="30s"}]`)
+	after := NewPlan(s).Scenario(AfterFaults, s)
+	assert.Equal(t, 54*time.Second, after.Expects[0].By, "30 s after heal_by")
+	assert.Equal(t, 74*time.Second, after.Duration)
 }

@@ -17,8 +17,9 @@ type Judged struct {
 	Expr    string `json:"expr"`
 	FromNS  int64  `json:"from_ns"` // 0 if it was checked as written
 	UntilNS int64  `json:"until_ns"`
-	Why     string `json:"why,omitempty"` // it was checked as written, although it may concern service
-	Seeds   int    `json:"seeds"`         // that checked it this way
+	Why     string `json:"why,omitempty"`  // it was checked as written, although it may concern service
+	Hint    string `json:"hint,omitempty"` // about a postponed condition
+	Seeds   int    `json:"seeds"`          // that checked it this way
 }
 
 // MergeJudged adds the counts of other seeds. The result does not depend on the order of seeds.
@@ -48,8 +49,8 @@ func DescribeJudged(all []Judged, seeds int) (lines []string) {
 			line += fmt.Sprintf(", in %d of %d seeds", j.Seeds, seeds)
 		}
 		line += ": " + strings.Join(strings.Fields(j.Expr), " ")
-		if j.Why != "" {
-			line += " (" + j.Why + ")"
+		if note := cmp.Or(j.Why, j.Hint); note != "" {
+			line += " (" + note + ")"
 		}
 		lines = append(lines, line)
 	}

@@ -1,0 +1,59 @@
+package cli
+
+import (
+	"flag"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/testsize"
+)
+
+var recipeSeeds = flag.String("recipe-seeds", "2", "seeds for each recipe's nightly job")
+
+// nightlyNeed matches a setting that a recipe's text asks for.
+var nightlyNeed = regexp.MustCompile("`(fuzz\\.\\w+ = [^`]+)`")
+
+// nightlyPartner matches another recipe that the text asks for.
+var nightlyPartner = regexp.MustCompile(`add the recipe "([^"]+)"`)
+
+// Each recipe gets only what its own text on the page says that it needs.
+func TestRecipesInTheNightlyJob(t *testing.T) {
+	testsize.FullOnly(t)
+	const unsuitable = "This recipe doesn't suit generated faults, because"
+	page, recipes := read(t, repository+recipesPage), readRecommendations(t)[recipesPage]
+	require.LessOrEqual(t, strings.Count(page, unsuitable), 2)
+	enterFolderFor(t, recipesPage)
+	for name, r := range recipes {
+		_, advice, _ := strings.Cut(page, `name = "`+name+`"`)
+		advice, _, _ = strings.Cut(advice, "[[expect]]")
+		if strings.Contains(advice, unsuitable) {
+			continue
+		}
+		t.Run(name, func(t *testing.T) {
+			c := recipeCases[recipesPage][name]
+			text := c.scenario(r)
+			if partner := nightlyPartner.FindStringSubmatch(advice); partner != nil {
+				text += recipes[partner[1]].text
+			}
+			if c.recurring != "" {
+				require.Contains(t, advice, "must recur")
+			}
+			write(t, "recipe.toml", text)
+			job := strings.Fields("fuzz recipe.toml --faults --judge recovery --deny-warnings --attempts 1 --runs " + *recipeSeeds)
+			job = append(job, settingFlags(c.with, c.recurring)...)
+			for _, need := range nightlyNeed.FindAllStringSubmatch(advice, -1) {
+				job = append(job, "--set", strings.Replace(need[1], " = ", "=", 1))
+			}
+			healthy := meshsim(job...)
+			assert.Equal(t, exitPassed, healthy.status, "%s%s", healthy.stdout, healthy.stderr)
+			broken := meshsim(slices.Concat(job, settingFlags(c.breaks[0]), []string{"--fail-fast", "--workers", "1"})...)
+			assert.Equal(t, exitFailed, broken.status, "%s%s", broken.stdout, broken.stderr)
+			assert.Contains(t, broken.stdout, name)
+		})
+	}
+}
