@@ -7,6 +7,7 @@ import (
 	"meshsim/internal/core/metricdef"
 	"meshsim/internal/effective"
 	"meshsim/scenarios/schema"
+	"meshsim/trace"
 )
 
 // answer says which expectations make a measured warning unnecessary.
@@ -26,7 +27,8 @@ var answers = map[string]answer{
 	"busy_channel":   {intended: []string{"radio.busy.max", "radio.busy", "radio.collision_ratio", "drops.collision", "drops.channel_busy", "drops.queue_full"}},
 	"duty_cycle":     {intended: []string{"drops.duty_cycle", "traffic.lost_by.duty_cycle"}},
 	"evicted_claims": {intended: []string{"trust.evicted.claims", "trust.evicted"}},
-	"full_link":      {intended: []string{"traffic.in_flight", "control.bytes", "drops.queue_full"}},
+	"full_link":      {intended: []string{"traffic.in_flight", "drops.queue_full"}},
+	fullOfControl:    {intended: []string{"control.bytes", "drops.queue_full"}},
 	"hop_limit":      {intended: []string{"drops.hop_limit", "traffic.lost_by.hop_limit", "traffic.out_of_hops"}},
 	"lockstep":       {intended: []string{"radio.collision_ratio", "drops.collision", "drops.half_duplex"}},
 
@@ -37,6 +39,19 @@ var answers = map[string]answer{
 	"undelivered":    {checked: metricdef.CountsDeliveries}, // a run also asks which messages these count
 	"unsent_claims":  {checked: oneOf("claims.unsent")},
 }
+
+const fullOfControl = "full_link of control messages"
+
+// Refine returns the kind to look up for a warning whose answer depends on a run's metrics.
+func Refine(kind string, m *trace.Summary) string {
+	if kind == "full_link" && ControlDominates(m) {
+		return fullOfControl
+	}
+	return kind
+}
+
+// ControlDominates reports whether control messages make up most of a run's bytes.
+func ControlDominates(m *trace.Summary) bool { return 2*m.Control.Bytes > m.Links.Bytes }
 
 func oneOf(paths ...string) func(string) bool {
 	return func(path string) bool { return slices.Contains(paths, path) }

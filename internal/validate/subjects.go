@@ -33,7 +33,7 @@ func Subjects(s *schema.Scenario) []expect.Subject {
 		{expect.FalseClaims, claims && mistaken},
 		{expect.Sessions, s.Session.Enabled},
 		{expect.Records, schema.HasTraffic[schema.Reflections](s)},
-		{expect.ConsentRequests, asksForConsent(s)},
+		{expect.ConsentRequests, AsksForConsent(s)},
 		{expect.Stores, s.Routing.Stores()},
 		{expect.Field, field},
 		{expect.Radios, s.Radio != nil},
@@ -47,8 +47,8 @@ func Subjects(s *schema.Scenario) []expect.Subject {
 	return all
 }
 
-// asksForConsent reports whether an action or a traffic entry sends requests to a human.
-func asksForConsent(s *schema.Scenario) bool {
+// AsksForConsent reports whether an action or a traffic entry sends requests to a human.
+func AsksForConsent(s *schema.Scenario) bool {
 	var types []string
 	for _, a := range s.Actions {
 		if submit, ok := a.Kind.(schema.Submit); ok {

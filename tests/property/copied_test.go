@@ -53,10 +53,16 @@ func userCode() scenarios.Options {
 type ownRule struct{ trust.StateMachine }
 
 func newSinglePath(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
-	return mesh.NewLinkState(mesh.RoutingConfig{
+	routes := mesh.NewLinkState(mesh.RoutingConfig{
 		Self: env.Self, Names: env.Names, Neighbours: env.Neighbours, Costs: env.Costs, Chance: env.Hello,
 		Hello: time.Second, Dead: 10 * time.Second, Advertise: time.Minute, Repair: true, Damping: true,
-	}), nil
+	})
+	return singlePath{routes, routes.Policy()}, nil
+}
+
+type singlePath struct {
+	*mesh.LinkState
+	mesh.ForwardingPolicy
 }
 
 type flooder struct{ relays bool }

@@ -14,7 +14,7 @@ import (
 func TestLateMessagesCannotLeaveAWindowUnseen(t *testing.T) {
 	const inTime = ` = "last('9s').traffic.in_time('2s') == 1"`
 	for _, form := range []string{"always" + inTime, "stays" + inTime + `, from = "23s"`, "stays" + inTime + `, from = "28s"`, "settles" + inTime + `, by = "23s"`} {
-		for until, passes := range map[string]bool{"45s": false, "21s": true} {
+		for until, want := range map[string]string{"45s": scenarios.Vacuous, "21s": scenarios.Passed} {
 			s, err := scenarios.LoadBytes([]byte(`version = 5
 duration = "60s"
 topology = { kind = "line", nodes = 2 }
@@ -23,7 +23,7 @@ traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "500ms", 
 fault = [{ kind = "hold", links = ["n0-n1"], at = "19900ms", until = "`+until+`" }]
 expect = [{ `+form+` }]`), "late.toml")
 			require.NoError(t, err)
-			assert.Equal(t, passes, scenariotest.Run(t, s, scenarios.Options{}).OK, "%s, held until %s", form, until)
+			assert.Equal(t, want, scenariotest.Run(t, s, scenarios.Options{}).Verdict, "%s, held until %s", form, until)
 		}
 	}
 }

@@ -36,6 +36,7 @@ func TestRecipesInTheNightlyJob(t *testing.T) {
 		}
 		t.Run(name, func(t *testing.T) {
 			c := recipeCases[recipesPage][name]
+			require.NotEmpty(t, c.breaks, "see TestRecipesAllHaveCases")
 			text := c.scenario(r)
 			if partner := nightlyPartner.FindStringSubmatch(advice); partner != nil {
 				text += recipes[partner[1]].text
@@ -54,6 +55,9 @@ func TestRecipesInTheNightlyJob(t *testing.T) {
 			broken := meshsim(slices.Concat(job, settingFlags(c.breaks[0]), []string{"--fail-fast", "--workers", "1"})...)
 			assert.Equal(t, exitFailed, broken.status, "%s%s", broken.stdout, broken.stderr)
 			assert.Contains(t, broken.stdout, name)
+			if c.diesAt > 0 && slices.Contains(c.failsWith, withCrashedSenders) { // only generated faults break this one
+				assert.Equal(t, exitFailed, meshsim(append(job, "--faults=permanent_crash", "--fail-fast", "--workers", "1")...).status)
+			}
 		})
 	}
 }

@@ -26,6 +26,7 @@ func TestAsksForService(t *testing.T) {
 		"last('2s').traffic.latency_ns.count > 5",
 		"(claims.accepted + claims.rejected) / (claims.sent + claims.unsent) >= '95%'",
 		"routing.converged",
+		"claims.sent == 0 or claims.accepted / claims.sent >= 0.9",
 		"consent.accepted >= 0.95 * traffic.sent",
 		"routing.converged == true",
 		"trust('a', 'b') >= 'probing'",
