@@ -47,19 +47,19 @@ func TestRollingFailureGetsItsOutageAndATestedFix(t *testing.T) {
 	}
 }
 
-// On a line, any long outage loses many messages.
+// Two outages split a ring.
 func TestPassingRollingRunsAddNoWarnings(t *testing.T) {
 	s, err := scenarios.LoadBytes([]byte(`version = 5
 duration = "10s"
-topology = { kind = "line", nodes = 13 }
+topology = { kind = "ring", nodes = 13 }
 routing.max_hops = 16
-fuzz = { kinds = ["link_down"], heal_by = "10s" }
-traffic = [{ from = "n0", to = "n12", interval = "250ms" }]
-expect = [{ at_end = "traffic.out_of_hops == 0" }]`), "line.toml")
+fuzz.kinds = ["link_down"]
+traffic = [{ rate = "1/s" }]
+expect = [{ at_end = "traffic.out_of_hops == 0" }]`), "ring.toml")
 	require.NoError(t, err)
 	r, err := (&campaign.Campaign{Scenario: s, Seed: 2, Runs: 1, Faults: true}).Run()
 	require.NoError(t, err)
 	assert.Empty(t, r.Faults.NeverDown.Links)
 	require.Len(t, r.AllWarnings, 1)
-	assert.Equal(t, r.Faults.Runs-1, r.AllWarnings[0].Runs, "all runs warn, except the rolling one")
+	assert.Equal(t, 2, r.AllWarnings[0].Runs, "the rolling run would be the third")
 }

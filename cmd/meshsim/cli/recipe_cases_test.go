@@ -48,6 +48,9 @@ knowledge.facts = [{ id = "charter", known_by = "*" }, { id = "bridge", known_by
 `
 )
 
+// recurringClaims keeps up the statements and claims of recipeClaims.
+const recurringClaims = `traffic[0]={kind="facts",to="each",arrivals="periodic",interval="20s",start="5s"} traffic[1].stop=38s`
+
 // loopingRoutes is the file loop.csv, in which n0 and n1 point at each other.
 const loopingRoutes = "node,destination,next\nn0,n2,n1\nn1,n2,n0\n"
 
@@ -202,13 +205,14 @@ var recipeCases = map[string]map[string]recipeCase{
 			failsWith: []string{withSlowLinks, withCrashedSenders},
 		},
 		"no false claim is accepted": {
+			recurring:   recurringClaims,
 			setup:       recipeTrust,
 			needs:       []string{recipeClaims, recipeLiar},
 			breaks:      []string{`knowledge.facts=[{id="charter",known_by=["n0"],wrong_at={all_but=["n0"]}}]`},
 			vacuousWith: withCrashedSenders, // too many claims are lost on their way to those nodes
 		},
 		"95 % of claims are decided, and no true one is rejected": {
-			recurring: `traffic[1].stop=38s`,
+			recurring: recurringClaims,
 			setup:     recipeTrust,
 			needs:     []string{recipeClaims},
 			breaks:    []string{`knowledge.facts[0].known_by=["n0"]`, `traffic[1].to=n1 ` + withCrashedSenders},
