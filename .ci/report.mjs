@@ -160,6 +160,7 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
 
 {
   const page = await open('failed.html', { viewport: { width: 1300, height: 900 } })
+  assert(+await page.locator('#time input').inputValue() > 0, 'the page does not open at its failure')
   const { width } = await page.locator('.cause dd').boundingBox()
   assert(width > 800, `the cause is ${width} pixels wide`)
   await close(page, 'a cause uses the width of the page')

@@ -23,13 +23,19 @@ func checkFuzz(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	if f.HealBy > s.Duration && !r.Touches("fuzz.heal_by", "duration") {
 		r.Add("fuzz.heal_by", f.HealBy, "is after the end of the run; allowed: at most %s", schema.FormatDuration(s.Duration))
 	}
-	if f.HealBy > 0 && f.HealBy <= s.Measure.Warmup && !r.Touches("fuzz.heal_by", "measure") {
+	checkBehaviours(f.Behaviours, r)
+	m.CheckIDs(r, "fuzz.spare", f.Spare)
+}
+
+// FaultModelWarnings returns the lints for a campaign that generates faults. A single run ignores [fuzz].
+func FaultModelWarnings(s *schema.Scenario) []schema.Problem {
+	r := s.NewReport()
+	if f := s.Fuzz; f != nil && f.HealBy > 0 && f.HealBy <= s.Measure.Warmup {
 		r.Warn("fuzz.heal_by", f.HealBy,
 			"is within measure.warmup (%s), so checks on traffic cover only the time after the generated faults",
 			schema.FormatDuration(s.Measure.Warmup))
 	}
-	checkBehaviours(f.Behaviours, r)
-	m.CheckIDs(r, "fuzz.spare", f.Spare)
+	return r.Problems
 }
 
 // Rejoin stands for the key rejoin_after in fuzz.behaviours.

@@ -76,7 +76,7 @@ fault = [{ kind = "isolate", nodes = "n1", at = "3s" }]
 expect = [{ stays = "!session('n0', 'n1').up", from = "5s" }]
 `
 	assert.Equal(t, []string{"session.heartbeat_timeout=1s"}, workingRepair(t, load(t, deadPeer)).Set)
-	assert.Contains(t, workingRepair(t, load(t, deadPeer+"session.heartbeat = '5s'")).Set, "session.heartbeat=156.25ms")
+	assert.Contains(t, workingRepair(t, load(t, deadPeer+"session.heartbeat = '5s'")).Set, "session.heartbeat=150ms")
 }
 
 func TestRepairsPreferTheLinksThatTheMeshNeeds(t *testing.T) {

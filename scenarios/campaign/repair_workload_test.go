@@ -46,7 +46,9 @@ traffic = [{ rate = "5/s", stop = "2s" }]
 fault = [{ kind = "link_down", links = ["n0-n1"], at = "1s", until = "2s" }]
 expect = [{ at_end = "traffic.availability > '80%'" }]`)
 	assert.True(t, runWith(t, s, "traffic[0].stop=10s").OK)
-	if fix := workingRepair(t, s).Fix; fix != nil {
+	repair := workingRepair(t, s)
+	assert.NotContains(t, repair.String(), "traffic")
+	if fix := repair.Fix; fix != nil {
 		assert.NotContains(t, fix.String(), "traffic")
 	}
 }

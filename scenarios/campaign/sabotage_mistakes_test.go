@@ -28,6 +28,7 @@ type mistake struct {
 var mistakes = []mistake{
 	{"wire-failover", "routing.max_hops", 3, ""},
 	{"wire-failover", "routing.dead_interval", "40s", "hello_interval"},
+	{"slow-answers", "link.latency", "600ms", ""},
 	{"ses-5", "session.enabled", false, ""},
 	{"trust-decay-day", "handshake.auto", "neighbours", ""},
 	{"sites", "trust.model", "beta", "tolerance"},

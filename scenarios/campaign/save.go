@@ -43,6 +43,8 @@ func (w *Saver) write(s *Shrunk, stop func() bool) error {
 	small := s.Scenario.Clone()
 	record.Identity = s.found.ID.Store(s.Title())
 	record.Original = w.From
+	record.Repair = s.Repair.store(small, s.found.ID)
+	record.NewWarnings = newWarnings(small, s.original)
 	s.Attack.addTo(record)
 	path := w.file.nextPath(w.Folder, small, shrunkEnding, record)
 	command := "explain " + filepath.Base(path)

@@ -7,6 +7,10 @@ import (
 
 	"meshsim/internal/fuzz/nemesis"
 	"meshsim/internal/results/tally"
+	"meshsim/internal/results/warnname"
+	"meshsim/internal/validate"
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -23,7 +27,7 @@ func (c *Campaign) announceLints() {
 			return // the run reports it
 		}
 	}
-	for _, w := range tally.Lints((*schema.Scenario)(s)) {
+	for _, w := range append(tally.Lints((*schema.Scenario)(s)), c.faultLints()...) {
 		if !c.isGenerated(w.Key) {
 			c.OnWarning(w)
 		}
@@ -32,6 +36,7 @@ func (c *Campaign) announceLints() {
 
 // collectWarnings gathers the warnings of a seed's trials, except those about entries that the user can't edit.
 func (c *Campaign) collectWarnings(o *seedResult) {
+	o.warnings.Add(uint64(o.seed), "", c.faultLints())
 	for _, t := range o.trials {
 		if t.muted {
 			continue
@@ -52,4 +57,43 @@ func (c *Campaign) isGenerated(key string) bool {
 		return c.Faults && index >= len(c.Scenario.Faults)
 	}
 	return c.generatesAdversaries() && strings.HasPrefix(key, "adversary[")
+}
+
+// newWarnings names the warnings that a scenario has only because it was derived from the original, which may be nil.
+func newWarnings(derived, original *scenarios.Scenario) (names []string) {
+	if original == nil {
+		return nil
+	}
+	from, to := (*schema.Scenario)(original), (*schema.Scenario)(derived)
+	var inherited []string // the original may be a shrunk scenario itself
+	if from.Record != nil {
+		inherited = from.Record.NewWarnings
+	}
+	own := map[string]bool{} // by lint, because shrinking changes the indexes in names
+	problems := original.Warnings()
+	for i, n := range run.NoticesOf(from, problems) {
+		own[problems[i].Lint] = own[problems[i].Lint] || !n.Allowed && !warnname.Allows(inherited, n.Kind)
+	}
+	problems = derived.Warnings()
+	for i, n := range run.NoticesOf(to, problems) {
+		if n.Source == run.FromScenario && !n.Allowed && !own[problems[i].Lint] {
+			names = append(names, warnname.Of(n.Kind))
+		}
+	}
+	const undelivered = "undelivered" // shrinking removes the other expectations, but not the faults that cause losses
+	wasAnswered := validate.IsAnswered(from, undelivered) || slices.Contains(inherited, undelivered)
+	if wasAnswered && !validate.IsAnswered(to, undelivered) && len(to.Faults) > 0 {
+		names = append(names, undelivered)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// faultLints returns the lints that matter only if faults are generated.
+func (c *Campaign) faultLints() []run.Notice {
+	if !c.Faults {
+		return nil
+	}
+	s := (*schema.Scenario)(c.Scenario)
+	return run.NoticesOf(s, validate.FaultModelWarnings(s))
 }

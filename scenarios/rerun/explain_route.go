@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/results/split"
 	"meshsim/scenarios"
 	"meshsim/trace"
 )
@@ -16,6 +17,9 @@ import (
 func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, error) {
 	if p.Scenario == nil {
 		return p.explainTracedRoute(a, b, at)
+	}
+	if at == AtTheEnd {
+		at = p.Scenario.Duration
 	}
 	for _, end := range [2]*string{&a, &b} {
 		if n, err := p.node(*end); err == nil {
@@ -27,6 +31,9 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 		return nil, err
 	}
 	x := &Explanation{Question: fmt.Sprintf("the route from %s to %s at %v", a, b, at)}
+	if !route.Up {
+		x.Hints.Split = split.Describe(p.Scenario, at)
+	}
 	if route.Up {
 		x.Answer = append(x.Answer, fmt.Sprintf("%s: %s", linkCount(len(route.Path)-1), strings.Join(route.Path, " → ")))
 	} else if route.Unknown {

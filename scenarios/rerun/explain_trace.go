@@ -3,6 +3,7 @@ package rerun
 import (
 	"errors"
 	"fmt"
+	"math"
 	"strings"
 	"time"
 
@@ -70,6 +71,9 @@ func (p *RecordedRun) explainTracedRoute(a, b string, at time.Duration) (*Explan
 		return nil, err
 	}
 	x := &Explanation{Question: fmt.Sprintf("the route from %s to %s at %v", a, b, at)}
+	if at == AtTheEnd {
+		x.Question, at = fmt.Sprintf("the route from %s to %s at the end of the run", a, b), math.MaxInt64
+	}
 	names, changes := p.formatter(), p.watchRoute(a, b, clock.Time(at))
 	var last *trace.Event
 	err = p.read(eventSink(func(e *trace.Event) {

@@ -110,6 +110,7 @@ func TestCopiedPropertiesLeadToKeptTests(t *testing.T) {
 				require.Contains(t, shell(t, status, "mine "+verb+" -q "+file), "only that test can detect", verb)
 			}
 
+			shell(t, 0, "mine "+regexp.MustCompile(`go run \. (explain .*)`).FindStringSubmatch(log)[1])
 			shell(t, 0, regexp.MustCompile(`meshsim keep .*`).FindString(log))
 			onlyKept := test + " -rapid.checks=0"
 			why := regexp.MustCompile(`scenario (fails: .*)`).FindStringSubmatch(log)[1]

@@ -21,7 +21,7 @@ var layers = []struct {
 		"internal/mention",
 	}},
 	{"search and hosts", []string{"scenarios/campaign", "scenarios/rerun", "scenarios/gen", "scenarios/internal/liveness", "scenarios/internal/control", "host", "internal/fuzz", "internal/hosting"}},
-	{"commands", []string{"cmd", "meshtest", "scenarios/campaign/plants", "internal/testkit", "tests"}},
+	{"commands", []string{"cmd", "meshtest", "scenarios/campaign/plants", "internal/results/repairtext", "internal/testkit", "tests"}},
 }
 
 var (

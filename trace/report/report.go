@@ -113,7 +113,8 @@ type Fault struct {
 	Every      time.Duration // if it recurs, from one beginning to the next
 	Lasts      time.Duration // if it recurs, from each beginning to its end
 	Effect     trace.FaultEffect
-	Groups     []int // by node, the group that it keeps apart from the others, from 1; 0: none; nil: it is no partition
+	Groups     []int        // by node, the group that it keeps apart from the others, from 1; 0: none; nil: it is no partition
+	Nodes      []sim.NodeID // that it names
 }
 
 // Adversary is nodes that misbehave in one way.

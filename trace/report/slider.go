@@ -3,6 +3,7 @@ package report
 import (
 	"math"
 	"strings"
+	"time"
 
 	"meshsim/sim"
 )
@@ -13,6 +14,7 @@ type slider struct {
 	N     int     `json:"n"`    // steps
 	Step  float64 `json:"step"` // seconds
 	Nodes int     `json:"nodes"`
+	Open  int     `json:"open,omitempty"` // the step of the first failure, at which the page opens
 
 	// Of the picture; absent if there is none.
 	Thick float64      `json:"thick,omitempty"`
@@ -73,6 +75,9 @@ func level(v float64) int { return min(63, int(math.Ceil(63*max(v, 0)))) }
 // slider gathers it. Of the picture it takes where nodes are.
 func (r *Run) slider(p *picture) *slider {
 	s := &slider{N: r.axis.n, Step: float64(r.axis.step) / 1e9, Nodes: len(r.mesh.Names), Way: r.links.underWay, Down: [][4]int{}, Faults: []acting{}}
+	if first := r.checkList().First(); first.Failed() {
+		s.Open = r.happens(time.Duration(first.At), "").Step
+	}
 	s.Carried, s.Gone = r.links.carried, r.links.gone
 	if r.stores != nil {
 		s.Stored = r.stores.total.running()

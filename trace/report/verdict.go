@@ -295,11 +295,15 @@ func (r *Run) happens(t time.Duration, text string) happening {
 func (r *Run) moments() []happening {
 	var all []happening
 	for _, f := range r.Faults {
+		begins := "Fault “" + f.Name + "” begins"
+		if len(f.Nodes) > 0 {
+			begins += " (" + f.Kind + " of " + some(r.names(f.Nodes), 4) + ")"
+		}
 		if f.Every > 0 {
-			all = append(all, r.happens(f.At, "Fault “"+f.Name+"” begins: "+f.when()))
+			all = append(all, r.happens(f.At, begins+": "+f.when()))
 			continue
 		}
-		all = append(all, r.happens(f.At, "Fault “"+f.Name+"” begins"))
+		all = append(all, r.happens(f.At, begins))
 		if f.Until < r.mesh.Duration {
 			all = append(all, r.happens(f.Until, "Fault “"+f.Name+"” ends"))
 		}

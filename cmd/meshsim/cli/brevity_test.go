@@ -131,5 +131,5 @@ func TestACauseCountsManyFaults(t *testing.T) {
 	for i := range 30 {
 		r.Causes = append(r.Causes, campaign.Cause{Kind: "fault", Name: fmt.Sprint("f", i)})
 	}
-	assert.Equal(t, `it passes without 30 faults ("f0", "f1", "f2", …) and with the default link.loss`, repairWithFlags(r))
+	assert.Equal(t, `it passes without 30 faults ("f0", "f1", "f2", …) and with the default link.loss`, r.String())
 }

@@ -67,7 +67,7 @@ does not trust B, the answer names the missing evidence.`,
 	cmd.Flags().StringVar(&f.envelope, "envelope", "", "follow the message with this `NAME`, such as t1/3 or t1/3@n2, or an envelope by its id or a prefix")
 	cmd.Flags().Var((*eventNumber)(&f.event), "event", "show the causal history of the event with number `SEQ`")
 	cmd.Flags().Var((*eventNumber)(&f.drop), "drop", "explain the packet drop with event number `SEQ`")
-	cmd.Flags().StringVar(&f.route, "route", "", "show the route between nodes `A B` at the time given by --at")
+	cmd.Flags().StringVar(&f.route, "route", "", "show the route between nodes `A B` at --at (default: the end of the run)")
 	cmd.Flags().StringVar(&f.trust, "trust", "", "for nodes `A B`, explain A's trust in B at --at (default: the end of the run)")
 	cmd.Flags().StringVar(&f.claim, "claim", "",
 		"follow the claim with this `ID` (SENDER/RECEIVER/N) or unique prefix, and name the rules that decided it")
@@ -78,10 +78,7 @@ does not trust B, the answer names the missing evidence.`,
 }
 
 func (a *app) explain(cmd *cobra.Command, name string, f explainFlags) error {
-	switch changed := cmd.Flags().Changed; {
-	case changed("route") && !changed("at"):
-		return errors.New("--route A B needs --at TIME")
-	case changed("at") && !changed("route") && !changed("trust"):
+	if changed := cmd.Flags().Changed; changed("at") && !changed("route") && !changed("trust") {
 		return errors.New("--at TIME needs --route A B or --trust A B")
 	}
 	o, _, done := a.watch(name)
@@ -91,6 +88,10 @@ func (a *app) explain(cmd *cobra.Command, name string, f explainFlags) error {
 		return err
 	}
 	x, err := explanation(cmd, p, o, f)
+	var repair *campaign.Repair
+	if f == (explainFlags{}) && !a.json {
+		repair = recordedRepair(p.Scenario, o)
+	}
 	done()
 	if err != nil {
 		a.printNotes(p.Notes)
@@ -105,6 +106,7 @@ func (a *app) explain(cmd *cobra.Command, name string, f explainFlags) error {
 		out.Line("recorded attack: %s", s.Record.Attack)
 	}
 	out.explanation(x, a.verbose)
+	out.repair("", repair)
 	return out.Err
 }
 

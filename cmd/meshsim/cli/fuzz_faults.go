@@ -102,10 +102,7 @@ func (a *app) reportFaults(p *printer, c *campaign.Campaign, r *campaign.Report)
 	case f != nil && f.Runs == 0 && r.Failed > 0:
 		p.Line("  injected no faults, because each seed failed without them")
 	case f != nil:
-		campaignview.Faults(&p.Printer, f, r.Runs, a.verbose)
-		if r.Failed == 0 || a.verbose {
-			campaignview.NeverDown(&p.Printer, f.NeverDown, a.verbose)
-		}
+		campaignview.Faults(&p.Printer, r, a.verbose)
 		if a.verbose && f.Runs > 0 {
 			p.Line("  time spent searching: %s", c.TimeSpent())
 		}

@@ -54,6 +54,7 @@ func fuzzOutcome(name string, r *campaign.Report, took time.Duration) *fileOutco
 		if f.Attack != nil {
 			lines = append(lines, "attack: "+f.Attack.String())
 		}
+		lines = append(lines, answerTo(&f)...)
 		if f.SafeOnExt4 {
 			lines = append(lines, weakdisk.Mark)
 		}

@@ -11,10 +11,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/internal/output/outfile"
+	"meshsim/internal/output/shell"
 	"meshsim/internal/results/failure"
+	"meshsim/internal/results/repairtext"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
@@ -97,6 +100,12 @@ func (a *app) keep(file, folder, name string) error {
 	if !a.quiet {
 		p.Row(cmp.Or(verdict, "not checked"), "%s", note)
 		p.Row("note", "the test has its own copy of the network and settings; if you correct those, correct the copy too")
+		if r := recordedRepair(s, scenarios.Options{Stop: a.interrupted}); r != nil && len(s.Record.Repair.Set) > 0 {
+			p.Row("fix", "%s run %s %s", a.program, shell.Quote(path), repairtext.Flags(&campaign.Repair{Set: s.Record.Repair.Set}))
+		}
+		if names := s.Record.NewWarnings; len(names) > 0 {
+			p.Row("note", "its allow_warnings accepts %s, which only shrinking or the extra time introduced", strings.Join(names, ", "))
+		}
 	}
 	return p.Err
 }
@@ -162,6 +171,7 @@ func regressionTest(s *scenarios.Scenario, folder, name string) (test *scenarios
 	if s.Record.Attack != "" {
 		draft.Comment = append(draft.Comment, "The attack: "+trace.Brief(s.Record.Attack))
 	}
+	draft.AllowWarnings = append(draft.AllowWarnings, s.Record.NewWarnings...)
 	draft.Record, draft.Sweep = nil, nil
 	// Built-in nodes would pass the test of a custom policy, so the file must still name the code.
 	if needsCode(s) && !needsCode(draft) {

@@ -345,9 +345,10 @@ func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
 	}
 	for i, f := range result.Faults {
 		given := &concrete.Faults[i]
+		targets, _ := s.mesh.Targets(given.Kind) // the scenario has run
 		r.Faults = append(r.Faults, report.Fault{
 			Name: f.Name, Kind: f.Kind, At: time.Duration(f.AtNS), Until: time.Duration(f.UntilNS), Effect: f.Effect, Groups: s.groups(given.Kind),
-			Every: time.Duration(f.EveryNS), Lasts: given.Until - given.At,
+			Every: time.Duration(f.EveryNS), Lasts: given.Until - given.At, Nodes: targets.Nodes,
 		})
 	}
 	for i := range r.Adversaries {

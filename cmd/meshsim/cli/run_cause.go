@@ -2,8 +2,10 @@ package cli
 
 import (
 	"slices"
+	"strings"
 
 	"meshsim/internal/hosting/weakdisk"
+	"meshsim/internal/results/repairtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/campaign"
@@ -67,8 +69,10 @@ func (d diagnosis) cause(limits causeLimits) (lines []string) {
 	if d.attack != "" {
 		lines = append(lines, "attack: "+d.attack)
 	}
-	if d.repaired() {
-		lines = append(lines, repairLines(d.repair)...)
+	if d.repaired() || d.repair != nil && d.repair.Split != "" {
+		for _, line := range append(repairtext.Lines(d.repair), repairtext.ForShrunkFile(d.repair)...) {
+			lines = append(lines, strings.TrimPrefix(line, "cause: ")) // all lines appear under that label
+		}
 	}
 	for _, hint := range d.hints {
 		lines = append(lines, "hint from fuzz: "+hint)
@@ -92,9 +96,9 @@ func (d diagnosis) reruns() []string {
 	return []string{d.repair.String() + "; blame searches further"}
 }
 
-// reportsCause reports whether a JUnit report needs the cause of a result.
-func (f *runFlags) reportsCause(r *scenarios.Result) bool {
-	return f.junit != "" && !f.noRerun && r.Verdict == scenarios.Failed && !r.Interrupted
+// reportsCause reports whether a JUnit report or an annotation needs the cause of a result.
+func (f *runFlags) reportsCause(s *scenarios.Scenario, r *scenarios.Result) bool {
+	return (f.junit != "" || f.annotate && recordsRepair(s)) && !f.noRerun && r.Verdict == scenarios.Failed && !r.Interrupted
 }
 
 // markWeakDisk sets r.SafeOnExt4.
@@ -122,4 +126,28 @@ func (o *fileOutcome) addCause(d diagnosis) {
 	if text != "" && o.firstFailure != nil {
 		o.firstFailure.Text += "\ncause: " + text
 	}
+	if d.repaired() && d.repair.Original != "" && len(o.failures) > 0 {
+		o.failures[0].Message += "; " + strings.Join(repairtext.Lines(d.repair), "; ")
+	}
+}
+
+func recordsRepair(s *scenarios.Scenario) bool {
+	return s != nil && s.Record != nil && s.Record.Repair != nil
+}
+
+// recordedRepair returns the repair that a failure file records, or nil unless that still applies.
+func recordedRepair(s *scenarios.Scenario, o scenarios.Options) *campaign.Repair {
+	if !recordsRepair(s) {
+		return nil
+	}
+	o.OnNote = func(string) {}
+	r, err := s.Run(o)
+	if err != nil || r.Verdict != scenarios.Failed {
+		return nil
+	}
+	const confirmations = 4 // of the fix and its triggers, whereas a search is not wanted
+	if repair := (campaign.Repairer{Attempts: confirmations, Options: o}).Repair(s, r); repair != nil && repair.Original != "" {
+		return repair
+	}
+	return nil
 }

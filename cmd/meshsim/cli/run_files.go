@@ -65,7 +65,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 		o.note += "; wrote " + left + renamedNote(usualName(s, ".fail.toml"), left)
 	}
 	o.warnings.add(s, "changed_run", a.warnOfChangedRun(s, r, f.failFast))
-	if f.reportsCause(r) {
+	if f.reportsCause(s, r) {
 		o.findCause(s, r, options)
 	}
 	r.Reproduce = a.commandLine(&runRequest{runFlags: f, name: o.file}, r, left)

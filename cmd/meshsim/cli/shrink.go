@@ -133,7 +133,8 @@ func (a *app) reportShrunk(p *printer, original *scenarios.Scenario, got *campai
 			p.Line("  only the attack is shrunk; the network, traffic and defences stay as they are")
 		}
 	}
-	p.shrunkRepair("  ", got.Repair)
+	p.repair("  ", got.Repair)
+	p.shrinkingCaveats("  ", got.Repair)
 	if got.Scenario.Seed != original.Seed && !a.quiet {
 		p.Line("  shrinking changed the seed from %d to %d, which the file's name shows", original.Seed, got.Scenario.Seed)
 	}
@@ -154,38 +155,19 @@ func (a *app) reportShrunk(p *printer, original *scenarios.Scenario, got *campai
 	return p.Err
 }
 
-// shrunkRepair says what repairs a shrunk scenario. r may be nil.
-func (p *printer) shrunkRepair(indent string, r *campaign.Repair) {
+// shrinkingCaveats says how a shrunk scenario may mislead. r may be nil.
+func (p *printer) shrinkingCaveats(indent string, r *campaign.Repair) {
 	if r == nil || p.Quiet {
 		return
 	}
 	if r.NewLinks {
 		p.Line("%sthe shrunk scenario has links that the original lacks", indent)
 	}
-	switch {
-	case len(r.Causes) == 0:
-		p.Line("%scause unknown: %s, so the shrunk scenario may fail for another reason", indent, r.String())
-	case r.Fix == nil:
-		p.Line("%scause: %s", indent, repairWithFlags(r))
-	default:
-		p.Line("%strigger: %s", indent, repairWithFlags(r))
-		p.Line("%sfix: %s", indent, repairWithFlags(r.Fix))
-	}
-	if e := cmp.Or(r.Fix, r).Evidence; e != nil && e.Seeds > 0 {
-		p.Line("%sevidence: %s (before shrinking)", indent, e.String())
-	} else if e != nil {
-		p.Line("%sevidence: %s", indent, e.String())
-	}
-	if len(r.Causes) > 0 && r.Causes[0].Kind == "code" {
+	if len(r.Causes) == 0 {
+		p.Line("%swithout a cause, the shrunk scenario may fail for another reason", indent)
+	} else if r.Causes[0].Kind == "code" {
 		p.Line("%sa shrunk scenario can demand more of your code; if it still fails after your fix, check the original", indent)
 	}
-}
-
-func repairWithFlags(r *campaign.Repair) string {
-	if flags := repairFlags(r); flags != "" {
-		return r.String() + " (" + flags + ")"
-	}
-	return r.String()
 }
 
 // withAdvice adds what to try to the error for a recorded failure that no longer occurs.

@@ -163,7 +163,7 @@ func TestOrder(t *testing.T) {
 	}
 	require.NoError(t, p.SortBy("traffic.lost"))
 	sorted := outputs(t, r)
-	assert.Regexp(t, `(?s)<tr><td[^>]*>100%<.*<tr><td[^>]*>20%<.*<tr><td[^>]*>0%<.*traffic.lost, highest first`, sorted["report.html"])
+	assert.Regexp(t, `(?s)<tr[^>]*><td[^>]*>100% <.*<tr[^>]*><td[^>]*>20% ?<.*<tr><td[^>]*>0%<.*traffic.lost, highest first`, sorted["report.html"])
 	assert.Equal(t, unsorted["runs.csv"], sorted["runs.csv"])
 	assert.Equal(t, unsorted["summary.csv"], sorted["summary.csv"])
 	assert.ErrorContains(t, p.SortBy("traffic.lots"), "unknown metric")

@@ -30,6 +30,8 @@ func (p *Plan) checkMetric(name string) error {
 	return errors.New("unknown metric" + suggest.Hint(suggest.Word(name, p.metrics.Names)) + "; use the same names as in expectations")
 }
 
+var defaultHeadline = []string{"traffic.delivery_ratio", "traffic.latency_ns.p95"}
+
 // Headline returns the metrics that were asked about: by Highlight, by stop_when and in
 // expectations. If there are none, it returns how much arrived, and when. The times of expectations follow.
 func (r *Results) Headline() []string {
@@ -45,7 +47,7 @@ func (r *Results) Headline() []string {
 		}
 	}
 	if len(all) == 0 {
-		all = []string{"traffic.delivery_ratio", "traffic.latency_ns.p95"}
+		all = slices.Clone(defaultHeadline)
 	}
 	for _, name := range without(r.Metrics(), all) {
 		if metricdef.IsTook(name) {

@@ -8,6 +8,7 @@ import (
 	"text/tabwriter"
 	"unicode/utf8"
 
+	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
@@ -15,6 +16,8 @@ import (
 type table struct {
 	Head []string
 	Rows [][]string
+
+	Verdicts map[int]string // of the rows whose points did not pass, by index
 
 	seeds int // that would make all its intervals reliable
 }
@@ -71,14 +74,26 @@ func (r *Results) leadingMetrics() (all []metric) {
 		all = append(all, passRate)
 	}
 	for _, name := range r.Headline() {
-		all = append(all, r.Plan.metric(name))
+		m := r.Plan.metric(name)
+		hasValue := func(run *Run) bool { _, known := m.value(run); return known }
+		isEmptyDefault := slices.Contains(defaultHeadline, name) && !slices.Contains(r.Plan.highlighted, name) && !r.anyRun(hasValue)
+		if !isEmptyDefault {
+			all = append(all, m)
+		}
 	}
 	return all
 }
 
 // pointsTable has a row for each point, with the leading metrics.
 func (r *Results) pointsTable(cell func(metric, Summary) string) table {
-	return r.tableOf(r.leadingMetrics(), cell)
+	t := r.tableOf(r.leadingMetrics(), cell)
+	t.Verdicts = map[int]string{}
+	for row, i := range r.displayOrder() {
+		if verdict := r.Points[i].Verdicts().Verdict(); verdict != scenarios.Passed {
+			t.Verdicts[row] = verdict
+		}
+	}
+	return t
 }
 
 func (r *Results) tableOf(metrics []metric, cell func(metric, Summary) string) table {

@@ -15,6 +15,7 @@ func Undos(s *scenarios.Scenario) (all []Repair) {
 		set, overridden := raw.Origin().Set[k.Key]
 		switch {
 		case !overridden || k.Key == "seed": // another seed would only be luckier
+		case choosesTarget(k.Key): // so would another place for a fault
 		case set.Replaced() != nil && raw.Origin().Exec.Recorded:
 			// The sender's value was never checked. As an override, it could name any local file.
 		case set.Replaced() != nil:
@@ -24,6 +25,10 @@ func Undos(s *scenarios.Scenario) (all []Repair) {
 		}
 	}
 	return all
+}
+
+func choosesTarget(key string) bool {
+	return isUnder(key, "fault") && isUnder(fieldOf(key), "nodes", "links", "groups", "mode")
 }
 
 // override returns the change that --set makes. It leaves a scenario alone that would become invalid.

@@ -46,7 +46,7 @@ var linkProperties = []linkProperty{
 	},
 }
 
-const largestMTU = 1 << 30
+const largestMTU = 1_000_000_000
 
 // costOfLimit returns the cost of a capacity, where 0 means unlimited.
 func costOfLimit[T ~int64](limit T) float64 {

@@ -73,14 +73,26 @@ func (k Setting) Scaled(factor float64) (scaled reflect.Value, ok bool) {
 	switch old := v.Interface().(type) {
 	case int64, time.Duration, schema.BitRate, schema.Frequency:
 		n := scale(v.Int())
+		if _, isCount := old.(int64); factor < 1 && !isCount {
+			n = Round(n)
+		}
 		return reflect.ValueOf(n).Convert(v.Type()), n > 0
 	case schema.QueueSize:
 		old.Max = scale(old.Max)
 		return reflect.ValueOf(old), old.Max > 0
 	case schema.Latency:
 		mean, _ := topology.MeanLatency(old)
-		n := scale(int64(mean))
+		n := Round(scale(int64(mean)))
 		return reflect.ValueOf(schema.Constant(time.Duration(n))), n > 0
 	}
 	return v, false
+}
+
+// Round truncates an advised value to two significant digits.
+func Round[T ~int64](n T) T {
+	unit := T(1)
+	for n/unit >= 100 {
+		unit *= 10
+	}
+	return n / unit * unit
 }

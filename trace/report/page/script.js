@@ -250,6 +250,7 @@ function openFragment() {
   if (time >= 0) show(Math.min(last, Math.round(time / step)))
   else if (journey) seek(journey.end)
   else if (name || linked !== undefined) show(+range.value)
+  else if (!location.hash && runs.length === 1 && runs[0][0].open) show(runs[0][0].open)
   if (name || linked && scrollY) find('#mesh').scrollIntoView()
   if (name) find('.chosen h3').focus({preventScroll: true})
 }

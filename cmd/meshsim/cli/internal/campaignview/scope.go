@@ -36,22 +36,17 @@ var inapplicableTo = map[string]string{
 	"trust_model":   "other trust models",
 }
 
-// sampling describes the omissions that save time by design.
-var sampling = map[string]string{
-	"later_run":  "event oracles checked only each seed's first run (fuzz.sample_oracles)",
-	"other_seed": "event oracles checked only one seed in five (fuzz.sample_oracles)",
-	"sampled":    "only some runs got all checks of determinism",
-}
+// sampling has the reasons for omissions that save time by design. Only -v lists those.
+var sampling = []string{"later_run", "other_seed", "sampled"}
 
-// briefOmissions prints a line for each reason why checks were cut short, one for what was sampled, and one
+// briefOmissions prints a line for each reason why checks were cut short, and one
 // for all oracles that can't apply. The omissions are sorted by reason, and then by descending number of runs.
 func briefOmissions(p *console.Printer, omissions []campaign.Omission) {
-	var lines, sampled, subjects, inapplicable []string
+	var lines, subjects, inapplicable []string
 	for i, o := range omissions {
 		switch {
 		case o.Reason == "generated_only": // true of every scenario file
-		case sampling[o.Reason] != "":
-			sampled = append(sampled, sampling[o.Reason])
+		case slices.Contains(sampling, o.Reason):
 		case inapplicableTo[o.Reason] != "":
 			subjects = append(subjects, inapplicableTo[o.Reason])
 			inapplicable = append(inapplicable, o.Oracles...)
@@ -60,9 +55,6 @@ func briefOmissions(p *console.Printer, omissions []campaign.Omission) {
 		case o.Reason != "cut": // its first line counts the runs for all oracles
 			lines[len(lines)-1] += fmt.Sprintf("; in %s: %s", console.Plural(int64(o.Runs), "run"), strings.Join(o.Oracles, ", "))
 		}
-	}
-	if sampled != nil {
-		lines = append(lines, strings.Join(slices.Compact(sampled), "; ")+" (see -v)")
 	}
 	for _, line := range lines {
 		p.Line("  %s", line)

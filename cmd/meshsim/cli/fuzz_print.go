@@ -1,0 +1,158 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"meshsim/cmd/meshsim/cli/internal/campaignview"
+	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/output/human"
+	"meshsim/internal/output/shell"
+	"meshsim/internal/results/repairtext"
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+)
+
+// reportFuzz prints the result of a campaign. command repeats it.
+func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Report) error {
+	s, word := c.Scenario, fuzzVerdict(r, c.Scenario == nil)
+	p := a.printer()
+	unit := "run"
+	if r.Faults != nil || r.Adversaries != nil {
+		unit = "seed" // each has several runs
+	}
+	p.Line("fuzz: %s  (%s)", p.Paint(word), p.Wording(
+		fmt.Sprintf("%d runs from seed %d on, %d failed, %.1f a second", r.Runs, r.Seed, r.Failed, r.PerSecond),
+		fmt.Sprintf("%s starting at seed %d, %s failed, %s",
+			console.Plural(int64(r.Runs), unit), r.Seed, human.Count(int64(r.Failed)), formatFuzzRate(r.PerSecond, unit))))
+	for _, f := range r.Signatures {
+		p.Line("  %s: %s, first with seed %d", f.Title(), p.Wording(fmt.Sprintf("%d times", f.Count), console.Plural(int64(f.Count), unit)), f.Seeds[0])
+		a.reportFailure(p, s, r, &f, command)
+	}
+	if s == nil {
+		a.reportCoverage(p, r)
+	} else {
+		a.reportFaults(p, c, r)
+	}
+	if !a.quiet {
+		a.summarizeWarnings(p, r.AllWarnings)
+		campaignview.Scope(&p.Printer, r, a.verbose)
+	}
+	return p.Err
+}
+
+// campaignCommand returns the command that repeats a campaign's seeds.
+func (a *app) campaignCommand(name string, f fuzzFlags, r *campaign.Report) string {
+	words := []string{a.commandOf("fuzz", name, r.Seed)}
+	add := func(applies bool, format string, args ...any) {
+		if applies {
+			words = append(words, fmt.Sprintf(format, args...))
+		}
+	}
+	part, _ := f.chosen() // the campaign has checked it
+	add(true, "--runs %d", r.Runs*max(part.Total, 1))
+	add(part.Total > 1, "--shard %d/%d", part.Index, part.Total)
+	add(f.faults == defaultKinds, "--faults")
+	add(f.faults != defaultKinds && f.faults != "", "--faults=%s", shell.Quote(f.faults))
+	add(f.judge != "", "--judge %s", f.judge)
+	add(f.maxEvents != campaign.DefaultMaxEvents, "--max-events %d", f.maxEvents)
+	add(a.denyWarnings, "--deny-warnings")
+	return strings.Join(words, " ")
+}
+
+// answerTo describes the generated faults and the repair of a failure.
+func answerTo(f *campaign.Failure) []string {
+	if f.Repair == nil && len(f.Faults) > 0 {
+		return []string{"after: " + repairtext.Faults(f.Faults)}
+	}
+	return repairtext.Lines(f.Repair)
+}
+
+// reportFailure says what failed, after which faults, how to fix it, and how to check that.
+func (a *app) reportFailure(p *printer, s *scenarios.Scenario, r *campaign.Report, f *campaign.Failure, command string) {
+	a.reportAttack(p, s, f)
+	if !a.quiet {
+		var fix string
+		if f.Repair != nil && f.Repair.Original != "" {
+			fix = repairtext.Flags(cmp.Or(f.Repair.Fix, f.Repair))
+		}
+		if fix == "" || a.verbose {
+			p.failureDetail(s, f)
+		}
+		campaignview.Signs(&p.Printer, f)
+		for _, line := range answerTo(f) {
+			p.Line("    %s", line)
+		}
+		if fix != "" {
+			p.Line("    check: %s %s", command, fix)
+		}
+		for _, hint := range f.Hints {
+			listedBelow := r.Faults != nil && slices.Contains(r.Faults.Advice, hint)
+			isDetail := hint == f.Recovery && fix != "" && !a.verbose
+			if !listedBelow && !isDetail {
+				p.Line("    %s", hint)
+			}
+		}
+		if a.verbose {
+			p.shrinkingCaveats("    ", f.Repair)
+		}
+	}
+	if f.File != "" {
+		a.reportFailureFile(p, s, f)
+	}
+	if f.Compared != "" {
+		p.Line(p.Wording("    left %s, with which it was compared", "    wrote %s, the run that the oracle compared it with"), f.Compared)
+	}
+}
+
+// failureDetail describes the first run with a failure, before shrinking.
+func (p *printer) failureDetail(s *scenarios.Scenario, f *campaign.Failure) {
+	p.Line("    %s", firstSentence(f.Detail))
+	if _, details, ok := strings.Cut(f.Detail, "\n"); ok && f.HasEvidence() {
+		p.Lines("      ", details)
+		if f.File != "" {
+			p.Line("      These events are from seed %d. If the file below was shrunk, its events differ.", f.Seeds[0])
+		}
+	} else if ok && s != nil && hasCommands(s) { // a server's last words
+		p.Line("    %s", firstSentence(details))
+	}
+}
+
+// reportFailureFile names a saved failure, and the command to use on it.
+func (a *app) reportFailureFile(p *printer, s *scenarios.Scenario, f *campaign.Failure) {
+	file, exec := shell.Quote(f.File), execFor(s, f.File)
+	wrote := f.File + renamedNote(f.UsualName, f.File)
+	switch {
+	case a.quiet:
+		p.Line("    left %s; again: %s fuzz %s --runs 1%s", f.File, a.program, file, exec)
+	case f.Repair == nil: // it may be an oracle's failure, which only fuzz can see
+		p.Line("    wrote %s; to reproduce: %s fuzz %s --runs 1%s", wrote, a.program, file, exec)
+	default:
+		p.Line("    wrote %s; to reproduce: %s run %s%s", wrote, a.program, file, exec)
+	}
+}
+
+// reportCoverage names what never occurred if that is worth a look: a few runs can't show
+// everything.
+func (a *app) reportCoverage(p *printer, r *campaign.Report) {
+	c := &r.Coverage
+	p.Line(p.Wording("  coverage: %d seen, %d never", "  coverage: %d features exercised, %d not exercised"), len(c.Seen), len(c.Never))
+	if a.quiet {
+		return
+	}
+	if a.verbose || r.Gaps() {
+		for _, what := range c.Never {
+			p.Line("    not exercised: %s", what)
+		}
+	}
+	for _, what := range c.Strange {
+		p.Line("    %s occurred, but is listed as unreachable", what)
+	}
+	if a.verbose {
+		for _, what := range sortedKeys(c.Seen) {
+			p.Line("    %6d runs  %s", c.Seen[what], what)
+		}
+	}
+}

@@ -1,0 +1,89 @@
+package campaign
+
+import (
+	"cmp"
+	"fmt"
+	"hash/crc32"
+
+	"meshsim/internal/effective"
+	"meshsim/internal/results/failure"
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/control"
+)
+
+// addOriginal adds the overrides for the scenario before shrinking, whose indexes may differ.
+func (r *Repair) addOriginal(original *scenarios.Scenario, found control.Findings) {
+	add := func(r *Repair, t control.Trial) {
+		r.Original = original.Name
+		if t.Repair[0].Kind != control.Code {
+			r.OriginalSet = t.Overrides(original)
+		}
+	}
+	if len(found.Trials) > 0 {
+		add(r, found.Trials[0])
+	}
+	if found.Fix != nil {
+		add(r.Fix, *found.Fix)
+	}
+}
+
+// store returns the table [record.repair] for a shrunk scenario, or nil if a new search would do as well. r may be nil.
+func (r *Repair) store(s *scenarios.Scenario, id failure.Identity) *failure.Repair {
+	if r == nil || id.Kind != failure.Expectation || len(r.Causes) == 0 {
+		return nil
+	}
+	fix := r.advice()
+	stored := &failure.Repair{Checksum: checksumOf(s, id), Scenario: fix.Original, Faults: r.Faults, Split: r.Split}
+	if fix.Evidence == nil || fix.OriginalSet == nil {
+		// A fix for one schedule on a small mesh would mislead, if a thorough search on the whole mesh found none.
+		isThorough := r.Done || r.Runs >= minRepairRuns
+		if len(r.Faults) > 0 && r.Causes[0].Kind == control.Fault && isThorough {
+			return stored
+		}
+		return nil
+	}
+	for _, c := range fix.Causes {
+		stored.Changes = append(stored.Changes, failure.Change{Kind: c.Kind, Name: c.Name, Old: c.Was, New: c.PassesWith})
+	}
+	stored.OriginalSet, stored.Set, stored.Alternatives = fix.OriginalSet, fix.Set, fix.Alternatives
+	stored.HasTrigger, stored.OthersFail = r.Fix != nil, fix.othersFail
+	e := fix.Evidence
+	stored.Seeds, stored.FailedWithout, stored.FailedWith = int64(e.Seeds), int64(e.FailedWithout), int64(e.FailedWith)
+	return stored
+}
+
+// restore adds what only the record knows to a repair that control.Search has recalled.
+func (r *Repair) restore(stored *failure.Repair) {
+	r.Faults, r.Split, r.Original = stored.Faults, stored.Split, stored.Scenario
+	fix := r.advice()
+	fix.Original, fix.OriginalSet = stored.Scenario, stored.OriginalSet
+	fix.Alternatives, fix.othersFail = stored.Alternatives, stored.OthersFail
+}
+
+// recordedRepair returns the repair that a file records, if that is about this run and failed expectation.
+func recordedRepair(s *scenarios.Scenario, id failure.Identity, digest string) *failure.Repair {
+	if s.Record == nil || s.Record.Repair == nil || s.Record.Digest != digest || s.Record.Repair.Checksum != checksumOf(s, id) {
+		return nil
+	}
+	return s.Record.Repair
+}
+
+// recordedRepair runs the scenario for its digest, which the runs of searches lack.
+func (t *target) recordedRepair(s *scenarios.Scenario) *failure.Repair {
+	if s.Record == nil || s.Record.Repair == nil {
+		return nil
+	}
+	return recordedRepair(s, t.expectation, recordRun(s, "", t.stop).Digest)
+}
+
+// checksumOf covers what decides an expectation's verdict, but not the digest.
+func checksumOf(s *scenarios.Scenario, id failure.Identity) string {
+	text := fmt.Sprintln(s.Measure.Warmup, s.Measure.Drain)
+	for _, x := range s.Expects {
+		if expr := *effective.Expression(&x); expr == id.Expr && cmp.Or(x.Name, expr) == id.Name {
+			x.Name = id.Name
+			text += fmt.Sprintf("%+v\n", x)
+		}
+	}
+	return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(text)))
+}
