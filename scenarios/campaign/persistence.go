@@ -46,13 +46,3 @@ func describeRecovery(s *scenarios.Scenario, t *target) string {
 func isRatioOfWholeRun(name string) bool {
 	return strings.HasPrefix(strings.TrimPrefix(name, "node()."), "traffic.") && metricdef.OfName(name).Range == metricdef.Fraction
 }
-
-// readsOnlyLosses reports whether an expression is about totals of losses and repeats, which no longer run can lower.
-func readsOnlyLosses(expression string) bool {
-	return !slices.ContainsFunc(expect.NamesIn(expression), func(name string) bool {
-		path, row := metricdef.PathOf(name), metricdef.OfName(name)
-		countsMessages := strings.HasPrefix(path, "traffic.") || strings.HasPrefix(path, "drops.")
-		isTotal := row.Range == metricdef.Amount && row.Service == metricdef.NoService && !strings.HasPrefix(name, "last(")
-		return !countsMessages || !isTotal || row.Good != metricdef.Lower
-	})
-}

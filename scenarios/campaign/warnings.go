@@ -70,11 +70,11 @@ func newWarnings(derived, original *scenarios.Scenario) (names []string) {
 		inherited = from.Record.NewWarnings
 	}
 	own := map[string]bool{} // by lint, because shrinking changes the indexes in names
-	problems := original.Warnings()
+	problems := validate.Warnings(from)
 	for i, n := range run.NoticesOf(from, problems) {
 		own[problems[i].Lint] = own[problems[i].Lint] || !n.Allowed && !warnname.Allows(inherited, n.Kind)
 	}
-	problems = derived.Warnings()
+	problems = validate.Warnings(to)
 	for i, n := range run.NoticesOf(to, problems) {
 		if n.Source == run.FromScenario && !n.Allowed && !own[problems[i].Lint] {
 			names = append(names, warnname.Of(n.Kind))

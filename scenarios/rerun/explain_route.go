@@ -32,7 +32,7 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 	}
 	x := &Explanation{Question: fmt.Sprintf("the route from %s to %s at %v", a, b, at)}
 	if !route.Up {
-		x.Hints.Split = split.Describe(p.Scenario, at)
+		x.Hints.Split = split.Describe(p.Scenario, at, a, b)
 	}
 	if route.Up {
 		x.Answer = append(x.Answer, fmt.Sprintf("%s: %s", linkCount(len(route.Path)-1), strings.Join(route.Path, " → ")))

@@ -33,7 +33,7 @@ func TestManySeedsFitTheScreen(t *testing.T) {
 	for command, want := range map[string]string{
 		"run s.toml --runs 3":                          `passed +100 % \(29.24 to 100 %\)\n  traffic.delivered `,
 		"run s.toml --runs 3 --set routing.max_hops=2": `3 runs failed on expectation "lossless".*\n.*max_hops = 2 cost`,
-		"fuzz s.toml --runs 1":                         `only some runs got all checks of determinism`,
+		"fuzz s.toml --runs 1":                         `only the seed varies`,
 	} {
 		got := meshsim(strings.Fields(command)...)
 		assert.Regexp(t, want, got.stdout, got.stderr)
@@ -52,11 +52,13 @@ func TestPassingFuzzIsBrief(t *testing.T) {
 	got := meshsim(strings.Fields(command)...)
 	assert.Zero(t, got.status, got.stderr)
 	assert.LessOrEqual(t, strings.Count(got.stdout, "\n"), 5, got.stdout)
-	assert.Contains(t, got.stdout, "event oracles checked only each seed's first run")
+	assert.Contains(t, got.stdout, "never down for 60ms or longer: 1 of 4 nodes")
 	assert.NotRegexp(t, "light_cone|written_out|forwarding", got.stdout)
 
+	assert.Regexp(t, `1 of 4 nodes\n +n\d\n`, meshsim(strings.Fields(command+" -v")...).stdout)
+	assert.Regexp(t, `"never_down":{"min_ns":60000000,"nodes":\["n\d"\]`, meshsim(strings.Fields(command+" --json")...).stdout)
 	assert.Regexp(t, "first run of each seed.*forwarding", meshsim(strings.Fields(command+" -v")...).stdout)
-	assert.NotContains(t, meshsim(strings.Fields(command+allOracles)...).stdout, "first run")
+	assert.NotContains(t, meshsim(strings.Fields(command+" -v"+allOracles)...).stdout, "first run")
 }
 
 func TestChecksThatWereCutShortStayNamed(t *testing.T) {

@@ -27,7 +27,7 @@ func TestFuzzFaults(t *testing.T) {
 	}{
 		{"ring.toml", 0, "the scenario has no faults, so only the seed varies"},
 		{"ring.toml --faults -v", 0, "aimed at events"},
-		{`ring.toml --faults --set fuzz.spare=["n0","n1","n2","n3"]`, 4, "injected 0 faults"},
+		{`ring.toml --faults --set fuzz.spare=["n0","n1","n2","n3"]`, 4, "nothing was tested"},
 		{"vacuous.toml --faults", 4, "fuzz: vacuous"},
 		{"vacuous.toml", 4, "every run was vacuous"},
 		{"vacuous.toml -q", 4, "fuzz: vacuous"},

@@ -54,13 +54,13 @@ func fuzzOutcome(name string, r *campaign.Report, took time.Duration) *fileOutco
 		if f.Attack != nil {
 			lines = append(lines, "attack: "+f.Attack.String())
 		}
-		lines = append(lines, answerTo(&f)...)
 		if f.SafeOnExt4 {
 			lines = append(lines, weakdisk.Mark)
 		}
 		if f.File != "" {
 			lines = append(lines, "failure file: "+f.File)
 		}
+		lines = append(lines, answerTo(&f)...)
 		for _, hint := range f.Hints {
 			lines = append(lines, "hint: "+hint)
 		}

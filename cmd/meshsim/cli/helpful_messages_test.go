@@ -76,9 +76,9 @@ routing.max_hops = 1
 traffic = [{ from = "n0", to = "n2", rate = "9/s" }]
 expect = [{ at_end = "traffic.lost == 0" }]`)
 	found := meshsim("fuzz", "s.toml", "--runs", "1").stdout
-	match := regexp.MustCompile(`(?s)to reproduce: \S+ run (\S+).*\(--set (\S+)\)`).FindStringSubmatch(found)
+	match := regexp.MustCompile(`(?s)--set (\S+).*to reproduce: \S+ run (\S+)`).FindStringSubmatch(found)
 	require.NotNil(t, match, found)
-	file, fix := match[1], match[2]
+	fix, file := match[1], match[2]
 	assert.Equal(t, exitFailed, meshsim("run", file).status)
 	assert.Equal(t, exitPassed, meshsim("run", file, "--set", fix).status)
 	assert.Contains(t, meshsim("keep", file).stdout, "its own copy of the network")

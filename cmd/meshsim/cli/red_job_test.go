@@ -61,7 +61,7 @@ func TestRedJobLeadsToAGreenOne(t *testing.T) {
 		assert.Contains(t, html.UnescapeString(read(t, report)), fix, report)
 	}
 	assert.Regexp(t, `"set": ?\[\s*"traffic\[0\]`, meshsim("blame", file, "--json").stdout)
-	for _, edit := range []string{"expect[0].at_end=traffic.availability >= '96%'", "link.loss=1%"} {
+	for _, edit := range []string{"expect[0].at_end=traffic.availability >= '96%'", "duration=30s"} {
 		assert.NotContains(t, meshsim("run", file, "--no-file", "--set", edit).stdout, fix, edit)
 	}
 

@@ -5,7 +5,7 @@ import "slices"
 
 // Hints say how to shorten one explanation.
 type Hints struct {
-	Split   string            // how faults have split the mesh, which precedes the answer; may be empty
+	Split   string            // how faults have split the mesh, which follows the answer; may be empty
 	Answers map[string]string // lines of the answer, and their forms for people, such as with rounded values
 	Cases   map[string]int    // titles of the accounts that list similar cases, and how many of those are worth showing
 }
@@ -30,9 +30,6 @@ func (h *Hints) Reword(line, forPeople string) {
 
 // ForPeople returns the reworded answer. It omits a line whose new form would repeat another line.
 func (h Hints) ForPeople(answer []string) (lines []string) {
-	if h.Split != "" {
-		lines = append(lines, h.Split)
-	}
 	for _, line := range answer {
 		switch reworded := h.Answers[line]; {
 		case reworded == "" || reworded == line:
@@ -40,6 +37,9 @@ func (h Hints) ForPeople(answer []string) (lines []string) {
 		case !slices.Contains(answer, reworded):
 			lines = append(lines, reworded)
 		}
+	}
+	if h.Split != "" {
+		lines = append(lines, h.Split)
 	}
 	return lines
 }

@@ -18,7 +18,8 @@ const maxNames = 2
 
 // Describe names the running nodes that crashes, partitions and failed links separate from the largest part of the
 // mesh at a time. It returns "" if there are none. A link counts if it ever exists, in either direction.
-func Describe(s *scenarios.Scenario, at time.Duration) string {
+// If some nodes are given, one of them must be cut off.
+func Describe(s *scenarios.Scenario, at time.Duration, concerned ...string) string {
 	if !slices.ContainsFunc(s.Faults, func(f schema.Fault) bool { return isActive(f, at) }) {
 		return ""
 	}
@@ -42,12 +43,14 @@ func Describe(s *scenarios.Scenario, at time.Duration) string {
 	})
 	main := setOf(largestPart(m, running, cuts))
 	cutOff := slices.DeleteFunc(running, func(n sim.NodeID) bool { return main[n] })
-	if len(cutOff) == 0 {
+	isCutOff := setOf(cutOff)
+	isRelevant := len(concerned) == 0 || slices.ContainsFunc(m.Named(concerned), func(n sim.NodeID) bool { return isCutOff[n] })
+	if len(cutOff) == 0 || !isRelevant {
 		return ""
 	}
 	var causes []string
 	for _, c := range cuts {
-		if c.touches(m, setOf(cutOff)) {
+		if c.touches(m, isCutOff) {
 			causes = append(causes, c.name)
 		}
 	}

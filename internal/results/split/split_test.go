@@ -1,6 +1,7 @@
 package split
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -26,5 +27,8 @@ func TestDescribe(t *testing.T) {
 		s, err := scenarios.LoadBytes([]byte(text), "line.toml")
 		require.NoError(t, err)
 		assert.Equal(t, want, Describe(s, 5*time.Second), fault)
+		if strings.HasSuffix(want, "n4") {
+			assert.Empty(t, Describe(s, 5*time.Second, "n0", "n1"), fault)
+		}
 	}
 }

@@ -45,20 +45,21 @@ func (c *Search) preferOwnValues(found Findings) Findings {
 	return found
 }
 
-// ownNumber returns a fix that scales a number that the user wrote, or nil. It goes much further than derivedFix,
+// OwnNumber returns a fix that scales a number that the user wrote, or nil. It goes much further than derivedFix,
 // since a wrong unit is a common mistake. Only a campaign has the time for that.
-func (c *Search) ownNumber() *Trial {
+func (c *Search) OwnNumber() *Trial {
 	if c.Redraw == nil {
 		return nil
 	}
 	defer c.reserveHalf()()
+	isAllowed := func(r Repair) bool { return c.isAdvisable(r) || fieldOf(r[0].Name) == "queue" } // unlike a faster link, that is a setting
 	for _, factor := range []float64{1. / 4, 4, 1. / 60, 60} {
 		for _, k := range Settings(c.Scenario) {
 			v, ok := k.Scaled(factor)
-			if !ok || k.IsDefault() || isEnvironment(k.Key) {
+			if !ok || k.IsDefault() {
 				continue
 			}
-			if t := c.vary(k, v, c.isAdvisable); c.isFix(t) && c.weigh(&t) {
+			if t := c.vary(k, v, isAllowed); c.isFix(t) && c.weigh(&t) {
 				return &t
 			}
 		}
@@ -67,13 +68,14 @@ func (c *Search) ownNumber() *Trial {
 }
 
 // Alternatives returns up to two other keys whose reset passes, if the advice is such a reset.
-func (f Findings) Alternatives() (keys []string) {
+func (c *Search) Alternatives(f Findings) (keys []string) {
 	isReset := func(t Trial) bool {
 		return t.IsAdvice() && len(t.Repair) == 1 && t.Repair[0].Kind == Setting && t.Repair[0].Value == ""
 	}
 	advice := cmp.Or(f.Fix, &f.Trials[0])
 	for _, t := range f.Trials[1:] {
-		if len(keys) < 2 && isReset(*advice) && isReset(t) && !isSwitch(t.Repair[0].Name) && !advice.Touches(t.Repair[0]) {
+		isOtherFix := isReset(t) && c.isFix(t) && !isSwitch(t.Repair[0].Name) && !advice.Touches(t.Repair[0])
+		if len(keys) < 2 && isReset(*advice) && isOtherFix {
 			keys = append(keys, t.Repair[0].Name)
 		}
 	}
