@@ -58,7 +58,7 @@ func checkAnchors(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 func checkActors(s *schema.Scenario, r *schema.Report) {
 	for i := range s.Actions {
 		if key := schema.ElementPath("action", i) + ".at"; s.Actions[i].At > s.Duration && !r.Touches(key, "duration") {
-			r.Warn(key, s.Actions[i].At, "is after the end of the run (%s)", schema.FormatDuration(s.Duration))
+			r.Lint("after_end", key, s.Actions[i].At, "is after the end of the run (%s)", schema.FormatDuration(s.Duration))
 		}
 		if submit, ok := s.Actions[i].Kind.(schema.Submit); ok {
 			checkSubmit(submit, r, schema.ElementPath("action", i))
@@ -75,7 +75,7 @@ func checkActors(s *schema.Scenario, r *schema.Report) {
 			r.Add(path+stop, a.Ends(), "must be after %s (%s)", start[1:], schema.FormatDuration(a.Begins()))
 		}
 		if a.Begins() > s.Duration && !r.Touches(path+start, "duration") {
-			r.Warn(path+start, a.Begins(), "is after the end of the run (%s)", schema.FormatDuration(s.Duration))
+			r.Lint("after_end", path+start, a.Begins(), "is after the end of the run (%s)", schema.FormatDuration(s.Duration))
 		}
 		if a.Every != 0 && !r.Touches(path+".every", path+start, path+stop, "duration") {
 			checkOnOff(s, a, r, path)
@@ -94,7 +94,7 @@ func checkOnOff(s *schema.Scenario, a *schema.Adversary, r *schema.Report, path 
 	case recurrences >= schema.MaxOutages:
 		r.Add(key, a.Every, "repeats the misbehaviour more than %d times; use a longer period", schema.MaxOutages)
 	case a.Begins() <= s.Duration && recurrences == 0:
-		r.Warn(key, a.Every, "is too long for the run (%s), so the misbehaviour never recurs", schema.FormatDuration(s.Duration))
+		r.Lint("never_recurs", key, a.Every, "is too long for the run (%s), so the misbehaviour never recurs", schema.FormatDuration(s.Duration))
 	}
 }
 
@@ -197,7 +197,7 @@ func lintActors(b *build.Builder, r *schema.Report) {
 	if !b.Meets() {
 		for i := range s.Actions {
 			if _, ok := s.Actions[i].Kind.(schema.SetPresence); ok {
-				r.Warn(schema.ElementPath("action", i), nil, "has no effect, because the scenario has no handshakes")
+				r.Lint("no_handshakes", schema.ElementPath("action", i), nil, "has no effect, because the scenario has no handshakes")
 			}
 		}
 		for i := range s.Adversaries {
@@ -206,9 +206,9 @@ func lintActors(b *build.Builder, r *schema.Report) {
 				if s.Session.Enabled {
 					continue
 				}
-				r.Warn(schema.ElementPath("adversary", i), nil, "has nothing to replay, because the scenario has no handshakes or sessions")
+				r.Lint("nothing_to_replay", schema.ElementPath("adversary", i), nil, "has nothing to replay, because the scenario has no handshakes or sessions")
 			case schema.Slander, schema.IntroduceLiars:
-				r.Warn(schema.ElementPath("adversary", i), nil, "can't deceive any node, because the scenario has no handshakes")
+				r.Lint("no_handshakes", schema.ElementPath("adversary", i), nil, "can't deceive any node, because the scenario has no handshakes")
 			}
 		}
 	}
@@ -233,7 +233,7 @@ func lintActors(b *build.Builder, r *schema.Report) {
 func lintSinkholes(s *schema.Scenario, r *schema.Report) {
 	for i, a := range s.Adversaries {
 		if a.Behaviour == (schema.Sinkhole{}) && !s.Routing.Learns() && s.Routing.Strategy != "adaptive" {
-			r.Warn(schema.ElementPath("adversary", i)+".behaviour", "sinkhole", "acts as a blackhole, because %s routing has no adverts to forge", s.Routing.Strategy)
+			r.Lint("no_adverts", schema.ElementPath("adversary", i)+".behaviour", "sinkhole", "acts as a blackhole, because %s routing has no adverts to forge", s.Routing.Strategy)
 		}
 	}
 }
@@ -241,7 +241,7 @@ func lintSinkholes(s *schema.Scenario, r *schema.Report) {
 // lintType warns about messages of applications whose type belongs to a protocol.
 func lintType(s *schema.Scenario, r *schema.Report, path, typ string) {
 	if (!msgtype.Sendable(typ) || routingUses(s, typ)) && !isIntended(s, "drops.unknown_type") {
-		r.Warn(path+".type", typ, "is reserved for the mesh protocols, so receivers reject these messages %s", intendedHint("drops.unknown_type"))
+		r.Lint("reserved", path+".type", typ, "is reserved for the mesh protocols, so receivers reject these messages %s", intendedHint("drops.unknown_type"))
 	}
 }
 
@@ -261,7 +261,7 @@ func lintForwarders(b *build.Builder, r *schema.Report) {
 	for i, a := range b.Scenario.Adversaries {
 		between := func(id sim.NodeID) bool { return len(neighbours[id]) > 1 }
 		if nodes := b.Adversaries(i); build.ForwardsBadly(a.Behaviour) && len(nodes) > 0 && !slices.ContainsFunc(nodes, between) {
-			r.Warn(schema.ElementPath("adversary", i)+".nodes", a.Nodes, "never forward a message, because none of them has two neighbours")
+			r.Lint("never_forwards", schema.ElementPath("adversary", i)+".nodes", a.Nodes, "never forward a message, because none of them has two neighbours")
 		}
 	}
 }

@@ -152,11 +152,11 @@ func (c commandCheck) template(key, text string) {
 
 func (c commandCheck) warnOfAmbiguousList(key, text string) {
 	if name := cmdspec.AmbiguousList(text); name != "" {
-		c.Warn(key, text, "has white space after {%[1]s:, so that stays text, as in YAML; for a list of nodes, give a separator, "+
+		c.Lint("white_space", key, text, "has white space after {%[1]s:, so that stays text, as in YAML; for a list of nodes, give a separator, "+
 			"which may be empty: {%[1]s():TEXT}. For text, write {{}%[1]s:", name)
 	}
 	if c.scope.NeedsVersion3(text) {
-		c.Warn(key, text, "has a form of {neighbours} that stays text before version 3; for a list of nodes, set version = 3. "+
+		c.Lint("old_version", key, text, "has a form of {neighbours} that stays text before version 3; for a list of nodes, set version = 3. "+
 			"For text, write {{}neighbours")
 	}
 }
@@ -230,10 +230,10 @@ func (c commandCheck) fault(table string, f schema.Fault) {
 		c.command(table+".command", c.specOf(ids[0]).Upgraded(crash.Command))
 	}
 	if len(crash.Command) > 0 && f.Until > c.s.Duration {
-		c.Warn(table+".command", crash.Command, "is never tested, because the run ends before the restart")
+		c.Lint("never_tested", table+".command", crash.Command, "is never tested, because the run ends before the restart")
 	}
 	if f.Until > f.At && crash.Grace > f.Until-f.At {
-		c.Warn(table+".grace", crash.Grace, "is longer than the fault, so a command that still runs is killed after %s",
+		c.Lint("longer_than_fault", table+".grace", crash.Grace, "is longer than the fault, so a command that still runs is killed after %s",
 			schema.FormatDuration(f.Until-f.At))
 	}
 }

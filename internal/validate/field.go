@@ -31,7 +31,7 @@ const slowestShare = 100
 func lintSpeeds(s *schema.Scenario, r *schema.Report) {
 	for i, m := range s.Mobility {
 		if k, ok := m.Kind.(schema.RandomWaypoint); ok && k.Speed.Min < k.Speed.Max/slowestShare {
-			r.Warn(schema.ElementPath("mobility", i)+".speed", k.Speed,
+			r.Lint("speed_decay", schema.ElementPath("mobility", i)+".speed", k.Speed,
 				"begins below 1 %% of its maximum, so the mean speed and the rate of contacts keep falling; raise the minimum")
 		}
 	}

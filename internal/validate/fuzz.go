@@ -31,7 +31,7 @@ func checkFuzz(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 func FaultModelWarnings(s *schema.Scenario) []schema.Problem {
 	r := s.NewReport()
 	if f := s.Fuzz; f != nil && f.HealBy > 0 && f.HealBy <= s.Measure.Warmup {
-		r.Warn("fuzz.heal_by", f.HealBy,
+		r.Lint("within_warmup", "fuzz.heal_by", f.HealBy,
 			"is within measure.warmup (%s), so checks on traffic cover only the time after the generated faults",
 			schema.FormatDuration(s.Measure.Warmup))
 	}

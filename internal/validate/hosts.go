@@ -15,20 +15,20 @@ import (
 func checkHosts(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	checkHostFaults(s, r, m)
 	if must := s.NodeDefaults.MustStart; must != nil && !cmdspec.Any(s) {
-		r.Warn("node_defaults.must_start", *must, "has no effect without command")
+		r.Lint("no_effect", "node_defaults.must_start", *must, "has no effect without command")
 	}
 	if !build.HasHosts(s) {
 		if s.NodeDefaults.Disk != "" {
-			r.Warn("node_defaults.disk", s.NodeDefaults.Disk, "has no effect without go or command")
+			r.Lint("no_effect", "node_defaults.disk", s.NodeDefaults.Disk, "has no effect without go or command")
 		}
 		if s.NodeDefaults.Strict {
-			r.Warn("node_defaults.strict", true, "has no effect without go or command")
+			r.Lint("no_effect", "node_defaults.strict", true, "has no effect without go or command")
 		}
 		if spread := s.NodeDefaults.ClockSpread; spread != nil {
-			r.Warn("node_defaults.clock_spread", *spread, "has no effect without go or command")
+			r.Lint("no_effect", "node_defaults.clock_spread", *spread, "has no effect without go or command")
 		}
 		if enforce := s.NodeDefaults.EnforceTTL; enforce != nil {
-			r.Warn("node_defaults.enforce_ttl", *enforce, "has no effect without go or command")
+			r.Lint("no_effect", "node_defaults.enforce_ttl", *enforce, "has no effect without go or command")
 		}
 		return
 	}
@@ -63,7 +63,7 @@ func warnOfLostKeys(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		}
 		on, _ := m.Targets(f.Kind) // the fault's own check reports the error
 		if slices.ContainsFunc(m.IDsOf(on.Nodes), isHost) {
-			r.Warn(path+".lose", "identity",
+			r.Lint("bad_signature", path+".lose", "identity",
 				"makes other nodes drop a host's packets as bad_signature; to erase only its disk, set version = 3")
 		}
 	}

@@ -14,7 +14,7 @@ func warnIfNoLineMatches(r *schema.Report, key, pattern string) {
 		return
 	}
 	if program, err := syntax.Compile(re.Simplify()); err == nil && !matchesSomeLine(program) {
-		r.Warn(key, pattern, "can never match: a pattern sees one line at a time, without its newline, and ^ and $ match only at its ends")
+		r.Lint("never_matches", key, pattern, "can never match: a pattern sees one line at a time, without its newline, and ^ and $ match only at its ends")
 	}
 }
 

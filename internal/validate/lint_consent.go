@@ -29,7 +29,7 @@ func lintImplicitGrants(s *schema.Scenario, r *schema.Report, m *topology.Mesh) 
 		omitted := consent == "" || consent == "granted" && textOmitsConsent(s.Origin(), path)
 		first := slices.IndexFunc(nodes, func(n sim.NodeID) bool { return revoked[n] })
 		if omitted && first >= 0 {
-			r.Warn(path+".consent", nil,
+			r.Lint("implicit_grant", path+".consent", nil,
 				`is omitted, so this action grants the consent that %s has revoked; set it to "revoked" or "granted"`,
 				m.Nodes[nodes[first]].ID)
 		}

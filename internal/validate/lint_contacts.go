@@ -255,13 +255,13 @@ func (v *Survey) warnDisconnected(r *schema.Report, t *tally, path string) {
 	}
 	pairs, example := t.share(t.Disconnected, v), v.Mesh.Nodes[t.disconnectedPair[0]].ID+" → "+v.Mesh.Nodes[t.disconnectedPair[1]].ID
 	if v.Scenario.Routing.Stores() {
-		r.Warn(path, nil, "%s have no path in time: no sequence of contacts connects them between the start of the traffic and the end of the run; for example, %s %s", pairs, example, intendedHint(metric))
+		r.Lint("no_path_in_time", path, nil, "%s have no path in time: no sequence of contacts connects them between the start of the traffic and the end of the run; for example, %s %s", pairs, example, intendedHint(metric))
 		return
 	}
 	note := ""
 	if v.contacts.of > 0 {
 		note = fmt.Sprintf("; there may be more, because the plan's %d intervals were merged into %d for this check", v.contacts.of, v.contacts.spans)
 	}
-	r.Warn(path, nil, `%s have no path at any time when they send, and nodes don't store messages until the next contact; for example, %s%s; to store them, try routing.strategy = "epidemic" %s`,
+	r.Lint("no_path_when_sent", path, nil, `%s have no path at any time when they send, and nodes don't store messages until the next contact; for example, %s%s; to store them, try routing.strategy = "epidemic" %s`,
 		pairs, example, note, intendedHint(metric))
 }

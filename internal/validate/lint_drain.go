@@ -31,7 +31,7 @@ func lintDrainedWindow(s *schema.Scenario, r *schema.Report, i int) {
 			continue
 		}
 		if shortest := slices.Min(windows); holdsFrom-shortest >= drainStart {
-			r.Warn(schema.ElementPath("expect", i)+"."+spec.Form, spec.Expr,
+			r.Lint("window_in_drain", schema.ElementPath("expect", i)+"."+spec.Form, spec.Expr,
 				"measure.drain (%s) covers the window of %s, so no message sent in it counts; "+
 					"shorten the drain or lengthen the window",
 				schema.FormatDuration(s.Measure.Drain), schema.FormatDuration(shortest))

@@ -38,7 +38,7 @@ func lintMisnamedHosts(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 				path = schema.ElementPath(path, slices.Index(a.Nodes.IDs, name))
 			}
 			n, _ := m.Lookup(name)
-			r.Warn(path, name, "is not the node's id, so no identities are created for it; write %s", schema.Quote(m.Nodes[n].ID))
+			r.Lint("not_an_id", path, name, "is not the node's id, so no identities are created for it; write %s", schema.Quote(m.Nodes[n].ID))
 		}
 	}
 }

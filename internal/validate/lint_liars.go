@@ -62,7 +62,7 @@ func lintSilentLiars(s *schema.Scenario, r *schema.Report) {
 	missing := missingForLies(s)
 	for i := range s.Adversaries {
 		if missing != "" && liesAboutFacts(&s.Adversaries[i]) {
-			r.Warn(schema.ElementPath("adversary", i), nil, "%s", missing)
+			r.Lint("idle", schema.ElementPath("adversary", i), nil, "%s", missing)
 		}
 	}
 }
@@ -88,7 +88,7 @@ func lintIdleLiars(b *build.Builder, r *schema.Report) {
 		idle := (&build.Builder{Scenario: &s, Mesh: b.Mesh.WithAdversariesOf(s.Seed)}).IdleLiars()
 		for i, nodes := range idle {
 			if len(nodes) > 0 {
-				r.Warn(schema.ElementPath("adversary", i)+".nodes", s.Adversaries[i].Nodes, "with seed %d, %s", s.Seed, describeIdle(s.Adversaries[i].Behaviour, b.Mesh.IDsOf(nodes)))
+				r.Lint("idle_with_seed", schema.ElementPath("adversary", i)+".nodes", s.Adversaries[i].Nodes, "with seed %d, %s", s.Seed, describeIdle(s.Adversaries[i].Behaviour, b.Mesh.IDsOf(nodes)))
 			}
 		}
 		if slices.ContainsFunc(idle, func(nodes []sim.NodeID) bool { return len(nodes) > 0 }) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"meshsim/internal/core/strategy"
+	"meshsim/internal/effective"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -279,7 +280,7 @@ func (v *Survey) warnLoads(r *schema.Report) {
 			more += "; set trust.pacing = true to limit facts and claims"
 		}
 		name, key, value := v.transmitterName(o.line)
-		r.Warn(key, value, "%s has an offered load of %s, %s %% of its bandwidth%s%s", name, formatBitRate(o.bits, float64(line.Bandwidth)), formatExcess(100*o.load), more, why)
+		r.Lint("overloaded", key, value, "%s has an offered load of %s, %s %% of its bandwidth%s%s", name, formatBitRate(o.bits, float64(line.Bandwidth)), formatExcess(100*o.load), more, why)
 	}
 }
 
@@ -312,14 +313,14 @@ func formatBitRate(bits, than float64) string {
 // bandwidthKey returns the key that sets the bandwidth of a link, and its value.
 func (v *Survey) bandwidthKey(l *topology.MeshLink) (key string, value any) {
 	for i, own := range v.Scenario.Links {
-		ends := [2]string{own.From, own.To}
-		if len(own.Between) == 2 {
-			ends = [2]string(own.Between)
+		if own.Bandwidth == nil {
+			continue
 		}
-		a, _ := v.Mesh.Lookup(ends[0])
-		b, _ := v.Mesh.Lookup(ends[1])
-		if own.Bandwidth != nil && (a == l.From && b == l.To || len(own.Between) == 2 && a == l.To && b == l.From) {
-			return schema.ElementPath("links", i) + ".bandwidth", l.Bandwidth
+		for from, to := range effective.Directions(&own, v.Mesh.Lookup) {
+			a, _ := v.Mesh.Lookup(from)
+			if b, _ := v.Mesh.Lookup(to); a == l.From && b == l.To {
+				return schema.ElementPath("links", i) + ".bandwidth", l.Bandwidth
+			}
 		}
 	}
 	if l.Bandwidth == v.Scenario.Link.Bandwidth {

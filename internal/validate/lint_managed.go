@@ -48,13 +48,13 @@ func lintStrategyKeys(s *schema.Scenario, r *schema.Report) {
 	const message = "has no effect with %s routing"
 	if s.Routing.Stores() {
 		eachOwnHopLimit(s, func(key string, limit int64) bool {
-			r.Warn(key, limit, message+"; set routing.max_hops", s.Routing.Strategy)
+			r.Lint("needs_managed_flood", key, limit, message+"; set routing.max_hops", s.Routing.Strategy)
 			return false
 		})
 	}
 	i := slices.IndexFunc(s.Traffic, func(t schema.Traffic) bool { return t.Ack != nil })
 	if i >= 0 && s.Routing.Strategy != "managed_flood" {
-		r.Warn(schema.ElementPath("traffic", i)+".ack", *s.Traffic[i].Ack, message+"; only managed_flood reads it", s.Routing.Strategy)
+		r.Lint("no_effect", schema.ElementPath("traffic", i)+".ack", *s.Traffic[i].Ack, message+"; only managed_flood reads it", s.Routing.Strategy)
 	}
 }
 
@@ -66,7 +66,7 @@ func lintManaged(b *build.Builder, r *schema.Report) {
 	}
 	withinMaximum := func(key string, limit int64) bool {
 		if limit > meshtasticMaxHops {
-			r.Warn(key, limit, "exceeds Meshtastic's highest hop limit of 7, which is max_hops = %d", meshtasticMaxHops)
+			r.Lint("above_meshtastic", key, limit, "exceeds Meshtastic's highest hop limit of 7, which is max_hops = %d", meshtasticMaxHops)
 		}
 		return limit <= meshtasticMaxHops
 	}
@@ -75,7 +75,7 @@ func lintManaged(b *build.Builder, r *schema.Report) {
 	}
 	usesDefault := slices.ContainsFunc(s.Traffic, func(t schema.Traffic) bool { return t.MaxHops == 0 })
 	if usesDefault && s.Routing.MaxHops == meshtasticMaxHops && !s.Origin().Gives("routing.max_hops") {
-		r.Warn("routing.max_hops", nil, "defaults to %d, which is Meshtastic's highest hop limit; its default limit of 3 is max_hops = %d",
+		r.Lint("default_of_meshtastic", "routing.max_hops", nil, "defaults to %d, which is Meshtastic's highest hop limit; its default limit of 3 is max_hops = %d",
 			meshtasticMaxHops, meshtasticDefaultHops)
 	}
 	const tooLarge = "Meshtastic sends at most %d bytes of payload, and doesn't split larger messages"
@@ -84,12 +84,12 @@ func lintManaged(b *build.Builder, r *schema.Report) {
 		switch largest := b.LargestMessage(i); {
 		case !t.Counts() || largest <= meshtasticPayload:
 		case t.File != "":
-			r.Warn(path+".file", t.File, "has a flow of %d bytes; "+tooLarge, largest, meshtasticPayload)
+			r.Lint("too_large", path+".file", t.File, "has a flow of %d bytes; "+tooLarge, largest, meshtasticPayload)
 		default:
-			r.Warn(path+".size", t.Size, "is too large, or can be; "+tooLarge, meshtasticPayload)
+			r.Lint("too_large", path+".size", t.Size, "is too large, or can be; "+tooLarge, meshtasticPayload)
 		}
 		if k, ok := t.Kind.(schema.Requests); ok && k.ReplySize > meshtasticPayload {
-			r.Warn(path+".reply_size", k.ReplySize, "is too large; "+tooLarge, meshtasticPayload)
+			r.Lint("too_large", path+".reply_size", k.ReplySize, "is too large; "+tooLarge, meshtasticPayload)
 		}
 	}
 }

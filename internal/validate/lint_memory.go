@@ -24,6 +24,6 @@ func lintMemory(b *build.Builder, r *schema.Report) {
 	}
 	nodes := int64(len(b.Mesh.Nodes))
 	if need := nodes * nodes * perPair / gigabyte; need >= much {
-		r.Warn("topology", nil, "has %d nodes that each store trust or routes for all others, which needs at least %d GB", nodes, need)
+		r.Lint("memory", "topology", nil, "has %d nodes that each store trust or routes for all others, which needs at least %d GB", nodes, need)
 	}
 }

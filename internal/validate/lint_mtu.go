@@ -68,7 +68,7 @@ func lintMTU(b *build.Builder, r *schema.Report, entry int, demands []build.Dema
 	if t.File != "" {
 		key, value, what = schema.ElementPath("traffic", entry)+".file", t.File, fmt.Sprintf("messages of up to %d bytes", size)
 	}
-	r.Warn(key, value, "for %d of the %d %s of traffic %s, %s exceed the mtu of every outgoing link of the source, which is at most %d%s %s",
+	r.Lint("exceeds_mtu", key, value, "for %d of the %d %s of traffic %s, %s exceed the mtu of every outgoing link of the source, which is at most %d%s %s",
 		stuck, flows, of, schema.Quote(t.Name), what, largest, hint, intendedHint("drops.mtu"))
 }
 
@@ -151,7 +151,7 @@ func lintChunks(b *build.Builder, r *schema.Report, demands []build.Demand) {
 	if fitting := (link.MTU - chunkOverhead) / record; fitting > 0 {
 		remedy = fmt.Sprintf("set version = 5, or lower it to %d", fitting)
 	}
-	r.Warn("memory.chunk_size", memory.ChunkSize,
+	r.Lint("large_chunks", "memory.chunk_size", memory.ChunkSize,
 		"allows chunks of about %d bytes, but link %s has an mtu of %d, so missed records may never arrive; %s %s",
 		chunk, b.Mesh.LinkName(link), link.MTU, remedy, intendedHint("drops.mtu"))
 }

@@ -17,7 +17,7 @@ import (
 func lintNeighbours(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	rejoins := slices.ContainsFunc(m.Nodes, func(n topology.MeshNode) bool { return n.Joins > 0 })
 	if s.Routing.SilentBreaks && !rejoins && len(m.Contacts)+len(s.Mobility) == 0 {
-		r.Warn("routing.silent_breaks", true, "applies only to contact plans and moving nodes, not to faults")
+		r.Lint("no_contacts", "routing.silent_breaks", true, "applies only to contact plans and moving nodes, not to faults")
 	}
 	if effective.CurrentNeighbours(s) {
 		return
@@ -25,10 +25,10 @@ func lintNeighbours(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	const bias = "counts %s as neighbours for the whole run, which distorts %s; set version = 5"
 	isPartial := func(c world.Contact) bool { return c.Start > 0 || schema.Duration(c.End) < s.Duration }
 	if uses := usesOfNeighbours(s); uses != nil && slices.ContainsFunc(m.Contacts, isPartial) {
-		r.Warn("version", s.Version, bias, "all past and future contacts", strings.Join(uses, " and "))
+		r.Lint("future_contacts", "version", s.Version, bias, "all past and future contacts", strings.Join(uses, " and "))
 	}
 	if hasFanout(s) && rejoins {
-		r.Warn("version", s.Version, bias, "the future ids of adversaries with rejoin_after", "the fanout")
+		r.Lint("future_ids", "version", s.Version, bias, "the future ids of adversaries with rejoin_after", "the fanout")
 	}
 }
 

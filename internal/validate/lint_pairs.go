@@ -202,6 +202,9 @@ func (v *Survey) findPaths(to sim.NodeID) {
 				v.next[s], _ = v.used.NextHop(sim.NodeID(s), to)
 			}
 		}
+		if v.Scenario.Routing.Learns() {
+			v.preferFewerHops(to)
+		}
 	default: // a lower bound for every other strategy
 		copy(v.hops, v.floodHops)
 	}
@@ -374,7 +377,7 @@ func (v *Survey) warnPairs(r *schema.Report) {
 
 func (v *Survey) warnUnknownPeers(r *schema.Report, t *tally, of string) {
 	if t.Unknown > 0 && !isIntended(v.Scenario, "drops.unknown_peer") {
-		r.Warn("registry.start", v.Scenario.Registry.Start, "for %s%s the source does not know the destination at the start, such as %s %s", t.share(t.Unknown, v), of, v.example(t), intendedHint("drops.unknown_peer"))
+		r.Lint("unknown_destination", "registry.start", v.Scenario.Registry.Start, "for %s%s the source does not know the destination at the start, such as %s %s", t.share(t.Unknown, v), of, v.example(t), intendedHint("drops.unknown_peer"))
 	}
 }
 
@@ -388,14 +391,14 @@ func (v *Survey) warnWithoutPath(r *schema.Report, t *tally, of, path string) {
 	switch {
 	case oneHop && onlyHostsSend: // they do their own routing
 	case n > 0 && !t.broadcast && oneHop:
-		r.Warn("routing.strategy", v.strategy, "reaches only neighbours, but %s%s are not neighbours, such as %s %s", t.share(n, v), of, v.example(t), why)
+		r.Lint("not_neighbours", "routing.strategy", v.strategy, "reaches only neighbours, but %s%s are not neighbours, such as %s %s", t.share(n, v), of, v.example(t), why)
 	case n > 0 && !t.broadcast && v.strategy == "static":
-		r.Warn("routing.file", v.Scenario.Routing.File, "routes %s%s to a dead end, such as %s %s", t.share(n, v), of, v.example(t), why)
+		r.Lint("dead_end", "routing.file", v.Scenario.Routing.File, "routes %s%s to a dead end, such as %s %s", t.share(n, v), of, v.example(t), why)
 	case n > 0 && of != "":
-		r.Warn(path, nil, "%s have no path, such as %s%s %s", t.share(n, v), v.example(t), v.oneWayHint(t.pair), why)
+		r.Lint("no_path", path, nil, "%s have no path, such as %s%s %s", t.share(n, v), v.example(t), v.oneWayHint(t.pair), why)
 	}
 	if t.Looping > 0 {
-		r.Warn("routing.file", v.Scenario.Routing.File, "routes %s%s in a loop, such as %s %s", t.share(t.Looping, v), of, v.example(t), why)
+		r.Lint("loop", "routing.file", v.Scenario.Routing.File, "routes %s%s in a loop, such as %s %s", t.share(t.Looping, v), of, v.example(t), why)
 	}
 }
 
@@ -446,13 +449,13 @@ func (v *Survey) warnHopLimit(r *schema.Report, t *tally, of string) {
 	case v.strategy == "contacts":
 		note = "; they may need more as contacts change"
 	}
-	r.Warn(t.limitKey, int64(t.limit), "is too low for %s%s, which need up to %d hops%s %s",
+	r.Lint("too_low", t.limitKey, int64(t.limit), "is too low for %s%s, which need up to %d hops%s %s",
 		t.share(t.BeyondLimit, v), of, t.longest, note, intendedHint("drops.hop_limit"))
 }
 
 func (v *Survey) warnLateAcks(r *schema.Report, t *tally, of string) {
 	if t.late > 0 {
-		r.Warn("routing.ack_timeout", v.Scenario.Routing.AckWait(), "does not exceed the round-trip time of %s%s, which is up to %s; late acknowledgements are ignored, so packets are flooded",
+		r.Lint("below_round_trip", "routing.ack_timeout", v.Scenario.Routing.AckWait(), "does not exceed the round-trip time of %s%s, which is up to %s; late acknowledgements are ignored, so packets are flooded",
 			t.share(t.late, v), of, schema.FormatDuration(2*t.slowest))
 	}
 }

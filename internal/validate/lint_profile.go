@@ -28,9 +28,9 @@ func lintProfile(b *build.Builder, r *schema.Report, place string, l schema.Link
 	}
 	recordsLoss, recordsBandwidth := latency.Records()
 	if loss && recordsLoss {
-		r.Warn(place+".loss", l.Loss, "is ignored, because the latency profile has a loss column")
+		r.Lint("set_by_profile", place+".loss", l.Loss, "is ignored, because the latency profile has a loss column")
 	}
 	if bandwidth && recordsBandwidth {
-		r.Warn(place+".bandwidth", l.Bandwidth, "is ignored, because the latency profile has a bandwidth column")
+		r.Lint("set_by_profile", place+".bandwidth", l.Bandwidth, "is ignored, because the latency profile has a bandwidth column")
 	}
 }

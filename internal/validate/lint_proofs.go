@@ -25,7 +25,7 @@ func lintProofs(b *build.Builder, r *schema.Report) {
 		return
 	}
 	if s.Trust.Warners != new(schema.Scenario).WithDefaults().Trust.Warners {
-		r.Warn("trust.warners", s.Trust.Warners, `has no effect with trust.warnings = "proof", where one valid proof convicts; remove it`)
+		r.Lint("no_effect", "trust.warners", s.Trust.Warners, `has no effect with trust.warnings = "proof", where one valid proof convicts; remove it`)
 	}
 	if missingForLies(s) == "" && !isIntended(s, "drops.mtu") {
 		lintProofMTU(b, r)
@@ -49,7 +49,7 @@ func lintProofMTU(b *build.Builder, r *schema.Report) {
 	default:
 		remedy += ", or fragment them with session.enabled = true"
 	}
-	r.Warn("trust.warnings", b.Scenario.Trust.Warnings, "sends proofs of up to about %d bytes, but link %s has an mtu of %d; %s %s",
+	r.Lint("large_proofs", "trust.warnings", b.Scenario.Trust.Warnings, "sends proofs of up to about %d bytes, but link %s has an mtu of %d; %s %s",
 		size, b.Mesh.LinkName(narrowest), narrowest.MTU, remedy, intendedHint("drops.mtu"))
 }
 

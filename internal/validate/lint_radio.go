@@ -44,7 +44,7 @@ func (c *channel) warnOversized(r *schema.Report, demands []build.Demand) {
 	segment := segmentLimit(c.Builder)
 	for _, d := range demands {
 		if air := c.air(packetData(&d, segment)); d.Entry >= 0 && air > fraction*time.Hour.Seconds() && slices.ContainsFunc(d.From, c.onAir) {
-			r.Warn("radio.duty_cycle", duty, "allows less air time per hour than the %s of one message of traffic %s, which is never sent %s",
+			r.Lint("too_little_air_time", "radio.duty_cycle", duty, "allows less air time per hour than the %s of one message of traffic %s, which is never sent %s",
 				roundUp(air), schema.Quote(c.Scenario.Traffic[d.Entry].Name), intendedHint("drops.duty_cycle"))
 			return
 		}
@@ -113,7 +113,7 @@ func (c *channel) warnBusy(r *schema.Report) {
 	})
 	for _, k := range active[:min(len(active), shown)] {
 		u := c.uses[k]
-		r.Warn(u.key, u.value, "the channel at %s is offered frames for %s of the time; frames collide often above %s; %s %s",
+		r.Lint("busy_channel", u.key, u.value, "the channel at %s is offered frames for %s of the time; frames collide often above %s; %s %s",
 			c.Mesh.Nodes[node].ID, percent(most), percent(maxBusy), c.busyAdvice(u, part), intendedHint("radio.busy.max"))
 	}
 }
@@ -191,7 +191,7 @@ type timeout struct {
 
 func (t timeout) warn(r *schema.Report, firstRemedy string) {
 	if t.applies && t.value.Seconds() < t.needs {
-		r.Warn(t.key, t.value, "is shorter than the air time of %s, which is about %s; %s%q would leave time for back-offs and queues",
+		r.Lint("below_air_time", t.key, t.value, "is shorter than the air time of %s, which is about %s; %s%q would leave time for back-offs and queues",
 			t.what, roundUp(t.needs), firstRemedy, roundUp(2*t.needs))
 	}
 }

@@ -15,7 +15,7 @@ func lintRejoins(b *build.Builder, r *schema.Report) {
 	for i := range s.Adversaries {
 		a := &s.Adversaries[i]
 		if last := a.Begins() + a.RejoinAfter*schema.Duration(max(a.Rejoins, 1)); a.RejoinAfter != 0 && last > s.Duration {
-			r.Warn(schema.ElementPath("adversary", i)+".rejoin_after", a.RejoinAfter,
+			r.Lint("late_id", schema.ElementPath("adversary", i)+".rejoin_after", a.RejoinAfter,
 				"the last new id would start at %v, after the end of the run, but it still counts as an adversary in the trust metrics", last)
 		}
 	}
@@ -27,9 +27,9 @@ func lintRejoins(b *build.Builder, r *schema.Report) {
 		}
 		switch n, at := &b.Mesh.Nodes[id], clock.Time(a.At); {
 		case at < n.Joins:
-			r.Warn(key, a.Node, "the action has no effect, because the adversary takes this id only at %v", time.Duration(n.Joins))
+			r.Lint("id_not_taken", key, a.Node, "the action has no effect, because the adversary takes this id only at %v", time.Duration(n.Joins))
 		case n.Leaves != 0 && at >= n.Leaves:
-			r.Warn(key, a.Node, "the action has no effect, because the adversary abandons this id at %v", time.Duration(n.Leaves))
+			r.Lint("id_abandoned", key, a.Node, "the action has no effect, because the adversary abandons this id at %v", time.Duration(n.Leaves))
 		}
 	}
 }

@@ -26,7 +26,7 @@ func (v *Survey) warnSlowSegments(r *schema.Report) {
 	if resumes {
 		remedy = "set version = 5, or raise it"
 	}
-	r.Warn("session.heartbeat_timeout", s.Session.HeartbeatTimeout,
+	r.Lint("below_transmission_time", "session.heartbeat_timeout", s.Session.HeartbeatTimeout,
 		"is shorter than the %s needed to transmit a segment of traffic %s from %s to %s, "+
 			"so the session times out and the message arrives late or never; "+
 			"%s to %q and heartbeat to %q %s",

@@ -17,7 +17,7 @@ func lintTrustModel(b *build.Builder, r *schema.Report) {
 	if t.Model == "beta" {
 		// The count of false statements approaches 1/forgetting.
 		if beta := effective.Beta(b.Scenario); int64(beta.Tolerance)*int64(beta.Forgetting) >= int64(sim.One) {
-			r.Warn("trust.model", t.Model, "never blocks a peer for its statements alone, because tolerance (%d) × forgetting (%v) "+
+			r.Lint("never_blocks", "trust.model", t.Model, "never blocks a peer for its statements alone, because tolerance (%d) × forgetting (%v) "+
 				"is at least 1; lower one of them", beta.Tolerance, schema.FormatRatio(beta.Forgetting))
 		}
 		lintBetaFacts(b.Scenario, r)
@@ -26,7 +26,7 @@ func lintTrustModel(b *build.Builder, r *schema.Report) {
 		return
 	}
 	if t.Warnings == "relay" {
-		r.Warn("trust.warnings", t.Warnings, `lets Sybils get around trust.votes = "disjoint", because honest nodes repeat `+
+		r.Lint("admits_sybils", "trust.warnings", t.Warnings, `lets Sybils get around trust.votes = "disjoint", because honest nodes repeat `+
 			`their warnings over other paths; use %q`, schema.DefaultWarnings(b.Scenario.Version))
 	}
 	lintDisjointPaths(b, r)
@@ -36,17 +36,17 @@ func lintTrustModel(b *build.Builder, r *schema.Report) {
 func lintBetaFacts(s *schema.Scenario, r *schema.Report) {
 	facts, beta := len(s.Knowledge.Facts), effective.Beta(s)
 	if facts > 0 && !betaReaches(s, trust.Verified, trust.Trusted) {
-		r.Warn("trust.threshold", beta.Threshold, "is out of reach, even for a peer that states every fact correctly (the scenario has %d); "+
+		r.Lint("out_of_reach", "trust.threshold", beta.Threshold, "is out of reach, even for a peer that states every fact correctly (the scenario has %d); "+
 			"lower it or trust.forgetting, or add facts", facts)
 	}
 	hasLiar := slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { _, lies := a.Behaviour.(schema.Lie); return lies })
 	switch {
 	case !hasLiar || s.Trust.Strikes > 0:
 	case facts <= beta.Tolerance:
-		r.Warn("trust.model", s.Trust.Model, "can't block a liar for its statements, because that takes lies about more than "+
+		r.Lint("too_few_facts", "trust.model", s.Trust.Model, "can't block a liar for its statements, because that takes lies about more than "+
 			"trust.tolerance (%d) facts, and the scenario has %d; add facts, or set trust.strikes", beta.Tolerance, facts)
 	case !betaReaches(s, trust.Conflict, trust.Blocked):
-		r.Warn("trust.model", s.Trust.Model, "can't block a liar for its statements, even if it lies about all %d facts; "+
+		r.Lint("too_lenient", "trust.model", s.Trust.Model, "can't block a liar for its statements, even if it lies about all %d facts; "+
 			"lower trust.tolerance or trust.forgetting, raise trust.threshold, or set trust.strikes", facts)
 	}
 }
@@ -78,7 +78,7 @@ func lintDisjointPaths(b *build.Builder, r *schema.Report) {
 	}
 	short := slices.DeleteFunc(m.Named([]string{"honest"}), func(n sim.NodeID) bool { return int64(len(sources[n])) >= s.Trust.Quorum })
 	if len(short) > 0 {
-		r.Warn("trust.votes", s.Trust.Votes, "puts the quorum of %d out of reach for %s with fewer neighbours and anchors, such as %s %s",
+		r.Lint("out_of_reach", "trust.votes", s.Trust.Votes, "puts the quorum of %d out of reach for %s with fewer neighbours and anchors, such as %s %s",
 			s.Trust.Quorum, human.PlainPlural(len(short), "node", "nodes"), m.Nodes[short[0]].ID, intendedHint("claims.pending"))
 	}
 }

@@ -7,7 +7,7 @@ func LintUnnamed(s *schema.Scenario, r *schema.Report) {
 	check := func(list string, i int, name string) {
 		if name == "" {
 			r.Put(schema.Problem{ // without a place, because the entry is not in the file
-				Key: schema.ElementPath(list, i) + ".name", Warning: true,
+				Key: schema.ElementPath(list, i) + ".name", Warning: true, Mistake: "unnamed",
 				Message: "is missing in an entry that Go code added, so no saved file can reproduce this run; set its Name",
 			})
 		}

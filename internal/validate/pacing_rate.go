@@ -16,10 +16,10 @@ func lintPacingRate(b *build.Builder, r *schema.Report) {
 	switch s := b.Scenario; {
 	case s.Trust.PacingRate == 0:
 	case !effective.Paces(s):
-		r.Warn(key, nil, "has no effect without pacing; set trust.pacing = true")
+		r.Lint("no_pacing", key, nil, "has no effect without pacing; set trust.pacing = true")
 	case !b.Meets():
-		r.Warn(key, nil, "has no effect, because the scenario has no handshakes, facts or claims")
+		r.Lint("no_trust", key, nil, "has no effect, because the scenario has no handshakes, facts or claims")
 	case b.Mesh.Radio != nil && !slices.ContainsFunc(b.Mesh.Links, isWire):
-		r.Warn(key, nil, "has no effect, because it applies to wires and all links are radio links")
+		r.Lint("no_wires", key, nil, "has no effect, because it applies to wires and all links are radio links")
 	}
 }

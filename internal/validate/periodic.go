@@ -21,9 +21,9 @@ func checkPeriodic(s *schema.Scenario, r *schema.Report) {
 	}
 	switch {
 	case s.Routing.Strategy != "link_state":
-		r.Warn(periodicKey, true, "applies only to link_state, not to %s", s.Routing.Strategy)
+		r.Lint("other_strategy", periodicKey, true, "applies only to link_state, not to %s", s.Routing.Strategy)
 	case advertisesRarely(s) && !r.Touches("duration", advertiseKey):
-		r.Warn(periodicKey, true, "can delay the first routes and each change by advertise_interval (%s), "+
+		r.Lint("slow_adverts", periodicKey, true, "can delay the first routes and each change by advertise_interval (%s), "+
 			"which is over a quarter of the run; shorten that interval, or run for longer", schema.FormatDuration(s.Routing.Advertise))
 	}
 }

@@ -20,7 +20,7 @@ func checkPrograms(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		path := schema.ElementPath("node", i)
 		checkExec(r, path, n.Exec)
 		if n.Mode != nil && !anyExec && !r.Touches(path+".mode", path+".exec") {
-			r.Warn(path+".mode", *n.Mode, "has no effect without exec")
+			r.Lint("no_effect", path+".mode", *n.Mode, "has no effect without exec")
 		}
 	}
 	if m.NodesOpen || r.Touches("node", "node_defaults") {
@@ -54,7 +54,7 @@ func checkPrograms(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		case schema.Handshakes, schema.Facts, schema.Claims:
 			from := m.IDsOf(m.Named(t.From.IDs))
 			if silent := slices.IndexFunc(inNodeMode, func(id string) bool { return t.From.All() || slices.Contains(from, id) }); silent >= 0 {
-				r.Warn(schema.ElementPath("traffic", i)+".from", t.From, "includes %s, whose program (mode node) does not support %s", inNodeMode[silent], schema.KindName(t.Kind))
+				r.Lint("unsupported", schema.ElementPath("traffic", i)+".from", t.From, "includes %s, whose program (mode node) does not support %s", inNodeMode[silent], schema.KindName(t.Kind))
 			}
 		}
 	}
@@ -68,7 +68,7 @@ func warnOfChanges(s *schema.Scenario, r *schema.Report) {
 	now := build.ProgramFiles(s)
 	for _, name := range schema.SortedKeys(s.Record.Programs) {
 		if sum, used := now[name]; used && sum != s.Record.Programs[name] {
-			r.Warn("record.programs", name, "has changed since this run was recorded")
+			r.Lint("changed", "record.programs", name, "has changed since this run was recorded")
 		}
 	}
 }

@@ -62,7 +62,7 @@ func checkChannel(s *schema.Scenario, r *schema.Report, c *radio.Config) {
 	ignored := func(applies bool, why string, keys ...string) {
 		for _, key := range givenKeys(t) {
 			if !applies && slices.Contains(keys, key) {
-				r.Warn("radio."+key, nil, "has no effect %s", why)
+				r.Lint("unused", "radio."+key, nil, "has no effect %s", why)
 			}
 		}
 	}
@@ -84,7 +84,7 @@ func warnOfFixedRange(s *schema.Scenario, r *schema.Report) {
 	varied := s.Sweep.Vary.Keys
 	i := slices.IndexFunc(varied, func(v schema.Variation) bool { return slices.Contains(budgetKeys, v.Key) })
 	if i >= 0 && !slices.ContainsFunc(varied, func(v schema.Variation) bool { return v.Key == "topology.range" }) {
-		r.Warn("topology.range", field.Range, "holds for every value of %s in the sweep, so none reaches further than another; to compare ranges, replace it with radio.loss_1m = %q",
+		r.Lint("fixed_range", "topology.range", field.Range, "holds for every value of %s in the sweep, so none reaches further than another; to compare ranges, replace it with radio.loss_1m = %q",
 			varied[i].Key, schema.Decibels(s.RadioConfig().PathLoss.At1m).String())
 	}
 }
@@ -95,7 +95,7 @@ func warnOfRoles(s *schema.Scenario, r *schema.Report) {
 		return
 	}
 	if i := slices.IndexFunc(s.Nodes, func(n schema.Node) bool { return n.Role != "" && n.Role != "client" }); i >= 0 {
-		r.Warn(schema.ElementPath("node", i)+".role", s.Nodes[i].Role,
+		r.Lint("no_effect", schema.ElementPath("node", i)+".role", s.Nodes[i].Role,
 			`has no effect with %s routing, so the node relays like any other, broadcasts included; use strategy = "managed_flood"`, s.Routing.Strategy)
 	}
 }
@@ -118,7 +118,7 @@ func warnOfFirst[T any](r *schema.Report, path string, entries []T, applies func
 		for _, key := range givenKeys(&entries[i]) {
 			if !applies(&entries[i], key) && !slices.Contains(warned, key) {
 				warned = append(warned, key)
-				r.Warn(schema.ElementPath(path, i)+"."+key, nil, "%s", message)
+				r.Lint("wrong_medium", schema.ElementPath(path, i)+"."+key, nil, "%s", message)
 			}
 		}
 	}
@@ -127,11 +127,11 @@ func warnOfFirst[T any](r *schema.Report, path string, entries []T, applies func
 func warnWithoutRadio(s *schema.Scenario, r *schema.Report) {
 	const message = "has no effect without [radio]"
 	if s.Routing.Jitter != 0 {
-		r.Warn("routing.jitter", s.Routing.Jitter, message)
+		r.Lint("no_radio", "routing.jitter", s.Routing.Jitter, message)
 	}
 	// The searches are for speed, since most scenarios have no radios but may have many entries.
 	if i := slices.IndexFunc(s.Links, func(l schema.Links) bool { return l.PathLoss != nil }); i >= 0 {
-		r.Warn(schema.ElementPath("links", i)+".path_loss", *s.Links[i].PathLoss, message)
+		r.Lint("no_radio", schema.ElementPath("links", i)+".path_loss", *s.Links[i].PathLoss, message)
 	}
 	if slices.ContainsFunc(s.Nodes, func(n schema.Node) bool { return n.Power != nil || n.Gain != nil }) {
 		warnOfFirst(r, "node", s.Nodes, func(_ *schema.Node, key string) bool { return key != "power" && key != "gain" }, message)
@@ -145,7 +145,7 @@ func checkManaged(s *schema.Scenario, r *schema.Report) {
 	case routing.NeedsRadio && s.Radio == nil:
 		r.Add("routing.strategy", routing.Name, `requires [radio], such as one with preset = "long_fast"`)
 	case managed != nil && !routing.Reads("routing.managed"):
-		r.Warn("routing.managed", nil, "has no effect with %s routing", routing.Name)
+		r.Lint("no_effect", "routing.managed", nil, "has no effect with %s routing", routing.Name)
 	case managed != nil && !(isPowerOfTwo(managed.Window.Min) && isPowerOfTwo(managed.Window.Max)):
 		r.Add("routing.managed.window", managed.Window, "must be powers of two, such as [8, 256]")
 	}
@@ -172,13 +172,13 @@ func checkWireKeys(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	}
 	for _, key := range givenKeys(&s.Link) {
 		if ofWires(key) {
-			r.Warn("link."+key, nil, message+", and no link is wired")
+			r.Lint("no_wires", "link."+key, nil, message+", and no link is wired")
 		}
 	}
 	isAccess := func(key string) bool { return key == "uplink" || key == "downlink" }
 	for _, key := range givenKeys(&s.NodeDefaults) {
 		if isAccess(key) {
-			r.Warn("node_defaults."+key, nil, message+", and no link is wired")
+			r.Lint("no_wires", "node_defaults."+key, nil, message+", and no link is wired")
 		}
 	}
 	warnOfFirst(r, "node", s.Nodes, func(_ *schema.Node, key string) bool { return !isAccess(key) }, message+", and no link is wired")

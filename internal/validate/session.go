@@ -51,7 +51,7 @@ func lintSession(s *schema.Scenario, r *schema.Report) {
 		return false
 	}
 	if !build.HasPrograms(s) && !slices.ContainsFunc(s.Traffic, usesSessions) && !slices.ContainsFunc(s.Actions, acts) {
-		r.Warn("session", nil, "has no effect, because the scenario has no unicast messages, facts or claims")
+		r.Lint("no_effect", "session", nil, "has no effect, because the scenario has no unicast messages, facts or claims")
 	}
 }
 

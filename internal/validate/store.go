@@ -20,10 +20,10 @@ func checkStore(s *schema.Scenario, r *schema.Report) {
 		const ignored = "has no effect, because %s routing stores no messages; %s do"
 		storing := strategy.List(func(s strategy.Strategy) bool { return s.Stores })
 		if s.Store != nil {
-			r.Warn("store", nil, ignored, routing.Name, storing)
+			r.Lint("no_effect", "store", nil, ignored, routing.Name, storing)
 		}
 		if i := slices.IndexFunc(s.Nodes, func(n schema.Node) bool { return n.Store != nil }); i >= 0 {
-			r.Warn(schema.ElementPath("node", i)+".store", nil, ignored, routing.Name, storing)
+			r.Lint("no_effect", schema.ElementPath("node", i)+".store", nil, ignored, routing.Name, storing)
 		}
 		return
 	}
@@ -32,7 +32,7 @@ func checkStore(s *schema.Scenario, r *schema.Report) {
 	}
 	warnIfUnread := func(key string) {
 		if !routing.Reads(key) && !r.Touches(key) {
-			r.Warn(key, nil, "has no effect with %s routing", routing.Name)
+			r.Lint("not_stored", key, nil, "has no effect with %s routing", routing.Name)
 		}
 	}
 	if s.Routing.Fanout != 0 {
@@ -64,7 +64,7 @@ func lintStale(b *build.Builder, r *schema.Report) {
 	}
 	interrupted := len(b.Mesh.Contacts) > 0 || len(s.Faults) > 0
 	if s.Routing.Stores() && b.Meets() && interrupted && wait > s.Trust.Window && !isIntended(s, "drops.stale") {
-		r.Warn("trust.timestamp_window", s.Trust.Window, "is shorter than the %s for which nodes may store a message, "+
+		r.Lint("below_lifetime", "trust.timestamp_window", s.Trust.Window, "is shorter than the %s for which nodes may store a message, "+
 			"so messages of handshakes, trust and claims may be rejected as stale%s %s",
 			schema.FormatDuration(wait), remedy, intendedHint("drops.stale"))
 	}
@@ -85,7 +85,7 @@ func lintBroadcasts(s *schema.Scenario, r *schema.Report) {
 	}
 	carrying := strategy.List(func(s strategy.Strategy) bool { return s.Stores && s.Broadcasts })
 	warn := func(path, what string) {
-		r.Warn(path, nil, "sends %s, which %s routing drops; only %s carries broadcasts %s", what, s.Routing.Strategy, carrying, intendedHint("drops.no_route"))
+		r.Lint("dropped_broadcasts", path, nil, "sends %s, which %s routing drops; only %s carries broadcasts %s", what, s.Routing.Strategy, carrying, intendedHint("drops.no_route"))
 	}
 	for i := range s.Traffic {
 		if t := &s.Traffic[i]; t.File == "" && t.Target().How == schema.ToAll {

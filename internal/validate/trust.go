@@ -26,7 +26,7 @@ func lintTrust(b *build.Builder, r *schema.Report) {
 			continue
 		}
 		if !build.Handshaking(s) && !b.Anchored() && !isIntended(s, group) {
-			r.Warn(path, nil, "can't convince any node, because the scenario has no handshakes or anchors %s", intendedHint(metric))
+			r.Lint("no_handshakes", path, nil, "can't convince any node, because the scenario has no handshakes or anchors %s", intendedHint(metric))
 		}
 	}
 	lintTrustModel(b, r)
@@ -55,7 +55,7 @@ func lintQuorum(b *build.Builder, r *schema.Report) bool {
 	if int64(most) >= s.Trust.Quorum {
 		return false
 	}
-	r.Warn("trust.quorum", s.Trust.Quorum, "can never be reached: apart from its proposer, each fact is known to at most %d of the nodes %s",
+	r.Lint("out_of_reach", "trust.quorum", s.Trust.Quorum, "can never be reached: apart from its proposer, each fact is known to at most %d of the nodes %s",
 		most, intendedHint("trust.levels.trusted"))
 	return true
 }
@@ -102,7 +102,7 @@ func warnUnreachableTrust(b *build.Builder, r *schema.Report, i int, p *trust.Cl
 		why = "where the destination can't verify any of the source's facts"
 	}
 	never := h.Unproven + h.Strangers
-	r.Warn(schema.ElementPath("traffic", i), nil, "can never convince the destination for %d of the %d ordered pairs (%.3g %%) whose source knows a fact, such as %s → %s, %s %s",
+	r.Lint("never_convinces", schema.ElementPath("traffic", i), nil, "can never convince the destination for %d of the %d ordered pairs (%.3g %%) whose source knows a fact, such as %s → %s, %s %s",
 		never, h.Pairs, 100*float64(never)/float64(h.Pairs), b.Mesh.Nodes[h.Peer].ID, b.Mesh.Nodes[h.Node].ID,
 		why, intendedHint("trust.levels.trusted"))
 }

@@ -100,7 +100,7 @@ func check(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *topology.Mes
 
 func checkTimes(s *schema.Scenario, r *schema.Report) {
 	if !r.Touches("measure", "duration") && s.Measure.Warmup+s.Measure.Drain >= s.Duration {
-		r.Warn("measure", nil, "warmup and drain cover the whole run, so no message is counted")
+		r.Lint("covers_run", "measure", nil, "warmup and drain cover the whole run, so no message is counted")
 	}
 }
 
@@ -140,7 +140,7 @@ func checkNodes(s *schema.Scenario, r *schema.Report) {
 
 func checkStart(s *schema.Scenario, r *schema.Report, path string, start schema.StartTime) {
 	if start.Max > s.Duration && !r.Touches(path, "duration") {
-		r.Warn(path, start, "is after the end of the run (%s)", schema.FormatDuration(s.Duration))
+		r.Lint("after_end", path, start, "is after the end of the run (%s)", schema.FormatDuration(s.Duration))
 	}
 }
 
@@ -155,10 +155,10 @@ func checkRouting(s *schema.Scenario, r *schema.Report) {
 		r.Add("routing.file", s.Routing.File, "applies only to the static strategy, not to %s", s.Routing.Strategy)
 	}
 	if s.Routing.AckTimeout != 0 && !routing.Reads("routing.ack_timeout") && !r.Touches("routing.strategy", "routing.ack_timeout") {
-		r.Warn("routing.ack_timeout", s.Routing.AckTimeout, "applies only to the adaptive strategy, not to %s", s.Routing.Strategy)
+		r.Lint("other_strategy", "routing.ack_timeout", s.Routing.AckTimeout, "applies only to the adaptive strategy, not to %s", s.Routing.Strategy)
 	}
 	if s.Routing.Metric != "" && !routing.Reads("routing.metric") && !r.Touches("routing.strategy", "routing.metric") {
-		r.Warn("routing.metric", s.Routing.Metric, "applies only to shortest_path, link_state and distance_vector, not to %s", s.Routing.Strategy)
+		r.Lint("other_strategy", "routing.metric", s.Routing.Metric, "applies only to shortest_path, link_state and distance_vector, not to %s", s.Routing.Strategy)
 	}
 	if s.Routing.RateBurst != 0 && s.Routing.RateLimit == 0 && !r.Touches("routing.rate_limit", "routing.rate_burst") {
 		r.Add("routing.rate_burst", s.Routing.RateBurst, "has no effect without routing.rate_limit")
@@ -183,20 +183,20 @@ func checkRouteRepair(s *schema.Scenario, r *schema.Report) {
 	}
 	const unused = "applies only to link_state and distance_vector, not to %s"
 	if routing.Dead != 0 && !r.Touches("routing.dead_interval") {
-		r.Warn("routing.dead_interval", routing.Dead, unused, routing.Strategy)
+		r.Lint("other_strategy", "routing.dead_interval", routing.Dead, unused, routing.Strategy)
 	}
 	if routing.Damping != nil && !r.Touches("routing.damping") {
-		r.Warn("routing.damping", *routing.Damping, unused, routing.Strategy)
+		r.Lint("other_strategy", "routing.damping", *routing.Damping, unused, routing.Strategy)
 	}
 	if routing.Repair != nil && !r.Touches("routing.repair") {
-		r.Warn("routing.repair", *routing.Repair, unused, routing.Strategy)
+		r.Lint("other_strategy", "routing.repair", *routing.Repair, unused, routing.Strategy)
 	}
 }
 
 func checkRegistry(s *schema.Scenario, r *schema.Report) {
 	g := &s.Registry
 	if g.Expire != 0 && g.Announce != 0 && g.Expire <= g.Announce+g.Announce/10 && !r.Touches("registry.announce_interval", "registry.expire") {
-		r.Warn("registry.expire", g.Expire, "should be above announce_interval plus 10 %% (%s); otherwise peers expire before their next announcement", schema.FormatDuration(g.Announce+g.Announce/10))
+		r.Lint("too_short", "registry.expire", g.Expire, "should be above announce_interval plus 10 %% (%s); otherwise peers expire before their next announcement", schema.FormatDuration(g.Announce+g.Announce/10))
 	}
 }
 
@@ -216,10 +216,10 @@ func checkTraffic(s *schema.Scenario, r *schema.Report, i int) {
 	}
 	checkKeysOfKind(t, r, path)
 	if t.Start > s.Duration && !r.Touches(path+".start", "duration") {
-		r.Warn(path+".start", t.Start, "is after the end of the run")
+		r.Lint("after_end", path+".start", t.Start, "is after the end of the run")
 	}
 	if t.Phase != "" && t.Arrivals == "poisson" && t.File == "" && !r.Touches(path+".phase", path+".arrivals") {
-		r.Warn(path+".phase", t.Phase, `has no effect on Poisson arrivals, which are random already; set arrivals = "periodic"`)
+		r.Lint("no_effect", path+".phase", t.Phase, `has no effect on Poisson arrivals, which are random already; set arrivals = "periodic"`)
 	}
 	if _, ok := t.Kind.(schema.Reflections); ok {
 		checkReflections(t, r, path)
@@ -312,7 +312,7 @@ func checkFault(s *schema.Scenario, r *schema.Report, i int) {
 		r.Add(path+".until", f.Until, "must be after at (%s)", schema.FormatDuration(f.At))
 	}
 	if f.At > s.Duration && !r.Touches(path+".at", "duration") {
-		r.Warn(path+".at", f.At, "is after the end of the run (%s)", schema.FormatDuration(s.Duration))
+		r.Lint("after_end", path+".at", f.At, "is after the end of the run (%s)", schema.FormatDuration(s.Duration))
 	}
 	if _, ok := f.Kind.(schema.Swizzle); ok && f.Until == 0 && !r.Touches(path+".until") {
 		r.Add(path+".until", nil, "is missing; required for a swizzle, which restores all its links by that time")
@@ -335,7 +335,7 @@ func checkEvery(s *schema.Scenario, r *schema.Report, path string, f *schema.Fau
 	case f.Recurrences(s.Duration) >= schema.MaxOutages:
 		r.Add(key, f.Every, "repeats the fault more than %d times; use a longer period", schema.MaxOutages)
 	case f.At <= s.Duration && f.Recurrences(s.Duration) == 0:
-		r.Warn(key, f.Every, "is too long for the run (%s), so the fault never recurs", schema.FormatDuration(s.Duration))
+		r.Lint("never_recurs", key, f.Every, "is too long for the run (%s), so the fault never recurs", schema.FormatDuration(s.Duration))
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"meshsim/internal/fuzz/nemesis"
 	"meshsim/internal/results/tally"
-	"meshsim/internal/results/warnname"
 	"meshsim/internal/validate"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
@@ -71,13 +70,13 @@ func newWarnings(derived, original *scenarios.Scenario) (names []string) {
 	}
 	own := map[string]bool{} // by lint, because shrinking changes the indexes in names
 	problems := validate.Warnings(from)
-	for i, n := range run.NoticesOf(from, problems) {
-		own[problems[i].Lint] = own[problems[i].Lint] || !n.Allowed && !warnname.Allows(inherited, n.Kind)
+	for i, n := range run.NoticesOf(from, problems)[:len(problems)] {
+		own[problems[i].Lint] = own[problems[i].Lint] || !n.Allowed && !slices.Contains(inherited, n.Name)
 	}
 	problems = validate.Warnings(to)
-	for i, n := range run.NoticesOf(to, problems) {
+	for i, n := range run.NoticesOf(to, problems)[:len(problems)] {
 		if n.Source == run.FromScenario && !n.Allowed && !own[problems[i].Lint] {
-			names = append(names, warnname.Of(n.Kind))
+			names = append(names, tally.NameOf(n))
 		}
 	}
 	const undelivered = "undelivered" // shrinking removes the other expectations, but not the faults that cause losses

@@ -24,6 +24,9 @@ var spellings = []struct{ written, correct string }{
 	{"‘", "'"}, {"’", "'"}, {"“", "'"}, {"”", "'"},
 }
 
+// foreignLoop matches loops as other languages write them, such as all(honest, n => …) or all(n in honest: …).
+var foreignLoop = regexp.MustCompile(`\b(all|any|count|none) *\((\w+ +in |\w+ *, *(\(?\w+\)? *[=-]>|lambda |\|)|.* for \w+ in )`)
+
 // bareQuantity is a number with a unit outside of quotes, and the spaces after it.
 var bareQuantity = regexp.MustCompile(`(^|[^\pL\pN_.])([0-9]+(?:\.[0-9]+)?) ?(%|\pL+)($|[^\pL\pN_]) *`)
 
@@ -49,6 +52,9 @@ func spelling(at *file.Error, text string) string {
 		if size, err := units.Bytes.Parse(number + unit); err == nil {
 			return fmt.Sprintf("sizes are plain numbers of bytes: write %d", size)
 		}
+	}
+	if foreignLoop.MatchString(line) {
+		return "in a loop, # is the current node, as in all(honest, trust(#, 'n7') == 'blocked')"
 	}
 	for _, s := range spellings {
 		from := max(0, before-len(s.written)+1)

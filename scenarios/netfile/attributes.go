@@ -87,7 +87,7 @@ func (b *builder) label(a attribute, text string) string {
 	}
 	label, problem := b.rules.Label(text)
 	if problem != "" {
-		b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: problem})
+		b.note(Problem{Mistake: "bad_label", Line: a.line, Key: a.name, Value: a.value, Message: problem})
 	}
 	return strings.Clone(label)
 }
@@ -97,7 +97,7 @@ func (b *builder) access(a attribute, m meaning, rate *int64) {
 	n, bare, ok := b.quantity(a, rateQuantity, m.unit)
 	if ok && bare && m.unit == 0 && n <= slow {
 		if n, _, _ = b.quantity(a, rateQuantity, mega); n > 0 {
-			b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: "has no unit; assuming Mbit/s"})
+			b.note(Problem{Mistake: "no_unit", Line: a.line, Key: a.name, Value: a.value, Message: "has no unit; assuming Mbit/s"})
 		}
 	}
 	if n > 0 {
@@ -123,12 +123,14 @@ func (b *builder) quantity(a attribute, q quantity, unit int64) (n int64, bare, 
 }
 
 // leaveOut notes a value that can't be used: it costs itself, and no more.
-func (b *builder) leaveOut(a attribute, why string) {
+func (b *builder) leaveOut(a attribute, why string) { b.leaveOutAs("bad_value", a, why) }
+
+func (b *builder) leaveOutAs(mistake string, a attribute, why string) {
 	message := why + "; ignored"
 	if b.keepsLink {
 		message += ", but the link stays"
 	}
-	b.note(Problem{Line: a.line, Key: a.name, Value: a.value, Message: message})
+	b.note(Problem{Mistake: mistake, Line: a.line, Key: a.name, Value: a.value, Message: message})
 }
 
 // degrees reads a place on earth.
@@ -141,7 +143,7 @@ func (b *builder) degrees(node int, lat, lon *attribute) {
 		if lat == nil {
 			half, other = lon, "latitude"
 		}
-		b.leaveOut(*half, "has no matching "+other)
+		b.leaveOutAs("half_position", *half, "has no matching "+other)
 		return
 	}
 	y, okY := b.degree(*lat, "NS")
@@ -156,7 +158,7 @@ func (b *builder) degrees(node int, lat, lon *attribute) {
 			wrong = lon
 		}
 		b.impossible++
-		b.leaveOut(*wrong, "is out of range; allowed: a latitude within ±90, a longitude within ±180")
+		b.leaveOutAs("out_of_range", *wrong, "is out of range; allowed: a latitude within ±90, a longitude within ±180")
 		return
 	}
 	b.network.Nodes[node].Place = netmodel.Place{Kind: netmodel.OnEarth, X: inDegrees(x), Y: inDegrees(y)}
@@ -213,7 +215,7 @@ func (b *builder) coordinate(a attribute) (v float64, ok bool) {
 	v, err := strconv.ParseFloat(text, 64)
 	const farthest = 1e15 // beyond any drawing, and exact in a float
 	if err != nil || math.Abs(v) > farthest {
-		b.leaveOut(a, "is too large for a coordinate")
+		b.leaveOutAs("out_of_range", a, "is too large for a coordinate")
 		return 0, false
 	}
 	return v, true

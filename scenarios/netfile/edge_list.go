@@ -28,7 +28,7 @@ func parseEdgeList(b *builder, text string) bool {
 			continue
 		}
 		if rest := strings.Trim(listedItem.ReplaceAllString(found[3], ""), ", "); rest != "" {
-			b.note(Problem{Line: line, Value: rest, Message: "is not a dictionary item; ignored"})
+			b.note(Problem{Mistake: "bad_item", Line: line, Value: rest, Message: "is not a dictionary item; ignored"})
 		}
 		var attributes []attribute
 		for _, item := range listedItem.FindAllStringSubmatch(found[3], -1) {

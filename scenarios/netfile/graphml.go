@@ -147,7 +147,7 @@ func (r *graphmlReader) start(t xml.StartElement) {
 		r.flush()
 		r.edge(t)
 	case "hyperedge":
-		r.b.note(Problem{Line: r.at, Message: "hyperedges are not supported; ignored"})
+		r.b.note(Problem{Mistake: "hyperedges", Line: r.at, Message: "hyperedges are not supported; ignored"})
 	case "data":
 		r.startData(t)
 	case "Geometry":
@@ -201,7 +201,7 @@ func (r *graphmlReader) key(t xml.StartElement) {
 			return // some versions of Cytoscape repeat themselves
 		}
 		if k.of == of {
-			r.b.note(Problem{Line: r.at, Key: "id", Value: id, Message: "is already the id of a <key> with a different name; using the first"})
+			r.b.note(Problem{Mistake: "repeated_key", Line: r.at, Key: "id", Value: id, Message: "is already the id of a <key> with a different name; using the first"})
 			r.declaring = graphmlDefault{}
 			return
 		}
@@ -238,7 +238,7 @@ func (r *graphmlReader) graph(t xml.StartElement) {
 	}
 	switch direction, ok := value(t, "edgedefault"); {
 	case !ok:
-		r.b.note(Problem{Line: r.at, Key: "edgedefault", Message: "is missing; assuming undirected"})
+		r.b.note(Problem{Mistake: "missing", Line: r.at, Key: "edgedefault", Message: "is missing; assuming undirected"})
 	case direction == "directed":
 		r.b.directed = true
 	case direction != "undirected":

@@ -84,10 +84,10 @@ func (b *builder) describeEnds(t *Table, row Row, columns []endColumn) {
 		before := n.Place
 		b.degrees(node, place[latitude], place[longitude])
 		if n.Place == nullIsland && !b.rules.Assume.allowsOrigin() {
-			b.noteUnplaced(n.ID, row.Line, atOrigin)
+			b.noteUnplaced("at_origin", n.ID, row.Line, atOrigin)
 			n.Place = before
 		} else if before.Kind != netmodel.Nowhere && n.Place != before {
-			b.notes.Add("moved", 1, Problem{Line: row.Line, Message: n.ID + " has another position in an earlier row; using the first"})
+			b.notes.Add("moved", 1, Problem{Mistake: "two_positions", Line: row.Line, Message: n.ID + " has another position in an earlier row; using the first"})
 			n.Place = before
 		}
 	}

@@ -58,7 +58,7 @@ func (b *builder) mergeLevels(index int32, l *Link) {
 		s = levelSum{s.sum + l.Level, s.count + 1}
 		b.levels[index], l.Level = s, s.sum/s.count
 		if !l.Mirrored {
-			b.notes.Add("levels", 1, Problem{Line: l.Line, Message: "repeats a link that has a level; using the mean, in dB"})
+			b.notes.Add("levels", 1, Problem{Mistake: "repeated_level", Line: l.Line, Message: "repeats a link that has a level; using the mean, in dB"})
 		}
 	}
 }

@@ -50,7 +50,7 @@ func (r *locator) bonnMotion(text string) {
 		}
 	}
 	if ambiguous {
-		r.note(Problem{Line: 1, Message: "assuming waypoints of t x y; if they are t x y z, add the first line #3D"})
+		r.note(Problem{Mistake: "assumed_waypoints", Line: 1, Message: "assuming waypoints of t x y; if they are t x y z, add the first line #3D"})
 	}
 }
 

@@ -131,7 +131,7 @@ func (r *locator) glomo(text string) {
 		return r.withoutHeight(line)
 	}), true)
 	if i := slices.IndexFunc(r.nodes, func(n Located) bool { return n.First > 0 }); i >= 0 {
-		r.doubt(r.nodes[i].Line, r.nodes[i].ID+" has no start position; join the files .glomo_nodes and .glomo_mobility into one")
+		r.doubt("no_start", r.nodes[i].Line, r.nodes[i].ID+" has no start position; join the files .glomo_nodes and .glomo_mobility into one")
 	}
 }
 

@@ -116,7 +116,7 @@ func (l *locator) read(s sheet, moving bool) {
 		case row.Error != "":
 			r.stop(row.Line, "syntax: %s", row.Error)
 		case r.Repeats(row):
-			r.note(Problem{Line: row.Line, Message: RepeatedHeader})
+			r.note(Problem{Mistake: "repeated_header", Line: row.Line, Message: RepeatedHeader})
 		case r.Surplus(row) != "":
 			r.problem(row.Line, "", nil, "%s", r.Surplus(row))
 		default:
@@ -159,7 +159,7 @@ func (r *sheetReader) findHeader(s sheet, moving bool) {
 
 // preferDegrees replaces a table's plane coordinates with its latitudes and longitudes.
 func (r *sheetReader) preferDegrees(earth *Table) {
-	r.noteHeader("has both degrees and plane coordinates; using the degrees (--assume %s=comment overrides this)",
+	r.noteHeader("two_coordinates", "has both degrees and plane coordinates; using the degrees (--assume %s=comment overrides this)",
 		earth.Header[earth.Places[northColumn]])
 	earth.claim(r.Places[eastColumn])
 	earth.claim(r.Places[northColumn])
@@ -260,7 +260,7 @@ func (r *sheetReader) position(row Row, name string) (p mobility.Point, place ne
 	east, north := r.attribute(row, eastColumn), r.attribute(row, northColumn)
 	switch noEast, noNorth := IsNothing(r.cell(row, eastColumn)), IsNothing(r.cell(row, northColumn)); {
 	case noEast && noNorth:
-		r.noteUnplaced(name, row.Line, withoutPosition)
+		r.noteUnplaced("no_position", name, row.Line, withoutPosition)
 		return p, place, false
 	case len(row.Cells) <= max(r.Places[eastColumn], r.Places[northColumn]): // the file may be cut off
 		if east.value != "" {
@@ -269,7 +269,7 @@ func (r *sheetReader) position(row Row, name string) (p mobility.Point, place ne
 		r.problem(row.Line, east.name, nil, "is missing; a position needs both coordinates")
 		return p, place, false
 	case east.value == "", north.value == "":
-		r.noteUnplaced(name, row.Line, halfPosition)
+		r.noteUnplaced("half_position", name, row.Line, halfPosition)
 		return p, place, false
 	case !r.onEarth:
 		x, okX := r.length(east, cmp.Or(r.units[eastColumn], metre))
@@ -283,7 +283,7 @@ func (r *sheetReader) position(row Row, name string) (p mobility.Point, place ne
 		return p, place, false
 	}
 	if place == nullIsland && !r.rules.Assume.allowsOrigin() {
-		r.noteUnplaced(name, row.Line, atOrigin)
+		r.noteUnplaced("at_origin", name, row.Line, atOrigin)
 		return p, place, false
 	}
 	r.rules.Origin = cmp.Or(r.rules.Origin, place)
@@ -332,7 +332,7 @@ func (r *sheetReader) makeTracks(moving bool) {
 // checkSense looks for a table that was read in the wrong way.
 func (r *sheetReader) checkSense() {
 	if r.bare && looksLikeDegrees(r.points, r.rules.Range) {
-		r.note(Problem{Line: max(1, r.from-1), Message: "x and y look like degrees, but bare numbers are metres; " +
+		r.note(Problem{Mistake: "degrees", Line: max(1, r.from-1), Message: "x and y look like degrees, but bare numbers are metres; " +
 			"for degrees, use --assume x=lon --assume y=lat, and for metres, --assume x=m"})
 	}
 	if !r.guessed {
@@ -340,7 +340,7 @@ func (r *sheetReader) checkSense() {
 	}
 	for _, n := range r.names {
 		if name := n.spelling(); layout.LooksMeasured(name) {
-			r.doubt(n.line, "has no header, and node names such as "+strconv.Quote(name)+" look like times; "+
+			r.doubt("times_as_names", n.line, "has no header, and node names such as "+strconv.Quote(name)+" look like times; "+
 				"name the columns, as with --assume columns=node,time,x,y")
 			return
 		}

@@ -92,7 +92,7 @@ func (r *locator) readDevices(columns string, devices []device) {
 		id, _ := NodeID(d.name)
 		if seen[id] {
 			d.name = taken.Unique(id)
-			r.notes.Add("namesakes", 1, Problem{Line: d.line, Message: layout.Renamed(id, d.name)})
+			r.notes.Add("namesakes", 1, Problem{Mistake: "namesakes", Line: d.line, Message: layout.Renamed(id, d.name)})
 		}
 		seen[id] = true
 		for _, row := range d.rows {
@@ -132,7 +132,7 @@ func (r *locator) gpx(text string) {
 			add(e, "track", track)
 			track = nil
 		case "rte":
-			r.notes.Add("routes", 1, Problem{Line: e.line, Message: "is a planned route, not a recorded track; ignored"})
+			r.notes.Add("routes", 1, Problem{Mistake: "planned_route", Line: e.line, Message: "is a planned route, not a recorded track; ignored"})
 		case "ele":
 			r.heights(attribute{"ele", v[""], e.line})
 		}
@@ -141,7 +141,7 @@ func (r *locator) gpx(text string) {
 		r.readDevices("name time lat lon", devices)
 	}
 	if resumedAt > 0 { // GPX starts a segment when reception was lost, however briefly
-		r.notes.Add("gaps", 0, Problem{Line: resumedAt, Message: "starts a new segment of its track; " + acrossGap})
+		r.notes.Add("gaps", 0, Problem{Mistake: "gaps", Line: resumedAt, Message: "starts a new segment of its track; " + acrossGap})
 	}
 }
 
@@ -157,9 +157,9 @@ func withZone(text string) string {
 func (r *locator) timedPoints(name string, line int, points []Row) []Row {
 	untimed := func(point Row) bool { return point.Cells[1] == "" }
 	if len(points) == 0 {
-		r.noteUnplaced(name, line, "skipped the tracks without points: %s")
+		r.noteUnplaced("empty_track", name, line, "skipped the tracks without points: %s")
 	} else if i := slices.IndexFunc(points, untimed); i >= 0 && len(points) > 1 {
-		r.noteUnplaced(name, points[i].Line, "skipped the track points without a time: %s")
+		r.noteUnplaced("no_time", name, points[i].Line, "skipped the track points without a time: %s")
 		return slices.DeleteFunc(points, untimed)
 	}
 	return points

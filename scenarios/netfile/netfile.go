@@ -184,6 +184,11 @@ type Problem struct {
 	Value   any    // of Key: a string, a Bare word, or nil
 	Message string
 	Warning bool // the rest of the file serves all the same
+
+	// Mistake is the word for a warning's kind in its name. With a colon, it also replaces Key there.
+	Mistake string
+	// Parts is nil unless the warning sums up several kinds or columns, or unknown attributes. It then has one for each.
+	Parts *[]Problem
 }
 
 // Bare is a value that stood without quotes.
@@ -275,7 +280,7 @@ func (b *builder) decode(data []byte) (text string, ok bool) {
 	case strings.TrimSpace(text) == "":
 		b.problem(1, "", nil, "is empty; allowed: a network with at least one node")
 	case note != "":
-		b.report(Problem{Line: 1, Message: note, Warning: true}) // at once: it may explain what is wrong further on
+		b.report(Problem{Mistake: "encoding", Line: 1, Message: note, Warning: true}) // at once: it may explain what is wrong further on
 	}
 	return text, !b.wrong
 }

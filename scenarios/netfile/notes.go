@@ -1,9 +1,14 @@
 package netfile
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
+
+	"meshsim/internal/results/warnname"
+	"meshsim/scenarios/internal/layout"
 
 	"golang.org/x/text/unicode/norm"
 	"golang.org/x/text/width"
@@ -19,13 +24,28 @@ type Notes struct {
 // note is a sort of notes: the first of them, and how many there are.
 type note struct {
 	Problem
-	count  int
-	names  []string // of attributes that are not known
-	listed []string // the nodes that its message names
+	count      int
+	names      []string // of attributes that are not known
+	parts      *Notes   // the same notes by column and kind of mistake; nil in a part
+	statuses   []string // the unknown ones, quoted
+	statusLine int      // of the first of those
+	listed     []string // the nodes that its message names
 }
 
 // Add counts a note; the first of its sort is told.
 func (n *Notes) Add(sort string, count int, p Problem) *note {
+	const maxParts = 1000
+	found := n.count(sort, count, p)
+	if found.parts == nil {
+		found.parts = &Notes{}
+	}
+	if name := warnname.InFile(p.Key, p.Mistake); len(found.parts.order) < maxParts || found.parts.by[name] != nil {
+		found.parts.count(name, count, p)
+	}
+	return found
+}
+
+func (n *Notes) count(sort string, count int, p Problem) *note {
 	found := n.by[sort]
 	if found == nil {
 		if n.by == nil {
@@ -44,16 +64,39 @@ func (n *Notes) Add(sort string, count int, p Problem) *note {
 func (n *Notes) All() (problems []Problem) {
 	for _, sort := range n.order {
 		found := n.by[sort]
+		p := found.Problem
 		switch {
-		case len(found.names) > 0:
-			found.Key, found.Value = "", nil
-			found.Message = listed(found.names, sort)
+		case len(found.names)+len(found.statuses) > 0:
+			p = found.unknowns(sort)
 		case found.count > 1:
-			found.Message += fmt.Sprintf(" (and %d more)", found.count-1)
+			p.Message += fmt.Sprintf(" (and %d more)", found.count-1)
 		}
-		problems = append(problems, found.Problem)
+		if found.parts != nil && len(found.parts.order) > 1 {
+			p.Parts = new(found.parts.All())
+		}
+		problems = append(problems, p)
 	}
 	return problems
+}
+
+// unknowns returns the warning about all unknown attributes and statuses. They make one warning without a key,
+// because stored lists in allow_warnings count them as one.
+func (n *note) unknowns(of string) Problem {
+	var parts []Problem
+	var texts []string
+	mistake := map[string]string{"link": ":unknown", "node": ":unknown_for_nodes"}[of]
+	for _, name := range n.names {
+		parts = append(parts, Problem{Mistake: name + mistake, Line: n.Line, Message: listed([]string{name}, of), Warning: true})
+	}
+	if n.names != nil {
+		texts = append(texts, listed(n.names, of))
+	}
+	if n.statuses != nil {
+		text := "the status " + strings.Join(n.statuses, " or ") + " " + layout.UnknownStatus
+		texts = append(texts, text)
+		parts = append(parts, Problem{Mistake: "status:unknown_value", Line: n.statusLine, Message: text, Warning: true})
+	}
+	return Problem{Mistake: "unknown", Line: n.Line, Message: strings.Join(texts, "; "), Warning: true, Parts: &parts}
 }
 
 // asCauses formats the notes for the end of an error, because the warnings of a refused file aren't shown.
@@ -69,6 +112,10 @@ func (n *Notes) asCauses() (text string) {
 // listed returns the warning about unknown attributes.
 func listed(names []string, of string) string {
 	const most = 8
+	names = slices.Clone(names)
+	for i := range names {
+		names[i] = shorten(names[i])
+	}
 	noun := "attributes"
 	if len(names) == 1 {
 		noun = "attribute"
@@ -112,9 +159,20 @@ func (b *builder) keyed(p Problem) Problem {
 func (b *builder) strange(of owner, a attribute) {
 	sort := [2]string{ofNode: "node", ofLink: "link"}[of]
 	const most = 1000
-	found := b.notes.Add(sort, 1, Problem{Line: a.line})
-	if name := shorten(a.name); len(found.names) < most && !slices.Contains(found.names, name) {
-		found.names = append(found.names, strings.Clone(name))
+	found := b.notes.count(sort, 1, Problem{Line: a.line})
+	if len(found.names) < most && !slices.Contains(found.names, a.name) {
+		found.names = append(found.names, strings.Clone(a.name))
+	}
+}
+
+// noteUnknownStatus notes a status that means neither up nor down.
+func (b *builder) noteUnknownStatus(a attribute) {
+	const most = 8
+	text, _ := a.text()
+	found := b.notes.count("link", 1, Problem{Line: a.line})
+	found.statusLine = cmp.Or(found.statusLine, a.line)
+	if quoted := strconv.Quote(shorten(text)); len(found.statuses) < most && !slices.Contains(found.statuses, quoted) {
+		found.statuses = append(found.statuses, quoted)
 	}
 }
 
@@ -129,17 +187,17 @@ func (n *Notes) Alike(ids []string, line func(id string) int) {
 			first[plain] = id
 			continue
 		}
-		n.Add("alike", 1, Problem{Line: line(id), Message: fmt.Sprintf("%q and %q (line %d) are separate nodes; names must match exactly", id, other, line(other))})
+		n.Add("alike", 1, Problem{Mistake: "similar_names", Line: line(id), Message: fmt.Sprintf("%q and %q (line %d) are separate nodes; names must match exactly", id, other, line(other))})
 	}
 }
 
 // furtherGraph notes that a file has more than one graph: several dumps of a mesh, say.
 func (b *builder) furtherGraph(line int) {
 	b.at = place{}
-	b.notes.Add("graphs", 1, Problem{Line: line, Message: "has more than one graph; reading only the first"})
+	b.notes.Add("graphs", 1, Problem{Mistake: "further_graphs", Line: line, Message: "has more than one graph; reading only the first"})
 }
 
 // furtherDocument notes that a JSON or YAML file has more than one document.
 func (b *builder) furtherDocument(line int) {
-	b.notes.Add("graphs", 1, Problem{Line: line, Message: "the file has several documents; reading only the first network"})
+	b.notes.Add("graphs", 1, Problem{Mistake: "further_graphs", Line: line, Message: "the file has several documents; reading only the first network"})
 }

@@ -30,7 +30,7 @@ func parseRocketfuel(b *builder, text string) {
 	} else if len(columns) == 0 && b.rules.NamedLatencies {
 		value = "latency_ms"
 	} else {
-		b.note(Problem{Line: 1, Message: "is a Rocketfuel map whose numbers may be routing weights, so they are skipped (--assume columns=source,target,latency reads them as latencies)"})
+		b.note(Problem{Mistake: "weights", Line: 1, Message: "is a Rocketfuel map whose numbers may be routing weights, so they are skipped (--assume columns=source,target,latency reads them as latencies)"})
 	}
 	listed := map[[2]string]bool{}
 	for row := range (&Table{text: text}).words() {

@@ -26,9 +26,9 @@ const (
 )
 
 // noteUnplaced adds a node to the note on one reason.
-func (b *builder) noteUnplaced(name string, line int, reason string) {
+func (b *builder) noteUnplaced(mistake, name string, line int, reason string) {
 	const most = 8
-	n, name := b.notes.Add(reason, 0, Problem{Line: line}), cmp.Or(shorten(printable(name)), "(no name)")
+	n, name := b.notes.Add(reason, 0, Problem{Mistake: mistake, Line: line}), cmp.Or(shorten(printable(name)), "(no name)")
 	if len(n.listed) > most || slices.Contains(n.listed, name) {
 		return
 	}
@@ -39,9 +39,9 @@ func (b *builder) noteUnplaced(name string, line int, reason string) {
 }
 
 // doubt refuses a file, unless the rules are lenient.
-func (b *builder) doubt(line int, message string) {
+func (b *builder) doubt(mistake string, line int, message string) {
 	if b.rules.Lenient {
-		b.note(Problem{Line: line, Message: message})
+		b.note(Problem{Mistake: mistake, Line: line, Message: message})
 	} else {
 		b.stop(line, "%s", message)
 	}

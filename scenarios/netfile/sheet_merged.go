@@ -60,7 +60,7 @@ func (r *sheetReader) checkOneDevice() {
 		options = append(options, fmt.Sprintf("--assume %[1]s=node (or %[1]s=comment for one track)", column))
 	}
 	if len(options) > 0 {
-		r.doubt(max(1, r.from-1), "seems to mix the tracks of several nodes; name them with "+strings.Join(options, " or "))
+		r.doubt("mixed_tracks", max(1, r.from-1), "seems to mix the tracks of several nodes; name them with "+strings.Join(options, " or "))
 	}
 }
 

@@ -30,7 +30,7 @@ func (r *sheetReader) chooseNames(tracks bool) {
 	case tracks && (r.source == nil || len(columns) > 1):
 		r.id = r.trackNames(columns)
 	case len(columns) == 0:
-		r.noteHeader("has no column of names, such as name or id; numbering the nodes")
+		r.noteHeader("no_names", "has no column of names, such as name or id; numbering the nodes")
 	case len(columns) == 1:
 		r.id = columns[0]
 	default:
@@ -101,7 +101,7 @@ func (r *sheetReader) trackNames(columns []int) int {
 	if serial < 0 {
 		id := r.deviceNames(columns)
 		if id < 0 {
-			r.noteHeader("has no column of names; reading all rows as one track (--assume %s=node names the column)", r.likelyNames())
+			r.noteHeader("one_track", "has no column of names; reading all rows as one track (--assume %s=node names the column)", r.likelyNames())
 		}
 		return id
 	}
@@ -122,7 +122,7 @@ func (r *sheetReader) trackNames(columns []int) int {
 // checkRowNumbers warns about ids that make a fixed node of each row. It can't refuse them, because a valid list of
 // sites, with a category and a time for each, looks the same.
 func (r *sheetReader) checkRowNumbers(place int) {
-	r.noteHeader("has another %[1]s in each row, so no node moves "+
+	r.noteHeader("no_movement", "has another %[1]s in each row, so no node moves "+
 		"(if it only numbers the rows, use --assume %[1]s=comment for one track, or --assume %[2]s=node)", r.Header[place], r.likelyNames())
 }
 
@@ -162,7 +162,7 @@ func (r *sheetReader) guessNames() int {
 	if slices.ContainsFunc(found[1:], func(other int) bool { return r.splits(other, found[0]) || r.splits(found[0], other) }) {
 		r.ambiguous("node", found...)
 	}
-	r.noteHeader("assuming that %[1]s names the nodes (--assume %[1]s=comment ignores it)", r.Header[found[0]])
+	r.noteHeader("assumed_names", "assuming that %[1]s names the nodes (--assume %[1]s=comment ignores it)", r.Header[found[0]])
 	return r.claim(found[0])
 }
 
@@ -246,9 +246,9 @@ func (r *sheetReader) ambiguous(meaning string, places ...int) {
 	for _, place := range places {
 		options = append(options, "--assume "+strings.Join(spell(r.Header[place]), "_")+"="+meaning)
 	}
-	r.doubt(max(1, r.from-1), "has several columns that could give the "+meaning+"; choose with "+strings.Join(options, " or "))
+	r.doubt("ambiguous_columns", max(1, r.from-1), "has several columns that could give the "+meaning+"; choose with "+strings.Join(options, " or "))
 }
 
-func (r *sheetReader) noteHeader(format string, args ...any) {
-	r.note(Problem{Line: max(1, r.from-1), Message: fmt.Sprintf(format, args...)})
+func (r *sheetReader) noteHeader(mistake, format string, args ...any) {
+	r.note(Problem{Mistake: mistake, Line: max(1, r.from-1), Message: fmt.Sprintf(format, args...)})
 }

@@ -73,7 +73,7 @@ func (t *Table) noteCommentedRows() {
 	line := 0
 	for text := range strings.Lines(t.text) {
 		if line++; line >= t.from && text[0] == '#' && t.width > 1 && !strings.HasPrefix(text, "# ") && marksIn(text, t.separator) == t.width-1 {
-			notes.Add("comment", 1, Problem{Line: line, Message: "begins with #; skipped as a comment (quote a name that begins with #)"})
+			notes.Add("comment", 1, Problem{Mistake: "comment", Line: line, Message: "begins with #; skipped as a comment (quote a name that begins with #)"})
 		}
 	}
 	t.Notes = append(t.Notes, notes.All()...)
@@ -132,14 +132,14 @@ func (t *Table) findHeader(first []Row, assume *Assumptions) {
 		return
 	}
 	if best > 0 {
-		t.Notes = append(t.Notes, Problem{Line: first[0].Line, Message: fmt.Sprintf("the header is on line %d; skipping the lines above it", first[best].Line), Warning: true})
+		t.Notes = append(t.Notes, Problem{Mistake: "title_lines", Line: first[0].Line, Message: fmt.Sprintf("the header is on line %d; skipping the lines above it", first[best].Line), Warning: true})
 	}
 	row := first[best]
 	t.Header, t.from, t.width = row.Cells, row.Line+1, len(row.Cells)
 	t.Places, _ = places(t.Columns, row.Cells, assume)
 	for i, name := range row.Cells {
 		if name != "" && slices.Contains(row.Cells[:i], name) {
-			t.Notes = append(t.Notes, Problem{Line: row.Line, Key: name, Message: "is a duplicate column; using the first", Warning: true})
+			t.Notes = append(t.Notes, Problem{Mistake: "duplicate_column", Line: row.Line, Key: name, Message: "is a duplicate column; using the first", Warning: true})
 		}
 	}
 	for i, c := range t.Columns {
@@ -198,7 +198,7 @@ func (t *Table) withoutHeader(first []Row) {
 	for i := range names {
 		names[i] = t.Columns[i].Name
 	}
-	t.Notes = append(t.Notes, Problem{Line: row.Line, Message: "has no header; assuming the columns " + strings.Join(names, ","), Warning: true})
+	t.Notes = append(t.Notes, Problem{Mistake: "no_header", Line: row.Line, Message: "has no header; assuming the columns " + strings.Join(names, ","), Warning: true})
 }
 
 func columnNames(columns []Column) string {

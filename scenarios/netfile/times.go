@@ -100,7 +100,7 @@ func (t *Table) unixTimes(column int, assume *Assumptions, cells func(func(calen
 
 func (t *Table) noteTime(cell calendar.Cell, message string) {
 	if cell.Line > 0 {
-		t.Notes = append(t.Notes, Problem{Line: cell.Line, Key: cell.Column, Value: cell.Text, Message: message, Warning: true})
+		t.Notes = append(t.Notes, Problem{Mistake: "assumed_time", Line: cell.Line, Key: cell.Column, Value: cell.Text, Message: message, Warning: true})
 	}
 }
 
@@ -119,12 +119,12 @@ func (r *sheetReader) chooseTime() {
 	mayBeSites := len(names) == 0 || slices.ContainsFunc(names, r.mayNumberRows)
 	switch {
 	case mayBeSites && !strings.Contains(spelled(header), "time"):
-		r.noteHeader("reading each row as a fixed node (for tracks, use --assume %s=time)", header)
+		r.noteHeader("fixed_nodes", "reading each row as a fixed node (for tracks, use --assume %s=time)", header)
 	case len(found) > 1:
 		r.ambiguous("time", found...)
 	default:
 		r.Places[timeColumn] = found[0]
-		r.noteHeader("assuming that %[1]s is the time of each position (--assume %[1]s=comment ignores it)", header)
+		r.noteHeader("assumed_time", "assuming that %[1]s is the time of each position (--assume %[1]s=comment ignores it)", header)
 	}
 }
 

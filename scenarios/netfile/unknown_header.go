@@ -72,7 +72,7 @@ func (t *Table) skipReplacedHeader() {
 	isLetterPair := len(header.Cells) == 2 && len(header.Cells[0]+header.Cells[1]) == 2 // linkTable offers to read a,b as a link
 	if found && !isLetterPair && t.source == nil {
 		t.from = header.Line + 1
-		t.Notes = append(t.Notes, Problem{Line: header.Line, Message: "looks like a header; skipped", Warning: true})
+		t.Notes = append(t.Notes, Problem{Mistake: "skipped_header", Line: header.Line, Message: "looks like a header; skipped", Warning: true})
 	}
 }
 
@@ -87,7 +87,7 @@ func (t *Table) useUnknownHeader() (line int) {
 	}
 	ends := t.likelyEnds(header)
 	copy(t.Places, ends)
-	t.Notes = []Problem{{Line: header.Line, Message: fmt.Sprintf("has an unknown header; assuming that columns %d and %d are "+
+	t.Notes = []Problem{{Mistake: "unknown_header", Line: header.Line, Message: fmt.Sprintf("has an unknown header; assuming that columns %d and %d are "+
 		"source and target, and ignoring any others (--assume columns=… names them)", ends[0]+1, ends[1]+1)}}
 	return header.Line
 }
@@ -112,7 +112,7 @@ func (t *Table) guessEnds(assume *Assumptions) []string {
 		isEndWord := slices.ContainsFunc(endWords, func(pair [2]string) bool { return pair[end] == spelled(name) })
 		isTime := len(timeTitles([]string{name}, assume)) > 0
 		hasMeaning := meaningOf(ofLink, name).key != unknown || meaningOf(ofNode, name).key != unknown || isTime
-		mayBeEnd := t.Header == nil && t.namesValues() && !hasMeaning
+		mayBeEnd := t.Header == nil && t.namesValues(assume) && !hasMeaning
 		if !isEndWord && !namesNodeColumn(name) && !mayBeEnd {
 			return nil
 		}
@@ -120,7 +120,7 @@ func (t *Table) guessEnds(assume *Assumptions) []string {
 	if !guess.columnsAreAlike(header, guess.Places[0], guess.Places[1]) {
 		return nil
 	}
-	guess.Notes = []Problem{{Line: header.Line, Message: fmt.Sprintf("assuming that columns %d and %d are source and target "+
+	guess.Notes = []Problem{{Mistake: "assumed_ends", Line: header.Line, Message: fmt.Sprintf("assuming that columns %d and %d are source and target "+
 		"(--assume columns=… overrides this)", guess.Places[0]+1, guess.Places[1]+1)}}
 	*t = guess
 	return header.Cells

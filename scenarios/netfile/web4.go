@@ -42,7 +42,7 @@ func (r *jsonReader) web4(top jsonValue) {
 		}
 	})
 	if others > 0 {
-		r.b.notes.Add("relations", others, Problem{Line: 1, Message: "ignoring edges that are inactive or are not routes"})
+		r.b.notes.Add("relations", others, Problem{Mistake: "other_edges", Line: 1, Message: "ignoring edges that are inactive or are not routes"})
 	}
 }
 

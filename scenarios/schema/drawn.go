@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/internal/core/idrange"
 	"meshsim/internal/output/suggest"
 )
 
@@ -79,7 +80,7 @@ func parseGroups(raw any) ([][]string, error) {
 }
 
 func isSetOrRange(text string) bool {
-	ids, err := expandRange(text)
+	ids, err := idrange.Expand(text)
 	isRange := err != nil || ids[0] != text
 	return isRange || text == Everyone || text == Honest || text == Adversaries
 }

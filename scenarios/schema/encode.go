@@ -13,7 +13,7 @@ import (
 // without those that have their default, except version, name, seed, duration and the
 // names of entries. Decoding it gives the same scenario.
 func (s *Scenario) TOML() []byte {
-	e := &encoder{scenario: s}
+	e := &encoder{scenario: s, explicitKey: s.Origin().ExplicitKey}
 	for _, line := range s.Comment {
 		e.WriteString(strings.TrimRight("# "+escapeComment(line), " \t") + "\n")
 	}
@@ -45,7 +45,8 @@ func (f *Fault) KindKeys() string {
 // encoder writes tables: the plain values first, then the nested tables.
 type encoder struct {
 	strings.Builder
-	scenario *Scenario // that the tables belong to
+	scenario    *Scenario // that the tables belong to
+	explicitKey string    // see Origin
 }
 
 func (e *encoder) table(path string, v reflect.Value) {
@@ -83,7 +84,7 @@ func (e *encoder) tablesWithin(path string, v reflect.Value) {
 
 // inner writes the table [path], unless all its keys have their defaults.
 func (e *encoder) inner(path string, v reflect.Value, always bool) {
-	body := &encoder{scenario: e.scenario}
+	body := &encoder{scenario: e.scenario, explicitKey: e.explicitKey}
 	body.table(path, v)
 	if always || body.Len() > 0 {
 		e.WriteString("\n[" + path + "]\n" + body.String())
@@ -105,7 +106,8 @@ func (e *encoder) values(v reflect.Value) {
 			e.pair(f.Key, FormatValue(fv.Elem()))
 			continue
 		}
-		if f.shape != plainValue || !f.Required && !f.always && f.isDefaultIn(v, e.scenario) {
+		isExplicit := f.Required || f.always || f.Key == e.explicitKey
+		if f.shape != plainValue || !isExplicit && f.isDefaultIn(v, e.scenario) {
 			continue
 		}
 		if f.Type.Kind() == reflect.Slice && f.Type.Elem().Kind() == reflect.Struct && fv.Len() > 0 {

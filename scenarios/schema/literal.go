@@ -17,15 +17,15 @@ func warnOfLiteral(r *Report, table, key string, v reflect.Value) {
 	switch v.Type() {
 	case reflect.TypeFor[Ratio](), reflect.TypeFor[Probability]():
 		if q := Ratio(v.Uint()); isTinyRatio(v) {
-			r.Warn(JoinKey(table, key), q, "is almost zero, because a Ratio is in billionths; for %d%% write sim.Percent(%d)", q, q)
+			r.Lint("almost_zero", JoinKey(table, key), q, "is almost zero, because a Ratio is in billionths; for %d%% write sim.Percent(%d)", q, q)
 		}
 	case reflect.TypeFor[BurstLoss]():
 		if q, _ := reflect.TypeAssert[BurstLoss](v); q.P > 0 && q.Good == 0 && q.Bad == 0 {
-			r.Warn(JoinKey(table, key), q, "loses no packets, because Bad defaults to 100%% only in TOML, not in a Go literal; write Bad: sim.One")
+			r.Lint("no_bad_state", JoinKey(table, key), q, "loses no packets, because Bad defaults to 100%% only in TOML, not in a Go literal; write Bad: sim.One")
 		}
 	case reflect.TypeFor[int64]():
 		if key == "clarity" && v.Int() == 0 {
-			r.Warn(JoinKey(table, key), v.Int(), "makes the node defer, because Clarity defaults to 100 only in TOML, not in a Go literal; write 1 if this is intended")
+			r.Lint("zero_clarity", JoinKey(table, key), v.Int(), "makes the node defer, because Clarity defaults to 100 only in TOML, not in a Go literal; write 1 if this is intended")
 		}
 	}
 }

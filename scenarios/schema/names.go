@@ -4,12 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
-)
 
-// maxRange bounds the ids of one range; no mesh has more nodes.
-const maxRange = 100_000
+	"meshsim/internal/core/idrange"
+)
 
 // rangeError is the error for an invalid range of ids.
 type rangeError struct{ error }
@@ -22,45 +20,13 @@ func expandRanges(ids []string) ([]string, error) {
 	}
 	var all []string
 	for _, id := range ids {
-		expanded, err := expandRange(id)
+		expanded, err := idrange.Expand(id)
 		if err != nil {
 			return nil, rangeError{err}
 		}
 		all = append(all, expanded...)
 	}
 	return all, nil
-}
-
-func expandRange(text string) ([]string, error) {
-	from, to, ok := strings.Cut(text, "..")
-	prefix, first := splitIndex(from)
-	other, last := splitIndex(to)
-	if !ok || first == "" || last == "" || prefix != other {
-		return []string{text}, nil // perhaps an id
-	}
-	a, errA := strconv.ParseInt(first, 10, 64)
-	b, errB := strconv.ParseInt(last, 10, 64)
-	switch {
-	case errA != nil || errB != nil || b-a >= maxRange:
-		return nil, fmt.Errorf("has the range %q of more than %d ids", Shorten(text), maxRange)
-	case b < a:
-		return nil, fmt.Errorf("has the range %q, which ends before it begins", Shorten(text))
-	}
-	width := 0
-	if first[0] == '0' && len(first) == len(last) {
-		width = len(first) // n01..n12
-	}
-	ids := make([]string, 0, b-a+1)
-	for n := a; n <= b; n++ {
-		ids = append(ids, fmt.Sprintf("%s%0*d", prefix, width, n))
-	}
-	return ids, nil
-}
-
-// splitIndex splits an id before the number at its end.
-func splitIndex(id string) (prefix, number string) {
-	prefix = strings.TrimRight(id, "0123456789")
-	return prefix, id[len(prefix):]
 }
 
 // exceptMark is the first entry of a list that names the nodes that are left out.

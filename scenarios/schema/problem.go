@@ -24,6 +24,10 @@ type Problem struct {
 	// Lint tells apart the lints that warn about one key, whatever their figures.
 	// It is empty unless the problem is from Report.Warn.
 	Lint string `json:"-"`
+
+	// Mistake and Parts give a warning its names; see netfile.Problem.
+	Mistake string     `json:"-"`
+	Parts   *[]Problem `json:"-"`
 }
 
 // String formats the problem as one line: FILE:LINE: KEY = VALUE: message.
@@ -152,10 +156,16 @@ func (r *Report) Place(key string) (file string, line int) { return r.Src.place(
 
 // Warn reports a warning about the value of a key.
 func (r *Report) Warn(path string, value any, format string, args ...any) {
+	r.Lint("", path, value, format, args...)
+}
+
+// Lint is Warn with a word for the kind of mistake, which ends the warning's name. Users store that name,
+// so the word must never change.
+func (r *Report) Lint(mistake, path string, value any, format string, args ...any) {
 	file, line := r.Src.place(path)
 	lint := fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(format)))
 	r.Put(Problem{File: file, Line: line, Key: path, Value: RenderValue(value),
-		Message: fmt.Sprintf(format, args...), Warning: true, Lint: lint})
+		Message: fmt.Sprintf(format, args...), Warning: true, Lint: lint, Mistake: mistake})
 }
 
 // ErrorCount returns the number of errors, without warnings.

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/internal/core/idrange"
 	"meshsim/internal/output/suggest"
 	"meshsim/internal/units"
 )
@@ -24,7 +25,7 @@ func parseNodeList(raw any) (NodeList, error) {
 func parseNames(raw any) ([]string, error) {
 	switch v := raw.(type) {
 	case string:
-		return expandRange(v)
+		return idrange.Expand(v)
 	case []any:
 		return parseNodeEntries(v)
 	case map[string]any:

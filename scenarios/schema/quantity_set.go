@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/internal/core/idrange"
 	"meshsim/internal/units"
 )
 
@@ -103,7 +104,7 @@ func parseTarget(raw any) (Target, error) {
 		if i := slices.Index(TargetWords, v); i >= 0 {
 			return Target{How: TargetKind(i)}, nil
 		}
-		ids, err := expandRange(v)
+		ids, err := idrange.Expand(v)
 		return Target{ToNodes, ids}, err
 	case []any:
 		ids, err := stringList(v)

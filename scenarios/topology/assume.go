@@ -96,7 +96,7 @@ func CheckAssumptions(s *schema.Scenario, r *schema.Report) {
 	check := func(key string, words []string, advice string) {
 		for i, word := range words {
 			if !r.Used[word] {
-				r.Warn(schema.ElementPath(key, i), word, "was not used, because no file has anything that it applies to%s", advice)
+				r.Lint("unused", schema.ElementPath(key, i), word, "was not used, because no file has anything that it applies to%s", advice)
 			}
 		}
 	}

@@ -43,6 +43,7 @@ type Builder struct {
 	origin    netmodel.Place                 // of the tracks on Earth, if it is known
 	present   []mobility.Span                // by position; nil if no node is ever absent
 	recorded  map[string]recording           // profiles of links that change in a contact plan, by file
+	ranged    int64                          // directions that ranges in [[links]] have given
 	closed    bool                           // all nodes are known, so a link to another one is an error
 	means     map[latencyKey]schema.Duration // mean latencies, for comparisons
 	met       map[string]metName             // names found in a CSV file or contact plan, by id
@@ -239,7 +240,7 @@ func isDefaultID(id string, n int64) bool {
 }
 
 func (g *Builder) Suggest(id string) string {
-	return schema.Suggest(id, g.IDs[:min(len(g.IDs), MaxSuggestions)])
+	return suggestNode(id, g.IDs[:min(len(g.IDs), MaxSuggestions)])
 }
 
 // both adds a link in both directions.

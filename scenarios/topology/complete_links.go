@@ -17,11 +17,11 @@ const noSignal = 1000 * schema.DB
 func (c *completer) addLinks(network *netfile.Network) {
 	levels := network.Levels
 	if levels && c.s.Radio == nil {
-		c.noteOnLinks(0, "has path losses or levels, which need a radio; add one, as with --set radio.preset=long_fast")
+		c.noteOnLinks("no_radio", 0, "has path losses or levels, which need a radio; add one, as with --set radio.preset=long_fast")
 	}
 	placed := sitesOf(c.s) != "" || slices.ContainsFunc(network.Nodes, func(n netfile.Node) bool { return n.Place.Kind == netmodel.OnEarth })
 	if !levels && c.s.Radio != nil && placed && len(network.Links) > 0 {
-		c.noteOnLinks(0, "has no path losses, so all radio links have "+schema.Decibels(defaultPathLoss).String()+
+		c.noteOnLinks("no_path_losses", 0, "has no path losses, so all radio links have "+schema.Decibels(defaultPathLoss).String()+
 			" whatever their length; add a column path_loss or rssi, or use only the sites, with a range")
 	}
 	var entries *linkEntries
@@ -32,7 +32,7 @@ func (c *completer) addLinks(network *netfile.Network) {
 			continue
 		}
 		if entries == nil {
-			entries, c.changed = newLinkEntries(c.s), true
+			entries, c.changed = newLinkEntries(c.s, network), true
 		}
 		ids := [2]string{network.Nodes[l.From].ID, network.Nodes[l.To].ID}
 		entry := entries.of(ids)
@@ -50,15 +50,15 @@ func (c *completer) addLinks(network *netfile.Network) {
 		}
 	}
 	if measured > 0 {
-		c.noteOnLinks(measured, "has measured levels; the path losses assume that they were measured with this scenario's power and gains")
+		c.noteOnLinks("measured_levels", measured, "has measured levels; the path losses assume that they were measured with this scenario's power and gains")
 	}
 	if unmeasured > 0 {
-		c.noteOnLinks(unmeasured, "has links without a valid path loss or level; assuming that their ends don't hear each other")
+		c.noteOnLinks("unmeasured_links", unmeasured, "has links without a valid path loss or level; assuming that their ends don't hear each other")
 	}
 }
 
-func (c *completer) noteOnLinks(line int, message string) {
-	c.PutForeign(schema.Problem{File: tableName(c.s, c.s.Topology.Kind.(schema.LinkFile).Path), Line: line, Message: message, Warning: true})
+func (c *completer) noteOnLinks(mistake string, line int, message string) {
+	c.PutForeign(schema.Problem{Mistake: mistake, File: tableName(c.s, c.s.Topology.Kind.(schema.LinkFile).Path), Line: line, Message: message, Warning: true})
 }
 
 // pathLoss returns the loss at which a link's frames arrive with its measured level.
@@ -83,9 +83,9 @@ type linkEntries struct {
 	index map[[2]string]int
 }
 
-func newLinkEntries(s *schema.Scenario) *linkEntries {
+func newLinkEntries(s *schema.Scenario, network *netfile.Network) *linkEntries {
 	e := &linkEntries{s, map[[2]string]int{}}
-	s.Links = slices.Clone(s.Links)
+	s.Links = withoutRanges(s.Links, network)
 	for i, l := range s.Links {
 		if len(l.Between) == 2 {
 			e.index[[2]string(l.Between)], e.index[[2]string{l.Between[1], l.Between[0]}] = i, i

@@ -16,7 +16,7 @@ func (c *completer) addWires(network *netfile.Network) {
 	if c.s.Radio == nil || !hasWires(network) {
 		return
 	}
-	entries := newLinkEntries(c.s)
+	entries := newLinkEntries(c.s, network)
 	firstOnAir := 0 // a line
 	for _, l := range network.Links {
 		ids := [2]string{network.Nodes[l.From].ID, network.Nodes[l.To].ID}
@@ -31,7 +31,7 @@ func (c *completer) addWires(network *netfile.Network) {
 		}
 	}
 	if firstOnAir > 0 {
-		c.noteOnLinks(firstOnAir, `has tunnels or cables, which become radio links and share the channel; `+
+		c.noteOnLinks("wires_on_air", firstOnAir, `has tunnels or cables, which become radio links and share the channel; `+
 			`give them wired = true in [[links]], or use radio.preset = "wifi"`)
 	}
 }
@@ -48,7 +48,8 @@ func (g *Builder) KeepWires(k schema.LinkFile) {
 		return
 	}
 	g.keepsWires, quiet.keepsWires = true, true
-	network, entries := cmp.Or(quiet.readNetwork(k), &netfile.Network{}), newLinkEntries(g.Scenario)
+	network := cmp.Or(quiet.readNetwork(k), &netfile.Network{})
+	entries := newLinkEntries(g.Scenario, network)
 	for _, l := range network.Links {
 		if l.Wired {
 			entries.of([2]string{network.Nodes[l.From].ID, network.Nodes[l.To].ID}).Wired = true

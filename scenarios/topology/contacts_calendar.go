@@ -19,7 +19,7 @@ func (p *planner) readTimes(row *csvRow, at *span) {
 	if p.calendar != nil {
 		read = func(column string, v *schema.Duration) { p.readDate(row, column, v) }
 	} else if row.text("date") != "" {
-		row.warning("date", "is ignored, since start and end are durations")
+		row.warning("unused", "date", "is ignored, since start and end are durations")
 	}
 	read("start", &at.start)
 	if row.text("end") == "-1" { // an open end, as in the reference plans of CCSDS
@@ -77,7 +77,7 @@ func (p *planner) newCalendar() *calendar.Calendar {
 		}
 	}, p.assume.Dates)
 	if zero := c.Earliest; zero.Line > 0 {
-		p.notes.Add("zero", 1, netfile.Problem{Line: zero.Line, Key: zero.Column, Value: zero.Text, Message: c.Note()})
+		p.notes.Add("zero", 1, netfile.Problem{Mistake: "time_zero", Line: zero.Line, Key: zero.Column, Value: zero.Text, Message: c.Note()})
 	}
 	return c
 }

@@ -120,12 +120,12 @@ func (r *ion) contactLine(row *csvRow) {
 	at := r.span(row)
 	ids := [2]string{r.nodeID(row, "source"), r.nodeID(row, "target")}
 	if row.text("bandwidth") == "0" {
-		row.warning("bandwidth", "is zero; contact ignored")
+		row.warning("zero", "bandwidth", "is zero; contact ignored")
 		return
 	}
 	at.values.bandwidth = r.rate(row)
 	if likelihood, _ := strconv.ParseFloat(cmp.Or(row.text("confidence"), "1"), 64); likelihood != 1 {
-		row.warning("confidence", "is the probability of the contact; assuming that it always happens")
+		row.warning("probability", "confidence", "is the probability of the contact; assuming that it always happens")
 	}
 	if !row.bad {
 		r.contacts = append(r.contacts, ionContact{*row, ids, at})
@@ -218,7 +218,7 @@ func (r *ion) connect(c *ionContact) {
 		}
 	}
 	if !hasRange && c.ids[0] != c.ids[1] {
-		r.notes.Add("range", 1, netfile.Problem{Line: c.row.line,
+		r.notes.Add("range", 1, netfile.Problem{Mistake: "no_range", Line: c.row.line,
 			Message: "this contact has no range; meshsim uses it, but ION would not route over it"})
 	}
 	r.contact(&c.row, c.ids, false, at)

@@ -98,7 +98,7 @@ func isNumber(s string) bool { return s != "" && strings.Trim(s, "0123456789.") 
 func (p *planner) row(row *csvRow) {
 	for _, end := range [2]string{"source", "target"} {
 		if row.text(end) == "" { // a total, say, or units below the header
-			row.warning(end, "is empty; row skipped")
+			row.warning("empty", end, "is empty; row skipped")
 			return
 		}
 	}
@@ -169,7 +169,7 @@ func (row *csvRow) words(least, most int, allowed string) bool {
 
 // pass counts a line of a file that is not for us.
 func (p *planner) pass(row *csvRow, what string) {
-	p.notes.Add(what, 1, netfile.Problem{Line: row.line, Message: what + "; skipped"})
+	p.notes.Add(what, 1, netfile.Problem{Mistake: "other_lines", Line: row.line, Message: what + "; skipped"})
 }
 
 // readConnectivity reads the events CONN of the ONE simulator (input.StandardEventsReader
@@ -210,12 +210,12 @@ func (p *planner) readConnectivity(text string) {
 		case state != "up" && state != "down":
 			row.problem("state", "is not known%s", suggest.Choices(state, []string{"up", "down"}))
 		case state == "up" && isOpen:
-			row.warning("state", "%s and %s are already connected (line %d); skipped", ids[0], ids[1], since.row.line)
+			row.warning("already_up", "state", "%s and %s are already connected (line %d); skipped", ids[0], ids[1], since.row.line)
 		case state == "up":
 			open[pair] = up{*row, now}
 			order = append(order, pair)
 		case !isOpen:
-			row.warning("state", "%s and %s are not connected; skipped", ids[0], ids[1])
+			row.warning("already_down", "state", "%s and %s are not connected; skipped", ids[0], ids[1])
 		default:
 			delete(open, pair)
 			p.contact(&since.row, ids, true, span{start: since.since, end: now})
@@ -264,7 +264,7 @@ func (p *planner) readContactList(text string) {
 		p.assume.Use("columns")
 	} else if last {
 		columns = []string{"source", "target", "t"}
-		p.notes.Add("order", 1, netfile.Problem{Line: 1, Message: "assuming that the third column is the time, since it is the only one that never decreases"})
+		p.notes.Add("order", 1, netfile.Problem{Mistake: "assumed_time", Line: 1, Message: "assuming that the third column is the time, since it is the only one that never decreases"})
 	}
 	if p.tooManyPairs(text, pairsOfWords(text, slices.Index(columns, "source"))) {
 		return

@@ -20,7 +20,7 @@ func (p *planner) setValues(ends [2]int, spans []span) {
 	for _, s := range spans {
 		changes = changes || first.contradict(s.values)
 		if differs(first.queue, s.values.queue) {
-			p.notes.Add("queue", 1, netfile.Problem{Line: s.line, Key: "queue", Message: "differs between contacts; using the first"})
+			p.notes.Add("queue", 1, netfile.Problem{Mistake: "conflict", Line: s.line, Key: "queue", Message: "differs between contacts; using the first"})
 		}
 		first.take(s.values, false)
 	}
@@ -36,7 +36,7 @@ func (p *planner) noteBorrowed(all linkValues, spans []span) {
 	note := func(lacks bool, s span, key string) {
 		if lacks && !p.borrowed[borrowing{s.line, key}] {
 			p.borrowed[borrowing{s.line, key}] = true
-			p.notes.Add("borrowed "+key, 1, netfile.Problem{Line: s.line, Key: key, Message: "is missing for this contact; using the value from another contact of the same link"})
+			p.notes.Add("borrowed "+key, 1, netfile.Problem{Mistake: "missing", Line: s.line, Key: key, Message: "is missing for this contact; using the value from another contact of the same link"})
 		}
 	}
 	for _, s := range spans {

@@ -41,29 +41,45 @@ func (row *csvRow) problem(column, format string, args ...any) {
 }
 
 // warning is problem for what does not stop a run. Warnings of one sort are counted.
-func (row *csvRow) warning(column, format string, args ...any) {
-	row.count(column+format, column, fmt.Sprintf(format, args...))
+func (row *csvRow) warning(mistake, column, format string, args ...any) {
+	row.count(column+format, mistake, column, fmt.Sprintf(format, args...))
 }
 
 // noted is warning for a message that is a sort of its own.
-func (row *csvRow) noted(column, message string) { row.count(column+message, column, message) }
+func (row *csvRow) noted(mistake, column, message string) {
+	row.count(column+message, mistake, column, message)
+}
 
-func (row *csvRow) count(sort, column, message string) {
+func (row *csvRow) count(sort, mistake, column, message string) {
 	if row.notes == nil {
-		row.Put(schema.Problem{File: row.file, Line: row.line, Key: column, Value: row.show(column), Message: message, Warning: true})
+		row.Put(schema.Problem{File: row.file, Line: row.line, Key: column, Value: row.show(column), Message: message, Warning: true, Mistake: mistake})
 		return
 	}
 	var value any
 	if text := row.text(column); text != "" {
 		value = text
 	}
-	row.notes.Add(sort, 1, netfile.Problem{Line: row.line, Key: column, Value: value, Message: message})
+	row.notes.Add(sort, 1, netfile.Problem{Line: row.line, Key: column, Value: value, Message: message, Mistake: mistake})
+}
+
+// problemIn converts a reader's problem in a file.
+func (a *assumed) problemIn(file string, p netfile.Problem) schema.Problem {
+	converted := schema.Problem{
+		File: file, Line: p.Line, Key: p.Key, Value: renderWord(p.Value), Message: a.hint(p.Message), Warning: p.Warning, Mistake: p.Mistake,
+	}
+	if p.Parts != nil {
+		converted.Parts = new([]schema.Problem)
+		for _, part := range *p.Parts {
+			*converted.Parts = append(*converted.Parts, a.problemIn(file, part))
+		}
+	}
+	return converted
 }
 
 // tell reports the notes on a file.
 func (a *assumed) tell(r *schema.Report, file string, notes *netfile.Notes) {
 	for _, n := range notes.All() {
-		r.PutForeign(schema.Problem{File: file, Line: n.Line, Key: n.Key, Value: renderWord(n.Value), Message: a.hint(n.Message), Warning: true})
+		r.PutForeign(a.problemIn(file, n))
 	}
 }
 
@@ -114,16 +130,16 @@ func (row *csvRow) parse(column string, t reflect.Type) (value any, given bool) 
 	if err != nil || bare || cells.RoundTrips() {
 		if canonical, note, ok := cells.Canonical(text); ok {
 			if value, err = c.Parse(canonical); err == nil && note != "" {
-				row.noted(column, note)
+				row.noted("no_unit", column, note)
 			}
 			if cells.RoundTrips() {
-				row.noted(column, "is a round-trip time; using half for each direction")
+				row.noted("round_trip", column, "is a round-trip time; using half for each direction")
 			}
 		}
 	}
 	switch {
 	case err != nil && row.lenient:
-		row.warning(column, "%s; ignored", c.Explain(err))
+		row.warning("bad_value", column, "%s; ignored", c.Explain(err))
 		return nil, false
 	case err != nil:
 		row.problem(column, "%s", c.Explain(err))
@@ -144,7 +160,7 @@ func (row *csvRow) cellsOf(column string) netfile.Cells {
 func (row *csvRow) value(column string) (text string, given bool) {
 	text = row.text(column)
 	if text != "" && netfile.IsNothing(text) {
-		row.warning(column, "is a placeholder for a missing value; ignored")
+		row.warning("placeholder", column, "is a placeholder for a missing value; ignored")
 		return "", false
 	}
 	return width.Narrow.String(text), text != ""
@@ -248,7 +264,7 @@ func tableText(s *schema.Scenario, r *schema.Report, key, name string, a *assume
 			err = errors.New(problem)
 		}
 		if note != "" {
-			r.PutForeign(schema.Problem{File: shown, Line: 1, Message: a.hint(note), Warning: true})
+			r.PutForeign(schema.Problem{Mistake: "encoding", File: shown, Line: 1, Message: a.hint(note), Warning: true})
 		}
 	}
 	if err != nil {
@@ -285,7 +301,7 @@ func (a *assumed) eachRowOf(r *schema.Report, t *netfile.Table, file string, f f
 		if name != "" && !slices.Contains(t.Places, i) && !a.assume.SetsAside(name) {
 			message := "is not a known column and is ignored" + schema.Suggest(name, row.columns) +
 				"; known columns: " + strings.Join(row.columns, ",")
-			r.Put(schema.Problem{File: file, Line: 1, Key: name, Warning: true, Message: message})
+			r.Put(schema.Problem{Mistake: "unknown", File: file, Line: 1, Key: name, Warning: true, Message: message})
 		}
 	}
 	for line := range t.Rows() {
@@ -298,7 +314,7 @@ func (a *assumed) eachRowOf(r *schema.Report, t *netfile.Table, file string, f f
 		}
 		row.line, row.cells, row.bad = line.Line, line.Cells, false
 		if t.Repeats(line) {
-			notes.Add("header", 1, netfile.Problem{Line: line.Line, Message: netfile.RepeatedHeader})
+			notes.Add("header", 1, netfile.Problem{Mistake: "repeated_header", Line: line.Line, Message: netfile.RepeatedHeader})
 		} else if problem := t.Surplus(line); problem != "" {
 			r.Put(schema.Problem{File: file, Line: line.Line, Message: problem})
 		} else if !f(row) {

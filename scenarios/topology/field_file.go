@@ -152,7 +152,7 @@ func (f *fieldBuilder) warnOfAbsences(files [][]netfile.Located, contacts []mobi
 		}
 		for _, c := range contacts {
 			if n := transient[c.From]; n != nil && (c.Start < n.First || min(c.End, clock.Time(f.Scenario.Duration)) > n.Last) {
-				f.Warn(mobilityPath(i)+".path", nil, "has nodes that seem to come and go, but they keep their links before their first record and "+
+				f.Lint("absent_nodes", mobilityPath(i)+".path", nil, "has nodes that seem to come and go, but they keep their links before their first record and "+
 					`after their last: %s is recorded only from %v to %v; set %s.present to "recorded", or else to "always"`, n.ID, n.First, n.Last, mobilityPath(i))
 				break
 			}
@@ -188,7 +188,7 @@ func locatedRules(s *schema.Scenario, r *schema.Report, file string, a *assumed)
 		CheckID: CheckID, Suggest: schema.Suggest, MaxNodes: maxFileNodes, Label: labelOf,
 		Assume: a.assume, NodeKeys: nodeKeys(), Range: int64(field.Range),
 		Report: func(p netfile.Problem) bool {
-			r.PutForeign(schema.Problem{File: file, Line: p.Line, Key: p.Key, Value: renderWord(p.Value), Message: a.hint(p.Message), Warning: p.Warning})
+			r.PutForeign(a.problemIn(file, p))
 			return r.Skipped == 0
 		},
 	}

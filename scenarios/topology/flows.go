@@ -139,10 +139,10 @@ func ReadFlows(s *schema.Scenario, r *schema.Report, m *Mesh, i int) (flows []wo
 	})
 	r.Use(table.used())
 	if len(flows) == 0 && r.ErrorCount() == before && !m.NodesOpen && !r.Touches("files") {
-		r.Warn(key, file, "has no rows, so nothing is sent")
+		r.Lint("no_rows", key, file, "has no rows, so nothing is sent")
 	}
 	if late > 0 && !r.Touches("duration") {
-		r.Warn(key, file, "%d of %d flows start after the end of the run (%s)", late, len(flows), schema.FormatDuration(s.Duration))
+		r.Lint("late_flows", key, file, "%d of %d flows start after the end of the run (%s)", late, len(flows), schema.FormatDuration(s.Duration))
 	}
 	return flows
 }

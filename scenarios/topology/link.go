@@ -41,7 +41,7 @@ func (g *Builder) checkPolicies() {
 	}
 	for _, place := range schema.SortedKeys(useful) {
 		if !useful[place] {
-			g.Warn(place+".queue_policy", nil, "has no effect on links without a bandwidth limit, which never queue")
+			g.Lint("no_effect", place+".queue_policy", nil, "has no effect on links without a bandwidth limit, which never queue")
 		}
 	}
 }

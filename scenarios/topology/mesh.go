@@ -159,7 +159,15 @@ func (m *Mesh) IDs() []string {
 
 func (m *Mesh) Suggest(id string) string {
 	first := Mesh{Nodes: m.Nodes[:min(len(m.Nodes), MaxSuggestions)]}
-	return schema.Suggest(id, first.IDs())
+	return suggestNode(id, first.IDs())
+}
+
+// suggestNode returns a hint for an unknown id. The nearest single node would be a bad guess for a wildcard.
+func suggestNode(id string, ids []string) string {
+	if len(id) > 1 && strings.Contains(id, "*") {
+		return ` (ids have no wildcards; write a list, or a range such as "n0..n6")`
+	}
+	return schema.Suggest(id, ids)
 }
 
 // MaxSuggestions bounds the number of nodes that a wrong id is compared with, because a
@@ -220,7 +228,7 @@ func (m *Mesh) CheckLinks(r *schema.Report, path string, set schema.LinkSet) (en
 		if problem != "" {
 			r.Add(place, text, "%s", problem)
 		} else if len(found) == 0 && !m.NodesOpen && !m.LinksOpen {
-			r.Warn(place, text, "has no effect, because %s", m.whyAbsent(text))
+			r.Lint("absent_link", place, text, "has no effect, because %s", m.whyAbsent(text))
 		}
 		for _, e := range found {
 			if seen[e] {

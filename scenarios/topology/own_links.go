@@ -1,7 +1,6 @@
 package topology
 
 import (
-	"cmp"
 	"regexp"
 
 	"meshsim/scenarios/schema"
@@ -22,16 +21,20 @@ func (g *Builder) ownLinks() {
 			g.nodesOpen = g.nodesOpen || !g.closed
 			continue
 		}
+		if g.isRange(ids[0]) || g.isRange(ids[1]) {
+			g.linkRanges(i, ids, keys)
+			continue
+		}
 		var ends [2]int
 		for k, id := range ids {
-			position, known := g.positions[cmp.Or(g.aliases[id], id)]
+			position, known := g.positionOf(id)
 			if !known && g.closed {
 				g.Report.Add(path+keys[k], id, "is not a node%s", g.Suggest(id))
 				ok, g.linksOpen = false, true
 			} else if !known {
 				position = g.addNode(id)
 				if looksLikeSet.MatchString(id) {
-					g.Warn(path+keys[k], id, "looks like a set of nodes, but names a single node; write one entry for each link")
+					g.Lint("looks_like_set", path+keys[k], id, "looks like a set of nodes, but names a single node; write one entry for each link")
 				}
 			}
 			ends[k] = position
@@ -72,8 +75,8 @@ func (g *Builder) ends(entry *schema.Links, path string) (ids [2]string, keys [2
 			return ids, keys, false
 		}
 	}
-	if ids[0] == ids[1] {
-		g.Report.Add(path+keys[1], ids[1], "links %s to itself", ids[0])
+	if ids[0] == ids[1] && !g.isRange(ids[0]) {
+		g.Report.Add(path+keys[1], ids[1], "links %s to itself%s", ids[0], rangeAdvice(ids[0]))
 		return ids, keys, false
 	}
 	return ids, keys, true
@@ -92,15 +95,15 @@ func (g *Builder) override(ends [2]int, entry *schema.Links, i int, place string
 		g.Report.Add(place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]], "is already defined by links[%d]; each direction can have only one entry", d.entry)
 		return
 	case !known && g.dead[[2]string{g.IDs[ends[0]], g.IDs[ends[1]]}]: // adding it would hide the outage
-		g.Warn(place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]],
+		g.Lint("dead_link", place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]],
 			"has no effect, because this link was measured as dead; to restore it, edit the topology's file")
 		return
 	case !known && g.Scenario.Radio != nil && (entry.Wired || entry.PathLoss != nil || g.radio == nil): // the entry decides on the link
 	case !known && (g.hearing != nil || g.moves(ends[0]) || g.moves(ends[1])): // adding it would connect nodes that never meet
-		g.Warn(place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]], "has no effect, because these nodes are never in range")
+		g.Lint("out_of_range", place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]], "has no effect, because these nodes are never in range")
 		return
 	case !known && !only && !g.nodesOpen:
-		g.Warn(place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]], "is not a link of the topology; link added")
+		g.Lint("link_added", place, g.IDs[ends[0]]+"->"+g.IDs[ends[1]], "is not a link of the topology; link added")
 	}
 	d.entry = i
 	ApplyLinks(entry, d.Own())

@@ -124,7 +124,7 @@ func (g *Builder) radioLinks() {
 	g.Links, g.byEnds = kept, nil
 	g.contacts = slices.DeleteFunc(g.contacts, func(c contactDraft) bool { return unplanned[c.ends] })
 	if unheard > 0 {
-		g.Warn("radio", nil, "removes %d directions of links, whose level is below the sensitivity of %s at the default path loss of %s; raise the power, or set path_loss in [[links]]",
+		g.Lint("weak_signal", "radio", nil, "removes %d directions of links, whose level is below the sensitivity of %s at the default path loss of %s; raise the power, or set path_loss in [[links]]",
 			unheard, schema.Power(g.radio.Sensitivity), schema.Decibels(defaultPathLoss))
 	}
 	g.checkWires()
@@ -174,7 +174,7 @@ func (g *Builder) checkEnds(d *Draft, radios []Transceiver) bool {
 func (g *Builder) useRadioSpec(d *Draft, standard *schema.Link) {
 	if d.entry < 0 && !g.ignoredFile && d.Spec != &g.Scenario.Link && *d.Spec != *withRadioValues(g.Scenario.Link, d.Spec) {
 		g.ignoredFile = true
-		g.Warn("topology.path", nil, "gives links values such as latency or bandwidth, which don't apply to radio links")
+		g.Lint("wire_values", "topology.path", nil, "gives links values such as latency or bandwidth, which don't apply to radio links")
 	}
 	if d.Spec == &g.Scenario.Link {
 		d.Spec = standard

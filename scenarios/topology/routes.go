@@ -42,7 +42,7 @@ func ReadRoutes(s *schema.Scenario, r *schema.Report, m *Mesh) (routes []Route) 
 		case route.Node == route.Destination:
 			row.problem("destination", "is the node itself")
 		case !m.hasLink(hop) && m.MeasuredDead(hop):
-			row.warning("next", "needs a link that was measured as dead; route ignored")
+			row.warning("dead_link", "next", "needs a link that was measured as dead; route ignored")
 			seen[ends] = row.line
 			return
 		case !m.hasLink(hop) && !m.LinksOpen:

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/cireport"
-	"meshsim/internal/results/warnname"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 )
 
@@ -22,12 +22,13 @@ func (a *app) registerDenyWarnings(cmd *cobra.Command) {
 
 // judgeWarnings applies --deny-warnings to an outcome and to the exit status. It must not be called concurrently.
 func (a *app) judgeWarnings(o *fileOutcome) {
+	a.noteBroadEntries(o)
 	if !a.denyWarnings || o.status != exitPassed {
 		return
 	}
 	var names, texts []string
 	for _, w := range o.warnings.remaining() {
-		names = append(names, strconv.Quote(warnname.Of(w.Kind)))
+		names = append(names, strconv.Quote(tally.NameOf(w)))
 		texts = append(texts, w.Problem().String())
 	}
 	if len(names) == 0 {

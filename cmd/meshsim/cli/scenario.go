@@ -224,6 +224,7 @@ The random targets of a slanderer with several ids stay random, since each id ha
 			if err != nil {
 				return err
 			}
+			(*schema.Scenario)(whole).Origin().ExplicitKey = "consent" // omitting a grant would get a warning
 			return a.printTOML(restrictedTOML(whole))
 		},
 	}

@@ -2,6 +2,7 @@ package oracle
 
 import (
 	"meshsim/clock"
+	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/oracle/airmodel"
 	"meshsim/internal/fuzz/oracle/contactmodel"
 	"meshsim/internal/fuzz/oracle/record"
@@ -56,11 +57,8 @@ func (c *Case) addedLinks() map[topology.Ends]bool {
 		added[topology.Ends{From: a, To: b}] = c.Mesh.Link(a, b) != nil
 	}
 	for _, l := range c.Scenario.Links {
-		if len(l.Between) == 2 {
-			add(l.Between[0], l.Between[1])
-			add(l.Between[1], l.Between[0])
-		} else {
-			add(l.From, l.To)
+		for from, to := range effective.Directions(&l, c.Mesh.Lookup) {
+			add(from, to)
 		}
 	}
 	for _, contact := range c.Mesh.Contacts {

@@ -1,6 +1,7 @@
 package tally
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -70,9 +71,12 @@ func (w Warning) String() string {
 	return fmt.Sprintf("in %s, first at %s: %s", human.Plural(int64(w.Runs), "run", "runs"), where, w.Text)
 }
 
+// NameOf returns the name that accepts a warning. Measured ones, and those in older sweeps, have only a kind.
+func NameOf(w run.Notice) string { return cmp.Or(w.Name, warnname.Of(w.Kind)) }
+
 // Named returns a warning as people see it: with its name after its text.
 func Named(w run.Notice) run.Notice {
-	w.Text += " [" + warnname.Of(w.Kind) + "]"
+	w.Text += " [" + NameOf(w) + "]"
 	if w.Allowed {
 		w.Text += " (allowed)"
 	}

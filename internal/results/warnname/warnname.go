@@ -14,7 +14,28 @@ import (
 // lintSuffix matches the checksum and the ordinal that tell apart the lints of one key.
 var lintSuffix = regexp.MustCompile(`(@[0-9a-f]{8})?(#\d+)?$`)
 
-// Of returns the name for a kind of warning. It needs only the kind, because stored sweeps have no more.
+// index matches the position of an entry in a data file, as in links[17].cost.
+var index = regexp.MustCompile(`\[\d+\](\.|$)`)
+
+func withoutIndex(key string) string {
+	if !strings.Contains(key, "[") { // this runs for every note on millions of rows
+		return key
+	}
+	return index.ReplaceAllString(key, "$1")
+}
+
+// DeadContact is the mistake of a contact that carries nothing. Its kind has the column latency, even if the status says so.
+const DeadContact = "dead_contact"
+
+// InFile returns the end of the name for a mistake at a key of a data file. It doesn't depend on the order of the entries.
+func InFile(key, mistake string) string {
+	if key == "" || strings.Contains(mistake, ":") {
+		return mistake
+	}
+	return withoutIndex(key) + ":" + mistake
+}
+
+// Of returns the broad name for a kind of warning. That of a lint identifies only its key or column.
 func Of(kind string) string {
 	if !isLint(familyOf(kind)) { // it may end in the name of an expectation, which can be any text
 		return kind
@@ -23,11 +44,18 @@ func Of(kind string) string {
 }
 
 // Allows reports whether the entries of allow_warnings accept a kind of warning.
-func Allows(entries []string, kind string) bool {
-	return slices.ContainsFunc(entries, func(entry string) bool {
-		name := Of(kind)
-		return name == entry || strings.HasPrefix(name, entry+":")
-	})
+func Allows(entries []string, kind string) bool { return Accepting(entries, kind) != "" }
+
+// Accepting returns the first entry that accepts a kind of warning by its broad name, or "".
+func Accepting(entries []string, kind string) string {
+	name := Of(kind)
+	for _, entry := range entries {
+		isSamePlace := familyOf(name) == "file" && withoutIndex(name) == withoutIndex(entry) && withoutIndex(entry) != entry
+		if name == entry || isSamePlace || strings.HasPrefix(name, entry+":") {
+			return entry
+		}
+	}
+	return ""
 }
 
 // Check returns what is wrong with an entry of allow_warnings, or nil.
@@ -45,15 +73,12 @@ func Check(entry string) error {
 	return nil
 }
 
-// CheckShared returns an error if the entries list a name less often than unrelated warnings share it.
-// Otherwise, accepting a harmless warning about a file would hide a later mistake in that file.
-func CheckShared(entries []string, name string, warnings int) error {
+// IsOutnumbered reports whether the entries list a broad name less often than unrelated warnings share it.
+// It then accepts none of them, or a harmless warning about a file would hide a later mistake in that file.
+func IsOutnumbered(entries []string, name string, warnings int) bool {
 	others := slices.DeleteFunc(slices.Clone(entries), func(entry string) bool { return entry == name })
 	listed := len(entries) - len(others)
-	if listed == 0 || listed >= warnings || Allows(others, name) {
-		return nil
-	}
-	return fmt.Errorf("%d warnings have this name; to accept them, list it %[1]d times in allow_warnings", warnings)
+	return listed > 0 && listed < warnings && !Allows(others, name)
 }
 
 func familyOf(name string) string {

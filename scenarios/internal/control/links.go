@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"meshsim/internal/core/backbone"
+	"meshsim/internal/effective"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -143,10 +144,12 @@ func changeLink(s *scenarios.Scenario, from, to string, change func(*schema.Link
 		return
 	}
 	i := slices.IndexFunc(s.Links, func(e schema.Links) bool {
-		if ends := e.Between; len(ends) == 2 {
-			return find(ends[0], ends[1]) == link || find(ends[1], ends[0]) == link
+		for a, b := range effective.Directions(&e, m.Lookup) {
+			if find(a, b) == link {
+				return true
+			}
 		}
-		return find(e.From, e.To) == link
+		return false
 	})
 	if i < 0 {
 		i = len(s.Links)

@@ -30,9 +30,10 @@ func writeWarningNames(b *strings.Builder) {
 	b.WriteString("\n## Warning names\n\n" +
 		"A name starts with its family, and may continue after a colon, as in `unsent:EXPECTATION`. " +
 		"`allow_warnings` takes names, and any family except `scenario` and `file`.\n\n" +
-		"A data file's warnings that concern no column share a name such as `file:links.csv:`. " +
-		"List it once for each of them, so that a new one is still reported. " +
-		"Without the last colon, it accepts every warning about that file.\n\n" +
+		"The name of a lint ends with its kind of mistake, as in `scenario:routing.max_hops:too_low` or `file:links.csv:status:dead`. " +
+		"It covers that mistake in one key or column, in any number of rows.\n\n" +
+		"A shorter entry accepts all mistakes in a key, a column or a file, and a note lists them if they differ. " +
+		"Each `file:links.csv:` accepts one warning without a column, where all unknown columns and statuses count as one.\n\n" +
 		"| family | meaning |\n|---|---|\n")
 	for _, family := range slices.Sorted(maps.Keys(warnname.Families)) {
 		fmt.Fprintf(b, "| `%s` | %s |\n", family, warnname.Families[family])

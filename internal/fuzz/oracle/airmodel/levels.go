@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"meshsim/clock"
+	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/oracle/contactmodel"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
@@ -52,10 +53,8 @@ func NewLevels(s *scenarios.Scenario, m *scenarios.Mesh) *Levels {
 		l.nodes[s.Nodes[i].ID] = &s.Nodes[i]
 	}
 	for i := range s.Links {
-		if entry := &s.Links[i]; len(entry.Between) == 2 {
-			l.entries[l.ends(entry.Between[0], entry.Between[1])], l.entries[l.ends(entry.Between[1], entry.Between[0])] = entry, entry
-		} else {
-			l.entries[l.ends(entry.From, entry.To)] = entry
+		for from, to := range effective.Directions(&s.Links[i], l.mesh.Lookup) {
+			l.entries[l.ends(from, to)] = &s.Links[i]
 		}
 	}
 	return l

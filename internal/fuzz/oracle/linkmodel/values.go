@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"time"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/oracle/contactmodel"
 	"meshsim/internal/fuzz/oracle/record"
 	"meshsim/scenarios/schema"
@@ -21,11 +22,8 @@ func (m *model) checkValues() {
 	entries := map[[2]string][]*schema.Links{}
 	for i := range m.Scenario.Links {
 		entry := &m.Scenario.Links[i]
-		pairs := [][2]string{{entry.From, entry.To}}
-		if b := entry.Between; len(b) == 2 {
-			pairs = [][2]string{{b[0], b[1]}, {b[1], b[0]}}
-		}
-		for _, pair := range pairs {
+		for from, to := range effective.Directions(entry, m.Mesh.Lookup) {
+			pair := [2]string{from, to}
 			entries[pair] = append(entries[pair], entry)
 		}
 	}

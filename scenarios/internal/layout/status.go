@@ -1,0 +1,14 @@
+package layout
+
+import (
+	"slices"
+	"strings"
+)
+
+// UnknownStatus is the warning about a status that means neither.
+const UnknownStatus = "is neither up nor down; assuming that the link works"
+
+// MeansUp reports whether a status confirms that a link or contact works. An empty one says nothing else.
+func MeansUp(status string) bool {
+	return slices.Contains([]string{"", "up", "active", "connected", "online"}, strings.ToLower(strings.TrimSpace(status)))
+}

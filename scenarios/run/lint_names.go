@@ -1,0 +1,88 @@
+package run
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"meshsim/internal/results/warnname"
+	"meshsim/scenarios/schema"
+)
+
+// NoticesOf returns the warnings of a scenario's validation with their kinds and names, in the same order. A warning with several
+// parts is represented by the first that isn't allowed, if any. Notices for all other parts follow at the end.
+func NoticesOf(s *schema.Scenario, warnings []schema.Problem) (all []Notice) {
+	kinds := kindsOf(s, warnings)
+	keyless := map[string]int{} // by broad name, the data files' warnings that have no column
+	for i, p := range warnings {
+		isNamed := !slices.ContainsFunc(partsOf(s, p, kinds[i]), func(n Notice) bool { return !n.Allowed })
+		if kinds[i].Source == FromDataFile && p.Key == "" && !isNamed {
+			keyless[warnname.Of(kinds[i].Kind)]++
+		}
+	}
+	var further []Notice
+	for i, p := range warnings {
+		parts, kind := partsOf(s, p, kinds[i]), kinds[i].Kind
+		broad := warnname.Of(kind)
+		if entry := warnname.Accepting(s.AllowWarnings, kind); entry != "" && !warnname.IsOutnumbered(s.AllowWarnings, broad, keyless[broad]) {
+			for k := range parts {
+				if !parts[k].Allowed {
+					parts[k].Allowed, parts[k].AllowedBy = true, entry
+				}
+			}
+		}
+		first := max(slices.IndexFunc(parts, func(n Notice) bool { return !n.Allowed }), 0)
+		all = append(all, parts[first])
+		further = append(further, slices.Delete(parts, first, first+1)...)
+	}
+	return append(all, further...)
+}
+
+// kindsOf returns a notice for each warning, with only its source, key and kind.
+func kindsOf(s *schema.Scenario, warnings []schema.Problem) (all []Notice) {
+	places := s.NewReport()
+	uses := map[string]int{}
+	for _, p := range warnings {
+		source, key, kind := FromScenario, p.Key, "scenario:"+p.Key
+		if fileOfKey, _ := places.Place(p.Key); p.File != "" && p.File != fileOfKey {
+			if p.Mistake == warnname.DeadContact {
+				p.Key = "latency"
+			}
+			source, key, kind = FromDataFile, "", filePrefix(p)+p.Key
+		}
+		if p.Lint != "" {
+			kind += "@" + p.Lint
+		}
+		if uses[kind]++; uses[kind] > 1 {
+			kind += fmt.Sprintf("#%d", uses[kind])
+		}
+		all = append(all, Notice{Warning: Warning{Kind: kind}, Source: source, Key: key})
+	}
+	return all
+}
+
+func filePrefix(p schema.Problem) string { return "file:" + filepath.Base(p.File) + ":" }
+
+// partsOf completes a result of kindsOf for each part of its warning. They are allowed only by their exact names.
+func partsOf(s *schema.Scenario, warning schema.Problem, n Notice) (all []Notice) {
+	parts := []schema.Problem{warning}
+	if warning.Parts != nil {
+		parts = *warning.Parts
+	}
+	for i, p := range parts {
+		switch {
+		case p.Mistake == "":
+		case n.Source == FromDataFile:
+			n.Name = filePrefix(warning) + warnname.InFile(p.Key, p.Mistake)
+		default:
+			n.Name = "scenario:" + p.Key + ":" + p.Mistake
+		}
+		if i > 0 { // kinds must be unique
+			n.Kind = n.Name
+		}
+		n.Text = schema.Problem{Key: p.Key, Value: p.Value, Message: p.Message}.String()
+		n.File, n.Line, n.Allowed = warning.File, p.Line, slices.Contains(s.AllowWarnings, n.Name)
+		all = append(all, n)
+	}
+	return all
+}

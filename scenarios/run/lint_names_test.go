@@ -1,0 +1,81 @@
+package run_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"meshsim/internal/results/tally"
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+// reportedNames returns the names of the warnings about a network file that the entries don't accept.
+func reportedNames(t require.TestingT, file, text string, entries ...string) (names []string) {
+	files := scenariotest.Files("s.toml", "version = 5\nduration = '1s'\nlink.latency = '2ms'\ntopology = { kind = 'file', path = '"+file+"' }", file, text)
+	s, err := scenarios.Load(files, "s.toml")
+	require.NoError(t, err)
+	s.AllowWarnings = entries
+	for _, n := range tally.Lints((*schema.Scenario)(s)) {
+		if !n.Allowed && n.Key == "" {
+			names = append(names, n.Name)
+		}
+	}
+	return names
+}
+
+// cell is a mistake in one link.
+type cell struct{ column, value string }
+
+// linksWith returns a file that has a link for each cell.
+func linksWith(file string, cells []cell) string {
+	columns := []string{"owner", "los", "status", "loss", "bandwidth"}
+	csv, json := []string{"source,target,latency," + strings.Join(columns, ",")}, []string{}
+	for i, c := range cells {
+		row := make([]string, len(columns))
+		row[slices.Index(columns, c.column)] = c.value
+		csv = append(csv, fmt.Sprintf("hub,n%d,1ms,%s", i, strings.Join(row, ",")))
+		json = append(json, fmt.Sprintf(`{"source": "hub", "target": "n%d", "latency": "1ms", %q: %q}`, i, c.column, c.value))
+	}
+	if file == "l.csv" {
+		return strings.Join(csv, "\n")
+	}
+	return `{"links": [` + strings.Join(json, ",\n") + "]}"
+}
+
+func TestAnAcceptedNameHidesNothingElse(t *testing.T) {
+	mistakes := []cell{
+		{"owner", "club"}, {"los", "40%"}, {"status", "down"}, {"status", "planned"}, {"loss", "timeout"},
+		{"loss", "much"}, {"loss", "n/a"}, {"loss", "140%"}, {"bandwidth", "n/a"}, {"bandwidth", "fast"},
+	}
+	healthy := cell{"status", "active"}
+	rapid.Check(t, func(t *rapid.T) {
+		file := rapid.SampledFrom([]string{"l.csv", "l.json"}).Draw(t, "file")
+		drawn := rapid.Permutation(mistakes).Draw(t, "mistakes")
+		first := reportedNames(t, file, linksWith(file, []cell{drawn[0], healthy}))
+		second := reportedNames(t, file, linksWith(file, []cell{healthy, drawn[1]}))
+		require.Len(t, first, 1)
+		require.Len(t, second, 1)
+		later := rapid.Permutation([]cell{drawn[0], drawn[0], drawn[1], healthy}).Draw(t, "later")
+		require.Equal(t, second, reportedNames(t, file, linksWith(file, later), first...))
+	})
+}
+
+func TestBroadEntriesKeepTheirMeaning(t *testing.T) {
+	unknown := linksWith("l.csv", []cell{{"owner", "club"}, {"los", "4%"}, {"status", "planned"}})
+	assert.Empty(t, reportedNames(t, "l.csv", unknown, "file:l.csv:"))
+	assert.Len(t, reportedNames(t, "l.csv", unknown, "file:l.csv:status", "file:l.csv:owner"), 3)
+	assert.Equal(t, []string{"file:l.csv:status:dead"}, reportedNames(t, "l.csv", unknown+"\nhub,x,1ms,,,down,,", "file:l.csv:"))
+	assert.Len(t, reportedNames(t, "l.csv", unknown+"\nhub,hub,1ms", "file:l.csv:"), 4)
+	assert.Empty(t, reportedNames(t, "l.csv", unknown+"\nhub,hub,1ms", "file:l.csv:", "file:l.csv:"))
+
+	dead := linksWith("l.json", []cell{{"status", "up"}, {"status", "down"}})
+	assert.Empty(t, reportedNames(t, "l.json", dead, "file:l.json:links[7].status"))
+	assert.Len(t, reportedNames(t, "l.json", dead, "file:l.json:links[1]"), 1)
+}
