@@ -45,7 +45,7 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 		t.Fatal(termtext.Escape("meshtest.Fuzz: " + err.Error()))
 	}
 	new(check).runKept(t, o)
-	c.Deadline = deadlineOf(t)
+	c.Deadline, c.Folder = deadlineOf(t), folderOf(t)
 	watched := &suspects{t: t}
 	c.Watch, c.Stop = watched.watch, watched.found.Load
 	c.OnNote = func(string) {} // printWarnings reports them
@@ -130,7 +130,8 @@ func reportFailures(t testing.TB, c *campaign.Campaign, r *campaign.Report, o sc
 	for line := range strings.Lines(f.Detail) {
 		detail += string(termtext.Sprintf("  %s\n", strings.TrimSuffix(line, "\n")))
 	}
-	if err := saveAndShrink(t, c, r); err != nil {
+	c.Stop = stopBeforeTimeout(t)
+	if err := c.Save(r, c.Folder); err != nil {
 		return text.String() + detail + "can't write the failure file: " + err.Error()
 	}
 	if f.Attack != nil {
@@ -149,19 +150,4 @@ func reportFailures(t testing.TB, c *campaign.Campaign, r *campaign.Report, o sc
 	}
 	explainFailure(&text, shrunk, scenarios.Options{Stop: stopBeforeTimeout(t)})
 	return text.String() + keepHint(shrunk, f.File)
-}
-
-// saveAndShrink saves the report's one failure as it is, so that it survives a timeout, and then shrunk.
-func saveAndShrink(t testing.TB, c *campaign.Campaign, r *campaign.Report) error {
-	c.Stop = func() bool { return true }
-	if err := c.Save(r, folderOf(t)); err != nil {
-		return err
-	}
-	unshrunk := r.Signatures[0].File
-	c.Stop = stopBeforeTimeout(t)
-	if err := c.Save(r, folderOf(t)); err != nil {
-		return err
-	}
-	removeSuperseded(unshrunk, r.Signatures[0].File)
-	return nil
 }

@@ -3,6 +3,7 @@ package build
 import (
 	"slices"
 
+	"meshsim/internal/effective/mention"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -30,30 +31,25 @@ func firstEnds(m *topology.Mesh, e topology.Ends) topology.Ends {
 // that it names. A new id is the same machine with the same links, so an adversary must not escape
 // a fault by rejoining. Applying it again changes nothing.
 func followRejoins(m *topology.Mesh, kind schema.FaultKind) schema.FaultKind {
-	v := editable(kind)
-	for i := range v.NumField() {
-		switch list := v.Field(i).Addr().Interface().(type) {
-		case *schema.NodeList:
-			names := []string(*list)
-			if but, inverted := schema.Excepted(names); inverted {
-				names = but
-			}
-			*list = slices.Concat(*list, newIDs(m, names, nil))
-		case *schema.LinkSet:
-			*list = slices.Concat(*list, newLinks(m, *list))
-		case *[][]string:
-			listed := m.Named(slices.DeleteFunc(slices.Concat(*list...), m.IsSet))
-			*list = slices.Clone(*list)
-			for g, ids := range *list {
-				(*list)[g] = slices.Concat(ids, newIDs(m, slices.DeleteFunc(slices.Clone(ids), m.IsSet), listed))
-			}
-		case *[]schema.NodeOutage:
-			*list = withCopies(*list, func(o *schema.NodeOutage) (*string, []string) { return &o.Node, newIDs(m, []string{o.Node}, nil) })
-		case *[]schema.LinkOutage:
-			*list = withCopies(*list, func(o *schema.LinkOutage) (*string, []string) { return &o.Link, newLinks(m, schema.LinkSet{o.Link}) })
-		}
+	var grouped []sim.NodeID // a node belongs to only one group
+	if partition, ok := kind.(schema.Partition); ok {
+		grouped = m.Named(slices.DeleteFunc(slices.Concat(partition.Groups...), m.IsSet))
+		partition.Groups = slices.Clone(partition.Groups) // Edit replaces its elements
+		kind = partition
 	}
-	return v.Interface().(schema.FaultKind)
+	mention.Edit(func(names []string, key mention.Key) []string {
+		if key.OfLinks {
+			return slices.Concat(names, newLinks(m, names))
+		}
+		followed := names
+		if key.Name == "groups" {
+			followed = slices.DeleteFunc(slices.Clone(names), m.IsSet)
+		} else if but, inverted := schema.Excepted(names); inverted {
+			followed = but
+		}
+		return slices.Concat(names, newIDs(m, followed, grouped))
+	}, &kind)
+	return kind
 }
 
 // newIDs returns the new ids of the named nodes, except those that are listed already.
@@ -81,24 +77,4 @@ func newLinks(m *topology.Mesh, set schema.LinkSet) (names []string) {
 		names = append(names, m.PairName(p))
 	}
 	return names
-}
-
-// withCopies repeats each outage for further targets, unless the list has that outage already.
-// targets returns the field that names an outage's target, and the further targets.
-func withCopies[O comparable](outages []O, targets func(*O) (*string, []string)) []O {
-	seen := make(map[O]bool, len(outages))
-	for _, o := range outages {
-		seen[o] = true
-	}
-	all := outages[:0:0]
-	for _, o := range outages {
-		all = append(all, o)
-		field, further := targets(&o)
-		for _, name := range further {
-			if *field = name; !seen[o] {
-				all, seen[o] = append(all, o), true
-			}
-		}
-	}
-	return all
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/recovery"
 )
 
@@ -28,7 +29,7 @@ func (c *Campaign) advise(r *Report) {
 func (c *Campaign) suggestRecovery(r *Report, faultsEnd time.Duration) {
 	var names []string
 	for _, x := range c.Scenario.Expects {
-		expression := cmp.Or(x.Always, x.Eventually, x.Stays, x.Within, x.Settles, x.AtEnd)
+		expression := *effective.Expression(&x)
 		name := cmp.Or(x.Name, expression)
 		failed := slices.ContainsFunc(r.Signatures, func(f Failure) bool { return f.id.Name == name && f.id.Expr == expression })
 		isDueEarly := x.By > 0 && x.By <= faultsEnd

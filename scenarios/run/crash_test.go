@@ -1,7 +1,9 @@
-package run
+package run_test
 
 import (
 	"testing"
+
+	"meshsim/scenarios/run"
 
 	"github.com/stretchr/testify/assert"
 )
@@ -20,6 +22,6 @@ func TestCrashInOwnCode(t *testing.T) {
 		begin + end: "",
 		"":          "",
 	} {
-		assert.Equal(t, want, (&Crash{Stack: []byte(stack)}).Own(), stack)
+		assert.Equal(t, want, (&run.Crash{Stack: []byte(stack)}).Own(), stack)
 	}
 }

@@ -11,7 +11,8 @@ import (
 	"meshsim/internal/testkit/scenariotest"
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
-	"meshsim/scenarios/run"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/internal/testhook"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -57,7 +58,7 @@ func runBothWays(t *testing.T, s *scenarios.Scenario, claims []trace.Event) *sce
 }
 
 func requireSameUntracked(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
-	want, err := run.RunExhaustively((*schema.Scenario)(s))
+	want, err := testhook.RunExhaustively.(runner)((*schema.Scenario)(s), build.Options{})
 	require.NoError(t, err)
 	got := scenariotest.Run(t, s, scenarios.Options{})
 	for i, x := range s.Expects {

@@ -16,6 +16,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/internal/testhook"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -28,7 +29,7 @@ func loadVersion5(t testing.TB, text string) *schema.Scenario {
 	return (*schema.Scenario)(s)
 }
 
-type runner func(*schema.Scenario, build.Options) (*run.Result, error)
+type runner = func(*schema.Scenario, build.Options) (*run.Result, error)
 
 // with runs a scenario with a value of routing.local_state.
 func (f runner) with(t testing.TB, s *schema.Scenario, o build.Options, local *bool) *run.Result {
@@ -39,7 +40,7 @@ func (f runner) with(t testing.TB, s *schema.Scenario, o build.Options, local *b
 	return r
 }
 
-var short, long runner = run.Run, run.RunAsIfLong
+var short, long runner = run.Run, testhook.RunAsIfLong.(runner)
 
 func inexact(r *run.Result) string {
 	for _, i := range r.Invariants {

@@ -1,4 +1,4 @@
-package run
+package run_test
 
 import (
 	"testing"
@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/netmodel/graph"
+	"meshsim/scenarios/run"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -35,7 +36,7 @@ func TestRankTrust(t *testing.T) {
 		"tt-u",
 		"puu-")
 	ids := []string{"a", "b", "c", "d"}
-	r := RankTrust(ids, level, nil)
+	r := run.RankTrust(ids, level, nil)
 	assert.Equal(t, trace.TrustLevels{Unknown: 5, Probing: 1, Trusted: 4, Blocked: 2}, r.Levels)
 	// With all nodes pre-trusted, d always jumps, the others with probability 0.15: c = d
 	// = j, where j = (0.15 + 0.85·d)/4, so 0.15/3.15; a and b share the rest.
@@ -46,7 +47,7 @@ func TestRankTrust(t *testing.T) {
 	equalRanks(t, []graph.Rank{{Node: "a", Value: 0.75}, {Node: "b", Value: 0.75}, {Node: "d", Value: 0.5}, {Node: "c", Value: 0.25}}, r.Reputation)
 
 	// With b as the anchor, all jumps lead there: a = 0.85·b, b = 1 − a.
-	r = RankTrust(ids, level, []sim.NodeID{1})
+	r = run.RankTrust(ids, level, []sim.NodeID{1})
 	equalRanks(t, []graph.Rank{{Node: "b", Value: 1 / 1.85}, {Node: "a", Value: 0.85 / 1.85}, {Node: "c"}, {Node: "d"}}, r.EigenTrust)
 	equalRanks(t, want, r.PageRank)
 }

@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"strings"
 
-	"meshsim/internal/mention/nodekey"
+	"meshsim/internal/effective/mention/nodekey"
 )
 
 // Referent says what the value of a key refers to.

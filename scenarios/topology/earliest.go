@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/core/overlap"
 	"meshsim/netmodel/earliest"
 	"meshsim/sim"
 )
@@ -24,7 +25,7 @@ func (m *Mesh) TwoWayPlan(latency func(*MeshLink) time.Duration, ranking sim.Ran
 				return cmp.Or(cmp.Compare(a.From, l.To), cmp.Compare(a.To, l.From))
 			})
 			if ok {
-				l.Contacts, ok = commonContacts(l.Contacts, all[back].Contacts)
+				l.Contacts, ok = overlap.Contacts(l.Contacts, all[back].Contacts)
 			}
 			if !ok {
 				continue
@@ -33,25 +34,6 @@ func (m *Mesh) TwoWayPlan(latency func(*MeshLink) time.Duration, ranking sim.Ran
 		usable = append(usable, l)
 	}
 	return earliest.NewPlan(len(m.Nodes), usable, ranking)
-}
-
-// commonContacts returns the intervals in which two links are both up, and whether there are any.
-// A link without contacts is always up.
-func commonContacts(a, b []earliest.Contact) (common []earliest.Contact, ok bool) {
-	if len(a) == 0 || len(b) == 0 {
-		return slices.Concat(a, b), true
-	}
-	for len(a) > 0 && len(b) > 0 {
-		if start, end := max(a[0].Start, b[0].Start), min(a[0].End, b[0].End); start < end {
-			common = append(common, earliest.Contact{Start: start, End: end})
-		}
-		if a[0].End < b[0].End {
-			a = a[1:]
-		} else {
-			b = b[1:]
-		}
-	}
-	return common, len(common) > 0
 }
 
 // plannedLinks returns the links of the mesh, in the same order, with their contacts.

@@ -1,8 +1,7 @@
 package topology
 
 import (
-	"reflect"
-
+	"meshsim/internal/effective/mention"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -23,15 +22,14 @@ func (m *Mesh) Targets(kind any) (Targets, error) {
 
 // CheckTargets is Targets with a report of nodes and links that do not exist.
 func (m *Mesh) CheckTargets(r *schema.Report, path string, kind any) (found Targets) {
-	v := reflect.ValueOf(kind)
-	for _, f := range schema.Schemas[v.Type()].Fields {
-		switch list := v.Field(f.Index).Interface().(type) {
-		case schema.NodeList:
-			found.Nodes = append(found.Nodes, m.CheckNodes(r, schema.JoinKey(path, f.Key), list)...)
-			m.CheckNotEmpty(r, schema.JoinKey(path, f.Key), list)
-		case schema.LinkSet:
-			found.Links = append(found.Links, m.CheckLinks(r, schema.JoinKey(path, f.Key), list)...)
+	mention.VisitTargets(kind, func(names []string, key mention.Key) {
+		at := schema.JoinKey(path, key.Name)
+		if key.OfLinks {
+			found.Links = append(found.Links, m.CheckLinks(r, at, names)...)
+			return
 		}
-	}
+		found.Nodes = append(found.Nodes, m.CheckNodes(r, at, names)...)
+		m.CheckNotEmpty(r, at, names)
+	})
 	return found
 }

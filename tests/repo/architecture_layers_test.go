@@ -18,7 +18,6 @@ var layers = []struct {
 	{"one run", []string{
 		"scenarios", "netmodel/graph", "trace/analysis", "trace/export", "trace/report", "internal/validate", "internal/cmdspec", "internal/results",
 		"internal/effective", "internal/hosting/command", "internal/hosting/hostrun", "internal/hosting/overlay", "internal/hosting/wire",
-		"internal/mention",
 	}},
 	{"search and hosts", []string{"scenarios/campaign", "scenarios/rerun", "scenarios/gen", "scenarios/internal/liveness", "scenarios/internal/control", "host", "internal/fuzz", "internal/hosting"}},
 	{"commands", []string{"cmd", "meshtest", "scenarios/campaign/plants", "internal/results/repairtext", "internal/testkit", "tests"}},

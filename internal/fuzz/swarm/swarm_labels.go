@@ -3,7 +3,7 @@ package swarm
 import (
 	"regexp"
 
-	"meshsim/internal/mention"
+	"meshsim/internal/effective/mention"
 	"meshsim/scenarios/schema"
 )
 
@@ -35,7 +35,7 @@ func (w *swarm) labels() {
 		}
 		return id
 	}
-	mention.Edit(func(names []string, _ bool) (renamed []string) {
+	mention.Edit(func(names []string, _ mention.Key) (renamed []string) {
 		for _, name := range names {
 			renamed = append(renamed, idInName.ReplaceAllStringFunc(name, labelOf))
 		}

@@ -7,7 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/mention"
+	"meshsim/internal/effective"
+	"meshsim/internal/effective/mention"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -146,15 +147,15 @@ func (c *Search) mentions(mesh *scenarios.Mesh) (lists [][]sim.NodeID) {
 		return nil
 	}
 	s.Links, s.Nodes = nil, nil
-	mention.Visit(func(names []string, ofLinks bool) {
+	mention.Visit(func(names []string, key mention.Key) {
 		var nodes []sim.NodeID
 		for _, name := range names {
-			nodes = append(nodes, nodesNamed(name, ofLinks, mesh)...)
+			nodes = append(nodes, nodesNamed(name, key.OfLinks, mesh)...)
 		}
 		lists = append(lists, nodes)
 	}, (*schema.Scenario)(s))
 	for _, x := range s.Expects {
-		for _, expression := range []string{x.Always, x.Eventually, x.Stays, x.Within, x.Settles, x.AtEnd, x.While, x.After} {
+		for _, expression := range []string{*effective.Expression(&x), x.While, x.After} {
 			lists = append(lists, nodesIn(expression, mesh))
 		}
 	}

@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"meshsim/internal/mention"
+	"meshsim/internal/effective/mention"
 	"meshsim/internal/validate"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
@@ -62,7 +62,7 @@ func replaceAddresses(s *schema.Scenario, m *topology.Mesh) {
 	for i := range s.Traffic {
 		replaceAddressesInFile(s, m, s.Traffic[i].File)
 	}
-	mention.Visit(func(names []string, _ bool) {
+	mention.Visit(func(names []string, _ mention.Key) {
 		for _, name := range names {
 			if node := withAddress(m, name); node != nil {
 				node.Label = name
@@ -103,10 +103,10 @@ func withAddress(m *topology.Mesh, name string) *topology.MeshNode {
 
 // byID is the rule that names nodes by their ids, instead of the other names that a network file gives them.
 func byID(m *topology.Mesh) mention.Rule {
-	return func(names []string, ofLinks bool) []string {
+	return func(names []string, key mention.Key) []string {
 		names = slices.Clone(names)
 		for i, name := range names {
-			if ofLinks {
+			if key.OfLinks {
 				names[i] = linkByID(m, name)
 			} else if n, known := m.Lookup(name); known {
 				names[i] = m.Nodes[n].ID

@@ -5,13 +5,21 @@ import (
 	"reflect"
 	"slices"
 
-	"meshsim/internal/mention/nodekey"
+	"meshsim/internal/effective/mention/nodekey"
 	"meshsim/scenarios/schema"
 )
 
+// Key describes the key that holds a list of names.
+type Key struct {
+	Name    string // without its table
+	OfLinks bool
+	Targets bool // it is a NodeList or LinkSet, unlike a partition's group or the subject of an outage
+}
+
 // Rule returns what becomes of a list of names, without changing it. A single name counts
-// as a list. Lists may have entries that are not names, such as "*".
-type Rule func(names []string, ofLinks bool) []string
+// as a list. Lists may have entries that are not names, such as "*". If a rule appends names to that of
+// an outage, each of them gets a copy of the outage.
+type Rule func(names []string, key Key) []string
 
 // Edit applies a rule to tables or lists of tables, given by pointers, and reports whether a key
 // lost all its names. It writes only the values that change.
@@ -24,11 +32,20 @@ func Edit(rule Rule, tables ...any) (emptied bool) {
 }
 
 // Visit calls see for each list of names in the tables, as Edit does.
-func Visit(see func(names []string, ofLinks bool), tables ...any) {
-	Edit(func(names []string, ofLinks bool) []string {
-		see(names, ofLinks)
+func Visit(see func(names []string, key Key), tables ...any) {
+	Edit(func(names []string, key Key) []string {
+		see(names, key)
 		return names
 	}, tables...)
+}
+
+// VisitTargets calls see for the targets of a kind of fault or adversary.
+func VisitTargets(kind any, see func(names []string, key Key)) {
+	Visit(func(names []string, key Key) {
+		if key.Targets {
+			see(names, key)
+		}
+	}, &kind)
 }
 
 // Behaviour returns the tables that say what the nodes do and which faults occur, for Edit and Visit. Unlike the
@@ -47,25 +64,26 @@ func (e *editor) walk(v reflect.Value, key string) {
 	if v = reflect.Indirect(v); !v.IsValid() || v.IsZero() {
 		return
 	}
+	plain := Key{Name: key}
 	switch p := v.Addr().Interface().(type) {
 	case *schema.NodeList:
-		e.list((*[]string)(p), false)
+		e.list((*[]string)(p), Key{Name: key, Targets: true})
 	case *schema.NodeSet:
-		e.list(&p.IDs, false)
+		e.list(&p.IDs, plain)
 	case *schema.Target:
-		e.list(&p.IDs, false)
+		e.list(&p.IDs, plain)
 	case *schema.LinkSet:
-		e.list((*[]string)(p), true)
+		e.list((*[]string)(p), Key{Name: key, OfLinks: true, Targets: true})
 	case *[]schema.NodeOutage:
-		editOutages(e, p, func(o *schema.NodeOutage) bool { return e.keeps(&o.Node, false) })
+		editOutages(e, p, plain, func(o *schema.NodeOutage) *string { return &o.Node })
 	case *[]schema.LinkOutage:
-		editOutages(e, p, func(o *schema.LinkOutage) bool { return e.keeps(&o.Link, true) })
+		editOutages(e, p, Key{Name: key, OfLinks: true}, func(o *schema.LinkOutage) *string { return &o.Link })
 	case *[]string:
 		if nodekey.Is(key) {
-			e.list(p, false)
+			e.list(p, plain)
 		}
 	case *string:
-		if nodekey.Is(key) && !e.keeps(p, false) {
+		if nodekey.Is(key) && len(e.single(p, plain)) == 0 {
 			e.emptied = true
 		}
 	default:
@@ -92,29 +110,43 @@ func (e *editor) descend(v reflect.Value, key string) {
 	}
 }
 
-func (e *editor) list(names *[]string, ofLinks bool) {
-	if edited := e.rule(*names, ofLinks); !slices.Equal(edited, *names) {
+func (e *editor) list(names *[]string, key Key) {
+	if edited := e.rule(*names, key); !slices.Equal(edited, *names) {
 		*names = edited
 		e.changes++
 		e.emptied = e.emptied || len(edited) == 0
 	}
 }
 
-// keeps edits a single name, and reports whether there still is one.
-func (e *editor) keeps(name *string, ofLink bool) bool {
-	edited := e.rule([]string{*name}, ofLink)
+// single edits a single name, and returns the rule's result.
+func (e *editor) single(name *string, key Key) []string {
+	edited := e.rule([]string{*name}, key)
 	if len(edited) == 1 && edited[0] != *name {
 		*name = edited[0]
 		e.changes++
 	}
-	return len(edited) > 0
+	return edited
 }
 
-func editOutages[O comparable](e *editor, outages *[]O, keeps func(*O) bool) {
+func editOutages[O comparable](e *editor, outages *[]O, key Key, subject func(*O) *string) {
 	kept := []O{} // nil would mean random outages
+	listed := make(map[O]bool, len(*outages))
 	for _, o := range *outages {
-		if keeps(&o) {
-			kept = append(kept, o)
+		listed[o] = true
+	}
+	for _, o := range *outages {
+		names := e.single(subject(&o), key)
+		if len(names) == 0 {
+			continue
+		}
+		kept = append(kept, o)
+		if names[0] != *subject(&o) {
+			continue
+		}
+		for _, appended := range names[1:] {
+			if *subject(&o) = appended; !listed[o] {
+				kept, listed[o] = append(kept, o), true
+			}
 		}
 	}
 	if !slices.Equal(kept, *outages) {

@@ -1,9 +1,4 @@
-//go:build full
-
-// This is the only test inside the package. With it, Go compiles all packages between this one and
-// package scenarios a second time.
-
-package topology
+package overlap
 
 import (
 	"testing"
@@ -13,7 +8,7 @@ import (
 	"meshsim/netmodel/earliest"
 )
 
-func TestCommonContacts(t *testing.T) {
+func TestContacts(t *testing.T) {
 	type contacts = []earliest.Contact
 	some := contacts{{Start: 0, End: 4}, {Start: 6, End: 9}}
 	for name, c := range map[string]struct {
@@ -25,7 +20,7 @@ func TestCommonContacts(t *testing.T) {
 		"only touching": {contacts{{Start: 4, End: 6}}, nil, false},
 	} {
 		for _, pair := range [][2]contacts{{some, c.other}, {c.other, some}} {
-			got, ok := commonContacts(pair[0], pair[1])
+			got, ok := Contacts(pair[0], pair[1])
 			assert.Equal(t, c.want, got, name)
 			assert.Equal(t, c.ok, ok, name)
 		}

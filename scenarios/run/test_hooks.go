@@ -3,8 +3,11 @@ package run
 import (
 	"meshsim/internal/core/usercode"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/internal/testhook"
 	"meshsim/scenarios/schema"
 )
+
+func init() { testhook.RunAsIfLong, testhook.RunExhaustively = runAsIfLong, runExhaustively }
 
 // forgetfulObserver hides the methods by which expectations learn that nothing has changed.
 type forgetfulObserver struct {
@@ -12,8 +15,7 @@ type forgetfulObserver struct {
 	RouteVersion, ProtocolEvents struct{}
 }
 
-// RunAsIfLong is Run without the start in which route checks ask all nodes.
-func RunAsIfLong(s *schema.Scenario, o build.Options) (*Result, error) {
+func runAsIfLong(s *schema.Scenario, o build.Options) (*Result, error) {
 	r, err := prepare(s, o)
 	if err != nil {
 		return nil, err
@@ -22,9 +24,8 @@ func RunAsIfLong(s *schema.Scenario, o build.Options) (*Result, error) {
 	return r.run(nil)
 }
 
-// RunExhaustively is Run, but searches every route and fills every metric at every instant.
-func RunExhaustively(s *schema.Scenario) (*Result, error) {
-	r, err := prepare(s, build.Options{})
+func runExhaustively(s *schema.Scenario, options build.Options) (*Result, error) {
+	r, err := prepare(s, options)
 	if err != nil {
 		return nil, err
 	}
