@@ -33,7 +33,7 @@ func (t *Table) endsAdvice(assume *Assumptions) string {
 	return fmt.Sprintf(" (--assume %s --assume %s names the ends of the links)", shell.Quote(source+"=source"), shell.Quote(target+"=target"))
 }
 
-// sampleColumns returns the first row that is no title, and the first cells below it, by column.
+// sampleColumns returns the first row below any title, and the first cells below it, by column.
 // It returns nothing if that row has values.
 func (t *Table) sampleColumns() (header []string, columns [][]string) {
 	const maxColumns, maxLines = 64, 200

@@ -16,6 +16,8 @@ var (
 	measurement  = regexp.MustCompile(`^\d[\d.,]* ?([mµun]?s|k?m|%)$`)
 	nodeHeader   = regexp.MustCompile(`node|site|host|router|vertex`)
 	endHeader    = regexp.MustCompile(`^(node|site|host|router|vertex|device|station|peer|endpoint)(name|id)?[abz]?$`)
+	originHeader = regexp.MustCompile(`^(?i)(from|source|local)[ _]`)
+	portHeader   = regexp.MustCompile(`(?i)(^|[ _])(port|interface)$`)
 	linkIDHeader = regexp.MustCompile(`^((link|edge|row)(id|no|nr|number|index)?|no|nr|index|)$`)
 )
 

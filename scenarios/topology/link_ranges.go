@@ -28,29 +28,26 @@ func rangeAdvice(id string) string {
 	if !looksLikeSet.MatchString(id) {
 		return ""
 	}
-	return "; a range needs nodes that topology.nodes or [[node]] declares"
+	return "; a range such as n0..n5 needs nodes that topology.nodes or [[node]] declares"
 }
 
 // linkRanges applies the i-th entry of [[links]], which has a range at one end or both.
 func (g *Builder) linkRanges(i int, ends, keys [2]string) {
 	entry, path := &g.Scenario.Links[i], schema.ElementPath("links", i)
-	directions := int64(1)
-	for k, text := range ends {
-		directions *= int64(g.countEnd(path+keys[k], text))
+	sources, targets := g.countEnd(path+keys[0], ends[0]), g.countEnd(path+keys[1], ends[1])
+	if g.ranged == 0 {
+		if g.ranged = g.countRanged(); g.ranged > maxFileLinks {
+			g.Report.Add(path+keys[0], ends[0], "gives too many links; allowed: %d directions from all ranges", maxFileLinks)
+		}
 	}
-	if len(entry.Between) == 2 && ends[0] != ends[1] {
-		directions *= 2
-	}
-	g.ranged += directions
-	if g.ranged > maxFileLinks {
-		g.Report.Add(path+keys[0], ends[0], "gives too many links; allowed: %d directions from all ranges", maxFileLinks)
-	}
-	if directions == 0 || g.ranged > maxFileLinks {
+	if sources == 0 || targets == 0 || g.ranged > maxFileLinks {
 		g.linksOpen = true
 		return
 	}
+	isEmpty := true
 	before, errors := len(g.Problems), g.ErrorCount()
 	for from, to := range effective.Directions(entry, g.positionOf) {
+		isEmpty = false
 		a, _ := g.positionOf(from)
 		b, _ := g.positionOf(to)
 		last := len(g.Problems)
@@ -62,6 +59,23 @@ func (g *Builder) linkRanges(i int, ends, keys [2]string) {
 			g.Problems = g.Problems[:last] // one example of each warning is enough
 		}
 	}
+	if isEmpty {
+		g.Report.Add(path+keys[0], ends[0], "links a node to itself")
+	}
+}
+
+// countRanged counts the directions of all ranges, so that too many are refused before any is built. It stops above the limit.
+func (g *Builder) countRanged() (directions int64) {
+	for i := range g.Scenario.Links {
+		if entry := &g.Scenario.Links[i]; effective.HasRange(entry, g.positionOf) {
+			for range effective.Directions(entry, g.positionOf) {
+				if directions++; directions > maxFileLinks {
+					return directions
+				}
+			}
+		}
+	}
+	return directions
 }
 
 // countEnd returns the number of nodes at one end of an entry, or 0 after an error.

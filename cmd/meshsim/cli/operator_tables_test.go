@@ -25,6 +25,10 @@ func TestOperatorsTables(t *testing.T) {
 	t.Chdir(dir)
 	write(t, "oper.csv", "source,target,oper\na,b,active\nb,c,planned\nc,a,down\n")
 	write(t, "odd.csv", strings.Replace(read(t, "wide.csv"), "tx_name,rx_name", "near,far", 1))
+	write(t, "titled.csv", "Links,north valley,,,\n"+read(t, "ports.csv"))
+	write(t, "peers.csv", "Device,Port,Peer Device,Peer Port\nmill,eth0,farm,eth1\n")
+	write(t, "narrow.csv", "From Device,To Device\nmill,farm\n")
+	write(t, "quoted.json", strings.ReplaceAll(read(t, "olsr-broken.json"), "4096.0", `"4096.0"`))
 	refusal := meshsim("topology", "odd.csv")
 	require.NotZero(t, refusal.status)
 	for _, c := range []struct {
@@ -34,6 +38,10 @@ func TestOperatorsTables(t *testing.T) {
 		want  string
 	}{
 		{"ports.csv", nil, 4, `\["school", "farm"\]\nlatency = "4ms"`},
+		{"titled.csv", nil, 4, `\["school", "farm"\]\nlatency = "4ms"`},
+		{"peers.csv", nil, 1, `between = \["mill", "farm"\]`},
+		{"narrow.csv", nil, 1, `between = \["mill", "farm"\]`},
+		{"quoted.json", nil, 1, "nothing arrives"},
 		{"wide.csv", nil, 2, `\["church", "school"\]`},
 		{"odd.csv", assumptionsIn(refusal.stderr), 2, `\["church", "school"\]`},
 		{"speed.csv", nil, 2, "attribute: Link Speed"},
@@ -97,6 +105,8 @@ expect = [{ at_end = "traffic.latency_ns.max == '45ms' and traffic.hops.max == 1
 		`links[0].between=["n0..n3","n1"]`:                                                "already defined by links[0]",
 		`topology={kind="links"} links=[{between=["n0..n2","n1"]},{between=["n1","n4"]}]`: "names a single node",
 		`topology.nodes=3000 links=[{between=["n0..n2999","n0..n2999"]}]`:                 "too many links",
+		`links[0].between=["n0..n0","n0"]`:                                                "to itself",
+		`links[0].between=["n9223372036854775807..n9223372036854775807","n0"]`:            "not a node",
 		`traffic[0].from="n*"`:                                                            "no wildcards",
 		`expect[0].at_end=all(honest,n=>true)`:                                            "# is the current node",
 		`expect[0].at_end=trust('n0','n1')==blocked`:                                      "write 'blocked'",

@@ -33,8 +33,8 @@ func Expand(text string) ([]string, error) {
 		width = len(first) // n01..n12
 	}
 	ids := make([]string, 0, b-a+1)
-	for n := a; n <= b; n++ {
-		ids = append(ids, fmt.Sprintf("%s%0*d", prefix, width, n))
+	for offset := range b - a + 1 {
+		ids = append(ids, fmt.Sprintf("%s%0*d", prefix, width, a+offset))
 	}
 	return ids, nil
 }

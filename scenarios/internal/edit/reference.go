@@ -32,7 +32,7 @@ func writeWarningNames(b *strings.Builder) {
 		"`allow_warnings` takes names, and any family except `scenario` and `file`.\n\n" +
 		"The name of a lint ends with its kind of mistake, as in `scenario:routing.max_hops:too_low` or `file:links.csv:status:dead`. " +
 		"It covers that mistake in one key or column, in any number of rows.\n\n" +
-		"A shorter entry accepts all mistakes in a key, a column or a file, and a note lists them if they differ. " +
+		"A shorter entry accepts all mistakes in a key or a file, or the values of a column, and a note lists them if they differ. " +
 		"Each `file:links.csv:` accepts one warning without a column, where all unknown columns and statuses count as one.\n\n" +
 		"| family | meaning |\n|---|---|\n")
 	for _, family := range slices.Sorted(maps.Keys(warnname.Families)) {
