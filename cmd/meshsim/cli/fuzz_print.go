@@ -11,6 +11,7 @@ import (
 	"meshsim/internal/output/human"
 	"meshsim/internal/output/shell"
 	"meshsim/internal/results/repairtext"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 )
@@ -37,6 +38,9 @@ func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Repor
 		a.reportFaults(p, c, r)
 	}
 	if !a.quiet {
+		if tally.HasIdealRouting(s) {
+			p.Row("routing", tally.IdealRouting)
+		}
 		a.summarizeWarnings(p, r.AllWarnings)
 		campaignview.Scope(&p.Printer, r, a.verbose)
 	}

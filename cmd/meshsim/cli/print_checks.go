@@ -85,17 +85,18 @@ func hostFailureLines(crash *scenarios.Crash) []string {
 
 // expectationLines describes an expectation and, unless it passed, the values that it found.
 func expectationLines(e *expect.Result, verbose bool) []string {
+	note := joinParts("; ", e.Note, tally.DescribeCutOff(e.CutOffPairs))
 	if e.TookAtLeast {
-		return []string{fmt.Sprintf("%s  (took at least %v)", e.Name, console.Short(e.TookNS)), e.Note}
+		return []string{fmt.Sprintf("%s  (took at least %v)", e.Name, console.Short(e.TookNS)), note}
 	}
 	if e.TookNS > 0 && e.TookNS == e.AtNS { // counted from the start of the run
-		return []string{fmt.Sprintf("%s  (at %v)", e.Name, console.Short(e.AtNS)), e.Note}
+		return []string{fmt.Sprintf("%s  (at %v)", e.Name, console.Short(e.AtNS)), note}
 	}
 	if e.TookNS > 0 {
-		return []string{fmt.Sprintf("%s  (took %v)", e.Name, console.Short(e.TookNS)), e.Note}
+		return []string{fmt.Sprintf("%s  (took %v)", e.Name, console.Short(e.TookNS)), note}
 	}
 	if e.Verdict == scenarios.Passed {
-		return []string{e.Name, e.Note}
+		return []string{e.Name, note}
 	}
 	expected, found := "", metrictext.Found(e.Expr, e.Value)
 	if e.Name != e.Expr {
@@ -107,7 +108,7 @@ func expectationLines(e *expect.Result, verbose bool) []string {
 	if verbose && e.Evaluations > 1 {
 		found += ", after " + console.Plural(e.Evaluations, "evaluation")
 	}
-	return []string{e.Name, expected, joinParts("; ", found, e.Note)}
+	return []string{e.Name, expected, joinParts("; ", found, note)}
 }
 
 // violatingEvent names the event that violated an invariant. A check at the end of a run has none.

@@ -38,7 +38,7 @@ func (p *printer) failureAnalysis(d diagnosis) {
 func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 	lines := slices.Concat(x.Hints.ForPeople(x.Answer), x.Related)
 	if len(lines) > limits.findings+1 { // "and 1 more" would save no line
-		lines = console.Abridged(lines, limits.findings)
+		lines = append(lines[:limits.findings], fmt.Sprintf("… and %d more lines, which explain shows", len(lines)-limits.findings))
 	}
 	for _, chain := range x.Accounts[:min(limits.chains, len(x.Accounts))] {
 		lines = append(lines, chain.Title+":")

@@ -10,6 +10,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
@@ -191,7 +192,7 @@ func (p *printer) idealRouting(s *scenarios.Scenario, wholeNodes int) {
 	if wholeNodes == 0 {
 		p.Row("routing", "shortest_path (idealised: every node knows the whole topology)")
 	} else if m, err := s.Mesh(); err == nil && wholeNodes < len(m.Nodes) {
-		p.Row("routing", "shortest_path (idealised: built-in nodes know the whole topology)")
+		p.Row("routing", tally.IdealRouting)
 	}
 }
 

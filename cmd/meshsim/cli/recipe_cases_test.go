@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"strings"
 	"time"
 )
 
@@ -96,11 +95,10 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks:    []string{`fault=[{kind="crash",nodes="n0",at="20s",until="21s"}]`},
 			failsWith: []string{withCrashedSenders},
 		},
-		"the route fails over within 2 s": {
+		"the route fails over within 15 s": {
 			setup:     recipeCrash,
-			breaks:    []string{`routing.max_hops=2`, `routing.strategy=link_state`},
+			breaks:    []string{`routing.max_hops=2`, `routing.dead_interval=20s`},
 			failsWith: []string{withCrashedSenders},
-			mesh:      strings.Replace(recipeMesh, "link_state", "shortest_path", 1),
 		},
 		"every node reaches a gateway within 15 s": {
 			setup: recipeCrash,
@@ -335,11 +333,8 @@ var recipeCases = map[string]map[string]recipeCase{
 		},
 	},
 	"docs/howto-network.md": {
-		"95 % delivered": {
-			dead:   `fault=[{kind="isolate",nodes="*",at="0s"}]`,
-			with:   `fault[0].links=[["ridge","clinic"]]`,
-			breaks: []string{`fault[0].links=[["tower","ridge"]]`},
-			diesAt: 54 * time.Second,
+		"failover": {
+			breaks: []string{`fault[0].nodes=tower`, `routing.max_hops=2`},
 		},
 	},
 	"docs/howto-radio.md": {

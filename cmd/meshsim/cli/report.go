@@ -326,7 +326,7 @@ func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
 			Name: e.Name, Form: e.Form, Expr: e.Expr, Verdict: e.Verdict, Value: e.Value, At: time.Duration(e.AtNS),
 			MinDeliveryRatio: max(e.LowerBound("traffic.delivery_ratio"), e.LowerBound("traffic.availability")),
 			MinAvailability:  e.LowerBound("traffic.availability"),
-			Note:             e.Note,
+			Note:             joinParts("; ", e.Note, tally.DescribeCutOff(e.CutOffPairs)),
 			Took:             time.Duration(e.TookNS),
 			TookAtLeast:      e.TookAtLeast,
 		})

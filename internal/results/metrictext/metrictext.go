@@ -41,7 +41,7 @@ var (
 	comparison = regexp.MustCompile(`^` + namePattern + `(?: *[<>=!]=? *(?:([\d.]+)|'([\d.]+) ?%'|'[\d.]+ ?[mun]?s'))?$`)
 
 	// reading also matches string values, so that their contents are skipped.
-	reading = regexp.MustCompile(` = '.*?'(?:, |$)|(` + namePattern + `)( = (?:at least |between [\d.]+ and )?[\d.]+(?:, |$))`)
+	reading = regexp.MustCompile(` = '.*?'(?:, |$)|(` + namePattern + `)( = (?:at least |between [\d.]+ and )?[\d.]+(?:, | \(|$))`)
 )
 
 // Found formats the values that an expectation found. It takes them as text, since a trace has nothing else.
@@ -54,7 +54,7 @@ func Found(expr, values string) string {
 			return text
 		}
 		factor, unit := big.NewRat(1, 1), ""
-		if metricdef.UnitOf(match[1]) == metricdef.Ratio {
+		if metricdef.UnitOf(match[1]) == metricdef.Ratio || match[1] == "routing.reachability" { // it is no metric of a result
 			factor, unit = big.NewRat(100, 1), " %"
 		}
 		return match[1] + number.ReplaceAllStringFunc(match[2], func(digits string) string {

@@ -1,4 +1,4 @@
 // Package testsize says how much the tests of this module do. A plain go test takes few
-// examples, seeds and rows of each long test; with the build tag full, as in the gate, it takes
-// all. Begin with Pick.
+// examples, seeds and rows of each long test; with the build tag full, it takes
+// all. Adding the tag brief runs every test with the quick number of examples. Begin with Pick.
 package testsize

@@ -94,9 +94,35 @@ func (s *Sweep) refreshCommands(tasks int) error {
 	return nil
 }
 
-// Conclusion says what failed, how to repeat it, and which of the differences in the headline are significant.
+// Conclusion says what failed, how to repeat it, which of the differences in the headline are significant,
+// and whether passing was too easy.
 func (r *Results) Conclusion(differences []Difference) []string {
-	return slices.Concat(r.failureFindings(), r.changeFindings(differences))
+	return slices.Concat(r.failureFindings(), r.changeFindings(differences), r.easyPassFindings())
+}
+
+// easyPassFindings says why passes may prove less than they seem to.
+func (r *Results) easyPassFindings() (lines []string) {
+	var splitRuns int64
+	var mostCutOff, idealPoints int
+	for i, point := range r.Points {
+		if tally.HasIdealRouting(r.Plan.Points[i].scenario) {
+			idealPoints++
+		}
+		for _, run := range point.Runs {
+			if run.cutOff > 0 {
+				splitRuns, mostCutOff = splitRuns+1, max(mostCutOff, run.cutOff)
+			}
+		}
+	}
+	if idealPoints == len(r.Points) {
+		lines = append(lines, "Routing is "+tally.IdealRouting+".")
+	} else if idealPoints > 0 {
+		lines = append(lines, "At some points, routing is "+tally.IdealRouting+".")
+	}
+	if splitRuns > 0 {
+		lines = append(lines, fmt.Sprintf("In %s, the routes have converged, but up to %s.", human.Plural(splitRuns, "run", "runs"), tally.DescribeCutOff(mostCutOff)))
+	}
+	return lines
 }
 
 // failureFindings groups the failed runs by their most serious check.

@@ -32,6 +32,7 @@ type Run struct {
 
 	bounded  []string // the metrics whose values unfinished work may still change
 	gap      tally.Gap
+	cutOff   int           // see tally.CutOffPairs
 	warnings []run.Warning // the measured ones, unless they are allowed
 	notices  []run.Notice  // the others; nil if an older release stored the run
 
@@ -43,6 +44,7 @@ func (p *Plan) newRun(r *scenarios.Result) *Run {
 	run := &Run{
 		Verdict: r.Verdict, Digest: r.Digest, Values: p.metrics.Values(&r.Metrics),
 		bounded: p.metrics.Bounded(&r.Metrics), gap: tally.GapOf(r), warnings: r.KeyedWarnings, notices: noticesToStore(r),
+		cutOff: tally.CutOffPairs(r),
 	}
 	p.setTimes(run, r.Expectations)
 	if r.Verdict != scenarios.Passed {
@@ -79,6 +81,7 @@ type journalLine struct {
 	Values   []any         `json:"values"`
 	Bounded  []string      `json:"bounded"`
 	Gap      tally.Gap     `json:"gap"`
+	CutOff   int           `json:"cut_off_pairs"`
 	Warnings []run.Warning `json:"warnings"`
 	Notices  []run.Notice  `json:"notices"`
 
@@ -95,6 +98,7 @@ type runLine struct {
 	Values   []expect.Value `json:"values"`
 	Bounded  []string       `json:"bounded,omitempty"`
 	Gap      tally.Gap      `json:"gap,omitzero"`
+	CutOff   int            `json:"cut_off_pairs,omitempty"`
 	Warnings []run.Warning  `json:"warnings,omitempty"`
 	Notices  []run.Notice   `json:"notices,omitzero"`
 
@@ -142,7 +146,7 @@ func readHistory(folder string, p *Plan) (history, error) {
 		case columns != nil:
 			if values := valuesOf(line.Values, columns, zeros); values != nil {
 				h.add(runKey{line.Point, line.Seed}, &Run{
-					Verdict: line.Verdict, Digest: line.Digest, Values: values, bounded: line.Bounded, gap: line.Gap,
+					Verdict: line.Verdict, Digest: line.Digest, Values: values, bounded: line.Bounded, gap: line.Gap, cutOff: line.CutOff,
 					warnings: line.Warnings, notices: line.Notices, unmet: line.Unmet, reproduce: storedCommand(line.Reproduce),
 				})
 			}
@@ -225,7 +229,7 @@ func (j *journal) add(key runKey, r *Run) error {
 	for i, column := range j.columns {
 		values[i] = r.Values[column]
 	}
-	return j.write(runLine{key.point, key.seed, r.Verdict, r.Digest, values, r.bounded, r.gap, r.warnings, r.notices, r.unmet, r.reproduce})
+	return j.write(runLine{key.point, key.seed, r.Verdict, r.Digest, values, r.bounded, r.gap, r.cutOff, r.warnings, r.notices, r.unmet, r.reproduce})
 }
 
 // write writes a line at once, so that lines of several processes don't mix.

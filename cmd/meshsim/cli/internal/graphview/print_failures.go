@@ -1,6 +1,7 @@
 package graphview
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -22,6 +23,7 @@ func (p *printer) failures(all []graph.Failure, quiet, verbose bool) {
 	p.Line("\nsingle failures, worst first:")
 	p.ranking("failure\tpairs cut\tpairs slower\tmean added latency\tmax", len(all), verbose, func(i int) string {
 		f := all[i]
+		f.Name = cmp.Or(strings.Join(f.Between, "–"), f.Name) // ids may contain hyphens
 		return fmt.Sprintf("%s %s\t%s\t%s\t%v\t%v", f.Kind, f.Name, human.Count(int64(f.PairsCut)), human.Count(int64(f.PairsSlower)),
 			console.Short(f.AddedLatencyNS), console.Short(f.MaxAddedLatencyNS))
 	})

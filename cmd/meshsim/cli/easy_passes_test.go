@@ -1,0 +1,30 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestEasyPassesSayWhy(t *testing.T) {
+	scenario(t, "s.toml", `version = 5
+duration = "20s"
+topology = { kind = "line", nodes = 4 }
+fault = [{ name = "failure", kind = "crash", nodes = "n1", at = "2s" }]
+expect = [{ settles = "routing.converged", after = "failure", limit = "15s" }]`)
+	output := func(command, flags string) string {
+		got := meshsim(strings.Fields(command + " s.toml --deny-warnings " + flags)...)
+		assert.Zero(t, got.status, got.stdout+got.stderr)
+		return strings.Join(strings.Fields(got.stdout), " ")
+	}
+	// The second sweep reads the first one's runs from the folder.
+	for _, command := range []string{"run", "run --seeds 1..2", "sweep --runs 1", "sweep --runs 1"} {
+		assert.Contains(t, output(command, ""), "4 ordered pairs are still cut off", command)
+	}
+	for _, command := range []string{"run", "run --seeds 1..2", "sweep --runs 1", "fuzz --runs 1"} {
+		assert.Contains(t, output(command, ""), "idealised", command)
+		assert.NotRegexp(t, "idealised|cut off", output(command, "-q"), command)
+		assert.NotRegexp(t, "idealised|cut off", output(command, "--set routing.strategy=link_state --set topology.kind=ring"), command)
+	}
+}
