@@ -19,7 +19,7 @@ jobs:
     if: github.event_name != 'schedule'
     runs-on: ubuntu-latest
     container: debian:12 # in which the scripts may install what they need
-    timeout-minutes: 45
+    timeout-minutes: 90
     steps:
       - run: apt-get update -q && apt-get install -q -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v7
@@ -31,8 +31,7 @@ jobs:
           cache-dependency-path: go.sum
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" # it belongs to another user
       - run: bash .ci/run
-      - name: fuzz on fresh seeds
-        run: go run ./cmd/meshsim fuzz --seed "$((GITHUB_RUN_NUMBER * 1000))" --runs 200 --out failures
+      - run: bash .ci/run fresh
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
@@ -51,11 +50,7 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
-      - run: go run ./cmd/meshsim fuzz --seed "$((GITHUB_RUN_NUMBER * 1000000))" --time 60m --out failures
-      - name: the trust starter with generated faults, and all oracles on every run
-        run: >-
-          go run ./cmd/meshsim fuzz cmd/meshsim/cli/starters/trust.toml --faults --set fuzz.sample_oracles=false
-          --seed "$((GITHUB_RUN_NUMBER * 1000))" --time 10m --out failures
+      - run: bash .ci/run search
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
@@ -74,7 +69,7 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
-      - run: go run ./.ci/mutations --seed "$GITHUB_RUN_NUMBER" | tee -a "$GITHUB_STEP_SUMMARY"
+      - run: bash .ci/run mutations
   planted: # every night: the fuzzer finds and shrinks each planted bug
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -86,7 +81,7 @@ jobs:
       - uses: actions/setup-go@v7
         with:
           go-version-file: go.mod
-      - run: go run ./scenarios/campaign/plants
+      - run: bash .ci/run plants
   architectures: # every night: the same digests under emulation, with FMA and without
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -99,14 +94,11 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
-      - run: sudo apt-get update -q && sudo apt-get install -q -y qemu-user-static
-      - run: bash .ci/architectures
-  properties: # every night: new examples, three times as many as in the gate
+      - run: bash .ci/run architectures
+  properties: # every night: all tests at full size, with 300 new examples
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    timeout-minutes: 90
-    env:
-      RAPID_CHECKS: "300"
+    timeout-minutes: 150
     steps:
       - uses: actions/checkout@v7
         with:
@@ -115,9 +107,7 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
-      # rapid adds 0, 1, 3, 6, … to its seed, so nearby seeds would repeat each other's examples.
-      - run: RAPID_SEED="$((GITHUB_RUN_NUMBER * 1000000))" go test -tags full -timeout 85m ./...
-      - run: go test -tags full ./scenarios/campaign -run TestWrapperThatChangesNothingPasses -wrapper-seeds 100
+      - run: bash .ci/run properties recipes download
   races: # every night: the packages with goroutines; what a run consists of has none
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -130,8 +120,7 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
-      - run: go test -tags full -race -timeout 50m ./trace/export ./scenarios/program/... ./scenarios/campaign/... ./internal/fuzz/...
-      - run: go test -tags full -race ./tests/property -run 'FastAndPlain|SecondCore'
+      - run: bash .ci/run races
   readers: # every night: network files are read as networkx and Graphviz read them
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -144,8 +133,7 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
-      - run: sudo apt-get update -q && sudo apt-get install -q -y graphviz python3-networkx
-      - run: SEED="$GITHUB_RUN_NUMBER" COUNT=2000 bash .ci/readers
+      - run: bash .ci/run readers
   raft: # every night: generated faults find three mistakes in a raft adapter, and pass the correct one
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -158,7 +146,7 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: go.sum
-      - run: bash .ci/raft
+      - run: bash .ci/run raft
   hosts: # every night: simulated hosts under stress, and real libraries on them
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -176,8 +164,7 @@ jobs:
           go-version: ${{ matrix.go }}
           check-latest: true
           cache-dependency-path: go.sum
-      - run: sudo apt-get update -q && sudo apt-get install -q -y tshark
-      - run: bash .ci/hosts nightly
+      - run: bash .ci/run stress
   bugs: # every night: generated faults find the known bugs of real libraries
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -190,7 +177,7 @@ jobs:
         with:
           go-version-file: examples/hosts/go.mod
           cache-dependency-path: examples/hosts/go.sum
-      - run: bash .ci/bugs
+      - run: bash .ci/run bugs
   daemons: # every night: serf, etcd, NATS and Yggdrasil run as commands, with their own clients
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -203,7 +190,7 @@ jobs:
         with:
           go-version-file: examples/hosts/go.mod
           cache-dependency-path: examples/hosts/go.sum
-      - run: bash .ci/daemons
+      - run: bash .ci/run daemons
   scaling: # every night: the cost of an event doesn't grow with the job
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -215,7 +202,7 @@ jobs:
       - uses: actions/setup-go@v7
         with:
           go-version-file: go.mod
-      - run: bash .ci/scaling
+      - run: bash .ci/run scaling
   newest-go: # every night: names the edits of the overlay that the newest Go doesn't fit
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -229,4 +216,4 @@ jobs:
           go-version: stable
           check-latest: true
           cache-dependency-path: go.sum
-      - run: go test -v -run TestNewestPatchFits ./internal/hosting/overlay
+      - run: bash .ci/run overlay

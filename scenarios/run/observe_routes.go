@@ -1,12 +1,9 @@
 package run
 
 import (
-	"slices"
-
 	"meshsim/clock"
 	"meshsim/internal/core/forwarding"
 	"meshsim/internal/results/routestate"
-	"meshsim/scenarios/expect"
 	"meshsim/scenarios/world"
 )
 
@@ -46,17 +43,13 @@ func (o *observer) HonestConvergence() forwarding.Survey {
 type keptSurvey struct {
 	survey  forwarding.Survey
 	version uint64
-	cutOff  int // of the latest survey that found no wrong route, since the others end early
 	valid   bool
 	current bool // the evaluation in progress has read the survey, or found the routes unchanged
 }
 
 func (k *keptSurvey) get(w *world.RouteWatch, examine func(*world.RouteWatch) forwarding.Survey) forwarding.Survey {
 	if version := w.Version(); !k.valid || version != k.version {
-		k.survey, k.version, k.valid = examine(w), version, true
-		if k.survey.Wrong == 0 {
-			k.cutOff = k.survey.CutOff
-		}
+		*k = keptSurvey{survey: examine(w), version: version, valid: true}
 	}
 	k.current = true
 	return k.survey
@@ -88,23 +81,6 @@ func (r *execution) evaluate(step func(clock.Time), t clock.Time) {
 	for _, sink := range r.Options.Sinks {
 		if listen := routestate.ListenerOf(sink); listen != nil {
 			listen(t, all.state(), honest.state())
-		}
-	}
-}
-
-// countCutOffPairs says which passes of routing.converged excuse a split mesh.
-func (r *execution) countCutOffPairs(res *Result) {
-	if r.observer == nil || r.observer.convergence.cutOff+r.observer.honestConvergence.cutOff == 0 {
-		return
-	}
-	for i := range res.Expectations {
-		x := &res.Expectations[i]
-		switch names := expect.NamesIn(x.Expr); {
-		case x.Verdict != Passed:
-		case slices.Contains(names, "routing.converged"):
-			x.CutOffPairs = r.observer.convergence.cutOff
-		case slices.Contains(names, "routing.honest.converged"):
-			x.CutOffPairs = r.observer.honestConvergence.cutOff
 		}
 	}
 }

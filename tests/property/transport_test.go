@@ -45,7 +45,7 @@ func TestTransportGuarantees(t *testing.T) {
 }
 
 var (
-	largeMeshes = flag.Int("large-meshes", 3, "examples for TestFiftyNodesRecoverWithSessions")
+	largeMeshes = flag.Int("large-meshes", testsize.Pick(1, 3), "examples for TestFiftyNodesRecoverWithSessions")
 	largeClaims = flag.Int("large-claims", 10, "claims in each of those examples")
 )
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"
@@ -143,11 +144,11 @@ func cases(t *testing.T) (all []testCase) {
 		all = append(all, testCase{name, scenario},
 			testCase{name + "-unfinished", func() *scenarios.Scenario { return unfinished(scenario(), seed) }})
 	}
-	for i := range 130 {
+	for i := range testsize.Pick(25, 130) {
 		add(fmt.Sprint("draw-", i), 2*i, func() *scenarios.Scenario { return campaign.Draw(sim.Seed(i)) })
 		add(fmt.Sprint("closeup-", i), 2*i+1, func() *scenarios.Scenario { return campaign.CloseUp(sim.Seed(i), 0) })
 	}
-	for i := range 40 {
+	for i := range testsize.Pick(10, 40) {
 		add(fmt.Sprint("paced-", i), i, func() *scenarios.Scenario {
 			s := campaign.CloseUp(sim.Seed(i), 1)
 			s.Trust.Pacing = new(true)
@@ -167,7 +168,7 @@ func cases(t *testing.T) (all []testCase) {
 	add("junk", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, junk) })
 	add("vectors", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, vectors) })
 	add("runners", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, runners) })
-	for seed, found := sim.Seed(1000), 0; found < 25; seed++ {
+	for seed, found := sim.Seed(1000), 0; found < testsize.Pick(5, 25); seed++ {
 		if campaign.Draw(seed).Routing.Stores() {
 			add(fmt.Sprint("stores-", seed), found, func() *scenarios.Scenario { return campaign.Draw(seed) })
 			found++

@@ -78,8 +78,8 @@ func TestMetrics(t *testing.T) {
 			}
 		})
 	}
-	if ran < len(all) {
-		return // -run selected a part
+	if ran < len(all) || !testsize.AllExamples {
+		return // a part of the cases needn't reach every metric
 	}
 	for _, name := range slices.Sorted(maps.Keys(exercised)) {
 		if !exercised[name] && neverNonZero[name] == "" {

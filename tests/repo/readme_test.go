@@ -36,23 +36,40 @@ func TestCIRunsTheQuickStart(t *testing.T) {
 	assert.Equal(t, readme, inCI)
 
 	script := commands(t, ".ci/run", `(?s)(.*)`)
-	assert.Subset(t, script, []string{"time readme_run", "time readme_install", `time readme_test | tee "$bin/quick.log" || {`})
+	assert.Subset(t, script, []string{"first_steps=(format quickstart tests)", "readme_run", "readme_install", `readme_test | tee "$bin/quick.log" || {`})
 	firstRun := commands(t, "README.md", `\n\$ (.*)`)[0]
-	assert.Contains(t, script, `time (cd "$bin" && PATH=$bin:$PATH && `+firstRun+")")
+	assert.Contains(t, script, `(cd "$bin" && PATH=$bin:$PATH && `+firstRun+")")
 
 	workflow := commands(t, ".github/workflows/ci.yml", `(?s)(.*?\n  gate:.*?)\n  \w`)
 	assert.Contains(t, workflow, "- run: bash .ci/run")
 	assert.NotContains(t, workflow, "env:", "variables would reach the README's commands")
-	before := commands(t, ".ci/run", `(?s)(.*)\ntime readme_install`)
 	var settings []string
-	for _, line := range before {
+	for _, line := range script {
 		if regexp.MustCompile(`\bexport (GO|CGO_|RAPID_)|go env -w|GOFLAGS`).MatchString(line) {
 			settings = append(settings, line)
 		}
 	}
 	assert.Equal(t, []string{
+		`[ "$name" = tests ] || export RAPID_SEED="${RAPID_SEED:-1}"`,
 		`GOFLAGS="$(go env GOFLAGS) -gcflags=all=-dwarf=false -ldflags=-w -vet=off"`,
 		"export GOFLAGS GOGC=400 GOMEMLIMIT=2GiB",
 	}, settings, "settings may change only the cost of the README's commands")
 	assert.Contains(t, commands(t, ".ci/lint", `(?s)(.*)`), "go vet -tags full ./...", "go test would run vet")
+}
+
+// A step that no list or job names would never run.
+func TestEveryStepOfCIRuns(t *testing.T) {
+	words := func(file, pattern string) (all []string) {
+		text := strings.Join(commands(t, file, `(?s)(.*)`), "\n")
+		for _, match := range regexp.MustCompile("(?m)"+pattern).FindAllStringSubmatch(text, -1) {
+			all = append(all, strings.Fields(match[1])...)
+		}
+		require.NotEmpty(t, all, "%s has no %s", file, pattern)
+		return all
+	}
+	const defined, listed = `^step_(\w+)\(\)`, `^\w+_steps=\((.*)\)`
+	for _, file := range []string{".ci/run", ".ci/nightly.sh"} {
+		assert.ElementsMatch(t, words(file, defined), words(file, listed), file)
+	}
+	assert.ElementsMatch(t, words(".ci/nightly.sh", listed), words(".github/workflows/ci.yml", `run: bash .ci/run (.*)`))
 }

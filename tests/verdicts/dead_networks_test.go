@@ -74,6 +74,15 @@ at = "400ms"
 until = "600ms"
 `
 
+const withIntents = `
+[[traffic]]
+type = "HCP_INTENT"
+from = "n1"
+to = "n2"
+arrivals = "periodic"
+interval = "500ms"
+`
+
 // healthyNetworks together exercise every metric.
 var healthyNetworks = []struct {
 	name, keys string
@@ -82,6 +91,7 @@ var healthyNetworks = []struct {
 	{"plain", withLiar, nil},
 	{"sessions", "session.enabled = true" + withLiar, nil},
 	{"records", withRecords, []string{"memory."}},
+	{"intents", withIntents, []string{"consent."}},
 	{"stores", `routing.strategy = "epidemic"`, []string{"store.", "drops."}},
 	{"radios", "routing.strategy = \"shortest_path\"\nradio.preset = \"ieee802154\"", []string{"radio.", "drops."}},
 }

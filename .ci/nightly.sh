@@ -1,0 +1,37 @@
+# The steps that ".ci/run all" adds to the gate. Failure files go to the folder "failures".
+nightly_steps=(fresh search mutations plants architectures properties recipes download races readers raft stress bugs daemons scaling overlay)
+round=${GITHUB_RUN_NUMBER:-1} # selects new seeds
+
+# The workflow runs this one on every change too.
+step_fresh() { go run ./cmd/meshsim fuzz --seed $((round * 1000)) --runs 200 --out failures; }
+
+step_search() {
+	go run ./cmd/meshsim fuzz --seed $((round * 1000000)) --time 60m --out failures
+	go run ./cmd/meshsim fuzz cmd/meshsim/cli/starters/trust.toml --faults --set fuzz.sample_oracles=false \
+		--seed $((round * 1000)) --time 10m --out failures
+}
+
+# All tests at full size. rapid adds 0, 1, 3, 6, … to its seed, so nearby seeds would repeat each other's examples.
+step_properties() {
+	RAPID_CHECKS=300 RAPID_SEED=$((round * 1000000)) go test -tags full -timeout 85m ./...
+	go test -tags full ./scenarios/campaign -run TestWrapperThatChangesNothingPasses -wrapper-seeds 100
+}
+
+# These packages have goroutines, unlike the run path.
+step_races() {
+	go test -tags full -race -timeout 50m ./trace/export ./scenarios/program/... ./scenarios/campaign/... ./internal/fuzz/...
+	go test -tags full -race ./tests/property -run 'FastAndPlain|SecondCore'
+}
+
+step_mutations() { go run ./.ci/mutations --seed "$round" | tee -a "${GITHUB_STEP_SUMMARY:-/dev/null}"; }
+step_plants() { go run ./scenarios/campaign/plants; }
+step_architectures() { .ci/need qemu-aarch64-static; .ci/architectures; }
+step_recipes() { go test -tags full -timeout 50m ./cmd/meshsim/cli -run TestRecipesInTheNightlyJob -recipe-seeds 40; }
+step_download() { .ci/install all; }
+step_readers() { .ci/need dot networkx; SEED=$round COUNT=2000 .ci/readers; }
+step_raft() { .ci/raft; }
+step_stress() { .ci/need tshark; .ci/hosts nightly; }
+step_bugs() { .ci/bugs; }
+step_daemons() { .ci/daemons; }
+step_scaling() { env -u GOGC -u GOMEMLIMIT .ci/scaling; } # garbage collection is part of the cost
+step_overlay() { go test -v -run TestNewestPatchFits ./internal/hosting/overlay; }
