@@ -53,7 +53,7 @@ traffic = [{ from = "n0", to = "n1", rate = "5/s" }]
 			search(t)
 			printed, err := os.ReadFile("stderr")
 			require.NoError(t, err)
-			assert.Contains(t, string(printed), "[scenario:routing.ack_timeout] (allowed)")
+			assert.Contains(t, string(printed), "[scenario:routing.ack_timeout:other_strategy] (allowed)")
 			for _, want := range []string{"[undelivered]", "no node reads", `routing.dead_interval = "20s"`} {
 				assert.Equal(t, 1, strings.Count(string(printed), want), "%s", printed)
 			}

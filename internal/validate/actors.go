@@ -94,7 +94,7 @@ func checkOnOff(s *schema.Scenario, a *schema.Adversary, r *schema.Report, path 
 	case recurrences >= schema.MaxOutages:
 		r.Add(key, a.Every, "repeats the misbehaviour more than %d times; use a longer period", schema.MaxOutages)
 	case a.Begins() <= s.Duration && recurrences == 0:
-		r.Lint("never_recurs", key, a.Every, "is too long for the run (%s), so the misbehaviour never recurs", schema.FormatDuration(s.Duration))
+		r.Lint("acts_once", key, a.Every, "is too long for the run (%s), so the misbehaviour never recurs", schema.FormatDuration(s.Duration))
 	}
 }
 

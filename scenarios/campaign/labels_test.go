@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 )
 
@@ -64,6 +65,7 @@ func allIDs(t *testing.T, s *scenarios.Scenario) []string {
 }
 
 func TestAdversariesThatAddNodesNeedIDs(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const sybil, rejoin = `behaviour = "sybil", count = 2, `, `behaviour = "blackhole", rejoin_after = "1s", `
 	path := filepath.Join(writeTownFiles(t), "attack.toml")
@@ -104,6 +106,7 @@ func TestAdversariesThatAddNodesNeedIDs(t *testing.T) {
 }
 
 func TestNodesNamedByLabel(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	dir := writeTownFiles(t)
 	for name, topology := range map[string]string{

@@ -49,7 +49,7 @@ func TestOraclesOfOwnPolicies(t *testing.T) {
 	assert.Empty(t, r.Signatures)
 }
 
-var wrapperSeeds = flag.Int("wrapper-seeds", 4, "TestWrapperThatChangesNothingPasses also runs the seeds from 1 to this")
+var wrapperSeeds = flag.Int("wrapper-seeds", testsize.Pick(1, 4), "TestWrapperThatChangesNothingPasses also runs the seeds from 1 to this")
 
 // Seeds 17, 45 and 75 have stores with a long backlog on slow radios. Seed 76 is shorter than its handshakes.
 func TestWrapperThatChangesNothingPasses(t *testing.T) {

@@ -53,6 +53,7 @@ expect = [{ at_end = "trust.detection_ratio == 1" }]`)
 }
 
 func TestARepairDoesNotSilentlyDropTheTraffic(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const short = `expect = [{ at_end = "traffic.hops.max <= 2" }]`
 	s := load(t, busyLine+short)

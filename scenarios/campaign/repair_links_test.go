@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 )
@@ -25,6 +26,7 @@ func workingRepair(t *testing.T, s *scenarios.Scenario) *campaign.Repair {
 }
 
 func TestRepairsNameTheBadLinks(t *testing.T) {
+	testsize.FullOnly(t)
 	const common = `version = 5
 duration = "4s"
 traffic = [{ from = "n0", to = "n5", rate = "10/s" }]

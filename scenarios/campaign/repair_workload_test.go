@@ -6,10 +6,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios/campaign"
 )
 
 func TestRepairsNameKnowledgeAndTraffic(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const healthy = `version = 5
 duration = "10s"

@@ -22,7 +22,7 @@ import (
 )
 
 var (
-	breakCount = flag.Int("breaks", 12, "the number of breaks that TestSabotage scores")
+	breakCount = flag.Int("breaks", testsize.Pick(4, 12), "the number of breaks that TestSabotage scores")
 	breakSeed  = flag.Uint64("breaks.seed", 1, "the seed of those breaks")
 )
 

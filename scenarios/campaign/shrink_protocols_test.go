@@ -101,6 +101,7 @@ expect = [{ at_end = "traffic.lost == 0" }]
 
 // With the default latency, which is the repair, even a line would meet the deadline.
 func TestShrinkingDoesNotSpendAGenerousRepairOnLongerRoutes(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	got, err := campaign.Shrinker{}.Shrink(load(t, `version = 5
 duration = "1s"

@@ -103,6 +103,7 @@ func TestShrink(t *testing.T) {
 
 // The failure needs most links of the nodes that remain, so removing links first would use up the attempts.
 func TestShrinkADenseMesh(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	got, err := campaign.Shrinker{Attempts: 40}.Shrink(load(t, `version = 5
 duration = "10ms"

@@ -99,6 +99,7 @@ func (x *expectation) finishWindows(s *Set, end clock.Time) {
 		x.vacuous(end, "already true when the fault began, so later harm went unchecked; use settles instead of within")
 	case x.met > 0:
 		x.verdict, x.at, x.value = Passed, x.metAt, x.metText
+		x.cutOff = x.cond.cutOffPairs()
 	case x.from != clock.Never:
 		x.vacuous(end, cmp.Or(x.unproven, whyOf(x.cond.doubt), "the run ended before the deadline"))
 	default:

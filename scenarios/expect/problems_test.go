@@ -129,13 +129,13 @@ func TestHintNeverRepeatsWord(t *testing.T) {
 		"node('a').up":                 "column 6: no node 'a'",
 	} {
 		_, problems := Compile([]Spec{{Form: AtEnd, Expr: text}}, env)
-		assert.Equal(t, []Problem{{0, AtEnd, want}}, problems)
+		assert.Equal(t, []Problem{{Key: AtEnd, Message: want}}, problems)
 	}
 }
 
 func TestNoHintsWithoutNearest(t *testing.T) {
 	_, problems := Compile([]Spec{{Form: AtEnd, Expr: "drops.los == 1"}}, Env{})
-	assert.Equal(t, []Problem{{0, AtEnd, "column 7: unknown name drops.los"}}, problems)
+	assert.Equal(t, []Problem{{Key: AtEnd, Message: "column 7: unknown name drops.los"}}, problems)
 }
 
 func TestHintsForExpressions(t *testing.T) {

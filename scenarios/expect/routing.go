@@ -87,6 +87,9 @@ func (r *resolver) routing(node *ast.Node, path string) bool {
 		n.get = func() any {
 			value, survey := row.read(s)
 			n.args, n.brokenRoute = survey.Pair, survey.Why
+			if n.cutOff = 0; value == true {
+				n.cutOff = survey.CutOff
+			}
 			return value
 		}
 		r.add(node, n, row.signature)
@@ -103,6 +106,14 @@ func (s *Set) PassedOnRoutes() bool {
 		}
 	}
 	return false
+}
+
+// cutOffPairs returns the pairs that the latest evaluation has excused.
+func (c *condition) cutOffPairs() (most int) {
+	for _, n := range c.names {
+		most = max(most, n.cutOff)
+	}
+	return most
 }
 
 func (n *name) readsRoutes() bool {

@@ -146,7 +146,7 @@ func (r *sheetReader) findHeader(s sheet, moving bool) {
 	case r.Header == nil && r.width == 4 && moving:
 		r.Header, r.Problem = []string{"time", "node", "x", "y"}, nil
 		r.Places, _ = places(r.Columns, r.Header, &r.rules.Assume)
-		r.Notes = []Problem{{Line: r.from, Message: "has no header; assuming the columns time,node,x,y"}}
+		r.Notes = []Problem{{Mistake: "no_header", Line: r.from, Message: "has no header; assuming the columns time,node,x,y"}}
 		r.guessed = true
 	case r.Header == nil:
 		r.Problem = &Problem{Line: r.from, Message: "has no header, so its numbers may be metres or degrees; " +

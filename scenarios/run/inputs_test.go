@@ -58,7 +58,7 @@ func runBothWays(t *testing.T, s *scenarios.Scenario, claims []trace.Event) *sce
 }
 
 func requireSameUntracked(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
-	want, err := testhook.RunExhaustively.(runner)((*schema.Scenario)(s), build.Options{})
+	want, err := testhook.RunExhaustively.(runFunc)((*schema.Scenario)(s), build.Options{})
 	require.NoError(t, err)
 	got := scenariotest.Run(t, s, scenarios.Options{})
 	for i, x := range s.Expects {

@@ -29,7 +29,9 @@ func loadVersion5(t testing.TB, text string) *schema.Scenario {
 	return (*schema.Scenario)(s)
 }
 
-type runner = func(*schema.Scenario, build.Options) (*run.Result, error)
+type runner runFunc
+
+type runFunc = func(*schema.Scenario, build.Options) (*run.Result, error)
 
 // with runs a scenario with a value of routing.local_state.
 func (f runner) with(t testing.TB, s *schema.Scenario, o build.Options, local *bool) *run.Result {
@@ -40,7 +42,7 @@ func (f runner) with(t testing.TB, s *schema.Scenario, o build.Options, local *b
 	return r
 }
 
-var short, long runner = run.Run, testhook.RunAsIfLong.(runner)
+var short, long runner = run.Run, testhook.RunAsIfLong.(runFunc)
 
 func inexact(r *run.Result) string {
 	for _, i := range r.Invariants {

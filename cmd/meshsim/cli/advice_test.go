@@ -99,6 +99,7 @@ func TestNoSuggestedCommandReadsStdin(t *testing.T) {
 }
 
 func TestUndoReadsNoFileForAReceivedScenario(t *testing.T) {
+	testsize.FullOnly(t)
 	const text = wantsSpeed + "topology = { kind = 'line', nodes = 2 }\nlink.latency = { empirical = { file = 'local.csv' } }"
 	scenario(t, "local.csv", "latency\n1ms\n")
 	for name, reads := range map[string]bool{"own.toml": true, "received.fail.toml": false} {

@@ -102,8 +102,9 @@ func TestCommandsAgreeOnTheFailure(t *testing.T) {
 		for k, b := range plantedFailures {
 			text, ranked := a.toml+b.toml, []plantedFailure{plantedFailures[min(i, k)], plantedFailures[max(i, k)]}
 			sameAsReversed := i > k && (a.toml == "" || b.toml == "")
+			ranksAreAdjacent := k == i || k == i+1
 			switch {
-			case sameAsReversed:
+			case sameAsReversed, !ranksAreAdjacent && !testsize.AllExamples:
 				continue
 			case i == k:
 				text, ranked = a.toml, ranked[:1]

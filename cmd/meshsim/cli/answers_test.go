@@ -84,6 +84,7 @@ func TestFailuresKeepTheirCause(t *testing.T) {
 }
 
 func TestQuadraticMemoryIsToldBeforeTheRun(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", steady)
 	got := meshsim("scenario", "validate", "s.toml", "--set", "topology.nodes=12000", "--set", "routing.strategy=link_state")
 	assert.Contains(t, got.stdout+got.stderr, "needs at least 8 GB")

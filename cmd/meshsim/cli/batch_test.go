@@ -133,6 +133,7 @@ func TestJUnit(t *testing.T) {
 }
 
 func TestAnnotations(t *testing.T) {
+	testsize.FullOnly(t)
 	several(t)
 	root, err := os.Getwd()
 	require.NoError(t, err)

@@ -10,6 +10,7 @@ import (
 )
 
 func TestBlameCommand(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "sad.toml", failing)
 	got := meshsim("blame", "sad.toml")
 	assert.Equal(t, 0, got.status, got.stderr)
@@ -37,7 +38,7 @@ expect = [{ eventually = "traffic.delivered > 0", by = "1.5s" }]
 	assert.Contains(t, got, "--set duration=8s --set 'expect[0].by=3s'\nThe condition became true at 2.001s, after its deadline.\n")
 	assert.NotContains(t, got, "inevitable")
 	got = meshsim("shrink", "late.toml", "--workers", "1").stdout
-	assert.Contains(t, got, "cause: it passes with duration and deadlines 2 times as long (--set ")
+	assert.Contains(t, got, "cause: it passes with duration and deadlines 2 times as long: --set ")
 	assert.Equal(t, got, meshsim("shrink", "late.toml", "--workers", "4").stdout)
 }
 

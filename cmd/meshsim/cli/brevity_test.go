@@ -32,7 +32,7 @@ func TestManySeedsFitTheScreen(t *testing.T) {
 	scenario(t, "s.toml", text+"[[expect]]\nname = 'lossless'\nat_end = 'traffic.lost == 0'")
 	for command, want := range map[string]string{
 		"run s.toml --runs 3":                          `passed +100 % \(29.24 to 100 %\)\n  traffic.delivered `,
-		"run s.toml --runs 3 --set routing.max_hops=2": `3 runs failed on expectation "lossless".*\n.*max_hops = 2 cost`,
+		"run s.toml --runs 3 --set routing.max_hops=2": `3 runs failed on expectation "lossless".*\n.*idealised.*\n.*max_hops = 2 cost`,
 		"fuzz s.toml --runs 1":                         `only the seed varies`,
 	} {
 		got := meshsim(strings.Fields(command)...)

@@ -3,10 +3,13 @@ package cli
 import (
 	"testing"
 
+	"meshsim/internal/testkit/testsize"
+
 	"github.com/stretchr/testify/assert"
 )
 
 func TestConsentDecisionsAreShown(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	const summary = `consent +2 accepted, 1 refused, 1 deferred, 1 check-in\n`
 	passed := meshsim("run", "consent", "--trace", "t.mtrace")

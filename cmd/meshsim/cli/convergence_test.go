@@ -3,10 +3,13 @@ package cli
 import (
 	"testing"
 
+	"meshsim/internal/testkit/testsize"
+
 	"github.com/stretchr/testify/assert"
 )
 
 func TestConvergenceIgnoresRetryTimers(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 topology = { kind = "full", nodes = 6 }
 handshake.auto = "all"

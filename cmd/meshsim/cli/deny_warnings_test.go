@@ -34,6 +34,9 @@ func TestWarningsAreDeniedUnlessAllowed(t *testing.T) {
 		"check s.toml", "check .", "scenario validate s.toml", "scenario validate .", "sweep s.toml --runs 2",
 	} {
 		t.Run(command, func(t *testing.T) {
+			if command != "run s.toml" {
+				testsize.FullOnly(t)
+			}
 			scenario(t, "s.toml", warnsThrice)
 			hasReports := !strings.HasPrefix(command, "sweep")
 			if hasReports {
@@ -58,7 +61,7 @@ func TestWarningsAreDeniedUnlessAllowed(t *testing.T) {
 			if listsSeeds := strings.HasPrefix(command, "run s.toml --runs"); !listsSeeds {
 				assert.NotContains(t, asJSON, `"ok":true`)
 			}
-			names := []string{"scenario:routing.dead_interval"}
+			names := []string{"scenario:routing.dead_interval:other_strategy"}
 			if !strings.Contains(command, "validate") {
 				names = append(names, "undelivered", "unread_default_params")
 			}
@@ -188,7 +191,7 @@ allow_warnings = [`+c.allowed+`]`)
 			got := meshsim(strings.Fields(command + " s.toml --deny-warnings")...)
 			assert.Equal(t, c.status, got.status, "%s, %v: %v", command, c, got)
 			if c.status != exitPassed {
-				assert.Contains(t, got.stderr, "attribute: los (2 warnings have this name", command)
+				assert.Contains(t, got.stderr, "attribute: los [file:l.csv:los:unknown]", command)
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 // The README says that no coalition can get a truthful node blocked, because warnings carry proof.
 func TestDocsAttackFailsAgainstProofs(t *testing.T) {
+	testsize.FullOnly(t)
 	search := []string{"fuzz", "coalition", "--adversaries", "3", "--runs", "5", "--out", t.TempDir()}
 	got := meshsim(search...)
 	require.Zero(t, got.status, got.stdout+got.stderr)
@@ -48,8 +49,8 @@ func TestExamplesSurviveGeneratedFaults(t *testing.T) {
 	dir := t.TempDir()
 	const passed = "fuzz: passed"
 	runCommand(t, dir, "meshsim scenario new trust.toml --example trust", omitted)
-	runCommand(t, dir, "meshsim fuzz turncoat --faults --runs 5"+allOracles+" | grep -o '^"+passed+"'", passed)
-	runCommand(t, dir, "meshsim fuzz trust.toml --faults --runs 2"+allOracles+" | grep -o '^"+passed+"'", passed)
+	runCommand(t, dir, "meshsim fuzz turncoat --faults --runs "+testsize.Pick("2", "5")+allOracles+" | grep -o '^"+passed+"'", passed)
+	runCommand(t, dir, "meshsim fuzz trust.toml --faults --runs "+testsize.Pick("1", "2")+allOracles+" | grep -o '^"+passed+"'", passed)
 }
 
 // readmeExample returns a new folder with the README's reroute.toml.

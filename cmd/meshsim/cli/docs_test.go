@@ -37,8 +37,8 @@ func TestDocs(t *testing.T) {
 			if _, err := exec.LookPath("python3"); err != nil && strings.Contains(was, "```python") {
 				t.Skip("needs python3")
 			}
-			if filepath.Base(file) != "README.md" && !*update {
-				testsize.FullOnly(t) // the guides shrink failures, run sweeps, and start hundreds of interpreters
+			if !*update {
+				testsize.FullOnly(t) // the pages shrink failures, run sweeps, and start hundreds of interpreters
 			}
 			dir := t.TempDir()
 			now := runPage(t, dir, was)

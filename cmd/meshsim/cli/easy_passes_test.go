@@ -19,7 +19,7 @@ expect = [{ settles = "routing.converged", after = "failure", limit = "15s" }]`)
 		return strings.Join(strings.Fields(got.stdout), " ")
 	}
 	// The second sweep reads the first one's runs from the folder.
-	for _, command := range []string{"run", "run --seeds 1..2", "sweep --runs 1", "sweep --runs 1"} {
+	for _, command := range []string{"run", "run --seeds 1..2", "sweep --runs 1", "sweep --runs 1", "fuzz --runs 1"} {
 		assert.Contains(t, output(command, ""), "4 ordered pairs are still cut off", command)
 	}
 	for _, command := range []string{"run", "run --seeds 1..2", "sweep --runs 1", "fuzz --runs 1"} {
@@ -27,4 +27,15 @@ expect = [{ settles = "routing.converged", after = "failure", limit = "15s" }]`)
 		assert.NotRegexp(t, "idealised|cut off", output(command, "-q"), command)
 		assert.NotRegexp(t, "idealised|cut off", output(command, "--set routing.strategy=link_state --set topology.kind=ring"), command)
 	}
+}
+
+func TestCutOffPairsAreCountedWhenAnExpectationPasses(t *testing.T) {
+	scenario(t, "s.toml", `version = 5
+duration = "5s"
+topology = { kind = "line", nodes = 4 }
+fault = [{ kind = "crash", nodes = "n1", at = "2s", until = "4s" }]
+expect = [{ eventually = "routing.converged", by = "1s" }]`)
+	assert.NotContains(t, meshsim("run", "s.toml").stdout, "cut off")
+	assert.Contains(t, meshsim("run", "s.toml", "--json", "--set", "fault[0].at=0s").stdout, `"cut_off_pairs":4`)
+	assert.NotContains(t, meshsim("run", "turncoat").stdout, "cut off", "only the liar is")
 }

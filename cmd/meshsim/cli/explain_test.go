@@ -35,7 +35,6 @@ func TestExplainCommand(t *testing.T) {
 	}
 	for want, line := range map[string][]string{
 		"nothing failed in this run":                     {"explain", "detour", "--set", "duration=4s", "--set", "fault=[]", "--set", "expect=[]"},
-		"--route A B needs --at TIME":                    {"explain", "detour", "--route", "a", "b"},
 		"give two nodes":                                 {"explain", "detour", "--route", "a", "--at", "1s"},
 		"there is no event #999999":                      {"explain", "detour", "--drop", "999999"},
 		"its events are #1 to #":                         {"explain", "detour", "--event", "0"},

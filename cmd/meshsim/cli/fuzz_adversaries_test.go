@@ -53,7 +53,7 @@ func TestFuzzAdversariesVerdicts(t *testing.T) {
 		{"s.toml --adversaries 3", 1, " slander "},
 		{"s.toml --adversaries 3 --attempts 1", 1, "to resume: meshsim shrink"},
 		{"s.toml --adversaries 3 --faults=pause", 1, " slander "},
-		{one + "--faults=pause", 0, "injected "},
+		{one + "--faults=pause -v", 0, "injected "},
 		{one + `--set adversary=[{nodes="n0..n2",behaviour="slander",targets="n4"}]`, 0, "replaced the scenario's own"},
 		{one + `--set fuzz.behaviours=["blackhole"]`, 4, "never acted: blackhole"},
 		{one + `--set traffic=[{rate="1/s"}] --set expect=[{always="trust.false_blocked==0"}]`, 4, "never acted: slander"},

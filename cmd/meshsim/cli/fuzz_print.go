@@ -41,6 +41,9 @@ func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Repor
 		if tally.HasIdealRouting(s) {
 			p.Row("routing", tally.IdealRouting)
 		}
+		if r.CutOffPairs > 0 {
+			p.Row("note", "up to %s", tally.DescribeCutOff(r.CutOffPairs))
+		}
 		a.summarizeWarnings(p, r.AllWarnings)
 		campaignview.Scope(&p.Printer, r, a.verbose)
 	}

@@ -53,7 +53,7 @@ func TestWindowsInTheDrain(t *testing.T) {
 func TestFuzzAdvisesOnImpossibleExpectations(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
-	const command = "fuzz - --faults=crash --runs 1"
+	const command = "fuzz - --faults=crash --runs 1 -v"
 	said := saidAbout(`expect = [
   { name = "early", settles = "routing.converged", by = "30s" },
   { name = "whole", at_end = "traffic.availability == 1" },

@@ -184,6 +184,7 @@ func TestFullDisk(t *testing.T) {
 }
 
 func TestCheck(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "sad.toml", failing)
 	t.Setenv("MESHSIM_TRACE", "unasked.jsonl") // is for run, and not for what check starts
 	t.Setenv("MESHSIM_SEED", "5")

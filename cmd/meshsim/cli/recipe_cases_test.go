@@ -334,6 +334,7 @@ var recipeCases = map[string]map[string]recipeCase{
 	},
 	"docs/howto-network.md": {
 		"failover": {
+			dead:   `fault=[{name="failure",kind="isolate",nodes="*",at="0s"}]`,
 			breaks: []string{`fault[0].nodes=tower`, `routing.max_hops=2`},
 		},
 	},

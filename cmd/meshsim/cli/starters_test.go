@@ -39,6 +39,7 @@ func TestTrustStarterFailsAsItsCommentsSay(t *testing.T) {
 }
 
 func TestFirstExamplesGiveNoWarning(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(readmeExample(t))
 	require.Zero(t, meshsim("scenario", "new", "plain.toml").status)
 	require.Zero(t, meshsim("scenario", "new", "trust.toml", "--example", "trust").status)

@@ -5,12 +5,15 @@ import (
 	"strings"
 	"testing"
 
+	"meshsim/internal/testkit/testsize"
+
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
 func TestCommandLines(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "sad.toml", failing)
 	write(t, "quiet.toml", quiet)
 	write(t, "vacuous.toml", vacuous)

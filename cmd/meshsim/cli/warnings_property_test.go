@@ -79,6 +79,7 @@ func countKinds(value any, runs map[string]int) {
 }
 
 func TestManyRunsReportTheWarningsOfTheirRuns(t *testing.T) {
+	testsize.FullOnly(t)
 	seeds := []string{"--seed 1", "--seed 2", "--seed 3"}
 	var points []string
 	for _, seed := range seeds {

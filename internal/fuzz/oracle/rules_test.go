@@ -102,7 +102,7 @@ ties = "random"
 topology = { kind = "full", nodes = 8 }
 adversary = [{ behaviour = "flood", nodes = ["n1", "n2", "n3", "n4", "n5", "n6"], rate = "1/s" }]`), "flooded.toml"))
 	all := []*scenarios.Scenario{flooded} // its floods are due in the instant that never ends
-	for seed := range sim.Seed(20) {
+	for seed := range testsize.Pick[sim.Seed](4, 20) {
 		all = append(all, swarm.DraftCloseUp(seed+1, 0).FilledIn())
 	}
 	for i, s := range all {

@@ -14,7 +14,17 @@ const IdealRouting = "shortest_path (idealised: built-in nodes know the whole to
 
 // HasIdealRouting reports whether built-in nodes may get their routes without learning them. s may be nil.
 func HasIdealRouting(s *scenarios.Scenario) bool {
-	return s != nil && s.Routing.Strategy == "shortest_path" && !build.Describe((*schema.Scenario)(s)).ChangesRoutes
+	if s == nil || s.Routing.Strategy != "shortest_path" || build.Describe((*schema.Scenario)(s)).ChangesRoutes {
+		return false
+	}
+	programByDefault := len(s.NodeDefaults.Exec) > 0 && s.NodeDefaults.Mode != "app"
+	for _, n := range s.Nodes {
+		hasNoProgram, hasApp := n.Exec != nil && len(n.Exec) == 0, n.Mode != nil && *n.Mode == "app"
+		if hasNoProgram || hasApp {
+			return true
+		}
+	}
+	return !programByDefault
 }
 
 // CutOffPairs returns the most pairs that a passing routing.converged has excused in a run.
@@ -30,5 +40,5 @@ func DescribeCutOff(pairs int) string {
 	if pairs == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s still cut off; to rule that out, check routing.reachability == 1", human.Plural(int64(pairs), "ordered pair is", "ordered pairs are"))
+	return fmt.Sprintf("%s still cut off, which routing.converged accepts", human.Plural(int64(pairs), "ordered pair is", "ordered pairs are"))
 }

@@ -105,7 +105,7 @@ func (r *Results) easyPassFindings() (lines []string) {
 	var splitRuns int64
 	var mostCutOff, idealPoints int
 	for i, point := range r.Points {
-		if tally.HasIdealRouting(r.Plan.Points[i].scenario) {
+		if r.Plan.Points[i].idealRouting {
 			idealPoints++
 		}
 		for _, run := range point.Runs {
@@ -120,7 +120,7 @@ func (r *Results) easyPassFindings() (lines []string) {
 		lines = append(lines, "At some points, routing is "+tally.IdealRouting+".")
 	}
 	if splitRuns > 0 {
-		lines = append(lines, fmt.Sprintf("In %s, the routes have converged, but up to %s.", human.Plural(splitRuns, "run", "runs"), tally.DescribeCutOff(mostCutOff)))
+		lines = append(lines, fmt.Sprintf("In %s, up to %s.", human.Plural(splitRuns, "run", "runs"), tally.DescribeCutOff(mostCutOff)))
 	}
 	return lines
 }

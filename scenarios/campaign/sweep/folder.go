@@ -47,6 +47,8 @@ type planFile struct {
 type pointFile struct {
 	ID     string   `json:"id"`
 	Values []string `json:"values"` // as TOML
+
+	IdealRouting bool `json:"ideal_routing,omitempty"`
 }
 
 // planFormat is the version of planFile.
@@ -64,7 +66,7 @@ func (p *Plan) encode(part shard.Shard, requested []string) ([]byte, error) {
 		for i, v := range point.Values {
 			values[i] = schema.FormatRaw(v)
 		}
-		f.Points = append(f.Points, pointFile{point.ID, values})
+		f.Points = append(f.Points, pointFile{point.ID, values, point.idealRouting})
 	}
 	text, err := json.MarshalIndent(f, "", " ")
 	return append(text, '\n'), err
@@ -135,7 +137,7 @@ func load(folder string) (*Plan, shard.Shard, error) {
 		for i, v := range point.Values {
 			values[i] = schema.ParseTOMLValue(v)
 		}
-		p.Points = append(p.Points, Point{Values: values, ID: point.ID})
+		p.Points = append(p.Points, Point{Values: values, ID: point.ID, idealRouting: point.IdealRouting})
 	}
 	return p, f.Shard, nil
 }

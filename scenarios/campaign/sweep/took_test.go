@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/results/tally"
 	"meshsim/sim"
 )
 
@@ -50,6 +51,7 @@ func TestTimesAndConclusionSurviveAMerge(t *testing.T) {
 	want := []string{
 		`2 runs failed on expectation "is back", first with seed 1, fault[1].until = 4s.`,
 		`To see why: meshsim run new.toml --set 'fault[1].until="4s"'`,
+		"Routing is " + tally.IdealRouting + ".",
 	}
 	assert.Equal(t, want, r.Conclusion(nil))
 	assert.Contains(t, outputs(t, r)["report.html"], html.EscapeString(want[0]))
