@@ -71,11 +71,11 @@ func newWarnings(derived, original *scenarios.Scenario) (names []string) {
 	}
 	own := map[string]bool{} // by lint, because shrinking changes the indexes in names
 	problems := validate.Warnings(from)
-	for i, n := range run.NoticesOf(from, problems)[:len(problems)] {
+	for i, n := range run.NoticesOf(from, problems) {
 		own[problems[i].Lint] = own[problems[i].Lint] || !n.Allowed && !slices.Contains(inherited, n.Name)
 	}
 	problems = validate.Warnings(to)
-	for i, n := range run.NoticesOf(to, problems)[:len(problems)] {
+	for i, n := range run.NoticesOf(to, problems) {
 		if n.Source == run.FromScenario && !n.Allowed && !own[problems[i].Lint] {
 			names = append(names, tally.NameOf(n))
 		}

@@ -9,8 +9,7 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// NoticesOf returns the warnings of a scenario's validation with their kinds and names, in the same order. A warning with several
-// parts is represented by the first that isn't allowed, if any. Notices for all other parts follow at the end.
+// NoticesOf returns the warnings of a scenario's validation with their kinds and names, in the same order.
 func NoticesOf(s *schema.Scenario, warnings []schema.Problem) (all []Notice) {
 	kinds := kindsOf(s, warnings)
 	keyless := map[string]int{} // by broad name, the data files' warnings that have no column
@@ -20,7 +19,6 @@ func NoticesOf(s *schema.Scenario, warnings []schema.Problem) (all []Notice) {
 			keyless[warnname.Of(kinds[i].Kind)]++
 		}
 	}
-	var further []Notice
 	for i, p := range warnings {
 		parts, kind := partsOf(s, p, kinds[i]), kinds[i].Kind
 		broad := warnname.Of(kind)
@@ -31,11 +29,31 @@ func NoticesOf(s *schema.Scenario, warnings []schema.Problem) (all []Notice) {
 				}
 			}
 		}
-		first := max(slices.IndexFunc(parts, func(n Notice) bool { return !n.Allowed }), 0)
-		all = append(all, parts[first])
-		further = append(further, slices.Delete(parts, first, first+1)...)
+		all = append(all, combine(p, parts))
 	}
-	return append(all, further...)
+	return all
+}
+
+// combine returns one notice for all parts of a warning, because programs rely on the length of the lists of warnings.
+func combine(warning schema.Problem, parts []Notice) Notice {
+	if len(parts) == 1 {
+		return parts[0]
+	}
+	whole := parts[0]
+	whole.Text, whole.Line = textOf(warning), warning.Line
+	remaining := slices.DeleteFunc(slices.Clone(parts), func(n Notice) bool { return n.Allowed })
+	if 0 < len(remaining) && len(remaining) < len(parts) { // the warning's own text may be about an accepted part
+		whole = remaining[0]
+		if more := len(remaining) - 1; more > 0 {
+			whole.Text += fmt.Sprintf(" (and %d more)", more)
+		}
+	}
+	whole.Parts = &parts
+	return whole
+}
+
+func textOf(p schema.Problem) string {
+	return schema.Problem{Key: p.Key, Value: p.Value, Message: p.Message}.String()
 }
 
 // kindsOf returns a notice for each warning, with only its source, key and kind.
@@ -69,7 +87,7 @@ func partsOf(s *schema.Scenario, warning schema.Problem, n Notice) (all []Notice
 	if warning.Parts != nil {
 		parts = *warning.Parts
 	}
-	for i, p := range parts {
+	for _, p := range parts {
 		switch {
 		case p.Mistake == "":
 		case n.Source == FromDataFile:
@@ -77,10 +95,7 @@ func partsOf(s *schema.Scenario, warning schema.Problem, n Notice) (all []Notice
 		default:
 			n.Name = "scenario:" + p.Key + ":" + p.Mistake
 		}
-		if i > 0 { // kinds must be unique
-			n.Kind = n.Name
-		}
-		n.Text = schema.Problem{Key: p.Key, Value: p.Value, Message: p.Message}.String()
+		n.Text = textOf(p)
 		n.File, n.Line, n.Allowed = warning.File, p.Line, slices.Contains(s.AllowWarnings, n.Name)
 		all = append(all, n)
 	}

@@ -24,7 +24,7 @@ func reportedNames(t require.TestingT, file, text string, entries ...string) (na
 	s.AllowWarnings = entries
 	for _, n := range tally.Lints((*schema.Scenario)(s)) {
 		if !n.Allowed && n.Key == "" {
-			names = append(names, n.Name)
+			names = append(names, tally.NamesOf(n)...)
 		}
 	}
 	return names

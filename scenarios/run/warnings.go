@@ -30,6 +30,10 @@ type Notice struct {
 
 	Name      string `json:"name,omitempty"`       // for allow_warnings, unless that is Kind
 	AllowedBy string `json:"allowed_by,omitempty"` // the entry that accepts a lint, if it is broader than Name
+
+	// Parts are the mistakes that the warning combines, if there are several. Each has its own name.
+	// The pointer keeps notices comparable.
+	Parts *[]Notice `json:"parts,omitempty"`
 }
 
 // Problem returns the warning in the form that validation uses.

@@ -115,9 +115,10 @@ func TestCopiedPropertiesLeadToKeptTests(t *testing.T) {
 			onlyKept := test + " -rapid.checks=0"
 			why := regexp.MustCompile(`scenario (fails: .*)`).FindStringSubmatch(log)[1]
 			require.Contains(t, shell(t, 1, onlyKept), ".kept.toml "+why)
-			for _, correct := range []string{"flood", "path", "rule"} {
+			for _, correct := range []string{"flood", "path"} {
 				shell(t, 0, "FIXED="+correct+" "+test+" -rapid.checks=10")
 			}
+			shell(t, 0, "rm -r testdata && FIXED=rule "+test+" -rapid.checks=10") // the kept test needs a policy
 		})
 	}
 }

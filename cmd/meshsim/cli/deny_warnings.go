@@ -28,7 +28,9 @@ func (a *app) judgeWarnings(o *fileOutcome) {
 	}
 	var names, texts []string
 	for _, w := range o.warnings.remaining() {
-		names = append(names, strconv.Quote(tally.NameOf(w)))
+		for _, name := range tally.NamesOf(w) {
+			names = append(names, strconv.Quote(name))
+		}
 		texts = append(texts, w.Problem().String())
 	}
 	if len(names) == 0 {

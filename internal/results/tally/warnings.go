@@ -74,9 +74,31 @@ func (w Warning) String() string {
 // NameOf returns the name that accepts a warning. Measured ones, and those in older sweeps, have only a kind.
 func NameOf(w run.Notice) string { return cmp.Or(w.Name, warnname.Of(w.Kind)) }
 
+// PartsOf returns a notice for each mistake in the warnings.
+func PartsOf(warnings ...run.Notice) (parts []run.Notice) {
+	for _, w := range warnings {
+		if w.Parts == nil {
+			parts = append(parts, w)
+		} else {
+			parts = append(parts, *w.Parts...)
+		}
+	}
+	return parts
+}
+
+// NamesOf returns the names of a warning's mistakes. It omits the accepted ones, unless all are accepted.
+func NamesOf(w run.Notice) (names []string) {
+	for _, part := range PartsOf(w) {
+		if w.Allowed || !part.Allowed {
+			names = append(names, NameOf(part))
+		}
+	}
+	return names
+}
+
 // Named returns a warning as people see it: with its name after its text.
 func Named(w run.Notice) run.Notice {
-	w.Text += " [" + NameOf(w) + "]"
+	w.Text += " [" + strings.Join(NamesOf(w), "] [") + "]"
 	if w.Allowed {
 		w.Text += " (allowed)"
 	}
