@@ -111,7 +111,9 @@ func (s *Set) PassedOnRoutes() bool {
 // cutOffPairs returns the pairs that the latest evaluation has excused.
 func (c *condition) cutOffPairs() (most int) {
 	for _, n := range c.names {
-		most = max(most, n.cutOff)
+		if n.read {
+			most = max(most, n.cutOff)
+		}
 	}
 	return most
 }

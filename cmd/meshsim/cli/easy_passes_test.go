@@ -37,5 +37,7 @@ fault = [{ kind = "crash", nodes = "n1", at = "2s", until = "4s" }]
 expect = [{ eventually = "routing.converged", by = "1s" }]`)
 	assert.NotContains(t, meshsim("run", "s.toml").stdout, "cut off")
 	assert.Contains(t, meshsim("run", "s.toml", "--json", "--set", "fault[0].at=0s").stdout, `"cut_off_pairs":4`)
+	healed := `expect=[{always="routing.reachability == 1 or routing.converged"}]`
+	assert.NotContains(t, meshsim("run", "s.toml", "--set", healed).stdout, "cut off")
 	assert.NotContains(t, meshsim("run", "turncoat").stdout, "cut off", "only the liar is")
 }

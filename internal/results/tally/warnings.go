@@ -57,9 +57,22 @@ func (all *Warnings) Merge(others ...Warning) {
 			isBetterExample = w.Allowed
 		}
 		if isBetterExample {
-			*w = other
+			*w, other = other, *w
 		}
 		w.Runs = runs
+		w.addParts(other.Notice)
+	}
+}
+
+// addParts adds the mistakes that only another run has, because the points of a sweep may read different files.
+func (w *Warning) addParts(other run.Notice) {
+	parts := PartsOf(w.Notice)
+	for _, part := range PartsOf(other) {
+		isKnown := slices.ContainsFunc(parts, func(known run.Notice) bool { return known.Name == part.Name })
+		if !isKnown && part.Source == run.FromDataFile {
+			parts = append(parts, part)
+			w.Parts = &parts
+		}
 	}
 }
 

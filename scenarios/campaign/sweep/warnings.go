@@ -37,11 +37,22 @@ func noticesToStore(r *run.Result) []run.Notice {
 	notices := []run.Notice{}
 	for _, w := range r.AllWarnings {
 		if w.Source != run.FromRun || w.Allowed {
-			w.File, w.Line = "", 0
-			notices = append(notices, w)
+			notices = append(notices, withoutPlace(w))
 		}
 	}
 	return notices
+}
+
+func withoutPlace(w run.Notice) run.Notice {
+	w.File, w.Line = "", 0
+	if w.Parts != nil {
+		var parts []run.Notice
+		for _, part := range *w.Parts {
+			parts = append(parts, withoutPlace(part))
+		}
+		w.Parts = &parts
+	}
+	return w
 }
 
 // warningsOf returns all warnings of a stored run.
