@@ -119,9 +119,9 @@ expect = [{ at_end = "traffic.latency_ns.max == '45ms' and traffic.hops.max == 1
 func TestSweepNamesTheMistakesOfEveryPoint(t *testing.T) {
 	scenario(t, "s.toml", "version = 5\nduration = '1s'\ntopology = { kind = 'file', path = 'l.csv' }")
 	require.NoError(t, os.Mkdir("d", 0o777))
-	write(t, "l.csv", "source,target,latency,owner,colour\na,b,1ms,club,red\n")
+	write(t, "l.csv", "source,target,latency,owner,kit\na,b,1ms,club,red\n")
 	write(t, "d/l.csv", "source,target,latency,owner,los\na,b,1ms,club,60%\n")
 	got := meshsim(strings.Fields("sweep s.toml --vary topology.path=l.csv,d/l.csv --runs 1 --deny-warnings --json")...)
-	assert.Contains(t, got.stderr, `"file:l.csv:colour:unknown", "file:l.csv:los:unknown"`)
+	assert.Contains(t, got.stderr, `"file:l.csv:kit:unknown", "file:l.csv:los:unknown"`)
 	assert.NotContains(t, got.stdout, `"line":`, "places may differ between shards")
 }
