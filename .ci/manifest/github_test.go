@@ -59,7 +59,7 @@ func (r *runner) holds(condition string) bool {
 	holds := !r.failed || strings.Contains(condition, "()")
 	for term := range strings.SplitSeq(strings.Trim(condition, "${} "), " && ") {
 		switch words := strings.Fields(term); {
-		case term == "!cancelled()":
+		case term == "!cancelled()", term == "always()":
 		case term == "failure()":
 			holds = holds && r.failed
 		case len(words) == 3:
