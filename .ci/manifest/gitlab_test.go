@@ -9,6 +9,8 @@ import (
 
 type gitLabJob struct {
 	Extends, Image string
+	Timeout        string
+	Variables      map[string]string
 	Before         []string `json:"before_script"`
 	Script         []string
 	Rules          []map[string]string
