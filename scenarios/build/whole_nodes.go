@@ -6,10 +6,28 @@ import "meshsim/sim"
 // They are known once the world is built.
 func (b *Builder) WholeNodes() (ids []sim.NodeID) {
 	for id := range sim.NodeID(len(b.custom)) {
-		program := b.Programs.Of(id)
-		if b.IsReplaced(id) || program != nil && !program.App {
+		if b.isWhole(id) {
 			ids = append(ids, id)
 		}
 	}
 	return ids
+}
+
+// IdealRouters counts the nodes that get their routes from the whole topology, without learning them.
+// They are known once the world is built.
+func (b *Builder) IdealRouters() (count int) {
+	if b.Scenario.Routing.Strategy != "shortest_path" {
+		return 0
+	}
+	for id := range sim.NodeID(len(b.custom)) {
+		if !b.isWhole(id) && !b.custom[id].routing {
+			count++
+		}
+	}
+	return count
+}
+
+func (b *Builder) isWhole(id sim.NodeID) bool {
+	program := b.Programs.Of(id)
+	return b.IsReplaced(id) || program != nil && !program.App
 }

@@ -63,6 +63,7 @@ type seedResult struct {
 	shown     map[string]bool // see Coverage
 	warnings  tally.Warnings
 	cutOff    int            // see Report.CutOffPairs
+	ideal     bool           // see Report.IdealRouting
 	measured  tally.Warnings // for Report.Warnings
 	faults    *FaultReport   // nil if none were generated
 	attacks   *AttackReport  // likewise

@@ -43,6 +43,7 @@ func (c *Campaign) collectWarnings(o *seedResult) {
 		for _, r := range t.results {
 			o.warnings.Add(uint64(o.seed), "", r.AllWarnings)
 			o.cutOff = max(o.cutOff, tally.CutOffPairs(r))
+			o.ideal = o.ideal || r.IdealRouters > 0
 			o.measured.AddMeasured(uint64(o.seed), "", r.KeyedWarnings)
 		}
 	}

@@ -4,6 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+
 	"github.com/stretchr/testify/assert"
 )
 
@@ -40,4 +45,31 @@ expect = [{ eventually = "routing.converged", by = "1s" }]`)
 	healed := `expect=[{always="routing.reachability == 1 or routing.converged"}]`
 	assert.NotContains(t, meshsim("run", "s.toml", "--set", healed).stdout, "cut off")
 	assert.NotContains(t, meshsim("run", "turncoat").stdout, "cut off", "only the liar is")
+}
+
+func TestCommandsAgreeOnIdealRoutingWithCustomCode(t *testing.T) {
+	policyBelow := func(limit sim.NodeID) scenarios.Options {
+		return scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
+			if env.Self < limit {
+				return backwards{}, nil
+			}
+			return nil, nil
+		}}
+	}
+	for name, c := range map[string]struct {
+		code    scenarios.Options
+		isIdeal bool
+	}{
+		"policy on one node":  {policyBelow(1), true},
+		"policy on all nodes": {policyBelow(4), false},
+		"wrapper":             {scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }}, true},
+		"whole nodes":         {scenarios.Options{NewNode: func(world.NodeEnv) (mesh.Node, error) { return takesAll{}, nil }}, false},
+	} {
+		scenario(t, "s.toml", lineWithCrash)
+		for _, command := range []string{"run", "run --seeds 1..2", "sweep --runs 1", "fuzz --runs 1"} {
+			got := withCode(c.code, strings.Fields(command+" s.toml")...)
+			assert.Zero(t, got.status, got.stdout+got.stderr)
+			assert.Equal(t, c.isIdeal, strings.Contains(got.stdout, "idealised"), "%s: %s", name, command)
+		}
+	}
 }

@@ -38,7 +38,7 @@ func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Repor
 		a.reportFaults(p, c, r)
 	}
 	if !a.quiet {
-		if tally.HasIdealRouting(s) {
+		if r.IdealRouting {
 			p.Row("routing", tally.IdealRouting)
 		}
 		if r.CutOffPairs > 0 {

@@ -187,11 +187,11 @@ func (p *printer) fault(f *run.FaultResult, endNS int64) {
 	p.Row("fault", "%s %q, %s", f.Kind, f.Name, joinParts(": ", when, effect))
 }
 
-// idealRouting says which nodes use shortest_path, if any do.
-func (p *printer) idealRouting(s *scenarios.Scenario, wholeNodes int) {
-	if wholeNodes == 0 {
+// idealRouting says whether all nodes use shortest_path, or only some.
+func (p *printer) idealRouting(s *scenarios.Scenario, routers int) {
+	if m, err := s.Mesh(); err == nil && routers == len(m.Nodes) {
 		p.Row("routing", "shortest_path (idealised: every node knows the whole topology)")
-	} else if m, err := s.Mesh(); err == nil && wholeNodes < len(m.Nodes) {
+	} else {
 		p.Row("routing", tally.IdealRouting)
 	}
 }
@@ -199,8 +199,8 @@ func (p *printer) idealRouting(s *scenarios.Scenario, wholeNodes int) {
 // assumptions prints the defaults that users tend not to expect.
 func (p *printer) assumptions(s *scenarios.Scenario, r *scenarios.Result) {
 	p.Rows("code", r.Code)
-	if s.Routing.Strategy == "shortest_path" && !strings.Contains(r.Code, "policy ") {
-		p.idealRouting(s, len(r.WholeNodes))
+	if r.IdealRouters > 0 {
+		p.idealRouting(s, r.IdealRouters)
 	}
 	var random []*schema.Traffic
 	for i := range s.Traffic {

@@ -103,20 +103,19 @@ func (r *Results) Conclusion(differences []Difference) []string {
 // easyPassFindings says why passes may prove less than they seem to.
 func (r *Results) easyPassFindings() (lines []string) {
 	var splitRuns int64
-	var mostCutOff, idealPoints int
-	for i, point := range r.Points {
-		if r.Plan.Points[i].idealRouting {
-			idealPoints++
-		}
+	var mostCutOff int
+	someIdeal, allIdeal := false, true
+	for _, point := range r.Points {
 		for _, run := range point.Runs {
+			someIdeal, allIdeal = someIdeal || run.ideal, allIdeal && run.ideal
 			if run.cutOff > 0 {
 				splitRuns, mostCutOff = splitRuns+1, max(mostCutOff, run.cutOff)
 			}
 		}
 	}
-	if idealPoints == len(r.Points) {
+	if someIdeal && allIdeal {
 		lines = append(lines, "Routing is "+tally.IdealRouting+".")
-	} else if idealPoints > 0 {
+	} else if someIdeal {
 		lines = append(lines, "At some points, routing is "+tally.IdealRouting+".")
 	}
 	if splitRuns > 0 {

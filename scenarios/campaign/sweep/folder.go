@@ -47,8 +47,6 @@ type planFile struct {
 type pointFile struct {
 	ID     string   `json:"id"`
 	Values []string `json:"values"` // as TOML
-
-	IdealRouting bool `json:"ideal_routing,omitempty"`
 }
 
 // planFormat is the version of planFile.
@@ -66,7 +64,7 @@ func (p *Plan) encode(part shard.Shard, requested []string) ([]byte, error) {
 		for i, v := range point.Values {
 			values[i] = schema.FormatRaw(v)
 		}
-		f.Points = append(f.Points, pointFile{point.ID, values, point.idealRouting})
+		f.Points = append(f.Points, pointFile{point.ID, values})
 	}
 	text, err := json.MarshalIndent(f, "", " ")
 	return append(text, '\n'), err
@@ -137,7 +135,7 @@ func load(folder string) (*Plan, shard.Shard, error) {
 		for i, v := range point.Values {
 			values[i] = schema.ParseTOMLValue(v)
 		}
-		p.Points = append(p.Points, Point{Values: values, ID: point.ID, idealRouting: point.IdealRouting})
+		p.Points = append(p.Points, Point{Values: values, ID: point.ID})
 	}
 	return p, f.Shard, nil
 }

@@ -33,6 +33,7 @@ type Run struct {
 	bounded  []string // the metrics whose values unfinished work may still change
 	gap      tally.Gap
 	cutOff   int           // see tally.CutOffPairs
+	ideal    bool          // some nodes had idealised routing
 	warnings []run.Warning // the measured ones, unless they are allowed
 	notices  []run.Notice  // the others; nil if an older release stored the run
 
@@ -44,7 +45,7 @@ func (p *Plan) newRun(r *scenarios.Result) *Run {
 	run := &Run{
 		Verdict: r.Verdict, Digest: r.Digest, Values: p.metrics.Values(&r.Metrics),
 		bounded: p.metrics.Bounded(&r.Metrics), gap: tally.GapOf(r), warnings: r.KeyedWarnings, notices: noticesToStore(r),
-		cutOff: tally.CutOffPairs(r),
+		cutOff: tally.CutOffPairs(r), ideal: r.IdealRouters > 0,
 	}
 	p.setTimes(run, r.Expectations)
 	if r.Verdict != scenarios.Passed {
@@ -82,6 +83,7 @@ type journalLine struct {
 	Bounded  []string      `json:"bounded"`
 	Gap      tally.Gap     `json:"gap"`
 	CutOff   int           `json:"cut_off_pairs"`
+	Ideal    bool          `json:"ideal_routing"`
 	Warnings []run.Warning `json:"warnings"`
 	Notices  []run.Notice  `json:"notices"`
 
@@ -99,6 +101,7 @@ type runLine struct {
 	Bounded  []string       `json:"bounded,omitempty"`
 	Gap      tally.Gap      `json:"gap,omitzero"`
 	CutOff   int            `json:"cut_off_pairs,omitempty"`
+	Ideal    bool           `json:"ideal_routing,omitempty"`
 	Warnings []run.Warning  `json:"warnings,omitempty"`
 	Notices  []run.Notice   `json:"notices,omitzero"`
 
@@ -146,7 +149,8 @@ func readHistory(folder string, p *Plan) (history, error) {
 		case columns != nil:
 			if values := valuesOf(line.Values, columns, zeros); values != nil {
 				h.add(runKey{line.Point, line.Seed}, &Run{
-					Verdict: line.Verdict, Digest: line.Digest, Values: values, bounded: line.Bounded, gap: line.Gap, cutOff: line.CutOff,
+					Verdict: line.Verdict, Digest: line.Digest, Values: values, bounded: line.Bounded, gap: line.Gap,
+					cutOff: line.CutOff, ideal: line.Ideal,
 					warnings: line.Warnings, notices: line.Notices, unmet: line.Unmet, reproduce: storedCommand(line.Reproduce),
 				})
 			}
@@ -229,7 +233,11 @@ func (j *journal) add(key runKey, r *Run) error {
 	for i, column := range j.columns {
 		values[i] = r.Values[column]
 	}
-	return j.write(runLine{key.point, key.seed, r.Verdict, r.Digest, values, r.bounded, r.gap, r.cutOff, r.warnings, r.notices, r.unmet, r.reproduce})
+	return j.write(runLine{
+		Point: key.point, Seed: key.seed, Verdict: r.Verdict, Digest: r.Digest, Values: values,
+		Bounded: r.bounded, Gap: r.gap, CutOff: r.cutOff, Ideal: r.ideal,
+		Warnings: r.warnings, Notices: r.notices, Unmet: r.unmet, Reproduce: r.reproduce,
+	})
 }
 
 // write writes a line at once, so that lines of several processes don't mix.

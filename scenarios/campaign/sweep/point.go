@@ -9,7 +9,6 @@ import (
 	"strings"
 	"sync"
 
-	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/run"
@@ -22,8 +21,7 @@ type Point struct {
 	Values []any  // by key, as TOML has them
 	ID     string // hash of all that determines its runs besides the seed
 
-	scenario     *scenarios.Scenario
-	idealRouting bool // stored, because a merge has no scenario
+	scenario *scenarios.Scenario
 }
 
 func newPoint(s *scenarios.Scenario, set []string, values []any) (*Point, error) {
@@ -49,7 +47,7 @@ func newPoint(s *scenarios.Scenario, set []string, values []any) (*Point, error)
 		}
 		id += sum
 	}
-	return &Point{values, id, changed, tally.HasIdealRouting(changed)}, err
+	return &Point{values, id, changed}, err
 }
 
 // programSum is the hash of this program, which contains the Go code of its nodes.

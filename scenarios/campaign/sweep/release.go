@@ -3,6 +3,7 @@ package sweep
 import (
 	"fmt"
 
+	"meshsim/internal/output/human"
 	"meshsim/scenarios"
 )
 
@@ -42,5 +43,6 @@ func (r *Results) ReleaseNotes() (notes []string) {
 }
 
 func supersededNote(runs int) string {
-	return fmt.Sprintf("%d stored runs come from a different release and are run again; their results remain in %s", runs, journalName)
+	return fmt.Sprintf("repeating %s from a different release; the old results remain in %s",
+		human.PlainPlural(runs, "stored run", "stored runs"), journalName)
 }
