@@ -115,10 +115,9 @@ func (s *trustSurvey) noteUnconvinced(x subject) {
 		return
 	}
 	canCheck := slices.ContainsFunc(convictions, func(p mesh.ProofRecord) bool { return s.uncheckableFact(x.node, p) == "" })
-	excused := slices.ContainsFunc(s.recordOf(x).FailedProofs, func(p mesh.ProofRecord) bool { return p.Outcome == proofs.Excused })
-	switch {
-	case excused:
-		s.noteLimit("%s received a valid proof against %s, but its trust model did not block for it", node, peer)
+	switch ignored := ignoredProof(node, s.recordOf(x)); {
+	case ignored != "":
+		s.noteLimit("%s", ignored)
 		return
 	case !canCheck:
 		s.noteLimit(`%s can't check %q (known_by), so with trust.warnings = "proof" it ignores the proof against %s`,

@@ -61,7 +61,10 @@ func (s *trustSurvey) pairExample(reads []expect.Read) subject {
 			return e.Kind == trace.TrustUpdated && len(s.rolesOf(e.Node))+len(s.rolesOf(e.Peer)) == 0
 		}))
 	case s.counted != nil && r.Miss >= 0:
-		return s.explainLatest("the last case", s.counted)
+		const title = "the last case" // misleading if the run has more of them later
+		change := s.describeChange(s.counted)
+		s.hints.Reword(title+": "+change, change)
+		return s.explainLatest(title, s.counted)
 	}
 	cases := s.offendingPairs(reads)
 	switch {
@@ -142,12 +145,16 @@ func (s *trustSurvey) explainLatest(title string, e *trace.Event) subject {
 		return noPair
 	}
 	x := subject{e.Node, e.Peer}
-	s.add("%s: %s rated %s as %s at %v, because %s", title, s.name(x.node), s.name(x.peer), e.To, e.T, s.reason(e))
+	s.add("%s: %s", title, s.describeChange(e))
 	s.noteAccusation(e)
 	s.noteAccusation(s.addFall(x, e.Seq))
 	s.addUnreliable(append([]sim.NodeID{x.node, x.peer}, e.Voices...)...)
 	s.addDelays(x)
 	return x
+}
+
+func (s *trustSurvey) describeChange(e *trace.Event) string {
+	return fmt.Sprintf("%s rated %s as %s at %v, because %s", s.name(e.Node), s.name(e.Peer), e.To, e.T, s.reason(e))
 }
 
 // addDelays lists what may have held up a change of trust.

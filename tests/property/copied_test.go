@@ -109,6 +109,7 @@ func TestCopiedPropertiesLeadToKeptTests(t *testing.T) {
 			for verb, status := range map[string]int{"run": 4, "explain": 2, "report": 0} {
 				require.Contains(t, shell(t, status, "mine "+verb+" -q "+file), "only that test can detect", verb)
 			}
+			require.Contains(t, shell(t, 2, "mine explain "+file), "with --trust A B")
 
 			shell(t, 0, "mine "+regexp.MustCompile(`go run \. (explain .*)`).FindStringSubmatch(log)[1])
 			shell(t, 0, regexp.MustCompile(`meshsim keep .*`).FindString(log))

@@ -93,6 +93,10 @@ func (a *app) explain(cmd *cobra.Command, name string, f explainFlags) error {
 		repair = recordedRepair(p.Scenario, o)
 	}
 	done()
+	forPeople := !a.json && !a.quiet
+	if forPeople && errors.Is(err, rerun.ErrNothingFailed) && savedByGoTest(p.Scenario) {
+		err = errors.New("explain can't check the Go test's property; ask about the nodes that it names, with --trust A B or --route A B")
+	}
 	if err != nil {
 		a.printNotes(p.Notes)
 		return withFile(name, err)

@@ -117,10 +117,15 @@ func foundByGoTest(recorded failure.Recorded) bool {
 	return recorded.Kind == failure.Other || recorded.Kind == failure.Any
 }
 
+// savedByGoTest reports whether s, which may be nil, records a failure that only a Go test can detect.
+func savedByGoTest(s *scenarios.Scenario) bool {
+	return s != nil && s.Record != nil && failure.Read(s.Record.Failure, s.Record.Identity).OfGoTest()
+}
+
 // warnOfGoTest warns about the failure file of a Go test's own property. It does so even
 // under -q, because the run passes while the bug exists.
 func (a *app) warnOfGoTest(s *scenarios.Scenario) {
-	if s.Record != nil && failure.Read(s.Record.Failure, s.Record.Identity).OfGoTest() {
+	if savedByGoTest(s) {
 		a.stderrLine("warning: a Go test saved this file, and only that test can detect its failure (%s); "+
 			"this command can't tell whether it is fixed", trace.Brief(s.Record.Failure))
 	}

@@ -5,6 +5,7 @@ import "slices"
 
 // Hints say how to shorten one explanation.
 type Hints struct {
+	Reason  string            // the likeliest reason, which follows the answer's first line; may be empty
 	Split   string            // how faults have split the mesh, which follows the answer; may be empty
 	Answers map[string]string // lines of the answer, and their forms for people, such as with rounded values
 	Cases   map[string]int    // titles of the accounts that list similar cases, and how many of those are worth showing
@@ -37,6 +38,9 @@ func (h Hints) ForPeople(answer []string) (lines []string) {
 		case !slices.Contains(answer, reworded):
 			lines = append(lines, reworded)
 		}
+	}
+	if h.Reason != "" {
+		lines = slices.Insert(lines, min(1, len(lines)), h.Reason)
 	}
 	if h.Split != "" {
 		lines = append(lines, h.Split)

@@ -47,7 +47,8 @@ func ForShrunkFile(r *campaign.Repair) []string {
 		return nil
 	}
 	advice := cmp.Or(r.Fix, r)
-	if advice.OriginalSet == nil || Flags(advice) == "" || len(advice.Set) == 0 || slices.Equal(advice.Set, advice.OriginalSet) {
+	hasBoth := advice.OriginalSet != nil && len(advice.Set) > 0
+	if !hasBoth || Flags(advice) == "" || slices.Equal(advice.Set, advice.OriginalSet) {
 		return nil
 	}
 	return []string{"that is for the original scenario; the shrunk one needs " + setFlags(advice.Set)}
@@ -80,6 +81,10 @@ func withFlags(r *campaign.Repair) string {
 	text := r.String()
 	if len(r.Causes) == 1 && r.Causes[0].Was != "" && r.Original != "" {
 		text += " (it is " + r.Causes[0].Was + ")"
+	}
+	namesAdversary := slices.ContainsFunc(r.Causes, func(c campaign.Cause) bool { return c.Kind == "adversary" })
+	if namesAdversary && r.Original != "" { // its name lists nodes that shrinking may have removed
+		text += " (named as before shrinking)"
 	}
 	if len(r.Alternatives) > 0 {
 		text += " (or with the default " + strings.Join(r.Alternatives, " or ") + ")"
