@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/clock"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
@@ -27,6 +28,7 @@ type inertNode struct{}
 func (inertNode) Step(clock.Time, *mesh.Input, *mesh.Outbox) {}
 
 func TestFuzzGeneratesAdversaries(t *testing.T) {
+	testsize.FullOnly(t)
 	const text = `version = 5
 duration = "8s"
 topology = { kind = "full", nodes = 4 }

@@ -114,6 +114,7 @@ func TestFailureIsSmallAndExplained(t *testing.T) {
 // A mesh that is made small for a user's policy is one on which built-in nodes keep the
 // property. Otherwise it would end before anything can arrive.
 func TestOthersPassTheSmallest(t *testing.T) {
+	testsize.FullOnly(t)
 	allArrive := func(r *scenarios.Result) error {
 		if late := r.Metrics.Traffic.Sent - r.Metrics.Traffic.Delivered; late > 0 {
 			return fmt.Errorf("%d messages do not arrive", late)
@@ -136,6 +137,7 @@ func TestOthersPassTheSmallest(t *testing.T) {
 
 // A property in Go is enough; the file then records its words.
 func TestPropertyInGo(t *testing.T) {
+	testsize.FullOnly(t)
 	r := try(t, func(r *recorder) {
 		meshtest.Check(r, scenarios.Options{}, func(t *rapid.T) *scenarios.Scenario {
 			return meshtest.Scenarios(meshtest.Limits{}).Draw(t, "scenario")

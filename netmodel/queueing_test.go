@@ -85,6 +85,7 @@ func TestMD1(t *testing.T) {
 // TestMD1CheckDetectsSlowService: the check detects a transmitter that works at 0.98 of
 // its rate.
 func TestMD1CheckDetectsSlowService(t *testing.T) {
+	testsize.FullOnly(t)
 	assert.False(t, md1Agrees(t, unitRate/100*98))
 }
 

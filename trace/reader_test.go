@@ -80,6 +80,7 @@ func TestReaderOfAFilteredTrace(t *testing.T) {
 }
 
 func TestReaderNeedsAHeader(t *testing.T) {
+	testsize.FullOnly(t)
 	for file, want := range map[string]string{
 		"":                                   "not a trace: the file is empty",
 		"\x7fELF":                            "not a trace: line 1: the header must be a JSON object",

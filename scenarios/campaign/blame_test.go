@@ -54,6 +54,7 @@ func blame(t *testing.T, text string, b campaign.Blamer) *campaign.Blame {
 }
 
 func TestBlame(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	got := blame(t, severed+"[[expect]]\nat_end = \"traffic.delivery_ratio >= 0.9\"\n", campaign.Blamer{})
 	assert.True(t, got.Done)
@@ -103,6 +104,7 @@ func TestBlameNeedsAFailure(t *testing.T) {
 }
 
 func TestBlameDatesNothingAfterTheFailure(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const pair = `version = 5
 duration = "10s"

@@ -56,6 +56,7 @@ at_end = "drops.loss == 0"
 
 // Failures of one signature are one entry and one file, which fails alone.
 func TestFailuresAreMerged(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	s, err := scenarios.LoadBytes([]byte(sad), "sad.toml")
 	require.NoError(t, err)

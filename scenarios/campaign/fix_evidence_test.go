@@ -54,7 +54,7 @@ func TestTheFixIsASettingOfAProtocol(t *testing.T) {
 		quick              bool
 	}{
 		{"lossy-detour", "c – d", "routing.metric=etx", true},
-		{"small-window", "link.latency", "session.window=256", true},
+		{"small-window", "link.latency", "session.window=256", false},
 		{"blocked-relay", "lie n6", "routing.strategy=link_state", false},
 		{"storm", "link.latency", "routing.damping=true", false},
 	} {

@@ -59,6 +59,7 @@ expect = [{ always = "drops.loss == 0" }]`))
 }
 
 func TestFasterHellosRepairSilentBreaks(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	blamed, err := campaign.Blamer{}.Blame(parseWhole(t, `version = 5
 duration = "30s"

@@ -65,11 +65,7 @@ func TestOraclesGetAMillionEvents(t *testing.T) {
 
 func TestPrefixRaisesNoFalseAlarm(t *testing.T) {
 	t.Parallel()
-	seeds := sim.Seed(4)
-	if testsize.Full {
-		seeds = 100
-	}
-	for seed := range seeds {
+	for seed := range sim.Seed(testsize.Pick(2, 100)) {
 		ran, found, _ := oracle.Examine(CloseUp(seed, int(seed%4)), drawnOracles(), oracle.Options{MaxEvents: 1 + int(seed*397%2000)})
 		assert.Empty(t, found.Detail, "seed %d", seed)
 		oracle.Release(ran)

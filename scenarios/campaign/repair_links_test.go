@@ -69,6 +69,7 @@ expect = [{ at_end = "traffic.delivery_ratio > '85%' && traffic.latency_ns.p50 <
 }
 
 func TestAnUnnoticedDeadPeerNeedsAShorterTimeout(t *testing.T) {
+	testsize.FullOnly(t)
 	const deadPeer = `version = 5
 duration = "6s"
 topology = { kind = "line", nodes = 2 }

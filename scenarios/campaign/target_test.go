@@ -134,6 +134,7 @@ func TestAnotherFailureIsRefused(t *testing.T) {
 
 // A campaign reports the first failed expectation of the list, which need not fail first.
 func TestCampaignSavesTheFailureThatItReports(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	c := Campaign{Scenario: recording(t, ""), Seed: 3, Runs: 2}
 	r, err := c.Run()

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"meshsim/internal/testkit/testsize"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -139,6 +141,7 @@ func anyWord(random *rand.Rand, list string) string {
 }
 
 func TestGeneratedTrackTables(t *testing.T) {
+	testsize.FullOnly(t)
 	for seed := range uint64(60) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		var rows, want, got []string

@@ -180,6 +180,7 @@ func listed(t *testing.T, name, metric string) (steps []Step, events map[uint64]
 }
 
 func TestOnlyFalseAcceptancesAreListed(t *testing.T) {
+	testsize.FullOnly(t)
 	steps, events := listed(t, "testdata/false-claims.toml", "claims.false_accepted")
 	var claims []string
 	for _, step := range steps {

@@ -8,11 +8,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 )
 
 func TestExplainDefences(t *testing.T) {
+	testsize.FullOnly(t)
 	const (
 		block = `action=[{at="1s",node="honest",kind="block",peer="adversaries"}]`
 		warn  = `action=[{at="2s",node="n1",kind="warn",peer="n0",subject="n2"}]`

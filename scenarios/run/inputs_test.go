@@ -146,6 +146,7 @@ traffic = [{ from = "a", to = "b", interval = "300ms" }]`,
 }
 
 func TestTrackedInputsAgreeWithEveryInstant(t *testing.T) {
+	testsize.FullOnly(t)
 	covered := map[string]int{}
 	for seed := range sim.Seed(testsize.Pick(30, 300)) {
 		s := swarm.CloseUp(seed, int(seed))
@@ -169,7 +170,7 @@ func TestTrackedInputsAgreeWithEveryInstant(t *testing.T) {
 	}
 	t.Log(covered)
 	require.NotEmpty(t, covered)
-	if testsize.Pick(true, false) { // too few seeds to cover everything
+	if !testsize.AllExamples { // too few seeds to cover everything
 		return
 	}
 	require.NotZero(t, covered["radio"])

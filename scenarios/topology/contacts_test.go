@@ -13,6 +13,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -193,6 +194,7 @@ func TestContactsAfterTheEnd(t *testing.T) {
 // between two of a link there is a gap. MeshAt has the links whose contacts cover
 // the instant.
 func TestMergedContactsAgainstNaiveTwin(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		text := "source,target,start,end,direction\n"

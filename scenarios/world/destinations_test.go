@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
 )
 
@@ -26,6 +27,7 @@ func toOneOf(n int) *Destinations {
 // statistic, whose mean is n − 2 and whose variance is twice that. The seed was chosen
 // beforehand.
 func TestPickIsUniform(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, n := range []int{2, fewNodes, fewNodes + 1, 64, 65, 1000} {
 		d, counts, messages := toOneOf(n), make([]int, n), uint64(200*n)
 		for i := range messages {

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
@@ -56,6 +57,7 @@ func runChecked(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *scena
 }
 
 func TestCarelessCodeRunsLikeCarefulCodeOrIsTold(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct {
 		name, scenario string
 		version        int
@@ -184,6 +186,7 @@ type errorLog struct {
 func (l *errorLog) Errorf(format string, args ...any) { l.text += fmt.Sprintf(format, args...) }
 
 func TestMeshtestFindsDisturbingProbes(t *testing.T) {
+	testsize.FullOnly(t)
 	s, o := load(t, 4, probed), scenarios.Options{NewPolicy: (&user{point: "probe"}).options().NewPolicy}
 	twice, search := &errorLog{T: t}, &errorLog{T: t}
 	meshtest.SameTwice(twice, s, o)

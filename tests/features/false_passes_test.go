@@ -8,11 +8,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 )
 
 // Each expectation that must not pass has a neighbour that must, so that no rule is too strict.
 func TestBorderlineVerdicts(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const (
 		drain    = "[measure]\ndrain = '3s'\n"

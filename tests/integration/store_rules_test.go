@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -60,6 +61,7 @@ func block(node, peer, at string) string {
 }
 
 func TestRules(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const all, none = "traffic.delivered == 3", "traffic.delivered == 0"
 	type set = []string

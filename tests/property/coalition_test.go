@@ -28,6 +28,7 @@ import (
 // The first two guarantees against coalitions in docs/protocols.md: no truthful node is accused, and no node
 // accepts a claim that it knows to be false.
 func TestCoalitionsCannotOverruleKnowledge(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	tempted := 0
 	meshtest.CheckProperty(t, scenarios.Options{}, deceptionScenario, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {

@@ -21,6 +21,7 @@ import (
 // With default timers, trust converges on slow links and leaves room for messages, however often nodes
 // state their facts. See "Pacing" in docs/spec/protocols.md.
 func TestPacedTrustFitsSlowLinks(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	meshtest.CheckProperty(t, scenarios.Options{}, slowMesh, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
 		return nil, func(r *scenarios.Result) error { return checkTrustAndDelivery(s, r) }

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
@@ -19,6 +20,7 @@ import (
 // Loss and a partition only delay trust. Every level ends at the trust closure, which is computed
 // from the nodes' knowledge without simulating a message.
 func TestTrustReachesTheClosure(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	options := scenarios.Options{}
 	meshtest.CheckProperty(t, options, quorumScenario, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {

@@ -27,6 +27,7 @@ var (
 
 // TestLinks follows the links of all pages to files and headings of the repository.
 func TestLinks(t *testing.T) {
+	testsize.FullOnly(t)
 	followed := 0
 	require.NoError(t, filepath.WalkDir(".", func(page string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || filepath.Ext(page) != ".md" {

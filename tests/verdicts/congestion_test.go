@@ -67,6 +67,7 @@ func TestEstimatesIncludeTrustAndKnowPacing(t *testing.T) {
 }
 
 func TestRunsWarnOfBusyChannelsAndUnsentLies(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []struct{ set, want string }{
 		{slowRadio, "most of the load, so set trust.pacing = true"},
@@ -136,6 +137,7 @@ func TestAShortRunShowsAJamButAPacedStartIsNone(t *testing.T) {
 }
 
 func TestCausesNameBottlenecksAndWaitingRequests(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []struct{ set, want, not string }{
 		{thinWires, `link n.->n. was full.*mainly .*--set trust.pacing=true`, "its turn"},

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 )
 
@@ -19,6 +20,7 @@ func loadWithProfile(t *testing.T, text, rows string) *scenarios.Scenario {
 
 // In each case, an outage from 5 s to 20 s makes the slowest latency long. The second one begins at 60 s.
 func TestAnEarlierOutageDoesNotExcuseALaterOne(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const (
 		line = `version = 5

@@ -111,6 +111,7 @@ func TestBroadcastsCountForEachReceiver(t *testing.T) {
 }
 
 func TestReasonsAreThoseOfTheRun(t *testing.T) {
+	testsize.FullOnly(t)
 	s := builtIn(t, "abilene-partition")
 	s.Routing.Strategy = "flood"
 	metrics, tables := exportRun(t, s, "messages")

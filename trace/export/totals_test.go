@@ -25,7 +25,7 @@ var generated = flag.Int("scenarios", 0, "number of scenarios for TestTotalsOfGe
 
 // docs/reference/exports.md lists the deliberate differences between tables and metrics.
 func TestTotalsOfGeneratedScenarios(t *testing.T) {
-	left := max(*generated, testsize.Pick(3, 20))
+	left := max(*generated, testsize.Pick(1, 20))
 	for seed := sim.Seed(1); left > 0; seed++ {
 		s := swarm.CloseUp(seed, int(seed)%swarm.CloseUps)
 		if seed%5 == 0 && !swarm.FullSize(seed) {

@@ -74,9 +74,8 @@ func TestLegendSaysThatUnsentMessagesCount(t *testing.T) {
 // The page counts by itself, message by message; the metrics of the run are the model.
 func TestPageAgreesWithTheResult(t *testing.T) {
 	quick := map[string]bool{
-		"claim-partition": true, "detour": true, "forgetful-claims": true, "heartbeat": true, "liars-partition": true,
-		"moon-rovers": true, "overloaded-peer": true, "routing-geant": true, "slander-relayed": true, "swizzle": true,
-		"web4-handshake": true,
+		"claim-partition": true, "detour": true, "forgetful-claims": true, "heartbeat": true,
+		"moon-rovers": true, "overloaded-peer": true, "web4-handshake": true,
 	}
 	for _, e := range scenarios.Library() {
 		t.Run(e.Name, func(t *testing.T) {

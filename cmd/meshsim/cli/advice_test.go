@@ -76,6 +76,7 @@ expect = [{ at_end = "traffic.latency_ns.max < '100ms'" }]
 `
 
 func TestSuggestedCommandKeepsAssumptions(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", wantsSpeed+`topology = { kind = "file", path = "net.csv" }`)
 	write(t, "net.csv", "source,target,latency\na,b,1\n")
 	require.Equal(t, exitPassed, meshsim("run", "s.toml").status)

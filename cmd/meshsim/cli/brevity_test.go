@@ -9,6 +9,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/campaignview"
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios/campaign"
 )
 
@@ -25,6 +26,7 @@ adversary = [{ nodes = ["n0"], behaviour = "lie", at = "3s" }]
 expect = [{ at_end = "trust.detection_ratio == 1" }]`
 
 func TestManySeedsFitTheScreen(t *testing.T) {
+	testsize.FullOnly(t)
 	text := "version = 5\nduration = '2s'\ntopology = { kind = 'line', nodes = 4 }\ntraffic = [{ rate = '50/s' }]\n"
 	for i := range 30 {
 		text += fmt.Sprintf("[[expect]]\nname = 'step %d'\neventually = 'traffic.delivered > %[1]d'\n", i)
@@ -47,6 +49,7 @@ func TestManySeedsFitTheScreen(t *testing.T) {
 }
 
 func TestPassingFuzzIsBrief(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", "version = 5\nduration = '2s'\ntopology = { kind = 'ring', nodes = 4 }\ntraffic = [{ rate = '50/s' }]")
 	const command = "fuzz s.toml --faults=crash,pause --runs 3"
 	got := meshsim(strings.Fields(command)...)

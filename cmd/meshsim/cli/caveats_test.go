@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"meshsim/internal/testkit/testsize"
+
 	"github.com/stretchr/testify/assert"
 )
 
@@ -55,6 +57,7 @@ func TestADeliveryCheckCoversOnlyItsOwnMessages(t *testing.T) {
 }
 
 func TestOptimisticRouteChecksGetAWarning(t *testing.T) {
+	testsize.FullOnly(t)
 	const flood = `routing = { strategy = "flood", max_hops = 2 }`
 	for _, tt := range []struct {
 		setting, check string

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
@@ -13,6 +14,7 @@ import (
 )
 
 func TestEasyPassesSayWhy(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 duration = "20s"
 topology = { kind = "line", nodes = 4 }
@@ -48,6 +50,7 @@ expect = [{ eventually = "routing.converged", by = "1s" }]`)
 }
 
 func TestCommandsAgreeOnIdealRoutingWithCustomCode(t *testing.T) {
+	testsize.FullOnly(t)
 	policyBelow := func(limit sim.NodeID) scenarios.Options {
 		return scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
 			if env.Self < limit {

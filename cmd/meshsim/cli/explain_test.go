@@ -85,6 +85,7 @@ func TestExplainEvent(t *testing.T) {
 }
 
 func TestInspectCommand(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "sad.toml", failing)
 	require.Equal(t, 1, meshsim("run", "sad.toml", "--trace", "thin.jsonl", "--trace-level", "summary").status)
 	for _, file := range []string{"sad.toml", "thin.jsonl"} {

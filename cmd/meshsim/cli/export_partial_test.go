@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/trace"
 	"meshsim/trace/export"
 )
@@ -38,6 +39,7 @@ func rowsWithout(t *testing.T, text, columns string) (rows []string) {
 }
 
 func TestExportRerunsALowerLevelOrNamesTheUnreliableColumns(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", lossyFlood)
 	for _, level := range []trace.Level{trace.LevelSummary, trace.LevelProtocol} {
 		run := meshsim("run", "s.toml", "--trace", "t.jsonl", "--trace-level", level.String(), "--json")

@@ -28,6 +28,7 @@ func column(t *testing.T, file, name string) (numbers []float64) {
 }
 
 func TestSweepFormulas(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "line.toml", brokenLine)
 	sweep := func(folder string, more ...string) outcome {
 		return meshsim(append([]string{"sweep", "line.toml", "--runs", "2", "--vary", "traffic[0].count=2,4", "-o", folder}, more...)...)

@@ -18,6 +18,7 @@ traffic = [{ rate = "5/s" }]
 `
 
 func TestFuzzFaults(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "ring.toml", faultless)
 	write(t, "vacuous.toml", faultless+`expect = [{ always = "traffic.sent > 0", while = "traffic.sent > 1000" }]`)
 	for _, c := range []struct {

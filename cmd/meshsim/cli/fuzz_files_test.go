@@ -54,6 +54,7 @@ func TestPageOfAReceivedFileStartsNoProgram(t *testing.T) {
 }
 
 func TestPageOfAFailedSeed(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", strings.Replace(failing, `"sad"`, `"-sad"`, 1))
 	assert.Equal(t, exitFailed, process(t, nil, "run", "s.toml", "--seeds", "3..4", "--html", "-q").status)
 	assert.FileExists(t, "_sad-3.html")

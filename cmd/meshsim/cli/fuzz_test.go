@@ -35,6 +35,7 @@ func TestFuzzInAProcess(t *testing.T) {
 // What failed is one entry and one file for each signature, which runs again as it
 // says.
 func TestFuzzOfAScenario(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "sad.toml", failing)
 	got := meshsim("fuzz", "sad.toml", "--runs", "4", "--attempts", "30", "--out", "found", "--json")
 	assert.Equal(t, 1, got.status, got.stderr)

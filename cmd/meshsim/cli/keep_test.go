@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
 	"meshsim/internal/testkit/testsize"
 )
 
@@ -114,6 +115,7 @@ record.failure = ""`)
 }
 
 func TestKeepRefusesANameThatRunWouldRefuse(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "sad.toml", failing)
 	meshsim("run", "sad.toml")
 	for name, file := range map[string]string{"a\tb": "a_b.kept.toml", "a.gotest": "a.gotest.kept.toml"} {

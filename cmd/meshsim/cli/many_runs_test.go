@@ -133,6 +133,7 @@ func TestHarmfulFaultsKeepFuzzFromPassing(t *testing.T) {
 }
 
 func TestGeneratedFaultsHitMeasuredMessages(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", relayed+`expect = [{ at_end = "traffic.lost == 0" }]`+"\nmeasure.warmup = \"7s\"")
 	args := strings.Fields("fuzz s.toml --faults --runs 10 --fail-fast --attempts 1")
 	assert.Equal(t, exitFailed, meshsim(args...).status)

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"meshsim/internal/testkit/testsize"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -91,6 +93,7 @@ action = [
 }
 
 func TestRangesInLinks(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 duration = "1s"
 topology = { kind = "links", nodes = 6 }

@@ -97,6 +97,7 @@ expect = [{ at_end = "traffic.availability >= '99%'" }]`)
 }
 
 func TestSplitMeshIsCalledSplit(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	write(t, "line.toml", `version = 5
 duration = "2s"

@@ -24,6 +24,7 @@ func pageOf(t *testing.T, name string) string {
 }
 
 func TestReport(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	got := meshsim("report", "abilene-partition")
 	assert.Equal(t, outcome{0, "abilene-partition-42.html\n", "abilene-partition: passed  (seed 42)\n"}, got)
@@ -88,6 +89,7 @@ func TestReportOfAFailedTrace(t *testing.T) {
 
 // The trace of another engine is shown as far as it goes.
 func TestReportOfAForeignTrace(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	require.Equal(t, 0, meshsim("run", "detour", "--trace", "run.jsonl").status)
 	text, err := os.ReadFile("run.jsonl")

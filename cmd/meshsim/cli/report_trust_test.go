@@ -84,6 +84,7 @@ func exportChanges(t *testing.T, file string) (all exportedChanges) {
 
 // html/template takes an attribute such as data-one for an event handler, and puts its value in quotes.
 func TestTheTrustLegendHasPlainVerbs(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", distantLiar)
 	meshsim("report", "s.toml", "--out", "s.html")
 	page, err := os.ReadFile("s.html")

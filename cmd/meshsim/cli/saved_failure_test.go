@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
@@ -34,6 +35,7 @@ esac; done`)
 }
 
 func TestSavedFailureOfAProgram(t *testing.T) {
+	testsize.FullOnly(t)
 	restarts(t, `echo '{"report":{"ok":0}}'`)
 	got := process(t, nil, "fuzz", "s.toml", "--seed", "3", "--runs", "2", "--attempts", "3", "--out", "fails")
 	require.Equal(t, exitFailed, got.status, got.stderr)
@@ -65,6 +67,7 @@ func TestSavedFailureOfAProgram(t *testing.T) {
 }
 
 func TestErrorOfAProgramKeepsItsDigits(t *testing.T) {
+	testsize.FullOnly(t)
 	restarts(t, `echo 'KeyError: 42' >&2; exit 1`)
 	assert.Contains(t, process(t, nil, "fuzz", "s.toml", "--runs", "1", "--attempts", "1").stdout, "program: KeyError: 42:")
 	const file = "restarts-1.fail.toml"
@@ -84,6 +87,7 @@ func withCode(code scenarios.Options, args ...string) outcome {
 }
 
 func TestSavedPanicNeedsItsNodes(t *testing.T) {
+	testsize.FullOnly(t)
 	for name, newPolicy := range map[string]func(world.NodeEnv) (mesh.ForwardingPolicy, error){
 		"in the run":         func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return lost{crash: true}, nil },
 		"in the constructor": func(world.NodeEnv) (mesh.ForwardingPolicy, error) { panic("no policy 99") },

@@ -5,11 +5,14 @@ import (
 	"strings"
 	"testing"
 
+	"meshsim/internal/testkit/testsize"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
 func TestShrinkCommand(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "sad.toml", strings.Replace(failing, "seed = 3", "seed = 4", 1)) // which shrinks to seed 2
 	got := meshsim("shrink", "sad.toml", "--out", "small")
 	assert.Equal(t, 0, got.status, got.stderr)

@@ -251,6 +251,7 @@ func TestSweepOfFlows(t *testing.T) {
 }
 
 func TestStrictSweep(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 duration = "2s"
 topology = { kind = "line", nodes = 2 }
@@ -288,6 +289,7 @@ traffic = [{ name = "=data", from = "base", to = "mast", rate = "5/s" }]
 `
 
 func TestSweepSaysWhatItReused(t *testing.T) {
+	testsize.FullOnly(t)
 	restarts(t, `. ./imported.sh`)
 	sweep := func(flags ...string) outcome {
 		return meshsim(append([]string{"sweep", "s.toml", "--runs", "2", "--set", "ties=random"}, flags...)...)

@@ -57,6 +57,7 @@ func TestRunsWithRandomTiesLeaveNoTrace(t *testing.T) {
 }
 
 func TestSingleRunNotesThatNamesDecideTies(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "biased.toml", diamond+blackhole)
 	write(t, "honest.toml", diamond)
 	const note = "simultaneous events are ordered by node name"

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
+	"meshsim/internal/testkit/testsize"
 )
 
 func topologyJSON(t *testing.T, args ...string) (v graphview.View) {
@@ -93,6 +94,7 @@ func TestWeakPointFlags(t *testing.T) {
 }
 
 func TestSweepRanksEachCrash(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 duration = "2s"
 topology = { kind = "line", nodes = 4 }

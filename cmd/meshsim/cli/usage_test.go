@@ -171,6 +171,7 @@ func TestEveryCommandHasHelp(t *testing.T) {
 }
 
 func TestEnvironmentSetsFlags(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "sad.toml", failing)
 	t.Setenv("MESHSIM_SEED", "11")
 	t.Setenv("MESHSIM_QUIET", "true")

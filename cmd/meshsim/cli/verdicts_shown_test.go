@@ -11,6 +11,7 @@ import (
 )
 
 func TestCommandsShowUnsentMessages(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 duration = "30s"
 topology = { kind = "line", nodes = 3 }

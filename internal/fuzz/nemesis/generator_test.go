@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -61,6 +62,7 @@ func TestEveryKindHasARow(t *testing.T) {
 
 // The scenario's own faults take up to two nodes down. The events of a run show which nodes are down.
 func TestFaultsRespectTheModel(t *testing.T) {
+	testsize.FullOnly(t)
 	base := load(t, `topology = { kind = "full", nodes = 6 }
 node = [{ id = "n4", start = "1s" }]
 fuzz = { max_down = 2, spare = ["n5"] }

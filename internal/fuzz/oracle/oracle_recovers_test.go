@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/fuzz/swarm"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
@@ -26,6 +27,7 @@ func TestRecoveryIsNotDemandedAfterALostIdentity(t *testing.T) {
 
 // In this scenario, faults make stores repeat messages that a small seen_max has forgotten.
 func TestRecoversIgnoresBlocksForReplays(t *testing.T) {
+	testsize.FullOnly(t)
 	s := swarm.DraftCloseUp(2101, 1).UpToLatest().FilledIn()
 	require.Equal(t, "malicious", s.Trust.OnReplay)
 	o, _ := Named("oracle recovers")

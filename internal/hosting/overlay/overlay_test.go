@@ -16,6 +16,8 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"meshsim/internal/testkit/testsize"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -140,6 +142,7 @@ func TestPatchFitsInstalledGo(t *testing.T) {
 }
 
 func TestToolchainInModuleCache(t *testing.T) {
+	testsize.FullOnly(t)
 	if runtime.GOOS == "windows" {
 		t.Skip("symbolic links need a privilege")
 	}
@@ -215,6 +218,7 @@ func TestNewestPatchFits(t *testing.T) {
 }
 
 func TestPrintedSettingsSelectTheOverlay(t *testing.T) {
+	testsize.FullOnly(t)
 	env := installedGo(t)
 	env.GOFLAGS = "-trimpath -tags=mine"
 	var settings strings.Builder

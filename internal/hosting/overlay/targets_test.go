@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"meshsim/internal/testkit/testsize"
+
 	"github.com/stretchr/testify/require"
 )
 
@@ -40,6 +42,7 @@ func TestOnlyCommandsGetTheGuest(t *testing.T) {
 
 // The dry run also fails if the guest imports net, or a package that isn't embedded.
 func TestInstallWarnsOfAnOrdinaryBinary(t *testing.T) {
+	testsize.FullOnly(t)
 	if runtime.GOOS == "windows" {
 		t.Skip("binaries have other names")
 	}
@@ -58,6 +61,7 @@ func TestInstallWarnsOfAnOrdinaryBinary(t *testing.T) {
 }
 
 func TestOnlyCommandsAreTrimmed(t *testing.T) {
+	testsize.FullOnly(t)
 	env, cache := installedGo(t), t.TempDir()
 	env.GOOS, env.GOARCH = "linux", "amd64"
 	enterModule(t)

@@ -84,8 +84,8 @@ func TestAgreesWithTheMetricsOfBuiltIns(t *testing.T) {
 	testsize.FullOnly(t)
 	for i, e := range scenarios.Library() {
 		t.Run(e.Name, func(t *testing.T) {
-			if i%8 != 3 {
-				testsize.FullOnly(t)
+			if i%8 != 3 && !testsize.AllExamples {
+				t.Skip("long; run without the tag brief")
 			}
 			agree(t, builtIn(t, e.Name))
 		})
@@ -114,6 +114,7 @@ func TestAgreesWithTheMetricsOfStores(t *testing.T) {
 }
 
 func TestDuplicatesOfAFloodAreNotTheCause(t *testing.T) {
+	testsize.FullOnly(t)
 	s := builtIn(t, "abilene-partition")
 	s.Routing.Strategy = "flood"
 	got := agree(t, s)

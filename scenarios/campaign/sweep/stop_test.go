@@ -24,6 +24,7 @@ func TestStopNeedsVariance(t *testing.T) {
 
 // The first ten seeds of this scenario deliver everything.
 func TestStopDoesNotMissARareOutage(t *testing.T) {
+	testsize.FullOnly(t)
 	r, err := (&Sweep{Plan: planOfFile(t, "rare-outage.toml"), Folder: t.TempDir()}).Run()
 	require.NoError(t, err)
 	s := r.Summary(0, slices.Index(r.Metrics(), "traffic.delivery_ratio"))

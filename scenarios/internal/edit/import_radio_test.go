@@ -9,11 +9,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
 func TestImportRadios(t *testing.T) {
+	testsize.FullOnly(t)
 	town := "name,lat,lon\n"
 	for i := range 12 { // a grid with 3 to 4 km between neighbours
 		town += fmt.Sprintf("hill%d,%.2f,%.2f\n", i, 47+0.03*float64(i/4), 8+0.05*float64(i%4))

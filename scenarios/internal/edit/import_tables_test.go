@@ -98,6 +98,7 @@ func TestRadioLinkTables(t *testing.T) {
 }
 
 func TestColumnsSetKeys(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for text, want := range map[string]string{
 		"name,lat,lon,power,gain,role\nhill,50.1,9.2,27,6.5,router\n":                         `power = "27dBm" gain = "6.5dB" role = "router"`,

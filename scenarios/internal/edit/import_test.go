@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
@@ -156,6 +157,7 @@ func passes(t require.TestingT, s *scenarios.Scenario) *scenarios.Result {
 
 // Awkward networks pass too once they are imported.
 func TestImportedScenariosPass(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	line := "graph { n0"
 	for i := 1; i < 400; i++ {

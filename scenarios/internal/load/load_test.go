@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -75,6 +76,7 @@ type failing struct{}
 func (failing) Read([]byte) (int, error) { return 0, errors.New("cable pulled") }
 
 func TestBuiltIns(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	require.NotEmpty(t, scenarios.Library())
 	for _, entry := range scenarios.Library() {

@@ -5,11 +5,13 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 )
 
 // TestKeptEnvelopes checks the ways in which the program of n1 can send on later what it got.
 func TestKeptEnvelopes(t *testing.T) {
+	testsize.FullOnly(t)
 	const broadcast = "[[traffic]]\nfrom = \"n0\"\nto = \"*\"\ninterval = \"1s\"\nstart = \"5s\"\ncount = 1\n"
 	for _, c := range []struct {
 		name, behaviour, more string
