@@ -29,6 +29,12 @@ func CheckTracks(s *scenarios.Scenario, m *topology.Mesh, area schema.Area) stri
 	for i := range s.Nodes {
 		given[s.Nodes[i].ID] = &s.Nodes[i]
 	}
+	namedBy := slices.Repeat([]int{-1}, len(m.Nodes)) // by node: the entry that names it, or -1
+	for k, walk := range walks {
+		for _, node := range m.Named(walk.Nodes.IDs) {
+			namedBy[node] = k
+		}
+	}
 	walkers := make([]int64, len(walks)) // by entry: the nodes whose tracks agree with it
 	for i := range m.Nodes {
 		n := &m.Nodes[i]
@@ -42,11 +48,7 @@ func CheckTracks(s *scenarios.Scenario, m *topology.Mesh, area schema.Area) stri
 		if own := given[n.ID]; own != nil && own.X != nil {
 			w.start = point{X: int64(*own.X), Y: int64(*own.Y)}
 		}
-		namesNode := func(name string) bool {
-			node, known := m.Lookup(name)
-			return known && int(node) == i
-		}
-		named := slices.IndexFunc(walks, func(walk schema.RandomWaypoint) bool { return slices.ContainsFunc(walk.Nodes.IDs, namesNode) })
+		named := namedBy[i]
 		problem, agrees := w.check(track, nil), false
 		for k := range walks {
 			if named >= 0 && k != named {
