@@ -70,3 +70,10 @@ func TestTheFixIsASettingOfAProtocol(t *testing.T) {
 		})
 	}
 }
+
+func TestAFaultThatOnlyHarmsTheMiniatureIsNoCause(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	s := causeCase(t, "harmless-crash")
+	assert.Equal(t, []string{"adversary=[]"}, campaign.Repairer{}.Repair(s, runWith(t, s)).Set)
+}
