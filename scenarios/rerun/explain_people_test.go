@@ -51,7 +51,7 @@ handshake = { auto = "all", tries = 1 }`
 		model    trust.Model
 		want     string
 	}{
-		{load(t, needsVotes), ignoresQuorums{}, `most recently "g" at 4.*"quorum" from 2 voters \(n[13], n[13]\)`},
+		{load(t, needsVotes), ignoresQuorums{}, `most recently "g" at 4.*confirmed by 2 voters \(n[13], n[13]\)`},
 		{confiding(t, 5, "facts", allKnow, n0Lies, "trust.met > 0"), deaf{}, `^.*\nn2 received a valid proof against n0`},
 		{load(t, neverMeet), nil, "their handshake is pausing"},
 	} {

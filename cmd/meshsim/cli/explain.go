@@ -241,7 +241,7 @@ func (p *printer) step(s *rerun.Step, indent string) {
 	}
 	p.Line("  %14s  %-8s %s%s", at, number, indent, p.Wording(s.Text, s.Readable()))
 	for _, b := range s.Because {
-		p.Line("  %14s  %8s %sbecause of %s", "", "", indent, b)
+		p.Line("  %14s  %8s %scause: %s", "", "", indent, b)
 	}
 	for i := range s.Grounds {
 		p.step(&s.Grounds[i], indent+"    ")

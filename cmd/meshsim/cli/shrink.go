@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -121,6 +122,12 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 	return a.reportShrunk(p, s, got, file)
 }
 
+// namesNodes reports whether the text of a repair, which may be nil, lists nodes.
+func namesNodes(r *campaign.Repair) bool {
+	isAdversary := func(c campaign.Cause) bool { return c.Kind == "adversary" }
+	return r != nil && (r.Split != "" || slices.ContainsFunc(r.Causes, isAdversary))
+}
+
 // reportShrunk prints the result of shrinking, which has been saved in the file.
 func (a *app) reportShrunk(p *printer, original *scenarios.Scenario, got *campaign.Shrunk, file string) error {
 	p.Line("%s: %s", p.Paint("failed"), got.Title())
@@ -134,6 +141,9 @@ func (a *app) reportShrunk(p *printer, original *scenarios.Scenario, got *campai
 		}
 	}
 	p.repair("  ", got.Repair)
+	if namesNodes(got.Repair) && !a.quiet {
+		p.Line("  these lines name the nodes as they were before shrinking")
+	}
 	p.shrinkingCaveats("  ", got.Repair)
 	if got.Scenario.Seed != original.Seed && !a.quiet {
 		p.Line("  shrinking changed the seed from %d to %d, which the file's name shows", original.Seed, got.Scenario.Seed)

@@ -82,9 +82,8 @@ func withFlags(r *campaign.Repair) string {
 	if len(r.Causes) == 1 && r.Causes[0].Was != "" && r.Original != "" {
 		text += " (it is " + r.Causes[0].Was + ")"
 	}
-	namesAdversary := slices.ContainsFunc(r.Causes, func(c campaign.Cause) bool { return c.Kind == "adversary" })
-	if namesAdversary && r.Original != "" { // its name lists nodes that shrinking may have removed
-		text += " (named as before shrinking)"
+	if len(r.Causes) == 1 && r.Causes[0].Vacuous && !r.Causes[0].NoSubject {
+		text += " (another check becomes vacuous)"
 	}
 	if len(r.Alternatives) > 0 {
 		text += " (or with the default " + strings.Join(r.Alternatives, " or ") + ")"

@@ -116,7 +116,7 @@ func (r *Results) easyPassFindings() (lines []string) {
 	if someIdeal && allIdeal {
 		lines = append(lines, "Routing is "+tally.IdealRouting+".")
 	} else if someIdeal {
-		lines = append(lines, "At some points, routing is "+tally.IdealRouting+".")
+		lines = append(lines, "In some runs, routing is "+tally.IdealRouting+".")
 	}
 	if splitRuns > 0 {
 		lines = append(lines, fmt.Sprintf("In %s, up to %s.", human.Plural(splitRuns, "run", "runs"), tally.DescribeCutOff(mostCutOff)))
