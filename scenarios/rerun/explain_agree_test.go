@@ -130,6 +130,9 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 	for _, name := range names {
 		for _, warmup := range warmups {
 			t.Run(name+"/"+warmup.String(), func(t *testing.T) {
+				if warmup > 0 && !strings.HasPrefix(name, "testdata/") {
+					testsize.ExtraExample(t)
+				}
 				s := scenarioNamed(t, name)
 				s.Measure.Warmup = warmup
 				checkCounts(t, s, trace.AllTraffic, seen)

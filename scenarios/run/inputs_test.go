@@ -124,7 +124,7 @@ fault = [{ kind = "crash", nodes = "n4", at = "4s", until = "6s" }, { kind = "pa
 routing.max_hops = 3
 `
 	for _, name := range []string{"flood", "gossip", "epidemic"} {
-		for seed := range sim.Seed(5) {
+		for seed := range sim.Seed(testsize.Pick(1, 5)) {
 			s := loadText(t, mesh+fmt.Sprintf("routing.strategy = %q", name)).WithSeed(seed)
 			for percent := 20; percent < 100; percent += 2 {
 				guard := fmt.Sprintf("routing.reachability > '%d%%'", percent)

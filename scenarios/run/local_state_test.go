@@ -90,7 +90,7 @@ func TestLocalStateAgreesWithEveryInstant(t *testing.T) {
 	testsize.FullOnly(t)
 	for name, code := range localCode {
 		t.Run(name, func(t *testing.T) {
-			for seed := range 12 {
+			for seed := range testsize.Pick(3, 12) {
 				s := loadVersion5(t, restlessMesh(seed))
 				s.Expects = []schema.Expect{{Settles: "routing.converged"}}
 				for i, guard := range []string{oddPairs("route(a, #).up"), "routing.converged", "envelope.hops == 1 && routing.reachability > 0.5"} {

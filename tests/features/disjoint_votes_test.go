@@ -147,7 +147,7 @@ func TestSybilsOnFewerNodesThanTheQuorumNeverWin(t *testing.T) {
 			"trust.model=" + rapid.SampledFrom([]string{"state_machine", "beta"}).Draw(t, "model"),
 		}
 	})
-	for i := range 30 { // fewer than rapid.Check would run
+	for i := range testsize.Pick(10, 30) { // fewer than rapid.Check would run
 		settings := attacks.Example(i)
 		r := runJudging(t, backedLie, scenarios.Options{}, settings...)
 		require.Empty(t, r.violated, settings)

@@ -66,8 +66,11 @@ lock = false
 func TestThroughputAgainstClosedForms(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	for _, row := range givenRows(t, "theory/access.csv") {
+	for i, row := range givenRows(t, "theory/access.csv") {
 		t.Run(fmt.Sprintf("%s/G=%s/a=%s", row["case"], row["load_G"], cmp.Or(row["a"], "0")), func(t *testing.T) {
+			if i%3 != 0 {
+				testsize.ExtraExample(t)
+			}
 			frameTimes := int(offeredFrames / row.number(t, "load_G"))
 			m := runChannel(t, loadChannel(t, accessScenario(t, row, time.Duration(frameTimes)*frameTime)), 1)
 			require.GreaterOrEqual(t, m.Traffic.Sent, int64(100_000))

@@ -61,13 +61,14 @@ func TestMatrix(t *testing.T) {
 				switch {
 				case *everything:
 					m.checkNetwork(c, "crash", "isolate")
+				case !testsize.AllExamples && n%7 >= 2: // a prime, so that the sample mixes all settings
 				case c.broadcast || n%2 == 0: // an isolated spur would miss broadcasts
 					m.checkNetwork(c, "crash")
 				default:
 					m.checkNetwork(c, "isolate")
 				}
 			}
-			if t.Logf("%+v", m.tally); !*everything {
+			if t.Logf("%+v", m.tally); testsize.AllExamples && !*everything {
 				assert.Equal(t, tallies[s.name], m.tally)
 			}
 		})

@@ -80,7 +80,7 @@ func TestPageAgreesWithTheResult(t *testing.T) {
 	for _, e := range scenarios.Library() {
 		t.Run(e.Name, func(t *testing.T) {
 			if !quick[e.Name] {
-				testsize.FullOnly(t)
+				testsize.ExtraExample(t)
 			}
 			c, r := collect(t, e.Name)
 			want := r.Metrics.Traffic

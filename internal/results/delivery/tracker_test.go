@@ -84,8 +84,8 @@ func TestAgreesWithTheMetricsOfBuiltIns(t *testing.T) {
 	testsize.FullOnly(t)
 	for i, e := range scenarios.Library() {
 		t.Run(e.Name, func(t *testing.T) {
-			if i%8 != 3 && !testsize.AllExamples {
-				t.Skip("long; run without the tag brief")
+			if i%8 != 3 {
+				testsize.ExtraExample(t)
 			}
 			agree(t, builtIn(t, e.Name))
 		})

@@ -24,7 +24,7 @@ func TestExplicitRunsTheSame(t *testing.T) {
 		}
 		t.Run(entry.Name, func(t *testing.T) {
 			if i%8 != 7 {
-				testsize.FullOnly(t)
+				testsize.ExtraExample(t)
 			}
 			s, err := scenarios.Load(nil, entry.Name)
 			require.NoError(t, err)
