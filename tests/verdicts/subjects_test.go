@@ -93,6 +93,7 @@ func TestCheckWithoutItsSubjectIsVacuous(t *testing.T) {
 		{twoStatements + shortLie, caught, expect.Vacuous, "could have lied"},
 		{twoStatements + `adversary = [{ nodes = "n3", behaviour = "lie", at = "3s", until = "8s" }]`, `at_end = "trust.met_liars == 3"`, expect.Passed, ""},
 		{twoStatements + `adversary = [{ nodes = "n3", behaviour = "sybil", count = 2 }]`, caught, expect.Vacuous, "use trust.trusted_liars"},
+		{silent + `adversary = [{ nodes = "n3", behaviour = "blackhole" }]`, `at_end = "trust.trusted_liars == 0"`, expect.Passed, ""},
 	} {
 		r := resultOf(t, c.text, c.check)
 		assert.Equal(t, c.verdict, r.Verdict, c.check)
@@ -139,4 +140,15 @@ func TestComparisonWithTheEndOfARangeIsWarnedOf(t *testing.T) {
 	s := scenariotest.V5.MustParse(t, twoFlows+`expect = [{ at_end = "traffic.flows.far.delivered >= 0 && memory.completeness < 90" }]`)
 	assert.Contains(t, scenariotest.Warnings(s), "always true, because it is never negative")
 	assert.Contains(t, scenariotest.Warnings(s), "for a percentage write '90%'")
+}
+
+func TestCheckOfConnectedNodesDoesNotExcuseOtherLosses(t *testing.T) {
+	t.Parallel()
+	const mesh = `topology = { kind = "line", nodes = 4 }
+adversary = [{ nodes = "n2", behaviour = "blackhole" }]
+traffic = [{ from = "n0", to = ["n1", "n3"], rate = "10/s" }]`
+	for metric, want := range map[string]string{"delivery_ratio": expect.Passed, "connected.delivery_ratio": expect.Vacuous} {
+		r := resultOf(t, mesh, `at_end = "traffic.latency_ns.max < '1s' and traffic.`+metric+` > 0.2"`)
+		assert.Equal(t, want, r.Verdict, metric)
+	}
 }
