@@ -140,10 +140,10 @@ func (a *app) reportShrunk(p *printer, original *scenarios.Scenario, got *campai
 			p.Line("  only the attack is shrunk; the network, traffic and defences stay as they are")
 		}
 	}
-	p.repair("  ", got.Repair)
-	if namesNodes(got.Repair) && !a.quiet {
-		p.Line("  these lines name the nodes as they were before shrinking")
+	if namesNodes(got.Repair) && got.Attack == nil && !a.quiet {
+		p.Line("  the following may name nodes that shrinking has removed")
 	}
+	p.repair("  ", got.Repair)
 	p.shrinkingCaveats("  ", got.Repair)
 	if got.Scenario.Seed != original.Seed && !a.quiet {
 		p.Line("  shrinking changed the seed from %d to %d, which the file's name shows", original.Seed, got.Scenario.Seed)
