@@ -53,7 +53,7 @@ func TestSampleOfMatrix(t *testing.T) {
 func TestMatrix(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	for _, s := range shapes {
+	for i, s := range shapes {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
 			m := matrix{T: t}
@@ -61,13 +61,14 @@ func TestMatrix(t *testing.T) {
 				switch {
 				case *everything:
 					m.checkNetwork(c, "crash", "isolate")
-				case !testsize.AllExamples && n%7 >= 2: // a prime, so that the sample mixes all settings
+				case !testsize.AllExamples && (n+i)%3 != 0: // each shape samples different strategies
 				case c.broadcast || n%2 == 0: // an isolated spur would miss broadcasts
 					m.checkNetwork(c, "crash")
 				default:
 					m.checkNetwork(c, "isolate")
 				}
 			}
+			assert.Positive(t, m.blocked)
 			if t.Logf("%+v", m.tally); testsize.AllExamples && !*everything {
 				assert.Equal(t, tallies[s.name], m.tally)
 			}

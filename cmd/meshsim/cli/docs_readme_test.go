@@ -50,7 +50,7 @@ func TestExamplesSurviveGeneratedFaults(t *testing.T) {
 	const passed = "fuzz: passed"
 	runCommand(t, dir, "meshsim scenario new trust.toml --example trust", omitted)
 	runCommand(t, dir, "meshsim fuzz turncoat --faults --runs "+testsize.Pick("2", "5")+allOracles+" | grep -o '^"+passed+"'", passed)
-	runCommand(t, dir, "meshsim fuzz trust.toml --faults --runs "+testsize.Pick("1", "2"+allOracles)+" | grep -o '^"+passed+"'", passed)
+	runCommand(t, dir, "meshsim fuzz trust.toml --faults --runs "+testsize.Pick("1", "2")+allOracles+" | grep -o '^"+passed+"'", passed)
 }
 
 // readmeExample returns a new folder with the README's reroute.toml.
