@@ -187,9 +187,9 @@ func (p *printer) fault(f *run.FaultResult, endNS int64) {
 	p.Row("fault", "%s %q, %s", f.Kind, f.Name, joinParts(": ", when, effect))
 }
 
-// idealRouting says whether all nodes use shortest_path, or only some.
-func (p *printer) idealRouting(s *scenarios.Scenario, routers int) {
-	if m, err := s.Mesh(); err == nil && routers == len(m.Nodes) {
+// idealRouting says which nodes use shortest_path.
+func (p *printer) idealRouting(r *scenarios.Result) {
+	if allBuiltIn := r.Code == "" && len(r.WholeNodes) == 0; allBuiltIn {
 		p.Row("routing", "shortest_path (idealised: every node knows the whole topology)")
 	} else {
 		p.Row("routing", tally.IdealRouting)
@@ -200,7 +200,7 @@ func (p *printer) idealRouting(s *scenarios.Scenario, routers int) {
 func (p *printer) assumptions(s *scenarios.Scenario, r *scenarios.Result) {
 	p.Rows("code", r.Code)
 	if r.IdealRouters > 0 {
-		p.idealRouting(s, r.IdealRouters)
+		p.idealRouting(r)
 	}
 	var random []*schema.Traffic
 	for i := range s.Traffic {
