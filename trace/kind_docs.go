@@ -13,7 +13,7 @@ var kindDocs = [kindCount]string{
 	EnvelopeForwarded:   "the node forwards a packet received from peer",
 	EnvelopeDelivered:   "an envelope reaches a destination for the first time, via peer",
 	EnvelopeDropped:     "a packet is dropped",
-	RouteChanged:        "the node's route to a destination changes",
+	RouteChanged:        "the node's route to a destination changes; under shortest_path also at whole nodes, which ignore that route",
 	ExpectationFailed:   "an `[[expect]]` fails; not part of the digest",
 	NodeDown:            "the node crashes, or an adversary abandons this id",
 	HandshakeStarted:    "the node starts a handshake with peer",

@@ -32,8 +32,9 @@ type Report struct {
 	AllWarnings tally.Warnings `json:"all_warnings,omitempty"`
 	Warnings    tally.Warnings `json:"warnings,omitempty"`
 
-	CutOffPairs  int  `json:"cut_off_pairs,omitempty"` // the most that a passing routing.converged has excused in a run
-	IdealRouting bool `json:"-"`                       // nodes of Campaign.Scenario got their routes from the whole topology
+	CutOffPairs    int  `json:"cut_off_pairs,omitempty"` // the most that a passing routing.converged has excused in a run
+	IdealRouting   bool `json:"-"`                       // nodes of Campaign.Scenario got their routes from the whole topology
+	UncheckedLoops bool `json:"-"`                       // they had custom routing, but no check for loops
 
 	Omissions []Omission  `json:"omissions,omitempty"` // checks that were left out
 	Sizes     []SizeRange `json:"sizes,omitempty"`     // of each seed's large scenario; nil for Campaign.Scenario
@@ -118,6 +119,7 @@ func (r *Report) add(o *seedResult) {
 	r.AllWarnings.Merge(o.warnings...)
 	r.CutOffPairs = max(r.CutOffPairs, o.cutOff)
 	r.IdealRouting = r.IdealRouting || o.ideal
+	r.UncheckedLoops = r.UncheckedLoops || o.skipsLoops
 	r.Warnings.Merge(o.measured...)
 	r.Coverage.add(o.shown)
 	for _, omitted := range o.omissions {

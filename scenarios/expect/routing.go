@@ -27,7 +27,8 @@ var routingNames = []routingName{
 	},
 	{
 		NameDoc: NameDoc{"routing.converged", "true or false",
-			"every running node has a working route to each node that the current links connect it to, and no route to any other"},
+			"every running node has a working route to each node that the current links connect it to; " +
+				"under `link_state` and `distance_vector`, only a custom policy may have a route to any other"},
 		signature: new(func() bool), inputs: onRoutes, read: (*Set).routesConverged,
 	},
 	{

@@ -56,11 +56,12 @@ type eventFormatter struct {
 
 	blockTimeout time.Duration // of sessions; 0 if the scenario is unknown
 	etx          bool          // the routing metric is ETX
+	hasPolicy    bool          // custom code chooses next hops for the built-in node
 	loops        loopFinder
 }
 
 func newEventFormatter(names []string) *eventFormatter {
-	return &eventFormatter{names: names, faults: map[uint64]string{}, blockActions: map[uint64]sim.NodeID{}}
+	return &eventFormatter{names: names, faults: map[uint64]string{}, blockActions: map[uint64]sim.NodeID{}, loops: newLoopFinder(names)}
 }
 
 // formatter returns an eventFormatter that knows the scenario.
@@ -71,7 +72,8 @@ func (p *RecordedRun) formatter() *eventFormatter {
 		s.blockTimeout = p.Scenario.Session.BlockTimeout
 		s.etx = effective.UsesETX((*schema.Scenario)(p.Scenario))
 		s.hasRadio = radiosOf(p.Scenario, p.Names)
-		s.loops = p.loopFinder()
+		s.hasPolicy = p.options.Code().Over(p.Scenario.Code()).NewPolicy != nil
+		s.loops.readScenario(p)
 	}
 	return s
 }
@@ -92,6 +94,7 @@ func radiosOf(s *scenarios.Scenario, names []string) map[sim.NodeID]bool {
 }
 
 func (s *eventFormatter) observe(e *trace.Event) {
+	s.loops.observe(e)
 	if e.Kind == trace.Action && e.What == "block" {
 		s.blockActions[e.Seq] = e.Peer
 	}
@@ -191,6 +194,9 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 			place += " → " + peer
 		}
 		place += ": "
+	}
+	if report, ok := s.routeReport(e); ok {
+		return place + s.reportWords(report)
 	}
 	return place + s.words(e)
 }
@@ -297,11 +303,17 @@ func (s *eventFormatter) dropped(e *trace.Event) string {
 		}
 		return "lost: it arrives at " + node + ", which is down"
 	case trace.HopLimit:
-		return fmt.Sprintf("%s drops it: the hop limit is reached after %s", node, linkCount(hops))
+		return fmt.Sprintf("%s drops it: the hop limit is reached after %s", node, linkCount(hops)) + s.loopNote(s.loops.ofDrop(e))
 	case trace.Loop:
 		return fmt.Sprintf("%s drops it: it has already passed through its destination %s", node, s.name(e.Destination))
 	case trace.NoRoute:
-		return fmt.Sprintf("%s drops it: there is no route to %s", node, s.name(e.Destination)) + s.loopNote(s.loops.ofDrop(e))
+		if loop := s.loops.ofDrop(e); loop != nil {
+			return fmt.Sprintf("%s drops it: its route to %s leads back", node, s.name(e.Destination)) + s.loopNote(loop)
+		}
+		if s.hasPolicy && hops > 0 {
+			return fmt.Sprintf("%s drops it: no next hop to %s is usable and unvisited", node, s.name(e.Destination))
+		}
+		return fmt.Sprintf("%s drops it: there is no route to %s", node, s.name(e.Destination))
 	case trace.UnknownPeer:
 		return fmt.Sprintf("%s drops it: %s is an unknown peer", node, s.name(e.Destination))
 	case trace.Blocked:

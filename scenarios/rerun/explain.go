@@ -138,9 +138,8 @@ func ExplainDrop(p *RecordedRun, seq uint64) (*Explanation, error) {
 	for _, b := range last[0].Because {
 		x.Answer = append(x.Answer, "because of "+b)
 	}
-	if drop.Reason == trace.NoRoute && drop.Destination != sim.Everyone {
-		node, destination := w.name(drop.Node), w.name(drop.Destination)
-		before, err := p.routeChanges(fmt.Sprintf("earlier changes on the route from %s to %s", node, destination), node, destination, drop.T)
+	if w.blamesRoute(drop) && drop.Destination != sim.Everyone {
+		before, err := p.changesBeforeDrop(drop)
 		if err != nil {
 			return nil, err
 		}

@@ -13,27 +13,39 @@ import (
 	"meshsim/trace"
 )
 
-// routeChanges describes the changes on the route from a to b until a time. For routes
+// causeLog holds the cause of each event, by number. Numbers start at 1, so it begins with a placeholder.
+type causeLog []uint64
+
+func (l *causeLog) add(e *trace.Event) {
+	if e.Seq == uint64(len(*l)) {
+		*l = append(*l, e.Cause)
+	}
+}
+
+// routeChanges describes the changes on the route from a to b until a time, or how a loop on it formed. For routes
 // that nodes learn, it also says what caused each change.
 func (p *RecordedRun) routeChanges(title, a, b string, until clock.Time) (CausalChain, error) {
 	w := p.watchRoute(a, b, until)
-	learns := p.Scenario != nil && p.Scenario.Routing.Learns()
-	causes := []uint64{0} // by event number
+	id := func(name string) sim.NodeID { return sim.NodeID(slices.Index(p.Names, name)) }
+	loops, causes := newLoopWatch(w.eventFormatter, id(a), id(b)), causeLog{0}
 	r, err := p.play(eventSink(func(e *trace.Event) {
-		w.Emit(e)
-		if learns && e.Seq == uint64(len(causes)) {
-			causes = append(causes, e.Cause)
+		if w.Emit(e); e.T <= until {
+			loops.add(e)
+			causes.add(e)
 		}
 	}))
 	if err != nil {
 		return CausalChain{}, err
 	}
+	if loops.loop != nil {
+		return p.describeLoop(loops, causes)
+	}
 	w.events = where(w.events, func(e trace.Event) bool { return !p.isUnusedRoute(r, &e) })
 	account := w.describe(title, w.events)
-	if !learns {
+	if learns := r != nil && (r.CustomRouting || p.Scenario.Routing.Learns()); !learns {
 		return account, nil
 	}
-	origins, err := p.routeCauses(w, causes)
+	origins, err := p.routeCauses(w.events, causes)
 	for i := range account.Steps {
 		if because := origins[account.Steps[i].Seq]; because != nil {
 			account.Steps[i].Because = because
@@ -46,16 +58,21 @@ func (p *RecordedRun) routeChanges(title, a, b string, until clock.Time) (Causal
 // last message received, and the start of the chain of causes. A chain that starts with
 // a node_up consists of timers, each set by the one before: then a neighbour fell
 // silent, or an advert expired.
-func (p *RecordedRun) routeCauses(w *eventRecorder, causes []uint64) (map[uint64][]string, error) {
+func (p *RecordedRun) routeCauses(events []trace.Event, causes causeLog) (map[uint64][]string, error) {
+	s := p.formatter()
 	chains, wanted := map[uint64][]uint64{}, map[uint64]bool{}
-	for i := range w.events {
-		if e := &w.events[i]; e.Kind == trace.RouteChanged {
+	for i := range events {
+		e := &events[i]
+		if _, isRoute := s.routeDestination(e); isRoute {
 			for seq := e.Seq; seq != 0 && seq < uint64(len(causes)); seq = causes[seq] {
 				chains[e.Seq], wanted[seq] = append(chains[e.Seq], seq), true
 			}
 		}
 	}
-	o := &causeCollector{eventFormatter: w.eventFormatter, wanted: wanted, texts: map[uint64]string{}, nodeUps: map[uint64]clock.Time{},
+	if len(chains) == 0 || p.Scenario == nil {
+		return nil, nil
+	}
+	o := &causeCollector{eventFormatter: s, wanted: wanted, texts: map[uint64]string{}, nodeUps: map[uint64]clock.Time{},
 		lastHello: map[[2]sim.NodeID]clock.Time{}, helloInterval: p.Scenario.Routing.Hello,
 		deadInterval: effective.DeadInterval((*schema.Scenario)(p.Scenario))}
 	if _, err := p.play(o); err != nil {

@@ -75,14 +75,14 @@ func TestLoopRecipeFailsAndIsExplained(t *testing.T) {
 	const loop = " (routing loop: n0 → n1 → n0)"
 	static, stale := explain(staticLoop, scenarios.Options{}), explain(brokenRing, withStaleOrigin)
 	assert.Contains(t, static, "no_route at n1"+loop)
-	assert.Contains(t, static, "there is no route to n2"+loop)
+	assert.Contains(t, static, "its route to n2 leads back"+loop)
 	assert.Contains(t, stale, "duplicate at n0"+loop)
 	assert.Contains(t, stale, "n0 drops it as a duplicate"+loop)
 	assert.NotContains(t, explain(staticDeadEnd, scenarios.Options{}), "routing loop")
 
 	route, err := rerun.ExplainRoute(past(t, load(t, staticLoop)), "n0", "n2", time.Second)
 	require.NoError(t, err)
-	assert.Contains(t, textOf(route), "n1 has no usable next hop"+loop)
+	assert.Contains(t, textOf(route), "the next hops to n2 form a loop: n1 → n0 → n1")
 }
 
 func TestLoopCounterWarns(t *testing.T) {

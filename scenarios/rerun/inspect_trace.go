@@ -118,6 +118,7 @@ func (p *RecordedRun) tracedNodes(ids []string) (nodes []sim.NodeID, err error) 
 
 // tracedState is a sink that rebuilds the state of a mesh from the events up to a time.
 type tracedState struct {
+	formatter *eventFormatter
 	header    *trace.Header
 	until     clock.Time
 	observers trace.Observers
@@ -134,6 +135,8 @@ type tracedState struct {
 
 // tracedNode is the state of a node as last recorded. The maps are by peer or destination.
 type tracedNode struct {
+	reportsRoutes bool // with custom events, so those of kind route_changed come from an unused strategy
+
 	down       bool
 	linksDown  map[sim.NodeID]bool
 	routes     map[sim.NodeID]sim.NodeID
@@ -148,7 +151,7 @@ func newTracedState(h *trace.Header, c *world.Config, until clock.Time) *tracedS
 	ledger := trace.NewLedger(len(h.Names), c.SeenMax)
 	s := &tracedState{
 		header: h, until: until, digest: trace.NewDigest(h.Names), complete: h.Complete(), faults: []string{}, nodes: make([]tracedNode, len(h.Names)),
-		mayHaveLies: len(c.Dishonest) > 0,
+		mayHaveLies: len(c.Dishonest) > 0, formatter: newEventFormatter(h.Names),
 		observers: trace.Observers{
 			Ledger: ledger, Metrics: trace.NewMetrics(ledger, metrics), Conservation: trace.NewConservation(ledger, h.Names), Effects: trace.NewEffects(),
 			HopLimit: trace.NewHopLimitCheck(c.MaxHops, h.Names), NoRevisit: trace.NewNoRevisit(ledger, h.Names, c.Dishonest...),
@@ -187,7 +190,9 @@ func (s *tracedState) Emit(e *trace.Event) {
 	} else if usable && peers.Reads(e.Kind) {
 		peers.Emit(e)
 	}
-	switch {
+	switch report, isReport := s.formatter.routeReport(e); {
+	case isReport:
+		s.nodes[e.Node].setOwnRoute(report.Destination, report.Next)
 	case e.Kind == trace.FaultBegin:
 		s.faults = append(s.faults, e.Name)
 	case e.Kind == trace.FaultEnd:
@@ -214,6 +219,13 @@ func namesItsNodes(e *trace.Event) bool {
 	return e.Node >= 0 && (e.Peer >= 0 || e.Kind < trace.SessionOpen || e.Kind > trace.SessionDrop)
 }
 
+func (n *tracedNode) setOwnRoute(destination, next sim.NodeID) {
+	if !n.reportsRoutes {
+		n.reportsRoutes, n.routes = true, nil
+	}
+	put(&n.routes, destination, next)
+}
+
 func (n *tracedNode) apply(e *trace.Event) {
 	switch e.Kind {
 	case trace.NodeDown:
@@ -225,7 +237,9 @@ func (n *tracedNode) apply(e *trace.Event) {
 	case trace.LinkUp:
 		delete(n.linksDown, e.Peer)
 	case trace.RouteChanged:
-		put(&n.routes, e.Destination, e.Next)
+		if !n.reportsRoutes {
+			put(&n.routes, e.Destination, e.Next)
+		}
 	case trace.HandshakeStarted:
 		put(&n.handshakes, e.Peer, world.HandshakeStatus{State: "started"})
 	case trace.HandshakeFailed:

@@ -63,13 +63,17 @@ func (w *World) InspectLink(from, to sim.NodeID) map[string]any {
 // Neighbours returns the nodes to which a node has a link. The slice must not be changed.
 func (w *World) Neighbours(id sim.NodeID) []sim.NodeID { return w.net.Neighbours(id) }
 
-// Invariants returns the results of the built-in checks.
+// Invariants returns the results of the built-in checks. It omits that of Config.LoopFree if no node has reported
+// a route: the check has not held, but nobody asked for it, so it must not make the run vacuous.
 func (w *World) Invariants() []trace.Invariant {
-	all := make([]trace.Invariant, len(w.checkers))
-	for i, c := range w.checkers {
-		all[i] = c.Result()
-		if all[i].Violations > 0 { // whatever verdict a custom check gives
-			all[i].Verdict = "failed"
+	all := make([]trace.Invariant, 0, len(w.checkers))
+	for _, c := range w.checkers {
+		result := c.Result()
+		if result.Violations > 0 { // whatever verdict a custom check gives
+			result.Verdict = "failed"
+		}
+		if isIdle := result.Unexercised && c == trace.Checker(w.loopFree); !isIdle {
+			all = append(all, result)
 		}
 	}
 	return all

@@ -1,6 +1,7 @@
 package world
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strings"
@@ -131,6 +132,10 @@ func (w *World) smallestMessage(origin sim.NodeID) int64 {
 
 // WhyNotUp explains why a route to node b is not up.
 func (w *World) WhyNotUp(r Route, b sim.NodeID) string {
+	return cmp.Or(w.describeLoop(r, b), w.describeObstacle(r, b))
+}
+
+func (w *World) describeObstacle(r Route, b sim.NodeID) string {
 	last, next := r.Path[len(r.Path)-1], ""
 	if r.Next != sim.NoNode {
 		next = w.names[r.Next]

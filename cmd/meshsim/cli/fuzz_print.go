@@ -41,6 +41,9 @@ func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Repor
 		if r.IdealRouting {
 			p.Row("routing", tally.IdealRouting)
 		}
+		if r.UncheckedLoops {
+			p.Row("routing", tally.UncheckedLoops)
+		}
 		if r.CutOffPairs > 0 {
 			p.Row("note", "up to %s", tally.DescribeCutOff(r.CutOffPairs))
 		}

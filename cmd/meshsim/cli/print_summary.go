@@ -202,6 +202,12 @@ func (p *printer) assumptions(s *scenarios.Scenario, r *scenarios.Result) {
 	if r.IdealRouters > 0 {
 		p.idealRouting(r)
 	}
+	if tally.SkipsLoops(r) {
+		p.Row("routing", tally.UncheckedLoops)
+	}
+	if r.CustomRouting && s.Routing.Learns() && tally.CutOffPairs(r) > 0 {
+		p.Row("routing", "custom, but routing.strategy = %q makes routing.converged ignore one-way links", s.Routing.Strategy)
+	}
 	var random []*schema.Traffic
 	for i := range s.Traffic {
 		t := &s.Traffic[i]

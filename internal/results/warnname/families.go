@@ -41,6 +41,7 @@ var Families = map[string]string{
 	"ties":                  "the results depend on the order of simultaneous events",
 	"unchanged_costs":       "custom code changed NodeEnv.Costs",
 	"unchanged_payloads":    "a payload changed after it was sent",
+	"unchecked_loops":       "loop_free missed routes that custom code did not report, or reported wrongly",
 	"unchecked_payloads":    "some payloads were not checked for changes",
 	"undelivered":           "many messages were not delivered, and no expectation checks that",
 	"unforeseen_trust":      "trust counts as converged, but may still change",
