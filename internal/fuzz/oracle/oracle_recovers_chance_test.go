@@ -1,0 +1,79 @@
+package oracle
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/clock"
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// flakySender drops a percentage of its own messages at random. A restart changes which ones, and may add to them.
+type flakySender struct {
+	mesh.Node
+	draws          sim.Stream
+	chance, damage uint64
+	started        clock.Time
+}
+
+func (n *flakySender) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
+	if in.Kind == mesh.Start && now > 0 {
+		n.started, n.chance = now, n.chance+n.damage
+	}
+	if in.Kind == mesh.Submit && n.draws.Draw(sim.Key{N: uint64(now - n.started)}, 0)%100 < n.chance {
+		out.Drop(in.Envelope, trace.NoRoute)
+		return
+	}
+	n.Node.Step(now, in, out)
+}
+
+func TestRecoversTellsDamageFromChance(t *testing.T) {
+	t.Parallel()
+	o, _ := Named("oracle recovers")
+	examine := func(s *scenarios.Scenario, thorough bool) Failure {
+		c, found, _ := Examine(s, []Oracle{o}, Options{OutcomeOnly: true, Thorough: thorough})
+		Release(c)
+		return found
+	}
+	for name, test := range map[string]struct {
+		traffic        string
+		chance, damage uint64
+	}{
+		"chance, periodic traffic": {`arrivals = "periodic", interval = "100ms"`, 7, 0},
+		"damage and chance":        {`rate = "10/s"`, 5, 60},
+		"damage, sparse traffic":   {`rate = "1/s"`, 0, 70},
+	} {
+		base, err := scenarios.LoadBytes([]byte(`version = 5
+duration = "1s"
+topology = { kind = "line", nodes = 2 }
+fault = [{ kind = "crash", nodes = "n0", at = "10ms", until = "11ms" }]
+traffic = [{ from = "n0", to = "n1", `+test.traffic+` }]`), "flaky.toml")
+		require.NoError(t, err)
+		base = base.WithNodes(scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) {
+			inner, err := env.BuiltIn()
+			return &flakySender{Node: inner, draws: env.Draws, chance: test.chance, damage: test.damage}, err
+		}})
+		suspects := 0
+		for seed := range sim.Seed(8) {
+			s := base.WithSeed(seed)
+			oneSample := examine(s, true)
+			if oneSample.Signature == "" {
+				continue
+			}
+			suspects++
+			require.Equal(t, SignatureFor(o), oneSample.Signature, oneSample.Detail)
+			s.Record = &schema.Record{} // of a run that didn't fail this oracle
+			assert.Equal(t, test.damage > 0, examine(s, false).Signature != "", "%s, seed %d", name, seed)
+			s.Record.Failure = string(oneSample.Signature)
+			assert.NotEmpty(t, examine(s, false).Signature, "a failure file must keep failing")
+		}
+		assert.Positive(t, suspects, name)
+	}
+}
