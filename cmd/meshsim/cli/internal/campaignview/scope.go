@@ -37,7 +37,7 @@ var inapplicableTo = map[string]string{
 }
 
 // sampling has the reasons for omissions that save time by design. Only -v lists those.
-var sampling = []string{"later_run", "other_seed", "sampled"}
+var sampling = []string{"later_run", "other_seed", "sampled", "storm_or_cut"}
 
 // briefOmissions prints a line for each reason why checks were cut short, and one
 // for all oracles that can't apply. The omissions are sorted by reason, and then by descending number of runs.
