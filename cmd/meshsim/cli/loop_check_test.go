@@ -153,22 +153,25 @@ func TestFuzzFindsALoopInPython(t *testing.T) {
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("needs python3")
 	}
-	program, err := os.ReadFile("testdata/vector.py")
+	t.Setenv("PATH", python()+string(os.PathListSeparator)+os.Getenv("PATH"))
+	source, err := os.ReadFile("testdata/vector.py")
 	require.NoError(t, err)
 	scenario(t, "s.toml", `version = 5
 duration = "15s"
 topology = { kind = "line", nodes = 3 }
 routing.strategy = "distance_vector"
-node_defaults.exec = ["python3", "vector.py"]
+node_defaults.exec = ["python3", "-S", "vector.py"]
 fuzz.kinds = ["link_down"]`)
-	write(t, "vector.py", string(program))
+	write(t, "vector.py", string(source))
 	require.Zero(t, meshsim("external", "new", ".").status)
 	const mistake = "--set=node_defaults.params.mistake="
 
 	found := meshsim("fuzz", "s.toml", "--faults", "--judge=recovery", "--runs=1", "--attempts=2", mistake+"stale")
 	require.Contains(t, found.unwrapped(), "the next hops to n0 form a loop")
 	assert.Contains(t, meshsim("explain", "scenario-1.fail.toml").unwrapped(), "n1: route to n0 removed")
-	assert.Contains(t, meshsim("run", "scenario-1.fail.toml", mistake+"none").unwrapped(), "4 of 4 held")
+	require.Zero(t, meshsim("keep", "scenario-1.fail.toml", "--allow-exec").status)
+	assert.Equal(t, 1, meshsim("run", "scenario-1.kept.toml", "-q").status)
+	assert.Zero(t, meshsim("run", "scenario-1.kept.toml", mistake+"none").status)
 
 	silent := meshsim("run", "s.toml", mistake+"silent")
 	assert.Zero(t, silent.status)
