@@ -16,4 +16,11 @@ func TestDefaultKindsCanBeExtended(t *testing.T) {
 	kinds := expandKinds("default,disk", nil)
 	require.Subset(t, kinds, []string{"stall", "disk"})
 	require.NotContains(t, kinds, "permanent_crash")
+	require.NotContains(t, kinds, "permanent_cut")
+}
+
+func TestDefaultKindsAskForNoOneWayCuts(t *testing.T) {
+	require.Equal(t, []string{"default", "permanent_cut"}, expandKinds("default,permanent_cut", nil))
+	model := &schema.Fuzz{Kinds: []string{"oneway_link"}}
+	require.Equal(t, []string{"oneway_link", "permanent_cut"}, expandKinds("default,permanent_cut", model))
 }

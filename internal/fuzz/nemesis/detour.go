@@ -1,0 +1,165 @@
+package nemesis
+
+import (
+	"slices"
+
+	"meshsim/netmodel/graph"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+)
+
+// remains is the part of a mesh that routing can rely on after heal_by.
+type remains struct {
+	lost   map[part]bool  // links that may fail in at least one direction
+	relays []bool         // by node
+	access [][]sim.NodeID // by node, the relays to which it has a working two-way link
+
+	// These describe the graph of the relays alone.
+	component []int // by node
+	bridges   map[part]bool
+}
+
+// remainsAfter returns what some resolved faults leave of the mesh.
+func (m *Model) remainsAfter(faults []schema.Fault) *remains {
+	nodes := len(m.mesh.Nodes)
+	r := &remains{
+		lost: m.lostLinks(faults), relays: m.reliableRelays(),
+		access: make([][]sim.NodeID, nodes), component: make([]int, nodes), bridges: map[part]bool{},
+	}
+	var betweenRelays []graph.Link
+	for i := range m.mesh.Links {
+		l := &m.mesh.Links[i]
+		if !r.relays[l.To] || !m.mesh.TwoWay(l) || r.lost[linkPart(l.From, l.To)] {
+			continue
+		}
+		r.access[l.From] = append(r.access[l.From], l.To)
+		if r.relays[l.From] {
+			betweenRelays = append(betweenRelays, graph.Link{From: int(l.From), To: int(l.To), Latency: 1})
+		}
+	}
+	backbone, _ := graph.New(m.mesh.IDs(), betweenRelays) // they are links of a valid mesh
+	for i, members := range backbone.Components() {
+		for _, n := range members {
+			r.component[n] = i
+		}
+	}
+	_, bridges := backbone.CutPoints()
+	for _, ends := range bridges {
+		r.bridges[linkPart(sim.NodeID(ends[0]), sim.NodeID(ends[1]))] = true
+	}
+	return r
+}
+
+// hasDetour reports whether other two-way links join the ends of a link. Their quality and number don't matter,
+// since a poor backup is what a cut should reveal.
+func (r *remains) hasDetour(link topology.Ends) bool {
+	near, far := r.componentsOf(link.From, link.To), r.componentsOf(link.To, link.From)
+	shareComponent := slices.ContainsFunc(near, func(c int) bool { return slices.Contains(far, c) })
+	return shareComponent && !r.bridges[linkPart(link.From, link.To)]
+}
+
+// componentsOf returns the component of a relay. For another node, it returns those of its relays but one.
+func (r *remains) componentsOf(node, except sim.NodeID) (components []int) {
+	if r.relays[node] {
+		return []int{r.component[node]}
+	}
+	for _, relay := range r.access[node] {
+		if relay != except {
+			components = append(components, r.component[relay])
+		}
+	}
+	return components
+}
+
+// reliableRelays says of each node whether it is honest, isn't mute, and has started by heal_by.
+func (m *Model) reliableRelays() []bool {
+	relays := make([]bool, len(m.mesh.Nodes))
+	forwarding := topology.Forwarding((*schema.Scenario)(m.scenario).WithDefaults(), m.mesh)
+	for _, n := range m.mesh.Primary() {
+		relays[n] = forwarding.Relays(n)
+	}
+	for _, o := range m.late {
+		if o.until > m.HealBy {
+			relays[o.node] = false
+		}
+	}
+	if len(m.scenario.Adversaries) > 0 {
+		mesh, _ := m.scenario.Mesh() // the scenario is valid; m.mesh could have other random adversaries
+		for _, n := range mesh.Named([]string{schema.Adversaries}) {
+			relays[n] = false
+		}
+	}
+	return relays
+}
+
+// lostLinks returns the links that never work, and those that a fault may stop after heal_by.
+func (m *Model) lostLinks(faults []schema.Fault) map[part]bool {
+	links := m.linksWhere(func(l *topology.MeshLink) bool { return l.Loss == sim.One || l.Corrupt == sim.One })
+	for _, f := range faults {
+		heals := f.Until != 0 && f.Until <= m.HealBy && f.Every == 0
+		if f.At < m.end && !heals {
+			links = append(links, m.stoppedBy(f.Kind)...)
+		}
+	}
+	lost := map[part]bool{}
+	for _, l := range links {
+		lost[linkPart(l.From, l.To)] = true
+	}
+	return lost
+}
+
+// stoppedBy returns the links that a resolved fault may stop, but not those that it only makes worse.
+// Even for a one-way partition, it returns both directions.
+func (m *Model) stoppedBy(f schema.FaultKind) []topology.Ends {
+	switch k := f.(type) {
+	case schema.Partition:
+		return m.linksBetween(k.Groups)
+	case schema.LinkChange:
+		if !carriesNothing(k.Set) {
+			return nil
+		}
+	case schema.Clog, schema.ClockSkew, schema.Stall, schema.DiskFault:
+		return nil
+	}
+	targets, _ := m.mesh.Targets(f) // the scenario is valid
+	if len(targets.Nodes) == 0 {
+		return targets.Links
+	}
+	isTarget := map[sim.NodeID]bool{}
+	for _, n := range targets.Nodes {
+		isTarget[n] = true
+	}
+	return m.linksWhere(func(l *topology.MeshLink) bool { return isTarget[l.From] || isTarget[l.To] })
+}
+
+func carriesNothing(v schema.LinkValues) bool {
+	isTotal := func(r *schema.Ratio) bool { return r != nil && *r == sim.One }
+	stalls := v.Bandwidth != nil && *v.Bandwidth == schema.ZeroBitRate
+	return stalls || isTotal(v.Loss) || isTotal(v.Corrupt)
+}
+
+// linksBetween returns the links that join different groups of a partition.
+func (m *Model) linksBetween(names [][]string) []topology.Ends {
+	groups, _ := m.mesh.ResolveGroups(names) // the scenario is valid
+	groupOf := map[sim.NodeID]int{}
+	for i, group := range groups {
+		for _, n := range group {
+			groupOf[n] = i
+		}
+	}
+	return m.linksWhere(func(l *topology.MeshLink) bool {
+		from, hasFrom := groupOf[l.From]
+		to, hasTo := groupOf[l.To]
+		return hasFrom && hasTo && from != to
+	})
+}
+
+func (m *Model) linksWhere(matches func(*topology.MeshLink) bool) (links []topology.Ends) {
+	for i := range m.mesh.Links {
+		if l := &m.mesh.Links[i]; matches(l) {
+			links = append(links, topology.Ends{From: l.From, To: l.To})
+		}
+	}
+	return links
+}
