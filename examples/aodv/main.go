@@ -2,7 +2,7 @@
 // docs/howto-routing.md uses it to find, explain and fix a routing loop:
 //
 //	go run . fuzz scenarios --faults --judge recovery --fail-fast --out found \
-//		--set node_defaults.params.mistake=no_increment
+//		--set node_defaults.params.mistake=reboot_forgets
 //
 // Start reading at node.go. README.md lists the other files, and the differences from the RFC.
 package main
