@@ -28,8 +28,8 @@ const omitted = "…"
 // With -update, TestDocs rewrites the images, and the outputs that omit no lines.
 func TestDocs(t *testing.T) {
 	for _, file := range handWrittenPages(t) {
-		if filepath.Base(file) == filepath.Base(attacksPage) {
-			continue // see TestDocsOfAttacks
+		if filepath.Base(file) == filepath.Base(attacksPage) || filepath.Base(file) == filepath.Base(routingPage) {
+			continue // see TestDocsOfAttacks and TestDocsOfRouting
 		}
 		t.Run(strings.TrimPrefix(file, repository), func(t *testing.T) {
 			t.Parallel()
