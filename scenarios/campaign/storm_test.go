@@ -11,7 +11,6 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
-	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -27,20 +26,19 @@ func (routingWrapper) Route(_ *mesh.Envelope, _ sim.NodeID, buf []sim.NodeID) []
 	return buf
 }
 
-// routeReporter reports that it has no route to n0.
-type routeReporter struct{}
+type idleNode struct{}
 
-func (routeReporter) Step(_ clock.Time, in *mesh.Input, out *mesh.Outbox) {
-	if in.Kind == mesh.Start {
-		out.Event("route_changed", map[string]any{"destination": "n0", "next": ""})
-	}
-}
+func newIdleNode(world.NodeEnv) (mesh.Node, error) { return idleNode{}, nil }
+
+func (idleNode) Step(clock.Time, *mesh.Input, *mesh.Outbox) {}
 
 type reportingWrapper struct{ plainWrapper }
 
 func (w reportingWrapper) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	w.Node.Step(now, in, out)
-	routeReporter{}.Step(now, in, out)
+	if in.Kind == mesh.Start {
+		out.Event("route_changed", map[string]any{"destination": "n0", "next": ""})
+	}
 }
 
 func wrappedIn(wrap func(plainWrapper) mesh.Node) func(world.NodeEnv) (mesh.Node, error) {
@@ -68,7 +66,6 @@ func TestOnlyCustomRoutingGetsStorms(t *testing.T) {
 	plain := wrappedIn(func(w plainWrapper) mesh.Node { return w })
 	routing := wrappedIn(func(w plainWrapper) mesh.Node { return routingWrapper{w} })
 	reporting := wrappedIn(func(w plainWrapper) mesh.Node { return reportingWrapper{w} })
-	whole := func(world.NodeEnv) (mesh.Node, error) { return routeReporter{}, nil }
 	noPolicy := func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return nil, nil }
 	loopFree := func(names []string) []trace.CheckingSink { return []trace.CheckingSink{trace.NewLoopFree(names)} }
 	perRun := func([]string) build.Code { return build.Code{NewPolicy: newFirstFree} }
@@ -85,7 +82,7 @@ func TestOnlyCustomRoutingGetsStorms(t *testing.T) {
 		"wrapper and policy":   {byRecovery, code{NewNode: plain, NewPolicy: newFirstFree}, true},
 		"wrapper that routes":  {byRecovery, code{NewNode: routing}, true},
 		"wrapper that reports": {byRecovery, code{NewNode: reporting, NewChecks: loopFree}, true},
-		"whole node":           {byRecovery, code{NewNode: whole}, true},
+		"whole node":           {byRecovery, code{NewNode: newIdleNode}, true},
 	} {
 		c := stormCampaign(t, test.judge, test.code)
 		r, err := c.Run()
@@ -97,7 +94,8 @@ func TestOnlyCustomRoutingGetsStorms(t *testing.T) {
 }
 
 func TestUsersChecksApplyToStorms(t *testing.T) {
-	c := stormCampaign(t, byRecovery, scenarios.Options{NewPolicy: newFirstFree})
+	c := stormCampaign(t, byRecovery, scenarios.Options{NewNode: newIdleNode})
+	c.Scenario.Routing.Strategy = "distance_vector"
 	c.Scenario.NodeDefaults.Params = map[string]any{"unread": true}
 	c.OnNote = func(string) {}
 	checked := 0
@@ -106,11 +104,10 @@ func TestUsersChecksApplyToStorms(t *testing.T) {
 	require.NoError(t, err)
 	require.Greater(t, r.Faults.Runs, stormsPerSeed)
 	assert.Equal(t, r.Faults.Runs, checked)
-	warned := 0
+	runs := map[string]int{}
 	for _, w := range r.AllWarnings {
-		if w.Source == run.FromCode {
-			warned = w.Runs
-		}
+		runs[w.Kind] = w.Runs
 	}
-	assert.GreaterOrEqual(t, warned, r.Faults.Runs)
+	assert.GreaterOrEqual(t, runs["unread_default_params"], r.Faults.Runs)
+	assert.GreaterOrEqual(t, runs["unchecked_loops:no_routes"], r.Faults.Runs)
 }
