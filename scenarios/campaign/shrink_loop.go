@@ -1,0 +1,102 @@
+package campaign
+
+import (
+	"fmt"
+	"slices"
+
+	"meshsim/internal/results/failure"
+	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+)
+
+// A loop takes many attempts, but most of them are tiny. Unless the user has set a limit, a campaign goes on
+// until it reaches one of these.
+const (
+	loopAttempts = 5000
+	loopEvents   = 10_000_000
+)
+
+// fewNodes is the size from which the mesh and the run shrink together. Many loops need this many nodes.
+const fewNodes = 4
+
+// recogniseLoop notes whether the failure is a routing loop. A loop is wrong at any time, so no time for recovery
+// need remain. That isn't known of other checks, which may fail just because a run ends early.
+func (h *shrinking) recogniseLoop() {
+	s, id := (*schema.Scenario)(h.Scenario), h.found.ID
+	h.limits.isLoop = id.Kind == failure.Invariant && id.Name == "loop_free" && !build.HasHosts(s)
+	h.mayExtend = h.mayExtend && h.limits.isLoop && !build.HasPrograms(s) // starting processes is never cheap
+}
+
+// attemptsLeft returns how many more attempts the search may make.
+func (h *shrinking) attemptsLeft() int {
+	if h.mayExtend && h.target.spentEvents < loopEvents {
+		return loopAttempts - h.Shrunk.Attempts
+	}
+	return h.Shrinker.Attempts - h.Shrunk.Attempts
+}
+
+// reduceLoop removes the nodes, time, faults and messages that a loop doesn't need.
+//
+// A loop often needs one particular packet to be lost or late. Removing anything renumbers the later packets, which
+// then get other random numbers, so a greedy search soon stalls. This one retries its steps with other seeds.
+// That works only while a loop is likely, hence the order: the mesh shrinks while the run has its full length,
+// and the faults while the traffic is still random.
+func (h *shrinking) reduceLoop() {
+	h.expectations() // they may name nodes
+	if h.limits.nodes == 0 && !h.separable() {
+		h.writeOut()
+	}
+	h.try("equal faults joined", joinLinkChanges)
+	for len(nodeIDs(h.Scenario)) > fewNodes && h.tryOtherSeeds(h.calmNodeSteps(), h.nodeSteps()) {
+	}
+
+	h.endsEarly = true
+	h.try("ended at the violation", func(*scenarios.Scenario) {})
+	for h.tryOtherSeeds(h.calmNodeSteps(), h.nodeSteps(), h.startSteps(), h.faultSteps()) {
+	}
+
+	for again := true; again; {
+		h.listMessages()
+		h.lists()
+		again = h.tryOtherSeeds(h.nodeSteps(), h.faultSteps(), h.trafficSteps())
+	}
+	for h.tryAny(changedLinkSteps(h.Scenario)) {
+	}
+}
+
+// retries counts from 0 for a search that relies on luck. It ends after a fraction of the remaining attempts or
+// events, so that a hopeless search leaves enough for the later ones.
+func (h *shrinking) retries(yield func(int) bool) {
+	lastEvent := h.target.spentEvents + (loopEvents-h.target.spentEvents)/3
+	for i := range h.attemptsLeft() / 8 {
+		if i > 0 && h.target.spentEvents > lastEvent || !yield(i) {
+			return
+		}
+	}
+}
+
+// tryOtherSeeds takes steps from the lists in turn, until one is kept or the retries end. A step keeps the seed the
+// first time, and then gets a new one each time.
+func (h *shrinking) tryOtherSeeds(lists ...[]step) bool {
+	lists = slices.DeleteFunc(lists, func(steps []step) bool { return len(steps) == 0 })
+	if len(lists) == 0 {
+		return false
+	}
+	for i := range h.retries {
+		steps, turn := lists[i%len(lists)], i/len(lists)
+		next, seed := steps[turn%len(steps)], h.Scenario.Seed
+		if turn >= len(steps) {
+			h.seedsTried++
+			seed = h.seedsTried
+			next.what += fmt.Sprintf(", seed = %d", seed)
+		}
+		if h.try(next.what, func(s *scenarios.Scenario) {
+			next.change(s)
+			s.Seed = seed
+		}) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,103 @@
+package campaign
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/edit"
+	"meshsim/scenarios/schema"
+)
+
+// step is a change that makes the best scenario smaller.
+type step struct {
+	what   string
+	change func(*scenarios.Scenario)
+}
+
+// tryAny tries steps until one is kept.
+func (h *shrinking) tryAny(steps []step) bool {
+	return slices.ContainsFunc(steps, func(s step) bool { return h.try(s.what, s.change) })
+}
+
+// calmNodeSteps removes all nodes that no fault touches. A storm covers only a small part of a large mesh.
+func (h *shrinking) calmNodeSteps() []step {
+	mesh, err := h.Scenario.Mesh()
+	if err != nil || h.limits.nodes > 0 || !h.separable() {
+		return nil
+	}
+	touched := map[string]bool{}
+	for _, f := range h.Scenario.Faults {
+		targets, _ := mesh.Targets(f.Kind) // the scenario is valid
+		for _, id := range mesh.IDsOf(targets.Nodes) {
+			touched[id] = true
+		}
+		for _, link := range targets.Links {
+			touched[mesh.Nodes[link.From].ID], touched[mesh.Nodes[link.To].ID] = true, true
+		}
+	}
+	calm := slices.DeleteFunc(nodeIDs(h.Scenario), func(id string) bool { return touched[id] })
+	if len(calm) == 0 || len(touched) < minLoopNodes {
+		return nil
+	}
+	return []step{removeNodes(calm)}
+}
+
+// minLoopNodes counts two nodes that point at each other, and their destination.
+const minLoopNodes = 3
+
+// nodeSteps removes nodes, or merges two neighbours, which shortens the routes through them.
+func (h *shrinking) nodeSteps() (steps []step) {
+	ids := nodeIDs(h.Scenario)
+	if h.limits.nodes > 0 || len(ids) <= minLoopNodes || !h.separable() {
+		return nil
+	}
+	for from, to := range chunks(func() int { return len(ids) }) {
+		if len(ids)-(to-from) >= minLoopNodes {
+			steps = append(steps, removeNodes(ids[from:to]))
+		}
+	}
+	for _, link := range h.Scenario.Links {
+		if ends := link.Between; len(ends) == 2 {
+			steps = append(steps, step{"node " + ends[1] + " merged into " + ends[0], func(s *scenarios.Scenario) {
+				edit.MergeNode((*schema.Scenario)(s), ends[1], ends[0])
+			}})
+		}
+	}
+	return steps
+}
+
+// startSteps skips the first half or quarter of the run.
+func (h *shrinking) startSteps() (steps []step) {
+	for _, part := range []time.Duration{2, 4} {
+		if skipped := (h.Scenario.Duration / part).Truncate(time.Second); skipped > 0 {
+			what := fmt.Sprintf("first %v skipped", skipped)
+			steps = append(steps, step{what, func(s *scenarios.Scenario) { skipStart(s, skipped) }})
+		}
+	}
+	return steps
+}
+
+func (h *shrinking) faultSteps() []step {
+	return removals("fault", len(h.Scenario.Faults), func(s *scenarios.Scenario, from, to int) {
+		s.Faults = slices.Delete(s.Faults, from, to)
+	})
+}
+
+func (h *shrinking) trafficSteps() []step {
+	return removals("traffic", len(h.Scenario.Traffic), func(s *scenarios.Scenario, from, to int) {
+		s.Traffic = slices.Delete(s.Traffic, from, to)
+	})
+}
+
+// removals returns the steps that remove some entries of a list, but not all.
+func removals(entry string, size int, cut func(s *scenarios.Scenario, from, to int)) (steps []step) {
+	for from, to := range chunks(func() int { return size }) {
+		if to-from < size {
+			what := fmt.Sprintf("%s %d to %d removed", entry, from, to-1)
+			steps = append(steps, step{what, func(s *scenarios.Scenario) { cut(s, from, to) }})
+		}
+	}
+	return steps
+}

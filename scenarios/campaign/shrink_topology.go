@@ -1,0 +1,120 @@
+package campaign
+
+import (
+	"fmt"
+	"slices"
+
+	"meshsim/internal/effective"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+// topology removes nodes, links and contacts. Nodes go first: they are fewer than links, and take
+// their links with them.
+func (h *shrinking) topology() {
+	if h.limits.nodes > 0 {
+		return
+	}
+	if !h.separable() {
+		h.writeOut()
+	}
+	if h.separable() {
+		h.nodes()
+		h.remove("link", func(s *scenarios.Scenario) int { return len(s.Links) },
+			func(s *scenarios.Scenario, from, to int) { s.Links = slices.Delete(s.Links, from, to) })
+		h.remove("contact", func(s *scenarios.Scenario) int { return len(s.Planned()) },
+			func(s *scenarios.Scenario, from, to int) { s.SetPlan(slices.Delete(s.Planned(), from, to)) })
+	}
+}
+
+// separable reports whether single links, contacts and nodes can be removed.
+func (h *shrinking) separable() bool {
+	switch h.Scenario.Topology.Kind.(type) {
+	case schema.OwnLinks:
+		m, err := h.Scenario.Mesh()
+		return err == nil && !slices.ContainsFunc(h.Scenario.Links, func(l schema.Links) bool { return effective.HasRange(&l, m.Lookup) })
+	case schema.ContactPlan:
+		return h.planExplicit
+	}
+	return false
+}
+
+// writeOut turns the topology into a list of links, or of contacts.
+func (h *shrinking) writeOut() {
+	const most = 5000
+	if x, planned := h.Scenario.ExplicitPlan(); planned {
+		h.planExplicit = len(x.Planned()) <= most && h.try("contacts listed explicitly", func(s *scenarios.Scenario) { *s = *x })
+		return
+	}
+	if x, err := h.Scenario.Explicit(); err == nil && len(x.Links) <= most {
+		h.try("links listed explicitly", func(s *scenarios.Scenario) { *s = *x })
+	}
+}
+
+// nodes removes nodes, with their links and every mention of them.
+func (h *shrinking) nodes() {
+	ids := nodeIDs(h.Scenario)
+	for from, to := range chunks(func() int { return len(ids) }) {
+		if removal := removeNodes(ids[from:to]); h.try(removal.what, removal.change) {
+			ids = nodeIDs(h.Scenario) // nodes that lost their last link may be gone too
+		}
+	}
+}
+
+func removeNodes(ids []string) step {
+	what := "node " + ids[0] + " removed"
+	if len(ids) > 1 {
+		what = fmt.Sprintf("%d nodes removed, %s to %s", len(ids), ids[0], ids[len(ids)-1])
+	}
+	return step{what, func(s *scenarios.Scenario) {
+		for _, id := range ids {
+			s.RemoveNode(id)
+		}
+	}}
+}
+
+// nodeIDs returns the nodes of a scenario, or nil if its topology is invalid. It omits
+// Sybil identities, which can't be removed on their own.
+func nodeIDs(s *scenarios.Scenario) (ids []string) {
+	m, err := s.Mesh()
+	if err != nil {
+		return nil
+	}
+	for _, n := range m.Nodes {
+		if n.Host == "" {
+			ids = append(ids, n.ID)
+		}
+	}
+	return ids
+}
+
+// restoreKind replaces a list of links by a kind of topology, if it is one.
+func (h *shrinking) restoreKind() {
+	if h.limits.nodes > 0 || h.limits.keepsNodeEntries(h.Scenario) {
+		return
+	}
+	for _, kind := range possibleKinds(h.Scenario) {
+		if h.try("topology "+schema.KindName(kind), func(s *scenarios.Scenario) {
+			s.Topology.Kind, s.Links, s.Nodes = kind, nil, paramEntries(s.Nodes)
+		}) {
+			return
+		}
+	}
+}
+
+// possibleKinds returns the topology kinds to try for the number of nodes.
+func possibleKinds(s *scenarios.Scenario) []schema.TopologyKind {
+	if _, own := s.Topology.Kind.(schema.OwnLinks); !own {
+		return nil
+	}
+	m, err := s.Mesh()
+	if err != nil {
+		return nil
+	}
+	n := int64(len(m.Nodes))
+	kinds := []schema.TopologyKind{schema.Line{Nodes: n}}
+	if n >= 3 {
+		kinds = append(kinds, schema.Ring{Nodes: n})
+	}
+	return kinds
+}
