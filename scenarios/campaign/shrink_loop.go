@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 
 	"meshsim/internal/results/failure"
@@ -13,12 +14,21 @@ import (
 // A loop takes many attempts, but most of them are tiny. Unless the user has set a limit, a campaign goes on
 // until it reaches one of these.
 const (
-	loopAttempts = 5000
+	loopAttempts = 8000
 	loopEvents   = 10_000_000
 )
 
-// fewNodes is the size from which the mesh and the run shrink together. Many loops need this many nodes.
-const fewNodes = 4
+// Many loops need this many nodes and faults, so the costliest searches don't try for fewer.
+const (
+	fewNodes  = 4
+	fewFaults = 4
+)
+
+// A search that relies on luck gets the remaining attempts divided by one of these.
+const (
+	longSearch  = 3
+	shortSearch = 12
+)
 
 // recogniseLoop notes whether the failure is a routing loop. A loop is wrong at any time, so no time for recovery
 // need remain. That isn't known of other checks, which may fail just because a run ends early.
@@ -48,18 +58,21 @@ func (h *shrinking) reduceLoop() {
 		h.writeOut()
 	}
 	h.try("equal faults joined", joinLinkChanges)
-	for len(nodeIDs(h.Scenario)) > fewNodes && h.tryOtherSeeds(h.calmNodeSteps(), h.nodeSteps()) {
+	for len(nodeIDs(h.Scenario)) > fewNodes && h.tryOtherSeeds(shortSearch, h.calmNodeSteps(), h.nodeSteps()) {
 	}
 
 	h.endsEarly = true
 	h.try("ended at the violation", func(*scenarios.Scenario) {})
-	for h.tryOtherSeeds(h.calmNodeSteps(), h.nodeSteps(), h.startSteps(), h.faultSteps()) {
+	if len(h.Scenario.Faults) > fewFaults {
+		h.tryOtherSeeds(longSearch, h.endingSteps())
+	}
+	for h.tryOtherSeeds(shortSearch, h.calmNodeSteps(), h.nodeSteps(), h.startSteps(), h.faultSteps()) {
 	}
 
 	for again := true; again; {
 		h.listMessages()
 		h.lists()
-		again = h.tryOtherSeeds(h.nodeSteps(), h.faultSteps(), h.trafficSteps())
+		again = h.tryOtherSeeds(shortSearch, h.nodeSteps(), h.faultSteps(), h.trafficSteps())
 	}
 	for h.tryAny(changedLinkSteps(h.Scenario)) {
 	}
@@ -67,23 +80,25 @@ func (h *shrinking) reduceLoop() {
 
 // retries counts from 0 for a search that relies on luck. It ends after a fraction of the remaining attempts or
 // events, so that a hopeless search leaves enough for the later ones.
-func (h *shrinking) retries(yield func(int) bool) {
-	lastEvent := h.target.spentEvents + (loopEvents-h.target.spentEvents)/3
-	for i := range h.attemptsLeft() / 8 {
-		if i > 0 && h.target.spentEvents > lastEvent || !yield(i) {
-			return
+func (h *shrinking) retries(divisor int) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		lastEvent := h.target.spentEvents + (loopEvents-h.target.spentEvents)/3
+		for i := range h.attemptsLeft() / divisor {
+			if i > 0 && h.target.spentEvents > lastEvent || !yield(i) {
+				return
+			}
 		}
 	}
 }
 
 // tryOtherSeeds takes steps from the lists in turn, until one is kept or the retries end. A step keeps the seed the
 // first time, and then gets a new one each time.
-func (h *shrinking) tryOtherSeeds(lists ...[]step) bool {
+func (h *shrinking) tryOtherSeeds(divisor int, lists ...[]step) bool {
 	lists = slices.DeleteFunc(lists, func(steps []step) bool { return len(steps) == 0 })
 	if len(lists) == 0 {
 		return false
 	}
-	for i := range h.retries {
+	for i := range h.retries(divisor) {
 		steps, turn := lists[i%len(lists)], i/len(lists)
 		next, seed := steps[turn%len(steps)], h.Scenario.Seed
 		if turn >= len(steps) {

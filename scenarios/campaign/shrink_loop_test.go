@@ -118,6 +118,18 @@ func TestLoopExceedsOnlyTheDefaultAttempts(t *testing.T) {
 	}
 }
 
+func TestEndingKeepsTheLastFaults(t *testing.T) {
+	t.Parallel()
+	s := lineWithOutages(t)
+	rate := s.Traffic[0].Rate
+	steps := (&shrinking{Shrunk: Shrunk{Scenario: s}}).endingSteps()
+	require.Len(t, steps, 1)
+	steps[0].change(s)
+	assert.Equal(t, time.Second, s.Faults[2].At)
+	assert.Equal(t, 7*time.Second, s.Fuzz.HealBy)
+	assert.Equal(t, 3*rate, s.Traffic[0].Rate)
+}
+
 func TestOnlyEqualLinkChangesAreJoined(t *testing.T) {
 	t.Parallel()
 	s := lineWithOutages(t)

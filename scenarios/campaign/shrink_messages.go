@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,7 +18,7 @@ import (
 const maxListed = 300
 
 // listMessages gives each message its own traffic entry, so that it can be removed alone. An entry's name decides
-// the loss and delay of its message, so it tries several names.
+// the loss and delay of its message, so if the failure disappears, it tries other names on fewer messages at a time.
 func (h *shrinking) listMessages() {
 	if h.exhausted() || !slices.ContainsFunc(h.Scenario.Traffic, isListable) {
 		return
@@ -31,16 +32,35 @@ func (h *shrinking) listMessages() {
 	if _, err := h.Scenario.Run(o); err != nil || len(list.entries) > min(maxListed, h.attemptsLeft()) {
 		return
 	}
-	for naming := range h.retries {
-		for i := range list.entries {
-			list.entries[i].Name = fmt.Sprintf("m%d", naming+i+1)
-		}
-		if h.try("messages listed explicitly", func(s *scenarios.Scenario) {
-			s.Traffic = append(slices.DeleteFunc(s.Traffic, isListable), list.entries...)
-		}) {
+	unlisted, batch := list.entries, len(list.entries)
+	for range h.retries(shortSearch) {
+		first := max(len(unlisted)-batch, 0)
+		if !h.tryListing(unlisted[first:], first == 0) {
+			batch = max(batch*3/4, 1)
+		} else if unlisted, batch = unlisted[:first], 2*batch; first == 0 {
 			return
 		}
 	}
+}
+
+// tryListing replaces the last messages of the listable traffic, or all of it, by entries with new names.
+func (h *shrinking) tryListing(entries []schema.Traffic, isAll bool) bool {
+	return h.try("messages listed explicitly", func(s *scenarios.Scenario) {
+		s.Traffic = slices.DeleteFunc(s.Traffic, func(t schema.Traffic) bool {
+			return isListable(t) && (isAll || t.Start >= entries[0].Start)
+		})
+		for i, t := range s.Traffic {
+			if isListable(t) {
+				s.Traffic[i].Stop = min(cmp.Or(t.Stop, s.Duration), entries[0].Start)
+			}
+		}
+		for _, t := range entries {
+			h.namesTried++
+			t.Name = fmt.Sprintf("m%d", h.namesTried)
+			s.Traffic = append(s.Traffic, t)
+		}
+		slices.SortStableFunc(s.Traffic, func(a, b schema.Traffic) int { return cmp.Compare(a.Start, b.Start) })
+	})
 }
 
 // isListable reports whether an entry sends plain messages, and is not a single one already.

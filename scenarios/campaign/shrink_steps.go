@@ -79,6 +79,32 @@ func (h *shrinking) startSteps() (steps []step) {
 	return steps
 }
 
+// endingSteps keeps only the last few faults, and the time around them. More messages make up for the shorter run;
+// the needless ones go later.
+func (h *shrinking) endingSteps() (steps []step) {
+	const busier = 3
+	var starts []time.Duration
+	for _, f := range h.Scenario.Faults {
+		starts = append(starts, f.At)
+	}
+	slices.Sort(starts)
+	for _, start := range starts[max(len(starts)-2*fewFaults, 0):] {
+		skipped := (start - time.Second).Truncate(timeStep) // routes have to form first
+		if skipped < time.Second {
+			continue
+		}
+		steps = append(steps, step{fmt.Sprintf("first %v skipped, with more traffic", skipped), func(s *scenarios.Scenario) {
+			skipStart(s, skipped)
+			for i, t := range s.Traffic {
+				if isListable(t) && t.Rate > 0 {
+					s.Traffic[i].Rate *= busier
+				}
+			}
+		}})
+	}
+	return steps
+}
+
 func (h *shrinking) faultSteps() []step {
 	return removals("fault", len(h.Scenario.Faults), func(s *scenarios.Scenario, from, to int) {
 		s.Faults = slices.Delete(s.Faults, from, to)
