@@ -1,6 +1,10 @@
 package build
 
-import "meshsim/sim"
+import (
+	"meshsim/mesh"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+)
 
 // WholeNodes lists the nodes in which custom code or a program replaces the built-in node.
 // They are known once the world is built.
@@ -25,6 +29,23 @@ func (b *Builder) IdealRouters() (count int) {
 		}
 	}
 	return count
+}
+
+// CustomRouting reports whether there is a whole node, a custom policy, or a wrapper that implements world.Router.
+// That is known once the world is built.
+func (b *Builder) CustomRouting() bool {
+	for id, own := range b.custom {
+		if b.isWhole(sim.NodeID(id)) || own.routing || own.wrapperRoutes() {
+			return true
+		}
+	}
+	return false
+}
+
+func (c *customNode) wrapperRoutes() bool {
+	outer, routes := mesh.As[world.Router](c.whole)
+	inner, _ := mesh.As[world.Router](c.inside)
+	return routes && outer != inner
 }
 
 func (b *Builder) isWhole(id sim.NodeID) bool {

@@ -28,7 +28,7 @@ var routingNames = []routingName{
 	{
 		NameDoc: NameDoc{"routing.converged", "true or false",
 			"every running node has a working route to each node that the current links connect it to; " +
-				"under `link_state` and `distance_vector`, only a custom policy may have a route to any other"},
+				"under `link_state` and `distance_vector`, it also has no route to any other node, unless it has a custom policy"},
 		signature: new(func() bool), inputs: onRoutes, read: (*Set).routesConverged,
 	},
 	{

@@ -41,6 +41,7 @@ func (p *RecordedRun) routeChanges(title, a, b string, until clock.Time) (Causal
 		return p.describeLoop(loops, causes)
 	}
 	w.events = where(w.events, func(e trace.Event) bool { return !p.isUnusedRoute(r, &e) })
+	w.dropReplacedRoutes()
 	account := w.describe(title, w.events)
 	if learns := r != nil && (r.CustomRouting || p.Scenario.Routing.Learns()); !learns {
 		return account, nil

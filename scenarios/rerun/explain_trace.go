@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 	"strings"
 	"time"
 
@@ -94,10 +93,7 @@ func (p *RecordedRun) explainTracedRoute(a, b string, at time.Duration) (*Explan
 		answer = fmt.Sprintf("the latest envelope was dropped at %v (%s): %s", last.T, last.Reason, names.list(last.Path, " → "))
 	}
 	x.Answer = []string{"a trace has no routing tables; " + answer}
-	if slices.ContainsFunc(changes.events, func(e trace.Event) bool { return e.Kind == trace.ProgramEvent }) {
-		// The node reports its own routes, so the others are those of a strategy that it doesn't use.
-		changes.events = where(changes.events, func(e trace.Event) bool { return e.Kind != trace.RouteChanged })
-	}
+	changes.dropReplacedRoutes()
 	x.Accounts, x.Notes = []CausalChain{changes.describe("earlier changes", changes.events)}, p.Notes
 	return x, nil
 }

@@ -40,3 +40,10 @@ func (s *eventFormatter) reportWords(r routetable.Report) string {
 	}
 	return text
 }
+
+// dropReplacedRoutes removes the built-in routes of nodes that report their own.
+func (w *eventRecorder) dropReplacedRoutes() {
+	w.events = where(w.events, func(e trace.Event) bool {
+		return e.Kind != trace.RouteChanged || !w.loops.reported.IsCustom(e.Node)
+	})
+}

@@ -20,11 +20,13 @@ func init() { usercode.MarkBuiltIn(new(routeAudit)) }
 type routeAudit struct {
 	routes    *routetable.Table // a check updates it before the audit gets an event
 	dishonest []sim.NodeID
+	hasRadios bool
 
-	// unreported holds the hops of one instant, because a step may send a message before it reports the route.
-	// Those that remain after that instant are final.
-	unreported []routetable.Change
-	at         clock.Time
+	// A step may send a message before or after it reports a change, so only a whole instant can be judged.
+	now        clock.Time
+	decision   uint64                 // the event at which a node last sent or forwarded a message in this instant
+	changed    map[[2]sim.NodeID]bool // the routes that changed in this instant, by node and destination
+	unreported []routetable.Change    // hops of this instant; if any remain after it, the audit stops
 }
 
 // auditRoutes adds a routeAudit if custom code promises freedom from loops.
@@ -41,31 +43,58 @@ func (r *execution) auditRoutes(config *world.Config) {
 	} else {
 		return
 	}
-	r.routeAudit = &routeAudit{routes: routetable.Of(check), dishonest: config.Dishonest}
+	r.routeAudit = &routeAudit{
+		routes: routetable.Of(check), dishonest: config.Dishonest, hasRadios: config.Radios != nil,
+		changed: map[[2]sim.NodeID]bool{},
+	}
 	config.Sinks = append(config.Sinks, r.routeAudit)
 }
 
 // Reads implements trace.Selective.
 func (a *routeAudit) Reads(k trace.Kind) bool {
-	return k == trace.EnvelopeTransmitted || k == trace.RouteChanged || k == trace.ProgramEvent
+	return isDecision(k) || k == trace.EnvelopeTransmitted || k == trace.RouteChanged || k == trace.ProgramEvent
 }
+
+func isDecision(k trace.Kind) bool { return k == trace.EnvelopeSent || k == trace.EnvelopeForwarded }
 
 // Emit implements trace.Sink.
 func (a *routeAudit) Emit(e *trace.Event) {
-	if isFinal := len(a.unreported) > 0 && e.T > a.at; isFinal {
-		return
+	if e.T > a.now {
+		if len(a.unreported) > 0 {
+			return
+		}
+		a.now, a.decision = e.T, 0
+		clear(a.changed)
 	}
-	if e.Kind != trace.EnvelopeTransmitted {
-		isReported := func(hop routetable.Change) bool { return a.routes.IsReported(hop.Node, hop.Destination) }
-		a.unreported = slices.DeleteFunc(a.unreported, isReported)
-		return
+	switch change, isRoute := a.routes.ChangeOf(e.Seq); {
+	case isRoute:
+		a.changed[[2]sim.NodeID{change.Node, change.Destination}] = true
+		a.unreported = slices.DeleteFunc(a.unreported, a.hasChanged)
+	case isDecision(e.Kind):
+		a.decision = e.Seq
+	case e.Kind == trace.EnvelopeTransmitted && a.needsRoute(e) && a.leavesRoute(e):
+		if hop := (routetable.Change{Node: e.Node, Destination: e.Destination, Next: e.Peer}); !a.hasChanged(hop) {
+			a.unreported = append(a.unreported, hop)
+		}
 	}
-	// Protocols often flood their own messages, or send them along a reverse path, so only traffic counts.
-	needsRoute := e.Flow.Name != "" && a.routes.Has(e.Destination) && e.Peer != e.Destination
-	if needsRoute && !a.routes.IsReported(e.Node, e.Destination) && !slices.Contains(a.dishonest, e.Node) {
-		a.unreported = append(a.unreported, routetable.Change{Node: e.Node, Destination: e.Destination, Next: e.Peer})
-		a.at = e.T
+}
+
+func (a *routeAudit) hasChanged(hop routetable.Change) bool {
+	return a.changed[[2]sim.NodeID{hop.Node, hop.Destination}]
+}
+
+// needsRoute is true only for traffic, because protocols often flood their own messages, or send them on a reverse path.
+func (a *routeAudit) needsRoute(packet *trace.Event) bool {
+	isUnicastTraffic := packet.Flow.Name != "" && a.routes.Has(packet.Destination)
+	return isUnicastTraffic && packet.Peer != packet.Destination && !slices.Contains(a.dishonest, packet.Node)
+}
+
+// leavesRoute reports whether a packet goes elsewhere than its node has reported.
+func (a *routeAudit) leavesRoute(packet *trace.Event) bool {
+	if a.hasRadios { // the route may have changed while the frame waited for the channel
+		return !a.routes.IsReported(packet.Node, packet.Destination)
 	}
+	return packet.Cause == a.decision && a.routes.Next(packet.Node, packet.Destination) != packet.Peer
 }
 
 // warnOfUncheckedLoops warns if loop_free has missed routes of custom code.
@@ -84,9 +113,12 @@ func (r *execution) warnOfUncheckedLoops(res *Result) {
 			"emit the event route_changed, with node ids as destination and next")
 	case i >= 0 && res.Invariants[i].Verdict == Passed && len(audit.unreported) > 0:
 		hop, ids := audit.unreported[0], r.Mesh.IDs()
+		advice := "emit route_changed for every change, and again after a restart"
+		if res.IdealRouters > 0 {
+			advice += "; nodes that use shortest_path report no routes"
+		}
 		res.warn("unchecked_loops:unreported", fmt.Sprintf(
-			"loop_free did not see all routes: at %v, %s sent a message for %s to %s, but had reported no such route; "+
-				"emit route_changed for every route, and again after a restart",
-			audit.at, ids[hop.Node], ids[hop.Destination], ids[hop.Next]))
+			"loop_free did not see all routes: at %v, %s sent a message for %s to %s, but had not reported that next hop; %s",
+			audit.now, ids[hop.Node], ids[hop.Destination], ids[hop.Next], advice))
 	}
 }

@@ -54,6 +54,8 @@ func (n *lineNode) Step(_ clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	case n.mistake == "reports once" && n.hasStarted:
 	case n.mistake == "malformed" && self == 2:
 		report(self + 1)
+	case n.mistake == "reports a removal" && self == 1:
+		report(nil)
 	default:
 		n.hasStarted = true
 		report(n.env.Names[self+1])
@@ -90,6 +92,7 @@ func TestLoopsAreCheckedOrTheRunSaysSo(t *testing.T) {
 		"promised by strategy": {lineNodes("silent", false), vector, "run --json", 0, "unchecked_loops:no_routes", `"loop_free"`},
 		"one malformed report": {lineNodes("malformed", true), "", "run", 0, "from n2, next must be a node's id", "no_routes"},
 		"kept route":           {lineNodes("reports once", true), restart, "run", 0, "n1 sent a message for n3 to n2", "malformed"},
+		"outdated report":      {lineNodes("reports a removal", true), "", "run", 0, "n1 sent a message for n3 to n2", "malformed"},
 		"no promise":           {lineNodes("loop", false), cut, "run --deny-warnings", 0, "not checked for loops", "warning"},
 		"no promise, fuzzed":   {lineNodes("malformed", false), "", "fuzz --runs 1", 0, "not checked for loops", "malformed"},
 		"hop limit":            {lineNodes("", true), "routing.max_hops = 2", "run", 0, "4 of 4 held", "failed"},

@@ -61,7 +61,7 @@ func TestFuzzAdvisesOnImpossibleExpectations(t *testing.T) {
   { name = "late", settles = "routing.converged", by = "59s" },
   { name = "recent", at_end = "last('5s').traffic.availability == 1" },
 ]`, command)
-	assert.Contains(t, said, "all end by 36s")
+	assert.Contains(t, said, "ones end by 36s")
 	assert.Regexp(t, `may fail "early", "(whole|steady)" .* --judge recovery`, said)
 	assert.NotRegexp(t, `"late"|"recent"`, said)
 }

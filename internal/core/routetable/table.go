@@ -18,9 +18,10 @@ type Table struct {
 	Malformed      int64 // the number of reports that could not be read
 	FirstMalformed error
 
-	names []string
-	ids   map[string]sim.NodeID
-	rows  [][]entry // by node and destination; nil before a node's first report
+	names  []string
+	ids    map[string]sim.NodeID
+	rows   [][]entry // by node and destination; nil before a node's first report
+	custom []bool    // by node; see MarkCustom
 
 	latest    Change
 	latestSeq uint64
@@ -34,6 +35,7 @@ type entry struct {
 // New returns an empty table for the nodes with these ids.
 func New(names []string) *Table {
 	t := &Table{names: names, ids: make(map[string]sim.NodeID, len(names)), rows: make([][]entry, len(names))}
+	t.custom = make([]bool, len(names))
 	for id, name := range names {
 		t.ids[name] = sim.NodeID(id)
 	}
@@ -57,6 +59,21 @@ func (t *Table) ChangeOf(seq uint64) (Change, bool) { return t.latest, seq != 0 
 
 // Forget removes a node's routes.
 func (t *Table) Forget(node sim.NodeID) { clear(t.rows[node]) }
+
+// MarkCustom notes that a node reports its routes with custom events. Any others come from the strategy that
+// it has replaced, so the first call removes them.
+func (t *Table) MarkCustom(node sim.NodeID) {
+	if !t.custom[node] {
+		t.custom[node] = true
+		t.Forget(node)
+	}
+}
+
+// IsCustom reports whether MarkCustom was called for a node.
+func (t *Table) IsCustom(node sim.NodeID) bool { return t.custom[node] }
+
+// AnyCustom reports whether MarkCustom was called for any node.
+func (t *Table) AnyCustom() bool { return slices.Contains(t.custom, true) }
 
 // IsReported reports whether a node has said anything about a destination since its routes were last forgotten.
 func (t *Table) IsReported(node, destination sim.NodeID) bool {

@@ -37,7 +37,7 @@ func injected(p *console.Printer, f *campaign.FaultReport) {
 		n := int64(f.Injected[kind])
 		total, counts = total+n, append(counts, human.Count(n)+" "+kind)
 	}
-	p.Line("  injected %s of %s in %s; all end by %v (fuzz.heal_by)", console.Plural(total, "fault"),
+	p.Line("  injected %s of %s in %s; the temporary ones end by %v (fuzz.heal_by)", console.Plural(total, "fault"),
 		console.Plural(int64(len(counts)), "kind"), console.Plural(int64(f.Runs), "run"), console.Short(f.EndNS))
 	if total > 0 {
 		p.Line("    %s; %s aimed at events", strings.Join(counts, ", "), human.Count(int64(f.Aimed)))
