@@ -29,7 +29,9 @@ func run(t *testing.T, name string, m mistake) *scenarios.Result {
 }
 
 func TestCorrectCodePasses(t *testing.T) {
-	for _, name := range []string{"reboot_forgets", "no_increment", "rerr_copies", "drop_rrep", "detour", "expiry"} {
+	for _, name := range []string{
+		"reboot_forgets", "no_increment", "rerr_copies", "drop_rrep", "detour", "expiry", "one_way", "contacts",
+	} {
 		if r := run(t, name, ""); !r.OK {
 			t.Errorf("%s: %s", name, r.Failure())
 		}

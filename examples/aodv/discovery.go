@@ -42,7 +42,7 @@ func (n *node) sendRequest(dest sim.NodeID) {
 	for _, e := range d.waiting {
 		m.HopLimit = max(m.HopLimit, n.hopsLeft(e))
 	}
-	n.send(m, n.env.Neighbours...)
+	n.send(m, n.neighbours()...)
 	n.out.Wake(netTraversalTime<<d.retries, uint64(d.request))
 }
 

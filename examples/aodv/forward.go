@@ -10,7 +10,7 @@ import (
 func (n *node) originate(e *mesh.Envelope) {
 	switch {
 	case e.Broadcast():
-		n.out.Send(e, n.env.Neighbours)
+		n.out.Send(e, n.neighbours())
 	case e.Destination == n.env.Self:
 		n.out.Deliver(e)
 	case n.routes[e.Destination].usable(n.now, n.hopsLeft(e)):
@@ -26,7 +26,7 @@ func (n *node) handleData(e *mesh.Envelope, from sim.NodeID) {
 	case e.Broadcast():
 		n.out.Deliver(e)
 		if n.hopsLeft(e) > 0 {
-			n.out.Send(e, n.env.Neighbours)
+			n.out.Send(e, n.neighbours())
 		}
 	case e.Destination == n.env.Self:
 		n.out.Deliver(e)
@@ -50,7 +50,9 @@ func (n *node) forward(e *mesh.Envelope) {
 func (n *node) reject(e *mesh.Envelope, from sim.NodeID, reason trace.Reason) {
 	lost := unreachable{Dest: e.Destination, Seq: n.routes[e.Destination].seq}
 	n.out.Drop(e, reason)
-	n.send(routeError{lost}, from)
+	if n.canSendTo(from) {
+		n.send(routeError{lost}, from)
+	}
 }
 
 func (n *node) hopsLeft(e *mesh.Envelope) int32 { return int32(n.env.HopLimit(e) - len(e.Hops)) }

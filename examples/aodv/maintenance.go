@@ -14,7 +14,7 @@ const (
 // tick sends a hello, and invalidates the routes that are unused or have a silent next hop
 // (RFC 3561, 6.1 and 6.9).
 func (n *node) tick() {
-	n.send(hello{}, n.env.Neighbours...)
+	n.send(hello{}, n.neighbours()...)
 	for dest, r := range n.validRoutes {
 		switch {
 		case n.now.Sub(n.lastHeard[r.next]) > allowedHelloLoss*helloInterval:
@@ -65,6 +65,6 @@ func (n *node) withdraw(lost routeError) {
 		n.invalidate(u.Dest, u.Seq)
 	}
 	if len(lost) > 0 {
-		n.send(lost, n.env.Neighbours...)
+		n.send(lost, n.neighbours()...)
 	}
 }

@@ -95,6 +95,9 @@ func (n *node) receive(e *mesh.Envelope, from sim.NodeID) {
 		return
 	}
 	n.out.Deliver(e)
+	if !n.canSendTo(from) {
+		return // it can't be a next hop, and its copy of a request must not hide a later one (RFC 3561, 6.8)
+	}
 	switch m := decode(e).(type) {
 	case *request:
 		n.handleRequest(*m, from)

@@ -23,7 +23,7 @@ func (n *node) handleRequest(m request, from sim.NodeID) {
 		n.sendReply(answer, from)
 	case m.Hops < m.HopLimit:
 		m.DestSeq = max(m.DestSeq, r.replacementSeq())
-		n.send(m, n.env.Neighbours...)
+		n.send(m, n.neighbours()...)
 	}
 }
 
