@@ -13,6 +13,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -142,4 +143,24 @@ func TestOnlyEqualLinkChangesAreJoined(t *testing.T) {
 
 	changedLinkSteps(s)[0].change(s)
 	assert.Equal(t, schema.LinkSet{"n1<->n2"}, s.Faults[0].Kind.(schema.LinkChange).Links)
+}
+
+// A campaign that runs out of attempts saves movement as a list of contacts, from which shrinking must go on.
+func TestLoopShrinksWithContactsAlreadyListed(t *testing.T) {
+	t.Parallel()
+	s := lineWithOutages(t)
+	s.Duration, s.Faults, s.Fuzz = 6*time.Second, nil, nil
+	s.SetPlan([]topology.PlannedContact{
+		{From: "n0", To: "n1", Both: true},
+		{From: "n1", To: "n2", Both: true},
+		{From: "n2", To: "n3", Both: true, End: 2 * time.Second},
+		{From: "n3", To: "n4", Both: true},
+	})
+	listed, ok := s.ExplicitPlan()
+	require.True(t, ok)
+
+	got, err := Shrinker{Attempts: 15}.Shrink(listed.WithNodes(lineRouters(func(world.NodeEnv) bool { return true })))
+	require.NoError(t, err)
+	assert.Len(t, nodeIDs(got.Scenario), 3)
+	assert.Positive(t, violationTime(must(got.Scenario.Run(scenarios.Options{})), "loop_free"))
 }

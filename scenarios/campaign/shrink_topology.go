@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 
@@ -43,7 +44,12 @@ func (h *shrinking) separable() bool {
 func (h *shrinking) writeOut() {
 	const most = 5000
 	if x, planned := h.Scenario.ExplicitPlan(); planned {
-		h.planExplicit = len(x.Planned()) <= most && h.try("contacts listed explicitly", func(s *scenarios.Scenario) { *s = *x })
+		if len(x.Planned()) > most {
+			return
+		}
+		// For a loop, try refuses a step that changes nothing.
+		isListed := h.limits.isLoop && bytes.Equal(x.TOML(), h.Scenario.TOML())
+		h.planExplicit = isListed || h.try("contacts listed explicitly", func(s *scenarios.Scenario) { *s = *x })
 		return
 	}
 	if x, err := h.Scenario.Explicit(); err == nil && len(x.Links) <= most {
