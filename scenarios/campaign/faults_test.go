@@ -237,7 +237,12 @@ traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms" }
 fault = [{ kind = "isolate", nodes = "n1", at = "0s", until = "2s" }]
 fuzz = { heal_by = "2s", keep_nodes = true }
 `
-	for expectation, want := range map[string]string{"drops.partition == 0": "It persists with 3s", "drops.partition <= traffic.delivered": "only slow"} {
+	for expectation, want := range map[string]string{
+		"traffic.in_time('500ms') >= '99%'":    "if only the added time is measured",
+		"traffic.in_time('1ns') >= '99%'":      "It persists with 3s",
+		"drops.partition == 0":                 "if only the added time is measured",
+		"drops.partition <= traffic.delivered": "only slow",
+	} {
 		c := &campaign.Campaign{Scenario: load(t, text+fmt.Sprintf("expect = [{ at_end = %q }]", expectation)), Runs: 1, Attempts: 1}
 		r, err := c.Run()
 		require.NoError(t, err)

@@ -3,10 +3,8 @@ package campaign
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
-	"meshsim/internal/core/metricdef"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/internal/control"
@@ -30,19 +28,23 @@ func describeRecovery(s *scenarios.Scenario, t *target) string {
 		return ""
 	}
 	times := fmt.Sprintf("with %v instead of %v after the last fault", (3 * quiet).Round(time.Millisecond), quiet.Round(time.Millisecond))
-	measuresFaults := s.Measure.Warmup < s.Duration-quiet
-	switch i := slices.IndexFunc(r.Expectations, t.isExpectation); {
-	case i >= 0 && measuresFaults && slices.ContainsFunc(expect.NamesIn(r.Expectations[i].Expr), isRatioOfWholeRun):
-		return "It persists " + times + ", but a ratio over the whole run includes the losses during faults."
-	case i >= 0:
-		return "It persists " + times + "."
+	switch {
 	case r.Verdict == scenarios.Passed:
 		return "It passes " + times + ". Either recovery is only slow, which may still be a bug, or the longer run dilutes a ratio."
+	case !slices.ContainsFunc(r.Expectations, t.isExpectation):
+		return ""
 	}
-	return ""
-}
-
-// isRatioOfWholeRun reports whether a name is a ratio of traffic without a window.
-func isRatioOfWholeRun(name string) bool {
-	return strings.HasPrefix(strings.TrimPrefix(name, "node()."), "traffic.") && metricdef.OfName(name).Range == metricdef.Fraction
+	// One early loss stays in a counter or a ratio, however well the mesh recovers.
+	added := longer.Clone()
+	added.Measure.Warmup = s.Duration
+	r, err = added.Run(scenarios.Options{Stop: t.stop, OutcomeOnly: true})
+	switch {
+	case err != nil || r.Interrupted:
+		return ""
+	case slices.ContainsFunc(r.Expectations, t.isExpectation):
+		return "It persists " + times + "."
+	case r.Verdict == scenarios.Passed && r.Metrics.Traffic.Sent > 0:
+		return "It passes " + times + " if only the added time is measured. Recovery may only be slow, which may still be a bug."
+	}
+	return "It also fails " + times + ", but the added time doesn't show whether the mesh recovers."
 }
