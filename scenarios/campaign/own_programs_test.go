@@ -107,5 +107,6 @@ func TestOwnNodesAreJudged(t *testing.T) {
 		require.NoError(t, err)
 		assert.Contains(t, string(compared), "The run that the "+string(want)+" derived from own-1.fail.toml for comparison.")
 		assert.Equal(t, want == "oracle recovers", strings.Contains(string(compared), `name = "t1-again"`))
+		assert.Equal(t, want == "oracle recovers", strings.Contains(string(compared), `failure = "expectation recovers"`))
 	}
 }

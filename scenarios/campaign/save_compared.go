@@ -3,10 +3,12 @@ package campaign
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"meshsim/internal/fuzz/oracle"
 	"meshsim/internal/output/outfile"
+	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 )
 
@@ -28,7 +30,8 @@ func saveCompared(path string, s *scenarios.Scenario, signature Signature, stop 
 		return "", err
 	}
 	to := strings.TrimSuffix(path, ".fail.toml") + "." + checker.Name + ".fail.toml"
-	whole.Record = recordRun(compared, "", stop)
+	whole.Record = recordRun(compared, addedFailure(compared, s), stop)
+	whole.Record.NewWarnings = newWarnings(compared, s)
 	whole.Comment = []string{
 		fmt.Sprintf("The run that the oracle %s derived from %s for comparison.", checker.Name, filepath.Base(path)),
 		oracle.FirstLine(found.Detail),
@@ -38,4 +41,14 @@ func saveCompared(path string, s *scenarios.Scenario, signature Signature, stop 
 		return "", err
 	}
 	return to, nil
+}
+
+// addedFailure names the expectation that an oracle added to a derived run to state its violation, or returns "".
+func addedFailure(derived, original *scenarios.Scenario) string {
+	for _, e := range derived.Expects {
+		if !slices.Contains(original.Expects, e) {
+			return failure.Identity{Kind: failure.Expectation, Name: e.Name}.Title()
+		}
+	}
+	return ""
 }

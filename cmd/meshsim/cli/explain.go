@@ -97,6 +97,10 @@ func (a *app) explain(cmd *cobra.Command, name string, f explainFlags) error {
 	if forPeople && errors.Is(err, rerun.ErrNothingFailed) && savedByGoTest(p.Scenario) {
 		err = errors.New("explain can't check the Go test's property; ask about the nodes that it names, with --trust A B or --route A B")
 	}
+	if forPeople && errors.Is(err, rerun.ErrNothingFailed) && recordsCrash(p.Scenario) {
+		err = fmt.Errorf("nothing failed in this run, but the file records a crash. Unless that is fixed, "+
+			"it occurs in a run that an oracle derives from this one; to see it: %s", a.fuzzAgain(name, p.Scenario))
+	}
 	if err != nil {
 		a.printNotes(p.Notes)
 		return withFile(name, err)
@@ -111,6 +115,10 @@ func (a *app) explain(cmd *cobra.Command, name string, f explainFlags) error {
 	}
 	out.explanation(x, a.verbose)
 	out.repair("", repair)
+	if forPeople && f == (explainFlags{}) && recordsNoRecovery(p.Scenario) {
+		out.Line("")
+		out.Line("to see the drops and their causes: %s", a.onDerivedRun("explain", name, p.Scenario))
+	}
 	return out.Err
 }
 

@@ -76,7 +76,7 @@ func (a *app) keep(file, folder, name string) error {
 		return err
 	}
 	recorded := failure.Read(s.Record.Failure, s.Record.Identity)
-	verdict, note, err := a.tryKept(test, s)
+	verdict, note, err := a.tryKept(file, test, s)
 	if err != nil {
 		return withFile(file, err)
 	}
@@ -199,7 +199,7 @@ func needsCode(s *scenarios.Scenario) bool {
 }
 
 // tryKept runs a new regression test. It refuses one that can't detect the recorded failure.
-func (a *app) tryKept(test, original *scenarios.Scenario) (verdict, note string, err error) {
+func (a *app) tryKept(file string, test, original *scenarios.Scenario) (verdict, note string, err error) {
 	recorded := failure.Read(original.Record.Failure, original.Record.Identity)
 	note = "this binary lacks the Go code that failed; run the test with go test or your own binary"
 	if test.CheckCode() == nil {
@@ -218,6 +218,9 @@ func (a *app) tryKept(test, original *scenarios.Scenario) (verdict, note string,
 			return "", "", rerun.ErrInterrupted
 		case r.Verdict == scenarios.Failed:
 			return r.Verdict, trace.Brief(r.Failure()), nil
+		case recordsCrash(original) && r.Digest == original.Record.Digest: // so the recorded run didn't crash either
+			return "", "", fmt.Errorf("the crash was in a run that an oracle derived from this one, "+
+				"so the test would pass despite the bug; to check for it: %s", a.fuzzAgain(file, original))
 		case r.Verdict == scenarios.Vacuous:
 			verdict, note = r.Verdict, "the run can't show whether the failure is fixed: "+tally.GapOf(r).String()
 		case foundByGoTest(recorded):
@@ -225,6 +228,10 @@ func (a *app) tryKept(test, original *scenarios.Scenario) (verdict, note string,
 		default:
 			verdict, note = r.Verdict, "the failure no longer occurs; check that the test fails without your fix"
 		}
+	}
+	if recordsNoRecovery(original) {
+		return "", "", fmt.Errorf("only fuzz checks the oracle recovers, so keep the run that it derived instead: %s",
+			a.onDerivedRun("keep", file, original))
 	}
 	if recorded.Kind == failure.Oracle {
 		return "", "", fmt.Errorf("only fuzz checks the oracle %s, so the test would pass despite the bug; "+

@@ -39,6 +39,11 @@ func TestRecoversTellsDamageFromChance(t *testing.T) {
 	o, _ := Named("oracle recovers")
 	examine := func(s *scenarios.Scenario, thorough bool) Failure {
 		c, found, _ := Examine(s, []Oracle{o}, Options{OutcomeOnly: true, Thorough: thorough})
+		if thorough && found.Signature != "" {
+			r, err := Compared(c).Run(scenarios.Options{})
+			require.NoError(t, err)
+			assert.Equal(t, scenarios.Failed, r.Verdict, "the saved run must fail without the oracle")
+		}
 		Release(c)
 		return found
 	}

@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"fmt"
+	"strings"
+
+	"meshsim/internal/output/shell"
+	"meshsim/internal/results/failure"
+	"meshsim/scenarios"
+)
+
+// recordsCrash reports whether s, which may be nil, is the failure file of a crash.
+func recordsCrash(s *scenarios.Scenario) bool {
+	return s != nil && s.Record != nil && failure.Read(s.Record.Failure, s.Record.Identity).Kind == failure.Crash
+}
+
+// recordsNoRecovery reports whether s, which may be nil, is a failure file of the oracle recovers.
+func recordsNoRecovery(s *scenarios.Scenario) bool {
+	if s == nil || s.Record == nil {
+		return false
+	}
+	recorded := failure.Read(s.Record.Failure, s.Record.Identity)
+	return recorded.Kind == failure.Oracle && recorded.Name == "recovers"
+}
+
+// onDerivedRun says how to apply a command to the run that the oracle recovers derived from a failure file.
+func (a *app) onDerivedRun(command, file string, s *scenarios.Scenario) string {
+	const ending = ".recovers.fail.toml"
+	path := strings.TrimSuffix(file, ".fail.toml") + ending
+	if derived, err := scenarios.Load(nil, path); err == nil && len(derived.Expects) > 0 { // older files have none
+		return a.commandOnFile(command, path, s)
+	}
+	return fmt.Sprintf("run `%s`, then %s the %s that it writes", a.fuzzAgain(file, s), command, ending)
+}
+
+// fuzzAgain returns the command that repeats the run of a failure file, and the runs that oracles derive from it.
+func (a *app) fuzzAgain(file string, s *scenarios.Scenario) string {
+	return fmt.Sprintf("%s --seed %d --runs 1", a.commandOnFile("fuzz", file, s), s.Seed)
+}
+
+// commandOnFile returns a command line for a failure file with the nodes of s.
+func (a *app) commandOnFile(command, file string, s *scenarios.Scenario) string {
+	line := fmt.Sprintf("%s %s %s", a.program, command, shell.Quote(file))
+	if namesPrograms(s) {
+		line += " --allow-exec"
+	}
+	return line
+}

@@ -1,0 +1,36 @@
+package cli
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+)
+
+func TestCrashInADerivedRunPointsToFuzz(t *testing.T) {
+	s := scenariotest.V5.MustParse(t, scenariotest.Line("2"))
+	s.Record = run.RunForRecord((*schema.Scenario)(s), "crash: no such link", scenarios.Options{})
+	s.Record.Identity = nil
+	scenario(t, "x.fail.toml", string(s.TOML()))
+	for _, command := range []string{"explain", "keep"} {
+		got := meshsim(command, "x.fail.toml")
+		assert.Equal(t, exitBadInput, got.status, command)
+		assert.Contains(t, got.stderr, "fuzz x.fail.toml --seed 1 --runs 1", command)
+	}
+}
+
+func TestKeepPointsToADerivedRunThatCanFail(t *testing.T) {
+	scenario(t, "x.fail.toml", quiet+"[record]\nfailure = 'oracle recovers'")
+	withoutExpectation := string(scenariotest.V5.MustParse(t, scenariotest.Line("2")).TOML())
+	for derived, want := range map[string]string{
+		failing:            "keep x.recovers.fail.toml",
+		withoutExpectation: "fuzz x.fail.toml",
+	} {
+		write(t, "x.recovers.fail.toml", derived)
+		assert.Contains(t, meshsim("keep", "x.fail.toml").stderr, want)
+	}
+}
