@@ -1,10 +1,13 @@
 package run
 
 import (
+	"slices"
+
 	"meshsim/clock"
 	"meshsim/internal/core/forwarding"
 	"meshsim/internal/results/routestate"
 	"meshsim/scenarios/world"
+	"meshsim/trace"
 )
 
 // routes returns the watch of the routes. It is created on first use, because it slows every step.
@@ -72,8 +75,13 @@ func (k *keptSurvey) state() routestate.State {
 	return routestate.Unknown
 }
 
+// hasRouteListener reports whether a sink wants the state of the routes, even before an expectation checks it.
+func (r *execution) hasRouteListener() bool {
+	return slices.ContainsFunc(r.Options.Sinks, func(s trace.Sink) bool { return routestate.ListenerOf(s) != nil })
+}
+
 // evaluate runs one step of the expectations, and tells the sinks what it found out about convergence.
-// It examines no route itself, so a listener changes neither the cost nor the result of a run.
+// It examines no route itself, so a listener learns only of those that an expectation reads.
 func (r *execution) evaluate(step func(clock.Time), t clock.Time) {
 	all, honest := &r.observer.convergence, &r.observer.honestConvergence
 	all.current, honest.current = false, false
