@@ -76,7 +76,10 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 		for _, line := range r.Faults.Untested() {
 			t.Log(line)
 		}
-		if line := r.Faults.NeverDown.Describe(); line != "" {
+		for _, caveat := range r.Faults.NeverDown.Caveats() {
+			t.Log(caveat.Text)
+		}
+		if line := r.Faults.NeverDown.Advice(); line != "" {
 			t.Log(line)
 		}
 	}

@@ -30,24 +30,19 @@ type FaultReport struct {
 
 	Judged []tally.Judged `json:"judged,omitempty"` // with fuzz.judge = "recovery"
 
-	requested    []string        // kinds
-	effective    map[string]bool // by kind
-	nodes, links tally.Tried
+	requested []string        // kinds
+	effective map[string]bool // by kind
+	reach     tally.Reach     // in the report of one seed
 }
 
 func newFaultReport() *FaultReport {
-	return &FaultReport{Injected: map[string]int{}, effective: map[string]bool{}, nodes: tally.Tried{}, links: tally.Tried{}}
+	return &FaultReport{Injected: map[string]int{}, effective: map[string]bool{}}
 }
 
 func (r *FaultReport) add(other *FaultReport) {
 	r.Runs += other.Runs
 	r.Aimed += other.Aimed
-	r.nodes.Merge(other.nodes)
-	known := len(r.links)
-	r.links.Merge(other.links)
-	if fewest := min(known, len(other.links)); fewest > 0 && fewest < len(r.links) {
-		r.NeverDown.Varies = true
-	}
+	r.NeverDown.Add(other.reach)
 	r.Judged = tally.MergeJudged(r.Judged, other.Judged)
 	for kind, n := range other.Injected {
 		r.Injected[kind] += n
@@ -57,8 +52,7 @@ func (r *FaultReport) add(other *FaultReport) {
 
 // findUntested sets NotInjected, NoEffect and NeverDown after the last run.
 func (r *FaultReport) findUntested() {
-	r.NeverDown.Nodes, r.NeverDown.AllNodes = r.nodes.Missed(), len(r.nodes)
-	r.NeverDown.Links, r.NeverDown.AllLinks = r.links.Missed(), len(r.links)
+	r.NeverDown.Finish()
 	r.NotInjected = slices.DeleteFunc(slices.Clone(r.requested), func(kind string) bool { return r.Injected[kind] > 0 })
 	r.NoEffect = slices.DeleteFunc(slices.Clone(r.requested), func(kind string) bool { return r.Injected[kind] == 0 || r.effective[kind] })
 }

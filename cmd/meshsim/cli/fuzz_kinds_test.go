@@ -13,7 +13,8 @@ func TestDefaultKindsCanBeExtended(t *testing.T) {
 	require.Equal(t, []string{"crash", "loss", "disk"}, expandKinds("default,disk", model))
 	require.Equal(t, []string{"disk"}, expandKinds("disk", model))
 
-	kinds := expandKinds("default,disk", nil)
+	kinds, err := schema.FuzzKinds(expandKinds("default,disk", nil))
+	require.NoError(t, err)
 	require.Subset(t, kinds, []string{"stall", "disk"})
 	require.NotContains(t, kinds, "permanent_crash")
 	require.NotContains(t, kinds, "permanent_cut")

@@ -70,7 +70,7 @@ func TestOtherKindsSelectTheVariantsOfACut(t *testing.T) {
 			for turn := range uint64(cutsInTurn) {
 				if g.CutInTurn(turn) != nil {
 					seen[latestCut(t, g)] = true
-					_, links := g.Reach(g.Added)
+					links := g.Reach(g.Added).Permanent.Links
 					assert.Equal(t, map[string]bool{"n0<->n1": true}, links, "%+v", c)
 				}
 			}

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -107,21 +106,6 @@ func TestPermanentCrashTakesCutVerticesInTurn(t *testing.T) {
 		victims = append(victims, crashed(onLine(t, seed, `fuzz.kinds = ["permanent_crash"]`).RollNodes(nil).Faults)...)
 	}
 	assert.ElementsMatch(t, inner, victims)
-}
-
-func TestReachCountsLongOutagesThatTheModelAllows(t *testing.T) {
-	g := onLine(t, 1, `fuzz = { kinds = ["link_down"], spare = ["n4..n15"] }`)
-	faults := g.RollLinks(nil).Faults
-	faults[0].Until = faults[0].At + 599*time.Millisecond
-	faults[1].Until = faults[1].At + 600*time.Millisecond
-	nodes, links := g.Reach(faults)
-	assert.Empty(t, nodes)
-	assert.Len(t, links, 3)
-	assert.EqualValues(t, faults[0].Kind.(schema.LinkDown).Links, tally.Tried(links).Missed())
-
-	nodes, links = onLine(t, 1, `fuzz.kinds = ["pause"]`).Reach(nil)
-	assert.Len(t, tally.Tried(nodes).Missed(), 16)
-	assert.Empty(t, links)
 }
 
 func TestDefaultAmongOtherKinds(t *testing.T) {

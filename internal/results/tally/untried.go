@@ -17,15 +17,37 @@ type Untried struct {
 	AllNodes int      `json:"all_nodes"`        // that the model may take down
 	AllLinks int      `json:"all_links"`        // likewise, in the mesh of any seed
 	Varies   bool     `json:"varies,omitempty"` // the seeds have different links
+
+	// FaultTime is the time available for faults if that is too short for the routing's timers, and otherwise 0.
+	FaultTime time.Duration `json:"-"`
+
+	reach Reach
 }
 
-// Tried says of each node or link, by name, whether it was down for long.
+// Reach says how the generated faults of one or more seeds treated each node and link.
+type Reach struct {
+	Long      Parts // those that the model may take down, and whether they were down for long
+	Permanent Parts // those of a sort that may fail for good, and whether they did
+	Spared    Parts // those that only fuzz.spare keeps out of Long
+}
+
+// Parts holds one fact about nodes and links.
+type Parts struct{ Nodes, Links Tried }
+
+func (p *Parts) merge(other Parts) {
+	p.Nodes.merge(other.Nodes)
+	p.Links.merge(other.Links)
+}
+
+// Tried says of each node or link, by name, whether it was down.
 type Tried map[string]bool
 
-// Merge adds the parts of another seed.
-func (t Tried) Merge(other Tried) {
+func (t *Tried) merge(other Tried) {
+	if *t == nil {
+		*t = Tried{}
+	}
 	for name, tried := range other {
-		t[name] = t[name] || tried
+		(*t)[name] = (*t)[name] || tried
 	}
 }
 
@@ -41,20 +63,90 @@ func (t Tried) Missed() []string {
 	return names
 }
 
-// Describe counts the parts in one line, or returns "" if there are none.
-func (u Untried) Describe() string {
+// Add includes the reach of a seed.
+func (u *Untried) Add(seed Reach) {
+	known := len(u.reach.Long.Links)
+	u.reach.Long.merge(seed.Long)
+	u.reach.Permanent.merge(seed.Permanent)
+	u.reach.Spared.merge(seed.Spared)
+	if fewest := min(known, len(seed.Long.Links)); fewest > 0 && fewest < len(u.reach.Long.Links) {
+		u.Varies = true
+	}
+}
+
+// Finish sets the names and totals after the last seed.
+func (u *Untried) Finish() {
+	long, spared := u.reach.Long, u.reach.Spared
+	u.Nodes, u.AllNodes = long.Nodes.Missed(), len(long.Nodes)
+	u.Links, u.AllLinks = long.Links.Missed(), len(long.Links)
+
+	// Seeds with random adversaries may spare different parts.
+	for name := range long.Nodes {
+		delete(spared.Nodes, name)
+	}
+	for name := range long.Links {
+		delete(spared.Links, name)
+	}
+}
+
+// Caveat is a line about untried parts, with their names.
+type Caveat struct {
+	Text         string
+	Nodes, Links []string
+}
+
+// Caveats describes the parts that were never down for long, those that never stayed down, and the spared ones.
+func (u Untried) Caveats() (all []Caveat) {
+	if text := u.Describe(); text != "" {
+		all = append(all, Caveat{text, u.Nodes, u.Links})
+	}
+	permanent, spared := u.reach.Permanent, u.reach.Spared
+	nodes, links := permanent.Nodes.Missed(), permanent.Links.Missed()
+	if text := u.fractions(len(nodes), len(permanent.Nodes), len(links), len(permanent.Links)); text != "" {
+		all = append(all, Caveat{"never stayed down: " + text, nodes, links})
+	}
 	var counts []string
-	if len(u.Nodes) > 0 {
-		counts = append(counts, human.Count(int64(len(u.Nodes)))+" of "+human.Plural(int64(u.AllNodes), "node", "nodes"))
+	if n := len(spared.Nodes); n > 0 {
+		counts = append(counts, human.Plural(int64(n), "node", "nodes"))
 	}
-	if len(u.Links) > 0 {
-		counts = append(counts, human.Count(int64(len(u.Links)))+" of "+human.Plural(int64(u.AllLinks), "link", "links"))
+	if n := len(spared.Links); n > 0 {
+		counts = append(counts, human.Plural(int64(n), "link", "links"))
 	}
-	if len(u.Links) > 0 && u.Varies {
-		counts = append(counts, "counted over the different meshes of all seeds")
+	if counts != nil {
+		text := "left out by fuzz.spare: " + strings.Join(counts, ", ")
+		all = append(all, Caveat{text, spared.Nodes.Missed(), spared.Links.Missed()})
 	}
-	if counts == nil {
+	return all
+}
+
+// Describe counts the parts that were never down for long in one line, or returns "" if there are none.
+func (u Untried) Describe() string {
+	text := u.fractions(len(u.Nodes), u.AllNodes, len(u.Links), u.AllLinks)
+	if text == "" {
 		return ""
 	}
-	return fmt.Sprintf("never down for %v or longer: %s", time.Duration(u.MinNS), strings.Join(counts, ", "))
+	return fmt.Sprintf("never down for %v or longer: %s", time.Duration(u.MinNS), text)
+}
+
+// Advice says what to change if more seeds would hardly try the remaining parts, or returns "".
+func (u Untried) Advice() string {
+	if u.FaultTime == 0 || len(u.Nodes)+len(u.Links) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%v for faults is too short for routing.dead_interval (%v): "+
+		"raise fuzz.heal_by and duration, or lower that interval", u.FaultTime, time.Duration(u.MinNS))
+}
+
+func (u Untried) fractions(nodes, allNodes, links, allLinks int) string {
+	var counts []string
+	if nodes > 0 {
+		counts = append(counts, human.Count(int64(nodes))+" of "+human.Plural(int64(allNodes), "node", "nodes"))
+	}
+	if links > 0 {
+		counts = append(counts, human.Count(int64(links))+" of "+human.Plural(int64(allLinks), "link", "links"))
+	}
+	if links > 0 && u.Varies {
+		counts = append(counts, "counted over the different meshes of all seeds")
+	}
+	return strings.Join(counts, ", ")
 }

@@ -14,19 +14,39 @@ import (
 
 // Faults prints the limits of a pass: what was judged only after recovery, and what was never tried.
 // With verbose, it also counts the faults and lists every condition, even after a failure.
-func Faults(p *console.Printer, r *campaign.Report, verbose bool) {
+// Otherwise it reports only on the named kinds, because a short campaign always misses some default ones.
+func Faults(p *console.Printer, r *campaign.Report, named []string, verbose bool) {
 	f, lines := r.Faults, []string(nil)
 	if verbose {
 		injected(p, f)
 		lines = append(tally.DescribeJudged(f.Judged, r.Runs), f.Untested()...)
 	} else if r.Failed == 0 {
-		lines = append(postponed(f.Judged), f.Untested()...)
+		lines = append(postponed(f.Judged), untestedAmong(named, f)...)
 	}
 	for _, line := range append(lines, f.Advice...) {
 		p.Line("  %s", line)
 	}
 	if verbose || r.Failed == 0 {
 		neverDown(p, f.NeverDown, verbose)
+	}
+}
+
+func untestedAmong(kinds []string, f *campaign.FaultReport) []string {
+	filter := func(untested []string) []string {
+		return slices.DeleteFunc(slices.Clone(untested), func(kind string) bool { return !slices.Contains(kinds, kind) })
+	}
+	brief := campaign.FaultReport{NotInjected: filter(f.NotInjected), NoEffect: filter(f.NoEffect)}
+	return brief.Untested()
+}
+
+// Vacuity prints what the runs left unknown or untested. Some generated faults always miss all traffic,
+// so a few unexercised runs are mentioned only with verbose.
+func Vacuity(p *console.Printer, r *campaign.Report, verbose bool) {
+	runs := r.Verdicts
+	areFew := runs.Unknown == 0 && runs.Unexercised <= runs.Runs()/4
+	isRoutine := r.Faults != nil && areFew && !r.Undecided()
+	if text := r.Vacuity(); text != "" && (verbose || !isRoutine) {
+		p.Line("  %s", text)
 	}
 }
 
@@ -67,19 +87,26 @@ func postponed(judged []tally.Judged) (lines []string) {
 	return lines
 }
 
-// neverDown prints how many nodes and links were never down for long, and with verbose their names.
+// neverDown counts the untried nodes and links in one line, or with verbose lists their names.
 func neverDown(p *console.Printer, u tally.Untried, verbose bool) {
-	switch line := u.Describe(); {
-	case line == "":
-	case verbose:
-		p.Line("  %s", line)
+	var brief []string
+	for _, caveat := range u.Caveats() {
+		if !verbose {
+			brief = append(brief, caveat.Text)
+			continue
+		}
+		p.Line("  %s", caveat.Text)
 		const perLine = 10
-		for _, names := range [][]string{u.Nodes, u.Links} {
+		for _, names := range [][]string{caveat.Nodes, caveat.Links} {
 			for some := range slices.Chunk(names, perLine) {
 				p.Line("    %s", strings.Join(some, ", "))
 			}
 		}
-	default:
-		p.Line("  %s (-v names them)", line)
+	}
+	if brief != nil {
+		p.Line("  %s (-v names them)", strings.Join(brief, "; "))
+	}
+	if advice := u.Advice(); advice != "" {
+		p.Line("  %s", advice)
 	}
 }
