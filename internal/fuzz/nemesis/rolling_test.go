@@ -105,7 +105,8 @@ func TestPermanentCrashTakesCutVerticesInTurn(t *testing.T) {
 		inner = append(inner, fmt.Sprintf("n%d", 1+seed))
 		victims = append(victims, crashed(onLine(t, seed, `fuzz.kinds = ["permanent_crash"]`).RollNodes(nil).Faults)...)
 	}
-	assert.ElementsMatch(t, inner, victims)
+	slices.Sort(inner) // as the nodes are numbered
+	assert.Equal(t, inner, victims)
 }
 
 func TestDefaultAmongOtherKinds(t *testing.T) {
