@@ -36,6 +36,10 @@ type Report struct {
 	IdealRouting   bool `json:"-"`                       // nodes of Campaign.Scenario got their routes from the whole topology
 	UncheckedLoops bool `json:"-"`                       // they had custom routing, but no check for loops
 
+	// UnjudgedFlows names the traffic entries that lost messages and that no expectation checks, if the judge of
+	// recovery had no extra time, or too few messages in it, to tell whether they recover. It is sorted.
+	UnjudgedFlows []string `json:"-"`
+
 	Omissions []Omission  `json:"omissions,omitempty"` // checks that were left out
 	Sizes     []SizeRange `json:"sizes,omitempty"`     // of each seed's large scenario; nil for Campaign.Scenario
 
@@ -121,6 +125,11 @@ func (r *Report) add(o *seedResult) {
 	r.IdealRouting = r.IdealRouting || o.ideal
 	r.UncheckedLoops = r.UncheckedLoops || o.skipsLoops
 	r.Warnings.Merge(o.measured...)
+	for _, t := range o.trials {
+		r.UnjudgedFlows = append(r.UnjudgedFlows, t.unjudged...)
+	}
+	slices.Sort(r.UnjudgedFlows)
+	r.UnjudgedFlows = slices.Compact(r.UnjudgedFlows)
 	r.Coverage.add(o.shown)
 	for _, omitted := range o.omissions {
 		r.addOmission(omitted)

@@ -9,5 +9,5 @@
 // counters of safety. Each run is an ordinary scenario, so a failure file needs no option.
 //
 // Start with plan.go. service.go recognises conditions on service, doubts.go has the reasons to leave one
-// as written anyway, and stage.go derives the scenarios.
+// as written anyway, and stage.go derives the scenarios. losses.go judges the losses that no condition checks.
 package recovery
