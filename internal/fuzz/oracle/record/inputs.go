@@ -16,7 +16,7 @@ const maxSteps = 2 * sim.MaxInstant
 // Handled implements inputlog.Sink.
 func (r *Run) Handled(node sim.NodeID, s inputlog.Step) {
 	switch {
-	case r.Full, r.Cut, r.OnlyForAiming():
+	case r.Full, r.Cut:
 	case s.ID > maxSteps:
 		r.Full = true
 		r.endBefore(s.T)

@@ -61,7 +61,8 @@ func (r *Run) Release() {
 // step copies all events and leaves the old array as garbage.
 func (r *Run) grow() {
 	const factor = 6
-	room := min(max(factor*cap(r.Events), MaxEvents/(factor*factor*factor)+1), r.Limit)
+	initial := max(MaxEvents/(factor*factor*factor)+1, r.Expected+r.Expected/2)
+	room := min(max(factor*cap(r.Events), initial), r.Limit)
 	r.Index.Briefs = slices.Grow(r.Index.Briefs, room-len(r.Events))
 	r.Events = append(make([]trace.Event, 0, room), r.Events...)
 }

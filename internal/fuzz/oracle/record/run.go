@@ -32,6 +32,8 @@ type Run struct {
 	Limit int  // the most events to keep
 	Full  bool // the run went on, but the record had no room for its events or steps
 
+	Expected int // an estimate of the number of events, or 0
+
 	CutAfter int  // after this many events, finish the current instant and stop; 0 for no limit
 	Cut      bool // the run was stopped by CutAfter
 
@@ -159,10 +161,15 @@ func (r *Run) Confirms(e *trace.Event, peer sim.NodeID) bool {
 	})
 }
 
+// EventsOnly hides the other methods of a sink, so that the world logs no inputs for it.
+type EventsOnly struct{ trace.Sink }
+
 // Options extends o so that the record captures the run.
 func (r *Run) Options(o scenarios.Options) scenarios.Options {
-	o.Sinks = append(o.Sinks, r)
-	if !r.OnlyForAiming() {
+	if r.OnlyForAiming() {
+		o.Sinks = append(o.Sinks, EventsOnly{r})
+	} else {
+		o.Sinks = append(o.Sinks, r)
 		o.OnSent, o.OnOffered = r.hearSent, r.hear
 	}
 	stop := o.Stop

@@ -1,0 +1,54 @@
+package campaign
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/clock"
+	"meshsim/internal/fuzz/nemesis"
+	"meshsim/scenarios"
+)
+
+const quietRing = `version = 5
+duration = "4s"
+topology = { kind = "ring", nodes = 4 }
+traffic = [{ from = "n0", to = "n2", rate = "5/s" }]
+`
+
+func TestRunsRecordOnlyTheEventsThatAreRead(t *testing.T) {
+	t.Parallel()
+	s := must(scenarios.LoadBytes([]byte(quietRing), "ring.toml"))
+	generator := must(nemesis.NewGenerator(s))
+	const allEvents = 0
+	for name, c := range map[string]struct {
+		how            *schedule
+		first, samples bool
+		want           clock.Time
+	}{
+		"the first run":          {everyLink, true, true, allEvents},
+		"a run to aim at":        {atEvent, false, true, clock.Time(generator.Until)},
+		"rolling outages":        {everyLink, false, true, noEvents},
+		"those with all oracles": {everyLink, false, false, allEvents},
+		"a storm":                {storm, false, false, noEvents},
+	} {
+		h := &faultSearch{Campaign: &Campaign{Scenario: withSampling(s, c.samples)}, generator: generator}
+		assert.Equal(t, c.want, h.optionsFor(c.how, c.first).AimUntil, name)
+	}
+}
+
+func TestLaterRunsHaveDigestsOnlyForCustomOracles(t *testing.T) {
+	t.Parallel()
+	s := must(scenarios.LoadBytes([]byte(quietRing), "ring.toml"))
+	own := Oracle{Name: "own", Check: func(*Case) string { return "" }}
+	for _, oracles := range [][]Oracle{nil, {own}} {
+		c := &Campaign{Scenario: s, Faults: true, Oracles: oracles}
+		o := &seedResult{seed: 2, shown: map[string]bool{}}
+		require.NoError(t, c.underFaults(o, s))
+		require.Greater(t, len(o.trials), 1)
+		for i, trial := range o.trials {
+			assert.Equal(t, i == 0 || oracles != nil, trial.results[0].Digest != "", "run %d", i)
+		}
+	}
+}
