@@ -1,6 +1,7 @@
 package mesh
 
 import (
+	"crypto/sha256"
 	"encoding/base64"
 	"strconv"
 
@@ -62,7 +63,7 @@ type cipMessage struct {
 	senderView   trust.Level
 	state        AgentState
 	cipPayload
-	signature []byte
+	signature []byte      // read it with signatureBytes
 	original  *cipMessage // the message that was signed: this one, unless it is a copy, which may be altered
 	outside   *outsideCIP // nil: by a built-in node
 }
@@ -110,9 +111,28 @@ func (m *cipMessage) signAndSeal(buf []byte) []byte {
 	return buf
 }
 
+// sealUnsigned is like signAndSeal, but postpones a modelled signature. Receivers recognise the original, so only
+// a message that another one quotes needs it. The seal's size includes the signature, but its hash doesn't.
+func (m *cipMessage) sealUnsigned(buf []byte) []byte {
+	buf = m.appendSigned(buf[:0])
+	m.seal, m.original = sealOf(buf), m
+	m.size += modelledSignSize
+	return buf
+}
+
+var modelledSignSize = int64(len(appendCIPSign(nil, Modelled, make([]byte, sha256.Size))))
+
+// signatureBytes returns the signature, and computes it if it was postponed.
+func (m *cipMessage) signatureBytes() []byte {
+	if m.signature == nil && m.original == m { // signing a copy would validate a forgery
+		m.signature = m.key.sign(m.appendSigned(nil))
+	}
+	return m.signature
+}
+
 // verify reports whether the holder of the message's key signed it.
 func (m *cipMessage) verify() bool {
-	return m.original == m || m.key.verify(m.appendSigned(nil), m.signature)
+	return m.original == m || m.key.verify(m.appendSigned(nil), m.signatureBytes())
 }
 
 func (m *cipMessage) appendBeforeSign(b []byte) []byte {
@@ -136,10 +156,14 @@ func (m *cipMessage) appendBeforeSign(b []byte) []byte {
 }
 
 func (m *cipMessage) appendSign(b []byte) []byte {
+	return appendCIPSign(b, m.key.algorithm, m.signatureBytes())
+}
+
+func appendCIPSign(b []byte, algorithm Algorithm, signature []byte) []byte {
 	b = append(b, `,"sign":{"algo":"`...)
-	b = append(b, m.key.algorithm...)
+	b = append(b, algorithm...)
 	b = append(b, `","signature":`...)
-	b = appendBase64(b, m.signature)
+	b = appendBase64(b, signature)
 	return append(b, '}')
 }
 

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"time"
 
+	"meshsim/internal/core/lazysign"
 	"meshsim/sim"
 )
 
@@ -16,7 +17,11 @@ func (h *Handshakes) send(c *Context, p *handshake, typ string, payload cipPaylo
 	if h.Renews && !h.Trust.Authenticated(p.peer) {
 		m.receiverKey = nil // an anchor would take its key as the sign of a handshake that it has forgotten
 	}
-	h.buf = m.signAndSeal(h.buf)
+	if m.key.algorithm == Modelled && lazysign.Enabled(h.Identity.ring) {
+		h.buf = m.sealUnsigned(h.buf)
+	} else {
+		h.buf = m.signAndSeal(h.buf)
+	}
 	if m.fact != nil && m.fact.relay == nil && m.asserts() {
 		c.router.noteStatement(h.judgement.Facts, statement{m.fact.fact, m.fact.holds})
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/zeebo/xxh3"
 
 	"meshsim/internal/core/contacts"
+	"meshsim/internal/core/lazysign"
 	"meshsim/sim"
 )
 
@@ -48,7 +49,11 @@ type Keyring struct {
 	serial   uint32                      // of the latest of them
 
 	mistakes *contacts.Mistakes // see WatchContacts
+
+	lazySigning
 }
+
+type lazySigning = lazysign.Switch
 
 // typeCode is a message type and its hash.
 type typeCode struct {
