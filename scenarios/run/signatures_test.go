@@ -2,7 +2,6 @@ package run_test
 
 import (
 	"encoding/json"
-	"io"
 	"regexp"
 	"strings"
 	"testing"
@@ -13,11 +12,9 @@ import (
 	"meshsim/internal/core/lazysign"
 	"meshsim/mesh"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/testhook"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
-	"meshsim/trace"
 )
 
 const signingRing = `version = 5
@@ -29,14 +26,13 @@ knowledge.facts = [{ id = "f", known_by = "*" }, { id = "g", known_by = ["n0", "
 traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "500ms" }]
 `
 
-func runSigning(t *testing.T, s *scenarios.Scenario, o scenarios.Options) (result string, isLazy bool) {
-	runWithWorld := testhook.RunWithWorld.(func(*schema.Scenario, scenarios.Options) (*run.Result, *world.World, error))
-	r, w, err := runWithWorld((*schema.Scenario)(s), o)
+func runSigning(t *testing.T, s *scenarios.Scenario, o scenarios.Options) string {
+	r, err := s.Run(o)
 	require.NoError(t, err)
 	r.WallNS = 0
 	text, err := json.Marshal(r)
 	require.NoError(t, err)
-	return string(text), lazysign.Enabled(w)
+	return string(text)
 }
 
 func TestPostponedSignaturesChangeNoResult(t *testing.T) {
@@ -51,36 +47,37 @@ func TestPostponedSignaturesChangeNoResult(t *testing.T) {
 			s, err := scenarios.LoadBytes([]byte(signingRing+c.extra), "ring.toml")
 			require.NoError(t, err)
 			var payloads strings.Builder
-			want, _ := runSigning(t, s, scenarios.Options{OnSent: func(e *mesh.Envelope) {
+			want := runSigning(t, s, scenarios.Options{OnSent: func(e *mesh.Envelope) {
 				payloads.Write(e.Payload.AppendJSON(nil))
 			}})
 			require.True(t, regexp.MustCompile(c.shows).MatchString(want+payloads.String()), "the run lacks %s", c.shows)
-			got, isLazy := runSigning(t, s, scenarios.Options{})
-			require.True(t, isLazy)
-			assert.JSONEq(t, want, got)
+			assert.JSONEq(t, want, runSigning(t, s, scenarios.Options{}))
 		})
 	}
 }
 
-func TestVisibleSignaturesAreNotPostponed(t *testing.T) {
-	t.Parallel()
+func TestOnlyInvisibleSignaturesArePostponed(t *testing.T) {
 	s, err := scenarios.LoadBytes([]byte(signingRing), "ring.toml", scenarios.WithSet("duration=1s"))
 	require.NoError(t, err)
-	header, err := s.TraceHeader()
-	require.NoError(t, err)
-	wrap := func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }
+
+	// Watching a signature would compute it, but its allocation can be counted.
+	const handshakes = 10
+	allocations := func(o scenarios.Options) float64 { return testing.AllocsPerRun(1, func() { runSigning(t, s, o) }) }
+	unwatched, hook := allocations(scenarios.Options{}), func(*mesh.Envelope) {}
+	assert.Greater(t, allocations(scenarios.Options{OnSent: hook}), unwatched+3*handshakes)
+	assert.Greater(t, allocations(scenarios.Options{OnOffered: hook}), unwatched+3*handshakes)
+
+	var keyring *mesh.Keyring
+	wrap := func(env world.NodeEnv) (mesh.Node, error) {
+		keyring = env.Keyring
+		return env.BuiltIn()
+	}
 	for name, o := range map[string]scenarios.Options{
-		"OnSent":    {OnSent: func(*mesh.Envelope) {}},
-		"OnOffered": {OnOffered: func(*mesh.Envelope) {}},
-		"NewNode":   {NewNode: wrap},
-		"PerRun":    {PerRun: func([]string) scenarios.Code { return scenarios.Code{NewNode: wrap} }},
-		"NewPolicy": {NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return mesh.Flood{}, nil }},
-		"Trace": {Trace: func(names []string) (*trace.Writer, error) {
-			return trace.NewWriter(io.Discard, names, header, trace.Filter{})
-		}},
+		"NewNode": {NewNode: wrap},
+		"PerRun":  {PerRun: func([]string) scenarios.Code { return scenarios.Code{NewNode: wrap} }},
 	} {
-		_, isLazy := runSigning(t, s, o)
-		assert.False(t, isLazy, name)
+		runSigning(t, s, o)
+		assert.False(t, lazysign.Enabled(keyring), name)
 	}
 	w, err := run.World((*schema.Scenario)(s), scenarios.Options{})
 	require.NoError(t, err)

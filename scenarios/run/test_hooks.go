@@ -5,12 +5,9 @@ import (
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/internal/testhook"
 	"meshsim/scenarios/schema"
-	"meshsim/scenarios/world"
 )
 
-func init() {
-	testhook.RunAsIfLong, testhook.RunExhaustively, testhook.RunWithWorld = runAsIfLong, runExhaustively, runWithWorld
-}
+func init() { testhook.RunAsIfLong, testhook.RunExhaustively = runAsIfLong, runExhaustively }
 
 // forgetfulObserver hides the methods by which expectations learn that nothing has changed.
 type forgetfulObserver struct {
@@ -25,15 +22,6 @@ func runAsIfLong(s *schema.Scenario, o build.Options) (*Result, error) {
 	}
 	*usercode.ProbesOf(r.world) = usercode.HeavyProbes + 1
 	return r.run(nil)
-}
-
-func runWithWorld(s *schema.Scenario, o build.Options) (*Result, *world.World, error) {
-	r, err := prepare(s, o)
-	if err != nil {
-		return nil, nil, err
-	}
-	result, err := r.run(nil)
-	return result, r.world, err
 }
 
 func runExhaustively(s *schema.Scenario, options build.Options) (*Result, error) {

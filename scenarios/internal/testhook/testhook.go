@@ -9,6 +9,3 @@ var (
 	// RunExhaustively searches every route and fills every metric at every instant.
 	RunExhaustively any
 )
-
-// RunWithWorld is like run.Run, but returns the world as its second result.
-var RunWithWorld any
