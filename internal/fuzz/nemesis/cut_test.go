@@ -71,7 +71,7 @@ func TestOtherKindsSelectTheVariantsOfACut(t *testing.T) {
 				if g.CutInTurn(turn) != nil {
 					seen[latestCut(t, g)] = true
 					links := g.Reach(g.Added).Permanent.Links
-					assert.Equal(t, map[string]bool{"n0<->n1": true}, links, "%+v", c)
+					assert.EqualValues(t, map[string]bool{"n0<->n1": true}, links, "%+v", c)
 				}
 			}
 		}

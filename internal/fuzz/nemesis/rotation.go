@@ -16,4 +16,5 @@ func firstTurn(seed sim.Seed, turnsPerSeed uint64) uint64 {
 
 // crashTurn returns a seed's turn for permanent crashes. In the first block, it equals the seed, so that the small
 // seeds that users keep as regression tests crash the same cut vertices in every release.
+// In later blocks the difference may wrap around, which still gives consecutive turns.
 func crashTurn(seed sim.Seed) uint64 { return firstTurn(seed, 1) - firstTurn(0, 1) }
