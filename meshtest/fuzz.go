@@ -83,6 +83,15 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 			t.Log(line)
 		}
 	}
+	logScope(t, r)
+}
+
+// logScope says what a campaign has checked, and what it has left out.
+func logScope(t testing.TB, r *campaign.Report) {
+	t.Helper()
+	if len(r.UnjudgedFlows) > 0 {
+		t.Log(termtext.Escape(tally.DescribeUnjudged(r.UnjudgedFlows)))
+	}
 	if r.Faults != nil {
 		for _, line := range tally.DescribeJudged(r.Faults.Judged, r.Runs) {
 			t.Log(termtext.Escape(line))

@@ -34,7 +34,19 @@ func TestDeadFlowsAndTheirHealthyTwins(t *testing.T) {
 		nearCount  = `expect=[{at_end="traffic.flows.near.lost == 0"}]`
 		nodeCount  = `expect=[{at_end="node('n0').traffic.lost == 0 and routing.converged"}]`
 		bothStages = `expect=[{at_end="traffic.flows.near.lost == 0 and routing.converged"}]`
+		late       = `expect=[{at_end="traffic.late == 0 and routing.converged"}]`
+		answered   = `expect=[{at_end="traffic.requests.unanswered == 0 and routing.converged"}]`
+		noRoute    = `expect=[{at_end="traffic.lost_by.no_route < 99 and routing.converged"}]`
+		hopLimit   = `expect=[{at_end="traffic.lost_by.hop_limit < 99 and routing.converged"}]`
+		deadline   = "traffic[0].deadline=1s"
+		requests   = "traffic[0].kind=requests"
+		everyone   = "traffic[1].from=*"
 	)
+	// The crash cuts off 2 of 12 senders.
+	partly := func(set ...string) []string {
+		return append(set, bothStages, "topology.nodes=14", `fuzz.spare=["n0","n1","n3..n13"]`,
+			`traffic[1].from=["n0","n1","n4..n13"]`)
+	}
 	rolling := func(set ...string) []string {
 		return append(set, converged, "topology.nodes=13", `fuzz.spare=["n0","n1","n3..n12"]`)
 	}
@@ -51,7 +63,7 @@ func TestDeadFlowsAndTheirHealthyTwins(t *testing.T) {
 		"count on another flow":      {set: []string{bothStages}, warns: true},
 		"count on another node":      {set: []string{nodeCount}, warns: true},
 		"count, healthy":             {set: []string{bothStages, restarts}},
-		"count, one of many crashes": {set: []string{bothStages, ring, "traffic[1].from=*"}},
+		"count, one of many crashes": {set: []string{bothStages, ring, everyone}},
 		"small flow":                 {set: []string{nearRatio, large}, warns: true},
 		"small flow, healthy":        {set: []string{nearRatio, large, restarts}},
 		"small flow, allowed":        {set: []string{nearRatio, large, `allow_warnings=["undelivered"]`}},
@@ -59,6 +71,23 @@ func TestDeadFlowsAndTheirHealthyTwins(t *testing.T) {
 		"background load that ends":  {set: []string{nearRatio, restarts, "traffic[1].count=8"}},
 		"no extra time":              {set: []string{nearCount}, notes: true},
 		"no extra time, healthy":     {set: []string{nearCount, ring}},
+
+		"deadline elsewhere": {set: []string{late, deadline, large}, warns: true},
+		"deadline, healthy":  {set: []string{late, deadline, large, ring}},
+		"requests elsewhere": {set: []string{answered, requests, large}, warns: true},
+		"requests, healthy":  {set: []string{answered, requests, large, ring}},
+		"one sender checked": {set: []string{nodeCount, everyone, "traffic[1].to=n1",
+			"topology.nodes=5", `fuzz.spare=["n0","n1","n3","n4"]`}, warns: true},
+		"one sender, healthy":   {set: []string{nodeCount, everyone, "traffic[1].to=n1", ring}},
+		"partly dead":           {set: partly(), warns: true},
+		"partly dead, small":    {set: partly(large), notes: true},
+		"partly dead, healthy":  {set: partly(ring)},
+		"flow ends":             {set: []string{nearRatio, "traffic[1].count=18"}, notes: true},
+		"flow ends, healthy":    {set: []string{nearRatio, "traffic[1].count=18", ring}},
+		"many senders":          {set: []string{converged, everyone}, warns: true},
+		"many senders, healthy": {set: []string{converged, everyone, ring}},
+		"another cause checked": {set: []string{hopLimit, large}, warns: true},
+		"cause checked":         {set: []string{noRoute, large}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, err := scenarios.LoadBytes([]byte(weakRelay), "relay.toml", scenarios.WithSet(c.set...))

@@ -48,21 +48,12 @@ func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Repor
 			p.Row("note", "up to %s", tally.DescribeCutOff(r.CutOffPairs))
 		}
 		if len(r.UnjudgedFlows) > 0 {
-			p.Row("note", "%s", describeUnjudged(r.UnjudgedFlows))
+			p.Row("note", "%s", tally.DescribeUnjudged(r.UnjudgedFlows))
 		}
 		a.summarizeWarnings(p, r.AllWarnings)
 		campaignview.Scope(&p.Printer, r, a.verbose)
 	}
 	return p.Err
-}
-
-// describeUnjudged is the note about campaign.Report.UnjudgedFlows.
-func describeUnjudged(flows []string) string {
-	subject := fmt.Sprintf("the traffic %q", flows[0])
-	if len(flows) > 1 {
-		subject += fmt.Sprintf(" (and %d more)", len(flows)-1)
-	}
-	return subject + " lost messages, and nothing checks that it recovers; add an expectation on its availability"
 }
 
 // campaignCommand returns the command that repeats a campaign's seeds.

@@ -2,11 +2,8 @@ package recovery
 
 import (
 	"math"
-	"regexp"
 	"slices"
 
-	"meshsim/internal/core/exprsyntax"
-	"meshsim/internal/core/metricdef"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -20,36 +17,46 @@ const toleratedLoss = 0.1
 type flow struct {
 	name           string
 	due, delivered int64
-	possible       float64 // the expected part of due whose sender and receiver haven't crashed for good
-	checked        bool    // a condition of any stage counts its deliveries
+	surviving      float64 // the fraction of its pairs of sender and receiver in which neither has crashed for good
+	unexplained    float64 // missed deliveries that no condition counts and no crashed end explains
 }
 
-// fallsShort reports whether a flow missed more than its crashed ends and chance explain.
-func (f flow) fallsShort() bool {
-	noise := 2 * math.Sqrt(float64(f.due)) // at least four standard deviations of a binomial count
-	return f.possible-float64(f.delivered) > max(noise, toleratedLoss*f.possible)
+func (f flow) possible() float64 { return f.surviving * float64(f.due) }
+
+// deviation is the standard deviation of possible, as a binomial count. It is 0 if no end has crashed.
+func (f flow) deviation() float64 { return math.Sqrt(f.possible() * (1 - f.surviving)) }
+
+// isLossy is the test for a note.
+func (f flow) isLossy() bool {
+	isUnlikely := f.unexplained > 2*f.deviation() || f.delivered == 0
+	return f.unexplained > toleratedLoss*f.possible() && isUnlikely
 }
 
-func (f flow) isDead() bool { return f.fallsShort() && float64(f.delivered) < f.possible/2 }
+// fallsShort reports whether a lossy flow justifies the run's warning.
+func (f flow) fallsShort() bool { return f.unexplained > 4*f.deviation() }
 
-func uncheckedNames(flows []flow) (names []string) {
+// isDead reports whether a lossy flow justifies a warning of its own.
+func (f flow) isDead() bool {
+	noise := 2 * math.Sqrt(float64(f.due)) // at least four standard deviations, whatever the links lose
+	return f.unexplained > max(noise, f.possible()/2)
+}
+
+func namesOf(flows []flow) (names []string) {
 	for _, f := range flows {
-		if !f.checked {
-			names = append(names, f.name)
-		}
+		names = append(names, f.name)
 	}
 	return names
 }
 
-// lossyFlows returns the flows that missed more than toleratedLoss in a run of s. It omits those that no mesh could
-// deliver, because their own ends have crashed for good.
+// lossyFlows returns the flows with too many unexplained losses in a run of s.
 func (p *Plan) lossyFlows(s *scenarios.Scenario, r *scenarios.Result) (flows []flow, err error) {
 	full := (*schema.Scenario)(s).WithDefaults() // which names all entries
 	var m *topology.Mesh                         // most runs don't need it
 	for i, t := range full.Traffic {
 		measured := r.Metrics.Traffic.Flows[t.Name]
 		f := flow{name: t.Name, due: measured.Due - measured.Undecided, delivered: measured.Delivered}
-		if float64(f.due-f.delivered) <= toleratedLoss*float64(f.due) {
+		missed := float64(f.due - f.delivered)
+		if missed <= toleratedLoss*float64(f.due) {
 			continue
 		}
 		if m == nil {
@@ -58,32 +65,20 @@ func (p *Plan) lossyFlows(s *scenarios.Scenario, r *scenarios.Result) (flows []f
 			}
 		}
 		senders := sendersOf(full, m, i)
-		f.possible = float64(f.due) * survivingFraction(senders, crashedForGood(full, m))
-		f.checked = p.checks(&t, senders)
-		if f.possible > 0 {
+		f.surviving = survivingFraction(senders, crashedForGood(full, m))
+		impossible := float64(f.due) - f.possible()
+		paths := p.metricsOf(&t, senders)
+		excusedUnsent := float64(measured.Due - measured.Expected)
+		if !slices.ContainsFunc(paths, seesUnsent) {
+			excusedUnsent = min(excusedUnsent, impossible)
+		}
+		// The checked losses may be the very ones that a crashed receiver explains.
+		f.unexplained = missed - max(impossible, excusedUnsent+float64(visibleLosses(paths, &measured)))
+		if f.isLossy() {
 			flows = append(flows, f)
 		}
 	}
 	return flows, nil
-}
-
-// ofOneNode matches a name such as node('a').traffic.lost, which counts only the messages that this node sends.
-var ofOneNode = regexp.MustCompile(`\bnode\(['"]([^'"]+)['"]\)`)
-
-// checks reports whether any condition counts deliveries of a traffic entry.
-func (p *Plan) checks(t *schema.Traffic, senders []sender) bool {
-	for _, c := range p.conditions {
-		for _, use := range exprsyntax.UsesIn(c.text) {
-			if !metricdef.CountsDeliveries(metricdef.PathOf(use.Name)) || !selects(use.Name, t) {
-				continue
-			}
-			match := ofOneNode.FindStringSubmatch(use.Text)
-			if match == nil || slices.ContainsFunc(senders, func(s sender) bool { return s.id == match[1] }) {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // sender is a source of a traffic entry, or a row of its file.

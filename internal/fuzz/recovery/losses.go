@@ -34,14 +34,43 @@ func (p *Plan) JudgeLosses(r Runs) (unjudged []string, err error) {
 	if r.Lossy || isChecked || isJudgedLater {
 		dropWarnings(r.During, isUndelivered)
 	}
-	switch {
-	case r.After != nil && r.After.Verdict != scenarios.Failed:
-		return p.judgeLastingLosses(r)
-	case p.HasControl() && !p.HasExtraTime() && r.During.Verdict != scenarios.Failed && !warnsOfLosses(r.During):
-		flows, err := p.lossyFlows(r.Scenario, r.During)
-		return uncheckedNames(flows), err
+	if !p.HasControl() || r.During.Verdict == scenarios.Failed {
+		return nil, nil
 	}
-	return nil, nil
+	if !p.HasExtraTime() {
+		return p.unreportedDuringFaults(r)
+	}
+	if r.After == nil || r.After.Verdict == scenarios.Failed {
+		return nil, nil
+	}
+	unjudged, err = p.judgeLastingLosses(r)
+	if err != nil || !slices.ContainsFunc(r.Scenario.Faults, isPermanent) {
+		return unjudged, err
+	}
+	earlier, err := p.unreportedDuringFaults(r)
+	for _, name := range earlier {
+		if later := r.After.Metrics.Traffic.Flows[name]; later.Due == later.Undecided { // no message to judge
+			unjudged = append(unjudged, name)
+		}
+	}
+	return unjudged, err
+}
+
+func isPermanent(f schema.Fault) bool {
+	switch f.Kind.(type) {
+	case schema.NodeCrash, schema.LinkDown, schema.Partition:
+		return f.Until == 0
+	}
+	return false
+}
+
+// unreportedDuringFaults names the flows that were lossy during the faults, unless that run warns of losses.
+func (p *Plan) unreportedDuringFaults(r Runs) ([]string, error) {
+	if warnsOfLosses(r.During) {
+		return nil, nil
+	}
+	flows, err := p.lossyFlows(r.Scenario, r.During)
+	return namesOf(flows), err
 }
 
 // judgeLastingLosses is JudgeLosses for the extra time.
@@ -50,23 +79,18 @@ func (p *Plan) judgeLastingLosses(r Runs) (unjudged []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	// The run's warning is about all flows together. It may be due to a flow that the other stage checks, or
-	// to the permanent crash that ends a rolling run.
-	needsProof := r.Lossy || checksLosses(p.Scenario(DuringFaults, p.scenario))
-	isProven := slices.ContainsFunc(flows, func(f flow) bool { return !f.checked && f.fallsShort() })
-	if len(flows) == 0 || needsProof && !isProven {
+	// The run's warning may be due to losses that the other stage checks, or to crashed ends.
+	if !slices.ContainsFunc(flows, flow.fallsShort) {
 		dropWarnings(r.After, isUndelivered)
 	}
 	if warnsOfLosses(r.After) {
 		return nil, nil
 	}
-	for _, f := range flows { // a small flow vanishes in the run's total
-		if !f.checked && f.isDead() {
-			p.warnOfDeadFlow(r.After, f)
-			return nil, nil
-		}
+	if i := slices.IndexFunc(flows, flow.isDead); i >= 0 { // a small flow vanishes in the run's total
+		p.warnOfDeadFlow(r.After, flows[i])
+		return nil, nil
 	}
-	return uncheckedNames(slices.DeleteFunc(flows, func(f flow) bool { return f.delivered > 0 })), nil
+	return namesOf(flows), nil
 }
 
 func (p *Plan) warnOfDeadFlow(r *scenarios.Result, f flow) {
