@@ -62,6 +62,7 @@ type deliveries struct {
 
 	world     *world.World
 	loads     linkLoads
+	stuck     sessionDrops
 	owners    map[trace.Flow]build.FlowOwner
 	deadlines map[string]time.Duration // by traffic entry
 	plan      *contactPlan             // nil without stores
@@ -92,13 +93,14 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 		},
 		OnEvent: noteLoss,
 	})
-	d.loads = linkLoads{}
+	d.loads, d.stuck = linkLoads{}, sessionDrops{}
 	measured := q.measured(at)
 	observe := func(e *trace.Event) {
 		if measured(e) {
 			d.loads.observe(e)
 		}
 		d.observe(e)
+		d.stuck.observe(e)
 		tracker.Emit(e)
 		if e.Kind == trace.MessageUnsent {
 			d.unsent = append(d.unsent, e.Clone())

@@ -66,6 +66,9 @@ func (s *eventFormatter) dropCause(e *trace.Event) string {
 		why = "node_down (session)"
 	}
 	what := fmt.Sprintf("%s at %s", why, s.location(e)) + s.loopNote(s.loops.ofDrop(e))
+	if blocks := s.blocks.atDrop[e.Seq]; blocks != "" {
+		what += ", because " + blocks
+	}
 	var faults []string
 	for _, seq := range e.Because {
 		if fault, known := s.faults[seq]; known {

@@ -58,10 +58,14 @@ type eventFormatter struct {
 	etx          bool          // the routing metric is ETX
 	hasPolicy    bool          // custom code chooses next hops for the built-in node
 	loops        loopFinder
+	blocks       *blockFinder
 }
 
 func newEventFormatter(names []string) *eventFormatter {
-	return &eventFormatter{names: names, faults: map[uint64]string{}, blockActions: map[uint64]sim.NodeID{}, loops: newLoopFinder(names)}
+	return &eventFormatter{
+		names: names, faults: map[uint64]string{}, blockActions: map[uint64]sim.NodeID{},
+		loops: newLoopFinder(names), blocks: newBlockFinder(names),
+	}
 }
 
 // formatter returns an eventFormatter that knows the scenario.
@@ -74,6 +78,7 @@ func (p *RecordedRun) formatter() *eventFormatter {
 		s.hasRadio = radiosOf(p.Scenario, p.Names)
 		s.hasPolicy = p.options.Code().Over(p.Scenario.Code()).NewPolicy != nil
 		s.loops.readScenario(p)
+		s.blocks.readScenario(p, s.hasPolicy)
 	}
 	return s
 }
@@ -95,6 +100,7 @@ func radiosOf(s *scenarios.Scenario, names []string) map[sim.NodeID]bool {
 
 func (s *eventFormatter) observe(e *trace.Event) {
 	s.loops.observe(e)
+	s.blocks.observe(e)
 	if e.Kind == trace.Action && e.What == "block" {
 		s.blockActions[e.Seq] = e.Peer
 	}

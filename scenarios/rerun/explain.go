@@ -138,6 +138,9 @@ func ExplainDrop(p *RecordedRun, seq uint64) (*Explanation, error) {
 	for _, b := range last[0].Because {
 		x.Answer = append(x.Answer, "because of "+b)
 	}
+	if blocks := w.blocks.atDrop[drop.Seq]; blocks != "" {
+		x.Answer = append(x.Answer, "because "+blocks)
+	}
 	if w.blamesRoute(drop) && drop.Destination != sim.Everyone {
 		before, err := p.changesBeforeDrop(drop)
 		if err != nil {

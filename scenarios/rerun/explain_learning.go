@@ -23,28 +23,29 @@ func (l *causeLog) add(e *trace.Event) {
 }
 
 // routeChanges describes the changes on the route from a to b until a time, or how a loop on it formed. For routes
-// that nodes learn, it also says what caused each change.
-func (p *RecordedRun) routeChanges(title, a, b string, until clock.Time) (CausalChain, error) {
+// that nodes learn, it also says what caused each change. The finder knows the blocks at that time.
+func (p *RecordedRun) routeChanges(title, a, b string, until clock.Time) (CausalChain, *blockFinder, error) {
 	w := p.watchRoute(a, b, until)
-	id := func(name string) sim.NodeID { return sim.NodeID(slices.Index(p.Names, name)) }
-	loops, causes := newLoopWatch(w.eventFormatter, id(a), id(b)), causeLog{0}
+	loops, causes := newLoopWatch(w.eventFormatter, p.numberOf(a), p.numberOf(b)), causeLog{0}
 	r, err := p.play(eventSink(func(e *trace.Event) {
-		if w.Emit(e); e.T <= until {
+		if e.T <= until {
+			w.Emit(e)
 			loops.add(e)
 			causes.add(e)
 		}
 	}))
 	if err != nil {
-		return CausalChain{}, err
+		return CausalChain{}, nil, err
 	}
 	if loops.loop != nil {
-		return p.describeLoop(loops, causes)
+		account, err := p.describeLoop(loops, causes)
+		return account, w.blocks, err
 	}
 	w.events = where(w.events, func(e trace.Event) bool { return !p.isUnusedRoute(r, &e) })
 	w.dropReplacedRoutes()
 	account := w.describe(title, w.events)
 	if learns := r != nil && (r.CustomRouting || p.Scenario.Routing.Learns()); !learns {
-		return account, nil
+		return account, w.blocks, nil
 	}
 	origins, err := p.routeCauses(w.events, causes)
 	for i := range account.Steps {
@@ -52,7 +53,7 @@ func (p *RecordedRun) routeChanges(title, a, b string, until clock.Time) (Causal
 			account.Steps[i].Because = because
 		}
 	}
-	return account, err
+	return account, w.blocks, err
 }
 
 // routeCauses returns, by number of a route_changed event, what caused the change: the

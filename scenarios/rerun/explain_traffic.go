@@ -130,6 +130,8 @@ func (d *deliveries) groupMissing(lost, inFlight []missing) *dropGroups {
 		what := "still in flight"
 		if x.Stored() > 0 {
 			what = "still in a store" + d.plan.pathText(x.message, d.at)
+		} else if drop := d.stuck[nodePair{x.Origin, x.Destination}]; drop != nil && x.InSession {
+			what += " in a session, whose last drop was " + d.dropCause(drop)
 		}
 		groups.count(what, int64(x.n), x.ID)
 	}

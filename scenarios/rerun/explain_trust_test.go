@@ -105,7 +105,7 @@ func TestExplainTrust(t *testing.T) {
 missing: a new proof; "sea" (version 1) has already been used
 missing: "not sea" (version 2) is no longer being verified; n4 would have to repeat it
 112 messages from n4 to n0 did not arrive:
-  112 × blocked at n3
+  112 × blocked at n3, because n3 blocked n4 at 12.677s
 `+convinced+refuted, tree(end))
 	assert.Equal(t, end.Accounts[0].Steps[2].T, end.Accounts[0].Steps[2].Grounds[2].T, "the last voice made it so")
 	other, err := rerun.ExplainTrust(past(t, s), "n1", "n4", rerun.AtTheEnd)

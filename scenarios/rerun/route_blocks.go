@@ -1,0 +1,194 @@
+package rerun
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/internal/output/human"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+type nodePair = [2]sim.NodeID
+
+// blockFinder finds the blocks that cut a route. Routing events don't name them, since a protocol only loses a neighbour.
+type blockFinder struct {
+	names      []string
+	neighbours func() [][]sim.NodeID // nil if the scenario is unknown
+	isFixed    bool                  // the strategy may fail to route around a block
+
+	since     map[nodePair]clock.Time // the blocks in force, by node and peer
+	linksDown map[nodePair]bool
+	nodesDown map[sim.NodeID]bool
+
+	causes map[stoppedRoute]string // a cache, until any of the above changes
+	atDrop map[uint64]string       // by number of the event
+}
+
+// stoppedRoute is a route that ends at a node before its destination.
+type stoppedRoute struct{ origin, end, destination sim.NodeID }
+
+func newBlockFinder(names []string) *blockFinder {
+	return &blockFinder{
+		names: names, since: map[nodePair]clock.Time{}, linksDown: map[nodePair]bool{}, nodesDown: map[sim.NodeID]bool{},
+		causes: map[stoppedRoute]string{}, atDrop: map[uint64]string{},
+	}
+}
+
+// readScenario lets f search the mesh. p must have a scenario.
+func (f *blockFinder) readScenario(p *RecordedRun, hasPolicy bool) {
+	f.isFixed = !hasPolicy && slices.Contains([]string{"", "shortest_path", "static"}, string(p.Scenario.Routing.Strategy))
+	f.neighbours = sync.OnceValue(func() [][]sim.NodeID {
+		all := make([][]sim.NodeID, len(f.names))
+		if m, err := p.Scenario.Mesh(); err == nil { // otherwise its run reports the error
+			for i := range m.Links {
+				l := &m.Links[i]
+				all[l.From] = append(all[l.From], l.To)
+			}
+		}
+		return all
+	})
+}
+
+func (f *blockFinder) observe(e *trace.Event) {
+	switch pair := (nodePair{e.Node, e.Peer}); {
+	case isBlock(e):
+		f.since[pair] = e.T
+	case e.Kind == trace.TrustUpdated && e.From == blocked && e.To != blocked:
+		delete(f.since, pair)
+	case e.Kind == trace.LinkDown, e.Kind == trace.LinkUp:
+		f.linksDown[pair] = e.Kind == trace.LinkDown
+	case e.Kind == trace.NodeDown, e.Kind == trace.NodeUp:
+		f.nodesDown[e.Node] = e.Kind == trace.NodeDown
+		if e.Kind == trace.NodeUp && e.Lose >= trace.LoseState {
+			maps.DeleteFunc(f.since, func(block nodePair, _ clock.Time) bool { return block[0] == e.Node })
+		}
+	default:
+		if e.Kind == trace.EnvelopeDropped && len(f.since) > 0 && len(f.atDrop) < maxRecorded {
+			f.noteDrop(e)
+		}
+		return
+	}
+	clear(f.causes)
+}
+
+func isBlock(e *trace.Event) bool {
+	return e.Kind == trace.TrustUpdated && e.To == blocked && e.From != blocked && namesItsNodes(e)
+}
+
+func (f *blockFinder) noteDrop(e *trace.Event) {
+	var cause string
+	switch e.Reason {
+	case trace.Blocked:
+		cause = f.describe(f.inForce(nodePair{e.Node, e.Origin}, nodePair{e.Node, e.Peer}, nodePair{e.Node, e.Destination}))
+	case trace.NoRoute:
+		cause = f.causeOf(stoppedRoute{e.Origin, e.Node, e.Destination})
+	}
+	if cause != "" {
+		f.atDrop[e.Seq] = cause
+	}
+}
+
+// causeOf says who blocked whom and when, or returns "" unless blocks keep the route from going on.
+func (f *blockFinder) causeOf(r stoppedRoute) string {
+	if len(f.since) == 0 || f.neighbours == nil || r.end < 0 || r.destination < 0 {
+		return ""
+	}
+	cause, isKnown := f.causes[r]
+	if !isKnown {
+		cause = f.describe(f.cutting(r))
+		f.causes[r] = cause
+	}
+	return cause
+}
+
+// cutting returns the blocks on the edge of what a message can still reach, if its destination lies behind them.
+func (f *blockFinder) cutting(r stoppedRoute) (blocks []nodePair) {
+	reached := f.search(r.end, func(from, to sim.NodeID) bool { return len(f.onHop(r, from, to)) == 0 })
+	if hasDetour := reached[r.destination]; hasDetour {
+		if !f.isFixed {
+			return nil
+		}
+		clear(reached)
+		reached[r.end] = true
+	}
+	isBeyond := func(_, to sim.NodeID) bool { return !reached[to] }
+	for from := range sim.NodeID(len(reached)) {
+		if !reached[from] {
+			continue
+		}
+		for _, to := range f.neighbours()[from] {
+			onHop := f.onHop(r, from, to)
+			if len(onHop) > 0 && !reached[to] && f.isUp(from, to) && f.search(to, isBeyond)[r.destination] {
+				blocks = append(blocks, onHop...)
+			}
+		}
+	}
+	return blocks
+}
+
+// search returns, by node, whether the allowed links that are up lead there from start.
+func (f *blockFinder) search(start sim.NodeID, allows func(from, to sim.NodeID) bool) []bool {
+	reached := make([]bool, len(f.names))
+	reached[start] = true
+	for queue := []sim.NodeID{start}; len(queue) > 0; queue = queue[1:] {
+		for _, to := range f.neighbours()[queue[0]] {
+			if !reached[to] && f.isUp(queue[0], to) && allows(queue[0], to) {
+				reached[to], queue = true, append(queue, to)
+			}
+		}
+	}
+	return reached
+}
+
+func (f *blockFinder) isUp(from, to sim.NodeID) bool {
+	return !f.linksDown[nodePair{from, to}] && !f.nodesDown[to]
+}
+
+// onHop returns the blocks that stop a route's messages on one link.
+func (f *blockFinder) onHop(r stoppedRoute, from, to sim.NodeID) []nodePair {
+	return f.inForce(nodePair{from, to}, nodePair{to, from}, nodePair{from, r.destination}, nodePair{to, r.origin})
+}
+
+func (f *blockFinder) inForce(candidates ...nodePair) []nodePair {
+	return where(candidates, func(block nodePair) bool {
+		_, found := f.since[block]
+		return found
+	})
+}
+
+func (f *blockFinder) describe(blocks []nodePair) string {
+	const maxBlocks = 3
+	if len(blocks) == 0 {
+		return ""
+	}
+	slices.SortFunc(blocks, func(a, b nodePair) int {
+		return cmp.Or(cmp.Compare(f.since[a], f.since[b]), slices.Compare(a[:], b[:]))
+	})
+	var texts []string
+	for _, b := range slices.Compact(blocks) {
+		at := time.Duration(f.since[b]).Round(time.Millisecond)
+		texts = append(texts, fmt.Sprintf("%s blocked %s at %v", f.names[b[0]], f.names[b[1]], at))
+	}
+	return human.List(texts, maxBlocks)
+}
+
+// blocksRoute reports whether an event is a block between neighbours on the reported route from a to b.
+func (s *eventFormatter) blocksRoute(e *trace.Event, a, b sim.NodeID) bool {
+	if !isBlock(e) {
+		return false
+	}
+	for hops, at := 0, a; hops < len(s.names) && at != sim.NoNode; hops++ { // the route may loop
+		next := s.loops.reported.Next(at, b)
+		if at == e.Node && next == e.Peer || at == e.Peer && next == e.Node {
+			return true
+		}
+		at = next
+	}
+	return false
+}
