@@ -35,9 +35,8 @@ func (r *Repair) store(s *scenarios.Scenario, id failure.Identity) *failure.Repa
 	fix := r.advice()
 	stored := &failure.Repair{Checksum: checksumOf(s, id), Scenario: fix.Original, Faults: r.Faults, Split: r.Split}
 	if fix.Evidence == nil || fix.OriginalSet == nil {
-		// A fix for one schedule on a small mesh would mislead, if a thorough search on the whole mesh found none.
-		isThorough := r.Done || r.Runs >= minRepairRuns
-		if len(r.Faults) > 0 && r.Causes[0].Kind == control.Fault && isThorough {
+		// A fix for one schedule on a small mesh would mislead, if a complete search on the whole mesh found none.
+		if len(r.Faults) > 0 && r.Causes[0].Kind == control.Fault && !r.FixCut {
 			return stored
 		}
 		return nil
@@ -68,21 +67,25 @@ func recordedRepair(s *scenarios.Scenario, id failure.Identity, digest string) *
 	return s.Record.Repair
 }
 
-// recordedRepair runs the scenario for its digest, which the runs of searches lack.
+// recordedRepair runs the scenario for its digest, which the runs of searches lack. It ignores a record without a fix:
+// shrink has a larger budget than a campaign, and older releases also recorded searches that were cut short.
 func (t *target) recordedRepair(s *scenarios.Scenario) *failure.Repair {
-	if s.Record == nil || s.Record.Repair == nil {
+	if s.Record == nil || s.Record.Repair == nil || len(s.Record.Repair.Changes) == 0 {
 		return nil
 	}
 	return recordedRepair(s, t.expectation, recordRun(s, "", t.stop).Digest)
 }
 
-// checksumOf covers what decides an expectation's verdict, but not the digest.
+// checksumOf covers what decides an expectation's verdict, but not the digest. Its text is frozen, since any change
+// would void the fixes in stored files. Append a new field of Expect only if it is set.
 func checksumOf(s *scenarios.Scenario, id failure.Identity) string {
+	const format = "{Name:%s Always:%s Eventually:%s Stays:%s Within:%s AtEnd:%s While:%s " +
+		"By:%s From:%s After:%s Limit:%s Settles:%s}\n"
 	text := fmt.Sprintln(s.Measure.Warmup, s.Measure.Drain)
 	for _, x := range s.Expects {
 		if expr := *effective.Expression(&x); expr == id.Expr && cmp.Or(x.Name, expr) == id.Name {
-			x.Name = id.Name
-			text += fmt.Sprintf("%+v\n", x)
+			text += fmt.Sprintf(format, id.Name, x.Always, x.Eventually, x.Stays, x.Within, x.AtEnd, x.While,
+				x.By, x.From, x.After, x.Limit, x.Settles)
 		}
 	}
 	return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(text)))
