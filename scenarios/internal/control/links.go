@@ -19,7 +19,10 @@ type linkProperty struct {
 	improve func(entry *schema.Links, median schema.Link)
 }
 
-const lossKey = "loss"
+const (
+	lossKey = "loss"
+	mtuKey  = "mtu"
+)
 
 var linkProperties = []linkProperty{
 	{
@@ -41,13 +44,16 @@ var linkProperties = []linkProperty{
 		improve: func(e *schema.Links, median schema.Link) { e.Latency = &median.Latency },
 	},
 	{
-		key:     "mtu",
+		key:     mtuKey,
 		cost:    func(l *schema.Link) float64 { return costOfLimit(l.MTU) },
-		improve: func(e *schema.Links, median schema.Link) { e.MTU = new(cmp.Or(median.MTU, largestMTU)) },
+		improve: func(e *schema.Links, median schema.Link) { e.MTU = &median.MTU },
 	},
 }
 
-const largestMTU = 1_000_000_000
+const jumboMTU = 9000
+
+// commonMTUs are those of Ethernet, jumbo frames and IP, and the largest that a scenario may set.
+var commonMTUs = []int64{1500, jumboMTU, 65_535, 1_000_000_000}
 
 // costOfLimit returns the cost of a capacity, where 0 means unlimited.
 func costOfLimit[T ~int64](limit T) float64 {
@@ -70,23 +76,47 @@ func (c *Search) badLinks() []Trial {
 		if property.key == lossKey && !c.Original.Lossy {
 			continue
 		}
-		needed, spare := property.suspects(m, c.Scenario.Link)
-		all := slices.Concat(needed, spare)
-		for _, n := range slices.Compact([]int{min(1, len(needed)), len(needed), len(all)}) {
-			if n == 0 {
-				continue
-			}
-			if passed := c.Try(all[:n]); passed != nil {
-				release()
-				return []Trial{c.narrow(passed[0])}
-			}
+		if passed := c.firstPassing(c.linkRepairs(property, m)); passed != nil {
+			release()
+			return []Trial{c.narrow(passed[0])}
 		}
 	}
 	return nil
 }
 
-// suspects returns a change for each of the worst links, the worst first; see backbone.Split.
-func (p linkProperty) suspects(m *scenarios.Mesh, defaults schema.Link) (needed, spare Repair) {
+// linkRepairs returns the repairs that improve one property of the worst links, the smallest first.
+func (c *Search) linkRepairs(p linkProperty, m *scenarios.Mesh) (repairs []Repair) {
+	needed, spare, median := p.suspects(m, c.Scenario.Link)
+	for _, goal := range c.goals(p, median) {
+		var all Repair
+		for _, l := range slices.Concat(needed, spare) {
+			all = append(all, p.change(m.Nodes[l.From].ID, m.Nodes[l.To].ID, goal))
+		}
+		for _, n := range slices.Compact([]int{min(1, len(needed)), len(needed), len(all)}) {
+			if n > 0 {
+				repairs = append(repairs, all[:n])
+			}
+		}
+	}
+	return repairs
+}
+
+// goals returns what a bad link should become: the median, or, in place of an unlimited mtu, each common one.
+func (c *Search) goals(p linkProperty, median schema.Link) (goals []schema.Link) {
+	if p.key != mtuKey || median.MTU != 0 {
+		return []schema.Link{median}
+	}
+	if !c.Original.Oversized { // an unlikely cause is worth only one try
+		return []schema.Link{{MTU: jumboMTU}}
+	}
+	for _, mtu := range commonMTUs {
+		goals = append(goals, schema.Link{MTU: mtu})
+	}
+	return goals
+}
+
+// suspects returns the worst links, the worst first, and the median one; see backbone.Split.
+func (p linkProperty) suspects(m *scenarios.Mesh, defaults schema.Link) (needed, spare []backbone.Link, _ schema.Link) {
 	const farWorse, maxSuspects = 4, 8
 	links := make([]backbone.Link, len(m.Links))
 	for i := range m.Links {
@@ -100,18 +130,18 @@ func (p linkProperty) suspects(m *scenarios.Mesh, defaults schema.Link) (needed,
 		limit = max(min(2*median.Cost, float64(sim.One/2)), p.cost(&defaults))
 	}
 	if links[0].Cost <= limit {
-		return nil, nil
+		return nil, nil, schema.Link{}
 	}
-	changesOf := func(links []backbone.Link) (changes Repair) {
+	worstOf := func(links []backbone.Link) (worst []backbone.Link) {
 		for _, l := range links {
-			if l.Cost > limit && len(changes) < maxSuspects {
-				changes = append(changes, p.change(m.Nodes[l.From].ID, m.Nodes[l.To].ID, m.Link(median.From, median.To).Link))
+			if l.Cost > limit && len(worst) < maxSuspects {
+				worst = append(worst, l)
 			}
 		}
-		return changes
+		return worst
 	}
-	neededLinks, spareLinks := backbone.Split(links)
-	return changesOf(neededLinks), changesOf(spareLinks)
+	needed, spare = backbone.Split(links)
+	return worstOf(needed), worstOf(spare), m.Link(median.From, median.To).Link
 }
 
 // change improves both directions of a link.

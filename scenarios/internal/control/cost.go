@@ -1,0 +1,83 @@
+package control
+
+import (
+	"slices"
+
+	"meshsim/internal/validate"
+	"meshsim/scenarios/schema"
+)
+
+// isFix reports whether a trial passes at no cost, and leaves fewer expectations unmet.
+func (c *Search) isFix(t Trial) bool {
+	meetsMore := t.Unmet < max(c.Original.Unmet, 1) // Unmet omits a custom property
+	return t.Passed() && !t.NoSubject && meetsMore && !c.isCostly(t)
+}
+
+// isCostly judges the run that results from a repair: does it give something up, or merely hide the problem?
+func (c *Search) isCostly(t Trial) bool {
+	freesLiars := 2*t.Caught < c.Original.Caught && !c.isAboutTrust()
+	givesUp := c.DropsTraffic(t) || c.harmsTrust(t) || c.disablesSessions(t) || freesLiars
+	return givesUp || c.hidesOverload(t) || c.renamesLoss(t)
+}
+
+// DropsTraffic reports whether a repair costs over a tenth of the deliveries, or any by a new shortage
+// of hops. A bound on hops or latency is easy to meet by losing the messages that exceed it.
+func (c *Search) DropsTraffic(t Trial) bool {
+	countsLess := t.Touches(Change{Kind: Setting, Name: warmupKey})
+	losesMany := 10*t.Delivered < 9*c.Original.Delivered
+	cutsLongPaths := t.OutOfHops && !c.Original.OutOfHops && t.Delivered < c.Original.Delivered
+	return !countsLess && (losesMany || cutsLongPaths)
+}
+
+// hidesOverload reports whether a repair changes a queue, although the load exceeds the bandwidth.
+// A longer run would fail.
+func (c *Search) hidesOverload(t Trial) bool {
+	if !slices.ContainsFunc(t.Repair, func(change Change) bool { return fieldOf(change.Name) == "queue" }) {
+		return false
+	}
+	warnings := validate.Warnings((*schema.Scenario)(t.Of(c.Scenario)))
+	return slices.ContainsFunc(warnings, func(p schema.Problem) bool { return p.Mistake == "overloaded" })
+}
+
+// renamesLoss reports whether another protocol meets a bound on losses without delivering more.
+// A session, for one, keeps an undeliverable message in flight.
+func (c *Search) renamesLoss(t Trial) bool {
+	boundsLosses := isUnder(c.Original.FailedOn, "traffic.lost", "traffic.lost_by", "traffic.out_of_hops")
+	changesService := slices.ContainsFunc(t.Repair, func(change Change) bool { return classOf(change.Name) == service })
+	return boundsLosses && changesService && t.Delivered <= c.Original.Delivered
+}
+
+// dropsTrust reports whether a repair loses most of the meetings, trusted pairs or true claims.
+func (c *Search) dropsTrust(t Trial) bool {
+	o := c.Original
+	if t.Touches(Change{Kind: Setting, Name: warmupKey}) { // it only counts fewer
+		o.TrueClaims = 0
+	}
+	return 2*t.Met < o.Met || 2*t.Trusted < o.Trusted || 2*t.TrueClaims < o.TrueClaims
+}
+
+// feignsConvergence reports whether trust counts as converged only because a repair prevents its
+// growth, or makes it unpredictable.
+func (c *Search) feignsConvergence(t Trial) bool {
+	o := c.Original
+	preventsGrowth := o.TrustOutlook.Grows && t.Trusted <= o.Trusted && t.Met <= o.Met
+	hasNewDoubt := t.TrustOutlook.Doubt != "" && t.TrustOutlook.Doubt != o.TrustOutlook.Doubt
+	blindsForecast := hasNewDoubt && slices.ContainsFunc(t.Repair, func(c Change) bool { return isUnder(c.Name, "trust", "handshake") })
+	return (preventsGrowth || blindsForecast) && c.reads("trust.converged", "trust.converged_at_ns")
+}
+
+func (c *Search) harmsTrust(t Trial) bool { return c.dropsTrust(t) || c.feignsConvergence(t) }
+
+// disablesSubject reports whether a setting meets an expectation by leaving little trust, or no session, to check.
+func (c *Search) disablesSubject(t Trial) bool {
+	disablesTrust := t.changesSetting() && c.isAboutTrust() && c.harmsTrust(t)
+	return disablesTrust || c.disablesSessions(t)
+}
+
+func (c *Search) isAboutSessionState() bool {
+	return c.Scenario.Session.Enabled && c.reads("session", "sessions.closed", "sessions.reconnects")
+}
+
+func (c *Search) disablesSessions(t Trial) bool {
+	return c.isAboutSessionState() && t.Touches(Change{Kind: Setting, Name: "session.enabled"})
+}

@@ -1,0 +1,71 @@
+package control
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+)
+
+func TestRanks(t *testing.T) {
+	const text = `routing.max_hops = 2
+session = { enabled = true, heartbeat_timeout = "1s" }
+node = [{ id = "n0", clock_offset = "1h", lat = 1, lon = 1 }]
+fault = [{ kind = "isolate", nodes = "n1", at = "2s" }]`
+	c := stubSearch(t, text, "traffic.lost == 0", alwaysFails)
+	for _, row := range []struct {
+		key, value string
+		want       rank
+	}{
+		{"routing.max_hops", "8", ownValue},
+		{"node[0].clock_offset", `"0s"`, ownValue},
+		{"session.heartbeat_timeout", `"500ms"`, ownValue},
+		{"session.reconnect_max", `"2s"`, newKey},
+		{"routing.strategy", `"link_state"`, lastResort},
+		{"session.heartbeat_timeout", `"4s"`, lastResort},
+		{"session.heartbeat_timeout", `"40s"`, onlyCause},
+		{"routing.strategy", `"direct"`, onlyCause},
+		{"node[0].lat", "2", onlyCause},
+		{"link.latency", `"1ms"`, onlyCause},
+	} {
+		assert.Equal(t, row.want, c.rankOf(tune(row.key, row.value)), "%s = %s", row.key, row.value)
+	}
+	assert.Equal(t, onlyCause, c.rankOf(unset(c.Scenario, "session.enabled")[0]))
+}
+
+func TestTheSensibleChoiceBeatsTheShortestRun(t *testing.T) {
+	c := stubSearch(t, "radio.preset = 'long_slow'", "traffic.lost == 0", alwaysFails)
+	for _, row := range []struct{ key, better, worse string }{
+		{"routing.strategy", `"link_state"`, `"flood"`},
+		{"routing.strategy", `"distance_vector"`, `"gossip"`},
+		{"radio.preset", `"long_fast"`, `"short_turbo"`},
+	} {
+		better := Trial{Repair: tune(row.key, row.better), Outcome: Outcome{Events: 100}}
+		assert.Negative(t, c.compareChoices(better, Trial{Repair: tune(row.key, row.worse)}), row.better)
+	}
+}
+
+func TestAnotherProtocolMustDeliverMore(t *testing.T) {
+	c := stubSearch(t, "", "traffic.lost == 0", alwaysFails)
+	c.Original.FailedOn, c.Original.Delivered = "traffic.lost", 10
+	for delivered, want := range map[int64]bool{10: false, 12: true} {
+		o := Outcome{Verdict: scenarios.Passed, Delivered: delivered}
+		assert.Equal(t, want, c.isFix(Trial{Repair: tune("session.enabled", "true"), Outcome: o}), delivered)
+	}
+}
+
+func TestABadLinkGetsASufficientMTU(t *testing.T) {
+	for size, want := range map[int64]string{1300: "mtu = 1500", 2000: "mtu = 9000"} {
+		c := stubSearch(t, "links = [{ from = 'n0', to = 'n1', mtu = 600 }]", "drops.mtu == 0", func(s *scenarios.Scenario) Outcome {
+			if *s.Links[0].MTU < size {
+				return Outcome{Verdict: scenarios.Failed, Unmet: 1, Oversized: true}
+			}
+			return Outcome{Verdict: scenarios.Passed}
+		})
+		found := c.badLinks()
+		require.Len(t, found, 1)
+		assert.Equal(t, want, found[0].Repair[0].Value)
+	}
+}
