@@ -33,7 +33,7 @@ action = [{ kind = "block", node = "n2", peer = "n0", at = "3s" }]`
 		"blocked origin":  {ring + blocksOrigin, arrives, "blocked at n2, because n2 blocked n0 at 3s", "session"},
 		"route check":     {ring + blocksOrigin, "route('n0', 'n3').up", "cut the route: n2 blocked n0 at 3s", "session"},
 		"failed detour":   {ring + blocks + linkState + `fault = [{ kind = "crash", nodes = "n5", at = "4s" }]`, "route('n0', 'n3').up", block, "session"},
-		"harmless block":  {ring + blocks + linkState + `fault = [{ kind = "link_down", links = ["n2<->n3", "n3<->n4"], at = "4s" }]`, arrives, "no_route", block},
+		"cut in any case": {line + blocks + linkState + `fault = [{ kind = "link_down", links = ["n2<->n3"], at = "4s" }]`, arrives, "no_route", block},
 		"session and cut": {
 			line + sessions + `fault = [{ name = "cut", kind = "partition", groups = [["n1"], ["n2"]], at = "5s" }]`,
 			arrives, `last drop was partition at n1 → n2, because of`, "blocked",
