@@ -32,3 +32,49 @@ func TestDescribe(t *testing.T) {
 		}
 	}
 }
+
+func load(t *testing.T, text string) *scenarios.Scenario {
+	t.Helper()
+	s, err := scenarios.LoadBytes([]byte("version = 5\nduration = '9s'\n"+text), "mesh.toml")
+	require.NoError(t, err)
+	return s
+}
+
+func TestDescribeAbridgesCauses(t *testing.T) {
+	for isolated, want := range map[string]string{
+		"n1 n1":       "the isolation of n1 cuts off n1",
+		"n1 n2 n1":    "the isolation of n1 and the isolation of n2 cut off n1, n2",
+		"n1 n2 n3 n4": "the isolation of n1, the isolation of n2 and 2 other faults cut off n1, n2 and 2 more",
+	} {
+		text := "topology = { kind = 'star', nodes = 7 }"
+		for id := range strings.FieldsSeq(isolated) {
+			text += "\n[[fault]]\nkind = 'isolate'\nat = '1s'\nnodes = '" + id + "'"
+		}
+		assert.Equal(t, want, Describe(load(t, text), 5*time.Second))
+	}
+}
+
+func TestDetoursOfARingInALine(t *testing.T) {
+	const restart = `fault = [{ kind = "crash", nodes = "n1", at = "1s", until = "2s" }]`
+	const hole = `adversary = [{ nodes = "n1", behaviour = "blackhole" }]`
+	for _, c := range []struct {
+		name, text string
+		around     Obstacles
+		remain     bool
+	}{
+		{"a restart counts", restart, FaultsAndAdversaries, false},
+		{"a restart doesn't count", restart, LastingFaults, true},
+		{"an end crashes", `fault = [{ kind = "crash", nodes = "n0", at = "1s" }]`, LastingFaults, true},
+		{"the ring splits too", `fault = [{ kind = "crash", nodes = ["n1", "n3"], at = "1s" }]`, LastingFaults, true},
+		{"the ring splits briefly", `fault = [{ kind = "crash", nodes = "n3", at = "1s", until = "3s" },
+			{ kind = "crash", nodes = "n1", at = "2s" }]`, LastingFaults, false},
+		{"adversaries count", hole, FaultsAndAdversaries, false},
+		{"adversaries don't count", hole, LastingFaults, true},
+	} {
+		ring := load(t, "topology = { kind = 'ring', nodes = 5 }\n"+c.text)
+		line := load(t, "topology = { kind = 'line', nodes = 4 }\n"+c.text)
+		detours := DetoursOf(ring, c.around)
+		assert.True(t, detours.RemainIn(ring), c.name)
+		assert.Equal(t, c.remain, detours.RemainIn(line), c.name)
+	}
+}
