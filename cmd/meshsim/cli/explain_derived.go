@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"meshsim/internal/output/shell"
 	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 )
@@ -40,7 +39,7 @@ func (a *app) fuzzAgain(file string, s *scenarios.Scenario) string {
 
 // commandOnFile returns a command line for a failure file with the nodes of s.
 func (a *app) commandOnFile(command, file string, s *scenarios.Scenario) string {
-	line := fmt.Sprintf("%s %s %s", a.program, command, shell.Quote(file))
+	line := fmt.Sprintf("%s %s %s", a.program, command, fileArgument(file))
 	if namesPrograms(s) {
 		line += " --allow-exec"
 	}

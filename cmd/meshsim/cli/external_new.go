@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/output/shell"
 	"meshsim/scenarios/program/starter"
 )
 
@@ -46,7 +45,7 @@ func (a *app) newExternal(dir string, files []starter.File, build, program strin
 	p.Line("next:")
 	p.Layout.Width = 0 // only commands follow
 	if filepath.Clean(dir) != "." {
-		p.Line("  cd %s", shell.Quote(dir))
+		p.Line("  cd %s", fileArgument(dir))
 	}
 	if build != "" {
 		p.Line("  %s", build)

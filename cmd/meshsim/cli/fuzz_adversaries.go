@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/sim"
@@ -59,7 +58,7 @@ func (a *app) reportAttack(p *printer, s *scenarios.Scenario, f *campaign.Failur
 	}
 	p.Line("    attack: %s", f.Attack.String())
 	if !f.Attack.Minimal && f.File != "" && !a.quiet {
-		p.Line("    shrinking stopped early; to resume: %s shrink %s%s", a.program, shell.Quote(f.File), execFor(s, f.File))
+		p.Line("    shrinking stopped early; to resume: %s shrink %s%s", a.program, fileArgument(f.File), execFor(s, f.File))
 	}
 }
 

@@ -135,7 +135,7 @@ func (p *printer) failureDetail(s *scenarios.Scenario, f *campaign.Failure) {
 
 // reportFailureFile names a saved failure, and the command to use on it.
 func (a *app) reportFailureFile(p *printer, s *scenarios.Scenario, f *campaign.Failure) {
-	file, exec := shell.Quote(f.File), execFor(s, f.File)
+	file, exec := fileArgument(f.File), execFor(s, f.File)
 	wrote := f.File + renamedNote(f.UsualName, f.File)
 	switch {
 	case a.quiet:

@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/internal/output/outfile"
-	"meshsim/internal/output/shell"
 	"meshsim/internal/results/failure"
 	"meshsim/internal/results/repairtext"
 	"meshsim/internal/results/tally"
@@ -101,7 +100,7 @@ func (a *app) keep(file, folder, name string) error {
 		p.Row(cmp.Or(verdict, "not checked"), "%s", note)
 		p.Row("note", "the test has its own copy of the network and settings; if you correct those, correct the copy too")
 		if r := recordedRepair(s, scenarios.Options{Stop: a.interrupted}); r != nil && len(s.Record.Repair.Set) > 0 {
-			p.Row("fix", "%s run %s %s", a.program, shell.Quote(path), repairtext.Flags(&campaign.Repair{Set: s.Record.Repair.Set}))
+			p.Row("fix", "%s run %s %s", a.program, fileArgument(path), repairtext.Flags(&campaign.Repair{Set: s.Record.Repair.Set}))
 		}
 		if names := s.Record.NewWarnings; len(names) > 0 {
 			p.Row("note", "its allow_warnings accepts %s, which only shrinking or the extra time introduced", strings.Join(names, ", "))

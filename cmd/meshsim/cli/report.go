@@ -13,7 +13,6 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/internal/core/usercode"
 	"meshsim/internal/output/outfile"
-	"meshsim/internal/output/shell"
 	"meshsim/internal/results/engines"
 	"meshsim/internal/results/failure"
 	"meshsim/internal/results/tally"
@@ -259,7 +258,7 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 	}
 	verdictChanged := result != nil && recorded.Verdict != "" && recorded.Verdict != result.Verdict
 	if result == nil || verdictChanged {
-		r.Reproduce = a.program + " report " + shell.Quote(s.name)
+		r.Reproduce = a.program + " report " + fileArgument(s.name)
 		describeTrace(r, recorded)
 		return r, nil
 	}
@@ -273,13 +272,13 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 	}
 	r.Reproduce = a.commandLine(&runRequest{name: s.name}, result, "")
 	if s.past.Recorded() {
-		r.Reproduce = a.program + " replay " + shell.Quote(s.name) + s.replayFlags()
+		r.Reproduce = a.program + " replay " + fileArgument(s.name) + s.replayFlags()
 	}
 	if result.Verdict != scenarios.Failed {
 		return r, nil
 	}
 	if s.past.Recorded() { // a replay leaves no file
-		r.Explain = a.program + " explain " + shell.Quote(s.name) + s.replayFlags()
+		r.Explain = a.program + " explain " + fileArgument(s.name) + s.replayFlags()
 	} else {
 		r.FailFile = fmt.Sprintf("%s-%d.fail.toml", scenarios.FileName(result.Scenario), result.Seed)
 		r.FailFlags = execFor(s.scenario, r.FailFile)

@@ -14,7 +14,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/internal/output/outfile"
-	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
 	"meshsim/scenarios/library"
 	"meshsim/scenarios/schema"
@@ -233,7 +232,7 @@ The random targets of a slanderer with several ids stay random, since each id ha
 // printWritten says how to run a scenario that was just written.
 func (a *app) printWritten(path string) error {
 	p := a.printer()
-	p.Line("wrote %s; run it with: %s run %s", path, a.program, shell.Quote(path))
+	p.Line("wrote %s; run it with: %s run %s", path, a.program, fileArgument(path))
 	return p.Err
 }
 

@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/shell"
 	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -150,14 +149,14 @@ func (a *app) reportShrunk(p *printer, original *scenarios.Scenario, got *campai
 	}
 	if !got.Done {
 		p.Line(p.Wording("  ended early; to go on: %s shrink %s%s", "  stopped early; to resume: %s shrink %s%s"),
-			a.program, shell.Quote(file), execFor(got.Scenario, file))
+			a.program, fileArgument(file), execFor(got.Scenario, file))
 	}
 	if !a.quiet {
 		p.Line("")
 		p.Verbatim("", string(restrictedTOML(got.Scenario)))
 	}
 	note := p.Wording("", renamedNote(usualName(got.Scenario, ".min.fail.toml"), file))
-	args := shell.Quote(file)
+	args := fileArgument(file)
 	if hasCommands(got.Scenario) { // other programs have recorded responses
 		args += execFor(got.Scenario, file)
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/internal/output/outfile"
-	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -97,9 +96,9 @@ func (f *traceFlags) check(argument string) error {
 func otherFormat(path, scenario string) string {
 	switch ending := ending(path); ending {
 	case ".csv", ".parquet", ".pcapng":
-		return fmt.Sprintf("meshsim export %s --to %s --out %s", shell.Quote(scenario), ending[1:], shell.Quote(path))
+		return fmt.Sprintf("meshsim export %s --to %s --out %s", fileArgument(scenario), ending[1:], fileArgument(path))
 	case ".html":
-		return fmt.Sprintf("meshsim report %s --out %s", shell.Quote(scenario), shell.Quote(path))
+		return fmt.Sprintf("meshsim report %s --out %s", fileArgument(scenario), fileArgument(path))
 	}
 	return ""
 }
