@@ -6,9 +6,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/internal/testkit/testsize"
 )
 
 func TestPrintedCommandsAcceptALeadingDash(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	write(t, "-net.toml", `version = 5
 name = "net"
