@@ -57,9 +57,10 @@ func TestAnotherProtocolMustDeliverMore(t *testing.T) {
 }
 
 func TestABadLinkGetsASufficientMTU(t *testing.T) {
+	const text = "routing.max_hops = 32\nlinks = [{ from = 'n0', to = 'n1', mtu = 600 }]"
 	for size, want := range map[int64]string{1300: "mtu = 1500", 2000: "mtu = 9000"} {
-		c := stubSearch(t, "links = [{ from = 'n0', to = 'n1', mtu = 600 }]", "drops.mtu == 0", func(s *scenarios.Scenario) Outcome {
-			if *s.Links[0].MTU < size {
+		c := stubSearch(t, text, "drops.mtu == 0", func(s *scenarios.Scenario) Outcome {
+			if mtu := s.Links[0].MTU; mtu != nil && *mtu < size {
 				return Outcome{Verdict: scenarios.Failed, Unmet: 1, Oversized: true}
 			}
 			return Outcome{Verdict: scenarios.Passed}
@@ -67,5 +68,7 @@ func TestABadLinkGetsASufficientMTU(t *testing.T) {
 		found := c.badLinks()
 		require.Len(t, found, 1)
 		assert.Equal(t, want, found[0].Repair[0].Value)
+		c.Redraw = c.Scenario.WithSeed
+		assert.Nil(t, c.ownReset(found), "a campaign doesn't lift the limit instead")
 	}
 }
