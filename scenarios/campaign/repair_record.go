@@ -67,10 +67,9 @@ func recordedRepair(s *scenarios.Scenario, id failure.Identity, digest string) *
 	return s.Record.Repair
 }
 
-// recordedRepair runs the scenario for its digest, which the runs of searches lack. It ignores a record without a fix:
-// shrink has a larger budget than a campaign, and older releases also recorded searches that were cut short.
+// recordedRepair runs the scenario for its digest, which the runs of searches lack.
 func (t *target) recordedRepair(s *scenarios.Scenario) *failure.Repair {
-	if s.Record == nil || s.Record.Repair == nil || len(s.Record.Repair.Changes) == 0 {
+	if s.Record == nil || s.Record.Repair == nil {
 		return nil
 	}
 	return recordedRepair(s, t.expectation, recordRun(s, "", t.stop).Digest)
