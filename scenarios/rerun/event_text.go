@@ -78,7 +78,7 @@ func (p *RecordedRun) formatter() *eventFormatter {
 		s.hasRadio = radiosOf(p.Scenario, p.Names)
 		s.hasPolicy = p.options.Code().Over(p.Scenario.Code()).NewPolicy != nil
 		s.loops.readScenario(p)
-		s.blocks.readScenario(p, s.hasPolicy)
+		s.blocks.readScenario(p, s.loops.next)
 	}
 	return s
 }

@@ -31,9 +31,18 @@ action = [{ kind = "block", node = "n2", peer = "n0", at = "3s" }]`
 		"link state":      {line + blocks + linkState, arrives, "no_route at n0, because " + block, "session"},
 		"distance vector": {line + blocks + "routing.strategy = 'distance_vector'", arrives, "because " + block, "session"},
 		"blocked origin":  {ring + blocksOrigin, arrives, "blocked at n2, because n2 blocked n0 at 3s", "session"},
-		"route check":     {ring + blocksOrigin, "route('n0', 'n3').up", "cut the route: n2 blocked n0 at 3s", "session"},
+		"route check":     {ring + blocksOrigin, "route('n0', 'n3').up", "links of n1: n2 blocked n0 at 3s", "cut the route"},
 		"failed detour":   {ring + blocks + linkState + `fault = [{ kind = "crash", nodes = "n5", at = "4s" }]`, "route('n0', 'n3').up", block, "session"},
 		"cut in any case": {line + blocks + linkState + `fault = [{ kind = "link_down", links = ["n2<->n3"], at = "4s" }]`, arrives, "no_route", block},
+		"liar on the shortest path": {`version = 5
+duration = "12s"
+topology = { kind = "ring", nodes = 5 }
+handshake.auto = "all"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+adversary = [{ nodes = "n1", behaviour = "lie" }]
+traffic = [{ from = "n0", to = "n2", rate = "2/s", start = "8s" }, { kind = "facts", to = "each", interval = "1s" }]`,
+			arrives, "because n0 blocked n1 at", "session",
+		},
 		"session and cut": {
 			line + sessions + `fault = [{ name = "cut", kind = "partition", groups = [["n1"], ["n2"]], at = "5s" }]`,
 			arrives, `last drop was partition at n1 → n2, because of`, "blocked",

@@ -20,7 +20,10 @@ type nodePair = [2]sim.NodeID
 type blockFinder struct {
 	names      []string
 	neighbours func() [][]sim.NodeID // nil if the scenario is unknown
-	isFixed    bool                  // the strategy may fail to route around a block
+
+	// These strategies don't route around a block.
+	isShortestPath bool
+	staticRoutes   map[nodePair]sim.NodeID
 
 	since     map[nodePair]clock.Time // the blocks in force, by node and peer
 	linksDown map[nodePair]bool
@@ -41,8 +44,11 @@ func newBlockFinder(names []string) *blockFinder {
 }
 
 // readScenario lets f search the mesh. p must have a scenario.
-func (f *blockFinder) readScenario(p *RecordedRun, hasPolicy bool) {
-	f.isFixed = !hasPolicy && slices.Contains([]string{"", "shortest_path", "static"}, string(p.Scenario.Routing.Strategy))
+func (f *blockFinder) readScenario(p *RecordedRun, staticRoutes map[nodePair]sim.NodeID) {
+	code := p.options.Code().Over(p.Scenario.Code())
+	isBuiltIn := code.NewPolicy == nil && code.NewNode == nil
+	f.isShortestPath = isBuiltIn && cmp.Or(p.Scenario.Routing.Strategy, "shortest_path") == "shortest_path"
+	f.staticRoutes = staticRoutes
 	f.neighbours = sync.OnceValue(func() [][]sim.NodeID {
 		all := make([][]sim.NodeID, len(f.names))
 		if m, err := p.Scenario.Mesh(); err == nil { // otherwise its run reports the error
@@ -87,14 +93,17 @@ func (f *blockFinder) noteDrop(e *trace.Event) {
 	case trace.Blocked:
 		cause = f.describe(f.inForce(nodePair{e.Node, e.Origin}, nodePair{e.Node, e.Peer}, nodePair{e.Node, e.Destination}))
 	case trace.NoRoute:
-		cause = f.causeOf(stoppedRoute{e.Origin, e.Node, e.Destination})
+		route := stoppedRoute{e.Origin, e.Node, e.Destination}
+		if cause = f.causeOf(route); cause == "" && e.Destination >= 0 {
+			cause = f.describe(f.ofNextHop(route))
+		}
 	}
 	if cause != "" {
 		f.atDrop[e.Seq] = cause
 	}
 }
 
-// causeOf says who blocked whom and when, or returns "" unless blocks keep the route from going on.
+// causeOf says who blocked whom and when, or returns "" unless blocks cut all paths that remain.
 func (f *blockFinder) causeOf(r stoppedRoute) string {
 	if len(f.since) == 0 || f.neighbours == nil || r.end < 0 || r.destination < 0 {
 		return ""
@@ -110,12 +119,8 @@ func (f *blockFinder) causeOf(r stoppedRoute) string {
 // cutting returns the blocks on the edge of what a message can still reach, if its destination lies behind them.
 func (f *blockFinder) cutting(r stoppedRoute) (blocks []nodePair) {
 	reached := f.search(r.end, func(from, to sim.NodeID) bool { return len(f.onHop(r, from, to)) == 0 })
-	if hasDetour := reached[r.destination]; hasDetour {
-		if !f.isFixed {
-			return nil
-		}
-		clear(reached)
-		reached[r.end] = true
+	if reached[r.destination] {
+		return nil
 	}
 	isBeyond := func(_, to sim.NodeID) bool { return !reached[to] }
 	for from := range sim.NodeID(len(reached)) {
@@ -130,6 +135,42 @@ func (f *blockFinder) cutting(r stoppedRoute) (blocks []nodePair) {
 		}
 	}
 	return blocks
+}
+
+// ofNextHop returns the blocks that can explain why a node has no route despite a detour.
+func (f *blockFinder) ofNextHop(r stoppedRoute) []nodePair {
+	if next, isStatic := f.staticRoutes[nodePair{r.end, r.destination}]; isStatic {
+		return f.inForce(nodePair{r.end, next})
+	}
+	if !f.isShortestPath {
+		return nil
+	}
+	return where(f.atEnd(r), func(block nodePair) bool { return block[0] == r.end })
+}
+
+// atEnd returns the blocks on the links by which a route could go on.
+func (f *blockFinder) atEnd(r stoppedRoute) (blocks []nodePair) {
+	if len(f.since) == 0 {
+		return nil
+	}
+	isOnward := func(_, to sim.NodeID) bool { return to != r.end }
+	for _, to := range f.neighbours()[r.end] {
+		if onHop := f.onHop(r, r.end, to); len(onHop) > 0 && f.isUp(r.end, to) && f.search(to, isOnward)[r.destination] {
+			blocks = append(blocks, onHop...)
+		}
+	}
+	return blocks
+}
+
+// explain returns a line about the blocks that concern a route, or nil. It blames them only if they leave no detour.
+func (f *blockFinder) explain(r stoppedRoute) []string {
+	if cause := f.causeOf(r); cause != "" {
+		return []string{"trust has cut the route: " + cause}
+	}
+	if blocks := f.atEnd(r); len(blocks) > 0 {
+		return []string{fmt.Sprintf("blocks on the links of %s: %s", f.names[r.end], f.describe(blocks))}
+	}
+	return nil
 }
 
 // search returns, by node, whether the allowed links that are up lead there from start.
