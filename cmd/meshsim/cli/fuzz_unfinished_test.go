@@ -23,7 +23,7 @@ func TestFuzzSaysWhyItHasNoFix(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "line.toml", onlyRelay)
 	for attempts, want := range map[string]string{
-		"8":   "ran out of attempts; to search further, shrink the failure file",
+		"8":   "did not try every setting; to search further, shrink the failure file",
 		"200": "fix: none found among the settings",
 	} {
 		assert.Contains(t, meshsim("fuzz", "line.toml", "--faults", "--runs", "1", "--attempts", attempts).stdout, want)

@@ -96,6 +96,9 @@ func (c adviceCase) check(t *testing.T) {
 // adviceLine matches a fix, or a cause that stands for one, but not a trigger. It captures the words and the flags.
 var adviceLine = regexp.MustCompile(`(?:fix:|cause:?) +(it .*?): (--set .*)`)
 
+// otherCheck captures the name of the expectation that fails despite the advice.
+var otherCheck = regexp.MustCompile(`fails (?:\(|on )expectation:? "?([^"():]*[^"(): ])`)
+
 func (c adviceCase) checkAdvice(t *testing.T, job, output string) {
 	advice := adviceLine.FindAllStringSubmatch(output, -1)
 	assert.True(t, len(advice) > 0 || c.mayLackFix, "no fix:\n%s", output)
@@ -111,6 +114,11 @@ func (c adviceCase) checkAdvice(t *testing.T, job, output string) {
 		}
 		fixed := runPrinted(t, "check: meshsim "+job+" "+flags, "check:", "--out", t.TempDir())
 		assert.Equal(t, want, fixed.status, "%s\nwith the fix:\n%s%s", output, fixed.stdout, fixed.stderr)
+		if want == exitFailed {
+			other := otherCheck.FindStringSubmatch(words)
+			require.NotNil(t, other, "the advice must name the check that still fails: %s", words)
+			assert.Contains(t, fixed.stdout, other[1])
+		}
 	}
 }
 

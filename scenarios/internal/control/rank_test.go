@@ -35,6 +35,42 @@ fault = [{ kind = "isolate", nodes = "n1", at = "2s" }]`
 	assert.Equal(t, onlyCause, c.rankOf(unset(c.Scenario, "session.enabled")[0]))
 }
 
+func TestSomeChangesOnlyNameACause(t *testing.T) {
+	const hellos = `routing = { strategy = "link_state", hello_interval = "1s", advertise_interval = "1m" }
+fault = [{ kind = "isolate", nodes = "n1", at = "2s" }]`
+	const radio = "radio = { preset = 'long_fast', duty_cycle = '1%' }\nnode = [{ id = 'n0', power = '14dBm' }]"
+	for _, row := range []struct {
+		text, key, value string
+		want             bool
+	}{
+		{hellos, "routing.hello_interval", `"250ms"`, false},
+		{hellos, "routing.hello_interval", `"1m"`, true},
+		{radio, "node[0].power", `"20dBm"`, false},
+		{radio, "node[0].power", `"26dBm"`, true},
+		{radio, "radio.duty_cycle", `"10%"`, true},
+	} {
+		c := stubSearch(t, row.text, "traffic.lost == 0", alwaysFails)
+		trial := Trial{Repair: tune(row.key, row.value), Outcome: Outcome{Verdict: scenarios.Passed}}
+		assert.Equal(t, row.want, c.OnlyNamesCause(trial), "%s = %s", row.key, row.value)
+	}
+}
+
+func TestTheSearchGoesOnAfterACostlyRepair(t *testing.T) {
+	c := stubSearch(t, "routing.max_hops = 2", "traffic.lost == 0", func(s *scenarios.Scenario) Outcome {
+		switch {
+		case s.Routing.MaxHops != 2:
+			return Outcome{Verdict: scenarios.Passed, Delivered: 1}
+		case s.Routing.Strategy == "link_state":
+			return Outcome{Verdict: scenarios.Passed, Delivered: 10}
+		}
+		return Outcome{Verdict: scenarios.Failed, Unmet: 1, Delivered: 10}
+	})
+	found := c.Find(nil)
+	require.NotNil(t, found.Fix)
+	assert.Equal(t, strategyKey, found.Fix.Repair[0].Name)
+	assert.True(t, c.OnlyNamesCause(found.Trials[0]))
+}
+
 func TestTheSensibleChoiceBeatsTheShortestRun(t *testing.T) {
 	c := stubSearch(t, "radio.preset = 'long_slow'", "traffic.lost == 0", alwaysFails)
 	for _, row := range []struct{ key, better, worse string }{
