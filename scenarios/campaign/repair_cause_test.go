@@ -33,6 +33,7 @@ session.enabled = true`), "s.toml")
 	for key, isFix := range map[string]bool{"routing.max_hops": true, "radio.duty_cycle": false, "session.enabled": false} {
 		require.Contains(t, resets, key)
 		stored := repairOf(resets[key]).store(s, failure.Identity{Kind: failure.Expectation})
+		assert.NotNil(t, repairOf(resets[key]).Evidence, key)
 		assert.Equal(t, isFix, stored != nil, key)
 	}
 	both := repairOf(resets["routing.max_hops"], resets["session.enabled"])

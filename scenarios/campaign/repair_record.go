@@ -34,7 +34,7 @@ func (r *Repair) store(s *scenarios.Scenario, id failure.Identity) *failure.Repa
 	}
 	fix := r.advice()
 	stored := &failure.Repair{Checksum: checksumOf(s, id), Scenario: fix.Original, Faults: r.Faults, Split: r.Split}
-	if fix.Evidence == nil || fix.OriginalSet == nil {
+	if fix.Evidence == nil || fix.OnlyCause || fix.OriginalSet == nil {
 		// A fix for one schedule on a small mesh would mislead, if a complete search on the whole mesh found none.
 		if len(r.Faults) > 0 && r.Causes[0].Kind == control.Fault && !r.FixCut {
 			return stored
