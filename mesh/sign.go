@@ -50,7 +50,7 @@ type Keyring struct {
 
 	mistakes *contacts.Mistakes // see WatchContacts
 
-	lazySigning
+	lazySigning //lint:ignore U1000 package lazysign reaches it through an unexported method
 }
 
 type lazySigning = lazysign.Switch
