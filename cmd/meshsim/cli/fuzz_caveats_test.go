@@ -28,7 +28,8 @@ func TestCaveatsOfAGreenCampaign(t *testing.T) {
 		{"--faults --set fuzz.spare=['n0']", "of 6 links; left out by fuzz.spare: 1 node, 2 links", "n0<->n1"},
 		{"--faults --set fuzz.spare=['n0'] -v", `fuzz.spare: 1 node, 2 links\n +n0\n +n0<->n1`, "names them"},
 		{learns, `10s or longer: 8 of 8 nodes.*\n +1.2s for faults is too short.*raise fuzz.heal_by`, "stayed"},
-		{learns + " --set routing.hello_interval=50ms", "never down for 500ms", "too short"},
+		{learns + " --set routing.hello_interval=50ms", `too short for routing.dead_interval \(500ms`, "stayed"},
+		{learns + " --set routing.hello_interval=30ms", "never down for 300ms", "too short"},
 	} {
 		got := meshsim(strings.Fields("fuzz s.toml --seed 2 --runs 1 " + c.flags)...)
 		assert.Equal(t, exitPassed, got.status, "%s: %v", c.flags, got)
