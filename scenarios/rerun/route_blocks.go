@@ -84,7 +84,8 @@ func (f *blockFinder) observe(e *trace.Event) {
 }
 
 func isBlock(e *trace.Event) bool {
-	return e.Kind == trace.TrustUpdated && e.To == blocked && e.From != blocked && namesItsNodes(e)
+	becomesBlocked := e.To == blocked && e.From != blocked
+	return e.Kind == trace.TrustUpdated && becomesBlocked && namesItsNodes(e)
 }
 
 func (f *blockFinder) noteDrop(e *trace.Event) {
@@ -105,7 +106,8 @@ func (f *blockFinder) noteDrop(e *trace.Event) {
 
 // causeOf says who blocked whom and when, or returns "" unless blocks cut all paths that remain.
 func (f *blockFinder) causeOf(r stoppedRoute) string {
-	if len(f.since) == 0 || f.neighbours == nil || r.end < 0 || r.destination < 0 {
+	joinsTwoNodes := r.end >= 0 && r.destination >= 0
+	if len(f.since) == 0 || f.neighbours == nil || !joinsTwoNodes {
 		return ""
 	}
 	cause, isKnown := f.causes[r]
@@ -128,9 +130,8 @@ func (f *blockFinder) cutting(r stoppedRoute) (blocks []nodePair) {
 			continue
 		}
 		for _, to := range f.neighbours()[from] {
-			onHop := f.onHop(r, from, to)
-			if len(onHop) > 0 && !reached[to] && f.isUp(from, to) && f.search(to, isBeyond)[r.destination] {
-				blocks = append(blocks, onHop...)
+			if !reached[to] {
+				blocks = append(blocks, f.onUsefulHop(r, from, to, isBeyond)...)
 			}
 		}
 	}
@@ -155,9 +156,7 @@ func (f *blockFinder) atEnd(r stoppedRoute) (blocks []nodePair) {
 	}
 	isOnward := func(_, to sim.NodeID) bool { return to != r.end }
 	for _, to := range f.neighbours()[r.end] {
-		if onHop := f.onHop(r, r.end, to); len(onHop) > 0 && f.isUp(r.end, to) && f.search(to, isOnward)[r.destination] {
-			blocks = append(blocks, onHop...)
-		}
+		blocks = append(blocks, f.onUsefulHop(r, r.end, to, isOnward)...)
 	}
 	return blocks
 }
@@ -196,6 +195,15 @@ func (f *blockFinder) onHop(r stoppedRoute, from, to sim.NodeID) []nodePair {
 	return f.inForce(nodePair{from, to}, nodePair{to, from}, nodePair{from, r.destination}, nodePair{to, r.origin})
 }
 
+// onUsefulHop is like onHop, but returns nil unless the link is up, and allowed links lead on to the destination.
+func (f *blockFinder) onUsefulHop(r stoppedRoute, from, to sim.NodeID, allows func(from, to sim.NodeID) bool) []nodePair {
+	blocks := f.onHop(r, from, to)
+	if len(blocks) > 0 && f.isUp(from, to) && f.search(to, allows)[r.destination] {
+		return blocks
+	}
+	return nil
+}
+
 func (f *blockFinder) inForce(candidates ...nodePair) []nodePair {
 	return where(candidates, func(block nodePair) bool {
 		_, found := f.since[block]
@@ -226,7 +234,8 @@ func (s *eventFormatter) blocksRoute(e *trace.Event, a, b sim.NodeID) bool {
 	}
 	for hops, at := 0, a; hops < len(s.names) && at != sim.NoNode; hops++ { // the route may loop
 		next := s.loops.reported.Next(at, b)
-		if at == e.Node && next == e.Peer || at == e.Peer && next == e.Node {
+		blocksNext, isBlockedByNext := at == e.Node && next == e.Peer, at == e.Peer && next == e.Node
+		if blocksNext || isBlockedByNext {
 			return true
 		}
 		at = next
