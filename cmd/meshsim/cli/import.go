@@ -85,7 +85,8 @@ func checkScenarioFile(out, network string) error {
 	_, exported := export.ByEnding(out)
 	switch {
 	case network != "" && network != "-" && (drawing || end == ".gv"):
-		return fmt.Errorf("--out %s: a scenario is TOML, such as village.toml; for this format use: meshsim topology %s --out %s", out, fileArgument(network), shell.Quote(out))
+		return fmt.Errorf("--out %s: a scenario is TOML, such as village.toml; for this format use: meshsim topology %s --out %s",
+			out, fileArgument(network), shell.Quote(out))
 	case exported, end == ".html", end != ".txt" && scenarios.IsNetworkFile("x"+end):
 		return fmt.Errorf("%s: a scenario is a TOML file; use a name such as village.toml", out)
 	case end != strings.ToLower(filepath.Ext(out)):
