@@ -250,6 +250,26 @@ func (v *Survey) overloads() (all []overload) {
 	return all
 }
 
+// OverloadedQueues returns the queues of the links, uplinks and downlinks whose load exceeds their bandwidth,
+// by the name of their transmitter. It returns nil for an invalid scenario.
+func OverloadedQueues(s *schema.Scenario) map[string]schema.QueueSize {
+	m, err := Runnable(s, nil)
+	if err != nil {
+		return nil
+	}
+	v := NewSurvey(&build.Builder{Scenario: topology.Completed(s), Mesh: m})
+	if v == nil || !v.limited {
+		return nil
+	}
+	v.Run()
+	queues := map[string]schema.QueueSize{}
+	for _, o := range v.overloads() {
+		name, _, _ := v.transmitterName(o.line)
+		queues[name] = v.transmitter(o.line).Queue
+	}
+	return queues
+}
+
 // warnLoads warns about the most overloaded transmitters. With a limited queue, the
 // excess is dropped; an unlimited one only grows, and with it the number of messages in
 // flight.
