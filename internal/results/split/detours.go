@@ -13,6 +13,7 @@ type Obstacles int
 // The choices of obstacles.
 const (
 	LastingFaults Obstacles = iota // those that are active at the end of the run
+	Faults
 	FaultsAndAdversaries
 )
 
@@ -52,7 +53,7 @@ func (d Detours) RemainIn(smaller *scenarios.Scenario) bool {
 		return avoidsAdversaries && divides(d.original.sides(before), small.sides(after))
 	}
 	times := []time.Duration{smaller.Duration}
-	if d.around == FaultsAndAdversaries {
+	if d.around != LastingFaults {
 		for _, f := range small.faults {
 			times = append(times, f.At)
 		}

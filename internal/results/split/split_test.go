@@ -1,6 +1,8 @@
 package split
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -9,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/sim"
 )
 
 func TestDescribe(t *testing.T) {
@@ -62,19 +65,37 @@ func TestDetoursOfARingInALine(t *testing.T) {
 		around     Obstacles
 		remain     bool
 	}{
-		{"a restart counts", restart, FaultsAndAdversaries, false},
+		{"a restart counts", restart, Faults, false},
 		{"a restart doesn't count", restart, LastingFaults, true},
 		{"an end crashes", `fault = [{ kind = "crash", nodes = "n0", at = "1s" }]`, LastingFaults, true},
 		{"the ring splits too", `fault = [{ kind = "crash", nodes = ["n1", "n3"], at = "1s" }]`, LastingFaults, true},
 		{"the ring splits briefly", `fault = [{ kind = "crash", nodes = "n3", at = "1s", until = "3s" },
 			{ kind = "crash", nodes = "n1", at = "2s" }]`, LastingFaults, false},
 		{"adversaries count", hole, FaultsAndAdversaries, false},
-		{"adversaries don't count", hole, LastingFaults, true},
+		{"adversaries don't count", hole, Faults, true},
 	} {
 		ring := load(t, "topology = { kind = 'ring', nodes = 5 }\n"+c.text)
 		line := load(t, "topology = { kind = 'line', nodes = 4 }\n"+c.text)
 		detours := DetoursOf(ring, c.around)
 		assert.True(t, detours.RemainIn(ring), c.name)
 		assert.Equal(t, c.remain, detours.RemainIn(line), c.name)
+	}
+}
+
+func TestAlongRoutes(t *testing.T) {
+	const grid = "topology = { kind = 'grid', rows = 3, columns = 3 }\n"
+	for obstacles, want := range map[string]string{
+		``: "n0 n1 n2",
+		`fault = [{ kind = "crash", nodes = "n8", at = "1s" }]`:               "n0 n1 n2",
+		`fault = [{ kind = "crash", nodes = "n1", at = "1s", until = "2s" }]`: "n0 n1 n2 n3 n4 n5",
+		`adversary = [{ nodes = "n1", behaviour = "blackhole" }]`:             "n0 n1 n2 n3 n4 n5",
+		`adversary = [{ nodes = "n1", behaviour = "blackhole" }]
+		fault = [{ kind = "crash", nodes = "n4", at = "1s" }]`: "n0 n1 n2 n3 n4 n5 n6 n7 n8",
+	} {
+		s := load(t, grid+obstacles)
+		m, err := s.Mesh()
+		require.NoError(t, err)
+		nodes := AlongRoutes(s, [][2]sim.NodeID{{0, 2}})
+		assert.Equal(t, strings.Fields(want), m.IDsOf(slices.Sorted(maps.Keys(nodes))), obstacles)
 	}
 }
