@@ -33,7 +33,9 @@ func shrinkDistant(t testing.TB, name string) (small *campaign.Shrunk, fullRuns 
 func TestDistantFailuresShrinkOnASmallMesh(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	for name, fix := range map[string]string{"far": "expect[0].limit=5s", "fragile": "trust.repair=true"} {
+	for name, fix := range map[string]string{
+		"far": "expect[0].limit=5s", "fragile": "trust.repair=true", "long": "routing.max_hops=6",
+	} {
 		t.Run(name, func(t *testing.T) {
 			small, fullRuns := shrinkDistant(t, name)
 			t.Logf("%d full-size runs", fullRuns)
@@ -57,6 +59,31 @@ fault = [{ kind = "link_down", links = ["n0-n1"], at = "1s" }]
 expect = [{ always = "route('n0', 'n1').up" }]`))
 	require.NoError(t, err)
 	assert.NotContains(t, savedText(t, small), "the original lacks")
+}
+
+func TestShrinkingACampaignsFileAddsNoLinks(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	s := load(t, `version = 5
+duration = "2s"
+fuzz.heal_by = "1s"
+topology = { kind = "line", nodes = 5 }
+routing.max_hops = 1
+traffic = [{ from = "n0", to = "n4", interval = "500ms" }]
+expect = [{ at_end = "traffic.out_of_hops == 0" }]`)
+	plain, err := campaign.Shrinker{}.Shrink(s)
+	require.NoError(t, err)
+	assert.True(t, plain.Repair.NewLinks)
+
+	c := &campaign.Campaign{Scenario: s, Faults: true, Seed: 1, Runs: 1, Attempts: 1}
+	r, err := c.Run()
+	require.NoError(t, err)
+	require.NoError(t, c.Save(r, t.TempDir()))
+	saved, err := scenarios.Load(nil, r.Signatures[0].File)
+	require.NoError(t, err)
+	small, err := campaign.Shrinker{}.Shrink(saved)
+	require.NoError(t, err)
+	assert.False(t, small.Repair.NewLinks)
 }
 
 func savedText(t *testing.T, small *campaign.Shrunk) string {

@@ -5,6 +5,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios/internal/control"
 )
 
 func TestShrinkingKeepsAMeshConnected(t *testing.T) {
@@ -19,4 +21,16 @@ links = [{ between = ["a", "b"] }, { between = ["c", "d"] }, { between = ["b", "
 	shorter.Links, split.Links = shorter.Links[1:], split.Links[:2]
 	assert.True(t, l.allow(shorter))
 	assert.False(t, l.allow(split))
+}
+
+func TestALossKeepsTheDetourAroundATemporaryFault(t *testing.T) {
+	const restart = `version = 5
+duration = "3s"
+fault = [{ kind = "crash", nodes = "n1", at = "1s", until = "2s" }]
+`
+	ring := loadText(t, restart+`topology = { kind = "ring", nodes = 4 }`)
+	line := loadText(t, restart+`topology = { kind = "line", nodes = 3 }`)
+	fix := []control.Trial{{Repair: control.Repair{{Kind: control.Setting, Name: "session.enabled"}}}}
+	assert.False(t, neededDetours(ring, fix, true).RemainIn(line))
+	assert.True(t, neededDetours(ring, fix, false).RemainIn(line))
 }

@@ -39,3 +39,18 @@ func TestEarlierFailureStaysUnsavedDuringLaterScenarios(t *testing.T) {
 	assert.Equal(t, exitFailed, a.execute(strings.Fields("fuzz fails.toml passes.toml --runs 1 --attempts 1"), false))
 	assert.True(t, a.unsaved.Load())
 }
+
+func TestRunSaysThatItsSearchForAFixWasCutShort(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Chdir(t.TempDir())
+	write(t, "line.toml", onlyRelay)
+	const unknown = "fix: unknown, since the search did not try every setting"
+	crash := `fault=[{kind="crash", nodes="n1", at="1s"}]`
+	assert.Contains(t, meshsim("blame", "line.toml", "--set", crash, "--attempts", "6").stdout, unknown)
+	assert.NotContains(t, meshsim("blame", "line.toml", "--set", crash).stdout, unknown)
+
+	meshsim("fuzz", "line.toml", "--faults", "--runs", "1", "--seed", "1")
+	for _, command := range []string{"run", "blame"} {
+		assert.Contains(t, meshsim(command, "scenario-1.fail.toml").stdout, unknown, "%s must not vouch for the record", command)
+	}
+}

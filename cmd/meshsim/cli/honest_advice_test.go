@@ -29,8 +29,10 @@ var adviceCases = []adviceCase{
 	{name: "aloha", correction: "radio.access=csma", forbidden: "radio.capture radio.collisions"},
 	{name: "clock", correction: "node[*].clock_offset=0s", forbidden: "trust.timestamp_window"},
 	{name: "duty", correction: "radio.preset=medium_fast", forbidden: "radio.duty_cycle"},
+	{name: "hidden", correction: "routing.max_hops=10 session.mtu=1000", forbidden: "link.mtu session.enabled"},
 	{name: "hole", correction: "routing.strategy=flood routing.max_hops=8", forbidden: "traffic"},
 	{name: "no-warnings", correction: "handshake.auto=all trust.warnings=proof", forbidden: "adversary"},
+	{name: "other-overload", correction: "links[*].queue=20", forbidden: "session.enabled bandwidth"},
 	{name: "overload", correction: "link.bandwidth=2Mbit/s", forbidden: "link.queue"},
 	{name: "preset", correction: "traffic[*].interval=5m", forbidden: "radio.preset", mayLackFix: true},
 	{name: "queue", correction: "link.queue=unlimited", forbidden: "session.enabled link.bandwidth"},
@@ -47,6 +49,7 @@ var adviceCases = []adviceCase{
 	{name: "page", seeds: 2, correction: "routing.max_hops=8 links[*].mtu=1500", forbidden: "routing.strategy"},
 	{name: "reconnect", seeds: 6, correction: "session.reconnect_min=100ms", forbidden: "session.enabled heartbeat"},
 	{name: "ring", seeds: 2, correction: "routing.dead_interval=3s routing.max_hops=8", forbidden: "routing.strategy"},
+	{name: "shortcut", seeds: 1, correction: "routing.max_hops=3", forbidden: "routing.strategy"},
 	{name: "timeout", seeds: 1, correction: "session.reconnect_min=100ms", forbidden: "session.enabled heartbeat"},
 	{name: "two-mistakes", seeds: 2, correction: "routing.max_hops=8 session.reconnect_min=200ms", forbidden: "session.enabled"},
 }

@@ -45,4 +45,5 @@ func (c *Search) spend(o Outcome) {
 }
 
 // FixCut reports whether the budget or Stop may have kept the search from finding a fix. Cut is about the trigger.
-func (c *Search) FixCut() bool { return c.skippedFixes || c.affordable() <= 0 }
+// A search that repeats a record tries no setting, and released campaigns also recorded unfinished searches.
+func (c *Search) FixCut() bool { return c.skippedFixes || c.affordable() <= 0 || c.Recorded != nil }

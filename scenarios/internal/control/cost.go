@@ -5,6 +5,7 @@ import (
 
 	"meshsim/internal/validate"
 	"meshsim/scenarios/schema"
+	"meshsim/trace"
 )
 
 // isFix reports whether a trial passes at no cost, and leaves fewer expectations unmet.
@@ -17,7 +18,7 @@ func (c *Search) isFix(t Trial) bool {
 func (c *Search) isCostly(t Trial) bool {
 	freesLiars := 2*t.Caught < c.Original.Caught && !c.isAboutTrust()
 	givesUp := c.DropsTraffic(t) || c.harmsTrust(t) || c.disablesSessions(t) || freesLiars
-	return givesUp || c.hidesOverload(t) || c.renamesLoss(t)
+	return givesUp || c.hidesOverload(t) || c.renamesLoss(t) || c.missesAttacker(t)
 }
 
 // DropsTraffic reports whether a repair costs over a tenth of the deliveries, or any by a new shortage
@@ -29,14 +30,19 @@ func (c *Search) DropsTraffic(t Trial) bool {
 	return !countsLess && (losesMany || cutsLongPaths)
 }
 
-// hidesOverload reports whether a repair changes a queue, although the load exceeds the bandwidth.
+// hidesOverload reports whether a repair changes a queue whose load still exceeds its bandwidth.
 // A longer run would fail.
 func (c *Search) hidesOverload(t Trial) bool {
 	if !slices.ContainsFunc(t.Repair, func(change Change) bool { return fieldOf(change.Name) == "queue" }) {
 		return false
 	}
-	warnings := validate.Warnings((*schema.Scenario)(t.Of(c.Scenario)))
-	return slices.ContainsFunc(warnings, func(p schema.Problem) bool { return p.Mistake == "overloaded" })
+	before := validate.OverloadedQueues((*schema.Scenario)(c.Scenario))
+	for transmitter, queue := range validate.OverloadedQueues((*schema.Scenario)(t.Of(c.Scenario))) {
+		if old, wasOverloaded := before[transmitter]; !wasOverloaded || queue != old {
+			return true
+		}
+	}
+	return false
 }
 
 // renamesLoss reports whether another protocol meets a bound on losses without delivering more.
@@ -45,6 +51,13 @@ func (c *Search) renamesLoss(t Trial) bool {
 	boundsLosses := isUnder(c.Original.FailedOn, "traffic.lost", "traffic.lost_by", "traffic.out_of_hops")
 	changesService := slices.ContainsFunc(t.Repair, func(change Change) bool { return classOf(change.Name) == service })
 	return boundsLosses && changesService && t.Delivered <= c.Original.Delivered
+}
+
+// missesAttacker reports whether settings merely move the routes away from a node that drops packets.
+// No node has noticed it, so an attacker elsewhere would succeed.
+func (c *Search) missesAttacker(t Trial) bool {
+	isNoticed := t.DroppedByAdversary || t.Caught > c.Original.Caught
+	return c.Original.MainLoss == trace.Adversary.String() && t.IsAdvice() && !isNoticed
 }
 
 // dropsTrust reports whether a repair loses most of the meetings, trusted pairs or true claims.

@@ -67,6 +67,6 @@ expect = [{ at_end = "route('n10', 'n20').up" }]
 				return Outcome{Verdict: scenarios.Failed}
 			},
 		}
-		assert.Equal(t, needsFaults, search.findMiniature() != nil)
+		assert.Equal(t, needsFaults, search.findMiniature().mergedInto != nil) // otherwise the routes come next
 	}
 }

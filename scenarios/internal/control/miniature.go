@@ -81,21 +81,33 @@ func (c *Search) findMiniature() *Miniature {
 	return nil
 }
 
-// miniatures returns the candidates, the smallest first.
+const smallMiniature = 6 // nodes
+
+// hasMiniatures reports whether it pays to reduce a mesh to a size.
+func hasMiniatures(mesh *scenarios.Mesh, size int) bool {
+	const maxNodes = 500 // removing nodes takes quadratic time
+	return 3*size <= len(mesh.Nodes) && len(mesh.Nodes) <= maxNodes
+}
+
+// miniatures returns the candidates, the most promising first.
 func (c *Search) miniatures() (all []Miniature) {
 	mesh, err := c.Scenario.Mesh()
 	if err != nil {
 		return nil
 	}
 	end := c.earlyEnd()
-	const maxNodes = 500 // removing nodes takes quadratic time
-	for _, size := range []int{6, 12} {
-		if len(mesh.Nodes) < 3*size || len(mesh.Nodes) > maxNodes {
+	for _, size := range []int{smallMiniature, 2 * smallMiniature} {
+		if !hasMiniatures(mesh, size) {
 			break
 		}
 		second := len(all) + 1 // the budget may not cover all neighbourhoods
 		for _, removed := range outsideNeighbourhoods(mesh, c.centres(mesh), size) {
 			all = append(all, Miniature{Removed: removed, End: end, search: c})
+		}
+		if size == smallMiniature {
+			if m := c.alongRoutes(c.Scenario, end); m != nil {
+				all = slices.Insert(all, second, *m)
+			}
 		}
 		if mesh.Radio == nil { // a new link would have no plausible signal level
 			m := c.merged(mesh, size, end)
@@ -220,11 +232,13 @@ func outsideNeighbourhoods(mesh *scenarios.Mesh, centres []sim.NodeID, size int)
 	return all
 }
 
+// mayScreen reports whether miniatures have had less than their quarter of the budget.
+func (c *Search) mayScreen() bool { return c.smallEvents <= c.Budget.Events/4 }
+
 // screen is Try for a search with a miniature. It tries only what repairs that, and stops at the first real pass.
-// Miniatures get a quarter of the budget.
 func (c *Search) screen(repairs []Repair) (passed []Trial) {
 	for _, repair := range repairs {
-		if c.affordable() <= 0 || c.smallEvents > c.Budget.Events/4 {
+		if c.affordable() <= 0 || !c.mayScreen() {
 			break
 		}
 		o := c.Miniature.Run(repair.Of(c.Scenario))

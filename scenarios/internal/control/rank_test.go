@@ -108,3 +108,41 @@ func TestABadLinkGetsASufficientMTU(t *testing.T) {
 		assert.Nil(t, c.ownReset(found), "a campaign doesn't lift the limit instead")
 	}
 }
+
+func TestRoutesThatMissAnAttackerAreNoFix(t *testing.T) {
+	c := stubSearch(t, "", "traffic.availability == 1", alwaysFails)
+	c.Original.MainLoss = "adversary"
+	for _, row := range []struct {
+		name    string
+		outcome Outcome
+		want    bool
+	}{
+		{"no packet meets it", Outcome{}, false},
+		{"other copies arrive", Outcome{DroppedByAdversary: true}, true},
+		{"nodes block it first", Outcome{Caught: 1}, true},
+	} {
+		row.outcome.Verdict = scenarios.Passed
+		assert.Equal(t, row.want, c.isFix(Trial{Repair: tune("routing.metric", `"etx"`), Outcome: row.outcome}), row.name)
+	}
+}
+
+func TestOnlyTheQueueOfAnOverloadedLinkHidesAnOverload(t *testing.T) {
+	c := stubSearch(t, `links = [{ from = "n0", to = "n1", bandwidth = "50kbit/s", queue = 2 }, { from = "n1", to = "n0", queue = 2 }]
+traffic = [{ from = "n0", to = "n1", rate = "10/s", size = 1000 }]
+expect = [{ at_end = "drops.queue_full == 0" }]`, "drops.queue_full == 0", alwaysFails)
+	assert.True(t, c.hidesOverload(Trial{Repair: tune("links[0].queue", "100")}))
+	assert.False(t, c.hidesOverload(Trial{Repair: tune("links[1].queue", "100")}))
+}
+
+func TestAnInterruptionOfTheLastRunCutsTheSearch(t *testing.T) {
+	runs := 0
+	search := func(stop func() bool) *Search {
+		c := stubSearch(t, "", "traffic.lost == 0", func(s *scenarios.Scenario) Outcome { runs++; return alwaysFails(s) })
+		runs, c.Stop = 0, stop
+		require.Empty(t, c.Find(nil).Trials)
+		return c
+	}
+	require.False(t, search(nil).Cut)
+	last := runs
+	assert.True(t, search(func() bool { return runs == last }).Cut)
+}
