@@ -24,6 +24,7 @@ type messageHistory struct {
 	lastDrop *trace.Event   // its cause of loss, unless it has a delivery_missed; nil if there is none
 	drops    []*trace.Event // candidates for lastDrop: a later delivery of a broadcast can make an earlier one decisive
 	returned *trace.Event   // the first drop of a unicast packet that came back to a node on its path
+	stall    *trace.Event   // the packet that its session had last lost when it dropped the message; see sessionDrops
 	lostAt   clock.Time     // when its last copy ended
 	open     bool
 }
@@ -91,7 +92,12 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 		OnDelivered: func(m *message, e *trace.Event) {
 			m.Data.arrivals = append(m.Data.arrivals, arrival{m, e.Node, e.T, delivery.Hops(e)})
 		},
-		OnEvent: noteLoss,
+		OnEvent: func(m *message, e *trace.Event) {
+			noteLoss(m, e)
+			if e.Kind == trace.SessionDrop {
+				m.Data.stall = d.stuck[nodePair{m.Origin, m.Destination}]
+			}
+		},
 	})
 	d.loads, d.stuck = linkLoads{}, sessionDrops{}
 	measured := q.measured(at)

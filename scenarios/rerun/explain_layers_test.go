@@ -47,6 +47,11 @@ traffic = [{ from = "n0", to = "n2", rate = "2/s", start = "8s" }, { kind = "fac
 			line + sessions + `fault = [{ name = "cut", kind = "partition", groups = [["n1"], ["n2"]], at = "5s" }]`,
 			arrives, `last drop was partition at n1 → n2, because of`, "blocked",
 		},
+		"full queue and cut": {
+			line + `session = { enabled = true, max_queue = 1, block_timeout = "1ms" }
+fault = [{ name = "cut", kind = "partition", groups = [["n1"], ["n2"]], at = "5s", until = "15s" }]`,
+			arrives, `at n0; the session's last drop was partition at n1 → n2, because of`, "blocked",
+		},
 		"session and hop limit": {line + sessions + "routing.max_hops = 2", arrives, "last drop was hop_limit at n2", "blocked"},
 		"session and block":     {line + sessions + blocks, arrives, "because " + block, "hop_limit"},
 	} {

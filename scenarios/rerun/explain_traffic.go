@@ -123,6 +123,9 @@ func (d *deliveries) groupMissing(lost, inFlight []missing) *dropGroups {
 			if x.Cause(receiver) == trace.Expired.ExactCause() && d.plan != nil {
 				cause = "expired" // at all its holders at once
 			}
+			if x.Data.stall != nil {
+				cause += "; the session's last drop was " + d.dropCause(x.Data.stall)
+			}
 			groups.countUnder(x.Cause(receiver).String(), cause+path, 1, x.ID)
 		}
 	}
