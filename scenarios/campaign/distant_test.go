@@ -10,6 +10,7 @@ import (
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -71,9 +72,11 @@ topology = { kind = "line", nodes = 5 }
 routing.max_hops = 1
 traffic = [{ from = "n0", to = "n4", interval = "500ms" }]
 expect = [{ at_end = "traffic.out_of_hops == 0" }]`)
-	plain, err := campaign.Shrinker{}.Shrink(s)
+	plain := s.Clone()
+	plain.Record = &schema.Record{} // as run saves it
+	small, err := campaign.Shrinker{}.Shrink(plain)
 	require.NoError(t, err)
-	assert.True(t, plain.Repair.NewLinks)
+	assert.True(t, small.Repair.NewLinks)
 
 	c := &campaign.Campaign{Scenario: s, Faults: true, Seed: 1, Runs: 1, Attempts: 1}
 	r, err := c.Run()
@@ -81,9 +84,10 @@ expect = [{ at_end = "traffic.out_of_hops == 0" }]`)
 	require.NoError(t, c.Save(r, t.TempDir()))
 	saved, err := scenarios.Load(nil, r.Signatures[0].File)
 	require.NoError(t, err)
-	small, err := campaign.Shrinker{}.Shrink(saved)
+	small, err = campaign.Shrinker{}.Shrink(saved)
 	require.NoError(t, err)
 	assert.False(t, small.Repair.NewLinks)
+	assert.Contains(t, savedText(t, small), "under_faults = true")
 }
 
 func savedText(t *testing.T, small *campaign.Shrunk) string {

@@ -42,7 +42,7 @@ func (w *Saver) write(s *Shrunk, stop func() bool) error {
 	record := w.file.recordOf(s.Scenario, s.Title(), stop)
 	small := s.Scenario.Clone()
 	record.Identity = s.found.ID.Store(s.Title())
-	record.Original = w.From
+	record.Original, record.UnderFaults = w.From, s.ofCampaign
 	record.Repair = s.Repair.store(small, s.found.ID)
 	record.NewWarnings = newWarnings(small, s.original)
 	s.Attack.addTo(record)

@@ -40,16 +40,17 @@ func TestEarlierFailureStaysUnsavedDuringLaterScenarios(t *testing.T) {
 	assert.True(t, a.unsaved.Load())
 }
 
-func TestRunSaysThatItsSearchForAFixWasCutShort(t *testing.T) {
+func TestAnUnknownFixIsNotCalledMissing(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	write(t, "line.toml", onlyRelay)
-	const unknown = "fix: unknown, since the search did not try every setting"
+	const unknown = "fix: unknown, since this search did not try every setting"
 	crash := `fault=[{kind="crash", nodes="n1", at="1s"}]`
 	assert.Contains(t, meshsim("blame", "line.toml", "--set", crash, "--attempts", "6").stdout, unknown)
 	assert.NotContains(t, meshsim("blame", "line.toml", "--set", crash).stdout, unknown)
 
 	meshsim("fuzz", "line.toml", "--faults", "--runs", "1", "--seed", "1")
+	assert.Contains(t, read(t, "scenario-1.fail.toml"), "[record.repair]")
 	for _, command := range []string{"run", "blame"} {
 		assert.Contains(t, meshsim(command, "scenario-1.fail.toml").stdout, unknown, "%s must not vouch for the record", command)
 	}

@@ -18,7 +18,7 @@ func (c *Search) isFix(t Trial) bool {
 func (c *Search) isCostly(t Trial) bool {
 	freesLiars := 2*t.Caught < c.Original.Caught && !c.isAboutTrust()
 	givesUp := c.DropsTraffic(t) || c.harmsTrust(t) || c.disablesSessions(t) || freesLiars
-	return givesUp || c.hidesOverload(t) || c.renamesLoss(t) || c.missesAttacker(t)
+	return givesUp || c.hidesOverload(t) || c.renamesLoss(t) || c.merelyAvoidsAttacker(t)
 }
 
 // DropsTraffic reports whether a repair costs over a tenth of the deliveries, or any by a new shortage
@@ -53,11 +53,11 @@ func (c *Search) renamesLoss(t Trial) bool {
 	return boundsLosses && changesService && t.Delivered <= c.Original.Delivered
 }
 
-// missesAttacker reports whether settings merely move the routes away from a node that drops packets.
+// merelyAvoidsAttacker reports whether settings merely move the routes away from a node that drops packets.
 // No node has noticed it, so an attacker elsewhere would succeed.
-func (c *Search) missesAttacker(t Trial) bool {
-	isNoticed := t.DroppedByAdversary || t.Caught > c.Original.Caught
-	return c.Original.MainLoss == trace.Adversary.String() && t.IsAdvice() && !isNoticed
+func (c *Search) merelyAvoidsAttacker(t Trial) bool {
+	facesAttacker := t.DroppedByAdversary || t.Caught > c.Original.Caught
+	return c.Original.MainLoss == trace.Adversary.String() && t.IsAdvice() && !facesAttacker
 }
 
 // dropsTrust reports whether a repair loses most of the meetings, trusted pairs or true claims.

@@ -14,22 +14,26 @@ type symptoms struct {
 
 func (o Outcome) symptoms() symptoms { return symptoms{o.MainLoss, o.OutOfHops, o.Oversized} }
 
-// hiddenMistake looks for two mistakes that fail the same expectation. If a correction changes only how messages
-// are lost, it has uncovered the next mistake, so the search corrects that one too.
-func (c *Search) hiddenMistake() []Trial {
-	if c.Original.MainLoss == "" {
-		return nil
+// noteLead remembers a trial that still fails, but loses its messages in another way.
+func (c *Search) noteLead(t Trial) {
+	missesMessages := c.Original.MainLoss != "" && t.Verdict == scenarios.Failed
+	if missesMessages && t.symptoms() != c.Original.symptoms() {
+		c.leads = append(c.leads, t)
 	}
-	for _, first := range c.corrections() {
-		o := c.probe(first)
-		if o.Verdict != scenarios.Failed || o.symptoms() == c.Original.symptoms() {
+}
+
+// hiddenMistake looks for two mistakes that fail the same expectation. If a correction has changed only how
+// messages are lost, it has uncovered the next mistake, so the search corrects that one too.
+func (c *Search) hiddenMistake() []Trial {
+	for _, first := range c.leads {
+		if c.rankOf(first.Repair) == onlyCause {
 			continue
 		}
-		next := &Search{Scenario: first.Of(c.Scenario), Target: c.Target, Original: o}
+		next := &Search{Scenario: first.Of(c.Scenario), Target: c.Target, Original: first.Outcome, Redraw: c.Redraw}
 		var both []Repair
 		for _, second := range next.corrections() {
 			if !slices.ContainsFunc(second, first.Touches) {
-				both = append(both, slices.Concat(first, second))
+				both = append(both, slices.Concat(first.Repair, second))
 			}
 		}
 		if passed := c.firstFix(both); passed != nil {
@@ -43,25 +47,9 @@ func (c *Search) hiddenMistake() []Trial {
 func (c *Search) corrections() []Repair {
 	all := c.remedies()
 	for _, part := range removals(c.Scenario) {
-		if reset := (Repair{part}); c.isOwnValue(reset) && c.isRealistic(reset) {
+		if reset := (Repair{part}); c.isOwnValue(reset) {
 			all = append(all, reset)
 		}
 	}
 	return all
-}
-
-// probe returns the outcome of a repair on this seed, and on the miniature if there is one.
-// It has no verdict if the budget is spent.
-func (c *Search) probe(r Repair) Outcome {
-	switch s := r.Of(c.Scenario); {
-	case c.affordable() <= 0 || c.screening && !c.mayScreen():
-		c.Cut = true
-		return Outcome{}
-	case c.screening:
-		return c.Miniature.Run(s)
-	default:
-		o := c.run(s)
-		c.spend(o)
-		return o
-	}
 }

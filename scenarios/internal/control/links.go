@@ -115,6 +115,23 @@ func (c *Search) goals(p linkProperty, median schema.Link) (goals []schema.Link)
 	return goals
 }
 
+// withSufficientMTU replaces a trial that lifts the mtu of all links by the smallest common mtu that does as well.
+func (c *Search) withSufficientMTU(unlimited Trial) Trial {
+	const key = "link." + mtuKey
+	if unlimited.Repair[0].Name != key {
+		return unlimited
+	}
+	for _, mtu := range commonMTUs {
+		if mtu <= c.Scenario.Link.MTU {
+			continue
+		}
+		if passed := c.Try(Repair{override(key, mtu)}); passed != nil && passed[0].Unmet <= unlimited.Unmet {
+			return passed[0]
+		}
+	}
+	return unlimited
+}
+
 // suspects returns the worst links, the worst first, and the median one; see backbone.Split.
 func (p linkProperty) suspects(m *scenarios.Mesh, defaults schema.Link) (needed, spare []backbone.Link, _ schema.Link) {
 	const farWorse, maxSuspects = 4, 8

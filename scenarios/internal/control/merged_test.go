@@ -67,6 +67,8 @@ expect = [{ at_end = "route('n10', 'n20').up" }]
 				return Outcome{Verdict: scenarios.Failed}
 			},
 		}
-		assert.Equal(t, needsFaults, search.findMiniature().mergedInto != nil) // otherwise the routes come next
+		m := search.findMiniature()
+		require.NotNil(t, m)
+		assert.Equal(t, needsFaults, m.mergedInto != nil) // otherwise the routes come next
 	}
 }

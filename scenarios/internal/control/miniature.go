@@ -232,16 +232,15 @@ func outsideNeighbourhoods(mesh *scenarios.Mesh, centres []sim.NodeID, size int)
 	return all
 }
 
-// mayScreen reports whether miniatures have had less than their quarter of the budget.
-func (c *Search) mayScreen() bool { return c.smallEvents <= c.Budget.Events/4 }
-
 // screen is Try for a search with a miniature. It tries only what repairs that, and stops at the first real pass.
+// Miniatures get a quarter of the budget.
 func (c *Search) screen(repairs []Repair) (passed []Trial) {
 	for _, repair := range repairs {
-		if c.affordable() <= 0 || !c.mayScreen() {
+		if c.affordable() <= 0 || c.smallEvents > c.Budget.Events/4 {
 			break
 		}
 		o := c.Miniature.Run(repair.Of(c.Scenario))
+		c.noteLead(Trial{Repair: repair, Outcome: o})
 		untestable := o.Verdict == "" && repair[0].StandIn // it acts on a random link, which the miniature may lack
 		if o.Passed() || untestable {
 			passed = append(passed, c.confirm(repair)...)

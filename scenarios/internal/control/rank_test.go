@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 func TestRanks(t *testing.T) {
@@ -134,6 +135,19 @@ expect = [{ at_end = "drops.queue_full == 0" }]`, "drops.queue_full == 0", alway
 	assert.False(t, c.hidesOverload(Trial{Repair: tune("links[1].queue", "100")}))
 }
 
+func TestAQueueIsNotTheCauseOfAnOverload(t *testing.T) {
+	const text = `link = { bandwidth = "50kbit/s", queue = 2 }
+traffic = [{ from = "n0", to = "n1", rate = "10/s", size = 1000 }]`
+	c := stubSearch(t, text, "traffic.lost == 0", func(s *scenarios.Scenario) Outcome {
+		if s.Link.Queue == (schema.QueueSize{}) && s.Link.Bandwidth == 50_000 {
+			return Outcome{Verdict: scenarios.Passed}
+		}
+		return alwaysFails(s)
+	})
+	require.Len(t, c.Removals(), 1, "the unlimited queue passes")
+	assert.Empty(t, c.smallest(nil, nil))
+}
+
 func TestAnInterruptionOfTheLastRunCutsTheSearch(t *testing.T) {
 	runs := 0
 	search := func(stop func() bool) *Search {
@@ -145,4 +159,14 @@ func TestAnInterruptionOfTheLastRunCutsTheSearch(t *testing.T) {
 	require.False(t, search(nil).Cut)
 	last := runs
 	assert.True(t, search(func() bool { return runs == last }).Cut)
+}
+
+func TestAllLinksGetASufficientMTU(t *testing.T) {
+	c := stubSearch(t, "link.mtu = 1200", "drops.mtu == 0", func(s *scenarios.Scenario) Outcome {
+		if mtu := s.Link.MTU; mtu != 0 && mtu < 2000 {
+			return Outcome{Verdict: scenarios.Failed, Unmet: 1, Oversized: true}
+		}
+		return Outcome{Verdict: scenarios.Passed}
+	})
+	assert.Equal(t, "9000", c.Find(nil).Trials[0].Repair[0].Value)
 }
