@@ -23,6 +23,10 @@ func ServiceOf(name string) (Service, Direction) {
 	if service == NoService {
 		return NoService, Neither
 	}
+	// After faults, requests must be accepted again. Between two commits, more may mean that refusals are ignored.
+	if row.Metrics == "consent.accepted" {
+		good = Higher
+	}
 	switch name[strings.LastIndexByte(name, '.')+1:] { // the statistics of a time
 	case "count":
 		service, good = Count, Higher
