@@ -199,7 +199,7 @@ func (s *Scenario) remaining(warnings []Problem) (left []Problem) {
 	notices := run.NoticesOf(in(s), warnings)
 	for i, w := range warnings {
 		if !notices[i].Allowed {
-			w.Lint, w.Mistake, w.Parts = "", "", nil
+			w.Lint, w.Mistake, w.Guess, w.Parts = "", "", "", nil
 			left = append(left, w)
 		}
 	}

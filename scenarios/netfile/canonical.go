@@ -15,7 +15,7 @@ type Cells struct {
 	meaning
 	quantity quantity // none: they are no quantities
 	decimal  Decimal
-	note     string // on a bare number, or ""
+	note     bareUnit // zero if bare numbers need none
 }
 
 // CellsOf finds out how the cells of one of the Columns are read. Bare losses and rates are
@@ -28,7 +28,7 @@ func (t *Table) CellsOf(column int, assume *Assumptions) Cells {
 	if q, measured := measures[t.Columns[column].Name]; measured {
 		c := Cells{meaning: meaning{unit: t.unitOf(column, assume)}, quantity: q, decimal: t.Decimal}
 		if c.unit == 0 && q.want == timeQuantity.want {
-			c.unit, c.note = second, "has no unit; assuming seconds"
+			c.unit, c.note = second, bareUnit{message: "has no unit; assuming seconds"}
 		}
 		return c
 	}
@@ -37,7 +37,7 @@ func (t *Table) CellsOf(column int, assume *Assumptions) Cells {
 	switch {
 	case c.unit != 0:
 	case m.key == latency || m.key == roundTrip:
-		c.unit, c.note = 1e6, bareTime(m.key)
+		c.unit, c.note = 1e6, bareUnit{message: bareTime(m.key)}
 	case m.key == loss:
 		c.unit, c.note = int64(sim.One), bareShare
 		if _, largest := t.bareRange(place, c); largest >= int64(sim.One) {
@@ -76,6 +76,9 @@ func (t *Table) bareRange(place int, c Cells) (least, largest int64) {
 // HasUnit reports whether the header or the user gives bare numbers a unit.
 func (c Cells) HasUnit() bool { return c.unit != 0 }
 
+// Guess returns Problem.Guess for the note of Canonical.
+func (c Cells) Guess() string { return c.note.guess }
+
 // RoundTrips reports whether a link takes half of each value.
 func (c Cells) RoundTrips() bool { return c.key == roundTrip }
 
@@ -97,7 +100,7 @@ func (c Cells) Canonical(text string) (value, note string, ok bool) {
 		return "", "", false
 	}
 	if bare && (n > 0 || c.quantity.want == timeQuantity.want) {
-		note = c.note
+		note = c.note.message
 	}
 	switch c.key {
 	case roundTrip:

@@ -1,6 +1,9 @@
 package netfile
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestDeadLinks(t *testing.T) {
 	const header, dead = "source,target,latency_ms\n", "nothing arrives"
@@ -37,10 +40,31 @@ func TestFilesOfDaemons(t *testing.T) {
 }
 
 func TestStatusOfLinks(t *testing.T) {
-	const dead = "nothing arrives"
+	const table, link = "source,target,status\nx,y,", "x>y, y>x"
+	const off = "switched off"
 	checkReadings(t, []reading{
-		{"up", CSV, "source,target,status\nx,y,up\n", "x>y, y>x", ""},
-		{"unknown", CSV, "source,target,status\nx,y,planned\n", "x>y, y>x", "status"},
+		{"up", CSV, table + "up", link, ""},
+		{"enabled", CSV, table + "Enabled", link, ""},
+		{"unknown", CSV, table + "planned", link, "neither up nor down"},
+		{"negated", CSV, table + "not disabled", link, "neither up nor down"},
+		{"inactive", CSV, table + "INACTIVE", "", off},
+		{"as a switch says it", CSV, table + "administratively down", "", off},
+		{"a boolean", JSON, `[{"source":"x","target":"y","status":false}]`, "", off},
+		{"GeoJSON", JSON, `{"type":"FeatureCollection","features":[{"type":"Feature","properties":{"source":"x","target":"y","status":"off"},
+			"geometry":{"type":"LineString","coordinates":[[8,47],[8.1,47]]}}]}`, "", off},
+	})
+	for status, note := range map[string]string{"down": "nothing arrives", "disabled": off} {
+		readings := formatsWithAStatus(note)
+		for i := range readings {
+			readings[i].text = strings.NewReplacer("down", status, "DOWN", strings.ToUpper(status)).Replace(readings[i].text)
+		}
+		checkReadings(t, readings)
+	}
+}
+
+// formatsWithAStatus returns a file of each format, whose only link has the status down.
+func formatsWithAStatus(dead string) []reading {
+	return []reading{
 		{"CSV", CSV, "source,target,Status\nx,y,DOWN\n", "", dead},
 		{"DOT", DOT, `graph { x -- y [status=down] }`, "", dead},
 		{"GML", GML, `graph [ node [ id 0 ] node [ id 1 ] edge [ source 0 target 1 status "down" ] ]`, "", dead},
@@ -49,7 +73,7 @@ func TestStatusOfLinks(t *testing.T) {
 		{"OpenWISP", JSON, `{"links":[{"source":"x","target":"y","properties":{"status":"down"}}]}`, "", dead},
 		{"Web4", JSON, `{"edges":[{"source":"x","target":"y","relation":"routes","status":"down"}]}`, "", dead},
 		{"containerlab", YAML, "topology:\n  nodes: {p: {}, q: {}}\n  links: [{endpoints: [p, q], status: down}]", "", dead},
-	})
+	}
 }
 
 func TestCommunityMaps(t *testing.T) {

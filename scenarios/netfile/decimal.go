@@ -106,11 +106,15 @@ func (t *Table) decimalByCells(assume *Assumptions) {
 		instead = "comma"
 	}
 	read := t.Decimal.plain(told.Cells[0])
+	guess := "thousands"
+	if strings.Contains(read, ".") {
+		guess = "fraction"
+	}
 	if read == told.Cells[0] {
 		read = "a decimal fraction"
 	}
 	message := fmt.Sprintf("%s is read as %s; --assume decimal=%s overrides this", told.Cells[0], read, instead)
-	t.Notes = append(t.Notes, Problem{Mistake: "decimal_mark", Line: told.Line, Message: message, Warning: true})
+	t.Notes = append(t.Notes, Problem{Mistake: "decimal_mark", Guess: guess, Line: told.Line, Message: message, Warning: true})
 }
 
 var groups = regexp.MustCompile(`^[+-]?[0-9]{1,3}([,.'’ \x{00A0}\x{202F}][0-9]{3})+$`)

@@ -3,57 +3,129 @@ package netfile
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"meshsim/internal/output/shell"
 )
 
-// endsAdvice returns the options that would name the ends of links in a refused table, or "". It takes the two
-// columns that share the most names, since a node is usually the source of one link and the target of another.
-func (t *Table) endsAdvice(assume *Assumptions) string {
-	header, names := t.sampleColumns()
-	mayBeEnd := func(i int) bool { return header[i] != "" && quantities[meaningOf(ofLink, header[i]).key].unit == nil }
-	var source, target string
-	best := 0
-	for j := range header {
-		for i := range j {
-			if score := likenessOfEnds(names[i], names[j]); score > best && mayBeEnd(i) && mayBeEnd(j) {
-				source, target, best = header[i], header[j], score
+// endsByHeader is the advice for a table whose cells suggest no ends.
+const endsByHeader = "--assume HEADER=source --assume HEADER=target"
+
+// sample is the start of a table.
+type sample struct {
+	header  []string   // nil if the first row is a link
+	columns [][]string // the cells of the links
+}
+
+// sampleFrom returns the rows from a line on. The first of them is the header, if the table has one.
+func (t *Table) sampleFrom(line int, hasHeader bool) (s sample) {
+	const maxColumns, maxLines = 64, 200
+	for row := range t.all() {
+		if row.Line > line+maxLines {
+			break
+		}
+		if row.Line < line {
+			continue
+		}
+		if s.columns == nil {
+			s.columns = make([][]string, min(len(row.Cells), maxColumns))
+			if hasHeader {
+				s.header = slices.Clone(row.Cells[:len(s.columns)])
+				continue
 			}
 		}
+		for i := range s.columns {
+			s.columns[i] = append(s.columns[i], cellAt(row, i))
+		}
 	}
-	if best == 0 || len(assume.Columns) > 0 {
+	return s
+}
+
+// endsAdvice returns the options that would name the ends of links in a refused table, or "".
+func (t *Table) endsAdvice(assume *Assumptions) string {
+	if len(assume.Columns) > 0 {
 		return ""
+	}
+	for row := range t.all() {
+		if cellAt(row, 1) == "" { // a title
+			continue
+		}
+		s := t.sampleFrom(row.Line, t.looksLikeHeader(row))
+		if s.header == nil && len(s.columns[0]) == 1 { // a single row says nothing
+			break
+		}
+		if ends, score := s.likeliestEnds(true); score > 0 {
+			return " (" + s.assumption(ends) + " names the ends of the links)"
+		}
+		return " (" + s.recipe() + " names the ends of the links)"
+	}
+	return ""
+}
+
+// likeliestEnds returns the two columns that share the most names, since a node is usually the source of one link
+// and the target of another.
+func (s sample) likeliestEnds(mayBeNumbers bool) (ends [2]int, best int) {
+	candidates := s.possibleEnds(mayBeNumbers)
+	for k, j := range candidates {
+		for _, i := range candidates[:k] {
+			if score := likenessOfEnds(s.columns[i], s.columns[j]); score > best {
+				ends, best = [2]int{i, j}, score
+			}
+		}
 	}
 	isTarget := func(word string) bool {
 		return slices.Contains([]string{"dest", "destination", "dst", "target", "to", "rx"}, word)
 	}
-	if slices.ContainsFunc(spell(source), isTarget) {
-		source, target = target, source
+	if s.header != nil && slices.ContainsFunc(spell(s.header[ends[0]]), isTarget) {
+		ends[0], ends[1] = ends[1], ends[0]
 	}
-	return fmt.Sprintf(" (--assume %s --assume %s names the ends of the links)", shell.Quote(source+"=source"), shell.Quote(target+"=target"))
+	return ends, best
 }
 
-// sampleColumns returns the first row below any title, and the first cells below it, by column.
-// It returns nothing if that row has values.
-func (t *Table) sampleColumns() (header []string, columns [][]string) {
-	const maxColumns, maxLines = 64, 200
-	for row := range t.all() {
-		switch {
-		case row.Line > maxLines:
-			return header, columns
-		case header != nil:
-			for i := range columns {
-				columns[i] = append(columns[i], cellAt(row, i))
-			}
-		case cellAt(row, 1) == "":
-		case slices.ContainsFunc(row.Cells, valueCell.MatchString):
-			return nil, nil
-		default:
-			header = slices.Clone(row.Cells[:min(len(row.Cells), maxColumns)])
-			columns = make([][]string, len(header))
+// possibleEnds returns the columns whose headers don't rule out that they name nodes.
+func (s sample) possibleEnds(mayBeNumbers bool) (columns []int) {
+	for i := range s.columns {
+		isValue := s.header != nil && (s.header[i] == "" || quantities[meaningOf(ofLink, s.header[i]).key].unit != nil)
+		if !isValue && !s.isDetail(i) && (mayBeNumbers || !s.isNumeric(i)) {
+			columns = append(columns, i)
 		}
 	}
-	return header, columns
+	return columns
+}
+
+// isDetail reports whether a column's header says that it describes a device, as its port or role does.
+func (s sample) isDetail(column int) bool {
+	return s.header != nil && (portHeader.MatchString(s.header[column]) || spelled(s.header[column]) == "role")
+}
+
+func (s sample) isNumeric(column int) bool {
+	return !slices.ContainsFunc(s.columns[column], func(cell string) bool { return !IsNothing(cell) && !isMeasurement(cell) })
+}
+
+// assumption returns the options that make two columns the ends.
+func (s sample) assumption(ends [2]int) string {
+	if s.header == nil {
+		names := slices.Repeat([]string{"comment"}, max(ends[0], ends[1])+1)
+		names[ends[0]], names[ends[1]] = "source", "target"
+		return "--assume columns=" + strings.Join(names, ",")
+	}
+	return "--assume " + shell.Quote(s.header[ends[0]]+"=source") + " --assume " + shell.Quote(s.header[ends[1]]+"=target")
+}
+
+// recipe is assumption for any two columns.
+func (s sample) recipe() string {
+	if s.header == nil {
+		return "--assume columns=…"
+	}
+	return endsByHeader
+}
+
+// title names a column for people.
+func (s sample) title(column int) string {
+	if s.header == nil {
+		return fmt.Sprintf("column %d", column+1)
+	}
+	return fmt.Sprintf("%q", shorten(s.header[column]))
 }
 
 // likenessOfEnds scores two columns by the names that they share. Numbers count less, and no node links to itself.

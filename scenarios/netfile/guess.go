@@ -30,8 +30,8 @@ func (b *builder) plausible(text, doubt, assume string) bool {
 // refuseMovement is the reader of links for a movement file, which has none.
 func refuseMovement(b *builder, _ string) { b.stop(1, "%s", layout.NoLinks("a movement file")) }
 
-// plausibleLinks checks a table of links, unless its header or the user names the ends.
-func (b *builder) plausibleLinks(t *Table) bool {
+// plausibleLinks checks a table of links, unless its header or the user names the ends. advice ends a refusal.
+func (b *builder) plausibleLinks(t *Table, advice string) bool {
 	if len(b.rules.Assume.Columns) == 0 && mayDescribeSite(t.Columns[0].Name) && hasSiteHeader(t.text, &b.rules) {
 		return b.plausible(t.text, layout.NoLinks(layout.Positions), "columns=source,target")
 	}
@@ -50,7 +50,7 @@ func (b *builder) plausibleLinks(t *Table) bool {
 		}
 	})
 	if doubt != "" {
-		doubt = "does not look like a table of links: " + doubt
+		doubt = "does not look like a table of links: " + doubt + advice
 	}
 	return b.plausible(t.text, doubt, "columns=source,target")
 }

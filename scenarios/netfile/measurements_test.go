@@ -39,7 +39,7 @@ func TestUnfamiliarHeaders(t *testing.T) {
 		{"unknown ends", CSV, "Device A,Device B,Latency (ms)\np,q,3\n", link, "columns 1 and 2"},
 		{"one known end", CSV, "Node,Target,latency_ms\np,q,3\n", link, "columns 1 and 2"},
 		{"a time is no end", CSV, "time,probe,latency_ms\n10:00,q,3\n", "", "has no columns for the two ends"},
-		{"only words", CSV, "DeviceA,DeviceB,Medium\np,q,fibre\n", "DeviceA>DeviceB, DeviceB>DeviceA, p>q, q>p", "if this line is a header"},
+		{"only words", CSV, "DeviceA,DeviceB,Medium\np,q,fibre\n", "DeviceA>DeviceB, DeviceB>DeviceA, p>q, q>p", "may be a header"},
 		{"unknown values", CSV, "from,to,link_delay_ms\np,q,3\n", "p>q, q>p", "--assume link_delay_ms=delay_ms"},
 	})
 }

@@ -187,6 +187,8 @@ type Problem struct {
 
 	// Mistake is the word for a warning's kind in its name. With a colon, it also replaces Key there.
 	Mistake string
+	// Guess is the reading that the file's data decided, such as "percent", or "". It ends the warning's exact name.
+	Guess string
 	// Parts is nil unless the warning sums up several kinds or columns, or unknown attributes. It then has one for each.
 	Parts *[]Problem
 }

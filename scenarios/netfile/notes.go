@@ -3,8 +3,8 @@ package netfile
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"meshsim/internal/results/warnname"
@@ -24,25 +24,35 @@ type Notes struct {
 // note is a sort of notes: the first of them, and how many there are.
 type note struct {
 	Problem
-	count      int
-	names      []string // of attributes that are not known
-	parts      *Notes   // the same notes by column and kind of mistake; nil in a part
-	statuses   []string // the unknown ones, quoted
-	statusLine int      // of the first of those
-	listed     []string // the nodes that its message names
+	count    int
+	names    []string // of attributes that are not known
+	parts    *Notes   // the same notes by column, kind of mistake and guess; nil in a part
+	statuses Notes    // those that are off or unknown, by guess
+	listed   []string // the nodes that its message names
 }
+
+// maxParts limits the parts of one note. A file with so many different mistakes needs no more names.
+const maxParts = 1000
 
 // Add counts a note; the first of its sort is told.
 func (n *Notes) Add(sort string, count int, p Problem) *note {
-	const maxParts = 1000
 	found := n.count(sort, count, p)
 	if found.parts == nil {
 		found.parts = &Notes{}
 	}
-	if name := warnname.InFile(p.Key, p.Mistake); len(found.parts.order) < maxParts || found.parts.by[name] != nil {
-		found.parts.count(name, count, p)
-	}
+	found.parts.countPart(count, p)
 	return found
+}
+
+// countPart counts a note under its exact name.
+func (n *Notes) countPart(count int, p Problem) {
+	name := warnname.InFile(p.Key, p.Mistake)
+	if p.Guess != "" {
+		name = warnname.WithGuess(name, p.Guess)
+	}
+	if len(n.order) < maxParts || n.by[name] != nil {
+		n.count(name, count, p)
+	}
 }
 
 func (n *Notes) count(sort string, count int, p Problem) *note {
@@ -66,7 +76,7 @@ func (n *Notes) All() (problems []Problem) {
 		found := n.by[sort]
 		p := found.Problem
 		switch {
-		case len(found.names)+len(found.statuses) > 0:
+		case len(found.names)+len(found.statuses.order) > 0:
 			p = found.unknowns(sort)
 		case found.count > 1:
 			p.Message += fmt.Sprintf(" (and %d more)", found.count-1)
@@ -91,10 +101,11 @@ func (n *note) unknowns(of string) Problem {
 	if n.names != nil {
 		texts = append(texts, listed(n.names, of))
 	}
-	if n.statuses != nil {
-		text := "the status " + strings.Join(n.statuses, " or ") + " " + layout.UnknownStatus
-		texts = append(texts, text)
-		parts = append(parts, Problem{Mistake: "status:unknown_value", Line: n.statusLine, Message: text, Warning: true})
+	for i, status := range n.statuses.All() {
+		const maxTexts = 8
+		if parts = append(parts, status); i < maxTexts {
+			texts = append(texts, status.Message)
+		}
 	}
 	return Problem{Mistake: "unknown", Line: n.Line, Message: strings.Join(texts, "; "), Warning: true, Parts: &parts}
 }
@@ -165,29 +176,43 @@ func (b *builder) strange(of owner, a attribute) {
 	}
 }
 
-// noteUnknownStatus notes a status that means neither up nor down.
-func (b *builder) noteUnknownStatus(a attribute) {
-	const most = 8
+// noteStatus notes a status that is off or unknown.
+func (b *builder) noteStatus(a attribute) {
 	text, _ := a.text()
-	found := b.notes.count("link", 1, Problem{Line: a.line})
-	found.statusLine = cmp.Or(found.statusLine, a.line)
-	if quoted := strconv.Quote(shorten(text)); len(found.statuses) < most && !slices.Contains(found.statuses, quoted) {
-		found.statuses = append(found.statuses, quoted)
-	}
+	text = strings.Clone(shorten(text))
+	guess, message := layout.StatusWarning(text)
+	b.notes.count("link", 1, Problem{Line: a.line}).statuses.countPart(1, Problem{
+		Mistake: "status:" + layout.StatusMistake, Guess: cmp.Or(guess, "no_text"), Line: a.line,
+		Message: fmt.Sprintf("the status %q %s", text, message),
+	})
 }
 
-// Alike notes nodes whose names differ only as people type them: in capitals, wide letters
-// or a stop at the end. line tells where a name was met first.
+// hostInDomain matches a name such as sw1.example.net, but no IP address. It captures the host.
+var hostInDomain = regexp.MustCompile(`^([\pL\d_-]+)(\.[\pL\d_-]+)*\.\pL[\pL\d-]*$`)
+
+// Alike notes nodes whose names differ only as people type them: in capitals, wide letters, a stop at the end,
+// or a domain. line tells where a name was met first.
 func (n *Notes) Alike(ids []string, line func(id string) int) {
+	separate := func(mistake, id, other, advice string) {
+		message := fmt.Sprintf("%q and %q (line %d) are separate nodes; %s", id, other, line(other), advice)
+		n.Add(mistake, 1, Problem{Mistake: mistake, Line: line(id), Message: message})
+	}
 	first := make(map[string]string, len(ids))
+	var dotted []string
 	for _, id := range ids {
 		plain := strings.TrimRight(strings.ToLower(norm.NFC.String(width.Narrow.String(id))), ".,;:")
-		other, known := first[plain]
-		if !known {
-			first[plain] = id
+		if other, known := first[plain]; known {
+			separate("similar_names", id, other, "names must match exactly")
 			continue
 		}
-		n.Add("alike", 1, Problem{Mistake: "similar_names", Line: line(id), Message: fmt.Sprintf("%q and %q (line %d) are separate nodes; names must match exactly", id, other, line(other))})
+		if first[plain] = id; strings.Contains(plain, ".") {
+			dotted = append(dotted, plain)
+		}
+	}
+	for _, full := range dotted {
+		if match := hostInDomain.FindStringSubmatch(full); match != nil && first[match[1]] != "" {
+			separate("short_and_full_name", first[full], first[match[1]], "if they are one device, use one name for it")
+		}
 	}
 }
 

@@ -162,7 +162,7 @@ func (r *sheetReader) guessNames() int {
 	if slices.ContainsFunc(found[1:], func(other int) bool { return r.splits(other, found[0]) || r.splits(found[0], other) }) {
 		r.ambiguous("node", found...)
 	}
-	r.noteHeader("assumed_names", "assuming that %[1]s names the nodes (--assume %[1]s=comment ignores it)", r.Header[found[0]])
+	r.noteColumn("assumed_names", r.Header[found[0]], "names the nodes")
 	return r.claim(found[0])
 }
 
@@ -251,4 +251,10 @@ func (r *sheetReader) ambiguous(meaning string, places ...int) {
 
 func (r *sheetReader) noteHeader(mistake, format string, args ...any) {
 	r.note(Problem{Mistake: mistake, Line: max(1, r.from-1), Message: fmt.Sprintf(format, args...)})
+}
+
+// noteColumn warns that its cells have decided what a column means.
+func (r *sheetReader) noteColumn(mistake, header, meaning string) {
+	message := fmt.Sprintf("assuming that %[1]s %[2]s (--assume %[1]s=comment ignores it)", header, meaning)
+	r.note(Problem{Mistake: mistake, Guess: header, Line: max(1, r.from-1), Message: message})
 }

@@ -45,7 +45,7 @@ func (t *Table) Times(column, date int, assume *Assumptions) Times {
 		break
 	}
 	c := calendar.New(cells, assume.Dates)
-	t.noteTime(c.Earliest, c.Note())
+	t.noteTime(c.Earliest, "time_zero", c.Note())
 	if c.Earliest.Line > 0 {
 		t.zero = &c.Zero
 	}
@@ -82,12 +82,12 @@ func (t *Table) unixTimes(column int, assume *Assumptions, cells func(func(calen
 		}
 	}
 	if serial {
-		t.noteTime(earliest, calendar.SerialNote)
+		t.noteTime(earliest, "seconds", calendar.SerialNote)
 	}
 	if unix <= others || zero < 3*int64(horizon) {
 		return nil
 	}
-	t.noteTime(earliest, calendar.ZeroNote)
+	t.noteTime(earliest, "time_zero", calendar.ZeroNote)
 	t.zero = new(time.Unix(0, zero))
 	return func(row Row) (time.Duration, error) {
 		ns, err := read(t.cell(row, column))
@@ -98,9 +98,10 @@ func (t *Table) unixTimes(column int, assume *Assumptions, cells func(func(calen
 	}
 }
 
-func (t *Table) noteTime(cell calendar.Cell, message string) {
+func (t *Table) noteTime(cell calendar.Cell, guess, message string) {
 	if cell.Line > 0 {
-		t.Notes = append(t.Notes, Problem{Mistake: "assumed_time", Line: cell.Line, Key: cell.Column, Value: cell.Text, Message: message, Warning: true})
+		t.Notes = append(t.Notes, Problem{Mistake: "assumed_time", Guess: guess,
+			Line: cell.Line, Key: cell.Column, Value: cell.Text, Message: message, Warning: true})
 	}
 }
 
@@ -124,7 +125,7 @@ func (r *sheetReader) chooseTime() {
 		r.ambiguous("time", found...)
 	default:
 		r.Places[timeColumn] = found[0]
-		r.noteHeader("assumed_time", "assuming that %[1]s is the time of each position (--assume %[1]s=comment ignores it)", header)
+		r.noteColumn("assumed_time", header, "is the time of each position")
 	}
 }
 

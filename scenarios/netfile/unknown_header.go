@@ -82,30 +82,33 @@ func (t *Table) skipReplacedHeader() {
 func (t *Table) useUnknownHeader() (line int) {
 	header, found := t.wordsAboveNumbers()
 	if !found {
-		if namesNodeColumn(cellAt(header, 0)) && namesNodeColumn(cellAt(header, 1)) && len(t.Notes) > 0 {
-			t.Notes[0].Message += "; if this line is a header, rename its first two columns to source and target"
-		}
 		return 0
 	}
 	ends := t.likelyEnds(header)
 	copy(t.Places, ends)
-	t.Notes = []Problem{{Mistake: "unknown_header", Line: header.Line, Message: fmt.Sprintf("has an unknown header; assuming that columns %d and %d are "+
-		"source and target, and ignoring any others (--assume columns=… names them)", ends[0]+1, ends[1]+1)}}
+	t.noteEnds("unknown_header", header.Line, "has an unknown header; assuming that columns %d and %d are source and target, and ignoring any others")
 	return header.Line
+}
+
+// noteEnds makes the columns of the ends the table's only warning. The format takes their numbers.
+func (t *Table) noteEnds(mistake string, line int, format string) {
+	source, target := t.Places[0]+1, t.Places[1]+1
+	guess := fmt.Sprintf("columns_%d_%d", source, target)
+	t.Notes = []Problem{{Mistake: mistake, Guess: guess, Line: line, Message: fmt.Sprintf(format, source, target)}}
 }
 
 func namesNodeColumn(header string) bool { return endHeader.MatchString(spelled(header)) }
 
 // guessEnds accepts a table that was refused because its header has no known pair of ends, and
-// returns that header. It returns nil if the likely columns seem to mean something else.
-func (t *Table) guessEnds(assume *Assumptions) []string {
+// returns that header with its line. It returns nil if the likely columns seem to mean something else.
+func (t *Table) guessEnds(assume *Assumptions) (cells []string, line int) {
 	var header Row
 	for row := range t.all() {
 		header = row
 		break
 	}
 	if len(header.Cells) < 2 || slices.ContainsFunc(header.Cells, valueCell.MatchString) {
-		return nil
+		return nil, 0
 	}
 	guess := Table{text: t.text, separator: t.separator, suggest: t.suggest, from: header.Line + 1, width: len(header.Cells)}
 	guess.Columns, guess.Places = endColumns(endWords[0]), guess.likelyEnds(header)
@@ -116,16 +119,15 @@ func (t *Table) guessEnds(assume *Assumptions) []string {
 		hasMeaning := meaningOf(ofLink, name).key != unknown || meaningOf(ofNode, name).key != unknown || isTime
 		mayBeEnd := t.Header == nil && t.namesValues(assume) && !hasMeaning
 		if !isEndWord && !namesNodeColumn(name) && !mayBeEnd {
-			return nil
+			return nil, 0
 		}
 	}
 	if !guess.columnsAreAlike(header, guess.Places[0], guess.Places[1]) {
-		return nil
+		return nil, 0
 	}
-	guess.Notes = []Problem{{Mistake: "assumed_ends", Line: header.Line, Message: fmt.Sprintf("assuming that columns %d and %d are source and target "+
-		"(--assume columns=… overrides this)", guess.Places[0]+1, guess.Places[1]+1)}}
+	guess.noteEnds("assumed_ends", header.Line, "assuming that columns %d and %d are source and target")
 	*t = guess
-	return header.Cells
+	return header.Cells, header.Line
 }
 
 // likelyEnds returns the indexes of the two columns that name nodes.

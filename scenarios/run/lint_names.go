@@ -3,7 +3,9 @@ package run
 import (
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strconv"
 
 	"meshsim/internal/results/warnname"
 	"meshsim/scenarios/schema"
@@ -48,7 +50,7 @@ func combine(warning schema.Problem, parts []Notice) Notice {
 			whole.Text += fmt.Sprintf(" (and %d more)", more)
 		}
 	}
-	whole.Parts = &parts
+	whole.Parts = sharedParts(parts)
 	return whole
 }
 
@@ -81,7 +83,7 @@ func kindsOf(s *schema.Scenario, warnings []schema.Problem) (all []Notice) {
 
 func filePrefix(p schema.Problem) string { return "file:" + filepath.Base(p.File) + ":" }
 
-// partsOf completes a result of kindsOf for each part of its warning. They are allowed only by their exact names.
+// partsOf completes a result of kindsOf for each part of its warning. They are allowed only by their own names.
 func partsOf(s *schema.Scenario, warning schema.Problem, n Notice) (all []Notice) {
 	parts := []schema.Problem{warning}
 	if warning.Parts != nil {
@@ -95,9 +97,51 @@ func partsOf(s *schema.Scenario, warning schema.Problem, n Notice) (all []Notice
 		default:
 			n.Name = "scenario:" + p.Key + ":" + p.Mistake
 		}
-		n.Text = textOf(p)
-		n.File, n.Line, n.Allowed = warning.File, p.Line, slices.Contains(s.AllowWarnings, n.Name)
+		n.Text, n.File, n.Line = textOf(p), warning.File, p.Line
+		n.ExactName = exactName(s, p, n)
+		n.Allowed, n.AllowedBy = n.ExactName != "" && slices.Contains(s.AllowWarnings, n.ExactName), ""
+		if !n.Allowed && slices.Contains(s.AllowWarnings, n.Name) {
+			n.Allowed = true
+			if n.ExactName != "" {
+				n.AllowedBy = n.Name
+			}
+		}
 		all = append(all, n)
 	}
 	return all
+}
+
+// exactName returns Notice.ExactName.
+func exactName(s *schema.Scenario, p schema.Problem, n Notice) string {
+	if p.Guess != "" {
+		return warnname.WithGuess(n.Name, p.Guess)
+	}
+	if n.Source == FromScenario && p.Mistake != "" {
+		if key, isOfRow := keyOfRow(s, p.Key); isOfRow {
+			return "scenario:" + key + ":" + p.Mistake
+		}
+	}
+	return ""
+}
+
+var entryKey = regexp.MustCompile(`^(node|links|traffic)\[(\d+)\](.*)`)
+
+// keyOfRow reports whether a key belongs to an entry that a row of a table has added, and returns it without its index.
+func keyOfRow(s *schema.Scenario, key string) (_ string, isOfRow bool) {
+	match := entryKey.FindStringSubmatch(key)
+	if match == nil {
+		return "", false
+	}
+	list, rest := match[1], match[3]
+	i, _ := strconv.Atoi(match[2])
+	switch written := s.AsWritten(); list {
+	case "node":
+		isOfRow = i >= len(written.Nodes)
+	case "links":
+		isOfRow = i >= len(written.Links)
+	case "traffic": // the rows take the place of their entry
+		isWritten := func(t schema.Traffic) bool { return t.Name == s.Traffic[i].Name }
+		isOfRow = i >= len(s.Traffic) || !slices.ContainsFunc(written.Traffic, isWritten)
+	}
+	return list + rest, isOfRow
 }

@@ -29,10 +29,13 @@ type Notice struct {
 	Allowed bool   `json:"allowed,omitempty"` // allow_warnings accepts it
 
 	Name      string `json:"name,omitempty"`       // for allow_warnings, unless that is Kind
-	AllowedBy string `json:"allowed_by,omitempty"` // the entry that accepts a lint, if it is broader than Name
+	AllowedBy string `json:"allowed_by,omitempty"` // the entry that accepts a lint, unless it is the most exact name
+
+	// ExactName is set if Name would also accept another guess, or depends on the order of a table's rows.
+	ExactName string `json:"exact_name,omitempty"`
 
 	// Parts are the mistakes that the warning combines, if there are several. Each has its own name.
-	// The pointer keeps notices comparable.
+	// The pointer keeps notices comparable. Equal notices share the list, so don't change it.
 	Parts *[]Notice `json:"parts,omitempty"`
 }
 

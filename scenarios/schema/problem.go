@@ -25,8 +25,9 @@ type Problem struct {
 	// It is empty unless the problem is from Report.Warn.
 	Lint string `json:"-"`
 
-	// Mistake and Parts give a warning its names; see netfile.Problem.
+	// Mistake, Guess and Parts give a warning its names; see netfile.Problem.
 	Mistake string     `json:"-"`
+	Guess   string     `json:"-"`
 	Parts   *[]Problem `json:"-"`
 }
 

@@ -108,6 +108,7 @@ func Sketch(s *schema.Scenario, r *schema.Report) *Mesh {
 		g.nodesOpen = true
 	}
 	g.closed = g.closed && !g.nodesOpen
+	g.warnOfSetsAsIDs()
 	g.ownLinks()
 	g.radioLinks()
 	g.sybils()

@@ -118,7 +118,8 @@ func (p *planner) settleLayout(text string) bool {
 		return p.doubt("has no header, and its numbers fit more than one layout", columns)
 	default:
 		p.guessed, p.assume.Columns = columns, strings.Split(columns, ",")
-		p.notes.Add("layout", 1, netfile.Problem{Mistake: "no_header", Line: 1, Message: "has no header; assuming the columns " + columns + " (--assume columns=… overrides this)"})
+		p.notes.Add("layout", 1, netfile.Problem{Mistake: "no_header", Guess: columns, Line: 1,
+			Message: "has no header; assuming the columns " + columns + " (--assume columns=… overrides this)"})
 	}
 	return true
 }

@@ -42,30 +42,39 @@ func (row *csvRow) problem(column, format string, args ...any) {
 
 // warning is problem for what does not stop a run. Warnings of one sort are counted.
 func (row *csvRow) warning(mistake, column, format string, args ...any) {
-	row.count(column+format, mistake, column, fmt.Sprintf(format, args...))
+	row.count(column+format, netfile.Problem{Mistake: mistake, Key: column, Message: fmt.Sprintf(format, args...)})
 }
 
 // noted is warning for a message that is a sort of its own.
 func (row *csvRow) noted(mistake, column, message string) {
-	row.count(column+message, mistake, column, message)
+	row.guessed(mistake, "", column, message)
 }
 
-func (row *csvRow) count(sort, mistake, column, message string) {
+// guessed is noted for a reading that the data have decided; see netfile.Problem.Guess.
+func (row *csvRow) guessed(mistake, guess, column, message string) {
+	row.count(column+message, netfile.Problem{Mistake: mistake, Guess: guess, Key: column, Message: message})
+}
+
+// count adds the row's line and cell to a warning, whose key is a column.
+func (row *csvRow) count(sort string, p netfile.Problem) {
 	if row.notes == nil {
-		row.Put(schema.Problem{File: row.file, Line: row.line, Key: column, Value: row.show(column), Message: message, Warning: true, Mistake: mistake})
+		row.Put(schema.Problem{
+			File: row.file, Line: row.line, Key: p.Key, Value: row.show(p.Key), Message: p.Message, Warning: true, Mistake: p.Mistake, Guess: p.Guess,
+		})
 		return
 	}
-	var value any
-	if text := row.text(column); text != "" {
-		value = text
+	if text := row.text(p.Key); text != "" {
+		p.Value = text
 	}
-	row.notes.Add(sort, 1, netfile.Problem{Line: row.line, Key: column, Value: value, Message: message, Mistake: mistake})
+	p.Line = row.line
+	row.notes.Add(sort, 1, p)
 }
 
 // problemIn converts a reader's problem in a file.
 func (a *assumed) problemIn(file string, p netfile.Problem) schema.Problem {
 	converted := schema.Problem{
-		File: file, Line: p.Line, Key: p.Key, Value: renderWord(p.Value), Message: a.hint(p.Message), Warning: p.Warning, Mistake: p.Mistake,
+		File: file, Line: p.Line, Key: p.Key, Value: renderWord(p.Value), Message: a.hint(p.Message), Warning: p.Warning,
+		Mistake: p.Mistake, Guess: p.Guess,
 	}
 	if p.Parts != nil {
 		converted.Parts = new([]schema.Problem)
@@ -130,7 +139,7 @@ func (row *csvRow) parse(column string, t reflect.Type) (value any, given bool) 
 	if err != nil || bare || cells.RoundTrips() {
 		if canonical, note, ok := cells.Canonical(text); ok {
 			if value, err = c.Parse(canonical); err == nil && note != "" {
-				row.noted("no_unit", column, note)
+				row.guessed("no_unit", cells.Guess(), column, note)
 			}
 			if cells.RoundTrips() {
 				row.noted("round_trip", column, "is a round-trip time; using half for each direction")

@@ -9,6 +9,15 @@ import (
 // looksLikeSet matches the ranges and wildcards that other keys accept.
 var looksLikeSet = regexp.MustCompile(`\d\.\..*\d$|\*`)
 
+// warnOfSetsAsIDs warns about entries of [[node]] that were probably meant for several nodes.
+func (g *Builder) warnOfSetsAsIDs() {
+	for i, n := range g.Scenario.AsWritten().Nodes {
+		if key := schema.ElementPath("node", i) + ".id"; looksLikeSet.MatchString(n.ID) && !g.Touches(key) {
+			g.Lint("looks_like_set", key, n.ID, "looks like a set of nodes, but names a single node; write one entry for each node")
+		}
+	}
+}
+
 // ownLinks applies [[links]]: each entry changes an existing link or adds one.
 func (g *Builder) ownLinks() {
 	g.linksOpen = g.linksOpen || g.nodesOpen || len(g.Scenario.Links) == 0 && g.Touches("links", "link")

@@ -68,7 +68,7 @@ func (all *Warnings) Merge(others ...Warning) {
 func (w *Warning) addParts(other run.Notice) {
 	parts := PartsOf(w.Notice)
 	for _, part := range PartsOf(other) {
-		isKnown := slices.ContainsFunc(parts, func(known run.Notice) bool { return known.Name == part.Name })
+		isKnown := slices.ContainsFunc(parts, func(known run.Notice) bool { return NameOf(known) == NameOf(part) })
 		if !isKnown && part.Source == run.FromDataFile {
 			parts = append(parts, part)
 			w.Parts = &parts
@@ -85,7 +85,7 @@ func (w Warning) String() string {
 }
 
 // NameOf returns the name that accepts a warning. Measured ones, and those in older sweeps, have only a kind.
-func NameOf(w run.Notice) string { return cmp.Or(w.Name, warnname.Of(w.Kind)) }
+func NameOf(w run.Notice) string { return cmp.Or(w.ExactName, w.Name, warnname.Of(w.Kind)) }
 
 // PartsOf returns a notice for each mistake in the warnings.
 func PartsOf(warnings ...run.Notice) (parts []run.Notice) {

@@ -4,9 +4,11 @@ package warnname
 import (
 	"fmt"
 	"maps"
+	"net/url"
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"meshsim/internal/output/suggest"
 )
@@ -33,6 +35,20 @@ func InFile(key, mistake string) string {
 		return mistake
 	}
 	return withoutIndex(key) + ":" + mistake
+}
+
+// WithGuess returns the name that accepts a warning only while it makes one guess. The guess may come from a cell,
+// so it is escaped: no text may end a name early, or look like its suffix.
+func WithGuess(name, guess string) string {
+	var escaped strings.Builder
+	for _, r := range strings.Join(strings.Fields(strings.ToLower(guess)), "_") {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("_-./,", r) {
+			escaped.WriteRune(r)
+		} else {
+			escaped.WriteString(url.QueryEscape(string(r)))
+		}
+	}
+	return name + "=" + escaped.String()
 }
 
 // Of returns the broad name for a kind of warning. That of a lint identifies only its key or column.

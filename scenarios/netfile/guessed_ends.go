@@ -1,0 +1,136 @@
+package netfile
+
+import (
+	"fmt"
+	"slices"
+)
+
+// guessedEnds is a table whose ends were chosen by their position, because no header names them.
+type guessedEnds struct {
+	sample
+	taken       [2]int
+	readsHeader bool // the first row is read as a link, although it looks like a header
+}
+
+// guessedEndsOf samples such a table. headerLine is that of the header that it skips, or 0.
+func (t *Table) guessedEndsOf(headerLine int) (g guessedEnds) {
+	g.taken = [2]int{t.Places[0], t.Places[1]}
+	if headerLine > 0 {
+		g.sample = t.sampleFrom(headerLine, true)
+		return g
+	}
+	for first := range t.Rows() {
+		if t.emptyEnd(first) != "" { // a title
+			continue
+		}
+		g.readsHeader = t.looksLikeHeader(first)
+		g.sample = t.sampleFrom(first.Line, g.readsHeader)
+		break
+	}
+	return g
+}
+
+// looksLikeHeader reports whether a row has only words that no later row has, even with another final number.
+// An isolated link has that form too.
+func (t *Table) looksLikeHeader(first Row) bool {
+	words := map[string]bool{}
+	for _, cell := range first.Cells {
+		if valueCell.MatchString(cell) {
+			return false
+		}
+		words[namePattern(cell)] = !IsNothing(cell)
+	}
+	hasLinks := false
+	for row := range t.all() {
+		if row.Line > first.Line && !slices.Equal(row.Cells, first.Cells) {
+			if slices.ContainsFunc(row.Cells, func(cell string) bool { return words[namePattern(cell)] }) {
+				return false
+			}
+			hasLinks = true
+		}
+	}
+	return hasLinks
+}
+
+// firstLink returns the first link as it is read.
+func (g guessedEnds) firstLink() string {
+	var ends [2]string
+	for end, column := range g.taken {
+		switch {
+		case g.readsHeader:
+			ends[end] = g.header[column]
+		case len(g.columns[column]) > 0:
+			ends[end] = g.columns[column][0]
+		}
+	}
+	return fmt.Sprintf("%q to %q", shorten(ends[0]), shorten(ends[1]))
+}
+
+// betterEnds returns the columns that the cells, or else the headers, favour over those that were taken.
+func (g guessedEnds) betterEnds() (ends [2]int, found bool) {
+	mayBeNumbers := g.isNumeric(g.taken[0]) || g.isNumeric(g.taken[1])
+	ends, score := g.likeliestEnds(mayBeNumbers)
+	isTaken := slices.Contains(g.taken[:], ends[0]) && slices.Contains(g.taken[:], ends[1])
+	if score > max(g.likeness(g.taken), 0) && !isTaken {
+		return ends, true
+	}
+	hasDetail := g.isDetail(g.taken[0]) || g.isDetail(g.taken[1])
+	if others := g.possibleEnds(false); hasDetail && g.likeness(g.taken) <= 0 && len(others) >= 2 {
+		return [2]int(others), true
+	}
+	return ends, false
+}
+
+func (g guessedEnds) likeness(ends [2]int) int {
+	return likenessOfEnds(g.columns[ends[0]], g.columns[ends[1]])
+}
+
+// advice shows how the table is read, and gives the options for the other reading.
+func (g guessedEnds) advice() string {
+	text := "; the first link is " + g.firstLink()
+	better, hasBetter := g.betterEnds()
+	switch {
+	case hasBetter:
+		const format = "%s, but %s and %s look more like the ends (%s reads them)"
+		return fmt.Sprintf(format, text, g.title(better[0]), g.title(better[1]), g.assumption(better))
+	case g.readsHeader:
+		return text + ", although that line may be a header (" + g.assumption(g.taken) + " reads it as one)"
+	case g.header == nil: // the warning already says how to name further columns
+		return text
+	}
+	return text + " (" + g.recipe() + " names other ends)"
+}
+
+// refusal returns why the ends are certainly wrong, or "". Shared names alone don't prove that, because
+// Customer,Mast,Spare has the same form as Role,Device,Peer.
+func (g guessedEnds) refusal() string {
+	detail := slices.IndexFunc(g.taken[:], g.isDetail)
+	better, found := g.betterEnds()
+	if detail < 0 || !found || g.likeness(g.taken) > 0 || g.likeness(better) <= 0 {
+		return ""
+	}
+	for _, column := range better {
+		if !slices.Contains(g.taken[:], column) && slices.ContainsFunc(spell(g.header[column]), namesNodeColumn) {
+			const format = "has no known header for the ends of its links; by position they would be %s and %s, " +
+				"but %s describes a device (%s names the ends of the links)"
+			return fmt.Sprintf(format, g.title(g.taken[0]), g.title(g.taken[1]), g.title(g.taken[detail]), g.assumption(better))
+		}
+	}
+	return ""
+}
+
+// checkGuessedEnds refuses a table whose cells contradict its ends. Otherwise it adds the advice to the table's
+// warning about them, and returns it. An embedded file is never refused, so that stored runs still open.
+func (b *builder) checkGuessedEnds(t *Table, headerLine int) (advice string, ok bool) {
+	g := t.guessedEndsOf(headerLine)
+	if len(t.Notes) == 0 || len(g.columns) <= max(g.taken[0], g.taken[1]) {
+		return "", true
+	}
+	if why := g.refusal(); why != "" && !b.rules.Lenient && Unsupported(t.text) == "" {
+		b.stop(t.Notes[0].Line, "%s", why)
+		return "", false
+	}
+	advice = g.advice()
+	t.Notes[0].Message += advice
+	return advice, true
+}

@@ -1,0 +1,85 @@
+package run_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/results/tally"
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+)
+
+func scenarioWith(t *testing.T, kind, table string, entries ...string) *scenarios.Scenario {
+	text := "version = 5\nduration = '1s'\nlink.latency = '2ms'\ntopology = { kind = '" + kind + "', path = 'l.csv' }"
+	s, err := scenarios.Load(scenariotest.Files("s.toml", text, "l.csv", table), "s.toml")
+	require.NoError(t, err)
+	s.AllowWarnings = entries
+	return s
+}
+
+// rejectedParts returns the mistakes in a table that the entries don't accept.
+func rejectedParts(t *testing.T, kind, table string, entries ...string) []run.Notice {
+	all := tally.PartsOf(tally.Lints((*schema.Scenario)(scenarioWith(t, kind, table, entries...)))...)
+	return slices.DeleteFunc(all, func(n run.Notice) bool { return n.Allowed })
+}
+
+func TestAnAcceptedGuessAcceptsNoOther(t *testing.T) {
+	const links, plan = "source,target,%\np,q,%\nq,r,%\nr,p,", "source,target,start,end,%\np,q,0s,9s,%\nq,r,0s,9s,%\nr,p,0s,9s,"
+	for _, c := range []struct{ cells, otherCells, stored, guess string }{
+		{"loss 0.5 2", "loss 0.5 0.9", "loss:no_unit", "percent"},
+		{"loss 0.5 0.9", "loss 0.5 2", "loss:no_unit", "fraction"},
+		{"bandwidth 100 2000", "bandwidth 1500 2000", "bandwidth:no_unit", "mbit/s"},
+		{"status planned up", "status planned testing", "status:unknown_value", "planned"},
+		{"status Planned up", "status disabled up", "status:unknown_value", "planned"},
+		{"status disabled up", "status disabled planned", "status:unknown_value", "switched_off"},
+		{"status x#1 up", "status x#2 up", "status:unknown_value", "x%231"},
+	} {
+		for kind, form := range map[string]string{"file": links, "contacts": plan} {
+			fill := func(cells string) string {
+				table := form
+				for cell := range strings.FieldsSeq(cells) {
+					table = strings.Replace(table, "%", cell, 1)
+				}
+				return table
+			}
+			table, other := fill(c.cells), fill(c.otherCells)
+			stored := "file:l.csv:" + c.stored
+			exact := stored + "=" + c.guess
+			parts := rejectedParts(t, kind, table)
+			require.Len(t, parts, 1, table)
+			assert.Equal(t, [2]string{stored, exact}, [2]string{parts[0].Name, parts[0].ExactName}, table)
+			assert.Empty(t, rejectedParts(t, kind, table, exact), table)
+			assert.Len(t, rejectedParts(t, kind, other, exact), 1, other)
+			assert.Empty(t, rejectedParts(t, kind, other, stored), other)
+		}
+	}
+}
+
+func TestAWarningsNameDoesNotDependOnTheOrderOfRows(t *testing.T) {
+	const header, client, mute = "source,target,Source Role\n", "gate,cafe,client\n", "cafe,hall,mute\n"
+	for table, stored := range map[string]string{header + client + mute: "node[1]", header + mute + client: "node[0]"} {
+		parts := rejectedParts(t, "file", table)
+		require.Len(t, parts, 1)
+		assert.Equal(t, "scenario:node.role:no_effect", tally.NameOf(parts[0]))
+		assert.Empty(t, rejectedParts(t, "file", table, "scenario:node.role:no_effect"))
+		assert.Empty(t, rejectedParts(t, "file", table, "scenario:"+stored+".role:no_effect"))
+	}
+}
+
+func TestEqualRunsHaveEqualWarnings(t *testing.T) {
+	warningsOf := func(header string) []run.Notice {
+		r, err := scenarioWith(t, "file", header+"\np,q,x,north").Run(scenarios.Options{})
+		require.NoError(t, err)
+		require.NotNil(t, r.AllWarnings[0].Parts)
+		return r.AllWarnings
+	}
+	first := warningsOf("source,target,note,owner")
+	assert.True(t, slices.Equal(first, warningsOf("source,target,note,owner")))
+	assert.NotEqual(t, first[0].Parts, warningsOf("source,target,note,group")[0].Parts)
+}
