@@ -51,7 +51,7 @@ func (t *Table) endsAdvice(assume *Assumptions) string {
 			continue
 		}
 		s := t.sampleFrom(row.Line, t.looksLikeHeader(row))
-		if s.header == nil && len(s.columns[0]) == 1 { // a single row says nothing
+		if isOnlyRow := s.header == nil && len(s.columns[0]) == 1; isOnlyRow {
 			break
 		}
 		if ends, score := s.likeliestEnds(true); score > 0 {
@@ -68,7 +68,9 @@ func (s sample) likeliestEnds(mayBeNumbers bool) (ends [2]int, best int) {
 	candidates := s.possibleEnds(mayBeNumbers)
 	for k, j := range candidates {
 		for _, i := range candidates[:k] {
-			if score := likenessOfEnds(s.columns[i], s.columns[j]); score > best {
+			score := likenessOfEnds(s.columns[i], s.columns[j])
+			winsTie := score == best && s.namesNodes(i, j) && !s.namesNodes(ends[0], ends[1]) // unlike Type and Peer Type
+			if score > best || winsTie {
 				ends, best = [2]int{i, j}, score
 			}
 		}
@@ -80,6 +82,10 @@ func (s sample) likeliestEnds(mayBeNumbers bool) (ends [2]int, best int) {
 		ends[0], ends[1] = ends[1], ends[0]
 	}
 	return ends, best
+}
+
+func (s sample) namesNodes(i, j int) bool {
+	return s.header != nil && namesNodeColumn(s.header[i]) && namesNodeColumn(s.header[j])
 }
 
 // possibleEnds returns the columns whose headers don't rule out that they name nodes.
@@ -104,7 +110,11 @@ func (s sample) isNumeric(column int) bool {
 
 // assumption returns the options that make two columns the ends.
 func (s sample) assumption(ends [2]int) string {
-	if s.header == nil {
+	isRepeated := func(end int) bool {
+		others := slices.Delete(slices.Clone(s.header), end, end+1)
+		return slices.ContainsFunc(others, func(other string) bool { return spelled(other) == spelled(s.header[end]) })
+	}
+	if s.header == nil || slices.ContainsFunc(ends[:], isRepeated) {
 		names := slices.Repeat([]string{"comment"}, max(ends[0], ends[1])+1)
 		names[ends[0]], names[ends[1]] = "source", "target"
 		return "--assume columns=" + strings.Join(names, ",")

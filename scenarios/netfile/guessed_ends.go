@@ -71,7 +71,7 @@ func (g guessedEnds) betterEnds() (ends [2]int, found bool) {
 	mayBeNumbers := g.isNumeric(g.taken[0]) || g.isNumeric(g.taken[1])
 	ends, score := g.likeliestEnds(mayBeNumbers)
 	isTaken := slices.Contains(g.taken[:], ends[0]) && slices.Contains(g.taken[:], ends[1])
-	if score > max(g.likeness(g.taken), 0) && !isTaken {
+	if score > 2*max(g.likeness(g.taken), 0) && !isTaken {
 		return ends, true
 	}
 	hasDetail := g.isDetail(g.taken[0]) || g.isDetail(g.taken[1])

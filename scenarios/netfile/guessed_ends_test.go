@@ -49,8 +49,8 @@ func (k knownTable) trueAssumptions() []string {
 	return []string{"columns=" + strings.Join(names, ",")}
 }
 
-// drawLinks returns a connected graph. If it is a star, its ends share no names.
-func drawLinks(t *rapid.T) (links [][2]string) {
+// generateLinks returns a connected graph. If it is a star, its ends share no names.
+func generateLinks(t *rapid.T) (links [][2]string) {
 	names := rapid.SampledFrom([][]string{
 		{"barn", "well", "gate", "cafe", "hall", "mill", "farm"},
 		{"node1", "node2", "node3", "node4", "node5", "node6", "node7"},
@@ -67,7 +67,7 @@ func drawLinks(t *rapid.T) (links [][2]string) {
 	return rapid.Permutation(links).Draw(t, "rows")
 }
 
-func drawKnownTable(t *rapid.T) (k knownTable) {
+func generateTable(t *rapid.T) (k knownTable) {
 	type column struct {
 		header string
 		cells  []string // to choose from; nil for an end
@@ -83,7 +83,7 @@ func drawKnownTable(t *rapid.T) (k knownTable) {
 	k.ends[0] = rapid.IntRange(0, min(len(extras), 1)).Draw(t, "source")
 	k.ends[1] = rapid.IntRange(k.ends[0]+1, len(extras)+1).Draw(t, "target")
 	columns := slices.Insert(slices.Insert(extras, k.ends[0], column{header: ends[0]}), k.ends[1], column{header: ends[1]})
-	for _, link := range drawLinks(t) {
+	for _, link := range generateLinks(t) {
 		row := make([]string, len(columns))
 		for i, c := range columns {
 			if c.cells != nil {
@@ -117,7 +117,7 @@ func TestATableIsReadCorrectlyOrSaysHowToCorrectIt(t *testing.T) {
 	showsReading := regexp.MustCompile(`the first link is "|this line is the header`)
 	outcomes := map[string]int{}
 	rapid.Check(t, func(t *rapid.T) {
-		k := drawKnownTable(t)
+		k := generateTable(t)
 		text, want := k.text(), k.links()
 		got, messages := pairsRead(text)
 		if slices.Equal(got, want) {
@@ -138,6 +138,8 @@ func TestATableIsReadCorrectlyOrSaysHowToCorrectIt(t *testing.T) {
 		require.Equal(t, want, corrected, "%s\n%s", text, messages)
 	})
 	t.Log(outcomes)
+	concrete := outcomes["refused, with the right options"] + outcomes["warned, with the right options"]
+	assert.Greater(t, concrete, outcomes["refused, with their form"]+outcomes["warned, with their form"])
 }
 
 var adviceOnEnds = regexp.MustCompile(`\(--assume ('[^']+'|\S+=\S*source\S*)(?: --assume ('[^']+'|\S+))? `)
@@ -179,10 +181,21 @@ func TestGuessedEndsMustAgreeWithTheCells(t *testing.T) {
 		"no header, and a column in front": {
 			"north,p,q\nnorth,q,r", "north p; north q", "column 2 and column 3", "p q; q r",
 		},
-		"a link with a number":   {"node1,node2,5\nnode2,node3,7\nnode3,node1,4", triangle, "has no header", ""},
-		"a link with a medium":   {"node1,node2,wifi\nnode2,node3,wifi\nnode3,node1,lora", triangle, "has no header", ""},
-		"a link below others":    {"node2,node3\nnode1,node2\nnode3,node1", triangle, "has no header", ""},
-		"a link or a header":     {"node1,node2\nnode2,node3\nnode3,node1", "node1 node3; node2 node3", "this line is the header", triangle},
+		"a link with a number":          {"node1,node2,5\nnode2,node3,7\nnode3,node1,4", triangle, "has no header", ""},
+		"a link with a medium":          {"node1,node2,wifi\nnode2,node3,wifi\nnode3,node1,lora", triangle, "has no header", ""},
+		"a link below others":           {"node2,node3\nnode1,node2\nnode3,node1", triangle, "has no header", ""},
+		"a link or a header":            {"node1,node2\nnode2,node3\nnode3,node1", "node1 node3; node2 node3", "this line is the header", triangle},
+		"both directions":               {"node1,node2,5\nnode2,node1,5\nnode2,node3,7\nnode3,node1,4", triangle, "has no header", ""},
+		"wide digits":                   {"node1,node2,５\nnode2,node3,7\nnode3,node1,4", triangle, "has no header", ""},
+		"a number as a title":           {"siteA,siteB,60\nsiteA,siteC,3", "siteA siteB; siteA siteC", "line 1 is a link", "siteA siteC"},
+		"a year as a title":             {"node1,node2,2024\nnode1,node3,3", "node1 node3", "2024", ""},
+		"an isolated link or a header":  {"node1,node2\nnode3,node4", "node3 node4", "this line is the header", "node1 node2; node3 node4"},
+		"an isolated link below others": {"node3,node4\nnode1,node2\nnode3,node5", "node1 node2; node3 node4; node3 node5", "has no header", ""},
+		"a title that names a node":     {"Gateway,gw\nsource,target\ngw,target\ngw,p", "gw p; gw target", "skipping", ""},
+		"a repeated header":             {"Device,Port,Device,Speed\nc1,e1,t1,1Gbit/s\nt1,e2,c2,1Gbit/s", "", "describes a device", "c1 t1; c2 t1"},
+		"types of both ends": {
+			"Type,Node,Peer Type,Peer\nspine,s1,leaf,l1\nleaf,l1,spine,s1", "", "--assume Node=source --assume Peer=target", "",
+		},
 		"a header and its link":  {"node1,node2,Owner\nnode2,node3,x\nnode1,node2,x\nnode3,node1,y", triangle, "Owner", ""},
 		"a node named source":    {"source,target,2020\nsource,p,1", "p source", "2020", ""},
 		"a header above letters": {"From Device,From Port,To Device,To Port\na,e0,b,e0\nb,e1,c,e0", "a b; b c", "From Port", ""},
@@ -210,5 +223,18 @@ func TestAShortAndAFullName(t *testing.T) {
 	} {
 		_, messages := pairsRead(fmt.Sprintf("source,target\nfw,%s\nfw,%s", c.a, c.b))
 		assert.Equal(t, c.warns, strings.Contains(messages, "if they are one device"), "%s and %s", c.a, c.b)
+	}
+}
+
+func TestPlainTablesGetNoDoubt(t *testing.T) {
+	for _, text := range []string{"node1,node2,km\nnode1,node3,5\nnode3,node2,4", "1,2,3\n2,3,1\n4,3,2\n5,1,4"} {
+		_, messages := pairsRead(text)
+		assert.NotRegexp(t, "is the header|look more like", messages, text)
+	}
+}
+
+func TestAssumedColumnsThatLackAnEnd(t *testing.T) {
+	for _, columns := range []string{"source,latency", "from,to,latency", "source"} {
+		assert.NotPanics(t, func() { pairsRead("p,q,1\nq,r,2", "columns="+columns) }, columns)
 	}
 }

@@ -2,8 +2,11 @@ package netfile
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
+
+	"golang.org/x/text/width"
 )
 
 // This file tells a header such as node1,node2 from a link between nodes that have those names.
@@ -11,58 +14,75 @@ import (
 // headerEvidence is what the other rows say about a row that has the names of two ends.
 type headerEvidence struct {
 	endRecurs   bool // another link has one of its ends
-	linkRecurs  bool // a row with other cells links the same two names
-	stemRecurs  bool // another link has an end of the same series
-	valueRecurs bool // another of its cells is also a value in that column
-	followsLink bool // a row above it shares a node with it, or with a row below
+	stemRecurs  bool // another link has an end of the same series, such as node7
+	linkRecurs  bool // another row has the same link, so this one isn't needed
+	followsLink bool // a row above it has a node that it or a later row names
+
+	hasValue bool // another of its cells is a number, or recurs in its column
+	hasTitle bool // another of its cells is a word above numbers
 }
 
 func (t *Table) headerEvidence() (e headerEvidence) {
 	a, b := t.Header[t.Places[0]], t.Header[t.Places[1]]
 	above := map[string]bool{}
 	for row := range t.all() {
-		ends := []string{t.cell(row, 0), t.cell(row, 1)}
+		source, target := t.cell(row, 0), t.cell(row, 1)
+		if row.Line >= t.from-1 {
+			e.followsLink = e.followsLink || above[source] || above[target]
+		} else if len(row.Cells) == len(t.Header) && source != "" && target != "" {
+			above[source], above[target] = true, true
+		}
 		if t.Repeats(row) {
-			e.followsLink = e.followsLink || above[a] || above[b]
 			continue
 		}
-		hasA, hasB := slices.Contains(ends, a), slices.Contains(ends, b)
-		e.endRecurs = e.endRecurs || hasA != hasB
-		e.stemRecurs = e.stemRecurs || stem(ends[0]) == stem(a) || stem(ends[1]) == stem(a)
-		e.linkRecurs = e.linkRecurs || hasA && hasB
-		for i, cell := range t.Header {
-			isEnd := i == t.Places[0] || i == t.Places[1]
-			e.valueRecurs = e.valueRecurs || !isEnd && cell != "" && cell == cellAt(row, i)
-		}
-		switch {
-		case row.Line >= t.from:
-			e.followsLink = e.followsLink || above[ends[0]] || above[ends[1]]
-		case len(row.Cells) == len(t.Header) && ends[0] != "" && ends[1] != "":
-			above[ends[0]], above[ends[1]] = true, true
+		e.endRecurs = e.endRecurs || source == a || source == b || target == a || target == b
+		e.stemRecurs = e.stemRecurs || stem(source) == stem(a) || stem(target) == stem(a)
+		e.linkRecurs = e.linkRecurs || source == a && target == b
+		for i, title := range t.Header {
+			if i != t.Places[0] && i != t.Places[1] {
+				e.compare(title, cellAt(row, i))
+			}
 		}
 	}
 	return e
 }
 
-// judgeHeader reports whether a header that names both ends is a link, or else may be one.
-func (t *Table) judgeHeader(assume *Assumptions) (isLink, mayBeLink bool) {
+var year = regexp.MustCompile(`^(19|20)\d\d$`)
+
+// compare weighs a cell of the supposed header against another cell of its column.
+func (e *headerEvidence) compare(title, cell string) {
+	title = width.Narrow.String(title)
+	switch {
+	case IsNothing(title) || IsTimeout(title) || IsNothing(cell):
+	case title == cell, valueCell.MatchString(title) && !year.MatchString(title):
+		e.hasValue = true
+	case isMeasurement(cell) && !(year.MatchString(title) && year.MatchString(cell)):
+		e.hasTitle = true
+	}
+}
+
+// checkHeader reports whether a header that names both ends is a link, or else may be one.
+func (t *Table) checkHeader(assume *Assumptions) (isLink, mayBeLink bool) {
 	namesValue := func(cell string) bool { return quantities[meaningOf(ofLink, assume.renamed(cell)).key].unit != nil }
-	a, b := t.Header[t.Places[0]], t.Header[t.Places[1]]
-	isChosen := len(assume.Columns) > 0 || assume.renamed(a) != a || assume.renamed(b) != b
-	if isChosen || slices.ContainsFunc(t.Header, namesValue) {
+	if len(assume.Columns) > 0 || slices.ContainsFunc(t.Header, namesValue) {
 		return false, false
 	}
+	a, b := t.Header[t.Places[0]], t.Header[t.Places[1]]
+	isChosen := assume.renamed(a) != a || assume.renamed(b) != b
 	isSeries := stem(a) == stem(b) // as nodes are named, unlike source and target
-	if isFirstRow := len(t.Notes) == 0; isFirstRow && !isSeries && !t.headerHasNumber() {
+	isPlainHeader := !isSeries && len(t.Notes) == 0 && !t.headerHasNumber()
+	if isChosen || isPlainHeader {
 		return false, false
 	}
 	e := t.headerEvidence()
-	hasValue := t.headerHasNumber() || e.valueRecurs
-	wouldLoseLink := e.endRecurs && !e.linkRecurs
-	if !isSeries {
-		return e.endRecurs && e.followsLink, wouldLoseLink && hasValue
+	switch {
+	case e.hasTitle || e.linkRecurs && !e.followsLink && !e.hasValue:
+		return false, false
+	case !isSeries:
+		return false, e.endRecurs && (e.followsLink || e.hasValue)
 	}
-	return e.endRecurs && e.followsLink || wouldLoseLink && hasValue, wouldLoseLink || e.stemRecurs && hasValue
+	hasKnownEnds := e.endRecurs && !e.linkRecurs
+	return e.followsLink && e.stemRecurs || hasKnownEnds && e.hasValue, e.stemRecurs
 }
 
 // stem returns what the names of a series have in common, such as site for siteA and siteB.
@@ -103,12 +123,16 @@ func (t *Table) hasHeaderAbove(rules *Rules) bool {
 // withHeaderAsLink returns the table without a header. Its ends stay in their columns.
 func (t *Table) withHeaderAsLink() *Table {
 	slices.Sort(t.Places)
+	asHeader := sample{header: t.Header}.assumption([2]int(t.Places))
+	advice := fmt.Sprintf("; line %d is a link (%s reads it as the header)", t.from-1, asHeader)
 	t.Columns, t.Header = endColumns(endWords[0]), nil
 	for first := range t.all() {
 		t.from = first.Line
 		break
 	}
-	const format = "has no header; assuming that columns %d and %d are source and target, and ignoring any others (--assume columns=… names them)"
-	t.Notes = []Problem{{Mistake: "no_header", Line: t.from, Message: fmt.Sprintf(format, t.Places[0]+1, t.Places[1]+1)}}
+	t.noteEnds("no_header", t.from, "has no header; assuming that columns %d and %d are source and target, and ignoring any others")
+	if t.Notes[0].Message += advice; t.Places[1] == 1 { // any table without a header is read like this
+		t.Notes[0].Guess = ""
+	}
 	return t
 }

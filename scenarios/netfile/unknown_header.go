@@ -72,6 +72,10 @@ func isMeasurement(cell string) bool {
 func (t *Table) skipReplacedHeader() {
 	header, found := t.wordsAboveNumbers()
 	isLetterPair := len(header.Cells) == 2 && len(header.Cells[0]+header.Cells[1]) == 2 // linkTable offers to read a,b as a link
+	if !found && header.Cells != nil && len(t.Places) > 1 {                             // Device,Port,Device is no link
+		repeatsEnd := t.cell(header, 0) != "" && t.cell(header, 0) == t.cell(header, 1)
+		found = repeatsEnd && t.looksLikeHeader(header)
+	}
 	if found && !isLetterPair && t.source == nil {
 		t.from = header.Line + 1
 		t.Notes = append(t.Notes, Problem{Mistake: "skipped_header", Line: header.Line, Message: "looks like a header; skipped", Warning: true})

@@ -50,12 +50,12 @@ func (row *csvRow) noted(mistake, column, message string) {
 	row.guessed(mistake, "", column, message)
 }
 
-// guessed is noted for a reading that the data have decided; see netfile.Problem.Guess.
+// guessed warns about a reading that the data have decided; see netfile.Problem.Guess.
 func (row *csvRow) guessed(mistake, guess, column, message string) {
 	row.count(column+message, netfile.Problem{Mistake: mistake, Guess: guess, Key: column, Message: message})
 }
 
-// count adds the row's line and cell to a warning, whose key is a column.
+// count reports a warning about the cell in the column p.Key. Warnings of one sort are counted together.
 func (row *csvRow) count(sort string, p netfile.Problem) {
 	if row.notes == nil {
 		row.Put(schema.Problem{
