@@ -2,7 +2,9 @@ package netfile
 
 import (
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 )
 
 // guessedEnds is a table whose ends were chosen by their position, because no header names them.
@@ -20,11 +22,12 @@ func (t *Table) guessedEndsOf(headerLine int) (g guessedEnds) {
 		return g
 	}
 	for first := range t.Rows() {
-		if t.emptyEnd(first) != "" { // a title
+		if isTitle := len(slices.DeleteFunc(slices.Clone(first.Cells), IsNothing)) < 2; isTitle {
 			continue
 		}
-		g.readsHeader = t.looksLikeHeader(first)
-		g.sample = t.sampleFrom(first.Line, g.readsHeader)
+		hasHeader := t.looksLikeHeader(first)
+		g.readsHeader = hasHeader && t.emptyEnd(first) == "" // above an index, pandas leaves the header empty
+		g.sample = t.sampleFrom(first.Line, hasHeader)
 		break
 	}
 	return g
@@ -50,6 +53,41 @@ func (t *Table) looksLikeHeader(first Row) bool {
 		}
 	}
 	return hasLinks
+}
+
+// hasRowLikeHeader reports whether any row would look like a header if it came first.
+func (t *Table) hasRowLikeHeader() bool {
+	const shared = -1
+	lineOf := map[string]int{} // the only line that has a word
+	isOrdinary := map[int]bool{}
+	for row := range t.Rows() {
+		isOrdinary[row.Line] = t.emptyEnd(row) != "" || slices.ContainsFunc(row.Cells, valueCell.MatchString)
+		for _, cell := range row.Cells {
+			if IsNothing(cell) || isMeasurement(cell) {
+				continue
+			}
+			word := namePattern(cell)
+			if line, seen := lineOf[word]; !seen {
+				lineOf[strings.Clone(word)] = row.Line
+			} else if line != row.Line {
+				lineOf[word], isOrdinary[line], isOrdinary[row.Line] = shared, true, true
+			}
+		}
+	}
+	return len(isOrdinary) > 1 && slices.Contains(slices.Collect(maps.Values(isOrdinary)), false)
+}
+
+// guess returns Problem.Guess. It includes what contradicts the ends, so that a name that was accepted for a correct
+// table doesn't accept a misread one. It must not depend on the order of the rows.
+func (g guessedEnds) guess(t *Table, skipsHeader bool) string {
+	guess := fmt.Sprintf("columns_%d_%d", g.taken[0]+1, g.taken[1]+1)
+	if better, found := g.betterEnds(); found {
+		return fmt.Sprintf("%s_despite_%d_%d", guess, better[0]+1, better[1]+1)
+	}
+	if !skipsHeader && t.hasRowLikeHeader() {
+		return guess + "_despite_odd_row"
+	}
+	return guess
 }
 
 // firstLink returns the first link as it is read.
@@ -132,5 +170,6 @@ func (b *builder) checkGuessedEnds(t *Table, headerLine int) (advice string, ok 
 	}
 	advice = g.advice()
 	t.Notes[0].Message += advice
+	t.Notes[0].Guess = g.guess(t, headerLine > 0)
 	return advice, true
 }

@@ -192,6 +192,9 @@ func TestGuessedEndsMustAgreeWithTheCells(t *testing.T) {
 		"an isolated link or a header":  {"node1,node2\nnode3,node4", "node3 node4", "this line is the header", "node1 node2; node3 node4"},
 		"an isolated link below others": {"node3,node4\nnode1,node2\nnode3,node5", "node1 node2; node3 node4; node3 node5", "has no header", ""},
 		"a title that names a node":     {"Gateway,gw\nsource,target\ngw,target\ngw,p", "gw p; gw target", "skipping", ""},
+		"an index of pandas":            {",Here,There\n0,p,q\n1,q,r", "n0 p; n1 q", `"Here" and "There"`, "p q; q r"},
+		"an equals sign":                {"Von,Nach=Ziel\np,q\nq,r", "Nach=Ziel Von; p q; q r", "may be a header", "p q; q r"},
+		"another status":                {"source,target,Link Status\np,q,disabled", "p q", "--assume Link_Status=status", ""},
 		"a repeated header":             {"Device,Port,Device,Speed\nc1,e1,t1,1Gbit/s\nt1,e2,c2,1Gbit/s", "", "describes a device", "c1 t1; c2 t1"},
 		"types of both ends": {
 			"Type,Node,Peer Type,Peer\nspine,s1,leaf,l1\nleaf,l1,spine,s1", "", "--assume Node=source --assume Peer=target", "",

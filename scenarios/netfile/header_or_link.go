@@ -131,8 +131,6 @@ func (t *Table) withHeaderAsLink() *Table {
 		break
 	}
 	t.noteEnds("no_header", t.from, "has no header; assuming that columns %d and %d are source and target, and ignoring any others")
-	if t.Notes[0].Message += advice; t.Places[1] == 1 { // any table without a header is read like this
-		t.Notes[0].Guess = ""
-	}
+	t.Notes[0].Message += advice
 	return t
 }

@@ -148,6 +148,9 @@ func assumeHint(name string) string {
 	words := wordsOf(name)
 	for i := 1; i < len(words); i++ {
 		known := strings.Join(words[i:], "_")
+		if strings.EqualFold(known, "status") {
+			return fmt.Sprintf(" (--assume %s=status reads the status)", strings.Join(words, "_"))
+		}
 		k := meaningOf(ofLink, known).key
 		isBandwidth := k == bandwidth && !strings.EqualFold(known, "rate") // not error_rate
 		if k == latency || k == roundTrip || k == loss || isBandwidth {

@@ -96,9 +96,7 @@ func (t *Table) useUnknownHeader() (line int) {
 
 // noteEnds makes the columns of the ends the table's only warning. The format takes their numbers.
 func (t *Table) noteEnds(mistake string, line int, format string) {
-	source, target := t.Places[0]+1, t.Places[1]+1
-	guess := fmt.Sprintf("columns_%d_%d", source, target)
-	t.Notes = []Problem{{Mistake: mistake, Guess: guess, Line: line, Message: fmt.Sprintf(format, source, target)}}
+	t.Notes = []Problem{{Mistake: mistake, Line: line, Message: fmt.Sprintf(format, t.Places[0]+1, t.Places[1]+1)}}
 }
 
 func namesNodeColumn(header string) bool { return endHeader.MatchString(spelled(header)) }

@@ -83,3 +83,25 @@ func TestEqualRunsHaveEqualWarnings(t *testing.T) {
 	assert.True(t, slices.Equal(first, warningsOf("source,target,note,owner")))
 	assert.NotEqual(t, first[0].Parts, warningsOf("source,target,note,group")[0].Parts)
 }
+
+func TestAcceptedEndsDoNotAcceptCellsThatContradictThem(t *testing.T) {
+	namesOf := func(table string) (names []string) {
+		for _, n := range rejectedParts(t, "file", table) {
+			if n.Source == run.FromDataFile {
+				names = append(names, strings.TrimPrefix(tally.NameOf(n), "file:l.csv:"))
+			}
+		}
+		return names
+	}
+	for table, want := range map[string]string{
+		"p,q,wifi\nq,r,wifi":                 "no_header=columns_1_2",
+		"north,p,q\nnorth,q,r":               "no_header=columns_1_2_despite_2_3",
+		"Near,Far,Kind\np,q,wifi\nq,r,wifi":  "no_header=columns_1_2_despite_odd_row",
+		"barn,well,lora\np,q,wifi\nq,r,wifi": "no_header=columns_1_2_despite_odd_row",
+		"p,q,wifi\nq,r,wifi\nbarn,well,lora": "no_header=columns_1_2_despite_odd_row",
+		"Near,Far,km\np,q,1\nq,r,2":          "unknown_header=columns_1_2",
+		"Area,Near,Far,km\nx,p,q,1\nx,q,r,2": "unknown_header=columns_1_2_despite_2_3",
+	} {
+		assert.Equal(t, []string{want}, namesOf(table), table)
+	}
+}
