@@ -23,13 +23,13 @@ func TestBadPoliciesAndFaults(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
 		{"policy", "[link]\nqueue_policy = \"red\"\n", `x.toml:7: link.queue_policy = "red": is not known; allowed: drop_tail drop_random codel`},
 		{"near policy", "[link]\nqueue_policy = \"cdel\"\n", `x.toml:7: link.queue_policy = "cdel": is not known (did you mean "codel"?); allowed: drop_tail drop_random codel`},
-		{"policy of a wrong type", "[[links]]\nbetween = [\"n0\", \"n1\"]\nqueue_policy = 3\n", `x.toml:8: links[0].queue_policy = 3: is an integer; allowed: a string`},
+		{"policy of a wrong type", "[[links]]\nbetween = [\"n0\", \"n1\"]\nqueue_policy = 3\n", `x.toml:8: links[0].queue_policy = 3: is an integer; allowed: drop_tail drop_random codel`},
 		{"policy behind an uplink", "[link]\nbandwidth = \"1Mbit/s\"\nqueue_policy = \"codel\"\n[[node]]\nid = \"n3\"\nuplink = \"1Mbit/s\"\n", `x.toml:8: link.queue_policy = "codel": can't be combined with the uplink of n3; allowed: drop_tail`},
 		{"no set", linkFault + "\"link_set\"\n", `x.toml:6: fault[0].set: is missing; allowed: a table [set]`},
 		{"empty set", linkFault + "\"link_set\"\nset = {}\n", `x.toml:10: fault[0].set: is empty; allowed: ` + wantValues},
 		{"set that is no table", linkFault + "\"link_set\"\nset = \"5%\"\n", `x.toml:10: fault[0].set = "5%": is a string; allowed: a table [set]`},
 		{"key of set", linkFault + "\"link_set\"\nset = { los = \"5%\" }\n", `x.toml:10: fault[0].set.los = "5%": is not a key (did you mean "loss"?); allowed: ` + wantValues},
-		{"policy in set", linkFault + "\"link_set\"\nset = { queue_policy = \"codel\" }\n", `x.toml:10: fault[0].set.queue_policy = "codel": is not a key; allowed: ` + wantValues},
+		{"policy in set", linkFault + "\"link_set\"\nset = { queue_policy = \"codel\" }\n", `x.toml:10: fault[0].set.queue_policy = "codel": is not a key (did you mean link.queue_policy or queue_policy in [[links]]?); allowed: ` + wantValues},
 		{"values of set, all at once", linkFault + "\"link_set\"\n[fault.set]\nloss = 5\nlatency = \"x\"\nmtu = 0\n", `x.toml:11: fault[0].set.loss = 5: has no unit; allowed: a percentage such as "1.5%"
 x.toml:12: fault[0].set.latency = "x": does not begin with a number; allowed: a duration such as "20ms", or { KIND = … }, where KIND is one of ` + scenariotest.LatencyKinds + `
 x.toml:13: fault[0].set.mtu = 0: is out of range; allowed: 1 … 1073741824`},

@@ -48,10 +48,12 @@ func SetKey(entry any, key string, raw any) (problem string) {
 		return setKeyOfKind(table, key, raw)
 	}
 	value := reflect.New(f.Type).Elem()
-	if f.Kind {
-		d.kind("", key, nil, raw, f, value)
-	} else {
+	if !f.Kind {
 		d.field(key, raw, f, value)
+	} else if kind := d.kind(key, raw, f); kind != nil {
+		row := reflect.New(kind).Elem()
+		d.table("", nil, row)
+		value.Set(row)
 	}
 	if len(d.Problems) > 0 {
 		return d.Problems[0].Message

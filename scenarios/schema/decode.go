@@ -47,10 +47,25 @@ type decoder struct{ *Report }
 // table fills the struct v from m.
 func (d decoder) table(path string, m map[string]any, v reflect.Value) {
 	s := Schemas[v.Type()]
-	known, chosen := map[string]bool{}, reflect.Type(nil)
-	for i := range s.Fields {
-		f := s.Fields[i]
-		known[f.Key] = true
+	chosen, missing := d.knownKeys(path, m, v)
+	meant := s.intendedKeys(m, chosen, missing)
+	for _, f := range missing {
+		switch key := JoinKey(path, f.Key); {
+		case slices.Contains(slices.Collect(maps.Values(meant)), f): // its message is that of the unknown key
+		case key == "version":
+			d.Add(key, nil, "is missing; begin the file with version = %d, the newest", *f.Max)
+		default:
+			d.Add(key, nil, "is missing; allowed: %s", f.Want())
+		}
+	}
+	d.unknownKeys(path, m, s, chosen, meant)
+}
+
+// knownKeys decodes the keys of the struct v, and of its kind if it has one. It returns that kind, and the required
+// keys that m lacks.
+func (d decoder) knownKeys(path string, m map[string]any, v reflect.Value) (chosen reflect.Type, missing []*Field) {
+	s := Schemas[v.Type()]
+	for _, f := range s.Fields {
 		key := f.Key
 		if f.Kind {
 			key = s.keyOfKind(m)
@@ -61,24 +76,25 @@ func (d decoder) table(path string, m map[string]any, v reflect.Value) {
 		}
 		switch {
 		case !given:
-			d.missingKey(path, f, v.Field(f.Index))
+			if setDefault(f, v.Field(f.Index)); f.Required {
+				missing = append(missing, f)
+			}
 		case f.Kind:
-			chosen = d.kind(path, key, m, raw, f, v.Field(f.Index))
+			if chosen = d.kind(JoinKey(path, key), raw, f); chosen != nil {
+				row := reflect.New(chosen).Elem()
+				_, missingOfKind := d.knownKeys(path, m, row)
+				missing = append(missing, missingOfKind...)
+				v.Field(f.Index).Set(row)
+			}
 		default:
 			d.field(JoinKey(path, f.Key), raw, f, v.Field(f.Index))
 		}
 	}
-	d.unknownKeys(path, m, s, known, chosen)
+	return chosen, missing
 }
 
-// missingKey sets the default of a missing key; tables get the defaults of their keys.
-func (d decoder) missingKey(path string, f *Field, v reflect.Value) {
-	switch key := JoinKey(path, f.Key); {
-	case key == "version":
-		d.Add(key, nil, "is missing; begin the file with version = %d, the newest", *f.Max)
-	case f.Required:
-		d.Add(key, nil, "is missing; allowed: %s", f.Want())
-	}
+// setDefault sets the default of a missing key; tables get the defaults of their keys.
+func setDefault(f *Field, v reflect.Value) {
 	switch {
 	case f.Fallback.IsValid():
 		v.Set(f.Fallback)
@@ -117,32 +133,24 @@ func (f *Field) Want() string {
 	return "tables [[" + f.Key + "]]"
 }
 
-// kind reads the key that names a kind and, from the same table, the keys of that kind.
-// After reporting an unknown kind, it goes on with the likely one, so that its keys are checked too.
-func (d decoder) kind(path, key string, m map[string]any, raw any, f *Field, v reflect.Value) reflect.Type {
+// kind returns the type of the kind that a key names, or nil.
+// After reporting an unknown kind, it returns the likely one, so that its keys are checked too.
+func (d decoder) kind(key string, raw any, f *Field) reflect.Type {
 	name, ok := raw.(string)
 	if !ok {
-		d.Add(JoinKey(path, key), raw, "is %s; allowed: %s", typeName(raw), f.Want())
+		d.Add(key, raw, "is %s; allowed: %s", typeName(raw), f.Want())
 		return nil
 	}
-	t := KindType(f.Type, name)
-	if t == nil {
-		d.Add(JoinKey(path, key), raw, "is not known%s", suggest.Choices(name, f.Enum))
-		t = KindType(f.Type, suggest.Word(name, f.Enum))
+	if t := KindType(f.Type, name); t != nil {
+		return t
 	}
-	if t == nil {
-		return nil
+	near := suggest.Word(name, f.Enum)
+	hint := suggest.Hint(near)
+	if near == "" {
+		hint = d.hintElsewhere(name, "")
 	}
-	row := reflect.New(t).Elem()
-	own := map[string]any{}
-	for key, value := range m {
-		if Schemas[t].ByKey[key] != nil {
-			own[key] = value
-		}
-	}
-	d.table(path, own, row)
-	v.Set(row)
-	return t
+	d.Add(key, raw, "is not known%s; allowed: %s", hint, f.Want())
+	return KindType(f.Type, near)
 }
 
 // field decodes one key.
@@ -153,7 +161,15 @@ func (d decoder) field(path string, raw any, f *Field, v reflect.Value) {
 	if IsTable(f.Type) {
 		m, ok := raw.(map[string]any)
 		if !ok {
-			d.Add(path, raw, "is %s; allowed: %s", typeName(raw), f.Want())
+			want := f.Want()
+			if _, isSwitch := raw.(bool); isSwitch { // as in handshake = true, which needs one of the keys
+				want += " with the keys " + strings.Join(Schemas[f.Type].Keys(nil), " ")
+			}
+			hint := ""
+			if word, isText := raw.(string); isText && path == f.Key { // as in routing = "link_state"
+				hint = d.hintElsewhere(word, "")
+			}
+			d.Add(path, raw, "is %s%s; allowed: %s", typeName(raw), hint, want)
 			for _, inner := range Schemas[f.Type].Fields {
 				d.touch(JoinKey(path, inner.Key))
 			}
@@ -186,8 +202,8 @@ func (d decoder) value(path string, raw any, f *Field, v reflect.Value) bool {
 	if c, ok := Codecs[v.Type()]; ok {
 		value, err := f.parse(c, raw)
 		if err != nil {
-			if f.bytes {
-				c.Want = wantBytes
+			if f.bytes || len(f.Enum) > 0 {
+				c.Want = f.Want()
 			}
 			d.Add(path, raw, "%s", c.Explain(err))
 			return false

@@ -44,18 +44,43 @@ func (s *schema) keyOfKind(m map[string]any) string {
 	return f.Key
 }
 
-// unknownKeys reports the keys of m that the table does not have.
-func (d decoder) unknownKeys(path string, m map[string]any, s *schema, known map[string]bool, chosen reflect.Type) {
-	kindField := s.kindField()
-	for _, key := range SortedKeys(m) {
-		if known[key] {
+// unknownKeysOf returns the keys of m that neither the table nor its kind has. chosen may be nil.
+func (s *schema) unknownKeysOf(m map[string]any, chosen reflect.Type) []string {
+	return slices.DeleteFunc(SortedKeys(m), func(key string) bool {
+		return s.ByKey[key] != nil || chosen != nil && Schemas[chosen].ByKey[key] != nil
+	})
+}
+
+// intendedKeys returns the missing keys that unknown ones stand for. An unknown key does if it resembles one,
+// or if it is the only unknown key and has a text, and only a name or path is missing. Numbers would fit by accident.
+func (s *schema) intendedKeys(m map[string]any, chosen reflect.Type, missing []*Field) map[string]*Field {
+	if len(missing) == 0 {
+		return nil
+	}
+	meant, unknown := map[string]*Field{}, s.unknownKeysOf(m, chosen)
+	if f := s.kindField(); f != nil { // those of other kinds get another message
+		unknown = slices.DeleteFunc(unknown, func(key string) bool { return len(kindsWith(f.Type, key)) > 0 })
+	}
+	for _, key := range unknown[:min(len(unknown), MaxProblems)] {
+		near := suggest.Word(key, s.Keys(chosen))
+		if rewriteHint(key, s.Keys(chosen)) != "" { // that hint names no missing key
 			continue
 		}
+		_, isText := m[key].(string)
+		isOnlyChoice := near == "" && isText && len(unknown) == 1 && len(missing) == 1 && missing[0].Type == reflect.TypeFor[string]()
+		if i := slices.IndexFunc(missing, func(f *Field) bool { return f.Key == near || isOnlyChoice }); i >= 0 {
+			meant[key] = missing[i]
+		}
+	}
+	return meant
+}
+
+// unknownKeys reports the keys of m that the table does not have. meant is the result of intendedKeys.
+func (d decoder) unknownKeys(path string, m map[string]any, s *schema, chosen reflect.Type, meant map[string]*Field) {
+	kindField := s.kindField()
+	for _, key := range s.unknownKeysOf(m, chosen) {
 		var others []string
 		if kindField != nil {
-			if chosen != nil && Schemas[chosen].ByKey[key] != nil {
-				continue
-			}
 			others = kindsWith(kindField.Type, key)
 		}
 		full, allowed := JoinKey(path, key), s.Keys(chosen)
@@ -65,15 +90,18 @@ func (d decoder) unknownKeys(path string, m map[string]any, s *schema, known map
 			d.Add(full, m[key], "applies only to %s %s%s; allowed: %s",
 				kindField.Key, strings.Join(others, ", "), rewriteHint(key, allowed), strings.Join(allowed, " "))
 		default:
-			d.unknownKey(path, key, m, s, allowed)
+			near := suggest.Word(key, allowed)
+			if f := meant[key]; f != nil {
+				near = f.Key
+			}
+			d.unknownKey(path, key, near, m, s, allowed)
 		}
 	}
 }
 
 // unknownKey reports one unknown key. If the key exists only because overrides such as
-// --set created it, each of those overrides is reported instead.
-func (d decoder) unknownKey(path, key string, m map[string]any, s *schema, allowed []string) {
-	near := suggest.Word(key, allowed)
+// --set created it, each of those overrides is reported instead. near is the likely key, or "".
+func (d decoder) unknownKey(path, key, near string, m map[string]any, s *schema, allowed []string) {
 	full, value := JoinKey(path, key), m[key]
 	wrong := []string{full}
 	if _, inText := d.Src.Lines[full]; !inText {
@@ -85,6 +113,8 @@ func (d decoder) unknownKey(path, key string, m map[string]any, s *schema, allow
 		rest, hint := k[len(full):], ""
 		if near != "" {
 			hint = suggest.Hint(near + rest)
+		} else {
+			hint = d.hintElsewhere(key, path)
 		}
 		if full == "topology.links" {
 			hint = " (write [[links]] entries at the top level)"

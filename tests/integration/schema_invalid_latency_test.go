@@ -22,7 +22,7 @@ func TestBadLatencies(t *testing.T) {
 		`{ normal = { mean = "20ms" } }`:                                        `link.latency.normal.stddev: is missing; allowed: a duration such as "20ms"`,
 		`{ normal = { mean = "20ms", stddev = "4ms", max = "1s" } }`:            `link.latency.normal.max = "1s": is not a key; allowed: mean stddev min`,
 		`{ normal = { mean = "25h", stddev = "4ms" } }`:                         `link.latency.normal.mean = "25h": is out of range; allowed: 0s … 24h`,
-		`{ normal = { mean = "1ms", stdev = "4ms" } }`:                          "link.latency.normal.stddev: is missing; allowed: a duration such as \"20ms\"\nx.toml:7: link.latency.normal.stdev = \"4ms\": is not a key (did you mean \"stddev\"?); allowed: mean stddev min",
+		`{ normal = { mean = "1ms", stdev = "4ms" } }`:                          "link.latency.normal.stdev = \"4ms\": is not a key (did you mean \"stddev\"?); allowed: mean stddev min",
 		`{ lognormal = { median = "0s", sigma = 0.5 } }`:                        `link.latency.lognormal.median = "0s": is out of range; allowed: 1ns … 24h`,
 		`{ lognormal = { median = "1ms", sigma = "0.5" } }`:                     `link.latency.lognormal.sigma = "0.5": is a string; allowed: a number such as 0.5`,
 		`{ lognormal = { median = "1ms", sigma = 10.5 } }`:                      `link.latency.lognormal.sigma = 10.5: is out of range; allowed: 0 … 10`,

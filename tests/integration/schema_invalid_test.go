@@ -135,7 +135,6 @@ x.toml:11: fault[0].drift_ppm = -100000.001: is out of range; allowed: -100000 â
 	{"binary", "version = 1\x00", `x.toml: is a binary file, not text`},
 	{"not UTF-8", "name = \"\xff\"", `x.toml: is not valid UTF-8; save the file as UTF-8`},
 	{"all at once, by line", "duration = 3\nversion = 1\n[topology]\nkind = \"ring\"\nnode = 5\n[link]\nloss = 1\n", `x.toml:1: duration = 3: has no unit; allowed: a duration such as "20ms"
-x.toml:3: topology.nodes: is missing; allowed: an integer
 x.toml:5: topology.node = 5: is not a key (did you mean "nodes"?); allowed: kind nodes
 x.toml:7: link.loss = 1: is ambiguous; write "1%" or "100%"`},
 }

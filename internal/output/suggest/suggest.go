@@ -22,10 +22,8 @@ var synonyms = map[string]string{
 // Word returns the candidate that an unknown word most likely stands for, or "". It is only for messages.
 func Word(word string, candidates []string) string {
 	word = strings.ToLower(word)
-	for _, meant := range append([]string{word}, strings.Fields(synonyms[word])...) {
-		if i := slices.IndexFunc(candidates, func(c string) bool { return lastPart(c) == meant }); i >= 0 {
-			return candidates[i]
-		}
+	if same := synonym(word, candidates); same != "" {
+		return same
 	}
 	const shortestPart = 3 // fewer letters match by accident
 	if near := Spelling(word, candidates); near != "" || len(word) < shortestPart {
@@ -37,6 +35,31 @@ func Word(word string, candidates []string) string {
 		func(c string) bool { return Spelling(word, []string{lastPart(c)}) != "" },
 	} {
 		if i := slices.IndexFunc(candidates, matches); i >= 0 {
+			return candidates[i]
+		}
+	}
+	return ""
+}
+
+// Strict is Word for a long list, in which a loose match would be an accident. It allows one wrong letter in a long word.
+func Strict(word string, candidates []string) string {
+	const shortestWord = 6
+	word = strings.ToLower(word)
+	if same := synonym(word, candidates); same != "" || len(word) < shortestWord {
+		return same
+	}
+	for _, c := range candidates {
+		if gap := len(c) - len(word); -1 <= gap && gap <= 1 && distance([]rune(word), []rune(c)) == 1 {
+			return c
+		}
+	}
+	return ""
+}
+
+// synonym returns the candidate that is the word or means the same, or "".
+func synonym(word string, candidates []string) string {
+	for _, meant := range append([]string{word}, strings.Fields(synonyms[word])...) {
+		if i := slices.IndexFunc(candidates, func(c string) bool { return lastPart(c) == meant }); i >= 0 {
 			return candidates[i]
 		}
 	}
