@@ -24,7 +24,7 @@ type chart struct {
 	Width, Height int
 	Right, Middle int    // of the x axis
 	XKey, LineKey string // "" if there is none
-	Slanted       bool   // the labels of the x axis don't fit side by side
+	Slant         int    // of the labels of the x axis, in degrees; 0 if they fit side by side
 	KeyY          int    // of XKey in a panel
 	Panels        []panel
 	Legend        []legendEntry
@@ -69,7 +69,6 @@ type legendEntry struct {
 const (
 	chartWidth  = 480
 	panelHeight = 290
-	slantHeight = 66 // further room for slanted labels
 	plotLeft    = 64
 	plotRight   = 470
 	plotTop     = 52
@@ -134,7 +133,7 @@ func (r *Results) valuesOf(key int) []string {
 	}
 	var all []string
 	for i := range r.Points {
-		if text := plainText(r.Points[i].Values[key]); !slices.Contains(all, text) {
+		if text := valueLabel(r.Points[i].Values[key]); !slices.Contains(all, text) {
 			all = append(all, text)
 		}
 	}
@@ -169,10 +168,8 @@ func (r *Results) chart(m metric) *chart {
 	}
 	c.Width += x.right - plotRight
 	c.Right, c.Middle = x.right, (plotLeft+x.right)/2
-	c.Slanted = x.slanted()
-	if c.Slanted {
-		height += slantHeight
-	}
+	degrees, depth := x.slant()
+	c.Slant, height = degrees, height+depth
 	groups, titles := r.panelsOf(a)
 	for i, points := range groups {
 		p := panel{Title: titles[i], Y: i * height, Labels: x.labels()}
@@ -299,7 +296,7 @@ func (r *Results) valueText(point, key int) string {
 	if key < 0 {
 		return ""
 	}
-	return plainText(r.Points[point].Values[key])
+	return valueLabel(r.Points[point].Values[key])
 }
 
 // errorBar returns the ends of the error bar of a mean.

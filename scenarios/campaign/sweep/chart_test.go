@@ -56,3 +56,16 @@ func TestCoincidingMarkersAreNested(t *testing.T) {
 		assert.Equal(t, want, p.Lines[i].Points[0].Scale, i)
 	}
 }
+
+func TestLinksAreLabelledWithBothEnds(t *testing.T) {
+	var names []string
+	for i := range 20 {
+		names = append(names, valueLabel([]any{[]any{"Student Union"}, []any{"Dormitory " + strconv.Itoa(i)}}))
+	}
+	x := newXAxis(names)
+	assert.Equal(t, "Student Union–Dormitory 19", x.labels()[19].Text)
+	degrees, depth := x.slant()
+	assert.Equal(t, 90, degrees, "a slanted label would leave the chart")
+	assert.Equal(t, textWidth(names[19]), depth)
+	assert.Equal(t, `[["a", "b"], ["c"]]`, valueLabel([]any{[]any{"a", "b"}, []any{"c"}}))
+}

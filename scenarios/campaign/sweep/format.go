@@ -44,6 +44,7 @@ func (m metric) formatChange(v float64) string {
 // Marks in estimates, which legend explains.
 const (
 	markUnreliable = ")*"
+	markRange      = "(range "
 	markConstant   = "(no variance)"
 	markCensored   = " censored"
 	markVacuous    = " vacuous"
@@ -63,19 +64,31 @@ func withInterval(s Summary, format func(float64) string) string {
 	case !s.hasInterval():
 		return mean + " " + markConstant
 	}
-	low, high := format(s.Low), format(s.High)
-	if a, b := strings.Fields(low), strings.Fields(high); len(a) == 2 && len(b) == 2 && a[1] == b[1] {
-		low = a[0] // "1 to 2 %" needs the unit once
-	}
 	end := ")"
 	if !s.Reliable {
 		end = markUnreliable
 	}
-	return mean + " (" + low + " to " + high + end
+	return mean + " (" + formatRange(format(s.Low), format(s.High)) + end
 }
 
-// estimate formats a mean with its interval, and with all that limits its meaning.
-func (m metric) estimate(s Summary) string { return m.withCaveats(withInterval(s, m.format), s) }
+func formatRange(low, high string) string {
+	if a, b := strings.Fields(low), strings.Fields(high); len(a) == 2 && len(b) == 2 && a[1] == b[1] {
+		low = a[0] // "1 to 2 %" needs the unit once
+	}
+	return low + " to " + high
+}
+
+// estimate formats a mean with its interval, and with all that limits its meaning. An unreliable interval may
+// include values that no run had, so it gives way to the range of the runs.
+func (m metric) estimate(s Summary) string {
+	if s.hasInterval() && !s.Reliable && !m.boolean {
+		return m.withCaveats(m.format(s.Mean)+" "+markRange+formatRange(m.format(s.Min), m.format(s.Max))+")", s)
+	}
+	return m.interval(s)
+}
+
+// interval is estimate for a table that shows the range anyway.
+func (m metric) interval(s Summary) string { return m.withCaveats(withInterval(s, m.format), s) }
 
 // briefEstimate is like estimate, but counts the runs in which a boolean is true, which takes fewer columns.
 func (m metric) briefEstimate(s Summary) string {
@@ -118,6 +131,7 @@ func legend(tables ...table) []string {
 	}
 	for _, entry := range [][2]string{
 		{markUnreliable, "*: the interval is unreliable; it needs " + needed + " seeds."},
+		{markRange, "range: the lowest and the highest value. An interval would be unreliable; it needs " + needed + " seeds."},
 		{markConstant, "no variance: all runs gave the same value; rare exceptions are still possible."},
 		{markNoValue, "0 of N runs: there was nothing to measure (as when an expectation failed), or a formula was undefined (as in x / 0) or reached ±1e100."},
 		{markCensored, "censored: runs that ended with unfinished work. Percentiles, maxima and losses are lower bounds; means omit that work."},

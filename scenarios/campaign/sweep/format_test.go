@@ -78,8 +78,19 @@ func TestEstimates(t *testing.T) {
 		{"trust.distrust_ns.p50", censored, "10\u00a0ms (no variance)"},
 		{"trust.distrust_ns.censored", censored, "0.5 (0 to 6.853)*"},
 	} {
-		assert.Equal(t, c.want, resultsOf(t, c.runs, nil).Estimate(0, c.metric))
+		r := resultsOf(t, c.runs, nil)
+		m := r.Plan.metric(c.metric)
+		assert.Equal(t, c.want, m.interval(m.summarize(r.Points[0].Runs, Confidence)))
+		if !strings.Contains(c.want, markUnreliable) {
+			assert.Equal(t, c.want, r.Estimate(0, c.metric))
+		}
 	}
+}
+
+func TestAnUnreliableIntervalGivesWayToTheRange(t *testing.T) {
+	const ratio = "traffic.delivery_ratio"
+	r := resultsOf(t, each(ratio, 1., 1., 0.7, nil), nil)
+	assert.Equal(t, "90 % (range 70 to 100 %), 3 of 4 runs", r.Estimate(0, ratio))
 }
 
 func TestSummaryTableSaysWhatAMeanCovers(t *testing.T) {

@@ -87,6 +87,21 @@ func plainText(v any) string {
 	return schema.FormatRaw(v)
 }
 
+// valueLabel is plainText for tables and charts. It names a link by its ends, if a partition cuts just that link.
+func valueLabel(v any) string {
+	groups, _ := v.([]any)
+	var ends []string
+	for _, group := range groups {
+		if nodes, _ := group.([]any); len(nodes) == 1 {
+			ends = append(ends, plainText(nodes[0]))
+		}
+	}
+	if len(groups) == 2 && len(ends) == 2 {
+		return ends[0] + "–" + ends[1]
+	}
+	return plainText(v)
+}
+
 // run runs the point with one seed.
 func (p *Point) run(seed sim.Seed, formulas []string, stop func() bool) (*scenarios.Result, error) {
 	return run.Checked((*schema.Scenario)(p.scenario.WithSeed(seed)), scenarios.Options{Stop: stop, Formulas: formulas})

@@ -105,7 +105,7 @@ func (r *Results) tableOf(metrics []metric, cell func(metric, Summary) string) t
 		point := &r.Points[i]
 		var row []string
 		for _, v := range point.Values {
-			row = append(row, schema.OneLine(plainText(v)))
+			row = append(row, schema.OneLine(valueLabel(v)))
 		}
 		row = append(row, strconv.Itoa(len(point.Runs)))
 		for _, m := range metrics {
@@ -160,7 +160,7 @@ func clearlyDifferent(differences []Difference, metrics []string) []string {
 func (r *Results) Text(differences []Difference, verbose bool) string {
 	tables, metrics := r.pointsTable(metric.briefEstimate).split(len(r.Plan.Keys)), r.Headline()
 	tables = append(tables, r.baselineTable(metric.briefEstimate).split(len(r.Plan.Keys))...)
-	notes := slices.Concat(r.sortNotes(), r.baselineNotes(), r.stopNotes(), r.idleKeyNotes(), r.Plan.skipNotes(verbose))
+	notes := slices.Concat(r.slowestNotes(), r.sortNotes(), r.baselineNotes(), r.stopNotes(), r.idleKeyNotes(), r.Plan.skipNotes(verbose))
 	if len(differences) > 0 {
 		others, _ := r.secondary(verbose)
 		if verbose {
@@ -189,7 +189,7 @@ func (r *Results) Spread(point int, verbose bool) string {
 		m := r.Plan.metric(name)
 		s := m.summarize(r.Points[point].Runs, Confidence)
 		if i < len(headline) || s.Max > 0 {
-			t.Rows = append(t.Rows, []string{name, m.format(s.Min), m.format(s.P50), m.format(s.P95), m.format(s.Max), m.estimate(s)})
+			t.Rows = append(t.Rows, []string{name, m.format(s.Min), m.format(s.P50), m.format(s.P95), m.format(s.Max), m.interval(s)})
 			t.seeds = max(t.seeds, s.seedsNeeded())
 		}
 	}

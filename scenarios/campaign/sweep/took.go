@@ -10,6 +10,8 @@ import (
 
 	"meshsim/internal/core/metricdef"
 	"meshsim/scenarios/expect"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
 )
 
 // maxSlug limits the part of an expectation's name in that of its metric, which also names a file.
@@ -67,4 +69,38 @@ func (p *Plan) setTimes(run *Run, results []expect.Result) {
 			run.bounded = append(run.bounded, p.metrics.Names[column])
 		}
 	}
+}
+
+// slowestNotes names the run in which each timed expectation of the table took longest, which a mean would hide.
+func (r *Results) slowestNotes() (notes []string) {
+	for _, m := range r.leadingMetrics() {
+		if !metricdef.IsTook(m.name) {
+			continue
+		}
+		longest, note := 0.0, ""
+		for _, p := range r.Points {
+			for i, run := range p.Runs {
+				if took, known := m.value(run); known && took > longest {
+					longest, note = took, r.describeTime(m, p.Values, p.Seeds[i], run)
+				}
+			}
+		}
+		if note != "" {
+			notes = append(notes, note)
+		}
+	}
+	return notes
+}
+
+func (r *Results) describeTime(m metric, values []any, seed sim.Seed, run *Run) string {
+	took, _ := m.value(run)
+	text := m.format(took)
+	if slices.Contains(run.bounded, m.name) {
+		text = "at least " + text
+	}
+	text += fmt.Sprintf(", with seed %d", seed)
+	for k, key := range r.Plan.Keys {
+		text += ", " + schema.OneLine(key+" = "+valueLabel(values[k]))
+	}
+	return fmt.Sprintf("The longest %s is %s.", m.name, text)
 }

@@ -15,7 +15,7 @@ import (
 
 const (
 	minLabelGap     = 26 // between slanted labels
-	maxSlantedLabel = 16 // characters
+	maxSlantedLabel = 80 // characters, enough for both ends of a link
 	minLogRatio     = 50 // of the largest value to the smallest, for a logarithmic axis
 )
 
@@ -105,8 +105,22 @@ func (x xAxis) at(value string, series, n int) float64 {
 	return rounded(centre)
 }
 
-func (x xAxis) slanted() bool {
-	return !x.numeric && slices.ContainsFunc(x.values, func(text string) bool { return float64(textWidth(text)) > x.columnWidth() })
+// slant returns the angle of the labels, and how much further they then reach below the axis. They stand upright
+// if a slanted one would leave the chart on the left.
+func (x xAxis) slant() (degrees, depth int) {
+	const angle, sine, cosine = 35, 0.57, 0.82
+	widest, overhangs := 0.0, false
+	for _, label := range x.labels() {
+		width := float64(textWidth(label.Text))
+		widest, overhangs = max(widest, width), overhangs || width*cosine > label.At
+	}
+	switch {
+	case x.numeric || widest <= x.columnWidth():
+		return 0, 0
+	case overhangs:
+		return 90, int(widest)
+	}
+	return angle, int(widest * sine)
 }
 
 // labels omits any quantity that would overlap an earlier one.
