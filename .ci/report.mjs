@@ -76,6 +76,17 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
   await close(page, 'the slider moves')
 }
 
+for (const [address, failed, apart] of [['cut.html', 1, 'n4'], ['cut.html#at=700ms', 1, 'n0'], ['cut.html#at=1500ms', 0, ''], ['plan.html#at=2s', 0, '']]) {
+  const page = await open(address)
+  const weights = kind => page.locator(`.wires>g${kind}`).evaluateAll(all =>
+    all.map(link => parseFloat(getComputedStyle(link.querySelector('line')).strokeWidth) * getComputedStyle(link).opacity))
+  const bold = await weights('.failed'), others = await weights(':not(.failed)')
+  assert.equal(bold.length, failed)
+  assert(Math.min(...bold) > Math.max(...others), 'a working link is more visible than a failed one')
+  assert.equal((await page.locator('.spots .apart title').allTextContents()).join(), apart)
+  await close(page, address + ': failed links and the nodes that they cut off stand out')
+}
+
 {
   // The ferry takes 100 s from west to east, which is 400 m east and 300 m north. The range is 50 m.
   const page = await open('field.html')

@@ -24,7 +24,7 @@ func (timeline) Emit(*trace.Event) {}
 func TestStaysSkipsOnlyEvaluationsThatNobodyReads(t *testing.T) {
 	code := build.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }}
 	listening := code
-	listening.Sinks = []trace.Sink{timeline{func(clock.Time, routestate.State, routestate.State) {}}}
+	listening.Sinks = []trace.Sink{timeline{func(clock.Time, routestate.States) {}}}
 	var probes, allProbes usercode.Probes
 	for seed := range testsize.Pick(4, 24) {
 		text := restlessMesh(seed)

@@ -22,6 +22,7 @@ func (o *observer) routes() *world.RouteWatch {
 // RouteVersion rises whenever an earlier answer about routes may have become wrong.
 func (o *observer) RouteVersion() uint64 {
 	version := o.routes().Version()
+	o.reachability.confirm(version)
 	o.convergence.confirm(version)
 	o.honestConvergence.confirm(version)
 	return version
@@ -83,12 +84,12 @@ func (r *execution) hasRouteListener() bool {
 // evaluate runs one step of the expectations, and tells the sinks what it found out about convergence.
 // It examines no route itself, so a listener learns only of those that an expectation reads.
 func (r *execution) evaluate(step func(clock.Time), t clock.Time) {
-	all, honest := &r.observer.convergence, &r.observer.honestConvergence
-	all.current, honest.current = false, false
+	all, honest, reachable := &r.observer.convergence, &r.observer.honestConvergence, &r.observer.reachability
+	all.current, honest.current, reachable.current = false, false, false
 	step(t)
 	for _, sink := range r.Options.Sinks {
 		if listen := routestate.ListenerOf(sink); listen != nil {
-			listen(t, all.state(), honest.state())
+			listen(t, routestate.States{All: all.state(), Honest: honest.state(), Reachable: reachable.state()})
 		}
 	}
 }

@@ -35,7 +35,7 @@ type Collector struct {
 	stores   *stores  // nil until a node stores a message
 
 	routeListener
-	routes, honestRoutes *routeLane
+	routes, honestRoutes, reachable *routeLane
 
 	dropFilter trace.DropFilter
 }
@@ -52,10 +52,11 @@ func NewCollector(m Mesh) *Collector {
 	c.sessions = newSessions(c.axis, len(m.Names))
 	c.queues = newQueues(c.axis, m)
 	c.outages = newOutages(c.axis, m.Down)
-	c.routes, c.honestRoutes = newRouteLane(c.axis), newRouteLane(c.axis)
-	c.routeListener = func(t clock.Time, all, honest routestate.State) {
-		c.routes.sample(t, all)
-		c.honestRoutes.sample(t, honest)
+	c.routes, c.honestRoutes, c.reachable = newRouteLane(c.axis), newRouteLane(c.axis), newRouteLane(c.axis)
+	c.routeListener = func(t clock.Time, states routestate.States) {
+		c.routes.sample(t, states.All)
+		c.honestRoutes.sample(t, states.Honest)
+		c.reachable.sample(t, states.Reachable)
 	}
 	if m.Field != nil {
 		c.up = newUpLinks(c.axis, m.Field)

@@ -10,12 +10,13 @@ import (
 
 // outages are the times at which links and nodes are down.
 type outages struct {
-	axis  axis
-	since map[pair]time.Duration
-	seen  []outage // at the end of some step
-	nodes series   // 1: one was down in this step
-	links series
-	falls map[sim.NodeID]fall
+	axis   axis
+	since  map[pair]time.Duration
+	failed map[pair]bool // a fault, rather than the end of a contact, last took the link down
+	seen   []outage      // at the end of some step
+	nodes  series        // 1: one was down in this step
+	links  series
+	falls  map[sim.NodeID]fall
 }
 
 // fall is how often a node was down, and when it was first.
@@ -29,11 +30,13 @@ type fall struct {
 type outage struct {
 	pair
 	from, until int
+	failed      bool // see outages
 }
 
 // newOutages begins with the links that are down at the start, for which a run has no event.
 func newOutages(a axis, down [][2]int) outages {
-	o := outages{axis: a, since: map[pair]time.Duration{}, nodes: make(series, a.n), links: make(series, a.n), falls: map[sim.NodeID]fall{}}
+	o := outages{axis: a, since: map[pair]time.Duration{}, failed: map[pair]bool{}, falls: map[sim.NodeID]fall{}}
+	o.nodes, o.links = make(series, a.n), make(series, a.n)
 	for _, l := range down {
 		o.since[either(sim.NodeID(l[0]), sim.NodeID(l[1]))] = 0
 	}
@@ -49,7 +52,7 @@ func (o *outages) emit(e *trace.Event) {
 	switch e.Kind {
 	case trace.LinkDown, trace.NodeDown:
 		if !down {
-			o.since[what] = time.Duration(e.T)
+			o.since[what], o.failed[what] = time.Duration(e.T), e.Cause != 0
 		}
 	default:
 		if down {
@@ -72,7 +75,7 @@ func (o *outages) ended(what pair, from, to time.Duration) {
 	for i := o.axis.at(clock.Time(from)); i <= o.axis.at(clock.Time(to)); i++ {
 		steps[i] = 1
 	}
-	if one := (outage{what, o.axis.after(from), o.axis.after(to)}); one.from < one.until {
+	if one := (outage{what, o.axis.after(from), o.axis.after(to), o.failed[what]}); one.from < one.until {
 		o.seen = append(o.seen, one)
 	}
 }

@@ -38,9 +38,12 @@ func (l *routeLane) sample(t clock.Time, state routestate.State) {
 	l.latest = t
 }
 
-var routeKey = []swatch{
-	{"good", "converged"}, {"soft", "converged when measured"}, {"b2", "converged part of the time"}, {"bad", "not converged"},
-	{"way", "not measured or undefined"},
+// routeKey returns the colours of a lane, given the word for its good state.
+func routeKey(good string) []swatch {
+	return []swatch{
+		{"good", good}, {"soft", good + " when measured"}, {"b2", good + " part of the time"}, {"bad", "not " + good},
+		{"way", "not measured or undefined"},
+	}
 }
 
 // routeClass returns the colour of a step. However brief a gap is, it shows.
@@ -59,13 +62,13 @@ func routeClass(seen routestate.State) string {
 }
 
 // tracks returns the lane's track, or none if the run never measured it.
-func (l *routeLane) tracks(name string) []track {
+func (l *routeLane) tracks(name, good string) []track {
 	const height = 14
 	if time.Duration(l.latest) < l.axis.end { // the run ended within this step
 		l.steps[l.axis.at(l.latest)] |= routestate.Unknown
 	}
 	t := track{Name: name, Plot: &plot{Columns: l.axis.n, Height: height}}
-	for _, s := range routeKey {
+	for _, s := range routeKey(good) {
 		filled := make(series, l.axis.n)
 		for i, seen := range l.steps {
 			if routeClass(seen) == s.Class {
@@ -81,7 +84,7 @@ func (l *routeLane) tracks(name string) []track {
 		return nil
 	}
 	if l.state == routestate.Converged && l.since < l.latest {
-		t.Note = "converged from " + scale.Moment(time.Duration(l.since)) + " to " + scale.Moment(time.Duration(l.latest))
+		t.Note = good + " from " + scale.Moment(time.Duration(l.since)) + " to " + scale.Moment(time.Duration(l.latest))
 	}
 	return []track{t}
 }

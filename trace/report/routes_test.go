@@ -50,13 +50,18 @@ fault = [
 		require.NoError(t, err)
 		c := NewCollector(Mesh{Names: []string{"n0", "n1", "n2", "n3"}, Duration: 10 * time.Second})
 		seconds := axis{end: 10 * time.Second, step: time.Second, n: 10}
-		c.routes, c.honestRoutes = newRouteLane(seconds), newRouteLane(seconds)
+		c.routes, c.honestRoutes, c.reachable = newRouteLane(seconds), newRouteLane(seconds), newRouteLane(seconds)
 		var o scenarios.Options
 		o.Sinks = append(o.Sinks, c)
 		_, err = s.Run(o)
 		require.NoError(t, err)
 		assert.Equal(t, want, [2]string{laneText(c.routes), laneText(c.honestRoutes)}, check)
-		assert.Equal(t, want[0] == blank, c.routes.tracks("Routes") == nil, check)
+		wantReachable := blank
+		if strings.Contains(check, "reachability") {
+			wantReachable = "##xx##~#.#"
+		}
+		assert.Equal(t, wantReachable, laneText(c.reachable), check)
+		assert.Equal(t, want[0] == blank, c.routes.tracks("Routes", "converged") == nil, check)
 	}
 }
 
@@ -68,7 +73,7 @@ func TestRouteLaneNamesTheTimeOnlyIfConvergenceLasted(t *testing.T) {
 		l.sample(1e9, routestate.Converged)
 		l.sample(2e9, last)
 		l.sample(2e9, routestate.Unknown)
-		assert.Equal(t, want, l.tracks("Routes")[0].Note)
+		assert.Equal(t, want, l.tracks("Routes", "converged")[0].Note)
 	}
 }
 

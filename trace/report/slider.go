@@ -36,7 +36,8 @@ type slider struct {
 	Gone    series   `json:"gone"`
 	Way     series   `json:"way"`
 	Stored  series   `json:"stored,omitempty"`
-	Down    [][4]int `json:"down"` // link or −1, node or −1, first step, end
+	Down    [][4]int `json:"down"`             // link or −1, node or −1, first step, end
+	Failed  [][4]int `json:"failed,omitempty"` // the links of Down that a fault cuts
 	Faults  []acting `json:"faults"`
 
 	Trust   string `json:"trust,omitempty"`   // changes: step, who judges, who is judged, level
@@ -90,6 +91,9 @@ func (r *Run) slider(p *picture) *slider {
 			s.Down = append(s.Down, [4]int{-1, int(o.a), o.from, o.until})
 		} else if i, known := r.links.of[o.pair]; known && r.mesh.Field == nil {
 			s.Down = append(s.Down, [4]int{int(i), -1, o.from, o.until})
+			if o.failed {
+				s.Failed = append(s.Failed, s.Down[len(s.Down)-1])
+			}
 		}
 	}
 	for i := range r.Faults {
@@ -105,6 +109,7 @@ func (r *Run) slider(p *picture) *slider {
 		}
 		for _, link := range r.cut(f) {
 			s.Down = append(s.Down, [4]int{link, -1, from, until})
+			s.Failed = append(s.Failed, s.Down[len(s.Down)-1])
 		}
 	}
 	if peers := r.sliderPeers(); len(peers) > 0 && (p != nil || r.showsTrust()) {

@@ -109,7 +109,8 @@ func (r *Run) tracks(s *scales) []track {
 		all = append(all, r.faultTrack(&r.Faults[i]))
 	}
 	if !r.TraceOnly { // a rerun with another verdict doesn't show what the recorded run measured
-		all = slices.Concat(all, r.routes.tracks("Routes"), r.honestRoutes.tracks("Routes between honest nodes"))
+		all = slices.Concat(all, r.routes.tracks("Routes", "converged"), r.honestRoutes.tracks("Routes between honest nodes", "converged"),
+			r.reachable.tracks("Reachability", "complete"))
 	}
 	if s.messages > 0 {
 		all = append(all, r.messageTrack(s))

@@ -12,9 +12,15 @@ const (
 	Unknown // not measured, or undefined
 )
 
-// Listener receives the state of all routes, and of those between honest nodes. Both last until the next call.
+// States are what the expectations know about the routes at one time.
+type States struct {
+	All, Honest State
+	Reachable   State // Converged if routing.reachability is 1
+}
+
+// Listener receives the states, which last until the next call.
 // A sink embeds it, which adds no method to the sink's public API.
-type Listener func(t clock.Time, all, honest State)
+type Listener func(clock.Time, States)
 
 func (l Listener) listener() Listener { return l }
 

@@ -28,6 +28,16 @@ function shape(name, attributes, ...children) {
   return element
 }
 
+// components returns, for each node, the set of the nodes that links connect it with.
+function components(count, links) {
+  const sets = Array.from({length: count}, (_, node) => new Set([node]))
+  for (const ends of links) {
+    const [small, large] = ends.map(node => sets[node]).sort((a, b) => a.size - b.size)
+    if (small !== large) for (const node of small) sets[node] = large.add(node)
+  }
+  return sets
+}
+
 // A run, as it was at the end of a step; step 0 is the whole run.
 function view(run, id) {
   const seconds = k => duration(+(k * run.step).toPrecision(12))
@@ -44,29 +54,44 @@ function view(run, id) {
   let at = run.at // positions of the nodes at the selected step
 
   // What is down at the end of a step: links, nodes.
-  function outages(k) {
+  function outages(k, list = run.down) {
     const links = new Set(), dead = new Set()
-    for (const [link, node, from, until] of run.down) if (k && from <= k && k < until) node < 0 ? links.add(link) : dead.add(node)
+    for (const [link, node, from, until] of list) if (k && from <= k && k < until) node < 0 ? links.add(link) : dead.add(node)
     return [links, dead]
   }
 
-  // wire draws link i with its traffic in step k.
-  function wire(k, i, cut) {
+  // wire draws link i with its traffic in step k. state is a class, or false if the link works.
+  function wire(k, i, state) {
     const [[x, y], [X, Y]] = run.ends[i].map(node => at[node]), half = digit(run.lost[i], k - 1) / 126
     const part = (from, to) => ({x1: x + (X - x) * from, y1: y + (Y - y) * from, x2: x + (X - x) * to, y2: y + (Y - y) * to})
-    return shape('g', {class: (cut ? 'cut' : '') + (isWire(...run.ends[i]) ? ' wired' : ''), 'stroke-width': .7 + run.thick * digit(run.carry[i], k - 1) / 63},
+    return shape('g', {class: (state || '') + (isWire(...run.ends[i]) ? ' wired' : ''), 'stroke-width': .7 + run.thick * digit(run.carry[i], k - 1) / 63},
       ...run.tips ? [shape('title', {}, run.tips[i])] : [], shape('line', part(0, 1)), shape('line', {class: 'x', ...part(.5 - half, .5 + half)}))
   }
 
   function drawLinks(k, links, dead) {
-    wires.replaceChildren(...run.ends.map(([a, b], i) => wire(k, i, links.has(i) || dead.has(a) || dead.has(b))), ...whole.filter(part => part.matches('.arrows')))
+    wires.replaceChildren(...run.ends.map(([a, b], i) => wire(k, i, (links.has(i) || dead.has(a) || dead.has(b)) && 'cut')), ...whole.filter(part => part.matches('.arrows')))
+  }
+
+  // markFailures highlights the links that faults cut in step k, and the running nodes that this separates from the largest part.
+  function markFailures(k) {
+    const [down, dead] = outages(k), [failed] = outages(k, run.failed || [])
+    const isFailed = ([a, b], i) => failed.has(i) || !down.has(i) && (dead.has(a) || dead.has(b))
+    all(':scope>g', wires).forEach((link, i) => link.classList.toggle('failed', isFailed(run.ends[i], i)))
+    const before = components(run.nodes, run.ends), after = components(run.nodes, run.ends.filter((ends, i) => !isFailed(ends, i)))
+    const largest = new Map() // of the parts into which each component has split
+    for (const [node, part] of after.entries()) {
+      if (!dead.has(node) && part.size > (largest.get(before[node])?.size ?? 0)) largest.set(before[node], part)
+    }
+    nodes.forEach((node, i) => node.classList.toggle('apart', !dead.has(i) && after[i] !== largest.get(before[i])))
+    const names = all('text.name', picture), ends = new Set(run.ends.filter(isFailed).flat())
+    if (names.length === nodes.length) names.forEach((name, i) => name.classList.toggle('at-failure', ends.has(i)))
   }
 
   // A field shows only the links that are up. Those that a partition or a crash cuts are dashed.
   function drawField(k, up, dead, faults) {
     const cut = ({a, b}) => dead.has(a) || dead.has(b) || faults.some(({groups: g}) => g && g[a] && g[b] && g[a] !== g[b])
-    const style = link => 'plain' + (cut(link) ? ' cut' : '') + (isWire(link.a, link.b) ? ' wired' : '')
-    const lines = run.ends ? up.map(link => wire(k, link.index, cut(link)))
+    const style = link => 'plain' + (cut(link) ? ' failed' : '') + (isWire(link.a, link.b) ? ' wired' : '')
+    const lines = run.ends ? up.map(link => wire(k, link.index, cut(link) && 'failed'))
       : [...new Set(up.map(style))].map(name => shape('path', {class: name, d: segments(up.filter(link => style(link) === name), at)}))
     wires.replaceChildren(...lines, shape('path', {class: 'arrows', d: arrowheads(up.filter(link => link.oneWay), at, run.arrow)}))
   }
@@ -107,6 +132,7 @@ function view(run, id) {
       if (!k) wires.replaceChildren(...whole)
       else if (map) drawField(k, up || [], dead, faults)
       else drawLinks(k, links, dead)
+      if (!map && run.ends) markFailures(k || run.n)
       if (showStores) showStores(k, at)
       drawCopies(k)
       const adversaries = new Set(run.order?.filter((_, i) => nodes[i].matches('.liar'))), blocked = new Set()
