@@ -128,7 +128,10 @@ func smallBuiltIns(t *testing.T) (all []*scenarios.Scenario) {
 }
 
 // TestSabotage breaks passing scenarios in known ways. The cause should name the break,
-// and undoing the break should repair the shrunk scenario.
+// and undoing the break should repair the shrunk scenario. It plants the listed mistakes, and scores random
+// faults, adversaries and settings, of which 90 % must be right. For more of those, run
+//
+//	go test -tags full ./scenarios/campaign -run Sabotage/random -v -breaks 45 -breaks.seed N
 func TestSabotage(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()

@@ -60,8 +60,8 @@ func TestNamesInDocs(t *testing.T) {
 	}
 }
 
-func TestArchitectureListsEveryLibrary(t *testing.T) {
-	_, section, _ := strings.Cut(readText(t, "docs/dev/architecture.md"), "\n## Libraries\n")
+func TestDecisionsListEveryLibrary(t *testing.T) {
+	_, section, _ := strings.Cut(readText(t, "docs/dev/decisions.md"), "\n## Libraries\n")
 	direct := regexp.MustCompile(`(?m)^\t(?:github\.com/)?(\S+?)(?:/v\d+)? v\S+$`).FindAllStringSubmatch(readText(t, "go.mod"), -1)
 	require.NotEmpty(t, direct)
 	for _, m := range direct {

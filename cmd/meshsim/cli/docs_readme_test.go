@@ -53,12 +53,12 @@ func TestExamplesSurviveGeneratedFaults(t *testing.T) {
 	runCommand(t, dir, "meshsim fuzz trust.toml --faults --runs "+testsize.Pick("1", "2")+allOracles+" | grep -o '^"+passed+"'", passed)
 }
 
-// readmeExample returns a new folder with the README's reroute.toml.
+// readmeExample returns a new folder with the README's scenarios.
 func readmeExample(t *testing.T) string {
 	dir := t.TempDir()
 	for _, block := range fence.FindAllStringSubmatch(read(t, repository+"README.md"), -1) {
-		if block[1] == "toml" {
-			require.NoError(t, os.WriteFile(filepath.Join(dir, "reroute.toml"), []byte(block[2]), 0o666))
+		if name := fileName.FindStringSubmatch(block[2]); name != nil {
+			require.NoError(t, os.WriteFile(filepath.Join(dir, name[1]), []byte(block[2]), 0o666))
 		}
 	}
 	return dir

@@ -256,6 +256,16 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`routing.max_hops=3`, `routing.dead_interval=20s`, `fault[0].nodes=["n1","n4"]`,
 				`fault=[{kind="isolate",nodes="n2",at="28s"}]`},
 		},
+		"all block the liar": {
+			breaks: []string{`knowledge.facts[0].known_by=["n0..n2","n5"]`},
+		},
+		"nobody else is blocked": {
+			breaks: []string{`knowledge.facts[0]={id="charter",domain="mesh",known_by={all_but=["n2"]},wrong_at=["n2"]}`},
+		},
+		"the whole chat arrives": {
+			breaks: []string{`session.enabled=false`, `session.max_queue=2`},
+			diesAt: 50 * time.Second,
+		},
 	},
 	"scenarios/library/turncoat.toml": {
 		"routes recover": {
@@ -334,8 +344,17 @@ var recipeCases = map[string]map[string]recipeCase{
 	},
 	"docs/howto-network.md": {
 		"failover": {
+			with:   `fault=[{name="failure",kind="crash",nodes="farm",at="20s"}]`,
 			dead:   `fault=[{name="failure",kind="isolate",nodes="*",at="0s"}]`,
 			breaks: []string{`fault[0].nodes=tower`, `routing.max_hops=2`},
+		},
+		"the backup carries the traffic": {
+			with:   `fault=[{name="failure",kind="partition",groups=[["clinic"],["ridge"]],at="20s"}]`,
+			dead:   `fault=[{kind="isolate",nodes="*",at="0s"}]`,
+			diesAt: 38 * time.Second,
+			breaks: []string{`links=[{from="farm",to="clinic",loss="45%"}]`, `links=[{between=["farm","clinic"],corrupt="45%"}]`,
+				`links=[{between=["farm","clinic"],bandwidth="15kbit/s"}]`},
+			passes: []string{`fault=[] links=[{between=["farm","clinic"],latency="50ms",loss="45%"}]`},
 		},
 	},
 	"docs/howto-radio.md": {

@@ -18,10 +18,10 @@ var recipeSeeds = flag.String("recipe-seeds", "2", "seeds for each recipe's nigh
 // nightlyNeed matches a setting that a recipe's text asks for.
 var nightlyNeed = regexp.MustCompile("`(fuzz\\.\\w+ = [^`]+)`")
 
-// nightlyPartner matches another recipe that the text asks for.
-var nightlyPartner = regexp.MustCompile(`add the recipe "([^"]+)"`)
+// lackDeliveryCheck lists the recipes that get the warning undelivered on their own, as the page's introduction says.
+var lackDeliveryCheck = []string{"no message runs out of hops", "no message is delivered twice", "nothing is accepted without consent"}
 
-// Each recipe gets only what its own text on the page says that it needs.
+// Each recipe gets only what the page says that it needs.
 func TestRecipesInTheNightlyJob(t *testing.T) {
 	testsize.FullOnly(t)
 	const unsuitable = "This recipe doesn't suit generated faults, because"
@@ -38,8 +38,8 @@ func TestRecipesInTheNightlyJob(t *testing.T) {
 			c := recipeCases[recipesPage][name]
 			require.NotEmpty(t, c.breaks, "see TestRecipesAllHaveCases")
 			text := c.scenario(r)
-			if partner := nightlyPartner.FindStringSubmatch(advice); partner != nil {
-				text += recipes[partner[1]].text
+			if slices.Contains(lackDeliveryCheck, name) {
+				text += recipes["99 % of messages arrive"].text
 			}
 			if c.recurring != "" {
 				require.Contains(t, advice, "must recur")

@@ -64,17 +64,17 @@ func (a *app) root() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "meshsim",
 		Short: "A deterministic simulator for trust-aware mesh networks",
-		Long: `meshsim simulates a mesh network on a virtual clock and checks the expectations
-of a scenario. The same scenario, seed and engine version always produce the same
-run, so every failure can be reproduced.
+		Long: `meshsim is a deterministic simulator of mesh networks. Their nodes shake hands,
+route messages over several hops, learn whom to trust, and talk over sessions,
+while links lose packets, networks split, nodes crash and peers lie.
+
+A scenario is one TOML file with expectations. The same scenario, seed and engine
+version always produce the same run, so every failure can be reproduced.
 
 There are three ways to run many seeds:
   run --seeds  measures one scenario: its pass rate and the spread of each metric
   sweep        compares settings, with confidence intervals, tables and charts
   fuzz         looks for bugs with extra checks, and shrinks the failures it finds
-
-Most flags have an environment variable: MESHSIM_SOME_FLAG sets --some-flag. The
-command line takes precedence. MESHSIM_RUNS applies only to fuzz.
 
 Exit status:
   0    passed
@@ -83,8 +83,11 @@ Exit status:
   3    not deterministic
   4    vacuous: a check was never exercised, or stayed unknown
   5    internal error
-  130  interrupted`,
-		Example: `  meshsim run abilene-partition          # run a built-in scenario
+  130  interrupted
+
+Most flags have an environment variable: MESHSIM_SOME_FLAG sets --some-flag. The
+command line takes precedence. MESHSIM_RUNS applies only to fuzz.`,
+		Example: `  meshsim run turncoat                   # run a built-in scenario
   meshsim scenario new my.toml           # create a starter scenario
   meshsim run my.toml --seed 7 --json    # print the result as JSON`,
 		SilenceUsage:      true,

@@ -7,10 +7,17 @@
 // scenario at a time that the caller chooses.
 //
 // Draw and CloseUp keep their released scenarios, so newer keys are drawn by [Draft.UpToLatest], which campaigns call.
-// With users' code they call [Draft.AnyVersion], which stops at version 4.
+// About 30 % of their scenarios have version 5. With users' nodes or oracles they call [Draft.AnyVersion], which
+// stops at version 4, is unpaced, and never uses claims_overflow = "fair".
 //
 // A covering design over a table of factors ensures that any 100 consecutive seeds have every
-// feasible pair of optional features in some scenario.
+// feasible pair of optional features in some scenario. They also have every pair of the features' keywords, such as
+// a queue policy and a strategy, except some pairs with a radio preset. The eight RarePresets occur once each.
+//
+// At least 11 of these seeds have a full-size large scenario: 40 to 50 nodes, which run on after the last fault for as
+// long as their strategy needs to converge on lossless links. A campaign cuts other large scenarios off at 40,000 events,
+// and gives them fewer comparison runs above 8,000. A full-size one gets fewer above 50,000. Every 50th seed is
+// exempt, and so are users' scenarios, nodes and oracles.
 //
 // Generated scenarios are valid by construction, so an invalid one causes a panic. A scenario
 // depends only on its seed. Each feature has its own random stream, so that a new key does not

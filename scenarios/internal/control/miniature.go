@@ -89,7 +89,8 @@ func hasMiniatures(mesh *scenarios.Mesh, size int) bool {
 	return 3*size <= len(mesh.Nodes) && len(mesh.Nodes) <= maxNodes
 }
 
-// miniatures returns the candidates, the most promising first.
+// miniatures returns the candidates, the most promising first. Merging keeps detours but shortens paths, so a failure
+// that needs its real paths falls through to alongRoutes. Radio meshes aren't merged.
 func (c *Search) miniatures() (all []Miniature) {
 	mesh, err := c.Scenario.Mesh()
 	if err != nil {
