@@ -263,7 +263,7 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`knowledge.facts[0]={id="charter",domain="mesh",known_by={all_but=["n2"]},wrong_at=["n2"]}`},
 		},
 		"the whole chat arrives": {
-			breaks: []string{`session.enabled=false`, `session.max_queue=2`},
+			breaks: []string{`session.enabled=false`, `session.window=2 session.max_queue=2 session.overflow=drop_newest`},
 			diesAt: 50 * time.Second,
 		},
 	},
