@@ -22,10 +22,11 @@ action = [{ kind = "block", node = "n1", peer = "n2", at = "3s" }]
 `
 		blocksOrigin = `handshake.auto = "all"
 action = [{ kind = "block", node = "n2", peer = "n0", at = "3s" }]`
-		linkState = "routing.strategy = 'link_state'\n"
-		sessions  = "session.enabled = true\n"
-		arrives   = "traffic.availability == 1"
-		block     = "n1 blocked n2 at 3s"
+		linkState      = "routing.strategy = 'link_state'\n"
+		quickLinkState = linkState + "routing.dead_interval = '3s'\n"
+		sessions       = "session.enabled = true\n"
+		arrives        = "traffic.availability == 1"
+		block          = "n1 blocked n2 at 3s"
 	)
 	for name, c := range map[string]struct{ scenario, condition, want, not string }{
 		"link state":      {line + blocks + linkState, arrives, "no_route at n0, because " + block, "session"},
@@ -34,6 +35,17 @@ action = [{ kind = "block", node = "n2", peer = "n0", at = "3s" }]`
 		"route check":     {ring + blocksOrigin, "route('n0', 'n3').up", "links of n1: n2 blocked n0 at 3s", "cut the route"},
 		"failed detour":   {ring + blocks + linkState + `fault = [{ kind = "crash", nodes = "n5", at = "4s" }]`, "route('n0', 'n3').up", block, "session"},
 		"cut in any case": {line + blocks + linkState + `fault = [{ kind = "link_down", links = ["n2<->n3"], at = "4s" }]`, arrives, "no_route", block},
+		"silently cut detour": {
+			ring + blocks + quickLinkState + `fault = [{ kind = "partition", groups = [["n5"], ["n4"]], at = "1s" }]`,
+			arrives, "no_route at n0, because " + block, "session",
+		},
+		"silently cut in any case": {
+			line + blocks + linkState + `fault = [{ kind = "partition", groups = [["n2"], ["n3"]], at = "4s" }]`, arrives, "no_route", block,
+		},
+		"healed cut": {
+			line + blocks + linkState + `fault = [{ kind = "partition", groups = [["n2"], ["n3"]], at = "4s", until = "5s" }]`,
+			arrives, "because " + block, "session",
+		},
 		"liar on the shortest path": {`version = 5
 duration = "12s"
 topology = { kind = "ring", nodes = 5 }

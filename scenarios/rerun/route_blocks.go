@@ -10,6 +10,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/split"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -20,6 +21,7 @@ type nodePair = [2]sim.NodeID
 type blockFinder struct {
 	names      []string
 	neighbours func() [][]sim.NodeID // nil if the scenario is unknown
+	severs     func(fault string, from, to sim.NodeID) bool
 
 	// These strategies don't route around a block.
 	isShortestPath bool
@@ -28,6 +30,7 @@ type blockFinder struct {
 	since     map[nodePair]clock.Time // the blocks in force, by node and peer
 	linksDown map[nodePair]bool
 	nodesDown map[sim.NodeID]bool
+	faults    []string // the active ones, since a partition cuts its links without an event
 
 	causes map[stoppedRoute]string // a cache, until any of the above changes
 	atDrop map[uint64]string       // by number of the event
@@ -49,6 +52,7 @@ func (f *blockFinder) readScenario(p *RecordedRun, staticRoutes map[nodePair]sim
 	isBuiltIn := code.NewPolicy == nil && code.NewNode == nil
 	f.isShortestPath = isBuiltIn && cmp.Or(p.Scenario.Routing.Strategy, "shortest_path") == "shortest_path"
 	f.staticRoutes = staticRoutes
+	f.severs = split.Severs(p.Scenario)
 	f.neighbours = sync.OnceValue(func() [][]sim.NodeID {
 		all := make([][]sim.NodeID, len(f.names))
 		if m, err := p.Scenario.Mesh(); err == nil { // otherwise its run reports the error
@@ -67,6 +71,10 @@ func (f *blockFinder) observe(e *trace.Event) {
 		f.since[pair] = e.T
 	case e.Kind == trace.TrustUpdated && e.From == blocked && e.To != blocked:
 		delete(f.since, pair)
+	case e.Kind == trace.FaultBegin:
+		f.faults = append(f.faults, e.Name)
+	case e.Kind == trace.FaultEnd:
+		f.faults = slices.DeleteFunc(f.faults, func(name string) bool { return name == e.Name })
 	case e.Kind == trace.LinkDown, e.Kind == trace.LinkUp:
 		f.linksDown[pair] = e.Kind == trace.LinkDown
 	case e.Kind == trace.NodeDown, e.Kind == trace.NodeUp:
@@ -187,7 +195,8 @@ func (f *blockFinder) search(start sim.NodeID, allows func(from, to sim.NodeID) 
 }
 
 func (f *blockFinder) isUp(from, to sim.NodeID) bool {
-	return !f.linksDown[nodePair{from, to}] && !f.nodesDown[to]
+	isCut := slices.ContainsFunc(f.faults, func(fault string) bool { return f.severs(fault, from, to) })
+	return !isCut && !f.linksDown[nodePair{from, to}] && !f.nodesDown[to]
 }
 
 // onHop returns the blocks that stop a route's messages on one link.
