@@ -92,7 +92,8 @@ func (s sample) namesNodes(i, j int) bool {
 func (s sample) possibleEnds(mayBeNumbers bool) (columns []int) {
 	for i := range s.columns {
 		isValue := s.header != nil && (s.header[i] == "" || quantities[meaningOf(ofLink, s.header[i]).key].unit != nil)
-		if !isValue && !s.isDetail(i) && (mayBeNumbers || !s.isNumeric(i)) {
+		hasNames := mayBeNumbers || !s.isNumeric(i)
+		if hasNames && !isValue && !s.isDetail(i) {
 			columns = append(columns, i)
 		}
 	}

@@ -144,7 +144,8 @@ func (g guessedEnds) advice() string {
 func (g guessedEnds) refusal() string {
 	detail := slices.IndexFunc(g.taken[:], g.isDetail)
 	better, found := g.betterEnds()
-	if detail < 0 || !found || g.likeness(g.taken) > 0 || g.likeness(better) <= 0 {
+	onlyOthersShareNames := found && g.likeness(g.taken) <= 0 && g.likeness(better) > 0
+	if detail < 0 || !onlyOthersShareNames {
 		return ""
 	}
 	for _, column := range better {

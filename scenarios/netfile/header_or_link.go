@@ -24,6 +24,7 @@ type headerEvidence struct {
 
 func (t *Table) headerEvidence() (e headerEvidence) {
 	a, b := t.Header[t.Places[0]], t.Header[t.Places[1]]
+	inHeader := func(name string) bool { return name == a || name == b }
 	above := map[string]bool{}
 	for row := range t.all() {
 		source, target := t.cell(row, 0), t.cell(row, 1)
@@ -35,7 +36,7 @@ func (t *Table) headerEvidence() (e headerEvidence) {
 		if t.Repeats(row) {
 			continue
 		}
-		e.endRecurs = e.endRecurs || source == a || source == b || target == a || target == b
+		e.endRecurs = e.endRecurs || inHeader(source) || inHeader(target)
 		e.stemRecurs = e.stemRecurs || stem(source) == stem(a) || stem(target) == stem(a)
 		e.linkRecurs = e.linkRecurs || source == a && target == b
 		for i, title := range t.Header {
@@ -75,14 +76,16 @@ func (t *Table) checkHeader(assume *Assumptions) (isLink, mayBeLink bool) {
 		return false, false
 	}
 	e := t.headerEvidence()
+	resemblesLink := e.followsLink || e.hasValue
 	switch {
-	case e.hasTitle || e.linkRecurs && !e.followsLink && !e.hasValue:
+	case e.hasTitle || e.linkRecurs && !resemblesLink:
 		return false, false
 	case !isSeries:
-		return false, e.endRecurs && (e.followsLink || e.hasValue)
+		return false, e.endRecurs && resemblesLink
 	}
 	hasKnownEnds := e.endRecurs && !e.linkRecurs
-	return e.followsLink && e.stemRecurs || hasKnownEnds && e.hasValue, e.stemRecurs
+	continuesSeries := e.followsLink && e.stemRecurs
+	return continuesSeries || hasKnownEnds && e.hasValue, e.stemRecurs
 }
 
 // stem returns what the names of a series have in common, such as site for siteA and siteB.
@@ -116,7 +119,8 @@ func (t *Table) lettersAreLink() bool {
 func (t *Table) hasHeaderAbove(rules *Rules) bool {
 	return slices.ContainsFunc(endPairsOf(t.text), func(pair [2]string) bool {
 		other := readHeader(t.text, endColumns(pair), &rules.Assume, rules.Suggest)
-		return len(pair[0]) > 1 && other.Header != nil && other.Problem == nil && other.from < t.from
+		namesEnds := other.Header != nil && other.Problem == nil
+		return namesEnds && len(pair[0]) > 1 && other.from < t.from
 	})
 }
 

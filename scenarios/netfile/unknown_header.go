@@ -90,7 +90,8 @@ func (t *Table) useUnknownHeader() (line int) {
 	}
 	ends := t.likelyEnds(header)
 	copy(t.Places, ends)
-	t.noteEnds("unknown_header", header.Line, "has an unknown header; assuming that columns %d and %d are source and target, and ignoring any others")
+	t.noteEnds("unknown_header", header.Line,
+		"has an unknown header; assuming that columns %d and %d are source and target, and ignoring any others")
 	return header.Line
 }
 

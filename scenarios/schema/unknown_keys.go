@@ -61,13 +61,14 @@ func (s *schema) intendedKeys(m map[string]any, chosen reflect.Type, missing []*
 	if f := s.kindField(); f != nil { // those of other kinds get another message
 		unknown = slices.DeleteFunc(unknown, func(key string) bool { return len(kindsWith(f.Type, key)) > 0 })
 	}
+	hasOnePairing := len(unknown) == 1 && len(missing) == 1 && missing[0].Type == reflect.TypeFor[string]()
 	for _, key := range unknown[:min(len(unknown), MaxProblems)] {
 		near := suggest.Word(key, s.Keys(chosen))
 		if rewriteHint(key, s.Keys(chosen)) != "" { // that hint names no missing key
 			continue
 		}
 		_, isText := m[key].(string)
-		isOnlyChoice := near == "" && isText && len(unknown) == 1 && len(missing) == 1 && missing[0].Type == reflect.TypeFor[string]()
+		isOnlyChoice := near == "" && isText && hasOnePairing
 		if i := slices.IndexFunc(missing, func(f *Field) bool { return f.Key == near || isOnlyChoice }); i >= 0 {
 			meant[key] = missing[i]
 		}

@@ -59,7 +59,8 @@ func (row *csvRow) guessed(mistake, guess, column, message string) {
 func (row *csvRow) count(sort string, p netfile.Problem) {
 	if row.notes == nil {
 		row.Put(schema.Problem{
-			File: row.file, Line: row.line, Key: p.Key, Value: row.show(p.Key), Message: p.Message, Warning: true, Mistake: p.Mistake, Guess: p.Guess,
+			File: row.file, Line: row.line, Key: p.Key, Value: row.show(p.Key), Message: p.Message, Warning: true,
+			Mistake: p.Mistake, Guess: p.Guess,
 		})
 		return
 	}

@@ -144,7 +144,8 @@ func (p *printer) sessions(s *trace.SessionSummary) {
 	}
 	p.Rows("sessions", joinParts(", ", human.Count(s.Opened)+" opened", unlessZero("%s closed", s.Closed),
 		pluralUnlessZero("%s", s.Reconnects, "reconnect"), console.Plural(s.Retransmits, "retransmission"), pluralUnlessZero("%s", s.Overflow, "queue overflow"),
-		pluralUnlessZero("%s left in sessions that ended (including control messages)", s.Lost, "message"), pluralUnlessZero("%s stalled", s.Stalled, "message")))
+		pluralUnlessZero("%s left in sessions that ended (including control messages)", s.Lost, "message"),
+		pluralUnlessZero("%s stalled", s.Stalled, "message")))
 }
 
 // stores prints the work and the load of the nodes' stores, if there are any.

@@ -18,7 +18,8 @@ func (c *Search) isFix(t Trial) bool {
 func (c *Search) isCostly(t Trial) bool {
 	freesLiars := 2*t.Caught < c.Original.Caught && !c.isAboutTrust()
 	givesUp := c.DropsTraffic(t) || c.harmsTrust(t) || c.disablesSessions(t) || freesLiars
-	return givesUp || c.hidesOverload(t) || c.renamesLoss(t) || c.merelyAvoidsAttacker(t)
+	evades := c.renamesLoss(t) || c.merelyAvoidsAttacker(t)
+	return givesUp || evades || c.hidesOverload(t)
 }
 
 // DropsTraffic reports whether a repair costs over a tenth of the deliveries, or any by a new shortage

@@ -6,7 +6,7 @@ import (
 	"meshsim/scenarios"
 )
 
-// symptoms are how a run loses messages.
+// symptoms describe how a run loses messages.
 type symptoms struct {
 	mainLoss             string
 	outOfHops, oversized bool
