@@ -220,14 +220,16 @@ type overload struct {
 	bits float64 // highest load, in bits per second
 	load float64 // highest load, relative to the bandwidth
 
-	ofTrust bool // facts and claims are most of the load when the overload begins
+	lasts   schema.Duration // in total
+	ofTrust bool            // facts and claims are most of the load when the overload begins
 }
 
 // overloads returns all overloaded transmitters, the worst first.
 func (v *Survey) overloads() (all []overload) {
 	const tolerance = 1e-9 // rounding errors of sums
 	now, trust, line := 0.0, 0.0, -1
-	for _, o := range v.Offers() {
+	offers := v.Offers()
+	for i, o := range offers {
 		if o.Line != line {
 			now, trust, line = 0, 0, o.Line
 		}
@@ -243,7 +245,10 @@ func (v *Survey) overloads() (all []overload) {
 		if n := len(all); n > 0 && all[n-1].line == line {
 			all[n-1].bits, all[n-1].load = max(all[n-1].bits, now), max(all[n-1].load, load)
 		} else {
-			all = append(all, overload{line, now, load, 2*trust > now})
+			all = append(all, overload{line: line, bits: now, load: load, ofTrust: 2*trust > now})
+		}
+		if i+1 < len(offers) && offers[i+1].Line == line {
+			all[len(all)-1].lasts += offers[i+1].at - o.at
 		}
 	}
 	slices.SortStableFunc(all, func(a, b overload) int { return -cmp.Compare(a.load, b.load) })
@@ -251,7 +256,7 @@ func (v *Survey) overloads() (all []overload) {
 }
 
 // OverloadedQueues returns the queues of the links, uplinks and downlinks whose load exceeds their bandwidth,
-// by the name of their transmitter. It returns nil for an invalid scenario.
+// by the name of their transmitter. It omits bursts, which are what queues are for. It returns nil for an invalid scenario.
 func OverloadedQueues(s *schema.Scenario) map[string]schema.QueueSize {
 	m, err := Runnable(s, nil)
 	if err != nil {
@@ -264,6 +269,9 @@ func OverloadedQueues(s *schema.Scenario) map[string]schema.QueueSize {
 	v.Run()
 	queues := map[string]schema.QueueSize{}
 	for _, o := range v.overloads() {
+		if isBurst := o.lasts < s.Duration/10; isBurst {
+			continue
+		}
 		name, _, _ := v.transmitterName(o.line)
 		queues[name] = v.transmitter(o.line).Queue
 	}

@@ -110,3 +110,21 @@ func TestOwnNodesAreJudged(t *testing.T) {
 		assert.Equal(t, want == "oracle recovers", strings.Contains(string(compared), `failure = "expectation recovers"`))
 	}
 }
+
+func TestShrinkingWithAProgramKeepsTheFix(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	s, err := scenarios.LoadBytes(fmt.Appendf(nil, `version = 5
+duration = "1s"
+topology = { kind = "ring", nodes = 5 }
+node = [{ id = "n2", exec = [%q, "none"] }]
+routing.max_hops = 2
+traffic = [{ from = "n0", to = "n2", interval = "200ms" }]
+fault = [{ kind = "crash", nodes = "n1", at = "100ms" }]
+expect = [{ at_end = "traffic.out_of_hops == 0" }]`, os.Args[0]), "own.toml")
+	require.NoError(t, err)
+	small, err := campaign.Shrinker{Attempts: 10}.Shrink(s)
+	require.NoError(t, err)
+	require.NotNil(t, small.Repair.Fix)
+	assert.Equal(t, "routing.max_hops", small.Repair.Fix.Causes[0].Name)
+}

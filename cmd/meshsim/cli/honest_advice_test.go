@@ -27,6 +27,7 @@ type adviceCase struct {
 
 var adviceCases = []adviceCase{
 	{name: "aloha", correction: "radio.access=csma", forbidden: "radio.capture radio.collisions"},
+	{name: "burst", correction: "link.queue=64", forbidden: "session.enabled link.bandwidth"},
 	{name: "clock", correction: "node[*].clock_offset=0s", forbidden: "trust.timestamp_window"},
 	{name: "duty", correction: "radio.preset=medium_fast", forbidden: "radio.duty_cycle"},
 	{name: "hidden", correction: "routing.max_hops=10 session.mtu=1000", forbidden: "link.mtu session.enabled"},
@@ -38,6 +39,7 @@ var adviceCases = []adviceCase{
 	{name: "queue", correction: "link.queue=unlimited", forbidden: "session.enabled link.bandwidth"},
 	{name: "sessions", correction: "session.max_queue=32", forbidden: "session.enabled"},
 	{name: "silent", correction: "routing.strategy=link_state", forbidden: "flood routing.silent_breaks"},
+	{name: "slow-detour", correction: "routing.dead_interval=10s routing.max_hops=5", forbidden: "f1 routing.strategy"},
 	{name: "strict", correction: "routing.strategy=link_state", forbidden: "trust.strikes handshake.auto flood"},
 	{name: "window", correction: "session.window=256", forbidden: "session.enabled link.latency"},
 
@@ -59,7 +61,7 @@ func TestAdviceIsHonest(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			switch c.name {
 			case "queue": // quick
-			case "hole", "page", "sessions", "timeout":
+			case "burst", "hole", "page", "sessions", "slow-detour", "timeout":
 				testsize.FullOnly(t)
 			default:
 				testsize.ExtraExample(t)

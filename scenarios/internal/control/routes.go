@@ -38,7 +38,7 @@ func (c *Search) alongRoutes(s *scenarios.Scenario, end time.Duration) *Miniatur
 	return m
 }
 
-// routedPairs returns the pairs of nodes that the expectation names, and the ends of the flows that have few.
+// routedPairs returns the pairs of nodes that the expectation names or that run programs, and the ends of the flows that have few.
 func (c *Search) routedPairs(s *scenarios.Scenario, mesh *scenarios.Mesh) (pairs [][2]sim.NodeID) {
 	add := func(sources, destinations []sim.NodeID) {
 		if len(pairs)+len(sources)*len(destinations) > maxRoutedPairs {
@@ -52,6 +52,15 @@ func (c *Search) routedPairs(s *scenarios.Scenario, mesh *scenarios.Mesh) (pairs
 	}
 	if named := nodesIn(c.Target.Expr, mesh); len(named) > 1 {
 		add(named[:1], named[1:])
+	}
+	var withPrograms []string
+	for _, n := range s.Nodes {
+		if len(n.Exec) > 0 {
+			withPrograms = append(withPrograms, n.ID)
+		}
+	}
+	if nodes := mesh.Named(withPrograms); len(nodes) > 1 {
+		add(nodes[:1], nodes[1:])
 	}
 	for _, t := range s.Traffic {
 		if t.To.How == schema.ToNodes {
