@@ -35,6 +35,8 @@ action = [{ kind = "block", node = "n2", peer = "n0", at = "3s" }]`
 		"route check":     {ring + blocksOrigin, "route('n0', 'n3').up", "links of n1: n2 blocked n0 at 3s", "cut the route"},
 		"failed detour":   {ring + blocks + linkState + `fault = [{ kind = "crash", nodes = "n5", at = "4s" }]`, "route('n0', 'n3').up", block, "session"},
 		"cut in any case": {line + blocks + linkState + `fault = [{ kind = "link_down", links = ["n2<->n3"], at = "4s" }]`, arrives, "no_route", block},
+		"long detour":     {ring + blocks + linkState + "routing.max_hops = 3", arrives, "hop_limit at n4, because " + block, "session"},
+		"too far anyway":  {ring + blocks + linkState + "routing.max_hops = 2", arrives, "hop_limit at n5", block},
 		"silently cut detour": {
 			ring + blocks + quickLinkState + `fault = [{ kind = "partition", groups = [["n5"], ["n4"]], at = "1s" }]`,
 			arrives, "no_route at n0, because " + block, "session",

@@ -10,6 +10,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/delivery"
 	"meshsim/internal/results/split"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -32,8 +33,9 @@ type blockFinder struct {
 	nodesDown map[sim.NodeID]bool
 	faults    []string // the active ones, since a partition cuts its links without an event
 
-	causes map[stoppedRoute]string // a cache, until any of the above changes
-	atDrop map[uint64]string       // by number of the event
+	causes  map[stoppedRoute]string // a cache, until any of the above changes
+	detours map[stoppedRoute]detour // likewise
+	atDrop  map[uint64]string       // by number of the event
 }
 
 // stoppedRoute is a route that ends at a node before its destination.
@@ -42,7 +44,7 @@ type stoppedRoute struct{ origin, end, destination sim.NodeID }
 func newBlockFinder(names []string) *blockFinder {
 	return &blockFinder{
 		names: names, since: map[nodePair]clock.Time{}, linksDown: map[nodePair]bool{}, nodesDown: map[sim.NodeID]bool{},
-		causes: map[stoppedRoute]string{}, atDrop: map[uint64]string{},
+		causes: map[stoppedRoute]string{}, detours: map[stoppedRoute]detour{}, atDrop: map[uint64]string{},
 	}
 }
 
@@ -89,6 +91,7 @@ func (f *blockFinder) observe(e *trace.Event) {
 		return
 	}
 	clear(f.causes)
+	clear(f.detours)
 }
 
 func isBlock(e *trace.Event) bool {
@@ -101,6 +104,8 @@ func (f *blockFinder) noteDrop(e *trace.Event) {
 	switch e.Reason {
 	case trace.Blocked:
 		cause = f.describe(f.inForce(nodePair{e.Node, e.Origin}, nodePair{e.Node, e.Peer}, nodePair{e.Node, e.Destination}))
+	case trace.HopLimit:
+		cause = f.causeOfDetour(stoppedRoute{e.Origin, e.Origin, e.Destination}, int(delivery.Hops(e)))
 	case trace.NoRoute:
 		route := stoppedRoute{e.Origin, e.Node, e.Destination}
 		if cause = f.causeOf(route); cause == "" && e.Destination >= 0 {
@@ -128,22 +133,49 @@ func (f *blockFinder) causeOf(r stoppedRoute) string {
 
 // cutting returns the blocks on the edge of what a message can still reach, if its destination lies behind them.
 func (f *blockFinder) cutting(r stoppedRoute) (blocks []nodePair) {
-	reached := f.search(r.end, func(from, to sim.NodeID) bool { return len(f.onHop(r, from, to)) == 0 })
-	if reached[r.destination] {
+	tree := f.searchAroundBlocks(r)
+	if tree.reaches(r.destination) {
 		return nil
 	}
-	isBeyond := func(_, to sim.NodeID) bool { return !reached[to] }
-	for from := range sim.NodeID(len(reached)) {
-		if !reached[from] {
+	isBeyond := func(_, to sim.NodeID) bool { return !tree.reaches(to) }
+	for from := range sim.NodeID(len(tree)) {
+		if !tree.reaches(from) {
 			continue
 		}
 		for _, to := range f.neighbours()[from] {
-			if !reached[to] {
+			if !tree.reaches(to) {
 				blocks = append(blocks, f.onUsefulHop(r, from, to, isBeyond)...)
 			}
 		}
 	}
 	return blocks
+}
+
+// detour is the effect of blocks on the fewest hops of a route.
+type detour struct {
+	hopsWithout, hopsWith int
+	blocks                string
+}
+
+// causeOfDetour says who blocked whom and when, or returns "" unless only blocks make a route exceed the hop limit.
+func (f *blockFinder) causeOfDetour(r stoppedRoute, limit int) string {
+	if f.neighbours == nil || r.end < 0 || r.destination < 0 {
+		return ""
+	}
+	d, isKnown := f.detours[r]
+	if !isKnown {
+		direct := f.search(r.end, func(_, _ sim.NodeID) bool { return true }).hopsTo(r.destination)
+		var blocks []nodePair
+		for _, hop := range direct {
+			blocks = append(blocks, f.onHop(r, hop[0], hop[1])...)
+		}
+		d = detour{len(direct), len(f.searchAroundBlocks(r).hopsTo(r.destination)), f.describe(blocks)}
+		f.detours[r] = d
+	}
+	if d.hopsWithout <= limit && limit < d.hopsWith {
+		return d.blocks
+	}
+	return ""
 }
 
 // ofNextHop returns the blocks that can explain why a node has no route despite a detour.
@@ -180,18 +212,36 @@ func (f *blockFinder) explain(r stoppedRoute) []string {
 	return nil
 }
 
-// search returns, by node, whether the allowed links that are up lead there from start.
-func (f *blockFinder) search(start sim.NodeID, allows func(from, to sim.NodeID) bool) []bool {
-	reached := make([]bool, len(f.names))
-	reached[start] = true
+// searchTree has, by node, its predecessor on a path with the fewest hops. The start is its own predecessor.
+type searchTree []sim.NodeID
+
+func (t searchTree) reaches(n sim.NodeID) bool { return t[n] != sim.NoNode }
+
+// hopsTo returns the links that lead to a node, the last first. It returns nil if there is no path.
+func (t searchTree) hopsTo(n sim.NodeID) (hops []nodePair) {
+	for ; t.reaches(n) && t[n] != n; n = t[n] {
+		hops = append(hops, nodePair{t[n], n})
+	}
+	return hops
+}
+
+// search follows the allowed links that are up.
+func (f *blockFinder) search(start sim.NodeID, allows func(from, to sim.NodeID) bool) searchTree {
+	tree := slices.Repeat(searchTree{sim.NoNode}, len(f.names))
+	tree[start] = start
 	for queue := []sim.NodeID{start}; len(queue) > 0; queue = queue[1:] {
 		for _, to := range f.neighbours()[queue[0]] {
-			if !reached[to] && f.isUp(queue[0], to) && allows(queue[0], to) {
-				reached[to], queue = true, append(queue, to)
+			if !tree.reaches(to) && f.isUp(queue[0], to) && allows(queue[0], to) {
+				tree[to], queue = queue[0], append(queue, to)
 			}
 		}
 	}
-	return reached
+	return tree
+}
+
+// searchAroundBlocks follows the links that a route's messages can take from its end.
+func (f *blockFinder) searchAroundBlocks(r stoppedRoute) searchTree {
+	return f.search(r.end, func(from, to sim.NodeID) bool { return len(f.onHop(r, from, to)) == 0 })
 }
 
 func (f *blockFinder) isUp(from, to sim.NodeID) bool {
@@ -207,7 +257,7 @@ func (f *blockFinder) onHop(r stoppedRoute, from, to sim.NodeID) []nodePair {
 // onUsefulHop is like onHop, but returns nil unless the link is up, and allowed links lead on to the destination.
 func (f *blockFinder) onUsefulHop(r stoppedRoute, from, to sim.NodeID, allows func(from, to sim.NodeID) bool) []nodePair {
 	blocks := f.onHop(r, from, to)
-	if len(blocks) > 0 && f.isUp(from, to) && f.search(to, allows)[r.destination] {
+	if len(blocks) > 0 && f.isUp(from, to) && f.search(to, allows).reaches(r.destination) {
 		return blocks
 	}
 	return nil
