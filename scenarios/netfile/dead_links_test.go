@@ -50,7 +50,10 @@ func TestStatusOfLinks(t *testing.T) {
 		{"inactive", CSV, table + "INACTIVE", "", off},
 		{"as a switch says it", CSV, table + "administratively down", "", off},
 		{"a boolean", JSON, `[{"source":"x","target":"y","status":false}]`, "", off},
-		{"GeoJSON", JSON, `{"type":"FeatureCollection","features":[{"type":"Feature","properties":{"source":"x","target":"y","status":"off"},
+		{"an object", JSON, `[{"source":"x","target":"y","status":{"value":"disabled"}}]`, "", off},
+		{"an object without a value", JSON, `[{"source":"x","target":"y","status":{}}]`, link, "neither up nor down"},
+		{"GeoJSON", JSON, `{"type":"FeatureCollection","features":[{"type":"Feature",
+			"properties":{"source":"x","target":"y","status":"off"},
 			"geometry":{"type":"LineString","coordinates":[[8,47],[8.1,47]]}}]}`, "", off},
 	})
 	for status, note := range map[string]string{"down": "nothing arrives", "disabled": off} {

@@ -19,9 +19,9 @@ type sample struct {
 
 // sampleFrom returns the rows from a line on. The first of them is the header, if the table has one.
 func (t *Table) sampleFrom(line int, hasHeader bool) (s sample) {
-	const maxColumns, maxLines = 64, 200
+	const maxColumns, maxCells = 64, 100_000 // up to this size, the order of the rows doesn't affect the advice
 	for row := range t.all() {
-		if row.Line > line+maxLines {
+		if (row.Line-line)*len(s.columns) > maxCells {
 			break
 		}
 		if row.Line < line {
@@ -116,9 +116,14 @@ func (s sample) assumption(ends [2]int) string {
 		return slices.ContainsFunc(others, func(other string) bool { return spelled(other) == spelled(s.header[end]) })
 	}
 	if s.header == nil || slices.ContainsFunc(ends[:], isRepeated) {
-		names := slices.Repeat([]string{"comment"}, max(ends[0], ends[1])+1)
+		names := slices.Repeat([]string{"comment"}, max(ends[0]+1, ends[1]+1, len(s.header)))
+		for i, title := range s.header { // the new names replace the whole header
+			if title != "" && !isRepeated(i) && !strings.ContainsAny(title, ",;|=") {
+				names[i] = title
+			}
+		}
 		names[ends[0]], names[ends[1]] = "source", "target"
-		return "--assume columns=" + strings.Join(names, ",")
+		return "--assume " + shell.Quote("columns="+strings.Join(names, ","))
 	}
 	return "--assume " + shell.Quote(s.header[ends[0]]+"=source") + " --assume " + shell.Quote(s.header[ends[1]]+"=target")
 }
@@ -141,12 +146,18 @@ func (s sample) title(column int) string {
 
 // likenessOfEnds scores two columns by the names that they share. Numbers count less, and no node links to itself.
 func likenessOfEnds(a, b []string) (score int) {
+	uncounted := make(map[string]bool, len(b))
+	for _, name := range b {
+		uncounted[name] = true
+	}
 	for row, name := range a {
+		isShared := uncounted[name]
+		delete(uncounted, name)
 		switch {
 		case name == "":
 		case name == b[row]:
 			score -= 2
-		case slices.Contains(a[:row], name) || !slices.Contains(b, name):
+		case !isShared:
 		case isMeasurement(name):
 			score++
 		default:

@@ -38,7 +38,7 @@ func (t *Table) guessedEndsOf(headerLine int) (g guessedEnds) {
 func (t *Table) looksLikeHeader(first Row) bool {
 	words := map[string]bool{}
 	for _, cell := range first.Cells {
-		if valueCell.MatchString(cell) {
+		if isMeasurement(cell) {
 			return false
 		}
 		words[namePattern(cell)] = !IsNothing(cell)
@@ -46,8 +46,10 @@ func (t *Table) looksLikeHeader(first Row) bool {
 	hasLinks := false
 	for row := range t.all() {
 		if row.Line > first.Line && !slices.Equal(row.Cells, first.Cells) {
-			if slices.ContainsFunc(row.Cells, func(cell string) bool { return words[namePattern(cell)] }) {
-				return false
+			for i, cell := range row.Cells {
+				if words[namePattern(cell)] || isValueLike(cellAt(first, i), cell) {
+					return false
+				}
 			}
 			hasLinks = true
 		}
@@ -61,7 +63,7 @@ func (t *Table) hasRowLikeHeader() bool {
 	lineOf := map[string]int{} // the only line that has a word
 	isOrdinary := map[int]bool{}
 	for row := range t.Rows() {
-		isOrdinary[row.Line] = t.emptyEnd(row) != "" || slices.ContainsFunc(row.Cells, valueCell.MatchString)
+		isOrdinary[row.Line] = t.emptyEnd(row) != "" || slices.ContainsFunc(row.Cells, isMeasurement)
 		for _, cell := range row.Cells {
 			if IsNothing(cell) || isMeasurement(cell) {
 				continue
@@ -136,7 +138,7 @@ func (g guessedEnds) advice() string {
 	case g.header == nil: // the warning already says how to name further columns
 		return text
 	}
-	return text + " (" + g.recipe() + " names other ends)"
+	return text + " (" + g.recipe() + " names the ends, and reads all other columns)"
 }
 
 // refusal returns why the ends are certainly wrong, or "". Shared names alone don't prove that, because
@@ -151,8 +153,9 @@ func (g guessedEnds) refusal() string {
 	for _, column := range better {
 		if !slices.Contains(g.taken[:], column) && slices.ContainsFunc(spell(g.header[column]), namesNodeColumn) {
 			const format = "has no known header for the ends of its links; by position they would be %s and %s, " +
-				"but %s describes a device (%s names the ends of the links)"
-			return fmt.Sprintf(format, g.title(g.taken[0]), g.title(g.taken[1]), g.title(g.taken[detail]), g.assumption(better))
+				"but %s seldom names a node (%s names the ends of the links; if it does, write %s)"
+			source, target := g.title(g.taken[0]), g.title(g.taken[1])
+			return fmt.Sprintf(format, source, target, g.title(g.taken[detail]), g.assumption(better), g.assumption(g.taken))
 		}
 	}
 	return ""

@@ -163,10 +163,10 @@ func TestGuessedEndsMustAgreeWithTheCells(t *testing.T) {
 	for name, c := range map[string]struct{ text, links, says, corrected string }{
 		"a role is no end": {
 			"Device,Role,Port,Peer Device\nc1,spine,e1,t1\nc2,spine,e1,t1\nt1,leaf,e2,c3",
-			"", `"Role" describes a device`, "c1 t1; c2 t1; c3 t1",
+			"", `"Role" seldom names a node`, "c1 t1; c2 t1; c3 t1",
 		},
 		"a port is no end": {
-			"Device,Port,Peer,Speed\nc1,e1,t1,1Gbit/s\nt1,e2,c2,1Gbit/s", "", `"Port" describes a device`, "c1 t1; c2 t1",
+			"Device,Port,Peer,Speed\nc1,e1,t1,1Gbit/s\nt1,e2,c2,1Gbit/s", "", `"Port" seldom names a node`, "c1 t1; c2 t1",
 		},
 		"a port may be a harbour": {
 			"Ship,Port,Escort,km\nada,rome,bea,5\nbea,rome,ada,7", "ada rome; bea rome", `first link is "ada" to "rome"`, "ada bea",
@@ -195,10 +195,26 @@ func TestGuessedEndsMustAgreeWithTheCells(t *testing.T) {
 		"an index of pandas":            {",Here,There\n0,p,q\n1,q,r", "n0 p; n1 q", `"Here" and "There"`, "p q; q r"},
 		"an equals sign":                {"Von,Nach=Ziel\np,q\nq,r", "Nach=Ziel Von; p q; q r", "may be a header", "p q; q r"},
 		"another status":                {"source,target,Link Status\np,q,disabled", "p q", "--assume Link_Status=status", ""},
-		"a repeated header":             {"Device,Port,Device,Speed\nc1,e1,t1,1Gbit/s\nt1,e2,c2,1Gbit/s", "", "describes a device", "c1 t1; c2 t1"},
+		"a repeated header":             {"Device,Port,Device,Speed\nc1,e1,t1,1Gbit/s\nt1,e2,c2,1Gbit/s", "", "seldom names a node", "c1 t1; c2 t1"},
 		"types of both ends": {
 			"Type,Node,Peer Type,Peer\nspine,s1,leaf,l1\nleaf,l1,spine,s1", "", "--assume Node=source --assume Peer=target", "",
 		},
+		"a title with a digit":               {"site1,site2,5GHz\nsite1,site3,yes\nsite3,site2,no", "site1 site3; site2 site3", "5GHz", ""},
+		"a title with a digit above numbers": {"site1,site2,5GHz\nsite1,site3,36\nsite3,site2,40", "site1 site3; site2 site3", "5GHz", ""},
+		"an unknown header with a digit":     {"Von,Nach,5GHz\np,q,yes\nq,r,no", "Nach Von; p q; q r", "may be a header", "p q; q r"},
+		"a series with two digits":           {"node10,node11\nnode1,node2\nnode11,node12", "node1 node2; node10 node11; node11 node12", "is a link", ""},
+		"a header between links":             {"gw,sw\nhost1,host2\nsw,fw", "fw sw", "this line is the header", "fw sw; gw sw; host1 host2"},
+
+		"a status under an unknown header": {"Von,Nach,km,Status\np,q,1,up\nq,r,2,disabled", "p q", "switched off", ""},
+		"a status makes a header":          {"Von,Nach,Status\np,q,up\nq,r,disabled", "p q", "switched off", ""},
+		"a status and a link like a header": {
+			"Von,Nach,latency_ms,status\nnode2,node3,4,up\nnode1,node2,5,up\nnode3,node1,6,off", "node1 node2; node2 node3", "columns 1 and 2 are source and target; ", "",
+		},
+		"a status and a total loss": {"source,target,loss,status\np,q,0%,up\nq,r,100%,disabled", "p q", "switched off", ""},
+		"a status after repeated headers": {
+			"Device,Port,Device,Port,status\nc1,e1,t1,e4,up\nt1,e2,c2,e5,disabled", "", "seldom names a node", "c1 t1",
+		},
+
 		"a header and its link":  {"node1,node2,Owner\nnode2,node3,x\nnode1,node2,x\nnode3,node1,y", triangle, "Owner", ""},
 		"a node named source":    {"source,target,2020\nsource,p,1", "p source", "2020", ""},
 		"a header above letters": {"From Device,From Port,To Device,To Port\na,e0,b,e0\nb,e1,c,e0", "a b; b c", "From Port", ""},
@@ -230,9 +246,12 @@ func TestAShortAndAFullName(t *testing.T) {
 }
 
 func TestPlainTablesGetNoDoubt(t *testing.T) {
-	for _, text := range []string{"node1,node2,km\nnode1,node3,5\nnode3,node2,4", "1,2,3\n2,3,1\n4,3,2\n5,1,4"} {
+	for _, text := range []string{
+		"node1,node2,km\nnode1,node3,5\nnode3,node2,4", "1,2,3\n2,3,1\n4,3,2\n5,1,4", "a,b,owner\n1,2,x\n2,3,y",
+		"node1,node2,status\nnode1,node3,up\nnode3,node2,up", "source,target,status\np,q,up\np,q,disabled",
+	} {
 		_, messages := pairsRead(text)
-		assert.NotRegexp(t, "is the header|look more like", messages, text)
+		assert.NotRegexp(t, "is the header|look more like|failed measurements", messages, text)
 	}
 }
 

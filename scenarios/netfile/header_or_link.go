@@ -55,17 +55,26 @@ func (e *headerEvidence) compare(title, cell string) {
 	title = width.Narrow.String(title)
 	switch {
 	case IsNothing(title) || IsTimeout(title) || IsNothing(cell):
-	case title == cell, valueCell.MatchString(title) && !year.MatchString(title):
+	case title == cell:
 		e.hasValue = true
+	case valueCell.MatchString(title) && !year.MatchString(title):
+		e.hasValue = e.hasValue || isValueLike(title, cell)
 	case isMeasurement(cell) && !(year.MatchString(title) && year.MatchString(cell)):
 		e.hasTitle = true
 	}
 }
 
+// isValueLike reports whether a text is a value of the same sort as another cell of its column. A header such as
+// 5GHz starts with a digit too, but stands above words or bare numbers.
+func isValueLike(text, other string) bool {
+	bothHaveUnits := valueCell.MatchString(text) && valueCell.MatchString(other) && !isNumber(other)
+	return isMeasurement(text) || bothHaveUnits
+}
+
 // checkHeader reports whether a header that names both ends is a link, or else may be one.
 func (t *Table) checkHeader(assume *Assumptions) (isLink, mayBeLink bool) {
 	namesValue := func(cell string) bool { return quantities[meaningOf(ofLink, assume.renamed(cell)).key].unit != nil }
-	if len(assume.Columns) > 0 || slices.ContainsFunc(t.Header, namesValue) {
+	if len(assume.Columns) > 0 || slices.ContainsFunc(t.Header, namesValue) || slices.ContainsFunc(t.Header, assume.namesStatus) {
 		return false, false
 	}
 	a, b := t.Header[t.Places[0]], t.Header[t.Places[1]]
@@ -84,12 +93,18 @@ func (t *Table) checkHeader(assume *Assumptions) (isLink, mayBeLink bool) {
 		return false, e.endRecurs && resemblesLink
 	}
 	hasKnownEnds := e.endRecurs && !e.linkRecurs
+	mayBeLink = e.stemRecurs || e.followsLink
 	continuesSeries := e.followsLink && e.stemRecurs
-	return continuesSeries || hasKnownEnds && e.hasValue, e.stemRecurs
+	return continuesSeries || hasKnownEnds && e.hasValue, mayBeLink
 }
 
-// stem returns what the names of a series have in common, such as site for siteA and siteB.
-func stem(name string) string { return name[:max(len(name)-1, 0)] }
+// stem is the same for the names of a series, such as siteA and siteB, or node1 and node12.
+func stem(name string) string {
+	if pattern := namePattern(name); strings.HasSuffix(pattern, "0") {
+		return pattern
+	}
+	return name[:max(len(name)-1, 0)] + "a"
+}
 
 func (t *Table) headerHasNumber() bool {
 	return slices.ContainsFunc(t.Header, func(cell string) bool { return isNumber(strings.TrimRightFunc(cell, isOfUnit)) })

@@ -83,15 +83,25 @@ func (t *Table) skipReplacedHeader() {
 }
 
 // useUnknownHeader chooses the ends of links by the header of a table that seemed to have none. It returns its line, or 0.
-func (t *Table) useUnknownHeader() (line int) {
+func (t *Table) useUnknownHeader(assume *Assumptions) (line int) {
 	header, found := t.wordsAboveNumbers()
+	for first := range t.Rows() {
+		if slices.IndexFunc(first.Cells, assume.namesStatus) >= 2 { // further left, it may be a node
+			header, found = Row{Line: first.Line, Cells: slices.Clone(first.Cells)}, true
+		}
+		break
+	}
 	if !found {
 		return 0
 	}
 	ends := t.likelyEnds(header)
 	copy(t.Places, ends)
-	t.noteEnds("unknown_header", header.Line,
-		"has an unknown header; assuming that columns %d and %d are source and target, and ignoring any others")
+	message := "has an unknown header; assuming that columns %d and %d are source and target, and ignoring any others"
+	if status := slices.IndexFunc(header.Cells, assume.namesStatus); status >= 0 && !slices.Contains(ends, status) {
+		t.Columns, t.Places = append(endColumns(endWords[0]), Column{Name: header.Cells[status]}), append(ends, status)
+		message += " but the status"
+	}
+	t.noteEnds("unknown_header", header.Line, message)
 	return header.Line
 }
 
