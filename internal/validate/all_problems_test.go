@@ -162,8 +162,9 @@ x.toml:28: expect[4].always = "link.losss < 2": column N: unknown name link.loss
 		`x.toml:6: topology.Nodes = 9: is not a key (did you mean "nodes"?); allowed: kind nodes
 x.toml:10: traffic[0].from = "x9": is not a node`},
 	{"nodes that are no tables", "node = [\"a\", \"b\"]\n" + scenariotest.Ring + scenariotest.Messages + "rate = \"1/s\"\nfrom = \"a\"\n",
-		`x.toml:1: node[0] = "a": is a string; allowed: a table [node]
-x.toml:1: node[1] = "b": is a string; allowed: a table [node]`},
+		`x.toml:1: node[0] = "a": is a string; allowed: a table with the keys id key kind address label capabilities anchors ` +
+			`lat lon x y uplink downlink start clock_offset clock_drift_ppm exec mode go disk params command env files restart output ` +
+			`client setup store radio power gain role max_hops`},
 	{"a node that has no place", scenariotest.Ring + "[[node]]\nid = \"n7\"\n" + scenariotest.Messages + "rate = \"1/s\"\nfrom = [\"n7\", \"x9\"]\n",
 		`x.toml:7: node[0].id = "n7": is not a node of this topology (did you mean "n0"?); allowed: n0 … n4, or 5 entries that name them all
 x.toml:11: traffic[0].from[1] = "x9": is not a node`},

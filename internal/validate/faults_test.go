@@ -27,9 +27,9 @@ func TestBadPoliciesAndFaults(t *testing.T) {
 		{"policy behind an uplink", "[link]\nbandwidth = \"1Mbit/s\"\nqueue_policy = \"codel\"\n[[node]]\nid = \"n3\"\nuplink = \"1Mbit/s\"\n", `x.toml:8: link.queue_policy = "codel": can't be combined with the uplink of n3; allowed: drop_tail`},
 		{"no set", linkFault + "\"link_set\"\n", `x.toml:6: fault[0].set: is missing; allowed: a table [set]`},
 		{"empty set", linkFault + "\"link_set\"\nset = {}\n", `x.toml:10: fault[0].set: is empty; allowed: ` + wantValues},
-		{"set that is no table", linkFault + "\"link_set\"\nset = \"5%\"\n", `x.toml:10: fault[0].set = "5%": is a string; allowed: a table [set]`},
+		{"set that is no table", linkFault + "\"link_set\"\nset = \"5%\"\n", `x.toml:10: fault[0].set = "5%": is a string; allowed: a table with the keys ` + wantValues},
 		{"key of set", linkFault + "\"link_set\"\nset = { los = \"5%\" }\n", `x.toml:10: fault[0].set.los = "5%": is not a key (did you mean "loss"?); allowed: ` + wantValues},
-		{"policy in set", linkFault + "\"link_set\"\nset = { queue_policy = \"codel\" }\n", `x.toml:10: fault[0].set.queue_policy = "codel": is not a key (did you mean link.queue_policy or queue_policy in [[links]]?); allowed: ` + wantValues},
+		{"policy in set", linkFault + "\"link_set\"\nset = { queue_policy = \"codel\" }\n", `x.toml:10: fault[0].set.queue_policy = "codel": is not a key (did you mean link.queue_policy?); allowed: ` + wantValues},
 		{"values of set, all at once", linkFault + "\"link_set\"\n[fault.set]\nloss = 5\nlatency = \"x\"\nmtu = 0\n", `x.toml:11: fault[0].set.loss = 5: has no unit; allowed: a percentage such as "1.5%"
 x.toml:12: fault[0].set.latency = "x": does not begin with a number; allowed: a duration such as "20ms", or { KIND = … }, where KIND is one of ` + scenariotest.LatencyKinds + `
 x.toml:13: fault[0].set.mtu = 0: is out of range; allowed: 1 … 1073741824`},

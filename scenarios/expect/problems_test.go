@@ -49,6 +49,10 @@ func TestProblems(t *testing.T) {
 		{Spec{Form: AtEnd, Expr: "node('A').up"}, "at_end: column 6: no node 'A' (did you mean a?)"},
 		{Spec{Form: AtEnd, Expr: "route('a').up"}, "at_end: column 1: route takes 2 arguments, not 1"},
 		{Spec{Form: AtEnd, Expr: "route('a', 'b')"}, "at_end: column 1: route(…) needs a field: write route(…).up"},
+		{
+			Spec{Form: AtEnd, Expr: "trust('a', 'b').blocked"},
+			"at_end: column 17: trust(…) has no fields; it is one of [unknown probing trusted blocked], so write trust(…) == 'blocked'",
+		},
 		{Spec{Form: AtEnd, Expr: "node('a').down"}, "at_end: column 11: node(…) has no such field, only up, traffic"},
 		{Spec{Form: AtEnd, Expr: "fault('splat').active"}, "at_end: column 7: no fault 'splat' (did you mean split?)"},
 		{Spec{Form: AtEnd, Expr: "traffic.latency_ns.max < '40 mss'"}, "at_end: column 26: '40 mss' is neither a duration such as '40ms' nor a percentage such as '1%'"},

@@ -147,7 +147,7 @@ func (d decoder) kind(key string, raw any, f *Field) reflect.Type {
 	near := suggest.Word(name, f.Enum)
 	hint := suggest.Hint(near)
 	if near == "" {
-		hint = d.hintElsewhere(name, "")
+		hint = didYouMean(d.usagesOfKind(name))
 	}
 	d.Add(key, raw, "is not known%s; allowed: %s", hint, f.Want())
 	return KindType(f.Type, near)
@@ -161,18 +161,7 @@ func (d decoder) field(path string, raw any, f *Field, v reflect.Value) {
 	if IsTable(f.Type) {
 		m, ok := raw.(map[string]any)
 		if !ok {
-			want := f.Want()
-			if _, isSwitch := raw.(bool); isSwitch { // as in handshake = true, which needs one of the keys
-				want += " with the keys " + strings.Join(Schemas[f.Type].Keys(nil), " ")
-			}
-			hint := ""
-			if word, isText := raw.(string); isText && path == f.Key { // as in routing = "link_state"
-				hint = d.hintElsewhere(word, "")
-			}
-			d.Add(path, raw, "is %s%s; allowed: %s", typeName(raw), hint, want)
-			for _, inner := range Schemas[f.Type].Fields {
-				d.touch(JoinKey(path, inner.Key))
-			}
+			d.noTable(path, raw, f.Type)
 			return
 		}
 		d.table(path, m, v)
@@ -183,12 +172,28 @@ func (d decoder) field(path string, raw any, f *Field, v reflect.Value) {
 		if m, ok := raw.(map[string]any); ok && IsTable(f.Type.Elem()) {
 			d.table(path, m, value.Elem())
 			v.Set(value)
+		} else if IsTable(f.Type.Elem()) {
+			d.noTable(path, raw, f.Type.Elem())
 		} else if d.value(path, raw, f, value.Elem()) {
 			v.Set(value)
 		}
 		return
 	}
 	d.value(path, raw, f, v)
+}
+
+// noTable reports a value that stands in place of a table.
+func (d decoder) noTable(path string, raw any, table reflect.Type) {
+	keys := strings.Join(Schemas[table].Keys(nil), " ")
+	d.Add(path, raw, "is %s%s; allowed: a table with the keys %s", typeName(raw), didYouMean(d.usagesInstead(path, raw)), keys)
+	d.touchKeys(path, table)
+}
+
+// touchKeys keeps later checks from reporting the keys of an invalid table as missing.
+func (d decoder) touchKeys(path string, table reflect.Type) {
+	for _, f := range Schemas[table].Fields {
+		d.touch(JoinKey(path, f.Key))
+	}
 }
 
 // value decodes anything but a table, and reports whether it is valid.
@@ -204,6 +209,9 @@ func (d decoder) value(path string, raw any, f *Field, v reflect.Value) bool {
 		if err != nil {
 			if f.bytes || len(f.Enum) > 0 {
 				c.Want = f.Want()
+			}
+			if _, isList := asList(raw); isList && path == "topology.nodes" {
+				c.Want += ownNetworkHint
 			}
 			d.Add(path, raw, "%s", c.Explain(err))
 			return false
@@ -255,7 +263,7 @@ func (d decoder) list(path string, raw any, f *Field, v reflect.Value) bool {
 	}
 	elements, ok := asList(raw)
 	if !ok {
-		d.Add(path, raw, "is %s; allowed: %s", typeName(raw), f.Want())
+		d.Add(path, raw, "is %s%s; allowed: %s", typeName(raw), didYouMean(d.usagesInstead(path, raw)), f.Want())
 		return false
 	}
 	if len(elements) == 0 && !f.keepZero {
@@ -274,7 +282,15 @@ func (d decoder) list(path string, raw any, f *Field, v reflect.Value) bool {
 	}
 	list := reflect.MakeSlice(v.Type(), len(elements), len(elements))
 	element := Field{Key: f.Key, Type: v.Type().Elem()}
+	hasBareEntry := false // a list of names or pairs instead of tables is one mistake
 	for i, raw := range elements {
+		if _, isTable := raw.(map[string]any); !isTable && IsTable(element.Type) {
+			if hasBareEntry {
+				d.touchKeys(ElementPath(path, i), element.Type)
+				continue
+			}
+			hasBareEntry = true
+		}
 		d.field(ElementPath(path, i), raw, &element, list.Index(i))
 	}
 	v.Set(list)

@@ -19,6 +19,10 @@ var rewrites = []struct{ key, beside, advice string }{
 	{"count", "behaviour", "write nodes = { random = N }"},
 }
 
+// ownNetworkHint answers names or links in [topology].
+const ownNetworkHint = ` (for your own nodes and links, write only topology.kind = "links", ` +
+	`and links = [{ between = ["a", "b"] }] at the top level)`
+
 func rewriteHint(key string, allowed []string) string {
 	for _, r := range rewrites {
 		if r.key == key && slices.Contains(allowed, r.beside) {
@@ -51,8 +55,8 @@ func (s *schema) unknownKeysOf(m map[string]any, chosen reflect.Type) []string {
 	})
 }
 
-// intendedKeys returns the missing keys that unknown ones stand for. An unknown key does if it resembles one,
-// or if it is the only unknown key and has a text, and only a name or path is missing. Numbers would fit by accident.
+// intendedKeys returns the missing keys that unknown ones may stand for. An unknown key does if it resembles one,
+// or if it is the only unknown key, and the only missing one accepts its value.
 func (s *schema) intendedKeys(m map[string]any, chosen reflect.Type, missing []*Field) map[string]*Field {
 	if len(missing) == 0 {
 		return nil
@@ -61,19 +65,38 @@ func (s *schema) intendedKeys(m map[string]any, chosen reflect.Type, missing []*
 	if f := s.kindField(); f != nil { // those of other kinds get another message
 		unknown = slices.DeleteFunc(unknown, func(key string) bool { return len(kindsWith(f.Type, key)) > 0 })
 	}
-	hasOnePairing := len(unknown) == 1 && len(missing) == 1 && missing[0].Type == reflect.TypeFor[string]()
+	hasOnePairing := len(unknown) == 1 && len(missing) == 1
 	for _, key := range unknown[:min(len(unknown), MaxProblems)] {
 		near := suggest.Word(key, s.Keys(chosen))
 		if rewriteHint(key, s.Keys(chosen)) != "" { // that hint names no missing key
 			continue
 		}
-		_, isText := m[key].(string)
-		isOnlyChoice := near == "" && isText && hasOnePairing
+		isOnlyChoice := near == "" && hasOnePairing && missing[0].accepts(m[key])
 		if i := slices.IndexFunc(missing, func(f *Field) bool { return f.Key == near || isOnlyChoice }); i >= 0 {
 			meant[key] = missing[i]
 		}
 	}
 	return meant
+}
+
+// onlyKeyFor returns the only key of a table that accepts a value, if it is unset, or else "". It ignores the keys
+// that take any text, and bare numbers and booleans, which would fit by accident.
+func (s *schema) onlyKeyFor(raw any, m map[string]any) string {
+	_, isText := raw.(string)
+	if _, isList := raw.([]any); !isText && !isList {
+		return ""
+	}
+	var keys []string
+	for _, f := range s.Fields {
+		takesAnyText := isText && f.accepts("any_text")
+		if !takesAnyText && f.accepts(raw) {
+			keys = append(keys, f.Key)
+		}
+	}
+	if len(keys) != 1 || m[keys[0]] != nil {
+		return ""
+	}
+	return keys[0]
 }
 
 // unknownKeys reports the keys of m that the table does not have. meant is the result of intendedKeys.
@@ -91,18 +114,32 @@ func (d decoder) unknownKeys(path string, m map[string]any, s *schema, chosen re
 			d.Add(full, m[key], "applies only to %s %s%s; allowed: %s",
 				kindField.Key, strings.Join(others, ", "), rewriteHint(key, allowed), strings.Join(allowed, " "))
 		default:
-			near := suggest.Word(key, allowed)
-			if f := meant[key]; f != nil {
-				near = f.Key
-			}
-			d.unknownKey(path, key, near, m, s, allowed)
+			d.unknownKey(path, key, m, s, allowed, meant[key])
 		}
 	}
 }
 
+// directions returns the hint for an unknown key that resembles none in its table, and the key there that it may
+// stand for, if any. missing is its result of intendedKeys.
+func (d decoder) directions(path, key string, m map[string]any, s *schema, missing *Field) (hint, near string) {
+	elsewhere := d.usagesOfKey(path, key, m[key])
+	switch {
+	case missing != nil:
+		return didYouMean(append([]string{"the missing " + Quote(missing.Key)}, elsewhere...)), missing.Key
+	case elsewhere != nil || len(d.Problems) >= MaxProblems:
+		return didYouMean(elsewhere), ""
+	}
+	near = s.onlyKeyFor(m[key], m)
+	return suggest.Hint(near), near
+}
+
 // unknownKey reports one unknown key. If the key exists only because overrides such as
-// --set created it, each of those overrides is reported instead. near is the likely key, or "".
-func (d decoder) unknownKey(path, key, near string, m map[string]any, s *schema, allowed []string) {
+// --set created it, each of those overrides is reported instead.
+func (d decoder) unknownKey(path, key string, m map[string]any, s *schema, allowed []string, missing *Field) {
+	near, directions := suggest.Word(key, allowed), ""
+	if near == "" && rewriteHint(key, allowed) == "" {
+		directions, near = d.directions(path, key, m, s, missing)
+	}
 	full, value := JoinKey(path, key), m[key]
 	wrong := []string{full}
 	if _, inText := d.Src.Lines[full]; !inText {
@@ -111,14 +148,12 @@ func (d decoder) unknownKey(path, key, near string, m map[string]any, s *schema,
 		}
 	}
 	for _, k := range wrong {
-		rest, hint := k[len(full):], ""
-		if near != "" {
+		rest, hint := k[len(full):], directions
+		if near != "" && directions == "" {
 			hint = suggest.Hint(near + rest)
-		} else {
-			hint = d.hintElsewhere(key, path)
 		}
 		if full == "topology.links" {
-			hint = " (write [[links]] entries at the top level)"
+			hint = ownNetworkHint
 		}
 		if rest != "" {
 			value = d.Src.Set[k].value

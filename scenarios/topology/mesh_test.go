@@ -302,5 +302,5 @@ func TestHintsForOwnLinks(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, fmt.Sprint(warnings), `"shop1..shop6": looks like a set of nodes`)
 	_, err = scenariotest.Parse(head + "topology." + links)
-	assert.ErrorContains(t, err, "write [[links]] entries")
+	assert.ErrorContains(t, err, "}] at the top level")
 }

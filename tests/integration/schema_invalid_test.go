@@ -69,7 +69,8 @@ x.toml:10: traffic[0].size = 1048577: is too large for a reflection; allowed: up
 	{"word not in the list", scenariotest.Ring + "[routing]\nstrategy = \"ospf\"\n", `x.toml:7: routing.strategy = "ospf": is not known (did you mean "link_state"?); allowed: direct flood gossip shortest_path static link_state distance_vector adaptive managed_flood epidemic spray_and_wait prophet contact_graph`},
 	{"near word", scenariotest.Ring + "[routing]\nstrategy = \"flod\"\n", `x.toml:7: routing.strategy = "flod": is not known (did you mean "flood"?); allowed: direct flood gossip shortest_path static link_state distance_vector adaptive managed_flood epidemic spray_and_wait prophet contact_graph`},
 	{"table for a value", scenariotest.Ring + "[link.loss]\na = 1\n", `x.toml:6: link.loss = {…}: is a table; allowed: a percentage such as "1.5%"`},
-	{"value for a table", "link = 3\n" + scenariotest.Ring, `x.toml:1: link = 3: is an integer; allowed: a table [link]`},
+	{"value for a table", "link = 3\n" + scenariotest.Ring, `x.toml:1: link = 3: is an integer; allowed: a table with the keys ` +
+		`latency loss burst_loss bandwidth queue queue_policy duplicate reorder corrupt mtu header fifo zero_latency geo`},
 	{"table for tables", scenariotest.Ring + "[traffic]\nkind = \"messages\"\n", `x.toml:6: traffic = {…}: is a table; allowed: tables [[traffic]]`},
 	{"number among strings", scenariotest.Ring + "[[node]]\nid = \"n1\"\ncapabilities = [\"a\",\n 3]\n", `x.toml:9: node[0].capabilities[1] = 3: is an integer; allowed: a string`},
 	{"duplicate node ids", scenariotest.Ring + "[[node]]\nid = \"n1\"\n[[node]]\nid = \"n1\"\n", `x.toml:9: node[1].id = "n1": is already used by node[0]; names must be unique`},
