@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"meshsim/internal/core/metricdef"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -77,16 +78,23 @@ func (r *Results) slowestNotes() (notes []string) {
 		if !metricdef.IsTook(m.name) {
 			continue
 		}
-		longest, note := 0.0, ""
+		longest, note, untimed := 0.0, "", 0
 		for _, p := range r.Points {
 			for i, run := range p.Runs {
-				if took, known := m.value(run); known && took > longest {
+				switch took, known := m.value(run); {
+				case !known:
+					untimed++
+				case took > longest:
 					longest, note = took, r.describeTime(m, p.Values, p.Seeds[i], run)
 				}
 			}
 		}
-		if note != "" {
-			notes = append(notes, note)
+		if note == "" {
+			continue
+		}
+		notes = append(notes, note)
+		if untimed > 0 {
+			notes = append(notes, "That omits "+human.PlainPlural(untimed, "run", "runs")+" in which the expectation was not met.")
 		}
 	}
 	return notes
