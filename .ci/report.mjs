@@ -76,14 +76,18 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.svg'))) {
   await close(page, 'the slider moves')
 }
 
-for (const [address, failed, apart] of [['cut.html', 1, 'n4'], ['cut.html#at=700ms', 1, 'n0'], ['cut.html#at=1500ms', 0, ''], ['plan.html#at=2s', 0, '']]) {
+for (const [address, failed, apart] of [
+  ['cut.html', 1, 'n4'], ['cut.html#at=700ms', 1, 'n0'], ['cut.html#at=1500ms', 0, ''], ['plan.html#at=2s', 0, ''], ['cut-trust.html', 1, 'n4'],
+]) {
   const page = await open(address)
   const weights = kind => page.locator(`.wires>g${kind}`).evaluateAll(all =>
     all.map(link => parseFloat(getComputedStyle(link.querySelector('line')).strokeWidth) * getComputedStyle(link).opacity))
   const bold = await weights('.failed'), others = await weights(':not(.failed)')
   assert.equal(bold.length, failed)
   assert(Math.min(...bold) > Math.max(...others), 'a working link is more visible than a failed one')
-  assert.equal((await page.locator('.spots .apart title').allTextContents()).join(), apart)
+  const ringed = await page.locator('.spots .n').evaluateAll(all =>
+    all.filter(node => parseFloat(getComputedStyle(node.children[1]).strokeWidth) > 4).map(node => node.children[0].textContent.match(/\w+/)[0]))
+  assert.equal(ringed.join(), apart)
   await close(page, address + ': failed links and the nodes that they cut off stand out')
 }
 
