@@ -8,4 +8,6 @@
 //
 //	go run ./scenarios/campaign/plants --only hop_limit   # find, shrink and explain it; without --only, all bugs
 //	MESHSIM_PLANTED=hop_limit go run ./tests/planted run ./cmd/meshsim fuzz
+//
+// The first command fails if the fuzzer misses a bug.
 package planted
