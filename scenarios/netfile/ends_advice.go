@@ -109,16 +109,18 @@ func (s sample) isNumeric(column int) bool {
 	return !slices.ContainsFunc(s.columns[column], func(cell string) bool { return !IsNothing(cell) && !isMeasurement(cell) })
 }
 
+// isRepeated reports whether another column has the same header.
+func (s sample) isRepeated(column int) bool {
+	others := slices.Delete(slices.Clone(s.header), column, column+1)
+	return slices.ContainsFunc(others, func(other string) bool { return spelled(other) == spelled(s.header[column]) })
+}
+
 // assumption returns the options that make two columns the ends.
 func (s sample) assumption(ends [2]int) string {
-	isRepeated := func(end int) bool {
-		others := slices.Delete(slices.Clone(s.header), end, end+1)
-		return slices.ContainsFunc(others, func(other string) bool { return spelled(other) == spelled(s.header[end]) })
-	}
-	if s.header == nil || slices.ContainsFunc(ends[:], isRepeated) {
+	if s.header == nil || slices.ContainsFunc(ends[:], s.isRepeated) {
 		names := slices.Repeat([]string{"comment"}, max(ends[0]+1, ends[1]+1, len(s.header)))
 		for i, title := range s.header { // the new names replace the whole header
-			if title != "" && !isRepeated(i) && !strings.ContainsAny(title, ",;|=") {
+			if title != "" && !s.isRepeated(i) && !strings.ContainsAny(title, ",;|=") {
 				names[i] = title
 			}
 		}
@@ -140,6 +142,9 @@ func (s sample) recipe() string {
 func (s sample) title(column int) string {
 	if s.header == nil {
 		return fmt.Sprintf("column %d", column+1)
+	}
+	if s.isRepeated(column) {
+		return fmt.Sprintf("%q in column %d", shorten(s.header[column]), column+1)
 	}
 	return fmt.Sprintf("%q", shorten(s.header[column]))
 }

@@ -12,6 +12,9 @@ type guessedEnds struct {
 	sample
 	taken       [2]int
 	readsHeader bool // the first row is read as a link, although it looks like a header
+
+	better    [2]int // see betterEnds
+	hasBetter bool
 }
 
 // guessedEndsOf samples such a table. headerLine is that of the header that it skips, or 0.
@@ -47,7 +50,9 @@ func (t *Table) looksLikeHeader(first Row) bool {
 	for row := range t.all() {
 		if row.Line > first.Line && !slices.Equal(row.Cells, first.Cells) {
 			for i, cell := range row.Cells {
-				if words[namePattern(cell)] || isValueLike(cellAt(first, i), cell) {
+				// A title such as 5GHz starts with a digit too, but stands above words or plain measurements.
+				areValues := valueCell.MatchString(cellAt(first, i)) && valueCell.MatchString(cell) && !isMeasurement(cell)
+				if areValues || words[namePattern(cell)] {
 					return false
 				}
 			}
@@ -83,8 +88,8 @@ func (t *Table) hasRowLikeHeader() bool {
 // table doesn't accept a misread one. It must not depend on the order of the rows.
 func (g guessedEnds) guess(t *Table, skipsHeader bool) string {
 	guess := fmt.Sprintf("columns_%d_%d", g.taken[0]+1, g.taken[1]+1)
-	if better, found := g.betterEnds(); found {
-		return fmt.Sprintf("%s_despite_%d_%d", guess, better[0]+1, better[1]+1)
+	if g.hasBetter {
+		return fmt.Sprintf("%s_despite_%d_%d", guess, g.better[0]+1, g.better[1]+1)
 	}
 	if !skipsHeader && t.hasRowLikeHeader() {
 		return guess + "_despite_odd_row"
@@ -128,11 +133,10 @@ func (g guessedEnds) likeness(ends [2]int) int {
 // advice shows how the table is read, and gives the options for the other reading.
 func (g guessedEnds) advice() string {
 	text := "; the first link is " + g.firstLink()
-	better, hasBetter := g.betterEnds()
 	switch {
-	case hasBetter:
+	case g.hasBetter:
 		const format = "%s, but %s and %s look more like the ends (%s reads them)"
-		return fmt.Sprintf(format, text, g.title(better[0]), g.title(better[1]), g.assumption(better))
+		return fmt.Sprintf(format, text, g.title(g.better[0]), g.title(g.better[1]), g.assumption(g.better))
 	case g.readsHeader:
 		return text + ", although that line may be a header (" + g.assumption(g.taken) + " reads it as one)"
 	case g.header == nil: // the warning already says how to name further columns
@@ -145,17 +149,16 @@ func (g guessedEnds) advice() string {
 // Customer,Mast,Spare has the same form as Role,Device,Peer.
 func (g guessedEnds) refusal() string {
 	detail := slices.IndexFunc(g.taken[:], g.isDetail)
-	better, found := g.betterEnds()
-	onlyOthersShareNames := found && g.likeness(g.taken) <= 0 && g.likeness(better) > 0
+	onlyOthersShareNames := g.hasBetter && g.likeness(g.taken) <= 0 && g.likeness(g.better) > 0
 	if detail < 0 || !onlyOthersShareNames {
 		return ""
 	}
-	for _, column := range better {
+	for _, column := range g.better {
 		if !slices.Contains(g.taken[:], column) && slices.ContainsFunc(spell(g.header[column]), namesNodeColumn) {
 			const format = "has no known header for the ends of its links; by position they would be %s and %s, " +
-				"but %s seldom names a node (%s names the ends of the links; if it does, write %s)"
+				"but %s seldom names a node (%s names the ends of the links; %s keeps those by position)"
 			source, target := g.title(g.taken[0]), g.title(g.taken[1])
-			return fmt.Sprintf(format, source, target, g.title(g.taken[detail]), g.assumption(better), g.assumption(g.taken))
+			return fmt.Sprintf(format, source, target, g.title(g.taken[detail]), g.assumption(g.better), g.assumption(g.taken))
 		}
 	}
 	return ""
@@ -168,6 +171,7 @@ func (b *builder) checkGuessedEnds(t *Table, headerLine int) (advice string, ok 
 	if len(t.Notes) == 0 || len(g.columns) <= max(g.taken[0], g.taken[1]) {
 		return "", true
 	}
+	g.better, g.hasBetter = g.betterEnds()
 	if why := g.refusal(); why != "" && !b.rules.Lenient && Unsupported(t.text) == "" {
 		b.stop(t.Notes[0].Line, "%s", why)
 		return "", false

@@ -210,7 +210,13 @@ func TestGuessedEndsMustAgreeWithTheCells(t *testing.T) {
 		"a status and a link like a header": {
 			"Von,Nach,latency_ms,status\nnode2,node3,4,up\nnode1,node2,5,up\nnode3,node1,6,off", "node1 node2; node2 node3", "columns 1 and 2 are source and target; ", "",
 		},
-		"a status and a total loss": {"source,target,loss,status\np,q,0%,up\nq,r,100%,disabled", "p q", "switched off", ""},
+		"a status is no end":           {"Edge,Core,Status\ne1,c1,up\ne2,c1,disabled", "c1 e1", "switched off", ""},
+		"only the status has a title":  {",,status\np,q,up\nq,r,disabled", "p q", "has no header", ""},
+		"a status below a title":       {"Map,,\nVon,Nach,Status\np,q,up\nq,r,disabled", "p q", "switched off", ""},
+		"status as a value":            {"p,q,status\nq,r,data\nr,p,status", "p q; p r; q r", "has no header", ""},
+		"a title with another unit":    {"site1,site2,2.4GHz\nsite1,site3,20MHz", "site1 site3", "this line is the header", ""},
+		"repeated headers and a digit": {"Device,Port,Device,5GHz\nc1,e1,t1,yes\nt1,e2,c2,no", "", "in column 1", "c1 t1; c2 t1"},
+		"a status and a total loss":    {"source,target,loss,status\np,q,0%,up\nq,r,100%,disabled", "p q", "switched off", ""},
 		"a status after repeated headers": {
 			"Device,Port,Device,Port,status\nc1,e1,t1,e4,up\nt1,e2,c2,e5,disabled", "", "seldom names a node", "c1 t1",
 		},

@@ -58,18 +58,14 @@ func (e *headerEvidence) compare(title, cell string) {
 	case title == cell:
 		e.hasValue = true
 	case valueCell.MatchString(title) && !year.MatchString(title):
-		e.hasValue = e.hasValue || isValueLike(title, cell)
+		e.hasValue = e.hasValue || isMeasurement(title) || unitText(title) == unitText(cell) // unlike 5GHz above 20MHz
 	case isMeasurement(cell) && !(year.MatchString(title) && year.MatchString(cell)):
 		e.hasTitle = true
 	}
 }
 
-// isValueLike reports whether a text is a value of the same sort as another cell of its column. A header such as
-// 5GHz starts with a digit too, but stands above words or bare numbers.
-func isValueLike(text, other string) bool {
-	bothHaveUnits := valueCell.MatchString(text) && valueCell.MatchString(other) && !isNumber(other)
-	return isMeasurement(text) || bothHaveUnits
-}
+// unitText returns what follows the number in a value.
+func unitText(value string) string { return strings.TrimLeft(value, "0123456789.,+- ") }
 
 // checkHeader reports whether a header that names both ends is a link, or else may be one.
 func (t *Table) checkHeader(assume *Assumptions) (isLink, mayBeLink bool) {

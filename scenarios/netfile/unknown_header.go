@@ -72,9 +72,8 @@ func isMeasurement(cell string) bool {
 func (t *Table) skipReplacedHeader() {
 	header, found := t.wordsAboveNumbers()
 	isLetterPair := len(header.Cells) == 2 && len(header.Cells[0]+header.Cells[1]) == 2 // linkTable offers to read a,b as a link
-	if !found && header.Cells != nil && len(t.Places) > 1 {                             // Device,Port,Device is no link
-		repeatsEnd := t.cell(header, 0) != "" && t.cell(header, 0) == t.cell(header, 1)
-		found = repeatsEnd && t.looksLikeHeader(header)
+	if !found {
+		header, found = t.headerOfAssumedColumns()
 	}
 	if found && !isLetterPair && t.source == nil {
 		t.from = header.Line + 1
@@ -82,27 +81,62 @@ func (t *Table) skipReplacedHeader() {
 	}
 }
 
+// headerOfAssumedColumns returns the first row, and reports whether the user's columns show that it is no link.
+// Either its ends are equal, as in Device,Port,Device, or it has the name of another column.
+func (t *Table) headerOfAssumedColumns() (first Row, isHeader bool) {
+	for row := range t.Rows() {
+		first = Row{Line: row.Line, Cells: slices.Clone(row.Cells)}
+		break
+	}
+	if len(t.Places) < 2 || t.Repeats(first) {
+		return first, false
+	}
+	isHeader = t.cell(first, 0) != "" && t.cell(first, 0) == t.cell(first, 1)
+	for i, name := range t.Header {
+		isEnd := slices.Contains(t.Places[:2], i)
+		isHeader = isHeader || !isEnd && strings.EqualFold(name, cellAt(first, i))
+	}
+	return first, isHeader && t.looksLikeHeader(first)
+}
+
 // useUnknownHeader chooses the ends of links by the header of a table that seemed to have none. It returns its line, or 0.
 func (t *Table) useUnknownHeader(assume *Assumptions) (line int) {
 	header, found := t.wordsAboveNumbers()
-	for first := range t.Rows() {
-		if slices.IndexFunc(first.Cells, assume.namesStatus) >= 2 { // further left, it may be a node
-			header, found = Row{Line: first.Line, Cells: slices.Clone(first.Cells)}, true
+	titles, status := t.statusTitle(assume)
+	if !found && status >= 2 && t.emptyEnd(titles) == "" { // further left, it may be a node
+		header, found = titles, true
+	}
+	if found {
+		if ends := t.likelyEnds(header); !slices.Contains(ends, status) {
+			copy(t.Places, ends)
 		}
-		break
+		line = header.Line
+		t.noteEnds("unknown_header", line,
+			"has an unknown header; assuming that columns %d and %d are source and target, and ignoring any others")
 	}
-	if !found {
-		return 0
+	if status >= 0 && !slices.Contains(t.Places[:2], status) && len(t.Notes) > 0 {
+		t.Columns, t.Places = append(endColumns(endWords[0]), Column{Name: titles.Cells[status]}), append(t.Places[:2], status)
+		t.Notes[0].Message += fmt.Sprintf(", but column %d is the status", status+1)
 	}
-	ends := t.likelyEnds(header)
-	copy(t.Places, ends)
-	message := "has an unknown header; assuming that columns %d and %d are source and target, and ignoring any others"
-	if status := slices.IndexFunc(header.Cells, assume.namesStatus); status >= 0 && !slices.Contains(ends, status) {
-		t.Columns, t.Places = append(endColumns(endWords[0]), Column{Name: header.Cells[status]}), append(ends, status)
-		message += " but the status"
+	return line
+}
+
+// statusTitle returns the first row below any title, and its column that is headed status, or −1.
+func (t *Table) statusTitle(assume *Assumptions) (first Row, column int) {
+	column = -1
+	for row := range t.Rows() {
+		if column >= 0 {
+			if isValue := assume.namesStatus(cellAt(row, column)) && !slices.Equal(row.Cells, first.Cells); isValue {
+				return first, -1
+			}
+			continue
+		}
+		first, column = Row{Line: row.Line, Cells: slices.Clone(row.Cells)}, slices.IndexFunc(row.Cells, assume.namesStatus)
+		if column < 0 && t.emptyEnd(row) == "" {
+			break
+		}
 	}
-	t.noteEnds("unknown_header", header.Line, message)
-	return header.Line
+	return first, column
 }
 
 // noteEnds makes the columns of the ends the table's only warning. The format takes their numbers.
