@@ -221,7 +221,8 @@ type overload struct {
 	load float64 // highest load, relative to the bandwidth
 
 	lasts   schema.Duration // in total
-	ofTrust bool            // facts and claims are most of the load when the overload begins
+	ends    schema.Duration
+	ofTrust bool // facts and claims are most of the load when the overload begins
 }
 
 // overloads returns all overloaded transmitters, the worst first.
@@ -249,6 +250,7 @@ func (v *Survey) overloads() (all []overload) {
 		}
 		if i+1 < len(offers) && offers[i+1].Line == line {
 			all[len(all)-1].lasts += offers[i+1].at - o.at
+			all[len(all)-1].ends = offers[i+1].at
 		}
 	}
 	slices.SortStableFunc(all, func(a, b overload) int { return -cmp.Compare(a.load, b.load) })
@@ -256,7 +258,8 @@ func (v *Survey) overloads() (all []overload) {
 }
 
 // OverloadedQueues returns the queues of the links, uplinks and downlinks whose load exceeds their bandwidth,
-// by the name of their transmitter. It omits bursts, which are what queues are for. It returns nil for an invalid scenario.
+// by the name of their transmitter. It omits bursts, which are what queues are for: overloads that end,
+// and take under a tenth of the run. It returns nil for an invalid scenario.
 func OverloadedQueues(s *schema.Scenario) map[string]schema.QueueSize {
 	m, err := Runnable(s, nil)
 	if err != nil {
@@ -269,7 +272,7 @@ func OverloadedQueues(s *schema.Scenario) map[string]schema.QueueSize {
 	v.Run()
 	queues := map[string]schema.QueueSize{}
 	for _, o := range v.overloads() {
-		if isBurst := o.lasts < s.Duration/10; isBurst {
+		if isBurst := o.lasts < s.Duration/10 && o.ends < s.Duration-s.Measure.Drain; isBurst {
 			continue
 		}
 		name, _, _ := v.transmitterName(o.line)

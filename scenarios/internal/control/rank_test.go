@@ -106,7 +106,7 @@ func TestABadLinkGetsASufficientMTU(t *testing.T) {
 		require.Len(t, found, 1)
 		assert.Equal(t, want, found[0].Repair[0].Value)
 		c.Redraw = c.Scenario.WithSeed
-		assert.Nil(t, c.ownReset(found), "a campaign doesn't lift the limit instead")
+		assert.Nil(t, c.OwnReset(found, !c.Cut), "a campaign doesn't lift the limit instead")
 	}
 }
 
