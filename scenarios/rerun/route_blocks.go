@@ -33,9 +33,10 @@ type blockFinder struct {
 	nodesDown map[sim.NodeID]bool
 	faults    []string // the active ones, since a partition cuts its links without an event
 
-	causes  map[stoppedRoute]string // a cache, until any of the above changes
-	detours map[stoppedRoute]detour // likewise
-	atDrop  map[uint64]string       // by number of the event
+	causes     map[stoppedRoute]string   // a cache, until any of the above changes
+	detourHops map[stoppedRoute]int      // likewise
+	unblocked  map[sim.NodeID]searchTree // likewise; the paths from a node if there were no blocks
+	atDrop     map[uint64]string         // by number of the event
 }
 
 // stoppedRoute is a route that ends at a node before its destination.
@@ -44,7 +45,8 @@ type stoppedRoute struct{ origin, end, destination sim.NodeID }
 func newBlockFinder(names []string) *blockFinder {
 	return &blockFinder{
 		names: names, since: map[nodePair]clock.Time{}, linksDown: map[nodePair]bool{}, nodesDown: map[sim.NodeID]bool{},
-		causes: map[stoppedRoute]string{}, detours: map[stoppedRoute]detour{}, atDrop: map[uint64]string{},
+		causes: map[stoppedRoute]string{}, detourHops: map[stoppedRoute]int{}, unblocked: map[sim.NodeID]searchTree{},
+		atDrop: map[uint64]string{},
 	}
 }
 
@@ -91,7 +93,8 @@ func (f *blockFinder) observe(e *trace.Event) {
 		return
 	}
 	clear(f.causes)
-	clear(f.detours)
+	clear(f.detourHops)
+	clear(f.unblocked)
 }
 
 func isBlock(e *trace.Event) bool {
@@ -151,31 +154,32 @@ func (f *blockFinder) cutting(r stoppedRoute) (blocks []nodePair) {
 	return blocks
 }
 
-// detour is the effect of blocks on the fewest hops of a route.
-type detour struct {
-	hopsWithout, hopsWith int
-	blocks                string
-}
-
 // causeOfDetour says who blocked whom and when, or returns "" unless only blocks make a route exceed the hop limit.
 func (f *blockFinder) causeOfDetour(r stoppedRoute, limit int) string {
 	if f.neighbours == nil || r.end < 0 || r.destination < 0 {
 		return ""
 	}
-	d, isKnown := f.detours[r]
-	if !isKnown {
-		direct := f.search(r.end, func(_, _ sim.NodeID) bool { return true }).hopsTo(r.destination)
-		var blocks []nodePair
-		for _, hop := range direct {
-			blocks = append(blocks, f.onHop(r, hop[0], hop[1])...)
-		}
-		d = detour{len(direct), len(f.searchAroundBlocks(r).hopsTo(r.destination)), f.describe(blocks)}
-		f.detours[r] = d
+	if f.unblocked[r.end] == nil {
+		f.unblocked[r.end] = f.search(r.end, func(_, _ sim.NodeID) bool { return true })
 	}
-	if d.hopsWithout <= limit && limit < d.hopsWith {
-		return d.blocks
+	shortest := f.unblocked[r.end].hopsTo(r.destination)
+	if len(shortest) > limit {
+		return ""
 	}
-	return ""
+	var blocks []nodePair
+	for _, hop := range shortest {
+		blocks = append(blocks, f.onHop(r, hop[0], hop[1])...)
+	}
+	if len(blocks) == 0 {
+		return ""
+	}
+	if _, isKnown := f.detourHops[r]; !isKnown {
+		f.detourHops[r] = len(f.searchAroundBlocks(r).hopsTo(r.destination))
+	}
+	if f.detourHops[r] <= limit {
+		return ""
+	}
+	return f.describe(blocks)
 }
 
 // ofNextHop returns the blocks that can explain why a node has no route despite a detour.
