@@ -51,7 +51,7 @@ func TestProblems(t *testing.T) {
 		{Spec{Form: AtEnd, Expr: "route('a', 'b')"}, "at_end: column 1: route(…) needs a field: write route(…).up"},
 		{
 			Spec{Form: AtEnd, Expr: "trust('a', 'b').blocked"},
-			"at_end: column 17: trust(…) has no fields; it is one of [unknown probing trusted blocked], so write trust(…) == 'blocked'",
+			"at_end: column 17: trust(…) has no fields; it is one of [unknown probing trusted blocked], as in trust(…) == 'blocked'",
 		},
 		{Spec{Form: AtEnd, Expr: "node('a').down"}, "at_end: column 11: node(…) has no such field, only up, traffic"},
 		{Spec{Form: AtEnd, Expr: "fault('splat').active"}, "at_end: column 7: no fault 'splat' (did you mean split?)"},

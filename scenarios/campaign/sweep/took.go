@@ -94,7 +94,7 @@ func (r *Results) slowestNotes() (notes []string) {
 		}
 		notes = append(notes, note)
 		if untimed > 0 {
-			notes = append(notes, "That omits "+human.PlainPlural(untimed, "run", "runs")+" in which the expectation was not met.")
+			notes = append(notes, "That omits "+human.PlainPlural(untimed, "run", "runs")+" without a time, as when the expectation fails.")
 		}
 	}
 	return notes

@@ -54,7 +54,7 @@ func TestTimesAndConclusionSurviveAMerge(t *testing.T) {
 		"Routing is " + tally.IdealRouting + ".",
 	}
 	assert.Equal(t, want, r.Conclusion(nil))
-	assert.Contains(t, r.slowestNotes(), "That omits 2 runs in which the expectation was not met.")
+	assert.Contains(t, r.slowestNotes(), "That omits 2 runs without a time, as when the expectation fails.")
 	assert.Contains(t, outputs(t, r)["report.html"], html.EscapeString(want[0]))
 	assert.Contains(t, outputs(t, r)["report.html"], "failed (4 runs at 2 points, 2 did not pass)")
 }
