@@ -355,7 +355,8 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`links=[{from="farm",to="clinic",loss="45%"}]`, `links=[{between=["farm","clinic"],corrupt="45%"}]`,
 				`links=[{between=["farm","clinic"],bandwidth="15kbit/s"}]`,
 				`fault=[{kind="crash",nodes="office",at="20s"}] link.corrupt=20% ` +
-					`traffic=[{kind="requests",rate="5/s",start="35s",deadline="1s"},{to="office",rate="10/s"}]`},
+					`traffic=[{name="probe",kind="requests",rate="5/s",start="35s",deadline="1s"},{to="office",rate="10/s"}]`,
+				`link.corrupt=10% traffic=[{name="probe",kind="requests",rate="5/s",start="35s",deadline="1s"},{kind="requests",rate="9/s"}]`},
 			passes: []string{`fault=[] links=[{between=["farm","clinic"],latency="50ms",loss="45%"}]`,
 				`fault=[{kind="crash",nodes="farm",at="20s"}] session.enabled=true`},
 		},
