@@ -74,6 +74,9 @@ func (p *Plan) setTimes(run *Run, results []expect.Result) {
 
 // slowestNotes names the run in which each timed expectation of the table took longest, which a mean would hide.
 func (r *Results) slowestNotes() (notes []string) {
+	if len(r.Plan.Keys) == 0 { // Spread shows the maximum of a single point
+		return nil
+	}
 	for _, m := range r.leadingMetrics() {
 		if !metricdef.IsTook(m.name) {
 			continue
