@@ -51,6 +51,7 @@ func TestStatusOfLinks(t *testing.T) {
 		{"as a switch says it", CSV, table + "administratively down", "", off},
 		{"a boolean", JSON, `[{"source":"x","target":"y","status":false}]`, "", off},
 		{"an object", JSON, `[{"source":"x","target":"y","status":{"value":"disabled"}}]`, "", off},
+		{"an object in Web4", JSON, `{"edges":[{"source":"x","target":"y","relation":"routes","status":{"value":"disabled"}}]}`, "", off},
 		{"an object without a value", JSON, `[{"source":"x","target":"y","status":{}}]`, link, "neither up nor down"},
 		{"GeoJSON", JSON, `{"type":"FeatureCollection","features":[{"type":"Feature",
 			"properties":{"source":"x","target":"y","status":"off"},
