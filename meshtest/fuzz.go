@@ -89,6 +89,9 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 // logScope says what a campaign has checked, and what it has left out.
 func logScope(t testing.TB, r *campaign.Report) {
 	t.Helper()
+	if r.Outages != nil && r.Failed == 0 && !r.Undecided() {
+		t.Log(termtext.Escape(r.Outages.String()))
+	}
 	if len(r.UnjudgedFlows) > 0 {
 		t.Log(termtext.Escape(tally.DescribeUnjudged(r.UnjudgedFlows)))
 	}

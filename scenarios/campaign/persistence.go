@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/core/outage"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/internal/control"
@@ -15,7 +16,7 @@ import (
 // says whether the failure persists, or returns "" if that doesn't apply or isn't known.
 func describeRecovery(s *scenarios.Scenario, t *target) string {
 	quiet := (*schema.Scenario)(s).QuietTime()
-	if t.form != expect.AtEnd || len(s.Faults) == 0 || quiet <= 0 {
+	if t.form != expect.AtEnd || len(s.Faults) == 0 || quiet <= 0 || outage.UsesIn(t.expectation.Expr) != nil { // more time shortens no outage
 		return ""
 	}
 	longer := s.Clone()

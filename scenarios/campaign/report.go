@@ -32,6 +32,8 @@ type Report struct {
 	AllWarnings tally.Warnings `json:"all_warnings,omitempty"`
 	Warnings    tally.Warnings `json:"warnings,omitempty"`
 
+	Outages *tally.Outages `json:"outages,omitempty"` // nil unless an expectation reads traffic.outage_ns
+
 	CutOffPairs    int  `json:"cut_off_pairs,omitempty"` // the most that a passing routing.converged has excused in a run
 	IdealRouting   bool `json:"-"`                       // nodes of Campaign.Scenario got their routes from the whole topology
 	UncheckedLoops bool `json:"-"`                       // they had custom routing, but no check for loops
@@ -127,6 +129,9 @@ func (r *Report) add(o *seedResult) {
 	r.Warnings.Merge(o.measured...)
 	for _, t := range o.trials {
 		r.UnjudgedFlows = append(r.UnjudgedFlows, t.unjudged...)
+		for _, result := range t.results {
+			r.Outages = tally.AddOutages(r.Outages, uint64(o.seed), result)
+		}
 	}
 	slices.Sort(r.UnjudgedFlows)
 	r.UnjudgedFlows = slices.Compact(r.UnjudgedFlows)
@@ -160,7 +165,7 @@ func (r *Report) add(o *seedResult) {
 	at, _ := slices.BinarySearch(f.Seeds, uint64(o.seed)) // not the scenario's seed, which differs in a small one
 	if f.Seeds = slices.Insert(f.Seeds, at, uint64(o.seed)); at == 0 {
 		f.Detail, f.id, f.first = o.failed.Detail, o.failed.ID, o.scenario
-		f.Attack, f.judging = o.attack, o.judging
+		f.Attack, f.judging, f.Hints = o.attack, o.judging, outageHints(o)
 	}
 }
 

@@ -38,7 +38,7 @@ var nameDocs = map[string]string{
 		"`''` if a never received it; undefined while a is down",
 }
 
-// Names returns the fields of envelope, the calls and the routing names, for the reference page.
+// Names returns the fields of envelope, the calls, the routing names and traffic.outage_ns, for the reference page.
 func Names() []NameDoc {
 	var all []NameDoc
 	for _, field := range keysOf(envelopeFields) {
@@ -65,7 +65,7 @@ func Names() []NameDoc {
 	for _, row := range routingNames {
 		all = append(all, row.NameDoc)
 	}
-	return all
+	return append(all, outageDoc)
 }
 
 // sampleArguments returns the arguments that the texts of nameDocs refer to.

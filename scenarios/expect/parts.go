@@ -222,6 +222,9 @@ func (r *resolver) last(n *ast.BuiltinNode) (time.Duration, bool) {
 // one, or wrong. Metrics of all messages and of classes are among the others.
 func (r *resolver) partMetric(node *ast.Node) bool {
 	s, ok := r.selection(*node)
+	if ok && r.outageMetric(node, s) {
+		return true
+	}
 	if !ok || s.node == nil && s.Last == 0 && s.Flow == "" && !s.Honest {
 		return r.err != nil
 	}

@@ -20,6 +20,7 @@ var metricExplainers = []struct {
 	metrics string // separated by spaces
 	explain metricExplainer
 }{
+	{"traffic.outage_ns", (*failureExplainer).outage},
 	{"traffic.sent", ofTraffic((*failureExplainer).submitted)},
 	{"traffic.availability traffic.unsent traffic.due", (*failureExplainer).availability},
 	{"traffic.expected", ofTraffic((*failureExplainer).expected)},

@@ -4,84 +4,23 @@ import (
 	"time"
 )
 
-// The parts from which the recipes' scenarios are assembled.
-const (
-	recipeMesh = `version = 5
-duration = "40s"
-topology = { kind = "torus", rows = 3, columns = 4 }
-link.latency = "10ms"
-routing = { strategy = "link_state", max_hops = 16 }
-`
-	recipeTrust = `handshake.auto = "all"
-knowledge.facts = [{ id = "charter", known_by = "*" }]
-`
-	recipeSessions = `session = { enabled = true, window = 8, read_interval = "50ms", block_timeout = "1m" }
-`
-	recipeSplit = `fault = [{ name = "split", kind = "partition", groups = [["n0..n3"], ["*"]], at = "10s", until = "16s" }]
-`
-	recipeCrash = `fault = [{ name = "crash", kind = "crash", nodes = ["n1", "n3"], at = "10s" }]
-`
-	recipeLiar = `adversary = [{ nodes = "n7", behaviour = "lie", at = "10s" }]
-`
-	recipeMessages = `traffic = [{ rate = "1/s", start = "5s" }]
-`
-	recipeRequests = `traffic = [{ kind = "requests", rate = "1/s", start = "5s" }]
-`
-	recipeBurst = `traffic = [{ from = "n0", to = "n5", interval = "10ms", start = "5s", count = 200 }]
-`
-	recipeFacts = `traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "7s", start = "5s", count = 3 }]
-`
-	recipeClaims = `traffic = [
-  { kind = "facts", to = "each", arrivals = "periodic", interval = "1s", start = "5s", count = 1 },
-  { kind = "claims", rate = "1/s", start = "8s", stop = "20s" },
-]
-`
-	recipeWitnesses = `handshake.auto = "all"
-knowledge.facts = [{ id = "charter", known_by = "*" }, { id = "bridge", known_by = ["n1", "n4..n8"] }]
-`
-	recipeOneClaim = `action = [{ kind = "claim", node = "n1", peer = "n2", fact = "bridge", at = "12s" }]
-`
-	recipeRevocation = `action = [{ kind = "set_human", node = "n2", consent = "revoked", at = "1s" }]
-`
-	recipeIntents = `traffic = [{ type = "HCP_INTENT", from = "n1", to = "n2", rate = "1/s", start = "5s" }]
-`
-)
-
-// recurringClaims keeps up the statements and claims of recipeClaims.
-const recurringClaims = `traffic[0]={kind="facts",to="each",arrivals="periodic",interval="20s",start="5s"} traffic[1].stop=38s`
-
-// loopingRoutes is the file loop.csv, in which n0 and n1 point at each other.
-const loopingRoutes = "node,destination,next\nn0,n2,n1\nn1,n2,n0\n"
-
-// implicitGrant undoes recipeRevocation with an action that omits the key consent.
-const implicitGrant = `action=[{kind="set_human",node="n2",consent="revoked",at="1s"},` +
-	`{kind="set_human",node="n2",pressure=10,at="20s"}]`
-
-// someLateAndSomeUnsent has two faults that each affect less than 5 % of recipeMessages, but more together.
-const someLateAndSomeUnsent = `fault=[{kind="crash",nodes="*",at="38700ms"},` +
-	`{kind="link_set",links={random=24},set.latency="250ms",at="20s",until="21s"}]`
-
-// The variants of a mesh, as settings: values of --set, separated by spaces.
-const (
-	withSessions       = `session.enabled=true`
-	withStores         = `routing.strategy=epidemic measure.drain=1s`
-	withWarmUpAndDrain = `measure={warmup="4s",drain="5s"}`
-	withSlowLinks      = `link.latency=300ms`
-	withCrashedSenders = `fault=[{name="crash",kind="crash",nodes=["n0","n9"],at="6s"},` +
-		`{name="split",kind="partition",groups=[["n0..n3"],["*"]],at="6s",until="6001ms"}]`
-)
-
-// withStandIns replaces hosts, which need the runtime overlay. Such a case tests the expression, but not
-// the host's own reports.
-const withStandIns = `node=[] node_defaults={exec=["python3","standin.py"],mode="app"} fault=[] fuzz={} link.loss=0% duration=16s`
-
-// withFewerNodes makes the trust starter quick enough to run once for each break.
-const withFewerNodes = `topology={kind="torus",rows=3,columns=4} adversary[0].nodes=["n1","n7"] fault[0].groups=[["n0..n3"],["*"]]`
-
 // recipeCases has a case for each expectation that we recommend, by file and name.
 // An expectation without a name is listed by its expression.
 var recipeCases = map[string]map[string]recipeCase{
 	recipesPage: {
+		"back in time": {
+			with:   silentCut,
+			breaks: []string{`routing.dead_interval=20s`, `routing.max_hops=2`, `routing={strategy="shortest_path"}`},
+			passes: []string{`link.loss=10%`, `fault=[{kind="crash",nodes="n5",at="30s"}]`, `fault=[{kind="isolate",nodes="n0",at="30s",until="60s"}]`},
+			dead:   `link.loss=100% fault=[]`,
+
+			vacuousWith: withCrashedSenders,
+		},
+		"the probes arrive": {
+			breaks:    []string{`link.loss=10%`},
+			diesAt:    80 * time.Second,
+			failsWith: []string{withCrashedSenders},
+		},
 		"all routes recover within 5 s": {
 			setup:     recipeSplit,
 			breaks:    []string{`routing.max_hops=2`, `adversary=[{nodes="n1",behaviour="blackhole",at="30s"}]`},
@@ -252,6 +191,11 @@ var recipeCases = map[string]map[string]recipeCase{
 		},
 	},
 	"README.md": {
+		"traffic.outage_ns <= '15s'": {
+			setup:  `traffic = [{ from = "n0", to = "each", arrivals = "periodic", interval = "1s", start = "5s" }]` + "\n",
+			with:   silentCut + ` duration=60s`,
+			breaks: []string{`routing.dead_interval=20s`},
+		},
 		"n0 reaches n2 again": {
 			breaks: []string{`routing.max_hops=3`, `routing.dead_interval=20s`, `fault[0].nodes=["n1","n4"]`,
 				`fault=[{kind="isolate",nodes="n2",at="28s"}]`},
@@ -343,6 +287,11 @@ var recipeCases = map[string]map[string]recipeCase{
 		},
 	},
 	"docs/howto-network.md": {
+		"back in time": {
+			with:   `routing.dead_interval=4s fault[0].groups=[["office"],["tower"]]`,
+			dead:   `fault=[{kind="isolate",nodes="*",at="0s"}]`,
+			breaks: []string{`routing.dead_interval=10s`},
+		},
 		"failover": {
 			with:   `fault=[{name="failure",kind="crash",nodes="farm",at="20s"}]`,
 			dead:   `fault=[{name="failure",kind="isolate",nodes="*",at="0s"}]`,

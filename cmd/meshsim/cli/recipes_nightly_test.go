@@ -19,7 +19,9 @@ var recipeSeeds = flag.String("recipe-seeds", "2", "seeds for each recipe's nigh
 var nightlyNeed = regexp.MustCompile("`(fuzz\\.\\w+ = [^`]+)`")
 
 // lackDeliveryCheck lists the recipes that get the warning undelivered on their own, as the page's introduction says.
-var lackDeliveryCheck = []string{"no message runs out of hops", "no message is delivered twice", "nothing is accepted without consent"}
+var lackDeliveryCheck = []string{
+	"no message runs out of hops", "no message is delivered twice", "nothing is accepted without consent", "back in time",
+}
 
 // Each recipe gets only what the page says that it needs.
 func TestRecipesInTheNightlyJob(t *testing.T) {

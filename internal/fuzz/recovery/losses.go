@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"meshsim/internal/core/outage"
+	"meshsim/internal/effective"
 	"meshsim/internal/results/warnname"
 	"meshsim/internal/validate"
 	"meshsim/scenarios"
@@ -26,6 +28,15 @@ type Runs struct {
 // JudgeLosses leaves the warning Undelivered in just those results in which it counts. It returns the names
 // of the unchecked flows that lost messages, if the runs can't tell whether they recovered.
 func (p *Plan) JudgeLosses(r Runs) (unjudged []string, err error) {
+	if unjudged, err = p.judgeLosses(r); len(unjudged) == 0 {
+		return nil, err
+	}
+	timed := effective.OutageUses((*schema.Scenario)(p.scenario))
+	return slices.DeleteFunc(unjudged, func(flow string) bool { return outage.Covers(timed, flow) }), err
+}
+
+// judgeLosses is JudgeLosses, except that it ignores limits on outages. These show that a flow recovers, but accept steady loss.
+func (p *Plan) judgeLosses(r Runs) (unjudged []string, err error) {
 	if r.During == nil {
 		return nil, nil
 	}

@@ -115,7 +115,7 @@ func load(folder string) (*Plan, shard.Shard, error) {
 		if match := definition.FindStringSubmatch(recorded); match != nil {
 			p.addFormula(match[1], match[2])
 		} else if name, ok := strings.CutPrefix(recorded, onRequest); ok {
-			p.addFormula(name, name)
+			p.addFormula(name, formulaOf(name))
 		} else if metricdef.IsTook(recorded) {
 			p.metrics.Names = append(p.metrics.Names, recorded)
 		}

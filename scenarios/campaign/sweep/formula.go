@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"meshsim/internal/core/metricdef"
+	"meshsim/internal/core/outage"
 	"meshsim/internal/validate"
 	"meshsim/scenarios/schema"
 )
@@ -23,7 +24,9 @@ const onRequest = "="
 var metricPath = regexp.MustCompile(`^\w+(\.\w+|\([\w'", .-]*\))+$`)
 
 // isReadable reports whether a text has the form of a single built-in metric.
-func isReadable(text string) bool { return metricPath.MatchString(text) && strings.Contains(text, ".") }
+func isReadable(text string) bool {
+	return metricPath.MatchString(text) && strings.Contains(text, ".") || outage.IsName(text)
+}
 
 // require checks the name of a metric, and adds it if it is recorded only on request.
 func (p *Plan) require(name string) error {
@@ -31,7 +34,7 @@ func (p *Plan) require(name string) error {
 	if unknown == nil || !isReadable(name) || len(p.Points) == 0 {
 		return unknown
 	}
-	err := p.record(name, name, onRequest+name)
+	err := p.record(name, formulaOf(name), onRequest+name)
 	if err == nil || p.record(name, name+" ? 1 : 0", onRequest+name) == nil { // formulas can't be boolean
 		return nil
 	}
@@ -39,6 +42,14 @@ func (p *Plan) require(name string) error {
 		return err
 	}
 	return unknown
+}
+
+// formulaOf returns the expression that reads a metric. The name of a flow may need quotes there.
+func formulaOf(name string) string {
+	if flow, found := outage.FlowOf(name); found {
+		return fmt.Sprintf("traffic.flows[%q].%s", flow, outage.Key)
+	}
+	return name
 }
 
 // nameOf returns the name of a recorded metric.
@@ -93,6 +104,9 @@ func (p *Plan) record(name, formula, key string) error {
 	p.recorded = append(slices.Clip(p.recorded), key)
 	return nil
 }
+
+// Formulas returns the value of Options.Formulas for the runs that a caller passes to Collect.
+func (p *Plan) Formulas() []string { return slices.Clone(p.formulas) }
 
 // addFormula appends a formula to the metrics. Formulas are always the last ones.
 func (p *Plan) addFormula(name, formula string) {

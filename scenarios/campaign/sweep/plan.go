@@ -97,6 +97,7 @@ func NewPlanAtSites(s *scenarios.Scenario, each []string, sites *Sites) (*Plan, 
 	p.metrics.Include(func(_ string, of expect.Subject) bool { return p.has(of) })
 	p.addTimes()
 	p.recorded = p.metrics.Names
+	p.addOutages()
 	if p.Stop != nil {
 		if err := p.require(p.Stop.Metric); err != nil {
 			problems.add("sweep.stop_when.metric", err.Error())

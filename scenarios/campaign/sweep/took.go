@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"meshsim/internal/core/metricdef"
+	"meshsim/internal/core/outage"
 	"meshsim/internal/output/human"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
@@ -72,13 +73,13 @@ func (p *Plan) setTimes(run *Run, results []expect.Result) {
 	}
 }
 
-// slowestNotes names the run in which each timed expectation of the table took longest, which a mean would hide.
+// slowestNotes names the run in which each timed expectation or outage of the table took longest, which a mean would hide.
 func (r *Results) slowestNotes() (notes []string) {
 	if len(r.Plan.Keys) == 0 { // Spread shows the maximum of a single point
 		return nil
 	}
 	for _, m := range r.leadingMetrics() {
-		if !metricdef.IsTook(m.name) {
+		if !metricdef.IsTook(m.name) && !outage.IsName(m.name) {
 			continue
 		}
 		longest, note, untimed := 0.0, "", 0

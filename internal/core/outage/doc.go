@@ -1,0 +1,6 @@
+// Package outage describes the metric traffic.outage_ns: the longest time for which messages between two nodes
+// didn't arrive, although a path connected them.
+//
+// Package meter measures it, and docs/spec/verdicts.md has the rules. The figure is a lower bound, so it can
+// only prove a failure. A pass needs the upper bounds in a [Reading].
+package outage

@@ -1,0 +1,135 @@
+package meter
+
+import (
+	"time"
+
+	"meshsim/internal/core/forwarding"
+	"meshsim/internal/output/human"
+	"meshsim/netmodel"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+)
+
+// harm says what a fault does to the paths through its targets.
+type harm uint8
+
+const (
+	harmless  harm = iota // they still work
+	impairs               // they work badly, and routing need not notice that
+	announced             // they are cut, and the nodes are told
+	crashes               // they are cut, and only idealised routing is told
+	silent                // they are cut, and nobody is told
+	holds                 // likewise, but packets wait instead of being dropped
+)
+
+func (h harm) cuts() bool { return h >= announced }
+
+// The worst faults that are harmless.
+const (
+	mildLoss   = sim.One / 5
+	mildOffset = time.Second
+)
+
+// effect is a world.Effect in the terms of paths.
+type effect struct {
+	harm  harm
+	nodes []sim.NodeID
+	links []netmodel.Ends
+}
+
+func effectOf(e world.Effect, graph *forwarding.Graph) effect {
+	switch e := e.(type) {
+	case world.Crash:
+		return effect{harm: crashes, nodes: e.Nodes}
+	case world.CrashPoint: // it may never strike; node_down says when it does
+		return effect{harm: harmless, nodes: e.Nodes}
+	case world.Kill:
+		return effect{harm: silent, nodes: e.Nodes}
+	case world.Pause:
+		return effect{harm: holds, nodes: e.Nodes}
+	case world.Skew:
+		if e.Offset.Abs() <= mildOffset {
+			return effect{harm: harmless, nodes: e.Nodes}
+		}
+		return effect{harm: impairs, nodes: e.Nodes}
+	case world.LinkEffect:
+		return effectOnLinks(e.Fault, graph)
+	}
+	return effect{harm: impairs}
+}
+
+func effectOnLinks(f netmodel.Fault, graph *forwarding.Graph) effect {
+	switch f := f.(type) {
+	case netmodel.LinkDownFault:
+		return effect{harm: announced, links: f.Links}
+	case netmodel.HoldFault:
+		return effect{harm: holds, links: f.Links}
+	case netmodel.Partition:
+		return effect{harm: silent, links: linksAcross(f, graph)}
+	case netmodel.LinkSetFault:
+		return effect{harm: harmOf(f.Set), links: f.Links}
+	case netmodel.ClogFault:
+		return effect{harm: impairs, links: f.Links}
+	}
+	return effect{harm: impairs}
+}
+
+func harmOf(set netmodel.LinkValues) harm {
+	var worstLoss sim.Ratio
+	for _, loss := range []*sim.Ratio{set.Loss, set.Corrupt} {
+		if loss != nil {
+			worstLoss = max(worstLoss, *loss)
+		}
+	}
+	set.Loss, set.Corrupt, set.Duplicate = nil, nil, nil
+	switch {
+	case worstLoss == sim.One:
+		return silent
+	case worstLoss <= mildLoss && set == netmodel.LinkValues{}:
+		return harmless
+	}
+	return impairs
+}
+
+func linksAcross(f netmodel.Partition, graph *forwarding.Graph) (links []netmodel.Ends) {
+	group := make([]int, graph.Nodes()) // 0 for a node in no group
+	for i, nodes := range f.Groups {
+		for _, node := range nodes {
+			group[node] = i + 1
+		}
+	}
+	for node := range sim.NodeID(len(group)) {
+		for _, l := range graph.Out(node) {
+			from, to := group[l.From], group[l.To]
+			if from != 0 && to != 0 && from != to && (!f.OneWay || from == 1) {
+				links = append(links, netmodel.Ends{From: l.From, To: l.To})
+			}
+		}
+	}
+	return links
+}
+
+// describe names a fault by its kind and targets, such as "the partition fault on a–b".
+// Its name would say nothing if it was generated.
+func (e effect) describe(kind string, names []string) string {
+	const maxTargets = 2
+	var targets []string
+	for _, node := range e.nodes {
+		targets = append(targets, names[node])
+	}
+	isTarget := make(map[netmodel.Ends]bool, len(e.links))
+	for _, l := range e.links {
+		isTarget[l] = true
+	}
+	for _, l := range e.links {
+		if !isTarget[netmodel.Ends{From: l.To, To: l.From}] {
+			targets = append(targets, names[l.From]+"->"+names[l.To])
+		} else if l.From < l.To {
+			targets = append(targets, names[l.From]+"–"+names[l.To])
+		}
+	}
+	if len(targets) == 0 {
+		return "the " + kind + " fault"
+	}
+	return "the " + kind + " fault on " + human.List(targets, maxTargets)
+}

@@ -1,0 +1,15 @@
+package effective
+
+import (
+	"meshsim/internal/core/exprsyntax"
+	"meshsim/internal/core/outage"
+	"meshsim/scenarios/schema"
+)
+
+// OutageUses returns the uses of traffic.outage_ns in a scenario's expectations. Only at_end can read it.
+func OutageUses(s *schema.Scenario) (uses []exprsyntax.Use) {
+	for i := range s.Expects {
+		uses = append(uses, outage.UsesIn(s.Expects[i].AtEnd)...)
+	}
+	return uses
+}

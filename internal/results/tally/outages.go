@@ -1,0 +1,72 @@
+package tally
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"meshsim/internal/core/outage"
+	"meshsim/scenarios"
+)
+
+// Outages sums up traffic.outage_ns over runs whose expectations read it. It does not depend on the order of seeds.
+type Outages struct {
+	Longest *outage.Outage `json:"longest,omitempty"`  // nil if there was none
+	Seed    uint64         `json:"seed,omitempty"`     // of that run
+	Limit   time.Duration  `json:"limit_ns,omitempty"` // of the expectation that measured it
+
+	limits map[string]testedLimit // by expression
+}
+
+type testedLimit struct {
+	limit  time.Duration
+	tested bool // a run passed although a silent failure outlasted it
+}
+
+// AddOutages counts a run. It returns the sum, which stays nil until an expectation reads the metric.
+func AddOutages(sum *Outages, seed uint64, r *scenarios.Result) *Outages {
+	for _, e := range r.Expectations {
+		if e.Outage == nil {
+			continue
+		}
+		if sum == nil {
+			sum = &Outages{limits: map[string]testedLimit{}}
+		}
+		if o := e.Outage.Longest; o != nil && sum.isExceededBy(o, seed) {
+			sum.Longest, sum.Seed, sum.Limit = o, seed, e.Outage.Limit
+		}
+		known := sum.limits[e.Expr]
+		isTest := e.Verdict == scenarios.Passed && e.Outage.TimedFailover
+		sum.limits[e.Expr] = testedLimit{max(known.limit, e.Outage.Limit), known.tested || isTest}
+	}
+	return sum
+}
+
+func (sum *Outages) isExceededBy(o *outage.Outage, seed uint64) bool {
+	return sum.Longest == nil || o.Length > sum.Longest.Length || o.Length == sum.Longest.Length && seed < sum.Seed
+}
+
+// UntestedLimit returns a limit that no silent failure has outlasted in a run that passed. sum may be nil.
+func (sum *Outages) UntestedLimit() (limit time.Duration, found bool) {
+	if sum == nil {
+		return 0, false
+	}
+	for _, expression := range slices.Sorted(maps.Keys(sum.limits)) {
+		if l := sum.limits[expression]; l.limit > 0 && !l.tested {
+			return l.limit, true
+		}
+	}
+	return 0, false
+}
+
+func (sum *Outages) String() string {
+	if sum.Longest == nil {
+		return "longest outage: none"
+	}
+	text := fmt.Sprintf("longest outage: %v (seed %d", sum.Longest, sum.Seed)
+	if sum.Limit > 0 {
+		text += fmt.Sprintf("; limit %v", outage.Round(sum.Limit))
+	}
+	return text + ")"
+}

@@ -1,0 +1,88 @@
+package campaign
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"meshsim/internal/core/outage"
+	"meshsim/internal/results/tally"
+	"meshsim/internal/results/warnname"
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+)
+
+// untimedFailover is the warning of a search that passed a limit on outages without putting it to the test.
+const untimedFailover = "untimed_failover"
+
+// excuseOutages lets a run with generated faults count as unexercised if only those faults kept it from timing an
+// outage. Overlapping faults do that in any mesh, and other runs have a single fault. The scenario's own faults
+// and movement are no excuse, so if it has any, a run without generated faults must have judged them.
+func (h *faultSearch) excuseOutages(r *scenarios.Result) {
+	_, hasContactPlan := h.base.Topology.Kind.(schema.ContactPlan)
+	changesByItself := len(h.base.Faults) > 0 || len(h.base.Mobility) > 0 || hasContactPlan
+	if r == nil || changesByItself && !h.plan.HasControl() {
+		return
+	}
+	for i := range r.Expectations {
+		if e := &r.Expectations[i]; e.Outage != nil && e.Outage.OnlyFaultsInDoubt {
+			e.Unexercised = true
+		}
+	}
+}
+
+// outageHints describes the outage by which a seed failed, if it failed by one.
+func outageHints(o *seedResult) (hints []string) {
+	if len(o.trials) == 0 {
+		return nil
+	}
+	for _, r := range o.trials[len(o.trials)-1].results {
+		for _, e := range r.Expectations {
+			isFailure := e.Verdict == scenarios.Failed && e.Name == o.failed.ID.Name
+			if !isFailure || e.Outage == nil || !e.Outage.IsExceeded() {
+				continue
+			}
+			hints = []string{fmt.Sprintf("With seed %d, traffic was down for %v.", o.seed, e.Outage.Longest)}
+			if e.Outage.Longest.Unnoticed {
+				hints = append(hints, outage.UnnoticedAdvice+".")
+			}
+		}
+	}
+	return hints
+}
+
+// warnOfUntimedFailover adds a warning to a search without failures, unless it has tested every limit on outages.
+func (c *Campaign) warnOfUntimedFailover(r *Report) {
+	limit, found := r.Outages.UntestedLimit()
+	if !found || r.Failed > 0 || r.Undecided() {
+		return
+	}
+	text := fmt.Sprintf("no silent failure on a route with a detour outlasted the limit of %v, so slow failover would pass; %s",
+		outage.Round(limit), c.failoverAdvice(r, limit))
+	allowed := warnname.Allows(c.Scenario.AllowWarnings, untimedFailover)
+	w := tally.Warning{Notice: run.Notice{Warning: run.Warning{Kind: untimedFailover, Text: text}, Allowed: allowed}, Runs: r.Faults.Runs, Seed: r.Seed}
+	w.Seed += uint64(c.Shard.Index)
+	if r.AllWarnings.Merge(w); !allowed {
+		r.Warnings.Merge(w)
+	}
+}
+
+// failoverAdvice says what keeps the search from testing a limit.
+func (c *Campaign) failoverAdvice(r *Report, limit time.Duration) string {
+	requested := func(kind string) bool { return slices.Contains(r.Faults.requested, kind) }
+	const kind = "permanent_cut"
+	switch {
+	case r.IdealRouting:
+		return "shortest_path is told of every " + kind + ", so use a strategy that learns its routes"
+	case !requested(kind):
+		return "add the kind " + kind + " to fuzz.kinds, or use --faults=default," + kind
+	case r.Faults.Injected[kind] == 0:
+		return kind + " found no link with a detour between fixed nodes"
+	case requested("link_down") && !requested("partition_twoway"):
+		return "add the kind partition_twoway, without which each " + kind + " is announced"
+	case c.Scenario.Duration < 3*limit+c.Scenario.Measure.Warmup:
+		return "lengthen duration, so that a " + kind + " has time to outlast the limit"
+	}
+	return "add seeds, so that a " + kind + " hits a route of the traffic"
+}

@@ -1,0 +1,46 @@
+package expect
+
+import (
+	"time"
+
+	"meshsim/clock"
+)
+
+// falsePeriods times the periods in which a condition is false during the fault that After names. They
+// don't affect the verdict, which surprises users who meant to test a failover.
+type falsePeriods struct {
+	watched, open bool
+	since         clock.Time
+	longest       time.Duration
+	failover      time.Duration // the longest that ended before the fault did
+}
+
+// followFault starts or stops the timing. It skips conditions that any packet may change, which
+// would slow down the run.
+func (x *expectation) followFault(t clock.Time, ended bool) {
+	o := &x.outage
+	if o.open {
+		o.longest = max(o.longest, t.Sub(o.since))
+	}
+	o.open = false
+	o.watched = !ended && x.cond.ofProtocols && !x.cond.inputs.traffic
+	if o.watched {
+		x.probe = *x.cond
+		x.probe.last = skipped
+	} else {
+		x.cond.last = skipped // the probe has overwritten the values of its names
+	}
+}
+
+func (x *expectation) watchOutage(s *Set, t clock.Time) {
+	o := &x.outage
+	isFalse := x.probe.evaluate(s) == fails
+	switch {
+	case isFalse && !o.open:
+		o.since = t
+	case !isFalse && o.open:
+		o.failover = max(o.failover, t.Sub(o.since))
+		o.longest = max(o.longest, o.failover)
+	}
+	o.open = isFalse
+}

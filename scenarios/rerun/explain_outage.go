@@ -1,0 +1,128 @@
+package rerun
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/internal/core/outage"
+	"meshsim/scenarios/expect"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// maxRepairSteps limits the changes that are shown as the end of an outage.
+const maxRepairSteps = 4
+
+// outage explains traffic.outage_ns by the fault before the longest outage, one of its messages, and its end.
+func (q *failureExplainer) outage(r expect.Read, _ clock.Time) error {
+	o := r.Outage
+	if o == nil || q.isRepeat(o) {
+		return nil
+	}
+	q.addAnswer("%d messages of %q from %s to %s were missing, sent from %v to %v",
+		o.Messages, o.Flow, o.From, o.To, shortTime(o.Since), shortTime(o.Until))
+	if o.After.Text != "" {
+		q.addAnswer("before that, %v", o.After)
+	}
+	q.addAnswer("this path worked all that time: %s", strings.Join(o.Path, " → "))
+	if o.Unnoticed {
+		q.addAnswer(outage.UnnoticedAdvice)
+	}
+	end := &outageEnd{eventFormatter: q.run.formatter(), outage: o, from: q.run.numberOf(o.From), to: q.run.numberOf(o.To)}
+	if _, err := q.run.play(end); err != nil {
+		return err
+	}
+	q.addAnswer("%s", end.summary())
+	if err := q.messageChain(o.Example, "the last missing message, "); err != nil {
+		return err
+	}
+	if steps := end.steps(); steps != nil {
+		q.Accounts = append(q.Accounts, CausalChain{Title: "the end of the outage", Steps: steps})
+	}
+	return nil
+}
+
+func shortTime(t clock.Time) time.Duration { return outage.Round(time.Duration(t)) }
+
+// outageEnd is a sink that finds the first arrival after an outage, and the changes that led to it.
+type outageEnd struct {
+	*eventFormatter
+	outage   *outage.Outage
+	from, to sim.NodeID
+
+	flow    trace.Flow    // as events name it
+	changes []trace.Event // the latest ones since the last missing message was sent
+	arrival *trace.Event
+}
+
+func (x *outageEnd) Emit(e *trace.Event) {
+	x.observe(e)
+	if e.Kind.OfMessage() && e.ID == x.outage.Example {
+		x.flow = e.Flow
+	}
+	switch {
+	case x.arrival != nil || e.T < x.outage.Until:
+	case x.isArrival(e):
+		x.arrival = new(e.Clone())
+	case x.mayRepair(e):
+		if len(x.changes) == maxRecorded {
+			x.changes = slices.Delete(x.changes, 0, maxRecorded/2)
+		}
+		x.changes = append(x.changes, e.Clone())
+	}
+}
+
+func (x *outageEnd) isArrival(e *trace.Event) bool {
+	isOfEntry := e.Flow == x.flow || e.Flow.IsRow && x.flow.IsRow && e.Flow.File == x.flow.File
+	if e.Node != x.to || x.flow.Name == "" || !isOfEntry {
+		return false
+	}
+	if e.Kind == trace.SessionDeliver {
+		return e.Peer == x.from
+	}
+	return e.Kind == trace.EnvelopeDelivered && !e.Segment() && e.Origin == x.from
+}
+
+func (x *outageEnd) mayRepair(e *trace.Event) bool {
+	if destination, isRoute := x.routeDestination(e); isRoute {
+		return destination == x.to
+	}
+	switch e.Kind {
+	case trace.FaultEnd, trace.NodeUp, trace.ProgramEvent:
+		return true
+	case trace.SessionOpen:
+		return e.Node == x.from && e.Peer == x.to
+	}
+	return false
+}
+
+func (x *outageEnd) summary() string {
+	text, next := "no later message arrived", x.outage.Next
+	if x.arrival != nil {
+		text = fmt.Sprintf("the next message arrived at %v", shortTime(x.arrival.T))
+		if x.arrival.Kind == trace.EnvelopeDelivered {
+			text += ", over " + x.list(x.arrival.Path, " → ")
+		}
+	}
+	if next.Text != "" && (x.arrival == nil || next.At <= x.arrival.T) {
+		return fmt.Sprintf("the clock stopped when %v; %s", next, text)
+	}
+	return text
+}
+
+// steps returns the arrival, after the last changes of faults and of the nodes on its path. It is nil without an arrival.
+func (x *outageEnd) steps() (steps []Step) {
+	if x.arrival == nil {
+		return nil
+	}
+	near := where(x.changes, func(e trace.Event) bool {
+		return e.Node == sim.NoNode || x.arrival.Kind == trace.SessionDeliver || slices.Contains(x.arrival.Path, e.Node)
+	})
+	for _, e := range append(near[max(len(near)-maxRepairSteps, 0):], *x.arrival) {
+		steps = append(steps, x.step(&e))
+	}
+	return steps
+}
