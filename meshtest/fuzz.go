@@ -90,7 +90,9 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 func logScope(t testing.TB, r *campaign.Report) {
 	t.Helper()
 	if r.Outages != nil && r.Failed == 0 && !r.Undecided() {
-		t.Log(termtext.Escape(r.Outages.String()))
+		for _, line := range r.Outages.Describe() {
+			t.Log(termtext.Escape(line))
+		}
 	}
 	if len(r.UnjudgedFlows) > 0 {
 		t.Log(termtext.Escape(tally.DescribeUnjudged(r.UnjudgedFlows)))

@@ -9,7 +9,9 @@ import (
 // OutageUses returns the uses of traffic.outage_ns in a scenario's expectations. Only at_end can read it.
 func OutageUses(s *schema.Scenario) (uses []exprsyntax.Use) {
 	for i := range s.Expects {
-		uses = append(uses, outage.UsesIn(s.Expects[i].AtEnd)...)
+		if text := s.Expects[i].AtEnd; text != "" {
+			uses = append(uses, outage.UsesIn(text)...)
+		}
 	}
 	return uses
 }

@@ -137,6 +137,9 @@ func (c *Campaign) gapOf(r *scenarios.Result) tally.Gap {
 		// A generated liar may be blocked in time, or lie about something else. If that left the
 		// check unknown, no defence could pass a campaign.
 		e.Unexercised = e.Unexercised || e.NoLie
+		if e.Outage != nil && e.Outage.OnlyFaultsInDoubt && !changesByItself(c.Scenario) { // an end of the probe may be an adversary
+			e.Unexercised = true
+		}
 		if e.LostClaims && harmedPackets { // the usual remedy, a limit on claims.lost, can't hold against droppers
 			e.Unexercised, e.Note = true, "too many claims were lost during the attack"
 		}

@@ -20,9 +20,7 @@ const untimedFailover = "untimed_failover"
 // outage. Overlapping faults do that in any mesh, and other runs have a single fault. The scenario's own faults
 // and movement are no excuse, so if it has any, a run without generated faults must have judged them.
 func (h *faultSearch) excuseOutages(r *scenarios.Result) {
-	_, hasContactPlan := h.base.Topology.Kind.(schema.ContactPlan)
-	changesByItself := len(h.base.Faults) > 0 || len(h.base.Mobility) > 0 || hasContactPlan
-	if r == nil || changesByItself && !h.plan.HasControl() {
+	if r == nil || changesByItself(h.base) && !h.plan.HasControl() {
 		return
 	}
 	for i := range r.Expectations {
@@ -30,6 +28,11 @@ func (h *faultSearch) excuseOutages(r *scenarios.Result) {
 			e.Unexercised = true
 		}
 	}
+}
+
+func changesByItself(s *scenarios.Scenario) bool {
+	_, hasContactPlan := s.Topology.Kind.(schema.ContactPlan)
+	return len(s.Faults) > 0 || len(s.Mobility) > 0 || hasContactPlan
 }
 
 // outageHints describes the outage by which a seed failed, if it failed by one.
@@ -83,6 +86,8 @@ func (c *Campaign) failoverAdvice(r *Report, limit time.Duration) string {
 		return "add the kind partition_twoway, without which each " + kind + " is announced"
 	case c.Scenario.Duration < 3*limit+c.Scenario.Measure.Warmup:
 		return "lengthen duration, so that a " + kind + " has time to outlast the limit"
+	case changesByItself(c.Scenario) || len(c.Scenario.Adversaries) > 0:
+		return "remove the scenario's own faults and adversaries if they disturb every " + kind + " or block its detour, or else add seeds"
 	}
 	return "add seeds, so that a " + kind + " hits a route of the traffic"
 }

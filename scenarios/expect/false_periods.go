@@ -18,7 +18,7 @@ type falsePeriods struct {
 // followFault starts or stops the timing. It skips conditions that any packet may change, which
 // would slow down the run.
 func (x *expectation) followFault(t clock.Time, ended bool) {
-	o := &x.outage
+	o := &x.falsePeriods
 	if o.open {
 		o.longest = max(o.longest, t.Sub(o.since))
 	}
@@ -32,8 +32,8 @@ func (x *expectation) followFault(t clock.Time, ended bool) {
 	}
 }
 
-func (x *expectation) watchOutage(s *Set, t clock.Time) {
-	o := &x.outage
+func (x *expectation) watchFalsePeriod(s *Set, t clock.Time) {
+	o := &x.falsePeriods
 	isFalse := x.probe.evaluate(s) == fails
 	switch {
 	case isFalse && !o.open:

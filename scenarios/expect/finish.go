@@ -198,17 +198,17 @@ func (x *expectation) notes(s *Set, end clock.Time) string {
 	if x.blind > 0 && !x.once {
 		notes = append(notes, fmt.Sprintf("could not be evaluated for %v of %v (%s)", x.blind.Round(time.Microsecond), time.Duration(end), x.longestWhy))
 	}
-	if (x.once || x.outage.longest > 0) && x.early == x.met {
+	if (x.once || x.falsePeriods.longest > 0) && x.early == x.met {
 		when := "at the start"
 		if x.After != "" {
 			when = "when " + x.opening()
 		}
-		if x.outage.longest > 0 {
-			when += fmt.Sprintf(", but false for %v during it", rounded(x.outage.longest))
+		if x.falsePeriods.longest > 0 {
+			when += fmt.Sprintf(", but false for %v during it", rounded(x.falsePeriods.longest))
 		}
 		notes = append(notes, "already true "+when)
-	} else if x.outage.longest > x.Limit {
-		notes = append(notes, fmt.Sprintf("false for %v during the fault; the limit counts from its end", rounded(x.outage.longest)))
+	} else if x.falsePeriods.longest > x.Limit {
+		notes = append(notes, fmt.Sprintf("false for %v during the fault; the limit counts from its end", rounded(x.falsePeriods.longest)))
 	}
 	if x.once && !x.perEvent {
 		if v, _ := x.cond.peek(s, false); v == false {

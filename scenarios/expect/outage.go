@@ -1,6 +1,7 @@
 package expect
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -163,7 +164,10 @@ func (c *condition) holdsWithoutDoubtsOfFaults(s *Set, names []*name) bool {
 }
 
 func outageNote(r *outage.Reading) string {
-	note := "no outage"
+	note := "no outage was long enough to time"
+	if most := slices.MaxFunc(r.Bounds, func(a, b outage.Bound) int { return cmp.Compare(a.Max, b.Max) }).Max; most != outage.Unbounded {
+		note = fmt.Sprintf("no outage longer than %v", outage.Round(most))
+	}
 	if r.Longest != nil {
 		note = "longest outage: " + r.Longest.String()
 		if r.Longest.Unnoticed {
@@ -183,7 +187,7 @@ func probeAdvice(p *outage.Probe, limit time.Duration) string {
 	}
 	most := min(limit/10, p.Sparse/2)
 	if most < time.Microsecond {
-		return "; raise the limit"
+		return "; no traffic can prove so short a limit, so raise it"
 	}
 	var interval time.Duration
 	for decade := time.Microsecond; decade <= min(most, 10*time.Second); decade *= 10 {
@@ -193,6 +197,25 @@ func probeAdvice(p *outage.Probe, limit time.Duration) string {
 			}
 		}
 	}
-	return fmt.Sprintf(`; add the traffic { name = "%s", %s, arrivals = "periodic", interval = "%v" }, and check %s instead`,
+	advice := fmt.Sprintf(`; add the traffic { name = "%s", %s, arrivals = "periodic", interval = "%v" }, and check %s instead`,
 		p.Name, p.Ends, interval, outage.NameFor(p.Name))
+	if p.Radio {
+		advice += "; if the radios can't carry that, raise the limit"
+	}
+	return advice
+}
+
+// outageText shows the figure, and its upper bound if that left the condition unknown.
+func outageText(v any, isUnknown bool) string {
+	bounds, ok := v.(interval)
+	switch {
+	case !ok:
+		return duration.text(v)
+	case !isUnknown:
+		return duration.text(bounds.lo)
+	}
+	if bounds.lo = float64(outage.Round(time.Duration(bounds.lo))); bounds.hi != infinity {
+		bounds.hi = float64(outage.Round(time.Duration(bounds.hi)))
+	}
+	return duration.text(bounds)
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 
+	"meshsim/internal/core/outage"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -237,7 +238,11 @@ func (r *resolver) partMetric(node *ast.Node) bool {
 	case m == nil:
 		last := len(s.rest) - 1
 		group := dotted(s.rest[:last])
-		hint := r.env.didYouMean(strings.TrimSuffix(join(s.title, group), "."), s.rest[last], names.inGroup[strings.TrimSuffix(join("traffic", group), ".")])
+		known := names.inGroup[strings.TrimSuffix(join("traffic", group), ".")]
+		if last == 0 && outage.IsName(join(s.title, outage.Key)) {
+			known = append(slices.Clip(known), outage.Key)
+		}
+		hint := r.env.didYouMean(strings.TrimSuffix(join(s.title, group), "."), s.rest[last], known)
 		r.fail(*node, "unknown name %s.%s%s", s.title, dotted(s.rest), hint)
 		return true
 	}

@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -10,7 +11,6 @@ import (
 	"meshsim/internal/core/outage"
 	"meshsim/internal/core/outage/meter"
 	"meshsim/internal/effective"
-	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
@@ -24,13 +24,15 @@ func (r *execution) watchOutages(config *world.Config) {
 	}
 	c := meter.Config{World: config, Names: r.Mesh.IDs(), Faults: activeFaults(r.Builder)}
 	for _, source := range config.Sources {
-		e := entryOf(source)
+		e := entryOf(source, config.Duration)
 		i := slices.IndexFunc(r.Scenario.Traffic, func(t schema.Traffic) bool { return t.Name == e.Name })
 		if i < 0 || !r.Scenario.Traffic[i].Counts() || !outage.Covers(uses, e.Name) {
 			continue
 		}
-		e.Stop = min(e.Stop, config.Duration)
-		e.Probe = outage.Probe{Name: r.unusedFlowName(), Ends: r.probeEnds(&r.Scenario.Traffic[i]), Sparse: e.Interval}
+		e.Probe = outage.Probe{Name: r.unusedFlowName(), Ends: r.probeEnds(&r.Scenario.Traffic[i]), Radio: r.Scenario.Radio != nil}
+		for _, w := range e.Windows {
+			e.Probe.Sparse = max(e.Probe.Sparse, w.Interval)
+		}
 		c.Entries = append(c.Entries, e)
 	}
 	r.outages = meter.New(c)
@@ -45,26 +47,24 @@ func (r *execution) tellRoutingToOutages() {
 }
 
 // entryOf describes a source of traffic. The result has no name for any other source.
-func entryOf(source world.Source) (e meter.Entry) {
+func entryOf(source world.Source, end clock.Time) (e meter.Entry) {
 	switch t := source.(type) {
 	case *world.Messages:
 		gap := float64(t.Gap.Num) / float64(t.Gap.Den)
-		e = meter.Entry{Name: t.Name, Flow: trace.Flow{Name: t.Name}, Interval: times(gap, sharers(t)), Start: t.StartAt, Stop: t.StopAt}
+		w := meter.Window{Start: t.StartAt, Stop: min(t.StopAt, end), Interval: max(times(gap, sharers(t)), 1)}
 		if t.Count > 0 {
-			e.Stop = min(e.Stop, t.StartAt.Add(times(gap, t.Count)))
+			w.Stop = min(w.Stop, w.Start.Add(times(gap, t.Count)))
 		}
+		e = meter.Entry{Name: t.Name, Flow: trace.Flow{Name: t.Name}, Windows: []meter.Window{w}}
+		e.Poisson, e.Broadcasts = t.Poisson, t.To.Mode == world.ToBroadcast
 	case *world.Flows:
-		e = meter.Entry{Name: t.Name, Flow: trace.Flow{IsRow: true, File: t.File}, Start: clock.Never}
+		e = meter.Entry{Name: t.Name, Flow: trace.Flow{IsRow: true, File: t.File}}
 		for _, row := range t.Rows {
-			interval := row.Interval
-			if row.Count < meter.MinMessages {
-				interval = longestTime
-			}
-			e.Interval, e.Start = max(e.Interval, interval), min(e.Start, row.Start)
-			e.Stop = max(e.Stop, row.Start.Add(times(float64(row.Interval), row.Count)))
+			interval := cmp.Or(row.Interval, time.Duration(end)) // a row with a single message has none
+			stop := min(row.Start.Add(times(float64(interval), row.Count)), end)
+			e.Windows = append(e.Windows, meter.Window{Start: row.Start, Stop: stop, Interval: interval})
 		}
 	}
-	e.Interval = max(e.Interval, 1)
 	return e
 }
 
@@ -93,27 +93,14 @@ func (r *execution) unusedFlowName() string {
 	return name
 }
 
-// probeEnds returns the ends of an entry if each message has the same ones, and otherwise those of a star.
+// probeEnds returns ends that cover all pairs of an entry. Fewer would leave routes untimed.
 func (r *execution) probeEnds(t *schema.Traffic) string {
-	from, to := t.From, t.Target()
-	isFixed := to.How == schema.ToAll || to.How == schema.ToEach || to.How == schema.ToNodes && len(r.Mesh.Named(to.IDs)) == 1
+	to := t.Target()
+	isFixed := to.How == schema.ToAll || to.How == schema.ToNodes && len(r.Mesh.Named(to.IDs)) == 1
 	if t.File != "" || !isFixed {
 		to = schema.Target{How: schema.ToEach}
-		if len(r.Mesh.Named(from.IDs)) != 1 {
-			from = schema.NodeSet{IDs: []string{r.firstHonestNode()}}
-		}
 	}
-	return fmt.Sprintf("from = %s, to = %s", schema.FormatValue(reflect.ValueOf(from)), schema.FormatValue(reflect.ValueOf(to)))
-}
-
-func (r *execution) firstHonestNode() string {
-	dishonest := build.Dishonest(r.Scenario, r.Mesh)
-	for _, n := range r.Mesh.Primary() {
-		if !slices.Contains(dishonest, n) {
-			return r.Mesh.Nodes[n].ID
-		}
-	}
-	return r.Mesh.Nodes[0].ID
+	return fmt.Sprintf("from = %s, to = %s", schema.FormatValue(reflect.ValueOf(t.From)), schema.FormatValue(reflect.ValueOf(to)))
 }
 
 // Outages returns what the run has measured for a traffic entry, or for all if flow is "".

@@ -9,15 +9,13 @@ import (
 var recipeCases = map[string]map[string]recipeCase{
 	recipesPage: {
 		"back in time": {
-			with:   silentCut,
-			breaks: []string{`routing.dead_interval=20s`, `routing.max_hops=2`, `routing={strategy="shortest_path"}`},
-			passes: []string{`link.loss=10%`, `fault=[{kind="crash",nodes="n5",at="30s"}]`, `fault=[{kind="isolate",nodes="n0",at="30s",until="60s"}]`},
-			dead:   `link.loss=100% fault=[]`,
-
+			breaks: []string{`routing.max_hops=2`, silentCut + ` routing.dead_interval=20s`, silentCut + ` routing.strategy=shortest_path`},
+			passes: []string{silentCut, `link.loss=10%`, `fault=[{kind="crash",nodes="n5",at="30s"}]`,
+				`fault=[{kind="isolate",nodes="n0",at="30s",until="60s"}]`},
 			vacuousWith: withCrashedSenders,
 		},
 		"the probes arrive": {
-			breaks:    []string{`link.loss=10%`},
+			breaks:    []string{`routing.max_hops=2`, `link.loss=10%`},
 			diesAt:    80 * time.Second,
 			failsWith: []string{withCrashedSenders},
 		},

@@ -33,9 +33,6 @@ func FlowOf(name string) (flow string, found bool) {
 // UsesIn returns the uses of the metric in some expressions.
 func UsesIn(expressions ...string) (uses []exprsyntax.Use) {
 	for _, text := range expressions {
-		if !strings.Contains(text, Key) { // every run asks, so save the parsing
-			continue
-		}
 		for _, use := range exprsyntax.UsesIn(text) {
 			if IsName(use.Name) {
 				uses = append(uses, use)

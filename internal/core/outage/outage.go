@@ -28,7 +28,7 @@ type Outage struct {
 // UnnoticedAdvice explains an outage that is Unnoticed.
 const UnnoticedAdvice = "shortest_path never notices a silent fault, so no timer can help; use link_state or distance_vector"
 
-// Change is the beginning or end of a fault, or a change of a link or node.
+// Change is the beginning or end of a fault, the beginning of an attack, or a change of a link or node.
 type Change struct {
 	At    clock.Time `json:"at_ns"`
 	Fault string     `json:"fault,omitempty"` // its name, unless no fault made the change
@@ -73,6 +73,7 @@ type Probe struct {
 	Name   string        // no traffic entry has it yet
 	Ends   string        // the keys from and to, in TOML
 	Sparse time.Duration // the interval that was too long
+	Radio  bool          // the channel may not carry more messages
 }
 
 // Reading is what a run has measured for one name of the metric.

@@ -7,14 +7,16 @@ import (
 	"time"
 
 	"meshsim/internal/core/outage"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios"
 )
 
 // Outages sums up traffic.outage_ns over runs whose expectations read it. It does not depend on the order of seeds.
 type Outages struct {
-	Longest *outage.Outage `json:"longest,omitempty"`  // nil if there was none
-	Seed    uint64         `json:"seed,omitempty"`     // of that run
-	Limit   time.Duration  `json:"limit_ns,omitempty"` // of the expectation that measured it
+	Longest *outage.Outage `json:"longest,omitempty"`      // nil if there was none
+	Seed    uint64         `json:"seed"`                   // of that run
+	Limit   time.Duration  `json:"limit_ns,omitempty"`     // of the expectation that measured it
+	Untimed int            `json:"untimed_runs,omitempty"` // runs that were excused because generated faults kept them from timing an outage
 
 	limits map[string]testedLimit // by expression
 }
@@ -26,6 +28,7 @@ type testedLimit struct {
 
 // AddOutages counts a run. It returns the sum, which stays nil until an expectation reads the metric.
 func AddOutages(sum *Outages, seed uint64, r *scenarios.Result) *Outages {
+	isUntimed := false
 	for _, e := range r.Expectations {
 		if e.Outage == nil {
 			continue
@@ -39,6 +42,10 @@ func AddOutages(sum *Outages, seed uint64, r *scenarios.Result) *Outages {
 		known := sum.limits[e.Expr]
 		isTest := e.Verdict == scenarios.Passed && e.Outage.TimedFailover
 		sum.limits[e.Expr] = testedLimit{max(known.limit, e.Outage.Limit), known.tested || isTest}
+		isUntimed = isUntimed || e.Unexercised && e.Outage.OnlyFaultsInDoubt
+	}
+	if isUntimed {
+		sum.Untimed++
 	}
 	return sum
 }
@@ -60,13 +67,19 @@ func (sum *Outages) UntestedLimit() (limit time.Duration, found bool) {
 	return 0, false
 }
 
-func (sum *Outages) String() string {
-	if sum.Longest == nil {
-		return "longest outage: none"
+// Describe returns a line for the longest outage, and one for the runs that couldn't be timed, if there are any.
+func (sum *Outages) Describe() []string {
+	lines := []string{"no outage was long enough to time"}
+	if sum.Longest != nil {
+		limit := ""
+		if sum.Limit > 0 {
+			limit = fmt.Sprintf("; limit %v", outage.Round(sum.Limit))
+		}
+		lines[0] = fmt.Sprintf("longest outage: %v (seed %d%s)", sum.Longest, sum.Seed, limit)
 	}
-	text := fmt.Sprintf("longest outage: %v (seed %d", sum.Longest, sum.Seed)
-	if sum.Limit > 0 {
-		text += fmt.Sprintf("; limit %v", outage.Round(sum.Limit))
+	if sum.Untimed > 0 {
+		runs := human.Plural(int64(sum.Untimed), "run", "runs")
+		lines = append(lines, runs+" couldn't be timed, as when faults overlap; such runs count as untested")
 	}
-	return text + ")"
+	return lines
 }

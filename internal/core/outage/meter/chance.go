@@ -40,7 +40,21 @@ func needed(probability float64) (n int) {
 }
 
 // neededForOutage is needed for the messages that go missing without a random drop, as they do under gossip,
-// in full queues or at a greyhole. A pair may be worse off than the rest of its entry.
+// in full queues or at a grayhole. A pair may be worse off than the rest of its entry.
 func (s *stream) neededForOutage() int {
 	return needed(max(s.entry.misses.estimate(), s.misses.observed()))
+}
+
+// neededForOpenOutage is like neededForOutage, but leaves a check unknown rather than failing it. It therefore
+// assumes no chance that the run hasn't shown.
+func (s *stream) neededForOpenOutage() int {
+	return needed(max(s.entry.misses.observed(), s.misses.observed()))
+}
+
+// exceedsRandomLoss reports whether a silence is too long for the random losses in the rest of its entry.
+func (s *stream) exceedsRandomLoss(x *silence) bool {
+	const highestRate = 0.5 // several such silences must not excuse each other
+	all := s.entry.randomLoss
+	rest := frequency{max(all.hits-x.messages, 0), max(all.trials-x.messages, 0)}
+	return x.messages >= needed(min(rest.estimate(), highestRate))
 }

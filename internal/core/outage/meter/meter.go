@@ -11,7 +11,7 @@ import (
 	"meshsim/trace"
 )
 
-// maxStreams limits the memory. A run with more pairs leaves the check unknown.
+// maxStreams limits the memory, of which a stream takes up to 2 kB, and more at high rates. A run with more pairs leaves the check unknown.
 const maxStreams = 1_000_000
 
 // recentDrops is the least number of messages whose drops the meter remembers until their delivery_missed events.
@@ -25,14 +25,24 @@ type Config struct {
 	Entries []Entry // the traffic to time
 }
 
-// Entry describes a traffic entry by its sparsest pair of nodes.
+// Entry describes a traffic entry.
 type Entry struct {
-	Name        string
-	Flow        trace.Flow    // as in events, but without the name of a row
-	Interval    time.Duration // the mean time between two messages
-	Start, Stop clock.Time    // of its messages
-	Probe       outage.Probe
+	Name    string
+	Flow    trace.Flow // as in events, but without the name of a row
+	Windows []Window   // one, or one for each row of its file
+	Probe   outage.Probe
+
+	Poisson, Broadcasts bool
 }
+
+// Window says when and how often a node sends to one other.
+type Window struct {
+	Start, Stop clock.Time
+	Interval    time.Duration // the mean time between two messages
+}
+
+// lastsFrom reports whether enough messages follow a time to show an outage.
+func (w Window) lastsFrom(t clock.Time) bool { return w.Stop.Sub(t)/MinMessages >= w.Interval }
 
 // entry is the state of an Entry.
 type entry struct {
@@ -42,7 +52,7 @@ type entry struct {
 	streams      []*stream // in the order of their first messages
 	truncated    bool      // it has pairs beyond maxStreams
 
-	randomLoss frequency // among the messages with a path
+	randomLoss frequency // among the typical messages
 	misses     frequency // the sum of those of its streams
 
 	hitPeriod int        // the latest period in which a silent failure dropped one of its packets that had a detour
@@ -66,8 +76,9 @@ type Meter struct {
 	schedule    []change
 	applied     int // of the schedule
 	nodeChanges []change
-	period      int  // it rises with each change, which restarts the clock
-	disturbed   bool // a fault has begun or ended after the start
+	period      int        // it rises with each change, which restarts the clock
+	changed     clock.Time // when the period began
+	disturbed   bool       // a fault has begun
 
 	dropped [2]map[trace.EnvelopeID]droppedMessage // the newer and the older generation
 }
@@ -138,8 +149,8 @@ func (m *Meter) advance(now clock.Time) {
 
 func (m *Meter) apply(c *change) {
 	m.paths.apply(c)
-	m.period++
-	m.disturbed = m.disturbed || c.span != nil && c.at > 0
+	m.period, m.changed = m.period+1, max(m.changed, c.at)
+	m.disturbed = m.disturbed || c.span != nil
 }
 
 func (m *Meter) onMessage(of *entry, e *trace.Event) {
@@ -185,18 +196,19 @@ func (m *Meter) send(of *entry, e *trace.Event, from, to sim.NodeID) {
 	if inWarmUp { // the figure omits it, but an outage that outlasts the warm-up is longer than it seems
 		path = min(path, weakPath)
 	}
-	if path != noPath {
+	isTypical := path >= weakPath && m.paths.impairments == 0
+	if isTypical {
 		of.randomLoss.trials++
 	}
 	if of.hitPeriod == m.period {
 		of.silentFor = max(of.silentFor, e.T.Sub(of.hitAt))
 	}
-	s.send(message{id: e.ID, sent: e.T, period: m.period, path: path})
+	s.send(message{id: e.ID, sent: e.T, period: m.period, path: path, isTypical: isTypical, attacker: sim.NoNode})
 }
 
 func (m *Meter) arrive(of *entry, e *trace.Event, from sim.NodeID) {
 	if s := of.byPair[pairKey(from, e.Node)]; s != nil {
-		s.arrive(m.period, e.Latency)
+		s.arrive(arrival{e.T, e.Latency, m.period}, m.changed)
 	}
 }
 
@@ -209,7 +221,7 @@ func (m *Meter) onDrop(of *entry, e *trace.Event) {
 	if obstacle != nil {
 		m.noteHit(of, e, obstacle.harm)
 	}
-	if e.Segment() || obstacle == nil && !isRandom(e.Reason) {
+	if e.Segment() || obstacle == nil && !isRandom(e.Reason) && e.Reason != trace.Adversary {
 		return
 	}
 	if len(m.dropped[0]) == recentDrops {
@@ -238,7 +250,10 @@ func (m *Meter) blame(s *stream, drop *trace.Event) {
 	if lost == nil {
 		return
 	}
-	lost.obstacle, lost.random = nil, false
+	lost.obstacle, lost.random, lost.attacker = nil, false, sim.NoNode
+	if drop.Reason == trace.Adversary {
+		lost.attacker = drop.Node
+	}
 	if obstacle := m.paths.obstacle(drop.Node, drop.Peer); obstacle != nil {
 		lost.obstacle = obstacle.span
 	} else {

@@ -14,9 +14,10 @@ import (
 type connection uint8
 
 const (
-	noPath     connection = iota
-	weakPath              // messages might arrive, but no routing can be blamed if they don't
-	steadyPath            // messages must arrive, apart from random loss
+	noPath        connection = iota
+	dishonestPath            // every path leads through an adversary
+	weakPath                 // messages might arrive, but no routing can be blamed if they don't
+	steadyPath               // messages must arrive, apart from random loss
 )
 
 // maxSteadyETX is the cost of a link that loses half of its packets.
@@ -28,13 +29,14 @@ type paths struct {
 	links  []link // in the order of the graph
 	first  []int  // by node: the index of its first link
 	nodes  []node
-	active []activeSpan // in the order in which they began
+	active []*activeSpan // in the order in which they began
+
+	impairments int // the active faults that routing need not notice
 
 	// These follow from the fields above. Changes often come in groups, so they are updated on demand.
-	stale        bool
-	impaired     bool // some fault is of the kind that routing need not notice
-	steady, weak *forwarding.Reach
-	steadyGraph  *forwarding.Graph
+	stale       bool
+	steadyGraph *forwarding.Graph
+	reach       [steadyPath + 1]*forwarding.Reach // by the least connection that counts; nil until it is needed
 }
 
 type link struct {
@@ -102,18 +104,28 @@ func (p *paths) link(from, to sim.NodeID) *link {
 }
 
 func (p *paths) apply(c *change) {
-	p.stale = true
 	switch {
 	case c.span != nil && c.begins:
-		p.active = append(p.active, activeSpan{c.span, effectOf(c.span.Effect, p.graph)})
+		a := &activeSpan{c.span, effectOf(c.span.Effect, p.graph)}
+		p.active = append(p.active, a)
+		p.count(a.harm, 1)
 	case c.span != nil:
-		p.active = slices.DeleteFunc(p.active, func(a activeSpan) bool { return a.span == c.span })
+		i := slices.IndexFunc(p.active, func(a *activeSpan) bool { return a.span == c.span })
+		p.count(p.active[i].harm, -1)
+		p.active = slices.Delete(p.active, i, i+1)
 	case c.node != sim.NoNode:
-		p.nodes[c.node].up = c.begins
+		p.nodes[c.node].up, p.stale = c.begins, true
 	default:
 		if l := p.link(c.link.From, c.link.To); l != nil {
-			l.away = !c.begins
+			l.away, p.stale = !c.begins, true
 		}
+	}
+}
+
+// count notes that a fault has begun, or ended if n is negative.
+func (p *paths) count(h harm, n int) {
+	if p.stale = p.stale || h.cuts(); h == impairs {
+		p.impairments += n
 	}
 }
 
@@ -122,16 +134,15 @@ func (p *paths) update() {
 	if !p.stale {
 		return
 	}
-	p.stale, p.impaired = false, false
+	p.stale = false
 	for i := range p.nodes {
 		p.nodes[i].cutBy = nil
 	}
 	for i := range p.links {
 		p.links[i].cutBy = nil
 	}
-	for i := range p.active {
-		a := &p.active[i]
-		if p.impaired = p.impaired || a.harm == impairs; !a.harm.cuts() {
+	for _, a := range p.active {
+		if !a.harm.cuts() {
 			continue
 		}
 		for _, n := range a.effect.nodes {
@@ -143,19 +154,34 @@ func (p *paths) update() {
 			}
 		}
 	}
-	p.steadyGraph = p.subgraph(func(l *link) bool { return l.reverse != nil && l.isSteady() && l.reverse.isSteady() })
-	p.steady, p.weak = p.steadyGraph.Reach(nil), nil
+	p.steadyGraph = p.subgraph(steadyPath)
+	clear(p.reach[:])
+	p.reach[steadyPath] = p.steadyGraph.Reach(nil)
 }
 
 func (l *link) isUp() bool { return l.cutBy == nil && !l.away }
 
 func (l *link) isSteady() bool { return !l.lossy && !l.changing }
 
-func (n *node) works() bool { return n.up && !n.dishonest && n.cutBy == nil }
+func (n *node) works() bool { return n.up && n.cutBy == nil }
 
-// subgraph returns the working links that pass a test. A cut in either direction disables a link, since most
+// connectionOver says what kind of path a link can be part of. A cut in either direction disables it, since most
 // protocols need both.
-func (p *paths) subgraph(test func(*link) bool) *forwarding.Graph {
+func (p *paths) connectionOver(l *link) connection {
+	from, to := &p.nodes[l.From], &p.nodes[l.To]
+	switch {
+	case !l.isUp() || l.reverse != nil && !l.reverse.isUp() || l.BroadcastOnly || !from.works() || !to.works():
+		return noPath
+	case from.dishonest || to.dishonest:
+		return dishonestPath
+	case l.reverse == nil || !l.isSteady() || !l.reverse.isSteady():
+		return weakPath
+	}
+	return steadyPath
+}
+
+// subgraph returns the links that are at least as good as some connection.
+func (p *paths) subgraph(least connection) *forwarding.Graph {
 	c := forwarding.Config{Nodes: len(p.nodes)}
 	for n := range sim.NodeID(c.Nodes) {
 		if !p.graph.Relays(n) { // not RelaysUnicast, because custom code relays under the strategy direct
@@ -163,9 +189,7 @@ func (p *paths) subgraph(test func(*link) bool) *forwarding.Graph {
 		}
 	}
 	for i := range p.links {
-		l := &p.links[i]
-		isUp := l.isUp() && (l.reverse == nil || l.reverse.isUp())
-		if isUp && !l.BroadcastOnly && p.nodes[l.From].works() && p.nodes[l.To].works() && test(l) {
+		if l := &p.links[i]; p.connectionOver(l) >= least {
 			c.Links = append(c.Links, l.Link)
 		}
 	}
@@ -173,19 +197,23 @@ func (p *paths) subgraph(test func(*link) bool) *forwarding.Graph {
 }
 
 func (p *paths) between(from, to sim.NodeID) connection {
-	if p.update(); p.steady.Connects(from, to) {
-		if p.impaired {
-			return weakPath
+	if p.nodes[from].dishonest || p.nodes[to].dishonest {
+		return noPath
+	}
+	p.update()
+	best := steadyPath
+	for ; best > noPath; best-- {
+		if p.reach[best] == nil {
+			p.reach[best] = p.subgraph(best).Reach(nil)
 		}
-		return steadyPath
+		if p.reach[best].Connects(from, to) {
+			break
+		}
 	}
-	if p.weak == nil {
-		p.weak = p.subgraph(func(*link) bool { return true }).Reach(nil)
+	if p.impairments > 0 {
+		return min(best, weakPath)
 	}
-	if p.weak.Connects(from, to) {
-		return weakPath
-	}
-	return noPath
+	return best
 }
 
 // shortest returns a steady path with the fewest hops between two nodes that have one.

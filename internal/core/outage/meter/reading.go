@@ -19,6 +19,7 @@ const (
 	tooSparse
 	stillDown
 	tooFewMessages
+	unevenMessages
 	interrupted
 	lostAtRandom
 	faultNotTimed
@@ -41,17 +42,19 @@ type reader struct {
 func (m *Meter) Read(flow string, now clock.Time) outage.Reading {
 	m.advance(now)
 	r := &reader{Meter: m, now: now}
-	var timed []*entry
-	for _, e := range m.entries {
-		if (flow == "" || e.Name == flow) && r.addEntry(e) {
-			timed = append(timed, e)
+	anyHadPath := false
+	covered := slices.DeleteFunc(slices.Clone(m.entries), func(e *entry) bool { return flow != "" && e.Name != flow })
+	hasUnicast := slices.ContainsFunc(covered, func(e *entry) bool { return !e.Broadcasts })
+	for _, e := range covered {
+		anyHadPath = r.addEntry(e) || anyHadPath
+		if !e.Broadcasts || !hasUnicast { // a flood survives a cut without noticing it, which says nothing about routes
+			r.reading.SilentFor = max(r.reading.SilentFor, e.silentFor)
 		}
 	}
-	if timed == nil {
-		r.doubt(neverConnected, outage.Bound{Max: outage.Unbounded, OfFaults: r.reading.Pathless > 0,
+	if !anyHadPath {
+		anySent := slices.ContainsFunc(covered, func(e *entry) bool { return len(e.streams) > 0 })
+		r.doubt(neverConnected, outage.Bound{Max: outage.Unbounded, OfFaults: anySent,
 			Why: "no message of a [[traffic]] entry had a path between running honest nodes after the warm-up"})
-	} else {
-		r.doubtFaults(timed)
 	}
 	if r.longest != nil {
 		r.reading.Longest = r.describe(r.of, r.longest)
@@ -61,7 +64,7 @@ func (m *Meter) Read(flow string, now clock.Time) outage.Reading {
 }
 
 func (r *reader) doubt(reason int, b outage.Bound) {
-	if b.Max > r.bounds[reason].Max {
+	if known := r.bounds[reason]; b.Max > known.Max || b.Max == known.Max && known.OfFaults && !b.OfFaults {
 		r.bounds[reason] = b
 	}
 }
@@ -78,27 +81,33 @@ func (r *reader) addEntry(e *entry) (hadPath bool) {
 		r.doubt(tooManyPairs, outage.Bound{Max: outage.Unbounded,
 			Why: fmt.Sprintf("the traffic has over %s pairs of nodes; check a smaller flow", human.Count(maxStreams))})
 	}
-	if !hadPath || e.Stop <= e.measuredFrom {
+	windows := slices.DeleteFunc(slices.Clone(e.Windows), func(w Window) bool { return w.Stop <= e.measuredFrom })
+	if len(windows) == 0 || !hadPath && len(e.streams) > 0 { // an entry without any stream may merely be sparse
 		return false
 	}
-	step := r.addResolution(e)
-	r.reading.Step, r.reading.SilentFor = max(r.reading.Step, step), max(r.reading.SilentFor, e.silentFor)
+	step := r.addResolution(e, windows)
+	r.doubtFaults(e, windows)
+	r.reading.Step = max(r.reading.Step, step)
 	for _, s := range e.streams {
 		if s.gap != nil {
 			r.addStream(s, step)
 		}
 	}
-	return true
+	return hadPath
 }
 
 // addResolution adds the shortest outage that an entry can show. It returns the time between two messages that
 // random loss spares.
-func (r *reader) addResolution(e *entry) (step time.Duration) {
-	loss := e.randomLoss.observed()
-	step = time.Duration(min(float64(e.Interval)/(1-loss), float64(outage.Unbounded/8)))
+func (r *reader) addResolution(e *entry, windows []Window) (step time.Duration) {
+	var interval time.Duration
+	isBrief := false
+	for _, w := range windows {
+		interval, isBrief = max(interval, w.Interval), isBrief || !w.lastsFrom(max(w.Start, e.measuredFrom))
+	}
+	step = outage.Round(time.Duration(min(float64(interval)/(1-e.randomLoss.observed()), float64(outage.Unbounded/8))))
 	b := outage.Bound{Max: MinMessages * step, Probe: &e.Probe}
-	b.Why = fmt.Sprintf("the traffic %q is too sparse to show an outage shorter than %v", e.Name, outage.Round(b.Max))
-	if e.Stop.Sub(max(e.Start, e.measuredFrom))/MinMessages < e.Interval {
+	b.Why = fmt.Sprintf("the traffic %q is too sparse to show an outage shorter than %v", e.Name, b.Max)
+	if isBrief {
 		b.Max, b.Why = outage.Unbounded, fmt.Sprintf("the traffic %q has too few messages per pair of nodes to show an outage", e.Name)
 	}
 	r.doubt(tooSparse, b)
@@ -108,7 +117,8 @@ func (r *reader) addResolution(e *entry) (step time.Duration) {
 func (r *reader) addStream(s *stream, step time.Duration) {
 	g, pair := s.gap, fmt.Sprintf("from %s to %s", r.Names[s.from], r.Names[s.to])
 	open, enough := &g.unfinished, s.neededForOutage()
-	if open.sinceInterrupted >= enough && open.elapsed > 2*s.latency && r.paths.between(s.from, s.to) != noPath {
+	isUnlikely := open.sinceInterrupted+1 >= s.neededForOpenOutage() // the last message has not arrived either
+	if isUnlikely && open.elapsed > 2*s.latest.latency && r.paths.between(s.from, s.to) >= weakPath {
 		r.doubt(stillDown, outage.Bound{Max: outage.Unbounded, OfFaults: open.last.path != steadyPath,
 			Why: fmt.Sprintf("the traffic %s was still down at its last message; let it and the run last longer", pair)})
 	}
@@ -125,10 +135,14 @@ func (r *reader) addStream(s *stream, step time.Duration) {
 		r.doubt(tooFewMessages, outage.Bound{Max: x.elapsed + step, Probe: &s.entry.Probe,
 			Why: missing(x) + ", too few to tell whether the outage exceeded the limit"})
 	}
+	if s.entry.Poisson { // a pause may be far longer than a step
+		r.doubt(unevenMessages, outage.Bound{Max: g.longestWait, Probe: &s.entry.Probe, OfFaults: true, Why: fmt.Sprintf(
+			"nothing arrived %s for %v, and messages at random times don't show how much of that was an outage", pair, outage.Round(g.longestWait))})
+	}
 	if x := &g.longestUnbroken; x.elapsed > g.longestTimed.elapsed {
 		r.doubt(interrupted, outage.Bound{Max: x.elapsed + step, OfFaults: true, Why: missing(x) + ", but " + r.whyUntimed(x)})
 	}
-	if x := &g.longestBlind; x.elapsed > g.longestUnbroken.elapsed && x.messages >= needed(s.entry.randomLoss.estimate()) {
+	if x := &g.longestBlind; x.elapsed > g.longestUnbroken.elapsed && s.exceedsRandomLoss(x) {
 		r.doubt(lostAtRandom, outage.Bound{Max: x.elapsed + step, OfFaults: true,
 			Why: missing(x) + ", and random losses hid whether the route worked"})
 	}
@@ -142,27 +156,29 @@ func (r *reader) whyUntimed(x *silence) string {
 	case x.first.period != x.last.period:
 		return "the clock restarted when faults or links changed in that time; test one fault at a time, between fixed nodes"
 	}
-	return "their only paths were lossy, one-way or changing, or a fault impaired the mesh"
+	return "their only paths were lossy, one-way, changing or through an adversary, or a fault impaired the mesh"
 }
 
-// doubtFaults finds a fault that began when no traffic could show its effect.
-func (r *reader) doubtFaults(timed []*entry) {
+// doubtFaults finds a fault whose effect on an entry can't show, because the entry wasn't sending then.
+func (r *reader) doubtFaults(e *entry, windows []Window) {
 	isTimed := map[string]bool{} // by name, since a fault may recur
 	var untimed []*world.Fault
 	for i := range r.Faults {
 		f := &r.Faults[i]
-		sees := func(e *entry) bool { return e.Start <= f.At && e.Stop.Sub(f.At)/MinMessages >= e.Interval }
-		if slices.ContainsFunc(timed, sees) {
-			isTimed[f.Name] = true
-		} else if f.At > 0 && f.At >= r.World.Metrics.From && f.At < r.now {
+		missesIt := func(w Window) bool { return w.Start > f.At || !w.lastsFrom(f.At) }
+		if f.At == 0 || f.At < e.measuredFrom || f.At >= r.now || isTimed[f.Name] {
+			continue
+		}
+		if slices.ContainsFunc(windows, missesIt) {
 			untimed = append(untimed, f)
+		} else {
+			isTimed[f.Name] = true
 		}
 	}
-	for _, f := range untimed {
-		if !isTimed[f.Name] {
-			r.doubt(faultNotTimed, outage.Bound{Max: outage.Unbounded, OfFaults: true, Why: fmt.Sprintf(
-				"the fault %q at %v was not timed, because the traffic starts after it or ends too soon", f.Name, outage.Round(time.Duration(f.At)))})
-		}
+	if i := slices.IndexFunc(untimed, func(f *world.Fault) bool { return !isTimed[f.Name] }); i >= 0 {
+		r.doubt(faultNotTimed, outage.Bound{Max: outage.Unbounded, OfFaults: true, Why: fmt.Sprintf(
+			"the fault %q at %v was not timed, because the traffic %q starts after it or ends too soon; extend that traffic, or check another flow",
+			untimed[i].Name, outage.Round(time.Duration(untimed[i].At)), e.Name)})
 	}
 }
 
@@ -187,6 +203,9 @@ func (r *reader) describe(s *stream, x *silence) *outage.Outage {
 		o.Unnoticed = effectOf(culprit.Effect, then.graph).harm >= silent && r.Ideal
 	}
 	o.After, o.Next = r.describeChange(after), r.describeChange(r.nextChange(o.Until))
+	if attacker := x.last.attacker; attacker != sim.NoNode {
+		o.After = outage.Change{At: o.Since, Text: "the adversary " + r.Names[attacker] + " began to drop that traffic"}
+	}
 	return o
 }
 

@@ -10,9 +10,12 @@ import (
 	"meshsim/trace"
 )
 
-// maxPending limits the messages of a stream that wait to learn why they were dropped. Beyond it, the older half
-// is judged as it stands.
-const maxPending = 1024
+// A missing message waits for dropWait to learn why it was dropped, and is then judged as it stands. A drop is
+// sought among the latest maxSought messages of its stream.
+const (
+	dropWait  = 5 * time.Second
+	maxSought = 1024
+)
 
 // stream follows the messages of one traffic entry from one node to another. A message is missing if another is
 // sent before the next arrival. That rule ignores steady latency, but counts the wait in a session or store.
@@ -22,9 +25,8 @@ type stream struct {
 
 	pending []message // sent since the latest arrival
 	hadPath bool
-	period  int           // of the latest arrival
-	latency time.Duration // likewise
-	misses  frequency     // how often messages were missing between two arrivals of one period
+	latest  arrival
+	misses  frequency // how often messages were missing between two arrivals of one period
 
 	gap *gap // nil until a message is missing, as in most streams
 }
@@ -35,8 +37,10 @@ type message struct {
 	period int // the number of changes before it
 	path   connection
 
-	random   bool  // it was lost at random
-	obstacle *span // the fault that dropped one of its packets, or nil
+	isTypical bool       // it had a path, and no fault impaired the mesh
+	random    bool       // it was lost at random
+	obstacle  *span      // the fault that dropped one of its packets, or nil
+	attacker  sim.NodeID // the adversary that did, or sim.NoNode
 }
 
 // gap has the silences of a stream: the current ones, and the longest that have ended.
@@ -47,7 +51,8 @@ type gap struct {
 
 	candidates                                  []silence // timed ones, without those that are both shorter and smaller than another
 	longestTimed, longestUnbroken, longestBlind silence
-	unfinished                                  silence // the unbroken one that the end of the run has cut short
+	longestWait                                 time.Duration // for an arrival, around a timed silence
+	unfinished                                  silence       // the unbroken one that the end of the run has cut short
 }
 
 // silence is a series of missing messages.
@@ -90,17 +95,21 @@ func (x *silence) keepIfLonger(other *silence, from clock.Time) {
 }
 
 func (s *stream) send(m message) {
-	if len(s.pending) == maxPending {
-		s.miss(s.pending[:maxPending/2])
-		s.pending = slices.Delete(s.pending, 0, maxPending/2)
+	if n := len(s.pending); n > 1 && m.sent.Sub(s.pending[0].sent) > 2*dropWait {
+		old := 0
+		for old < n && m.sent.Sub(s.pending[old].sent) > dropWait {
+			old++
+		}
+		s.miss(s.pending[:old])
+		s.pending = slices.Delete(s.pending, 0, old)
 	}
 	s.pending = append(s.pending, m)
-	s.hadPath = s.hadPath || m.path != noPath
+	s.hadPath = s.hadPath || m.path >= weakPath
 }
 
 // find returns a pending message, or nil.
 func (s *stream) find(id trace.EnvelopeID) *message {
-	for i := len(s.pending) - 1; i >= 0; i-- {
+	for i := len(s.pending) - 1; i >= max(len(s.pending)-maxSought, 0); i-- {
 		if s.pending[i].id == id {
 			return &s.pending[i]
 		}
@@ -108,18 +117,29 @@ func (s *stream) find(id trace.EnvelopeID) *message {
 	return nil
 }
 
-// arrive ends the current silences.
-func (s *stream) arrive(period int, latency time.Duration) {
+// arrival is that of a message.
+type arrival struct {
+	at      clock.Time
+	latency time.Duration
+	period  int
+}
+
+// arrive ends the current silences. changed is when the arrival's period began.
+func (s *stream) arrive(a arrival, changed clock.Time) {
 	if n := len(s.pending); n > 0 {
-		isTrial := s.period == period && s.pending[n-1].path == steadyPath
+		isTrial := s.latest.period == a.period && s.pending[n-1].path == steadyPath
 		s.settle()
-		if missed := s.gap != nil && s.gap.timed.messages > 0; isTrial {
+		missed := s.gap != nil && s.gap.timed.messages > 0
+		if isTrial {
 			s.misses.add(missed)
 			s.entry.misses.add(missed)
 		}
+		if missed && s.gap.timed.last.period == a.period {
+			s.gap.longestWait = max(s.gap.longestWait, a.at.Sub(max(s.latest.at, changed, s.entry.measuredFrom)))
+		}
 	}
 	s.endSilences()
-	s.period, s.latency = period, latency
+	s.latest = a
 }
 
 // finish ends the silences at the end of the run. It may be called again.
@@ -130,10 +150,14 @@ func (s *stream) finish() {
 	s.endSilences()
 }
 
-// settle counts the pending messages as missing, except for the last, which may be on its way.
+// settle counts the pending messages as missing, except for those sent last, which may be on their way.
 func (s *stream) settle() {
-	if n := len(s.pending); n > 1 {
-		s.miss(s.pending[:n-1])
+	n := len(s.pending)
+	for n > 0 && s.pending[n-1].sent == s.pending[len(s.pending)-1].sent {
+		n--
+	}
+	if n > 0 {
+		s.miss(s.pending[:n])
 	}
 	s.pending = s.pending[:0]
 }
@@ -149,12 +173,15 @@ func (s *stream) miss(messages []message) {
 		if m.period != g.timed.last.period {
 			g.endTimed()
 		}
-		if m.path == noPath {
+		// An adversary may be no detour. But while a fault drops the messages, routing hasn't even tried it.
+		if m.path == noPath || m.path == dishonestPath && m.obstacle == nil {
 			g.unbroken.sinceInterrupted, g.blind.sinceInterrupted = 0, 0
 			continue
 		}
 		if g.blind.add(m); m.random {
-			s.entry.randomLoss.hits++
+			if m.isTypical {
+				s.entry.randomLoss.hits++
+			}
 			continue
 		}
 		if g.unbroken.add(m); m.path == steadyPath {

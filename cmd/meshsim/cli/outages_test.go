@@ -1,0 +1,160 @@
+package cli
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/testsize"
+)
+
+const timedRing = `version = 5
+name = "ring"
+duration = "70s"
+topology = { kind = "ring", nodes = 5 }
+routing.strategy = "link_state"
+measure.warmup = "5s"
+traffic = [{ name = "my-probe", from = "n0", to = "each", arrivals = "periodic", interval = "1s" }]
+expect = [{ name = "back in time", at_end = "traffic.outage_ns <= '15s'" }]
+`
+
+const (
+	withSlowFailover = " --set routing.dead_interval=25s"
+	outageSearch     = "fuzz s.toml --judge recovery --runs 1 "
+)
+
+// outputOf runs a command, checks its status, and returns its output on one line.
+func outputOf(t *testing.T, status int, command string, more ...string) string {
+	t.Helper()
+	got := meshsim(append(strings.Fields(command), more...)...)
+	assert.Equal(t, status, got.status, "%s\n%s%s", command, got.stdout, got.stderr)
+	return strings.Join(strings.Fields(got.stdout+got.stderr), " ")
+}
+
+func TestGreenSearchNamesItsLongestOutage(t *testing.T) {
+	scenario(t, "s.toml", timedRing)
+	got := outputOf(t, exitPassed, outageSearch+"--faults=default,permanent_cut")
+	assert.Regexp(t, `longest outage: [89]s from n0 to n\d, after the \w+ fault on \S+ began at \S+ \(seed 1; limit 15s\)`, got)
+	assert.NotContains(t, got, "untimed_failover")
+
+	var report struct {
+		Outages struct {
+			Longest struct {
+				LengthNS int64 `json:"length_ns"`
+			}
+			LimitNS int64 `json:"limit_ns"`
+		}
+	}
+	require.NoError(t, json.Unmarshal([]byte(meshsim(strings.Fields(outageSearch+"--faults=default,permanent_cut --json")...).stdout), &report))
+	assert.InDelta(t, 9e9, report.Outages.Longest.LengthNS, 1e9)
+	assert.EqualValues(t, 15e9, report.Outages.LimitNS)
+}
+
+func TestSearchWarnsIfItTimedNoFailover(t *testing.T) {
+	scenario(t, "s.toml", timedRing+`allow_warnings = ["undelivered"]`)
+	for flags, advice := range map[string]string{
+		"--faults=partition":               "add the kind permanent_cut",
+		"--faults=link_down,permanent_cut": "add the kind partition_twoway",
+	} {
+		got := outputOf(t, exitVacuous, outageSearch+"--deny-warnings "+flags+withSlowFailover)
+		assert.Contains(t, got, advice)
+		assert.Contains(t, got, "[untimed_failover]")
+	}
+	assert.Contains(t, outputOf(t, exitPassed, outageSearch+"--faults=permanent_cut --set routing.strategy=shortest_path"), "told of every permanent_cut")
+	outputOf(t, exitPassed, outageSearch+`--deny-warnings --faults=partition --set allow_warnings=["undelivered","untimed_failover"]`)
+}
+
+func TestTimedFlowsNeedNoCheckOfRecovery(t *testing.T) {
+	const note = "nothing checks that it recovers"
+	scenario(t, "s.toml", timedRing)
+	search := "fuzz s.toml --judge recovery --runs 4 --faults=partition_twoway,permanent_cut --set duration=45s --set measure.warmup=1s"
+	traffic := `traffic=[{name="a",from="n0",to="n2",rate="2/s"},{name="b",from="n0",to="n2",rate="2/s",stop="22s"}]`
+	onlyA := `expect=[{at_end="traffic.flows.a.outage_ns <= '15s' and traffic.flows.a.lost >= 0"}]`
+	assert.Contains(t, outputOf(t, exitPassed, search, "--set", traffic, "--set", onlyA), `"b" lost messages, and `+note)
+	assert.NotContains(t, outputOf(t, exitPassed, search, "--set", traffic, "--set", strings.Replace(onlyA, "flows.a.lost", "flows.b.lost", 1)), note)
+	assert.Contains(t, outputOf(t, exitPassed, outageSearch+"--faults --set link.loss=15%"), "[undelivered]")
+}
+
+// Overlapping generated faults must not leave a healthy mesh unknown, but they excuse none of the scenario's own.
+func TestSearchExcusesOnlyGeneratedChanges(t *testing.T) {
+	testsize.FullOnly(t)
+	scenario(t, "s.toml", timedRing)
+	assert.Contains(t, outputOf(t, exitPassed, "fuzz s.toml --faults=default,permanent_cut --runs 20 -v --set duration=200s"), "couldn't be timed")
+	own := ` --set fault=[{kind="partition",groups=[["n0"],["n1"]],at="10s"},{kind="clock_skew",nodes="n3",offset="1ms",at="6s",until="7s",every="8s"}]`
+	for _, judge := range []string{"all", "recovery"} {
+		assert.Contains(t, outputOf(t, exitVacuous, "fuzz s.toml --faults --runs 3 --judge "+judge+own+withSlowFailover), "left a check unknown")
+	}
+}
+
+func TestSlowFailoverIsFoundExplainedAndKept(t *testing.T) {
+	scenario(t, "s.toml", timedRing)
+	found := outputOf(t, exitFailed, outageSearch+"--faults=partition_twoway,permanent_cut --out found"+withSlowFailover)
+	assert.Regexp(t, `fix: .*routing\.dead_interval`, found)
+	assert.Regexp(t, `traffic was down for 2\ds from n0 to`, found)
+	files, _ := filepath.Glob("found/*.fail.toml")
+	require.Len(t, files, 1)
+	assert.NotContains(t, found+read(t, files[0]), "may only be slow")
+
+	explained := outputOf(t, exitPassed, "explain "+files[0])
+	for _, part := range []string{
+		`before that, the partition fault on \S+ began`, `this path worked all that time: n0 → n\d`,
+		`the next message arrived at \S+ over n0 → n\d`, `the end of the outage: .*route to n\d now via`,
+	} {
+		assert.Regexp(t, part, explained)
+	}
+	outputOf(t, exitPassed, "keep "+files[0]+" --out kept")
+	outputOf(t, exitFailed, "run kept --no-file")
+	outputOf(t, exitPassed, "run kept --deny-warnings --set routing.dead_interval=10s")
+}
+
+func TestSearchSaysThatIdealRoutingMissesSilentFaults(t *testing.T) {
+	scenario(t, "s.toml", timedRing)
+	got := outputOf(t, exitFailed, outageSearch+"--faults=pause --attempts 1 --set routing.strategy=shortest_path --set "+silentCut)
+	assert.Contains(t, got, "shortest_path never notices a silent fault")
+}
+
+func TestSuggestedProbeTimesTheOutage(t *testing.T) {
+	scenario(t, "s.toml", timedRing)
+	sparse := `{from="n0",to="n1",interval="20s"}`
+	run := "run s.toml --no-file --no-rerun --set " + silentCut + withSlowFailover
+	advice := regexp.MustCompile(`add the traffic (\{.*\}), and check (\S+) instead`).
+		FindStringSubmatch(outputOf(t, exitVacuous, run+" --set traffic=["+sparse+"]"))
+	require.NotNil(t, advice)
+	outputOf(t, exitFailed, run, "--set", "traffic=["+sparse+","+advice[1]+"]", "--set", `expect=[{at_end="`+advice[2]+` <= '15s'"}]`)
+}
+
+func TestSweepsRecordAndCompareOutages(t *testing.T) {
+	testsize.FullOnly(t)
+	scenario(t, "s.toml", strings.Replace(timedRing, "traffic.outage_ns", "traffic.flows['my-probe'].outage_ns", 1)+silentCut)
+	const column = "traffic.flows.my-probe.outage_ns"
+	assert.Contains(t, outputOf(t, exitPassed, "sweep s.toml --runs 2 --vary routing.dead_interval=4s,10s"), "The longest "+column+" is 9 s")
+	assert.Regexp(t, column+" 9 s", outputOf(t, exitPassed, "run s.toml --seeds 1..2"))
+	assert.Contains(t, outputOf(t, exitPassed, "sweep s.toml --runs 2 --set expect=[] --metric traffic.outage_ns --out asked"), "traffic.outage_ns 2 9 s")
+
+	outputOf(t, exitPassed, "sweep s.toml --runs 6 --out before")
+	outputOf(t, exitPassed, "sweep s.toml --runs 6 --out after --set routing.dead_interval=13s")
+	assert.Regexp(t, column+` 8.833 s 11.83 s \+3 s \(no variance\) worse`, outputOf(t, exitFailed, "diff before after"))
+	outputOf(t, exitPassed, "diff after before --metric "+column)
+}
+
+func TestBroadcastsTimeNoFailoverOfRoutes(t *testing.T) {
+	scenario(t, "s.toml", timedRing)
+	const toNeighbour = `{from="n0",to="n1",arrivals="periodic",interval="1s"}`
+	search := `fuzz s.toml --faults=partition_twoway,permanent_cut --runs 1 --set fuzz.spare=["n0"] ` +
+		`--set traffic=[{from="n0",to="*",arrivals="periodic",interval="1s"}`
+	assert.NotContains(t, outputOf(t, exitPassed, search+"]"), "untimed_failover")
+	assert.Contains(t, outputOf(t, exitPassed, search+","+toNeighbour+"]"), "untimed_failover")
+}
+
+func TestAProbeThatBecomesAnAdversaryLeavesNothingUnknown(t *testing.T) {
+	testsize.FullOnly(t)
+	scenario(t, "s.toml", timedRing)
+	got := meshsim(strings.Fields("fuzz s.toml --adversaries 1 --runs 10 --attempts 1 -v --set routing.strategy=flood")...)
+	assert.Contains(t, got.stdout, "left something untested")
+	assert.NotContains(t, got.stdout, "left a check unknown")
+}

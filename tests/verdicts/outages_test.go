@@ -1,0 +1,203 @@
+package verdicts_test
+
+import (
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/clock"
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/world"
+	"meshsim/trace"
+)
+
+// failover has a route from n0 to n2 over n1, and a detour. A silent cut interrupts it for about 9 s.
+const failover = `version = 5
+duration = "70s"
+topology = { kind = "ring", nodes = 5 }
+routing.strategy = "link_state"
+measure.warmup = "5s"
+traffic = [{ name = "probe", from = "n0", to = "n2", arrivals = "periodic", interval = "500ms" }]
+fault = [{ name = "cut", kind = "partition", groups = [["n0"], ["n1"]], at = "20s" }]
+expect = [{ at_end = "traffic.outage_ns <= '15s'" }]
+`
+
+func loadFailover(t testing.TB, settings ...string) *scenarios.Scenario {
+	files := scenariotest.Files("s.toml", failover,
+		"rows.csv", "source,destination,interval,count\nn0,n2,500ms,140\n",
+		"short.csv", "source,destination,interval,count\nn3,n4,500ms,140\nn0,n2,500ms,30\n",
+		"twice.csv", "source,destination,interval,count\nn0,n2,500ms,140\nn0,n2,500ms,140\n",
+		"mixed.csv", "source,destination,interval,count\nn3,n4,500ms,140\nn0,n2,20s,4\n")
+	s, err := scenarios.Load(files, "s.toml", scenarios.WithSet(settings...))
+	require.NoError(t, err)
+	return s
+}
+
+func TestOutageVerdicts(t *testing.T) {
+	t.Parallel()
+	const (
+		passed, failed, unknown = scenarios.Passed, scenarios.Failed, scenarios.Vacuous
+
+		slow    = `routing.dead_interval=30s`
+		cut     = `{kind="partition",groups=[["n0"],["n1"]],at="20s"}`
+		probe   = `{name="probe",from="n0",to="n2",arrivals="periodic",interval="500ms"}`
+		sensors = `traffic=[` + probe + `,{name="sensor",from="n3",to="n0",interval="20s"}]`
+	)
+	type set = []string
+	for _, c := range []struct {
+		name          string
+		set           set
+		verdict, note string
+	}{
+		{"default timers", nil, passed, "longest outage: 9s from n0 to n2, after the partition fault on n0–n1 began at 20s"},
+		{"slow detection", set{slow}, failed, "longest outage: 29s from n0 to n2"},
+		{"a limit that is a formula", set{slow, `expect[0].at_end="traffic.outage_ns < 2 * routing.dead_interval"`}, passed, "29s"},
+		{"a limit within one interval of the figure", set{`expect[0].at_end="traffic.outage_ns <= '9.2s'"`}, unknown, "too few to tell"},
+		{"a crashed relay", set{slow, `fault=[{kind="crash",nodes="n1",at="20s"}]`}, failed, "the crash fault on n1"},
+		{"total loss", set{slow, `fault=[{kind="link_set",links=["n0-n1"],set.loss="100%",at="20s"}]`}, failed, "link_set fault on n0–n1"},
+		{"a detour beyond the hop limit", set{`routing.max_hops=2`}, failed, "longest outage: 49"},
+		{"a blackhole", set{`fault=[]`, `adversary=[{nodes="n1",behaviour="blackhole",at="20s"}]`}, failed, "after the adversary n1 began to drop"},
+		{"sessions", set{slow, `session.enabled=true`}, failed, "from n0 to n2"},
+		{"requests", set{slow, `traffic[0].kind=requests`}, failed, "from n0 to n2"},
+		{"a flow file", set{slow, `traffic=[{file="rows.csv"}]`}, failed, "from n0 to n2"},
+		{"simultaneous messages", set{slow, `traffic=[{file="twice.csv"}]`}, failed, "29s"},
+		{"a broadcast", set{`routing={strategy="flood",max_hops=2}`, `traffic[0].to="*"`, `link.loss=10%`}, failed, "from n0 to n"},
+		{"idealised routing and a partition", set{`routing.strategy=shortest_path`}, failed, "never notices a silent fault"},
+		{"idealised routing and a pause", set{`routing.strategy=shortest_path`, `fault=[{kind="pause",nodes="n1",at="20s",until="50s"}]`},
+			failed, "the pause fault on n1 began at 20s; shortest_path never notices"},
+		{"an unrelated change first", set{`routing.dead_interval=40s`, `fault=[` + cut + `,{kind="link_down",links=["n3-n4"],at="21s",until="22s"}]`},
+			failed, "after the partition fault on n0–n1 began at 20s"},
+
+		{"heavy random loss", set{`fault=[]`, `routing.strategy=shortest_path`, `link.loss=30%`}, passed, "no outage"},
+		{"random loss in a flood", set{`routing.strategy=flood`, `link.loss=20%`, `traffic[0].to="*"`}, passed, "no outage"},
+		{"a grayhole", set{`fault=[]`, `adversary=[{nodes="n1",behaviour="grayhole",share="50%",at="0s"}]`}, passed, "no outage"},
+		{"no path", set{`fault=[{kind="isolate",nodes="n0",at="20s",until="50s"}]`}, passed, "no outage"},
+		{"a crashed receiver", set{`fault=[{kind="crash",nodes="n2",at="20s"}]`}, passed, "no outage"},
+		{"a receiver that starts late", set{`fault=[]`, `node=[{id="n2",start="40s"}]`}, passed, "no outage"},
+		{"a detour only through an adversary", set{`adversary=[{nodes="n4",behaviour="blackhole",at="0s"}]`}, passed, "no outage"},
+		{"slow links", set{`fault=[]`, `routing.strategy=shortest_path`, `link.latency=2s`, `measure.warmup=0s`}, passed, ""},
+		{"a delay that outlasts its fault", set{`routing.strategy=shortest_path`, `link.fifo=true`,
+			`fault=[{kind="clog",links=["n0-n1"],delay="20s",at="20s",until="21s"}]`}, unknown, "impaired"},
+		{"a healthy entry beside a dead one", set{slow, `traffic=[` + probe + `,{name="b",from="n3",to="n4",interval="500ms"}]`,
+			`expect[0].at_end="traffic.flows.b.outage_ns <= '15s'"`}, passed, "no outage"},
+
+		{"a sparse entry beside a busy one", set{sensors}, unknown,
+			`add the traffic { name = "probe2", from = "n3", to = "n0", arrivals = "periodic", interval = "1s" }, and check traffic.flows.probe2.outage_ns`},
+		{"a sparse entry that is not covered", set{sensors, `expect[0].at_end="traffic.flows.probe.outage_ns <= '15s'"`}, passed, "9s"},
+		{"a sparse row beside a busy one", set{slow, `traffic=[{file="mixed.csv"}]`}, unknown, "too sparse"},
+		{"random destinations", set{`traffic=[{interval="2s"}]`}, unknown, `from = "*", to = "each"`},
+		{"too few messages", set{`traffic=[` + probe + `,{from="n3",to="n0",interval="1s",start="30s",count=2}]`}, unknown, "too few messages"},
+		{"an entry whose only message is in the warm-up", set{`traffic=[` + probe + `,{from="n3",to="n0",arrivals="periodic",interval="1h",start="1s"}]`},
+			unknown, "too few messages"},
+		{"a short flow that never arrives", set{`routing.strategy=shortest_path`, `traffic[0].start=20s`, `traffic[0].count=15`}, unknown, "still down"},
+		{"a flow that stops beside one that goes on", set{slow, `traffic=[` + probe + `,{from="n3",to="n4",interval="500ms"}]`, `traffic[0].stop=19s`},
+			unknown, `the traffic "probe" starts after it or ends too soon`},
+		{"a row that stops beside one that goes on", set{slow, `traffic=[{file="short.csv"}]`}, unknown, "was not timed"},
+		{"a fault from the start", set{`routing.strategy=shortest_path`, `measure.warmup=10s`, `fault[0].at=0s`, `fault[0].until=22s`}, unknown, "omits the warm-up"},
+		{"a route that loses nearly all for good", set{`routing.strategy=shortest_path`,
+			`fault=[{kind="link_set",links=["n0-n1"],set.loss="99.9%",at="20s"}]`}, unknown, "random losses hid"},
+		{"slow detection with an adversary on the detour", set{slow, `adversary=[{nodes="n4",behaviour="blackhole",at="1s",until="2s"}]`},
+			unknown, "through an adversary"},
+		{"random times that hide part of an outage", set{`routing.dead_interval=20s`, `traffic[0].arrivals=poisson`, `traffic[0].interval=2s`, `seed=4`},
+			unknown, "messages at random times"},
+		{"a limit of 0", set{`fault=[]`, `expect[0].at_end="traffic.outage_ns == 0"`}, unknown, "so raise it"},
+		{"no traffic", set{`traffic=[]`}, unknown, "no message"},
+		{"down at the end", set{slow, `duration=30s`}, unknown, "still down"},
+		{"traffic that stops before the fault", set{slow, `traffic[0].stop=19s`}, unknown, `the fault "cut" at 20s was not timed`},
+		{"traffic that starts after the fault", set{slow, `traffic[0].start=45s`}, unknown, `the fault "cut" at 20s was not timed`},
+		{"a fault in the warm-up", set{slow, `measure.warmup=40s`}, unknown, "omits the warm-up"},
+		{"a fault before a long drain", set{slow, `measure.drain=45s`}, failed, "29s"},
+		{"flapping that ends", set{slow, `fault=[` + cut + `,{kind="clock_skew",nodes="n3",offset="1ms",at="30s",until="40s"}]`}, unknown, "clock restarted"},
+		{"an impaired mesh", set{slow, `fault=[` + cut + `,{kind="clock_skew",nodes="n3",offset="2s",at="10s"}]`}, unknown, "impaired"},
+		{"a lossy detour", set{slow, `links=[{between=["n3","n4"],loss="60%"}]`}, unknown, "lossy"},
+		{"a route that loses nearly all", set{`routing.strategy=shortest_path`,
+			`fault=[{kind="link_set",links=["n0-n1"],set.loss="99.99%",at="20s",until="40s"}]`}, unknown, "random losses hid"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			result := scenariotest.Run(t, loadFailover(t, c.set...), scenarios.Options{}).Expectations[0]
+			assert.Equal(t, c.verdict, result.Verdict, result.Note)
+			assert.Contains(t, result.Note, c.note)
+			assert.False(t, result.Unexercised, "other runs must not make up for this one")
+		})
+	}
+}
+
+// Each file has an outage of 22 s to four minutes.
+func TestHiddenOutagesDoNotPass(t *testing.T) {
+	t.Parallel()
+	for name, verdict := range map[string]string{
+		"clock-offset": scenarios.Failed, "lossy-elsewhere": scenarios.Failed,
+		"flap-elsewhere": scenarios.Vacuous, "mobile-slow": scenarios.Vacuous, "one-dense-flow": scenarios.Vacuous,
+	} {
+		s := scenariotest.Load(t, filepath.Join("testdata", "outages", name+".toml"))
+		assert.Equal(t, verdict, scenariotest.Run(t, s, scenarios.Options{}).Verdict, name)
+	}
+}
+
+// forgetfulNode ignores all packets for a while after a restart.
+type forgetfulNode struct {
+	mesh.Node
+	deafUntil clock.Time
+}
+
+func (n *forgetfulNode) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
+	if in.Kind == mesh.Start && now > 0 {
+		n.deafUntil = now.Add(20 * time.Second)
+	}
+	if in.Kind == mesh.Arrive && now < n.deafUntil {
+		out.Drop(in.Envelope, trace.NoRoute)
+		return
+	}
+	n.Node.Step(now, in, out)
+}
+
+func TestOutageOfCustomCode(t *testing.T) {
+	s := loadFailover(t, `fault=[{kind="crash",nodes="n2",at="20s",until="21s"}]`)
+	assert.Equal(t, scenarios.Passed, scenariotest.Run(t, s, scenarios.Options{}).Verdict)
+	result := scenariotest.Run(t, s, scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) {
+		builtIn, err := env.BuiltIn()
+		return &forgetfulNode{Node: builtIn}, err
+	}}).Expectations[0]
+	assert.Equal(t, scenarios.Failed, result.Verdict)
+	assert.Contains(t, result.Note, "after the crash fault on n2 ended at 21s")
+}
+
+func TestReadingOutagesChangesNoRun(t *testing.T) {
+	for _, routing := range []string{"routing.strategy=link_state", "routing.strategy=flood"} {
+		with := scenariotest.Run(t, loadFailover(t, routing, "link.loss=10%"), scenarios.Options{SecondCore: true})
+		without := scenariotest.Run(t, loadFailover(t, routing, "link.loss=10%", "expect=[]"), scenarios.Options{})
+		assert.Equal(t, without.Digest, with.Digest)
+		assert.Equal(t, without.Metrics, with.Metrics)
+	}
+}
+
+func TestOutageNeedsItsOwnSelection(t *testing.T) {
+	for expectation, message := range map[string]string{
+		`{at_end="last('5s').traffic.outage_ns < '1s'"}`: "use traffic.outage_ns, or traffic.flows.NAME.outage_ns",
+		`{at_end="node('n0').traffic.outage_ns < '1s'"}`: "use traffic.outage_ns, or traffic.flows.NAME.outage_ns",
+		`{at_end="traffic.outage < '1s'"}`:               "did you mean traffic.outage_ns?",
+		`{at_end="traffic.flows.probe.outage < '1s'"}`:   "did you mean traffic.flows.probe.outage_ns?",
+		`{always="traffic.outage_ns < '1s'"}`:            "use at_end",
+	} {
+		_, err := scenarios.LoadBytes([]byte(failover), "s.toml", scenarios.WithSet("expect=["+expectation+"]"))
+		assert.ErrorContains(t, err, message)
+	}
+}
+
+// BenchmarkOutages compares a run that reads the metric with one that doesn't. Nearly all its events are those of messages.
+func BenchmarkOutages(b *testing.B) {
+	for _, metric := range []string{"outage_ns", "lost"} {
+		s := loadFailover(b, `topology={kind="geometric",nodes=50,radius=0.25}`, `routing={max_hops=32}`, `link.loss=1%`,
+			`traffic=[{to="each",arrivals="periodic",interval="500ms"}]`, `expect[0].at_end="traffic.`+metric+` >= 0"`)
+		b.Run(metric, func(b *testing.B) {
+			for b.Loop() {
+				scenariotest.Run(b, s, scenarios.Options{})
+			}
+		})
+	}
+}
