@@ -32,6 +32,7 @@ func (q *failureExplainer) outage(r expect.Read, _ clock.Time) error {
 		q.addAnswer(outage.UnnoticedAdvice)
 	}
 	end := &outageEnd{eventFormatter: q.run.formatter(), outage: o, from: q.run.numberOf(o.From), to: q.run.numberOf(o.To)}
+	end.lastSeenAt = sim.NoNode
 	if _, err := q.run.play(end); err != nil {
 		return err
 	}
@@ -53,15 +54,16 @@ type outageEnd struct {
 	outage   *outage.Outage
 	from, to sim.NodeID
 
-	flow    trace.Flow    // as events name it
-	changes []trace.Event // the latest ones since the last missing message was sent
-	arrival *trace.Event
+	flow       trace.Flow    // as events name it
+	lastSeenAt sim.NodeID    // the last node that handled the last missing message
+	changes    []trace.Event // the latest ones since the last missing message was sent
+	arrival    *trace.Event
 }
 
 func (x *outageEnd) Emit(e *trace.Event) {
 	x.observe(e)
 	if e.Kind.OfMessage() && e.ID == x.outage.Example {
-		x.flow = e.Flow
+		x.flow, x.lastSeenAt = e.Flow, e.Node
 	}
 	switch {
 	case x.arrival != nil || e.T < x.outage.Until:
@@ -93,6 +95,8 @@ func (x *outageEnd) mayRepair(e *trace.Event) bool {
 	switch e.Kind {
 	case trace.FaultEnd, trace.NodeUp, trace.ProgramEvent:
 		return true
+	case trace.EnvelopeDelivered:
+		return e.Control && e.Node == x.lastSeenAt
 	case trace.SessionOpen:
 		return e.Node == x.from && e.Peer == x.to
 	}
@@ -113,16 +117,25 @@ func (x *outageEnd) summary() string {
 	return text
 }
 
-// steps returns the arrival, after the last changes of faults and of the nodes on its path. It is nil without an arrival.
+// steps returns the arrival, after the last changes of faults and of the nodes on its path. Custom code need not report
+// any, and then its control messages are the best clue. The result is nil without an arrival.
 func (x *outageEnd) steps() (steps []Step) {
 	if x.arrival == nil {
 		return nil
 	}
-	near := where(x.changes, func(e trace.Event) bool {
-		return e.Node == sim.NoNode || x.arrival.Kind == trace.SessionDeliver || slices.Contains(x.arrival.Path, e.Node)
+	isControl := func(e trace.Event) bool { return e.Kind == trace.EnvelopeDelivered }
+	clues := where(x.changes, func(e trace.Event) bool {
+		return !isControl(e) && (e.Node == sim.NoNode || x.arrival.Kind == trace.SessionDeliver || slices.Contains(x.arrival.Path, e.Node))
 	})
-	for _, e := range append(near[max(len(near)-maxRepairSteps, 0):], *x.arrival) {
-		steps = append(steps, x.step(&e))
+	if len(clues) == 0 {
+		clues = where(x.changes, isControl)
 	}
-	return steps
+	for _, e := range clues[max(len(clues)-maxRepairSteps, 0):] {
+		step := x.step(&e)
+		if isControl(e) {
+			step.Text = fmt.Sprintf("%s receives %s from %s", x.name(e.Node), trace.Brief(e.Type), x.name(e.Origin))
+		}
+		steps = append(steps, step)
+	}
+	return append(steps, x.step(x.arrival))
 }

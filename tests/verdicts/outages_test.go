@@ -32,6 +32,7 @@ func loadFailover(t testing.TB, settings ...string) *scenarios.Scenario {
 		"rows.csv", "source,destination,interval,count\nn0,n2,500ms,140\n",
 		"short.csv", "source,destination,interval,count\nn3,n4,500ms,140\nn0,n2,500ms,30\n",
 		"twice.csv", "source,destination,interval,count\nn0,n2,500ms,140\nn0,n2,500ms,140\n",
+		"contacts.csv", "source,target,start,end\nn0,n1,0s,99s\nn1,n2,0s,99s\nn0,n3,0s,99s\nn3,n2,0s,65s\n",
 		"mixed.csv", "source,destination,interval,count\nn3,n4,500ms,140\nn0,n2,20s,4\n")
 	s, err := scenarios.Load(files, "s.toml", scenarios.WithSet(settings...))
 	require.NoError(t, err)
@@ -67,6 +68,8 @@ func TestOutageVerdicts(t *testing.T) {
 		{"a flow file", set{slow, `traffic=[{file="rows.csv"}]`}, failed, "from n0 to n2"},
 		{"simultaneous messages", set{slow, `traffic=[{file="twice.csv"}]`}, failed, "29s"},
 		{"a broadcast", set{`routing={strategy="flood",max_hops=2}`, `traffic[0].to="*"`, `link.loss=10%`}, failed, "from n0 to n"},
+		{"a flood with random loss on another branch", set{`routing={strategy="flood",max_hops=2}`, `links=[{between=["n0","n4"],loss="45%"}]`},
+			failed, "49.5s"},
 		{"idealised routing and a partition", set{`routing.strategy=shortest_path`}, failed, "never notices a silent fault"},
 		{"idealised routing and a pause", set{`routing.strategy=shortest_path`, `fault=[{kind="pause",nodes="n1",at="20s",until="50s"}]`},
 			failed, "the pause fault on n1 began at 20s; shortest_path never notices"},
@@ -114,6 +117,7 @@ func TestOutageVerdicts(t *testing.T) {
 		{"a fault before a long drain", set{slow, `measure.drain=45s`}, failed, "29s"},
 		{"flapping that ends", set{slow, `fault=[` + cut + `,{kind="clock_skew",nodes="n3",offset="1ms",at="30s",until="40s"}]`}, unknown, "clock restarted"},
 		{"an impaired mesh", set{slow, `fault=[` + cut + `,{kind="clock_skew",nodes="n3",offset="2s",at="10s"}]`}, unknown, "impaired"},
+		{"a detour whose contact ends", set{slow, `topology={kind="contacts",path="contacts.csv"}`}, unknown, "changing"},
 		{"a lossy detour", set{slow, `links=[{between=["n3","n4"],loss="60%"}]`}, unknown, "lossy"},
 		{"a route that loses nearly all", set{`routing.strategy=shortest_path`,
 			`fault=[{kind="link_set",links=["n0-n1"],set.loss="99.99%",at="20s",until="40s"}]`}, unknown, "random losses hid"},

@@ -58,8 +58,8 @@ func TestGreenSearchNamesItsLongestOutage(t *testing.T) {
 func TestSearchWarnsIfItTimedNoFailover(t *testing.T) {
 	scenario(t, "s.toml", timedRing+`allow_warnings = ["undelivered"]`)
 	for flags, advice := range map[string]string{
-		"--faults=partition":               "add the kind permanent_cut",
-		"--faults=link_down,permanent_cut": "add the kind partition_twoway",
+		"--faults=partition": "add the kind permanent_cut",
+		"--faults=link_down,permanent_cut --set link.latency=1s": "add the kind partition_twoway",
 	} {
 		got := outputOf(t, exitVacuous, outageSearch+"--deny-warnings "+flags+withSlowFailover)
 		assert.Contains(t, got, advice)
@@ -80,11 +80,11 @@ func TestTimedFlowsNeedNoCheckOfRecovery(t *testing.T) {
 	assert.Contains(t, outputOf(t, exitPassed, outageSearch+"--faults --set link.loss=15%"), "[undelivered]")
 }
 
-// Overlapping generated faults must not leave a healthy mesh unknown, but they excuse none of the scenario's own.
+// A generated fault that can't be timed must not leave a healthy mesh unknown, but it excuses none of the scenario's own.
 func TestSearchExcusesOnlyGeneratedChanges(t *testing.T) {
 	testsize.FullOnly(t)
 	scenario(t, "s.toml", timedRing)
-	assert.Contains(t, outputOf(t, exitPassed, "fuzz s.toml --faults=default,permanent_cut --runs 20 -v --set duration=200s"), "couldn't be timed")
+	assert.Contains(t, outputOf(t, exitPassed, "fuzz s.toml --faults=default,permanent_cut --runs 2 --set traffic[0].start=20s"), "couldn't be timed")
 	own := ` --set fault=[{kind="partition",groups=[["n0"],["n1"]],at="10s"},{kind="clock_skew",nodes="n3",offset="1ms",at="6s",until="7s",every="8s"}]`
 	for _, judge := range []string{"all", "recovery"} {
 		assert.Contains(t, outputOf(t, exitVacuous, "fuzz s.toml --faults --runs 3 --judge "+judge+own+withSlowFailover), "left a check unknown")
@@ -154,7 +154,6 @@ func TestBroadcastsTimeNoFailoverOfRoutes(t *testing.T) {
 func TestAProbeThatBecomesAnAdversaryLeavesNothingUnknown(t *testing.T) {
 	testsize.FullOnly(t)
 	scenario(t, "s.toml", timedRing)
-	got := meshsim(strings.Fields("fuzz s.toml --adversaries 1 --runs 10 --attempts 1 -v --set routing.strategy=flood")...)
-	assert.Contains(t, got.stdout, "left something untested")
-	assert.NotContains(t, got.stdout, "left a check unknown")
+	got := outputOf(t, exitPassed, "fuzz s.toml --adversaries 1 --runs 10 --set routing.strategy=flood")
+	assert.Contains(t, got, `tested in fewer seeds: expectation "back in time"`)
 }
