@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/core/datagram"
 	"meshsim/sim"
 )
 
@@ -143,16 +144,19 @@ func (c *HopLimitCheck) check(e *Event) {
 // envelope when it forwards or delivers a copy of it, or when the handler of its type
 // refuses it; together these count once. The origin processes it by submitting it.
 // Sending an envelope that the node does not hold does not count, and a node may
-// process an id again after newer ones displaced it.
+// process an id again after newer ones displaced it. If a link has duplicated a datagram
+// of a socket, each node may process it twice.
 type NoRevisit struct {
 	violationLog
 	ledger    *Ledger
 	dishonest []bool
+	datagrams *datagram.Log
 }
 
 // NewNoRevisit returns the checker of "no_revisit", which ignores dishonest nodes.
 func NewNoRevisit(l *Ledger, names []string, dishonest ...sim.NodeID) *NoRevisit {
 	c := &NoRevisit{violationLog: newViolationLog("no_revisit", names), ledger: l, dishonest: make([]bool, len(names))}
+	c.datagrams = datagram.NewLog(datagram.OfHost, datagram.OfProgram)
 	for _, node := range dishonest {
 		c.dishonest[node] = true
 	}
@@ -168,11 +172,14 @@ func (c *NoRevisit) holds(e *Event) bool {
 	return !c.ledger.current.revisit
 }
 
-// broken reports a repeated visit. It is not inlined, to keep its code out of the path
-// of every event.
+// broken reports a repeated visit, unless a link's duplicate explains it. It is not inlined,
+// to keep its code out of the path of every event.
 //
 //go:noinline
 func (c *NoRevisit) broken(e *Event) {
+	if c.datagrams.Repeat(e.ID.Hash(), e.Node) {
+		return
+	}
 	c.violated(e.T, e.Seq, func() string {
 		return fmt.Sprintf("%s processes envelope %s again (path %s)", c.names[e.Node], e.ID, c.route(e.Path))
 	})

@@ -143,6 +143,32 @@ func TestNoRevisit(t *testing.T) {
 	}
 }
 
+func TestNoRevisitAllowsOneRepeatOfADuplicatedDatagram(t *testing.T) {
+	for _, tt := range []struct {
+		name, typ, flow string
+		copies          []int32 // that the link transmits
+		violations      int64
+	}{
+		{"duplicate", "UDP", "", []int32{0, 1}, 0},
+		{"third copy", "UDP", "", []int32{0, 1, 1}, 1},
+		{"sent twice", "UDP", "", []int32{0, 0}, 1},
+		{"segment", "TCP", "", []int32{0, 1}, 1},
+		{"traffic", "UDP", "t1", []int32{0, 1}, 1},
+	} {
+		packet := envelopeEvents{1, alfa, charlie, tt.flow}
+		story := []Event{packet.sent(1)}
+		for _, n := range tt.copies {
+			story = append(story, packet.transmitted(n, alfa, charlie), packet.delivered(n, alfa, charlie))
+		}
+		for i := range story {
+			story[i].Type = tt.typ
+		}
+		o := observe(10, MetricsConfig{})
+		o.emit(story...)
+		assert.Equal(t, tt.violations, o.NoRevisit.Result().Violations, tt.name)
+	}
+}
+
 // TestNoRevisitAllowsForgottenIDs lets exactly as many newer ids pass as a node
 // remembers.
 func TestNoRevisitAllowsForgottenIDs(t *testing.T) {

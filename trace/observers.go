@@ -36,6 +36,9 @@ func (o *Observers) Emit(e *Event) {
 	case EnvelopeTransmitted:
 		l.onTransmitted(e, r)
 		o.Metrics.onTransmitted(e, r)
+		if e.Copy != 0 {
+			o.NoRevisit.datagrams.Track(e.ID.Hash(), e.Type, e.Flow.Name)
+		}
 	case EnvelopeForwarded: // a node's own sends are counted when links take them
 		l.onForwarded(e, r)
 		visit = true

@@ -6,19 +6,23 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/core/datagram"
 	"meshsim/internal/core/msgtype"
 	"meshsim/internal/core/usercode"
 	"meshsim/mesh"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
 
 // customNode is what Options put in the place of a built-in node, or of its routing.
 type customNode struct {
-	whole   mesh.Node // replaces the built-in node; nil: nothing does
-	inside  mesh.Node // the built-in node that whole asked for, to wrap it
-	routing bool      // the node has a policy of its own
-	types   []string  // Go types of all that is custom
+	whole     mesh.Node // replaces the built-in node; nil: nothing does
+	inside    mesh.Node // the built-in node that whole asked for, to wrap it
+	routing   bool      // the node has a policy of its own
+	listens   bool      // that policy hears duplicates
+	protocols bool      // the node has further protocols
+	types     []string  // Go types of all that is custom
 }
 
 func (c *customNode) note(what usercode.Kind, value any) {
@@ -28,6 +32,8 @@ func (c *customNode) note(what usercode.Kind, value any) {
 // readCustom tells the world what it must know of custom nodes.
 func (b *Builder) readCustom(c *world.Config) {
 	c.HashBytes = b.Options.Code().facts().ChangesNodes() || b.hosts != nil
+	c.Datagrams = b.datagrams
+	c.BuiltInRoutes = func(id sim.NodeID) bool { return !b.isWhole(id) && b.custom[id].whole == nil && !b.custom[id].routing }
 	if b.Options.NewNode != nil {
 		c.Wrapped = func(id sim.NodeID) mesh.Node { return b.custom[id].inside }
 		c.OwnNode = func(id sim.NodeID) bool { return b.custom[id].whole != nil }
@@ -36,6 +42,21 @@ func (b *Builder) readCustom(c *world.Config) {
 		c.OwnRoutes = func(id sim.NodeID) bool { return b.custom[id].routing }
 		c.LoopFree = false // only distance_vector promises it
 	}
+}
+
+// newDatagramLog returns nil unless code in the run can use sockets.
+func newDatagramLog(s *schema.Scenario) *datagram.Log {
+	var types []string
+	if HasHosts(s) {
+		types = append(types, datagram.OfHost)
+	}
+	if HasPrograms(s) {
+		types = append(types, datagram.OfProgram)
+	}
+	if types == nil {
+		return nil
+	}
+	return datagram.NewLog(types...)
 }
 
 // node creates a node: the user's own, if Options.NewNode returns one, or the built-in one.
@@ -77,6 +98,7 @@ func (b *Builder) customRouting(env world.NodeEnv) (mesh.ForwardingPolicy, []mes
 		return nil, nil, err
 	}
 	b.custom[env.Self].routing = true
+	_, b.custom[env.Self].listens = policy.(mesh.ListeningPolicy)
 	b.custom[env.Self].note(usercode.Policy, policy)
 	if protocol, speaks := policy.(mesh.Protocol); speaks {
 		return policy, []mesh.Protocol{protocol}, err
@@ -90,6 +112,7 @@ func (b *Builder) customProtocols(env world.NodeEnv) ([]mesh.Protocol, error) {
 		return nil, nil
 	}
 	all, err := b.Options.NewProtocols(b.userEnv(env))
+	b.custom[env.Self].protocols = len(all) > 0
 	for _, p := range all {
 		b.custom[env.Self].note(usercode.Protocol, p)
 	}

@@ -134,6 +134,7 @@ func (b *Builder) readPrograms() error {
 	b.Programs = program.NewSet(program.Config{
 		Names: names, Epoch: b.Scenario.Epoch, MaxHops: int(b.Scenario.Routing.MaxHops), Codec: b.wire,
 		Dir: b.Scenario.Origin().ExecDir(), Stop: b.Options.Stop, Print: b.Options.OnStderr, Answers: answers,
+		Datagrams: b.datagrams,
 	})
 	exec := ExecIndex(b.Scenario)
 	for i, name := range names {

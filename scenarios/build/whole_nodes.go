@@ -1,6 +1,7 @@
 package build
 
 import (
+	"meshsim/internal/core/strategy"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -31,15 +32,35 @@ func (b *Builder) IdealRouters() (count int) {
 	return count
 }
 
-// CustomRouting reports whether there is a whole node, a custom policy, or a wrapper that implements world.Router.
+// CustomRouting reports whether users' code may choose next hops. A whole node, a custom policy and a wrapper that
+// implements world.Router do. If the built-in nodes relay nothing, any code that sends messages may relay for itself.
 // That is known once the world is built.
 func (b *Builder) CustomRouting() bool {
-	for id, own := range b.custom {
-		if b.isWhole(sim.NodeID(id)) || own.routing || own.wrapperRoutes() {
+	oneHop := strategy.Of(b.Scenario.Routing.Strategy).OneHop
+	for i := range b.custom {
+		own, id := &b.custom[i], sim.NodeID(i)
+		if b.isWhole(id) || own.routing || own.wrapperRoutes() || oneHop && b.hasOwnSender(id) {
 			return true
 		}
 	}
 	return false
+}
+
+// hasOwnSender reports whether users' code can send messages through a built-in node.
+func (b *Builder) hasOwnSender(id sim.NodeID) bool {
+	return b.custom[id].whole != nil || b.custom[id].protocols || b.Programs.Of(id) != nil || b.isHost(id)
+}
+
+// HidDuplicates reports whether the run had users' code, but only behind built-in nodes that passed it no duplicate.
+func (b *Builder) HidDuplicates() (hid bool) {
+	for i := range b.custom {
+		own, id := &b.custom[i], sim.NodeID(i)
+		if b.isWhole(id) || own.whole != nil || own.listens {
+			return false
+		}
+		hid = hid || own.routing || b.hasOwnSender(id)
+	}
+	return hid && !b.datagrams.AnyRepeat()
 }
 
 func (c *customNode) wrapperRoutes() bool {

@@ -20,8 +20,9 @@ type FaultReport struct {
 	Aimed    int            `json:"aimed"`    // how many of those were aimed at an event, a packet or a file operation
 
 	// The requested kinds that were not tested.
-	NotInjected []string `json:"not_injected"` // they fit no node or link, or no seed chose them
-	NoEffect    []string `json:"no_effect"`    // they were injected, but never had an effect
+	NotInjected []string `json:"not_injected"`     // they fit no node or link, or no seed chose them
+	NoEffect    []string `json:"no_effect"`        // they were injected, but never had an effect
+	Unseen      []string `json:"unseen,omitempty"` // they had an effect, but the built-in nodes hid it from users' code
 
 	NeverDown tally.Untried `json:"never_down"`
 
@@ -30,10 +31,13 @@ type FaultReport struct {
 
 	Judged []tally.Judged `json:"judged,omitempty"` // with fuzz.judge = "recovery"
 
-	requested []string        // kinds
-	effective map[string]bool // by kind
-	reach     tally.Reach     // in the report of one seed
+	requested      []string        // kinds
+	effective      map[string]bool // by kind
+	seesDuplicates bool            // a run had no code of users, or that code could receive a duplicate
+	reach          tally.Reach     // in the report of one seed
 }
+
+const duplicateKind = "duplicate"
 
 func newFaultReport() *FaultReport {
 	return &FaultReport{Injected: map[string]int{}, effective: map[string]bool{}}
@@ -42,6 +46,7 @@ func newFaultReport() *FaultReport {
 func (r *FaultReport) add(other *FaultReport) {
 	r.Runs += other.Runs
 	r.Aimed += other.Aimed
+	r.seesDuplicates = r.seesDuplicates || other.seesDuplicates
 	r.NeverDown.Add(other.reach)
 	r.Judged = tally.MergeJudged(r.Judged, other.Judged)
 	for kind, n := range other.Injected {
@@ -50,20 +55,26 @@ func (r *FaultReport) add(other *FaultReport) {
 	}
 }
 
-// findUntested sets NotInjected, NoEffect and NeverDown after the last run.
+// findUntested sets NotInjected, NoEffect, Unseen and NeverDown after the last run.
 func (r *FaultReport) findUntested() {
 	r.NeverDown.Finish()
+	if r.effective[duplicateKind] && !r.seesDuplicates {
+		r.Unseen = []string{duplicateKind}
+	}
 	r.NotInjected = slices.DeleteFunc(slices.Clone(r.requested), func(kind string) bool { return r.Injected[kind] > 0 })
 	r.NoEffect = slices.DeleteFunc(slices.Clone(r.requested), func(kind string) bool { return r.Injected[kind] == 0 || r.effective[kind] })
 }
 
-// Untested describes the requested kinds that were not tested, in up to two lines.
+// Untested describes the requested kinds that were not tested, in up to three lines.
 func (r *FaultReport) Untested() (lines []string) {
 	if len(r.NotInjected) > 0 {
 		lines = append(lines, "never injected: "+strings.Join(r.NotInjected, ", ")+" (no node or link allows it, or there were too few seeds)")
 	}
 	if len(r.NoEffect) > 0 {
 		lines = append(lines, "never had an effect: "+strings.Join(r.NoEffect, ", "))
+	}
+	if len(r.Unseen) > 0 {
+		lines = append(lines, "never reached your code: "+strings.Join(r.Unseen, ", ")+" (the built-in node passes on only those of datagrams)")
 	}
 	return lines
 }

@@ -36,6 +36,7 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 		n.question = append(n.question, `,"verified":false`...)
 		if n.env.Keyring.Verify(e) {
 			n.question = append(n.question[:len(n.question)-len("false")], "true"...)
+			n.addRepeat(e)
 		}
 		n.addSignal(in.Signal)
 		n.addEnvelope(e)
@@ -58,6 +59,19 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	n.sendOn(e, a, out)
 	n.sendOwn(now, a, out)
 	n.timers.apply(a.Timers, n.mono, out.Wake)
+}
+
+// addRepeat marks a link's duplicate of a datagram, which a program can't tell from a replay or a retry.
+func (n *node) addRepeat(e *mesh.Envelope) {
+	duplicated, id, self := n.set.Datagrams, e.ID.Hash(), n.env.Self
+	if duplicated == nil || e.Origin == self {
+		return
+	}
+	n.set.arrived.Track(id, e.Type, e.Flow.Name)
+	if n.set.arrived.IsRepeat(id, self, e.Hops) && duplicated.Repeat(id, self) {
+		n.question = append(n.question, `,"repeat":true`...)
+	}
+	n.set.arrived.Accepted(id, self, e.Hops)
 }
 
 // settle says what becomes of the envelope in hand, unless it is sent on.

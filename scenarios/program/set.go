@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"meshsim/internal/core/datagram"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -23,6 +24,8 @@ type Config struct {
 	Stop    func() bool             // polled while a program thinks; true interrupts the run; may be nil
 	Print   func(node, line string) // gets what programs print to stderr, from any goroutine; may be nil
 	Answers func() Playback         // plays recorded answers, so that no program starts; nil: they are asked
+
+	Datagrams *datagram.Log // those that links have duplicated; may be nil
 }
 
 // Set is all programs of a run.
@@ -31,6 +34,7 @@ type Set struct {
 	hosts    []*Host // by node; nil: none
 	numbers  map[string]sim.NodeID
 	playback Playback
+	arrived  *datagram.Log // all datagrams, because a program doesn't say which copies it has seen
 }
 
 // StartError says which program can't be started.
@@ -45,6 +49,7 @@ func (e *StartError) Unwrap() error { return e.Err }
 // NewSet returns a set without programs.
 func NewSet(c Config) *Set {
 	s := &Set{Config: c, hosts: make([]*Host, len(c.Names)), numbers: make(map[string]sim.NodeID, len(c.Names))}
+	s.arrived = datagram.NewLog(datagram.OfProgram)
 	for i, name := range c.Names {
 		s.numbers[name] = sim.NodeID(i)
 	}

@@ -126,16 +126,16 @@ func checkChangedFile(t *testing.T, engine int, commit string) {
 	assert.ErrorContains(t, err, "commit "+commit)
 }
 
-func TestChangedCodeRunOfEngine7NamesItsCommit(t *testing.T) {
+func TestChangedCodeRunOfAnOlderEngineNamesItsCommit(t *testing.T) {
 	t.Parallel()
 	o := scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }}
-	for _, engine := range []int64{7, 8, scenarios.Engine} {
+	for engine, commit := range map[int64]string{7: "7b1116c4", 13: "a44e0bce", scenarios.Engine: ""} {
 		s := load(t, cut)
 		s.Record = &schema.Record{Engine: engine, Digest: strings.Repeat("0", 32), Code: o.Code().String()}
 		out, err := rerun.Record(s, o)
 		require.NoError(t, err)
 		assert.False(t, out.Same)
-		assert.Equal(t, engine == 7, strings.Contains(out.Note, "was recorded by engine"), out.Note)
-		assert.Equal(t, engine == 7, strings.Contains(out.Note, "commit 7b1116c4"), out.Note)
+		assert.Equal(t, commit != "", strings.Contains(out.Note, "was recorded by engine"), out.Note)
+		assert.Equal(t, commit != "", strings.Contains(out.Note, "commit "+commit), out.Note)
 	}
 }

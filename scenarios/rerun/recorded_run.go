@@ -102,8 +102,9 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	if len(programs) > 0 {
 		p.options.Answers = responses.Play
 	}
+	hasCode := p.header.Code != "" || len(programs) > 0
 	if sameEngine {
-		err = p.confirm(p.header.Code != "" || len(programs) > 0)
+		err = p.confirm(hasCode)
 	}
 	if errors.Is(err, ErrInterrupted) {
 		return nil, err
@@ -111,6 +112,8 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	mayBeCorrected := likeness == engines.RarelyMisread && errors.Is(err, errRerunDiffers)
 	if err != nil && likeness == engines.OftenMisread || mayBeCorrected {
 		err = fmt.Errorf("%w; the trace %w", err, EngineError{p.header.Engine})
+	} else if errors.Is(err, errRerunDiffers) && hasCode && engines.MayRunCodeDifferently(p.header.Engine) {
+		err = fmt.Errorf("%w; or a correction to meshsim changed it: the trace %w", err, EngineError{p.header.Engine})
 	}
 	if err != nil {
 		return p.withoutRerun("because " + err.Error()), nil

@@ -64,7 +64,7 @@ func hasPrograms(s *scenarios.Scenario) bool {
 // blameEngine names the commit that can repeat a run of the user's code, if a correction may have changed it.
 // The difference is still reported, because a change to that code is the likelier cause.
 func (r *Replayed) blameEngine(engine int64, files map[string]string) *Replayed {
-	mayBeCorrected := engines.CouldCorruptCode(engine) || engines.Compare(engine, files) != engines.Same
+	mayBeCorrected := engines.MayRunCodeDifferently(engine) || engines.Compare(engine, files) != engines.Same
 	if r == nil || r.Same || !mayBeCorrected {
 		return r
 	}

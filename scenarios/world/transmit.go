@@ -72,6 +72,9 @@ func (w *World) transmitCopies(from, to sim.NodeID, e *mesh.Envelope, cause uint
 		w.scheduleArrival(from, to, e, 0, arrives, moved)
 	}
 	if v.Duplicated {
+		if log := w.config.Datagrams; log != nil {
+			log.Track(e.ID.Hash(), e.Type, e.Flow.Name)
+		}
 		w.event.Reason, w.event.Layer = trace.NoReason, trace.NoLayer
 		if arrives := w.transmit(from, to, 1, v.DuplicateFate, v.DuplicateArrive, cause); arrives != 0 {
 			w.scheduleArrival(from, to, e, 1, arrives, false)

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"meshsim/internal/core/datagram"
 	"meshsim/internal/hosting/wire"
 	"meshsim/mesh"
 	"meshsim/netmodel"
@@ -31,7 +32,7 @@ type Capturer interface {
 }
 
 // PacketTypes are the message types of hosts' packets.
-var PacketTypes = []string{"UDP", "TCP"}
+var PacketTypes = []string{datagram.OfHost, "TCP"}
 
 // Host is the protocol that drives a machine. The built-in router carries its packets.
 type Host struct {

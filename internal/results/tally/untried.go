@@ -29,6 +29,8 @@ type Reach struct {
 	Long      Parts // those that the model may take down, and whether they were down for long
 	Permanent Parts // those of a sort that may fail for good, and whether they did
 	Spared    Parts // those that only fuzz.spare keeps out of Long
+
+	CustomRouting bool // users' code routes, with timers of its own
 }
 
 // Parts holds one fact about nodes and links.
@@ -69,6 +71,7 @@ func (u *Untried) Add(seed Reach) {
 	u.reach.Long.merge(seed.Long)
 	u.reach.Permanent.merge(seed.Permanent)
 	u.reach.Spared.merge(seed.Spared)
+	u.reach.CustomRouting = u.reach.CustomRouting || seed.CustomRouting
 	if fewest := min(known, len(seed.Long.Links)); fewest > 0 && fewest < len(u.reach.Long.Links) {
 		u.Varies = true
 	}
@@ -130,7 +133,7 @@ func (u Untried) Describe() string {
 
 // Advice says what to change if more seeds would hardly try the remaining parts, or returns "".
 func (u Untried) Advice() string {
-	if u.FaultTime == 0 || len(u.Nodes)+len(u.Links) == 0 {
+	if u.FaultTime == 0 || u.reach.CustomRouting || len(u.Nodes)+len(u.Links) == 0 {
 		return ""
 	}
 	return fmt.Sprintf("%v for faults is too short for routing.dead_interval (%v): "+

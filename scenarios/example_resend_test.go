@@ -1,0 +1,76 @@
+package scenarios_test
+
+import (
+	"fmt"
+	"log"
+	"time"
+
+	"meshsim/clock"
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// carrier is the payload of a packet that carries a message.
+type carrier struct {
+	*mesh.Bytes
+	message *mesh.Envelope
+}
+
+// resender is a whole node that sends each message to a neighbour, and again a second later.
+type resender struct {
+	env       world.NodeEnv
+	submitted []*mesh.Envelope
+	delivered map[trace.EnvelopeID]bool
+}
+
+func (n *resender) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
+	about := func(m *mesh.Envelope) trace.Payload {
+		return trace.Payload{ID: m.ID, Type: m.Type, Size: m.Size, Flow: m.Flow, N: m.N}
+	}
+	send := func(m *mesh.Envelope) {
+		packet := n.env.Author.Write(now, nil, "PACKET", m.Destination, &carrier{mesh.NewBytes(m.ID[:]), m})
+		packet.Control = true // so that the metrics don't count it as a message
+		out.Send(packet, []sim.NodeID{m.Destination})
+	}
+	switch in.Kind {
+	case mesh.Submit:
+		m := in.Envelope
+		out.Offer(m, trace.Event{Kind: trace.SessionOffer, Peer: m.Destination, Payload: about(m)})
+		out.Wake(time.Second, uint64(len(n.submitted)))
+		n.submitted = append(n.submitted, m)
+		send(m)
+	case mesh.Timer:
+		send(n.submitted[in.Tag])
+	case mesh.Arrive:
+		out.Deliver(in.Envelope)
+		if m := in.Envelope.Payload.(*carrier).message; !n.delivered[m.ID] {
+			n.delivered[m.ID] = true
+			out.Hand(m, trace.Event{Kind: trace.SessionDeliver, Peer: m.Origin, Payload: about(m)})
+		}
+	}
+}
+
+// A whole node resends a message in envelopes of its own, and reports the message once at each end.
+func Example_resend() {
+	const text = `version = 5
+duration = "5s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ from = "n0", to = "n1", interval = "100ms", arrivals = "periodic", stop = "1s" }]
+fault = [{ kind = "link_set", links = "n0-n1", set.loss = "100%", at = "0s", until = "500ms" }]`
+	newNode := func(env world.NodeEnv) (mesh.Node, error) {
+		return &resender{env: env, delivered: map[trace.EnvelopeID]bool{}}, nil
+	}
+	s, err := scenarios.LoadBytes([]byte(text), "resend.toml", scenarios.WithNodes(scenarios.Options{NewNode: newNode}))
+	if err != nil {
+		log.Fatal(err)
+	}
+	r, err := s.Run(scenarios.Options{})
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(r.Verdict, r.Metrics.Traffic.Delivered, "of", r.Metrics.Traffic.Sent, r.Warnings)
+	// Output: passed 10 of 10 []
+}
