@@ -18,10 +18,12 @@ import (
 const userPolicy = `package property_test
 
 import (
+	"math"
 	"os"
 	"testing"
 	"time"
 
+	"meshsim/clock"
 	"meshsim/cmd/meshsim/cli"
 	"meshsim/mesh"
 	"meshsim/scenarios"
@@ -45,12 +47,58 @@ func userCode() scenarios.Options {
 	case "path":
 		return scenarios.Options{NewPolicy: newSinglePath}
 	case "rule":
-		return scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return ownRule{}, nil }}
+		return scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return ownRule{lies: map[sim.NodeID]int{}}, nil }}
+	case "decay":
+		return scenarios.Options{NewTrust: func(env world.NodeEnv) (trust.Model, error) {
+			return decayingRule{now: env.Monotonic, scores: map[sim.NodeID]score{}}, nil
+		}}
 	}
 	return scenarios.Options{NewPolicy: newFlooder}
 }
 
-type ownRule struct{ trust.StateMachine }
+// mayForget is false for ownRule, which must therefore pass with every kind of warning.
+func mayForget() bool { return os.Getenv("FIXED") != "rule" }
+
+// ownRule blocks a peer for its second lie.
+type ownRule struct {
+	trust.StateMachine
+	lies map[sim.NodeID]int
+}
+
+func (r ownRule) Judge(e trust.Evidence) trust.Level {
+	if e.Kind != trust.Conflict {
+		return r.StateMachine.Judge(e)
+	}
+	if r.lies[e.Peer]++; r.lies[e.Peer] >= 2 {
+		return trust.Blocked
+	}
+	return min(e.Level, trust.Probing)
+}
+
+// decayingRule halves a peer's lies every minute, so two lies block only if they are less than 30 s apart.
+type decayingRule struct {
+	trust.StateMachine
+	now    func() clock.Time
+	scores map[sim.NodeID]score
+}
+
+type score struct {
+	lies float64
+	at   clock.Time
+}
+
+func (r decayingRule) Judge(e trust.Evidence) trust.Level {
+	if e.Kind != trust.Conflict {
+		return r.StateMachine.Judge(e)
+	}
+	old := r.scores[e.Peer]
+	lies := 1 + old.lies*math.Exp2(-r.now().Sub(old.at).Minutes())
+	r.scores[e.Peer] = score{lies, r.now()}
+	if lies > 1.7 {
+		return trust.Blocked
+	}
+	return min(e.Level, trust.Probing)
+}
 
 func newSinglePath(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
 	routes := mesh.NewLinkState(mesh.RoutingConfig{
@@ -120,6 +168,10 @@ func TestCopiedPropertiesLeadToKeptTests(t *testing.T) {
 				shell(t, 0, "FIXED="+correct+" "+test+" -rapid.checks=10")
 			}
 			shell(t, 0, "rm -r testdata && FIXED=rule "+test+" -rapid.checks=10") // the kept test needs a policy
+			if name == "TestTrustConvergence" {
+				// This seed's first example fails if warnings carry no proof, which is rare.
+				shell(t, 0, "FIXED=decay "+test+" -rapid.checks=5 -rapid.seed=4279")
+			}
 		})
 	}
 }
@@ -133,6 +185,7 @@ func copyProperties(t *testing.T) string {
 		"module meshsim\n", "module mine\nrequire meshsim v0.0.0\nreplace meshsim => \""+root+"\"\n",
 		"scenarios.Options{}", "userCode()",
 		", 12, 50}", ", 12}",
+		"options.NewTrust != nil", "options.NewTrust != nil && mayForget()",
 	)
 	for _, file := range []string{"../../go.mod", "../../go.sum", "routing_test.go", "hop_limit_test.go", "trust_convergence_test.go"} {
 		text, err := os.ReadFile(file)
