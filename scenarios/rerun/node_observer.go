@@ -25,8 +25,9 @@ type nodeObserver struct {
 	silentSince map[uint64]clock.Time             // by number of a decay event: when the silence began
 	lost        map[[2]sim.NodeID]*dropGroups     // by node and peer: messages from the peer that were lost
 
-	otherModel bool      // levels may not follow the state machine, so its rules explain nothing
-	threshold  sim.Ratio // of the built-in beta model; 0 with any other
+	otherModel  bool      // levels may not follow the state machine, so its rules explain nothing
+	customModel bool      // the model comes from NewTrust
+	threshold   sim.Ratio // of the built-in beta model; 0 with any other
 }
 
 func (p *RecordedRun) newObserver(until clock.Time, nodes ...sim.NodeID) *nodeObserver {
@@ -40,7 +41,7 @@ func (p *RecordedRun) newObserver(until clock.Time, nodes ...sim.NodeID) *nodeOb
 	_, code, _ := build.CodeForRun(build.WithCode((*schema.Scenario)(p.Scenario), &p.options), p.Names) // the rerun reports errors
 	switch {
 	case code.ChangesTrust:
-		b.otherModel = true
+		b.otherModel, b.customModel = true, true
 	case p.Scenario.Trust.Model == "beta":
 		b.otherModel = true
 		b.threshold = effective.Beta((*schema.Scenario)(p.Scenario)).Threshold
