@@ -243,6 +243,11 @@ func (r rule) levels(t *rapid.T, steps []step) (levels []trust.Level) {
 		}
 		levels = append(levels, n.peers[0].level)
 	}
+	if i := slices.Index(levels, trust.Blocked); i >= 0 { // rapid prints the log of a failure only
+		t.Logf("peer 0 is first blocked at step %d: %#v", i+1, steps[:i+1])
+	} else {
+		t.Logf("peer 0 is never blocked: %#v", steps)
+	}
 	return levels
 }
 
