@@ -3,8 +3,11 @@ package scenarios_test
 import (
 	"fmt"
 	"log"
+	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
@@ -32,6 +35,7 @@ func (n *resender) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	}
 	send := func(m *mesh.Envelope) {
 		packet := n.env.Author.Write(now, nil, "PACKET", m.Destination, &carrier{mesh.NewBytes(m.ID[:]), m})
+		packet.Size += m.Size // the links must carry the message too
 		packet.Control = true // so that the metrics don't count it as a message
 		out.Send(packet, []sim.NodeID{m.Destination})
 	}
@@ -53,6 +57,13 @@ func (n *resender) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	}
 }
 
+func loadResenders(text string) (*scenarios.Scenario, error) {
+	newNode := func(env world.NodeEnv) (mesh.Node, error) {
+		return &resender{env: env, delivered: map[trace.EnvelopeID]bool{}}, nil
+	}
+	return scenarios.LoadBytes([]byte(text), "resend.toml", scenarios.WithNodes(scenarios.Options{NewNode: newNode}))
+}
+
 // A whole node resends a message in envelopes of its own, and reports the message once at each end.
 func Example_resend() {
 	const text = `version = 5
@@ -60,10 +71,7 @@ duration = "5s"
 topology = { kind = "line", nodes = 2 }
 traffic = [{ from = "n0", to = "n1", interval = "100ms", arrivals = "periodic", stop = "1s" }]
 fault = [{ kind = "link_set", links = "n0-n1", set.loss = "100%", at = "0s", until = "500ms" }]`
-	newNode := func(env world.NodeEnv) (mesh.Node, error) {
-		return &resender{env: env, delivered: map[trace.EnvelopeID]bool{}}, nil
-	}
-	s, err := scenarios.LoadBytes([]byte(text), "resend.toml", scenarios.WithNodes(scenarios.Options{NewNode: newNode}))
+	s, err := loadResenders(text)
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -73,4 +81,21 @@ fault = [{ kind = "link_set", links = "n0-n1", set.loss = "100%", at = "0s", unt
 	}
 	fmt.Println(r.Verdict, r.Metrics.Traffic.Delivered, "of", r.Metrics.Traffic.Sent, r.Warnings)
 	// Output: passed 10 of 10 []
+}
+
+func TestAResenderIsMeasuredCorrectly(t *testing.T) {
+	run := func(more string) *scenarios.Result {
+		s, err := loadResenders(`version = 5
+duration = "5s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ from = "n0", to = "n1", interval = "100ms", arrivals = "periodic", stop = "2s", size = 1000 }]
+` + more)
+		require.NoError(t, err)
+		r, err := s.Run(scenarios.Options{})
+		require.NoError(t, err)
+		return r
+	}
+	restart := run(`fault = [{ kind = "crash", nodes = "n1", at = "1.01s", until = "1.02s", lose = "state" }]`)
+	assert.EqualValues(t, 20, restart.Metrics.Traffic.Delivered, "ten of them arrive again after the restart")
+	assert.Less(t, run(`link.bandwidth = "9600bit/s"`).Metrics.Traffic.Delivered, int64(10))
 }

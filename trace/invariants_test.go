@@ -169,6 +169,20 @@ func TestNoRevisitAllowsOneRepeatOfADuplicatedDatagram(t *testing.T) {
 	}
 }
 
+func TestNoRevisitRejectsAFloodsCopyOfADuplicatedDatagram(t *testing.T) {
+	packet := envelopeEvents{1, alfa, charlie, ""}
+	story := []Event{
+		packet.sent(2), packet.transmitted(0, alfa, charlie), packet.transmitted(1, alfa, charlie),
+		packet.delivered(0, alfa, charlie), packet.delivered(0, alfa, bravo, charlie),
+	}
+	for i := range story {
+		story[i].Type = "UDP"
+	}
+	o := observe(10, MetricsConfig{})
+	o.emit(story...)
+	assert.EqualValues(t, 1, o.NoRevisit.Result().Violations)
+}
+
 // TestNoRevisitAllowsForgottenIDs lets exactly as many newer ids pass as a node
 // remembers.
 func TestNoRevisitAllowsForgottenIDs(t *testing.T) {

@@ -52,8 +52,10 @@ func (o *Observers) Emit(e *Event) {
 		o.Metrics.onDropped(e, r)
 		visit = e.Reason.ByHandler()
 	}
-	if visit && !o.NoRevisit.holds(e) {
-		o.NoRevisit.broken(e)
+	if visit {
+		if o.NoRevisit.noteVisit(e); !o.NoRevisit.holds(e) {
+			o.NoRevisit.broken(e)
+		}
 	}
 	if !o.Conservation.holds() {
 		o.Conservation.broken(e)

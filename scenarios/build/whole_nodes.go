@@ -51,8 +51,11 @@ func (b *Builder) hasOwnSender(id sim.NodeID) bool {
 	return b.custom[id].whole != nil || b.custom[id].protocols || b.Programs.Of(id) != nil || b.isHost(id)
 }
 
-// HidDuplicates reports whether the run had users' code, but only behind built-in nodes that passed it no duplicate.
+// HidDuplicates reports whether the run had users' code, but the built-in nodes or meshnode.py passed it no duplicate.
 func (b *Builder) HidDuplicates() (hid bool) {
+	if b.datagrams.AnyRefusal() {
+		return true
+	}
 	for i := range b.custom {
 		own, id := &b.custom[i], sim.NodeID(i)
 		if b.isWhole(id) || own.whole != nil || own.listens {

@@ -33,7 +33,7 @@ type FaultReport struct {
 
 	requested      []string        // kinds
 	effective      map[string]bool // by kind
-	seesDuplicates bool            // a run had no code of users, or that code could receive a duplicate
+	seesDuplicates bool            // see faultSearch.showsDuplicates
 	reach          tally.Reach     // in the report of one seed
 }
 
@@ -74,7 +74,8 @@ func (r *FaultReport) Untested() (lines []string) {
 		lines = append(lines, "never had an effect: "+strings.Join(r.NoEffect, ", "))
 	}
 	if len(r.Unseen) > 0 {
-		lines = append(lines, "never reached your code: "+strings.Join(r.Unseen, ", ")+" (the built-in node passes on only those of datagrams)")
+		lines = append(lines, "never reached your code: "+strings.Join(r.Unseen, ", ")+
+			" (only datagrams are repeated, and not by stores or an older meshnode.py)")
 	}
 	return lines
 }

@@ -34,13 +34,16 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 		n.begin("deliver", now)
 		n.addName("from", in.From)
 		n.question = append(n.question, `,"verified":false`...)
+		isRepeat := false
 		if n.env.Keyring.Verify(e) {
 			n.question = append(n.question[:len(n.question)-len("false")], "true"...)
-			n.addRepeat(e)
+			isRepeat = n.addRepeat(e)
 		}
 		n.addSignal(in.Signal)
 		n.addEnvelope(e)
-		a = n.ask(out, holds)
+		if a = n.ask(out, holds); isRepeat && a != nil && a.reason == trace.Duplicate {
+			n.set.Datagrams.Refuse()
+		}
 	case mesh.Start:
 		n.kept = map[string]*keptEnvelope{}
 		a = n.handle(now, in, out, holds)
@@ -62,16 +65,17 @@ func (n *node) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 }
 
 // addRepeat marks a link's duplicate of a datagram, which a program can't tell from a replay or a retry.
-func (n *node) addRepeat(e *mesh.Envelope) {
+func (n *node) addRepeat(e *mesh.Envelope) (isRepeat bool) {
 	duplicated, id, self := n.set.Datagrams, e.ID.Hash(), n.env.Self
 	if duplicated == nil || e.Origin == self {
-		return
+		return false
 	}
 	n.set.arrived.Track(id, e.Type, e.Flow.Name)
-	if n.set.arrived.IsRepeat(id, self, e.Hops) && duplicated.Repeat(id, self) {
+	if isRepeat = n.set.arrived.IsRepeat(id, self, e.Hops) && duplicated.Repeat(id, self); isRepeat {
 		n.question = append(n.question, `,"repeat":true`...)
 	}
 	n.set.arrived.Accepted(id, self, e.Hops)
+	return isRepeat
 }
 
 // settle says what becomes of the envelope in hand, unless it is sent on.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/core/datagram"
 	"meshsim/internal/effective"
 	"meshsim/internal/output/human"
 	"meshsim/internal/results/logline"
@@ -179,7 +180,11 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 	case trace.EnvelopeTransmitted:
 		return s.transmitted(e)
 	case trace.EnvelopeDelivered:
-		return fmt.Sprintf("%s receives it, %v after it was sent, over %s", node, e.Latency, linkCount(len(e.Path)-1)) + attackText(e)
+		what := "it"
+		if e.Copy != 0 && (e.Type == datagram.OfHost || e.Type == datagram.OfProgram) {
+			what = "a link's duplicate of a datagram"
+		}
+		return fmt.Sprintf("%s receives %s, %v after it was sent, over %s", node, what, e.Latency, linkCount(len(e.Path)-1)) + attackText(e)
 	case trace.EnvelopeDropped:
 		return s.dropped(e)
 	case trace.RadioFrame:

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/core/datagram"
 	"meshsim/internal/results/failure"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
@@ -156,6 +157,9 @@ func (t *recentEvents) isRelevant(e *trace.Event) bool {
 		return false
 	}
 	isRoutinePacket := e.Kind == trace.PayloadBytes || ofPacket(e) && e.Kind != trace.EnvelopeDropped
+	if t.ofHosts && e.Copy != 0 { // a link's duplicate matters if it reaches a socket
+		return e.Kind == trace.EnvelopeDelivered && e.Type == datagram.OfHost
+	}
 	if t.ofHosts && (isRoutinePacket || e.Kind == trace.ProgramEvent) {
 		return false
 	}

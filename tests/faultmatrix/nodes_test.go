@@ -34,7 +34,9 @@ func codes(t *testing.T) []code {
 			NewProtocols: func(world.NodeEnv) ([]mesh.Protocol, error) { return []mesh.Protocol{new(protocolProbe)}, nil },
 		}},
 		{name: "whole node", options: scenarios.Options{
-			NewNode: func(env world.NodeEnv) (mesh.Node, error) { return &nodeProbe{env: env}, nil },
+			NewNode: func(env world.NodeEnv) (mesh.Node, error) {
+				return &nodeProbe{env: env, seen: map[trace.EnvelopeID]bool{}}, nil
+			},
 		}},
 	}
 	if _, err := exec.LookPath("python3"); err != nil {
@@ -97,7 +99,8 @@ func (p *protocolProbe) Tell(c *mesh.Context, in *mesh.Input) {
 
 type nodeProbe struct {
 	probe.Observer
-	env world.NodeEnv
+	env  world.NodeEnv
+	seen map[trace.EnvelopeID]bool
 }
 
 func (p *nodeProbe) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
@@ -114,7 +117,12 @@ func (p *nodeProbe) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 		out.Wake(probe.Period, 0)
 	case mesh.Arrive:
 		p.Receive(time.Duration(now), fmt.Sprint(in.From), dataOf(in.Envelope))
-		out.Drop(in.Envelope, trace.Duplicate) // no_revisit then accepts a duplicate too
+		if id := in.Envelope.ID; p.seen[id] {
+			out.Drop(in.Envelope, trace.Duplicate)
+		} else {
+			p.seen[id] = true
+			out.Deliver(in.Envelope)
+		}
 	}
 }
 

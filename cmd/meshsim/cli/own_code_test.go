@@ -199,3 +199,29 @@ run(BothWays)
 		assert.Zero(t, got.status, got.unwrapped())
 	}
 }
+
+func TestFuzzSaysIfAnOlderMeshnodeDropsDuplicates(t *testing.T) {
+	testsize.FullOnly(t)
+	if _, err := exec.LookPath("python3"); err != nil {
+		t.Skip("needs python3")
+	}
+	t.Setenv("PATH", python()+string(os.PathListSeparator)+os.Getenv("PATH"))
+	scenario(t, "s.toml", `version = 5
+duration = "3s"
+topology = { kind = "line", nodes = 2 }
+node_defaults.exec = ["python3", "-S", "beat.py"]`)
+	write(t, "beat.py", `from meshnode import Node, run
+class Beat(Node):
+    def on_start(self):
+        self.timer("beat", 0.05)
+    def on_timer(self, tag):
+        self.send(*self.neighbours, "DATAGRAM", {})
+        self.on_start()
+run(Beat)
+`)
+	require.Zero(t, meshsim("external", "new", ".").status)
+	search := []string{"fuzz", "s.toml", "--faults=duplicate", "--runs=1", "--seed=2"}
+	assert.NotContains(t, meshsim(search...).unwrapped(), "never")
+	write(t, "meshnode.py", strings.Replace(read(t, "meshnode.py"), `question.get("repeat", False)`, "False", 1))
+	assert.Contains(t, meshsim(search...).unwrapped(), "never reached your code: duplicate")
+}

@@ -251,6 +251,10 @@ var recipeCases = map[string]map[string]recipeCase{
 			with:   withStandIns,
 			breaks: []string{`fault=[{kind="crash",nodes="n1",at="8s"}]`},
 		},
+		"all(nodes, program(#).silence < 10)": {
+			with:   withStandIns,
+			breaks: []string{`fault=[{kind="isolate",nodes="n1",at="2s"}]`},
+		},
 		"writes resume": {
 			with:   withStandIns,
 			breaks: []string{`fault=[{kind="isolate",nodes="n1",at="8s"}]`, `fault=[{kind="crash",nodes="*",at="8s"}]`},

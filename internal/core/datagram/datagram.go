@@ -24,6 +24,7 @@ const generation = 1 << 16
 type Log struct {
 	types         []string
 	recent, older map[uint64][]visit
+	anyRefusal    bool
 	anyRepeat     bool
 }
 
@@ -71,6 +72,15 @@ func (l *Log) Repeat(id uint64, node sim.NodeID) bool {
 	v.repeated, l.anyRepeat = true, true
 	return true
 }
+
+// Refuse notes that a program has dropped a repeat as a duplicate, as an older meshnode.py does.
+func (l *Log) Refuse() { l.anyRefusal = true }
+
+// AnyRefusal reports whether Refuse has been called. l may be nil.
+func (l *Log) AnyRefusal() bool { return l != nil && l.anyRefusal }
+
+// IsEmpty reports whether the log has never tracked a datagram.
+func (l *Log) IsEmpty() bool { return l.recent == nil }
 
 // AnyRepeat reports whether Repeat has ever returned true. l may be nil.
 func (l *Log) AnyRepeat() bool { return l != nil && l.anyRepeat }

@@ -32,7 +32,7 @@ func TestAllows(t *testing.T) {
 var literalFamily = regexp.MustCompile(`(?:res\.warn\(|\.distrust\([^"\n]*|\b(?:Note|Warning)\{(?:\{Kind: )?|\.add\((?:s|\w\.[sS]cenario), )"(\w+)`)
 
 func TestFamiliesMatchTheCode(t *testing.T) {
-	used := map[string]bool{"scenario": true, "file": true, "servers_start": true} // their kinds are not literals
+	used := map[string]bool{"scenario": true, "file": true, "servers_start": true, "untimed_failover": true} // their kinds are not literals
 	for _, folder := range []string{"scenarios/run", "scenarios/build", "cmd/meshsim/cli"} {
 		files, err := filepath.Glob(filepath.Join("../../..", folder, "*.go"))
 		require.NoError(t, err)

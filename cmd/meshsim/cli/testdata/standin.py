@@ -19,6 +19,7 @@ class StandIn(Node):
         self.report("alive", self.alive)
         self.report("answers", self.answers)
         self.report("idle", self.idle)
+        self.report("silence", self.idle)
         self.alive = 0
         for peer in self.peers:
             self.send(peer, "BEAT", {})
