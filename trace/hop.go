@@ -83,7 +83,6 @@ func (o *Observers) hop(e *Event, t Transmission) bool {
 		if r = l.pass(e, t.To); r == nil {
 			return false
 		}
-		o.NoRevisit.noteVisit(e)
 		o.NoRevisit.holds(e) // pass has checked it
 	}
 	if r.measured {

@@ -145,7 +145,7 @@ func (c *HopLimitCheck) check(e *Event) {
 // refuses it; together these count once. The origin processes it by submitting it.
 // Sending an envelope that the node does not hold does not count, and a node may
 // process an id again after newer ones displaced it. If a link has duplicated a datagram
-// of a socket, each node may process two copies with the same path.
+// of a socket, each node may process two copies, but deliver them only if they have the same path.
 type NoRevisit struct {
 	violationLog
 	ledger    *Ledger
@@ -172,19 +172,17 @@ func (c *NoRevisit) holds(e *Event) bool {
 	return !c.ledger.current.revisit
 }
 
-// noteVisit remembers the path of a duplicated datagram, because only a copy with that path may follow it.
-func (c *NoRevisit) noteVisit(e *Event) {
-	if !c.datagrams.IsEmpty() {
-		c.datagrams.Accepted(e.ID.Hash(), e.Node, e.Path)
-	}
-}
+// noteDelivery remembers the path of a duplicated datagram, because only a copy with that path may follow it.
+// Relays don't get this check, which would slow down every hop.
+func (c *NoRevisit) noteDelivery(e *Event) { c.datagrams.Accepted(e.ID.Hash(), e.Node, e.Path) }
 
 // broken reports a repeated visit, unless a link's duplicate explains it. It is not inlined,
 // to keep its code out of the path of every event.
 //
 //go:noinline
 func (c *NoRevisit) broken(e *Event) {
-	if id := e.ID.Hash(); c.datagrams.IsRepeat(id, e.Node, e.Path) && c.datagrams.Repeat(id, e.Node) {
+	id := e.ID.Hash()
+	if (e.Kind != EnvelopeDelivered || c.datagrams.IsRepeat(id, e.Node, e.Path)) && c.datagrams.Repeat(id, e.Node) {
 		return
 	}
 	c.violated(e.T, e.Seq, func() string {

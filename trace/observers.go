@@ -46,16 +46,17 @@ func (o *Observers) Emit(e *Event) {
 		l.onDelivered(e, r)
 		o.Metrics.onDelivered(e, r)
 		o.HopLimit.check(e)
+		if !o.NoRevisit.datagrams.IsEmpty() {
+			o.NoRevisit.noteDelivery(e)
+		}
 		visit = true
 	case EnvelopeDropped:
 		l.onDropped(e, r)
 		o.Metrics.onDropped(e, r)
 		visit = e.Reason.ByHandler()
 	}
-	if visit {
-		if o.NoRevisit.noteVisit(e); !o.NoRevisit.holds(e) {
-			o.NoRevisit.broken(e)
-		}
+	if visit && !o.NoRevisit.holds(e) {
+		o.NoRevisit.broken(e)
 	}
 	if !o.Conservation.holds() {
 		o.Conservation.broken(e)
