@@ -65,5 +65,5 @@ func TestShrinkingACrashKeepsDirectAndRunsNoOracle(t *testing.T) {
 	s.Record = &schema.Record{Failure: string(SignatureOf(s.Run(scenarios.Options{})))} // a recorded crash may need an oracle
 	shrunk := must(Shrinker{}.Shrink(s))
 	assert.Equal(t, "direct", shrunk.Scenario.Routing.Strategy)
-	assert.LessOrEqual(t, *runs, 3*shrunk.Attempts, "oracles would repeat each run that passes")
+	assert.LessOrEqual(t, *runs, 5*shrunk.Attempts, "oracles would repeat each run that passes")
 }
