@@ -39,7 +39,8 @@ func (b *Builder) CustomRouting() bool {
 	oneHop := strategy.Of(b.Scenario.Routing.Strategy).OneHop
 	for i := range b.custom {
 		own, id := &b.custom[i], sim.NodeID(i)
-		if b.isWhole(id) || own.routing || own.wrapperRoutes() || oneHop && b.hasOwnSender(id) {
+		replacesRouting := b.isWhole(id) || own.routing || own.wrapperRoutes()
+		if replacesRouting || oneHop && b.hasOwnSender(id) {
 			return true
 		}
 	}

@@ -64,7 +64,8 @@ func (c *Campaign) warnOfUntimedFailover(r *Report) {
 	text := fmt.Sprintf("no silent failure on a route with a detour outlasted the limit of %v, so slow failover would pass; %s",
 		outage.Round(limit), c.failoverAdvice(r, limit))
 	allowed := warnname.Allows(c.Scenario.AllowWarnings, untimedFailover)
-	w := tally.Warning{Notice: run.Notice{Warning: run.Warning{Kind: untimedFailover, Text: text}, Allowed: allowed}, Runs: r.Faults.Runs, Seed: r.Seed}
+	notice := run.Notice{Warning: run.Warning{Kind: untimedFailover, Text: text}, Allowed: allowed}
+	w := tally.Warning{Notice: notice, Runs: r.Faults.Runs, Seed: r.Seed}
 	w.Seed += uint64(c.Shard.Index)
 	if r.AllWarnings.Merge(w); !allowed {
 		r.Warnings.Merge(w)

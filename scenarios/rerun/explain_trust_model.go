@@ -34,7 +34,8 @@ func (p *RecordedRun) unchangedTrust(f *eventFormatter, pair subject, until cloc
 		return CausalChain{}, nil
 	}
 	log.resolve(finalLevel)
-	chain := CausalChain{Title: fmt.Sprintf("evidence that left %s's trust in %s unchanged", f.name(pair.node), f.name(pair.peer)), Left: log.omitted}
+	title := fmt.Sprintf("evidence that left %s's trust in %s unchanged", f.name(pair.node), f.name(pair.peer))
+	chain := CausalChain{Title: title, Left: log.omitted}
 	for _, call := range log.unchanged {
 		chain.Steps = append(chain.Steps, Step{T: call.at, Text: f.describeCall(pair, call)})
 	}

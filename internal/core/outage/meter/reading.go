@@ -73,7 +73,9 @@ func (r *reader) doubt(reason int, b outage.Bound) {
 func (r *reader) addEntry(e *entry) (hadPath bool) {
 	for _, s := range e.streams {
 		s.finish()
-		if hadPath = hadPath || s.hadPath; !s.hadPath && !r.paths.nodes[s.from].dishonest && !r.paths.nodes[s.to].dishonest {
+		hadPath = hadPath || s.hadPath
+		areHonest := !r.paths.nodes[s.from].dishonest && !r.paths.nodes[s.to].dishonest
+		if areHonest && !s.hadPath {
 			r.reading.Pathless++
 		}
 	}
@@ -166,7 +168,8 @@ func (r *reader) doubtFaults(e *entry, windows []Window) {
 	for i := range r.Faults {
 		f := &r.Faults[i]
 		missesIt := func(w Window) bool { return w.Start > f.At || !w.lastsFrom(f.At) }
-		if f.At == 0 || f.At < e.measuredFrom || f.At >= r.now || isTimed[f.Name] {
+		isOutsideWindow := f.At == 0 || f.At < e.measuredFrom || f.At >= r.now
+		if isOutsideWindow || isTimed[f.Name] {
 			continue
 		}
 		if slices.ContainsFunc(windows, missesIt) {
@@ -226,5 +229,6 @@ func (r *reader) describeChange(c *change) outage.Change {
 	case c.node != sim.NoNode:
 		return outage.Change{At: c.at, Text: r.Names[c.node] + verb(" started", " stopped")}
 	}
-	return outage.Change{At: c.at, Text: fmt.Sprintf("the contact from %s to %s %s", r.Names[c.link.From], r.Names[c.link.To], verb("began", "ended"))}
+	text := fmt.Sprintf("the contact from %s to %s %s", r.Names[c.link.From], r.Names[c.link.To], verb("began", "ended"))
+	return outage.Change{At: c.at, Text: text}
 }
