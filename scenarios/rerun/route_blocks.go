@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/core/forwarding"
 	"meshsim/internal/output/human"
 	"meshsim/internal/results/delivery"
 	"meshsim/internal/results/split"
@@ -33,10 +34,10 @@ type blockFinder struct {
 	nodesDown map[sim.NodeID]bool
 	faults    []string // the active ones, since a partition cuts its links without an event
 
-	causes     map[stoppedRoute]string   // a cache, until any of the above changes
-	detourHops map[stoppedRoute]int      // likewise
-	unblocked  map[sim.NodeID]searchTree // likewise; the paths from a node if there were no blocks
-	atDrop     map[uint64]string         // by number of the event
+	causes     map[stoppedRoute]string              // a cache, until any of the above changes
+	detourHops map[stoppedRoute]int                 // likewise
+	unblocked  map[sim.NodeID]forwarding.SearchTree // likewise; the paths from a node if there were no blocks
+	atDrop     map[uint64]string                    // by number of the event
 }
 
 // stoppedRoute is a route that ends at a node before its destination.
@@ -45,7 +46,7 @@ type stoppedRoute struct{ origin, end, destination sim.NodeID }
 func newBlockFinder(names []string) *blockFinder {
 	return &blockFinder{
 		names: names, since: map[nodePair]clock.Time{}, linksDown: map[nodePair]bool{}, nodesDown: map[sim.NodeID]bool{},
-		causes: map[stoppedRoute]string{}, detourHops: map[stoppedRoute]int{}, unblocked: map[sim.NodeID]searchTree{},
+		causes: map[stoppedRoute]string{}, detourHops: map[stoppedRoute]int{}, unblocked: map[sim.NodeID]forwarding.SearchTree{},
 		atDrop: map[uint64]string{},
 	}
 }
@@ -137,16 +138,16 @@ func (f *blockFinder) causeOf(r stoppedRoute) string {
 // cutting returns the blocks on the edge of what a message can still reach, if its destination lies behind them.
 func (f *blockFinder) cutting(r stoppedRoute) (blocks []nodePair) {
 	tree := f.searchAroundBlocks(r)
-	if tree.reaches(r.destination) {
+	if tree.Reaches(r.destination) {
 		return nil
 	}
-	isBeyond := func(_, to sim.NodeID) bool { return !tree.reaches(to) }
+	isBeyond := func(_, to sim.NodeID) bool { return !tree.Reaches(to) }
 	for from := range sim.NodeID(len(tree)) {
-		if !tree.reaches(from) {
+		if !tree.Reaches(from) {
 			continue
 		}
 		for _, to := range f.neighbours()[from] {
-			if !tree.reaches(to) {
+			if !tree.Reaches(to) {
 				blocks = append(blocks, f.onUsefulHop(r, from, to, isBeyond)...)
 			}
 		}
@@ -162,7 +163,7 @@ func (f *blockFinder) causeOfDetour(r stoppedRoute, limit int) string {
 	if f.unblocked[r.end] == nil {
 		f.unblocked[r.end] = f.search(r.end, func(_, _ sim.NodeID) bool { return true })
 	}
-	shortest := f.unblocked[r.end].hopsTo(r.destination)
+	shortest := f.unblocked[r.end].HopsTo(r.destination)
 	if len(shortest) > limit {
 		return ""
 	}
@@ -174,7 +175,7 @@ func (f *blockFinder) causeOfDetour(r stoppedRoute, limit int) string {
 		return ""
 	}
 	if _, isKnown := f.detourHops[r]; !isKnown {
-		f.detourHops[r] = len(f.searchAroundBlocks(r).hopsTo(r.destination))
+		f.detourHops[r] = len(f.searchAroundBlocks(r).HopsTo(r.destination))
 	}
 	if f.detourHops[r] <= limit {
 		return ""
@@ -216,35 +217,16 @@ func (f *blockFinder) explain(r stoppedRoute) []string {
 	return nil
 }
 
-// searchTree has, by node, its predecessor on a path with the fewest hops. The start is its own predecessor.
-type searchTree []sim.NodeID
-
-func (t searchTree) reaches(n sim.NodeID) bool { return t[n] != sim.NoNode }
-
-// hopsTo returns the links that lead to a node, the last first. It returns nil if there is no path.
-func (t searchTree) hopsTo(n sim.NodeID) (hops []nodePair) {
-	for ; t.reaches(n) && t[n] != n; n = t[n] {
-		hops = append(hops, nodePair{t[n], n})
-	}
-	return hops
-}
-
 // search follows the allowed links that are up.
-func (f *blockFinder) search(start sim.NodeID, allows func(from, to sim.NodeID) bool) searchTree {
-	tree := slices.Repeat(searchTree{sim.NoNode}, len(f.names))
-	tree[start] = start
-	for queue := []sim.NodeID{start}; len(queue) > 0; queue = queue[1:] {
-		for _, to := range f.neighbours()[queue[0]] {
-			if !tree.reaches(to) && f.isUp(queue[0], to) && allows(queue[0], to) {
-				tree[to], queue = queue[0], append(queue, to)
-			}
-		}
-	}
+func (f *blockFinder) search(start sim.NodeID, allows func(from, to sim.NodeID) bool) forwarding.SearchTree {
+	tree := forwarding.NewSearchTree(len(f.names))
+	neighbours := func(n sim.NodeID) []sim.NodeID { return f.neighbours()[n] }
+	tree.Search(start, neighbours, func(from, to sim.NodeID) bool { return f.isUp(from, to) && allows(from, to) })
 	return tree
 }
 
 // searchAroundBlocks follows the links that a route's messages can take from its end.
-func (f *blockFinder) searchAroundBlocks(r stoppedRoute) searchTree {
+func (f *blockFinder) searchAroundBlocks(r stoppedRoute) forwarding.SearchTree {
 	return f.search(r.end, func(from, to sim.NodeID) bool { return len(f.onHop(r, from, to)) == 0 })
 }
 
@@ -261,7 +243,7 @@ func (f *blockFinder) onHop(r stoppedRoute, from, to sim.NodeID) []nodePair {
 // onUsefulHop is like onHop, but returns nil unless the link is up, and allowed links lead on to the destination.
 func (f *blockFinder) onUsefulHop(r stoppedRoute, from, to sim.NodeID, allows func(from, to sim.NodeID) bool) []nodePair {
 	blocks := f.onHop(r, from, to)
-	if len(blocks) > 0 && f.isUp(from, to) && f.search(to, allows).reaches(r.destination) {
+	if len(blocks) > 0 && f.isUp(from, to) && f.search(to, allows).Reaches(r.destination) {
 		return blocks
 	}
 	return nil
