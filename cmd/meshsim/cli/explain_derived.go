@@ -15,11 +15,7 @@ func recordsCrash(s *scenarios.Scenario) bool {
 
 // recordsNoRecovery reports whether s, which may be nil, is a failure file of the oracle recovers.
 func recordsNoRecovery(s *scenarios.Scenario) bool {
-	if s == nil || s.Record == nil {
-		return false
-	}
-	recorded := failure.Read(s.Record.Failure, s.Record.Identity)
-	return recorded.Kind == failure.Oracle && recorded.Name == "recovers"
+	return s != nil && s.Record != nil && failure.Read(s.Record.Failure, s.Record.Identity).IsNoRecovery()
 }
 
 // onDerivedRun says how to apply a command to the run that the oracle recovers derived from a failure file.

@@ -25,6 +25,9 @@ const (
 // UnderWay is the Identity.Cause of messages that had not arrived yet, but were not lost.
 const UnderWay = "messages under way at the end"
 
+// RecoversOracle is the name of the oracle that checks whether messages arrive again after all faults have ended.
+const RecoversOracle = "recovers"
+
 // Identity is what makes two failures the same. Times, values and digests are not part of it.
 // It is zero if the failure is unknown.
 type Identity struct {
@@ -43,6 +46,9 @@ func OfCrash(message string) Identity {
 
 // HasMessage reports whether the failure is identified by a message rather than by a name.
 func (id Identity) HasMessage() bool { return id.Kind == Crash || id.Kind == Program }
+
+// IsNoRecovery reports whether the failure is a violation of RecoversOracle.
+func (id Identity) IsNoRecovery() bool { return id.Kind == Oracle && id.Name == RecoversOracle }
 
 // Title names the failure in one line. Its format must not change, since signatures are made from it.
 func (id Identity) Title() string {
