@@ -130,7 +130,7 @@ func TestReportsOfInterruptedRuns(t *testing.T) {
 			write(t, "node.sh", `: >begun; while read -r q; do echo '{}'; done`)
 			write(t, "r.xml", "<testsuites/>")
 			var stderr strings.Builder
-			cmd := exec.Command(program, append(strings.Fields(line), allReports...)...)
+			cmd := exec.Command(program(), append(strings.Fields(line), allReports...)...)
 			cmd.Stderr = &stderr
 			require.NoError(t, cmd.Start())
 			t.Cleanup(func() { _ = cmd.Process.Kill() })

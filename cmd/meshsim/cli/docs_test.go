@@ -111,7 +111,8 @@ func runPage(t *testing.T, dir, page string) string {
 func runCommand(t *testing.T, dir, command, want string) string {
 	cmd := exec.Command("sh", "-c", command)
 	cmd.Dir = dir
-	cmd.Env = append(os.Environ(), "PATH="+strings.Join([]string{filepath.Dir(program), python(), os.Getenv("PATH")}, string(filepath.ListSeparator)))
+	folders := []string{filepath.Dir(program()), python(), os.Getenv("PATH")}
+	cmd.Env = append(os.Environ(), "PATH="+strings.Join(folders, string(filepath.ListSeparator)))
 	out, err := cmd.CombinedOutput()
 	exitStatus(t, err) // some commands are meant to fail
 	got := string(bytes.TrimSuffix(out, []byte("\n")))
@@ -133,7 +134,7 @@ func runCommand(t *testing.T, dir, command, want string) string {
 var python = sync.OnceValue(func() string {
 	out, err := exec.Command("python3", "-c", "import sys; print(sys.executable)").Output()
 	if err != nil {
-		return filepath.Dir(program)
+		return filepath.Dir(program())
 	}
 	return filepath.Dir(string(bytes.TrimSpace(out)))
 })

@@ -71,7 +71,7 @@ func TestFailingRunIsKept(t *testing.T) {
 func sh(t *testing.T, line string) string {
 	t.Helper()
 	cmd := exec.Command("sh", "-c", line)
-	cmd.Env = append(os.Environ(), "PATH="+filepath.Dir(program)+string(os.PathListSeparator)+os.Getenv("PATH"))
+	cmd.Env = append(os.Environ(), "PATH="+filepath.Dir(program())+string(os.PathListSeparator)+os.Getenv("PATH"))
 	out, err := cmd.Output()
 	exitStatus(t, err)
 	return string(out)

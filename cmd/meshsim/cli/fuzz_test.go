@@ -69,7 +69,7 @@ func interrupted(t *testing.T, after time.Duration, args ...string) int {
 	out, err := os.Create("out.json")
 	require.NoError(t, err)
 	defer out.Close()
-	cmd := exec.Command(program, args...)
+	cmd := exec.Command(program(), args...)
 	cmd.Stdout = out
 	require.NoError(t, cmd.Start())
 	time.Sleep(after)

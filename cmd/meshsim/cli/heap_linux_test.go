@@ -11,6 +11,6 @@ import (
 
 // Memory that is never touched still counts against the limits that job engines set.
 func TestSmallRunFitsUnderDataLimit(t *testing.T) {
-	out, err := exec.Command("sh", "-c", `ulimit -d 400000 && exec "$0" run routing-geant -q`, program).CombinedOutput()
+	out, err := exec.Command("sh", "-c", `ulimit -d 400000 && exec "$0" run routing-geant -q`, program()).CombinedOutput()
 	require.NoError(t, err, "%s", out)
 }

@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -17,8 +18,26 @@ import (
 	"meshsim/internal/testkit/testsize"
 )
 
-// program is the real meshsim, for what only a process of its own shows.
-var program string
+// program returns the path of the real meshsim, for what only a process of its own shows.
+var program func() string
+
+// buildOnDemand returns a function that builds meshsim in dir on its first call. Linking takes seconds,
+// and most tests run in this process.
+func buildOnDemand(dir string) func() string {
+	path := filepath.Join(dir, "meshsim")
+	build := exec.Command("go", "build", "-ldflags=-s -w", "-o", path, "..")
+	source, err := os.Getwd()
+	if err != nil {
+		panic(err)
+	}
+	build.Dir, build.Env = source, os.Environ() // the first caller may have changed both
+	return sync.OnceValue(func() string {
+		if out, err := build.CombinedOutput(); err != nil {
+			panic(fmt.Sprintf("%s%v", out, err))
+		}
+		return path
+	})
+}
 
 func TestMain(m *testing.M) {
 	exitIfLearner()
@@ -26,12 +45,7 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		panic(err)
 	}
-	program = filepath.Join(dir, "meshsim")
-	build := exec.Command("go", "build", "-ldflags=-s -w", "-o", program, "..")
-	if out, err := build.CombinedOutput(); err != nil {
-		fmt.Fprintf(os.Stderr, "%s%v\n", out, err)
-		os.Exit(1)
-	}
+	program = buildOnDemand(dir)
 	for _, e := range os.Environ() { // a developer's own settings
 		if name, _, _ := strings.Cut(e, "="); strings.HasPrefix(name, variable("")) {
 			os.Unsetenv(name)
@@ -61,7 +75,7 @@ func meshsimReading(stdin string, args ...string) outcome {
 func process(t *testing.T, stdin io.Reader, args ...string) outcome {
 	t.Helper()
 	var stdout, stderr bytes.Buffer
-	cmd := exec.Command(program, args...)
+	cmd := exec.Command(program(), args...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, &stdout, &stderr
 	return outcome{exitStatus(t, cmd.Run()), stdout.String(), stderr.String()}
 }

@@ -76,7 +76,7 @@ func TestSignalEndsAPhaseThatNeverEnds(t *testing.T) {
 	t.Chdir(t.TempDir())
 	require.NoError(t, syscall.Mkfifo("pipe", 0o666))
 	var stdout, stderr bytes.Buffer
-	cmd := exec.Command(program, "diff", "pipe", "pipe", "--json")
+	cmd := exec.Command(program(), "diff", "pipe", "pipe", "--json")
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	require.NoError(t, cmd.Start())
 	pipe, err := os.OpenFile("pipe", os.O_WRONLY, 0) // returns once the command is reading

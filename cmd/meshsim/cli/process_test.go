@@ -25,7 +25,7 @@ import (
 func start(t *testing.T, file string, args ...string) (end func(os.Signal) outcome) {
 	t.Helper()
 	var stdout, stderr bytes.Buffer
-	cmd := exec.Command(program, args...)
+	cmd := exec.Command(program(), args...)
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	require.NoError(t, cmd.Start())
 	t.Cleanup(func() { _ = cmd.Process.Kill() })
@@ -84,7 +84,7 @@ func TestCtrlCInOtherVerbs(t *testing.T) {
 			status := -1 // a signal ended it: on a busy machine it had not begun to listen
 			for wait := 300 * time.Millisecond; status < 0; wait *= 2 {
 				var stderr bytes.Buffer
-				cmd := exec.Command(program, args...)
+				cmd := exec.Command(program(), args...)
 				cmd.Stderr = &stderr
 				require.NoError(t, cmd.Start())
 				time.Sleep(wait)
@@ -111,7 +111,7 @@ func TestShrinkLeavesTheSmallestSoFar(t *testing.T) {
 	for name, end := range map[string]os.Signal{"interrupted": os.Interrupt, "killed": os.Kill} {
 		t.Run(name, func(t *testing.T) {
 			scenario(t, "sad.toml", failing+many)
-			cmd := exec.Command(program, "shrink", "sad.toml")
+			cmd := exec.Command(program(), "shrink", "sad.toml")
 			require.NoError(t, cmd.Start())
 			t.Cleanup(func() { _ = cmd.Process.Kill() })
 			waitFor(t, cmd, func() bool { return len(minimal(t)) > 0 })
@@ -152,7 +152,7 @@ func TestClosedStdoutEndsQuietly(t *testing.T) {
 			require.NoError(t, err)
 			r.Close()
 			var stderr bytes.Buffer
-			cmd := exec.Command(program, strings.Fields(line)...)
+			cmd := exec.Command(program(), strings.Fields(line)...)
 			cmd.Stdout, cmd.Stderr = w, &stderr
 			err = cmd.Run()
 			w.Close()
@@ -172,7 +172,7 @@ func TestFullDisk(t *testing.T) {
 	scenario(t, "sad.toml", failing)
 	for _, line := range []string{"run detour", "run detour --json", "run sad.toml", "scenario list", "scenario show detour", "version", "demo", "check detour", "run detour --trace -"} {
 		var stderr bytes.Buffer
-		cmd := exec.Command(program, strings.Fields(line)...)
+		cmd := exec.Command(program(), strings.Fields(line)...)
 		cmd.Stdout, cmd.Stderr = full, &stderr
 		assert.Equal(t, 2, exitStatus(t, cmd.Run()), line)
 		assert.Contains(t, stderr.String(), "no space left on device", line)
@@ -219,7 +219,7 @@ func checking(t *testing.T, script string) *checker {
 
 func TestCheckFindsWhatIsNotDeterministic(t *testing.T) {
 	testsize.FullOnly(t)
-	out, err := checking(t, `exec '`+program+`' "$@" --set fault[0].at=600ms`).check()
+	out, err := checking(t, `exec '`+program()+`' "$@" --set fault[0].at=600ms`).check()
 	require.NoError(t, err)
 	assert.False(t, out.OK)
 	assert.Len(t, out.Runs, 5)
@@ -236,7 +236,7 @@ func TestCheckFindsWhatIsNotDeterministic(t *testing.T) {
 	assert.Contains(t, stdout.String(), "first different event: #")
 
 	// One that differs only when it is not traced.
-	out, err = checking(t, `case "$*" in *trace*) exec '`+program+`' "$@";; *) exec '`+program+`' "$@" --seed 9;; esac`).check()
+	out, err = checking(t, `case "$*" in *trace*) exec '`+program()+`' "$@";; *) exec '`+program()+`' "$@" --seed 9;; esac`).check()
 	require.NoError(t, err)
 	assert.False(t, out.OK)
 	assert.Nil(t, out.FirstDifference)

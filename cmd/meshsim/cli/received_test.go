@@ -105,7 +105,7 @@ func TestInterruptWhileLoading(t *testing.T) {
 	scenario(t, "s.toml", `include = ["pipe"]`)
 	require.NoError(t, syscall.Mkfifo("pipe", 0o666))
 	for _, line := range []string{"explain s.toml", "replay s.toml", "check s.toml", "run .", "scenario validate ."} {
-		cmd := exec.Command(program, strings.Fields(line)...)
+		cmd := exec.Command(program(), strings.Fields(line)...)
 		require.NoError(t, cmd.Start())
 		pipe, err := os.OpenFile("pipe", os.O_WRONLY, 0) // returns once the command is loading
 		require.NoError(t, err)

@@ -11,7 +11,7 @@ import (
 
 func TestExportStopsWhenItsReaderLeaves(t *testing.T) {
 	scenario(t, "s.toml", lossyFlood)
-	cmd := exec.Command(program, "export", "s.toml", "--to", "csv", "--set", "duration=1h")
+	cmd := exec.Command(program(), "export", "s.toml", "--to", "csv", "--set", "duration=1h")
 	var stderr strings.Builder
 	cmd.Stderr = &stderr
 	stdout, err := cmd.StdoutPipe()

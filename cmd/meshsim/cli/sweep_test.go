@@ -106,7 +106,7 @@ func TestKilledSweepGoesOn(t *testing.T) {
 	testsize.FullOnly(t)
 	scenario(t, "s.toml", swept)
 	require.Equal(t, 1, meshsim("sweep", "s.toml", "--seeds", "1..60", "--out", "whole").status)
-	cmd := exec.Command(program, "sweep", "s.toml", "--seeds", "1..60", "--out", "killed", "--workers", "1")
+	cmd := exec.Command(program(), "sweep", "s.toml", "--seeds", "1..60", "--out", "killed", "--workers", "1")
 	require.NoError(t, cmd.Start())
 	t.Cleanup(func() { _ = cmd.Process.Kill() })
 	require.Eventually(t, func() bool {

@@ -75,7 +75,7 @@ func TestTerminalFitsTheFirstPages(t *testing.T) {
 			for _, command := range commands {
 				cmd := exec.Command("sh", "-c", command[1])
 				cmd.Dir = dir
-				cmd.Env = append(os.Environ(), "TERM=xterm", "PATH="+filepath.Dir(program)+":"+os.Getenv("PATH"))
+				cmd.Env = append(os.Environ(), "TERM=xterm", "PATH="+filepath.Dir(program())+":"+os.Getenv("PATH"))
 				assertFits(t, 80, onTerminal(t, 80, func(terminal *os.File) {
 					cmd.Stdout, cmd.Stderr = terminal, terminal
 					assert.Contains(t, []int{exitPassed, exitFailed}, exitStatus(t, cmd.Run()), command[1])
