@@ -82,3 +82,51 @@ traffic = [{ from = "n0", to = "n1", `+test.traffic+` }]`), "flaky.toml")
 		assert.Positive(t, suspects, name)
 	}
 }
+
+// lossySender drops a fixed number of its own messages, and more if it has restarted.
+type lossySender struct {
+	mesh.Node
+	drops, damage int
+}
+
+func (n *lossySender) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
+	if in.Kind == mesh.Start && now > 0 {
+		n.drops += n.damage
+	}
+	if in.Kind == mesh.Submit && n.drops > 0 {
+		n.drops--
+		out.Drop(in.Envelope, trace.NoRoute)
+		return
+	}
+	n.Node.Step(now, in, out)
+}
+
+func TestLossesWithoutFaultsOutweighThoseWithFaults(t *testing.T) {
+	t.Parallel()
+	base, err := scenarios.LoadBytes([]byte(`version = 5
+duration = "1s"
+topology = { kind = "line", nodes = 2 }
+fault = [{ kind = "crash", nodes = "n0", at = "10ms", until = "11ms" }]
+traffic = [{ from = "n0", to = "n1", start = "100ms", stop = "900ms", arrivals = "periodic", interval = "100ms" }]`), "lossy.toml")
+	require.NoError(t, err)
+	for name, test := range map[string]struct {
+		withFaults, withoutFaults int // the losses in every repeat
+		blamesFaults              bool
+	}{
+		"only with faults":    {1, 0, true},
+		"equal losses":        {1, 1, false},
+		"three times as many": {3, 1, false},
+		"four times as many":  {4, 1, true},
+	} {
+		s := base.WithNodes(scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) {
+			inner, err := env.BuiltIn()
+			return &lossySender{Node: inner, drops: test.withoutFaults, damage: test.withFaults - test.withoutFaults}, err
+		}})
+		c, found, _ := Examine(s, nil, Options{OutcomeOnly: true})
+		require.Empty(t, found.Signature, name)
+		lost := c.losses(s)
+		require.EqualValues(t, test.withFaults, lost, name)
+		assert.Equal(t, test.blamesFaults, c.exceedsChance(s, 0, lost), name)
+		Release(c)
+	}
+}
