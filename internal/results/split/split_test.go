@@ -66,6 +66,7 @@ func TestDetoursOfARingInALine(t *testing.T) {
 		remain     bool
 	}{
 		{"a restart counts", restart, Faults, false},
+		{"a restart counts if adversaries do", restart, FaultsAndAdversaries, false},
 		{"a restart doesn't count", restart, LastingFaults, true},
 		{"an end crashes", `fault = [{ kind = "crash", nodes = "n0", at = "1s" }]`, LastingFaults, true},
 		{"the ring splits too", `fault = [{ kind = "crash", nodes = ["n1", "n3"], at = "1s" }]`, LastingFaults, true},
