@@ -67,6 +67,7 @@ func (q *failureExplainer) counterexample(f expect.Failure, detailed bool) (foun
 			return false, err
 		}
 		q.Accounts = append(q.Accounts, where(x.Accounts, hasSteps)...)
+		q.Hints.Sections = append(q.Hints.Sections, x.Hints.Sections...)
 	}
 	return len(s.lines) > 0, nil
 }

@@ -106,8 +106,13 @@ func (s *eventFormatter) observe(e *trace.Event) {
 		s.blockActions[e.Seq] = e.Peer
 	}
 	if e.Kind == trace.FaultBegin {
-		s.faults[e.Seq] = fmt.Sprintf("%s, which began at %v", faultName(e), e.T)
+		s.faults[e.Seq] = faultAsCause(e)
 	}
+}
+
+// faultAsCause describes the fault of an event as a cause of another one.
+func faultAsCause(begin *trace.Event) string {
+	return fmt.Sprintf("%s, which began at %v", faultName(begin), begin.T)
 }
 
 func (s *eventFormatter) name(id sim.NodeID) string {

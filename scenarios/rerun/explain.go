@@ -1,6 +1,7 @@
 package rerun
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -28,6 +29,8 @@ type Explanation struct {
 	Envelope json.RawMessage `json:"envelope,omitempty"` // as it was sent; absent if only a trace is known, or a session carried the message
 
 	Hints abridge.Hints `json:"-"` // for meshsim's own printers
+
+	failed *failedExpectation // nil unless it explains one; see AddContext
 }
 
 // CausalChain is what led to something, event by event.
@@ -92,7 +95,7 @@ func ExplainEnvelope(p *RecordedRun, id string) (*Explanation, error) {
 	if err := p.playUntilPanic(annotatedSink{follow}); err != nil {
 		return nil, err
 	}
-	missed := missedReceivers()
+	missed, _ := missedReceivers()
 	if err := p.addRadioCauses(accounts); err != nil {
 		return nil, err
 	}
@@ -215,16 +218,32 @@ func (w *eventRecorder) messageName(e *trace.Event) string {
 	return fmt.Sprintf("%s from %s to %s (%s)", name, w.name(from), w.name(to), e.ID)
 }
 
+// eventAt returns the recorded event number seq, or nil.
+func (w *eventRecorder) eventAt(seq uint64) *trace.Event { return findEvent(w.events, seq) }
+
+// findEvent returns event number seq from a sorted list, or nil.
+func findEvent(events []trace.Event, seq uint64) *trace.Event {
+	if i, found := slices.BinarySearchFunc(events, seq, func(e trace.Event, seq uint64) int { return cmp.Compare(e.Seq, seq) }); found {
+		return &events[i]
+	}
+	return nil
+}
+
+// lastDelivery returns the last recorded delivery, or nil.
+func (w *eventRecorder) lastDelivery() *trace.Event {
+	for i, e := range slices.Backward(w.events) {
+		if e.Kind == trace.EnvelopeDelivered || e.Kind == trace.SessionDeliver {
+			return &w.events[i]
+		}
+	}
+	return nil
+}
+
 // causeChain returns the events that led to one, first cause first.
 func (w *eventRecorder) causeChain(seq uint64) []trace.Event {
 	var chain []trace.Event
-	for seq != 0 {
-		i, ok := slices.BinarySearchFunc(w.events, seq, func(e trace.Event, seq uint64) int { return int(int64(e.Seq) - int64(seq)) })
-		if !ok {
-			break
-		}
-		chain = append(chain, w.events[i])
-		seq = w.events[i].Cause
+	for e := w.eventAt(seq); e != nil; e = w.eventAt(e.Cause) {
+		chain = append(chain, *e)
 	}
 	slices.Reverse(chain)
 	return chain

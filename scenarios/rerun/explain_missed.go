@@ -17,8 +17,8 @@ type annotatedSink struct{ eventSink }
 func (annotatedSink) ReadsAnnotations() {}
 
 // followReceivers returns a sink for all events and annotations of the run, and a function
-// that afterwards returns the missedReceivers of a message.
-func (p *RecordedRun) followReceivers(id trace.EnvelopeID) (follow eventSink, missed func() []string) {
+// that afterwards returns the missedReceivers of a message, and its countedDrop.
+func (p *RecordedRun) followReceivers(id trace.EnvelopeID) (follow eventSink, missed func() ([]string, uint64)) {
 	var m *message
 	w := p.formatter()
 	tracker := delivery.NewTracker(len(p.Names), maxEnded, delivery.Hooks[messageHistory]{
@@ -35,7 +35,21 @@ func (p *RecordedRun) followReceivers(id trace.EnvelopeID) (follow eventSink, mi
 			tracker.Emit(e)
 		}
 	}
-	return follow, func() []string { return w.missedReceivers(m) }
+	return follow, func() ([]string, uint64) { return w.missedReceivers(m), countedDrop(m) }
+}
+
+// countedDrop returns the number of the drop that a message's main loss is counted under, or 0.
+func countedDrop(m *message) uint64 {
+	if m == nil || m.Lost() == 0 {
+		return 0
+	}
+	main := m.MainCause()
+	for receiver := range m.Missing() {
+		if miss := m.Miss(receiver); miss != nil && m.Cause(receiver) == main {
+			return miss.Cause
+		}
+	}
+	return m.DropSeq
 }
 
 // missedReceivers names each receiver that missed a message, with its cause. It returns nil if

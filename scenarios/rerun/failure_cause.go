@@ -74,7 +74,10 @@ func (q *failureExplainer) causes() error {
 	case failure.Invariant:
 		return q.invariantCauses(*c.Invariant)
 	case failure.Expectation:
-		return q.expectationCauses(*c.Expectation)
+		if err := q.expectationCauses(*c.Expectation); err != nil {
+			return err
+		}
+		return q.lastChanges(*c.Expectation)
 	}
 	return nil
 }

@@ -220,3 +220,19 @@ traffic = [{ from = "n0", to = "*", interval = "1s", count = 1 }]
 	assert.Contains(t, got.stdout, "n0 sends it to everyone via 1 neighbour\n", got.stderr)
 	assert.Contains(t, got.stdout, "n1 forwards it\n")
 }
+
+func TestExplainListsTheFaultsOnlyForPeople(t *testing.T) {
+	text := parted + noisy + expecting("at_end", "traffic.flows.t1.lost == 0")
+	assert.Regexp(t, `\n  needed +partition "cut" from 5.5s to 10.5s.*\n  not needed +link_set "rain"`, meshsimReading(text, "explain", "-").stdout)
+	for _, flag := range []string{"-q", "--json"} {
+		got := meshsimReading(text, "explain", "-", flag).stdout
+		assert.Contains(t, got, "deliveries are missing")
+		assert.NotContains(t, got, "needed")
+	}
+}
+
+func TestRunShowsTheLastChangesWhereThingsStopped(t *testing.T) {
+	const restart = "[[fault]]\nkind = \"crash\"\nnodes = \"n3\"\nat = \"1.6s\"\nuntil = \"1.7s\"\n"
+	got := meshsimReading(parted+restart+expecting("at_end", "traffic.lost == 0"), "run", "-", "--out", t.TempDir()).stdout
+	assert.Regexp(t, `(?s)the last changes at the nodes concerned:.*n3: node restarted`, got)
+}

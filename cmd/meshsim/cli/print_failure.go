@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/clock"
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/cmd/meshsim/cli/internal/nodeview"
 	"meshsim/internal/output/human"
@@ -40,7 +41,16 @@ func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 	if len(lines) > limits.findings+1 { // "and 1 more" would save no line
 		lines = append(lines[:limits.findings], fmt.Sprintf("… and %d more lines, which explain shows", len(lines)-limits.findings))
 	}
-	for _, chain := range x.Accounts[:min(limits.chains, len(x.Accounts))] {
+	shown := map[uint64]bool{}
+	addEvent := func(t clock.Time, seq uint64, text string) {
+		shown[seq] = true
+		lines = append(lines, fmt.Sprintf("  %-9v %-7s %s", console.Short(int64(t)), fmt.Sprintf("#%d", seq), text))
+	}
+	chains := slices.DeleteFunc(slices.Clone(x.Accounts), func(c rerun.CausalChain) bool {
+		worthShowing, isLimited := x.Hints.Cases[c.Title]
+		return isLimited && worthShowing == 0
+	})
+	for _, chain := range chains[:min(limits.chains, len(chains))] {
 		lines = append(lines, chain.Title+":")
 		steps := chain.Steps[max(0, len(chain.Steps)-limits.eventsPerChain):]
 		if omitted := chain.Left + len(chain.Steps) - len(steps); len(chain.Omitted) > 0 {
@@ -49,7 +59,14 @@ func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 			lines = append(lines, "  … "+console.Plural(int64(omitted), "earlier event"))
 		}
 		for _, s := range steps {
-			lines = append(lines, fmt.Sprintf("  %-9v %-7s %s", console.Short(int64(s.T)), fmt.Sprintf("#%d", s.Seq), s.Readable()))
+			addEvent(s.T, s.Seq, s.Readable())
+		}
+	}
+	sections := x.Hints.Unseen(shown)
+	for _, section := range sections[max(0, len(sections)-limits.chains):] { // the last one has the changes of state
+		lines = append(lines, section.Title+":")
+		for _, e := range section.Events[max(0, len(section.Events)-limits.eventsPerChain):] {
+			addEvent(e.T, e.Seq, e.Text)
 		}
 	}
 	return lines

@@ -1,0 +1,155 @@
+package rerun_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/rerun"
+)
+
+// inContext explains a failure as the command explain does for people.
+func inContext(t *testing.T, s *scenarios.Scenario) *rerun.Explanation {
+	t.Helper()
+	p := past(t, s)
+	x, err := rerun.ExplainFailure(p)
+	require.NoError(t, err)
+	require.NoError(t, rerun.AddContext(p, x))
+	return x
+}
+
+func sectionsOf(x *rerun.Explanation) string {
+	var b strings.Builder
+	for _, section := range x.Hints.Unseen(map[uint64]bool{}) {
+		fmt.Fprintf(&b, "%s:\n", section.Title)
+		for _, e := range section.Events {
+			fmt.Fprintf(&b, "%v %s\n", e.T, strings.Join(append([]string{e.Text}, e.Causes...), "; "))
+		}
+	}
+	return b.String()
+}
+
+// diamond has two paths from a to d, and a spur to x.
+const diamond = `version = 5
+duration = "12s"
+topology.kind = "links"
+links = [{ between = ["a", "b"] }, { between = ["b", "d"] }, { between = ["a", "c"] }, { between = ["c", "d"] }, { between = ["a", "x"] }]
+traffic = [{ from = "a", to = "d", arrivals = "periodic", interval = "1s", start = "500ms", stop = "10s" }]
+`
+
+func TestRerunsSortOutWhatAFailureNeeds(t *testing.T) {
+	crash := func(name, node string, at int) string {
+		return fmt.Sprintf(`{ name = %q, kind = "crash", nodes = [%q], at = "%ds", until = "%ds" },`, name, node, at, at+2)
+	}
+	var decoys string
+	for i := range 40 {
+		decoys += fmt.Sprintf(`{ kind = "link_down", links = ["a-x"], at = "%dms", until = "%dms" },`, 100*i+1, 100*i+50)
+	}
+	const lost, alwaysLost = `at_end = "traffic.lost == 0"`, `always = "traffic.lost == 0"`
+	for name, c := range map[string]struct{ faults, more, expect, want string }{
+		"two faults together": {
+			faults: crash("one", "b", 2) + crash("spur", "x", 2) + crash("two", "c", 2), expect: lost,
+			want: `^needed +crash "one" from 2s to 4s: nodes = "b"\nneeded +crash "two".*\nnot needed +crash "spur".*$`,
+		},
+		"either of two faults": {
+			faults: crash("one", "d", 2) + crash("spur", "x", 2) + crash("two", "d", 6), expect: lost,
+			want: `^contributes crash "one".*\ncontributes crash "two".*\nnot needed +crash "spur".*\nIt passes if all`,
+		},
+		"no fault": {
+			faults: crash("one", "b", 2) + crash("spur", "x", 2), more: `routing.max_hops = 1`, expect: lost,
+			want: `^not needed .*\nnot needed .*\nIt also fails if all`,
+		},
+		"a later fault would fail it too": {
+			faults: crash("one", "d", 2) + crash("later", "d", 6), expect: alwaysLost,
+			want: `^needed +crash "one".*$`,
+		},
+		"it can only pass with another fault": {
+			faults: crash("wanted", "b", 2) + crash("two", "c", 2), expect: `eventually = "!node('b').up and node('c').up", by = "5s"`,
+			want: `^needed +crash "two".*\nnot needed +crash "wanted"`,
+		},
+		"one of many": {
+			faults: decoys + crash("one", "d", 5), expect: lost,
+			want: `^needed +crash "one".*\n(not needed .*\n){15}… and 25 more$`,
+		},
+		"a default name in the expectation": {
+			faults: `{ kind = "pause", nodes = ["x"], at = "1s", until = "2s" }, { kind = "crash", nodes = ["d"], at = "3s", until = "5s" }`,
+			expect: `within = "traffic.lost == 0", after = "f2", limit = "1s"`,
+			want:   `^needed +crash "f2".*\nnot needed +pause "f1"`,
+		},
+		"an adversary": {
+			faults: crash("spur", "x", 2), more: `adversary = [{ nodes = ["b", "c"], behaviour = "blackhole", at = "3s" }]`, expect: lost,
+			want: `^needed +adversary blackhole from 3s, on b, c\nnot needed +crash "spur"`,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			x := inContext(t, load(t, diamond, c.more, "fault = ["+c.faults+"]", "expect = [{ "+c.expect+" }]"))
+			assert.Regexp(t, c.want, strings.Join(x.Hints.Needs, "\n"))
+		})
+	}
+}
+
+func TestTheLastChangesAreThoseWhereThingsStopped(t *testing.T) {
+	s := load(t, diamond, `routing.strategy = "flood"
+action = [{ at = "3s", node = "d", kind = "block", peer = "a" }]
+fault = [{ kind = "crash", nodes = ["x"], at = "1s", until = "2s" }, { kind = "crash", nodes = ["d"], at = "1.6s", until = "2s" }]
+expect = [{ at_end = "traffic.lost == 0" }]`)
+	report, err := rerun.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	require.NoError(t, err)
+	for _, x := range []*rerun.Explanation{inContext(t, s), report.Cause} {
+		assert.Regexp(t, `(?s)the last changes.*2s d: node restarted.*3s d → a: .*blocked`, sectionsOf(x))
+		assert.NotContains(t, sectionsOf(x), "x: node")
+	}
+}
+
+func TestAFloodsDeadEndIsNotItsFate(t *testing.T) {
+	x := inContext(t, load(t, `version = 5
+duration = "12s"
+topology = { kind = "line", nodes = 5 }
+routing.strategy = "flood"
+traffic = [{ from = "n2", to = "n4", arrivals = "periodic", interval = "1s", start = "1s", stop = "8s" }]
+fault = [
+  { name = "amber", kind = "pause", nodes = ["n0"], at = "2s", until = "6s" },
+  { name = "violet", kind = "isolate", nodes = ["n4"], at = "3s", until = "5s" },
+]
+expect = [{ at_end = "traffic.lost == 0" }]`))
+	assert.Equal(t, map[string]int{"earlier changes on the route from n0 to n4": 0}, x.Hints.Cases)
+	steps := x.Accounts[0].Steps
+	deadEnd := steps[len(steps)-1]
+	assert.Equal(t, `after pause "amber", which began at 2s; the failure doesn't need this fault`, x.Hints.Label(deadEnd.Because[0]))
+}
+
+func TestALostRouteIsExplainedWhereTheProbeStops(t *testing.T) {
+	x := inContext(t, load(t, `version = 5
+duration = "120s"
+topology.kind = "links"
+links = [{ between = ["home", "mast"] }, { between = ["mast", "gateway"], loss = "8%" }]
+routing = { strategy = "link_state", dead_interval = "2s" }
+expect = [{ stays = "route('home', 'gateway').up", from = "5s" }]`))
+	assert.Regexp(t, `(?s)changes at mast.*route to gateway removed; a timer on mast.*heard nothing from gateway`, sectionsOf(x))
+}
+
+func TestTrustNamesTheSenderAndTheEvidenceThatChangedNothing(t *testing.T) {
+	for _, sessions := range []bool{false, true} {
+		p := past(t, load(t, fmt.Sprintf(`version = 5
+duration = "12s"
+topology = { kind = "line", nodes = 3 }
+session.enabled = %v
+handshake.auto = "all"
+knowledge.facts = [{ id = "tide", known_by = "*" }, { id = "secret", domain = "own", known_by = "n2" }]
+adversary = [{ nodes = "n2", behaviour = "lie", at = "8500ms" }]
+traffic = [
+  { kind = "facts", domain = "own", from = "n2", to = "n1", arrivals = "periodic", interval = "1s", start = "1s", count = 3 },
+  { kind = "facts", domain = "general", from = "n2", to = "n1", arrivals = "periodic", interval = "1s", start = "6s", count = 4 },
+]`, sessions)))
+		x, err := rerun.ExplainTrust(p, "n1", "n2", rerun.AtTheEnd)
+		require.NoError(t, err)
+		changes := x.Accounts[0].Steps
+		assert.Contains(t, changes[len(changes)-1].Grounds[0].Text, `n2 states "not tide"`)
+		assert.Regexp(t, `^evidence that left n1's trust in n2 unchanged:\n\S+ n2 states "secret" \(the first of 3 times\)\n`, sectionsOf(x))
+		assert.NotContains(t, sectionsOf(x), `states "not tide"`, "that one changed the level")
+	}
+}

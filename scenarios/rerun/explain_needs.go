@@ -1,0 +1,258 @@
+package rerun
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"meshsim/clock"
+	"meshsim/internal/output/human"
+	"meshsim/internal/results/tally"
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/control"
+	"meshsim/scenarios/schema"
+)
+
+// The reruns that sort out the suspects take about maxNeedEvents in all, within limits on their number.
+const (
+	maxNeedEvents = 4_000_000
+	minNeedRuns   = 4
+	maxNeedRuns   = 16
+
+	maxSuspectLines = 16
+)
+
+// role is the part that a suspect plays in a failure. Roles are listed in this order.
+type role uint8
+
+const (
+	needed      role = iota // the expectation passes without the suspect
+	contributes             // it passes only without all suspects of this role
+	untested
+	unneeded
+)
+
+var roleNames = [...]string{needed: "needed", contributes: "contributes", untested: "not tested", unneeded: "not needed"}
+
+// suspect is a fault, an adversary or an action.
+type suspect struct {
+	text   string
+	fault  string // its name, if it is one
+	role   role
+	remove func(*scenarios.Scenario) // by index, so later entries must be removed first
+}
+
+// needSearch finds out by reruns which suspects a failure needs. Place and time can't tell:
+// the fault that forces a detour touches no node on it.
+type needSearch struct {
+	scenario *scenarios.Scenario
+	options  scenarios.Options
+	name     string     // of the expectation
+	horizon  clock.Time // when the next fault begins; what fails from then on is another failure
+
+	faults []*suspect // those that began in time
+	others []*suspect
+
+	runs       int // that remain
+	conclusion string
+	err        error
+}
+
+// findNeeds gives each suspect of a failure its role.
+func (p *RecordedRun) findNeeds(f *failedExpectation) (*needSearch, error) {
+	n := &needSearch{scenario: p.Scenario, options: p.options, name: f.Name, horizon: clock.Never}
+	if len(p.Scenario.Faults)+len(p.Scenario.Adversaries)+len(p.Scenario.Actions) == 0 || p.options.WithoutFaults {
+		return n, nil
+	}
+	var err error
+	if n.scenario, err = p.Scenario.SelfContained(); err != nil { // so that random choices stay the same
+		return nil, err
+	}
+	n.listSuspects(f.decidedAt())
+	n.options.Sinks, n.options.Answers = nil, nil
+	n.options.OnStderr, n.options.OnNote = nil, func(string) {} // these runs aren't the user's
+	if p.options.Answers != nil && !p.Scenario.MayExec() {
+		n.conclusion = "The programs' recorded responses fit only the original run; --allow-exec permits others."
+		return n, nil
+	}
+	n.runs = int(min(max(maxNeedEvents/max(f.events, 1), minNeedRuns), maxNeedRuns))
+	n.assign(n.faults, needed, n.fails)
+	if len(n.faults) > 0 && len(n.withRole(unneeded)) == len(n.faults) {
+		n.findContributors()
+	}
+	n.assign(n.others, needed, n.fails)
+	return n, n.err
+}
+
+func (n *needSearch) listSuspects(until clock.Time) {
+	add := func(list *[]*suspect, fault, text string, remove func(*scenarios.Scenario)) {
+		*list = append(*list, &suspect{text: text, fault: fault, role: untested, remove: remove})
+	}
+	for i, f := range (*schema.Scenario)(n.scenario).WithDefaults().Faults {
+		n.scenario.Faults[i].Name = f.Name // a default name would change with the index
+		if clock.Time(f.At) > until {
+			n.horizon = min(n.horizon, clock.Time(f.At))
+			continue
+		}
+		add(&n.faults, f.Name, describeFault(&f), func(s *scenarios.Scenario) {
+			s.Faults = slices.Replace(s.Faults, i, i+1, control.StandIn(s, f)...)
+		})
+	}
+	for i, a := range n.scenario.Adversaries {
+		add(&n.others, "", describeAdversary(&a), func(s *scenarios.Scenario) { s.Adversaries = slices.Delete(s.Adversaries, i, i+1) })
+	}
+	for i, a := range n.scenario.Actions {
+		if clock.Time(a.At) <= until {
+			text := fmt.Sprintf("action %s by %s at %v", schema.KindName(a.Kind), a.Node, a.At)
+			add(&n.others, "", text, func(s *scenarios.Scenario) { s.Actions = slices.Delete(s.Actions, i, i+1) })
+		}
+	}
+}
+
+// assign gives a role to the suspects that a test doesn't clear. It tests each one if the runs suffice, and otherwise halves.
+func (n *needSearch) assign(suspects []*suspect, r role, clears func([]*suspect) (cleared, tested bool)) {
+	size := 1
+	if len(suspects) > n.runs {
+		size = (len(suspects) + 1) / 2
+	}
+	var doubtful [][]*suspect
+	for group := range slices.Chunk(suspects, size) {
+		switch cleared, tested := clears(group); {
+		case !tested:
+		case cleared:
+			setRole(group, unneeded)
+		case len(group) == 1:
+			setRole(group, r)
+		default:
+			doubtful = append(doubtful, group)
+		}
+	}
+	for _, group := range doubtful {
+		n.assign(group, r, clears)
+	}
+}
+
+// findContributors handles a failure that needs no single fault: either it needs none at all, or several can replace
+// each other. In that case, it restores every fault with which the expectation still passes.
+func (n *needSearch) findContributors() {
+	fails, tested := true, true
+	if len(n.faults) > 1 {
+		fails, tested = n.fails(n.faults)
+	}
+	if fails {
+		n.conclusion = "It also fails if all these faults are removed."
+		return
+	}
+	setRole(n.faults, untested)
+	if !tested {
+		return
+	}
+	n.conclusion = "It passes if all the faults that contribute are removed, but removing one isn't enough."
+	n.assign(n.faults, contributes, func(group []*suspect) (bool, bool) {
+		fails, tested := n.fails(where(n.faults, func(s *suspect) bool { return s.role != unneeded && !slices.Contains(group, s) }))
+		return !fails, tested
+	})
+}
+
+// fails reports whether the expectation fails without some suspects, and whether a run could show that.
+func (n *needSearch) fails(without []*suspect) (fails, tested bool) {
+	if n.runs == 0 || n.err != nil {
+		return false, false
+	}
+	n.runs--
+	r, err := runToEnd(n.without(without), n.options)
+	if errors.Is(err, ErrInterrupted) {
+		n.err = err
+	}
+	if err != nil { // such as an expectation that names a sybil's further ids
+		return false, false
+	}
+	if c, err := tally.ChecksOf(r).FailedExpectation(n.name); err == nil {
+		return c.At < n.horizon, true
+	}
+	verdict := verdictOf(r, n.name)
+	return false, verdict == scenarios.Passed || verdict == scenarios.Vacuous
+}
+
+func (n *needSearch) without(suspects []*suspect) *scenarios.Scenario {
+	s := n.scenario.Clone()
+	for _, x := range slices.Backward(suspects) {
+		x.remove(s)
+	}
+	return s
+}
+
+func setRole(suspects []*suspect, r role) {
+	for _, s := range suspects {
+		s.role = r
+	}
+}
+
+func (n *needSearch) withRole(r role) []*suspect {
+	return where(n.faults, func(s *suspect) bool { return s.role == r })
+}
+
+func (n *needSearch) withoutUnneeded() *scenarios.Scenario { return n.without(n.withRole(unneeded)) }
+
+func (n *needSearch) isUnneeded(fault string) bool {
+	return slices.ContainsFunc(n.faults, func(s *suspect) bool { return s.fault == fault && s.role == unneeded })
+}
+
+// lines lists the faults, and the needed adversaries and actions. It doesn't clear the others, because an
+// expectation that a liar is blocked also fails without the liar.
+func (n *needSearch) lines() (lines []string) {
+	listed := slices.Concat(n.faults, where(n.others, func(s *suspect) bool { return s.role == needed }))
+	slices.SortStableFunc(listed, func(a, b *suspect) int { return int(a.role) - int(b.role) })
+	for i, s := range listed {
+		if i == maxSuspectLines && len(listed) > i+1 {
+			lines = append(lines, fmt.Sprintf("… and %d more", len(listed)-i))
+			break
+		}
+		lines = append(lines, fmt.Sprintf("%-11s %s", roleNames[s.role], s.text))
+	}
+	switch {
+	case len(lines) == 0:
+	case n.conclusion != "":
+		lines = append(lines, n.conclusion)
+	case len(n.withRole(untested)) > 0:
+		lines = append(lines, "The reruns didn't decide every fault; blame searches further.")
+	}
+	return lines
+}
+
+// describeFault says when a fault acts, and on what.
+func describeFault(f *schema.Fault) string {
+	text := fmt.Sprintf("%s %q %s", schema.KindName(f.Kind), f.Name, period(f.At, f.Until, f.Every))
+	if keys := f.KindKeys(); keys != "" {
+		text += ": " + human.ClipBytes(keys, maxDetailBytes)
+	}
+	return text
+}
+
+func describeAdversary(a *schema.Adversary) string {
+	from := a.Start
+	if a.At != nil {
+		from = *a.At
+	}
+	text := fmt.Sprintf("adversary %s %s", schema.KindName(a.Behaviour), period(from, max(a.Until, a.Stop), a.Every))
+	if len(a.Nodes.IDs) == 0 {
+		return text
+	}
+	nodes := strings.Join(a.Nodes.IDs, ", ")
+	if spared, others := schema.Excepted(a.Nodes.IDs); others {
+		nodes = "all nodes but " + strings.Join(spared, ", ")
+	}
+	return text + ", on " + human.ClipBytes(nodes, maxDetailBytes)
+}
+
+func period(from, until, every schema.Duration) string {
+	text := fmt.Sprintf("from %v", from)
+	if until > 0 {
+		text += fmt.Sprintf(" to %v", until)
+	}
+	if every > 0 {
+		text += fmt.Sprintf(", every %v", every)
+	}
+	return text
+}
