@@ -28,20 +28,36 @@ topology = { kind = "ring", nodes = 8 }
 routing.max_hops = 2
 traffic = [{ from = "n0", to = "n3", arrivals = "periodic", interval = "1s", count = 1 }]
 `
-	const warning = "routing.max_hops = 2 cost 1 of the 1 lost delivery; raise it if paths need more hops, or else look for stale routes"
+	const (
+		cost  = "routing.max_hops = 2 cost 1 of the 1 lost delivery; "
+		stale = "raise it if paths need more hops, or else look for stale routes"
+		check = `expect = [{ at_end = "traffic.out_of_hops == 0" }]` + "\n"
+		flood = check + "routing.strategy = 'flood'\n"
+	)
 	clockwise := scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
 		return fixedHop((env.Self + 1) % 8), nil
 	}}
 	for _, c := range []struct {
 		options      scenarios.Options
-		expect, hint string
+		text, advice string
 	}{
-		{scenarios.Options{}, "", " (if intended, add an expectation on drops.hop_limit)"},
-		{clockwise, `expect = [{ at_end = "traffic.out_of_hops == 0" }]`, ""},
+		{scenarios.Options{}, "", stale + " (if intended, add an expectation on drops.hop_limit)"},
+		{clockwise, check, stale},
+		{clockwise, flood, stale},
+		{scenarios.Options{}, flood, "raise it, since some shortest paths need more hops"},
+		{
+			scenarios.Options{}, flood + `links = [{ between = ["n0", "n3"], loss = "100%" }]`,
+			"all shortest paths fit within it, so look for what lost or delayed the packets on those",
+		},
+		{
+			scenarios.Options{}, flood + `links = [{ between = ["n0", "n3"] }]
+fault = [{ kind = "link_down", links = ["n0-n3"], at = "0s" }]`,
+			"raise it only if the shortest working paths need more hops",
+		},
 	} {
-		s, err := scenarios.LoadBytes([]byte(ring+c.expect), "ring.toml")
+		s, err := scenarios.LoadBytes([]byte(ring+c.text), "ring.toml")
 		require.NoError(t, err)
-		want := run.Warning{Kind: "hop_limit", Text: warning + c.hint}
+		want := run.Warning{Kind: "hop_limit", Text: cost + c.advice}
 		assert.Contains(t, scenariotest.Run(t, s, c.options).KeyedWarnings, want)
 	}
 }
