@@ -233,21 +233,29 @@ func TestRecoveryIsRerunWithMoreTime(t *testing.T) {
 	const text = `version = 5
 duration = "3s"
 topology = { kind = "line", nodes = 2 }
-traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms" }]
 fault = [{ kind = "isolate", nodes = "n1", at = "0s", until = "2s" }]
 fuzz = { heal_by = "2s", keep_nodes = true }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms"%s }]
+expect = [{ at_end = %q }]
 `
-	for expectation, want := range map[string]string{
-		"traffic.in_time('500ms') >= '99%'":    "if only the added time is measured",
-		"traffic.in_time('1ns') >= '99%'":      "It persists with 3s",
-		"drops.partition == 0":                 "if only the added time is measured",
-		"drops.partition <= traffic.delivered": "only slow",
+	const slow, unknown = "if only the added time is measured", "the added time doesn't show"
+	for _, row := range []struct{ expectation, traffic, want string }{
+		{"traffic.in_time('500ms') >= '99%'", "", slow},
+		{"traffic.in_time('1ns') >= '99%'", "", "It persists with 3s"},
+		{"drops.partition <= traffic.delivered", "", "only slow"},
+		{"traffic.delivered == 25", ", count = 25", unknown}, // the added time has no traffic
+		{"traffic.delivered >= 28", ", count = 35", unknown}, // it has too little
+		{"drops.partition == 0", "", ""},
+		{"traffic.availability >= '99%' and traffic.redelivered == 0", "", slow},
+		{"traffic.availability >= '10%' and drops.partition == 0", "", ""},
 	} {
-		c := &campaign.Campaign{Scenario: load(t, text+fmt.Sprintf("expect = [{ at_end = %q }]", expectation)), Runs: 1, Attempts: 1}
+		c := &campaign.Campaign{Scenario: load(t, fmt.Sprintf(text, row.traffic, row.expectation)), Runs: 1, Attempts: 1}
 		r, err := c.Run()
 		require.NoError(t, err)
 		require.NoError(t, c.Save(r, t.TempDir()))
-		assert.Contains(t, r.Signatures[0].Recovery, want)
+		got := r.Signatures[0].Recovery
+		assert.Contains(t, got, row.want, row.expectation)
+		assert.Equal(t, row.want == "", got == "", "%s: %s", row.expectation, got)
 	}
 }
 

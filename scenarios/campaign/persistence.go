@@ -3,9 +3,12 @@ package campaign
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	"meshsim/internal/core/exprsyntax"
 	"meshsim/internal/core/outage"
+	"meshsim/internal/fuzz/recovery"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/internal/control"
@@ -24,8 +27,8 @@ func describeRecovery(s *scenarios.Scenario, t *target) string {
 	if (*schema.Scenario)(longer).QuietTime() != 3*quiet { // a fault recurs
 		return ""
 	}
-	r, err := longer.Run(scenarios.Options{Stop: t.stop, OutcomeOnly: true})
-	if err != nil || r.Interrupted || !control.KeepsPast(s, longer.Duration, t.stop) {
+	r := t.rerun(longer, false)
+	if r == nil || !control.KeepsPast(s, longer.Duration, t.stop) {
 		return ""
 	}
 	times := fmt.Sprintf("with %v instead of %v after the last fault", (3 * quiet).Round(time.Millisecond), quiet.Round(time.Millisecond))
@@ -38,14 +41,48 @@ func describeRecovery(s *scenarios.Scenario, t *target) string {
 	// One early loss stays in a counter or a ratio, however well the mesh recovers.
 	added := longer.Clone()
 	added.Measure.Warmup = s.Duration
-	r, err = added.Run(scenarios.Options{Stop: t.stop, OutcomeOnly: true})
+	r = t.rerun(added, false)
+	unknown := "It also fails " + times + ", but the added time doesn't show whether the mesh recovers."
 	switch {
-	case err != nil || r.Interrupted:
+	case r == nil:
 		return ""
 	case slices.ContainsFunc(r.Expectations, t.isExpectation):
+		// If even a healthy mesh fails only in the added time, the expectation needs more, such as messages that were sent earlier.
+		if !t.passesWithoutFaults(added) && t.passesWithoutFaults(s) {
+			return unknown
+		}
 		return "It persists " + times + "."
-	case r.Verdict == scenarios.Passed && r.Metrics.Traffic.Sent > 0:
-		return "It passes " + times + " if only the added time is measured. Recovery may only be slow, which may still be a bug."
+	case r.Verdict != scenarios.Passed || r.Metrics.Traffic.Sent == 0:
+		return unknown
+	case !t.failsOnService(longer): // such as a count of the drops during faults, which is 0 after them at any speed of recovery
+		return ""
 	}
-	return "It also fails " + times + ", but the added time doesn't show whether the mesh recovers."
+	return "It passes " + times + " if only the added time is measured. Recovery may only be slow, which may still be a bug."
+}
+
+// rerun returns the result of a scenario, or nil if its run didn't complete.
+func (t *target) rerun(s *scenarios.Scenario, withoutFaults bool) *scenarios.Result {
+	r, err := s.Run(scenarios.Options{Stop: t.stop, OutcomeOnly: true, WithoutFaults: withoutFaults})
+	if err != nil || r.Interrupted {
+		return nil
+	}
+	return r
+}
+
+func (t *target) passesWithoutFaults(s *scenarios.Scenario) bool {
+	r := t.rerun(s, true)
+	return r != nil && t.outcomeOf(r).Passed()
+}
+
+// failsOnService reports whether a scenario that fails the expectation fails one of its conditions on service.
+func (t *target) failsOnService(s *scenarios.Scenario) bool {
+	all := exprsyntax.Conjuncts(t.expectation.Expr)
+	service := slices.DeleteFunc(slices.Clone(all), func(condition string) bool { return !recovery.NeedsService(condition) })
+	if len(service) == 0 || len(service) == len(all) {
+		return len(service) > 0
+	}
+	s = s.Clone()
+	s.Expects = []schema.Expect{{AtEnd: strings.Join(service, " and ")}}
+	r := t.rerun(s, false)
+	return r != nil && r.Verdict == scenarios.Failed
 }
