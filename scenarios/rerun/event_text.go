@@ -30,10 +30,15 @@ type Step struct {
 
 	routeCost time.Duration // of a route_changed event
 	etx       bool          // routeCost counts transmissions
+	moved     bool          // the event is a change of a link that movement caused
 }
 
 // Readable returns Text with a route's metric as a duration or ETX instead of nanoseconds.
+// It also says if movement changed a link.
 func (s Step) Readable() string {
+	if s.moved {
+		return s.Text + ", because of movement"
+	}
 	if s.routeCost == 0 {
 		return s.Text
 	}
@@ -58,6 +63,7 @@ type eventFormatter struct {
 	blockTimeout time.Duration // of sessions; 0 if the scenario is unknown
 	etx          bool          // the routing metric is ETX
 	hasPolicy    bool          // custom code chooses next hops for the built-in node
+	hasMobility  bool
 	loops        loopFinder
 	blocks       *blockFinder
 }
@@ -78,6 +84,7 @@ func (p *RecordedRun) formatter() *eventFormatter {
 		s.etx = effective.UsesETX((*schema.Scenario)(p.Scenario))
 		s.hasRadio = radiosOf(p.Scenario, p.Names)
 		s.hasPolicy = p.options.Code().Over(p.Scenario.Code()).NewPolicy != nil
+		s.hasMobility = len(p.Scenario.Mobility) > 0
 		s.loops.readScenario(p)
 		s.blocks.readScenario(p, s.loops.next)
 	}
@@ -140,6 +147,9 @@ func (s *eventFormatter) step(e *trace.Event) Step {
 	if e.Kind == trace.RouteChanged {
 		step.routeCost = time.Duration(e.Metric)
 		step.etx = s.etx
+	}
+	if e.Kind == trace.LinkDown || e.Kind == trace.LinkUp {
+		step.moved = s.hasMobility && e.Cause == 0 && e.T > 0 // otherwise a fault is the cause
 	}
 	for _, seq := range e.Because {
 		if fault, known := s.faults[seq]; known {

@@ -80,6 +80,10 @@ func TestRerunsSortOutWhatAFailureNeeds(t *testing.T) {
 			expect: `within = "traffic.lost == 0", after = "f2", limit = "1s"`,
 			want:   `^needed +crash "f2".*\nnot needed +pause "f1"`,
 		},
+		"a table of values": {
+			faults: `{ kind = "link_set", links = ["a-b", "a-c"], set = { loss = "100%" }, at = "2s" }`, expect: lost,
+			want: `^needed +link_set "f1" from 2s: links = \["a-b", "a-c"\], set.loss = "100%"$`,
+		},
 		"an adversary": {
 			faults: crash("spur", "x", 2), more: `adversary = [{ nodes = ["b", "c"], behaviour = "blackhole", at = "3s" }]`, expect: lost,
 			want: `^needed +adversary blackhole from 3s, on b, c\nnot needed +crash "spur"`,
@@ -119,7 +123,7 @@ expect = [{ at_end = "traffic.lost == 0" }]`))
 	assert.Equal(t, map[string]int{"earlier changes on the route from n0 to n4": 0}, x.Hints.Cases)
 	steps := x.Accounts[0].Steps
 	deadEnd := steps[len(steps)-1]
-	assert.Equal(t, `after pause "amber", which began at 2s; the failure doesn't need this fault`, x.Hints.Label(deadEnd.Because[0]))
+	assert.Equal(t, `after pause "amber", which began at 2s (the failure doesn't need this fault)`, x.Hints.Label(deadEnd.Because[0]))
 }
 
 func TestALostRouteIsExplainedWhereTheProbeStops(t *testing.T) {
@@ -152,4 +156,24 @@ traffic = [
 		assert.Regexp(t, `^evidence that left n1's trust in n2 unchanged:\n\S+ n2 states "secret" \(the first of 3 times\)\n`, sectionsOf(x))
 		assert.NotContains(t, sectionsOf(x), `states "not tide"`, "that one changed the level")
 	}
+}
+
+func TestTheAnswerClearsAFaultThatCostOnlyAFewMessages(t *testing.T) {
+	x := inContext(t, load(t, diamond, `fault = [
+  { name = "brief", kind = "isolate", nodes = ["d"], at = "1s", until = "2s" },
+  { name = "long", kind = "isolate", nodes = ["d"], at = "4s" },
+]
+expect = [{ at_end = "traffic.lost <= 3" }]`))
+	assertOnlyForPeople(t, `"brief", which began at 1s \(the failure doesn't need this fault\)`, x)
+	assert.Regexp(t, `(?m)"long", which began at 4s$`, strings.Join(x.Hints.ForPeople(x.Answer), "\n"))
+}
+
+func TestMovementIsNamedAsTheCauseOfALostLink(t *testing.T) {
+	x := inContext(t, load(t, `version = 5
+duration = "10m"
+topology = { kind = "field", nodes = 2, area = ["300m", "300m"], range = "150m" }
+mobility = [{ kind = "random_waypoint", speed = "10m/s" }]
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "5s" }]
+expect = [{ at_end = "node('n0').up and traffic.lost == 0" }]`))
+	assert.Contains(t, sectionsOf(x), "link down, because of movement")
 }

@@ -4,10 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/output/human"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/control"
@@ -219,40 +217,4 @@ func (n *needSearch) lines() (lines []string) {
 		lines = append(lines, "The reruns didn't decide every fault; blame searches further.")
 	}
 	return lines
-}
-
-// describeFault says when a fault acts, and on what.
-func describeFault(f *schema.Fault) string {
-	text := fmt.Sprintf("%s %q %s", schema.KindName(f.Kind), f.Name, period(f.At, f.Until, f.Every))
-	if keys := f.KindKeys(); keys != "" {
-		text += ": " + human.ClipBytes(keys, maxDetailBytes)
-	}
-	return text
-}
-
-func describeAdversary(a *schema.Adversary) string {
-	from := a.Start
-	if a.At != nil {
-		from = *a.At
-	}
-	text := fmt.Sprintf("adversary %s %s", schema.KindName(a.Behaviour), period(from, max(a.Until, a.Stop), a.Every))
-	if len(a.Nodes.IDs) == 0 {
-		return text
-	}
-	nodes := strings.Join(a.Nodes.IDs, ", ")
-	if spared, others := schema.Excepted(a.Nodes.IDs); others {
-		nodes = "all nodes but " + strings.Join(spared, ", ")
-	}
-	return text + ", on " + human.ClipBytes(nodes, maxDetailBytes)
-}
-
-func period(from, until, every schema.Duration) string {
-	text := fmt.Sprintf("from %v", from)
-	if until > 0 {
-		text += fmt.Sprintf(" to %v", until)
-	}
-	if every > 0 {
-		text += fmt.Sprintf(", every %v", every)
-	}
-	return text
 }
