@@ -3,16 +3,52 @@ package validate
 import (
 	"slices"
 
+	"meshsim/internal/core/strategy"
 	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
-// ShortestPathsExceedHops reports whether the hop limit is too low for some traffic even without faults.
-// isComplete is false if the mesh is so large that only some destinations were examined.
-func ShortestPathsExceedHops(b *build.Builder) (exceeded, isComplete bool) {
+// HopVerdict says whether the shortest paths of the traffic fit within the hop limit.
+type HopVerdict int
+
+// The verdicts on hops.
+const (
+	HopsUnknown  HopVerdict = iota // detours may be needed, or the mesh is too large to examine all paths
+	HopsSuffice                    // throughout the run
+	HopsExceeded                   // even without faults
+)
+
+// HopsOfShortestPaths compares the paths of a flood with the hop limit.
+func HopsOfShortestPaths(b *build.Builder) HopVerdict {
 	v := NewSurvey(b)
 	if v == nil {
-		return false, false
+		return HopsUnknown
 	}
 	v.Run()
-	return slices.ContainsFunc(v.Tallies, func(t tally) bool { return t.BeyondLimit > 0 }), len(v.sample) == len(b.Mesh.Nodes)
+	switch {
+	case slices.ContainsFunc(v.Tallies, func(t tally) bool { return t.BeyondLimit > 0 }):
+		return HopsExceeded
+	case len(v.sample) < len(b.Mesh.Nodes) || mayNeedDetours(b):
+		return HopsUnknown
+	}
+	return HopsSuffice
+}
+
+// FloodHasEnoughHops reports whether a scenario floods along all shortest paths, and those fit within the hop limit.
+func FloodHasEnoughHops(s *schema.Scenario) bool {
+	if routing := s.Routing.Strategy; !strategy.Of(routing).Floods || routing == "gossip" {
+		return false
+	}
+	m, err := Runnable(s, nil)
+	return err == nil && HopsOfShortestPaths(&build.Builder{Scenario: topology.Completed(s), Mesh: m}) == HopsSuffice
+}
+
+// mayNeedDetours reports whether some link or relay of the mesh may be unavailable.
+func mayNeedDetours(b *build.Builder) bool {
+	s, m := b.Scenario, b.Mesh
+	changes := len(s.Faults)+len(s.Adversaries)+len(s.Actions)+len(s.Mobility)+len(m.Contacts) > 0
+	hasOwnStart := func(n schema.Node) bool { return n.Start != nil }
+	startsLate := s.NodeDefaults.Start != (schema.StartTime{}) || slices.ContainsFunc(s.Nodes, hasOwnStart)
+	return changes || startsLate || slices.ContainsFunc(m.Nodes, func(n topology.MeshNode) bool { return n.Role == "mute" })
 }

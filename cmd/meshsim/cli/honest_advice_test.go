@@ -22,7 +22,8 @@ type adviceCase struct {
 	seeds      int    // of a fault campaign; 0 for a plain run
 	correction string // settings, where [*] stands for every entry, since shrinking renumbers them
 	forbidden  string // keys and values that the advice must not mention
-	mayLackFix bool   // the correction lowers the load, which advice never does
+	trigger    string // what the trigger must mention; may be ""
+	mayLackFix bool   // the correction lowers the load or improves the network, which a fix never does
 }
 
 var adviceCases = []adviceCase{
@@ -33,7 +34,9 @@ var adviceCases = []adviceCase{
 	{name: "hidden", correction: "routing.max_hops=10 session.mtu=1000", forbidden: "link.mtu session.enabled"},
 	{name: "hole", correction: "routing.strategy=flood routing.max_hops=8", forbidden: "traffic"},
 	{name: "no-warnings", correction: "handshake.auto=all trust.warnings=proof", forbidden: "adversary"},
+	{name: "olsr", correction: "measure.warmup=18s", forbidden: "routing.periodic"},
 	{name: "other-overload", correction: "links[*].queue=20", forbidden: "session.enabled bandwidth"},
+	{name: "outage-queue", correction: "session.max_queue=128", forbidden: "loss session.block_timeout", trigger: `fault "outage"`},
 	{name: "overload", correction: "link.bandwidth=2Mbit/s", forbidden: "link.queue"},
 	{name: "preset", correction: "traffic[*].interval=5m", forbidden: "radio.preset", mayLackFix: true},
 	{name: "queue", correction: "link.queue=unlimited", forbidden: "session.enabled link.bandwidth"},
@@ -47,6 +50,7 @@ var adviceCases = []adviceCase{
 	{name: "direct", seeds: 2, correction: "routing.max_hops=8 links[*].mtu=1500", forbidden: "routing.strategy session"},
 	{name: "giveup", seeds: 6, correction: "handshake.tries=5 handshake.rounds=3 trust.repair=true", forbidden: "routing"},
 	{name: "hops", seeds: 6, correction: "node[*].max_hops=8", forbidden: "routing.strategy"},
+	{name: "lossy-ring", seeds: 1, correction: "links[*].loss=0%", forbidden: "loss", mayLackFix: true},
 	{name: "norepair", seeds: 6, correction: "trust.repair=true traffic[*].count=1000", forbidden: "routing.strategy"},
 	{name: "page", seeds: 2, correction: "routing.max_hops=8 links[*].mtu=1500", forbidden: "routing.strategy"},
 	{name: "reconnect", seeds: 6, correction: "session.reconnect_min=100ms", forbidden: "session.enabled heartbeat"},
@@ -61,7 +65,7 @@ func TestAdviceIsHonest(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			switch c.name {
 			case "queue": // quick
-			case "burst", "hole", "page", "sessions", "slow-detour", "timeout":
+			case "burst", "hole", "olsr", "outage-queue", "page", "sessions", "slow-detour", "timeout":
 				testsize.FullOnly(t)
 			default:
 				testsize.ExtraExample(t)
@@ -84,6 +88,9 @@ func (c adviceCase) check(t *testing.T) {
 	red := meshsim(strings.Fields(job)...)
 	require.Equal(t, exitFailed, red.status, red.stderr)
 	c.checkAdvice(t, job, red.stdout)
+	if c.trigger != "" {
+		assert.Regexp(t, "trigger: .*"+regexp.QuoteMeta(c.trigger), red.stdout)
+	}
 
 	pattern := "*.fail.toml"
 	if c.seeds == 0 {
@@ -106,6 +113,9 @@ var otherCheck = regexp.MustCompile(`fails (?:\(|on )expectation:? "?([^"():]*[^
 
 func (c adviceCase) checkAdvice(t *testing.T, job, output string) {
 	advice := adviceLine.FindAllStringSubmatch(output, -1)
+	if c.seeds > 0 && c.mayLackFix { // in a campaign, a cause never stands for a fix
+		advice = slices.DeleteFunc(advice, func(match []string) bool { return strings.HasPrefix(match[0], "cause") })
+	}
 	assert.True(t, len(advice) > 0 || c.mayLackFix, "no fix:\n%s", output)
 	for _, match := range advice {
 		words, flags := match[1], match[2]

@@ -66,6 +66,26 @@ func costOfLimit[T ~int64](limit T) float64 {
 // badLinks tries to improve the links that are far worse than most, and keeps as few changes as it can.
 // It begins with the worst link that the mesh needs, since routes may well avoid the others.
 func (c *Search) badLinks() []Trial {
+	return c.improveLinks(func(p linkProperty) bool { return p.key != lossKey || !c.suspectsFaultsBeforeLoss() })
+}
+
+// suspectsFaultsBeforeLoss reports whether random loss must wait until faults and adversaries are ruled out. If most
+// messages were lost in another way, a lossless link may pass only because it shifts the timing around an outage.
+// A campaign's faults are never the mistake, and other schedules test its repairs.
+func (c *Search) suspectsFaultsBeforeLoss() bool {
+	hasOtherSuspects := len(c.Scenario.Faults)+len(c.Scenario.Adversaries) > 0 && !c.inFaultCampaign()
+	return hasOtherSuspects && c.Original.ByLoss() && !c.failsByRandomLoss()
+}
+
+// postponedLossyLinks tries the links that badLinks has skipped.
+func (c *Search) postponedLossyLinks() []Trial {
+	if !c.suspectsFaultsBeforeLoss() {
+		return nil
+	}
+	return c.improveLinks(func(p linkProperty) bool { return p.key == lossKey })
+}
+
+func (c *Search) improveLinks(selects func(linkProperty) bool) []Trial {
 	m, err := c.Scenario.Mesh()
 	if err != nil || len(m.Links) == 0 {
 		return nil
@@ -73,7 +93,7 @@ func (c *Search) badLinks() []Trial {
 	release := c.reserveHalf()
 	defer release()
 	for _, property := range linkProperties {
-		if property.key == lossKey && !c.Original.Lossy {
+		if !selects(property) || property.key == lossKey && !c.Original.Lossy {
 			continue
 		}
 		if passed := c.firstPassing(c.linkRepairs(property, m)); passed != nil {

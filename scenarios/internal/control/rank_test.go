@@ -25,6 +25,7 @@ fault = [{ kind = "isolate", nodes = "n1", at = "2s" }]`
 		{"session.heartbeat_timeout", `"500ms"`, ownValue},
 		{"session.reconnect_max", `"2s"`, newKey},
 		{"routing.strategy", `"link_state"`, lastResort},
+		{"routing.periodic", "true", lastResort},
 		{"session.heartbeat_timeout", `"4s"`, lastResort},
 		{"session.heartbeat_timeout", `"40s"`, onlyCause},
 		{"routing.strategy", `"direct"`, onlyCause},
