@@ -28,16 +28,23 @@ type diagnosis struct {
 	repair *campaign.Repair // nil unless an expectation failed
 	attack string           // the generated attack that the run's failure file records, or ""
 	hints  []string         // likewise
+
+	interrupted bool // the user ended the reruns, so only the first failure is known
 }
 
 // diagnose reruns a failed scenario to find the cause.
-func diagnose(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (d diagnosis, err error) {
+func diagnose(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (diagnosis, error) {
+	return diagnoseWithProgress(s, r, o, nil)
+}
+
+// diagnoseWithProgress is diagnose, and reports the number of repairs that it has tried. progress may be nil.
+func diagnoseWithProgress(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, progress func(int)) (d diagnosis, err error) {
 	o.Trace, o.Sinks, o.FailFast = nil, nil, false
 	o.OnNote = func(string) {} // the first run has printed them
 	if s.Record != nil && s.Record.Digest == r.Digest {
 		d.attack, d.hints = s.Record.Attack, s.Record.Hints
 	}
-	search := campaign.Repairer{Attempts: repairRuns, Events: repairBudget(r), Options: o}
+	search := campaign.Repairer{Attempts: repairRuns, Events: repairBudget(r), Options: o, Progress: progress}
 	if raw := (*schema.Scenario)(s); build.HasPrograms(raw) || build.HasHosts(raw) {
 		search.Attempts = repairRunsOfProcesses
 	}
@@ -86,6 +93,8 @@ func (d diagnosis) cause(limits causeLimits) (lines []string) {
 // reruns describes the reruns that gave no repair. Some of the lines may be empty.
 func (d diagnosis) reruns() []string {
 	switch {
+	case d.interrupted:
+		return []string{"interrupted before the cause was found; --no-rerun skips this search"}
 	case d.repaired():
 		return nil
 	case d.repair == nil:
@@ -106,10 +115,13 @@ func (f *runFlags) markWeakDisk(s *scenarios.Scenario, r *scenarios.Result, o sc
 	r.SafeOnExt4 = !f.noRerun && r.Verdict == scenarios.Failed && !r.Interrupted && weakdisk.Needed(s, o)
 }
 
+// diagnoser is diagnose, or a variant of it.
+type diagnoser func(*scenarios.Scenario, *scenarios.Result, scenarios.Options) (diagnosis, error)
+
 // findCause diagnoses one of many runs. The run has failed whether or not its reruns succeed, so their
 // error takes the place of the cause.
-func (o *fileOutcome) findCause(s *scenarios.Scenario, r *scenarios.Result, options scenarios.Options) {
-	d, err := diagnose(s, r, options)
+func (o *fileOutcome) findCause(find diagnoser, s *scenarios.Scenario, r *scenarios.Result, options scenarios.Options) {
+	d, err := find(s, r, options)
 	if err != nil {
 		d.FailureReport = rerun.FirstFailure(r)
 		d.Cause = &rerun.Explanation{Answer: []string{"the reruns ended early: " + err.Error()}}

@@ -66,7 +66,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 	}
 	o.warnings.add(s, "changed_run", a.warnOfChangedRun(s, r, f.failFast))
 	if f.reportsCause(s, r) {
-		o.findCause(s, r, options)
+		o.findCause(diagnose, s, r, options)
 	}
 	r.Reproduce = a.commandLine(&runRequest{runFlags: f, name: o.file}, r, left)
 	if !a.verbose {

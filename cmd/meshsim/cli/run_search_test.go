@@ -1,0 +1,52 @@
+//go:build unix
+
+package cli
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/scenarios/build"
+)
+
+// interruptedInRun returns an app that gets an interrupt when its nth run begins.
+func interruptedInRun(t *testing.T, n int) *supervised {
+	s := newSupervised(t, time.Hour)
+	s.code.PerRun = func([]string) build.Code {
+		if n--; n == 0 {
+			s.interrupt()
+		}
+		return build.Code{}
+	}
+	return s
+}
+
+func TestInterruptedSearchKeepsTheVerdictAndTheFile(t *testing.T) {
+	const note = "interrupted before the cause was found"
+	for _, c := range []struct{ flags, verdict string }{
+		{"", "sad: failed"},
+		{"--json", `"verdict":"failed"`},
+		{"--seeds 3..3", "sad: failed"},
+	} {
+		t.Run(c.flags, func(t *testing.T) {
+			scenario(t, "s.toml", failing)
+			line := "run s.toml " + c.flags
+			if c.flags != "" { // these search only for a report
+				line += " --junit r.xml"
+			}
+			got := interruptedInRun(t, 2).commandLine(line)
+			assert.Equal(t, exitFailed, got.status, got.stderr)
+			assert.Contains(t, got.stdout, c.verdict)
+			assert.NotContains(t, got.stderr, "interrupted")
+			if c.flags == "" {
+				assert.Contains(t, got.stdout, note)
+				assert.Contains(t, got.stdout, "meshsim explain sad-3.fail.toml")
+			} else {
+				assert.Contains(t, read(t, "r.xml"), note)
+			}
+			assert.Equal(t, exitFailed, meshsim("run", "sad-3.fail.toml", "--no-rerun", "--no-file").status)
+		})
+	}
+}
