@@ -17,6 +17,8 @@ type changeWatch struct {
 	*eventFormatter
 	until  map[sim.NodeID]clock.Time // the watched nodes
 	latest map[changeType][]trace.Event
+
+	ignored map[uint64]bool // the begins and ends of faults; nil unless their effects are of no interest
 }
 
 type changeType struct {
@@ -52,7 +54,10 @@ func (w *changeWatch) watches(id sim.NodeID, at clock.Time) bool {
 // Emit implements trace.Sink.
 func (w *changeWatch) Emit(e *trace.Event) {
 	w.observe(e)
-	if e.Seq != 0 && w.isChange(e) {
+	if w.ignored != nil && (e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd) {
+		w.ignored[e.Seq] = true
+	}
+	if e.Seq != 0 && w.isChange(e) && !w.ignored[e.Cause] {
 		key := changeType{e.Node, e.Kind, e.What}
 		w.latest[key] = lastOf(append(w.latest[key], e.Clone()), maxOfNodeType)
 	}
@@ -115,7 +120,10 @@ func (q *failureExplainer) lastChanges(f expect.Failure) error {
 	if len(w.until) == 0 || q.result.Events > maxCauseEvents {
 		return nil
 	}
-	_, err := q.run.play(eventSink(w.Emit))
+	if q.faultsCleared {
+		w.ignored = map[uint64]bool{}
+	}
+	err := q.watch(slices.Max(slices.Collect(maps.Values(w.until))), func(*trace.Metrics) {}, w.Emit)
 	q.addForPeople(w.account())
 	return err
 }

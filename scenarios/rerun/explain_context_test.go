@@ -8,8 +8,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/clock"
+	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/world"
+	"meshsim/trace"
 )
 
 // inContext explains a failure as the command explain does for people.
@@ -176,4 +180,51 @@ mobility = [{ kind = "random_waypoint", speed = "10m/s" }]
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "5s" }]
 expect = [{ at_end = "node('n0').up and traffic.lost == 0" }]`))
 	assert.Contains(t, sectionsOf(x), "link down, because of movement")
+}
+
+func TestTheLastChangesIncludeTheRelayThatDroppedTheMessage(t *testing.T) {
+	x := inContext(t, load(t, diamond, `action = [{ at = "3s", node = "b", kind = "block", peer = "d" }]
+fault = [{ kind = "crash", nodes = ["c"], at = "1s" }]
+expect = [{ at_end = "traffic.lost == 0" }]`))
+	assert.Regexp(t, `(?s)the last changes.*3s b → d: .*blocked`, sectionsOf(x))
+}
+
+func TestASplitThatTheFailureDoesNotNeedIsOmitted(t *testing.T) {
+	x := inContext(t, load(t, diamond, `routing.max_hops = 1
+fault = [{ kind = "link_down", links = ["a-x"], at = "1s" }]
+expect = [{ at_end = "traffic.lost == 0" }]`))
+	assert.Empty(t, x.Hints.Split)
+}
+
+// reporter is a whole node that reports a route when it starts, and drops every message.
+type reporter struct{}
+
+func (reporter) Step(_ clock.Time, in *mesh.Input, out *mesh.Outbox) {
+	switch in.Kind {
+	case mesh.Start:
+		out.Event("route_changed", map[string]any{"destination": "d", "next": nil})
+	case mesh.Submit:
+		out.Drop(in.Envelope, trace.NoRoute)
+		out.Event("gave_up", map[string]any{"why": "disk full"})
+	}
+}
+
+var withReporters = scenarios.Options{NewNode: func(world.NodeEnv) (mesh.Node, error) { return reporter{}, nil }}
+
+func TestCustomEventsAreShownWhateverTheMetric(t *testing.T) {
+	s := expecting(t, diamond, "traffic.lost == 0")
+	p, err := rerun.OfScenario(s, withReporters)
+	require.NoError(t, err)
+	x, err := rerun.ExplainFailure(p)
+	require.NoError(t, err)
+	require.NoError(t, rerun.AddContext(p, x))
+	require.Contains(t, textOf(x), "route to d removed")
+	for _, account := range x.Accounts {
+		requireSoundSteps(t, x, account.Steps)
+	}
+	report, err := rerun.TraceFailure(s, run(t, s, withReporters), withReporters, false)
+	require.NoError(t, err)
+	for _, x := range []*rerun.Explanation{x, report.Cause} {
+		assert.Contains(t, sectionsOf(x), `a: gave_up {"why":"disk full"}`)
+	}
 }

@@ -64,7 +64,7 @@ func (p *RecordedRun) findNeeds(f *failedExpectation) (*needSearch, error) {
 		return n, nil
 	}
 	var err error
-	if n.scenario, err = p.Scenario.SelfContained(); err != nil { // so that random choices stay the same
+	if n.scenario, err = p.Scenario.SelfContained(); err != nil { // so that random choices and default names stay the same
 		return nil, err
 	}
 	n.listSuspects(f.decidedAt())
@@ -88,7 +88,6 @@ func (n *needSearch) listSuspects(until clock.Time) {
 		*list = append(*list, &suspect{text: text, fault: fault, role: untested, remove: remove})
 	}
 	for i, f := range (*schema.Scenario)(n.scenario).WithDefaults().Faults {
-		n.scenario.Faults[i].Name = f.Name // a default name would change with the index
 		if clock.Time(f.At) > until {
 			n.horizon = min(n.horizon, clock.Time(f.At))
 			continue

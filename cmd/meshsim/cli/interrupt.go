@@ -150,8 +150,7 @@ func abandon(args []string, out, err *stream, done <-chan struct{}, cause error)
 // noteInterrupt makes a command that has returned err report an interrupt, even if the command
 // overlooked it. It is no error, because the command may have printed its JSON document.
 func (a *app) noteInterrupt(err error) {
-	endedOnlySearch := a.searchInterrupted && a.status != exitInterrupted
-	if !a.interrupted() || endedOnlySearch || errors.Is(err, rerun.ErrInterrupted) {
+	if !a.interrupted() || errors.Is(err, rerun.ErrInterrupted) {
 		return
 	}
 	a.setStatus(exitInterrupted)

@@ -45,7 +45,6 @@ type app struct {
 	unsaved           atomic.Bool     // the command has results that abandoning it would lose for good
 	fatal             chan error      // see abort
 	reportedInterrupt bool            // the command's own output says that it was interrupted
-	searchInterrupted bool            // see searchForCause
 
 	seed    string
 	set     []string

@@ -54,7 +54,7 @@ func diagnoseWithProgress(s *scenarios.Scenario, r *scenarios.Result, o scenario
 	switch {
 	case o.Stop != nil && o.Stop():
 		err = rerun.ErrInterrupted
-	case d.repair == nil:
+	case d.repair == nil, len(s.Faults) > 0 && !d.repaired() && !d.repair.Done: // only a rerun can clear the faults
 		d.FailureReport, err = rerun.AnalyzeFailure(s, r, o)
 	default:
 		isFault := func(c campaign.Cause) bool { return c.Kind == "fault" }

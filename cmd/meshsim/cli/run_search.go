@@ -13,7 +13,7 @@ import (
 var searchDelay = time.Second // tests change it
 
 // searchForCause is diagnose for a command whose runs have all ended. A terminal shows its progress,
-// and an interrupt ends only the search: the command still reports its verdict, with that status.
+// and an interrupt ends only the search: the command still reports its verdict.
 func (a *app) searchForCause(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (diagnosis, error) {
 	a.unsaved.Store(true) // a rerun may be slow to stop, and the verdict must outlast it
 	defer a.unsaved.Store(false)
@@ -26,7 +26,6 @@ func (a *app) searchForCause(s *scenarios.Scenario, r *scenarios.Result, o scena
 	}
 	d, err := diagnoseWithProgress(s, r, o, shown.setRuns)
 	if a.interrupted() {
-		a.searchInterrupted = true
 		return diagnosis{FailureReport: rerun.FirstFailure(r), interrupted: true}, nil
 	}
 	return d, err

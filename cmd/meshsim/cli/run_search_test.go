@@ -37,7 +37,7 @@ func TestInterruptedSearchKeepsTheVerdictAndTheFile(t *testing.T) {
 				line += " --junit r.xml"
 			}
 			got := interruptedInRun(t, 2).commandLine(line)
-			assert.Equal(t, exitFailed, got.status, got.stderr)
+			assert.Equal(t, exitInterrupted, got.status, got.stderr)
 			assert.Contains(t, got.stdout, c.verdict)
 			assert.NotContains(t, got.stderr, "interrupted")
 			if c.flags == "" {
