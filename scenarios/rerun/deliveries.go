@@ -50,6 +50,7 @@ type missing struct {
 // submission.
 type deliveries struct {
 	*eventFormatter
+	channel *crowding // nil without radios
 	read    expect.Read
 	at      clock.Time
 	metrics *trace.Metrics
@@ -84,6 +85,9 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 	if d.plan, err = q.run.contactPlan(); err != nil {
 		return nil, err
 	}
+	if d.channel, err = q.newCrowding(at); err != nil {
+		return nil, err
+	}
 	if r.Of.Honest {
 		d.dishonest = build.Dishonest(s, mesh)
 	}
@@ -107,6 +111,9 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 		}
 		d.observe(e)
 		d.stuck.observe(e)
+		if d.channel != nil && !e.Kind.IsAnnotation() {
+			d.channel.Emit(e)
+		}
 		tracker.Emit(e)
 		if e.Kind == trace.MessageUnsent {
 			d.unsent = append(d.unsent, e.Clone())

@@ -183,10 +183,11 @@ expect = [{ at_end = "node('n0').up and traffic.lost == 0" }]`))
 }
 
 func TestTheLastChangesIncludeTheRelayThatDroppedTheMessage(t *testing.T) {
-	x := inContext(t, load(t, diamond, `action = [{ at = "3s", node = "b", kind = "block", peer = "d" }]
+	x := inContext(t, load(t, diamond, `routing.strategy = "flood"
+action = [{ at = "3s", node = "b", kind = "block", peer = "a" }]
 fault = [{ kind = "crash", nodes = ["c"], at = "1s" }]
-expect = [{ at_end = "traffic.lost == 0" }]`))
-	assert.Regexp(t, `(?s)the last changes.*3s b → d: .*blocked`, sectionsOf(x))
+expect = [{ at_end = "traffic.lost_by.blocked == 0" }]`))
+	assert.Regexp(t, `(?s)the last changes.*3s b → a: .*blocked`, sectionsOf(x))
 }
 
 func TestASplitThatTheFailureDoesNotNeedIsOmitted(t *testing.T) {

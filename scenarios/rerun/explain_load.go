@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/clock"
 	"meshsim/internal/output/human"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -21,6 +22,15 @@ type crowding struct {
 	air      map[string]time.Duration // by type of envelope
 	pairs    *dropGroups              // collisions, by the two senders
 	ofHidden int64                    // collisions between senders that were out of range
+}
+
+// newCrowding returns a sink for the events up to a time, or nil if the run has no radios.
+func (q *failureExplainer) newCrowding(at clock.Time) (*crowding, error) {
+	a, err := q.run.airLog()
+	if a == nil || err != nil {
+		return nil, err
+	}
+	return &crowding{airLog: a, counts: q.measured(at), air: map[string]time.Duration{}, pairs: newDropGroups()}, nil
 }
 
 // Emit implements trace.Sink.
@@ -48,18 +58,14 @@ func (c *crowding) Emit(e *trace.Event) {
 }
 
 // congestion describes the load of the radio channel, if it may have caused any of the losses or delays.
-func (q *failureExplainer) congestion(d *deliveries, lost, overdue []missing) error {
+func (q *failureExplainer) congestion(d *deliveries, lost, overdue []missing) {
 	summary := d.metrics.Summary().Radio
 	if summary == nil || len(overdue) == 0 && !slices.ContainsFunc(lost, lostOnChannel) {
-		return nil
+		return
 	}
-	a, err := q.run.airLog()
-	if err != nil {
-		return err
-	}
-	c := &crowding{airLog: a, counts: q.measured(d.at), air: map[string]time.Duration{}, pairs: newDropGroups()}
-	if err := q.run.playUntilPanic(c); err != nil || len(c.air) == 0 {
-		return err
+	c := d.channel
+	if c == nil || len(c.air) == 0 {
+		return
 	}
 	q.addAnswer("the radio channel is busy %s of the time at the busiest node, %s, and %s on average", percentText(summary.Busy.Max), busiest(d.metrics.RadioDetails()), percentText(summary.Busy.Mean))
 	q.addAnswer("  air time: %s", c.airText())
@@ -70,7 +76,6 @@ func (q *failureExplainer) congestion(d *deliveries, lost, overdue []missing) er
 		q.addAnswer("  %s of receptions collide; %d of %s between hidden terminals; by senders:", percentText(summary.CollisionRatio), c.ofHidden, human.PlainPlural(c.pairs.total, "collision is", "collisions are"))
 		q.Answer = append(q.Answer, c.pairs.lines("    ")...)
 	}
-	return nil
 }
 
 // lostOnChannel reports whether a receiver missed a message for a reason that load on a radio channel causes.

@@ -103,7 +103,7 @@ func (q *failureExplainer) listMissing(d *deliveries, lost, overdue []missing) e
 		if err := q.listGroups(groups, heading); err != nil {
 			return err
 		}
-		return q.congestion(d, lost, overdue)
+		q.congestion(d, lost, overdue)
 	case len(d.lost)+len(d.overdue) > 0:
 		q.addAnswer("%s counts none of the missing deliveries", d.read.Metric)
 	case len(d.undecided) > 0:
