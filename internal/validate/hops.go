@@ -7,6 +7,7 @@ import (
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/sim"
 )
 
 // HopVerdict says whether the shortest paths of the traffic fit within the hop limit.
@@ -50,5 +51,8 @@ func mayNeedDetours(b *build.Builder) bool {
 	changes := len(s.Faults)+len(s.Adversaries)+len(s.Actions)+len(s.Mobility)+len(m.Contacts) > 0
 	hasOwnStart := func(n schema.Node) bool { return n.Start != nil }
 	startsLate := s.NodeDefaults.Start != (schema.StartTime{}) || slices.ContainsFunc(s.Nodes, hasOwnStart)
-	return changes || startsLate || slices.ContainsFunc(m.Nodes, func(n topology.MeshNode) bool { return n.Role == "mute" })
+	isMute := func(n topology.MeshNode) bool { return n.Role == "mute" }
+	mayCarryNothing := func(l topology.MeshLink) bool { return l.MTU > 0 || l.Loss == sim.One }
+	hasObstacle := slices.ContainsFunc(m.Nodes, isMute) || slices.ContainsFunc(m.Links, mayCarryNothing)
+	return changes || startsLate || hasObstacle
 }

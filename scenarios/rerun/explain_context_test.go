@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -69,6 +70,10 @@ func TestRerunsSortOutWhatAFailureNeeds(t *testing.T) {
 		},
 		"a later fault would fail it too": {
 			faults: crash("one", "d", 2) + crash("later", "d", 6), expect: alwaysLost,
+			want: `^needed +crash "one".*$`,
+		},
+		"a later action would fail it too": {
+			faults: crash("one", "d", 2), more: `action = [{ at = "6s", node = "d", kind = "block", peer = "a" }]`, expect: alwaysLost,
 			want: `^needed +crash "one".*$`,
 		},
 		"it can only pass with another fault": {
@@ -228,4 +233,17 @@ func TestCustomEventsAreShownWhateverTheMetric(t *testing.T) {
 	for _, x := range []*rerun.Explanation{x, report.Cause} {
 		assert.Contains(t, sectionsOf(x), `a: gave_up {"why":"disk full"}`)
 	}
+}
+
+func TestRerunsOfARunThatFailedFastAreShortToo(t *testing.T) {
+	s := load(t, strings.Replace(diamond, `"12s"`, `"1h"`, 1), `fault = [{ kind = "crash", nodes = ["d"], at = "2s" }]
+expect = [{ always = "traffic.lost == 0" }]`)
+	var latest time.Duration
+	p, err := rerun.OfScenario(s, scenarios.Options{FailFast: true, Advance: func(now, _ time.Duration) { latest = max(latest, now) }})
+	require.NoError(t, err)
+	x, err := rerun.ExplainFailure(p)
+	require.NoError(t, err)
+	require.NoError(t, rerun.AddContext(p, x))
+	assert.Regexp(t, `^needed +crash`, x.Hints.Needs[0])
+	assert.Less(t, latest, time.Minute)
 }

@@ -4,11 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync/atomic"
+	"time"
 
 	"meshsim/clock"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/internal/control"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
 
@@ -46,8 +49,10 @@ type suspect struct {
 type needSearch struct {
 	scenario *scenarios.Scenario
 	options  scenarios.Options
-	name     string     // of the expectation
-	horizon  clock.Time // when the next fault begins; what fails from then on is another failure
+	name     string // of the expectation
+
+	decidedAt clock.Time // see failedExpectation
+	horizon   clock.Time // when the next suspect begins; what fails from then on is another failure
 
 	faults []*suspect // those that began in time
 	others []*suspect
@@ -59,19 +64,25 @@ type needSearch struct {
 
 // findNeeds gives each suspect of a failure its role.
 func (p *RecordedRun) findNeeds(f *failedExpectation) (*needSearch, error) {
-	n := &needSearch{scenario: p.Scenario, options: p.options, name: f.Name, horizon: clock.Never}
+	n := &needSearch{scenario: p.Scenario, options: p.options, name: f.Name, decidedAt: f.decidedAt()}
+	n.horizon = 2*f.end + clock.Time(time.Second) // fail_fast may have ended the run long before its duration
 	if len(p.Scenario.Faults)+len(p.Scenario.Adversaries)+len(p.Scenario.Actions) == 0 || p.options.WithoutFaults {
 		return n, nil
 	}
 	var err error
-	if n.scenario, err = p.Scenario.SelfContained(); err != nil { // so that random choices and default names stay the same
+	if n.scenario, err = p.withoutFailFast().Scenario.SelfContained(); err != nil { // random choices and default names must stay
 		return nil, err
 	}
-	n.listSuspects(f.decidedAt())
-	n.options.Sinks, n.options.Answers = nil, nil
+	n.listSuspects()
+	n.options.Sinks, n.options.FailFast = nil, false
 	n.options.OnStderr, n.options.OnNote = nil, func(string) {} // these runs aren't the user's
-	if p.options.Answers != nil && !p.Scenario.MayExec() {
-		n.conclusion = "The programs' recorded responses fit only the original run; --allow-exec permits others."
+	const recorded = "Recorded responses fit only the original run. To rerun the programs, "
+	switch record := p.Scenario.Record; {
+	case p.options.Answers != nil:
+		n.conclusion = recorded + "explain the scenario instead."
+		return n, nil
+	case record != nil && record.Answers != "" && !(*schema.Scenario)(p.Scenario).Origin().Exec.Allow:
+		n.conclusion = recorded + "add --allow-exec."
 		return n, nil
 	}
 	n.runs = int(min(max(maxNeedEvents/max(f.events, 1), minNeedRuns), maxNeedRuns))
@@ -83,27 +94,28 @@ func (p *RecordedRun) findNeeds(f *failedExpectation) (*needSearch, error) {
 	return n, n.err
 }
 
-func (n *needSearch) listSuspects(until clock.Time) {
-	add := func(list *[]*suspect, fault, text string, remove func(*scenarios.Scenario)) {
-		*list = append(*list, &suspect{text: text, fault: fault, role: untested, remove: remove})
+func (n *needSearch) listSuspects() {
+	add := func(list *[]*suspect, begins schema.Duration, s suspect) {
+		if clock.Time(begins) > n.decidedAt {
+			n.horizon = min(n.horizon, clock.Time(begins))
+			return
+		}
+		s.role = untested
+		*list = append(*list, &s)
 	}
 	for i, f := range (*schema.Scenario)(n.scenario).WithDefaults().Faults {
-		if clock.Time(f.At) > until {
-			n.horizon = min(n.horizon, clock.Time(f.At))
-			continue
-		}
-		add(&n.faults, f.Name, describeFault(&f), func(s *scenarios.Scenario) {
+		add(&n.faults, f.At, suspect{text: describeFault(&f), fault: f.Name, remove: func(s *scenarios.Scenario) {
 			s.Faults = slices.Replace(s.Faults, i, i+1, control.StandIn(s, f)...)
-		})
+		}})
 	}
 	for i, a := range n.scenario.Adversaries {
-		add(&n.others, "", describeAdversary(&a), func(s *scenarios.Scenario) { s.Adversaries = slices.Delete(s.Adversaries, i, i+1) })
+		add(&n.others, startOf(&a), suspect{text: describeAdversary(&a), remove: func(s *scenarios.Scenario) {
+			s.Adversaries = slices.Delete(s.Adversaries, i, i+1)
+		}})
 	}
 	for i, a := range n.scenario.Actions {
-		if clock.Time(a.At) <= until {
-			text := fmt.Sprintf("action %s by %s at %v", schema.KindName(a.Kind), a.Node, a.At)
-			add(&n.others, "", text, func(s *scenarios.Scenario) { s.Actions = slices.Delete(s.Actions, i, i+1) })
-		}
+		text := fmt.Sprintf("action %s by %s at %v", schema.KindName(a.Kind), a.Node, a.At)
+		add(&n.others, a.At, suspect{text: text, remove: func(s *scenarios.Scenario) { s.Actions = slices.Delete(s.Actions, i, i+1) }})
 	}
 }
 
@@ -158,7 +170,7 @@ func (n *needSearch) fails(without []*suspect) (fails, tested bool) {
 		return false, false
 	}
 	n.runs--
-	r, err := runToEnd(n.without(without), n.options)
+	r, err := n.runToHorizon(n.without(without))
 	if errors.Is(err, ErrInterrupted) {
 		n.err = err
 	}
@@ -168,8 +180,21 @@ func (n *needSearch) fails(without []*suspect) (fails, tested bool) {
 	if c, err := tally.ChecksOf(r).FailedExpectation(n.name); err == nil {
 		return c.At < n.horizon, true
 	}
-	verdict := verdictOf(r, n.name)
-	return false, verdict == scenarios.Passed || verdict == scenarios.Vacuous
+	brokeDown := r.Program != "" || r.HostFailure != nil || r.Stuck != ""
+	return false, !brokeDown || clock.Time(r.SimNS) > n.decidedAt
+}
+
+func (n *needSearch) runToHorizon(s *scenarios.Scenario) (*scenarios.Result, error) {
+	isInterrupted := func() bool { return n.options.Stop != nil && n.options.Stop() }
+	var reached atomic.Bool // hosts poll Stop concurrently
+	o := n.options
+	o.Progress = func(now time.Duration) { reached.Store(clock.Time(now) > n.horizon) }
+	o.Stop = func() bool { return reached.Load() || isInterrupted() }
+	r, err := run.Checked((*schema.Scenario)(s), o)
+	if isInterrupted() {
+		return nil, ErrInterrupted
+	}
+	return r, err
 }
 
 func (n *needSearch) without(suspects []*suspect) *scenarios.Scenario {

@@ -25,12 +25,16 @@ func describeFault(f *schema.Fault) string {
 	return text
 }
 
-func describeAdversary(a *schema.Adversary) string {
-	from := a.Start
+// startOf returns when an adversary begins, by true time or else by its own clock.
+func startOf(a *schema.Adversary) schema.Duration {
 	if a.At != nil {
-		from = *a.At
+		return *a.At
 	}
-	text := fmt.Sprintf("adversary %s %s", schema.KindName(a.Behaviour), period(from, max(a.Until, a.Stop), a.Every))
+	return a.Start
+}
+
+func describeAdversary(a *schema.Adversary) string {
+	text := fmt.Sprintf("adversary %s %s", schema.KindName(a.Behaviour), period(startOf(a), max(a.Until, a.Stop), a.Every))
 	if len(a.Nodes.IDs) == 0 {
 		return text
 	}

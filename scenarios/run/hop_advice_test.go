@@ -47,6 +47,10 @@ traffic = [{ from = "n0", to = "n3", arrivals = "periodic", interval = "1s", cou
 		{scenarios.Options{}, flood, "raise it, since some shortest paths need more hops"},
 		{
 			scenarios.Options{}, flood + `links = [{ between = ["n0", "n3"], loss = "100%" }]`,
+			"raise it only if the shortest working paths need more hops",
+		},
+		{
+			scenarios.Options{}, flood + `links = [{ between = ["n0", "n3"], loss = "99.99%" }]`,
 			"all shortest paths fit within it, so look for what lost or delayed the packets on those",
 		},
 		{

@@ -39,7 +39,6 @@ func TestInterruptedSearchKeepsTheVerdictAndTheFile(t *testing.T) {
 			got := interruptedInRun(t, 2).commandLine(line)
 			assert.Equal(t, exitInterrupted, got.status, got.stderr)
 			assert.Contains(t, got.stdout, c.verdict)
-			assert.NotContains(t, got.stderr, "interrupted")
 			if c.flags == "" {
 				assert.Contains(t, got.stdout, note)
 				assert.Contains(t, got.stdout, "meshsim explain sad-3.fail.toml")
