@@ -42,6 +42,9 @@ func (p *RecordedRun) watchChanges(f expect.Failure, fate *trace.Event) *changeW
 	for _, id := range f.Nodes {
 		w.until[p.numberOf(id)] = f.At
 	}
+	for _, read := range reportedNumber.FindAllStringSubmatch(f.Value, -1) {
+		w.until[p.numberOf(read[1])] = f.At
+	}
 	maps.DeleteFunc(w.until, func(id sim.NodeID, _ clock.Time) bool { return id < 0 })
 	return w
 }

@@ -62,7 +62,7 @@ func TestRerunsSortOutWhatAFailureNeeds(t *testing.T) {
 		},
 		"either of two faults": {
 			faults: crash("one", "d", 2) + crash("spur", "x", 2) + crash("two", "d", 6), expect: lost,
-			want: `^contributes crash "one".*\ncontributes crash "two".*\nnot needed +crash "spur".*\nIt passes if all`,
+			want: `^contributes crash "one".*\ncontributes crash "two".*\nnot needed +crash "spur".*\nRemoving just one`,
 		},
 		"no fault": {
 			faults: crash("one", "b", 2) + crash("spur", "x", 2), more: `routing.max_hops = 1`, expect: lost,
@@ -84,6 +84,14 @@ func TestRerunsSortOutWhatAFailureNeeds(t *testing.T) {
 			faults: decoys + crash("one", "d", 5), expect: lost,
 			want: `^needed +crash "one".*\n(not needed .*\n){15}… and 25 more$`,
 		},
+		"two of many": {
+			faults: crash("one", "d", 2) + decoys + crash("two", "d", 6), expect: lost,
+			want: `^contributes crash "one".*\ncontributes crash "two".*\nnot needed`,
+		},
+		"a fault or an action": {
+			faults: crash("one", "d", 2), more: `action = [{ at = "6s", node = "d", kind = "block", peer = "a" }]`, expect: lost,
+			want: `^contributes crash "one".*\ncontributes action block by d at 6s\nRemoving just one`,
+		},
 		"a default name in the expectation": {
 			faults: `{ kind = "pause", nodes = ["x"], at = "1s", until = "2s" }, { kind = "crash", nodes = ["d"], at = "3s", until = "5s" }`,
 			expect: `within = "traffic.lost == 0", after = "f2", limit = "1s"`,
@@ -95,7 +103,7 @@ func TestRerunsSortOutWhatAFailureNeeds(t *testing.T) {
 		},
 		"an adversary": {
 			faults: crash("spur", "x", 2), more: `adversary = [{ nodes = ["b", "c"], behaviour = "blackhole", at = "3s" }]`, expect: lost,
-			want: `^needed +adversary blackhole from 3s, on b, c\nnot needed +crash "spur"`,
+			want: `^needed +adversary blackhole from 3s, on b, c\nnot needed +crash "spur".*$`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/internal/control"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
@@ -19,7 +20,9 @@ import (
 const (
 	maxNeedEvents = 4_000_000
 	minNeedRuns   = 4
-	maxNeedRuns   = 16
+	maxNeedRuns   = 96
+
+	maxNeedRunsOfProcesses = 16 // programs and hosts take long to start
 
 	maxSuspectLines = 16
 )
@@ -86,12 +89,22 @@ func (p *RecordedRun) findNeeds(f *failedExpectation) (*needSearch, error) {
 		return n, nil
 	}
 	n.runs = int(min(max(maxNeedEvents/max(f.events, 1), minNeedRuns), maxNeedRuns))
+	if s := (*schema.Scenario)(p.Scenario); build.HasPrograms(s) || build.HasHosts(s) {
+		n.runs = min(n.runs, maxNeedRunsOfProcesses)
+	}
 	n.assign(n.faults, needed, n.fails)
-	if len(n.faults) > 0 && len(n.withRole(unneeded)) == len(n.faults) {
-		n.findContributors()
+	if len(n.faults) > 0 && areUnneeded(n.faults) && !n.findContributors(n.faults) {
+		n.conclusion = "It also fails if all these faults are removed."
 	}
 	n.assign(n.others, needed, n.fails)
+	if all := slices.Concat(n.faults, n.others); len(n.others) > 0 && areUnneeded(all) {
+		n.findContributors(all)
+	}
 	return n, n.err
+}
+
+func areUnneeded(suspects []*suspect) bool {
+	return !slices.ContainsFunc(suspects, func(s *suspect) bool { return s.role != unneeded })
 }
 
 func (n *needSearch) listSuspects() {
@@ -119,10 +132,11 @@ func (n *needSearch) listSuspects() {
 	}
 }
 
-// assign gives a role to the suspects that a test doesn't clear. It tests each one if the runs suffice, and otherwise halves.
+// assign gives a role to the suspects that a test doesn't clear. It tests each one if that leaves most runs
+// for later, and otherwise halves.
 func (n *needSearch) assign(suspects []*suspect, r role, clears func([]*suspect) (cleared, tested bool)) {
 	size := 1
-	if len(suspects) > n.runs {
+	if len(suspects) > max(n.runs/3, minNeedRuns) {
 		size = (len(suspects) + 1) / 2
 	}
 	var doubtful [][]*suspect
@@ -142,26 +156,25 @@ func (n *needSearch) assign(suspects []*suspect, r role, clears func([]*suspect)
 	}
 }
 
-// findContributors handles a failure that needs no single fault: either it needs none at all, or several can replace
-// each other. In that case, it restores every fault with which the expectation still passes.
-func (n *needSearch) findContributors() {
-	fails, tested := true, true
-	if len(n.faults) > 1 {
-		fails, tested = n.fails(n.faults)
+// findContributors handles a failure that needs no single suspect. It reports false if it needs none at all.
+// Otherwise several can replace each other, and it restores every one with which the expectation still passes.
+func (n *needSearch) findContributors(suspects []*suspect) bool {
+	if len(suspects) == 1 {
+		return false
 	}
+	fails, tested := n.fails(suspects)
 	if fails {
-		n.conclusion = "It also fails if all these faults are removed."
-		return
+		return false
 	}
-	setRole(n.faults, untested)
-	if !tested {
-		return
+	setRole(suspects, untested)
+	n.conclusion = ""
+	if tested {
+		n.assign(suspects, contributes, func(group []*suspect) (bool, bool) {
+			fails, tested := n.fails(where(suspects, func(s *suspect) bool { return s.role != unneeded && !slices.Contains(group, s) }))
+			return !fails, tested
+		})
 	}
-	n.conclusion = "It passes if all the faults that contribute are removed, but removing one isn't enough."
-	n.assign(n.faults, contributes, func(group []*suspect) (bool, bool) {
-		fails, tested := n.fails(where(n.faults, func(s *suspect) bool { return s.role != unneeded && !slices.Contains(group, s) }))
-		return !fails, tested
-	})
+	return true
 }
 
 // fails reports whether the expectation fails without some suspects, and whether a run could show that.
@@ -221,10 +234,11 @@ func (n *needSearch) isUnneeded(fault string) bool {
 	return slices.ContainsFunc(n.faults, func(s *suspect) bool { return s.fault == fault && s.role == unneeded })
 }
 
-// lines lists the faults, and the needed adversaries and actions. It doesn't clear the others, because an
+// lines lists the faults, and the adversaries and actions that matter. It doesn't clear the others, because an
 // expectation that a liar is blocked also fails without the liar.
 func (n *needSearch) lines() (lines []string) {
-	listed := slices.Concat(n.faults, where(n.others, func(s *suspect) bool { return s.role == needed }))
+	others := where(n.others, func(s *suspect) bool { return s.role < untested })
+	listed := slices.Concat(n.faults, others)
 	slices.SortStableFunc(listed, func(a, b *suspect) int { return int(a.role) - int(b.role) })
 	for i, s := range listed {
 		if i == maxSuspectLines && len(listed) > i+1 {
@@ -235,10 +249,12 @@ func (n *needSearch) lines() (lines []string) {
 	}
 	switch {
 	case len(lines) == 0:
-	case n.conclusion != "":
+	case n.conclusion != "" && len(others) == 0:
 		lines = append(lines, n.conclusion)
 	case len(n.withRole(untested)) > 0:
 		lines = append(lines, "The reruns didn't decide every fault; blame searches further.")
+	case listed[0].role == contributes:
+		lines = append(lines, "Removing just one of those that contribute isn't enough.")
 	}
 	return lines
 }

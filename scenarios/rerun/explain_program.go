@@ -67,6 +67,8 @@ func (q *failureExplainer) programInput() error {
 	return q.event(last.Cause)
 }
 
+const faultsTitle = "faults before the failure"
+
 // faultsBefore lists the faults up to a time, with the crashes and restarts that they caused.
 func (q *failureExplainer) faultsBefore(at clock.Time) error {
 	if q.faultsCleared {
@@ -74,7 +76,7 @@ func (q *failureExplainer) faultsBefore(at clock.Time) error {
 	}
 	crashed := map[sim.NodeID]bool{}
 	begun := map[uint64]string{} // the names of faults, by event
-	err := q.history("faults before the failure", func(e *trace.Event) bool {
+	err := q.history(faultsTitle, func(e *trace.Event) bool {
 		if e.Kind == trace.FaultBegin {
 			begun[e.Seq] = e.Name
 		}

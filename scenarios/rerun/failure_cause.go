@@ -27,6 +27,9 @@ func TraceFailure(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Option
 	if err := a.findCause(s, r, o, faultsCleared); err != nil {
 		return nil, err
 	}
+	if a.Cause != nil && tally.ChecksOf(r).First().Kind == failure.Expectation {
+		a.Cause.Hints.Limit(faultsTitle, 0) // the caller's own reruns name those that matter
+	}
 	return a, nil
 }
 

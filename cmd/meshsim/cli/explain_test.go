@@ -236,3 +236,21 @@ func TestRunShowsTheLastChangesWhereThingsStopped(t *testing.T) {
 	got := meshsimReading(parted+restart+expecting("at_end", "traffic.lost == 0"), "run", "-", "--out", t.TempDir()).stdout
 	assert.Regexp(t, `(?s)the last changes at the nodes concerned:.*n3: node restarted`, got)
 }
+
+func TestExplainJudgesNoFaultByRecordedResponses(t *testing.T) {
+	const program = "[[node]]\nid = 'n3'\nexec = ['sh', 'node.sh']\nmode = 'app'\n"
+	const decoy = "[[fault]]\nname = 'decoy'\nkind = 'clock_skew'\nnodes = 'n1'\noffset = '1s'\nat = '1s'\n"
+	scenario(t, "s.toml", parted+program+decoy+expecting("always", "traffic.lost == 0"))
+	write(t, "node.sh", "while read -r request; do echo '{}'; done\n")
+	require.Equal(t, exitFailed, meshsim("run", "s.toml", "--no-rerun").status)
+	assert.Regexp(t, `not tested +partition "cut"(?s:.*)add --allow-exec`, meshsim("explain", "parted-1.fail.toml").stdout)
+
+	got := meshsim("explain", "parted-1.fail.toml", "--allow-exec").stdout
+	assert.Regexp(t, `  needed +partition "cut".*\n  not needed +clock_skew "decoy"`, got)
+}
+
+func TestExplainListsTheEventsOfAnUnneededFaultOnlyOnRequest(t *testing.T) {
+	text := parted + noisy + "[[expect]]\nstays = \"route('n0', 'n3').up\"\nfrom = '1s'\n"
+	assert.NotContains(t, meshsimReading(text, "explain", "-").stdout, `"rain" begin`)
+	assert.Contains(t, meshsimReading(text, "explain", "-", "-v").stdout, `"rain" begin`)
+}
