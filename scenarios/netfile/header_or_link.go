@@ -135,6 +135,21 @@ func (t *Table) hasHeaderAbove(rules *Rules) bool {
 	})
 }
 
+// isLinkBelowHeader reports whether the supposed header is a link such as node1,node2 below the real one.
+// It may instead be the second row of a header, if it names values or its ends don't look like nodes.
+func (t *Table) isLinkBelowHeader(rules *Rules) bool {
+	const firstRow = 2 // below a header on line 1
+	namesValue := func(cell string) bool {
+		return quantities[meaningOf(ofLink, rules.Assume.renamed(cell)).key].unit != nil || rules.Assume.namesStatus(cell)
+	}
+	if t.from <= firstRow || slices.ContainsFunc(t.Header, namesValue) || !t.hasHeaderAbove(rules) {
+		return false
+	}
+	e := t.headerEvidence()
+	isSeries := stem(t.Header[t.Places[0]]) == stem(t.Header[t.Places[1]])
+	return !e.hasTitle && (isSeries || e.endRecurs)
+}
+
 // withHeaderAsLink returns the table without a header. Its ends stay in their columns.
 func (t *Table) withHeaderAsLink() *Table {
 	slices.Sort(t.Places)

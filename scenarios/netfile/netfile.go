@@ -265,6 +265,11 @@ func Parse(as Format, data []byte, rules Rules) *Network {
 		} else {
 			as.read(b, text)
 		}
+		if !b.wrong && !b.full && b.readings.tq.runsTo255() { // the scale decides which values are valid, so read them again
+			b = newBuilder(rules)
+			b.scalesTQ = true
+			as.read(b, text)
+		}
 		b.finish()
 	}
 	b.summarizeAttributes()

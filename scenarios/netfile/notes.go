@@ -3,15 +3,12 @@ package netfile
 import (
 	"cmp"
 	"fmt"
-	"regexp"
+	"iter"
 	"slices"
 	"strings"
 
 	"meshsim/internal/results/warnname"
 	"meshsim/scenarios/internal/layout"
-
-	"golang.org/x/text/unicode/norm"
-	"golang.org/x/text/width"
 )
 
 // Notes collect what a reader passes over, assumes or adds: one line for each sort,
@@ -180,41 +177,39 @@ func (b *builder) strange(of owner, a attribute) {
 }
 
 // noteStatus notes a status that is off or unknown.
-func (b *builder) noteStatus(a attribute) {
-	text, _ := a.text()
-	text = strings.Clone(shorten(text))
-	guess, message := layout.StatusWarning(text)
+func (b *builder) noteStatus(a attribute, state layout.State) {
+	status, _ := a.text()
+	text := strings.Clone(shorten(status))
+	guess, message := layout.StatusWarning(state, status, text)
 	b.notes.count("link", 1, Problem{Line: a.line}).statuses.countPart(1, Problem{
 		Mistake: "status:" + layout.StatusMistake, Guess: cmp.Or(guess, "no_text"), Line: a.line,
 		Message: fmt.Sprintf("the status %q %s", text, message),
 	})
 }
 
-// hostInDomain matches a name such as sw1.example.net, but no IP address. It captures the host.
-var hostInDomain = regexp.MustCompile(`^([\pL\d_-]+)(\.[\pL\d_-]+)*\.\pL[\pL\d-]*$`)
-
 // Alike notes nodes whose names differ only as people type them: in capitals, wide letters, a stop at the end,
 // or a domain. line tells where a name was met first.
 func (n *Notes) Alike(ids []string, line func(id string) int) {
-	separate := func(mistake, id, other, advice string) {
-		message := fmt.Sprintf("%q and %q (line %d) are separate nodes; %s", id, other, line(other), advice)
-		n.Add(mistake, 1, Problem{Mistake: mistake, Line: line(id), Message: message})
-	}
-	first := make(map[string]string, len(ids))
-	var dotted []string
-	for _, id := range ids {
-		plain := strings.TrimRight(strings.ToLower(norm.NFC.String(width.Narrow.String(id))), ".,;:")
-		if other, known := first[plain]; known {
-			separate("similar_names", id, other, "names must match exactly")
-			continue
+	n.alike(ids, slices.Values([][2]int{}), line)
+}
+
+// alike is Alike for all nodes but those that are linked to each other.
+func (n *Notes) alike(ids []string, links iter.Seq[[2]int], line func(id string) int) {
+	layout.Alike(ids, links, line, func(mistake string, line int, message string) {
+		n.Add(mistake, 1, Problem{Mistake: mistake, Line: line, Message: message})
+	})
+}
+
+// linkedPairs yields the ends of all links, including the dead ones.
+func (b *builder) linkedPairs(yield func([2]int) bool) {
+	for i := range b.network.Links {
+		if l := &b.network.Links[i]; !yield([2]int{l.From, l.To}) {
+			return
 		}
-		if first[plain] = id; strings.Contains(plain, ".") {
-			dotted = append(dotted, plain)
-		}
 	}
-	for _, full := range dotted {
-		if match := hostInDomain.FindStringSubmatch(full); match != nil && first[match[1]] != "" {
-			separate("short_and_full_name", first[full], first[match[1]], "if they are one device, use one name for it")
+	for _, d := range b.dead {
+		if !yield(d.ends) {
+			return
 		}
 	}
 }

@@ -79,6 +79,8 @@ func (b *builder) summarizeAttributes() {
 			unit = "unit as written"
 		} else if measured && c.unit != 0 {
 			unit = unitName(q, c.unit)
+		} else if b.scalesTQ && b.namesTQ(c.name) {
+			unit = "0 to 255"
 		}
 		if unit != "" {
 			meaning += " (" + unit + ")"

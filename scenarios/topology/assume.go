@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/scenarios/internal/layout"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 )
@@ -17,6 +18,8 @@ type assumed struct {
 	words  []string // as the scenario has them
 	prefix string   // with which --assume reaches this file and no other
 	closed bool     // the file takes no assumptions
+
+	statuses layout.Statuses // for contacts, which netfile doesn't read
 }
 
 // assumedFor returns the assumptions about the file that a key names. The last word on a name counts.
@@ -39,7 +42,7 @@ func assumedFor(s *schema.Scenario, r *schema.Report, key, name string) assumed 
 	if problem != "" && !r.Touches(keys[i]) {
 		r.Add(keys[i], a.words[i], "%s", problem)
 	}
-	a.assume = assume
+	a.assume, a.statuses = assume, layout.AssumedStatuses(bare)
 	if len(tableReferences(s)) > 1 && (key != "topology.path" || sitesOf(s) != "") {
 		a.prefix = path.Base(filepath.ToSlash(name)) + ":"
 	}

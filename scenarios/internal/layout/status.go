@@ -1,43 +1,126 @@
 package layout
 
 import (
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+
+	"meshsim/internal/output/shell"
 )
 
-// The statuses that need no guess, in lower case and without marks. An empty status counts as up.
+// State is what a status says about a link or contact.
+type State uint8
+
+// The states. Only those that the user has not decided get a warning.
+const (
+	Unknown State = iota
+	Up
+	Down        // it has failed
+	Off         // it is switched off
+	AssumedDown // the user has decided that it doesn't work
+)
+
+// The statuses that need no guess, as statusKey spells them. An empty status counts as up.
 var (
 	upStatuses  = []string{"", "up", "active", "connected", "online", "enabled", "true", "on", "yes"}
 	offStatuses = []string{
 		"inactive", "disabled", "disconnected", "false", "off", "no", "deactivated", "decommissioned", "switchedoff",
 		"shutdown", "admindown", "administrativelydown", "errdisabled", "notconnect", "notconnected",
 	}
+	// In these states of ifOperStatus (RFC 2863) no packets pass. Without its number, "testing" may be a working link on trial.
+	downStatuses = []string{"down", "notpresent", "lowerlayerdown", "testing(3)"}
 )
 
-// MeansUp reports whether a status confirms that a link or contact works.
-func MeansUp(status string) bool {
-	return slices.Contains(upStatuses, strings.ToLower(strings.TrimSpace(status)))
+var (
+	numberedStatus = regexp.MustCompile(`^(?:integer:)?((.+)\(\d+\))$`) // as SNMP tools print it
+	wholeStatus    = regexp.MustCompile(`^-?\d+\.0+$`)                  // as pandas writes a code
+)
+
+// statusKey returns a status in lower case, without the spaces and marks between its words.
+func statusKey(status string) string {
+	status = strings.TrimSpace(status)
+	if wholeStatus.MatchString(status) {
+		status, _, _ = strings.Cut(status, ".")
+	}
+	var key strings.Builder
+	for i, r := range status {
+		isMark := unicode.IsSpace(r) || r == '-' || r == '_'
+		if !isMark || i == 0 { // -1 is not 1
+			key.WriteRune(unicode.ToLower(r))
+		}
+	}
+	return key.String()
 }
 
-// MeansOff reports whether a status says that a link or contact is switched off.
-func MeansOff(status string) bool {
-	dropMarks := func(r rune) rune {
-		if unicode.IsSpace(r) || r == '-' || r == '_' {
-			return -1
-		}
-		return unicode.ToLower(r)
+// Statuses holds the states that the user has given to statuses.
+type Statuses map[string]State
+
+// StatusAssumption reads a word such as planned=down. It returns Unknown for any other word.
+// name is the key in Statuses, and differs from the names of all other assumptions.
+func StatusAssumption(word string) (name string, state State) {
+	i := strings.LastIndex(word, "=")
+	if i < 0 || strings.TrimSpace(word[:i]) == "" {
+		return "", Unknown
 	}
-	return slices.Contains(offStatuses, strings.Map(dropMarks, status))
+	return assumptionName(statusKey(word[:i])), map[string]State{"up": Up, "down": AssumedDown}[statusKey(word[i+1:])]
+}
+
+func assumptionName(key string) string { return "status=" + key }
+
+// AssumedStatuses returns the statuses that some assumptions decide. The last word on a status counts.
+func AssumedStatuses(words []string) Statuses {
+	all := Statuses{}
+	for _, word := range words {
+		if name, state := StatusAssumption(word); state != Unknown {
+			all[name] = state
+		}
+	}
+	return all
+}
+
+// Of returns the state for a status. It calls use with the name of the assumption that decides it, if any.
+// isTimeout recognises the words for a failed measurement.
+func (s Statuses) Of(status string, use func(name string), isTimeout func(string) bool) State {
+	keys := []string{statusKey(status)}
+	if match := numberedStatus.FindStringSubmatch(keys[0]); match != nil {
+		keys, status = match, match[2]
+	}
+	for _, key := range keys {
+		if state := s[assumptionName(key)]; state != Unknown {
+			use(assumptionName(key))
+			return state
+		}
+	}
+	isAmong := func(known []string) bool {
+		return slices.ContainsFunc(keys, func(key string) bool { return slices.Contains(known, key) })
+	}
+	switch {
+	case isAmong(upStatuses):
+		return Up
+	case isAmong(offStatuses):
+		return Off
+	case isAmong(downStatuses), isTimeout(status):
+		return Down
+	}
+	return Unknown
 }
 
 // StatusMistake is the mistake of a status that is off or unknown. Stored names accept both with this word.
 const StatusMistake = "unknown_value"
 
-// StatusWarning returns the guess and the message for a status that doesn't mean up.
-func StatusWarning(status string) (guess, message string) {
-	if MeansOff(status) {
+// StatusWarning returns the guess and the message for a status that is off or unknown. shown is its shortened text.
+func StatusWarning(state State, status, shown string) (guess, message string) {
+	if state == Off {
 		return "switched_off", "means that the link is switched off, so this entry adds no working link"
 	}
-	return status, "is neither up nor down; assuming that the link works"
+	message = "is neither up nor down; assuming that the link works"
+	if status == "" {
+		return "", message
+	}
+	if shown != status || strings.ContainsFunc(status, func(r rune) bool { return !unicode.IsGraphic(r) }) {
+		status = "STATUS"
+	}
+	return shown, fmt.Sprintf("%s (choose with --assume %s or --assume %s)", message, shell.Quote(status+"=down"), shell.Quote(status+"=up"))
 }

@@ -1,0 +1,12 @@
+package engines
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestEngine13MayHaveMisreadItsFiles(t *testing.T) {
+	assert.Equal(t, RarelyMisread, Compare(13, map[string]string{"links.csv": ""}))
+	assert.Equal(t, Same, Compare(13, nil))
+}

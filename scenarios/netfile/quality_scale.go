@@ -1,0 +1,99 @@
+package netfile
+
+import (
+	"fmt"
+	"strings"
+
+	"meshsim/internal/output/shell"
+	"meshsim/sim"
+)
+
+// This file decides whether link qualities without a unit run to 255, as batman-adv's TQ and Zigbee's linkquality do.
+
+const maxTQ = 255
+
+// qualityCounts describes the bare numbers of some columns of link qualities.
+type qualityCounts struct {
+	all, fractions int // fractions are strictly between 0 and 1
+	above100       bareNumbers
+	above255       int
+	column         string // of the first value above 100
+}
+
+func (c *qualityCounts) add(n int64, column string, at Problem) {
+	const one = int64(sim.One)
+	c.all++
+	if 0 < n && n < one {
+		c.fractions++
+	}
+	if n > 100*one {
+		if c.above100.add(at); c.above100.count == 1 {
+			c.column = strings.Clone(column)
+		}
+	}
+	if n > maxTQ*one {
+		c.above255++
+	}
+}
+
+// isCommon reports whether so many values are too many to be slips.
+func (c *qualityCounts) isCommon(count int) bool { return count > 1 && 4*count >= c.all }
+
+// runsTo255 reports whether the values fit that scale, and no smaller one.
+func (c *qualityCounts) runsTo255() bool {
+	return c.above100.count > c.above255 && c.fractions == 0 && !c.isCommon(c.above255)
+}
+
+// namesTQ reports whether an attribute has the name of a quality that may run to 255, unlike a delivery ratio.
+func (b *builder) namesTQ(name string) bool {
+	name = spelled(b.rules.Assume.renamed(name))
+	return strings.HasSuffix(name, "tq") || strings.HasSuffix(name, "linkquality")
+}
+
+// bareQuality reads a quality that has no unit. n is in billionths.
+func (b *builder) bareQuality(a attribute, n int64) (v values, ok bool) {
+	const one = int64(sim.One)
+	r, isTQ := &b.readings, b.namesTQ(a.name)
+	at := b.keyed(Problem{Mistake: "no_unit", Line: a.line, Key: a.name, Value: a.value})
+	if isTQ {
+		r.tq.add(n, a.name, at)
+	} else {
+		r.ratios.add(n, a.name, at)
+	}
+	switch scaled := isTQ && b.scalesTQ; {
+	case scaled && n > maxTQ*one:
+		b.leaveOutAs("out_of_range", a, "is out of range; allowed: 0 to 255")
+		return v, false
+	case scaled:
+		return values{known: HasLoss, loss: one - (n+maxTQ/2)/maxTQ}, true
+	case n > 100*one:
+		b.leaveOutAs("out_of_range", a, "is out of range; allowed: "+shareQuantity.want)
+		return v, false
+	}
+	r.qualities++
+	if n > one {
+		r.largestQuality = max(r.largestQuality, n)
+		r.highQuality.add(at)
+	}
+	return values{known: HasLoss, bare: bareQuality, loss: one - n}, true
+}
+
+// settleScale names the guess of a scale up to 255, and refuses columns that are neither on that scale nor percentages.
+func (b *builder) settleScale() {
+	r := &b.readings
+	if b.scalesTQ {
+		b.assumed(r.tq.above100, bareTQ)
+	}
+	for _, c := range []*qualityCounts{&r.tq, &r.ratios} {
+		if c == &r.tq && b.scalesTQ || !c.isCommon(c.above100.count) {
+			continue
+		}
+		advice := "write them as fractions or percentages"
+		if c.runsTo255() {
+			advice = "if they run from 0 to 255, use --assume " + shell.Quote(c.column+"=tq")
+		}
+		b.doubt("ambiguous_ratio", c.above100.first.Line, fmt.Sprintf(
+			"has %d of %d link qualities above 100, so they don't seem to be percentages; %s (--assume pdr=percent ignores those above 100)",
+			c.above100.count, c.all, advice))
+	}
+}
