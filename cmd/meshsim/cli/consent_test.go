@@ -23,3 +23,21 @@ func TestConsentDecisionsAreShown(t *testing.T) {
 	replayed := meshsim("run", "consent-8.fail.toml")
 	assert.NotContains(t, replayed.stdout+replayed.stderr, "is omitted", "the original's grant is explicit")
 }
+
+func TestDiffFailsIfFewerRequestsAreAccepted(t *testing.T) {
+	scenario(t, "s.toml", `version = 5
+duration = "5s"
+topology = { kind = "line", nodes = 2 }
+handshake.auto = "all"
+action = [
+  { at = "1s", kind = "submit", node = "n0", peer = "n1", type = "HCP_INTENT" },
+  { at = "2s", kind = "set_human", node = "n1", consent = "granted" },
+  { at = "3s", kind = "submit", node = "n0", peer = "n1", type = "HCP_INTENT" },
+]
+expect = [{ at_end = "consent.accepted >= 1" }]`)
+	meshsim("sweep", "s.toml", "--runs=8", "--out=more")
+	meshsim("sweep", "s.toml", "--runs=8", "--out=fewer", "--set=action[1].consent=revoked")
+	assert.Equal(t, exitFailed, meshsim("diff", "more", "fewer").status)
+	assert.Equal(t, exitPassed, meshsim("diff", "fewer", "more").status)
+	assert.Equal(t, exitFailed, meshsim("diff", "fewer", "more", "--metric=consent.accepted").status, "a refusal may have been ignored")
+}

@@ -16,16 +16,23 @@ const (
 	Count                    // it grows with the measured time, so only a ratio or a comparison with 0 keeps its meaning
 )
 
+// UsualDirection returns the direction in which a name is better, for users who haven't asked about that name.
+// Requests should go on being accepted. Users who name the metric also want to see an increase, which may mean
+// that refusals are ignored.
+func UsualDirection(name string) Direction {
+	row := OfName(name)
+	if row.Metrics == "consent.accepted" {
+		return Higher
+	}
+	return row.Good
+}
+
 // ServiceOf returns how a name, as users write it, measures service.
 func ServiceOf(name string) (Service, Direction) {
 	row := OfName(name)
-	service, good := row.Service, row.Good
+	service, good := row.Service, UsualDirection(name)
 	if service == NoService {
 		return NoService, Neither
-	}
-	// After faults, requests must be accepted again. Between two commits, more may mean that refusals are ignored.
-	if row.Metrics == "consent.accepted" {
-		good = Higher
 	}
 	switch name[strings.LastIndexByte(name, '.')+1:] { // the statistics of a time
 	case "count":

@@ -83,7 +83,7 @@ var Table = []Row{
 	{"memory.behind", Records, Amount, Lower, achieved, NoService},
 	{"memory.sync_latency_ns", Samples, Amount, Lower, achieved, NoService},
 
-	{"consent.accepted", ConsentDecisions, Amount, Neither, never, Count}, // see ServiceOf
+	{"consent.accepted", ConsentDecisions, Amount, Neither, never, Count}, // see UsualDirection
 	{"consent", ConsentDecisions, Amount, Neither, never, NoService},
 
 	{"store.transfers store.transfers_per_message store.held store.peak store.peak_bytes", StoredMessages, Amount, Lower, cost, NoService},

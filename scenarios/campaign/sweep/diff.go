@@ -67,7 +67,7 @@ func (d *FolderDiff) compare(before, after *Results, metrics []string, tolerance
 		return err
 	}
 	d.compareSetups(before.Plan, after.Plan)
-	d.comparePoints(before, after, selected)
+	d.comparePoints(before, after, selected, slices.Concat(metrics, before.Plan.requested, after.Plan.requested))
 	d.checkUnpaired(before, after)
 	for _, name := range metrics {
 		compared := slices.ContainsFunc(d.Changes, func(c metricChange) bool { return c.Metric == name })
@@ -165,7 +165,7 @@ func expectationsIn(toml string) (tables []string) {
 }
 
 // comparePoints pairs the points by their settings, since their ids change with the scenario and the code.
-func (d *FolderDiff) comparePoints(before, after *Results, metrics []string) {
+func (d *FolderDiff) comparePoints(before, after *Results, metrics, named []string) {
 	later := after.pointsBySettings()
 	stillUnmet, repaired := 0, 0
 	for i := range before.Points {
@@ -186,7 +186,9 @@ func (d *FolderDiff) comparePoints(before, after *Results, metrics []string) {
 			}
 		}
 		for _, name := range metrics {
-			c := newMetricChange(point, before.Plan.metric(name), after.Plan.metric(name), pairs)
+			now := after.Plan.metric(name)
+			now.isNamed = slices.Contains(named, name)
+			c := newMetricChange(point, before.Plan.metric(name), now, pairs)
 			if c.hasValues() {
 				d.Changes = append(d.Changes, c)
 			}

@@ -184,7 +184,10 @@ func (c *metricChange) allowance(tolerance float64) float64 {
 // harm returns a change with the sign that makes it positive if it is for the worse. If no direction is known to be
 // better, both count as worse.
 func (c *metricChange) harm(change float64) float64 {
-	good := metricdef.OfName(c.metric.name).Good
+	good := metricdef.UsualDirection(c.metric.name)
+	if c.metric.isNamed {
+		good = metricdef.OfName(c.metric.name).Good
+	}
 	switch {
 	case c.metric.formula && isTime(c.Metric):
 		return change

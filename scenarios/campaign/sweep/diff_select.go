@@ -110,6 +110,6 @@ func (d *FolderDiff) reportUnrecorded(before, after *Plan) {
 // directedHeadline returns the headline without the built-in metrics that have no better direction.
 func (r *Results) directedHeadline() []string {
 	return slices.DeleteFunc(r.Headline(), func(name string) bool {
-		return !r.Plan.metric(name).formula && metricdef.OfName(name).Good == metricdef.Neither
+		return !r.Plan.metric(name).formula && metricdef.UsualDirection(name) == metricdef.Neither
 	})
 }

@@ -14,6 +14,7 @@ type metric struct {
 	column  int // in Run.Values; −1 for passRate
 	boolean bool
 	formula bool
+	isNamed bool // --metric asks a diff for it
 }
 
 // passRate treats the verdict as a boolean metric.
