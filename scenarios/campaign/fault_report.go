@@ -24,6 +24,9 @@ type FaultReport struct {
 	NoEffect    []string `json:"no_effect"`        // they were injected, but never had an effect
 	Unseen      []string `json:"unseen,omitempty"` // they had an effect, but the built-in nodes hid it from users' code
 
+	// Impossible are those of NotInjected that the user named, but that the scenario can never get. Each has a warning.
+	Impossible []string `json:"impossible,omitempty"`
+
 	NeverDown tally.Untried `json:"never_down"`
 
 	EndNS  int64    `json:"end_ns"`           // when all generated faults have ended
@@ -34,7 +37,8 @@ type FaultReport struct {
 	requested      []string        // kinds
 	effective      map[string]bool // by kind
 	seesDuplicates bool            // see faultSearch.showsDuplicates
-	reach          tally.Reach     // in the report of one seed
+	obstacles      obstacles
+	reach          tally.Reach // in the report of one seed
 }
 
 const duplicateKind = "duplicate"
@@ -48,6 +52,7 @@ func (r *FaultReport) add(other *FaultReport) {
 	r.Aimed += other.Aimed
 	r.seesDuplicates = r.seesDuplicates || other.seesDuplicates
 	r.NeverDown.Add(other.reach)
+	r.obstacles.intersect(other.obstacles)
 	r.Judged = tally.MergeJudged(r.Judged, other.Judged)
 	for kind, n := range other.Injected {
 		r.Injected[kind] += n
@@ -65,10 +70,11 @@ func (r *FaultReport) findUntested() {
 	r.NoEffect = slices.DeleteFunc(slices.Clone(r.requested), func(kind string) bool { return r.Injected[kind] == 0 || r.effective[kind] })
 }
 
-// Untested describes the requested kinds that were not tested, in up to three lines.
+// Untested describes the requested kinds that were not tested, in up to three lines. It omits the Impossible ones.
 func (r *FaultReport) Untested() (lines []string) {
-	if len(r.NotInjected) > 0 {
-		lines = append(lines, "never injected: "+strings.Join(r.NotInjected, ", ")+" (no node or link allows it, or there were too few seeds)")
+	missed := slices.DeleteFunc(slices.Clone(r.NotInjected), func(kind string) bool { return slices.Contains(r.Impossible, kind) })
+	if len(missed) > 0 {
+		lines = append(lines, "never injected: "+strings.Join(missed, ", ")+" (no node or link allows it, or there were too few seeds)")
 	}
 	if len(r.NoEffect) > 0 {
 		lines = append(lines, "never had an effect: "+strings.Join(r.NoEffect, ", "))

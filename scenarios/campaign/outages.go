@@ -6,10 +6,7 @@ import (
 	"time"
 
 	"meshsim/internal/core/outage"
-	"meshsim/internal/results/tally"
-	"meshsim/internal/results/warnname"
 	"meshsim/scenarios"
-	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
 
@@ -63,13 +60,7 @@ func (c *Campaign) warnOfUntimedFailover(r *Report) {
 	}
 	text := fmt.Sprintf("no silent failure on a route with a detour outlasted the limit of %v, so slow failover would pass; %s",
 		outage.Round(limit), c.failoverAdvice(r, limit))
-	allowed := warnname.Allows(c.Scenario.AllowWarnings, untimedFailover)
-	notice := run.Notice{Warning: run.Warning{Kind: untimedFailover, Text: text}, Allowed: allowed}
-	w := tally.Warning{Notice: notice, Runs: r.Faults.Runs, Seed: r.Seed}
-	w.Seed += uint64(c.Shard.Index)
-	if r.AllWarnings.Merge(w); !allowed {
-		r.Warnings.Merge(w)
-	}
+	c.warn(r, untimedFailover, text)
 }
 
 // failoverAdvice says what keeps the search from testing a limit.

@@ -38,6 +38,8 @@ type Report struct {
 	IdealRouting   bool `json:"-"`                       // nodes of Campaign.Scenario got their routes from the whole topology
 	UncheckedLoops bool `json:"-"`                       // they had custom routing, but no check for loops
 
+	IdleFaults tally.IdleFaults `json:"-"` // those of Campaign.Scenario
+
 	// UnjudgedFlows names the traffic entries that lost messages and that no expectation checks, if the judge of
 	// recovery had no extra time, or too few messages in it, to tell whether they recover. It is sorted.
 	UnjudgedFlows []string `json:"-"`
@@ -124,6 +126,7 @@ func (r *Report) add(o *seedResult) {
 	r.countTrials(o)
 	r.AllWarnings.Merge(o.warnings...)
 	r.CutOffPairs = max(r.CutOffPairs, o.cutOff)
+	r.IdleFaults.Add(o.idle)
 	r.IdealRouting = r.IdealRouting || o.ideal
 	r.UncheckedLoops = r.UncheckedLoops || o.skipsLoops
 	r.Warnings.Merge(o.measured...)

@@ -32,7 +32,8 @@ func several(t *testing.T) {
 func fileAndWord(table string) string {
 	var short strings.Builder
 	for line := range strings.Lines(table) {
-		if words := strings.Fields(strings.Replace(line, "bad input", "bad-input", 1)); len(words) > 1 && strings.HasPrefix(line, "  ") {
+		isRow := strings.HasPrefix(line, "  ") && !strings.HasPrefix(line, "   ") // notes are indented further
+		if words := strings.Fields(strings.Replace(line, "bad input", "bad-input", 1)); len(words) > 1 && isRow {
 			short.WriteString(words[0] + " " + words[1] + "\n")
 		}
 	}

@@ -128,7 +128,7 @@ func (a *app) check(files []string, single bool, f batchFlags) error {
 	}
 	done()
 	for _, w := range out.AllWarnings {
-		if !a.json && !isPrintedByRun(w) {
+		if !a.json && !isPrintedByRun(w) && w.Kind != changedRun {
 			a.printWarning(w)
 		}
 	}
@@ -161,6 +161,11 @@ func (a *app) checkFile(ctx context.Context, file string, o scenarios.Options, f
 	defer remove()
 	o.HashFiles = true
 	out, err := (&checker{ctx: ctx, program: program, text: whole.TOML(), dir: dir, exec: execArguments(s), scenario: s, options: o, finished: finished}).check()
+	if err == nil {
+		all := warnings(out.AllWarnings)
+		all.add(s, changedRun, a.checkRecordedRun(s))
+		out.AllWarnings = all
+	}
 	return s, out, err
 }
 

@@ -176,6 +176,9 @@ func TestJUnitNamesAndPlaces(t *testing.T) {
 		{Name: "same", File: "wan/v1.2.toml", Line: 15}, {Name: "same (2)", File: "wan/common.toml", Line: 5}, {Name: "invariants", File: "wan/v1.2.toml"},
 	} {
 		want.ClassName, want.Time = "wan.v1_2", cases[i].Time
+		if i == 0 {
+			want.Output = `note: fault "f1" had no effect` + "\n"
+		}
 		assert.Equal(t, want, cases[i])
 	}
 }

@@ -64,23 +64,21 @@ func (a *app) deny(o *fileOutcome, why, details string) {
 	a.setStatus(o.status)
 }
 
-// judgedDocument returns the JSON document of an outcome, in which "ok" is false if its warnings were denied.
-// It changes a copy, because the run keeps its verdict.
+// judgedDocument returns the JSON document of an outcome, with the command's own warnings. "ok" is false if
+// its warnings were denied. It changes a copy, because the run keeps its verdict.
 func (a *app) judgedDocument(o *fileOutcome) any {
-	if o.denial == "" {
-		return o.document
-	}
+	isAccepted := o.denial == ""
 	switch d := o.document.(type) {
 	case *scenarios.Result:
-		denied := *d
-		denied.OK = false
-		return &denied
+		judged := *d
+		judged.OK, judged.AllWarnings = d.OK && isAccepted, o.warnings
+		return &judged
 	case *checked:
-		denied := *d
-		denied.OK = false
-		return &denied
+		judged := *d
+		judged.OK = d.OK && isAccepted
+		return &judged
 	case validity:
-		d.OK = false
+		d.OK = d.OK && isAccepted
 		return d
 	}
 	return o.document // fuzz builds its document after judgeWarnings

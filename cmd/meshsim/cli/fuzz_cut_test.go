@@ -35,6 +35,6 @@ func TestFuzzSaysIfNoLinkCanBeCut(t *testing.T) {
 		require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
 		got := meshsim("fuzz", file, "--faults="+c.kinds, "--seed", "2", "--runs", "1", "--out", dir)
 		assert.Contains(t, got.stdout, "fuzz: "+c.verdict, "%+v: %s", c, got.stderr)
-		assert.Equal(t, c.saysSo, strings.Contains(got.stdout, "no link failed for good"), "%+v", c)
+		assert.Equal(t, c.saysSo, strings.Contains(got.stdout, "[impossible_fault:permanent_cut]"), "%+v", c)
 	}
 }

@@ -34,26 +34,33 @@ func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Repor
 	}
 	if s == nil {
 		a.reportCoverage(p, r)
-	} else {
-		a.reportFaults(p, c, r)
 	}
 	if !a.quiet {
-		if r.IdealRouting {
-			p.Row("routing", tally.IdealRouting)
-		}
-		if r.UncheckedLoops {
-			p.Row("routing", tally.UncheckedLoops)
-		}
-		if r.CutOffPairs > 0 {
-			p.Row("note", "up to %s", tally.DescribeCutOff(r.CutOffPairs))
-		}
-		if len(r.UnjudgedFlows) > 0 {
-			p.Row("note", "%s", tally.DescribeUnjudged(r.UnjudgedFlows))
-		}
+		a.reportScope(p, c, r, a.verbose)
 		a.summarizeWarnings(p, r.AllWarnings)
-		campaignview.Scope(&p.Printer, r, a.verbose)
 	}
 	return p.Err
+}
+
+// reportScope says what a campaign tested, and what it left untested.
+func (a *app) reportScope(p *printer, c *campaign.Campaign, r *campaign.Report, verbose bool) {
+	if c.Scenario != nil {
+		a.reportFaults(p, c, r, verbose)
+	}
+	if r.IdealRouting {
+		p.Row("routing", tally.IdealRouting)
+	}
+	if r.UncheckedLoops {
+		p.Row("routing", tally.UncheckedLoops)
+	}
+	if r.CutOffPairs > 0 {
+		p.Row("note", "up to %s", tally.DescribeCutOff(r.CutOffPairs))
+	}
+	if len(r.UnjudgedFlows) > 0 {
+		p.Row("note", "%s", tally.DescribeUnjudged(r.UnjudgedFlows))
+	}
+	p.Rows("note", tally.DescribeIdle(r.IdleFaults.Names()))
+	campaignview.Scope(&p.Printer, r, verbose)
 }
 
 // campaignCommand returns the command that repeats a campaign's seeds.

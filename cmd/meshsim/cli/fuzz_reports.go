@@ -10,6 +10,7 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/campaignview"
 	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/internal/hosting/weakdisk"
+	"meshsim/internal/output/outfile"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -96,9 +97,8 @@ func judgedText(r *campaign.Report) string {
 	return strings.Join(tally.DescribeJudged(r.Faults.Judged, r.Runs), "\n") + "\n"
 }
 
-// warningsOfCampaign returns the runs' warnings, and the advice that belongs to no failure.
-func warningsOfCampaign(s *scenarios.Scenario, r *campaign.Report) (all warnings) {
-	all.addCounted(r.AllWarnings)
+// adviceOf returns a warning for each piece of advice that belongs to no failure.
+func adviceOf(s *scenarios.Scenario, r *campaign.Report) (all warnings) {
 	if r.Faults == nil {
 		return all
 	}
@@ -122,4 +122,35 @@ func omittedCases(r *campaign.Report) []cireport.Case {
 		return nil
 	}
 	return []cireport.Case{{Name: "oracles check each run to its end", Skipped: &cireport.Skip{Message: strings.Join(lines, "; ")}}}
+}
+
+// completeOutcome adds a campaign's notes, files and warnings, judges the warnings, and sets the JSON document.
+// lowered and changed are the texts of the warnings that arose before it began, or "".
+func (a *app) completeOutcome(o *fileOutcome, c *campaign.Campaign, r *campaign.Report, lowered, changed string) {
+	o.cases = append(o.cases, omittedCases(r)...)
+	o.notes = notesIn(func(p *printer) { a.reportScope(p, c, r, false) })
+	for _, found := range r.Signatures {
+		outfile.Protect(found.File) // a later scenario may have the same name and failure
+		o.addSaved(found.File, c.Scenario)
+	}
+	if r.VacuousFile != "" {
+		outfile.Protect(r.VacuousFile)
+	}
+
+	var own warnings
+	own.add(c.Scenario, "lowered_adversaries", lowered)
+	aboutScenario := scenarioWarnings(c.Scenario)
+	for _, w := range own {
+		aboutScenario = append(aboutScenario, w.Problem().String())
+	}
+	own = append(own, adviceOf(c.Scenario, r)...)
+	own.add(c.Scenario, "ties", a.warnAboutFuzzedTies(c))
+	own.add(c.Scenario, changedRun, changed)
+	o.warnings.addCounted(r.AllWarnings)
+	o.warnings = append(o.warnings, own...)
+	a.judgeWarnings(o)
+
+	whole := *r
+	whole.AllWarnings = withOwn(r.AllWarnings, own, r.Runs, r.Seed)
+	o.document = fuzzDocument{&whole, fuzzVerdict(r, c.Scenario == nil), o.status == exitPassed, aboutScenario}
 }

@@ -145,7 +145,7 @@ func TestGeneratedFaultsHitMeasuredMessages(t *testing.T) {
 func TestFuzzNamesUntestedKinds(t *testing.T) {
 	scenario(t, "radio.toml", relayed+`radio.preset = "long_fast"`)
 	got := meshsim(strings.Fields("fuzz radio.toml --faults=delay,pause --runs 20")...)
-	assert.Contains(t, got.stdout, "never injected: delay (")
+	assert.Contains(t, got.stdout, "no run can test the kind delay: it needs a wired link")
 	assert.NotContains(t, got.stdout, "never had an effect")
 
 	write(t, "late.toml", strings.Replace(relayed, "rate =", `start = "9s", rate =`, 1)+`routing.strategy = "flood"`)

@@ -76,7 +76,7 @@ func (p *printer) briefSummary(r *scenarios.Result) {
 				p.fault(&f, r.SimNS)
 			}
 		}
-		p.tiesNote(p.scenario)
+		p.Rows("note", tiesNote(p.scenario)...)
 		p.runWarnings(r, false)
 	})
 	room := max(0, maxBriefMetrics*len(r.Failures)-len(warnings)-len(p.scenario.Warnings()))

@@ -38,11 +38,19 @@ func (p *printer) checks(r *scenarios.Result, verbose bool) {
 	}
 	p.Rows(scenarios.Passed, pluralUnlessZero("%s", passed, "other expectation"))
 	p.Row("invariants", "%d of %d held", held, len(r.Invariants))
-	if len(r.Expectations) == 0 {
-		p.Row("note", "the scenario has no [[expect]], so only invariants were checked")
-	} else if r.Interrupted || r.Program != "" && !r.ReachedEnd || r.HostFailure != nil || r.Stuck != "" {
-		p.Row("note", "the run ended early, so these verdicts cover only the first %v", console.Short(r.SimNS))
+	p.Rows("note", scopeNote(r))
+}
+
+// scopeNote says if the verdicts cover less than readers expect, or returns "".
+func scopeNote(r *scenarios.Result) string {
+	brokeDown := r.Program != "" && !r.ReachedEnd || r.HostFailure != nil
+	switch {
+	case len(r.Expectations) == 0:
+		return "the scenario has no [[expect]], so only invariants were checked"
+	case r.Interrupted || brokeDown || r.Stuck != "":
+		return fmt.Sprintf("the run ended early, so these verdicts cover only the first %v", console.Short(r.SimNS))
 	}
+	return ""
 }
 
 func programFailure(r *scenarios.Result) string {

@@ -27,9 +27,14 @@ func (p *printer) trustSummary(r *run.Result) {
 	p.trustLevels(t, r.AdversaryTrustNS)
 	p.liars(t)
 	p.exposure(t)
-	if r.Whitewashing && t.Transitions > 0 {
-		p.Row("note", "trust metrics count each id of a whitewasher as an adversary, even if unused or abandoned")
+	p.Rows("note", whitewashingNote(r))
+}
+
+func whitewashingNote(r *run.Result) string {
+	if !r.Whitewashing || r.Metrics.Trust.Transitions == 0 {
+		return ""
 	}
+	return "trust metrics count each id of a whitewasher as an adversary, even if unused or abandoned"
 }
 
 func (p *printer) sharedMemory(m *trace.Summary) {
@@ -54,11 +59,13 @@ func (p *printer) handshakes(h *trace.HandshakeSummary) {
 	}
 }
 
-func (p *printer) evictions(t *trace.TrustSummary) {
+func (p *printer) evictions(t *trace.TrustSummary) { p.Rows("evicted", evictionsOf(t)) }
+
+func evictionsOf(t *trace.TrustSummary) string {
 	v := &t.Evicted
-	p.Rows("evicted", joinParts(", ", unlessZero("%s waiting introductions (raise trust.introductions_max)", v.Introductions),
+	return joinParts(", ", unlessZero("%s waiting introductions (raise trust.introductions_max)", v.Introductions),
 		unlessZero("%s introductions to forward (raise trust.introductions_max)", v.Relays), unlessZero("%s unanswered requests", v.Requests),
-		unlessZero("%s unverified statements", v.Polls), unlessZero("%s unanswered claims", v.Claims)))
+		unlessZero("%s unverified statements", v.Polls), unlessZero("%s unanswered claims", v.Claims))
 }
 
 // trustLevels prints whether trust between honest nodes converged, and to which levels. adversaryNS

@@ -41,7 +41,7 @@ func (p *printer) summary(r *scenarios.Result, verbose bool) {
 	p.network(m, r.HostBytes, verbose)
 	if p.scenario != nil {
 		p.assumptions(p.scenario, r)
-		p.tiesNote(p.scenario)
+		p.Rows("note", tiesNote(p.scenario)...)
 	}
 	p.Row("time", "%v simulated in %v%s, %s", time.Duration(r.SimNS), console.Short(r.WallNS), speedText(r.SimNS, r.WallNS), console.Plural(int64(r.Events), "event"))
 }
@@ -187,27 +187,28 @@ func (p *printer) fault(f *run.FaultResult, endNS int64) {
 	p.Row("fault", "%s %q, %s", f.Kind, f.Name, joinParts(": ", when, effect))
 }
 
-// idealRouting says which nodes use shortest_path.
-func (p *printer) idealRouting(r *scenarios.Result) {
-	if allBuiltIn := r.Code == "" && len(r.WholeNodes) == 0; allBuiltIn {
-		p.Row("routing", "shortest_path (idealised: every node knows the whole topology)")
-	} else {
-		p.Row("routing", tally.IdealRouting)
+// routingNotes says what limits the meaning of a run's routes.
+func routingNotes(s *scenarios.Scenario, r *scenarios.Result) (notes []string) {
+	switch allBuiltIn := r.Code == "" && len(r.WholeNodes) == 0; {
+	case r.IdealRouters == 0:
+	case allBuiltIn:
+		notes = append(notes, "shortest_path (idealised: every node knows the whole topology)")
+	default:
+		notes = append(notes, tally.IdealRouting)
 	}
+	if tally.SkipsLoops(r) {
+		notes = append(notes, tally.UncheckedLoops)
+	}
+	if r.CustomRouting && s.Routing.Learns() && tally.CutOffPairs(r) > 0 {
+		notes = append(notes, fmt.Sprintf("custom, but routing.strategy = %q makes routing.converged ignore one-way links", s.Routing.Strategy))
+	}
+	return notes
 }
 
 // assumptions prints the defaults that users tend not to expect.
 func (p *printer) assumptions(s *scenarios.Scenario, r *scenarios.Result) {
 	p.Rows("code", r.Code)
-	if r.IdealRouters > 0 {
-		p.idealRouting(r)
-	}
-	if tally.SkipsLoops(r) {
-		p.Row("routing", tally.UncheckedLoops)
-	}
-	if r.CustomRouting && s.Routing.Learns() && tally.CutOffPairs(r) > 0 {
-		p.Row("routing", "custom, but routing.strategy = %q makes routing.converged ignore one-way links", s.Routing.Strategy)
-	}
+	p.Rows("routing", routingNotes(s, r)...)
 	var random []*schema.Traffic
 	for i := range s.Traffic {
 		t := &s.Traffic[i]

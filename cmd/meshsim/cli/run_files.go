@@ -64,7 +64,7 @@ func (a *app) runFile(ctx context.Context, o *fileOutcome, f runFlags, saver *fa
 		o.addSaved(left, s)
 		o.note += "; wrote " + left + renamedNote(usualName(s, ".fail.toml"), left)
 	}
-	o.warnings.add(s, "changed_run", a.warnOfChangedRun(s, r, f.failFast))
+	o.warnings.add(s, changedRun, a.warnOfChangedRun(s, r, f.failFast))
 	if f.reportsCause(s, r) {
 		o.findCause(diagnose, s, r, options)
 	}
@@ -83,6 +83,9 @@ func (o *fileOutcome) judge(s *scenarios.Scenario, r *scenarios.Result, strict b
 	}
 	o.status = verdictStatus(r, strict)
 	o.took = time.Duration(r.WallNS)
+	if r.Verdict == scenarios.Passed {
+		o.notes = notesOf(s, r)
+	}
 	report := (*schema.Scenario)(s).NewReport()
 	for i, e := range r.Expectations {
 		what := fmt.Sprintf("found %s at %v", e.Value, time.Duration(e.AtNS))

@@ -40,9 +40,12 @@ func (a *app) warnAboutFuzzedTies(c *campaign.Campaign) string {
 }
 
 // tiesNote tells the reader of a single run that it may favour or hinder adversaries by their names.
-func (p *printer) tiesNote(s *scenarios.Scenario) {
-	if len(s.Adversaries) > 0 && !(*schema.Scenario)(s).RandomTies() {
-		p.Row("note", `simultaneous events are ordered by node name, which may favour or hinder the adversaries;`)
-		p.Row("", `set ties = "random" to order them by the seed`)
+func tiesNote(s *scenarios.Scenario) []string {
+	if len(s.Adversaries) == 0 || (*schema.Scenario)(s).RandomTies() {
+		return nil
+	}
+	return []string{
+		`simultaneous events are ordered by node name, which may favour or hinder the adversaries;`,
+		`set ties = "random" to order them by the seed`,
 	}
 }

@@ -8,8 +8,11 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/validate"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/sweep"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 )
 
 func (a *app) scenarioValidate() *cobra.Command {
@@ -57,7 +60,9 @@ func (a *app) validate(name string) error {
 	if s == nil {
 		return o.errors
 	}
-	a.warn(s)
+	for _, w := range o.warnings {
+		a.printWarning(w)
+	}
 	p := a.printer()
 	p.Line("%s: %s", name, p.Paint(o.word("ok")))
 	return p.Err
@@ -68,8 +73,9 @@ func (a *app) validated(name string) (o *fileOutcome, s *scenarios.Scenario) {
 	o = &fileOutcome{file: name}
 	v := validity{OK: true, Errors: scenarios.Errors{}, Warnings: []scenarios.Problem{}}
 	s, err := a.load(name)
+	var plan *sweep.Plan
 	if err == nil && s.Sweep != nil {
-		_, err = sweep.NewPlan(s)
+		plan, err = sweep.NewPlan(s)
 	}
 	if err != nil {
 		a.fail(o, err)
@@ -79,9 +85,24 @@ func (a *app) validated(name string) (o *fileOutcome, s *scenarios.Scenario) {
 	}
 	v.Warnings = append(v.Warnings, s.Warnings()...)
 	o.warnings = lintsOf(s)
+	for _, w := range lintsOfOtherCommands(s, plan, o.warnings) {
+		if o.warnings = append(o.warnings, w); !w.Allowed {
+			v.Warnings = append(v.Warnings, w.Problem())
+		}
+	}
 	if n := len(v.Warnings); n > 0 {
 		o.note = console.Plural(int64(n), "warning")
 	}
 	o.document, o.cases = v, []cireport.Case{{Name: cireport.ValidCase}}
 	return o, s
+}
+
+// lintsOfOtherCommands returns the further lints that fuzz --faults and sweep would report. plan may be nil.
+func lintsOfOtherCommands(s *scenarios.Scenario, plan *sweep.Plan, known []run.Notice) []run.Notice {
+	raw := (*schema.Scenario)(s)
+	lints := run.NoticesOf(raw, validate.FaultModelWarnings(raw))
+	if plan != nil {
+		lints = append(lints, plan.PointLints(known)...)
+	}
+	return lints
 }

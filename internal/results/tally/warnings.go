@@ -126,3 +126,20 @@ func (w Warning) Describe() string {
 
 // Lints returns the warnings of a scenario's validation.
 func Lints(s *schema.Scenario) []run.Notice { return run.NoticesOf(s, validate.Warnings(s)) }
+
+// SweepLints returns the lints that only the scenario's [sweep] table causes, so that no run of the sweep has them.
+func SweepLints(s *schema.Scenario) []run.Notice {
+	if s.Sweep == nil {
+		return nil
+	}
+	plain := s.Clone()
+	plain.Sweep = nil
+	return WithoutKinds(Lints(s), Lints(plain))
+}
+
+// WithoutKinds returns the warnings whose kinds are not among the known ones.
+func WithoutKinds(warnings, known []run.Notice) []run.Notice {
+	return slices.DeleteFunc(slices.Clone(warnings), func(w run.Notice) bool {
+		return slices.ContainsFunc(known, func(other run.Notice) bool { return other.Kind == w.Kind })
+	})
+}

@@ -32,7 +32,9 @@ func TestAllows(t *testing.T) {
 var literalFamily = regexp.MustCompile(`(?:res\.warn\(|\.distrust\([^"\n]*|\b(?:Note|Warning)\{(?:\{Kind: )?|\.add\((?:s|\w\.[sS]cenario), )"(\w+)`)
 
 func TestFamiliesMatchTheCode(t *testing.T) {
-	used := map[string]bool{"scenario": true, "file": true, "servers_start": true, "untimed_failover": true} // their kinds are not literals
+	used := map[string]bool{ // their kinds are not literals
+		"scenario": true, "file": true, "servers_start": true, "untimed_failover": true, "changed_run": true, "impossible_fault": true,
+	}
 	for _, folder := range []string{"scenarios/run", "scenarios/build", "cmd/meshsim/cli"} {
 		files, err := filepath.Glob(filepath.Join("../../..", folder, "*.go"))
 		require.NoError(t, err)

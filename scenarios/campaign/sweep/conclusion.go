@@ -121,7 +121,31 @@ func (r *Results) easyPassFindings() (lines []string) {
 	if splitRuns > 0 {
 		lines = append(lines, fmt.Sprintf("In %s, up to %s.", human.Plural(splitRuns, "run", "runs"), tally.DescribeCutOff(mostCutOff)))
 	}
-	return lines
+	return append(lines, r.idleFaultFindings()...)
+}
+
+// idleFaultFindings names the faults that had no effect in any run of a point. Chance alone makes a fault miss some runs.
+func (r *Results) idleFaultFindings() []string {
+	var names []string
+	var points int64
+	for _, point := range r.Points {
+		if len(point.Runs) == 0 {
+			continue
+		}
+		idle := slices.DeleteFunc(slices.Clone(point.Runs[0].idle), func(name string) bool {
+			return slices.ContainsFunc(point.Runs, func(run *Run) bool { return !slices.Contains(run.idle, name) })
+		})
+		if len(idle) > 0 {
+			names, points = append(names, without(idle, names)...), points+1
+		}
+	}
+	switch {
+	case points == 0:
+		return nil
+	case len(r.Points) == 1:
+		return []string{"In all runs, " + tally.DescribeIdle(names) + "."}
+	}
+	return []string{fmt.Sprintf("At %s, %s.", human.Plural(points, "point", "points"), tally.DescribeIdle(names))}
 }
 
 // failureFindings groups the failed runs by their most serious check.

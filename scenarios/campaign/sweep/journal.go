@@ -34,6 +34,7 @@ type Run struct {
 	gap      tally.Gap
 	cutOff   int           // see tally.CutOffPairs
 	ideal    bool          // some nodes had idealised routing
+	idle     []string      // the faults that had no effect
 	warnings []run.Warning // the measured ones, unless they are allowed
 	notices  []run.Notice  // the others; nil if an older release stored the run
 
@@ -45,7 +46,7 @@ func (p *Plan) newRun(r *scenarios.Result) *Run {
 	run := &Run{
 		Verdict: r.Verdict, Digest: r.Digest, Values: p.metrics.Values(&r.Metrics),
 		bounded: p.metrics.Bounded(&r.Metrics), gap: tally.GapOf(r), warnings: r.KeyedWarnings, notices: noticesToStore(r),
-		cutOff: tally.CutOffPairs(r), ideal: r.IdealRouters > 0,
+		cutOff: tally.CutOffPairs(r), ideal: r.IdealRouters > 0, idle: tally.IdleFaultsOf(r).Names(),
 	}
 	p.setTimes(run, r.Expectations)
 	if r.Verdict != scenarios.Passed {
@@ -84,6 +85,7 @@ type journalLine struct {
 	Gap      tally.Gap     `json:"gap"`
 	CutOff   int           `json:"cut_off_pairs"`
 	Ideal    bool          `json:"ideal_routing"`
+	Idle     []string      `json:"idle_faults"`
 	Warnings []run.Warning `json:"warnings"`
 	Notices  []run.Notice  `json:"notices"`
 
@@ -102,6 +104,7 @@ type runLine struct {
 	Gap      tally.Gap      `json:"gap,omitzero"`
 	CutOff   int            `json:"cut_off_pairs,omitempty"`
 	Ideal    bool           `json:"ideal_routing,omitempty"`
+	Idle     []string       `json:"idle_faults,omitempty"`
 	Warnings []run.Warning  `json:"warnings,omitempty"`
 	Notices  []run.Notice   `json:"notices,omitzero"`
 
@@ -150,7 +153,7 @@ func readHistory(folder string, p *Plan) (history, error) {
 			if values := valuesOf(line.Values, columns, zeros); values != nil {
 				h.add(runKey{line.Point, line.Seed}, &Run{
 					Verdict: line.Verdict, Digest: line.Digest, Values: values, bounded: line.Bounded, gap: line.Gap,
-					cutOff: line.CutOff, ideal: line.Ideal,
+					cutOff: line.CutOff, ideal: line.Ideal, idle: line.Idle,
 					warnings: line.Warnings, notices: line.Notices, unmet: line.Unmet, reproduce: storedCommand(line.Reproduce),
 				})
 			}
@@ -235,7 +238,7 @@ func (j *journal) add(key runKey, r *Run) error {
 	}
 	return j.write(runLine{
 		Point: key.point, Seed: key.seed, Verdict: r.Verdict, Digest: r.Digest, Values: values,
-		Bounded: r.bounded, Gap: r.gap, CutOff: r.cutOff, Ideal: r.ideal,
+		Bounded: r.bounded, Gap: r.gap, CutOff: r.cutOff, Ideal: r.ideal, Idle: r.idle,
 		Warnings: r.warnings, Notices: r.notices, Unmet: r.unmet, Reproduce: r.reproduce,
 	})
 }

@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"reflect"
 	"slices"
 	"strings"
 
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios/campaign/shard"
+	"meshsim/scenarios/run"
 )
 
 // Merge makes one sweep of its shards, each in a folder of its own, as if one machine had
@@ -23,6 +26,7 @@ func Merge(folders []string, out string) (*Results, error) {
 	owners := map[int][]string{}
 	total := 0
 	runs := map[runKey]*Run{}
+	var own []run.Notice
 	var problems []error
 	for _, folder := range folders {
 		if same(folder, out) {
@@ -51,18 +55,21 @@ func Merge(folders []string, out string) (*Results, error) {
 		if missing := p.unfinished(found, part); missing > 0 {
 			problems = append(problems, fmt.Errorf("%s: shard %v is missing %d runs; run it again to resume", folder, part, missing))
 		}
-		for key, run := range found {
-			runs[key] = run
-		}
+		maps.Copy(runs, found)
+		warnings, err := readOwnWarnings(folder)
+		own, problems = append(own, tally.WithoutKinds(warnings, own)...), append(problems, err)
 	}
 	if err := errors.Join(append(problems, complete(owners, total))...); err != nil {
 		return nil, err
 	}
 	r, err := whole.keepMerged(runs, out)
-	if err == nil && whole.candidate != "" {
+	if err != nil {
+		return r, err
+	}
+	if whole.candidate != "" {
 		r.baseline, r.baselineErr = mergeBaselines(folders, out)
 	}
-	return r, err
+	return r, r.AddWarnings(out, own...)
 }
 
 // unfinished counts the runs that a shard still has to do.

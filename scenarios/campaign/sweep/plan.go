@@ -7,9 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/results/tally"
 	"meshsim/internal/validate"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
 
@@ -29,6 +31,7 @@ type Plan struct {
 	Sorting  *Sorting         // see SortBy; nil for the order of the grid
 	Warnings []string         // about the scenario, without files and lines, which may differ between shards
 
+	lints       []run.Notice // see tally.SweepLints; nil if the plan was loaded
 	metrics     *expect.Table
 	release     Release  // that makes, or made, the runs
 	recorded    []string // the metrics that this release records; the others have no value
@@ -68,6 +71,7 @@ func NewPlanAtSites(s *scenarios.Scenario, each []string, sites *Sites) (*Plan, 
 		w.File, w.Warning = "", false
 		p.Warnings = append(p.Warnings, w.String())
 	}
+	p.lints = tally.SweepLints((*schema.Scenario)(s))
 	if sites != nil {
 		p.candidate = sites.node
 		settings.Vary.Keys = append([]schema.Variation{{Key: sites.key, Values: sites.names}}, settings.Vary.Keys...)

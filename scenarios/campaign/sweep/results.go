@@ -4,6 +4,7 @@ import (
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
+	"meshsim/scenarios/run"
 	"meshsim/sim"
 )
 
@@ -15,6 +16,8 @@ type Results struct {
 	Missing     int         // runs that are yet to be done
 	Interrupted bool
 	Reused      int // runs that Sweep.Run took from the folder
+
+	own []run.Notice // see AddWarnings
 
 	stored       int    // runs of the plan that the folder had
 	whyRestarted string // why none of them was reused, or ""

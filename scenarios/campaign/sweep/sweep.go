@@ -103,7 +103,7 @@ func (s *Sweep) Run() (*Results, error) {
 	r.Interrupted, r.superseded = s.stopped(), superseded
 	r.Reused, r.whyRestarted = reused, whyRestart
 	r.stored = stored
-	return r, nil
+	return r, r.AddWarnings(s.Folder, s.Plan.lints...)
 }
 
 func (s *Sweep) stopped() bool { return s.Stop != nil && s.Stop() }

@@ -21,12 +21,13 @@ func (r *Results) Warnings() (all tally.Warnings) {
 	return all
 }
 
-// AllWarnings counts the warnings of all runs.
+// AllWarnings counts the warnings of all runs. Those about the sweep as a whole count for each run.
 func (r *Results) AllWarnings() (all tally.Warnings) {
 	for _, p := range r.Points {
 		at := settingsText(r.Plan.Keys, p.Values)
 		for i, stored := range p.Runs {
 			all.Add(uint64(p.Seeds[i]), at, r.Plan.warningsOf(stored))
+			all.Add(uint64(p.Seeds[i]), "", r.own)
 		}
 	}
 	return all
@@ -76,7 +77,7 @@ func (s *Sweep) announceLints(point int, seed sim.Seed) {
 		return
 	}
 	seeded := s.Plan.Points[point].scenario.WithSeed(seed)
-	for _, w := range tally.Lints((*schema.Scenario)(seeded)) {
+	for _, w := range slices.Concat(s.Plan.lints, tally.Lints((*schema.Scenario)(seeded))) {
 		s.OnWarning(w)
 	}
 }

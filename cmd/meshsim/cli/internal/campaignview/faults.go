@@ -35,7 +35,7 @@ func untestedAmong(kinds []string, f *campaign.FaultReport) []string {
 	filter := func(untested []string) []string {
 		return slices.DeleteFunc(slices.Clone(untested), func(kind string) bool { return !slices.Contains(kinds, kind) })
 	}
-	brief := campaign.FaultReport{NotInjected: filter(f.NotInjected), NoEffect: filter(f.NoEffect), Unseen: filter(f.Unseen)}
+	brief := campaign.FaultReport{NotInjected: filter(f.NotInjected), NoEffect: filter(f.NoEffect), Unseen: filter(f.Unseen), Impossible: f.Impossible}
 	return brief.Untested()
 }
 

@@ -85,6 +85,9 @@ func WriteJUnit(path, command string, all []Outcome) error {
 				for _, w := range o.Warnings { // GitLab shows these only if the case fails
 					c.Output += w.Problem().String() + "\n"
 				}
+				for _, note := range o.Notes {
+					c.Output += "note: " + note + "\n"
+				}
 			}
 			if c.Failure != nil {
 				suite.Failures++

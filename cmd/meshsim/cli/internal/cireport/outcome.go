@@ -24,6 +24,7 @@ type Outcome struct {
 	Errors      scenarios.Errors // the reasons why there is no result
 	Failures    scenarios.Errors // the keys of the scenario that were not satisfied
 	Warnings    []run.Notice
+	Notes       []string // why a pass may prove less than it seems to
 	Cases       []Case
 	Took        time.Duration
 }

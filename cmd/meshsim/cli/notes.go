@@ -1,0 +1,41 @@
+package cli
+
+import (
+	"fmt"
+	"strings"
+
+	"meshsim/internal/results/tally"
+	"meshsim/scenarios"
+)
+
+// notesOf says why a run's pass may prove less than it seems to. The summary of a single run has
+// the same facts in their places. Tables of runs and CI reports have only this list.
+func notesOf(s *scenarios.Scenario, r *scenarios.Result) (notes []string) {
+	add := func(applies bool, text string) {
+		if applies && text != "" {
+			notes = append(notes, text)
+		}
+	}
+	for _, e := range r.Expectations {
+		note := joinParts("; ", e.Note, tally.DescribeCutOff(e.CutOffPairs))
+		add(e.Verdict == scenarios.Passed && note != "", fmt.Sprintf("%q: %s", e.Name, note))
+	}
+	add(true, scopeNote(r))
+	add(true, tally.DescribeIdle(tally.IdleFaultsOf(r).Names()))
+	for _, note := range routingNotes(s, r) {
+		add(true, "routing is "+note)
+	}
+	evicted := evictionsOf(&r.Metrics.Trust)
+	add(evicted != "", "nodes evicted "+evicted)
+	add(true, whitewashingNote(r))
+	add(true, strings.Join(tiesNote(s), " "))
+	return notes
+}
+
+// notesIn returns the lines that a function prints for people, whatever the flags, as notes for a CI report.
+func notesIn(print func(*printer)) (notes []string) {
+	for _, line := range new(printer).capture(print) {
+		notes = append(notes, strings.Join(strings.Fields(string(line)), " "))
+	}
+	return notes
+}

@@ -1,0 +1,66 @@
+package nemesis
+
+import (
+	"slices"
+
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+)
+
+// Obstacle says why the generator can't produce a kind of fault for its mesh, however often it draws.
+// It returns "" if it knows no such reason.
+func (g *Generator) Obstacle(name string) string {
+	k := kinds[slices.IndexFunc(kinds, func(k kind) bool { return k.name == name })]
+	hasTarget := func(test func(sim.NodeID) bool) bool { return slices.ContainsFunc(g.targets, test) }
+	mayBeHit := func(n sim.NodeID) bool { return g.mayCrash(n) && (!k.needsHosts || g.isHost(n)) }
+	isCrash := slices.ContainsFunc(g.crashes, func(k kind) bool { return k.name == name }) || name == permanentCrash
+	switch {
+	case k.needsHosts && !slices.ContainsFunc(g.mesh.Primary(), g.isHost):
+		return "it needs a host program, and no node has one"
+	case len(g.targets) == 0:
+		return "fuzz.spare covers every node"
+	case k.needsHosts && !hasTarget(g.isHost):
+		return "fuzz.spare covers every host"
+	case isCrash && !hasTarget(mayBeHit):
+		return "only clients could crash, and fuzz.crash_clients is false"
+	case k.needsDisks && !hasTarget(func(n sim.NodeID) bool { return g.mayCrash(n) && g.hasDisk(g.mesh.Nodes[n].ID) }):
+		return "every private disk belongs to a client or to a node in fuzz.spare"
+	case name == permanentCut:
+		return g.cutObstacle()
+	case k.onLink != nil:
+		return g.linkObstacle(k)
+	case len(g.mesh.Primary()) < 2 && (k.is(schema.Partition{}) || k.is(schema.Partition{OneWay: true})):
+		return "the mesh has only one node"
+	}
+	return ""
+}
+
+func (g *Generator) linkObstacle(k kind) string {
+	pairs := g.targetPairs()
+	isWired := func(p topology.LinkPair) bool { return !g.mesh.Link(p.From, p.To).Radio }
+	switch {
+	case len(g.pairs) == 0:
+		return "the mesh has no link"
+	case len(pairs) == 0:
+		return "every link has an end in fuzz.spare"
+	case k.needsWires && !slices.ContainsFunc(pairs, isWired):
+		return "it needs a wired link, and all links outside fuzz.spare are radio links"
+	}
+	return ""
+}
+
+// cutObstacle says why cuttable finds no link in the generator's scenario, or returns "".
+func (g *Generator) cutObstacle() string {
+	switch obstacle := g.linkObstacle(kind{}); {
+	case obstacle != "":
+		return obstacle
+	case linksChange(g.base):
+		return "with mobility or a contact plan, no link is certain to have a detour"
+	case g.builtInRouting().OneHop:
+		return "routing.strategy sends over one hop only, so it can't use a detour"
+	case len(g.cuttable(g.base)) == 0:
+		return "no link outside fuzz.spare has a reliable two-way detour"
+	}
+	return ""
+}
