@@ -1,0 +1,46 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"meshsim/internal/results/tally"
+	"meshsim/scenarios/run"
+)
+
+// meshviewerFields are the standard fields of a node in meshviewer.json that don't affect a simulation.
+var meshviewerFields = strings.Fields(`addresses autoupdater clients clients_other clients_owe clients_owe24 clients_owe5
+	clients_wifi24 clients_wifi5 contact custom_fields domain firmware firstseen gateway gateway6 gateway_nexthop gateway_tq
+	is_gateway is_online lastseen loadavg memory_usage model nproc owner rootfs_usage site_code uptime vpn`)
+
+// meshviewerField returns the standard field that a warning calls unknown, or "".
+func meshviewerField(w run.Notice) string {
+	rest, isUnknown := strings.CutSuffix(tally.NameOf(w), ":unknown_for_nodes")
+	if field := rest[strings.LastIndex(rest, ":")+1:]; isUnknown && slices.Contains(meshviewerFields, field) {
+		return field
+	}
+	return ""
+}
+
+// foldMeshviewerFields prints one line for the standard fields among a warning's parts, and returns the other parts.
+// Any other attribute keeps its line, since it may be a misspelling.
+func (a *app) foldMeshviewerFields(parts []run.Notice) (others []run.Notice) {
+	const minFields, examples = 4, 3 // a file of another kind may have an owner or a model too
+	var fields []string
+	for _, part := range parts {
+		if field := meshviewerField(part); field != "" {
+			fields = append(fields, field)
+		} else {
+			others = append(others, part)
+		}
+	}
+	if len(fields) < minFields {
+		return parts
+	}
+	line := parts[0]
+	line.Text = fmt.Sprintf("ignored %d standard node attributes of meshviewer: %s, … (-v lists them, with their names for allow_warnings)",
+		len(fields), strings.Join(fields[:examples], ", "))
+	a.stderrLine("%s", line.Problem())
+	return others
+}
