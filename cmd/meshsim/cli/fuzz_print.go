@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/campaignview"
@@ -30,7 +29,7 @@ func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Repor
 			console.Plural(int64(r.Runs), unit), r.Seed, human.Count(int64(r.Failed)), formatFuzzRate(r.PerSecond, unit))))
 	for _, f := range r.Signatures {
 		p.Line("  %s: %s, first with seed %d", f.Title(), p.Wording(fmt.Sprintf("%d times", f.Count), console.Plural(int64(f.Count), unit)), f.Seeds[0])
-		a.reportFailure(p, s, r, &f, command)
+		a.reportFailure(p, s, &f, command)
 	}
 	if s == nil {
 		a.reportCoverage(p, r)
@@ -38,6 +37,11 @@ func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Repor
 	if !a.quiet {
 		a.reportScope(p, c, r, a.verbose)
 		a.summarizeWarnings(p, r.AllWarnings)
+		for _, w := range adviceOf(s, r) {
+			if a.shows(w) {
+				p.Row("warning", "%s", tally.Named(w).Text)
+			}
+		}
 	}
 	return p.Err
 }
@@ -91,7 +95,7 @@ func answerTo(f *campaign.Failure) []string {
 }
 
 // reportFailure says what failed, after which faults, how to fix it, and how to check that.
-func (a *app) reportFailure(p *printer, s *scenarios.Scenario, r *campaign.Report, f *campaign.Failure, command string) {
+func (a *app) reportFailure(p *printer, s *scenarios.Scenario, f *campaign.Failure, command string) {
 	a.reportAttack(p, s, f)
 	if !a.quiet {
 		var fix string
@@ -109,9 +113,8 @@ func (a *app) reportFailure(p *printer, s *scenarios.Scenario, r *campaign.Repor
 			p.Line("    check: %s %s", command, fix)
 		}
 		for _, hint := range f.Hints {
-			listedBelow := r.Faults != nil && slices.Contains(r.Faults.Advice, hint)
 			isDetail := hint == f.Recovery && fix != "" && !a.verbose
-			if !listedBelow && !isDetail {
+			if !isDetail {
 				p.Line("    %s", hint)
 			}
 		}

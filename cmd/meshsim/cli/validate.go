@@ -47,6 +47,8 @@ type validity struct {
 	OK       bool                `json:"ok"`
 	Errors   scenarios.Errors    `json:"errors"`
 	Warnings []scenarios.Problem `json:"warnings"`
+
+	AllWarnings []run.Notice `json:"all_warnings,omitempty"` // with their names, and the allowed ones
 }
 
 func (a *app) validate(name string) error {
@@ -90,6 +92,7 @@ func (a *app) validated(name string) (o *fileOutcome, s *scenarios.Scenario) {
 			v.Warnings = append(v.Warnings, w.Problem())
 		}
 	}
+	v.AllWarnings = o.warnings
 	if n := len(v.Warnings); n > 0 {
 		o.note = console.Plural(int64(n), "warning")
 	}

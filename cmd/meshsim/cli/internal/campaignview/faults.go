@@ -23,7 +23,7 @@ func Faults(p *console.Printer, r *campaign.Report, named []string, verbose bool
 	} else if r.Failed == 0 {
 		lines = append(postponed(f.Judged), untestedAmong(named, f)...)
 	}
-	for _, line := range append(lines, f.Advice...) {
+	for _, line := range lines {
 		p.Line("  %s", line)
 	}
 	if verbose || r.Failed == 0 {
