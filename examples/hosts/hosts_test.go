@@ -23,7 +23,7 @@ func TestRunsAreIdentical(t *testing.T) {
 	}
 }
 
-// Without faults, the workloads of docs/bugs.md must pass, or a search would fail for the wrong reason.
+// Without faults, the workloads of examples/hosts/README.md must pass, or a search would fail for the wrong reason.
 // serf is left out, since its workload can meet the bug "leaving" without any fault.
 func TestWorkloadsPassWithoutFaults(t *testing.T) {
 	for _, name := range []string{"bbolt", "grpc", "http2", "mdns", "memberlist", "quic", "yggdrasil"} {

@@ -4,7 +4,7 @@
 //	go run . fuzz raft.toml --faults --set node_defaults.params.mistake=forget_vote
 //
 // replica.go drives raft, disk.go persists its state, client.go generates the load, and
-// checks.go has the invariants. See docs/howto-protocol.md.
+// checks.go has the invariants. See README.md.
 package main
 
 import (

@@ -24,7 +24,7 @@ import (
 var codePages = []string{"docs/dev/architecture.md", "docs/dev/extending.md"}
 
 var (
-	handWritten = regexp.MustCompile(`^(README|CONTRIBUTING|mesh-execution-plan|docs/.*)\.md$`)
+	handWritten = regexp.MustCompile(`^(README|CONTRIBUTING|mesh-execution-plan|docs/.*|examples/.*/README)\.md$`)
 	codeBlock   = regexp.MustCompile("(?ms)^ *```.*?^ *```$")
 	codeSpan    = regexp.MustCompile("`([^`]+)`")
 	nameInFile  = regexp.MustCompile("`(\\w+)`\\s+(?:in\\s+|\\()`([\\w/]+\\.go)`")

@@ -53,7 +53,7 @@ func TestDocs(t *testing.T) {
 }
 
 func handWrittenPages(t *testing.T) (pages []string) {
-	for _, pattern := range []string{"README.md", "docs/*.md", "docs/spec/*.md", "docs/dev/*.md"} {
+	for _, pattern := range []string{"README.md", "docs/*.md", "docs/spec/*.md", "docs/dev/*.md", "examples/*/README.md"} {
 		matches, err := filepath.Glob(repository + pattern)
 		require.NoError(t, err)
 		pages = append(pages, matches...)

@@ -16,6 +16,7 @@ import (
 var recommendingFiles = []string{
 	"README.md",
 	"docs/*.md",
+	"examples/*/README.md",
 	"cmd/meshsim/cli/starters/*.toml",
 	"scenarios/internal/load/starter.toml",
 	"scenarios/library/turncoat.toml",

@@ -1,5 +1,5 @@
 // Command hunt has a workload and properties for hashicorp/raft, with which generated faults find the
-// bugs of docs/bugs.md:
+// bugs of examples/hosts/README.md:
 //
 //	meshsim go run . fuzz transfer.toml --faults --fail-fast
 package main
