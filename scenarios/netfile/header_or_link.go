@@ -18,6 +18,8 @@ type headerEvidence struct {
 	linkRecurs  bool // another row has the same link, so this one isn't needed
 	followsLink bool // a row above it has a node that it or a later row names
 
+	hasRowsBelow bool
+
 	hasValue bool // another of its cells is a number, or recurs in its column
 	hasTitle bool // another of its cells is a word above numbers
 }
@@ -36,6 +38,7 @@ func (t *Table) headerEvidence() (e headerEvidence) {
 		if t.Repeats(row) {
 			continue
 		}
+		e.hasRowsBelow = e.hasRowsBelow || row.Line >= t.from
 		e.endRecurs = e.endRecurs || inHeader(source) || inHeader(target)
 		e.stemRecurs = e.stemRecurs || stem(source) == stem(a) || stem(target) == stem(a)
 		e.linkRecurs = e.linkRecurs || source == a && target == b
@@ -147,7 +150,8 @@ func (t *Table) isLinkBelowHeader(rules *Rules) bool {
 	}
 	e := t.headerEvidence()
 	isSeries := stem(t.Header[t.Places[0]]) == stem(t.Header[t.Places[1]])
-	return !e.hasTitle && (isSeries || e.endRecurs)
+	fitsTheRest := e.stemRecurs || !e.hasRowsBelow
+	return !e.hasTitle && (e.endRecurs || isSeries && fitsTheRest)
 }
 
 // withHeaderAsLink returns the table without a header. Its ends stay in their columns.

@@ -19,12 +19,14 @@ func TestQualitiesUpTo255(t *testing.T) {
 		{"beyond the scale", DOT, "digraph { x -> y [tq=204]; y -> z [tq=999] }", "x>y 200000000ppb, y>z", "allowed: 0 to 255"},
 		{"percentages", DOT, "digraph { x -> y [tq=100]; y -> z [tq=90] }", "x>y 0ppb, y>z 100000000ppb", "percentages"},
 		{"a slip among fractions", DOT, "digraph { x -> y [tq=0.9]; y -> z [tq=120] }", "x>y 100000000ppb, y>z", "out of range"},
+		{"a slip among percentages", DOT, "digraph { x -> y [tq=90]; y -> z [tq=101] }", "x>y 100000000ppb, y>z", "out of range"},
 		{"a slip among ratios", DOT, "digraph { x -> y [pdr=90]; y -> z [pdr=120] }", "x>y 100000000ppb, y>z", "out of range"},
 	})
 	const ratios = "source,target,pdr" + rows + "z,w,255\n"
 	_, problems := parseAssuming(ratios)
 	assert.Contains(t, problems, "--assume pdr=tq")
-	links, _ := parseAssuming(ratios, "pdr=tq")
+	links, problems := parseAssuming(ratios, "pdr=tq")
+	assert.NotContains(t, problems, "assuming", "the user has said so")
 	assert.Equal(t, scaled+", "+both("z", "w", "0ppb"), links)
 	links, _ = parseAssuming("source,target,tq"+rows, "tq=percent")
 	assert.Equal(t, both("x", "y", "")+", "+both("y", "z", "490000000ppb"), links)
@@ -41,6 +43,7 @@ func TestAssumedAndSNMPStatuses(t *testing.T) {
 		{"down", "down=up", link, ""},
 		{"active", "active=down", "", ""},
 		{"2.0", "2=down", "", ""},
+		{"-disabled", "", "", "switched off"},
 		{"-1", "1=down", link, "neither"},
 		{"✓", "✗=down", link, "neither"},
 		{"dormant(5)", "dormant=down", "", ""},
@@ -88,6 +91,7 @@ func TestKnownHeaderAboveNamesOfEnds(t *testing.T) {
 	checkReadings(t, []reading{
 		{"nodes", CSV, "Node A,Node B\nnode1,node2\nnode2,node3\n", both("node1", "node2", "") + ", " + both("node2", "node3", ""), ""},
 		{"sites", CSV, "Sender,Receiver\nsiteA,siteB\n", both("siteA", "siteB", ""), ""},
+		{"a series as a second header row", CSV, "From Site,To Site\nSite A,Site B\nx,y\n", both("x", "y", ""), "the header is on line 2"},
 		{"two header rows", CSV, "Site A,Site B\nsource,target\nx,y\n", both("x", "y", ""), "the header is on line 2"},
 	})
 }

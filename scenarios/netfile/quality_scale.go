@@ -17,6 +17,7 @@ type qualityCounts struct {
 	all, fractions int // fractions are strictly between 0 and 1
 	above100       bareNumbers
 	above255       int
+	farAbove100    bool   // some value is more than a rounding error or a slip of the last digit
 	column         string // of the first value above 100
 }
 
@@ -31,6 +32,7 @@ func (c *qualityCounts) add(n int64, column string, at Problem) {
 			c.column = strings.Clone(column)
 		}
 	}
+	c.farAbove100 = c.farAbove100 || n >= 110*one && n <= maxTQ*one
 	if n > maxTQ*one {
 		c.above255++
 	}
@@ -41,7 +43,8 @@ func (c *qualityCounts) isCommon(count int) bool { return count > 1 && 4*count >
 
 // runsTo255 reports whether the values fit that scale, and no smaller one.
 func (c *qualityCounts) runsTo255() bool {
-	return c.above100.count > c.above255 && c.fractions == 0 && !c.isCommon(c.above255)
+	exceedsPercentages := c.farAbove100 || c.isCommon(c.above100.count-c.above255)
+	return exceedsPercentages && c.fractions == 0 && !c.isCommon(c.above255)
 }
 
 // namesTQ reports whether an attribute has the name of a quality that may run to 255, unlike a delivery ratio.
@@ -81,7 +84,7 @@ func (b *builder) bareQuality(a attribute, n int64) (v values, ok bool) {
 // settleScale names the guess of a scale up to 255, and refuses columns that are neither on that scale nor percentages.
 func (b *builder) settleScale() {
 	r := &b.readings
-	if b.scalesTQ {
+	if isStated := b.rules.Assume.names[spelled(r.tq.column)] != ""; b.scalesTQ && !isStated {
 		b.assumed(r.tq.above100, bareTQ)
 	}
 	for _, c := range []*qualityCounts{&r.tq, &r.ratios} {

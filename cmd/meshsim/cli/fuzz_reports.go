@@ -126,7 +126,7 @@ func omittedCases(r *campaign.Report) []cireport.Case {
 
 // completeOutcome adds a campaign's notes, files and warnings, judges the warnings, and sets the JSON document.
 // lowered and changed are the texts of the warnings that arose before it began, or "".
-func (a *app) completeOutcome(o *fileOutcome, c *campaign.Campaign, r *campaign.Report, lowered, changed string) {
+func (a *app) completeOutcome(o *fileOutcome, c *campaign.Campaign, r *campaign.Report, f fuzzFlags, lowered, changed string) {
 	o.cases = append(o.cases, omittedCases(r)...)
 	o.notes = notesIn(func(p *printer) { a.reportScope(p, c, r, false) })
 	for _, found := range r.Signatures {
@@ -144,7 +144,7 @@ func (a *app) completeOutcome(o *fileOutcome, c *campaign.Campaign, r *campaign.
 		aboutScenario = append(aboutScenario, w.Problem().String())
 	}
 	own = append(own, adviceOf(c.Scenario, r)...)
-	own.add(c.Scenario, "ties", a.warnAboutFuzzedTies(c))
+	own.add(c.Scenario, "ties", a.warnAboutFuzzedTies(c, f.reports != reportFlags{}))
 	own.add(c.Scenario, changedRun, changed)
 	o.warnings.addCounted(r.AllWarnings)
 	o.warnings = append(o.warnings, own...)

@@ -42,10 +42,12 @@ expect = [{ at_end = "traffic.sent > 0" }]
 allow_warnings = ["undelivered", "lockstep"]
 `
 	const line, ring = "topology = { kind = 'line', nodes = 3 }\n", "topology = { kind = 'ring', nodes = 3 }\n"
+	const random = `seed = 3
+topology = { kind = "field", nodes = 4, area = ["100m", "100m"], range = "60m" }`
 	const moving = `topology = { kind = "field", nodes = 3, area = ["10m", "10m"], range = "100m" }
 mobility = [{ kind = "random_waypoint", speed = "1m/s" }]`
 	for _, c := range []struct{ text, kind, reason string }{
-		{line, "permanent_cut", "no link outside fuzz.spare has a reliable two-way detour"},
+		{line, "permanent_cut", "no link has a reliable two-way detour"},
 		{moving, "permanent_cut", "with mobility or a contact plan"},
 		{ring + "routing.strategy = 'direct'", "permanent_cut", "one hop only"},
 		{line + "radio.preset = 'wifi'", "hold", "it needs a wired link"},
@@ -53,6 +55,7 @@ mobility = [{ kind = "random_waypoint", speed = "1m/s" }]`
 		{line, "stall", "it needs a host program"},
 		{line, "crash", ""}, // crash_kill needs hosts, but the group has other kinds
 		{ring, "permanent_cut", ""},
+		{random, "permanent_cut", ""},                       // this seed's mesh has no detour, but others do
 		{line, "duplicate,hold,clock_jump,oneway_link", ""}, // one seed misses some of these
 	} {
 		t.Run(c.kind+" "+c.reason, func(t *testing.T) {

@@ -10,10 +10,10 @@ import (
 )
 
 // warnAboutTies makes a few extra runs of an ordered scenario with random ties, and warns if they
-// end differently. With -q nobody would see the warning, so there are no such runs unless it
-// would change the exit status. It returns the warning, or "".
-func (a *app) warnAboutTies(s *scenarios.Scenario, r *sweep.Results, workers int, stop func() bool) string {
-	if a.quiet && !a.denyWarnings {
+// end differently. It returns the warning, or "". With -q there are no such runs, unless the warning would change
+// the exit status or appear elsewhere: in JSON or, if isKept, in a file.
+func (a *app) warnAboutTies(s *scenarios.Scenario, r *sweep.Results, workers int, stop func() bool, isKept bool) string {
+	if isWanted := a.denyWarnings || a.json || isKept; a.quiet && !isWanted {
 		return ""
 	}
 	warning := r.CheckTies(workers, stop)
@@ -25,7 +25,7 @@ func (a *app) warnAboutTies(s *scenarios.Scenario, r *sweep.Results, workers int
 
 // warnAboutFuzzedTies is warnAboutTies for the scenario of a campaign. A failure file is fuzzed to
 // repeat one run, and gets no further ones.
-func (a *app) warnAboutFuzzedTies(c *campaign.Campaign) string {
+func (a *app) warnAboutFuzzedTies(c *campaign.Campaign, isKept bool) string {
 	if c.Scenario == nil || c.Scenario.Record != nil || c.Shard.Index > 0 {
 		return ""
 	}
@@ -36,7 +36,8 @@ func (a *app) warnAboutFuzzedTies(c *campaign.Campaign) string {
 		return ""
 	}
 	started := time.Now()
-	return a.warnAboutTies(s, plan.Collect(nil), c.Workers, func() bool { return c.Stop() || c.Time > 0 && time.Since(started) > c.Time/4 })
+	stop := func() bool { return c.Stop() || c.Time > 0 && time.Since(started) > c.Time/4 }
+	return a.warnAboutTies(s, plan.Collect(nil), c.Workers, stop, isKept)
 }
 
 // tiesNote tells the reader of a single run that it may favour or hinder adversaries by their names.

@@ -47,10 +47,9 @@ func TestRunsWithRandomTiesLeaveNoTrace(t *testing.T) {
 		return meshsim(append([]string{"sweep", "biased.toml", "--seeds", "1..4", "--workers", "1"}, more...)...)
 	}
 	assert.Contains(t, sweep("--out", "checked", "--vary", "link.latency=1ms,2ms").stderr, "with link.latency = 1ms")
-	sweep("--out", "unchecked", "--vary", "link.latency=1ms,2ms", "-q")
-	for _, name := range []string{"runs.jsonl", "runs.csv", "summary.csv", "plan.json"} {
-		assert.Equal(t, read(t, "unchecked/"+name), read(t, "checked/"+name), name)
-	}
+	assert.Equal(t, 8, strings.Count(read(t, "checked/runs.jsonl"), `"seed":`), "four seeds at two points")
+	assert.Equal(t, 1+8, strings.Count(read(t, "checked/runs.csv"), "\n"))
+	assert.NotContains(t, read(t, "checked/runs.csv"), "failed")
 	assert.NotEmpty(t, sweep("--out", "part-0", "--shard", "0/2").stderr)
 	assert.Empty(t, sweep("--out", "part-1", "--shard", "1/2").stderr)
 	assert.Empty(t, sweep("--out", "both", "--vary", "ties=ordered,random").stderr)
@@ -67,4 +66,13 @@ func TestSingleRunNotesThatNamesDecideTies(t *testing.T) {
 		assert.NotContains(t, got.stdout+got.stderr, note, line)
 		assert.NotEqual(t, exitBadInput, got.status, line)
 	}
+}
+
+func TestQuietShardsKeepTheWarningAboutTies(t *testing.T) {
+	scenario(t, "biased.toml", diamond+blackhole)
+	for _, part := range []string{"0", "1"} {
+		meshsim("sweep", "biased.toml", "--runs=2", "-q", "--shard="+part+"/2", "--out="+part)
+	}
+	assert.Contains(t, meshsim("sweep", "merge", "0", "1", "--out=all", "--deny-warnings").stderr, `rejects "ties"`)
+	assert.Contains(t, meshsim("run", "biased.toml", "--runs=2", "-q", "--json").stdout, `"kind":"ties"`)
 }

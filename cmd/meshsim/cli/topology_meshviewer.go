@@ -26,7 +26,7 @@ func meshviewerField(w run.Notice) string {
 // foldMeshviewerFields prints one line for the standard fields among a warning's parts, and returns the other parts.
 // Any other attribute keeps its line, since it may be a misspelling.
 func (a *app) foldMeshviewerFields(parts []run.Notice) (others []run.Notice) {
-	const minFields, examples = 4, 3 // a file of another kind may have an owner or a model too
+	const minFields, examples = 4, 3 // other JSON may have an owner or a model too
 	var fields []string
 	for _, part := range parts {
 		if field := meshviewerField(part); field != "" {
@@ -35,7 +35,7 @@ func (a *app) foldMeshviewerFields(parts []run.Notice) (others []run.Notice) {
 			others = append(others, part)
 		}
 	}
-	if len(fields) < minFields {
+	if len(fields) < minFields || ending(parts[0].File) != ".json" {
 		return parts
 	}
 	line := parts[0]

@@ -105,7 +105,12 @@ func lintsOfOtherCommands(s *scenarios.Scenario, plan *sweep.Plan, known []run.N
 	raw := (*schema.Scenario)(s)
 	lints := run.NoticesOf(raw, validate.FaultModelWarnings(raw))
 	if plan != nil {
-		lints = append(lints, plan.PointLints(known)...)
+		for _, w := range plan.PointLints(known) {
+			if w.Source == run.FromScenario { // a point is an edited copy, which has no places of its own
+				w.File, w.Line = raw.NewReport().Place("sweep.vary")
+			}
+			lints = append(lints, w)
+		}
 	}
 	return lints
 }

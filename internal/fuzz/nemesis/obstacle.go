@@ -8,8 +8,7 @@ import (
 	"meshsim/sim"
 )
 
-// Obstacle says why the generator can't produce a kind of fault for its mesh, however often it draws.
-// It returns "" if it knows no such reason.
+// Obstacle says why no seed can have a kind of fault. It returns "" if it knows no such reason.
 func (g *Generator) Obstacle(name string) string {
 	k := kinds[slices.IndexFunc(kinds, func(k kind) bool { return k.name == name })]
 	hasTarget := func(test func(sim.NodeID) bool) bool { return slices.ContainsFunc(g.targets, test) }
@@ -40,12 +39,13 @@ func (g *Generator) linkObstacle(k kind) string {
 	pairs := g.targetPairs()
 	isWired := func(p topology.LinkPair) bool { return !g.mesh.Link(p.From, p.To).Radio }
 	switch {
+	case len(pairs) == 0 && g.linksVary():
 	case len(g.pairs) == 0:
 		return "the mesh has no link"
 	case len(pairs) == 0:
 		return "every link has an end in fuzz.spare"
 	case k.needsWires && !slices.ContainsFunc(pairs, isWired):
-		return "it needs a wired link, and all links outside fuzz.spare are radio links"
+		return "it needs a wired link, and there are only radio links" + g.outsideSpare()
 	}
 	return ""
 }
@@ -59,8 +59,28 @@ func (g *Generator) cutObstacle() string {
 		return "with mobility or a contact plan, no link is certain to have a detour"
 	case g.builtInRouting().OneHop:
 		return "routing.strategy sends over one hop only, so it can't use a detour"
-	case len(g.cuttable(g.base)) == 0:
-		return "no link outside fuzz.spare has a reliable two-way detour"
+	case len(g.cuttable(g.base)) == 0 && !g.linksVary():
+		return "no link" + g.outsideSpare() + " has a reliable two-way detour"
 	}
 	return ""
+}
+
+// linksVary reports whether other seeds have other links, so that the shape of this mesh says nothing about theirs.
+func (g *Generator) linksVary() bool {
+	const samples = 8 // the links of a tiny mesh may often be the same by chance
+	sameEnds := func(a, b topology.LinkPair) bool { return a.Ends == b.Ends }
+	for i := range sim.Seed(samples) {
+		other, err := g.scenario.WithSeed(g.scenario.Seed + 1 + i).Mesh()
+		if err != nil || !slices.EqualFunc(other.Pairs(), g.pairs, sameEnds) {
+			return true
+		}
+	}
+	return false
+}
+
+func (g *Generator) outsideSpare() string {
+	if len(g.spare) == 0 {
+		return ""
+	}
+	return " outside fuzz.spare"
 }

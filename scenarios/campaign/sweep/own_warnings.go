@@ -17,7 +17,7 @@ import (
 
 // ownWarningsName is the file of the warnings about a sweep as a whole. They aren't stored with
 // its runs, which another sweep may reuse.
-const ownWarningsName = "warnings.json"
+const ownWarningsName = "plan-warnings.json"
 
 // PointLints returns the lints of the plan's points, each kind once. It omits the kinds that are known already.
 func (p *Plan) PointLints(known []run.Notice) (all []run.Notice) {

@@ -35,7 +35,8 @@ var (
 
 var (
 	numberedStatus = regexp.MustCompile(`^(?:integer:)?((.+)\(\d+\))$`) // as SNMP tools print it
-	wholeStatus    = regexp.MustCompile(`^-?\d+\.0+$`)                  // as pandas writes a code
+	negativeCode   = regexp.MustCompile(`^-\d+$`)
+	wholeStatus    = regexp.MustCompile(`^-?\d+\.0+$`) // as pandas writes a code
 )
 
 // statusKey returns a status in lower case, without the spaces and marks between its words.
@@ -45,9 +46,12 @@ func statusKey(status string) string {
 		status, _, _ = strings.Cut(status, ".")
 	}
 	var key strings.Builder
-	for i, r := range status {
+	if negativeCode.MatchString(status) { // -1 is not 1
+		return status
+	}
+	for _, r := range status {
 		isMark := unicode.IsSpace(r) || r == '-' || r == '_'
-		if !isMark || i == 0 { // -1 is not 1
+		if !isMark {
 			key.WriteRune(unicode.ToLower(r))
 		}
 	}
