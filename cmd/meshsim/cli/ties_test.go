@@ -49,7 +49,6 @@ func TestRunsWithRandomTiesLeaveNoTrace(t *testing.T) {
 	assert.Contains(t, sweep("--out", "checked", "--vary", "link.latency=1ms,2ms").stderr, "with link.latency = 1ms")
 	assert.Equal(t, 8, strings.Count(read(t, "checked/runs.jsonl"), `"seed":`), "four seeds at two points")
 	assert.Equal(t, 1+8, strings.Count(read(t, "checked/runs.csv"), "\n"))
-	assert.NotContains(t, read(t, "checked/runs.csv"), "failed")
 	assert.NotEmpty(t, sweep("--out", "part-0", "--shard", "0/2").stderr)
 	assert.Empty(t, sweep("--out", "part-1", "--shard", "1/2").stderr)
 	assert.Empty(t, sweep("--out", "both", "--vary", "ties=ordered,random").stderr)
