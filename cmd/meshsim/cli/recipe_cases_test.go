@@ -287,13 +287,15 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`traffic=[{from="church",to="school",rate="500/s",size=1400,start="50s",stop="53s"}]`},
 			diesAt: 60 * time.Second,
 		},
-	},
-	"docs/howto-network.md": {
 		"back in time": {
-			with:   `routing.dead_interval=4s fault[0].groups=[["office"],["tower"]]`,
-			dead:   `fault=[{kind="isolate",nodes="*",at="0s"}]`,
+			with:   `routing.dead_interval=5s`,
 			breaks: []string{`routing.dead_interval=10s`},
 		},
+		"routes": {
+			breaks: []string{`routing.max_hops=4`, `routing.dead_interval=70s`},
+		},
+	},
+	"docs/howto-network.md": {
 		"failover": {
 			with:   `fault=[{name="failure",kind="crash",nodes="farm",at="20s"}]`,
 			dead:   `fault=[{name="failure",kind="isolate",nodes="*",at="0s"}]`,
@@ -317,6 +319,11 @@ var recipeCases = map[string]map[string]recipeCase{
 			with:   `topology.range=20km`,
 			breaks: []string{`topology.range=3km`},
 			diesAt: 50 * time.Minute,
+		},
+		"every sensor is heard": {
+			with:   `seed=2`,
+			breaks: []string{`traffic[0].phase=aligned`, `fault=[{kind="isolate",nodes="camp",at="1h"}]`},
+			diesAt: 9 * time.Hour,
 		},
 	},
 	"docs/howto-trust.md": {
