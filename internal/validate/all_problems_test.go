@@ -77,7 +77,7 @@ at_end = "true"
 [[expect]]
 at_end = "fault('split').active"
 `, `x.toml:7: links[0].between[1] = "q": is not a node
-x.toml:10: traffic[0].to = "x9": is not a node
+x.toml:10: traffic[0].to = "x9": is not a node; allowed: ids, "honest", "adversaries", "random", "each", "*" (a broadcast)
 x.toml:14: fault[0].links[1] = "n0-x9": names the unknown node "x9"
 x.toml:16: expect[0].at_end = "traffic.dleivered > 0": column N: unknown name traffic.dleivered (did you mean traffic.delivered?)
 x.toml:20: expect[1].at_end = "true": can't be combined with always; allowed: exactly one of always eventually stays within settles at_end

@@ -378,11 +378,28 @@ func checkTarget(m *topology.Mesh, r *schema.Report, path string, t *schema.Traf
 		r.Add(path, t.To, "requires at least two nodes")
 		return
 	}
+	known := len(r.Problems)
 	m.CheckIDs(r, path, t.To.IDs)
+	if len(t.To.IDs) == 1 && len(r.Problems) > known { // a single unknown name may be a guess at a keyword
+		r.Problems[known].Message += "; allowed: " + allowedTargets(t)
+	}
 	m.CheckNotEmpty(r, path, t.To.IDs)
 	if to := m.Named(t.To.IDs); len(t.To.IDs) == 1 && len(t.From.IDs) == 1 && len(to) == 1 && slices.Equal(to, m.Named(t.From.IDs)) {
 		r.Add(path, t.To, "is the source itself")
 	}
+}
+
+// allowedTargets lists the values of a traffic entry's key to.
+func allowedTargets(t *schema.Traffic) string {
+	const unicast = `ids, "honest", "adversaries", "random", "each"`
+	const broadcast = `"*" (a broadcast)`
+	switch t.Kind.(type) {
+	case schema.Reflections:
+		return broadcast
+	case schema.Handshakes, schema.Facts, schema.Claims:
+		return unicast
+	}
+	return unicast + ", " + broadcast
 }
 
 // Warnings returns the warnings of Validate.
