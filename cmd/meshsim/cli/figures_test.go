@@ -73,7 +73,7 @@ func TestChartsHaveRoundTicks(t *testing.T) {
 	for _, text := range []string{">Mean latency (min)<", ">0<", ">20<", ">80<"} {
 		assert.Contains(t, read(t, "out/plots/traffic.latency_ns.mean.svg"), text)
 	}
-	assert.Contains(t, got.stdout, "1\u00a0h\u00a010\u00a0min")
+	assert.Contains(t, got.stdout, "1h10m0s")
 }
 
 // A relay joins two villages only from the site between them.

@@ -41,5 +41,5 @@ func TestScreenRoundsTheTimeOfAFailure(t *testing.T) {
 func TestScreenCountsThePassesOfASweep(t *testing.T) {
 	scenario(t, "s.toml", lateCrash)
 	got := meshsim("sweep", "s.toml", "--runs", "3", "--vary", "fault[0].nodes=n0,n1")
-	assert.Regexp(t, `n0 +3 +3 of 3\b.*\n +n1 +3 +0 of 3\b`, got.stdout, got.stderr)
+	assert.Regexp(t, `n1 +3 +0 of 3\b.*\n +n0 +3 +3 of 3\b`, got.stdout, got.stderr)
 }

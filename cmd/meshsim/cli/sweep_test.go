@@ -240,7 +240,7 @@ func TestSweepOfFlows(t *testing.T) {
 		require.Zero(t, got.status, got.stderr)
 	}
 	got := meshsim("sweep", "merge", "0", "1", "--out", "all")
-	assert.Regexp(t, `traffic.flows.near.latency_ns.max\s.*\n? +30 +200\x{a0}ms \(no variance\)`, got.stdout, got.stderr)
+	assert.Regexp(t, `traffic.flows.near.latency_ns.max\s.*\n? +30 +200ms \(no variance\)`, got.stdout, got.stderr)
 	summary := read(t, "all/summary.csv")
 	assert.Contains(t, summary, "\ntraffic.flows.t1.latency_ns.max,30,400000000,0,")
 	assert.Contains(t, summary, "\nsessions.fairness,0,,", "there are no sessions")

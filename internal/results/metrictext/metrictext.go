@@ -30,6 +30,29 @@ func Format(name string, v float64) string {
 	return fmt.Sprintf("%.4g", v)
 }
 
+// Compact is Format with times in Go's form, such as 1m46.9s, which reads the same for short and long times.
+func Compact(name string, v float64) string {
+	if metricdef.UnitOf(name) != metricdef.Time || !(math.Abs(v) < math.MaxInt64) { // NaN fails the comparison too
+		return Format(name, v)
+	}
+	d, unit := time.Duration(v), time.Nanosecond
+	for unit < time.Second && d.Abs() >= 10000*unit { // four significant digits
+		unit *= 10
+	}
+	return d.Round(unit).String()
+}
+
+// Legend says what the values in a table of runs are. It mentions intervals only if the table has one.
+func Legend(hasMeans, hasIntervals bool) string {
+	switch {
+	case hasIntervals:
+		return "Values are means, with the 95 % confidence interval (CI) in parentheses."
+	case hasMeans:
+		return "Values are means."
+	}
+	return "Each value comes from a single run; other seeds may give other values."
+}
+
 const (
 	namePattern   = `[a-z](?:[\w.]|\('[^()]*'\))*`
 	numberPattern = `\d+(?:\.\d+)?`

@@ -64,7 +64,7 @@ func mergeBaselines(shards []string, out string) (*Results, error) {
 func (r *Results) Baseline() *Results { return r.baseline }
 
 // baselineTable has the columns of pointsTable. It is empty if there is no baseline.
-func (r *Results) baselineTable(cell func(metric, Summary) string) table {
+func (r *Results) baselineTable(cell cellFormat) table {
 	if r.baseline == nil {
 		return table{}
 	}

@@ -53,14 +53,14 @@ func TestCompareByPairs(t *testing.T) {
 		{"few booleans", boolean, times(2, cells{boolean: true}), times(2, cells{boolean: false}), "−100 pp (−100 to +34.87 pp), not significant"},
 		{"many booleans", boolean, times(10, cells{boolean: true}), times(10, cells{boolean: false}), "−100 pp (−100 to −52.06 pp), lower"},
 		{"runs without a value", ratio, times(7, cells{ratio: 0.5}), append(times(6, cells{ratio: 1.}), nil), "+50 pp (no variance), unknown: survivors only"},
-		{"more nodes detect at all", longest, times(6, detection(20, 4, 5)), times(6, detection(30, 9, 0)), "+10\u00a0ms (no variance), unknown: survivors only"},
-		{"faster than a lower bound", longest, times(6, detection(30, 4, 5)), times(6, detection(20, 9, 0)), "−10\u00a0ms (no variance), lower"},
-		{"a lower bound is slower", longest, times(6, detection(20, 9, 0)), times(6, detection(30, 4, 5)), "+10\u00a0ms (no variance), higher"},
-		{"a lower bound is faster", longest, times(6, detection(30, 9, 0)), times(6, detection(20, 4, 5)), "−10\u00a0ms (no variance), unknown: survivors only"},
-		{"faster by losing", latency, arrival(30, 0), arrival(20, 0.5), "−10\u00a0ms (no variance), lower, but with more losses"},
-		{"slower by delivering", roundTrip, arrival(20, 0.5), arrival(30, 0), "+10\u00a0ms (no variance), higher, but with fewer losses"},
-		{"faster and safer", latency, arrival(30, 0.5), arrival(20, 0), "−10\u00a0ms (no variance), lower"},
-		{"mean of survivors", "trust.distrust_ns.mean", times(6, detection(30, 4, 5)), times(6, detection(20, 9, 0)), "−10\u00a0ms (no variance), unknown: survivors only"},
+		{"more nodes detect at all", longest, times(6, detection(20, 4, 5)), times(6, detection(30, 9, 0)), "+10ms (no variance), unknown: survivors only"},
+		{"faster than a lower bound", longest, times(6, detection(30, 4, 5)), times(6, detection(20, 9, 0)), "−10ms (no variance), lower"},
+		{"a lower bound is slower", longest, times(6, detection(20, 9, 0)), times(6, detection(30, 4, 5)), "+10ms (no variance), higher"},
+		{"a lower bound is faster", longest, times(6, detection(30, 9, 0)), times(6, detection(20, 4, 5)), "−10ms (no variance), unknown: survivors only"},
+		{"faster by losing", latency, arrival(30, 0), arrival(20, 0.5), "−10ms (no variance), lower, but with more losses"},
+		{"slower by delivering", roundTrip, arrival(20, 0.5), arrival(30, 0), "+10ms (no variance), higher, but with fewer losses"},
+		{"faster and safer", latency, arrival(30, 0.5), arrival(20, 0), "−10ms (no variance), lower"},
+		{"mean of survivors", "trust.distrust_ns.mean", times(6, detection(30, 4, 5)), times(6, detection(20, 9, 0)), "−10ms (no variance), unknown: survivors only"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := resultsOf(t, c.a, c.b)

@@ -97,7 +97,7 @@ func (s *Sweep) refreshCommands(tasks int) error {
 // Conclusion says what failed, how to repeat it, which of the differences in the headline are significant,
 // and whether passing was too easy.
 func (r *Results) Conclusion(differences []Difference) []string {
-	return slices.Concat(r.failureFindings(), r.changeFindings(differences), r.easyPassFindings())
+	return slices.Concat(r.failedPointFindings(), r.failureFindings(), r.changeFindings(differences), r.easyPassFindings())
 }
 
 // easyPassFindings says why passes may prove less than they seem to.
@@ -146,6 +146,45 @@ func (r *Results) idleFaultFindings() []string {
 		return []string{"In all runs, " + tally.DescribeIdle(names) + "."}
 	}
 	return []string{fmt.Sprintf("At %s, %s.", human.Plural(points, "point", "points"), tally.DescribeIdle(names))}
+}
+
+// maxNamedPoints limits the failed points that a conclusion names by their value of a single key.
+const maxNamedPoints = 10
+
+// failedPointFindings names the failed points if there are several, since failureFindings has only the first.
+func (r *Results) failedPointFindings() []string {
+	failed, keys := r.failedPoints(), r.Plan.Keys
+	if len(failed) < 2 {
+		return nil
+	}
+	if len(failed) == len(r.Points) {
+		return []string{fmt.Sprintf("All %d points failed.", len(failed))}
+	}
+	var names []string
+	for _, i := range failed {
+		names = append(names, pointName(r.Points[i].Values))
+	}
+	subject, limit := keys[0], maxNamedPoints
+	if len(keys) > 1 {
+		subject, limit = "("+strings.Join(keys, ", ")+")", maxNamedPoints/2
+	}
+	line := fmt.Sprintf("%d of %d points failed: %s = %s.", len(failed), len(r.Points), subject, human.List(names, limit))
+	return []string{schema.OneLine(line)}
+}
+
+// pointName names a point in a list: by its value, or by its values in parentheses.
+func pointName(values []any) string {
+	var labels []string
+	for _, v := range values {
+		if list, _ := v.([]any); len(list) == 1 { // brackets and quotes around every node would bury the names
+			v = list[0]
+		}
+		labels = append(labels, valueLabel(v))
+	}
+	if len(labels) == 1 {
+		return labels[0]
+	}
+	return "(" + strings.Join(labels, ", ") + ")"
 }
 
 // failureFindings groups the failed runs by their most serious check.

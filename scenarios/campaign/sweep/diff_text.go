@@ -20,7 +20,10 @@ func (d *FolderDiff) Text(all bool) string {
 		fmt.Fprintf(&text, "  %s\n", line)
 	}
 	if t := d.table(all); len(t.Rows) > 0 {
-		fmt.Fprintf(&text, "\n%s\n  %s\n", t, diffLegend)
+		fmt.Fprintf(&text, "\n%s", t)
+		if t.hasIntervals {
+			fmt.Fprintf(&text, "\n  %s\n", diffLegend)
+		}
 	}
 	if command := d.command(); command != "" {
 		fmt.Fprintf(&text, "\n%s\n  %s\n", commandHeading, command)
@@ -43,7 +46,9 @@ func (d *FolderDiff) Markdown(all bool) string {
 			}
 			text.WriteString("|\n")
 		}
-		fmt.Fprintf(&text, "\n%s\n", escapeMarkdown(diffLegend))
+		if t.hasIntervals {
+			fmt.Fprintf(&text, "\n%s\n", escapeMarkdown(diffLegend))
+		}
 	}
 	if command := d.command(); command != "" {
 		fmt.Fprintf(&text, "\n%s\n\n    %s\n", commandHeading, command) // unlike a fence, indentation can't be ended from inside
@@ -115,6 +120,7 @@ func (d *FolderDiff) table(all bool) table {
 			c.Result = "not judged"
 		}
 		change := withInterval(c.summary, c.metric.formatChange)
+		t.record(c.summary, c.summary.N > 0 && c.summary.hasInterval())
 		if c.Vanished > 0 {
 			change += fmt.Sprintf("; lost its value in %s", human.Plural(int64(c.Vanished), "run", "runs"))
 		}

@@ -25,7 +25,7 @@ func (m metric) format(v float64) string {
 	if m.boolean && !math.IsNaN(v) {
 		return percent(v)
 	}
-	return FormatMetric(m.name, v)
+	return metrictext.Compact(m.name, v)
 }
 
 // formatChange formats a difference of two values, with its sign. That of two ratios is in
@@ -59,7 +59,7 @@ func withInterval(s Summary, format func(float64) string) string {
 	switch {
 	case s.N == 0:
 		return mean
-	case !s.hasInterval() && s.N == 1:
+	case s.isSingle():
 		return mean + " (one value)"
 	case !s.hasInterval():
 		return mean + " " + markConstant
@@ -71,6 +71,9 @@ func withInterval(s Summary, format func(float64) string) string {
 	return mean + " (" + formatRange(format(s.Low), format(s.High)) + end
 }
 
+// isSingle reports whether the mean is just one value, without an interval.
+func (s *Summary) isSingle() bool { return s.N == 1 && !s.hasInterval() }
+
 func formatRange(low, high string) string {
 	if a, b := strings.Fields(low), strings.Fields(high); len(a) == 2 && len(b) == 2 && a[1] == b[1] {
 		low = a[0] // "1 to 2 %" needs the unit once
@@ -81,7 +84,7 @@ func formatRange(low, high string) string {
 // estimate formats a mean with its interval, and with all that limits its meaning. An unreliable interval may
 // include values that no run had, so it gives way to the range of the runs.
 func (m metric) estimate(s Summary) string {
-	if s.hasInterval() && !s.Reliable && !m.boolean {
+	if s.hasInterval() && !s.Reliable {
 		return m.withCaveats(m.format(s.Mean)+" "+markRange+formatRange(m.format(s.Min), m.format(s.Max))+")", s)
 	}
 	return m.interval(s)
@@ -90,12 +93,23 @@ func (m metric) estimate(s Summary) string {
 // interval is estimate for a table that shows the range anyway.
 func (m metric) interval(s Summary) string { return m.withCaveats(withInterval(s, m.format), s) }
 
-// briefEstimate is like estimate, but counts the runs in which a boolean is true, which takes fewer columns.
-func (m metric) briefEstimate(s Summary) string {
-	if !m.boolean || s.N == 0 || s.N < s.Runs { // "2 of 3, 3 of 4 runs" would be confusing
-		return m.estimate(s)
+// cellFormat formats a summary for a table, and reports whether the text has a confidence interval.
+type cellFormat func(metric, Summary) (text string, hasInterval bool)
+
+// cell is estimate for a table that counts the runs, and so need not mark single values.
+func (m metric) cell(s Summary) (text string, hasInterval bool) {
+	if s.isSingle() {
+		return m.withCaveats(m.format(s.Mean), s), false
 	}
-	return m.withCaveats(fmt.Sprintf("%.0f of %d", s.Mean*float64(s.N), s.N), s)
+	return m.estimate(s), s.hasInterval() && s.Reliable
+}
+
+// briefCell is like cell, but counts the runs in which a boolean is true, which takes fewer columns.
+func (m metric) briefCell(s Summary) (text string, hasInterval bool) {
+	if !m.boolean || s.N == 0 || s.N < s.Runs { // "2 of 3, 3 of 4 runs" would be confusing
+		return m.cell(s)
+	}
+	return m.withCaveats(fmt.Sprintf("%.0f of %d", s.Mean*float64(s.N), s.N), s), false
 }
 
 // withCaveats adds all that limits the meaning of a summary to its text.
@@ -118,13 +132,13 @@ func (m metric) withCaveats(text string, s Summary) string {
 	return text
 }
 
-// legend explains the intervals, and the marks that occur in the tables.
+// legend explains the values in its first line, and then the marks that occur in the tables.
 func legend(tables ...table) []string {
-	lines := []string{"Values are means, with the 95 % confidence interval (CI) in parentheses."}
-	seeds := 0
+	seeds, hasMeans, hasIntervals := 0, false, false
 	for _, t := range tables {
-		seeds = max(seeds, t.seeds)
+		seeds, hasMeans, hasIntervals = max(seeds, t.seeds), hasMeans || t.hasMeans, hasIntervals || t.hasIntervals
 	}
+	lines := []string{metrictext.Legend(hasMeans, hasIntervals)}
 	needed := "more"
 	if seeds > 0 {
 		needed = "about " + human.Count(int64(seeds))

@@ -72,10 +72,10 @@ func TestEstimates(t *testing.T) {
 		{count, each(count, int64(0), int64(0), int64(3)), "1 (0 to 5.303)*"},
 		{count, []cells{{count: int64(0), "verdict": scenarios.Vacuous}, {count: int64(2)}}, "1 (0 to 13.71)*, 1 vacuous (2 without them)"},
 		{"trust.converged", slices.Repeat(each("trust.converged", true), 10), "100 % (72.25 to 100 %)"},
-		{"trust.distrust_ns.max", censored, "≥ 10\u00a0ms (no variance), 1 censored"},
-		{"trust.distrust_ns.mean", censored, "10\u00a0ms (no variance), 1 censored"},
-		{"trust.distrust_ns.sum", censored, "90\u00a0ms (no variance), 1 censored"},
-		{"trust.distrust_ns.p50", censored, "10\u00a0ms (no variance)"},
+		{"trust.distrust_ns.max", censored, "≥ 10ms (no variance), 1 censored"},
+		{"trust.distrust_ns.mean", censored, "10ms (no variance), 1 censored"},
+		{"trust.distrust_ns.sum", censored, "90ms (no variance), 1 censored"},
+		{"trust.distrust_ns.p50", censored, "10ms (no variance)"},
 		{"trust.distrust_ns.censored", censored, "0.5 (0 to 6.853)*"},
 	} {
 		r := resultsOf(t, c.runs, nil)

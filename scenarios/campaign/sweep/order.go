@@ -5,10 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 
 	"meshsim/internal/core/metricdef"
+	"meshsim/scenarios"
 )
 
 // Sorting is the order in which results show their points.
@@ -48,12 +50,39 @@ func higherIsBetter(name string) bool {
 // the grid.
 func (r *Results) Order() []int { return r.orderBy(r.Plan.Sorting, math.Inf(-1)) }
 
-// displayOrder is Order for people, who get candidate sites ranked. Programs rely on the order of the grid.
+// displayOrder is Order for people, who get candidate sites ranked, and failed points first if the sweep
+// tries nodes or links. Programs rely on the order of the grid.
 func (r *Results) displayOrder() []int {
 	if by := r.siteRanking(); by != nil {
 		return r.orderBy(by, math.Inf(1))
 	}
+	if r.listsFailuresFirst() {
+		failed := r.failedPoints()
+		return slices.Concat(failed, slices.DeleteFunc(r.Order(), func(i int) bool { return slices.Contains(failed, i) }))
+	}
 	return r.Order()
+}
+
+// nodeOrLinkKey matches the keys that name nodes or links. A merge has only the keys, not the scenario or the flags.
+var nodeOrLinkKey = regexp.MustCompile(`^(?:(?:fault|adversary|action)\[\d+\]\.(?:nodes?|links|groups)|traffic\[\d+\]\.(?:from|to))$`)
+
+// listsFailuresFirst reports whether failed points move to the top. Other grids keep their order, which shows a trend.
+func (r *Results) listsFailuresFirst() bool {
+	if r.Plan.Sorting != nil || !slices.ContainsFunc(r.Plan.Keys, nodeOrLinkKey.MatchString) {
+		return false
+	}
+	failed := len(r.failedPoints())
+	return failed > 0 && failed < len(r.Points)
+}
+
+// failedPoints returns the indexes of the points at which a run failed.
+func (r *Results) failedPoints() (failed []int) {
+	for i := range r.Points {
+		if r.Points[i].Verdicts().Verdict() == scenarios.Failed {
+			failed = append(failed, i)
+		}
+	}
+	return failed
 }
 
 // siteRanking puts the best site first, by the first headline metric that can tell which that is.
@@ -101,6 +130,9 @@ func (r *Results) orderBy(by *Sorting, missing float64) []int {
 func (r *Results) sortNotes() []string {
 	if by := r.siteRanking(); by != nil {
 		return []string{fmt.Sprintf("Sites are ranked by the mean of %s, best first.", by.Metric)}
+	}
+	if r.listsFailuresFirst() {
+		return []string{"Failed points are listed first."}
 	}
 	by := r.Plan.Sorting
 	if by == nil {

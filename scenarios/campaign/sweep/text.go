@@ -19,11 +19,22 @@ type table struct {
 
 	Verdicts map[int]string // of the rows whose points did not pass, by index
 
-	seeds int // that would make all its intervals reliable
+	seeds        int  // that would make all its intervals reliable
+	hasMeans     bool // some cell sums up several runs
+	hasIntervals bool // some cell shows a confidence interval
+}
+
+// record notes what the legend must say about a cell.
+func (t *table) record(s Summary, hasInterval bool) {
+	t.seeds = max(t.seeds, s.seedsNeeded())
+	t.hasMeans, t.hasIntervals = t.hasMeans || s.N > 1, t.hasIntervals || hasInterval
 }
 
 // withoutSeeds keeps a minor table from raising the number of seeds that the legend asks for.
-func (t table) withoutSeeds() table { return table{Head: t.Head, Rows: t.Rows} }
+func (t table) withoutSeeds() table {
+	t.seeds = 0
+	return t
+}
 
 func (t table) contains(text string) bool {
 	return slices.ContainsFunc(t.Rows, func(row []string) bool { return strings.Contains(strings.Join(row, "\t"), text) })
@@ -46,7 +57,8 @@ const maxWidth = 120
 // split breaks a wide table into several, which all repeat its first columns.
 func (t table) split(repeated int) (parts []table) {
 	columns := func(from, to int) table {
-		part := table{Head: slices.Concat(t.Head[:repeated], t.Head[from:to]), seeds: t.seeds}
+		part := t
+		part.Head, part.Rows = slices.Concat(t.Head[:repeated], t.Head[from:to]), nil
 		for _, row := range t.Rows {
 			part.Rows = append(part.Rows, slices.Concat(row[:repeated], row[from:to]))
 		}
@@ -85,7 +97,7 @@ func (r *Results) leadingMetrics() (all []metric) {
 }
 
 // pointsTable has a row for each point, with the leading metrics.
-func (r *Results) pointsTable(cell func(metric, Summary) string) table {
+func (r *Results) pointsTable(cell cellFormat) table {
 	t := r.tableOf(r.leadingMetrics(), cell)
 	t.Verdicts = map[int]string{}
 	for row, i := range r.displayOrder() {
@@ -96,7 +108,7 @@ func (r *Results) pointsTable(cell func(metric, Summary) string) table {
 	return t
 }
 
-func (r *Results) tableOf(metrics []metric, cell func(metric, Summary) string) table {
+func (r *Results) tableOf(metrics []metric, cell cellFormat) table {
 	t := table{Head: slices.Concat(r.Plan.Keys, []string{"runs"})}
 	for _, m := range metrics {
 		t.Head = append(t.Head, m.name)
@@ -110,7 +122,9 @@ func (r *Results) tableOf(metrics []metric, cell func(metric, Summary) string) t
 		row = append(row, strconv.Itoa(len(point.Runs)))
 		for _, m := range metrics {
 			s := m.summarize(point.Runs, Confidence)
-			row, t.seeds = append(row, cell(m, s)), max(t.seeds, s.seedsNeeded())
+			text, hasInterval := cell(m, s)
+			row = append(row, text)
+			t.record(s, hasInterval)
 		}
 		t.Rows = append(t.Rows, row)
 	}
@@ -125,14 +139,19 @@ func changesTable(differences []Difference, metrics []string) (t table) {
 				continue
 			}
 			t.Head = []string{"metric", d.Key, "pairs", "change from " + schema.OneLine(d.From), "result"}
-			row := []string{name, schema.OneLine(d.To), strconv.Itoa(d.Change.N), withInterval(d.Change, d.metric.formatChange), d.result()}
+			change := withInterval(d.Change, d.metric.formatChange)
+			if d.Change.isSingle() { // the row counts the pairs
+				change = d.metric.formatChange(d.Change.Mean)
+			}
+			row := []string{name, schema.OneLine(d.To), strconv.Itoa(d.Change.N), change, d.result()}
 			if d.Change.Vacuous > 0 {
 				row[2] += fmt.Sprintf(", %d%s", d.Change.Vacuous, markVacuous)
 			}
 			if d.Settings != "" {
 				t.Head, row = slices.Insert(t.Head, 1, "with"), slices.Insert(row, 1, schema.OneLine(d.Settings))
 			}
-			t.Rows, t.seeds = append(t.Rows, row), max(t.seeds, d.Change.seedsNeeded())
+			t.Rows = append(t.Rows, row)
+			t.record(d.Change, d.Change.hasInterval())
 		}
 	}
 	return t
@@ -158,8 +177,8 @@ func clearlyDifferent(differences []Difference, metrics []string) []string {
 // Text returns the points and the differences in the headline metrics as tables for a
 // terminal. With verbose, it has the differences in all metrics that vary.
 func (r *Results) Text(differences []Difference, verbose bool) string {
-	tables, metrics := r.pointsTable(metric.briefEstimate).split(len(r.Plan.Keys)), r.Headline()
-	tables = append(tables, r.baselineTable(metric.briefEstimate).split(len(r.Plan.Keys))...)
+	tables, metrics := r.pointsTable(metric.briefCell).split(len(r.Plan.Keys)), r.Headline()
+	tables = append(tables, r.baselineTable(metric.briefCell).split(len(r.Plan.Keys))...)
 	notes := slices.Concat(r.slowestNotes(), r.sortNotes(), r.baselineNotes(), r.stopNotes(), r.idleKeyNotes(), r.Plan.skipNotes(verbose))
 	if len(differences) > 0 {
 		others, _ := r.secondary(verbose)
@@ -177,9 +196,11 @@ func (r *Results) Text(differences []Difference, verbose bool) string {
 // headline first. It omits other metrics that are always 0 or uninformative, and without
 // verbose also details.
 func (r *Results) Spread(point int, verbose bool) string {
-	t := table{Head: []string{"metric", "min", "p50", "p95", "max", "mean (95 % CI)"}}
+	t := table{Head: []string{"metric", "min", "p50", "p95", "max", "mean"}}
 	if r.HasChecks() {
-		t.Rows = [][]string{{passRate.name, "", "", "", "", passRate.estimate(r.Points[point].PassRate())}}
+		s := r.Points[point].PassRate()
+		t.Rows = [][]string{{passRate.name, "", "", "", "", passRate.estimate(s)}}
+		t.record(s, s.hasInterval())
 	}
 	headline, uninformative := r.Headline(), r.uninformative()
 	others := slices.DeleteFunc(slices.Clone(r.Metrics()), func(name string) bool {
@@ -190,8 +211,11 @@ func (r *Results) Spread(point int, verbose bool) string {
 		s := m.summarize(r.Points[point].Runs, Confidence)
 		if i < len(headline) || s.Max > 0 {
 			t.Rows = append(t.Rows, []string{name, m.format(s.Min), m.format(s.P50), m.format(s.P95), m.format(s.Max), m.interval(s)})
-			t.seeds = max(t.seeds, s.seedsNeeded())
+			t.record(s, s.hasInterval())
 		}
+	}
+	if t.hasIntervals {
+		t.Head[len(t.Head)-1] += " (95 % CI)"
 	}
 	return render([]table{t}, nil)
 }

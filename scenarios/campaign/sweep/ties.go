@@ -196,13 +196,21 @@ func (c *tieCheck) isClear(m metric) bool {
 	return change.n >= tieScreenSeeds && math.Abs(change.mean) > max(change.halfWidth(tieConfidence), ordered.stdDev()/2)
 }
 
+// formatForWarning is format with the earlier form of times, because --json includes the warning's text.
+func (m metric) formatForWarning(v float64) string {
+	if isTime(m.name) && !m.boolean {
+		return FormatMetric(m.name, v)
+	}
+	return m.format(v)
+}
+
 func (c *tieCheck) describe(m metric) string {
 	if m.column < 0 {
 		return fmt.Sprintf("the verdict changes for %d of %d seeds", c.pairsThatDiffer(m), len(c.ordered))
 	}
 	mean := func(runs []*Run) string {
 		if s := m.summarize(runs, Confidence); s.N > 0 {
-			return m.format(s.Mean)
+			return m.formatForWarning(s.Mean)
 		}
 		return "no value"
 	}
