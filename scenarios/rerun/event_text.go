@@ -31,11 +31,17 @@ type Step struct {
 	routeCost time.Duration // of a route_changed event
 	etx       bool          // routeCost counts transmissions
 	moved     bool          // the event is a change of a link that movement caused
+	logged    bool          // Text quotes a node's log
+
+	phrases map[string]string // parts of Text and Because, and their forms for people
 }
 
 // Readable returns Text with a route's metric as a duration or ETX instead of nanoseconds.
 // It also says if movement changed a link.
 func (s Step) Readable() string {
+	for phrase, forPeople := range s.phrases { // they don't overlap, so their order doesn't matter
+		s.Text = strings.ReplaceAll(s.Text, phrase, forPeople)
+	}
 	if s.moved {
 		return s.Text + ", because of movement"
 	}
@@ -143,7 +149,11 @@ func (s *eventFormatter) list(ids []sim.NodeID, between string) string {
 
 // step returns an event as a step of an explanation.
 func (s *eventFormatter) step(e *trace.Event) Step {
-	step := Step{T: e.T, Seq: e.Seq, Text: s.sentence(e)}
+	step := Step{T: e.T, Seq: e.Seq, Text: s.sentence(e), logged: logline.Is(e)}
+	if e.Kind == trace.SessionDrop && s.blockTimeout > 0 {
+		frozen, forPeople := timeoutPhrases(s.blockTimeout)
+		step.phrases = map[string]string{frozen: forPeople}
+	}
 	if e.Kind == trace.RouteChanged {
 		step.routeCost = time.Duration(e.Metric)
 		step.etx = s.etx

@@ -23,6 +23,7 @@ func (q *failureExplainer) program() (*Explanation, error) {
 	node, said, _ := strings.Cut(program.Readable(q.result.Program), ": ")
 	q.Question = fmt.Sprintf("why the program of %s failed at %v", node, at)
 	q.Answer = strings.Split(said, "\n")
+	q.Hints.KeepExact(said)
 	var failed *trace.Event
 	_, err := q.run.play(eventSink(func(e *trace.Event) {
 		if e.Kind == trace.ProgramAnswer && e.Why != "" && failed == nil {

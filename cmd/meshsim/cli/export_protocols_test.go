@@ -96,7 +96,7 @@ func TestQueueTableAgreesWithSessionState(t *testing.T) {
 func TestBackpressureIsExplainedAndPlotted(t *testing.T) {
 	_, rows := tableOfBoth(t, congestedLiar, "queues")
 	got := meshsim("explain", "s.toml", "--envelope", rowsWith(rows, "reason", "timeout")[0]["id"])
-	assert.Contains(t, got.stdout, "the send queue stayed full for 100 ms (session.block_timeout)")
+	assert.Contains(t, got.stdout, "the send queue stayed full for 100ms (session.block_timeout)")
 
 	deepest := 0.0
 	for i := range rows {
