@@ -90,8 +90,9 @@ func Fuzz(t testing.TB, file string, runs int, o scenarios.Options) {
 func logScope(t testing.TB, r *campaign.Report) {
 	t.Helper()
 	if r.Outages != nil && r.Failed == 0 && !r.Undecided() {
-		for _, line := range r.Outages.Describe() {
-			t.Log(termtext.Escape(line))
+		t.Log(termtext.Escape(r.Outages.Describe()))
+		if untimed := r.Outages.DescribeUntimed(); untimed != "" {
+			t.Log(termtext.Escape(untimed))
 		}
 	}
 	if len(r.UnjudgedFlows) > 0 {

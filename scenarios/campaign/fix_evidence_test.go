@@ -44,7 +44,7 @@ func TestAFixOfCostlyRunsHoldsOnItsSeedOnly(t *testing.T) {
 	s := causeCase(t, "fanout", "seed=14")
 	failed := runWith(t, s)
 	repair := campaign.Repairer{Events: 15 * int64(failed.Events)}.Repair(s, failed)
-	assert.Equal(t, "on this seed only", cmp.Or(repair.Fix, repair).Evidence.String())
+	assert.Equal(t, "on this seed only; other seeds weren't tried with this change", cmp.Or(repair.Fix, repair).Evidence.String())
 }
 
 func TestTheFixIsASettingOfAProtocol(t *testing.T) {

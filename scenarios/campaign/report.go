@@ -39,6 +39,7 @@ type Report struct {
 	UncheckedLoops bool `json:"-"`                       // they had custom routing, but no check for loops
 
 	IdleFaults tally.IdleFaults `json:"-"` // those of Campaign.Scenario
+	Recoveries tally.Recoveries `json:"-"`
 
 	// UnjudgedFlows names the traffic entries that lost messages and that no expectation checks, if the judge of
 	// recovery had no extra time, or too few messages in it, to tell whether they recover. It is sorted.
@@ -97,6 +98,16 @@ type Failure struct {
 // Title describes the failure like the signature, but with the numbers of an error message intact.
 func (f *Failure) Title() string { return f.found().Title() }
 
+// Describe is Title for people. It quotes the name of an expectation, which may read like a sentence.
+func (f *Failure) Describe() string {
+	id := f.found().ID
+	if id.Kind != failure.Expectation {
+		return f.Title()
+	}
+	id.Name = `"` + id.Name + `"`
+	return id.Title()
+}
+
 // HasEvidence reports whether Detail is a summary line followed by evidence, rather than by a stack
 // or a program's output.
 func (f *Failure) HasEvidence() bool {
@@ -134,6 +145,7 @@ func (r *Report) add(o *seedResult) {
 		r.UnjudgedFlows = append(r.UnjudgedFlows, t.unjudged...)
 		for _, result := range t.results {
 			r.Outages = tally.AddOutages(r.Outages, uint64(o.seed), result)
+			r.Recoveries.Add(uint64(o.seed), result)
 		}
 	}
 	slices.Sort(r.UnjudgedFlows)

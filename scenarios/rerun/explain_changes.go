@@ -18,6 +18,7 @@ type changeWatch struct {
 	until  map[sim.NodeID]clock.Time // the watched nodes
 	latest map[changeType][]trace.Event
 
+	route   []sim.NodeID    // the nodes that the message passed, or was to reach; nil if there is no message
 	ignored map[uint64]bool // the begins and ends of faults; nil unless their effects are of no interest
 }
 
@@ -33,6 +34,7 @@ func (p *RecordedRun) watchChanges(f expect.Failure, fate *trace.Event) *changeW
 	w := &changeWatch{eventFormatter: p.formatter(), until: map[sim.NodeID]clock.Time{}, latest: map[changeType][]trace.Event{}}
 	if fate != nil {
 		w.until[fate.Node] = fate.T
+		w.route = append([]sim.NodeID{fate.Node, fate.Peer}, fate.Path...)
 		if fate.Kind.OfEnvelope() {
 			w.until[fate.Destination] = fate.T
 		} else {
@@ -80,7 +82,10 @@ func (w *changeWatch) isChange(e *trace.Event) bool {
 	case trace.SessionClose:
 		return w.watches(e.Node, e.T) && w.watches(e.Peer, e.T)
 	}
-	return isBlock(e) && w.watches(e.Node, e.T)
+	if !isBlock(e) || !w.watches(e.Node, e.T) {
+		return false
+	}
+	return w.route == nil || slices.Contains(w.route, e.Peer) || w.watches(e.Peer, e.T)
 }
 
 // isOtherRoute reports whether custom code reports a route to a node that isn't watched.

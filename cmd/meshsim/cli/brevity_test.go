@@ -55,10 +55,10 @@ func TestPassingFuzzIsBrief(t *testing.T) {
 	got := meshsim(strings.Fields(command)...)
 	assert.Zero(t, got.status, got.stderr)
 	assert.LessOrEqual(t, strings.Count(got.stdout, "\n"), 5, got.stdout)
-	assert.Contains(t, got.stdout, "never down for 60ms or longer: 1 of 4 nodes")
+	assert.Contains(t, got.stdout, "1 of 4 nodes never stayed down for 60ms or longer")
 	assert.NotRegexp(t, "light_cone|written_out|forwarding", got.stdout)
 
-	assert.Regexp(t, `1 of 4 nodes\n +n\d\n`, meshsim(strings.Fields(command+" -v")...).stdout)
+	assert.Regexp(t, `1 of 4 nodes never .*\n +n\d\n`, meshsim(strings.Fields(command+" -v")...).stdout)
 	assert.Regexp(t, `"never_down":{"min_ns":60000000,"nodes":\["n\d"\]`, meshsim(strings.Fields(command+" --json")...).stdout)
 	assert.Regexp(t, "first run of each seed.*forwarding", meshsim(strings.Fields(command+" -v")...).stdout)
 	assert.NotContains(t, meshsim(strings.Fields(command+" -v"+allOracles)...).stdout, "first run")
@@ -66,16 +66,16 @@ func TestPassingFuzzIsBrief(t *testing.T) {
 
 func TestChecksThatWereCutShortStayNamed(t *testing.T) {
 	var text strings.Builder
-	campaignview.Scope(&console.Printer{W: &text}, &campaign.Report{Omissions: []campaign.Omission{
+	campaignview.ScopeOf(new(campaign.Campaign), &campaign.Report{Omissions: []campaign.Omission{
 		{Reason: "custom_code", Oracles: []string{"a", "b"}, Runs: 3},
 		{Reason: "relaxed", Oracles: []string{"c"}, Runs: 3},
 		{Reason: "too_long", Oracles: []string{"d"}, Runs: 2},
 		{Reason: "too_long", Oracles: []string{"e"}, Runs: 1},
 		{Reason: "trust_model", Oracles: []string{"a", "f"}, Runs: 3},
-	}}, false)
-	assert.Equal(t, `  oracles relaxed in 3 runs (for a custom trust model): c
-  oracles skipped in 2 runs (too long to record): d; in 1 run: e
-  skipped 3 oracles that can't check custom code or other trust models (see -v)
+	}}, false).Print(&console.Printer{W: &text})
+	assert.Equal(t, `  not tested  oracles relaxed in 3 runs (for a custom trust model): c
+              oracles skipped in 2 runs (too long to record): d; in 1 run: e
+              skipped 3 oracles that can't check custom code or other trust models (see -v)
 `, text.String())
 }
 

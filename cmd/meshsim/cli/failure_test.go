@@ -146,7 +146,7 @@ at_end = "drops.adversary == 0"
 `)
 	got := meshsim("run", "relay.toml", "--no-file")
 	assert.Equal(t, 1, got.status)
-	assert.Regexp(t, `cause       it passes without adversary (?s:.*) n1, an adversary, drops it\n  invariants `, got.stdout)
+	assert.Regexp(t, `(?s)cause .* × adversary at n1.*\n  trigger     it passes without adversary `, got.stdout)
 	assert.Regexp(t, `
 
 Next:
@@ -248,7 +248,7 @@ func TestMostSeriousStatusWins(t *testing.T) {
 func TestFailureNamesWhyMessagesWereLost(t *testing.T) {
 	scenario(t, "s.toml", steady+"[session]\nenabled = true\nmax_queue = 2\noverflow = \"drop_newest\"\n[[expect]]\nat_end = \"traffic.lost == 0\"\n")
 	got := meshsim("run", "s.toml")
-	assert.Regexp(t, `found traffic.lost = \d+ at 3.99s\n(?s:.*) \d+ lost: \d+ overflow\n`, got.stdout, got.stderr)
+	assert.Regexp(t, `found traffic.lost = \d+ at 3.99s\n(?s:.*) \d+ × the send queue was full`, got.stdout, got.stderr)
 }
 
 func TestTimesInFlagsMayBeDays(t *testing.T) {

@@ -61,14 +61,3 @@ func (a *app) reportAttack(p *printer, s *scenarios.Scenario, f *campaign.Failur
 		p.Line("    shrinking stopped early; to resume: %s shrink %s%s", a.program, fileArgument(f.File), execFor(s, f.File))
 	}
 }
-
-// attackCoverage says what the generated adversaries of a campaign did.
-func (p *printer) attackCoverage(s *scenarios.Scenario, r *campaign.Report) {
-	if r.Adversaries != nil {
-		for _, line := range r.Adversaries.Summary() {
-			p.Line("  %s", line)
-		}
-	} else if s.Record == nil && s.Fuzz != nil && len(s.Fuzz.Behaviours) > 0 {
-		p.Line("  fuzz.behaviours generates no attacks without --adversaries")
-	}
-}

@@ -10,6 +10,7 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/results/tally"
 	"meshsim/internal/testkit/testsize"
+	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 )
 
@@ -18,18 +19,18 @@ func TestCaveatsOfAGreenCampaign(t *testing.T) {
 	scenario(t, "s.toml", "version = 5\nduration = '2s'\ntopology = { kind = 'ring', nodes = 8 }\ntraffic = [{ rate = '5/s' }]")
 	const learns = "--faults --set routing.strategy=link_state"
 	for _, c := range []struct{ flags, want, unwanted string }{
-		{"--faults", "never down for 60ms", "never injected|never had|stayed|spare|dead_interval"},
-		{"--faults -v", "never injected: .*hold", "stayed|spare"},
+		{"--faults", "never stayed down for 60ms.*\n +add seeds", "never injected|never had|for good|spare|dead_interval"},
+		{"--faults -v", "never injected: .*hold", "for good|spare"},
 		{"--faults --json", `"not_injected":\[[^]]*"hold"`, "spare"},
 		{"--faults=default,hold", `never injected: hold \(`, "never had"},
 		{"--faults --set fuzz.kinds=['default','hold']", `never injected: hold \(`, "never had"},
-		{"--faults=permanent_crash --set fuzz.max_down=1", `never stayed down: \d of 8 nodes \(`, "links"},
-		{"--faults=permanent_cut", `never stayed down: \d of 8 links \(`, "8 nodes"},
-		{"--faults --set fuzz.spare=['n0']", "of 6 links; left out by fuzz.spare: 1 node, 2 links", "n0<->n1"},
-		{"--faults --set fuzz.spare=['n0'] -v", `fuzz.spare: 1 node, 2 links\n +n0\n +n0<->n1`, "names them"},
-		{learns, `10s or longer: 8 of 8 nodes.*\n +1.2s for faults is too short.*raise fuzz.heal_by`, "stayed"},
-		{learns + " --set routing.hello_interval=50ms", `too short for routing.dead_interval \(500ms`, "stayed"},
-		{learns + " --set routing.hello_interval=30ms", "never down for 300ms", "too short"},
+		{"--faults=permanent_crash --set fuzz.max_down=1", `\d of 8 nodes never failed for good`, "links"},
+		{"--faults=permanent_cut", `\d of 8 links never failed for good`, "8 nodes"},
+		{"--faults --set fuzz.spare=['n0']", "(?s)of 6 links never.*left out by fuzz.spare: 1 node and 2 links", "n0<->n1"},
+		{"--faults --set fuzz.spare=['n0'] -v", `fuzz.spare: 1 node and 2 links\n +n0\n +n0<->n1`, "names them"},
+		{learns, `8 of 8 nodes.* the 10s that the routing needs to notice.*\n +few outages .* 1.2s; raise fuzz.heal_by`, "for good"},
+		{learns + " --set routing.hello_interval=50ms", `(?s)the 500ms that.*lower routing.dead_interval`, "for good"},
+		{learns + " --set routing.hello_interval=30ms", "(?s)the 300ms that.*add seeds", "few outages"},
 	} {
 		got := meshsim(strings.Fields("fuzz s.toml --seed 2 --runs 1 " + c.flags)...)
 		assert.Equal(t, exitPassed, got.status, "%s: %v", c.flags, got)
@@ -51,7 +52,7 @@ func TestCaveatOfVacuousRuns(t *testing.T) {
 	} {
 		var text strings.Builder
 		r := &campaign.Report{Failed: c.runs.Failed, Verdicts: c.runs, Faults: &campaign.FaultReport{Runs: c.runs.Runs()}}
-		campaignview.Vacuity(&console.Printer{W: &text}, r, c.verbose)
+		campaignview.ScopeOf(&campaign.Campaign{Scenario: new(scenarios.Scenario)}, r, c.verbose).Print(&console.Printer{W: &text})
 		assert.Equal(t, c.printed, strings.Contains(text.String(), "vacuous"), "%+v", c)
 	}
 }

@@ -7,7 +7,6 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/campaignview"
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/human"
 	"meshsim/internal/output/shell"
 	"meshsim/internal/results/repairtext"
 	"meshsim/internal/results/tally"
@@ -25,17 +24,20 @@ func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Repor
 	}
 	p.Line("fuzz: %s  (%s)", p.Paint(word), p.Wording(
 		fmt.Sprintf("%d runs from seed %d on, %d failed, %.1f a second", r.Runs, r.Seed, r.Failed, r.PerSecond),
-		fmt.Sprintf("%s starting at seed %d, %s failed, %s",
-			console.Plural(int64(r.Runs), unit), r.Seed, human.Count(int64(r.Failed)), formatFuzzRate(r.PerSecond, unit))))
+		joinParts(", ", fmt.Sprintf("%s starting at seed %d", console.Plural(int64(r.Runs), unit), r.Seed),
+			unlessZero("%s failed", int64(r.Failed)), formatFuzzRate(r.PerSecond, unit))))
 	for _, f := range r.Signatures {
-		p.Line("  %s: %s, first with seed %d", f.Title(), p.Wording(fmt.Sprintf("%d times", f.Count), console.Plural(int64(f.Count), unit)), f.Seeds[0])
+		p.Line("  %s: %s, first with seed %d", p.Wording(f.Title(), f.Describe()), p.Wording(fmt.Sprintf("%d times", f.Count), console.Plural(int64(f.Count), unit)), f.Seeds[0])
 		a.reportFailure(p, s, &f, command)
 	}
 	if s == nil {
 		a.reportCoverage(p, r)
 	}
 	if !a.quiet {
-		a.reportScope(p, c, r, a.verbose)
+		campaignview.ScopeOf(c, r, a.verbose).Print(&p.Printer)
+		if file := r.VacuousFile; file != "" {
+			p.Row("", "wrote %s; to see why a server never worked: %s logs %s%s", file, a.program, fileArgument(file), execFor(s, file))
+		}
 		a.summarizeWarnings(p, r.AllWarnings)
 		for _, w := range adviceOf(s, r) {
 			if a.shows(w) {
@@ -44,27 +46,6 @@ func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Repor
 		}
 	}
 	return p.Err
-}
-
-// reportScope says what a campaign tested, and what it left untested.
-func (a *app) reportScope(p *printer, c *campaign.Campaign, r *campaign.Report, verbose bool) {
-	if c.Scenario != nil {
-		a.reportFaults(p, c, r, verbose)
-	}
-	if r.IdealRouting {
-		p.Row("routing", tally.IdealRouting)
-	}
-	if r.UncheckedLoops {
-		p.Row("routing", tally.UncheckedLoops)
-	}
-	if r.CutOffPairs > 0 {
-		p.Row("note", "up to %s", tally.DescribeCutOff(r.CutOffPairs))
-	}
-	if len(r.UnjudgedFlows) > 0 {
-		p.Row("note", "%s", tally.DescribeUnjudged(r.UnjudgedFlows))
-	}
-	p.Rows("note", tally.DescribeIdle(r.IdleFaults.Names()))
-	campaignview.Scope(&p.Printer, r, verbose)
 }
 
 // campaignCommand returns the command that repeats a campaign's seeds.

@@ -128,7 +128,7 @@ func omittedCases(r *campaign.Report) []cireport.Case {
 // lowered and changed are the texts of the warnings that arose before it began, or "".
 func (a *app) completeOutcome(o *fileOutcome, c *campaign.Campaign, r *campaign.Report, f fuzzFlags, lowered, changed string) {
 	o.cases = append(o.cases, omittedCases(r)...)
-	o.notes = notesIn(func(p *printer) { a.reportScope(p, c, r, false) })
+	o.notes = campaignview.ScopeOf(c, r, false).AsNotes()
 	for _, found := range r.Signatures {
 		outfile.Protect(found.File) // a later scenario may have the same name and failure
 		o.addSaved(found.File, c.Scenario)

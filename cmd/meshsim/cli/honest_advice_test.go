@@ -89,7 +89,7 @@ func (c adviceCase) check(t *testing.T) {
 	require.Equal(t, exitFailed, red.status, red.stderr)
 	c.checkAdvice(t, job, red.stdout)
 	if c.trigger != "" {
-		assert.Regexp(t, "trigger: .*"+regexp.QuoteMeta(c.trigger), red.stdout)
+		assert.Regexp(t, "trigger:? .*"+regexp.QuoteMeta(c.trigger), red.stdout)
 	}
 
 	pattern := "*.fail.toml"
@@ -105,33 +105,35 @@ func (c adviceCase) check(t *testing.T) {
 	}
 }
 
-// adviceLine matches a fix, or a cause that stands for one, but not a trigger. It captures the words and the flags.
-var adviceLine = regexp.MustCompile(`(?:fix:|cause:?) +(it .*?): (--set .*)`)
+// adviceLine matches a change, as run or fuzz prints it. It captures the label, the words, the flags and the side effects.
+var adviceLine = regexp.MustCompile(
+	`(fix|trigger|cause):? +(it .*?)(?:: |\n(?: +".*\n)* +to try it, add )(--set .*)((?:\n +(?:side effect:? | {12})(?:del|the run|anoth).*)*)`)
 
 // otherCheck captures the name of the expectation that fails despite the advice.
-var otherCheck = regexp.MustCompile(`fails (?:\(|on )expectation:? "?([^"():]*[^"(): ])`)
+var otherCheck = regexp.MustCompile(`fails on expectation:? "?([^"():\n]*[^"(): \n])`)
 
 func (c adviceCase) checkAdvice(t *testing.T, job, output string) {
 	advice := adviceLine.FindAllStringSubmatch(output, -1)
-	if c.seeds > 0 && c.mayLackFix { // in a campaign, a cause never stands for a fix
-		advice = slices.DeleteFunc(advice, func(match []string) bool { return strings.HasPrefix(match[0], "cause") })
+	isFix := func(match []string) bool { return match[1] == "fix" }
+	if slices.ContainsFunc(advice, isFix) || c.seeds > 0 && c.mayLackFix { // otherwise readers take the trigger for advice
+		advice = slices.DeleteFunc(advice, func(match []string) bool { return !isFix(match) })
 	}
 	assert.True(t, len(advice) > 0 || c.mayLackFix, "no fix:\n%s", output)
 	for _, match := range advice {
-		words, flags := match[1], match[2]
+		words, flags, sideEffects := match[2], match[3], match[4]
 		t.Log(match[0])
 		for key := range strings.FieldsSeq(c.forbidden) {
 			assert.NotContains(t, words, key)
 		}
 		want := exitPassed
-		if strings.Contains(words, " fails") {
+		if strings.Contains(sideEffects, " fails") {
 			want = exitFailed
 		}
 		fixed := runPrinted(t, "check: meshsim "+job+" "+flags, "check:", "--out", t.TempDir())
 		assert.Equal(t, want, fixed.status, "%s\nwith the fix:\n%s%s", output, fixed.stdout, fixed.stderr)
 		if want == exitFailed {
-			other := otherCheck.FindStringSubmatch(words)
-			require.NotNil(t, other, "the advice must name the check that still fails: %s", words)
+			other := otherCheck.FindStringSubmatch(sideEffects)
+			require.NotNil(t, other, "the advice must name the check that still fails: %s", sideEffects)
 			assert.Contains(t, fixed.stdout, other[1])
 		}
 	}

@@ -135,7 +135,7 @@ func (p *printer) totals(m *scenarios.Snapshot) {
 	}
 	p.packets(&m.Metrics.Copies)
 	p.drops(&m.Metrics)
-	p.sessions(&m.Metrics.Sessions)
+	p.sessions(&m.Metrics)
 	p.stores(m.Metrics.Store)
 	p.radio(m.Metrics.Radio)
 	p.peers(&scenarios.Result{Metrics: m.Metrics})

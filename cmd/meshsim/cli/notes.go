@@ -31,11 +31,3 @@ func notesOf(s *scenarios.Scenario, r *scenarios.Result) (notes []string) {
 	add(true, strings.Join(tiesNote(s), " "))
 	return notes
 }
-
-// notesIn returns the lines that a function prints for people, whatever the flags, as notes for a CI report.
-func notesIn(print func(*printer)) (notes []string) {
-	for _, line := range new(printer).capture(print) {
-		notes = append(notes, strings.Join(strings.Fields(string(line)), " "))
-	}
-	return notes
-}

@@ -78,5 +78,5 @@ mobility = [{ kind = "random_waypoint", speed = "1m/s" }]`
 func TestJUnitSaysWhichNamedKindsTheSeedsMissed(t *testing.T) {
 	scenario(t, "s.toml", "version = 5\nduration = '4s'\ntopology = { kind = 'line', nodes = 3 }\ntraffic = [{ from = 'n0', to = 'n2', rate = '5/s' }]")
 	meshsim("fuzz", "s.toml", "--runs=1", "--seed=2", "--faults=pause,duplicate", "--junit=r.xml", "-q")
-	assert.Regexp(t, `note: .*never injected: duplicate`, read(t, "r.xml"))
+	assert.Regexp(t, `note: not tested: .*never injected: duplicate`, read(t, "r.xml"))
 }

@@ -131,7 +131,7 @@ traffic = [{ from = ["n0", "n2"], to = "n1", arrivals = "periodic", interval = "
 		"protocol under direct":     {idle, ring + direct, search + "=permanent_cut,loss -v", 0, "not checked for loops", "impossible_fault"},
 		"built-in under direct":     {scenarios.Options{}, ring + direct, search + "=permanent_cut,loss", 0, "one hop only", "for loops"},
 		"protocol that can't route": {idle, ring, search + "=loss", 0, "passed", "for loops"},
-		"timers of its own":         {lineNodes("", false), lineToN3 + vector, search + "=link_down", 0, "never down for", "routing.dead_interval"},
+		"timers of its own":         {lineNodes("", false), lineToN3 + vector, search + "=link_down", 0, "never stayed down for 10s", "dead_interval"},
 		"hidden duplicates":         {idle, ring, search + "=duplicate", 0, "never reached your code: duplicate", "failed:"},
 		"no code to hide them from": {scenarios.Options{}, ring, search + "=duplicate", 0, "passed", "never reached"},
 	} {

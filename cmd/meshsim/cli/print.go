@@ -25,6 +25,9 @@ type printer struct {
 
 	analyse func() diagnosis // finds the causes of the first failure; nil if not wanted
 	brief   bool             // print only what concerns the failed expectations; needs scenario
+	terse   bool             // omit the lines that only repeat another
+
+	hasFindings bool // the cause of the first failure has been described
 
 	called func(id string) string // a node with its name in a file; nil: by its id alone
 }
@@ -57,6 +60,7 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 		}
 		return
 	}
+	p.terse = !verbose
 	p.checks(r, verbose)
 	p.Line("")
 	if p.brief {

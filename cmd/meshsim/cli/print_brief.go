@@ -26,7 +26,7 @@ var metricSubjects = []struct {
 	{"memory", func(p *printer, r *scenarios.Result) { p.sharedMemory(&r.Metrics) }},
 	{"consent", func(p *printer, r *scenarios.Result) { p.consent(&r.Metrics.Consent) }},
 	{"handshake handshakes", func(p *printer, r *scenarios.Result) { p.handshakes(&r.Metrics.Handshakes) }},
-	{"session sessions", func(p *printer, r *scenarios.Result) { p.sessions(&r.Metrics.Sessions) }},
+	{"session sessions", func(p *printer, r *scenarios.Result) { p.sessions(&r.Metrics) }},
 	{"store", func(p *printer, r *scenarios.Result) { p.stores(r.Metrics.Store) }},
 	{"mobility", func(p *printer, r *scenarios.Result) { p.mobility(r.Metrics.Mobility) }},
 	{"requests late", func(p *printer, r *scenarios.Result) { p.requests(&r.Metrics.Traffic.ClassSummary) }},
@@ -58,8 +58,12 @@ func onlyExpectationsFailed(r *scenarios.Result) bool {
 // briefSummary prints the metrics that concern the failed expectations, and all warnings.
 func (p *printer) briefSummary(r *scenarios.Result) {
 	var names []string
-	for _, f := range r.Failures {
-		names = append(names, subjectsIn(f.Expr)...)
+	for i, f := range r.Failures {
+		subjects := subjectsIn(f.Expr)
+		if i == 0 && p.hasFindings { // they have counted the missing deliveries
+			subjects = slices.DeleteFunc(subjects, func(name string) bool { return name == "traffic" })
+		}
+		names = append(names, subjects...)
 	}
 	metrics := p.capture(func(p *printer) {
 		for _, subject := range metricSubjects {

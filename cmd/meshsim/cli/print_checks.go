@@ -33,7 +33,7 @@ func (p *printer) checks(r *scenarios.Result, verbose bool) {
 			p.Rows("disk", weakdisk.Mark)
 		}
 		if i == 0 && c.Failed() && p.analyse != nil && p.Err == nil {
-			p.failureAnalysis(p.analyse())
+			p.failureAnalysis(r, p.analyse())
 		}
 	}
 	p.Rows(scenarios.Passed, pluralUnlessZero("%s", passed, "other expectation"))
@@ -110,8 +110,10 @@ func expectationLines(e *expect.Result, verbose bool) []string {
 	if e.Name != e.Expr {
 		expected = e.Form + ": " + e.Expr
 	}
-	if e.Evaluations > 0 {
+	if e.Evaluations > 0 && found != "" {
 		found = fmt.Sprintf("found %s at %v", found, console.Short(e.AtNS))
+	} else if e.Evaluations > 0 { // the expression reads no metric
+		found = fmt.Sprintf("checked at %v", console.Short(e.AtNS))
 	}
 	if verbose && e.Evaluations > 1 {
 		found += ", after " + console.Plural(e.Evaluations, "evaluation")

@@ -9,21 +9,27 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/cmd/meshsim/cli/internal/nodeview"
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/repairtext"
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"
 )
 
 // causeLimits abridge the causes of a failure; the command explain prints all of them.
-type causeLimits struct{ findings, chains, eventsPerChain int }
+type causeLimits struct {
+	findings, chains, eventsPerChain int
+
+	omitsExamples bool // show chains only without findings, which they would repeat
+}
 
 var (
-	briefCause = causeLimits{findings: 3, chains: 1, eventsPerChain: 3}
+	briefCause = causeLimits{findings: 3, chains: 1, eventsPerChain: 3, omitsExamples: true}
 	fullCause  = causeLimits{findings: 8, chains: 2, eventsPerChain: 6}
 )
 
 // failureAnalysis prints the causes of a failure, which has just been stated.
-func (p *printer) failureAnalysis(d diagnosis) {
+func (p *printer) failureAnalysis(r *scenarios.Result, d diagnosis) {
 	if d.FailureReport == nil {
 		return
 	}
@@ -31,8 +37,40 @@ func (p *printer) failureAnalysis(d diagnosis) {
 	if p.brief {
 		limits = briefCause
 	}
-	p.Rows("cause", d.cause(limits)...)
+	findings, previous := d.findings(limits), ""
+	if p.Rows("cause", findings...); len(findings) > 0 && d.attack == "" {
+		previous = "cause"
+	}
+	p.hasFindings = d.Cause != nil && len(d.Cause.Answer) > 0
+	p.Rows("attack", d.attack)
+	repair := d.repairToShow()
+	for _, s := range repairtext.Statements(repair) {
+		label := s.Label
+		if label == previous {
+			label = ""
+		}
+		previous = s.Label
+		p.Rows(label, slices.Concat([]string{s.Text}, namedFaults(r, s.Change))...)
+		if s.Flags != "" {
+			p.Row("", "to try it, add %s", s.Flags)
+		}
+	}
+	p.Rows("", repairtext.ForShrunkFile(repair)...)
 	p.Rows("rerun", d.reruns()...)
+}
+
+// namedFaults says what the faults are that a change removes, since their names may be generated. change may be nil.
+func namedFaults(r *scenarios.Result, change *campaign.Repair) (lines []string) {
+	const maxFaults = 3
+	if change == nil || len(change.Causes) > maxFaults {
+		return nil
+	}
+	for _, f := range r.Faults {
+		if slices.ContainsFunc(change.Causes, func(c campaign.Cause) bool { return c.Kind == "fault" && c.Name == f.Name }) {
+			lines = append(lines, fmt.Sprintf("%q is the %s from %s", f.Name, f.Kind, faultPeriod(&f)))
+		}
+	}
+	return lines
 }
 
 // causeLines abridges an explanation to its findings and the last events of its first chains.
@@ -50,6 +88,9 @@ func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 		worthShowing, isLimited := x.Hints.Cases[c.Title]
 		return isLimited && worthShowing == 0
 	})
+	if limits.omitsExamples && len(lines) > 0 {
+		chains = nil
+	}
 	for _, chain := range chains[:min(limits.chains, len(chains))] {
 		lines = append(lines, chain.Title+":")
 		steps := chain.Steps[max(0, len(chain.Steps)-limits.eventsPerChain):]
@@ -67,6 +108,9 @@ func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 		lines = append(lines, section.Title+":")
 		for _, e := range section.Events[max(0, len(section.Events)-limits.eventsPerChain):] {
 			addEvent(e.T, e.Seq, e.Text)
+		}
+		for _, cause := range section.Events[len(section.Events)-1].Causes {
+			lines = append(lines, fmt.Sprintf("  %17s %s", "", x.Hints.Label(cause)))
 		}
 	}
 	return lines

@@ -18,7 +18,11 @@ func (p *printer) peers(r *run.Result) {
 	p.claims(&m.Claims)
 	p.sharedMemory(m)
 	p.consent(&m.Consent)
-	p.handshakes(&m.Handshakes)
+	h := &m.Handshakes
+	allCompleted := *h == trace.HandshakeSummary{Started: h.Started, Completed: h.Started}
+	if impliedByTrust := allCompleted && m.Trust.Transitions > 0; !p.terse || !impliedByTrust {
+		p.handshakes(h)
+	}
 	p.evictions(&m.Trust)
 }
 
@@ -85,6 +89,9 @@ func (p *printer) trustLevels(t *trace.TrustSummary, adversaryNS int64) {
 	}
 	l := &t.Levels
 	levels := joinParts(", ", unlessZero("%s trusted", l.Trusted), unlessZero("%s probing", l.Probing), unlessZero("%s unknown", l.Unknown), unlessZero("%s blocked", l.Blocked))
+	if allTrusted := l.Probing+l.Unknown+l.Blocked == 0; p.terse && allTrusted && l.Trusted > 0 {
+		state, levels = state+", all "+human.Count(l.Trusted)+" honest pairs trusted", ""
+	}
 	if levels != "" {
 		levels = "ordered pairs of honest nodes: " + levels
 	}

@@ -29,7 +29,9 @@ func (p *printer) summary(r *scenarios.Result, verbose bool) {
 		print(r)
 	}
 	for _, a := range r.Adversaries {
-		p.adversary(&a)
+		if !p.terse || !isJustABlockedLiar(&a, &m.Trust) {
+			p.adversary(&a)
+		}
 	}
 	for _, f := range r.Faults {
 		if len(r.WholeNodes) > 0 && p.scenario != nil && p.scenario.Routing.Strategy == "shortest_path" {
@@ -44,6 +46,13 @@ func (p *printer) summary(r *scenarios.Result, verbose bool) {
 		p.Rows("note", tiesNote(p.scenario)...)
 	}
 	p.Row("time", "%v simulated in %v%s, %s", time.Duration(r.SimNS), console.Short(r.WallNS), speedText(r.SimNS, r.WallNS), console.Plural(int64(r.Events), "event"))
+}
+
+// isJustABlockedLiar reports whether the row on liars says all that an adversary's would.
+func isJustABlockedLiar(a *run.AdversaryResult, t *trace.TrustSummary) bool {
+	allLiarsAreBlocked := t.MetLiars > 0 && t.MissedLiars == 0 && t.MetLiars == t.AttackerPairs
+	didNothingElse := harmToPackets(&a.Harm) == "" && a.FalseAccepted == 0 && len(a.NeverLied) == 0
+	return allLiarsAreBlocked && didNothingElse && a.BlockedBy == a.HonestNodes
 }
 
 // isAboutPeers reports whether trust and the protocols behind it matter more to a run than
@@ -123,7 +132,8 @@ func (p *printer) network(m *trace.Summary, hostBytes int64, verbose bool) {
 	if verbose {
 		p.packets(&m.Copies)
 	}
-	if drops := dropsText(m.Drops); verbose || drops != lossesText(&m.Traffic.ClassSummary) {
+	repeatsLosses := dropsText(m.Drops) == lossesText(&m.Traffic.ClassSummary)
+	if verbose || !repeatsLosses && !p.hidesHarmlessLoss(m) {
 		p.drops(m)
 	}
 }
@@ -161,17 +171,32 @@ func byFrequency[T any](causes []T, name func(T) string, occurred func(T) int64)
 	return strings.Join(parts, ", ")
 }
 
-func (p *printer) fault(f *run.FaultResult, endNS int64) {
-	when := fmt.Sprintf("%v – %v", time.Duration(f.AtNS), time.Duration(f.UntilNS))
+func faultPeriod(f *run.FaultResult) string {
+	period := fmt.Sprintf("%v to %v", time.Duration(f.AtNS), time.Duration(f.UntilNS))
 	if f.EveryNS > 0 {
-		when += fmt.Sprintf(", every %v", time.Duration(f.EveryNS))
+		period += fmt.Sprintf(", every %v", time.Duration(f.EveryNS))
 	}
+	return period
+}
+
+// faultTitle says what a fault is, and when. Only -v shows a generated name, which the user has never seen.
+func (p *printer) faultTitle(f *run.FaultResult) string {
+	if p.terse && p.scenario != nil {
+		i := slices.IndexFunc(p.scenario.Faults, func(given schema.Fault) bool { return given.Name == f.Name })
+		if i >= 0 && !p.scenario.Gives(fmt.Sprintf("fault[%d].name", i)) {
+			return fmt.Sprintf("%s from %s", f.Kind, faultPeriod(f))
+		}
+	}
+	return fmt.Sprintf("%s %q from %s", f.Kind, f.Name, faultPeriod(f))
+}
+
+func (p *printer) fault(f *run.FaultResult, endNS int64) {
 	if f.Vacuous {
 		why := "it had no effect"
 		if f.AtNS > endNS {
 			why = "the run ended before it began"
 		}
-		p.Row("fault", "%s %q, %s: %s, %s", f.Kind, f.Name, when, p.Paint(scenarios.Vacuous), why)
+		p.Row("fault", "%s: %s, %s", p.faultTitle(f), p.Paint(scenarios.Vacuous), why)
 		return
 	}
 	e := &f.Effect
@@ -184,7 +209,7 @@ func (p *printer) fault(f *run.FaultResult, endNS int64) {
 	if e.Uncertain {
 		effect = "it dropped and delayed no packet, but the run may differ without it"
 	}
-	p.Row("fault", "%s %q, %s", f.Kind, f.Name, joinParts(": ", when, effect))
+	p.Row("fault", "%s", joinParts(": ", p.faultTitle(f), effect))
 }
 
 // routingNotes says what limits the meaning of a run's routes.
@@ -209,18 +234,23 @@ func routingNotes(s *scenarios.Scenario, r *scenarios.Result) (notes []string) {
 func (p *printer) assumptions(s *scenarios.Scenario, r *scenarios.Result) {
 	p.Rows("code", r.Code)
 	p.Rows("routing", routingNotes(s, r)...)
-	var random []*schema.Traffic
-	for i := range s.Traffic {
-		t := &s.Traffic[i]
+	var random []int
+	for i, t := range s.Traffic {
 		if t.Interval != 0 && t.Arrivals == "poisson" && !s.Gives(fmt.Sprintf("traffic[%d].arrivals", i)) {
-			random = append(random, t)
+			random = append(random, i)
 		}
 	}
-	switch len(random) {
-	case 0:
-	case 1:
-		p.Row("arrivals", "%q sends at random times (poisson), every %v on average", random[0].Name, random[0].Interval)
-	default:
-		p.Row("arrivals", "%q and %d more send at random times (poisson); their intervals are averages", random[0].Name, len(random)-1)
+	if len(random) == 0 {
+		return
+	}
+	first := &s.Traffic[random[0]]
+	name := fmt.Sprintf("the traffic %q", first.Name)
+	if !s.Gives(fmt.Sprintf("traffic[%d].name", random[0])) {
+		name = fmt.Sprintf("[[traffic]] entry %d (%q)", random[0]+1, first.Name)
+	}
+	if len(random) == 1 {
+		p.Row("arrivals", "%s sends at random times (poisson), every %v on average", name, first.Interval)
+	} else {
+		p.Row("arrivals", "%s and %d more send at random times (poisson); their intervals are averages", name, len(random)-1)
 	}
 }

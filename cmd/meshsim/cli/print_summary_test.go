@@ -34,7 +34,7 @@ func TestSummaryOrder(t *testing.T) {
 		"late-joiner": "passed invariants memory traffic latency hops fault links drops routing time",
 		`late-joiner --set expect=[{at_end="traffic.sent>0"}]`: "passed invariants traffic latency hops memory fault links drops routing time",
 		"detour":                     "passed invariants traffic latency hops fault links routing time",
-		"detour --set link.loss=20%": "failed cause passed invariants traffic links more",
+		"detour --set link.loss=20%": "failed cause fix evidence passed invariants links more",
 	} {
 		got := meshsim(append([]string{"run", "--no-file"}, strings.Fields(line)...)...)
 		summary, _, _ := strings.Cut(got.stdout, "Next:")
@@ -71,8 +71,8 @@ func TestSummaryOfUnfinishedRun(t *testing.T) {
 	var out strings.Builder
 	(&printer{Printer: console.Printer{W: &out}}).result(r, false, false)
 	assert.Contains(t, out.String(), "the run ended early, so these verdicts cover only the first 3s")
-	assert.Contains(t, out.String(), `"early", 1s – 2s: vacuous, it had no effect`)
-	assert.Contains(t, out.String(), `"late", 5s – 6s: vacuous, the run ended before it began`)
+	assert.Contains(t, out.String(), `"early" from 1s to 2s: vacuous, it had no effect`)
+	assert.Contains(t, out.String(), `"late" from 5s to 6s: vacuous, the run ended before it began`)
 }
 
 func TestSummaryOfBroadcasts(t *testing.T) {

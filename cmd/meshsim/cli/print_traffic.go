@@ -17,7 +17,7 @@ func (p *printer) applicationTraffic(r *scenarios.Result) {
 	p.messages(r)
 	p.latency(&t.ClassSummary)
 	p.requests(&t.ClassSummary)
-	p.sessions(&m.Sessions)
+	p.sessions(m)
 	p.stores(m.Store)
 	p.mobility(m.Mobility)
 }
@@ -39,7 +39,9 @@ func (p *printer) messages(r *scenarios.Result) {
 		lost = human.Count(t.Lost) + " lost: " + byFrequency(trace.ExactCauses(), name, t.LostTo)
 	}
 	if h := all.Honest; h != nil && h.Expected > 0 {
-		honest = "between honest nodes: " + deliveredText(h)
+		if !p.terse || deliveredText(h) != deliveredText(t) {
+			honest = "between honest nodes: " + deliveredText(h)
+		}
 		if c := &all.Connected; c.Expected < h.Expected {
 			connected = fmt.Sprintf("without those that adversaries cut off: %s of %s%s", human.Count(c.Delivered), human.Count(c.Expected-c.Undecided), console.Percent(c.Delivered, c.Expected-c.Undecided))
 		}
@@ -138,14 +140,26 @@ func (p *printer) requests(t *trace.ClassSummary) {
 }
 
 // sessions prints the activity of transport sessions, if there was any.
-func (p *printer) sessions(s *trace.SessionSummary) {
+func (p *printer) sessions(m *trace.Summary) {
+	s := &m.Sessions
 	if *s == (trace.SessionSummary{}) {
 		return
 	}
+	left := pluralUnlessZero("%s left in sessions that ended (including control messages)", s.Lost, "message")
+	if p.hidesHarmlessLoss(m) {
+		left = ""
+	}
 	p.Rows("sessions", joinParts(", ", human.Count(s.Opened)+" opened", unlessZero("%s closed", s.Closed),
 		pluralUnlessZero("%s", s.Reconnects, "reconnect"), console.Plural(s.Retransmits, "retransmission"), pluralUnlessZero("%s", s.Overflow, "queue overflow"),
-		pluralUnlessZero("%s left in sessions that ended (including control messages)", s.Lost, "message"),
-		pluralUnlessZero("%s stalled", s.Stalled, "message")))
+		left, pluralUnlessZero("%s stalled", s.Stalled, "message")))
+}
+
+// hidesHarmlessLoss reports whether to omit the losses of packets, which readers would take for lost messages.
+// A failed expectation may be about them.
+func (p *printer) hidesHarmlessLoss(m *trace.Summary) bool {
+	t := &m.Traffic
+	allArrived := t.Delivered > 0 && t.Delivered == t.Expected-t.Undecided
+	return p.terse && !p.brief && allArrived
 }
 
 // stores prints the work and the load of the nodes' stores, if there are any.

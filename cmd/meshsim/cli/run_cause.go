@@ -71,16 +71,28 @@ func repairBudget(r *scenarios.Result) int64 {
 
 func (d diagnosis) repaired() bool { return d.repair != nil && len(d.repair.Causes) > 0 }
 
-// cause returns the repair, if there is one, and then the events that led to the failure.
-func (d diagnosis) cause(limits causeLimits) (lines []string) {
+// repairToShow returns the repair, or nil if it has nothing to say.
+func (d diagnosis) repairToShow() *campaign.Repair {
+	if d.repaired() || d.repair != nil && d.repair.Split != "" {
+		return d.repair
+	}
+	return nil
+}
+
+// cause returns the findings, and then the attack and the repair with their labels.
+func (d diagnosis) cause(limits causeLimits) []string {
+	lines, repair := d.findings(limits), d.repairToShow()
 	if d.attack != "" {
 		lines = append(lines, "attack: "+d.attack)
 	}
-	if d.repaired() || d.repair != nil && d.repair.Split != "" {
-		for _, line := range append(repairtext.Lines(d.repair), repairtext.ForShrunkFile(d.repair)...) {
-			lines = append(lines, strings.TrimPrefix(line, "cause: ")) // all lines appear under that label
-		}
+	for _, line := range append(repairtext.Lines(repair), repairtext.ForShrunkFile(repair)...) {
+		lines = append(lines, strings.TrimPrefix(line, "cause: ")) // all lines appear under that label
 	}
+	return lines
+}
+
+// findings returns the hints of a campaign, and the events that led to the failure.
+func (d diagnosis) findings(limits causeLimits) (lines []string) {
 	for _, hint := range d.hints {
 		lines = append(lines, "hint from fuzz: "+hint)
 	}

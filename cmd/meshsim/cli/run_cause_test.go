@@ -14,7 +14,7 @@ func TestJUnitHasTheCause(t *testing.T) {
 	scenario(t, "sad.toml", failing)
 	for args, want := range map[string]int{"sad.toml": 1, "sad.toml -q": 1, "sad.toml --json": 1, ".": 1, "sad.toml --seeds 3..4": 1, ". --no-rerun": 0} {
 		assert.Equal(t, exitFailed, meshsim(strings.Fields("run --junit r.xml "+args)...).status, args)
-		assert.Equal(t, want, strings.Count(read(t, "r.xml"), "cause: it passes with the default link.loss"), args)
+		assert.Equal(t, want, strings.Count(read(t, "r.xml"), ": it passes with the default link.loss"), args)
 	}
 }
 
@@ -24,11 +24,11 @@ func TestOneFailureTakesAtMost30Lines(t *testing.T) {
 	scenario(t, "sad.toml", failing+strings.Repeat("[[expect]]\nat_end = 'traffic.sent > 0'\n", 30)+idleFault)
 	got := meshsim("run", "sad.toml")
 	assert.LessOrEqual(t, strings.Count(got.stderr+got.stdout, "\n"), 30, got.stdout)
-	for _, want := range []string{"\n  cause ", "30 other expectations", "\n  traffic ", "it had no effect"} {
+	for _, want := range []string{"\n  cause ", "30 other expectations", "it had no effect"} {
 		assert.Contains(t, got.stdout, want)
 	}
 	full := meshsim("run", "sad.toml", "-v").stdout
-	for _, rest := range []string{"traffic.sent > 0", "\n  links ", "\n  time "} {
+	for _, rest := range []string{"traffic.sent > 0", "\n  traffic ", "\n  links ", "\n  time "} {
 		assert.NotContains(t, got.stdout, rest)
 		assert.Contains(t, full, rest)
 	}

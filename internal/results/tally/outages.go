@@ -67,19 +67,28 @@ func (sum *Outages) UntestedLimit() (limit time.Duration, found bool) {
 	return 0, false
 }
 
-// Describe returns a line for the longest outage, and one for the runs that couldn't be timed, if there are any.
-func (sum *Outages) Describe() []string {
-	lines := []string{"no outage was long enough to time"}
-	if sum.Longest != nil {
-		limit := ""
-		if sum.Limit > 0 {
-			limit = fmt.Sprintf("; limit %v", outage.Round(sum.Limit))
-		}
-		lines[0] = fmt.Sprintf("longest outage: %v (seed %d%s)", sum.Longest, sum.Seed, limit)
+// Describe says how long the longest outage was.
+func (sum *Outages) Describe() string {
+	o := sum.Longest
+	if o == nil {
+		return "no outage was long enough to time"
 	}
-	if sum.Untimed > 0 {
-		runs := human.Plural(int64(sum.Untimed), "run", "runs")
-		lines = append(lines, runs+" couldn't be timed, as when faults overlap; such runs count as untested")
+	text := fmt.Sprintf("traffic from %s to %s was down for %v at seed %d", o.From, o.To, outage.Round(o.Length), sum.Seed)
+	if o.After.Text == "" {
+		text += ", without a fault before it"
+	} else {
+		text += ", after " + o.After.String()
 	}
-	return lines
+	if sum.Limit > 0 {
+		text += fmt.Sprintf(" (limit: %v)", outage.Round(sum.Limit))
+	}
+	return text
+}
+
+// DescribeUntimed counts the runs whose outages couldn't be timed, or returns "".
+func (sum *Outages) DescribeUntimed() string {
+	if sum.Untimed == 0 {
+		return ""
+	}
+	return "the outages of " + human.Plural(int64(sum.Untimed), "run", "runs") + " couldn't be timed, as when faults overlap"
 }

@@ -18,6 +18,8 @@ type Untried struct {
 	AllLinks int      `json:"all_links"`        // likewise, in the mesh of any seed
 	Varies   bool     `json:"varies,omitempty"` // the seeds have different links
 
+	IsDeadInterval bool `json:"-"` // MinNS is the time after which the built-in routing gives up on a neighbour
+
 	// FaultTime is the time available for faults if that is too short for the routing's timers, and otherwise 0.
 	FaultTime time.Duration `json:"-"`
 
@@ -106,7 +108,7 @@ func (u Untried) Caveats() (all []Caveat) {
 	permanent, spared := u.reach.Permanent, u.reach.Spared
 	nodes, links := permanent.Nodes.Missed(), permanent.Links.Missed()
 	if text := u.fractions(len(nodes), len(permanent.Nodes), len(links), len(permanent.Links)); text != "" {
-		all = append(all, Caveat{"never stayed down: " + text, nodes, links})
+		all = append(all, Caveat{text + " never failed for good", nodes, links})
 	}
 	var counts []string
 	if n := len(spared.Nodes); n > 0 {
@@ -116,7 +118,7 @@ func (u Untried) Caveats() (all []Caveat) {
 		counts = append(counts, human.Plural(int64(n), "link", "links"))
 	}
 	if counts != nil {
-		text := "left out by fuzz.spare: " + strings.Join(counts, ", ")
+		text := "left out by fuzz.spare: " + strings.Join(counts, " and ")
 		all = append(all, Caveat{text, spared.Nodes.Missed(), spared.Links.Missed()})
 	}
 	return all
@@ -128,16 +130,22 @@ func (u Untried) Describe() string {
 	if text == "" {
 		return ""
 	}
-	return fmt.Sprintf("never down for %v or longer: %s", time.Duration(u.MinNS), text)
+	if u.IsDeadInterval && !u.reach.CustomRouting {
+		return fmt.Sprintf("%s never stayed down for the %v that the routing needs to notice", text, time.Duration(u.MinNS))
+	}
+	return fmt.Sprintf("%s never stayed down for %v or longer", text, time.Duration(u.MinNS))
 }
 
-// Advice says what to change if more seeds would hardly try the remaining parts, or returns "".
+// Advice says how to try the parts that were never down for long, or returns "" if there are none.
 func (u Untried) Advice() string {
-	if u.FaultTime == 0 || u.reach.CustomRouting || len(u.Nodes)+len(u.Links) == 0 {
+	switch {
+	case len(u.Nodes)+len(u.Links) == 0:
 		return ""
+	case u.FaultTime == 0 || u.reach.CustomRouting:
+		return "add seeds, or test each failure with sweep --vary-each"
 	}
-	return fmt.Sprintf("%v for faults is too short for routing.dead_interval (%v): "+
-		"raise fuzz.heal_by and duration, or lower that interval", u.FaultTime, time.Duration(u.MinNS))
+	return fmt.Sprintf("few outages last that long, since all must fit into %v; raise fuzz.heal_by and duration, or lower routing.dead_interval",
+		u.FaultTime)
 }
 
 func (u Untried) fractions(nodes, allNodes, links, allLinks int) string {
@@ -149,7 +157,7 @@ func (u Untried) fractions(nodes, allNodes, links, allLinks int) string {
 		counts = append(counts, human.Count(int64(links))+" of "+human.Plural(int64(allLinks), "link", "links"))
 	}
 	if links > 0 && u.Varies {
-		counts = append(counts, "counted over the different meshes of all seeds")
+		counts[len(counts)-1] += " (counted over the different meshes of all seeds)"
 	}
-	return strings.Join(counts, ", ")
+	return strings.Join(counts, " and ")
 }

@@ -18,7 +18,7 @@ import (
 )
 
 // minCoverage is how often a 95 % interval must contain the truth. With -v, the tests print
-// the figures of docs/spec/sweeps.md.
+// the figures of docs/dev/validation.md.
 const minCoverage = 0.9
 
 // Coverage jumps where p leaves an interval, so its minima lie just outside their ends.

@@ -1,112 +1,211 @@
-// Package campaignview prints the parts of a campaign's report.
 package campaignview
 
 import (
+	"cmp"
+	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/human"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
 )
 
-// Faults prints the limits of a pass: what was judged only after recovery, and what was never tried.
-// With verbose, it also counts the faults and lists every condition, even after a failure.
-// Otherwise it reports only on the named kinds, because a short campaign always misses some default ones.
-func Faults(p *console.Printer, r *campaign.Report, named []string, verbose bool) {
-	f, lines := r.Faults, []string(nil)
-	if verbose {
-		injected(p, f)
-		lines = append(tally.DescribeJudged(f.Judged, r.Runs), f.Untested()...)
-	} else if r.Failed == 0 {
-		lines = append(postponed(f.Judged), untestedAmong(named, f)...)
+// addFaults says which faults a campaign had, and which it lacked.
+func (s *Scope) addFaults(c *campaign.Campaign, r *campaign.Report, verbose bool) {
+	switch f := r.Faults; {
+	case f != nil && f.Runs == 0 && r.Failed > 0:
+		s.NotTested = append(s.NotTested, "injected no faults, because each seed failed without them")
+	case f != nil && verbose:
+		s.Tested = slices.Concat(s.Tested, injected(f), tally.DescribeJudged(f.Judged, r.Runs))
+		if f.Runs > 0 {
+			s.Tested = append(s.Tested, "time spent searching: "+c.TimeSpent())
+		}
+		s.NotTested = slices.Concat(s.NotTested, f.Untested(), neverDown(f.NeverDown, true))
+	case f != nil && r.Failed == 0: // only the named kinds, because a short campaign always misses some default ones
+		s.Tested = slices.Concat(s.Tested, []string{countFaults(f)}, postponed(f.Judged))
+		s.NotTested = slices.Concat(s.NotTested, untestedAmong(namedKinds(c), f), neverDown(f.NeverDown, false))
+	case f == nil && c.Scenario.Record == nil && r.Adversaries == nil: // a failure file is fuzzed to repeat one run
+		s.addOwnFaults(c, r)
 	}
-	for _, line := range lines {
-		p.Line("  %s", line)
+}
+
+// addOwnFaults describes a campaign that only varies the seed.
+func (s *Scope) addOwnFaults(c *campaign.Campaign, r *campaign.Report) {
+	own := int64(len(c.Scenario.Faults))
+	if r.Failed == 0 {
+		text := console.Plural(int64(r.Runs), "run") + " of the scenario as written"
+		if own > 0 {
+			text += ", with its " + console.Plural(own, "fault")
+		}
+		s.Tested = append(s.Tested, text)
 	}
-	if verbose || r.Failed == 0 {
-		neverDown(p, f.NeverDown, verbose)
+	switch {
+	case own == 0:
+		s.NotTested = append(s.NotTested, "the scenario has no faults, so only the seed varies; add --faults to generate some")
+	case c.Scenario.Fuzz != nil:
+		s.NotTested = append(s.NotTested, "the fault model in [fuzz] generates no faults without --faults")
+	case r.Failed == 0:
+		s.NotTested = append(s.NotTested, "other faults; add --faults to generate some")
 	}
+}
+
+// faultNouns names the kinds of generated faults for people, in the singular and the plural. Some kinds share a name.
+var faultNouns = map[string][2]string{
+	"crash_keep_state": {"crash", "crashes"},
+	"crash_lose_state": {"crash", "crashes"},
+	"crash_kill":       {"crash", "crashes"},
+	"permanent_crash":  {"permanent crash", "permanent crashes"},
+	"pause":            {"pause", "pauses"},
+	"stall":            {"stall", "stalls"},
+	"partition_twoway": {"partition", "partitions"},
+	"partition_oneway": {"partition", "partitions"},
+	"link_down":        {"link outage", "link outages"},
+	"oneway_link":      {"link outage", "link outages"},
+	"permanent_cut":    {"permanent cut", "permanent cuts"},
+	"hold":             {"held link", "held links"},
+	"delay":            {"delay", "delays"},
+	"loss":             {"period of loss", "periods of loss"},
+	"duplicate":        {"period of duplicates", "periods of duplicates"},
+	"clock_jump":       {"clock jump", "clock jumps"},
+	"disk":             {"disk fault", "disk faults"},
+}
+
+// countFaults counts the runs and their faults, and names the most frequent kinds.
+func countFaults(f *campaign.FaultReport) string {
+	const named = 3
+	counts, total := map[[2]string]int64{}, int64(0)
+	for kind, n := range f.Injected {
+		counts[cmp.Or(faultNouns[kind], [2]string{kind, kind})] += int64(n)
+		total += int64(n)
+	}
+	nouns := slices.SortedFunc(maps.Keys(counts), func(a, b [2]string) int {
+		return cmp.Or(cmp.Compare(counts[b], counts[a]), strings.Compare(a[0], b[0]))
+	})
+	var parts []string
+	rest := total
+	for i, noun := range nouns {
+		if i == named && len(nouns) > named+1 {
+			parts = append(parts, human.Count(rest)+" others")
+			break
+		}
+		parts, rest = append(parts, human.Plural(counts[noun], noun[0], noun[1])), rest-counts[noun]
+	}
+	text := console.Plural(int64(f.Runs), "run") + " with " + console.Plural(total, "fault")
+	if len(parts) == 0 {
+		return text
+	}
+	return text + ": " + withAnd(parts)
+}
+
+// withAnd joins the last item of a list with "and".
+func withAnd(items []string) string {
+	last := len(items) - 1
+	if last == 0 {
+		return items[0]
+	}
+	return strings.Join(items[:last], ", ") + " and " + items[last]
+}
+
+// namedKinds returns the kinds that the user asked for by their own name or that of their group.
+func namedKinds(c *campaign.Campaign) (kinds []string) {
+	names := c.FaultKinds
+	if len(names) == 0 && c.Scenario.Fuzz != nil {
+		names = c.Scenario.Fuzz.Kinds
+	}
+	for _, name := range names {
+		if name != "default" {
+			members, _ := schema.FuzzKinds([]string{name}) // the campaign has checked it
+			kinds = append(kinds, members...)
+		}
+	}
+	return kinds
 }
 
 func untestedAmong(kinds []string, f *campaign.FaultReport) []string {
 	filter := func(untested []string) []string {
 		return slices.DeleteFunc(slices.Clone(untested), func(kind string) bool { return !slices.Contains(kinds, kind) })
 	}
-	brief := campaign.FaultReport{NotInjected: filter(f.NotInjected), NoEffect: filter(f.NoEffect), Unseen: filter(f.Unseen), Impossible: f.Impossible}
+	brief := campaign.FaultReport{
+		NotInjected: filter(f.NotInjected), NoEffect: filter(f.NoEffect), Unseen: filter(f.Unseen), Impossible: f.Impossible,
+	}
 	return brief.Untested()
 }
 
-// Vacuity prints what the runs left unknown or untested. Some generated faults always miss all traffic,
-// so a few unexercised runs are mentioned only with verbose.
-func Vacuity(p *console.Printer, r *campaign.Report, verbose bool) {
-	runs := r.Verdicts
-	areFew := runs.Unknown == 0 && runs.Unexercised <= runs.Runs()/4
-	isRoutine := r.Faults != nil && areFew && !r.Undecided()
-	if text := r.Vacuity(); text != "" && (verbose || !isRoutine) {
-		p.Line("  %s", text)
-	}
-}
-
-func injected(p *console.Printer, f *campaign.FaultReport) {
+// injected counts the faults of each kind.
+func injected(f *campaign.FaultReport) []string {
 	var total int64
 	var counts []string
 	for _, kind := range slices.Sorted(maps.Keys(f.Injected)) {
 		n := int64(f.Injected[kind])
 		total, counts = total+n, append(counts, human.Count(n)+" "+kind)
 	}
-	p.Line("  injected %s of %s in %s; the temporary ones end by %v (fuzz.heal_by)", console.Plural(total, "fault"),
-		console.Plural(int64(len(counts)), "kind"), console.Plural(int64(f.Runs), "run"), console.Short(f.EndNS))
+	lines := []string{fmt.Sprintf("injected %s of %s in %s; the temporary ones end by %v (fuzz.heal_by)", console.Plural(total, "fault"),
+		console.Plural(int64(len(counts)), "kind"), console.Plural(int64(f.Runs), "run"), console.Short(f.EndNS))}
 	if total > 0 {
-		p.Line("    %s; %s aimed at events", strings.Join(counts, ", "), human.Count(int64(f.Aimed)))
-	}
-}
-
-// postponed returns a line for the conditions that were judged after recovery, and one for those on service that were not.
-func postponed(judged []tally.Judged) (lines []string) {
-	var later, doubted []string
-	for _, j := range judged {
-		text := strings.Join(strings.Fields(j.Expr), " ")
-		if j.Hint != "" {
-			text += " (" + j.Hint + ")"
-		}
-		if j.FromNS > 0 && !slices.Contains(later, text) {
-			later = append(later, text)
-		} else if j.Why != "" && !slices.Contains(doubted, text) {
-			doubted = append(doubted, text)
-		}
-	}
-	if later != nil {
-		lines = append(lines, "judged only after recovery: "+strings.Join(later, "; "))
-	}
-	if doubted != nil {
-		lines = append(lines, "judged as written, not after recovery (-v says why): "+strings.Join(doubted, "; "))
+		lines = append(lines, fmt.Sprintf("  %s; %s aimed at events", strings.Join(counts, ", "), human.Count(int64(f.Aimed))))
 	}
 	return lines
 }
 
-// neverDown counts the untried nodes and links in one line, or with verbose lists their names.
-func neverDown(p *console.Printer, u tally.Untried, verbose bool) {
-	var brief []string
-	for _, caveat := range u.Caveats() {
-		if !verbose {
-			brief = append(brief, caveat.Text)
-			continue
+// postponed names the expectations that were checked after recovery, and those on service that were not.
+func postponed(judged []tally.Judged) (lines []string) {
+	var later, doubted, hints []string
+	addOnce := func(list *[]string, text string) {
+		if !slices.Contains(*list, text) {
+			*list = append(*list, text)
 		}
-		p.Line("  %s", caveat.Text)
-		const perLine = 10
-		for _, names := range [][]string{caveat.Nodes, caveat.Links} {
-			for some := range slices.Chunk(names, perLine) {
-				p.Line("    %s", strings.Join(some, ", "))
+	}
+	for _, j := range judged {
+		name := strconv.Quote(strings.Join(strings.Fields(j.Name), " "))
+		if slices.ContainsFunc(judged, func(o tally.Judged) bool { return o.Name == j.Name && (o.FromNS > 0) != (j.FromNS > 0) }) {
+			name = "part of " + name
+		}
+		if j.FromNS > 0 {
+			addOnce(&later, name)
+		} else if j.Why != "" {
+			addOnce(&doubted, name)
+		}
+		if j.Hint != "" {
+			addOnce(&hints, "for "+name+", "+j.Hint)
+		}
+	}
+	wereChecked := func(names []string) string {
+		if len(names) == 1 {
+			return names[0] + " was checked"
+		}
+		return withAnd(names) + " were checked"
+	}
+	if later != nil {
+		lines = append(lines, wereChecked(later)+" only after the faults had ended")
+	}
+	if doubted != nil {
+		lines = append(lines, wereChecked(doubted)+" during the faults too (-v says why)")
+	}
+	return append(lines, hints...)
+}
+
+// neverDown counts the untried nodes and links, and says what to do. With verbose, it lists their names.
+func neverDown(u tally.Untried, verbose bool) (lines []string) {
+	const namesPerLine = 10
+	for i, caveat := range u.Caveats() {
+		lines = append(lines, caveat.Text)
+		if verbose {
+			for _, names := range [][]string{caveat.Nodes, caveat.Links} {
+				for some := range slices.Chunk(names, namesPerLine) {
+					lines = append(lines, "  "+strings.Join(some, ", "))
+				}
 			}
+		} else if i == 0 {
+			lines[0] += " (-v names them)"
+		}
+		if advice := u.Advice(); i == 0 && advice != "" { // it is about the first caveat
+			lines = append(lines, advice)
 		}
 	}
-	if brief != nil {
-		p.Line("  %s (-v names them)", strings.Join(brief, "; "))
-	}
-	if advice := u.Advice(); advice != "" {
-		p.Line("  %s", advice)
-	}
+	return lines
 }

@@ -1,66 +1,119 @@
+// Package campaignview prints the parts of a campaign's report.
 package campaignview
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios/campaign"
 )
 
-// Scope prints the sizes of the generated scenarios, and the checks that were left out.
-func Scope(p *console.Printer, r *campaign.Report, verbose bool) {
-	var sizes []string
-	for _, s := range r.Sizes {
-		sizes = append(sizes, fmt.Sprintf("%s with %d–%d", human.Count(int64(s.Scenarios)), s.MinNodes, s.MaxNodes))
+// Scope says what a campaign tested, how close the mesh came to failing, and what it didn't test.
+// Each line makes one statement.
+type Scope struct {
+	Tested, Slowest, NotTested []string
+
+	Vacuous []string // why the campaign has no verdict
+	Routing []string // what limits the meaning of its routes
+	Notes   []string
+}
+
+// ScopeOf describes a campaign. Without verbose, a failed one gets only what may explain its failures.
+func ScopeOf(c *campaign.Campaign, r *campaign.Report, verbose bool) *Scope {
+	s := new(Scope)
+	if c.Scenario != nil {
+		s.addAttacks(c, r)
+		s.addFaults(c, r, verbose)
+		s.addSlowest(c, r)
+		s.addVacuity(r, verbose)
 	}
-	if sizes != nil {
-		p.Line("  sizes of the large scenarios: %s nodes", strings.Join(sizes, ", "))
-	}
-	if !verbose {
-		briefOmissions(p, r.Omissions)
-		return
-	}
-	for _, o := range r.Omissions {
-		p.Line("  %s", o.String())
+	s.addCaveats(r)
+	s.addOmissions(r, verbose)
+	return s
+}
+
+type row struct {
+	label string
+	lines []string
+}
+
+func (s *Scope) rows() []row {
+	return []row{
+		{"vacuous", s.Vacuous}, {"tested", s.Tested}, {"slowest", s.Slowest}, {"not tested", s.NotTested},
+		{"routing", s.Routing}, {"note", s.Notes},
 	}
 }
 
-// inapplicableTo has the reasons for an omission that neither more runs nor higher limits would remove.
-var inapplicableTo = map[string]string{
-	"custom_code":   "custom code",
-	"misnamed_host": "adversaries that are not named by id",
-	"moving_radios": "moving radios",
-	"trust_model":   "other trust models",
+// Print prints the lines under their labels.
+func (s *Scope) Print(p *console.Printer) {
+	for _, r := range s.rows() {
+		p.Rows(r.label, r.lines...)
+	}
 }
 
-// sampling has the reasons for omissions that save time by design. Only -v lists those.
-var sampling = []string{"later_run", "other_seed", "sampled", "storm_or_cut"}
-
-// briefOmissions prints a line for each reason why checks were cut short, and one
-// for all oracles that can't apply. The omissions are sorted by reason, and then by descending number of runs.
-func briefOmissions(p *console.Printer, omissions []campaign.Omission) {
-	var lines, subjects, inapplicable []string
-	for i, o := range omissions {
-		switch {
-		case o.Reason == "generated_only": // true of every scenario file
-		case slices.Contains(sampling, o.Reason):
-		case inapplicableTo[o.Reason] != "":
-			subjects = append(subjects, inapplicableTo[o.Reason])
-			inapplicable = append(inapplicable, o.Oracles...)
-		case i == 0 || o.Reason != omissions[i-1].Reason:
-			lines = append(lines, o.String())
-		case o.Reason != "cut": // its first line counts the runs for all oracles
-			lines[len(lines)-1] += fmt.Sprintf("; in %s: %s", console.Plural(int64(o.Runs), "run"), strings.Join(o.Oracles, ", "))
+// AsNotes returns a line for each label, for a CI report.
+func (s *Scope) AsNotes() (notes []string) {
+	for _, r := range s.rows() {
+		if len(r.lines) > 0 {
+			notes = append(notes, strings.TrimPrefix(r.label+": ", "note: ")+strings.Join(r.lines, "; "))
 		}
 	}
-	for _, line := range lines {
-		p.Line("  %s", line)
+	return notes
+}
+
+func (s *Scope) addAttacks(c *campaign.Campaign, r *campaign.Report) {
+	switch model := c.Scenario.Fuzz; {
+	case r.Adversaries != nil:
+		if lines := r.Adversaries.Summary(); len(lines) > 0 {
+			s.Tested, s.NotTested = append(s.Tested, lines[0]), append(s.NotTested, lines[1:]...)
+		}
+	case c.Scenario.Record == nil && model != nil && len(model.Behaviours) > 0:
+		s.NotTested = append(s.NotTested, "fuzz.behaviours generates no attacks without --adversaries")
 	}
-	slices.Sort(inapplicable)
-	if n := len(slices.Compact(inapplicable)); n > 0 {
-		p.Line("  skipped %s that can't check %s (see -v)", console.Plural(int64(n), "oracle"), strings.Join(slices.Compact(subjects), " or "))
+}
+
+// addVacuity says what the runs left unknown or untested. Some generated faults always miss all traffic,
+// so a few unexercised runs are mentioned only with verbose.
+func (s *Scope) addVacuity(r *campaign.Report, verbose bool) {
+	runs, text := r.Verdicts, r.Vacuity()
+	areFew := runs.Unknown == 0 && runs.Unexercised <= runs.Runs()/4
+	switch {
+	case text == "":
+	case r.Undecided(), runs.Unknown > 0:
+		s.Vacuous = append(s.Vacuous, text)
+	case verbose, r.Failed == 0 && (r.Faults == nil || !areFew):
+		s.NotTested = append(s.NotTested, text)
+	}
+	if runs.Unknown > 0 {
+		s.Vacuous = append(s.Vacuous, fmt.Sprintf("to reproduce, repeat the command with --seed %d --runs 1", runs.Example.Seed))
+	}
+}
+
+// addCaveats says why passes may prove less than they seem to.
+func (s *Scope) addCaveats(r *campaign.Report) {
+	if r.IdealRouting {
+		s.Routing = append(s.Routing, tally.IdealRouting)
+	}
+	if r.UncheckedLoops {
+		s.Routing = append(s.Routing, tally.UncheckedLoops)
+	}
+	if r.CutOffPairs > 0 {
+		s.Notes = append(s.Notes, "up to "+tally.DescribeCutOff(r.CutOffPairs))
+	}
+	if len(r.UnjudgedFlows) > 0 {
+		s.Notes = append(s.Notes, tally.DescribeUnjudged(r.UnjudgedFlows))
+	}
+	if idle := r.IdleFaults.Names(); len(idle) > 0 {
+		s.Notes = append(s.Notes, tally.DescribeIdle(idle))
+	}
+	var sizes []string
+	for _, size := range r.Sizes {
+		sizes = append(sizes, fmt.Sprintf("%s with %d–%d", human.Count(int64(size.Scenarios)), size.MinNodes, size.MaxNodes))
+	}
+	if sizes != nil {
+		s.Tested = append(s.Tested, "sizes of the large scenarios: "+strings.Join(sizes, ", ")+" nodes")
 	}
 }

@@ -1,0 +1,31 @@
+package campaignview
+
+import (
+	"fmt"
+
+	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
+)
+
+// addSlowest says how close a green campaign came to the limits on recovery, or that it has none.
+func (s *Scope) addSlowest(c *campaign.Campaign, r *campaign.Report) {
+	if r.Failed > 0 || r.Undecided() {
+		return
+	}
+	if r.Outages != nil {
+		s.Slowest = append(s.Slowest, r.Outages.Describe())
+		if untimed := r.Outages.DescribeUntimed(); untimed != "" {
+			s.NotTested = append(s.NotTested, untimed)
+		}
+	}
+	for _, e := range (*schema.Scenario)(c.Scenario).WithDefaults().Expects {
+		if slowest, isTimed := r.Recoveries[e.Name]; isTimed && e.After != "" {
+			s.Slowest = append(s.Slowest, fmt.Sprintf("%q took %v after the fault %q, at seed %d (limit: %v)",
+				e.Name, console.Short(slowest.TookNS), e.After, slowest.Seed, e.Limit))
+		}
+	}
+	if r.Outages == nil && r.Faults != nil && len(c.Scenario.Traffic) > 0 {
+		s.Slowest = append(s.Slowest, "outages of traffic weren't timed; to reject slow failover, add an expectation on traffic.outage_ns")
+	}
+}
