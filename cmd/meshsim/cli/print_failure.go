@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"meshsim/clock"
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/cmd/meshsim/cli/internal/nodeview"
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/abridge"
 	"meshsim/internal/results/repairtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -20,11 +22,11 @@ import (
 type causeLimits struct {
 	findings, chains, eventsPerChain int
 
-	omitsExamples bool // show chains only without findings, which they would repeat
+	isBrief bool // round times, and show chains only without findings, which they would repeat
 }
 
 var (
-	briefCause = causeLimits{findings: 3, chains: 1, eventsPerChain: 3, omitsExamples: true}
+	briefCause = causeLimits{findings: 3, chains: 1, eventsPerChain: 3, isBrief: true}
 	fullCause  = causeLimits{findings: 8, chains: 2, eventsPerChain: 6}
 )
 
@@ -88,7 +90,7 @@ func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 		worthShowing, isLimited := x.Hints.Cases[c.Title]
 		return isLimited && worthShowing == 0
 	})
-	if limits.omitsExamples && len(lines) > 0 {
+	if limits.isBrief && len(lines) > 0 {
 		chains = nil
 	}
 	for _, chain := range chains[:min(limits.chains, len(chains))] {
@@ -113,7 +115,22 @@ func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 			lines = append(lines, fmt.Sprintf("  %17s %s", "", x.Hints.Label(cause)))
 		}
 	}
+	if limits.isBrief {
+		roundTimes(lines, x.Hints)
+	}
 	return lines
+}
+
+// roundTimes writes the times in some lines as the rest of a run's summary does.
+func roundTimes(lines []string, hints abridge.Hints) {
+	times := hints.ShortTimes(lines)
+	for exact := range times {
+		d, _ := time.ParseDuration(exact) // ShortTimes has written it
+		times[exact] = console.Short(int64(d)).String()
+	}
+	for i, line := range lines {
+		lines[i] = times.Shorten(line)
+	}
 }
 
 // rerunText describes the verdict of a failed check in a run without its faults, its adversaries
