@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
+	"meshsim/internal/results/abridge"
 	"meshsim/internal/results/logline"
 	"meshsim/scenarios/expect"
 	"meshsim/sim"
@@ -82,10 +83,19 @@ func (w *changeWatch) isChange(e *trace.Event) bool {
 	case trace.SessionClose:
 		return w.watches(e.Node, e.T) && w.watches(e.Peer, e.T)
 	}
-	if !isBlock(e) || !w.watches(e.Node, e.T) {
-		return false
+	return isBlock(e) && w.watches(e.Node, e.T)
+}
+
+// hideOtherBlocks marks the blocks of peers that the message had nothing to do with.
+func (w *changeWatch) hideOtherBlocks(hints *abridge.Hints) {
+	for _, events := range w.latest {
+		for _, e := range events {
+			isOnRoute := w.route == nil || slices.Contains(w.route, e.Peer) || w.watches(e.Peer, e.T)
+			if isBlock(&e) && !isOnRoute {
+				hints.Hide(e.Seq)
+			}
+		}
 	}
-	return w.route == nil || slices.Contains(w.route, e.Peer) || w.watches(e.Peer, e.T)
 }
 
 // isOtherRoute reports whether custom code reports a route to a node that isn't watched.
@@ -133,5 +143,6 @@ func (q *failureExplainer) lastChanges(f expect.Failure) error {
 	}
 	err := q.watch(slices.Max(slices.Collect(maps.Values(w.until))), func(*trace.Metrics) {}, w.Emit)
 	q.addForPeople(w.account())
+	w.hideOtherBlocks(&q.Hints)
 	return err
 }

@@ -54,7 +54,7 @@ func TestPassingFuzzIsBrief(t *testing.T) {
 	const command = "fuzz s.toml --faults=crash,pause --runs 3"
 	got := meshsim(strings.Fields(command)...)
 	assert.Zero(t, got.status, got.stderr)
-	assert.LessOrEqual(t, strings.Count(got.stdout, "\n"), 5, got.stdout)
+	assert.LessOrEqual(t, strings.Count(got.stdout, "\n"), 6, got.stdout)
 	assert.Contains(t, got.stdout, "1 of 4 nodes never stayed down for 60ms or longer")
 	assert.NotRegexp(t, "light_cone|written_out|forwarding", got.stdout)
 

@@ -95,11 +95,13 @@ func TestFailingRunIsReported(t *testing.T) {
   failed      nothing is lost
  +at_end: traffic.delivery_ratio .*
  +found traffic.delivery_ratio = \d\d(?:\.\d\d?)? % at 2s
-  cause       it passes with the default link.loss: --set .*
-              evidence: of 12 other seeds, 12 fail without this change and 1 with it
- +31 of \d+ deliveries are missing:
-(?s:.*) lost on n\d → n\d \(random loss\)
-`, got.stdout)
+  cause       31 of \d+ deliveries are missing:
+ +\d+ × loss at n\d → n\d
+(?s:.*)
+  trigger     it passes with the default link.loss
+ +to confirm that, add --set .*
+  evidence    of 12 other seeds, 12 fail without this change and 1 with it
+  fix         none found`, got.stdout)
 	assert.Equal(t, 1, strings.Count(got.stdout, "nothing is lost"), "the failure is stated once")
 	_, next, _ := strings.Cut(got.stdout, "\n\nWrote some where/sad-3.fail.toml, which reproduces this run. Next:\n")
 	lines := strings.Split(next, "\n")

@@ -19,17 +19,17 @@ func TestCaveatsOfAGreenCampaign(t *testing.T) {
 	scenario(t, "s.toml", "version = 5\nduration = '2s'\ntopology = { kind = 'ring', nodes = 8 }\ntraffic = [{ rate = '5/s' }]")
 	const learns = "--faults --set routing.strategy=link_state"
 	for _, c := range []struct{ flags, want, unwanted string }{
-		{"--faults", "never stayed down for 60ms.*\n +add seeds", "never injected|never had|for good|spare|dead_interval"},
-		{"--faults -v", "never injected: .*hold", "for good|spare"},
+		{"--faults", "never stayed down for 60ms.*\n +add seeds", "never injected|never had|permanently|spare|dead_interval"},
+		{"--faults -v", "never injected: .*hold", "permanently|spare"},
 		{"--faults --json", `"not_injected":\[[^]]*"hold"`, "spare"},
 		{"--faults=default,hold", `never injected: hold \(`, "never had"},
 		{"--faults --set fuzz.kinds=['default','hold']", `never injected: hold \(`, "never had"},
-		{"--faults=permanent_crash --set fuzz.max_down=1", `\d of 8 nodes never failed for good`, "links"},
-		{"--faults=permanent_cut", `\d of 8 links never failed for good`, "8 nodes"},
+		{"--faults=permanent_crash --set fuzz.max_down=1", `\d of 8 nodes never failed permanently`, "links"},
+		{"--faults=permanent_cut", `\d of 8 links never failed permanently`, "8 nodes"},
 		{"--faults --set fuzz.spare=['n0']", "(?s)of 6 links never.*left out by fuzz.spare: 1 node and 2 links", "n0<->n1"},
 		{"--faults --set fuzz.spare=['n0'] -v", `fuzz.spare: 1 node and 2 links\n +n0\n +n0<->n1`, "names them"},
-		{learns, `8 of 8 nodes.* the 10s that the routing needs to notice.*\n +few outages .* 1.2s; raise fuzz.heal_by`, "for good"},
-		{learns + " --set routing.hello_interval=50ms", `(?s)the 500ms that.*lower routing.dead_interval`, "for good"},
+		{learns, `8 of 8 nodes.* the 10s that the routing needs to notice.*\n +few outages .* 1.2s; raise fuzz.heal_by`, "permanently"},
+		{learns + " --set routing.hello_interval=50ms", `(?s)the 500ms that.*lower routing.dead_interval`, "permanently"},
 		{learns + " --set routing.hello_interval=30ms", "(?s)the 300ms that.*add seeds", "few outages"},
 	} {
 		got := meshsim(strings.Fields("fuzz s.toml --seed 2 --runs 1 " + c.flags)...)

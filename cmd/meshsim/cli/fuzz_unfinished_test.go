@@ -44,7 +44,7 @@ func TestAnUnknownFixIsNotCalledMissing(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	write(t, "line.toml", onlyRelay)
-	const unknown = "fix: unknown, since this search did not try every setting"
+	const unknown = "unknown, since this search did not try every setting"
 	crash := `fault=[{kind="crash", nodes="n1", at="1s"}]`
 	assert.Contains(t, meshsim("blame", "line.toml", "--set", crash, "--attempts", "6").stdout, unknown)
 	assert.NotContains(t, meshsim("blame", "line.toml", "--set", crash).stdout, unknown)

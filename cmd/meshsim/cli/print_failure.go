@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -11,9 +12,7 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/nodeview"
 	"meshsim/internal/output/human"
 	"meshsim/internal/results/abridge"
-	"meshsim/internal/results/repairtext"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"
 	"meshsim/trace"
 )
@@ -45,34 +44,8 @@ func (p *printer) failureAnalysis(r *scenarios.Result, d diagnosis) {
 	}
 	p.hasFindings = d.Cause != nil && len(d.Cause.Answer) > 0
 	p.Rows("attack", d.attack)
-	repair := d.repairToShow()
-	for _, s := range repairtext.Statements(repair) {
-		label := s.Label
-		if label == previous {
-			label = ""
-		}
-		previous = s.Label
-		p.Rows(label, slices.Concat([]string{s.Text}, namedFaults(r, s.Change))...)
-		if s.Flags != "" {
-			p.Row("", "to try it, add %s", s.Flags)
-		}
-	}
-	p.Rows("", repairtext.ForShrunkFile(repair)...)
+	p.repairRows(r, d.repairToShow(), previous)
 	p.Rows("rerun", d.reruns()...)
-}
-
-// namedFaults says what the faults are that a change removes, since their names may be generated. change may be nil.
-func namedFaults(r *scenarios.Result, change *campaign.Repair) (lines []string) {
-	const maxFaults = 3
-	if change == nil || len(change.Causes) > maxFaults {
-		return nil
-	}
-	for _, f := range r.Faults {
-		if slices.ContainsFunc(change.Causes, func(c campaign.Cause) bool { return c.Kind == "fault" && c.Name == f.Name }) {
-			lines = append(lines, fmt.Sprintf("%q is the %s from %s", f.Name, f.Kind, faultPeriod(&f)))
-		}
-	}
-	return lines
 }
 
 // causeLines abridges an explanation to its findings and the last events of its first chains.
@@ -82,6 +55,9 @@ func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 		lines = append(lines[:limits.findings], fmt.Sprintf("… and %d more lines, which explain shows", len(lines)-limits.findings))
 	}
 	shown := map[uint64]bool{}
+	if limits.isBrief {
+		maps.Copy(shown, x.Hints.Hidden)
+	}
 	addEvent := func(t clock.Time, seq uint64, text string) {
 		shown[seq] = true
 		lines = append(lines, fmt.Sprintf("  %-9v %-7s %s", console.Short(int64(t)), fmt.Sprintf("#%d", seq), text))
@@ -112,7 +88,7 @@ func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 			addEvent(e.T, e.Seq, e.Text)
 		}
 		for _, cause := range section.Events[len(section.Events)-1].Causes {
-			lines = append(lines, fmt.Sprintf("  %17s %s", "", x.Hints.Label(cause)))
+			lines = append(lines, fmt.Sprintf("  %17s %s", "", x.Hints.Rephrased(x.Hints.Label(cause))))
 		}
 	}
 	if limits.isBrief {

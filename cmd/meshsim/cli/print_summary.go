@@ -249,8 +249,8 @@ func (p *printer) assumptions(s *scenarios.Scenario, r *scenarios.Result) {
 		name = fmt.Sprintf("[[traffic]] entry %d (%q)", random[0]+1, first.Name)
 	}
 	if len(random) == 1 {
-		p.Row("arrivals", "%s sends at random times (poisson), every %v on average", name, first.Interval)
+		p.Row("sending", "%s sends at random times (poisson), every %v on average", name, first.Interval)
 	} else {
-		p.Row("arrivals", "%s and %d more send at random times (poisson); their intervals are averages", name, len(random)-1)
+		p.Row("sending", "%s and %d more send at random times (poisson); their intervals are averages", name, len(random)-1)
 	}
 }

@@ -20,7 +20,7 @@ expect = [
 ]`)
 	got := meshsim(strings.Fields("fuzz s.toml --faults --judge recovery --runs 1")...).stdout
 	assert.Regexp(t, `^fuzz: passed  \(1 seed starting at seed 1, [\d.]+ \S+\)
-  tested      \d+ runs with \d+ faults: \d+ [a-z ]+ and \d+ [a-z ]+
+  tested      \d+ runs \(several per seed\) with \d+ faults: \d+ [a-z ]+ and \d+ [a-z ]+
               "messages arrive" was checked only after the faults had ended
   slowest     traffic from n0 to n2 was down for \S+ at seed 1, after .* \(limit: 3s\)
   not tested  `, got)
@@ -54,7 +54,7 @@ expect = [{ name = "all arrive", at_end = "traffic.availability == 1" }]`)
 (?s:.*)
   trigger     it passes without fault "f1"
               "f1" is the link_down from 2s to 3s
-              to try it, add --set 'fault=\[\]'
+              to confirm that, add --set 'fault=\[\]'
   fix         it passes with .*max_hops.*
               to try it, add --set .*
   evidence    `, got)

@@ -24,7 +24,7 @@ expect = [{ stays = "routing.converged", from = "30s" }]`,
 	} {
 		t.Run(key, func(t *testing.T) {
 			scenario(t, "s.toml", "version = 2\nduration = '60s'\nrouting.strategy = 'link_state'\n"+text)
-			assert.Contains(t, meshsim("run", "s.toml").stdout, "it passes with "+key+" = true: --set "+key+"=true")
+			assert.Contains(t, meshsim("run", "s.toml").unwrapped(), "it passes with "+key+" = true to try it, add --set "+key+"=true")
 			assert.Contains(t, meshsim("blame", "s.toml").stdout, "--set "+key+"=true")
 		})
 	}

@@ -70,12 +70,14 @@ func (sum *Outages) UntestedLimit() (limit time.Duration, found bool) {
 // Describe says how long the longest outage was.
 func (sum *Outages) Describe() string {
 	o := sum.Longest
-	if o == nil {
+	if o == nil && sum.Untimed > 0 {
+		return "no outage was long enough to time, but some runs couldn't be timed at all"
+	} else if o == nil {
 		return "no outage was long enough to time"
 	}
 	text := fmt.Sprintf("traffic from %s to %s was down for %v at seed %d", o.From, o.To, outage.Round(o.Length), sum.Seed)
 	if o.After.Text == "" {
-		text += ", without a fault before it"
+		text += fmt.Sprintf(", beginning at %v without a fault before it", outage.Round(time.Duration(o.Since)))
 	} else {
 		text += ", after " + o.After.String()
 	}
@@ -90,5 +92,5 @@ func (sum *Outages) DescribeUntimed() string {
 	if sum.Untimed == 0 {
 		return ""
 	}
-	return "the outages of " + human.Plural(int64(sum.Untimed), "run", "runs") + " couldn't be timed, as when faults overlap"
+	return "outages couldn't be timed in " + human.Plural(int64(sum.Untimed), "run", "runs") + ", as when faults overlap, so no limit applied there"
 }

@@ -16,7 +16,7 @@ type Recovery struct {
 func (all *Recoveries) Add(seed uint64, r *scenarios.Result) {
 	for _, e := range r.Expectations {
 		followsFault := e.Form == "within" || e.Form == "settles"
-		if !followsFault || e.Verdict != scenarios.Passed {
+		if !followsFault || e.Verdict != scenarios.Passed || e.TookAtLeast {
 			continue
 		}
 		if *all == nil {

@@ -108,7 +108,7 @@ func (u Untried) Caveats() (all []Caveat) {
 	permanent, spared := u.reach.Permanent, u.reach.Spared
 	nodes, links := permanent.Nodes.Missed(), permanent.Links.Missed()
 	if text := u.fractions(len(nodes), len(permanent.Nodes), len(links), len(permanent.Links)); text != "" {
-		all = append(all, Caveat{text + " never failed for good", nodes, links})
+		all = append(all, Caveat{text + " never failed permanently", nodes, links})
 	}
 	var counts []string
 	if n := len(spared.Nodes); n > 0 {
@@ -142,7 +142,7 @@ func (u Untried) Advice() string {
 	case len(u.Nodes)+len(u.Links) == 0:
 		return ""
 	case u.FaultTime == 0 || u.reach.CustomRouting:
-		return "add seeds, or test each failure with sweep --vary-each"
+		return "add seeds with --runs, or test each failure with sweep --vary-each (see docs/howto-network.md)"
 	}
 	return fmt.Sprintf("few outages last that long, since all must fit into %v; raise fuzz.heal_by and duration, or lower routing.dead_interval",
 		u.FaultTime)

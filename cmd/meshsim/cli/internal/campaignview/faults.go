@@ -95,7 +95,7 @@ func countFaults(f *campaign.FaultReport) string {
 		}
 		parts, rest = append(parts, human.Plural(counts[noun], noun[0], noun[1])), rest-counts[noun]
 	}
-	text := console.Plural(int64(f.Runs), "run") + " with " + console.Plural(total, "fault")
+	text := console.Plural(int64(f.Runs), "run") + " (several per seed) with " + console.Plural(total, "fault")
 	if len(parts) == 0 {
 		return text
 	}

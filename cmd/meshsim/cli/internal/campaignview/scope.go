@@ -79,12 +79,17 @@ func (s *Scope) addAttacks(c *campaign.Campaign, r *campaign.Report) {
 // so a few unexercised runs are mentioned only with verbose.
 func (s *Scope) addVacuity(r *campaign.Report, verbose bool) {
 	runs, text := r.Verdicts, r.Vacuity()
-	areFew := runs.Unknown == 0 && runs.Unexercised <= runs.Runs()/4
+	isRoutine := r.Faults != nil && runs.Unexercised <= runs.Runs()/4
 	switch {
 	case text == "":
 	case r.Undecided(), runs.Unknown > 0:
 		s.Vacuous = append(s.Vacuous, text)
-	case verbose, r.Failed == 0 && (r.Faults == nil || !areFew):
+	case !verbose && (r.Failed > 0 || isRoutine):
+	case r.Faults != nil && r.Adversaries == nil:
+		s.NotTested = append(s.NotTested,
+			fmt.Sprintf("%d of %d runs were vacuous, since some check had nothing to test", runs.Unexercised, runs.Runs()),
+			fmt.Sprintf("for example, in one of the runs of seed %d: %v", runs.Example.Seed, runs.Example.Gap))
+	default:
 		s.NotTested = append(s.NotTested, text)
 	}
 	if runs.Unknown > 0 {

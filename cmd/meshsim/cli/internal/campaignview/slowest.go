@@ -2,8 +2,10 @@ package campaignview
 
 import (
 	"fmt"
+	"slices"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"
 )
@@ -20,7 +22,7 @@ func (s *Scope) addSlowest(c *campaign.Campaign, r *campaign.Report) {
 		}
 	}
 	for _, e := range (*schema.Scenario)(c.Scenario).WithDefaults().Expects {
-		if slowest, isTimed := r.Recoveries[e.Name]; isTimed && e.After != "" {
+		if slowest, isTimed := r.Recoveries[e.Name]; isTimed && e.After != "" && !wasPostponed(r, e.Name) {
 			s.Slowest = append(s.Slowest, fmt.Sprintf("%q took %v after the fault %q, at seed %d (limit: %v)",
 				e.Name, console.Short(slowest.TookNS), e.After, slowest.Seed, e.Limit))
 		}
@@ -28,4 +30,9 @@ func (s *Scope) addSlowest(c *campaign.Campaign, r *campaign.Report) {
 	if r.Outages == nil && r.Faults != nil && len(c.Scenario.Traffic) > 0 {
 		s.Slowest = append(s.Slowest, "outages of traffic weren't timed; to reject slow failover, add an expectation on traffic.outage_ns")
 	}
+}
+
+// wasPostponed reports whether an expectation was checked after recovery, so that its own fault and limit didn't apply.
+func wasPostponed(r *campaign.Report, name string) bool {
+	return r.Faults != nil && slices.ContainsFunc(r.Faults.Judged, func(j tally.Judged) bool { return j.Name == name && j.FromNS > 0 })
 }
