@@ -28,5 +28,6 @@ interval = "100ms"
 
 	write(t, "more.toml", "[[traffic]]\ninterval = \"2s\"\n[[traffic]]\ninterval = \"3s\"\narrivals = \"periodic\"\n")
 	write(t, "my.toml", "include = [\"more.toml\"]\n"+read(t, "my.toml"))
-	assert.Contains(t, meshsim("run", "my.toml").stdout, "\n  sending     the traffic \"chat\" and 1 more send at random times (poisson); their intervals are averages\n")
+	assert.Contains(t, meshsim("run", "my.toml").stdout,
+		"\n  sending     the traffic \"chat\" and 1 more send at random times (poisson); their intervals are averages\n")
 }

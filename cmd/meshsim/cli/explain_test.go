@@ -223,7 +223,8 @@ traffic = [{ from = "n0", to = "*", interval = "1s", count = 1 }]
 
 func TestExplainListsTheFaultsOnlyForPeople(t *testing.T) {
 	text := parted + noisy + expecting("at_end", "traffic.flows.t1.lost == 0")
-	assert.Regexp(t, `\n  needed +partition "cut" from 5.5s to 10.5s.*\n  not needed +link_set "rain"`, meshsimReading(text, "explain", "-").stdout)
+	assert.Regexp(t, `\n  needed +partition "cut" from 5.5s to 10.5s.*\n  not needed +link_set "rain"`,
+		meshsimReading(text, "explain", "-").stdout)
 	for _, flag := range []string{"-q", "--json"} {
 		got := meshsimReading(text, "explain", "-", flag).stdout
 		assert.Contains(t, got, "deliveries are missing")

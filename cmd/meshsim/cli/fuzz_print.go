@@ -27,7 +27,8 @@ func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Repor
 		joinParts(", ", fmt.Sprintf("%s starting at seed %d", console.Plural(int64(r.Runs), unit), r.Seed),
 			unlessZero("%s failed", int64(r.Failed)), formatFuzzRate(r.PerSecond, unit))))
 	for _, f := range r.Signatures {
-		p.Line("  %s: %s, first with seed %d", p.Wording(f.Title(), f.Describe()), p.Wording(fmt.Sprintf("%d times", f.Count), console.Plural(int64(f.Count), unit)), f.Seeds[0])
+		count := p.Wording(fmt.Sprintf("%d times", f.Count), console.Plural(int64(f.Count), unit))
+		p.Line("  %s: %s, first with seed %d", p.Wording(f.Title(), f.Describe()), count, f.Seeds[0])
 		a.reportFailure(p, s, &f, command)
 	}
 	if s == nil {

@@ -21,7 +21,9 @@ expect = [{ name = "routes", at_end = "routing.converged" }]
 
 func TestEveryCommandSaysWhyAPassWasEasy(t *testing.T) {
 	scenario(t, "s.toml", easyPass)
-	for _, command := range []string{"run . --junit r.xml", "run s.toml --runs 2 --junit r.xml", "fuzz s.toml --runs 1 --junit r.xml", "sweep s.toml --runs 2"} {
+	for _, command := range []string{
+		"run . --junit r.xml", "run s.toml --runs 2 --junit r.xml", "fuzz s.toml --runs 1 --junit r.xml", "sweep s.toml --runs 2",
+	} {
 		got := meshsim(strings.Fields(command)...)
 		require.Equal(t, exitPassed, got.status, got)
 		for _, note := range []string{"8 ordered pairs", "idealised", `fault "f2" had no effect`} {
@@ -76,7 +78,10 @@ mobility = [{ kind = "random_waypoint", speed = "1m/s" }]`
 }
 
 func TestJUnitSaysWhichNamedKindsTheSeedsMissed(t *testing.T) {
-	scenario(t, "s.toml", "version = 5\nduration = '4s'\ntopology = { kind = 'line', nodes = 3 }\ntraffic = [{ from = 'n0', to = 'n2', rate = '5/s' }]")
+	scenario(t, "s.toml", `version = 5
+duration = "4s"
+topology = { kind = "line", nodes = 3 }
+traffic = [{ from = "n0", to = "n2", rate = "5/s" }]`)
 	meshsim("fuzz", "s.toml", "--runs=1", "--seed=2", "--faults=pause,duplicate", "--junit=r.xml", "-q")
 	assert.Regexp(t, `note: not tested: .*never injected: duplicate`, read(t, "r.xml"))
 }

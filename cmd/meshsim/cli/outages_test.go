@@ -39,7 +39,8 @@ func outputOf(t *testing.T, status int, command string, more ...string) string {
 func TestGreenSearchNamesItsLongestOutage(t *testing.T) {
 	scenario(t, "s.toml", timedRing)
 	got := outputOf(t, exitPassed, outageSearch+"--faults=default,permanent_cut")
-	assert.Regexp(t, `slowest traffic from n0 to n\d was down for [89]s at seed 1, after the \w+ fault on \S+ began at \S+ \(limit: 15s\)`, got)
+	assert.Regexp(t,
+		`slowest traffic from n0 to n\d was down for [89]s at seed 1, after the \w+ fault on \S+ began at \S+ \(limit: 15s\)`, got)
 	assert.NotContains(t, got, "untimed_failover")
 
 	var report struct {
@@ -134,7 +135,8 @@ func TestSweepsRecordAndCompareOutages(t *testing.T) {
 	const column = "traffic.flows.my-probe.outage_ns"
 	assert.Contains(t, outputOf(t, exitPassed, "sweep s.toml --runs 2 --vary routing.dead_interval=4s,10s"), "The longest "+column+" is 9s")
 	assert.Regexp(t, column+" 9s", outputOf(t, exitPassed, "run s.toml --seeds 1..2"))
-	assert.Contains(t, outputOf(t, exitPassed, "sweep s.toml --runs 2 --set expect=[] --metric traffic.outage_ns --out asked"), "traffic.outage_ns 2 9s")
+	assert.Contains(t, outputOf(t, exitPassed, "sweep s.toml --runs 2 --set expect=[] --metric traffic.outage_ns --out asked"),
+		"traffic.outage_ns 2 9s")
 
 	outputOf(t, exitPassed, "sweep s.toml --runs 6 --out before")
 	outputOf(t, exitPassed, "sweep s.toml --runs 6 --out after --set routing.dead_interval=13s")

@@ -20,7 +20,8 @@ fault = [{ kind = "crash", nodes = "n0", at = "5.05s" }]
 expect = [{ at_end = "traffic.delivery_ratio >= 0.9" }, { at_end = "traffic.availability >= 0.5" }]
 `)
 	assert.Contains(t, meshsim("run", "s.toml").stdout, "250 messages were not sent")
-	assert.Contains(t, meshsim("run", "s.toml", "--no-rerun").stdout, "250 messages unsent (sender down or paused); availability 51 of 301 (16.94 %)")
+	assert.Contains(t, meshsim("run", "s.toml", "--no-rerun").stdout,
+		"250 messages unsent (sender down or paused); availability 51 of 301 (16.94 %)")
 	assert.Contains(t, meshsim("explain", "s.toml").stdout, "250 × due while n0 was down")
 
 	meshsim("report", "s.toml", "-o", "s.html")

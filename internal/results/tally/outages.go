@@ -92,5 +92,6 @@ func (sum *Outages) DescribeUntimed() string {
 	if sum.Untimed == 0 {
 		return ""
 	}
-	return "outages couldn't be timed in " + human.Plural(int64(sum.Untimed), "run", "runs") + ", as when faults overlap, so no limit applied there"
+	runs := human.Plural(int64(sum.Untimed), "run", "runs")
+	return "outages couldn't be timed in " + runs + ", as when faults overlap, so no limit applied there"
 }

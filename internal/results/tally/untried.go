@@ -144,8 +144,8 @@ func (u Untried) Advice() string {
 	case u.FaultTime == 0 || u.reach.CustomRouting:
 		return "add seeds with --runs, or test each failure with sweep --vary-each (see docs/howto-network.md)"
 	}
-	return fmt.Sprintf("few outages last that long, since all must fit into %v; raise fuzz.heal_by and duration, or lower routing.dead_interval",
-		u.FaultTime)
+	return fmt.Sprintf("few outages last that long, since all must fit into %v; "+
+		"raise fuzz.heal_by and duration, or lower routing.dead_interval", u.FaultTime)
 }
 
 func (u Untried) fractions(nodes, allNodes, links, allLinks int) string {
