@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"meshsim/internal/output/human"
 	"meshsim/internal/results/repairtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -25,7 +26,7 @@ func (p *printer) repairRows(r *scenarios.Result, repair *campaign.Repair, previ
 			label = ""
 		}
 		previous = s.Label
-		p.Rows(label, slices.Concat([]string{s.Text}, namedFaults(r, s.Change))...)
+		p.Rows(label, slices.Concat([]string{s.Text}, p.namedFaults(r, s.Change))...)
 		switch {
 		case s.Flags == "":
 		case s.Label == "fix":
@@ -49,24 +50,38 @@ func blamesOnlyAttacks(repair *campaign.Repair) bool {
 func withoutFix(repair *campaign.Repair) []string {
 	found := "none found among the settings"
 	if repair.FixCut {
-		found = "unknown, since this search did not try every setting; blame searches further"
+		found = "unknown, since this search did not try every setting; the command `blame` searches further"
 	}
 	if repair.OnlyCause {
-		return []string{found, "the change above only shows the cause, since it assumes a better network or lifts a real limit"}
+		return []string{found, "the trigger's change is no fix, since at least part of it assumes a better network or lifts a real limit"}
 	}
 	return []string{found, "if the trigger is intended, either the mesh or the expectation must change"}
 }
 
 // namedFaults says what the faults are that a change removes, since their names may be generated. change may be nil.
-func namedFaults(r *scenarios.Result, change *campaign.Repair) (lines []string) {
+func (p *printer) namedFaults(r *scenarios.Result, change *campaign.Repair) (lines []string) {
 	const maxFaults = 3
 	if change == nil || len(change.Causes) > maxFaults {
 		return nil
 	}
 	for _, f := range r.Faults {
 		if slices.ContainsFunc(change.Causes, func(c campaign.Cause) bool { return c.Kind == "fault" && c.Name == f.Name }) {
-			lines = append(lines, fmt.Sprintf("%q is the %s from %s", f.Name, f.Kind, faultPeriod(&f)))
+			lines = append(lines, joinParts(": ", fmt.Sprintf("%q is the %s from %s", f.Name, f.Kind, faultPeriod(&f)), p.keysOfFault(f.Name)))
 		}
 	}
 	return lines
+}
+
+// keysOfFault says what a fault of the scenario affects, or returns "" if that is unknown.
+func (p *printer) keysOfFault(name string) string {
+	const maxBytes = 80
+	if p.scenario == nil {
+		return ""
+	}
+	for _, f := range p.scenario.Faults {
+		if f.Name == name {
+			return human.ClipBytes(f.KindKeys(), maxBytes)
+		}
+	}
+	return ""
 }

@@ -53,7 +53,7 @@ expect = [{ name = "all arrive", at_end = "traffic.availability == 1" }]`)
   cause       2 of 10 deliveries are missing:
 (?s:.*)
   trigger     it passes without fault "f1"
-              "f1" is the link_down from 2s to 3s
+              "f1" is the link_down from 2s to 3s: links = \["n0-n1"\]
               to confirm that, add --set 'fault=\[\]'
   fix         it passes with .*max_hops.*
               to try it, add --set .*
