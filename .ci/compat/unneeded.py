@@ -16,7 +16,8 @@ QUALIFIED = re.compile(r"[\w/]*\.\w+")
 
 def read_usage(src: Path) -> list[str]:
     """Returns the pages of the manual and the code of the examples."""
-    pages = [*src.glob("README.md"), *src.glob("docs/*.md"), *src.glob("examples/*/README.md")]
+    patterns = ["README.md", "docs/*.md", "examples/*/README.md"]
+    pages = [page for pattern in patterns for page in src.glob(pattern)]
     code = [*src.glob("examples/**/*.go"), *src.rglob("example*_test.go")]
     # The page on upgrading lists changes, whether or not users need them.
     texts = [p.read_text("utf-8") for p in pages if p.name != "upgrading.md"]
