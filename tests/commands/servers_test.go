@@ -56,7 +56,7 @@ func TestGeneratedFaultsThatPreventAnUpgrade(t *testing.T) {
 fuzz = { kinds = ["crash"], heal_by = "9s" }
 fault = [%s, { kind = "crash", nodes = ["n0"], at = "6100ms" }]`, upgradeTo("count"))
 	p.meshsim(passed, "run s.toml")
-	p.meshsim(passed, "fuzz s.toml --faults --runs 2 -v", "left something untested.*gives n0 never ran")
+	p.meshsim(passed, "fuzz s.toml --faults --runs 2 -v", "runs were vacuous.*gives n0 never ran")
 }
 
 func TestSlowRestartLoop(t *testing.T) {
