@@ -16,7 +16,8 @@ func (p *printer) repairRows(r *scenarios.Result, repair *campaign.Repair, previ
 	hasTrigger, hasFix := false, false
 	for _, s := range repairtext.Statements(repair) {
 		isUnknownFix := s.Label == "fix" && s.Change == nil
-		if s.Label == "split" && blamesOnlyAttacks(repair) || isUnknownFix && hasTrigger {
+		isUnrelatedSplit := s.Label == "split" && blamesOnlyAttacks(repair)
+		if isUnrelatedSplit || isUnknownFix && hasTrigger {
 			continue
 		}
 		hasTrigger = hasTrigger || s.Label == "trigger" && s.Change != nil

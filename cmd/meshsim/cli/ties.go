@@ -13,7 +13,8 @@ import (
 // end differently. It returns the warning, or "". With -q there are no such runs, unless the warning would change
 // the exit status or appear elsewhere: in JSON or, if isKept, in a file.
 func (a *app) warnAboutTies(s *scenarios.Scenario, r *sweep.Results, workers int, stop func() bool, isKept bool) string {
-	if isWanted := a.denyWarnings || a.json || isKept; a.quiet && !isWanted {
+	isWanted := a.denyWarnings || a.json || isKept
+	if a.quiet && !isWanted {
 		return ""
 	}
 	warning := r.CheckTies(workers, stop)
