@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -114,10 +115,18 @@ func requireSameOnBothWays(t *testing.T, s *scenarios.Scenario) *scenarios.Resul
 		return transparent{node}, err
 	}})
 	fast, got := recordBinary(t, s, scenarios.Options{SecondCore: true})
-	want.WallNS, want.Code, want.Warnings = got.WallNS, got.Code, got.Warnings
+	want.WallNS, want.Code, want.Warnings, want.CustomRouting = got.WallNS, got.Code, got.Warnings, got.CustomRouting
 	want.AllWarnings = got.AllWarnings                                               // they include notes on custom code; KeyedWarnings has the measured ones
 	if trust := &want.Metrics.Trust; trust.Levels.Probing+trust.Levels.Unknown > 0 { // the forecast doesn't cover custom nodes
 		trust.Converged, trust.ConvergedAtNS = got.Metrics.Trust.Converged, got.Metrics.Trust.ConvergedAtNS
+	}
+	for i, w := range want.KeyedWarnings {
+		if w.Kind == "hop_limit" && i < len(got.KeyedWarnings) { // custom nodes may have routes, so only the advice differs
+			finding, _, _ := strings.Cut(w.Text, ";")
+			require.True(t, strings.HasPrefix(got.KeyedWarnings[i].Text, finding+";"), got.KeyedWarnings[i].Text)
+			want.MeasuredWarnings[slices.Index(want.MeasuredWarnings, w.Text)] = got.KeyedWarnings[i].Text
+			want.KeyedWarnings[i].Text = got.KeyedWarnings[i].Text
+		}
 	}
 	for i, f := range got.Faults {
 		if w := &want.Faults[i]; f.Vacuous && w.Effect.Uncertain { // a custom node may heed what a router ignores

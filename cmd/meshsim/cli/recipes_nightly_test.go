@@ -26,7 +26,7 @@ var lackDeliveryCheck = []string{
 // Each recipe gets only what the page says that it needs.
 func TestRecipesInTheNightlyJob(t *testing.T) {
 	testsize.FullOnly(t)
-	const unsuitable = "This recipe doesn't suit generated faults, because"
+	const unsuitable = "This recipe doesn't suit `fuzz --faults`, because"
 	page, recipes := read(t, repository+recipesPage), readRecommendations(t)[recipesPage]
 	require.LessOrEqual(t, strings.Count(page, unsuitable), 2)
 	enterFolderFor(t, recipesPage)
