@@ -10,5 +10,10 @@
 // The page for 50 nodes and 100,000 messages has 0.3 MB. The page for 500 walkers over one hour,
 // on 2.2 km × 2.2 km with a range of 100 m and epidemic routing, has 0.7 MB.
 //
+// On the map of a field, an arrow marks a one-way link, and a link is dashed if a partition or crash cuts it.
+// The address page.html#trust=n7&at=27s opens the map of the trust in n7 at 27 s. The map's legend, "Trusted by"
+// and "Blocked by" omit nodes that are down. Above 150 nodes, the page omits the delivery matrix, and
+// "Trust in" offers only the first 40 nodes of the Trust table.
+//
 // docs/report.md is the user's guide, and docs/spec/exports.md lists the limits that keep the page small.
 package report
