@@ -7,4 +7,11 @@
 //
 // A duplicate cancels a relay only if its signature is valid, so that a tamperer can't silence its
 // neighbours.
+//
+// The back-off differs from the firmware's. A node picks a new one only when it finds the channel
+// busy, not after each reception. Contention windows don't grow with channel use, and other frames
+// don't extend the wait before a retransmission.
+//
+// Real chips report an SNR of about 5 to 7 dB for strong signals, so close clients wait less. Lower
+// the second value of routing.managed.snr to approximate the shorter wait.
 package managed

@@ -107,7 +107,7 @@ type adaptiveNode interface {
 // depends on chance, on queues or on the message's size. It is also false if Route is Unknown.
 func (w *World) RouteUp(a, b sim.NodeID) bool { return w.Route(a, b).Up }
 
-// Route returns the path that RouteUp examines. It does not affect the run.
+// Route returns the path that RouteUp examines, under the hop limit of node a. It does not affect the run.
 func (w *World) Route(a, b sim.NodeID) Route {
 	r := w.envelopeRoute(a, b)
 	if r.Up && w.config.Sessions && a != b {
