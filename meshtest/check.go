@@ -21,6 +21,7 @@ import (
 // why it fails. With the flag -rapid.checks=N, N scenarios are drawn instead of 100.
 // The first failure is saved at once. Shrinking accepts only the same failure, and ends before the test's -timeout.
 // Errors of holds count as the same failure if they differ only in words that contain a digit.
+// The flag -rapid.shrinktime limits only rapid's shrinking; that of Check takes additional time.
 // A scenario that fails through t.Error or t.Fatal is saved too, but not shrunk.
 // A search that runs nothing fails, and one that -timeout cuts short prints a warning.
 // The runs' warnings go to stderr, each kind once per test.

@@ -75,7 +75,8 @@ func CurrentNeighbours(s *schema.Scenario) bool { return s.Version >= 5 || s.Rou
 // EnforcesTTL returns the value of node_defaults.enforce_ttl.
 func EnforcesTTL(s *schema.Scenario) bool { return enabledSince(s, 3, s.NodeDefaults.EnforceTTL) }
 
-// ClockSpread returns the value of node_defaults.clock_spread.
+// ClockSpread returns the value of node_defaults.clock_spread. The spread keeps programs that seed their
+// jitter with the time from acting in lockstep.
 func ClockSpread(s *schema.Scenario) time.Duration {
 	switch {
 	case s.NodeDefaults.ClockSpread != nil:

@@ -56,7 +56,8 @@ func (k Kill) end(w *World, _ netmodel.FaultID, cause uint64) {
 	}
 }
 
-// Killed reports whether a Kill keeps a node's program from running.
+// Killed reports whether a Kill keeps a node's program from running. The node itself stays up and keeps
+// routing, so node(…).up remains true, but it refuses new connections.
 func (w *World) Killed(id sim.NodeID) bool {
 	return firstActive[Kill](&w.nodes[id]) != netmodel.NoFault
 }
