@@ -2,6 +2,8 @@
 // with managed flooding:
 //
 //	go run . sweep town.toml --metric traffic.delivery_ratio --metric radio.frames_per_message
+//
+// With copies at 2, the rule sends and delivers less than managed flooding; at 3, more.
 package main
 
 import (

@@ -42,6 +42,8 @@ type Mesh struct {
 	// Origin is the place on Earth from which Tracks count, if it is known.
 	Origin netmodel.Place
 	// Present is the time in which each node of a field can have links; nil if no node is ever absent.
+	// An absent node keeps running and keeps its store. Maps and the positions export still show it, but
+	// mobility.degree.mean excludes it.
 	Present []mobility.Span
 
 	Radio *radio.Config // the shared channel; nil without [radio]
