@@ -10,7 +10,7 @@ import (
 )
 
 // maxSteps bounds the input log. Run.Limit doesn't, since a timer may leave no event. The log has room for the
-// instant in which a run gets stuck.
+// instant in which a run gets stuck. Oracles therefore check only the first 2,000,000 node steps of a run.
 const maxSteps = 2 * sim.MaxInstant
 
 // Handled implements inputlog.Sink.
