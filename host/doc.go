@@ -17,7 +17,8 @@
 // Without the overlay the package builds, but a scenario with hosts is refused.
 //
 // A run fails if a program returns an error, calls [Host.Failf], or has an unrecovered panic in any
-// goroutine. Result.HostFailure then has the stack.
+// goroutine. Result.HostFailure then has the stack. The run violates the invariant host_programs,
+// but "meshsim fuzz" lists the failure as a "crash".
 //
 // docs/hosts.md is the user's guide. The exact rules and limits are in docs/spec/nodes.md,
 // docs/spec/disks.md and docs/spec/sockets.md.

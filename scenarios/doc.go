@@ -15,6 +15,15 @@
 // Package [meshsim/scenarios/campaign] runs a scenario many times to find failures, and
 // [meshsim/scenarios/rerun] repeats a run to explain it.
 //
+// # Depending on meshsim
+//
+// The module path meshsim is not a URL, so a module that imports it needs a replace directive; see
+// docs/go.md. "go install PATH@latest" can't install such a module, because it refuses replace
+// directives. Build from a checkout instead.
+//
+// Across versions, a struct that == can compare stays comparable. .ci/compat/breaks.txt lists the
+// few exceptions.
+//
 // # Deprecated names
 //
 // Most names in the index are aliases for names that moved, nearly all to package schema. They keep

@@ -45,8 +45,9 @@ func CheckSuggestSize(nodes int64) error {
 // failures, including its own. Ties go to the shortest link, and then to the first in the
 // graph's order. The result is shorter than count if no further link reduces the sum.
 //
-// places has the position of each node. Suggest returns a CostError for a large graph, unless
-// unlimited is set.
+// places has the position of each node. Suggest returns a CostError for a large graph, such as a
+// line of more than about 2,150 nodes, unless unlimited is set (topology --all). It always refuses
+// more than 5,000 nodes.
 func (g *Graph) Suggest(count int, places []netmodel.Place, unlimited bool) ([]Suggestion, error) {
 	return g.SuggestWithin(count, places, math.Inf(1), unlimited)
 }
