@@ -119,7 +119,7 @@ func (r *Report) Vacuity() string {
 	case r.Failed > 0:
 		return ""
 	case r.Faults != nil && len(r.Faults.NoEffect) == len(r.Faults.Injected):
-		return unaffected.String()
+		return tally.Unaffected.String()
 	}
 	return r.Adversaries.gap
 }

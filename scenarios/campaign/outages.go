@@ -43,7 +43,7 @@ func outageHints(o *seedResult) (hints []string) {
 			if !isFailure || e.Outage == nil || !e.Outage.IsExceeded() {
 				continue
 			}
-			hints = []string{fmt.Sprintf("With seed %d, traffic was down for %v.", o.seed, e.Outage.Longest)}
+			hints = []string{fmt.Sprintf("With all the faults of seed %d, traffic was down for %v.", o.seed, e.Outage.Longest)}
 			if e.Outage.Longest.Unnoticed {
 				hints = append(hints, outage.UnnoticedAdvice+".")
 			}

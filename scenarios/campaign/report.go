@@ -100,12 +100,19 @@ func (f *Failure) Title() string { return f.found().Title() }
 
 // Describe is Title for people. It quotes the name of an expectation, which may read like a sentence.
 func (f *Failure) Describe() string {
-	id := f.found().ID
-	if id.Kind != failure.Expectation {
+	if found := f.found(); found.ID.Kind == failure.Expectation {
+		return quotedTitle(found)
+	}
+	return f.Title()
+}
+
+// quotedTitle is the title of a failure, with an expectation's name in quotation marks.
+func quotedTitle(f oracle.Failure) string {
+	if f.ID.Kind != failure.Expectation {
 		return f.Title()
 	}
-	id.Name = `"` + id.Name + `"`
-	return id.Title()
+	f.ID.Name = `"` + f.ID.Name + `"`
+	return f.ID.Title()
 }
 
 // HasEvidence reports whether Detail is a summary line followed by evidence, rather than by a stack
@@ -195,7 +202,7 @@ func (r *Report) countTrials(o *seedResult) {
 		if r.Faults != nil && (t.verdict == scenarios.Passed || t.verdict == scenarios.Failed) {
 			r.Faults.Decided++
 		}
-		if t.verdict == scenarios.Vacuous && t.gap != unaffected {
+		if t.verdict == scenarios.Vacuous && t.gap != tally.Unaffected {
 			r.Vacuous++
 			isFirst := r.brokenServer == nil || o.seed < r.brokenServer.Seed
 			if isFirst && !t.gap.Unexercised && tally.LacksServer(t.results[len(t.results)-1]) {

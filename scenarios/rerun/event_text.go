@@ -32,6 +32,7 @@ type Step struct {
 	etx       bool          // routeCost counts transmissions
 	moved     bool          // the event is a change of a link that movement caused
 	logged    bool          // Text quotes a node's log
+	dropped   string        // the sentence for a drop, and "" for other events
 
 	phrases map[string]string // parts of Text and Because, and their forms for people
 }
@@ -153,6 +154,9 @@ func (s *eventFormatter) step(e *trace.Event) Step {
 	if e.Kind == trace.SessionDrop && s.blockTimeout > 0 {
 		frozen, forPeople := timeoutPhrases(s.blockTimeout)
 		step.phrases = map[string]string{frozen: forPeople}
+	}
+	if e.Kind == trace.EnvelopeDropped && e.Reason != trace.Duplicate || e.Kind == trace.SessionDrop {
+		step.dropped = step.Text
 	}
 	if e.Kind == trace.RouteChanged {
 		step.routeCost = time.Duration(e.Metric)

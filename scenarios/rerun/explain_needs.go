@@ -122,7 +122,7 @@ func (n *needSearch) listSuspects() {
 		}})
 	}
 	for i, a := range n.scenario.Adversaries {
-		add(&n.others, startOf(&a), suspect{text: describeAdversary(&a), remove: func(s *scenarios.Scenario) {
+		add(&n.others, a.Begins(), suspect{text: describeAdversary(&a), remove: func(s *scenarios.Scenario) {
 			s.Adversaries = slices.Delete(s.Adversaries, i, i+1)
 		}})
 	}

@@ -26,6 +26,7 @@ func (q *failureExplainer) outage(r expect.Read, _ clock.Time) error {
 		o.Messages, o.Flow, o.From, o.To, shortTime(o.Since), shortTime(o.Until))
 	if o.After.Text != "" {
 		q.addAnswer("before that, %v", o.After)
+		q.Hints.InCheck = append(q.Hints.InCheck, q.Answer[len(q.Answer)-1])
 	}
 	q.addAnswer("this path worked all that time: %s", strings.Join(o.Path, " → "))
 	if o.Unnoticed {

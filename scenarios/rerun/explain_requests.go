@@ -2,6 +2,7 @@ package rerun
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -86,15 +87,37 @@ func (q *failureExplainer) requests(d *deliveries) error {
 		list = unanswered
 	}
 	byTime := func(a, b exchange) int { return cmp.Compare(a.took, b.took) }
-	if len(answered) > 0 {
-		q.addAnswer("the longest round trip took %v", slices.MaxFunc(answered, byTime).took)
+	follow := func() error {
+		if len(list) == 0 {
+			return nil
+		}
+		return q.followExchange(slices.MaxFunc(list, byTime))
 	}
-	if len(list) == 0 {
-		return nil
+	if len(answered) == 0 {
+		return follow()
 	}
-	x := slices.MaxFunc(list, byTime)
-	if err := q.messageChain(x.request.ID, "the request, "); err != nil || x.answer == nil {
+	slowest := slices.MaxFunc(answered, byTime)
+	line := fmt.Sprintf("the longest round trip took %v", slowest.took)
+	if len(list) > 0 && slices.MaxFunc(list, byTime) == slowest {
+		return q.followSlow(line, slowest.took, follow)
+	}
+	q.addAnswer("%s", line)
+	return follow()
+}
+
+// followExchange follows a request and its response. Without an answer, it points people to the last drop.
+func (q *failureExplainer) followExchange(x exchange) error {
+	earlier := len(q.Accounts)
+	if err := q.messageChain(x.request.ID, "the request, "); err != nil {
 		return err
 	}
-	return q.messageChain(x.answer.ID, "its response, ")
+	if x.answer != nil {
+		if err := q.messageChain(x.answer.ID, "its response, "); err != nil {
+			return err
+		}
+	}
+	if drop, found := lastDrop(q.Accounts[earlier:]); found && !x.answered {
+		q.Hints.Gist = append(q.Hints.Gist, fmt.Sprintf("the oldest unanswered request had its last drop at %v: %s", drop.T, drop.dropped))
+	}
+	return nil
 }

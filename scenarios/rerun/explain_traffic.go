@@ -194,10 +194,17 @@ func percentileOf(metric string) int64 {
 func byLatency(a, b arrival) int { return cmp.Compare(a.latency(), b.latency()) }
 
 func (q *failureExplainer) slowest(d *deliveries) error {
-	if len(d.arrived) > 0 {
-		q.addAnswer("the slowest message took %v", slices.MaxFunc(d.arrived, byLatency).latency())
+	if len(d.arrived) == 0 {
+		return q.undelivered(d)
 	}
-	return q.extreme(d, "the slowest message, ", byLatency)
+	return q.followSlowest("the slowest message took", slices.MaxFunc(d.arrived, byLatency))
+}
+
+// followSlowest says how long a message took, after the given words, and follows it.
+func (q *failureExplainer) followSlowest(words string, a arrival) error {
+	return q.followSlow(fmt.Sprintf("%s %v", words, a.latency()), a.latency(), func() error {
+		return q.messageChain(a.message.ID, "the slowest message, ")
+	})
 }
 
 func (q *failureExplainer) fastest(d *deliveries) error {
@@ -282,7 +289,6 @@ func (q *failureExplainer) late(d *deliveries) error {
 	if len(slow) == 0 {
 		return nil
 	}
-	slowest := slices.MaxFunc(slow, byLatency)
-	q.addAnswer("%s too late; the slowest took %v", human.PlainPlural(len(slow), "message arrived", "messages arrived"), slowest.latency())
-	return q.messageChain(slowest.message.ID, "the slowest message, ")
+	count := human.PlainPlural(len(slow), "message arrived", "messages arrived")
+	return q.followSlowest(count+" too late; the slowest took", slices.MaxFunc(slow, byLatency))
 }

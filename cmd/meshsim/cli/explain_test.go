@@ -234,8 +234,11 @@ func TestExplainListsTheFaultsOnlyForPeople(t *testing.T) {
 
 func TestRunShowsTheLastChangesWhereThingsStopped(t *testing.T) {
 	const restart = "[[fault]]\nkind = \"crash\"\nnodes = \"n3\"\nat = \"1.6s\"\nuntil = \"1.7s\"\n"
-	got := meshsimReading(parted+restart+expecting("at_end", "traffic.lost == 0"), "run", "-", "--out", t.TempDir()).stdout
-	assert.Regexp(t, `(?s)the last changes at the nodes concerned:.*n3: node restarted`, got)
+	run := func(flag string) string {
+		return meshsimReading(parted+restart+expecting("at_end", "traffic.lost == 0"), "run", "-", "--out", t.TempDir(), flag).stdout
+	}
+	assert.Regexp(t, `(?s)the last changes at the nodes concerned:.*n3: node restarted`, run("-v"))
+	assert.NotContains(t, run("-v=false"), "the last changes", "the trigger names the fault that matters")
 }
 
 func TestExplainJudgesNoFaultByRecordedResponses(t *testing.T) {

@@ -99,11 +99,13 @@ func TestFailingRunIsReported(t *testing.T) {
  +\d+ × loss at n\d → n\d
 (?s:.*)
   trigger     it passes with the default link.loss
- +to confirm that, add --set .*
+ +the scenario sets link.loss = .*
+ +to see it pass, delete that key, or add --set .*
   evidence    of 12 other seeds, 12 fail without this change and 1 with it
   fix         none found`, got.stdout)
 	assert.Equal(t, 1, strings.Count(got.stdout, "nothing is lost"), "the failure is stated once")
-	_, next, _ := strings.Cut(got.stdout, "\n\nWrote some where/sad-3.fail.toml, which reproduces this run. Next:\n")
+	_, next, _ := strings.Cut(got.stdout, "\n\nWrote some where/sad-3.fail.toml, which reproduces this run.\n"+
+		"Next, see the events behind the failure, make the scenario smaller, or keep it as a test:\n")
 	lines := strings.Split(next, "\n")
 	require.Equal(t, []string{
 		"  meshsim explain 'some where/sad-3.fail.toml'",
@@ -151,9 +153,10 @@ at_end = "drops.adversary == 0"
 	assert.Regexp(t, `(?s)cause .* × adversary at n1.*\n  trigger     it passes without adversary `, got.stdout)
 	assert.Regexp(t, `
 
-Next:
+Next, see the events behind the failure, .*:
   meshsim explain relay.toml --seed 1
-  meshsim shrink relay.toml --seed 1
+(?:  meshsim blame relay.toml --seed 1
+)?  meshsim shrink relay.toml --seed 1
 $`, got.stdout)
 	assert.NoFileExists(t, "relay-1.fail.toml")
 
@@ -166,7 +169,7 @@ $`, got.stdout)
 	assert.Regexp(t, `it passes without fault .* and without adversary `, got.stdout)
 
 	got = meshsimReading(read(t, "relay.toml"), "run", "-", "--no-file")
-	assert.NotContains(t, got.stdout, "Next:", "stdin can't be read again")
+	assert.NotContains(t, got.stdout, "Next,", "stdin can't be read again")
 }
 
 func TestTraceHoldsTheOverrides(t *testing.T) {

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/campaignview"
@@ -15,7 +16,7 @@ import (
 )
 
 // reportFuzz prints the result of a campaign. command repeats it.
-func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Report) error {
+func (a *app) reportFuzz(command repeater, c *campaign.Campaign, r *campaign.Report) error {
 	s, word := c.Scenario, fuzzVerdict(r, c.Scenario == nil)
 	p := a.printer()
 	unit := "run"
@@ -49,9 +50,27 @@ func (a *app) reportFuzz(command string, c *campaign.Campaign, r *campaign.Repor
 	return p.Err
 }
 
+// repeater returns the command that repeats a campaign with some arguments of --set.
+type repeater func(overrides []string) string
+
+// notReplacedBy returns the overrides without those whose keys a fix sets again. An override stays if a later one builds on it.
+func notReplacedBy(fix, overrides []string) (kept []string) {
+	for i, override := range overrides {
+		key, _, _ := strings.Cut(override, "=")
+		isReplaced := slices.ContainsFunc(fix, func(set string) bool { return strings.HasPrefix(set, key+"=") })
+		isBuiltOn := slices.ContainsFunc(overrides[i+1:], func(set string) bool {
+			return strings.HasPrefix(set, key+".") || strings.HasPrefix(set, key+"[")
+		})
+		if !isReplaced || isBuiltOn {
+			kept = append(kept, override)
+		}
+	}
+	return kept
+}
+
 // campaignCommand returns the command that repeats a campaign's seeds.
-func (a *app) campaignCommand(name string, f fuzzFlags, r *campaign.Report) string {
-	words := []string{a.commandOf("fuzz", name, r.Seed)}
+func (a *app) campaignCommand(overrides []string, name string, f fuzzFlags, r *campaign.Report) string {
+	words := []string{a.commandWith(overrides, "fuzz", name, r.Seed)}
 	add := func(applies bool, format string, args ...any) {
 		if applies {
 			words = append(words, fmt.Sprintf(format, args...))
@@ -77,7 +96,7 @@ func answerTo(f *campaign.Failure) []string {
 }
 
 // reportFailure says what failed, after which faults, how to fix it, and how to check that.
-func (a *app) reportFailure(p *printer, s *scenarios.Scenario, f *campaign.Failure, command string) {
+func (a *app) reportFailure(p *printer, s *scenarios.Scenario, f *campaign.Failure, command repeater) {
 	a.reportAttack(p, s, f)
 	if !a.quiet {
 		var fix string
@@ -92,7 +111,7 @@ func (a *app) reportFailure(p *printer, s *scenarios.Scenario, f *campaign.Failu
 			p.Line("    %s", line)
 		}
 		if fix != "" {
-			p.Line("    check: %s %s", command, fix)
+			p.Line("    check: %s %s", command(notReplacedBy(cmp.Or(f.Repair.Fix, f.Repair).OriginalSet, a.set)), fix)
 		}
 		for _, hint := range f.Hints {
 			isDetail := hint == f.Recovery && fix != "" && !a.verbose

@@ -107,7 +107,7 @@ func (c adviceCase) check(t *testing.T) {
 
 // adviceLine matches a change, as run or fuzz prints it. It captures the label, the words, the flags and the side effects.
 var adviceLine = regexp.MustCompile(
-	`(fix|trigger|cause):? +(it .*?)(?:: |\n(?: +".*\n)* +to (?:try it|confirm that), add )(--set .*)` +
+	`(fix|trigger|cause):? +(it .*?)(?:: |\n(?: +(?:"|the scenario ).*\n)* +to (?:try it|see it pass), [a-z ,:]*add )(--set .*)` +
 		`((?:\n +(?:side effect:? | {12})(?:del|the run|anoth).*)*)`)
 
 // otherCheck captures the name of the expectation that fails despite the advice.

@@ -28,6 +28,7 @@ type printer struct {
 	terse   bool             // omit the lines that only repeat another
 
 	hasFindings bool // the cause of the first failure has been described
+	mayHaveFix  bool // the search for a fix was cut short
 
 	called func(id string) string // a node with its name in a file; nil: by its id alone
 }

@@ -22,6 +22,8 @@ type causeLimits struct {
 	findings, chains, eventsPerChain int
 
 	isBrief bool // round times, and show chains only without findings, which they would repeat
+
+	hasTrigger bool // a fault is named as the trigger, which the last changes at the nodes would only repeat
 }
 
 var (
@@ -37,12 +39,14 @@ func (p *printer) failureAnalysis(r *scenarios.Result, d diagnosis) {
 	limits := fullCause
 	if p.brief {
 		limits = briefCause
+		limits.hasTrigger = d.blamesFault() && r.Code == "" && !hasCommands(p.scenario) // their own events say more
 	}
 	findings, previous := d.findings(limits), ""
 	if p.Rows("cause", findings...); len(findings) > 0 && d.attack == "" {
 		previous = "cause"
 	}
 	p.hasFindings = d.Cause != nil && len(d.Cause.Answer) > 0
+	p.mayHaveFix = d.mayHaveFix()
 	p.Rows("attack", d.attack)
 	p.repairRows(r, d.repairToShow(), previous)
 	p.Rows("rerun", d.reruns()...)
@@ -51,8 +55,15 @@ func (p *printer) failureAnalysis(r *scenarios.Result, d diagnosis) {
 // causeLines abridges an explanation to its findings and the last events of its first chains.
 func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 	lines := slices.Concat(x.Hints.ForPeople(x.Answer), x.Related)
+	if limits.isBrief {
+		lines = slices.DeleteFunc(slices.Concat(lines, x.Hints.Gist), func(line string) bool { return slices.Contains(x.Hints.InCheck, line) })
+	}
 	if len(lines) > limits.findings+1 { // "and 1 more" would save no line
-		lines = append(lines[:limits.findings], fmt.Sprintf("… and %d more lines, which explain shows", len(lines)-limits.findings))
+		kept := limits.findings
+		for kept > 1 && indentOf(lines[kept]) > indentOf(lines[kept-1]) { // a heading would be left without its lines
+			kept--
+		}
+		lines = append(lines[:kept], fmt.Sprintf("… and %d more lines, which explain shows", len(lines)-kept))
 	}
 	shown := map[uint64]bool{}
 	if limits.isBrief {
@@ -82,6 +93,9 @@ func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 		}
 	}
 	sections := x.Hints.Unseen(shown)
+	if limits.hasTrigger && len(lines) > 0 {
+		sections = nil
+	}
 	for _, section := range sections[max(0, len(sections)-limits.chains):] { // the last one has the changes of state
 		lines = append(lines, section.Title+":")
 		for _, e := range section.Events[max(0, len(section.Events)-limits.eventsPerChain):] {
@@ -123,11 +137,13 @@ func rerunText(without, verdict string) string {
 	return "without " + without + ": " + verdict
 }
 
+func indentOf(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }
+
 // dedented removes the indentation that all lines share.
 func dedented(lines []string) []string {
 	indent := -1
 	for _, l := range lines {
-		if n := len(l) - len(strings.TrimLeft(l, " ")); indent < 0 || n < indent {
+		if n := indentOf(l); indent < 0 || n < indent {
 			indent = n
 		}
 	}
@@ -136,22 +152,6 @@ func dedented(lines []string) []string {
 		out[i] = l[indent:]
 	}
 	return out
-}
-
-// nextSteps names the file of a failed run, if there is one, and commands to go on with.
-func (p *printer) nextSteps(left, note string, commands []string) {
-	if len(commands) == 0 {
-		return
-	}
-	p.Line("")
-	if left == "" {
-		p.Line("Next:")
-	} else {
-		p.Line("Wrote %s, which reproduces this run%s. Next:", left, note)
-	}
-	for _, c := range commands {
-		p.Line("  %s", c)
-	}
 }
 
 func (p *printer) comparison(out *rerun.Replayed) {

@@ -82,7 +82,7 @@ func TestQuietOutputIsFrozen(t *testing.T) {
 		{line("fuzz sad.toml --runs 1 --attempts 1 --out ."), "fuzz: failed  (1 runs from seed 3 on, 1 failed, … a second)\n" +
 			"  expectation nothing is lost: loss: 1 times, first with seed 3\n    left …; again: meshsim fuzz … --runs 1"},
 		{report(func(a *app) error {
-			return a.reportFuzz("", &campaign.Campaign{}, &campaign.Report{Seed: 1, Runs: 2000, Failed: 1000, Signatures: []campaign.Failure{
+			return a.reportFuzz(nil, &campaign.Campaign{}, &campaign.Report{Seed: 1, Runs: 2000, Failed: 1000, Signatures: []campaign.Failure{
 				{Signature: "oracle x", Count: 1000, Seeds: []uint64{5}, Compared: "b.toml"}}})
 		}), "fuzz: failed  (2000 runs from seed 1 on, 1000 failed, 0.0 a second)\n  oracle x: 1000 times, first with seed 5\n" +
 			"    left b.toml, with which it was compared\n  coverage: 0 seen, 0 never"},

@@ -1,13 +1,15 @@
 package cli
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
+	"time"
 
-	"meshsim/internal/output/human"
 	"meshsim/internal/results/repairtext"
+	meshsplit "meshsim/internal/results/split"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
 )
 
 // repairRows prints the trigger of a run's failure, the fix, their side effects and the evidence. repair may be nil.
@@ -27,13 +29,15 @@ func (p *printer) repairRows(r *scenarios.Result, repair *campaign.Repair, previ
 			label = ""
 		}
 		previous = s.Label
-		p.Rows(label, slices.Concat([]string{s.Text}, p.namedFaults(r, s.Change))...)
-		switch {
-		case s.Flags == "":
-		case s.Label == "fix":
-			p.Row("", "to try it, add %s", s.Flags)
-		default:
-			p.Row("", "to confirm that, add %s", s.Flags)
+		if s.Label == "split" {
+			s.Text = cmp.Or(p.splitByTrigger(r, repair), s.Text)
+		}
+		p.Rows(label, s.Text)
+		if s.Change != nil {
+			p.Rows("", detailsToShow(s.Change)...)
+		}
+		if s.Flags != "" {
+			p.Row("", "%s %s", p.howToApply(s), s.Flags)
 		}
 	}
 	p.Rows("", repairtext.ForShrunkFile(repair)...)
@@ -49,40 +53,59 @@ func blamesOnlyAttacks(repair *campaign.Repair) bool {
 
 // withoutFix says what to do about a trigger that has no known fix.
 func withoutFix(repair *campaign.Repair) []string {
-	found := "none found among the settings"
-	if repair.FixCut {
-		found = "unknown, since this search did not try every setting; the command `blame` searches further"
+	switch {
+	case repair.FixCut:
+		return []string{"unknown, since this search did not try every setting; blame searches further", repair.WhyNoFix()}
+	case repair.OnlyCause:
+		return []string{"none found among the settings", repair.WhyNoFix(), "so the mesh, its traffic or the expectation must change"}
 	}
-	if repair.OnlyCause {
-		return []string{found, "the trigger's change is no fix, since at least part of it assumes a better network or lifts a real limit"}
-	}
-	return []string{found, "if the trigger is intended, either the mesh or the expectation must change"}
+	return []string{"none found among the settings", "if the trigger and the expectation are realistic, the topology or the code must change"}
 }
 
-// namedFaults says what the faults are that a change removes, since their names may be generated. change may be nil.
-func (p *printer) namedFaults(r *scenarios.Result, change *campaign.Repair) (lines []string) {
-	const maxFaults = 3
-	if change == nil || len(change.Causes) > maxFaults {
+// detailsToShow omits the old values of a recorded fix, which are those of the shrunk scenario.
+func detailsToShow(change *campaign.Repair) []string {
+	if change.Original != "" && change.Evidence != nil {
 		return nil
 	}
-	for _, f := range r.Faults {
-		if slices.ContainsFunc(change.Causes, func(c campaign.Cause) bool { return c.Kind == "fault" && c.Name == f.Name }) {
-			lines = append(lines, joinParts(": ", fmt.Sprintf("%q is the %s from %s", f.Name, f.Kind, faultPeriod(&f)), p.keysOfFault(f.Name)))
-		}
-	}
-	return lines
+	return change.Details()
 }
 
-// keysOfFault says what a fault of the scenario affects, or returns "" if that is unknown.
-func (p *printer) keysOfFault(name string) string {
-	const maxBytes = 80
-	if p.scenario == nil {
+// howToApply introduces the flags of a change. --set can't delete anything, so such flags list what stays instead.
+func (p *printer) howToApply(s repairtext.Statement) string {
+	purpose := "to see it pass, "
+	if s.Label == "fix" {
+		purpose = "to try it, "
+	}
+	causes := s.Change.Causes
+	removesOnly := func(kind string) bool {
+		return !slices.ContainsFunc(causes, func(c campaign.Cause) bool { return c.Kind != kind || c.PassesWith != "" })
+	}
+	switch {
+	case removesOnly("setting") && len(causes) == 1:
+		return purpose + "delete that key, or add"
+	case removesOnly("setting"):
+		return purpose + "delete those keys, or add"
+	case removesOnly("link"):
+		return purpose + "delete those settings, or add"
+	case p.scenario == nil:
+	case removesOnly("fault") && len(p.scenario.Faults) > len(causes):
+		return purpose + "keep only the other faults: add"
+	case removesOnly("adversary") && len(p.scenario.Adversaries) > len(causes):
+		return purpose + "keep only the other adversaries: add"
+	}
+	return purpose + "add"
+}
+
+// splitByTrigger says which of the nodes that the first failure concerns are cut off by the trigger's faults alone.
+// It returns "" if those faults need others for that.
+func (p *printer) splitByTrigger(r *scenarios.Result, repair *campaign.Repair) string {
+	if p.scenario == nil || repair.Original != "" || len(r.Failures) == 0 {
 		return ""
 	}
-	for _, f := range p.scenario.Faults {
-		if f.Name == name {
-			return human.ClipBytes(f.KindKeys(), maxBytes)
-		}
-	}
-	return ""
+	s, failure := p.scenario.Clone(), r.Failures[0]
+	s.Expects = nil // they may name the other faults
+	s.Faults = slices.DeleteFunc(s.Faults, func(f schema.Fault) bool {
+		return !slices.ContainsFunc(repair.Causes, func(c campaign.Cause) bool { return c.Kind == "fault" && c.Name == f.Name })
+	})
+	return meshsplit.Describe(s, time.Duration(failure.At), failure.Nodes...)
 }

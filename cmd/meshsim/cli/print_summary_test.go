@@ -37,7 +37,7 @@ func TestSummaryOrder(t *testing.T) {
 		"detour --set link.loss=20%": "failed cause trigger evidence fix passed invariants links more",
 	} {
 		got := meshsim(append([]string{"run", "--no-file"}, strings.Fields(line)...)...)
-		summary, _, _ := strings.Cut(got.stdout, "Next:")
+		summary, _, _ := strings.Cut(got.stdout, "Next,")
 		assert.Equal(t, want, rowLabels(summary), "%s\n%s", line, got.stderr)
 	}
 }

@@ -57,8 +57,7 @@ func diagnoseWithProgress(s *scenarios.Scenario, r *scenarios.Result, o scenario
 	case d.repair == nil, len(s.Faults) > 0 && !d.repaired() && !d.repair.Done: // only a rerun can clear the faults
 		d.FailureReport, err = rerun.AnalyzeFailure(s, r, o)
 	default:
-		isFault := func(c campaign.Cause) bool { return c.Kind == "fault" }
-		faultsCleared := (d.repaired() || d.repair.Done) && !slices.ContainsFunc(d.repair.Causes, isFault)
+		faultsCleared := (d.repaired() || d.repair.Done) && !d.blamesFault()
 		d.FailureReport, err = rerun.TraceFailure(s, r, o, faultsCleared)
 	}
 	return d, err
@@ -70,6 +69,18 @@ func repairBudget(r *scenarios.Result) int64 {
 }
 
 func (d diagnosis) repaired() bool { return d.repair != nil && len(d.repair.Causes) > 0 }
+
+func (d diagnosis) blamesFault() bool {
+	return d.repaired() && slices.ContainsFunc(d.repair.Causes, func(c campaign.Cause) bool { return c.Kind == "fault" })
+}
+
+// mayHaveFix reports whether a longer search may find a repair or a fix that this one missed.
+func (d diagnosis) mayHaveFix() bool {
+	if d.repaired() {
+		return d.repair.FixCut && d.repair.Causes[0].Kind != "code"
+	}
+	return d.repair != nil && !d.repair.Done
+}
 
 // repairToShow returns the repair, or nil if it has nothing to say.
 func (d diagnosis) repairToShow() *campaign.Repair {

@@ -24,6 +24,17 @@ func (g Gap) String() string {
 	return g.Check + ": " + cmp.Or(g.Note, "never evaluated")
 }
 
+// Unaffected is the gap of a run that passed without testing a generated fault.
+var Unaffected = Gap{Check: "generated faults", Note: "none had an effect", Unexercised: true}
+
+// Sentence is like String, but reads as a clause.
+func (g Gap) Sentence() string {
+	if g == Unaffected {
+		return "no generated fault had an effect"
+	}
+	return g.String()
+}
+
 // GapOf returns the first unknown check of a run, or else its first unexercised one. It is zero
 // if no check is vacuous.
 func GapOf(r *scenarios.Result) (gap Gap) {

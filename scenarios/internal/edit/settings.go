@@ -41,6 +41,16 @@ func (k Setting) IsDefault() bool {
 	return k.field.IsDefault(k.Value)
 }
 
+// HasValue reports whether Value is what the run uses. An omitted key may hold a zero that stands for a derived value.
+func (k Setting) HasValue() bool {
+	v := reflect.Indirect(k.Value)
+	if !v.IsValid() {
+		return false
+	}
+	isDerived := v.IsZero() && k.IsDefault() && k.field.DefaultText == "" && v.Kind() != reflect.Bool
+	return !isDerived
+}
+
 // Set changes the key in a scenario with the same entries.
 func (k Setting) Set(s *schema.Scenario, v reflect.Value) {
 	if k.Value.Kind() == reflect.Pointer {

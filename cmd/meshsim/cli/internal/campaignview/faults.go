@@ -26,9 +26,10 @@ func (s *Scope) addFaults(c *campaign.Campaign, r *campaign.Report, verbose bool
 			s.Tested = append(s.Tested, "time spent searching: "+c.TimeSpent())
 		}
 		s.NotTested = slices.Concat(s.NotTested, f.Untested(), neverDown(f.NeverDown, true))
-	case f != nil && r.Failed == 0: // only the named kinds, because a short campaign always misses some default ones
+	case f != nil && r.Failed == 0: // it only counts the default kinds, because a short campaign always misses some
 		s.Tested = slices.Concat(s.Tested, []string{countFaults(f)}, postponed(f.Judged))
-		s.NotTested = slices.Concat(s.NotTested, untestedAmong(namedKinds(c), f), neverDown(f.NeverDown, false))
+		s.NotTested = slices.Concat(s.NotTested, untestedAmong(namedKinds(c), f), neverDown(f.NeverDown, false),
+			untestedDefaults(namedKinds(c), f))
 	case f == nil && c.Scenario.Record == nil && r.Adversaries == nil: // a failure file is fuzzed to repeat one run
 		s.addOwnFaults(c, r)
 	}
@@ -134,6 +135,18 @@ func untestedAmong(kinds []string, f *campaign.FaultReport) []string {
 		NotInjected: filter(f.NotInjected), NoEffect: filter(f.NoEffect), Unseen: filter(f.Unseen), Impossible: f.Impossible,
 	}
 	return brief.Untested()
+}
+
+// untestedDefaults counts the untested kinds that the user didn't name, but which the mesh allows.
+func untestedDefaults(named []string, f *campaign.FaultReport) []string {
+	kinds := slices.DeleteFunc(slices.Concat(f.NotInjected, f.NoEffect, f.Unseen), func(kind string) bool {
+		return slices.Contains(named, kind) || slices.Contains(f.Impossible, kind)
+	})
+	slices.Sort(kinds)
+	if n := int64(len(slices.Compact(kinds))); n > 0 {
+		return []string{human.Plural(n, "kind of fault", "kinds of faults") + " never occurred or had no effect (-v names them)"}
+	}
+	return nil
 }
 
 // injected counts the faults of each kind.

@@ -87,8 +87,9 @@ func (s *Scope) addVacuity(r *campaign.Report, verbose bool) {
 	case !verbose && (r.Failed > 0 || isRoutine):
 	case r.Faults != nil && r.Adversaries == nil:
 		s.NotTested = append(s.NotTested,
-			fmt.Sprintf("%d of %d runs were vacuous, since some check had nothing to test", runs.Unexercised, runs.Runs()),
-			fmt.Sprintf("for example, in one of the runs of seed %d: %v", runs.Example.Seed, runs.Example.Gap))
+			fmt.Sprintf("%d of %d runs were vacuous: they had no failure, but a check or the faults had nothing to act on",
+				runs.Unexercised, runs.Runs()),
+			fmt.Sprintf("for example, in a run of seed %d, %s", runs.Example.Seed, runs.Example.Gap.Sentence()))
 	default:
 		s.NotTested = append(s.NotTested, text)
 	}

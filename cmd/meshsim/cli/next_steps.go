@@ -1,0 +1,62 @@
+package cli
+
+import (
+	"strings"
+
+	"meshsim/scenarios"
+)
+
+// nextStep is a command that helps with a failed run.
+type nextStep struct{ purpose, command string }
+
+// nextStepsFor returns the commands that help with a failed run. Without a file they name
+// the scenario, which must not come from stdin. mayHaveFix says that the search for a fix was cut short.
+func (a *app) nextStepsFor(run *runRequest, r *scenarios.Result, left string, mayHaveFix bool) (steps []nextStep) {
+	for _, c := range []struct {
+		verb, purpose string
+		applies       bool
+	}{
+		{"logs", "read what the programs wrote", hasCommands(run.scenario)},
+		{"explain", "see the events behind the failure", true},
+		{"blame", "search further for a fix", mayHaveFix},
+		{"shrink", "make the scenario smaller", true},
+		{"keep", "keep it as a test", left != ""},
+	} {
+		var command string
+		switch {
+		case !c.applies:
+			continue
+		case left != "" && (c.verb != "explain" || hasCommands(run.scenario)):
+			command = a.program + " " + c.verb + " " + fileArgument(left) + execFor(run.scenario, left)
+		case left != "":
+			command = a.program + " " + c.verb + " " + fileArgument(left)
+		case isStream(run.name):
+			continue
+		default:
+			command = a.commandOf(c.verb, run.name, r.Seed)
+		}
+		steps = append(steps, nextStep{c.purpose, command})
+	}
+	return steps
+}
+
+// nextSteps names the file of a failed run, if there is one, and commands to go on with. Each command has
+// a line to itself, so that it can be pasted.
+func (p *printer) nextSteps(left, note string, steps []nextStep) {
+	if len(steps) == 0 {
+		return
+	}
+	p.Line("")
+	if left != "" {
+		p.Line("Wrote %s, which reproduces this run%s.", left, note)
+	}
+	var purposes []string
+	for _, step := range steps {
+		purposes = append(purposes, step.purpose)
+	}
+	last := len(purposes) - 1 // there are at least two
+	p.Line("Next, %s, or %s:", strings.Join(purposes[:last], ", "), purposes[last])
+	for _, step := range steps {
+		p.Line("  %s", step.command)
+	}
+}

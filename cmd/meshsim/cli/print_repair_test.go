@@ -1,0 +1,107 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+// A reader needs no second look at the scenario to see what went wrong, or what a suggested change replaces.
+func TestAFailedRunExplainsItsTerms(t *testing.T) {
+	const (
+		line = `version = 5
+duration = "6s"
+topology = { kind = "line", nodes = 4 }
+`
+		messages = `traffic = [{ from = "n0", to = "n3", size = 1000, arrivals = "periodic", interval = "100ms", stop = "3s" }]
+`
+		requests = `traffic = [{ kind = "requests", from = "n0", to = "n3", arrivals = "periodic", interval = "500ms", stop = "3s" }]
+`
+		splitByTwo = `version = 5
+duration = "3s"
+topology = { kind = "KIND", nodes = 7 }
+fault = [{ kind = "crash", nodes = "n2", at = "2s" }, { kind = "link_down", links = ["n5-n6"], at = "1s" }]
+expect = [{ stays = "route('n3', 'n0').up", from = "500ms" }]`
+		allArrive = `expect = [{ at_end = "traffic.availability == 1" }]`
+	)
+	for name, c := range map[string]struct {
+		scenario string
+		want     []string
+	}{
+		"a slow link": {
+			scenario: line + messages + `expect = [{ at_end = "traffic.latency_ns.max < '100ms'" }]
+fault = [{ name = "slow", kind = "link_set", links = ["n1->n2"], set = { bandwidth = "50kbit/s" }, at = "1s", until = "2s" },
+  { kind = "clock_skew", nodes = "n3", offset = "1ms", at = "1s" }]`,
+			want: []string{
+				`the slowest message took \S+, of which it waited \S+ in the queue of the link n1 → n2`,
+				`"slow" is the link_set from 1s to 2s: links = \["n1->n2"\], set.bandwidth = "50kbit/s"`,
+				`to see it pass, keep only the other faults: add --set 'fault=\[\{.*clock_skew`,
+			},
+		},
+		"a delayed response": {
+			scenario: line + requests + `expect = [{ at_end = "traffic.requests.round_trip_ns.max < '200ms'" }]
+fault = [{ kind = "clog", links = ["n2->n1"], delay = "400ms", at = "1s", until = "2s" }]`,
+			want: []string{`the longest round trip took \S+, of which it spent 4\d\dms on the link n2 → n1`},
+		},
+		"equally slow hops": {
+			scenario: line + messages + `link.latency = "50ms"
+expect = [{ at_end = "traffic.latency_ns.max < '100ms'" }]`,
+			want: []string{`the slowest message took 150ms\n`},
+		},
+		"a lost request": {
+			scenario: line + requests + `expect = [{ at_end = "traffic.requests.unanswered == 0" }]
+adversary = [{ nodes = "n2", behaviour = "blackhole", at = "2s" }]`,
+			want: []string{
+				`the oldest unanswered request had its last drop at 2\S*s: n2, an adversary, drops it`,
+				`the scenario gives n2 the behaviour "blackhole" from 2s`,
+			},
+		},
+		"a long path": {
+			scenario: line + messages + `expect = [{ always = "envelope.hops <= 2" }]`,
+			want:     []string{`had taken the path n0 → n1 → n2 → n3`},
+		},
+		"the settings of a link": {
+			scenario: line + messages + `links = [{ between = ["n1", "n2"], mtu = 500 }]
+` + allArrive,
+			want: []string{`the scenario sets links\[0\].mtu = 500`},
+		},
+		"a default that follows another key": {
+			scenario: line + messages + `session = { enabled = true, heartbeat = "100ms", heartbeat_timeout = "500ms" }
+fault = [{ kind = "hold", links = ["n2->n1"], at = "2s", until = "4s" }]
+expect = [{ stays = "session('n0', 'n3').up", from = "1s" }]`,
+			want: []string{`sets session.heartbeat = "100ms", and the default is "10s"`, `"500ms", and the default is "40s"`, `delete those keys`},
+		},
+		"a split that needs two faults": {
+			scenario: strings.Replace(splitByTwo, "KIND", "ring", 1),
+			want:     []string{`split +the crash of n2 and the failure of n5<->n6 cut off`},
+		},
+		"a split that needs one of two faults": {
+			scenario: strings.Replace(splitByTwo, "KIND", "line", 1),
+			want:     []string{`split +the crash of n2 cuts off n0, n1\n`},
+		},
+		"a missed deadline": {
+			scenario: line + `fault = [{ kind = "link_down", links = ["n1-n2"], at = "0s", until = "3s" }]
+expect = [{ eventually = "route('n0', 'n3').up", by = "2s" }]`,
+			want: []string{`late +it becomes true at 3s, after its deadline\n  trigger +it passes without`},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got := meshsimReading(c.scenario, "run", "-", "--out", t.TempDir())
+			assert.Equal(t, exitFailed, got.status, got.stderr)
+			for _, want := range c.want {
+				assert.Regexp(t, want, got.stdout)
+			}
+		})
+	}
+}
+
+func TestACheckCommandSetsEachKeyOnce(t *testing.T) {
+	for _, c := range []struct{ fix, given, kept string }{
+		{"routing.max_hops=20", "routing.max_hops=6 duration=1m", "duration=1m"},
+		{"routing.max_hops=20", "routing.max=6", "routing.max=6"},
+		{"fault=[]", "fault=[{}] fault[0].at=1s", "fault=[{}] fault[0].at=1s"},
+	} {
+		assert.Equal(t, strings.Fields(c.kept), notReplacedBy(strings.Fields(c.fix), strings.Fields(c.given)))
+	}
+}
