@@ -49,6 +49,7 @@ func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o 
 	if err := q.causes(); err != nil {
 		return err
 	}
+	q.Hints.Rephrase(timeoutPhrases(p.Scenario.Session.BlockTimeout))
 	for i := range q.Accounts {
 		q.Accounts[i].Steps = where(q.Accounts[i].Steps, func(s Step) bool { return s.Seq != 0 })
 	}

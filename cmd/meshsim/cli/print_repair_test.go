@@ -80,6 +80,12 @@ expect = [{ stays = "session('n0', 'n3').up", from = "1s" }]`,
 			scenario: strings.Replace(splitByTwo, "KIND", "line", 1),
 			want:     []string{`split +the crash of n2 cuts off n0, n1\n`},
 		},
+		"a full send queue": {
+			scenario: line + messages + `session = { enabled = true, max_queue = 2 }
+fault = [{ kind = "link_down", links = ["n1-n2"], at = "1s", until = "3s" }]
+` + allArrive,
+			want: []string{`the send queue stayed full for 100ms`},
+		},
 		"a missed deadline": {
 			scenario: line + `fault = [{ kind = "link_down", links = ["n1-n2"], at = "0s", until = "3s" }]
 expect = [{ eventually = "route('n0', 'n3').up", by = "2s" }]`,
