@@ -43,8 +43,10 @@ func outageHints(o *seedResult) (hints []string) {
 			if !isFailure || e.Outage == nil || !e.Outage.IsExceeded() {
 				continue
 			}
-			hints = []string{fmt.Sprintf("With all the faults of seed %d, traffic was down for %v.", o.seed, e.Outage.Longest)}
-			if e.Outage.Longest.Unnoticed {
+			longest := e.Outage.Longest // its fault may be one that shrinking removes, so the hint names none
+			hints = []string{fmt.Sprintf("With seed %d, traffic from %s to %s was down for %v, beginning at %v (limit: %v).", o.seed,
+				longest.From, longest.To, outage.Round(longest.Length), outage.Round(time.Duration(longest.Since)), outage.Round(e.Outage.Limit))}
+			if longest.Unnoticed {
 				hints = append(hints, outage.UnnoticedAdvice+".")
 			}
 		}

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"maps"
@@ -26,6 +27,58 @@ func (r *Repair) Details() []string { return r.details }
 
 // WhyNoFix says why a repair with OnlyCause is no fix. It returns "" if that is unknown.
 func (r *Repair) WhyNoFix() string { return r.whyNoFix }
+
+// PlainSet returns overrides for the user's scenario that have the effect of Set or OriginalSet, but are easier to read.
+// They spell out defaults, where those replace a whole table in order to omit a key. It returns nil if there are none.
+func (r *Repair) PlainSet() []string { return r.plainSet }
+
+// plainOverrides gives each key of a repair its new value, and returns nil unless runs would see the same settings.
+func plainOverrides(s *scenarios.Scenario, repair control.Repair) (set []string) {
+	isReset := func(c control.Change) bool { return c.Value == "" }
+	isOther := func(c control.Change) bool { return c.Kind != control.Setting || strings.Contains(c.Name, "[") }
+	if !slices.ContainsFunc(repair, isReset) || slices.ContainsFunc(repair, isOther) {
+		return nil
+	}
+	repaired := repair.Of(s)
+	for _, change := range repair {
+		value := valueOf(repaired, change.Name)
+		if value == "" {
+			return nil
+		}
+		set = append(set, change.Name+"="+control.Unquoted(value))
+	}
+	settings := func(s *scenarios.Scenario) []byte {
+		return (*scenarios.Scenario)(effective.Explicit((*schema.Scenario)(s))).TOML()
+	}
+	if got, err := s.With(scenarios.WithSet(set...)); err != nil || !bytes.Equal(settings(got), settings(repaired)) {
+		return nil
+	}
+	return set
+}
+
+// costInDeliveries says how a change affects the traffic, if the failed expectation is about something else.
+func costInDeliveries(c *control.Search, t control.Trial) []string {
+	before, after := c.Original.Delivered, t.Delivered
+	switch {
+	case before == 0 || c.Recorded != nil || c.ReadsTraffic() || c.DropsTraffic(t): // FewerDeliveries has the last case
+		return nil
+	case before == after:
+		return []string{"the change costs no deliveries"}
+	}
+	return []string{fmt.Sprintf("with the change, there are %s deliveries instead of %s", human.Count(after), human.Count(before))}
+}
+
+// costsOf names the costs that a repair multiplies. A fix that passes may still be too expensive to deploy.
+func costsOf(before, after control.Outcome) (costs []string) {
+	const factor = 3
+	if before.MeanLatency > 0 && after.MeanLatency/factor >= before.MeanLatency {
+		costs = append(costs, fmt.Sprintf("the mean latency of delivered messages grows %d-fold", after.MeanLatency/before.MeanLatency))
+	}
+	if before.ControlBytes > 0 && after.ControlBytes/factor >= before.ControlBytes {
+		costs = append(costs, fmt.Sprintf("control traffic grows %d-fold", after.ControlBytes/before.ControlBytes))
+	}
+	return costs
+}
 
 // detailsOf describes the parts of s that a repair changes.
 func detailsOf(s *scenarios.Scenario, repair control.Repair) (lines []string) {
@@ -74,22 +127,19 @@ func adversaryDetail(s *scenarios.Scenario, change control.Change) string {
 	return fmt.Sprintf("the scenario gives %s the behaviour %q %s", nodes, schema.KindName(a.Behaviour), edit.AttackPeriod(a))
 }
 
-// linkDetail lists the values of a link that a change removes.
+// linkDetail lists the values of a link that a change removes or replaces.
 func linkDetail(s *scenarios.Scenario, change control.Change) string {
-	if change.Value != "" {
-		return ""
-	}
 	before, after := control.WrittenValues(s), control.WrittenValues(control.Repair{change}.Of(s))
-	var removed []string
+	var replaced []string
 	for _, key := range slices.Sorted(maps.Keys(before)) {
-		if after[key] == "" {
-			removed = append(removed, key+" = "+before[key])
+		if after[key] != before[key] {
+			replaced = append(replaced, key+" = "+before[key])
 		}
 	}
-	if removed == nil {
+	if replaced == nil {
 		return ""
 	}
-	return "the scenario sets " + human.ClipBytes(strings.Join(removed, ", "), maxDetailBytes)
+	return "the scenario sets " + human.ClipBytes(strings.Join(replaced, ", "), maxDetailBytes)
 }
 
 // settingDetail gives the value that a setting has in s, and its default if the change returns to that.
@@ -99,7 +149,7 @@ func settingDetail(s, repaired *scenarios.Scenario, change control.Change) strin
 	case old == "":
 		return ""
 	case control.WrittenValues(s)[change.Name] == "":
-		return fmt.Sprintf("the scenario uses the default, %s = %s", change.Name, old)
+		return fmt.Sprintf("the scenario has the default value, %s = %s", change.Name, old)
 	}
 	text := fmt.Sprintf("the scenario sets %s = %s", change.Name, old)
 	if fallback := valueOf(repaired, change.Name); fallback != "" && change.Value == "" {
@@ -120,17 +170,24 @@ func valueOf(s *scenarios.Scenario, key string) string {
 
 // whyNoFix explains the result of control.Search.OnlyNamesCause.
 func whyNoFix(c *control.Search, t control.Trial) string {
-	var names []string
-	for _, change := range c.Undeployable(t.Repair) {
-		names = append(names, change.Name)
-	}
+	undeployable := c.Undeployable(t.Repair)
 	switch {
-	case len(names) == len(t.Repair):
-		return "the change above is no fix, since it assumes a better network, lifts a real limit or evades the check"
-	case len(names) > 0:
-		return "changing " + strings.Join(names, " and ") + " is no fix, since that assumes a better network, lifts a real limit or evades the check"
+	case len(undeployable) > 0:
 	case c.Recorded != nil:
 		return ""
+	default:
+		return "the change above is no fix, since it harms something else or only hides the problem"
 	}
-	return "the change above is no fix, since it harms something else or only hides the problem"
+	subject, reason := "the change above", "it gives up a defence or evades the check"
+	if len(undeployable) < len(t.Repair) {
+		var names []string
+		for _, change := range undeployable {
+			names = append(names, change.Name)
+		}
+		subject = "changing " + strings.Join(names, " and ")
+	}
+	if slices.ContainsFunc(undeployable, control.Change.IsBeyondOperator) {
+		reason = "a real network doesn't offer that choice"
+	}
+	return subject + " is no fix, since " + reason
 }

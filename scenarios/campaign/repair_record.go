@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"hash/crc32"
+	"slices"
 
 	"meshsim/internal/effective"
 	"meshsim/internal/results/failure"
@@ -16,7 +17,7 @@ func (r *Repair) addOriginal(original *scenarios.Scenario, found control.Finding
 	add := func(r *Repair, t control.Trial) {
 		r.Original = original.Name
 		if t.Repair[0].Kind != control.Code {
-			r.OriginalSet = t.Overrides(original)
+			r.OriginalSet, r.plainSet = t.Overrides(original), plainOverrides(original, t.Repair)
 		}
 	}
 	if len(found.Trials) > 0 {
@@ -56,6 +57,9 @@ func (r *Repair) restore(stored *failure.Repair) {
 	r.Faults, r.Split, r.Original = stored.Faults, stored.Split, stored.Scenario
 	fix := r.advice()
 	fix.Original, fix.OriginalSet = stored.Scenario, stored.OriginalSet
+	if !slices.Equal(fix.Set, fix.OriginalSet) { // shrinking has changed what the defaults may depend on
+		fix.plainSet = nil
+	}
 	fix.Alternatives, fix.othersFail = stored.Alternatives, stored.OthersFail
 }
 

@@ -24,8 +24,8 @@ func (w *eventRecorder) hopsTo(end *trace.Event) (hops []hop) {
 	return hops
 }
 
-// followSlow adds a line that says how long something took, and calls follow for its messages. If one link accounts
-// for most of that time, the line names it for people.
+// followSlow adds a line that says how long something took, and calls follow for its messages. If queues or one link
+// account for most of that time, the line says so to people.
 func (q *failureExplainer) followSlow(line string, took time.Duration, follow func() error) error {
 	q.addAnswer("%s", line)
 	q.hops = nil
@@ -33,7 +33,13 @@ func (q *failureExplainer) followSlow(line string, took time.Duration, follow fu
 		return err
 	}
 	i := slices.IndexFunc(q.hops, func(h hop) bool { return took/2 < h.total && h.total <= took })
+	var queued time.Duration
+	for _, h := range q.hops {
+		queued += h.queued
+	}
 	switch {
+	case i < 0 && took/2 < queued && queued <= took:
+		q.Hints.Reword(line, fmt.Sprintf("%s, of which it waited %v in the queues of several links", line, queued))
 	case i < 0:
 	case q.hops[i].queued > took/2:
 		q.Hints.Reword(line, fmt.Sprintf("%s, of which it waited %v in the queue of the link %s", line, q.hops[i].queued, q.hops[i].link))

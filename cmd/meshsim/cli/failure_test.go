@@ -100,7 +100,7 @@ func TestFailingRunIsReported(t *testing.T) {
 (?s:.*)
   trigger     it passes with the default link.loss
  +the scenario sets link.loss = .*
- +to see it pass, delete that key, or add --set .*
+ +to try it, add --set .*
   evidence    of 12 other seeds, 12 fail without this change and 1 with it
   fix         none found`, got.stdout)
 	assert.Equal(t, 1, strings.Count(got.stdout, "nothing is lost"), "the failure is stated once")

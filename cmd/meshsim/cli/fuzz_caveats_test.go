@@ -28,7 +28,7 @@ func TestCaveatsOfAGreenCampaign(t *testing.T) {
 		{"--faults=permanent_cut", `\d of 8 links never failed permanently`, "8 nodes"},
 		{"--faults --set fuzz.spare=['n0']", "(?s)of 6 links never.*left out by fuzz.spare: 1 node and 2 links", "n0<->n1"},
 		{"--faults --set fuzz.spare=['n0'] -v", `fuzz.spare: 1 node and 2 links\n +n0\n +n0<->n1`, "names them"},
-		{learns, `8 of 8 nodes.* the 10s that the routing needs to notice.*\n +few outages .* 1.2s; raise fuzz.heal_by`, "permanently"},
+		{learns, `8 of 8 nodes.* the 10s that the routing may need to notice.*\n +few outages .* 1.2s; raise fuzz.heal_by`, "permanently"},
 		{learns + " --set routing.hello_interval=50ms", `(?s)the 500ms that.*lower routing.dead_interval`, "permanently"},
 		{learns + " --set routing.hello_interval=30ms", "(?s)the 300ms that.*add seeds", "few outages"},
 	} {

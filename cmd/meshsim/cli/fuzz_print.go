@@ -57,15 +57,21 @@ type repeater func(overrides []string) string
 func notReplacedBy(fix, overrides []string) (kept []string) {
 	for i, override := range overrides {
 		key, _, _ := strings.Cut(override, "=")
-		isReplaced := slices.ContainsFunc(fix, func(set string) bool { return strings.HasPrefix(set, key+"=") })
-		isBuiltOn := slices.ContainsFunc(overrides[i+1:], func(set string) bool {
-			return strings.HasPrefix(set, key+".") || strings.HasPrefix(set, key+"[")
+		isReplaced := slices.ContainsFunc(fix, func(set string) bool {
+			replaced, _, _ := strings.Cut(set, "=")
+			return key == replaced || isWithin(key, replaced)
 		})
+		isBuiltOn := slices.ContainsFunc(overrides[i+1:], func(set string) bool { return isWithin(set, key) })
 		if !isReplaced || isBuiltOn {
 			kept = append(kept, override)
 		}
 	}
 	return kept
+}
+
+// isWithin reports whether a key belongs to a table or list.
+func isWithin(key, outer string) bool {
+	return strings.HasPrefix(key, outer+".") || strings.HasPrefix(key, outer+"[")
 }
 
 // campaignCommand returns the command that repeats a campaign's seeds.
@@ -111,7 +117,7 @@ func (a *app) reportFailure(p *printer, s *scenarios.Scenario, f *campaign.Failu
 			p.Line("    %s", line)
 		}
 		if fix != "" {
-			p.Line("    check: %s %s", command(notReplacedBy(cmp.Or(f.Repair.Fix, f.Repair).OriginalSet, a.set)), fix)
+			p.Line("    check: %s %s", command(notReplacedBy(repairtext.Overrides(cmp.Or(f.Repair.Fix, f.Repair)), a.set)), fix)
 		}
 		for _, hint := range f.Hints {
 			isDetail := hint == f.Recovery && fix != "" && !a.verbose

@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/hosting/weakdisk"
@@ -107,6 +108,7 @@ func expectationLines(e *expect.Result, verbose bool) []string {
 		return []string{e.Name, note}
 	}
 	expected, found := "", metrictext.Found(e.Expr, e.Value)
+	found = metrictext.RoundTimes(e.Expr, found, func(d time.Duration) time.Duration { return console.Short(int64(d)) })
 	if e.Name != e.Expr {
 		expected = e.Form + ": " + e.Expr
 	}

@@ -59,11 +59,7 @@ func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 		lines = slices.DeleteFunc(slices.Concat(lines, x.Hints.Gist), func(line string) bool { return slices.Contains(x.Hints.InCheck, line) })
 	}
 	if len(lines) > limits.findings+1 { // "and 1 more" would save no line
-		kept := limits.findings
-		for kept > 1 && indentOf(lines[kept]) > indentOf(lines[kept-1]) { // a heading would be left without its lines
-			kept--
-		}
-		lines = append(lines[:kept], fmt.Sprintf("… and %d more lines, which explain shows", len(lines)-kept))
+		lines = clipFindings(lines, limits.findings, x.Hints)
 	}
 	shown := map[uint64]bool{}
 	if limits.isBrief {
@@ -109,6 +105,20 @@ func causeLines(x *rerun.Explanation, limits causeLimits) []string {
 		roundTimes(lines, x.Hints)
 	}
 	return lines
+}
+
+// clipFindings keeps about n of more lines, but never a heading without a line below it.
+func clipFindings(lines []string, n int, hints abridge.Hints) []string {
+	switch {
+	case slices.Contains(hints.Examples, lines[n-1]):
+		n--
+	case indentOf(lines[n]) > indentOf(lines[n-1]):
+		n++
+	}
+	if len(lines) <= n+1 {
+		return lines
+	}
+	return append(lines[:n], fmt.Sprintf("… the command explain shows %d more lines", len(lines)-n))
 }
 
 // roundTimes writes the times in some lines as the rest of a run's summary does.

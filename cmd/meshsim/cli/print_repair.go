@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"meshsim/internal/results/repairtext"
@@ -29,8 +30,11 @@ func (p *printer) repairRows(r *scenarios.Result, repair *campaign.Repair, previ
 			label = ""
 		}
 		previous = s.Label
-		if s.Label == "split" {
+		switch s.Label {
+		case "split":
 			s.Text = cmp.Or(p.splitByTrigger(r, repair), s.Text)
+		case "after":
+			s.Text += " (as fuzz reported it; times in this file may differ)"
 		}
 		p.Rows(label, s.Text)
 		if s.Change != nil {
@@ -56,10 +60,12 @@ func withoutFix(repair *campaign.Repair) []string {
 	switch {
 	case repair.FixCut:
 		return []string{"unknown, since this search did not try every setting; blame searches further", repair.WhyNoFix()}
+	case !repair.Done:
+		return []string{repairtext.SkippedFixes, repair.WhyNoFix(), "to try a setting yourself, compare its values with sweep --vary"}
 	case repair.OnlyCause:
-		return []string{"none found among the settings", repair.WhyNoFix(), "so the mesh, its traffic or the expectation must change"}
+		return []string{repairtext.NoFix, repair.WhyNoFix(), "reconsider the topology, the amount of traffic or the expectation"}
 	}
-	return []string{"none found among the settings", "if the trigger and the expectation are realistic, the topology or the code must change"}
+	return []string{repairtext.NoFix, "reconsider the topology or your code, if the trigger and the expectation are realistic"}
 }
 
 // detailsToShow omits the old values of a recorded fix, which are those of the shrunk scenario.
@@ -72,21 +78,18 @@ func detailsToShow(change *campaign.Repair) []string {
 
 // howToApply introduces the flags of a change. --set can't delete anything, so such flags list what stays instead.
 func (p *printer) howToApply(s repairtext.Statement) string {
-	purpose := "to see it pass, "
-	if s.Label == "fix" {
-		purpose = "to try it, "
-	}
+	const purpose = "to try it, "
 	causes := s.Change.Causes
 	removesOnly := func(kind string) bool {
 		return !slices.ContainsFunc(causes, func(c campaign.Cause) bool { return c.Kind != kind || c.PassesWith != "" })
 	}
+	replacesTable := slices.ContainsFunc(repairtext.Overrides(s.Change), func(set string) bool {
+		_, value, _ := strings.Cut(set, "=")
+		return strings.HasPrefix(value, "{")
+	})
 	switch {
-	case removesOnly("setting") && len(causes) == 1:
-		return purpose + "delete that key, or add"
-	case removesOnly("setting"):
-		return purpose + "delete those keys, or add"
-	case removesOnly("link"):
-		return purpose + "delete those settings, or add"
+	case replacesTable && (removesOnly("setting") || removesOnly("link")):
+		return purpose + "replace the table with one that omits that: add"
 	case p.scenario == nil:
 	case removesOnly("fault") && len(p.scenario.Faults) > len(causes):
 		return purpose + "keep only the other faults: add"

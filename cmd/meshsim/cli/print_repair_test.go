@@ -36,18 +36,13 @@ fault = [{ name = "slow", kind = "link_set", links = ["n1->n2"], set = { bandwid
 			want: []string{
 				`the slowest message took \S+, of which it waited \S+ in the queue of the link n1 → n2`,
 				`"slow" is the link_set from 1s to 2s: links = \["n1->n2"\], set.bandwidth = "50kbit/s"`,
-				`to see it pass, keep only the other faults: add --set 'fault=\[\{.*clock_skew`,
+				`to try it, keep only the other faults: add --set 'fault=\[\{.*clock_skew`,
 			},
 		},
 		"a delayed response": {
 			scenario: line + requests + `expect = [{ at_end = "traffic.requests.round_trip_ns.max < '200ms'" }]
 fault = [{ kind = "clog", links = ["n2->n1"], delay = "400ms", at = "1s", until = "2s" }]`,
 			want: []string{`the longest round trip took \S+, of which it spent 4\d\dms on the link n2 → n1`},
-		},
-		"equally slow hops": {
-			scenario: line + messages + `link.latency = "50ms"
-expect = [{ at_end = "traffic.latency_ns.max < '100ms'" }]`,
-			want: []string{`the slowest message took 150ms\n`},
 		},
 		"a lost request": {
 			scenario: line + requests + `expect = [{ at_end = "traffic.requests.unanswered == 0" }]
@@ -70,7 +65,8 @@ adversary = [{ nodes = "n2", behaviour = "blackhole", at = "2s" }]`,
 			scenario: line + messages + `session = { enabled = true, heartbeat = "100ms", heartbeat_timeout = "500ms" }
 fault = [{ kind = "hold", links = ["n2->n1"], at = "2s", until = "4s" }]
 expect = [{ stays = "session('n0', 'n3').up", from = "1s" }]`,
-			want: []string{`sets session.heartbeat = "100ms", and the default is "10s"`, `"500ms", and the default is "40s"`, `delete those keys`},
+			want: []string{`sets session.heartbeat = "100ms", and the default is "10s"`, `"500ms", and the default is "40s"`, `, taken together`,
+				`the change costs no deliveries`},
 		},
 		"a split that needs two faults": {
 			scenario: strings.Replace(splitByTwo, "KIND", "ring", 1),
@@ -85,6 +81,31 @@ expect = [{ stays = "session('n0', 'n3').up", from = "1s" }]`,
 fault = [{ kind = "link_down", links = ["n1-n2"], at = "1s", until = "3s" }]
 ` + allArrive,
 			want: []string{`the send queue stayed full for 100ms`},
+		},
+		"a default that --set can spell out": {
+			scenario: `version = 5
+duration = "8s"
+topology = { kind = "ring", nodes = 4 }
+routing = { strategy = "link_state", hello_interval = "100ms", dead_interval = "5s" }
+fault = [{ name = "cut", kind = "partition", groups = [["n0"], ["n1"]], at = "2s" }]
+expect = [{ settles = "route('n0', 'n1').up", after = "cut", limit = "2s" }]`,
+			want: []string{`dead_interval = "5s", and the default is "1s"\n +to try it, add --set routing.dead_interval=1s\n`},
+		},
+		"a better network": {
+			scenario: line + messages + `link.latency = "50ms"
+expect = [{ at_end = "traffic.latency_ns.max < '100ms'" }]`,
+			want: []string{`the slowest message took 150ms\n`, `the change above is no fix, since a real network doesn't offer that choice`},
+		},
+		"two kinds of loss": {
+			scenario: line + `traffic = [{ from = ["n0", "n1"], to = "n3", arrivals = "periodic", interval = "100ms", stop = "3s" }]
+fault = [{ kind = "crash", nodes = "n1", at = "1s", until = "2s" }]
+` + allArrive,
+			want: []string{`messages were not sent:\n.*\n.*deliveries are missing:\n +\d+ × `},
+		},
+		"a costly fix": {
+			scenario: line + messages + `adversary = [{ nodes = "n2", behaviour = "blackhole", at = "1s", until = "2s" }]
+` + allArrive,
+			want: []string{`session.enabled = true(?s:.*)side effect the mean latency of delivered messages grows \d+-fold`},
 		},
 		"a missed deadline": {
 			scenario: line + `fault = [{ kind = "link_down", links = ["n1-n2"], at = "0s", until = "3s" }]
@@ -106,7 +127,8 @@ func TestACheckCommandSetsEachKeyOnce(t *testing.T) {
 	for _, c := range []struct{ fix, given, kept string }{
 		{"routing.max_hops=20", "routing.max_hops=6 duration=1m", "duration=1m"},
 		{"routing.max_hops=20", "routing.max=6", "routing.max=6"},
-		{"fault=[]", "fault=[{}] fault[0].at=1s", "fault=[{}] fault[0].at=1s"},
+		{"fault=[]", "fault=[{}] fault[0].at=1s", "fault=[{}]"},
+		{"routing={}", "routing.max_hops=6 routings=1", "routings=1"},
 	} {
 		assert.Equal(t, strings.Fields(c.kept), notReplacedBy(strings.Fields(c.fix), strings.Fields(c.given)))
 	}

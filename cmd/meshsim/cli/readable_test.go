@@ -54,7 +54,7 @@ expect = [{ name = "all arrive", at_end = "traffic.availability == 1" }]`)
 (?s:.*)
   trigger     it passes without fault "f1"
               "f1" is the link_down from 2s to 3s: links = \["n0-n1"\]
-              to see it pass, add --set 'fault=\[\]'
+              to try it, add --set 'fault=\[\]'
   fix         it passes with .*max_hops.*
               the scenario sets routing.max_hops = 3
               to try it, add --set .*

@@ -2,6 +2,7 @@
 package metrictext
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"math/big"
@@ -88,6 +89,34 @@ func Found(expr, values string) string {
 			decimals, _ := v.Mul(v, factor).FloatPrec()
 			return v.FloatString(decimals) + unit
 		})
+	})
+}
+
+var (
+	timeLimit = regexp.MustCompile(`[<>=] *'([\d.]+) ?([mun]?s)'`)
+
+	// timeReading also matches string values, so that their contents are skipped.
+	timeReading = regexp.MustCompile(` = '.*?'(?:, |$)|( = (?:at least )?)((?:\d+[hm])*[\d.]+[mµn]?s)(, | \(|$)`)
+)
+
+// RoundTimes shortens the durations in the values that an expectation found, unless that could change the result of a comparison.
+func RoundTimes(expr, values string, round func(time.Duration) time.Duration) string {
+	if _, simple := limitsOf(expr); !simple {
+		return values
+	}
+	return timeReading.ReplaceAllStringFunc(values, func(text string) string {
+		match := timeReading.FindStringSubmatch(text)
+		exact, err := time.ParseDuration(match[2])
+		if err != nil {
+			return text
+		}
+		for _, literal := range timeLimit.FindAllStringSubmatch(expr, -1) {
+			limit, _ := time.ParseDuration(literal[1] + literal[2])
+			if cmp.Compare(round(exact), limit) != cmp.Compare(exact, limit) {
+				return text
+			}
+		}
+		return match[1] + round(exact).String() + match[3]
 	})
 }
 

@@ -2,6 +2,7 @@ package metrictext
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 )
@@ -25,4 +26,18 @@ func TestFound(t *testing.T) {
 		assert.Equal(t, c.name+" = "+c.want, Found(c.name+c.rest, c.name+" = "+c.value))
 	}
 	assert.Equal(t, "traffic.loss = 1.00001 %", Found("", "traffic.loss = 0.0100001"), "a trace lacks the expression")
+}
+
+func TestRoundTimes(t *testing.T) {
+	const name = "traffic.latency_ns.max"
+	for _, c := range []struct{ rest, value, want string }{
+		{" < '500ms'", "939.339711ms", "939ms"},
+		{" < '500ms'", "at least 1m1.0004s", "at least 1m1s"},
+		{" <= '1s'", "1.000000001s", "1.000000001s"},
+		{" <= 2 * traffic.latency_ns.min", "1.0004s", "1.0004s"},
+		{" == 'x'", "'a = 1.0004s'", "'a = 1.0004s'"},
+	} {
+		got := RoundTimes(name+c.rest, name+" = "+c.value, func(d time.Duration) time.Duration { return d.Round(time.Millisecond) })
+		assert.Equal(t, name+" = "+c.want, got)
+	}
 }

@@ -131,7 +131,7 @@ func (u Untried) Describe() string {
 		return ""
 	}
 	if u.IsDeadInterval && !u.reach.CustomRouting {
-		return fmt.Sprintf("%s never stayed down for the %v that the routing needs to notice", text, time.Duration(u.MinNS))
+		return fmt.Sprintf("%s never stayed down for the %v that the routing may need to notice", text, time.Duration(u.MinNS))
 	}
 	return fmt.Sprintf("%s never stayed down for %v or longer", text, time.Duration(u.MinNS))
 }
