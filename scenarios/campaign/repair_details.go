@@ -152,10 +152,14 @@ func settingDetail(s, repaired *scenarios.Scenario, change control.Change) strin
 		return fmt.Sprintf("the scenario has the default value, %s = %s", change.Name, old)
 	}
 	text := fmt.Sprintf("the scenario sets %s = %s", change.Name, old)
-	if fallback := valueOf(repaired, change.Name); fallback != "" && change.Value == "" {
-		text += ", and the default is " + fallback
+	switch fallback := valueOf(repaired, change.Name); {
+	case change.Value != "":
+		return text
+	case fallback == "":
+		return text + ", which is not set by default"
+	default:
+		return text + ", and the default is " + fallback
 	}
-	return text
 }
 
 // valueOf returns the value that a run uses for a key, in TOML. That is "" if the key is omitted and has no default value.

@@ -41,7 +41,7 @@ func (p *printer) repairRows(r *scenarios.Result, repair *campaign.Repair, previ
 			p.Rows("", detailsToShow(s.Change)...)
 		}
 		if s.Flags != "" {
-			p.Row("", "%s %s", p.howToApply(s), s.Flags)
+			p.howToApply(s)
 		}
 	}
 	p.Rows("", repairtext.ForShrunkFile(repair)...)
@@ -76,27 +76,29 @@ func detailsToShow(change *campaign.Repair) []string {
 	return change.Details()
 }
 
-// howToApply introduces the flags of a change. --set can't delete anything, so such flags list what stays instead.
-func (p *printer) howToApply(s repairtext.Statement) string {
-	const purpose = "to try it, "
+// howToApply prints the flags of a change. --set can't delete anything, so such flags list what stays instead.
+func (p *printer) howToApply(s repairtext.Statement) {
 	causes := s.Change.Causes
 	removesOnly := func(kind string) bool {
 		return !slices.ContainsFunc(causes, func(c campaign.Cause) bool { return c.Kind != kind || c.PassesWith != "" })
 	}
+	var keep string
+	switch {
+	case p.scenario == nil:
+	case removesOnly("fault") && len(p.scenario.Faults) > len(causes):
+		keep = "keep only the other faults: "
+	case removesOnly("adversary") && len(p.scenario.Adversaries) > len(causes):
+		keep = "keep only the other adversaries: "
+	}
+	p.Row("", "to try it, %sadd %s", keep, s.Flags)
+
 	replacesTable := slices.ContainsFunc(repairtext.Overrides(s.Change), func(set string) bool {
 		_, value, _ := strings.Cut(set, "=")
 		return strings.HasPrefix(value, "{")
 	})
-	switch {
-	case replacesTable && (removesOnly("setting") || removesOnly("link")):
-		return purpose + "replace the table with one that omits that: add"
-	case p.scenario == nil:
-	case removesOnly("fault") && len(p.scenario.Faults) > len(causes):
-		return purpose + "keep only the other faults: add"
-	case removesOnly("adversary") && len(p.scenario.Adversaries) > len(causes):
-		return purpose + "keep only the other adversaries: add"
+	if replacesTable && (removesOnly("setting") || removesOnly("link")) {
+		p.Row("", "the braces replace a whole table, so the keys that they omit return to their defaults")
 	}
-	return purpose + "add"
 }
 
 // splitByTrigger says which of the nodes that the first failure concerns are cut off by the trigger's faults alone.

@@ -66,7 +66,7 @@ adversary = [{ nodes = "n2", behaviour = "blackhole", at = "2s" }]`,
 fault = [{ kind = "hold", links = ["n2->n1"], at = "2s", until = "4s" }]
 expect = [{ stays = "session('n0', 'n3').up", from = "1s" }]`,
 			want: []string{`sets session.heartbeat = "100ms", and the default is "10s"`, `"500ms", and the default is "40s"`, `, taken together`,
-				`the change costs no deliveries`},
+				`the change costs no deliveries`, `the braces replace a whole table`},
 		},
 		"a split that needs two faults": {
 			scenario: strings.Replace(splitByTwo, "KIND", "ring", 1),
