@@ -14,4 +14,7 @@ import (
 // that exceeds the limit fails its run, and its stack is printed. That verdict depends on the
 // machine, as Result.MachineDependent says. Later runs that are stuck with the same call stack
 // get a thirtieth of the limit.
+//
+// To get past a busy loop in a library, copy the library, add runtime.Gosched() to the loop, and
+// use the copy with go mod edit -replace.
 func SetWatchdog(limit time.Duration) { process.SetWatchdog(limit) }

@@ -60,7 +60,7 @@ func plainOverrides(s *scenarios.Scenario, repair control.Repair) (set []string)
 func costInDeliveries(c *control.Search, t control.Trial) []string {
 	before, after := c.Original.Delivered, t.Delivered
 	switch {
-	case before == 0 || c.Recorded != nil || c.ReadsTraffic() || c.DropsTraffic(t): // FewerDeliveries has the last case
+	case before == 0 || c.Recorded != nil || c.Reads("traffic") || c.DropsTraffic(t): // FewerDeliveries has the last case
 		return nil
 	case before == after:
 		return []string{"the change costs no deliveries"}
@@ -78,6 +78,16 @@ func costsOf(before, after control.Outcome) (costs []string) {
 		costs = append(costs, fmt.Sprintf("control traffic grows %d-fold", after.ControlBytes/before.ControlBytes))
 	}
 	return costs
+}
+
+// cappedMetrics warns of settings that share their name with a metric of the expectation, and so limit it directly.
+func cappedMetrics(c *control.Search, repair control.Repair) (warnings []string) {
+	for _, change := range repair {
+		if change.Kind == control.Setting && c.Reads(change.Name) {
+			warnings = append(warnings, "the setting "+change.Name+" limits the metric of the same name, so the change may only hide the cause")
+		}
+	}
+	return warnings
 }
 
 // detailsOf describes the parts of s that a repair changes.

@@ -82,7 +82,11 @@ func (q *failureExplainer) framesBySender(r expect.Read, at clock.Time) error {
 	if err != nil {
 		return err
 	}
-	q.addAnswer("%s, by sender:", human.PlainPlural(groups.total, "frame", "frames"))
+	frames := human.PlainPlural(groups.total, "frame", "frames")
+	q.addAnswer("%s, by sender:", frames)
+	if r.Metric == "radio.retries" {
+		q.Hints.Reword(frames+", by sender:", frames+" repeated an earlier one, usually because no acknowledgement arrived:")
+	}
 	q.Answer = append(q.Answer, groups.lines("  ")...)
 	return nil
 }

@@ -57,15 +57,17 @@ func blamesOnlyAttacks(repair *campaign.Repair) bool {
 
 // withoutFix says what to do about a trigger that has no known fix.
 func withoutFix(repair *campaign.Repair) []string {
+	found, advice := repairtext.NoFix, "reconsider the topology or your code, if the trigger and the expectation are realistic"
 	switch {
 	case repair.FixCut:
-		return []string{"unknown, since this search did not try every setting; blame searches further", repair.WhyNoFix()}
+		found, advice = "unknown, since this search did not try every setting; blame searches further", ""
 	case !repair.Done:
-		return []string{repairtext.SkippedFixes, repair.WhyNoFix(), "to try a setting yourself, compare its values with sweep --vary"}
-	case repair.OnlyCause:
-		return []string{repairtext.NoFix, repair.WhyNoFix(), "reconsider the topology, the amount of traffic or the expectation"}
+		found, advice = repairtext.SkippedFixes, "to try a setting yourself, compare its values with sweep --vary KEY=A,B"
 	}
-	return []string{repairtext.NoFix, "reconsider the topology or your code, if the trigger and the expectation are realistic"}
+	if repair.OnlyCause {
+		advice = "instead, try less traffic or another topology, or compare other settings with sweep --vary KEY=A,B"
+	}
+	return []string{found, repair.WhyNoFix(), advice}
 }
 
 // detailsToShow omits the old values of a recorded fix, which are those of the shrunk scenario.

@@ -107,6 +107,14 @@ fault = [{ kind = "crash", nodes = "n1", at = "1s", until = "2s" }]
 ` + allArrive,
 			want: []string{`session.enabled = true(?s:.*)side effect the mean latency of delivered messages grows \d+-fold`},
 		},
+		"a setting that caps its metric": {
+			scenario: line + `radio = { preset = "wifi" }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "500ms" }]
+routing.strategy = "link_state"
+fault = [{ kind = "partition", groups = [["n0"], ["n1"]], at = "3s", until = "4s" }]
+expect = [{ at_end = "radio.retries <= 6" }]`,
+			want: []string{`frames repeated an earlier one`, `side effect the setting radio.retries limits the metric of the same name`},
+		},
 		"a missed deadline": {
 			scenario: line + `fault = [{ kind = "link_down", links = ["n1-n2"], at = "0s", until = "3s" }]
 expect = [{ eventually = "route('n0', 'n3').up", by = "2s" }]`,

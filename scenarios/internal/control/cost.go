@@ -77,7 +77,7 @@ func (c *Search) feignsConvergence(t Trial) bool {
 	preventsGrowth := o.TrustOutlook.Grows && t.Trusted <= o.Trusted && t.Met <= o.Met
 	hasNewDoubt := t.TrustOutlook.Doubt != "" && t.TrustOutlook.Doubt != o.TrustOutlook.Doubt
 	blindsForecast := hasNewDoubt && slices.ContainsFunc(t.Repair, func(c Change) bool { return isUnder(c.Name, "trust", "handshake") })
-	return (preventsGrowth || blindsForecast) && c.reads("trust.converged", "trust.converged_at_ns")
+	return (preventsGrowth || blindsForecast) && c.Reads("trust.converged", "trust.converged_at_ns")
 }
 
 func (c *Search) harmsTrust(t Trial) bool { return c.dropsTrust(t) || c.feignsConvergence(t) }
@@ -89,7 +89,7 @@ func (c *Search) disablesSubject(t Trial) bool {
 }
 
 func (c *Search) isAboutSessionState() bool {
-	return c.Scenario.Session.Enabled && c.reads("session", "sessions.closed", "sessions.reconnects")
+	return c.Scenario.Session.Enabled && c.Reads("session", "sessions.closed", "sessions.reconnects")
 }
 
 func (c *Search) disablesSessions(t Trial) bool {
