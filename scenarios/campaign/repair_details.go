@@ -59,8 +59,9 @@ func plainOverrides(s *scenarios.Scenario, repair control.Repair) (set []string)
 // costInDeliveries says how a change affects the traffic, if the failed expectation is about something else.
 func costInDeliveries(c *control.Search, t control.Trial) []string {
 	before, after := c.Original.Delivered, t.Delivered
+	isStatedElsewhere := c.Reads("traffic") || c.DropsTraffic(t) // see FewerDeliveries
 	switch {
-	case before == 0 || c.Recorded != nil || c.Reads("traffic") || c.DropsTraffic(t): // FewerDeliveries has the last case
+	case before == 0, c.Recorded != nil, isStatedElsewhere:
 		return nil
 	case before == after:
 		return []string{"the change costs no deliveries"}

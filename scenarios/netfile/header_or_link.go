@@ -151,7 +151,8 @@ func (t *Table) isLinkBelowHeader(rules *Rules) bool {
 	e := t.headerEvidence()
 	isSeries := stem(t.Header[t.Places[0]]) == stem(t.Header[t.Places[1]])
 	fitsTheRest := e.stemRecurs || !e.hasRowsBelow
-	return !e.hasTitle && (e.endRecurs || isSeries && fitsTheRest)
+	looksLikeLink := e.endRecurs || isSeries && fitsTheRest
+	return looksLikeLink && !e.hasTitle
 }
 
 // withHeaderAsLink returns the table without a header. Its ends stay in their columns.

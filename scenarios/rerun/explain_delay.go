@@ -17,7 +17,8 @@ type hop struct {
 // hopsTo returns the transmissions over links that led to an event.
 func (w *eventRecorder) hopsTo(end *trace.Event) (hops []hop) {
 	for _, e := range w.causeChain(end.Seq) {
-		if e.Kind == trace.EnvelopeTransmitted && !e.ByRadio() && e.Copy == 0 && e.Arrive <= end.T {
+		isOverLink := e.Kind == trace.EnvelopeTransmitted && !e.ByRadio()
+		if isOverLink && e.Copy == 0 && e.Arrive <= end.T {
 			hops = append(hops, hop{w.name(e.Node) + " → " + w.name(e.Peer), e.Start.Sub(e.T), e.Arrive.Sub(e.T)})
 		}
 	}

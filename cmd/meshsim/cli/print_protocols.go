@@ -108,7 +108,8 @@ func (p *printer) trustLevels(t *trace.TrustSummary, adversaryNS int64) {
 func (p *printer) liars(t *trace.TrustSummary) {
 	var blocked, delay string
 	if t.MetLiars > 0 {
-		blocked = fmt.Sprintf("by the end, blocked in %s of %s", human.Count(t.MetLiars-t.MissedLiars), console.Plural(t.MetLiars, "(honest node, liar) pair"))
+		pairs := console.Plural(t.MetLiars, "(honest node, liar) pair")
+		blocked = fmt.Sprintf("by the end, blocked in %s of %s", human.Count(t.MetLiars-t.MissedLiars), pairs)
 		if t.MetAttackers < t.AttackerPairs {
 			blocked += " that met"
 		}

@@ -23,7 +23,8 @@ func (all *Recoveries) Add(seed uint64, r *scenarios.Result) {
 			*all = Recoveries{}
 		}
 		known, isKnown := (*all)[e.Name]
-		if isSlower := e.TookNS > known.TookNS || e.TookNS == known.TookNS && seed < known.Seed; isSlower || !isKnown {
+		winsTie := e.TookNS == known.TookNS && seed < known.Seed
+		if !isKnown || e.TookNS > known.TookNS || winsTie {
 			(*all)[e.Name] = Recovery{e.TookNS, seed}
 		}
 	}

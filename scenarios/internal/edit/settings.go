@@ -47,8 +47,9 @@ func (k Setting) HasValue() bool {
 	if !v.IsValid() {
 		return false
 	}
-	isDerived := v.IsZero() && k.IsDefault() && k.field.DefaultText == "" && v.Kind() != reflect.Bool
-	return !isDerived
+	hasFixedDefault := k.field.DefaultText != "" || v.Kind() == reflect.Bool
+	isOmitted := v.IsZero() && k.IsDefault()
+	return hasFixedDefault || !isOmitted
 }
 
 // Set changes the key in a scenario with the same entries.
