@@ -41,6 +41,9 @@ func buildOnDemand(dir string) func() string {
 
 func TestMain(m *testing.M) {
 	exitIfLearner()
+	if len(os.Args) > 1 && os.Args[1] == "run" { // check has started this binary, which must not run all tests again
+		os.Exit(Main())
+	}
 	dir, err := os.MkdirTemp("", "meshsim-test-")
 	if err != nil {
 		panic(err)
