@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/internal/results/abridge"
 )
 
 // A reader needs no second look at the scenario to see what went wrong, or what a suggested change replaces.
@@ -139,5 +142,14 @@ func TestACheckCommandSetsEachKeyOnce(t *testing.T) {
 		{"routing={}", "routing.max_hops=6 routings=1", "routings=1"},
 	} {
 		assert.Equal(t, strings.Fields(c.kept), notReplacedBy(strings.Fields(c.fix), strings.Fields(c.given)))
+	}
+}
+
+func TestClippedFindingsLeaveNoHeadingAlone(t *testing.T) {
+	hints := abridge.Hints{Examples: []string{"example:"}}
+	for third, last := range map[string]string{"missing:": "  many", "example:": "  few", "  more": "  more"} {
+		got := clipFindings([]string{"unsent:", "  few", third, "  many", "  some", "  others"}, 3, hints)
+		assert.Equal(t, last, got[len(got)-2])
+		assert.Contains(t, got[len(got)-1], fmt.Sprintf(" %d more lines", 6-(len(got)-1)))
 	}
 }

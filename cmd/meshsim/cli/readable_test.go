@@ -27,6 +27,10 @@ expect = [
 
 	got = meshsim(strings.Fields(`fuzz s.toml --faults --judge recovery --runs 1 --set expect[1].at_end=traffic.sent>0`)...).stdout
 	assert.Contains(t, got, "  slowest     outages of traffic weren't timed")
+	assert.NotContains(t, got, "never occurred", "the scenario names all its kinds")
+
+	got = meshsim(strings.Fields(`fuzz s.toml --faults --judge recovery --runs 1 --set fuzz.kinds=["default"]`)...).stdout
+	assert.Regexp(t, `\d+ kinds of faults never occurred or had no effect`, got)
 }
 
 func TestAGreenFuzzNamesItsSlowestRecovery(t *testing.T) {
