@@ -42,6 +42,11 @@ func setUpCommand() scenarios.Options {
 		o.Processes = scenarios.SeparateProcesses
 		os.Remove("app")
 		os.WriteFile("app", []byte("another build"), 0o777)
+	case "starting child":
+		if isolate.InChild() {
+			fmt.Fprintln(os.Stderr, "child", os.Getpid())
+			time.Sleep(time.Minute)
+		}
 	case "busy child":
 		host.SetWatchdog(20 * time.Second)
 		o.Hosts = host.Programs{"counts": commandPrograms["sends"]}
@@ -101,14 +106,16 @@ func TestSignalsWithABusyChild(t *testing.T) {
 		child, parent syscall.Signal
 		status        int
 		says          string
+		variant       string
 	}{
-		"Ctrl-C":        {0, syscall.SIGINT, 130, "interrupted"},
-		"both stopped":  {syscall.SIGTERM, syscall.SIGTERM, 130, "interrupted"},
-		"child killed":  {syscall.SIGKILL, 0, 2, "signal: killed"},
-		"parent killed": {0, syscall.SIGKILL, -1, ""},
+		"Ctrl-C":             {0, syscall.SIGINT, 130, "interrupted", "busy child"},
+		"both stopped":       {syscall.SIGTERM, syscall.SIGTERM, 130, "interrupted", "busy child"},
+		"both stopped early": {syscall.SIGTERM, syscall.SIGTERM, 130, "interrupted", "starting child"},
+		"child killed":       {syscall.SIGKILL, 0, 2, "signal: killed", "busy child"},
+		"parent killed":      {0, syscall.SIGKILL, -1, "", "busy child"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			cmd := twoSeeds(t, "busy child")
+			cmd := twoSeeds(t, c.variant)
 			var out strings.Builder
 			cmd.Stdout = &out
 			stderr, err := cmd.StderrPipe()
