@@ -55,12 +55,12 @@ func TestOutageVerdicts(t *testing.T) {
 		set           set
 		verdict, note string
 	}{
-		{"default timers", nil, passed, "longest outage: 9s from n0 to n2, after the partition fault on link n0–n1 began at 20s"},
+		{"default timers", nil, passed, "longest outage: 9s from n0 to n2, after the partition fault on n0–n1 began at 20s"},
 		{"slow detection", set{slow}, failed, "longest outage: 29s from n0 to n2"},
 		{"a limit that is a formula", set{slow, `expect[0].at_end="traffic.outage_ns < 2 * routing.dead_interval"`}, passed, "29s"},
 		{"a limit within one interval of the figure", set{`expect[0].at_end="traffic.outage_ns <= '9.2s'"`}, unknown, "too few to tell"},
 		{"a crashed relay", set{slow, `fault=[{kind="crash",nodes="n1",at="20s"}]`}, failed, "the crash fault on n1"},
-		{"total loss", set{slow, `fault=[{kind="link_set",links=["n0-n1"],set.loss="100%",at="20s"}]`}, failed, "link_set fault on link n0–n1"},
+		{"total loss", set{slow, `fault=[{kind="link_set",links=["n0-n1"],set.loss="100%",at="20s"}]`}, failed, "link_set fault on n0–n1"},
 		{"a detour beyond the hop limit", set{`routing.max_hops=2`}, failed, "longest outage: 49"},
 		{"a blackhole", set{`fault=[]`, `adversary=[{nodes="n1",behaviour="blackhole",at="20s"}]`}, failed, "after the adversary n1 began to drop"},
 		{"sessions", set{slow, `session.enabled=true`}, failed, "from n0 to n2"},
@@ -74,7 +74,7 @@ func TestOutageVerdicts(t *testing.T) {
 		{"idealised routing and a pause", set{`routing.strategy=shortest_path`, `fault=[{kind="pause",nodes="n1",at="20s",until="50s"}]`},
 			failed, "the pause fault on n1 began at 20s; shortest_path never notices"},
 		{"an unrelated change first", set{`routing.dead_interval=40s`, `fault=[` + cut + `,{kind="link_down",links=["n3-n4"],at="21s",until="22s"}]`},
-			failed, "after the partition fault on link n0–n1 began at 20s"},
+			failed, "after the partition fault on n0–n1 began at 20s"},
 
 		{"heavy random loss", set{`fault=[]`, `routing.strategy=shortest_path`, `link.loss=30%`}, passed, "no outage"},
 		{"random loss in a flood", set{`routing.strategy=flood`, `link.loss=20%`, `traffic[0].to="*"`}, passed, "no outage"},

@@ -40,7 +40,7 @@ func TestGreenSearchNamesItsLongestOutage(t *testing.T) {
 	scenario(t, "s.toml", timedRing)
 	got := outputOf(t, exitPassed, outageSearch+"--faults=default,permanent_cut")
 	assert.Regexp(t,
-		`slowest traffic from n0 to n\d was down for [89]s at seed 1, after the \w+ fault on (?:link )?\S+ began at \S+ \(limit: 15s\)`, got)
+		`slowest traffic from n0 to n\d was down for [89]s at seed 1, after the \w+ fault on \S+ began at \S+ \(limit: 15s\)`, got)
 	assert.NotContains(t, got, "untimed_failover")
 
 	var report struct {
@@ -103,7 +103,7 @@ func TestSlowFailoverIsFoundExplainedAndKept(t *testing.T) {
 
 	explained := outputOf(t, exitPassed, "explain "+files[0])
 	for _, part := range []string{
-		`before that, the partition fault on (?:link )?\S+ began`, `this path worked all that time: n0 → n\d`,
+		`before that, the partition fault on \S+ began`, `this path worked all that time: n0 → n\d`,
 		`the next message arrived at \S+ over n0 → n\d`, `the end of the outage: .*route to n\d now via`,
 	} {
 		assert.Regexp(t, part, explained)

@@ -128,14 +128,8 @@ func (e effect) describe(kind string, names []string) string {
 			targets = append(targets, names[l.From]+"–"+names[l.To])
 		}
 	}
-	switch list := human.List(targets, maxTargets); {
-	case len(targets) == 0:
+	if len(targets) == 0 {
 		return "the " + kind + " fault"
-	case len(e.nodes) > 0:
-		return "the " + kind + " fault on " + list
-	case len(targets) == 1: // without the noun, n0–n22 reads as a range of nodes
-		return "the " + kind + " fault on link " + list
-	default:
-		return "the " + kind + " fault on links " + list
 	}
+	return "the " + kind + " fault on " + human.List(targets, maxTargets)
 }
