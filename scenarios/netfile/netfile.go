@@ -265,9 +265,10 @@ func Parse(as Format, data []byte, rules Rules) *Network {
 		} else {
 			as.read(b, text)
 		}
-		if !b.wrong && !b.full && b.readings.tq.runsTo255() { // the scale decides which values are valid, so read them again
+		scalesTQ, hasRivalGuess := b.readings.tq.runsTo255(&rules.Assume), b.hasRivalGuess()
+		if !b.wrong && !b.full && (scalesTQ || hasRivalGuess) { // the scale decides which values count, so read them again
 			b = newBuilder(rules)
-			b.scalesTQ = true
+			b.scalesTQ, b.guessesScale = scalesTQ, hasRivalGuess
 			as.read(b, text)
 		}
 		b.finish()

@@ -1,14 +1,18 @@
 package netfile
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
+
+	"golang.org/x/text/width"
 
 	"meshsim/internal/output/shell"
 	"meshsim/sim"
 )
 
 // This file decides whether link qualities without a unit run to 255, as batman-adv's TQ and Zigbee's linkquality do.
+// Because their scale is a guess, they give way to a loss that the same entry states.
 
 const maxTQ = 255
 
@@ -42,9 +46,62 @@ func (c *qualityCounts) add(n int64, column string, at Problem) {
 func (c *qualityCounts) isCommon(count int) bool { return count > 1 && 4*count >= c.all }
 
 // runsTo255 reports whether the values fit that scale, and no smaller one.
-func (c *qualityCounts) runsTo255() bool {
-	exceedsPercentages := c.farAbove100 || c.isCommon(c.above100.count-c.above255)
+// One high value among several percentages is a slip, unless the user has named the column a TQ.
+func (c *qualityCounts) runsTo255(assume *Assumptions) bool {
+	high, percentages := c.above100.count-c.above255, c.all-c.above100.count
+	isSlip := high == 1 && percentages > 1 && !c.isRenamed(assume)
+	exceedsPercentages := c.farAbove100 && !isSlip || c.isCommon(high)
 	return exceedsPercentages && c.fractions == 0 && !c.isCommon(c.above255)
+}
+
+func (c *qualityCounts) isRenamed(assume *Assumptions) bool {
+	return assume.names[spelled(c.column)] != ""
+}
+
+// hasRivalGuess reports whether the scale of bare qualities is a guess, and several attributes may give a loss.
+func (b *builder) hasRivalGuess() bool {
+	r, sources := &b.readings, 0
+	for _, m := range b.meanings.known[ofLink] {
+		if m.key == loss || m.key == quality || m.key == etx || m.key == netem {
+			sources++
+		}
+	}
+	exceeds100 := r.tq.above100.count+r.ratios.above100.count > 0
+	return sources > 1 && (r.highQuality.count > 0 || exceeds100 && r.fractions() == 0)
+}
+
+// isGuess reports whether an attribute is a quality whose scale is a guess.
+func (b *builder) isGuess(a attribute, m meaning) bool {
+	if !b.guessesScale || m.key != quality || m.unit != 0 {
+		return false
+	}
+	text, _ := a.text()
+	_, bare, _ := shareQuantity.scaled(b.decimal.plain(width.Narrow.String(text)), 1)
+	return bare
+}
+
+// restoreStatedLoss undoes what a guessed quality did to a loss that precedes it.
+func restoreStatedLoss(all []given, there, back *values) {
+	for _, g := range all {
+		if !g.guessed {
+			stated := values{known: g.known & HasLoss, bare: g.bare &^ HasBandwidth, loss: g.loss}
+			stated.setOn(g.side, there, back)
+		}
+	}
+}
+
+// needsScale reports false if the links have losses, and none of them comes from a bare quality.
+func (b *builder) needsScale() bool {
+	hasLoss := false
+	for e := range b.edges.all() {
+		for _, v := range [2]*values{&e.there, cmp.Or(e.back, &e.there)} {
+			if v.bare&bareQuality != 0 {
+				return true
+			}
+			hasLoss = hasLoss || v.known&HasLoss != 0
+		}
+	}
+	return !hasLoss
 }
 
 // namesTQ reports whether an attribute has the name of a quality that may run to 255, unlike a delivery ratio.
@@ -84,15 +141,15 @@ func (b *builder) bareQuality(a attribute, n int64) (v values, ok bool) {
 // settleScale names the guess of a scale up to 255, and refuses columns that are neither on that scale nor percentages.
 func (b *builder) settleScale() {
 	r := &b.readings
-	if isStated := b.rules.Assume.names[spelled(r.tq.column)] != ""; b.scalesTQ && !isStated {
+	if b.scalesTQ && !r.tq.isRenamed(&b.rules.Assume) {
 		b.assumed(r.tq.above100, bareTQ)
 	}
 	for _, c := range []*qualityCounts{&r.tq, &r.ratios} {
-		if c == &r.tq && b.scalesTQ || !c.isCommon(c.above100.count) {
+		if c == &r.tq && b.scalesTQ || !c.isCommon(c.above100.count) || !b.needsScale() {
 			continue
 		}
 		advice := "write them as fractions or percentages"
-		if c.runsTo255() {
+		if c.runsTo255(&b.rules.Assume) {
 			advice = "if they run from 0 to 255, use --assume " + shell.Quote(c.column+"=tq")
 		}
 		b.doubt("ambiguous_ratio", c.above100.first.Line, fmt.Sprintf(

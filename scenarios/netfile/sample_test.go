@@ -87,6 +87,7 @@ const sampleJSON = `{
     { "source": 2, "target": 0, "latency_us": 800 },
     { "source": 2, "target": 2 }
   ],
+  "directed": false,
   "nodes": [
     { "id": 0, "label": "New York", "lat": 40.71427, "lon": -74.00597 },
     { "id": 1, "name": "Zürich", "lat": 47.36667, "lon": 8.55 },
