@@ -1,6 +1,7 @@
 package layout
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -55,7 +56,7 @@ func statusKey(status string) string {
 			key.WriteRune(unicode.ToLower(r))
 		}
 	}
-	return key.String()
+	return cmp.Or(key.String(), status) // marks alone, such as "-", are not the empty status
 }
 
 // Statuses holds the states that the user has given to statuses.
