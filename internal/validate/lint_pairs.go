@@ -34,7 +34,8 @@ type Survey struct {
 	sample     []sim.NodeID
 	out        []int // links out of node i are mesh.Links[out[i]] … [out[i+1]−1]
 	into       [][]sim.NodeID
-	components []int // see weakComponents; nil until needed
+	costsInto  [][]time.Duration // see twoWayCosts; nil until needed
+	components []int             // see weakComponents; nil until needed
 
 	Tallies  []tally // by traffic entry; the last one is for a scenario without traffic
 	contacts *contactSurvey

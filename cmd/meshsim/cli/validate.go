@@ -49,6 +49,7 @@ type validity struct {
 	Warnings []scenarios.Problem `json:"warnings"`
 
 	AllWarnings []run.Notice `json:"all_warnings,omitempty"` // with their names, and the allowed ones
+	Notes       []string     `json:"notes,omitempty"`        // what was not checked
 }
 
 func (a *app) validate(name string) error {
@@ -67,6 +68,9 @@ func (a *app) validate(name string) error {
 	}
 	p := a.printer()
 	p.Line("%s: %s", name, p.Paint(o.word("ok")))
+	if !a.quiet {
+		p.Rows("note", o.notes...)
+	}
 	return p.Err
 }
 
@@ -87,12 +91,16 @@ func (a *app) validated(name string) (o *fileOutcome, s *scenarios.Scenario) {
 	}
 	v.Warnings = append(v.Warnings, s.Warnings()...)
 	o.warnings = lintsOf(s)
+	if note := limitPoints(s, plan); note != "" {
+		o.notes = append(o.notes, note)
+	}
 	for _, w := range lintsOfOtherCommands(s, plan, o.warnings) {
-		if o.warnings = append(o.warnings, w); !w.Allowed {
+		o.warnings = append(o.warnings, w)
+		if !w.Allowed {
 			v.Warnings = append(v.Warnings, w.Problem())
 		}
 	}
-	v.AllWarnings = o.warnings
+	v.AllWarnings, v.Notes = o.warnings, o.notes
 	if n := len(v.Warnings); n > 0 {
 		o.note = console.Plural(int64(n), "warning")
 	}

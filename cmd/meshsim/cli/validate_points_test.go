@@ -1,0 +1,27 @@
+package cli
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestValidateLintsEveryValueOfALargeSweepAndSaysSo(t *testing.T) {
+	const grid = `version = 5
+traffic = [{ from = "n0", to = "n9" }]
+[sweep.vary]
+"routing.max_hops" = [20, 19, 18, 17, 16, 2]
+"link.latency" = ["1ms", "2ms", "3ms", "4ms", "5ms", "6ms"]
+`
+	for nodes, isLimited := range map[string]bool{"20": false, "750": true} {
+		scenario(t, "s.toml", "topology = { kind = 'line', nodes = "+nodes+" }\n"+grid)
+		got := meshsim("scenario", "validate", "s.toml", "--deny-warnings")
+		assert.Equal(t, exitVacuous, got.status)
+		assert.Contains(t, got.unwrapped(), "routing.max_hops = 2")
+		if isLimited {
+			assert.Contains(t, got.unwrapped(), "at 6 of the 36 points")
+		} else {
+			assert.NotContains(t, got.unwrapped(), "points")
+		}
+	}
+}
