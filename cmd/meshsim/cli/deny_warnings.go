@@ -80,8 +80,11 @@ func (a *app) judgedDocument(o *fileOutcome) any {
 	case validity:
 		d.OK = d.OK && isAccepted
 		return d
+	case fuzzDocument:
+		d.OK = d.OK && isAccepted
+		return d
 	}
-	return o.document // fuzz builds its document after judgeWarnings
+	return o.document
 }
 
 // explainDenials says why passes ended with status 4, even under -q and --json.
