@@ -43,5 +43,7 @@ func (c Code) facts() usercode.Facts {
 		ChangesTrust:  unknown || c.NewTrust != nil,
 		HasHosts:      unknown || c.Hosts != nil,
 		AddsChecks:    unknown || c.NewChecks != nil || c.AtEnd != nil,
+		HasPolicy:     unknown || c.NewPolicy != nil,
+		ChecksEvents:  unknown || c.NewChecks != nil,
 	}
 }

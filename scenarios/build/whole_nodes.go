@@ -2,6 +2,7 @@ package build
 
 import (
 	"meshsim/internal/core/strategy"
+	"meshsim/internal/core/usercode"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -39,8 +40,8 @@ func (b *Builder) CustomRouting() bool {
 	oneHop := strategy.Of(b.Scenario.Routing.Strategy).OneHop
 	for i := range b.custom {
 		own, id := &b.custom[i], sim.NodeID(i)
-		replacesRouting := b.isWhole(id) || own.routing || own.wrapperRoutes()
-		if replacesRouting || oneHop && b.hasOwnSender(id) {
+		code := usercode.Facts{ChangesRoutes: b.isWhole(id) || own.routing || own.wrapperRoutes(), SendsMessages: b.hasOwnSender(id)}
+		if code.Routes(oneHop) {
 			return true
 		}
 	}

@@ -90,7 +90,7 @@ func (p *RecordedRun) formatter() *eventFormatter {
 		s.blockTimeout = p.Scenario.Session.BlockTimeout
 		s.etx = effective.UsesETX((*schema.Scenario)(p.Scenario))
 		s.hasRadio = radiosOf(p.Scenario, p.Names)
-		s.hasPolicy = p.options.Code().Over(p.Scenario.Code()).NewPolicy != nil
+		s.hasPolicy = build.Describe(p.described()).HasPolicy
 		s.hasMobility = len(p.Scenario.Mobility) > 0
 		s.loops.readScenario(p)
 		s.blocks.readScenario(p, s.loops.next)

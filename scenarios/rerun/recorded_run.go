@@ -6,10 +6,13 @@ import (
 	"io"
 
 	"meshsim/internal/core/usercode"
+	"meshsim/internal/effective/customcode"
 	"meshsim/internal/results/engines"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/program"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -29,6 +32,8 @@ type RecordedRun struct {
 	failures []trace.Event // the failed expectations of a trace
 	compared bool
 	warned   bool
+
+	withCode *schema.Scenario // see described
 }
 
 // OfScenario returns the run of a scenario. Of the options, Stop, Progress and Advance
@@ -119,6 +124,16 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 		return p.withoutRerun("because " + err.Error()), nil
 	}
 	return p, nil
+}
+
+// described returns the scenario with all of the run's code, for build.Describe and package customcode.
+// p must have a scenario.
+func (p *RecordedRun) described() *schema.Scenario {
+	if p.withCode == nil {
+		p.withCode = build.WithCode((*schema.Scenario)(p.Scenario), &p.options)
+		customcode.Resolve(p.withCode)
+	}
+	return p.withCode
 }
 
 // withoutRerun makes p use the recorded events, and notes why.

@@ -10,6 +10,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/core/forwarding"
+	"meshsim/internal/effective/customcode"
 	"meshsim/internal/output/human"
 	"meshsim/internal/results/delivery"
 	"meshsim/internal/results/split"
@@ -53,8 +54,7 @@ func newBlockFinder(names []string) *blockFinder {
 
 // readScenario lets f search the mesh. p must have a scenario.
 func (f *blockFinder) readScenario(p *RecordedRun, staticRoutes map[nodePair]sim.NodeID) {
-	code := p.options.Code().Over(p.Scenario.Code())
-	isBuiltIn := code.NewPolicy == nil && code.NewNode == nil
+	isBuiltIn := !customcode.Routes(p.described())
 	f.isShortestPath = isBuiltIn && cmp.Or(p.Scenario.Routing.Strategy, "shortest_path") == "shortest_path"
 	f.staticRoutes = staticRoutes
 	f.severs = split.Severs(p.Scenario)

@@ -7,7 +7,14 @@ type Facts struct {
 	ChangesTrust  bool // it has a trust model
 	HasHosts      bool
 	AddsChecks    bool
+
+	HasPolicy    bool // it chooses next hops for a built-in node
+	ChecksEvents bool // some of its checks read the events of the run
 }
+
+// Routes reports whether the code may choose next hops. oneHop says that the built-in nodes relay nothing,
+// so that any code that sends messages may relay for itself.
+func (f Facts) Routes(oneHop bool) bool { return f.ChangesRoutes || oneHop && f.ChangesProtocols() }
 
 // ChangesProtocols reports whether the rules of the built-in protocols may not apply. A trust model keeps them.
 func (f Facts) ChangesProtocols() bool { return f.SendsMessages || f.HasHosts }

@@ -66,7 +66,7 @@ func TestOtherKindsSelectTheVariantsOfACut(t *testing.T) {
 		seen := map[string]bool{}
 		for seed := range sim.Seed(3) {
 			g := generatorOf(t, s, seed)
-			g.OwnRouting = c.custom
+			g.Routing.IsCustom = c.custom
 			for turn := range uint64(cutsInTurn) {
 				if g.CutInTurn(turn) != nil {
 					seen[latestCut(t, g)] = true

@@ -59,10 +59,12 @@ func (g *Generator) cutObstacle() string {
 		return "with mobility or a contact plan, no link is certain to have a detour"
 	case g.builtInRouting().OneHop:
 		return "routing.strategy sends over one hop only, so it can't use a detour"
-	case len(g.cuttable(g.base)) == 0 && !g.linksVary():
-		return "no link" + g.outsideSpare() + " has a reliable two-way detour"
+	case len(g.cuttable(g.base)) > 0 || g.linksVary():
+		return ""
+	case len(g.withDetour(g.base)) > 0:
+		return "every link with a detour carries traffic that a built-in node sends over one hop only"
 	}
-	return ""
+	return "no link" + g.outsideSpare() + " has a reliable two-way detour"
 }
 
 // linksVary reports whether other seeds have other links, so that the shape of this mesh says nothing about theirs.
