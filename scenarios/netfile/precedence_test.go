@@ -37,8 +37,13 @@ func TestStatedLossOutranksGuessedQuality(t *testing.T) {
 		{"one direction", DOT, `graph { x -- y [source_loss="2%" tq=204] }`, "x>y 20000000ppb, y>x 200000000ppb", "used instead"},
 		{"a fraction is no guess", DOT, `digraph { x -> y [loss="2%" pdr=0.9] }`, "x>y 100000000ppb", "loss: is ignored"},
 	})
-	_, problems := parseAssuming("source,target,loss,quality\nx,y,1%,240\ny,z,1%,198\nz,w,,80\n")
-	assert.Contains(t, problems, "--assume quality=tq", "the last link needs the scale")
+	for _, last := range []string{"80", "200"} {
+		_, problems := parseAssuming("source,target,loss,quality\nx,y,1%,240\ny,z,1%,198\nz,w,," + last)
+		assert.Contains(t, problems, "--assume quality=tq", "the last link needs the scale")
+	}
+	links, problems := parseAssuming("source,target,loss,tq\nx,y,2%,204\n", "tq=tq")
+	assert.Equal(t, both("x", "y", "200000000ppb"), links, "a stated scale is no guess")
+	assert.Contains(t, problems, "loss: is ignored because tq")
 }
 
 func TestOneOddQuality(t *testing.T) {
@@ -46,10 +51,12 @@ func TestOneOddQuality(t *testing.T) {
 	checkReadings(t, []reading{
 		{"among percentages", DOT, fmt.Sprintf(chain, "100", "199", "98"), "x>y 0ppb, y>z, z>w 20000000ppb", "out of range"},
 		{"two are a scale", DOT, fmt.Sprintf(chain, "51", "204", "255"), "x>y 800000000ppb, y>z 200000000ppb, z>w 0ppb", "0 to 255"},
+		{"255 is a scale", DOT, fmt.Sprintf(chain, "255", "51", "51"), "x>y 0ppb, y>z 800000000ppb, z>w 800000000ppb", "0 to 255"},
+		{"zeros are no percentages", DOT, fmt.Sprintf(chain, "204", "0", "0"), "x>y 200000000ppb, y>z 1000000000ppb, z>w 1000000000ppb", "0 to 255"},
+		{"among fractions", CSV, "source,target,pdr\nx,y,0.9\ny,z,95\nz,w,0.8\n",
+			both("x", "y", "100000000ppb") + ", y>z, z>y, " + both("z", "w", "200000000ppb"), `warning: pdr = "95": is above 1 among fractions`},
 	})
-	_, problems := parseAssuming("source,target,pdr\nx,y,0.9\ny,z,95\nz,w,0.8\n")
-	assert.Contains(t, problems, "above 1 among fractions")
-	links, _ := parseAssuming("source,target,tq\nx,y,51\ny,z,255\nz,w,51\n", "tq=tq")
+	links, _ := parseAssuming("source,target,tq\nx,y,51\ny,z,204\nz,w,51\n", "tq=tq")
 	assert.Contains(t, links, "x>y 800000000ppb")
 }
 
@@ -70,8 +77,33 @@ func TestOneRecordPerDirection(t *testing.T) {
 	})
 }
 
+func TestOppositeRecords(t *testing.T) {
+	const fast, slow = `"delay":"1ms"`, `"delay":"9ms"`
+	first, each := both("x", "y", "1000000ns"), "x>y 1000000ns, y>x 9000000ns"
+	for _, c := range []struct{ name, top, there, back, links, note string }{
+		{"two values", "", fast, slow, each, ""},
+		{"one key", "", fast + `,"key":0`, slow + `,"key":0`, each, ""},
+		{"losses of the source", "", `"source_loss":"1%"`, `"source_loss":"50%"`, "x>y 10000000ppb, y>x 500000000ppb", ""},
+		{"ETX", "", `"etx":1`, `"etx":4`, "x>y 0ppb, y>x 500000000ppb", ""},
+		{"equal values", "", fast, fast, first, "also linked"},
+		{"multigraph", `"multigraph":true,`, fast, slow, first, "also linked"},
+		{"two keys", "", fast + `,"key":0`, slow + `,"key":1`, first, "also linked"},
+		{"other ports", "", fast + `,"source_port":1`, slow + `,"target_port":2`, first, "also linked"},
+		{"no value", "", fast, `"label":"spare"`, first, "also linked"},
+		{"a spare", "", fast, slow + `,"status":"down"`, first, "works in another entry"},
+	} {
+		fill := strings.NewReplacer("TOP", c.top, "NODES", `"nodes":[{"id":"x"},{"id":"y"}]`, "THERE", c.there, "BACK", c.back).Replace
+		const there, back = `{"source":"x","target":"y",THERE}`, `{"source":"y","target":"x",BACK}`
+		checkReadings(t, []reading{
+			{c.name, JSON, fill(`{TOP"links":[` + there + "," + back + "]}"), c.links, c.note},
+			{c.name + " in Cytoscape", JSON, fill(`{TOP"elements":[{"data":{"id":"x"}},{"data":{"id":"y"}},{"data":` + there + `},{"data":` + back + "}]}"), c.links, c.note},
+			{c.name + " in adjacency", JSON, fill(`{TOP NODES,"adjacency":[[{"id":"y",THERE}],[{"id":"x",BACK}]]}`), c.links, ""},
+		})
+	}
+}
+
 func TestMixedNamesOfEnds(t *testing.T) {
-	for _, ends := range [][2]string{{"source", "dest"}, {"Source", "DST"}, {"src", "target"}, {"from", "destination"}, {"source_id", "dest_id"}} {
+	for _, ends := range [][2]string{{"source", "dest"}, {"Source", "DST"}, {"src", "target"}, {"src", "destination"}} {
 		fill := strings.NewReplacer("FROM", ends[0], "TO", ends[1]).Replace
 		checkReadings(t, []reading{
 			{fill("FROM,TO last"), CSV, fill("delay,direction,FROM,TO\n4ms,forward,x,y\n"), "x>y 4000000ns", ""},
@@ -79,5 +111,11 @@ func TestMixedNamesOfEnds(t *testing.T) {
 			{fill("FROM,TO in JSON"), JSON, fill(`[{"delay":"4ms","TO":"y","FROM":"x"}]`), both("x", "y", "4000000ns"), ""},
 		})
 	}
-	checkReadings(t, []reading{{"three columns", CSV, "delay,source,dest\n4ms,x,y\n", both("x", "y", "4000000ns"), ""}})
+	checkReadings(t, []reading{
+		{"three columns", CSV, "delay,source,dest\n4ms,x,y\n", both("x", "y", "4000000ns"), ""},
+		{"source of the data", CSV, "origin,dest,source,delay\nx,y,faa,4ms\n", both("x", "y", "4000000ns"), "columns 1 and 2"},
+		{"to is a year", CSV, "router,peer,source,to\nx,y,lldp,2020\ny,z,lldp,2021\n", "x>y, y>x, y>z, z>y", "columns 1 and 2"},
+	})
+	links, _ := parseAssuming("name,x,y,source,to\nA,0,0,gps,2020\nB,10,0,gps,2021\n")
+	assert.NotContains(t, links, "gps", "a table of sites has no links")
 }

@@ -21,6 +21,8 @@ type qualityCounts struct {
 	all, fractions int // fractions are strictly between 0 and 1
 	above100       bareNumbers
 	above255       int
+	zeros          int
+	has255         bool
 	farAbove100    bool   // some value is more than a rounding error or a slip of the last digit
 	column         string // of the first value above 100
 }
@@ -28,6 +30,10 @@ type qualityCounts struct {
 func (c *qualityCounts) add(n int64, column string, at Problem) {
 	const one = int64(sim.One)
 	c.all++
+	c.has255 = c.has255 || n == maxTQ*one
+	if n == 0 {
+		c.zeros++
+	}
 	if 0 < n && n < one {
 		c.fractions++
 	}
@@ -46,10 +52,10 @@ func (c *qualityCounts) add(n int64, column string, at Problem) {
 func (c *qualityCounts) isCommon(count int) bool { return count > 1 && 4*count >= c.all }
 
 // runsTo255 reports whether the values fit that scale, and no smaller one.
-// One high value among several percentages is a slip, unless the user has named the column a TQ.
+// One high value among several percentages is a slip, unless it is 255 or the user has named the column a TQ.
 func (c *qualityCounts) runsTo255(assume *Assumptions) bool {
-	high, percentages := c.above100.count-c.above255, c.all-c.above100.count
-	isSlip := high == 1 && percentages > 1 && !c.isRenamed(assume)
+	high, percentages := c.above100.count-c.above255, c.all-c.above100.count-c.zeros
+	isSlip := high == 1 && percentages > 1 && !c.has255 && !c.isRenamed(assume)
 	exceedsPercentages := c.farAbove100 && !isSlip || c.isCommon(high)
 	return exceedsPercentages && c.fractions == 0 && !c.isCommon(c.above255)
 }
@@ -75,6 +81,10 @@ func (b *builder) isGuess(a attribute, m meaning) bool {
 	if !b.guessesScale || m.key != quality || m.unit != 0 {
 		return false
 	}
+	isRenamed := b.rules.Assume.names[spelled(a.name)] != ""
+	if isRenamed && b.namesTQ(a.name) { // the user has stated the scale
+		return false
+	}
 	text, _ := a.text()
 	_, bare, _ := shareQuantity.scaled(b.decimal.plain(width.Narrow.String(text)), 1)
 	return bare
@@ -90,18 +100,17 @@ func restoreStatedLoss(all []given, there, back *values) {
 	}
 }
 
-// needsScale reports false if the links have losses, and none of them comes from a bare quality.
+// needsScale reports false if every working link has a loss that doesn't come from a bare quality.
 func (b *builder) needsScale() bool {
-	hasLoss := false
 	for e := range b.edges.all() {
 		for _, v := range [2]*values{&e.there, cmp.Or(e.back, &e.there)} {
-			if v.bare&bareQuality != 0 {
+			lacksLoss := v.known&HasLoss == 0 && !v.addsNoLink()
+			if lacksLoss || v.bare&bareQuality != 0 {
 				return true
 			}
-			hasLoss = hasLoss || v.known&HasLoss != 0
 		}
 	}
-	return !hasLoss
+	return false
 }
 
 // namesTQ reports whether an attribute has the name of a quality that may run to 255, unlike a delivery ratio.
