@@ -2,23 +2,27 @@ package validate
 
 import (
 	"iter"
+	"slices"
+	"strings"
 
+	"meshsim/internal/core/exprsyntax"
 	"meshsim/internal/core/metricdef"
+	"meshsim/internal/effective"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
-// CheckedPairs yields the senders and destinations of the unicast traffic of a valid scenario. It yields none
-// unless an expectation reads a metric, since nothing else can notice that such traffic is lost.
+// CheckedPairs yields the senders and destinations of the unicast traffic whose loss an expectation may notice.
+// The scenario must be valid.
 func CheckedPairs(s *schema.Scenario, m *topology.Mesh) iter.Seq2[sim.NodeID, sim.NodeID] {
 	return func(yield func(from, to sim.NodeID) bool) {
-		isMetric := func(path string) bool { return metricdef.OfName(path).Metrics != "" }
-		if len(s.Traffic) == 0 || !readsMetric(s, isMetric) {
-			return
-		}
-		for _, d := range demands(&build.Builder{Scenario: topology.Completed(s), Mesh: m}) {
+		full := topology.Completed(s)
+		for _, d := range demands(&build.Builder{Scenario: full, Mesh: m}) {
+			if d.Entry < 0 || !isChecked(full, &full.Traffic[d.Entry]) {
+				continue
+			}
 			for _, from := range d.From {
 				for _, to := range d.To {
 					if from != to && !yield(from, to) {
@@ -28,4 +32,22 @@ func CheckedPairs(s *schema.Scenario, m *topology.Mesh) iter.Seq2[sim.NodeID, si
 			}
 		}
 	}
+}
+
+// isChecked reports whether an expectation reads a metric that depends on the arrival of an entry's messages.
+func isChecked(s *schema.Scenario, t *schema.Traffic) bool {
+	dependsOnEntry := func(use exprsyntax.Use) bool {
+		if _, rest, selectsFlow := strings.Cut(use.Name, "traffic.flows."); selectsFlow {
+			return strings.HasPrefix(rest, t.Name+".")
+		}
+		path := metricdef.PathOf(use.Name)
+		if !t.Counts() { // facts and claims feed the metrics of other protocols
+			return metricdef.Of(path).Metrics != ""
+		}
+		group, _, _ := strings.Cut(path, ".")
+		return slices.Contains([]string{"traffic", "drops", "sessions", "memory"}, group)
+	}
+	return slices.ContainsFunc(s.Expects, func(x schema.Expect) bool {
+		return slices.ContainsFunc(exprsyntax.UsesIn(*effective.Expression(&x)), dependsOnEntry)
+	})
 }

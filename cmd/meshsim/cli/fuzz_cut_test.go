@@ -71,7 +71,7 @@ func TestAKindFromTheFlagNeedsOnlyOneScenarioThatCanGetIt(t *testing.T) {
 			document := meshsim(append(night, "--json")...).stdout
 			isDenied := c.status != exitPassed
 			assert.Equal(t, isDenied, strings.Contains(document, "impossible_fault:permanent_cut"))
-			assert.Equal(t, isDenied, strings.Count(document, `"ok": false`) > 1, "the command and the tree")
+			assert.Equal(t, isDenied, strings.Count(strings.ReplaceAll(document, " ", ""), `"ok":false`) > 1, "the command and the tree")
 		})
 	}
 }
@@ -105,14 +105,18 @@ func TestACutSparesTrafficThatBuiltInNodesSendDirectly(t *testing.T) {
 		"an idle application":     {idle, oneFlow + arrive, exitPassed, "1 of 3 links never failed permanently"},
 		"a whole node elsewhere":  {neverReroutes(2), oneFlow + arrive, exitPassed, "1 of 3 links never failed permanently"},
 		"a whole node that sends": {neverReroutes(0), oneFlow + arrive, exitFailed, "traffic.availability"},
-		"every link is needed":    {idle, allFlow + arrive, exitVacuous, "a built-in node sends over one hop only"},
-		"nothing checks traffic":  {idle, allFlow, exitPassed, "permanent cuts"},
+		"every link is needed":    {idle, allFlow + arrive, exitPassed, "a built-in node sends over one hop only"},
+		"nothing checks traffic":  {idle, allFlow + "expect = [{ at_end = 'control.bytes >= 0' }]", exitPassed, "permanent cuts"},
+		"only one flow is checked": {idle, "traffic = [{ name = 'a', from = 'n0', to = 'n1', rate = '9/s' }, { to = 'each', rate = '9/s' }]\n" +
+			"expect = [{ at_end = 'traffic.flows.a.lost == 0' }]", exitPassed, "1 of 3 links never failed permanently"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			scenario(t, "s.toml", mesh3+c.text)
-			got := withCode(c.code, strings.Fields("fuzz s.toml --faults=permanent_cut --seed 2 --runs 2 --attempts 1")...)
-			assert.Equal(t, c.status, got.status, got.unwrapped())
-			assert.Contains(t, got.unwrapped(), c.want)
+			for _, judge := range []string{"all", "recovery"} {
+				got := withCode(c.code, strings.Fields("fuzz s.toml --faults=permanent_cut,duplicate --seed 2 --runs 2 --attempts 1 --judge "+judge)...)
+				assert.Equal(t, c.status, got.status, got.unwrapped())
+				assert.Contains(t, got.unwrapped(), c.want)
+			}
 		})
 	}
 }

@@ -42,7 +42,8 @@ func (a *app) restoreImpossible(all []*fileOutcome) {
 		for _, w := range o.impossible {
 			mayGetKind := func(other *fileOutcome) bool {
 				isAboutKind := func(n run.Notice) bool { return n.Kind == w.Kind }
-				return !slices.ContainsFunc(other.impossible, ofKind(w.Kind)) && !slices.ContainsFunc(other.warnings, isAboutKind)
+				hasFinished := other.document != nil
+				return hasFinished && !slices.ContainsFunc(other.impossible, ofKind(w.Kind)) && !slices.ContainsFunc(other.warnings, isAboutKind)
 			}
 			if slices.ContainsFunc(all, mayGetKind) {
 				continue

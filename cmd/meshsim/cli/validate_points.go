@@ -10,10 +10,10 @@ import (
 )
 
 // The lints of a point visit each link once per destination, up to maxPointWork visits.
-// maxLintWork visits take about two seconds.
+// maxLintWork visits take about a second.
 const (
 	maxPointWork = 1 << 20
-	maxLintWork  = 32 * maxPointWork
+	maxLintWork  = 16 * maxPointWork
 )
 
 // limitPoints reduces a plan to a few points that have all values, if linting every combination would take too long.

@@ -1,6 +1,8 @@
 package nemesis
 
 import (
+	"cmp"
+
 	"meshsim/internal/core/strategy"
 	"meshsim/internal/core/usercode"
 	"meshsim/internal/validate"
@@ -13,14 +15,16 @@ import (
 type Routing struct {
 	IsCustom bool
 	routers  map[sim.NodeID]bool // see usercode.Routers
+	written  *scenarios.Scenario
 }
 
-// RoutingOf returns the routing of a run. r may be nil.
-func RoutingOf(r *scenarios.Result) Routing {
+// RoutingOf returns the routing of a run, which may be nil. written is the scenario as the user wrote it,
+// since that of the generator lacks the expectations that are judged after recovery.
+func RoutingOf(r *scenarios.Result, written *scenarios.Scenario) Routing {
 	if r == nil {
 		return Routing{}
 	}
-	return Routing{r.CustomRouting, usercode.RoutersOf(r)}
+	return Routing{r.CustomRouting, usercode.RoutersOf(r), written}
 }
 
 func (g *Generator) strategy() strategy.Strategy {
@@ -42,7 +46,7 @@ func (g *Generator) neededByBuiltInSenders() map[part]bool {
 		return nil
 	}
 	needed := map[part]bool{}
-	for from, to := range validate.CheckedPairs((*schema.Scenario)(g.scenario), g.mesh) {
+	for from, to := range validate.CheckedPairs((*schema.Scenario)(cmp.Or(g.Routing.written, g.scenario)), g.mesh) {
 		if !g.Routing.routers[from] && g.mesh.Link(from, to) != nil {
 			needed[linkPart(from, to)] = true
 		}
