@@ -53,6 +53,8 @@ func TestOneOddQuality(t *testing.T) {
 		{"two are a scale", DOT, fmt.Sprintf(chain, "51", "204", "255"), "x>y 800000000ppb, y>z 200000000ppb, z>w 0ppb", "0 to 255"},
 		{"255 is a scale", DOT, fmt.Sprintf(chain, "255", "51", "51"), "x>y 0ppb, y>z 800000000ppb, z>w 800000000ppb", "0 to 255"},
 		{"zeros are no percentages", DOT, fmt.Sprintf(chain, "204", "0", "0"), "x>y 200000000ppb, y>z 1000000000ppb, z>w 1000000000ppb", "0 to 255"},
+		{"among ones", CSV, "source,target,pdr\nx,y,1\ny,z,95\nz,w,1\n",
+			both("x", "y", "0ppb") + ", y>z, z>y, " + both("z", "w", "0ppb"), `warning: pdr = "95": is above 1 among fractions`},
 		{"among fractions", CSV, "source,target,pdr\nx,y,0.9\ny,z,95\nz,w,0.8\n",
 			both("x", "y", "100000000ppb") + ", y>z, z>y, " + both("z", "w", "200000000ppb"), `warning: pdr = "95": is above 1 among fractions`},
 	})
