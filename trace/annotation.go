@@ -96,3 +96,7 @@ func causeOfMiss(r Reason) LossCause {
 	}
 	return r.ExactCause()
 }
+
+// briefSink is a built-in AnnotatedSink that needs no list of receivers if the hop limit stopped a message for all
+// that missed it. Such a list takes longer to make than a short flood takes to run.
+type briefSink interface{ ReadsBriefAnnotations() }

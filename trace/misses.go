@@ -21,6 +21,7 @@ type misses struct {
 
 	active    bool    // there are stops, or readers of events
 	annotates bool    // somebody reads events
+	listsAll  bool    // some reader is no briefSink
 	events    []Event // until the recorder passes them on
 }
 
@@ -83,7 +84,9 @@ func (m *Metrics) attributePending() {
 	}
 	search := &m.misses.search
 	search.begin(m, ended, past, head)
-	if common := search.commonCause(); common != nil && !m.misses.annotates {
+	common := search.commonCause()
+	isBrief := common != nil && (!m.misses.annotates || !m.misses.listsAll && common.reason == HopLimit)
+	if isBrief {
 		common.blamed = blamedDeliveries{past.message.honestMissing, past.missing - past.message.honestMissing}
 	} else {
 		search.finish(past)
@@ -94,7 +97,9 @@ func (m *Metrics) attributePending() {
 	for _, s := range lists.all(*head) {
 		m.reassign(past, s.blamed, past.lostBy, causeOfMiss(s.reason))
 	}
-	if m.misses.annotates {
+	if m.misses.annotates && isBrief {
+		m.misses.events = append(m.misses.events, common.event(ended))
+	} else if m.misses.annotates {
 		m.misses.annotate(ended)
 	}
 	if ended.destination == sim.Everyone { // bounds the memory of old broadcasts

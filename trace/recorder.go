@@ -70,6 +70,8 @@ func newRecorder(d *Digest, o *Observers, sinks []Sink) *Recorder {
 			reader = copyingSink{s}
 		}
 		if _, ok := s.(AnnotatedSink); ok {
+			_, isBrief := s.(briefSink)
+			o.Metrics.misses.listsAll = o.Metrics.misses.listsAll || !isBrief || usercode.Type(s)
 			h.annotated = append(h.annotated, reader)
 			o.Metrics.misses.active, o.Metrics.misses.annotates = true, true
 		}

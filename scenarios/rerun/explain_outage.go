@@ -28,6 +28,10 @@ func (q *failureExplainer) outage(r expect.Read, _ clock.Time) error {
 		q.addAnswer("before that, %v", o.After)
 		q.Hints.InCheck = append(q.Hints.InCheck, q.Answer[len(q.Answer)-1])
 	}
+	if o.Drop.Reason != "" {
+		q.addAnswer("%v", o.Drop)
+		q.Hints.InCheck = append(q.Hints.InCheck, q.Answer[len(q.Answer)-1])
+	}
 	q.addAnswer("this path worked all that time: %s", strings.Join(o.Path, " → "))
 	if o.Unnoticed {
 		q.addAnswer(outage.UnnoticedAdvice)
@@ -80,18 +84,22 @@ func (x *outageEnd) Emit(e *trace.Event) {
 
 func (x *outageEnd) isArrival(e *trace.Event) bool {
 	isOfEntry := e.Flow == x.flow || e.Flow.IsRow && x.flow.IsRow && e.Flow.File == x.flow.File
-	if e.Node != x.to || x.flow.Name == "" || !isOfEntry {
+	from, to := x.from, x.to
+	if x.outage.Answer != "" { // a request arrives when its response does
+		from, to, isOfEntry = to, from, isOfEntry && e.Type == x.outage.Answer
+	}
+	if e.Node != to || x.flow.Name == "" || !isOfEntry {
 		return false
 	}
 	if e.Kind == trace.SessionDeliver {
-		return e.Peer == x.from
+		return e.Peer == from
 	}
-	return e.Kind == trace.EnvelopeDelivered && !e.Segment() && e.Origin == x.from
+	return e.Kind == trace.EnvelopeDelivered && !e.Segment() && e.Origin == from
 }
 
 func (x *outageEnd) mayRepair(e *trace.Event) bool {
 	if destination, isRoute := x.routeDestination(e); isRoute {
-		return destination == x.to
+		return destination == x.to || x.outage.Answer != "" && destination == x.from
 	}
 	switch e.Kind {
 	case trace.FaultEnd, trace.NodeUp, trace.ProgramEvent:

@@ -59,12 +59,14 @@ func drawMesh(t *rapid.T) (m drawnMesh) {
 		fmt.Fprintf(&b, "[[links]]\nbetween = ['n%d', 'n%d']\n", l[0], l[1])
 	}
 	for i := range rapid.IntRange(1, 3).Draw(t, "faults") {
-		f := drawnFault{kind: rapid.SampledFrom([]string{"partition", "crash", "link_down", "link_set"}).Draw(t, "kind")}
+		f := drawnFault{kind: rapid.SampledFrom([]string{"partition", "crash", "link_down", "one_way", "link_set"}).Draw(t, "kind")}
 		f.link = rapid.SampledFrom(m.links).Draw(t, "link")
 		f.at = time.Duration(rapid.IntRange(5, 25).Draw(t, "at"))*time.Second + time.Duration(70+i)*time.Millisecond
 		f.until = f.at + time.Duration(12-rapid.IntRange(0, 11).Draw(t, "brevity"))*time.Second
-		fmt.Fprintf(&b, "[[fault]]\nkind = '%s'\nat = '%v'\nuntil = '%v'\n", f.kind, f.at, f.until)
+		fmt.Fprintf(&b, "[[fault]]\nkind = '%s'\nat = '%v'\nuntil = '%v'\n", strings.Replace(f.kind, "one_way", "link_down", 1), f.at, f.until)
 		switch f.kind {
+		case "one_way":
+			fmt.Fprintf(&b, "links = ['n%d->n%d']\n", f.link[1], f.link[0])
 		case "partition":
 			fmt.Fprintf(&b, "groups = [['n%d'], ['n%d']]\n", f.link[0], f.link[1])
 		case "crash":

@@ -1,6 +1,10 @@
 package forwarding
 
-import "meshsim/sim"
+import (
+	"slices"
+
+	"meshsim/sim"
+)
 
 // Reach says which nodes have a unicast path to which. It is not safe for concurrent use.
 //
@@ -39,6 +43,15 @@ func (g *Graph) Reach(avoided []sim.NodeID) *Reach {
 	return r
 }
 
+// Or returns an older Reach of the same nodes if that is equal to r, so that r can be freed. older may be nil.
+func (r *Reach) Or(older *Reach) *Reach {
+	if older != nil && slices.Equal(r.group, older.group) && slices.Equal(r.relays, older.relays) &&
+		slices.EqualFunc(r.next, older.next, slices.Equal) {
+		return older
+	}
+	return r
+}
+
 // gather makes a node the representative of its group.
 func (r *Reach) gather(g *Graph, first sim.NodeID) {
 	r.group[first], r.queue = first, append(r.queue[:0], first)
@@ -57,6 +70,9 @@ func (r *Reach) gather(g *Graph, first sim.NodeID) {
 // Connects reports whether a path leads from one node to another.
 func (r *Reach) Connects(from, to sim.NodeID) bool {
 	from, to = r.group[from], r.group[to]
+	if from == to {
+		return true
+	}
 	r.search++
 	r.seen[from], r.queue = r.search, append(r.queue[:0], from)
 	for i := 0; i < len(r.queue) && r.seen[to] != r.search; i++ {

@@ -18,6 +18,9 @@ type Untried struct {
 	AllLinks int      `json:"all_links"`        // likewise, in the mesh of any seed
 	Varies   bool     `json:"varies,omitempty"` // the seeds have different links
 
+	// NoDetour are the links that permanent_cut always skipped, because they have no reliable detour.
+	NoDetour []string `json:"no_detour,omitempty"`
+
 	IsDeadInterval bool `json:"-"` // MinNS is the time after which the built-in routing gives up on a neighbour
 
 	// FaultTime is the time available for faults if that is too short for the routing's timers, and otherwise 0.
@@ -31,6 +34,8 @@ type Reach struct {
 	Long      Parts // those that the model may take down, and whether they were down for long
 	Permanent Parts // those of a sort that may fail for good, and whether they did
 	Spared    Parts // those that only fuzz.spare keeps out of Long
+
+	Detours Tried // the links of Permanent, and whether they have a reliable detour
 
 	CustomRouting bool // users' code routes, with timers of its own
 }
@@ -73,6 +78,7 @@ func (u *Untried) Add(seed Reach) {
 	u.reach.Long.merge(seed.Long)
 	u.reach.Permanent.merge(seed.Permanent)
 	u.reach.Spared.merge(seed.Spared)
+	u.reach.Detours.merge(seed.Detours)
 	u.reach.CustomRouting = u.reach.CustomRouting || seed.CustomRouting
 	if fewest := min(known, len(seed.Long.Links)); fewest > 0 && fewest < len(u.reach.Long.Links) {
 		u.Varies = true
@@ -84,6 +90,9 @@ func (u *Untried) Finish() {
 	long, spared := u.reach.Long, u.reach.Spared
 	u.Nodes, u.AllNodes = long.Nodes.Missed(), len(long.Nodes)
 	u.Links, u.AllLinks = long.Links.Missed(), len(long.Links)
+	if missed := u.reach.Detours.Missed(); len(missed) > 0 {
+		u.NoDetour = missed
+	}
 
 	// Seeds with random adversaries may spare different parts.
 	for name := range long.Nodes {
@@ -93,6 +102,9 @@ func (u *Untried) Finish() {
 		delete(spared.Links, name)
 	}
 }
+
+// maxNamed limits the names in the text of a Caveat.
+const maxNamed = 5
 
 // Caveat is a line about untried parts, with their names.
 type Caveat struct {
@@ -106,7 +118,11 @@ func (u Untried) Caveats() (all []Caveat) {
 		all = append(all, Caveat{text, u.Nodes, u.Links})
 	}
 	permanent, spared := u.reach.Permanent, u.reach.Spared
-	nodes, links := permanent.Nodes.Missed(), permanent.Links.Missed()
+	if u.NoDetour != nil {
+		all = append(all, Caveat{"permanent_cut skips links without a detour: " + human.List(u.NoDetour, maxNamed), nil, u.NoDetour})
+	}
+	nodes := permanent.Nodes.Missed()
+	links := slices.DeleteFunc(permanent.Links.Missed(), func(name string) bool { return slices.Contains(u.NoDetour, name) })
 	if text := u.fractions(len(nodes), len(permanent.Nodes), len(links), len(permanent.Links)); text != "" {
 		all = append(all, Caveat{text + " never failed permanently", nodes, links})
 	}

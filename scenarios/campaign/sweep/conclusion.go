@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"meshsim/internal/core/metricdef"
+	"meshsim/internal/core/outage"
 	"meshsim/internal/output/human"
 	"meshsim/internal/output/shell"
 	"meshsim/internal/results/tally"
@@ -120,6 +121,9 @@ func (r *Results) easyPassFindings() (lines []string) {
 	}
 	if splitRuns > 0 {
 		lines = append(lines, fmt.Sprintf("In %s, up to %s.", human.Plural(splitRuns, "run", "runs"), tally.DescribeCutOff(mostCutOff)))
+	}
+	if note := outage.DescribeNotTimed(r.Plan.notTimed); note != "" {
+		lines = append(lines, note+".")
 	}
 	return append(lines, r.idleFaultFindings()...)
 }

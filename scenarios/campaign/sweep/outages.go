@@ -3,7 +3,9 @@ package sweep
 import (
 	"slices"
 
+	"meshsim/internal/core/outage"
 	"meshsim/internal/effective"
+	"meshsim/internal/effective/customcode"
 	"meshsim/scenarios/schema"
 )
 
@@ -11,7 +13,11 @@ import (
 func (p *Plan) addOutages() {
 	var tried []string
 	for _, point := range p.Points {
-		for _, use := range effective.OutageUses((*schema.Scenario)(point.scenario)) {
+		s := (*schema.Scenario)(point.scenario)
+		for _, use := range effective.OutageUses(s) {
+			if use.Name == outage.Metric {
+				p.notTimed = slices.Compact(slices.Sorted(slices.Values(append(p.notTimed, customcode.UntimedTraffic(s)...))))
+			}
 			if !slices.Contains(tried, use.Name) {
 				tried = append(tried, use.Name)
 				_ = p.require(use.Name) // a flow that some points lack gets no column

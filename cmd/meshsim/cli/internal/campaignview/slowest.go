@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/core/outage"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"
@@ -16,9 +17,12 @@ func (s *Scope) addSlowest(c *campaign.Campaign, r *campaign.Report) {
 		return
 	}
 	if r.Outages != nil {
-		s.Slowest = append(s.Slowest, r.Outages.Describe())
+		s.Slowest = append(s.Slowest, r.Outages.Describe()...)
 		if untimed := r.Outages.DescribeUntimed(); untimed != "" {
 			s.NotTested = append(s.NotTested, untimed)
+		}
+		if note := outage.DescribeNotTimed(r.Outages.NotTimed); note != "" {
+			s.NotTested = append(s.NotTested, note)
 		}
 	}
 	for _, e := range (*schema.Scenario)(c.Scenario).WithDefaults().Expects {

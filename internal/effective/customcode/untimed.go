@@ -1,0 +1,19 @@
+package customcode
+
+import (
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/schema"
+)
+
+// UntimedTraffic describes what a scenario sends that traffic.outage_ns can't follow.
+func UntimedTraffic(s *schema.Scenario) (all []string) {
+	for i := range s.Traffic {
+		if t := &s.Traffic[i]; !t.Counts() {
+			all = append(all, "the traffic "+schema.Quote(t.Name))
+		}
+	}
+	if build.HasHosts(s) || build.HasPrograms(s) {
+		all = append(all, "what your programs send by themselves")
+	}
+	return all
+}
