@@ -8,17 +8,6 @@ import (
 // An expectation without a name is listed by its expression.
 var recipeCases = map[string]map[string]recipeCase{
 	recipesPage: {
-		"back in time": {
-			breaks: []string{`routing.max_hops=2`, silentCut + ` routing.dead_interval=20s`, silentCut + ` routing.strategy=shortest_path`},
-			passes: []string{silentCut, `link.loss=10%`, `fault=[{kind="crash",nodes="n5",at="30s"}]`,
-				`fault=[{kind="isolate",nodes="n0",at="30s",until="60s"}]`},
-			vacuousWith: withCrashedSenders,
-		},
-		"the probes arrive": {
-			breaks:    []string{`routing.max_hops=2`, `link.loss=10%`},
-			diesAt:    80 * time.Second,
-			failsWith: []string{withCrashedSenders},
-		},
 		"all routes recover within 5 s": {
 			setup:     recipeSplit,
 			breaks:    []string{`routing.max_hops=2`, `adversary=[{nodes="n1",behaviour="blackhole",at="30s"}]`},
@@ -287,19 +276,28 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`traffic=[{from="church",to="school",rate="500/s",size=1400,start="50s",stop="53s"}]`},
 			diesAt: 60 * time.Second,
 		},
+	},
+	failoverPage: {
 		"back in time": {
+			breaks: []string{`routing.max_hops=2`, silentCut + ` routing.dead_interval=20s`, silentCut + ` routing.strategy=shortest_path`},
+			passes: []string{silentCut, `link.loss=10%`, `fault=[{kind="crash",nodes="n5",at="30s"}]`,
+				`fault=[{kind="isolate",nodes="n0",at="30s",until="60s"}]`},
+			vacuousWith: withCrashedSenders,
+		},
+		"the probes arrive": {
+			breaks:    []string{`routing.max_hops=2`, `link.loss=10%`},
+			diesAt:    80 * time.Second,
+			failsWith: []string{withCrashedSenders},
+		},
+		"back in 5 s": {
+			breaks: []string{`routing.dead_interval=8s`, `routing.max_hops=3`},
+		},
+		"back in 8 s": {
 			with:   `routing.dead_interval=5s`,
 			breaks: []string{`routing.dead_interval=10s`},
 		},
 		"routes": {
 			breaks: []string{`routing.max_hops=4`, `routing.dead_interval=70s`},
-		},
-	},
-	"docs/howto-network.md": {
-		"failover": {
-			with:   `fault=[{name="failure",kind="crash",nodes="farm",at="20s"}]`,
-			dead:   `fault=[{name="failure",kind="isolate",nodes="*",at="0s"}]`,
-			breaks: []string{`fault[0].nodes=tower`, `routing.max_hops=2`},
 		},
 		"the backup carries the traffic": {
 			with:   `fault=[{name="failure",kind="partition",groups=[["clinic"],["ridge"]],at="20s"}]`,

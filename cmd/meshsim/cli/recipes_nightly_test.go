@@ -27,7 +27,8 @@ var lackDeliveryCheck = []string{
 func TestRecipesInTheNightlyJob(t *testing.T) {
 	testsize.FullOnly(t)
 	const unsuitable = "This recipe doesn't suit `fuzz --faults`, because"
-	page, recipes := read(t, repository+recipesPage), readRecommendations(t)[recipesPage]
+	page := read(t, repository+recipesPage)
+	recipes, cases := generalRecipes(t)
 	require.LessOrEqual(t, strings.Count(page, unsuitable), 2)
 	enterFolderFor(t, recipesPage)
 	for name, r := range recipes {
@@ -37,7 +38,7 @@ func TestRecipesInTheNightlyJob(t *testing.T) {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {
-			c := recipeCases[recipesPage][name]
+			c := cases[name]
 			require.NotEmpty(t, c.breaks, "see TestRecipesAllHaveCases")
 			text := c.scenario(r)
 			if slices.Contains(lackDeliveryCheck, name) {

@@ -19,7 +19,10 @@ import (
 	"meshsim/internal/testkit/testsize"
 )
 
-const recipesPage = "docs/recipes.md"
+const (
+	recipesPage  = "docs/recipes.md"
+	failoverPage = "docs/howto-failover.md"
+)
 
 // A recipeCase has a healthy mesh for a recommended expectation, and ways to break it. The mesh is
 // the scenario in which the expectation is shown, or recipeMesh if it is shown alone.
@@ -136,10 +139,20 @@ func checkRecipe(t *testing.T, c recipeCase, r recommendation) {
 	}
 }
 
+// generalRecipes returns the recipes that should suit any mesh, and their cases.
+func generalRecipes(t *testing.T) (map[string]recommendation, map[string]recipeCase) {
+	all := readRecommendations(t)
+	recipes, cases := maps.Clone(all[recipesPage]), maps.Clone(recipeCases[recipesPage])
+	for _, name := range []string{"back in time", "the probes arrive"} {
+		recipes[name], cases[name] = all[failoverPage][name], recipeCases[failoverPage][name]
+	}
+	return recipes, cases
+}
+
 func TestRecipesInOtherMeshes(t *testing.T) {
 	testsize.FullOnly(t)
-	recipes := readRecommendations(t)[recipesPage]
-	for name, c := range recipeCases[recipesPage] {
+	recipes, cases := generalRecipes(t)
+	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			text := c.scenario(recipes[name])
 			for _, variant := range []string{withSessions, withStores, withSlowLinks, withWarmUpAndDrain, withCrashedSenders} {
