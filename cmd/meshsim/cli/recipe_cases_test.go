@@ -291,6 +291,7 @@ var recipeCases = map[string]map[string]recipeCase{
 		},
 		"back in 5 s": {
 			breaks: []string{`routing.dead_interval=8s`, `routing.max_hops=3`},
+			dead:   `fault=[{kind="isolate",nodes="*",at="0s"}]`,
 		},
 		"back in 8 s": {
 			with:   `routing.dead_interval=5s`,

@@ -1,12 +1,15 @@
 package customcode
 
 import (
+	"strings"
+
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 )
 
-// UntimedTraffic describes what a scenario sends that traffic.outage_ns can't follow.
-func UntimedTraffic(s *schema.Scenario) (all []string) {
+// UntimedTraffic describes what a scenario sends that traffic.outage_ns can't follow, or returns "".
+func UntimedTraffic(s *schema.Scenario) string {
+	var all []string
 	for i := range s.Traffic {
 		if t := &s.Traffic[i]; !t.Counts() {
 			all = append(all, "the traffic "+schema.Quote(t.Name))
@@ -15,5 +18,5 @@ func UntimedTraffic(s *schema.Scenario) (all []string) {
 	if build.HasHosts(s) || build.HasPrograms(s) {
 		all = append(all, "what your programs send by themselves")
 	}
-	return all
+	return strings.Join(all, " or ")
 }

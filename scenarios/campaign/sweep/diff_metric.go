@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"meshsim/internal/core/metricdef"
+	"meshsim/internal/core/outage"
 	"meshsim/scenarios"
 	"meshsim/sim"
 )
@@ -73,7 +74,8 @@ func newMetricChange(point string, was, now metric, pairs []runPair) metricChang
 		switch {
 		case hadValue && hasValue:
 			c.changes = append(c.changes, y-x)
-			c.censored = c.censored || now.isCensored(p.after) && !was.isCensored(p.before)
+			hadNoOutage := outage.IsName(now.name) && p.after.Verdict == scenarios.Passed && now.isZero(p.after) // 0 is always censored
+			c.censored = c.censored || now.isCensored(p.after) && !hadNoOutage && !was.isCensored(p.before)
 			harm = c.harm(y - x)
 		case hadValue:
 			c.Vanished++

@@ -148,7 +148,7 @@ func legend(tables ...table) []string {
 		{markRange, "range: the lowest and the highest value. An interval would be unreliable; it needs " + needed + " seeds."},
 		{markConstant, "no variance: all runs gave the same value; rare exceptions are still possible."},
 		{markNoValue, "0 of N runs: there was nothing to measure (as when an expectation failed), or a formula was undefined (as in x / 0) or reached ±1e100."},
-		{markCensored, "censored: runs that ended with unfinished work. Percentiles, maxima and losses are lower bounds; means omit that work."},
+		{markCensored, "censored: runs that ended with unfinished work, or too few messages to time an outage. Percentiles, maxima and losses are lower bounds; means omit that work."},
 		{markVacuous, "vacuous: runs in which an expectation was never exercised or stayed unknown. The mean includes them."},
 		{markSurvivors, "survivors only: some runs have no value or ended with unfinished work, which may explain the change."},
 		{markLosses, "losses: latency covers only delivered messages, so losing slow messages lowers it."},

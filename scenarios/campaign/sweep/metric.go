@@ -61,6 +61,11 @@ func (m metric) value(r *Run) (v float64, known bool) {
 	return 0, false
 }
 
+func (m metric) isZero(r *Run) bool {
+	value, known := m.value(r)
+	return known && value == 0
+}
+
 // isCensored reports whether the value in a run depends on work that had not finished.
 func (m metric) isCensored(r *Run) bool {
 	if group, isSum := strings.CutSuffix(m.name, ".sum"); isSum { // it omits the same cases as the mean

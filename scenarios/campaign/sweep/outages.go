@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"slices"
 
 	"meshsim/internal/core/outage"
@@ -16,7 +17,7 @@ func (p *Plan) addOutages() {
 		s := (*schema.Scenario)(point.scenario)
 		for _, use := range effective.OutageUses(s) {
 			if use.Name == outage.Metric {
-				p.notTimed = slices.Compact(slices.Sorted(slices.Values(append(p.notTimed, customcode.UntimedTraffic(s)...))))
+				p.notTimed = cmp.Or(p.notTimed, customcode.UntimedTraffic(s))
 			}
 			if !slices.Contains(tried, use.Name) {
 				tried = append(tried, use.Name)

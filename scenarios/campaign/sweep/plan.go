@@ -32,7 +32,7 @@ type Plan struct {
 	Warnings []string         // about the scenario, without files and lines, which may differ between shards
 
 	lints       []run.Notice // see tally.SweepLints; nil if the plan was loaded
-	notTimed    []string     // see outage.Reading.NotTimed
+	notTimed    string       // see outage.Reading.NotTimed
 	metrics     *expect.Table
 	release     Release  // that makes, or made, the runs
 	recorded    []string // the metrics that this release records; the others have no value

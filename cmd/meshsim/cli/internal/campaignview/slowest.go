@@ -17,7 +17,10 @@ func (s *Scope) addSlowest(c *campaign.Campaign, r *campaign.Report) {
 		return
 	}
 	if r.Outages != nil {
-		s.Slowest = append(s.Slowest, r.Outages.Describe()...)
+		s.Slowest = append(s.Slowest, r.Outages.Describe())
+		if bound := r.Outages.DescribeBound(); bound != "" {
+			s.Slowest = append(s.Slowest, bound)
+		}
 		if untimed := r.Outages.DescribeUntimed(); untimed != "" {
 			s.NotTested = append(s.NotTested, untimed)
 		}
