@@ -1,0 +1,134 @@
+package trustlaws
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"meshsim/sim"
+)
+
+func (c *Check) report(h history, b *breach) string {
+	broken := c.suspects(h, b)
+	var names []string
+	for _, l := range broken {
+		names = append(names, strconv.Quote(string(l)))
+	}
+	text := fmt.Sprintf("the rule breaks the law %s. History of n%d:\n%vNow %s", strings.Join(names, " or "), subjects[h.peer], h, b.text)
+	if b.law == "" && broken[0] != lawTwice && strings.Contains(h.String(), "  + ") {
+		text += ", as it is without the lines marked +"
+	}
+	text += "."
+	if b.view != "" {
+		text += fmt.Sprintf("\nDescribe says %q.", b.view)
+	}
+	switch {
+	case slices.Contains(broken, lawVolatile):
+		text += "\nIf the model keeps its records in NodeEnv.Store, set TrustRule.Stored."
+	case slices.ContainsFunc(broken, func(l law) bool { return slices.Contains(optionalLaws, l) }):
+		text += "\nIf that is by design, add the law to TrustRule.Except."
+	}
+	return text
+}
+
+// suspects returns the laws that a shrunk history breaks. If the nodes disagree, those are the laws of the differences
+// that shrinking has left.
+func (c *Check) suspects(h history, b *breach) (broken []law) {
+	restarts := h.has(func(s step) bool { return s.act == actRestart })
+	switch {
+	case !c.isDeterministic(h):
+		return []law{lawTwice}
+	case restarts && !c.Stored && b.law != lawContract && c.play(h, alone).breach == nil: // the ideal node gets an empty store
+		return []law{lawVolatile}
+	case b.law != "":
+		return []law{b.law}
+	}
+	add := func(is bool, l law) {
+		if is && !slices.Contains(broken, l) {
+			broken = append(broken, l)
+		}
+	}
+	add(h.renamed > 0, lawIDs)
+	add(h.late+h.old > 0, lawClock)
+	add(restarts && c.Stored && c.keeps(lawRestart), lawRestart)
+	for _, l := range h.loops {
+		for _, s := range l.steps {
+			add(s.law != "", s.law)
+			add(s.law == "" && s.act == actOverride && c.keeps(lawOverride), lawOverride)
+		}
+	}
+	if c.Ignores != nil {
+		attentive := &Check{Rule: Rule{Stored: c.Stored, Except: c.Except}, newModel: c.newModel}
+		add(attentive.judge(h) == nil, lawIgnores)
+	}
+	add(broken == nil, lawTwice)
+	return broken
+}
+
+// isDeterministic reports whether two nodes that see the same steps always agree. The order of a map can look like any other fault.
+func (c *Check) isDeterministic(h history) bool {
+	const tries = 30
+	bare := &Check{Rule: Rule{Stored: c.Stored, Except: c.Except}, newModel: c.newModel}
+	for range tries {
+		if b := bare.play(h, twins).breach; b != nil && b.law == "" {
+			return false
+		}
+	}
+	return true
+}
+
+// String omits what can't have an effect, and marks with + what only the second node sees.
+func (h history) String() string {
+	var text strings.Builder
+	line := func(on int, mark, format string, args ...any) {
+		if on > 0 {
+			fmt.Fprintf(&text, "  %s %s\n", mark, fmt.Sprintf(format, args...))
+		}
+	}
+	line(h.renamed, "+", "the peer is n%d instead of n%d", subjects[h.peer], h.plainID())
+	line(h.late, "+", "the clock starts ten years later")
+	line(h.old, "+", "the node has been running for ten weeks")
+	line(h.anchor, " ", "the peer is an anchor")
+	for _, l := range h.loops {
+		indent := ""
+		if l.rounds > 1 {
+			line(1, " ", "%d rounds of:", l.rounds)
+			indent = "  "
+		}
+		for _, s := range l.steps {
+			mark := " "
+			if s.law != "" {
+				mark = "+"
+			}
+			line(s.times, mark, "%s%s", indent, s.describe(othersOf()[subjects[h.peer]]))
+		}
+	}
+	return text.String()
+}
+
+func (s step) describe(ids []sim.NodeID) string {
+	text := s.act.name
+	if s.times > 1 && s.act != actLiesToEnd {
+		text = fmt.Sprint(s.times, " × ", text)
+	}
+	if s.domain > 0 {
+		text += " in the domain " + domains[s.domain]
+	}
+	if s.others > 0 {
+		text += fmt.Sprint(" about n", ids[s.first])
+	}
+	if s.others > 1 {
+		text += fmt.Sprintf(" and %d more", s.others-1)
+	}
+	switch pause := time.Duration(s.pause) * time.Millisecond; {
+	case s.act == actWait:
+		text = fmt.Sprint("wait ", pause*time.Duration(s.times))
+	case pause > 0 && s.times > 1:
+		text += fmt.Sprint(", each after ", pause)
+	case pause > 0:
+		text += fmt.Sprint(", after ", pause)
+	}
+	return text
+}
