@@ -62,9 +62,9 @@ func (a *FalseRecommender) recommend(now clock.Time, out *Outbox) {
 				continue
 			}
 			a.told[about] = struct{}{}
-			a.deceiving = true
+			a.deceiving = &a.Span
 			a.Router.Step(now, &Input{Kind: Do, From: sim.NoNode, Command: &Command{Kind: a.kind, Peer: m.Peer, Subject: subject}}, out)
-			a.deceiving = false
+			a.deceiving = nil
 		}
 	}
 }

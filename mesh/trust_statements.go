@@ -46,7 +46,7 @@ func (j *Judgement) sendProposal(c *Context, to sim.NodeID, s *factPayload) {
 // mind makes a new statement instead.
 func (j *Judgement) restate(c *Context, p *handshake) {
 	for _, own := range c.router.author.statements[p.peer] {
-		pending := slices.ContainsFunc(j.state(p.peer).pending, func(a *pendingRequest) bool { return a.statement == own })
+		pending := slices.ContainsFunc(j.state(p.peer).pending, func(a *pendingRequest) bool { return a.statement == own && !a.stopped })
 		answered := own.answeredIn[0] == j.h.incarnation && own.answeredIn[1] >= p.incarnation
 		if pending || answered {
 			continue

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -112,6 +113,34 @@ func TestChangedFileOfOlderEngineNamesItsCommit(t *testing.T) {
 	checkChangedFile(t, 8, "7c0782ca")
 }
 
+func TestChangedRunOfAStoppingAdversaryNamesItsCommit(t *testing.T) {
+	t.Parallel()
+	scenario := func(until string) *scenarios.Scenario {
+		return load(t, "version = 5", acquainted, `knowledge.facts = [{ id = "f", known_by = "*" }]`,
+			fmt.Sprintf(`adversary = [{ nodes = "n3", behaviour = "lie", at = "0s", until = %q }]`, until))
+	}
+	stored := func(until string) []string {
+		return withHeaderValue(t, record(t, scenario(until), scenarios.Options{}, everything), "engine", scenarios.Engine, 14)
+	}
+	alike := stored("2s")
+	out, err := rerun.Trace(reader(t, alike), scenarios.Options{})
+	require.NoError(t, err)
+	assert.True(t, out.Same)
+
+	changed := slices.Concat(alike[:1], stored("4s")[1:])
+	_, err = rerun.Trace(reader(t, changed), scenarios.Options{})
+	assert.ErrorContains(t, err, "commit ab89e453")
+	p := ofTrace(t, changed)
+	_, err = rerun.Inspect(p, time.Second, nil)
+	require.NoError(t, err)
+	assert.Contains(t, strings.Join(p.Notes, "\n"), "commit ab89e453")
+
+	s := scenario("2s")
+	s.Record = &schema.Record{Engine: 14, Digest: strings.Repeat("0", 32)}
+	_, err = rerun.Record(s, scenarios.Options{})
+	assert.ErrorContains(t, err, "commit ab89e453")
+}
+
 func checkChangedFile(t *testing.T, engine int, commit string) {
 	stored := func(latency string) []string {
 		s := scenariotest.V5.MustParse(t, scenariotest.FileTopology+"[[traffic]]\nrate = \"10/s\"\n", "l.csv", "from,to,latency\np,q,"+latency)
@@ -129,7 +158,7 @@ func checkChangedFile(t *testing.T, engine int, commit string) {
 func TestChangedCodeRunOfAnOlderEngineNamesItsCommit(t *testing.T) {
 	t.Parallel()
 	o := scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }}
-	for engine, commit := range map[int64]string{7: "7b1116c4", 13: "a44e0bce", scenarios.Engine: ""} {
+	for engine, commit := range map[int64]string{7: "7b1116c4", 13: "a44e0bce", 14: "ab89e453", scenarios.Engine: ""} {
 		s := load(t, cut)
 		s.Record = &schema.Record{Engine: engine, Digest: strings.Repeat("0", 32), Code: o.Code().String()}
 		out, err := rerun.Record(s, o)

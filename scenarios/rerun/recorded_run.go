@@ -77,7 +77,7 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	if errors.As(err, new(changedNetworkError)) {
 		return p.withoutRerun("because " + err.Error()), nil
 	}
-	likeness := engines.Compare(p.header.Engine, p.header.Files)
+	likeness := engines.CompareRun(p.header.Engine, p.header.Files, (*schema.Scenario)(s))
 	if err != nil && likeness == engines.OftenMisread {
 		return p.withoutRerun("which " + EngineError{p.header.Engine}.Error()), nil
 	}

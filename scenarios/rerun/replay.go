@@ -50,7 +50,7 @@ func Trace(r *trace.Reader, o scenarios.Options) (*Replayed, error) {
 	switch {
 	case header.Code != "", loadErr == nil && hasPrograms(s):
 		return out.blameEngine(header.Engine, header.Files), err
-	case likeness == engines.RarelyMisread:
+	case engines.CompareRun(header.Engine, header.Files, (*schema.Scenario)(s)) == engines.RarelyMisread:
 		return refuseChanged(header.Engine, "", out, err)
 	}
 	return out, err
@@ -225,7 +225,7 @@ func Record(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error) {
 	case engine == 0 && s.Record.Digest == "":
 		return nil, errors.New("its [record] section describes no run to compare with")
 	// A failure file doesn't list its nodes, so only its digest can show that a network is read as before.
-	case engines.Compare(engine, s.Files) == engines.Same:
+	case engines.CompareRun(engine, s.Files, (*schema.Scenario)(s)) == engines.Same:
 		out, err := compareRecord(s, o)
 		if s.Record.Code != "" || hasPrograms(s) {
 			out = out.blameEngine(engine, s.Files)

@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -117,7 +118,7 @@ func (a *app) firstDifferentPacket(pathA, pathB string) (*packets.Difference, er
 func (a *app) stateBefore(path string, h trace.Header, event string) (*rerun.Before, error) {
 	s, err := scenarios.FromTrace(h)
 	codeMayDiffer := h.Code != "" || hasCommands(s)
-	likeness := engines.Compare(h.Engine, h.Files)
+	likeness := engines.CompareRun(h.Engine, h.Files, (*schema.Scenario)(s))
 	filesMayDiffer := likeness == engines.OftenMisread || likeness == engines.RarelyMisread && path != "-"
 	if (codeMayDiffer || filesMayDiffer) && event != "" {
 		if err := a.confirmTrace(path); err != nil {

@@ -45,7 +45,11 @@ func (s *keptStatement) isSentIn(r *trustRequest) bool {
 func (m *trustModel) restate(p *trustPeer) {
 	for _, kept := range m.stated[pair{m.n.Node(), p.id}] {
 		restarted := kept.ownIncarnation != m.n.up.Incarnation || kept.peerIncarnation < p.incarnation
-		if !restarted || slices.ContainsFunc(p.requests, kept.isSentIn) {
+		if !restarted {
+			continue
+		}
+		if i := slices.IndexFunc(p.requests, kept.isSentIn); i >= 0 {
+			m.n.inDoubt = m.n.inDoubt || m.mayBeRetracted(p.requests[i])
 			continue
 		}
 		want := trustMove{act: actPropose, peer: p.id, detail: kept.fact}

@@ -23,6 +23,7 @@ type trustRequest struct {
 	ids   []string  // of its tries
 	retry *trustTimer
 
+	madeAt   clock.Time // by the node's clock
 	dueBy    clock.Time // when that timer is due at the latest, even if the node is paused then
 	stopped  bool       // its round is over, but a try may still wait for its turn
 	backsOff bool       // the next try begins a new round, and so follows a second timer
@@ -32,11 +33,25 @@ type trustRequest struct {
 // active reports whether the node still retries a request, or waits for the answer to its last try.
 func (r *trustRequest) active() bool { return r.retry.isPending() && (r.poll == nil || !r.poll.closed) }
 
-// lapses reports whether the log leaves open that the node has given up on a request. That happens only if
-// the first try is also the last, since its timer is then one of several that the step sets. With pacing, any
-// step may set several.
+// mayBeRetracted reports whether a request may be a deception of an adversary that has since been honest (A1).
+// The node drops such a request without an event.
+func (m *trustModel) mayBeRetracted(r *trustRequest) bool {
+	stopped := func(a *adversaryEntry) bool {
+		before, now := a.switchesUntil(r.madeAt), a.switchesUntil(m.localNow())
+		return now != before && (now != before+1 || a.activeAt(r.madeAt))
+	}
+	d := &m.deceivers[m.n.Node()]
+	if r.first.act == actPropose {
+		return d.lying != nil && stopped(d.lying)
+	}
+	return slices.ContainsFunc(d.campaigns, func(c deception) bool { return c.act == r.first.act && stopped(c.adversaryEntry) })
+}
+
+// lapses reports whether the log leaves open that the node has given up on a request. Unless it is a deception,
+// that happens only if the first try is also the last, since its timer is then one of several that the step sets.
+// With pacing, any step may set several.
 func (m *trustModel) lapses(r *trustRequest) bool {
-	return r.Last && r.retry != nil && (r.retry.mayHaveFired || m.Paces() && m.isDue(r.retry))
+	return m.mayBeRetracted(r) || r.Last && r.retry != nil && (r.retry.mayHaveFired || m.Paces() && m.isDue(r.retry))
 }
 
 // request expects a new request, and its retries.
@@ -51,7 +66,7 @@ func (m *trustModel) request(rule string, to *trustPeer, want trustMove, q *fact
 	}
 	s := m.expect(rule, want, grounds...)
 	if s != nil {
-		r := &trustRequest{rule: rule, first: s, poll: q}
+		r := &trustRequest{rule: rule, first: s, poll: q, madeAt: m.localNow()}
 		r.Endless = m.RepairsTrust() && (want.act == actPropose || want.act == actWarn)
 		if want.act == actPropose && !m.Paces() { // an earlier try of this step would seem to be the last
 			to.letRunOut(want)
@@ -119,6 +134,8 @@ func (m *trustModel) expectRetry(to *trustPeer, r *trustRequest, s *trustStep, w
 		case r.Last:
 			m.forget(to, r)
 			delete(to.told, notice{s.subject, s.act}) // it may be sent again
+		case m.mayBeRetracted(r):
+			m.n.inDoubt = true
 		default:
 			m.fail(to, r.rule, s.event, "%s does not retry to %s; try %d is due between %v and %v",
 				m.Name(to.Node()), m.words(s.trustMove), len(r.ids)+1, due.Earliest, due.Latest).

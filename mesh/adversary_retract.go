@@ -1,0 +1,43 @@
+package mesh
+
+import (
+	"slices"
+
+	"meshsim/sim"
+)
+
+// An adversary that is honest again sends none of its pending deceptions. It drops each one when that is due,
+// because nothing wakes a liar at the end of its span.
+
+// isFormerLie reports whether a statement contradicts the node's first-hand knowledge, and what it says now.
+func isFormerLie(c *Context, facts *Facts, view TrustView, to sim.NodeID, s statement) bool {
+	truth, knows := facts.All[s.fact].Known[c.router.self].holds()
+	if !knows || s.holds == truth {
+		return false
+	}
+	holds, _ := view.Says(c, to, s.fact)
+	return holds == truth
+}
+
+// retract stops a request if it is a deception that the node has given up. It reports whether it has ever done so.
+func (j *Judgement) retract(c *Context, a *pendingRequest) bool {
+	switch s := a.payload.fact; {
+	case a.poll != nil: // the statement is another node's
+		return false
+	case a.stopped:
+	case a.baseless != nil:
+		a.stopped = !a.baseless.active(c.Now)
+	case s != nil && !s.draft:
+		a.stopped = isFormerLie(c, j.Facts, j, a.peer, statement{s.fact, s.holds})
+	}
+	return a.stopped
+}
+
+// retract drops one of the node's claims if it is a lie that the node has given up, and reports that.
+func (l *Claims) retract(c *Context, o *ownClaim) bool {
+	if o.draft || !isFormerLie(c, l.Facts, l.Trusts, o.to, o.message.statement) {
+		return false
+	}
+	l.own = slices.DeleteFunc(l.own, func(other *ownClaim) bool { return other == o })
+	return true
+}
