@@ -119,8 +119,15 @@ func (s *trustSurvey) offendingPairs(reads []expect.Read) (cases []subject) {
 
 // typicalPair returns a pair whose nodes occur in the most cases, and says how common it is.
 func (s *trustSurvey) typicalPair(cases []subject) (x subject, scope string) {
-	// Nodes that never tried to meet are often not meant to.
+	// Nodes that never tried to meet are often not meant to, whereas trust that was lost shows what broke.
 	candidates := preferring(cases, func(x subject) bool { return s.handshakes[x] != nil })
+	wasTrusted := map[subject]bool{}
+	for i := range s.events {
+		if e := &s.events[i]; e.Kind == trace.TrustUpdated && e.To.String() == "trusted" {
+			wasTrusted[subject{e.Node, e.Peer}] = true
+		}
+	}
+	candidates = preferring(candidates, func(x subject) bool { return wasTrusted[x] && s.level(x) != "trusted" })
 	occurs := make([]int, len(s.names))
 	for _, x := range candidates {
 		occurs[x.node]++

@@ -78,6 +78,21 @@ expect = [{ at_end = "claims.accepted == claims.sent" }]`)
 	assert.Contains(t, report.Cause.Answer[0], "has not decided yet")
 }
 
+func TestACountOfPairsIsExplainedByOneThatLostTrust(t *testing.T) {
+	s := load(t, `version = 5
+duration = "12s"
+topology = { kind = "ring", nodes = 6 }
+handshake.auto = "neighbours"
+knowledge.facts = [{ id = "f", known_by = "*" }]
+traffic = [{ kind = "facts", from = "n4", to = "n3", arrivals = "periodic", interval = "1s", start = "2s" }]
+fault = [{ kind = "crash", nodes = "n3", lose = "identity", at = "6s", until = "7s" }]
+expect = [{ at_end = "trust.levels.trusted == 1" }]`)
+	report, err := rerun.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	require.NoError(t, err)
+	require.NotNil(t, report)
+	assert.Contains(t, report.Cause.Answer[0], "n3 rates n4")
+}
+
 func TestOnlyAPassedExpectationSuppressesAWarning(t *testing.T) {
 	for trusted, want := range map[int]int{6: 0, 12: 1} {
 		s := load(t, "version = 5", acquainted, "knowledge.facts = [{ id = 'f', known_by = 'n0..n2' }]",
