@@ -4,6 +4,9 @@ import (
 	"time"
 )
 
+// withBlockedLiar adds a liar that is blocked before most of its claims.
+const withBlockedLiar = `adversary=[{nodes="n7",behaviour="lie",at="6s"}] traffic[0].count=4`
+
 // recipeCases has a case for each expectation that we recommend, by file and name.
 // An expectation without a name is listed by its expression.
 var recipeCases = map[string]map[string]recipeCase{
@@ -139,8 +142,10 @@ var recipeCases = map[string]map[string]recipeCase{
 			recurring: recurringClaims,
 			setup:     recipeTrust,
 			needs:     []string{recipeClaims},
-			breaks:    []string{`knowledge.facts[0].known_by=["n0"]`, `traffic[1].to=n1 ` + withCrashedSenders},
-			passes:    []string{`traffic[1]={kind="claims",arrivals="periodic",interval="10s",start="10s"} ` + withWarmUpAndDrain},
+			breaks: []string{`knowledge.facts[0].known_by=["n0"]`, `traffic[1].to=n1 ` + withCrashedSenders,
+				withBlockedLiar + ` fault=[{kind="isolate",nodes="n1",at="10s"}]`},
+			passes: []string{`traffic[1]={kind="claims",arrivals="periodic",interval="10s",start="10s"} ` + withWarmUpAndDrain,
+				withBlockedLiar},
 			failsWith: []string{withCrashedSenders},
 		},
 		"the claim is held during the partition": {

@@ -115,6 +115,12 @@ func TestRecipes(t *testing.T) {
 	}
 }
 
+func TestRecipeForDecidedClaimsIgnoresABlockedLiar(t *testing.T) {
+	const name = "95 % of claims are decided, and no true one is rejected"
+	text := recipeCases[recipesPage][name].scenario(readRecommendations(t)[recipesPage][name])
+	assert.Equal(t, "passed", recipeVerdict(t, text, settingFlags(withBlockedLiar)...))
+}
+
 func checkRecipe(t *testing.T, c recipeCase, r recommendation) {
 	healthy := c.scenario(r)
 	if _, err := exec.LookPath("python3"); err != nil && strings.Contains(healthy+c.with, "python3") {

@@ -25,6 +25,7 @@ func TestAsksForService(t *testing.T) {
 		"traffic.in_time('1s') * (traffic.availability / traffic.delivery_ratio) >= '90%'",
 		"last('2s').traffic.latency_ns.count > 5",
 		"(claims.accepted + claims.rejected) / (claims.sent + claims.unsent) >= '95%'",
+		"(claims.accepted + claims.rejected) / (claims.received + claims.overdue + claims.unsent) >= '95%'",
 		"routing.converged",
 		"claims.sent == 0 or claims.accepted / claims.sent >= 0.9",
 		"consent.accepted >= 0.95 * traffic.sent",
