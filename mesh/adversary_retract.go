@@ -3,11 +3,27 @@ package mesh
 import (
 	"slices"
 
+	"meshsim/clock"
 	"meshsim/sim"
 )
 
 // An adversary that is honest again sends none of its pending deceptions. It drops each one when that is due,
 // because nothing wakes a liar at the end of its span.
+
+// fabrication is a recommendation that an adversary has made up.
+type fabrication struct {
+	by    *FalseRecommender
+	about [2]sim.NodeID // the peer and the subject
+}
+
+// retract reports whether the adversary has given it up. If it becomes active again, it makes up a new one.
+func (f *fabrication) retract(now clock.Time) bool {
+	if f.by.active(now) {
+		return false
+	}
+	delete(f.by.told, f.about)
+	return true
+}
 
 // isFormerLie reports whether a statement contradicts the node's first-hand knowledge, and what it says now.
 func isFormerLie(c *Context, facts *Facts, view TrustView, to sim.NodeID, s statement) bool {
@@ -26,7 +42,7 @@ func (j *Judgement) retract(c *Context, a *pendingRequest) bool {
 		return false
 	case a.stopped:
 	case a.baseless != nil:
-		a.stopped = !a.baseless.active(c.Now)
+		a.stopped = a.baseless.retract(c.Now)
 	case s != nil && !s.draft:
 		a.stopped = isFormerLie(c, j.Facts, j, a.peer, statement{s.fact, s.holds})
 	}

@@ -69,6 +69,9 @@ type ClaimSummary struct {
 	SendToDecisionNS LatencySummary `json:"send_to_decision_ns"` // likewise, but from the claim's first message
 
 	Unsent int64 `json:"unsent"` // their sender was down, or is paused at the end
+
+	HonestRejected int64 `json:"honest_rejected"` // part of TrueRejected: from honest senders
+	HonestUnsent   int64 `json:"honest_unsent"`   // likewise of Unsent
 }
 
 // Claims is a sink that follows claims. They are identified by receiving node, sender and id.
@@ -82,6 +85,7 @@ type Claims struct {
 	falseReceived     int64
 	falseAccepted     int64
 	trueRejected      int64
+	honestRejected    int64
 	falseAcceptedFrom map[sim.NodeID]int64 // by sender
 	decision          durations
 }
@@ -161,6 +165,10 @@ func (c *Claims) move(cl *claim, to ClaimState, e *Event) {
 	}
 	if to == ClaimRejected && cl.holds {
 		c.trueRejected++
+		isAdversary := cl.sender >= 0 && int(cl.sender) < len(c.dishonest) && c.dishonest[cl.sender]
+		if !isAdversary {
+			c.honestRejected++
+		}
 	}
 	if to == ClaimAccepted && !cl.holds {
 		c.falseAccepted++
@@ -211,7 +219,7 @@ func (c *Claims) Summary() ClaimSummary {
 	n := &c.byState
 	s := ClaimSummary{
 		Pending: n[ClaimPending], Accepted: n[ClaimAccepted], Rejected: n[ClaimRejected], Disputed: n[ClaimDisputed], Dropped: n[ClaimDropped],
-		FalseReceived: c.falseReceived, FalseAccepted: c.falseAccepted, TrueRejected: c.trueRejected,
+		FalseReceived: c.falseReceived, FalseAccepted: c.falseAccepted, TrueRejected: c.trueRejected, HonestRejected: c.honestRejected,
 	}
 	s.Received = s.Pending + s.Accepted + s.Rejected + s.Disputed + s.Dropped
 	return s

@@ -31,7 +31,7 @@ type claimTransit struct {
 	lastArrived *sentClaim
 
 	arrived, lost, inFlight claimCount
-	unsent                  int64
+	unsent, honestUnsent    int64
 	missing                 openWork // claims of honest senders that are in flight or lost
 	decision                durations
 }
@@ -90,6 +90,15 @@ func (m *Metrics) NameClaim(message EnvelopeID, claim string) {
 func (m *Metrics) UnsentClaim(receiver sim.NodeID, due clock.Time) {
 	if due >= m.cfg.From && !m.isDishonest(receiver) {
 		m.transit.unsent++
+	}
+}
+
+// UnsentClaimOf is UnsentClaim for a sender that is known.
+func (m *Metrics) UnsentClaimOf(sender, receiver sim.NodeID, due clock.Time) {
+	before := m.transit.unsent
+	m.UnsentClaim(receiver, due)
+	if !m.isDishonest(sender) {
+		m.transit.honestUnsent += m.transit.unsent - before
 	}
 }
 
@@ -265,6 +274,7 @@ func (c *claimTransit) receive(cl *sentClaim, e *Event) {
 func (c *claimTransit) fill(s *ClaimSummary, grace time.Duration, now clock.Time) {
 	c.countDropped()
 	s.Lost, s.InFlight, s.Overdue = c.lost.total(grace, now), c.inFlight.total(grace, now), c.missing.olderThan(grace, now)
+	s.HonestUnsent = c.honestUnsent
 	s.Sent, s.Unsent = c.arrived.total(grace, now)+s.Lost+s.InFlight, c.unsent
 }
 

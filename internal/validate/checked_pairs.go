@@ -17,10 +17,33 @@ import (
 // CheckedPairs yields the senders and destinations of the unicast traffic whose loss an expectation may notice.
 // The scenario must be valid.
 func CheckedPairs(s *schema.Scenario, m *topology.Mesh) iter.Seq2[sim.NodeID, sim.NodeID] {
+	return pairsOf(s, m, func(t *schema.Traffic) bool { return isChecked(s, t) })
+}
+
+// StatingPairs yields the senders and destinations of the facts and claims of a scenario.
+func StatingPairs(s *schema.Scenario) iter.Seq2[sim.NodeID, sim.NodeID] {
+	m, err := topology.New(s)
+	return pairsOf(s, m, func(t *schema.Traffic) bool {
+		switch t.Kind.(type) {
+		case schema.Facts, schema.Claims:
+			return err == nil
+		}
+		return false
+	})
+}
+
+func pairsOf(s *schema.Scenario, m *topology.Mesh, selects func(*schema.Traffic) bool) iter.Seq2[sim.NodeID, sim.NodeID] {
 	return func(yield func(from, to sim.NodeID) bool) {
 		full := topology.Completed(s)
+		isSelected := make([]bool, len(full.Traffic))
+		for i := range full.Traffic {
+			isSelected[i] = selects(&full.Traffic[i])
+		}
+		if !slices.Contains(isSelected, true) {
+			return
+		}
 		for _, d := range demands(&build.Builder{Scenario: full, Mesh: m}) {
-			if d.Entry < 0 || !isChecked(full, &full.Traffic[d.Entry]) {
+			if !isSelected[d.Entry] {
 				continue
 			}
 			for _, from := range d.From {

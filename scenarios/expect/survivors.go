@@ -47,7 +47,7 @@ var survivorMetrics = []*survivors{
 			}
 			return lost, lost + sum.Radio.WaitNS.Count
 		}},
-	{"claims.received claims.pending claims.accepted claims.rejected claims.disputed claims.dropped claims.false_received claims.false_accepted claims.true_rejected claims.decision_ns",
+	{"claims.received claims.pending claims.accepted claims.rejected claims.disputed claims.dropped claims.false_received claims.false_accepted claims.true_rejected claims.honest_rejected claims.decision_ns",
 		lossCover.ofClaims, "claims did not arrive", "add an expectation about claims.lost",
 		func(s *Set, _ *metric) (lost, of int64) {
 			c := &s.metrics.sum.Claims
@@ -103,7 +103,7 @@ func (v *survivors) bias(s *Set, expectation int, title string, m *metric, in tr
 
 // growingCounts are the counts of claims that no further claim can lower.
 const growingCounts = "claims.received claims.accepted claims.rejected claims.dropped " +
-	"claims.false_received claims.false_accepted claims.true_rejected"
+	"claims.false_received claims.false_accepted claims.true_rejected claims.honest_rejected"
 
 // questionBiased returns the strict value of a metric that omits too many losses. A count that only
 // grows is still a lower bound.

@@ -56,6 +56,11 @@ func (s *trustSurvey) claimCases() (all []*claimCase) {
 			}
 		}
 	}
+	for _, c := range all {
+		if len(s.rolesOf(c.received.Peer)) > 0 {
+			c.counts.Claims.HonestRejected = 0
+		}
+	}
 	return where(all, func(c *claimCase) bool { return c.isUndecided() || c.last.T >= clock.Time(s.scenario.Measure.Warmup) })
 }
 

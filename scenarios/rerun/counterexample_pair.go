@@ -11,6 +11,7 @@ import (
 	"meshsim/internal/core/pacing"
 	"meshsim/internal/effective"
 	"meshsim/internal/output/human"
+	"meshsim/internal/validate"
 	"meshsim/mesh"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/run"
@@ -101,12 +102,15 @@ func (s *trustSurvey) offendingPairs(reads []expect.Read) (cases []subject) {
 	}
 	first := pairCountOf(reads[0].Metric)
 	ofHonestPeers := strings.HasPrefix(first, "trust.levels.") || first == "trust.met" || first == "trust.false_blocked"
+	wasTrusted := s.everTrusted() // such a pair leaves the counts while one of its nodes is down
 	for node := range sim.NodeID(len(s.names)) {
 		for peer := range sim.NodeID(len(s.names)) {
 			own.Trust = s.world.Metrics().TrustOfPair(node, peer)
 			eligible := own.Trust.AttackerPairs > 0
 			if ofHonestPeers {
-				eligible = node != peer && own.Trust.Levels != trace.TrustLevels{}
+				areHonest := len(s.rolesOf(node))+len(s.rolesOf(peer)) == 0
+				isMissing := reads[0].Miss < 0 && areHonest && wasTrusted[subject{node, peer}]
+				eligible = node != peer && (own.Trust.Levels != trace.TrustLevels{} || isMissing)
 			}
 			counted := slices.ContainsFunc(counters, func(count func() int64) bool { return count() > 0 })
 			if eligible && counted == (reads[0].Miss >= 0) {
@@ -119,15 +123,16 @@ func (s *trustSurvey) offendingPairs(reads []expect.Read) (cases []subject) {
 
 // typicalPair returns a pair whose nodes occur in the most cases, and says how common it is.
 func (s *trustSurvey) typicalPair(cases []subject) (x subject, scope string) {
-	// Nodes that never tried to meet are often not meant to, whereas trust that was lost shows what broke.
-	candidates := preferring(cases, func(x subject) bool { return s.handshakes[x] != nil })
-	wasTrusted := map[subject]bool{}
-	for i := range s.events {
-		if e := &s.events[i]; e.Kind == trace.TrustUpdated && e.To.String() == "trusted" {
-			wasTrusted[subject{e.Node, e.Peer}] = true
-		}
+	// Nodes that never tried to meet, or that have nothing to tell each other, are often not meant to trust each other.
+	// Trust that was lost shows what broke.
+	hasStatements := map[subject]bool{}
+	for from, to := range validate.StatingPairs(s.scenario) {
+		hasStatements[subject{to, from}] = true
 	}
-	candidates = preferring(candidates, func(x subject) bool { return wasTrusted[x] && s.level(x) != "trusted" })
+	wasTrusted := s.everTrusted()
+	candidates := preferring(cases, func(x subject) bool { return hasStatements[x] })
+	candidates = preferring(candidates, func(x subject) bool { return s.handshakes[x] != nil })
+	candidates = preferring(candidates, func(x subject) bool { return wasTrusted[x] })
 	occurs := make([]int, len(s.names))
 	for _, x := range candidates {
 		occurs[x.node]++
@@ -140,6 +145,16 @@ func (s *trustSurvey) typicalPair(cases []subject) (x subject, scope string) {
 		scope += fmt.Sprintf(", %d with %s", n, s.name(worst))
 	}
 	return x, scope
+}
+
+func (s *trustSurvey) everTrusted() map[subject]bool {
+	pairs := map[subject]bool{}
+	for i := range s.events {
+		if e := &s.events[i]; e.Kind == trace.TrustUpdated && e.To.String() == "trusted" {
+			pairs[subject{e.Node, e.Peer}] = true
+		}
+	}
+	return pairs
 }
 
 func (s *trustSurvey) rating(x subject) string {

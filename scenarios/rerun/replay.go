@@ -225,10 +225,12 @@ func Record(s *scenarios.Scenario, o scenarios.Options) (*Replayed, error) {
 	case engine == 0 && s.Record.Digest == "":
 		return nil, errors.New("its [record] section describes no run to compare with")
 	// A failure file doesn't list its nodes, so only its digest can show that a network is read as before.
-	case engines.CompareRun(engine, s.Files, (*schema.Scenario)(s)) == engines.Same:
+	case engines.Compare(engine, s.Files) == engines.Same:
 		out, err := compareRecord(s, o)
 		if s.Record.Code != "" || hasPrograms(s) {
 			out = out.blameEngine(engine, s.Files)
+		} else if err == nil && engines.CompareRun(engine, s.Files, (*schema.Scenario)(s)) != engines.Same {
+			out, err = refuseChanged(engine, "", out, nil)
 		}
 		return out.withNotes(changedBinaries(s, s.Record.Programs)...), err
 	case !isOlder(engine):

@@ -44,3 +44,20 @@ fault = [{ kind = "isolate", nodes = "n3", at = "9s", until = "13s" }]
 		}
 	}
 }
+
+// The first period's warnings are retracted during the isolation. A later period must make up new ones.
+func TestARecurringSlandererAccusesAgain(t *testing.T) {
+	t.Parallel()
+	r := runJudging(t, `version = 5
+duration = "60s"
+topology = { kind = "full", nodes = 4 }
+handshake.auto = "all"
+trust.warnings = "first_hand"
+trust.warners = 1
+knowledge.facts = [{ id = "a", known_by = "*" }, { id = "b", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "1s", start = "1s", count = 2 }]
+adversary = [{ nodes = "n3", behaviour = "slander", targets = "n0", at = "10s", until = "12s", every = "10s" }]
+fault = [{ kind = "isolate", nodes = "n3", at = "9s", until = "18s" }]
+`, scenarios.Options{})
+	assert.EqualValues(t, 2, r.Metrics.Trust.Levels.Probing, "n1 and n2 believe the warnings")
+}

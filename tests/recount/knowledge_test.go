@@ -38,7 +38,7 @@ func (r *run) claims(m metrics) {
 			}
 		}
 	}
-	n := map[string]int{"received": 0, "pending": 0, "accepted": 0, "rejected": 0, "disputed": 0, "dropped": 0, "false_received": 0, "false_accepted": 0, "true_rejected": 0}
+	n := map[string]int{"received": 0, "pending": 0, "accepted": 0, "rejected": 0, "disputed": 0, "dropped": 0, "false_received": 0, "false_accepted": 0, "true_rejected": 0, "honest_rejected": 0}
 	var decisions, ages []int64
 	for _, c := range all {
 		if c.state != "pending" && c.state != "disputed" && c.since < r.warmup {
@@ -53,6 +53,9 @@ func (r *run) claims(m metrics) {
 			}
 		} else if c.state == "rejected" {
 			n["true_rejected"]++
+			if r.honest(c.received.Peer) {
+				n["honest_rejected"]++
+			}
 		}
 		if c.state == "accepted" || c.state == "rejected" {
 			decisions = append(decisions, c.since-c.received.T)
@@ -151,6 +154,7 @@ func (r *run) sentClaims(m metrics, envelopes map[string]*envelope, contents map
 	if slices.ContainsFunc(r.events, func(e *event) bool { return e.is("fault_begin", "node_down") }) || !r.allStartAtOnce() {
 		m["claims.unsent"] = unknown{}
 	}
+	m["claims.honest_unsent"] = m["claims.unsent"]
 	delete(n, "arrived")
 	for key, v := range n {
 		m["claims."+key] = v

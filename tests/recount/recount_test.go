@@ -30,7 +30,8 @@ var neverNonZero = map[string]string{
 	"mobility.contact_ns.censored":      "contacts are cut off instead",
 	"mobility.contact_ns.censored_mean": "contacts are cut off instead",
 
-	"claims.unsent": "no event shows an unsent claim; tests/verdicts checks the count",
+	"claims.unsent":        "no event shows an unsent claim; tests/verdicts checks the count",
+	"claims.honest_unsent": "likewise; the recipe for decided claims checks the count",
 
 	"trust.judged_lies":    "no event shows a lie that changes no level; tests/verdicts checks the count",
 	"trust.tolerated_lies": "likewise",

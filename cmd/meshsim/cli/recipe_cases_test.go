@@ -145,7 +145,7 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`knowledge.facts[0].known_by=["n0"]`, `traffic[1].to=n1 ` + withCrashedSenders,
 				withBlockedLiar + ` fault=[{kind="isolate",nodes="n1",at="10s"}]`},
 			passes: []string{`traffic[1]={kind="claims",arrivals="periodic",interval="10s",start="10s"} ` + withWarmUpAndDrain,
-				withBlockedLiar},
+				withBlockedLiar, withBlockedLiar + ` fault=[{kind="crash",nodes="adversaries",at="15s"}]`},
 			failsWith: []string{withCrashedSenders},
 		},
 		"the claim is held during the partition": {

@@ -60,5 +60,5 @@ func ServiceMetrics(service Service) (names []string) {
 func IsDemand(name string) bool {
 	path := PathOf(name)
 	_, isTotal := Totals[path]
-	return isTotal || path == "traffic.unsent" || path == "claims.unsent"
+	return isTotal || path == "traffic.unsent" || path == "claims.unsent" || path == "claims.honest_unsent"
 }

@@ -68,9 +68,9 @@ var Table = []Row{
 	{"claims.rejected", ReceivedClaims, Amount, Neither, never, Count},
 	{"claims.dropped", ReceivedClaims, Amount, Lower, safety, NoService},
 	{"claims.false_accepted", FalseClaims, Amount, Lower, safety, NoService},
-	{"claims.true_rejected", TrueClaims, Amount, Lower, safety, NoService},
+	{"claims.true_rejected claims.honest_rejected", TrueClaims, Amount, Lower, safety, NoService},
 	{"claims.lost claims.overdue", SentClaims, Amount, Lower, achieved, NoService},
-	{"claims.unsent", SentClaims, Amount, Lower, oneCause, Count},
+	{"claims.unsent claims.honest_unsent", SentClaims, Amount, Lower, oneCause, Count},
 	{"claims.in_flight", SentClaims, Amount, Neither, never, NoService},
 	{"claims.decision_ns claims.send_to_decision_ns", Samples, Amount, Lower, achieved, Quality},
 

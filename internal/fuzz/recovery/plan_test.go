@@ -27,6 +27,7 @@ func TestAsksForService(t *testing.T) {
 		"(claims.accepted + claims.rejected) / (claims.sent + claims.unsent) >= '95%'",
 		"(claims.accepted + claims.rejected) / (claims.received + claims.overdue + claims.unsent) >= '95%'",
 		"routing.converged",
+		"(claims.accepted + claims.rejected) / (claims.received + claims.overdue + claims.honest_unsent) >= '95%'",
 		"claims.sent == 0 or claims.accepted / claims.sent >= 0.9",
 		"consent.accepted >= 0.95 * traffic.sent",
 		"routing.converged == true",

@@ -58,6 +58,9 @@ func (c *Check) generate(r *rand.Rand) history {
 				s.times = pick(r, burstLengths)
 			}
 			l.steps = append(l.steps, withOthers(r, s))
+			if s.act == actOverride && c.Stored && r.IntN(2) == 0 { // the store may still have what the model has forgotten
+				l.steps = append(l.steps, step{act: actRestart, times: 1})
+			}
 		}
 		h.loops = append(h.loops, l)
 	}

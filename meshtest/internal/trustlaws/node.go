@@ -50,7 +50,8 @@ type peerView struct {
 	id            sim.NodeID
 	level         trust.Level
 	authenticated bool
-	polls         int                          // how often voters have spoken about it
+	polls         int // how often voters have spoken about it
+	warnings      int
 	truths, lies  int                          // without repeated ones, since the node last forgot it
 	facts         [trust.Conflict + 1]struct { // by kind of evidence
 		count        int
@@ -104,7 +105,7 @@ func (n *node) restart() {
 		p.level, p.authenticated = trust.Unknown, false
 		p.facts[trust.Verified].last, p.facts[trust.Conflict].last = "", ""
 		if !n.Stored {
-			p.truths, p.lies = 0, 0
+			p.truths, p.lies, p.warnings = 0, 0, 0
 		}
 	}
 	if !n.Stored {
@@ -168,7 +169,6 @@ func (n *node) override(p *peerView) {
 		n.forgetSubject()
 		n.unjudged = n.unjudged || !n.keeps(lawOverride)
 	}
-	n.show(p, actHandshake.evidence)
 }
 
 // complete adds the fact to evidence, and reports whether a node could have it.
@@ -187,6 +187,8 @@ func (p *peerView) complete(e *trust.Evidence, domain string) bool {
 
 func (p *peerView) count(e *trust.Evidence) {
 	switch {
+	case e.By == "warnings":
+		p.warnings++
 	case e.Repeated || !isStatement(e):
 	case e.Kind == trust.Verified:
 		p.truths++

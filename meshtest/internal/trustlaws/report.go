@@ -16,10 +16,11 @@ func (c *Check) report(h history, b *breach) string {
 	for _, l := range broken {
 		names = append(names, strconv.Quote(string(l)))
 	}
-	text := fmt.Sprintf("the rule breaks the law %s. History of n%d:\n%vNow %s", strings.Join(names, " or "), subjects[h.peer], h, b.text)
-	if b.law == "" && broken[0] != lawTwice && strings.Contains(h.String(), "  + ") {
-		text += ", as it is without the lines marked +"
+	text := fmt.Sprintf("the rule breaks the law %s. History of n%d", strings.Join(names, " or "), subjects[h.peer])
+	if strings.Contains(h.String(), "  + ") {
+		text += ", in which the lines marked + shouldn't matter"
 	}
+	text += fmt.Sprintf(":\n%vNow %s", h, b.text)
 	text += "."
 	if b.view != "" {
 		text += fmt.Sprintf("\nDescribe says %q.", b.view)

@@ -9,8 +9,9 @@ import (
 
 // Vote is meshtest.TrustVote.
 type Vote struct {
-	Truths, Lies int
-	Counted      bool
+	Peer                   sim.NodeID
+	Truths, Lies, Warnings int
+	Counted                bool
 }
 
 // votersAbout returns two peers that confirm, challenge or warn about another. A real node counts only trusted ones,
@@ -81,7 +82,8 @@ func (n *node) ballot() (votes []Vote) {
 	}
 	counted := n.count(voters, false)
 	for _, id := range voters {
-		votes = append(votes, Vote{n.peers[id].truths, n.peers[id].lies, slices.Contains(counted, id)})
+		p := n.peers[id]
+		votes = append(votes, Vote{id, p.truths, p.lies, p.warnings, slices.Contains(counted, id)})
 	}
 	return votes
 }
