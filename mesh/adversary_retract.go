@@ -25,14 +25,19 @@ func (f *fabrication) retract(now clock.Time) bool {
 	return true
 }
 
-// isFormerLie reports whether a statement contradicts the node's first-hand knowledge, and what it says now.
-func isFormerLie(c *Context, facts *Facts, view TrustView, to sim.NodeID, s statement) bool {
+// isLie reports whether a statement contradicts the node's first-hand knowledge.
+func isLie(c *Context, facts *Facts, s statement) bool {
 	truth, knows := facts.All[s.fact].Known[c.router.self].holds()
-	if !knows || s.holds == truth {
+	return knows && s.holds != truth
+}
+
+// isFormerLie reports whether a statement is a lie that the node no longer tells.
+func isFormerLie(c *Context, facts *Facts, view TrustView, to sim.NodeID, s statement) bool {
+	if !isLie(c, facts, s) {
 		return false
 	}
 	holds, _ := view.Says(c, to, s.fact)
-	return holds == truth
+	return holds != s.holds
 }
 
 // retract stops a request if it is a deception that the node has given up. It reports whether it has ever done so.
@@ -43,7 +48,8 @@ func (j *Judgement) retract(c *Context, a *pendingRequest) bool {
 	case a.stopped:
 	case a.baseless != nil:
 		a.stopped = a.baseless.retract(c.Now)
-	case s != nil && !s.draft:
+	case s != nil && !s.draft && isLie(c, j.Facts, statement{s.fact, s.holds}):
+		doubt(a) // the node may give it up at any time
 		a.stopped = isFormerLie(c, j.Facts, j, a.peer, statement{s.fact, s.holds})
 	}
 	return a.stopped
