@@ -1,6 +1,10 @@
 package effective
 
-import "meshsim/scenarios/schema"
+import (
+	"slices"
+
+	"meshsim/scenarios/schema"
+)
 
 // Expression returns the field that holds an expectation's expression.
 func Expression(x *schema.Expect) *string {
@@ -10,4 +14,14 @@ func Expression(x *schema.Expect) *string {
 		}
 	}
 	return &x.AtEnd
+}
+
+// FollowsAllFaults reports whether an expectation has after = "*", and no fault has that name.
+func FollowsAllFaults(x *schema.Expect, faults []schema.Fault) bool {
+	return x.After == "*" && !slices.ContainsFunc(faults, func(f schema.Fault) bool { return f.Name == x.After })
+}
+
+// Follows reports whether an expectation's limit counts from one of the faults.
+func Follows(x *schema.Expect, f schema.Fault, faults []schema.Fault) bool {
+	return x.After != "" && x.After == f.Name || FollowsAllFaults(x, faults)
 }

@@ -41,10 +41,13 @@ func (c *Campaign) underAttack(search searcher) searcher {
 		if err != nil {
 			return err
 		}
-		if err := search(o, attacked); err != nil {
+		err = search(o, attacked)
+		if err == errStopped {
+			o.failed = oracle.Failure{} // so that only the finished runs are reviewed
+		} else if err != nil {
 			return err
 		}
-		return (&attackSearch{Campaign: c, report: newAttackReport(s)}).review(o, attacked)
+		return cmp.Or((&attackSearch{Campaign: c, report: newAttackReport(s)}).review(o, attacked), err)
 	}
 }
 

@@ -89,7 +89,7 @@ func TestShrinkingAttacksRespectsTheLimits(t *testing.T) {
 		"deadline": {Deadline: time.Now().Add(-time.Minute)},
 	} {
 		c.Scenario, c.usage = s, &usage{}
-		o, err := c.runSeed(c.chooseSearch(), seed)
+		o, err := c.runSeed(c.chooseSearch(), seed, true)
 		require.NoError(t, err)
 		assert.Equal(t, name == "none", o.attack.Minimal, name)
 	}

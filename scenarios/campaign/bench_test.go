@@ -25,7 +25,7 @@ func BenchmarkSwarm(b *testing.B) {
 		b.Run(fmt.Sprintf("nodes=%d", nodes), func(b *testing.B) {
 			c, seeds, i := &Campaign{}, seedsOf(nodes, 40), 0
 			for b.Loop() {
-				if _, err := c.runSeed(c.drawn, seeds[i%len(seeds)]); err != nil {
+				if _, err := c.runSeed(c.drawn, seeds[i%len(seeds)], true); err != nil {
 					b.Fatal(err)
 				}
 				i++

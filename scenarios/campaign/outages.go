@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/internal/core/outage"
+	"meshsim/internal/effective"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
@@ -54,15 +55,22 @@ func outageHints(o *seedResult) (hints []string) {
 	return hints
 }
 
-// warnOfUntimedFailover adds a warning to a search without failures, unless it has tested every limit on outages.
+// warnOfUntimedFailover adds a warning to a search without failures, unless it has tested every limit on failover.
 func (c *Campaign) warnOfUntimedFailover(r *Report) {
-	limit, found := r.Outages.UntestedLimit()
-	if !found || r.Failed > 0 || r.Undecided() {
+	if r.Failed > 0 || r.Undecided() {
 		return
 	}
-	text := fmt.Sprintf("no silent failure on a route with a detour outlasted the limit of %v, so slow failover would pass; %s",
-		outage.Round(limit), c.failoverAdvice(r, limit))
-	c.warn(r, untimedFailover, text)
+	const text = "no silent failure %s the limit of %v, so slow failover would pass; %s"
+	if limit, found := r.Outages.UntestedLimit(); found {
+		c.warn(r, untimedFailover, fmt.Sprintf(text, "on a route with a detour outlasted", outage.Round(limit), c.failoverAdvice(r, limit)))
+		return
+	}
+	for _, x := range (*schema.Scenario)(c.Scenario).WithDefaults().Expects {
+		if effective.FollowsAllFaults(&x, c.Scenario.Faults) && !r.Recoveries[x.Name].TimedFailover {
+			c.warn(r, untimedFailover, fmt.Sprintf(text, "outlasted", x.Limit, c.failoverAdvice(r, x.Limit)))
+			return
+		}
+	}
 }
 
 // failoverAdvice says what keeps the search from testing a limit.

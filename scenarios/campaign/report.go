@@ -20,6 +20,10 @@ type Report struct {
 	Seed        uint64    `json:"seed"`
 	Interrupted bool      `json:"interrupted"`
 
+	// Incomplete lists, in order, the seeds that Campaign.Time or Campaign.Stop ended between their runs with generated faults.
+	// Runs omits them, but Faults and Verdicts count their finished runs.
+	Incomplete []uint64 `json:"incomplete_seeds,omitempty"`
+
 	Vacuous int          `json:"vacuous,omitempty"` // runs of Campaign.Scenario with that verdict
 	Faults  *FaultReport `json:"faults,omitempty"`  // nil without Campaign.Faults
 
@@ -140,7 +144,12 @@ func (r *Report) Gaps() bool {
 // add adds one seed to the report, which keeps only the first scenario of each
 // signature and set of signs.
 func (r *Report) add(o *seedResult) {
-	r.Runs++
+	if o.incomplete {
+		r.Incomplete = append(r.Incomplete, uint64(o.seed))
+		slices.Sort(r.Incomplete)
+	} else {
+		r.Runs++
+	}
 	r.countTrials(o)
 	r.AllWarnings.Merge(o.warnings...)
 	r.CutOffPairs = max(r.CutOffPairs, o.cutOff)

@@ -47,7 +47,9 @@ func (s *Set) followGaps(t clock.Time) {
 // closeGaps stops timing the failed expectations whose fault begins again at t.
 func (s *Set) closeGaps(fault string, t clock.Time) {
 	for _, x := range s.settling {
-		if x.After == fault && !x.endless {
+		if x.followsAll {
+			x.noteGaps(t, "the next fault began")
+		} else if x.After == fault && !x.endless {
 			x.noteGaps(t, "the fault recurred")
 		}
 	}

@@ -15,7 +15,7 @@ func (w *World) Effect(fault string) trace.FaultEffect {
 		if f := &w.faults[i]; f.name == fault {
 			effect.Envelopes += f.unrecorded.Envelopes
 			effect.Inputs += f.unrecorded.Inputs
-			effect.Uncertain = effect.Uncertain || f.exposed
+			effect.Uncertain = effect.Uncertain || w.isExposed(f)
 		}
 	}
 	for i := range w.waiting {

@@ -119,15 +119,21 @@ func (w *World) exposeRadio(t *transceiver, addresses func(sim.NodeID) bool) {
 	}
 }
 
-// exposeTimers exposes the run to a crash if it cancels a timer of these nodes that was due in time.
+// isExposed reports whether the run has used something that a fault changed, or lacks a timer that was due in time.
+func (w *World) isExposed(f *faultState) bool {
+	return f.exposed || f.cancelled != nil && *f.cancelled <= w.config.Duration
+}
+
+// exposeTimers notes the earliest timer of these nodes that a crash cancels. A sequel may last long enough to miss it.
 func (w *World) exposeTimers(nodes []sim.NodeID, crash netmodel.FaultID) {
 	f := w.faultOf(crash)
-	if f.exposed || !slices.ContainsFunc(nodes, func(id sim.NodeID) bool { return !w.nodes[id].passive() }) {
+	if w.isExposed(f) || !slices.ContainsFunc(nodes, func(id sim.NodeID) bool { return !w.nodes[id].passive() }) {
 		return
 	}
 	w.engine.Each(func(at clock.Time, e *event) {
-		if !f.exposed && e.kind == timer && at <= w.config.Duration && e.source == w.nodes[e.node].incarnation {
-			f.exposed = slices.Contains(nodes, e.node)
+		isEarlier := f.cancelled == nil || at < *f.cancelled
+		if isEarlier && e.kind == timer && e.source == w.nodes[e.node].incarnation && slices.Contains(nodes, e.node) {
+			f.cancelled = new(at)
 		}
 	})
 }

@@ -35,12 +35,40 @@ type overflows struct {
 	burst, peak int64      // drops in the current burst, and in the largest
 }
 
-// countOverflow counts a drop by a queue, which is identified as in FullLink.
+// queueStats returns the counters of a queue, which is identified as in FullLink, or nil if the node has no such line.
+func (w *World) queueStats(from, to sim.NodeID) (s *netmodel.Stats) {
+	switch {
+	case to == sim.NoNode:
+		s, _ = w.net.AccessStats(from)
+	case from == sim.NoNode:
+		_, s = w.net.AccessStats(to)
+	default:
+		s = new(w.net.QueueStats(from, to))
+	}
+	if s != nil {
+		*s = sumOf(w.earlier[[2]sim.NodeID{from, to}].queue, *s)
+	}
+	return s
+}
+
+// countOverflow counts a drop by a link's queue or a downlink, also for the sequel.
 func (w *World) countOverflow(from, to sim.NodeID) {
-	now, queue := w.engine.Now(), [2]sim.NodeID{from, to}
+	w.addOverflow(from, to)
+	if w.next != nil && w.engine.Now() >= w.next.config.Metrics.From {
+		w.next.with(func() { w.addOverflow(from, to) })
+	}
+}
+
+// addOverflow blames the sender's uplink instead of a link if packets only ever waited there.
+func (w *World) addOverflow(from, to sim.NodeID) {
+	now := w.engine.Now()
 	if now < w.config.Metrics.From {
 		return
 	}
+	if from != sim.NoNode && w.queueStats(from, sim.NoNode) != nil && w.hadNoQueue(from, to) {
+		to = sim.NoNode
+	}
+	queue := [2]sim.NodeID{from, to}
 	if w.overflows == nil {
 		w.overflows = map[[2]sim.NodeID]overflows{}
 	}
@@ -54,16 +82,13 @@ func (w *World) countOverflow(from, to sim.NodeID) {
 	w.overflows[queue] = o
 }
 
-// countSenderOverflow counts a drop by a link's queue, or by the sender's uplink if packets only ever waited there.
-func (w *World) countSenderOverflow(from, to sim.NodeID) {
-	if uplink, _ := w.net.AccessStats(from); uplink != nil && w.net.Stats(from, to).QueueMax == 0 {
-		to = sim.NoNode
-	}
-	w.countOverflow(from, to)
+func (w *World) hadNoQueue(from, to sim.NodeID) bool {
+	return w.net.Stats(from, to).QueueMax == 0 && w.earlier[[2]sim.NodeID{from, to}].link.QueueMax == 0
 }
 
 // isFull reports whether a transmitter was congested at some time.
-func (w *World) isFull(s *netmodel.Stats, dropped overflows) bool {
+func (w *World) isFull(from, to sim.NodeID) bool {
+	s, dropped := w.queueStats(from, to), w.overflows[[2]sim.NodeID{from, to}]
 	if s == nil {
 		return false
 	}
@@ -79,30 +104,27 @@ func (w *World) WasFull(from, to sim.NodeID) bool {
 	if !slices.Contains(w.net.Neighbours(from), to) {
 		return false
 	}
-	uplink, _ := w.net.AccessStats(from)
-	_, downlink := w.net.AccessStats(to)
-	return w.isFull(uplink, w.overflows[[2]sim.NodeID{from, sim.NoNode}]) ||
-		w.isFull(new(w.net.QueueStats(from, to)), w.overflows[[2]sim.NodeID{from, to}]) ||
-		w.isFull(downlink, w.overflows[[2]sim.NodeID{sim.NoNode, to}])
+	return w.isFull(from, sim.NoNode) || w.isFull(from, to) || w.isFull(sim.NoNode, to)
 }
 
 // FullestLink returns the full link that held up the most packets after the warm-up, or nil if none was full.
 func (w *World) FullestLink() *FullLink {
 	var worst FullLink
-	consider := func(from, to sim.NodeID, s *netmodel.Stats) {
-		dropped := w.overflows[[2]sim.NodeID{from, to}]
-		if w.isFull(s, dropped) && s.QueueMax+dropped.total > worst.Packets {
-			worst = FullLink{From: from, To: to, Packets: s.QueueMax + dropped.total}
+	consider := func(from, to sim.NodeID) {
+		if !w.isFull(from, to) {
+			return
+		}
+		if packets := w.queueStats(from, to).QueueMax + w.overflows[[2]sim.NodeID{from, to}].total; packets > worst.Packets {
+			worst = FullLink{From: from, To: to, Packets: packets}
 		}
 	}
 	for i := range w.nodes {
 		id := sim.NodeID(i)
-		uplink, downlink := w.net.AccessStats(id)
-		consider(id, sim.NoNode, uplink)
-		consider(sim.NoNode, id, downlink)
+		consider(id, sim.NoNode)
+		consider(sim.NoNode, id)
 		for _, to := range w.net.Neighbours(id) {
 			if w.nodes[id].radio.linkTo(to) == nil {
-				consider(id, to, new(w.net.QueueStats(id, to)))
+				consider(id, to)
 			}
 		}
 	}

@@ -45,7 +45,7 @@ func (w *World) LinkStats(from, to sim.NodeID) netmodel.Stats {
 }
 
 func (w *World) linkStats(from, to sim.NodeID) netmodel.Stats {
-	s := w.net.StatsAt(w.engine.Now(), from, to)
+	s := sumOf(w.earlier[[2]sim.NodeID{from, to}].link, w.net.StatsAt(w.engine.Now(), from, to))
 	if w.radioUse != nil && w.nodes[from].radio.linkTo(to) != nil {
 		return netmodel.Stats(w.radioUse.CompleteLink(trace.LinkDetail(s), from, to, w.engine.Now()))
 	}

@@ -138,7 +138,7 @@ func addHop(e *mesh.Envelope, to sim.NodeID, copy int32) {
 // at is the sending end.
 func (w *World) dropOnLink(at, other sim.NodeID, fate netmodel.Outcome, copy int32, cause uint64) {
 	if fate == netmodel.QueueFull {
-		w.countSenderOverflow(at, other)
+		w.countOverflow(at, other)
 	}
 	w.recordLinkDrop(at, other, fate, copy, cause)
 }

@@ -1,6 +1,14 @@
 package tally
 
-import "meshsim/scenarios"
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+)
 
 // Recoveries has the slowest pass of each expectation that limits the time after a fault, by its name.
 // It does not depend on the order of seeds.
@@ -10,6 +18,9 @@ type Recoveries map[string]Recovery
 type Recovery struct {
 	TookNS int64
 	Seed   uint64
+	Fault  string // with after = "*": describes the one that it followed
+
+	TimedFailover bool // with after = "*": in any run, it held after a silent failure that outlasted its limit
 }
 
 // Add includes a run.
@@ -24,8 +35,28 @@ func (all *Recoveries) Add(seed uint64, r *scenarios.Result) {
 		}
 		known, isKnown := (*all)[e.Name]
 		winsTie := e.TookNS == known.TookNS && seed < known.Seed
+		timedFailover := known.TimedFailover || isSilentFailure(r, e.Failover)
 		if !isKnown || e.TookNS > known.TookNS || winsTie {
-			(*all)[e.Name] = Recovery{e.TookNS, seed}
+			known = Recovery{TookNS: e.TookNS, Seed: seed, Fault: describeFault(r, e.Fault)}
+		}
+		known.TimedFailover = timedFailover
+		(*all)[e.Name] = known
+	}
+}
+
+// isSilentFailure reports whether a fault disturbed a run without a notice to the nodes.
+func isSilentFailure(r *scenarios.Result, fault string) bool {
+	return slices.ContainsFunc(r.Faults, func(f run.FaultResult) bool {
+		isSilent := f.Kind == schema.KindName(schema.Partition{}) || f.Kind == schema.KindName(schema.NodeCrash{}) && r.IdealRouters == 0
+		return f.Name == fault && isSilent && !f.Vacuous
+	})
+}
+
+func describeFault(r *scenarios.Result, fault string) string {
+	for _, f := range r.Faults {
+		if f.Name == fault {
+			return fmt.Sprintf("the %s %q from %s", f.Kind, f.Name, schema.FormatDuration(time.Duration(f.AtNS)))
 		}
 	}
+	return ""
 }

@@ -1,0 +1,52 @@
+package run_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+)
+
+// A silent cut of n0-n1 breaks the route for two to three seconds.
+func TestADeadlineAfterAnyFault(t *testing.T) {
+	t.Parallel()
+	const (
+		cut   = `{ name = "cut", kind = "partition", groups = [["n0"], ["n1"]], at = "10s" }`
+		blip  = `{ name = "blip", kind = "crash", nodes = "n3", at = "3s", until = "4s" }`
+		soon  = `{ name = "soon", kind = "pause", nodes = "n2", at = "10.5s", until = "40s" }`
+		late  = `{ name = "late", kind = "partition", groups = [["n0"], ["n1"]], at = "29.5s" }`
+		named = `{ name = "*", kind = "crash", nodes = "n3", at = "20s", until = "21s" }`
+	)
+	for name, c := range map[string]struct {
+		form, limit, faults            string
+		verdict, fault, failover, note string
+	}{
+		"in time":             {"settles", "5s", blip + "," + cut, scenarios.Passed, "cut", "cut", ""},
+		"too slow":            {"settles", "1s", blip + "," + cut, scenarios.Failed, "cut", "", `the fault "cut" began at 10s`},
+		"within, too slow":    {"within", "1s", cut, scenarios.Failed, "cut", "", `the fault "cut" began at 10s`},
+		"only temporary":      {"settles", "5s", blip, scenarios.Passed, "blip", "", "slow failover would pass"},
+		"one of two is timed": {"settles", "1s", blip + "," + late, scenarios.Passed, "blip", "", "1 of 2 deadlines"},
+		"cut short":           {"settles", "1s", cut + "," + soon, scenarios.Vacuous, "", "", "another fault or the end"},
+		"within, cut short":   {"within", "1s", cut + "," + soon, scenarios.Vacuous, "", "", "another fault or the end"},
+		"at the end":          {"settles", "1s", late, scenarios.Vacuous, "", "", "another fault or the end"},
+		"no fault":            {"settles", "1s", "", scenarios.Vacuous, "", "", "no fault ended"},
+		"a fault named *":     {"settles", "1s", cut + "," + named, scenarios.Passed, "", "", ""},
+	} {
+		s, err := scenarios.LoadBytes(fmt.Appendf(nil, `version = 5
+duration = "30s"
+topology = { kind = "ring", nodes = 4 }
+routing = { strategy = "link_state", hello_interval = "1s", dead_interval = "3s" }
+fault = [%s]
+expect = [{ %s = "route('n0', 'n1').up", after = "*", limit = %q }]`, c.faults, c.form, c.limit), "ring.toml")
+		require.NoError(t, err, name)
+		r, err := s.Run(scenarios.Options{})
+		require.NoError(t, err, name)
+		x := r.Expectations[0]
+		assert.Equal(t, []string{c.verdict, c.fault, c.failover}, []string{x.Verdict, x.Fault, x.Failover}, name)
+		assert.Contains(t, x.Note, c.note, name)
+		assert.Equal(t, c.verdict == scenarios.Vacuous, x.Unexercised, name)
+	}
+}

@@ -1,0 +1,105 @@
+package run_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"meshsim/internal/fuzz/recovery"
+	"meshsim/internal/fuzz/swarm"
+	"meshsim/internal/testkit/testsize"
+	"meshsim/scenarios"
+	"meshsim/scenarios/internal/sequel"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+type resumer = func() (*scenarios.Result, error)
+
+// continuesAlike compares both results of a continued run with those of separate runs. It returns the second, or nil if
+// the run can't be continued.
+func continuesAlike(t require.TestingT, s, longer *scenarios.Scenario) *scenarios.Result {
+	run := sequel.Run.(func(s, longer *schema.Scenario, o scenarios.Options) (*scenarios.Result, resumer, error))
+	first, resume, err := run((*schema.Scenario)(s), (*schema.Scenario)(longer), scenarios.Options{})
+	require.NoError(t, err)
+	requireSameAsSeparate(t, s, first)
+	if resume == nil {
+		return nil
+	}
+	second, err := resume()
+	require.NoError(t, err)
+	requireSameAsSeparate(t, longer, second)
+	return second
+}
+
+func requireSameAsSeparate(t require.TestingT, s *scenarios.Scenario, got *scenarios.Result) {
+	want, err := s.Run(scenarios.Options{})
+	require.NoError(t, err)
+	text := func(r scenarios.Result) string {
+		r.WallNS = 0
+		r.Expectations = slices.Clone(r.Expectations)
+		for i := range r.Expectations {
+			if x := &r.Expectations[i]; x.Form == "settles" && s.Measure.Warmup > 0 { // a sequel doesn't evaluate it in the warm-up
+				x.Evaluations, x.AtNS, x.TookNS, x.Value = 0, 0, 0, ""
+			}
+		}
+		r.Invariants = slices.Clone(r.Invariants)
+		r.Invariants[0].Evaluations = 0 // conservation, whose audits a run with stores spaces out after the first run's last one
+		data, err := json.MarshalIndent(r, "", " ")
+		require.NoError(t, err)
+		return string(data)
+	}
+	require.Equal(t, text(*want), text(*got), "%s", s.TOML())
+}
+
+// The traffic is periodic, so that packets are sent, queued and dropped in the instant that both runs measure.
+func TestAContinuedRunEqualsASeparateOne(t *testing.T) {
+	t.Parallel()
+	verdicts := map[string]int{}
+	rapid.Check(t, func(t *rapid.T) {
+		one := func(label string, values ...string) string { return rapid.SampledFrom(values).Draw(t, label) }
+		s, err := scenarios.LoadBytes(fmt.Appendf(nil, `version = 5
+seed = %d
+duration = "6s"
+topology = { kind = "ring", nodes = %d }
+routing.strategy = %q
+link = { latency = "3ms"%s }
+traffic = [{ from = "n0", to = "each", arrivals = "periodic", interval = "500ms", start = "1s", size = 900 },
+  { from = "n0", to = "n2", arrivals = "periodic", interval = "100ms", start = "1s" }]
+expect = [{ at_end = "traffic.availability >= '90%%'" }, { settles = "route('n0', 'n2').up", by = "5s" }]
+fault = [%s]
+%s`,
+			rapid.IntRange(1, 1000).Draw(t, "seed"), rapid.IntRange(3, 6).Draw(t, "nodes"),
+			one("strategy", "shortest_path", "link_state", "distance_vector"),
+			one("link", "", `, loss = "2%"`, `, bandwidth = "200kbps"`, `, bandwidth = "20kbps", queue = 2`),
+			one("fault", "", `{ kind = "crash", nodes = "n1", at = "2s", until = "3s" }`, `{ kind = "crash", nodes = "n2", at = "5.9s" }`,
+				`{ kind = "partition", groups = [["n0"], ["n1"]], at = "2s" }`, `{ kind = "hold", links = "n0-n1", at = "4s" }`),
+			one("extra", "", `handshake.auto = "all"`, `adversary = [{ nodes = "n1", behaviour = "blackhole" }]`, `node_defaults.uplink.bandwidth = "50kbps"`),
+		), "ring.toml")
+		require.NoError(t, err)
+		plan := recovery.NewPlan(s)
+		if r := continuesAlike(t, plan.Scenario(recovery.DuringFaults, s), plan.Scenario(recovery.AfterFaults, s)); r != nil {
+			verdicts[r.Verdict]++
+		}
+	})
+	require.NotEmpty(t, verdicts, "no run was continued")
+}
+
+// Generated scenarios have the features that the property lacks, such as sessions, claims, stores and contacts.
+func TestGeneratedScenariosContinueAlike(t *testing.T) {
+	t.Parallel()
+	continued := 0
+	for seed := range testsize.Pick[sim.Seed](10, 40) {
+		s := swarm.CloseUp(seed, 0)
+		longer := s.Clone()
+		longer.Duration, longer.Measure.Warmup, longer.Expects = s.Duration*3/2, s.Duration, nil
+		if _, err := longer.Validate(); err == nil && continuesAlike(t, s, longer) != nil {
+			continued++
+		}
+	}
+	require.NotZero(t, continued)
+}
