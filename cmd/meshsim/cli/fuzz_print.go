@@ -26,7 +26,7 @@ func (a *app) reportFuzz(command repeater, c *campaign.Campaign, r *campaign.Rep
 	p.Line("fuzz: %s  (%s)", p.Paint(word), p.Wording(
 		fmt.Sprintf("%d runs from seed %d on, %d failed, %.1f a second", r.Runs, r.Seed, r.Failed, r.PerSecond),
 		joinParts(", ", fmt.Sprintf("%s starting at seed %d", console.Plural(int64(r.Runs), unit), r.Seed),
-			unlessZero("%s failed", int64(r.Failed)), formatFuzzRate(r.PerSecond, unit))))
+			unlessZero("%s incomplete", int64(len(r.Incomplete))), unlessZero("%s failed", int64(r.Failed)), formatFuzzRate(r.PerSecond, unit))))
 	for _, f := range r.Signatures {
 		count := p.Wording(fmt.Sprintf("%d times", f.Count), console.Plural(int64(f.Count), unit))
 		p.Line("  %s: %s, first with seed %d", p.Wording(f.Title(), f.Describe()), count, f.Seeds[0])
@@ -83,7 +83,7 @@ func (a *app) campaignCommand(overrides []string, name string, f fuzzFlags, r *c
 		}
 	}
 	part, _ := f.chosen() // the campaign has checked it
-	add(true, "--runs %d", r.Runs*max(part.Total, 1))
+	add(true, "--runs %d", (r.Runs+len(r.Incomplete))*max(part.Total, 1))
 	add(part.Total > 1, "--shard %d/%d", part.Index, part.Total)
 	add(f.faults == defaultKinds, "--faults")
 	add(f.faults != defaultKinds && f.faults != "", "--faults=%s", shell.Quote(f.faults))

@@ -1,6 +1,7 @@
 package campaignview
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -30,8 +31,8 @@ func (s *Scope) addSlowest(c *campaign.Campaign, r *campaign.Report) {
 	}
 	for _, e := range (*schema.Scenario)(c.Scenario).WithDefaults().Expects {
 		if slowest, isTimed := r.Recoveries[e.Name]; isTimed && e.After != "" && !wasPostponed(r, e.Name) {
-			s.Slowest = append(s.Slowest, fmt.Sprintf("%q took %v after the fault %q, at seed %d (limit: %v)",
-				e.Name, console.Short(slowest.TookNS), e.After, slowest.Seed, e.Limit))
+			s.Slowest = append(s.Slowest, fmt.Sprintf("%q took %v after %s, at seed %d (limit: %v)",
+				e.Name, console.Short(slowest.TookNS), cmp.Or(slowest.Fault, fmt.Sprintf("the fault %q", e.After)), slowest.Seed, e.Limit))
 		}
 	}
 	if r.Outages == nil && r.Faults != nil && len(c.Scenario.Traffic) > 0 {

@@ -1,0 +1,40 @@
+package cli
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+// anyFaultRing notices a silent cut after two to three seconds.
+const anyFaultRing = `version = 5
+name = "ring"
+duration = "40s"
+topology = { kind = "ring", nodes = 4 }
+routing = { strategy = "link_state", hello_interval = "1s", dead_interval = "3s" }
+traffic = [{ from = "n0", to = "each", arrivals = "periodic", interval = "1s", start = "2s" }]
+fuzz = { kinds = ["partition_twoway", "permanent_cut"] }
+allow_warnings = ["undelivered"]
+expect = [{ name = "back", settles = "routing.converged", after = "*", limit = "8s" }]`
+
+func TestFuzzTimesTheRecoveryFromGeneratedFaults(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "ring.toml", anyFaultRing)
+	for _, judge := range []string{"all", "recovery"} {
+		search := "fuzz ring.toml --faults --runs 1 --attempts 20 --judge " + judge
+		got := outputOf(t, exitPassed, search)
+		assert.Contains(t, got, `after the partition "`)
+		assert.NotContains(t, got, "untimed_failover")
+		assert.Contains(t, outputOf(t, exitPassed, search+` --set fuzz.kinds=["partition_twoway"]`), "[untimed_failover]")
+		outputOf(t, exitFailed, search+" --set routing.dead_interval=15s --out "+judge)
+		assert.Contains(t, outputOf(t, exitFailed, "run --no-file "+judge+"/ring-1.fail.toml"), "the limit counts from when the fault")
+	}
+}
+
+func TestFuzzSaysThatTheFirstSeedOverrunsItsTime(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "ring.toml", anyFaultRing)
+	got := meshsim("fuzz", "ring.toml", "--faults", "--workers", "1", "--time", "5ms", "--set", "duration=10m")
+	assert.Contains(t, got.stderr, "--time 5ms has passed")
+	assert.Contains(t, got.stdout, "1 seed starting at seed 1")
+}
