@@ -17,4 +17,22 @@
 //
 // Hooks report the opening of a session, its closing and a heartbeat time-out. An open hook that is
 // registered on an open session runs immediately. Sending from a hook doesn't call hooks recursively.
+//
+// # Design decisions
+//
+//   - Messages in sessions aren't envelopes. A segment may be sent twice, but its message is delivered once. RTT_DATA
+//     is charged to the message's flow.
+//   - Credit is absolute, and every segment repeats it and the acknowledgements, so lost or duplicated updates are
+//     harmless.
+//   - Credit is never revoked, although RFC 9293 allows that, so the receiver accepts every segment inside the
+//     window.
+//   - Retransmissions reuse the sequence number, unlike in RFC 9002, so that number alone identifies duplicates.
+//   - Congestion control counts bytes. Counting packets would let small messages open the window too fast, and would
+//     cripple them on lossy paths. Version 5 charges at least 100 bytes, or else even the smallest window would
+//     overflow a queue.
+//   - Segments sent before persistent congestion don't affect the window, unlike in RFC 9002, B.8. A late loss from
+//     the same outage would prevent slow start.
+//   - Pacing is a leaky bucket that drains two congestion windows per round trip. Light traffic needs no timers, and
+//     slow start still doubles the window.
+//   - There is no path MTU discovery. Links send no errors, and a resent fragment keeps its size on another route.
 package rtt
