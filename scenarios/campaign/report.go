@@ -21,7 +21,7 @@ type Report struct {
 	Interrupted bool      `json:"interrupted"`
 
 	// Incomplete lists, in order, the seeds that Campaign.Time or Campaign.Stop ended between their runs with generated faults.
-	// Runs omits them, but Faults and Verdicts count their finished runs.
+	// Runs omits them, but all other fields count them and their finished runs.
 	Incomplete []uint64 `json:"incomplete_seeds,omitempty"`
 
 	Vacuous int          `json:"vacuous,omitempty"` // runs of Campaign.Scenario with that verdict

@@ -15,73 +15,118 @@ import (
 // closes before its deadline proves nothing, since the condition may be slow to show the harm.
 const anyFault = "*"
 
+// failures are the kinds of faults that call for a failover if they have no end.
+var failures = []string{"partition", "isolate", "link_down", "crash"}
+
+// opener is what has opened a window of an expectation that follows all faults.
+type opener struct {
+	fault     string
+	isEndless bool
+	isFailure bool   // it is endless, and one of failures
+	text      string // names all faults that began or ended at that instant
+}
+
 // timedFaults is what an expectation that follows all faults knows of its past windows.
 type timedFaults struct {
 	slowest  string // see Result.Fault
 	failover string // see Result.Failover
+	missed   string // a failure that wasn't timed from its beginning
+	awaited  string // an endless fault since which nothing has been timed
 	cutShort int    // windows that closed before their deadlines
 }
 
 func (s *Set) followAnyFault(e *trace.Event) {
-	begins := e.Kind == trace.FaultBegin
-	if !begins {
+	by := opener{fault: e.Name, text: fmt.Sprintf("the fault %q ended", e.Name)}
+	switch {
+	case e.Kind == trace.FaultEnd:
 		s.temporary--
-	} else if !slices.Contains(s.endless, e.Name) {
+	case slices.Contains(s.endless, e.Name):
+		by = opener{e.Name, true, slices.Contains(failures, e.What), fmt.Sprintf("the fault %q began", e.Name)}
+	default:
 		s.temporary++
 	}
 	for _, x := range s.undecided {
-		if !x.followsAll || x.verdict != "" {
-			continue
-		}
-		if x.expire(s, e.T); x.verdict != "" {
-			continue
-		}
-		x.closeForNextFault(e.T)
-		if s.temporary == 0 {
-			x.from, x.deadline, x.fault, x.faultLasts = e.T, e.T.Add(x.Limit), e.Name, begins
+		if x.followsAll && x.verdict == "" {
+			x.anyFaultChanged(s, by, e.T)
 		}
 	}
 }
 
+func (x *expectation) anyFaultChanged(s *Set, by opener, t clock.Time) {
+	if x.expire(s, t); x.verdict != "" {
+		return
+	}
+	switch {
+	case s.temporary > 0:
+		x.closeForNextFault(t)
+		if by.isFailure {
+			x.timed.missed = by.fault
+		}
+	case x.from == t:
+		text := x.opener.text + " and " + by.text
+		if !x.opener.isFailure {
+			x.opener = by
+		}
+		x.opener.text = text
+	default:
+		x.closeForNextFault(t)
+		x.from, x.deadline, x.opener = t, t.Add(x.Limit), by
+	}
+	if by.isEndless {
+		x.timed.awaited = by.fault
+	}
+}
+
 func (x *expectation) closeForNextFault(t clock.Time) {
-	if x.cutShortAt(t - 1); x.from != clock.Never {
+	switch {
+	case x.from == clock.Never:
+	case x.deadline >= t:
+		x.cutShort(t)
+	default:
 		x.doubtSettled(t)
 		x.watchDoubt(t, skipped)
 		x.closeSettled()
 	}
 }
 
-// cutShortAt discards the open window if its deadline is later than its last instant.
-func (x *expectation) cutShortAt(last clock.Time) {
-	if x.followsAll && x.from != clock.Never && x.deadline > last {
-		x.watchDoubt(max(last, x.from), skipped)
-		x.timed.cutShort++
-		x.window = closed
+// cutShort discards a window that closes at t, before its deadline.
+func (x *expectation) cutShort(t clock.Time) {
+	x.watchDoubt(t, skipped)
+	x.cutWait(t)
+	x.timed.cutShort++
+	if x.opener.isFailure {
+		x.timed.missed = x.opener.fault
 	}
+	x.window = closed
 }
 
 // noteTimedFault records the fault of a window whose condition has held since t.
 func (x *expectation) noteTimedFault(t clock.Time) {
+	x.timed.awaited = ""
 	if t.Sub(x.from) > x.took || x.timed.slowest == "" {
-		x.timed.slowest = x.fault
+		x.timed.slowest = x.opener.fault
 	}
-	switch {
-	case !x.faultLasts:
-	case x.once && t == x.from:
+	if x.opener.isEndless && x.once && t == x.from {
 		x.spoiled = trueFromTheStart
-	default:
-		x.timed.failover = x.fault
+	} else if x.opener.isFailure {
+		x.timed.failover = x.opener.fault
 	}
 }
 
-// timedNothing reports whether an expectation that follows all faults never reached a deadline.
-func (x *expectation) timedNothing() bool { return x.followsAll && x.met == 0 && x.spoiled == "" }
+// isUntimed reports whether an expectation that follows all faults has reached no deadline, or none since an endless fault.
+func (x *expectation) isUntimed() bool {
+	return x.followsAll && x.spoiled == "" && (x.met == 0 || x.timed.awaited != "")
+}
 
 func (x *expectation) whyUntimed() string {
-	if x.timed.cutShort > 0 {
-		return fmt.Sprintf("nothing was timed, because another fault or the end of the run always came within %v of a fault", x.Limit)
+	const interrupted = "because another fault or the end of the run always came within"
+	switch {
+	case x.timed.awaited != "":
+		return fmt.Sprintf("nothing was timed after the fault %q, %s %v", x.timed.awaited, interrupted, x.Limit)
+	case x.timed.cutShort > 0:
+		return fmt.Sprintf("nothing was timed, %s %v", interrupted, x.Limit)
 	}
-	return "nothing was timed, because no fault ended or began for good; add one, or use fuzz --faults"
+	return "nothing was timed, because no fault ended or began for good in this run"
 }
 
 // untimedNotes says what a pass has not timed.
@@ -89,17 +134,15 @@ func (x *expectation) untimedNotes() (notes []string) {
 	if n := x.timed.cutShort; n > 0 {
 		notes = append(notes, fmt.Sprintf("%d of %d deadlines weren't reached before the next fault or the end", n, n+x.met))
 	}
-	if x.followsAll && x.timed.failover == "" {
-		notes = append(notes, "timed only after faults had ended, so slow failover would pass")
+	if x.timed.missed != "" {
+		notes = append(notes, fmt.Sprintf("the failover after %q wasn't timed, because other faults overlapped it", x.timed.missed))
+	} else if x.followsAll && x.timed.failover == "" {
+		notes = append(notes, "no permanent cut or crash was timed, so slow failover would pass")
 	}
 	return notes
 }
 
-// openingFault names the fault that opened the window, and the time.
+// openingFault names the faults that opened the window, and the time.
 func (x *expectation) openingFault() string {
-	verb := "ended"
-	if x.faultLasts {
-		verb = "began"
-	}
-	return fmt.Sprintf("the fault %q %s at %v", x.fault, verb, time.Duration(x.from))
+	return fmt.Sprintf("%s at %v", x.opener.text, time.Duration(x.from))
 }

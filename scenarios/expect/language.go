@@ -69,7 +69,7 @@ var vacuities = [][2]string{
 	{"unknown at the end", "applies to always, stays, settles and at_end. The first three may end with an empty last(…) window, unless overdue messages had already made the result unknown"},
 	{"untested", "the result depends on a count that could not have risen above 0, such as trust.missed_liars == 0 when " +
 		noLiarHandshake},
-	{"nothing was timed", `with after = "*": there was no fault, or another fault or the end of the run always came within the limit`},
+	{"nothing was timed", `with after = "*": there was no fault, or another fault or the end of the run always came within the limit, at least since the last fault without an end`},
 	{"an empty list", "the result depends on all(…) or a similar function over an empty list"},
 	{"an unknown id", "the result depends on a claim that no node received, or on a message type that nothing sends"},
 	{"survivors only", "the result depends on whole-run latencies or counts of received claims, " +
@@ -88,6 +88,7 @@ var forms = [][2]string{
 	{`after = "*"`, "makes within or settles follow every fault, including generated ones, unless a fault has that name. " +
 		"The limit counts from when a fault ends, or one without an end begins, provided that no temporary fault is active. " +
 		"The next fault ends the check, which counts only if its limit had passed. " +
+		"A churn or flap is one fault, and an adversary is none. " +
 		"A search warns with untimed_failover unless some run passed after a permanent partition or crash"},
 }
 

@@ -18,6 +18,9 @@ func TestADeadlineAfterAnyFault(t *testing.T) {
 		blip  = `{ name = "blip", kind = "crash", nodes = "n3", at = "3s", until = "4s" }`
 		soon  = `{ name = "soon", kind = "pause", nodes = "n2", at = "10.5s", until = "40s" }`
 		late  = `{ name = "late", kind = "partition", groups = [["n0"], ["n1"]], at = "29.5s" }`
+		last  = `{ name = "last", kind = "pause", nodes = "n2", at = "28s", until = "29s" }`
+		long  = `{ name = "long", kind = "clock_skew", nodes = "n2", offset = "1ms", at = "9s", until = "20s" }`
+		skew  = `{ name = "skew", kind = "clock_skew", nodes = "n2", offset = "1ms", at = "10s" }`
 		named = `{ name = "*", kind = "crash", nodes = "n3", at = "20s", until = "21s" }`
 	)
 	for name, c := range map[string]struct {
@@ -28,7 +31,11 @@ func TestADeadlineAfterAnyFault(t *testing.T) {
 		"too slow":            {"settles", "1s", blip + "," + cut, scenarios.Failed, "cut", "", `the fault "cut" began at 10s`},
 		"within, too slow":    {"within", "1s", cut, scenarios.Failed, "cut", "", `the fault "cut" began at 10s`},
 		"only temporary":      {"settles", "5s", blip, scenarios.Passed, "blip", "", "slow failover would pass"},
-		"one of two is timed": {"settles", "1s", blip + "," + late, scenarios.Passed, "blip", "", "1 of 2 deadlines"},
+		"one of two is timed": {"settles", "5s", blip + "," + last, scenarios.Passed, "blip", "", "1 of 2 deadlines"},
+		"an untimed last cut": {"settles", "1s", blip + "," + late, scenarios.Vacuous, "", "", `after the fault "late"`},
+		"an overlapped cut":   {"settles", "1s", cut + "," + long, scenarios.Passed, "long", "", `after "cut" wasn't timed`},
+		"at one instant":      {"settles", "1s", cut + "," + skew, scenarios.Failed, "cut", "", `"cut" began and the fault "skew" began`},
+		"no failure":          {"settles", "1s", skew, scenarios.Passed, "skew", "", "slow failover would pass"},
 		"cut short":           {"settles", "1s", cut + "," + soon, scenarios.Vacuous, "", "", "another fault or the end"},
 		"within, cut short":   {"within", "1s", cut + "," + soon, scenarios.Vacuous, "", "", "another fault or the end"},
 		"at the end":          {"settles", "1s", late, scenarios.Vacuous, "", "", "another fault or the end"},

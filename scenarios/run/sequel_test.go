@@ -9,11 +9,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/core/sequel"
 	"meshsim/internal/fuzz/recovery"
 	"meshsim/internal/fuzz/swarm"
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/sequel"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )

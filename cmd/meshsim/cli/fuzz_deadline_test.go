@@ -37,4 +37,5 @@ func TestFuzzSaysThatTheFirstSeedOverrunsItsTime(t *testing.T) {
 	got := meshsim("fuzz", "ring.toml", "--faults", "--workers", "1", "--time", "5ms", "--set", "duration=10m")
 	assert.Contains(t, got.stderr, "--time 5ms has passed")
 	assert.Contains(t, got.stdout, "1 seed starting at seed 1")
+	assert.Empty(t, meshsim("fuzz", "ring.toml", "--faults", "--workers", "1", "--time", "1ns", "--json").stderr)
 }

@@ -13,7 +13,7 @@ import (
 // announceOverrun says at once if the time passes during the first seed of a search with faults, which may take minutes.
 // Until a seed has finished, only warnings may be printed at the same time.
 func (a *app) announceOverrun(c *campaign.Campaign, line *progressLine) (stop func()) {
-	if c.Time == 0 || !c.Faults || a.quiet {
+	if c.Time == 0 || !c.Faults || a.quiet || a.json {
 		return func() {}
 	}
 	var mu sync.Mutex
@@ -31,7 +31,7 @@ func (a *app) announceOverrun(c *campaign.Campaign, line *progressLine) (stop fu
 		if !isOver {
 			line.clear()
 			a.stderrLine("--time %v has passed after %s, but the first seed is always finished; Ctrl-C reports the runs so far",
-				c.Time, console.Plural(int64(runs), "run"))
+				c.Time, console.Plural(int64(runs), "simulation"))
 		}
 	})
 	stop = func() {

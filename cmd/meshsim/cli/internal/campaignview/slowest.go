@@ -7,6 +7,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/core/outage"
+	"meshsim/internal/effective"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"
@@ -35,7 +36,8 @@ func (s *Scope) addSlowest(c *campaign.Campaign, r *campaign.Report) {
 				e.Name, console.Short(slowest.TookNS), cmp.Or(slowest.Fault, fmt.Sprintf("the fault %q", e.After)), slowest.Seed, e.Limit))
 		}
 	}
-	if r.Outages == nil && r.Faults != nil && len(c.Scenario.Traffic) > 0 {
+	followsAllFaults := func(x schema.Expect) bool { return effective.FollowsAllFaults(&x, c.Scenario.Faults) }
+	if r.Outages == nil && r.Faults != nil && len(c.Scenario.Traffic) > 0 && !slices.ContainsFunc(c.Scenario.Expects, followsAllFaults) {
 		s.Slowest = append(s.Slowest, "outages of traffic weren't timed; to reject slow failover, add an expectation on traffic.outage_ns")
 	}
 }
