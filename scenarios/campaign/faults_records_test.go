@@ -8,6 +8,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/fuzz/nemesis"
+	"meshsim/internal/fuzz/recovery"
 	"meshsim/scenarios"
 )
 
@@ -33,7 +34,7 @@ func TestRunsRecordOnlyTheEventsThatAreRead(t *testing.T) {
 		"those with all oracles": {everyLink, false, false, allEvents},
 		"a storm":                {storm, false, false, noEvents},
 	} {
-		h := &faultSearch{Campaign: &Campaign{Scenario: withSampling(s, c.samples)}, generator: generator}
+		h := &faultSearch{Campaign: &Campaign{Scenario: withSampling(s, c.samples)}, generator: generator, plan: &recovery.Plan{}}
 		assert.Equal(t, c.want, h.optionsFor(c.how, c.first).AimUntil, name)
 	}
 }

@@ -70,7 +70,7 @@ func TestProblems(t *testing.T) {
 		{Spec{Form: AtEnd, Expr: "now().Year() > 1"}, "at_end: column 1: unknown name now"},
 		{Spec{Form: AtEnd, Expr: "true", By: s}, "by: applies only to eventually or settles, not to at_end"},
 		{Spec{Form: Settles, Expr: "true", By: s, After: "split", Limit: 1}, "by: can't be combined with after and limit"},
-		{Spec{Form: Settles, Expr: "true", Limit: 1}, "after: is missing; set it to the name of a fault"},
+		{Spec{Form: Settles, Expr: "true", Limit: 1}, `after: is missing; set it to the name of a fault, or to "*" for every fault`},
 		{Spec{Form: Settles, Expr: "envelope.hops < 3"}, "settles: envelope.* is available only at envelope events, not at the end of the run"},
 		{Spec{Form: Always, Expr: "traffic.waiting.sessions == 0"}, "always: traffic.waiting.sessions is available only at the end of the run; use at_end"},
 		{Spec{Form: Stays, Expr: "traffic.flows.t1.waiting.links == 0"}, "stays: traffic.flows.t1.waiting.links is available only at the end of the run; use at_end"},
@@ -85,7 +85,7 @@ func TestProblems(t *testing.T) {
 		{Spec{Form: AtEnd, Expr: "nodes % 2 == 1"}, "at_end: column 7: invalid operation: % (mismatched types []interface {} and int)"},
 		{Spec{Form: Stays, Expr: "true", While: "true"}, "while: applies only to always, not to stays"},
 		{Spec{Form: Always, Expr: "true", While: "seed"}, "while: expected bool, but got float64; an expectation must be true or false"},
-		{Spec{Form: Within, Expr: "true"}, "after: is missing; set it to the name of a fault"},
+		{Spec{Form: Within, Expr: "true"}, `after: is missing; set it to the name of a fault, or to "*" for every fault`},
 		{Spec{Form: Within, Expr: "true", After: "spilt"}, "after: no fault 'spilt' (did you mean split?)"},
 		{Spec{Form: Eventually, Expr: "true", By: -s}, "eventually: times must not be negative"},
 	} {

@@ -270,6 +270,8 @@ var naturalExpectations = []struct {
 	{withClaims, "claims.accepted == claims.received", []breakage{nothingArrives, nobodyMeets, halfDead, halfCutOff, halfPaused}},
 	{withClaims, "claims.accepted == claims.sent", []breakage{nothingArrives, nobodyMeets, halfDead, halfCutOff, halfPaused}},
 	{withClaims, "claims.unsent == 0", []breakage{halfDead}},
+	{withClaims, "claims.honest_unsent == 0", []breakage{halfDead}},
+	{withClaims, "claims.honest_rejected == 0", []breakage{nothingArrives, nobodyMeets, halfCutOff}},
 	{withClaims, "claims.lost == 0", []breakage{nothingArrives, nobodyMeets, halfDead, halfCutOff, halfPaused}},
 	{withClaims, "claims.in_flight + claims.overdue == 0", []breakage{halfPaused, heldLinks}},
 	{withClaims, "claims.pending + claims.disputed + claims.rejected + claims.dropped == 0", []breakage{nothingArrives, nobodyMeets, halfCutOff}},

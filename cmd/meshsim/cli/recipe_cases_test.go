@@ -246,8 +246,8 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`fault=[{kind="crash",nodes="n1",at="8s"}]`},
 		},
 		"all(nodes, program(#).silence < 10)": {
-			with:   withStandIns,
-			breaks: []string{`fault=[{kind="isolate",nodes="n1",at="2s"}]`},
+			with:   withStandIns + ` duration=30s fault=[{kind="partition",groups=[["n0"],["n1"]],at="12s"}]`,
+			breaks: []string{`fault=[{kind="isolate",nodes="n1",at="2s",until="12s"},{kind="isolate",nodes="n1",at="3s"}]`},
 		},
 		"writes resume": {
 			with:   withStandIns,
@@ -328,6 +328,17 @@ var recipeCases = map[string]map[string]recipeCase{
 			with:   `seed=2`,
 			breaks: []string{`traffic[0].phase=aligned`, `fault=[{kind="isolate",nodes="camp",at="1h"}]`},
 			diesAt: 9 * time.Hour,
+		},
+	},
+	"docs/howto-routing.md": {
+		"traffic.hops.mean <= 1.7 and control.transmissions / traffic.sent <= 2.6": {
+			mesh: `version = 5
+duration = "60s"
+topology = { kind = "grid", rows = 2, columns = 3 }
+routing.strategy = "link_state"
+`,
+			needs:  []string{"traffic = [{ to = 'each', arrivals = 'periodic', interval = '5s' }]\n"},
+			breaks: []string{`routing.hello_interval=500ms`, `fault=[{kind="link_down",links="n0-n1",at="10s"}]`},
 		},
 	},
 	"docs/howto-trust.md": {
