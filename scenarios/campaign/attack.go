@@ -74,7 +74,7 @@ func attackOf(s *scenarios.Scenario) *Attack {
 		}
 	}
 	return &Attack{
-		Description: joinWithAnd(members) + " " + joinWithAnd(clauses),
+		Description: human.And(members) + " " + human.And(clauses),
 		Nodes:       len(members),
 		Behaviours:  behavioursOf(s),
 		Cut:         adversariesCut(s),
@@ -112,7 +112,7 @@ func describeBehaviour(kind schema.AdversaryKind) (verb, object string) {
 		if len(k.Targets) > 1 { // a failure file lists the honest nodes
 			return "slander", fmt.Sprintf("%d nodes", len(k.Targets))
 		}
-		return "slander", joinWithAnd(k.Targets)
+		return "slander", human.And(k.Targets)
 	case schema.IntroduceLiars:
 		return "introduce", "accomplices"
 	case schema.SybilAttack:
@@ -131,14 +131,6 @@ func describeSchedule(a schema.Adversary) string {
 		return fmt.Sprintf(" after %v", a.Start)
 	}
 	return ""
-}
-
-func joinWithAnd(items []string) string {
-	last := len(items) - 1
-	if last < 1 {
-		return strings.Join(items, "")
-	}
-	return strings.Join(items[:last], ", ") + " and " + items[last]
 }
 
 // behavioursOf returns the sorted names of what a scenario's adversaries do.

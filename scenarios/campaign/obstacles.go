@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/results/tally"
 	"meshsim/internal/results/warnname"
 	"meshsim/scenarios/run"
@@ -18,7 +19,7 @@ type obstacles map[string]string
 
 func (h *faultSearch) findObstacles() obstacles {
 	found := obstacles{}
-	for _, kind := range h.namedKinds() {
+	for _, kind := range effective.NamedFaultKinds((*schema.Scenario)(h.Scenario), h.FaultKinds) {
 		members, _ := schema.FuzzKinds([]string{kind}) // the campaign has checked it
 		for _, member := range members {
 			if why := h.generator.Obstacle(member); why != "" {
@@ -44,18 +45,9 @@ func (all *obstacles) intersect(seed obstacles) {
 	}
 }
 
-// namedKinds returns the kinds and groups of faults that the user asked for by name.
-func (c *Campaign) namedKinds() []string {
-	table := c.withFaultKinds(c.Scenario).Fuzz
-	if table == nil {
-		return nil
-	}
-	return slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(table.Kinds))), func(kind string) bool { return kind == "default" })
-}
-
 // warnOfImpossibleFaults adds a warning for each named kind that no seed could have. A group needs only one of its kinds.
 func (c *Campaign) warnOfImpossibleFaults(r *Report) {
-	for _, kind := range c.namedKinds() {
+	for _, kind := range effective.NamedFaultKinds((*schema.Scenario)(c.Scenario), c.FaultKinds) {
 		members, _ := schema.FuzzKinds([]string{kind})
 		isPossible := func(member string) bool { return r.Faults.obstacles[member] == "" || r.Faults.Injected[member] > 0 }
 		if !slices.ContainsFunc(members, isPossible) {

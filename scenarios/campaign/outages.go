@@ -29,8 +29,7 @@ func (h *faultSearch) excuseOutages(r *scenarios.Result) {
 }
 
 func changesByItself(s *scenarios.Scenario) bool {
-	_, hasContactPlan := s.Topology.Kind.(schema.ContactPlan)
-	return len(s.Faults) > 0 || len(s.Mobility) > 0 || hasContactPlan
+	return len(s.Faults) > 0 || effective.LinksChange((*schema.Scenario)(s))
 }
 
 // outageHints describes the outage by which a seed failed, if it failed by one.

@@ -24,7 +24,7 @@ session.enabled = true`), "s.toml")
 		resets[part.Name] = part
 	}
 	repairOf := func(changes ...control.Change) *Repair {
-		passed := control.Outcome{Verdict: scenarios.Passed, Failure: "expectation fast"}
+		passed := control.Outcome{Verdict: scenarios.Passed, Failure: "expectation fast", QuotedFailure: `expectation "fast"`}
 		found := control.Findings{Trials: []control.Trial{{Repair: changes, Outcome: passed}}}
 		r := newRepair(s, &control.Search{Scenario: s}, found)
 		r.addOriginal(s, found)
@@ -37,5 +37,5 @@ session.enabled = true`), "s.toml")
 		assert.Equal(t, isFix, stored != nil, key)
 	}
 	both := repairOf(resets["routing.max_hops"], resets["session.enabled"])
-	assert.Contains(t, both.String(), "although another check fails (expectation fast)")
+	assert.Contains(t, both.String(), `although another check fails (expectation "fast")`)
 }

@@ -6,6 +6,7 @@ import (
 
 	"meshsim/internal/fuzz/nemesis"
 	"meshsim/internal/fuzz/oracle"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/internal/control"
@@ -143,7 +144,7 @@ func disarm(s *scenarios.Scenario, entry int) {
 func (h *attackShrinking) members() {
 	for from, to := range chunks(func() int { return h.Attack.Nodes }) {
 		ids := h.Scenario.Adversaries[0].Nodes.IDs
-		h.try(joinWithAnd(ids[from:to])+" made honest", func(s *scenarios.Scenario) {
+		h.try(human.And(ids[from:to])+" made honest", func(s *scenarios.Scenario) {
 			for i := range s.Adversaries {
 				s.Adversaries[i].Nodes.IDs = slices.Concat(ids[:from], ids[to:])
 			}

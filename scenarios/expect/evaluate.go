@@ -44,6 +44,8 @@ type machine struct {
 	countsQueued bool          // delivery ratios are ranges; see queueing.go
 	queueingTime time.Duration // the longest wait that those ranges allow for
 
+	ratio failedRatio // the last of the evaluation
+
 	trial *comparisonTrial // collects the comparisons unless it is nil; see miss.go
 }
 
@@ -307,6 +309,7 @@ func (t *translator) binary(n *ast.BinaryNode) term {
 		}
 	}
 	if compare := comparisons[n.Operator]; compare != nil {
+		ratioIsLeft, ratioIsRight := isQuotient(n.Left), isQuotient(n.Right)
 		return func() any {
 			outer := len(m.operands)
 			a, b := m.relate(left, right)
@@ -320,6 +323,11 @@ func (t *translator) binary(n *ast.BinaryNode) term {
 				m.read(a, b)
 			}
 			truth := compare(a, b)
+			if ratioIsLeft && is(truth, false) {
+				m.ratio = failedRatio{a, b}
+			} else if ratioIsRight && is(truth, false) {
+				m.ratio = failedRatio{b, a}
+			}
 			if m.trial != nil {
 				return m.trial.note(a, b, truth)
 			}

@@ -58,14 +58,11 @@ func (s *trustSurvey) pairExample(reads []expect.Read) subject {
 			}
 			return s.explainPair(subject{node, peer}, title)
 		}
-		return s.explainLatest("the last change between honest nodes", s.lastEvent(func(e *trace.Event) bool {
+		return s.explainLatest("the last change between honest nodes: ", s.lastEvent(func(e *trace.Event) bool {
 			return e.Kind == trace.TrustUpdated && len(s.rolesOf(e.Node))+len(s.rolesOf(e.Peer)) == 0
 		}))
 	case s.counted != nil && r.Miss >= 0:
-		const title = "the last case" // misleading if the run has more of them later
-		change := s.describeChange(s.counted)
-		s.hints.Reword(title+": "+change, change)
-		return s.explainLatest(title, s.counted)
+		return s.explainLatest("", s.counted) // the run may have more cases later, so this isn't called the last
 	}
 	cases := s.offendingPairs(reads)
 	switch {
@@ -76,7 +73,7 @@ func (s *trustSurvey) pairExample(reads []expect.Read) subject {
 		s.add("no pair falls short: the expectation asks for more than these nodes can reach")
 		return noPair
 	}
-	return s.explainLatest("the last block of an adversary", s.lastEvent(func(e *trace.Event) bool {
+	return s.explainLatest("the last block of an adversary: ", s.lastEvent(func(e *trace.Event) bool {
 		return s.isHonestBlock(e) && len(s.rolesOf(e.Peer)) > 0
 	}))
 }
@@ -167,7 +164,7 @@ func (s *trustSurvey) explainLatest(title string, e *trace.Event) subject {
 		return noPair
 	}
 	x := subject{e.Node, e.Peer}
-	s.add("%s: %s", title, s.describeChange(e))
+	s.add("%s%s", title, s.describeChange(e))
 	s.noteAccusation(e)
 	s.noteAccusation(s.addFall(x, e.Seq))
 	s.addUnreliable(append([]sim.NodeID{x.node, x.peer}, e.Voices...)...)

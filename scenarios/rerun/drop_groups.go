@@ -5,10 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"meshsim/internal/output/human"
-	"meshsim/internal/output/scale"
 	"meshsim/trace"
 )
 
@@ -82,19 +80,11 @@ func (s *eventFormatter) dropCause(e *trace.Event) string {
 	return what
 }
 
-// timeoutPhrases describes a drop after session.block_timeout, for scripts and with the time in the form of all others.
-func timeoutPhrases(timeout time.Duration) (frozen, forPeople string) {
-	const format = "the send queue stayed full for %v (session.block_timeout)"
-	spaced := strings.Join(strings.Fields(scale.Moment(timeout)), " ") // a no-break space would defeat grep
-	return fmt.Sprintf(format, spaced), fmt.Sprintf(format, timeout)
-}
-
 // sessionDropReason describes the reason of a session_drop. For a full queue, it names the key that applied.
 func (s *eventFormatter) sessionDropReason(why string) string {
 	switch {
 	case why == "timeout" && s.blockTimeout > 0:
-		frozen, _ := timeoutPhrases(s.blockTimeout)
-		return frozen
+		return fmt.Sprintf("the send queue stayed full for %v (session.block_timeout)", s.blockTimeout)
 	case why == "timeout":
 		return "the send queue stayed full for too long (session.block_timeout)"
 	case why == "lost":

@@ -28,39 +28,21 @@ type Step struct {
 
 	Concurrent bool `json:"concurrent,omitempty"` // in a causal history, the event did not happen before the one explained
 
-	routeCost time.Duration // of a route_changed event
-	etx       bool          // routeCost counts transmissions
-	moved     bool          // the event is a change of a link that movement caused
-	logged    bool          // Text quotes a node's log
-	dropped   string        // the sentence for a drop, and "" for other events
-
-	phrases map[string]string // parts of Text and Because, and their forms for people
+	logged  bool   // Text quotes a node's log
+	dropped string // the sentence for a drop, and "" for other events
 }
 
-// Readable returns Text with a route's metric as a duration or ETX instead of nanoseconds.
-// It also says if movement changed a link.
-func (s Step) Readable() string {
-	for phrase, forPeople := range s.phrases { // they don't overlap, so their order doesn't matter
-		s.Text = strings.ReplaceAll(s.Text, phrase, forPeople)
-	}
-	if s.moved {
-		return s.Text + ", because of movement"
-	}
-	if s.routeCost == 0 {
-		return s.Text
-	}
-	cost := fmt.Sprintf("metric %v", s.routeCost)
-	if s.etx {
-		cost = fmt.Sprintf("ETX %.2f", float64(s.routeCost)/float64(netmodel.ETXUnit))
-	}
-	return strings.Replace(s.Text, fmt.Sprintf("metric %d", s.routeCost), cost, 1)
-}
+// Readable returns Text.
+func (s Step) Readable() string { return s.Text }
 
 // eventFormatter puts events into words. It must observe every event first, so that it
 // can name the faults behind later ones.
 type eventFormatter struct {
 	names  []string
 	faults map[uint64]string // by number of their fault_begin
+
+	isUnneeded     func(fault string) bool // such a fault is never named as a cause; may be nil
+	unneededEvents map[uint64]bool         // the begins and ends of those faults
 
 	blockActions map[uint64]sim.NodeID // the blocked peers, by number of the action's event
 
@@ -77,7 +59,7 @@ type eventFormatter struct {
 
 func newEventFormatter(names []string) *eventFormatter {
 	return &eventFormatter{
-		names: names, faults: map[uint64]string{}, blockActions: map[uint64]sim.NodeID{},
+		names: names, faults: map[uint64]string{}, unneededEvents: map[uint64]bool{}, blockActions: map[uint64]sim.NodeID{},
 		loops: newLoopFinder(names), blocks: newBlockFinder(names),
 	}
 }
@@ -85,6 +67,7 @@ func newEventFormatter(names []string) *eventFormatter {
 // formatter returns an eventFormatter that knows the scenario.
 func (p *RecordedRun) formatter() *eventFormatter {
 	s := newEventFormatter(p.Names)
+	s.isUnneeded = p.isUnneeded
 	if p.Scenario != nil {
 		s.hostOf = build.HostIndex((*schema.Scenario)(p.Scenario))
 		s.blockTimeout = p.Scenario.Session.BlockTimeout
@@ -119,10 +102,14 @@ func (s *eventFormatter) observe(e *trace.Event) {
 	if e.Kind == trace.Action && e.What == "block" {
 		s.blockActions[e.Seq] = e.Peer
 	}
-	if e.Kind == trace.FaultBegin {
+	if isOfFault(e) && s.isUnneeded != nil && s.isUnneeded(e.Name) {
+		s.unneededEvents[e.Seq] = true
+	} else if e.Kind == trace.FaultBegin {
 		s.faults[e.Seq] = faultAsCause(e)
 	}
 }
+
+func isOfFault(e *trace.Event) bool { return e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd }
 
 // faultAsCause describes the fault of an event as a cause of another one.
 func faultAsCause(begin *trace.Event) string {
@@ -151,24 +138,13 @@ func (s *eventFormatter) list(ids []sim.NodeID, between string) string {
 // step returns an event as a step of an explanation.
 func (s *eventFormatter) step(e *trace.Event) Step {
 	step := Step{T: e.T, Seq: e.Seq, Text: s.sentence(e), logged: logline.Is(e)}
-	if e.Kind == trace.SessionDrop && s.blockTimeout > 0 {
-		frozen, forPeople := timeoutPhrases(s.blockTimeout)
-		step.phrases = map[string]string{frozen: forPeople}
-	}
 	if e.Kind == trace.EnvelopeDropped && e.Reason != trace.Duplicate || e.Kind == trace.SessionDrop {
 		step.dropped = step.Text
-	}
-	if e.Kind == trace.RouteChanged {
-		step.routeCost = time.Duration(e.Metric)
-		step.etx = s.etx
-	}
-	if e.Kind == trace.LinkDown || e.Kind == trace.LinkUp {
-		step.moved = s.hasMobility && e.Cause == 0 && e.T > 0 // otherwise a fault is the cause
 	}
 	for _, seq := range e.Because {
 		if fault, known := s.faults[seq]; known {
 			step.Because = append(step.Because, fault)
-		} else {
+		} else if !s.unneededEvents[seq] {
 			step.Because = append(step.Because, fmt.Sprintf("#%d", seq))
 		}
 	}
@@ -224,6 +200,8 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 		if !e.LeavesStore() {
 			return node + " stores it"
 		}
+	case trace.ClaimResolved:
+		return fmt.Sprintf("%s: claim %s from %s is %s", node, e.Claim, peer, e.State) + s.claimReason(e)
 	}
 	if logline.Is(e) {
 		return s.logText(e)
@@ -241,12 +219,30 @@ func (s *eventFormatter) sentence(e *trace.Event) string {
 	return place + s.words(e)
 }
 
-// words is trace.Words, except for the restart of a host. Its event tells only what the built-in
-// node lost, but the program always loses its memory.
+// words is trace.Words, with what only the scenario can tell.
 func (s *eventFormatter) words(e *trace.Event) string {
-	if e.Kind != trace.NodeUp || e.Lose == trace.NoLose || !s.isHost(e.Node) {
-		return trace.Words(s.names, e)
+	changesLink := e.Kind == trace.LinkDown || e.Kind == trace.LinkUp
+	switch {
+	case e.Kind == trace.RouteChanged && e.Next != sim.NoNode:
+		return fmt.Sprintf("route to %s now via %s, %s", s.name(e.Destination), s.name(e.Next), s.routeMetric(e))
+	case changesLink && s.hasMobility && e.Cause == 0 && e.T > 0: // otherwise a fault is the cause
+		return trace.Words(s.names, e) + ", because of movement"
+	case e.Kind == trace.NodeUp && e.Lose != trace.NoLose && s.isHost(e.Node):
+		return hostRestart(e)
 	}
+	return trace.Words(s.names, e)
+}
+
+func (s *eventFormatter) routeMetric(e *trace.Event) string {
+	if s.etx {
+		return fmt.Sprintf("ETX %.2f", float64(e.Metric)/float64(netmodel.ETXUnit))
+	}
+	return fmt.Sprintf("metric %v", time.Duration(e.Metric))
+}
+
+// hostRestart describes the restart of a host. Its event tells only what the built-in
+// node lost, but the program always loses its memory.
+func hostRestart(e *trace.Event) string {
 	lost := "its memory and unsynced files"
 	if e.Lose == trace.LoseIdentity {
 		lost = "its memory, files and identity"

@@ -19,8 +19,7 @@ type changeWatch struct {
 	until  map[sim.NodeID]clock.Time // the watched nodes
 	latest map[changeType][]trace.Event
 
-	route   []sim.NodeID    // the nodes that the message passed, or was to reach; nil if there is no message
-	ignored map[uint64]bool // the begins and ends of faults; nil unless their effects are of no interest
+	route []sim.NodeID // the nodes that the message passed, or was to reach; nil if there is no message
 }
 
 type changeType struct {
@@ -60,10 +59,7 @@ func (w *changeWatch) watches(id sim.NodeID, at clock.Time) bool {
 // Emit implements trace.Sink.
 func (w *changeWatch) Emit(e *trace.Event) {
 	w.observe(e)
-	if w.ignored != nil && (e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd) {
-		w.ignored[e.Seq] = true
-	}
-	if e.Seq != 0 && w.isChange(e) && !w.ignored[e.Cause] {
+	if e.Seq != 0 && w.isChange(e) && !w.unneededEvents[e.Cause] {
 		key := changeType{e.Node, e.Kind, e.What}
 		w.latest[key] = lastOf(append(w.latest[key], e.Clone()), maxOfNodeType)
 	}
@@ -137,9 +133,6 @@ func (q *failureExplainer) lastChanges(f expect.Failure) error {
 	w := q.run.watchChanges(f, q.fate)
 	if len(w.until) == 0 || q.result.Events > maxCauseEvents {
 		return nil
-	}
-	if q.faultsCleared {
-		w.ignored = map[uint64]bool{}
 	}
 	err := q.watch(slices.Max(slices.Collect(maps.Values(w.until))), func(*trace.Metrics) {}, w.Emit)
 	q.addForPeople(w.account())

@@ -38,11 +38,11 @@ func TestExplainClaim(t *testing.T) {
 	s := load(t, market+claim("2s", "n1", "n0", "\"sea\"\nsource = \"https://x\"")+claim("3s", "n1", "n5", `"sea"`)+claim("4s", "n4", "n0", `"sea"`)+
 		claim("5s", "n1", "n3", `"sky"`)+claim("6s", "n1", "n0", "\"sky\"\nsource = \"https://x\"")+"[[fault]]\nkind = \"crash\"\nat = \"1s\"\nnodes = [\"n3\"]\nuntil = \"4.5s\"\n")
 	for id, want := range map[string]string{
-		"n1/n0/1": `n0 accepted it at 2.005s, by rule 5: its source has tier medium or high and supports it
+		"n1/n0/1": `n0 accepted it at 2.005s, because its source has tier medium or high and supports it
 at n0
   n0 receives it from n1: "sea", citing https://x (tier medium)
     n1 claims "sea", citing https://x (LIP_EVIDENCE over n1 → n0 in 5ms)
-  n0 accepted it at 2.005s, by rule 5: its source has tier medium or high and supports it
+  n0 accepted it at 2.005s, because its source has tier medium or high and supports it
     n1 claims "sea", citing https://x (LIP_EVIDENCE over n1 → n0 in 5ms)
 `,
 		"n1/n5": `n5 received it at 3.005s and has not decided yet
@@ -52,7 +52,7 @@ at n5
     n1 claims "sea" (LIP_EVIDENCE over n1 → n5 in 5ms)
 `,
 		"n4/": `n0 received it at 4.005s and has not decided yet
-  pending under rule 4: its sender is not trusted
+  pending because its sender is not trusted
   1 of 2 confirmations (n2), 0 contradictions
 at n0
   n0 receives it from n4: "sea", without a source
@@ -60,12 +60,12 @@ at n0
     n0 changes its trust in n4 from unknown to probing (handshake): n4 answered a challenge from n0
       n4 sends a message (HELLO_ACK over n4 → n0 in 5ms)
 `,
-		"n1/n3": `n3 has considered it disputed since 5.015s, by rule 3: a trusted peer contradicts it (n2)
+		"n1/n3": `n3 has considered it disputed since 5.015s, because a trusted peer contradicts it (n2)
   0 of 2 confirmations, 1 contradiction (n2)
 at n3
   n3 receives it from n1: "sky", without a source
     n1 claims "sky" (LIP_EVIDENCE over n1 → n3 in 5ms)
-  n3 has considered it disputed since 5.015s, by rule 3: a trusted peer contradicts it (n2)
+  n3 has considered it disputed since 5.015s, because a trusted peer contradicts it (n2)
     n1 claims "sky" (LIP_EVIDENCE over n1 → n3 in 5ms)
     n2 answers "not sky" (LIP_CONFLICT over n2 → n3 in 5ms)
       n3 has trusted n2 from the start, as an anchor
@@ -135,13 +135,13 @@ func TestExplainClaimOfAForeignTrace(t *testing.T) {
 	x, err := rerun.ExplainClaim(p, "7c")
 	require.NoError(t, err)
 	assert.Equal(t, "what happened to claim 7c01", x.Question)
-	assert.Equal(t, `n0 accepted it at 1µs, by rule 6: enough other trusted peers agree (n2, n3)
+	assert.Equal(t, `n0 accepted it at 1µs, because enough other trusted peers agree (n2, n3)
 n2 received it at 1µs and has not decided yet
 at n0
   n0 receives it from n1: "sea", citing https://x (tier low)
     n1 sends a message (LIP_EVIDENCE over n1 → n0 in 1ms)
     n0 changes its trust in n1 from probing to trusted (verified): a statement by n1 matches a fact that n0 knows first-hand
-  n0 accepted it at 1µs, by rule 6: enough other trusted peers agree (n2, n3)
+  n0 accepted it at 1µs, because enough other trusted peers agree (n2, n3)
     n2 sends a message (LIP_EVIDENCE over n2 → n0 in 1ms)
       n0 changes its trust in n2 from probing to trusted (verified): a statement by n2 matches a fact that n0 knows first-hand
     n3 sends a message (LIP_EVIDENCE over n3 → n0 in 1ms)
@@ -151,9 +151,9 @@ at n2
     n1 sends a message (LIP_EVIDENCE over n1 → n2 in 1ms)
 `, tree(x))
 	for id, want := range map[string]string{
-		"7d02": "n3 has considered it disputed since 1µs, by rule 3: a trusted peer contradicts it",
+		"7d02": "n3 has considered it disputed since 1µs, because a trusted peer contradicts it",
 		"7d0":  "n3 received it at 1µs and has not decided yet",
-		"7d03": "n3 dropped it at 1µs: the claim queue was full",
+		"7d03": "n3 dropped it at 1µs, because the claim queue was full",
 	} {
 		x, err := rerun.ExplainClaim(p, id)
 		require.NoError(t, err)

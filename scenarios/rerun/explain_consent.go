@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/output/human"
 	"meshsim/scenarios/expect"
 	"meshsim/trace"
 )
@@ -16,7 +15,6 @@ func (q *failureExplainer) consentDecisions(r expect.Read, at clock.Time) error 
 	warmup := clock.Time(q.scenario().Measure.Warmup)
 	matching := &eventRecorder{eventFormatter: q.run.formatter()}
 	others := &eventRecorder{eventFormatter: q.run.formatter()}
-	count := 0
 	err := q.watch(at, func(*trace.Metrics) {}, func(e *trace.Event) {
 		if e.Kind != trace.ConsentDecided || e.T < warmup {
 			return
@@ -24,7 +22,6 @@ func (q *failureExplainer) consentDecisions(r expect.Read, at clock.Time) error 
 		list := others
 		if e.State == decision {
 			list = matching
-			count++
 		}
 		if len(list.events) < maxRecorded {
 			shown := e.Clone()
@@ -35,7 +32,6 @@ func (q *failureExplainer) consentDecisions(r expect.Read, at clock.Time) error 
 	if err != nil {
 		return err
 	}
-	q.addAnswer("%s counts %s", r.Metric, human.PlainPlural(count, "decision", "decisions"))
 	q.Accounts = append(q.Accounts,
 		matching.describe(counted("decisions counted by "+r.Metric, len(matching.events)), matching.events),
 		others.describe(counted("other decisions", len(others.events)), others.events))

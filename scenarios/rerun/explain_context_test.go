@@ -181,7 +181,7 @@ func TestTheAnswerClearsAFaultThatCostOnlyAFewMessages(t *testing.T) {
   { name = "long", kind = "isolate", nodes = ["d"], at = "4s" },
 ]
 expect = [{ at_end = "traffic.lost <= 3" }]`))
-	assertOnlyForPeople(t, `"brief", which began at 1s \(the failure doesn't need this fault\)`, x)
+	assertAnswers(t, `"brief", which began at 1s \(the failure doesn't need this fault\)`, x)
 	assert.Regexp(t, `(?m)"long", which began at 4s$`, strings.Join(x.Hints.ForPeople(x.Answer), "\n"))
 }
 

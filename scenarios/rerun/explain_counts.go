@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/core/metricdef"
 	"meshsim/internal/output/human"
 	"meshsim/scenarios/expect"
 	"meshsim/sim"
@@ -168,6 +169,9 @@ func (all increases) oldest(value int64) (list []increase) {
 	return list
 }
 
+// maxCountedShown is the number of counted events that printers show unless they are asked for all.
+const maxCountedShown = 8
+
 // occurrences lists the events that a counter of a protocol counts.
 func (q *failureExplainer) occurrences(r expect.Read, at clock.Time) error {
 	all := increases{}
@@ -194,17 +198,18 @@ func (q *failureExplainer) occurrences(r expect.Read, at clock.Time) error {
 	}
 	list := all.oldest(value)
 	counted := make(map[uint64]bool, len(list))
-	var sum int64
 	for _, x := range list {
 		counted[x.seq] = true
-		sum += x.n
 	}
-	if events := human.PlainPlural(len(list), "event", "events"); sum == int64(len(list)) {
-		q.addAnswer("%s counts %s", r.Metric, events)
-	} else {
-		q.addAnswer("%s totals %d over %s", r.Metric, sum, events)
+	if err := q.history("events counted by "+r.Metric, func(e *trace.Event) bool { return counted[e.Seq] }); err != nil {
+		return err
 	}
-	return q.history("events counted by "+r.Metric, func(e *trace.Event) bool { return counted[e.Seq] })
+	shown := 0 // unless there are too many, they are successes
+	if r.Miss > 0 || r.Miss == 0 && !q.missKnown && len(list) > 0 && metricdef.OfName(r.Metric).Good != metricdef.Higher {
+		shown = maxCountedShown
+	}
+	q.Hints.Limit(q.Accounts[len(q.Accounts)-1].Title, shown)
+	return nil
 }
 
 // protocolTimes explains a number of a distribution by its finished cases, or by its censored

@@ -26,8 +26,9 @@ func (w *eventRecorder) hopsTo(end *trace.Event) (hops []hop) {
 }
 
 // followSlow adds a line that says how long something took, and calls follow for its messages. If queues or one link
-// account for most of that time, the line says so to people.
+// account for most of that time, the line says so.
 func (q *failureExplainer) followSlow(line string, took time.Duration, follow func() error) error {
+	at := len(q.Answer)
 	q.addAnswer("%s", line)
 	q.hops = nil
 	if err := follow(); err != nil {
@@ -40,12 +41,12 @@ func (q *failureExplainer) followSlow(line string, took time.Duration, follow fu
 	}
 	switch {
 	case i < 0 && took/2 < queued && queued <= took:
-		q.Hints.Reword(line, fmt.Sprintf("%s, of which it waited %v in the queues of several links", line, queued))
+		q.Answer[at] += fmt.Sprintf(", of which it waited %v in the queues of several links", queued)
 	case i < 0:
 	case q.hops[i].queued > took/2:
-		q.Hints.Reword(line, fmt.Sprintf("%s, of which it waited %v in the queue of the link %s", line, q.hops[i].queued, q.hops[i].link))
+		q.Answer[at] += fmt.Sprintf(", of which it waited %v in the queue of the link %s", q.hops[i].queued, q.hops[i].link)
 	case q.hops[i].total < took: // otherwise there was only one hop
-		q.Hints.Reword(line, fmt.Sprintf("%s, of which it spent %v on the link %s", line, q.hops[i].total, q.hops[i].link))
+		q.Answer[at] += fmt.Sprintf(", of which it spent %v on the link %s", q.hops[i].total, q.hops[i].link)
 	}
 	return nil
 }

@@ -54,12 +54,11 @@ func TestExplainLearntRoutes(t *testing.T) {
 		var detour, none, back *rerun.Step
 		for i := range x.Accounts[0].Steps {
 			switch s := &x.Accounts[0].Steps[i]; {
-			case s.Text == "n0: route to n1 now via n3, metric 3000000":
-				assert.Equal(t, "n0: route to n1 now via n3, metric 3ms", s.Readable())
+			case s.Text == "n0: route to n1 now via n3, metric 3ms":
 				detour = s
 			case s.Text == "n0: route to n1 removed":
 				none = s
-			case detour != nil && s.Text == "n0: route to n1 now via n1, metric 1000000":
+			case detour != nil && s.Text == "n0: route to n1 now via n1, metric 1ms":
 				back = s
 			}
 		}

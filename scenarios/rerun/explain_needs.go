@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/internal/control"
+	"meshsim/scenarios/internal/edit"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
@@ -117,7 +118,7 @@ func (n *needSearch) listSuspects() {
 		*list = append(*list, &s)
 	}
 	for i, f := range (*schema.Scenario)(n.scenario).WithDefaults().Faults {
-		add(&n.faults, f.At, suspect{text: describeFault(&f), fault: f.Name, remove: func(s *scenarios.Scenario) {
+		add(&n.faults, f.At, suspect{text: edit.DescribeFault(&f), fault: f.Name, remove: func(s *scenarios.Scenario) {
 			s.Faults = slices.Replace(s.Faults, i, i+1, control.StandIn(s, f)...)
 		}})
 	}

@@ -22,12 +22,9 @@ func (q *failureExplainer) outage(r expect.Read, _ clock.Time) error {
 	if o == nil || q.isRepeat(o) {
 		return nil
 	}
-	q.addAnswer("%d messages of %q from %s to %s were missing, sent from %v to %v",
-		o.Messages, o.Flow, o.From, o.To, shortTime(o.Since), shortTime(o.Until))
-	if o.After.Text != "" {
-		q.addAnswer("before that, %v", o.After)
-		q.Hints.InCheck = append(q.Hints.InCheck, q.Answer[len(q.Answer)-1])
-	}
+	q.addAnswer("the longest outage was %s", o.Where())
+	q.Hints.InCheck = append(q.Hints.InCheck, q.Answer[len(q.Answer)-1])
+	q.addAnswer("%d messages of %q were missing, sent from %v to %v", o.Messages, o.Flow, shortTime(o.Since), shortTime(o.Until))
 	if o.Drop.Reason != "" {
 		q.addAnswer("%v", o.Drop)
 		q.Hints.InCheck = append(q.Hints.InCheck, q.Answer[len(q.Answer)-1])
@@ -35,6 +32,7 @@ func (q *failureExplainer) outage(r expect.Read, _ clock.Time) error {
 	q.addAnswer("this path worked all that time: %s", strings.Join(o.Path, " → "))
 	if o.Unnoticed {
 		q.addAnswer(outage.UnnoticedAdvice)
+		q.Hints.InCheck = append(q.Hints.InCheck, outage.UnnoticedAdvice)
 	}
 	end := &outageEnd{eventFormatter: q.run.formatter(), outage: o, from: q.run.numberOf(o.From), to: q.run.numberOf(o.To)}
 	end.lastSeenAt = sim.NoNode
@@ -117,13 +115,21 @@ func (x *outageEnd) summary() string {
 	if x.arrival != nil {
 		text = fmt.Sprintf("the next message arrived at %v", shortTime(x.arrival.T))
 		if x.arrival.Kind == trace.EnvelopeDelivered {
-			text += ", over " + x.list(x.arrival.Path, " → ")
+			text += ", over " + x.describePath(x.arrival.Path)
 		}
 	}
 	if next.Text != "" && (x.arrival == nil || next.At <= x.arrival.T) {
 		return fmt.Sprintf("the clock stopped when %v; %s", next, text)
 	}
 	return text
+}
+
+// describePath doesn't repeat the path that worked during the outage.
+func (x *outageEnd) describePath(path []sim.NodeID) string {
+	if slices.EqualFunc(path, x.outage.Path, func(n sim.NodeID, id string) bool { return x.name(n) == id }) {
+		return "that path"
+	}
+	return x.list(path, " → ")
 }
 
 // steps returns the arrival, after the last changes of faults and of the nodes on its path. Custom code need not report

@@ -23,14 +23,12 @@ func (m ignoresQuorums) Judge(e trust.Evidence) trust.Level {
 	return m.StateMachine.Judge(e)
 }
 
-// assertOnlyForPeople checks that a pattern matches the answer for people, but not the one for scripts.
-func assertOnlyForPeople(t *testing.T, pattern string, x *rerun.Explanation) {
+func assertAnswers(t *testing.T, pattern string, x *rerun.Explanation) {
 	t.Helper()
 	assert.Regexp(t, pattern, strings.Join(x.Hints.ForPeople(x.Answer), "\n"))
-	assert.NotRegexp(t, pattern, strings.Join(x.Answer, "\n"))
 }
 
-func TestExplainTrustTellsPeopleMore(t *testing.T) {
+func TestExplainTrustSaysWhatIsMissing(t *testing.T) {
 	const needsVotes = `version = 5
 duration = "10s"
 topology = { kind = "full", nodes = 4 }
@@ -60,12 +58,19 @@ handshake = { auto = "all", tries = 1 }`
 		require.NoError(t, err)
 		x, err := rerun.ExplainTrust(recorded, "n2", "n0", rerun.AtTheEnd)
 		require.NoError(t, err)
-		assertOnlyForPeople(t, c.want, x)
+		assertAnswers(t, c.want, x)
 	}
 }
 
 func TestCauseDoesNotCallAChangeTheLastOne(t *testing.T) {
 	x, err := rerun.ExplainFailure(past(t, confiding(t, 5, "facts", allKnow, "", "trust.transitions == 0")))
 	require.NoError(t, err)
-	assertOnlyForPeople(t, `(?m)^n\d rated n\d as trusted at`, x)
+	assertAnswers(t, `(?m)^n\d rated n\d as trusted at`, x)
+}
+
+func TestScriptsGetABareLevel(t *testing.T) {
+	x, err := rerun.ExplainTrust(past(t, confiding(t, 5, "facts", allKnow, "", "trust.met > 0")), "n1", "n2", 0)
+	require.NoError(t, err)
+	assert.Equal(t, "unknown", x.Answer[0])
+	assertAnswers(t, "^n1 rates n2 as unknown", x)
 }

@@ -72,7 +72,7 @@ const faultsTitle = "faults before the failure"
 
 // faultsBefore lists the faults up to a time, with the crashes and restarts that they caused.
 func (q *failureExplainer) faultsBefore(at clock.Time) error {
-	if q.faultsCleared {
+	if q.run.needsNoFault() {
 		return nil
 	}
 	crashed := map[sim.NodeID]bool{}

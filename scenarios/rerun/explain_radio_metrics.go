@@ -83,9 +83,10 @@ func (q *failureExplainer) framesBySender(r expect.Read, at clock.Time) error {
 		return err
 	}
 	frames := human.PlainPlural(groups.total, "frame", "frames")
-	q.addAnswer("%s, by sender:", frames)
 	if r.Metric == "radio.retries" {
-		q.Hints.Reword(frames+", by sender:", frames+" repeated an earlier one, usually because no acknowledgement arrived:")
+		q.addAnswer("%s repeated an earlier one, usually because no acknowledgement arrived:", frames)
+	} else {
+		q.addAnswer("%s, by sender:", frames)
 	}
 	q.Answer = append(q.Answer, groups.lines("  ")...)
 	return nil

@@ -62,9 +62,15 @@ const examplePairs = 3
 
 // pairs lists the pairs of nodes that a trust metric counts.
 func (q *failureExplainer) pairs(r expect.Read, at clock.Time) error {
+	_, err := q.listPairs(r, at)
+	return err
+}
+
+// listPairs is pairs, and returns their number.
+func (q *failureExplainer) listPairs(r expect.Read, at clock.Time) (int, error) {
 	s, err := q.stateAt(at)
 	if err != nil {
-		return err
+		return 0, err
 	}
 	var own trace.Summary
 	var all []subject
@@ -76,7 +82,6 @@ func (q *failureExplainer) pairs(r expect.Read, at clock.Time) error {
 			}
 		}
 	}
-	q.addAnswer("%s counts %s", r.Metric, human.PlainPlural(len(all), "pair", "pairs"))
 	q.Accounts = append(q.Accounts, s.account(r.Metric, all, func(x subject) string {
 		return fmt.Sprintf("%s rates %s as %s", s.name(x.node), s.name(x.peer), s.metrics.Peers().Level(x.node, x.peer))
 	}))
@@ -85,7 +90,7 @@ func (q *failureExplainer) pairs(r expect.Read, at clock.Time) error {
 		shown = 0
 	}
 	q.Hints.Limit(q.Accounts[len(q.Accounts)-1].Title, shown)
-	return nil
+	return len(all), nil
 }
 
 // memoryNodes lists the nodes that a metric of the shared memory counts, or for the
@@ -107,7 +112,7 @@ func (q *failureExplainer) memoryNodes(r expect.Read, at clock.Time) error {
 			all = append(all, subject{node, sim.NoNode})
 		}
 	}
-	q.addAnswer("%s counts %s with missing records", r.Metric, human.PlainPlural(len(all), "node", "nodes"))
+	q.addAnswer("records are missing at %s", human.PlainPlural(len(all), "node", "nodes"))
 	q.Accounts = append(q.Accounts, s.account(r.Metric, all, func(x subject) string {
 		own, _ := s.metrics.MemoryOfNode(x.node)
 		return fmt.Sprintf("%s has %s %% of the records", s.name(x.node), human.Percent(own.Completeness, 'g', 4))
@@ -122,6 +127,6 @@ func (q *failureExplainer) convergence(expect.Read, clock.Time) error {
 
 // lies explains a count of judged lies, of which the trace has only the effects.
 func (q *failureExplainer) lies(r expect.Read, at clock.Time) error {
-	q.addAnswer("%s totals %v so far; events show only the lies that changed a trust level", r.Metric, r.Value)
+	q.addOnce("events show only the lies that changed a trust level")
 	return q.convergence(r, at)
 }

@@ -250,7 +250,7 @@ func TestExplainMissingTrust(t *testing.T) {
 		"nobody to ask":    {all + facts + tells("n3", "n0", ""), []string{`missing: "sea", stated by n3, has 0 of 2 confirmations`, "n0 has no trusted peer to ask"}},
 		"nobody is asked":  {all + "trust = { verify = \"local\" }\n" + facts + tells("n3", "n0", ""), []string{`missing: n0 can't check "sea" (version 1) itself, and with verify = "local" it does not ask its peers`}},
 		"not met yet": {facts + tells("n3", "n0", ""), []string{
-			"missing: n3 has not answered a challenge from n0: their handshake is idle", `its statement "sea" is pending until then`,
+			"missing: n3 has not answered a challenge from n0: no handshake is in progress", `its statement "sea" is pending until then`,
 		}},
 		"split": {all + "trust = { anchors = [\"n1\", \"n2\", \"n4\"] }\n" + facts + tells("n3", "n0", ""), []string{
 			`missing: "sea", stated by n3, has 1 of 2 confirmations (n1)`, "contradicted by: n2", "answered, but not counted: n4",

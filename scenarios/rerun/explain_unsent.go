@@ -58,6 +58,9 @@ func (q *failureExplainer) groupUnsent(d *deliveries) *dropGroups {
 
 // unsentClaims lists the faults, because an unsent claim has no event of its own.
 func (q *failureExplainer) unsentClaims(r expect.Read, at clock.Time) error {
+	if r.Value == 0 {
+		return nil
+	}
 	q.addAnswer("%s due while the sender was down or paused", human.PlainPlural(int(r.Value), "claim was", "claims were"))
 	return q.history("faults", func(e *trace.Event) bool { return e.Kind == trace.FaultBegin && e.T <= at })
 }

@@ -8,6 +8,7 @@ import (
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/expect"
+	"meshsim/scenarios/schema"
 )
 
 // Nobody asked for the causes in a FailureReport, so finding them must be cheap. Each name
@@ -20,11 +21,16 @@ const (
 // TraceFailure is AnalyzeFailure without the runs that omit faults or adversaries. If faultsCleared is true,
 // the caller has ruled out the faults, and the cause doesn't list them.
 func TraceFailure(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, faultsCleared bool) (*FailureReport, error) {
+	return TraceFailureWithout(s, r, o, func(string) bool { return faultsCleared })
+}
+
+// TraceFailureWithout is TraceFailure for a caller that has ruled out some faults. The cause omits them and their effects.
+func TraceFailureWithout(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, isUnneeded func(fault string) bool) (*FailureReport, error) {
 	a := FirstFailure(r)
 	if a == nil {
 		return nil, nil
 	}
-	if err := a.findCause(s, r, o, faultsCleared); err != nil {
+	if err := a.findCause(s, r, o, isUnneeded); err != nil {
 		return nil, err
 	}
 	if a.Cause != nil && tally.ChecksOf(r).First().Kind == failure.Expectation {
@@ -34,7 +40,7 @@ func TraceFailure(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Option
 }
 
 // findCause sets Cause and Events. It leaves them empty rather than list unrelated events.
-func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, faultsCleared bool) error {
+func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, isUnneeded func(fault string) bool) error {
 	first := tally.ChecksOf(r).First()
 	takesOneRun := first.Kind == failure.Expectation && hasCounterexample(*first.Expectation)
 	if r.Events > maxCauseEvents && !takesOneRun {
@@ -45,11 +51,11 @@ func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o 
 	if err != nil {
 		return err
 	}
-	q := &failureExplainer{run: p, result: r, faultsCleared: len(s.Faults) == 0 || faultsCleared}
+	p.isUnneeded = isUnneeded
+	q := &failureExplainer{run: p, result: r}
 	if err := q.causes(); err != nil {
 		return err
 	}
-	q.Hints.Rephrase(timeoutPhrases(p.Scenario.Session.BlockTimeout))
 	for i := range q.Accounts {
 		q.Accounts[i].Steps = where(q.Accounts[i].Steps, func(s Step) bool { return s.Seq != 0 })
 	}
@@ -113,4 +119,9 @@ func decisiveReads(reads []expect.Read) []expect.Read {
 	}
 	slices.Reverse(decisive)
 	return decisive[:min(maxCauseReads, len(decisive))]
+}
+
+// needsNoFault reports whether the caller has ruled out all faults.
+func (p *RecordedRun) needsNoFault() bool {
+	return p.isUnneeded != nil && !slices.ContainsFunc(p.Scenario.Faults, func(f schema.Fault) bool { return !p.isUnneeded(f.Name) })
 }

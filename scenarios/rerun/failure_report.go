@@ -46,7 +46,7 @@ func AnalyzeFailure(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Opti
 			return nil, err
 		}
 	}
-	if err := a.findCause(s, r, o, a.WithoutFaults == scenarios.Failed); err != nil {
+	if err := a.findCause(s, r, o, func(string) bool { return a.WithoutFaults == scenarios.Failed }); err != nil {
 		return nil, err
 	}
 	return a, nil

@@ -72,8 +72,8 @@ func (p *RecordedRun) describeLoop(w *loopWatch, causes causeLog) (CausalChain, 
 		if e.Kind == trace.RouteChanged && e.Seqno != 0 {
 			step.Text += fmt.Sprintf(", sequence number %d", e.Seqno)
 		}
-		if cause := origins[e.Seq]; len(cause.because) > 0 {
-			step.Because, step.phrases = cause.because[:1], cause.phrases // the members' other changes show the rest of the chain
+		if because := origins[e.Seq]; len(because) > 0 {
+			step.Because = because[:1] // the members' other changes show the rest of the chain
 		}
 		account.Steps = append(account.Steps, step)
 	}

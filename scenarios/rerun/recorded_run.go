@@ -34,6 +34,8 @@ type RecordedRun struct {
 	warned   bool
 
 	withCode *schema.Scenario // see described
+
+	isUnneeded func(fault string) bool // the failure is known not to need it; may be nil
 }
 
 // OfScenario returns the run of a scenario. Of the options, Stop, Progress and Advance

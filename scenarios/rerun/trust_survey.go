@@ -71,7 +71,7 @@ func (q *failureExplainer) worldAt(at clock.Time, attach func(*trace.Metrics), l
 // surveyTrust repeats the run up to a time.
 func (q *failureExplainer) surveyTrust(at clock.Time, metric string) (s *trustSurvey, err error) {
 	s = &trustSurvey{
-		trustExplainer: &trustExplainer{nodeObserver: q.run.newObserver(at), hints: &q.Hints},
+		trustExplainer: &trustExplainer{nodeObserver: q.run.newObserver(at)},
 		scenario:       q.scenario(), adversaries: q.result.Adversaries,
 		byID: map[trace.EnvelopeID]*protocolMessage{}, handshakes: map[subject]*trace.Event{},
 		usages: usages{by: map[subject]*usage{}}, backlog: backlog{},

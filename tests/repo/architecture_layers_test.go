@@ -20,7 +20,8 @@ var layers = []struct {
 		"internal/effective", "internal/hosting/command", "internal/hosting/hostrun", "internal/hosting/overlay", "internal/hosting/wire",
 	}},
 	{"search and hosts", []string{"scenarios/campaign", "scenarios/rerun", "scenarios/gen", "scenarios/internal/liveness", "scenarios/internal/control", "host", "internal/fuzz", "internal/hosting"}},
-	{"commands", []string{"cmd", "meshtest", "scenarios/campaign/plants", "internal/results/repairtext", "internal/testkit", "tests"}},
+	{"commands", []string{"cmd", "meshtest", "scenarios/campaign/plants", "internal/results/explaintext", "internal/results/repairtext",
+		"internal/testkit", "tests"}},
 }
 
 var (

@@ -122,12 +122,12 @@ func (m *messages) ended(one *message) {
 	}
 }
 
-// plot adds deliveries of a message to the timeline and the matrix.
+// plot adds deliveries of a message to the timeline, and to the matrix if it is measured.
 func (m *messages) plot(one *message, due, got int64) {
 	step := m.axis.at(one.Sent)
 	one.Data.due[step] += int32(due)
 	one.Data.got[step] += int32(got)
-	if m.pairs != nil && one.Destination != sim.Everyone {
+	if m.pairs != nil && one.Destination != sim.Everyone && m.measures(one) {
 		p := &m.pairs[int(one.Origin)*len(m.nodes.all)+int(one.Destination)]
 		p.due += int32(due)
 		p.got += int32(got)

@@ -104,6 +104,14 @@ type Expectation struct {
 
 	Took        time.Duration // how long an eventually, within or settles that passed waited for its condition
 	TookAtLeast bool          // Took is a lower bound
+
+	Outage TrafficOutage // the longest one that it read; zero if there was none
+}
+
+// TrafficOutage is a time in which no message from one node to another arrived.
+type TrafficOutage struct {
+	From, To      string
+	Since, Length time.Duration
 }
 
 // Fault is a fault of the scenario.

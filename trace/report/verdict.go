@@ -326,6 +326,7 @@ func (r *Run) moments() []happening {
 		}
 		all = append(all, r.happens(a.From, some(r.names(a.Nodes), 6)+verb+" to misbehave: "+strings.ReplaceAll(a.Behaviour, "_", " ")))
 	}
+	all = append(all, r.outageMoments()...)
 	all = append(all, r.blockMoments()...)
 	all = append(all, r.mistakeMoments(4)...)
 	for _, c := range r.checkList() {
@@ -337,6 +338,21 @@ func (r *Run) moments() []happening {
 	}
 	slices.SortStableFunc(all, func(a, b happening) int { return cmp.Compare(a.t, b.t) })
 	return all
+}
+
+// outageMoments has the start of the longest outage that an expectation read, if there was one.
+func (r *Run) outageMoments() []happening {
+	var longest TrafficOutage
+	for _, e := range r.Expectations {
+		if e.Outage.Length > longest.Length {
+			longest = e.Outage
+		}
+	}
+	if longest.Length == 0 {
+		return nil
+	}
+	text := "The longest outage begins: traffic from " + longest.From + " to " + longest.To + " is down for at least " + scale.Duration(longest.Length, 4)
+	return []happening{r.happens(longest.Since, text)}
 }
 
 // sentence about the links of the picture.

@@ -2,11 +2,9 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"meshsim/internal/output/human"
@@ -77,13 +75,10 @@ func lasting(ns int64) string { return scale.Duration(time.Duration(ns), 3) }
 
 // some lists words as a sentence does, of many the first few.
 func some(all []string, most int) string {
-	switch n := len(all); {
-	case n > most:
-		return fmt.Sprintf("%s and %d more", strings.Join(all[:most], ", "), n-most)
-	case n > 1:
-		return strings.Join(all[:n-1], ", ") + " and " + all[n-1]
+	if len(all) > most {
+		return human.List(all, most)
 	}
-	return strings.Join(all, "")
+	return human.And(all)
 }
 
 // names are those of nodes.

@@ -102,8 +102,7 @@ func TestExplainIsShortOnlyForPeople(t *testing.T) {
 	assert.NotContains(t, explain(), blockers)
 	assert.Contains(t, explain("-v"), blockers)
 	assert.Contains(t, explain("--set", "expect[0].at_end=trust.detection_ratio == 0"), blockers)
-	assert.Contains(t, explain("-q"), "= 0.3333333333333333\n")
-	assert.Regexp(t, `= 0.3333333333333333".*`+blockers, explain("--json"))
+	assert.Contains(t, explain("--json"), blockers)
 }
 
 func TestExplainShowsOnlyAFewPairs(t *testing.T) {

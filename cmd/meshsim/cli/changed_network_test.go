@@ -82,7 +82,6 @@ func TestChangedTraceIsReadWithoutARerun(t *testing.T) {
 	assert.Contains(t, got.stderr, "their rows have no class")
 	assert.Equal(t, 4, strings.Count(got.stdout, "\n"), "a header and three messages")
 	assert.Regexp(t, `recorded \(at end\): traffic.delivery_ratio = (33.33|66.67) %\n`, meshsim("explain", file).stdout)
-	assert.Regexp(t, `= 0\.\d{16}\n`, meshsim("explain", file, "-q").stdout)
 }
 
 func TestTracesOfEngine6KeepTheirReruns(t *testing.T) {

@@ -340,7 +340,7 @@ func (a *app) reportCheck(name string, out *checked) error {
 		return a.printJSON(a.judgedDocument(a.outcomes[0]))
 	}
 	p := a.printer()
-	p.Line("%s: %s  (digest %s)", name, p.Paint(word), out.Digest)
+	p.Line("%s: %s  (digest %s)", name, p.headline(word), out.Digest)
 	for _, r := range out.Runs {
 		if !a.quiet || r.Digest != out.Digest {
 			p.Line("  %s  %s", r.Digest, r.How)

@@ -93,3 +93,14 @@ func (a *app) explainDenials() {
 		a.stderrLine("%s: %s", o.file, o.denial)
 	}
 }
+
+// rejection returns the flag that makes a pass end with status 4, or "" if the status is another.
+func (a *app) rejection() string {
+	switch {
+	case a.status != exitVacuous:
+		return ""
+	case len(a.denied) > 0:
+		return "--deny-warnings"
+	}
+	return "--strict"
+}

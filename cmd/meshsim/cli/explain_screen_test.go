@@ -21,5 +21,5 @@ func TestExplainWritesTimesForPeople(t *testing.T) {
 	assert.NotRegexp(t, nanoseconds, text)
 	assert.Regexp(t, `cause: at \S+, n\d transmits it to n\d: 1.001ms on the link, due at \S+ \(#\d+\)`, text)
 	assert.Regexp(t, nanoseconds, outputOf(t, exitPassed, command+" -v"))
-	assert.Regexp(t, `due at \S+ at \S+ \(#\d+\)`, outputOf(t, exitPassed, command+" --json"))
+	assert.Regexp(t, `due at \d+\.\d{7,}s \(#\d+\)`, outputOf(t, exitPassed, command+" --json"))
 }

@@ -172,7 +172,7 @@ func TestExplainTrustCommand(t *testing.T) {
 	assert.Contains(t, steps[1].(map[string]any)["grounds"].([]any)[0].(map[string]any)["text"], "n1 states")
 	claim := meshsim("explain", "gossip.toml", "--claim", "n2/")
 	assert.Equal(t, 0, claim.status, claim.stderr)
-	assert.Contains(t, claim.stdout, "what happened to claim n2/n0/1\n  n0 received it at 5.005s and has not decided yet\n    pending under rule 4: its sender is not trusted\n")
+	assert.Contains(t, claim.stdout, "what happened to claim n2/n0/1\n  n0 received it at 5.005s and has not decided yet\n    pending because its sender is not trusted\n")
 	assert.Contains(t, claim.stdout, "at n0:\n")
 	for _, option := range []string{"--trust A B", "--claim ID", "meshsim explain run.mtrace.zst --trust Alice Bob --at 12s"} {
 		assert.Contains(t, meshsim("explain", "--help").stdout, option)

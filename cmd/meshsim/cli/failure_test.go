@@ -99,21 +99,16 @@ func TestFailingRunIsReported(t *testing.T) {
  +\d+ × loss at n\d → n\d
 (?s:.*)
   trigger     it passes with the default link.loss
- +the scenario sets link.loss = .*
- +to try it, add --set .*
+ +the scenario sets link.loss = .*; to try it, add --set .*
   evidence    of 12 other seeds, 12 fail without this change and 1 with it
   fix         none found`, got.stdout)
 	assert.Equal(t, 1, strings.Count(got.stdout, "nothing is lost"), "the failure is stated once")
-	_, next, _ := strings.Cut(got.stdout, "\n\nWrote some where/sad-3.fail.toml, which reproduces this run.\n"+
-		"Next, see the events behind the failure, make the scenario smaller, or keep it as a test:\n")
-	lines := strings.Split(next, "\n")
-	require.Equal(t, []string{
-		"  meshsim explain 'some where/sad-3.fail.toml'",
-		"  meshsim shrink 'some where/sad-3.fail.toml'",
-		"  meshsim keep 'some where/sad-3.fail.toml'",
-		"",
-	}, lines)
-	for _, command := range lines[:3] {
+	_, next, _ := strings.Cut(got.stdout, "\n\nWrote some where/sad-3.fail.toml, which reproduces this run. "+
+		"Next, see the events behind the failure, or keep it as a test:\n")
+	require.Equal(t, "  meshsim explain 'some where/sad-3.fail.toml'\n  meshsim keep 'some where/sad-3.fail.toml'\n", next)
+	_, all, _ := strings.Cut(meshsim("run", "sad.toml", "--out", "some where", "-v").stdout, "or make the scenario smaller:\n")
+	require.Len(t, lines(all), 3)
+	for _, command := range lines(all) {
 		assert.Regexp(t, "sad|nothing is lost", sh(t, command), command)
 	}
 	shrunk, _ := filepath.Glob("sad-*.min.fail.toml") // shrinking may change the seed
@@ -155,13 +150,12 @@ at_end = "drops.adversary == 0"
 
 Next, see the events behind the failure, .*:
   meshsim explain relay.toml --seed 1
-(?:  meshsim blame relay.toml --seed 1
-)?  meshsim shrink relay.toml --seed 1
+  meshsim (?:blame|shrink) relay.toml --seed 1
 $`, got.stdout)
 	assert.NoFileExists(t, "relay-1.fail.toml")
 
 	got = meshsim("run", "relay.toml", "--no-rerun")
-	assert.Contains(t, got.stdout, "found drops.adversary = 10 at 2s\n  invariants ")
+	assert.Contains(t, got.stdout, "found drops.adversary = 10 at 2s\n")
 	assert.Contains(t, got.stdout, "10 lost: 10 adversary\n")
 	assert.Contains(t, got.stdout, "Wrote relay-1.fail.toml")
 

@@ -23,7 +23,7 @@ func (a *app) reportFuzz(command repeater, c *campaign.Campaign, r *campaign.Rep
 	if r.Faults != nil || r.Adversaries != nil {
 		unit = "seed" // each has several runs
 	}
-	p.Line("fuzz: %s  (%s)", p.Paint(word), p.Wording(
+	p.Line("fuzz: %s  (%s)", p.headline(word), p.Wording(
 		fmt.Sprintf("%d runs from seed %d on, %d failed, %.1f a second", r.Runs, r.Seed, r.Failed, r.PerSecond),
 		joinParts(", ", fmt.Sprintf("%s starting at seed %d", console.Plural(int64(r.Runs), unit), r.Seed),
 			unlessZero("%s incomplete", int64(len(r.Incomplete))), unlessZero("%s failed", int64(r.Failed)), formatFuzzRate(r.PerSecond, unit))))

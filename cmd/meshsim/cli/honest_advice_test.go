@@ -107,8 +107,8 @@ func (c adviceCase) check(t *testing.T) {
 
 // adviceLine matches a change, as run or fuzz prints it. It captures the label, the words, the flags and the side effects.
 var adviceLine = regexp.MustCompile(
-	`(fix|trigger|cause):? +(it .*?)(?:: |\n(?: +(?:"|the scenario |the change costs|with the change).*\n)*` +
-		` +to try it, [a-z ,:]*add )(--set .*)` +
+	`(fix|trigger|cause):? +(it .*?)(?:: |\n(?: {14}.*\n)*?` +
+		` {14}(?:.*; )?to try it, [a-z ,:]*add )(--set .*)` +
 		`((?:\n +(?:side effect:? | {12})(?:the braces|del|the run|anoth|the mean|control|the setting).*)*)`)
 
 // otherCheck captures the name of the expectation that fails despite the advice.

@@ -6,10 +6,13 @@ import (
 	"meshsim/scenarios"
 )
 
+// maxNextSteps is the number of commands that are offered without -v.
+const maxNextSteps = 2
+
 // nextStep is a command that helps with a failed run.
 type nextStep struct{ purpose, command string }
 
-// nextStepsFor returns the commands that help with a failed run. Without a file they name
+// nextStepsFor returns the commands that help with a failed run, the most useful first. Without a file they name
 // the scenario, which must not come from stdin. mayHaveFix says that the search for a fix was cut short.
 func (a *app) nextStepsFor(run *runRequest, r *scenarios.Result, left string, mayHaveFix bool) (steps []nextStep) {
 	for _, c := range []struct {
@@ -19,8 +22,8 @@ func (a *app) nextStepsFor(run *runRequest, r *scenarios.Result, left string, ma
 		{"logs", "read what the programs wrote", hasCommands(run.scenario)},
 		{"explain", "see the events behind the failure", true},
 		{"blame", "search further for a fix", mayHaveFix},
-		{"shrink", "make the scenario smaller", true},
 		{"keep", "keep it as a test", left != ""},
+		{"shrink", "make the scenario smaller", true},
 	} {
 		var command string
 		switch {
@@ -37,6 +40,9 @@ func (a *app) nextStepsFor(run *runRequest, r *scenarios.Result, left string, ma
 		}
 		steps = append(steps, nextStep{c.purpose, command})
 	}
+	if !a.verbose {
+		steps = steps[:min(len(steps), maxNextSteps)]
+	}
 	return steps
 }
 
@@ -47,15 +53,16 @@ func (p *printer) nextSteps(left, note string, steps []nextStep) {
 		return
 	}
 	p.Line("")
-	if left != "" {
-		p.Line("Wrote %s, which reproduces this run%s.", left, note)
-	}
 	var purposes []string
 	for _, step := range steps {
 		purposes = append(purposes, step.purpose)
 	}
 	last := len(purposes) - 1 // there are at least two
-	p.Line("Next, %s, or %s:", strings.Join(purposes[:last], ", "), purposes[last])
+	next := "Next, " + strings.Join(purposes[:last], ", ") + ", or " + purposes[last] + ":"
+	if left != "" {
+		next = "Wrote " + left + ", which reproduces this run" + note + ". " + next
+	}
+	p.Line("%s", next)
 	for _, step := range steps {
 		p.Line("  %s", step.command)
 	}

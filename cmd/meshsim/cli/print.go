@@ -8,6 +8,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/human"
+	"meshsim/internal/output/termtext"
 	"meshsim/internal/results/check"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
@@ -27,8 +28,11 @@ type printer struct {
 	brief   bool             // print only what concerns the failed expectations; needs scenario
 	terse   bool             // omit the lines that only repeat another
 
-	hasFindings bool // the cause of the first failure has been described
-	mayHaveFix  bool // the search for a fix was cut short
+	hasFindings  bool              // the cause of the first failure has been described
+	mayHaveFix   bool              // the search for a fix was cut short
+	othersPassed string            // the checks that a brief report doesn't list
+	rejection    string            // see app.rejection
+	passed       *scenarios.Result // a pass, of which only the details that its expectations read are wanted; may be nil
 
 	called func(id string) string // a node with its name in a file; nil: by its id alone
 }
@@ -63,10 +67,13 @@ func (p *printer) result(r *scenarios.Result, quiet, verbose bool) {
 	}
 	p.terse = !verbose
 	p.checks(r, verbose)
-	p.Line("")
 	if p.brief {
 		p.briefSummary(r)
 		return
+	}
+	p.Line("")
+	if p.terse && r.Verdict == scenarios.Passed {
+		p.passed = r
 	}
 	p.summary(r, verbose)
 	p.runWarnings(r, verbose)
@@ -99,11 +106,20 @@ func (p *printer) runWarnings(r *scenarios.Result, verbose bool) {
 }
 
 func (p *printer) verdict(r *scenarios.Result) {
-	word := p.Paint(r.Verdict)
+	word := p.headline(r.Verdict)
 	if r.Interrupted {
 		word = p.Paint("interrupted") + ", " + word + " so far"
 	}
 	p.Line("%s: %s  (seed %d, digest %s)", r.Scenario, word, r.Seed, r.Digest)
+}
+
+// headline paints the verdict that heads a report. A pass that the exit status doesn't accept says so, except under -q.
+func (p *printer) headline(verdict string) termtext.Trusted {
+	isPass := verdict == scenarios.Passed || verdict == "ok"
+	if !isPass || p.rejection == "" || p.Quiet {
+		return p.Paint(verdict)
+	}
+	return termtext.Sprintf("%s by %s", p.Paint("rejected"), p.rejection)
 }
 
 func (p *printer) links(by map[string]trace.LinkDetail) {

@@ -10,11 +10,15 @@ import (
 	"meshsim/internal/results/check"
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
+	"meshsim/scenarios/expect"
 )
 
-// maxBriefMetrics is the number of lines of metrics and warnings that keeps the report of one failed
-// expectation within 30 lines. Warnings displace metrics, and are never omitted.
-const maxBriefMetrics = 7
+// A report of one failed expectation has room for metrics as long as it fits maxBriefLines. Warnings are never omitted.
+const (
+	maxBriefLines   = 20
+	linesPerFailure = 7 // for each further one
+	closingLines    = 5 // the row "more", and the next steps
+)
 
 // metricSubjects maps the names in an expectation to the rows of the summary that concern them.
 var metricSubjects = []struct {
@@ -47,6 +51,13 @@ func subjectsIn(expression string) (parts []string) {
 		}
 	}
 	return parts
+}
+
+// shows reports whether a row about some subjects is wanted.
+func (p *printer) shows(subjects ...string) bool {
+	return p.passed == nil || slices.ContainsFunc(p.passed.Expectations, func(e expect.Result) bool {
+		return slices.ContainsFunc(subjectsIn(e.Expr), func(read string) bool { return slices.Contains(subjects, read) })
+	})
 }
 
 // onlyExpectationsFailed reports whether a complete run failed, and only because of its expectations.
@@ -83,11 +94,12 @@ func (p *printer) briefSummary(r *scenarios.Result) {
 		p.Rows("note", tiesNote(p.scenario)...)
 		p.runWarnings(r, false)
 	})
-	room := max(0, maxBriefMetrics*len(r.Failures)-len(warnings)-len(p.scenario.Warnings()))
+	room := maxBriefLines + linesPerFailure*(len(r.Failures)-1) - closingLines
+	room = max(0, room-p.Printed-len(warnings)-len(p.scenario.Warnings()))
 	for _, line := range slices.Concat(metrics[:min(room, len(metrics))], warnings) {
 		p.Line("%s", line)
 	}
-	p.Row("more", "-v shows all checks and metrics")
+	p.Row("more", "%s; -v shows all checks and metrics", p.othersPassed)
 }
 
 // capture returns the lines that a function prints.

@@ -37,8 +37,12 @@ func (p *printer) checks(r *scenarios.Result, verbose bool) {
 			p.failureAnalysis(r, p.analyse())
 		}
 	}
-	p.Rows(scenarios.Passed, pluralUnlessZero("%s", passed, "other expectation"))
-	p.Row("invariants", "%d of %d held", held, len(r.Invariants))
+	if p.brief {
+		p.othersPassed = joinParts(", and ", pluralUnlessZero("%s passed", passed, "other expectation"),
+			fmt.Sprintf("%d of %d invariants held", held, len(r.Invariants)))
+	} else {
+		p.Row("invariants", "%d of %d held", held, len(r.Invariants))
+	}
 	p.Rows("note", scopeNote(r))
 }
 
@@ -66,7 +70,7 @@ func checkLines(r *scenarios.Result, c check.Check, verbose bool) []string {
 	case failure.Crash:
 		return hostFailureLines(r.HostFailure)
 	case failure.Expectation:
-		return expectationLines(&c.Expectation.Result, verbose)
+		return expectationLines(c.Expectation, verbose)
 	case failure.Stuck:
 		return []string{"the run is stuck: " + c.Detail}
 	}
@@ -93,7 +97,7 @@ func hostFailureLines(crash *scenarios.Crash) []string {
 }
 
 // expectationLines describes an expectation and, unless it passed, the values that it found.
-func expectationLines(e *expect.Result, verbose bool) []string {
+func expectationLines(e *expect.Failure, verbose bool) []string {
 	note := joinParts("; ", e.Note, tally.DescribeCutOff(e.CutOffPairs))
 	if e.TookAtLeast {
 		return []string{fmt.Sprintf("%s  (took at least %v)", e.Name, console.Short(e.TookNS)), note}
@@ -116,6 +120,9 @@ func expectationLines(e *expect.Result, verbose bool) []string {
 		found = fmt.Sprintf("found %s at %v", found, console.Short(e.AtNS))
 	} else if e.Evaluations > 0 { // the expression reads no metric
 		found = fmt.Sprintf("checked at %v", console.Short(e.AtNS))
+	}
+	if e.Ratio != "" {
+		found += ", so the ratio is " + e.Ratio
 	}
 	if verbose && e.Evaluations > 1 {
 		found += ", after " + console.Plural(e.Evaluations, "evaluation")

@@ -38,16 +38,32 @@ func (p *printer) repairRows(r *scenarios.Result, repair *campaign.Repair, previ
 		}
 		p.Rows(label, s.Text)
 		if s.Change != nil {
-			p.Rows("", detailsToShow(s.Change)...)
-		}
-		if s.Flags != "" {
-			p.howToApply(s)
+			p.change(s)
 		}
 	}
 	p.Rows("", repairtext.ForShrunkFile(repair)...)
-	if hasTrigger && !hasFix {
-		p.Rows("fix", withoutFix(repair)...)
+	if !hasTrigger || hasFix {
+		return
 	}
+	if p.brief && repair.FixCut { // the next steps offer blame
+		p.Rows("", repair.WhyNoFix())
+		return
+	}
+	p.Rows("fix", repairtext.WithoutFix(repair, "blame searches further"), repair.WhyNoFix(), p.adviceWithoutFix(repair))
+}
+
+// change prints what a change replaces, and how to apply it. A brief report has no flags that merely remove a trigger.
+func (p *printer) change(s repairtext.Statement) {
+	details := detailsToShow(s.Change)
+	isRemoval := !slices.ContainsFunc(s.Change.Causes, func(c campaign.Cause) bool { return c.Kind == "setting" || c.PassesWith != "" || c.Kind == "link" })
+	var apply []string
+	if s.Flags != "" && !(p.brief && isRemoval) {
+		apply = p.howToApply(s)
+	}
+	if p.brief && len(details) == 1 && len(apply) > 0 {
+		details, apply[0] = nil, details[0]+"; "+apply[0]
+	}
+	p.Rows("", slices.Concat(details, apply)...)
 }
 
 // blamesOnlyAttacks reports whether a repair removes adversaries and nothing else. A split is then beside the point.
@@ -55,19 +71,19 @@ func blamesOnlyAttacks(repair *campaign.Repair) bool {
 	return len(repair.Causes) > 0 && !slices.ContainsFunc(repair.Causes, func(c campaign.Cause) bool { return c.Kind != "adversary" })
 }
 
-// withoutFix says what to do about a trigger that has no known fix.
-func withoutFix(repair *campaign.Repair) []string {
-	found, advice := repairtext.NoFix, "reconsider the topology or your code, if the trigger and the expectation are realistic"
+// adviceWithoutFix says what to do about a trigger that has no known fix.
+func (p *printer) adviceWithoutFix(repair *campaign.Repair) string {
 	switch {
+	case p.brief:
+		return ""
+	case repair.OnlyCause:
+		return "instead, try less traffic or another topology, or compare other settings with sweep --vary KEY=A,B"
 	case repair.FixCut:
-		found, advice = "unknown, since this search did not try every setting; blame searches further", ""
+		return ""
 	case !repair.Done:
-		found, advice = repairtext.SkippedFixes, "to try a setting yourself, compare its values with sweep --vary KEY=A,B"
+		return "to try a setting yourself, compare its values with sweep --vary KEY=A,B"
 	}
-	if repair.OnlyCause {
-		advice = "instead, try less traffic or another topology, or compare other settings with sweep --vary KEY=A,B"
-	}
-	return []string{found, repair.WhyNoFix(), advice}
+	return "reconsider the topology or your code, if the trigger and the expectation are realistic"
 }
 
 // detailsToShow omits the old values of a recorded fix, which are those of the shrunk scenario.
@@ -78,8 +94,8 @@ func detailsToShow(change *campaign.Repair) []string {
 	return change.Details()
 }
 
-// howToApply prints the flags of a change. --set can't delete anything, so such flags list what stays instead.
-func (p *printer) howToApply(s repairtext.Statement) {
+// howToApply describes the flags of a change. --set can't delete anything, so such flags list what stays instead.
+func (p *printer) howToApply(s repairtext.Statement) []string {
 	causes := s.Change.Causes
 	removesOnly := func(kind string) bool {
 		return !slices.ContainsFunc(causes, func(c campaign.Cause) bool { return c.Kind != kind || c.PassesWith != "" })
@@ -92,15 +108,16 @@ func (p *printer) howToApply(s repairtext.Statement) {
 	case removesOnly("adversary") && len(p.scenario.Adversaries) > len(causes):
 		keep = "keep only the other adversaries: "
 	}
-	p.Row("", "to try it, %sadd %s", keep, s.Flags)
+	lines := []string{"to try it, " + keep + "add " + s.Flags}
 
 	replacesTable := slices.ContainsFunc(repairtext.Overrides(s.Change), func(set string) bool {
 		_, value, _ := strings.Cut(set, "=")
 		return strings.HasPrefix(value, "{")
 	})
 	if replacesTable && (removesOnly("setting") || removesOnly("link")) {
-		p.Row("", "the braces replace a whole table, so the keys that they omit return to their defaults")
+		lines = append(lines, "the braces replace a whole table, so the keys that they omit return to their defaults")
 	}
+	return lines
 }
 
 // splitByTrigger says which of the nodes that the first failure concerns are cut off by the trigger's faults alone.

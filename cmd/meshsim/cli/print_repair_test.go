@@ -1,13 +1,10 @@
 package cli
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-
-	"meshsim/internal/results/abridge"
 )
 
 // A reader needs no second look at the scenario to see what went wrong, or what a suggested change replaces.
@@ -38,8 +35,7 @@ fault = [{ name = "slow", kind = "link_set", links = ["n1->n2"], set = { bandwid
   { kind = "clock_skew", nodes = "n3", offset = "1ms", at = "1s" }]`,
 			want: []string{
 				`the slowest message took \S+, of which it waited \S+ in the queue of the link n1 → n2`,
-				`"slow" is the link_set from 1s to 2s: links = \["n1->n2"\], set.bandwidth = "50kbit/s"`,
-				`to try it, keep only the other faults: add --set 'fault=\[\{.*clock_skew`,
+				`link_set "slow" from 1s to 2s: links = \["n1->n2"\], set.bandwidth = "50kbit/s"`,
 			},
 		},
 		"a delayed response": {
@@ -92,12 +88,12 @@ topology = { kind = "ring", nodes = 4 }
 routing = { strategy = "link_state", hello_interval = "100ms", dead_interval = "5s" }
 fault = [{ name = "cut", kind = "partition", groups = [["n0"], ["n1"]], at = "2s" }]
 expect = [{ settles = "route('n0', 'n1').up", after = "cut", limit = "2s" }]`,
-			want: []string{`dead_interval = "5s", and the default is "1s"\n +to try it, add --set routing.dead_interval=1s\n`},
+			want: []string{`dead_interval = "5s", and the default is "1s"; to try it, add --set routing.dead_interval=1s\n`},
 		},
 		"a better network": {
 			scenario: line + messages + `link.latency = "50ms"
 expect = [{ at_end = "traffic.latency_ns.max < '100ms'" }]`,
-			want: []string{`the slowest message took 150ms\n`, `the change above is no fix, since a real network doesn't offer that choice`},
+			want: []string{`the slowest message took 150ms\n`, `this change of link.latency is no fix`},
 		},
 		"two kinds of loss": {
 			scenario: line + `traffic = [{ from = ["n0", "n1"], to = "n3", arrivals = "periodic", interval = "100ms", stop = "3s" }]
@@ -142,14 +138,5 @@ func TestACheckCommandSetsEachKeyOnce(t *testing.T) {
 		{"routing={}", "routing.max_hops=6 routings=1", "routings=1"},
 	} {
 		assert.Equal(t, strings.Fields(c.kept), notReplacedBy(strings.Fields(c.fix), strings.Fields(c.given)))
-	}
-}
-
-func TestClippedFindingsLeaveNoHeadingAlone(t *testing.T) {
-	hints := abridge.Hints{Examples: []string{"example:"}}
-	for third, last := range map[string]string{"missing:": "  many", "example:": "  few", "  more": "  more"} {
-		got := clipFindings([]string{"unsent:", "  few", third, "  many", "  some", "  others"}, 3, hints)
-		assert.Equal(t, last, got[len(got)-2])
-		assert.Contains(t, got[len(got)-1], fmt.Sprintf(" %d more lines", 6-(len(got)-1)))
 	}
 }

@@ -112,7 +112,7 @@ func bytesByPurpose(m *trace.Summary, hostBytes int64) string {
 // network prints the load on the links, and the dropped packets unless they only repeat the
 // lost messages.
 func (p *printer) network(m *trace.Summary, hostBytes int64, verbose bool) {
-	if l := &m.Links; l.Transmissions > 0 {
+	if l := &m.Links; l.Transmissions > 0 && p.shows("link", "links", "control", "control_bytes", "data", "copies") {
 		p.Row("links", "%s, %s%s", console.Plural(l.Transmissions, "transmission"), console.Plural(l.Bytes, "byte"), bytesByPurpose(m, hostBytes))
 	}
 	if c := &m.Control; verbose && c.Envelopes > 0 && (hostBytes == 0 || c.Bytes > hostBytes) {
@@ -133,7 +133,7 @@ func (p *printer) network(m *trace.Summary, hostBytes int64, verbose bool) {
 		p.packets(&m.Copies)
 	}
 	repeatsLosses := dropsText(m.Drops) == lossesText(&m.Traffic.ClassSummary)
-	if verbose || !repeatsLosses && !p.hidesHarmlessLoss(m) {
+	if verbose || !repeatsLosses && !p.hidesHarmlessLoss(m) && p.shows("drops", "dropped") {
 		p.drops(m)
 	}
 }

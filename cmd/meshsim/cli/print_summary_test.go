@@ -30,11 +30,11 @@ func rowLabels(summary string) string {
 func TestSummaryOrder(t *testing.T) {
 	testsize.FullOnly(t)
 	for line, want := range map[string]string{
-		"one-liar":    "passed invariants trust liars links drops routing time",
-		"late-joiner": "passed invariants memory traffic latency hops fault links drops routing time",
-		`late-joiner --set expect=[{at_end="traffic.sent>0"}]`: "passed invariants traffic latency hops memory fault links drops routing time",
-		"detour":                     "passed invariants traffic latency hops fault links routing time",
-		"detour --set link.loss=20%": "failed cause trigger evidence fix passed invariants links more",
+		"one-liar":    "passed invariants trust liars routing time",
+		"late-joiner": "passed invariants memory traffic latency fault routing time",
+		`late-joiner --set expect=[{at_end="traffic.hops.max+links.bytes+drops.no_route>0"}]`: "passed invariants traffic latency hops memory fault links drops routing time",
+		"detour":                     "passed invariants traffic latency fault links routing time",
+		"detour --set link.loss=20%": "failed cause trigger evidence fix links more",
 	} {
 		got := meshsim(append([]string{"run", "--no-file"}, strings.Fields(line)...)...)
 		summary, _, _ := strings.Cut(got.stdout, "Next,")

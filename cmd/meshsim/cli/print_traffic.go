@@ -103,7 +103,9 @@ func (p *printer) latency(t *trace.ClassSummary) {
 	p.Row("latency", "%v mean, %s p50, %s p95, %s p99, %s max%s", console.Short(l.Mean),
 		percentileText(l, 50, l.P50), percentileText(l, 95, l.P95), percentileText(l, 99, l.P99), percentileText(l, 100, l.Max),
 		coverageText(l.Count, t.Expected-t.Undecided, "arrived"))
-	p.Row("hops", "%.2f mean, %d max", t.Hops.Mean, t.Hops.Max)
+	if p.shows("hops", "out_of_hops") {
+		p.Row("hops", "%.2f mean, %d max", t.Hops.Mean, t.Hops.Max)
+	}
 }
 
 // percentileText formats a percentile, and marks it if it is only a lower bound.

@@ -25,7 +25,7 @@ expect = [{ stays = "routing.converged", from = "30s" }]`,
 		t.Run(key, func(t *testing.T) {
 			scenario(t, "s.toml", "version = 2\nduration = '60s'\nrouting.strategy = 'link_state'\n"+text)
 			got := meshsim("run", "s.toml").unwrapped()
-			assert.Regexp(t, "it passes with "+key+" = true the scenario has .*?"+key+" = false to try it, add --set "+key+"=true", got)
+			assert.Regexp(t, "it passes with "+key+" = true the scenario has .*?"+key+" = false; to try it, add --set "+key+"=true", got)
 			assert.NotRegexp(t, `due at \S+ at `, got)
 			assert.Contains(t, meshsim("blame", "s.toml").stdout, "--set "+key+"=true")
 		})

@@ -23,8 +23,8 @@ fault = [{ name = "split", kind = "partition", groups = [["n0"], ["*"]], at = "2
 expect = [{ at_end = "traffic.availability >= '85%'" }, { settles = "routing.converged", after = "split", limit = "1s" }]
 `)
 	got := meshsim("run", "s.toml", "--set", "link.loss=5%").stdout
-	assert.Regexp(t, `trigger +it passes with link.loss = "0.1%"\n +the scenario sets link.loss = .*\n`+
-		` +to try it, add --set link.loss=0.1%\n`, got)
+	assert.Regexp(t, `trigger +it passes with link.loss = "0.1%"\n +the scenario sets link.loss = .*`+
+		`; to try it, add --set link.loss=0.1%\n`, got)
 	assert.Regexp(t, ` missing:\n +\d{3} × loss, including `, got)
 	got = meshsim("run", "s.toml", "--set", "link.loss=5%", "-v").stdout
 	assert.Contains(t, got, "(random loss)", "the example is of that cause")

@@ -14,10 +14,12 @@ import (
 	"meshsim/internal/core/usercode"
 	"meshsim/internal/output/outfile"
 	"meshsim/internal/results/engines"
+	"meshsim/internal/results/explaintext"
 	"meshsim/internal/results/failure"
 	"meshsim/internal/results/tally"
 	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios"
+	"meshsim/scenarios/expect"
 	nodeprogram "meshsim/scenarios/program"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
@@ -285,7 +287,7 @@ func (a *app) run(s *subject, o scenarios.Options) (*report.Run, error) {
 	}
 	d, err := diagnose(s.scenario, result, o)
 	if d.FailureReport != nil {
-		findings := d.cause(causeLimits{findings: fullCause.findings}) // the page lists the events separately
+		findings := d.cause(explaintext.Limits{Findings: fullCause.Findings}) // the page lists the events separately
 		r.Cause = joinParts("\n", append(findings, d.reruns()...)...)
 		r.LastEvents = dedented(d.Events)
 	}
@@ -311,6 +313,14 @@ func describeTrace(r *report.Run, t rerun.TraceSummary) {
 	}
 }
 
+func longestOutage(e *expect.Result) report.TrafficOutage {
+	if e.Outage == nil || e.Outage.Longest == nil {
+		return report.TrafficOutage{}
+	}
+	o := e.Outage.Longest
+	return report.TrafficOutage{From: o.From, To: o.To, Since: time.Duration(o.Since), Length: o.Length}
+}
+
 // describe copies what the scenario and the result say.
 func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
 	header, err := s.scenario.TraceHeader()
@@ -328,6 +338,7 @@ func (s *subject) describe(r *report.Run, result *scenarios.Result) error {
 			Note:             joinParts("; ", e.Note, tally.DescribeCutOff(e.CutOffPairs)),
 			Took:             time.Duration(e.TookNS),
 			TookAtLeast:      e.TookAtLeast,
+			Outage:           longestOutage(&e),
 		})
 	}
 	for i, c := range tally.ChecksOf(result) {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"meshsim/internal/hosting/weakdisk"
+	"meshsim/internal/results/explaintext"
 	"meshsim/internal/results/repairtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/build"
@@ -34,17 +35,21 @@ type diagnosis struct {
 
 // diagnose reruns a failed scenario to find the cause.
 func diagnose(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (diagnosis, error) {
-	return diagnoseWithProgress(s, r, o, nil)
+	return diagnoseWith(s, r, o, diagnosisOptions{})
 }
 
-// diagnoseWithProgress is diagnose, and reports the number of repairs that it has tried. progress may be nil.
-func diagnoseWithProgress(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, progress func(int)) (d diagnosis, err error) {
+type diagnosisOptions struct {
+	progress  func(int) // gets the number of repairs that were tried; may be nil
+	allFaults bool      // the cause also names the faults that the failure doesn't need
+}
+
+func diagnoseWith(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, how diagnosisOptions) (d diagnosis, err error) {
 	o.Trace, o.Sinks, o.FailFast = nil, nil, false
 	o.OnNote = func(string) {} // the first run has printed them
 	if s.Record != nil && s.Record.Digest == r.Digest {
 		d.attack, d.hints = s.Record.Attack, s.Record.Hints
 	}
-	search := campaign.Repairer{Attempts: repairRuns, Events: repairBudget(r), Options: o, Progress: progress}
+	search := campaign.Repairer{Attempts: repairRuns, Events: repairBudget(r), Options: o, Progress: how.progress}
 	if raw := (*schema.Scenario)(s); build.HasPrograms(raw) || build.HasHosts(raw) {
 		search.Attempts = repairRunsOfProcesses
 	}
@@ -57,8 +62,8 @@ func diagnoseWithProgress(s *scenarios.Scenario, r *scenarios.Result, o scenario
 	case d.repair == nil, len(s.Faults) > 0 && !d.repaired() && !d.repair.Done: // only a rerun can clear the faults
 		d.FailureReport, err = rerun.AnalyzeFailure(s, r, o)
 	default:
-		faultsCleared := (d.repaired() || d.repair.Done) && !d.blamesFault()
-		d.FailureReport, err = rerun.TraceFailure(s, r, o, faultsCleared)
+		isUnneeded := func(fault string) bool { return !how.allFaults && slices.Contains(d.repair.UnneededFaults(), fault) }
+		d.FailureReport, err = rerun.TraceFailureWithout(s, r, o, isUnneeded)
 	}
 	return d, err
 }
@@ -69,10 +74,6 @@ func repairBudget(r *scenarios.Result) int64 {
 }
 
 func (d diagnosis) repaired() bool { return d.repair != nil && len(d.repair.Causes) > 0 }
-
-func (d diagnosis) blamesFault() bool {
-	return d.repaired() && slices.ContainsFunc(d.repair.Causes, func(c campaign.Cause) bool { return c.Kind == "fault" })
-}
 
 // mayHaveFix reports whether a longer search may find a repair or a fix that this one missed.
 func (d diagnosis) mayHaveFix() bool {
@@ -91,7 +92,7 @@ func (d diagnosis) repairToShow() *campaign.Repair {
 }
 
 // cause returns the findings, and then the attack and the repair with their labels.
-func (d diagnosis) cause(limits causeLimits) []string {
+func (d diagnosis) cause(limits explaintext.Limits) []string {
 	lines, repair := d.findings(limits), d.repairToShow()
 	if d.attack != "" {
 		lines = append(lines, "attack: "+d.attack)
@@ -103,12 +104,12 @@ func (d diagnosis) cause(limits causeLimits) []string {
 }
 
 // findings returns the hints of a campaign, and the events that led to the failure.
-func (d diagnosis) findings(limits causeLimits) (lines []string) {
+func (d diagnosis) findings(limits explaintext.Limits) (lines []string) {
 	for _, hint := range d.hints {
 		lines = append(lines, "hint from fuzz: "+hint)
 	}
 	if d.Cause != nil {
-		lines = append(lines, causeLines(d.Cause, limits)...)
+		lines = append(lines, explaintext.Summary(d.Cause, limits)...)
 	}
 	return lines
 }

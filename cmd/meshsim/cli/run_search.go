@@ -24,7 +24,7 @@ func (a *app) searchForCause(s *scenarios.Scenario, r *scenarios.Result, o scena
 		shown.refresh()
 		return a.interrupted()
 	}
-	d, err := diagnoseWithProgress(s, r, o, shown.setRuns)
+	d, err := diagnoseWith(s, r, o, diagnosisOptions{progress: shown.setRuns, allFaults: a.verbose})
 	if a.interrupted() {
 		return diagnosis{FailureReport: rerun.FirstFailure(r), interrupted: true}, nil
 	}

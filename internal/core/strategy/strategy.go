@@ -4,8 +4,8 @@
 package strategy
 
 import (
+	"meshsim/internal/output/human"
 	"slices"
-	"strings"
 )
 
 // Strategy is a row of the table.
@@ -74,10 +74,7 @@ func List(has func(Strategy) bool) string {
 			names = append(names, s.Name)
 		}
 	}
-	if last := len(names) - 1; last > 0 {
-		return strings.Join(names[:last], ", ") + " and " + names[last]
-	}
-	return strings.Join(names, "")
+	return human.And(names)
 }
 
 // Reads reports whether a key is among the strategy's Keys.

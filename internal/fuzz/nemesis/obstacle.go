@@ -3,6 +3,7 @@ package nemesis
 import (
 	"slices"
 
+	"meshsim/internal/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -55,7 +56,7 @@ func (g *Generator) cutObstacle() string {
 	switch obstacle := g.linkObstacle(kind{}); {
 	case obstacle != "":
 		return obstacle
-	case linksChange(g.base):
+	case effective.LinksChange((*schema.Scenario)(g.base)):
 		return "with mobility or a contact plan, no link is certain to have a detour"
 	case g.builtInRouting().OneHop:
 		return "routing.strategy sends over one hop only, so it can't use a detour"

@@ -78,3 +78,11 @@ func List(names []string, limit int) string {
 	}
 	return strings.Join(names[:limit], ", ") + " and " + Count(int64(len(names)-limit)) + " more"
 }
+
+// And joins names as a sentence does, as in "a, b and c".
+func And(names []string) string {
+	if last := len(names) - 1; last > 0 {
+		return strings.Join(names[:last], ", ") + " and " + names[last]
+	}
+	return strings.Join(names, "")
+}

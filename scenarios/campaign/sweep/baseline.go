@@ -68,7 +68,7 @@ func (r *Results) baselineTable(cell cellFormat) table {
 	if r.baseline == nil {
 		return table{}
 	}
-	return r.baseline.tableOf(r.leadingMetrics(), cell)
+	return r.baseline.tableOf(r.baseline.displayOrder(), r.leadingMetrics(), cell)
 }
 
 func (r *Results) baselineNotes() []string {

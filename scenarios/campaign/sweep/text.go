@@ -98,7 +98,7 @@ func (r *Results) leadingMetrics() (all []metric) {
 
 // pointsTable has a row for each point, with the leading metrics.
 func (r *Results) pointsTable(cell cellFormat) table {
-	t := r.tableOf(r.leadingMetrics(), cell)
+	t := r.tableOf(r.displayOrder(), r.leadingMetrics(), cell)
 	t.Verdicts = map[int]string{}
 	for row, i := range r.displayOrder() {
 		if verdict := r.Points[i].Verdicts().Verdict(); verdict != scenarios.Passed {
@@ -108,12 +108,12 @@ func (r *Results) pointsTable(cell cellFormat) table {
 	return t
 }
 
-func (r *Results) tableOf(metrics []metric, cell cellFormat) table {
+func (r *Results) tableOf(points []int, metrics []metric, cell cellFormat) table {
 	t := table{Head: slices.Concat(r.Plan.Keys, []string{"runs"})}
 	for _, m := range metrics {
 		t.Head = append(t.Head, m.name)
 	}
-	for _, i := range r.displayOrder() {
+	for _, i := range points {
 		point := &r.Points[i]
 		var row []string
 		for _, v := range point.Values {
@@ -175,11 +175,15 @@ func clearlyDifferent(differences []Difference, metrics []string) []string {
 }
 
 // Text returns the points and the differences in the headline metrics as tables for a
-// terminal. With verbose, it has the differences in all metrics that vary.
+// terminal. With verbose, it has all points, and the differences in all metrics that vary.
 func (r *Results) Text(differences []Difference, verbose bool) string {
-	tables, metrics := r.pointsTable(metric.briefCell).split(len(r.Plan.Keys)), r.Headline()
+	points, notes := r.displayOrder(), []string(nil)
+	if !verbose {
+		points, notes = r.shortlist()
+	}
+	tables, metrics := r.tableOf(points, r.leadingMetrics(), metric.briefCell).split(len(r.Plan.Keys)), r.Headline()
 	tables = append(tables, r.baselineTable(metric.briefCell).split(len(r.Plan.Keys))...)
-	notes := slices.Concat(r.slowestNotes(), r.sortNotes(), r.baselineNotes(), r.stopNotes(), r.idleKeyNotes(), r.Plan.skipNotes(verbose))
+	notes = slices.Concat(notes, r.slowestNotes(), r.sortNotes(), r.baselineNotes(), r.stopNotes(), r.idleKeyNotes(), r.Plan.skipNotes(verbose))
 	if len(differences) > 0 {
 		others, _ := r.secondary(verbose)
 		if verbose {

@@ -19,7 +19,9 @@ func Undos(s *scenarios.Scenario) (all []Repair) {
 		case set.Replaced() != nil && raw.Origin().Exec.Recorded:
 			// The sender's value was never checked. As an override, it could name any local file.
 		case set.Replaced() != nil:
-			all = append(all, Repair{override(k.Key, set.Replaced())})
+			undo := override(k.Key, set.Replaced())
+			undo.undoesSet = true
+			all = append(all, Repair{undo})
 		default:
 			all = append(all, unset(s, k.Key)...)
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/output/human"
 	"meshsim/scenarios/schema"
 )
 
@@ -43,4 +44,16 @@ func Attackers(a *schema.Adversary) string {
 		return "all nodes but " + strings.Join(spared, ", ")
 	}
 	return strings.Join(a.Nodes.IDs, ", ")
+}
+
+// maxKeysBytes limits the keys in the description of a fault, which may list hundreds of nodes.
+const maxKeysBytes = 100
+
+// DescribeFault says when a fault acts, and on what.
+func DescribeFault(f *schema.Fault) string {
+	text := fmt.Sprintf("%s %q %s", schema.KindName(f.Kind), f.Name, Period(f.At, f.Until, f.Every))
+	if keys := FaultKeys(f); keys != "" {
+		text += ": " + human.ClipBytes(keys, maxKeysBytes)
+	}
+	return text
 }

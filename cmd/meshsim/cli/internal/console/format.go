@@ -5,18 +5,11 @@ import (
 	"time"
 
 	"meshsim/internal/output/human"
+	"meshsim/internal/output/scale"
 )
 
 // Short rounds a duration to about four significant digits.
-func Short(ns int64) time.Duration {
-	d := time.Duration(ns)
-	for unit := time.Duration(1); unit <= time.Second; unit *= 10 {
-		if d < 10000*unit {
-			return d.Round(unit)
-		}
-	}
-	return d.Round(time.Second)
-}
+func Short(ns int64) time.Duration { return scale.Short(time.Duration(ns)) }
 
 // Plural formats a count with a regular noun.
 func Plural(n int64, noun string) string { return human.Plural(n, noun, noun+"s") }

@@ -19,6 +19,8 @@ type Printer struct {
 	Quiet  bool // selects the frozen wording of -q
 	Layout Layout
 	Err    error
+
+	Printed int // lines so far, before wrapping
 }
 
 // Line prints one line, wrapped to fit the layout.
@@ -26,6 +28,7 @@ func (p *Printer) Line(format string, args ...any) { p.print(termtext.Sprintf(fo
 
 func (p *Printer) print(text termtext.Trusted, indent int) {
 	for whole := range strings.SplitSeq(string(text), "\n") {
+		p.Printed++
 		for _, line := range p.Layout.wrap(whole, indent) {
 			p.write(line)
 		}
@@ -81,7 +84,7 @@ func (p *Printer) Paint(word string) termtext.Trusted {
 		code = "32" // green
 	case scenarios.Failed, "different":
 		code = "31" // red
-	case scenarios.Vacuous, "denied", "interrupted":
+	case scenarios.Vacuous, "denied", "rejected", "interrupted":
 		code = "33" // yellow
 	}
 	if !p.Colour || code == "" {

@@ -1,0 +1,80 @@
+package cli
+
+import (
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// The comment at the top of each file says what is decisive in it, and what is a decoy.
+func TestFailuresAreShortAndTheirFixesDeployable(t *testing.T) {
+	for _, c := range []struct{ name, fix, says, omits string }{
+		{name: "oneway", fix: "routing.dead_interval=2.5s", says: "over that path", omits: "etx"},
+		{name: "hill", fix: "routing.max_hops=8", omits: `"update"`},
+		{name: "flaky", fix: "routing.dead_interval=10s"},
+		{name: "hangup", fix: "session.max_queue=128", omits: "rain"},
+		{name: "witness", says: "none found", omits: "known_by"},
+		{name: "late-boot", says: "none found", omits: "fault=[]"},
+		{name: "claims", says: "the ratio is 87.2 %", omits: "counts"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			file := filepath.Join("testdata", "short", c.name+".toml")
+			run := meshsim("run", file, "--out", t.TempDir())
+			require.Equal(t, exitFailed, run.status, run.stderr)
+			assert.LessOrEqual(t, len(lines(run.stdout+run.stderr)), maxBriefLines, run.stdout)
+			assert.Equal(t, maxNextSteps, strings.Count(run.stdout, "\n  meshsim "))
+			assert.Contains(t, run.stdout, c.says)
+			if c.omits != "" {
+				assert.NotContains(t, run.stdout, c.omits)
+			}
+			if c.fix != "" {
+				assert.Contains(t, run.stdout, "--set "+c.fix+"\n")
+				assert.Equal(t, exitPassed, meshsim("run", file, "--set", c.fix, "--no-file", "--no-rerun").status)
+			}
+			explained := meshsim("explain", file).stdout
+			assert.LessOrEqual(t, len(lines(explained)), 60, explained)
+			assert.NotRegexp(t, `rule \d|cause: #|counted by claims`, explained)
+		})
+	}
+}
+
+func TestARejectedPassIsNotHeadedAsAPass(t *testing.T) {
+	scenario(t, "s.toml", "version = 5\nname = 's'\n"+tinyPair+flowToN1+`link.loss = "80%"
+fault = [{ kind = "clock_skew", nodes = "n1", offset = "1ms", at = "1s" }]
+expect = [{ at_end = "traffic.sent > 0" }]`)
+	for command, flag := range map[string]string{
+		"run s.toml --strict":                   "--strict",
+		"run s.toml --deny-warnings":            "--deny-warnings",
+		"run s.toml --runs 2 --deny-warnings":   "--deny-warnings",
+		"sweep s.toml --runs 2 --deny-warnings": "--deny-warnings",
+		"fuzz s.toml --runs 2 --deny-warnings":  "--deny-warnings",
+	} {
+		assert.Regexp(t, `^\w+: rejected by `+flag, outputOf(t, exitVacuous, command))
+		assert.Regexp(t, `^\w+: passed `, outputOf(t, exitVacuous, command+" -q"), "scripts read this line")
+	}
+}
+
+func TestASweepOverManyFailuresShowsTheSlowest(t *testing.T) {
+	scenario(t, "s.toml", `version = 5
+duration = "8s"
+topology = { kind = "ring", nodes = 14 }
+routing = { strategy = "link_state", max_hops = 16, dead_interval = "2s" }
+measure.warmup = "1s"
+links = [{ between = ["n0", "n1"], latency = "2ms" }]
+traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "100ms" }]
+fault = [{ kind = "partition", groups = [["n0"], ["n1"]], at = "2s" }]
+expect = [{ at_end = "traffic.outage_ns <= '4s'" }]`)
+	rows := func(flags ...string) []string {
+		command := []string{"sweep", "s.toml", "--runs", "1", "--vary-each", "fault[0].groups", "--out", t.TempDir()}
+		return regexp.MustCompile(`(?m)^  \S*n\d+\W+n\d+.*`).FindAllString(meshsim(append(command, flags...)...).stdout, -1)
+	}
+	require.Len(t, rows(), 5)
+	assert.Regexp(t, `n0\W+n1\b`, strings.Join(rows()[:2], "\n"), "only two links carry the flow")
+	assert.Len(t, rows("-v"), 14)
+	assert.Len(t, rows("--set", `expect[0].at_end="traffic.outage_ns <= '1s'"`), 2+5)
+}
