@@ -3,6 +3,7 @@ package expect
 import (
 	"math"
 	"strconv"
+	"strings"
 
 	"github.com/expr-lang/expr/ast"
 
@@ -10,22 +11,34 @@ import (
 )
 
 // failedRatio is a quotient that made a comparison false. The values of its names leave the arithmetic to the reader.
-type failedRatio struct{ value, limit any }
+type failedRatio struct {
+	comparison   ast.Node
+	value, limit any
+}
 
 func isQuotient(n ast.Node) bool {
 	operation, ok := n.(*ast.BinaryNode)
 	return ok && operation.Operator == "/"
 }
 
-// String formats the quotient with enough digits to tell it from its limit. It returns "" unless that is a plain number.
-func (r failedRatio) String() string {
-	value, isNumber := intervalOf(r.value)
-	limit, _ := intervalOf(r.limit)
-	if !isNumber || value.lo != value.hi || math.Abs(value.lo) >= 1e4 { // a larger one is probably in nanoseconds
+// isConjunct reports whether an expression is false whenever a part of it is.
+func isConjunct(part, whole ast.Node) bool {
+	operation, ok := whole.(*ast.BinaryNode)
+	isAnd := ok && (operation.Operator == "and" || operation.Operator == "&&")
+	return part == whole || isAnd && (isConjunct(part, operation.Left) || isConjunct(part, operation.Right))
+}
+
+// ratioText formats the quotient that made the condition false, with enough digits to tell it from its limit.
+// It returns "" unless there is one, and that is a plain number.
+func (c *condition) ratioText() string {
+	value, isNumber := intervalOf(c.ratio.value)
+	limit, _ := intervalOf(c.ratio.limit)
+	isPlain := isNumber && value.lo == value.hi && math.Abs(value.lo) < 1e4 // a larger one is probably in nanoseconds
+	if !isPlain || !isConjunct(c.ratio.comparison, c.root) {
 		return ""
 	}
 	format := func(v float64, digits int) string {
-		if limit.lo < 1 && limit.lo > 0 {
+		if strings.Contains(c.source, "%'") && limit.lo <= 1 {
 			return human.Percent(v, 'g', digits) + " %"
 		}
 		return strconv.FormatFloat(v, 'g', digits, 64)

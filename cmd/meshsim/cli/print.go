@@ -115,7 +115,7 @@ func (p *printer) verdict(r *scenarios.Result) {
 
 // headline paints the verdict that heads a report. A pass that the exit status doesn't accept says so, except under -q.
 func (p *printer) headline(verdict string) termtext.Trusted {
-	isPass := verdict == scenarios.Passed || verdict == "ok"
+	isPass := verdict == scenarios.Passed || verdict == "same"
 	if !isPass || p.rejection == "" || p.Quiet {
 		return p.Paint(verdict)
 	}

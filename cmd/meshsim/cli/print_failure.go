@@ -53,13 +53,11 @@ func rerunText(without, verdict string) string {
 	return "without " + without + ": " + verdict
 }
 
-func indentOf(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }
-
 // dedented removes the indentation that all lines share.
 func dedented(lines []string) []string {
 	indent := -1
 	for _, l := range lines {
-		if n := indentOf(l); indent < 0 || n < indent {
+		if n := len(l) - len(strings.TrimLeft(l, " ")); indent < 0 || n < indent {
 			indent = n
 		}
 	}

@@ -45,7 +45,7 @@ func (p *printer) repairRows(r *scenarios.Result, repair *campaign.Repair, previ
 	if !hasTrigger || hasFix {
 		return
 	}
-	if p.brief && repair.FixCut { // the next steps offer blame
+	if p.brief && repair.FixCut && !hasCommands(p.scenario) { // the next steps offer blame
 		p.Rows("", repair.WhyNoFix())
 		return
 	}

@@ -52,10 +52,11 @@ expect = [{ at_end = "traffic.sent > 0" }]`)
 		"run s.toml --deny-warnings":            "--deny-warnings",
 		"run s.toml --runs 2 --deny-warnings":   "--deny-warnings",
 		"sweep s.toml --runs 2 --deny-warnings": "--deny-warnings",
+		"check s.toml --deny-warnings":          "--deny-warnings",
 		"fuzz s.toml --runs 2 --deny-warnings":  "--deny-warnings",
 	} {
 		assert.Regexp(t, `^\w+: rejected by `+flag, outputOf(t, exitVacuous, command))
-		assert.Regexp(t, `^\w+: passed `, outputOf(t, exitVacuous, command+" -q"), "scripts read this line")
+		assert.Regexp(t, `^\w+: (passed|same) `, outputOf(t, exitVacuous, command+" -q"), "scripts read this line")
 	}
 }
 
@@ -77,4 +78,18 @@ expect = [{ at_end = "traffic.outage_ns <= '4s'" }]`)
 	assert.Regexp(t, `n0\W+n1\b`, strings.Join(rows()[:2], "\n"), "only two links carry the flow")
 	assert.Len(t, rows("-v"), 14)
 	assert.Len(t, rows("--set", `expect[0].at_end="traffic.outage_ns <= '1s'"`), 2+5)
+}
+
+func TestOnlyADecisiveRatioIsStated(t *testing.T) {
+	const ratio = "traffic.sent / (4 * traffic.sent)"
+	for expr, want := range map[string]string{
+		ratio + " >= '25.001%'":                  "so the ratio is 25 %",
+		"true and 0.5 < " + ratio:                "so the ratio is 0.25",
+		"!(" + ratio + " > 0.5) and false":       "",
+		"(" + ratio + " > 0.5 or true) && false": "",
+	} {
+		got := meshsimReading("version = 5\n"+tinyPair+flowToN1+expecting("at_end", expr), "run", "-", "--no-file", "--no-rerun")
+		require.Equal(t, exitFailed, got.status, got.stderr)
+		assert.Equal(t, want, regexp.MustCompile(`so the ratio.*`).FindString(got.stdout), expr)
+	}
 }

@@ -4,8 +4,9 @@
 package strategy
 
 import (
-	"meshsim/internal/output/human"
 	"slices"
+
+	"meshsim/internal/output/human"
 )
 
 // Strategy is a row of the table.

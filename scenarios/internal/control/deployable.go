@@ -15,14 +15,14 @@ import (
 const (
 	// raised may grow.
 	raised keys = `routing.max_hops routing.seen_max routing.fanout routing.ack_timeout routing.rate_burst registry.expire
-		node.max_hops node.store traffic.max_hops traffic.rate store.size store.lifetime store.copies memory.limit
+		node.max_hops node.store traffic.max_hops store.size store.lifetime store.copies memory.limit
 		session.max_queue session.window session.block_timeout handshake.tries handshake.rounds
 		trust.quorum trust.warners trust.claims_max trust.verify_timeout trust.timestamp_window trust.decay`
 
 	// lowered may shrink.
 	lowered keys = `routing.dead_interval routing.hello_interval registry.announce_interval store.retry memory.sync_interval
 		session.heartbeat session.heartbeat_timeout session.reconnect_min session.reconnect_max session.rto_min session.rto_max
-		session.mtu handshake.retry handshake.backoff trust.pacing_rate trust.strikes trust.tolerance traffic.interval`
+		session.mtu handshake.retry handshake.backoff trust.pacing_rate trust.strikes trust.tolerance`
 
 	// timeouts may grow. With faults, which a longer one may merely overlook, that holds only for the user's own values.
 	timeouts keys = `routing.dead_interval routing.hello_interval session.heartbeat_timeout`
@@ -34,11 +34,12 @@ const (
 
 	// choices may take these values.
 	choices keys = `routing.strategy=link_state routing.strategy=distance_vector routing.metric=etx routing.repair=true routing.damping=true
-		routing.periodic=false session.enabled=true session.on_reconnect=resume session.fast_retransmit=true handshake.auto=all traffic.to=each
+		routing.periodic=false session.enabled=true session.on_reconnect=resume session.fast_retransmit=true handshake.auto=all
 		trust.repair=true trust.knowledge_first=true trust.warnings=proof trust.votes=disjoint trust.on_replay=drop trust.model=beta`
 
 	// restorable may undo the user's own value. They may move towards their default, or return to the value that a --set replaced.
-	restorable keys = `routing registry store memory
+	restorable keys = `registry store memory routing.max_hops routing.fanout routing.file routing.seen_max routing.repair routing.damping
+		routing.periodic routing.metric routing.ack_timeout routing.rate_burst routing.managed
 		session.max_queue session.block_timeout session.heartbeat session.reconnect_min session.reconnect_max session.jitter
 		session.rto_min session.rto_max session.congestion session.window session.read_interval session.mtu
 		handshake.retry handshake.tries handshake.backoff handshake.rounds handshake.jitter handshake.retry_after
@@ -46,7 +47,9 @@ const (
 		trust.model trust.threshold trust.forgetting trust.tolerance trust.strikes trust.strike_expire trust.min_age trust.claims_max
 		trust.claims_overflow trust.introductions trust.introduction_hops trust.introduction_expire trust.introductions_max
 		radio.bitrate radio.preamble radio.frame radio.header radio.power radio.access radio.slot radio.senses radio.sensing
-		radio.spacing radio.retry_window radio.ack traffic.ack traffic.phase traffic.stop traffic.count traffic.from
+		radio.spacing radio.retry_window radio.ack
+		traffic.from traffic.to traffic.arrivals traffic.phase traffic.rate traffic.interval traffic.size traffic.stop traffic.count
+		traffic.max_hops traffic.ack traffic.type traffic.domain traffic.source traffic.reply_size
 		node.capabilities node.anchors node.clock_offset node.clock_drift_ppm node.uplink node.downlink
 		node.max_hops node.store node.radio node.power node.gain node_defaults.anchors`
 
@@ -54,35 +57,37 @@ const (
 	startTimes keys = `node.start traffic.start`
 )
 
-// isDeployable reports whether an operator could make a repair. A fix must also pass isFix.
-func (c *Search) isDeployable(r Repair) bool { return len(c.Unlisted(r)) == 0 && c.newLint(r) == "" }
+// isDeployable reports whether an operator could make a repair. A fix must also pass isFix, which rejects new warnings.
+func (c *Search) isDeployable(r Repair) bool { return len(c.Unlisted(r)) == 0 }
 
 // Unlisted returns the changes of a repair that no list allows.
 func (c *Search) Unlisted(r Repair) Repair {
-	repaired := sync.OnceValue(func() *scenarios.Scenario { return r.Of(c.Scenario) }) // a default may follow another key
-	return slices.DeleteFunc(slices.Clone(r), func(change Change) bool {
-		if change.Kind != Setting { // an operator can't have a better network, but can mend a link that generated faults expose
-			return change.Kind == Link && change.Name != AllLinks && c.inFaultCampaign()
-		}
-		return tradeOffs.has(change.Name) || c.isListed(change, repaired())
-	})
+	// A default may follow another changed key. A large mesh has too many keys to list them for each of its own.
+	after := sync.OnceValue(func() values { return valuesOf(r.Of(c.Scenario)) })
+	return slices.DeleteFunc(slices.Clone(r), func(change Change) bool { return c.isListed(change, after) })
 }
 
-// isListed reports whether a key has moved in a direction that its list allows.
-func (c *Search) isListed(change Change, repaired *scenarios.Scenario) bool {
-	key, hasFaults := change.Name, len(c.Scenario.Faults) > 0
-	before, after := amountIn(c.Scenario, key), amountIn(repaired, key)
-	switch {
-	case raised.has(key) && after > before, lowered.has(key) && after < before:
-		return true
-	case timeouts.has(key) && after > before:
-		return !hasFaults || WrittenValues(c.Scenario)[key] != "" && endsWithinRun(repaired, key)
-	case choices.has(key + "=" + Unquoted(ValueOf(repaired, key))):
-		return true
-	case restorable.has(key), startTimes.has(key) && !hasFaults:
-		return change.Value == "" || change.undoesSet || c.approachesDefault(key, before, after)
+func (c *Search) isListed(change Change, after func() values) bool {
+	if change.Kind != Setting { // an operator can't have a better network, but can mend a link that generated faults expose
+		return change.Kind == Link && change.Name != AllLinks && c.inFaultCampaign()
 	}
-	return false
+	key, hasFaults := change.Name, len(c.Scenario.Faults) > 0
+	isChoice := func() bool { return choices.has(key + "=" + Unquoted(after().text(key))) }
+	switch {
+	case tradeOffs.has(key):
+		return true
+	case key == strategyKey:
+		return (change.undoesSet || isChoice()) && c.isRealistic(Repair{change})
+	case (restorable.has(key) || startTimes.has(key) && !hasFaults) && c.undoesOwnValue(change, after):
+		return true
+	case raised.has(key) && after().limit(key) > c.originalValues().limit(key):
+		return true
+	case lowered.has(key) && after().limit(key) < c.originalValues().limit(key):
+		return true
+	case timeouts.has(key):
+		return !hasFaults || c.writtenValues()[key] != "" && endsWithinRun(after().scenario, key)
+	}
+	return !isEnvironment(key) && isChoice()
 }
 
 // endsWithinRun reports whether the timeout that a key sets or implies can still expire.
@@ -94,23 +99,31 @@ func endsWithinRun(s *scenarios.Scenario, key string) bool {
 	return effective.DeadInterval(filled) < s.Duration
 }
 
-// approachesDefault reports whether a new amount lies between the user's own and the default.
-func (c *Search) approachesDefault(key string, before, after int64) bool {
-	reset := unset(c.Scenario, key)
-	if reset == nil || after == before {
+// undoesOwnValue reports whether a change resets a key, takes back a --set, or lies between the user's value and the default.
+func (c *Search) undoesOwnValue(change Change, after func() values) bool {
+	if change.Value == "" || change.undoesSet {
+		return true
+	}
+	key := change.Name
+	own, now := c.originalValues().amount(key), after().amount(key)
+	if own == now || c.writtenValues()[key] == "" {
 		return false
 	}
-	standard := amountIn(reset[0].Of(c.Scenario), key)
-	return min(before, standard) <= after && after <= max(before, standard)
+	return slices.ContainsFunc(unset(c.Scenario, key), func(reset Repair) bool {
+		standard := valuesOf(reset.Of(c.Scenario)).amount(key)
+		return standard != 0 && min(own, standard) <= now && now <= max(own, standard)
+	})
 }
 
 // NewWarning returns the name of a warning that only the repaired scenario or its run has, or "".
-func (c *Search) NewWarning(t Trial) string { return cmp.Or(c.newLint(t.Repair), c.newRunWarning(t)) }
+func (c *Search) NewWarning(t Trial) string { return cmp.Or(c.newRunWarning(t), c.newLint(t.Repair)) }
 
 func (c *Search) newLint(r Repair) string {
-	c.lintOnce.Do(func() { c.lints = c.Scenario.Warnings() })
+	if c.known.lints == nil {
+		c.known.lints = new(c.Scenario.Warnings())
+	}
 	for _, p := range r.Of(c.Scenario).Warnings() {
-		if !slices.ContainsFunc(c.lints, func(old scenarios.Problem) bool { return old.Key == p.Key && old.Lint == p.Lint }) {
+		if !slices.ContainsFunc(*c.known.lints, func(old scenarios.Problem) bool { return old.Key == p.Key && old.Lint == p.Lint }) {
 			return cmp.Or(p.Lint, p.Key)
 		}
 	}
@@ -118,11 +131,14 @@ func (c *Search) newLint(r Repair) string {
 }
 
 func (c *Search) newRunWarning(t Trial) string {
-	known := strings.Split(c.Original.Warnings, "\n")
 	for name := range strings.SplitSeq(t.Warnings, "\n") {
-		if name != "" && !slices.Contains(known, name) {
+		if name != "" && !c.Original.warnsOf(name) {
 			return name
 		}
 	}
 	return ""
+}
+
+func (o Outcome) warnsOf(name string) bool {
+	return slices.Contains(strings.Split(o.Warnings, "\n"), name)
 }

@@ -18,7 +18,8 @@ func TestListsNameRealKeys(t *testing.T) {
 	s.Nodes, s.Traffic, s.Links = make([]schema.Node, 1), make([]schema.Traffic, 1), make([]schema.Links, 1)
 	all := edit.Settings(effective.Explicit((*schema.Scenario)(s)))
 	const unlistedForThisScenario = `node.params node_defaults.params node.capabilities node.anchors node_defaults.anchors trust.anchors
-		store.size store.lifetime store.copies store.retry store.drop memory.limit memory.sync_interval traffic.from traffic.to`
+		store.size store.lifetime store.copies store.retry store.drop memory.limit memory.sync_interval traffic.from traffic.to
+		traffic.type traffic.domain traffic.source traffic.reply_size routing.managed`
 	for key := range strings.FieldsSeq(unlistedForThisScenario) {
 		all = append(all, edit.Setting{Key: key})
 	}
@@ -63,6 +64,9 @@ func TestDeployableChanges(t *testing.T) {
 		{"beyond the default", radio, "radio.power", `"26dBm"`, false},
 		{"an earlier start", late, "node[0].start", reset, true},
 		{"a start that dodges a fault", late + fault, "node[0].start", reset, false},
+		{"more traffic", "traffic = [{ interval = '4s' }]", "traffic[0].interval", `"1s"`, false},
+		{"the simulator's own routing", learns, "routing.strategy", reset, false},
+		{"an assumption", learns + "\nrouting.silent_breaks = true", "routing.silent_breaks", reset, false},
 		{"a better network", "link.latency = '9ms'", "link.latency", reset, false},
 	} {
 		c := stubSearch(t, row.scenario, "traffic.lost == 0", alwaysFails)
@@ -70,7 +74,7 @@ func TestDeployableChanges(t *testing.T) {
 		if row.value == reset {
 			repair = unset(c.Scenario, row.key)[0]
 		}
-		assert.Equal(t, row.want, c.isDeployable(repair), row.name)
+		assert.Equal(t, row.want, c.isDeployable(repair) && c.newLint(repair) == "", row.name)
 	}
 }
 

@@ -1,8 +1,9 @@
 package control
 
 import (
-	"meshsim/scenarios"
 	"slices"
+
+	"meshsim/scenarios"
 )
 
 // FaultRemovals tries to remove each fault, or else all of them.
