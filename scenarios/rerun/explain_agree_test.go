@@ -23,8 +23,8 @@ import (
 // notACount matches the metrics that are times, ratios and the like.
 var notACount = regexp.MustCompile(`_ns$|_ns\.(sum|min|mean|p\d+|max|censored_mean)$|_ratio$|_per_message$|^mobility\.|^radio\.(duty|busy|worst_hour_duty)|^traffic\.(loss|hops|availability)|\.(fairness|completeness|converged)$`)
 
-// number matches the count in an answer, which is at the start of a line or follows "counts" or "totals".
-var number = regexp.MustCompile(`(?m)(?:^| counts | totals )(\d+) `)
+// number matches the count in an answer or in the title of an account.
+var number = regexp.MustCompile(`(?:^|missing at |which total )(\d+)(?: |$)`)
 
 // checkCounts explains every count that is not 0 at the end of a run, checks that the
 // explanation accounts for exactly that many, and marks the metric as seen.
@@ -52,16 +52,17 @@ func checkCounts(t *testing.T, s *scenarios.Scenario, part trace.Part, seen map[
 		seen[metric] = true
 		q := &failureExplainer{run: p, result: result}
 		require.NoError(t, q.read(expect.Read{Metric: metric, Of: part, Value: float64(want)}, at))
-		answer := q.Answer
-		if strings.HasSuffix(answer[0], " finished") {
-			answer = answer[1:]
+		answer := slices.DeleteFunc(q.Answer, func(line string) bool { return strings.HasSuffix(line, " finished") })
+		if len(answer) == 0 { // only the account has the count
+			answer = []string{q.Accounts[0].Title}
+			if !number.MatchString(answer[0]) {
+				assert.EqualValues(t, want, len(q.Accounts[0].Steps)+q.Accounts[0].Left, metric)
+				continue
+			}
 		}
 		found := number.FindStringSubmatch(answer[0])
 		if assert.NotNil(t, found, "%s: %s", metric, answer) {
 			assert.Equal(t, strconv.FormatInt(want, 10), found[1], "%s: %s", metric, answer)
-		}
-		if strings.Contains(answer[0], " counts ") {
-			assert.EqualValues(t, want, len(q.Accounts[0].Steps)+q.Accounts[0].Left, metric)
 		}
 	}
 }

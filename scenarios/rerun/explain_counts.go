@@ -2,6 +2,7 @@ package rerun
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"path"
 	"reflect"
@@ -198,18 +199,33 @@ func (q *failureExplainer) occurrences(r expect.Read, at clock.Time) error {
 	}
 	list := all.oldest(value)
 	counted := make(map[uint64]bool, len(list))
+	var sum int64
 	for _, x := range list {
 		counted[x.seq] = true
+		sum += x.n
 	}
-	if err := q.history("events counted by "+r.Metric, func(e *trace.Event) bool { return counted[e.Seq] }); err != nil {
+	title := "events counted by " + r.Metric
+	if sum != int64(len(list)) {
+		title += fmt.Sprintf(", which total %d", sum)
+	}
+	if err := q.history(title, func(e *trace.Event) bool { return counted[e.Seq] }); err != nil {
 		return err
 	}
-	shown := 0 // unless there are too many, they are successes
-	if r.Miss > 0 || r.Miss == 0 && !q.missKnown && len(list) > 0 && metricdef.OfName(r.Metric).Good != metricdef.Higher {
+	shown := 0
+	if len(list) > 0 && q.mayBeTooHigh(r) {
 		shown = maxCountedShown
 	}
 	q.Hints.Limit(q.Accounts[len(q.Accounts)-1].Title, shown)
 	return nil
+}
+
+// mayBeTooHigh reports whether the events that a counter counts may be the failure, rather than successes or a ratio's base.
+func (q *failureExplainer) mayBeTooHigh(r expect.Read) bool {
+	good := metricdef.OfName(r.Metric).Good
+	if q.ratioFailed && good != metricdef.Lower {
+		return false
+	}
+	return r.Miss > 0 || !q.missKnown && good != metricdef.Higher
 }
 
 // protocolTimes explains a number of a distribution by its finished cases, or by its censored

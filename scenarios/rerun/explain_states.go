@@ -127,6 +127,6 @@ func (q *failureExplainer) convergence(expect.Read, clock.Time) error {
 
 // lies explains a count of judged lies, of which the trace has only the effects.
 func (q *failureExplainer) lies(r expect.Read, at clock.Time) error {
-	q.addOnce("events show only the lies that changed a trust level")
+	q.addOnce(fmt.Sprintf("%v lies so far; events show only those that changed a trust level", r.Value))
 	return q.convergence(r, at)
 }

@@ -107,8 +107,8 @@ func TestFailingRunIsReported(t *testing.T) {
 		"Next, see the events behind the failure, or keep it as a test:\n")
 	require.Equal(t, "  meshsim explain 'some where/sad-3.fail.toml'\n  meshsim keep 'some where/sad-3.fail.toml'\n", next)
 	_, all, _ := strings.Cut(meshsim("run", "sad.toml", "--out", "some where", "-v").stdout, "or make the scenario smaller:\n")
-	require.Len(t, lines(all), 3)
-	for _, command := range lines(all) {
+	require.Len(t, lines(all), 3+1)
+	for _, command := range lines(all)[:3] {
 		assert.Regexp(t, "sad|nothing is lost", sh(t, command), command)
 	}
 	shrunk, _ := filepath.Glob("sad-*.min.fail.toml") // shrinking may change the seed

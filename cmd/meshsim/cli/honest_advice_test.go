@@ -32,7 +32,7 @@ var adviceCases = []adviceCase{
 	{name: "clock", correction: "node[*].clock_offset=0s", forbidden: "trust.timestamp_window"},
 	{name: "duty", correction: "radio.preset=medium_fast", forbidden: "radio.duty_cycle"},
 	{name: "hidden", correction: "routing.max_hops=10 session.mtu=1000", forbidden: "link.mtu session.enabled"},
-	{name: "hole", correction: "routing.strategy=flood routing.max_hops=8", forbidden: "traffic"},
+	{name: "hole", correction: "routing.strategy=flood routing.max_hops=8", forbidden: "traffic", mayLackFix: true},
 	{name: "no-warnings", correction: "handshake.auto=all trust.warnings=proof", forbidden: "adversary"},
 	{name: "olsr", correction: "measure.warmup=18s", forbidden: "routing.periodic"},
 	{name: "other-overload", correction: "links[*].queue=20", forbidden: "session.enabled bandwidth"},

@@ -33,7 +33,7 @@ func TestSummaryOrder(t *testing.T) {
 		"one-liar":    "passed invariants trust liars routing time",
 		"late-joiner": "passed invariants memory traffic latency fault routing time",
 		`late-joiner --set expect=[{at_end="traffic.hops.max+links.bytes+drops.no_route>0"}]`: "passed invariants traffic latency hops memory fault links drops routing time",
-		"detour":                     "passed invariants traffic latency fault links routing time",
+		"detour":                     "passed invariants traffic latency hops fault links routing time",
 		"detour --set link.loss=20%": "failed cause trigger evidence fix links more",
 	} {
 		got := meshsim(append([]string{"run", "--no-file"}, strings.Fields(line)...)...)

@@ -52,7 +52,7 @@ func TestAdviceAboutProofs(t *testing.T) {
 		"scenario validate votes.toml --set trust.warnings=proof": "trust.warners = 3: has no effect",
 		"scenario validate s.toml --set link.mtu=600":             `raise the mtu to \d+ \(if`,
 		"inspect s.toml --at 29s --node n2":                       `passed on by n1\n +n0 told n1 "not a"`,
-		"run votes.toml":                                          "--set trust.warnings=proof\n",
+		"run votes.toml":                                          "--set trust.warnings=proof --set trust.warners=2\n",
 		"run narrow.toml":                                         "--set session.enabled=true\n",
 		"blame hearsay.toml":                                      "--set trust.warnings=proof\n",
 

@@ -337,7 +337,7 @@ duration = "60s"
 topology = { kind = "grid", rows = 2, columns = 3 }
 routing.strategy = "link_state"
 `,
-			needs:  []string{"traffic = [{ to = 'each', arrivals = 'periodic', interval = '3500ms' }]\n"},
+			needs:  []string{"traffic = [{ to = 'each', arrivals = 'periodic', interval = '3s' }]\n"},
 			breaks: []string{`routing.hello_interval=500ms`, `fault=[{kind="link_down",links="n0-n1",at="10s"}]`},
 		},
 	},

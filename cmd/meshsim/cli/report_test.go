@@ -144,3 +144,17 @@ expect = [{ settles = "traffic.lost == 0", after = "down", limit = "100ms" }]
 	assert.Regexp(t, `Cause (?s:.*)trigger: it [^:]*"down"`, visibleText(got.stdout))
 	assert.NotContains(t, got.stdout, "also fail")
 }
+
+func TestReportStatesTheOutageAndOmitsTheWarmUp(t *testing.T) {
+	scenario(t, "s.toml", `version = 5
+duration = "12s"
+topology = { kind = "ring", nodes = 5 }
+routing = { strategy = "link_state", dead_interval = "3s" }
+measure = { warmup = "2s", drain = "1s" }
+traffic = [{ from = "n0", to = "each", arrivals = "periodic", interval = "250ms" }]
+fault = [{ kind = "partition", groups = [["n0"], ["n1"]], at = "4s" }]
+expect = [{ at_end = "traffic.outage_ns <= '5s'" }]`)
+	page := meshsim("report", "s.toml", "--out", "-").stdout
+	assert.Regexp(t, `The longest outage begins: traffic from n0 to n\d is down for at least [23]`, page)
+	assert.Regexp(t, `Most undelivered messages: n0 to n\d, with \d+ of 37 delivered`, page, "the run has 49")
+}

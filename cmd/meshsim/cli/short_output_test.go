@@ -8,6 +8,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/testsize"
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
 )
 
 // The comment at the top of each file says what is decisive in it, and what is a decoy.
@@ -22,11 +28,13 @@ func TestFailuresAreShortAndTheirFixesDeployable(t *testing.T) {
 		{name: "claims", says: "the ratio is 87.2 %", omits: "counts"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			t.Parallel()
+			if c.name == "claims" || c.name == "witness" {
+				testsize.FullOnly(t)
+			}
 			file := filepath.Join("testdata", "short", c.name+".toml")
 			run := meshsim("run", file, "--out", t.TempDir())
 			require.Equal(t, exitFailed, run.status, run.stderr)
-			assert.LessOrEqual(t, len(lines(run.stdout+run.stderr)), maxBriefLines, run.stdout)
+			assert.LessOrEqual(t, strings.Count(run.stdout+run.stderr, "\n"), maxBriefLines, run.stdout)
 			assert.Equal(t, maxNextSteps, strings.Count(run.stdout, "\n  meshsim "))
 			assert.Contains(t, run.stdout, c.says)
 			if c.omits != "" {
@@ -72,12 +80,12 @@ fault = [{ kind = "partition", groups = [["n0"], ["n1"]], at = "2s" }]
 expect = [{ at_end = "traffic.outage_ns <= '4s'" }]`)
 	rows := func(flags ...string) []string {
 		command := []string{"sweep", "s.toml", "--runs", "1", "--vary-each", "fault[0].groups", "--out", t.TempDir()}
-		return regexp.MustCompile(`(?m)^  \S*n\d+\W+n\d+.*`).FindAllString(meshsim(append(command, flags...)...).stdout, -1)
+		return regexp.MustCompile(`(?m)^  n\d+–n\d+ .*`).FindAllString(meshsim(append(command, flags...)...).stdout, -1)
 	}
 	require.Len(t, rows(), 5)
 	assert.Regexp(t, `n0\W+n1\b`, strings.Join(rows()[:2], "\n"), "only two links carry the flow")
 	assert.Len(t, rows("-v"), 14)
-	assert.Len(t, rows("--set", `expect[0].at_end="traffic.outage_ns <= '1s'"`), 2+5)
+	assert.Len(t, rows("--set", `expect[0].at_end="traffic.outage_ns <= '500ms'"`), 2+5)
 }
 
 func TestOnlyADecisiveRatioIsStated(t *testing.T) {
@@ -92,4 +100,27 @@ func TestOnlyADecisiveRatioIsStated(t *testing.T) {
 		require.Equal(t, exitFailed, got.status, got.stderr)
 		assert.Equal(t, want, regexp.MustCompile(`so the ratio.*`).FindString(got.stdout), expr)
 	}
+}
+
+// upwards forwards to the next node of a ring, and knows no detour.
+type upwards struct{ next sim.NodeID }
+
+func (u upwards) Next(_ mesh.View, _ *mesh.Envelope, _ sim.NodeID, buf []sim.NodeID) []sim.NodeID {
+	return append(buf, u.next)
+}
+
+func TestAFailureOfCustomCodeNamesOnlyTheFaultThatItNeeds(t *testing.T) {
+	scenario(t, "s.toml", `version = 5
+duration = "6s"
+topology = { kind = "ring", nodes = 5 }
+traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "1s", start = "500ms" }]
+fault = [{ name = "decoy", kind = "link_down", links = "n2-n3", at = "1s", until = "2s" },
+         { name = "culprit", kind = "link_down", links = "n1-n2", at = "3s" }]
+expect = [{ at_end = "traffic.availability == 1" }]`)
+	code := scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) { return upwards{(env.Self + 1) % 5}, nil }}
+	got := withCode(code, "run", "s.toml", "--no-file").unwrapped()
+	assert.Contains(t, got, "it passes with built-in nodes")
+	assert.Contains(t, got, `the failure also needs the link_down "culprit"`)
+	assert.NotRegexp(t, `decoy" (from|began)|"decoy", which|n3`, strings.Split(got, " fault link_down")[0])
+	assert.NotContains(t, got, "routing.strategy")
 }

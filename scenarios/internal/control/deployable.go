@@ -35,7 +35,11 @@ const (
 	// choices may take these values.
 	choices keys = `routing.strategy=link_state routing.strategy=distance_vector routing.metric=etx routing.repair=true routing.damping=true
 		routing.periodic=false session.enabled=true session.on_reconnect=resume session.fast_retransmit=true handshake.auto=all
-		trust.repair=true trust.knowledge_first=true trust.warnings=proof trust.votes=disjoint trust.on_replay=drop trust.model=beta`
+		trust.repair=true trust.knowledge_first=true trust.warnings=proof trust.votes=disjoint trust.on_replay=drop trust.model=beta
+		knowledge.sources.tier=medium knowledge.sources.tier=high`
+
+	// againstLosses are further choices if messages are missing. Other checks would lose their subject, such as the routes.
+	againstLosses keys = `routing.strategy=flood routing.strategy=gossip routing.strategy=adaptive`
 
 	// restorable may undo the user's own value. They may move towards their default, or return to the value that a --set replaced.
 	restorable keys = `registry store memory routing.max_hops routing.fanout routing.file routing.seen_max routing.repair routing.damping
@@ -53,7 +57,7 @@ const (
 		node.capabilities node.anchors node.clock_offset node.clock_drift_ppm node.uplink node.downlink
 		node.max_hops node.store node.radio node.power node.gain node_defaults.anchors`
 
-	// startTimes are restorable without faults. Otherwise an earlier start may merely dodge them.
+	// startTimes are restorable without faults and adversaries. Otherwise an earlier start may merely dodge them.
 	startTimes keys = `node.start traffic.start`
 )
 
@@ -72,13 +76,17 @@ func (c *Search) isListed(change Change, after func() values) bool {
 		return change.Kind == Link && change.Name != AllLinks && c.inFaultCampaign()
 	}
 	key, hasFaults := change.Name, len(c.Scenario.Faults) > 0
-	isChoice := func() bool { return choices.has(key + "=" + Unquoted(after().text(key))) }
+	isChoice := func() bool {
+		choice := key + "=" + Unquoted(after().text(key))
+		return choices.has(choice) || againstLosses.has(choice) && c.Original.ByLoss()
+	}
+	isUndisturbed := !hasFaults && len(c.Scenario.Adversaries) == 0
 	switch {
 	case tradeOffs.has(key):
 		return true
 	case key == strategyKey:
 		return (change.undoesSet || isChoice()) && c.isRealistic(Repair{change})
-	case (restorable.has(key) || startTimes.has(key) && !hasFaults) && c.undoesOwnValue(change, after):
+	case (restorable.has(key) || startTimes.has(key) && isUndisturbed) && c.undoesOwnValue(change, after):
 		return true
 	case raised.has(key) && after().limit(key) > c.originalValues().limit(key):
 		return true

@@ -36,7 +36,7 @@ func (c *Search) hiddenMistake() []Trial {
 				both = append(both, slices.Concat(first.Repair, second))
 			}
 		}
-		if passed := c.firstFix(both); passed != nil {
+		if passed := c.firstHelpful(both); passed != nil {
 			return passed
 		}
 	}

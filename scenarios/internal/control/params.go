@@ -21,7 +21,7 @@ func (c *Search) ParamFix() *Trial {
 			}
 		}
 	}
-	if passed := c.firstFix(repairs); passed != nil {
+	if passed := c.firstHelpful(repairs); passed != nil && c.isFix(passed[0]) {
 		return &passed[0]
 	}
 	return nil
