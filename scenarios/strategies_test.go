@@ -35,7 +35,7 @@ pairs. Two links fail, for 10 s each, and the network always stays connected:
 - At 20 s a link goes down, which both its ends detect at once (` + "`link_down`" + `).
 - At 40 s another link silently loses every packet (` + "`link_set`" + ` with 100 % loss).
 
-These scenarios use [version 2](../docs/upgrading.md#scenario-versions), in which a neighbour times out after four
+These scenarios use [version 2](../docs/versions.md), in which a neighbour times out after four
 hello intervals. Later versions wait for ten, so they take longer to route around the silent failure.
 
 Each row combines seeds 1, 2 and 3. In the geometric mesh, the seed also selects the mesh and the

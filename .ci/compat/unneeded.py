@@ -19,8 +19,8 @@ def read_usage(src: Path) -> list[str]:
     patterns = ["README.md", "docs/*.md", "examples/*/README.md"]
     pages = [page for pattern in patterns for page in src.glob(pattern)]
     code = [*src.glob("examples/**/*.go"), *src.rglob("example*_test.go")]
-    # The page on upgrading lists changes, whether or not users need them.
-    texts = [p.read_text("utf-8") for p in pages if p.name != "upgrading.md"]
+    # The pages on upgrading list changes, whether or not users need them.
+    texts = [p.read_text("utf-8") for p in pages if not p.match("upgrading*")]
     return texts + [re.sub("//.*", "", p.read_text("utf-8")) for p in code]
 
 

@@ -38,115 +38,52 @@ jobs:
           name: failures-of-fresh-seeds
           path: failures/*.fail.toml
           if-no-files-found: ignore
-  fuzz: # every night other seeds; what fails is kept, small and self-contained
+  nightly:
+    name: ${{ matrix.steps }}
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: ${{ matrix.minutes }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          # other seeds every night; what fails is kept, small and self-contained
+          - { steps: search, minutes: 90 }
+          # how many small mistakes fuzz finds that nobody planted for it
+          - { steps: mutations, minutes: 90 }
+          # the fuzzer finds and shrinks each planted bug
+          - { steps: plants, minutes: 30 }
+          # the same digests on 386 and under emulation, with FMA and without
+          - { steps: architectures, minutes: 90 }
+          # all tests at full size, with 300 new examples
+          - { steps: properties recipes download, minutes: 150 }
+          # the packages with goroutines; what a run consists of has none
+          - { steps: races, minutes: 60 }
+          # network files are read as networkx and Graphviz read them
+          - { steps: readers, minutes: 30 }
+          # generated faults find three mistakes in a raft adapter, and pass the correct one
+          - { steps: raft, minutes: 30 }
+          # generated faults find the known bugs of real libraries
+          - { steps: bugs, minutes: 120, module: examples/hosts/ }
+          # serf, etcd, NATS and Yggdrasil run as commands, with their own clients
+          - { steps: daemons, minutes: 90, module: examples/hosts/ }
+          # the cost of an event doesn't grow with the job
+          - { steps: scaling, minutes: 30 }
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: actions/setup-go@v7
         with:
-          go-version-file: go.mod
-          cache-dependency-path: go.sum
-      - run: bash .ci/run search
+          go-version-file: ${{ matrix.module }}go.mod
+          cache-dependency-path: ${{ matrix.module }}go.sum
+      - run: bash .ci/run ${{ matrix.steps }}
       - uses: actions/upload-artifact@v7
-        if: failure()
+        if: failure() && matrix.steps == 'search'
         with:
           name: failures
           path: failures/*.fail.toml
           if-no-files-found: ignore
-  mutations: # every night: how many small mistakes fuzz finds that nobody planted for it
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-go@v7
-        with:
-          go-version-file: go.mod
-          cache-dependency-path: go.sum
-      - run: bash .ci/run mutations
-  planted: # every night: the fuzzer finds and shrinks each planted bug
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-go@v7
-        with:
-          go-version-file: go.mod
-      - run: bash .ci/run plants
-  architectures: # every night: the same digests under emulation, with FMA and without
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-go@v7
-        with:
-          go-version-file: go.mod
-          cache-dependency-path: go.sum
-      - run: bash .ci/run architectures
-  properties: # every night: all tests at full size, with 300 new examples
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 150
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-go@v7
-        with:
-          go-version-file: go.mod
-          cache-dependency-path: go.sum
-      - run: bash .ci/run properties recipes download
-  races: # every night: the packages with goroutines; what a run consists of has none
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-go@v7
-        with:
-          go-version-file: go.mod
-          cache-dependency-path: go.sum
-      - run: bash .ci/run races
-  readers: # every night: network files are read as networkx and Graphviz read them
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-go@v7
-        with:
-          go-version-file: go.mod
-          cache-dependency-path: go.sum
-      - run: bash .ci/run readers
-  raft: # every night: generated faults find three mistakes in a raft adapter, and pass the correct one
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-go@v7
-        with:
-          go-version-file: go.mod
-          cache-dependency-path: go.sum
-      - run: bash .ci/run raft
   hosts: # every night: simulated hosts under stress, and real libraries on them
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -165,44 +102,6 @@ jobs:
           check-latest: true
           cache-dependency-path: go.sum
       - run: bash .ci/run stress
-  bugs: # every night: generated faults find the known bugs of real libraries
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-go@v7
-        with:
-          go-version-file: examples/hosts/go.mod
-          cache-dependency-path: examples/hosts/go.sum
-      - run: bash .ci/run bugs
-  daemons: # every night: serf, etcd, NATS and Yggdrasil run as commands, with their own clients
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-go@v7
-        with:
-          go-version-file: examples/hosts/go.mod
-          cache-dependency-path: examples/hosts/go.sum
-      - run: bash .ci/run daemons
-  scaling: # every night: the cost of an event doesn't grow with the job
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-go@v7
-        with:
-          go-version-file: go.mod
-      - run: bash .ci/run scaling
   newest-go: # every night: names the edits of the overlay that the newest Go doesn't fit
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest

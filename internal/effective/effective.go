@@ -13,6 +13,9 @@ import (
 	"meshsim/trust"
 )
 
+// LatestVersion is the newest version of the scenario format.
+const LatestVersion = 5
+
 // RepairsRoutes returns the value of routing.repair.
 func RepairsRoutes(s *schema.Scenario) bool { return enabledSince(s, 3, s.Routing.Repair) }
 

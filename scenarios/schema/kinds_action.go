@@ -5,7 +5,7 @@ var actionKinds = tableOf([]rowOf[ActionKind]{
 	{"set_presence", "sets the attention state that the node's agent reports; an overloaded agent defers requests", SetPresence{}},
 	{"override", "the node unblocks a peer: the peer's trust level becomes probing, and the node accepts the peer's current key", Override{}},
 	{"introduce", "the node introduces one peer to another", Introduce{}},
-	{"warn", "the node warns one peer about another; with trust.warnings = proof (the default from version 4), " +
+	{"warn", "the node warns one peer about another; with trust.warnings = proof (the default), " +
 		"a warning has no effect unless the node holds signed lies of its subject", Warn{}},
 	{"set_human", "sets the state of the node's human", SetHuman{}},
 	{"claim", "the node sends a claim to a peer", Claim{}},

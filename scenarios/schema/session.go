@@ -11,8 +11,8 @@ type Session struct {
 	Overflow     string   `toml:"overflow" default:"block" enum:"error drop_oldest drop_newest block" doc:"how a new message is handled when the queue is full: error: it fails; drop_oldest: the oldest queued message is dropped; drop_newest: the new message is dropped; block: it waits up to block_timeout for room, and then fails"`
 	BlockTimeout Duration `toml:"block_timeout" default:"100ms" min:"1us" max:"1h" doc:"for block: how long a message waits for room in the queue"`
 
-	Heartbeat        Duration `toml:"heartbeat" default:"250ms" min:"1ms" max:"1h" doc:"an open session sends a heartbeat after being idle for this long; must be less than heartbeat_timeout. From version 5 on, the default is a quarter of that"`
-	HeartbeatTimeout Duration `toml:"heartbeat_timeout" default:"1s" min:"1ms" max:"24h" doc:"a session closes after receiving nothing for this long, and then tries to reconnect. From version 5 on, the default is 40s, or four times heartbeat if that is given"`
+	Heartbeat        Duration `toml:"heartbeat" default:"250ms" min:"1ms" max:"1h" doc:"an open session sends a heartbeat after being idle for this long; must be less than heartbeat_timeout. The default is a quarter of that"`
+	HeartbeatTimeout Duration `toml:"heartbeat_timeout" default:"1s" min:"1ms" max:"24h" doc:"a session closes after receiving nothing for this long, and then tries to reconnect. If heartbeat is given, the default is four times that"`
 	ReconnectMin     Duration `toml:"reconnect_min" default:"100ms" min:"1ms" max:"1h" doc:"initial delay before a failed connection attempt is retried; doubles with each attempt"`
 	ReconnectMax     Duration `toml:"reconnect_max" default:"10s" min:"1ms" max:"24h" doc:"maximum delay between attempts; must be at least reconnect_min"`
 	Jitter           Ratio    `toml:"jitter" default:"10%" doc:"random variation (±) applied to the reconnect delay"`
@@ -26,5 +26,5 @@ type Session struct {
 	Window       int64    `toml:"window" default:"256" min:"1" max:"65536" doc:"receive window: the number of segments that a receiver can buffer, and so the maximum in flight to it. A message is one segment unless it exceeds mtu"`
 	ReadInterval Duration `toml:"read_interval" default:"0s" min:"0s" max:"1h" doc:"time between a node's reads from a session, one message per read; with 0s, the node reads all messages immediately"`
 
-	MTU int64 `toml:"mtu" unit:"bytes" min:"512" max:"1073741824" doc:"maximum segment size in bytes, including about 490 bytes of overhead; larger messages are fragmented. The default is the smallest link mtu of at least 512, including those set by faults, or no limit if there is none. From version 5 on, it is also at most what the slowest link or radio sends in a second, or 4,000 bytes if that is more"`
+	MTU int64 `toml:"mtu" unit:"bytes" min:"512" max:"1073741824" doc:"maximum segment size in bytes, including about 490 bytes of overhead; larger messages are fragmented. The default is the smallest link mtu of at least 512, including those set by faults, or no limit if there is none. It is also at most what the slowest link or radio sends in a second, or 4,000 bytes if that is more"`
 }

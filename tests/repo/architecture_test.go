@@ -93,8 +93,7 @@ func (s *source) check() []problem {
 
 func (s *source) sizes() []problem {
 	var found []problem
-	// Lists of deprecated names may be longer.
-	if n := bytes.Count(s.text, []byte("\n")); n > maxFileLines && path.Base(s.path) != "deprecated.go" {
+	if n := bytes.Count(s.text, []byte("\n")); n > maxFileLines {
 		found = append(found, problem{1, "size", fmt.Sprintf("%d lines in a file, at most %d", n, maxFileLines)})
 	}
 	if s.isTest() {

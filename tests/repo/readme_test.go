@@ -71,5 +71,10 @@ func TestEveryStepOfCIRuns(t *testing.T) {
 	for _, file := range []string{".ci/run", ".ci/nightly.sh"} {
 		assert.ElementsMatch(t, words(file, defined), words(file, listed), file)
 	}
-	assert.ElementsMatch(t, words(".ci/nightly.sh", listed), words(".github/workflows/ci.yml", `run: bash .ci/run (.*)`))
+	assert.ElementsMatch(t, words(".ci/nightly.sh", listed), words(".github/workflows/ci.yml", `(?:run: bash .ci/run|\{ steps:) ([a-z ]+)`))
+}
+
+func TestCIRunsThePropertyOfTheReadme(t *testing.T) {
+	shown := commands(t, "README.md", "(?s)```go\npackage mine\n(.*?)```")
+	assert.Equal(t, commands(t, "tests/property/readme_test.go", `(?s)^package \w+\n(.*)`), shown)
 }

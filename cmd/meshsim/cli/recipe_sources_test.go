@@ -45,7 +45,7 @@ func readRecommendations(t *testing.T) map[string]map[string]recommendation {
 		require.NoError(t, err)
 		require.NotEmpty(t, paths, pattern)
 		for _, path := range paths {
-			if filepath.Base(path) == "upgrading.md" {
+			if strings.HasPrefix(filepath.Base(path), "upgrading") {
 				continue // it quotes expectations that users should replace
 			}
 			if found := splitExpectations(t, snippetsWithExpectations(t, path)); len(found) > 0 {

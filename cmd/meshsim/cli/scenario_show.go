@@ -3,12 +3,10 @@ package cli
 import (
 	"fmt"
 
+	"meshsim/internal/effective"
 	"meshsim/scenarios"
 	"meshsim/scenarios/library"
 )
-
-// latestVersion is the newest version of the scenario format.
-const latestVersion = 5
 
 // showBuiltin prints a built-in scenario with its comments. It embeds the data files, so that a copy runs in any folder.
 func (a *app) showBuiltin(name string) error {
@@ -43,8 +41,8 @@ func (a *app) showBuiltin(name string) error {
 
 // noteOldVersion tells the reader of an example that a new scenario may behave differently.
 func (a *app) noteOldVersion(s *scenarios.Scenario) {
-	if s.Version < latestVersion && !a.json && !a.quiet {
-		a.stderrLine("note: %s uses scenario version %d and may behave differently at the current version %d; see docs/upgrading.md",
-			s.Name, s.Version, latestVersion)
+	if s.Version < effective.LatestVersion && !a.json && !a.quiet {
+		a.stderrLine("note: %s uses scenario version %d and may behave differently at the current version %d; see docs/versions.md",
+			s.Name, s.Version, effective.LatestVersion)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 )
@@ -32,5 +33,5 @@ func TestShownScenariosEqualTheBuiltInOnes(t *testing.T) {
 
 func TestLatestVersionIsThatOfTheSchema(t *testing.T) {
 	got := meshsimReading(strings.TrimPrefix(quiet, "version = 5"), "scenario", "validate", "-")
-	assert.Contains(t, got.stderr, fmt.Sprintf("version = %d, the newest", latestVersion))
+	assert.Contains(t, got.stderr, fmt.Sprintf("version = %d, the newest", effective.LatestVersion))
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/effective"
 	"meshsim/internal/results/warnname"
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
@@ -17,7 +18,8 @@ import (
 func Reference() string {
 	var b strings.Builder
 	b.WriteString("# Scenario reference\n\n" +
-		"A scenario is a TOML file. Quantities are strings with units; counts, bytes and seeds are integers. Keys are case-sensitive, and unknown keys are errors.\n" + nodeSetsText)
+		"A scenario is a TOML file. Quantities are strings with units; counts, bytes and seeds are integers. Keys are case-sensitive, and unknown keys are errors. " +
+		"The defaults are those of the current version; [older versions](../docs/versions.md#older-defaults) have others.\n" + nodeSetsText)
 	writeTable(&b, "", "", reflect.TypeFor[schema.Scenario](), "Top-level keys must come before the first table.")
 	writeFamily(&b, "Latencies", schema.TypeOfLatency)
 	writeFamily(&b, "Sizes", schema.TypeOfSize)
@@ -89,7 +91,7 @@ func writeFamily(b *strings.Builder, title string, t reflect.Type) {
 		kind := reflect.TypeOf(row.Zero)
 		fmt.Fprintf(b, "\n`%s`: %s\n\n| key | value | default | meaning |\n|---|---|---|---|\n", row.Name, sentence(row.Doc))
 		for i := range schema.Schemas[kind].Fields {
-			writeKey(b, schema.Schemas[kind].Fields[i])
+			writeKey(b, schema.Schemas[kind].Fields[i], nil)
 		}
 	}
 }
@@ -106,7 +108,7 @@ func writeTable(b *strings.Builder, title, path string, t reflect.Type, doc stri
 	}
 	for i := range s.Fields {
 		if f := s.Fields[i]; tableWithin(f.Type) == nil {
-			writeKey(b, f)
+			writeKey(b, f, currentDefaults()[schema.JoinKey(path, f.Key)])
 		}
 	}
 	for _, f := range s.Fields {
@@ -146,7 +148,7 @@ func writeKinds(b *strings.Builder, key string, of reflect.Type) {
 		}
 		b.WriteString("\n| key | value | default | meaning |\n|---|---|---|---|\n")
 		for i := range schema.Schemas[t].Fields {
-			writeKey(b, schema.Schemas[t].Fields[i])
+			writeKey(b, schema.Schemas[t].Fields[i], nil)
 		}
 		for _, f := range schema.Schemas[t].Fields {
 			if inner := tableWithin(f.Type); inner != nil {
@@ -172,11 +174,35 @@ func exposureNote(kind any) string {
 func writeTableOf(b *strings.Builder, f *schema.Field, inner reflect.Type) {
 	fmt.Fprintf(b, "\nKeys of the table `%s`:\n\n| key | value | default | meaning |\n|---|---|---|---|\n", f.Key)
 	for i := range schema.Schemas[inner].Fields {
-		writeKey(b, schema.Schemas[inner].Fields[i])
+		writeKey(b, schema.Schemas[inner].Fields[i], nil)
 	}
 }
 
-func writeKey(b *strings.Builder, f *schema.Field) {
+// currentDefaults returns the defaults that depend on the scenario's version, by key. Struct tags have those of version 1.
+func currentDefaults() map[string]any {
+	s := (&schema.Scenario{Version: effective.LatestVersion}).WithDefaults()
+	return map[string]any{
+		"ties":                       "random",
+		"node_defaults.clock_spread": effective.ClockSpread(s),
+		"node_defaults.enforce_ttl":  effective.EnforcesTTL(s),
+		"node_defaults.must_start":   effective.ServersMustStart(s),
+		"routing.repair":             effective.RepairsRoutes(s),
+		"routing.dead_interval":      effective.DeadInterval(s),
+		"routing.damping":            effective.DampsRoutes(s),
+		"routing.local_state":        effective.AssumesLocalState(s, false),
+		"trust.warnings":             s.TrustWarnings(),
+		"trust.repair":               effective.RepairsTrust(s),
+		"trust.pacing":               effective.Paces(s),
+		"trust.knowledge_first":      effective.KnowledgeFirst(s),
+		"trust.claims_overflow":      s.Trust.ClaimsOverflow,
+		"session.heartbeat":          s.Session.Heartbeat,
+		"session.heartbeat_timeout":  s.Session.HeartbeatTimeout,
+		"fuzz.sample_oracles":        effective.SamplesOracles(s),
+	}
+}
+
+// writeKey writes the row of a key. current replaces the default in its tag, unless it is nil.
+func writeKey(b *strings.Builder, f *schema.Field, current any) {
 	value := f.Want()
 	if len(f.Enum) > 0 {
 		value = "`" + strings.Join(f.Enum, "` `") + "`"
@@ -188,6 +214,8 @@ func writeKey(b *strings.Builder, f *schema.Field) {
 	switch {
 	case f.Required:
 		standard = "required"
+	case current != nil:
+		standard = "`" + schema.FormatValue(reflect.ValueOf(current)) + "`"
 	case f.Kind && f.DefaultText != "":
 		standard = "`" + schema.Quote(f.DefaultText) + "`"
 	case f.Fallback.IsValid():
