@@ -35,6 +35,7 @@ func TestValuesOfLinks(t *testing.T) {
 		{"bits in capitals", DOT, "digraph { a -> b [BANDWIDTH_MBPS=10]; b -> c [bandwidthMbps=1] }", "a>b 10000000bit/s, b>c 1000000bit/s", ""},
 		{"letters that grow in lower case", DOT, `digraph { a -> b [bw="1 ȺȺȺȺ/s"] }`, "a>b", "is not a number with a known unit"},
 		{"latency and round trip", DOT, "digraph { a -> b [latency_ms=4 rtt_ms=100] }", "a>b 50000000ns", `latency_ms: is ignored because rtt_ms also gives the latency (--assume rtt_ms=comment`},
+		{"a name that a shell would split", DOT, `digraph { a -> b [latency_ms=4 "rtt ms"=100] }`, "a>b 50000000ns", `(--assume 'rtt ms=comment' `},
 		{"two rates", DOT, `digraph { a -> b [rate="5Mbit/s" capacity="9Mbit/s"] }`, "a>b 5000000bit/s", "capacity: is ignored because rate"},
 		{"a bad value beside a good one", DOT, `digraph { a -> b [latency=soon delay="4ms"] }`, "a>b 4000000ns", "; ignored"},
 		{"one direction differs", JSON, `{"links":[{"source":"a","target":"b","latency_ms":4,"target_latency_ms":6}]}`, "a>b 4000000ns, b>a 6000000ns", ""},

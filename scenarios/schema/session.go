@@ -12,7 +12,7 @@ type Session struct {
 	BlockTimeout Duration `toml:"block_timeout" default:"100ms" min:"1us" max:"1h" doc:"for block: how long a message waits for room in the queue"`
 
 	Heartbeat        Duration `toml:"heartbeat" default:"250ms" min:"1ms" max:"1h" doc:"an open session sends a heartbeat after being idle for this long; must be less than heartbeat_timeout. The default is a quarter of that"`
-	HeartbeatTimeout Duration `toml:"heartbeat_timeout" default:"1s" min:"1ms" max:"24h" doc:"a session closes after receiving nothing for this long, and then tries to reconnect. If heartbeat is given, the default is four times that"`
+	HeartbeatTimeout Duration `toml:"heartbeat_timeout" default:"1s" min:"1ms" max:"24h" doc:"a session closes after receiving nothing for this long, and then tries to reconnect. If heartbeat is given, the default is four times that; default: 40s"`
 	ReconnectMin     Duration `toml:"reconnect_min" default:"100ms" min:"1ms" max:"1h" doc:"initial delay before a failed connection attempt is retried; doubles with each attempt"`
 	ReconnectMax     Duration `toml:"reconnect_max" default:"10s" min:"1ms" max:"24h" doc:"maximum delay between attempts; must be at least reconnect_min"`
 	Jitter           Ratio    `toml:"jitter" default:"10%" doc:"random variation (±) applied to the reconnect delay"`

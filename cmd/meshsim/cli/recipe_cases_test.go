@@ -183,6 +183,7 @@ var recipeCases = map[string]map[string]recipeCase{
 		},
 	},
 	"README.md": {
+		"routing.reachability == 1": {breaks: []string{`routing.max_hops=2`}},
 		"traffic.outage_ns <= '15s'": {
 			setup:  `traffic = [{ from = "n0", to = "each", arrivals = "periodic", interval = "1s", start = "5s" }]` + "\n",
 			with:   silentCut + ` duration=60s`,

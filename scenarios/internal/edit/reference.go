@@ -221,7 +221,7 @@ func writeKey(b *strings.Builder, f *schema.Field, current any) {
 	case f.Fallback.IsValid():
 		standard = "`" + schema.FormatValue(f.Fallback) + "`"
 	}
-	doc := f.Doc
+	doc := strings.TrimSuffix(f.Doc, "; default: "+strings.Trim(standard, "`\"")) // the JSON Schema has no column for it
 	if f.Kind {
 		doc = "selects one of the variants below, each with its own keys"
 	}
