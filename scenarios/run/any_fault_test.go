@@ -27,20 +27,21 @@ func TestADeadlineAfterAnyFault(t *testing.T) {
 		form, limit, faults            string
 		verdict, fault, failover, note string
 	}{
-		"in time":             {"settles", "5s", blip + "," + cut, scenarios.Passed, "cut", "cut", ""},
-		"too slow":            {"settles", "1s", blip + "," + cut, scenarios.Failed, "cut", "", `the fault "cut" began at 10s`},
-		"within, too slow":    {"within", "1s", cut, scenarios.Failed, "cut", "", `the fault "cut" began at 10s`},
-		"only temporary":      {"settles", "5s", blip, scenarios.Passed, "blip", "", "slow failover would pass"},
-		"one of two is timed": {"settles", "5s", blip + "," + last, scenarios.Passed, "blip", "", "1 of 2 deadlines"},
-		"an untimed last cut": {"settles", "1s", blip + "," + late, scenarios.Vacuous, "", "", `after the fault "late"`},
-		"an overlapped cut":   {"settles", "1s", cut + "," + long, scenarios.Passed, "long", "", `after "cut" wasn't timed`},
-		"at one instant":      {"settles", "1s", cut + "," + skew, scenarios.Failed, "cut", "", `"cut" began and the fault "skew" began`},
-		"no failure":          {"settles", "1s", skew, scenarios.Passed, "skew", "", "slow failover would pass"},
-		"cut short":           {"settles", "1s", cut + "," + soon, scenarios.Vacuous, "", "", "another fault or the end"},
-		"within, cut short":   {"within", "1s", cut + "," + soon, scenarios.Vacuous, "", "", "another fault or the end"},
-		"at the end":          {"settles", "1s", late, scenarios.Vacuous, "", "", "another fault or the end"},
-		"no fault":            {"settles", "1s", "", scenarios.Vacuous, "", "", "no fault ended"},
-		"a fault named *":     {"settles", "1s", cut + "," + named, scenarios.Passed, "", "", ""},
+		"in time":              {"settles", "5s", blip + "," + cut, scenarios.Passed, "cut", "cut", ""},
+		"too slow":             {"settles", "1s", blip + "," + cut, scenarios.Failed, "cut", "", `the fault "cut" began at 10s`},
+		"within, too slow":     {"within", "1s", cut, scenarios.Failed, "cut", "", `the fault "cut" began at 10s`},
+		"only temporary":       {"settles", "5s", blip, scenarios.Passed, "blip", "", "slow failover would pass"},
+		"one of two is timed":  {"settles", "5s", blip + "," + last, scenarios.Passed, "blip", "", "1 of 2 deadlines"},
+		"an untimed last cut":  {"settles", "1s", blip + "," + late, scenarios.Vacuous, "", "", `after the fault "late"`},
+		"an overlapped cut":    {"settles", "1s", cut + "," + long, scenarios.Passed, "long", "", `after "cut" wasn't timed`},
+		"at one instant":       {"settles", "1s", cut + "," + skew, scenarios.Failed, "cut", "", `"cut" began and the fault "skew" began`},
+		"no failure":           {"settles", "1s", skew, scenarios.Passed, "skew", "", "slow failover would pass"},
+		"cut short":            {"settles", "1s", cut + "," + soon, scenarios.Vacuous, "", "", "another fault or the end"},
+		"within, cut short":    {"within", "1s", cut + "," + soon, scenarios.Vacuous, "", "", "another fault or the end"},
+		"true until cut short": {"settles", "1s", skew + "," + soon, scenarios.Vacuous, "", "", "another fault or the end"},
+		"at the end":           {"settles", "1s", late, scenarios.Vacuous, "", "", "another fault or the end"},
+		"no fault":             {"settles", "1s", "", scenarios.Vacuous, "", "", "no fault ended"},
+		"a fault named *":      {"settles", "1s", cut + "," + named, scenarios.Passed, "", "", ""},
 	} {
 		s, err := scenarios.LoadBytes(fmt.Appendf(nil, `version = 5
 duration = "30s"

@@ -1,6 +1,7 @@
 package integration
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -110,6 +111,9 @@ func TestLiteralTraps(t *testing.T) {
 	}
 }
 
+// defaultInDoc matches a plain default at the end of a doc, which the reference moves to its column.
+var defaultInDoc = regexp.MustCompile(`; default: \w+$`)
+
 func TestEveryKeyHasADoc(t *testing.T) {
 	t.Parallel()
 	for typ, s := range schema.Schemas {
@@ -122,7 +126,8 @@ func TestEveryKeyHasADoc(t *testing.T) {
 	for typ, s := range schema.Schemas {
 		for _, f := range s.Fields {
 			assert.True(t, holds("`"+f.Key+"`") || holds("["+f.Key+"]") || holds("."+f.Key+"]"), "%v.%s", typ, f.Key)
-			assert.True(t, holds(strings.ReplaceAll(f.Doc, "|", `\|`)), "%v.%s", typ, f.Key)
+			doc := defaultInDoc.ReplaceAllString(f.Doc, "")
+			assert.True(t, holds(strings.ReplaceAll(doc, "|", `\|`)), "%v.%s", typ, f.Key)
 		}
 	}
 	for _, rows := range schema.Kinds {

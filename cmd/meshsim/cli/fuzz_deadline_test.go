@@ -4,6 +4,10 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/world"
 )
 
 // anyFaultRing notices a silent cut after two to three seconds.
@@ -38,4 +42,14 @@ func TestFuzzSaysThatTheFirstSeedOverrunsItsTime(t *testing.T) {
 	assert.Contains(t, got.stderr, "--time 5ms has passed")
 	assert.Contains(t, got.stdout, "1 seed starting at seed 1")
 	assert.Empty(t, meshsim("fuzz", "ring.toml", "--faults", "--workers", "1", "--time", "1ns", "--json").stderr)
+}
+
+func TestFuzzSaysThatOnlyTheJudgeOfRecoveryRunsStorms(t *testing.T) {
+	scenario(t, "s.toml", "version = 5\n"+tinyPair+flowToN1+`expect = [{ at_end = "traffic.delivered > 0" }]`)
+	code := scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) { return upwards{1 - env.Self}, nil }}
+	const note = "no storms of outages ran"
+	search := []string{"fuzz", "s.toml", "--faults", "--runs", "1", "-v", "--attempts", "1"}
+	assert.Contains(t, withCode(code, search...).unwrapped(), note)
+	assert.NotContains(t, withCode(code, append(search, "--judge", "recovery")...).unwrapped(), note)
+	assert.NotContains(t, meshsim(search...).unwrapped(), note)
 }
