@@ -146,7 +146,7 @@ func TestSeedsNameTheFailingSeeds(t *testing.T) {
 
 func TestSummaryNamesHostTraffic(t *testing.T) {
 	command := commandFor(t, "sends", "")
-	require.Contains(t, command(0, "run s.toml"), "bytes, all host traffic\n")
+	require.Contains(t, command(0, "run s.toml -v"), "bytes, all host traffic\n")
 	require.Regexp(t, `are host traffic and .* are control traffic`, command(0, "run s.toml -v --set routing.strategy=link_state"))
 }
 

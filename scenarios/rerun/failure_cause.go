@@ -25,7 +25,9 @@ func TraceFailure(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Option
 }
 
 // TraceFailureWithout is TraceFailure for a caller that has ruled out some faults. The cause omits them and their effects.
-func TraceFailureWithout(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, isUnneeded func(fault string) bool) (*FailureReport, error) {
+func TraceFailureWithout(
+	s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, isUnneeded func(fault string) bool,
+) (*FailureReport, error) {
 	a := FirstFailure(r)
 	if a == nil {
 		return nil, nil
@@ -40,7 +42,7 @@ func TraceFailureWithout(s *scenarios.Scenario, r *scenarios.Result, o scenarios
 }
 
 // findCause sets Cause and Events. It leaves them empty rather than list unrelated events.
-func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, isUnneeded func(fault string) bool) error {
+func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, isUnneeded func(string) bool) error {
 	first := tally.ChecksOf(r).First()
 	takesOneRun := first.Kind == failure.Expectation && hasCounterexample(*first.Expectation)
 	if r.Events > maxCauseEvents && !takesOneRun {

@@ -20,12 +20,10 @@ func (h *hub) Emit(e *trace.Event) uint64 {
 	return h.Recorder.Emit(e)
 }
 
-func (h *hub) EmitHop(e *trace.Event, t trace.Transmission) uint64 {
-	if h.later != nil {
-		h.hop = *e
-		h.later.EmitHop(&h.hop, t)
-	}
-	return h.Recorder.EmitHop(e, t)
+// emitLaterHop must precede EmitHop if there is a sequel. A wrapper would add a call to every hop of every run.
+func (h *hub) emitLaterHop(e *trace.Event, t trace.Transmission) {
+	h.hop = *e
+	h.later.EmitHop(&h.hop, t)
 }
 
 func (h *hub) both(f func(*trace.Recorder)) {

@@ -35,7 +35,11 @@ func (w *World) handOverOnly(from, to sim.NodeID, e *mesh.Envelope, unneeded boo
 		w.event.Skew, e.Hint = 0, w.event.Hint
 		return cause, w.obeyVerdict(from, to, e, e.Key, cause, unneeded)
 	}
-	arrives := w.hub.EmitHop(&w.event, trace.Transmission{To: to, Start: v.Start, Arrive: v.Arrive, Header: v.Header})
+	hop := trace.Transmission{To: to, Start: v.Start, Arrive: v.Arrive, Header: v.Header}
+	if w.hub.later != nil {
+		w.hub.emitLaterHop(&w.event, hop)
+	}
+	arrives := w.hub.EmitHop(&w.event, hop)
 	e.Hint = w.event.Hint
 	w.scheduleArrival(from, to, e, 0, arrives, unneeded)
 	return arrives - 1, unneeded

@@ -351,7 +351,8 @@ func (r *Run) outageMoments() []happening {
 	if longest.Length == 0 {
 		return nil
 	}
-	text := "The longest outage begins: traffic from " + longest.From + " to " + longest.To + " is down for at least " + scale.Duration(longest.Length, 4)
+	text := "The longest outage begins: traffic from " + longest.From + " to " + longest.To +
+		" is down for at least " + scale.Duration(longest.Length, 4)
 	return []happening{r.happens(longest.Since, text)}
 }
 

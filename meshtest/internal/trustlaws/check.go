@@ -57,7 +57,15 @@ func (c *Check) sharesRecords() bool {
 	h := history{loops: []loop{{1, []step{{act: actTruth, times: 3}, {act: actLie, times: manyLies}}}}}
 	blind := &Check{Rule: Rule{Except: []string{string(lawNoBlock), string(lawNoTrust)}}, newModel: c.newModel}
 	first := blind.play(h, alone)
-	return first.breach == nil && (first != blind.play(h, alone) || first != blind.play(h, alone))
+	if first.breach != nil {
+		return false
+	}
+	for range 2 { // a shared record may have to grow before it shows
+		if blind.play(h, alone) != first {
+			return true
+		}
+	}
+	return false
 }
 
 // Search tries a few histories, and returns the report of a failure, or "".
