@@ -15,7 +15,7 @@ import (
 // It omits those for which a script selects another Go, as .ci/hosts does for its libraries.
 var jobModules = map[string][]string{
 	"gate":          {".", ".ci/manifest", ".ci/release/pages", "examples", "examples/hosts", "examples/raft", "host/internal/sockets/conformance"},
-	"fuzz":          {"."},
+	"search":        {"."},
 	"mutations":     {"."},
 	"architectures": {"."},
 	"properties":    {"."},
@@ -25,7 +25,7 @@ var jobModules = map[string][]string{
 	"hosts":         {".", "host/internal/sockets/conformance"},
 	"bugs":          {".", "examples/hosts"},
 	"daemons":       {".", "examples/hosts"},
-	"planted":       {"."},
+	"plants":        {"."},
 	"scaling":       {"."},
 	"newest-go":     {"."},
 }
@@ -37,8 +37,29 @@ type ciWorkflow struct {
 
 type ciJob struct {
 	Defaults struct{ Run step }
-	Strategy struct{ Matrix struct{ Go []string } }
+	Strategy struct{ Matrix ciMatrix }
 	Steps    []step
+}
+
+type ciMatrix struct {
+	Go      []string
+	Include []struct{ Steps, Module string }
+}
+
+// expandedJobs returns the jobs, with one for each row of a matrix of steps. Its first step names such a job.
+func (w ciWorkflow) expandedJobs() map[string]ciJob {
+	jobs := map[string]ciJob{}
+	for name, job := range w.Jobs {
+		if len(job.Strategy.Matrix.Include) == 0 {
+			jobs[name] = job
+		}
+		for i, row := range job.Strategy.Matrix.Include {
+			one := job
+			one.Strategy.Matrix.Include = job.Strategy.Matrix.Include[i : i+1]
+			jobs[strings.Fields(row.Steps)[0]] = one
+		}
+	}
+	return jobs
 }
 
 func readCIWorkflow(t *testing.T) ciWorkflow {
@@ -69,7 +90,11 @@ func (j ciJob) goVersions(t *testing.T) []string {
 		}
 		switch v := s.With["go-version"]; v {
 		case "":
-			return []string{requiredGo(t, s.With["go-version-file"])}
+			file := s.With["go-version-file"]
+			for _, row := range j.Strategy.Matrix.Include {
+				file = strings.ReplaceAll(file, "${{ matrix.module }}", row.Module)
+			}
+			return []string{requiredGo(t, file)}
 		case "${{ matrix.go }}":
 			return j.Strategy.Matrix.Go
 		default:
@@ -89,7 +114,7 @@ func satisfies(installed, required string) bool {
 
 // setup-go sets GOTOOLCHAIN=local, so a Go that is too old fails instead of fetching a newer one.
 func TestJobsInstallTheGoThatTheyNeed(t *testing.T) {
-	jobs := readCIWorkflow(t).Jobs
+	jobs := readCIWorkflow(t).expandedJobs()
 	if len(jobs) != len(jobModules) {
 		t.Errorf("the workflow has %d jobs, but jobModules has %d", len(jobs), len(jobModules))
 	}
