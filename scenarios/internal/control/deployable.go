@@ -78,7 +78,8 @@ func (c *Search) isListed(change Change, after func() values) bool {
 	key, hasFaults := change.Name, len(c.Scenario.Faults) > 0
 	isChoice := func() bool {
 		choice := key + "=" + Unquoted(after().text(key))
-		return choices.has(choice) || againstLosses.has(choice) && c.Original.ByLoss()
+		missesMessages := c.Original.ByLoss() && isUnder(c.Original.FailedOn, "traffic")
+		return choices.has(choice) || againstLosses.has(choice) && missesMessages
 	}
 	isUndisturbed := !hasFaults && len(c.Scenario.Adversaries) == 0
 	switch {
