@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"runtime"
 	"strings"
 	"testing"
@@ -27,10 +28,10 @@ func (b buggy) Judge(e trust.Evidence) trust.Level {
 
 func TestLawsFindPlantedBugs(t *testing.T) {
 	for want, bug := range map[string]func(credit, *trust.Evidence){
-		"repeated truth": func(_ credit, e *trust.Evidence) { e.Repeated = e.Repeated && e.Kind != trust.Verified },
-		"override":       func(_ credit, e *trust.Evidence) { e.Repeated = e.Repeated || e.Kind == trust.Override },
-		"about n":        func(_ credit, e *trust.Evidence) { e.Peer %= 10 },
-		"+ handshake": func(c credit, e *trust.Evidence) {
+		"repeated truth":    func(_ credit, e *trust.Evidence) { e.Repeated = e.Repeated && e.Kind != trust.Verified },
+		"override":          func(_ credit, e *trust.Evidence) { e.Repeated = e.Repeated || e.Kind == trust.Override },
+		"about n|by quorum": func(_ credit, e *trust.Evidence) { e.Peer %= 10 }, // a voter can collide too
+		`\+ +handshake`: func(c credit, e *trust.Evidence) {
 			if e.Kind == trust.Handshake {
 				delete(c.balance, e.Peer)
 			}
@@ -39,7 +40,7 @@ func TestLawsFindPlantedBugs(t *testing.T) {
 		planted := scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) {
 			return buggy{credit{balance: map[sim.NodeID]int{}}, bug}, nil
 		}}
-		if report := failureOf(t, planted, rule); !strings.Contains(report, want) {
+		if report := failureOf(t, planted, rule); !regexp.MustCompile(want).MatchString(report) {
 			t.Errorf("the report lacks %q:\n%s", want, report)
 		}
 	}

@@ -1,37 +1,43 @@
-package edit
+package edit_test
 
 import (
 	"os"
 	"reflect"
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/effective"
+	"meshsim/scenarios/internal/edit"
 	"meshsim/scenarios/schema"
 )
 
 func TestDefaultsThatDependOnTheVersionAreDocumented(t *testing.T) {
 	defaultsOf := func(version int64) map[string]string {
 		all := map[string]string{}
-		for _, k := range Settings(effective.Explicit(&schema.Scenario{Version: version})) {
+		for _, k := range edit.Settings(effective.Explicit(&schema.Scenario{Version: version})) {
 			if k.HasValue() && k.Key != "version" {
 				all[k.Key] = schema.FormatValue(reflect.Indirect(k.Value))
 			}
 		}
 		return all
 	}
-	oldest, shown := defaultsOf(1), currentDefaults()
-	for key, value := range defaultsOf(effective.LatestVersion) {
-		if value != oldest[key] && assert.Contains(t, shown, key) {
-			assert.Equal(t, value, schema.FormatValue(reflect.ValueOf(shown[key])), key)
-		}
-	}
 	page, err := os.ReadFile("../../../docs/versions.md")
 	require.NoError(t, err)
-	for key := range shown {
-		assert.Regexp(t, `(?m)^\| \d \|[^|]*`+"`"+key+"`[^|]*\\| [`f]", string(page))
+	oldest, reference, changed := defaultsOf(1), edit.Reference(), 0
+	for key, value := range defaultsOf(effective.LatestVersion) {
+		if value == oldest[key] {
+			continue
+		}
+		changed++
+		table, field, _ := strings.Cut(key, ".")
+		_, section, _ := strings.Cut(reference, "## ["+table+"]\n")
+		row := regexp.MustCompile("(?m)^\\| `" + field + "` .*").FindString(section)
+		assert.Contains(t, row, " | `"+value+"` | ", key)
+		assert.Regexp(t, "(?m)^\\| \\d \\|[^|]*`"+key+"`[^|]*\\| [`f]", string(page))
 	}
-	assert.Contains(t, Reference(), "| `\"40s\"` | a session closes")
+	assert.NotZero(t, changed)
 }
