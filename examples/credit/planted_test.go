@@ -28,9 +28,9 @@ func (b buggy) Judge(e trust.Evidence) trust.Level {
 
 func TestLawsFindPlantedBugs(t *testing.T) {
 	for want, bug := range map[string]func(credit, *trust.Evidence){
-		"repeated truth":    func(_ credit, e *trust.Evidence) { e.Repeated = e.Repeated && e.Kind != trust.Verified },
-		"override":          func(_ credit, e *trust.Evidence) { e.Repeated = e.Repeated || e.Kind == trust.Override },
-		"about n|by quorum": func(_ credit, e *trust.Evidence) { e.Peer %= 10 }, // a voter can collide too
+		"repeated truth":                    func(_ credit, e *trust.Evidence) { e.Repeated = e.Repeated && e.Kind != trust.Verified },
+		"override":                          func(_ credit, e *trust.Evidence) { e.Repeated = e.Repeated || e.Kind == trust.Override },
+		"about n|quorum|challenges|warning": func(_ credit, e *trust.Evidence) { e.Peer %= 10 }, // a voter or warner can collide too
 		`\+ +handshake`: func(c credit, e *trust.Evidence) {
 			if e.Kind == trust.Handshake {
 				delete(c.balance, e.Peer)
