@@ -163,7 +163,10 @@ func putString(b *recordBuf, i uint16, s string) uint16 {
 	i = putLength(b, i, len(s))
 	end := i + uint16(len(s))
 	switch {
-	case len(s) >= 4: // a call of copy would make every string pay for a stack frame
+	case len(s) >= 4 && len(s) <= 8:
+		binary.LittleEndian.PutUint32(b[i:], word(s))
+		binary.LittleEndian.PutUint32(b[end-4:], word(s[len(s)-4:]))
+	case len(s) > 8: // a call of copy would make every string pay for a stack frame
 		binary.LittleEndian.PutUint32(b[end-4:], word(s[len(s)-4:]))
 		for ; len(s) > 4; s = s[4:] {
 			binary.LittleEndian.PutUint32(b[i:], word(s))
