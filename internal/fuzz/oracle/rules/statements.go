@@ -37,8 +37,9 @@ type deception struct {
 // deceptionState is the progress of a deception.
 type deceptionState struct {
 	*deception
-	told map[*trustPeer]bool
-	next *trustTimer
+	told   map[*trustPeer]bool
+	toldAt map[*trustPeer]clock.Time // by the node's clock
+	next   *trustTimer
 }
 
 // deceptionInterval is how often an adversary looks for new peers to deceive.
@@ -201,6 +202,7 @@ func (m *trustModel) deceive(d *deceptionState, visible bool) {
 	for _, p := range m.n.ranked {
 		if active && p.proof != nil && !d.told[p] && (visible || p.proof.T < m.Now()) {
 			put(&d.told, p, true)
+			put(&d.toldAt, p, m.localNow())
 			m.deceivePeer(d, p)
 		}
 	}
@@ -239,12 +241,25 @@ func (m *trustModel) deceivePeer(d *deceptionState, p *trustPeer) {
 	}
 }
 
+// mayRepeat reports whether an adversary has been honest since it approached a peer, and is active again. It then
+// makes up anew what it has retracted (A1), and the log doesn't show what that was.
+func (m *trustModel) mayRepeat(d *deceptionState, p *trustPeer) bool {
+	if d.act == actPropose || !d.told[p] || !m.inProgress(d) {
+		return false
+	}
+	return d.switchesUntil(m.localNow()) > d.switchesUntil(d.toldAt[p])
+}
+
 // deceives runs the round of an adversary that explains a step, if there is one.
 func (m *trustModel) deceives(s *trustStep) {
 	for i := range m.n.deceptions {
 		d, p := &m.n.deceptions[i], m.peer(s.peer)
 		if m.isDue(d.next) && m.inProgress(d) && (d.act == s.act || s.detail == trace.EvictedRequests) && p.proof != nil && !d.told[p] {
 			m.deceive(d, true)
+			return
+		}
+		if m.mayRepeat(d, p) && d.act == s.act {
+			m.n.inDoubt = true
 			return
 		}
 	}
