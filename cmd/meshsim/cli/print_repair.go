@@ -55,7 +55,9 @@ func (p *printer) repairRows(r *scenarios.Result, repair *campaign.Repair, previ
 // change prints what a change replaces, and how to apply it. A brief report has no flags that merely remove a trigger.
 func (p *printer) change(s repairtext.Statement) {
 	details := detailsToShow(s.Change)
-	isRemoval := !slices.ContainsFunc(s.Change.Causes, func(c campaign.Cause) bool { return c.Kind == "setting" || c.PassesWith != "" || c.Kind == "link" })
+	isRemoval := !slices.ContainsFunc(s.Change.Causes, func(c campaign.Cause) bool {
+		return c.Kind == "setting" || c.PassesWith != "" || c.Kind == "link"
+	})
 	var apply []string
 	if s.Flags != "" && !(p.brief && isRemoval) {
 		apply = p.howToApply(s)

@@ -133,7 +133,8 @@ func (p *printer) network(m *trace.Summary, hostBytes int64, verbose bool) {
 		p.packets(&m.Copies)
 	}
 	repeatsLosses := dropsText(m.Drops) == lossesText(&m.Traffic.ClassSummary)
-	if verbose || !repeatsLosses && !p.hidesHarmlessLoss(m) && p.shows("drops", "dropped") {
+	addsFacts := !repeatsLosses && !p.hidesHarmlessLoss(m)
+	if verbose || addsFacts && p.shows("drops", "dropped") {
 		p.drops(m)
 	}
 }
