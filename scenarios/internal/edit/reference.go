@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -18,7 +19,8 @@ import (
 func Reference() string {
 	var b strings.Builder
 	b.WriteString("# Scenario reference\n\n" +
-		"A scenario is a TOML file. Quantities are strings with units; counts, bytes and seeds are integers. Keys are case-sensitive, and unknown keys are errors. " +
+		"A scenario is a TOML file. Quantities are strings with units; counts, bytes and seeds are integers. " +
+		"Keys are case-sensitive, and unknown keys are errors. " +
 		"The defaults are those of the current version; [older versions](../docs/versions.md#older-defaults) have others.\n" + nodeSetsText)
 	writeTable(&b, "", "", reflect.TypeFor[schema.Scenario](), "Top-level keys must come before the first table.")
 	writeFamily(&b, "Latencies", schema.TypeOfLatency)
@@ -201,6 +203,10 @@ func currentDefaults() map[string]any {
 	}
 }
 
+// versionedDefault matches the end of a key's doc if its default depends on the version. Editors show that text
+// in files of any version, whereas the reference has a column for the current default.
+var versionedDefault = regexp.MustCompile(`; default: \w+ from version \d on$`)
+
 // writeKey writes the row of a key. current replaces the default in its tag, unless it is nil.
 func writeKey(b *strings.Builder, f *schema.Field, current any) {
 	value := f.Want()
@@ -221,7 +227,7 @@ func writeKey(b *strings.Builder, f *schema.Field, current any) {
 	case f.Fallback.IsValid():
 		standard = "`" + schema.FormatValue(f.Fallback) + "`"
 	}
-	doc := strings.TrimSuffix(f.Doc, "; default: "+strings.Trim(standard, "`\"")) // the JSON Schema has no column for it
+	doc := versionedDefault.ReplaceAllString(f.Doc, "")
 	if f.Kind {
 		doc = "selects one of the variants below, each with its own keys"
 	}
