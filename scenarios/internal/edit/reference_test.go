@@ -16,12 +16,6 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// schemaNode is a table or key of the JSON Schema, which editors apply to files of any version.
-type schemaNode struct {
-	Description string
-	Properties  map[string]schemaNode
-}
-
 func TestDefaultsThatDependOnTheVersionAreDocumented(t *testing.T) {
 	defaultsOf := func(version int64) map[string]string {
 		all := map[string]string{}
@@ -34,8 +28,6 @@ func TestDefaultsThatDependOnTheVersionAreDocumented(t *testing.T) {
 	}
 	page, err := os.ReadFile("../../../docs/versions.md")
 	require.NoError(t, err)
-	var editors schemaNode
-	require.NoError(t, json.Unmarshal(schema.JSONSchema(), &editors))
 	oldest, reference, changed := defaultsOf(1), edit.Reference(), 0
 	for key, value := range defaultsOf(effective.LatestVersion) {
 		if value == oldest[key] {
@@ -47,9 +39,30 @@ func TestDefaultsThatDependOnTheVersionAreDocumented(t *testing.T) {
 		row := regexp.MustCompile("(?m)^\\| `" + field + "` .*").FindString(section)
 		assert.Contains(t, row, " | `"+value+"` | ", key)
 		assert.Regexp(t, "(?m)^\\| \\d \\|[^|]*`"+key+"`[^|]*\\| [`f]", string(page))
-		if key != "routing.dead_interval" { // its default follows routing.repair
-			assert.Regexp(t, `from version \d on$`, editors.Properties[table].Properties[field].Description, key)
-		}
 	}
 	assert.NotZero(t, changed)
+}
+
+// Editors apply one JSON Schema to files of any version.
+func TestJSONSchemaSaysFromWhichVersionADefaultApplies(t *testing.T) {
+	type node struct {
+		Description string
+		Properties  map[string]node
+	}
+	var root node
+	require.NoError(t, json.Unmarshal(schema.JSONSchema(), &root))
+	page, err := os.ReadFile("../../../docs/versions.md")
+	require.NoError(t, err)
+	rows := regexp.MustCompile("(?m)^\\| (\\d) \\| `([^|]*)` \\| `[^`]*` \\|$").FindAllStringSubmatch(string(page), -1)
+	require.NotEmpty(t, rows)
+	for _, row := range rows {
+		version, keys := row[1], row[2]
+		for key := range strings.SplitSeq(keys, "`, `") {
+			field := root
+			for name := range strings.SplitSeq(key, ".") {
+				field = field.Properties[name]
+			}
+			assert.Regexp(t, `; default: \w+ from version `+version+" on$", field.Description, key)
+		}
+	}
 }
