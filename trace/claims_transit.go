@@ -33,6 +33,7 @@ type claimTransit struct {
 	arrived, lost, inFlight claimCount
 	unsent, honestUnsent    int64
 	missing                 openWork // claims of honest senders that are in flight or lost
+	outOfHops               openWork // those of them of which the hop limit has stopped a message
 	decision                durations
 }
 
@@ -71,6 +72,7 @@ type sentClaim struct {
 	unsent           bool       // it was queued, and no message has had its name
 	named            bool       // a message has had its name
 	received         bool       // its receiver has recorded it
+	metLimit         bool       // the hop limit has stopped one of its messages
 	arrived, decided bool
 }
 
@@ -118,6 +120,9 @@ func (c *claimTransit) count(cl *sentClaim, sign int64) {
 	missing := measured && cl.honest && !cl.arrived
 	if missing {
 		c.missing.change(cl.sent, sign)
+	}
+	if missing && cl.metLimit {
+		c.outOfHops.change(cl.sent, sign)
 	}
 	if !cl.decided && (missing || cl.arrived) { // no decision is due on a lie that was kept out
 		c.decision.open.change(cl.sent, sign)
@@ -195,6 +200,18 @@ func (c *claimTransit) crash(node sim.NodeID, t clock.Time) {
 func (c *claimTransit) drop(id EnvelopeID, t clock.Time) {
 	c.countDropped()
 	c.dropped, c.droppedAt = id, t
+}
+
+// meetLimit notes that the hop limit has stopped a message. It reports whether the message is a claim.
+func (c *claimTransit) meetLimit(id EnvelopeID) bool {
+	cl := c.messages[id]
+	if cl == nil {
+		return false
+	}
+	c.count(cl, -1)
+	cl.metLimit = true
+	c.count(cl, +1)
+	return true
 }
 
 // duplicate handles a duplicate that a link made.

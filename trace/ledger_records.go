@@ -15,6 +15,9 @@ type account struct {
 	entry    int32     // index in Metrics.entries
 	missing  int32     // expected deliveries that have not happened
 
+	stranded  bool // the hop limit has stranded its pair
+	outOfHops bool // it counts in stranding.ofProtocols
+
 	place int32 // index in past, which the envelope keeps while it is known
 }
 

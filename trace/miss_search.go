@@ -49,9 +49,8 @@ const (
 	noContact
 )
 
-// begin gives a cause to the nodes next to those that got the message. It may add derived stops to
-// the list.
-func (s *missSearch) begin(m *Metrics, message endedMessage, past *pastRecord, head *int32) {
+// load finds the nodes that got a message.
+func (s *missSearch) load(m *Metrics, message endedMessage, past *pastRecord, head *int32) {
 	if s.graph == nil {
 		n := m.cfg.Nodes
 		*s = missSearch{metrics: m, graph: m.cfg.Graph(), state: make([]nodeState, n), cause: make([]int32, n), exit: make([]int32, n)}
@@ -60,6 +59,12 @@ func (s *missSearch) begin(m *Metrics, message endedMessage, past *pastRecord, h
 	}
 	s.message, s.head = message, head
 	s.findHolders(past)
+}
+
+// begin gives a cause to the nodes next to those that got the message. It may add derived stops to
+// the list.
+func (s *missSearch) begin(m *Metrics, message endedMessage, past *pastRecord, head *int32) {
+	s.load(m, message, past, head)
 	s.placeStops()
 	s.crossFromHolders()
 }

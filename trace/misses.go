@@ -42,6 +42,7 @@ func (m *Metrics) attributes(e *Event) bool {
 func (m *Metrics) noteStop(e *Event, a *account) {
 	m.misses.active = true
 	m.misses.lists.add(m.misses.lists.head(a), stopOf(e))
+	m.misses.lists.heads[a.place].destination = e.Destination
 }
 
 // onLastCopy handles an envelope whose copies have all ended with this event.
@@ -85,17 +86,26 @@ func (m *Metrics) attributePending() {
 	search := &m.misses.search
 	search.begin(m, ended, past, head)
 	common := search.commonCause()
+	if common != nil && common.reason != HopLimit && m.limitStops(*head) != nil {
+		common = nil // a detour may lead to some of the receivers
+	}
 	isBrief := common != nil && (!m.misses.annotates || !m.misses.listsAll && common.reason == HopLimit)
 	if isBrief {
 		common.blamed = blamedDeliveries{past.message.honestMissing, past.missing - past.message.honestMissing}
 	} else {
 		search.finish(past)
 		for _, receiver := range search.missed {
-			m.blame(lists.at(search.cause[receiver]), past, receiver)
+			m.blame(&lists.at(search.cause[receiver]).blamed, past, receiver)
 		}
+		m.eachDetoured(past, func(receiver sim.NodeID) {
+			if cause := lists.at(search.cause[receiver]); cause.reason != HopLimit {
+				m.blame(&cause.detoured, past, receiver)
+			}
+		})
 	}
 	for _, s := range lists.all(*head) {
 		m.reassign(past, s.blamed, past.lostBy, causeOfMiss(s.reason))
+		m.countDetoured(past, s.detoured, +1)
 	}
 	if m.misses.annotates && isBrief {
 		m.misses.events = append(m.misses.events, common.event(ended))
@@ -112,14 +122,14 @@ func (m *Metrics) spreads(message endedMessage) bool {
 	return m.cfg.Floods || message.destination == sim.Everyone
 }
 
-// blame counts a receiver's missed delivery for a stop, if the message is measured.
-func (m *Metrics) blame(s *stop, past *pastRecord, receiver sim.NodeID) {
+// blame counts a receiver's missed delivery in n, if the message is measured.
+func (m *Metrics) blame(n *blamedDeliveries, past *pastRecord, receiver sim.NodeID) {
 	switch message := &past.message; {
 	case !past.measured:
 	case m.ownerOf(past.entry, message.origin, receiver).honest:
-		s.blamed.honest++
+		n.honest++
 	default:
-		s.blamed.others++
+		n.others++
 	}
 }
 
@@ -128,8 +138,11 @@ func (m *Metrics) undoAttribution(a *account) {
 	lists := &m.misses.lists
 	head := lists.head(a)
 	lists.remove(head, func(s *stop) bool {
-		m.reassign(m.ledger.table.pastAt(a.place), s.blamed, causeOfMiss(s.reason), a.lostBy)
+		past := m.ledger.table.pastAt(a.place)
+		m.reassign(past, s.blamed, causeOfMiss(s.reason), a.lostBy)
+		m.countDetoured(past, s.detoured, -1)
 		s.blamed = blamedDeliveries{}
+		s.detoured = blamedDeliveries{}
 		return s.derived
 	})
 }

@@ -19,8 +19,9 @@ type stop struct {
 	seq   uint64 // of the drop, or of the event that a suppression follows
 	fault uint64 // the first of that event's further causes, or 0
 
-	blamed blamedDeliveries
-	next   int32 // in stopLists.stops; 0 ends a list
+	blamed   blamedDeliveries
+	detoured blamedDeliveries // those of them that the hop limit may have prevented too
+	next     int32            // in stopLists.stops; 0 ends a list
 }
 
 // blamedDeliveries counts the lost deliveries that traffic.lost_by attributes to a stop.
@@ -73,7 +74,8 @@ type stopList struct {
 	id    EnvelopeID
 	older uint64
 
-	first int32
+	first       int32
+	destination sim.NodeID // of the envelope, once it has a stop
 }
 
 // head returns the start of an envelope's list. It is valid until the next call.

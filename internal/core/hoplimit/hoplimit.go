@@ -1,0 +1,19 @@
+// Package hoplimit has the facts about a scenario that traffic.out_of_hops needs, and that no event contains.
+package hoplimit
+
+import (
+	"meshsim/clock"
+	"meshsim/sim"
+)
+
+// Facts is what the builder of a run tells its metrics. The zero value describes a run without faults
+// in which only applications have traffic.
+type Facts struct {
+	// ProtocolTypes are the message types of the entries that send facts, claims or handshakes, answers included.
+	ProtocolTypes []string
+
+	IsCut CutTest // nil if no link is known to be cut
+}
+
+// CutTest reports whether a link is certain to deliver no packet that it gets between two times, both inclusive.
+type CutTest func(from, to sim.NodeID, start, end clock.Time) bool

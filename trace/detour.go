@@ -1,0 +1,110 @@
+package trace
+
+import (
+	"time"
+
+	"meshsim/clock"
+	"meshsim/sim"
+)
+
+// The hop limit may have kept a packet from a node if a detour leads there from where the limit stopped a copy.
+// A detour avoids cut links, and the nodes that have had the packet, because those would drop it as a duplicate.
+// This differs from the cause of a miss, which is the nearest obstacle even if a longer path had none.
+
+// detours returns, for each node at the end of a detour, when the packet would have arrived there at the latest.
+// It needs the holders of the packet, and avoids only the links that have been cut since a time.
+func (s *missSearch) detours(stoppedAt []sim.NodeID, since clock.Time) map[sim.NodeID]clock.Time {
+	m := s.metrics
+	isCut := m.cfg.HopLimit.IsCut
+	hop := m.longestHop()
+	arrivals := map[sim.NodeID]clock.Time{}
+	for queue := stoppedAt; len(queue) > 0; queue = queue[1:] {
+		from := queue[0]
+		arrival := max(arrivals[from], s.message.at).Add(hop)
+		for i, link := range s.graph.Out(from) {
+			_, isFound := arrivals[link.To]
+			if isFound || s.state[link.To] != lacking || s.barrierOn(from, i) != noBarrier {
+				continue
+			}
+			if isCut == nil || !isCut(from, link.To, since, arrival) {
+				arrivals[link.To] = arrival
+				queue = append(queue, link.To)
+			}
+		}
+	}
+	return arrivals
+}
+
+// longestHop returns the longest time that a measured transmission has taken.
+func (m *Metrics) longestHop() time.Duration {
+	longest := m.opening.longestHop
+	for i := range m.entries {
+		longest = max(longest, m.entries[i].longestHop)
+	}
+	return longest
+}
+
+// limitStops returns the nodes at which the hop limit stopped a message. It returns nil with stores, whose
+// upper bound already includes every delivery that a detour might have made.
+func (m *Metrics) limitStops(head int32) (nodes []sim.NodeID) {
+	for _, s := range m.misses.lists.all(head) {
+		if s.reason == HopLimit && m.cfg.Stores == nil {
+			nodes = append(nodes, s.from)
+		}
+	}
+	return nodes
+}
+
+// eachDetoured calls f with the receivers that the latest search found missing, and to which a detour leads.
+func (m *Metrics) eachDetoured(past *pastRecord, f func(receiver sim.NodeID)) {
+	search := &m.misses.search
+	stoppedAt := m.limitStops(*search.head)
+	if !past.measured || stoppedAt == nil {
+		return
+	}
+	arrivals := search.detours(stoppedAt, past.message.sent)
+	for _, receiver := range search.missed {
+		if _, hasDetour := arrivals[receiver]; hasDetour {
+			f(receiver)
+		}
+	}
+}
+
+// countDetoured adds lost deliveries of a message to out_of_hops, or takes them back if sign is −1.
+func (m *Metrics) countDetoured(past *pastRecord, n blamedDeliveries, sign int64) {
+	if n != (blamedDeliveries{}) {
+		m.addOutOfHops(owner{past.entry, past.message.origin, true, past.message.cutOff}, sign*int64(n.honest))
+		m.addOutOfHops(owner{past.entry, past.message.origin, false, false}, sign*int64(n.others))
+	}
+}
+
+// countOverdueDetours adds the overdue deliveries to which a detour leads. A flood never ends while a fault
+// holds one of its copies, so these get no cause.
+func (m *Metrics) countOverdueDetours(places map[int32]Place) {
+	if m.ledger.reasons[HopLimit] == 0 {
+		return
+	}
+	m.attributePending() // the contacts can only be read in the order of time
+	lists, search := &m.misses.lists, &m.misses.search
+	for i := range m.ledger.table.records {
+		r := &m.ledger.table.records[i]
+		if r.open == 0 || r.contributes <= 0 {
+			continue
+		}
+		past := pastRecord{account: r.account, message: *m.messageOf(r)}
+		head := lists.head(&r.account)
+		if m.limitStops(*head) == nil {
+			continue
+		}
+		if !places[r.place].held() && past.message.sent >= m.messageCutoff(&m.entries[r.entry], nil) {
+			continue // it is undecided
+		}
+		search.load(m, endedMessage{r.id, past.message.origin, lists.heads[r.place].destination, m.now}, &past, head)
+		search.findMissed(&past)
+		m.eachDetoured(&past, func(receiver sim.NodeID) {
+			of := m.ownerOf(r.entry, past.message.origin, receiver)
+			of.cutOff = past.message.cutOff
+			m.each(of, func(t *tally, _ *window) { t.outOfHopsAtEnd++ })
+		})
+	}
+}
