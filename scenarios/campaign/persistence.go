@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/core/exprsyntax"
 	"meshsim/internal/core/outage"
 	"meshsim/internal/fuzz/recovery"
 	"meshsim/scenarios"
@@ -76,7 +75,7 @@ func (t *target) passesWithoutFaults(s *scenarios.Scenario) bool {
 
 // failsOnService reports whether a scenario that fails the expectation fails one of its conditions on service.
 func (t *target) failsOnService(s *scenarios.Scenario) bool {
-	all := exprsyntax.Conjuncts(t.expectation.Expr)
+	all := recovery.Conditions(t.expectation.Expr)
 	service := slices.DeleteFunc(slices.Clone(all), func(condition string) bool { return !recovery.NeedsService(condition) })
 	if len(service) == 0 || len(service) == len(all) {
 		return len(service) > 0
