@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -32,6 +33,38 @@ func TestFuzzTimesTheRecoveryFromGeneratedFaults(t *testing.T) {
 		assert.Contains(t, outputOf(t, exitPassed, search+` --set fuzz.kinds=["partition_twoway"]`), "[untimed_failover]")
 		outputOf(t, exitFailed, search+" --set routing.dead_interval=15s --out "+judge)
 		assert.Contains(t, outputOf(t, exitFailed, "run --no-file "+judge+"/ring-1.fail.toml"), "the limit counts from when the fault")
+	}
+}
+
+func TestADeadlineAfterAnyFaultNeedsNoName(t *testing.T) {
+	scenario(t, "ring.toml", strings.Replace(anyFaultRing, `name = "back", `, "", 1))
+	got := outputOf(t, exitPassed, "fuzz ring.toml --faults --runs 1 --deny-warnings")
+	assert.Contains(t, got, `"routing.converged" took`)
+}
+
+func TestOnlyACutOnTheCheckedRouteTimesItsFailover(t *testing.T) {
+	scenario(t, "ring.toml", strings.Replace(anyFaultRing, "routing.converged", "route('n0', 'n1').up", 1))
+	const search = `fuzz ring.toml --faults=permanent_cut --runs 1 --deny-warnings --set fuzz.spare=["n0","n1"]`
+	assert.Contains(t, outputOf(t, exitVacuous, search), "[untimed_failover]")
+	outputOf(t, exitPassed, search+` --set routing={strategy="flood"}`) // no cut need break its routes
+}
+
+func TestRecoveryIsJudgedAlikeInAnySpelling(t *testing.T) {
+	scenario(t, "s.toml", `version = 5
+duration = "20s"
+topology = { kind = "ring", nodes = 5 }
+traffic = [{ from = "n0", to = "n2", interval = "200ms" }]
+measure.drain = "1s"`)
+	for _, condition := range []string{
+		"traffic.delivered == traffic.due",
+		"100 * traffic.availability >= 99",
+		"not (traffic.availability < 1 or traffic.redelivered > 100)",
+		"let a = traffic.availability; a == 1 and traffic.redelivered < 100",
+	} {
+		const search = "fuzz s.toml --faults=partition --runs 1 --attempts 1 --deny-warnings --judge "
+		check := `--set=expect=[{at_end="` + condition + `"}]`
+		outputOf(t, exitPassed, search+"recovery", check)
+		outputOf(t, exitFailed, search+"all", check)
 	}
 }
 

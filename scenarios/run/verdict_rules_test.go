@@ -1,0 +1,213 @@
+package run_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+)
+
+// A ruleCase adds keys to the scenario of its test, and says what the first expectation must get.
+type ruleCase struct {
+	keys     string
+	verdict  string
+	note     string // a part of the note or value
+	warnings string // the families, separated by spaces
+}
+
+func checkRule(t *testing.T, scenario string, cases map[string]ruleCase) {
+	t.Parallel()
+	for name, c := range cases {
+		r, err := loadText(t, scenario+"\n"+c.keys).Run(scenarios.Options{})
+		require.NoError(t, err, name)
+		x := r.Expectations[0]
+		assert.Equal(t, c.verdict, x.Verdict, "%s: %s", name, x.Note)
+		assert.Contains(t, x.Value+"; "+x.Note, c.note, name)
+		var families []string
+		for _, w := range r.KeyedWarnings {
+			family, _, _ := strings.Cut(w.Kind, ":")
+			families = append(families, family)
+		}
+		assert.Equal(t, c.warnings, strings.Join(families, " "), name)
+	}
+}
+
+func blackholeAtN1(from, until string) string {
+	return `adversary = [{ nodes = "n1", behaviour = "blackhole", at = "` + from + `", until = "` + until + `" }]` + "\n"
+}
+
+// The fault ends at 12 s, 22 s and so on, so the deadlines are at 27 s, 37 s and so on.
+func TestSettlesKeepsItsDeadlineWhenTheFaultRecurs(t *testing.T) {
+	checkRule(t, `duration = "69s"
+topology = { kind = "line", nodes = 4 }
+routing.strategy = "link_state"
+fault = [{ name = "pause", kind = "pause", nodes = "n3", at = "10s", until = "12s", every = "10s" }]
+expect = [{ settles = "route('n0', 'n2').up", after = "pause", limit = "15s" }]`, map[string]ruleCase{
+		"down for too long":     {blackholeAtN1("11s", "60s"), scenarios.Failed, "false", ""},
+		"just too long":         {blackholeAtN1("11s", "28s"), scenarios.Failed, "false", ""},
+		"back after recurrence": {blackholeAtN1("11s", "26s"), scenarios.Passed, "", ""},
+		"back during it":        {blackholeAtN1("11s", "21s"), scenarios.Passed, "", ""},
+		"a later occurrence":    {blackholeAtN1("31s", "48s"), scenarios.Failed, "the fault ended at 32s", ""},
+	})
+}
+
+// The blackhole makes the recovery from "pause", which ends at 12 s, as slow as a case needs.
+func TestOtherFaultsHideNoSlowRecovery(t *testing.T) {
+	faults := func(other string) string {
+		return `fault = [{ name = "pause", kind = "pause", nodes = "n3", at = "10s", until = "12s" }, ` + other + "]"
+	}
+	var (
+		skew    = faults(`{ kind = "clock_skew", nodes = "n3", offset = "1ms", at = "11s", until = "30s" }`)
+		loss    = faults(`{ kind = "link_set", links = [["n2", "n3"]], set.loss = "1%", at = "11s", until = "30s" }`)
+		slow    = faults(`{ kind = "link_set", links = [["n2", "n3"]], set.latency = "50ms", at = "11s", until = "30s" }`)
+		next    = faults(`{ kind = "pause", nodes = "n3", at = "14s", until = "15s" }`)
+		atLast  = faults(`{ name = "last", kind = "pause", nodes = "n3", at = "37s", until = "38s" }`)
+		recurs  = `fault = [{ name = "pause", kind = "pause", nodes = "n3", at = "17s", until = "18s", every = "10s" }]`
+		untimed = `nothing was timed after the fault "pause"`
+	)
+	checkRule(t, `duration = "40s"
+topology = { kind = "line", nodes = 4 }
+routing.strategy = "link_state"
+expect = [{ settles = "route('n0', 'n2').up", after = "*", limit = "5s" }]`, map[string]ruleCase{
+		"slow, during a skew":       {blackholeAtN1("11s", "20s") + skew, scenarios.Vacuous, untimed, ""},
+		"quick, during a skew":      {blackholeAtN1("11s", "16s") + skew, scenarios.Passed, "", ""},
+		"a relapse during a skew":   {blackholeAtN1("20s", "22s") + skew, scenarios.Vacuous, "false at 20s", ""},
+		"slow, during mild loss":    {blackholeAtN1("11s", "20s") + loss, scenarios.Vacuous, untimed, ""},
+		"quick, during mild loss":   {blackholeAtN1("11s", "16s") + loss, scenarios.Passed, "", ""},
+		"loss may cause a relapse":  {blackholeAtN1("20s", "22s") + loss, scenarios.Passed, "", ""},
+		"harm postpones a deadline": {blackholeAtN1("11s", "20s") + slow, scenarios.Passed, "", ""},
+		"slow, past the next fault": {blackholeAtN1("11s", "19s") + next, scenarios.Vacuous, untimed, ""},
+		"quick, past the next":      {blackholeAtN1("11s", "16s") + next, scenarios.Passed, "", ""},
+		"down at the end":           {blackholeAtN1("37s", "50s") + atLast, scenarios.Vacuous, `after the fault "last"`, ""},
+		"a recurrence at the end":   {blackholeAtN1("37s", "50s") + recurs, scenarios.Passed, "1 of 3 deadlines", ""},
+	})
+}
+
+const trustingLine = `topology = { kind = "line", nodes = 3 }
+routing.strategy = "link_state"
+handshake.auto = "all"
+knowledge.facts = [{ id = "charter", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", interval = "2s", arrivals = "periodic" }]
+`
+
+func TestTrustConvergesAfterEachFault(t *testing.T) {
+	within := func(limit, second string) string {
+		return `expect = [{ settles = "trust.converged", after = "*", limit = "` + limit + `" }]
+fault = [{ kind = "crash", nodes = "n0", lose = "state", at = "10s", until = "12s" }, ` + second + "]"
+	}
+	const (
+		again = `{ kind = "crash", nodes = "n2", lose = "state", at = "50s", until = "52s" }`
+		soon  = `{ kind = "crash", nodes = "n2", lose = "state", at = "12.1s", until = "52s" }`
+	)
+	checkRule(t, trustingLine+`duration = "90s"`, map[string]ruleCase{
+		"in time":     {within("25s", again), scenarios.Passed, "", ""},
+		"too slow":    {within("1ms", again), scenarios.Failed, "ended at 12s", ""},
+		"interrupted": {within("25s", soon), scenarios.Vacuous, "nothing was timed", ""},
+	})
+}
+
+// n2 starts without a link, so its handshakes stay unfinished until it crashes.
+func TestACrashDoesNotBackdateConvergence(t *testing.T) {
+	const (
+		cut    = `{ kind = "link_down", links = [["n1", "n2"]], at = "11s" }, `
+		by30   = `expect = [{ eventually = "trust.converged", by = "30s" }]` + "\n"
+		metric = `expect = [{ at_end = "trust.converged_at_ns <= '30s'" }]` + "\n"
+	)
+	faults := func(others, at string) string {
+		return "fault = [" + others + `{ kind = "crash", nodes = "n2", at = "` + at + `" }]`
+	}
+	checkRule(t, trustingLine+`duration = "50s"
+node = [{ id = "n2", start = "12s" }]`, map[string]ruleCase{
+		"after the deadline":  {by30 + faults(cut, "41s"), scenarios.Failed, "convergence counts from 41s", ""},
+		"before the deadline": {by30 + faults(cut, "25s"), scenarios.Passed, "", ""},
+		"without open work":   {by30 + faults("", "41s"), scenarios.Passed, "", ""},
+		"the metric, late":    {metric + faults(cut, "41s"), scenarios.Vacuous, "and 41s", ""},
+		"the metric, early":   {metric + faults(cut, "25s"), scenarios.Passed, "", ""},
+	})
+}
+
+// The routes take 24 s to notice the cut.
+func TestAHarmlessFaultKeepsTheClockOfConvergence(t *testing.T) {
+	const (
+		cut  = `{ kind = "partition", groups = [["n0"], ["n5"]], at = "20s" }`
+		skew = `{ kind = "clock_skew", nodes = "n4", offset = "1ms", at = "42s" }`
+		late = `{ kind = "clock_skew", nodes = "n4", offset = "1ms", at = "50s" }`
+		loss = `{ kind = "link_set", links = [["n3", "n4"]], set.loss = "1%", at = "50s" }`
+		harm = `{ kind = "link_set", links = [["n3", "n4"]], set.latency = "2ms", at = "50s" }`
+	)
+	job := func(metric string, faults ...string) string {
+		return `expect = [{ at_end = "routing.` + metric + ` <= '5s'" }]` + "\nfault = [" + strings.Join(faults, ", ") + "]\n"
+	}
+	checkRule(t, `duration = "60s"
+topology = { kind = "ring", nodes = 6 }
+routing = { strategy = "link_state", dead_interval = "25s" }`, map[string]ruleCase{
+		"before convergence":   {job("convergence_ns", cut, skew), scenarios.Failed, "= 24.", ""},
+		"after convergence":    {job("convergence_ns", cut, late), scenarios.Failed, "= 24.", ""},
+		"first convergence":    {job("first_convergence_ns", cut, skew), scenarios.Failed, "= 24.", ""},
+		"a harmful fault":      {job("convergence_ns", cut, harm), scenarios.Passed, "= 0s", ""},
+		"mild loss":            {job("convergence_ns", cut, loss), scenarios.Failed, "= 24.", ""},
+		"a break after loss":   {job("convergence_ns", cut, loss) + blackholeAtN1("51s", "53s"), scenarios.Passed, "= 3s", ""},
+		"a break after a skew": {job("convergence_ns", cut, late) + blackholeAtN1("51s", "53s"), scenarios.Failed, "= 33s", ""},
+	})
+}
+
+func TestOneDeadFlowIsNeverSilent(t *testing.T) {
+	const latency = `{ at_end = "traffic.latency_ns.max <= '1s'" }`
+	job := func(at, checks string) string {
+		return `fault = [{ kind = "isolate", nodes = "n0", at = "` + at + `" }]` + "\nexpect = [" + latency + checks + "]"
+	}
+	checkRule(t, `duration = "60s"
+topology = { kind = "line", nodes = 4 }
+traffic = [
+  { name = "alarms", from = "n0", to = "n1", arrivals = "periodic", interval = "1s" },
+  { name = "telemetry", from = "n2", to = "n3", arrivals = "periodic", interval = "100ms" },
+]`, map[string]ruleCase{
+		"dead":               {job("5s", ""), scenarios.Passed, "", "undelivered"},
+		"mostly alive":       {job("40s", ""), scenarios.Passed, "", ""},
+		"checked":            {job("5s", `, { at_end = "traffic.flows.alarms.availability > 0" }`), scenarios.Passed, "", ""},
+		"another is checked": {job("5s", `, { at_end = "traffic.flows.telemetry.availability > 0" }`), scenarios.Passed, "", "undelivered"},
+	})
+}
+
+// n2 is down when one of its messages is due.
+func TestUnsentMessagesCountOnlyInTheirOwnMetrics(t *testing.T) {
+	job := func(check, ofN0, ofN2 string) string {
+		const ends = `to = "n1", arrivals = "periodic", interval = "1s", stop = "19s"`
+		return `expect = [{ at_end = "` + check + `" }]
+traffic = [{ from = "n0", ` + ends + ofN0 + ` }, { from = "n2", ` + ends + ofN2 + " }]"
+	}
+	const (
+		requests = `, kind = "requests"`
+		deadline = `, deadline = "1s"`
+		hint     = "would fail if unsent"
+	)
+	checkRule(t, `duration = "20s"
+topology = { kind = "line", nodes = 3 }
+fault = [{ kind = "crash", nodes = "n2", at = "10s", until = "11s" }]`, map[string]ruleCase{
+		"round trips, a message":     {job("traffic.requests.round_trip_ns.max <= '1s'", requests, ""), scenarios.Passed, "", ""},
+		"round trips, a request":     {job("traffic.requests.round_trip_ns.max <= '1s'", requests, requests), scenarios.Passed, hint, "unsent"},
+		"unanswered, a message":      {job("traffic.requests.unanswered == 0", requests, ""), scenarios.Passed, "", ""},
+		"unanswered, a request":      {job("traffic.requests.unanswered == 0", "", requests), scenarios.Passed, hint, "unsent"},
+		"timed out, with deadline":   {job("traffic.requests.timed_out == 0", "", requests+deadline), scenarios.Passed, hint, "unsent"},
+		"timed out, without":         {job("traffic.requests.timed_out == 0", requests+deadline, requests), scenarios.Passed, "", ""},
+		"late, with a deadline":      {job("traffic.late == 0", "", deadline), scenarios.Passed, hint, "unsent"},
+		"late, without":              {job("traffic.late == 0", deadline, ""), scenarios.Passed, "", ""},
+		"late, a request's deadline": {job("traffic.late == 0", deadline, requests+deadline), scenarios.Passed, "", ""},
+	})
+}
+
+// The window has messages until 23 s, but no event follows the last one at 17.5 s.
+func TestAWindowIsEvaluatedAtItsDeadline(t *testing.T) {
+	by := func(deadline string) string {
+		return `expect = [{ settles = "last('5s').traffic.loss <= '5%'", by = "` + deadline + `" }]`
+	}
+	checkRule(t, `duration = "40s"
+topology = { kind = "line", nodes = 4 }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "500ms", stop = "18s" }]`, map[string]ruleCase{
+		"it has messages": {by("20s"), scenarios.Passed, "", ""},
+		"it is empty":     {by("25s"), scenarios.Vacuous, "unknown since the deadline", ""},
+	})
+}
