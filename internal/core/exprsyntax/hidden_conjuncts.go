@@ -3,7 +3,7 @@ package exprsyntax
 import "github.com/expr-lang/expr/ast"
 
 // HiddenConjuncts splits a condition at each "and" that a negation, a variable or all(…) hides from Conjuncts.
-// The parts are rewritten, and each is in parentheses.
+// The parts are rewritten, and each is in parentheses. It returns nil if they can't be written with the same meaning.
 func HiddenConjuncts(condition string) (parts []string) {
 	root := Parse(condition)
 	if root == nil {
@@ -11,9 +11,24 @@ func HiddenConjuncts(condition string) (parts []string) {
 	}
 	rewrite(&root, simplified)
 	for _, part := range operandsOfAnd(root) {
-		parts = append(parts, "("+part.String()+")")
+		text := "(" + part.String() + ")"
+		if reread := Parse(text); reread == nil || shapeOf(reread) != shapeOf(part) {
+			return nil // package expr omits some necessary parentheses
+		}
+		parts = append(parts, text)
 	}
 	return parts
+}
+
+// shapeOf describes a tree in a way that ignores whether its numbers are written as integers.
+func shapeOf(root ast.Node) string {
+	rewrite(&root, func(node ast.Node) ast.Node {
+		if n, ok := node.(*ast.IntegerNode); ok {
+			return &ast.FloatNode{Value: float64(n.Value)}
+		}
+		return node
+	})
+	return ast.Dump(root)
 }
 
 func operandsOfAnd(node ast.Node) (parts []ast.Node) {

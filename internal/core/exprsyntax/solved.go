@@ -43,7 +43,7 @@ func solved(node ast.Node) ast.Node {
 	return &ast.BinaryNode{Operator: operator, Left: left.core, Right: &ast.FloatNode{Value: limit}}
 }
 
-// Swapped solves a normalized comparison for its right side instead.
+// Swapped solves a normalized comparison for its right side instead. For any other operation, the result has no operator.
 func Swapped(n *ast.BinaryNode) *ast.BinaryNode {
 	return solved(&ast.BinaryNode{Operator: Mirrored[n.Operator], Left: n.Right, Right: n.Left}).(*ast.BinaryNode)
 }
