@@ -121,12 +121,13 @@ knowledge.facts = [{ id = "charter", known_by = "*" }]
 			links = [{ between = ["n1", "n2"], latency = "1s" }]
 			traffic = [{ kind = "handshakes", from = "n0", to = "n2", interval = "1s", count = 1 }]`), 0},
 		{"answers to handshakes", routed(sends("handshakes", "n2", 1), "node = [{ id = 'n2', max_hops = 1 }]"), some},
-		{"handshakes of no entry", line("shortest_path", trusting+sends("facts", "n1", 5)), 0},
+		{"automatic handshakes", line("shortest_path", trusting+sends("facts", "n1", 5)), some},
+		{"handshakes with neighbours", line("shortest_path", "handshake.auto = 'neighbours'\n"+sends("facts", "n1", 5)), 0},
 
 		{"stored messages", line("epidemic", sends("messages", "n3", 5)), 5},
 		{"stored claims", line("epidemic", sends("claims", "n3", 5)), some},
 		{"claims without a plan", line("contact_graph", sends("claims", "n3", 5)), some},
-		{"claims with a plan", line("contact_graph", trusting+sends("claims", "n2", 5)), 0},
+		{"claims with a plan", line("contact_graph", sends("claims", "n2", 5)), 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got := runText(t, c.scenario, scenarios.Options{}).Metrics.Traffic.OutOfHops

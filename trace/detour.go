@@ -1,9 +1,11 @@
 package trace
 
 import (
+	"slices"
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/core/forwarding"
 	"meshsim/sim"
 )
 
@@ -11,28 +13,50 @@ import (
 // A detour avoids cut links, and the nodes that have had the packet, because those would drop it as a duplicate.
 // This differs from the cause of a miss, which is the nearest obstacle even if a longer path had none.
 
-// detours returns, for each node at the end of a detour, when the packet would have arrived there at the latest.
-// It needs the holders of the packet, and avoids only the links that have been cut since a time.
-func (s *missSearch) detours(stoppedAt []sim.NodeID, since clock.Time) map[sim.NodeID]clock.Time {
+// findDetours searches for the detours to the message's receivers. It needs the holders of the packet, and avoids
+// only the links that have been cut since a time.
+func (s *missSearch) findDetours(stoppedAt []sim.NodeID, since clock.Time) {
 	m := s.metrics
 	isCut := m.cfg.HopLimit.IsCut
 	hop := m.longestHop()
-	arrivals := map[sim.NodeID]clock.Time{}
-	for queue := stoppedAt; len(queue) > 0; queue = queue[1:] {
-		from := queue[0]
-		arrival := max(arrivals[from], s.message.at).Add(hop)
+	if s.arrivals == nil {
+		s.arrivals = make([]clock.Time, len(s.state))
+	}
+	for _, node := range s.detoured {
+		s.arrivals[node] = 0
+	}
+	s.detoured = append(s.detoured[:0], stoppedAt...)
+	for next := 0; next < len(s.detoured); next++ {
+		from := s.detoured[next]
+		arrival := max(s.arrivals[from], s.message.at, 1).Add(hop)
 		for i, link := range s.graph.Out(from) {
-			_, isFound := arrivals[link.To]
-			if isFound || s.state[link.To] != lacking || s.barrierOn(from, i) != noBarrier {
+			if s.hasDetourTo(link.To) || s.state[link.To] != lacking || s.barrierOn(from, i) != noBarrier {
 				continue
 			}
-			if isCut == nil || !isCut(from, link.To, since, arrival) {
-				arrivals[link.To] = arrival
-				queue = append(queue, link.To)
+			if isCut != nil && isCut(from, link.To, since, arrival) {
+				continue
+			}
+			s.arrivals[link.To] = arrival
+			s.detoured = append(s.detoured, link.To)
+			if link.To == s.message.destination {
+				return
 			}
 		}
 	}
-	return arrivals
+}
+
+func (s *missSearch) hasDetourTo(node sim.NodeID) bool { return s.arrivals[node] != 0 }
+
+// isCutOffDuringAnyDetour reports whether all links into a node are cut for as long as a detour from now could take.
+// The search for one would then visit the whole mesh in vain.
+func (m *Metrics) isCutOffDuringAnyDetour(node sim.NodeID, now clock.Time) bool {
+	isCut := m.cfg.HopLimit.IsCut
+	if isCut == nil {
+		return false
+	}
+	nodes := time.Duration(m.cfg.Nodes)
+	latest := now.Add(min(m.longestHop(), time.Duration(clock.Never)/nodes) * nodes)
+	return !slices.ContainsFunc(m.cfg.Graph().In(node), func(l forwarding.Link) bool { return !isCut(l.From, node, now, latest) })
 }
 
 // longestHop returns the longest time that a measured transmission has taken.
@@ -62,9 +86,9 @@ func (m *Metrics) eachDetoured(past *pastRecord, f func(receiver sim.NodeID)) {
 	if !past.measured || stoppedAt == nil {
 		return
 	}
-	arrivals := search.detours(stoppedAt, past.message.sent)
+	search.findDetours(stoppedAt, past.message.sent)
 	for _, receiver := range search.missed {
-		if _, hasDetour := arrivals[receiver]; hasDetour {
+		if search.hasDetourTo(receiver) {
 			f(receiver)
 		}
 	}

@@ -2,6 +2,7 @@ package trace
 
 import (
 	"cmp"
+	"meshsim/clock"
 	"slices"
 
 	"meshsim/internal/core/forwarding"
@@ -30,6 +31,10 @@ type missSearch struct {
 
 	queue  []sim.NodeID // the nodes that have the message or a cause, by distance from the former
 	missed []sim.NodeID // the expected receivers that lack the message, in ascending order
+
+	// The result of findDetours: the nodes that it visited, and when the packet would have reached each at the latest, or 0.
+	detoured []sim.NodeID
+	arrivals []clock.Time
 }
 
 type nodeState uint8
