@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"meshsim/internal/core/metricdef"
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -213,6 +214,9 @@ func (n *name) questionZero(c *chance) any {
 		}
 		return v
 	}
+	if !s.subjects[c.of] && n.countsProtocolTraffic() {
+		return v
+	}
 	if !s.subjects[c.of] {
 		return n.withoutSubject(string(c.of))
 	}
@@ -226,6 +230,16 @@ func (n *name) questionZero(c *chance) any {
 		weight = idle
 	}
 	return &doubt{n.title() + ": " + c.none, weight}
+}
+
+// countsProtocolTraffic reports whether the name is a total of out_of_hops, and facts or claims have put it to the test.
+func (n *name) countsProtocolTraffic() bool {
+	s, of := n.set, n.of
+	if !n.isMetric("traffic.out_of_hops") || n.computed || of.Flow != "" || of.Class != "" || n.part().Node != sim.NoNode {
+		return false
+	}
+	s.summary()
+	return s.metrics.sum.Claims.Received > 0 || !s.noEvidence && s.metrics.sum.Handshakes.Completed > 0
 }
 
 // misjudgements are the metrics that need evidence against a node, besides a handshake.

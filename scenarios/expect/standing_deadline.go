@@ -1,6 +1,7 @@
 package expect
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -12,56 +13,70 @@ import (
 // slow recovery, so the deadline of a fault stands even without a window. Another fault may be why the condition misses
 // it. A miss therefore makes the expectation vacuous, and never fails it.
 //
-// The condition is not observed during a harmful fault, which can make it true by taking nodes or pairs out of it.
+// The condition is not observed during a temporary cut, which can make it true by taking nodes or pairs out of it.
 
 // standingDeadline is the deadline of one fault. Its zero value is no deadline.
 type standingDeadline struct {
 	fault    string
+	severity outage.Severity
 	from, by clock.Time
 
-	ofFailure  bool
-	awaitsHarm bool // the condition may be slow to show a failure, and has not been false since
-	mustLast   bool // only negligible faults have come since, so the condition must also stay true
+	// harmShows is when the harm of a failure must have reached the condition. Until then, a true value proves nothing.
+	harmShows clock.Time
+	wasFalse  bool
+	mustLast  bool // only negligible faults have come since, so the condition must also stay true
 }
 
 // standingDeadlines are those of one expectation.
 type standingDeadlines struct {
 	latest  standingDeadline // of the latest fault that is not negligible
 	earlier standingDeadline // the earliest other one that is still open
-	holds   bool             // the latest observation since that fault
 
-	lastMet string // the fault of the latest deadline that was met
-	unmet   string // describes the first one that was not
+	// The latest observation since a harmful fault began or ended. It is skipped if there was none.
+	seen   outcome
+	seenAt clock.Time
+
+	lastMet  string // the fault of the latest deadline that was met
+	failover string // the latest silent failure that broke the condition, and met its deadline
+	unmet    string // describes the first deadline that was not met
 }
 
 func (d *standingDeadline) exists() bool { return d.fault != "" }
 
+func (s *standingDeadlines) both() [2]*standingDeadline {
+	return [...]*standingDeadline{&s.earlier, &s.latest}
+}
+
 func (s *standingDeadlines) isWatched() bool { return s.latest.exists() || s.earlier.exists() }
+
+// isProven reports whether the condition holds, and has been seen to do so when the fault's harm would have shown.
+func (s *standingDeadlines) isProven(d *standingDeadline) bool {
+	return s.seen == holds && (d.wasFalse || s.seenAt >= d.harmShows)
+}
 
 // watchStanding observes the condition at an instant outside any window.
 func (x *expectation) watchStanding(s *Set, t clock.Time) {
 	o := x.evaluate(s)
 	if o == fails || o == holds && x.scrutinize(s) == nil {
-		x.standing.observe(t, o == holds)
+		x.standing.observe(t, o)
 	}
 }
 
-// observe takes the value of the condition at t into account.
-func (s *standingDeadlines) observe(t clock.Time, holds bool) {
+// observe takes the outcome of an evaluation at t into account.
+func (s *standingDeadlines) observe(t clock.Time, o outcome) {
 	if !s.isWatched() {
 		return
 	}
 	s.expire(t)
-	s.holds = holds
-	for _, d := range [...]*standingDeadline{&s.earlier, &s.latest} {
+	s.seen, s.seenAt = o, t
+	for _, d := range s.both() {
 		switch {
 		case !d.exists():
-		case !holds && t > d.by:
-			s.miss(d, fmt.Sprintf("the condition was false at %v, after the deadline of the fault %q, "+
-				"and only a fault that costs no packet excuses that", rounded(time.Duration(t)), d.fault))
-		case !holds:
-			d.awaitsHarm = false
-		case !d.mustLast && !d.awaitsHarm:
+		case o != holds && t > d.by:
+			s.miss(d, d.falseAt(t))
+		case o != holds:
+			d.wasFalse = true
+		case !d.mustLast && s.isProven(d):
 			s.meet(d)
 		}
 	}
@@ -69,49 +84,66 @@ func (s *standingDeadlines) observe(t clock.Time, holds bool) {
 
 // expire decides the deadlines before t.
 func (s *standingDeadlines) expire(t clock.Time) {
-	for _, d := range [...]*standingDeadline{&s.earlier, &s.latest} {
+	for _, d := range s.both() {
 		switch {
 		case !d.exists() || t <= d.by:
-		case !s.holds:
-			s.miss(d, d.untimed())
-		case d.mustLast:
-			d.awaitsHarm = false
-		default:
+		case s.seen == skipped:
+			s.miss(d, d.unobserved())
+		case s.seen != holds:
+			s.miss(d, d.falseAt(d.by))
+		case !d.mustLast && t > d.harmShows:
 			s.meet(d)
 		}
 	}
 }
 
+func (d *standingDeadline) unobserved() string {
+	return d.untimed() + "another fault or the end of the run came before the condition was seen to recover"
+}
+
+func (d *standingDeadline) falseAt(t clock.Time) string {
+	return fmt.Sprintf("%sthe condition was false at %v, but other faults may be to blame; remove them to find out",
+		d.untimed(), rounded(time.Duration(t)))
+}
+
 func (d *standingDeadline) untimed() string {
-	return fmt.Sprintf("nothing was timed after the fault %q at %v, because another fault or the end of the run came "+
-		"before the condition was seen to recover within %v", d.fault, rounded(time.Duration(d.from)), d.by.Sub(d.from))
+	return fmt.Sprintf("nothing was timed after the fault %q, whose deadline was at %v: ", d.fault, rounded(time.Duration(d.by)))
 }
 
 func (s *standingDeadlines) meet(d *standingDeadline) {
 	s.lastMet = d.fault
+	if d == &s.latest && d.severity == outage.SilentFailure && d.wasFalse {
+		s.failover = d.fault
+	}
 	*d = standingDeadline{}
 }
 
 func (s *standingDeadlines) miss(d *standingDeadline, why string) {
-	if s.unmet == "" {
-		s.unmet = why
-	}
+	s.unmet = cmp.Or(s.unmet, why)
 	*d = standingDeadline{}
 }
 
-// retire makes way for the deadline of a new fault. The latest one then needs the condition at only one instant.
-func (s *standingDeadlines) retire() {
+// retire makes way for a new fault at t. The latest deadline then needs the condition at only one instant.
+// isFinal means that later values can't be ascribed to the earlier faults.
+func (s *standingDeadlines) retire(t clock.Time, isFinal bool) {
+	for _, d := range s.both() {
+		if d.exists() && (s.isProven(d) || isFinal && t > d.by) {
+			s.meet(d)
+		}
+	}
 	switch {
 	case !s.latest.exists():
-	case s.holds && !s.latest.awaitsHarm:
-		s.meet(&s.latest)
-	case s.earlier.exists(): // whatever meets that one meets both
-		s.earlier.awaitsHarm = s.earlier.awaitsHarm || s.latest.awaitsHarm
-	default:
+	case !s.earlier.exists():
 		s.earlier = s.latest
 		s.earlier.mustLast = false
+	case !s.latest.wasFalse && s.latest.harmShows > s.earlier.harmShows: // whatever meets that one must meet both
+		s.earlier.harmShows = s.latest.harmShows
+		s.earlier.wasFalse = false
 	}
 	s.latest = standingDeadline{}
+	if isFinal {
+		s.seen = skipped
+	}
 }
 
 // renewStanding follows the beginning or end of a fault at t. active already includes that change.
@@ -121,32 +153,42 @@ func (x *expectation) renewStanding(active activeFaults, by opener, t clock.Time
 	if by.severity == outage.Negligible {
 		return
 	}
-	if s.latest.from == t && !s.latest.ofFailure && active.harmful > 0 { // one fault has taken over from another
+	if s.latest.from == t && !s.latest.severity.IsFailure() && active.harmful > 0 { // one fault has taken over from another
 		s.latest = standingDeadline{}
 	}
-	s.retire()
-	s.holds = false
+	s.retire(t, !by.severity.IsHarmless())
 
-	isFailure := by.severity.IsFailure()
 	isLast := active.harmful == 0 && (active.mild == 0 || !by.severity.IsHarmless())
-	if isFailure || isLast && (by.isEnd || by.isEndless) {
-		s.latest = standingDeadline{
-			fault: by.fault, from: t, by: t.Add(x.Limit), ofFailure: isFailure,
-			awaitsHarm: isFailure && !x.cond.breaksAtOnce(),
-			mustLast:   x.Form == Settles && active.harmful+active.mild == 0,
-		}
+	if !by.severity.IsFailure() && !(isLast && (by.isEnd || by.isEndless)) {
+		return
+	}
+	s.latest = standingDeadline{
+		fault: by.fault, severity: by.severity, from: t, by: t.Add(x.Limit),
+		mustLast: x.Form == Settles && active.harmful+active.mild == 0,
+	}
+	if by.severity.IsFailure() {
+		s.latest.harmShows = t.Add(x.cond.timeToShowHarm(x.Limit))
 	}
 }
 
-// breaksAtOnce reports whether a failure that harms the condition does so immediately, as it does with routes.
-func (c *condition) breaksAtOnce() bool { return c.declared && c.inputs.routes && !c.inputs.traffic }
+// timeToShowHarm returns how long the condition may stay true after a failure that harms it. Routes break at once,
+// and a window needs its length. For anything else, only the limit gives a clue.
+func (c *condition) timeToShowHarm(limit time.Duration) (longest time.Duration) {
+	for _, n := range c.names {
+		isPrompt := n.constant || n.readsRoutes() || n.call != nil && (n.call.name == "node" || n.call.name == "fault")
+		if !isPrompt {
+			longest = max(longest, cmp.Or(n.of.Last, limit))
+		}
+	}
+	return longest
+}
 
 // finish decides the remaining deadlines at the end of the run. One that lies beyond the end is waived if its fault
 // merely recurred, and has met its previous deadline. Otherwise no run could end soon after a recurring fault.
 func (s *standingDeadlines) finish(end clock.Time) {
 	s.expire(end + 1)
-	s.retire()
+	s.retire(end+1, true)
 	if d := &s.earlier; d.exists() && d.fault != s.lastMet {
-		s.miss(d, d.untimed())
+		s.miss(d, d.unobserved())
 	}
 }

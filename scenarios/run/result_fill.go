@@ -69,6 +69,7 @@ func (r *execution) fill(res *Result) {
 	res.setVerdict()
 	if res.OK {
 		res.warn("undelivered", r.deliveryWarnings(&res.Metrics.Traffic)...)
+		r.noteDeadFlows(res)
 	}
 	res.warn("busy_channel", r.busyWarnings(&res.Metrics)...) // last, so that older warnings keep their indexes
 	if full := w.FullestLink(); full != nil {

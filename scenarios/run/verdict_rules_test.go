@@ -66,6 +66,7 @@ func TestOtherFaultsHideNoSlowRecovery(t *testing.T) {
 		next    = faults(`{ kind = "pause", nodes = "n3", at = "14s", until = "15s" }`)
 		atLast  = faults(`{ name = "last", kind = "pause", nodes = "n3", at = "37s", until = "38s" }`)
 		recurs  = `fault = [{ name = "pause", kind = "pause", nodes = "n3", at = "17s", until = "18s", every = "10s" }]`
+		failure = faults(`{ kind = "link_set", links = [["n1", "n2"]], set.latency = "50ms", at = "11s", until = "30s" }, { kind = "crash", nodes = "n3", at = "15s" }`)
 		untimed = `nothing was timed after the fault "pause"`
 	)
 	checkRule(t, `duration = "40s"
@@ -78,11 +79,53 @@ expect = [{ settles = "route('n0', 'n2').up", after = "*", limit = "5s" }]`, map
 		"slow, during mild loss":    {blackholeAtN1("11s", "20s") + loss, scenarios.Vacuous, untimed, ""},
 		"quick, during mild loss":   {blackholeAtN1("11s", "16s") + loss, scenarios.Passed, "", ""},
 		"loss may cause a relapse":  {blackholeAtN1("20s", "22s") + loss, scenarios.Passed, "", ""},
+		"a failure on slow links":   {failure, scenarios.Passed, "", ""},
 		"harm postpones a deadline": {blackholeAtN1("11s", "20s") + slow, scenarios.Passed, "", ""},
 		"slow, past the next fault": {blackholeAtN1("11s", "19s") + next, scenarios.Vacuous, untimed, ""},
 		"quick, past the next":      {blackholeAtN1("11s", "16s") + next, scenarios.Passed, "", ""},
 		"down at the end":           {blackholeAtN1("37s", "50s") + atLast, scenarios.Vacuous, `after the fault "last"`, ""},
 		"a recurrence at the end":   {blackholeAtN1("37s", "50s") + recurs, scenarios.Passed, "1 of 3 deadlines", ""},
+	})
+}
+
+// The cut stops the flow for nine seconds, but the window shows that only after three.
+func TestAFailureMustHaveTimeToShowItsHarm(t *testing.T) {
+	const (
+		onRoute = `{ name = "cut", kind = "partition", groups = [["n0"], ["n1"]], at = "20s" }`
+		aside   = `{ name = "cut", kind = "partition", groups = [["n2"], ["n3"]], at = "20s" }`
+		loss    = `{ kind = "link_set", links = [["n3", "n4"]], set.loss = "1%", at = "10s", until = "40s" }`
+		soon    = `{ kind = "link_set", links = [["n3", "n4"]], set.loss = "1%", at = "22.5s", until = "40s" }`
+	)
+	restart := func(at string) string { return `{ kind = "crash", nodes = "n4", at = "` + at + `", until = "40s" }` }
+	job := func(limit string, faults ...string) string {
+		return `expect = [{ settles = "last('3s').traffic.latency_ns.count > 0", after = "*", limit = "` + limit + `" }]
+fault = [` + strings.Join(faults, ", ") + "]"
+	}
+	checkRule(t, `duration = "60s"
+topology = { kind = "ring", nodes = 5 }
+routing.strategy = "link_state"
+allow_warnings = ["undelivered"]
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "200ms", start = "3s" }]`, map[string]ruleCase{
+		"alone":                     {job("2s", onRoute), scenarios.Failed, "", ""},
+		"during mild loss":          {job("2s", onRoute, loss), scenarios.Vacuous, "was false at 2", ""},
+		"mild loss soon after":      {job("2s", onRoute, soon), scenarios.Vacuous, "was false at 2", ""},
+		"in time, during mild loss": {job("15s", onRoute, loss), scenarios.Passed, "", ""},
+		"unharmed, then mild loss":  {job("2s", aside, soon), scenarios.Passed, "", ""},
+		"unharmed for a window":     {job("15s", aside, restart("24s")), scenarios.Passed, "", ""},
+		"unharmed for less":         {job("15s", aside, restart("22s")), scenarios.Vacuous, "before the condition was seen", ""},
+	})
+}
+
+func TestOutOfHopsNeedsNoMessages(t *testing.T) {
+	const claims = `traffic = [{ kind = "claims", from = "n0", to = "n3", interval = "1s" }]` + "\n"
+	checkRule(t, `duration = "20s"
+topology = { kind = "line", nodes = 4 }
+knowledge.facts = [{ id = "charter", known_by = "*" }]
+expect = [{ at_end = "traffic.out_of_hops == 0" }]`, map[string]ruleCase{
+		"claims arrive":          {claims, scenarios.Passed, "", ""},
+		"claims run out of hops": {claims + "routing.max_hops = 2", scenarios.Failed, "", ""},
+		"automatic handshakes":   {`handshake.auto = "all"` + "\nrouting.max_hops = 2", scenarios.Failed, "", ""},
+		"no traffic":             {`handshake.auto = "neighbours"`, scenarios.Vacuous, "no messages", ""},
 	})
 }
 
@@ -100,12 +143,16 @@ fault = [{ kind = "crash", nodes = "n0", lose = "state", at = "10s", until = "12
 	}
 	const (
 		again = `{ kind = "crash", nodes = "n2", lose = "state", at = "50s", until = "52s" }`
-		soon  = `{ kind = "crash", nodes = "n2", lose = "state", at = "12.1s", until = "52s" }`
+		early = `{ kind = "crash", nodes = "n2", lose = "state", at = "15.5s", until = "52s" }`
+		skew  = `{ kind = "clock_skew", nodes = "n2", offset = "1ms", at = "15.5s" }`
+		soon  = `{ kind = "crash", nodes = "n2", lose = "state", at = "12.001s", until = "52s" }`
 	)
 	checkRule(t, trustingLine+`duration = "90s"`, map[string]ruleCase{
-		"in time":     {within("25s", again), scenarios.Passed, "", ""},
-		"too slow":    {within("1ms", again), scenarios.Failed, "ended at 12s", ""},
-		"interrupted": {within("25s", soon), scenarios.Vacuous, "nothing was timed", ""},
+		"a harmless fault soon after": {within("3s", skew), scenarios.Passed, "", ""},
+		"no time for proof":           {within("3s", early), scenarios.Vacuous, "move the faults further apart", ""},
+		"in time":                     {within("25s", again), scenarios.Passed, "", ""},
+		"too slow":                    {within("1ms", again), scenarios.Failed, "ended at 12s", ""},
+		"interrupted":                 {within("25s", soon), scenarios.Vacuous, "nothing was timed", ""},
 	})
 }
 
@@ -168,6 +215,7 @@ traffic = [
 		"dead":               {job("5s", ""), scenarios.Passed, "", "undelivered"},
 		"mostly alive":       {job("40s", ""), scenarios.Passed, "", ""},
 		"checked":            {job("5s", `, { at_end = "traffic.flows.alarms.availability > 0" }`), scenarios.Passed, "", ""},
+		"tolerated":          {strings.Replace(job("5s", ""), latency, `{ at_end = "traffic.availability > 0.9" }`, 1), scenarios.Passed, `"alarms" delivered 5 of 6`, ""},
 		"another is checked": {job("5s", `, { at_end = "traffic.flows.telemetry.availability > 0" }`), scenarios.Passed, "", "undelivered"},
 	})
 }
@@ -209,5 +257,19 @@ topology = { kind = "line", nodes = 4 }
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "500ms", stop = "18s" }]`, map[string]ruleCase{
 		"it has messages": {by("20s"), scenarios.Passed, "", ""},
 		"it is empty":     {by("25s"), scenarios.Vacuous, "unknown since the deadline", ""},
+	})
+}
+
+// The window is empty from 20 s to 21 s, but no event falls there.
+func TestOneDeadlineEvaluatesNoOtherExpectation(t *testing.T) {
+	const always = `expect = [{ stays = "last('2s').traffic.sent >= 1", from = "3s" }`
+	checkRule(t, `duration = "30s"
+topology = { kind = "line", nodes = 2 }
+traffic = [
+  { from = "n0", to = "n1", arrivals = "periodic", interval = "1s", stop = "18.5s" },
+  { from = "n0", to = "n1", arrivals = "periodic", interval = "1s", start = "21s" },
+]`, map[string]ruleCase{
+		"alone":          {always + "]", scenarios.Passed, "", ""},
+		"beside another": {always + `, { settles = "last('10s').traffic.sent >= 1", by = "20.5s" }]`, scenarios.Passed, "", ""},
 	})
 }

@@ -21,10 +21,12 @@ func SeverityOf(spans []world.Outage, end clock.Time, graph *forwarding.Graph, i
 			return outage.SilentFailure
 		case isFailure:
 			return outage.Failure
-		case h != harmless || mayCrash:
-			return outage.Harmful
+		case h.cuts() || mayCrash:
+			return outage.TemporaryCut
+		case h == impairs:
+			severity = outage.Impairment
 		case mayCostPackets(span.Effect):
-			severity = outage.Mild
+			severity = max(severity, outage.Mild)
 		}
 	}
 	return severity
