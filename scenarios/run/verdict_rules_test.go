@@ -73,18 +73,19 @@ func TestOtherFaultsHideNoSlowRecovery(t *testing.T) {
 topology = { kind = "line", nodes = 4 }
 routing.strategy = "link_state"
 expect = [{ settles = "route('n0', 'n2').up", after = "*", limit = "5s" }]`, map[string]ruleCase{
-		"slow, during a skew":       {blackholeAtN1("11s", "20s") + skew, scenarios.Vacuous, untimed, ""},
-		"quick, during a skew":      {blackholeAtN1("11s", "16s") + skew, scenarios.Passed, "", ""},
-		"a relapse during a skew":   {blackholeAtN1("20s", "22s") + skew, scenarios.Vacuous, "false at 20s", ""},
-		"slow, during mild loss":    {blackholeAtN1("11s", "20s") + loss, scenarios.Vacuous, untimed, ""},
-		"quick, during mild loss":   {blackholeAtN1("11s", "16s") + loss, scenarios.Passed, "", ""},
-		"loss may cause a relapse":  {blackholeAtN1("20s", "22s") + loss, scenarios.Passed, "", ""},
-		"a failure on slow links":   {failure, scenarios.Passed, "", ""},
-		"harm postpones a deadline": {blackholeAtN1("11s", "20s") + slow, scenarios.Passed, "", ""},
-		"slow, past the next fault": {blackholeAtN1("11s", "19s") + next, scenarios.Vacuous, untimed, ""},
-		"quick, past the next":      {blackholeAtN1("11s", "16s") + next, scenarios.Passed, "", ""},
-		"down at the end":           {blackholeAtN1("37s", "50s") + atLast, scenarios.Vacuous, `after the fault "last"`, ""},
-		"a recurrence at the end":   {blackholeAtN1("37s", "50s") + recurs, scenarios.Passed, "1 of 3 deadlines", ""},
+		"slow, during a skew":           {blackholeAtN1("11s", "20s") + skew, scenarios.Vacuous, untimed, ""},
+		"quick, during a skew":          {blackholeAtN1("11s", "16s") + skew, scenarios.Passed, "", ""},
+		"a relapse during a skew":       {blackholeAtN1("20s", "22s") + skew, scenarios.Vacuous, "false at 20s", ""},
+		"a relapse during a later skew": {blackholeAtN1("20s", "22s") + strings.Replace(skew, `at = "11s"`, `at = "18s"`, 1), scenarios.Vacuous, "false at 20s", ""},
+		"slow, during mild loss":        {blackholeAtN1("11s", "20s") + loss, scenarios.Vacuous, untimed, ""},
+		"quick, during mild loss":       {blackholeAtN1("11s", "16s") + loss, scenarios.Passed, "", ""},
+		"loss may cause a relapse":      {blackholeAtN1("20s", "22s") + loss, scenarios.Passed, "", ""},
+		"a failure on slow links":       {failure, scenarios.Passed, "", ""},
+		"harm postpones a deadline":     {blackholeAtN1("11s", "20s") + slow, scenarios.Passed, "", ""},
+		"slow, past the next fault":     {blackholeAtN1("11s", "19s") + next, scenarios.Vacuous, untimed, ""},
+		"quick, past the next":          {blackholeAtN1("11s", "16s") + next, scenarios.Passed, "", ""},
+		"down at the end":               {blackholeAtN1("37s", "50s") + atLast, scenarios.Vacuous, `after the fault "last"`, ""},
+		"a recurrence at the end":       {blackholeAtN1("37s", "50s") + recurs, scenarios.Passed, "1 of 3 deadlines", ""},
 	})
 }
 
