@@ -57,8 +57,8 @@ jobs:
           - { steps: architectures, minutes: 90 }
           # all tests at full size, with 300 new examples
           - { steps: properties recipes download, minutes: 150 }
-          # the laws of verdicts, with 1,000 new examples each
-          - { steps: laws, minutes: 120 }
+          # the laws of verdicts, with 1,000 new examples each; the failover guide's job on 44 nodes
+          - { steps: laws failover, minutes: 150 }
           # the packages with goroutines; what a run consists of has none
           - { steps: races, minutes: 60 }
           # network files are read as networkx and Graphviz read them
