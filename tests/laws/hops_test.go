@@ -29,6 +29,7 @@ func TestOutOfHopsMissesNoLoss(t *testing.T) {
 //
 // The law's premise is that the twin's further packets don't change the fate of other messages. They would in
 // queues, and under adaptive routing, which learns from each acknowledged packet where to send the next.
+// They also shift the timers of sessions, which changes what a later fault destroys.
 func drawTightRing(t *rapid.T) job {
 	nodes := rapid.IntRange(6, 9).Draw(t, "nodes")
 	j := drawHealthyMesh(t, nodes)
@@ -39,6 +40,10 @@ func drawTightRing(t *rapid.T) job {
 	j.Flows[0].To = pick(t, "receiver", "n2", "n2", j.Flows[0].To)
 	for range pick(t, "faults", 1, 1, 2) {
 		j.Faults = append(j.Faults, drawFault(t, j))
+	}
+	if j.hasSessions() {
+		j.Faults = j.Faults[:1]
+		j.Faults[0].Every = 0
 	}
 	j.Checks = []check{{condition: condition{expr: "traffic.out_of_hops == 0"}, form: "at_end"}}
 	return j
