@@ -136,7 +136,7 @@ func (s *standingDeadlines) retire(t clock.Time, isFinal bool) {
 	case !s.earlier.exists():
 		s.earlier = s.latest
 		s.earlier.mustLast = false
-	case !s.latest.wasFalse && s.latest.harmShows > s.earlier.harmShows: // whatever meets that one must meet both
+	case !s.latest.wasFalse && s.latest.harmShows > s.earlier.harmShows: // the earlier deadline now stands for both
 		s.earlier.harmShows = s.latest.harmShows
 		s.earlier.wasFalse = false
 	}

@@ -68,7 +68,7 @@ func (r *execution) fill(res *Result) {
 	}
 	res.setVerdict()
 	if res.OK {
-		res.warn("undelivered", r.deliveryWarnings(&res.Metrics.Traffic)...)
+		r.warnOfUndelivered(res)
 		r.noteDeadFlows(res)
 	}
 	res.warn("busy_channel", r.busyWarnings(&res.Metrics)...) // last, so that older warnings keep their indexes

@@ -7,16 +7,21 @@ import (
 
 	"meshsim/internal/core/exprsyntax"
 	"meshsim/internal/core/metricdef"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
-// deliveryWarnings warns if many messages were not delivered, and no expectation is about them.
-func (r *execution) deliveryWarnings(t *trace.TrafficSummary) []string {
+// warnOfUndelivered warns if many messages were not delivered, and no expectation is about them.
+// A warning about a single flow has the key of its entry.
+func (r *execution) warnOfUndelivered(res *Result) {
+	const kind = "undelivered"
+	t := &res.Metrics.Traffic
 	missed := float64(r.expects.UncheckedDeliveries(t)) / float64(max(t.Due-t.Undecided, 1))
 	if missed > maxUndelivered {
-		return []string{percent(missed) + " of the messages were not delivered, and no expectation checks that; add one on traffic.availability"}
+		res.warn(kind, percent(missed)+" of the messages were not delivered, and no expectation checks that; add one on traffic.availability")
+		return
 	}
-	for _, entry := range r.Scenario.Traffic { // a small flow vanishes in the total
+	for i, entry := range r.Scenario.Traffic { // a small flow vanishes in the total
 		flow := t.Flows[entry.Name]
 		due := flow.Due - flow.Undecided
 		if !isDead(due-flow.Delivered, due) {
@@ -28,11 +33,12 @@ func (r *execution) deliveryWarnings(t *trace.TrafficSummary) []string {
 			Classes:      map[string]trace.ClassSummary{entry.Class: flow},
 		}
 		if missed := r.expects.UncheckedDeliveries(&alone); isDead(missed, due) {
-			return []string{fmt.Sprintf("%d of %d messages of the traffic %q were not delivered, and no expectation checks that; "+
-				"add one on its availability", missed, due, entry.Name)}
+			text := fmt.Sprintf("%d of %d messages of the traffic %q were not delivered, and no expectation checks that; "+
+				"add one on its availability", missed, due, entry.Name)
+			res.add(Notice{Warning: Warning{kind, text}, Key: schema.ElementPath("traffic", i)})
+			return
 		}
 	}
-	return nil
 }
 
 // isDead reports whether a flow has missed most of its deliveries, and over 2√due, which few messages can't do by chance.

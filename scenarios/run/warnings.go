@@ -25,7 +25,7 @@ type Notice struct {
 	File   string `json:"file,omitempty"`
 	Line   int    `json:"line,omitempty"`
 
-	Key     string `json:"key,omitempty"`     // the key of the scenario that a lint is about
+	Key     string `json:"key,omitempty"`     // the key of the scenario that it is about, if there is one
 	Allowed bool   `json:"allowed,omitempty"` // allow_warnings accepts it
 
 	Name      string `json:"name,omitempty"`       // for allow_warnings, unless that is Kind

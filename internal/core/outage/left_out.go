@@ -18,15 +18,21 @@ type LeftOut struct {
 // maxNamed limits the streams or nodes that a note lists.
 const maxNamed = 6
 
-// DescribeLeftOut names the streams that would exceed a limit if all their time counted.
-// It returns "" unless there are several, since a Bound describes the longest.
-func DescribeLeftOut(all []LeftOut, limit time.Duration) string {
-	streams := slices.DeleteFunc(slices.Clone(all), func(s LeftOut) bool { return s.Length <= limit })
+// Exceeding returns the streams that would exceed a limit if all their time counted.
+func (r *Reading) Exceeding(limit time.Duration) []LeftOut {
+	return slices.DeleteFunc(slices.Clone(r.LeftOut), func(s LeftOut) bool { return s.Length <= limit })
+}
+
+// DescribeLeftOut names the pairs of some streams, which it reorders. It returns "" unless there are several pairs,
+// since a Bound describes the longest.
+func DescribeLeftOut(streams []LeftOut) string {
+	byEnds := func(a, b LeftOut) int { return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To)) }
+	slices.SortFunc(streams, byEnds)
+	streams = slices.CompactFunc(streams, func(a, b LeftOut) bool { return byEnds(a, b) == 0 })
 	if len(streams) < 2 {
 		return ""
 	}
-	slices.SortStableFunc(streams, func(a, b LeftOut) int { return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To)) })
-	text := fmt.Sprintf("the limit left out %s streams", human.Count(int64(len(streams))))
+	text := fmt.Sprintf("the limit left out %s pairs", human.Count(int64(len(streams))))
 	if len(streams) <= maxNamed {
 		var pairs []string
 		for _, s := range streams {
@@ -34,7 +40,11 @@ func DescribeLeftOut(all []LeftOut, limit time.Duration) string {
 		}
 		return text + ": " + human.And(pairs)
 	}
-	return text + ", each from or to one of " + human.List(commonEnds(streams), maxNamed)
+	nodes := commonEnds(streams)
+	if len(nodes) == 1 {
+		return text + ", each from or to " + nodes[0]
+	}
+	return text + ", each from or to one of " + human.List(nodes, maxNamed)
 }
 
 // commonEnds returns few nodes among which each stream has an end, those with the most streams first.

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -8,6 +9,9 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
+
+// maxCutOffPoints limits the note on a terminal, whose table still has all such points.
+const maxCutOffPoints = 20
 
 // isCutOff reports whether a run of the point has the warning cut_off, even an allowed one.
 func (p *PointRuns) isCutOff() bool {
@@ -19,7 +23,7 @@ func (p *PointRuns) isCutOff() bool {
 }
 
 // cutOffNotes lists the points with that warning. Their rows don't show it, because time without a path is no outage.
-func (r *Results) cutOffNotes() []string {
+func (r *Results) cutOffNotes(verbose bool) []string {
 	var points []string
 	for i := range r.Points {
 		if p := &r.Points[i]; p.isCutOff() && len(p.Values) > 0 {
@@ -32,6 +36,9 @@ func (r *Results) cutOffNotes() []string {
 	}
 	if points == nil {
 		return nil
+	}
+	if n := len(points) - maxCutOffPoints; n > 0 && !verbose {
+		points = append(points[:maxCutOffPoints], fmt.Sprintf("%d more, which -v and the report name", n))
 	}
 	return []string{"These points cut traffic off (cut_off), which is no outage: " + strings.Join(points, "; ") + "."}
 }

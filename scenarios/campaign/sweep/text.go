@@ -183,7 +183,7 @@ func (r *Results) Text(differences []Difference, verbose bool) string {
 	}
 	tables, metrics := r.tableOf(points, r.leadingMetrics(), metric.briefCell).split(len(r.Plan.Keys)), r.Headline()
 	tables = append(tables, r.baselineTable(metric.briefCell).split(len(r.Plan.Keys))...)
-	notes = slices.Concat(notes, r.slowestNotes(), r.cutOffNotes(), r.sortNotes(), r.baselineNotes(),
+	notes = slices.Concat(notes, r.slowestNotes(), r.cutOffNotes(verbose), r.sortNotes(), r.baselineNotes(),
 		r.stopNotes(), r.idleKeyNotes(), r.Plan.skipNotes(verbose))
 	if len(differences) > 0 {
 		others, _ := r.secondary(verbose)
