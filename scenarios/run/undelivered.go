@@ -14,11 +14,10 @@ import (
 // warnOfUndelivered warns if many messages were not delivered, and no expectation is about them.
 // A warning about a single flow has the key of its entry.
 func (r *execution) warnOfUndelivered(res *Result) {
-	const kind = "undelivered"
 	t := &res.Metrics.Traffic
 	missed := float64(r.expects.UncheckedDeliveries(t)) / float64(max(t.Due-t.Undecided, 1))
 	if missed > maxUndelivered {
-		res.warn(kind, percent(missed)+" of the messages were not delivered, and no expectation checks that; add one on traffic.availability")
+		res.warn("undelivered", percent(missed)+" of the messages were not delivered, and no expectation checks that; add one on traffic.availability")
 		return
 	}
 	for i, entry := range r.Scenario.Traffic { // a small flow vanishes in the total
@@ -35,7 +34,7 @@ func (r *execution) warnOfUndelivered(res *Result) {
 		if missed := r.expects.UncheckedDeliveries(&alone); isDead(missed, due) {
 			text := fmt.Sprintf("%d of %d messages of the traffic %q were not delivered, and no expectation checks that; "+
 				"add one on its availability", missed, due, entry.Name)
-			res.add(Notice{Warning: Warning{kind, text}, Key: schema.ElementPath("traffic", i)})
+			res.add(Notice{Warning: Warning{"undelivered", text}, Key: schema.ElementPath("traffic", i)})
 			return
 		}
 	}

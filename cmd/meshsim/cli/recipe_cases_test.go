@@ -296,6 +296,7 @@ var recipeCases = map[string]map[string]recipeCase{
 			failsWith: []string{withCrashedSenders},
 		},
 		"back in 5 s": {
+			with:   `fault[0].groups=[["farm"],["ridge"]]`,
 			breaks: []string{`routing.dead_interval=8s`, `routing.max_hops=3`},
 			dead:   `fault=[{kind="isolate",nodes="*",at="0s"}]`,
 		},

@@ -22,6 +22,16 @@ const (
 	Any         Kind = "any"     // a file names no particular failure
 )
 
+// MissesMessagesUnderWay reports whether a message counts against a metric as soon as it has not arrived.
+func MissesMessagesUnderWay(metric string) bool {
+	switch metric {
+	case "traffic.delivered", "traffic.delivery_ratio", "traffic.availability", "traffic.last_delivery_ns",
+		"traffic.lost", "traffic.loss", "traffic.requests.answered", "traffic.requests.unanswered":
+		return true
+	}
+	return false
+}
+
 // UnderWay is the Identity.Cause of messages that had not arrived yet, but were not lost.
 const UnderWay = "messages under way at the end"
 
