@@ -25,11 +25,12 @@ failed=0
 bad() { echo "FAIL $*"; failed=1; }
 
 # A result document as a list of path, type and value, without what may change. A warning
-# keeps its file and line; its wording is text for people.
+# keeps its name, file and line; its wording is text for people.
 flat() {
 	jq -c --argjson values "$1" '[paths(type != "object" and type != "array") as $p
 		| select(($p[0] | IN("wall_ns", "meshsim", "reproduce")) | not)
-		| (getpath($p) | if $p[0] == "warnings" then sub(": warning: .*"; "") else . end) as $v
+		| (getpath($p) | if $p[0] == "warnings" then sub(": warning: .*"; "")
+			elif $p[0] == "all_warnings" and $p[-1] == "text" then "" else . end) as $v
 		| {p: $p, t: ($v | type)} + if $values then {v: $v} else {} end] | .[]' "$2" | sort
 }
 
