@@ -64,20 +64,32 @@ func (b *builder) describe(node int, attributes []attribute) {
 // before reports whether a name of an attribute is chosen over another with the same
 // meaning: the one that comes first in the table of words.
 func (b *builder) before(of owner, name, other string) bool {
+	return b.rank(of, name) < b.rank(of, other)
+}
+
+// rank is rankOf with a cache, because every entry of a file compares the same names.
+func (b *builder) rank(of owner, name string) int {
+	rank, known := b.meanings.ranks[of][name]
+	if !known {
+		rank = rankOf(of, name)
+		b.meanings.ranks[of][strings.Clone(name)] = rank
+	}
+	return rank
+}
+
+// rankOf returns the position of a name among those with the same meaning in the table of words.
+func rankOf(of owner, name string) int {
 	words := nodeWords
 	if of == ofLink {
 		words = linkWords
 	}
-	rank := func(name string) int {
-		spelled := strings.Join(spell(name), "")
-		for _, w := range words {
-			if w.key == dictionary[of][spelled] {
-				return slices.Index(strings.Fields(w.names), spelled)
-			}
+	spelled := strings.Join(spell(name), "")
+	for _, w := range words {
+		if w.key == dictionary[of][spelled] {
+			return slices.Index(strings.Fields(w.names), spelled)
 		}
-		return len(words)
 	}
-	return rank(name) < rank(other)
+	return len(words)
 }
 
 // label is a label as the rules have it.

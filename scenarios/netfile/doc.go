@@ -22,6 +22,10 @@
 //	words.go, attributes.go          the names of attributes, and what they say
 //	dead_links.go, medium.go         links that don't work; tunnels and cables
 //	quantity.go, canonical.go        numbers and their units
+//	title.go                         the header of links below a title
+//	shares.go, share_notes.go        the scale of a loss or quality; the warnings about it
+//	loss_sources.go                  which of several losses and qualities counts
+//	agreed_units.go, rereading.go    units that another column reveals; reading again with them
 //	assume.go, notes.go              readings of ambiguous numbers; what is told of them
 //	reference.go                     all tables, for the documentation
 //

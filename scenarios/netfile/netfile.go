@@ -263,13 +263,7 @@ func Parse(as Format, data []byte, rules Rules) *Network {
 		if k := recognise(text); k != nil && len(rules.Assume.Columns) == 0 && !rules.Lenient {
 			b.stop(1, "%s", k.refusalAs(as))
 		} else {
-			as.read(b, text)
-		}
-		scalesTQ, hasRivalGuess := b.readings.tq.runsTo255(&rules.Assume), b.hasRivalGuess()
-		if !b.wrong && !b.full && (scalesTQ || hasRivalGuess) { // the scale decides which values count, so read them again
-			b = newBuilder(rules)
-			b.scalesTQ, b.guessesScale = scalesTQ, hasRivalGuess
-			as.read(b, text)
+			b = b.readSettled(as, text)
 		}
 		b.finish()
 	}

@@ -10,14 +10,17 @@ import (
 
 // half is a record that may describe only one direction of its link.
 type half struct {
-	ends  [2]int32
-	key   string    // as in a multigraph of networkx
-	ports [2]string // at the ends
+	ends   [2]int32
+	key    string    // as in a multigraph of networkx
+	ports  [2]string // at the ends
+	medium string
 }
 
 func (h half) opposite() half {
-	return half{[2]int32{h.ends[1], h.ends[0]}, h.key, [2]string{h.ports[1], h.ports[0]}}
+	return half{reversed(h.ends), h.key, [2]string{h.ports[1], h.ports[0]}, h.medium}
 }
+
+func reversed(ends [2]int32) [2]int32 { return [2]int32{ends[1], ends[0]} }
 
 // mayBeHalf reports whether a record works, and has a value, but none for its reverse direction, such as target_tq.
 func (r *jsonReader) mayBeHalf(attributes []attribute) bool {
@@ -57,34 +60,78 @@ func (r *jsonReader) record(ends [2]attribute, line int, attributes []attribute,
 		value, _ := attributes[i].text()
 		return strings.Clone(value)
 	}
-	h := half{e.ends, text("key"), [2]string{text("sourceport"), text("targetport")}}
+	h := half{e.ends, text("key"), [2]string{text("sourceport"), text("targetport")}, b.mediumOf(attributes)}
+	b.hasIDs = b.hasIDs || slices.ContainsFunc(attributes, func(a attribute) bool { return a.name == "id" })
+	b.hasMedia = b.hasMedia || h.medium != ""
 	if b.halves == nil {
 		b.halves = map[half][]int{}
 	}
 	b.halves[h] = append(b.halves[h], index)
 }
 
-// pairHalves marks the records that have an opposite. If all of them agree with it, the file needs no directions.
+// pairHalves marks the records that have an opposite. If they differ, that may be a guess, which gets a warning.
 func (b *builder) pairHalves() {
-	var paired []*edge
-	differ := false
-	for h, indexes := range b.halves {
-		opposites := b.halves[h.opposite()]
+	example, single := b.pair(b.halves)
+	b.halves = nil
+	mixed := 0 // links whose two records have different media
+	for h := range single {
+		if h.ends[0] < h.ends[1] && single[h.opposite()] != nil {
+			mixed++
+		}
+	}
+	switch {
+	case example == nil && mixed == 0:
+	case b.records || b.listsBothDirections(mixed):
+		b.pair(single) // Each end of a link may have its own word for the medium.
+	case example != nil:
+		b.at = place{b.network.Edges, int(example.entry)}
+		b.note(Problem{Mistake: "opposite_records", Line: int(example.line),
+			Message: "has an opposite record with other values; assuming that they are the two directions " +
+				`of one link (if they are parallel links, add "directed": false)`})
+	}
+}
+
+// pair marks the halves that have an opposite. It returns the first of them whose values differ from its opposite's,
+// or nil. If the file names media, it also returns the remaining halves without them.
+func (b *builder) pair(halves map[half][]int) (example *edge, single map[half][]int) {
+	single = map[half][]int{}
+	for h, indexes := range halves {
+		opposites := halves[h.opposite()]
 		if len(opposites) == 0 {
+			if b.hasMedia {
+				h.medium = ""
+				single[h] = append(single[h], indexes...)
+			}
 			continue
 		}
-		other := &b.edges.at(opposites[0]).there
+		opposite := b.edges.at(opposites[0])
 		for _, i := range indexes {
 			e := b.edges.at(i)
-			paired = append(paired, e)
-			differ = differ || e.back != nil || e.there.known != other.known || !e.there.sameNumbers(other)
+			e.paired = true
+			e.skipped = false
+			e.back = nil
+			isFirst := example == nil || e.entry < example.entry
+			if isFirst && !e.there.sameNumbers(&opposite.there) {
+				example = e
+			}
 		}
 	}
-	b.halves = nil
-	if !differ {
-		return
+	return example, single
+}
+
+// listsBothDirections reports whether a file evidently has one entry per direction, because most of its links have
+// two. mixed is the number of such links whose entries have different media. They are no evidence, since a backup
+// looks the same, and neither is a lone pair of records with ids.
+func (b *builder) listsBothDirections(mixed int) bool {
+	listed := make(map[[2]int32]bool, b.edges.count)
+	twice := 0
+	for e := range b.edges.all() {
+		if !listed[e.ends] && listed[reversed(e.ends)] {
+			twice++
+		}
+		listed[e.ends] = true
 	}
-	for _, e := range paired {
-		e.paired, e.skipped, e.back = true, false, nil
-	}
+	once := len(listed) - 2*twice
+	isLonePair := b.hasIDs && twice == 1
+	return twice-mixed > once && !isLonePair
 }

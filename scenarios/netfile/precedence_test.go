@@ -35,15 +35,51 @@ func TestStatedLossOutranksGuessedQuality(t *testing.T) {
 	checkReadings(t, []reading{
 		{"a gap", DOT, `digraph { x -> y [loss="2%" tq=204]; y -> z [tq=51] }`, "x>y 20000000ppb, y>z 800000000ppb", "loss: is used instead of tq"},
 		{"one direction", DOT, `graph { x -- y [source_loss="2%" tq=204] }`, "x>y 20000000ppb, y>x 200000000ppb", "used instead"},
-		{"a fraction is no guess", DOT, `digraph { x -> y [loss="2%" pdr=0.9] }`, "x>y 100000000ppb", "loss: is ignored"},
+		{"a fraction", DOT, `digraph { x -> y [loss="2%" pdr=0.9] }`,
+			"x>y 20000000ppb", "loss: is used instead of pdr"},
+		{"a fraction of one direction", DOT, `graph { x -- y [source_tq=0.9 loss="2%"] }`,
+			"x>y 100000000ppb, y>x 20000000ppb", "source_tq"},
 	})
 	for _, last := range []string{"80", "200"} {
 		_, problems := parseAssuming("source,target,loss,quality\nx,y,1%,240\ny,z,1%,198\nz,w,," + last)
 		assert.Contains(t, problems, "--assume quality=tq", "the last link needs the scale")
 	}
 	links, problems := parseAssuming("source,target,loss,tq\nx,y,2%,204\n", "tq=tq")
-	assert.Equal(t, both("x", "y", "200000000ppb"), links, "a stated scale is no guess")
-	assert.Contains(t, problems, "loss: is ignored because tq")
+	assert.Equal(t, both("x", "y", "20000000ppb"), links, "a stated scale changes nothing")
+	assert.Contains(t, problems, "loss: is used instead of tq")
+}
+
+func TestLargestLossOfOne(t *testing.T) {
+	const (
+		chain     = "digraph { %s x -> y [loss=0.3]; y -> z [loss=1 %s] }"
+		fractions = "x>y 300000000ppb, y>z 1000000000ppb"
+		percents  = "x>y 3000000ppb, y>z 10000000ppb"
+	)
+	checkReadings(t, []reading{
+		{"alone", DOT, fmt.Sprintf(chain, "", ""), percents, "--assume loss=fraction"},
+		{"Shadow", DOT, fmt.Sprintf(chain, `x [host_bandwidth_up="1Mbit/s"]`, ""), fractions, "--assume loss=percent"},
+		{"a dead link", DOT, fmt.Sprintf(chain, "", "pdr=0.04"), fractions, "--assume loss=percent"},
+		{"a timeout", DOT, fmt.Sprintf(chain, "", "latency=timeout"), "x>y 300000000ppb", "--assume loss=percent"},
+		{"a link that is down", DOT, fmt.Sprintf(chain, "", "status=down tq=0"),
+			"x>y 300000000ppb", "--assume loss=percent"},
+		{"a good link", DOT, fmt.Sprintf(chain, "", "pdr=0.99"), percents, "--assume loss=fraction"},
+		{"an unrelated score", DOT, fmt.Sprintf(chain, "", "quality=0.4"), percents, "--assume loss=fraction"},
+		{"small losses beside perfect qualities", DOT, "digraph { x -> y [loss=0.02 tq=255] }",
+			"x>y 20000000ppb", "--assume loss=percent"},
+	})
+}
+
+func TestStatedScaleOfQualities(t *testing.T) {
+	options := map[string]string{"Link Quality": "linkquality=tq", "quality": "quality=tq", "source_tq": "tq=tq"}
+	for header, assume := range options {
+		table := "source,target,direction," + header + "\nx,y,forward,51\n"
+		_, problems := parseAssuming(table)
+		assert.Contains(t, problems, "--assume "+assume)
+		links, _ := parseAssuming(table, assume)
+		assert.Equal(t, "x>y 800000000ppb", links, header)
+	}
+	links, _ := parseAssuming("source,target,score\nx,y,80\n", "score=tq")
+	assert.Equal(t, both("x", "y", "200000000ppb"), links, "this name only says that the column is a quality")
 }
 
 func TestOneOddQuality(t *testing.T) {
@@ -87,7 +123,8 @@ func TestOppositeRecords(t *testing.T) {
 		{"one key", "", fast + `,"key":0`, slow + `,"key":0`, each, ""},
 		{"losses of the source", "", `"source_loss":"1%"`, `"source_loss":"50%"`, "x>y 10000000ppb, y>x 500000000ppb", ""},
 		{"ETX", "", `"etx":1`, `"etx":4`, "x>y 0ppb, y>x 500000000ppb", ""},
-		{"equal values", "", fast, fast, first, "also linked"},
+		{"equal values", "", fast, fast, first, ""},
+		{"two media", "", fast + `,"type":"fiber"`, slow + `,"type":"satellite"`, first, "also linked"},
 		{"multigraph", `"multigraph":true,`, fast, slow, first, "also linked"},
 		{"two keys", "", fast + `,"key":0`, slow + `,"key":1`, first, "also linked"},
 		{"other ports", "", fast + `,"source_port":1`, slow + `,"target_port":2`, first, "also linked"},
@@ -102,6 +139,21 @@ func TestOppositeRecords(t *testing.T) {
 			{c.name + " in adjacency", JSON, fill(`{TOP NODES,"adjacency":[[{"id":"y",THERE}],[{"id":"x",BACK}]]}`), c.links, ""},
 		})
 	}
+}
+
+func TestDoubtfulOppositeRecords(t *testing.T) {
+	const (
+		pair   = `{"source":"x","target":"y","delay":"1ms"%s},{"source":"y","target":"x","delay":"9ms"%s}`
+		advice = `"directed": false`
+		each   = "x>y 1000000ns, y>x 9000000ns"
+	)
+	plain := fmt.Sprintf(pair, "", "")
+	checkReadings(t, []reading{
+		{"ids", JSON, `{"links":[` + fmt.Sprintf(pair, `,"id":1`, `,"id":2`) + "]}", each, advice},
+		{"a single record", JSON, `{"links":[` + plain + `,{"source":"y","target":"z"}]}`, each + ", y>z, z>y", advice},
+		{"two media in a table", CSV, "source,target,type,delay\nx,y,fiber,1ms\ny,x,wifi,9ms\n",
+			each, "direction = both"},
+	})
 }
 
 func TestMixedNamesOfEnds(t *testing.T) {

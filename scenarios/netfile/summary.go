@@ -55,23 +55,24 @@ func unitName(q quantity, size int64) string {
 }
 
 // bareUnit returns the unit of numbers for which the file states none, or "".
-func (r *readings) bareUnit(k key) string {
-	switch {
-	case k == loss && r.lossInPercent(), k == quality && r.qualityInPercent():
-		return "percent"
-	case k == bandwidth && r.rateInBits():
+func (b *builder) bareUnit(c valueColumn) string {
+	if share := b.shareNames[c.name]; share != nil {
+		return max(share.scale, fraction).String()
+	}
+	if c.key == bandwidth && b.rates.inBits() {
 		return "bit/s"
 	}
 	return map[key]string{
-		latency: "ms", roundTrip: "ms", loss: "fraction", quality: "fraction", bandwidth: "Mbit/s", pathLoss: "dB", rssi: "dBm",
-	}[k]
+		latency: "ms", roundTrip: "ms", loss: "fraction", quality: "fraction",
+		bandwidth: "Mbit/s", pathLoss: "dB", rssi: "dBm",
+	}[c.key]
 }
 
 // summarizeAttributes records the meanings of the attributes of links and nodes.
 func (b *builder) summarizeAttributes() {
 	s := b.rules.summary
 	for _, c := range s.values {
-		meaning, unit := c.key.String(), b.readings.bareUnit(c.key)
+		meaning, unit := c.key.String(), b.bareUnit(c)
 		if c.key == quality {
 			meaning = "delivery ratio"
 		}
@@ -79,8 +80,6 @@ func (b *builder) summarizeAttributes() {
 			unit = "unit as written"
 		} else if measured && c.unit != 0 {
 			unit = unitName(q, c.unit)
-		} else if b.scalesTQ && b.namesTQ(c.name) {
-			unit = "0 to 255"
 		}
 		if unit != "" {
 			meaning += " (" + unit + ")"

@@ -132,7 +132,7 @@ func (t *Table) findHeader(first []Row, assume *Assumptions) {
 		return
 	}
 	if best > 0 {
-		t.Notes = append(t.Notes, Problem{Mistake: "title_lines", Line: first[0].Line, Message: fmt.Sprintf("the header is on line %d; skipping the lines above it", first[best].Line), Warning: true})
+		t.Notes = append(t.Notes, titleNote(first[0].Line, first[best].Line))
 	}
 	row := first[best]
 	t.Header, t.from, t.width = row.Cells, row.Line+1, len(row.Cells)

@@ -14,16 +14,22 @@ import (
 // parseYAML reads the shapes of JSON in YAML. The text is written as JSON with each value
 // on its line, so that messages have it.
 func parseYAML(b *builder, text string) {
-	root := b.firstYAMLDocument(text)
-	if root == nil {
-		return
+	if line := b.syntax.secondYAMLLine; line > 0 { // An earlier reading has found it.
+		b.furtherDocument(line)
 	}
-	converted, line, problem := tojson.YAML(root, 4*len(text)+1<<16, maxDepth, resolveYAML)
-	if problem != "" {
-		b.stop(line, "syntax: %s", problem)
-		return
+	if b.syntax.yamlAsJSON == "" {
+		root := b.firstYAMLDocument(text)
+		if root == nil {
+			return
+		}
+		converted, line, problem := tojson.YAML(root, 4*len(text)+1<<16, maxDepth, resolveYAML)
+		if problem != "" {
+			b.stop(line, "syntax: %s", problem)
+			return
+		}
+		b.syntax.yamlAsJSON = converted
 	}
-	parseJSON(b, converted)
+	parseJSON(b, b.syntax.yamlAsJSON)
 }
 
 // firstYAMLDocument returns the root of the first document that isn't empty, or nil after an error.
@@ -41,7 +47,8 @@ func (b *builder) firstYAMLDocument(text string) (root *yaml.Node) {
 		case root == nil:
 			root = document.Content[0]
 		default:
-			b.furtherDocument(max(1, document.Line))
+			b.syntax.secondYAMLLine = max(1, document.Line)
+			b.furtherDocument(b.syntax.secondYAMLLine)
 			return root
 		}
 	}
