@@ -10,3 +10,8 @@ func TestEngine13MayHaveMisreadItsFiles(t *testing.T) {
 	assert.Equal(t, RarelyMisread, Compare(13, map[string]string{"links.csv": ""}))
 	assert.Equal(t, Same, Compare(13, nil))
 }
+
+func TestEngine15MayHaveMisreadItsFiles(t *testing.T) {
+	assert.Equal(t, RarelyMisread, Compare(15, map[string]string{"links.csv": ""}))
+	assert.Equal(t, Same, Compare(15, nil))
+}
