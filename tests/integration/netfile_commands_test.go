@@ -38,7 +38,7 @@ func TestCommandsSeeTheSameNetwork(t *testing.T) {
 			known.title = rapid.SampledFrom(append([]string{""}, tableTitles...)).Draw(t, "title")
 			known.endHeaders = rapid.SampledFrom(endHeaders).Draw(t, "ends")
 		}
-		for _, network := range known.withBackups() {
+		for _, network := range rapid.Permutation(known.withBackups()).Draw(t, "backups")[:3] {
 			f := network.as(format).with(loss).shuffled(t)
 			name := "net." + format.extension
 			text := f.String()

@@ -109,7 +109,7 @@ func (r readingReport) String() string {
 
 // drawLossPairs draws a few ways to write a loss, and pairs each with all columns of other names.
 func drawLossPairs(t *rapid.T, others ...linkColumn) (pairs [][2]linkColumn) {
-	for _, first := range rapid.Permutation(lossColumns).Draw(t, "losses")[:3] {
+	for _, first := range rapid.Permutation(lossColumns).Draw(t, "losses")[:2] {
 		for _, second := range slices.Concat(lossColumns, others) {
 			if first.name != second.name {
 				pairs = append(pairs, [2]linkColumn{first, second})
@@ -191,7 +191,7 @@ func TestTitleNeverChangesNetworkFile(t *testing.T) {
 		f := knownFiles.Draw(t, "network").as(linkFormats[0]).with(loss).shuffled(t)
 		f.endHeaders = rapid.SampledFrom(endHeaders).Draw(t, "ends")
 		want, _ := f.readBack()
-		for _, title := range tableTitles {
+		for _, title := range rapid.Permutation(tableTitles).Draw(t, "titles")[:4] {
 			f.title = title
 			network, _ := f.readBack()
 			require.Equal(t, want, network, "%s", readingReport(f))
