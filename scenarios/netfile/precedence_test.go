@@ -150,7 +150,8 @@ func TestDoubtfulOppositeRecords(t *testing.T) {
 	plain := fmt.Sprintf(pair, "", "")
 	checkReadings(t, []reading{
 		{"ids", JSON, `{"links":[` + fmt.Sprintf(pair, `,"id":1`, `,"id":2`) + "]}", each, advice},
-		{"a single record", JSON, `{"links":[` + plain + `,{"source":"y","target":"z"}]}`, each + ", y>z, z>y", advice},
+		{"a single record", JSON, `{"links":[` + plain + `,{"source":"y","target":"z"}]}`,
+			each + ", y>z, z>y", advice},
 		{"two media in a table", CSV, "source,target,type,delay\nx,y,fiber,1ms\ny,x,wifi,9ms\n",
 			each, "direction = both"},
 	})
