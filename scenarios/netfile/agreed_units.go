@@ -1,15 +1,21 @@
 package netfile
 
-import "strings"
+import (
+	"maps"
+	"slices"
+	"strings"
+)
 
 // This file finds the unit of a bare latency or bandwidth from another attribute that repeats its values.
 
 // unitEvidence is what the other attributes of the entries say about the unit of one attribute.
 type unitEvidence struct {
 	key          key
-	unit         int64 // in which it has equalled another attribute
-	contradicted bool  // in some entry it doesn't, or only in another unit
-	all, equal   int   // its bare numbers, and those that equal another attribute
+	unit         int64       // in which it has equalled another attribute
+	contradicted bool        // in some entry it doesn't, or only in another unit
+	all, equal   int         // its bare numbers, and those that equal another attribute
+	unconfirmed  bareNumbers // the others
+	nextEdge     int         // the index after that of the latest edge that was compared
 }
 
 // defaultUnit is the size of a millisecond, and of a Mbit/s.
@@ -52,9 +58,10 @@ func (b *builder) compareUnits(a attribute, m meaning, attributes []attribute, u
 	if e.contradicted || e.key == latency && e.unit == defaultUnit { // No further entry can change the guess.
 		return
 	}
-	if _, isBare := b.oneWayValue(a, m); !isBare {
+	if _, isBare := b.oneWayValue(a, m); !isBare || e.nextEdge > b.edges.count { // An entry may repeat an attribute.
 		return
 	}
+	e.nextEdge = b.edges.count + 1
 	var unit int64
 	isCompared := false
 	for _, other := range attributes {
@@ -73,6 +80,9 @@ func (b *builder) compareUnits(a attribute, m meaning, attributes []attribute, u
 		}
 	}
 	e.add(unit, isCompared)
+	if unit == 0 {
+		b.countBare(&e.unconfirmed, a)
+	}
 }
 
 // add counts an entry. unit is 0 if no unit makes its attributes equal.
@@ -131,4 +141,13 @@ func (b *builder) agreedUnits() map[string]int64 {
 		return nil
 	}
 	return units
+}
+
+// noteUnconfirmedUnits warns of the numbers that have got a corrected unit, although no other attribute repeats them.
+// The evidence is that of the reading which found the unit.
+func (b *builder) noteUnconfirmedUnits(evidence map[string]*unitEvidence) {
+	for _, name := range slices.Sorted(maps.Keys(b.guesses.units)) {
+		message := "has no unit; assuming the one in which another column repeats its other values (add the unit to its name)"
+		b.assumed(evidence[name].unconfirmed, bareUnit{message: message})
+	}
 }

@@ -84,7 +84,7 @@ func TestAgreeingColumnsGetNoOtherWarnings(t *testing.T) {
 func TestUnitThatAnotherColumnReveals(t *testing.T) {
 	const headers, guessed = "latency,delay_us", "latency:no_unit delay_us:superseded"
 	checkTable(t, oneWayTable(headers, "5,5", "7,7", "9,"),
-		"x>y 5000ns, y>z 7000ns, z>w 9000ns", "delay_us:superseded")
+		"x>y 5000ns, y>z 7000ns, z>w 9000ns", "delay_us:superseded latency:no_unit")
 	checkTable(t, oneWayTable(headers, "5,5", "7,7", "9,2"), "x>y 5000000ns, y>z 7000000ns, z>w 9000000ns", guessed)
 	checkTable(t, oneWayTable(headers, "5,5", "7,", "9,"), "x>y 5000000ns, y>z 7000000ns, z>w 9000000ns", guessed)
 }

@@ -137,7 +137,7 @@ func (b *builder) noteTwoLosses(line int, first, second *given) {
 	switch {
 	case b.outranks(second, first):
 		b.passedOver(line, first.name, second.name, "loss")
-	case first.key == second.key && b.isGuess(first) == b.isGuess(second):
+	case first.key == second.key && first.side == second.side && b.isGuess(first) == b.isGuess(second):
 		b.passedOver(line, second.name, first.name, "loss")
 	default: // Stored lists in allow_warnings name this conflict after the earlier attribute.
 		reason := "also gives the loss"

@@ -71,6 +71,9 @@ func (r *jsonReader) record(ends [2]attribute, line int, attributes []attribute,
 
 // pairHalves marks the records that have an opposite. If they differ, that may be a guess, which gets a warning.
 func (b *builder) pairHalves() {
+	if b.hasMedia {
+		b.completeMedia()
+	}
 	example, single := b.pair(b.halves)
 	b.halves = nil
 	mixed := 0 // links whose two records have different media
@@ -87,7 +90,32 @@ func (b *builder) pairHalves() {
 		b.at = place{b.network.Edges, int(example.entry)}
 		b.note(Problem{Mistake: "opposite_records", Line: int(example.line),
 			Message: "has an opposite record with other values; assuming that they are the two directions " +
-				`of one link (if they are parallel links, add "directed": false)`})
+				`of one link (if they are parallel links, add "directed": false; otherwise allow this warning)`})
+	}
+}
+
+// completeMedia gives the records without a type the medium of their opposites, unless those have none either.
+func (b *builder) completeMedia() {
+	media := []string{unknownMedium}
+	for _, words := range sameMedia {
+		media = append(media, words[0])
+	}
+	completed := map[half]half{}
+	for h := range b.halves {
+		if h.medium != "" || b.halves[h.opposite()] != nil {
+			continue
+		}
+		for _, medium := range media {
+			typed := h
+			typed.medium = medium
+			if b.halves[typed.opposite()] != nil && b.halves[typed] == nil {
+				completed[h] = typed
+			}
+		}
+	}
+	for h, typed := range completed {
+		b.halves[typed] = b.halves[h]
+		delete(b.halves, h)
 	}
 }
 

@@ -174,3 +174,33 @@ func TestMixedNamesOfEnds(t *testing.T) {
 	links, _ := parseAssuming("name,x,y,source,to\nA,0,0,gps,2020\nB,10,0,gps,2021\n")
 	assert.NotContains(t, links, "gps", "a table of sites has no links")
 }
+
+func TestRowsThatCanBeComparedDecideAScale(t *testing.T) {
+	checkReadings(t, []reading{
+		{"the largest loss stands alone", DOT, "digraph { x -> y [loss=0.3 pdr=0.7]; y -> z [loss=1] }",
+			"x>y 300000000ppb, y>z 1000000000ppb", "--assume loss=percent"},
+		{"a latency stands alone", DOT, "digraph { x -> y [latency_ms=3 delay=0.003]; y -> z [latency_ms=4 delay=0.004]; z -> w [delay=600] }",
+			"x>y 3000000ns, y>z 4000000ns, z>w 600000000000ns", "has no unit"},
+	})
+}
+
+func TestOnlyAnotherMediumMakesAParallelLink(t *testing.T) {
+	const (
+		pair = `{"links":[{"source":"x","target":"y","delay":"1ms"%s},{"source":"y","target":"x","delay":"9ms"%s}]}`
+		each = "x>y 1000000ns, y>x 9000000ns"
+	)
+	checkReadings(t, []reading{
+		{"two words for one", JSON, fmt.Sprintf(pair, `,"type":"wifi"`, `,"type":"Wireless"`), each, ""},
+		{"a missing type", JSON, fmt.Sprintf(pair, `,"type":"fibre"`, ""), each, ""},
+	})
+}
+
+func TestASecondHeaderMakesNoTitleOfLinks(t *testing.T) {
+	for _, table := range []string{
+		"source,target,latency_ms\nx,y,\nsource,target,latency_ms\nz,w,5\n",
+		"source,target,type\nx,y,wifi\nsource,target,latency_ms\nz,w,5\n",
+	} {
+		links, _ := parseAssuming(table)
+		assert.Contains(t, links, "x>y", table)
+	}
+}

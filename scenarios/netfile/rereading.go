@@ -54,6 +54,7 @@ func (b *builder) readAgain(as Format, text string, found guesses) *builder {
 	again.rules.Report = func(Problem) bool { return true }
 	as.read(again, text)
 	again.rules.Report = b.rules.Report
+	again.noteUnconfirmedUnits(b.evidence)
 	return again
 }
 

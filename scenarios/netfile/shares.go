@@ -44,7 +44,8 @@ type shareColumn struct {
 	accompanied bool // some entry has another source of the loss
 	unconfirmed bool // in some entry, the scale matters, and no other source gives nearly the same loss
 
-	agrees, disagrees     bool // with the other columns, on the rival scale, where this one has its largest value
+	agrees, disagrees     bool // with the other columns, on the rival scale, at largestCompared
+	largestCompared       int64
 	deadAtOne, worksAtOne bool // a loss of exactly 1 stands in a dead entry, and in a working one
 }
 
@@ -127,9 +128,8 @@ func (c *shareColumn) add(n int64, count func(*bareNumbers)) {
 	}
 	if n > upTo255.whole() {
 		c.above255++
-	} else if n > c.largest {
-		c.largest = n
-		c.agrees, c.disagrees = false, false
+	} else {
+		c.largest = max(c.largest, n)
 	}
 }
 
@@ -221,11 +221,15 @@ func isClose(loss, other int64) bool {
 	return lossDistance(loss, other) <= loss/4+rounding
 }
 
-// compare tests a value against the loss that something else in its entry gives. Only the column's largest value
-// counts, because scales differ most there.
+// compare tests a value against the loss that something else in its entry gives. Only the largest value that
+// can be compared counts, because scales differ most there.
 func (c *shareColumn) compare(n, other int64) {
-	if n != c.largest {
+	if n < c.largestCompared || n > upTo255.whole() {
 		return
+	}
+	if n > c.largestCompared {
+		c.largestCompared = n
+		c.agrees, c.disagrees = false, false
 	}
 	onRival := c.lossOn(c.rival(), n)
 	onOwn := c.lossOn(max(c.scale, fraction), n)

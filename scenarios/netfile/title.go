@@ -16,12 +16,34 @@ func (b *builder) linkTableBelowTitle(text string) *Table {
 		return t
 	}
 	titleLine, headerLine := t.findTitle(&b.rules.Assume)
-	hasFoundHeader := t.Problem == nil && t.Header != nil && t.from > headerLine
-	if titleLine == headerLine || hasFoundHeader {
+	hasHeader := t.Problem == nil && t.Header != nil
+	if titleLine == headerLine || hasHeader && (t.from > headerLine || t.hasLinksBefore(headerLine, &b.rules.Assume)) {
 		return t
 	}
 	b.note(titleNote(titleLine, headerLine))
 	return linkTable(withEmptyLines(text, titleLine, headerLine), &b.rules)
+}
+
+// hasLinksBefore reports whether a table has begun above a line, as when two exports were joined. Its header then
+// names a value, or one of its rows names two nodes.
+func (t *Table) hasLinksBefore(line int, assume *Assumptions) bool {
+	if slices.ContainsFunc(t.Header, func(name string) bool { return isNameOfValue(name, assume) }) {
+		return true
+	}
+	for row := range t.Rows() {
+		if row.Line >= line {
+			break
+		}
+		ends := []string{t.cell(row, 0), t.cell(row, 1)}
+		if !slices.Contains(ends, "") && !slices.ContainsFunc(ends, valueCell.MatchString) {
+			return true
+		}
+	}
+	return false
+}
+
+func isNameOfValue(name string, assume *Assumptions) bool {
+	return quantities[meaningOf(ofLink, assume.renamed(name)).key].unit != nil
 }
 
 func titleNote(titleLine, headerLine int) Problem {
@@ -64,9 +86,8 @@ func headsValues(row Row, below []Row, assume *Assumptions) bool {
 		}
 	}
 	for i, name := range row.Cells {
-		isValue := quantities[meaningOf(ofLink, assume.renamed(name)).key].unit != nil
 		cell := cellAt(below[0], i)
-		if isValue && (valueCell.MatchString(cell) || IsTimeout(cell)) {
+		if isNameOfValue(name, assume) && (valueCell.MatchString(cell) || IsTimeout(cell)) {
 			return true
 		}
 	}
