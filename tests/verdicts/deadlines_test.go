@@ -108,6 +108,23 @@ fault = [{ kind = "hold", links = ["n0-n1"], at = "19900ms", until = %q }]
 	}
 }
 
+func TestALaterDeadlineSeesWhatHeldBetweenEvents(t *testing.T) {
+	t.Parallel()
+	// The last event is at 18 s. The losses have left the window by 21 s, and it is empty from 23 s.
+	const pair = `version = 5
+duration = "40s"
+topology = { kind = "line", nodes = 2 }
+link.latency = "5ms"
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "250ms", stop = "18s" }]
+fault = [{ name = "loss", kind = "link_set", links = ["n0-n1"], set.loss = "100%%", at = "15s", until = "16s" }]
+expect = [{ within = "last('5s').traffic.availability >= '99%%'", after = "loss", limit = %q }]
+`
+	for limit, want := range map[string]string{"4s": scenarios.Failed, "6s": scenarios.Passed, "10s": scenarios.Passed} {
+		result := scenariotest.Run(t, loadWithProfile(t, fmt.Sprintf(pair, limit), ""), scenarios.Options{NoDigest: true})
+		assert.Equal(t, want, result.Expectations[0].Verdict, limit)
+	}
+}
+
 const busyRing = `version = 5
 duration = "60s"
 topology = { kind = "ring", nodes = 6 }
