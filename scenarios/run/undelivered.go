@@ -62,7 +62,7 @@ func (r *execution) noteDeadFlows(res *Result) {
 		dead = append(dead[:maxDeadFlows], fmt.Sprintf("%d more are dead", len(dead)-maxDeadFlows))
 	}
 	poolsFlows := func(use exprsyntax.Use) bool {
-		return use.Name == metricdef.PathOf(use.Name) && metricdef.CountsDeliveries(use.Name)
+		return metricdef.PoolsFlows(use.Name) && metricdef.CountsDeliveries(metricdef.PathOf(use.Name))
 	}
 	for i := range res.Expectations {
 		if x := &res.Expectations[i]; x.Verdict == Passed && slices.ContainsFunc(exprsyntax.UsesIn(x.Expr), poolsFlows) {

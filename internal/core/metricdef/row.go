@@ -128,6 +128,12 @@ func OfName(name string) Row {
 	return Of(path)
 }
 
+// PoolsFlows reports whether a name is about all flows together, if only for some time or among honest nodes.
+func PoolsFlows(name string) bool {
+	part := trafficPart.FindStringSubmatch(arguments.ReplaceAllString(name, ""))
+	return part != nil && part[1] != "node." && part[3] == ""
+}
+
 // PathOf removes the arguments and the selection of traffic from a name.
 func PathOf(name string) string {
 	return trafficPart.ReplaceAllString(arguments.ReplaceAllString(name, ""), "traffic")
