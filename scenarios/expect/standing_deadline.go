@@ -3,6 +3,7 @@ package expect
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"meshsim/clock"
@@ -57,9 +58,14 @@ func (s *standingDeadlines) isProven(d *standingDeadline) bool {
 // watchStanding observes the condition at an instant outside any window.
 func (x *expectation) watchStanding(s *Set, t clock.Time) {
 	o := x.evaluate(s)
-	if o == fails || o == holds && x.scrutinize(s) == nil {
-		x.standing.observe(t, o)
+	if o != fails && (o != holds || x.scrutinize(s) != nil) {
+		return
 	}
+	latest := &x.standing.latest
+	if o == holds && x.once && t == latest.from && s.active.harmful == 0 && slices.Contains(s.endless, latest.fault) {
+		x.spoiled = trueFromTheStart // as in the window that a harmless fault kept from opening
+	}
+	x.standing.observe(t, o)
 }
 
 // observe takes the outcome of an evaluation at t into account.

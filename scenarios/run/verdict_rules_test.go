@@ -89,6 +89,21 @@ expect = [{ settles = "route('n0', 'n2').up", after = "*", limit = "5s" }]`, map
 	})
 }
 
+func TestAHarmlessFaultGivesWithinNoProof(t *testing.T) {
+	job := func(crashed, other string) string {
+		return `fault = [{ kind = "crash", nodes = "` + crashed + `", at = "13s" }` + other + "]"
+	}
+	const skew = `, { kind = "clock_skew", nodes = "n4", offset = "1ms", at = "9s", until = "24s" }`
+	checkRule(t, `duration = "40s"
+topology = { kind = "ring", nodes = 5 }
+routing.strategy = "link_state"
+expect = [{ within = "route('n0', 'n2').up", after = "*", limit = "15s" }]`, map[string]ruleCase{
+		"unharmed":                {job("n3", ""), scenarios.Vacuous, "use settles", ""},
+		"unharmed, during a skew": {job("n3", skew), scenarios.Vacuous, "use settles", ""},
+		"broken, during a skew":   {job("n1", skew), scenarios.Passed, "", ""},
+	})
+}
+
 // The cut stops the flow for nine seconds, but the window shows that only after three.
 func TestAFailureMustHaveTimeToShowItsHarm(t *testing.T) {
 	const (
@@ -207,6 +222,7 @@ func TestOneDeadFlowIsNeverSilent(t *testing.T) {
 	job := func(at, checks string) string {
 		return `fault = [{ kind = "isolate", nodes = "n0", at = "` + at + `" }]` + "\nexpect = [" + latency + checks + "]"
 	}
+	instead := func(check string) string { return strings.Replace(job("5s", ""), latency, check, 1) }
 	checkRule(t, `duration = "60s"
 topology = { kind = "line", nodes = 4 }
 traffic = [
@@ -216,7 +232,8 @@ traffic = [
 		"dead":               {job("5s", ""), scenarios.Passed, "", "undelivered"},
 		"mostly alive":       {job("40s", ""), scenarios.Passed, "", ""},
 		"checked":            {job("5s", `, { at_end = "traffic.flows.alarms.availability > 0" }`), scenarios.Passed, "", ""},
-		"tolerated":          {strings.Replace(job("5s", ""), latency, `{ at_end = "traffic.availability > 0.9" }`, 1), scenarios.Passed, `"alarms" delivered 5 of 6`, ""},
+		"tolerated":          {instead(`{ at_end = "traffic.availability > 0.9" }`), scenarios.Passed, `"alarms" delivered 5 of 6`, ""},
+		"in each window":     {instead(`{ always = "last('5s').traffic.availability > 0.8" }`), scenarios.Passed, `"alarms" delivered 5 of 6`, ""},
 		"another is checked": {job("5s", `, { at_end = "traffic.flows.telemetry.availability > 0" }`), scenarios.Passed, "", "undelivered"},
 	})
 }
