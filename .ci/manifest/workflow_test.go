@@ -19,6 +19,7 @@ var jobModules = map[string][]string{
 	"mutations":     {"."},
 	"architectures": {"."},
 	"properties":    {"."},
+	"laws":          {".", ".ci/manifest"},
 	"races":         {"."},
 	"readers":       {"."},
 	"raft":          {".", "examples/raft"},
