@@ -2,9 +2,9 @@ package trace
 
 import (
 	"cmp"
-	"meshsim/clock"
 	"slices"
 
+	"meshsim/clock"
 	"meshsim/internal/core/forwarding"
 	"meshsim/sim"
 )

@@ -20,7 +20,10 @@ type Failure struct {
 
 // Read is a metric or call that an expression read.
 type Read struct {
-	Metric string        // path in the result, such as drops.loss; of the numbers of a part of the traffic that of all messages, such as traffic.lost; "": a call
+	// Metric is the path in the result, such as drops.loss, or "" for a call. A metric of a part of the traffic
+	// has the path of that of all messages, such as traffic.lost.
+	Metric string
+
 	Of     trace.Part    // the messages that a metric of traffic is about
 	InTime time.Duration // argument of traffic.in_time
 	Value  float64       // of a metric that is a number

@@ -62,7 +62,9 @@ func (x *expectation) watchStanding(s *Set, t clock.Time) {
 		return
 	}
 	latest := &x.standing.latest
-	if o == holds && x.once && t == latest.from && s.active.harmful == 0 && slices.Contains(s.endless, latest.fault) {
+	beginsForGood := t == latest.from && slices.Contains(s.endless, latest.fault)
+	isTrueFromTheStart := o == holds && x.once && beginsForGood
+	if isTrueFromTheStart && s.active.harmful == 0 {
 		x.spoiled = trueFromTheStart // as in the window that a harmless fault kept from opening
 	}
 	x.standing.observe(t, o)
@@ -133,7 +135,8 @@ func (s *standingDeadlines) miss(d *standingDeadline, why string) {
 // isFinal means that later values can't be ascribed to the earlier faults.
 func (s *standingDeadlines) retire(t clock.Time, isFinal bool) {
 	for _, d := range s.both() {
-		if d.exists() && (s.isProven(d) || isFinal && t > d.by) {
+		hasPassed := isFinal && t > d.by
+		if d.exists() && (s.isProven(d) || hasPassed) {
 			s.meet(d)
 		}
 	}
@@ -165,7 +168,8 @@ func (x *expectation) renewStanding(active activeFaults, by opener, t clock.Time
 	s.retire(t, !by.severity.IsHarmless())
 
 	isLast := active.harmful == 0 && (active.mild == 0 || !by.severity.IsHarmless())
-	if !by.severity.IsFailure() && !(isLast && (by.isEnd || by.isEndless)) {
+	startsRecovery := isLast && (by.isEnd || by.isEndless)
+	if !by.severity.IsFailure() && !startsRecovery {
 		return
 	}
 	s.latest = standingDeadline{
@@ -181,7 +185,8 @@ func (x *expectation) renewStanding(active activeFaults, by opener, t clock.Time
 // and a window needs its length. For anything else, only the limit gives a clue.
 func (c *condition) timeToShowHarm(limit time.Duration) (longest time.Duration) {
 	for _, n := range c.names {
-		isPrompt := n.constant || n.readsRoutes() || n.call != nil && (n.call.name == "node" || n.call.name == "fault")
+		readsState := n.call != nil && (n.call.name == "node" || n.call.name == "fault")
+		isPrompt := n.constant || n.readsRoutes() || readsState
 		if !isPrompt {
 			longest = max(longest, cmp.Or(n.of.Last, limit))
 		}

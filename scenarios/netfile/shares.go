@@ -141,7 +141,8 @@ func (c *shareColumn) high() int { return c.above100.count - c.above255 }
 
 // fits255 reports whether qualities could run to 255.
 func (c *shareColumn) fits255() bool {
-	return c.key == quality && c.largest > fraction.whole() && c.fractions == 0 && !c.isCommon(c.above255)
+	exceedsFractions := c.largest > fraction.whole() && c.fractions == 0
+	return c.key == quality && exceedsFractions && !c.isCommon(c.above255)
 }
 
 // needs255 reports whether qualities fit that scale, and no smaller one. One high value among several percentages
@@ -150,9 +151,12 @@ func (b *builder) needs255(c *shareColumn) bool {
 	isRepeated := slices.ContainsFunc(b.shares, func(other *shareColumn) bool {
 		return other != c && other.isTQ && other.high() > 0
 	})
-	isSlip := c.high() == 1 && c.positive.count > 1 && c.largest != upTo255.whole() && !c.renamed && !isRepeated
+	isOutlier := c.high() == 1 && c.positive.count > 1
+	isCredible := c.largest == upTo255.whole() || c.renamed || isRepeated
+	isSlip := isOutlier && !isCredible
 	isFarAbove100 := c.largest >= 110*int64(sim.One)
-	return c.fits255() && (isFarAbove100 && !isSlip || c.isCommon(c.high()))
+	exceedsPercentages := isFarAbove100 && !isSlip || c.isCommon(c.high())
+	return c.fits255() && exceedsPercentages
 }
 
 // isLifted reports whether a few qualities are just above 1, where duplicate packets can lift a fraction.
@@ -183,11 +187,12 @@ func (b *builder) ownScale(c *shareColumn) scale {
 // another name for the same measurement, so it follows a column of its kind that needs a larger scale.
 func (b *builder) likelyScale(c *shareColumn) scale {
 	for _, other := range b.shares {
+		areTQs := c.isTQ && other.isTQ
 		switch {
 		case c.accompanied || other == c:
 		case c.key == loss && other.key == loss && b.ownScale(other) == percent:
 			return percent
-		case c.isTQ && other.isTQ && c.fits255() && b.ownScale(other) == upTo255:
+		case areTQs && c.fits255() && b.ownScale(other) == upTo255:
 			return upTo255
 		}
 	}
@@ -248,7 +253,8 @@ func (b *builder) agreedScale(c *shareColumn) scale {
 	mayRunTo255 := c.fits255() && c.used
 	isDoubtfulLoss := c.key == loss && c.largest <= fraction.whole() && !b.isShadowGraph()
 	marksDeadLinks := c.deadAtOne && !c.worksAtOne
-	if (mayRunTo255 || isDoubtfulLoss) && (c.agrees || marksDeadLinks) && !c.disagrees {
+	fitsRival := (c.agrees || marksDeadLinks) && !c.disagrees
+	if (mayRunTo255 || isDoubtfulLoss) && fitsRival {
 		return c.rival()
 	}
 	return c.scale

@@ -17,7 +17,10 @@ func (b *builder) linkTableBelowTitle(text string) *Table {
 	}
 	titleLine, headerLine := t.findTitle(&b.rules.Assume)
 	hasHeader := t.Problem == nil && t.Header != nil
-	if titleLine == headerLine || hasHeader && (t.from > headerLine || t.hasLinksBefore(headerLine, &b.rules.Assume)) {
+	if titleLine == headerLine {
+		return t
+	}
+	if hasHeader && (t.from > headerLine || t.hasLinksBefore(headerLine, &b.rules.Assume)) {
 		return t
 	}
 	b.note(titleNote(titleLine, headerLine))

@@ -61,8 +61,8 @@ func acceptMovedWarnings(entries []string, partsByWarning [][]Notice) {
 				continue
 			}
 			prefix := filePrefix(n.Problem())
-			i := slices.IndexFunc(unused, func(entry string) bool { return strings.HasPrefix(entry, prefix) && strings.HasSuffix(entry, ending) })
-			if i >= 0 {
+			matches := func(entry string) bool { return strings.HasPrefix(entry, prefix) && strings.HasSuffix(entry, ending) }
+			if i := slices.IndexFunc(unused, matches); i >= 0 {
 				n.Allowed, n.AllowedBy = true, unused[i]
 				unused = slices.Delete(unused, i, i+1)
 			}

@@ -17,7 +17,8 @@ func (r *execution) warnOfUndelivered(res *Result) {
 	t := &res.Metrics.Traffic
 	missed := float64(r.expects.UncheckedDeliveries(t)) / float64(max(t.Due-t.Undecided, 1))
 	if missed > maxUndelivered {
-		res.warn("undelivered", percent(missed)+" of the messages were not delivered, and no expectation checks that; add one on traffic.availability")
+		const text = " of the messages were not delivered, and no expectation checks that; add one on traffic.availability"
+		res.warn("undelivered", percent(missed)+text)
 		return
 	}
 	for i, entry := range r.Scenario.Traffic { // a small flow vanishes in the total
