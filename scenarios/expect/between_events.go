@@ -19,7 +19,9 @@ func (s *Set) AfterInstant(t clock.Time) (next clock.Time) {
 		}
 		if s.last < t && !x.perEvent && x.nextDue(s.last, t-1) == t {
 			s.advance()
-			x.step(s, t)
+			if !x.once || x.isClear(s) { // a window that merely empties must not turn a failure into a doubt
+				x.step(s, t)
+			}
 		}
 		next = min(next, x.nextDue(s.last, t))
 	}
@@ -27,6 +29,12 @@ func (s *Set) AfterInstant(t clock.Time) (next clock.Time) {
 		s.removeDecided()
 	}
 	return next
+}
+
+// isClear reports whether the condition is false, or holds with proof.
+func (x *expectation) isClear(s *Set) bool {
+	truth, _ := x.cond.peek(s, false)
+	return truth == false || truth == true && x.scrutinize(s) == nil
 }
 
 // nextDue returns the first deadline or sample after t, or clock.Never.

@@ -278,6 +278,23 @@ traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "500ms", 
 	})
 }
 
+// Every message is lost. The window then empties without an event, which must not make up for that.
+func TestAnEmptyWindowKeepsAFailureOfWithin(t *testing.T) {
+	within := func(limit string) string {
+		return `expect = [{ within = "last('5s').traffic.lost == 0", after = "skew", limit = "` + limit + `" }]`
+	}
+	checkRule(t, `duration = "60s"
+topology = { kind = "line", nodes = 2 }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "250ms", start = "6s", stop = "18s" }]
+fault = [
+  { name = "skew", kind = "clock_skew", nodes = "n1", offset = "1ms", at = "15s", until = "16s" },
+  { kind = "link_set", links = ["n0-n1"], set.loss = "100%", at = "1s" },
+]`, map[string]ruleCase{
+		"it has messages": {within("4s"), scenarios.Failed, "", ""},
+		"it is empty":     {within("20s"), scenarios.Failed, "", ""},
+	})
+}
+
 // The window is empty from 20 s to 21 s, but no event falls there.
 func TestOneDeadlineEvaluatesNoOtherExpectation(t *testing.T) {
 	const always = `expect = [{ stays = "last('2s').traffic.sent >= 1", from = "3s" }`
