@@ -6,6 +6,8 @@ import (
 	"meshsim/scenarios/schema"
 )
 
+const paramsKey = "node_defaults.params"
+
 // ParamFix returns a fix that scales one parameter of the custom nodes, or nil. It applies only to lost messages,
 // since tuning would merely hide other bugs.
 func (c *Search) ParamFix() *Trial {
@@ -17,12 +19,31 @@ func (c *Search) ParamFix() *Trial {
 	for _, factor := range []float64{4, 1. / 4, 16, 1. / 16} {
 		for _, key := range schema.SortedKeys(params) {
 			if value, ok := scaledParam(params[key], factor); ok {
-				repairs = append(repairs, Repair{override(schema.JoinKey("node_defaults.params", key), value)})
+				repairs = append(repairs, Repair{override(schema.JoinKey(paramsKey, key), value)})
 			}
 		}
 	}
 	if passed := c.firstHelpful(repairs); passed != nil && c.isFix(passed[0]) {
 		return &passed[0]
+	}
+	return nil
+}
+
+// paramSteps returns the doublings or halvings of a parameter that come before the value of a change.
+func paramSteps(change Change, own any) []Change {
+	for _, step := range []float64{2, 1. / 2} {
+		var steps []Change
+		for factor := step; len(steps) < maxSteps; factor *= step {
+			value, ok := scaledParam(own, factor)
+			if !ok {
+				break
+			}
+			next := override(change.Name, value)
+			if next.Value == change.Value {
+				return steps
+			}
+			steps = append(steps, next)
+		}
 	}
 	return nil
 }

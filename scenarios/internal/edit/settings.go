@@ -90,6 +90,9 @@ func (k Setting) Scaled(factor float64) (scaled reflect.Value, ok bool) {
 		return reflect.ValueOf(n).Convert(v.Type()), n > 0
 	case schema.QueueSize:
 		old.Max = scale(old.Max)
+		if factor < 1 {
+			old.Max = Round(old.Max)
+		}
 		return reflect.ValueOf(old), old.Max > 0
 	case schema.Latency:
 		mean, _ := topology.MeanLatency(old)

@@ -1,0 +1,49 @@
+package campaign
+
+import (
+	"crypto/sha256"
+	"sync"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/build"
+	"meshsim/scenarios/internal/control"
+	"meshsim/scenarios/schema"
+)
+
+// outcomeCache holds the outcomes of complete runs, since repairs, steps and guards often arrive at the same scenario.
+// They charge their budgets all the same, so the cache never affects the findings. It is safe for concurrent use.
+type outcomeCache struct{ byKey sync.Map }
+
+// runKey identifies a run among those of one target.
+type runKey [sha256.Size]byte
+
+// uncacheable is the key of a scenario whose text may not determine its run.
+var uncacheable runKey
+
+// runsUserCode reports whether a scenario has nodes or checks in Go, programs or hosts.
+func runsUserCode(s *scenarios.Scenario) bool {
+	raw := (*schema.Scenario)(s)
+	hasGoCode := !s.Code().IsZero() || build.Describe(raw).Any()
+	return hasGoCode || build.HasPrograms(raw) || build.HasHosts(raw)
+}
+
+// keyOf trusts only meshsim's own code to be deterministic. Repeating a result of the user's code would hide a run
+// that differs, and so could keep a step after which the scenario fails only now and then.
+func keyOf(s *scenarios.Scenario) runKey {
+	if runsUserCode(s) {
+		return uncacheable
+	}
+	return sha256.Sum256(s.TOML())
+}
+
+func (c *outcomeCache) load(key runKey) (o control.Outcome, found bool) {
+	known, _ := c.byKey.Load(key)
+	o, found = known.(control.Outcome)
+	return o, found
+}
+
+func (c *outcomeCache) store(key runKey, o control.Outcome) {
+	if key != uncacheable {
+		c.byKey.Store(key, o)
+	}
+}
