@@ -17,7 +17,7 @@ func TestTheEvidenceOfAFixCanBeRecounted(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []struct{ file, seed, fix string }{
-		{"heartbeats", "2", "session.heartbeat_timeout=4s"},
+		{"heartbeats", "2", "session.heartbeat_timeout=2s"},
 		{"fanout", "14", "routing.fanout=6"},
 	} {
 		s := causeCase(t, c.file, "seed="+c.seed)

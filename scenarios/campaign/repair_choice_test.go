@@ -22,7 +22,7 @@ func TestOneRunFindsTheSettingThatTheFailurePointsTo(t *testing.T) {
 	const arrives = `expect = [{ at_end = "traffic.lost == 0" }]`
 	const allMeet = `expect = [{ at_end = "trust.levels.unknown == 0" }]`
 	for want, text := range map[string]string{
-		"routing.max_hops=8": "routing.max_hops = 2\n" + arrives,
+		"routing.max_hops=4": "routing.max_hops = 2\n" + arrives,
 		"link.loss=0%":       "link.loss = '30%'\n" + arrives,
 		"handshake.auto=all": "handshake.auto = 'neighbours'\n" + allMeet,
 	} {

@@ -78,8 +78,8 @@ traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s" }]
 fault = [{ kind = "isolate", nodes = "n1", at = "3s" }]
 expect = [{ stays = "!session('n0', 'n1').up", from = "5s" }]
 `
-	assert.Equal(t, []string{"session.heartbeat_timeout=1s"}, workingRepair(t, load(t, deadPeer)).Set)
-	assert.Contains(t, workingRepair(t, load(t, deadPeer+"session.heartbeat = '5s'")).Set, "session.heartbeat=150ms")
+	assert.Equal(t, []string{"session.heartbeat_timeout=1.2s"}, workingRepair(t, load(t, deadPeer)).Set)
+	assert.Contains(t, workingRepair(t, load(t, deadPeer+"session.heartbeat = '5s'")).Set, "session.heartbeat=300ms")
 }
 
 func TestRepairsPreferTheLinksThatTheMeshNeeds(t *testing.T) {
