@@ -18,7 +18,7 @@ func TestTheEvidenceOfAFixCanBeRecounted(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ file, seed, fix string }{
 		{"heartbeats", "2", "session.heartbeat_timeout=2s"},
-		{"fanout", "14", "routing.fanout=6"},
+		{"fanout", "14", "routing.fanout=4"},
 	} {
 		s := causeCase(t, c.file, "seed="+c.seed)
 		repair := campaign.Repairer{}.Repair(s, runWith(t, s))
