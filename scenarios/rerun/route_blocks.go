@@ -14,6 +14,7 @@ import (
 	"meshsim/internal/output/human"
 	"meshsim/internal/results/delivery"
 	"meshsim/internal/results/split"
+	"meshsim/scenarios"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -58,16 +59,19 @@ func (f *blockFinder) readScenario(p *RecordedRun, staticRoutes map[nodePair]sim
 	f.isShortestPath = isBuiltIn && cmp.Or(p.Scenario.Routing.Strategy, "shortest_path") == "shortest_path"
 	f.staticRoutes = staticRoutes
 	f.severs = split.Severs(p.Scenario)
-	f.neighbours = sync.OnceValue(func() [][]sim.NodeID {
-		all := make([][]sim.NodeID, len(f.names))
-		if m, err := p.Scenario.Mesh(); err == nil { // otherwise its run reports the error
-			for i := range m.Links {
-				l := &m.Links[i]
-				all[l.From] = append(all[l.From], l.To)
-			}
+	f.neighbours = sync.OnceValue(func() [][]sim.NodeID { return neighboursOf(p.Scenario, len(f.names)) })
+}
+
+// neighboursOf returns, by node, the nodes to which it ever has a link.
+func neighboursOf(s *scenarios.Scenario, nodes int) [][]sim.NodeID {
+	all := make([][]sim.NodeID, nodes)
+	if m, err := s.Mesh(); err == nil { // otherwise its run reports the error
+		for i := range m.Links {
+			l := &m.Links[i]
+			all[l.From] = append(all[l.From], l.To)
 		}
-		return all
-	})
+	}
+	return all
 }
 
 func (f *blockFinder) observe(e *trace.Event) {
