@@ -3,7 +3,6 @@ package expect
 import (
 	"math"
 	"strconv"
-	"strings"
 
 	"github.com/expr-lang/expr/ast"
 
@@ -12,8 +11,8 @@ import (
 
 // failedRatio is a quotient that made a comparison false. The values of its names leave the arithmetic to the reader.
 type failedRatio struct {
-	comparison   ast.Node
-	value, limit any
+	comparison, limitNode ast.Node
+	value, limit          any
 }
 
 func isQuotient(n ast.Node) bool {
@@ -28,6 +27,12 @@ func isConjunct(part, whole ast.Node) bool {
 	return part == whole || isAnd && (isConjunct(part, operation.Left) || isConjunct(part, operation.Right))
 }
 
+// isPercentage reports whether a limit is written as a percentage, or is a fraction that is computed from one.
+func (c *condition) isPercentage(limit ast.Node, value float64) bool {
+	isLiteral := func(n ast.Node) bool { return c.literals[n] == ratio }
+	return isLiteral(limit) || value <= 1 && ast.Find(limit, isLiteral) != nil
+}
+
 // ratioText formats the quotient that made the condition false, with enough digits to tell it from its limit.
 // It returns "" unless there is one, and that is a plain number.
 func (c *condition) ratioText() string {
@@ -37,8 +42,9 @@ func (c *condition) ratioText() string {
 	if !isPlain || !isConjunct(c.ratio.comparison, c.root) {
 		return ""
 	}
+	isPercentage := c.isPercentage(c.ratio.limitNode, limit.lo)
 	format := func(v float64, digits int) string {
-		if strings.Contains(c.source, "%'") && limit.lo <= 1 {
+		if isPercentage {
 			return human.Percent(v, 'g', digits) + " %"
 		}
 		return strconv.FormatFloat(v, 'g', digits, 64)

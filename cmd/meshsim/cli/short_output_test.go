@@ -91,10 +91,12 @@ expect = [{ at_end = "traffic.outage_ns <= '4s'" }]`)
 func TestOnlyADecisiveRatioIsStated(t *testing.T) {
 	const ratio = "traffic.sent / (4 * traffic.sent)"
 	for expr, want := range map[string]string{
-		ratio + " >= '25.001%'":                  "so the ratio is 25 %",
-		"true and 0.5 < " + ratio:                "so the ratio is 0.25",
-		"!(" + ratio + " > 0.5) and false":       "",
-		"(" + ratio + " > 0.5 or true) && false": "",
+		ratio + " >= '25.001%'":                       "so the ratio is 25 %",
+		"true and 0.5 < " + ratio:                     "so the ratio is 0.25",
+		ratio + " >= '150%'":                          "so the ratio is 25 %",
+		"'1%' < " + ratio + " and " + ratio + " >= 1": "so the ratio is 0.25",
+		"!(" + ratio + " > 0.5) and false":            "",
+		"(" + ratio + " > 0.5 or true) && false":      "",
 	} {
 		got := meshsimReading("version = 5\n"+tinyPair+flowToN1+expecting("at_end", expr), "run", "-", "--no-file", "--no-rerun")
 		require.Equal(t, exitFailed, got.status, got.stderr)
