@@ -5,7 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/clock"
+	"meshsim/internal/core/forwarding"
+	"meshsim/internal/results/split/faultcut"
 	"meshsim/scenarios/expect"
+	"meshsim/sim"
 )
 
 // reportTrustOutlook tells the readers of trust.converged what would still grow, or what can't be foreseen.
@@ -22,8 +26,11 @@ func (r *execution) reportTrustOutlook(res *Result) {
 	if !outlook.Grows {
 		return
 	}
-	growth := fmt.Sprintf("%s %s %s, so a longer duration may help",
-		r.Mesh.Nodes[outlook.Node].ID, outlook.Step, r.Mesh.Nodes[outlook.Peer].ID)
+	advice := "so a longer duration may help"
+	if !r.mayReach(outlook.Peer, outlook.Node) {
+		advice = "but no route between them remains"
+	}
+	growth := fmt.Sprintf("%s %s %s, %s", r.Mesh.Nodes[outlook.Node].ID, outlook.Step, r.Mesh.Nodes[outlook.Peer].ID, advice)
 	annotate := func(x *expect.Result) {
 		if x.Verdict != Passed && readsConvergence(*x) {
 			x.Note = strings.TrimPrefix(x.Note+"; "+growth, "; ")
@@ -35,6 +42,28 @@ func (r *execution) reportTrustOutlook(res *Result) {
 	for i := range res.Failures {
 		annotate(&res.Failures[i].Result)
 	}
+}
+
+// mayReach reports whether a path avoids all blocks and permanent faults. Other obstacles may be gone in a longer run.
+func (r *execution) mayReach(origin, destination sim.NodeID) bool {
+	var cuts []faultcut.Cut
+	for _, f := range r.Scenario.Faults {
+		isPermanent := f.Until == 0 && clock.Time(f.At) <= r.world.Now()
+		if cut := faultcut.Of(r.Mesh, f); isPermanent && cut.Severs != nil {
+			cuts = append(cuts, cut)
+		}
+	}
+	blocks := func(node, peer sim.NodeID) bool {
+		table := r.world.TrustTable(node)
+		return table != nil && table.Blocked(peer)
+	}
+	tree := forwarding.NewSearchTree(len(r.Mesh.Nodes))
+	tree.Search(origin, r.world.Neighbours, func(from, to sim.NodeID) bool {
+		isCut := slices.ContainsFunc(cuts, func(c faultcut.Cut) bool { return c.Severs(from, to) })
+		isBlocked := blocks(from, to) || blocks(to, from)
+		return !isCut && !isBlocked
+	})
+	return tree.Reaches(destination)
 }
 
 func readsConvergence(x expect.Result) bool {

@@ -12,6 +12,32 @@ import (
 	"meshsim/scenarios"
 )
 
+func TestALongerRunIsAdvisedOnlyIfARouteRemains(t *testing.T) {
+	t.Parallel()
+	const (
+		line = `version = 5
+duration = "5s"
+topology = { kind = "line", nodes = 3 }
+handshake.auto = "neighbours"
+traffic = [{ kind = "handshakes", from = "n0", to = "n2", arrivals = "periodic", interval = "1h", start = "4999ms" }]
+expect = [{ at_end = "trust.converged" }]
+`
+		advice  = "so a longer duration may help"
+		noRoute = "but no route between them remains"
+	)
+	for obstacle, want := range map[string]string{
+		`fault = [{ kind = "crash", nodes = "n1", at = "1s", until = "1m" }]`: advice,
+		`fault = [{ kind = "crash", nodes = "n1", at = "1s" }]`:               noRoute,
+		`fault = [{ kind = "link_down", links = "n1-n2", at = "1s" }]`:        noRoute,
+		`action = [{ kind = "block", node = "n0", peer = "n1", at = "1s" }]`:  noRoute,
+	} {
+		s, err := scenarios.LoadBytes([]byte(line+obstacle), "line.toml")
+		require.NoError(t, err)
+		r := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
+		assert.Contains(t, r.Expectations[0].Note, want, obstacle)
+	}
+}
+
 func TestConvergenceConsidersScheduledTraffic(t *testing.T) {
 	t.Parallel()
 	const (
