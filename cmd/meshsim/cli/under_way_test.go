@@ -17,7 +17,8 @@ duration = "3s"
 topology = { kind = "line", nodes = 2 }
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s", count = 2 }]
 expect = [{ name = "banned", at_end = "traffic.delivered == 0" }]`)
-	for _, args := range []string{"fuzz leak.toml --runs 1 --junit r.xml", "fuzz leak.toml --runs 1 --json", "shrink leak-1.fail.toml"} {
+	const fuzz = "fuzz leak.toml --runs 1 "
+	for _, args := range []string{fuzz + "--junit r.xml", fuzz + "--json", "shrink leak-1.fail.toml"} {
 		got := meshsim(strings.Fields(args)...)
 		require.Contains(t, got.stdout, "banned", got.stderr)
 		assert.NotContains(t, got.stdout+got.stderr, failure.UnderWay, args)
