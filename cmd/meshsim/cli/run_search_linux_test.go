@@ -11,14 +11,12 @@ import (
 func TestLongSearchShowsProgressOnATerminal(t *testing.T) {
 	scenario(t, "s.toml", failing)
 	t.Setenv("TERM", "xterm")
-	usual := searchDelay
-	t.Cleanup(func() { searchDelay = usual })
 	const progress = "sad  finding the cause (--no-rerun skips this), "
 
-	searchDelay = time.Hour
+	setSearchDelay(t, time.Hour)
 	assert.NotContains(t, meshsimOnTerminal(t, 80, "run", "s.toml"), "--no-rerun")
 
-	searchDelay = 0
+	setSearchDelay(t, 0)
 	shown := meshsimOnTerminal(t, 80, "run", "s.toml")
 	assert.Contains(t, shown, progress)
 	assert.Contains(t, shown[max(strings.LastIndex(shown, progress), 0):], "\r\x1b[K  cause", "the line is erased")

@@ -35,8 +35,8 @@ shrink changes only adversaries and generated faults, so that your defences stay
 
 The result is NAME-SEED.min.fail.toml. The file is updated after each step, so it holds
 the smallest scenario so far if shrink is interrupted. To resume, shrink that file.
-Shrinking may change the seed. If the result of another seed has the same name, that
-file is renamed.`,
+Shrinking may change the seed. If the result of another seed or scenario has the same
+name, that file is renamed.`,
 		Example: "  meshsim shrink starter-1.fail.toml\n  meshsim shrink my.toml --seed 7 --attempts 500 --json",
 		Args:    argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.shrink(args[0], expectation, c, out) },
@@ -85,12 +85,17 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 	c.Stop, c.Workers = o.Stop, searchWorkers(s, c.Workers)
 	saver, steps := campaign.Saver{Folder: out, From: fmt.Sprintf("%q with seed %d", s.Name, s.Seed)}, 0
 	p, line := a.printer(), a.progress("shrinking "+s.Name)
-	c.Searching = func(runs int) { line.text("looking for a repair", console.Plural(int64(runs), "run")) }
+	stages := a.stagesOf(line)
+	c.Searching = func(runs int) {
+		stages.set("looking for a repair", runs)
+		line.text("looking for a repair", console.Plural(int64(runs), "run"))
+	}
 	c.Progress = func(now campaign.Shrunk) {
 		if len(now.Kept) != steps {
 			steps = len(now.Kept)
 			err = cmp.Or(err, saver.Keep(&now))
 		}
+		stages.set("trying smaller scenarios", now.Attempts)
 		line.text(console.Plural(int64(now.Attempts), "attempt"), p.scenarioSize(&now))
 	}
 	got, failure := c.Shrink(s)
