@@ -43,6 +43,7 @@ func (c *check) reportUnshrunk(t *trial) string {
 // suspects collects the runs of a campaign that were in progress when the test first failed.
 type suspects struct {
 	t     rapid.TB
+	file  string // of the scenario
 	found atomic.Bool
 
 	mu   sync.Mutex
@@ -71,7 +72,7 @@ func (w *suspects) report() (text string) {
 		text = "at least one of these parallel runs failed the test:\n"
 	}
 	for _, run := range w.runs {
-		c := &check{folder: folderOf(w.t), suffix: fmt.Sprint("-", run.scenario.Seed)}
+		c := &check{folder: folderOf(w.t), source: w.file}
 		text += c.reportUnshrunk(run)
 	}
 	return text
