@@ -59,7 +59,11 @@ func TestCheckShrinksAsTheCommandDoes(t *testing.T) {
 }
 
 func TestFuzzKeepsTheFailureOfAnotherScenario(t *testing.T) {
-	const text = "version = 5\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }\nexpect = [{ at_end = 'traffic.sent < 0' }]\n"
+	const text = `version = 5
+duration = "1s"
+topology = { kind = "line", nodes = 2 }
+expect = [{ at_end = "traffic.sent < 0" }]
+`
 	r := try(t, func(r *recorder) {
 		for _, file := range []string{"a.toml", "b.toml", "a.toml", "b.toml"} {
 			assert.NoError(t, os.WriteFile(file, []byte(text), 0o666))

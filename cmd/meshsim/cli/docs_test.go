@@ -107,6 +107,9 @@ func runPage(t *testing.T, dir, page string) string {
 	})
 }
 
+// stageLine matches the progress that a log gets only if the command is slow.
+var stageLine = regexp.MustCompile(`(?m)^(fuzz|shrinking \S+|blaming \S+)  [a-z ]+\n`)
+
 // runCommand runs one command, compares, and returns what the page should say.
 func runCommand(t *testing.T, dir, command, want string) string {
 	cmd := exec.Command("sh", "-c", command)
@@ -115,6 +118,7 @@ func runCommand(t *testing.T, dir, command, want string) string {
 	cmd.Env = append(os.Environ(), "PATH="+strings.Join(folders, string(filepath.ListSeparator)))
 	out, err := cmd.CombinedOutput()
 	exitStatus(t, err) // some commands are meant to fail
+	out = stageLine.ReplaceAll(out, nil)
 	got := string(bytes.TrimSuffix(out, []byte("\n")))
 	problem := differs(lines(want), lines(got))
 	if problem != "" && *update && !slices.Contains(lines(want), omitted) {

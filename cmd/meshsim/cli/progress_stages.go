@@ -28,7 +28,8 @@ type searchProgress struct {
 func (a *app) stagesOf(line *progressLine) *searchProgress {
 	p := &searchProgress{line: line, unit: "run"}
 	if line.w == nil && !a.quiet && !a.json {
-		p.log = func(stage string) { a.stderrLine("%s: %s", line.label, stage) }
+		// There is no colon, because scripts look for the verdict after "fuzz: ".
+		p.log = func(stage string) { a.stderrLine("%s  %s", line.label, stage) }
 	}
 	return p
 }

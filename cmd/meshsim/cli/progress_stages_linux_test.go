@@ -31,16 +31,18 @@ func TestFuzzShowsProgressUntilItsReport(t *testing.T) {
 
 func TestLogsGetOneLineForEachStage(t *testing.T) {
 	scenario(t, "s.toml", failing)
-	for command, stages := range map[string]string{
-		"fuzz --runs 1": "fuzz: confirming the failure\nfuzz: finding the cause and a fix\nfuzz: shrinking\nfuzz: checking the result\n",
-		"shrink":        "shrinking sad: looking for a repair\nshrinking sad: trying smaller scenarios\n",
-		"blame":         "blaming sad: finding the causes\n",
+	for command, stages := range map[string][]string{
+		"fuzz --runs 1": {
+			"fuzz  confirming the failure", "fuzz  finding the cause and a fix", "fuzz  shrinking", "fuzz  checking the result",
+		},
+		"shrink": {"shrinking sad  looking for a repair", "shrinking sad  trying smaller scenarios"},
+		"blame":  {"blaming sad  finding the causes"},
 	} {
 		args := append(strings.Fields(command), "s.toml", "--attempts", "10")
 		setSearchDelay(t, time.Hour)
 		quick := meshsim(args...).stderr
 		setSearchDelay(t, 0)
-		assert.Equal(t, quick+stages, meshsim(args...).stderr)
+		assert.Equal(t, quick+strings.Join(stages, "\n")+"\n", meshsim(args...).stderr)
 		assert.Empty(t, meshsim(append(args, "-q")...).stderr)
 		assert.Empty(t, meshsim(append(args, "--json")...).stderr)
 	}
