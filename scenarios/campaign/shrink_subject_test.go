@@ -36,8 +36,10 @@ func staticRouters() scenarios.Options {
 		return ""
 	}
 	return scenarios.Options{
-		NewNode:   func(env world.NodeEnv) (mesh.Node, error) { return staticRouter{env.Self}, nil },
-		NewChecks: func([]string) []trace.CheckingSink { return []trace.CheckingSink{trace.NewCheck("static", changesRoute)} },
+		NewNode: func(env world.NodeEnv) (mesh.Node, error) { return staticRouter{env.Self}, nil },
+		NewChecks: func([]string) []trace.CheckingSink {
+			return []trace.CheckingSink{trace.NewCheck("static", changesRoute)}
+		},
 	}
 }
 
