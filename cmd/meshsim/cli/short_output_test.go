@@ -22,7 +22,7 @@ func TestFailuresAreShortAndTheirFixesDeployable(t *testing.T) {
 		{name: "oneway", fix: "routing.dead_interval=2.5s", says: "over that path", omits: "etx"},
 		{name: "hill", fix: "routing.max_hops=8", omits: `"update"`},
 		{name: "flaky", fix: "routing.dead_interval=10s"},
-		{name: "hangup", fix: "session.max_queue=128", omits: "rain"},
+		{name: "hangup", fix: "session.max_queue=64", omits: "rain"},
 		{name: "witness", says: "none found", omits: "known_by"},
 		{name: "late-boot", says: "none found", omits: "fault=[]"},
 		{name: "claims", says: "the ratio is 87.2 %", omits: "counts"},
