@@ -18,8 +18,6 @@ type sessionEndFinder struct {
 // sessionEnd holds what may have ended a session for good.
 type sessionEnd struct{ byRestart, byBlock bool }
 
-const lostInSession = "lost" // the reason of such a session_drop
-
 func newSessionEndFinder() sessionEndFinder {
 	return sessionEndFinder{restarted: map[sim.NodeID]uint64{}, opened: map[nodePair]uint64{}, atDrop: map[uint64]sessionEnd{}}
 }
@@ -31,7 +29,7 @@ func (f *sessionEndFinder) observe(e *trace.Event, blocks *blockFinder) {
 		f.restarted[e.Node] = e.Seq
 	case e.Kind == trace.SessionOpen:
 		f.opened[session] = e.Seq
-	case e.Kind == trace.SessionDrop && e.Why == lostInSession:
+	case e.Kind == trace.SessionDrop && e.Why == trace.LostInSession && len(f.atDrop) < maxRecorded:
 		f.atDrop[e.Seq] = sessionEnd{
 			byRestart: f.restarted[e.Peer] > f.opened[session],
 			byBlock:   len(blocks.inForce(session, nodePair{e.Peer, e.Node})) > 0,
@@ -41,16 +39,13 @@ func (f *sessionEndFinder) observe(e *trace.Event, blocks *blockFinder) {
 
 // describe says why the session of a drop ended.
 func (f *sessionEndFinder) describe(drop *trace.Event) string {
-	const cleared = `session.on_reconnect = "clear" discarded it`
-	switch end := f.atDrop[drop.Seq]; {
+	switch end, isKnown := f.atDrop[drop.Seq]; {
 	case end.byBlock:
 		return "its session ended after a block"
-	case end.byRestart && f.clears:
-		return "the peer restarted, and " + cleared
-	case end.byRestart:
+	case end.byRestart: // what was sent to the old incarnation is lost with any on_reconnect
 		return "its session ended after the peer restarted"
-	case f.clears:
-		return "its session closed, and " + cleared
+	case isKnown && f.clears:
+		return `its session closed, and session.on_reconnect = "clear" discarded it`
 	}
 	return "its session ended for good"
 }

@@ -9,6 +9,7 @@ import (
 	"meshsim/internal/core/forwarding"
 	"meshsim/internal/results/split/faultcut"
 	"meshsim/scenarios/expect"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -44,7 +45,7 @@ func (r *execution) reportTrustOutlook(res *Result) {
 	}
 }
 
-// mayReach reports whether a path avoids all blocks and permanent faults. Other obstacles may be gone in a longer run.
+// mayReach reports whether a path avoids all lasting blocks and permanent faults. Other obstacles may be gone in a longer run.
 func (r *execution) mayReach(origin, destination sim.NodeID) bool {
 	var cuts []faultcut.Cut
 	for _, f := range r.Scenario.Faults {
@@ -53,9 +54,13 @@ func (r *execution) mayReach(origin, destination sim.NodeID) bool {
 			cuts = append(cuts, cut)
 		}
 	}
+	mayForgive := slices.ContainsFunc(r.Scenario.Actions, func(a schema.Action) bool {
+		_, isOverride := a.Kind.(schema.Override)
+		return isOverride && clock.Time(a.At) > r.world.Now()
+	})
 	blocks := func(node, peer sim.NodeID) bool {
 		table := r.world.TrustTable(node)
-		return table != nil && table.Blocked(peer)
+		return !mayForgive && table != nil && table.Blocked(peer)
 	}
 	tree := forwarding.NewSearchTree(len(r.Mesh.Nodes))
 	tree.Search(origin, r.world.Neighbours, func(from, to sim.NodeID) bool {

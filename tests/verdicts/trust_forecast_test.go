@@ -30,6 +30,10 @@ expect = [{ at_end = "trust.converged" }]
 		`fault = [{ kind = "crash", nodes = "n1", at = "1s" }]`:               noRoute,
 		`fault = [{ kind = "link_down", links = "n1-n2", at = "1s" }]`:        noRoute,
 		`action = [{ kind = "block", node = "n0", peer = "n1", at = "1s" }]`:  noRoute,
+
+		`fault = [{ kind = "link_set", links = "n1-n2", set = { loss = "100%" }, at = "1s" }]`: noRoute,
+		`action = [{ kind = "block", node = "n0", peer = "n1", at = "1s" },
+		           { kind = "override", node = "n0", peer = "n1", at = "6s" }]`: advice,
 	} {
 		s, err := scenarios.LoadBytes([]byte(line+obstacle), "line.toml")
 		require.NoError(t, err)

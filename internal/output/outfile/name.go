@@ -6,6 +6,13 @@ import (
 	"strings"
 )
 
+// Beside is the inverse of NameFrom: it returns the path of an input that an output names, and whether it is a file.
+func Beside(output, name string) (path string, exists bool) {
+	path = filepath.Join(filepath.Dir(resolveFolder(output)), filepath.FromSlash(name))
+	info, err := os.Stat(path)
+	return path, err == nil && info.Mode().IsRegular()
+}
+
 // NameFrom returns the name by which an output in a folder refers to an input. It is the relative path, so it doesn't
 // depend on the working directory, and stays if a project moves. A name that is no file, such as <stdin>, is kept.
 func NameFrom(folder, name string) string {

@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 )
 
@@ -22,6 +21,7 @@ var tunedKeys = []struct {
 	{"link.queue", "link = { bandwidth = '1Mbit/s', queue = 4 }", 500},
 	{"link.queue", "link = { bandwidth = '1Mbit/s', queue = '2MB' }", 1. / 500},
 	{"store.size", "routing.strategy = 'epidemic'\nstore.size = 2", 500},
+	{"routing.rate_limit", "routing.rate_limit = '2/s'", 500},
 	{"routing.max_hops", "routing.max_hops = 9", 16},
 	{"trust.timestamp_window", "handshake.auto = 'all'", 100_000},
 	{"trust.quorum", "handshake.auto = 'all'", 16},
@@ -57,7 +57,7 @@ func TestAFixIsTheSmallestStepThatPasses(t *testing.T) {
 		fix := *cmp.Or(found.Fix, &found.Trials[0])
 		require.False(rt, c.OnlyNamesCause(fix), fix.key())
 		fixed := fix.Of(c.Scenario)
-		assert.NotEqual(rt, `"unlimited"`, ValueOf(fixed, row.key))
+		assert.NotEqual(rt, int64(math.MaxInt64), valuesOf(fixed).limit(row.key), "unlimited")
 		assert.GreaterOrEqual(rt, progress(fixed), otherExponent)
 		assert.NotZero(rt, fix.Evidence.Seeds)
 		if isReset := fix.Repair[0].Value == ""; !isReset {
@@ -111,9 +111,17 @@ func TestAnUnlimitedValueIsNoFix(t *testing.T) {
 	require.Len(t, found.Trials, 1)
 	assert.Nil(t, found.Fix)
 	assert.True(t, c.OnlyNamesCause(found.Trials[0]))
+}
 
-	c.Recorded = &failure.Repair{Changes: []failure.Change{{Kind: Setting, Name: "link.queue"}}, Set: []string{"link.queue=unlimited"}}
-	assert.Empty(t, c.recall().Trials, "an older release recorded it")
+func TestASearchAdmitsThatItSkippedSmallerSteps(t *testing.T) {
+	for events, want := range map[int64]bool{10: false, 600: true} {
+		c := stubSearch(t, "routing.max_hops = 8", "traffic.lost == 0", alwaysFails)
+		c.Run = func(*scenarios.Scenario) Outcome { return Outcome{Verdict: scenarios.Passed, Events: events} }
+		fix := Trial{Repair: tune("routing.max_hops", "255"), Outcome: c.Run(nil)}
+		require.True(t, c.weigh(&fix))
+		assert.Equal(t, want, fix.SkippedSteps)
+		assert.Equal(t, want, fix.Repair[0].Value != "16")
+	}
 }
 
 func TestANewRateLimitNeedsAnAdversary(t *testing.T) {

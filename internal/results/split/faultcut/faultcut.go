@@ -30,13 +30,11 @@ func Of(m *topology.Mesh, f schema.Fault) Cut {
 	case schema.Isolate:
 		return Cut{"the isolation of " + names, nil, LinksOf(nodes)}
 	case schema.LinkDown:
-		var pairs []string
-		for _, pair := range topology.PairsOf(targets.Links) {
-			pairs = append(pairs, m.PairName(pair))
+		return failureOf(m, targets.Links)
+	case schema.LinkChange:
+		if isTotal(k.Set.Loss) || isTotal(k.Set.Corrupt) {
+			return failureOf(m, targets.Links)
 		}
-		links := SetOf(targets.Links)
-		isDown := func(from, to sim.NodeID) bool { return links[topology.Ends{From: from, To: to}] }
-		return Cut{"the failure of " + human.List(pairs, MaxNames), nil, isDown}
 	case schema.Partition:
 		groups, _ := m.ResolveGroups(k.Groups)
 		side := map[sim.NodeID]int{} // 0 for a node in no group
@@ -51,6 +49,18 @@ func Of(m *topology.Mesh, f schema.Fault) Cut {
 		}}
 	}
 	return Cut{}
+}
+
+func isTotal(loss *sim.Ratio) bool { return loss != nil && *loss == sim.One }
+
+func failureOf(m *topology.Mesh, failed []topology.Ends) Cut {
+	var pairs []string
+	for _, pair := range topology.PairsOf(failed) {
+		pairs = append(pairs, m.PairName(pair))
+	}
+	links := SetOf(failed)
+	isDown := func(from, to sim.NodeID) bool { return links[topology.Ends{From: from, To: to}] }
+	return Cut{"the failure of " + human.List(pairs, MaxNames), nil, isDown}
 }
 
 // LinksOf returns a function that reports whether a link begins or ends at one of the nodes.
