@@ -32,6 +32,7 @@ func policy(p ForwardingPolicy) sceneOption { return func(s *scene) { s.Policy =
 func forget(id sim.NodeID) sceneOption      { return func(s *scene) { s.Registry.Remove(id) } }
 func control(s *scene)                      { s.Control = true }
 func forge(s *scene)                        { s.forged = true }
+func carrier(s *scene)                      { s.Carries = true }
 func atFirstHop(s *scene)                   { s.Hops = []sim.NodeID{1} }
 func twice(s *scene)                        { s.again = true }
 func submitted(s *scene)                    { s.submit, s.from, s.Origin, s.Hops = true, sim.NoNode, 1, nil }
@@ -108,6 +109,10 @@ func TestRules(t *testing.T) {
 
 		{"receiver: previous hop blocked", all(to(1), block(2)), []act{dropped(trace.Blocked)}},
 		{"receiver: origin blocked", all(to(1), block(9)), []act{dropped(trace.Blocked)}},
+		{"carrier: nothing blocked", all(carrier, to(1)), []act{delivered()}},
+		{"carrier: previous hop blocked", all(carrier, to(1), block(2)), []act{dropped(trace.Blocked)}},
+		{"carrier: origin blocked", all(carrier, to(1), block(9)), []act{dropped(trace.Blocked)}},
+		{"carrier: bad signature", all(carrier, to(1), forge), []act{dropped(trace.BadSignature)}},
 		{"receiver: relay in between blocked is no matter", all(to(1), arrivedOver(4, 2, 1), block(4)), []act{delivered()}},
 		{"receiver: seen before", all(to(1), twice), []act{dropped(trace.Duplicate)}},
 		{"receiver: forged", all(to(1), forge), []act{dropped(trace.BadSignature)}},
