@@ -13,7 +13,7 @@ step_search() {
 
 # All tests but the laws, at full size. rapid adds 0, 1, 3, 6, … to its seed, so nearby seeds would repeat each other's examples.
 step_properties() {
-	RAPID_CHECKS=300 RAPID_SEED=$((round * 1000000)) go test -tags full -timeout 85m $(go list ./... | grep -v /tests/laws$)
+	RAPID_CHECKS=300 RAPID_SEED=$((round * 1000000)) go test -count=1 -tags full -timeout 85m $(go list ./... | grep -v /tests/laws$)
 	go test -tags full ./scenarios/campaign -run TestWrapperThatChangesNothingPasses -wrapper-seeds 100
 }
 

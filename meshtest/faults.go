@@ -5,6 +5,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testcache"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -15,6 +16,7 @@ import (
 // calls them f1, f2, … by their place in the scenario.
 func Faults(s *scenarios.Scenario) *rapid.Generator[schema.Fault] {
 	return rapid.Custom(func(t *rapid.T) schema.Fault {
+		testcache.DependOnRapid()
 		m, err := s.Mesh()
 		if err != nil {
 			t.Fatalf("meshtest: can't generate faults, because the scenario's topology is invalid: %v", err)

@@ -10,6 +10,7 @@ import (
 
 	"meshsim/internal/output/outfile"
 	"meshsim/internal/results/failure"
+	"meshsim/internal/testcache"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
@@ -25,6 +26,7 @@ import (
 // Draws start from a fixed seed unless -rapid.seed gives another.
 func Check(t rapid.TB, draw func(*rapid.T) *scenarios.Scenario, holds func(*rapid.T, *scenarios.Scenario)) {
 	t.Helper()
+	testcache.DependOnRapid()
 	restoreSeed := fixSeed()
 	defer restoreSeed()
 	var last *scenarios.Scenario

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"meshsim/internal/testcache"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
@@ -23,6 +24,7 @@ type Graph struct {
 // links make cycles.
 func Connected(most int) *rapid.Generator[Graph] {
 	return rapid.Custom(func(t *rapid.T) Graph {
+		testcache.DependOnRapid()
 		g := Graph{Nodes: size(t, most)}
 		seen := map[[2]int]bool{}
 		link := func(a, b int) {

@@ -13,7 +13,7 @@ var layers = []struct {
 	name    string
 	folders []string
 }{
-	{"base", []string{"clock", "sim", "internal/output", "internal/units"}},
+	{"base", []string{"clock", "sim", "internal/output", "internal/units", "internal/testcache"}},
 	{"simulation", []string{"netmodel", "mesh", "trust", "rtt", "trace", "scenarios/world", "scenarios/expect", "internal/core"}},
 	{"one run", []string{
 		"scenarios", "netmodel/graph", "trace/analysis", "trace/export", "trace/report", "internal/validate", "internal/cmdspec", "internal/results",

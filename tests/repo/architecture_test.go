@@ -137,8 +137,10 @@ var environmentFuncs = []string{"Environ", "ExpandEnv", "Getenv", "LookupEnv"}
 
 // environment checks that the environment is read only by commands, and by files that are
 // built only with planted bugs. Packages isolate and guest read a variable that the simulator has set.
+// Package testcache discards the values that it reads.
 func (s *source) environment() []problem {
-	if s.path == "internal/hosting/isolate/protocol.go" || s.path == "host/internal/guest/serve.go" {
+	exempt := []string{"internal/hosting/isolate/protocol.go", "host/internal/guest/serve.go", "internal/testcache/testcache.go"}
+	if slices.Contains(exempt, s.path) {
 		return nil
 	}
 	if s.file.Name.Name == "main" || strings.HasPrefix(s.path, "cmd/") || bytes.HasPrefix(s.text, []byte("//go:build planted\n")) {

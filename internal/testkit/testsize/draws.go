@@ -1,11 +1,17 @@
 package testsize
 
 import (
+	"errors"
 	"flag"
+	"fmt"
+	"io/fs"
 	"os"
 	"runtime/debug"
 	"strconv"
+	"strings"
 	"testing"
+
+	"meshsim/internal/testcache"
 )
 
 // The number of examples that a property is checked on, unless somebody says otherwise.
@@ -16,8 +22,8 @@ const (
 
 // Main runs the tests of a package with long properties or many runs. It collects garbage
 // less often, and draws the same examples each time, as many as the size asks for, unless GOGC,
-// RAPID_CHECKS, RAPID_SEED or the flags of rapid say otherwise. Call it from TestMain,
-// with os.LookupEnv.
+// RAPID_CHECKS, RAPID_SEED or the flags of rapid say otherwise. A change to one of rapid's variables
+// invalidates Go's cached result. Call Main from TestMain, with os.LookupEnv.
 func Main(m *testing.M, env func(string) (string, bool)) { os.Exit(Run(m, env)) }
 
 // Run is Main for a TestMain that must clean up. It returns the exit status.
@@ -34,7 +40,30 @@ func Run(m *testing.M, env func(string) (string, bool)) int {
 	if seed := flag.Lookup("rapid.seed"); seed != nil && seed.Value.String() == "0" {
 		set(seed.Name, "1") // here, since tests that run side by side read it
 	}
-	return runWithLog(m)
+	status := runWithLog(m)
+	if err := recordRapidVariables(); err != nil {
+		fmt.Fprintln(os.Stderr, "testsize:", err)
+		return 1
+	}
+	return status
+}
+
+// recordRapidVariables adds rapid's variables to the log of inputs on which Go's cached result depends.
+// Reading them would have no effect, because that log is open only during m.Run.
+func recordRapidVariables() error {
+	log, err := os.OpenFile(flag.Lookup("test.testlogfile").Value.String(), os.O_WRONLY|os.O_APPEND, 0)
+	if errors.Is(err, fs.ErrNotExist) { // Go won't cache this result
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	var lines strings.Builder
+	for _, name := range testcache.RapidVariables() {
+		fmt.Fprintln(&lines, "getenv", name)
+	}
+	_, err = log.WriteString(lines.String())
+	return errors.Join(err, log.Close())
 }
 
 // set sets a flag, if the package has it.
