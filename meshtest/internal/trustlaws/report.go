@@ -31,6 +31,10 @@ func (c *Check) report(h history, b *breach) string {
 	case slices.ContainsFunc(broken, func(l law) bool { return slices.Contains(optionalLaws, l) }):
 		text += "\nIf that is by design, add the law to TrustRule.Except."
 	}
+	if slices.Contains(broken, lawClock) {
+		text += "\nThe clock law allows periods that divide a week, measured with NodeEnv.Monotonic. " +
+			"Try such a period first, because an exception also hides bugs with clock jumps."
+	}
 	return text
 }
 
