@@ -28,10 +28,23 @@ func (t *trial) explainHint(path string) string {
 	if t.result.Metrics.Trust.Transitions > 0 {
 		question = "--trust"
 	}
-	program, condition := "meshsim", ""
-	if !t.scenario.Code().IsZero() {
-		program, condition = "go run .", ", if your main function passes this code to cli.MainWith"
+	command := explainCommand("to see what happened", t.scenario, path)
+	return fmt.Sprintf("%s %s %s %s\n", command, question, shell.Quote(pair[0]), shell.Quote(pair[1]))
+}
+
+// explainCommand returns a purpose, followed by the command that explains a scenario's file with the scenario's code.
+func explainCommand(purpose string, s *scenarios.Scenario, path string) string {
+	program := "meshsim"
+	if code := s.Code(); !code.IsZero() {
+		purpose += ", if your main function passes this code to cli.MainWith"
+		program = "go run ."
+		if code.Hosts != nil {
+			program = "meshsim go run ."
+		}
 	}
-	return fmt.Sprintf("to see what happened%s: %s explain %s %s %s %s\n",
-		condition, program, shell.Quote(path), question, shell.Quote(pair[0]), shell.Quote(pair[1]))
+	command := fmt.Sprintf("%s: %s explain %s", purpose, program, shell.Quote(path))
+	if programs, _ := s.Programs(); len(programs) > 0 {
+		command += " --allow-exec --exec-dir " + shell.Quote(s.ExecDir())
+	}
+	return command
 }

@@ -70,5 +70,6 @@ knowledge.facts = [{ id = "f", known_by = "*" }]
 traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "2s", start = "1s" }]
 expect = [{ at_end = "trust.missed_liars == 0" }]
 fuzz = { adversaries = 1, behaviours = ["lie"] }`, 2, scenarios.Options{})
-	assert.Regexp(t, `counted by trust.missed_liars:\n(.* rates .*\n.*\n){3}\s*\n`, r.log.String())
+	assert.Regexp(t, `counted by trust.missed_liars:\n(.* rates .*\n.*\n){3}.* 2 of 5 omitted`, r.log.String())
+	assert.Regexp(t, `: meshsim explain testdata/recorded/\S+\.fail\.toml -v\n`, r.log.String())
 }

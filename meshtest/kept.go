@@ -77,7 +77,7 @@ func (c *check) keptProblem(t rapid.TB, path string, code scenarios.Options) str
 	case tried.signature != "":
 		var text strings.Builder
 		s.Record = nil // it describes the run before the code changed
-		tried.explain(&text, c.options)
+		tried.explain(&text, path, c.options)
 		return "fails: " + tried.why + "\n" + text.String()
 	case tried.result.Verdict == scenarios.Vacuous:
 		return "is vacuous: " + tally.GapOf(tried.result).String()

@@ -22,7 +22,23 @@ const (
 
 // Lines returns the question, the answer and its accounts. Unless verbose is set, it omits minor events and rounds times.
 func Lines(x *rerun.Explanation, verbose bool) []string {
-	p := &page{hints: x.Hints, verbose: verbose, shown: map[uint64]bool{}}
+	return lines(x, style{verbose: verbose, howToSeeMore: "-v lists more cases and events."})
+}
+
+// LinesForTest returns the short form of Lines for a test's log, whose reader has no flag -v at hand.
+// It counts the cases that a list omits. If it omits anything, its last line is howToSeeMore, unless that is empty.
+func LinesForTest(x *rerun.Explanation, howToSeeMore string) []string {
+	return lines(x, style{countsOmitted: true, howToSeeMore: howToSeeMore})
+}
+
+type style struct {
+	verbose       bool
+	countsOmitted bool
+	howToSeeMore  string
+}
+
+func lines(x *rerun.Explanation, s style) []string {
+	p := &page{hints: x.Hints, verbose: s.verbose, shown: map[uint64]bool{}}
 	for _, line := range findings(x) {
 		p.add("  " + line)
 	}
@@ -33,22 +49,22 @@ func Lines(x *rerun.Explanation, verbose bool) []string {
 		}
 	}
 	accounts, isAbridged := x.Accounts, false
-	if !verbose {
-		accounts, isAbridged = abridged(x)
+	if !s.verbose {
+		accounts, isAbridged = abridged(x, s.countsOmitted)
 	}
-	accounts = slices.Concat(accounts, furtherAccounts(x, accounts, verbose))
+	accounts = slices.Concat(accounts, furtherAccounts(x, accounts, s.verbose))
 	for _, account := range accounts {
 		p.noteShown(account.Steps)
 	}
 	for _, account := range accounts {
 		p.account(&account)
 	}
-	if isAbridged {
-		p.heading("-v lists more cases and events.")
-	}
-	if !verbose {
+	if !s.verbose {
 		p.hints.KeepExact(x.Question) // its time came from --at, or is the one to pass to it
 		p.roundTimes()
+	}
+	if isAbridged && s.howToSeeMore != "" { // after rounding, which could change a file's name
+		p.heading(s.howToSeeMore)
 	}
 	return append([]string{x.Question}, p.format()...)
 }
@@ -58,9 +74,11 @@ func findings(x *rerun.Explanation) []string {
 }
 
 // abridged returns the accounts without the steps that the hints call minor, and whether there were any.
-func abridged(x *rerun.Explanation) (accounts []rerun.CausalChain, isAbridged bool) {
+// If countsOmitted is set, a shortened list of cases ends with the number that it omits.
+func abridged(x *rerun.Explanation, countsOmitted bool) (accounts []rerun.CausalChain, isAbridged bool) {
 	for _, account := range x.Accounts {
 		steps := len(account.Steps)
+		total := steps + account.Left
 		if account.Left == 0 { // a gap must stay in the middle
 			account.Steps = slices.DeleteFunc(slices.Clone(account.Steps), func(s rerun.Step) bool { return x.Hints.Hidden[s.Seq] })
 		}
@@ -70,9 +88,14 @@ func abridged(x *rerun.Explanation) (accounts []rerun.CausalChain, isAbridged bo
 		}
 		isAbridged = isAbridged || len(account.Steps) < steps
 		isEmptied := len(account.Steps) == 0 && (steps > 0 || isLimited && limit == 0)
-		if !isEmptied {
-			accounts = append(accounts, account)
+		if isEmptied {
+			continue
 		}
+		if omitted := total - len(account.Steps); countsOmitted && isLimited && omitted > 0 {
+			count := rerun.Step{Text: fmt.Sprintf("%d of %d omitted", omitted, total)}
+			account.Steps = append(slices.Clip(account.Steps), count)
+		}
+		accounts = append(accounts, account)
 	}
 	return accounts, isAbridged
 }

@@ -1,0 +1,14 @@
+package sized
+
+import (
+	"os"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"meshsim/internal/testkit/testsize"
+)
+
+func TestMain(m *testing.M) { testsize.Main(m, os.LookupEnv) }
+
+func TestSized(t *testing.T) { rapid.Check(t, func(t *rapid.T) { rapid.Int().Draw(t, "number") }) }
