@@ -94,7 +94,8 @@ func TestNamedCommandListsTheOmittedCases(t *testing.T) {
 		found := hint.FindStringSubmatch(log)
 		require.NotNil(t, found, log)
 		assert.True(t, strings.HasPrefix(found[1], program+" explain"), found[1])
-		assert.Regexp(t, `counted by trust.missed_liars:\n(.* rates .*\n(.*#.*\n)*){5}`, module.run(t, 0, `PATH="$PWD:$PATH" `+found[1]))
+		explanation := module.run(t, 0, `PATH="$PWD:$PATH" `+found[1])
+		assert.Regexp(t, `counted by trust.missed_liars:\n(.* rates .*\n(.*#.*\n)*){5}`, explanation)
 		return found[2]
 	}
 	follow(t, "TestMissed", "meshsim")
