@@ -332,16 +332,10 @@ var recipeCases = map[string]map[string]recipeCase{
 			diesAt: 9 * time.Hour,
 		},
 	},
-	"docs/howto-routing.md": {
-		"traffic.hops.mean <= 1.7 and control.transmissions / traffic.sent <= 2.6": {
-			mesh: `version = 5
-duration = "60s"
-topology = { kind = "grid", rows = 2, columns = 3 }
-routing.strategy = "link_state"
-`,
-			needs:  []string{"traffic = [{ to = 'each', arrivals = 'periodic', interval = '3s' }]\n"},
-			breaks: []string{`routing.hello_interval=500ms`, `fault=[{kind="link_down",links="n0-n1",at="10s"}]`},
-		},
+	routingGuide: {
+		"quiet":   {mistake: secondTimer},
+		"calm":    {mistake: keepsDetour},
+		"no leak": {mistake: leaksEntry},
 	},
 	"docs/howto-trust.md": {
 		"trust converges": {

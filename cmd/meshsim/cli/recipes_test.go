@@ -22,6 +22,7 @@ import (
 const (
 	recipesPage  = "docs/recipes.md"
 	failoverPage = "docs/howto-failover.md"
+	routingGuide = "docs/howto-routing.md"
 )
 
 // A recipeCase has a healthy mesh for a recommended expectation, and ways to break it. The mesh is
@@ -40,6 +41,7 @@ type recipeCase struct {
 	dead        string        // replaces link.loss=100%, for a mesh whose links have their own loss
 	failsWith   []string      // the variants in which it rightly fails
 	vacuousWith string        // the variant in which it proves nothing, if any
+	mistake     string        // replaces all of the above: a bug of vectorNode that TestRecipesForWastedEffort must find
 }
 
 // scenario returns the healthy mesh, with r as its only expectation.
@@ -94,7 +96,7 @@ func TestRecipesAllHaveCases(t *testing.T) {
 		assert.ElementsMatch(t, slices.Collect(maps.Keys(recommendations)), slices.Collect(maps.Keys(cases)), file)
 		for name, r := range recommendations {
 			c := cases[name]
-			assert.NotZero(t, len(c.breaks)+len(c.silences), "%s: %q needs a break", file, name)
+			assert.NotZero(t, len(c.breaks)+len(c.silences)+len(c.mistake), "%s: %q needs a break", file, name)
 			if deliveryMetric.MatchString(r.text) {
 				assert.NotZero(t, c.diesAt, "%s: %q checks delivery, so it needs diesAt", file, name)
 			}
@@ -109,7 +111,9 @@ func TestRecipes(t *testing.T) {
 		t.Run(file, func(t *testing.T) {
 			enterFolderFor(t, file)
 			for name, r := range recommendations {
-				t.Run(name, func(t *testing.T) { checkRecipe(t, recipeCases[file][name], r) })
+				if c := recipeCases[file][name]; c.mistake == "" {
+					t.Run(name, func(t *testing.T) { checkRecipe(t, c, r) })
+				}
 			}
 		})
 	}
