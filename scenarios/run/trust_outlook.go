@@ -47,20 +47,10 @@ func (r *execution) reportTrustOutlook(res *Result) {
 
 // mayReach reports whether a path avoids all lasting blocks and permanent faults. Other obstacles may be gone in a longer run.
 func (r *execution) mayReach(origin, destination sim.NodeID) bool {
-	var cuts []faultcut.Cut
-	for _, f := range r.Scenario.Faults {
-		isPermanent := f.Until == 0 && clock.Time(f.At) <= r.world.Now()
-		if cut := faultcut.Of(r.Mesh, f); isPermanent && cut.Severs != nil {
-			cuts = append(cuts, cut)
-		}
-	}
-	mayForgive := slices.ContainsFunc(r.Scenario.Actions, func(a schema.Action) bool {
-		_, isOverride := a.Kind.(schema.Override)
-		return isOverride && clock.Time(a.At) > r.world.Now()
-	})
+	cuts := faultcut.OfLasting(r.Mesh, r.Scenario.Faults, schema.Duration(r.world.Now()))
 	blocks := func(node, peer sim.NodeID) bool {
 		table := r.world.TrustTable(node)
-		return !mayForgive && table != nil && table.Blocked(peer)
+		return table != nil && table.Blocked(peer) && !r.mayForgive(node, peer)
 	}
 	tree := forwarding.NewSearchTree(len(r.Mesh.Nodes))
 	tree.Search(origin, r.world.Neighbours, func(from, to sim.NodeID) bool {
@@ -69,6 +59,19 @@ func (r *execution) mayReach(origin, destination sim.NodeID) bool {
 		return !isCut && !isBlocked
 	})
 	return tree.Reaches(destination)
+}
+
+// mayForgive reports whether an override after the end of the run may lift a block.
+func (r *execution) mayForgive(node, peer sim.NodeID) bool {
+	mayName := func(name string, id sim.NodeID) bool {
+		named, isID := r.Mesh.Lookup(name)
+		return !isID || named == id // a group, such as "honest", may include the node
+	}
+	return slices.ContainsFunc(r.Scenario.Actions, func(a schema.Action) bool {
+		override, isOverride := a.Kind.(schema.Override)
+		isPending := isOverride && clock.Time(a.At) > r.world.Now()
+		return isPending && mayName(a.Node, node) && mayName(override.Peer, peer)
+	})
 }
 
 func readsConvergence(x expect.Result) bool {

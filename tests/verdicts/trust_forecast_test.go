@@ -34,6 +34,10 @@ expect = [{ at_end = "trust.converged" }]
 		`fault = [{ kind = "link_set", links = "n1-n2", set = { loss = "100%" }, at = "1s" }]`: noRoute,
 		`action = [{ kind = "block", node = "n0", peer = "n1", at = "1s" },
 		           { kind = "override", node = "n0", peer = "n1", at = "6s" }]`: advice,
+		`action = [{ kind = "block", node = "n0", peer = "n1", at = "1s" },
+		           { kind = "override", node = "n2", peer = "n1", at = "6s" }]`: noRoute,
+		`fault = [{ kind = "link_set", links = "n1-n2", set = { loss = "100%" }, at = "1s" },
+		          { kind = "link_set", links = "n1-n2", set = { loss = "0%" }, at = "2s" }]`: advice,
 	} {
 		s, err := scenarios.LoadBytes([]byte(line+obstacle), "line.toml")
 		require.NoError(t, err)

@@ -2,6 +2,8 @@
 package faultcut
 
 import (
+	"slices"
+
 	"meshsim/internal/output/human"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -31,10 +33,6 @@ func Of(m *topology.Mesh, f schema.Fault) Cut {
 		return Cut{"the isolation of " + names, nil, LinksOf(nodes)}
 	case schema.LinkDown:
 		return failureOf(m, targets.Links)
-	case schema.LinkChange:
-		if isTotal(k.Set.Loss) || isTotal(k.Set.Corrupt) {
-			return failureOf(m, targets.Links)
-		}
 	case schema.Partition:
 		groups, _ := m.ResolveGroups(k.Groups)
 		side := map[sim.NodeID]int{} // 0 for a node in no group
@@ -51,7 +49,36 @@ func Of(m *topology.Mesh, f schema.Fault) Cut {
 	return Cut{}
 }
 
-func isTotal(loss *sim.Ratio) bool { return loss != nil && *loss == sim.One }
+// OfLasting is Of for the faults that have begun by some time, and never end. That includes total loss,
+// unless another change of loss may repair it.
+func OfLasting(m *topology.Mesh, faults []schema.Fault, by schema.Duration) (cuts []Cut) {
+	for _, f := range faults {
+		if f.Until != 0 || f.At > by {
+			continue
+		}
+		mayRepair := func(later schema.Fault) bool {
+			loss, isSet := lossOf(later)
+			return isSet && loss < sim.One && later.At >= f.At
+		}
+		cut := Of(m, f)
+		if loss, _ := lossOf(f); loss == sim.One && !slices.ContainsFunc(faults, mayRepair) {
+			targets, _ := m.Targets(f.Kind)
+			cut = failureOf(m, targets.Links)
+		}
+		if cut.Severs != nil {
+			cuts = append(cuts, cut)
+		}
+	}
+	return cuts
+}
+
+// lossOf returns the loss that a fault gives its links.
+func lossOf(f schema.Fault) (loss sim.Ratio, isSet bool) {
+	if change, ok := f.Kind.(schema.LinkChange); ok && change.Set.Loss != nil {
+		return *change.Set.Loss, true
+	}
+	return 0, false
+}
 
 func failureOf(m *topology.Mesh, failed []topology.Ends) Cut {
 	var pairs []string
