@@ -127,7 +127,7 @@ for (const [address, failed, apart] of [
   await panel.getByRole('button', { name: 'Close' }).press('Enter')
   assert.equal(await count('*'), 0)
   await page.evaluate(() => { location.hash = 'at=1m10s' })
-  await page.locator('#time output', { hasText: /^70\ss$/ }).waitFor()
+  await page.locator('#time output', { hasText: /^1\smin\s10\ss$/ }).waitFor()
   await close(page, 'a link opens a journey, which follows the slider')
 }
 
@@ -289,7 +289,7 @@ for (const file of readdirSync('.').filter(f => f.endsWith('.html'))) {
 {
   const page = await open('two.html')
   await page.locator('#time input').press('End')
-  assert.deepEqual((await page.locator('.now').allInnerTexts()).map(t => t.split(/[:,]/)[0]), ['60\u00a0s', '60\u00a0s'])
+  assert.deepEqual((await page.locator('.now').allInnerTexts()).map(t => t.split(/[:,]/)[0]), ['1\u00a0min', '1\u00a0min'])
   await close(page, 'one slider moves two runs')
 }
 

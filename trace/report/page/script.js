@@ -6,9 +6,10 @@ const two = (text, i) => digit(text, i) * 64 + digit(text, i + 1)
 const many = (n, noun) => n.toLocaleString('en') + ' ' + noun + (n === 1 ? '' : 's')
 const levels = ['', 'probing', 'trusted', 'blocked']
 
-// duration writes seconds as the rest of the page does: from two minutes on, in the clock's units.
+// duration writes an instant as the rest of the page does: from one minute on, in the clock's units.
 function duration(s) {
-  const parts = s < 120 ? [[s, 's']] : [[Math.floor(s / 86400), 'd'], [Math.floor(s / 3600) % 24, 'h'], [Math.floor(s / 60) % 60, 'min'], [s % 60, 's']]
+  const seconds = s < 60 ? s : +(s % 60).toFixed(3)
+  const parts = [[Math.floor(s / 86400), 'd'], [Math.floor(s / 3600) % 24, 'h'], [Math.floor(s / 60) % 60, 'min'], [seconds, 's']]
   return parts.filter(([n]) => n).flat().join('\u00a0')
 }
 
