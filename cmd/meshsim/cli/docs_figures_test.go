@@ -1,0 +1,135 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/testsize"
+)
+
+// idleSession sends one message, and then only heartbeats.
+const idleSession = `version = 5
+duration = "1h"
+topology = { kind = "line", nodes = 2 }
+session.enabled = true
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s", count = 1 }]
+`
+
+// saturatedStore offers more than its radios can carry.
+const saturatedStore = `version = 5
+duration = "60s"
+topology = { kind = "full", nodes = 2 }
+radio.preset = "ieee802154"
+routing.strategy = "epidemic"
+traffic = [{ from = "n0", to = "each", arrivals = "periodic", interval = "20ms", size = 1000 }]
+`
+
+// crashedRelay loses the relay of its shorter path at 10 s.
+const crashedRelay = `duration = "40s"
+topology = { kind = "ring", nodes = 5 }
+routing.strategy = "link_state"
+fault = [{ name = "crash", kind = "crash", nodes = "n1", at = "10s" }]
+expect = [{ settles = "route('n0', 'n2').up", after = "crash", limit = "20s" }]
+`
+
+// TestDocsFigures repeats the runs behind the figures that the manual quotes in its prose, where TestDocs doesn't compare them.
+// If an output changes, correct both the page and its case.
+func TestDocsFigures(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	const (
+		valley = "meshsim scenario import valley.csv --set radio.preset=long_fast --set topology.range=3km" +
+			" --set 'traffic=[]' --set 'expect=[]' --out valley.toml >/dev/null 2>&1; "
+		tenSeeds   = " --seeds 1..10 --metric traffic.availability"
+		sites      = " --vary 'node[0].lon=8.11,8.14,8.17,8.20,8.23' --sort traffic.availability:desc"
+		twoSenders = ` --set 'traffic[0].from="*"'`
+		onLoRa     = " --set radio.preset=long_fast --set duration=2h --set 'traffic[0].interval=5s'"
+		airTime    = " --set 'traffic[0].from=n0' --set 'traffic[0].count=1' --set 'traffic[0].ack=false' --set routing.max_hops=1 --json"
+		starter    = "meshsim scenario new trust.toml --example trust >/dev/null; "
+		lora       = "meshsim run lora-8.toml --set topology.kind=line --set duration=12h"
+	)
+	files := map[string]string{
+		"idle.toml": idleSession, "saturated.toml": saturatedStore, "relay.toml": crashedRelay,
+		"lora-8.toml": read(t, repository+"tests/features/testdata/pacing/lora-8.toml"),
+	}
+	for _, c := range []struct {
+		name, page string
+		says       string   // a passage of the page
+		command    string   // runs beside the page's files
+		prints     []string // parts of the output, in order, with white space collapsed
+	}{
+		{"idle channel", "howto-radio.md", "the channel is 94 % idle",
+			valley + "meshsim run plan.toml -v --no-rerun", []string{"channel busy 6.319 % mean"}},
+		{"faster preset", "howto-radio.md", "falls from 91 % to 13 %",
+			valley + "sed -i.bak '/^range/d' valley.toml; meshsim sweep mast.toml --set radio.loss_1m=47.207dB --vary radio.preset=long_fast,short_fast" + tenSeeds,
+			[]string{"long_fast 10 9 of 10 91.25 %", "short_fast 10 0 of 10 12.98 %"}},
+		{"phases", "howto-radio.md", "only 45 % of the readings arrive. With `random`, 98 % arrive. Two of the ten runs still fail",
+			valley + "meshsim sweep sensors.toml --vary 'traffic[0].phase=aligned,random'" + tenSeeds,
+			[]string{"aligned 10 0 of 10 45.1 %", "random 10 8 of 10 98.01 %"}},
+		{"Poisson sensors", "howto-radio.md", "All ten runs then pass",
+			valley + "sed -i.bak -e '/^phase/d' -e s/periodic/poisson/ sensors.toml; meshsim sweep sensors.toml" + tenSeeds, []string{"10 of 10"}},
+		{"range of 2.8 km", "howto-radio.md", "With a range of 2.8 km, no run delivers 90 %",
+			valley + "meshsim sweep mast.toml --set topology.range=2.8km" + sites + tenSeeds, []string{"(50 runs at 5 points, 50 did not pass)"}},
+		{"range of 2.5 km", "howto-radio.md", "With 2.5 km, the site at longitude 8.14° is better",
+			valley + "meshsim sweep mast.toml --set topology.range=2.5km" + sites + tenSeeds, []string{"passed traffic.availability 8.14 "}},
+		{"timers", "howto-failover.md", "mean outages of 2.1, 4.2 and 9.3 s",
+			"meshsim sweep timers.toml --vary routing.dead_interval=3s,5s,10s --runs 5 --metric traffic.outage_ns",
+			[]string{"3s 5 5 of 5 2.12s", "5s 5 5 of 5 4.2s", "10s 5 0 of 5 9.28s"}},
+		{"flapping", "howto-failover.md", "flapping for 26 s on average. An interval of 5 s lets them settle in 4.3 s",
+			"meshsim sweep timers.toml --vary routing.dead_interval=3s,5s --runs 5 --metric expect.routes.took_ns", []string{"25.6s", "4.315s"}},
+		{"unlimited stores", "howto-dtn.md", "Unlimited stores deliver everything",
+			"meshsim sweep park.toml --vary routing.strategy=epidemic,spray_and_wait,prophet,contact_graph --seeds 1..10 --metric traffic.delivery_ratio",
+			[]string{"epidemic 10 100 %", "spray_and_wait 10 100 %", "prophet 10 100 %", "contact_graph 10 100 %"}},
+		{"runs per seed", "howto-faults.md", "each seed five to eight times",
+			"meshsim fuzz ring.toml --faults --judge recovery --runs 20", []string{"tested 110 runs"}},
+		{"air time", "radio.md", "58 ms with `short_fast`, 682 ms with `long_fast` and 4,071 ms with `long_slow`",
+			"for p in short_fast long_fast long_slow; do meshsim run town.toml --set radio.preset=$p" + airTime + "; done",
+			[]string{`"air_ns":57984000,`, `"air_ns":681984000,`, `"air_ns":4071424000,`}},
+		// 197,554 bytes in an hour are 439 bit/s, including the session's opening.
+		{"heartbeats", "limits.md", "about 440 bit/s per session",
+			"meshsim run idle.toml -v", []string{"bytes: 197,554 rtt"}},
+		// The channel has room for 1,875 such messages in a minute, and long_fast for 963 in two hours.
+		{"one sender", "limits.md", "about 70 % of the bit rate for one sender",
+			"meshsim run saturated.toml; meshsim run saturated.toml" + onLoRa, []string{"traffic 1,305 of", "traffic 669 of"}},
+		{"two senders", "limits.md", "about 35 % each on `ieee802154`, but only 18 % each on `long_fast`",
+			"meshsim run saturated.toml" + twoSenders + "; meshsim run saturated.toml" + twoSenders + onLoRa, []string{"traffic 1,286 of", "traffic 353 of"}},
+		{"trust on LoRa", "limits.md", "Eight nodes in a line need over five hours",
+			lora + ` --set 'expect=[{eventually="trust.levels.trusted == 56"}]'`, []string{"(at 5h24m37s)"}},
+		{"ranking", "limits.md", "more than 8 billion steps, such as a line of 1,300 nodes",
+			"meshsim topology idle.toml --set topology.nodes=1300 --rank", []string{"above the limit of 8000000000"}},
+		{"adverts", "limits.md", "saves 22 % of the events",
+			starter + "for i in 5s 60s; do meshsim run trust.toml --set routing.advertise_interval=$i --json; done",
+			[]string{`"events":778115,`, `"events":604417,`}},
+		{"dead interval", "versions.md", "bypasses a crashed relay after 9 s instead of 3 s",
+			"for v in 3 2; do meshsim run relay.toml --set version=$v; done", []string{"(took 8.962s)", "(took 2.962s)"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			page, dir := read(t, repository+"docs/"+c.page), t.TempDir()
+			assert.True(t, strings.Contains(collapseSpace(page), c.says), "%s no longer says %q", c.page, c.says)
+			for name, text := range files {
+				require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666))
+			}
+			for _, block := range fence.FindAllStringSubmatch(page, -1) {
+				if name := fileName.FindStringSubmatch(block[2]); name != nil {
+					require.NoError(t, os.WriteFile(filepath.Join(dir, name[1]), []byte(block[2]), 0o666))
+				}
+			}
+			runCommand(t, dir, "("+c.command+") >log 2>&1", "")
+			output := read(t, filepath.Join(dir, "log"))
+			rest := collapseSpace(output)
+			for _, part := range c.prints {
+				var found bool
+				_, rest, found = strings.Cut(rest, part)
+				require.True(t, found, "$ %s\ndoesn't print %q, but:\n%s", c.command, part, output)
+			}
+		})
+	}
+}
+
+func collapseSpace(text string) string { return strings.Join(strings.Fields(text), " ") }
