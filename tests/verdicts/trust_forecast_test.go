@@ -36,6 +36,8 @@ expect = [{ at_end = "trust.converged" }]
 		           { kind = "override", node = "n0", peer = "n1", at = "6s" }]`: advice,
 		`action = [{ kind = "block", node = "n0", peer = "n1", at = "1s" },
 		           { kind = "override", node = "n2", peer = "n1", at = "6s" }]`: noRoute,
+		`fault = [{ kind = "link_set", links = "n1-n2", set = { corrupt = "100%" }, at = "1s" },
+		          { kind = "link_set", links = "n0-n1", set = { loss = "0%" }, at = "2s" }]`: noRoute,
 		`fault = [{ kind = "link_set", links = "n1-n2", set = { loss = "100%" }, at = "1s" },
 		          { kind = "link_set", links = "n1-n2", set = { loss = "0%" }, at = "2s" }]`: advice,
 	} {

@@ -50,20 +50,15 @@ func Of(m *topology.Mesh, f schema.Fault) Cut {
 }
 
 // OfLasting is Of for the faults that have begun by some time, and never end. That includes total loss,
-// unless another change of loss may repair it.
+// unless a later fault repairs it.
 func OfLasting(m *topology.Mesh, faults []schema.Fault, by schema.Duration) (cuts []Cut) {
 	for _, f := range faults {
 		if f.Until != 0 || f.At > by {
 			continue
 		}
-		mayRepair := func(later schema.Fault) bool {
-			loss, isSet := lossOf(later)
-			return isSet && loss < sim.One && later.At >= f.At
-		}
 		cut := Of(m, f)
-		if loss, _ := lossOf(f); loss == sim.One && !slices.ContainsFunc(faults, mayRepair) {
-			targets, _ := m.Targets(f.Kind)
-			cut = failureOf(m, targets.Links)
+		if loss, _ := lossOf(f); loss == sim.One {
+			cut = failureOf(m, unrepairedLinks(m, f, faults))
 		}
 		if cut.Severs != nil {
 			cuts = append(cuts, cut)
@@ -72,12 +67,30 @@ func OfLasting(m *topology.Mesh, faults []schema.Fault, by schema.Duration) (cut
 	return cuts
 }
 
-// lossOf returns the loss that a fault gives its links.
-func lossOf(f schema.Fault) (loss sim.Ratio, isSet bool) {
-	if change, ok := f.Kind.(schema.LinkChange); ok && change.Set.Loss != nil {
-		return *change.Set.Loss, true
+// unrepairedLinks returns the links of a fault that no later one gives a lower loss.
+func unrepairedLinks(m *topology.Mesh, f schema.Fault, all []schema.Fault) []topology.Ends {
+	targets, _ := m.Targets(f.Kind)
+	links := slices.Clone(targets.Links)
+	for _, later := range all {
+		if loss, isSet := lossOf(later); isSet && loss < sim.One && later.At >= f.At {
+			changed, _ := m.Targets(later.Kind)
+			isChanged := SetOf(changed.Links)
+			links = slices.DeleteFunc(links, func(l topology.Ends) bool { return isChanged[l] })
+		}
 	}
-	return 0, false
+	return links
+}
+
+// lossOf returns the larger of the loss and the corruption that a fault gives its links.
+func lossOf(f schema.Fault) (loss sim.Ratio, isSet bool) {
+	change, _ := f.Kind.(schema.LinkChange)
+	for _, ratio := range []*sim.Ratio{change.Set.Loss, change.Set.Corrupt} {
+		if ratio != nil {
+			loss = max(loss, *ratio)
+			isSet = true
+		}
+	}
+	return loss, isSet
 }
 
 func failureOf(m *topology.Mesh, failed []topology.Ends) Cut {
