@@ -49,15 +49,15 @@ func (c *Search) farStep(k edit.Setting, allowed func(Repair) bool) []Trial {
 
 // largerStep returns a fix that goes further than one that other seeds have refuted, or nil.
 // It tries the furthest value, from which weigh comes back to the smallest step that holds.
-func (c *Search) largerStep(refuted Trial, allowed func(Repair) bool) *Trial {
-	key := refuted.Repair[0].Name
+func (c *Search) largerStep(tooSmall Trial, allowed func(Repair) bool) *Trial {
+	key := tooSmall.Repair[0].Name
 	k, hasValue := c.originalValues().byKey[key]
 	var t Trial
 	switch {
 	case !hasValue:
 	case raised.has(key):
 		t = c.varyBy(k, maxGrowth, allowed)
-	case c.mayShrinkFar(key) && !c.addsOverhead(refuted):
+	case c.mayShrinkFar(key) && !c.addsOverhead(tooSmall):
 		t = c.varyBy(k, 1./maxShrinkage, allowed)
 	}
 	if c.isFix(t) && c.weigh(&t) {
