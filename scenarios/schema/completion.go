@@ -1,6 +1,9 @@
 package schema
 
-import "reflect"
+import (
+	"reflect"
+	"slices"
+)
 
 // Completion records what the columns of a scenario's files have added to its entries.
 type Completion struct {
@@ -10,8 +13,8 @@ type Completion struct {
 	before, after *Scenario // nil if the files have added nothing
 }
 
-// Complete calls add, which replaces the lists of nodes, links or traffic with longer ones, and reports
-// whether it has. The scenario's text remains as it was written, so that it goes on following its files.
+// Complete calls add, which replaces the lists of nodes, links, traffic or assumptions with longer ones, and
+// reports whether it has. The scenario's text remains as it was written, so that it goes on following its files.
 func (s *Scenario) Complete(add func(c *Completion) bool) {
 	c, before := &Completion{}, *s
 	if add(c) {
@@ -29,12 +32,16 @@ func (s *Scenario) AsWritten() *Scenario {
 		return s
 	}
 	written := *s
-	if reflect.DeepEqual(s.Traffic, c.after.Traffic) {
+	sameTraffic := reflect.DeepEqual(s.Traffic, c.after.Traffic)
+	if sameTraffic {
 		written.Traffic = c.before.Traffic
 	}
 	graph := func(s *Scenario) []any { return []any{s.Topology, s.Mobility, s.Nodes, s.Links} }
 	if reflect.DeepEqual(graph(s), graph(c.after)) {
 		written.Nodes, written.Links = c.before.Nodes, c.before.Links
+		if sameTraffic && slices.Equal(s.Assume, c.after.Assume) {
+			written.Assume = c.before.Assume // the files still give their time zero
+		}
 	}
 	return &written
 }

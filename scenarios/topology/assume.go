@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/scenarios/internal/calendar"
 	"meshsim/scenarios/internal/layout"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
@@ -15,16 +16,18 @@ import (
 // assumed holds the user's assumptions about one file.
 type assumed struct {
 	assume netfile.Assumptions
+	key    string   // that names the file
 	words  []string // as the scenario has them
 	prefix string   // with which --assume reaches this file and no other
 	closed bool     // the file takes no assumptions
 
-	statuses layout.Statuses // for contacts, which netfile doesn't read
+	statuses layout.Statuses  // for contacts, which netfile doesn't read
+	begins   *schema.Duration // the time of the run at which a dated file begins, or nil
 }
 
 // assumedFor returns the assumptions about the file that a key names. The last word on a name counts.
 func assumedFor(s *schema.Scenario, r *schema.Report, key, name string) assumed {
-	var a assumed
+	a := assumed{key: key}
 	var bare, keys []string
 	add := func(list string, words []string) {
 		for i, word := range words {
@@ -43,6 +46,11 @@ func assumedFor(s *schema.Scenario, r *schema.Report, key, name string) assumed 
 		r.Add(keys[i], a.words[i], "%s", problem)
 	}
 	a.assume, a.statuses = assume, layout.AssumedStatuses(bare)
+	for _, word := range bare {
+		if begins, ok := calendar.ParseBegins(word); ok {
+			a.begins = &begins
+		}
+	}
 	if len(tableReferences(s)) > 1 && (key != "topology.path" || sitesOf(s) != "") {
 		a.prefix = path.Base(filepath.ToSlash(name)) + ":"
 	}
@@ -98,7 +106,10 @@ func CheckAssumptions(s *schema.Scenario, r *schema.Report) {
 	}
 	check := func(key string, words []string, advice string) {
 		for i, word := range words {
-			if !r.Used[word] {
+			_, bare := schema.CutAssumption(word)
+			_, placesFile := calendar.ParseBegins(bare)
+			mayBePinned := placesFile && s.Origin().Exec.Recorded // shrinking may have removed its file; see pinTimeZero
+			if !r.Used[word] && !mayBePinned {
 				r.Lint("unused", schema.ElementPath(key, i), word, "was not used, because no file has anything that it applies to%s", advice)
 			}
 		}

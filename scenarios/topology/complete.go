@@ -32,7 +32,9 @@ func Complete(s *schema.Scenario) {
 		c.addNodes(network)
 		c.addWires(network)
 		c.addLinks(network)
+		periods := periodsOf(s) // while it still has all flow files
 		c.expandFlows()
+		c.pinTimeZero(periods)
 		done.Problems, done.Used = c.Problems, slices.Sorted(maps.Keys(c.Used))
 		return c.changed
 	})
