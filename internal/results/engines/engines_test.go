@@ -15,3 +15,8 @@ func TestEngine15MayHaveMisreadItsFiles(t *testing.T) {
 	assert.Equal(t, RarelyMisread, Compare(15, map[string]string{"links.csv": ""}))
 	assert.Equal(t, Same, Compare(15, nil))
 }
+
+func TestEngine16MayHaveMisreadItsFiles(t *testing.T) {
+	assert.Equal(t, RarelyMisread, Compare(16, map[string]string{"flows.csv": ""}))
+	assert.Equal(t, Same, Compare(16, nil))
+}
