@@ -20,6 +20,8 @@ type Judged struct {
 	Why     string `json:"why,omitempty"`  // it was checked as written, although it may concern service
 	Hint    string `json:"hint,omitempty"` // about a postponed condition
 	Seeds   int    `json:"seeds"`          // that checked it this way
+
+	IsAsIntended bool `json:"-"` // few users would expect it to be postponed, so a summary can omit Why
 }
 
 // MergeJudged adds the counts of other seeds. The result does not depend on the order of seeds.
