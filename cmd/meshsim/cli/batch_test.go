@@ -65,7 +65,8 @@ func TestManyScenarios(t *testing.T) {
 			got := meshsim(append(strings.Fields(c.line), "--out", "left")[:len(strings.Fields(c.line))+2*min(1, strings.Count(c.line[:4], "run"))]...)
 			assert.Equal(t, c.status, got.status, got.stderr)
 			assert.Equal(t, c.table, fileAndWord(got.stdout), got.stdout)
-			assert.Equal(t, c.status == 2, got.stderr != "")
+			complaints := renamingNote.ReplaceAllString(got.stderr, "") // either sad run may have had the usual name before
+			assert.Equal(t, c.status == 2, complaints != "")
 		})
 	}
 	assert.FileExists(t, "left/sad-3.fail.toml")

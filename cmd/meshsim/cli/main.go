@@ -34,7 +34,18 @@ func (a *app) execute(args []string, colour bool) int {
 	err := recoverPanics(root.Execute)
 	a.noteInterrupt(err)
 	cmd, _, _ := root.Find(args) // an unknown command is already in err
-	return a.finish(a.writeCIReports(cmd, args, err))
+	err = a.writeCIReports(cmd, args, err)
+	a.noteRenamedFiles()
+	return a.finish(err)
+}
+
+// noteRenamedFiles says where the failures of other scenario files have gone; see source.MakeRoom.
+func (a *app) noteRenamedFiles() {
+	for _, r := range outfile.TakeRenamed() {
+		if !a.quiet {
+			a.stderrLine("note: %s held another scenario file's failure, which is now %s", r.From, r.To)
+		}
+	}
 }
 
 // printData gives write the standard output for data such as CSV or TOML. Control characters

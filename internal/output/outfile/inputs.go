@@ -16,6 +16,8 @@ var inputs struct {
 	sync.Mutex
 	guards int
 	files  map[string]fs.FileInfo // by the name that the reader used
+
+	renamed []Renaming
 }
 
 // Guard makes Protect effective until release is called. A command holds it while it runs.
