@@ -48,6 +48,12 @@ func VisitTargets(kind any, see func(names []string, key Key)) {
 	}, &kind)
 }
 
+// AreAllRandom reports whether a list has nodes, and names none of them.
+func AreAllRandom(nodes []string) bool {
+	isNamed := func(name string) bool { return !schema.HasRandom([]string{name}) }
+	return len(nodes) > 0 && !slices.ContainsFunc(nodes, isNamed)
+}
+
 // Behaviour returns the tables that say what the nodes do and which faults occur, for Edit and Visit. Unlike the
 // tables that create the mesh, they accept labels and node sets.
 func Behaviour(s *schema.Scenario) []any {
