@@ -1,0 +1,45 @@
+package mapstarter
+
+import (
+	"fmt"
+	"slices"
+
+	"meshsim/internal/core/idrange"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
+)
+
+// nameOf returns a node's label if a scenario can use it, because many formats only number their nodes.
+func nameOf(m *scenarios.Mesh, id string) string {
+	n, _ := m.Lookup(id)
+	if label := m.Nodes[n].Label; selectsOnly(m, label, n) {
+		return label
+	}
+	return id
+}
+
+// checkNames returns an error if a scenario can't refer to one of the nodes.
+func checkNames(m *scenarios.Mesh, ids ...string) error {
+	for _, id := range ids {
+		n, _ := m.Lookup(id)
+		if !selectsOnly(m, nameOf(m, id), n) {
+			return fmt.Errorf("has a node called %s, which a scenario would read as a set of nodes; rename it", schema.Quote(id))
+		}
+	}
+	return nil
+}
+
+// selectsOnly reports whether a scenario reads a name as node n. It reads "n0..n2" as a range, for example.
+func selectsOnly(m *scenarios.Mesh, name string, n sim.NodeID) bool {
+	if topology.CheckID(name) != "" {
+		return false
+	}
+	names, err := idrange.Expand(name)
+	if err != nil {
+		return false
+	}
+	nodes, err := m.ResolveNodes(names)
+	return err == nil && slices.Equal(nodes, []sim.NodeID{n})
+}
