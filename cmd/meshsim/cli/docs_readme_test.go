@@ -54,9 +54,12 @@ func TestExamplesSurviveGeneratedFaults(t *testing.T) {
 }
 
 // readmeExample returns a new folder with the README's scenarios.
-func readmeExample(t *testing.T) string {
+func readmeExample(t *testing.T) string { return folderWithFilesOf(t, "README.md") }
+
+// folderWithFilesOf returns a new folder with the files that a page shows.
+func folderWithFilesOf(t *testing.T, page string) string {
 	dir := t.TempDir()
-	for _, block := range fence.FindAllStringSubmatch(read(t, repository+"README.md"), -1) {
+	for _, block := range fence.FindAllStringSubmatch(read(t, repository+page), -1) {
 		if name := fileName.FindStringSubmatch(block[2]); name != nil {
 			require.NoError(t, os.WriteFile(filepath.Join(dir, name[1]), []byte(block[2]), 0o666))
 		}

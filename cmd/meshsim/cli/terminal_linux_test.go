@@ -69,7 +69,7 @@ func TestTerminalFitsTheFirstPages(t *testing.T) {
 		t.Run(page, func(t *testing.T) {
 			testsize.FullOnly(t)
 			t.Parallel()
-			dir := readmeExample(t)
+			dir := folderWithFilesOf(t, page)
 			commands := regexp.MustCompile(`(?m)^\$ (.*)`).FindAllStringSubmatch(read(t, repository+page), -1)
 			require.NotEmpty(t, commands)
 			for _, command := range commands {
