@@ -20,6 +20,7 @@ var jobModules = map[string][]string{
 	"architectures": {"."},
 	"properties":    {"."},
 	"laws":          {".", ".ci/manifest"},
+	"settings":      {"."},
 	"races":         {"."},
 	"readers":       {"."},
 	"raft":          {".", "examples/raft"},

@@ -59,6 +59,8 @@ jobs:
           - { steps: properties recipes download, minutes: 150 }
           # the laws of verdicts, with 1,000 new examples each; the failover guide's job on 44 nodes
           - { steps: laws failover, minutes: 150 }
+          # run finds a wrong setting, and its fix, on meshes of 32 to 48 nodes
+          - { steps: settings, minutes: 45 }
           # the packages with goroutines; what a run consists of has none
           - { steps: races, minutes: 60 }
           # network files are read as networkx and Graphviz read them
