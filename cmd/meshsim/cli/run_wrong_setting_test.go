@@ -86,6 +86,7 @@ expect = [{ at_end = "trust.detection_ratio == 1" }]
 			repair, _ := repairOfRun(t, "net.toml", test.set...)
 			fix := cmp.Or(repair.Fix, repair)
 			assert.Equal(t, []string{"trust={claims_max=32}"}, fix.Set, "an independent key stays")
+			assert.Contains(t, fix.String(), "trust.tolerance", "whoever edits the file must remove it too")
 			assert.True(t, passesWithOverrides(slices.Concat(test.set, fix.Set), "net.toml", "--deny-warnings"))
 		})
 	}

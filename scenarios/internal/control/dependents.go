@@ -1,10 +1,6 @@
 package control
 
-import (
-	"slices"
-
-	"meshsim/scenarios"
-)
+import "slices"
 
 // withDependents extends a passing trial's resets to the keys that lose their effect with them, since those would draw
 // a warning. A further run, which the budget doesn't count, must show that they indeed change nothing.
@@ -13,21 +9,10 @@ func (c *Search) withDependents(t Trial) Trial {
 		return t
 	}
 	extended := slices.Clone(t.Repair)
-	hasDependents := false
-	for i, change := range t.Repair {
-		dependents := c.dependentsOf(change)
-		if len(dependents) == 0 {
-			continue
-		}
-		hasDependents = true
-		extended[i].Apply = func(s *scenarios.Scenario) {
-			change.Apply(s)
-			for _, dependent := range dependents {
-				dependent.Apply(s)
-			}
-		}
+	for _, change := range t.Repair {
+		extended = append(extended, slices.DeleteFunc(c.dependentsOf(change), extended.Touches)...)
 	}
-	if !hasDependents {
+	if len(extended) == len(t.Repair) {
 		return t
 	}
 	o := c.run(extended.Of(c.Scenario))
