@@ -1,0 +1,21 @@
+// Package unexported gives the commands facts that public types don't export.
+// The packages that own those types set the functions.
+package unexported
+
+import (
+	"meshsim/internal/results/failure"
+	"meshsim/scenarios/schema"
+)
+
+var (
+	// FailureOf returns the identity of a *campaign.Failure or a *campaign.Blame.
+	FailureOf func(found any) failure.Identity
+
+	// ScenarioOf returns the first scenario that had a *campaign.Failure, in the campaign's own mesh. After Save,
+	// it lacks the generated faults that the failure doesn't need. It is nil if the failure was read from JSON.
+	ScenarioOf func(found any) *schema.Scenario
+
+	// UntimedLinks counts the links of a *topology.Mesh that have the default latency for lack of another.
+	// It counts none if the scenario embeds its files.
+	UntimedLinks func(mesh any) int
+)
