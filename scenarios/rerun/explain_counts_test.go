@@ -37,7 +37,7 @@ func TestExplainCountsAsTheMetricsDo(t *testing.T) {
 		"traffic.lost == 0":              fmt.Sprintf("%d of %d deliveries are missing:", m.Lost, m.Expected-m.Undecided),
 		"traffic.delivery_ratio == 1":    fmt.Sprintf("%d of %d deliveries are missing", m.Lost+m.InFlight-m.Undecided, m.Expected-m.Undecided),
 		"traffic.in_flight == 0":         fmt.Sprintf("%d × still in flight", m.InFlight),
-		"traffic.lost_by.unreached == 0": fmt.Sprintf("%d of %d deliveries are missing, besides %d losses", unreached, m.Expected-m.Undecided, m.Lost-unreached),
+		"traffic.lost_by.unreached == 0": fmt.Sprintf("%d of %d deliveries were lost this way, and %d in other ways", unreached, m.Expected-m.Undecided, m.Lost-unreached),
 		"traffic.lost_by.mtu == 1":       "traffic.lost_by.mtu counts none of the missing deliveries",
 	} {
 		x, err := rerun.ExplainFailure(past(t, load(t, gossiping, fmt.Sprintf("[[expect]]\nat_end = %q", expr))))
