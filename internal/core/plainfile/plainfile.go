@@ -1,0 +1,26 @@
+// Package plainfile tells which embedded files of a scenario are, or can be, plain text.
+package plainfile
+
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// packedPrefix is zstd's magic number in base64. A packed file has several lines only if someone wrapped it.
+const packedPrefix = "KLUv/"
+
+// Is reports whether an embedded file is plain text, rather than packed.
+func Is(embedded string) bool {
+	return strings.Contains(embedded, "\n") && !strings.HasPrefix(strings.TrimSpace(embedded), packedPrefix)
+}
+
+// IsEditable reports whether an embedded file is plain text that a multi-line literal string of TOML can hold.
+func IsEditable(embedded string) bool {
+	isControl := func(r rune) bool { return unicode.IsControl(r) && r != '\n' && r != '\t' }
+	fitsLiteral := utf8.ValidString(embedded) && !strings.ContainsFunc(embedded, isControl) && !strings.Contains(embedded, "'''")
+	return Is(embedded) && fitsLiteral
+}
+
+// Normalise replaces CRLF with LF. Editors and git convert a scenario's line ends, which must not change its files.
+func Normalise(text string) string { return strings.ReplaceAll(text, "\r\n", "\n") }
