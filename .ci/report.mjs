@@ -176,9 +176,18 @@ for (const [address, failed, apart] of [
 {
   const page = await open('failed.html', { viewport: { width: 1300, height: 900 } })
   assert(+await page.locator('#time input').inputValue() > 0, 'the page does not open at its failure')
-  const { width } = await page.locator('.cause dd').boundingBox()
+  const { width } = await page.locator('.cause dd').first().boundingBox()
   assert(width > 800, `the cause is ${width} pixels wide`)
   await close(page, 'a cause uses the width of the page')
+}
+
+{
+  const page = await open('labels.html')
+  const { y, height } = await page.locator('.cause').boundingBox()
+  assert(await page.locator('.note').count() > 0, 'the page has no warning')
+  for (const later of await page.locator('.note,.folds').all()) assert((await later.boundingBox()).y >= y + height)
+  assert((await page.locator('.cause dd').last().textContent()).includes('n1 (</dd><img src=x onerror=alert(1)>)'))
+  await close(page, 'the diagnosis comes first, and shows labels as typed')
 }
 
 for (const file of ['town.html', 'mesh.html', 'failed.html', 'radio.html']) {

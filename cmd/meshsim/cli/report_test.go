@@ -141,7 +141,7 @@ expect = [{ settles = "traffic.lost == 0", after = "down", limit = "100ms" }]
 `), 0o666))
 	got := meshsim("report", "s.toml", "--out", "-")
 	require.Equal(t, "s: failed  (seed 1)\n", got.stderr)
-	assert.Regexp(t, `Diagnosis (?s:.*)trigger: it [^:]*"down"`, visibleText(got.stdout))
+	assert.Regexp(t, `Found (?s:.*)Trigger\s+it [^:]*"down"`, visibleText(got.stdout))
 	assert.NotContains(t, got.stdout, "also fail")
 }
 
