@@ -53,7 +53,7 @@ func TestNetworkFileProblems(t *testing.T) {
 		{"n.gml", "graph [", `n.gml:1: syntax: unexpected end of file; missing ]`},
 		{"n.dot", "graph { ab -- bc\nrandom -- cd\n\"a->b\" -- cd }", "n.dot:2: id = \"random\": is a reserved word; choose another id"},
 		{"n.json", "{\"nodes\":[{\"id\":\"alpha\"}],\"links\":[\n{\"a\":\"alpha\",\"b\":\"alpah\"}]}", `n.json:2: links[0].b = "alpah": is not a node in this file (did you mean "alpha"?)`},
-		{"n.graphml", "<graphml>\n<graph edgedefault=\"directed\"><node id=\"a\nb\"/></graph></graphml>", "x.toml:6: traffic[0].to = \"random\": requires at least two nodes\nx.toml:8: traffic[0].from = \"nobody\": is not a node"},
+		{"n.graphml", "<graphml>\n<graph edgedefault=\"directed\"><node id=\"a\nb\"/></graph></graphml>", "x.toml:6: traffic[0].to = \"random\": (the default) requires at least two nodes\nx.toml:8: traffic[0].from = \"nobody\": is not a node"},
 		{"n.json", `{"links":[{"source":"a","target":"b","latency":0}]}`, "x.toml:8: traffic[0].from = \"nobody\": is not a node"},
 		{"n.gml", strings.Repeat("edge [ ] ", 1), "n.gml:1: has no graph; allowed: graph [ node [ id 0 ] … ]"},
 	} {
