@@ -16,7 +16,7 @@ import (
 const (
 	allPairs = "[[traffic]]\nto = \"each\"\narrivals = \"periodic\"\nrate = \"1/s\"\n"
 	apart    = "[topology]\nkind = \"links\"\nnodes = 5\n[[links]]\nbetween = [\"n0\", \"n1\"]\n[[links]]\nfrom = \"n3\"\nto = \"n2\"\n[[links]]\nbetween = [\"n3\", \"n4\"]\n"
-	hopMeant = " (if intended, add an expectation on drops.hop_limit)"
+	hopMeant = " (if intended, add it to allow_warnings)"
 	wayMeant = " (if intended, add an expectation on drops.no_route)"
 	knowMean = " (if intended, add an expectation on drops.unknown_peer)"
 	fullMean = " (if intended, add an expectation on drops.queue_full)"
