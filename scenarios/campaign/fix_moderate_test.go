@@ -19,7 +19,7 @@ func TestAFixIsModerateAndStatesItsCost(t *testing.T) {
 	}{
 		{"meters", "link.queue=32", nil, true},
 		{"call", "link.queue=15kB", []string{`traffic "backup" loses 76 deliveries (queue_full) instead of 0`}, false},
-		{"on-off", "trust.strikes=4", []string{"an honest node is blocked once its mistakes reach 4"}, false},
+		{"on-off", "trust.strikes=4", []string{"an honest node is blocked after 4 mistakes"}, false},
 		{"clock", "trust.timestamp_window=960s", []string{"a node that has lost its state accepts replayed messages for 960s"}, false},
 	} {
 		t.Run(c.file, func(t *testing.T) {
