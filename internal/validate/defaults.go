@@ -1,6 +1,7 @@
 package validate
 
 import (
+	"reflect"
 	"strings"
 
 	"meshsim/scenarios/schema"
@@ -45,9 +46,9 @@ func isBelow(key, table string) bool {
 }
 
 // canBeDefault reports whether the value of an omitted key is its default. An entry of a list may instead
-// inherit a value, or take it from a file.
+// inherit a value or take it from a file, and a value such as a latency has short forms that omit its keys.
 func canBeDefault(p schema.Problem) bool {
-	if !strings.Contains(p.Key, "[") {
+	if isInPlainTables(p.Key) {
 		return true
 	}
 	key := p.Key[strings.LastIndex(p.Key, ".")+1:]
@@ -58,4 +59,20 @@ func canBeDefault(p schema.Problem) bool {
 		}
 	}
 	return false
+}
+
+// isInPlainTables reports whether the path to a key leads only through tables that have one form.
+func isInPlainTables(key string) bool {
+	parent := reflect.TypeFor[schema.Scenario]()
+	for part := range strings.SplitSeq(key, ".") {
+		table := schema.Schemas[parent]
+		if table == nil || table.ByKey[part] == nil {
+			return false
+		}
+		parent = table.ByKey[part].Type
+		if parent.Kind() == reflect.Pointer {
+			parent = parent.Elem()
+		}
+	}
+	return true
 }

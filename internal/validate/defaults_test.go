@@ -20,6 +20,7 @@ func TestErrorsMarkDefaults(t *testing.T) {
 		{slow, "", advertise + "(the default) is less than"},
 		{"", "routing.hello_interval=10s", advertise + "(the default) is less than"},
 		{"traffic = [{ rate = '1/s' }]", "topology.nodes=1", `traffic[0].to = "random": (the default) requires`},
+		{"link.latency = { empirical = 'no.csv' }", "", `"no.csv": there is no such file`},
 		{slow + "routing.advertise_interval = '5s'", "", advertise + "is less than"},
 		{"routing = { hello_interval = '10s', advertise_interval = '5s' }", "", advertise + "is less than"},
 		{slow, "routing.advertise_interval=5s", advertise + "is less than"},
