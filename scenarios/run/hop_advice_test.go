@@ -41,7 +41,7 @@ traffic = [{ from = "n0", to = "n3", arrivals = "periodic", interval = "1s", cou
 		options      scenarios.Options
 		text, advice string
 	}{
-		{scenarios.Options{}, "", stale + " (if intended, add an expectation on drops.hop_limit)"},
+		{scenarios.Options{}, "", stale},
 		{clockwise, check, stale},
 		{clockwise, flood, stale},
 		{scenarios.Options{}, flood, "raise it, since some shortest paths need more hops"},
