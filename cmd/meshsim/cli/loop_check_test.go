@@ -170,6 +170,7 @@ fuzz.kinds = ["link_down"]`)
 	const mistake = "--set=node_defaults.params.mistake="
 
 	found := meshsim("fuzz", "s.toml", "--faults", "--judge=recovery", "--runs=1", "--attempts=2", mistake+"stale")
+	assert.Regexp(t, `cause +how the loop .* formed`, found.stdout)
 	require.Contains(t, found.unwrapped(), "the next hops to n0 form a loop")
 	assert.Contains(t, meshsim("explain", "scenario-1.fail.toml").unwrapped(), "n1: route to n0 removed")
 	require.Zero(t, meshsim("keep", "scenario-1.fail.toml", "--allow-exec").status)

@@ -65,7 +65,12 @@ adversary = [{ nodes = "n2", behaviour = "blackhole", at = "2s" }]`,
 fault = [{ kind = "hold", links = ["n2->n1"], at = "2s", until = "4s" }]
 expect = [{ stays = "session('n0', 'n3').up", from = "1s" }]`,
 			want: []string{`sets session.heartbeat = "100ms", and the default is "10s"`, `"500ms", and the default is "40s"`, `, taken together`,
-				`the change costs no deliveries`, `the braces replace a whole table`},
+				`the change costs no deliveries`, `to try it, remove session.heartbeat and session.heartbeat_timeout\n`},
+		},
+		"a setting of one node": {
+			scenario: line + messages + `node = [{ id = "n1", start = "1h" }]
+` + allArrive,
+			want: []string{`to try it, remove start from node n1\n`},
 		},
 		"a split that needs two faults": {
 			scenario: strings.Replace(splitByTwo, "KIND", "ring", 1),
@@ -113,6 +118,12 @@ routing.strategy = "link_state"
 fault = [{ kind = "partition", groups = [["n0"], ["n1"]], at = "3s", until = "4s" }]
 expect = [{ at_end = "radio.retries <= 6" }]`,
 			want: []string{`frames repeated an earlier one`, `side effect the setting radio.retries limits the metric of the same name`},
+		},
+		"a missed deadline that the check has timed": {
+			scenario: line + `routing.strategy = "link_state"
+fault = [{ name = "f", kind = "link_down", links = ["n1-n2"], at = "1s", until = "2s" }]
+expect = [{ settles = "route('n0', 'n3').up", after = "f", limit = "1ms" }]`,
+			want: []string{`after its deadline, and true again from .*\n(  (cause| {5}).*\n)*  (split|trigger|fix) `},
 		},
 		"a missed deadline": {
 			scenario: line + `fault = [{ kind = "link_down", links = ["n1-n2"], at = "0s", until = "3s" }]

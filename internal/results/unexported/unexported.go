@@ -11,8 +11,8 @@ var (
 	// FailureOf returns the identity of a *campaign.Failure or a *campaign.Blame.
 	FailureOf func(found any) failure.Identity
 
-	// ScenarioOf returns the first scenario that had a *campaign.Failure, in the campaign's own mesh. After Save,
-	// it lacks the generated faults that the failure doesn't need. It is nil if the failure was read from JSON.
+	// ScenarioOf returns the first scenario that had a *campaign.Failure. After Save, it is the one that
+	// Failure.Faults describes, without needless generated faults. It is nil if the failure was read from JSON.
 	ScenarioOf func(found any) *schema.Scenario
 
 	// UntimedLinks counts the links of a *topology.Mesh that have the default latency for lack of another.
