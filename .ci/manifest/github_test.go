@@ -208,7 +208,7 @@ func TestActionPassesFaults(t *testing.T) {
 	r := newRunner(t)
 	steps := append([]step{{Uses: "OWNER/meshsim"}}, r.action()[installSteps:]...) // without the installation
 	r.values["github.event_name"] = "schedule"
-	for faults, want := range map[string]string{"true": "after: link_down of", "crash": "after: crash of", "": "only the seed varies"} {
+	for faults, want := range map[string]string{"true": "after       link_down of", "crash": "after       crash of", "": "only the seed varies"} {
 		r.values["inputs.faults"], r.log = faults, ""
 		r.run(steps)
 		expect(t, "log", r.log, want)

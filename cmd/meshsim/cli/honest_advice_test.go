@@ -114,7 +114,20 @@ var adviceLine = regexp.MustCompile(
 // otherCheck captures the name of the expectation that fails despite the advice.
 var otherCheck = regexp.MustCompile(`fails on expectation:? "?([^"():\n]*[^"(): \n])`)
 
+// removalAndCheck matches the advice of fuzz to remove a setting. It captures the rows up to "check", and the flags there.
+var removalAndCheck = regexp.MustCompile(`to try it, remove .*((?:\n.*)*?\n  check .*? (--set .*))`)
+
+// withFlags replaces the advice to remove a setting by flags that do so.
+func (c adviceCase) withFlags(t *testing.T, job, output string) string {
+	if c.seeds == 0 && strings.Contains(output, "to try it, remove") {
+		meshsim(strings.Fields(job + " --no-file --junit run.xml")...)
+		return junitFailure(t, "run.xml")
+	}
+	return removalAndCheck.ReplaceAllString(output, "to try it, add $2$1")
+}
+
 func (c adviceCase) checkAdvice(t *testing.T, job, output string) {
+	output = c.withFlags(t, job, output)
 	advice := adviceLine.FindAllStringSubmatch(output, -1)
 	isFix := func(match []string) bool { return match[1] == "fix" }
 	if slices.ContainsFunc(advice, isFix) || c.seeds > 0 && c.mayLackFix { // otherwise readers take the trigger for advice
