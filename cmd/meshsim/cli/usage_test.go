@@ -65,7 +65,7 @@ func TestCommandLines(t *testing.T) {
 		{"go test -overlay mine.json", 2, "", "-overlay can't be used"},
 		{"fuzz --runs 2 --seed 3 -q", 0, "fuzz: passed  (2 runs from seed 3 on, 0 failed", ""},
 		{"fuzz quiet.toml --runs 3", 0, "fuzz: passed  (3 runs starting at seed 1", ""},
-		{"fuzz sad.toml --runs 3 --attempts 5 --out found", 1, "wrote found/sad-3.fail.toml", "found a failure with seed "},
+		{"fuzz sad.toml --runs 3 --attempts 5 --out found", 1, "wrote       found/sad-3.fail.toml", "found a failure with seed "},
 		{"help run", 0, "--trace-level", ""},
 		{"run --help", 0, "Examples:", ""},
 		{"completion bash", 0, "__start_meshsim", ""},
