@@ -72,6 +72,9 @@ func (d *deliveries) obstacle(m *message) string {
 		return ""
 	}
 	progress := "it got as far as " + d.name(furthest.holder)
+	if furthest.holder == m.Origin { // other nodes may hold copies, but none of them is closer
+		progress = "it got no closer than its sender " + d.name(furthest.holder)
+	}
 	if drop := furthest.drop; drop != nil {
 		if drop.Node != furthest.holder || !drop.LeavesStore() {
 			return progress + ", and a further copy was dropped: " + d.dropCause(drop)

@@ -14,12 +14,14 @@ func (p *printer) removalAdvice(change *campaign.Repair) string {
 	for _, c := range change.Causes {
 		var index int
 		_, err := fmt.Sscanf(c.Name, "node[%d].", &index)
-		isOfKnownNode := err == nil && change.Original == "" && p.scenario != nil && index < len(p.scenario.Nodes)
-		if isOfKnownNode {
-			_, key, _ := strings.Cut(c.Name, ".")
-			parts = append(parts, key+" from node "+p.scenario.Nodes[index].ID)
-		} else {
+		_, key, _ := strings.Cut(c.Name, ".")
+		switch {
+		case err != nil:
 			parts = append(parts, c.Name)
+		case change.Original == "" && p.scenario != nil && index < len(p.scenario.Nodes):
+			parts = append(parts, key+" from node "+p.scenario.Nodes[index].ID)
+		default: // readers would take node[1] for n1
+			parts = append(parts, fmt.Sprintf("%s from entry number %d of [[node]]", key, index+1))
 		}
 	}
 	return "to try it, remove " + human.And(parts)
