@@ -50,3 +50,15 @@ expect = [{ at_end = "traffic.out_of_hops == 0" }]`), "ring.toml")
 	assert.Equal(t, []uint64{1}, interrupted.Incomplete)
 	assert.Equal(t, 2, interrupted.Faults.Runs)
 }
+
+func TestASearchAlwaysMakesItsFirstRun(t *testing.T) {
+	t.Parallel()
+	s, err := scenarios.LoadBytes([]byte(`version = 5
+duration = "1s"
+topology = { kind = "line", nodes = 2 }`), "line.toml")
+	require.NoError(t, err)
+	c := &Campaign{Scenario: s, Seed: 1, Workers: 1, Time: time.Nanosecond}
+	r, err := c.Run()
+	require.NoError(t, err)
+	assert.Equal(t, 1, r.Runs)
+}
