@@ -126,9 +126,11 @@ var recipeCases = map[string]map[string]recipeCase{
 			failsWith: []string{withSlowLinks, withCrashedSenders},
 		},
 		"every request is answered within 500 ms": {
-			diesAt:    36 * time.Second,
-			needs:     []string{recipeRequests},
-			breaks:    []string{`link.latency=90ms`, `link.loss=1%`},
+			diesAt: 36 * time.Second,
+			setup:  recipeRequests, // without it, the name of the flow is an error
+			breaks: []string{`link.latency=90ms`, `link.loss=1%`},
+			passes: []string{`fault=[{kind="crash",nodes="n7",at="10s",until="15s"}] ` +
+				`traffic=[{kind="requests",from="n0",to="n1",rate="1/s",start="5s"},{from="n7",to="n8",rate="2/s"}]`},
 			failsWith: []string{withSlowLinks, withCrashedSenders},
 		},
 		"no false claim is accepted": {
