@@ -41,8 +41,7 @@ func (m *Metrics) attributes(e *Event) bool {
 // noteStop remembers a dropped or suppressed packet of an application's envelope.
 func (m *Metrics) noteStop(e *Event, a *account) {
 	m.misses.active = true
-	m.misses.lists.add(m.misses.lists.head(a), stopOf(e))
-	m.misses.lists.heads[a.place].destination = e.Destination
+	m.misses.lists.add(m.misses.lists.open(a, e.Destination), stopOf(e))
 }
 
 // onLastCopy handles an envelope whose copies have all ended with this event.
@@ -80,7 +79,14 @@ func (m *Metrics) attributePending() {
 	// A late copy may revive a broadcast that the ledger has forgotten. Its receivers have their causes already.
 	forgotten := ended.destination == sim.Everyone && past.message.seq == 0
 	wanted := past.missing > 0 || m.misses.annotates && !past.arrived && !forgotten
-	if !wanted || !m.spreads(ended) && (*head == 0 || lists.at(*head).next == 0) {
+	if !wanted {
+		return
+	}
+	tookOnePath := !m.spreads(ended) && (*head == 0 || lists.at(*head).next == 0)
+	if tookOnePath {
+		if past.missing > 0 && past.message.inheritsLimit {
+			m.countDelayedAnswer(past, lists.at(*head), ended.destination)
+		}
 		return
 	}
 	search := &m.misses.search

@@ -75,7 +75,7 @@ type stopList struct {
 	older uint64
 
 	first       int32
-	destination sim.NodeID // of the envelope, once it has a stop
+	destination sim.NodeID // of the envelope, once the list is open
 }
 
 // head returns the start of an envelope's list. It is valid until the next call.
@@ -89,6 +89,13 @@ func (l *stopLists) head(a *account) *int32 {
 		h.id, h.older = a.id, a.older
 	}
 	return &h.first
+}
+
+// open is like head, and records the envelope's destination.
+func (l *stopLists) open(a *account, destination sim.NodeID) *int32 {
+	head := l.head(a)
+	l.heads[a.place].destination = destination
+	return head
 }
 
 func everyStop(*stop) bool { return true }
