@@ -28,7 +28,8 @@ type openRequest struct {
 	key        requestKey
 	owner      owner
 	sent       clock.Time
-	lost       bool  // the request or its answer was lost, so that it is not merely slow
+	lost       bool // the request or its answer was lost, so that it is not merely slow
+	timedOut   bool
 	prev, next int32 // in the list of the entry; −1 at its ends
 }
 
@@ -59,6 +60,7 @@ func (m *Metrics) ask(of owner, e *Event, sent clock.Time) {
 	r.places[key], r.all[at] = at, openRequest{key: key, owner: of, sent: sent}
 	r.insert(list, at)
 	if deadline := m.entries[of.entry].Deadline; deadline != 0 && e.T.Sub(sent) > deadline { // it expired at a paused sender
+		r.all[at].timedOut = true
 		m.each(of, func(t *tally, _ *window) { t.requests.TimedOut++ })
 	} else if list.due < 0 || sent < r.all[list.due].sent {
 		list.due = at
@@ -88,8 +90,12 @@ func (r *openRequests) insert(list *requestList, at int32) {
 	}
 }
 
-// trackRequest adds a request to the lists of open work, or removes it.
+// trackRequest adds a request to the lists of open work, or removes it. A lost request is in none of them,
+// but it has yet to miss its deadline.
 func (m *Metrics) trackRequest(q *openRequest, n int64) {
+	if q.lost && !q.timedOut && m.entries[q.owner.entry].Deadline != 0 {
+		m.each(q.owner, func(t *tally, _ *window) { t.requests.NotYetDue += n })
+	}
 	if m.tracking && !q.lost {
 		m.each(q.owner, func(t *tally, _ *window) { t.asking.add(q.sent, n) })
 	}
@@ -194,6 +200,9 @@ func (m *Metrics) expireRequests(entry int32, now clock.Time) {
 			return
 		}
 		list.due = q.next
+		m.trackRequest(q, -1)
+		q.timedOut = true
+		m.trackRequest(q, +1)
 		m.each(q.owner, func(t *tally, _ *window) { t.requests.TimedOut++ })
 	}
 }
