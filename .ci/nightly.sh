@@ -1,5 +1,5 @@
 # The steps that ".ci/run all" adds to the gate. Failure files go to the folder "failures".
-nightly_steps=(fresh search mutations plants architectures properties laws failover settings recipes download races readers raft stress bugs daemons scaling overlay)
+nightly_steps=(fresh search mutations plants architectures properties laws reference failover settings recipes download races readers raft stress bugs daemons scaling overlay)
 round=${GITHUB_RUN_NUMBER:-1} # selects new seeds
 
 # The workflow runs this one on every change too.
@@ -11,14 +11,15 @@ step_search() {
 		--seed $((round * 1000)) --time 10m --out failures
 }
 
-# All tests but the laws, at full size. rapid adds 0, 1, 3, 6, … to its seed, so nearby seeds would repeat each other's examples.
+# All tests but the laws and the reference model, at full size. rapid adds 0, 1, 3, 6, … to its seed, so nearby seeds would repeat each other's examples.
 step_properties() {
-	RAPID_CHECKS=300 RAPID_SEED=$((round * 1000000)) go test -count=1 -tags full -timeout 85m $(go list ./... | grep -v /tests/laws$)
+	RAPID_CHECKS=300 RAPID_SEED=$((round * 1000000)) go test -count=1 -tags full -timeout 85m $(go list ./... | grep -Ev '/tests/(laws|reference)$')
 	go test -tags full ./scenarios/campaign -run TestWrapperThatChangesNothingPasses -wrapper-seeds 100
 }
 
 # Rare faults in verdicts need this many examples.
 step_laws() { RAPID_CHECKS=1000 RAPID_SEED=$((round * 1000000)) go test -count=1 -tags full -timeout 110m ./tests/laws; }
+step_reference() { RAPID_CHECKS=1000 RAPID_SEED=$((round * 1000000)) go test -count=1 -timeout 20m -v ./tests/reference; }
 
 # These packages have goroutines, unlike the run path.
 step_races() {

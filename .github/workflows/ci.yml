@@ -57,8 +57,8 @@ jobs:
           - { steps: architectures, minutes: 90 }
           # all tests at full size, with 300 new examples
           - { steps: properties recipes download, minutes: 150 }
-          # the laws of verdicts, with 1,000 new examples each; the failover guide's job on 44 nodes
-          - { steps: laws failover, minutes: 150 }
+          # the laws and the reference model of verdicts, with 1,000 new examples each; the failover guide's job on 44 nodes
+          - { steps: laws reference failover, minutes: 150 }
           # run finds a wrong setting, and its fix, on meshes of 32 to 48 nodes
           - { steps: settings, minutes: 45 }
           # the packages with goroutines; what a run consists of has none
