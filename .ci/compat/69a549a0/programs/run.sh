@@ -3,6 +3,7 @@
 # meshsim in SRC. It compiles with the caller's Go flags. Exit status: 0 all as it was, 1 something is not.
 . "$(dirname "$0")/../../module.sh"
 export RAPID_SEED=1 RAPID_CHECKS=50
+cp "$here/../stored/hops.toml" stages || exit 1
 module
 said=$(go test -mod=mod -vet=off -count=1 ./stages 2>&1) || bad "stages: ${said:0:2000}"
 first=$((RANDOM * 32768 + RANDOM + 1)) # new seeds, of which Go's test cache has no result
