@@ -84,7 +84,7 @@ func (m *Metrics) attributePending() {
 	}
 	tookOnePath := !m.spreads(ended) && (*head == 0 || lists.at(*head).next == 0)
 	if tookOnePath {
-		if past.missing > 0 && past.message.inheritsLimit {
+		if past.missing > 0 && past.message.limited {
 			m.countDelayedAnswer(past, lists.at(*head), ended.destination)
 		}
 		return

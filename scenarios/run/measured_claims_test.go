@@ -53,3 +53,34 @@ traffic = [
 		"none is lost":  {atEnd("claims.accepted == claims.sent"), scenarios.Passed, "", ""},
 	})
 }
+
+func TestStuckClaimsCountWheneverTheyWereSent(t *testing.T) {
+	const (
+		claims = `traffic = [{ kind = "claims", from = "n0", to = "n1", arrivals = "periodic", interval = "2s", start = "2s", `
+		held   = claims + `stop = "9s" }]
+measure.warmup = "10s"
+fault = [{ kind = "hold", links = "n0-n1", at = "5s" }]
+`
+		draining = claims + `stop = "60s" }]
+measure.drain = "30s"
+`
+		split     = draining + `fault = [{ kind = "partition", groups = [["n0", "n1"], "*"], at = "33s" }]` + "\n"
+		lateSplit = draining + `fault = [{ kind = "partition", groups = [["n0", "n1"], "*"], at = "55s" }]` + "\n"
+		cut       = draining + `fault = [{ kind = "isolate", nodes = "n0", at = "33s" }]` + "\n"
+		always    = `expect = [{ always = "claims.pending < 5" }]` + "\n"
+	)
+	checkRule(t, `duration = "60s"
+topology = { kind = "full", nodes = 4 }
+link.latency = "10ms"
+handshake.auto = "all"
+trust = { anchors = ["n0..n3"], verify_timeout = "1h", settle = "5s" }
+knowledge.facts = [{ id = "sky", known_by = ["n0", "n2", "n3"] }]`, map[string]ruleCase{
+		"overdue since the warm-up":   {held + atEnd("claims.overdue == 0"), scenarios.Failed, "= 2", ""},
+		"in flight since the warm-up": {held + atEnd("claims.in_flight == 0"), scenarios.Failed, "= 2", ""},
+		"pending in the drain":        {split + atEnd("claims.pending == 0"), scenarios.Failed, "= 11", ""},
+		"pending during the run":      {split + always, scenarios.Failed, "= 5", ""},
+		"sent and received alike":     {split + atEnd("claims.received == claims.sent"), scenarios.Passed, "", ""},
+		"lost in the drain":           {cut + atEnd("claims.overdue == 0"), scenarios.Failed, "= 11", ""},
+		"too young to judge":          {lateSplit + atEnd("claims.accepted == claims.sent"), scenarios.Passed, "", ""},
+	})
+}

@@ -48,3 +48,29 @@ traffic = [{ kind = "requests", from = "n0", to = "n3", interval = "1s", arrival
 		assert.Equal(t, c.outOfHops, r.Metrics.Traffic.OutOfHops, name)
 	}
 }
+
+// When n1 gets the broadcast, it has no contact with n2, so no event shows that the limit stops it.
+func TestABroadcastRunsOutOfHopsBetweenContacts(t *testing.T) {
+	const (
+		line = "source,target,start,end\nn0,n1,5s,6s\nn1,n2,10s,11s\n"
+		star = "source,target,start,end\nn0,n1,5s,6s\nn0,n2,0s,1s\n"
+	)
+	for name, c := range map[string]struct {
+		contacts, keys       string
+		delivered, outOfHops int64
+	}{
+		"enough hops":           {line, "routing.max_hops = 2", 2, 0},
+		"it waits":              {line, "routing.max_hops = 1", 1, 1},
+		"it expires":            {line, "routing.max_hops = 1\nstore.lifetime = '40s'", 1, 1},
+		"it ends at a dead end": {star, "routing.max_hops = 1", 1, 0},
+	} {
+		r, err := loadText(t, `duration = "100s"
+topology = { kind = "contacts", path = "contacts.csv" }
+routing.strategy = "epidemic"
+traffic = [{ from = "n0", to = "*", interval = "1s", arrivals = "periodic", start = "2s", count = 1 }]
+`+c.keys, "contacts.csv", c.contacts).Run(scenarios.Options{})
+		require.NoError(t, err, name)
+		assert.Equal(t, c.delivered, r.Metrics.Traffic.Delivered, name)
+		assert.Equal(t, c.outOfHops, r.Metrics.Traffic.OutOfHops, name)
+	}
+}
