@@ -20,7 +20,8 @@ func (x *expectation) ignoreLeftovers(s *Set, t clock.Time, o outcome) outcome {
 		hasLeftovers = hasLeftovers || length/10*leftoverTenths < silence && silence < length
 		readsOnlyVolumes = readsOnlyVolumes && n.isMetric(volumes)
 	}
-	mayBeLuck := o == holds && x.awaitsProof && hasLeftovers && !hasNews && t != x.deadline
+	turnsTrue := o == holds && x.awaitsProof && !x.mustHold()
+	mayBeLuck := turnsTrue && hasLeftovers && !hasNews && t != x.deadline
 	if mayBeLuck && !(readsOnlyVolumes && x.cond.isTrueIn(s, emptied)) { // such a condition waits for traffic to stop
 		x.cond.forget()
 		return skipped
