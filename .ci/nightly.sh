@@ -40,4 +40,4 @@ step_stress() { .ci/need tshark; .ci/hosts nightly; }
 step_bugs() { .ci/bugs; }
 step_daemons() { .ci/daemons; }
 step_scaling() { env -u GOGC -u GOMEMLIMIT .ci/scaling; } # garbage collection is part of the cost
-step_overlay() { go test -v -run TestNewestPatchFits ./internal/hosting/overlay; }
+step_overlay() { go test -v -run 'TestNewestPatchFits|TestLinkableClocks' ./internal/hosting/overlay; }

@@ -5,6 +5,12 @@ var go127Edits = []edit{
 	{"runtime/rand.go", 1, "mp.cheaprand = uint32(rand())", "mp.cheaprand = uint32(bootstrapRand())"},
 	{"runtime/rand.go", 1, "mp.cheaprand64 = rand()", "mp.cheaprand64 = bootstrapRand()"},
 
+	// Libraries get a virtual monoTime; see linknameEdits. The entropy source of FIPS mode needs the jitter of the real one.
+	{"runtime/time.go", 1, " crypto/internal/fips140deps/time.monoTime", " runtime.realMonoTime"},
+	{"crypto/internal/fips140deps/time/*.go", 1, "//go:linkname monoTime", "$0 runtime.realMonoTime"},
+	{"runtime/time.go", 1, "",
+		"//go:linkname simMonoTime crypto/internal/fips140deps/time.monoTime\nfunc simMonoTime() int64 { return simNanotime() }"},
+
 	// Hashes are fixed, and pointers are hashed by the ids of their objects; see runtimeEdits.
 	{"internal/runtime/maps/runtime_alg.go", 1, "func AlgInit() {",
 		"$0\nfor i := range hashkey { hashkey[i] = uintptr(simMix(uint64(i + 1))) }\nif true { return }"},
