@@ -88,6 +88,7 @@ var familiesOfCommands = map[string]string{
 	"exec":          "TestNoFalsePass",
 	"restarts":      "TestNoFalsePass",
 	"servers_start": "TestBrokenServersDoNotPass",
+	"stale_report":  "TestRecoveryWarnsOfStaleReports",
 }
 
 // commands returns the commands that must report the row's warning.
