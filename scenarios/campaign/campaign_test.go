@@ -92,7 +92,7 @@ func TestCampaignStops(t *testing.T) {
 	assert.GreaterOrEqual(t, r.Runs, 3)
 	r, err = (&Campaign{Seed: 1, Time: time.Nanosecond}).Run()
 	require.NoError(t, err)
-	assert.Zero(t, r.Runs)
+	assert.Equal(t, 1, r.Runs, "a search always makes its first run")
 	r, err = (&Campaign{Seed: sim.MaxSeed, Runs: 5}).Run()
 	require.NoError(t, err)
 	assert.Equal(t, 1, r.Runs, "there are no further seeds")

@@ -29,7 +29,7 @@ x.toml:6: topology.columns = 9223372036854775807: is out of range; allowed: 1 �
 	{"random above one", "kind = \"random\"\nnodes = 5\np = \"101%\"", `x.toml:6: topology.p = "101%": is above 100%; allowed: a percentage such as "10%", or a number such as 0.1`},
 	{"random of zero", "kind = \"random\"\nnodes = 5\np = \"0%\"", `x.toml:6: topology.p = "0%": creates no links, so the graph can't be connected; use a value above 0%, or set connected = false`},
 	{"random without p", "kind = \"random\"\nnodes = 5", `x.toml:3: topology.p: is missing; allowed: a percentage such as "10%", or a number such as 0.1`},
-	{"random too sparse", "kind = \"random\"\nnodes = 50\np = \"2%\"", `x.toml:6: topology.p = "2%": none of 1000 generated graphs was connected, so probably fewer than 0.299% are; try a larger p (with 13.8% about 95% of graphs are connected), or set connected = false`},
+	{"random too sparse", "kind = \"random\"\nnodes = 50\np = \"2%\"", `x.toml:6: topology.p = "2%": none of 1000 generated graphs was connected, so probably fewer than 0.299 % are; try a larger p (with 13.8 % about 95 % of graphs are connected), or set connected = false`},
 	{"random too large", "kind = \"random\"\nnodes = 100001\np = \"2%\"", `x.toml:5: topology.nodes = 100001: is out of range; allowed: 1 … 100000`},
 	{"random too dense", "kind = \"random\"\nnodes = 2100\np = \"100%\"", `x.toml:6: topology.p = "100%": random of 2100 nodes: it has more than 2097152 links`},
 	{"connected as a word", "kind = \"random\"\nnodes = 5\np = \"50%\"\nconnected = \"yes\"", `x.toml:7: topology.connected = "yes": is a string; allowed: true or false`},
@@ -40,7 +40,7 @@ x.toml:6: topology.columns = 9223372036854775807: is out of range; allowed: 1 �
 	{"radius too fine", "kind = \"geometric\"\nnodes = 5\nradius = 0.1234567891", `x.toml:6: topology.radius = 0.1234567891: is finer than 0.000000001; allowed: a number such as 0.28`},
 	{"radius no number", "kind = \"geometric\"\nnodes = 5\nradius = nan", `x.toml:6: topology.radius = nan: is not a finite number; allowed: a number such as 0.28`},
 	{"radius infinite", "kind = \"geometric\"\nnodes = 5\nradius = 1e300", `x.toml:6: topology.radius = 1e+300: is out of range; allowed: a number such as 0.28`},
-	{"radius too small", "kind = \"geometric\"\nnodes = 50\nradius = 0.01", `x.toml:6: topology.radius = 0.01: none of 1000 generated graphs was connected, so probably fewer than 0.299% are; try a larger radius or more nodes, or set connected = false`},
+	{"radius too small", "kind = \"geometric\"\nnodes = 50\nradius = 0.01", `x.toml:6: topology.radius = 0.01: none of 1000 generated graphs was connected, so probably fewer than 0.299 % are; try a larger radius or more nodes, or set connected = false`},
 	{"k odd", "kind = \"small_world\"\nnodes = 9\nk = 3\nrewire = \"1%\"", `x.toml:6: topology.k = 3: must be even, since half of the neighbours are on each side`},
 	{"k as many as nodes", "kind = \"small_world\"\nnodes = 4\nk = 4\nrewire = \"1%\"", `x.toml:6: topology.k = 4: must be less than nodes (4)`},
 	{"k of zero", "kind = \"small_world\"\nnodes = 4\nk = 0\nrewire = \"1%\"", `x.toml:6: topology.k = 0: is out of range; allowed: 2 … 100000`},
@@ -53,7 +53,7 @@ x.toml:12: measure.warmup = 1: has no unit; allowed: a duration such as "20ms"
 --seed: seed = 9007199254740992: is out of range; allowed: 0 … 9007199254740991 (2⁵³−1)`},
 	{"a graph that is not there says nothing of links", "kind = \"small_world\"\nnodes = 9\nk = 3\nrewire = \"1%\"\n[[fault]]\nkind = \"link_down\"\nat = \"1s\"\nlinks = [\"n0-n1\", \"n0-x\"]\n", `x.toml:6: topology.k = 3: must be even, since half of the neighbours are on each side
 x.toml:11: fault[0].links[1] = "n0-x": names the unknown node "x"`},
-	{"nor does one that is not connected", "kind = \"geometric\"\nnodes = 40\nradius = 0.01\n[[fault]]\nkind = \"link_down\"\nat = \"1s\"\nlinks = [\"n0-n1\"]\n", `x.toml:6: topology.radius = 0.01: none of 1000 generated graphs was connected, so probably fewer than 0.299% are; try a larger radius or more nodes, or set connected = false`},
+	{"nor does one that is not connected", "kind = \"geometric\"\nnodes = 40\nradius = 0.01\n[[fault]]\nkind = \"link_down\"\nat = \"1s\"\nlinks = [\"n0-n1\"]\n", `x.toml:6: topology.radius = 0.01: none of 1000 generated graphs was connected, so probably fewer than 0.299 % are; try a larger radius or more nodes, or set connected = false`},
 	{"nodes of a grid too large", "kind = \"grid\"\nrows = 1000\ncolumns = 2000\n[[traffic]]\nrate = \"1/s\"\nfrom = \"n3\"\n", `x.toml:6: topology.columns = 2000: gives 2000000 nodes with 1000 rows; allowed: at most 1000000 nodes`},
 	{"latitude beyond the pole", "kind = \"line\"\nnodes = 2\n[[node]]\nid = \"n0\"\nlat = 90.1\nlon = 180.1\n", `x.toml:8: node[0].lat = 90.1: is out of range; allowed: -90 … 90
 x.toml:9: node[0].lon = 180.1: is out of range; allowed: -180 … 180`},
