@@ -2,9 +2,11 @@ package run
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"meshsim/clock"
+	"meshsim/scenarios/world"
 )
 
 // staleReport is a host's report on which an expectation passed, although the host had stopped repeating it.
@@ -12,9 +14,19 @@ type staleReport struct {
 	expectation, node, name string
 }
 
-// ReportedAt returns when the host of a last made a report.
+// ReportedAt returns when the host of a last made a report. A paused host can't, so its time counts from the end of the pause.
 func (o *observer) ReportedAt(a, report string) (at clock.Time, ok bool) {
-	return o.run.ReportedAt(o.node(a), report)
+	node, now := o.node(a), o.world.Now()
+	at, ok = o.run.ReportedAt(node, report)
+	for _, fault := range activeFaults(o.run.Builder) {
+		for _, outage := range fault.Outages {
+			pause, _ := outage.Effect.(world.Pause)
+			if outage.At <= now && slices.Contains(pause.Nodes, node) {
+				at = max(at, min(outage.Until, now))
+			}
+		}
+	}
+	return at, ok
 }
 
 // NoteStaleReport records that an expectation passed on an old report of a.
@@ -27,7 +39,7 @@ func (r *execution) addStaleReportWarning(res *Result, expectation string) {
 		if stale.expectation != expectation {
 			continue
 		}
-		at, _ := r.observer.ReportedAt(stale.node, stale.name)
+		at, _ := r.Builder.ReportedAt(r.observer.node(stale.node), stale.name)
 		res.warn("stale_report:"+expectation, fmt.Sprintf("%q passed, but %s last reported %s at %v, so its program may be deadlocked; "+
 			"repeat the report from a goroutine that takes no lock",
 			expectation, stale.node, stale.name, time.Duration(at).Round(time.Microsecond)))

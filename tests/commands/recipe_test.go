@@ -112,12 +112,15 @@ func TestFunctionHostsWarnOfStaleReports(t *testing.T) {
 	}
 	for _, c := range []struct {
 		expectation string
+		pause       string // a further fault
 		warns       bool
 	}{
-		{`settles = "all(nodes, program(#).silence < 3)", after = "*", limit = "5s"`, true},
-		{`settles = "program('n1').silence < 3", after = "*", limit = "5s"`, true},
-		{`settles = "program('n0').silence < 3", after = "*", limit = "5s"`, false},
-		{`at_end = "program('n1').silence < 3"`, false},
+		{`settles = "all(nodes, program(#).silence < 3)", after = "*", limit = "5s"`, "", true},
+		{`settles = "program('n1').silence < 3", after = "*", limit = "5s"`, "", true},
+		{`settles = "program('n0').silence < 3", after = "*", limit = "5s"`, "", false},
+		{`settles = "all(['n0'], program(#).silence < 3)", after = "*", limit = "5s"`, "", false},
+		{`settles = "program('n0').silence < 3", after = "*", limit = "5s"`, `{ kind = "pause", nodes = "n0", at = "9s" }`, false},
+		{`at_end = "program('n1').silence < 3"`, "", false},
 	} {
 		p := project{t, t.TempDir()}
 		p.write("s.toml", `version = 5
@@ -125,7 +128,7 @@ name = "s"
 duration = "19s"
 topology = { kind = "full", nodes = 2 }
 node = [{ id = "n0", go = "repeats" }, { id = "n1", go = "hangs" }]
-fault = [{ kind = "link_down", links = ["n0-n1"], at = "5s", until = "6s" }]
+fault = [{ kind = "link_down", links = ["n0-n1"], at = "5s", until = "6s" }, `+c.pause+`]
 expect = [{ `+c.expectation+` }]`)
 		s, err := scenarios.Load(nil, p.path("s.toml"))
 		require.NoError(t, err)
