@@ -40,7 +40,7 @@ node_defaults.command = ["bin/probe", "ping", %q, %q, "{peers}", "{neighbours...
 
 // nightlySearch returns the recipe's command for one seed.
 func (p project) nightlySearch() string {
-	return strings.Replace(p.printedRecipe("`meshsim (fuzz FILE .*?)`"), "FILE", "s.toml", 1) + " --seed 1 --runs 1 --attempts 1"
+	return strings.Replace(p.printedRecipe("`meshsim (fuzz FILE .*?)`"), "FILE", "s.toml", 1) + " --seed 1 --runs 1 --attempts 1 --deny-warnings"
 }
 
 var statusOfPingers = map[string]int{"none": passed, "deadlock": failed, "mute": failed}
@@ -93,6 +93,13 @@ func TestExplainShowsTheCallersOfBlockedGoroutines(t *testing.T) {
 	p.recipe("deadlock", "separate")
 	const blocked = `n0: sync.Mutex.Lock in main.\(\*pinger\).lock \S+ since \S+; called from main.\(\*pinger\).`
 	p.meshsim(passed, "explain s.toml", blocked+`removePeer \S+ from main.\(\*pinger\).ping `, blocked+"handle ")
+}
+
+// On a ring whose links are too slow, peers time out and the daemon deadlocks without any fault.
+func TestExplainShowsADeadlockThatNeedsNoFault(t *testing.T) {
+	p := newProject(t)
+	p.recipe("deadlock", "separate")
+	p.meshsim(passed, "explain s.toml --set link.latency=4s", `wait for a mutex at the end, even without faults.*sync.Mutex.Lock`, "removePeer")
 }
 
 func TestFunctionHostsWarnOfStaleReports(t *testing.T) {
