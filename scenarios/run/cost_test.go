@@ -42,7 +42,7 @@ func cpuPerEvent(b *testing.B, s *scenarios.Scenario) float64 {
 	return float64(used()-before) / float64(events)
 }
 
-// BenchmarkExpectations gives the figures in docs/limits.md#speed. It uses settles, which is
+// BenchmarkExpectations gives the figures in docs/dev/measuring.md#expectations. It uses settles, which is
 // evaluated until the end of the run whatever its value.
 func BenchmarkExpectations(b *testing.B) {
 	workload := scenariotest.Load(b, "workload")
