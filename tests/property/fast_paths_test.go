@@ -115,6 +115,10 @@ func requireSameOnBothWays(t *testing.T, s *scenarios.Scenario) *scenarios.Resul
 		return transparent{node}, err
 	}})
 	fast, got := recordBinary(t, s, scenarios.Options{SecondCore: true})
+	requireEqual := require.Equal
+	if want.CustomRouting { // a private field then lists the custom routers
+		requireEqual = require.EqualExportedValues
+	}
 	want.WallNS, want.Code, want.Warnings, want.CustomRouting = got.WallNS, got.Code, got.Warnings, got.CustomRouting
 	want.AllWarnings = got.AllWarnings                                               // they include notes on custom code; KeyedWarnings has the measured ones
 	if trust := &want.Metrics.Trust; trust.Levels.Probing+trust.Levels.Unknown > 0 { // the forecast doesn't cover custom nodes
@@ -133,7 +137,8 @@ func requireSameOnBothWays(t *testing.T, s *scenarios.Scenario) *scenarios.Resul
 			w.Vacuous, w.Effect.Uncertain = true, false
 		}
 	}
-	require.Equal(t, want, got, "%s of seed %d", s.Name, s.Seed)
+	forgetEndsAtLimit(&want.Metrics.Traffic)
+	requireEqual(t, want, got, "%s of seed %d", s.Name, s.Seed)
 	require.True(t, slices.Equal(plain, fast), "causes in %s of seed %d", s.Name, s.Seed)
 	return got
 }
@@ -158,4 +163,18 @@ func TestPanicOnTheSecondCoreIsACrash(t *testing.T) {
 	var crash *scenarios.Crash
 	require.ErrorAs(t, err, &crash)
 	require.Contains(t, crash.Cause, "planted (on the second core")
+}
+
+// forgetEndsAtLimit clears a count that only runs with custom nodes have.
+func forgetEndsAtLimit(traffic *trace.TrafficSummary) {
+	traffic.Omitted.EndedAtLimit = 0
+	if traffic.Honest != nil {
+		traffic.Honest.Omitted.EndedAtLimit = 0
+	}
+	for _, parts := range []map[string]trace.ClassSummary{traffic.Classes, traffic.Flows} {
+		for name, part := range parts {
+			part.Omitted.EndedAtLimit = 0
+			parts[name] = part
+		}
+	}
 }
