@@ -30,6 +30,8 @@ func TestRecipesInTheNightlyJob(t *testing.T) {
 	page := read(t, repository+recipesPage)
 	recipes, cases := generalRecipes(t)
 	require.LessOrEqual(t, strings.Count(page, unsuitable), 2)
+	introduction, _, _ := strings.Cut(page, "\n## ")
+	require.Contains(t, introduction, "must then recur", "some cases need recurring traffic")
 	enterFolderFor(t, recipesPage)
 	for name, r := range recipes {
 		_, advice, _ := strings.Cut(page, `name = "`+name+`"`)
@@ -43,9 +45,6 @@ func TestRecipesInTheNightlyJob(t *testing.T) {
 			text := c.scenario(r)
 			if slices.Contains(lackDeliveryCheck, name) {
 				text += recipes["99 % of messages arrive"].text
-			}
-			if c.recurring != "" {
-				require.Contains(t, advice, "must recur")
 			}
 			write(t, "recipe.toml", text)
 			job := strings.Fields("fuzz recipe.toml --faults --judge recovery --deny-warnings --attempts 1 --runs " + *recipeSeeds)
