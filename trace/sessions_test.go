@@ -174,3 +174,17 @@ func TestBlockedCheckOutlastsOtherOpinions(t *testing.T) {
 		t.Errorf("%d violations, want 1", got)
 	}
 }
+
+// A message behind a gap is unread at its receiver and unacknowledged at its sender, so both ends drop it.
+func TestMessageThatBothEndsDropIsLostOnce(t *testing.T) {
+	for _, reasons := range [][]string{{"unread", LostInSession}, {LostInSession, "unread"}} {
+		o := observe(10, MetricsConfig{To: clock.Never})
+		o.emit(sessionEvent(SessionOffer, 1))
+		for _, why := range reasons {
+			o.emit(sessionEvent(SessionDrop, 1, withReason(why)))
+		}
+		s := o.Metrics.Summary()
+		assert.EqualValues(t, 1, s.Sessions.Lost, reasons)
+		assert.EqualValues(t, 1, s.Traffic.LostBy.Of(SessionEnd), reasons)
+	}
+}

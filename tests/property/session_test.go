@@ -1,6 +1,7 @@
 package property_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -133,7 +134,11 @@ type parcel struct {
 	delivered   []uint64 // seq of each delivery
 	gone        []string // why it was dropped, at either end
 	down, lost  bool     // its origin, or its destination, has gone down since
+	reached     bool     // one of its segments has arrived
 }
+
+// readerCrashed stands in parcel.gone for a loss that has no event of its own.
+const readerCrashed = "reader crashed"
 
 func (p *parcel) open() bool { return len(p.delivered) == 0 && len(p.gone) == 0 && !p.down }
 
@@ -166,8 +171,13 @@ func (m *mail) tell(t require.TestingT, e *trace.Event) {
 	case trace.NodeDown:
 		m.fallen[e.Node] = true
 		for _, p := range m.parcels {
-			if p.open() && p.Node == e.Node {
+			switch {
+			case !p.open():
+			case p.Node == e.Node:
 				m.counted.Lost++
+			case p.Peer == e.Node && p.reached:
+				m.counted.Lost++
+				p.gone = append(p.gone, readerCrashed)
 			}
 			p.down = p.down || p.Node == e.Node
 			p.lost = p.lost || p.Peer == e.Node
@@ -193,6 +203,21 @@ func (m *mail) tell(t require.TestingT, e *trace.Event) {
 		m.deliver(t, e)
 	case trace.SessionDrop:
 		m.drop(t, e)
+	case trace.EnvelopeDelivered:
+		if e.Segment() {
+			m.noteSegment(e)
+		}
+	}
+}
+
+// noteSegment marks the oldest application message that a delivered segment can belong to.
+func (m *mail) noteSegment(e *trace.Event) {
+	for _, p := range m.parcels {
+		matches := p.Flow == e.Flow && p.N == e.N && p.Node == e.Origin && p.Peer == e.Node
+		if matches && p.written() && p.open() && !p.reached {
+			p.reached = true
+			return
+		}
 	}
 }
 
@@ -231,7 +256,9 @@ func (m *mail) drop(t require.TestingT, e *trace.Event) {
 	require.NotNil(t, p, "nobody offered it")
 	require.Contains(t, []sim.NodeID{p.Node, p.Peer}, e.Node)
 	require.NotContains(t, p.gone, e.Why)
-	if e.Why == trace.LostInSession {
+	endedSession := e.Why == trace.LostInSession || e.Why == "unread" && p.open()
+	lostAtReader := slices.Contains(p.gone, "unread") || slices.Contains(p.gone, readerCrashed)
+	if endedSession && !lostAtReader { // both ends may lose one message
 		m.counted.Lost++
 	}
 	if e.Node == p.Node && e.Why != trace.LostInSession {
@@ -268,9 +295,9 @@ func (m *mail) sure(p *parcel) bool {
 }
 
 // excused reports whether a message may still be open at the end: if an end lost its
-// key, or if its reader went down with what it had acknowledged and not read.
+// key, or if its reader went down with a control message that it had acknowledged and not read.
 func (m *mail) excused(p *parcel) bool {
-	return m.strange[p.Node] || m.strange[p.Peer] || p.lost && m.config.ReadInterval > 0
+	return m.strange[p.Node] || m.strange[p.Peer] || p.lost && !p.written() && m.config.ReadInterval > 0
 }
 
 // fairness is Jain's index, (Σx)²/(n·Σx²), of the bytes x that the applications of each
@@ -303,7 +330,7 @@ func TestMailArrives(t *testing.T) {
 	gen.Check(t, correspondence, func(t *rapid.T, s *scenarios.Scenario) {
 		drawn.add(int(s.Topology.Kind.(schema.OwnLinks).Nodes))
 		events, result := scenariotest.Record(t, s, trace.NodeDown, trace.NodeUp, trace.SessionOpen, trace.SessionClose, trace.SessionRetransmit, trace.SessionOverflow,
-			trace.SessionOffer, trace.SessionDeliver, trace.SessionDrop)
+			trace.SessionOffer, trace.SessionDeliver, trace.SessionDrop, trace.EnvelopeDelivered)
 		m := newMail(t, s)
 		for i := range events {
 			m.tell(t, &events[i])
