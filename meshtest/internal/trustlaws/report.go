@@ -76,12 +76,18 @@ func (c *Check) suspects(h history, b *breach) (broken []law) {
 func (c *Check) isDeterministic(h history) bool {
 	const tries = 30
 	bare := &Check{Rule: Rule{Stored: c.Stored, Except: c.Except}, newModel: c.newModel}
+	findings := map[string]bool{} // a broken law ends a game before the nodes can disagree, so compare the games too
 	for range tries {
-		if b := bare.play(h, twins).breach; b != nil && b.law == "" {
+		switch b := bare.play(h, twins).breach; {
+		case b == nil:
+			findings[""] = true
+		case b.law == "":
 			return false
+		default:
+			findings[b.text] = true
 		}
 	}
-	return true
+	return len(findings) == 1
 }
 
 // String omits what can't have an effect, and marks with + what only the second node sees.
