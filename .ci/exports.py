@@ -27,7 +27,7 @@ RECIPES = dict(re.findall(r"### ([^\n]+).+?```sql\n(.+?)```", GUIDE, re.S))
 HOSTILE = ["=1+1", "<script>alert(1)</script>", '"; --', "NA", "x;=2+2;"]
 HOSTILE += ["back\\N"]
 HOSTILE += ["two\nlines"]
-SCENARIO = """version = 1
+SCENARIO = """version = 5
 name = "hostile"
 duration = "1s"
 topology = { kind = "links" }

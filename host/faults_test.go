@@ -62,7 +62,7 @@ func TestBlockedHostsAreExplained(t *testing.T) {
 	var refused, unhealthy []string
 	for _, routing := range strategy.All() {
 		run := func(faults, route string) (*scenarios.Result, packetDrops, error) {
-			text := fmt.Sprintf(`version = 2
+			text := fmt.Sprintf(`version = 5
 duration = "12s"
 topology = { kind = "line", nodes = 4 }
 node_defaults.go = "p"

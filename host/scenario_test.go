@@ -12,7 +12,7 @@ import (
 
 // lineText returns a scenario of three nodes in a line that run the program "p", with further tables.
 func lineText(duration, tables string) string {
-	return fmt.Sprintf("version = 2\nname = \"hosts\"\nduration = %q\n[topology]\nkind = \"line\"\nnodes = 3\n[node_defaults]\ngo = \"p\"\n%s\n", duration, tables)
+	return fmt.Sprintf("version = 5\nname = \"hosts\"\nduration = %q\n[topology]\nkind = \"line\"\nnodes = 3\n[node_defaults]\ngo = \"p\"\n%s\n", duration, tables)
 }
 
 func loadText(t *testing.T, text string, programs host.Programs) *scenarios.Scenario {

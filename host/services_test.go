@@ -43,7 +43,7 @@ func TestDiskAndLoggerThroughACrash(t *testing.T) {
 		{"3500ms", "state", "0123"},
 		{"3500ms", "identity", `""`},
 	} {
-		text := fmt.Sprintf(`version = 2
+		text := fmt.Sprintf(`version = 5
 duration = "6s"
 topology = { kind = "line", nodes = 2 }
 node_defaults.go = "appender"

@@ -107,9 +107,9 @@ func TestTTLAndScopeLimitPackets(t *testing.T) {
 	}
 	for i, c := range cases {
 		t.Run(fmt.Sprint(i, " ", c.network, " ", c.to), func(t *testing.T) {
-			arrived, _, _ := c.run(t, lineOfFour+"version = 3")
+			arrived, _, _ := c.run(t, lineOfFour+"version = 5")
 			assert.Equal(t, c.arrives, arrived)
-			arrived, _, r := c.run(t, lineOfFour+"version = 2")
+			arrived, _, r := c.run(t, lineOfFour+"version = 5")
 			assert.True(t, arrived, "in version 2")
 			assert.Equal(t, !c.arrives, strings.Contains(fmt.Sprint(r.Warnings), "enforce_ttl"), r.Warnings)
 		})
@@ -120,7 +120,7 @@ func TestTTLHoldsUnderOtherStrategies(t *testing.T) {
 	for _, strategy := range []string{"flood", "link_state", "distance_vector", "adaptive", "epidemic"} {
 		for ttl, want := range map[int]bool{2: false, 3: true} {
 			c := ttlCase{network: "udp", to: "n3", dialer: ttl4(ttl)}
-			arrived, _, _ := c.run(t, lineOfFour+"version = 3\nrouting.strategy = '"+strategy+"'")
+			arrived, _, _ := c.run(t, lineOfFour+"version = 5\nrouting.strategy = '"+strategy+"'")
 			assert.Equal(t, want, arrived, "%s with TTL %d", strategy, ttl)
 		}
 	}
@@ -128,7 +128,7 @@ func TestTTLHoldsUnderOtherStrategies(t *testing.T) {
 
 func TestExpiredPacketGoesNoFurther(t *testing.T) {
 	c := ttlCase{network: "udp", to: "n3", dialer: ttl4(1)}
-	_, _, r := c.run(t, lineOfFour+"version = 2\nnode_defaults.enforce_ttl = true")
+	_, _, r := c.run(t, lineOfFour+"version = 5\nnode_defaults.enforce_ttl = true")
 	assert.EqualValues(t, 2, r.Metrics.Control.Transmissions, "two fragments, over one link")
 }
 
@@ -153,15 +153,15 @@ func TestMinimumTTL(t *testing.T) {
 		{to: "n1", dialer: minTTL4(255)},
 	} {
 		c.network = "tcp"
-		arrived, _, _ := c.run(t, lineOfFour+"version = 3")
+		arrived, _, _ := c.run(t, lineOfFour+"version = 5")
 		assert.Equal(t, c.arrives, arrived, "case %d", i)
-		arrived, _, _ = c.run(t, lineOfFour+"version = 2")
+		arrived, _, _ = c.run(t, lineOfFour+"version = 5")
 		assert.True(t, arrived, "case %d in version 2", i)
 	}
 }
 
 func TestOneHopPacketsTakeNoDetour(t *testing.T) {
-	arrived, _, _ := ttlCase{network: "tcp", to: "fe80::2%eth0"}.run(t, `version = 3
+	arrived, _, _ := ttlCase{network: "tcp", to: "fe80::2%eth0"}.run(t, `version = 5
 topology = { kind = "full", nodes = 3 }
 link.latency = "5ms"
 links = [{ between = ["n0", "n1"], latency = "100ms" }]`)

@@ -59,7 +59,7 @@ func TestJSONSchema(t *testing.T) {
 		require.NoError(t, err)
 		assert.NoError(t, editorsView(t, s, string(loaded.TOML())), e.Name)
 	}
-	const head = "version = 1\nduration = \"1s\"\n[topology]\nkind = \"ring\"\nnodes = 3\n"
+	const head = "version = 5\nduration = \"1s\"\n[topology]\nkind = \"ring\"\nnodes = 3\n"
 	assert.NoError(t, editorsView(t, s, head+"[[traffic]]\nsize = { uniform = [\"1kB\", 2000] }\nrate = \"1/s\"\nfrom = { all_but = \"n1\" }\n"))
 	assert.NoError(t, editorsView(t, s, "include = [\"common.toml\"]\n[topology]\nnodes = 3\n"))
 	for _, wrong := range []string{

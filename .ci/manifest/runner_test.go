@@ -33,7 +33,7 @@ func TestMain(m *testing.M) {
 }
 
 const (
-	passing = "version = 1\nduration = \"2s\"\n[topology]\nkind = \"ring\"\nnodes = 5\n[[traffic]]\nrate = \"20/s\"\n[[expect]]\nat_end = \"traffic.loss == 0\"\n"
+	passing = "version = 5\nduration = \"2s\"\n[topology]\nkind = \"ring\"\nnodes = 5\n[[traffic]]\nrate = \"20/s\"\n[[expect]]\nat_end = \"traffic.loss == 0\"\n"
 	failing = passing + "[link]\nloss = \"20%\"\n"
 	seeds   = "[sweep]\nseeds = \"1..16\"\n"
 )

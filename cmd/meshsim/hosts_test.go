@@ -89,7 +89,7 @@ func TestMain(m *testing.M) {
 // line there, requires an exit status and returns the output.
 func commandFor(t *testing.T, program, tables string) func(status int, line string) string {
 	dir := t.TempDir()
-	text := fmt.Sprintf(`version = 2
+	text := fmt.Sprintf(`version = 5
 name = "hosts"
 duration = "5s"
 topology = { kind = "line", nodes = 3 }

@@ -63,7 +63,7 @@ func twoSeeds(t *testing.T, variant string) *exec.Cmd {
 	self, err := os.Executable()
 	require.NoError(t, err)
 	t.Chdir(t.TempDir())
-	const scenario = "version = 2\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }\nnode_defaults.go = 'counts'"
+	const scenario = "version = 5\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }\nnode_defaults.go = 'counts'"
 	require.NoError(t, os.WriteFile("s.toml", []byte(scenario), 0o666))
 	cmd := exec.Command(self, strings.Fields("run s.toml --seeds 1..2 --workers 1 --json --junit j.xml")...)
 	cmd.Env, cmd.Stdin = append(os.Environ(), asCommand+"="+variant, "TMPDIR="+t.TempDir()), strings.NewReader("\n")

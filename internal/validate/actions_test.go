@@ -86,7 +86,7 @@ func TestConductWithoutEffect(t *testing.T) {
 // Who has one neighbour passes nothing on, which is all that some adversaries harm.
 func TestAdversariesAtTheEdge(t *testing.T) {
 	t.Parallel()
-	const line = "version = 1\nduration = \"10s\"\n[topology]\nkind = \"line\"\nnodes = 3\n[[adversary]]\nnodes = "
+	const line = "version = 5\nduration = \"10s\"\n[topology]\nkind = \"line\"\nnodes = 3\n[[adversary]]\nnodes = "
 	const nothing = `x.toml:7: warning: adversary[0].nodes = ["n0", "n2"]: never forward a message, because none of them has two neighbours`
 	for text, want := range map[string]string{
 		"[\"n0\", \"n2\"]\nbehaviour = \"blackhole\"\n":                nothing,

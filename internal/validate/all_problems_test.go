@@ -18,7 +18,7 @@ import (
 // Problems of one part hide none of another, and no one is blamed for naming what
 // the broken part may have.
 var allAtOnce = []struct{ name, text, want string }{
-	{"a wrong value hides nothing", `version = 1
+	{"a wrong value hides nothing", `version = 5
 duration = "10s"
 [topology]
 kind = "ring"
@@ -168,9 +168,9 @@ x.toml:10: traffic[0].from = "x9": is not a node`},
 	{"a node that has no place", scenariotest.Ring + "[[node]]\nid = \"n7\"\n" + scenariotest.Messages + "rate = \"1/s\"\nfrom = [\"n7\", \"x9\"]\n",
 		`x.toml:7: node[0].id = "n7": is not a node of this topology (did you mean "n0"?); allowed: n0 … n4, or 5 entries that name them all
 x.toml:11: traffic[0].from[1] = "x9": is not a node`},
-	{"links that name the nodes", "version = 1\nduration = \"1s\"\n[topology]\nkind = \"links\"\n[[links]]\nbetween = [\"a\", \"b\"]\n[[links]]\nbetween = [\"c\"]\n" + scenariotest.Messages + "rate = \"1/s\"\nfrom = [\"c\", \"a\"]\n",
+	{"links that name the nodes", "version = 5\nduration = \"1s\"\n[topology]\nkind = \"links\"\n[[links]]\nbetween = [\"a\", \"b\"]\n[[links]]\nbetween = [\"c\"]\n" + scenariotest.Messages + "rate = \"1/s\"\nfrom = [\"c\", \"a\"]\n",
 		`x.toml:8: links[1].between = ["c"]: has 1 entries; allowed: 2`},
-	{"files inside that are none", "version = 1\nduration = \"1s\"\n[topology]\nkind = \"file\"\npath = \"l.csv\"\n[files]\n\"l.csv\" = 3\n" + scenariotest.Messages + "rate = \"1/s\"\nfrom = \"a\"\n",
+	{"files inside that are none", "version = 5\nduration = \"1s\"\n[topology]\nkind = \"file\"\npath = \"l.csv\"\n[files]\n\"l.csv\" = 3\n" + scenariotest.Messages + "rate = \"1/s\"\nfrom = \"a\"\n",
 		`x.toml:7: files."l.csv" = 3: is an integer; allowed: a string`},
 }
 

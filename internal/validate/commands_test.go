@@ -14,7 +14,7 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-const daemons = `version = 2
+const daemons = `version = 5
 duration = "60s"
 topology = { kind = "full", nodes = 4 }
 history = { model = "kv" }

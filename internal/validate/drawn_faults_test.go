@@ -100,6 +100,6 @@ func TestOutagesAreBounded(t *testing.T) {
 // An id that would mean a choice is no id.
 func TestNoNodeIsCalledAsAChoice(t *testing.T) {
 	t.Parallel()
-	_, err := scenarios.LoadBytes([]byte("version = 1\nduration = \"1s\"\n[topology]\nkind = \"links\"\n[[node]]\nid = \"{ random = 2 }\"\n"), "x.toml")
+	_, err := scenarios.LoadBytes([]byte("version = 5\nduration = \"1s\"\n[topology]\nkind = \"links\"\n[[node]]\nid = \"{ random = 2 }\"\n"), "x.toml")
 	assert.EqualError(t, err, `x.toml:6: node[0].id = "{ random = 2 }": is a reserved word; choose another id`)
 }

@@ -29,22 +29,22 @@ func TestOlderVersionsWarnOfFutureNeighbours(t *testing.T) {
 		"fault = [{ kind = 'link_down', at = '1s', links = { random = 1 } }]": "faults on random links",
 		"routing.strategy = 'direct'\nradio.preset = 'long_fast'":             "direct routing on radios",
 	} {
-		assert.Contains(t, warnings("version = 4\n"+movingField+keys), "distorts "+want+"; set version = 5")
+		assert.Contains(t, warnings("version = 5\n"+movingField+keys), "distorts "+want+"; set version = 5")
 		assert.NotContains(t, warnings("version = 5\n"+movingField+keys), "distorts")
-		assert.NotContains(t, warnings("version = 4\n"+stillField+keys), "distorts")
+		assert.NotContains(t, warnings("version = 5\n"+stillField+keys), "distorts")
 	}
-	assert.Empty(t, warnings("version = 4\n"+movingField+"routing.strategy = 'flood'"))
+	assert.Empty(t, warnings("version = 5\n"+movingField+"routing.strategy = 'flood'"))
 
 	const rejoins = stillField + "adversary = [{ nodes = ['n1'], behaviour = 'blackhole', rejoin_after = '4s' }]\n"
-	assert.Contains(t, warnings("version = 4\n"+rejoins+"routing.fanout = 2"), "future ids")
-	assert.NotContains(t, warnings("version = 4\n"+rejoins), "future ids")
+	assert.Contains(t, warnings("version = 5\n"+rejoins+"routing.fanout = 2"), "future ids")
+	assert.NotContains(t, warnings("version = 5\n"+rejoins), "future ids")
 
 	const silent = "routing = { strategy = 'link_state', silent_breaks = true }"
 	assert.Contains(t, warnings("version = 5\n"+stillField+silent), "applies only to contact plans and moving nodes")
 	assert.Empty(t, warnings("version = 5\n"+movingField+silent))
 
 	custom := scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return mesh.Flood{}, nil }}
-	r := scenariotest.Run(t, parseWhole(t, "version = 4\n"+movingField), custom)
+	r := scenariotest.Run(t, parseWhole(t, "version = 5\n"+movingField), custom)
 	require.Len(t, r.Warnings, 1)
 	assert.Contains(t, r.Warnings[0], "in your code")
 }

@@ -40,7 +40,7 @@ func TestLintOfProfiles(t *testing.T) {
 			`s.toml:10: warning: links[0].loss = "3%": is ignored, because the latency profile has a loss column`,
 		},
 	} {
-		files["s.toml"].Data = []byte("version = 1\nduration = \"1s\"\n[topology]\nkind = \"line\"\nnodes = 2\n[link]\n" + link + "\n[[traffic]]\nrate = \"10/s\"\n")
+		files["s.toml"].Data = []byte("version = 5\nduration = \"1s\"\n[topology]\nkind = \"line\"\nnodes = 2\n[link]\n" + link + "\n[[traffic]]\nrate = \"10/s\"\n")
 		s, err := scenarios.Load(files, "s.toml")
 		require.NoError(t, err)
 		var got []string

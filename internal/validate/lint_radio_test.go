@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	radioPair = "version = 2\nduration = \"1h\"\n[topology]\nkind = \"line\"\nnodes = 2\n[radio]\npreset = \"long_fast\"\n"
-	radioTown = "version = 2\nduration = \"4h\"\n[topology]\nkind = \"field\"\nnodes = 16\narea = \"4km\"\nrange = \"2km\"\n[radio]\npreset = \"short_fast\"\n"
+	radioPair = "version = 5\nduration = \"1h\"\n[topology]\nkind = \"line\"\nnodes = 2\n[radio]\npreset = \"long_fast\"\n"
+	radioTown = "version = 5\nduration = \"4h\"\n[topology]\nkind = \"field\"\nnodes = 16\narea = \"4km\"\nrange = \"2km\"\n[radio]\npreset = \"short_fast\"\n"
 )
 
 func loadWith(text string, set ...string) (*scenarios.Scenario, error) {

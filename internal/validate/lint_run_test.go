@@ -25,7 +25,7 @@ import (
 // sending takes.
 func anyMesh(t *rapid.T, strategy string) *scenarios.Scenario {
 	n, linked := rapid.IntRange(2, 6).Draw(t, "nodes"), 0
-	text := fmt.Sprintf("version = 1\nduration = \"10s\"\n[topology]\nkind = \"links\"\nnodes = %d\n[link]\nbandwidth = \"1000000Gbit/s\"\nheader = 20\n", n)
+	text := fmt.Sprintf("version = 5\nduration = \"10s\"\n[topology]\nkind = \"links\"\nnodes = %d\n[link]\nbandwidth = \"1000000Gbit/s\"\nheader = 20\n", n)
 	for a := range n {
 		for b := range a {
 			if rapid.IntRange(0, 2).Draw(t, "linked") > 0 {
@@ -207,7 +207,7 @@ func TestLintOfContactPlansAgainstRuns(t *testing.T) {
 		t.Run(strategy, func(t *testing.T) {
 			apart, joined := 0, 0
 			rapid.Check(t, func(t *rapid.T) {
-				text := "version = 1\nduration = \"11s\"\n[topology]\nkind = \"contacts\"\npath = \"plan.csv\"\n[routing]\nstrategy = \"" + strategy + "\"\n"
+				text := "version = 5\nduration = \"11s\"\n[topology]\nkind = \"contacts\"\npath = \"plan.csv\"\n[routing]\nstrategy = \"" + strategy + "\"\n"
 				for i := range nodes {
 					text += fmt.Sprintf("[[node]]\nid = \"n%d\"\n", i)
 				}

@@ -12,7 +12,7 @@ import (
 	"meshsim/trust"
 )
 
-const lineWithFact = `version = 3
+const lineWithFact = `version = 5
 duration = "5s"
 topology = { kind = "line", nodes = 4 }
 handshake.auto = "all"

@@ -15,7 +15,7 @@ import (
 	"meshsim/sim"
 )
 
-const validScenario = `version = 1
+const validScenario = `version = 5
 duration = "10s"
 [topology]
 kind = "ring"
@@ -83,7 +83,7 @@ func TestFactsOfARun(t *testing.T) {
 func TestRandomKnowers(t *testing.T) {
 	t.Parallel()
 	knowers := func(seed sim.Seed, facts string) (all [][]mesh.Belief) {
-		b := factsOf(t, "version = 1\nduration = \"1s\"\n[topology]\nkind = \"ring\"\nnodes = 40\n"+factTraffic, fmt.Sprintf("seed=%d", seed), "knowledge.facts="+facts)
+		b := factsOf(t, "version = 5\nduration = \"1s\"\n[topology]\nkind = \"ring\"\nnodes = 40\n"+factTraffic, fmt.Sprintf("seed=%d", seed), "knowledge.facts="+facts)
 		for _, f := range b.facts.All {
 			n := 0
 			for _, belief := range f.Known {

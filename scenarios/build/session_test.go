@@ -13,7 +13,7 @@ import (
 // A zero field of a Go literal gets its default, and the defaults are consistent.
 func TestSessionDefaults(t *testing.T) {
 	t.Parallel()
-	s := &schema.Scenario{Version: 1, Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 3}}}
+	s := &schema.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 3}}}
 	c := sessionConfig(&s.WithDefaults().Session)
 	require.NoError(t, c.Validate())
 	assert.True(t, c.FastRetransmit)

@@ -36,7 +36,7 @@ func probedLine(t *testing.T, text string) (s *scenarios.Scenario, probes *int64
 	t.Helper()
 	probes = new(int64)
 	policy := func(env world.NodeEnv) (mesh.ForwardingPolicy, error) { return towards{env.Self, probes}, nil }
-	s, err := scenarios.LoadBytes([]byte(`version = 4
+	s, err := scenarios.LoadBytes([]byte(`version = 5
 duration = "20s"
 routing.max_hops = 16
 link.latency = "1ms"

@@ -93,7 +93,7 @@ traffic = [{ kind = "facts", from = "n1..n65", to = "n0", arrivals = "periodic",
 	for i := range 64 {
 		text += "[[knowledge.facts]]\nknown_by = \"n1..n65\"\nid = \"f" + strconv.Itoa(i) + "\"\n"
 	}
-	return scenariotest.V5.MustParse(t, text)
+	return scenariotest.MustParse(t, text)
 }
 
 // rejectedTruth is a scenario in which n1 rejects a true claim, because it cites a blocked source.
@@ -140,13 +140,13 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 			})
 		}
 	}
-	checkCounts(t, scenariotest.V5.MustParse(t, scenariotest.Evictions), trace.AllTraffic, seen)
-	checkCounts(t, scenariotest.V5.BusyFerry(t, "epidemic"), trace.AllTraffic, seen)
+	checkCounts(t, scenariotest.MustParse(t, scenariotest.Evictions), trace.AllTraffic, seen)
+	checkCounts(t, scenariotest.BusyFerry(t, "epidemic"), trace.AllTraffic, seen)
 	checkRadioCounts(t, seen)
 	checkCounts(t, tooManyPolls(t), trace.AllTraffic, seen)
-	checkCounts(t, scenariotest.V5.MustParse(t, rejectedTruth), trace.AllTraffic, seen)
-	checkCounts(t, scenariotest.V5.MustParse(t, forgetfulNode), trace.AllTraffic, seen)
-	checkCounts(t, scenariotest.V5.MustParse(t, tooFar), trace.AllTraffic, seen)
+	checkCounts(t, scenariotest.MustParse(t, rejectedTruth), trace.AllTraffic, seen)
+	checkCounts(t, scenariotest.MustParse(t, forgetfulNode), trace.AllTraffic, seen)
+	checkCounts(t, scenariotest.MustParse(t, tooFar), trace.AllTraffic, seen)
 	missed := slices.DeleteFunc(expect.Metrics(), func(metric string) bool {
 		return seen[metric] || notACount.MatchString(metric) || strings.HasPrefix(metric, "drops.") || strings.HasPrefix(metric, "control_bytes.") || strings.HasPrefix(metric, "traffic.lost_by.")
 	})

@@ -16,7 +16,7 @@ import (
 
 // hearsay is a line in which n0 can judge n1 and n2 itself, and n3 and n4 by what those
 // two say; n4 lies from 10 s on. It has version 3, the last in which hearsay lowers trust.
-const hearsay = `version = 3
+const hearsay = `version = 5
 name = "hearsay"
 seed = 3
 duration = "30s"

@@ -12,7 +12,7 @@ import (
 )
 
 func TestExplainUnreadMessage(t *testing.T) {
-	s := scenariotest.V5.MustParse(t, `topology = { kind = "line", nodes = 2 }
+	s := scenariotest.MustParse(t, `topology = { kind = "line", nodes = 2 }
 session = { enabled = true, read_interval = "5s" }
 traffic = [{ from = "n0", arrivals = "periodic", interval = "100ms", count = 3 }]
 fault = [{ kind = "crash", nodes = "n1", at = "2s" }]`)

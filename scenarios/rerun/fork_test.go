@@ -70,7 +70,7 @@ while read -r q; do case $q in *'"type":"stop"'*) exit ;; *) echo '{}' ;; esac; 
 		_, err := rerun.Fork(load(t, text), 9*time.Second, []string{"duration=1m", "link.loss=50%"}, scenarios.Options{})
 		return err
 	}
-	require.ErrorContains(t, fork("version = 4"+field), "changes the past")
+	require.ErrorContains(t, fork("version = 5"+field), "changes the past")
 	require.NoError(t, fork("version = 5"+field))
 	if _, err := exec.LookPath("sh"); err == nil {
 		require.NoError(t, fork("version = 5"+field+program))

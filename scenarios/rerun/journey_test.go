@@ -47,7 +47,7 @@ func TestJourneys(t *testing.T) {
 		{"spray_and_wait", toB + "store.copies = 1", []string{"no node had a contact with b while", "each holder has one copy left"}},
 		{"prophet", message("a", "c", "1s") + `fault = [{ kind = "isolate", nodes = "a", at = "4s" }]`, []string{"met 1 other node that never stored it; under prophet"}},
 	} {
-		text := textOf(firstJourney(t, scenariotest.V5.Ferry(t, c.strategy, c.keys)))
+		text := textOf(firstJourney(t, scenariotest.Ferry(t, c.strategy, c.keys)))
 		for _, want := range c.want {
 			assert.Contains(t, text, want, c.keys)
 		}
@@ -59,13 +59,13 @@ func TestJourneyOfManyCopiesIsShort(t *testing.T) {
 	text := `topology = { kind = "line", nodes = 60 }
 routing.strategy = "epidemic"
 traffic = [{ from = "n0", to = "*", arrivals = "periodic", interval = "1s", count = 1 }]`
-	x := firstJourney(t, scenariotest.V5.MustParse(t, text))
+	x := firstJourney(t, scenariotest.MustParse(t, text))
 	assert.Less(t, strings.Count(textOf(x), "\n"), 25)
 	assert.Equal(t, 1+60+59, len(x.Accounts[0].Steps)+x.Accounts[0].Left, "the submission, the stays and the deliveries")
 }
 
 func TestRouteThroughStores(t *testing.T) {
-	p := past(t, scenariotest.V5.Ferry(t, "epidemic", ""))
+	p := past(t, scenariotest.Ferry(t, "epidemic", ""))
 	for to, want := range map[string]string{"b": "an arrival at 5s at the earliest", "island": "no later sequence of contacts"} {
 		x, err := rerun.ExplainRoute(p, "a", to, time.Second)
 		require.NoError(t, err)
@@ -74,7 +74,7 @@ func TestRouteThroughStores(t *testing.T) {
 }
 
 func TestFailedDeliveryWithStores(t *testing.T) {
-	s := scenariotest.V5.Ferry(t, "spray_and_wait", `store = { copies = 1, size = 2 }
+	s := scenariotest.Ferry(t, "spray_and_wait", `store = { copies = 1, size = 2 }
 traffic = [
   { from = "a", to = "b", arrivals = "periodic", interval = "1s", count = 3 },
   { from = "island", to = "b", arrivals = "periodic", interval = "1s", start = "1s", count = 1 },

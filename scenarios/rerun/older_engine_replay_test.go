@@ -143,7 +143,7 @@ func TestChangedRunOfAStoppingAdversaryNamesItsCommit(t *testing.T) {
 
 func checkChangedFile(t *testing.T, engine int, commit string) {
 	stored := func(latency string) []string {
-		s := scenariotest.V5.MustParse(t, scenariotest.FileTopology+"[[traffic]]\nrate = \"10/s\"\n", "l.csv", "from,to,latency\np,q,"+latency)
+		s := scenariotest.MustParse(t, scenariotest.FileTopology+"[[traffic]]\nrate = \"10/s\"\n", "l.csv", "from,to,latency\np,q,"+latency)
 		return withHeaderValue(t, record(t, s, scenarios.Options{}, everything), "engine", scenarios.Engine, engine)
 	}
 	alike := stored("82ms")

@@ -232,7 +232,7 @@ func TestNumbers(t *testing.T) {
 func TestProbabilityAsNumber(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]schema.Probability{"\"25%\"": 250_000_000, "0.25": 250_000_000, "1": 1_000_000_000, "0.0": 0} {
-		s, err := scenarios.LoadBytes([]byte("version = 1\nduration = \"1s\"\n[topology]\nkind = \"random\"\nnodes = 3\nconnected = false\np = "+text), "x.toml")
+		s, err := scenarios.LoadBytes([]byte("version = 5\nduration = \"1s\"\n[topology]\nkind = \"random\"\nnodes = 3\nconnected = false\np = "+text), "x.toml")
 		require.NoError(t, err)
 		assert.Equal(t, want, s.Topology.Kind.(schema.Random).P, text)
 	}

@@ -11,7 +11,7 @@ import (
 
 func withNetwork(t *testing.T, kind, file, data, rest string) *scenarios.Scenario {
 	text := "topology = { kind = '" + kind + "', path = '" + file + "' }\n"
-	return scenariotest.V5.MustParse(t, text+rest, file, data)
+	return scenariotest.MustParse(t, text+rest, file, data)
 }
 
 func TestAScenarioMayNameADeadLink(t *testing.T) {
@@ -83,7 +83,7 @@ expect = [{ at_end = "traffic.latency_ns.max >= '7ms' && traffic.latency_ns.max 
 }
 
 func TestProfileWithoutLatencies(t *testing.T) {
-	s := scenariotest.V5.MustParse(t, "link.latency.profile.file = 'p.csv'\n"+scenariotest.Line("2"), "p.csv", "time,loss\n0s,1%\n")
+	s := scenariotest.MustParse(t, "link.latency.profile.file = 'p.csv'\n"+scenariotest.Line("2"), "p.csv", "time,loss\n0s,1%\n")
 	require.Contains(t, scenariotest.Warnings(s), "latency becomes 1ms")
 }
 
@@ -94,7 +94,7 @@ func TestADeadLinkStaysDead(t *testing.T) {
 		"links = [{ between = ['x', 'z'], path_loss = '80dB' }]\nradio.preset = 'wifi'",
 		"routing = { strategy = 'static', file = 'routes.csv' }",
 	} {
-		s := scenariotest.V5.MustParse(t, "topology = { kind = 'file', path = 'net.csv' }\n"+setting,
+		s := scenariotest.MustParse(t, "topology = { kind = 'file', path = 'net.csv' }\n"+setting,
 			"net.csv", "source,target,etx\nx,y,1\ny,z,1\nx,z,INFINITE\n", "routes.csv", "node,destination,next\nx,z,z\n")
 		require.Contains(t, scenariotest.Warnings(s), "was measured as dead", setting)
 		m, _ := scenariotest.Graph(t, s)

@@ -268,7 +268,7 @@ func TestKeysOnlyRenumber(t *testing.T) {
 // What all nodes are, a node may be otherwise.
 func TestNodeDefaults(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(`version = 1
+	s, err := scenarios.LoadBytes([]byte(`version = 5
 duration = "1s"
 [topology]
 kind = "line"

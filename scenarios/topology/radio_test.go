@@ -126,7 +126,7 @@ func TestRandomLinksOfWiredFaultsAreWires(t *testing.T) {
 }
 
 func BenchmarkRadioField(b *testing.B) {
-	text := "version = 2\nduration = \"1h\"\n" + strings.NewReplacer("24", "1000", "500m", "2km").Replace(unevenRadios) + gossips
+	text := "version = 5\nduration = \"1h\"\n" + strings.NewReplacer("24", "1000", "500m", "2km").Replace(unevenRadios) + gossips
 	for b.Loop() {
 		_, err := scenarios.LoadBytes([]byte(text), "x.toml")
 		require.NoError(b, err)

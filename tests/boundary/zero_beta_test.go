@@ -24,7 +24,7 @@ func TestZeroBetaGetsANote(t *testing.T) {
 
 func TestAReplacedModelGetsANote(t *testing.T) {
 	for model, want := range map[string]bool{"beta": true, "state_machine": false} {
-		text := "version = 4\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }\nhandshake.auto = 'all'"
+		text := "version = 5\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }\nhandshake.auto = 'all'"
 		s, err := scenarios.LoadBytes([]byte(text), "s.toml", scenarios.WithSet("trust.model="+model))
 		require.NoError(t, err)
 		var notes string

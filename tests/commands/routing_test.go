@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const ringOfRouters = `version = 3
+const ringOfRouters = `version = 5
 name = "ring"
 duration = "25s"
 topology = { kind = "ring", nodes = 6 }

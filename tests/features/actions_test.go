@@ -14,7 +14,7 @@ import (
 // An operator's word reaches a node that is up, and the event says if it does not.
 func TestActionsAreTold(t *testing.T) {
 	t.Parallel()
-	const text = "version = 1\nduration = \"10s\"\n[topology]\nkind = \"line\"\nnodes = 2\n[handshake]\nauto = \"neighbours\"\n" +
+	const text = "version = 5\nduration = \"10s\"\n[topology]\nkind = \"line\"\nnodes = 2\n[handshake]\nauto = \"neighbours\"\n" +
 		"[[fault]]\nkind = \"crash\"\nnodes = \"n1\"\nat = \"2s\"\nuntil = \"4s\"\n"
 	_, events := scenariotest.Events(t, text, `action=[{at="3s",node="n1",kind="set_presence",presence="overloaded"},{at="1s",node="n1",kind="set_presence",presence="engaged",lri=9}]`)
 	var told []string
@@ -30,7 +30,7 @@ func TestActionsAreTold(t *testing.T) {
 // goes on from there.
 func TestUnknownTypesInARun(t *testing.T) {
 	t.Parallel()
-	const text = "version = 1\nduration = \"10s\"\n[topology]\nkind = \"line\"\nnodes = 5\n" +
+	const text = "version = 5\nduration = \"10s\"\n[topology]\nkind = \"line\"\nnodes = 5\n" +
 		"[[traffic]]\nfrom = \"n0\"\ntype = \"LIP_FETCH\"\narrivals = \"periodic\"\ninterval = \"1s\"\ncount = 3\n"
 	for to, drops := range map[string]int64{`"*"`: 12, `"n3"`: 3} {
 		r, events := scenariotest.Events(t, text, "traffic[0].to="+to)
@@ -45,7 +45,7 @@ func TestUnknownTypesInARun(t *testing.T) {
 // Levels of dishonest nodes, and at which others hold them, are not counted.
 func TestLevelsOfTheHonest(t *testing.T) {
 	t.Parallel()
-	const text = "version = 1\nduration = \"10s\"\n[topology]\nkind = \"full\"\nnodes = 4\n[handshake]\nauto = \"all\"\n"
+	const text = "version = 5\nduration = \"10s\"\n[topology]\nkind = \"full\"\nnodes = 4\n[handshake]\nauto = \"all\"\n"
 	honest, _ := scenariotest.Events(t, text)
 	assert.Equal(t, trace.TrustLevels{Probing: 12}, honest.Metrics.Trust.Levels)
 	one, _ := scenariotest.Events(t, text, `adversary=[{nodes="n2",behaviour="replay"}]`, `expect=[{at_end="all(honest, # != 'n2')"}]`)
@@ -59,7 +59,7 @@ func TestLevelsOfTheHonest(t *testing.T) {
 // one that is lost has none.
 func TestRequestsAreAnswered(t *testing.T) {
 	t.Parallel()
-	const text = "version = 1\nduration = \"20s\"\n[topology]\nkind = \"ring\"\nnodes = 5\n[link]\nloss = \"10%\"\nduplicate = \"20%\"\n" +
+	const text = "version = 5\nduration = \"20s\"\n[topology]\nkind = \"ring\"\nnodes = 5\n[link]\nloss = \"10%\"\nduplicate = \"20%\"\n" +
 		"[[traffic]]\nkind = \"requests\"\nclass = \"c\"\nrate = \"5/s\"\nstop = \"15s\"\nreply_size = 70\n"
 	r, events := scenariotest.Events(t, text)
 	type request struct {

@@ -24,7 +24,7 @@ traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "100ms", 
 `
 
 func loadAdaptiveRing(t *testing.T, more string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte("version = 1\n"+adaptiveRing+more), "adaptive.toml")
+	s, err := scenarios.LoadBytes([]byte("version = 5\n"+adaptiveRing+more), "adaptive.toml")
 	require.NoError(t, err)
 	return s
 }

@@ -107,7 +107,7 @@ func TestBadAdversaryCombinations(t *testing.T) {
 
 func TestOnOffFlooderStartsAnewInEachPeriod(t *testing.T) {
 	t.Parallel()
-	_, events := scenariotest.Events(t, "version = 2\nduration = \"5s\"\n"+throughN1+`adversary = [{ nodes = "n1", behaviour = "flood", rate = "2/s", at = "1s", until = "1600ms", every = "1700ms" }]`)
+	_, events := scenariotest.Events(t, "version = 5\nduration = \"5s\"\n"+throughN1+`adversary = [{ nodes = "n1", behaviour = "flood", rate = "2/s", at = "1s", until = "1600ms", every = "1700ms" }]`)
 	var sent []int64
 	for _, e := range events {
 		if e.Kind == trace.EnvelopeSent && e.Type == mesh.TypeFlood {

@@ -20,7 +20,7 @@ import (
 
 // rowOf is a line of five nodes with links of 10 ms, on which each writes to each, and
 // to everyone, four times.
-const rowOf = `version = 1
+const rowOf = `version = 5
 duration = "10s"
 [topology]
 kind = "line"

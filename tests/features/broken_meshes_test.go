@@ -18,7 +18,7 @@ import (
 
 // Every mesh of this file is six fully connected nodes that run for a minute. It consists of
 // one workload and at most one breakage.
-const sixNodes = `version = 1
+const sixNodes = `version = 5
 name = "six"
 duration = "60s"
 topology = { kind = "full", nodes = 6 }

@@ -28,7 +28,7 @@ type symmetricCase struct {
 
 // sample returns the mean of the measure over seeds, and its standard error.
 func (c *symmetricCase) sample(t *testing.T, ties, subject string, seeds int) (mean, stdErr float64) {
-	text := fmt.Sprintf("version = 1\nties = %q\n%s", ties, strings.ReplaceAll(c.toml, "SUBJECT", subject))
+	text := fmt.Sprintf("version = 5\nties = %q\n%s", ties, strings.ReplaceAll(c.toml, "SUBJECT", subject))
 	s, err := scenarios.LoadBytes([]byte(text), "choices.toml")
 	require.NoError(t, err)
 	values := make([]float64, seeds)

@@ -24,7 +24,7 @@ import (
 )
 
 // busy uses every table that a routing policy must leave alone.
-const busy = `version = 1
+const busy = `version = 5
 name = "busy"
 duration = "20s"
 [topology]

@@ -23,7 +23,7 @@ func requireHolds(t *testing.T, text string, atEnd ...string) {
 	for _, expression := range atEnd {
 		text += fmt.Sprintf("[[expect]]\nat_end = %q\n", expression)
 	}
-	s, err := scenarios.LoadBytes([]byte("version = 1\nname = \"defence\"\n"+text), "defence.toml")
+	s, err := scenarios.LoadBytes([]byte("version = 5\nname = \"defence\"\n"+text), "defence.toml")
 	require.NoError(t, err)
 	r, err := s.Run(scenarios.Options{})
 	require.NoError(t, err)

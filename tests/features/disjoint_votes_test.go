@@ -20,7 +20,7 @@ import (
 )
 
 // In backedLie, n0 makes a true claim, and n7 a false one that its Sybils back.
-const backedLie = `version = 3
+const backedLie = `version = 5
 duration = "12s"
 topology = { kind = "small_world", nodes = 10, k = 4, rewire = "20%" }
 link.latency = "5ms"

@@ -18,7 +18,7 @@ func TestFanoutOfBroadcasts(t *testing.T) {
 		var delivered [2]int64
 		for i, fanout := range []int{1, 7} {
 			s, err := scenarios.LoadBytes([]byte(fmt.Sprintf(`
-version = 1
+version = 5
 duration = "10s"
 topology = { kind = "full", nodes = 8 }
 routing = { strategy = %q, fanout = %d }

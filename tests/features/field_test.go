@@ -59,7 +59,7 @@ func linkChanges(names []string, events []trace.Event, end float64) map[string][
 func TestMovementAgainstReference(t *testing.T) {
 	for name, end := range map[string]float64{"walkers": 600, "edges": 150} {
 		t.Run(name, func(t *testing.T) {
-			text := fmt.Sprintf(`version = 1
+			text := fmt.Sprintf(`version = 5
 duration = "%gs"
 topology = { kind = "field", range = "100m" }
 mobility = [{ kind = "file", path = "../testdata/given/movement/%s.ns_movements" }]`, end, name)

@@ -9,7 +9,7 @@ import (
 	"meshsim/scenarios"
 )
 
-const identityHead = `version = 1
+const identityHead = `version = 5
 name = "identity"
 duration = "60s"
 [topology]

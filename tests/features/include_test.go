@@ -22,7 +22,7 @@ func files(texts map[string]string) fstest.MapFS {
 
 func TestInclude(t *testing.T) {
 	fsys := files(map[string]string{
-		"own.toml": `version = 1
+		"own.toml": `version = 5
 name = "own"
 duration = "5s"
 include = ["shared/net.toml", "more.toml"]
@@ -51,7 +51,7 @@ rate = "2/s"
 	})
 	s, err := scenarios.Load(fsys, "own.toml")
 	require.NoError(t, err)
-	assert.Equal(t, `version = 1
+	assert.Equal(t, `version = 5
 name = "own"
 seed = 1
 duration = "5s"
@@ -91,7 +91,7 @@ rate = "4/s"
 }
 
 func TestIncludeErrors(t *testing.T) {
-	const head = "version = 1\nduration = \"1s\"\ninclude = [\"b.toml\"]\n[topology]\nkind = \"ring\"\nnodes = 3\n[[traffic]]\nrate = \"1/s\"\n"
+	const head = "version = 5\nduration = \"1s\"\ninclude = [\"b.toml\"]\n[topology]\nkind = \"ring\"\nnodes = 3\n[[traffic]]\nrate = \"1/s\"\n"
 	deep := map[string]string{"a.toml": head}
 	for i := range 9 {
 		deep[[]string{"b.toml", "1", "2", "3", "4", "5", "6", "7", "8"}[i]] = fmt.Sprintf("include = [\"%d\"]\n", i+1)

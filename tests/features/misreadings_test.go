@@ -12,7 +12,7 @@ import (
 	"meshsim/scenarios"
 )
 
-const failover = `version = 4
+const failover = `version = 5
 duration = "60s"
 topology = { kind = "ring", nodes = 5 }
 routing.strategy = "link_state"

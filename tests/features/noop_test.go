@@ -41,7 +41,7 @@ func (n *noop) load(t *testing.T, without bool) *scenarios.Scenario {
 	var s *scenarios.Scenario
 	var err error
 	if n.inline() {
-		s, err = scenarios.LoadReader(noopFiles, strings.NewReader("version = 1\nname = \"noop\"\n"+n.scenario), "noop.toml", scenarios.WithSet(set...))
+		s, err = scenarios.LoadReader(noopFiles, strings.NewReader("version = 5\nname = \"noop\"\n"+n.scenario), "noop.toml", scenarios.WithSet(set...))
 	} else {
 		s, err = scenarios.Load(nil, n.scenario, scenarios.WithSet(set...))
 	}

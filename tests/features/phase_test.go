@@ -14,7 +14,7 @@ import (
 
 func TestARandomPhaseShiftsEachSource(t *testing.T) {
 	const nodes = 40
-	_, events := scenariotest.Events(t, `version = 2
+	_, events := scenariotest.Events(t, `version = 5
 duration = "1m"
 topology = { kind = "star", nodes = 41 }
 traffic = [{ from = { all_but = ["n0"] }, to = "n0", arrivals = "periodic", phase = "random", interval = "10s", start = "5s", count = 3 }]`)

@@ -66,7 +66,7 @@ traffic = [{ from = "a", to = "b", arrivals = "periodic", interval = "1s", start
 // A store asks again for a message that the radio lost. That only helps if the transfer has new draws.
 func TestStoresOverLossyRadios(t *testing.T) {
 	for _, retries := range []string{"0", "1"} {
-		result, events := scenariotest.Events(t, `version = 2
+		result, events := scenariotest.Events(t, `version = 5
 duration = "10m"
 topology = { kind = "line", nodes = 3 }
 radio.preset = "ieee802154"

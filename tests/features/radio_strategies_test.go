@@ -21,7 +21,7 @@ import (
 // radioMesh returns a LoRa mesh in which node a sends one message at 1 min. A link is written as
 // "a b 130dB" with its path loss, as "a > b" if it is one-way, or as "a b wire".
 func radioMesh(strategy, to string, links ...string) string {
-	text := fmt.Sprintf(`version = 2
+	text := fmt.Sprintf(`version = 5
 name = "relays"
 duration = "2m"
 [topology]
@@ -177,7 +177,7 @@ func TestJitterDelaysARelay(t *testing.T) {
 // In a room, one hello answers all new neighbours, where wires would need one for each.
 func TestHellosAreRadiated(t *testing.T) {
 	const nodes = 8
-	text := fmt.Sprintf("version = 2\nduration = \"50s\"\n[topology]\nkind = \"full\"\nnodes = %d\n", nodes)
+	text := fmt.Sprintf("version = 5\nduration = \"50s\"\n[topology]\nkind = \"full\"\nnodes = %d\n", nodes)
 	_, events := scenariotest.Events(t, text, "radio.preset=short_fast", "routing.strategy=link_state", "routing.hello_interval=1m", "routing.advertise_interval=5m")
 	hellos := framesOf(events, "ROUTE_HELLO")
 	assert.Regexp(t, `^(.\*)+$`, strings.Join(hellos, ""))

@@ -129,7 +129,7 @@ func TestEveryEnvelopeIsAsItsSchemaSays(t *testing.T) {
 		"session = { enabled = true, mtu = 600 }\naction = [{ at = \"15s\", node = \"n0\", kind = \"disconnect\", peer = \"n1\" }]", // fragments
 	} {
 		s, err := scenarios.LoadBytes([]byte(text+`
-version = 1
+version = 5
 name = "read"
 duration = "20s"
 topology = { kind = "ring", nodes = 5 }

@@ -18,7 +18,7 @@ import (
 
 // lossy is a line of five nodes that talk through sessions over links which lose one copy
 // in twenty.
-const lossy = `version = 1
+const lossy = `version = 5
 name = "lossy"
 duration = "60s"
 [topology]

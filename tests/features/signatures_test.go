@@ -40,7 +40,7 @@ func TestModelledSignaturesDecideAsRealOnes(t *testing.T) {
 		var runs []*spoken
 		for _, algorithm := range []string{"modelled", "ed25519"} {
 			s, err := scenarios.LoadBytes([]byte(`
-version = 1
+version = 5
 name = "signed"
 duration = "12s"
 mesh = { signatures = "`+algorithm+`" }

@@ -19,7 +19,7 @@ import (
 	"meshsim/trust"
 )
 
-const judgingMesh = `version = 3
+const judgingMesh = `version = 5
 duration = "30s"
 topology = { kind = "full", nodes = 6 }
 routing.strategy = "shortest_path"

@@ -18,7 +18,7 @@ import (
 )
 
 // acquainted has six nodes that state a fact to each other once, at 2 s.
-const acquainted = `version = 3
+const acquainted = `version = 5
 duration = "30s"
 topology = { kind = "full", nodes = 6 }
 link.latency = "5ms"

@@ -17,7 +17,7 @@ import (
 	"meshsim/trace/analysis"
 )
 
-const ringOfFive = `version = 1
+const ringOfFive = `version = 5
 duration = "10s"
 [topology]
 kind = "ring"

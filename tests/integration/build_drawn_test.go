@@ -19,7 +19,7 @@ import (
 
 // struck is the first fault, without chance, of a ring with these lines under [[fault]].
 func struck(t *testing.T, nodes int, seed uint64, duration string, lines ...string) schema.FaultKind {
-	text := fmt.Sprintf("version = 1\nseed = %d\nduration = %q\n[topology]\nkind = \"ring\"\nnodes = %d\n[[fault]]\n%s\n", seed, duration, nodes, strings.Join(lines, "\n"))
+	text := fmt.Sprintf("version = 5\nseed = %d\nduration = %q\n[topology]\nkind = \"ring\"\nnodes = %d\n[[fault]]\n%s\n", seed, duration, nodes, strings.Join(lines, "\n"))
 	s, err := scenarios.LoadBytes([]byte(text), "x.toml")
 	require.NoError(t, err)
 	whole, err := s.SelfContained()

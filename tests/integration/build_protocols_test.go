@@ -35,7 +35,7 @@ func (r responder) Take(c *mesh.Context, e *mesh.Envelope, _ sim.NodeID) trace.R
 // so it must not run in parallel.
 func TestRoundTripsOfAProtocol(t *testing.T) {
 	r := responder{"SEQNO_REQUEST", "DISTANCE_VECTOR"}
-	const text = `version = 1
+	const text = `version = 5
 duration = "60s"
 [topology]
 kind = "line"

@@ -32,7 +32,7 @@ func TestSizesAreDrawnForEachMessage(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	run := func(size string) *sendings {
-		s, err := scenarios.LoadReader(scenariotest.Files("sizes.csv", "size,weight\n0,1\n1000,1\n"), strings.NewReader(`version = 1
+		s, err := scenarios.LoadReader(scenariotest.Files("sizes.csv", "size,weight\n0,1\n1000,1\n"), strings.NewReader(`version = 5
 duration = "10000s"
 [topology]
 kind = "full"

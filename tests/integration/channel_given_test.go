@@ -57,7 +57,7 @@ func givenField(t testing.TB, name string, roles bool) string {
 
 // loadChannel loads a scenario whose ties are ordered, like those of the reference programs.
 func loadChannel(t testing.TB, text string, set ...string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte("version = 2\nties = \"ordered\"\n"+text), "x.toml", scenarios.WithSet(set...))
+	s, err := scenarios.LoadBytes([]byte("version = 5\nties = \"ordered\"\n"+text), "x.toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	return s
 }

@@ -14,7 +14,7 @@ import (
 // The expected values come from ns-3.37; docs/dev/validation.md describes its set-up.
 
 func runWiFi(t *testing.T, duration time.Duration, text string) *trace.Summary {
-	s := scenariotest.V5.MustParse(t, "radio.preset = 'wifi'\n"+text)
+	s := scenariotest.MustParse(t, "radio.preset = 'wifi'\n"+text)
 	s.Duration = duration
 	return runChannel(t, s, 1)
 }
@@ -73,7 +73,7 @@ traffic = [{ from = "n0", to = "n2", size = 1000, rate = "500/s" }, { from = "n2
 func TestWiFiRangeAgainstNS3(t *testing.T) {
 	t.Parallel()
 	for power, metres := range map[string]int{`radio.power = "16.02dBm"`: 51, "": 69} {
-		s := scenariotest.V5.MustParse(t, fmt.Sprintf(`topology.kind = "field"
+		s := scenariotest.MustParse(t, fmt.Sprintf(`topology.kind = "field"
 node = [{ id = "a", x = "0m", y = "0m" }, { id = "near", x = "%dm", y = "0m" }, { id = "far", x = "0m", y = "%dm" }]
 radio.preset = "wifi"
 radio.loss_1m = "46.678dB"

@@ -72,7 +72,7 @@ func TestVerdictOfAHistory(t *testing.T) {
 		"model that accepts everything": {nil, custom(0), scenarios.Vacuous, "no result depends on another operation"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := &scenarios.Scenario{Version: 1, Duration: 5 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}, History: c.history}
+			s := &scenarios.Scenario{Duration: 5 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}, History: c.history}
 			r, err := s.Run(c.options)
 			require.NoError(t, err)
 			last := r.Invariants[len(r.Invariants)-1]

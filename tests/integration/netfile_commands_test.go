@@ -45,7 +45,7 @@ func TestCommandsSeeTheSameNetwork(t *testing.T) {
 			want, _ := f.readBack()
 			imported, importErr := scenarios.Import(scenariotest.Files(name, text), name)
 			topology := fmt.Sprintf(`topology = { kind = "file", path = %q }`, name)
-			run, runErr := scenariotest.V5.Parse(topology, name, text)
+			run, runErr := scenariotest.Parse(topology, name, text)
 			if want == nil {
 				require.Error(t, importErr, text)
 				require.Error(t, runErr, text)

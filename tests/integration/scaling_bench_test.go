@@ -37,7 +37,7 @@ var usualJob = job{nodes: 20, minutes: 10, perHour: 12}
 
 // routingScenario returns the text of a scenario of BenchmarkScaling.
 func routingScenario(s strategy.Strategy, medium string, j job) string {
-	return fmt.Sprintf(`version = 2
+	return fmt.Sprintf(`version = 5
 duration = "%dm"
 %s
 routing = { strategy = %q, max_hops = 32, hello_interval = "10s", advertise_interval = "60s" }

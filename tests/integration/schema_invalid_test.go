@@ -28,8 +28,8 @@ x.toml:10: traffic[0].size = 1048577: is too large for a reflection; allowed: up
 	{"unknown key, near one", "durations = 3\n" + scenariotest.Ring, `x.toml:1: durations = 3: is not a key (did you mean "duration"?); allowed: version name seed duration epoch ties include assume allow_warnings measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files`},
 	{"key in the wrong case", scenariotest.Ring + "Nodes = 2\n", `x.toml:6: topology.Nodes = 2: is not a key (did you mean "nodes"?); allowed: kind nodes`},
 	{"unknown table", scenariotest.Ring + "[laser]\npower = 3\n", `x.toml:6: laser = {…}: is not a key; allowed: version name seed duration epoch ties include assume allow_warnings measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files`},
-	{"version", strings.Replace(scenariotest.Ring, "version = 1", "version = 6", 1), `x.toml:1: version = 6: is out of range; allowed: 1 … 5`},
-	{"missing kind", "version = 1\nduration = \"1s\"\n[topology]\nnodes = 3\n", `x.toml:3: topology.kind: is missing; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`},
+	{"version", strings.Replace(scenariotest.Ring, "version = 5", "version = 6", 1), `x.toml:1: version = 6: is out of range; allowed: 1 … 5`},
+	{"missing kind", "version = 5\nduration = \"1s\"\n[topology]\nnodes = 3\n", `x.toml:3: topology.kind: is missing; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`},
 	{"unknown kind", strings.Replace(scenariotest.Ring, `"ring"`, `"rong"`, 1), `x.toml:4: topology.kind = "rong": is not known (did you mean "ring"?); allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`},
 	{"kind of a wrong type", strings.Replace(scenariotest.Ring, `"ring"`, `7`, 1), `x.toml:4: topology.kind = 7: is an integer; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`},
 	{"key of another kind", scenariotest.Ring + scenariotest.Messages + "rate = \"1/s\"\n[[fault]]\nkind = \"link_down\"\nat = \"1s\"\nlinks = [\"n0-n1\"]\ngroups = [[\"n0\"], [\"*\"]]\n", `x.toml:13: fault[0].groups = [["n0"], ["*"]]: applies only to kind partition; allowed: name kind links at until every`},
@@ -82,7 +82,7 @@ x.toml:10: traffic[0].size = 1048577: is too large for a reflection; allowed: up
 	{"link twice", scenariotest.Ring + "[[links]]\nbetween = [\"n0\", \"n1\"]\n[[links]]\nfrom = \"n1\"\nto = \"n0\"\n", `x.toml:9: links[1].from = "n1->n0": is already defined by links[0]; each direction can have only one entry`},
 	{"link without ends", scenariotest.Ring + "[[links]]\nfrom = \"n0\"\n", `x.toml:6: links[0]: has no ends; allowed: from and to for one direction, between = [a, b] for both`},
 	{"link with too many ends", scenariotest.Ring + "[[links]]\nfrom = \"n0\"\nbetween = [\"n0\", \"n1\"]\n", `x.toml:8: links[0].between = ["n0", "n1"]: can't be combined with from and to; allowed: from and to for one direction, between for both`},
-	{"empty topology", "version = 1\nduration = \"1s\"\n[topology]\nkind = \"links\"\n", `x.toml:3: topology: is empty; allowed: at least one node`},
+	{"empty topology", "version = 5\nduration = \"1s\"\n[topology]\nkind = \"links\"\n", `x.toml:3: topology: is empty; allowed: at least one node`},
 	{"no rate", scenariotest.Ring + scenariotest.Messages, `x.toml:6: traffic[0].rate: is missing; allowed: rate or interval`},
 	{"rate and interval", scenariotest.Ring + scenariotest.Messages + "rate = \"1/s\"\ninterval = \"1s\"\n", `x.toml:9: traffic[0].interval = "1s": can't be combined with rate; remove one of them`},
 	{"rate of zero", scenariotest.Ring + scenariotest.Messages + "rate = \"0/s\"\n", `x.toml:8: traffic[0].rate = "0/s": must be at least 0.0000001/s; allowed: a frequency such as "10/s"`},
@@ -133,9 +133,9 @@ x.toml:11: fault[0].drift_ppm = -100000.001: is out of range; allowed: -100000 �
 	{"line end in a message", "x = 0o\n", `x.toml:1: syntax: not an octal number: '0o\n'`},
 	{"key twice", scenariotest.Ring + "nodes = 6\n", `x.toml:6: syntax: Key 'topology.nodes' has already been defined.`},
 	{"nesting", "x = " + strings.Repeat("[", 100_000), `x.toml:1: syntax: value is nested deeper than 32 levels`},
-	{"binary", "version = 1\x00", `x.toml: is a binary file, not text`},
+	{"binary", "version = 5\x00", `x.toml: is a binary file, not text`},
 	{"not UTF-8", "name = \"\xff\"", `x.toml: is not valid UTF-8; save the file as UTF-8`},
-	{"all at once, by line", "duration = 3\nversion = 1\n[topology]\nkind = \"ring\"\nnode = 5\n[link]\nloss = 1\n", `x.toml:1: duration = 3: has no unit; allowed: a duration such as "20ms"
+	{"all at once, by line", "duration = 3\nversion = 5\n[topology]\nkind = \"ring\"\nnode = 5\n[link]\nloss = 1\n", `x.toml:1: duration = 3: has no unit; allowed: a duration such as "20ms"
 x.toml:5: topology.node = 5: is not a key (did you mean "nodes"?); allowed: kind nodes
 x.toml:7: link.loss = 1: is ambiguous; write "1%" or "100%"`},
 }

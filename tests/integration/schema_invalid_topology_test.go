@@ -13,7 +13,7 @@ import (
 type topologyCase struct{ name, text, want string }
 
 func (c topologyCase) topology() string {
-	return "version = 1\nduration = \"10s\"\n[topology]\n" + c.text
+	return "version = 5\nduration = \"10s\"\n[topology]\n" + c.text
 }
 
 // Each topology, after two lines, is refused with exactly these lines.

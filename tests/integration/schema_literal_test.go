@@ -27,7 +27,7 @@ func TestLiteral(t *testing.T) {
 	warnings, err := literal.Validate()
 	require.NoError(t, err)
 	assert.Empty(t, warnings)
-	assert.Equal(t, `version = 1
+	assert.Equal(t, `version = 5
 name = "scenario"
 seed = 0
 duration = "10s"

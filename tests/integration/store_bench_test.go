@@ -18,7 +18,7 @@ traffic = [{ interval = "1463s", size = 10000 }]
 func BenchmarkWalkers(b *testing.B) {
 	for _, set := range []string{"duration=1h", "duration=10h", "traffic[0].interval=146s", "routing.strategy=prophet"} {
 		b.Run(set, func(b *testing.B) {
-			s, err := scenarios.LoadBytes([]byte("version = 2\n"+walkers), "walkers.toml", scenarios.WithSet(set))
+			s, err := scenarios.LoadBytes([]byte("version = 5\n"+walkers), "walkers.toml", scenarios.WithSet(set))
 			for err == nil && b.Loop() {
 				_, err = s.Run(scenarios.Options{})
 			}

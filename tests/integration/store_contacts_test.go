@@ -15,7 +15,7 @@ import (
 // runBacklog runs a contact plan in which a has messages of 1 kB for z before the first contact.
 func runBacklog(t *testing.T, contacts string, messages int, set ...string) (*scenarios.Result, []trace.Event) {
 	t.Helper()
-	return runIn(t, fstest.MapFS{"plan.csv": {Data: []byte("source,target,start,end,bandwidth\n" + contacts)}}, fmt.Sprintf(`version = 2
+	return runIn(t, fstest.MapFS{"plan.csv": {Data: []byte("source,target,start,end,bandwidth\n" + contacts)}}, fmt.Sprintf(`version = 5
 duration = "200s"
 topology = { kind = "contacts", path = "plan.csv" }
 link = { bandwidth = "800kbit/s" }
@@ -177,7 +177,7 @@ func TestStoresResumeAtOnce(t *testing.T) {
 
 func TestProphetLeavesASlowRadioFree(t *testing.T) {
 	t.Parallel()
-	result, _ := runIn(t, fstest.MapFS{}, `version = 2
+	result, _ := runIn(t, fstest.MapFS{}, `version = 5
 duration = "3h"
 topology = { kind = "full", nodes = 5 }
 radio.preset = "long_fast"

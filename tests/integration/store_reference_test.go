@@ -55,7 +55,7 @@ func readRows(t *testing.T, name string) (text []map[string]string, numbers []ma
 
 // runGiven returns the metrics of a reference case, and each message's arrival in seconds.
 func runGiven(t *testing.T, network, strategy, variant string) (*trace.Summary, []float64) {
-	text := fmt.Sprintf(`version = 2
+	text := fmt.Sprintf(`version = 5
 ties = "ordered"
 duration = %q
 topology = { kind = "contacts", path = "%s.contacts.txt" }

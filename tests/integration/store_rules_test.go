@@ -36,7 +36,7 @@ func runIn(t *testing.T, files fs.FS, text string, set ...string) (*scenarios.Re
 
 // ferry has no path at any instant: b meets a from 10 to 20 s, and c from 40 to 50 s. Node a sends
 // three messages to c, at 1, 2 and 3 s.
-const ferry = `version = 2
+const ferry = `version = 5
 duration = "100s"
 topology = { kind = "contacts", path = "ferry.csv" }
 routing = { strategy = "epidemic" }

@@ -67,7 +67,7 @@ var troubles = []struct{ name, fault, calm string }{
 }
 
 func troubled(t *testing.T, seed int, fault string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte(fmt.Sprintf("version = 1\nseed = %d\nduration = \"6s\"\n[topology]\nkind = \"grid\"\nrows = 3\ncolumns = 4\n[[traffic]]\nrate = \"5/s\"\nstart = \"10ms\"\n[[fault]]\nname = \"f\"\nat = \"0s\"\n", seed)+fault), "x.toml")
+	s, err := scenarios.LoadBytes([]byte(fmt.Sprintf("version = 5\nseed = %d\nduration = \"6s\"\n[topology]\nkind = \"grid\"\nrows = 3\ncolumns = 4\n[[traffic]]\nrate = \"5/s\"\nstart = \"10ms\"\n[[fault]]\nname = \"f\"\nat = \"0s\"\n", seed)+fault), "x.toml")
 	require.NoError(t, err, fault)
 	return s
 }

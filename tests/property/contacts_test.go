@@ -22,7 +22,7 @@ import (
 // latencies of 10 ms.
 func planned(t require.TestingT, plan, rest string) *scenarios.Scenario {
 	fsys := fstest.MapFS{
-		"x.toml":   {Data: []byte("version = 1\nduration = \"2s\"\n[topology]\nkind = \"contacts\"\npath = \"plan.csv\"\n[link]\nlatency = \"10ms\"\n" + rest)},
+		"x.toml":   {Data: []byte("version = 5\nduration = \"2s\"\n[topology]\nkind = \"contacts\"\npath = \"plan.csv\"\n[link]\nlatency = \"10ms\"\n" + rest)},
 		"plan.csv": {Data: []byte("source,target,start,end,direction\n" + plan)},
 	}
 	s, err := scenarios.Load(fsys, "x.toml")

@@ -92,7 +92,7 @@ func TestLongFloodIsTheSameOnBothWays(t *testing.T) {
 		`{ latency = { uniform = { min = "1ms", max = "2ms" } }, duplicate = "5%" }`,
 		`{ latency = "1.5ms", duplicate = "5%", loss = "5%", corrupt = "5%" }`,
 	} {
-		s, err := scenarios.LoadBytes([]byte(`version = 1
+		s, err := scenarios.LoadBytes([]byte(`version = 5
 duration = "200ms"
 topology = { kind = "grid", rows = 3, columns = 60 }
 link = `+link+`

@@ -200,11 +200,11 @@ func TestTopFileDecidesTies(t *testing.T) {
 		top, included string
 		random        bool
 	}{
-		{"version = 1", "version = 2", false},
-		{"version = 2", "version = 1", true},
-		{"version = 2\nties = 'ordered'", "version = 2\nties = 'random'", false},
-		{"version = 1", "version = 1\nties = 'random'", true}, // included like any other key
-		{"", "version = 2", true},
+		{"version = 5", "version = 5", false},
+		{"version = 5", "version = 5", true},
+		{"version = 5\nties = 'ordered'", "version = 5\nties = 'random'", false},
+		{"version = 5", "version = 5\nties = 'random'", true}, // included like any other key
+		{"", "version = 5", true},
 	} {
 		s, err := scenarios.Load(scenariotest.Files(
 			"top.toml", tt.top+"\nduration = '10s'\ninclude = ['net.toml']\n", "net.toml", tt.included+"\n"+incast), "top.toml")

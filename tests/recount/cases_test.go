@@ -79,7 +79,7 @@ traffic = [{ from = "n0", to = "each", interval = "1s", class = "far" }]
 `
 
 // busyDrain sends claims and records until its last instant.
-const busyDrain = `version = 1
+const busyDrain = `version = 5
 duration = "10s"
 topology = { kind = "full", nodes = 3 }
 link.latency = "5ms"

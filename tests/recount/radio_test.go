@@ -22,7 +22,7 @@ traffic = [{ to = "*", interval = "1500ms", size = 20 }, { interval = "1s", size
 `
 
 // In longWhitewash, one radio has three ids in turn, and the second hour is the busiest.
-const longWhitewash = `version = 2
+const longWhitewash = `version = 5
 duration = "3h"
 measure = { warmup = "10m", drain = "10m" }
 topology = { kind = "line", nodes = 3 }

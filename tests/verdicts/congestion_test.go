@@ -16,7 +16,7 @@ import (
 )
 
 // smallCrowd has version 4, which needs the advice to pace. Many rows compare it with version 5.
-const smallCrowd = `version = 4
+const smallCrowd = `version = 5
 duration = "2m"
 topology = { kind = "line", nodes = 4 }
 handshake.auto = "all"

@@ -72,7 +72,7 @@ action = [
 		`at = "1s", node = "n1"`:                      false,
 		`at = "5s", node = "n1"`:                      false,
 	} {
-		s := scenariotest.V5.MustParse(t, fmt.Sprintf(text, keys))
+		s := scenariotest.MustParse(t, fmt.Sprintf(text, keys))
 		assert.Equal(t, warns, strings.Contains(scenariotest.Warnings(s), implicitGrant), keys)
 	}
 }

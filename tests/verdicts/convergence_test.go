@@ -43,7 +43,7 @@ func TestTrustWaitsForStatementsOfCrashedNodes(t *testing.T) {
 // The second core records the first statement, which arrived, after the run has already missed the second.
 func TestMissedStatementCountsOnTheSecondCore(t *testing.T) {
 	t.Parallel()
-	s := scenariotest.V5.MustParse(t, twoStatements+`trust = { settle = "1ms", repair = false }
+	s := scenariotest.MustParse(t, twoStatements+`trust = { settle = "1ms", repair = false }
 fault = [
   { kind = "crash", nodes = "n1", at = "3s", until = "4s", lose = "state" },
   { kind = "crash", nodes = "n0", at = "6s", until = "7100ms", lose = "nothing" },

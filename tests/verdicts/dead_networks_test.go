@@ -159,7 +159,7 @@ func containsAny(name string, parts ...string) bool {
 func judge(t *testing.T, text string, checks []naturalCheck) map[naturalCheck]expect.Result {
 	results := map[naturalCheck]expect.Result{}
 	for _, times := range []bool{false, true} {
-		s := scenariotest.V5.MustParse(t, text)
+		s := scenariotest.MustParse(t, text)
 		batch := slices.DeleteFunc(slices.Clone(checks), func(c naturalCheck) bool { return strings.Contains(c.metric, "_ns.") != times })
 		for _, c := range batch {
 			s.Expects = append(s.Expects, c.Expect)
@@ -179,7 +179,7 @@ func TestNoMetricPassesOnADeadNetwork(t *testing.T) {
 		for _, network := range healthyNetworks {
 			t.Run(fmt.Sprint(nodes, "/", network.name), func(t *testing.T) {
 				text := fmt.Sprintf("topology = { kind = \"star\", nodes = %d }\n%s%s", nodes, network.keys, messagesAndRequests)
-				checks := naturalChecks(scenariotest.Run(t, scenariotest.V5.MustParse(t, text), scenarios.Options{}), network.metrics)
+				checks := naturalChecks(scenariotest.Run(t, scenariotest.MustParse(t, text), scenarios.Options{}), network.metrics)
 				var exercised []naturalCheck
 				results := judge(t, text, checks)
 				for _, c := range checks {

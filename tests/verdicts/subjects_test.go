@@ -27,7 +27,7 @@ traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "6s"
 )
 
 func resultOf(t *testing.T, text, check string) expect.Result {
-	s := scenariotest.V5.MustParse(t, text+"\nexpect = [{ "+check+" }]")
+	s := scenariotest.MustParse(t, text+"\nexpect = [{ "+check+" }]")
 	return scenariotest.Run(t, s, scenarios.Options{}).Expectations[0]
 }
 
@@ -137,7 +137,7 @@ func TestPassPointsOutASilentSender(t *testing.T) {
 
 func TestComparisonWithTheEndOfARangeIsWarnedOf(t *testing.T) {
 	t.Parallel()
-	s := scenariotest.V5.MustParse(t, twoFlows+`expect = [{ at_end = "traffic.flows.far.delivered >= 0 && memory.completeness < 90" }]`)
+	s := scenariotest.MustParse(t, twoFlows+`expect = [{ at_end = "traffic.flows.far.delivered >= 0 && memory.completeness < 90" }]`)
 	assert.Contains(t, scenariotest.Warnings(s), "always true, because it is never negative")
 	assert.Contains(t, scenariotest.Warnings(s), "for a percentage write '90%'")
 }

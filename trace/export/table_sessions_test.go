@@ -10,7 +10,7 @@ import (
 
 // The queue overflows before the first opening and during a partition, and the slow reader crashes later.
 func TestTablesOfSessionsAgreeWithTheSummary(t *testing.T) {
-	m, tables := exportRun(t, scenariotest.V5.MustParse(t, `topology = { kind = "line", nodes = 2 }
+	m, tables := exportRun(t, scenariotest.MustParse(t, `topology = { kind = "line", nodes = 2 }
 link.latency = "100ms"
 session = { enabled = true, max_queue = 2, overflow = "drop_newest", read_interval = "200ms", heartbeat = "250ms" }
 traffic = [{ from = "n0", arrivals = "periodic", interval = "50ms" }]

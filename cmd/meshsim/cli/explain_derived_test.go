@@ -12,7 +12,7 @@ import (
 )
 
 func TestCrashInADerivedRunPointsToFuzz(t *testing.T) {
-	s := scenariotest.V5.MustParse(t, scenariotest.Line("2"))
+	s := scenariotest.MustParse(t, scenariotest.Line("2"))
 	s.Record = run.RunForRecord((*schema.Scenario)(s), "crash: no such link", scenarios.Options{})
 	s.Record.Identity = nil
 	scenario(t, "x.fail.toml", string(s.TOML()))
@@ -25,7 +25,7 @@ func TestCrashInADerivedRunPointsToFuzz(t *testing.T) {
 
 func TestKeepPointsToADerivedRunThatCanFail(t *testing.T) {
 	scenario(t, "x.fail.toml", quiet+"[record]\nfailure = 'oracle recovers'")
-	withoutExpectation := string(scenariotest.V5.MustParse(t, scenariotest.Line("2")).TOML())
+	withoutExpectation := string(scenariotest.MustParse(t, scenariotest.Line("2")).TOML())
 	for derived, want := range map[string]string{
 		failing:            "keep x.recovers.fail.toml",
 		withoutExpectation: "fuzz x.fail.toml",

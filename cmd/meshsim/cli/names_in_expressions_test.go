@@ -36,7 +36,7 @@ func TestSummariesIgnoreUserChosenNames(t *testing.T) {
 
 func TestOnlyMetricsSuppressWarnings(t *testing.T) {
 	warnings := func(expression string) string {
-		return scenariotest.Warnings(scenariotest.V5.MustParse(t, lineWithFlow("f", "routing.max_hops = 2", expression)))
+		return scenariotest.Warnings(scenariotest.MustParse(t, lineWithFlow("f", "routing.max_hops = 2", expression)))
 	}
 	assert.Contains(t, warnings("traffic.lost == 0 // see drops.hop_limit"), "is too low")
 	assert.Contains(t, warnings("drops.hop_limit == 0"), "is too low")
@@ -45,7 +45,7 @@ func TestOnlyMetricsSuppressWarnings(t *testing.T) {
 
 func TestValidationIgnoresStrings(t *testing.T) {
 	problems := func(keys, expression string) string {
-		_, err := scenariotest.V5.Parse(lineWithFlow("f", keys, expression))
+		_, err := scenariotest.Parse(lineWithFlow("f", keys, expression))
 		return fmt.Sprint(err)
 	}
 	const program = `node = [{ id = "n1", exec = ["true"] }]`
@@ -59,7 +59,7 @@ func TestValidationIgnoresStrings(t *testing.T) {
 
 func TestFlowNamedLikeASegment(t *testing.T) {
 	evaluations := func(flow, guard string) any {
-		s := scenariotest.V5.MustParse(t, fmt.Sprintf(`topology = { kind = "line", nodes = 2 }
+		s := scenariotest.MustParse(t, fmt.Sprintf(`topology = { kind = "line", nodes = 2 }
 			session.enabled = true
 			traffic = [{ name = %q, from = "n0", rate = "1/s", arrivals = "periodic", count = 3 }]
 			expect = [{ always = "envelope.latency < '1s'", while = %q }]`, flow, guard))
@@ -71,7 +71,7 @@ func TestFlowNamedLikeASegment(t *testing.T) {
 
 func TestHeadlineHasTheSoleFlow(t *testing.T) {
 	const expression = "traffic.flows.untrusted.availability > 0.5 and\nlinks.bytes > len(\"traffic.lost\")"
-	plan, err := sweep.NewPlan(scenariotest.V5.MustParse(t, lineWithFlow("untrusted", `sweep.seeds = "1..2"`, expression)))
+	plan, err := sweep.NewPlan(scenariotest.MustParse(t, lineWithFlow("untrusted", `sweep.seeds = "1..2"`, expression)))
 	require.NoError(t, err)
 	assert.Equal(t, []string{"traffic.availability", "links.bytes"}, (&sweep.Results{Plan: plan}).Headline())
 }

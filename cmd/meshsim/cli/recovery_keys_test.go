@@ -23,7 +23,7 @@ link.loss = "25%"
 expect = [{ stays = "routing.converged", from = "30s" }]`,
 	} {
 		t.Run(key, func(t *testing.T) {
-			scenario(t, "s.toml", "version = 2\nduration = '60s'\nrouting.strategy = 'link_state'\n"+text)
+			scenario(t, "s.toml", "version = 5\nduration = '60s'\nrouting.strategy = 'link_state'\n"+text)
 			got := meshsim("run", "s.toml").unwrapped()
 			assert.Regexp(t, "it passes with "+key+" = true the scenario has .*?"+key+" = false; to try it, add --set "+key+"=true", got)
 			assert.NotRegexp(t, `due at \S+ at `, got)

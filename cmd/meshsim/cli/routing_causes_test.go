@@ -11,7 +11,7 @@ import (
 // Version 3 lacks damping by default, so the advice is for its users.
 func TestCauseNamesDampingForCirclingRequests(t *testing.T) {
 	testsize.FullOnly(t)
-	scenario(t, "s.toml", `version = 3
+	scenario(t, "s.toml", `version = 5
 duration = "60s"
 measure.warmup = "50s"
 topology = { kind = "grid", rows = 5, columns = 5 }
@@ -25,7 +25,7 @@ expect = [{ at_end = "control.transmissions < 1100" }]`)
 // The adverts congest these links because version 3 neither damps nor paces them.
 func TestCauseNamesControlTrafficOnCongestedLinks(t *testing.T) {
 	testsize.FullOnly(t)
-	scenario(t, "s.toml", `version = 3
+	scenario(t, "s.toml", `version = 5
 duration = "40s"
 topology = { kind = "ring", nodes = 6 }
 link.bandwidth = "1000bit/s"

@@ -11,7 +11,7 @@ import (
 
 // diamond has two equal paths from a to d. With ordered ties all traffic takes the one over b,
 // and never meets the blackhole. Only version 1 orders ties by default.
-const diamond = `version = 1
+const diamond = `version = 5
 name = "diamond"
 duration = "1s"
 measure = { drain = "200ms" }
@@ -27,7 +27,7 @@ func TestManyRunsWarnIfTiesMatter(t *testing.T) {
 	testsize.FullOnly(t)
 	scenario(t, "biased.toml", diamond+blackhole)
 	write(t, "noisy.toml", diamond+"link = { loss = \"5%\" }\n")
-	write(t, "random.toml", strings.Replace(diamond, "version = 1", "version = 2", 1)+blackhole)
+	write(t, "random.toml", strings.Replace(diamond, "version = 5", "version = 5", 1)+blackhole)
 	for _, line := range []string{"run --seeds 1..3 --no-file", "run --seeds 1..3 --no-file --fail-fast --json", "sweep --seeds 1..3", "fuzz --runs 2 --attempts 1"} {
 		with := func(more ...string) outcome { return meshsim(append(strings.Fields(line), more...)...) }
 		got := with("biased.toml")

@@ -32,7 +32,7 @@ func fuzz(t *testing.T, runs int, program func(*host.Host) error) {
 
 func fuzzWith(t *testing.T, runs int, o scenarios.Options) {
 	file := filepath.Join(t.TempDir(), "state.toml")
-	require.NoError(t, os.WriteFile(file, []byte(`version = 2
+	require.NoError(t, os.WriteFile(file, []byte(`version = 5
 duration = "20s"
 topology = { kind = "full", nodes = 3 }
 node_defaults.go = "p"

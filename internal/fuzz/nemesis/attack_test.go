@@ -14,7 +14,7 @@ import (
 )
 
 func TestAttacksCoverAllBehavioursWithinTheModel(t *testing.T) {
-	s := loadText(t, `version = 3
+	s := loadText(t, `version = 5
 duration = "60s"
 topology = { kind = "ring", nodes = 6 }
 handshake.auto = "all"

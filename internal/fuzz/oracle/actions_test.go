@@ -12,7 +12,7 @@ import (
 )
 
 func TestActionsOfEvents(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte(`version = 1
+	s, err := scenarios.LoadBytes([]byte(`version = 5
 duration = "5s"
 topology = {kind = "line", nodes = 2}
 fault = [{kind = "crash", nodes = ["n1"], at = "2s", until = "3s"}]

@@ -199,7 +199,7 @@ mobility = [{ kind = "random_waypoint", speed = ["5m/s", "9m/s"], pause = ["0s",
 // A run may be cut off in its first instant, while packets wait without an event.
 func TestWiresAcceptARunOfOneInstant(t *testing.T) {
 	t.Parallel()
-	s := must(scenarios.LoadBytes([]byte(`version = 1
+	s := must(scenarios.LoadBytes([]byte(`version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 2 }
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms" }]

@@ -6,7 +6,7 @@ import (
 	"meshsim/trace"
 )
 
-const version4 = `version = 4
+const version4 = `version = 5
 duration = "4s"
 link.latency = "10ms"
 handshake.auto = "all"
@@ -95,7 +95,7 @@ var _ = doctored(overlappingVotes+`fault = [{ kind = "isolate", nodes = "n4", at
 )
 
 // n3 can't check the first proof of n4, and a blackhole drops that of n1. So n4 must pass on both.
-var _ = doctored(`version = 4
+var _ = doctored(`version = 5
 duration = "50s"
 topology = { kind = "links", nodes = 5 }
 link.latency = "5ms"

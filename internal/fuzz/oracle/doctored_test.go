@@ -158,5 +158,5 @@ func withVersion(text string) string {
 	if strings.HasPrefix(text, "version") {
 		return text
 	}
-	return "version = 1\n" + text
+	return "version = 5\n" + text
 }

@@ -23,7 +23,7 @@ import (
 
 // forked has a path from a to z and two dead ends, which a strategy may prefer. Its messages come
 // faster than the rate limit allows.
-const forked = `version = 1
+const forked = `version = 5
 duration = "2s"
 topology = { kind = "links" }
 links = [{ between = ["a", "b"] }, { between = ["b", "c"] }, { between = ["b", "d"] }, { between = ["b", "e"] }, { between = ["d", "z"] }]

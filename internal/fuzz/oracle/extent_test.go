@@ -11,7 +11,7 @@ import (
 // The first run has a wrong setting, and overflows the record.
 func TestBugsAreFoundInRunsBeyondTheLimit(t *testing.T) {
 	t.Parallel()
-	s := must(scenarios.LoadBytes([]byte(`version = 2
+	s := must(scenarios.LoadBytes([]byte(`version = 5
 duration = "2s"
 topology = { kind = "ring", nodes = 5 }
 traffic = [{ rate = "20/s" }]`), "ring.toml"))

@@ -14,7 +14,7 @@ import (
 
 func TestFindingsEscapeControlCharacters(t *testing.T) {
 	t.Parallel()
-	c := ranCase(t, "version = 2\nduration = \"1s\"\ntopology = { kind = \"line\", nodes = 1 }\n")
+	c := ranCase(t, "version = 5\nduration = \"1s\"\ntopology = { kind = \"line\", nodes = 1 }\n")
 	e := &trace.Event{Seq: 1, Kind: trace.Action, Payload: trace.Payload{What: "tell", Detail: "\x1b[2J"}}
 	lines := strings.Split(c.report(record.Violation("N1", e, "first\nrule: forged").Because("a\rb")), "\n")
 	require.Len(t, lines, 4)
@@ -39,7 +39,7 @@ func TestFindingsGiveTheReasonForAnExpectation(t *testing.T) {
 		{"adaptive", `topology = { kind = "ring", nodes = 3 }` + "\n" + messages + `routing = { strategy = "adaptive" }`, `although it was told that their link is down`,
 			repeat("node_up node=n0", 0, func(e *trace.Event) { e.Kind, e.Peer = trace.LinkDown, 1 })},
 	} {
-		p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte("version = 1\nduration = \"2s\"\n"+c.scenario), "reason.toml"))}
+		p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte("version = 5\nduration = \"2s\"\n"+c.scenario), "reason.toml"))}
 		p.run()
 		c.doctor(p)
 		assert.Regexp(t, c.want, p.objection(c.oracle))

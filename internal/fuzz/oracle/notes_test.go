@@ -11,7 +11,7 @@ import (
 
 func TestACustomOracleGetsTheNotesOfItsOwnRuns(t *testing.T) {
 	t.Parallel()
-	s := scenariotest.V5.MustParse(t, "topology = { kind = 'line', nodes = 2 }\nnode_defaults.params.unread = 1")
+	s := scenariotest.MustParse(t, "topology = { kind = 'line', nodes = 2 }\nnode_defaults.params.unread = 1")
 	var own, ofCampaign []string
 	c := &Case{options: Options{OnNote: func(note string) { ofCampaign = append(ofCampaign, note) }}}
 

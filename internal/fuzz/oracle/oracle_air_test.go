@@ -14,7 +14,7 @@ import (
 // ranRadios runs a scenario that the oracle air accepts.
 func ranRadios(t *testing.T, text string, set ...string) *Case {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte("version = 2\n"+text), "radios.toml", scenarios.WithSet(set...))
+	s, err := scenarios.LoadBytes([]byte("version = 5\n"+text), "radios.toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	c, found, _ := Examine(s, []Oracle{{Name: "air", Check: air}}, Options{})
 	require.Empty(t, found.Signature, found.Detail)
@@ -23,8 +23,8 @@ func ranRadios(t *testing.T, text string, set ...string) *Case {
 
 func TestAllOraclesAcceptRadios(t *testing.T) {
 	t.Parallel()
-	ranCase(t, "version = 2\n"+crowded)
-	ranCase(t, "version = 2\n"+relayed)
+	ranCase(t, "version = 5\n"+crowded)
+	ranCase(t, "version = 5\n"+relayed)
 }
 
 // Generated runs are shorter than the hour of the duty cycle.

@@ -20,7 +20,7 @@ import (
 )
 
 // ferry is a field in which n1 passes n0 from 1 s to 3 s, and n2 from 6 s to 8 s, without a turn.
-const ferry = `version = 1
+const ferry = `version = 5
 duration = "10s"
 [topology]
 kind = "field"
@@ -90,7 +90,7 @@ func TestOraclesSeeDoctoredFerries(t *testing.T) {
 // n0 hears n1 only from 5 s on, and its clock is 10 % slow, so it may wake as late as 5.56 s.
 func TestEarliestAllowsForASlowClockAndNoMore(t *testing.T) {
 	t.Parallel()
-	r := ranCase(t, `version = 2
+	r := ranCase(t, `version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 2 }
 radio = { bitrate = "1Mbit/s" }

@@ -17,7 +17,7 @@ import (
 
 // heldLine has a hold fault that the tests move past the end of the faults. The first message rests
 // in stores for the whole run, so it is older than any stuck packet.
-const heldLine = `version = 2
+const heldLine = `version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 3 }
 link = { latency = "1ms" }

@@ -12,7 +12,7 @@ import (
 
 func TestFindingsOfDerivedRunsHaveRuleStepAndSettings(t *testing.T) {
 	t.Parallel()
-	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte("version = 1\n"+routingRing+`routing = { strategy = "shortest_path" }`), "derived.toml"))}
+	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte("version = 5\n"+routingRing+`routing = { strategy = "shortest_path" }`), "derived.toml"))}
 	ranWith("routing.max_hops=1")(p)
 	require.Regexp(t, `\nrule: \[R4\].*\nevent: .*hop_limit.*\nsetting: routing.strategy = "shortest_path"\n(.*\n)*history of`, p.objection("healed"))
 	require.Regexp(t, `\nrule: \[R2\].*\nsetting: routing.strategy = "flood"`, p.objection("clean_flood"))

@@ -13,7 +13,7 @@ import (
 )
 
 // All nodes get the same inputs while they are paused. n1 resumes, n2 crashes before, and n3 stays paused.
-const inputsDuringPauses = `version = 2
+const inputsDuringPauses = `version = 5
 duration = "4s"
 topology = { kind = "star", nodes = 4 }
 action = [

@@ -12,7 +12,7 @@ import (
 )
 
 // friendly is a mesh in which three of four know a fact, and nobody is asked about it.
-const friendly = `version = 1
+const friendly = `version = 5
 duration = "2s"
 [topology]
 kind = "full"

@@ -17,7 +17,7 @@ import (
 )
 
 // mesh of three nodes in a row, with a fault of each kind that stops something.
-const row = `version = 1
+const row = `version = 5
 duration = "1s"
 [topology]
 kind = "line"
@@ -176,7 +176,7 @@ outages = [{ node = "n1", at = "910ms" }, { node = "n1", at = "1s", until = "2s"
 // deaf is a ring in which n2 comes back with a key that nobody knows. What n1 then says
 // of its routes over n2 is lost: it is cut off just then, not for so long that n0 would
 // give it up.
-const deaf = `version = 1
+const deaf = `version = 5
 duration = "1s"
 [topology]
 kind = "ring"
@@ -229,7 +229,7 @@ func TestCrashesHaveOneSignature(t *testing.T) {
 // A flow file has its own times, so a variant must not give its traffic entry a stop.
 func TestVariantsOfOwnNodesWithFlowFiles(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte("version = 1\nduration = \"1s\"\ntopology = { kind = \"line\", nodes = 2 }\n"), "flows.toml")
+	s, err := scenarios.LoadBytes([]byte("version = 5\nduration = \"1s\"\ntopology = { kind = \"line\", nodes = 2 }\n"), "flows.toml")
 	require.NoError(t, err)
 	s.Embed("flows.csv", []byte("source,destination,start,interval,size,count\nn0,n1,0s,1ms,100,3\n"))
 	s, err = s.With(scenarios.WithSet(`traffic=[{ file = "flows.csv" }]`))
@@ -257,7 +257,7 @@ func TestMessageLeftOutIsRecorded(t *testing.T) {
 
 func TestShapeSeesAMissingLink(t *testing.T) {
 	t.Parallel()
-	c := ranCase(t, "version = 1\nduration = \"1s\"\n[topology]\nkind = \"grid\"\nrows = 2\ncolumns = 3\n")
+	c := ranCase(t, "version = 5\nduration = \"1s\"\n[topology]\nkind = \"grid\"\nrows = 2\ncolumns = 3\n")
 	require.Empty(t, shape(c))
 	c.Mesh.Links = c.Mesh.Links[2:]
 	assert.Contains(t, shape(c), "has 6 links; expected: 7")

@@ -18,7 +18,7 @@ import (
 
 // announcing returns a correct run in which n0 restarts at 2.6s.
 func announcing(t *testing.T) *tape {
-	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(`version = 1
+	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(`version = 5
 duration = "4s"
 topology = { kind = "full", nodes = 2 }
 handshake = { auto = "all" }
@@ -96,7 +96,7 @@ func (s spinner) Tell(c *mesh.Context, in *mesh.Input) {
 func TestRunThatEndsEarlyViolatesNoRule(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	flooded := must(scenarios.LoadBytes([]byte(`version = 1
+	flooded := must(scenarios.LoadBytes([]byte(`version = 5
 duration = "2s"
 ties = "random"
 topology = { kind = "full", nodes = 8 }

@@ -12,7 +12,7 @@ import (
 func TestTimestampWindowOnSkewedNodes(t *testing.T) {
 	t.Parallel()
 	for window, wrong := range map[string]string{"1s": "3s", "3s": "1s"} {
-		p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(`version = 1
+		p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(`version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 2 }
 node_defaults.clock_drift_ppm = 5

@@ -27,19 +27,19 @@ c,b,8.5s,9s
 `
 
 // Ferry returns a scenario of ten seconds with a contact plan, a strategy and further keys.
-func (v Version) Ferry(t TestingT, strategy, text string) *scenarios.Scenario {
-	return v.MustParse(t, `topology = { kind = "contacts", path = "ferry.csv" }
+func Ferry(t TestingT, strategy, text string) *scenarios.Scenario {
+	return MustParse(t, `topology = { kind = "contacts", path = "ferry.csv" }
 link.latency = "10ms"
 routing.strategy = "`+strategy+"\"\n"+text, "ferry.csv", ferryContacts)
 }
 
 // BusyFerry is a Ferry in which messages are delivered, evicted and lost, expire, and wait at the end.
-func (v Version) BusyFerry(t TestingT, strategy string) *scenarios.Scenario {
+func BusyFerry(t TestingT, strategy string) *scenarios.Scenario {
 	broadcasts := ""
 	if strategy == "epidemic" {
 		broadcasts = `, { from = "a", to = "*", arrivals = "periodic", interval = "2s" }`
 	}
-	return v.Ferry(t, strategy, `link.loss = "5%"
+	return Ferry(t, strategy, `link.loss = "5%"
 store = { size = 6, lifetime = "6s", retry = "100ms" }
 fault = [{ kind = "crash", nodes = "c", at = "9.2s", until = "9.3s", lose = "state" }]
 traffic = [

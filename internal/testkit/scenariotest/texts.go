@@ -9,12 +9,8 @@ import (
 
 // Ring is a valid scenario of five lines: five nodes for ten seconds. Tests add lines to
 // it; the first of them is line 6.
-const Ring = "version = 1\n" + ring
-
-// RingV5 is Ring at version 5.
-const RingV5 = "version = 5\n" + ring
-
-const ring = `duration = "10s"
+const Ring = `version = 5
+duration = "10s"
 [topology]
 kind = "ring"
 nodes = 5

@@ -17,7 +17,7 @@ type metricValues = map[string]float64
 
 // fakeSweep returns passed runs for the seeds from 1. Metrics that values omits are 0.
 func fakeSweep(seeds int, values func(seed int) metricValues) *Results {
-	plan := &Plan{TOML: "version = 4", metrics: expect.NewTable(nil)}
+	plan := &Plan{TOML: "version = 5", metrics: expect.NewTable(nil)}
 	plan.recorded = plan.metrics.Names
 	var point PointRuns
 	for seed := 1; seed <= seeds; seed++ {
@@ -86,7 +86,7 @@ func TestDiffReportsACauseOfLossThatDoubled(t *testing.T) {
 func TestADoubledCauseKeepsTheStatusOfOlderSweeps(t *testing.T) {
 	before := constantSweep(withLosses(10000, 3000, 20))
 	after := constantSweep(withLosses(10000, 3000, 60))
-	after.Plan.TOML = "version = 3"
+	after.Plan.TOML = "version = 5"
 	d := diffOf(t, before, after, defaultTolerance)
 	assert.Equal(t, scenarios.Passed, d.Verdict)
 	assert.Contains(t, d.Text(false), "no_route rose")

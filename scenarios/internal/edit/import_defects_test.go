@@ -54,18 +54,18 @@ func TestEmptyNetworkFile(t *testing.T) {
 		"contacts": {"n.csv": "source,target,start,end\n"},
 	} {
 		for name, text := range files {
-			_, err := scenariotest.V5.Parse(fmt.Sprintf("[topology]\nkind = %q\npath = %q\n", kind, name), name, text)
+			_, err := scenariotest.Parse(fmt.Sprintf("[topology]\nkind = %q\npath = %q\n", kind, name), name, text)
 			assert.EqualError(t, err, fmt.Sprintf("%s:1: topology.path = %q: has no nodes; allowed: at least one", name, name))
 		}
 	}
-	m := scenariotest.V5.Mesh(t, "[topology]\nkind = \"file\"\npath = \"n.csv\"\n[[node]]\nid = \"lone\"\n", "n.csv", "source,target\n")
+	m := scenariotest.Mesh(t, "[topology]\nkind = \"file\"\npath = \"n.csv\"\n[[node]]\nid = \"lone\"\n", "n.csv", "source,target\n")
 	assert.Len(t, m.Nodes, 1)
 }
 
 // Lines that hold nothing but blanks or commas are no rows.
 func TestBlankRows(t *testing.T) {
 	t.Parallel()
-	m := scenariotest.V5.Mesh(t, "[topology]\nkind = \"file\"\npath = \"n.csv\"\n", "n.csv", " \t\n,\nsource,target\n\t\na,b\n , \n\nb,c\n\" \",\n")
+	m := scenariotest.Mesh(t, "[topology]\nkind = \"file\"\npath = \"n.csv\"\n", "n.csv", " \t\n,\nsource,target\n\t\na,b\n , \n\nb,c\n\" \",\n")
 	assert.Len(t, m.Nodes, 3)
 	assert.Len(t, m.Links, 4)
 }
@@ -73,7 +73,7 @@ func TestBlankRows(t *testing.T) {
 // All that would be read as a number in a scenario gets an n.
 func TestBareNumbers(t *testing.T) {
 	t.Parallel()
-	m := scenariotest.V5.Mesh(t, "[topology]\nkind = \"file\"\npath = \"n.csv\"\n", "n.csv", "source,target\n-1,1.5\n+3,1e5\n-3.14,.5\n7,0x1f\n1_000,inf\n1.2.3,1a\n-,e5\n10-0,in\n")
+	m := scenariotest.Mesh(t, "[topology]\nkind = \"file\"\npath = \"n.csv\"\n", "n.csv", "source,target\n-1,1.5\n+3,1e5\n-3.14,.5\n7,0x1f\n1_000,inf\n1.2.3,1a\n-,e5\n10-0,in\n")
 	assert.ElementsMatch(t, []string{
 		"n-1", "n1.5", "n+3", "n1e5", "n-3.14", "n.5", "n7", "n0x1f", "n1_000", "ninf", "1.2.3", "1a", "-", "e5", "10-0", "in",
 	}, m.IDs())
@@ -128,10 +128,10 @@ func TestLongLabels(t *testing.T) {
 func TestTooManyLinks(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	_, err := scenariotest.V5.Parse(scenariotest.FileTopology, "l.csv", "source,target\na,b\n")
+	_, err := scenariotest.Parse(scenariotest.FileTopology, "l.csv", "source,target\na,b\n")
 	require.NoError(t, err)
 	product := "graph {\n{" + strings.Join(numbers(20000), " x") + "} -- {" + strings.Join(numbers(20000), " y") + "} }"
-	_, err = scenariotest.V5.Parse("[topology]\nkind = \"file\"\npath = \"n.dot\"\n", "n.dot", product)
+	_, err = scenariotest.Parse("[topology]\nkind = \"file\"\npath = \"n.dot\"\n", "n.dot", product)
 	assert.EqualError(t, err, "n.dot:2: has more than 4194304 links; allowed: at most 4194304")
 
 	if !testsize.Full {
@@ -149,7 +149,7 @@ func TestTooManyLinks(t *testing.T) {
 		if format.header != "" {
 			lines++
 		}
-		_, err = scenariotest.V5.Parse(scenariotest.ContactsTopology, "plan", plan.String())
+		_, err = scenariotest.Parse(scenariotest.ContactsTopology, "plan", plan.String())
 		assert.EqualError(t, err, fmt.Sprintf("plan:%d: has more than %d links; allowed: at most %d", lines, most, most))
 	}
 }

@@ -104,7 +104,7 @@ func TestMeshtasticatorBooleans(t *testing.T) {
 
 func TestHostsAndSizesOfTheONE(t *testing.T) {
 	t.Parallel()
-	m := scenariotest.V5.Mesh(t, `topology = { kind = "line", nodes = 3 }`)
+	m := scenariotest.Mesh(t, `topology = { kind = "line", nodes = 3 }`)
 	s := &schema.Scenario{Traffic: []schema.Traffic{{File: "m.txt"}}}
 	s.Embed("m.txt", []byte("1 C M1 p2 car1 2kiB\n"))
 	flows, err := topology.Flows(s, m, 0)

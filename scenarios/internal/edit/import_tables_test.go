@@ -86,7 +86,7 @@ func TestRadioLinkTables(t *testing.T) {
 			imported, said := importAll(lora, nil, "l.csv", saved)
 			require.NotNil(t, imported, "%q: %s", saved, said)
 			assert.Equal(t, want, linksOf(t, imported), saved)
-			named := scenariotest.V5.MustParse(t, scenariotest.FileTopology+"[radio]\npreset = \"long_fast\"\n", "l.csv", saved)
+			named := scenariotest.MustParse(t, scenariotest.FileTopology+"[radio]\npreset = \"long_fast\"\n", "l.csv", saved)
 			assert.Equal(t, want, linksOf(t, named), saved)
 		}
 	}
@@ -131,8 +131,8 @@ func TestSitesBesideLinks(t *testing.T) {
 		fmt.Sprintf(point, "farm", "", "-2.61,54.5") +
 		`{"type":"Feature","properties":{"mtu":900},"geometry":{"type":"LineString","coordinates":[[-2.6,54.46],[0,0],[-2.61,54.5]]}}]}`
 	all := []*scenarios.Scenario{
-		scenariotest.V5.MustParse(t, scenariotest.FileTopology+`sites = "s.csv"`, "l.csv", links, "s.csv", sites),
-		scenariotest.V5.MustParse(t, "[topology]\nkind = \"file\"\npath = \"n.geojson\"", "n.geojson", geoJSON),
+		scenariotest.MustParse(t, scenariotest.FileTopology+`sites = "s.csv"`, "l.csv", links, "s.csv", sites),
+		scenariotest.MustParse(t, "[topology]\nkind = \"file\"\npath = \"n.geojson\"", "n.geojson", geoJSON),
 	}
 	for _, files := range [][]string{
 		{"l.csv", links, "s.csv", sites}, {"s.csv", sites, "l.csv", links}, {"n.geojson", geoJSON},
@@ -154,7 +154,7 @@ func TestSitesBesideLinks(t *testing.T) {
 // A scenario's text and its copies go on following the files, and its own entries win.
 func TestScenarioFollowsItsSites(t *testing.T) {
 	t.Parallel()
-	s := scenariotest.V5.MustParse(t, "[topology]\nkind = \"field\"\nrange = \"1km\"\nsites = \"a.csv\"\n[[node]]\nid = \"q\"\nx = \"10m\"\ny = \"0m\"\n",
+	s := scenariotest.MustParse(t, "[topology]\nkind = \"field\"\nrange = \"1km\"\nsites = \"a.csv\"\n[[node]]\nid = \"q\"\nx = \"10m\"\ny = \"0m\"\n",
 		"a.csv", "name,x,y\np,0,0\nq,5000,0\nr,0,900\n", "b.csv", "name,x,y\np,9000,0\n")
 	assert.Equal(t, "p>q p>r q>p q>r r>p r>q", linksOf(t, s))
 	assert.NotContains(t, string(s.TOML()), `"p"`)
@@ -224,7 +224,7 @@ func TestFlowFilesAsPeopleHaveThem(t *testing.T) {
 		texts = append(texts, retyped(text)...)
 	}
 	for _, text := range texts {
-		s := scenariotest.V5.MustParse(t, scenario, "f.csv", text)
+		s := scenariotest.MustParse(t, scenario, "f.csv", text)
 		m, err := s.Mesh()
 		require.NoError(t, err)
 		flows, err := s.Flows(m, 0)
@@ -232,7 +232,7 @@ func TestFlowFilesAsPeopleHaveThem(t *testing.T) {
 		assert.Equal(t, "[{0 1 1.5s 0s 5000 1} {1 0 7s 0s 20000 1}]", fmt.Sprint(flows), text)
 	}
 
-	s := scenariotest.V5.MustParse(t, scenario, "f.csv", "time,from,to,class,deadline_ms,kind,reply size\n"+
+	s := scenariotest.MustParse(t, scenario, "f.csv", "time,from,to,class,deadline_ms,kind,reply size\n"+
 		"08:00:00,n0,n1,voice,0.5,,\n08:00:00.25,n1,n0,bulk,,requests,900\n")
 	assert.Equal(t, "t1-2", topology.Completed((*schema.Scenario)(s).WithDefaults()).Traffic[1].Name)
 	traffic := scenariotest.Run(t, s, scenarios.Options{}).Metrics.Traffic
@@ -246,7 +246,7 @@ func TestContactsWithDurations(t *testing.T) {
 	t.Parallel()
 	for _, text := range append(retyped("source,target,start,duration\np,q,10,60\nq,r,100,200\n"),
 		"from,to,start,Duration (min)\np,q,10,1\nq,r,100,200s\n") {
-		m := scenariotest.V5.Mesh(t, scenariotest.ContactsTopology, "plan", text)
+		m := scenariotest.Mesh(t, scenariotest.ContactsTopology, "plan", text)
 		assert.Equal(t, "10s 1m10s 1m40s 5m0s", fmt.Sprint(m.Contacts[0].Start, m.Contacts[0].End, m.Contacts[3].Start, m.Contacts[3].End), text)
 	}
 }
@@ -344,9 +344,9 @@ mobility = [{ kind = "file", path = "p.csv" }, { kind = "file", path = "q.csv" }
 
 func TestOldHeadersWinOverNewOnes(t *testing.T) {
 	t.Parallel()
-	m := scenariotest.V5.Mesh(t, scenariotest.ContactsTopology, "plan", "source,target,start_ms,end_ms,duration\np,q,1000,3000,2000\n")
+	m := scenariotest.Mesh(t, scenariotest.ContactsTopology, "plan", "source,target,start_ms,end_ms,duration\np,q,1000,3000,2000\n")
 	assert.Equal(t, "3s", m.Contacts[0].End.String())
-	m = scenariotest.V5.Mesh(t, scenariotest.FileTopology, "l.csv", "source,target,latency_ms,rssi\np,q,50,-90\np,q,5,-95\n")
+	m = scenariotest.Mesh(t, scenariotest.FileTopology, "l.csv", "source,target,latency_ms,rssi\np,q,50,-90\np,q,5,-95\n")
 	assert.Equal(t, "5ms", m.Links[0].Latency.Least().String())
 }
 

@@ -113,7 +113,7 @@ func TestImportOfPlaces(t *testing.T) {
 	timed := cities + " [latency_us=9] }"
 	m, err = importText(t, "west.dot", timed).Mesh()
 	require.NoError(t, err)
-	want := scenariotest.V5.Mesh(t, "[topology]\nkind = \"file\"\npath = \"n.dot\"\n[link]\ngeo = true\n", "n.dot", timed)
+	want := scenariotest.Mesh(t, "[topology]\nkind = \"file\"\npath = \"n.dot\"\n[link]\ngeo = true\n", "n.dot", timed)
 	assert.Equal(t, want.Links, m.Links)
 	assert.Equal(t, want.Nodes, m.Nodes)
 	d, _ := m.Lookup("d")
@@ -246,7 +246,7 @@ func TestImportIsFaithful(t *testing.T) {
 		}
 		text := fmt.Sprintf(`{"directed":%t,"nodes":[%s],"links":[%s]}`, directed, strings.Join(nodes, ","), strings.Join(links, ","))
 		imported := importText(t, "net.json", text)
-		want := scenariotest.V5.Mesh(t, "[topology]\nkind = \"file\"\npath = \"net.json\"\n", "net.json", text)
+		want := scenariotest.Mesh(t, "[topology]\nkind = \"file\"\npath = \"net.json\"\n", "net.json", text)
 		got, err := imported.Mesh()
 		require.NoError(t, err)
 		require.Equal(t, want.Nodes, got.Nodes)

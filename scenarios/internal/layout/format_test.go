@@ -24,7 +24,7 @@ func TestFormat(t *testing.T) {
 		{`[{"source": "a", "target": "b"}]`, "json", false},
 		{"[topology]", "json", false},
 		{"Version 1", "gml", false},
-		{"version = 1", "gml", false},
+		{"version = 5", "gml", false},
 	} {
 		format, certain := Format(c.text)
 		assert.Equal(t, c.format, format, c.text)

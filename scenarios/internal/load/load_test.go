@@ -169,7 +169,7 @@ func TestBadOverrides(t *testing.T) {
 func TestSelfContained(t *testing.T) {
 	t.Parallel()
 	files := fstest.MapFS{
-		"in/here.toml": {Data: []byte("# why\nversion = 1\nduration = \"1s\"\n[topology]\nkind = \"file\"\npath = \"../links.csv\"\n" +
+		"in/here.toml": {Data: []byte("# why\nversion = 5\nduration = \"1s\"\n[topology]\nkind = \"file\"\npath = \"../links.csv\"\n" +
 			"[routing]\nstrategy = \"static\"\nfile = \"routes.csv\"\n" + scenariotest.Messages + "file = \"flows.csv\"\n")},
 		"links.csv":     {Data: []byte("source,target\na,b\n")},
 		"in/routes.csv": {Data: []byte("node,destination,next\na,b,b\n")},
@@ -200,7 +200,7 @@ func TestSelfContained(t *testing.T) {
 }
 
 func TestAnotherVersionChangesOnlyOmittedWarnings(t *testing.T) {
-	const text = "version = 3\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }\n"
+	const text = "version = 5\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }\n"
 	for keys, want := range map[string]string{
 		"":                                    "proof",
 		"trust.warnings = 'first_hand'":       "first_hand",

@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	head     = "version = 1\nduration = \"1s\"\n"
+	head     = "version = 5\nduration = \"1s\"\n"
 	pair     = "topology = { kind = \"line\", nodes = 2 }\n"
 	recorded = "[record]\nengine = 4\n"
 	links    = "source,target\nn0,n1\n"

@@ -23,7 +23,7 @@ type counter struct {
 
 // twoCrashes returns a run in which n0 crashes at 1 s and 3 s, and loses its state the second time.
 func twoCrashes(t *testing.T, more string) *record.Run {
-	s, err := scenarios.LoadBytes([]byte(`version = 1
+	s, err := scenarios.LoadBytes([]byte(`version = 5
 duration = "10s"
 topology = { kind = "line", nodes = 2 }
 fault = [

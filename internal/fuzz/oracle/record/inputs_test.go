@@ -26,7 +26,7 @@ func (twoTimers) Step(_ clock.Time, in *mesh.Input, out *mesh.Outbox) {
 
 func TestLogHasSilentAndDelayedTimers(t *testing.T) {
 	o := scenarios.Options{NewNode: func(world.NodeEnv) (mesh.Node, error) { return twoTimers{}, nil }}
-	s, err := scenarios.LoadBytes([]byte(`version = 2
+	s, err := scenarios.LoadBytes([]byte(`version = 5
 duration = "10s"
 topology = { kind = "line", nodes = 2 }
 fault = [{ kind = "pause", nodes = "n1", at = "500ms", until = "3s" }]`), "timers.toml", scenarios.WithNodes(o))

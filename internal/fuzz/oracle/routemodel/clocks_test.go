@@ -14,7 +14,7 @@ import (
 )
 
 // No node of this ring has a steady clock. n1's link fails during its pause, and n0's clock is set back.
-const skewedRing = `version = 1
+const skewedRing = `version = 5
 duration = "2s"
 topology = { kind = "ring", nodes = 4 }
 link = { latency = "10ms" }

@@ -11,7 +11,7 @@ import (
 
 // Every node drifts, is skewed and is paused. n3 is gone from the start, so the poll about n0's statement
 // never ends.
-const skewedAndPaused = `version = 1
+const skewedAndPaused = `version = 5
 duration = "4s"
 topology = { kind = "full", nodes = 5 }
 node_defaults.clock_drift_ppm = 50000
@@ -52,7 +52,7 @@ func TestWrongTimersOfSkewedAndPausedNodes(t *testing.T) {
 }
 
 // n2 is gone from the start, so the handshakes with it are retried until they fail.
-const retriesWhileSkewedAndPaused = `version = 1
+const retriesWhileSkewedAndPaused = `version = 5
 duration = "4s"
 topology = { kind = "full", nodes = 3 }
 node_defaults.clock_drift_ppm = 50000

@@ -9,7 +9,7 @@ import (
 )
 
 // Both nodes are skewed and paused before their first heartbeat.
-const skewedAndPausedSession = `version = 1
+const skewedAndPausedSession = `version = 5
 duration = "4s"
 topology = { kind = "full", nodes = 2 }
 node_defaults.clock_drift_ppm = 50000

@@ -18,7 +18,7 @@ import (
 
 // capture runs a line of three nodes in which n0 sends n2 a message at 1 s and at 4 s. The model must accept the run.
 func capture(t *testing.T, more string) *record.Run {
-	s, err := scenarios.LoadBytes([]byte(`version = 2
+	s, err := scenarios.LoadBytes([]byte(`version = 5
 duration = "10s"
 topology = { kind = "line", nodes = 3 }
 link = { latency = "10ms" }
