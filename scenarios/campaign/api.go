@@ -68,8 +68,7 @@ var Watched = watched.Rules
 
 // Draw generates a scenario of up to 50 nodes: topology, links, nodes, routing, traffic, faults,
 // actions and adversaries. The result depends only on the seed, which
-// is also the seed of the run, and on this version of meshsim. The scenario has version 2;
-// a Campaign also tries version 3 and its keys.
+// is also the seed of the run, and on this version of meshsim. A Campaign runs the same scenario.
 func Draw(seed sim.Seed) *scenarios.Scenario { return swarm.Draw(seed) }
 
 // CloseUp generates the i-th small scenario of a seed: a few nodes exchange many messages with short

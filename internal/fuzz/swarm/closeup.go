@@ -21,6 +21,7 @@ const CloseUps = 3
 // scenarios.
 func CloseUp(of sim.Seed, i int) *scenarios.Scenario { return DraftCloseUp(of, i).ReadBack() }
 
+// DraftCloseUp is like CloseUp, but returns the scenario as a Draft.
 func DraftCloseUp(of sim.Seed, i int) Draft {
 	seed := sim.Seed(of.Stream("swarm/close-up").Draw(sim.Key{N: uint64(i)}, 0) % uint64(sim.MaxSeed))
 	w := newSwarm("close-up", seed, of, 1+int(uint(i)%CloseUps))
@@ -39,7 +40,10 @@ func DraftCloseUp(of sim.Seed, i int) Draft {
 	w.fewMessages()
 	w.memory()
 	w.knowledge()
+	w.trustModel()
+	w.pacing()
 	w.actionsAndAdversaries()
+	w.silentBreaks()
 	w.rateLimit()
 	w.sessions()
 	w.manyOrders()
@@ -51,6 +55,7 @@ func DraftCloseUp(of sim.Seed, i int) Draft {
 		repeatTraffic(w.s, w.drawsFor("again"), last.Until)
 	}
 	w.seenMax()
+	w.labels()
 	return Draft{w, fmt.Sprintf("close-up-%d-%d.toml", of, i)}
 }
 

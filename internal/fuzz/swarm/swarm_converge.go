@@ -27,8 +27,7 @@ func (w *swarm) converge() {
 func (w *swarm) convergenceTime() time.Duration {
 	const batch = 20 * time.Millisecond
 	r, n, hop := &w.s.Routing, time.Duration(len(w.mesh.Nodes)), w.slowestHop()
-	// A shorter run could cut off what was drawn for it.
-	dead := max(effective.DeadInterval((*schema.Scenario)(w.s)), 4*r.Hello)
+	dead := effective.DeadInterval((*schema.Scenario)(w.s))
 	switch r.Strategy {
 	case "link_state":
 		return (dead+r.Hello+r.Advertise)*11/10 + 2*batch + (n+1)*hop

@@ -11,7 +11,7 @@ import (
 var idInName = regexp.MustCompile(`[^<>-]+`)
 
 // labels sometimes names the nodes that have entries by labels. That changes no event of the run,
-// so it tests that oracles and derived scenarios understand such names.
+// so it tests that oracles and derived scenarios understand such names. It must be the last step.
 func (w *swarm) labels() {
 	if len(w.s.Nodes) == 0 || !w.on("node.label", 30) {
 		return

@@ -50,7 +50,8 @@ func (w *swarm) sessionQueue(s *schema.Session) {
 const maxHeartbeats = 2 * maxCopies
 
 // sessionTimes generates the heartbeat and reconnect timers. The heartbeat timeout leaves time for
-// the first response. The more sessions are possible, the longer the heartbeat interval.
+// the first response. The more sessions are possible, the longer the heartbeat interval. Many
+// scenarios get the default timeout, or both defaults.
 func (w *swarm) sessionTimes(s *schema.Session) {
 	d := w.drawsFor("session/times")
 	s.Heartbeat = max(d.duration(20*time.Millisecond, 500*time.Millisecond), w.s.Duration*time.Duration(w.sessionEnds()*w.copiesPerMessage())/maxHeartbeats)
@@ -58,6 +59,15 @@ func (w *swarm) sessionTimes(s *schema.Session) {
 	s.HeartbeatTimeout = 2*s.Heartbeat + d.duration(200*time.Millisecond, 2*time.Second)
 	s.ReconnectMin, s.ReconnectMax = d.duration(10*time.Millisecond, 200*time.Millisecond), d.duration(200*time.Millisecond, 2*time.Second)
 	s.Jitter, s.OnReconnect = d.share(0, 30), w.wordOf("session.on_reconnect")
+	switch pick(w.drawsFor("session/defaults"), "both", "both", "timeout", "neither", "neither") {
+	case "both":
+		if s.Heartbeat <= 10*time.Second { // a longer one keeps a long run within its budget
+			s.Heartbeat = 0
+			s.HeartbeatTimeout = 0
+		}
+	case "timeout":
+		s.HeartbeatTimeout = 0
+	}
 }
 
 // sessionEnds returns an upper bound on the number of session endpoints.

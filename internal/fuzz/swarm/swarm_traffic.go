@@ -47,6 +47,25 @@ func (w *swarm) routing() {
 		flooded := time.Duration(n * len(w.mesh.Links))
 		r.Advertise = max(r.Hello*time.Duration(d.between(1, 6)), w.s.Duration*flooded/maxAdverts)
 	}
+	if r.Hello > 0 && w.on("routing.dead_interval", 40) { // most generated faults are shorter than the default, ten hellos
+		r.Dead = r.Hello * time.Duration(w.drawsFor("routing.dead_interval").between(3, 7))
+	}
+	r.Periodic = r.Strategy == "link_state" && w.on("routing.periodic", 35)
+	usesCosts := r.Learns() || r.Strategy == "shortest_path"
+	if usesCosts && w.on("routing.metric", 40) {
+		r.Metric = pick(w.drawsFor("routing.metric"), "etx", "etx", "latency")
+	}
+}
+
+// silentBreaks often hides the ends of contacts from nodes that send hellos.
+func (w *swarm) silentBreaks() {
+	_, planned := w.s.Topology.Kind.(schema.ContactPlan)
+	rejoins := slices.ContainsFunc(w.s.Adversaries, func(a schema.Adversary) bool { return a.RejoinAfter != 0 })
+	percent := 15 // without contacts, the oracles check that the key hides no link fault
+	if planned || rejoins || len(w.s.Mobility) > 0 {
+		percent = 60
+	}
+	w.s.Routing.SilentBreaks = w.s.Routing.Learns() && w.on("routing.silent_breaks", percent)
 }
 
 // seenMax may make nodes forget messages early. A forgotten message is flooded again as far as the

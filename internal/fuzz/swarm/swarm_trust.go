@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/scenarios/schema"
+	"meshsim/sim"
 )
 
 // maxCircle limits the size of the circle. A statement from every node to every other takes about
@@ -181,6 +182,38 @@ func (w *swarm) trustRules() {
 	w.factor("trust.claims_overflow", func(d *draws) {
 		t.ClaimsMax, t.ClaimsOverflow = int64(d.between(1, 3)), w.wordOf("trust.claims_overflow")
 	})
+}
+
+// trustModel keeps the default in most scenarios, since the strictest oracles of trust check no other.
+func (w *swarm) trustModel() {
+	t, d := &w.s.Trust, w.drawsFor("trust.model")
+	if w.on("trust.model", 16) {
+		t.Model = pick(d, "state_machine", "beta")
+	}
+	if w.on("trust.votes", 14) {
+		t.Votes = pick(d, "all", "disjoint")
+	}
+	if t.Model == "beta" && d.chance(80) {
+		t.Threshold = new(pick(d, 0, sim.Percent(50), sim.Percent(60), sim.Percent(75)))
+		t.Forgetting = new(pick(d, 0, sim.Percent(20), sim.One))
+		t.Tolerance = int64(d.between(1, 2)) // generated scenarios have few facts
+	}
+}
+
+// pacing sometimes turns pacing off, or sets its rate. In half of the scenarios it restores the default
+// timers of handshakes and trust, which pacing is meant to make sufficient.
+func (w *swarm) pacing() {
+	t := &w.s.Trust
+	if w.on("trust.pacing", 20) {
+		t.Pacing = new(false)
+	} else if w.on("trust.pacing_rate", 20) {
+		t.PacingRate = pick[schema.BitRate](w.drawsFor("trust.pacing_rate"), 64_000, 1_000_000, 100_000_000)
+	}
+	if w.on("default timers", 50) {
+		w.s.Handshake = schema.Handshake{Auto: w.s.Handshake.Auto}
+		t.VerifyTimeout = 0
+		t.Window = 0
+	}
 }
 
 // anchors generates the trust anchors, either the same for all nodes or different for some.
