@@ -8,7 +8,7 @@
 //
 // For example:
 //
-//	s, err := scenarios.Load(nil, "partition-heals", scenarios.WithSeed(7))
+//	s, err := scenarios.Load(nil, "turncoat", scenarios.WithSeed(7))
 //	…
 //	result, err := s.Run(scenarios.Options{})
 //
@@ -21,14 +21,12 @@
 // docs/go.md. "go install PATH@latest" can't install such a module, because it refuses replace
 // directives. Build from a checkout instead.
 //
-// Across versions, a struct that == can compare stays comparable. .ci/compat/breaks.txt lists the
-// few exceptions.
+// A program that follows the user docs of the last release keeps working, or CHANGELOG.md has its
+// upgrade step. Names that those docs don't show may change; see docs/upgrading.md.
 //
-// # Deprecated names
+// # Reading the API
 //
-// Most names in the index are aliases for names that moved, nearly all to package schema. They keep
-// working, but new code needs none of them, and "go fix" replaces them. To skip them, read these
-// instead of "go doc -all":
+// Several types of this package are defined in others, so "go doc" shows their fields there:
 //
 //	go doc meshsim/scenarios.Scenario          loading and running
 //	go doc meshsim/scenarios/schema.Scenario   the fields of a scenario

@@ -9,7 +9,7 @@
 set -eu
 small_world=$(dirname "$0")/../../tests/features/testdata/adaptive/small-world.toml
 
-sweep() { meshsim sweep --seeds "${SEEDS:-1..30}" --set version=5 --set 'expect=[]' --metric links.bytes "$@"; }
+sweep() { meshsim sweep --seeds "${SEEDS:-1..30}" --set 'expect=[]' --metric links.bytes "$@"; }
 route() { sweep "$small_world" --metric traffic.connected.delivery_ratio "$@"; }
 both='routing.strategy=shortest_path,adaptive'
 

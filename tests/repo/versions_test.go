@@ -10,15 +10,15 @@ import (
 	"meshsim/internal/testkit/testsize"
 )
 
-// TestVersionsAreComparedInOnePlace exempts package schema, which can't import package effective.
-func TestVersionsAreComparedInOnePlace(t *testing.T) {
+// All scenarios run under one set of rules, so only the migration in package schema may depend on a version.
+func TestOnlyTheMigrationComparesVersions(t *testing.T) {
 	testsize.FullOnly(t)
 	for _, s := range readModule(t) {
-		if s.file == nil || s.isTest() || s.dir() == "internal/effective" || s.dir() == "scenarios/schema" {
+		if s.file == nil || s.isTest() || s.dir() == "scenarios/schema" {
 			continue
 		}
 		for _, line := range s.versionComparisons() {
-			t.Errorf("%s:%d: name this comparison of the version in internal/effective", s.path, line)
+			t.Errorf("%s:%d: behaviour must not depend on the scenario's version", s.path, line)
 		}
 	}
 }
