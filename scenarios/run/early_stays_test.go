@@ -31,7 +31,7 @@ func TestStaysSkipsOnlyEvaluationsThatNobodyReads(t *testing.T) {
 		for _, condition := range []string{"routing.converged", "route('n0', 'n2').up and last('2s').traffic.lost < 3"} {
 			text += fmt.Sprintf("[[expect]]\nstays = %q\nfrom = '%dms'\n", condition, 7900-130*seed)
 		}
-		s := loadVersion5(t, text)
+		s := loadSchema(t, text)
 		want, got := short.with(t, s, listening, new(false)), short.with(t, s, code, new(false))
 		assert.Equal(t, want.Expectations, got.Expectations, "seed %d", seed)
 		assert.Equal(t, want.Digest, got.Digest, "seed %d", seed)

@@ -23,8 +23,8 @@ import (
 	"meshsim/sim"
 )
 
-func loadVersion5(t testing.TB, text string) *schema.Scenario {
-	s, err := scenarios.LoadBytes([]byte("version = 5\n"+text), "x.toml")
+func loadSchema(t testing.TB, text string) *schema.Scenario {
+	s, err := scenarios.LoadBytes([]byte(text), "x.toml")
 	require.NoError(t, err)
 	return (*schema.Scenario)(s)
 }
@@ -91,7 +91,7 @@ func TestLocalStateAgreesWithEveryInstant(t *testing.T) {
 	for name, code := range localCode {
 		t.Run(name, func(t *testing.T) {
 			for seed := range testsize.Pick(3, 12) {
-				s := loadVersion5(t, restlessMesh(seed))
+				s := loadSchema(t, restlessMesh(seed))
 				s.Expects = []schema.Expect{{Settles: "routing.converged"}}
 				for i, guard := range []string{oddPairs("route(a, #).up"), "routing.converged", "envelope.hops == 1 && routing.reachability > 0.5"} {
 					s.Expects = append(s.Expects, schema.Expect{Name: fmt.Sprint(i), Always: "len(nodes) > 0", While: guard})
@@ -128,7 +128,7 @@ expect = [{ always = "route('n0', 'n3').up" }]`, "p.csv", "time,latency\n0s,1ms\
 // These routes need 549,250 answers. Only the last one breaks, for which there is no room.
 func TestRoutesBeyondTheKeptAnswersAreSearchedAgain(t *testing.T) {
 	testsize.FullOnly(t)
-	s := loadVersion5(t, `duration = "2s"
+	s := loadSchema(t, `duration = "2s"
 topology = { kind = "ring", nodes = 130 }
 routing.max_hops = 99
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s", start = "1s" }]
@@ -174,7 +174,7 @@ func TestChangeWithoutAStepIsExactOrReported(t *testing.T) {
 		"before a fault": {"[[fault]]\nkind = 'link_down'\nlinks = ['n7->n6']\nat = '2050ms'", 2049 * ms, time.Hour},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, code := loadVersion5(t, quietLine+c.more), gapAt(6, c.from, c.until)
+			s, code := loadSchema(t, quietLine+c.more), gapAt(6, c.from, c.until)
 			early, late := short.with(t, s, code, nil), long.with(t, s, code, nil)
 			assert.Equal(t, short.with(t, s, code, new(false)).Expectations, early.Expectations)
 			assert.Empty(t, inexact(early))
@@ -189,18 +189,15 @@ func TestWhichRunsAssumeLocalState(t *testing.T) {
 	direct := localCode["view"]
 	perRun := build.Options{PerRun: func([]string) build.Code { return direct.Code() }}
 	for i, c := range []struct {
-		version int64
 		code    build.Options
 		key     *bool
 		warning string
 	}{
-		{5, direct, nil, assumed}, {5, direct, new(false), slow},
-		{4, direct, nil, slow}, {4, direct, new(true), ""},
-		{5, perRun, nil, slow}, {5, perRun, new(true), ""},
-		{5, localCode["hostile"], nil, "doesn't apply, because n0 has a mesh.Router"},
+		{direct, nil, assumed}, {direct, new(true), ""}, {direct, new(false), slow},
+		{perRun, nil, slow}, {perRun, new(true), ""},
+		{localCode["hostile"], nil, "doesn't apply, because n0 has a mesh.Router"},
 	} {
-		s := loadVersion5(t, quietLine)
-		s.Version = c.version
+		s := loadSchema(t, quietLine)
 		got := strings.Join(long.with(t, s, c.code, c.key).Warnings, "\n")
 		assert.Contains(t, got, c.warning, i)
 		assert.Equal(t, c.warning != "", strings.Contains(got, "local_state"), i)
@@ -226,7 +223,7 @@ func BenchmarkCustomRoutes(b *testing.B) {
 			if way == "at_end" {
 				expect = `expect = [{ at_end = "routing.converged" }]`
 			}
-			s := loadVersion5(b, splitTorus+expect)
+			s := loadSchema(b, splitTorus+expect)
 			for b.Loop() {
 				r := short.with(b, s, localCode[code], new(way != "exact"))
 				require.True(b, r.OK)

@@ -64,7 +64,6 @@ func TestRouterWithoutContactsWarns(t *testing.T) {
 	const advice = "env.Contacts"
 	passesWithWarnings(t, loadWithKeys(t, roamingNodes), hiddenRouter(false), advice, 1)
 	passesWithWarnings(t, loadWithKeys(t, roamingNodes), hiddenRouter(true), advice, 0)
-	passesWithWarnings(t, loadWithKeys(t, roamingNodes, "version=4"), hiddenRouter(false), advice, 0)
 	passesWithWarnings(t, loadWithKeys(t, roamingNodes, "topology.range=1000m"), hiddenRouter(false), advice, 0)
 }
 
@@ -120,8 +119,4 @@ traffic = [{ from = "n0", to = "n1", rate = "1/s", count = 1 }]`
 		}
 		passesWithWarnings(t, s, o, advice, want)
 	}
-
-	upgraded := loadWithKeys(t, text, "version=4", "session.heartbeat=100ms")
-	upgraded.Version = 5
-	passesWithWarnings(t, upgraded, o, advice, 0)
 }

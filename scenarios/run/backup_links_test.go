@@ -1,0 +1,19 @@
+package run_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+)
+
+func TestTheColumnWiredMarksABackup(t *testing.T) {
+	s := loadText(t, `duration = "1s"
+topology = { kind = "file", path = "net.csv" }`, "net.csv", "source,target,wired,latency_ms\nx,y,true,2\ny,x,false,600\ny,z,true,2\n")
+	r, err := s.Run(scenarios.Options{})
+	require.NoError(t, err)
+	assert.Contains(t, fmt.Sprint(r.Warnings), "direction = both")
+}
