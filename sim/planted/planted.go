@@ -11,7 +11,7 @@ const Variable = "MESHSIM_PLANTED"
 // Kind identifies a bug.
 type Kind uint8
 
-// These are the bugs, grouped by package. Their values are released, so new ones go last.
+// These are the bugs, grouped by package.
 const (
 	None Kind = iota
 
@@ -46,7 +46,6 @@ const (
 	FloodBack
 	MapRange
 	ForgedSeen
-	AgeingOff
 	OneSided
 	AdvertSeqno
 	FeasibleEqual
@@ -130,7 +129,6 @@ var rows = [count]Row{
 	MapRange:   {"map_range", "mesh", "a flood visits neighbours in map iteration order", ""},
 	ForgedSeen: {"forged_seen", "mesh", "a packet with a bad signature marks its id as seen", ""},
 
-	AgeingOff:                 {"ageing_off", "mesh", "link_state never expires an advert", ""},
 	OneSided:                  {"one_sided", "mesh", "link_state uses a link that only one end advertises", ""},
 	AdvertSeqno:               {"advert_seqno", "mesh", "link_state does not increment the sequence number of its adverts", ""},
 	FeasibleEqual:             {"feasible_equal", "mesh", "distance_vector accepts a route whose metric equals the feasibility distance", ""},
