@@ -59,7 +59,6 @@ func drawSiege(t *rapid.T) *siege {
 	for i := range g.Links {
 		g.Links[i].Latency = new(schema.Constant(5 * time.Millisecond))
 	}
-	g.Version = 5 - int64(seed%2)
 	g.Seed = seed
 	g.Link.Loss = sim.Share(rapid.Int64Range(0, 5).Draw(t, "loss in percent"), 100)
 	g.Routing.Strategy = rapid.SampledFrom([]string{"link_state", "distance_vector"}).Draw(t, "strategy")

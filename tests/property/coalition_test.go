@@ -56,44 +56,54 @@ func TestOneWitnessIsEnough(t *testing.T) {
 	assert.GreaterOrEqual(t, spread, testsize.OfDraws(50), "runs in which a proof convinced a node")
 }
 
-// The properties would prove nothing if hearsay passed them too.
-func TestGuaranteesAgainstCoalitionsNeedVersion4(t *testing.T) {
+// The properties would prove nothing if nodes that believe hearsay passed them too.
+func TestGuaranteesAgainstCoalitionsCatchHearsay(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []struct {
 		name  string
 		draw  func(*rapid.T) *scenarios.Scenario
+		bug   wrongCode
 		check func(*trustAudit) error
 	}{
-		{"accusations", deceptionScenario, func(a *trustAudit) error { return a.framed }},
-		{"claims", deceptionScenario, func(a *trustAudit) error { return a.deceived }},
-		{"detection", withheldProofs, (*trustAudit).checkSpread},
+		{"accusations", deceptionScenario, warnWithoutProof, func(a *trustAudit) error { return a.framed }},
+		{"claims", deceptionScenario, ignoreExpertise, func(a *trustAudit) error { return a.deceived }},
+		{"detection", withheldProofs, warnWithoutProof, (*trustAudit).checkSpread},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			run := func(example int, version int64) error {
-				s := rapid.Custom(c.draw).Example(example)
-				s.Version = version
-				a := newTrustAudit(t, s)
-				scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{a}})
-				return c.check(a)
-			}
 			for example := range 30 {
-				if run(example, 3) != nil {
-					require.NoError(t, run(example, 4))
+				s := rapid.Custom(c.draw).Example(example)
+				caught := newTrustAudit(t, s)
+				c.bug.run(t, s, caught)
+				if c.check(caught) != nil {
+					correct := newTrustAudit(t, s)
+					scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{correct}})
+					require.NoError(t, c.check(correct))
 					return
 				}
 			}
-			t.Fatal("all examples passed at version 3")
+			t.Fatal("no example catches it")
 		})
 	}
 }
 
-func TestBuiltInCoalitionNeedsVersion4(t *testing.T) {
+func warnWithoutProof(s *scenarios.Scenario, _ *scenarios.Options) { s.Trust.Warnings = "first_hand" }
+
+// ignoreExpertise makes the experts judge claims about rare facts by the votes of others.
+func ignoreExpertise(s *scenarios.Scenario, _ *scenarios.Options) {
+	for i, fact := range s.Knowledge.Facts {
+		if fact.Domain == rareDomain {
+			s.Knowledge.Facts[i].KnownBy = schema.NodeList{schema.Adversaries}
+		}
+	}
+}
+
+func TestBuiltInCoalitionNeedsProofs(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	failures := func(version string) (n int) {
+	failures := func(warnings string) (n int) {
 		for seed := range sim.Seed(20) {
-			s := scenariotest.Load(t, "coalition", scenarios.WithSet("version="+version, "fuzz.adversaries=3"))
+			s := scenariotest.Load(t, "coalition", scenarios.WithSet("trust.warnings="+warnings, "fuzz.adversaries=3"))
 			s.Seed = seed + 1
 			s, err := nemesis.Attack(s)
 			require.NoError(t, err)
@@ -103,8 +113,8 @@ func TestBuiltInCoalitionNeedsVersion4(t *testing.T) {
 		}
 		return n
 	}
-	assert.Positive(t, failures("3"))
-	assert.Zero(t, failures("4"))
+	assert.Positive(t, failures("first_hand"))
+	assert.Zero(t, failures("proof"))
 }
 
 // trustAudit is a sink that compares the decisions of honest nodes with the scenario.

@@ -83,8 +83,8 @@ func turnings(contacts, faults []interval) (all []turning) {
 }
 
 // Whatever contacts and faults there are: a message arrives when its link was in
-// contact as it left, and free of faults as it left and as it came. Otherwise it is lost
-// there, and a fault is to blame unless it left out of contact. Links turn when the twin says
+// contact as it left, and free of faults as it left and as it came. Out of contact, it has
+// no route. Otherwise it is lost on the link, and a fault is to blame. Links turn when the twin says
 // so, and the scenario with its plan inside gives the same run.
 func TestContactsAgainstNaiveTwin(t *testing.T) {
 	t.Parallel()
@@ -122,8 +122,12 @@ func TestContactsAgainstNaiveTwin(t *testing.T) {
 			e, lost := fates[n], !cover(contacts, left) || cover(faults, judged)
 			require.Equal(t, lost, e.Kind == trace.EnvelopeDropped, "message %d", n)
 			if lost {
-				require.Equal(t, trace.LinkIsDown, e.Reason)
-				require.Equal(t, trace.Wire, e.Layer)
+				reason, layer := trace.LinkIsDown, trace.Wire
+				if !cover(contacts, left) {
+					reason, layer = trace.NoRoute, trace.Node
+				}
+				require.Equal(t, reason, e.Reason, "message %d", n)
+				require.Equal(t, layer, e.Layer, "message %d", n)
 				require.Equal(t, cover(contacts, left), len(e.Because) > 0, "message %d", n)
 			}
 		}
@@ -140,13 +144,13 @@ func TestContactsAgainstNaiveTwin(t *testing.T) {
 // though every link is there at some time.
 func TestNoCustody(t *testing.T) {
 	t.Parallel()
-	for strategy, reasons := range map[string][]string{"shortest_path": {"no_route"}, "flood": {"link_down"}} {
+	for _, strategy := range []string{"shortest_path", "flood"} {
 		s := planned(t, "a,mule,0s,990ms,\nmule,b,1s,2s,\n", "[routing]\nstrategy = \""+strategy+"\"\n")
 		s.Traffic = stream(390)
 		result := scenariotest.Run(t, s, scenarios.Options{})
 		assert.Zero(t, result.Metrics.Traffic.Delivered)
 		for reason, n := range result.Metrics.Drops {
-			assert.Equal(t, slices.Contains(reasons, reason), n > 0, "%s: %d %s", strategy, n, reason)
+			assert.Equal(t, reason == "no_route", n > 0, "%s: %d %s", strategy, n, reason)
 		}
 	}
 }

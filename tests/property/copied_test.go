@@ -103,7 +103,7 @@ func (r decayingRule) Judge(e trust.Evidence) trust.Level {
 func newSinglePath(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
 	routes := mesh.NewLinkState(mesh.RoutingConfig{
 		Self: env.Self, Names: env.Names, Neighbours: env.Neighbours, Costs: env.Costs, Chance: env.Hello,
-		Hello: time.Second, Dead: 10 * time.Second, Advertise: time.Minute, Repair: true, Damping: true,
+		Hello: time.Second, Dead: 10 * time.Second, Advertise: time.Minute,
 	})
 	return singlePath{routes, routes.Policy()}, nil
 }

@@ -14,7 +14,7 @@ import (
 	"meshsim/scenarios"
 )
 
-// deliveryCase is a scenario without a version or duration, and a time after which no fault or attack begins or ends.
+// deliveryCase is a scenario without a duration, and a time after which no fault or attack begins or ends.
 type deliveryCase struct {
 	text string
 	cut  time.Duration
@@ -52,9 +52,9 @@ func TestALongerRunConfirmsTheDeliveryOfAWindow(t *testing.T) {
 	for _, moving := range []bool{false, true} {
 		for seed := range testsize.Pick(4, 100) {
 			c := deliveryCases(moving).Example(seed)
-			short := future{toml: fmt.Sprintf("duration = '%v'\n%s", c.cut, c.text)}.load(t, 5)
+			short := future{toml: fmt.Sprintf("duration = '%v'\n%s", c.cut, c.text)}.load(t)
 			long := future{toml: fmt.Sprintf("duration = '%v'\nmeasure = { warmup = '%v', drain = '%v' }\n%s",
-				c.cut+extension, c.cut-window, extension, c.text)}.load(t, 5)
+				c.cut+extension, c.cut-window, extension, c.text)}.load(t)
 
 			formula := fmt.Sprintf("last('%v').traffic.availability", window)
 			reported := scenariotest.Run(t, short, scenarios.Options{Formulas: []string{formula}}).Formulas[0].Value

@@ -68,7 +68,7 @@ func drawGrowingTrust(r *rand.Rand) growingTrust {
 	if g.customRule {
 		add("[[knowledge.facts]]\nid = 'common'\nknown_by = '*'")
 	} else {
-		add("", "", "", "trust.model = 'beta'\ntrust.threshold = '72%'", pick("trust.decay = '2m'", "trust.votes = 'disjoint'", "trust.repair = false"))
+		add("", "", "", "trust.model = 'beta'\ntrust.threshold = '72%'", pick("trust.decay = '2m'", "trust.votes = 'disjoint'"))
 	}
 	for fact := range 1 + r.IntN(3) {
 		add(fmt.Sprintf("[[knowledge.facts]]\nid = 'f%d'\nknown_by = %q", fact, pick("*", "*", "n0..n2", "n2..n3")))

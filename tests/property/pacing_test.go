@@ -73,7 +73,7 @@ func slowMesh(t *rapid.T) *scenarios.Scenario {
 		g = withNode(g, g.Some(t, 1, 2, "neighbours"))
 	}
 	s := g.Scenario(t)
-	s.Version, s.Seed = 5, seed
+	s.Seed = seed
 	for i := range s.Links {
 		s.Links[i].Latency = new(schema.Constant(time.Duration(rapid.IntRange(1, 50).Draw(t, "latency in ms")) * time.Millisecond))
 	}

@@ -98,8 +98,9 @@ func TestFloodSendsExactlySoManyCopies(t *testing.T) {
 
 // roads are the shortest paths of a mesh, as gonum finds them.
 type roads struct {
-	mesh *scenarios.Mesh
-	all  path.AllShortest
+	mesh  *scenarios.Mesh
+	graph *simple.WeightedDirectedGraph
+	all   path.AllShortest
 }
 
 func newRoads(m *scenarios.Mesh) *roads {
@@ -110,7 +111,7 @@ func newRoads(m *scenarios.Mesh) *roads {
 	for _, l := range m.Links {
 		g.SetWeightedEdge(simple.WeightedEdge{F: simple.Node(l.From), T: simple.Node(l.To), W: float64(l.Latency.Least())})
 	}
-	return &roads{m, path.DijkstraAllPaths(g)}
+	return &roads{m, g, path.DijkstraAllPaths(g)}
 }
 
 func (r *roads) distance(from, to sim.NodeID) float64 { return r.all.Weight(int64(from), int64(to)) }
@@ -141,7 +142,7 @@ func everyPair(t *rapid.T) *scenarios.Scenario {
 	return s
 }
 
-// Every unicast takes a least-latency path, the documented one where several tie,
+// Every unicast takes a least-latency path, the documented one where ties are ordered,
 // and arrives after exactly its latency; or, when that path is longer than
 // max_hops, is dropped where the limit is reached.
 func TestUnicastTakesALeastLatencyPath(t *testing.T) {
@@ -152,6 +153,7 @@ func TestUnicastTakesALeastLatencyPath(t *testing.T) {
 		m, err := s.Mesh()
 		require.NoError(t, err)
 		drawn.add(len(m.Nodes))
+		s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")
 		oracle := newRoads(m)
 		count := len(m.Nodes) - 1
 		s.Expects = []schema.Expect{{AtEnd: "copies.dropped == drops.hop_limit && copies.in_flight == 0"}}
@@ -159,6 +161,10 @@ func TestUnicastTakesALeastLatencyPath(t *testing.T) {
 		require.Len(t, events, count*min(len(m.Nodes), 8))
 		for _, e := range events {
 			way := oracle.road(e.Origin, e.Destination)
+			if s.Ties == "random" { // the path must be the beginning of any least-latency one
+				way = slices.Concat(e.Path[:len(e.Path)-1], oracle.road(e.Path[len(e.Path)-1], e.Destination))
+				require.Equal(t, oracle.distance(e.Origin, e.Destination), float64(latencyAlong(oracle.graph, way)))
+			}
 			if len(way)-1 > int(s.Routing.MaxHops) {
 				limited++
 				require.Equal(t, trace.HopLimit, e.Reason)

@@ -102,7 +102,7 @@ func letters(t *rapid.T, g gen.Graph, writers []string) []schema.Traffic {
 			Kind: kind, From: schema.NodeSet{IDs: writers}, To: schema.Target{How: schema.ToNodes, IDs: readers},
 			Arrivals: rapid.SampledFrom([]string{"poisson", "periodic"}).Draw(t, "arrivals"),
 			Interval: rapid.SampledFrom([]time.Duration{time.Millisecond, 50 * time.Millisecond, 150 * time.Millisecond}).Draw(t, "interval"),
-			Count:    rapid.Int64Range(1, mostLetters).Draw(t, "count"), Stop: 2 * faultsEnd,
+			Count:    rapid.Int64Range(2, mostLetters).Draw(t, "count"), Stop: 2 * faultsEnd,
 			Size: schema.Bytes(rapid.SampledFrom([]int64{0, 200, 1500}).Draw(t, "size")),
 		})
 	}

@@ -115,7 +115,7 @@ func TestHeartbeatBoundsOfACrash(t *testing.T) {
 	const latency, silence, beat = 40 * time.Millisecond, time.Second, 250 * time.Millisecond
 	least, most := time.Hour, time.Duration(0)
 	for i := range int64(60) {
-		s := talking(t, 1, 100)
+		s := talking(t, 1, 100, "session.heartbeat="+beat.String(), "session.heartbeat_timeout="+silence.String())
 		s.Duration = 10 * time.Second
 		s.Link.Latency = schema.Constant(latency)
 		s.Faults = []schema.Fault{{Name: "gone", Kind: schema.NodeCrash{Nodes: schema.NodeList{"b"}, Lose: "nothing"}, At: ms(4000 + 17*i)}}
@@ -137,7 +137,7 @@ func TestHeartbeatBoundsOfACrash(t *testing.T) {
 // Without jitter a session is tried again after base·2^(k−1), capped, exactly.
 func TestReconnectTimes(t *testing.T) {
 	t.Parallel()
-	s := talking(t, 1, 100, "session.reconnect_min=70ms", "session.reconnect_max=1s")
+	s := talking(t, 1, 100, "session.heartbeat=250ms", "session.reconnect_min=70ms", "session.reconnect_max=1s")
 	s.Duration = 10 * time.Second
 	s.Faults = []schema.Fault{{Name: "gone", Kind: schema.NodeCrash{Nodes: schema.NodeList{"b"}, Lose: "nothing"}, At: ms(2000)}}
 	events, _ := scenariotest.Record(t, s, trace.SessionClose, trace.EnvelopeSent)

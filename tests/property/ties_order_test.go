@@ -200,11 +200,10 @@ func TestTopFileDecidesTies(t *testing.T) {
 		top, included string
 		random        bool
 	}{
-		{"version = 5", "version = 5", false},
-		{"version = 5", "version = 5", true},
-		{"version = 5\nties = 'ordered'", "version = 5\nties = 'random'", false},
-		{"version = 5", "version = 5\nties = 'random'", true}, // included like any other key
-		{"", "version = 5", true},
+		{"", "", true},
+		{"ties = 'ordered'", "ties = 'random'", false},
+		{"ties = 'random'", "ties = 'ordered'", true},
+		{"", "ties = 'ordered'", false}, // included like any other key
 	} {
 		s, err := scenarios.Load(scenariotest.Files(
 			"top.toml", tt.top+"\nduration = '10s'\ninclude = ['net.toml']\n", "net.toml", tt.included+"\n"+incast), "top.toml")

@@ -88,6 +88,7 @@ func TestScaledTime(t *testing.T) {
 	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
 		s := everyPair(t)
 		s.Link.Bandwidth = 8 * schema.MbitPerSecond // a byte is a microsecond
+		s.Ties = "ordered"                          // a random tie depends on its time
 		return s
 	}, func(t *rapid.T, s *scenarios.Scenario) {
 		const k = 5

@@ -16,6 +16,7 @@ import (
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 )
 
 // The guarantees in docs/spec/guarantees.md. No generator sets a timer.
@@ -23,12 +24,13 @@ import (
 var transportGuarantees = []struct {
 	name string
 	draw func(*rapid.T) *scenarios.Scenario
+	bug  wrongCode // that breaks the guarantee
 }{
-	{"everything arrives", lightSessions},
-	{"sessions fill a bottleneck", saturatingSessions},
+	{"everything arrives", lightSessions, giveUpOnSlowPeers},
+	{"sessions fill a bottleneck", saturatingSessions, giveUpOnSlowPeers},
 	{"all recovers from faults", func(t *rapid.T) *scenarios.Scenario {
 		return troubledSessions(t, anyOf(t, "nodes", 5, 6, 8), anyOf(t, "claims", 80, 10))
-	}},
+	}, neverCatchUp},
 }
 
 func TestTransportGuarantees(t *testing.T) {
@@ -70,22 +72,32 @@ func TestFiftyNodesRecoverWithSessions(t *testing.T) {
 	}
 }
 
-// The properties would prove nothing if the older defaults passed them too.
-func TestTransportGuaranteesNeedVersion5(t *testing.T) {
+// The properties would prove nothing if fragile protocols passed them too.
+func TestTransportGuaranteesCatchWrongCode(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for _, g := range transportGuarantees {
 		t.Run(g.name, func(t *testing.T) {
 			for example := range 30 {
-				s := rapid.Custom(g.draw).Example(example)
-				s.Version = 4
-				if scenariotest.Run(t, s, scenarios.Options{}).Verdict == scenarios.Failed {
+				if g.bug.run(t, rapid.Custom(g.draw).Example(example)).Verdict == scenarios.Failed {
 					return
 				}
 			}
-			t.Fatal("all examples passed at version 4")
+			t.Fatal("no example catches it")
 		})
 	}
+}
+
+// giveUpOnSlowPeers makes a session discard its messages after a second of silence.
+func giveUpOnSlowPeers(s *scenarios.Scenario, _ *scenarios.Options) {
+	s.Session.Heartbeat = 250 * time.Millisecond
+	s.Session.HeartbeatTimeout = time.Second
+	s.Session.OnReconnect = "clear"
+}
+
+// neverCatchUp keeps nodes from asking for the records that they have missed.
+func neverCatchUp(s *scenarios.Scenario, _ *scenarios.Options) {
+	s.Memory = &schema.Memory{Sync: 24 * time.Hour}
 }
 
 // sessionDraft is the text of a scenario with sessions. Times are in seconds.
@@ -96,7 +108,7 @@ type sessionDraft struct {
 
 func newSessionDraft(t *rapid.T) *sessionDraft {
 	d := &sessionDraft{t: t}
-	d.add("version = 5\nseed = %d\nsession.enabled = true\nrouting.max_hops = 50", rapid.Uint32().Draw(t, "seed"))
+	d.add("seed = %d\nsession.enabled = true\nrouting.max_hops = 50", rapid.Uint32().Draw(t, "seed"))
 	return d
 }
 

@@ -63,7 +63,6 @@ func quorumScenario(t *rapid.T) *scenarios.Scenario {
 
 	g := gen.Connected(50).Draw(t, "graph")
 	s := g.Scenario(t)
-	s.Version = rapid.Int64Range(2, 3).Draw(t, "version")
 	s.Duration = 5 * time.Minute
 	s.Seed = sim.Seed(rapid.Uint32().Draw(t, "seed"))
 	s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")

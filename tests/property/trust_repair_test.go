@@ -1,29 +1,26 @@
 package property_test
 
 import (
+	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"pgregory.net/rapid"
 
 	"meshsim/internal/testkit/testsize"
-	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
 )
 
-// TestTrustConvergence would prove nothing if its scenarios were easy enough for the old defaults.
+// TestTrustConvergence would prove nothing if its scenarios were easy enough for nodes that repair nothing.
 func TestTrustGuaranteeNeedsRepair(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	for example := range 5 {
-		s := rapid.Custom(func(t *rapid.T) *scenarios.Scenario { return trustScenario(t, gen.Connected(49)) }).Example(example)
-		s.Trust.Repair = new(false)
-		sinks, holds := trustProperty(s)
-		r, err := s.Run(scenarios.Options{Sinks: sinks})
-		require.NoError(t, err)
-		if holds(r) != nil {
-			return
-		}
+	search := propertySearch{trustScenario, trustProperty, trustSizes, 1}
+	missingTrust := regexp.MustCompile("is probing, want trusted")
+	for name, bug := range map[string]wrongCode{
+		"retries end":              wrongNode(giveUpOnStatements),
+		"restatements are ignored": ignoreRestatements,
+	} {
+		t.Run(name, func(t *testing.T) {
+			require.True(t, search.catches(t, bug, missingTrust), "no example catches it")
+		})
 	}
-	t.Fatal("five scenarios passed without trust.repair")
 }

@@ -236,6 +236,7 @@ func TestDownlinkIsSharedByAllLinks(t *testing.T) {
 	assert.EqualValues(t, 2, result.Metrics.Copies.InFlight, "what waits is in flight")
 
 	s.Duration = time.Second
+	s.Ties = "ordered" // so that c's message is the last
 	s.Nodes[0].Downlink.Queue = schema.QueueSize{Unit: schema.QueueBytes, Max: 125}
 	dropped, result := scenariotest.Record(t, s, trace.EnvelopeDropped)
 	require.Len(t, dropped, 1)

@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
+	"meshsim/trace"
 	"meshsim/trust"
 )
 
@@ -72,13 +73,7 @@ func (p propertySearch) catches(t *testing.T, bug wrongCode, complaint *regexp.R
 			example++
 			s := p.draw(rt, gen.Connected(nodes-p.addedNodes))
 			sinks, holds := p.property(s)
-			wrong, options := s.Clone(), scenarios.Options{Sinks: sinks}
-			bug(wrong, &options)
-			r, err := wrong.Run(options)
-			require.NoError(rt, err)
-			for _, i := range r.Invariants { // a run that is cut short would fail any property
-				require.NotEqual(rt, scenarios.Failed, i.Verdict, "%s: %s", i.Name, i.Detail)
-			}
+			r := bug.run(rt, s, sinks...)
 			if err := holds(r); err != nil {
 				t.Logf("example %d: %v", example, err)
 				caught = complaint.MatchString(err.Error())
@@ -90,6 +85,18 @@ func (p propertySearch) catches(t *testing.T, bug wrongCode, complaint *regexp.R
 
 // wrongCode gives the nodes a bug, through their code or their settings. The property sees the original scenario.
 type wrongCode func(*scenarios.Scenario, *scenarios.Options)
+
+// run runs a copy of the scenario with the bug.
+func (bug wrongCode) run(t require.TestingT, s *scenarios.Scenario, sinks ...trace.Sink) *scenarios.Result {
+	wrong, options := s.Clone(), scenarios.Options{Sinks: sinks}
+	bug(wrong, &options)
+	r, err := wrong.Run(options)
+	require.NoError(t, err)
+	for _, i := range r.Invariants { // a run that is cut short would fail any property
+		require.NotEqual(t, scenarios.Failed, i.Verdict, "%s: %s", i.Name, i.Detail)
+	}
+	return r
+}
 
 func shiftQuorum(by int64) wrongCode {
 	return func(s *scenarios.Scenario, _ *scenarios.Options) { s.Trust.Quorum = enoughExperts + by }
