@@ -1,7 +1,6 @@
 package features_test
 
 import (
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -9,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
@@ -19,25 +17,11 @@ func verdictOfFile(t *testing.T, file string, settings ...string) string {
 	return scenariotest.Run(t, scenariotest.Load(t, file, scenarios.WithSet(settings...)), scenarios.Options{}).Verdict
 }
 
-// Each file needs a rule of version 5 for sessions, claims, memory or lost state.
-func TestDefaultsNeedVersion5(t *testing.T) {
-	testsize.FullOnly(t)
-	t.Parallel()
-	files, err := filepath.Glob("testdata/defaults/*.toml")
-	require.NoError(t, err)
-	require.NotEmpty(t, files)
-	for _, file := range files {
-		assert.Equal(t, scenarios.Passed, verdictOfFile(t, file), file)
-		assert.Equal(t, scenarios.Failed, verdictOfFile(t, file, "version=4"), file)
-	}
-}
-
 func TestConsentIsRevokedWhileTheNodeIsDown(t *testing.T) {
 	t.Parallel()
 	for _, lose := range []string{"nothing", "state"} {
 		during := sets("action[0].at=10.5s", "fault[0].lose="+lose)
 		assert.Equal(t, scenarios.Passed, verdictOfFile(t, "testdata/defaults/revoked.toml", during...), lose)
-		assert.Equal(t, scenarios.Failed, verdictOfFile(t, "testdata/defaults/revoked.toml", append(during, "version=4")...), lose)
 	}
 }
 
@@ -76,19 +60,15 @@ func TestHeartbeatDefaultsDependOnEachOther(t *testing.T) {
 		`heartbeat = "10s", heartbeat_timeout = "1m"`: "10s 1m0s",
 	} {
 		text := []byte(acquainted + "session = {" + given + "}")
-		s, err := scenarios.LoadBytes(text, "x.toml", scenarios.WithSet("version=5"))
+		s, err := scenarios.LoadBytes(text, "x.toml")
 		require.NoError(t, err)
 		assert.Equal(t, want, timers(s), given)
 		assert.Equal(t, want, timers(scenariotest.Reread(t, s)), "written out: %s", given)
-		if old, err := scenarios.LoadBytes(text, "x.toml"); err == nil {
-			copied, err := old.With(scenarios.WithSet("version=5"))
-			require.NoError(t, err)
-			assert.Equal(t, want, timers(copied), "copied: %s", given)
-			old.Version = 5
-			assert.Equal(t, want, timers(old), "edited: %s", given)
-		}
+		copied, err := s.With(scenarios.WithSet("seed=2"))
+		require.NoError(t, err)
+		assert.Equal(t, want, timers(copied), "copied: %s", given)
 	}
-	assert.Equal(t, "1s 4s", timers(&scenarios.Scenario{Version: 5, Session: schema.Session{Heartbeat: time.Second}}))
+	assert.Equal(t, "1s 4s", timers(&scenarios.Scenario{Session: schema.Session{Heartbeat: time.Second}}))
 }
 
 func TestProbesDoNotPostponeTimeOuts(t *testing.T) {

@@ -157,7 +157,8 @@ func TestStrikes(t *testing.T) {
 
 func TestSlanderIsNoStrike(t *testing.T) {
 	t.Parallel()
-	d, r := decide(t, "on-off-liar", 1, "trust.strikes=1", `adversary=[{nodes=["n3","n4"],behaviour="slander",targets=["n1"],start="2s"}]`)
+	d, r := decide(t, "on-off-liar", 1, hearsay, "trust.strikes=1",
+		`adversary=[{nodes=["n3","n4"],behaviour="slander",targets=["n1"],start="2s"}]`)
 	assert.NotEmpty(t, d.times("warnings"))
 	assert.Zero(t, r.Metrics.Trust.FalseBlocked)
 }
@@ -217,7 +218,7 @@ func TestMinAge(t *testing.T) {
 // that, counts only after a full min_age from then.
 func TestMinAgeRestartsWithTrust(t *testing.T) {
 	t.Parallel()
-	d, _ := decide(t, "on-off-liar", 1, "adversary=[]", `trust.min_age="10s"`, "trust.warners=1", `trust.anchors=["n2"]`,
+	d, _ := decide(t, "on-off-liar", 1, hearsay, "adversary=[]", `trust.min_age="10s"`, "trust.warners=1", `trust.anchors=["n2"]`,
 		`action=[{at="1500ms",node="n1",kind="warn",peer="n0",subject="n3"},{at="2s",node="n2",kind="warn",peer="n0",subject="n1"}]`)
 	assert.Equal(t, seconds(2, 13), d.times("warnings"))
 }

@@ -162,21 +162,20 @@ func TestSybilsShareOneWarning(t *testing.T) {
 	}
 	warnings := "action=[" + warn(5, "n7+1") + warn(6, "n1") + warn(7, "n7+2") + warn(8, "n2") + "]"
 	for votes, want := range map[string]trust.Level{"all": trust.Blocked, "disjoint": trust.Probing} {
-		r := runJudging(t, backedLie, scenarios.Options{}, `topology={ kind = "full", nodes = 8 }`, warnings, "trust.votes="+votes)
+		r := runJudging(t, backedLie, scenarios.Options{}, `topology={ kind = "full", nodes = 8 }`, warnings,
+			"trust.warnings=first_hand", "trust.votes="+votes)
 		assert.Equal(t, want, r.level(0, 5), votes)
 	}
 }
 
-func TestSybilsAccuseEachOtherOnlyBeforeVersion3(t *testing.T) {
+func TestSybilsNeverAccuseEachOther(t *testing.T) {
 	testsize.FullOnly(t)
 	for _, span := range []string{`at = "3s"`, `at = "0s"`, `at = "0s", until = "3s"`} {
-		for _, version := range []int{2, 3} {
-			r := runJudging(t, backedLie, scenarios.Options{}, fmt.Sprint("version=", version), `trust={ verify_timeout = "3s" }`,
-				`adversary=[{ nodes = "n7", behaviour = "sybil", count = 3, `+span+` }]`)
-			accused := slices.ContainsFunc(r.updates, func(e trace.Event) bool {
-				return trust.Event(e.Evidence) == trust.Conflict || trust.Event(e.Evidence) == trust.Malicious
-			})
-			assert.Equal(t, version == 2, accused, "version %d, %s", version, span)
-		}
+		r := runJudging(t, backedLie, scenarios.Options{}, `trust={ verify_timeout = "3s" }`,
+			`adversary=[{ nodes = "n7", behaviour = "sybil", count = 3, `+span+` }]`)
+		accused := slices.ContainsFunc(r.updates, func(e trace.Event) bool {
+			return trust.Event(e.Evidence) == trust.Conflict || trust.Event(e.Evidence) == trust.Malicious
+		})
+		assert.False(t, accused, span)
 	}
 }

@@ -52,16 +52,13 @@ func TestExpressionsMustMeanWhatTheySay(t *testing.T) {
 	} {
 		t.Run(c.expression, func(t *testing.T) {
 			text := fmt.Appendf(nil, "%sexpect = [{ at_end = %q }]", failover, c.expression)
-			older, err := scenarios.LoadBytes(text, "s.toml")
-			require.NoError(t, err)
-			_, err = scenarios.LoadBytes(text, "s.toml", scenarios.WithSet("version=5"))
+			s, err := scenarios.LoadBytes(text, "s.toml")
 			if c.want == fine {
-				assert.NoError(t, err)
-				assert.NotContains(t, scenariotest.Warnings(older), "expect[0]")
+				require.NoError(t, err)
+				assert.NotContains(t, scenariotest.Warnings(s), "expect[0]")
 				return
 			}
 			assert.ErrorContains(t, err, c.want)
-			assert.Contains(t, scenariotest.Warnings(older), c.want)
 		})
 	}
 }

@@ -111,7 +111,7 @@ var trustNoops = []noop{
 
 	{"knowledge.facts.domain", town, sets(`traffic[0].domain="well"`, `knowledge.facts[0].domain="well"`, `traffic[0].from="n0"`), "trust.levels.trusted == 3", sets(`knowledge.facts[0].domain="town"`)},
 	{"knowledge.facts.known_by", town, sets(`knowledge.facts[0].known_by="*"`), "trust.levels.trusted == 12", sets(`knowledge.facts[0].known_by=["n0"]`)},
-	{"knowledge.facts.wrong_at", town, sets(`knowledge.facts[0].wrong_at=["n3"]`), "trust.levels.trusted == 6 && trust.levels.blocked == 6", sets(`knowledge.facts[0].wrong_at=[]`)},
+	{"knowledge.facts.wrong_at", town, sets(`knowledge.facts[0].wrong_at=["n3"]`), "trust.levels.trusted == 6 && trust.levels.probing == 6", sets(`knowledge.facts[0].wrong_at=[]`)},
 	{"knowledge.sources.tier=unknown", town, sets(`knowledge.sources[0].tier="unknown"`), "claims.pending == 1", sets(`knowledge.sources[0].tier="medium"`)},
 	{"knowledge.sources.tier=low", town, sets(`knowledge.sources[0].tier="low"`), "claims.pending == 1", sets(`knowledge.sources[0].tier="medium"`)},
 	{"knowledge.sources.tier=medium", town, sets(`knowledge.sources[0].tier="medium"`), "claims.accepted == 1", sets(`knowledge.sources[0].tier="low"`)},
@@ -127,8 +127,6 @@ var trustNoops = []noop{
 	{"trust.anchors", "anchors", nil, "both newcomers trust all six original nodes", sets(`trust.anchors=[]`)},
 	{"node_defaults.anchors", diamond, sets(`node_defaults.anchors=["d"]`), "trust('a', 'd') == 'trusted'", sets(`node_defaults.anchors=[]`)},
 	{"trust.decay", "decay", nil, "trust in the isolated n2 falls to probing by 19.1 s", sets(`trust.decay="15s"`)},
-	{"trust.repair", town, sets(`trust.repair=true`, `traffic[0].count=1`, restartAt10s("n0", "state")),
-		"trust.levels.trusted == 12", sets(`trust.repair=false`)},
 	{"trust.strikes", "on-off-liar", nil, "every honest node blocks n5 from 7 s on", sets(`trust.strikes=0`)},
 	{"trust.strike_expire", "on-off-liar", sets(`trust.strike_expire="5s"`), "every honest node blocks n5 from 7 s on", sets(`trust.strike_expire="3s"`)},
 	{"trust.min_age", "sybils", sets(`trust.min_age="10s"`), "n0 accepts n7's claim by 36 s", sets(`trust.min_age="50s"`)},
@@ -143,8 +141,8 @@ var trustNoops = []noop{
 		"waits", sets(`trust.votes="all"`)},
 	{"trust.settle", town, sets(`trust.settle="29500ms"`), "!trust.converged", sets(`trust.settle="5s"`)},
 
-	{"action.warn", town, told(`kind="warn",peer="n0",subject="n3"`, `trust.warners=1`), "trust('n0', 'n3') == 'probing'", noAction},
-	{"trust.warners", town, told(`kind="warn",peer="n0",subject="n3"`, `trust.warners=1`), "trust('n0', 'n3') == 'probing'", sets(`trust.warners=2`)},
+	{"action.warn", town, told(`kind="warn",peer="n0",subject="n3"`, hearsay, `trust.warners=1`), "trust('n0', 'n3') == 'probing'", noAction},
+	{"trust.warners", town, told(`kind="warn",peer="n0",subject="n3"`, hearsay, `trust.warners=1`), "trust('n0', 'n3') == 'probing'", sets(`trust.warners=2`)},
 	{"trust.warnings=first_hand", "one-liar", sets(`trust.warnings="first_hand"`), "all nine honest nodes detect the liar", sets(`trust.warnings="none"`)},
 	{"trust.warnings=proof", "one-liar", sets(`trust.warnings="proof"`, `knowledge.facts[1].known_by="*"`, `knowledge.facts[2].known_by="*"`,
 		`traffic[1].from="n9"`, `traffic[1].to="n0"`, `traffic[1].start="9s"`), // a single witness
@@ -153,9 +151,6 @@ var trustNoops = []noop{
 		"links.bytes < 150000", sets(`trust.pacing=false`)},
 	{"trust.pacing_rate", town, sets(`trust.pacing=true`, `trust.pacing_rate="1Gbit/s"`, `link.loss="20%"`, `duration="1m"`),
 		"links.bytes > 50000", sets(`trust.pacing_rate="1bit/s"`)},
-	{"trust.knowledge_first", town, sets(`trust.knowledge_first=true`, `knowledge.facts[1].known_by="*"`,
-		`adversary=[{nodes="n1..n3",behaviour="lie",domain="well",collude=true}]`),
-		"claims.rejected == 1 && claims.false_accepted == 0", sets(`trust.knowledge_first=false`)},
 	{"trust.warnings=relay", "slander-relayed", nil, "an honest node is blocked by 11 s", sets(`trust.warnings="first_hand"`)},
 	{"trust.warnings=none", "one-liar", sets(`trust.warnings="none"`, `trust.verify="local"`, `expect=[{name="unwarned",at_end="trust('n5', 'n9') == 'trusted'"}]`), "unwarned", sets(`trust.warnings="first_hand"`)},
 	{"action.block", town, told(`kind="block",peer="n0"`), "trust.false_blocked == 1", noAction},

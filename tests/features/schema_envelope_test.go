@@ -88,7 +88,7 @@ func TestEveryMessageTypeIsSent(t *testing.T) {
 		s.Registry.Announce = schema.Duration(time.Hour) // once, at the start
 		maps.Copy(seen, readEnvelopes(t, envelope, s))
 	}
-	for _, name := range []string{"three-nodes", "blackhole", "blackhole-ring", "one-liar", "false-citation", "late-joiner", "peer-restarts"} {
+	for _, name := range []string{"three-nodes", "blackhole", "blackhole-ring", "one-liar", "false-citation", "late-joiner", "peer-restarts", "heartbeat"} {
 		run(name)
 	}
 	// The first message expires between its offer and the want, which needs a STORE_GONE.

@@ -94,7 +94,7 @@ func TestSessionsDoNotAllocate(t *testing.T) {
 	var events uint64
 	allocs := testing.AllocsPerRun(1, func() {
 		before := w.Events()
-		w.Run(w.Now().Add(20 * time.Second))
+		w.Run(w.Now().Add(25 * time.Second))
 		events = w.Events() - before
 	})
 	require.Greater(t, events, uint64(5_000))

@@ -210,7 +210,7 @@ func TestLimitsOfATrustModel(t *testing.T) {
 		{trust.Verified, trust.Unknown, trust.Unknown, nil, "trust_transitions"},
 		{trust.Introduction, trust.Trusted, trust.Trusted, introduced, "trust_handshake"},
 		{trust.Handshake, trust.Trusted, trust.Trusted, nil, ""},
-		{trust.Handshake, trust.Unknown, trust.Trusted, []string{"trust.repair=false"}, ""},
+		{trust.Handshake, trust.Unknown, trust.Trusted, nil, ""},
 		{trust.Handshake, trust.Blocked, trust.Blocked, nil, ""},
 		{trust.Block, trust.Trusted, trust.Blocked, blocked, ""},
 		{trust.Conflict, trust.Trusted, trust.Blocked, struck, ""},
