@@ -15,7 +15,6 @@ import (
 	"meshsim/scenarios/rerun"
 )
 
-// smallCrowd has version 4, which needs the advice to pace. Many rows compare it with version 5.
 const smallCrowd = `version = 5
 duration = "2m"
 topology = { kind = "line", nodes = 4 }
@@ -25,12 +24,13 @@ traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "2s"
 expect = [{ at_end = "trust.levels.trusted == 12" }]`
 
 const (
+	unpaced   = "trust.pacing=false "
 	thinWires = "link.bandwidth=9600bit/s "
 	slowRadio = "radio.preset=long_fast topology.kind=full "
 	tinyStore = `routing.strategy=epidemic store.size=1 duration=10s fault=[{kind="isolate",nodes="n3",at="0s"}] `
-	briefLiar = `version=5 radio.preset=short_fast topology.kind=full duration=5m expect[0].at_end=trust.detection_ratio==1 ` +
+	briefLiar = `radio.preset=short_fast topology.kind=full duration=5m expect[0].at_end=trust.detection_ratio==1 ` +
 		`adversary=[{nodes="n0",behaviour="lie",at="201s",until="201.01s"}] `
-	manyClaims = `version=5 traffic[0].kind=claims handshake.auto=none `
+	manyClaims = `traffic[0].kind=claims handshake.auto=none `
 	claimBurst = thinWires + manyClaims + `traffic[0].from=n0 traffic[0].interval=1ms traffic[0].count=400 `
 )
 
@@ -44,21 +44,21 @@ func crowdWith(t *testing.T, set string, more ...string) *scenarios.Scenario {
 
 func TestEstimatesIncludeTrustAndKnowPacing(t *testing.T) {
 	t.Parallel()
-	const chat = `version=5 duration=1h traffic=[{kind="facts",to="each",interval="2s"},{from="n0",size=40,interval=`
+	const chat = `duration=1h traffic=[{kind="facts",to="each",interval="2s"},{from="n0",size=40,interval=`
 	for _, c := range []struct{ set, want string }{
-		{"link.bandwidth=20kbit/s", "set trust.pacing = true to limit facts"},
-		{thinWires + "traffic[0].kind=claims", "set trust.pacing = true to limit facts"},
-		{thinWires + "version=5", ""},
-		{slowRadio, "set trust.pacing = true; without it, an interval"},
-		{slowRadio, "one handshake message for each pair"},
-		{slowRadio + "topology.nodes=2", "a proof and its answer"},
-		{slowRadio + "version=5", ""},
-		{slowRadio + "version=5 trust.timestamp_window=9s", "air time of a proof"},
+		{unpaced + "link.bandwidth=20kbit/s", "set trust.pacing = true to limit facts"},
+		{unpaced + thinWires + "traffic[0].kind=claims", "set trust.pacing = true to limit facts"},
+		{thinWires, ""},
+		{unpaced + slowRadio, "set trust.pacing = true; without it, an interval"},
+		{unpaced + slowRadio, "one handshake message for each pair"},
+		{unpaced + slowRadio + "topology.nodes=2", "a proof and its answer"},
+		{slowRadio, ""},
+		{slowRadio + "trust.timestamp_window=9s", "air time of a proof"},
 		{slowRadio + chat + `"4s"}]`, `an interval of "4.6s" would fit`},
 		{slowRadio + chat + `"4.6s"}]`, ""},
-		{tinyStore + "duration=1h", "as stale; set trust.pacing = true"},
-		{tinyStore + "duration=1h version=5", ""},
-		{tinyStore + "duration=1h version=5 trust.timestamp_window=30s", "as stale ("},
+		{unpaced + tinyStore + "duration=1h", "as stale; set trust.pacing = true"},
+		{tinyStore + "duration=1h", ""},
+		{tinyStore + "duration=1h trust.timestamp_window=30s", "as stale ("},
 	} {
 		got := scenariotest.Warnings(crowdWith(t, c.set))
 		assert.Contains(t, got, c.want, c.set)
@@ -70,14 +70,14 @@ func TestRunsWarnOfBusyChannelsAndUnsentLies(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []struct{ set, want string }{
-		{slowRadio, "most of the load, so set trust.pacing = true"},
-		{slowRadio + "expect[0].at_end=radio.busy.max>0.5", ""},
-		{slowRadio + "version=5 duration=3h traffic[0].interval=1m", ""},
+		{unpaced + slowRadio, "most of the load, so set trust.pacing = true"},
+		{unpaced + slowRadio + "expect[0].at_end=radio.busy.max>0.5", ""},
+		{slowRadio + "duration=3h traffic[0].interval=1m", ""},
 		{briefLiar, "n0 sent no lie"},
-		{thinWires, "was full, which delayed or dropped its packets. If trust and claims filled it, set trust.pacing = true"},
-		{thinWires + "link.queue=3", "was full"},
-		{thinWires + "version=5", ""},
-		{thinWires + "version=5 session.enabled=true session.heartbeat=500ms", "raise session.heartbeat"},
+		{unpaced + thinWires, "was full, which delayed or dropped its packets. If trust and claims filled it, set trust.pacing = true"},
+		{unpaced + thinWires + "link.queue=3", "was full"},
+		{thinWires, ""},
+		{thinWires + "session.enabled=true session.heartbeat=500ms", "raise session.heartbeat"},
 		{claimBurst, "nodes gave up"},
 	} {
 		got := strings.Join(scenariotest.Run(t, crowdWith(t, c.set), scenarios.Options{}).MeasuredWarnings, "\n")
@@ -88,7 +88,6 @@ func TestRunsWarnOfBusyChannelsAndUnsentLies(t *testing.T) {
 
 func TestWarningAndCauseNameTheSameFullLink(t *testing.T) {
 	t.Parallel()
-	const unpaced = "version=5 trust.pacing=false duration=40s "
 	for set, place := range map[string]string{
 		"link={bandwidth='4800bit/s'}":                           "link n.->n.",
 		"link={bandwidth='2400bit/s',queue=3}":                   "link n.->n.",
@@ -97,7 +96,7 @@ func TestWarningAndCauseNameTheSameFullLink(t *testing.T) {
 		"node_defaults.downlink={bandwidth='4800bit/s'}":         "the downlink of n.",
 		"node_defaults.downlink={bandwidth='4800bit/s',queue=3}": "the downlink of n.",
 	} {
-		s := crowdWith(t, unpaced+set)
+		s := crowdWith(t, unpaced+"duration=40s "+set)
 		result := scenariotest.Run(t, s, scenarios.Options{})
 		full := regexp.MustCompile(place + " was full").FindString(strings.Join(result.MeasuredWarnings, "\n"))
 		require.NotEmpty(t, full, set)
@@ -109,12 +108,12 @@ func TestWarningAndCauseNameTheSameFullLink(t *testing.T) {
 
 func TestOnlyAJamMakesALinkFullHoweverLongTheRun(t *testing.T) {
 	t.Parallel()
-	const earlyJam = thinWires + `version=5 trust.pacing=false duration=2h ` +
+	const earlyJam = thinWires + `trust.pacing=false duration=2h ` +
 		`traffic=[{kind="facts",to="each",interval="1s",count=20},{from="n0",to="n3",size=2000,interval="5s",start="10m"}] `
 	for set, want := range map[string]bool{
 		earlyJam:                  true,
 		earlyJam + "link.queue=3": true,
-		"version=5 trust.pacing=false link.bandwidth=21kbit/s traffic[0].count=1 duration=10s": false,
+		"trust.pacing=false link.bandwidth=21kbit/s traffic[0].count=1 duration=10s": false,
 	} {
 		got := strings.Join(scenariotest.Run(t, crowdWith(t, set), scenarios.Options{}).MeasuredWarnings, "\n")
 		assert.Equal(t, want, strings.Contains(got, "was full"), "%s: %s", set, got)
@@ -123,7 +122,7 @@ func TestOnlyAJamMakesALinkFullHoweverLongTheRun(t *testing.T) {
 
 func TestAShortRunShowsAJamButAPacedStartIsNone(t *testing.T) {
 	t.Parallel()
-	const ring = `version=5 topology={kind="ring",nodes=10} link.bandwidth=64kbit/s ` +
+	const ring = `topology={kind="ring",nodes=10} link.bandwidth=64kbit/s ` +
 		`traffic=[{kind="facts",to="each",interval="5s"},{rate="1/s"}] `
 	for set, want := range map[string]bool{
 		"duration=5s trust.pacing=false":  true,
@@ -140,14 +139,14 @@ func TestCausesNameBottlenecksAndWaitingRequests(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []struct{ set, want, not string }{
-		{thinWires, `link n.->n. was full.*mainly .*--set trust.pacing=true`, "its turn"},
-		{slowRadio, `channel at n. was busy.*mainly HELLO.*--set trust.pacing=true`, "its turn"},
-		{tinyStore, `store of n. was full.*--set trust.pacing=true`, "its turn"},
-		{slowRadio + "version=5", "handshake for n. has been waiting for its turn", "--set"},
-		{slowRadio + "version=5 duration=1h traffic[0].start=3540s", "statement for n. has been waiting", "no statement"},
+		{unpaced + thinWires, `link n.->n. was full.*mainly .*--set trust.pacing=true`, "its turn"},
+		{unpaced + slowRadio, `channel at n. was busy.*mainly HELLO.*--set trust.pacing=true`, "its turn"},
+		{unpaced + tinyStore, `store of n. was full.*--set trust.pacing=true`, "its turn"},
+		{slowRadio, "handshake for n. has been waiting for its turn", "--set"},
+		{slowRadio + "duration=1h traffic[0].start=3540s", "statement for n. has been waiting", "no statement"},
 		{slowRadio + manyClaims + "expect[0].at_end=claims.received>99", "claim for n. has been waiting", "only the facts"},
-		{thinWires + `version=5 node=[{id="n0",clock_offset="2m"}]`, "52m5s old, but only 30s ahead", "exceeds"},
-		{`version=5 duration=9s fault=[{kind="isolate",nodes="n3",at="0s"}]`, "did not arrive", "its turn|was full"},
+		{thinWires + `node=[{id="n0",clock_offset="2m"}]`, "52m5s old, but only 30s ahead", "exceeds"},
+		{`duration=9s fault=[{kind="isolate",nodes="n3",at="0s"}]`, "did not arrive", "its turn|was full"},
 		{claimBurst + "expect[0].at_end=claims.lost==0", "claim for n. was evicted", "has been waiting"},
 		{briefLiar, "n0 queued lies, but sent none", "check the domain"},
 	} {
@@ -163,7 +162,7 @@ func TestCausesNameBottlenecksAndWaitingRequests(t *testing.T) {
 
 func TestExplainKnowsWaitingRequests(t *testing.T) {
 	t.Parallel()
-	p, err := rerun.OfScenario(crowdWith(t, slowRadio+"version=5 traffic[0].kind=claims duration=6s"), scenarios.Options{})
+	p, err := rerun.OfScenario(crowdWith(t, slowRadio+"traffic[0].kind=claims duration=6s"), scenarios.Options{})
 	require.NoError(t, err)
 	x, err := rerun.ExplainClaim(p, "n0/n1/3")
 	require.NoError(t, err)
@@ -177,9 +176,9 @@ func TestFixesForCongestionWorkAsPrinted(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for set, want := range map[string]string{
-		thinWires:                                "trust.pacing=true",
-		thinWires + "trust.timestamp_window=30s": "trust.pacing=true trust.timestamp_window=30s",
-		"version=5 link={bandwidth='9600bit/s',latency='20s'} duration=1h traffic[0].interval=10m trust.timestamp_window=30s": "trust={}",
+		unpaced + thinWires: "trust.pacing=true",
+		unpaced + thinWires + "trust.timestamp_window=30s":                                                          "trust.pacing=true",
+		"link={bandwidth='9600bit/s',latency='20s'} duration=1h traffic[0].interval=10m trust.timestamp_window=30s": "trust={}",
 	} {
 		s := crowdWith(t, set)
 		repair := campaign.Repairer{Attempts: 20}.Repair(s, scenariotest.Run(t, s, scenarios.Options{}))
@@ -191,7 +190,7 @@ func TestFixesForCongestionWorkAsPrinted(t *testing.T) {
 
 func TestALinkStaysFullIfItsWarningIsSilenced(t *testing.T) {
 	t.Parallel()
-	s := crowdWith(t, thinWires+`version=5 trust.pacing=false expect=[{at_end="control.bytes>0"}]`)
+	s := crowdWith(t, thinWires+`trust.pacing=false expect=[{at_end="control.bytes>0"}]`)
 	result := scenariotest.Run(t, s, scenarios.Options{})
 	assert.NotContains(t, strings.Join(result.Warnings, "\n"), "was full")
 	assert.True(t, result.HadFullLink)
@@ -199,7 +198,7 @@ func TestALinkStaysFullIfItsWarningIsSilenced(t *testing.T) {
 
 func TestASlowedLinkIsFullButAHeldOneIsNot(t *testing.T) {
 	t.Parallel()
-	const light = `version=5 duration=5m link.bandwidth=64kbit/s topology={kind="line",nodes=6} ` +
+	const light = `duration=5m link.bandwidth=64kbit/s topology={kind="line",nodes=6} ` +
 		`traffic=[{from="n0",to="n1",size=200,rate="4/s"}] `
 	for fault, want := range map[string]bool{
 		`kind="hold"`: false,

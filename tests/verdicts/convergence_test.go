@@ -41,29 +41,35 @@ func TestTrustWaitsForStatementsOfCrashedNodes(t *testing.T) {
 }
 
 // The second core records the first statement, which arrived, after the run has already missed the second.
+// Only the second would have convinced n1.
 func TestMissedStatementCountsOnTheSecondCore(t *testing.T) {
 	t.Parallel()
-	s := scenariotest.MustParse(t, twoStatements+`trust = { settle = "1ms", repair = false }
-fault = [
-  { kind = "crash", nodes = "n1", at = "3s", until = "4s", lose = "state" },
-  { kind = "crash", nodes = "n0", at = "6s", until = "7100ms", lose = "nothing" },
-]`)
+	s := scenariotest.MustParse(t, `topology = { kind = "line", nodes = 2 }
+handshake.auto = "all"
+trust = { settle = "1ms", verify = "local" }
+knowledge.facts = [{ id = "private", known_by = "n0" }, { id = "public", known_by = "*" }]
+traffic = [{ kind = "facts", from = "n0", to = "n1", arrivals = "periodic", interval = "6s", start = "1s", count = 2 }]
+fault = [{ kind = "pause", nodes = "n0", at = "6s" }]
+expect = [{ at_end = "trust.converged" }]`)
 	for _, secondCore := range []bool{false, true} {
 		r, err := s.Run(scenarios.Options{SecondCore: secondCore})
 		require.NoError(t, err)
 		assert.False(t, r.Metrics.Trust.Converged, "second core: %v", secondCore)
+		assert.Contains(t, r.Expectations[0].Note, "n1 still lacks a statement of n0", "second core: %v", secondCore)
 	}
 }
 
+// The nodes shake hands only once, so nothing tells them that a peer has forgotten their statements.
 func TestForgottenTrustIsNotConvergence(t *testing.T) {
 	t.Parallel()
 	const mesh = `version = 5
 duration = "40s"
 topology = { kind = "full", nodes = 4 }
-handshake.auto = "all"
-trust.repair = false
 knowledge.facts = [{ id = "f", known_by = "*" }]
-traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "15s", start = "2s", count = 1 }]
+traffic = [
+  { kind = "facts", to = "each", arrivals = "periodic", interval = "15s", start = "2s", count = 1 },
+  { kind = "handshakes", to = "each", arrivals = "periodic", interval = "1s", count = 1 },
+]
 fault = [{ kind = "crash", nodes = "n0", at = "10s", until = "11s", lose = "state" }]
 expect = [{ at_end = "trust.converged" }]
 `
@@ -74,10 +80,9 @@ expect = [{ at_end = "trust.converged" }]
 	}{
 		{nil, 9, expect.Failed},
 		{[]string{`fault[0].nodes="*"`}, 0, expect.Failed},
-		{[]string{"version=2", "trust={}"}, 9, expect.Failed},
 		{[]string{"fault[0].lose=nothing"}, 12, expect.Passed},
 		{[]string{"traffic[0].count=2"}, 12, expect.Passed},
-		{[]string{"trust={}"}, 12, expect.Passed},
+		{[]string{"handshake.auto=all"}, 12, expect.Passed},
 	} {
 		s, err := scenarios.Load(scenariotest.Files("x.toml", mesh), "x.toml", scenarios.WithSet(c.set...))
 		require.NoError(t, err)
@@ -111,8 +116,7 @@ func TestTrustAfterRepeatedRestarts(t *testing.T) {
 		converged bool
 		missed    int64
 	}{
-		{"version=5", true, 0},
-		{"version=2", false, 1},          // trust is not repaired
+		{"trust.warnings=proof", true, 0},
 		{"trust.warnings=none", true, 3}, // only its two neighbours block it
 		{`fault=[{kind="crash",nodes="n3",at="15s",until="16s",lose="state",every="35s"}]`, false, 0},
 		{"fault=[" + churn + "}]", false, 0},

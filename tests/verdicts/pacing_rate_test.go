@@ -22,7 +22,7 @@ func TestWarningSuggestsHalfOfTheThinLink(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	const (
-		line = `version=5 topology.nodes=6 traffic[0].count=1 `
+		line = `topology.nodes=6 traffic[0].count=1 `
 		thin = line + `links=[{between=["n2","n3"],bandwidth="4800bit/s"}] `
 	)
 	for _, set := range []string{
@@ -50,7 +50,7 @@ func TestFixSuggestsHalfOfTheThinLink(t *testing.T) {
 
 func TestALongRunKeepsTheRemedyForABurstOfData(t *testing.T) {
 	t.Parallel()
-	got := crowdWarnings(t, thinWires+`version=5 duration=1h handshake.auto=none routing.strategy=link_state `+
+	got := crowdWarnings(t, thinWires+`duration=1h handshake.auto=none routing.strategy=link_state `+
 		`traffic=[{from="n0",to="n2",rate="100/s",start="10s",count=150}]`)
 	assert.Contains(t, got, "send less")
 	assert.NotRegexp(t, "most of the load|pacing", got)
@@ -58,7 +58,7 @@ func TestALongRunKeepsTheRemedyForABurstOfData(t *testing.T) {
 
 func TestAnUnusedPacingRateIsReported(t *testing.T) {
 	t.Parallel()
-	const given = "version=5 trust.pacing_rate=10kbit/s "
+	const given = "trust.pacing_rate=10kbit/s "
 	assert.NotContains(t, scenariotest.Warnings(crowdWith(t, given)), "pacing_rate")
 	assert.NotContains(t, scenariotest.Warnings(crowdWith(t, given+manyClaims)), "pacing_rate")
 	for set, want := range map[string]string{

@@ -79,7 +79,6 @@ func TestConvergenceConsidersScheduledTraffic(t *testing.T) {
 		{file: "next-fact", set: []string{"duration=80s", "fault=[{kind='crash',nodes='n3',at='70s',until='2m'}]"}, doubt: "later restarts"},
 		{file: "retry", growth: statement},
 		{file: "retry", set: []string{"duration=2m"}},
-		{file: "retry", set: []string{"trust.repair=false"}, doubt: "without trust.repair"},
 		{file: "author-down"},
 		{file: "author-down", set: []string{"traffic[0].count=3"}, growth: statement},
 		{file: "contacts", doubt: "later contacts"},

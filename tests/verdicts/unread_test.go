@@ -15,8 +15,7 @@ import (
 // When n1 crashes, it has read 2 of 10 messages. Another 3 are offered later.
 func TestUnreadMessagesAreLostWithTheirReceiver(t *testing.T) {
 	t.Parallel()
-	const text = `version = %d
-duration = "1m"
+	const text = `duration = "1m"
 topology = { kind = "line", nodes = 2 }
 link.latency = "10ms"
 session = { enabled = true, read_interval = "500ms", heartbeat = "250ms", heartbeat_timeout = "1s" }
@@ -31,11 +30,10 @@ fault = [%s]`
 		noAcks  = `, { kind = "link_down", links = ["n1->n0"], at = "550ms", until = "2s" }`
 	)
 	for _, c := range []struct {
-		version        int
 		faults         string
 		lost, inFlight int64
-	}{{4, crash, 8, 3}, {4, restart, 11, 0}, {5, restart, 8, 0}, {5, restart + noAcks, 8, 0}} {
-		s, err := scenarios.LoadBytes(fmt.Appendf(nil, text, c.version, c.faults), "x.toml")
+	}{{crash, 8, 3}, {restart, 8, 0}, {restart + noAcks, 8, 0}} {
+		s, err := scenarios.LoadBytes(fmt.Appendf(nil, text, c.faults), "x.toml")
 		require.NoError(t, err)
 		m := scenariotest.Run(t, s, scenarios.Options{}).Metrics
 		assert.Equal(t, []int64{c.lost, c.lost, c.inFlight}, []int64{m.Traffic.LostBy.Of(trace.SessionEnd), m.Sessions.Lost, m.Traffic.InFlight}, "%+v", c)
