@@ -43,8 +43,8 @@ traffic = [{ kind = "facts", from = ["n0", "n1", "n2", "n3"], to = ["n4"], rate 
 	proofs = votes + `adversary = [{ nodes = "n0", behaviour = "lie" }]`
 )
 
-func load(t *testing.T, version int, text string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes(fmt.Appendf(nil, "version = %d\nduration = \"12s\"\n%s", version, text), "boundary.toml")
+func load(t *testing.T, text string) *scenarios.Scenario {
+	s, err := scenarios.LoadBytes([]byte("duration = \"12s\"\n"+text), "boundary.toml")
 	require.NoError(t, err)
 	return s
 }
@@ -60,29 +60,25 @@ func TestCarelessCodeRunsLikeCarefulCodeOrIsTold(t *testing.T) {
 	testsize.FullOnly(t)
 	for _, c := range []struct {
 		name, scenario string
-		version        int
 		points         []string
-		says, verdict  string // for careless code; "" if it must run like careful code
+		says           string // why a run of careless code is vacuous; "" if it must run like careful code
 	}{
-		{name: "constructors", scenario: wires, version: 3, points: []string{"NewPolicy", "NewProtocols", "NewNode", "NewTrust", "NewChecks"}},
-		{name: "wires", scenario: wires, version: 4, points: []string{"Next", "Neighbours", "result of Next", "Hear", "Take", "Tell", "Step", "Sink", "Check", "OnSent"}},
-		{name: "radios", scenario: radios, version: 4, points: []string{"NewPolicy", "Radiates", "Cancels", "Hear", "Take", "Step", "Acts", "Sink"}},
-		{name: "probes", scenario: wires + `expect = [{ at_end = "routing.converged" }]`, version: 4, points: []string{"Next", "result of Next", "Route"}},
-		{name: "sessions", scenario: sessions, version: 4, points: []string{"OnOffered", "Next", "Step", "Acts"}},
-		{name: "requests", scenario: requests, version: 4, points: []string{"Reply"}},
-		{name: "votes", scenario: votes, version: 3, points: []string{"Judge", "Count"}},
-		{"warning", wires, 3, []string{"payload"}, "changed after it was sent", scenarios.Passed},
-		{"wires", wires, 4, []string{"payload"}, "changed after it was sent", scenarios.Vacuous},
-		{"radios", radios, 4, []string{"payload"}, "changed after it was sent", scenarios.Vacuous},
-		{"wires", wires, 4, []string{"payload's order"}, "changed after it was sent", scenarios.Vacuous},
-		{"warning", uneven, 3, []string{"Costs"}, "NodeEnv.Costs", scenarios.Passed},
-		{"wires", uneven, 4, []string{"Costs"}, "NodeEnv.Costs", scenarios.Vacuous},
-		{"warning", probed, 3, []string{"probe"}, "IsProbe", scenarios.Passed},
-		{"wires", probed, 4, []string{"probe"}, "IsProbe", scenarios.Vacuous},
+		{name: "constructors", scenario: wires, points: []string{"NewPolicy", "NewProtocols", "NewNode", "NewTrust", "NewChecks"}},
+		{name: "wires", scenario: wires, points: []string{"Next", "Neighbours", "result of Next", "Hear", "Take", "Tell", "Step", "Sink", "Check", "OnSent"}},
+		{name: "radios", scenario: radios, points: []string{"NewPolicy", "Radiates", "Cancels", "Hear", "Take", "Step", "Acts", "Sink"}},
+		{name: "probes", scenario: wires + `expect = [{ at_end = "routing.converged" }]`, points: []string{"Next", "result of Next", "Route"}},
+		{name: "sessions", scenario: sessions, points: []string{"OnOffered", "Next", "Step", "Acts"}},
+		{name: "requests", scenario: requests, points: []string{"Reply"}},
+		{name: "votes", scenario: votes, points: []string{"Judge", "Count"}},
+		{"wires", wires, []string{"payload"}, "changed after it was sent"},
+		{"radios", radios, []string{"payload"}, "changed after it was sent"},
+		{"wires", wires, []string{"payload's order"}, "changed after it was sent"},
+		{"wires", uneven, []string{"Costs"}, "NodeEnv.Costs"},
+		{"wires", probed, []string{"probe"}, "IsProbe"},
 	} {
 		for _, point := range c.points {
 			t.Run(c.name+"/"+point, func(t *testing.T) {
-				s := load(t, c.version, c.scenario)
+				s := load(t, c.scenario)
 				careful, careless := &user{point: point, careful: true}, &user{point: point}
 				want, got := runChecked(t, s, careful.options()), runChecked(t, s, careless.options())
 				require.NotEmpty(t, careful.kept, "the scenario must reach the extension point")
@@ -94,7 +90,7 @@ func TestCarelessCodeRunsLikeCarefulCodeOrIsTold(t *testing.T) {
 				if c.says != "" {
 					assert.NotContains(t, fmt.Sprint(want.Warnings), c.says)
 					assert.Contains(t, fmt.Sprint(got.Warnings, got.Invariants), c.says)
-					assert.Equal(t, c.verdict, got.Verdict)
+					assert.Equal(t, scenarios.Vacuous, got.Verdict)
 					return
 				}
 				assert.True(t, got.OK)
@@ -106,11 +102,9 @@ func TestCarelessCodeRunsLikeCarefulCodeOrIsTold(t *testing.T) {
 }
 
 func TestSameSeedOracleFindsDisturbingProbes(t *testing.T) {
-	for version, want := range map[int]string{3: "^$", 4: "same_seed"} {
-		s := load(t, version, probed).WithNodes((&user{point: "probe"}).options())
-		_, found, _ := oracle.Examine(s, oracle.Oracles()[:1], oracle.Options{})
-		assert.Regexp(t, want, string(found.Signature), found.Detail)
-	}
+	s := load(t, probed).WithNodes((&user{point: "probe"}).options())
+	_, found, _ := oracle.Examine(s, oracle.Oracles()[:1], oracle.Options{})
+	assert.Contains(t, string(found.Signature), "same_seed", found.Detail)
 }
 
 // onDemand drops old messages, and tells a neighbour about each one that it forwards.
@@ -151,7 +145,7 @@ func (p *onDemand) Next(_ mesh.View, e *mesh.Envelope, _ sim.NodeID, buf []sim.N
 
 func TestPolicyMaySendFromNextAndDropOldMessages(t *testing.T) {
 	n := counts{}
-	s := load(t, 4, wires+`expect = [{ at_end = "routing.converged" }, { at_end = "traffic.delivery_ratio == 1" }]`)
+	s := load(t, wires+`expect = [{ at_end = "routing.converged" }, { at_end = "traffic.delivery_ratio == 1" }]`)
 	r := runChecked(t, s, scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
 		return &onDemand{env: env, counts: n}, nil
 	}})
@@ -173,7 +167,7 @@ func (v violated) Result() trace.Invariant {
 func TestCheckWithViolationsFails(t *testing.T) {
 	for _, verdict := range []violated{"", "FAIL", "passed", "vacuous"} {
 		o := scenarios.Options{NewChecks: func([]string) []trace.CheckingSink { return []trace.CheckingSink{verdict} }}
-		assert.Equal(t, scenarios.Failed, runChecked(t, load(t, 3, wires), o).Verdict, verdict)
+		assert.Equal(t, scenarios.Failed, runChecked(t, load(t, wires), o).Verdict, verdict)
 	}
 }
 
@@ -187,7 +181,7 @@ func (l *errorLog) Errorf(format string, args ...any) { l.text += fmt.Sprintf(fo
 
 func TestMeshtestFindsDisturbingProbes(t *testing.T) {
 	testsize.FullOnly(t)
-	s, o := load(t, 4, probed), scenarios.Options{NewPolicy: (&user{point: "probe"}).options().NewPolicy}
+	s, o := load(t, probed), scenarios.Options{NewPolicy: (&user{point: "probe"}).options().NewPolicy}
 	twice, search := &errorLog{T: t}, &errorLog{T: t}
 	meshtest.SameTwice(twice, s, o)
 	assert.Contains(t, twice.text, "IsProbe")
@@ -202,7 +196,7 @@ func (l *errorLog) Failed() bool { return l.text != "" }
 
 func TestMeshtestChecksProbesOfFailingRun(t *testing.T) {
 	t.Chdir(t.TempDir())
-	s := load(t, 4, wires+`expect = [{ always = "routing.reachability >= 0" }, { at_end = "traffic.sent == 0" }]`)
+	s := load(t, wires+`expect = [{ always = "routing.reachability >= 0" }, { at_end = "traffic.sent == 0" }]`)
 	search, o := &errorLog{T: t}, scenarios.Options{NewPolicy: (&user{point: "probe"}).options().NewPolicy}
 	meshtest.CheckProperty(search, o, func(*rapid.T) *scenarios.Scenario { return s }, nil)
 	assert.Contains(t, search.text, "IsProbe")
@@ -210,14 +204,14 @@ func TestMeshtestChecksProbesOfFailingRun(t *testing.T) {
 
 func TestRunCallsPerRunOnce(t *testing.T) {
 	calls := 0
-	_, err := load(t, 4, proofs).Run(scenarios.Options{PerRun: func([]string) scenarios.Code { calls++; return scenarios.Code{} }})
+	_, err := load(t, proofs).Run(scenarios.Options{PerRun: func([]string) scenarios.Code { calls++; return scenarios.Code{} }})
 	require.NoError(t, err)
 	assert.Equal(t, 1, calls)
 }
 
 func TestInterruptedCheckOfProbesIsNoPass(t *testing.T) {
 	runs := 0
-	r := runChecked(t, load(t, 4, probed), scenarios.Options{
+	r := runChecked(t, load(t, probed), scenarios.Options{
 		PerRun: func([]string) scenarios.Code { runs++; return (&user{point: "probe"}).code() },
 		Stop:   func() bool { return runs > 1 },
 	})
@@ -226,7 +220,7 @@ func TestInterruptedCheckOfProbesIsNoPass(t *testing.T) {
 }
 
 func TestValidationAndRecordsNeverCallPerRun(t *testing.T) {
-	s := load(t, 4, proofs).WithNodes(scenarios.Options{PerRun: func([]string) scenarios.Code {
+	s := load(t, proofs).WithNodes(scenarios.Options{PerRun: func([]string) scenarios.Code {
 		t.Error("this would reset the state of the latest run")
 		return scenarios.Code{}
 	}})
@@ -239,7 +233,7 @@ func TestValidationAndRecordsNeverCallPerRun(t *testing.T) {
 
 func TestCopyStillGivesWarnings(t *testing.T) {
 	for text, want := range map[string]bool{"": false, "trust.warnings = 'first_hand'\n": true} {
-		copied, err := load(t, 3, text+wires).With(scenarios.WithSet("seed=2"))
+		copied, err := load(t, text+wires).With(scenarios.WithSet("seed=2"))
 		require.NoError(t, err)
 		assert.Equal(t, want, copied.Gives("trust.warnings"))
 	}

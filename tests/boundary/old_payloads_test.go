@@ -38,7 +38,7 @@ func (b burst) Tell(c *mesh.Context, in *mesh.Input) {
 
 func TestRunSaysIfPayloadsWereTooOldToCheck(t *testing.T) {
 	testsize.FullOnly(t)
-	s := load(t, 4, "topology = { kind = 'line', nodes = 2 }\nlink.latency = '1s'")
+	s := load(t, "topology = { kind = 'line', nodes = 2 }\nlink.latency = '1s'")
 	for perNode, warns := range map[int]bool{50_000: false, 50_001: true} {
 		r := runChecked(t, s, scenarios.Options{NewProtocols: func(env world.NodeEnv) ([]mesh.Protocol, error) {
 			return []mesh.Protocol{burst{env.Neighbours, perNode}}, nil

@@ -72,7 +72,8 @@ func requests(t *testing.T, o scenarios.Options, text string, set ...string) ([]
 func TestTrafficAsksForFacts(t *testing.T) {
 	t.Parallel()
 	const arrivals = "from = \"n1\"\nto = \"each\"\narrivals = \"periodic\"\ninterval = \"1s\"\ncount = 2\n"
-	text := ringOfFive + withFacts + "[[traffic]]\nkind = \"facts\"\n" + arrivals
+	const ordered = "ties = \"ordered\"\n" // so that the requests of one instant can be compared as a list
+	text := ordered + ringOfFive + withFacts + "[[traffic]]\nkind = \"facts\"\n" + arrivals
 	got, _ := requests(t, scenarios.Options{}, text)
 	var want []request
 	for turn, at := range []string{"0s", "1s"} {

@@ -14,8 +14,7 @@ import (
 
 // Each text is refused with exactly these lines.
 var badInput = []struct{ name, text, want string }{
-	{"empty file", "", `x.toml:1: version: is missing; begin the file with version = 5, the newest
-x.toml:1: duration: is missing; allowed: a duration such as "20ms"
+	{"empty file", "", `x.toml:1: duration: is missing; allowed: a duration such as "20ms"
 x.toml:1: topology: is missing; allowed: a table [topology]`},
 	{"unknown key", "zzz = \"a\"\n" + scenariotest.Ring, `x.toml:1: zzz = "a": is not a key; allowed: version name seed duration epoch ties include assume allow_warnings measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files`},
 	{"memory out of bounds", scenariotest.Ring + "[memory]\nchunk_size = 0\nlimit = 0\nsync_interval = \"0s\"", `x.toml:7: memory.chunk_size = 0: is out of range; allowed: 1 … 1024
@@ -44,11 +43,11 @@ x.toml:10: traffic[0].size = 1048577: is too large for a reflection; allowed: up
 	{"huge duration", strings.Replace(scenariotest.Ring, `"10s"`, `"99999999999h"`, 1), `x.toml:2: duration = "99999999999h": is too large; allowed: a duration such as "20ms"`},
 	{"duration beyond a year", strings.Replace(scenariotest.Ring, `"10s"`, `"8761h"`, 1), `x.toml:2: duration = "8761h": is out of range; allowed: 1ns … 8760h`},
 	{"too fine a duration", strings.Replace(scenariotest.Ring, `"10s"`, `"0.5ns"`, 1), `x.toml:2: duration = "0.5ns": is finer than 1ns; allowed: a duration such as "20ms"`},
-	{"negative count", strings.Replace(scenariotest.Ring, `5`, `-5`, 1), `x.toml:5: topology.nodes = -5: is out of range; allowed: 3 … 1000000`},
-	{"huge count", strings.Replace(scenariotest.Ring, `5`, `9999999999`, 1), `x.toml:5: topology.nodes = 9999999999: is out of range; allowed: 3 … 1000000`},
-	{"beyond int64", strings.Replace(scenariotest.Ring, `5`, `99999999999999999999`, 1), `x.toml:5: syntax: 99999999999999999999 is out of range for int64`},
-	{"float for an integer", strings.Replace(scenariotest.Ring, `5`, `5.0`, 1), `x.toml:5: topology.nodes = 5.0: is a float; allowed: an integer`},
-	{"not a number", strings.Replace(scenariotest.Ring, `5`, `nan`, 1), `x.toml:5: topology.nodes = nan: is a float; allowed: an integer`},
+	{"negative count", strings.Replace(scenariotest.Ring, `nodes = 5`, `nodes = -5`, 1), `x.toml:5: topology.nodes = -5: is out of range; allowed: 3 … 1000000`},
+	{"huge count", strings.Replace(scenariotest.Ring, `nodes = 5`, `nodes = 9999999999`, 1), `x.toml:5: topology.nodes = 9999999999: is out of range; allowed: 3 … 1000000`},
+	{"beyond int64", strings.Replace(scenariotest.Ring, `nodes = 5`, `nodes = 99999999999999999999`, 1), `x.toml:5: syntax: 99999999999999999999 is out of range for int64`},
+	{"float for an integer", strings.Replace(scenariotest.Ring, `nodes = 5`, `nodes = 5.0`, 1), `x.toml:5: topology.nodes = 5.0: is a float; allowed: an integer`},
+	{"not a number", strings.Replace(scenariotest.Ring, `nodes = 5`, `nodes = nan`, 1), `x.toml:5: topology.nodes = nan: is a float; allowed: an integer`},
 	{"infinity", scenariotest.Ring + "[link]\nloss = inf\n", `x.toml:7: link.loss = inf: has no unit; allowed: a percentage such as "1.5%"`},
 	{"ratio without percent", scenariotest.Ring + "[link]\nloss = 0.01\n", `x.toml:7: link.loss = 0.01: is ambiguous; write "0.01%" or "1%"`},
 	{"ratio above one", scenariotest.Ring + "[link]\nloss = \"100.1%\"\n", `x.toml:7: link.loss = "100.1%": is above 100%; allowed: a percentage such as "1.5%"`},

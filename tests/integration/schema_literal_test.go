@@ -111,8 +111,8 @@ func TestLiteralTraps(t *testing.T) {
 	}
 }
 
-// defaultInDoc matches a default that depends on the version, which the reference moves to its column.
-var defaultInDoc = regexp.MustCompile(`; default: \w+ from version \d on$`)
+// defaultInDoc matches a default at the end of a doc, which the reference moves to its column.
+var defaultInDoc = regexp.MustCompile(`; default: [\w ]+$`)
 
 func TestEveryKeyHasADoc(t *testing.T) {
 	t.Parallel()
