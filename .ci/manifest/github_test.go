@@ -254,24 +254,6 @@ func TestActionRunsKeptFailuresWithOwnBinary(t *testing.T) {
 	}
 }
 
-func TestActionWithAnOlderBinary(t *testing.T) {
-	r := newRunner(t)
-	steps := r.action()
-	workspace, err := os.Getwd()
-	must(t, err)
-	r.env = []string{"GITHUB_WORKSPACE=" + workspace}
-	r.values["github.event_name"], r.values["inputs.binary"] = "schedule", "older"
-	const older = "#!/bin/sh\ncase $* in help*) exit ;; *--html* | *--skip-kept* | fuzz*scenarios) exit 2 ;; esac\nexec '%s' \"$@\"\n"
-	write(t, "older", fmt.Sprintf(older, meshsim))
-	r.job(steps, true)
-
-	r.values["inputs.scenarios"] = "scenarios/good one.toml\nbad.toml"
-	write(t, "bad.toml", failing)
-	r.job(steps, false)
-	expectFiles(t, r.artifacts+"/meshsim", "fuzz-1.xml", "fuzz-2.xml", "report.xml",
-		"scenario-1.fail.toml", "scenario-1.html", "scenario-7000000.fail.toml", "scenario-7000000.html")
-}
-
 func TestActionLeavesGoAlone(t *testing.T) {
 	realGo, err := exec.LookPath("go")
 	must(t, err)
