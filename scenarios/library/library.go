@@ -17,13 +17,14 @@ type Group struct {
 	Scenarios []string
 }
 
-// Groups has every built-in scenario once, in the order in which to read them.
+// Groups has every listed scenario once, in the order in which to read them. These are templates for users
+// to copy. A built-in scenario in no group is a fixture: it runs by name, but is not listed.
 var Groups = []Group{
 	{"start here", "a tour of the main features", []string{
-		"turncoat", "three-nodes", "abilene-partition", "detour", "full-stack", "workload",
+		"turncoat", "three-nodes", "abilene-partition", "detour", "full-stack",
 	}},
 	{"networks", "generated topologies, real networks, contact plans", []string{
-		"nsfnet", "geant2001", "karate", "freifunk-cloud", "small-world", "geometric", "satellite-passes", "store-and-forward",
+		"nsfnet", "geant2001", "karate", "freifunk-cloud", "small-world", "geometric", "satellite-passes",
 	}},
 	{"delay-tolerant networks", "moving nodes, store-carry-forward", []string{
 		"village-bus", "moon-rovers", "forty-walkers",
@@ -32,39 +33,34 @@ var Groups = []Group{
 		"hidden-terminal", "lora-town", "sensor-handshake",
 	}},
 	{"links and queues", "loss, latency, bandwidth, queues", []string{
-		"burst-loss", "long-tail", "bottleneck", "shared-uplink", "standing-queue", "stalled-link",
+		"burst-loss", "long-tail", "bottleneck", "standing-queue", "stalled-link",
 	}},
 	{"faults", "link failures, node crashes, clock skew", []string{
-		"flapping-link", "flapping-mesh", "swizzle", "mesh-churn", "crash-restart", "pause-backlog", "clock-ahead", "partition-heals",
+		"flapping-link", "swizzle", "mesh-churn", "crash-restart", "pause-backlog",
 	}},
 	{"routing", "strategies, convergence, hop limits", []string{
-		"routing-ring", "routing-geometric", "routing-geant", "flood-abilene", "torus-flood", "torus-gossip", "hop-limit-flood", "line-hop-limit",
+		"routing-ring", "routing-geometric", "line-hop-limit",
 	}},
 	{"handshake", "authentication under loss, crashes and replay attacks", []string{
-		"first-contact", "simultaneous-open", "handshake-storm", "handshake-crash", "clock-drift", "overloaded-peer", "replay", "replay-framing",
+		"first-contact", "handshake-storm", "clock-drift", "overloaded-peer", "replay", "replay-framing",
 		"identity-override",
 	}},
 	{"trust", "how trust is established and liars are detected", []string{
 		"one-liar", "liars-partition", "on-off-liar", "equivocation", "slander", "slander-relayed", "introductions", "anchors", "decay", "override",
-		"collusion", "coalition", "whitewashing", "liar",
+		"collusion", "coalition", "whitewashing",
 	}},
 	{"adversaries on messages", "nodes that drop or alter messages", []string{
 		"blackhole", "blackhole-ring", "tamper", "rate-limit",
 	}},
 	{"claims, consent, memory", "verified claims, human consent, replicated notes", []string{
-		"claim-partition", "forgetful-claims", "false-citation", "sybils", "sybils-quorum-3", "consent", "late-joiner",
-	}},
-	{"web4", "the Web4 mesh's promises, checked on built-in nodes", []string{
-		"web4-handshake", "web4-trust", "web4-late-joiner", "web4-replay", "web4-partition", "web4-liar",
+		"claim-partition", "false-citation", "sybils", "consent", "late-joiner",
 	}},
 	{"sessions", "reliable transport over unreliable links", []string{
-		"bottleneck-sessions", "slow-reader", "flapping-session", "late-not-lost", "heartbeat", "peer-restarts", "overflow-block", "overflow-drop-newest",
-		"overflow-drop-oldest", "overflow-error", "lossy-flood-session", "lossy-gossip-session", "lossy-link-state-session", "session-replay",
-		"slow-forwarder",
+		"bottleneck-sessions", "slow-reader", "flapping-session", "heartbeat", "peer-restarts", "overflow-block", "lossy-link-state-session",
 	}},
 }
 
-// GroupOf returns the name of the group of a built-in scenario, or "".
+// GroupOf returns the name of the group of a built-in scenario, or "" for a fixture.
 func GroupOf(scenario string) string {
 	for _, g := range Groups {
 		if slices.Contains(g.Scenarios, scenario) {

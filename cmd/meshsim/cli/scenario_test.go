@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -24,7 +23,7 @@ func TestVersionFlag(t *testing.T) {
 
 func TestScenarioSearch(t *testing.T) {
 	assert.Equal(t, "standing-queue\n", meshsim("scenario", "list", "-q", "CoDel").stdout)
-	assert.Equal(t, "routing-geant\n", meshsim("scenario", "list", "-q", "geant", "distance_vector").stdout)
+	assert.Equal(t, "geant2001\n", meshsim("scenario", "list", "-q", "geant", "graphml").stdout)
 	one := meshsim("scenario", "list", "codel").stdout
 	assert.Equal(t, 2, strings.Count(one, "\n"), one)
 	assert.Contains(t, one, "links and queues: ")
@@ -39,26 +38,32 @@ func TestScenarioListFitsATerminal(t *testing.T) {
 	}
 	for _, e := range scenarios.Library() {
 		assert.Regexp(t, `^[A-Z].*\.$`, e.Description, "%s: the first comment line must be a whole sentence", e.Name)
-		assert.Regexp(t, `(?m)^v\d `+e.Name+` +`+regexp.QuoteMeta(e.Description)+`$`, list)
+		if e.Group != "" {
+			assert.Regexp(t, `(?m)^  `+e.Name+` +`+regexp.QuoteMeta(e.Description)+`$`, list)
+		}
 	}
 }
 
-func TestScenarioListShowsVersions(t *testing.T) {
-	list := meshsim("scenario", "list").stdout
-	inJSON := map[any]any{}
-	for _, entry := range document(t, meshsim("scenario", "list", "--json").stdout)["scenarios"].([]any) {
-		fields := entry.(map[string]any)
-		inJSON[fields["name"]] = fields["version"]
-	}
-	for name, version := range map[string]int{"workload": 1, "detour": 2, "liar": 4, "turncoat": 5} {
-		assert.Contains(t, list, fmt.Sprintf("\nv%d %s ", version, name))
-		assert.EqualValues(t, version, inJSON[name], name)
-	}
+func TestScenarioListKeepsItsJSONKeys(t *testing.T) {
+	list := document(t, meshsim("scenario", "list", "--json", "codel").stdout)["scenarios"].([]any)
+	require.Len(t, list, 1)
+	fields := list[0].(map[string]any)
+	assert.Equal(t, []string{"description", "group", "name", "version"}, sortedKeys(fields))
+	assert.EqualValues(t, 5, fields["version"])
+}
+
+func TestFixturesRunButAreNotListed(t *testing.T) {
+	const fixture = "store-and-forward"
+	assert.NotContains(t, meshsim("scenario", "list").stdout, " "+fixture+" ")
+	assert.NotContains(t, lines(meshsim("scenario", "list", "-q").stdout), fixture)
+	assert.NotContains(t, meshsim("scenario", "list", "--json").stdout, `"`+fixture+`"`)
+	assert.Contains(t, meshsim("scenario", "show", fixture).stdout, `name = "`+fixture+`"`)
+	assert.Equal(t, 0, meshsim("run", fixture, "-q").status)
 }
 
 func TestScenarioListLeadsWithATour(t *testing.T) {
 	first, _, _ := strings.Cut(meshsim("scenario", "list").stdout, "\n\n")
-	assert.Len(t, lines(first), 1+10)
+	assert.Len(t, lines(first), 1+9)
 	assert.Contains(t, first, "lora-town")
 	assert.Equal(t, 1, strings.Count(meshsim("scenario", "list", "lora-town").stdout, "lora-town"), "a search repeats nothing")
 }
