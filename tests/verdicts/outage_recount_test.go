@@ -201,29 +201,81 @@ func (m drawnMesh) recount(rows map[streamKey][]row) (figure, longestSilence tim
 	return figure, longestSilence
 }
 
+// requireAgreement compares a run with the recount, and returns the length of its longest outage.
+func (m drawnMesh) requireAgreement(t rapid.TB) (measured time.Duration) {
+	s, err := scenarios.LoadBytes([]byte(m.text), "drawn.toml")
+	require.NoError(t, err, m.text)
+	rows := map[streamKey][]row{}
+	sink, finish := rowsSink(m.nodes, rows)
+	result := scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{sink}}).Expectations[0]
+	finish()
+
+	if longest := result.Outage.Longest; longest != nil {
+		measured = longest.Length
+	}
+	figure, longestSilence := m.recount(rows)
+	require.Equal(t, figure, measured, m.text)
+	require.Equal(t, figure > 4*time.Second, result.Verdict == scenarios.Failed, m.text)
+	if longestSilence > 4*time.Second {
+		require.NotEqual(t, scenarios.Passed, result.Verdict, m.text)
+	}
+	return measured
+}
+
 func TestOutageAgainstRecount(t *testing.T) {
 	t.Parallel()
 	outages := 0
 	rapid.Check(t, func(t *rapid.T) {
-		m := drawMesh(t)
-		s, err := scenarios.LoadBytes([]byte(m.text), "drawn.toml")
-		require.NoError(t, err, m.text)
-		rows := map[streamKey][]row{}
-		sink, finish := rowsSink(m.nodes, rows)
-		result := scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{sink}}).Expectations[0]
-		finish()
-
-		var measured time.Duration
-		if longest := result.Outage.Longest; longest != nil {
-			measured = longest.Length
+		if drawMesh(t).requireAgreement(t) > 0 {
 			outages++
-		}
-		figure, longestSilence := m.recount(rows)
-		require.Equal(t, figure, measured, m.text)
-		require.Equal(t, figure > 4*time.Second, result.Verdict == scenarios.Failed, m.text)
-		if longestSilence > 4*time.Second {
-			require.NotEqual(t, scenarios.Passed, result.Verdict, m.text)
 		}
 	})
 	require.GreaterOrEqual(t, outages, 2, "too few meshes had an outage")
+}
+
+// At one end of this outage, n0->n1 loses a message by chance. The cut of n1->n0 is not to blame for that.
+func TestRandomLossOppositeACutDoesNotProlongAnOutage(t *testing.T) {
+	t.Parallel()
+	m := drawnMesh{
+		nodes: 4,
+		links: [][2]int{{0, 1}, {1, 2}, {2, 3}, {3, 0}},
+		faults: []drawnFault{
+			{"partition", [2]int{1, 2}, 22070 * time.Millisecond, 34070 * time.Millisecond},
+			{"one_way", [2]int{0, 1}, 21071 * time.Millisecond, 27071 * time.Millisecond},
+		},
+		text: `seed = 5
+duration = "40s"
+measure.warmup = "4s"
+topology.kind = "links"
+links = [{ between = ["n0", "n1"] }, { between = ["n1", "n2"] }, { between = ["n2", "n3"] }, { between = ["n3", "n0"] }]
+link.loss = "5%"
+routing = { strategy = "distance_vector", dead_interval = "5s" }
+traffic = [{ from = "n0", to = "each", interval = "200ms", arrivals = "periodic" }, { from = "n2", to = "n1", interval = "300ms" }]
+fault = [
+  { kind = "partition", groups = [["n1"], ["n2"]], at = "22.07s", until = "34.07s" },
+  { kind = "link_down", links = ["n1->n0"], at = "21.071s", until = "27.071s" },
+]
+expect = [{ at_end = "traffic.outage_ns <= '4s'" }]
+`,
+	}
+	require.Equal(t, 3200*time.Millisecond, m.requireAgreement(t))
+}
+
+// The sender records a loss, but the receiver records corruption. Either is an outage if it hits every packet.
+func TestTotalLossInOneDirectionIsAnOutage(t *testing.T) {
+	t.Parallel()
+	for _, routing := range []string{`strategy = "shortest_path"`, `strategy = "flood", max_hops = 2`} {
+		for _, harm := range []string{"loss", "corrupt"} {
+			text := fmt.Sprintf(`duration = "10s"
+topology = { kind = "ring", nodes = 5 }
+routing = { %s }
+traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "100ms" }]
+fault = [{ kind = "link_set", links = ["n0->n1"], set.%s = "100%%", at = "4s" }]
+expect = [{ at_end = "traffic.outage_ns <= '4s'" }]
+`, routing, harm)
+			s, err := scenarios.LoadBytes([]byte(text), "cut.toml")
+			require.NoError(t, err, text)
+			require.Equal(t, scenarios.Failed, scenariotest.Run(t, s, scenarios.Options{}).Expectations[0].Verdict, text)
+		}
+	}
 }
