@@ -16,7 +16,7 @@ import (
 
 func releasedFailure(t *testing.T, name string, set ...string) *scenarios.Scenario {
 	t.Helper()
-	s, err := scenarios.Load(nil, "../../.ci/compat/8bc57608/stored/"+name+"-1.fail.toml", scenarios.WithSet(set...))
+	s, err := scenarios.Load(nil, "../../.ci/compat/formats/engine-12/"+name+"-1.fail.toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	return s
 }

@@ -129,14 +129,14 @@ sweep.vary.name = ["a|<b>"]`)
 }
 
 func TestDiffReadsTheSweepsOfReleases(t *testing.T) {
-	folders, err := filepath.Glob(repository + ".ci/compat/*/stored/sweep-part-0")
+	folders, err := filepath.Glob(repository + ".ci/compat/formats/*/*-shard-0")
 	require.NoError(t, err)
 	require.NotEmpty(t, folders)
 	for _, folder := range folders {
 		twin := t.TempDir()
 		require.NoError(t, os.CopyFS(twin, os.DirFS(folder)))
 		got := meshsim("diff", folder, twin)
-		assert.Regexp(t, `\([1-9]\d* paired runs; 0 of [1-9]\d* metrics worse, 0 better`, got.stdout, got.stderr)
+		assert.Regexp(t, `\([1-9]\d* paired runs?; 0 of [1-9]\d* metrics worse, 0 better`, got.stdout, got.stderr)
 	}
 }
 

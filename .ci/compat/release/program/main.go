@@ -1,0 +1,13 @@
+// Command program is meshsim with custom code. It follows docs/go.md of the last release.
+package main
+
+import (
+	"os"
+
+	"meshsim/cmd/meshsim/cli"
+	"meshsim/scenarios"
+)
+
+func main() {
+	os.Exit(cli.MainWith(scenarios.Options{NewPolicy: newOnward, NewProtocols: newPinger}))
+}
