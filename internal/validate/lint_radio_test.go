@@ -80,9 +80,10 @@ func TestRadioProblems(t *testing.T) {
 		{`traffic=[{from="n0",size=40,interval="4s",stop="30m"},{from="n1",size=40,interval="4s",start="20m"}]`, `for 34.1 % of the time`},
 		{chat(`interval="20s"`) + ` & radio.duty_cycle=1% & duration=10m`, ``}, // the run measures that
 		{chat(`interval="1h"`) + ` & radio.duty_cycle=0.01%`, `less air time per hour than the 690ms of one message`},
-		{`handshake.auto=neighbours`, `warning: handshake.retry = "1s": is shorter than the air time of a handshake message and its answer, which is about 13s; set trust.pacing = true; without it, "26s" would`},
-		{`handshake.auto=neighbours & handshake.retry=13s`, ``},
-		{`handshake.auto=neighbours & radio.preset=ieee802154`, ``},
+		{`handshake.auto=neighbours`, ``},
+		{`handshake.auto=neighbours & trust.pacing=false`, `warning: handshake.retry = "1s": is shorter than the air time of a handshake message and its answer, which is about 13s; set trust.pacing = true; without it, "26s" would`},
+		{`handshake.auto=neighbours & trust.pacing=false & handshake.retry=13s`, ``},
+		{`handshake.auto=neighbours & trust.pacing=false & radio.preset=ieee802154`, ``},
 		{chat(`interval="1m"`) + ` & routing.strategy=adaptive`, `warning: routing.ack_timeout = "500ms": is shorter than the air time`},
 		{chat(`interval="1m"`) + ` & routing.strategy=adaptive & routing.ack_timeout=3s`, ``},
 	} {

@@ -27,32 +27,29 @@ fault = [{ kind = "isolate", nodes = "n2", at = "500ms", until = "15s" }]
 expect = [{ at_end = "memory.completeness == 1" }]
 `
 	large := message(`to = "n1", size = "300kB"`)
-	whole := large + "session.mtu = 400000\nsession.heartbeat = '250ms'\n"
-	const clears = "session.on_reconnect = 'clear'\n"
-	for _, c := range []struct {
-		version       int
-		text, warning string
-	}{
-		{4, large, `set version = 5, or raise it to "4.9s" and heartbeat to "1.3s"`},
-		{5, large, ""},
-		{4, large + "session.heartbeat_timeout = '4.9s'\nsession.heartbeat = '1.3s'", ""},
-		{4, large + "session.mtu = 1500", ""},
-		{4, message(`to = "n1", size = "100kB"`), ""},
-		{4, strings.Replace(message(`to = "n2", size = "100kB"`), "traffic.delivery_ratio == 1", "sessions.closed == 0", 1), "from n0 to n2"},
-		{4, message(`to = "n1", kind = "requests", reply_size = "300kB"`), "from n1 to n0"},
-		{5, whole, ""},
-		{5, whole + clears, `; raise it to "4.9s"`},
-		{5, whole + clears + "session.heartbeat_timeout = '4.9s'", ""},
-		{5, large + "link.mtu = 500", "only for links with an mtu of at least 512"},
-		{4, records + "link.mtu = 1500", "set version = 5, or lower it to 5"},
-		{5, records + "link.mtu = 1500", ""},
-		{4, records + "link.mtu = 1500\nmemory.chunk_size = 5", ""},
-		{4, records + "link.mtu = 300", "raise the mtu to 2800"},
-		{4, records + "link.mtu = 2800", ""},
-		{5, records + "link.mtu = 300", "raise the mtu to 370"},
-		{5, records + "link.mtu = 370", ""},
+	const (
+		whole   = "session.mtu = 400000\n"
+		clears  = "session.on_reconnect = 'clear'\n"
+		hasty   = "session.heartbeat = '250ms'\n"
+		fragile = whole + clears + hasty
+	)
+	twoHops := strings.Replace(message(`to = "n2", size = "100kB"`), "traffic.delivery_ratio == 1", "sessions.closed == 0", 1)
+	for _, c := range []struct{ text, warning string }{
+		{large, ""},
+		{large + whole + hasty, ""},
+		{large + fragile, `; raise it to "4.9s" and heartbeat to "1.3s"`},
+		{large + fragile + "session.heartbeat_timeout = '4.9s'", ""},
+		{large + whole + clears + "session.heartbeat_timeout = '4.9s'\nsession.heartbeat = '1.3s'", ""},
+		{large + clears + hasty + "session.mtu = 1500", ""},
+		{message(`to = "n1", size = "100kB"`) + fragile, ""},
+		{twoHops + fragile, "from n0 to n2"},
+		{message(`to = "n1", kind = "requests", reply_size = "300kB"`) + fragile, "from n1 to n0"},
+		{large + "link.mtu = 500", "only for links with an mtu of at least 512"},
+		{records + "link.mtu = 1500", ""},
+		{records + "link.mtu = 300", "raise the mtu to 370"},
+		{records + "link.mtu = 370", ""},
 	} {
-		text := fmt.Sprintf("version = %d\nduration = '1m'\ntopology = { kind = 'line', nodes = 3 }\n%s", c.version, c.text)
+		text := "duration = '1m'\ntopology = { kind = 'line', nodes = 3 }\n" + c.text
 		s, err := scenarios.LoadBytes([]byte(text), "x.toml")
 		require.NoError(t, err)
 		assert.Equal(t, c.warning == "", len(s.Warnings()) == 0, "%s\n%v", text, s.Warnings())

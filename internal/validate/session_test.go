@@ -18,9 +18,10 @@ func TestBadSessions(t *testing.T) {
 		{"[session]\noverflow = \"drop\"\n", `x.toml:7: session.overflow = "drop": is not known (did you mean "drop_oldest"?); allowed: error drop_oldest drop_newest block`},
 		{"[session]\nmax_queue = 0\nwindow = 65537\n", `x.toml:7: session.max_queue = 0: is out of range; allowed: 1 … 1048576
 x.toml:8: session.window = 65537: is out of range; allowed: 1 … 65536`},
-		{"[session]\nheartbeat = \"2s\"\n", `x.toml:6: session.heartbeat_timeout = "1s": (the default) must be longer than heartbeat (2s)`},
-		{"[session]\nheartbeat_timeout = \"250ms\"\n", `x.toml:7: session.heartbeat_timeout = "250ms": must be longer than heartbeat (250ms)`},
+		{"[session]\nheartbeat = \"2s\"\nheartbeat_timeout = \"1s\"\n", `x.toml:8: session.heartbeat_timeout = "1s": must be longer than heartbeat (2s)`},
+		{"[session]\nheartbeat_timeout = \"250ms\"\nheartbeat = \"250ms\"\n", `x.toml:7: session.heartbeat_timeout = "250ms": must be longer than heartbeat (250ms)`},
 		{"[session]\nreconnect_min = \"1m\"\nreconnect_max = \"59s\"\n", `x.toml:8: session.reconnect_max = "59s": must be at least reconnect_min (60s)`},
+		{"[session]\nreconnect_min = \"1h\"\n", `x.toml:6: session.reconnect_max = "10s": (the default) must be at least reconnect_min (1h)`},
 		{"[session]\nrto_max = \"500ms\"\n", `x.toml:7: session.rto_max = "500ms": must be at least rto_min (1s)`},
 		{"[session]\njitter = \"101%\"\n", `x.toml:7: session.jitter = "101%": is above 100%; allowed: a percentage such as "1.5%"`},
 		{"[session]\ncongestion = \"reno\"\n", `x.toml:7: session.congestion = "reno": is not known; allowed: newreno none`},
