@@ -13,9 +13,9 @@ import (
 )
 
 // confiding is a mesh whose nodes trust each other, until n0 tells n1 twice about the fact g.
-func confiding(t *testing.T, version int, kind, fact, keys, expr string) *scenarios.Scenario {
+func confiding(t *testing.T, kind, fact, keys, expr string) *scenarios.Scenario {
 	t.Helper()
-	return load(t, fmt.Sprintf(`version = %d
+	return load(t, fmt.Sprintf(`version = 5
 duration = "10s"
 topology = { kind = "full", nodes = 5 }
 handshake.auto = "all"
@@ -24,7 +24,7 @@ traffic = [
   { kind = "facts", domain = "common", to = "each", arrivals = "periodic", interval = "1s", start = "1s", count = 1 },
   { kind = %q, domain = "local", from = "n0", to = "n1", arrivals = "periodic", interval = "1s", start = "4s", count = 2 },
 ]
-expect = [{ at_end = %q }]`, version, fact, kind, expr), keys)
+expect = [{ at_end = %q }]`, fact, kind, expr), keys)
 }
 
 const (
@@ -36,27 +36,20 @@ const (
 
 func TestCauseNamesTheLimitAndItsSetting(t *testing.T) {
 	const (
-		framers   = "adversary = [{ nodes = 'n3..n4', behaviour = 'lie', domain = 'local' }]"
-		colluders = "adversary = [{ nodes = ['n0', 'n2..n4'], behaviour = 'lie', domain = 'local', collude = true }]"
-		notN1     = "known_by = ['n0', 'n3', 'n4']"
-		n4Blocks  = "trust('n4', 'n0') == 'blocked'"
+		hearsay  = "\ntrust.warnings = 'first_hand'"
+		notN1    = "known_by = ['n0', 'n3', 'n4']"
+		n4Blocks = "trust('n4', 'n0') == 'blocked'"
 	)
-	for _, c := range []struct {
-		version                      int
-		kind, fact, keys, expr, want string
-	}{
-		// Version 3 believes hearsay, so its causes name the keys that later versions set.
-		{3, "facts", allKnow, twoSlander, "trust.levels.trusted == 6", `hearsay; with trust.warnings = "proof"`},
-		{3, "facts", allKnow, twoSlander, "trust.false_accusations == 0", `hearsay; with trust.warnings = "proof"`},
-		{3, "facts", notN1, framers, "trust.false_blocked == 0", "hearsay; with trust.knowledge_first"},
-		{3, "claims", allKnow, colluders, "claims.false_accepted == 0", "own knowledge; trust.knowledge_first"},
-		{5, "facts", twoKnow, n0Lies, n4Blocks, `n4 can't check "g" .* trust.warnings`},
-		{5, "facts", notN1, n0Lies + "\ntrust.warnings = 'none'", "trust('n1', 'n0') == 'blocked'", "with trust.knowledge_first = true"},
-		{5, "facts", allKnow, n0Lies + "\nlink.mtu = 1500", n4Blocks, "n4 holds no proof .* others do\n.*(?i:mtu)"},
-		{5, "facts", allKnow + ", wrong_at = 'n0'", "", "trust.false_blocked == 0", `mistakes convict, here n0's .*; trust.model = "beta"`},
-		{5, "facts", allKnow + ", wrong_at = 'n1'", "", "trust.false_blocked == 0", "mistakes convict, here n1's"},
+	for _, c := range []struct{ kind, fact, keys, expr, want string }{
+		{"facts", allKnow, twoSlander + hearsay, "trust.levels.trusted == 6", `hearsay; with trust.warnings = "proof"`},
+		{"facts", allKnow, twoSlander + hearsay, "trust.false_accusations == 0", `hearsay; with trust.warnings = "proof"`},
+		{"facts", twoKnow, n0Lies, n4Blocks, `n4 can't check "g" .* trust.warnings`},
+		{"facts", notN1, n0Lies + "\ntrust.warnings = 'none'", "trust('n1', 'n0') == 'blocked'", "votes never lower trust"},
+		{"facts", allKnow, n0Lies + "\nlink.mtu = 1500", n4Blocks, "n4 holds no proof .* others do\n.*(?i:mtu)"},
+		{"facts", allKnow + ", wrong_at = 'n0'", "", "trust.false_blocked == 0", `mistakes convict, here n0's .*; trust.model = "beta"`},
+		{"facts", allKnow + ", wrong_at = 'n1'", "", "trust.false_blocked == 0", "mistakes convict, here n1's"},
 	} {
-		s := confiding(t, c.version, c.kind, c.fact, c.keys, c.expr)
+		s := confiding(t, c.kind, c.fact, c.keys, c.expr)
 		report, err := rerun.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
 		require.NoError(t, err)
 		require.NotNil(t, report, c.want)
@@ -75,7 +68,7 @@ func TestExplainTrustShowsProofs(t *testing.T) {
 		{twoKnow, n0Lies, "n2", "from n1 did not convict n0: the receiver doesn't know the fact.*\n.*not counted"},
 		{allKnow, twoSlander, "n2", "did not convict n0: it has no signed statement"},
 	} {
-		s := confiding(t, 5, "facts", c.fact, c.keys, "trust.met > 0")
+		s := confiding(t, "facts", c.fact, c.keys, "trust.met > 0")
 		x, err := rerun.ExplainTrust(past(t, s), c.node, "n0", rerun.AtTheEnd)
 		require.NoError(t, err)
 		assert.Regexp(t, c.want, strings.Join(x.Answer, "\n"))

@@ -50,7 +50,7 @@ handshake = { auto = "all", tries = 1 }`
 		want     string
 	}{
 		{load(t, needsVotes), ignoresQuorums{}, `most recently "g" at 4.*confirmed by 2 voters \(n[13], n[13]\)`},
-		{confiding(t, 5, "facts", allKnow, n0Lies, "trust.met > 0"), deaf{}, `^.*\nn2 received a valid proof against n0`},
+		{confiding(t, "facts", allKnow, n0Lies, "trust.met > 0"), deaf{}, `^.*\nn2 received a valid proof against n0`},
 		{load(t, neverMeet), nil, "their handshake is pausing"},
 	} {
 		o := scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return c.model, nil }}
@@ -63,13 +63,13 @@ handshake = { auto = "all", tries = 1 }`
 }
 
 func TestCauseDoesNotCallAChangeTheLastOne(t *testing.T) {
-	x, err := rerun.ExplainFailure(past(t, confiding(t, 5, "facts", allKnow, "", "trust.transitions == 0")))
+	x, err := rerun.ExplainFailure(past(t, confiding(t, "facts", allKnow, "", "trust.transitions == 0")))
 	require.NoError(t, err)
 	assertAnswers(t, `(?m)^n\d rated n\d as trusted at`, x)
 }
 
 func TestScriptsGetABareLevel(t *testing.T) {
-	x, err := rerun.ExplainTrust(past(t, confiding(t, 5, "facts", allKnow, "", "trust.met > 0")), "n1", "n2", 0)
+	x, err := rerun.ExplainTrust(past(t, confiding(t, "facts", allKnow, "", "trust.met > 0")), "n1", "n2", 0)
 	require.NoError(t, err)
 	assert.Equal(t, "unknown", x.Answer[0])
 	assertAnswers(t, "^n1 rates n2 as unknown", x)

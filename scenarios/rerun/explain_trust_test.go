@@ -15,7 +15,7 @@ import (
 )
 
 // hearsay is a line in which n0 can judge n1 and n2 itself, and n3 and n4 by what those
-// two say; n4 lies from 10 s on. It has version 3, the last in which hearsay lowers trust.
+// two say; n4 lies from 10 s on. n0 believes their warnings, which it gets because they trust it.
 const hearsay = `version = 5
 name = "hearsay"
 seed = 3
@@ -23,6 +23,7 @@ duration = "30s"
 topology = { kind = "line", nodes = 6 }
 link = { latency = "5ms" }
 handshake = { auto = "all" }
+trust = { warnings = "first_hand" }
 [knowledge]
 facts = [
   { id = "air", domain = "air", known_by = ["n0", "n1", "n2"] },
@@ -46,6 +47,14 @@ to = ["n0"]
 domain = "sea"
 rate = "1/s"
 start = "5s"
+[[traffic]]
+kind = "facts"
+from = ["n0"]
+to = "each"
+domain = "air"
+rate = "1/s"
+arrivals = "periodic"
+count = 1
 `
 
 // tree is an explanation as text, with the grounds of a step indented below it.
@@ -83,11 +92,10 @@ const convinced = `changes of n0's trust in n4
         n2 states "air" (FACT_PROPOSE over n2 → n1 → n0 in 10ms)
 `
 
-const refuted = `  n0 changes its trust in n4 from trusted to probing (conflict): a statement by n4 was contradicted by n1, n2, which n0 trusts
-    n4 states "not sea" (FACT_PROPOSE over n4 → n3 → n2 → n1 → n0 in 20ms)
-    n1 disagrees and states "sea" (FACT_CHALLENGE over n1 → n0 in 5ms)
+const warned = `  n0 changes its trust in n4 from trusted to probing (conflict): n0 was warned about n4 by n1, n2, which it trusts
+    n1 warns about n4 (INTENT over n1 → n0 in 5ms)
       n0 rates n1 as trusted (explained above)
-    n2 disagrees and states "sea" (FACT_CHALLENGE over n2 → n1 → n0 in 10ms)
+    n2 warns about n4 (INTENT over n2 → n1 → n0 in 10ms)
       n0 rates n2 as trusted (explained above)
 `
 
@@ -101,13 +109,13 @@ func TestExplainTrust(t *testing.T) {
 	assert.Equal(t, "trusted since 5.821539777s: a statement by n4 was confirmed by n1, n2, which n0 trusts\n"+convinced, tree(then))
 	end, err := rerun.ExplainTrust(past(t, s), "n0", "n4", rerun.AtTheEnd)
 	require.NoError(t, err)
-	assert.Equal(t, `probing since 12.682472358s: a statement by n4 was contradicted by n1, n2, which n0 trusts
+	assert.Equal(t, `probing since 12.682472358s: n0 was warned about n4 by n1, n2, which it trusts
 missing: a new proof; "sea" (version 1) has already been used
 missing: "not sea" (version 2) is no longer being verified; n4 would have to repeat it
-112 messages from n4 to n0 did not arrive:
-  112 × blocked at n3, because n3 blocked n4 at 12.677s
-`+convinced+refuted, tree(end))
-	assert.Equal(t, end.Accounts[0].Steps[2].T, end.Accounts[0].Steps[2].Grounds[2].T, "the last voice made it so")
+113 messages from n4 to n0 did not arrive:
+  113 × blocked at n3, because n3 blocked n4 at 12.677s
+`+convinced+warned, tree(end))
+	assert.Equal(t, end.Accounts[0].Steps[2].T, end.Accounts[0].Steps[2].Grounds[1].T, "the last voice made it so")
 	other, err := rerun.ExplainTrust(past(t, s), "n1", "n4", rerun.AtTheEnd)
 	require.NoError(t, err)
 	assert.Contains(t, tree(other), "contradicts a fact that n1 knows first-hand\n    n0 forwards evidence: n4 states \"not sea\" (FACT_PROPOSE over n0 → n1 in 5ms")

@@ -70,9 +70,8 @@ while read -r q; do case $q in *'"type":"stop"'*) exit ;; *) echo '{}' ;; esac; 
 		_, err := rerun.Fork(load(t, text), 9*time.Second, []string{"duration=1m", "link.loss=50%"}, scenarios.Options{})
 		return err
 	}
-	require.ErrorContains(t, fork("version = 5"+field), "changes the past")
-	require.NoError(t, fork("version = 5"+field))
+	require.NoError(t, fork(field))
 	if _, err := exec.LookPath("sh"); err == nil {
-		require.NoError(t, fork("version = 5"+field+program))
+		require.NoError(t, fork(field+program))
 	}
 }
