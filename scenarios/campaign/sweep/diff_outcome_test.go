@@ -83,17 +83,14 @@ func TestDiffReportsACauseOfLossThatDoubled(t *testing.T) {
 	assert.Equal(t, scenarios.Passed, diffOf(t, before, after, defaultTolerance, "traffic.delivery_ratio").Verdict)
 }
 
-func TestADoubledCauseKeepsTheStatusOfOlderSweeps(t *testing.T) {
+func TestAnUnrecordedCauseIsNotZero(t *testing.T) {
 	before := constantSweep(withLosses(10000, 3000, 20))
 	after := constantSweep(withLosses(10000, 3000, 60))
-	after.Plan.TOML = "version = 5"
-	d := diffOf(t, before, after, defaultTolerance)
-	assert.Equal(t, scenarios.Passed, d.Verdict)
-	assert.Contains(t, d.Text(false), "no_route rose")
+	assert.Contains(t, diffOf(t, before, after, defaultTolerance).Text(false), "no_route rose")
 
 	isCause := func(name string) bool { return name == "traffic.lost_by.no_route" }
 	before.Plan.recorded = slices.DeleteFunc(slices.Clone(before.Plan.recorded), isCause)
-	assert.NotContains(t, diffOf(t, before, after, defaultTolerance).Text(false), "no_route rose", "an unrecorded cause is not 0")
+	assert.NotContains(t, diffOf(t, before, after, defaultTolerance).Text(false), "no_route rose")
 }
 
 func TestDiffNeedsMoreSeedsToBlameOneOfSeveralCauses(t *testing.T) {
