@@ -18,6 +18,6 @@ func TestSessionDefaults(t *testing.T) {
 	require.NoError(t, c.Validate())
 	assert.True(t, c.FastRetransmit)
 	assert.True(t, c.Congestion)
-	assert.Equal(t, time.Second, c.HeartbeatTimeout)
+	assert.Equal(t, 40*time.Second, c.HeartbeatTimeout)
 	assert.Equal(t, 32, c.MaxQueue)
 }

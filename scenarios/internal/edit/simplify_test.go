@@ -129,7 +129,7 @@ domain = "d"
 // With other ties, a smaller scenario would fail for another reason, or not at all.
 func TestSimplerKeepsTies(t *testing.T) {
 	t.Parallel()
-	for _, head := range []string{"version = 5\nties = 'random'", "version = 5\nties = 'ordered'", "version = 5"} {
+	for _, head := range []string{"ties = 'random'", "ties = 'ordered'", ""} {
 		s, err := scenarios.LoadBytes([]byte(head+"\nduration = '7s'\ntopology = { kind = 'ring', nodes = 5 }\n"), "x.toml")
 		require.NoError(t, err)
 		require.NotEmpty(t, s.Simpler())

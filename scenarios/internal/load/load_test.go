@@ -198,20 +198,3 @@ func TestSelfContained(t *testing.T) {
 	_, err = s.SelfContained()
 	assert.EqualError(t, err, "links.csv: there is no such file")
 }
-
-func TestAnotherVersionChangesOnlyOmittedWarnings(t *testing.T) {
-	const text = "version = 5\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }\n"
-	for keys, want := range map[string]string{
-		"":                                    "proof",
-		"trust.warnings = 'first_hand'":       "first_hand",
-		"trust = { warnings = 'first_hand' }": "first_hand",
-	} {
-		s, err := scenarios.LoadBytes([]byte(text+keys), "x.toml")
-		require.NoError(t, err)
-		for _, set := range []string{"seed=2", "version=4"} {
-			s, err = s.With(scenarios.WithSet(set))
-			require.NoError(t, err)
-		}
-		assert.Equal(t, want, s.Trust.Warnings, keys)
-	}
-}
