@@ -14,7 +14,6 @@ import (
 func ExampleScenarios() {
 	lossy := rapid.Custom(func(t *rapid.T) *scenarios.Scenario {
 		s := meshtest.Scenarios(meshtest.Limits{Nodes: 8, Lossy: true}).Draw(t, "scenario")
-		s.Version = 5
 		s.Session.Enabled = true
 		s.Expects = []schema.Expect{{Name: "sessions repeat what is lost", AtEnd: "traffic.delivery_ratio == 1"}}
 		return s

@@ -55,7 +55,6 @@ func TestQuorum(t *testing.T) {
 		detail string
 	}{
 		{"enough", []Event{withVoices(verified, "quorum", charlie, delta)}, ""},
-		{"enough that challenge", []Event{withVoices(conflict, "challenges", delta, charlie)}, ""},
 		{"enough that warn", []Event{withVoices(conflict, "warnings", delta)}, ""},
 		{"first-hand knowledge", []Event{withCause(withVoices(verified, "local"), 9)}, ""},
 		{"contradicting first-hand knowledge", []Event{withVoices(conflict, "contradiction")}, ""},
@@ -63,7 +62,7 @@ func TestQuorum(t *testing.T) {
 		{"malice without detail", []Event{trustMoves(probing, blocked, byMalicious)}, `alfa changes its trust in bravo on evidence malicious (""): no rule allows this evidence`},
 		{"one only", []Event{withVoices(verified, "quorum", charlie)}, `alfa changes its trust in bravo on evidence verified ("quorum"): needs 2 votes, has 1`},
 		{"none that warns", []Event{withVoices(conflict, "warnings")}, `alfa changes its trust in bravo on evidence conflict ("warnings"): needs 1 votes, has 0`},
-		{"one twice", []Event{withVoices(conflict, "challenges", charlie, charlie)}, `alfa changes its trust in bravo on evidence conflict ("challenges"): the vote of charlie was counted twice`},
+		{"one twice", []Event{withVoices(verified, "quorum", charlie, charlie)}, `alfa changes its trust in bravo on evidence verified ("quorum"): the vote of charlie was counted twice`},
 		{"the peer itself", []Event{withVoices(verified, "quorum", charlie, bravo)}, `alfa changes its trust in bravo on evidence verified ("quorum"): bravo is not allowed to vote`},
 		{"the node itself", []Event{withVoices(verified, "quorum", alfa, charlie)}, `alfa changes its trust in bravo on evidence verified ("quorum"): alfa is not allowed to vote`},
 		{"one that is not trusted", []Event{withVoices(verified, "quorum", charlie, echo)}, `alfa changes its trust in bravo on evidence verified ("quorum"): the vote of echo was counted, but its level is unknown`},

@@ -246,7 +246,7 @@ func TestTracksHaveAYAxis(t *testing.T) {
 func TestSettings(t *testing.T) {
 	got := settings("# why\nversion = 5\n\n[link]\nlatency = { uniform = { min = \"1ms\" } }\n\n[[fault]]\nname = \"a = b\"\noutages = [\n  { link = \"a\" },\n  { link = \"b\" },\n]\nat = \"1s\"\n\n[[links]]\nfrom = \"x\"\n")
 	assert.Equal(t, []setting{
-		{"version", "1"}, {"link.latency", `{ uniform = { min = "1ms" } }`}, {"fault “a = b”", "present"},
+		{"version", "5"}, {"link.latency", `{ uniform = { min = "1ms" } }`}, {"fault “a = b”", "present"},
 		{"fault “a = b”.outages", `[ { link = "a" }, { link = "b" }, ]`}, {"fault “a = b”.at", `"1s"`}, {"links[0].from", `"x"`},
 	}, got)
 }
