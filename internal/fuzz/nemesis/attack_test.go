@@ -44,10 +44,9 @@ func loadText(t *testing.T, text string) *scenarios.Scenario {
 	return s
 }
 
-func TestOnlyVersion5DrawsLiarsThatAlternate(t *testing.T) {
-	alternating := func(version, pace string) (n int) {
-		s := loadText(t, "version = "+version+`
-duration = "60s"
+func TestSomeLiarsAlternate(t *testing.T) {
+	alternating := func(pace string) (n int) {
+		s := loadText(t, `duration = "60s"
 topology = { kind = "full", nodes = 3 }
 handshake.auto = "all"
 knowledge.facts = [{ id = "f", known_by = "*" }]
@@ -62,7 +61,6 @@ traffic = [{ kind = "facts", to = "each", `+pace+" }]")
 		}
 		return n
 	}
-	assert.InDelta(t, 20, alternating("5", `interval = "500ms"`), 10)
-	assert.InDelta(t, 20, alternating("5", `rate = "2/s"`), 10)
-	assert.Zero(t, alternating("4", `interval = "500ms"`))
+	assert.InDelta(t, 20, alternating(`interval = "500ms"`), 10)
+	assert.InDelta(t, 20, alternating(`rate = "2/s"`), 10)
 }

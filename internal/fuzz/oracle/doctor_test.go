@@ -60,6 +60,16 @@ func remove(query string) doctor {
 	}
 }
 
+// removeAll is like remove, but for every event that matches.
+func removeAll(query string) doctor {
+	return func(p *tape) {
+		remove(query)(p)
+		for p.lookUp(query) != nil {
+			remove(query)(p)
+		}
+	}
+}
+
 // removeOnly deletes an event, but keeps its effects.
 func removeOnly(query string) doctor {
 	return func(p *tape) {
@@ -211,6 +221,13 @@ func (p *tape) withEffects(first *trace.Event, until clock.Time) map[uint64]bool
 
 // find returns the event that a query selects.
 func (p *tape) find(query string) *trace.Event {
+	e := p.lookUp(query)
+	require.NotNil(p.t, e, "no event matches %s", query)
+	return e
+}
+
+// lookUp is like find, but returns nil if no event matches.
+func (p *tape) lookUp(query string) *trace.Event {
 	conditions, left := strings.Fields(query), 1
 	if n, ok := strings.CutPrefix(conditions[len(conditions)-1], "#"); ok {
 		conditions, left = conditions[:len(conditions)-1], must(strconv.Atoi(n))
@@ -224,7 +241,6 @@ func (p *tape) find(query string) *trace.Event {
 			return e
 		}
 	}
-	require.FailNow(p.t, "no event matches", query)
 	return nil
 }
 

@@ -13,8 +13,9 @@ func recordedLoss(node string, lose trace.StateLoss) doctor {
 
 // n1 trusts all. Everyone else knows f1, so n1 accepts it; only n0 knows f2, so n1 keeps polling.
 var _ = doctored(`duration = "12s"
+ties = "ordered"
 topology = { kind = "full", nodes = 6 }
-trust = { anchors = "honest", quorum = 1, verify_timeout = "500ms", claims_max = 2, claims_overflow = "error" }
+trust = { anchors = "honest", quorum = 1, verify_timeout = "500ms", claims_max = 2, claims_overflow = "error", pacing = false }
 knowledge.facts = [{ id = "f1", known_by = { all_but = ["n1"] } }, { id = "f2", known_by = ["n0"] }]
 knowledge.sources = [{ uri = "s", tier = "high", says = ["f1"] }]
 action = [
@@ -72,9 +73,9 @@ handshake = { retry = "200ms", tries = 2, backoff = "1s", rounds = 2 }
 knowledge.facts = [{ id = "f1", known_by = ["n0"] }]
 action = [{ at = "100ms", node = "n0", kind = "claim", peer = "n1", fact = "f1" }]
 fault = [{ kind = "crash", nodes = ["n1"], at = "0s" }, { kind = "crash", nodes = ["n0"], at = "1s", until = "2s", lose = "nothing" }]`,
-	breach{"C11", "claim_rules", tooLittle, ranWith("handshake.rounds=1")},
+	breach{"C11", "claim_rules", tooLittle, removeAll("envelope_sent type=LIP_EVIDENCE from_time=3s")},
 	breach{"C11", "claim_rules", tooLittle, remove("envelope_sent type=LIP_EVIDENCE from_time=2s")},
-	breach{"C11", "claim_rules", tooMuch, ranWith("handshake.rounds=3")},
+	breach{"C11", "claim_rules", tooMuch, ranWith("handshake.tries=3")},
 	breach{"C11", "claim_rules", tooMuch, ranWith("handshake.backoff=500ms")},
 	breach{"X2", "claim_rules", tooLittle, recordedLoss("n0", trace.LoseState)},
 )

@@ -7,10 +7,12 @@ var twoContacts = `version = 5
 duration = "6s"
 topology = { kind = "contacts", path = "plan.csv" }
 files."plan.csv" = "` + schema.Pack([]byte("from,to,start,end\nn0,n1,0s,2s\nn0,n2,3s,6s\n")) + `"
+files."early.csv" = "` + schema.Pack([]byte("from,to,start,end\nn0,n1,0s,2s\nn0,n2,0s,6s\n")) + `"
 link.latency = "10ms"
 `
 
-var withFutureContacts = ranWith("version=4", "trust.pacing=true")
+// withFutureContacts makes n0 treat n2 as a neighbour before their contact.
+var withFutureContacts = ranWith("topology.path=early.csv")
 
 var _ = doctored(twoContacts+`routing.strategy = "flood"
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s" }]`,

@@ -49,7 +49,8 @@ link = { latency = "10ms" }
 // n1 defers the first INTENT.
 var _ = doctored(handshakePair+quickRetries+n0Initiates+`action = [
 	{ at = "0s", node = "n1", kind = "set_presence", presence = "overloaded" },
-	{ at = "400ms", node = "n1", kind = "set_presence", presence = "focused" }]`,
+	{ at = "400ms", node = "n1", kind = "set_presence", presence = "focused" }]
+trust.pacing = false`,
 	breach{"H19", "handshakes", tooLittle, both(remove("envelope_sent type=HELLO"), remove("handshake_started"))},
 	breach{"H19", "handshakes", tooMuch, repeat("handshake_started node=n0", time.Second)},
 	breach{"H5", "handshakes", tooLittle, remove("envelope_sent type=HELLO_ACK")},
@@ -101,14 +102,14 @@ var _ = doctored(handshakePair+quickRetries+n0Initiates+`action = [
 // n1 never answers.
 var _ = doctored(handshakePair+quickRetries+n0Initiates+`fault = [{ kind = "crash", nodes = ["n1"], at = "1ms" }]`,
 	breach{"H8", "handshakes", tooLittle, ranWith("handshake.tries=1")},
-	breach{"H8", "handshakes", tooLittle, remove("handshake_failed")},
+	breach{"H8", "handshakes", tooLittle, removeAll("envelope_sent type=HELLO from_time=300ms")},
 	breach{"H8", "handshakes", tooMuch, ranWith("handshake.tries=3")},
-	breach{"H8", "handshakes", tooMuch, ranWith("handshake.rounds=3")},
 	breach{"H12", "handshakes", tooMuch, ranWith("handshake.backoff=299ms")},
 	breach{"H12", "handshakes", tooMuch, shift("envelope_sent type=HELLO #4", -time.Millisecond)},
 )
 
 var _ = doctored(handshakePair+`handshake = { auto = "all", retry = "50ms" }
+trust.pacing = false
 fault = [{ kind = "crash", nodes = ["n1"], at = "1ms" }]`,
 	breach{"H12", "handshakes", tooLittle, ranWith("handshake.jitter=0%")},
 )
@@ -138,7 +139,7 @@ var _ = doctored(handshakePair+strings.Replace(n0Initiates, "}]", `},
 fault = [{ kind = "crash", nodes = ["n1"], at = "1s", until = "1100ms" }]`,
 	breach{"H9", "handshakes", tooLittle, both(remove("envelope_sent type=HELLO #2"), remove("handshake_started node=n0 #2"))},
 	breach{"H9", "handshakes", tooMuch, rewrite("envelope_sent node=n1 type=RTT_OPEN from_time=1s", `"incarnation":2`, `"incarnation":1`)},
-	breach{"X1", "handshakes", tooMuch, repeat("envelope_sent node=n1 type=HELLO_ACK", 1200*time.Millisecond)},
+	breach{"X1", "handshakes", tooMuch, repeat("envelope_sent node=n1 type=HELLO_ACK", 995*time.Millisecond)},
 )
 
 // n1 loses its key, and n0 overrides.
@@ -189,7 +190,7 @@ action = [`+externalHello("1s", "n0", "1", "")+externalHello("1500ms", "n2", "2"
 var _ = doctored(handshakePair+quickRetries+`knowledge = { facts = [{ id = "f1", known_by = "*" }] }
 traffic = [{ kind = "facts", from = "n0", to = "n1", arrivals = "periodic", start = "100ms", interval = "1s", count = 2 }]
 fault = [{ kind = "crash", nodes = ["n1"], at = "1ms", until = "600ms" }, { kind = "crash", nodes = ["n0", "n1"], at = "1105ms", until = "1150ms", lose = "nothing" }]`,
-	breach{"K6", "retries", tooLittle, ranWith("handshake.rounds=1")},
+	breach{"K6", "retries", tooLittle, remove("envelope_sent type=FACT_PROPOSE #3")},
 	breach{"K6", "retries", tooLittle, ranWith("handshake.retry=101ms")},
 	breach{"K6", "retries", tooMuch, ranWith("handshake.backoff=299ms")},
 	breach{"K6", "retries", tooMuch, repeat("envelope_sent type=FACT_PROPOSE #3", 100*time.Millisecond)},
@@ -213,6 +214,7 @@ fault = [{ kind = "crash", nodes = ["n0"], at = "200ms", until = "300ms", lose =
 
 // n1 learns n2 from an introduction, and n2 learns n1 from its HELLO.
 var _ = doctored(`duration = "1s"
+ties = "ordered"
 topology = { kind = "star", nodes = 3 }
 registry = { start = "neighbours" }
 handshake = { auto = "neighbours" }

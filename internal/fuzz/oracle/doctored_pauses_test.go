@@ -7,7 +7,7 @@ import "time"
 // was submitted.
 var _ = doctored(`duration = "3s"
 topology = { kind = "full", nodes = 3 }
-trust = { anchors = "honest", quorum = 1, claims_max = 2 }
+trust = { anchors = "honest", quorum = 1, claims_max = 2, pacing = false }
 knowledge.facts = [{ id = "f1", known_by = ["n0", "n2"] }, { id = "f2", known_by = "*" }]
 action = [
   { at = "200ms", node = "n0", kind = "claim", peer = "n1", fact = "f1" },

@@ -6,20 +6,19 @@ import (
 	"meshsim/trace"
 )
 
-const version4 = `version = 5
-duration = "4s"
+const fourSeconds = `duration = "4s"
 link.latency = "10ms"
 handshake.auto = "all"
 `
 
 // n0 lies twice to n1. n3 doesn't know the fact.
-const oneWitness = version4 + `topology = { kind = "line", nodes = 5 }
+const oneWitness = fourSeconds + `topology = { kind = "line", nodes = 5 }
 knowledge.facts = [{ id = "noon", known_by = ["n0", "n1", "n2", "n4"] }]
 traffic = [{ kind = "facts", from = "n0", to = ["n1"], arrivals = "periodic", start = "1s", interval = "1s", count = 2 }]
 adversary = [{ nodes = "n0", behaviour = "lie" }]
 `
 
-var _ = doctored(oneWitness,
+var _ = doctored(oneWitness+`trust.pacing = false`,
 	breach{"T27", "judgements", tooLittle, removeOnly("trust_updated node=n2 by=proof")},
 	breach{"T27", "judgements", tooMuch, ranWith(`knowledge.facts[0].known_by="*"`)},
 	breach{"T27", "judgements", tooMuch, rewrite(`envelope_sent node=n1 has="proof"`, `"proposal":"[^"]*"`, `"proposal":"same"`)},
@@ -46,30 +45,17 @@ var _ = doctored(oneWitness+"session.enabled = true\nlink.mtu = 1500",
 	breach{"S2", "segments", tooMuch, change("session_offer type=INTENT", func(e *trace.Event) { e.Channel = "state" })},
 )
 
-// Everyone trusts two mistaken nodes. Only n2 knows better.
-const outvoted = version4 + `topology = { kind = "full", nodes = 4 }
+// Everyone trusts two mistaken nodes. Only n2 knows better, so it must reject their claim without a poll.
+var _ = doctored(fourSeconds+`topology = { kind = "full", nodes = 4 }
 trust = { anchors = ["n0", "n1"], quorum = 1 }
 knowledge.facts = [{ id = "noon", known_by = ["n2"], wrong_at = ["n0", "n1"] }]
-knowledge.sources = [{ uri = "archive", tier = "high", says = ["noon"] }]
-`
-
-var votesFirst = ranWith("trust.knowledge_first=false")
-
-var _ = doctored(outvoted+`traffic = [{ kind = "facts", from = "n2", to = ["n3"], arrivals = "periodic", start = "1s", interval = "1s", count = 1 }]
 action = [{ at = "500ms", node = "n0", kind = "claim", peer = "n2", fact = "noon" }]`,
-	breach{"T9", "polls", tooMuch, votesFirst},
-	breach{"C3", "claim_rules", tooLittle, votesFirst},
-)
-
-var _ = doctored(outvoted+`action = [
-  { at = "1s", node = "n0", kind = "claim", peer = "n3", fact = "noon" },
-  { at = "2s", node = "n3", kind = "claim", peer = "n1", fact = "noon", source = "archive" },
-]`,
-	breach{"C10", "claim_rules", tooMuch, votesFirst},
+	breach{"C3", "claim_rules", tooLittle, ranWith(`knowledge.facts[0].known_by=["n3"]`)},
 )
 
 // The proposals to n1 overflow the list that holds the warning.
-var _ = doctored(version4+`topology = { kind = "full", nodes = 3 }
+var _ = doctored(fourSeconds+`topology = { kind = "full", nodes = 3 }
+trust.pacing = false
 knowledge.facts = [{ id = "noon", known_by = "*" }]
 action = [{ at = "1s", node = "n0", kind = "warn", peer = "n1", subject = "n2" }]
 traffic = [{ kind = "facts", from = "n0", to = ["n1"], arrivals = "periodic", start = "1.1s", interval = "1ms", count = 260 }]
@@ -78,24 +64,25 @@ fault = [{ kind = "isolate", nodes = "n1", at = "900ms" }]`,
 )
 
 // Every vote for n0 passes n1.
-const overlappingVotes = version4 + statesOnce + `topology = { kind = "line", nodes = 5 }
-trust = { votes = "disjoint", verify_timeout = "100ms" }
+const overlappingVotes = fourSeconds + statesOnce + `topology = { kind = "line", nodes = 5 }
+trust = { votes = "disjoint", verify_timeout = "100ms", pacing = false }
 knowledge.facts = [{ id = "noon", known_by = "*" }]
 action = [{ at = "1.6s", node = "n3", kind = "claim", peer = "n0", fact = "noon" }]
 `
 
 var _ = doctored(overlappingVotes,
-	breach{"C12", "rounds", tooLittle, ranWith("version=3")},
+	breach{"C12", "rounds", tooLittle, removeAll("envelope_sent type=LIP_FETCH from_time=1.7s")},
 	breach{"C12", "rounds", tooMuch, repeat("envelope_sent type=LIP_FETCH", 150*time.Millisecond)},
 )
 
 // n4 never answers, so there is no pause.
 var _ = doctored(overlappingVotes+`fault = [{ kind = "isolate", nodes = "n4", at = "1.6s" }]`,
-	breach{"C4", "rounds", tooLittle, ranWith("version=3")},
+	breach{"C4", "rounds", tooLittle, remove("envelope_sent type=LIP_FETCH destination=n2 from_time=1.7s")},
 )
 
 // n3 can't check the first proof of n4, and a blackhole drops that of n1. So n4 must pass on both.
 var _ = doctored(`version = 5
+trust.pacing = false
 duration = "50s"
 topology = { kind = "links", nodes = 5 }
 link.latency = "5ms"

@@ -45,6 +45,7 @@ link = { latency = "10ms" }
 `
 
 var _ = doctored(routingRing+`routing = { strategy = "shortest_path" }
+ties = "ordered"
 traffic = [{ from = "n0", to = "n2", start = "100ms", rate = "2/s", arrivals = "periodic" }]
 fault = [{ kind = "link_down", links = ["n0-n1"], at = "1s", until = "2s" }, { kind = "link_set", links = ["n1-n2"], at = "3s", set = { latency = "11ms" } }]
 handshake = { auto = "neighbours" }
@@ -152,7 +153,8 @@ action = [{ at = "3s", node = "n0", kind = "block", peer = "n3" }]`,
 	breach{"R17", "routes", tooMuch, repeat("envelope_sent type=ROUTE_HELLO", time.Millisecond)},
 	breach{"R17", "routes", tooLittle, rewrite("envelope_sent node=n1 type=ROUTE_HELLO from_time=2s", `"seqno":\d+`, `"seqno":1`)},
 	breach{"R18", "routes", tooLittle, ranWith("routing.advertise_interval=300ms")},
-	breach{"R18", "routes", tooMuch, repeat("envelope_sent node=n0 has=\"origin\":\"n2\" from_time=500ms", 0)},
+	breach{"R18", "routes", tooMuch, rewrite(`envelope_sent node=n0 has="origin":"n2" from_time=500ms`, `"links":\[`, `${0}{"cost_ns":1,"to":"n0"},`)},
+	breach{"R22", "routes", tooMuch, repeat("envelope_sent node=n0 has=\"origin\":\"n2\" from_time=500ms", 0)},
 	breach{"R18", "routes", tooLittle, rewrite("envelope_sent node=n0 type=LINK_STATE from_time=2500ms", `"age_ns":\d+`, `"age_ns":7`)},
 )
 
@@ -162,6 +164,7 @@ fault = [{ kind = "crash", nodes = ["n1"], at = "1s", until = "2s" }]`,
 )
 
 var _ = doctored(routingRing+`routing = { strategy = "distance_vector", hello_interval = "100ms", advertise_interval = "200ms" }
+ties = "ordered"
 traffic = [{ from = "n0", to = "n2", start = "500ms", rate = "1/s", count = 1, arrivals = "periodic" }]
 fault = [{ kind = "crash", nodes = ["n0"], at = "900ms", until = "1100ms", lose = "state" }, { kind = "link_down", links = ["n0-n1"], at = "1s", until = "2s" }]`,
 	breach{"R7", "routes", tooLittle, remove("route_changed node=n0 destination=n2")},
@@ -172,7 +175,8 @@ fault = [{ kind = "crash", nodes = ["n0"], at = "900ms", until = "1100ms", lose 
 	breach{"R19", "routes", tooLittle, ranWith("routing.advertise_interval=300ms")},
 	breach{"R19", "routes", tooMuch, ranWith("routing.advertise_interval=100ms")},
 	breach{"R20", "routes", tooLittle, remove("envelope_sent type=SEQNO_REQUEST")},
-	breach{"R20", "routes", tooMuch, repeat("envelope_sent type=SEQNO_REQUEST", 0)},
+	breach{"R20", "routes", tooMuch, rewrite("envelope_sent type=SEQNO_REQUEST", `"seqno":\d+`, `${0}0`)},
+	breach{"R23", "routes", tooMuch, repeat("envelope_sent type=SEQNO_REQUEST", 0)},
 )
 
 var _ = doctored(`duration = "3s"
@@ -190,21 +194,20 @@ action = [{ at = "1500ms", node = "n2", kind = "block", peer = "n1" }]`,
 	breach{"R12", "routes", tooMuch, shift("route_changed node=n0 from_time=2s", -time.Millisecond)},
 )
 
-// The link's mtu lets hellos pass, but no adverts.
+// The link's mtu lets hellos pass, but no adverts. The routes must outlive their last advert.
 var _ = doctored(`duration = "2s"
 topology = { kind = "line", nodes = 2 }
 link = { latency = "10ms" }
 routing = { strategy = "link_state", hello_interval = "100ms", advertise_interval = "100ms" }
-fault = [{ kind = "link_set", links = ["n0-n1"], at = "1s", set = { mtu = 60 } }]`,
-	breach{"R13", "routes", tooLittle, remove("route_changed from_time=1s")},
-	breach{"R13", "routes", tooMuch, shift("route_changed from_time=1s", -50*time.Millisecond)},
+fault = [{ kind = "link_set", links = ["n0-n1"], at = "1s", set = { mtu = 70 } }]`,
+	breach{"R13", "routes", tooLittle, repeat("route_changed", 1400*time.Millisecond, func(e *trace.Event) { e.Next = sim.NoNode })},
 )
 
 // For a second, the link passes hellos but no adverts, so n2 misses the change of n0-n1.
 var _ = doctored(`duration = "3s"
 topology = { kind = "line", nodes = 3 }
 link = { latency = "10ms" }
-routing = { strategy = "link_state", hello_interval = "100ms", repair = true }
+routing = { strategy = "link_state", hello_interval = "100ms" }
 fault = [{ kind = "link_set", links = ["n1-n2"], at = "900ms", until = "1900ms", set = { mtu = 70 } },
 	{ kind = "link_down", links = ["n0-n1"], at = "1s" }]`,
 	breach{"R22", "routes", tooLittle, remove("envelope_sent type=LINK_STATE from_time=1500ms")},
@@ -213,7 +216,7 @@ fault = [{ kind = "link_set", links = ["n1-n2"], at = "900ms", until = "1900ms",
 )
 
 // n0 needs a new sequence number from n1, but its request gets no further than n2.
-var _ = doctored(routingRing+`routing = { strategy = "distance_vector", hello_interval = "100ms", repair = true }
+var _ = doctored(routingRing+`routing = { strategy = "distance_vector", hello_interval = "100ms" }
 fault = [{ kind = "link_down", links = ["n0-n1"], at = "1s" },
 	{ kind = "link_set", links = ["n1-n2"], at = "1s", until = "1600ms", set = { loss = "100%" } }]`,
 	breach{"R23", "routes", tooLittle, remove("envelope_sent node=n2 type=SEQNO_REQUEST from_time=1300ms")},
@@ -245,6 +248,7 @@ adversary = [{ behaviour = "sinkhole", nodes = ["n0", "n2"], at = "1s", until = 
 )
 
 var _ = doctored(routingSinkhole+`routing = { strategy = "adaptive", ack_timeout = "110ms" }
+ties = "ordered"
 fault = [{ kind = "crash", nodes = ["n0"], at = "3010ms", until = "3020ms", lose = "nothing" }]`,
 	breach{"A4", "adaptive", tooLittle, ranWith("adversary[0].at=1100ms")},
 	breach{"D1", "adaptive", tooLittle, dropsInstead("envelope_forwarded", trace.NoRoute)},

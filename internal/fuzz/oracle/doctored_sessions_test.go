@@ -70,8 +70,40 @@ fault = [{ kind = "link_down", links = ["n0-n1"], at = "499ms", until = "500100u
 	breach{"L2", "segments", tooMuch, shift("session_retransmit", -10*time.Millisecond)},
 )
 
+// An outage closes the session while messages wait for room. Only with clear do they stop waiting.
+var _ = doctored(sessionPair+`duration = "1s"
+link = { latency = "10ms" }
+session = { enabled = true, heartbeat = "50ms", heartbeat_timeout = "200ms", window = 2, max_queue = 1, on_reconnect = "clear" }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "20ms" }]
+fault = [{ kind = "link_down", links = ["n0-n1"], at = "500ms" }]`,
+	breach{"S6", "sessions", tooLittle, change("session_drop reason=disconnected", func(e *trace.Event) { e.Why, e.T = "timeout", e.T+1 })},
+)
+
+// An outage closes the session with segments in flight, but with room in its queue.
+var _ = doctored(sessionPair+`duration = "2s"
+link = { latency = "10ms" }
+session = { enabled = true, heartbeat = "50ms", heartbeat_timeout = "200ms" }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "70ms" }]
+fault = [{ kind = "link_down", links = ["n0-n1"], at = "500ms", until = "1s" }]`,
+	breach{"S11", "segments", tooLittle, ranWith("session.on_reconnect=clear")},
+)
+
+// An operator disconnects the session while a segment is in flight, so it reopens with a new attempt.
+var _ = doctored(sessionPair+`duration = "1s"
+link = { latency = "10ms" }
+session = { enabled = true }
+traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "70ms" }]
+action = [
+  { at = "495ms", node = "n1", kind = "disconnect", peer = "n0" },
+  { at = "700ms", node = "n1", kind = "reconnect", peer = "n0" },
+]`,
+	breach{"L5", "segments", tooLittle, remove("session_retransmit from_time=700ms")},
+	breach{"L5", "segments", tooMuch, repeat("envelope_delivered type=RTT_DATA #6", 400*time.Millisecond)},
+)
+
 // An outage closes the session, then an operator does, then both ends restart, and n1 blocks n0.
 var _ = doctored(sessionPair+`duration = "4s"
+ties = "ordered"
 link = { latency = "10ms" }
 session = { enabled = true, heartbeat = "50ms", heartbeat_timeout = "200ms", reconnect_min = "40ms", window = 2, max_queue = 1, block_timeout = "250ms" }
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "70ms" }, { from = "n0", to = "n1", arrivals = "periodic", interval = "1ms", start = "650ms", count = 3 }]
@@ -86,7 +118,6 @@ action = [
   { at = "1700ms", node = "n1", kind = "reconnect", peer = "n0" },
   { at = "3500ms", node = "n1", kind = "block", peer = "n0" },
 ]`,
-	breach{"S6", "sessions", tooLittle, change("session_drop reason=disconnected", func(e *trace.Event) { e.Why, e.T = "timeout", e.T+1 })},
 	breach{"S7", "queues", tooLittle, ranWith("session.heartbeat=51ms")},
 	breach{"S7", "queues", tooMuch, ranWith("session.heartbeat=49ms")},
 	breach{"S8", "queues", tooLittle, ranWith("session.heartbeat_timeout=201ms")},
@@ -96,19 +127,16 @@ action = [
 	breach{"S9", "queues", tooMuch, ranWith("session.jitter=0%")},
 	breach{"S10", "segments", tooLittle, repeat("envelope_delivered type=RTT_DATA #2", time.Millisecond)},
 	breach{"S10", "segments", tooMuch, repeat("envelope_delivered type=RTT_DATA", 400*time.Millisecond)},
-	breach{"S11", "segments", tooLittle, ranWith("session.on_reconnect=clear")},
 	breach{"S11", "segments", tooMuch, repeat("session_open", 0, func(e *trace.Event) { e.Kind, e.Why = trace.SessionDrop, "lost" })},
 	breach{"S11", "session_once", tooMuch, repeat("session_deliver from_time=1900ms", 200*time.Millisecond)},
 	breach{"S12", "queues", tooLittle, removeOnly("session_close reason=blocked")},
 	breach{"S12", "queues", tooMuch, repeat("session_deliver from_time=3400ms", 200*time.Millisecond, func(e *trace.Event) { e.Kind = trace.SessionOffer })},
 	breach{"S15", "queues", tooLittle, removeOnly("session_close node=n0 reason=peer")},
-	breach{"S15", "queues", tooLittle, rewrite("envelope_sent type=RTT_OPEN from_time=600ms", `"attempt":2`, `"attempt":1`)},
+	breach{"S15", "queues", tooLittle, rewrite(`envelope_sent type=RTT_OPEN has="attempt":2`, `"attempt":2`, `"attempt":1`)},
 	breach{"S15", "queues", tooMuch, repeat("session_open", time.Millisecond)},
 	breach{"S16", "segments", tooLittle, remove("envelope_sent type=RTT_CLOSE from_time=2s")},
 	breach{"S16", "segments", tooLittle, rewrite("envelope_sent node=n0 from_time=2519ms", `"incarnation":2}}`, `"incarnation":0}}`)},
 	breach{"S16", "segments", tooMuch, rewrite("envelope_sent node=n0 from_time=3s", `"incarnation":0}}`, `"incarnation":2}}`)},
-	breach{"L5", "segments", tooLittle, remove("session_retransmit from_time=1s")},
-	breach{"L5", "segments", tooMuch, repeat("envelope_delivered type=RTT_DATA #3", 1200*time.Millisecond)},
 )
 
 // Operators disconnect and reconnect sessions while the nodes are paused. The second disconnect finds

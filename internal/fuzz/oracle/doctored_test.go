@@ -34,7 +34,8 @@ type breach struct {
 }
 
 // breaches maps the text of a correct scenario to breaches of its run. The files
-// doctored_*_test.go fill it.
+// doctored_*_test.go fill it. A scenario turns pacing off if its doctors edit a request's message but not
+// the events that queue it, and has ordered ties if they pick one of several simultaneous events.
 var breaches = map[string][]breach{}
 
 func doctored(scenario string, rows ...breach) bool {
@@ -49,7 +50,7 @@ func TestDoctored(t *testing.T) {
 		var checked bool
 		for _, b := range breaches[text] {
 			t.Run(b.rule+" "+b.by+" "+string(b.direction), func(t *testing.T) {
-				s, err := scenarios.LoadBytes([]byte(withVersion(text)), "doctored.toml")
+				s, err := scenarios.LoadBytes([]byte(text), "doctored.toml")
 				require.NoError(t, err)
 				if !checked {
 					_, found, _ := Examine(s, ruleOracles(), Options{})
@@ -151,12 +152,4 @@ func named(t *testing.T, name string) Oracle {
 	o, ok := Named(Signature("oracle " + name))
 	require.True(t, ok, name)
 	return o
-}
-
-// withVersion gives a scenario version 1, unless it begins with another.
-func withVersion(text string) string {
-	if strings.HasPrefix(text, "version") {
-		return text
-	}
-	return "version = 5\n" + text
 }

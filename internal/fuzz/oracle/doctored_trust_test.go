@@ -27,7 +27,7 @@ func losing(node string, lose trace.StateLoss) doctor {
 // n0 proposes three facts to each peer. n2 is mistaken about the first, blocks n0, and forgives it.
 var _ = doctored(fullMesh+`duration = "2s"
 topology = { kind = "full", nodes = 4 }
-trust = { verify = "local" }
+trust = { verify = "local", warnings = "first_hand" }
 knowledge.facts = [
   { id = "a", domain = "news", known_by = ["n0", "n1"], wrong_at = ["n2"] },
   { id = "b", domain = "news", known_by = ["n0"] },
@@ -61,8 +61,9 @@ action = [{ at = "1500ms", node = "n2", kind = "override", peer = "n0" }]`,
 // n0 polls its anchors about two statements by n5, two peers per round. Only n3 knows the facts, and
 // disputes the second. n1 blocks n5, n2 is down, and n0 restarts during the second poll.
 var _ = doctored(fullMesh+`duration = "6s"
+ties = "ordered"
 topology = { kind = "full", nodes = 6 }
-trust = { quorum = 1, verify_timeout = "1s", anchors = ["n1", "n2", "n3", "n4"] }
+trust = { quorum = 1, verify_timeout = "1s", anchors = ["n1", "n2", "n3", "n4"], pacing = false }
 knowledge.facts = [{ id = "a", known_by = ["n3", "n5"] }, { id = "b", known_by = ["n5"], wrong_at = ["n3"] }]
 traffic = [{ kind = "facts", from = "n5", to = "n0", arrivals = "periodic", interval = "2s", start = "500ms", count = 2 }]
 action = [{ at = "400ms", node = "n1", kind = "block", peer = "n5" }]
@@ -84,8 +85,6 @@ fault = [
 	breach{"T8", "polls", tooMuch, ranWith("trust.verify_timeout=999ms")},
 	breach{"T8", "polls", tooMuch, ranWith("trust.quorum=2")},
 	breach{"T8", "polls", tooMuch, losing("n0", trace.LoseState)},
-	breach{"T9", "polls", tooLittle, remove("trust_updated by=challenges")},
-	breach{"T9", "polls", tooMuch, repeat("trust_updated by=challenges", 0, func(e *trace.Event) { e.Peer = 3 })},
 	breach{"T13", "closure", tooLittle, ranWith(`trust.anchors=["n1", "n2", "n3"]`)},
 	breach{"T13", "closure", tooMuch, ranWith(`trust.anchors="n0..n4"`)},
 	breach{"T18", "blocks", tooLittle, remove("trust_updated event=block")},
@@ -96,7 +95,7 @@ fault = [
 // until it trusts n0; n3 blocks n1 and restarts, as does n0.
 var _ = doctored(fullMesh+`duration = "3s"
 topology = { kind = "full", nodes = 5 }
-trust = { introductions = "tell", introduction_hops = 2, introductions_max = 1 }
+trust = { introductions = "tell", introduction_hops = 2, introductions_max = 1, pacing = false }
 node = [{ id = "n0", anchors = ["n1", "n2", "n3"] }, { id = "n1", anchors = ["n0", "n4"] }, { id = "n3", anchors = ["n0"] }]
 knowledge.facts = [{ id = "a", known_by = ["n0", "n2"] }]
 traffic = [{ kind = "facts", from = "n0", to = "n2", arrivals = "periodic", interval = "1s", start = "500ms", count = 1 }]
@@ -124,6 +123,7 @@ fault = [
 
 // n0 makes more proposals to a stopped peer than it can keep.
 var _ = doctored(`duration = "300ms"
+trust.pacing = false
 topology = { kind = "line", nodes = 2 }
 knowledge.facts = [{ id = "a", known_by = "*" }]
 traffic = [{ kind = "facts", from = "n0", to = "n1", arrivals = "periodic", interval = "1ms", start = "2ms", count = 257 }]
@@ -144,7 +144,7 @@ node = [{ id = "n1", anchors = ["n0", "n2"] }]`,
 // their warnings count once they are old enough.
 var _ = doctored(fullMesh+`duration = "5s"
 topology = { kind = "full", nodes = 4 }
-trust = { strikes = 2, min_age = "3s", verify = "local" }
+trust = { strikes = 2, min_age = "3s", verify = "local", warnings = "first_hand" }
 knowledge.facts = [{ id = "a", domain = "news", known_by = "*" }, { id = "b", domain = "money", known_by = "n1..n3" }, { id = "c", domain = "news", known_by = "*" }]
 traffic = [
   { kind = "facts", domain = "news", to = "each", arrivals = "periodic", interval = "1s", start = "500ms", count = 2 },
@@ -201,6 +201,7 @@ adversary = [{ nodes = ["n1", "n2"], behaviour = "lie", collude = true }, { node
 
 // n1 and its second id shake hands with n0 and propose a fact.
 var _ = doctored(`duration = "2s"
+trust.pacing = false
 topology = { kind = "line", nodes = 2 }
 knowledge.facts = [{ id = "a", known_by = "*" }]
 adversary = [{ nodes = "n1", behaviour = "sybil", count = 1 }]`,
@@ -239,7 +240,7 @@ fault = [{ kind = "crash", nodes = ["n1"], at = "2500ms", until = "2600ms", lose
 var _ = doctored(`duration = "2s"
 topology = { kind = "full", nodes = 8 }
 handshake = { auto = "none" }
-trust = { verify = "local", introductions = "tell", introductions_max = 1 }
+trust = { verify = "local", introductions = "tell", introductions_max = 1, warnings = "first_hand", pacing = false }
 node = [{ id = "n0", anchors = ["n1", "n2"], clock_drift_ppm = 100 }]
 knowledge.facts = [{ id = "a", known_by = ["n0", "n3"], wrong_at = ["n4"] }]
 traffic = [

@@ -36,7 +36,7 @@ action = [
 	breach{"C7", "rounds", tooMuch, ranWith("trust.claims_overflow=drop_oldest")},
 )
 
-// Version 4 retries and polls although the sessions with n2 are stalled.
+// The sessions with n2 are stalled, so no node may retry a request to n2 or poll it again.
 var _ = doctored(`version = 5
 duration = "8s"
 topology = { kind = "full", nodes = 3 }
@@ -49,12 +49,10 @@ action = [
   { at = "100ms", node = "n0", kind = "claim", peer = "n2", fact = "f1" },
 ]
 fault = [{ kind = "isolate", nodes = ["n2"], at = "0s" }]`,
-	breach{"K6", "retries", tooMuch, withoutStalls},
-	breach{"C11", "claim_rules", tooMuch, withoutStalls},
-	breach{"C4", "rounds", tooMuch, withoutStalls},
+	breach{"K6", "retries", tooMuch, repeat("session_offer type=FACT_PROPOSE", time.Second)},
+	breach{"C11", "claim_rules", tooMuch, repeat("session_offer type=LIP_EVIDENCE peer=n2", time.Second)},
+	breach{"C4", "rounds", tooMuch, repeat("session_offer type=LIP_FETCH", 500*time.Millisecond)},
 )
-
-var withoutStalls = ranWith("version=4", "session.heartbeat=10s", "session.heartbeat_timeout=40s")
 
 // n1 loses its state, but n0 remembers their handshake, and the human's consent stays revoked.
 var _ = doctored(`version = 5
@@ -70,8 +68,8 @@ action = [
   { at = "2500ms", node = "n0", kind = "submit", peer = "n1", type = "HCP_HELLO" },
 ]
 fault = [{ kind = "crash", nodes = ["n1"], at = "1s", until = "2s", lose = "state" }]`,
-	breach{"H19", "handshakes", tooLittle, ranWith("version=4", "trust.pacing=true")},
-	breach{"G1", "consent", tooMuch, ranWith("version=4")},
+	breach{"H19", "handshakes", tooLittle, both(remove("envelope_sent node=n1 type=HELLO from_time=2s"), remove("handshake_started node=n1 from_time=2s"))},
+	breach{"G1", "consent", tooMuch, rewrite("envelope_sent node=n1 type=HCP_DECISION", `"refused"`, `"accepted"`)},
 )
 
 // n2 loses its log, and reads it back over narrow links.

@@ -33,7 +33,7 @@ advertise_interval = "200ms"
 func TestETXFollowsFaults(t *testing.T) {
 	for _, strategy := range []string{"shortest_path", "link_state", "distance_vector"} {
 		s := scenariotest.MustParse(t, changingShortcut+"strategy = '"+strategy+"'", "p.csv", "time,loss\n0s,10%\n1s,70%\n3s,20%\n")
-		s, err := s.With(scenarios.WithSet("version=4", "duration=4s"))
+		s, err := s.With(scenarios.WithSet("duration=4s"))
 		require.NoError(t, err)
 		c, found, _ := oracle.Examine(s, oracle.Oracles(), oracle.Options{})
 		require.Zero(t, found, strategy)

@@ -27,7 +27,7 @@ block_timeout = "80ms"
 // one of which its twin tells nothing.
 func TestSessionsSeeDoctoredEvents(t *testing.T) {
 	t.Parallel()
-	c := ranCase(t, talking)
+	c := ranCase(t, strings.Replace(talking, "[session]", "[session]\non_reconnect = 'clear'", 1)) // with resume, messages may wait on
 	require.Empty(t, sessions(c))
 	first := func(kind trace.Kind, why string) *trace.Event {
 		for i := range c.Events {

@@ -47,14 +47,19 @@ func TestJudgedSeesDoctoredEvents(t *testing.T) {
 		require.GreaterOrEqual(t, i, 0)
 		return &c.Events[i]
 	}
+	addWarning := func(c *Case) {
+		e := *first(c, func(e *trace.Event) bool { return e.Kind == trace.ClaimReceived && e.Node == 0 && e.Peer == 1 })
+		e.Kind, e.Subject = trace.Warned, 2
+		c.Events = append(c.Events, e)
+	}
 	for says, doctor := range map[string]func(c *Case){
 		"the trust of n3 in n0 is trusted, but the evidence supports at most probing": func(c *Case) {
 			first(c, func(e *trace.Event) bool { return e.Kind == trace.TrustUpdated && e.Node == 3 && e.Peer == 0 }).To++
 		},
+		"n0 accepts a proof against n2, which is truthful": addWarning,
 		"n1 warns about n2 without having caught it": func(c *Case) {
-			e := *first(c, func(e *trace.Event) bool { return e.Kind == trace.ClaimReceived && e.Node == 0 && e.Peer == 1 })
-			e.Kind, e.Subject = trace.Warned, 2
-			c.Events = append(c.Events, e)
+			c.Scenario.Trust.Warnings = "first_hand"
+			addWarning(c)
 		},
 		`treats the source "https://x" as tier high, but its table says low`: func(c *Case) {
 			first(c, func(e *trace.Event) bool { return e.Kind == trace.ClaimReceived }).Tier = "high"
@@ -72,7 +77,8 @@ func TestJudgedSeesDoctoredEvents(t *testing.T) {
 // where nodes pass warnings on none needs one.
 func TestJudgedKnowsTheGroundsOfWarnings(t *testing.T) {
 	t.Parallel()
-	caught := strings.Replace(friendly, `"n2"] }]`, `"n2"], wrong_at = ["n2"] }]`, 1)
+	withoutProofs := strings.Replace(friendly, "[trust]", "[trust]\nwarnings = 'first_hand'", 1)
+	caught := strings.Replace(withoutProofs, `"n2"] }]`, `"n2"], wrong_at = ["n2"] }]`, 1)
 	c := ranCase(t, caught)
 	require.Empty(t, judged(c))
 	is := func(e trace.Event) bool {
@@ -88,7 +94,7 @@ func TestJudgedKnowsTheGroundsOfWarnings(t *testing.T) {
 	c.Scenario.Trust.Warnings = "relay"
 	assert.Empty(t, judged(c))
 
-	c = ranCase(t, friendly+"[[action]]\nkind = \"warn\"\nat = \"1s\"\nnode = \"n0\"\npeer = \"n1\"\nsubject = \"n2\"\n")
+	c = ranCase(t, withoutProofs+"[[action]]\nkind = \"warn\"\nat = \"1s\"\nnode = \"n0\"\npeer = \"n1\"\nsubject = \"n2\"\n")
 	require.True(t, warned(c))
 	require.Empty(t, judged(c))
 	c.Events = slices.DeleteFunc(c.Events, func(e trace.Event) bool { return e.Kind == trace.Action })

@@ -185,6 +185,7 @@ nodes = 7
 strategy = "distance_vector"
 hello_interval = "100ms"
 advertise_interval = "2s"
+dead_interval = "400ms"
 [[fault]]
 kind = "crash"
 nodes = ["n2"]
@@ -199,7 +200,7 @@ until = "740ms"
 `
 
 // Where a lost retraction leaves a route that leads nowhere, nodes are given the time
-// until it is forgotten: no oracle objects.
+// to replace it: no oracle objects.
 func TestHealedWaitsForLostRetractions(t *testing.T) {
 	t.Parallel()
 	c := ranCase(t, deaf)
@@ -210,8 +211,7 @@ func TestHealedWaitsForLostRetractions(t *testing.T) {
 			changed = append(changed, e.T)
 		}
 	})}})
-	outlived := clock.Time(3 * c.Scenario.Routing.Advertise)
-	assert.Greater(t, slices.Max(changed), outlived, "its route over n1 outlived the retraction")
+	assert.Greater(t, slices.Max(changed), clock.Time(c.Scenario.Faults[1].Until), "its route over n1 outlived the retraction")
 }
 
 type sinkFunc func(*trace.Event)

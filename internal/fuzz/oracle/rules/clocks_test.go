@@ -51,12 +51,13 @@ func TestWrongTimersOfSkewedAndPausedNodes(t *testing.T) {
 	}
 }
 
-// n2 is gone from the start, so the handshakes with it are retried until they fail.
+// n2 is gone from the start, so the handshakes with it are retried. Without pacing, the timers alone decide when.
 const retriesWhileSkewedAndPaused = `version = 5
 duration = "4s"
 topology = { kind = "full", nodes = 3 }
 node_defaults.clock_drift_ppm = 50000
 handshake = { auto = "all", retry = "200ms", tries = 2, backoff = "500ms", jitter = "0%" }
+trust.pacing = false
 fault = [
   { kind = "crash", nodes = ["n2"], at = "0s" },
   { kind = "clock_skew", nodes = ["n0", "n1"], offset = "-100ms", at = "300ms", until = "400ms" },
