@@ -176,10 +176,10 @@ func TestNoFileHoldsForManyRuns(t *testing.T) {
 }
 
 func TestTableSaysWhy(t *testing.T) {
-	scenario(t, "bad.toml", strings.Replace(steady, "version = 5\n", "", 1))
+	scenario(t, "bad.toml", strings.Replace(steady, "duration =", "# duration =", 1))
 	write(t, "silent.toml", steady+"[[expect]]\nat_end = \"node('n1').traffic.lost == 0\"\n")
 	got := meshsim("run", ".")
-	assert.Regexp(t, `bad.toml +version: is missing`, got.stdout)
+	assert.Regexp(t, `bad.toml +duration: is missing`, got.stdout)
 	assert.Regexp(t, `silent.toml .*no message was expected`, got.stdout)
 }
 

@@ -13,7 +13,7 @@ func TestCompleteSettingsAndMetrics(t *testing.T) {
 		"run --set fau":                          "fault[0]. :6",
 		"run --set fault[2].gro":                 "fault[2].groups= :6",
 		"run --set topology.kind=ri":             "topology.kind=ring :6",
-		"run --set routing.repair=t":             "routing.repair=true :6",
+		"run --set session.enabled=t":            "session.enabled=true :6",
 		"run --set link.loss=0.":                 ":6",
 		"run --set fault[0].kind=cr":             ":6",
 		"run --set seed.x.y":                     ":6",

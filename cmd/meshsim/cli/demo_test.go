@@ -37,7 +37,7 @@ From 8s to 1m0s: adversary n9 (lie).
   n0 is the first to block n9, at 10.02s: a statement by n9 contradicts a fact that n0 knows first-hand.
   n3, n0, n2, n1 warn about n9: the first of 32 warnings reaches n8 from n3 at 10.03s.
   n6 is the last to block n9, at 10.03s: n6 was warned about n9 by n2, n0, which it trusts.
-  n9 is blocked 9 times (4 × contradiction, 1 × challenges, 4 × warnings). At the end of the phase, 9 of 9 honest nodes block it.
+  n9 is blocked 9 times (4 × contradiction, 5 × warnings). At the end of the phase, 9 of 9 honest nodes block it.
 `, "\none-liar: passed  (seed 8,", `
 From 0s to 12s: no faults.
   200 messages sent through sessions, 200 read (100.00 %).
@@ -108,11 +108,11 @@ func TestOtherDemos(t *testing.T) {
 		},
 		"forgetful-claims": {"  Claims: 1 forgotten, 1 undecided at the end of the phase.\n", "  At the end of the phase, nodes trust their peers in 19 of 20 ordered pairs.\n"},
 		"bottleneck-sessions": {
-			"  23,929 messages sent through sessions, 10,533 read (44.02 %).\n", "full 12,647 times between 855.4ms and 30s, so the new message is dropped.\n",
-			"  Dropped by sessions: 12,647 × drop_newest.\n  Segments lost: 1,014 × queue_full; 1,009 segments retransmitted.\n",
+			"  23,929 messages sent through sessions, 10,531 read (44.01 %).\n", "full 12,642 times between 855.4ms and 30s, so the new message is dropped.\n",
+			"  Dropped by sessions: 12,642 × drop_newest.\n  Segments lost: 1,010 × queue_full; 1,008 segments retransmitted.\n",
 		},
 		"sybils":           {"From 20s to 30s: adversaries n7, n7+1, n7+2 (sybil).\n"},
-		"session-replay":   {"  Segments rejected by the receiver: 184 × replay, 942 × identity_conflict.\n"},
+		"session-replay":   {"  Segments rejected by the receiver: 184 × replay, 838 × identity_conflict.\n"},
 		"flapping-session": {"  Sessions: 20 endpoints opened (20 reopened); 20 heartbeat timeouts; closed: 20 × heartbeat_timeout.\n"},
 		"decay":            {"  Trust in a silent peer decays 4 times.\n"},
 	} {

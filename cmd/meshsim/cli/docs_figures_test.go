@@ -29,14 +29,6 @@ routing.strategy = "epidemic"
 traffic = [{ from = "n0", to = "each", arrivals = "periodic", interval = "20ms", size = 1000 }]
 `
 
-// crashedRelay loses the relay of its shorter path at 10 s.
-const crashedRelay = `duration = "40s"
-topology = { kind = "ring", nodes = 5 }
-routing.strategy = "link_state"
-fault = [{ name = "crash", kind = "crash", nodes = "n1", at = "10s" }]
-expect = [{ settles = "route('n0', 'n2').up", after = "crash", limit = "20s" }]
-`
-
 // TestDocsFigures repeats the runs behind the figures that the manual quotes in its prose, where TestDocs doesn't compare them.
 // If an output changes, correct both the page and its case.
 func TestDocsFigures(t *testing.T) {
@@ -54,7 +46,7 @@ func TestDocsFigures(t *testing.T) {
 		lora       = "meshsim run lora-8.toml --set topology.kind=line --set duration=12h"
 	)
 	files := map[string]string{
-		"idle.toml": idleSession, "saturated.toml": saturatedStore, "relay.toml": crashedRelay,
+		"idle.toml": idleSession, "saturated.toml": saturatedStore,
 		"lora-8.toml": read(t, repository+"tests/features/testdata/pacing/lora-8.toml"),
 	}
 	for _, c := range []struct {
@@ -112,8 +104,6 @@ func TestDocsFigures(t *testing.T) {
 		{"adverts", "limits.md", "saves 22 % of the events",
 			starter + "for i in 5s 60s; do meshsim run trust.toml --set routing.advertise_interval=$i --json; done",
 			[]string{`"events":778115,`, `"events":604417,`}},
-		{"dead interval", "versions.md", "bypasses a crashed relay after 9 s instead of 3 s",
-			"for v in 3 2; do meshsim run relay.toml --set version=$v; done", []string{"(took 8.962s)", "(took 2.962s)"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()

@@ -48,14 +48,13 @@ var adviceCases = []adviceCase{
 
 	{name: "backup", seeds: 6, correction: "links[*].loss=0%", forbidden: "routing.strategy"},
 	{name: "direct", seeds: 2, correction: "routing.max_hops=8 links[*].mtu=1500", forbidden: "routing.strategy session"},
-	{name: "giveup", seeds: 6, correction: "handshake.tries=5 handshake.rounds=3 trust.repair=true", forbidden: "routing"},
 	{name: "hops", seeds: 6, correction: "node[*].max_hops=8", forbidden: "routing.strategy"},
 	{name: "lossy-ring", seeds: 1, correction: "links[*].loss=0%", forbidden: "loss", mayLackFix: true},
-	{name: "norepair", seeds: 6, correction: "trust.repair=true traffic[*].count=1000", forbidden: "routing.strategy"},
 	{name: "page", seeds: 2, correction: "routing.max_hops=8 links[*].mtu=1500", forbidden: "routing.strategy"},
 	{name: "reconnect", seeds: 6, correction: "session.reconnect_min=100ms", forbidden: "session.enabled heartbeat"},
 	{name: "ring", seeds: 2, correction: "routing.dead_interval=3s routing.max_hops=8", forbidden: "routing.strategy"},
 	{name: "shortcut", seeds: 1, correction: "routing.max_hops=3", forbidden: "routing.strategy"},
+	{name: "stated-once", seeds: 6, correction: "traffic[*].count=1000", forbidden: "routing.strategy"},
 	{name: "timeout", seeds: 1, correction: "session.reconnect_min=100ms", forbidden: "session.enabled heartbeat"},
 	{name: "two-mistakes", seeds: 2, correction: "routing.max_hops=8 session.reconnect_min=200ms", forbidden: "session.enabled"},
 }

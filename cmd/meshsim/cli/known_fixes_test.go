@@ -15,7 +15,6 @@ import (
 
 // TestKeptTestsPassAfterTheRealFix checks that shrinking preserves what a fix needs, without being told the fix.
 // The first line of each file names it. The files were written before any was shrunk: don't adapt them to the shrinker.
-// They keep version 4, because each failure and its fix were chosen under its rules.
 func TestKeptTestsPassAfterTheRealFix(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()

@@ -17,12 +17,9 @@ func TestOptionHints(t *testing.T) {
 		hint   string // "" if stderr must be empty
 	}{
 		{"scenario show turncoat", exitPassed, ""},
-		{"scenario show one-liar", exitPassed, "one-liar uses scenario version 2"},
-		{"scenario show one-liar -q", exitPassed, ""},
 		{"scenario show turncoat --set duration=1s", exitPassed, "meshsim scenario resolve turncoat"},
 		{"scenario show turncoat --seed 2", exitPassed, "meshsim scenario resolve turncoat"},
 		{"demo s.toml", exitPassed, ""},
-		{"demo s.toml --set version=4", exitPassed, "uses scenario version 4"},
 		{"run s.toml --trace x.jsonl", exitPassed, ""},
 		{"run s.toml --trace x.pcap --seed 7", exitPassed, "meshsim export s.toml --seed 7 --out capture.pcapng"},
 		{"run s.toml --html --seed 7", exitPassed, "meshsim report s.toml --seed 7"},

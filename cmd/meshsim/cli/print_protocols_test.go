@@ -28,7 +28,6 @@ func TestSummaryOfProtocols(t *testing.T) {
 		{"trust-oscillates", []string{"duration=59s"}, []string{"not converged"}},
 		{"handshakes-never-finish", nil, []string{"90 started, 2 completed, 88 unfinished (88 overdue)", "not converged"}},
 		{"handshakes-never-finish", []string{"duration=10m"}, []string{"88 unfinished (88 overdue)", "not converged"}},
-		{"handshakes-never-finish", []string{"duration=10m", "version=1"}, []string{"88 failed\n", "not converged"}}, // it gives up
 		{"handshakes-never-finish", []string{"fault[0].at=500ms"}, []string{"90 completed", "not converged"}},
 		{"claims-never-arrive", nil, []string{"4 received", " 259 sent, 255 lost, 255 overdue\n"}},
 		{"claims-never-arrive", []string{"fault[0].at=59s"}, []string{"259 received", " max\n              259 sent\n"}},

@@ -82,10 +82,10 @@ func splitExpectations(t *testing.T, snippets []string) map[string]recommendatio
 		var shown struct{ Expect []map[string]string }
 		require.NoError(t, toml.Unmarshal([]byte(snippet), &keys), snippet)
 		require.NoError(t, toml.Unmarshal([]byte(snippet), &shown), snippet)
-		version, complete := keys["version"]
-		if complete {
+		if version, ok := keys["version"]; ok {
 			require.EqualValues(t, 5, version, snippet)
 		}
+		complete := keys["duration"] != nil && keys["topology"] != nil
 		for _, e := range shown.Expect {
 			name := cmp.Or(e["name"], e["at_end"], e["always"], e["stays"], e["eventually"], e["within"], e["settles"])
 			require.NotContains(t, found, name, "each expectation of a file needs its own name")

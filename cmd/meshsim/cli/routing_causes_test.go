@@ -8,21 +8,6 @@ import (
 	"meshsim/internal/testkit/testsize"
 )
 
-// Version 3 lacks damping by default, so the advice is for its users.
-func TestCauseNamesDampingForCirclingRequests(t *testing.T) {
-	testsize.FullOnly(t)
-	scenario(t, "s.toml", `version = 5
-duration = "60s"
-measure.warmup = "50s"
-topology = { kind = "grid", rows = 5, columns = 5 }
-link.latency = "300ms"
-routing.strategy = "distance_vector"
-fault = [{ kind = "crash", nodes = "n20..n24", at = "20s" }]
-expect = [{ at_end = "control.transmissions < 1100" }]`)
-	assert.Contains(t, meshsim("run", "s.toml").stdout, "--set routing.damping=true")
-}
-
-// The adverts congest these links because version 3 neither damps nor paces them.
 func TestCauseNamesControlTrafficOnCongestedLinks(t *testing.T) {
 	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
@@ -33,11 +18,9 @@ routing.strategy = "link_state"
 measure = { warmup = "10s", drain = "5s" }
 traffic = [{ from = "n0", to = "n1", interval = "1s", size = 10 }]
 expect = [{ at_end = "traffic.delivery_ratio == 1" }]`)
-	const cause, key = "control traffic, mainly LINK_STATE", "routing.damping = true"
 	for _, queue := range []string{"link.queue=unlimited", "link.queue=2"} {
 		out := meshsim("run", "s.toml", "--set", queue).stdout
-		assert.Contains(t, out, cause, queue)
-		assert.Contains(t, out, key, queue)
+		assert.Contains(t, out, "control traffic, mainly LINK_STATE", queue)
 	}
 	overloaded := meshsim("run", "s.toml", "--set", "link.bandwidth=100kbit/s", "--set", "traffic[0].size=20000").stdout
 	assert.Contains(t, overloaded, "missing")

@@ -50,7 +50,6 @@ fuzz.heal_by = "1s"`},
 		{name: "unread_default_params", scenario: tinyPair + "node_defaults.params = { unread = 1 }"},
 		{name: "unread_params", scenario: tinyPair + "node = [{ id = 'n0', params = { unread = 1 } }]"},
 		{name: "changed_run", scenario: tinyPair + "record = { engine = 6, digest = '225959800e89962c5b440dc7d89dc05f' }"},
-		{name: "recorded_code", version: 3, code: zeroBeta(), scenario: tinyPair + "record.code = 'policy main.mine'"},
 	}
 }
 
@@ -148,12 +147,6 @@ routing = { strategy = "link_state", dead_interval = "25s" }
 measure.warmup = "5s"
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s" }]
 expect = [{ at_end = "traffic.outage_ns <= '15s'" }]`},
-		{name: "ties", scenario: `duration = "1s"
-ties = "ordered"
-topology = { kind = "ring", nodes = 4 }
-traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "200ms" }]
-adversary = [{ nodes = "n3", behaviour = "blackhole" }]
-expect = [{ at_end = "traffic.delivery_ratio > 0.5" }]`},
 	}
 }
 
@@ -169,8 +162,6 @@ func codeRows() []warningRow {
 			name: "changed_names", scenario: "duration = '1ms'\ntopology = { kind = 'line', nodes = 257 }\nrouting.strategy = 'direct'",
 			code: changesEnv(func(env world.NodeEnv) { env.Names[0] = "mine" }),
 		},
-		{name: "unchanged_costs", version: 3, scenario: tinyPair, code: changesEnv(func(env world.NodeEnv) { env.Costs[0] = time.Hour })},
-		{name: "unchanged_payloads", version: 3, scenario: tinyPair, code: sendsAtStart(changesPayload)},
 		{name: "unchecked_payloads", scenario: tinyPair, code: sendsAtStart(sendsBurst)},
 		{name: "stray_control", scenario: withContact, code: sendsAtStart(sendsToItself)},
 		{name: "hosts", code: hosts, scenario: hosted},
@@ -183,11 +174,6 @@ topology = { kind = "field", nodes = 2, area = ["100m", "100m"], range = "30m" }
 mobility = [{ kind = "random_waypoint", speed = "200m/s" }]`
 
 func routingCodeRows() []warningRow {
-	learns := func(fromProbes bool) scenarios.Options {
-		return scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) {
-			return &learner{fromProbes: fromProbes}, nil
-		}}
-	}
 	const busyLine = `duration = "10s"
 topology = { kind = "line", nodes = 10 }
 routing.max_hops = 16
@@ -195,15 +181,29 @@ traffic = [{ from = "n0", to = "n9", rate = "40/s" }]
 expect = [{ always = "routing.reachability > 0" }]
 `
 	return []warningRow{
-		{name: "harmless_probes", version: 3, code: learns(true), scenario: tinyFull + flowToN2 + `
-expect = [{ always = "route('n0', 'n2').up" }]`},
-		{name: "heavy_probes", code: learns(false), scenario: busyLine + "routing.local_state = false"},
-		{name: "local_state", code: learns(false), scenario: busyLine},
+		{name: "heavy_probes", code: withLearner(false), scenario: busyLine + "routing.local_state = false"},
+		{name: "local_state", code: withLearner(false), scenario: busyLine},
 		{name: "router_contacts", code: scenarios.Options{NewNode: routerWithoutContacts}, scenario: withContact},
 		{name: "unchecked_loops", code: lineNodes("malformed", true), scenario: `duration = "1s"
 topology = { kind = "line", nodes = 4 }
 traffic = [{ from = "n0", to = "n3", arrivals = "periodic", interval = "400ms" }]`},
 	}
+}
+
+// unreliableCodeRows provoke vacuous invariants instead of warnings.
+func unreliableCodeRows() []warningRow {
+	return []warningRow{
+		{name: "recorded_code", code: zeroBeta(), scenario: tinyPair + "record.code = 'policy main.mine'"},
+		{name: "unchanged_costs", scenario: tinyPair, code: changesEnv(func(env world.NodeEnv) { env.Costs[0] = time.Hour })},
+		{name: "unchanged_payloads", scenario: tinyPair, code: sendsAtStart(changesPayload)},
+		{name: "harmless_probes", code: withLearner(true), scenario: tinyFull + flowToN2 + `expect = [{ always = "route('n0', 'n2').up" }]`},
+	}
+}
+
+func withLearner(fromProbes bool) scenarios.Options {
+	return scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) {
+		return &learner{fromProbes: fromProbes}, nil
+	}}
 }
 
 // blocker is a built-in node that blocks n1 as soon as it starts.

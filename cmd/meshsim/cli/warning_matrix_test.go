@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -24,7 +23,6 @@ import (
 type warningRow struct {
 	name     string // of the warning, or its start up to a colon
 	scenario string
-	version  int               // 5 if zero
 	files    map[string]string // beside the scenario
 	code     scenarios.Options
 	fuzz     string // replaces the arguments of fuzz, which by default name the file
@@ -73,10 +71,6 @@ var matrixExceptions = []struct {
 		[]string{lintOfOnePoint}, []string{"sweep", "sweep merge", "validate"},
 		"the other commands never use the points of a sweep",
 	},
-	{
-		[]string{"ties"}, []string{"run --runs", "sweep", "sweep merge", "fuzz"},
-		"a single run can't compare orders of simultaneous events",
-	},
 	{slowRows, []string{"run FILE"}, "each run takes up to a second; other rows cover the same code paths in the commands"},
 }
 
@@ -90,6 +84,9 @@ var familiesOfCommands = map[string]string{
 	"servers_start": "TestBrokenServersDoNotPass",
 	"stale_report":  "TestRecoveryWarnsOfStaleReports",
 }
+
+// retiredFamilies are never reported as warnings. They remain valid names, because stored files have them in allow_warnings.
+var retiredFamilies = []string{"harmless_probes", "recorded_code", "ties", "unchanged_costs", "unchanged_payloads"}
 
 // commands returns the commands that must report the row's warning.
 func (r warningRow) commands() []matrixCommand {
@@ -105,7 +102,7 @@ func (r warningRow) commands() []matrixCommand {
 }
 
 func TestWarningMatrixCoversEveryFamily(t *testing.T) {
-	covered := slices.Collect(maps.Keys(familiesOfCommands))
+	covered := slices.Concat(slices.Collect(maps.Keys(familiesOfCommands)), retiredFamilies)
 	var names []string
 	for _, row := range warningRows() {
 		assert.NotContains(t, names, row.name, "two rows have one name")
@@ -143,7 +140,7 @@ func TestWarningMatrix(t *testing.T) {
 			}
 			t.Chdir(t.TempDir())
 			require.NoError(t, os.Mkdir("f", 0o777))
-			write(t, matrixFile, fmt.Sprintf("version = %d\n%s\n", cmp.Or(row.version, 5), row.scenario))
+			write(t, matrixFile, row.scenario)
 			for name, text := range row.files {
 				write(t, filepath.Join("f", name), text)
 			}
@@ -158,6 +155,18 @@ func TestWarningMatrix(t *testing.T) {
 					}
 				})
 			}
+		})
+	}
+}
+
+// A mistake in custom code that makes the result unreliable is more than a warning, so allow_warnings can't excuse it.
+func TestUnreliableCodePreventsAPass(t *testing.T) {
+	for _, row := range unreliableCodeRows() {
+		t.Run(row.name, func(t *testing.T) {
+			scenario(t, "s.toml", "allow_warnings = ['"+row.name+"']\n"+row.scenario)
+			got := withCode(row.code, "run", "s.toml")
+			assert.Equal(t, exitVacuous, got.status, got.unwrapped())
+			assert.Contains(t, got.stdout, row.name)
 		})
 	}
 }
