@@ -74,7 +74,8 @@ func TestCarelessCodeRunsLikeCarefulCodeOrIsTold(t *testing.T) {
 		{"radios", radios, []string{"payload"}, "changed after it was sent"},
 		{"wires", wires, []string{"payload's order"}, "changed after it was sent"},
 		{"wires", uneven, []string{"Costs"}, "NodeEnv.Costs"},
-		{"wires", probed, []string{"probe"}, "IsProbe"},
+		// PerRun changes the default of local_state, and with it the number of probes.
+		{"wires", probed + "\nrouting.local_state = true", []string{"probe"}, "IsProbe"},
 	} {
 		for _, point := range c.points {
 			t.Run(c.name+"/"+point, func(t *testing.T) {

@@ -143,7 +143,8 @@ func TestStrikes(t *testing.T) {
 		{"duplicates", []string{`link.duplicate="100%"`}, seconds(6)},
 		{"retries", []string{`handshake.retry="5ms"`}, seconds(6)},
 		{"crash", []string{fmt.Sprintf(crash, "n0", "nothing")}, seconds(6)},
-		{"crash that loses state", []string{fmt.Sprintf(crash, "n0", "state"), `trust.warnings="none"`}, nil},
+		// n0 forgets two strikes, but the liar restates its latest lie after the restart.
+		{"crash that loses state", []string{fmt.Sprintf(crash, "n0", "state"), `trust.warnings="none"`}, seconds(8)},
 		{"crash of the liar", []string{fmt.Sprintf(crash, "n5", "nothing")}, seconds(6)},
 		{"override", []string{`action=[{at="2500ms",node="n0",kind="override",peer="n5"}]`, `trust.warnings="none"`}, seconds(8)},
 		{"retry of a forgiven lie", []string{`action=[{at="2012ms",node="n0",kind="override",peer="n5"}]`, `trust.warnings="none"`, `handshake.retry="5ms"`}, seconds(8)},

@@ -104,7 +104,6 @@ type end struct {
 	incarnation int64
 	asked       bool       // it said HELLO when no fault was left
 	askedAt     clock.Time // the first time
-	askedBefore bool       // it said HELLO while there were faults
 }
 
 type handshakeEnds map[[2]sim.NodeID]*end
@@ -116,15 +115,15 @@ func (h handshakeEnds) of(a, b sim.NodeID) *end {
 	return h[[2]sim.NodeID{a, b}]
 }
 
-// TestHandshakesComplete: whatever went wrong before, a handshake that has a HELLO
-// left when the faults end, or starts later, completes at both ends within the bound,
+// TestHandshakesComplete: whatever went wrong before, a handshake that is still
+// trying when the faults end, or starts later, completes at both ends within the bound,
 // and both name the same session of the same incarnations. What is invalid moves
 // nobody's level.
 func TestHandshakesComplete(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	var drawn sizes
-	completed, excused, refused := 0, 0, 0
+	completed, refused := 0, 0
 	gen.Check(t, storm, func(t *rapid.T, s *scenarios.Scenario) {
 		events, _ := scenariotest.Record(t, s)
 		m, err := s.Mesh()
@@ -150,12 +149,9 @@ func TestHandshakesComplete(t *testing.T) {
 					end.session, end.incarnation = e.Session, e.Incarnation
 				}
 			case trace.EnvelopeSent:
-				if end := ends.of(e.Origin, e.Destination); e.Type == "HELLO" {
-					if e.T < clock.Time(faultsEnd) {
-						end.askedBefore = true
-					} else if !end.asked {
-						end.asked, end.askedAt = true, e.T
-					}
+				end := ends.of(e.Origin, e.Destination)
+				if e.Type == "HELLO" && e.T >= clock.Time(faultsEnd) && !end.asked {
+					end.asked, end.askedAt = true, e.T
 				}
 			case trace.TrustUpdated:
 				moved[e.Cause] = true
@@ -175,12 +171,6 @@ func TestHandshakesComplete(t *testing.T) {
 			if !one.asked || stranger[a] || stranger[b] {
 				continue
 			}
-			// The peer waited for an answer to a HELLO of its own, which wins over others, was
-			// lost, and was its last: it had no try left, and both give up.
-			if other.askedBefore && !other.asked && other.last == trace.HandshakeFailed {
-				excused++
-				continue
-			}
 			completed++
 			between := m.Nodes[a].ID + " and " + m.Nodes[b].ID
 			require.Equal(t, []trace.Kind{trace.HandshakeCompleted, trace.HandshakeCompleted}, []trace.Kind{one.last, other.last}, between)
@@ -191,8 +181,7 @@ func TestHandshakesComplete(t *testing.T) {
 		}
 	})
 	drawn.check(t)
-	t.Logf("%d handshakes completed, %d were given up, %d invalid messages", completed, excused, refused)
+	t.Logf("%d handshakes completed, %d invalid messages", completed, refused)
 	assert.Greater(t, completed, testsize.OfDraws(1000))
-	assert.Less(t, 100*excused, completed)
 	assert.Positive(t, refused)
 }

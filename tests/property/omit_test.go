@@ -118,7 +118,8 @@ func TestOmittedMessageIsFelt(t *testing.T) {
 	for name, couple := range map[string]func(*scenarios.Scenario){
 		"queue": func(s *scenarios.Scenario) { s.Link.Bandwidth = 100 * schema.KbitPerSecond },
 		"burst loss": func(s *scenarios.Scenario) {
-			s.Link.BurstLoss = schema.BurstLoss{P: 20_000_000, R: 250_000_000, Bad: 500_000_000}
+			// Bursts must be frequent, so that one follows the omitted message on its path.
+			s.Link.BurstLoss = schema.BurstLoss{P: 100_000_000, R: 250_000_000, Bad: 500_000_000}
 		},
 		"uplink":   func(s *scenarios.Scenario) { s.NodeDefaults.Uplink.Bandwidth = 200 * schema.KbitPerSecond },
 		"downlink": func(s *scenarios.Scenario) { s.NodeDefaults.Downlink.Bandwidth = 200 * schema.KbitPerSecond },

@@ -19,9 +19,11 @@ import (
 )
 
 // simultaneousLie has a node that sends a true fact and a lie at the same instant.
+// Without proofs, a lie gets it blocked only if it comes first.
 const simultaneousLie = `topology = { kind = "full", nodes = 6 }
 link = { latency = "10ms" }
 handshake = { auto = "all" }
+trust.warnings = "first_hand"
 knowledge.facts = [{ id = "noon", domain = "clock", known_by = "*" }, { id = "budget", domain = "money", known_by = "*" }]
 adversary = [{ nodes = "n5", behaviour = "lie", domain = "money" }]
 expect = [{ at_end = "trust.missed_liars == 0" }]

@@ -158,8 +158,6 @@ func (b *believers) grounds(e *trace.Event, evidence trust.Event, what string) {
 	case e.By == "strikes":
 		require.Positive(b.t, b.s.Trust.Strikes, what)
 		require.GreaterOrEqual(b.t, b.strikes[ordered{e.Node, e.Peer}], b.s.Trust.Strikes, what)
-	case e.By == "challenges":
-		b.voices(e, b.s.Trust.Quorum, "FACT_CHALLENGE", what)
 	case e.By == "warnings":
 		b.voices(e, b.s.Trust.Warners, "INTENT", what)
 	}
@@ -299,7 +297,7 @@ func TestTrustMovesByTheRules(t *testing.T) {
 	}
 	t.Log("transitions:", moved)
 	for _, what := range []string{
-		"handshake ", "introduction ", "verified local", "verified quorum", "conflict contradiction", "conflict warnings", "conflict challenges",
+		"handshake ", "introduction ", "verified local", "verified quorum", "conflict contradiction", "conflict warnings",
 		"malicious equivocation", "malicious replay", "override ", "decay ", "block ", "conflict strikes",
 	} {
 		assert.Positive(t, moved[what], what)

@@ -41,21 +41,22 @@ func TestTrustWaitsForStatementsOfCrashedNodes(t *testing.T) {
 }
 
 // The second core records the first statement, which arrived, after the run has already missed the second.
-// Only the second would have convinced n1.
+// Only the second would have convinced n1. The run ends before n0 can restate anything.
 func TestMissedStatementCountsOnTheSecondCore(t *testing.T) {
 	t.Parallel()
-	s := scenariotest.MustParse(t, `topology = { kind = "line", nodes = 2 }
+	const text = `topology = { kind = "line", nodes = 2 }
 handshake.auto = "all"
 trust = { settle = "1ms", verify = "local" }
 knowledge.facts = [{ id = "private", known_by = "n0" }, { id = "public", known_by = "*" }]
-traffic = [{ kind = "facts", from = "n0", to = "n1", arrivals = "periodic", interval = "6s", start = "1s", count = 2 }]
-fault = [{ kind = "pause", nodes = "n0", at = "6s" }]
-expect = [{ at_end = "trust.converged" }]`)
-	for _, secondCore := range []bool{false, true} {
-		r, err := s.Run(scenarios.Options{SecondCore: secondCore})
-		require.NoError(t, err)
-		assert.False(t, r.Metrics.Trust.Converged, "second core: %v", secondCore)
-		assert.Contains(t, r.Expectations[0].Note, "n1 still lacks a statement of n0", "second core: %v", secondCore)
+traffic = [{ kind = "facts", from = "n0", to = "n1", arrivals = "periodic", interval = "6s", start = "1s", count = %d }]
+fault = [{ kind = "crash", nodes = "n0", at = "6s", until = "9999500us", lose = "nothing" }]`
+	for statements, converged := range map[int]bool{1: true, 2: false} {
+		s := scenariotest.MustParse(t, fmt.Sprintf(text, statements))
+		for _, secondCore := range []bool{false, true} {
+			r, err := s.Run(scenarios.Options{SecondCore: secondCore})
+			require.NoError(t, err)
+			assert.Equal(t, converged, r.Metrics.Trust.Converged, "%d statements, second core: %v", statements, secondCore)
+		}
 	}
 }
 
