@@ -170,7 +170,7 @@ func TestCopiedPropertiesLeadToKeptTests(t *testing.T) {
 			shell(t, 0, "rm -r testdata && FIXED=rule "+test+" -rapid.checks=10") // the kept test needs a policy
 			if name == "TestTrustConvergence" {
 				// This seed's first example fails if warnings carry no proof, which is rare.
-				shell(t, 0, "FIXED=decay "+test+" -rapid.checks=5 -rapid.seed=4279")
+				shell(t, 0, "FIXED=decay "+test+" -rapid.checks=5 -rapid.seed=89")
 			}
 		})
 	}

@@ -137,7 +137,8 @@ func TestHeartbeatBoundsOfACrash(t *testing.T) {
 // Without jitter a session is tried again after base·2^(k−1), capped, exactly.
 func TestReconnectTimes(t *testing.T) {
 	t.Parallel()
-	s := talking(t, 1, 100, "session.heartbeat=250ms", "session.reconnect_min=70ms", "session.reconnect_max=1s")
+	s := talking(t, 1, 100, "session.heartbeat=250ms", "session.heartbeat_timeout=1s",
+		"session.reconnect_min=70ms", "session.reconnect_max=1s")
 	s.Duration = 10 * time.Second
 	s.Faults = []schema.Fault{{Name: "gone", Kind: schema.NodeCrash{Nodes: schema.NodeList{"b"}, Lose: "nothing"}, At: ms(2000)}}
 	events, _ := scenariotest.Record(t, s, trace.SessionClose, trace.EnvelopeSent)
