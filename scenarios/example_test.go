@@ -43,7 +43,6 @@ func (g *gossip) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 // same invariants, expectations, traces and digests as the built-in ones.
 func Example() {
 	s := scenarios.Scenario{
-		Version:  4,
 		Name:     "rumour",
 		Duration: time.Second,
 		Topology: schema.Topology{Kind: schema.Ring{Nodes: 6}},

@@ -13,6 +13,8 @@ import (
 	"meshsim/internal/testkit/scenariotest"
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/scenarios/library"
+	"meshsim/sim"
 )
 
 var update = flag.Bool("update", false, "write anew the files that tests compare with")
@@ -47,16 +49,59 @@ func TestGolden(t *testing.T) {
 // checkShortGoldenRuns compares the digests of the built-ins with few events, which are most of them.
 func checkShortGoldenRuns(t *testing.T) {
 	const maxEvents = 20_000
+	for _, run := range readGoldenRuns(t) {
+		if run.events <= maxEvents {
+			require.Equal(t, run.digest, scenariotest.Run(t, scenariotest.Load(t, run.name), scenarios.Options{}).Digest, run.name)
+		}
+	}
+}
+
+// goldenRun is one line of the golden file.
+type goldenRun struct {
+	name, digest string
+	events       int
+}
+
+func readGoldenRuns(t *testing.T) []goldenRun {
 	text, err := os.ReadFile(golden)
 	require.NoError(t, err)
+	var runs []goldenRun
 	for line := range strings.Lines(strings.TrimPrefix(string(text), goldenHeader)) {
-		var name, digest string
-		var events int
-		_, err := fmt.Sscan(line, &name, &digest, &events)
+		var run goldenRun
+		_, err := fmt.Sscan(line, &run.name, &run.digest, &run.events)
 		require.NoError(t, err)
-		if events <= maxEvents {
-			require.Equal(t, digest, scenariotest.Run(t, scenariotest.Load(t, name), scenarios.Options{}).Digest, name)
+		runs = append(runs, run)
+	}
+	return runs
+}
+
+// Users copy the listed built-ins, so none may depend on a lucky seed. Those with many events run only at night.
+func TestListedScenariosPassMostSeeds(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	const (
+		seeds       = 12
+		maxFailures = 1
+		maxEvents   = 15_000
+	)
+	for _, run := range readGoldenRuns(t) {
+		if library.GroupOf(run.name) == "" {
+			continue
 		}
+		t.Run(run.name, func(t *testing.T) {
+			if run.events > maxEvents {
+				testsize.ExtraExample(t)
+			}
+			t.Parallel()
+			var failed []sim.Seed
+			for seed := sim.Seed(1); seed <= seeds; seed++ {
+				s := scenariotest.Load(t, run.name, scenarios.WithSeed(seed))
+				if scenariotest.Run(t, s, scenarios.Options{}).Verdict != scenarios.Passed {
+					failed = append(failed, seed)
+				}
+			}
+			require.LessOrEqual(t, len(failed), maxFailures, "seeds that did not pass: %v", failed)
+		})
 	}
 }
 

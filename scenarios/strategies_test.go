@@ -30,13 +30,13 @@ const strategiesHeader = `# Strategies compared
 This page compares the routing strategies on the same networks, messages, failures and seeds. The
 networks come from three built-in scenarios: a ring, a random mesh of fifty nodes and a real backbone.
 Each run lasts 60 s of simulated time and, from 10 s on, sends 200-byte messages between random
-pairs. Two links fail, for 10 s each, and the network always stays connected:
+pairs. Two links fail, one after the other, and the network always stays connected:
 
-- At 20 s a link goes down, which both its ends detect at once (` + "`link_down`" + `).
-- At 40 s another link silently loses every packet (` + "`link_set`" + ` with 100 % loss).
+- From 20 s to 30 s a link is down, which both its ends detect at once (` + "`link_down`" + `).
+- From 40 s to 57 s another link silently loses every packet (` + "`link_set`" + ` with 100 % loss).
 
-These scenarios use [version 2](../docs/versions.md), in which a neighbour times out after four
-hello intervals. Later versions wait for ten, so they take longer to route around the silent failure.
+The strategies that learn routes notice the silent failure after ` + "`routing.dead_interval`" + `, which is
+ten hello intervals (10 s) by default.
 
 Each row combines seeds 1, 2 and 3. In the geometric mesh, the seed also selects the mesh and the
 links that fail. To repeat one run:
@@ -200,8 +200,8 @@ func (w *watcher) check(t *testing.T, strategy string, m *trace.Summary) {
 			assert.NotEqual(t, neverBack, p.back, "phase %d: routes are not as short as the links that are left allow", i)
 		}
 		assert.Less(t, w.phases[1].back, time.Second)
-		assert.Less(t, w.phases[3].back, 6*time.Second)
-		assert.Less(t, lost, sent/40)
+		assert.Less(t, w.phases[3].back, 12*time.Second, "the dead interval is 10 s")
+		assert.Less(t, lost, sent/16, "the silent link loses messages for one dead interval")
 		assert.InDelta(t, 1, stretch, 0.01)
 	}
 }
