@@ -99,7 +99,8 @@ func TestLinksByNameOnRequestOnly(t *testing.T) {
 func TestBuiltinsAreListed(t *testing.T) {
 	v := document(t, meshsim("scenario", "list", "--json").stdout)
 	list := v["scenarios"].([]any)
-	require.Len(t, list, len(scenarios.Library()))
+	isFixture := func(e scenarios.Entry) bool { return e.Group == "" }
+	require.Len(t, list, len(slices.DeleteFunc(scenarios.Library(), isFixture)))
 	for _, e := range list {
 		assert.NotEmpty(t, e.(map[string]any)["name"])
 		assert.NotEmpty(t, e.(map[string]any)["description"])
