@@ -19,7 +19,7 @@ func ExampleOracle() {
 		}
 		return ""
 	}}
-	s, err := scenarios.Load(nil, "detour", scenarios.WithSet("version=5"))
+	s, err := scenarios.Load(nil, "detour")
 	if err != nil {
 		fmt.Println(err)
 		return

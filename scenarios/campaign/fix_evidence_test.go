@@ -17,7 +17,7 @@ func TestTheEvidenceOfAFixCanBeRecounted(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []struct{ file, seed, fix string }{
-		{"heartbeats", "2", "session.heartbeat_timeout=2s"},
+		{"heartbeats", "2", "session={enabled=true}"},
 		{"fanout", "14", "routing.fanout=4"},
 	} {
 		s := causeCase(t, c.file, "seed="+c.seed)
@@ -56,7 +56,6 @@ func TestTheFixIsASettingOfAProtocol(t *testing.T) {
 		{"lossy-detour", "c – d", "routing.metric=etx", true},
 		{"small-window", "link.latency", "session.window=256", false},
 		{"blocked-relay", "lie n6", "routing.strategy=link_state", false},
-		{"storm", "link.latency", "routing.damping=true", false},
 	} {
 		t.Run(c.file, func(t *testing.T) {
 			if !c.quick {

@@ -22,24 +22,23 @@ topology = { kind = "field", nodes = 8, area = "200m", range = "80m" }
 mobility = [{ kind = "random_waypoint", speed = "1.5m/s" }]
 `
 
-func TestALongerRunCountsOnlyWithTheSamePast(t *testing.T) {
+// A longer run counts only if it has the same past, so future contacts must not change the start of the run.
+func TestBlameTriesALongerRunOfMovingNodes(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	for version, want := range map[string]time.Duration{"4": 0, "5": 180 * time.Second} {
-		blamed, err := campaign.Blamer{}.Blame(parseWhole(t, "version = "+version+eightWalkers+`
+	blamed, err := campaign.Blamer{}.Blame(parseWhole(t, eightWalkers+`
 handshake.auto = "neighbours"
 knowledge.facts = [{ id = "dock", known_by = "*" }]
 traffic = [{ kind = "facts", to = "each", interval = "5s", stop = "30s" }]
 expect = [{ settles = "trust.levels.trusted == 56", by = "30s" }]`))
-		require.NoError(t, err)
-		assert.Equal(t, want, blamed.Repair.TrueAt.Round(time.Second), version)
-	}
+	require.NoError(t, err)
+	assert.Equal(t, 180*time.Second, blamed.Repair.TrueAt.Round(time.Second))
 }
 
 func TestAPairThatMeetsLateLetsARunBeShortened(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	const text = "version = 5" + eightWalkers + "routing.strategy = 'gossip'\ntraffic = [{ rate = '1/s' }]\n"
+	const text = eightWalkers + "routing.strategy = 'gossip'\ntraffic = [{ rate = '1/s' }]\n"
 	m, err := parseWhole(t, text).Mesh()
 	require.NoError(t, err)
 	late := m.Contacts[slices.IndexFunc(m.Contacts, func(c world.Contact) bool { return time.Duration(c.Start) > 30*time.Second })]
@@ -71,7 +70,7 @@ expect = [{ at_end = "traffic.delivery_ratio > 0.9" }]`, "plan", "source,target,
 	assert.Equal(t, []string{"routing.dead_interval=750ms", "routing.hello_interval=250ms"}, blamed.Repair.Set)
 }
 
-// parseWhole reads a scenario that has its own version and duration.
+// parseWhole reads a scenario that has its own duration.
 func parseWhole(t *testing.T, text string, files ...string) *scenarios.Scenario {
 	t.Helper()
 	s, err := scenarios.Load(scenariotest.Files(append(files, "x.toml", text)...), "x.toml")

@@ -40,25 +40,19 @@ func withSampling(s *scenarios.Scenario, sample bool) *scenarios.Scenario {
 
 func TestWhichCampaignsSampleEventOracles(t *testing.T) {
 	t.Parallel()
-	current, older := busyRing("1s"), busyRing("1s")
-	current.Version, older.Version = 4, 3
-	latest := busyRing("1s")
-	latest.Version = 5
-	failureFile := current.Clone()
+	ring := busyRing("1s")
+	failureFile := ring.Clone()
 	failureFile.Record = &schema.Record{}
 	own := Oracle{Name: "own", Check: func(*Case) string { return "" }}
 	for name, c := range map[string]struct {
 		Campaign
 		samples bool
 	}{
-		"version 4":            {Campaign{Scenario: current}, true},
-		"version 4, opted out": {Campaign{Scenario: withSampling(current, false)}, false},
-		"version 3":            {Campaign{Scenario: older}, false},
-		"version 3, opted in":  {Campaign{Scenario: withSampling(older, true)}, true},
+		"the default":          {Campaign{Scenario: ring}, true},
+		"opted out":            {Campaign{Scenario: withSampling(ring, false)}, false},
 		"a failure file":       {Campaign{Scenario: failureFile}, false},
-		"a custom trust model": {Campaign{Scenario: current.WithNodes(erraticTrust)}, false},
-		"that in version 5":    {Campaign{Scenario: latest.WithNodes(erraticTrust)}, true},
-		"a custom oracle":      {Campaign{Scenario: current, Oracles: []Oracle{own}}, false},
+		"a custom trust model": {Campaign{Scenario: ring.WithNodes(erraticTrust)}, true},
+		"a custom oracle":      {Campaign{Scenario: ring, Oracles: []Oracle{own}}, false},
 	} {
 		c.Seed, c.Runs, c.Faults = 2, 1, true
 		r := must(c.Run())
@@ -101,12 +95,10 @@ func TestSamplingChangesNoFaultsAndNoVerdicts(t *testing.T) {
 	assert.Positive(t, failedLater, "no expectation failed in a sampled run")
 }
 
-func attackedRing(version int64) *scenarios.Scenario {
+func attackedRing() *scenarios.Scenario {
 	const search = `fuzz.adversaries = 1
 expect = [{ at_end = "traffic.availability > '88%'" }]`
-	s := must(scenarios.LoadBytes([]byte(trustingRing+search), "ring.toml"))
-	s.Version = version
-	return s
+	return must(scenarios.LoadBytes([]byte(trustingRing+search), "ring.toml"))
 }
 
 var customRule = scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return &tunedRule{}, nil }}
@@ -114,18 +106,17 @@ var customRule = scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, e
 func TestWhichCampaignsSampleSeeds(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	plain := attackedRing(5)
+	plain := attackedRing()
 	plain.Fuzz = nil
 	policy := scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return mesh.Flood{}, nil }}
 	for name, c := range map[string]struct {
 		scenario *scenarios.Scenario
 		skipped  int
 	}{
-		"version 5":    {attackedRing(5), 1},
-		"a trust rule": {attackedRing(5).WithNodes(customRule), 1},
-		"a policy":     {attackedRing(5).WithNodes(policy), 0},
-		"opted out":    {withSampling(attackedRing(5), false), 0},
-		"version 4":    {attackedRing(4), 0},
+		"the default":  {attackedRing(), 1},
+		"a trust rule": {attackedRing().WithNodes(customRule), 1},
+		"a policy":     {attackedRing().WithNodes(policy), 0},
+		"opted out":    {withSampling(attackedRing(), false), 0},
 		"no search":    {plain, 0},
 	} {
 		c.scenario.Expects = nil
@@ -147,7 +138,7 @@ func TestSamplingChangesNoAttacksAndNoVerdicts(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	fuzz := func(sample bool) (r *Report, events int64) {
-		c := &Campaign{Scenario: withSampling(attackedRing(5), sample), Seed: 1, Runs: 15, Attempts: 1}
+		c := &Campaign{Scenario: withSampling(attackedRing(), sample), Seed: 1, Runs: 15, Attempts: 1}
 		r = must(c.Run())
 		r.Omissions, r.PerSecond = nil, 0
 		return r, c.usage.events

@@ -31,7 +31,7 @@ func (p towards) Next(_ mesh.View, e *mesh.Envelope, _ sim.NodeID, buf []sim.Nod
 	return append(buf, p.self+1)
 }
 
-// probedLine has version 4, which probes a custom policy's routes again after every event.
+// probedLine turns off local_state, so that a custom policy's routes are probed again after every event.
 func probedLine(t *testing.T, text string) (s *scenarios.Scenario, probes *int64) {
 	t.Helper()
 	probes = new(int64)
@@ -39,6 +39,7 @@ func probedLine(t *testing.T, text string) (s *scenarios.Scenario, probes *int64
 	s, err := scenarios.LoadBytes([]byte(`version = 5
 duration = "20s"
 routing.max_hops = 16
+routing.local_state = false
 link.latency = "1ms"
 topology = { kind = "line", nodes = 10 }
 traffic = [{ from = "n0", to = "n9", arrivals = "periodic", interval = "53ms" }]
