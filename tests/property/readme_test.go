@@ -15,7 +15,6 @@ func TestRoutesRecover(t *testing.T) {
 	meshes := meshtest.Scenarios(meshtest.Limits{Nodes: 50, Faults: 3, Duration: 45 * time.Second})
 	meshtest.Check(t, scenarios.Options{}, func(t *rapid.T) *scenarios.Scenario {
 		s := meshes.Draw(t, "scenario")
-		s.Version = 5
 		s.Routing.Strategy = "link_state"
 		s.Routing.MaxHops = 50
 		s.Traffic = nil // the expectation checks the route between every two nodes
