@@ -50,7 +50,7 @@ func (w *swarm) routing() {
 	if r.Hello > 0 && w.on("routing.dead_interval", 40) { // most generated faults are shorter than the default, ten hellos
 		r.Dead = r.Hello * time.Duration(w.drawsFor("routing.dead_interval").between(3, 7))
 	}
-	r.Periodic = r.Strategy == "link_state" && w.on("routing.periodic", 35)
+	r.Periodic = r.Strategy == "link_state" && w.on("routing.periodic", 50)
 	usesCosts := r.Learns() || r.Strategy == "shortest_path"
 	if usesCosts && w.on("routing.metric", 40) {
 		r.Metric = pick(w.drawsFor("routing.metric"), "etx", "etx", "latency")
