@@ -45,7 +45,7 @@ func (f formula) GoString() string { return f.text }
 func drawFormula(t *rapid.T, depth int) formula {
 	kind := rapid.IntRange(0, min(depth, 1)*6).Draw(t, "kind")
 	if kind == 0 {
-		n := rapid.SampledFrom(abc.Nodes).Draw(t, "node")
+		n := rapid.SampledFrom(abc.Nodes[1:]).Draw(t, "node") // trust('a', 'a') is refused as a mistake
 		return formula{"trust('" + n + "', 'a') == 'probing'", func(st state) int { return st[n] }}
 	}
 	if kind == 1 {
@@ -109,7 +109,9 @@ func drawQuantifier(t *rapid.T) formula {
 func TestKleeneLogicAgainstModel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		f, guard := drawFormula(t, 3), drawFormula(t, 1)
-		set, problems := Compile([]Spec{{Form: AtEnd, Expr: f.text}, {Form: Always, Expr: f.text, While: guard.text}}, abc)
+		env := abc
+		env.RefusesMisreadings = true
+		set, problems := Compile([]Spec{{Form: AtEnd, Expr: f.text}, {Form: Always, Expr: f.text, While: guard.text}}, env)
 		require.Empty(t, problems)
 		w, st := newScripted(), states.Draw(t, "state")
 		st.setUp(w)

@@ -182,6 +182,7 @@ func TestEncodeDecode(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		want := &Scenario{origin: Origin{Decoded: true}}
 		draw(t, reflect.ValueOf(want).Elem())
+		want.Version = 5 // no other version is written
 		want.Comment = rapid.SliceOfN(rapid.StringMatching(`[#a-z=]{0,5}`), 0, 3).Draw(t, "comment")
 		text := string(want.TOML())
 
