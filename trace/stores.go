@@ -208,6 +208,9 @@ func (s *Stores) remove(node sim.NodeID, m *storedMessage) {
 func (s *Stores) drop(e *Event, m *storedMessage) {
 	switch {
 	case e.LeavesStore():
+		if _, held := m.holders[e.Node]; !held && !m.broadcast && e.Reason != NodeIsDown {
+			s.countTransfer(e, m) // an adversary has delayed the packet, so it never entered the store
+		}
 		if s.remove(e.Node, m); s.cfg.Copies > 0 && !slices.Contains(m.former, e.Node) {
 			m.former = append(m.former, e.Node)
 		}

@@ -79,8 +79,7 @@ traffic = [{ from = "n0", to = "each", interval = "1s", class = "far" }]
 `
 
 // busyDrain sends claims and records until its last instant.
-const busyDrain = `version = 5
-duration = "10s"
+const busyDrain = `duration = "10s"
 topology = { kind = "full", nodes = 3 }
 link.latency = "5ms"
 measure.drain = "5s"
@@ -128,16 +127,25 @@ traffic = [{ to = "each", type = "LIP_FETCH", interval = "1s" }]
 // In waitingIntroduction, nothing but an introduction that can't arrive keeps trust from converging.
 const waitingIntroduction = `topology = { kind = "full", nodes = 3 }
 link.bandwidth = "100bit/s"
-trust.pacing = true
 action = [{ at = "1s", node = "n0", kind = "introduce", peer = "n1", subject = "n2" }]`
 
 // In waitingClaims, claims wait for their turns when n0 crashes, and when the run ends.
 const waitingClaims = `topology = { kind = "full", nodes = 3 }
 link.bandwidth = "8kbit/s"
-trust.pacing = true
 knowledge.facts = [{ id = "f", known_by = "*" }]
 traffic = [{ kind = "claims", to = "each", interval = "300ms" }]
 fault = [{ kind = "crash", nodes = "n0", at = "5s", until = "6s", lose = "nothing" }]`
+
+// In delayedUntilFull, the store of n1 fills up while n1 delays a packet that has reached it.
+const delayedUntilFull = `topology = { kind = "line", nodes = 3 }
+routing.strategy = "epidemic"
+store = { size = "1500B", drop = "newest" }
+node = [{ id = "n2", start = "8s" }]
+adversary = [{ nodes = "n1", behaviour = "delay", by = "2s" }]
+traffic = [
+  { from = "n0", to = "n2", arrivals = "periodic", interval = "100ms", count = 1, size = 1000, start = "1s" },
+  { from = "n1", to = "n2", arrivals = "periodic", interval = "100ms", count = 1, size = 1000, start = "2s" },
+]`
 
 func cases(t *testing.T) (all []testCase) {
 	add := func(name string, seed int, scenario func() *scenarios.Scenario) {
@@ -183,6 +191,7 @@ func cases(t *testing.T) (all []testCase) {
 		})
 	}
 	add("forgotten-ids", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, forgottenIDs) })
+	add("delayed-until-full", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, delayedUntilFull) })
 	add("young-voters", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, youngVoters) })
 	add("lost-statements", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, lostStatements) })
 	add("refusals", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, refusals) })
