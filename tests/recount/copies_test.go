@@ -45,6 +45,22 @@ func (v *envelope) store(e *event) {
 	}
 }
 
+// resumesForgottenBroadcast reports whether an adversary forwards a measured broadcast that the metrics may have
+// forgotten. No event shows that the adversary keeps it, so it seems to have ended with its last delivery or drop.
+func (r *run) resumesForgottenBroadcast(e *event, envelopes map[string]*envelope) bool {
+	v := envelopes[e.ID]
+	if e.Misdeed != "delayed" || e.Destination != "*" || e.Flow == nil || len(v.live) > 0 || !r.measured(v.sent) {
+		return false
+	}
+	var endedSince int64
+	for _, other := range envelopes {
+		if len(other.live) == 0 && other.ended != nil && other.ended.Seq > v.ended.Seq {
+			endedSince++
+		}
+	}
+	return endedSince >= r.Routing.SeenMax
+}
+
 // followCopies follows each copy along the causes of events, and sets copies and drops.
 func (r *run) followCopies(m metrics) map[string]*envelope {
 	envelopes := map[string]*envelope{}
@@ -66,6 +82,9 @@ func (r *run) followCopies(m metrics) map[string]*envelope {
 		case "envelope_forwarded":
 			if r.bySeq[e.Cause].Kind != "store_put" {
 				v.take(e)
+			}
+			if r.resumesForgottenBroadcast(e, envelopes) {
+				r.ambiguous = "the metrics take a broadcast for a replay if an adversary delays it while seen_max others end"
 			}
 			v.live = append(v.live, slices.Repeat([]*event{e}, int(max(e.Copies, 1)))...)
 		case "envelope_transmitted":

@@ -30,6 +30,7 @@ type event struct {
 type payload struct {
 	ID, Type, Origin, Destination, Reason, Layer         string
 	Name, Lose, From, To, Claim, State, Record, Subject  string
+	Misdeed                                              string
 	Evidence                                             string `json:"event"`
 	What                                                 string `json:"kind"`
 	Flow                                                 any
@@ -67,7 +68,7 @@ type run struct {
 	bySeq            map[int64]*event
 	misses           map[string][]*event // the delivery_missed events of each message, which are not in events
 	firstUnsent      map[string]*event   // likewise, its first message_unsent
-	ambiguous        string              // why the trace does not tell where a message is at the end
+	ambiguous        string              // why the metrics can't be recounted from the trace
 	waits            []*radioWait        // see radioWaits
 	warmup, end      int64
 }
