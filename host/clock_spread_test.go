@@ -21,15 +21,14 @@ func TestClocksDifferByTheSeed(t *testing.T) {
 		}}))
 		return all
 	}
-	first := offsets("version = 5")
+	first := offsets("")
 	assert.NotEqual(t, first[0], first[1])
-	restarted := offsets("version = 5\nfault = [{ kind = 'crash', nodes = '*', at = '1s', until = '2s' }]")
+	restarted := offsets("fault = [{ kind = 'crash', nodes = '*', at = '1s', until = '2s' }]")
 	for i, offset := range first {
 		assert.True(t, 0 <= offset && offset < time.Millisecond, offset)
 		assert.Equal(t, 2*time.Second+offset, restarted[i])
 	}
-	assert.NotEqual(t, first, offsets("version = 5\nseed = 2"))
-	assert.Equal(t, first, offsets("version = 5\nnode_defaults.clock_spread = '1ms'"))
-	assert.Zero(t, offsets("version = 5"))
-	assert.Zero(t, offsets("version = 5\nnode_defaults.clock_spread = '0s'"))
+	assert.NotEqual(t, first, offsets("seed = 2"))
+	assert.Equal(t, first, offsets("node_defaults.clock_spread = '1ms'"))
+	assert.Zero(t, offsets("node_defaults.clock_spread = '0s'"))
 }

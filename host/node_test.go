@@ -158,6 +158,7 @@ func TestCrashKillsAndRestarts(t *testing.T) {
 }
 
 func TestClocks(t *testing.T) {
+	const noSpread = "clock_spread = '0s'\n" // so that only the offset under test remains
 	const n1 = "[[fault]]\nnodes = ['n1']\nat = '10.5s'\n"
 	epoch := time.Date(2025, 1, 1, 0, 0, 0, 0, time.UTC)
 	for _, c := range []struct {
@@ -173,7 +174,7 @@ func TestClocks(t *testing.T) {
 		{"pause", n1 + "kind = 'pause'\nuntil = '30.5s'", 81, 100, 100},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			r := mustRun(t, lineOf(t, "100.5s", c.tables, func(h *host.Host) error {
+			r := mustRun(t, lineOf(t, "100.5s", noSpread+c.tables, func(h *host.Host) error {
 				go time.Sleep(math.MaxInt64)
 				start, ticks := time.Now(), 0.0
 				for range time.Tick(time.Second) {

@@ -79,7 +79,10 @@ func (c ttlCase) run(t *testing.T, keys string) (arrived bool, messages []byte, 
 	return arrived, messages, r
 }
 
-const lineOfFour = "topology = { kind = 'line', nodes = 4 }\nlink.latency = '5ms'\n"
+const (
+	lineOfFour = "topology = { kind = 'line', nodes = 4 }\nlink.latency = '5ms'\n"
+	ignoreTTL  = "node_defaults.enforce_ttl = false"
+)
 
 func TestTTLAndScopeLimitPackets(t *testing.T) {
 	cases := []ttlCase{
@@ -107,10 +110,10 @@ func TestTTLAndScopeLimitPackets(t *testing.T) {
 	}
 	for i, c := range cases {
 		t.Run(fmt.Sprint(i, " ", c.network, " ", c.to), func(t *testing.T) {
-			arrived, _, _ := c.run(t, lineOfFour+"version = 5")
+			arrived, _, _ := c.run(t, lineOfFour)
 			assert.Equal(t, c.arrives, arrived)
-			arrived, _, r := c.run(t, lineOfFour+"version = 5")
-			assert.True(t, arrived, "in version 2")
+			arrived, _, r := c.run(t, lineOfFour+ignoreTTL)
+			assert.True(t, arrived, "without enforce_ttl")
 			assert.Equal(t, !c.arrives, strings.Contains(fmt.Sprint(r.Warnings), "enforce_ttl"), r.Warnings)
 		})
 	}
@@ -120,7 +123,7 @@ func TestTTLHoldsUnderOtherStrategies(t *testing.T) {
 	for _, strategy := range []string{"flood", "link_state", "distance_vector", "adaptive", "epidemic"} {
 		for ttl, want := range map[int]bool{2: false, 3: true} {
 			c := ttlCase{network: "udp", to: "n3", dialer: ttl4(ttl)}
-			arrived, _, _ := c.run(t, lineOfFour+"version = 5\nrouting.strategy = '"+strategy+"'")
+			arrived, _, _ := c.run(t, lineOfFour+"routing.strategy = '"+strategy+"'")
 			assert.Equal(t, want, arrived, "%s with TTL %d", strategy, ttl)
 		}
 	}
@@ -128,7 +131,7 @@ func TestTTLHoldsUnderOtherStrategies(t *testing.T) {
 
 func TestExpiredPacketGoesNoFurther(t *testing.T) {
 	c := ttlCase{network: "udp", to: "n3", dialer: ttl4(1)}
-	_, _, r := c.run(t, lineOfFour+"version = 5\nnode_defaults.enforce_ttl = true")
+	_, _, r := c.run(t, lineOfFour)
 	assert.EqualValues(t, 2, r.Metrics.Control.Transmissions, "two fragments, over one link")
 }
 
@@ -137,9 +140,9 @@ func TestRelaysLowerTheTTL(t *testing.T) {
 		"n3":      withOption(unix.SOL_IP, unix.IP_RECVTTL)(1),
 		"fd00::4": withOption(unix.SOL_IPV6, unix.IPV6_RECVHOPLIMIT)(1),
 	} {
-		for version, want := range map[string]byte{"2": 64, "3": 62} {
-			_, messages, _ := ttlCase{network: "udp", to: to, listener: option}.run(t, lineOfFour+"version = "+version)
-			assert.Equal(t, want, messages[unix.SizeofCmsghdr], "%s in version %s", to, version)
+		for keys, want := range map[string]byte{ignoreTTL: 64, "": 62} {
+			_, messages, _ := ttlCase{network: "udp", to: to, listener: option}.run(t, lineOfFour+keys)
+			assert.Equal(t, want, messages[unix.SizeofCmsghdr], "%s with %q", to, keys)
 		}
 	}
 }
@@ -153,10 +156,10 @@ func TestMinimumTTL(t *testing.T) {
 		{to: "n1", dialer: minTTL4(255)},
 	} {
 		c.network = "tcp"
-		arrived, _, _ := c.run(t, lineOfFour+"version = 5")
+		arrived, _, _ := c.run(t, lineOfFour)
 		assert.Equal(t, c.arrives, arrived, "case %d", i)
-		arrived, _, _ = c.run(t, lineOfFour+"version = 5")
-		assert.True(t, arrived, "case %d in version 2", i)
+		arrived, _, _ = c.run(t, lineOfFour+ignoreTTL)
+		assert.True(t, arrived, "case %d without enforce_ttl", i)
 	}
 }
 

@@ -51,11 +51,7 @@ func (p project) write(name, text string) {
 
 // scenario writes s.toml, which has two nodes and the given keys.
 func (p project) scenario(format string, args ...any) {
-	version := "5"
-	if bin != "" {
-		version = "2" // tests of hosts compare its rules with those of version 3
-	}
-	p.write("s.toml", "version = "+version+`
+	p.write("s.toml", `version = 5
 name = "s"
 duration = "10s"
 topology = { kind = "full", nodes = 2 }

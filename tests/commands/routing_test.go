@@ -37,18 +37,13 @@ func TestSimulatorDoesNotRelayForADaemon(t *testing.T) {
 	p.write("ring.toml", ringOfRouters)
 	const toAll = `run ring.toml --set routing.strategy=shortest_path --set node_defaults.command=["bin/probe","route","{peers...:{id}}"]`
 	p.meshsim(passed, toAll)
-	p.meshsim(failed, toAll+" --set version=2", "a UDP packet with TTL 1 crossed 2 links")
+	p.meshsim(failed, toAll+" --set node_defaults.enforce_ttl=false", "a UDP packet with TTL 1 crossed 2 links")
 }
 
 func TestRouterWithANewDiskRejoins(t *testing.T) {
 	p := newProject(t)
 	p.write("ring.toml", ringWithCrash(`lose = "identity"`))
 	p.meshsim(passed, "run ring.toml")
-	p.meshsim(failed, "run ring.toml --no-rerun --set version=2", "to erase only its disk")
-
-	const churn = `fault = [{ kind = "churn", nodes = ["n4"], at = "1s", mean_up = "5s", mean_down = "1s", lose = "identity" }, `
-	p.write("churn.toml", strings.Replace(ringOfRouters, "fault = [", churn, 1))
-	p.meshsim(passed, "scenario validate churn.toml --set version=2", "to erase only its disk")
 }
 
 func TestUpgradeDoesNotInheritReports(t *testing.T) {
@@ -56,7 +51,6 @@ func TestUpgradeDoesNotInheritReports(t *testing.T) {
 	keys, _, _ := strings.Cut(ringWithCrash(`how = "term", command = ["bin/probe", "sleep", "1h"]`), "expect =")
 	p.write("ring.toml", keys+`expect = [{ at_end = "program('n4').heard == 5" }]`)
 	p.meshsim(vacuous, "run ring.toml", "n4 did not report heard")
-	p.meshsim(passed, "run ring.toml --set version=2", `n4 kept its report "heard" across a restart`)
 }
 
 func ringWithCrash(keys string) string {

@@ -17,6 +17,7 @@ func upgradeTo(verb string) string {
 
 func TestBrokenServersDoNotPass(t *testing.T) {
 	const staysDown = `{ kind = "crash", nodes = ["n0"], at = "2s" }`
+	const lenient = " --set node_defaults.must_start=false" // only --strict then rejects a broken server
 	for why, keys := range map[string]string{
 		"server n0 exited at every start": `node = [{ id = "n0", command = ["bin/probe", "exit"], restart = "4s" }]`,
 		"server n0 never ran":             `node = [{ id = "n0", command = ["bin/probe", "count"], start = "3s" }]` + "\nfault = [" + staysDown + "]",
@@ -26,13 +27,12 @@ func TestBrokenServersDoNotPass(t *testing.T) {
 		t.Run(why, func(t *testing.T) {
 			p := newProject(t)
 			p.scenario("%s", keys)
-			p.meshsim(passed, "run s.toml", "warning .*"+why)
-			p.meshsim(passed, "run s.toml --set version=3 --set node_defaults.must_start=false", "warning .*"+why)
-			p.meshsim(vacuous, "run s.toml --set version=3 -q", why)
-			p.meshsim(vacuous, "fuzz s.toml --set node_defaults.must_start=true --runs 1", why)
-			p.meshsim(vacuous, "sweep s.toml --strict --seeds 1..2", "2 did not pass", "unknown.*"+why)
-			p.meshsim(passed, "sweep s.toml --reuse --seeds 1..2 -q", "0 did not pass")
-			p.meshsim(vacuous, "run s.toml --strict --seeds 1..2 --junit j.xml", why)
+			p.meshsim(passed, "run s.toml"+lenient, "warning .*"+why)
+			p.meshsim(vacuous, "run s.toml -q", why)
+			p.meshsim(vacuous, "fuzz s.toml --runs 1", why)
+			p.meshsim(vacuous, "sweep s.toml --strict --seeds 1..2"+lenient, "2 did not pass", "unknown.*"+why)
+			p.meshsim(passed, "sweep s.toml --reuse --seeds 1..2 -q"+lenient, "0 did not pass")
+			p.meshsim(vacuous, "run s.toml --strict --seeds 1..2 --junit j.xml"+lenient, why)
 			require.Regexp(t, "<failure.*"+why, p.read(p.path("j.xml")))
 		})
 	}
@@ -41,7 +41,7 @@ func TestBrokenServersDoNotPass(t *testing.T) {
 func TestOnlyAPreventedUpgradeIsUnexercised(t *testing.T) {
 	p := newProject(t)
 	const keys = restartingServer + `fault = [%s, { kind = "crash", nodes = ["n0"], at = "4s", until = %q }]`
-	const run = "run s.toml --set version=3 --seeds 1..2"
+	const run = "run s.toml --seeds 1..2"
 	p.scenario(keys, upgradeTo("count"), "8s")
 	p.meshsim(passed, run)
 	p.scenario(keys, upgradeTo("count"), "10s")
@@ -52,8 +52,7 @@ func TestOnlyAPreventedUpgradeIsUnexercised(t *testing.T) {
 
 func TestGeneratedFaultsThatPreventAnUpgrade(t *testing.T) {
 	p := newProject(t)
-	p.scenario(restartingServer+`node_defaults.must_start = true
-fuzz = { kinds = ["crash"], heal_by = "9s" }
+	p.scenario(restartingServer+`fuzz = { kinds = ["crash"], heal_by = "9s" }
 fault = [%s, { kind = "crash", nodes = ["n0"], at = "6100ms" }]`, upgradeTo("count"))
 	p.meshsim(passed, "run s.toml")
 	p.meshsim(passed, "fuzz s.toml --faults --runs 2 -v", "runs were vacuous.*gives n0 never ran")
@@ -65,14 +64,14 @@ func TestSlowRestartLoop(t *testing.T) {
 	p.meshsim(vacuous, "run s.toml --strict", "every start.*cut short after 3s would count after 6s")
 	p.write("s.toml", p.read(p.path("s.toml"))+`
 fault = [{ kind = "disk", effect = "full", nodes = ["n0"], at = "5s", until = "7s" }]`)
-	p.meshsim(passed, "run s.toml --set version=3") // the fault may explain the only exit
+	p.meshsim(passed, "run s.toml") // the fault may explain the only exit
 }
 
 func TestFuzzSavesARestartLoop(t *testing.T) {
 	p := newProject(t)
 	p.scenario(restartingServer+"fault = [%s]", upgradeTo("exit"))
 	const file = "found/s-1.vacuous.fail.toml --allow-exec --exec-dir ."
-	p.meshsim(vacuous, "fuzz s.toml --set version=3 --faults=crash --runs 1 --out found", "meshsim logs "+file)
+	p.meshsim(vacuous, "fuzz s.toml --faults=crash --runs 1 --out found", "meshsim logs "+file)
 	p.meshsim(passed, "logs "+file, "status 3")
 	p.meshsim(passed, "replay "+file, "^same$")
 	p.meshsim(vacuous, "run "+file, "every start")
