@@ -50,7 +50,22 @@ func TestExamplesSurviveGeneratedFaults(t *testing.T) {
 	const passed = "fuzz: passed"
 	runCommand(t, dir, "meshsim scenario new trust.toml --example trust", omitted)
 	runCommand(t, dir, "meshsim fuzz turncoat --faults --runs "+testsize.Pick("2", "5")+allOracles+" | grep -o '^"+passed+"'", passed)
-	runCommand(t, dir, "meshsim fuzz trust.toml --faults --runs "+testsize.Pick("1", "2")+allOracles+" | grep -o '^"+passed+"'", passed)
+
+	// The starter's judge waits longer for every condition on service. Only trust needs that, so this search keeps
+	// the deadline of the routes, and has just as long a run.
+	const asWritten = " --set fuzz.judge=all --set duration=105s"
+	runCommand(t, dir, "meshsim fuzz trust.toml --faults --runs "+testsize.Pick("1", "2")+asWritten+allOracles+" | grep -o '^"+passed+"'", passed)
+}
+
+// With this seed, crashes use up the quick retries of a handshake, and its last try is lost by chance. The node
+// ignores its peer's HELLOs during the pause that follows (H10), so the two meet only after 72 s.
+func TestTrustStarterOutlastsThePauseOfAHandshake(t *testing.T) {
+	testsize.ExtraExample(t)
+	t.Parallel()
+	dir := t.TempDir()
+	const passed = "fuzz: passed"
+	runCommand(t, dir, "meshsim scenario new trust.toml --example trust", omitted)
+	runCommand(t, dir, "meshsim fuzz trust.toml --faults --seed 2 --runs 1 | grep -o '^"+passed+"'", passed)
 }
 
 // readmeExample returns a new folder with the README's scenarios.
