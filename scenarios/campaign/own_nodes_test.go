@@ -51,7 +51,7 @@ func TestOraclesOfOwnPolicies(t *testing.T) {
 
 var wrapperSeeds = flag.Int("wrapper-seeds", testsize.Pick(1, 4), "TestWrapperThatChangesNothingPasses also runs the seeds from 1 to this")
 
-// Seeds 17, 45 and 75 have stores with a long backlog on slow radios. Seed 76 is shorter than its handshakes.
+// Seeds 17, 45 and 75 have stores with a long backlog on slow radios. Seed 76 is much shorter than its paced handshakes.
 func TestWrapperThatChangesNothingPasses(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
