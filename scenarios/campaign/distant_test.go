@@ -35,7 +35,7 @@ func TestDistantFailuresShrinkOnASmallMesh(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for name, fix := range map[string]string{
-		"far": "expect[0].limit=5s", "fragile": "trust.decay=1h", "long": "routing.max_hops=6",
+		"far": "expect[0].limit=5s", "fragile": "fault=[]", "long": "routing.max_hops=6",
 	} {
 		t.Run(name, func(t *testing.T) {
 			small, fullRuns := shrinkDistant(t, name)
