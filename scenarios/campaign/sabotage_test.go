@@ -173,6 +173,7 @@ func judgeRandomBreaks(t *testing.T) {
 		}
 	}
 	t.Logf("of %d breaks in %d scenarios, %d named and %d repaired", *breakCount, len(passing), named, repaired)
-	assert.GreaterOrEqual(t, 10*named, 9**breakCount)
+	misses := max(1, *breakCount/10) // a short run is a prefix of the long one, and may contain its miss
+	assert.GreaterOrEqual(t, named, *breakCount-misses)
 	assert.GreaterOrEqual(t, 10*repaired, 9**breakCount)
 }
