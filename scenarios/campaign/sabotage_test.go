@@ -22,7 +22,7 @@ import (
 )
 
 var (
-	breakCount = flag.Int("breaks", testsize.Pick(4, 12), "the number of breaks that TestSabotage scores")
+	breakCount = flag.Int("breaks", testsize.Pick(10, 12), "the number of breaks that TestSabotage scores")
 	breakSeed  = flag.Uint64("breaks.seed", 1, "the seed of those breaks")
 )
 
@@ -173,7 +173,6 @@ func judgeRandomBreaks(t *testing.T) {
 		}
 	}
 	t.Logf("of %d breaks in %d scenarios, %d named and %d repaired", *breakCount, len(passing), named, repaired)
-	misses := max(1, *breakCount/10) // a short run is a prefix of the long one, and may contain its miss
-	assert.GreaterOrEqual(t, named, *breakCount-misses)
+	assert.GreaterOrEqual(t, 10*named, 9**breakCount)
 	assert.GreaterOrEqual(t, 10*repaired, 9**breakCount)
 }
