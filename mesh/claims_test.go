@@ -353,17 +353,17 @@ func TestClaimsAreRepeated(t *testing.T) {
 	}
 	d := start()
 	var sent []time.Duration
-	for at := time.Duration(0); len(d.timers) > 0; {
+	for at := time.Duration(0); len(sent) < 2*tries*rounds; {
+		require.NotEmpty(t, d.timers, "the claim was given up")
 		at += d.fireTimer()
 		if d.takeMessages() != "" {
 			sent = append(sent, at.Round(time.Second/2))
 		}
 	}
-	for i, want := range []float64{1, 3, 17, 18, 20} { // seconds; rest from 7 to 17, and from 24 on no more
+	for i, want := range []float64{1, 3, 17, 18, 20} { // seconds; the first pause is from 7 to 17
 		assert.InDelta(t, want, sent[i].Seconds(), 0.1*want+0.5)
 	}
-	assert.Len(t, sent, tries*rounds-1)
-	assert.Empty(t, d.own)
+	assert.Len(t, d.own, 1)
 
 	for _, what := range []lipExchange{lipClaimPending, lipClaimAccepted, lipClaimRejected} {
 		d = start()

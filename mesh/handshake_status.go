@@ -8,7 +8,7 @@ import (
 // HandshakeStatus is the state of a handshake with a peer, for inspection.
 type HandshakeStatus struct {
 	Peer          sim.NodeID
-	State         string // idle hello_sent ack_sent established backoff failed
+	State         string // idle hello_sent ack_sent established backoff
 	Session       uint64 // number shared by both ends while established; else 0
 	Incarnation   uint64 // latest known one of the peer; 0: none
 	Level         trust.Level
@@ -16,7 +16,7 @@ type HandshakeStatus struct {
 }
 
 // handshakeStateNames are the names in docs/spec/protocols.md, "Handshake states".
-var handshakeStateNames = [hsStates]string{"idle", "hello_sent", "ack_sent", "established", "backoff", "failed"}
+var handshakeStateNames = [hsStates]string{"idle", "hello_sent", "ack_sent", "established", "backoff"}
 
 // Meetings lists the handshakes with all peers that the node had contact with, in key
 // order.

@@ -80,7 +80,7 @@ func timerFiresUntil(state handshakeState) func(*handshakeScene) {
 	}
 }
 
-var stateNames = [hsStates]string{"idle", "hello_sent", "ack_sent", "established", "backoff", "failed"}
+var stateNames = [hsStates]string{"idle", "hello_sent", "ack_sent", "established", "backoff"}
 
 // TestHandshakeTable checks the table of docs/spec/protocols.md, "Handshake states", cell by
 // cell: what the node sends and records, and its new state. – means that nothing
@@ -101,7 +101,6 @@ func TestHandshakeTable(t *testing.T) {
 		{"established, crossed", append(crossed[:2:2], peerSendsProof)},
 		{"backoff", steps{wantsHandshake, timerFiresUntil(hsBackoff)}},
 		{"backoff, met", append(crossed[:2:2], peerSendsAck, timerFiresUntil(hsBackoff))},
-		{"failed", steps{wantsHandshake, timerFiresUntil(hsFailed)}},
 	}
 	const (
 		none = "–"
@@ -113,40 +112,40 @@ func TestHandshakeTable(t *testing.T) {
 		cells []string
 	}{
 		{"start", steps{wantsHandshake}, []string{
-			"HELLO, started → hello_sent", none, none, none, none, none, none, none, none, "HELLO, started → hello_sent",
+			"HELLO, started → hello_sent", none, none, none, none, none, none, none, none,
 		}},
 		{"valid HELLO", steps{peerSendsHello}, []string{
 			"HELLO_ACK, started → ack_sent", ack, ack, ack, "HELLO_ACK → established", "HELLO_ACK → established", "HELLO_ACK → established",
-			ack, ack, "HELLO_ACK, started → ack_sent",
+			ack, ack,
 		}},
 		{"valid HELLO of a newer incarnation", steps{peerRestarts, peerSendsHello}, []string{
 			"HELLO_ACK, started → ack_sent", ack, "HELLO_ACK, started → ack_sent", "HELLO_ACK, started → ack_sent",
 			"HELLO_ACK, started → ack_sent", "HELLO_ACK, started → ack_sent", "HELLO_ACK, started → ack_sent",
-			ack, "HELLO_ACK, started → ack_sent", "HELLO_ACK, started → ack_sent",
+			ack, "HELLO_ACK, started → ack_sent",
 		}},
 		{"valid HELLO_ACK", steps{peerSendsAck}, []string{
 			none, "proof, unknown→probing, completed → established", "proof, unknown→probing, completed → established", none,
-			"proof → established", none, "proof → established", "proof, unknown→probing, completed → established", "proof → established", none,
+			"proof → established", none, "proof → established", "proof, unknown→probing, completed → established", "proof → established",
 		}},
 		{"valid HELLO_ACK of a newer incarnation", steps{peerRestarts, peerSendsAck}, []string{
 			none, "proof, unknown→probing, completed → established", "proof, unknown→probing, started, completed → established", none,
 			"proof, started, completed → established", none, "proof, started, completed → established",
-			"proof, unknown→probing, completed → established", "proof, started, completed → established", none,
+			"proof, unknown→probing, completed → established", "proof, started, completed → established",
 		}},
 		{"valid proof", steps{peerSendsProof}, []string{
 			none, none, "STATE_UPDATE, unknown→probing, completed → established", "STATE_UPDATE, unknown→probing, completed → established",
-			none, "STATE_UPDATE → established", "STATE_UPDATE → established", none, none, none,
+			none, "STATE_UPDATE → established", "STATE_UPDATE → established", none, none,
 		}},
 		{"STATE_UPDATE that answers the proof", steps{peerAnswersProof}, []string{
-			none, none, none, none, "INTENT → established", none, none, none, none, none,
+			none, none, none, none, "INTENT → established", none, none, none, none,
 		}},
 		{"retry timer", steps{timerFires}, []string{
 			"", "HELLO → hello_sent", "HELLO_ACK → ack_sent", "HELLO_ACK → ack_sent", "proof → established", "", "",
-			"HELLO → hello_sent", "HELLO → hello_sent", "",
+			"HELLO → hello_sent", "HELLO → hello_sent",
 		}},
 		{"newer incarnation seen by a session", steps{sessionSeesRestart}, []string{
 			none, none, "HELLO, failed, started → hello_sent", "failed → idle", "HELLO, started → hello_sent", " → idle", "HELLO, started → hello_sent",
-			none, none, none,
+			none, none,
 		}},
 	} {
 		for i, state := range states {
@@ -197,15 +196,15 @@ func TestHandshakeTimes(t *testing.T) {
 		want []string
 	}{
 		{"no answer to HELLO", []func(*handshakeScene){wantsHandshake}, []string{
-			"1s: HELLO", "2s: HELLO", "4s: ", "10s: HELLO", "1s: HELLO", "2s: HELLO", "4s: ", "20s: failed",
+			"1s: HELLO", "2s: HELLO", "4s: ", "10s: HELLO", "1s: HELLO", "2s: HELLO", "4s: ", "20s: HELLO",
 		}},
 		{"no proof", []func(*handshakeScene){peerSendsHello}, []string{"1s: HELLO_ACK", "2s: HELLO_ACK", "4s: failed"}},
 		{"a second HELLO, no proof", []func(*handshakeScene){peerSendsHello, timerFires, peerSendsHello}, []string{"1s: HELLO_ACK", "2s: HELLO_ACK", "4s: failed"}},
 		{"no proof, own wish", []func(*handshakeScene){peerSendsHello, wantsHandshake}, []string{
-			"1s: HELLO_ACK", "2s: HELLO_ACK", "4s: ", "10s: HELLO", "1s: HELLO", "2s: HELLO", "4s: ", "20s: failed",
+			"1s: HELLO_ACK", "2s: HELLO_ACK", "4s: ", "10s: HELLO", "1s: HELLO", "2s: HELLO", "4s: ", "20s: HELLO",
 		}},
 		{"no answer to the proof", []func(*handshakeScene){wantsHandshake, peerSendsAck}, []string{
-			"1s: proof", "2s: proof", "4s: ", "10s: HELLO", "1s: HELLO", "2s: HELLO", "4s: ", "20s: failed",
+			"1s: proof", "2s: proof", "4s: ", "10s: HELLO", "1s: HELLO", "2s: HELLO", "4s: ", "20s: HELLO",
 		}},
 		{"no decision", []func(*handshakeScene){wantsHandshake, peerSendsAck, peerAnswersProof}, []string{"1s: INTENT", "2s: INTENT", "4s: "}},
 	} {
@@ -214,7 +213,8 @@ func TestHandshakeTimes(t *testing.T) {
 			s := &handshakeScene{handshakeHarness: n, fakePeer: newFakePeer(n, smaller(t))}
 			s.do(tt.by...)
 			var got []string
-			for s.wake != nil {
+			const maxTimers = 8 // an initiator never gives up
+			for s.wake != nil && len(got) < maxTimers {
 				a := s.wake
 				s.wake = nil
 				s.now = s.now.Add(a.After)

@@ -102,6 +102,19 @@ func TestDeadInterval(t *testing.T) {
 	}
 }
 
+func TestDefaultDeadIntervalIsTenHellos(t *testing.T) {
+	c := rigConfig()
+	c.Dead = 0
+	l := NewLinkState(c)
+	g := newRig(t, l)
+	g.start(1)
+	g.hello(3, 1, 1)
+	g.ticks(9)
+	assert.True(t, l.links[1].adjacent)
+	g.ticks(1)
+	assert.False(t, l.links[1].adjacent)
+}
+
 // TestHellos checks when a node sends hellos, to whom, and what they contain.
 func TestHellos(t *testing.T) {
 	for _, c := range []struct {
@@ -109,19 +122,19 @@ func TestHellos(t *testing.T) {
 		story func(*rig)
 		want  []string
 	}{
-		{"at its start", func(g *rig) { g.start(1) }, []string{`n002 n003 n005 {"heard":[],"seqno":4294967297}`}},
+		{"at its start", func(g *rig) { g.start(1) }, []string{`n002 n003 n005 {"heard":[],"seqno":4294967297,"sum":"00000000"}`}},
 		{"at each tick", func(g *rig) { g.ticks(2) }, []string{`n002 n003 n005 {"heard":[],"seqno":1}`, `n002 n003 n005 {"heard":[],"seqno":2}`}},
 		{"at once to a new neighbour, listing those that are heard", func(g *rig) { g.hello(3, 1); g.hello(2, 1, 1) },
 			[]string{`n003 {"heard":["n003"],"seqno":1}`, `n002 {"heard":["n002","n003"],"seqno":2}`}},
 		{"only once", func(g *rig) { g.hello(3, 1); g.resetLog(); g.hello(3, 2, 1) }, nil},
 		{"again after it was given up", func(g *rig) { g.hello(3, 1); g.ticks(4); g.resetLog(); g.hello(3, 2) }, []string{`n003 {"heard":["n003"],"seqno":6}`}},
 		{"not over a link that is down", func(g *rig) { g.link(NeighbourDown, 3); g.hello(3, 1); g.ticks(1) }, []string{`n002 n005 {"heard":["n003"],"seqno":2}`}},
-		{"at once when a link comes up", func(g *rig) { g.link(NeighbourDown, 3); g.link(NeighbourUp, 3) }, []string{`n003 {"heard":[],"seqno":1}`}},
+		{"at once when a link comes up", func(g *rig) { g.link(NeighbourDown, 3); g.link(NeighbourUp, 3) }, []string{`n003 {"heard":[],"seqno":1,"sum":"00000000"}`}},
 		{"nobody after a change of a link to no neighbour", func(g *rig) { g.link(NeighbourUp, 4); g.hello(4, 1) }, nil},
 		{"no blocked neighbour", func(g *rig) { g.gate = blocked{3}; g.hello(3, 1); g.ticks(1) }, []string{`n002 n005 {"heard":[],"seqno":1}`}},
 		{"no blocked neighbour when a link comes up", func(g *rig) { g.gate = blocked{3}; g.link(NeighbourUp, 3) }, nil},
 		{"nobody at all", func(g *rig) { g.gate = blocked{2, 3, 5}; g.ticks(1) }, nil},
-		{"after a crash, a number above all earlier ones", func(g *rig) { g.start(1); g.resetLog(); g.start(2) }, []string{`n002 n003 n005 {"heard":[],"seqno":8589934593}`}},
+		{"after a crash, a number above all earlier ones", func(g *rig) { g.start(1); g.resetLog(); g.start(2) }, []string{`n002 n003 n005 {"heard":[],"seqno":8589934593,"sum":"00000000"}`}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			g := newRig(t, NewLinkState(rigConfig()))

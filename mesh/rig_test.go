@@ -41,7 +41,7 @@ func rigConfig() RoutingConfig {
 	return RoutingConfig{
 		Self: 1, Names: keysOf(10), Neighbours: []sim.NodeID{2, 3, 5},
 		Costs: []time.Duration{20 * time.Millisecond, 30 * time.Millisecond, 50 * time.Millisecond},
-		Hello: rigHello, Advertise: rigRefresh * rigHello, Chance: sim.Seed(1).Stream("node/n001/hello"),
+		Hello: rigHello, Dead: 4 * rigHello, Advertise: rigRefresh * rigHello, Chance: sim.Seed(1).Stream("node/n001/hello"),
 	}
 }
 

@@ -21,6 +21,8 @@ type sessionNetwork struct {
 // plainSession returns a configuration without randomness.
 func plainSession() rtt.Config {
 	c := rtt.Default()
+	c.Heartbeat = 250 * time.Millisecond // keeps the tests short
+	c.HeartbeatTimeout = time.Second
 	c.Jitter = 0
 	return c
 }

@@ -84,7 +84,8 @@ func TestQuorum(t *testing.T) {
 	assert.Equal(t, []string{"n0: n2 probing→trusted verified by local", "n0: n4 probing→trusted verified by quorum of [1 2]"}, s.takeEvents(0))
 }
 
-func TestQuorumOfChallenges(t *testing.T) {
+// A node that can't check a statement gives its author neither credit nor blame, whatever its peers say against it.
+func TestChallengesAreNoEvidence(t *testing.T) {
 	facts := &Facts{All: []Fact{factKnownBy("f1", "d", ".rrw"), factKnownBy("f2", "d", "rrrr")}}
 	s := newTrustNetwork(t, 4, facts, nil)
 	s.meet(allPairs(4)...)
@@ -93,26 +94,9 @@ func TestQuorumOfChallenges(t *testing.T) {
 	}
 	s.takeEvents(sim.NoNode)
 	s.propose(3, 0, 0)
-	assert.Equal(t, []string{"n0: n3 trusted→probing conflict by challenges of [1 2]"}, s.takeEvents(0))
+	assert.Empty(t, s.takeEvents(0))
+	assert.Equal(t, trust.Trusted, s.level(0, 3))
 	assert.Equal(t, trust.Blocked, s.level(1, 3), "it was shown the false statement, and knows better")
-}
-
-// TestChallengedProposalIsOneConflict loses the answers, so that a proposal challenged
-// by trusted peers is repeated.
-func TestChallengedProposalIsOneConflict(t *testing.T) {
-	facts := &Facts{All: []Fact{factKnownBy("f1", "d", ".rrw"), factKnownBy("f2", "d", "rrrr")}}
-	s := newTrustNetwork(t, 4, facts, nil)
-	s.meet([2]sim.NodeID{0, 1}, [2]sim.NodeID{0, 2}, [2]sim.NodeID{0, 3}) // n1 and n2 don't shake hands with n3, so they never block it and challenge each time
-	for _, id := range []sim.NodeID{1, 2, 3} {
-		s.propose(id, 0, 1)
-	}
-	s.takeEvents(sim.NoNode)
-	s.lose = func(from, to sim.NodeID, typ string) bool { return from == 0 && to == 3 && typ == typeFactChallenge }
-	s.propose(3, 0, 0)
-	s.run(time.Minute)
-	assert.Equal(t, []string{"n0: n3 trusted→probing conflict by challenges of [1 2]"}, s.takeEvents(0))
-	s.propose(3, 0, 0)
-	assert.Equal(t, []string{"n0: n3 probing→blocked conflict by challenges of [1 2]"}, s.takeEvents(0), "another proposal is another conflict")
 }
 
 // TestRejectionIsAnAnswer asks a peer that blocks the author.

@@ -49,11 +49,11 @@ func SameTwice(t TestingT, s *scenarios.Scenario, o scenarios.Options) {
 	}
 }
 
-// checkProbes fails the test if route checks have changed a run. In versions 1 to 3, that is only a note.
+// checkProbes fails the test if route checks have changed a run.
 func checkProbes(t TestingT, s *scenarios.Scenario, o scenarios.Options, r *scenarios.Result) {
 	t.Helper()
-	if d := run.CheckProbes((*schema.Scenario)(s), o, r); d.Fatal {
-		t.Errorf("%s", termtext.Sprintf("%q with seed %d: %s", s.Name, s.Seed, d.Text))
+	if disturbance := run.CheckProbes((*schema.Scenario)(s), o, r); disturbance != "" {
+		t.Errorf("%s", termtext.Sprintf("%q with seed %d: %s", s.Name, s.Seed, disturbance))
 	}
 }
 

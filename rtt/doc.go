@@ -28,7 +28,7 @@
 //     window.
 //   - Retransmissions reuse the sequence number, unlike in RFC 9002, so that number alone identifies duplicates.
 //   - Congestion control counts bytes. Counting packets would let small messages open the window too fast, and would
-//     cripple them on lossy paths. Version 5 charges at least 100 bytes, or else even the smallest window would
+//     cripple them on lossy paths. A segment counts as at least 100 bytes, or else even the smallest window would
 //     overflow a queue.
 //   - Segments sent before persistent congestion don't affect the window, unlike in RFC 9002, B.8. A late loss from
 //     the same outage would prevent slow start.

@@ -11,9 +11,8 @@ import (
 	"meshsim/clock"
 )
 
-// TestRestartAfterReconnects: when the peer restarts, queued messages are lost too, and
-// what happened before the restart has no further effect: the next message arrives within
-// two round trips.
+// TestRestartAfterReconnects: when the peer restarts, only the message in flight is lost, and
+// what happened before the restart has no further effect: each queued message takes one round trip.
 func TestRestartAfterReconnects(t *testing.T) {
 	cfg := noJitter()
 	cfg.Window = 1
@@ -28,10 +27,10 @@ func TestRestartAfterReconnects(t *testing.T) {
 		p.offer(0, State, 100, m)
 	}
 	p.run(p.now.Add(30 * ms))
-	require.Equal(t, map[int]LossReason{0: Lost, 1: Lost, 2: Lost}, p.sides[0].lost)
+	require.Equal(t, map[int]LossReason{0: Lost}, p.sides[0].lost)
 	p.offer(0, State, 100, 3)
-	p.run(p.now.Add(40 * ms))
-	assert.Equal(t, []int{3}, p.sides[1].read)
+	p.run(p.now.Add(60 * ms))
+	assert.Equal(t, []int{1, 2, 3}, p.sides[1].read)
 }
 
 // TestRestartedPeerGetsCredit: one side closes without the other noticing, and then opens
@@ -174,10 +173,13 @@ func TestClearBeforeFirstOpen(t *testing.T) {
 // congestion window before they are sent again, arrive after all.
 func TestLateArrivalIsNotRetransmitted(t *testing.T) {
 	cfg := noJitter()
-	cfg.MaxSegment, cfg.HeartbeatTimeout = 100, time.Hour
+	cfg.MaxSegment = 3680 // four fill the initial window
+	cfg.HeartbeatTimeout = time.Hour
 	p := openedPair(t, cfg, 10*ms)
 	p.carry = func(from int, g *testSegment) []clock.Time {
 		switch {
+		case isProbe(g):
+			return nil
 		case from == 1 && (g.Ack == 2 || g.Ack == 3):
 			return nil // only the answer to the time-out and the last acknowledgement arrive
 		case g.Kind == Data && g.Retry == 0:
@@ -186,7 +188,7 @@ func TestLateArrivalIsNotRetransmitted(t *testing.T) {
 		return []clock.Time{p.now.Add(10 * ms)}
 	}
 	for m := range 4 {
-		p.offer(0, State, 250, m)
+		p.offer(0, State, cfg.MaxSegment, m)
 	}
 	p.run(p.now.Add(1025 * ms)) // the time-out was answered after 1020 ms
 	require.Equal(t, uint64(3), p.sides[0].session.Stats().Retransmits, "half a window")

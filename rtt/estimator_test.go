@@ -19,6 +19,8 @@ func TestKarn(t *testing.T) {
 	trip := time.Duration(-1)
 	p.carry = func(_ int, g *testSegment) []clock.Time {
 		switch {
+		case isProbe(g):
+			return nil
 		case g.Kind != Data:
 			return []clock.Time{p.now}
 		case trip < 0:

@@ -209,6 +209,8 @@ func (p *pair) step(until clock.Time) bool {
 // noJitter returns the default configuration without randomness.
 func noJitter() Config {
 	c := Default()
+	c.Heartbeat = 250 * time.Millisecond // keeps the tests short
+	c.HeartbeatTimeout = time.Second
 	c.Jitter = 0
 	return c
 }
@@ -222,3 +224,6 @@ func openedPair(t *testing.T, cfg Config, delay time.Duration) *pair {
 	require.True(t, p.sides[1].session.IsOpen())
 	return p
 }
+
+// isProbe lets the tests of time-outs drop probes, whose echoes would reveal each loss first.
+func isProbe(g *testSegment) bool { return g.Kind == Heartbeat && g.Retry > 0 }

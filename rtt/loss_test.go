@@ -176,9 +176,9 @@ func TestTimeoutAndCongestionWindow(t *testing.T) {
 		p.offer(0, State, 100, 0) // a round trip is measured
 		p.run(p.now.Add(100 * ms))
 		start := p.now
-		p.carry = func(int, *testSegment) []clock.Time {
+		p.carry = func(_ int, g *testSegment) []clock.Time {
 			switch since := p.now.Sub(start); {
-			case since < c.broken:
+			case since < c.broken, isProbe(g):
 				return nil
 			case since < c.slow:
 				return []clock.Time{p.now.Add(600 * ms)}

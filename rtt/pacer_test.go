@@ -37,7 +37,7 @@ func TestSlowStartAfterPersistentCongestion(t *testing.T) {
 	for _, sent := range times {
 		perRoundTrip[sent.Sub(times[0])/(100*ms)]++
 	}
-	assert.Equal(t, []int{1, 2, 4, 8, 16, 32, 64}, perRoundTrip[:7])
+	assert.Equal(t, []int{2, 4, 8, 16, 32, 64, 128}, perRoundTrip[:7])
 }
 
 // TestBursts: the acknowledgement that ends a short outage finds a whole window lost. Only

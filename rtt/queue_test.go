@@ -85,26 +85,23 @@ func TestBlockedOffersAreAdmitted(t *testing.T) {
 }
 
 // TestBlockedOfferIsDisconnected: a disconnect fails the offers that wait. While the
-// session is closed, new ones do not wait.
+// session is disconnected, new ones do not wait.
 func TestBlockedOfferIsDisconnected(t *testing.T) {
 	cfg := noJitter()
 	cfg.Overflow, cfg.MaxQueue, cfg.Window = Block, 1, 1
 	cfg.BlockTimeout = time.Minute
-	for _, operator := range []bool{false, true} {
-		p := openedPair(t, cfg, 10*ms)
-		p.carry = dropAll
-		for m, want := range []Outcome{Enqueued, Enqueued, Waiting, Waiting} {
-			require.Equal(t, want, p.offer(0, Control, 100, m))
-		}
-		if operator {
-			p.call(0, func(s *testSession) { s.Disconnect(p.now) })
-		} else {
-			p.run(p.now.Add(time.Second))
-		}
-		require.Equal(t, map[int]LossReason{2: Disconnected, 3: Disconnected}, p.sides[0].lost)
-		require.Equal(t, NotConnected, p.offer(0, Control, 100, 4))
-		assert.Equal(t, uint64(3), p.sides[0].session.Stats().Errors)
+	p := openedPair(t, cfg, 10*ms)
+	p.carry = dropAll
+	for m, want := range []Outcome{Enqueued, Enqueued, Waiting, Waiting} {
+		require.Equal(t, want, p.offer(0, Control, 100, m))
 	}
+	p.run(p.now.Add(2 * cfg.HeartbeatTimeout))
+	require.Empty(t, p.sides[0].lost, "they wait through a reconnect")
+
+	p.call(0, func(s *testSession) { s.Disconnect(p.now) })
+	require.Equal(t, map[int]LossReason{2: Disconnected, 3: Disconnected}, p.sides[0].lost)
+	require.Equal(t, NotConnected, p.offer(0, Control, 100, 4))
+	assert.Equal(t, uint64(3), p.sides[0].session.Stats().Errors)
 }
 
 func TestTooManyBlockedOffers(t *testing.T) {

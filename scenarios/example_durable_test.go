@@ -74,7 +74,7 @@ func tickets(names []string) scenarios.Code {
 func Example_durable() {
 	for _, durable := range []bool{true, false} {
 		s := &scenarios.Scenario{
-			Version: 5, Name: "tickets", Duration: 3 * time.Second,
+			Name: "tickets", Duration: 3 * time.Second,
 			Topology:     schema.Topology{Kind: schema.Line{Nodes: 2}},
 			NodeDefaults: schema.NodeDefaults{Params: schema.Params{"tick": "300ms", "durable": durable}},
 			Faults: []schema.Fault{{

@@ -36,7 +36,7 @@ func Example_linearizable() {
 			return result == history.Unknown || result.Decode(&got) == nil && got == next, next
 		},
 	}
-	s := &scenarios.Scenario{Version: 5, Duration: 5 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}}
+	s := &scenarios.Scenario{Duration: 5 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}}
 	r, err := s.Run(scenarios.Options{
 		NewNode: func(env world.NodeEnv) (mesh.Node, error) {
 			return dispenser{time.Duration(env.Self+1) * time.Second}, nil

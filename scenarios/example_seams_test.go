@@ -16,7 +16,7 @@ import (
 // ring is a ring of six nodes that write to each other for five seconds.
 func ring() *scenarios.Scenario {
 	return &scenarios.Scenario{
-		Version: 5, Name: "ring", Seed: 1, Duration: 5 * time.Second,
+		Name: "ring", Seed: 1, Duration: 5 * time.Second,
 		Topology: schema.Topology{Kind: schema.Ring{Nodes: 6}},
 		Link:     schema.Link{Latency: schema.Constant(10 * time.Millisecond)},
 		Traffic: []schema.Traffic{{

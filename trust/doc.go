@@ -15,8 +15,8 @@
 // cost nothing to create, so one attacker may have that many votes. "Fewer liars than the quorum" means
 // that the identities of liars and mistaken nodes together number fewer than both quorum and warners.
 //
-// Strikes stop an on-off liar, which otherwise cancels each conflict with a new true fact. Challenges
-// and warnings are never strikes, so colluders can't use strikes to frame a peer.
+// Strikes stop an on-off liar, which otherwise cancels each conflict with a new true fact. Warnings
+// are never strikes, so colluders can't use strikes to frame a peer.
 //
 // A minimum age leaves the closure unchanged, but each of its rounds may take min_age longer. Sybils
 // that stay trusted for min_age still win, even with votes that they cast earlier, unless older peers

@@ -35,7 +35,7 @@ func name(id int64) string { return fmt.Sprintf("v%02d", id) }
 // scenario gives every link as many milliseconds as it weighs.
 func scenario(g *simple.WeightedUndirectedGraph) *scenarios.Scenario {
 	s := &scenarios.Scenario{
-		Version: 5, Name: "cube", Duration: 5 * time.Second,
+		Name: "cube", Duration: 5 * time.Second,
 		Topology: schema.Topology{Kind: schema.OwnLinks{}},
 		Traffic: []schema.Traffic{{
 			Kind: schema.Messages{}, To: schema.Target{How: schema.ToEach}, Arrivals: "periodic", Interval: time.Second, Count: 2,

@@ -15,7 +15,7 @@ import (
 // torus draws a torus that loses copies, and up to three faults.
 func torus(t *rapid.T) *scenarios.Scenario {
 	s := &scenarios.Scenario{
-		Version: 5, Name: "torus", Duration: 10 * time.Second,
+		Name: "torus", Duration: 10 * time.Second,
 		Topology: schema.Topology{Kind: schema.Torus{Rows: rows, Columns: columns}},
 		Link:     meshtest.Links().Draw(t, "links"),
 		Routing:  schema.Routing{MaxHops: 32},

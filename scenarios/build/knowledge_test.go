@@ -122,14 +122,12 @@ func TestJudgementConfigOfNode(t *testing.T) {
 	assert.Equal(t, mesh.JudgementConfig{
 		Facts: standard.facts, Local: true, Quorum: true, K: 2, VerifyTimeout: 5 * clock.Second,
 		Warnings: mesh.WarnProof, Warners: 2, Introductions: mesh.IntroduceNone, Hops: 1, Expire: 60 * clock.Second,
-		KnowledgeFirst: true,
 	}, standard.judgement(&nodeParts{}))
 	other := factsOf(t, validScenario, "trust.verify=local", "trust.quorum=3", "trust.verify_timeout=2s", "trust.warnings=relay", "trust.warners=4",
 		"trust.introductions=meet", "trust.introduction_hops=5", "trust.introduction_expire=7s", "trust.decay=9s")
 	assert.Equal(t, mesh.JudgementConfig{
 		Facts: other.facts, Local: true, K: 3, VerifyTimeout: 2 * clock.Second,
 		Warnings: mesh.WarnRelay, Warners: 4, Introductions: mesh.IntroduceMeet, Hops: 5, Expire: 7 * clock.Second, Decay: 9 * clock.Second,
-		KnowledgeFirst: true,
 	}, other.judgement(&nodeParts{}))
 	quorum := factsOf(t, validScenario, "trust.verify=quorum").judgement(&nodeParts{})
 	assert.Equal(t, []bool{false, true}, []bool{quorum.Local, quorum.Quorum})

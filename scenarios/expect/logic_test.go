@@ -110,7 +110,6 @@ func TestKleeneLogicAgainstModel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		f, guard := drawFormula(t, 3), drawFormula(t, 1)
 		env := abc
-		env.RefusesMisreadings = true
 		set, problems := Compile([]Spec{{Form: AtEnd, Expr: f.text}, {Form: Always, Expr: f.text, While: guard.text}}, env)
 		require.Empty(t, problems)
 		w, st := newScripted(), states.Draw(t, "state")

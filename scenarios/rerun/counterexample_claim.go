@@ -202,7 +202,7 @@ func (s *trustSurvey) explainClaim(cases []*claimCase) subject {
 	s.add("claim %s, %s: %s %s", e.Claim, what, s.name(x.node), status)
 	s.addUnreliable(append([]sim.NodeID{x.peer}, c.last.Voices...)...)
 	if c.counts.Claims.FalseAccepted > 0 {
-		s.noteDeception(x, e.Statement)
+		s.noteDeception(x)
 	}
 	switch {
 	case c.isUndecided():

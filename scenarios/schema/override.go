@@ -34,6 +34,7 @@ type overrides struct {
 	exec  func(*ExecRules)
 	code  any // of the nodes; nil: no other than before
 
+	reloaded     bool
 	recordedCode string
 	checkSize    func(nodes int64) error // see WithSizeCheck
 
@@ -82,6 +83,9 @@ func (o *overrides) Apply(r *Report, table map[string]any) {
 	}
 	if o.exec != nil {
 		o.exec(&r.Src.Exec)
+	}
+	if o.reloaded {
+		r.Src.Reloaded = true
 	}
 	if o.code != nil {
 		r.Src.Code = o.code

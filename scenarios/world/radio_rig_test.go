@@ -178,7 +178,7 @@ func (r rig) config() (Config, *radioLog) {
 	for _, o := range r.faults {
 		faults = append(faults, Fault{Name: "f", At: o.At, Until: o.Until, Outages: []Outage{o}})
 	}
-	c.Sources = []Source{&Contacts{Plan: r.contacts, Current: true}, faults, moveList(r.moves)}
+	c.Sources = []Source{&Contacts{Plan: r.contacts}, faults, moveList(r.moves)}
 	return c, log
 }
 

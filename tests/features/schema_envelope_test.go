@@ -18,7 +18,6 @@ import (
 	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
-	"meshsim/scenarios/library"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 )
@@ -106,13 +105,11 @@ func TestEveryMessageTypeIsSent(t *testing.T) {
 
 // builtinWith returns the first built-in whose file contains a text.
 func builtinWith(t *testing.T, part string) string {
-	for _, g := range library.Groups {
-		for _, name := range g.Scenarios {
-			text, err := scenarios.Builtin(name)
-			require.NoError(t, err)
-			if strings.Contains(string(text), part) {
-				return name
-			}
+	for _, e := range scenarios.Library() {
+		text, err := scenarios.Builtin(e.Name)
+		require.NoError(t, err)
+		if strings.Contains(string(text), part) {
+			return e.Name
 		}
 	}
 	t.Fatalf("no built-in contains %s", part)

@@ -163,7 +163,7 @@ func TestBuiltInTrustScenariosUnderLearntRoutes(t *testing.T) {
 		"decay": {"expect[1].by=20s"}, // hellos are heard until the isolation begins
 	}
 	group := slices.IndexFunc(library.Groups, func(g library.Group) bool { return g.Name == "trust" })
-	for _, name := range append([]string{"identity-override"}, library.Groups[group].Scenarios...) {
+	for _, name := range append([]string{"identity-override", "liar"}, library.Groups[group].Scenarios...) {
 		for _, strategy := range []string{"link_state", "distance_vector"} {
 			t.Run(name+" "+strategy, func(t *testing.T) {
 				s, err := scenarios.Load(fstest.MapFS{}, name,

@@ -256,8 +256,8 @@ func (c *checker) check() (*checked, error) {
 	if !out.OK {
 		return out, nil
 	}
-	if d := run.CheckProbes((*schema.Scenario)(c.scenario), c.options, r); d.Fatal {
-		out.OK, out.LikelyCause = false, d.Text
+	if disturbance := run.CheckProbes((*schema.Scenario)(c.scenario), c.options, r); disturbance != "" {
+		out.OK, out.LikelyCause = false, disturbance
 	}
 	return out, nil
 }
@@ -275,7 +275,7 @@ func (c *checker) runInProcess(how runVariant) (string, error) {
 
 // resultInProcess runs the scenario in a new process.
 func (c *checker) resultInProcess(how runVariant) (*scenarios.Result, error) {
-	args := append([]string{"run", "-", "--json", "--no-rerun", "--out", c.dir}, c.exec...)
+	args := append([]string{"run", "-", "--reloaded", "--json", "--no-rerun", "--out", c.dir}, c.exec...)
 	if c.options.HashFiles {
 		args = append(args, "--hash-files")
 	}

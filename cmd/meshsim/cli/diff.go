@@ -26,8 +26,8 @@ The sweeps may come from different builds or scenarios. -v lists every compared 
 
 Exit status: 0 no regression found, 1 a verdict or metric got worse, 4 something
 could not be compared, such as a missing point or fewer than six common seeds.
-The status is also 4 for a likely regression, such as a doubled cause of loss in
-scenario version 4. --metric, or a --tolerance above 1%, skips the check of causes.
+The status is also 4 for a likely regression, such as a doubled cause of loss.
+--metric, or a --tolerance above 1%, skips the check of causes.
 
 For two traces, print the first event that differs, the chain of events that
 caused it, and the state of the affected nodes just before it. To get that state,

@@ -63,7 +63,7 @@ func TestExplainCommand(t *testing.T) {
 
 func TestExplainEvent(t *testing.T) {
 	testsize.FullOnly(t)
-	old := meshsim("explain", storedFiles+"stored/engine-2/trust.jsonl.zst", "--event", "300")
+	old := meshsim("explain", storedFiles+"formats/engine-2/trust.jsonl.zst", "--event", "300")
 	assert.Equal(t, exitPassed, old.status, old.stderr)
 	assert.Contains(t, old.stdout, "omitted events: ")
 

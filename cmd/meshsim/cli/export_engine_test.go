@@ -12,7 +12,7 @@ import (
 )
 
 func TestExportTriesAnOlderEngine(t *testing.T) {
-	ferry := read(t, storedFiles+"af0fe70e/stored/ferry.jsonl")
+	ferry := read(t, storedFiles+"formats/engine-4/ferry.jsonl")
 	t.Chdir(t.TempDir())
 	require.Equal(t, exitPassed, meshsim("run", "first-contact", "--trace", "contact.jsonl").status)
 	contact := strings.Replace(read(t, "contact.jsonl"), fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":4`, 1)
@@ -45,7 +45,7 @@ func TestExportTriesAnOlderEngine(t *testing.T) {
 }
 
 func TestStoredFilesOfOlderEngines(t *testing.T) {
-	const unchanged, changed = storedFiles + "6d117e0/stored/cut-1.fail.toml", storedFiles + "stored/engine-2/sessions.jsonl.zst"
+	const unchanged, changed = storedFiles + "formats/engine-12/detour-1.fail.toml", storedFiles + "formats/engine-2/memory-protocol.jsonl"
 	assert.Equal(t, outcome{exitPassed, "same\n", ""}, meshsim("replay", unchanged, "--no-color"))
 	assert.NotContains(t, meshsim("explain", unchanged).stderr, "engine")
 
@@ -56,8 +56,8 @@ func TestStoredFilesOfOlderEngines(t *testing.T) {
 
 func TestExportWarnsOfAChangedFailureFile(t *testing.T) {
 	const warning = "this export describes a new run"
-	changed := meshsim("export", storedFiles+"stored/engine-2/fuzzed-sessions-103.fail.toml", "--to", "wire")
+	changed := meshsim("export", storedFiles+"formats/engine-2/fuzzed-sessions-103.fail.toml", "--to", "wire")
 	assert.Equal(t, 0, changed.status)
 	assert.Regexp(t, warning+".* commit bb0481a", changed.stderr)
-	assert.NotContains(t, meshsim("export", storedFiles+"6d117e0/stored/cut-1.fail.toml", "--to", "wire").stderr, warning)
+	assert.NotContains(t, meshsim("export", storedFiles+"formats/engine-12/detour-1.fail.toml", "--to", "wire").stderr, warning)
 }

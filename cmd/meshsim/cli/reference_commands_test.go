@@ -106,7 +106,7 @@ func (p *page) command(c *cobra.Command) {
 func (p *page) flags(flags *pflag.FlagSet) {
 	begun := false
 	flags.VisitAll(func(f *pflag.Flag) {
-		if f.Name == "help" {
+		if f.Name == "help" || f.Hidden {
 			return
 		}
 		if !begun {

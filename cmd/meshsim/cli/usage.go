@@ -163,7 +163,9 @@ func completeScenarios(_ *cobra.Command, args []string, _ string) ([]string, cob
 	}
 	var names []string
 	for _, e := range scenarios.Library() {
-		names = append(names, e.Name+"\t"+e.Description)
+		if e.Group != "" {
+			names = append(names, e.Name+"\t"+e.Description)
+		}
 	}
 	return names, cobra.ShellCompDirectiveDefault
 }

@@ -71,7 +71,7 @@ func (c *Check) generate(r *rand.Rand) history {
 func extraSteps(r *rand.Rand) []step {
 	all := []step{
 		{act: actTruthAgain}, {act: actLieAgain}, {act: actWarning}, {act: actIntroduce}, {act: actDecay}, {act: actWait},
-		{act: pick(r, []*act{actQuorum, actCitation, actChallenged})}, {act: pick(r, []*act{actProof, actEquivocate, actBlock})},
+		{act: pick(r, []*act{actQuorum, actCitation})}, {act: pick(r, []*act{actProof, actEquivocate, actBlock})},
 		{act: actRestart}, {act: actOverride}, {act: actHandshake, law: lawReconnect}, {act: actRead, law: lawReads},
 		{act: pick(r, []*act{actJumpAhead, actJumpBack}), law: lawClock},
 		pick(r, []step{{act: actLie, law: lawLie}, {act: actTruth, law: lawTruth}}),

@@ -51,7 +51,6 @@ var (
 	actTruthAgain = &act{name: "repeated truth", evidence: trust.Evidence{Kind: trust.Verified, By: "local", Repeated: true}}
 	actLie        = &act{name: "lie", evidence: trust.Evidence{Kind: trust.Conflict, By: "contradiction"}}
 	actCitation   = &act{name: "false citation", evidence: trust.Evidence{Kind: trust.Conflict, By: "citation"}}
-	actChallenged = &act{name: "lie by challenges", evidence: trust.Evidence{Kind: trust.Conflict, By: "challenges"}}
 	actLiesToEnd  = &act{name: "lies without end", evidence: actLie.evidence}
 	actLieAgain   = &act{name: "repeated lie", evidence: trust.Evidence{Kind: trust.Conflict, By: "contradiction", Repeated: true}}
 	actWarning    = &act{name: "warning", evidence: trust.Evidence{Kind: trust.Conflict, By: "warnings"}}

@@ -149,7 +149,7 @@ func (n *node) do(s *step, p *peerView) {
 		if isStatement(&e) && !p.authenticated && p.level != trust.Trusted {
 			n.show(p, actHandshake.evidence)
 		}
-		if e.By == "warnings" || e.By == "quorum" || e.By == "challenges" {
+		if e.By == "warnings" || e.By == "quorum" {
 			e.Voters = n.votersAbout(p)
 		}
 		if p.complete(&e, domains[s.domain]) {

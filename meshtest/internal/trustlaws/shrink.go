@@ -135,7 +135,7 @@ func (h history) simplifications() (all []history) {
 
 var plainActs = map[*act]*act{
 	actQuorum: actTruth, actTruthAgain: actTruth,
-	actCitation: actLie, actChallenged: actLie, actLieAgain: actLie, actWarning: actLie, actLiesToEnd: actLie,
+	actCitation: actLie, actLieAgain: actLie, actWarning: actLie, actLiesToEnd: actLie,
 }
 
 // after returns the place of the next step with the same act, or -1.

@@ -20,5 +20,5 @@
 //	format.go, text.go      estimates and tables for people
 //	chart.go, report.go     plots with error bars, and the page that has them all
 //
-// docs/spec/sweeps.md specifies the output files, the statistical methods and the check of ordered ties.
+// docs/spec/sweeps.md specifies the output files and the statistical methods.
 package sweep

@@ -40,7 +40,10 @@ func newPoint(s *scenarios.Scenario, set []string, values []any) (*Point, error)
 		}
 		id = hex.EncodeToString(h.Sum(nil))
 	}
-	if !build.CodeOf(plain).IsZero() { // so does edited Go code
+	for _, ignored := range plain.IgnoredKeys() { // the hash lacks it, but its warning is stored with the runs
+		id += " " + ignored.Key
+	}
+	if !build.CodeOf(plain).IsZero() { // edited Go code runs anew too
 		sum, err := programSum()
 		if err != nil {
 			return nil, err

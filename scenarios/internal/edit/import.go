@@ -161,7 +161,7 @@ type importer struct {
 func (i *importer) scenario(name string, warnings []schema.Problem) *schema.Scenario {
 	base := path.Base(filepath.ToSlash(name))
 	s := &schema.Scenario{
-		Version: 5, Name: importName(base), Seed: 1, Topology: schema.Topology{Kind: schema.OwnLinks{}}, Radio: i.Scenario.Radio,
+		Name: importName(base), Seed: 1, Topology: schema.Topology{Kind: schema.OwnLinks{}}, Radio: i.Scenario.Radio,
 	}
 	i.readEntries()
 	i.nameNodes()

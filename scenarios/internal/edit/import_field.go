@@ -38,7 +38,7 @@ func importField(files []input, radio *schema.Radio, options []schema.Option) (*
 	if err != nil {
 		return nil, err
 	}
-	s := &schema.Scenario{Version: 5, Name: importName(base), Seed: 1, Duration: time.Second, Radio: radio}
+	s := &schema.Scenario{Name: importName(base), Seed: 1, Duration: time.Second, Radio: radio}
 	s.Topology.Kind = schema.FieldTopology{Range: reach}
 	moving := absences || slices.ContainsFunc(nodes, func(n netfile.Located) bool { return n.Track.Moves() })
 	if moving {

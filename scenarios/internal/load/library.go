@@ -19,7 +19,7 @@ var libraryFS = library.FS
 type Entry struct {
 	Name        string `json:"name"`
 	Description string `json:"description"` // first comment line of the scenario
-	Group       string `json:"group"`       // one of library.Groups
+	Group       string `json:"group"`       // one of library.Groups; empty for a fixture, which is not listed
 }
 
 // Library returns the built-in scenarios, sorted by name.

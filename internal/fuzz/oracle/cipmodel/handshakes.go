@@ -222,7 +222,7 @@ func (s *handshakeState) isDue(now clock.Time) bool {
 // branch adds the states that inputs without an event may have led to by now.
 func (m *handshakeModel) branch(h *handshakeEnd, now clock.Time) {
 	for i := 0; i < len(h.states); i++ {
-		if s := h.states[i]; h.askedFrom <= now && !s.initiator && !s.is("idle", "failed") {
+		if s := h.states[i]; h.askedFrom <= now && !s.initiator && !s.is("idle") {
 			s.initiator = true
 			h.add(&s)
 		}
@@ -345,7 +345,7 @@ func (m *handshakeModel) output(e *trace.Event, peer sim.NodeID, step handshakeS
 			if s.onTimer(m.timing(h.Node())); s.is("backoff") {
 				exhausted = s.cell.from
 			}
-		case e.Cause == 0 && len(s.owed) == 0 && h.askedFrom <= e.T && s.is("idle", "failed"):
+		case e.Cause == 0 && len(s.owed) == 0 && h.askedFrom <= e.T && s.is("idle"):
 			s.cell = handshakeCell{"H19", "a request by traffic", s.name, e}
 			s.onStart(m.timing(h.Node()))
 		}

@@ -27,7 +27,7 @@ type replay struct {
 
 func newReplay(r *record.Run) *replay {
 	p := &replay{Run: r, Machine: machine.New(r)}
-	p.findStalls()
+	segments(p) // fills in r.Stalls
 	return p
 }
 

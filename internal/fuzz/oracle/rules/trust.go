@@ -17,7 +17,7 @@ import (
 // trustOracles names the oracle that reports each rule of trustModel. judgements reports all others, so
 // that no finding is lost.
 var trustOracles = map[string]string{
-	"R15": "polls", "T3": "polls", "T8": "polls", "T9": "polls", "T22": "polls",
+	"R15": "polls", "T3": "polls", "T8": "polls", "T22": "polls",
 	"T6": "recommendations", "T10": "recommendations", "T11": "recommendations", "T12": "recommendations",
 	"T15": "recommendations", "T16": "recommendations", "T21": "recommendations", "T23": "recommendations", "T29": "recommendations",
 	"A2": "statements", "A20": "statements", "T24": "statements", "A10": "collusion", "T18": "blocks", "T19": "strikes", "T20": "strikes",

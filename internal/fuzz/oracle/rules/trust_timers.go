@@ -191,7 +191,7 @@ func (m *trustModel) predicts(s trustMove) bool {
 	case !m.n.inDoubt:
 		return true
 	case s.act == actChange:
-		return !slices.Contains([]string{"quorum", "challenges", "warnings", "introduction"}, s.detail)
+		return !slices.Contains([]string{"quorum", "warnings", "introduction"}, s.detail)
 	case s.act == actEvict:
 		return false
 	}

@@ -11,7 +11,7 @@ import (
 	"meshsim/trace"
 )
 
-// The rules of docs/spec/protocols.md, "Sessions in version 5".
+// The rules by which a session outlasts silence and restarts.
 
 const (
 	probesPerDoubling = 4
@@ -25,25 +25,22 @@ func (m *model) longestWait() time.Duration { return max(LongestProbeWait, m.con
 
 // cost returns how many bytes a segment takes of the congestion window and the pacer.
 func (m *model) cost(size uint64) uint64 {
-	if m.resilient {
-		return min(max(size, leastCost), datagram)
-	}
-	return size
+	return min(max(size, leastCost), datagram)
 }
 
-// KeepsUnsent reports whether the unsent messages of a resilient session survive a close for the given reason.
+// KeepsUnsent reports whether the unsent messages of a session survive a close for the given reason.
 func KeepsUnsent(onReconnect, word string) bool {
 	return onReconnect == "resume" && (word == "heartbeat_timeout" || word == "reborn")
 }
 
 func (m *model) keepsUnsent(word string) bool {
-	return m.resilient && KeepsUnsent(m.config.OnReconnect, word)
+	return KeepsUnsent(m.config.OnReconnect, word)
 }
 
 // probeAt returns when the end must ask for an acknowledgement or for credit, or Never.
 func (s *end) probeAt() clock.Time {
 	m, lacksCredit := s.model, s.hasData() && uint64(len(s.sent)) >= s.credit
-	if !m.resilient || !lacksCredit && s.inFlight() == 0 {
+	if !lacksCredit && s.inFlight() == 0 {
 		return clock.Never
 	}
 	wait := m.longestWait()
@@ -66,7 +63,7 @@ func (s *end) probe() {
 // awaitStart examines the sessions that a node must reopen, even if its start leaves no event.
 func (m *model) awaitStart(up *trace.Event) {
 	for peer, p := range m.peers.Of(up.Node) {
-		if m.resilient && p.open {
+		if p.open {
 			s := m.ends.At(up.Node, peer)
 			s.Expect(new(machine.Timer), machine.Deadline{Latest: m.Unpaused(up.Node, up.T), Adjusted: true, Then: s.examine})
 		}
@@ -76,7 +73,7 @@ func (m *model) awaitStart(up *trace.Event) {
 // reopen predicts that a node which starts opens the sessions that were open when it crashed.
 func (m *model) reopen(id sim.NodeID, start *inputlog.Step) *finding {
 	for peer, p := range m.peers.Of(id) {
-		if m.resilient && p.open {
+		if p.open {
 			p.open = false
 			s := m.ends.At(id, peer)
 			if f := s.handle(&m.Events[start.Cause-1], nil, start.T, m.ClockIn(id, start)); f != nil {

@@ -11,7 +11,7 @@ import (
 	"meshsim/trace"
 )
 
-// The part of recordsModel for version 5.
+// The part of recordsModel that fits chunks to the links, and asks neighbours.
 
 // frameRoom is the number of bytes for the records of a chunk, if the links don't limit it.
 const frameRoom = 1<<20 - 1<<10
@@ -64,7 +64,7 @@ func (t *neighbourTurn) followLinks(steps []inputlog.Step) {
 // expectNeighbour expects a node without a radio to ask a working neighbour, besides the peer that its timer has asked.
 func (m *recordsModel) expectNeighbour(e *trace.Event, l *memoryLog, asked sim.NodeID) {
 	t, step := &l.neighbour, m.StepOf(e.Node, e)
-	if !m.resilient || m.Mesh.Nodes[e.Node].Radio || step == nil || step.Kind != mesh.Timer {
+	if m.Mesh.Nodes[e.Node].Radio || step == nil || step.Kind != mesh.Timer {
 		return
 	}
 	t.step, t.eligible = step, nil
