@@ -85,9 +85,6 @@ var familiesOfCommands = map[string]string{
 	"stale_report":  "TestRecoveryWarnsOfStaleReports",
 }
 
-// retiredFamilies are never reported as warnings. They remain valid names, because stored files have them in allow_warnings.
-var retiredFamilies = []string{"harmless_probes", "recorded_code", "ties", "unchanged_costs", "unchanged_payloads"}
-
 // commands returns the commands that must report the row's warning.
 func (r warningRow) commands() []matrixCommand {
 	isLint := r.family() == "scenario" || r.family() == "file"
@@ -102,7 +99,7 @@ func (r warningRow) commands() []matrixCommand {
 }
 
 func TestWarningMatrixCoversEveryFamily(t *testing.T) {
-	covered := slices.Concat(slices.Collect(maps.Keys(familiesOfCommands)), retiredFamilies)
+	covered := slices.Collect(maps.Keys(familiesOfCommands))
 	var names []string
 	for _, row := range warningRows() {
 		assert.NotContains(t, names, row.name, "two rows have one name")

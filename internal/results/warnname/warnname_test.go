@@ -29,7 +29,7 @@ func TestAllows(t *testing.T) {
 }
 
 // literalFamily matches the ways in which code gives a warning its kind.
-var literalFamily = regexp.MustCompile(`(?:res\.warn\(|\.distrust\([^"\n]*|\b(?:Note|Warning)\{(?:\{Kind: )?|\.add\((?:s|\w\.[sS]cenario), )"(\w+)`)
+var literalFamily = regexp.MustCompile(`(?:res\.warn\(|\b(?:Note|Warning)\{(?:\{Kind: )?|\.add\((?:s|\w\.[sS]cenario), )"(\w+)`)
 
 func TestFamiliesMatchTheCode(t *testing.T) {
 	used := map[string]bool{ // their kinds are not literals
@@ -51,4 +51,9 @@ func TestFamiliesMatchTheCode(t *testing.T) {
 	for family := range Families {
 		assert.True(t, used[family], "no code warns of %s", family)
 	}
+}
+
+func TestStoredFilesMayAllowRetiredWarnings(t *testing.T) {
+	assert.NoError(t, Check("ties"))
+	assert.Error(t, Check("tie"))
 }
