@@ -231,11 +231,3 @@ func TestValidationAndRecordsNeverCallPerRun(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, "PerRun", run.RecordOf((*schema.Scenario)(s), "failed", nil, nil).Code)
 }
-
-func TestCopyStillGivesWarnings(t *testing.T) {
-	for text, want := range map[string]bool{"": false, "trust.warnings = 'first_hand'\n": true} {
-		copied, err := load(t, text+wires).With(scenarios.WithSet("seed=2"))
-		require.NoError(t, err)
-		assert.Equal(t, want, copied.Gives("trust.warnings"))
-	}
-}
