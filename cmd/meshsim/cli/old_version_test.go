@@ -55,3 +55,18 @@ func TestSweepKeepsRunsWithARemovedKeyApart(t *testing.T) {
 	assert.Equal(t, exitVacuous, meshsim(append(sweep, "--set", "routing.damping=false")...).status)
 	assert.Equal(t, exitPassed, meshsim(sweep...).status)
 }
+
+// The failure file has the old dead interval written out, so it no longer follows the hellos.
+func TestFailureFileOfAnOldFileGetsAFixForBothTimers(t *testing.T) {
+	scenario(t, "old.toml", `version = 1
+name = "old"
+duration = "40s"
+topology = { kind = "ring", nodes = 4 }
+routing = { strategy = "link_state", hello_interval = "5s" }
+fault = [{ kind = "crash", nodes = "n1", at = "10s" }]
+expect = [{ settles = "route('n0', 'n2').up and route('n2', 'n0').up", by = "15s" }]
+links = [{ between = ["n0", "n3"], latency = "9ms" }]`)
+	require.Equal(t, exitFailed, meshsim("run", "old.toml", "--no-rerun").status)
+	got := meshsim("blame", "old-1.fail.toml").stdout
+	assert.Regexp(t, `--set routing.hello_interval=\S+\s+--set routing.dead_interval=`, got)
+}
