@@ -116,6 +116,9 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	if errors.Is(err, ErrInterrupted) {
 		return nil, err
 	}
+	if likeness == engines.OftenMisread && errors.Is(err, errRerunDiffers) {
+		err = errRerunDiffers // the engine is a likelier cause than the nodes' code
+	}
 	mayBeCorrected := likeness == engines.RarelyMisread && errors.Is(err, errRerunDiffers)
 	if err != nil && likeness == engines.OftenMisread || mayBeCorrected {
 		err = fmt.Errorf("%w; the trace %w", err, EngineError{p.header.Engine})

@@ -99,6 +99,9 @@ func TestGoCodeWithAnOldVersionIsMigrated(t *testing.T) {
 		}
 	}
 	assertSameScenario(t, loadOldMesh(t, nil), literal(0), "no version means 5")
+	cleared := loadOldMesh(t, versionLine(2))
+	cleared.Version = 0
+	assertSameScenario(t, loadOldMesh(t, nil), cleared, "also in a loaded scenario")
 	for version, defaults := range oldDefaultsByVersion {
 		want := loadOldMesh(t, defaults)
 		digest := scenariotest.Run(t, want, scenarios.Options{}).Digest
@@ -177,7 +180,7 @@ func TestRemovedKeysAreAccepted(t *testing.T) {
 		off, err := loadOldMesh(t, []string{key + " = false"}).With(scenarios.WithSeed(1))
 		require.NoError(t, err)
 		assertSameScenario(t, want, off, key)
-		assert.Contains(t, scenariotest.Warnings(off), key+" = false: is ignored")
+		assert.Contains(t, scenariotest.Warnings(off), key+" = false: can't switch")
 	}
 	repairing := loadOldMesh(t, versionLine(2), "routing.repair=true")
 	assertSameScenario(t, loadOldMesh(t, oldDefaultsByVersion[3]), repairing)
