@@ -68,5 +68,5 @@ expect = [{ settles = "route('n0', 'n2').up and route('n2', 'n0').up", by = "15s
 links = [{ between = ["n0", "n3"], latency = "9ms" }]`)
 	require.Equal(t, exitFailed, meshsim("run", "old.toml", "--no-rerun").status)
 	got := meshsim("blame", "old-1.fail.toml").stdout
-	assert.Regexp(t, `--set routing.hello_interval=\S+\s+--set routing.dead_interval=`, got)
+	assert.Regexp(t, `--set routing.dead_interval=\S+ --set routing.hello_interval=`, got)
 }
