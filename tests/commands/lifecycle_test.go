@@ -24,7 +24,8 @@ func TestLifecycle(t *testing.T) {
 		{"files", `node_defaults = { command = ["bin/probe", "cat", "a/b"], files."a/b" = "{id} {ip}", client = {} }`, "n1 10.0.0.2"},
 		{"environment", `node_defaults = { command = ["bin/probe", "env", "A"], env.A = "{ip:n1}", client = {} }`, `A="10.0.0.2"`},
 		{"stdin", `node_defaults = { command = ["bin/probe", "copy"], client = { every = "4s", stdin = "{id}-{n}" } }`, "n1-1.*n1-2.*n1-3"},
-		{"restart", `node = [{ id = "n0", command = ["bin/probe", "echo", "start-{n}"], restart = "4s" }]`, "8s .*start-3"},
+		{"restart", `node = [{ id = "n0", command = ["bin/probe", "echo", "start-{n}"], restart = "4s" }]
+node_defaults.must_start = false`, "8s .*start-3"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := newProject(t)
@@ -44,7 +45,7 @@ func TestNoFalsePass(t *testing.T) {
 		{"panic", failed, `command = ["bin/probe", "panic"]`, "", "panic: broken"},
 		{"exit", failed, `command = ["bin/probe", "echo"]`, "", "exit.*status 0"},
 		{"never", failed, `command = ["bin/probe", "count"], output.never = "disk=1"`, "", "disk=1"},
-		{"restart loop", passed, `command = ["bin/probe", "exit"], restart = "4s"`, "", "warning .* 3 exits of servers; n0 had 3"},
+		{"restart loop", vacuous, `command = ["bin/probe", "exit"], restart = "4s"`, "", "warning .* 3 exits of servers; n0 had 3"},
 		{"no success", vacuous, `command = ["bin/probe", "exit"], client.every = "4s"`, "", "n0 never succeeded"},
 		{"timeout", vacuous, `command = ["bin/probe", "count"], client.timeout = "1s"`, "", "n0 never succeeded"},
 		{"no run", vacuous, `command = ["bin/probe", "echo"], client = {}, start = "2s"`,

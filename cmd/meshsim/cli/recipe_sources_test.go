@@ -85,7 +85,8 @@ func splitExpectations(t *testing.T, snippets []string) map[string]recommendatio
 		if version, ok := keys["version"]; ok {
 			require.EqualValues(t, 5, version, snippet)
 		}
-		complete := keys["duration"] != nil && keys["topology"] != nil
+		hasNetwork := keys["topology"] != nil || keys["include"] != nil
+		complete := keys["duration"] != nil && hasNetwork
 		for _, e := range shown.Expect {
 			name := cmp.Or(e["name"], e["at_end"], e["always"], e["stays"], e["eventually"], e["within"], e["settles"])
 			require.NotContains(t, found, name, "each expectation of a file needs its own name")
