@@ -33,7 +33,7 @@ func TestExplainDefences(t *testing.T) {
 		{"sybils", "seed=1", rerun.ExplainTrust, "n7+1", 31, `the vote on "vault-empty" by n7 does not count until 51.01s`},
 		{"sybils", block, rerun.ExplainRoute, "n6", 5, `(?s)^6 hops: .*the route avoids\n  n0 blocks its neighbour n7: an operator blocked n7`},
 	} {
-		s, err := scenarios.Load(fstest.MapFS{}, c.scenario, scenarios.WithSet(c.setting, "trust.min_age=50s"))
+		s, err := scenarios.Load(fstest.MapFS{}, c.scenario, scenarios.WithSet(c.setting, "trust.min_age=50s", "trust.warnings=first_hand"))
 		require.NoError(t, err)
 		x, err := c.explain(past(t, s), "n0", c.peer, c.at*time.Second)
 		require.NoError(t, err)
