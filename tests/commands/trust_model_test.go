@@ -34,7 +34,7 @@ func TestCommandsNameTheSharedRelay(t *testing.T) {
 	const (
 		disjoint = " sybils --set trust.votes=disjoint"
 		warns    = `at="5s",kind="warn",peer="n0",subject="n5"`
-		warned   = ` --set topology.kind=line --set 'action=[{node="n2",` + warns + `},{node="n3",` + warns + `}]'`
+		warned   = ` --set trust.warnings=first_hand --set topology.kind=line --set 'action=[{node="n2",` + warns + `},{node="n3",` + warns + `}]'`
 		why      = `does not count: its path shares n7 with that of n7`
 	)
 	u.run(passed, "explain --claim n7/n0/1"+disjoint, "1 of 2 confirmations", why)

@@ -53,7 +53,7 @@ func TestNamesDoNotDecideChoices(t *testing.T) {
 		{"broadcasts through an uplink", narrowUplink + "[[traffic]]\nfrom = 'n0'\nto = '*'\ninterval = '1s'\ncount = 4", [2]string{"n1", "n8"}, arrivalsAtSubject("MESSAGE")},
 		{"hellos through an uplink", narrowUplink + "[routing]\nstrategy = 'link_state'", [2]string{"n1", "n8"}, arrivalsAtSubject("ROUTE_HELLO")},
 		{"handshakes through an uplink", narrowUplink + "[handshake]\nauto = 'all'\nretry = '10s'", [2]string{"n1", "n8"}, arrivalsAtSubject("HELLO")},
-		{"introductions through an uplink", narrowUplink + "[handshake]\nretry = '10s'\n[trust]\nanchors = 'n0..n8'\nintroductions = 'tell'", [2]string{"n1", "n8"}, arrivalsAtSubject("INTENT")},
+		{"introductions through an uplink", narrowUplink + "[handshake]\nretry = '10s'\n[trust]\nanchors = 'n0..n8'\nintroductions = 'tell'\npacing = false", [2]string{"n1", "n8"}, arrivalsAtSubject("INTENT")},
 		{"adverts for a new neighbour", lateLeaf("link_state", 20, 10), [2]string{"n10", "n9"}, routesToSubject},
 		{"vectors for a new neighbour", lateLeaf("distance_vector", 36, 1), [2]string{"n10", "n9"}, routesToSubject},
 	} {

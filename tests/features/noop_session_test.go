@@ -51,10 +51,10 @@ var sessionNoops = []noop{
 	{"session.reconnect_min", talk, deaf("0s", "1s", `session.reconnect_min="2s"`), "traffic.latency_ns.max > '2s'", sets(`session.reconnect_min="100ms"`)},
 	{"session.reconnect_max", talk, deaf("0s", "5s", `session.reconnect_max="200ms"`), "traffic.last_delivery_ns < '5.5s'", sets(`session.reconnect_max="10s"`)},
 	{"session.jitter", talk, deaf("0s", "1s", `session.jitter="50%"`), "traffic.last_delivery_ns != '1.54s'", sets(`session.jitter="0%"`)},
-	{"session.on_reconnect=resume", talk, deaf("300ms", "2s", `session.on_reconnect="resume"`), "traffic.delivered == 100 && sessions.reconnects == 2", sets(`session.on_reconnect="clear"`)},
-	{"session.on_reconnect=clear", talk, deaf("300ms", "2s", `session.on_reconnect="clear"`), "sessions.lost > 20 && sessions.reconnects == 2", sets(`session.on_reconnect="resume"`)},
+	{"session.on_reconnect=resume", talk, deaf("300ms", "2s", `session.heartbeat_timeout="1s"`, `session.on_reconnect="resume"`), "traffic.delivered == 100 && sessions.reconnects == 2", sets(`session.on_reconnect="clear"`)},
+	{"session.on_reconnect=clear", talk, deaf("300ms", "2s", `session.heartbeat_timeout="1s"`, `session.on_reconnect="clear"`), "sessions.lost > 20 && sessions.reconnects == 2", sets(`session.on_reconnect="resume"`)},
 	{"session.rto_min", talk, sets(`link.loss="10%"`, `session.fast_retransmit=false`, `session.rto_min="50ms"`), "traffic.latency_ns.max < '1s'", sets(`session.rto_min="1s"`)},
-	{"session.rto_max", talk, deaf("300ms", "3.5s", `session.heartbeat_timeout="9s"`, `session.rto_max="1s"`), "traffic.last_delivery_ns < '6s'", sets(`session.rto_max="60s"`)},
+	{"session.rto_max", talk, deaf("300ms", "7s", `session.rto_max="1s"`), "sessions.retransmits == 73 + 6", sets(`session.rto_max="60s"`)}, // six time-outs instead of two
 	{"session.fast_retransmit", talk, sets(`link.loss="5%"`, `session.fast_retransmit=true`), "traffic.latency_ns.p50 < '50ms'", sets(`session.fast_retransmit=false`)},
 	{"session.congestion=newreno", talk, sets(`link.latency="100ms"`, `traffic[0].interval="1ms"`, `traffic[0].size=1200`, `session.congestion="newreno"`), "traffic.latency_ns.max > '500ms'", sets(`session.congestion="none"`)},
 	{"session.congestion=none", talk, sets(`link.latency="100ms"`, `traffic[0].interval="1ms"`, `traffic[0].size=1200`, `session.congestion="none"`), "traffic.latency_ns.max < '310ms'", sets(`session.congestion="newreno"`)},
