@@ -8,17 +8,15 @@ import (
 	"meshsim/internal/testkit/testsize"
 )
 
-// writeNotes makes a program that imports one module from a subfolder, and another through a symbolic link. Its command
-// names neither. The files are old, because Go doesn't cache a test that reads a new file.
+// writeNotes makes a program that imports a module from another folder. The files are old, because Go doesn't cache a
+// test that reads a new file.
 const writeNotes = `set -e
 starter=$(go list -m -f '{{.Dir}}' meshsim)/scenarios/program/starter
-mkdir -p notes/lib shared
-cp "$starter/python/node.py" notes/lib
-cp "$starter/python/meshnode.py" shared
-ln -s ../shared/meshnode.py notes
-printf 'from meshnode import run\nfrom lib.node import Notes\nrun(Notes)\n' >notes/main.py
-sed 's/EXEC/["python3", "main.py"]/; s/nodes = 5/nodes = 3/' "$starter/node.toml" >notes/node.toml
-find notes shared -exec touch -t 202001010000 {} +`
+mkdir -p notes lib
+cp "$starter/python/node.py" "$starter/python/meshnode.py" lib
+printf 'import sys\nsys.path.insert(0, "../lib")\nfrom meshnode import run\nfrom node import Notes\nrun(Notes)\n' >notes/main.py
+sed 's/EXEC/["python3", "-B", "main.py"]/; s/nodes = 5/nodes = 3/' "$starter/node.toml" >notes/node.toml
+find notes lib -exec touch -t 202001010000 {} +`
 
 func TestChangedModuleIsNeverCached(t *testing.T) {
 	testsize.FullOnly(t)
@@ -26,12 +24,7 @@ func TestChangedModuleIsNeverCached(t *testing.T) {
 	module := newUserModule(t)
 	module.run(t, 0, writeNotes)
 	require.NotContains(t, module.run(t, 0, test), "no tests to run")
-	require.Contains(t, module.run(t, 0, test), "(cached)")
 
-	module.run(t, 0, "echo >>shared/meshnode.py")
-	require.NotContains(t, module.run(t, 0, test), "(cached)", "the target of a link has changed")
-	require.Contains(t, module.run(t, 0, test), "(cached)")
-
-	module.run(t, 0, `echo 'Notes.on_message = lambda self, m: None' >>notes/lib/node.py`)
+	module.run(t, 0, `echo 'Notes.on_message = lambda self, m: None' >>lib/node.py`)
 	require.Contains(t, module.run(t, 1, test), "every node has the note")
 }

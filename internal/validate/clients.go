@@ -11,9 +11,9 @@ import (
 
 var reportName = regexp.MustCompile(`^[A-Za-z_]\w{0,63}$`)
 
-func checkOutput(r *schema.Report, table string, o *schema.Output) {
+func checkOutput(s *schema.Scenario, r *schema.Report, table string, o *schema.Output) {
 	checkPattern(r, table+".never", o.Never)
-	warnIfNoLineMatches(r, table+".never", o.Never)
+	checkMatchesALine(s, r, table+".never", o.Never)
 	for _, name := range schema.SortedKeys(o.Count) {
 		key := schema.JoinKey(table+".count", name)
 		if !reportName.MatchString(name) || slices.Contains(cmdspec.Reports, name) {
@@ -21,7 +21,7 @@ func checkOutput(r *schema.Report, table string, o *schema.Output) {
 				"and none of %s", strings.Join(cmdspec.Reports, " "))
 		}
 		checkPattern(r, key, o.Count[name])
-		warnIfNoLineMatches(r, key, o.Count[name])
+		checkMatchesALine(s, r, key, o.Count[name])
 	}
 }
 
@@ -55,7 +55,7 @@ func (c commandCheck) client(table string, client *schema.Client) {
 		case p.key == "result" && re.NumSubexp() != 1:
 			c.Add(key, p.pattern, `needs exactly one group, around the value, as in 'value: (\S+)'`)
 		case p.key != "result":
-			warnIfNoLineMatches(c.Report, key, p.pattern)
+			checkMatchesALine(c.s, c.Report, key, p.pattern)
 		}
 	}
 }

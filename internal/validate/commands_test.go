@@ -2,7 +2,6 @@ package validate_test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
@@ -33,10 +32,12 @@ output = { never = "panic", count.a = "a" }
 `
 
 func TestOnlyACommandsIdleIsADuration(t *testing.T) {
-	for node, warns := range map[string]bool{"n1": false, "n3": true} {
-		s, err := scenarios.LoadBytes([]byte(daemons+"[[expect]]\n"+`at_end = "program('`+node+`').idle < '3s'"`), "x.toml")
-		if assert.NoError(t, err) {
-			assert.Equal(t, warns, strings.Contains(fmt.Sprint(s.Warnings()), "has no unit"), node)
+	for node, isRefused := range map[string]bool{"n1": false, "n3": true} {
+		_, err := scenarios.LoadBytes([]byte(daemons+"[[expect]]\n"+`at_end = "program('`+node+`').idle < '3s'"`), "x.toml")
+		if isRefused {
+			assert.ErrorContains(t, err, "has no unit")
+		} else {
+			assert.NoError(t, err)
 		}
 	}
 }

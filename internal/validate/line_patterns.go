@@ -7,14 +7,25 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// warnIfNoLineMatches checks a pattern for a command's output. checkPattern reports an invalid one.
-func warnIfNoLineMatches(r *schema.Report, key, pattern string) {
+// MatchesNoLine reports whether a valid pattern for a command's output can never match.
+func MatchesNoLine(pattern string) bool {
 	re, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil {
-		return
+		return false
 	}
-	if program, err := syntax.Compile(re.Simplify()); err == nil && !matchesSomeLine(program) {
-		r.Lint("never_matches", key, pattern, "can never match: a pattern sees one line at a time, without its newline, and ^ and $ match only at its ends")
+	program, err := syntax.Compile(re.Simplify())
+	return err == nil && !matchesSomeLine(program)
+}
+
+// checkMatchesALine refuses such a pattern, since a check on it could never fail.
+func checkMatchesALine(s *schema.Scenario, r *schema.Report, key, pattern string) {
+	const never = "can never match: a pattern sees one line at a time, without its newline, and ^ and $ match only at its ends"
+	switch {
+	case !MatchesNoLine(pattern):
+	case s.MustOpen():
+		r.Lint("never_matches", key, pattern, never)
+	default:
+		r.Add(key, pattern, never)
 	}
 }
 

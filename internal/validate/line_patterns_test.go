@@ -13,14 +13,18 @@ import (
 
 func TestPatternsThatMatchNoLine(t *testing.T) {
 	t.Parallel()
-	for pattern, warns := range map[string]bool{
+	for pattern, isDead := range map[string]bool{
 		`a\n`: true, `(a\n)+b|[\n]`: true, `cost $5`: true, `2^8`: true, `(?m)a$\s^b`: true,
 		`a\n?`: false, `a\n|b`: false, `a\sb`: false, `[^\n]`: false, `^$`: false, `(?s)a.b`: false, `x*^a.$y*`: false, `\ba\b`: false,
 	} {
 		for _, key := range []string{"never", "count.x"} {
-			s, err := scenarios.LoadBytes([]byte(daemons), "x.toml", scenarios.WithSet("node_defaults.output."+key+"='"+pattern+"'"))
+			set := scenarios.WithSet("node_defaults.output." + key + "='" + pattern + "'")
+			_, err := scenarios.LoadBytes([]byte(daemons), "x.toml", set)
+			assert.Equal(t, isDead, strings.Contains(fmt.Sprint(err), "can never match"), pattern)
+
+			stored, err := scenarios.LoadBytes([]byte(daemons), "x.fail.toml", set)
 			require.NoError(t, err)
-			assert.Equal(t, warns, strings.Contains(fmt.Sprint(s.Warnings()), "can never match"), pattern)
+			assert.Equal(t, isDead, strings.Contains(fmt.Sprint(stored.Warnings()), "can never match"), pattern)
 		}
 	}
 }

@@ -121,7 +121,7 @@ expect = [{ at_end = "traffic.delivered < 12 || traffic.delivered < traffic.sent
 
 func TestShrinkOfAPass(t *testing.T) {
 	t.Parallel()
-	_, err := campaign.Shrinker{}.Shrink(load(t, strings.Replace(sprawling, "drops.partition == 0", "drops.partition >= 0", 1)))
+	_, err := campaign.Shrinker{}.Shrink(load(t, strings.Replace(sprawling, "drops.partition == 0", "drops.partition < 1e9", 1)))
 	assert.ErrorIs(t, err, campaign.ErrPasses)
 }
 

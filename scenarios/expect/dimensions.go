@@ -147,7 +147,9 @@ func (d dimensions) reconcile(units []unit, values ...*ast.Node) unit {
 		case slices.Contains(units, seconds) && !(*v).Nature().IsArray():
 			ast.Patch(v, &ast.BinaryNode{Operator: "/", Left: *v, Right: &ast.FloatNode{Value: 1e9}})
 		case slices.Contains(units, seconds), slices.Contains(units, plain), slices.Contains(units, ratio):
-			d.mixesUnits = true
+			if !d.set.numeric { // a formula may weigh unlike values on purpose
+				d.noteMisreading("mixed_units", mixedUnits)
+			}
 		}
 	}
 	for _, u := range []unit{seconds, duration, derived, plain, ratio} {

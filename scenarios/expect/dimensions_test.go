@@ -15,6 +15,7 @@ func (reportsHundred) Report(_, _ string) (float64, bool) { return 100, true }
 func compileWithCommand(t *testing.T, text string) *Set {
 	env := abc
 	env.Programs, env.Commands = []string{"a", "b"}, []string{"a"}
+	env.ToleratesMisreadings = true // so that each is a warning
 	set, problems := Compile([]Spec{{Form: AtEnd, Expr: text}}, env)
 	require.Empty(t, problems, text)
 	return set
@@ -46,7 +47,7 @@ func TestDurationsAreSecondsBesideIdle(t *testing.T) {
 	}
 }
 
-func TestDurationsBesideUnitlessValuesWarn(t *testing.T) {
+func TestDurationsBesideUnitlessValuesAreMisread(t *testing.T) {
 	for text, warnings := range map[string]int{
 		"program('b').idle < '3s'":                          1,
 		"program('a').runs < '3s'":                          1,

@@ -79,7 +79,7 @@ func TestForms(t *testing.T) {
 		{"eventually, run over before by", Spec{Form: Eventually, Expr: "drops.loss >= 2", By: 9 * s},
 			"1s loss 1\n 4s over",
 			Result{Verdict: Vacuous, Evaluations: 2, Value: "drops.loss = 1", AtNS: 4e9}, nil},
-		{"eventually over zero", Spec{Form: Eventually, Expr: "traffic.latency_ns.max >= 0"},
+		{"eventually over zero", Spec{Form: Eventually, Expr: "traffic.latency_ns.max < '1h'"},
 			"1s loss 1\n 4s over",
 			Result{Verdict: Vacuous, Unexercised: true, Value: "never evaluated", AtNS: 4e9}, nil},
 		{"eventually an envelope", Spec{Form: Eventually, Expr: "envelope.destination == '*' && envelope.origin == 'c'"},

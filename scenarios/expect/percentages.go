@@ -2,7 +2,8 @@ package expect
 
 import "github.com/expr-lang/expr/ast"
 
-const scaledRatio = "compares a value that is multiplied by 100 with a percentage, but '99%' means 0.99; remove the factor 100"
+const scaledRatio = "compares a value that is multiplied by 100 with a percentage, but '99%' means 0.99; " +
+	"remove the factor 100, or write a plain number if you mean it"
 
 // scale describes the constant factors of a value.
 type scale struct {
@@ -17,8 +18,7 @@ func (s scale) exceeds(other scale) bool {
 	return inPercent && otherIsFraction
 }
 
-// scaleCheck finds comparisons such as traffic.availability * 100 > '99%'. Unlike the mistakes of
-// misreadings.go they are never refused, because the factor may have another meaning, such as a size.
+// scaleCheck finds comparisons such as traffic.availability * 100 > '99%'.
 type scaleCheck struct {
 	vocabularyCheck
 	scales map[ast.Node]scale // of the nodes visited so far; operands come before their operators
@@ -28,7 +28,9 @@ func (c scaleCheck) Visit(node *ast.Node) {
 	c.scales[*node] = c.scaleOf(*node)
 	if n, ok := (*node).(*ast.BinaryNode); ok && comparisons[n.Operator] != nil {
 		left, right := c.scales[n.Left], c.scales[n.Right]
-		c.scalesRatio = c.scalesRatio || left.exceeds(right) || right.exceeds(left)
+		if left.exceeds(right) || right.exceeds(left) {
+			c.noteMisreading("scaled_ratio", scaledRatio)
+		}
 	}
 }
 

@@ -44,8 +44,7 @@ func (c *unitConverter) coerce(literal *ast.Node, other ast.Node) {
 		}
 		return
 	}
-	bareZero := strings.Trim(s.Value, " +-0.") == ""
-	if other := c.unitOf(other); other != plain && other != unit && !bareZero {
+	if other := c.unitOf(other); other != plain && other != unit && !isBareZero(s.Value) {
 		c.fail(s, "'%s' is %s, but the other operand is %s", s.Value, unitNames[unit], unitNames[other])
 	}
 	ast.Patch(literal, &ast.FloatNode{Value: value})
@@ -54,6 +53,8 @@ func (c *unitConverter) coerce(literal *ast.Node, other ast.Node) {
 		c.literals[*literal] = unit
 	}
 }
+
+func isBareZero(text string) bool { return strings.Trim(text, " +-0.") == "" }
 
 // unitOf returns the unit of a single name, or plain for anything else.
 func (c *unitConverter) unitOf(node ast.Node) unit {

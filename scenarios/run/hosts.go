@@ -29,6 +29,7 @@ func (r *execution) fillHosts(res *Result) {
 	res.Invariants = append(res.Invariants, invariant)
 	if res.ReachedEnd {
 		r.commands.judgeServers(res)
+		r.commands.judgePatterns(res)
 		res.Invariants = append(res.Invariants, r.commands.checkClients()...)
 	}
 	res.MachineDependent = r.HostOverran()

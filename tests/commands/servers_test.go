@@ -106,3 +106,9 @@ func TestFailuresShowTheLastLine(t *testing.T) {
 	p.meshsim(failed, "run s.toml", "last line .*key-")
 	p.meshsim(failed, "fuzz s.toml --runs 2 --attempts 1", "2 runs, first with seed 1 .*last line .*key-")
 }
+
+func TestPatternThatCannotMatchNeverPasses(t *testing.T) {
+	p := newProject(t)
+	p.scenario("%s", `node = [{ id = "n0", command = ["bin/probe", "count"], output.never = 'panic\n' }]`)
+	p.meshsim(vacuous, "run s.toml --reloaded", "a pattern for the output of n0 can never match")
+}

@@ -43,7 +43,7 @@ rate = "5/s"
 		{"everything arrives during the drain", drain + hold("at = '50s'; until = '59s'"), `always = "last('1s').traffic.loss < '1%'"`, scenarios.Passed},
 		{"an expectation about another cause", halfCutOff.toml, `at_end = "traffic.latency_ns.p99 < '1s' and drops.queue_full == 0"`, scenarios.Vacuous},
 		{"an expectation about the cause", halfCutOff.toml, `at_end = "traffic.latency_ns.p99 < '1s' and drops.partition > 0"`, scenarios.Passed},
-		{"session queues do not cover the rate limit", limited, `at_end = "traffic.latency_ns.p99 < '1s' and sessions.overflow >= 0"`, scenarios.Vacuous},
+		{"session queues do not cover the rate limit", limited, `at_end = "traffic.latency_ns.p99 < '1s' and sessions.overflow < 1000"`, scenarios.Vacuous},
 		{"an expectation about the rate limit", limited, `at_end = "traffic.latency_ns.p99 < '1s' and drops.rate_limited > 0"`, scenarios.Passed},
 		{"an expectation about another class", classes, `at_end = "traffic.classes.far.latency_ns.max < '1s' and traffic.classes.near.loss == 0"`, scenarios.Vacuous},
 		{"an expectation about another flow", classes, `at_end = "traffic.flows.t2.latency_ns.max < '1s' and traffic.flows.t3.loss == 0"`, scenarios.Vacuous},

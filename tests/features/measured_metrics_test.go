@@ -32,7 +32,7 @@ func TestALossCheckThatEndsEarlyExcusesNothing(t *testing.T) {
 	for check, want := range map[string]string{
 		`{ eventually = "traffic.delivery_ratio == 1" }`:            scenarios.Vacuous,
 		`{ always = "traffic.lost == 0", while = "node('n1').up" }`: scenarios.Vacuous,
-		`{ always = "traffic.lost >= 0" }`:                          scenarios.Passed,
+		`{ always = "traffic.lost < 1000" }`:                          scenarios.Passed,
 	} {
 		r := scenariotest.Run(t, scenariotest.MustParse(t, `topology = { kind = "line", nodes = 3 }
 			traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "100ms" }]
@@ -59,7 +59,7 @@ traffic = [
 		{"traffic", "sessions.lost == 0", false},
 		{"traffic", "traffic.late == 0", false},
 		{"traffic", "traffic.requests.unanswered == 0", false},
-		{"traffic", "last('10ms').traffic.lost >= 0", false},
+		{"traffic", "last('10ms').traffic.lost < 1000", false},
 		{"traffic", "traffic.connected.delivery_ratio > 0", true},
 		{"traffic", "copies.dropped > 0", true},
 		{"traffic", "drops.loss > 0", true},
@@ -67,8 +67,8 @@ traffic = [
 		{"traffic", "node('n1').traffic.loss == 0", false},
 		{"traffic", "node('n0').traffic.loss < 1 && node('n0').traffic.lost > 0", false},
 		{"traffic", "node('n0').traffic.loss < 1 && node('n2').traffic.loss < 1", true},
-		{"traffic", "all(['n0', 'n1'], node(#).traffic.lost >= 0)", false},
-		{"traffic", "all(nodes, node(#).traffic.lost >= 0)", true},
+		{"traffic", "all(['n0', 'n1'], node(#).traffic.lost < 1000)", false},
+		{"traffic", "all(nodes, node(#).traffic.lost < 1000)", true},
 		{"traffic", "traffic.flows.far.loss < 1 && traffic.classes.web.loss < 1", false},
 		{"traffic", "traffic.flows.far.loss < 1 && traffic.flows.near.lost_by.loss > 0", true},
 		{"traffic", "traffic.flows.far.loss < 1 && traffic.flows.near.loss < 1", true},

@@ -73,20 +73,6 @@ func TestEventuallyBeforeTheFaultWarns(t *testing.T) {
 	}
 }
 
-func TestRatioTimes100Warns(t *testing.T) {
-	assertPassWarns(t, twoSenders, "remove the factor 100", map[string]bool{
-		`at_end = "traffic.delivered*100/traffic.sent >= '99%'"`:    true,
-		`at_end = "'99%' < round(100.0 * traffic.availability)"`:    true,
-		`at_end = "let p = 100 - traffic.loss*100; p > 1 - '1%'"`:   true,
-		`at_end = "traffic.delivered*100 >= '99%' * traffic.sent"`:  true,
-		`at_end = "traffic.availability*100 >= '99%' * 100"`:        false,
-		`at_end = "traffic.loss*100 < 0.5"`:                         false,
-		`at_end = "traffic.delivered/100 > '90%'"`:                  false,
-		`at_end = "(traffic.delivered - 100)/traffic.sent < '90%'"`: false,
-		`at_end = "round(traffic.availability*100)/100 > '90%'"`:    false,
-	})
-}
-
 func TestOnlyAMetricThatSeesALossChecksIt(t *testing.T) {
 	const warning = "no expectation checks that"
 	assertPassWarns(t, twoSenders+senderCrash, warning, map[string]bool{

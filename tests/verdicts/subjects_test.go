@@ -135,13 +135,6 @@ func TestPassPointsOutASilentSender(t *testing.T) {
 	}
 }
 
-func TestComparisonWithTheEndOfARangeIsWarnedOf(t *testing.T) {
-	t.Parallel()
-	s := scenariotest.MustParse(t, twoFlows+`expect = [{ at_end = "traffic.flows.far.delivered >= 0 && memory.completeness < 90" }]`)
-	assert.Contains(t, scenariotest.Warnings(s), "always true, because it is never negative")
-	assert.Contains(t, scenariotest.Warnings(s), "for a percentage write '90%'")
-}
-
 func TestCheckOfConnectedNodesDoesNotExcuseOtherLosses(t *testing.T) {
 	t.Parallel()
 	const mesh = `topology = { kind = "line", nodes = 4 }

@@ -387,6 +387,14 @@ func invariantPage(t *testing.T) string {
 	p.row(code("host_programs"), "with hosts", "No [host](../hosts.md) returns an error, panics or calls `Failf`.")
 	p.row(code("linearizable"), "`[history]`", "The [client operations](../go.md#client-histories) have an order that agrees with real time and with the model.")
 	p.row(code("history"), "`[history]`", "The model knows every operation, and every return matches a call. It is listed only if violated.")
+	p.text("\nThese checks are listed only if they make a run vacuous, because its result is unreliable.")
+	p.table("check", "reason")
+	p.row(code("recorded_code"), "The file was recorded with custom code that this program lacks.")
+	p.row(code("harmless_probes"), "Route checks changed the run of custom code.")
+	p.row(code("local_state"), "Route checks relied on `routing.local_state`, but nodes share state.")
+	p.row(code("unchanged_costs"), "Custom code changed `NodeEnv.Costs`.")
+	p.row(code("unchanged_payloads"), "A payload changed after it was sent.")
+	p.row(code("output_patterns"), "A stored file has a pattern for a command's output that can never match.")
 	return p.String()
 }
 

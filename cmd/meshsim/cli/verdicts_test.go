@@ -81,8 +81,8 @@ func TestEventuallyWaitsUntilALiarWasMet(t *testing.T) {
 	assert.Greater(t, got["at_ns"], 8e9, "n9 lies from 8 s on")
 }
 
-func TestPercentageWithoutItsSignIsWarnedOf(t *testing.T) {
-	const warning = "is always true, because a ratio is at most 1; for a percentage write "
+func TestPercentageWithoutItsSignIsRefused(t *testing.T) {
+	const problem = "is always true, because a ratio is at most 1; for a percentage write "
 	for expr, want := range map[string]string{
 		"last('1s').traffic.loss <= 5":                          "'5%'",
 		"traffic.sent > 3 and link('n0', 'n1').loss<2.5":        "'2.5%'",
@@ -97,11 +97,11 @@ func TestPercentageWithoutItsSignIsWarnedOf(t *testing.T) {
 		"traffic.loss < 0.05 and traffic.delivery_ratio < '5%'": "",
 	} {
 		got := meshsimReading(sparse+expecting("at_end", expr), "scenario", "validate", "-")
-		require.Zero(t, got.status, got.stderr)
 		if want == "" {
 			assert.Empty(t, got.stderr, expr)
 		} else {
-			assert.Contains(t, got.stderr, warning+want, expr)
+			assert.Equal(t, exitBadInput, got.status, expr)
+			assert.Contains(t, got.stderr, problem+want, expr)
 		}
 	}
 }

@@ -16,10 +16,10 @@ import (
 	"meshsim/scenarios/world"
 )
 
-// doubtful passes, but its expectation can't fail and its channel is full.
+// doubtful passes, but its deadline is after its end and its channel is full.
 const doubtful = `version = 5
 duration = "5s"
-expect = [{ at_end = "traffic.loss < 5" }]
+expect = [{ eventually = "traffic.sent > 0", by = "1h" }]
 topology = { kind = "full", nodes = 3 }
 radio.bitrate = "10kbit/s"
 traffic = [{ from = "n0", to = "n1", rate = "20/s" }]
@@ -36,7 +36,7 @@ expect = [{ name = "arrives", eventually = "last('1s').traffic.delivered > 900",
 
 func TestAllOutputsHaveWarningsAndHints(t *testing.T) {
 	testsize.FullOnly(t)
-	const validation, measured, hint = "always true", "the radio channel was busy", "add --judge recovery"
+	const validation, measured, hint = "is after the end of the run", "the radio channel was busy", "add --judge recovery"
 	const ci = "text json annotations r.xml q.json"
 	both := []string{validation, measured}
 	for _, c := range []struct {

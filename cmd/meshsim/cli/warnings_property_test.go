@@ -31,7 +31,7 @@ traffic = [{ from = "n0", to = "n3", rate = "10/s", size = 200 }]
 		{`topology = { kind = "field", nodes = 4, area = ["100m", "100m"], range = "50m" }`, `topology = { kind = "line", nodes = 4 }`},
 		{`routing.dead_interval = "20s"`, "routing.max_hops = 1", ""},
 		{"node_defaults.params = { unread = 1 }", ""},
-		{`link.loss = "5%"`, `expect = [{ at_end = "traffic.loss < 5" }]`, ""},
+		{`link.loss = "5%"`, `expect = [{ eventually = "traffic.sent > 0", by = "1h" }]`, ""},
 	} {
 		text += rapid.SampledFrom(choices).Draw(t, "line") + "\n"
 	}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"meshsim/internal/hosting/wire"
+	"meshsim/internal/testcache"
 )
 
 const (
@@ -72,6 +73,9 @@ func (c *child) ask(in wire.Input) (actions []wire.Action, err error) {
 
 func (c *child) launch(p *wire.Program) (err error) {
 	if err := Supported(); err != nil {
+		return err
+	}
+	if err := testcache.Disable(); err != nil {
 		return err
 	}
 	var theirRequests, theirReplies *os.File

@@ -105,7 +105,7 @@ func TestHeadline(t *testing.T) {
 	p := plan(t, lossy+`stop_when = { metric = "links.bytes", half_width = 1 }
 [[expect]]
 name = "traffic.lost"
-always = "traffic.sent >= 0 and links.bytes >= 0"`)
+always = "traffic.sent < 1e9 and links.bytes < 1e9"`)
 	require.NoError(t, p.Highlight("traffic.sent"))
 	assert.ErrorContains(t, p.Highlight("traffic.send"), `did you mean "traffic.sent"`)
 	assert.Equal(t, []string{"traffic.sent", "links.bytes", "traffic.delivery_ratio"}, (&Results{Plan: p}).Headline())

@@ -1,0 +1,68 @@
+package verdicts
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/testkit/scenariotest"
+	"meshsim/scenarios"
+)
+
+// lossyPair loses most of its messages.
+const lossyPair = `duration = "5s"
+topology = { kind = "line", nodes = 2 }
+link.loss = "60%"
+traffic = [{ from = "n0", to = "n1", interval = "100ms" }]
+`
+
+func loadLossyPair(file, expr string) (*scenarios.Scenario, error) {
+	return scenarios.LoadBytes([]byte(lossyPair+`expect = [{ at_end = "`+expr+`" }]`), file)
+}
+
+func TestCheckThatCannotFailIsRefusedOrVacuous(t *testing.T) {
+	t.Parallel()
+	const scaled, asText = "remove the factor 100", "letter by letter"
+	for expr, problem := range map[string]string{
+		"traffic.loss < 5":                                    "for a percentage write '5%'",
+		"traffic.lost >= 0":                                   "it is never negative",
+		"traffic.lost < '5ms'":                                "has no unit",
+		"traffic.delivered*100/traffic.sent >= '99%'":         scaled,
+		"'99%' < round(100.0 * traffic.availability)":         scaled,
+		"let p = 100 - traffic.loss*100; p > 1 - '1%'":        scaled,
+		"traffic.delivered*100 >= '99%' * traffic.sent":       scaled,
+		"let limit = '1s'; limit < '500ms'":                   asText,
+		"'10%' < '5%'":                                        asText,
+		"'1s' != '1000ms'":                                    asText,
+		"all(['1s', '2s'], # < '500ms') and traffic.sent > 0": asText,
+	} {
+		_, err := loadLossyPair("new.toml", expr)
+		assert.ErrorContains(t, err, problem, expr)
+
+		stored, err := loadLossyPair("stored.fail.toml", expr)
+		require.NoError(t, err, expr)
+		r := scenariotest.Run(t, stored, scenarios.Options{})
+		assert.Equal(t, scenarios.Vacuous, r.Verdict, expr)
+		assert.Contains(t, scenariotest.Warnings(stored), problem, expr)
+	}
+}
+
+func TestSimilarChecksThatCanFailAreJudged(t *testing.T) {
+	t.Parallel()
+	for expr, want := range map[string]string{
+		"traffic.loss < '5%'":                            scenarios.Failed,
+		"traffic.availability*100 >= '99%' * 100":        scenarios.Failed,
+		"traffic.loss*100 < 0.5":                         scenarios.Failed,
+		"traffic.delivered/100 > '90%'":                  scenarios.Failed,
+		"(traffic.delivered - 100)/traffic.sent < '90%'": scenarios.Passed,
+		"round(traffic.availability*100)/100 > '90%'":    scenarios.Failed,
+		"traffic.delivered - traffic.lost >= 0":          scenarios.Failed,
+		"let limit = 1 * '1s'; limit < '500ms'":          scenarios.Failed,
+		"routing.strategy != '5m' and traffic.sent > 0":  scenarios.Passed,
+	} {
+		s, err := loadLossyPair("new.toml", expr)
+		require.NoError(t, err, expr)
+		assert.Equal(t, want, scenariotest.Run(t, s, scenarios.Options{}).Verdict, expr)
+	}
+}
