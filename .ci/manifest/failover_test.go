@@ -43,7 +43,7 @@ func checkFailoverJob(t *testing.T, links, lastDetour, tooFewHops string) {
 	job(scenario, links, true, "/links/report.html", "/nodes/report.html")
 	job(strings.Replace(scenario, `dead_interval = "3s"`, `dead_interval = "6s"`, 1), links, false, "single: failed")
 	job(strings.Replace(scenario, "max_hops = 32", "max_hops = "+tooFewHops, 1), links, false, "single: failed")
-	job(scenario, strings.Replace(links, lastDetour, "", 1), false, "single: rejected", "cut_off")
+	job(scenario, strings.Replace(links, lastDetour, "", 1), false, "single: failed", "These points cut traffic off")
 }
 
 func TestFailoverJob(t *testing.T) {

@@ -1,6 +1,8 @@
 package effective
 
 import (
+	"slices"
+
 	"meshsim/internal/core/exprsyntax"
 	"meshsim/internal/core/outage"
 	"meshsim/scenarios/schema"
@@ -14,4 +16,9 @@ func OutageUses(s *schema.Scenario) (uses []exprsyntax.Use) {
 		}
 	}
 	return uses
+}
+
+// MayCountCuts reports whether time without a path may be an outage for one of a scenario's expectations.
+func MayCountCuts(s *schema.Scenario) bool {
+	return OutageUses(s) != nil && !slices.Contains(s.AllowWarnings, outage.CutOff)
 }

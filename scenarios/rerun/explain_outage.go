@@ -24,6 +24,9 @@ func (q *failureExplainer) outage(r expect.Read, _ clock.Time) error {
 	}
 	q.addAnswer("the longest outage was %s", o.Where())
 	q.Hints.InCheck = append(q.Hints.InCheck, q.Answer[len(q.Answer)-1])
+	if o.Cut != nil {
+		return q.cut(o)
+	}
 	q.addAnswer("%d messages of %q were missing, sent from %v to %v", o.Messages, o.Flow, shortTime(o.Since), shortTime(o.Until))
 	if o.Drop.Reason != "" {
 		q.addAnswer("%v", o.Drop)
@@ -47,6 +50,18 @@ func (q *failureExplainer) outage(r expect.Read, _ clock.Time) error {
 		q.Accounts = append(q.Accounts, CausalChain{Title: "the end of the outage", Steps: steps})
 	}
 	return nil
+}
+
+// cut explains an outage that no routing could have avoided.
+func (q *failureExplainer) cut(o *outage.Outage) error {
+	for _, text := range []string{o.Cut.String(), o.Cut.Advice()} {
+		q.addAnswer("%s", text)
+		q.Hints.InCheck = append(q.Hints.InCheck, text)
+	}
+	if o.Messages == 0 {
+		return nil
+	}
+	return q.messageChain(o.Example, "the last missing message, ")
 }
 
 func shortTime(t clock.Time) time.Duration { return outage.Round(time.Duration(t)) }

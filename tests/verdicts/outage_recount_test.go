@@ -203,7 +203,8 @@ func (m drawnMesh) recount(rows map[streamKey][]row) (figure, longestSilence tim
 
 // requireAgreement compares a run with the recount, and returns the length of its longest outage.
 func (m drawnMesh) requireAgreement(t rapid.TB) (measured time.Duration) {
-	s, err := scenarios.LoadBytes([]byte(m.text), "drawn.toml")
+	onlyWithPath := scenarios.WithSet(`allow_warnings=["cut_off"]`) // outage_cuts_test.go has the other outages
+	s, err := scenarios.LoadBytes([]byte(m.text), "drawn.toml", onlyWithPath)
 	require.NoError(t, err, m.text)
 	rows := map[streamKey][]row{}
 	sink, finish := rowsSink(m.nodes, rows)

@@ -56,8 +56,6 @@ fuzz.heal_by = "1s"`},
 func trafficRows() []warningRow {
 	const radio = "radio.bitrate = '10kbit/s'\n"
 	return []warningRow{
-		{name: "cut_off:back", scenario: tinyLine + flowToN2 + `fault = [{ kind = "link_down", links = "n0-n1", at = "1500ms" }]
-expect = [{ name = "back", at_end = "traffic.outage_ns <= '1s'" }]`},
 		{name: "undelivered", scenario: tinyPair + flowToN1 + "link.loss = '80%'"},
 		{name: "redelivered", scenario: tinyFull + `links = [{ between = ["n1", "n2"], latency = "1s" }]
 routing = { strategy = "flood", seen_max = 2 }

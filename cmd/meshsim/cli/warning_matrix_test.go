@@ -99,7 +99,7 @@ func (r warningRow) commands() []matrixCommand {
 }
 
 func TestWarningMatrixCoversEveryFamily(t *testing.T) {
-	covered := slices.Collect(maps.Keys(familiesOfCommands))
+	covered := append(slices.Collect(maps.Keys(familiesOfCommands)), "cut_off") // that one is only ever allowed
 	var names []string
 	for _, row := range warningRows() {
 		assert.NotContains(t, names, row.name, "two rows have one name")

@@ -5,7 +5,7 @@
 //
 // The figure comes from the silences of a stream (stream.go). drops.go says why their messages were lost, and
 // chance.go tells an outage from bad luck. The upper bound comes from the gaps between arrivals (gap.go).
-// reading.go reports both.
+// cut.go adds the outages without a path, and reading.go reports all of that.
 //
 // The meter never looks at the world, which may be ahead of its sinks.
 package meter

@@ -1,0 +1,41 @@
+package outage
+
+import (
+	"fmt"
+	"time"
+)
+
+// CutOff is the entry of allow_warnings that keeps cuts from counting as outages.
+const CutOff = "cut_off"
+
+// CutOffIn returns the entry of allow_warnings that does so for one expectation.
+func CutOffIn(expectation string) string { return CutOff + ":" + expectation }
+
+// VictimsOf returns the entry of allow_warnings that says that the user didn't choose the nodes of a fault.
+func VictimsOf(fault string) string { return CutOff + ":victims:" + fault }
+
+// Cut describes an outage that no routing could have avoided.
+type Cut struct {
+	Length  time.Duration `json:"length_ns"`          // the part of the outage without a path, or without LostEnd
+	LostEnd string        `json:"lost_end,omitempty"` // set if every stream of the entry has lost an end for good
+	Endless bool          `json:"endless,omitempty"`  // a longer run would not end it, so it exceeds every limit
+}
+
+func (c *Cut) String() string {
+	switch {
+	case c.LostEnd != "":
+		return c.LostEnd + " is down for good, and that traffic has no other pair of running ends"
+	case c.Endless:
+		return "no path joins them any more"
+	}
+	return fmt.Sprintf("no path joined them for %v of that time", Round(c.Length))
+}
+
+// Advice says how to avoid or accept the cut.
+func (c *Cut) Advice() string {
+	remedy := "add a link"
+	if c.LostEnd != "" {
+		remedy = "give that traffic a second end"
+	}
+	return fmt.Sprintf("%s, check only another flow, or add %q to allow_warnings if that is intended", remedy, CutOff)
+}
