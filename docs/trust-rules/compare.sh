@@ -3,9 +3,10 @@
 # It needs meshsim on the PATH. Its arguments are passed to every sweep.
 set -eu
 here=$(dirname "$0")
+export MESHSIM_SEEDS=9001..9003 # a variable, so that --seeds can override it
 
 models() {
-	meshsim sweep "$here/liars.toml" --seeds 9001..9003 --vary trust.model=state_machine,beta \
+	meshsim sweep "$here/liars.toml" --vary trust.model=state_machine,beta \
 		--metric trust.false_positive_ratio --metric 'trusted_ratio=trust.levels.trusted / (len(honest) * (len(honest) - 1))' \
 		--metric trust.detection_ratio --metric trust.distrust_ns.mean "$@"
 }
@@ -16,7 +17,7 @@ models -o rare-lies --set 'adversary[0].every=5s' "$@"
 models -o whitewashing --set 'adversary=[{nodes={random=3}, behaviour="lie", at="6s", rejoin_after="4s", rejoins=5}]' "$@"
 
 votes() {
-	meshsim sweep "$here/sybils.toml" --seeds 9001..9003 --vary trust.votes=all,disjoint --metric links.bytes \
+	meshsim sweep "$here/sybils.toml" --vary trust.votes=all,disjoint --metric links.bytes \
 		--metric 'false_ratio=claims.false_accepted / claims.false_received' \
 		--metric 'true_ratio=(claims.accepted - claims.false_accepted) / (claims.received - claims.false_received)' "$@"
 }

@@ -26,8 +26,9 @@ func (a *app) execute(args []string, colour bool) int {
 	}
 	root := a.root()
 	a.rename(root)
-	a.json = wantsJSON(args)                             // the parser stops at a bad flag, perhaps before --json
-	root.SetArgs(append([]string{}, joinPairs(args)...)) // given nil, cobra would read os.Args
+	a.json = wantsJSON(args)                        // the parser stops at a bad flag, perhaps before --json
+	a.args = append([]string{}, joinPairs(args)...) // given nil, cobra would read os.Args
+	root.SetArgs(a.args)
 	root.SetIn(a.in)
 	root.SetOut(a.out)
 	root.SetErr(a.err)

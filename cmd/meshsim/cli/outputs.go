@@ -21,9 +21,9 @@ func namesOutput(f *pflag.Flag) bool {
 	return placeholder == "FILE"
 }
 
-// prepare runs before every command. It protects the arguments and checks the outputs.
+// prepare runs before every command. It checks the flags, protects the arguments and checks the outputs.
 func (a *app) prepare(cmd *cobra.Command, args []string) error {
-	if err := a.applyEnvironment(cmd, args); err != nil {
+	if err := errors.Join(refuseRepeatedFlags(cmd, a.args), a.applyEnvironment(cmd, args)); err != nil {
 		return err
 	}
 	if cmd.Name() == "import" { // it never replaces a file

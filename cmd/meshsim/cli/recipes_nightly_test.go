@@ -58,7 +58,8 @@ func TestRecipesInTheNightlyJob(t *testing.T) {
 			assert.Equal(t, exitFailed, broken.status, "%s%s", broken.stdout, broken.stderr)
 			assert.Contains(t, broken.stdout, name)
 			if c.diesAt > 0 && slices.Contains(c.failsWith, withCrashedSenders) { // only generated faults break this one
-				assert.Equal(t, exitFailed, meshsim(append(job, "--faults=permanent_crash", "--fail-fast", "--workers", "1")...).status)
+				job[slices.Index(job, "--faults")] = "--faults=permanent_crash"
+				assert.Equal(t, exitFailed, meshsim(append(job, "--fail-fast", "--workers", "1")...).status)
 			}
 		})
 	}

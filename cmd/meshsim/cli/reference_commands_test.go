@@ -25,6 +25,8 @@ func commandPage(t *testing.T) string {
 	p.text("\n## Global flags")
 	p.flags(root.PersistentFlags())
 	p.text("\n`--help` or `-h` prints the help for a command.")
+	p.text("\nA flag that is marked as repeatable, or that lists nodes or kinds of events, collects all its values. " +
+		"Repeating any other flag with a different value is an error. Each `--set` or `--assume` applies on top of those before it.")
 	p.environment()
 	p.text("\n## Exit status\n\nIf several statuses apply, meshsim returns the first in this order: %s.", severityOrder())
 	p.table("status", "meaning")

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"meshsim/internal/core/metricdef"
 	"meshsim/internal/output/scale"
 )
 
@@ -155,7 +154,7 @@ func (r *Results) chart(m metric) *chart {
 	}
 	a := r.axes()
 	y := newYAxis(m, at)
-	c := &chart{Metric: m.name, Title: metricdef.Title(m.name), Width: chartWidth, XKey: capitalized(words(r.keyName(a.x))), LineKey: words(r.keyName(a.line))}
+	c := &chart{Metric: m.name, Title: m.title(), Width: chartWidth, XKey: capitalized(words(r.keyName(a.x))), LineKey: words(r.keyName(a.line))}
 	if y.unit.Name != "" {
 		c.Title += " (" + y.unit.Name + ")"
 	}

@@ -45,12 +45,14 @@ func TestCompareByPairs(t *testing.T) {
 	}{
 		{"seeds differ more than settings", ratio, each(ratio, 0.25, 0.5, 0.75), each(ratio, 0.13, 0.37, 0.625), "−12.5 pp (−13.74 to −11.26 pp)*, lower"},
 		{"gaps", ratio, slices.Concat(each(ratio, 0.5), gap, each(ratio, 0.5, 0.5, 0.5)), slices.Concat(each(ratio, 0.75, 0.1), gap, each(ratio, 0.75, 1.)),
-			"+33.33 pp (−2.522 to +69.19 pp)*, not significant"}, // t(2) = 4.3027
-		{"one pair", ratio, each(ratio, 0.5), each(ratio, 0.6), "+10 pp (one value), too few pairs"},
-		{"range", ratio, each(ratio, 0., 0.), each(ratio, 0., 1.), "+50 pp (−100 to +100 pp)*, not significant"},
-		{"five equal changes", ratio, times(5, cells{ratio: 0.5}), times(5, cells{ratio: 1.}), "+50 pp (no variance), not significant"},
+			"+33.33 pp (−2.522 to +69.19 pp)*, too few seeds"}, // t(2) = 4.3027
+		{"one pair", ratio, each(ratio, 0.5), each(ratio, 0.6), "+10 pp (one value), too few seeds"},
+		{"range", ratio, each(ratio, 0., 0.), each(ratio, 0., 1.), "+50 pp (−100 to +100 pp)*, too few seeds"},
+		{"five equal changes", ratio, times(5, cells{ratio: 0.5}), times(5, cells{ratio: 1.}), "+50 pp (no variance), too few seeds"},
 		{"six equal changes", ratio, times(6, cells{ratio: 0.5}), times(6, cells{ratio: 1.}), "+50 pp (no variance), higher"},
-		{"few booleans", boolean, times(2, cells{boolean: true}), times(2, cells{boolean: false}), "−100 pp (−100 to +34.87 pp), not significant"},
+		{"few booleans", boolean, times(2, cells{boolean: true}), times(2, cells{boolean: false}), "−100 pp (−100 to +34.87 pp), too few seeds"},
+		{"six mixed changes", ratio, times(6, cells{ratio: 0.5}), times(3, cells{ratio: 0.25}, cells{ratio: 0.75}), "0 pp (−28.74 to +28.74 pp)*, not significant"},
+		{"one pair of six seeds", ratio, times(6, cells{ratio: 0.5}), append(times(5, nil), cells{ratio: 0.6}), "+10 pp (one value), too few pairs"},
 		{"many booleans", boolean, times(10, cells{boolean: true}), times(10, cells{boolean: false}), "−100 pp (−100 to −52.06 pp), lower"},
 		{"runs without a value", ratio, times(7, cells{ratio: 0.5}), append(times(6, cells{ratio: 1.}), nil), "+50 pp (no variance), unknown: survivors only"},
 		{"more nodes detect at all", longest, times(6, detection(20, 4, 5)), times(6, detection(30, 9, 0)), "+10ms (no variance), unknown: survivors only"},

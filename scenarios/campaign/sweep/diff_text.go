@@ -124,7 +124,9 @@ func (d *FolderDiff) table(all bool) table {
 		if c.Vanished > 0 {
 			change += fmt.Sprintf("; lost its value in %s", human.Plural(int64(c.Vanished), "run", "runs"))
 		}
-		t.Rows = append(t.Rows, []string{schema.OneLine(atPoint(c.Metric, c.Point)), c.format(c.Before), c.format(c.After), change, c.Result})
+		before := markBound(c.format(c.Before), c.beforeIsBound)
+		after := markBound(c.format(c.After), c.afterIsBound)
+		t.Rows = append(t.Rows, []string{schema.OneLine(atPoint(c.Metric, c.Point)), before, after, change, c.Result})
 	}
 	return t
 }

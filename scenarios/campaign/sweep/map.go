@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/core/metricdef"
 	"meshsim/internal/output/human"
 	"meshsim/internal/output/outfile"
 	"meshsim/netmodel"
@@ -105,7 +104,7 @@ func (r *Results) maps(m metric) (all []*draw.Picture) {
 	groups, titles := r.panelsOf(others)
 	for g, points := range groups {
 		p := ground.picture()
-		p.Title, p.Ramp = metricdef.Title(m.name)+" by the site of "+ground.Node, ramp
+		p.Title, p.Ramp = m.title()+" by the site of "+ground.Node, ramp
 		p.Caption = fmt.Sprintf("%s, means of seeds %v", r.Plan.Scenario, r.Plan.Seeds)
 		if titles[g] != "" {
 			p.Caption += ", " + titles[g]

@@ -57,9 +57,10 @@ func summarize(values []float64, confidence float64) Summary {
 	sorted := slices.Sorted(slices.Values(values))
 	s.Min, s.P50, s.P95, s.Max = sorted[0], nearestRank(sorted, 50), nearestRank(sorted, 95), sorted[s.N-1]
 	if s.N > 1 {
-		s.StdDev, s.HalfWidth = m.stdDev(), m.halfWidth(confidence)
+		s.StdDev, s.HalfWidth = 0, 0
 	}
 	if s.varies() {
+		s.StdDev, s.HalfWidth = m.stdDev(), m.halfWidth(confidence)
 		s.Low, s.High = s.Mean-s.HalfWidth, s.Mean+s.HalfWidth
 		// Cochran's rule. It asks for about 25 occurrences of a rare outcome.
 		g := skewness(values, &m)
@@ -77,7 +78,8 @@ func (s *Summary) seedsNeeded() int {
 	return 10 * int(math.Ceil(max(s.Needed, minReliable)*float64(s.Runs)/float64(s.N)/10))
 }
 
-func (s *Summary) varies() bool { return s.Min < s.Max }
+// varies reports whether the values differ by more than rounding.
+func (s *Summary) varies() bool { return s.Max-s.Min > roundingError(s.Min, s.Max) }
 
 func (s *Summary) hasInterval() bool { return !math.IsNaN(s.Low) }
 

@@ -107,7 +107,7 @@ func (r *Results) slowestNotes() (notes []string) {
 func (r *Results) describeTime(m metric, values []any, seed sim.Seed, run *Run) string {
 	took, _ := m.value(run)
 	text := m.format(took)
-	if slices.Contains(run.bounded, m.name) {
+	if m.isLowerBound(r.anyRun(m.isCensored)) { // any bound may hide a longer time
 		text = "at least " + text
 	}
 	text += fmt.Sprintf(", with seed %d", seed)
