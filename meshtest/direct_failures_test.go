@@ -37,7 +37,8 @@ func TestNoFailureIsLost(t *testing.T) {
 	fuzz := func(react func(*testing.T, ...any)) func(*testing.T) {
 		return func(t *testing.T) {
 			file := "s.toml"
-			require.NoError(t, os.WriteFile(file, []byte(counters+crashes), 0o666))
+			const asWritten = `judge = "all"` // so that the first run, which fails, has generated faults
+			require.NoError(t, os.WriteFile(file, []byte(counters+crashes+asWritten), 0o666))
 			o := counting(true, "count")
 			o.NewChecks = func([]string) []trace.CheckingSink {
 				return []trace.CheckingSink{trace.NewEventCheck("any", "count", func(*trace.Event, byte) string { react(t, "no"); return "" })}

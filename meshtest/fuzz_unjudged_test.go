@@ -12,7 +12,7 @@ func TestFuzzLogsUnjudgedFlows(t *testing.T) {
 	r := fuzzText(t, `version = 5
 duration = "10s"
 topology = { kind = "line", nodes = 4 }
-fuzz = { judge = "recovery", kinds = ["permanent_crash"], spare = ["n0", "n1", "n3"] }
+fuzz = { kinds = ["permanent_crash"], spare = ["n0", "n1", "n3"] }
 traffic = [{ name = "a", from = "n0", to = "n1", rate = "2/s" }, { name = "b", from = "n0", to = "n3", rate = "2/s" }]
 expect = [{ at_end = "traffic.flows.a.lost == 0" }]`, 1, scenarios.Options{})
 	assert.False(t, r.failed, r.log.String())

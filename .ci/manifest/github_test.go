@@ -208,12 +208,17 @@ func TestActionPassesFaults(t *testing.T) {
 	r := newRunner(t)
 	steps := append([]step{{Uses: "OWNER/meshsim"}}, r.action()[installSteps:]...) // without the installation
 	r.values["github.event_name"] = "schedule"
-	for faults, want := range map[string]string{"true": "after       link_down of", "crash": "after       crash of", "": "only the seed varies"} {
+	r.values["inputs.judge"] = "all" // the scenarios lose messages only during faults
+	for faults, want := range map[string]string{"true": "after       link_down of", "crash": "after       crash of"} {
 		r.values["inputs.faults"], r.log = faults, ""
 		r.run(steps)
 		expect(t, "log", r.log, want)
 	}
-	r.values["inputs.faults"], r.values["inputs.judge"] = "true", "recovery"
+	r.values["inputs.judge"] = ""
+	r.values["inputs.faults"] = ""
+	r.run(steps)
+	expect(t, "log", r.log, "only the seed varies")
+	r.values["inputs.faults"] = "true"
 	r.run(steps)
 	expect(t, "JUnit", contents(t, r.artifacts+"/meshsim/fuzz-1.xml"), "judged ")
 	const text = "crash $(touch ran) *"

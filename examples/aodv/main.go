@@ -1,7 +1,7 @@
 // Command aodv is meshsim with on-demand routing based on RFC 3561, written as a whole node.
 // docs/howto-routing.md uses it to find, explain and fix a routing loop:
 //
-//	go run . fuzz scenarios --faults --judge recovery --fail-fast --out found \
+//	go run . fuzz scenarios --faults --fail-fast --out found \
 //		--set node_defaults.params.mistake=reboot_forgets
 //
 // Start reading at node.go. README.md lists the other files, and the differences from the RFC.

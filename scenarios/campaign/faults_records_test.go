@@ -47,8 +47,9 @@ func TestLaterRunsHaveDigestsOnlyForCustomOracles(t *testing.T) {
 		c := &Campaign{Scenario: s, Faults: true, Oracles: oracles}
 		o := &seedResult{seed: 2, shown: map[string]bool{}}
 		require.NoError(t, c.underFaults(o, s))
-		require.Greater(t, len(o.trials), 1)
-		for i, trial := range o.trials {
+		require.Greater(t, len(o.trials), 2)
+		withFaults := o.trials[1:]
+		for i, trial := range withFaults {
 			assert.Equal(t, i == 0 || oracles != nil, trial.results[0].Digest != "", "run %d", i)
 		}
 	}

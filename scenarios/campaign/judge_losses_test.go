@@ -16,7 +16,7 @@ const weakRelay = `version = 5
 duration = "10s"
 topology = { kind = "line", nodes = 4 }
 routing.max_hops = 16
-fuzz = { judge = "recovery", kinds = ["permanent_crash"], spare = ["n0", "n1", "n3"] }
+fuzz = { kinds = ["permanent_crash"], spare = ["n0", "n1", "n3"] }
 traffic = [
   { name = "near", from = "n0", to = "n1", arrivals = "periodic", interval = "500ms" },
   { name = "far", from = "n1", to = "n3", arrivals = "periodic", interval = "500ms" },

@@ -77,7 +77,7 @@ func TestOnlyACompleteSearchRecordsNoFix(t *testing.T) {
 duration = "4s"
 topology = { kind = "line", nodes = 3 }
 traffic = [{ from = "n0", to = "n2", rate = "2/s" }]
-fuzz = { kinds = ["permanent_crash"], spare = ["n0", "n2"], judge = "recovery" }
+fuzz = { kinds = ["permanent_crash"], spare = ["n0", "n2"] }
 expect = [{ at_end = "traffic.availability >= '99%'" }]`), "line.toml")
 	require.NoError(t, err)
 	search := func(attempts int, stop func() bool) (*Repair, *failure.Repair) {

@@ -18,7 +18,6 @@ topology = { kind = "ring", nodes = 5 }
 routing.max_hops = 2
 session = { enabled = true, heartbeat_timeout = "1s", reconnect_max = "5m", max_queue = 100 }
 traffic = [{ name = "meter", from = "n2", to = "n0", interval = "500ms" }]
-fuzz.judge = "recovery"
 expect = [
   { name = "hops", at_end = "traffic.out_of_hops == 0" },
   { name = "arrive", at_end = "traffic.availability >= '90%'" },

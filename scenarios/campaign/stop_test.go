@@ -16,6 +16,7 @@ func TestAStoppedSeedReportsItsFinishedRuns(t *testing.T) {
 duration = "10s"
 topology = { kind = "ring", nodes = 4 }
 traffic = [{ from = "n0", to = "n2", rate = "10/s" }]
+fuzz.judge = "all" # so that every run has generated faults
 expect = [{ at_end = "traffic.out_of_hops == 0" }]`), "ring.toml")
 	require.NoError(t, err)
 	// search calls end after so many runs.

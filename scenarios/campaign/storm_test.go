@@ -59,7 +59,10 @@ fuzz = { kinds = ["link_down"]`+judge+` }`), "storm.toml")
 	return &Campaign{Scenario: s.WithNodes(code), Seed: 2, Runs: 1, Faults: true}
 }
 
-const byRecovery = `, judge = "recovery"`
+const (
+	byRecovery = "" // the default
+	asWritten  = `, judge = "all"`
+)
 
 func TestOnlyCustomRoutingGetsStorms(t *testing.T) {
 	type code = scenarios.Options
@@ -77,7 +80,7 @@ func TestOnlyCustomRoutingGetsStorms(t *testing.T) {
 		"built-in":             {byRecovery, code{}, false},
 		"wrapper":              {byRecovery, code{NewNode: plain}, false},
 		"declined policy":      {byRecovery, code{NewPolicy: noPolicy}, false},
-		"judged as written":    {"", code{NewPolicy: newFirstFree}, false},
+		"judged as written":    {asWritten, code{NewPolicy: newFirstFree}, false},
 		"policy from PerRun":   {byRecovery, code{PerRun: perRun}, true},
 		"wrapper and policy":   {byRecovery, code{NewNode: plain, NewPolicy: newFirstFree}, true},
 		"wrapper that routes":  {byRecovery, code{NewNode: routing}, true},

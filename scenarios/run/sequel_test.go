@@ -81,7 +81,7 @@ fault = [%s]
 			one("extra", "", `handshake.auto = "all"`, `adversary = [{ nodes = "n1", behaviour = "blackhole" }]`, `node_defaults.uplink.bandwidth = "50kbps"`),
 		), "ring.toml")
 		require.NoError(t, err)
-		plan := recovery.NewPlan(s)
+		plan := recovery.PlanOf(s)
 		if r := continuesAlike(t, plan.Scenario(recovery.DuringFaults, s), plan.Scenario(recovery.AfterFaults, s)); r != nil {
 			verdicts[r.Verdict]++
 		}

@@ -55,7 +55,7 @@ func TestGeneratedFaultsThatPreventAnUpgrade(t *testing.T) {
 	p.scenario(restartingServer+`fuzz = { kinds = ["crash"], heal_by = "9s" }
 fault = [%s, { kind = "crash", nodes = ["n0"], at = "6100ms" }]`, upgradeTo("count"))
 	p.meshsim(passed, "run s.toml")
-	p.meshsim(passed, "fuzz s.toml --faults --runs 2 -v", "runs were vacuous.*gives n0 never ran")
+	p.meshsim(passed, "fuzz s.toml --faults --judge all --runs 2 -v", "runs were vacuous.*gives n0 never ran")
 }
 
 func TestSlowRestartLoop(t *testing.T) {
@@ -71,7 +71,7 @@ func TestFuzzSavesARestartLoop(t *testing.T) {
 	p := newProject(t)
 	p.scenario(restartingServer+"fault = [%s]", upgradeTo("exit"))
 	const file = "found/s-1.vacuous.fail.toml --allow-exec --exec-dir ."
-	p.meshsim(vacuous, "fuzz s.toml --faults=crash --runs 1 --out found", "meshsim logs "+file)
+	p.meshsim(vacuous, "fuzz s.toml --faults=crash --judge all --runs 1 --out found", "meshsim logs "+file)
 	p.meshsim(passed, "logs "+file, "status 3")
 	p.meshsim(passed, "replay "+file, "^same$")
 	p.meshsim(vacuous, "run "+file, "every start")

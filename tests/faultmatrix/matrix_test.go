@@ -61,7 +61,7 @@ topology = { kind = "ring", nodes = 3 }
 link = { latency = "5ms" }
 routing = { strategy = "direct" }
 measure = { warmup = "1s" }
-fuzz = { kinds = [%q] }
+fuzz = { kinds = [%q], judge = "all" }
 expect = [{ name = "sees nothing", stays = "all(nodes, program(#).%s == 0)", from = "500ms" }]
 
 [node_defaults]

@@ -203,6 +203,6 @@ func TestSmallExamplesGiveNoWarningUnderGeneratedFaults(t *testing.T) {
 	example, _, _ = strings.Cut(example, "```")
 	scenario(t, "readme.toml", example)
 	require.Equal(t, exitPassed, meshsim("scenario", "new", "plain.toml").status)
-	got := meshsim(strings.Fields("fuzz readme.toml plain.toml --faults --judge recovery --deny-warnings --seed 1 --runs 8")...)
+	got := meshsim(strings.Fields("fuzz readme.toml plain.toml --faults --deny-warnings --seed 1 --runs 8")...)
 	assert.Equal(t, exitPassed, got.status, got)
 }

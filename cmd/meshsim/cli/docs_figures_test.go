@@ -84,7 +84,7 @@ func TestDocsFigures(t *testing.T) {
 				" --seeds 1..10 --metric traffic.delivery_ratio",
 			[]string{"epidemic 10 100 %", "spray_and_wait 10 100 %", "prophet 10 100 %", "contact_graph 10 100 %"}},
 		{"runs per seed", "howto-faults.md", "each seed five to eight times",
-			"meshsim fuzz ring.toml --faults --judge recovery --runs 20", []string{"tested 110 runs"}},
+			"meshsim fuzz ring.toml --faults --runs 20", []string{"tested 110 runs"}},
 		{"air time", "radio.md", "58 ms with `short_fast`, 682 ms with `long_fast` and 4,071 ms with `long_slow`",
 			"for p in short_fast long_fast long_slow; do meshsim run town.toml --set radio.preset=$p" + airTime + "; done",
 			[]string{`"air_ns":57984000,`, `"air_ns":681984000,`, `"air_ns":4071424000,`}},

@@ -51,7 +51,7 @@ func TestExamplesSurviveGeneratedFaults(t *testing.T) {
 	runCommand(t, dir, "meshsim scenario new trust.toml --example trust", omitted)
 	runCommand(t, dir, "meshsim fuzz turncoat --faults --runs "+testsize.Pick("2", "5")+allOracles+" | grep -o '^"+passed+"'", passed)
 
-	// The starter's judge waits longer for every condition on service. Only trust needs that, so this search keeps
+	// The default judge waits longer for every condition on service. Only trust needs that, so this search keeps
 	// the deadline of the routes, and has just as long a run.
 	const asWritten = " --set fuzz.judge=all --set duration=105s"
 	runCommand(t, dir, "meshsim fuzz trust.toml --faults --runs "+testsize.Pick("1", "2")+asWritten+allOracles+" | grep -o '^"+passed+"'", passed)

@@ -47,7 +47,7 @@ func routingSnippet(t *testing.T, part string) string {
 
 // searchVectorRouting runs the nightly job on s.toml, without shrinking.
 func searchVectorRouting(mistake string, seeds int) outcome {
-	job := strings.Fields("fuzz s.toml --faults --judge recovery --deny-warnings --fail-fast --workers 1 --attempts 1")
+	job := strings.Fields("fuzz s.toml --faults --deny-warnings --fail-fast --workers 1 --attempts 1")
 	return withCode(vectorRouting, append(job, "--runs", strconv.Itoa(seeds), "--set", mistakeSetting(mistake))...)
 }
 

@@ -71,7 +71,7 @@ measure.drain = "1s"`)
 func TestFuzzSaysThatTheFirstSeedOverrunsItsTime(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "ring.toml", anyFaultRing)
-	got := meshsim("fuzz", "ring.toml", "--faults", "--workers", "1", "--time", "5ms", "--set", "duration=10m")
+	got := meshsim("fuzz", "ring.toml", "--faults", "--judge", "all", "--workers", "1", "--time", "5ms", "--set", "duration=10m")
 	assert.Contains(t, got.stderr, "--time 5ms has passed")
 	assert.Contains(t, got.stdout, "1 seed starting at seed 1")
 	assert.Empty(t, meshsim("fuzz", "ring.toml", "--faults", "--workers", "1", "--time", "1ns", "--json").stderr)
@@ -82,7 +82,8 @@ func TestFuzzSaysThatOnlyTheJudgeOfRecoveryRunsStorms(t *testing.T) {
 	code := scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) { return upwards{1 - env.Self}, nil }}
 	const note = "no storms of outages ran"
 	search := []string{"fuzz", "s.toml", "--faults", "--runs", "1", "-v", "--attempts", "1"}
-	assert.Contains(t, withCode(code, search...).unwrapped(), note)
-	assert.NotContains(t, withCode(code, append(search, "--judge", "recovery")...).unwrapped(), note)
-	assert.NotContains(t, meshsim(search...).unwrapped(), note)
+	asWritten := append(search, "--judge", "all")
+	assert.Contains(t, withCode(code, asWritten...).unwrapped(), note)
+	assert.NotContains(t, withCode(code, search...).unwrapped(), note)
+	assert.NotContains(t, meshsim(asWritten...).unwrapped(), note)
 }

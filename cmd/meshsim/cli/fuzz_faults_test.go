@@ -56,7 +56,7 @@ func TestFuzzFaults(t *testing.T) {
 func TestFuzzFaultsFailureFile(t *testing.T) {
 	testsize.FullOnly(t)
 	scenario(t, "ring.toml", faultless+`expect = [{ always = "all(nodes, node(#).up)" }]`)
-	got := meshsim("fuzz", "ring.toml", "--faults=crash_lose_state", "--keep-nodes", "--runs", "1", "--json")
+	got := meshsim("fuzz", "ring.toml", "--faults=crash_lose_state", "--judge=all", "--keep-nodes", "--runs", "1", "--json")
 	require.Equal(t, exitFailed, got.status, got.stderr)
 	injected := document(t, got.stdout)["faults"].(map[string]any)["injected"].(map[string]any)
 	assert.Len(t, injected, 1)

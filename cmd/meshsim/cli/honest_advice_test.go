@@ -80,7 +80,7 @@ func (c adviceCase) check(t *testing.T) {
 	write(t, "net.toml", text)
 	job := "run net.toml"
 	if c.seeds > 0 {
-		job = fmt.Sprintf("fuzz net.toml --faults --judge recovery --workers 1 --seed 1 --runs %d", c.seeds)
+		job = fmt.Sprintf("fuzz net.toml --faults --workers 1 --seed 1 --runs %d", c.seeds)
 	}
 	corrected := meshsim(append(strings.Fields(job), c.correctionOf(t, "net.toml")...)...)
 	require.Equal(t, exitPassed, corrected.status, "the corrected job:\n%s%s", corrected.stdout, corrected.stderr)

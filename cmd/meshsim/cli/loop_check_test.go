@@ -169,7 +169,7 @@ fuzz.kinds = ["link_down"]`)
 	require.Zero(t, meshsim("external", "new", ".").status)
 	const mistake = "--set=node_defaults.params.mistake="
 
-	found := meshsim("fuzz", "s.toml", "--faults", "--judge=recovery", "--runs=1", "--attempts=2", mistake+"stale")
+	found := meshsim("fuzz", "s.toml", "--faults", "--runs=1", "--attempts=2", mistake+"stale")
 	assert.Regexp(t, `cause +how the loop .* formed`, found.stdout)
 	require.Contains(t, found.unwrapped(), "the next hops to n0 form a loop")
 	assert.Contains(t, meshsim("explain", "scenario-1.fail.toml").unwrapped(), "n1: route to n0 removed")

@@ -30,7 +30,7 @@ func BenchmarkMainJob(b *testing.B) {
 	require.Zero(b, meshsim("scenario", "new", "map.toml", "--network", "map.csv").status)
 	require.Zero(b, meshsim("scenario", "new", "trust.toml", "--example", "trust").status)
 
-	const search = " --faults --judge recovery --seed 2 --runs 1 --workers 1"
+	const search = " --faults --seed 2 --runs 1 --workers 1"
 	for _, job := range []struct {
 		name, command string
 		status        int

@@ -120,14 +120,14 @@ func TestKindsOfVacuousExpectations(t *testing.T) {
 // The runs in which a crash of the relay loses few messages pass, and must not outweigh the others.
 func TestHarmfulFaultsKeepFuzzFromPassing(t *testing.T) {
 	scenario(t, "s.toml", relayed+fastEnough+`fuzz.spare = ["n0", "n2"]`)
-	got := meshsim(strings.Fields("fuzz s.toml --faults=crash --runs 4 --json --junit r.xml")...)
+	got := meshsim(strings.Fields("fuzz s.toml --faults=crash --judge all --runs 4 --json --junit r.xml")...)
 	require.Equal(t, exitVacuous, got.status, got.stderr)
 	verdicts := document(t, got.stdout)["verdicts"].(map[string]any)
 	assert.Positive(t, verdicts["passed"])
 	assert.Contains(t, read(t, "r.xml"), "left a check unknown")
 
 	seed := fmt.Sprint(verdicts["example"].(map[string]any)["seed"])
-	again := meshsim(strings.Fields("fuzz s.toml --faults=crash --runs 1 --seed " + seed)...)
+	again := meshsim(strings.Fields("fuzz s.toml --faults=crash --judge all --runs 1 --seed " + seed)...)
 	assert.Equal(t, exitVacuous, again.status)
 	assert.Contains(t, again.stdout, "with seed "+seed+`, expectation "fast"`)
 }

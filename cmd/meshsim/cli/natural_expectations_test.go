@@ -7,8 +7,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"meshsim/internal/testkit/testsize"
 )
 
 const ringWithOrders = `version = 5
@@ -48,22 +46,6 @@ func TestWindowsInTheDrain(t *testing.T) {
 		text := ringWithOrders + "expect = [{ " + expectation + " }]"
 		assert.Equal(t, want, recipeVerdict(t, text, "--set", "measure.drain=5s"), expectation)
 	}
-}
-
-func TestFuzzAdvisesOnImpossibleExpectations(t *testing.T) {
-	testsize.FullOnly(t)
-	t.Chdir(t.TempDir())
-	const command = "fuzz - --faults=crash --runs 1 -v"
-	said := saidAbout(`expect = [
-  { name = "early", settles = "routing.converged", by = "30s" },
-  { name = "whole", at_end = "traffic.availability == 1" },
-  { name = "steady", stays = "route('n0', 'n2').up", from = "10s" },
-  { name = "late", settles = "routing.converged", by = "59s" },
-  { name = "recent", at_end = "last('5s').traffic.availability == 1" },
-]`, command)
-	assert.Contains(t, said, "ones end by 36s")
-	assert.Regexp(t, `may fail "early", "(whole|steady)" .* --judge recovery`, said)
-	assert.NotRegexp(t, `"late"|"recent"`, said)
 }
 
 func TestDiffPassesTheRemovalOfAnUndetectedAdversary(t *testing.T) {

@@ -109,7 +109,7 @@ traffic = [{ from = ["n0", "n2"], to = "n1", arrivals = "periodic", interval = "
 `
 		vector = "routing.strategy = 'distance_vector'\n"
 		direct = "routing.strategy = 'direct'\n"
-		search = "fuzz --runs 1 --seed 2 --faults"
+		search = "fuzz --runs 1 --seed 2 --judge all --faults" // storms would only take time
 	)
 	idle, overlay := protocolAt(0, func(*mesh.Context, *mesh.Input) {}), protocolAt(1, reportsOverlay)
 	loopCheck := scenarios.Options{NewChecks: lineNodes("", true).NewChecks}

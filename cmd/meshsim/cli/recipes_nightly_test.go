@@ -47,7 +47,7 @@ func TestRecipesInTheNightlyJob(t *testing.T) {
 				text += recipes["99 % of messages arrive"].text
 			}
 			write(t, "recipe.toml", text)
-			job := strings.Fields("fuzz recipe.toml --faults --judge recovery --deny-warnings --attempts 1 --runs " + *recipeSeeds)
+			job := strings.Fields("fuzz recipe.toml --faults --deny-warnings --attempts 1 --runs " + *recipeSeeds)
 			job = append(job, settingFlags(c.with, c.recurring)...)
 			for _, need := range nightlyNeed.FindAllStringSubmatch(advice, -1) {
 				job = append(job, "--set", strings.Replace(need[1], " = ", "=", 1))

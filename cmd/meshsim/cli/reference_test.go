@@ -218,7 +218,7 @@ func metricPage(t *testing.T) string {
 	for _, n := range expect.Names() {
 		p.row(code(n.Name), n.Value, n.Doc)
 	}
-	p.text("\n## Service\n\n`fuzz --faults --judge recovery` [postpones](../howto-faults.md#judge-recovery) conditions that ask for a minimum of service. " +
+	p.text("\n## Service\n\n`fuzz --faults` [postpones](../howto-faults.md#judge-recovery) conditions that ask for a minimum of service. " +
 		"Only these names and `trust('a', 'b')` measure service. All others, such as `traffic.lost`, are judged during the faults too.")
 	p.table("names", "conditions on service")
 	listed := func(s metricdef.Service) string { return "`" + strings.Join(metricdef.ServiceMetrics(s), "`, `") + "`" }

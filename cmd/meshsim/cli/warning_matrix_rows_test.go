@@ -132,14 +132,10 @@ adversary = [{ nodes = "n0", behaviour = "lie", at = "3s", until = "3.01s" }]
 func searchRows() []warningRow {
 	return []warningRow{
 		{name: "impossible_fault", fuzz: matrixFile + " --faults=link_down,permanent_cut", scenario: tinyLine},
-		{
-			name: "fault_advice", fuzz: matrixFile + " --faults=duplicate",
-			scenario: tinyPair + flowToN1 + `expect = [{ eventually = "traffic.delivered > 0", by = "500ms" }]`,
-		},
 		{name: "lowered_adversaries", fuzz: "f --adversaries 2", scenario: tinyLine + flowToN2 + `fuzz.spare = ["n0", "n2"]
 fuzz.behaviours = ["blackhole"]
 expect = [{ at_end = "traffic.sent > 0" }]`},
-		{name: "untimed_failover", fuzz: matrixFile + " --faults=partition --judge recovery", scenario: `duration = "70s"
+		{name: "untimed_failover", fuzz: matrixFile + " --faults=partition", scenario: `duration = "70s"
 topology = { kind = "ring", nodes = 3 }
 routing = { strategy = "link_state", dead_interval = "25s" }
 measure.warmup = "5s"

@@ -60,7 +60,7 @@ var matrixExceptions = []struct {
 	reason     string
 }{
 	{
-		[]string{"fault_advice", "impossible_fault", "lowered_adversaries", "untimed_failover"}, []string{"fuzz"},
+		[]string{"impossible_fault", "lowered_adversaries", "untimed_failover"}, []string{"fuzz"},
 		"only campaigns generate faults and adversaries",
 	},
 	{

@@ -25,7 +25,7 @@ radio.bitrate = "10kbit/s"
 traffic = [{ from = "n0", to = "n1", rate = "20/s" }]
 `
 
-// tooEarly fails with any seed, and before generated faults have ended.
+// tooEarly fails with any seed, even without faults.
 const tooEarly = `version = 5
 name = "early"
 duration = "10s"
@@ -36,7 +36,7 @@ expect = [{ name = "arrives", eventually = "last('1s').traffic.delivered > 900",
 
 func TestAllOutputsHaveWarningsAndHints(t *testing.T) {
 	testsize.FullOnly(t)
-	const validation, measured, hint = "is after the end of the run", "the radio channel was busy", "add --judge recovery"
+	const validation, measured, hint = "is after the end of the run", "the radio channel was busy", "fails without generated faults too"
 	const ci = "text json annotations r.xml q.json"
 	both := []string{validation, measured}
 	for _, c := range []struct {
@@ -55,7 +55,6 @@ func TestAllOutputsHaveWarningsAndHints(t *testing.T) {
 		{"report f/s.toml --out p.html", "p.html", both},
 		{"sweep f/s.toml --runs 2 --out o", "text json o/report.html", both},
 		{"fuzz e.toml --faults --runs 1 --attempts 5 --html", ci + " early-1.fail.toml early-1.html", []string{hint}},
-		{"fuzz e.toml --faults=duplicate --runs 1 --set expect[0].eventually=traffic.delivered>0", ci, []string{hint}},
 		{"fuzz e.toml --adversaries 1 --runs 1 --attempts 5 --html", ci + " early-1.fail.toml early-1.html", []string{"needs no attack"}},
 		{"sweep merge part --out o", "text json o/report.html", both},
 	} {

@@ -10,7 +10,7 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// Judged says when a campaign with fuzz.judge = "recovery" checked one condition of an expectation.
+// Judged says when a campaign that judges recovery checked one condition of an expectation.
 type Judged struct {
 	Index   int    `json:"index"` // among all conditions of the scenario
 	Name    string `json:"name"`  // of the expectation
