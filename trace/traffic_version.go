@@ -1,6 +1,10 @@
 package trace
 
-import "meshsim/clock"
+import (
+	"time"
+
+	"meshsim/clock"
+)
 
 // trafficChanges counts what changes the numbers of the traffic.
 type trafficChanges struct {
@@ -35,6 +39,52 @@ func (m *Metrics) hasOverdueWork() bool {
 		}
 	}
 	return false
+}
+
+// NextTrafficChange returns when time alone may next change a count of the traffic outside windows, or clock.Never:
+// work becomes overdue, or misses a deadline or a limit given to Follow. Call TrafficVersion first.
+func (m *Metrics) NextTrafficChange() clock.Time {
+	next := clock.Never
+	for i := range m.entries {
+		en := &m.entries[i]
+		if en.moving.total > 0 {
+			next = min(next, m.nextMessageChange(en))
+		}
+		if en.asking.total > 0 {
+			next = min(next, m.nextOverdue(en, &en.asking, 2, en.roundTrip, en.requests.Sent))
+		}
+		if due := en.asked.due; due >= 0 && en.Deadline != 0 {
+			next = min(next, m.requests.all[due].sent.Add(en.Deadline+1))
+		}
+	}
+	return next
+}
+
+func (m *Metrics) nextMessageChange(en *entry) clock.Time {
+	next := m.nextOverdue(en, &en.moving, 1, en.latency, en.expected)
+	queuedAge, _ := m.queueingTimes(en, nil)
+	next = min(next, en.moving.nextOlderThan(queuedAge, m.now))
+	if deadline := en.messageDeadline(); deadline != 0 {
+		next = min(next, en.moving.nextOlderThan(deadline, m.now))
+	}
+	for _, limit := range m.limits {
+		next = min(next, en.moving.nextOlderThan(limit, m.now))
+	}
+	return next
+}
+
+// nextOverdue returns when open work may next cross one of the two ages between which cutoff chooses.
+func (m *Metrics) nextOverdue(en *entry, open *ageList, trips time.Duration, finished *Histogram, all int64) clock.Time {
+	unloaded := m.unloadedTime(en, nil, trips)
+	grace, slowest := m.graceTimes(unloaded, finished)
+	next := open.nextOlderThan(max(grace, slowest), m.now)
+	if slowest > grace && open.total > toleratedSlow(all) {
+		next = min(next, open.nextOlderThan(grace, m.now))
+	}
+	if unloaded > trips*en.unloadedDelay() { // the time for opening a session runs out
+		next = min(next, en.lastOpening.Add(unloaded+1))
+	}
+	return next
 }
 
 // Version is like Metrics.TrafficVersion, as of its latest call, but ignores the messages of other parts.

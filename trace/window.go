@@ -25,6 +25,7 @@ type window struct {
 
 	lastServed clock.Time // the latest time at which a message was submitted that has arrived
 	news       uint64     // counts the messages that were due, arrived or were lost
+	newsAt     clock.Time // when the latest of them was
 	nextLate   clock.Time // when a message may next become overdue or miss a limit, as of the last Fill
 
 	arrivals []arrival       // oldest first
@@ -107,10 +108,15 @@ func (w *window) cohortAt(t clock.Time) *cohort {
 	return w.find(t)
 }
 
+func (w *window) noteNews(t clock.Time) {
+	w.news++
+	w.newsAt = max(w.newsAt, t)
+}
+
 // excuse counts unsent messages that were due at a time, and deliveries that are not expected.
 func (w *window) excuse(at clock.Time, unsent, deliveries int64) {
 	if c := w.cohortAt(at); c != nil {
-		w.news++
+		w.noteNews(at)
 		c.unsent += unsent
 		c.excused += deliveries
 		w.sum.unsent += unsent
@@ -121,7 +127,7 @@ func (w *window) excuse(at clock.Time, unsent, deliveries int64) {
 // expect counts messages that were due at a time, and their expected deliveries.
 func (w *window) expect(at clock.Time, messages, deliveries int64) {
 	if c := w.cohortAt(at); c != nil {
-		w.news++
+		w.noteNews(at)
 		c.sent += messages
 		c.expected += deliveries
 		w.sum.sent += messages
@@ -131,7 +137,7 @@ func (w *window) expect(at clock.Time, messages, deliveries int64) {
 
 func (w *window) deliver(now clock.Time, latency time.Duration) {
 	w.advance(now)
-	w.news++
+	w.noteNews(now)
 	w.arrivals = append(w.arrivals, arrival{now, latency})
 	w.took.add(int64(latency))
 	if w.sorted != nil {
@@ -154,7 +160,7 @@ func (w *window) deliver(now clock.Time, latency time.Duration) {
 // lose counts lost deliveries of a message, or takes them back if n is negative.
 func (w *window) lose(sent, now clock.Time, n int64) {
 	w.advance(now)
-	w.news++
+	w.noteNews(now)
 	c := w.find(sent)
 	if c == nil {
 		c = w.latest(now)

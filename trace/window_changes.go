@@ -20,6 +20,8 @@ type windowChanges struct {
 
 func (c *windowChanges) News() uint64 { return c.window.news }
 
+func (c *windowChanges) LatestNews() clock.Time { return c.window.newsAt }
+
 func (c *windowChanges) NextChange(departures, latency bool) clock.Time {
 	m, w := c.metrics, c.window
 	next := w.nextLate

@@ -23,9 +23,6 @@ type windowValue struct {
 	news    uint64 // of the part, when atNews was read
 	atNews  any    // the value before messages left
 	hasLate bool   // of in_time: a message in flight counts
-
-	latestNews   uint64 // see silence
-	latestNewsAt clock.Time
 }
 
 // excuseDepartures skips the outcome at t if it is false only because messages have left since the latest news,

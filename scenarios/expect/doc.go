@@ -24,7 +24,8 @@
 //	expect.go, result.go                          Set: event sink, evaluation at events and instants, results
 //	form.go, finish.go, gaps.go, hindsight.go     verdicts during the run and at its end; trust.converged
 //	any_fault.go, standing_deadline.go            deadlines after every fault
-//	between_events.go                             evaluation of last(…) while nothing happens
+//	between_events.go, ages.go                    evaluation while time alone changes the traffic
+//	evidence.go, departures.go, queueing.go       windows with few messages, and briefly overdue messages
 //	chances.go, survivors.go, loss_cover.go       conditions that hold without proving anything
 //	compile.go, resolve.go, vocabulary.go         specs and expressions to checked trees
 //	calls.go, metrics.go, parts.go, values.go     names, and the values that they stand for

@@ -3,6 +3,7 @@ package expect
 import (
 	"slices"
 
+	"meshsim/clock"
 	"meshsim/trace"
 )
 
@@ -26,8 +27,17 @@ func on(events ...trace.Kind) *inputs { return &inputs{events: events} }
 type changeTracker interface {
 	// RouteVersion rises whenever an earlier answer about routes may have become wrong.
 	RouteVersion() uint64
+	trafficTracker
+}
+
+// trafficTracker is implemented by a World that knows when its traffic changes, also between events.
+type trafficTracker interface {
 	// TrafficVersion rises whenever a metric of the traffic may have changed, except in a window.
 	TrafficVersion() uint64
+	// NextTrafficChange returns when time alone may next change one of those counts, as of the latest TrafficVersion.
+	NextTrafficChange() clock.Time
+	// NextEvent returns the time of the next event, or clock.Never.
+	NextEvent() clock.Time
 }
 
 // inputs returns what changes a metric. For those of protocols, see trace.OfProtocols.
@@ -41,7 +51,7 @@ func (l *metric) inputs() *inputs {
 // trafficVersion asks the tracker at most once per instant or event.
 func (s *Set) trafficVersion() uint64 {
 	if s.traffic.moment != s.moment {
-		s.traffic.moment, s.traffic.version = s.moment, s.tracker.TrafficVersion()
+		s.traffic.moment, s.traffic.version = s.moment, s.traffic.tracker.TrafficVersion()
 	}
 	return s.traffic.version
 }

@@ -1,6 +1,7 @@
 package expect
 
 import (
+	"cmp"
 	"time"
 
 	"meshsim/clock"
@@ -51,6 +52,9 @@ type Result struct {
 	Evaluations int64  `json:"evaluations"` // without ignored ones
 	Value       string `json:"value"`       // names and their values in the last evaluation, or the error
 	AtNS        int64  `json:"at_ns"`       // virtual time at which the verdict was certain
+
+	// FoundAtNS is set if a deadline was missed, and Value dates from an earlier time because nothing could be judged since.
+	FoundAtNS int64 `json:"found_at_ns,omitempty"`
 
 	Note string `json:"note,omitempty"` // why it proves nothing, what limits its meaning, or for how long it was false
 
@@ -111,3 +115,6 @@ type Result struct {
 	// HidesUnsent means that FailsWithUnsent is set, and that no expectation counts those deliveries.
 	HidesUnsent bool `json:"-"`
 }
+
+// FoundAt returns the time to which Value refers.
+func (r Result) FoundAt() clock.Time { return clock.Time(cmp.Or(r.FoundAtNS, r.AtNS)) }

@@ -21,9 +21,10 @@ func TestAMergedDeadlineWaitsForTheHarmOfBothFailures(t *testing.T) {
 			earlier: standingDeadline{fault: "first", from: 10, harmShows: 15, by: 19},
 			latest:  standingDeadline{fault: "second", from: 12, harmShows: 17, by: 21},
 		}
-		s.retire(14, false)
-		s.observe(c.holdsAt, holds)
-		s.observe(18, fails)
+		s.retire(false)
+		s.observe(c.holdsAt, c.holdsAt, holds)
+		s.beginInstant(c.holdsAt + 1)
+		s.observe(18, 18, fails)
 		s.finish(50)
 		assert.Equal(t, c.isMet, s.unmet == "", "%s: %s", name, s.unmet)
 	}

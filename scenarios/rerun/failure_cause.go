@@ -102,7 +102,7 @@ func (q *failureExplainer) expectationCauses(f expect.Failure) error {
 		return err
 	}
 	for _, read := range decisiveReads(f.Reads) {
-		if err := q.read(read, f.At); err != nil || slices.ContainsFunc(q.Accounts, hasSteps) {
+		if err := q.read(read, f.FoundAt()); err != nil || slices.ContainsFunc(q.Accounts, hasSteps) {
 			return err
 		}
 	}

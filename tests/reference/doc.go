@@ -4,7 +4,6 @@
 //
 // The model is slow on purpose, and takes only the events from the product. Where
 // docs/spec/verdicts.md leaves a choice, such as when a slow message becomes overdue, it allows both answers.
-// Comments mark the two known weaknesses that it tolerates.
 //
 // Begin with verdicts_test.go. A new condition needs a function in conditions_test.go, and a subject in
 // subjects_test.go that draws it.
