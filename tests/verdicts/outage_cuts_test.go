@@ -42,7 +42,7 @@ func TestCutsAreOutages(t *testing.T) {
 		{"of requests", set{`traffic[0].kind=requests`, `fault[0].until=40s`}, failed, "no path joined them for 20s"},
 		{"of a session", set{`session.enabled=true`, `fault[0].until=40s`}, failed, "no path joined them for 20s"},
 		{"of a broadcast", set{`routing.strategy=flood`, `traffic[0].to="*"`, `fault[0].until=40s`}, failed, "no path joined them for 20s"},
-		{"that takes a single message", set{ideal, `traffic[0].interval=14s`, `fault[0].until=36s`}, failed, "= 16s"},
+		{"that takes a single message", set{ideal, `traffic[0].interval=14s`, `fault[0].until=36s`}, failed, "= between 16s and 28s"},
 		{"that is short, between sparse messages", set{ideal, `traffic[0].interval=10s`, `fault[0].at=15s`, `fault[0].until=27s`}, unknown, "add the traffic"},
 		{"of the other direction", set{ideal, `link.loss=20%`, `fault=[{kind="link_down",links="n1->n0",at="20s",until="60s"}]`}, passed, "down for 0s to"},
 		{"of nodes that may meet again", set{ideal, `fault=[]`, `duration=25s`, `topology={kind="contacts",path="away.csv"}`}, unknown, "no path for 5s"},

@@ -290,11 +290,11 @@ func TestMetricsCanBeExpected(t *testing.T) {
 		switch {
 		case name == "trust.converged":
 		case strings.HasSuffix(name, "latency_ns") || strings.HasSuffix(name, "distrust_ns") || strings.HasSuffix(name, "decision_ns") || strings.HasSuffix(name, "round_trip_ns") || name == "mobility.contact_ns" || name == "radio.wait_ns":
-			name += ".p99 >= 0"
+			name += ".p99 > 0"
 		case name == "radio.duty" || name == "radio.busy":
-			name += ".max >= 0"
+			name += ".max > 0"
 		default:
-			name += " >= 0"
+			name += " > 0"
 		}
 		_, err := scenarios.LoadBytes([]byte(quiet+"[[expect]]\nat_end = \""+name+"\"\n"), "x.toml")
 		assert.NoError(t, err)
