@@ -32,7 +32,7 @@ func TestALossCheckThatEndsEarlyExcusesNothing(t *testing.T) {
 	for check, want := range map[string]string{
 		`{ eventually = "traffic.delivery_ratio == 1" }`:            scenarios.Vacuous,
 		`{ always = "traffic.lost == 0", while = "node('n1').up" }`: scenarios.Vacuous,
-		`{ always = "traffic.lost < 1000" }`:                          scenarios.Passed,
+		`{ always = "traffic.lost < 1000" }`:                        scenarios.Passed,
 	} {
 		r := scenariotest.Run(t, scenariotest.MustParse(t, `topology = { kind = "line", nodes = 3 }
 			traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "100ms" }]
