@@ -47,6 +47,7 @@ func TestCutsAreOutages(t *testing.T) {
 		{"of the other direction", set{ideal, `link.loss=20%`, `fault=[{kind="link_down",links="n1->n0",at="20s",until="60s"}]`}, passed, "down for 0s to"},
 		{"of nodes that may meet again", set{ideal, `fault=[]`, `duration=25s`, `topology={kind="contacts",path="away.csv"}`}, unknown, "no path for 5s"},
 		{"of the only sender", set{`fault=[{kind="crash",nodes="n0",at="20s"}]`}, failed, "n0 is down for good"},
+		{"of the only sender, just before the end", set{`fault=[{kind="crash",nodes="n0",at="67s"}]`}, failed, "3s (never ends)"},
 		{"that is accepted", set{`allow_warnings=["cut_off"]`}, passed, "they had no path for 50s"},
 		{"that is accepted by name", set{named, `allow_warnings=["cut_off:back"]`}, passed, "they had no path for 50s"},
 		{"that another expectation accepts", set{named, `allow_warnings=["cut_off:other"]`}, failed, "no path joins them"},

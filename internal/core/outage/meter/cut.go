@@ -89,7 +89,8 @@ func (m *Meter) addLostEnds(e *entry, now clock.Time) {
 		if isSpared(s.from) && isSpared(s.to) { // the user's own faults would have left this stream
 			by = victims
 		}
-		c := &cut{gap: gapOf(s, min(s.window.Stop, now)), lostEnd: s.from, isEndless: s.staysApart}
+		c := &cut{gap: gapOf(s, min(s.window.Stop, now)), lostEnd: s.from}
+		c.isEndless = s.staysApart || !from.works() // a sender that is down loses no message
 		if isSpared(s.from) {
 			c.lostEnd = s.to
 		}
