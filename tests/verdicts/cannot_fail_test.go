@@ -40,11 +40,13 @@ func TestCheckThatCannotFailIsRefusedOrVacuous(t *testing.T) {
 		_, err := loadLossyPair("new.toml", expr)
 		assert.ErrorContains(t, err, problem, expr)
 
-		stored, err := loadLossyPair("stored.fail.toml", expr)
-		require.NoError(t, err, expr)
-		r := scenariotest.Run(t, stored, scenarios.Options{})
-		assert.Equal(t, scenarios.Vacuous, r.Verdict, expr)
-		assert.Contains(t, scenariotest.Warnings(stored), problem, expr)
+		for _, file := range []string{"stored.fail.toml", "stored.kept.toml"} {
+			stored, err := loadLossyPair(file, expr)
+			require.NoError(t, err, expr)
+			r := scenariotest.Run(t, stored, scenarios.Options{})
+			assert.Equal(t, scenarios.Vacuous, r.Verdict, expr)
+			assert.Contains(t, scenariotest.Warnings(stored), problem, expr)
+		}
 	}
 }
 
