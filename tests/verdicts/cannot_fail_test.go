@@ -26,6 +26,7 @@ func TestCheckThatCannotFailIsRefusedOrVacuous(t *testing.T) {
 	const scaled, asText = "remove the factor 100", "letter by letter"
 	for expr, problem := range map[string]string{
 		"traffic.loss < 5":                                    "for a percentage write '5%'",
+		"traffic.loss >= 0 and traffic.loss <= 1":             "for a percentage write '1%'",
 		"traffic.lost >= 0":                                   "it is never negative",
 		"traffic.lost < '5ms'":                                "has no unit",
 		"traffic.delivered*100/traffic.sent >= '99%'":         scaled,
@@ -55,6 +56,8 @@ func TestSimilarChecksThatCanFailAreJudged(t *testing.T) {
 	for expr, want := range map[string]string{
 		"traffic.loss < '5%'":                            scenarios.Failed,
 		"traffic.availability*100 >= '99%' * 100":        scenarios.Failed,
+		"0.99 <= traffic.availability <= 1":              scenarios.Failed,
+		"traffic.loss >= 0 and traffic.loss < 0.05":      scenarios.Failed,
 		"traffic.loss*100 < 0.5":                         scenarios.Failed,
 		"traffic.delivered/100 > '90%'":                  scenarios.Failed,
 		"(traffic.delivered - 100)/traffic.sent < '90%'": scenarios.Passed,
