@@ -285,7 +285,7 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`routing.max_hops=2`, silentCut + ` routing.dead_interval=20s`, silentCut + ` routing.strategy=shortest_path`},
 			passes: []string{silentCut, `link.loss=10%`, `fault=[{kind="crash",nodes="n5",at="30s"}]`,
 				`fault=[{kind="isolate",nodes="n0",at="30s",until="60s"}]`},
-			vacuousWith: withCrashedSenders,
+			failsWith: []string{withCrashedSenders},
 		},
 		"the probes arrive": {
 			breaks:    []string{`routing.max_hops=2`, `link.loss=10%`},
