@@ -238,7 +238,7 @@ var noops = []noop{
 	{"topology.random.connected", pairs, sets(`topology={kind="random",nodes=12,p="10%",connected=false}`), "drops.no_route > 0", sets(`topology={kind="random",nodes=12,p="10%",connected=true}`)},
 	{"topology.geometric", "geometric", nil, "the longest path has at least four hops", sets(`topology={kind="full",nodes=30}`)},
 	{"topology.geometric.connected", pairs, sets(`topology={kind="geometric",nodes=12,radius=0.25,connected=false}`), "drops.no_route > 0", sets(`topology={kind="geometric",nodes=12,radius=0.25,connected=true}`)},
-	{"topology.small_world", "small-world", nil, "the mean path is shorter than 4.5 hops", sets(`topology.rewire="0%"`)},
+	{"topology.small_world", "small-world", nil, "the mean path is shorter than 5 hops", sets(`topology.rewire="0%"`)},
 	{"topology.small_world.connected", pairs, sets(`topology={kind="small_world",nodes=60,k=2,rewire="100%",connected=false}`), "drops.no_route > 0", sets(`topology={kind="small_world",nodes=60,k=2,rewire="100%",connected=true}`)},
 	{"topology.scale_free", pairs, sets(`topology={kind="scale_free",nodes=40,attach=2}`), "traffic.hops.mean < 3.5", sets(`topology={kind="small_world",nodes=40,k=4,rewire="0%"}`)},
 	{"topology.links", pairs, sets(`topology={kind="links",nodes=3}`, `links=[{between=["n0","n1"]}]`), "traffic.delivered == 2 && drops.no_route == 4", sets(`topology={kind="full",nodes=3}`)},

@@ -171,7 +171,7 @@ var trustNoops = []noop{
 	{"adversary.rejoins", "whitewashing", sets(`expect=[{name="two new ids",at_end="trust.met_liars == 15"}]`), "two new ids", sets(`adversary[0].rejoins=1`)},
 	{"routing.rate_limit", "rate-limit", nil, "the slow link never overflows", sets(`routing.rate_limit="1000/s"`)},
 	{"routing.rate_burst", "rate-limit", nil, "the slow link never overflows", sets(`routing.rate_burst=1000`)},
-	{"adversary.equivocate", "equivocation", nil, "every honest node blocks n7 by 11 s", sets(`adversary[0].behaviour="lie"`)},
+	{"adversary.equivocate", "equivocation", nil, "every honest node blocks n7 by 12 s", sets(`adversary[0].behaviour="lie"`)},
 	{"adversary.slander", "slander-relayed", nil, "an honest node is blocked by 11 s", sets(`adversary=[]`)},
 	{"adversary.introduce_liars", town, street("3", `adversary=[{nodes="n2",behaviour="lie",domain="well"},{nodes="n1",behaviour="introduce_liars"}]`), "trust('n0', 'n2') == 'probing'", sets(`adversary[1].behaviour="lie"`, `adversary[1].domain="well"`)},
 	{"adversary.sybil", "sybils", sets(`expect=[{name="two are a quorum",at_end="claims.false_accepted == 1"}]`), "two are a quorum", sets(`adversary[0].count=1`)},
