@@ -9,6 +9,7 @@ import (
 	"meshsim/internal/fuzz/oracle/machine"
 	"meshsim/internal/fuzz/oracle/record"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // The model computes when each timer is due. The input log shows where the node handles it among its other
@@ -112,6 +113,7 @@ func (m *trustModel) handlesTimer() {
 	m.doubtOrder(setIn)
 	switch {
 	case silent:
+		m.n.inDoubt = m.n.inDoubt || setIn == anyStep && m.routeInterrupts()
 	case setIn == anyStep:
 		m.deceives(s)
 	default:
@@ -130,6 +132,17 @@ func (m *trustModel) handlesTimer() {
 			t.mayHaveFired, m.n.undecided = true, append(m.n.undecided, t)
 		}
 	}
+}
+
+// routeInterrupts reports whether the current step begins with a change of route, which sending a message can cause.
+// The model takes that for an input, so it doesn't see the messages behind it as part of the step.
+func (m *trustModel) routeInterrupts() bool {
+	unread := m.unread[m.n.Node()]
+	if len(unread) == 0 {
+		return false
+	}
+	input := unread[0].input
+	return input != nil && input.Kind == trace.RouteChanged && input.Seq < m.step.End
 }
 
 // timersDue returns the timers of one step that are due, in the order in which the node handles them.
