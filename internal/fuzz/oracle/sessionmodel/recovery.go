@@ -70,17 +70,23 @@ func (m *model) awaitStart(up *trace.Event) {
 	}
 }
 
-// reopen predicts that a node which starts opens the sessions that were open when it crashed.
+// reopen predicts that a node which starts opens the sessions that were open when it crashed. It does so in rank
+// order, which also orders retries that are due in the same instant.
 func (m *model) reopen(id sim.NodeID, start *inputlog.Step) *finding {
+	var peers []sim.NodeID
 	for peer, p := range m.peers.Of(id) {
 		if p.open {
 			p.open = false
-			s := m.ends.At(id, peer)
-			if f := s.handle(&m.Events[start.Cause-1], nil, start.T, m.ClockIn(id, start)); f != nil {
-				return f
-			}
-			s.watch()
+			peers = append(peers, peer)
 		}
+	}
+	slices.SortFunc(peers, m.ranking.Of(id).Compare)
+	for _, peer := range peers {
+		s := m.ends.At(id, peer)
+		if f := s.handle(&m.Events[start.Cause-1], nil, start.T, m.ClockIn(id, start)); f != nil {
+			return f
+		}
+		s.watch()
 	}
 	return nil
 }
