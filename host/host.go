@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 
+	"meshsim/host/internal/machine"
 	"meshsim/host/internal/sockets"
 	"meshsim/internal/hosting/hostrun"
 	"meshsim/internal/hosting/wire"
@@ -95,6 +96,9 @@ func (h *Host) record(write func(*mesh.Outbox)) {
 		}
 	}()
 	for _, a := range hostrun.Recorded(write) {
+		if a.Kind == wire.Report {
+			a.Tag = machine.Origin()
+		}
 		h.node.Queue(a)
 	}
 }

@@ -139,7 +139,7 @@ func (c *Campaign) gapOf(r *scenarios.Result) tally.Gap {
 		e := &excused.Expectations[i]
 		// A generated liar may be blocked in time, or lie about something else. If that left the
 		// check unknown, no defence could pass a campaign.
-		e.Unexercised = e.Unexercised || e.NoLie
+		e.Unexercised = e.Unexercised || e.NoLie || e.RestsOnOutages
 		if e.Outage != nil && e.Outage.OnlyFaultsInDoubt && !changesByItself(c.Scenario) { // an end of the probe may be an adversary
 			e.Unexercised = true
 		}

@@ -55,18 +55,18 @@ func (x *expectation) result() Result {
 	r := Result{
 		Name: x.Name, Form: x.Form, Expr: x.Expr, Verdict: x.verdict,
 		Evaluations: x.evaluations, Value: x.value, AtNS: int64(x.at), Note: x.note,
-		FailsWithUnsent: x.failsWithUnsent && x.verdict == Passed, Outage: x.outages,
+		FailsWithUnsent: x.failsWithUnsent && x.verdict == Passed || x.hidesUnsent, Outage: x.outages,
 	}
 	if x.verdict == Failed {
 		r.Fault = x.opener.fault
 		r.FoundAtNS = int64(x.foundAt)
+	} else {
+		r.TooRecent, r.Stalled = x.unjudged.tooRecent, x.unjudged.stalled
 	}
 	if x.verdict == Passed {
 		r.Fault, r.Failover = x.timed.slowest, x.failover()
 		r.TookNS, r.TookAtLeast = int64(x.took), x.tookAtLeast
-		r.TooRecent, r.Stalled = x.unjudged.tooRecent, x.unjudged.stalled
 		r.UntestedFault, r.CutOffPairs = time.Duration(x.untestedFault), x.cutOff
-		r.HidesUnsent = x.failsWithUnsent && slices.ContainsFunc(x.cond.names, (*name).hidesUnsent)
 		if x.early == x.met && x.falsePeriods.failover > x.Limit {
 			r.SlowFailover = x.falsePeriods.failover
 		}

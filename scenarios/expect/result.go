@@ -73,8 +73,12 @@ type Result struct {
 	// LostClaims means that the expectation held for the claims that arrived, but is vacuous because too many didn't.
 	LostClaims bool `json:"-"`
 
-	// FailsWithUnsent means that the expectation passed, but would have failed if the deliveries that
-	// only traffic.availability counts were lost.
+	// RestsOnOutages means that the expectation is vacuous only because its metrics leave out something
+	// that an outage causes in any mesh, such as unsent messages.
+	RestsOnOutages bool `json:"-"`
+
+	// FailsWithUnsent means that the expectation held, but would have failed if the deliveries that
+	// only traffic.availability counts were lost. It is then vacuous, unless the scenario counts or accepts them.
 	FailsWithUnsent bool `json:"fails_with_unsent,omitempty"`
 
 	// CutOffPairs counts the ordered pairs of running honest nodes that routing.converged excused when the
@@ -97,7 +101,7 @@ type Result struct {
 	// TookAtLeast means that TookNS is a lower bound, because the fault recurred or the run ended during a wait.
 	TookAtLeast bool `json:"took_at_least,omitempty"`
 
-	// TooRecent is the number of deliveries that a pass ignored, because they could still meet the limit of
+	// TooRecent is the number of deliveries that the verdict ignored, because they could still meet the limit of
 	// a window's in_time.
 	TooRecent int64 `json:"too_recent,omitempty"`
 
@@ -111,9 +115,6 @@ type Result struct {
 	// UntestedFault is set if an expectation of the form Eventually had already passed when a fault began
 	// before its deadline. It is the time of that beginning.
 	UntestedFault time.Duration `json:"-"`
-
-	// HidesUnsent means that FailsWithUnsent is set, and that no expectation counts those deliveries.
-	HidesUnsent bool `json:"-"`
 }
 
 // FoundAt returns the time to which Value refers.

@@ -109,14 +109,13 @@ func TestLoopCounterWarns(t *testing.T) {
 		"flood":           {scenario: isolated + "\nrouting.strategy = 'flood'", condition: noLoops},
 	} {
 		t.Run(name, func(t *testing.T) {
-			var causes []string
-			for _, w := range run(t, expecting(t, c.scenario, c.condition), c.options).KeyedWarnings {
-				if cause, ok := strings.CutPrefix(w.Kind, "loop:"); ok {
-					causes = append(causes, cause)
-					assert.Contains(t, w.Text, "also check traffic.lost_by."+cause)
-				}
+			got := run(t, expecting(t, c.scenario, c.condition), c.options).Expectations[0]
+			if c.want == "" {
+				assert.NotEqual(t, scenarios.Vacuous, got.Verdict, got.Note)
+				return
 			}
-			assert.Equal(t, c.want, strings.Join(causes, " "))
+			assert.Equal(t, scenarios.Vacuous, got.Verdict)
+			assert.Contains(t, got.Note, "also check traffic.lost_by."+c.want)
 		})
 	}
 }

@@ -2,41 +2,37 @@ package run
 
 import (
 	"fmt"
-	"slices"
 
-	"meshsim/internal/core/exprsyntax"
-	"meshsim/internal/core/metricdef"
 	"meshsim/internal/core/strategy"
 	"meshsim/internal/output/human"
-	"meshsim/internal/validate"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
-// addLoopWarnings warns if a check on a loop counter passed although messages may have looped. A node that
-// refuses to send a message back drops it as no_route, and a node that gets it back drops it as a duplicate.
-func (r *execution) addLoopWarnings(res *Result) {
-	results := r.expects.Results()
-	i := slices.IndexFunc(results, passedOnLoopCounter)
-	if i < 0 || !r.mayRelayOnSinglePaths() {
-		return
+// hiddenLoops returns what the loop counters may leave out. A node that refuses to send a message back drops it
+// as no_route, and a node that gets it back drops it as a duplicate.
+func (r *execution) hiddenLoops() (all []expect.Omission) {
+	if !r.mayRelayOnSinglePaths() {
+		return nil
 	}
-	for _, reason := range []trace.Reason{trace.NoRoute, trace.Duplicate} {
-		cause := reason.String()
-		isChecked := validate.IsAnswered(r.Scenario, "loop:"+cause)
-		if losses := r.unicastLosses(&res.Metrics, reason); losses != "" && !isChecked {
-			res.warn("loop:"+cause, fmt.Sprintf("%q passed, but %s, which is how a routing loop can end; "+
-				"the loop counters miss that, so also check traffic.lost_by.%s", results[i].Name, losses, cause))
+	for _, drop := range []trace.Reason{trace.NoRoute, trace.Duplicate} {
+		counter := "traffic.lost_by." + drop.String()
+		reason := func() string {
+			losses := r.unicastLosses(new(r.world.Metrics().Summary()), drop)
+			if losses == "" {
+				return ""
+			}
+			return losses + ", which is how a routing loop can end; the loop counters miss that, so also check " + counter
 		}
+		all = append(all, expect.Omission{
+			Name:      "loop:" + drop.String(),
+			Affects:   isOneOf("drops.loop", "traffic.lost_by.loop"),
+			CountedBy: []string{counter, "drops." + drop.String()},
+			Reason:    reason, OnlyAtEnd: true, IsLowerBound: true, FollowsOutages: true,
+		})
 	}
-}
-
-func passedOnLoopCounter(x expect.Result) bool {
-	return x.Verdict == Passed && slices.ContainsFunc(exprsyntax.UsesIn(x.Expr), func(use exprsyntax.Use) bool {
-		path := metricdef.PathOf(use.Name)
-		return path == "drops.loop" || path == "traffic.lost_by.loop"
-	})
+	return all
 }
 
 // mayRelayOnSinglePaths is true for all custom routing, since its choices are unknown.

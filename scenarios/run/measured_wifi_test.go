@@ -32,7 +32,7 @@ traffic = [{ from = "n1..n4", to = "n0", rate = "30/s", size = 1000 }]
 		{"traffic[0].rate=200/s topology.kind=full", hidden, false},
 		{"traffic[0].rate=150/s traffic[0].from=n1", hidden, false},
 		{"radio.preset=ieee802154", hidden, false},
-		{"expect=[{at_end='radio.busy.max>0.1'}]", hidden, false},
+		{"expect=[{at_end='radio.busy.max>0.1'}]", hidden, true},
 		{adverts, "set routing.periodic = true", true},
 		{adverts + " routing.periodic=true", "routing.periodic", false},
 	} {

@@ -59,10 +59,13 @@ func (s *resends) Emit(e *trace.Event) {
 	s.sent[m] = true
 }
 
-func (r *execution) warnOfResends(res *Result) {
-	if s := r.resends; s != nil && s.count > 0 {
-		res.warn("resent", fmt.Sprintf("the traffic metrics count %s as new, such as number %d of %s from %s; "+
-			"carry messages in envelopes of your own, and report each once with Outbox.Offer and Outbox.Hand",
-			human.Plural(s.count, "resent message", "resent messages"), s.first.n, s.first.flow.Name, r.Mesh.Nodes[s.first.origin].ID))
+// describeResends says how many messages the metrics have counted again, or returns "".
+func (r *execution) describeResends() string {
+	s := r.resends
+	if s.count == 0 {
+		return ""
 	}
+	return fmt.Sprintf("the traffic metrics count %s as new, such as number %d of %s from %s; "+
+		"carry messages in envelopes of your own, and report each once with Outbox.Offer and Outbox.Hand",
+		human.Plural(s.count, "resent message", "resent messages"), s.first.n, s.first.flow.Name, r.Mesh.Nodes[s.first.origin].ID)
 }

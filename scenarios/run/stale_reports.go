@@ -6,18 +6,37 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios/world"
+	"meshsim/sim"
 )
 
-// staleReport is a host's report on which an expectation passed, although the host had stopped repeating it.
-type staleReport struct {
-	expectation, node, name string
+// staleAfterGaps is the multiple of its longest gap after which a repeated report is stale.
+const staleAfterGaps = 3
+
+// StaleReport says why a report of a's host is too old to rely on, or returns "".
+// Unlike other code, a host can deadlock and keep its last good reports.
+func (o *observer) StaleReport(a, report string) string {
+	node := o.node(a)
+	host := o.run.ReporterOf(node)
+	if host == nil {
+		return ""
+	}
+	last, gap, isRepeated := host.RepeatedReport(report)
+	if !isRepeated {
+		return ""
+	}
+	silence := o.world.Now().Sub(max(last, o.lastPaused(node)))
+	if silence <= staleAfterGaps*gap || !host.ReporterRuns(report) {
+		return ""
+	}
+	return fmt.Sprintf("%s repeated %s at least every %v, but last reported it at %v, so its program may be deadlocked; "+
+		"repeat the report from a goroutine that takes no lock", a, report, human.Round(gap), human.Round(time.Duration(last)))
 }
 
-// ReportedAt returns when the host of a last made a report. A paused host can't, so its time counts from the end of the pause.
-func (o *observer) ReportedAt(a, report string) (at clock.Time, ok bool) {
-	node, now := o.node(a), o.world.Now()
-	at, ok = o.run.ReportedAt(node, report)
+// lastPaused returns the latest time at which a node was paused, and so couldn't report.
+func (o *observer) lastPaused(node sim.NodeID) (at clock.Time) {
+	now := o.world.Now()
 	for _, fault := range activeFaults(o.run.Builder) {
 		for _, outage := range fault.Outages {
 			pause, _ := outage.Effect.(world.Pause)
@@ -26,22 +45,5 @@ func (o *observer) ReportedAt(a, report string) (at clock.Time, ok bool) {
 			}
 		}
 	}
-	return at, ok
-}
-
-// NoteStaleReport records that an expectation passed on an old report of a.
-func (o *observer) NoteStaleReport(expectation, a, report string) {
-	o.staleReports = append(o.staleReports, staleReport{expectation: expectation, node: a, name: report})
-}
-
-func (r *execution) addStaleReportWarning(res *Result, expectation string) {
-	for _, stale := range r.observer.staleReports {
-		if stale.expectation != expectation {
-			continue
-		}
-		at, _ := r.Builder.ReportedAt(r.observer.node(stale.node), stale.name)
-		res.warn("stale_report:"+expectation, fmt.Sprintf("%q passed, but %s last reported %s at %v, so its program may be deadlocked; "+
-			"repeat the report from a goroutine that takes no lock",
-			expectation, stale.node, stale.name, time.Duration(at).Round(time.Microsecond)))
-	}
+	return at
 }

@@ -69,22 +69,21 @@ func TestRoutingRecipeAtNight(t *testing.T) {
 	judgePingers(t, project.nightlySearch)
 }
 
-func TestRecoveryWarnsOfStaleReports(t *testing.T) {
+func TestStaleReportsProveNothing(t *testing.T) {
 	p := newProject(t)
 	p.recipe("none", "inline")
 	p.meshsim(passed, "run s.toml --deny-warnings")
 
 	p.recipe("deadlock", "inline")
-	p.meshsim(passed, "run s.toml", `n0 last reported silence at 14s.*stale_report`)
-	p.meshsim(vacuous, "run s.toml --deny-warnings", "stale_report")
+	p.meshsim(vacuous, "run s.toml", `n0 repeated silence at least every 1s, but last reported it at 14s`)
+	p.meshsim(passed, `run s.toml --deny-warnings --set allow_warnings=["stale_report"]`)
 }
 
-func TestSearchWarnsOfStaleReports(t *testing.T) {
+func TestStaleReportsProveNothingInASearch(t *testing.T) {
 	testsize.FullOnly(t)
 	p := newProject(t)
 	p.recipe("deadlock", "inline")
-	out, _ := p.command(p.nightlySearch()).CombinedOutput()
-	require.Contains(t, string(out), "stale_report")
+	p.meshsim(vacuous, p.nightlySearch(), "stale_report")
 }
 
 // The culprit and its victim wait in the same helper, so only their callers tell them apart.

@@ -20,12 +20,12 @@ routing.strategy = "flood"
 		`routing.seen_max = 2`: 10,
 		`fault = [{ kind = "crash", nodes = "n2", at = "0.5s", until = "0.6s", lose = "state" }]`: 10,
 	} {
-		got := runTraffic(t, messages+keys+"\n"+`expect = [{ at_end = "traffic.flows.t1.duplicates < 99" }]`)
+		got := runTraffic(t, messages+keys+"\n"+`expect = [{ at_end = "traffic.flows.t1.duplicates in [0, 10]" }]`)
 		assert.Equal(t, want, got.Metrics.Traffic.Redelivered, keys)
 		assert.Equal(t, 10-want, got.Metrics.Traffic.Duplicates, keys)
-		assert.Equal(t, want > 0, strings.Contains(fmt.Sprint(got.Warnings), "misses 10 repeated deliveries"), keys)
+		assert.Equal(t, want > 0, strings.Contains(got.Expectations[0].Note, "misses 10 repeated deliveries"), keys)
 		got = runTraffic(t, messages+keys+"\n"+`expect = [{ at_end = "traffic.duplicates + traffic.redelivered == 10" }]`)
-		assert.Empty(t, got.MeasuredWarnings, keys)
+		assert.True(t, got.OK, keys)
 	}
 }
 
@@ -41,7 +41,7 @@ expect = [{ at_end = "claims.accepted == claims.sent" }]
 		got := runTraffic(t, claims+`fault = [{ nodes = "n0", at = "2.5s", kind = `+fault+` }]`)
 		assert.Equal(t, want, got.Metrics.Claims.Unsent, fault)
 		assert.Equal(t, 5-want, got.Metrics.Claims.Sent, fault)
-		assert.Equal(t, want > 0, strings.Contains(fmt.Sprint(got.Warnings), "check claims.unsent"), fault)
+		assert.Equal(t, want > 0, strings.Contains(got.Expectations[0].Note, "check claims.unsent"), fault)
 	}
 }
 

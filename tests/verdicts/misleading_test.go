@@ -40,10 +40,10 @@ func assertPassWarns(t *testing.T, text, warning string, want map[string]bool) {
 	}
 }
 
-func TestPassThatOmitsCrashedSendersWarns(t *testing.T) {
-	const warning, inTime = "omits unsent messages", `at_end = "traffic.in_time('1s') > '95%'"`
-	assertPassWarns(t, twoSenders, warning, map[string]bool{inTime: false})
-	assertPassWarns(t, twoSenders+senderCrash, warning, map[string]bool{
+func TestPassThatOmitsCrashedSendersIsVacuous(t *testing.T) {
+	const inTime = `at_end = "traffic.in_time('1s') > '95%'"`
+	assert.True(t, runWithExpectation(t, twoSenders, inTime).OK)
+	for keys, isVacuous := range map[string]bool{
 		inTime:                         true,
 		`always = "traffic.lost == 0"`: true,
 		`at_end = "traffic.delivery_ratio > '50%'"`:                       false,
@@ -52,7 +52,11 @@ func TestPassThatOmitsCrashedSendersWarns(t *testing.T) {
 		inTime + `}, {at_end = "traffic.flows.near.availability > '50%'"`: true,
 		inTime + `}, {at_end = "last('1s').traffic.availability > '10%'"`: true,
 		inTime + `}, {eventually = "traffic.availability > '50%'"`:        true,
-	})
+	} {
+		res := runWithExpectation(t, twoSenders+senderCrash, keys)
+		assert.Equal(t, !isVacuous, res.OK, keys)
+		assert.Equal(t, isVacuous, strings.Contains(res.Expectations[0].Note, "omits unsent messages"), keys)
+	}
 }
 
 func TestEventuallyBeforeTheFaultWarns(t *testing.T) {
@@ -75,7 +79,7 @@ func TestEventuallyBeforeTheFaultWarns(t *testing.T) {
 
 func TestOnlyAMetricThatSeesALossChecksIt(t *testing.T) {
 	const warning = "no expectation checks that"
-	assertPassWarns(t, twoSenders+senderCrash, warning, map[string]bool{
+	assertPassWarns(t, twoSenders+senderCrash+"allow_warnings = ['unsent']\n", warning, map[string]bool{
 		`at_end = "traffic.delivery_ratio > '95%'"`:                   true,
 		`at_end = "traffic.delivered > '90%' * traffic.sent"`:         true,
 		`at_end = "traffic.delivered > 50"`:                           false,
@@ -134,9 +138,9 @@ expect = [
 ]
 `), "s.toml")
 	require.NoError(t, err)
-	var hides []bool
+	var verdicts []string
 	for _, result := range scenariotest.Run(t, s, scenarios.Options{}).Expectations {
-		hides = append(hides, result.HidesUnsent)
+		verdicts = append(verdicts, result.Verdict)
 	}
-	assert.Equal(t, []bool{true, true, false}, hides)
+	assert.Equal(t, []string{"vacuous", "vacuous", "passed"}, verdicts)
 }

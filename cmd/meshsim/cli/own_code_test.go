@@ -126,6 +126,7 @@ traffic = [{ from = ["n0", "n2"], to = "n1", arrivals = "periodic", interval = "
 		"loop check of built-ins":   {loopCheck, lineToN3, "run", 0, "3 of 3 held", "reported"},
 		"loop check of a flood":     {loopCheck, lineToN3 + "routing.strategy = 'flood'", "run", 0, "3 of 3 held", "reported"},
 		"resent":                    {wholeNodes(sendsTwice), line, "run --deny-warnings", 4, "count 4 resent messages as new", "failed"},
+		"resent, and checked":       {wholeNodes(sendsTwice), line + `expect = [{ at_end = "traffic.sent == 4" }]`, "run", 4, "4 resent messages", "failed"},
 		"equal delays":              {radiatesAfter(0), hiddenSenders, "run", 0, "exactly the same instant", "failed"},
 		"different delays":          {radiatesAfter(time.Millisecond), hiddenSenders, "run", 0, "collision", "exactly the same instant"},
 		"protocol under direct":     {idle, ring + direct, search + "=permanent_cut,loss -v", 0, "not checked for loops", "impossible_fault"},

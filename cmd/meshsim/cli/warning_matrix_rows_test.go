@@ -57,10 +57,6 @@ func trafficRows() []warningRow {
 	const radio = "radio.bitrate = '10kbit/s'\n"
 	return []warningRow{
 		{name: "undelivered", scenario: tinyPair + flowToN1 + "link.loss = '80%'"},
-		{name: "redelivered", scenario: tinyFull + `links = [{ between = ["n1", "n2"], latency = "1s" }]
-routing = { strategy = "flood", seen_max = 2 }
-traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "10ms", count = 5 }]
-expect = [{ at_end = "traffic.duplicates < 99" }]`},
 		{name: "hop_limit", scenario: tinyLine + flowToN2 + "routing.max_hops = 1"},
 		{name: "busy_channel", scenario: tinyPair + radio + "traffic = [{ from = 'n0', to = 'n1', rate = '20/s' }]"},
 		{name: "duty_cycle", scenario: tinyPair + flowToN1 + radio + "radio.duty_cycle = '1%'"},
@@ -81,21 +77,11 @@ topology = { kind = "ring", nodes = 4 }
 routing.strategy = "link_state"
 fault = [{ name = "cut", kind = "crash", nodes = "n1", at = "5s", until = "25s" }]
 expect = [{ settles = "route('n0', 'n2').up && route('n2', 'n0').up", after = "cut", limit = "2s" }]`},
-		{name: "loop:no_route", scenario: tinyLine + flowToN2 + `fault = [{ kind = "link_down", links = "n1-n2", at = "1s" }]
-expect = [{ at_end = "drops.loop == 0" }]`},
 		{name: "optimistic_routes", scenario: tinyPair + `link.mtu = 1000
 traffic = [{ from = "n0", to = "n1", rate = "5/s", size = 2000 }]
 expect = [{ at_end = "route('n1', 'n0').up" }]`},
-		{name: "stalled", scenario: `duration = "6s"
-topology = { kind = "line", nodes = 3 }
-routing.strategy = "epidemic"
-traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "100ms", start = "50ms" }]
-fault = [{ kind = "isolate", nodes = "n1", at = "5.2s" }]
-expect = [{ at_end = "last('3s').traffic.in_time('1s') == 1" }]`},
 		{name: "suppressed", status: exitFailed, scenario: tinyLine + `routing.max_hops = 1
 expect = [{ at_end = "drops.hop_limit > 0" }]`},
-		{name: "unsent", scenario: tinyPair + flowToN1 + `fault = [{ kind = "crash", nodes = "n0", at = "1s" }]
-expect = [{ at_end = "traffic.delivery_ratio == 1" }]`},
 	}
 }
 
@@ -110,10 +96,6 @@ func trustRows() []warningRow {
 	return []warningRow{
 		{name: "no_trust", scenario: settledPair + converges},
 		{name: "unforeseen_trust", scenario: settledPair + statesFacts + converges + "trust.decay = '1h'"},
-		{name: "unsent_claims", scenario: tinyPair + oneFact + `
-traffic = [{ kind = "claims", from = "n0", arrivals = "periodic", interval = "500ms" }]
-fault = [{ kind = "crash", nodes = "n0", at = "900ms" }]
-expect = [{ at_end = "claims.sent > 0" }]`},
 		{name: "evicted_claims", scenario: tinyPair + oneFact + `link.bandwidth = "9600bit/s"
 traffic = [{ kind = "claims", from = "n0", to = "each", arrivals = "periodic", interval = "1ms", count = 1100 }]`},
 		{name: "unsent_lies", scenario: `duration = "5s"
@@ -178,7 +160,8 @@ expect = [{ always = "routing.reachability > 0" }]
 		{name: "heavy_probes", code: withLearner(false), scenario: busyLine + "routing.local_state = false"},
 		{name: "local_state", code: withLearner(false), scenario: busyLine},
 		{name: "router_contacts", code: scenarios.Options{NewNode: routerWithoutContacts}, scenario: withContact},
-		{name: "unchecked_loops", code: lineNodes("malformed", true), scenario: `duration = "1s"
+		{name: "unchecked_loops", code: lineNodes("silent", false), scenario: `duration = "1s"
+routing.strategy = "distance_vector"
 topology = { kind = "line", nodes = 4 }
 traffic = [{ from = "n0", to = "n3", arrivals = "periodic", interval = "400ms" }]`},
 	}
