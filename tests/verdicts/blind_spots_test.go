@@ -35,7 +35,7 @@ topology = { kind = "line", nodes = 2 }
 handshake.auto = "all"
 knowledge.facts = [{ id = "f", known_by = "*" }]
 traffic = [{ kind = "claims", from = "n0", to = "n1", arrivals = "periodic", start = "1s", interval = "1s", count = 5 }]
-expect = [{ at_end = "claims.accepted == claims.sent" }]
+expect = [{ at_end = "claims.received == claims.sent" }]
 `
 	for fault, want := range map[string]int64{`"crash"`: 3, `"crash", until = "3.5s"`: 1, `"pause"`: 3, `"pause", until = "8s"`: 0} {
 		got := runTraffic(t, claims+`fault = [{ nodes = "n0", at = "2.5s", kind = `+fault+` }]`)
