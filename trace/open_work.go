@@ -55,6 +55,15 @@ func (w *openWork) olderThan(limit time.Duration, now clock.Time) int64 {
 	return int64(w.before(now - clock.Time(limit)))
 }
 
+// nextOlderThan returns when the age of another case will exceed a limit, or clock.Never.
+func (w *openWork) nextOlderThan(limit time.Duration, now clock.Time) clock.Time {
+	older := w.olderThan(limit, now)
+	if older == w.len() {
+		return clock.Never
+	}
+	return w.starts[older].Add(limit + 1)
+}
+
 // durations is a distribution of times together with its unfinished cases.
 type durations struct {
 	finished Histogram
@@ -64,8 +73,19 @@ type durations struct {
 // summary censors the open cases, except for young ones: those that are within the grace
 // period and no older than the slowest finished case.
 func (d *durations) summary(grace time.Duration, now clock.Time) LatencySummary {
-	young := min(grace, time.Duration(d.finished.Percentile(100)))
-	return d.censoring(d.open.olderThan(young, now), now)
+	return d.censoring(d.open.olderThan(d.youngAge(grace), now), now)
+}
+
+func (d *durations) youngAge(grace time.Duration) time.Duration {
+	return min(grace, time.Duration(d.finished.Percentile(100)))
+}
+
+// nextCensored returns when summary will censor another open case, or clock.Never.
+func (d *durations) nextCensored(grace time.Duration, now clock.Time) clock.Time {
+	if d.open.len() == 0 {
+		return clock.Never
+	}
+	return d.open.nextOlderThan(d.youngAge(grace), now)
 }
 
 // censoring returns the summary with the n oldest open cases as the censored ones.

@@ -52,7 +52,7 @@ func TestBounds(t *testing.T) {
 		{"traffic.latency_ns.p50 == 10", Passed, ""},
 		{"traffic.latency_ns.p95 < 99", Vacuous, "traffic.latency_ns.p95 = at least 50ns"},
 		{"traffic.latency_ns.max < 60", Failed, ""},
-		{"traffic.latency_ns.max * 0 == 0 and max(traffic.latency_ns.max, 70) >= 70", Passed, ""},
+		{"traffic.latency_ns.max * 0 + traffic.latency_ns.p50 == 10 and max(traffic.latency_ns.max, 70) >= 70", Passed, ""},
 		{"traffic.latency_ns.mean < 15", Vacuous, "traffic.latency_ns.mean = between 10ns and 19ns"},
 		{"traffic.latency_ns.mean < 20", Passed, ""},
 		{"traffic.requests.round_trip_ns.p50 < '1h'", Failed, "traffic.requests.round_trip_ns.p50 = never"},

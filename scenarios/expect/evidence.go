@@ -46,6 +46,25 @@ func (x *expectation) awaitsSilence(s *Set) bool {
 	return x.cond.isTrueIn(s, emptied)
 }
 
+const oldValue = "the condition held only for messages from before the fault; " +
+	"keep the traffic running, with an interval shorter than the limit"
+
+// awaitsMeasurement reports whether a settles after a named fault has yet to hold on a value that was measured since.
+// standing_deadline.go has the rule for after = "*".
+func (x *expectation) awaitsMeasurement() bool {
+	followsOneFault := x.After != "" && !x.followsAll
+	return followsOneFault && len(x.windows) > 0 && !x.isMeasured
+}
+
+// watchMeasurement takes an evaluation into account in which the condition of a settles holds.
+func (x *expectation) watchMeasurement(s *Set, t clock.Time) {
+	if x.awaitsMeasurement() && t <= x.deadline {
+		x.isMeasured = x.measuredAt(s, t) > x.faultBegan || x.awaitsSilence(s)
+	}
+}
+
+func (x *expectation) restsOnOldValue() bool { return x.held && x.awaitsMeasurement() }
+
 // measuredAt returns when the condition's value at t was measured. For windows, that is the oldest of their latest news.
 func (x *expectation) measuredAt(s *Set, t clock.Time) clock.Time {
 	at := t

@@ -112,6 +112,10 @@ func (f *Fault) End() clock.Time {
 	return clock.Time(f.Until)
 }
 
+// IsEndless reports whether the fault has no end in a run of the given duration. That goes by its first
+// occurrence, because the run may end during a later one by chance.
+func (f *Fault) IsEndless(duration Duration) bool { return f.Until == 0 || f.Until > duration }
+
 func parseNodeOutage(raw any) (o NodeOutage, err error) {
 	o.At, o.Until, err = parseOutage(raw, "node", &o.Node)
 	return o, err

@@ -29,7 +29,7 @@ const (
 	traffic = `traffic = [{ from = ["n0", "n2"], to = ["n5"], rate = "2/s", stop = "5s" }]
 `
 	wires    = grid + traffic
-	probed   = wires + `expect = [{ always = "routing.reachability > -1" }]`
+	probed   = wires + `expect = [{ always = "routing.reachability == routing.reachability" }]`
 	uneven   = wires + `links = [{ between = ["n0", "n1"], latency = "77ms" }]`
 	sessions = wires + `session.enabled = true`
 	requests = grid + `traffic = [{ kind = "requests", from = "n0", to = ["n5"], rate = "2/s" }]`
@@ -197,7 +197,7 @@ func (l *errorLog) Failed() bool { return l.text != "" }
 
 func TestMeshtestChecksProbesOfFailingRun(t *testing.T) {
 	t.Chdir(t.TempDir())
-	s := load(t, wires+`expect = [{ always = "routing.reachability > -1" }, { at_end = "traffic.sent == 0" }]`)
+	s := load(t, wires+`expect = [{ always = "routing.reachability == routing.reachability" }, { at_end = "traffic.sent == 0" }]`)
 	search, o := &errorLog{T: t}, scenarios.Options{NewPolicy: (&user{point: "probe"}).options().NewPolicy}
 	meshtest.CheckProperty(search, o, func(*rapid.T) *scenarios.Scenario { return s }, nil)
 	assert.Contains(t, search.text, "IsProbe")

@@ -52,6 +52,8 @@ func (j job) fault(name string) fault {
 	return j.faults[slices.IndexFunc(j.faults, func(f fault) bool { return f.name == name })]
 }
 
+func (f fault) outlastsRun() bool { return f.until == 0 || f.until > duration }
+
 func (f fault) String() string {
 	return fmt.Sprintf("{ name = %q, %s%s%s%s }", f.name, f.keys, timeKey("at", f.at), timeKey("until", f.until), timeKey("every", f.every))
 }

@@ -137,7 +137,7 @@ func drawDeadlineJob(t *rapid.T) job {
 	for i := range pick(t, "faults", 2, 3, 3) {
 		f := fault{name: fmt.Sprint("fault", i+1), at: at}
 		f.keys = pick(t, "fault", "kind = 'partition', groups = [['n0'], ['n3']]", "kind = 'partition', groups = [['n4'], ['n5']]")
-		if length := pick(t, "length", 0, 0, 4*second); length > 0 {
+		if length := pick(t, "length", 0, 0, 4*second, 4*second, duration); length > 0 {
 			f.keys = pick(t, "temporary fault", f.keys, "kind = 'link_set', links = 'n1-n2', set = { latency = '9ms' }")
 			f.until = at + length
 		}
@@ -224,7 +224,7 @@ func (j *job) addFaults(t *rapid.T, n int, kinds ...string) {
 	for i := range n {
 		f := fault{name: fmt.Sprint("fault", i+1), keys: pick(t, "fault", kinds...)}
 		f.at = pick(t, "at", 13*second, 14500*ms, 21*second, 38*second) + time.Duration(i)*10*ms
-		if length := pick(t, "length", 3*second, 600*ms, 17*second, 0); length > 0 {
+		if length := pick(t, "length", 3*second, 600*ms, 17*second, 0, duration); length > 0 {
 			f.until = f.at + length
 			f.every = pick(t, "every", 0, 0, 0, length+9*second)
 		}

@@ -42,7 +42,7 @@ fault = [
 		`eventually = "routing.converged"`:         {"##.......+", blank}, // it is read again at the end
 		`always = "routing.converged"`:             {"##xx......", blank},
 		`at_end = "routing.converged"`:             {".........+", blank},
-		`always = "routing.reachability > -1"`:     {blank, blank},
+		`always = "routing.reachability == routing.reachability"`:     {blank, blank},
 
 		`always = "fault('cut').active or fault('blip').active or routing.converged"`: {"##..##+#.#", blank},
 	} {

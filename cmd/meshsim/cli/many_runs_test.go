@@ -63,7 +63,7 @@ func TestCommandsCombineVerdictsAlike(t *testing.T) {
 
 func TestAFaultThatSilencesTheSenderIsNotTolerated(t *testing.T) {
 	scenario(t, "s.toml", relayed+`fault = [{ kind = "crash", nodes = { random = 1 }, at = "0s" }]
-expect = [{ at_end = "traffic.loss > -1" }]`)
+expect = [{ at_end = "traffic.loss <= traffic.lost" }]`)
 	got := meshsim("run", "s.toml", "--seeds", "1..8")
 	assert.Equal(t, exitVacuous, got.status)
 	assert.Contains(t, got.stdout, "left a check unknown")

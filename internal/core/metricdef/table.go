@@ -114,3 +114,13 @@ var Totals = map[string]Subject{
 	"sessions.opened":            Sessions,
 	"memory.records":             Records,
 }
+
+// Parts has, for some totals, the counts that never exceed them. Their names are separated by spaces.
+var Parts = map[string]string{
+	"traffic.due":           "traffic.expected traffic.unsent traffic.delivered traffic.lost traffic.lost_by traffic.in_flight",
+	"traffic.expected":      "traffic.delivered traffic.lost traffic.lost_by traffic.in_flight",
+	"traffic.requests.sent": "traffic.requests.answered traffic.requests.unanswered traffic.requests.timed_out",
+	"copies.created":        "copies.delivered copies.dropped copies.in_flight",
+	"handshakes.started":    "handshakes.completed handshakes.failed handshakes.abandoned handshakes.pending",
+	"claims.sent":           "claims.lost claims.in_flight",
+}
