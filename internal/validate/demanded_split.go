@@ -2,7 +2,6 @@ package validate
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/expr-lang/expr/ast"
 
@@ -10,29 +9,42 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// DemandsSplit reports whether an expectation requires a route between running nodes to stay down, which shows that the
-// scenario means to split the mesh. Lost messages, or a route that is down for a moment, only prove that a fault hit something.
-func DemandsSplit(s *schema.Scenario, areApart func(from, to string) bool) bool {
-	demandsSplit := func(text string) bool {
-		condition := exprsyntax.Parse(text)
-		if uses := exprsyntax.UsesOf(condition); len(uses) == 1 && uses[0].Name == "routing.reachability" {
-			return excludesOne(uses[0])
+// DemandedSplits returns the ends of the routes that an expectation requires to stay down, which shows that the scenario
+// means to split the mesh there. anywhere reports a demand that names no route. Lost messages, or a route that is down
+// for a moment, only prove that a fault hit something.
+func DemandedSplits(s *schema.Scenario) (routes [][2]string, anywhere bool) {
+	for _, x := range s.Expects {
+		for _, text := range exprsyntax.Conjuncts(cmp.Or(x.AtEnd, x.Always, x.Stays)) {
+			condition := exprsyntax.Parse(text)
+			if uses := exprsyntax.UsesOf(condition); len(uses) == 1 && uses[0].Name == "routing.reachability" {
+				anywhere = anywhere || excludesOne(uses[0])
+			}
+			if ends, isRoute := endsOfRoute(negated(condition)); isRoute {
+				routes = append(routes, ends)
+			}
 		}
-		route, isMember := negated(condition).(*ast.MemberNode)
-		if !isMember || exprsyntax.NameOf(route) != "route().up" {
-			return false
-		}
-		call, isCall := route.Node.(*ast.CallNode)
-		if !isCall || len(call.Arguments) != 2 {
-			return false
-		}
-		from, hasFrom := call.Arguments[0].(*ast.StringNode)
-		to, hasTo := call.Arguments[1].(*ast.StringNode)
-		return hasFrom && hasTo && areApart(from.Value, to.Value)
 	}
-	return slices.ContainsFunc(s.Expects, func(x schema.Expect) bool {
-		return slices.ContainsFunc(exprsyntax.Conjuncts(cmp.Or(x.AtEnd, x.Always, x.Stays)), demandsSplit)
-	})
+	return routes, anywhere
+}
+
+// endsOfRoute returns a and b for the condition route('a', 'b').up.
+func endsOfRoute(condition ast.Node) (ends [2]string, isRoute bool) {
+	route, isMember := condition.(*ast.MemberNode)
+	if !isMember || exprsyntax.NameOf(route) != "route().up" {
+		return ends, false
+	}
+	call, isCall := route.Node.(*ast.CallNode)
+	if !isCall || len(call.Arguments) != len(ends) {
+		return ends, false
+	}
+	for i, argument := range call.Arguments {
+		id, isLiteral := argument.(*ast.StringNode)
+		if !isLiteral {
+			return ends, false
+		}
+		ends[i] = id.Value
+	}
+	return ends, true
 }
 
 // excludesOne reports whether the comparison of a fraction is false at 1.

@@ -33,7 +33,12 @@ func TestCutsAreOutages(t *testing.T) {
 		{"for good, just before the end", set{`fault[0].at=69.4s`}, failed, "600ms (never ends)"},
 		{"for a while", set{ideal, `fault[0].until=40s`}, failed, "no path joined them for 20s of that time"},
 		{"within the limit", set{ideal, `fault[0].until=30s`}, passed, "down for 10s to 10.5s"},
-		{"until after the end", set{`fault[0].at=60s`, `fault[0].until=99s`}, passed, "down for 10s to 10.4"},
+		{"until after the end", set{`fault[0].at=60s`, `fault[0].until=99s`}, failed, "10s (never ends)"},
+		{"that recurs until after the end", set{ideal, `fault[0].until=30s`, `fault[0].every=45s`}, passed, "down for 10s to 10.5s"},
+		{"of the only receiver, until after the end", set{`fault=[{kind="crash",nodes="n2",at="20s",until="600s"}]`},
+			failed, "n2 is down for good"},
+		{"of the only receiver, again and again", set{ideal, `fault=[{kind="crash",nodes="n2",at="20s",until="40s",every="32s"}]`},
+			passed, "down for 0s"},
 		{"since the warm-up", set{`fault[0].at=2s`}, failed, "began at 2s"},
 		{"beside an unrelated change", set{`fault=[{kind="link_down",links="n0-n1",at="20s"},{kind="crash",nodes="n4",at="30s"}]`},
 			failed, "after the link_down fault on n0–n1 began at 20s"},
@@ -58,6 +63,29 @@ func TestCutsAreOutages(t *testing.T) {
 			assert.Equal(t, c.verdict, result.Verdict, result.Note)
 			assert.Contains(t, result.Value+"; "+result.Note, c.note)
 		})
+	}
+}
+
+// Two cuts divide a line of five nodes into n0 and n1, n2 and n3, and n4.
+func TestDemandedSplitExcusesOnlyItsOwnStreams(t *testing.T) {
+	t.Parallel()
+	const twoCuts = `fault=[{kind="link_down",links=["n1-n2","n3-n4"],at="20s"}]`
+	for _, c := range []struct{ demand, to, faults, verdict string }{
+		{"not route('n0', 'n2').up", `"n2"`, twoCuts, scenarios.Passed},
+		{"not route('n3', 'n1').up", `["n1","n2","n3"]`, twoCuts, scenarios.Passed},
+		{"not route('n3', 'n4').up", `"n2"`, twoCuts, scenarios.Failed},
+		{"not route('n0', 'n2').up", `["n2","n4"]`, twoCuts, scenarios.Failed},
+		{"not route('n0', 'n2').up and not route('n1', 'n4').up", `["n2","n4"]`, twoCuts, scenarios.Passed},
+		{"routing.reachability < 1", `["n2","n4"]`, twoCuts, scenarios.Passed},
+		{"routing.reachability < 1", `"n2"`, `fault=[{kind="crash",nodes="n2",at="20s"}]`, scenarios.Failed},
+		{"not route('n0', 'n4').up", `"n2"`,
+			`fault=[{kind="link_down",links="n3-n4",at="9s"},{kind="link_down",links="n0-n1",at="20s",until="50s"}]`, scenarios.Failed},
+	} {
+		s := loadFailover(t, `topology.kind=line`, `routing.strategy=shortest_path`, `traffic[0].to=`+c.to, c.faults,
+			fmt.Sprintf(`expect=[{at_end="traffic.outage_ns <= '15s'"},{at_end=%q}]`, c.demand))
+		results := scenariotest.Run(t, s, scenarios.Options{}).Expectations
+		assert.Equal(t, c.verdict, results[0].Verdict, c)
+		assert.Equal(t, scenarios.Passed, results[1].Verdict, c)
 	}
 }
 
@@ -99,9 +127,15 @@ func TestFormulasSumCutsOverStreams(t *testing.T) {
 // A record names the node that chance chose, as if the user had.
 func TestVictimStaysOneInARecord(t *testing.T) {
 	t.Parallel()
+	for _, until := range []string{"", `,until="600s"`} {
+		checkVictimsInRecords(t, `fault=[{kind="crash",nodes={random=1},at="20s"`+until+`}]`)
+	}
+}
+
+func checkVictimsInRecords(t *testing.T, fault string) {
 	victims := 0
 	for seed := range 8 {
-		s := loadFailover(t, fmt.Sprintf("seed=%d", seed), `fault=[{kind="crash",nodes={random=1},at="20s"}]`)
+		s := loadFailover(t, fmt.Sprintf("seed=%d", seed), fault)
 		first := scenariotest.Run(t, s, scenarios.Options{})
 		require.Equal(t, scenarios.Passed, first.Verdict)
 		if first.Expectations[0].Outage.IsCutOff {

@@ -3,6 +3,7 @@ package meter
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"meshsim/clock"
 	"meshsim/internal/core/outage"
@@ -24,14 +25,37 @@ func (c *cut) isWorseThan(other *cut) bool {
 	case c.isEndless != other.isEndless:
 		return c.isEndless
 	}
-	return c.length > other.length
+	return c.isLongerThan(&other.gap)
 }
 
-func (e *entry) keepCut(c cut) {
-	e.longestCut = max(e.longestCut, c.length)
-	if c.isWorseThan(e.worstCut) {
-		e.worstCut = new(c)
+// isLongerThan prefers the earlier of two gaps of equal length.
+func (g *gap) isLongerThan(other *gap) bool {
+	return g.length > other.length || g.length == other.length && g.until < other.until
+}
+
+// cuts summarises those of a stream, or of several.
+type cuts struct {
+	worst   *cut // nil if there was none
+	longest time.Duration
+	bound   gap // the longest by the measure cutOff
+}
+
+func (all *cuts) add(other cuts) {
+	all.longest = max(all.longest, other.longest)
+	if other.worst != nil && other.worst.isWorseThan(all.worst) {
+		all.worst = other.worst
 	}
+	if other.bound.isLongerThan(&all.bound) {
+		all.bound = other.bound
+	}
+}
+
+// addCuts keeps cuts with their stream, because only the end of the run shows whether the scenario demands them.
+func (s *stream) addCuts(more cuts) {
+	if s.cuts == nil {
+		s.cuts = new(cuts)
+	}
+	s.cuts.add(more)
 }
 
 // missAroundCut follows the series of missing messages that had either no path or a steady one. Changes don't end
@@ -70,7 +94,7 @@ func (m *Meter) addCut(s *stream, since, until clock.Time, isEndless bool) {
 	}
 	c.length = max(c.longestPathless, c.missing.length())
 	s.entry.cutTime += float64(c.with[noPath])
-	s.entry.keepCut(c)
+	s.addCuts(cuts{worst: &c, longest: c.length})
 }
 
 // addLostEnds counts an entry as cut off if each of its streams has lost an honest end, from when the last one did.
@@ -113,24 +137,22 @@ func (m *Meter) addLostEnds(e *entry, now clock.Time) {
 	}
 	if by == cutOff {
 		e.cutTime += total
-		e.keepCut(*last)
+		e.cuts.add(cuts{worst: last, longest: last.length, bound: bound})
 	}
 }
 
 // countCuts adds the cuts of some entries to the figure and the bound of a reading.
 func (m *Meter) countCuts(r *outage.Reading, covered []*entry) {
-	var worst *cut
+	var all cuts
 	for _, e := range covered {
-		r.Figure = max(r.Figure, e.longestCut)
-		if e.worstCut != nil && e.worstCut.isWorseThan(worst) {
-			worst = e.worstCut
-		}
+		all.add(e.cuts)
 	}
-	if worst != nil && (worst.isEndless || worst.length > r.WithoutCuts) {
+	r.Figure = max(r.Figure, all.longest)
+	if worst := all.worst; worst != nil && (worst.isEndless || worst.length > r.WithoutCuts) {
 		r.Longest = m.describeCut(worst)
 	}
-	if r.CutOff.Max > r.Upper.Max {
-		r.Upper = r.CutOff
+	if all.bound.length > r.Upper.Max {
+		r.Upper = m.boundOf(&all.bound, cutOff)
 		if r.Upper.Max == outage.Unbounded {
 			r.Upper.Why += fmt.Sprintf(", so they may stay cut off; let the traffic last longer, or add %q to allow_warnings", outage.CutOff)
 		} else {
