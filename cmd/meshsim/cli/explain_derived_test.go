@@ -34,3 +34,12 @@ func TestKeepPointsToADerivedRunThatCanFail(t *testing.T) {
 		assert.Contains(t, meshsim("keep", "x.fail.toml").stderr, want)
 	}
 }
+
+func TestRunPointsToTheDerivedRunThatFailed(t *testing.T) {
+	scenario(t, "x.fail.toml", quiet+"[record]\nfailure = 'oracle recovers'")
+	write(t, "x.recovers.fail.toml", failing)
+	write(t, "other.toml", quiet)
+	for _, command := range []string{"run x.fail.toml", "run x.fail.toml other.toml"} {
+		assert.Contains(t, outputOf(t, exitVacuous, command), "run x.recovers.fail.toml", command)
+	}
+}
