@@ -63,6 +63,20 @@ func (x *expectation) watchMeasurement(s *Set, t clock.Time) {
 	}
 }
 
+// doubtOldValue keeps a value from before a fault from meeting the deadline of a within after that fault's end.
+// The window can't fail either then, since the condition was true in it.
+func (x *expectation) doubtOldValue(s *Set, t clock.Time) *doubt {
+	followsEnd := x.opener.isEnd || !x.followsAll && !x.endless
+	if x.Form != Within || !followsEnd || len(x.windows) == 0 {
+		return nil
+	}
+	if x.measuredAt(s, t) > x.faultBegan || x.awaitsSilence(s) {
+		return nil
+	}
+	x.wasTrueEarly = true
+	return &doubt{oldValue, idle}
+}
+
 func (x *expectation) restsOnOldValue() bool { return x.held && x.awaitsMeasurement() }
 
 // measuredAt returns when the condition's value at t was measured. For windows, that is the oldest of their latest news.

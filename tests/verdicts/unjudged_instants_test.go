@@ -45,6 +45,9 @@ routing.strategy = "shortest_path"
 expect = [{ settles = "last('15s').traffic.availability >= '90%'", after = "cut", limit = "3s" }]
 `
 	const stop, heal = "traffic[0].stop=19s", "fault[0].until=21s"
+	within := func(after string) string {
+		return `expect=[{ within = "last('15s').traffic.availability >= '90%'", after = "` + after + `", limit = "3s" }]`
+	}
 	for _, c := range []struct {
 		set     []string
 		verdict string
@@ -54,6 +57,10 @@ expect = [{ settles = "last('15s').traffic.availability >= '90%'", after = "cut"
 		{[]string{stop}, scenarios.Vacuous},
 		{[]string{stop, heal}, scenarios.Vacuous},
 		{[]string{stop, "duration=22s"}, scenarios.Vacuous},
+		{[]string{heal, within("cut")}, scenarios.Passed},
+		{[]string{heal, within("*")}, scenarios.Passed},
+		{[]string{stop, heal, within("cut")}, scenarios.Vacuous},
+		{[]string{stop, heal, within("*")}, scenarios.Vacuous},
 	} {
 		r, _ := scenariotest.Events(t, ring, c.set...)
 		x := r.Expectations[0]
