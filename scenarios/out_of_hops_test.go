@@ -41,6 +41,7 @@ func TestOutOfHops(t *testing.T) {
 		briefly  = `{ kind = "link_down", links = ["n1<->n2"], at = "9.9s", until = "10.1s" }`
 		held     = `{ kind = "hold", links = ["n1<->n2"], at = "5s" }`
 		crash    = `{ kind = "crash", nodes = "n2", at = "5s" }`
+		lastCut  = `{ kind = "isolate", nodes = "n3", at = "1s"`
 		cutFarIn = `{ kind = "partition", groups = [["n3"], ["n2"]], oneway = true, at = "5s" }`
 	)
 	faults := func(list ...string) (text string) {
@@ -59,6 +60,27 @@ topology = { kind = "line", nodes = 4 }
 routing = { strategy = %q, max_hops = 2 }
 knowledge.facts = [{ id = "charter", known_by = "*" }]
 `, strategy) + more
+	}
+	// In spur, the limit stops copies at n2, but only the isolated n4 misses any.
+	spur := func(isolation, more string) string {
+		return `duration = "30s"
+topology.kind = "links"
+links = [{ between = ["n0", "n1"] }, { between = ["n1", "n2"] }, { between = ["n2", "n3"] }, { between = ["n3", "n0"] },
+  { between = ["n0", "n4"] }]
+routing = { strategy = "epidemic", max_hops = 2 }
+` + sends("messages", "*", 5) + faults(`{ kind = "isolate", nodes = "n4", `+isolation+" }") + more
+	}
+	lastContact := func(start, end string) string {
+		return fmt.Sprintf(`duration = "30s"
+topology = { kind = "contacts", path = "c.csv" }
+routing = { strategy = "epidemic", max_hops = 2 }
+files."c.csv" = '''
+source,target,start,end
+n0,n1,0s,30s
+n1,n2,0s,30s
+n2,n3,%s,%s
+'''
+`, start, end) + sends("messages", "*", 5)
 	}
 	for _, c := range []struct {
 		name, scenario string
@@ -125,6 +147,14 @@ knowledge.facts = [{ id = "charter", known_by = "*" }]
 		{"handshakes with neighbours", line("shortest_path", "handshake.auto = 'neighbours'\n"+sends("facts", "n1", 5)), 0},
 
 		{"stored messages", line("epidemic", sends("messages", "n3", 5)), 5},
+		{"stored broadcasts to a node that stays isolated", spur(`at = "1s"`, ""), 0},
+		{"stored broadcasts that expire during an isolation", spur(`at = "1s", until = "25s"`, "store.lifetime = '5s'"), 0},
+		{"stored broadcasts beyond the limit", line("epidemic", sends("messages", "*", 5)), 5},
+		{"stored broadcasts beyond the limit and a cut", line("epidemic", sends("messages", "*", 5)+faults(lastCut+"}")), 0},
+		{"stored broadcasts beyond the limit and a cut that ends",
+			line("epidemic", sends("messages", "*", 5)+faults(lastCut+`, until = "20s" }`)), 5},
+		{"stored broadcasts beyond the limit and a later contact", lastContact("20s", "25s"), 5},
+		{"stored broadcasts beyond the limit and an earlier contact", lastContact("1s", "5s"), 0},
 		{"stored claims", line("epidemic", sends("claims", "n3", 5)), some},
 		{"claims without a plan", line("contact_graph", sends("claims", "n3", 5)), some},
 		{"claims with a plan", line("contact_graph", sends("claims", "n2", 5)), 0},

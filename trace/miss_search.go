@@ -33,8 +33,11 @@ type missSearch struct {
 	missed []sim.NodeID // the expected receivers that lack the message, in ascending order
 
 	// The result of findDetours: the nodes that it visited, and when the packet would have reached each at the latest, or 0.
+	// findStoredDetours gives the earliest times instead.
 	detoured []sim.NodeID
 	arrivals []clock.Time
+
+	allContacts contactPlan // unlike contacts, it keeps those that have ended; nil until findStoredDetours needs it
 }
 
 type nodeState uint8
