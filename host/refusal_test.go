@@ -58,7 +58,7 @@ func TestBadFileFaults(t *testing.T) {
 		"kind = 'disk', effect = 'slow_sync'":          "required for effect",
 		"kind = 'disk', effect = 'full', delay = '1s'": "is allowed only with",
 	} {
-		text := "fault = [{ nodes = 'n1', at = '0s', " + keys + " }]\n" + lineText("1s", "")
+		text := "fault = [{ nodes = 'n1', at = '0s', " + keys + " }]\n" + lineText("1s", "disk = 'real'")
 		_, err := scenarios.LoadBytes([]byte(text), "hosts.toml")
 		require.ErrorContains(t, err, want)
 	}

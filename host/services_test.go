@@ -46,7 +46,7 @@ func TestDiskAndLoggerThroughACrash(t *testing.T) {
 		text := fmt.Sprintf(`version = 5
 duration = "6s"
 topology = { kind = "line", nodes = 2 }
-node_defaults.go = "appender"
+node_defaults = { go = "appender", disk = "real" }
 fault = [{ kind = "crash", nodes = ["n1"], at = %q, until = "5s", lose = %q }]
 `, c.at, c.lose)
 		s, err := scenarios.LoadBytes([]byte(text), "disk.toml", scenarios.WithNodes(scenarios.Options{Hosts: host.Programs{"appender": appender}}))

@@ -20,6 +20,9 @@ import (
 	"meshsim/sim"
 )
 
+// onRealMachine has the keys that let hosts reach the real machine.
+const onRealMachine = "disk = 'real'\nstrict = false"
+
 func TestHostsOpenNoRealSocket(t *testing.T) {
 	r := mustRun(t, lineOf(t, "1s", "", func(*host.Host) error {
 		for range 2 {
@@ -70,7 +73,7 @@ func TestHostsDoNotSeeTheRealMachine(t *testing.T) {
 
 func TestWritingARealFileIsListed(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "f")
-	r := mustRun(t, lineOf(t, "1s", "", func(*host.Host) error {
+	r := mustRun(t, lineOf(t, "1s", onRealMachine, func(*host.Host) error {
 		os.ReadFile(path)
 		os.WriteFile(os.DevNull, nil, 0o600)
 		return os.WriteFile(path, nil, 0o600)
@@ -97,7 +100,7 @@ func TestPrivateDiskProtectsRealFilesThatAreOpen(t *testing.T) {
 	assert.Equal(t, mode, check(os.Stat(name)).Mode())
 	assert.Equal(t, cwd, check(syscall.Getwd()))
 
-	r = mustRun(t, lineOf(t, "1s", "", func(*host.Host) error { return dir.Chmod(0o711) }))
+	r = mustRun(t, lineOf(t, "1s", onRealMachine, func(*host.Host) error { return dir.Chmod(0o711) }))
 	assert.True(t, r.OK, r.Failure())
 	assert.EqualValues(t, 0o711, check(os.Stat(name)).Mode().Perm(), "without a private disk")
 }
@@ -134,16 +137,28 @@ func TestHostsCannotEndOrReplaceTheSimulator(t *testing.T) {
 func TestHostsCanStillFork(t *testing.T) {
 	program, err := exec.LookPath("true")
 	require.NoError(t, err)
-	r := mustRun(t, lineOf(t, "1s", "", func(*host.Host) error {
+	r := mustRun(t, lineOf(t, "1s", onRealMachine, func(*host.Host) error {
 		_, err := syscall.ForkExec(program, []string{"true"}, &syscall.ProcAttr{Dir: "/"})
 		return err
 	}))
 	assert.True(t, r.OK, r.Failure())
 }
 
-func TestStrictKeyReachesTheHosts(t *testing.T) {
+func TestHostsLeaveTheRealMachineAloneByDefault(t *testing.T) {
+	t.Chdir(t.TempDir())
+	program := check(exec.LookPath("true"))
+	r := mustRun(t, lineOf(t, "1s", "", func(*host.Host) error {
+		_, err := os.StartProcess(program, []string{"true"}, &os.ProcAttr{})
+		assert.ErrorIs(t, err, syscall.EPERM)
+		return os.WriteFile("f", nil, 0o600)
+	}))
+	assert.True(t, r.OK, r.Failure())
+	assert.NoFileExists(t, "f")
+}
+
+func TestStrictHostsWriteNoRealFile(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "f")
-	r := mustRun(t, lineOf(t, "1s", "strict = true", func(*host.Host) error {
+	r := mustRun(t, lineOf(t, "1s", "disk = 'real'", func(*host.Host) error {
 		assert.ErrorIs(t, os.WriteFile(path, nil, 0o600), syscall.EROFS)
 		return nil
 	}))

@@ -186,7 +186,7 @@ func (s *Scenario) Run(o Options) (*Result, error) { return run.Run(in(s), o) }
 func (s *Scenario) Gives(key string) bool { return in(s).Origin().Gives(key) }
 
 // Validate checks everything that can be known before a run, including files. It is for
-// Go literals as well as for loaded scenarios, which have passed it. The error is of type
+// Go literals as well as for loaded scenarios, whose Go code may be known only now. The error is of type
 // Errors and has all problems; warnings do not prevent a run.
 func (s *Scenario) Validate() (warnings []Problem, err error) {
 	warnings, err = validate.Validate(in(s))

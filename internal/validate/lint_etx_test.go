@@ -1,17 +1,15 @@
 package validate_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
 )
 
-func TestRunWarnsIfETXSeesACut(t *testing.T) {
+func TestACutThatETXSeesIsRefused(t *testing.T) {
 	const text = `version = 5
 duration = "10s"
 topology = { kind = "ring", nodes = 3 }
@@ -34,7 +32,11 @@ fault = [{ kind = "link_set", links = ["n0-n1"], set = { loss = "100%" }, at = "
 	} {
 		s, err := scenarios.LoadBytes([]byte(text), "x.toml", scenarios.WithSet(setting))
 		require.NoError(t, err, setting)
-		warnings := strings.Join(scenariotest.Run(t, s, scenarios.Options{}).Warnings, "\n")
-		assert.Equal(t, want, strings.Contains(warnings, "ETX sees that at once"), "%s: %s", setting, warnings)
+		_, err = s.Validate()
+		if want {
+			assert.ErrorContains(t, err, "ETX sees that at once", setting)
+		} else {
+			assert.NoError(t, err, setting)
+		}
 	}
 }

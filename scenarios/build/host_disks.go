@@ -3,7 +3,6 @@ package build
 import (
 	"cmp"
 
-	"meshsim/internal/cmdspec"
 	"meshsim/netmodel"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -19,7 +18,7 @@ func DiskIndex(s *schema.Scenario) func(id string) bool {
 	}
 }
 
-// diskKeys returns a function that gives the value of a node's key disk. A command's disk is never real.
+// diskKeys returns a function that gives the value of a node's key disk.
 func diskKeys(s *schema.Scenario) func(id string) string {
 	disks := map[string]string{}
 	for _, n := range s.Nodes {
@@ -27,14 +26,7 @@ func diskKeys(s *schema.Scenario) func(id string) string {
 			disks[n.ID] = *n.Disk
 		}
 	}
-	commandOf := cmdspec.Index(s)
-	return func(id string) string {
-		disk := cmp.Or(disks[id], s.NodeDefaults.Disk)
-		if commandOf(id) != nil && !isPrivate(disk) {
-			return "private"
-		}
-		return disk
-	}
+	return func(id string) string { return cmp.Or(disks[id], s.NodeDefaults.Disk, schema.DefaultDisk) }
 }
 
 func isPrivate(disk string) bool { return disk == "private" || disk == "ext4" }

@@ -94,6 +94,7 @@ func TestRerunsSortOutWhatAFailureNeeds(t *testing.T) {
 		},
 		"a default name in the expectation": {
 			faults: `{ kind = "pause", nodes = ["x"], at = "1s", until = "2s" }, { kind = "crash", nodes = ["d"], at = "3s", until = "5s" }`,
+			more:   `routing.strategy = "shortest_path"`,
 			expect: `within = "traffic.lost == 0", after = "f2", limit = "1s"`,
 			want:   `^needed +crash "f2".*\nnot needed +pause "f1"`,
 		},

@@ -75,7 +75,7 @@ mobility = [{ kind = "random_waypoint", speed = "60m/s", pause = "0s" }]
 `
 	}
 	for _, fault := range []string{
-		"kind = 'crash'; nodes = 'N'", "kind = 'crash'; nodes = 'N'; lose = 'state'", "kind = 'pause'; nodes = 'N'",
+		"kind = 'crash'; nodes = 'N'; lose = 'nothing'", "kind = 'crash'; nodes = 'N'; lose = 'state'", "kind = 'pause'; nodes = 'N'",
 		"kind = 'partition'; groups = [['N'], ['*']]", "kind = 'link_down'; links.random = 2",
 		"kind = 'link_set'; links.random = 2; set.latency = '50ms'", "kind = 'link_set'; links.random = 2; set.bandwidth = '1Mbit/s'",
 	} {

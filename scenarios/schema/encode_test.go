@@ -183,6 +183,9 @@ func TestEncodeDecode(t *testing.T) {
 		want := &Scenario{origin: Origin{Decoded: true}}
 		draw(t, reflect.ValueOf(want).Elem())
 		want.Version = 5 // no other version is written
+		if want.HasFunctionHosts() && want.NodeDefaults.Disk == "" {
+			want.NodeDefaults.Disk = DefaultDisk // their disk is always written
+		}
 		want.Comment = rapid.SliceOfN(rapid.StringMatching(`[#a-z=]{0,5}`), 0, 3).Draw(t, "comment")
 		text := string(want.TOML())
 

@@ -26,7 +26,7 @@ fault = [{ kind = "isolate", nodes = "n3", at = "9s", until = "13s" }]
 	const (
 		liar    = `adversary=[{nodes="n3",behaviour="lie",at="10s",until="12s"}]`
 		claims  = `traffic[1].kind=claims`
-		restart = `fault=[{kind="isolate",nodes="n3",at="9s",until="12s"},{kind="crash",nodes="n3",at="11.5s",until="14s"}]`
+		restart = `fault=[{kind="isolate",nodes="n3",at="9s",until="12s"},{kind="crash",nodes="n3",lose="nothing",at="11.5s",until="14s"}]`
 	)
 	for name, settings := range map[string][]string{
 		"statements":             {liar},

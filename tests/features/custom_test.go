@@ -298,9 +298,11 @@ func TestWhoIsToldOfLinks(t *testing.T) {
 	kinds := map[string]string{
 		"partition": `groups = [["n1"], ["*"]]`, "isolate": `nodes = ["n1"]`, "link_down": `links = ["n0->n1"]`, "link_set": `links = ["n0->n1"]
 set = { loss = "100%" }`, "clog": `links = ["n0->n1"]
-delay = "1s"`, "hold": `links = ["n0->n1"]`, "swizzle": `nodes = ["n1"]`, "crash": `nodes = ["n1"]`, "pause": `nodes = ["n1"]`,
+delay = "1s"`, "hold": `links = ["n0->n1"]`, "swizzle": `nodes = ["n1"]`, "crash": `nodes = ["n1"]
+lose = "nothing"`, "pause": `nodes = ["n1"]`,
 		"clock_skew": `nodes = ["n1"]
 offset = "1s"`, "churn": `nodes = ["n1"]
+lose = "nothing"
 mean_up = "1s"
 mean_down = "1s"`, "flap": `links = ["n0->n1"]
 mean_up = "1s"

@@ -81,7 +81,8 @@ func TestWhatANodeLearnsOfItsContacts(t *testing.T) {
 		"at once":  {"", []string{"10s down false", "12s up true", "15s down false", "40s up true"}},
 		"silently": {silent, []string{"25s down false", "40s up true"}},
 		"a restart reveals nothing": {
-			silent + "fault = [{ kind = 'crash', nodes = 'a', at = '16s', until = '17s' }]", []string{"25s down false", "40s up true"},
+			silent + "fault = [{ kind = 'crash', nodes = 'a', lose = 'nothing', at = '16s', until = '17s' }]",
+			[]string{"25s down false", "40s up true"},
 		},
 		"a fault begins during a break": {
 			silent + "fault = [{ kind = 'link_down', links = ['a-b'], at = '11s', until = '13s' }]",

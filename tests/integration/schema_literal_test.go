@@ -96,19 +96,19 @@ func TestLiteralTraps(t *testing.T) {
 		Traffic: []schema.Traffic{{Kind: schema.Messages{}, Rate: schema.PerSecond}},
 		Actions: []schema.Action{{Node: "n1", Kind: schema.SetHuman{}}},
 	}
-	warnings, err := s.Validate()
-	require.NoError(t, err)
+	_, err := s.Validate()
+	var problems scenarios.Errors
+	require.ErrorAs(t, err, &problems)
 	var keys []string
-	for _, w := range warnings {
-		keys = append(keys, w.Key)
+	for _, p := range problems {
+		keys = append(keys, p.Key)
 	}
-	assert.Subset(t, keys, []string{"link.loss", "link.burst_loss", "action[0].clarity"})
-	assert.Contains(t, warnings[0].Message+warnings[1].Message+warnings[2].Message, "for 5% write sim.Percent(5)")
+	assert.Equal(t, []string{"link.loss", "link.burst_loss", "action[0].clarity"}, keys)
+	assert.ErrorContains(t, err, "for 5% write sim.Percent(5)")
 	read, err := scenarios.LoadBytes(s.TOML(), "x.toml")
 	require.NoError(t, err)
-	for _, w := range read.Warnings() {
-		assert.NotContains(t, w.Message, "Go literal")
-	}
+	_, err = read.Validate()
+	assert.NoError(t, err, "a text says what it means")
 }
 
 // defaultInDoc matches a default at the end of a doc, which the reference moves to its column.

@@ -56,14 +56,14 @@ func TestConsentVerdicts(t *testing.T) {
 
 const implicitGrant = "grants the consent that n1 has revoked"
 
-func TestImplicitConsentWarns(t *testing.T) {
+func TestImplicitConsentIsRefused(t *testing.T) {
 	const text = `topology = { kind = "line", nodes = 2 }
 action = [
   { kind = "set_human", %s },
   { kind = "set_human", at = "2s", node = "n1", consent = "revoked" },
   { kind = "set_human", at = "4s", node = "n1", consent = "granted" },
 ]`
-	for keys, warns := range map[string]bool{
+	for keys, isRefused := range map[string]bool{
 		`at = "3s", node = "n1", pressure = 10`:       true,
 		`at = "3s", node = "honest"`:                  true,
 		`at = "3s", node = "n1", consent = "granted"`: false,
@@ -73,13 +73,13 @@ action = [
 		`at = "5s", node = "n1"`:                      false,
 	} {
 		s := scenariotest.MustParse(t, fmt.Sprintf(text, keys))
-		assert.Equal(t, warns, strings.Contains(scenariotest.Warnings(s), implicitGrant), keys)
+		assert.Equal(t, isRefused, strings.Contains(refusalOf(s), implicitGrant), keys)
 	}
 }
 
 func TestImplicitConsentKeepsItsEffect(t *testing.T) {
-	implicit := runTraffic(t, strings.Replace(consentRequests, `, consent = "granted"`, "", 1))
-	assert.Contains(t, fmt.Sprint(implicit.Warnings), implicitGrant)
+	const allowed = "allow_warnings = ['scenario:action[3].consent:implicit_grant']\n"
+	implicit := runTraffic(t, allowed+strings.Replace(consentRequests, `, consent = "granted"`, "", 1))
 	assert.Equal(t, runTraffic(t, consentRequests).Digest, implicit.Digest)
 }
 
@@ -88,17 +88,18 @@ func TestConsentInCopiesAndGoCode(t *testing.T) {
 	require.NoError(t, err)
 	s, err := original.With(scenarios.WithSeed(2))
 	require.NoError(t, err)
-	assert.NotContains(t, scenariotest.Warnings(s), implicitGrant, "the original's grant is explicit")
+	assert.Empty(t, refusalOf(s), "the original's grant is explicit")
+	assert.Empty(t, refusalOf(loadAs(t, "x.toml", string(original.TOML()))), "the canonical form keeps it")
 
 	s.Actions[3].Kind = schema.SetHuman{Clarity: 100}
-	assert.Contains(t, scenariotest.Warnings(s), implicitGrant)
+	assert.Contains(t, refusalOf(s), implicitGrant)
 }
 
-func TestKeptFilesDoNotWarnAboutConsent(t *testing.T) {
+func TestKeptFilesMayOmitConsent(t *testing.T) {
 	text := "version = 5\n" + strings.Replace(consentRequests, `, consent = "granted"`, "", 1)
-	for name, warns := range map[string]bool{"x.toml": true, "x.kept.toml": false} {
+	for name, isRefused := range map[string]bool{"x.toml": true, "x.kept.toml": false} {
 		s, err := scenarios.LoadBytes([]byte(text), name)
 		require.NoError(t, err)
-		assert.Equal(t, warns, strings.Contains(scenariotest.Warnings(s), implicitGrant), name)
+		assert.Equal(t, isRefused, strings.Contains(refusalOf(s), implicitGrant), name)
 	}
 }

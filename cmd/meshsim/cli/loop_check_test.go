@@ -76,7 +76,7 @@ func (o outcome) unwrapped() string { return strings.Join(strings.Fields(o.stdou
 func TestLoopsAreCheckedOrTheRunSaysSo(t *testing.T) {
 	const (
 		cut     = `fault = [{ kind = "link_down", links = ["n1<->n2"], at = "4.8s" }]`
-		restart = `fault = [{ kind = "crash", nodes = "n1", at = "2.1s", until = "2.101s" }]`
+		restart = `fault = [{ kind = "crash", nodes = "n1", lose = "nothing", at = "2.1s", until = "2.101s" }]`
 		vector  = `routing.strategy = "distance_vector"`
 	)
 	for name, c := range map[string]struct {

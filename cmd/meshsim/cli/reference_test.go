@@ -323,6 +323,7 @@ func languagePage(t *testing.T) string {
 func TestQuestionsOfTheLanguage(t *testing.T) {
 	text := `version = 5
 duration = "40s"
+routing.strategy = "shortest_path"
 [topology]
 kind = "full"
 nodes = 8

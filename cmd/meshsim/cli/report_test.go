@@ -135,6 +135,7 @@ func TestReportDoesNotCallAVacuousRunFailed(t *testing.T) {
 name = "s"
 duration = "3s"
 topology = { kind = "ring", nodes = 4 }
+routing.strategy = "shortest_path"
 traffic = [{ rate = "10/s" }]
 fault = [{ name = "down", kind = "crash", nodes = "n1", at = "1s", until = "2s" }]
 expect = [{ settles = "traffic.lost == 0", after = "down", limit = "100ms" }]

@@ -79,6 +79,10 @@ func (a *app) validated(name string) (o *fileOutcome, s *scenarios.Scenario) {
 	o = &fileOutcome{file: name}
 	v := validity{OK: true, Errors: scenarios.Errors{}, Warnings: []scenarios.Problem{}}
 	s, err := a.load(name)
+	var warnings []scenarios.Problem
+	if err == nil {
+		warnings, err = s.Validate()
+	}
 	var plan *sweep.Plan
 	if err == nil && s.Sweep != nil {
 		plan, err = sweep.NewPlan(s)
@@ -89,7 +93,7 @@ func (a *app) validated(name string) (o *fileOutcome, s *scenarios.Scenario) {
 		o.document = v
 		return o, nil
 	}
-	v.Warnings = append(v.Warnings, s.Warnings()...)
+	v.Warnings = append(v.Warnings, warnings...)
 	o.warnings = lintsOf(s)
 	if note := limitPoints(s, plan); note != "" {
 		o.notes = append(o.notes, note)

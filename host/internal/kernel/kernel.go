@@ -83,7 +83,7 @@ func (k *Kernel) Permits(call string) bool {
 	return true
 }
 
-const strictAdvice = "strict = true keeps hosts from the real machine"
+const strictAdvice = "strict = true, the default, keeps hosts from the real machine"
 
 // Ignored notes that a call succeeded without an effect.
 func (k *Kernel) Ignored(call string) {

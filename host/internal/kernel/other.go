@@ -12,7 +12,7 @@ type Disk struct{}
 
 // NewDisk returns an error.
 func NewDisk() (*Disk, error) {
-	return nil, errors.New(`disk = "private" needs linux/amd64; without the key, hosts use real files`)
+	return nil, errors.New(`a private disk needs linux/amd64; to use the real machine, set disk = "real" and strict = false in [node_defaults]`)
 }
 
 // LosePower does nothing.

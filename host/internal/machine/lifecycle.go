@@ -16,7 +16,7 @@ func (m *Machine) boot(number uint64, withProgram bool) {
 	m.powerOff()
 	m.boots = number
 	if m.config.Strict && !kernel.Intercepts {
-		m.Fail("strict = true needs linux/amd64; elsewhere, system calls are real", nil)
+		m.Fail("strict hosts need linux/amd64; to make real system calls, set strict = false in [node_defaults]", nil)
 		withProgram = false
 	}
 	if m.config.PrivateDisk {

@@ -58,7 +58,7 @@ func TestRecoversTellsDamageFromChance(t *testing.T) {
 		base, err := scenarios.LoadBytes([]byte(`version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 2 }
-fault = [{ kind = "crash", nodes = "n0", at = "10ms", until = "11ms" }]
+fault = [{ kind = "crash", nodes = "n0", lose = "nothing", at = "10ms", until = "11ms" }]
 traffic = [{ from = "n0", to = "n1", `+test.traffic+` }]`), "flaky.toml")
 		require.NoError(t, err)
 		base = base.WithNodes(scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) {
@@ -106,7 +106,7 @@ func TestLossesWithoutFaultsOutweighThoseWithFaults(t *testing.T) {
 	base, err := scenarios.LoadBytes([]byte(`version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 2 }
-fault = [{ kind = "crash", nodes = "n0", at = "10ms", until = "11ms" }]
+fault = [{ kind = "crash", nodes = "n0", lose = "nothing", at = "10ms", until = "11ms" }]
 traffic = [{ from = "n0", to = "n1", start = "100ms", stop = "900ms", arrivals = "periodic", interval = "100ms" }]`), "lossy.toml")
 	require.NoError(t, err)
 	for name, test := range map[string]struct {

@@ -17,7 +17,9 @@ func (d Draft) Seed() sim.Seed { return d.swarm.s.Seed }
 
 // ReadBack writes the scenario as TOML and parses it again.
 func (d Draft) ReadBack() *scenarios.Scenario {
-	return must(scenarios.LoadBytes(d.swarm.s.TOML(), d.file))
+	asGiven := *(*schema.Scenario)(d.swarm.s)
+	asGiven.Origin().WritesGivenKeys = true // a crash of custom nodes needs its lose
+	return must(scenarios.LoadBytes(asGiven.TOML(), d.file))
 }
 
 // FilledIn is like ReadBack, but skips the TOML round trip. Errors have no line numbers, and

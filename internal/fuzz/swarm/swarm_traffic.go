@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/results/warnname"
 	"meshsim/scenarios/schema"
 )
 
@@ -54,6 +55,9 @@ func (w *swarm) routing() {
 	usesCosts := r.Learns() || r.Strategy == "shortest_path"
 	if usesCosts && w.on("routing.metric", 40) {
 		r.Metric = pick(w.drawsFor("routing.metric"), "etx", "etx", "latency")
+	}
+	if r.Learns() && r.Metric == "etx" { // a generated link_set may lose almost every packet
+		w.s.AllowWarnings = []string{warnname.InstantReroutes}
 	}
 }
 

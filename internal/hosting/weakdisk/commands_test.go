@@ -9,13 +9,13 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-func TestCommandsImplyPrivateDisks(t *testing.T) {
+func TestDefaultDisksBecomeExt4(t *testing.T) {
 	s, differs := onExt4(&scenarios.Scenario{
 		NodeDefaults: schema.NodeDefaults{Command: []string{"daemon"}},
-		Nodes:        []schema.Node{{ID: "a", Command: []string{"ctl"}}, {ID: "b", Go: new("function")}},
+		Nodes:        []schema.Node{{ID: "a", Command: []string{"ctl"}}, {ID: "b", Go: new("function"), Disk: new("real")}},
 	})
 	assert.True(t, differs)
 	assert.Equal(t, "ext4", s.NodeDefaults.Disk)
-	assert.Equal(t, new("ext4"), s.Nodes[0].Disk)
+	assert.Nil(t, s.Nodes[0].Disk, "it inherits ext4")
 	assert.Equal(t, new("real"), s.Nodes[1].Disk)
 }

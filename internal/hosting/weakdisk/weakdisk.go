@@ -1,11 +1,12 @@
 package weakdisk
 
 import (
+	"cmp"
 	"slices"
 
-	"meshsim/internal/cmdspec"
 	"meshsim/internal/results/logline"
 	"meshsim/scenarios"
+	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -49,13 +50,16 @@ func cutsPower(f schema.Fault) bool {
 
 // onExt4 returns the scenario with "ext4" in place of "private", and whether it had such a disk.
 func onExt4(s *scenarios.Scenario) (*scenarios.Scenario, bool) {
-	s = withExplicitDisks(s)
+	if !build.HasHosts((*schema.Scenario)(s)) {
+		return s, false
+	}
+	isPrivateByDefault := cmp.Or(s.NodeDefaults.Disk, schema.DefaultDisk) == "private"
 	isPrivate := func(n schema.Node) bool { return n.Disk != nil && *n.Disk == "private" }
-	if s.NodeDefaults.Disk != "private" && !slices.ContainsFunc(s.Nodes, isPrivate) {
+	if !isPrivateByDefault && !slices.ContainsFunc(s.Nodes, isPrivate) {
 		return s, false
 	}
 	s = s.Clone()
-	if s.NodeDefaults.Disk == "private" {
+	if isPrivateByDefault {
 		s.NodeDefaults.Disk = "ext4"
 	}
 	for i, n := range s.Nodes {
@@ -64,28 +68,6 @@ func onExt4(s *scenarios.Scenario) (*scenarios.Scenario, bool) {
 		}
 	}
 	return s, true
-}
-
-// withExplicitDisks returns the scenario with the private disks that its commands imply.
-func withExplicitDisks(s *scenarios.Scenario) *scenarios.Scenario {
-	if s.NodeDefaults.Disk != "" || !cmdspec.Any((*schema.Scenario)(s)) {
-		return s
-	}
-	s = s.Clone()
-	if len(s.NodeDefaults.Command) > 0 {
-		s.NodeDefaults.Disk = "private"
-	}
-	specOf := cmdspec.Index((*schema.Scenario)(s))
-	for i, n := range s.Nodes {
-		switch {
-		case n.Disk != nil:
-		case specOf(n.ID) != nil:
-			s.Nodes[i].Disk = new("private")
-		default:
-			s.Nodes[i].Disk = new("real")
-		}
-	}
-	return s
 }
 
 // detector looks for an outcome that ext4 rules out.

@@ -1,0 +1,49 @@
+package schema
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+)
+
+// Some keys must be given wherever their default would decide a verdict. They have the tag omit:"noted".
+// If such a key is omitted, its field gets a private copy of the default word, which only its address tells apart.
+// That mark follows the value through copies of a scenario and edits of its lists, and any assignment removes it.
+
+// omittedWords has those copies, by their text.
+var omittedWords = map[string]string{}
+
+// omittedWord returns the copy that stands for an omitted key with this default.
+func omittedWord(standard string) string {
+	if _, exists := omittedWords[standard]; !exists {
+		omittedWords[standard] = strings.Clone(standard)
+	}
+	return omittedWords[standard]
+}
+
+// IsOmitted reports whether neither a text nor Go code has chosen the value of routing.strategy, lose or consent.
+func IsOmitted(word string) bool {
+	mark, exists := omittedWords[word]
+	return word == "" || exists && reflect.ValueOf(word).Pointer() == reflect.ValueOf(mark).Pointer()
+}
+
+// keepsGivenDefault reports whether the text has a noted key although its value is the default. The canonical form
+// has it only if the scenario may need it, because the text identifies the scenario. Whether a crash needs lose
+// depends on Go code, which is no part of the text.
+func keepsGivenDefault(s *Scenario, f *Field, v reflect.Value) bool {
+	if !f.notesOmission || IsOmitted(v.String()) {
+		return false
+	}
+	switch {
+	case s.origin.WritesGivenKeys:
+		return true
+	case f.Key == "strategy":
+		return slices.ContainsFunc(s.Expects, func(x Expect) bool { return x.After != "" || strings.Contains(x.AtEnd, "outage_ns") })
+	case f.Key == "consent":
+		return slices.ContainsFunc(s.Actions, func(a Action) bool {
+			human, _ := a.Kind.(SetHuman)
+			return human.Consent == "revoked"
+		})
+	}
+	return false
+}
