@@ -110,7 +110,8 @@ func TestSuspectsOnARing(t *testing.T) {
 
 		// The watchdog's limits:
 		{"restart without state", []string{`fault=[{kind="crash", nodes="n1", at="60s", until="60.1s", lose="state"}]`}, "n2 n2", false},
-		{"honest node crashes", []string{honest, `fault=[{kind="crash", nodes="n2", at="30s", until="35s", lose="nothing"}]`}, "n1 n2", true},
+		{"honest node crashes",
+			[]string{honest, `fault=[{kind="crash", nodes="n2", at="30s", until="35s", lose="nothing"}]`}, "n1 n2", true},
 		{"accomplice never reports", []string{`node=[{id="n1", params={timeout="1h"}}]`}, "", false},
 		{"late attack", []string{"adversary[0].at=60s"}, "n2", false},
 		{"idealised routing", []string{`routing={strategy="shortest_path"}`}, "n2", false},

@@ -25,7 +25,8 @@ func warnOfLiteral(r *Report, table, key string, v reflect.Value) {
 		}
 	case reflect.TypeFor[int64]():
 		if key == "clarity" && v.Int() == 0 {
-			r.Lint("zero_clarity", JoinKey(table, key), v.Int(), "makes the node defer, because Clarity defaults to 100 only in TOML, not in a Go literal; write 100 for a clear mind")
+			r.Lint("zero_clarity", JoinKey(table, key), v.Int(),
+				"makes the node defer, because Clarity defaults to 100 only in TOML, not in a Go literal; write 100 for a clear mind")
 		}
 	}
 }

@@ -12,7 +12,7 @@ type Disk struct{}
 
 // NewDisk returns an error.
 func NewDisk() (*Disk, error) {
-	return nil, errors.New(`a private disk needs linux/amd64; to use the real machine, set disk = "real" and strict = false in [node_defaults]`)
+	return nil, errors.New(`a private disk needs linux/amd64; to use real files, set disk = "real" and strict = false`)
 }
 
 // LosePower does nothing.
