@@ -165,7 +165,7 @@ var recipeCases = map[string]map[string]recipeCase{
 		},
 		"nothing is accepted without consent": {
 			needs:  []string{recipeRevocation, recipeIntents},
-			breaks: []string{implicitGrant, `action[0].consent=limited`, `action[0].at=20s`},
+			breaks: []string{laterGrant, `action[0].consent=limited`, `action[0].at=20s`},
 			passes: []string{`action[0].at=20s measure.warmup=21s`},
 		},
 		"a slow reader loses nothing": {

@@ -52,9 +52,9 @@ const silentCut = `fault=[{kind="partition",groups=[["n0"],["n1"]],at="30s"}]`
 // loopingRoutes is the file loop.csv, in which n0 and n1 point at each other.
 const loopingRoutes = "node,destination,next\nn0,n2,n1\nn1,n2,n0\n"
 
-// implicitGrant undoes recipeRevocation with an action that omits the key consent.
-const implicitGrant = `action=[{kind="set_human",node="n2",consent="revoked",at="1s"},` +
-	`{kind="set_human",node="n2",pressure=10,at="20s"}]`
+// laterGrant undoes recipeRevocation in the middle of the run.
+const laterGrant = `action=[{kind="set_human",node="n2",consent="revoked",at="1s"},` +
+	`{kind="set_human",node="n2",consent="granted",pressure=10,at="20s"}]`
 
 // someLateAndSomeUnsent has two faults that each affect less than 5 % of recipeMessages, but more together.
 const someLateAndSomeUnsent = `fault=[{kind="crash",nodes="*",at="38700ms"},` +
