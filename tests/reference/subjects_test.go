@@ -203,6 +203,7 @@ func drawHopsJob(t *rapid.T) job {
 func drawRoutesJob(t *rapid.T) job {
 	j := drawMesh(t, "kind = 'line', nodes = 4")
 	j.addFaults(t, pick(t, "faults", 1, 2, 3), pathFaults...)
+	j.set("routing.strategy = 'shortest_path'")
 	j.addChecks(t, routeIsUp, routeIsUp)
 	return j
 }
