@@ -23,6 +23,7 @@ import (
 
 	"meshsim/host"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/sim"
 )
 
@@ -35,7 +36,7 @@ func runPrivate(t *testing.T, seed sim.Seed, faults string, program func(*host.H
 		}
 		return nil
 	}).WithSeed(seed))
-	require.True(t, r.OK, r.Failure())
+	require.Equal(t, scenarios.Passed, run.VerdictOfChecks(r), r.Failure()) // some tests show that a fault has no effect
 	return r
 }
 

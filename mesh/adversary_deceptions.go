@@ -5,6 +5,8 @@ type Deceptions struct {
 	Lies          int64 // statements, claims and votes that contradict its first-hand knowledge
 	Warnings      int64
 	Introductions int64
+	Replays       int64 // captured messages that it sent again
+	Forgeries     int64 // times that it began to advertise false routes
 
 	QueuedLies int64 // statements and claims that were lies when they began to wait for the pacer
 }
@@ -42,5 +44,17 @@ func (r *Router) noteRecommendation(goal string) {
 		r.deceptions.Warnings++
 	default:
 		r.deceptions.Introductions++
+	}
+}
+
+func (r *Router) noteReplay() {
+	if r.deceptions != nil {
+		r.deceptions.Replays++
+	}
+}
+
+func (r *Router) noteForgery() {
+	if r.deceptions != nil {
+		r.deceptions.Forgeries++
 	}
 }

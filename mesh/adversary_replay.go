@@ -80,6 +80,7 @@ func (a *Replayer) replay(now clock.Time, out *Outbox) {
 	msg := a.captured[0]
 	a.captured = a.captured[:copy(a.captured, a.captured[1:])]
 	if a.active(now) {
+		a.noteReplay()
 		a.context(now, out).Send(msg.typ, msg.payload, msg.to)
 	}
 }

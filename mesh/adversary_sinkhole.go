@@ -78,6 +78,9 @@ func (a *Sinkhole) updateForging(now clock.Time, out *Outbox) {
 		if forger, ok := p.(RouteForger); ok {
 			forger.ForgeRoutes(a.protocols.context(i, now, out), a.forging, a.accomplices)
 			a.lures = a.forging
+			if a.lures {
+				a.noteForgery()
+			}
 		}
 	}
 }

@@ -15,7 +15,8 @@ both='routing.strategy=shortest_path,adaptive'
 
 route -o blackhole --vary $both
 route -o grayhole --vary $both --set 'adversary[0].behaviour=grayhole' --set 'adversary[0].share=50%'
-route -o ideal --set routing.strategy=shortest_path \
+# The ideal detector blocks every attacker before it can act.
+route -o ideal --set routing.strategy=shortest_path --set 'allow_warnings=["idle"]' \
 	--set 'action=[{at="0s",kind="block",node="honest",peer="adversaries"}]'
 route -o sinkhole --vary $both,distance_vector --set 'adversary[0].behaviour=sinkhole' \
 	--vary 'adversary[0].nodes.random=0%,10%,20%,30%,40%'

@@ -94,6 +94,7 @@ func (s *suspicions) Emit(e *trace.Event) {
 
 func TestSuspectsOnARing(t *testing.T) {
 	const honest = `adversary[0].until=1s`
+	const mayIdle = `allow_warnings=["idle"]`
 	for _, c := range []struct {
 		name     string
 		set      []string
@@ -103,7 +104,7 @@ func TestSuspectsOnARing(t *testing.T) {
 		{"blackhole", nil, "n2", true},
 		{"distance vector", []string{"routing.strategy=distance_vector"}, "n2", true},
 		{"tampering", []string{`adversary=[{nodes="n2", behaviour="tamper", share="100%"}]`}, "n2", true},
-		{"light loss", []string{honest, "link.loss=2%"}, "", true},
+		{"light loss", []string{honest, mayIdle, "link.loss=2%"}, "", true},
 		{"new link cost", []string{`fault=[{kind="link_set", links=["n1<->n2"], at="30s", set={latency="6ms"}}]`}, "n2", true},
 		{"restart with state", []string{`fault=[{kind="crash", nodes="n1", at="60s", until="60.1s", lose="nothing"}]`}, "n2", true},
 		{"longer timeout", []string{"link.latency=150ms", "node_defaults.params.timeout=1s"}, "n2", true},
@@ -111,7 +112,7 @@ func TestSuspectsOnARing(t *testing.T) {
 		// The watchdog's limits:
 		{"restart without state", []string{`fault=[{kind="crash", nodes="n1", at="60s", until="60.1s", lose="state"}]`}, "n2 n2", false},
 		{"honest node crashes",
-			[]string{honest, `fault=[{kind="crash", nodes="n2", at="30s", until="35s", lose="nothing"}]`}, "n1 n2", true},
+			[]string{honest, mayIdle, `fault=[{kind="crash", nodes="n2", at="30s", until="35s", lose="nothing"}]`}, "n1 n2", true},
 		{"accomplice never reports", []string{`node=[{id="n1", params={timeout="1h"}}]`}, "", false},
 		{"late attack", []string{"adversary[0].at=60s"}, "n2", false},
 		{"idealised routing", []string{`routing={strategy="shortest_path"}`}, "n2", false},

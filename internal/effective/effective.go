@@ -45,9 +45,6 @@ func ClockSpread(s *schema.Scenario) time.Duration {
 	return time.Millisecond
 }
 
-// ServersMustStart returns the value of node_defaults.must_start.
-func ServersMustStart(s *schema.Scenario) bool { return isOn(s.NodeDefaults.MustStart) }
-
 // isOn returns the value of a key that is true by default.
 func isOn(key *bool) bool { return key == nil || *key }
 

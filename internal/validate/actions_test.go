@@ -59,18 +59,14 @@ func TestBadConduct(t *testing.T) {
 func TestConductWithoutEffect(t *testing.T) {
 	t.Parallel()
 	const (
-		meet      = "[handshake]\nauto = \"neighbours\"\n"
-		presence  = "[[action]]\nat = \"1s\"\nnode = \"n0\"\nkind = \"set_presence\"\npresence = \"focused\"\n"
-		adversary = "[[adversary]]\nbehaviour = \"replay\"\nnodes = \"n1\"\n"
-		strange   = "[[traffic]]\nrate = \"1/s\"\ntype = \"HCP_CONTEXT\"\n"
+		meet     = "[handshake]\nauto = \"neighbours\"\n"
+		presence = "[[action]]\nat = \"1s\"\nnode = \"n0\"\nkind = \"set_presence\"\npresence = \"focused\"\n"
+		strange  = "[[traffic]]\nrate = \"1/s\"\ntype = \"HCP_CONTEXT\"\n"
 	)
 	for text, want := range map[string]string{
-		presence:         `x.toml:6: warning: action[0]: has no effect, because the scenario has no handshakes`,
-		meet + presence:  "",
-		adversary:        `x.toml:6: warning: adversary[0]: has nothing to replay, because the scenario has no handshakes or sessions`,
-		meet + adversary: "",
-		"[session]\nenabled = true\n[[traffic]]\nrate = \"1/s\"\n" + adversary: "",
-		strange: `x.toml:8: warning: traffic[0].type = "HCP_CONTEXT": is reserved for the mesh protocols, so receivers reject these messages (if intended, add an expectation on drops.unknown_type)`,
+		presence:        `x.toml:6: warning: action[0]: has no effect, because the scenario has no handshakes`,
+		meet + presence: "",
+		strange:         `x.toml:8: warning: traffic[0].type = "HCP_CONTEXT": is reserved for the mesh protocols, so receivers reject these messages (if intended, add an expectation on drops.unknown_type)`,
 		strange + "[[expect]]\nat_end = \"drops.unknown_type > 0\"\n": "",
 	} {
 		s, err := scenarios.LoadBytes([]byte(scenariotest.Ring+text), "x.toml")
@@ -87,7 +83,7 @@ func TestConductWithoutEffect(t *testing.T) {
 func TestAdversariesAtTheEdge(t *testing.T) {
 	t.Parallel()
 	const line = "version = 5\nduration = \"10s\"\n[topology]\nkind = \"line\"\nnodes = 3\n[[adversary]]\nnodes = "
-	const nothing = `x.toml:7: warning: adversary[0].nodes = ["n0", "n2"]: never forward a message, because none of them has two neighbours`
+	const nothing = "none of its nodes has two neighbours, so they never forward a message; choose a relay"
 	for text, want := range map[string]string{
 		"[\"n0\", \"n2\"]\nbehaviour = \"blackhole\"\n":                nothing,
 		"[\"n0\", \"n2\"]\nbehaviour = \"grayhole\"\nshare = \"1%\"\n": nothing,
@@ -98,10 +94,6 @@ func TestAdversariesAtTheEdge(t *testing.T) {
 	} {
 		s, err := scenarios.LoadBytes([]byte(line+text), "x.toml")
 		require.NoError(t, err)
-		var got []string
-		for _, w := range s.Warnings() {
-			got = append(got, w.String())
-		}
-		assert.Equal(t, want, strings.Join(got, "\n"), text)
+		assert.Equal(t, want, whyIdle(t, s), text)
 	}
 }

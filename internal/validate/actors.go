@@ -74,9 +74,6 @@ func checkActors(s *schema.Scenario, r *schema.Report) {
 		if a.Ends() != 0 && a.Begins() >= a.Ends() && !r.Touches(path+start, path+stop) {
 			r.Add(path+stop, a.Ends(), "must be after %s (%s)", start[1:], schema.FormatDuration(a.Begins()))
 		}
-		if a.Begins() > s.Duration && !r.Touches(path+start, "duration") {
-			r.Lint("after_end", path+start, a.Begins(), "is after the end of the run (%s)", schema.FormatDuration(s.Duration))
-		}
 		if a.Every != 0 && !r.Touches(path+".every", path+start, path+stop, "duration") {
 			checkOnOff(s, a, r, path)
 		}
@@ -202,21 +199,13 @@ func lintActors(b *build.Builder, r *schema.Report) {
 		}
 		for i := range s.Adversaries {
 			switch s.Adversaries[i].Behaviour.(type) {
-			case schema.Replay:
-				if s.Session.Enabled {
-					continue
-				}
-				r.Lint("nothing_to_replay", schema.ElementPath("adversary", i), nil, "has nothing to replay, because the scenario has no handshakes or sessions")
 			case schema.Slander, schema.IntroduceLiars:
 				r.Lint("no_handshakes", schema.ElementPath("adversary", i), nil, "can't deceive any node, because the scenario has no handshakes")
 			}
 		}
 	}
-	lintForwarders(b, r)
 	lintSinkholes(s, r)
 	lintRejoins(b, r)
-	lintSilentLiars(s, r)
-	lintIdleLiars(b, r)
 	for i := range s.Traffic {
 		if kind, ok := s.Traffic[i].Kind.(schema.Messages); ok {
 			lintType(s, r, schema.ElementPath("traffic", i), kind.Type)
@@ -245,23 +234,22 @@ func lintType(s *schema.Scenario, r *schema.Report, path, typ string) {
 	}
 }
 
-// lintForwarders warns about adversaries that only interfere with forwarding, but never
-// forward: a node with a single neighbour does not send anything back to it.
-func lintForwarders(b *build.Builder, r *schema.Report) {
-	if !slices.ContainsFunc(b.Scenario.Adversaries, func(a schema.Adversary) bool { return build.ForwardsBadly(a.Behaviour) }) {
+// checkForwarders refuses adversaries that only interfere with forwarding, if the programs of their nodes forward by themselves.
+func checkForwarders(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
+	if s.MustOpen() || r.ErrorCount() > 0 {
 		return
 	}
-	neighbours := make([]map[sim.NodeID]bool, len(b.Mesh.Nodes))
-	for i := range neighbours {
-		neighbours[i] = map[sim.NodeID]bool{}
-	}
-	for _, l := range b.Mesh.Links {
-		neighbours[l.From][l.To], neighbours[l.To][l.From] = true, true
-	}
-	for i, a := range b.Scenario.Adversaries {
-		between := func(id sim.NodeID) bool { return len(neighbours[id]) > 1 }
-		if nodes := b.Adversaries(i); build.ForwardsBadly(a.Behaviour) && len(nodes) > 0 && !slices.ContainsFunc(nodes, between) {
-			r.Lint("never_forwards", schema.ElementPath("adversary", i)+".nodes", a.Nodes, "never forward a message, because none of them has two neighbours")
+	for i, a := range s.Adversaries {
+		if !build.ForwardsBadly(a.Behaviour) {
+			continue
+		}
+		forwardsItself := build.SelfForwarding(s)
+		ids := m.IDsOf(m.AdversaryNodes(s.Seed, i, a.Nodes))
+		mayMisbehave := func(id string) bool { return !forwardsItself(id) }
+		if len(ids) > 0 && !slices.ContainsFunc(ids, mayMisbehave) {
+			r.Add(schema.ElementPath("adversary", i)+".nodes", a.Nodes,
+				"can't misbehave, because the program of %s decides what it forwards; "+
+					"use a fault such as isolate, or make the program itself misbehave", schema.Quote(ids[0]))
 		}
 	}
 }

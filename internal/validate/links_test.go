@@ -38,7 +38,7 @@ x.toml:10: links[0].burst_loss = 3: is an integer; ` + wantBurst},
 		{"downlink, queue alone", "[node_defaults]\ndownlink = { queue = 3 }\n", `x.toml:7: node_defaults.downlink = {…}: bandwidth is missing; ` + wantAccess},
 		{"downlink, bad queue", "[[node]]\nid = \"n1\"\ndownlink = { bandwidth = \"1Mbit/s\", queue = -3 }\n", `x.toml:8: node[0].downlink = {…}: queue is out of range; allowed: 0 … 1099511627776 packets`},
 		{"uplink, unknown key", "[[node]]\nid = \"n1\"\nuplink = { bandwith = \"1Mbit/s\" }\n", `x.toml:8: node[0].uplink = {…}: has the unknown key "bandwith" (did you mean "bandwidth"?); allowed: bandwidth, queue`},
-		{"key of a node among the defaults", "[node_defaults]\nuplnk = \"1Mbit/s\"\n", `x.toml:7: node_defaults.uplnk = "1Mbit/s": is not a key (did you mean "uplink"?); allowed: kind address capabilities anchors uplink downlink start clock_offset clock_drift_ppm exec mode go disk strict params clock_spread enforce_ttl command env files restart output client setup must_start`},
+		{"key of a node among the defaults", "[node_defaults]\nuplnk = \"1Mbit/s\"\n", `x.toml:7: node_defaults.uplnk = "1Mbit/s": is not a key (did you mean "uplink"?); allowed: kind address capabilities anchors uplink downlink start clock_offset clock_drift_ppm exec mode go disk strict params clock_spread enforce_ttl command env files restart output client setup`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+c.text), "x.toml")

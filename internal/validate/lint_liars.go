@@ -7,6 +7,7 @@ import (
 
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -57,44 +58,35 @@ func mayStateFacts(s *schema.Scenario) bool {
 	return schema.HasTraffic[schema.Facts](s) || schema.HasTraffic[schema.Claims](s)
 }
 
-// lintSilentLiars warns about liars that never get an opportunity to lie.
-func lintSilentLiars(s *schema.Scenario, r *schema.Report) {
-	missing := missingForLies(s)
-	for i := range s.Adversaries {
-		if missing != "" && liesAboutFacts(&s.Adversaries[i]) {
-			r.Lint("idle", schema.ElementPath("adversary", i), nil, "%s", missing)
-		}
+// WhyIdle explains why an [[adversary]] entry can't act in a scenario, and how to change that. It returns "" if it knows no reason.
+func WhyIdle(s *schema.Scenario, m *topology.Mesh, entry int) string {
+	b := &build.Builder{Scenario: s, Mesh: m}
+	a, nodes := &s.Adversaries[entry], b.Adversaries(entry)
+	_, replays := a.Behaviour.(schema.Replay)
+	switch missing := missingForLies(s); {
+	case len(nodes) == 0:
+		return "it has no nodes; select some"
+	case liesAboutFacts(a) && missing != "":
+		return "it " + missing
+	case replays && !build.Handshaking(s) && !s.Session.Enabled:
+		return "it has nothing to replay; add handshakes or sessions"
+	case build.ForwardsBadly(a.Behaviour) && !hasRelay(m, nodes):
+		return "none of its nodes has two neighbours, so they never forward a message; choose a relay"
 	}
+	if idle := b.IdleLiars()[entry]; len(idle) > 0 {
+		return describeIdle(a.Behaviour, m.IDsOf(idle))
+	}
+	return ""
 }
 
-// maxLintedSeeds bounds the seeds of a sweep that lintIdleLiars tries.
-const maxLintedSeeds = 100
-
-// lintIdleLiars warns about liars that behave like honest nodes, because they know no fact to
-// lie about. That may depend on the seed, so it looks for the first such seed: the scenario's
-// own, or one of its sweep.
-func lintIdleLiars(b *build.Builder, r *schema.Report) {
-	s := *b.Scenario
-	if len(s.Adversaries) == 0 || len(s.Knowledge.Facts) == 0 || !b.Meets() {
-		return
+// hasRelay reports whether one of the nodes has two neighbours. A node with a single one sends nothing back to it.
+func hasRelay(m *topology.Mesh, nodes []sim.NodeID) bool {
+	neighbours := make([]int, len(m.Nodes))
+	for _, pair := range m.Pairs() {
+		neighbours[pair.From]++
+		neighbours[pair.To]++
 	}
-	seeds := []sim.Seed{s.Seed}
-	if s.Sweep != nil {
-		for i := range min(s.Sweep.Seeds.Count(), maxLintedSeeds) {
-			seeds = append(seeds, s.Sweep.Seeds.At(i))
-		}
-	}
-	for _, s.Seed = range seeds {
-		idle := (&build.Builder{Scenario: &s, Mesh: b.Mesh.WithAdversariesOf(s.Seed)}).IdleLiars()
-		for i, nodes := range idle {
-			if len(nodes) > 0 {
-				r.Lint("idle_with_seed", schema.ElementPath("adversary", i)+".nodes", s.Adversaries[i].Nodes, "with seed %d, %s", s.Seed, describeIdle(s.Adversaries[i].Behaviour, b.Mesh.IDsOf(nodes)))
-			}
-		}
-		if slices.ContainsFunc(idle, func(nodes []sim.NodeID) bool { return len(nodes) > 0 }) {
-			return
-		}
-	}
+	return slices.ContainsFunc(nodes, func(n sim.NodeID) bool { return neighbours[n] > 1 })
 }
 
 // describeIdle names the liars without a fact, and says how to give them one.

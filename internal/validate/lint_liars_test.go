@@ -5,8 +5,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/validate"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 func TestOneMessageNamesAllThatALiarLacks(t *testing.T) {
@@ -26,10 +30,17 @@ func TestOneMessageNamesAllThatALiarLacks(t *testing.T) {
 		if s, err := scenariotest.Parse(text); err != nil {
 			message = err.Error()
 		} else {
-			message = scenariotest.Warnings(s)
+			message = whyIdle(t, s)
 		}
 		for i, part := range parts {
 			assert.Equal(t, present&(1<<i) == 0, strings.Contains(message, part.advice), "%s\n%s", text, message)
 		}
 	}
+}
+
+// whyIdle returns the reason why the first adversary of a scenario can't act.
+func whyIdle(t *testing.T, s *scenarios.Scenario) string {
+	m, err := s.Mesh()
+	require.NoError(t, err)
+	return validate.WhyIdle((*schema.Scenario)(s), m, 0)
 }

@@ -240,6 +240,15 @@ func ForwardsBadly(k schema.AdversaryKind) bool {
 	return false
 }
 
+// SelfForwarding returns a test for the hosts that get only their neighbours' packets, and so route by themselves.
+func SelfForwarding(s *schema.Scenario) func(id string) bool {
+	hostOf := HostIndex(s)
+	return func(id string) bool {
+		program, _ := hostOf(id)
+		return program != "" && s.Routing.Strategy == "direct"
+	}
+}
+
 // Harms returns the sink that sums up the effects of adversaries.
 func (b *Builder) Harms() *trace.AttackImpacts {
 	entries := make([]trace.HarmConfig, len(b.Scenario.Adversaries))

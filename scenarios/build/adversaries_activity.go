@@ -24,6 +24,18 @@ func (b *Builder) Deceptions(entry int, node sim.NodeID) int64 {
 	return 0
 }
 
+// HasForged reports whether a node has replayed a message or advertised false routes because of an [[adversary]] entry.
+// Both put the other nodes to a test, even if no harm follows.
+func (b *Builder) HasForged(entry int, node sim.NodeID) bool {
+	switch b.Scenario.Adversaries[entry].Behaviour.(type) {
+	case schema.Replay:
+		return b.deceptions[node].Replays > 0
+	case schema.Sinkhole:
+		return b.deceptions[node].Forgeries > 0
+	}
+	return false
+}
+
 // LiesHeldBack reports whether an adversary has queued lies for its pacer, but sent none.
 func (b *Builder) LiesHeldBack(node sim.NodeID) bool {
 	return b.deceptions[node].QueuedLies > 0 && b.deceptions[node].Lies == 0

@@ -67,7 +67,7 @@ expect = [{ at_end = "traffic.delivered == 1" }]
 `
 	disarmed := 0
 	for s := loadText(t, line); s.Seed < 16; s = s.WithSeed(s.Seed + 1) {
-		if must(s.Run(scenarios.Options{})).OK {
+		if must(s.Run(scenarios.Options{})).Verdict != scenarios.Failed {
 			continue
 		}
 		got := shrunkAttack(t, string(s.TOML()))

@@ -47,7 +47,7 @@ func TestAPairThatMeetsLateLetsARunBeShortened(t *testing.T) {
 		s, err := parseWhole(t, text+fault).SelfContained()
 		require.NoError(t, err)
 		short := runWith(t, s, "duration=5s")
-		assert.Contains(t, fmt.Sprint(short.Warnings), "don't meet during the run")
+		assert.Contains(t, fmt.Sprint(short.Untested), "don't meet during the run")
 		assert.Equal(t, runWith(t, s, "duration=5s", "fault=[]").Metrics.Traffic, short.Metrics.Traffic)
 	}
 	shrunk, err := campaign.Shrinker{KeepNodes: true, Attempts: 100}.Shrink(parseWhole(t, text+`

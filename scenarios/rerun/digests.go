@@ -7,6 +7,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
 
@@ -36,7 +37,7 @@ func digestsOf(r *trace.Reader) digests {
 func digestsOfRun(r *scenarios.Result) digests {
 	d := digests{recordVersion: trace.RecordVersion, checkpoints: r.Checkpoints, complete: true}
 	if !r.Interrupted {
-		d.end = &trace.EndLine{End: true, Events: r.Events, Digest: r.Digest, Verdict: r.Verdict}
+		d.end = &trace.EndLine{End: true, Events: r.Events, Digest: r.Digest, Verdict: run.VerdictOfChecks(r)}
 	}
 	return d
 }

@@ -10,6 +10,7 @@ import (
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
+	"meshsim/scenarios/run"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -127,7 +128,7 @@ func verdictOf(r *scenarios.Result, name string) string {
 			return i.Verdict
 		}
 	}
-	return r.Verdict
+	return run.VerdictOfChecks(r)
 }
 
 // recentEvents is a sink that keeps the last events at some nodes until a time. Without

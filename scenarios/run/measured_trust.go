@@ -34,13 +34,6 @@ func (r *execution) addTrustWarnings(res *Result) {
 			` between honest nodes there; routing.strategy = "link_state" looks for a detour`
 		res.warn("blocked_relay", validate.UnlessIntended(r.withPassedExpectations(), warning, validate.IntendedBy("blocked_relay"))...)
 	}
-	for _, a := range res.Adversaries {
-		if len(a.HeldBack) > 0 {
-			res.warn("unsent_lies", a.HeldBack[0]+" sent no lie, because none got its turn (trust.pacing) during the attack; "+
-				"lengthen the attack or the run")
-			break
-		}
-	}
 	if evicted := res.Metrics.Trust.Evicted.Claims; evicted > 0 && effective.Paces(r.Scenario) {
 		warning := fmt.Sprintf("nodes gave up %d of their claims, because too many were unanswered or waiting for their turns; "+
 			"make fewer claims, or set trust.pacing = false if the links have room", evicted)

@@ -23,8 +23,9 @@ func TestAScenarioMayNameADeadLink(t *testing.T) {
 traffic = [{ from = "x", to = "z", rate = "5/s", count = 3 }]
 fault = [{ kind = "link_down", links = ["x-z"], at = "0s" }, { kind = "link_down", links = { random = 3 }, at = "8s" }]
 expect = [{ at_end = "link('x', 'z').copies == 0 && traffic.delivered == 3" }]`)
-		require.Contains(t, scenariotest.Warnings(s), "this link was measured as dead")
-		require.EqualValues(t, "passed", scenariotest.Run(t, s, scenarios.Options{}).Verdict)
+		result := scenariotest.Run(t, s, scenarios.Options{})
+		require.Contains(t, result.Untested[0].Why, "the link x-z was measured as dead")
+		require.EqualValues(t, "passed", result.Expectations[0].Verdict)
 	}
 }
 

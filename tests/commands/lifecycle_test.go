@@ -24,8 +24,6 @@ func TestLifecycle(t *testing.T) {
 		{"files", `node_defaults = { command = ["bin/probe", "cat", "a/b"], files."a/b" = "{id} {ip}", client = {} }`, "n1 10.0.0.2"},
 		{"environment", `node_defaults = { command = ["bin/probe", "env", "A"], env.A = "{ip:n1}", client = {} }`, `A="10.0.0.2"`},
 		{"stdin", `node_defaults = { command = ["bin/probe", "copy"], client = { every = "4s", stdin = "{id}-{n}" } }`, "n1-1.*n1-2.*n1-3"},
-		{"restart", `node = [{ id = "n0", command = ["bin/probe", "echo", "start-{n}"], restart = "4s" }]
-node_defaults.must_start = false`, "8s .*start-3"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := newProject(t)
@@ -34,6 +32,13 @@ node_defaults.must_start = false`, "8s .*start-3"},
 			p.meshsim(passed, "logs s.toml", c.log)
 		})
 	}
+}
+
+func TestAServerThatExitsIsRestarted(t *testing.T) {
+	p := newProject(t)
+	p.scenario(`node = [{ id = "n0", command = ["bin/probe", "echo", "start-{n}"], restart = "4s" }]`)
+	p.meshsim(vacuous, "run s.toml", "exited at every start")
+	p.meshsim(passed, "logs s.toml", "8s .*start-3")
 }
 
 func TestNoFalsePass(t *testing.T) {

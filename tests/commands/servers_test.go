@@ -17,7 +17,6 @@ func upgradeTo(verb string) string {
 
 func TestBrokenServersDoNotPass(t *testing.T) {
 	const staysDown = `{ kind = "crash", nodes = ["n0"], at = "2s" }`
-	const lenient = " --set node_defaults.must_start=false" // only --strict then rejects a broken server
 	for why, keys := range map[string]string{
 		"server n0 exited at every start": `node = [{ id = "n0", command = ["bin/probe", "exit"], restart = "4s" }]`,
 		"server n0 never ran":             `node = [{ id = "n0", command = ["bin/probe", "count"], start = "3s" }]` + "\nfault = [" + staysDown + "]",
@@ -27,12 +26,10 @@ func TestBrokenServersDoNotPass(t *testing.T) {
 		t.Run(why, func(t *testing.T) {
 			p := newProject(t)
 			p.scenario("%s", keys)
-			p.meshsim(passed, "run s.toml"+lenient, "warning .*"+why)
 			p.meshsim(vacuous, "run s.toml -q", why)
 			p.meshsim(vacuous, "fuzz s.toml --runs 1", why)
-			p.meshsim(vacuous, "sweep s.toml --strict --seeds 1..2"+lenient, "2 did not pass", "unknown.*"+why)
-			p.meshsim(passed, "sweep s.toml --reuse --seeds 1..2 -q"+lenient, "0 did not pass")
-			p.meshsim(vacuous, "run s.toml --strict --seeds 1..2 --junit j.xml"+lenient, why)
+			p.meshsim(vacuous, "sweep s.toml --seeds 1..2", "2 did not pass", why)
+			p.meshsim(vacuous, "run s.toml --seeds 1..2 --junit j.xml", why)
 			require.Regexp(t, "<failure.*"+why, p.read(p.path("j.xml")))
 		})
 	}
@@ -61,8 +58,9 @@ fault = [%s, { kind = "crash", nodes = ["n0"], at = "6100ms" }]`, upgradeTo("cou
 func TestSlowRestartLoop(t *testing.T) {
 	p := newProject(t)
 	p.scenario(`node = [{ id = "n0", command = ["bin/probe", "sleep", "6s"], restart = "1s" }]`)
-	p.meshsim(vacuous, "run s.toml --strict", "every start.*cut short after 3s would count after 6s")
+	p.meshsim(vacuous, "run s.toml", "every start.*cut short after 3s would count after 6s")
 	p.write("s.toml", p.read(p.path("s.toml"))+`
+allow_warnings = ["idle"]
 fault = [{ kind = "disk", effect = "full", nodes = ["n0"], at = "5s", until = "7s" }]`)
 	p.meshsim(passed, "run s.toml") // the fault may explain the only exit
 }

@@ -50,7 +50,7 @@ func TestLevelsOfTheHonest(t *testing.T) {
 	assert.Equal(t, trace.TrustLevels{Probing: 12}, honest.Metrics.Trust.Levels)
 	one, _ := scenariotest.Events(t, text, `adversary=[{nodes="n2",behaviour="replay"}]`, `expect=[{at_end="all(honest, # != 'n2')"}]`)
 	assert.Equal(t, trace.TrustLevels{Probing: 6}, one.Metrics.Trust.Levels)
-	assert.Equal(t, scenarios.Passed, one.Verdict)
+	assert.Equal(t, scenarios.Passed, one.Expectations[0].Verdict)
 	none, _ := scenariotest.Events(t, text, `adversary=[{nodes="*",behaviour="replay"}]`)
 	assert.Equal(t, trace.TrustLevels{}, none.Metrics.Trust.Levels)
 }

@@ -14,6 +14,7 @@ import (
 	"meshsim/internal/testkit/scenariotest"
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 )
 
 var update = flag.Bool("update", false, "rewrite the stored digests")
@@ -41,7 +42,7 @@ func checkDigests(t *testing.T, folder string) {
 	var got strings.Builder
 	for _, file := range files {
 		r := scenariotest.Run(t, scenariotest.Load(t, file), scenarios.Options{})
-		assert.Equal(t, scenarios.Passed, r.Verdict, file)
+		assert.Equal(t, scenarios.Passed, run.VerdictOfChecks(r), file)
 		fmt.Fprintln(&got, r.Digest, filepath.Base(file))
 	}
 	stored := filepath.Join(folder, "digests.txt")

@@ -146,15 +146,14 @@ func TestResolvedHasNothingRandom(t *testing.T) {
 	}
 }
 
-func TestWarningAboutLiarsWithoutAFact(t *testing.T) {
+func TestLiarsWithoutAFactNeverAct(t *testing.T) {
 	t.Parallel()
-	warnings := func(text string) string { return scenariotest.Warnings(scenariotest.MustParse(t, text)) }
-	assert.Contains(t, warnings(gatheringWith(`["n1", "n2", "n3"]`, `KNOWN=["n0", "n2"]`)),
+	untested := func(text string) string {
+		return fmt.Sprint(scenariotest.Run(t, scenariotest.MustParse(t, text), scenarios.Options{}).Untested)
+	}
+	assert.Contains(t, untested(gatheringWith(`["n1", "n3"]`, `KNOWN=["n0", "n2"]`)),
 		`n1, n3 have nothing to lie about: such adversaries lie only about facts that they know; add "adversaries" to the known_by of a fact`)
-	assert.Contains(t, warnings(strings.Replace(gatheringWith(`"n1"`), `"lie"`, `"sybil", count = 1`, 1)), "n1, n1+1 have nothing to lie about")
-	assert.Empty(t, warnings(gatheringWith("{ random = 2 }", `KNOWN=["adversaries", { random = 1 }]`, `sweep.seeds = "1..30"`)))
-
-	lucky := gatheringWith("{ random = 1 }", "KNOWN={ random = 4 }")
-	assert.Empty(t, warnings(lucky), "with its own seed, the liar knows the fact")
-	assert.Regexp(t, `with seed \d+, n\d has nothing to lie about`, warnings(lucky+`sweep.seeds = "1..30"`))
+	assert.Contains(t, untested(strings.Replace(gatheringWith(`"n1"`), `"lie"`, `"sybil", count = 1`, 1)),
+		"n1, n1+1 have nothing to lie about")
+	assert.Equal(t, "[]", untested(gatheringWith(`["n1", "n2", "n3"]`, `KNOWN=["n0", "n2"]`)), "one liar suffices")
 }

@@ -9,6 +9,7 @@ import (
 
 	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 )
 
 // runAndRerun runs a scenario and requires that it passes, and that its resolved form runs the same.
@@ -17,7 +18,7 @@ func runAndRerun(t *testing.T, text string) *scenarios.Result {
 	s, err := scenariotest.Parse(text)
 	require.NoError(t, err)
 	r := scenariotest.Run(t, s, scenarios.Options{})
-	require.Equal(t, scenarios.Passed, r.Verdict, "%+v", r.Expectations)
+	require.Equal(t, scenarios.Passed, run.VerdictOfChecks(r), "%+v", r.Expectations)
 	resolved, err := s.Resolved()
 	require.NoError(t, err)
 	require.Equal(t, r.Digest, scenariotest.Run(t, resolved, scenarios.Options{}).Digest)

@@ -168,7 +168,7 @@ func TestImpliedHeartbeatFollowsAnEditAndThenAnOverride(t *testing.T) {
 
 func TestRemovedKeysAreAccepted(t *testing.T) {
 	plain := loadOldMesh(t, nil)
-	for _, key := range []string{"routing.repair", "routing.damping", "trust.repair", "trust.knowledge_first"} {
+	for _, key := range []string{"routing.repair", "routing.damping", "trust.repair", "trust.knowledge_first", "node_defaults.must_start"} {
 		on := loadOldMesh(t, []string{key + " = true"})
 		assertSameScenario(t, plain, on, key)
 		assert.Equal(t, plain.Warnings(), on.Warnings(), key)

@@ -198,7 +198,6 @@ by = "20s"
 		`x.toml:6: warning: measure: warmup and drain cover the whole run, so no message is counted`,
 		`x.toml:10: warning: links[0].between[0] = "n0->n2": is not a link of the topology; link added`,
 		`x.toml:10: warning: links[0].between[1] = "n2->n0": is not a link of the topology; link added`,
-		`x.toml:13: warning: fault[0].at = "11s": is after the end of the run (10s)`,
 		`x.toml:17: warning: node[0].start = "12s": is after the end of the run (10s)`,
 		`x.toml:20: warning: expect[0].by = "20s": is after the end of the run (10s)`,
 	}, lines)

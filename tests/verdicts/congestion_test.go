@@ -1,6 +1,7 @@
 package verdicts
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -66,14 +67,22 @@ func TestEstimatesIncludeTrustAndKnowPacing(t *testing.T) {
 	}
 }
 
-func TestRunsWarnOfBusyChannelsAndUnsentLies(t *testing.T) {
+func TestLiesThatNeverGetTheirTurnAreVacuous(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	s := crowdWith(t, briefLiar)
+	assert.Contains(t, fmt.Sprint(scenariotest.Run(t, s, scenarios.Options{}).Untested), "no lie of n0 got its turn")
+	s.AllowWarnings = []string{"unsent_lies"}
+	assert.Empty(t, scenariotest.Run(t, s, scenarios.Options{}).Untested)
+}
+
+func TestRunsWarnOfBusyChannels(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []struct{ set, want string }{
 		{unpaced + slowRadio, "most of the load, so set trust.pacing = true"},
 		{unpaced + slowRadio + "expect[0].at_end=radio.busy.max>0.5", ""},
 		{slowRadio + "duration=3h traffic[0].interval=1m", ""},
-		{briefLiar, "n0 sent no lie"},
 		{unpaced + thinWires, "was full, which delayed or dropped its packets. If trust and claims filled it, set trust.pacing = true"},
 		{unpaced + thinWires + "link.queue=3", "was full"},
 		{thinWires, ""},

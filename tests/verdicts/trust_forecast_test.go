@@ -10,6 +10,7 @@ import (
 
 	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 )
 
 func TestALongerRunIsAdvisedOnlyIfARouteRemains(t *testing.T) {
@@ -89,7 +90,7 @@ func TestConvergenceConsidersScheduledTraffic(t *testing.T) {
 			s, err := scenarios.Load(os.DirFS("testdata/convergence"), c.file+".toml", scenarios.WithSet(c.set...))
 			require.NoError(t, err)
 			r := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
-			assert.Equal(t, c.growth == "", r.OK, r.Expectations[0].Note)
+			assert.Equal(t, c.growth == "", run.VerdictOfChecks(r) == scenarios.Passed, r.Expectations[0].Note)
 			if c.growth != "" {
 				assert.Regexp(t, c.growth+" n., so a longer duration may help", r.Expectations[0].Note)
 			}

@@ -55,7 +55,7 @@ func TestManyScenarios(t *testing.T) {
 		{"run all/[bd]-*", 1, "failed all/b-sad.toml\nvacuous all/d-vacuous.toml\n"},
 		{"run all/d-vacuous.toml detour --workers 1", 4, "vacuous all/d-vacuous.toml\npassed detour\n"},
 		{"run all/a-good.toml detour", 0, "passed all/a-good.toml\npassed detour\n"},
-		{"run all/a-good.toml detour --strict", 4, "vacuous all/a-good.toml\npassed detour\n"},
+		{"run all/a-good.toml detour --set allow_warnings=[]", 4, "vacuous all/a-good.toml\npassed detour\n"},
 		{"scenario validate all", 2, "bad-input all/c-wrong.toml\nok all/a-good.toml\nok all/b-sad.toml\nok all/d-vacuous.toml\nok all/e-sad-too.toml\n"},
 		{"run nothing*", 2, ""},
 		{"run all --trace t.jsonl", 2, ""},

@@ -73,9 +73,9 @@ func TestReportsAgreeWithTheExitStatus(t *testing.T) {
 		"run all/b-sad.toml --seeds 1..2":                              exitFailed,
 		"run dies.toml --no-rerun":                                     exitFailed,
 		"run all/d-vacuous.toml":                                       exitVacuous,
-		"run all/a-good.toml --strict":                                 exitVacuous,
-		"run all/a-good.toml detour --strict":                          exitVacuous,
-		"run all/a-good.toml --seeds 1..2 --strict":                    exitVacuous,
+		"run all/a-good.toml --set allow_warnings=[]":                  exitVacuous,
+		"run all/a-good.toml detour --set allow_warnings=[]":           exitVacuous,
+		"run all/a-good.toml --seeds 1..2 --set allow_warnings=[]":     exitVacuous,
 		"run all/c-wrong.toml":                                         exitBadInput,
 		"run all/c-wrong.toml --seeds 1..2":                            exitBadInput,
 		"run all/a-good.toml --seeds 2..x":                             exitBadInput,
@@ -173,7 +173,7 @@ func TestJUnitNamesAndPlaces(t *testing.T) {
 	cases := readJUnit(t).Suites[0].Cases
 	require.Len(t, cases, 3, got.stderr)
 	for i, want := range []cireport.Case{
-		{Name: "same", File: "wan/v1.2.toml", Line: 15}, {Name: "same (2)", File: "wan/common.toml", Line: 5}, {Name: "invariants", File: "wan/v1.2.toml"},
+		{Name: "same", File: "wan/v1.2.toml", Line: 16}, {Name: "same (2)", File: "wan/common.toml", Line: 5}, {Name: "invariants", File: "wan/v1.2.toml"},
 	} {
 		want.ClassName, want.Time = "wan.v1_2", cases[i].Time
 		if i == 0 {

@@ -119,10 +119,10 @@ func TestCampaignsWarnOnlyAboutTheUsersFaults(t *testing.T) {
 duration = "20s"
 topology = { kind = "ring", nodes = 4 }
 routing = { strategy = "link_state", metric = "etx" }
-fault = [{ kind = "link_down", links = ["n0-n1"], at = "30s" }]
+fault = [{ kind = "link_down", links = ["n0-n1"], at = "10s", until = "30s" }]
 `)
 	got := meshsim(strings.Fields("fuzz s.toml --faults --runs 8 --json")...)
-	assert.Contains(t, got.stdout, "scenario:fault[0].at")
+	assert.Contains(t, got.stdout, "scenario:fault[0].until")
 	assert.NotRegexp(t, `scenario:fault\[[1-9]`, got.stdout)
 }
 

@@ -43,6 +43,7 @@ func TestDocsOfTrustRules(t *testing.T) {
 	require.NoError(t, err)
 	dir := t.TempDir()
 	const shortRuns = "--seeds 1..1 --set 'traffic[*].count=1' --set duration=35s" // the claims are sent at 30 s
-	runCommand(t, dir, "sh '"+script+"' "+shortRuns+" >log 2>&1 && echo done || cat log", "done")
+	const idleLiars = ` --set 'allow_warnings=["idle"]'`                           // that traffic ends before they begin
+	runCommand(t, dir, "sh '"+script+"' "+shortRuns+idleLiars+" >log 2>&1 && echo done || cat log", "done")
 	require.Contains(t, read(t, filepath.Join(dir, "trust-rules.svg")), "beta")
 }

@@ -70,7 +70,7 @@ func TestCommandsAgreeOnIdealRoutingWithCustomCode(t *testing.T) {
 	} {
 		scenario(t, "s.toml", lineWithCrash)
 		for _, command := range []string{"run", "run --seeds 1..2", "sweep --runs 1", "fuzz --runs 1"} {
-			got := withCode(c.code, strings.Fields(command+" s.toml")...)
+			got := withCode(c.code, strings.Fields(command+` s.toml --set allow_warnings=["idle"]`)...) // takesAll notices no crash
 			assert.Zero(t, got.status, got.stdout+got.stderr)
 			assert.Equal(t, c.isIdeal, strings.Contains(got.stdout, "idealised"), "%s: %s", name, command)
 		}

@@ -42,9 +42,10 @@ var statuses = []exitMeaning{
 		"or the process of a run's hosts died"},
 	{exitFailed, "an expectation or invariant failed; `fuzz`: a run failed; `diff`: the traces differ"},
 	{exitVacuous, "vacuous: a check was unknown in some run, or no run of a scenario exercised all checks; " +
-		"`--strict`: a server never worked or, except in `sweep`, a fault certainly had no effect; " +
+		"a fault or adversary acted in no run; `--strict`: a seed was unexercised; " +
 		"`--deny-warnings`: a warning remains; " +
-		"`fuzz`: `--faults` affected no passing run, or a feature never occurred in 200 or more generated scenarios"},
+		"`fuzz`: `--faults` affected no passing run, timed no failover or lacked a named kind, " +
+		"or a feature never occurred in 200 or more generated scenarios"},
 	{exitPassed, "passed; `check`, `replay`, `diff`: no difference; `report`: the page was written, whatever the verdict"},
 }
 

@@ -237,9 +237,9 @@ func TestMostSeriousStatusWins(t *testing.T) {
 			}
 		}
 	}
-	r := &scenarios.Result{Verdict: scenarios.Failed, Interrupted: true, Faults: []run.FaultResult{{Vacuous: true}}}
+	r := &scenarios.Result{Verdict: scenarios.Failed, Interrupted: true, Untested: []run.Untested{{Name: "idle:f1"}}}
 	a := &app{}
-	a.setStatus(verdictStatus(r, true))
+	a.setStatus(verdictStatus(r, r.Untested))
 	assert.Equal(t, exitInterrupted, a.status)
 }
 

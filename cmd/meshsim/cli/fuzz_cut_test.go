@@ -34,14 +34,14 @@ func TestFuzzSaysIfNoLinkCanBeCut(t *testing.T) {
 		{moving, "permanent_cut", "vacuous", true},
 		{contacts, "permanent_cut", "vacuous", true},
 		{line, "permanent_cut", "vacuous", true},
-		{line, "default,permanent_cut", "passed", true},
+		{line, "default,permanent_cut", "vacuous", true},
 		{line, "default", "passed", false},
 	} {
 		file, text := filepath.Join(dir, "s.toml"), "version = 5\nduration = \"2s\"\ntraffic = [{ rate = \"5/s\" }]\n"+c.mesh
 		require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
 		got := meshsim("fuzz", file, "--faults="+c.kinds, "--seed", "2", "--runs", "1", "--out", dir)
 		assert.Contains(t, got.stdout, "fuzz: "+c.verdict, "%+v: %s", c, got.stderr)
-		assert.Equal(t, c.saysSo, strings.Contains(got.stdout, "[impossible_fault:permanent_cut]"), "%+v", c)
+		assert.Equal(t, c.saysSo, strings.Contains(got.stdout, "no run can test the kind permanent_cut"), "%+v", c)
 	}
 }
 
@@ -63,7 +63,7 @@ func TestAKindFromTheFlagNeedsOnlyOneScenarioThatCanGetIt(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			scenario(t, "a.toml", c.tree)
 			write(t, "b.toml", c.other)
-			night := strings.Fields("fuzz . --faults=link_down,permanent_cut --seed 2 --runs 1 --deny-warnings")
+			night := strings.Fields("fuzz . --faults=link_down,permanent_cut --seed 2 --runs 1")
 			got := meshsim(night...)
 			assert.Equal(t, c.status, got.status, got.unwrapped())
 			assert.Contains(t, got.unwrapped(), "no run can test the kind permanent_cut")
@@ -105,7 +105,7 @@ func TestACutSparesTrafficThatBuiltInNodesSendDirectly(t *testing.T) {
 		"an idle application":     {idle, oneFlow + arrive, exitPassed, "1 of 3 links never failed permanently"},
 		"a whole node elsewhere":  {neverReroutes(2), oneFlow + arrive, exitPassed, "1 of 3 links never failed permanently"},
 		"a whole node that sends": {neverReroutes(0), oneFlow + arrive, exitFailed, "traffic.availability"},
-		"every link is needed":    {idle, allFlow + arrive, exitPassed, "a built-in node sends over one hop only"},
+		"every link is needed":    {idle, allFlow + arrive, exitVacuous, "a built-in node sends over one hop only"},
 		"nothing checks traffic":  {idle, allFlow + "expect = [{ at_end = 'control.bytes < 1e9' }]", exitPassed, "permanent cuts"},
 		"only one flow is checked": {idle, "traffic = [{ name = 'a', from = 'n0', to = 'n1', rate = '9/s' }, { to = 'each', rate = '9/s' }]\n" +
 			"expect = [{ at_end = 'traffic.flows.a.lost == 0' }]", exitPassed, "1 of 3 links never failed permanently"},

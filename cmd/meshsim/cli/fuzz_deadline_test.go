@@ -30,7 +30,7 @@ func TestFuzzTimesTheRecoveryFromGeneratedFaults(t *testing.T) {
 		got := outputOf(t, exitPassed, search)
 		assert.Contains(t, got, `after the partition "`)
 		assert.NotContains(t, got, "untimed_failover")
-		assert.Contains(t, outputOf(t, exitPassed, search+` --set fuzz.kinds=["partition_twoway"]`), "[untimed_failover]")
+		assert.Contains(t, outputOf(t, exitVacuous, search+` --set fuzz.kinds=["partition_twoway"]`), "untimed_failover")
 		outputOf(t, exitFailed, search+" --set routing.dead_interval=15s --out "+judge)
 		assert.Contains(t, outputOf(t, exitFailed, "run --no-file "+judge+"/ring-1.fail.toml"), "the limit counts from when the fault")
 	}
@@ -44,8 +44,8 @@ func TestADeadlineAfterAnyFaultNeedsNoName(t *testing.T) {
 
 func TestOnlyACutOnTheCheckedRouteTimesItsFailover(t *testing.T) {
 	scenario(t, "ring.toml", strings.Replace(anyFaultRing, "routing.converged", "route('n0', 'n1').up", 1))
-	const search = `fuzz ring.toml --faults=permanent_cut --runs 1 --deny-warnings --set fuzz.spare=["n0","n1"]`
-	assert.Contains(t, outputOf(t, exitVacuous, search), "[untimed_failover]")
+	const search = `fuzz ring.toml --faults=permanent_cut --runs 1 --set fuzz.spare=["n0","n1"]`
+	assert.Contains(t, outputOf(t, exitVacuous, search), "untimed_failover")
 	outputOf(t, exitPassed, search+` --set routing={strategy="flood"}`) // no cut need break its routes
 }
 

@@ -75,6 +75,6 @@ func (a *app) fuzzFiles(files []string, f fuzzFlags) error {
 			a.fail(all[i], err)
 		}
 	}
-	a.restoreImpossible(all)
+	judgeImpossible(all)
 	return a.finishBatch(&batch{good: scenarios.Passed, warned: true}, all)
 }

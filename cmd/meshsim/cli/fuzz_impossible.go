@@ -3,14 +3,22 @@ package cli
 import (
 	"slices"
 
-	"meshsim/internal/results/tally"
+	"meshsim/cmd/meshsim/cli/internal/cireport"
+	"meshsim/internal/results/warnname"
+	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 )
 
-// takeImpossible removes the warnings about the kinds of faults that only --faults names, and returns them.
-// With several scenarios, such a kind is a mistake only if none of them can get it.
-func (f *fuzzFlags) takeImpossible(c *campaign.Campaign, r *campaign.Report) (taken tally.Warnings) {
+// impossibleKind is a kind of fault that only --faults names, and that one of several scenarios can't get.
+type impossibleKind struct {
+	kind string
+	run.Untested
+}
+
+// takeImpossible moves those kinds out of a report. They make the command vacuous only if no scenario can get them.
+func (f *fuzzFlags) takeImpossible(c *campaign.Campaign, r *campaign.Report) (taken []impossibleKind) {
 	if !f.several {
 		return nil
 	}
@@ -18,48 +26,56 @@ func (f *fuzzFlags) takeImpossible(c *campaign.Campaign, r *campaign.Report) (ta
 		if own := c.Scenario.Fuzz; own != nil && slices.Contains(own.Kinds, kind) {
 			continue
 		}
-		isAboutKind := ofKind("impossible_fault:" + kind)
-		if i := slices.IndexFunc(r.AllWarnings, isAboutKind); i >= 0 && !r.AllWarnings[i].Allowed {
-			taken = append(taken, r.AllWarnings[i])
-			r.AllWarnings, r.Warnings = slices.Delete(r.AllWarnings, i, i+1), slices.DeleteFunc(r.Warnings, isAboutKind)
+		if i := slices.IndexFunc(r.Untested, func(u run.Untested) bool { return u.Name == warnname.ImpossibleFault(kind) }); i >= 0 {
+			taken = append(taken, impossibleKind{kind, r.Untested[i]})
+			r.Untested = slices.Delete(r.Untested, i, i+1)
 		}
 	}
 	return taken
 }
 
-// noteImpossible prints the warnings that takeImpossible has removed as notes.
+func (k impossibleKind) note() string { return k.What + ": " + k.Why }
+
+// noteImpossible prints the kinds that takeImpossible has taken as notes.
 func (a *app) noteImpossible(o *fileOutcome) {
-	for _, w := range o.impossible {
+	for _, k := range o.impossible {
 		if !a.quiet {
-			a.printer().Row("note", "%s", w.Text)
+			a.printer().Row("note", "%s", k.note())
 		}
 	}
 }
 
-// restoreImpossible gives the outcomes back their warnings about the kinds that no scenario can get.
-func (a *app) restoreImpossible(all []*fileOutcome) {
+// judgeImpossible makes the outcomes vacuous that wait for a kind that no scenario can get.
+func judgeImpossible(all []*fileOutcome) {
 	for _, o := range all {
-		for _, w := range o.impossible {
-			mayGetKind := func(other *fileOutcome) bool {
-				isAboutKind := func(n run.Notice) bool { return n.Kind == w.Kind }
-				hasFinished := other.document != nil
-				return hasFinished && !slices.ContainsFunc(other.impossible, ofKind(w.Kind)) && !slices.ContainsFunc(other.warnings, isAboutKind)
-			}
-			if slices.ContainsFunc(all, mayGetKind) {
-				continue
-			}
-			o.warnings.addCounted(tally.Warnings{w})
-			if d, ok := o.document.(fuzzDocument); ok {
-				d.AllWarnings.Merge(w)
-				d.Warnings.Merge(w)
-			}
-			if !a.json && !a.quiet {
-				a.stderrLine("%s: %s", o.file, tally.Named(w.Notice).Problem())
+		for _, k := range o.impossible {
+			if !slices.ContainsFunc(all, k.isPossibleIn) {
+				o.addImpossible(k.Untested)
 			}
 		}
 	}
 }
 
-func ofKind(kind string) func(tally.Warning) bool {
-	return func(w tally.Warning) bool { return w.Kind == kind }
+func (k impossibleKind) isPossibleIn(o *fileOutcome) bool {
+	d, hasFinished := o.document.(fuzzDocument)
+	if !hasFinished || d.Faults == nil {
+		return false
+	}
+	members, _ := schema.FuzzKinds([]string{k.kind}) // the campaign has checked it
+	return slices.ContainsFunc(members, func(member string) bool { return !slices.Contains(d.Faults.Impossible, member) })
+}
+
+func (o *fileOutcome) addImpossible(u run.Untested) {
+	d, hasFinished := o.document.(fuzzDocument)
+	if !hasFinished || d.Interrupted {
+		return
+	}
+	d.Untested = append(d.Untested, u)
+	d.Verdict = scenarios.Vacuous
+	d.OK = false
+	o.document = d
+	o.status = exitVacuous
+	o.note = d.Vacuity()
+	problem := &cireport.Problem{Type: scenarios.Vacuous, Message: u.String(), Text: u.String()}
+	o.cases = append(o.cases, cireport.Case{Name: "each kind of fault is tested", Failure: problem})
 }

@@ -141,6 +141,7 @@ at_end = "traffic.delivery_ratio == 1.0"
 
 const quiet = `version = 5
 duration = "1s"
+allow_warnings = ["idle"]
 routing = { strategy = "flood" }
 [topology]
 kind = "line"

@@ -12,10 +12,7 @@ import (
 const easyPass = `version = 5
 duration = "3s"
 topology = { kind = "line", nodes = 4 }
-fault = [
-  { name = "split", kind = "link_down", links = ["n1-n2"], at = "1s" },
-  { kind = "link_set", links = ["n0-n1"], set = { loss = "50%" }, at = "1s" },
-]
+fault = [{ name = "split", kind = "link_down", links = ["n1-n2"], at = "1s" }]
 expect = [{ name = "routes", at_end = "routing.converged" }]
 `
 
@@ -26,17 +23,17 @@ func TestEveryCommandSaysWhyAPassWasEasy(t *testing.T) {
 	} {
 		got := meshsim(strings.Fields(command)...)
 		require.Equal(t, exitPassed, got.status, got)
-		for _, note := range []string{"8 ordered pairs", "idealised", `fault "f2" had no effect`} {
+		for _, note := range []string{"8 ordered pairs", "idealised"} {
 			assert.Contains(t, got.unwrapped(), note, command)
 			if strings.HasSuffix(command, "r.xml") {
-				assert.Contains(t, read(t, "r.xml"), strings.ReplaceAll(note, `"`, "&#34;"), command)
+				assert.Contains(t, read(t, "r.xml"), note, command)
 			}
 		}
 	}
 	assert.NotContains(t, meshsim("run", ".", "-q").stdout, "note")
 }
 
-func TestANamedKindThatCanNeverOccurIsAWarningWithItsReason(t *testing.T) {
+func TestANamedKindThatCanNeverOccurIsVacuousWithItsReason(t *testing.T) {
 	const base = `version = 5
 duration = "4s"
 traffic = [{ from = "n0", to = "n1", rate = "5/s" }]
@@ -62,7 +59,7 @@ mobility = [{ kind = "random_waypoint", speed = "1m/s" }]`
 	} {
 		t.Run(c.kind+" "+c.reason, func(t *testing.T) {
 			scenario(t, "s.toml", base+c.text)
-			got := meshsim("fuzz", "s.toml", "--runs=1", "--faults=pause,"+c.kind, "--deny-warnings", "--junit=r.xml")
+			got := meshsim("fuzz", "s.toml", "--runs=1", "--faults=pause,"+c.kind, "--junit=r.xml")
 			if c.reason == "" {
 				assert.Equal(t, exitPassed, got.status, got)
 				return
@@ -70,7 +67,7 @@ mobility = [{ kind = "random_waypoint", speed = "1m/s" }]`
 			assert.Equal(t, exitVacuous, got.status, got)
 			for _, text := range []string{got.unwrapped(), read(t, "r.xml")} {
 				assert.Contains(t, text, c.reason)
-				assert.Contains(t, text, "[impossible_fault:"+c.kind+"]")
+				assert.Contains(t, text, "impossible_fault:"+c.kind)
 				assert.NotContains(t, text, "too few seeds")
 			}
 		})

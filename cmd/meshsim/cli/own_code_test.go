@@ -90,6 +90,7 @@ func radiatesAfter(step time.Duration) scenarios.Options {
 }
 
 func TestOwnCodeGetsTheRightReport(t *testing.T) {
+	const idleReplayer = "adversary = [{ nodes = ['n1'], behaviour = 'replay' }]\nallow_warnings = ['idle']"
 	const (
 		line = `version = 5
 duration = "3s"
@@ -121,7 +122,7 @@ traffic = [{ from = ["n0", "n2"], to = "n1", arrivals = "periodic", interval = "
 		want, not     string
 	}{
 		"an overlay is no route":    {overlay, lineToN3 + vector, "run", 0, "4 of 4 held", "loop"},
-		"nor is it on an adversary": {overlay, lineToN3 + vector + `adversary = [{ nodes = ["n1"], behaviour = "replay" }]`, "run", 0, "held", "loop"},
+		"nor is it on an adversary": {overlay, lineToN3 + vector + idleReplayer, "run", 0, "held", "loop"},
 		"nor does it explain drops": {overlay, lineToN3 + vector + lossAtN1, "explain", 0, "no route", "form a loop"},
 		"loop check of built-ins":   {loopCheck, lineToN3, "run", 0, "3 of 3 held", "reported"},
 		"loop check of a flood":     {loopCheck, lineToN3 + "routing.strategy = 'flood'", "run", 0, "3 of 3 held", "reported"},
@@ -130,7 +131,7 @@ traffic = [{ from = ["n0", "n2"], to = "n1", arrivals = "periodic", interval = "
 		"equal delays":              {radiatesAfter(0), hiddenSenders, "run", 0, "exactly the same instant", "failed"},
 		"different delays":          {radiatesAfter(time.Millisecond), hiddenSenders, "run", 0, "collision", "exactly the same instant"},
 		"protocol under direct":     {idle, ring + direct, search + "=permanent_cut,loss -v", 0, "not checked for loops", "impossible_fault"},
-		"built-in under direct":     {scenarios.Options{}, ring + direct, search + "=permanent_cut,loss", 0, "one hop only", "for loops"},
+		"built-in under direct":     {scenarios.Options{}, ring + direct, search + "=permanent_cut,loss", 4, "one hop only", "for loops"},
 		"protocol that can't route": {idle, ring, search + "=loss", 0, "passed", "for loops"},
 		"timers of its own":         {lineNodes("", false), lineToN3 + vector, search + "=link_down", 0, "never stayed down for 10s", "dead_interval"},
 		"hidden duplicates":         {idle, ring, search + "=duplicate", 0, "never reached your code: duplicate", "failed:"},

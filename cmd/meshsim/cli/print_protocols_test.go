@@ -39,7 +39,7 @@ func TestSummaryOfProtocols(t *testing.T) {
 		{"on-off-liar", nil, []string{"blocked in 0 of 5 (honest node, liar) pairs", "n5 (lie): blocked by 0 of 5 honest nodes\n"}},
 	} {
 		t.Run(tt.scenario, func(t *testing.T) {
-			args := []string{"run", "testdata/protocols/" + tt.scenario + ".toml", "-v"}
+			args := []string{"run", "testdata/protocols/" + tt.scenario + ".toml", "-v", "--set", `allow_warnings=["idle"]`}
 			for _, set := range tt.set {
 				args = append(args, "--set", set)
 			}

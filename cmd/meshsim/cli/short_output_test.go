@@ -53,10 +53,8 @@ func TestFailuresAreShortAndTheirFixesDeployable(t *testing.T) {
 
 func TestARejectedPassIsNotHeadedAsAPass(t *testing.T) {
 	scenario(t, "s.toml", "version = 5\nname = 's'\n"+tinyPair+flowToN1+`link.loss = "80%"
-fault = [{ kind = "clock_skew", nodes = "n1", offset = "1ms", at = "1s" }]
 expect = [{ at_end = "traffic.sent > 0" }]`)
 	for command, flag := range map[string]string{
-		"run s.toml --strict":                   "--strict",
 		"run s.toml --deny-warnings":            "--deny-warnings",
 		"run s.toml --runs 2 --deny-warnings":   "--deny-warnings",
 		"sweep s.toml --runs 2 --deny-warnings": "--deny-warnings",

@@ -7,6 +7,7 @@ import (
 	"meshsim/internal/results/tally"
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/scenarios/campaign/sweep"
+	"meshsim/scenarios/run"
 )
 
 // sweepDocument is the JSON document of `sweep` and `sweep merge`.
@@ -27,6 +28,8 @@ type sweepDocument struct {
 	Differences []sweptDifference `json:"differences,omitempty"`
 	Warnings    tally.Warnings    `json:"warnings,omitempty"`
 
+	Untested []run.Untested `json:"untested,omitempty"` // the faults and adversaries that acted in no run
+
 	ScenarioWarnings []string       `json:"scenario_warnings,omitempty"`
 	AllWarnings      tally.Warnings `json:"all_warnings,omitempty"`
 }
@@ -45,6 +48,7 @@ func (a *app) sweepDocument(r *sweep.Results, folder string) *sweepDocument {
 	d.Runs, d.Failed = r.Count()
 	d.Reused, d.Warnings, d.ScenarioWarnings = r.Reused, r.Warnings(), r.Plan.Warnings
 	d.AllWarnings = r.AllWarnings()
+	d.Untested = r.Idle()
 	d.OK = a.status == exitPassed
 	headline := r.Headline()
 	d.Points = sweptPoints(r, headline)

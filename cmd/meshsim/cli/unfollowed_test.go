@@ -64,13 +64,13 @@ traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "1s" }]
 
 func TestACutTimesTheFailoverOfCarriedMessages(t *testing.T) {
 	scenario(t, "s.toml", carriedRing+`expect = [{ at_end = "traffic.outage_ns <= '12s'" }]`)
-	search := func(faults string) string {
+	search := func(status int, faults string) string {
 		got := withCode(carryingFlooders, strings.Fields(outageSearch+"--faults="+faults)...)
-		require.Equal(t, exitPassed, got.status, got.stdout+got.stderr)
+		require.Equal(t, status, got.status, got.stdout+got.stderr)
 		return got.stdout + got.stderr
 	}
-	assert.NotContains(t, search("permanent_cut"), "untimed_failover")
-	assert.Contains(t, search("partition"), "untimed_failover")
+	assert.NotContains(t, search(exitPassed, "permanent_cut"), "untimed_failover")
+	assert.Contains(t, search(exitVacuous, "partition"), "untimed_failover")
 }
 
 func TestExplainNamesNoSessionForACarriedMessage(t *testing.T) {

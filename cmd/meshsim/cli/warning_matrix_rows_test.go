@@ -34,7 +34,7 @@ func warningRows() []warningRow {
 
 func lintRows() []warningRow {
 	return []warningRow{
-		{name: "scenario:fault[0].at", scenario: tinyPair + `fault = [{ kind = "link_down", links = "n0-n1", at = "3s" }]`},
+		{name: "scenario:node_defaults.start", scenario: tinyPair + `node_defaults.start = "3s"`},
 		{name: "scenario:topology.range:fixed_range", scenario: `duration = "1s"
 topology = { kind = "field", nodes = 2, area = ["10m", "10m"], range = "100m" }
 radio.preset = "short_fast"
@@ -98,12 +98,6 @@ func trustRows() []warningRow {
 		{name: "unforeseen_trust", scenario: settledPair + statesFacts + converges + "trust.decay = '1h'"},
 		{name: "evicted_claims", scenario: tinyPair + oneFact + `link.bandwidth = "9600bit/s"
 traffic = [{ kind = "claims", from = "n0", to = "each", arrivals = "periodic", interval = "1ms", count = 1100 }]`},
-		{name: "unsent_lies", scenario: `duration = "5s"
-topology = { kind = "full", nodes = 3 }
-radio.preset = "short_fast"
-traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "2s", start = "1s" }]
-adversary = [{ nodes = "n0", behaviour = "lie", at = "3s", until = "3.01s" }]
-` + shakesHands + oneFact},
 		{name: "blocked_relay", code: blocksN1AtN0(), scenario: tinyLine + flowToN2 + "handshake.auto = 'neighbours'"},
 		{name: "ignored_block", code: blocksN1AtN0(), scenario: tinyPair},
 		{name: "replaced_model", code: zeroBeta(), scenario: tinyPair + shakesHands + "trust.model = 'beta'"},
@@ -113,16 +107,9 @@ adversary = [{ nodes = "n0", behaviour = "lie", at = "3s", until = "3.01s" }]
 
 func searchRows() []warningRow {
 	return []warningRow{
-		{name: "impossible_fault", fuzz: matrixFile + " --faults=link_down,permanent_cut", scenario: tinyLine},
 		{name: "lowered_adversaries", fuzz: "f --adversaries 2", scenario: tinyLine + flowToN2 + `fuzz.spare = ["n0", "n2"]
 fuzz.behaviours = ["blackhole"]
 expect = [{ at_end = "traffic.sent > 0" }]`},
-		{name: "untimed_failover", fuzz: matrixFile + " --faults=partition", scenario: `duration = "70s"
-topology = { kind = "ring", nodes = 3 }
-routing = { strategy = "link_state", dead_interval = "25s" }
-measure.warmup = "5s"
-traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s" }]
-expect = [{ at_end = "traffic.outage_ns <= '15s'" }]`},
 	}
 }
 

@@ -60,8 +60,8 @@ var matrixExceptions = []struct {
 	reason     string
 }{
 	{
-		[]string{"impossible_fault", "lowered_adversaries", "untimed_failover"}, []string{"fuzz"},
-		"only campaigns generate faults and adversaries",
+		[]string{"lowered_adversaries"}, []string{"fuzz"},
+		"only campaigns generate adversaries",
 	},
 	{
 		[]string{lintOfFaultModel}, []string{"fuzz", "validate"},
@@ -79,13 +79,14 @@ var slowRows = []string{"heavy_probes", "local_state", "unchecked_payloads"}
 
 // familiesOfCommands need a binary that `meshsim go` has built, which takes too long here. Each has a test in tests/commands.
 var familiesOfCommands = map[string]string{
-	"exec":          "TestNoFalsePass",
-	"restarts":      "TestNoFalsePass",
-	"servers_start": "TestBrokenServersDoNotPass",
+	"exec":     "TestNoFalsePass",
+	"restarts": "TestNoFalsePass",
 }
 
 // onlyAllowed are the families that no warning has. Allowing one accepts what would otherwise keep a check from passing.
-var onlyAllowed = []string{"cut_off", "loop", "redelivered", "stale_report", "stalled", "unsent", "unsent_claims"}
+var onlyAllowed = []string{
+	"cut_off", "idle", "impossible_fault", "loop", "redelivered", "stale_report", "stalled", "unsent", "unsent_claims", "untimed_failover",
+}
 
 // commands returns the commands that must report the row's warning.
 func (r warningRow) commands() []matrixCommand {

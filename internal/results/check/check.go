@@ -15,8 +15,7 @@ import (
 	"meshsim/trace"
 )
 
-// ServersStart names the invariant that each server and upgrade has run. Where a scenario doesn't require that, it is
-// the kind of the warning that replaces the invariant.
+// ServersStart names the invariant that each server and upgrade has run.
 const ServersStart = "servers_start"
 
 // Check is an expectation, an invariant, or a failure that ended the run.

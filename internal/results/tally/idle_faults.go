@@ -1,7 +1,6 @@
 package tally
 
 import (
-	"maps"
 	"slices"
 	"strconv"
 
@@ -9,32 +8,15 @@ import (
 	"meshsim/scenarios/run"
 )
 
-// IdleFaults says of each fault, by name, whether it had no effect in any run so far.
-type IdleFaults map[string]bool
-
-// Add includes a run that had some faults, of which some were idle.
-func (all *IdleFaults) Add(seen IdleFaults) {
-	if *all == nil {
-		*all = IdleFaults{}
-	}
-	for name, isIdle := range seen {
-		wasIdle, isKnown := (*all)[name]
-		(*all)[name] = isIdle && (wasIdle || !isKnown)
-	}
-}
-
-// IdleFaultsOf returns the faults of one run.
-func IdleFaultsOf(r *run.Result) IdleFaults {
-	all := IdleFaults{}
+// IdleFaults returns the sorted names of the faults that had no effect in a run, whether or not they had to.
+func IdleFaults(r *run.Result) (names []string) {
 	for _, f := range r.Faults {
-		all[f.Name] = f.Vacuous
+		if f.Vacuous {
+			names = append(names, f.Name)
+		}
 	}
-	return all
-}
-
-// Names returns the sorted names of the faults that never had an effect.
-func (all IdleFaults) Names() []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(name string) bool { return !all[name] })
+	slices.Sort(names)
+	return names
 }
 
 // DescribeIdle says that some faults had no effect, or returns "" if there are none.

@@ -49,6 +49,9 @@ func GapOf(r *scenarios.Result) (gap Gap) {
 	for _, i := range r.Invariants {
 		consider(i.Verdict, Gap{"invariant " + i.Name, i.Detail, i.Unexercised})
 	}
+	for _, u := range r.Untested {
+		consider(r.Verdict, Gap{u.What, u.Advice(), true})
+	}
 	return gap
 }
 

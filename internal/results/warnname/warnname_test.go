@@ -33,8 +33,8 @@ var literalFamily = regexp.MustCompile(`(?:res\.warn\(|\b(?:Note|Warning)\{(?:\{
 
 func TestFamiliesMatchTheCode(t *testing.T) {
 	used := map[string]bool{ // their kinds are not literals
-		"scenario": true, "file": true, "servers_start": true, "untimed_failover": true, "changed_run": true, "impossible_fault": true,
-		"cut_off": true,
+		"scenario": true, "file": true, "untimed_failover": true, "changed_run": true, "impossible_fault": true,
+		"cut_off": true, "idle": true,
 	}
 	for _, folder := range []string{"scenarios/run", "scenarios/build", "cmd/meshsim/cli"} {
 		files, err := filepath.Glob(filepath.Join("../../..", folder, "*.go"))

@@ -1,0 +1,49 @@
+package meshtest_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"meshsim/meshtest"
+	"meshsim/scenarios"
+)
+
+func TestWrittenFaultsMustActInSomeRun(t *testing.T) {
+	load := func(fault string) *scenarios.Scenario {
+		s, err := scenarios.LoadBytes([]byte(twoHops+`fault = [{ kind = "hold", links = ["n0-n1"], `+fault+` }]`), "s.toml")
+		require.NoError(t, err)
+		return s
+	}
+	idle := load(`at = "800ms", until = "900ms"`)
+	acting := load(`at = "0s", until = "300ms"`)
+	result, err := idle.Run(scenarios.Options{})
+	require.NoError(t, err)
+	assert.Equal(t, scenarios.Vacuous, result.Verdict)
+
+	checkAny := func(all ...*scenarios.Scenario) *recorder {
+		draw := func(t *rapid.T) *scenarios.Scenario { return all[rapid.IntRange(0, len(all)-1).Draw(t, "scenario")] }
+		return try(t, func(r *recorder) { meshtest.Check(r, scenarios.Options{}, draw, nil) })
+	}
+	assert.False(t, checkAny(idle, acting).failed)
+	never := checkAny(idle)
+	assert.True(t, never.failed)
+	assert.Contains(t, never.log.String(), `fault "f1" never acted`)
+}
+
+func TestGeneratedFaultsNeedNotAct(t *testing.T) {
+	idle := 0
+	for seed := range 40 {
+		result, err := meshtest.Scenarios(meshtest.Limits{Nodes: 4, Faults: 3}).Example(seed).Run(scenarios.Options{})
+		require.NoError(t, err)
+		assert.Equal(t, scenarios.Passed, result.Verdict)
+		for _, f := range result.Faults {
+			if f.Vacuous {
+				idle++
+			}
+		}
+	}
+	assert.Positive(t, idle)
+}

@@ -1,0 +1,27 @@
+package campaign
+
+import (
+	"meshsim/internal/results/warnname"
+	"meshsim/scenarios/run"
+)
+
+// findUntested completes Report.Untested after the last run.
+func (c *Campaign) findUntested(r *Report) {
+	if c.Scenario == nil {
+		return
+	}
+	for _, u := range r.activity.Idle() {
+		if !c.isGenerated(u.Key) {
+			c.addUntested(r, u)
+		}
+	}
+	if c.Faults && !r.leavesCheckOpen() { // otherwise that is why no run has timed a failover
+		c.findUntimedFailover(r)
+	}
+}
+
+func (c *Campaign) addUntested(r *Report, u run.Untested) {
+	if r.Failed == 0 && !warnname.Allows(c.Scenario.AllowWarnings, u.Name) {
+		r.Untested = append(r.Untested, u)
+	}
+}
