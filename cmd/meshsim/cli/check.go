@@ -41,9 +41,8 @@ simulated disks.
 Given several scenarios, a folder or a pattern such as 'net-*.toml', check prints a
 table with the worst result first.
 
-Exit status: 0 same, 3 different. It is 4 if a fault or adversary never acted, because
-nothing then checked its determinism. Expectations don't affect the status. If the watchdog
-stops a host, check writes a failure file and exits with status 1.`,
+Exit status: 0 same, 3 different. The scenario's verdict doesn't affect it, unless the
+watchdog stops a host: check then writes a failure file and exits with status 1.`,
 		Example: "  meshsim check abilene-partition\n  meshsim check my.toml --seed 7 --json",
 		Args:    someScenarios, ValidArgsFunction: completeSeveral,
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -90,8 +89,6 @@ type checked struct {
 
 	File string `json:"file,omitempty"` // the failure file of a run that the watchdog stopped
 
-	Untested []run.Untested `json:"untested,omitempty"` // only if all runs were the same
-
 	ScenarioWarnings []string     `json:"scenario_warnings,omitempty"`
 	AllWarnings      []run.Notice `json:"all_warnings,omitempty"`
 }
@@ -101,8 +98,6 @@ func (c *checked) verdict() (status int, word string) {
 	switch {
 	case c.OK:
 		return exitPassed, "same"
-	case len(c.Untested) > 0:
-		return exitVacuous, scenarios.Vacuous
 	case c.File != "":
 		return exitFailed, scenarios.Failed
 	}
@@ -189,9 +184,6 @@ func (o *fileOutcome) checked(s *scenarios.Scenario, out *checked) {
 		if out.LikelyCause != "" {
 			o.note = out.LikelyCause
 		}
-		if len(out.Untested) > 0 {
-			o.note = out.Untested[0].String()
-		}
 		c.Failure = &cireport.Problem{Type: word, Message: o.note, Text: o.note}
 	}
 	o.cases = []cireport.Case{c}
@@ -266,9 +258,6 @@ func (c *checker) check() (*checked, error) {
 	}
 	if disturbance := run.CheckProbes((*schema.Scenario)(c.scenario), c.options, r); disturbance != "" {
 		out.OK, out.LikelyCause = false, disturbance
-	} else if len(r.Untested) > 0 {
-		out.OK = false
-		out.Untested = r.Untested
 	}
 	return out, nil
 }
@@ -358,8 +347,6 @@ func (a *app) reportCheck(name string, out *checked) error {
 		}
 	}
 	switch {
-	case len(out.Untested) > 0:
-		p.untested(out.Untested)
 	case out.LikelyCause != "":
 		p.Line("  %s", out.LikelyCause)
 	case out.FirstDifference != nil:

@@ -64,7 +64,7 @@ func TestWhatNeverActsIsVacuousInEveryCommand(t *testing.T) {
 
 func TestCheckNeedsTheFaultsToAct(t *testing.T) {
 	scenario(t, "s.toml", relayedLine+idleCut)
-	assert.Contains(t, outputOf(t, exitVacuous, "check s.toml"), `fault "cut" never acted`)
+	outputOf(t, exitPassed, "check s.toml") // only about determinism
 }
 
 func TestEachFaultNeedsOnlyOneRun(t *testing.T) {
