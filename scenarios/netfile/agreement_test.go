@@ -107,6 +107,6 @@ func TestMapWithBothDirectionsIsQuiet(t *testing.T) {
 }
 
 func TestTitleWithTheWordsOfAHeader(t *testing.T) {
-	checkTable(t, "From,1 March,To,31 March\nsrc,dst,delay_ms\nx,y,4\n", both("x", "y", "4000000ns"), "title_lines")
+	checkTable(t, "From,1 March,To,31 March\nsrc,dst,delay_ms\nx,y,4\n", both("x", "y", "4000000ns"), "")
 	checkTable(t, "source,target,comment\nx,y,delay\ny,z,5\n", "x>y, y>x, y>z, z>y", "")
 }

@@ -63,7 +63,7 @@ func TestUnknownHeaders(t *testing.T) {
 		{"linkID nodeID nodeID Length(Km)" + numbered, "", chain, "columns 2 and 3"},
 		{"span nodeID nodeID km" + numbered, "", chain, "columns 2 and 3"},
 		{"edge head tail km" + numbered, "", chain, "columns 2 and 3"},
-		{"k i j km" + numbered, "columns=id,source,target,comment", chain, "looks like a header"},
+		{"k i j km" + numbered, "columns=id,source,target,comment", chain, ""},
 		{"head,tail,km,year\n7,8,60,1\n8,9,,2\n", "", chain, "columns 1 and 2"},
 		{"Von;Nach;km\np;q;1,5\n", "", both("p", "q", ""), "columns 1 and 2"},
 		{"radio,sent,lost,busy\np,1,0,0\nq,2,0,0\n", "", "", "isolated pairs"},

@@ -191,7 +191,7 @@ func TestGuessedEndsMustAgreeWithTheCells(t *testing.T) {
 		"a year as a title":             {"node1,node2,2024\nnode1,node3,3", "node1 node3", "2024", ""},
 		"an isolated link or a header":  {"node1,node2\nnode3,node4", "node3 node4", "this line is the header", "node1 node2; node3 node4"},
 		"an isolated link below others": {"node3,node4\nnode1,node2\nnode3,node5", "node1 node2; node3 node4; node3 node5", "has no header", ""},
-		"a title that names a node":     {"Gateway,gw\nsource,target\ngw,target\ngw,p", "gw p; gw target", "skipping", ""},
+		"a title that names a node":     {"Gateway,gw\nsource,target\ngw,target\ngw,p", "gw p; gw target", "", ""},
 		"an index of pandas":            {",Here,There\n0,p,q\n1,q,r", "n0 p; n1 q", `"Here" and "There"`, "p q; q r"},
 		"an equals sign":                {"Von,Nach=Ziel\np,q\nq,r", "Nach=Ziel Von; p q; q r", "may be a header", "p q; q r"},
 		"another status":                {"source,target,Link Status\np,q,disabled", "p q", "--assume Link_Status=status", ""},

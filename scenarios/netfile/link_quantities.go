@@ -67,8 +67,6 @@ func (b *builder) latency(a attribute, m meaning) (v values, ok bool) {
 	}
 	if m.key == roundTrip {
 		n = (n + 1) / 2
-		b.note(Problem{Mistake: "round_trip", Line: a.line, Key: a.name, Value: a.value,
-			Message: "is a round-trip time; using half for each direction"})
 	}
 	switch {
 	case n > b.rules.MaxLatency:

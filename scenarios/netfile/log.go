@@ -74,22 +74,20 @@ var (
 	windowsSent  = regexp.MustCompile(`(?:Sent|Gesendet|enviados) = (\d+)`)
 )
 
-// PingTimes are the round trips in ns that a log of ping or fping reports, with the line
-// of each; none if the text is no such log. A duplicate of a reply is no round trip.
-func PingTimes(text string) (times []int64, lines []int) {
+// PingTimes are the round trips in ns that a log of ping or fping reports;
+// none if the text is no such log. A duplicate of a reply is no round trip.
+func PingTimes(text string) (times []int64) {
 	if !strings.Contains(text, "icmp_seq") && !pingHead.MatchString(text) && !pingSender.MatchString(text) {
-		return nil, nil
+		return nil
 	}
-	line := 0
 	for row := range strings.Lines(text) {
-		line++
 		if reply := pingReply.FindStringSubmatch(row); reply != nil && !strings.Contains(row, "DUP!") {
 			if n, _, problem := timeQuantity.scaled(strings.Replace(reply[1], ",", ".", 1)+reply[2], 1); problem == "" {
-				times, lines = append(times, n), append(lines, line)
+				times = append(times, n)
 			}
 		}
 	}
-	return times, lines
+	return times
 }
 
 // pinged is what a log says of one host.
@@ -176,7 +174,7 @@ func pingsBySender(text string) (parts []pinged) {
 // meanRoundTrip is that of the replies, or of the summary if ping was quiet; else "".
 func meanRoundTrip(text string) string {
 	var sum int64
-	times, _ := PingTimes(text)
+	times := PingTimes(text)
 	for _, t := range times {
 		sum += t
 	}

@@ -17,13 +17,13 @@ func TestLogsOfPing(t *testing.T) {
 func TestLogsOfMTR(t *testing.T) {
 	const head, line = "HOST: me   Loss%   Snt   Last   Avg  Best  Wrst StDev\n", "me>x 1000000ns, x>me 1000000ns, x>y 5000000ns, y>x 5000000ns"
 	checkReadings(t, []reading{
-		{"with addresses", Log, head + " 1.|-- x (10.0.0.1) 0.0% 10 1.0 2.0 0.9 3.0 0.1\n 2.|-- y 0.0% 10 11.0 12.0 9.9 13.0 0.1\n", line, "round-trip time"},
-		{"with autonomous systems", Log, head + " 1. AS???  x 0.0% 10 1.0 2.0 0.9 3.0 0.1\n 2. AS64496 y 0.0% 10 11.0 12.0 9.9 13.0 0.1\n", line, "round-trip time"},
-		{"other columns", Log, "HOST: me  Loss% Drop Rcv Best Avg\n 1.|-- x 0.0% 0 10 0.9 2.0\n 2.|-- y 0.0% 0 10 9.9 12.0\n", line, "round-trip time"},
+		{"with addresses", Log, head + " 1.|-- x (10.0.0.1) 0.0% 10 1.0 2.0 0.9 3.0 0.1\n 2.|-- y 0.0% 10 11.0 12.0 9.9 13.0 0.1\n", line, ""},
+		{"with autonomous systems", Log, head + " 1. AS???  x 0.0% 10 1.0 2.0 0.9 3.0 0.1\n 2. AS64496 y 0.0% 10 11.0 12.0 9.9 13.0 0.1\n", line, ""},
+		{"other columns", Log, "HOST: me  Loss% Drop Rcv Best Avg\n 1.|-- x 0.0% 0 10 0.9 2.0\n 2.|-- y 0.0% 0 10 9.9 12.0\n", line, ""},
 		{"no mean", Log, "HOST: me  Loss% Drop Rcv Best\n 1.|-- x 0.0% 0 10 0.9\n", "", "has no Avg column"},
 		{"a line that is cut", Log, head + " 1.|-- x 0.0% 10 1.0 2.0 0.9 3.0 0.1\n 2.|-- y 0.0% 10\n", "me>x 1000000ns, x>me 1000000ns", "3: warning: is an incomplete hop line"},
 		{"as CSV", CSV, "Mtr_Version,Start_Time,Status,Host,Hop,Ip,Loss%,Snt, ,Last,Avg,Best,Wrst,StDev,\nMTR.0.95,1700000000,OK,y,1,x,0.00,10,0,1.0,2.0,0.9,3.0,0.1\nMTR.0.95,1700000000,OK,y,2,y,0.00,10,0,11.0,12.0,0.9,13.0,0.1\n",
-			"here>x 1000000ns, x>here 1000000ns, x>y 5000000ns, y>x 5000000ns", "round-trip time"},
+			"here>x 1000000ns, x>here 1000000ns, x>y 5000000ns, y>x 5000000ns", ""},
 	})
 }
 

@@ -95,7 +95,7 @@ func TestKnownHeaderAboveNamesOfEnds(t *testing.T) {
 	checkReadings(t, []reading{
 		{"nodes", CSV, "Node A,Node B\nnode1,node2\nnode2,node3\n", both("node1", "node2", "") + ", " + both("node2", "node3", ""), ""},
 		{"sites", CSV, "Sender,Receiver\nsiteA,siteB\n", both("siteA", "siteB", ""), ""},
-		{"a series as a second header row", CSV, "From Site,To Site\nSite A,Site B\nx,y\n", both("x", "y", ""), "the header is on line 2"},
-		{"two header rows", CSV, "Site A,Site B\nsource,target\nx,y\n", both("x", "y", ""), "the header is on line 2"},
+		{"a series as a second header row", CSV, "From Site,To Site\nSite A,Site B\nx,y\n", both("x", "y", ""), ""},
+		{"two header rows", CSV, "Site A,Site B\nsource,target\nx,y\n", both("x", "y", ""), ""},
 	})
 }

@@ -115,8 +115,7 @@ func (l *locator) read(s sheet, moving bool) {
 			return
 		case row.Error != "":
 			r.stop(row.Line, "syntax: %s", row.Error)
-		case r.Repeats(row):
-			r.note(Problem{Mistake: "repeated_header", Line: row.Line, Message: RepeatedHeader})
+		case r.Repeats(row): // as where two exports were joined
 		case r.Surplus(row) != "":
 			r.problem(row.Line, "", nil, "%s", r.Surplus(row))
 		default:
@@ -192,6 +191,7 @@ func (r *sheetReader) prepare(moving bool) {
 	}
 	r.chooseUnits()
 	r.AddKeys(r.rules.NodeKeys.without("x", "y"), assume)
+	r.rules.summary.header = r.notableHeader
 	for _, n := range r.Notes {
 		r.note(n)
 	}

@@ -19,6 +19,7 @@ type summary struct {
 	columns    []string
 	values     []valueColumn
 	rows, used int // 0 for a format without rows
+	header     int // see Table.notableHeader
 }
 
 // valueColumn is an attribute of links. Its unit may depend on the whole file.
@@ -83,6 +84,9 @@ func (b *builder) summarizeAttributes() {
 		}
 		if unit != "" {
 			meaning += " (" + unit + ")"
+		}
+		if c.key == roundTrip {
+			meaning += " halved"
 		}
 		s.column(c.name, meaning)
 	}
@@ -163,7 +167,11 @@ func (s *summary) lines(file string, nodes []Located, links string) []string {
 		lines[0] += fmt.Sprintf(" from %s, %d skipped", human.PlainPlural(s.used, "row", "rows"), s.rows-s.used)
 	}
 	if len(s.columns) > 0 {
-		lines = append(lines, "  columns     "+strings.Join(s.columns, ", "))
+		line := "  columns     " + strings.Join(s.columns, ", ")
+		if s.header > 0 {
+			line += fmt.Sprintf("; the rows follow the header on line %d", s.header)
+		}
+		lines = append(lines, line)
 	}
 	if area := areaOf(nodes); area != "" {
 		lines = append(lines, "  extent      "+area+motionOf(nodes))

@@ -27,6 +27,9 @@ type Table struct {
 	Decimal Decimal  // how numbers are written
 	Places  []int    // of each of Columns in a row; −1 when it is missing
 	Notes   []Problem
+
+	notableHeader int // the line of a header that follows a title, or that the user's columns replace; otherwise 0
+
 	Problem *Problem // why there is no table
 
 	suggest   func(string, []string) string
@@ -132,7 +135,7 @@ func (t *Table) findHeader(first []Row, assume *Assumptions) {
 		return
 	}
 	if best > 0 {
-		t.Notes = append(t.Notes, titleNote(first[0].Line, first[best].Line))
+		t.notableHeader = first[best].Line
 	}
 	row := first[best]
 	t.Header, t.from, t.width = row.Cells, row.Line+1, len(row.Cells)
@@ -230,9 +233,6 @@ func (t *Table) Rows() iter.Seq[Row] {
 		}
 	}
 }
-
-// RepeatedHeader is the note on a row that Repeats.
-const RepeatedHeader = "repeats the header; it is passed over"
 
 // Repeats reports whether a row is the header again, as where files were joined.
 func (t *Table) Repeats(row Row) bool { return slices.Equal(row.Cells, t.Header) }

@@ -1,7 +1,6 @@
 package netfile
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 )
@@ -23,8 +22,9 @@ func (b *builder) linkTableBelowTitle(text string) *Table {
 	if hasHeader && (t.from > headerLine || t.hasLinksBefore(headerLine, &b.rules.Assume)) {
 		return t
 	}
-	b.note(titleNote(titleLine, headerLine))
-	return linkTable(withEmptyLines(text, titleLine, headerLine), &b.rules)
+	t = linkTable(withEmptyLines(text, titleLine, headerLine), &b.rules)
+	t.notableHeader = headerLine
+	return t
 }
 
 // hasLinksBefore reports whether a table has begun above a line, as when two exports were joined. Its header then
@@ -47,11 +47,6 @@ func (t *Table) hasLinksBefore(line int, assume *Assumptions) bool {
 
 func isNameOfValue(name string, assume *Assumptions) bool {
 	return quantities[meaningOf(ofLink, assume.renamed(name)).key].unit != nil
-}
-
-func titleNote(titleLine, headerLine int) Problem {
-	message := fmt.Sprintf("the header is on line %d; skipping the lines above it", headerLine)
-	return Problem{Mistake: "title_lines", Line: titleLine, Message: message, Warning: true}
 }
 
 // findTitle returns the lines of the first row and of the first header of values. They are equal if there is no

@@ -30,7 +30,7 @@ func TestTablesAsPeopleTypeThem(t *testing.T) {
 		"a and b further down":         {"C D\nA B\nB C\n", "C-D=0s A-B=0s C-B=0s", "has no header"},
 		"a and b with a unit":          {"a,b,3ms\nc,d,4ms\n", "a-b=0s c-d=0s", "has no header"},
 		"a and b as a header":          {"a,b\nx,y\n", "x-y=0s", "assuming that this line is the header"},
-		"two tables in a row":          {"from,to,latency_ms\nx,y,3\nfrom,to,latency_ms\ny,z,4\n", "x-y=3ms y-z=4ms", "repeats the header"},
+		"two tables in a row":          {"from,to,latency_ms\nx,y,3\nfrom,to,latency_ms\ny,z,4\n", "x-y=3ms y-z=4ms", ""},
 		"edge list of networkx":        {"x y {'latency_ms': 3, 'owner': 'a, b'}\ny z {}\n", "x-y=3ms y-z=0s", "owner"},
 		"edge list with JSON":          {"x y {\"latency_ms\":3}\n", "x-y=3ms", ""},
 		"edge list with no dictionary": {"x y {latency=3}\n", "x-y=0s", "is not a dictionary item; ignored"},

@@ -77,7 +77,7 @@ func (t *Table) skipReplacedHeader() {
 	}
 	if found && !isLetterPair && t.source == nil {
 		t.from = header.Line + 1
-		t.Notes = append(t.Notes, Problem{Mistake: "skipped_header", Line: header.Line, Message: "looks like a header; skipped", Warning: true})
+		t.notableHeader = header.Line
 	}
 }
 

@@ -160,7 +160,7 @@ func (k WeibullLatency) Formula(draw Draw, limits Limits) (low, high Duration) {
 
 // EmpiricalLatency draws from the values in a file.
 type EmpiricalLatency struct {
-	File string `toml:"file" required:"true" doc:"CSV with the header latency and, optionally, weight (an integer, default 1)"`
+	File string `toml:"file" required:"true" doc:"CSV with the header latency and, optionally, weight (an integer, default 1); or the output of ping, whose times are halved"`
 }
 
 func (EmpiricalLatency) least() Duration { return 1 }

@@ -27,7 +27,7 @@ func firstDirections(t *testing.T, scenario, name, text string) (links, warnings
 func TestWordsOfPlans(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ text, links, note string }{
-		"other words":      {"node1,node2,start,end,rtt,packetloss,bw_kbps\na,b,0s,9s,8ms,1%,64\n", "a>b 4ms 1% 64000", "round-trip time"},
+		"other words":      {"node1,node2,start,end,rtt,packetloss,bw_kbps\na,b,0s,9s,8ms,1%,64\n", "a>b 4ms 1% 64000", ""},
 		"light time":       {"source,target,start,end,owlt\na,b,0s,9s,2\n", "a>b 2s 0% 0", ""},
 		"percentages":      {"source,target,start,end,loss\na,b,0s,9s,0.5\nb,c,0s,9s,2\n", "a>b 1ms 0.5% 0, b>c 1ms 2% 0", "--assume loss=fraction"},
 		"shares":           {"source,target,start,end,loss\na,b,0s,9s,0.5\n", "a>b 1ms 50% 0", "--assume loss=percent"},
