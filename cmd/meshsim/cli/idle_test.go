@@ -62,9 +62,9 @@ func TestWhatNeverActsIsVacuousInEveryCommand(t *testing.T) {
 	}
 }
 
-func TestCheckNeedsTheFaultsToAct(t *testing.T) {
+func TestCheckIgnoresIdleFaults(t *testing.T) {
 	scenario(t, "s.toml", relayedLine+idleCut)
-	outputOf(t, exitPassed, "check s.toml") // only about determinism
+	outputOf(t, exitPassed, "check s.toml")
 }
 
 func TestEachFaultNeedsOnlyOneRun(t *testing.T) {
