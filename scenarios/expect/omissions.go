@@ -140,7 +140,7 @@ func (n *name) stalledMessages(expectation string) omission {
 		Omission{Name: "stalled:" + expectation, Reason: reason, FollowsOutages: true},
 		func(v interval) (lo, hi float64) {
 			judged := float64(n.unjudged.judged)
-			return v.lo * judged / (judged + float64(n.unjudged.stalled)), v.hi
+			return float64(v.lo*judged) / (judged + float64(n.unjudged.stalled)), v.hi
 		},
 	}
 }
