@@ -23,10 +23,9 @@ type window struct {
 	cohorts []cohort // oldest first
 	sum     cohort
 
-	lastServed clock.Time // the latest time at which a message was submitted that has arrived
-	news       uint64     // counts the messages that were due, arrived or were lost
-	newsAt     clock.Time // when the latest of them was
-	nextLate   clock.Time // when a message may next become overdue or miss a limit, as of the last Fill
+	news     uint64     // counts the messages that were due, arrived or were lost
+	newsAt   clock.Time // when the latest of them was
+	nextLate clock.Time // when a message may next become overdue or miss a limit, as of the last Fill
 
 	arrivals []arrival       // oldest first
 	sorted   []time.Duration // their latencies; nil until a percentile is read
@@ -147,7 +146,6 @@ func (w *window) deliver(now clock.Time, latency time.Duration) {
 	if c == nil {
 		return
 	}
-	w.lastServed = max(w.lastServed, c.at)
 	c.delivered++
 	w.sum.delivered++
 	if c.inTime == nil {

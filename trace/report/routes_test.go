@@ -36,13 +36,13 @@ fault = [
 `
 	const blank = ".........."
 	for check, want := range map[string][2]string{
-		`settles = "routing.converged"`:            {"##xx##~#.#", blank},
-		`settles = "routing.honest.converged"`:     {blank, "##xx##~#.#"},
-		`at_end = "routing.convergence_ns < '1s'"`: {"##xx##~#.#", blank},
-		`eventually = "routing.converged"`:         {"##.......+", blank}, // it is read again at the end
-		`always = "routing.converged"`:             {"##xx......", blank},
-		`at_end = "routing.converged"`:             {".........+", blank},
-		`always = "routing.reachability == routing.reachability"`:     {blank, blank},
+		`settles = "routing.converged"`:                           {"##xx##~#.#", blank},
+		`settles = "routing.honest.converged"`:                    {blank, "##xx##~#.#"},
+		`at_end = "routing.convergence_ns < '1s'"`:                {"##xx##~#.#", blank},
+		`eventually = "routing.converged"`:                        {"##.......+", blank}, // it is read again at the end
+		`always = "routing.converged"`:                            {"##xx......", blank},
+		`at_end = "routing.converged"`:                            {".........+", blank},
+		`always = "routing.reachability == routing.reachability"`: {blank, blank},
 
 		`always = "fault('cut').active or fault('blip').active or routing.converged"`: {"##..##+#.#", blank},
 	} {
