@@ -14,9 +14,11 @@ import (
 // Faults draws faults for the nodes and links of a scenario, simple ones first. They begin
 // in the first third of the run and end in the second. They have no names, so that a run
 // calls them f1, f2, … by their place in the scenario. A generated fault may miss all traffic,
-// so Faults marks the scenario as one whose faults need not act.
+// so only the faults that the scenario had at the first call must act.
 func Faults(s *scenarios.Scenario) *rapid.Generator[schema.Fault] {
-	(*schema.Scenario)(s).Origin().HasGeneratedFaults = true
+	if origin := (*schema.Scenario)(s).Origin(); origin.WrittenFaults == nil {
+		origin.WrittenFaults = append([]schema.Fault{}, s.Faults...)
+	}
 	return rapid.Custom(func(t *rapid.T) schema.Fault {
 		testcache.DependOnRapid()
 		m, err := s.Mesh()

@@ -23,11 +23,20 @@ func TestWrittenFaultsMustActInSomeRun(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, scenarios.Vacuous, result.Verdict)
 
+	extended := idle.Clone()
+	extended.Faults = append(extended.Faults, meshtest.Faults(extended).Example(1))
+	result, err = extended.Run(scenarios.Options{})
+	require.NoError(t, err)
+	if assert.Len(t, result.Untested, 1, "a generated fault excuses no written one") {
+		assert.Equal(t, "fault[0]", result.Untested[0].Key)
+	}
+
 	checkAny := func(all ...*scenarios.Scenario) *recorder {
 		draw := func(t *rapid.T) *scenarios.Scenario { return all[rapid.IntRange(0, len(all)-1).Draw(t, "scenario")] }
 		return try(t, func(r *recorder) { meshtest.Check(r, scenarios.Options{}, draw, nil) })
 	}
 	assert.False(t, checkAny(idle, acting).failed)
+	assert.False(t, checkAny(idle, load(`at = "810ms", until = "900ms"`)).failed, "a fault that varies is generated")
 	never := checkAny(idle)
 	assert.True(t, never.failed)
 	assert.Contains(t, never.log.String(), `fault "f1" never acted`)

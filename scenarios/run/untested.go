@@ -55,7 +55,7 @@ func (r *execution) judgeActivity(res *Result) {
 	for _, f := range res.Faults {
 		name := idlePrefix + f.Name
 		i := slices.IndexFunc(s.Faults, func(written schema.Fault) bool { return written.Name == f.Name })
-		isWritten := i >= 0 && !s.Origin().HasGeneratedFaults
+		isWritten := i >= 0 && !isGenerated(s, &s.Faults[i])
 		lacksLinks := isWritten && f.Effect.Uncertain && r.whyLinksAreAbsent(&s.Faults[i]) != "" // then it changed nothing
 		if !f.Vacuous && !lacksLinks {
 			res.Acted = append(res.Acted, name)
@@ -77,6 +77,12 @@ func (r *execution) judgeActivity(res *Result) {
 			})
 		}
 	}
+}
+
+// isGenerated reports whether a property test has drawn a fault.
+func isGenerated(s *schema.Scenario, f *schema.Fault) bool {
+	written := s.Origin().WrittenFaults
+	return written != nil && !slices.ContainsFunc(written, func(w schema.Fault) bool { return w.At == f.At && w.Until == f.Until })
 }
 
 func (r *execution) hasActed(entry int, a *AdversaryResult) bool {

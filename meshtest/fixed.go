@@ -1,0 +1,28 @@
+package meshtest
+
+import (
+	"maps"
+	"reflect"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+)
+
+// fixedEntries has the faults and adversaries that were the same in all examples, by key. The user wrote those, whereas
+// the others come from a generator, and need not act. It is nil before the first example.
+type fixedEntries map[string]any
+
+func (fixed *fixedEntries) add(s *scenarios.Scenario) {
+	entries := fixedEntries{}
+	for i, f := range s.Faults {
+		entries[schema.ElementPath("fault", i)] = f
+	}
+	for i, a := range s.Adversaries {
+		entries[schema.ElementPath("adversary", i)] = a
+	}
+	if *fixed == nil {
+		*fixed = entries
+		return
+	}
+	maps.DeleteFunc(*fixed, func(key string, entry any) bool { return !reflect.DeepEqual(entry, entries[key]) })
+}
