@@ -3,6 +3,7 @@
 package host_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -27,6 +28,7 @@ func TestAReportIsStaleOnlyWhileItsGoroutineIsStuck(t *testing.T) {
 	}{
 		"repeats":      {func(h *host.Host) { reportFor(h, 99) }, check, scenarios.Passed},
 		"is paused":    {func(h *host.Host) { reportFor(h, 99) }, pause + check, scenarios.Passed},
+		"stays paused": {func(h *host.Host) { reportFor(h, 99) }, strings.Replace(pause, "19.5s", "30s", 1) + check, scenarios.Vacuous},
 		"finishes":     {func(h *host.Host) { reportFor(h, 5) }, check, scenarios.Passed},
 		"reports once": {func(h *host.Host) { reportFor(h, 1); select {} }, check, scenarios.Passed},
 		"gets stuck":   {func(h *host.Host) { reportFor(h, 5); select {} }, check, scenarios.Vacuous},

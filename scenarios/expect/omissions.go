@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"meshsim/internal/core/outage"
 	"meshsim/internal/output/human"
 )
 
@@ -75,12 +76,13 @@ func (n *name) possibleOmissions(expectation string, ofWorld []Omission) (all []
 		reason := func() string { return w.StaleReport(n.args[0], n.args[1]) }
 		return []omission{{Omission: Omission{Name: "stale_report:" + expectation, Reason: reason}}}
 	}
-	if n.metric == nil {
+	path := n.metricPath()
+	if path == "" {
 		return nil
 	}
 	for _, o := range ofWorld {
 		switch {
-		case !o.Affects(n.metric.path):
+		case !o.Affects(path):
 		case o.IsLowerBound:
 			all = append(all, omission{o, atLeast})
 		default:
@@ -88,14 +90,25 @@ func (n *name) possibleOmissions(expectation string, ofWorld []Omission) (all []
 		}
 	}
 	switch {
-	case n.metric.path == "traffic.duplicates":
+	case path == "traffic.duplicates":
 		all = append(all, n.redeliveries())
-	case n.metric.path == "claims.sent":
+	case path == "claims.sent":
 		all = append(all, n.unsentClaims())
 	case n.hasExactDeadline():
 		all = append(all, n.stalledMessages(expectation))
 	}
 	return all
+}
+
+// metricPath returns the path of the name's metric for all traffic, or "" if it is no metric.
+func (n *name) metricPath() string {
+	switch {
+	case n.timing != nil:
+		return outage.Metric
+	case n.metric != nil:
+		return n.metric.path
+	}
+	return ""
 }
 
 func (n *name) redeliveries() omission {
@@ -197,6 +210,6 @@ func (x *expectation) restsOnlyOnOutages(s *Set) bool {
 
 // IsVacuousOn reports whether a vacuous expectation reads one of some metrics. It must be called after End.
 func (s *Set) IsVacuousOn(isMetric func(path string) bool) bool {
-	reads := func(n *name) bool { return n.metric != nil && isMetric(n.metric.path) }
+	reads := func(n *name) bool { return n.metricPath() != "" && isMetric(n.metricPath()) }
 	return slices.ContainsFunc(s.all, func(x *expectation) bool { return x.verdict == Vacuous && slices.ContainsFunc(x.cond.names, reads) })
 }

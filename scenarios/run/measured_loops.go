@@ -2,23 +2,53 @@ package run
 
 import (
 	"fmt"
+	"slices"
 
 	"meshsim/internal/core/strategy"
+	"meshsim/internal/core/usercode"
 	"meshsim/internal/output/human"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
 	"meshsim/trace"
 )
+
+func init() { usercode.MarkBuiltIn(relayDrops(nil)) }
+
+var loopCounters = []string{"drops.loop", "traffic.lost_by.loop"}
+
+// relayDrops has the reasons for which packets were dropped after they had left their origin. Only those can have looped.
+type relayDrops map[trace.Reason]bool
+
+// Reads implements trace.Selective.
+func (relayDrops) Reads(k trace.Kind) bool { return k == trace.EnvelopeDropped }
+
+// Emit implements trace.Sink.
+func (d relayDrops) Emit(e *trace.Event) {
+	if e.Kind == trace.EnvelopeDropped && (e.Node != e.Origin || len(e.Path) > 1) {
+		d[e.Reason] = true
+	}
+}
+
+func (r *execution) watchRelayDrops(config *world.Config) {
+	if r.mayRelayOnSinglePaths() && slices.ContainsFunc(loopCounters, r.expects.ReadsMetric) {
+		r.relayDrops = relayDrops{}
+		config.Sinks = append(config.Sinks, r.relayDrops)
+	}
+}
 
 // hiddenLoops returns what the loop counters may leave out. A node that refuses to send a message back drops it
 // as no_route, and a node that gets it back drops it as a duplicate.
 func (r *execution) hiddenLoops() (all []expect.Omission) {
-	if !r.mayRelayOnSinglePaths() {
+	if r.relayDrops == nil {
 		return nil
 	}
 	for _, drop := range []trace.Reason{trace.NoRoute, trace.Duplicate} {
 		counter := "traffic.lost_by." + drop.String()
 		reason := func() string {
+			if !r.relayDrops[drop] {
+				return ""
+			}
 			losses := r.unicastLosses(new(r.world.Metrics().Summary()), drop)
 			if losses == "" {
 				return ""
@@ -27,7 +57,7 @@ func (r *execution) hiddenLoops() (all []expect.Omission) {
 		}
 		all = append(all, expect.Omission{
 			Name:      "loop:" + drop.String(),
-			Affects:   isOneOf("drops.loop", "traffic.lost_by.loop"),
+			Affects:   isOneOf(loopCounters...),
 			CountedBy: []string{counter, "drops." + drop.String()},
 			Reason:    reason, OnlyAtEnd: true, IsLowerBound: true, FollowsOutages: true,
 		})

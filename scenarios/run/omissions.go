@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"meshsim/internal/core/metricdef"
+	"meshsim/internal/core/outage"
 	"meshsim/internal/output/human"
 	"meshsim/internal/validate"
 	"meshsim/scenarios/expect"
@@ -51,8 +52,8 @@ func isOneOf(paths ...string) func(string) bool {
 
 // measuresService reports whether a metric depends on which messages arrive, or when.
 func measuresService(path string) bool {
-	isTime := strings.HasPrefix(path, "traffic.latency_ns") || strings.HasPrefix(path, "traffic.requests.round_trip_ns")
-	return isTime || path == "traffic.in_time" || metricdef.CountsDeliveries(path)
+	groups := []string{"traffic.latency_ns", "traffic.requests.round_trip_ns", "traffic.in_time", "traffic.lost_by", outage.Metric}
+	return metricdef.CountsDeliveries(path) || slices.ContainsFunc(groups, func(group string) bool { return strings.HasPrefix(path, group) })
 }
 
 // countsMessages reports whether a metric changes if one message counts as several.

@@ -26,22 +26,22 @@ func (o *observer) StaleReport(a, report string) string {
 	if !isRepeated {
 		return ""
 	}
-	silence := o.world.Now().Sub(max(last, o.lastPaused(node)))
+	silence := o.world.Now().Sub(max(last, o.lastResumed(node)))
 	if silence <= staleAfterGaps*gap || !host.ReporterRuns(report) {
 		return ""
 	}
-	return fmt.Sprintf("%s repeated %s at least every %v, but last reported it at %v, so its program may be deadlocked; "+
+	return fmt.Sprintf("%s repeated %s at least every %v, but last reported it at %v, so its program may be paused or deadlocked; "+
 		"repeat the report from a goroutine that takes no lock", a, report, human.Round(gap), human.Round(time.Duration(last)))
 }
 
-// lastPaused returns the latest time at which a node was paused, and so couldn't report.
-func (o *observer) lastPaused(node sim.NodeID) (at clock.Time) {
+// lastResumed returns when a node's latest pause ended. The node then needs time to report again.
+func (o *observer) lastResumed(node sim.NodeID) (at clock.Time) {
 	now := o.world.Now()
 	for _, fault := range activeFaults(o.run.Builder) {
 		for _, outage := range fault.Outages {
 			pause, _ := outage.Effect.(world.Pause)
-			if outage.At <= now && slices.Contains(pause.Nodes, node) {
-				at = max(at, min(outage.Until, now))
+			if outage.Until <= now && slices.Contains(pause.Nodes, node) {
+				at = max(at, outage.Until)
 			}
 		}
 	}

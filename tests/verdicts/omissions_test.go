@@ -102,6 +102,25 @@ func TestAPassThatRestsOnAnOmissionIsVacuous(t *testing.T) {
 	}
 }
 
+func TestBusyWiFiLeavesCausesAndOutagesUnknown(t *testing.T) {
+	t.Parallel()
+	for _, check := range []string{"traffic.lost_by.collision < 30", "traffic.outage_ns < '1s'"} {
+		keys := fmt.Sprintf("routing.strategy = 'shortest_path'\n[[expect]]\nat_end = %q", check)
+		assert.Contains(t, omittingRuns["busy_channel"].judge(t, keys).Expectations[0].Note, "hidden senders", check)
+	}
+}
+
+func TestADropAtTheOriginEndsNoLoop(t *testing.T) {
+	t.Parallel()
+	startUp := omittingRun{scenario: `duration = "3s"
+topology = { kind = "line", nodes = 3 }
+routing.strategy = "link_state"
+traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "1s" }]`}
+	result := startUp.judge(t, `expect = [{ at_end = "drops.loop == 0" }]`)
+	assert.Positive(t, result.Metrics.Drops["no_route"])
+	assert.Equal(t, scenarios.Passed, result.Verdict)
+}
+
 func TestAnOmissionCountsInEveryLastingForm(t *testing.T) {
 	t.Parallel()
 	for name, c := range omittingRuns {
