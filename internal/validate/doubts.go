@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"meshsim/internal/core/exprsyntax"
 	"meshsim/internal/core/outage"
@@ -49,7 +50,7 @@ func checkStrategyIsGiven(s *schema.Scenario, r *schema.Report, nodes []string) 
 		return
 	}
 	for i := range s.Expects {
-		if slices.ContainsFunc(expectForms(&s.Expects[i]), timesRecovery) {
+		if slices.ContainsFunc(expectForms(&s.Expects[i]), func(x expect.Spec) bool { return timesRecovery(s, x) }) {
 			r.Add("routing.strategy", nil, "is missing, but %s times a recovery; write %s", schema.ElementPath("expect", i), strategyChoices)
 			return
 		}
@@ -93,12 +94,23 @@ func routesByDefault(s *schema.Scenario, nodes []string) bool {
 }
 
 // timesRecovery reports whether an expectation limits the time that routes or traffic take to recover.
-func timesRecovery(x expect.Spec) bool {
-	if x.After == "" {
-		return x.Form == expect.AtEnd && outage.UsesIn(x.Expr) != nil
-	}
-	return slices.ContainsFunc(usesIn(x), func(use exprsyntax.Use) bool {
+func timesRecovery(s *schema.Scenario, x expect.Spec) bool {
+	hasDeadline := x.After != "" || x.Form != expect.Eventually && followsFailure(s, time.Duration(max(x.By, x.From)))
+	return outage.UsesIn(x.Expr) != nil || slices.ContainsFunc(usesIn(x), func(use exprsyntax.Use) bool {
 		name := strings.TrimPrefix(strings.TrimPrefix(use.Name, "last()."), "node().")
-		return isRouteCall(use) || strings.HasPrefix(name, "traffic.") || strings.HasPrefix(name, "envelope.")
+		root, _, _ := strings.Cut(name, ".")
+		if root == "routing" && strings.HasSuffix(name, "convergence_ns") {
+			return true
+		}
+		isSurvey := root == "routing" && (strings.HasSuffix(name, ".converged") || strings.HasSuffix(name, ".reachability"))
+		isService := isRouteCall(use) || root == "traffic" || root == "envelope"
+		return hasDeadline && (isSurvey || isService)
+	})
+}
+
+// followsFailure reports whether a fault without an end begins between the warm-up and a deadline.
+func followsFailure(s *schema.Scenario, deadline time.Duration) bool {
+	return slices.ContainsFunc(s.Faults, func(f schema.Fault) bool {
+		return f.IsEndless(s.Duration) && s.Measure.Warmup < f.At && f.At <= deadline
 	})
 }

@@ -55,6 +55,11 @@ func TestATimedRecoveryNeedsAStrategy(t *testing.T) {
 		`{ settles = "route('n0', 'n2').up", after = "crash", limit = "1ms" }`:               true,
 		`{ within = "last('1s').traffic.availability >= '90%'", after = "*", limit = "5s" }`: true,
 		`{ at_end = "traffic.outage_ns <= '1s'" }`:                                           true,
+		`{ within = "routing.converged", after = "crash", limit = "1ms" }`:                   true,
+		`{ settles = "routing.reachability > 0.4", by = "20s" }`:                             true,
+		`{ stays = "route('n0', 'n2').up", from = "20s" }`:                                   true,
+		`{ at_end = "routing.convergence_ns < '1ms'" }`:                                      true,
+		`{ eventually = "routing.converged", by = "1s" }`:                                    false,
 		`{ within = "node('n3').up", after = "f2", limit = "1s" }`:                           false,
 		`{ at_end = "traffic.availability >= '90%'" }`:                                       false,
 	} {

@@ -51,7 +51,7 @@ func TestUnsentMessagesLowerAvailability(t *testing.T) {
 		`fault = [{ kind = "pause", nodes = "n0", at = "5.05s" }]` + "\n",
 		`fault = [{ kind = "pause", nodes = "n0", at = "5.05s" }, { kind = "crash", nodes = "n0", at = "9s" }]` + "\n",
 	} {
-		assertVerdicts(t, steadySender+fault, map[string]string{
+		assertVerdicts(t, steadySender+"routing.strategy = 'shortest_path'\n"+fault, map[string]string{
 			`at_end = "traffic.unsent == 250 and traffic.availability == 51 / 301"`:         "passed",
 			`at_end = "traffic.flows.t1.unsent == 250 and last('1s').traffic.unsent == 10"`: "passed",
 			`always = "traffic.availability > 0.5"`:                                         "failed",
