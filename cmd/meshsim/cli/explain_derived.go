@@ -6,8 +6,6 @@ import (
 
 	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
-	"meshsim/trace"
 )
 
 // recordsCrash reports whether s, which may be nil, is the failure file of a crash.
@@ -30,17 +28,12 @@ func (a *app) onDerivedRun(command, file string, s *scenarios.Scenario) string {
 	return fmt.Sprintf("run `%s`, then %s the %s that it writes", a.fuzzAgain(file, s), command, ending)
 }
 
-// addRecoveryCheck keeps the failure file of the oracle recovers from passing, since that failure is in another run.
-func (a *app) addRecoveryCheck(file string, s *scenarios.Scenario, r *scenarios.Result) {
-	if r.Verdict != scenarios.Passed || !recordsNoRecovery(s) {
-		return
+// addRecordedCheck keeps a failure file from passing if only a Go test or the oracle recovers can find its failure.
+func (a *app) addRecordedCheck(file string, s *scenarios.Scenario, r *scenarios.Result) {
+	addGoProperty(s, r)
+	if r.Verdict == scenarios.Passed && recordsNoRecovery(s) {
+		addUnchecked(s, r, "the oracle "+failure.RecoversOracle, "it failed in a longer run; to check that one: "+a.onDerivedRun("run", file, s))
 	}
-	r.Verdict = scenarios.Vacuous
-	r.Expectations = append(r.Expectations, expect.Result{
-		Name: "the oracle " + failure.RecoversOracle, Form: expect.AtEnd, Expr: trace.Brief(s.Record.Failure),
-		Verdict: scenarios.Vacuous, Value: "not checked",
-		Note: "it failed in a longer run; to check that one: " + a.onDerivedRun("run", file, s),
-	})
 }
 
 // fuzzAgain returns the command that repeats the run of a failure file, and the runs that oracles derive from it.

@@ -42,4 +42,15 @@ func TestRunPointsToTheDerivedRunThatFailed(t *testing.T) {
 	for _, command := range []string{"run x.fail.toml", "run x.fail.toml other.toml"} {
 		assert.Contains(t, outputOf(t, exitVacuous, command), "run x.recovers.fail.toml", command)
 	}
+	assert.Contains(t, outputOf(t, exitVacuous, "run x.fail.toml --json"), `"ok":false`)
+	outputOf(t, exitVacuous, "run x.fail.toml --runs 1")
+}
+
+func TestKeepOpensARecordThatANewScenarioWouldBeRefusedFor(t *testing.T) {
+	scenario(t, "x.fail.toml", `duration = "5s"
+topology = { kind = "line", nodes = 3 }
+fault = [{ name = "cut", kind = "link_down", links = "n0-n1", at = "1s" }]
+expect = [{ settles = "route('n0', 'n2').up", after = "cut", limit = "1s" }]
+record = { engine = 17, failure = "no route" }`)
+	assert.Contains(t, outputOf(t, exitPassed, "keep x.fail.toml"), ".kept.toml")
 }
