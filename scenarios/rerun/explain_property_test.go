@@ -16,6 +16,7 @@ import (
 // The fault "culprit" lies between a and d. The fault "decoy" lies on a spur that no expectation needs.
 const twoFaults = `version = 5
 duration = "20s"
+allow_warnings = ["idle"] # a decoy need not act
 topology.kind = "links"
 links = [{ between = ["a", "b"] }, { between = ["b", "c"] }, { between = ["c", "d"] }, { between = ["a", "x"] }, { between = ["x", "y"] }]
 %s

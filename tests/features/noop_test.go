@@ -12,6 +12,7 @@ import (
 
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
 
@@ -58,7 +59,7 @@ func (n *noop) verdict(t *testing.T, without bool) (red, all string) {
 	}
 	for _, e := range result.Expectations {
 		if e.Name == n.red {
-			return e.Verdict, result.Verdict
+			return e.Verdict, run.VerdictOfChecks(result) // some rows show that a fault or adversary has no effect
 		}
 	}
 	require.Failf(t, "no such expectation", "%s: %s", n.scenario, n.red)

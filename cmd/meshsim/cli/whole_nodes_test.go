@@ -17,7 +17,7 @@ const lineWithCrash = `version = 5
 name = "s"
 duration = "2s"
 topology = { kind = "line", nodes = 4 }
-fault = [{ kind = "crash", nodes = "n3", at = "1900ms", until = "1990ms" }]
+fault = [{ kind = "crash", nodes = "n3", at = "1900ms", until = "1990ms", lose = "nothing" }]
 `
 
 // takesAll delivers every message to itself.

@@ -88,7 +88,7 @@ action = [
   { at = "2s", node = "n1", kind = "set_human", pressure = 90, consent = "limited" },
   { at = "2500ms", node = "n1", kind = "submit", peer = "n0", type = "HCP_INTENT", payload = '{"goal":"talk"}' },
   { at = "3s", node = "n1", kind = "set_human", consent = "revoked" },
-  { at = "4s", node = "n1", kind = "set_human", clarity = 50 },
+  { at = "4s", node = "n1", kind = "set_human", clarity = 50, consent = "granted" },
 ]
 fault = [{ kind = "crash", nodes = ["n1"], at = "1s", until = "1500ms", lose = "nothing" }]`,
 	breach{"G1", "consent", tooLittle, remove("envelope_sent type=HCP_DECISION #2")},
