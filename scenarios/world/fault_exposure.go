@@ -17,7 +17,7 @@ import (
 //   - A packet or frame uses a link whose loss, limits or timing were replaced, or
 //     a change revises a transmission.
 //   - A node heeds an input that a pause delays, or a skewed clock dates.
-//   - A node misses its Start, a timer, or the news that a link is up.
+//   - A node misses its Start, a timer, or the news that a link is up; or it restarts, and heeds that.
 //   - The oracle's routes are recomputed, or read by custom code.
 //   - A marked node gets an input that it heeds, or uses its radio. A fault marks the nodes whose
 //     state may differ because of it.
