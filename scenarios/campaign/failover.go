@@ -1,82 +1,100 @@
 package campaign
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"meshsim/internal/core/outage"
-	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/nemesis"
-	"meshsim/internal/results/tally"
+	"meshsim/internal/fuzz/recovery"
 	"meshsim/scenarios"
+	"meshsim/scenarios/expect"
 	"meshsim/scenarios/run"
-	"meshsim/scenarios/schema"
 )
 
-// maxRouteCuts bounds the cuts with which a seed tries to time its limits on failover. The first one usually suffices,
-// but the scenario's own faults may move a route, and a limit on routes needs no traffic.
-const maxRouteCuts = 4
+// failovers records which limits on failover some runs have timed. It does not depend on the order of the runs.
+type failovers map[failoverKey]failover
 
-var routeCut = &schedule{name: permanentCuts, next: (*faultSearch).cutRoute, bare: true, cutsRoute: true}
+// failoverKey identifies an outage.Subject in all runs of a scenario.
+type failoverKey struct {
+	condition string
+	subject   string
 
-// cutRoute cuts a route whose failover has a limit, unless the earlier cuts of this seed have timed all limits.
-func (h *faultSearch) cutRoute() *scenarios.Scenario {
-	for i := range h.Scenario.Expects {
-		x := &h.Scenario.Expects[i]
-		uses := outage.UsesIn(x.AtEnd)
-		followsAllFaults := effective.FollowsAllFaults(x, h.Scenario.Faults)
-		if uses == nil && !followsAllFaults || h.hasTimed(x) {
-			continue
-		}
-		isLimited := func(flow string) bool { return followsAllFaults || outage.Covers(uses, flow) }
-		if s := h.generator.CutRoute(h.routes, isLimited); s != nil {
-			return s
+	// These are set for an expectation that follows all faults. A limit on outages may differ between runs.
+	deadline time.Duration
+	index    int // among the subjects, since those with computed arguments may share a name
+}
+
+type failover struct {
+	limit   time.Duration
+	isTimed bool // in a run in which the expectation passed
+}
+
+func failoverKeyOf(e *expect.Result, index int) failoverKey {
+	subject := e.Subjects[index]
+	if e.Outage == nil {
+		return failoverKey{e.Expr, subject.Name, subject.Limit, index}
+	}
+	// Only the run without generated faults has the whole expression. The others postpone its conditions on service.
+	limits := slices.DeleteFunc(recovery.Conditions(e.Expr), func(text string) bool { return outage.UsesIn(text) == nil })
+	return failoverKey{condition: strings.Join(limits, " and "), subject: subject.Name}
+}
+
+// add includes a run.
+func (all *failovers) add(r *scenarios.Result) {
+	for _, e := range r.Expectations {
+		for i, subject := range e.Subjects {
+			if *all == nil {
+				*all = failovers{}
+			}
+			key := failoverKeyOf(&e, i)
+			known := (*all)[key]
+			known.limit = max(known.limit, subject.Limit)
+			known.isTimed = known.isTimed || subject.IsTimed && e.Verdict == scenarios.Passed
+			(*all)[key] = known
 		}
 	}
-	return nil
 }
 
-// hasTimed reports whether a cut of a route has tested an expectation's limit on failover.
-func (h *faultSearch) hasTimed(x *schema.Expect) bool {
-	return slices.ContainsFunc(h.routeCuts, func(r *scenarios.Result) bool { return tally.TimesFailover(r, effective.Name(x)) })
-}
-
-// limitsFailover reports whether an expectation limits outages, or the time to recover from any fault.
-func (c *Campaign) limitsFailover() bool {
-	followsAllFaults := func(x schema.Expect) bool { return effective.FollowsAllFaults(&x, c.Scenario.Faults) }
-	return effective.OutageUses((*schema.Scenario)(c.Scenario)) != nil || slices.ContainsFunc(c.Scenario.Expects, followsAllFaults)
-}
-
-// noteRoutes keeps the routes of a run, if a later one will cut them.
-func (h *faultSearch) noteRoutes(ran *Case) {
-	if h.limitsFailover() {
-		h.routes = nemesis.RoutesOf(ran.Events)
+// untimed returns the limits that no run has timed, in a fixed order.
+func (all failovers) untimed() (keys []failoverKey) {
+	for key, f := range all {
+		if !f.isTimed {
+			keys = append(keys, key)
+		}
 	}
+	slices.SortFunc(keys, func(a, b failoverKey) int {
+		return cmp.Or(
+			cmp.Compare(a.condition, b.condition), cmp.Compare(a.deadline, b.deadline),
+			cmp.Compare(a.index, b.index), cmp.Compare(a.subject, b.subject),
+		)
+	})
+	return keys
 }
 
 // findUntimedFailover makes a search vacuous unless it has tested every limit on failover.
 func (c *Campaign) findUntimedFailover(r *Report) {
-	add := func(failure string, limit time.Duration) {
-		c.addUntested(r, run.Untested{
-			Name: "untimed_failover", Why: c.failoverAdvice(r, limit),
-			What: fmt.Sprintf("no %s outlasted the limit of %v, so slow failover would pass", failure, outage.Round(limit)),
-		})
-	}
-	if limit, found := r.Outages.UntestedLimit(); found {
-		add("silent failure on a route with a detour", limit)
+	untimed := r.failovers.untimed()
+	if len(untimed) == 0 {
 		return
 	}
-	for _, x := range (*schema.Scenario)(c.Scenario).WithDefaults().Expects {
-		if effective.FollowsAllFaults(&x, c.Scenario.Faults) && !r.Recoveries[effective.Name(&x)].TimedFailover {
-			add("silent failure", x.Limit)
-			return
-		}
+	key := untimed[0]
+	limit := r.failovers[key].limit
+	failure := "silent failure"
+	if key.subject != "" {
+		failure += " that affects " + key.subject
 	}
+	c.addUntested(r, run.Untested{
+		Name: "untimed_failover", Why: c.failoverAdvice(r, key, limit),
+		What: fmt.Sprintf("no %s outlasted the limit of %v, so slow failover would pass", failure, outage.Round(limit)),
+	})
 }
 
 // failoverAdvice says what keeps the search from testing a limit.
-func (c *Campaign) failoverAdvice(r *Report, limit time.Duration) string {
+func (c *Campaign) failoverAdvice(r *Report, key failoverKey, limit time.Duration) string {
 	requested := func(kind string) bool { return slices.Contains(r.Faults.requested, kind) }
 	const kind = "permanent_cut"
 	switch {
@@ -86,8 +104,8 @@ func (c *Campaign) failoverAdvice(r *Report, limit time.Duration) string {
 		return "add " + kind + " to the kinds in fuzz.kinds or --faults"
 	case requested("link_down") && !requested("partition_twoway"):
 		return "add the kind partition_twoway, without which each " + kind + " is announced"
-	case r.Faults.Injected[kind] == 0:
-		return kind + " found no link with a detour between fixed nodes, so add a backup link"
+	case r.Faults.uncut[key] != "":
+		return r.Faults.uncut[key]
 	case c.Scenario.Duration < 3*limit+c.Scenario.Measure.Warmup:
 		return "lengthen duration, so that a " + kind + " has time to outlast the limit"
 	case r.Outages != nil && r.Outages.Sparse != "":
@@ -95,5 +113,5 @@ func (c *Campaign) failoverAdvice(r *Report, limit time.Duration) string {
 	case changesByItself(c.Scenario) || len(c.Scenario.Adversaries) > 0:
 		return "remove the scenario's own faults and adversaries if they disturb every " + kind + " or block its detour, or else add seeds"
 	}
-	return "give the traffic's route a detour, or add seeds so that a " + kind + " hits it"
+	return "keep the traffic running until the end of the run, or add seeds so that a " + kind + " hits its route"
 }

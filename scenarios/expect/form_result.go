@@ -55,7 +55,7 @@ func (x *expectation) result() Result {
 	r := Result{
 		Name: x.Name, Form: x.Form, Expr: x.Expr, Verdict: x.verdict,
 		Evaluations: x.evaluations, Value: x.value, AtNS: int64(x.at), Note: x.note,
-		FailsWithUnsent: x.failsWithUnsent && x.verdict == Passed || x.hidesUnsent, Outage: x.outages,
+		FailsWithUnsent: x.failsWithUnsent && x.verdict == Passed || x.hidesUnsent, Outage: x.outages, Subjects: x.subjects,
 	}
 	if x.verdict == Failed {
 		r.Fault = x.opener.fault
@@ -64,7 +64,7 @@ func (x *expectation) result() Result {
 		r.TooRecent, r.Stalled = x.unjudged.tooRecent, x.unjudged.stalled
 	}
 	if x.verdict == Passed {
-		r.Fault, r.Failover = x.timed.slowest, x.failover()
+		r.Fault = x.timed.slowest
 		r.TookNS, r.TookAtLeast = int64(x.took), x.tookAtLeast
 		r.UntestedFault, r.CutOffPairs = time.Duration(x.untestedFault), x.cutOff
 		if x.early == x.met && x.falsePeriods.failover > x.Limit {

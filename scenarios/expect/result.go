@@ -98,6 +98,9 @@ type Result struct {
 	// Failover names the last permanent, silent failure that put such an expectation to the test.
 	Failover string `json:"failover,omitempty"`
 
+	// Subjects are the traffic and routes whose failover the expectation limits, by outages or by following every fault.
+	Subjects []outage.Subject `json:"-"`
+
 	// TookAtLeast means that TookNS is a lower bound, because the fault recurred or the run ended during a wait.
 	TookAtLeast bool `json:"took_at_least,omitempty"`
 

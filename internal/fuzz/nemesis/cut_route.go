@@ -3,72 +3,44 @@ package nemesis
 import (
 	"cmp"
 	"slices"
+	"time"
 
+	coreoutage "meshsim/internal/core/outage"
+	"meshsim/internal/effective"
+	"meshsim/internal/output/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
-	"meshsim/trace"
+	"meshsim/sim"
 )
-
-// Routes counts the packets of each traffic entry on each link of a run.
-type Routes map[routeHop]int64
-
-type routeHop struct {
-	flow      string // "" for the packets of protocols and programs
-	link      part
-	isUnicast bool
-}
-
-// RoutesOf returns the routes of a run.
-func RoutesOf(events []trace.Event) Routes {
-	routes := Routes{}
-	for i := range events {
-		if e := &events[i]; e.Kind == trace.EnvelopeTransmitted && e.Peer >= 0 {
-			routes[routeHop{e.Flow.Name, linkPart(e.Node, e.Peer), e.Destination >= 0}]++
-		}
-	}
-	return routes
-}
-
-// load returns the packets on each link. They belong to the selected unicast traffic, or else to the selected
-// broadcasts, or else to anything.
-func (r Routes) load(selects func(flow string) bool) Load {
-	unicast, selected, all := Load{}, Load{}, Load{}
-	for hop, packets := range r {
-		all[hop.link] += packets
-		if hop.flow == "" || !selects(hop.flow) {
-			continue
-		}
-		selected[hop.link] += packets
-		if hop.isUnicast {
-			unicast[hop.link] += packets
-		}
-	}
-	switch {
-	case len(unicast) > 0:
-		return unicast
-	case len(selected) > 0:
-		return selected
-	}
-	return all
-}
 
 // HasDefaultKinds reports whether a scenario leaves the kinds of faults to meshsim, or only adds some.
 func HasDefaultKinds(s *scenarios.Scenario) bool {
 	return s.Fuzz == nil || len(s.Fuzz.Kinds) == 0 || slices.Contains(s.Fuzz.Kinds, "default")
 }
 
-// CutRoute returns the generator's scenario with a silent, permanent cut on the routes of some traffic entries.
+// MayCutRoutes reports whether the kinds of faults allow CutRoute. The default kinds do, although they allow no other permanent cut.
+func (g *Generator) MayCutRoutes() bool { return g.allows(permanentCut) || HasDefaultKinds(g.base) }
+
+// RouteCutTime is the earliest cutTime, which leaves the most time to outlast a limit.
+func (g *Generator) RouteCutTime() time.Duration { return g.From + g.round(g.span()/4) }
+
+// CutRoute returns the generator's scenario with a silent, permanent cut on a route of a subject.
 // It takes a busy link that has a detour, and that no earlier call has taken. The result is nil if there is none.
-// The default kinds allow this cut, although they allow no other permanent one.
-func (g *Generator) CutRoute(routes Routes, selects func(flow string) bool) *scenarios.Scenario {
+func (g *Generator) CutRoute(subject coreoutage.Subject, routes *Routes) *scenarios.Scenario {
 	cutter := g.withCuts()
-	load := routes.load(selects)
-	isUnfit := func(p proposal) bool { return len(load) > 0 && load[p.part()] == 0 || g.routeCuts[p.part()] }
-	links := without(cutter.cuttable(cutter.base), isUnfit)
+	cuttable := cutter.cuttable(cutter.base)
+	var links []proposal
+	var load Load
+	for _, load = range g.linksOf(subject, routes) {
+		links = without(cuttable, func(p proposal) bool { return load[p.part()] == 0 || g.routeCuts[p.part()] })
+		if len(links) > 0 {
+			break
+		}
+	}
 	if len(links) == 0 {
 		return nil
 	}
-	// Seeds take different links, but rarely one that only a detour around an earlier fault has used.
+	// Seeds take different links, but rarely one that carries little of the traffic.
 	rank := map[part]int64{}
 	for _, p := range links {
 		rank[p.part()] = load[p.part()] * (100 + g.Int64N(100))
@@ -80,11 +52,56 @@ func (g *Generator) CutRoute(routes Routes, selects func(flow string) bool) *sce
 		return nil
 	}
 	g.routeCuts[link.part()] = true
-	earliest := g.From + g.round(g.span()/4) // of cutTime, which leaves the most time to outlast a limit
-	s := cutter.cut(cutter.base, link, uint64(silent), earliest)
+	s := cutter.cut(cutter.base, link, uint64(silent), g.RouteCutTime())
 	g.Added = cutter.Added
 	g.serial = cutter.serial
 	return s
+}
+
+// HasCutRoute reports whether CutRoute has taken a link that is most certain to lie on a route of a subject.
+func (g *Generator) HasCutRoute(subject coreoutage.Subject, routes *Routes) bool {
+	choices := g.linksOf(subject, routes)
+	for link := range g.routeCuts {
+		if len(choices) > 0 && choices[0][link] > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// RouteObstacle says why CutRoute can't cut a route of a subject, and what would help. It returns "" if it can.
+func (g *Generator) RouteObstacle(subject coreoutage.Subject, routes *Routes) string {
+	var used Load
+	if choices := g.linksOf(subject, routes); len(choices) > 0 {
+		used = choices[0]
+	}
+	isAside := func(p proposal) bool { return used[p.part()] == 0 }
+	cutter := g.withCuts()
+	switch {
+	case effective.LinksChange((*schema.Scenario)(g.base)):
+		return "with mobility or a contact plan, no link is certain to have a detour, so write a permanent fault into the scenario"
+	case g.builtInRouting().Plans:
+		return "routing.strategy is told of every " + permanentCut + ", so use a strategy that learns its routes"
+	case g.builtInRouting().OneHop:
+		return "routing.strategy sends over one hop only, so use a strategy that can take a detour"
+	case len(without(cutter.cuttable(cutter.base), isAside)) > 0:
+		return ""
+	}
+	cutter.targets = g.mesh.Primary()
+	if spared := without(cutter.cuttable(cutter.base), isAside); len(spared) > 0 {
+		ends := without([]sim.NodeID{spared[0].link.From, spared[0].link.To}, g.mayTarget)
+		return "every link of its route that has a detour has an end in fuzz.spare, so remove " + human.And(g.mesh.IDsOf(ends)) +
+			" from that list, or check a route with a link between other nodes"
+	}
+	intact, left := g.remainsAfter(nil), g.remainsAfter(g.faults)
+	for _, p := range g.pairs {
+		link := linkPart(p.From, p.To)
+		isBlocked := left.lost[link] || !left.hasDetour(p.Ends)
+		if used[link] > 0 && intact.hasDetour(p.Ends) && isBlocked {
+			return "the scenario's own faults leave no link of its route with a detour, so remove them, or add a backup link"
+		}
+	}
+	return permanentCut + " found no link with a detour on its route, so add a backup link over honest relays"
 }
 
 // withCuts returns a copy of the generator in which the default kinds include permanent cuts. Its scenario names
