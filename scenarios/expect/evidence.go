@@ -64,7 +64,6 @@ func (x *expectation) watchMeasurement(s *Set, t clock.Time) {
 }
 
 // doubtOldValue keeps a value from before a fault from meeting the deadline of a within after that fault's end.
-// The window can't fail either then, since the condition was true in it.
 func (x *expectation) doubtOldValue(s *Set, t clock.Time) *doubt {
 	followsEnd := x.opener.isEnd || !x.followsAll && !x.endless
 	if x.Form != Within || !followsEnd || len(x.windows) == 0 {
@@ -73,7 +72,7 @@ func (x *expectation) doubtOldValue(s *Set, t clock.Time) *doubt {
 	if x.measuredAt(s, t) > x.faultBegan || x.awaitsSilence(s) {
 		return nil
 	}
-	x.wasTrueEarly = true
+	x.heldInDoubt = oldValue
 	return &doubt{oldValue, idle}
 }
 

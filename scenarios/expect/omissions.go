@@ -3,6 +3,7 @@ package expect
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"meshsim/internal/core/outage"
 	"meshsim/internal/output/human"
@@ -31,7 +32,8 @@ type Omission struct {
 type omittingWorld interface {
 	Omissions() []Omission
 	// StaleReport says why a report of a's program is too old to rely on, or returns "".
-	StaleReport(a, report string) string
+	// If limit is above 0, so is any report that is older than that.
+	StaleReport(a, report string, limit time.Duration) string
 }
 
 // omission is what one name may leave out.
@@ -53,7 +55,7 @@ func (s *Set) findOmissions() {
 	isSettled := func(o omission) bool { return s.accepts(o.Name) || slices.ContainsFunc(o.CountedBy, s.ReadsMetric) }
 	find := func(x *expectation) {
 		for _, n := range x.cond.names {
-			n.omissions = slices.DeleteFunc(n.possibleOmissions(x.Name, ofWorld), isSettled)
+			n.omissions = slices.DeleteFunc(n.possibleOmissions(x, ofWorld), isSettled)
 			x.cond.questionable = x.cond.questionable || len(n.omissions) > 0
 		}
 	}
@@ -68,13 +70,12 @@ func (s *Set) findOmissions() {
 func (s *Set) accepts(omission string) bool { return s.allows != nil && s.allows(omission) }
 
 // possibleOmissions returns what a name in an expectation may leave out.
-func (n *name) possibleOmissions(expectation string, ofWorld []Omission) (all []omission) {
+func (n *name) possibleOmissions(x *expectation, ofWorld []Omission) (all []omission) {
 	if n.constant {
 		return nil
 	}
 	if w, ok := n.set.world.(omittingWorld); ok && n.call != nil && n.call.reports() {
-		reason := func() string { return w.StaleReport(n.args[0], n.args[1]) }
-		return []omission{{Omission: Omission{Name: "stale_report:" + expectation, Reason: reason}}}
+		return []omission{n.staleReport(w, x)}
 	}
 	path := n.metricPath()
 	if path == "" {
@@ -95,7 +96,7 @@ func (n *name) possibleOmissions(expectation string, ofWorld []Omission) (all []
 	case path == "claims.sent":
 		all = append(all, n.unsentClaims())
 	case n.hasExactDeadline():
-		all = append(all, n.stalledMessages(expectation))
+		all = append(all, n.stalledMessages(x.Name))
 	}
 	return all
 }
@@ -109,6 +110,18 @@ func (n *name) metricPath() string {
 		return n.metric.path
 	}
 	return ""
+}
+
+// staleReport is the omission of a program's report. One that is meant to show the recovery from any fault must be recent at the end.
+func (n *name) staleReport(w omittingWorld, x *expectation) omission {
+	reason := func() string {
+		var limit time.Duration
+		if x.followsAll && n.set.metrics.ended {
+			limit = x.Limit
+		}
+		return w.StaleReport(n.args[0], n.args[1], limit)
+	}
+	return omission{Omission: Omission{Name: "stale_report:" + x.Name, Reason: reason}}
 }
 
 func (n *name) redeliveries() omission {
@@ -176,6 +189,7 @@ func (n *name) withOmissions(v any) any {
 			continue
 		}
 		cause := &doubt{WithWayToAccept(reason, o.Name), unfinished}
+		m.omission = cause
 		if o.bounds == nil {
 			return cause
 		}

@@ -16,22 +16,24 @@ const staleAfterGaps = 3
 
 // StaleReport says why a report of a's host is too old to rely on, or returns "".
 // Unlike other code, a host can deadlock and keep its last good reports.
-func (o *observer) StaleReport(a, report string) string {
+func (o *observer) StaleReport(a, report string, limit time.Duration) string {
 	node := o.node(a)
 	host := o.run.ReporterOf(node)
 	if host == nil {
 		return ""
 	}
-	last, gap, isRepeated := host.RepeatedReport(report)
-	if !isRepeated {
+	history, isReported := host.ReportHistory(report)
+	if !isReported {
 		return ""
 	}
-	silence := o.world.Now().Sub(max(last, o.lastResumed(node)))
-	if silence <= staleAfterGaps*gap || !host.ReporterRuns(report) {
+	silence := o.world.Now().Sub(max(history.Last, o.lastResumed(node)))
+	hasStopped := history.IsRepeated && silence > staleAfterGaps*history.LongestGap
+	isTooOld := limit > 0 && silence > limit
+	if !hasStopped && !isTooOld || !host.ReporterRuns(report) {
 		return ""
 	}
-	return fmt.Sprintf("%s repeated %s at least every %v, but last reported it at %v, so its program may be paused or deadlocked; "+
-		"repeat the report from a goroutine that takes no lock", a, report, human.Round(gap), human.Round(time.Duration(last)))
+	return fmt.Sprintf("%s last reported %s at %v, so its program may be paused or deadlocked; "+
+		"repeat the report from a goroutine that takes no lock", a, report, human.Round(time.Duration(history.Last)))
 }
 
 // lastResumed returns when a node's latest pause ended. The node then needs time to report again.

@@ -75,7 +75,7 @@ func TestStaleReportsProveNothing(t *testing.T) {
 	p.meshsim(passed, "run s.toml --deny-warnings")
 
 	p.recipe("deadlock", "inline")
-	p.meshsim(vacuous, "run s.toml", `n0 repeated silence at least every 1s, but last reported it at 14s`)
+	p.meshsim(vacuous, "run s.toml", `n0 last reported silence at 14s`)
 	p.meshsim(passed, `run s.toml --deny-warnings --set allow_warnings=["stale_report"]`)
 }
 
@@ -101,7 +101,7 @@ func TestExplainShowsADeadlockThatNeedsNoFault(t *testing.T) {
 	p.meshsim(passed, "explain s.toml --set link.latency=4s", `wait for a mutex at the end, even without faults.*sync.Mutex.Lock`, "removePeer")
 }
 
-func TestFunctionHostsWarnOfStaleReports(t *testing.T) {
+func TestADeadlineAfterAnyFaultNeedsRecentReports(t *testing.T) {
 	hosts := host.Programs{
 		"repeats": func(h *host.Host) error {
 			for ; ; time.Sleep(4 * time.Second) {
@@ -119,14 +119,14 @@ func TestFunctionHostsWarnOfStaleReports(t *testing.T) {
 	for _, c := range []struct {
 		expectation string
 		pause       string // a further fault
-		warns       bool
+		stale       string // the node whose report makes it vacuous
 	}{
-		{`settles = "all(nodes, program(#).silence < 3)", after = "*", limit = "5s"`, "", true},
-		{`settles = "program('n1').silence < 3", after = "*", limit = "5s"`, "", true},
-		{`settles = "program('n0').silence < 3", after = "*", limit = "5s"`, "", false},
-		{`settles = "all(['n0'], program(#).silence < 3)", after = "*", limit = "5s"`, "", false},
-		{`settles = "program('n0').silence < 3", after = "*", limit = "5s"`, `{ kind = "pause", nodes = "n0", at = "9s" }`, false},
-		{`at_end = "program('n1').silence < 3"`, "", false},
+		{`settles = "all(nodes, program(#).silence < 3)", after = "*", limit = "5s"`, "", "n1"},
+		{`settles = "program('n1').silence < 3", after = "*", limit = "5s"`, "", "n1"},
+		{`settles = "program('n0').silence < 3", after = "*", limit = "5s"`, "", ""},
+		{`settles = "all(['n0'], program(#).silence < 3)", after = "*", limit = "5s"`, "", ""},
+		{`settles = "program('n0').silence < 3", after = "*", limit = "5s"`, `{ kind = "pause", nodes = "n0", at = "9s" }`, "n0"},
+		{`at_end = "program('n1').silence < 3"`, "", ""},
 	} {
 		p := project{t, t.TempDir()}
 		p.write("s.toml", `version = 5
@@ -140,8 +140,12 @@ expect = [{ `+c.expectation+` }]`)
 		require.NoError(t, err)
 		result, err := s.Run(scenarios.Options{Hosts: hosts})
 		require.NoError(t, err)
-		warnings := fmt.Sprint(result.Warnings)
-		require.Equal(t, c.warns, strings.Contains(warnings, "n1 last reported silence at 0s"), "%s: %s", c.expectation, warnings)
-		require.NotContains(t, warnings, "n0 last reported")
+		got := result.Expectations[0]
+		if c.stale == "" {
+			require.Equal(t, scenarios.Passed, got.Verdict, "%s: %s", c.expectation, got.Note)
+			continue
+		}
+		require.Equal(t, scenarios.Vacuous, got.Verdict, c.expectation)
+		require.Contains(t, got.Note, c.stale+" last reported silence at", c.expectation)
 	}
 }

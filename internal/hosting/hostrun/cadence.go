@@ -1,6 +1,11 @@
 package hostrun
 
-import "time"
+import (
+	"time"
+
+	"meshsim/clock"
+	"meshsim/scenarios/build"
+)
 
 // steadyGaps is the number of similar gaps in a row that show that a program repeats a report.
 const steadyGaps = 2
@@ -8,9 +13,7 @@ const steadyGaps = 2
 // Cadence follows when a program makes one report. It tells a report that is repeated, whose silence suggests a deadlock,
 // from one that announces changes or counts progress, which may rightly stay silent.
 type Cadence struct {
-	Last       time.Duration // in true time
-	LongestGap time.Duration
-	IsRepeated bool
+	build.ReportHistory
 
 	reports int
 	value   float64
@@ -23,8 +26,8 @@ type Cadence struct {
 }
 
 // Add records a report.
-func (c *Cadence) Add(now time.Duration, value float64) {
-	gap, before := now-c.Last, c.value
+func (c *Cadence) Add(now clock.Time, value float64) {
+	gap, before := now.Sub(c.Last), c.value
 	c.Last, c.value = now, value
 	c.reports++
 	if c.reports == 1 || gap == 0 {

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/clock"
 )
 
 func TestCadenceTellsRepeatsFromChanges(t *testing.T) {
@@ -22,7 +24,7 @@ func TestCadenceTellsRepeatsFromChanges(t *testing.T) {
 	} {
 		var cadence Cadence
 		for i, at := range c.ms {
-			cadence.Add(at*time.Millisecond, c.values[i])
+			cadence.Add(clock.Time(at*time.Millisecond), c.values[i])
 		}
 		assert.Equal(t, c.isRepeated, cadence.IsRepeated, name)
 	}

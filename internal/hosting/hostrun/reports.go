@@ -2,10 +2,9 @@ package hostrun
 
 import (
 	"slices"
-	"time"
 
-	"meshsim/clock"
 	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/build"
 )
 
 // report is the history of one report of a program.
@@ -23,17 +22,17 @@ func (h *Host) noteReport(a wire.Action) {
 		r = new(report)
 		h.reports[a.Name] = r
 	}
-	r.Add(time.Duration(h.env.Now()), a.Value)
+	r.Add(h.env.Now(), a.Value)
 	r.origin, r.isListed = a.Tag, false
 }
 
-// RepeatedReport implements build.Reporter.
-func (h *Host) RepeatedReport(name string) (last clock.Time, longestGap time.Duration, ok bool) {
+// ReportHistory implements build.Reporter.
+func (h *Host) ReportHistory(name string) (build.ReportHistory, bool) {
 	r := h.reports[name]
 	if r == nil {
-		return 0, 0, false
+		return build.ReportHistory{}, false
 	}
-	return clock.Time(r.Last), r.LongestGap, r.IsRepeated
+	return r.ReportHistory, true
 }
 
 // ReporterRuns implements build.Reporter. It is false once the goroutine that made the report has returned.
