@@ -7,9 +7,6 @@ import (
 	"meshsim/scenarios/build"
 )
 
-// steadyGaps is the number of similar gaps in a row that show that a program repeats a report.
-const steadyGaps = 2
-
 // Cadence follows when a program makes one report. It tells a report that is repeated, whose silence suggests a deadlock,
 // from one that announces changes or counts progress, which may rightly stay silent.
 type Cadence struct {
@@ -18,11 +15,10 @@ type Cadence struct {
 	reports int
 	value   float64
 	gap     time.Duration
+	rises   int // of the value, in a row
 
-	// These count the latest gaps in a row.
-	unchanged int // after which the value was the same
-	rising    int // after which it was greater
-	regular   int // that were as long as the one before
+	repeats int // reports that had the same value as the one before, or kept its pace
+	changes int // other reports
 }
 
 // Add records a report.
@@ -33,17 +29,19 @@ func (c *Cadence) Add(now clock.Time, value float64) {
 	if c.reports == 1 || gap == 0 {
 		return
 	}
-	c.unchanged = streak(c.unchanged, value == before)
-	c.rising = streak(c.rising, value > before)
-	c.regular = streak(c.regular, (gap-c.gap).Abs() <= gap/10)
-	c.gap, c.LongestGap = gap, max(c.LongestGap, gap)
-	followsTimer := c.regular >= steadyGaps && c.rising <= steadyGaps
-	c.IsRepeated = c.IsRepeated || c.unchanged >= steadyGaps || followsTimer
-}
-
-func streak(length int, continues bool) int {
-	if continues {
-		return length + 1
+	c.rises++
+	if value <= before {
+		c.rises = 0
 	}
-	return 0
+	keepsPace := (gap - c.gap).Abs() <= gap/10
+	switch {
+	case keepsPace && c.rises > 1: // a count of progress looks like a growing age, so this shows neither
+	case keepsPace, value == before:
+		c.repeats++
+	default:
+		c.changes++
+	}
+	c.gap = gap
+	c.LongestGap = max(c.LongestGap, gap)
+	c.IsRepeated = c.repeats >= 2 && c.repeats >= 2*c.changes
 }

@@ -20,6 +20,7 @@ func TestCadenceTellsRepeatsFromChanges(t *testing.T) {
 		"a single report":             {[]time.Duration{5}, []float64{1}, false},
 		"several in one instant":      {[]time.Duration{5, 5, 5, 5}, []float64{1, 1, 1, 1}, false},
 		"progress at a steady pace":   {[]time.Duration{0, 100, 200, 300, 400, 500}, []float64{1, 2, 3, 4, 5, 6}, false},
+		"changes on a few ticks":      {[]time.Duration{0, 900, 1100, 1300, 1500, 4000, 9000}, []float64{5, 9, 2, 7, 3, 8, 1}, false},
 		"members that come and leave": {[]time.Duration{100, 200, 300, 12000, 15000}, []float64{1, 2, 3, 2, 3}, false},
 	} {
 		var cadence Cadence
