@@ -11,9 +11,6 @@ import (
 	"meshsim/sim"
 )
 
-// staleAfterGaps is the multiple of its longest gap after which a repeated report is stale.
-const staleAfterGaps = 3
-
 // StaleReport says why a report of a's host is too old to rely on, or returns "".
 // Unlike other code, a host can deadlock and keep its last good reports.
 func (o *observer) StaleReport(a, report string, limit time.Duration) string {
@@ -27,9 +24,8 @@ func (o *observer) StaleReport(a, report string, limit time.Duration) string {
 		return ""
 	}
 	silence := o.world.Now().Sub(max(history.Last, o.lastResumed(node)))
-	hasStopped := history.IsRepeated && silence > staleAfterGaps*history.LongestGap
-	isTooOld := limit > 0 && silence > limit
-	if !hasStopped && !isTooOld || !host.ReporterRuns(report) {
+	isTooOld := history.HasStopped(silence) || limit > 0 && silence > limit
+	if !isTooOld || !host.ReporterRuns(report) {
 		return ""
 	}
 	return fmt.Sprintf("%s last reported %s at %v, so its program may be paused or deadlocked; "+

@@ -46,6 +46,7 @@ var programs = map[string]program{
 	"random":      randomID,
 	"inodes":      inodes,
 	"old":         oldKey,
+	"reports":     stopsReporting,
 }
 
 // These programs get a new process for each run. The first keeps package-level state, and the others show that

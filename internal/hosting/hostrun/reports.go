@@ -1,7 +1,9 @@
 package hostrun
 
 import (
+	"maps"
 	"slices"
+	"sync"
 
 	"meshsim/internal/hosting/wire"
 	"meshsim/scenarios/build"
@@ -10,10 +12,8 @@ import (
 // report is the history of one report of a program.
 type report struct {
 	Cadence
-	origin uint64 // of the goroutine that last made it; see wire.UnknownOrigin
-
-	// Listing the goroutines stops the world, so it happens at most once between two reports.
-	isListed, runs bool
+	origin      uint64 // of the goroutine that last made it; see wire.UnknownOrigin
+	hasReturned bool   // that goroutine; see FindFinishedReporters
 }
 
 func (h *Host) noteReport(a wire.Action) {
@@ -23,7 +23,8 @@ func (h *Host) noteReport(a wire.Action) {
 		h.reports[a.Name] = r
 	}
 	r.Add(h.env.Now(), a.Value)
-	r.origin, r.isListed = a.Tag, false
+	r.origin = a.Tag
+	r.hasReturned = false
 }
 
 // ReportHistory implements build.Reporter.
@@ -35,15 +36,21 @@ func (h *Host) ReportHistory(name string) (build.ReportHistory, bool) {
 	return r.ReportHistory, true
 }
 
-// ReporterRuns implements build.Reporter. It is false once the goroutine that made the report has returned.
-func (h *Host) ReporterRuns(name string) bool {
-	r := h.reports[name]
-	if !r.isListed {
-		r.isListed = true
-		r.runs = slices.ContainsFunc(h.handle(wire.Input{Kind: wire.ListBlocked}), func(a wire.Action) bool {
+// ReporterRuns implements build.Reporter.
+func (h *Host) ReporterRuns(name string) bool { return !h.reports[name].hasReturned }
+
+// FindFinishedReporters implements build.Reporter. Listing the goroutines stops the world, so it does that only if a
+// repeated report has stopped.
+func (h *Host) FindFinishedReporters() {
+	listed := sync.OnceValue(func() []wire.Action { return h.handle(wire.Input{Kind: wire.ListBlocked}) })
+	for _, name := range slices.Sorted(maps.Keys(h.reports)) {
+		r := h.reports[name]
+		if !r.HasStopped(h.env.Now().Sub(r.Last)) {
+			continue
+		}
+		r.hasReturned = !slices.ContainsFunc(listed(), func(a wire.Action) bool {
 			mayBeSame := a.Tag == r.origin || a.Tag == wire.UnknownOrigin || r.origin == wire.UnknownOrigin
 			return a.Kind == wire.Blocked && mayBeSame
 		})
 	}
-	return r.runs
 }
