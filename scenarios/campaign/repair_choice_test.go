@@ -87,6 +87,7 @@ func TestALossDoesNotShrinkToAMessageInFlight(t *testing.T) {
 func TestARepairHidesTheStandInOfAFault(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	s := load(t, splitGrid+`expect = [{ at_end = "traffic.lost == 0" }, { settles = "routing.converged", after = "split", limit = "1s" }]`)
+	s := load(t, splitGrid+`routing.strategy = "shortest_path"
+expect = [{ at_end = "traffic.lost == 0" }, { settles = "routing.converged", after = "split", limit = "1s" }]`)
 	assert.Equal(t, `it passes without fault "split"`, campaign.Repairer{}.Repair(s, runWith(t, s)).String())
 }

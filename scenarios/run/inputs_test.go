@@ -54,6 +54,9 @@ func probes(s *scenarios.Scenario, claims []trace.Event) []schema.Expect {
 // runBothWays requires the same results with and without tracking.
 func runBothWays(t *testing.T, s *scenarios.Scenario, claims []trace.Event) *scenarios.Result {
 	s.Expects = probes(s, claims)
+	if schema.IsOmitted(s.Routing.Strategy) { // a probe times the convergence
+		s.Routing.Strategy = "shortest_path"
+	}
 	return requireSameUntracked(t, s)
 }
 

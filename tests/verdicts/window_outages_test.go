@@ -26,6 +26,7 @@ func TestAnEarlierOutageDoesNotExcuseALaterOne(t *testing.T) {
 		line = `version = 5
 topology = { kind = "line", nodes = 3 }
 session = { enabled = true, max_queue = 1000 }
+routing.strategy = "shortest_path"
 `
 		traffic = "[[traffic]]\nfrom = 'n0'\nto = 'n2'\narrivals = 'periodic'\ninterval = '200ms'\n"
 		profile = "link.latency = { profile = { file = 'p.csv' } }\n"

@@ -18,6 +18,7 @@ func TestEasyPassesSayWhy(t *testing.T) {
 	scenario(t, "s.toml", `version = 5
 duration = "20s"
 topology = { kind = "line", nodes = 4 }
+routing.strategy = "shortest_path"
 fault = [{ name = "failure", kind = "crash", nodes = "n1", at = "2s" }]
 expect = [{ settles = "routing.converged", after = "failure", limit = "15s" }]`)
 	output := func(command, flags string) string {

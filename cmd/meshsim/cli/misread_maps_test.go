@@ -16,6 +16,7 @@ func TestADisabledLinkIsNoBackup(t *testing.T) {
 	scenario(t, "s.toml", `version = 5
 duration = "3s"
 topology = { kind = "file", path = "links.csv" }
+routing.strategy = "shortest_path"
 fault = [{ name = "failure", kind = "crash", nodes = "cafe", at = "1s" }]
 expect = [{ settles = "routing.reachability == 1", after = "failure", limit = "1s" }]`)
 	for status, want := range map[string]int{"enabled": exitPassed, "planned": exitPassed, "disabled": exitFailed} {

@@ -18,6 +18,7 @@ func TestTheOverrideAndTheLargestLossComeFirst(t *testing.T) {
 duration = "10s"
 topology = { kind = "grid", rows = 3, columns = 4 }
 link.loss = "0.1%"
+routing.strategy = "shortest_path"
 traffic = [{ rate = "10/s" }]
 fault = [{ name = "split", kind = "partition", groups = [["n0"], ["*"]], at = "2s", until = "5s" }]
 expect = [{ at_end = "traffic.availability >= '85%'" }, { settles = "routing.converged", after = "split", limit = "1s" }]
