@@ -38,7 +38,7 @@ func keepsGivenDefault(s *Scenario, f *Field, v reflect.Value) bool {
 	case s.origin.WritesGivenKeys:
 		return true
 	case f.Key == "strategy":
-		return slices.ContainsFunc(s.Expects, func(x Expect) bool { return x.After != "" || strings.Contains(x.AtEnd, "outage_ns") })
+		return slices.ContainsFunc(s.Expects, s.mayTimeRecovery)
 	case f.Key == "consent":
 		return slices.ContainsFunc(s.Actions, func(a Action) bool {
 			human, _ := a.Kind.(SetHuman)
@@ -46,4 +46,13 @@ func keepsGivenDefault(s *Scenario, f *Field, v reflect.Value) bool {
 		})
 	}
 	return false
+}
+
+// mayTimeRecovery is true for at least those expectations for which validation demands a strategy.
+func (s *Scenario) mayTimeRecovery(x Expect) bool {
+	if x.After != "" || strings.Contains(x.AtEnd, "outage_ns") || strings.Contains(x.AtEnd, "convergence_ns") {
+		return true
+	}
+	hasDeadline := x.From > 0 || x.Settles != "" && x.By > 0
+	return hasDeadline && slices.ContainsFunc(s.Faults, func(f Fault) bool { return f.IsEndless(s.Duration) })
 }

@@ -92,6 +92,18 @@ func TestARecordWithoutAStrategyTimesNoRecovery(t *testing.T) {
 	assert.Equal(t, []string{"passed", "passed", "passed"}, verdictsOfRun(t, loadAs(t, "x.kept.toml", string(text))))
 }
 
+// Failure files, traces and kept tests store that text, so it must keep the strategy wherever a check needs it.
+func TestTheStoredTextKeepsAStrategyThatTimesARecovery(t *testing.T) {
+	for _, check := range []string{
+		`{ settles = "routing.converged", by = "20s" }`,
+		`{ stays = "route('n0', 'n2').up", from = "20s" }`,
+		`{ at_end = "routing.convergence_ns < '1s'" }`,
+	} {
+		text := loadAs(t, "x.toml", idealFailover, "routing.strategy=shortest_path", "expect=["+check+"]").TOML()
+		assert.Equal(t, []string{"passed"}, verdictsOfRun(t, loadAs(t, "x.kept.toml", string(text))), check)
+	}
+}
+
 const visibleCut = `duration = "30s"
 topology = { kind = "ring", nodes = 4 }
 routing = { strategy = "link_state", metric = "etx" }
