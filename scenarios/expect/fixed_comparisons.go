@@ -61,7 +61,10 @@ func (f fixedComparisons) examine(node ast.Node, wanted bool) {
 }
 
 func (f fixedComparisons) examineOperator(n *ast.BinaryNode, wanted bool) {
-	needsBoth := wanted && isAmong(n.Operator, "and &&") || !wanted && isAmong(n.Operator, "or ||")
+	needsBoth := isAmong(n.Operator, "or ||")
+	if wanted {
+		needsBoth = isAmong(n.Operator, "and &&")
+	}
 	for _, operand := range []ast.Node{n.Left, n.Right} {
 		if !needsBoth || !f.closesRange(operand) {
 			f.examine(operand, wanted)

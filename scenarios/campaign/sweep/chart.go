@@ -154,7 +154,10 @@ func (r *Results) chart(m metric) *chart {
 	}
 	a := r.axes()
 	y := newYAxis(m, at)
-	c := &chart{Metric: m.name, Title: m.title(), Width: chartWidth, XKey: capitalized(words(r.keyName(a.x))), LineKey: words(r.keyName(a.line))}
+	c := &chart{
+		Metric: m.name, Title: m.title(), Width: chartWidth,
+		XKey: capitalized(words(r.keyName(a.x))), LineKey: words(r.keyName(a.line)),
+	}
 	if y.unit.Name != "" {
 		c.Title += " (" + y.unit.Name + ")"
 	}
