@@ -76,7 +76,7 @@ func (m *machine) library(name string) func([]any) any {
 		case f.Fast != nil:
 			return f.Fast(v[0])
 		case f.Safe != nil:
-			result, _, err := f.Safe(math.MaxInt, v...)
+			result, _, err := f.Safe(math.MaxInt, v...) // the machine has a budget of its own
 			return must(result, err)
 		}
 		return must(f.Func(v...))

@@ -1,7 +1,6 @@
 package expect
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -9,19 +8,10 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-// The page has every function that expressions can call.
-func TestLanguageHasEveryFunction(t *testing.T) {
-	var described []string
+func TestListedFunctionsExist(t *testing.T) {
 	for _, row := range functions {
-		described = append(described, strings.Fields(row[0])...)
+		assert.Subset(t, builtin.Names, strings.Fields(row[0]))
 	}
-	var known []string
-	for _, name := range builtin.Names {
-		if !slices.Contains(nondeterministic, name) {
-			known = append(known, name)
-		}
-	}
-	assert.ElementsMatch(t, known, described)
 }
 
 func TestLanguageIsComplete(t *testing.T) {

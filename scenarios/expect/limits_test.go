@@ -31,7 +31,7 @@ func TestLimitsAtCompileTime(t *testing.T) {
 		{"a million brackets", nested("(", "true", ")", 1e6), "too long"},
 		{"too deep", nested("(", "true", ")", maxDepth+1), "nested too deeply"},
 		{"too deep before a syntax error", strings.Repeat("[", 200) + "'", "nested too deeply"},
-		{"negations", strings.Repeat("!", 50_000) + "true", "too many terms"},
+		{"negations", strings.Repeat("!", 50_000) + "true", "maximum allowed nesting depth"},
 		{"shared operands", nested("(", "true", " ?: true)", 60), "too many terms"},
 		{"four loops", nested("all(nodes, ", "true", ")", 4), "too much work"},
 		{"many loops", nested("all([1, 2], ", "true", ")", 90), "too much work"},

@@ -13,10 +13,10 @@ import (
 
 func TestComparisonsAreSolved(t *testing.T) {
 	for text, want := range map[string]string{
-		"1 - x == 0":        "x == 1",
+		"1 - x == 0":        "x == 1.0",
 		"1 - x <= '25%'":    "x >= 0.75",
 		"100 * x >= 99":     "x >= 0.99",
-		"3 < x + 1":         "x > 2",
+		"3 < x + 1":         "x > 2.0",
 		"x - y > 0":         "x > y",
 		"2 * x + 1 < y + 1": "x < 0.5 * y",
 		"x + 1 < y":         "x + 1 < y",
