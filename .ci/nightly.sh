@@ -1,5 +1,5 @@
 # The steps that ".ci/run all" adds to the gate. Failure files go to the folder "failures".
-nightly_steps=(fresh search mutations plants architectures properties laws reference failover settings recipes download races readers raft stress bugs daemons scaling overlay)
+nightly_steps=(fresh search mutations plants architectures properties laws reference failover settings recipes download races readers raft stress bugs daemons scaling dependencies overlay)
 round=${GITHUB_RUN_NUMBER:-1} # selects new seeds
 
 # The workflow runs this one on every change too.
@@ -40,4 +40,11 @@ step_stress() { .ci/need tshark; .ci/hosts nightly; }
 step_bugs() { .ci/bugs; }
 step_daemons() { .ci/daemons; }
 step_scaling() { env -u GOGC -u GOMEMLIMIT .ci/scaling; } # garbage collection is part of the cost
-step_overlay() { go test -v -run 'TestNewestPatchFits|TestLinkableClocks' ./internal/hosting/overlay; }
+step_overlay() { go test -v -run 'TestNewestPatchFits|TestLinkableClocks' ./internal/hosting/overlay -any-go; }
+
+# Go selects the highest version that any module requires, so go.mod doesn't protect programs that import meshsim.
+step_dependencies() {
+	cp go.mod go.sum "$bin"
+	go get -modfile "$bin/go.mod" -u -t ./...
+	go test -modfile "$bin/go.mod" ./...
+}

@@ -106,10 +106,10 @@ jobs:
           check-latest: true
           cache-dependency-path: go.sum
       - run: bash .ci/run stress
-  newest-go: # every night: names the edits of the overlay that the newest Go doesn't fit
+  newest: # every night: tries the newest dependencies, and names the edits of the overlay that the newest Go doesn't fit
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    timeout-minutes: 10
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
         with:
@@ -119,4 +119,9 @@ jobs:
           go-version: stable
           check-latest: true
           cache-dependency-path: go.sum
+      - run: bash .ci/run dependencies
+      - name: Select the newest Go, which may be a release candidate
+        if: ${{ !cancelled() }}
+        run: go list -m -versions toolchain | awk '{ print "GOTOOLCHAIN=" $NF }' >>"$GITHUB_ENV"
       - run: bash .ci/run overlay
+        if: ${{ !cancelled() }}

@@ -62,11 +62,10 @@ func looksLikeSource(name string) bool {
 
 // Nightly jobs run this test with each supported version of Go, and with the newest.
 func TestLinkableClocksAndRandomSourcesAreKnown(t *testing.T) {
-	env, err := readGoEnv("")
-	require.NoError(t, err)
+	env := installedGo(t)
 	src := os.DirFS(filepath.Join(env.GOROOT, "src"))
 	var found []string
-	err = fs.WalkDir(src, ".", func(file string, entry fs.DirEntry, err error) error {
+	err := fs.WalkDir(src, ".", func(file string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err

@@ -2,6 +2,7 @@ package overlay
 
 import (
 	"encoding/json"
+	"flag"
 	"go/parser"
 	"go/token"
 	"go/version"
@@ -108,10 +109,12 @@ func TestVersionCoversThePatch(t *testing.T) {
 }
 
 // installedGo returns the toolchain that runs the tests, or skips if it is unsupported.
+var anyGo = flag.Bool("any-go", false, "test a version of Go that the overlay doesn't support yet")
+
 func installedGo(t *testing.T) goEnv {
 	env, err := readGoEnv("")
 	require.NoError(t, err)
-	if _, err := patchFor(env.GOVERSION); err != nil {
+	if _, err := patchFor(env.GOVERSION); err != nil && !*anyGo {
 		t.Skip(err)
 	}
 	env.GOFLAGS = ""
@@ -207,8 +210,10 @@ func TestExitStatusAndSignals(t *testing.T) {
 
 // A nightly job runs this test with the newest Go, to name the edits that need work.
 func TestNewestPatchFits(t *testing.T) {
-	env, err := readGoEnv("")
-	require.NoError(t, err)
+	if !*anyGo {
+		t.Skip("needs -any-go")
+	}
+	env := installedGo(t)
 	p, err := patchFor(env.GOVERSION)
 	if err != nil {
 		p = patches[slices.MaxFunc(slices.Collect(maps.Keys(patches)), version.Compare)]
