@@ -13,7 +13,7 @@ func HiddenConjuncts(condition string) (parts []string) {
 	for _, part := range operandsOfAnd(root) {
 		text := "(" + part.String() + ")"
 		if reread := Parse(text); reread == nil || shapeOf(reread) != shapeOf(part) {
-			return nil // package expr omits some necessary parentheses
+			return nil // package expr doesn't promise that a printed tree reads the same
 		}
 		parts = append(parts, text)
 	}
