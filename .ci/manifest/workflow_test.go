@@ -29,7 +29,7 @@ var jobModules = map[string][]string{
 	"daemons":       {".", "examples/hosts"},
 	"plants":        {"."},
 	"scaling":       {"."},
-	"newest-go":     {"."},
+	"newest":        {"."},
 }
 
 type ciWorkflow struct {
