@@ -49,8 +49,7 @@ func Direction(text string) (both, known bool) {
 	return w == bothWays, w != asGraph
 }
 
-// arrows says where an edge of a digraph goes. One that is drawn without arrows, or
-// with two, goes both ways.
+// arrows says where an edge of a digraph goes.
 func (r *dotReader) arrows(attributes []attribute) (w way, reversed bool) {
 	if w = r.b.wayOf(attributes, asGraph); w != asGraph || !r.digraph {
 		return w, false
@@ -61,13 +60,19 @@ func (r *dotReader) arrows(attributes []attribute) (w way, reversed bool) {
 		return strings.ToLower(text)
 	}
 	dir := get("dir")
-	forward := dir != "back" && dir != "none" && get("arrowhead") != "none"
-	back := (dir == "back" || dir == "both") && get("arrowtail") != "none"
-	switch {
-	case forward == back:
+	return arrowheads{
+		source: (dir == "back" || dir == "both") && get("arrowtail") != "none",
+		target: dir != "back" && dir != "none" && get("arrowhead") != "none",
+	}.way()
+}
+
+// arrowheads says at which ends an edge of a drawing has an arrowhead.
+type arrowheads struct{ source, target bool }
+
+// way returns the direction that a drawing shows. An edge without an arrowhead, or with two, goes both ways.
+func (h arrowheads) way() (w way, reversed bool) {
+	if h.source == h.target {
 		return bothWays, false
-	case back:
-		return oneWay, true
 	}
-	return oneWay, false
+	return oneWay, h.source
 }

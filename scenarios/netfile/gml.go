@@ -18,6 +18,9 @@ type gmlReader struct {
 	line int
 
 	nodes, edges int // that were read
+
+	isYEd bool        // yEd calls every graph directed, so only its arrowheads tell
+	heads *arrowheads // of the last block; nil if it has no graphics
 }
 
 // gmlToken is a key, a value, or a bracket.
@@ -58,6 +61,8 @@ func parseGML(b *builder, text string) {
 		}
 		value := r.next()
 		switch isGraph := strings.EqualFold(string(key.value.(Bare)), "graph"); {
+		case key.value == Bare("Creator") && value.value == "yFiles":
+			r.isYEd = true
 		case isGraph && value.kind == gmlOpen && found:
 			b.furtherGraph(key.line)
 			return
@@ -226,8 +231,9 @@ func (r *gmlReader) skip(key, value gmlToken) {
 }
 
 // block reads the list of a node or edge: its values, and those of graphics,
-// where drawings have the place.
+// where drawings have the place and the arrowheads.
 func (r *gmlReader) block() (attributes []attribute, ok bool) {
+	r.heads = nil
 	depth := 0
 	for {
 		key := r.next()
@@ -246,12 +252,20 @@ func (r *gmlReader) block() (attributes []attribute, ok bool) {
 		switch {
 		case value.kind == gmlOpen && depth == 0 && strings.EqualFold(name, "graphics"):
 			depth++
+			r.heads = &arrowheads{}
 		case value.kind == gmlText || value.kind == gmlWord:
 			switch {
 			case depth == 0, name == "x":
 				attributes = append(attributes, attribute{name, value.value, key.line})
 			case name == "y": // of a drawing, which grows downwards
 				attributes = append(attributes, attribute{"ydown", value.value, key.line})
+			case name == "sourceArrow":
+				r.heads.source = value.value != "none"
+			case name == "targetArrow":
+				r.heads.target = value.value != "none"
+			case name == "arrow": // the older notation
+				r.heads.source = value.value == "first" || value.value == "both"
+				r.heads.target = value.value == "last" || value.value == "both"
 			}
 		default:
 			if depth == 0 && value.kind == gmlOpen {
@@ -281,9 +295,17 @@ func (r *gmlReader) edge(line int) {
 	}
 	source, okS := r.need(attributes, "source", "edge", line)
 	target, okT := r.need(attributes, "target", "edge", line)
-	if okS && okT {
-		r.b.edge(source, target, line, asGraph, attributes)
+	if !okS || !okT {
+		return
 	}
+	w, reversed := asGraph, false
+	if r.isYEd && r.b.directed && r.heads != nil {
+		w, reversed = r.heads.way()
+	}
+	if reversed {
+		source, target = target, source
+	}
+	r.b.edge(source, target, line, w, attributes)
 }
 
 // need finds a key that must be given once.

@@ -1,6 +1,7 @@
 package netfile
 
 import (
+	"cmp"
 	"encoding/xml"
 	"errors"
 	"io"
@@ -17,6 +18,8 @@ type graphmlReader struct {
 	open   []string // names of the elements that are open
 	graphs int
 
+	directed []bool // the edgedefault of each open graph
+
 	keys      map[string][]graphmlKey // by id
 	declaring graphmlDefault          // the key that is read
 	defaults  []graphmlDefault
@@ -24,12 +27,12 @@ type graphmlReader struct {
 	inNode, inEdge bool
 	id             attribute    // of the node that is read
 	ends           [2]attribute // of the edge that is read
-	way            way
+	way            way          // asGraph unless the edge or its drawing states it
 	line           int
 	nodes, edges   int         // that were read
 	gathered       []attribute // what its data say
 	drawn          []attribute // what a yEd drawing of it says
-	arrows         [2]bool     // at the source and the target, in a yEd drawing
+	reversed       bool        // its only arrowhead is at the source
 
 	element string // whose text is collected
 	data    attribute
@@ -46,34 +49,6 @@ type graphmlKey struct {
 type graphmlDefault struct {
 	attribute
 	of string // node, edge or all
-}
-
-// maxElement bounds one tag or text: the XML reader keeps it whole, and takes
-// many times its size for one of many attributes.
-const maxElement = 1 << 20
-
-// meteredReader gives bytes until an element is too long.
-type meteredReader struct {
-	in   *strings.Reader
-	left int
-}
-
-var errLong = errors.New("an element is longer than 1 MiB")
-
-func (r *meteredReader) ReadByte() (byte, error) {
-	if r.left--; r.left < 0 {
-		return 0, errLong
-	}
-	return r.in.ReadByte()
-}
-
-func (r *meteredReader) Read(p []byte) (int, error) { // the XML reader reads bytes
-	c, err := r.ReadByte()
-	if err != nil || len(p) == 0 {
-		return 0, err
-	}
-	p[0] = c
-	return 1, nil
 }
 
 func parseGraphML(b *builder, text string) {
@@ -159,11 +134,8 @@ func (r *graphmlReader) start(t xml.StartElement) {
 	case "Arrows":
 		source, _ := value(t, "source")
 		target, _ := value(t, "target")
-		if r.inEdge && r.way == asGraph && r.b.directed {
-			r.way, r.arrows = bothWays, [2]bool{source != "none", target != "none"}
-			if r.arrows[0] != r.arrows[1] {
-				r.way = oneWay
-			}
+		if r.inEdge && r.way == asGraph && r.inDirectedGraph() {
+			r.way, r.reversed = arrowheads{source != "none", target != "none"}.way()
 		}
 	}
 }
@@ -228,22 +200,42 @@ func (r *graphmlReader) nameOf(id string) string {
 	return id
 }
 
+// graph opens a graph. A nested one without an edgedefault inherits it.
 func (r *graphmlReader) graph(t xml.StartElement) {
-	if slices.Contains(r.open[:len(r.open)-1], "graph") {
-		return // a nested one
+	isNested := len(r.directed) > 0
+	if !isNested {
+		r.graphs++
 	}
-	if r.graphs++; r.graphs > 1 {
+	if r.graphs > 1 {
 		r.b.furtherGraph(r.at)
 		return
 	}
+	directed := r.inDirectedGraph()
 	switch direction, ok := value(t, "edgedefault"); {
-	case !ok:
-		r.b.note(Problem{Mistake: "missing", Line: r.at, Key: "edgedefault", Message: "is missing; assuming undirected"})
-	case direction == "directed":
-		r.b.directed = true
-	case direction != "undirected":
+	case direction == "directed", direction == "undirected":
+		directed = direction == "directed"
+	case ok:
 		r.b.leaveOut(attribute{"edgedefault", direction, r.at}, "is not known; allowed: directed undirected")
+	case !isNested:
+		r.b.note(Problem{Mistake: "missing", Line: r.at, Key: "edgedefault", Message: "is missing; assuming undirected"})
 	}
+	r.directed = append(r.directed, directed)
+	r.b.directed = r.directed[0]
+}
+
+func (r *graphmlReader) inDirectedGraph() bool {
+	return len(r.directed) > 0 && r.directed[len(r.directed)-1]
+}
+
+// defaultWay returns the edgedefault of the innermost graph, or asGraph if it is that of the outermost.
+func (r *graphmlReader) defaultWay() way {
+	switch {
+	case r.inDirectedGraph() == r.b.directed:
+		return asGraph
+	case r.inDirectedGraph():
+		return oneWay
+	}
+	return bothWays
 }
 
 func (r *graphmlReader) node(t xml.StartElement) {
@@ -259,7 +251,8 @@ func (r *graphmlReader) node(t xml.StartElement) {
 func (r *graphmlReader) edge(t xml.StartElement) {
 	r.b.at = place{"edge", r.edges}
 	r.edges++
-	r.inEdge, r.line, r.way, r.arrows = true, r.at, asGraph, [2]bool{}
+	r.inEdge, r.line = true, r.at
+	r.way, r.reversed = asGraph, false
 	for k, key := range [2]string{"source", "target"} {
 		id, ok := value(t, key)
 		if !ok {
@@ -322,8 +315,11 @@ func (r *graphmlReader) end(name string) {
 	if name == r.element {
 		r.take(strings.TrimSpace(r.text.String()))
 	}
-	if name == "node" || name == "edge" {
+	switch name {
+	case "node", "edge":
 		r.flush()
+	case "graph":
+		r.directed = r.directed[:len(r.directed)-1]
 	}
 }
 
@@ -352,10 +348,10 @@ func (r *graphmlReader) flush() {
 	case r.inNode:
 		r.b.node(r.id, r.gathered)
 	case r.inEdge:
-		if r.arrows == [2]bool{true, false} {
+		if r.reversed {
 			r.ends[0], r.ends[1] = r.ends[1], r.ends[0]
 		}
-		r.b.edge(r.ends[0], r.ends[1], r.line, r.way, r.gathered)
+		r.b.edge(r.ends[0], r.ends[1], r.line, cmp.Or(r.way, r.defaultWay()), r.gathered)
 	}
 	r.inNode, r.inEdge, r.element = false, false, ""
 	r.gathered, r.drawn = r.gathered[:0], r.drawn[:0]

@@ -88,6 +88,8 @@ func firstWord(text, otherwise string) string {
 	return otherwise
 }
 
+func isMTRReport(top jsonValue) bool { return top.get("report").get("hubs").is('[') }
+
 // mtr reads the report that mtr --json writes.
 func (r *jsonReader) mtr(top jsonValue) {
 	report := top.get("report")

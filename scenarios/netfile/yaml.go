@@ -11,6 +11,9 @@ import (
 	"meshsim/scenarios/internal/tojson"
 )
 
+// maxAliasBytes is what aliases may add to a text. Apart from that, JSON's quotes and brackets may quadruple it.
+const maxAliasBytes = 16 << 20
+
 // parseYAML reads the shapes of JSON in YAML. The text is written as JSON with each value
 // on its line, so that messages have it.
 func parseYAML(b *builder, text string) {
@@ -22,7 +25,7 @@ func parseYAML(b *builder, text string) {
 		if root == nil {
 			return
 		}
-		converted, line, problem := tojson.YAML(root, 4*len(text)+1<<16, maxDepth, resolveYAML)
+		converted, line, problem := tojson.YAML(root, 4*len(text)+maxAliasBytes, maxDepth, resolveYAML)
 		if problem != "" {
 			b.stop(line, "syntax: %s", problem)
 			return

@@ -22,7 +22,8 @@ type ion struct {
 	reference schema.Duration
 	contacts  []ionContact
 	ranges    map[[2]string][]ionRange // by direction
-	implied   map[[2]string][]ionRange // the other direction of those from the smaller number
+	stated    map[ionRangeID]bool
+	implied   []ionRange // the other direction of those from the smaller number
 }
 
 type ionContact struct {
@@ -31,15 +32,22 @@ type ionContact struct {
 	at  span
 }
 
+// ionRangeID is what identifies a range in ION.
+type ionRangeID struct {
+	ends  [2]string
+	start schema.Duration
+}
+
 type ionRange struct {
-	start, end schema.Duration
-	latency    schema.Duration // 0: that of [link]
+	ionRangeID
+	end     schema.Duration
+	latency schema.Duration // 0: that of [link]
 }
 
 const ionTime = "2006/01/02-15:04:05"
 
 func (p *planner) readION(text string) {
-	r := &ion{planner: p, begin: ionBegin(text), ranges: map[[2]string][]ionRange{}, implied: map[[2]string][]ionRange{}}
+	r := &ion{planner: p, begin: ionBegin(text), ranges: map[[2]string][]ionRange{}, stated: map[ionRangeID]bool{}}
 	p.eachLine(text, nil, func(row *csvRow) {
 		words := append(slices.Clone(row.cells), "", "")
 		switch words[0] + " " + words[1] {
@@ -58,6 +66,11 @@ func (p *planner) readION(text string) {
 			p.pass(row, "is neither a scheduled contact nor a range")
 		}
 	})
+	for _, back := range r.implied {
+		if !r.stated[back.ionRangeID] {
+			r.ranges[back.ends] = append(r.ranges[back.ends], back)
+		}
+	}
 	for i := range r.contacts {
 		r.connect(&r.contacts[i])
 	}
@@ -159,7 +172,7 @@ func (r *ion) rate(row *csvRow) *schema.BitRate {
 }
 
 // rangeLine notes a range. One from the smaller number holds in both directions
-// unless the other has its own.
+// unless the other has its own with the same start.
 func (r *ion) rangeLine(row *csvRow) {
 	row.columns = []string{"a", "range", "start", "end", "source", "target", "latency", "announce"}
 	if !row.words(7, 8, "a range +START +STOP FROM TO LIGHT_SECONDS") {
@@ -174,11 +187,12 @@ func (r *ion) rangeLine(row *csvRow) {
 	if row.bad {
 		return
 	}
-	one := ionRange{at.start, at.end, light}
+	one := ionRange{ionRangeID{ends, at.start}, at.end, light}
+	r.stated[one.ionRangeID] = true
 	r.ranges[ends] = append(r.ranges[ends], one)
 	if smaller(row.cells[4], row.cells[5]) {
-		back := [2]string{ends[1], ends[0]}
-		r.implied[back] = append(r.implied[back], one)
+		one.ends = [2]string{ends[1], ends[0]}
+		r.implied = append(r.implied, one)
 	}
 }
 
@@ -191,9 +205,6 @@ func smaller(a, b string) bool {
 // connect adds a contact, cut where its range changes.
 func (r *ion) connect(c *ionContact) {
 	ranges := r.ranges[c.ids]
-	if ranges == nil {
-		ranges = r.implied[c.ids]
-	}
 	if !slices.IsSortedFunc(ranges, byStart) {
 		slices.SortStableFunc(ranges, byStart)
 	}

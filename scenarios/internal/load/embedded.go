@@ -20,7 +20,7 @@ func checkEmbeddedSize(s *schema.Scenario, r *schema.Report) {
 	if len(s.Files) <= maxEmbeddedBytes/topology.MaxTableBytes {
 		return // each file has its own limit
 	}
-	unpacker, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(topology.MaxTableBytes))
+	unpacker, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(topology.MaxWindowBytes))
 	if err != nil {
 		panic(err) // only a bad option fails
 	}
