@@ -13,8 +13,8 @@ var activityLine = regexp.MustCompile(`^\s*\$ns_ at (\S+) "\\?\$g\((\d+)\) (star
 func IsActivity(text string) bool { return activityLine.MatchString(withoutComments(text)) }
 
 // ParseActivity reads such a file into the First and Last of its nodes. It returns nil after reporting an error.
-func ParseActivity(data []byte, rules Rules) []Located {
-	return parseLocated(data, rules, func(r *locator, text string) {
+func ParseActivity(text string, rules Rules) []Located {
+	return parseLocated(text, rules, func(r *locator, text string) {
 		for row := range wordsIn(text) {
 			m := activityLine.FindStringSubmatch(strings.Join(row.Cells, " "))
 			if m == nil {

@@ -20,8 +20,6 @@ func TestBadInput(t *testing.T) {
 		want   string
 	}{
 		{"empty", GML, " \n", "1: is empty; allowed: a network with at least one node"},
-		{"binary", DOT, "graph {\x00}", "1: is a binary file, not text"},
-		{"not UTF-8", JSON, "{\n\"\xff\":1}", "1: warning: is not UTF-8; assuming Windows-1252, which includes Latin-1 (--assume encoding=NAME overrides this)\n1: has neither nodes nor links; allowed: { \"nodes\": […], \"links\": […] }, or another layout listed in docs/reference/networks.md"},
 
 		{"GML: other text", GML, "\nversion = 5\nname \"x\"\n", "2: syntax: expected a key"},
 		{"GML: no graph", GML, "Creator \"x\"", "1: has no graph; allowed: graph [ node [ id 0 ] … ]"},

@@ -59,7 +59,7 @@ func TestNumberedSitesWithACategoryAreAccepted(t *testing.T) {
 	const sites = "id,time,category,x,y\n1,0,roof,0,0\n2,10,mast,50,0\n3,20,roof,100,0\n4,30,mast,150,0\n"
 	var problems []Problem
 	rules := testRules(100, 0, &problems)
-	assert.Len(t, ParseMovement([]byte(sites), rules), 4)
+	assert.Len(t, ParseMovement(sites, rules), 4)
 	assert.Contains(t, fmt.Sprint(problems), "--assume category=node", "the rows may also be two tracks")
 }
 
@@ -82,7 +82,7 @@ func TestColumnsOfLinks(t *testing.T) {
 
 func TestNumberedSitesStaySites(t *testing.T) {
 	const text = "id,owner,t,x,y\n1,A,7,0,0\n2,B,3,90,0\n3,A,2,5,0\n4,B,9,95,0"
-	assert.Len(t, ParseMovement([]byte(text), testRules(4, 0, new([]Problem))), 4)
+	assert.Len(t, ParseMovement(text, testRules(4, 0, new([]Problem))), 4)
 }
 
 func TestStrayDeliveryRatioCostsOneValue(t *testing.T) {
@@ -90,16 +90,16 @@ func TestStrayDeliveryRatioCostsOneValue(t *testing.T) {
 	var problems []Problem
 	rules := testRules(100, 100, &problems)
 	rules.Lenient = true
-	got := linksOf(Parse(CSV, []byte(text+"1.02"), rules))
+	got := linksOf(Parse(CSV, text+"1.02", rules))
 	assert.Contains(t, got, "a>b 100000000ppb")
 	assert.Equal(t, 1, strings.Count(fmt.Sprint(problems), "above 1"))
-	assert.Equal(t, linksOf(Parse(CSV, []byte(text), rules)), got)
+	assert.Equal(t, linksOf(Parse(CSV, text, rules)), got)
 }
 
 func TestWholeNumberSetsKey(t *testing.T) {
 	rules := testRules(3, 0, new([]Problem))
 	rules.NodeKeys = &Keys{[]string{"max_hops"}, func(_, text string) (string, string) { return text, "" }}
-	nodes := ParsePositions([]byte("name,x,y,hop_limit\na,0,0,3.0\nb,5,0,"), rules)
+	nodes := ParsePositions("name,x,y,hop_limit\na,0,0,3.0\nb,5,0,", rules)
 	require.Len(t, nodes, 2)
 	assert.Equal(t, "4", nodes[0].Settings.Get("max_hops"))
 }
@@ -114,7 +114,7 @@ func TestSummary(t *testing.T) {
 		"read f: 1 node from 2 rows, 1 skipped",
 		"  columns     id = node, t = time (s), x_km = x (km), y (m)",
 		"  extent      30 m × 40 m over 10s, top speed 5.0 m/s (a)",
-	}, SummarizeLocated(ParseMovement, "f", []byte("id,t,x_km,y\na,0,0,0\na,5,,\na,10,0.03,40"), testRules(3, 0, new([]Problem))))
+	}, SummarizeLocated(ParseMovement, "f", "id,t,x_km,y\na,0,0,0\na,5,,\na,10,0.03,40", testRules(3, 0, new([]Problem))))
 }
 
 // shuffledTable writes rows and columns in random order, with row numbers and a column that means nothing.
@@ -155,7 +155,7 @@ func TestGeneratedTrackTables(t *testing.T) {
 		header := fmt.Sprintf("%s %s %s x y", anyWord(random, "node_id DeviceID taxi_id"), anyWord(random, "name label model"),
 			anyWord(random, "time gps_timestamp"))
 		var problems []Problem
-		text, rules := shuffledTable(random, header, rows), testRules(100, 0, &problems)
+		text, rules := string(shuffledTable(random, header, rows)), testRules(100, 0, &problems)
 		nodes := ParseMovement(text, rules)
 		if nodes == nil {
 			require.Contains(t, problems[0].Message, "--assume taxi_id=node", "seed %d", seed)

@@ -17,7 +17,7 @@ func parseAssuming(text string, assume ...string) (links, problems string) {
 	var found []Problem
 	rules := testRules(100, 100, &found)
 	rules.Assume, _, _ = ParseAssumptions(assume)
-	network := Parse(CSV, []byte(text), rules)
+	network := Parse(CSV, textOf(text, &rules), rules)
 	return strings.ReplaceAll(linksOf(network), "\n", ", "), told(found)
 }
 

@@ -6,7 +6,7 @@
 // nodes, reads values, merges links and collects notes.
 //
 //	netfile.go                       formats, and what Parse returns
-//	text.go                          encodings, line ends, names of nodes
+//	text.go                          bytes to text, and names of nodes
 //	table.go, csv.go, matrix.go      tables, of links or of latencies between all places
 //	guess.go                         the check of every layout that was guessed
 //	rocketfuel.go, sndlib.go         the formats of two collections of networks

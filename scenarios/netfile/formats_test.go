@@ -49,7 +49,7 @@ func TestFurtherMovementFormats(t *testing.T) {
 		for _, saved := range savedVariously(text) {
 			nodes, problems := readLocated(ParseMovement, saved)
 			assert.Equal(t, twoNodes, nodes, "%s\n%s", name, problems)
-			assert.Equal(t, Movement, ContentsOf(Log, []byte(saved), Assumptions{}), name)
+			assert.Equal(t, Movement, ContentsOf(Log, textOf(saved, &Rules{}), Assumptions{}), name)
 		}
 		network, problems := parse(Log, []byte(text), 100, 100)
 		if name != "clock times" && name != "dates" { // import reads them by their headers
@@ -157,7 +157,7 @@ func FuzzActivityAndMessages(f *testing.F) {
 	f.Add("1.5 C M1 0 2 4k 10\n2 CONN 0 1 up\n3 C\n")
 	f.Fuzz(func(t *testing.T, text string) {
 		var problems []Problem
-		nodes := ParseActivity([]byte(text), testRules(200, 0, &problems))
+		nodes := ParseActivity(text, testRules(200, 0, &problems))
 		assert.True(t, nodes != nil || problems != nil)
 		if table := ONEMessages(text, endColumns(endWords[3]), &Assumptions{}); table != nil {
 			for row := range table.Rows() {

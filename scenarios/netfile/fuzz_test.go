@@ -55,7 +55,10 @@ func fuzz(f *testing.F, format Format, seeds []string) {
 		network, problems := parse(format, data, 200, 1000)
 		again, _ := parse(format, data, 200, 1000)
 		require.Equal(t, network, again)
-		text, _, _ := Text(data, "")
+		text, notText := Text(data, nil)
+		if notText != nil {
+			return
+		}
 		lines := 1 + strings.Count(text, "\n")
 		bad := false
 		for _, p := range problems {
@@ -71,8 +74,18 @@ func fuzz(f *testing.F, format Format, seeds []string) {
 // parse reads with the rules of scenarios, but for its bounds.
 func parse(format Format, data []byte, nodes, links int) (*Network, []Problem) {
 	var problems []Problem
-	network := Parse(format, data, testRules(nodes, links, &problems))
+	rules := testRules(nodes, links, &problems)
+	network := Parse(format, textOf(string(data), &rules), rules)
 	return network, problems
+}
+
+// textOf returns the text of a saved file, or reports why it has none.
+func textOf(saved string, rules *Rules) string {
+	text, problem := Text([]byte(saved), rules.Assume.Encoding)
+	if problem != nil {
+		rules.Report(Problem{Line: problem.Line, Message: problem.Message})
+	}
+	return text
 }
 
 func testRules(nodes, links int, problems *[]Problem) Rules {

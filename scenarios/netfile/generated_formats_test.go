@@ -63,7 +63,7 @@ func TestGeneratedDevicesStayApart(t *testing.T) {
 			}
 			var problems []Problem
 			text := strings.Replace(f.file, "$9", shuffledLines(t, devices, f.separator), 1)
-			for _, n := range ParseMovement([]byte(text), testRules(9, 0, &problems)) {
+			for _, n := range ParseMovement(text, testRules(9, 0, &problems)) {
 				x := n.Track[0].X / metre
 				if f.degrees {
 					x = n.Place.X / 1e7

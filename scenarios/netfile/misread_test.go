@@ -90,7 +90,7 @@ func TestOneTrackOrSeveral(t *testing.T) {
 		for header := range strings.FieldsSeq(c.headers) {
 			var problems []Problem
 			var ids []string
-			for _, n := range ParseMovement([]byte("time,x,y,"+header+"\n"+c.rows), testRules(9, 0, &problems)) {
+			for _, n := range ParseMovement("time,x,y,"+header+"\n"+c.rows, testRules(9, 0, &problems)) {
 				ids = append(ids, n.ID)
 			}
 			assert.Equal(t, c.nodes, strings.Join(ids, " "), "%s: %s", c.name, header)

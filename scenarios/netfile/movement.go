@@ -40,8 +40,8 @@ type Located struct {
 
 // ParseMovement reads a movement file or a table of positions, in any format that Reference lists.
 // The contents select the format. It returns nil after reporting an error.
-func ParseMovement(data []byte, rules Rules) []Located {
-	return parseLocated(data, rules, func(r *locator, text string) {
+func ParseMovement(text string, rules Rules) []Located {
+	return parseLocated(text, rules, func(r *locator, text string) {
 		r.moving = true
 		r.readAny(text)
 		r.markTransient()
@@ -49,8 +49,8 @@ func ParseMovement(data []byte, rules Rules) []Located {
 }
 
 // ParsePositions is ParseMovement for nodes that stand still. It leaves latitudes and longitudes as they are.
-func ParsePositions(data []byte, rules Rules) []Located {
-	return parseLocated(data, rules, (*locator).readAny)
+func ParsePositions(text string, rules Rules) []Located {
+	return parseLocated(text, rules, (*locator).readAny)
 }
 
 func (r *locator) readAny(text string) {
@@ -92,10 +92,10 @@ type locator struct {
 	vehicles bool               // the format says that nodes come and go
 }
 
-func parseLocated(data []byte, rules Rules, read func(*locator, string)) []Located {
+func parseLocated(text string, rules Rules, read func(*locator, string)) []Located {
 	r := &locator{builder: newBuilder(rules), steps: map[clock.Time]int{}}
 	r.implied = true
-	if text, ok := r.decode(data); ok {
+	if r.checkNotEmpty(text) {
 		read(r, text)
 		if len(r.nodes) == 0 && !r.wrong {
 			r.stop(1, "%s%s", NoNodes, r.notes.asCauses())

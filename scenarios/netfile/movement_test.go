@@ -36,7 +36,7 @@ $ns_ at 30.0 "\$node_(0) setdest 31.5 -38 0.0"
 	startOfN0          = "$node_(0) set X_ 0\n$node_(0) set Y_ 0\n"
 )
 
-type locatedParser func([]byte, Rules) []Located
+type locatedParser func(string, Rules) []Located
 
 // readLocated returns the nodes of a text in metres or degrees, and its problems.
 func readLocated(parse locatedParser, text string, assume ...string) (nodes, problems string) {
@@ -44,7 +44,7 @@ func readLocated(parse locatedParser, text string, assume ...string) (nodes, pro
 	rules := testRules(3, 0, &found)
 	rules.Assume, _, _ = ParseAssumptions(assume)
 	var all []string
-	for _, n := range parse([]byte(text), rules) {
+	for _, n := range parse(textOf(text, &rules), rules) {
 		s := n.ID + ":"
 		for _, p := range n.Track {
 			s += fmt.Sprintf(" %s %v,%v", time.Duration(p.T), float64(p.X)/metre, float64(p.Y)/metre)
@@ -152,7 +152,6 @@ func TestBadMovement(t *testing.T) {
 		header + "5,\"a,1,1":                                "3: syntax",
 		"time,node,x (ell),y (ell)\n0,a,1,2":                "1: x (ell) has the unknown unit ell",
 		"time,node,x,y\n":                                   "1: has no nodes",
-		"\x1F\x8B\x08":                                      "1: is compressed; decompress it first",
 	} {
 		nodes, problems := readLocated(ParseMovement, text)
 		assert.Empty(t, nodes, text)
@@ -205,7 +204,7 @@ func TestContentsOf(t *testing.T) {
 		"1,100,200\n2,150,300\n":          OtherContents,
 		"0 1 5\n0 2 7\n":                  OtherContents,
 	} {
-		assert.Equal(t, want, ContentsOf(CSV, []byte(text), Assumptions{}), text)
+		assert.Equal(t, want, ContentsOf(CSV, text, Assumptions{}), text)
 	}
 }
 
@@ -228,9 +227,9 @@ func fuzzLocated(f *testing.F, parse locatedParser, seeds ...string) {
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
 		var problems []Problem
-		nodes := parse(data, testRules(200, 0, &problems))
-		ContentsOf(CSV, data, Assumptions{})
-		text, _, _ := Text(data, "")
+		text, _ := Text(data, nil)
+		nodes := parse(text, testRules(200, 0, &problems))
+		ContentsOf(CSV, text, Assumptions{})
 		bad := false
 		for _, p := range problems {
 			bad = bad || !p.Warning

@@ -255,11 +255,11 @@ func (r *Rules) checkQueue(text string) string {
 // NoNodes is the message on a network without nodes.
 const NoNodes = "has no nodes; allowed: at least one"
 
-// Parse reads a file. What has a problem is left out of the network, so that the
+// Parse reads the Text of a file. What has a problem is left out of the network, so that the
 // rest can be checked; problems come in the order in which they are found.
-func Parse(as Format, data []byte, rules Rules) *Network {
+func Parse(as Format, text string, rules Rules) *Network {
 	b := newBuilder(rules)
-	if text, ok := b.decode(data); ok {
+	if b.checkNotEmpty(text) {
 		if k := recognise(text); k != nil && len(rules.Assume.Columns) == 0 && !rules.Lenient {
 			b.stop(1, "%s", k.refusalAs(as))
 		} else {
@@ -273,18 +273,12 @@ func Parse(as Format, data []byte, rules Rules) *Network {
 	return &network // not a part of b, which would stay
 }
 
-// decode returns the text of a file, or reports why it has none.
-func (b *builder) decode(data []byte) (text string, ok bool) {
-	text, note, problem := Text(data, b.rules.Assume.Encoding)
-	switch {
-	case problem != "":
-		b.problem(1, "", nil, "%s", problem)
-	case strings.TrimSpace(text) == "":
+// checkNotEmpty reports an empty text, and then returns false.
+func (b *builder) checkNotEmpty(text string) bool {
+	if strings.TrimSpace(text) == "" {
 		b.problem(1, "", nil, "is empty; allowed: a network with at least one node")
-	case note != "":
-		b.report(Problem{Mistake: "encoding", Line: 1, Message: note, Warning: true}) // at once: it may explain what is wrong further on
 	}
-	return text, !b.wrong
+	return !b.wrong
 }
 
 // read passes a text to the format's reader.

@@ -152,9 +152,9 @@ func (n *Network) Summary(file string) []string {
 }
 
 // SummarizeLocated is Summary for ParseMovement or ParsePositions. It returns nil if parse refuses the file.
-func SummarizeLocated(parse func([]byte, Rules) []Located, file string, data []byte, rules Rules) []string {
+func SummarizeLocated(parse func(string, Rules) []Located, file, text string, rules Rules) []string {
 	rules.summary = &summary{}
-	nodes := parse(data, rules)
+	nodes := parse(text, rules)
 	if nodes == nil {
 		return nil
 	}

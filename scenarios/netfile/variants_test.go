@@ -60,7 +60,6 @@ func TestListedWriters(t *testing.T) {
 }
 
 func TestListedAssumptionsAndEncodings(t *testing.T) {
-	utf32 := "\xFF\xFE\x00\x00" + strings.Join(strings.Split("from,to\np,q\n", ""), "\x00\x00\x00") + "\x00\x00\x00"
 	for _, c := range []struct{ text, assume, from, values string }{
 		{"from,to,latency\np,q,2", "latency=s", "p", "2000000000ns"},
 		{"from,to,latency_ms\np,q,2", "latency=s", "p", "2000000ns"},
@@ -76,8 +75,7 @@ func TestListedAssumptionsAndEncodings(t *testing.T) {
 		{"from,to,bandwidth,bandwidth_unit\np,q,2,Gbps", "bandwidth=kbit/s", "p", "2000000000bit/s"},
 		{"from;to;delay\np;q;1.200", "decimal=comma", "p", "1200000000ns"},
 		{"from,to\n\x93\x8c,q", "encoding=shift_jis", "東", ""},
-		{"from,to\nK\xf6ln,q", "", "Köln", ""},
-		{utf32, "", "p", ""},
+		{"from,to\nK\xf6ln,q", "encoding=windows-1252", "Köln", ""},
 	} {
 		links, problems := parseAssuming(c.text, strings.Fields(c.assume)...)
 		assert.Equal(t, both(c.from, "q", c.values), links, "%q\n%s", c.text, problems)

@@ -22,15 +22,15 @@ func (e changedNetworkError) Error() string {
 	return changed + ": the trace " + e.engine.Error()
 }
 
-// hasChangedNetwork reports whether the network file in a trace no longer gives the recorded
-// nodes, as happens when a reader is corrected. s and err are the results of scenarios.FromTrace.
+// hasChangedNetwork reports whether the network file in a trace no longer gives the recorded nodes, or the links
+// that its scenario names, as happens when a reader is corrected. s and err are the results of scenarios.FromTrace.
 func hasChangedNetwork(h trace.Header, s *scenarios.Scenario, err error) bool {
 	if len(h.Files) == 0 {
 		return false
 	}
 	if err != nil { // the scenario was valid when it ran
 		var problems schema.Errors
-		return errors.As(err, &problems) && refusesNode(problems, h.Names)
+		return errors.As(err, &problems) && (isOlder(h.Engine) || refusesNode(problems, h.Names))
 	}
 	m, err := s.Mesh()
 	return err == nil && !slices.Equal(m.IDs(), h.Names)

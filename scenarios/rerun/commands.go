@@ -12,7 +12,7 @@ import (
 
 // ScenarioOf returns the scenario of a trace, with Options.Exec applied if it has commands. Unlike other
 // programs, they have no recorded responses, so a rerun must start them.
-// If an embedded file no longer gives the recorded nodes, the error wraps an EngineError.
+// If an embedded file no longer gives the recorded network, the error wraps an EngineError.
 func ScenarioOf(h trace.Header, o scenarios.Options) (*scenarios.Scenario, error) {
 	s, err := scenarios.FromTrace(h)
 	if raw := (*schema.Scenario)(s); err == nil && cmdspec.Any(raw) {

@@ -21,7 +21,7 @@ type lineIndex map[string]int
 // up to the first syntax error both see the same keys. If the text is nested too deeply
 // to be parsed safely, it returns a message and its line.
 func indexLines(text string) (lines lineIndex, line int, problem string) {
-	s := &lineScanner{text: strings.TrimPrefix(text, "\uFEFF"), line: 1, index: lineIndex{}, tables: map[string]int{}}
+	s := &lineScanner{text: text, line: 1, index: lineIndex{}, tables: map[string]int{}}
 	prefix := ""
 	for s.problem == "" {
 		s.skip(" \t\r\n")

@@ -12,7 +12,7 @@ import (
 
 func TestLineIndex(t *testing.T) {
 	t.Parallel()
-	text := "\uFEFF# comment with = and [table]\n" + // 1
+	text := "# comment with = and [table]\n" + // 1
 		"a = 1\n" + // 2
 		"b.c = 'x # y' # z\n" + // 3
 		"\"q u\".'v.w' = 1\n" + // 4

@@ -112,18 +112,17 @@ func (c *completer) addNodes(network *netfile.Network) {
 }
 
 func (c *completer) addSites(name string, network *netfile.Network) {
-	data, file, err := ReadTable(c.s, name)
-	if err != nil {
-		c.Add("topology.sites", name, "%v", err)
+	a := assumedFor(c.s, c.Report, "topology.sites", name)
+	text, file, ok := tableText(c.s, c.Report, "topology.sites", name, &a)
+	if !ok {
 		return
 	}
-	a := assumedFor(c.s, c.Report, "topology.sites", name)
 	rules := locatedRules(c.s, c.Report, file, &a)
 	rules.Lenient, rules.Linked = c.quietBuilder().isStored(name), map[string]bool{}
 	for _, n := range network.Nodes {
 		rules.Linked[n.ID] = true
 	}
-	sites := netfile.ParsePositions(data, rules)
+	sites := netfile.ParsePositions(text, rules)
 	c.Use(a.used())
 	if slices.ContainsFunc(sites, func(n netfile.Located) bool { return n.Track.Moves() }) {
 		c.Add("topology.sites", name, `has nodes that move; use it in a [[mobility]] entry of kind "file"`)

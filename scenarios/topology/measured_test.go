@@ -83,6 +83,22 @@ expect = [{ at_end = "traffic.latency_ns.max >= '7ms' && traffic.latency_ns.max 
 	require.EqualValues(t, "passed", scenariotest.Run(t, s, scenarios.Options{}).Verdict)
 }
 
+func TestIONReverseRangeReplacesOnlyTheOneWithItsStart(t *testing.T) {
+	const plan = `a contact +0 +10 1 2 100000
+a contact +0 +10 2 1 100000
+a range +0 +4 1 2 1
+a range +4 +10 2 1 3
+a range +4 +10 1 2 2
+`
+	for start, latency := range map[string]string{"1s": "1s", "5s": "3s"} {
+		s := withNetwork(t, "contacts", "plan.txt", plan, `
+traffic = [{ from = "n2", to = "n1", start = "`+start+`", interval = "1ms", count = 1 }]
+expect = [{ at_end = "traffic.latency_ns.max >= '`+latency+`' && traffic.latency_ns.max < '`+latency+`100ms'" }]`)
+		require.NotContains(t, scenariotest.Warnings(s), "plan.txt")
+		require.EqualValues(t, "passed", scenariotest.Run(t, s, scenarios.Options{}).Verdict, start)
+	}
+}
+
 func TestProfileWithoutLatencies(t *testing.T) {
 	s := scenariotest.MustParse(t, "link.latency.profile.file = 'p.csv'\n"+scenariotest.Line("2"), "p.csv", "time,loss\n0s,1%\n")
 	require.Contains(t, scenariotest.Warnings(s), "latency becomes 1ms")

@@ -117,7 +117,7 @@ func TestBadTableFiles(t *testing.T) {
 		{"l.csv", "", "source,traget\n", "l.csv:1: traget: is not a column (did you mean \"target\"?); allowed: source,target,latency,loss,bandwidth,queue,direction"},
 		{"l.csv", "", "source,target\na\nb,\n", "l.csv:2: target = \"\": is empty; allowed: a node id\nl.csv:3: target = \"\": is empty; allowed: a node id"},
 		{"l.csv", "", "source,target\na,\"b\nc", "l.csv:3: syntax: extraneous or missing \" in quoted-field"},
-		{"l.csv", "", "source,target\na,b\x00", "l.csv:1: is a binary file, not text"},
+		{"l.csv", "", "source,target\na,b\x00", "l.csv:2: is a binary file, or has an unsupported encoding; save it as text in UTF-8"},
 		{"r.csv", static, "node,destination,next\na,b,c\na,c,b\na,c,b\na,a,b\nx,a,b\n", "r.csv:2: next = \"c\": is not linked to a\n" +
 			"r.csv:4: destination = \"c\": already has a route on line 3\nr.csv:5: destination = \"a\": is the node itself\nr.csv:6: node = \"x\": is not a node"},
 		{"f.csv", flows, "source,destination,count,interval,size,start\na,b,2,,,\na,*,1,,-1,\na,a,,,,\nb,c,0,1s,,9000h\n", "f.csv:2: interval: is required if count is above 1\n" +

@@ -44,13 +44,14 @@ func Summarize(s *schema.Scenario, imported []Source, assume []string) (lines []
 		rules := g.rules(file.Name, &assumed{assume: AssumptionsAbout(assume, file.Name)})
 		rules.Linked, rules.NamedLatencies = linked, NamedLatencies(file.Name)
 		rules.Report = func(p netfile.Problem) bool { return p.Warning } // the import has reported them
+		text, _ := netfile.Text(file.Data, rules.Assume.Encoding)
 		switch {
 		case field:
-			lines = append(lines, netfile.SummarizeLocated(netfile.ParseMovement, file.Name, file.Data, rules)...)
-		case known && (len(imported) == 1 || netfile.ContentsOf(format, file.Data, rules.Assume) == netfile.OtherContents):
-			lines = append(lines, netfile.Parse(format, file.Data, rules).Summary(file.Name)...)
+			lines = append(lines, netfile.SummarizeLocated(netfile.ParseMovement, file.Name, text, rules)...)
+		case known && (len(imported) == 1 || netfile.ContentsOf(format, text, rules.Assume) == netfile.OtherContents):
+			lines = append(lines, netfile.Parse(format, text, rules).Summary(file.Name)...)
 		default:
-			lines = append(lines, netfile.SummarizeLocated(netfile.ParsePositions, file.Name, file.Data, rules)...)
+			lines = append(lines, netfile.SummarizeLocated(netfile.ParsePositions, file.Name, text, rules)...)
 		}
 	}
 	return lines

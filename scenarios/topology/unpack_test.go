@@ -17,6 +17,7 @@ func TestUnpackReadsPlainAndPackedFiles(t *testing.T) {
 		{"plain", lf, lf},
 		{"plain, converted by a checkout", crlf, lf},
 		{"packed", packed, crlf},
+		{"piped through zstd --long", "KLUv/QSI+QAAZnJvbSx0byxsYXRlbmN5X21zCmEsYiwyCmIsYywzCs5hJRM=", "from,to,latency_ms\na,b,2\nb,c,3\n"},
 		{"packed and wrapped", "\n" + packed[:16] + "\n" + packed[16:] + "\n", crlf},
 	} {
 		data, err := topology.Unpack(c.embedded)

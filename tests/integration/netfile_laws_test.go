@@ -28,7 +28,7 @@ func (f knownFile) readBack(assume ...string) (network hops, messages string) {
 	}
 	rules.Assume, _, _ = netfile.ParseAssumptions(assume)
 	format, _ := netfile.FormatOf(f.format.extension)
-	parsed := netfile.Parse(format, []byte(f.String()), rules)
+	parsed := netfile.Parse(format, f.String(), rules)
 	if refused {
 		return nil, messages
 	}

@@ -132,8 +132,8 @@ x.toml:11: fault[0].drift_ppm = -100000.001: is out of range; allowed: -100000 â
 	{"line end in a message", "x = 0o\n", `x.toml:1: syntax: not an octal number: '0o\n'`},
 	{"key twice", scenariotest.Ring + "nodes = 6\n", `x.toml:6: syntax: Key 'topology.nodes' has already been defined.`},
 	{"nesting", "x = " + strings.Repeat("[", 100_000), `x.toml:1: syntax: value is nested deeper than 32 levels`},
-	{"binary", "version = 5\x00", `x.toml: is a binary file, not text`},
-	{"not UTF-8", "name = \"\xff\"", `x.toml: is not valid UTF-8; save the file as UTF-8`},
+	{"binary", "version = 5\x00", `x.toml:1: is a binary file, or has an unsupported encoding; save it as text in UTF-8`},
+	{"not UTF-8", "name = \"\xff\"", `x.toml:1: is not UTF-8; save the file as UTF-8`},
 	{"all at once, by line", "duration = 3\nversion = 5\n[topology]\nkind = \"ring\"\nnode = 5\n[link]\nloss = 1\n", `x.toml:1: duration = 3: has no unit; allowed: a duration such as "20ms"
 x.toml:5: topology.node = 5: is not a key (did you mean "nodes"?); allowed: kind nodes
 x.toml:7: link.loss = 1: is ambiguous; write "1%" or "100%"`},

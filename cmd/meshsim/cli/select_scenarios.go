@@ -11,6 +11,7 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/output/shell"
 	"meshsim/scenarios"
+	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -93,9 +94,13 @@ func mayHaveKey(name string, keys ...string) bool {
 	if isStream(name) {
 		return false
 	}
-	text, err := topology.ReadLimited(schema.Disk, name, schema.MaxScenarioBytes)
-	table, _, _, problem := schema.ParseTOML(string(text))
-	return err != nil || problem != "" || slices.ContainsFunc(keys, func(key string) bool { return table[key] != nil })
+	data, err := topology.ReadLimited(schema.Disk, name, schema.MaxScenarioBytes)
+	text, notText := netfile.Text(data, nil)
+	if err != nil || notText != nil {
+		return true
+	}
+	table, _, _, problem := schema.ParseTOML(text)
+	return problem != "" || slices.ContainsFunc(keys, func(key string) bool { return table[key] != nil })
 }
 
 func absolutePath(name string) string {

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -88,9 +87,12 @@ func (w weightSource) read(file string, isNode func(string) bool) (map[string]fl
 		}
 	}
 	assume, _, invalid := netfile.ParseAssumptions(words)
-	text, _, unreadable := netfile.Text(data, assume.Encoding)
-	if problem := cmp.Or(invalid, unreadable); problem != "" {
-		return nil, nil, errors.New(problem)
+	if invalid != "" {
+		return nil, nil, errors.New(invalid)
+	}
+	text, err := topology.TextOf(data, file, words, false)
+	if err != nil {
+		return nil, nil, err
 	}
 	weights, problems := netfile.ReadWeights(text, w.column, &assume, isNode)
 	return weights, problems, nil

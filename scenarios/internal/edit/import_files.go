@@ -24,6 +24,7 @@ type input struct {
 	name      string
 	extension string // that gives its format
 	data      []byte
+	text      string
 
 	contents netfile.Contents
 	activity bool // it is SUMO's activity file
@@ -41,16 +42,20 @@ func (in *input) embedded() string {
 
 var rowOfNumbers = regexp.MustCompile(`^\s*-?\d[-+\d.eE,;|\s]*$`)
 
-// classify unpacks the file, and guesses its contents.
-func (in *input) classify(words []string) (err error) {
+// classify unpacks and decodes the file, and guesses its contents.
+func (in *input) classify(words []string, isOnlyFile bool) (err error) {
 	if in.data, err = topology.Gunzip(in.data); err != nil {
 		return schema.Errors{{File: in.name, Message: err.Error()}}
 	}
+	if in.text, err = topology.TextOf(in.data, in.embedded(), words, isOnlyFile); err != nil {
+		problems, _ := errors.AsType[schema.Errors](err)
+		return schema.Errors(renamed(problems, in.embedded(), in.name))
+	}
 	assume := topology.AssumptionsAbout(words, in.embedded())
 	format, _ := netfile.FormatOf(in.extension)
-	text, _, _ := netfile.Text(in.data[:min(len(in.data), 1<<12)], assume.Encoding)
-	in.contents, in.activity = netfile.ContentsOf(format, in.data, assume), netfile.IsActivity(text)
-	in.bareNumbers = len(assume.Columns) == 0 && rowOfNumbers.MatchString(topology.FirstLine(text))
+	head := in.text[:min(len(in.text), 1<<12)]
+	in.contents, in.activity = netfile.ContentsOf(format, in.text, assume), netfile.IsActivity(head)
+	in.bareNumbers = len(assume.Columns) == 0 && rowOfNumbers.MatchString(topology.FirstLine(head))
 	return nil
 }
 
@@ -58,7 +63,7 @@ func (in *input) classify(words []string) (err error) {
 // movement. It is links unless the user gives a range.
 func importFiles(files []input, options []schema.Option) (*schema.Scenario, error) {
 	for i := range files {
-		if err := files[i].classify(schema.Assumed(options)); err != nil {
+		if err := files[i].classify(schema.Assumed(options), len(files) == 1); err != nil {
 			return nil, err
 		}
 	}
@@ -95,13 +100,11 @@ func importFiles(files []input, options []schema.Option) (*schema.Scenario, erro
 	if located {
 		return importField(files, radio, options)
 	}
-	text, _, problem := netfile.Text(first.data, "")
 	unknown := "has no known file extension; allowed: " + topology.NetworkExtensions
-	if topology.IsContactPlan(text) {
+	if topology.IsContactPlan(first.text) {
 		unknown += "; it " + topology.ContactPlanHint
 	}
-	problem = cmp.Or(problem, netfile.Unsupported(text), unknown)
-	return nil, schema.Errors{{File: first.name, Message: problem}}
+	return nil, schema.Errors{{File: first.name, Message: cmp.Or(netfile.Unsupported(first.text), unknown)}}
 }
 
 // scenarioWith returns a scenario that embeds some files, and has the user's assumptions about them.
@@ -162,7 +165,7 @@ func readField(files []input, options []schema.Option) (nodes []netfile.Located,
 	r := s.NewReport()
 	for _, in := range files {
 		if in.activity {
-			nodes, absences = topology.WithActivity(r, nodes, in.data, in.name), true
+			nodes, absences = topology.WithActivity(r, nodes, in.text, in.name), true
 		} else {
 			nodes = addLocated(s, r, nodes, in)
 		}
@@ -198,7 +201,7 @@ func addLocated(s *schema.Scenario, r *schema.Report, nodes []netfile.Located, i
 	for _, n := range nodes {
 		origin, earlier[n.ID] = n.Origin, true
 	}
-	more := topology.ReadField(s, r, in.embedded(), origin)
+	more := topology.ReadField(s, r, in.text, in.embedded(), origin)
 	for _, n := range slices.Concat(nodes, more) {
 		taken.Add(n.ID)
 	}

@@ -60,7 +60,7 @@ func retyped(text string) []string {
 	_ = w.Close()
 	german := regexp.MustCompile(`(\d)\.(\d)`).ReplaceAllString(strings.ReplaceAll(text, ",", ";"), "$1,$2")
 	return []string{
-		text, packed.String(), "\uFEFF" + strings.ReplaceAll(german, "\n", "\r\n"), "Survey of M\xFCnster\n\n" + text,
+		text, packed.String(), "\uFEFF" + strings.ReplaceAll(german, "\n", "\r\n"), "Survey of Münster\n\n" + text,
 		"\xFF\xFE" + strings.Join(strings.Split(strings.ReplaceAll(text, ",", "\t"), ""), "\x00") + "\x00",
 	}
 }

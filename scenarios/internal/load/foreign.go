@@ -52,8 +52,7 @@ var hasScenarioKey = regexp.MustCompile(`(?m)^\W*(version|duration|include)\W*=`
 // networkFormat guesses the format of a network file from its beginning, or returns "".
 func networkFormat(text string) string {
 	const enough = 1000
-	text = strings.TrimPrefix(text[:min(len(text), enough)], "\uFEFF")
-	text = strings.TrimLeft(text, " \t\r\n")
+	text = strings.TrimLeft(text[:min(len(text), enough)], " \t\r\n")
 	first := topology.FirstLine(text)
 	text = text[max(0, strings.Index(text, first)):] // after comments
 	if format, certain := layout.Format(text); certain {

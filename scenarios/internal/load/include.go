@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -96,9 +97,9 @@ func (x *includer) read(file string) (*schema.Part, fileKind, error) {
 		return nil, 0, err
 	}
 	x.bytes += int64(len(data))
-	text, problem := textOf(data)
-	if problem != "" {
-		x.report.Put(schema.Problem{File: file, Message: problem})
+	text, notText := netfile.Text(data, nil)
+	if notText != nil {
+		x.report.Put(schema.Problem{File: file, Line: notText.Line, Message: notText.Message})
 		return nil, 0, nil
 	}
 	table, lines, line, problem := schema.ParseTOML(text)
