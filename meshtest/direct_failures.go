@@ -34,8 +34,8 @@ func (c *check) runFor(t rapid.TB, s *scenarios.Scenario) *trial {
 // reportUnshrunk saves a failure without running the user's code again.
 func (c *check) reportUnshrunk(t *trial) string {
 	text := fmt.Sprintf("seed %d: %s\n%s\n", t.scenario.Seed, t.why, c.save(t, "A failing scenario, not shrunk: "))
-	if c.saved != "" {
-		text += keepHint(t.scenario, c.saved)
+	if c.file.Path != "" {
+		text += keepHint(t.scenario, c.file.Path)
 	}
 	return text + "to have it shrunk, return an error instead of using t\n"
 }

@@ -63,8 +63,8 @@ func (b *blocks) next(limit int) (kind byte, content []byte, err error) {
 		b.content = make([]byte, length)
 	}
 	b.content = b.content[:length]
-	if _, err := io.ReadFull(b.r, b.content); err != nil {
-		return 0, nil, io.ErrUnexpectedEOF
+	if _, err = io.ReadFull(b.r, b.content); errors.Is(err, io.EOF) {
+		err = io.ErrUnexpectedEOF
 	}
-	return head[0], b.content, nil
+	return head[0], b.content, err
 }

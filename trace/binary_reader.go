@@ -27,7 +27,7 @@ func (r *Reader) nextRecord() *Event {
 			e, err := r.records.next()
 			if err != nil {
 				r.damaged++
-				r.warn("damaged, skipping its remaining events: %v", err)
+				r.warnOfDamage("skipping its remaining events: %v", err)
 				r.records.records = nil
 				break
 			}
@@ -43,7 +43,7 @@ func (r *Reader) nextRecord() *Event {
 		}
 		if err != nil {
 			r.damaged++
-			r.warn("damaged, skipped: %v", err)
+			r.warnOfDamage("skipped: %v", err)
 		}
 	}
 }
@@ -65,6 +65,7 @@ func (r *Reader) block(kind byte, content []byte) error {
 		return r.checkpoint(line.Checkpoint)
 	}
 	r.damaged++
+	r.hasUnknown = true
 	r.warnOnce("skipping unknown block type %q", kind)
 	return nil
 }

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 )
 
 const (
@@ -15,18 +14,10 @@ const (
 	maxCheckpoints = 1 << 20 // of 7·10¹⁰ events, or of twelve days in a trace with one per second
 )
 
-// Warning is a problem in a trace that did not stop its reader.
-type Warning struct {
-	Line int // from 1; 0 in a binary trace, where Text names the block
-	Text string
-}
+// headerStart is how a trace in JSON Lines begins.
+const headerStart = `{"trace":`
 
-func (w Warning) String() string {
-	if w.Line == 0 {
-		return w.Text
-	}
-	return fmt.Sprintf("line %d: %s", w.Line, w.Text)
-}
+var errDamaged = errors.New("the trace is damaged")
 
 // Reader reads a trace, compressed by zstd, by gzip or not, as far as possible: it skips
 // damaged or unknown parts with a warning. It holds one line at a time, and checks a
@@ -42,7 +33,9 @@ type Reader struct {
 	end         *EndLine
 	done        bool
 	checkpoints []Checkpoint
-	damaged     int // skipped lines that may have contained an event
+	damaged     int   // skipped lines that may have contained an event
+	hasUnknown  bool  // events of an unknown type were skipped, so the digests can't match
+	damage      error // see Damage
 	warnings    []Warning
 	unreported  int             // warnings beyond maxWarnings
 	once        map[string]bool // warnings that are not repeated
@@ -51,15 +44,26 @@ type Reader struct {
 // NewReader reads the header of a trace. Without a valid header a trace can't be read;
 // the error says why.
 func NewReader(r io.Reader) (*Reader, error) {
-	br, err := decompressed(bufio.NewReaderSize(r, 1<<16))
+	raw := bufio.NewReaderSize(r, 1<<16)
+	br, err := decompressed(raw)
 	if err != nil {
-		return nil, fmt.Errorf("not a trace: %w", err)
+		return nil, fmt.Errorf("%w: %w", errDamaged, err)
 	}
+	start, _ := br.Peek(len(headerStart)) // shorter if the file is
+	isTrace := string(start) == headerStart || bytes.HasPrefix(start, []byte(binaryMagic))
 	t := &Reader{lines: lineReader{r: br}, once: map[string]bool{}}
-	if err := t.readHeader(); err != nil {
-		return nil, fmt.Errorf("not a trace: %w", err)
+	if err = t.readHeader(); err == nil {
+		return t, nil
 	}
-	return t, nil
+	if isTrace {
+		return nil, fmt.Errorf("%w: %w", errDamaged, err)
+	}
+	if isCompressed := br != raw; isCompressed {
+		if _, err := io.Copy(io.Discard, br); err != nil {
+			return nil, fmt.Errorf("%w: %w", errDamaged, err)
+		}
+	}
+	return nil, fmt.Errorf("not a trace: %w", err)
 }
 
 // headerLine reads the header as JSON, and finds out which kind of trace it is.
@@ -128,7 +132,7 @@ func (r *Reader) Next() (*Event, error) {
 		line, err := r.lines.next(maxLine)
 		if errors.Is(err, errLineTooLong) {
 			r.damaged++
-			r.warn("longer than %d bytes, skipped", maxLine)
+			r.warnOfDamage("skipped: longer than %d bytes", maxLine)
 			continue
 		}
 		if err != nil {
@@ -136,10 +140,14 @@ func (r *Reader) Next() (*Event, error) {
 			break
 		}
 		e, err := r.line(bytes.TrimSpace(line))
-		if err != nil {
+		switch {
+		case err != nil && r.lines.err != nil: // a killed run leaves its last line unfinished
 			r.damaged++
 			r.warn("damaged, skipped: %v", err)
-		} else if e != nil {
+		case err != nil:
+			r.damaged++
+			r.warnOfDamage("skipped: %v", err)
+		case e != nil:
 			return e, nil
 		}
 	}
@@ -180,6 +188,7 @@ func (r *Reader) event(raw *rawLine) (*Event, error) {
 	k, known := kindByName[name]
 	if !known {
 		r.damaged++
+		r.hasUnknown = true
 		r.warnOnce("skipping unknown event type %q", name)
 		return nil, nil
 	}
@@ -194,7 +203,7 @@ func (r *Reader) event(raw *rawLine) (*Event, error) {
 func (r *Reader) count(e *Event) {
 	if e.Seq != 0 {
 		if e.Seq <= r.last {
-			r.warn("seq %d follows seq %d", e.Seq, r.last)
+			r.warnOfDamage("seq %d follows seq %d", e.Seq, r.last)
 		}
 		r.last = e.Seq
 	}
@@ -209,7 +218,7 @@ func (r *Reader) checkpoint(value []byte) error {
 		return err
 	}
 	if r.digest != nil && (r.digest.events != c.Events || r.digest.Sum() != c.Digest) {
-		r.warnOnce("from here on, the events don't match the checkpoint digests")
+		r.warnOfMismatch("from here on, the events don't match the checkpoint digests")
 	}
 	if len(r.checkpoints) == maxCheckpoints {
 		r.warnOnce("ignoring further checkpoints")
@@ -228,8 +237,8 @@ func (r *Reader) endLine(line []byte) error {
 		return errors.New("end is not true")
 	}
 	if r.digest != nil && (r.digest.events != end.Events || r.digest.Sum() != end.Digest) {
-		r.warn("the end line declares %d events with digest %s, but the trace has %d with digest %s",
-			end.Events, end.Digest, r.digest.events, r.digest.Sum())
+		r.warnOfMismatch(fmt.Sprintf("the end line declares %d events with digest %s, but the trace has %d with digest %s",
+			end.Events, end.Digest, r.digest.events, r.digest.Sum()))
 	}
 	r.end = &end
 	return nil
@@ -238,8 +247,12 @@ func (r *Reader) endLine(line []byte) error {
 // finish records how the trace ended.
 func (r *Reader) finish(err error) {
 	r.done = true
-	if !errors.Is(err, io.EOF) {
+	switch {
+	case errors.Is(err, io.EOF):
+	case errors.Is(err, io.ErrUnexpectedEOF): // it is only truncated
 		r.warn("can't read any further: %v", err)
+	default:
+		r.warnOfDamage("can't read any further: %v", err)
 	}
 	if r.end == nil {
 		r.warn("the end line is missing: the trace is incomplete")
@@ -260,39 +273,3 @@ func (r *Reader) End() (end EndLine, ok bool) {
 // Damaged returns the number of skipped lines so far that may have contained an event:
 // too long, not JSON, of an unknown type, or with an impossible value.
 func (r *Reader) Damaged() int { return r.damaged }
-
-// Warnings returns the problems in the lines read so far, at most about a hundred.
-func (r *Reader) Warnings() []Warning {
-	if r.unreported == 0 {
-		return r.warnings
-	}
-	return append(slices.Clip(r.warnings), r.warning(fmt.Sprintf("%d more warnings omitted", r.unreported)))
-}
-
-func (r *Reader) warn(format string, args ...any) {
-	if len(r.warnings) == maxWarnings {
-		r.unreported++
-		return
-	}
-	r.warnings = append(r.warnings, r.warning(fmt.Sprintf(format, args...)))
-}
-
-// warning returns a warning about the latest line or block.
-func (r *Reader) warning(text string) Warning {
-	if r.blocks != nil {
-		return Warning{0, fmt.Sprintf("block %d: %s", r.blocks.number, text)}
-	}
-	return Warning{r.lines.number, text}
-}
-
-// warnOnce is like warn, but gives the same warning only once.
-func (r *Reader) warnOnce(format string, args ...any) {
-	text := fmt.Sprintf(format, args...)
-	if r.once[text] {
-		return
-	}
-	if len(r.once) < maxWarnings {
-		r.once[text] = true
-	}
-	r.warn("%s", text)
-}

@@ -292,7 +292,7 @@ func TestReaderBoundsLinesAndWarnings(t *testing.T) {
 		warning string
 	}{
 		{maxLine, "damaged, skipped: not JSON"},
-		{maxLine + 1, "longer than 16777216 bytes, skipped"},
+		{maxLine + 1, "damaged, skipped: longer than 16777216 bytes"},
 	} {
 		long := bytes.Repeat([]byte("x"), c.length)
 		r, got := readAll(t, bytes.Join([][]byte{data[:header], long, {'\n'}, data[header:]}, nil))

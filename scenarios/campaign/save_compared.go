@@ -7,15 +7,15 @@ import (
 	"strings"
 
 	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/output/outfile"
+	"meshsim/internal/results/failfile"
 	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 )
 
 // saveCompared writes the run that an oracle derived for comparison, such as the one with clean
-// links. The file is named NAME-SEED.ORACLE.fail.toml and goes next to path. It returns "" if the
+// links. The file is named NAME-SEED.ORACLE.fail.toml and goes next to the failure file. It returns "" if the
 // oracle found the violation without a derived run.
-func saveCompared(path string, s *scenarios.Scenario, signature Signature, stop func() bool) (string, error) {
+func saveCompared(file failfile.Saved, s *scenarios.Scenario, signature Signature, stop func() bool) (string, error) {
 	checker, ok := oracle.Named(signature)
 	if !ok {
 		return "", nil
@@ -29,18 +29,18 @@ func saveCompared(path string, s *scenarios.Scenario, signature Signature, stop 
 	if err != nil {
 		return "", err
 	}
-	to := strings.TrimSuffix(path, ".fail.toml") + "." + checker.Name + ".fail.toml"
 	whole.Record = recordRun(compared, addedFailure(compared, s), stop)
 	whole.Record.NewWarnings = newWarnings(compared, s)
-	whole.Comment = []string{
-		fmt.Sprintf("The run that the oracle %s derived from %s for comparison.", checker.Name, filepath.Base(path)),
-		oracle.FirstLine(found.Detail),
-		nextStep(whole.Record, oracle.NextQuestion(c, filepath.Base(to))),
-	}
-	if err := outfile.WriteRegular(to, whole.TOML()); err != nil {
-		return "", err
-	}
-	return to, nil
+	ending := "." + checker.Name + failfile.Ending
+	return file.Attach(ending, func(path string) ([]byte, error) {
+		name := filepath.Base(path)
+		whole.Comment = []string{
+			fmt.Sprintf("The run that the oracle %s derived from %s for comparison.", checker.Name, name),
+			oracle.FirstLine(found.Detail),
+			nextStep(whole.Record, oracle.NextQuestion(c, strings.TrimSuffix(name, failfile.Ending)+ending)),
+		}
+		return whole.TOML(), nil
+	})
 }
 
 // addedFailure names the expectation that an oracle added to a derived run to state its violation, or returns "".

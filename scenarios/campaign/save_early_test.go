@@ -78,13 +78,3 @@ func TestLowerSeedSupersedesEarlyFile(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, string(before), string(after), "the result of an earlier campaign stays")
 }
-
-func TestFailureFileKeepsItsNameIfTheCauseChanges(t *testing.T) {
-	folder, s := t.TempDir(), alwaysFailing(t)
-	var file failureFile
-	for _, cause := range []string{"loss", "no_route"} {
-		s.Record = &schema.Record{Engine: scenarios.Engine, Failure: "expectation x", Cause: cause}
-		require.NoError(t, file.replace(file.nextPath(folder, s, failureEnding, s.Record), s))
-		assert.Equal(t, "scenario-1.fail.toml", filepath.Base(file.path))
-	}
-}

@@ -25,7 +25,7 @@ expect = [{ at_end = "traffic.sent < 0" }]
 func TestInterruptedShrinkReplays(t *testing.T) {
 	saver := Saver{Folder: t.TempDir()}
 	loadSaved := func() *scenarios.Scenario {
-		s, err := scenarios.Load(nil, saver.file.path)
+		s, err := scenarios.Load(nil, saver.file.Path)
 		require.NoError(t, err)
 		return s
 	}
@@ -34,7 +34,7 @@ func TestInterruptedShrinkReplays(t *testing.T) {
 		require.NoError(t, err)
 		return out
 	}
-	stop := func() bool { return saver.file.path != "" }
+	stop := func() bool { return saver.file.Path != "" }
 	shrunk, err := Shrinker{Stop: stop, Progress: func(now Shrunk) { require.NoError(t, saver.Keep(&now)) }}.Shrink(alwaysFailing(t))
 	require.NoError(t, err)
 	assert.Equal(t, &rerun.Replayed{Same: true}, replay(loadSaved()), "after a kill")

@@ -36,7 +36,7 @@ func TestStoppedCampaignLeavesAFileWithADigest(t *testing.T) {
 		w.campaign.Stop = func() bool {
 			polls++
 			if polls == lastPoll {
-				requireReplaysWithDigest(t, w.file.path) // as after a kill
+				requireReplaysWithDigest(t, w.file.Path) // as after a kill
 			}
 			return polls > lastPoll
 		}
@@ -51,10 +51,10 @@ func TestLargeMeshIsRewrittenOnceInTenAttempts(t *testing.T) {
 	w := largeFailure(t)
 	var rewrittenAt []int
 	for attempts := 1; attempts <= 25; attempts++ {
-		before := must(os.ReadFile(w.file.path))
+		before := must(os.ReadFile(w.file.Path))
 		step := w.failure.first.WithSeed(sim.Seed(1 + attempts))
 		w.keep(Shrunk{Scenario: step, Attempts: attempts, Kept: []string{"another seed"}, found: w.failure.found()})
-		if string(must(os.ReadFile(w.file.path))) != string(before) {
+		if string(must(os.ReadFile(w.file.Path))) != string(before) {
 			rewrittenAt = append(rewrittenAt, attempts)
 		}
 	}

@@ -182,8 +182,12 @@ func TestARunIdentifiesItsFailure(t *testing.T) {
 	want := failure.Identity{Kind: failure.Expectation, Name: "early", Expr: "traffic.sent < 2"}
 	assert.Equal(t, want, recordedFailure(saved).Identity)
 
-	reworded := &schema.Record{Failure: "in other words", Identity: want.Store("in other words")}
-	assert.Equal(t, path, run.FailurePath(dir, s.Name, s.Seed, ".fail.toml", reworded))
-	shrunk := &schema.Record{Failure: want.Title(), Identity: want.Store(want.Title())}
-	assert.NotEqual(t, path, run.FailurePath(dir, s.Name, s.Seed, ".fail.toml", shrunk), "a search keeps a file of its own")
+	saveAs := func(description string) string {
+		saved.Record = &schema.Record{Failure: description, Identity: want.Store(description)}
+		path, err := run.FailureFile((*schema.Scenario)(saved), dir, ".fail.toml").Save()
+		require.NoError(t, err)
+		return path
+	}
+	assert.Equal(t, path, saveAs("in other words"))
+	assert.NotEqual(t, path, saveAs(want.Title()), "a search keeps a file of its own")
 }

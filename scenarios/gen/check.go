@@ -8,7 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"meshsim/internal/output/outfile"
+	"meshsim/internal/results/failfile"
 	"meshsim/internal/results/failure"
 	"meshsim/internal/testcache"
 	"meshsim/scenarios"
@@ -71,11 +71,12 @@ func saveFailing(t rapid.TB, s *scenarios.Scenario) {
 	failed.Record = run.RunForRecord((*schema.Scenario)(s), t.Name(), scenarios.Options{})
 	failed.Record.Identity = failure.Identity{Kind: failure.Any}.Store(t.Name()) // only the test can check its property
 	folder := filepath.Join("testdata", "rapid", filepath.FromSlash(t.Name()))
-	file := filepath.Join(folder, s.Name+".fail.toml")
-	if err := outfile.WriteRegular(file, failed.TOML()); err != nil {
+	file := failfile.Failure{Scenario: (*schema.Scenario)(&failed), Folder: folder, Stem: run.FileName(s.Name), Ending: failfile.Ending}
+	file.ReplacesAny = true
+	if path, err := file.Save(); err != nil {
 		t.Logf("can't write the scenario: %v", err)
 	} else {
 		t.Logf("wrote %s. It lacks the property and the options of its runs, so only this test is sure to repeat the failure. "+
-			"For files that record your code and can be kept as tests, use meshtest.CheckProperty.", file)
+			"For files that record your code and can be kept as tests, use meshtest.CheckProperty.", path)
 	}
 }

@@ -10,9 +10,9 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/output/human"
+	"meshsim/internal/results/failure"
 	"meshsim/internal/results/logline"
 	"meshsim/scenarios/program"
-	"meshsim/scenarios/run"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -187,7 +187,7 @@ type distinctLine struct {
 	times int64
 }
 
-func templateOf(e *trace.Event) string { return run.MaskNumbers(logline.Of(e).Text()) }
+func templateOf(e *trace.Event) string { return failure.MaskNumbers(logline.Of(e).Text()) }
 
 // distinctLogLines returns the lines up to a time, in the order of their last occurrence.
 func (q *failureExplainer) distinctLogLines(at clock.Time) ([]distinctLine, error) {

@@ -1,6 +1,7 @@
 package rerun
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -94,7 +95,7 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 		}
 	}
 	if err != nil {
-		return nil, err
+		return nil, cmp.Or(p.damage(), err)
 	}
 	programs, err := s.Programs()
 	if err != nil {
@@ -141,8 +142,25 @@ func (p *RecordedRun) described() *schema.Scenario {
 	return p.withCode
 }
 
-// withoutRerun makes p use the recorded events, and notes why.
+// damage reads the whole trace, and returns an error if it is damaged.
+func (p *RecordedRun) damage() error {
+	f, err := p.open()
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	r, err := trace.NewReader(f)
+	if err != nil {
+		return err
+	}
+	return r.Verify()
+}
+
+// withoutRerun makes p use the recorded events, and notes why. Damage overrides any other reason.
 func (p *RecordedRun) withoutRerun(why string) *RecordedRun {
+	if err := p.damage(); err != nil {
+		why = "because " + err.Error()
+	}
 	note := "this output is based on the trace alone, " + why
 	if !p.header.Complete() {
 		note += "; the trace is filtered, so counts may be wrong"

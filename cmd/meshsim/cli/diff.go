@@ -77,6 +77,10 @@ func (a *app) diff(pathA, pathB string) error {
 	}
 	defer traceB.Close()
 	out, err := rerun.Traces(traceA.Reader, traceB.Reader)
+	isSame := err == nil && out.Same
+	if damage := errors.Join(withFile(pathA, traceA.Verify()), withFile(pathB, traceB.Verify())); damage != nil && !isSame {
+		err = damage
+	}
 	a.traceWarnings(pathA, traceA.Reader)
 	a.traceWarnings(pathB, traceB.Reader)
 	if err != nil {

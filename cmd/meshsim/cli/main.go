@@ -40,11 +40,11 @@ func (a *app) execute(args []string, colour bool) int {
 	return a.finish(err)
 }
 
-// noteRenamedFiles says where the failures of other scenario files have gone; see source.MakeRoom.
+// noteRenamedFiles says where earlier results have gone; see package failfile.
 func (a *app) noteRenamedFiles() {
 	for _, r := range outfile.TakeRenamed() {
 		if !a.quiet {
-			a.stderrLine("note: %s held another scenario file's failure, which is now %s", r.From, r.To)
+			a.stderrLine("note: %s held an earlier result, which is now %s", r.From, r.To)
 		}
 	}
 }

@@ -78,7 +78,15 @@ func (a *app) replayTrace(r *trace.Reader, o scenarios.Options) (*rerun.Replayed
 			return nil, errors.New("a trace is replayed without starting its programs; use --allow-exec with a failure file")
 		}
 	}
-	return rerun.Trace(r, a.repeating(r.Header().Code, o))
+	out, err := rerun.Trace(r, a.repeating(r.Header().Code, o))
+	if errors.Is(err, rerun.ErrInterrupted) {
+		return nil, err
+	}
+	isSame := err == nil && out.Same
+	if damage := r.Verify(); damage != nil && !isSame { // then the run is not to blame
+		return nil, damage
+	}
+	return out, err
 }
 
 func (a *app) replayRecord(in io.Reader, name string, o scenarios.Options) (*rerun.Replayed, error) {

@@ -114,9 +114,6 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 	if err != nil {
 		return err
 	}
-	if saver.Moved != "" {
-		a.printNote("an earlier result had the same name, and is now " + saver.Moved)
-	}
 	if a.json {
 		kept := append([]string{}, got.Kept...)
 		return a.printJSON(shrinkDocument{

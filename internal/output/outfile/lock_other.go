@@ -8,13 +8,25 @@ import (
 	"os"
 )
 
-// lock removes the unfinished file at path. Windows refuses that while another process has
-// it open.
+// lock removes the unfinished file at path, and keeps a marker open beside it, which Windows then
+// refuses to remove. The file itself can't be the marker, because it must be closed to be renamed.
 func lock(path string) (release func(), err error) {
-	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	marker := path + partial
+	if err := os.Remove(marker); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, ErrBusy
 	}
-	return func() {}, nil
+	f, err := os.OpenFile(marker, openLocked, 0o666)
+	if errors.Is(err, fs.ErrExist) {
+		return nil, ErrBusy
+	}
+	if err != nil {
+		return nil, err
+	}
+	os.Remove(path) // if a leftover stays, opening it fails
+	return func() {
+		f.Close()
+		os.Remove(marker)
+	}, nil
 }
 
 // openLocked are the flags that open the unfinished file after lock.

@@ -195,26 +195,40 @@ func Write(path string, data []byte) error { return write(path, data, Create) }
 func WriteRegular(path string, data []byte) error { return write(path, data, CreateRegular) }
 
 func write(path string, data []byte, create func(string) (*File, error)) error {
-	f, err := create(path)
-	for range 100 {
-		if !errors.Is(err, ErrBusy) {
-			break
-		}
-		time.Sleep(10 * time.Millisecond)
-		f, err = create(path)
-	}
+	f, err := createWhenFree(path, create, time.Second)
 	if err != nil {
 		return err
 	}
-	if _, err := f.Write(data); err != nil {
+	if _, err = f.Write(data); err == nil {
+		err = f.buf.Flush() // unlike a failed Commit, this leaves no unfinished file
+	}
+	if err != nil {
 		f.Abort()
 		return err
 	}
 	return f.Commit()
 }
 
+// createWhenFree calls create until no other process writes the file, or the time is over.
+func createWhenFree(path string, create func(string) (*File, error), wait time.Duration) (*File, error) {
+	const pause = 5 * time.Millisecond
+	f, err := create(path)
+	for ; errors.Is(err, ErrBusy) && wait > 0; wait -= pause {
+		time.Sleep(pause)
+		f, err = create(path)
+	}
+	return f, err
+}
+
 // WriteNew is Write for a file that must not exist yet.
 func WriteNew(path string, data []byte) error {
+	if !isStream(path) {
+		folder, err := Lock(filepath.Dir(path))
+		if err != nil {
+			return err
+		}
+		defer folder.Unlock()
+	}
 	if err := CheckNew(path); err != nil {
 		return err
 	}

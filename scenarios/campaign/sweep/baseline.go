@@ -46,7 +46,9 @@ func (s *Sweep) runBaseline() (*Results, error) {
 	folder := filepath.Join(s.Folder, baselineName)
 	plan, err := s.Plan.baseline()
 	if err != nil {
-		_ = os.Remove(filepath.Join(folder, planName)) // if an earlier sweep left one, a merge would use it
+		if _, _, err := readPlan(folder); err == nil { // an earlier sweep left it, and a merge would use it
+			_ = os.Remove(filepath.Join(folder, planName))
+		}
 		return nil, err
 	}
 	return (&Sweep{Plan: plan, Folder: folder, Shard: s.Shard, Workers: s.Workers, Reuse: s.Reuse, Stop: s.Stop}).Run()

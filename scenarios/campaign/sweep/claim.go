@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"meshsim/internal/output/outfile"
 	"meshsim/scenarios"
@@ -85,19 +86,28 @@ func (p *Plan) predecessor(folder string, part shard.Shard) (*planFile, error) {
 	return &f, nil
 }
 
-// replacePlan saves the plan. It first removes the results of a different one, which would
-// otherwise pass for those of this sweep. The journal keeps their runs.
+// replacePlan saves the plan. Once that is written, it removes the results of a different one, which
+// would otherwise pass for those of this sweep. The journal keeps their runs.
 func (p *Plan) replacePlan(folder string, part shard.Shard) error {
+	locked, err := outfile.Lock(folder)
+	if err != nil {
+		return err
+	}
+	defer locked.Unlock()
 	old, err := p.predecessor(folder, part)
 	if err != nil {
 		return err
 	}
-	if old != nil && !p.isIn(folder, &part) {
-		if err := removeResults(folder, old.Metrics); err != nil {
-			return err
-		}
+	text, err := p.encode(part, slices.Concat(p.highlighted, without(p.requested, p.highlighted)))
+	if err != nil {
+		return err
 	}
-	return p.save(folder, part)
+	return locked.Write(filepath.Join(folder, planName), text, func() error {
+		if old == nil || p.isIn(folder, &part) {
+			return nil
+		}
+		return removeResults(folder, old.Metrics)
+	})
 }
 
 func removeResults(folder string, metrics []string) error {
@@ -112,7 +122,7 @@ func removeResults(folder string, metrics []string) error {
 	return nil
 }
 
-// checkFiles refuses a folder in which the sweep would replace an input or follow a link.
+// checkFiles refuses a folder in which the sweep would replace an input or a file that no sweep wrote, or follow a link.
 func (p *Plan) checkFiles(folder string) error {
 	plan, journal := filepath.Join(folder, planName), filepath.Join(folder, journalName)
 	for _, path := range []string{plan, journal, filepath.Join(folder, plotsName), filepath.Join(folder, baselineName)} {
@@ -120,12 +130,25 @@ func (p *Plan) checkFiles(folder string) error {
 			return fmt.Errorf("%s: is a symbolic link or special file; remove it or choose a different folder", path)
 		}
 	}
-	for _, path := range append(resultPaths(folder, p.metrics.Names), plan, journal) {
+	var occupied string
+	for _, path := range append(resultPaths(folder, p.metrics.Names), plan, journal, filepath.Join(folder, ownWarningsName)) {
 		if err := outfile.Check(path); err != nil {
 			return err
 		}
+		if info, err := os.Stat(path); occupied == "" && err == nil && info.Size() > 0 { // a sweep that is starting has an empty journal
+			occupied = path
+		}
+	}
+	if occupied != "" && !hasSweep(folder) {
+		return outfile.NotOurs(occupied)
 	}
 	return nil
+}
+
+// hasSweep reports whether a sweep has worked in the folder. A baseline may have a journal but no plan.
+func hasSweep(folder string) bool {
+	journal := bytes.TrimSpace(outfile.Head(filepath.Join(folder, journalName)))
+	return outfile.HoldsData(filepath.Join(folder, planName)) || bytes.HasPrefix(journal, []byte(`{"meshsim":`))
 }
 
 // resultPaths lists the files that Results.Write may write for these metrics.

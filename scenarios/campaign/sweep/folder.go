@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"meshsim/internal/core/metricdef"
-	"meshsim/internal/output/outfile"
 	"meshsim/scenarios/campaign/shard"
 	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
@@ -68,15 +67,6 @@ func (p *Plan) encode(part shard.Shard, requested []string) ([]byte, error) {
 	}
 	text, err := json.MarshalIndent(f, "", " ")
 	return append(text, '\n'), err
-}
-
-// save writes the plan to a folder.
-func (p *Plan) save(folder string, part shard.Shard) error {
-	text, err := p.encode(part, slices.Concat(p.highlighted, without(p.requested, p.highlighted)))
-	if err != nil {
-		return err
-	}
-	return outfile.WriteRegular(filepath.Join(folder, planName), text)
 }
 
 // readPlan reads the plan file of a folder. If there is none, the error is fs.ErrNotExist.

@@ -61,7 +61,7 @@ func TestMergeOfAnOlderRelease(t *testing.T) {
 func TestMergeRefusesUnknownMetrics(t *testing.T) {
 	newer, folder := plan(t, lossy), t.TempDir()
 	newer.release.Meshsim, newer.recorded = "9.0.0", []string{"traffic.novel"}
-	require.NoError(t, newer.save(folder, (&Sweep{}).Shard))
+	require.NoError(t, newer.replacePlan(folder, (&Sweep{}).Shard))
 	_, err := Merge([]string{folder}, t.TempDir())
 	assert.ErrorContains(t, err, "merge it using meshsim 9.0.0")
 }

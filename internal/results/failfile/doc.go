@@ -1,0 +1,6 @@
+// Package failfile names and writes failure files, so that commands which share a folder lose none.
+//
+// Every change happens under the folder's lock, and looks at the folder only once it has the lock.
+// The latest failure gets the usual name, since scripts expect it there. The same failure of another
+// scenario file moves aside, with its companions: its HTML report and the runs that oracles derived from it.
+package failfile
