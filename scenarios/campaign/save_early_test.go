@@ -10,7 +10,6 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
-	"meshsim/scenarios/schema"
 )
 
 func TestFailureIsSavedWhenFoundAndWhileShrinking(t *testing.T) {

@@ -144,6 +144,9 @@ func (p *RecordedRun) described() *schema.Scenario {
 
 // damage reads the whole trace, and returns an error if it is damaged.
 func (p *RecordedRun) damage() error {
+	if p.header.Engine > scenarios.Engine { // its new events may look like damage
+		return nil
+	}
 	f, err := p.open()
 	if err != nil {
 		return err

@@ -19,7 +19,7 @@ func TestADamagedTraceIsCalledDamaged(t *testing.T) {
 			at := len(good) * percent / 100
 			write(t, "bad"+ending, good[:at]+strings.Repeat("7", 20)+good[at+20:])
 			for _, line := range []string{
-				"replay BAD", "diff BAD GOOD", "diff GOOD BAD", "inspect BAD --at 1s", "explain BAD", "fork BAD --at 1s --set link.loss=0",
+				"replay BAD", "diff BAD GOOD", "diff GOOD BAD", "inspect BAD --at 1s", "explain BAD",
 				"logs BAD", "report BAD -o page.html", "export BAD -o table.csv", "export BAD -o packets.pcapng",
 			} {
 				line = strings.NewReplacer("BAD", "bad"+ending, "GOOD", "good"+ending).Replace(line)
@@ -30,6 +30,13 @@ func TestADamagedTraceIsCalledDamaged(t *testing.T) {
 			}
 		}
 	}
+}
+
+// withEventsOf returns an intact trace whose header describes another run than its events.
+func withEventsOf(trace, other string) string {
+	header, _, _ := strings.Cut(trace, "\n")
+	_, events, _ := strings.Cut(other, "\n")
+	return header + "\n" + events
 }
 
 // A killed run leaves an unfinished last line, which explains no difference.

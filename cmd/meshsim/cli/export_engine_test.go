@@ -30,7 +30,7 @@ func TestExportTriesAnOlderEngine(t *testing.T) {
 
 		end := strings.LastIndex(older, `{"end":`)
 		changed := older[:end] + strings.Replace(older[end:], `"digest":"`, `"digest":"0`, 1)
-		for _, unconfirmed := range []string{changed, older[:end]} {
+		for unconfirmed, cause := range map[string]string{changed: "damaged", older[:end]: "commit 8253161"} {
 			got := exportOf(unconfirmed)
 			if text == ferry {
 				assert.Equal(t, want.stdout, got.stdout)
@@ -39,7 +39,7 @@ func TestExportTriesAnOlderEngine(t *testing.T) {
 			}
 			assert.Equal(t, exitBadInput, got.status)
 			assert.Empty(t, got.stdout)
-			assert.Contains(t, got.stderr, "commit 8253161")
+			assert.Contains(t, got.stderr, cause)
 		}
 	}
 }

@@ -194,16 +194,15 @@ func TestTraceOnStdout(t *testing.T) {
 func TestReplayNamesWhatDiffers(t *testing.T) {
 	t.Chdir(t.TempDir())
 	require.Equal(t, 0, meshsim("run", "detour", "-q", "--trace", "t.jsonl").status)
-	lines := strings.SplitAfter(read(t, "t.jsonl"), "\n")
-	lines[500] = strings.Replace(lines[500], `"size":`, `"size":1`, 1)
-	write(t, "t.jsonl", strings.Join(lines, ""))
+	meshsim("run", "detour", "-q", "--trace", "other.jsonl", "--set", "link.loss=1%")
+	different := withEventsOf(read(t, "t.jsonl"), read(t, "other.jsonl"))
+	write(t, "t.jsonl", different)
 	got := meshsim("replay", "t.jsonl", "--no-color")
 	assert.Equal(t, 3, got.status)
 	assert.Contains(t, got.stdout, "different\n  first different event: #")
 	assert.Contains(t, got.stdout, "  caused by:\n    seq ")
 
-	lines[0] = strings.Replace(lines[0], fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":1`, 1)
-	write(t, "t.jsonl", strings.Join(lines, ""))
+	write(t, "t.jsonl", strings.Replace(different, fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":1`, 1))
 	got = meshsim("replay", "t.jsonl")
 	assert.Equal(t, outcome{2, "", fmt.Sprintf("t.jsonl: was recorded by engine 1, but this is engine %d; to repeat the recorded run, use meshsim at commit ed8857b\n", scenarios.Engine)}, got)
 }

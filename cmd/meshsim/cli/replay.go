@@ -79,8 +79,9 @@ func (a *app) replayTrace(r *trace.Reader, o scenarios.Options) (*rerun.Replayed
 		}
 	}
 	out, err := rerun.Trace(r, a.repeating(r.Header().Code, o))
-	if errors.Is(err, rerun.ErrInterrupted) {
-		return nil, err
+	isNewer := r.Header().Engine > scenarios.Engine // its new events may look like damage
+	if isNewer || errors.Is(err, rerun.ErrInterrupted) {
+		return out, err
 	}
 	isSame := err == nil && out.Same
 	if damage := r.Verify(); damage != nil && !isSame { // then the run is not to blame

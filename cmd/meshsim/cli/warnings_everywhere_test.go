@@ -113,7 +113,7 @@ func TestSmallScenarioGetsFewerAdversaries(t *testing.T) {
 
 func TestFuzzReportsFailuresThatItCannotSave(t *testing.T) {
 	scenario(t, "s.toml", tooEarly)
-	require.NoError(t, os.MkdirAll(filepath.Join("taken", "early-1.fail.toml"), 0o777))
+	require.NoError(t, os.MkdirAll(filepath.Join("taken", ".meshsim.partial", "x"), 0o777))
 	for _, out := range []string{"s.toml/x", "taken"} {
 		args := strings.Fields("fuzz s.toml --runs 1 --attempts 1 --out " + out)
 		got := meshsim(args...)
