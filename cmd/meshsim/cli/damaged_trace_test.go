@@ -19,7 +19,7 @@ func TestADamagedTraceIsCalledDamaged(t *testing.T) {
 			at := len(good) * percent / 100
 			write(t, "bad"+ending, good[:at]+strings.Repeat("7", 20)+good[at+20:])
 			for _, line := range []string{
-				"replay BAD", "diff BAD GOOD", "diff GOOD BAD", "inspect BAD --at 1s", "explain BAD",
+				"replay BAD", "replay -q BAD", "diff BAD GOOD", "diff GOOD BAD", "inspect BAD --at 1s", "explain BAD",
 				"logs BAD", "report BAD -o page.html", "export BAD -o table.csv", "export BAD -o packets.pcapng",
 			} {
 				line = strings.NewReplacer("BAD", "bad"+ending, "GOOD", "good"+ending).Replace(line)

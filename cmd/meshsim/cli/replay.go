@@ -165,8 +165,12 @@ func (a *app) openTrace(path string) (*traceFile, error) {
 	return &traceFile{r, f}, nil
 }
 
+// traceWarnings prints the problems of a trace. Even -q shows damage, since a result then covers only the readable parts.
 func (a *app) traceWarnings(path string, r *trace.Reader) {
 	if a.quiet {
+		if damage := r.Damage(); damage != nil {
+			a.stderrLine("%s: warning: %v", path, damage)
+		}
 		return
 	}
 	for _, w := range r.Warnings() {
