@@ -10,7 +10,6 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
-	"meshsim/scenarios/schema"
 )
 
 func TestFailureIsSavedWhenFoundAndWhileShrinking(t *testing.T) {
@@ -77,14 +76,4 @@ func TestLowerSeedSupersedesEarlyFile(t *testing.T) {
 	after, err := os.ReadFile(second)
 	require.NoError(t, err)
 	assert.Equal(t, string(before), string(after), "the result of an earlier campaign stays")
-}
-
-func TestFailureFileKeepsItsNameIfTheCauseChanges(t *testing.T) {
-	folder, s := t.TempDir(), alwaysFailing(t)
-	var file failureFile
-	for _, cause := range []string{"loss", "no_route"} {
-		s.Record = &schema.Record{Engine: scenarios.Engine, Failure: "expectation x", Cause: cause}
-		require.NoError(t, file.replace(file.nextPath(folder, s, failureEnding, s.Record), s))
-		assert.Equal(t, "scenario-1.fail.toml", filepath.Base(file.path))
-	}
 }

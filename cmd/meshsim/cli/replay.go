@@ -78,7 +78,16 @@ func (a *app) replayTrace(r *trace.Reader, o scenarios.Options) (*rerun.Replayed
 			return nil, errors.New("a trace is replayed without starting its programs; use --allow-exec with a failure file")
 		}
 	}
-	return rerun.Trace(r, a.repeating(r.Header().Code, o))
+	out, err := rerun.Trace(r, a.repeating(r.Header().Code, o))
+	isNewer := r.Header().Engine > scenarios.Engine // its new events may look like damage
+	if isNewer || errors.Is(err, rerun.ErrInterrupted) {
+		return out, err
+	}
+	isSame := err == nil && out.Same
+	if damage := r.Verify(); damage != nil && !isSame { // then the run is not to blame
+		return nil, damage
+	}
+	return out, err
 }
 
 func (a *app) replayRecord(in io.Reader, name string, o scenarios.Options) (*rerun.Replayed, error) {
@@ -156,8 +165,12 @@ func (a *app) openTrace(path string) (*traceFile, error) {
 	return &traceFile{r, f}, nil
 }
 
+// traceWarnings prints the problems of a trace. Even -q shows damage, since a result then covers only the readable parts.
 func (a *app) traceWarnings(path string, r *trace.Reader) {
 	if a.quiet {
+		if damage := r.Damage(); damage != nil {
+			a.stderrLine("%s: warning: %v", path, damage)
+		}
 		return
 	}
 	for _, w := range r.Warnings() {
