@@ -29,7 +29,9 @@ func (t *trial) explainHint(path string) string {
 		question = "--trust"
 	}
 	command := explainCommand("to see what happened", t.scenario, path)
-	return fmt.Sprintf("%s %s %s %s\n", command, question, shell.Quote(pair[0]), shell.Quote(pair[1]))
+	a, _ := m.Lookup(pair[0])
+	b, _ := m.Lookup(pair[1])
+	return fmt.Sprintf("%s %s %s %s\n", command, question, shell.Quote(m.NameOf(a)), shell.Quote(m.NameOf(b)))
 }
 
 // explainCommand returns a purpose, followed by the command that explains a scenario's file with the scenario's code.

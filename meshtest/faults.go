@@ -37,7 +37,7 @@ func Faults(s *scenarios.Scenario) *rapid.Generator[schema.Fault] {
 }
 
 func faultKind(t *rapid.T, m *scenarios.Mesh) schema.FaultKind {
-	node := m.Nodes[rapid.IntRange(0, len(m.Nodes)-1).Draw(t, "node")].ID
+	node := m.NameOf(sim.NodeID(rapid.IntRange(0, len(m.Nodes)-1).Draw(t, "node")))
 	nodes := schema.NodeList{node}
 	kinds := []schema.FaultKind{
 		schema.NodeCrash{Nodes: nodes, Lose: "nothing"}, schema.NodeCrash{Nodes: nodes, Lose: "state"},
@@ -45,9 +45,9 @@ func faultKind(t *rapid.T, m *scenarios.Mesh) schema.FaultKind {
 	}
 	if len(m.Links) > 0 {
 		l := m.Links[rapid.IntRange(0, len(m.Links)-1).Draw(t, "link")]
-		links := schema.LinkSet{m.Nodes[l.From].ID + "<->" + m.Nodes[l.To].ID}
+		links := schema.LinkSet{m.NameOf(l.From) + "<->" + m.NameOf(l.To)}
 		if _, both := m.Find(l.To, l.From); !both {
-			links = schema.LinkSet{m.Nodes[l.From].ID + "->" + m.Nodes[l.To].ID}
+			links = schema.LinkSet{m.NameOf(l.From) + "->" + m.NameOf(l.To)}
 		}
 		kinds = append([]schema.FaultKind{
 			schema.LinkDown{Links: links},

@@ -1,6 +1,7 @@
 package validate
 
 import (
+	"cmp"
 	"slices"
 
 	"meshsim/scenarios/build"
@@ -20,6 +21,8 @@ func checkNodeOutages(m *topology.Mesh, r *schema.Report, path string, k schema.
 		n, known := m.Lookup(o.Node)
 		switch {
 		case r.Touches(place) || !known && m.NodesOpen:
+		case m.AmbiguityAt(place, o.Node) != "":
+			r.Add(place, o, "names a node that %s", m.Ambiguity(o.Node))
 		case !known:
 			r.Add(place, o, "names an unknown node%s", m.Suggest(o.Node))
 		case !among[n] && !r.Touches(path+".nodes") && !schema.HasRandom(k.Nodes):
@@ -45,6 +48,7 @@ func checkLinkOutages(m *topology.Mesh, r *schema.Report, path string, outages [
 		}
 		place := schema.ElementPath(path+".outages", i)
 		ends, problem := m.ResolveLink(o.Link)
+		problem = cmp.Or(m.LinkAmbiguityAt(place, o.Link), problem)
 		switch {
 		case r.Touches(place):
 		case problem != "":

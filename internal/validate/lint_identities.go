@@ -2,6 +2,7 @@ package validate
 
 import (
 	"slices"
+	"strings"
 
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -17,7 +18,7 @@ func MisnamedHosts(a *schema.Adversary, m *topology.Mesh) (names []string) {
 	}
 	for _, name := range a.Nodes.IDs {
 		n, known := m.Lookup(name)
-		if !known || m.Nodes[n].ID == name {
+		if !known || m.Nodes[n].ID == strings.TrimPrefix(name, topology.IDPrefix) {
 			continue
 		}
 		isItsIdentity := func(other topology.MeshNode) bool { return other.Host == m.Nodes[n].ID }
@@ -38,7 +39,7 @@ func lintMisnamedHosts(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 				path = schema.ElementPath(path, slices.Index(a.Nodes.IDs, name))
 			}
 			n, _ := m.Lookup(name)
-			r.Lint("not_an_id", path, name, "is not the node's id, so no identities are created for it; write %s", schema.Quote(m.Nodes[n].ID))
+			r.Lint("not_an_id", path, name, "is not the node's id, so no identities are created for it; write %s", schema.Quote(m.NameOf(n)))
 		}
 	}
 }

@@ -55,7 +55,7 @@ func followRejoins(m *topology.Mesh, kind schema.FaultKind) schema.FaultKind {
 // newIDs returns the new ids of the named nodes, except those that are listed already.
 func newIDs(m *topology.Mesh, names []string, listed []sim.NodeID) []string {
 	nodes := m.Named(names)
-	return m.IDsOf(slices.DeleteFunc(m.WithSuccessors(nodes), func(n sim.NodeID) bool {
+	return m.NamesOf(slices.DeleteFunc(m.WithSuccessors(nodes), func(n sim.NodeID) bool {
 		return slices.Contains(nodes, n) || slices.Contains(listed, n)
 	}))
 }

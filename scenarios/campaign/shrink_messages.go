@@ -86,9 +86,9 @@ func (l *messageList) Emit(e *trace.Event) {
 		return
 	}
 	t := l.traffic[i]
-	t.From = schema.NodeSet{IDs: []string{l.mesh.Nodes[e.Node].ID}}
+	t.From = schema.NodeSet{IDs: []string{l.mesh.NameOf(e.Node)}}
 	if e.Destination != sim.Everyone {
-		t.To = schema.Target{How: schema.ToNodes, IDs: []string{l.mesh.Nodes[e.Destination].ID}}
+		t.To = schema.Target{How: schema.ToNodes, IDs: []string{l.mesh.NameOf(e.Destination)}}
 	}
 	t.Arrivals, t.Phase, t.Rate, t.Interval = "periodic", "", 0, time.Second
 	t.Start, t.Stop, t.Count = time.Duration(e.T), 0, 1

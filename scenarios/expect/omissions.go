@@ -108,6 +108,8 @@ func (n *name) metricPath() string {
 		return outage.Metric
 	case n.metric != nil:
 		return n.metric.path
+	case n.path == "envelope.latency":
+		return n.path
 	}
 	return ""
 }

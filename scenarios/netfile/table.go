@@ -270,16 +270,19 @@ func (t *Table) all() iter.Seq[Row] {
 			if line == 1 && strings.HasPrefix(strings.ToLower(cells[0]), "sep=") && strings.Join(cells[1:], "") == "" {
 				continue // a hint for Excel
 			}
-			blank := true
 			for i := range cells {
 				cells[i] = strings.TrimSpace(cells[i])
-				blank = blank && cells[i] == ""
 			}
-			if !blank && !yield(Row{Line: line, Cells: cells}) {
+			if hasData(cells) && !yield(Row{Line: line, Cells: cells}) {
 				return
 			}
 		}
 	}
+}
+
+// hasData is false for an empty row, and for a rule such as the one below the header of a Markdown table.
+func hasData(cells []string) bool {
+	return slices.ContainsFunc(cells, func(cell string) bool { return strings.Trim(cell, "-:+") != "" })
 }
 
 // words are the rows of a text whose cells are separated by blanks.
@@ -288,7 +291,7 @@ func (t *Table) words() iter.Seq[Row] {
 		line := 0
 		for text := range strings.Lines(t.text) {
 			line++
-			if cells := strings.Fields(text); len(cells) > 0 && cells[0][0] != '#' && !yield(Row{Line: line, Cells: cells}) {
+			if cells := strings.Fields(text); hasData(cells) && cells[0][0] != '#' && !yield(Row{Line: line, Cells: cells}) {
 				return
 			}
 		}

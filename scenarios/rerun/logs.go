@@ -34,9 +34,11 @@ func (l LogLine) Text() string { return logline.Line{Message: l.Message, Attrs: 
 // rerun, so it needs no custom code.
 func Logs(p *RecordedRun, node string) ([]LogLine, error) {
 	if node != "" {
-		if _, err := p.node(node); err != nil {
+		n, err := p.node(node)
+		if err != nil {
 			return nil, err
 		}
+		node = p.Names[n]
 	}
 	collect := &logCollector{names: p.Names, lines: []LogLine{}, printed: map[string][]string{}}
 	defer func(before func(node, line string)) { p.options.OnStderr = before }(p.options.OnStderr)

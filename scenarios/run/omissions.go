@@ -17,6 +17,15 @@ import (
 
 // Omissions tells expectations what the metrics of this run may leave out.
 func (o *observer) Omissions() []expect.Omission {
+	all := o.modelLimits()
+	if len(o.run.Mesh.MissingLatencies()) > 0 {
+		all = append(all, o.run.missingLatency())
+	}
+	return all
+}
+
+// modelLimits returns the omissions that come from the model. Unlike a missing latency, they have no note.
+func (o *observer) modelLimits() []expect.Omission {
 	r := o.run
 	all := r.hiddenLoops()
 	if r.resends != nil {
@@ -36,7 +45,7 @@ func (o *observer) Omissions() []expect.Omission {
 
 // warnOfOmissions tells readers of the metrics about the limits of the model, unless a vacuous check already does.
 func (r *execution) warnOfOmissions(res *Result) {
-	for _, o := range r.observer.Omissions() {
+	for _, o := range r.observer.modelLimits() {
 		if o.FollowsOutages || r.expects.IsVacuousOn(o.Affects) {
 			continue
 		}

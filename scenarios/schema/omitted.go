@@ -27,10 +27,26 @@ func IsOmitted(word string) bool {
 	return word == "" || exists && reflect.ValueOf(word).Pointer() == reflect.ValueOf(mark).Pointer()
 }
 
+// OmitsLatency reports whether neither a text nor Go code has chosen link.latency.
+func (s *Scenario) OmitsLatency() bool {
+	isDefault := Schemas[TypeOfLink].ByKey["latency"].IsDefault(reflect.ValueOf(s.Link.Latency))
+	return s.Link.Latency.Kind == nil || s.origin.omitsLatency && isDefault
+}
+
+// DerivesLatencies reports whether a map or coordinates give the latencies of links. Where they give none,
+// the default is no choice of the user's.
+func (s *Scenario) DerivesLatencies() bool {
+	_, isMap := s.Topology.Kind.(LinkFile)
+	return isMap || s.Link.Geo
+}
+
 // keepsGivenDefault reports whether the text has a noted key although its value is the default. The canonical form
 // has it only if the scenario may need it, because the text identifies the scenario. Whether a crash needs lose
 // depends on Go code, which is no part of the text.
 func keepsGivenDefault(s *Scenario, f *Field, v reflect.Value) bool {
+	if f.Key == "latency" && f == Schemas[TypeOfLink].ByKey["latency"] {
+		return s.DerivesLatencies() && !s.OmitsLatency()
+	}
 	if !f.notesOmission || IsOmitted(v.String()) {
 		return false
 	}

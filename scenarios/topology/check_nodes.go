@@ -77,9 +77,12 @@ func (m *Mesh) checkIDs(r *schema.Report, path string, ids []string, skip int) {
 		if len(ids) > 1 {
 			place = schema.ElementPath(path, i)
 		}
-		_, known := m.Lookup(id)
+		_, known := m.find(id)
+		ambiguity := m.AmbiguityAt(place, id)
 		switch known = known || m.IsSet(id); {
 		case i == skip, !known && m.NodesOpen:
+		case ambiguity != "":
+			r.Add(place, id, "%s", ambiguity)
 		case !known:
 			r.Add(place, id, "is not a node%s", m.suggestName(id))
 		case seen[id]:
@@ -168,7 +171,8 @@ func (m *Mesh) listedGroups(r *schema.Report, path string, groups [][]string) (o
 	for g, ids := range groups {
 		place := schema.ElementPath(path, g)
 		for i, id := range ids {
-			n, known := m.Lookup(id)
+			n, known := m.find(id)
+			ambiguity := m.AmbiguityAt(place, id)
 			other, taken := in[n]
 			first, repeated := sets[id]
 			switch {
@@ -176,6 +180,8 @@ func (m *Mesh) listedGroups(r *schema.Report, path string, groups [][]string) (o
 				r.Add(schema.ElementPath(place, i), id, "is listed twice in group %d", first)
 			case id == schema.Everyone || m.IsSet(id):
 				sets[id] = g
+			case ambiguity != "":
+				r.Add(schema.ElementPath(place, i), id, "%s", ambiguity)
 			case !known && m.NodesOpen:
 			case !known:
 				r.Add(schema.ElementPath(place, i), id, "is not a node%s", m.suggestName(id))

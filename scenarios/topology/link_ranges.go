@@ -3,6 +3,7 @@ package topology
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"meshsim/internal/core/idrange"
 	"meshsim/internal/effective"
@@ -12,6 +13,9 @@ import (
 
 func (g *Builder) positionOf(id string) (position int, known bool) {
 	position, known = g.positions[cmp.Or(g.aliases[id], id)]
+	if !known {
+		position, known = g.positions[strings.TrimPrefix(id, IDPrefix)]
+	}
 	return position, known
 }
 

@@ -51,5 +51,5 @@ func (m *Mesh) PairName(p LinkPair) string {
 	if p.both {
 		mark = "<->"
 	}
-	return m.Nodes[p.From].ID + mark + m.Nodes[p.To].ID
+	return m.NameOf(p.From) + mark + m.NameOf(p.To)
 }

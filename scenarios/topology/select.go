@@ -65,7 +65,7 @@ func (m *Mesh) Named(ids []string) (nodes []sim.NodeID) {
 		return without(m.all(), m.Named(but))
 	}
 	for _, id := range ids {
-		if n, known := m.Lookup(id); known {
+		if n, known := m.find(id); known {
 			nodes = append(nodes, n)
 		} else if m.IsSet(id) {
 			nodes = append(nodes, m.members(id)...)

@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -43,7 +44,7 @@ func (m *Mesh) AddLinks(names []string) (added []AddedLink, err error) {
 
 func (m *Mesh) addLink(name string) (AddedLink, error) {
 	ends, problem := m.parseLink(name)
-	if problem != "" {
+	if problem = cmp.Or(m.linkAmbiguity(name, m.Ambiguity), problem); problem != "" {
 		return AddedLink{}, errors.New(problem)
 	}
 	if ends[0].From == ends[0].To {
@@ -58,10 +59,7 @@ func (m *Mesh) addLink(name string) (AddedLink, error) {
 	}
 	link := MeshLink{Link: m.scenario.Link}
 	from, to := &m.Nodes[ends[0].From], &m.Nodes[ends[0].To]
-	if link.Geo {
-		if from.Place.Kind != netmodel.OnEarth || to.Place.Kind != netmodel.OnEarth {
-			return AddedLink{}, errors.New("needs coordinates for both ends, because link.geo is set")
-		}
+	if link.Geo && onEarth(from.Place, to.Place) {
 		link.Latency = schema.Constant(netmodel.GeoLatency(from.Place, to.Place))
 	}
 	latency, err := m.LatencyModel(&link)
@@ -86,6 +84,8 @@ func (m *Mesh) RankFailures(g *graph.Graph, unlimited bool) ([]graph.Failure, er
 	for i, f := range failures {
 		if f.Between != nil {
 			failures[i].Name = m.CutName(f.Between[0], f.Between[1])
+		} else {
+			failures[i].Name = m.NameOf(m.byID[f.Name])
 		}
 	}
 	return failures, err
@@ -93,10 +93,11 @@ func (m *Mesh) RankFailures(g *graph.Graph, unlimited bool) ([]graph.Failure, er
 
 // CutName returns the name by which ResolveParts finds the link between two nodes.
 func (m *Mesh) CutName(from, to string) string {
-	a, b, name := m.byID[from], m.byID[to], from+"-"+to
-	_, isNode := m.Lookup(name)
+	a, b := m.byID[from], m.byID[to]
+	name := m.NameOf(a) + "-" + m.NameOf(b)
+	_, isNode := m.find(name)
 	if ends, _ := m.parseLink(name); isNode || !slices.Equal(ends, []Ends{{a, b}, {b, a}}) {
-		return from + "<->" + to
+		return m.NameOf(a) + "<->" + m.NameOf(b)
 	}
 	return name
 }

@@ -15,6 +15,7 @@ import (
 	"meshsim/internal/effective"
 	"meshsim/internal/output/human"
 	"meshsim/internal/output/termtext"
+	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
@@ -71,7 +72,10 @@ func (a *app) inspect(name string, at time.Duration, nodes []string) error {
 	if err != nil {
 		return err
 	}
-	nodes = nodesOf(p.Scenario, nodes)
+	nodes, err = nodesOf(p.Scenario, "--node", nodes...)
+	if err != nil {
+		return err
+	}
 	m, err := rerun.Inspect(p, at, nodes)
 	done()
 	a.printNotes(p.Notes)
@@ -85,7 +89,7 @@ func (a *app) inspect(name string, at time.Duration, nodes []string) error {
 	out.Quiet = false // -q does not affect this command
 	if p.Scenario != nil {
 		if mesh, err := p.Scenario.Mesh(); err == nil {
-			out.called = func(id string) string { return called(mesh, id) }
+			out.called = func(id string) string { return tally.Called(mesh, id) }
 		}
 	}
 	etx := p.Scenario != nil && effective.UsesETX((*schema.Scenario)(p.Scenario))

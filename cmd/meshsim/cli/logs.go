@@ -30,6 +30,9 @@ func (a *app) logs(name, node string) error {
 	if err != nil {
 		return err
 	}
+	if _, err := nodesOf(run.Scenario, name, node); err != nil {
+		return err
+	}
 	lines, err := rerun.Logs(run, node)
 	if done(); err != nil {
 		return withFile(name, err)

@@ -51,7 +51,7 @@ func (a *app) readWeights(w weightSource, mesh *scenarios.Mesh) (map[string]floa
 	for _, file := range w.files {
 		weights, problems, err := w.read(file, func(id string) bool {
 			_, known := mesh.Lookup(id)
-			return known
+			return known || mesh.Ambiguity(id) != ""
 		})
 		if err != nil {
 			return nil, fmt.Errorf("--weight [FILE:]COLUMN needs a table of nodes: %s: %w", file, err)
@@ -69,10 +69,26 @@ func (a *app) readWeights(w weightSource, mesh *scenarios.Mesh) (map[string]floa
 		if missing := int64(len(mesh.Nodes) - len(weights)); err == nil && missing > 0 {
 			a.stderrLine("%s: warning: no row for %s; assuming a weight of 0", file, human.Plural(missing, "node", "nodes"))
 		}
-		return weights, err
+		if err != nil {
+			return nil, err
+		}
+		return weightsByID(weights, mesh, file)
 	}
 	const message = "--weight: found no table of these nodes with a column %q in %s; FILE:COLUMN names another file"
 	return nil, fmt.Errorf(message, w.column, strings.Join(w.files, ", "))
+}
+
+// weightsByID replaces the names that a file uses by ids.
+func weightsByID(weights map[string]float64, mesh *scenarios.Mesh, file string) (map[string]float64, error) {
+	byID := map[string]float64{}
+	for _, name := range sortedKeys(weights) {
+		n, err := mesh.ResolveNode(name)
+		if err != nil {
+			return nil, withFile(file, err)
+		}
+		byID[mesh.Nodes[n].ID] += weights[name]
+	}
+	return byID, nil
 }
 
 func (w weightSource) read(file string, isNode func(string) bool) (map[string]float64, []netfile.Problem, error) {

@@ -45,7 +45,11 @@ func (f *traceFlags) open(s *scenarios.Scenario, argument string, o *scenarios.O
 	if err := f.check(argument); err != nil {
 		return nil, err
 	}
-	filter, err := s.TraceFilter(f.level, f.from, f.to, nodesOf(s, f.nodes))
+	nodes, err := nodesOf(s, "--trace-nodes", f.nodes...)
+	if err != nil {
+		return nil, err
+	}
+	filter, err := s.TraceFilter(f.level, f.from, f.to, nodes)
 	if err != nil {
 		return nil, err
 	}

@@ -90,7 +90,7 @@ func (g *Generator) RouteObstacle(subject coreoutage.Subject, routes *Routes) st
 	cutter.targets = g.mesh.Primary()
 	if spared := without(cutter.cuttable(cutter.base), isAside); len(spared) > 0 {
 		ends := without([]sim.NodeID{spared[0].link.From, spared[0].link.To}, g.mayTarget)
-		return "every link of its route that has a detour has an end in fuzz.spare, so remove " + human.And(g.mesh.IDsOf(ends)) +
+		return "every link of its route that has a detour has an end in fuzz.spare, so remove " + human.And(g.mesh.NamesOf(ends)) +
 			" from that list, or check a route with a link between other nodes"
 	}
 	intact, left := g.remainsAfter(nil), g.remainsAfter(g.faults)

@@ -14,8 +14,4 @@ var (
 	// ScenarioOf returns the first scenario that had a *campaign.Failure. After Save, it is the one that
 	// Failure.Faults describes, without needless generated faults. It is nil if the failure was read from JSON.
 	ScenarioOf func(found any) *schema.Scenario
-
-	// UntimedLinks counts the links of a *topology.Mesh that have the default latency for lack of another.
-	// It counts none if the scenario embeds its files.
-	UntimedLinks func(mesh any) int
 )

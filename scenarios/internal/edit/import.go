@@ -8,7 +8,6 @@ import (
 	"path"
 	"path/filepath"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -237,16 +236,13 @@ func (i *importer) node(n int, id string) schema.Node {
 	return node
 }
 
-// machineID is an id that a program gave: a number, or an address.
-var machineID = regexp.MustCompile(`^(n[0-9]+|([0-9a-fA-F]{2}:){5}[0-9a-fA-F]{2}|[0-9a-fA-F]{12,}|[0-9a-fA-F]{8}-[0-9a-fA-F-]{27})$`)
-
 // nameNodes makes labels the ids, as a person would, if the file numbers its nodes and
 // gives each a label of its own.
 func (i *importer) nameNodes() {
 	taken := map[string]bool{}
 	for n, id := range i.IDs {
 		label := i.Labels[n]
-		if !machineID.MatchString(id) || taken[label] || topology.CheckID(label) != "" {
+		if !topology.IsMachineID(id) || taken[label] || topology.CheckID(label) != "" {
 			return
 		}
 		if own, _ := netfile.NodeID(label); own != label {

@@ -213,14 +213,14 @@ func flowsInTime(m *topology.Mesh, interval, end time.Duration) (flows []schema.
 		var sources []string
 		for n, departure := range plan.LastDepartures(sim.NodeID(to), clock.Time(end)) {
 			if n != to && departure >= clock.Time(importMessages*interval) {
-				sources = append(sources, m.Nodes[n].ID)
+				sources = append(sources, m.NameOf(sim.NodeID(n)))
 			}
 		}
 		if len(sources) > 0 {
 			flows = append(flows, schema.Traffic{
 				Name: fmt.Sprint("t", len(flows)+1), Kind: schema.Messages{},
 				From:     schema.NodeSet{IDs: []string{sources[(to+len(sources)/2)%len(sources)]}},
-				To:       schema.Target{How: schema.ToNodes, IDs: []string{m.Nodes[to].ID}},
+				To:       schema.Target{How: schema.ToNodes, IDs: []string{m.NameOf(sim.NodeID(to))}},
 				Arrivals: "periodic", Interval: interval, Size: schema.Bytes(importSize), Count: importMessages,
 			})
 		}

@@ -98,10 +98,18 @@ func (i *importer) slowestSend() (slowest schema.Duration) {
 	return min(slowest, time.Hour)
 }
 
+// named returns names for nodes that no other node's label makes ambiguous.
 func (i *importer) named(nodes []int) []string {
+	labels := map[string]int{}
+	for n := range i.IDs {
+		labels[i.Labels[n]]++
+	}
 	ids := make([]string, len(nodes))
 	for k, n := range nodes {
 		ids[k] = i.IDs[n]
+		if labels[ids[k]] > 1 || labels[ids[k]] == 1 && i.Labels[n] != ids[k] {
+			ids[k] = topology.IDPrefix + ids[k]
+		}
 	}
 	return ids
 }

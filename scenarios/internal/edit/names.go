@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -94,7 +95,7 @@ func withAddress(m *topology.Mesh, name string) *topology.MeshNode {
 		return nil
 	}
 	node := &m.Nodes[n]
-	asID, _ := netfile.NodeID(name)
+	asID, _ := netfile.NodeID(strings.TrimPrefix(name, topology.IDPrefix))
 	if node.ID == name || node.ID == asID || norm.NFC.String(node.Label) == norm.NFC.String(name) {
 		return nil
 	}
@@ -109,7 +110,7 @@ func byID(m *topology.Mesh) mention.Rule {
 			if key.OfLinks {
 				names[i] = linkByID(m, name)
 			} else if n, known := m.Lookup(name); known {
-				names[i] = m.Nodes[n].ID
+				names[i] = m.NameOf(n)
 			}
 		}
 		return names
@@ -122,7 +123,7 @@ func linkByID(m *topology.Mesh, name string) string {
 	if len(directions) == 0 {
 		return name
 	}
-	from, to := m.Nodes[directions[0].From].ID, m.Nodes[directions[0].To].ID
+	from, to := m.NameOf(directions[0].From), m.NameOf(directions[0].To)
 	switch {
 	case endsAt(name, from) && endsAt(name, to):
 		return name

@@ -8,6 +8,7 @@ import (
 	"meshsim/internal/effective"
 	"meshsim/internal/fuzz/oracle/contactmodel"
 	"meshsim/internal/fuzz/oracle/record"
+	"meshsim/netmodel"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -33,7 +34,8 @@ func (m *model) checkValues() {
 			continue
 		}
 		want := m.Scenario.Link
-		if want.Geo {
+		isLocated := m.Mesh.Nodes[l.From].Place.Kind == netmodel.OnEarth && m.Mesh.Nodes[l.To].Place.Kind == netmodel.OnEarth
+		if want.Geo && isLocated {
 			want.Latency = m.geoLatency(l)
 		}
 		for _, entry := range entries[[2]string{m.Name(l.From), m.Name(l.To)}] {

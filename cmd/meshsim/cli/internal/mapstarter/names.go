@@ -6,18 +6,22 @@ import (
 
 	"meshsim/internal/core/idrange"
 	"meshsim/scenarios"
+	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
-// nameOf returns a node's label if a scenario can use it, because many formats only number their nodes.
+// nameOf returns a node's id, or its label if the file merely numbers its nodes. Elsewhere, a label is a caption that may change.
 func nameOf(m *scenarios.Mesh, id string) string {
 	n, _ := m.Lookup(id)
-	if label := m.Nodes[n].Label; selectsOnly(m, label, n) {
-		return label
+	hasOwnID := func(n topology.MeshNode) bool { return !topology.IsMachineID(n.ID) }
+	label := m.Nodes[n].Label
+	_, isNumber := netfile.NodeID(label) // beside ids, it would be a second numbering
+	if isNumber || slices.ContainsFunc(m.Nodes, hasOwnID) || !selectsOnly(m, label, n) {
+		return m.NameOf(n)
 	}
-	return id
+	return label
 }
 
 // checkNames returns an error if a scenario can't refer to one of the nodes.
