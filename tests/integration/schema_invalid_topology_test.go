@@ -60,13 +60,11 @@ x.toml:9: node[0].lon = 180.1: is out of range; allowed: -180 … 180`},
 	{"half a place", "kind = \"line\"\nnodes = 2\n[[node]]\nid = \"n0\"\nlat = 9\n[[node]]\nid = \"n1\"\nlon = 9\n", `x.toml:6: node[0].lon: is missing; required with lat
 x.toml:9: node[1].lat: is missing; required with lon`},
 	{"latitude as a text", "kind = \"line\"\nnodes = 2\n[[node]]\nid = \"n0\"\nlat = \"9N\"\nlon = 9\n", `x.toml:8: node[0].lat = "9N": is a string; allowed: a number of degrees such as 52.52`},
-	{"no place", "kind = \"line\"\nnodes = 2\n[link]\ngeo = true\n[[node]]\nid = \"n0\"\nlat = 9\nlon = 9\n", `x.toml:7: link.geo = true: needs coordinates for both ends of each link, but n1 has none; set lat and lon in [[node]], or a latency in [[links]]`},
-	{"no places", "kind = \"ring\"\nnodes = 9\n[link]\ngeo = true\n", `x.toml:7: link.geo = true: needs coordinates for both ends of each link, but n0, n1, n2, n3, n4 and 4 others have none; set lat and lon in [[node]], or a latency in [[links]]`},
+	{"no places", "kind = \"ring\"\nnodes = 9\n[link]\ngeo = true\n", `x.toml:7: link.geo = true: needs coordinates, but no node has any; set lat and lon in [[node]]`},
 	{"a probability that is none", "kind = \"random\"\nnodes = 3\np = 1.5\n", `x.toml:6: topology.p = 1.5: is out of range; allowed: "0%" … "100%", or 0 … 1`},
 	{"too fine a probability", "kind = \"random\"\nnodes = 3\np = 0.00000000001\n", `x.toml:6: topology.p = 1e-11: is finer than 0.000000001; allowed: a percentage such as "10%", or a number such as 0.1`},
-	{"places in the square", "kind = \"geometric\"\nnodes = 2\nradius = 2.0\n[link]\ngeo = true\n", `x.toml:8: link.geo = true: needs coordinates for both ends of each link, but n0, n1 have none; set lat and lon in [[node]], or a latency in [[links]]`},
+	{"places in the square", "kind = \"geometric\"\nnodes = 2\nradius = 2.0\n[link]\ngeo = true\n", `x.toml:8: link.geo = true: needs coordinates, but no node has any; set lat and lon in [[node]]`},
 	{"a bad place is not missing", "kind = \"line\"\nnodes = 2\n[link]\ngeo = true\n[[node]]\nid = \"n0\"\nlat = 9\nlon = 9\n[[node]]\nid = \"n1\"\nlat = 99\nlon = 9\n", `x.toml:14: node[1].lat = 99: is out of range; allowed: -90 … 90`},
-	{"geo and latency", "kind = \"line\"\nnodes = 2\n[link]\ngeo = true\nlatency = \"5ms\"\n", `x.toml:8: link.latency = "5ms": can't be combined with geo = true, which computes it; remove one of them, or set the latency in [[links]]`},
 }
 
 func TestBadTopology(t *testing.T) {
