@@ -1,7 +1,6 @@
 package validate_test
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -270,9 +269,8 @@ func TestNamesArePrintable(t *testing.T) {
 func TestNumbersInTableFiles(t *testing.T) {
 	t.Parallel()
 	const flows = scenariotest.Messages + "file = \"f.csv\"\n"
-	s, err := scenariotest.Parse(scenariotest.FileTopology+flows, "l.csv", "source,target,queue\na,b,99999999999999999999\n", "f.csv", "source,destination\n")
-	require.NoError(t, err, "one bad value of a network costs that value")
-	assert.Contains(t, fmt.Sprint(s.Warnings()), `l.csv:2: warning: queue = "99999999999999999999": `)
+	_, err := scenariotest.Parse(scenariotest.FileTopology+flows, "l.csv", "source,target,queue\na,b,99999999999999999999\n", "f.csv", "source,destination\n")
+	assert.ErrorContains(t, err, `l.csv:2: queue = "99999999999999999999": `)
 	_, err = scenariotest.Parse(scenariotest.FileTopology+flows, "l.csv", "source,target\na,b\n", "f.csv", "source,destination,size,count\na,b,1.5,99999999999999999999\n")
 	assert.EqualError(t, err, `f.csv:2: size = "1.5": is not an integer; allowed: 0 … 1073741824
 f.csv:2: count = "99999999999999999999": is out of range; allowed: 1 … 9007199254740992`)

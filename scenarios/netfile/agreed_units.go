@@ -148,6 +148,17 @@ func (b *builder) agreedUnits() map[string]int64 {
 func (b *builder) noteUnconfirmedUnits(evidence map[string]*unitEvidence) {
 	for _, name := range slices.Sorted(maps.Keys(b.guesses.units)) {
 		message := "has no unit; assuming the one in which another column repeats its other values (add the unit to its name)"
-		b.assumed(evidence[name].unconfirmed, bareUnit{message: message})
+		refusal := "has no unit, and another column suggests an unusual one; add the unit to the name"
+		b.assumed(evidence[name].unconfirmed, bareUnit{message: message, refusal: refusal})
 	}
+}
+
+// confirmedRates counts the bare bandwidths that another attribute repeats.
+func (b *builder) confirmedRates() (count int) {
+	for _, e := range b.evidence {
+		if e.key == bandwidth && !e.contradicted {
+			count += e.equal
+		}
+	}
+	return count
 }

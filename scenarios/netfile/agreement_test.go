@@ -42,10 +42,10 @@ func TestLossOfLinkThatTimedOut(t *testing.T) {
 	for _, c := range []struct{ working, dead, links, guess string }{
 		{"0.3", "1", "x>y 300000000ppb", " loss:no_unit=fraction"},
 		{"0.3", "0.5", "x>y 300000000ppb", " loss:no_unit=fraction"},
-		{"3", "1", "x>y 30000000ppb", " loss:no_unit=percent"},
+		{"3", "1", "x>y 30000000ppb", ""},
 		{"1", "1", "x>y 10000000ppb", " loss:no_unit=percent"},
 		{"0", "1", "x>y 0ppb", ""},
-		{"3", "100", "x>y 30000000ppb, y>z 1000000000ppb", " loss:no_unit=percent"},
+		{"3", "100", "x>y 30000000ppb, y>z 1000000000ppb", ""},
 		{"30%", "100%", "x>y 300000000ppb, y>z 1000000000ppb", ""},
 	} {
 		checkTable(t, oneWayTable(headers, c.working+",", c.dead+",timeout"), c.links, "bandwidth:dead"+c.guess)
@@ -64,7 +64,7 @@ func TestColumnsThatShareAScale(t *testing.T) {
 		"x>y 800000000ppb, y>z 400000000ppb, z>w 800000000ppb", "linkquality:no_unit=0-255")
 	checkTable(t, oneWayTable("linkquality,tq", "51,", ",204"),
 		"x>y 800000000ppb, y>z 200000000ppb", "linkquality:no_unit=0-255")
-	checkTable(t, oneWayTable("loss,plr", "0.5,", ",5"), "x>y 5000000ppb, y>z 50000000ppb", "loss:no_unit=percent")
+	checkTable(t, oneWayTable("loss,plr", "0.5,", ",5"), "x>y 5000000ppb, y>z 50000000ppb", "")
 }
 
 // Users have these names in allow_warnings, so a file that keeps its reading must not get others.

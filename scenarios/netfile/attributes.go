@@ -107,9 +107,16 @@ func (b *builder) label(a attribute, text string) string {
 // access reads what a node sends or receives at most.
 func (b *builder) access(a attribute, m meaning, rate *int64) {
 	n, bare, ok := b.quantity(a, rateQuantity, m.unit)
-	if ok && bare && m.unit == 0 && n <= slow {
-		if n, _, _ = b.quantity(a, rateQuantity, mega); n > 0 {
-			b.note(Problem{Mistake: "no_unit", Line: a.line, Key: a.name, Value: a.value, Message: "has no unit; assuming Mbit/s"})
+	isGuessed := ok && bare && m.unit == 0
+	if isGuessed && n < fast {
+		unit := "bit/s"
+		if n <= slow {
+			n, _, _ = b.quantity(a, rateQuantity, mega)
+			unit = "Mbit/s"
+		}
+		if n > 0 {
+			b.note(Problem{Mistake: "no_unit", Line: a.line, Key: a.name, Value: a.value,
+				Message: "has no unit; assuming " + unit, Refusal: rateRefusal(m.key)})
 		}
 	}
 	if n > 0 {
@@ -134,15 +141,20 @@ func (b *builder) quantity(a attribute, q quantity, unit int64) (n int64, bare, 
 	return n, bare, true
 }
 
-// leaveOut notes a value that can't be used: it costs itself, and no more.
-func (b *builder) leaveOut(a attribute, why string) { b.leaveOutAs("bad_value", a, why) }
+// leaveOut notes a value that can't be read.
+func (b *builder) leaveOut(a attribute, why string) { b.note(a.unreadable("bad_value", why)) }
 
-func (b *builder) leaveOutAs(mistake string, a attribute, why string) {
-	message := why + "; ignored"
-	if b.keepsLink {
-		message += ", but the link stays"
-	}
-	b.note(Problem{Mistake: mistake, Line: a.line, Key: a.name, Value: a.value, Message: message})
+// leaveOutOfRange notes a number that its quantity can't have.
+func (b *builder) leaveOutOfRange(a attribute, why string) { b.note(a.unreadable("out_of_range", why)) }
+
+// noteAbsent notes a text that stands for no value, such as n/a.
+func (b *builder) noteAbsent(mistake string, a attribute, why string) {
+	b.note(Problem{Mistake: mistake, Line: a.line, Key: a.name, Value: a.value, Message: why + "; ignored"})
+}
+
+// unreadable returns the note on a stated value that is dropped.
+func (a attribute) unreadable(mistake, why string) Problem {
+	return Problem{Mistake: mistake, Line: a.line, Key: a.name, Value: a.value, Message: why + "; ignored", Refusal: why}
 }
 
 // degrees reads a place on earth.
@@ -155,7 +167,7 @@ func (b *builder) degrees(node int, lat, lon *attribute) {
 		if lat == nil {
 			half, other = lon, "latitude"
 		}
-		b.leaveOutAs("half_position", *half, "has no matching "+other)
+		b.noteAbsent("half_position", *half, "has no matching "+other)
 		return
 	}
 	y, okY := b.degree(*lat, "NS")
@@ -170,7 +182,7 @@ func (b *builder) degrees(node int, lat, lon *attribute) {
 			wrong = lon
 		}
 		b.impossible++
-		b.leaveOutAs("out_of_range", *wrong, "is out of range; allowed: a latitude within ±90, a longitude within ±180")
+		b.leaveOutOfRange(*wrong, "is out of range; allowed: a latitude within ±90, a longitude within ±180")
 		return
 	}
 	b.network.Nodes[node].Place = netmodel.Place{Kind: netmodel.OnEarth, X: inDegrees(x), Y: inDegrees(y)}
@@ -227,7 +239,7 @@ func (b *builder) coordinate(a attribute) (v float64, ok bool) {
 	v, err := strconv.ParseFloat(text, 64)
 	const farthest = 1e15 // beyond any drawing, and exact in a float
 	if err != nil || math.Abs(v) > farthest {
-		b.leaveOutAs("out_of_range", a, "is too large for a coordinate")
+		b.leaveOutOfRange(a, "is too large for a coordinate")
 		return 0, false
 	}
 	return v, true

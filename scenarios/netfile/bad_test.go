@@ -37,9 +37,9 @@ func TestBadInput(t *testing.T) {
 			"2: edge[0].target: is missing from the edge; allowed: a node id\n3: edge[1].source: is missing from the edge; allowed: a node id\n" +
 				"4: edge[2].target = \"n2\": is not a node in this file\n5: edge[3].source = \"x\": is not a node in this file"},
 		{"GML: values", GML, "graph [ directed yes\nnode [ id 1 Latitude 91 Longitude 0 ]\nnode [ id 2 x 1e300 y 0 ]\nnode [ id 3 label [ ] ]\nedge [ source 1 target 2\nlatency -5 ]\nedge [ source 1 target 3 loss 2 ]\nedge [ source 2 target 3 bandwidth \"fast\" ] ]",
-			"1: warning: directed = yes: is not known; allowed: 0 1; ignored\n2: warning: node[0].Latitude = 91: is out of range; allowed: a latitude within ±90, a longitude within ±180; ignored\n3: warning: node[1].x = 1e300: is too large for a coordinate; ignored\n6: warning: edge[0].latency = -5: must not be negative; allowed: a time such as \"20ms\"; ignored, but the link stays\n8: warning: edge[2].bandwidth = \"fast\": is not a number with a known unit; allowed: a rate such as \"10Mbit/s\"; ignored, but the link stays\n7: warning: edge[1].loss = 2: has no unit; assuming percentages, since a loss in this file is 1 or more (--assume loss=fraction overrides this)"},
+			"1: warning: directed = yes: is not known; allowed: 0 1; ignored\n2: warning: node[0].Latitude = 91: is out of range; allowed: a latitude within ±90, a longitude within ±180; ignored\n3: warning: node[1].x = 1e300: is too large for a coordinate; ignored\n6: warning: edge[0].latency = -5: must not be negative; allowed: a time such as \"20ms\"; ignored\n8: warning: edge[2].bandwidth = \"fast\": is not a number with a known unit; allowed: a rate such as \"10Mbit/s\"; ignored"},
 		{"GML: huge numbers", GML, "graph [ node [ id 1 ] node [ id 2 ] edge [ source 1 target 2\nlatency_s 1e9 ] edge [ source 1 target 2\nlatency 1e999999999 ] edge [ source 1 target 2\nbandwidth 1e16 ] edge [ source 1 target 2\nLinkSpeedRaw 99999999999999999999999999 ] ]",
-			"2: warning: edge[0].latency_s = 1e9: is too large; allowed: at most 86400s; ignored, but the link stays\n3: warning: edge[1].latency = 1e999999999: is too large; allowed: a time such as \"20ms\"; ignored, but the link stays\n4: warning: edge[2].bandwidth = 1e16: is too large; allowed: at most 1000000000000000 bit/s; ignored, but the link stays\n5: warning: edge[3].LinkSpeedRaw = 99999999999999999999999999: is too large; allowed: a rate such as \"10Mbit/s\"; ignored, but the link stays\n2: warning: edge[1]: n1 and n2 are also linked on line 1; using the link on line 1 (and 2 more)"},
+			"2: warning: edge[0].latency_s = 1e9: is too large; allowed: at most 86400s; ignored\n3: warning: edge[1].latency = 1e999999999: is too large; allowed: a time such as \"20ms\"; ignored\n4: warning: edge[2].bandwidth = 1e16: is too large; allowed: at most 1000000000000000 bit/s; ignored\n5: warning: edge[3].LinkSpeedRaw = 99999999999999999999999999: is too large; allowed: a rate such as \"10Mbit/s\"; ignored\n2: warning: edge[1]: n1 and n2 are also linked on line 1; using the link on line 1 (and 2 more)"},
 
 		{"GraphML: other text", GraphML, "graph [ node [ id 0 ] ]", "1: has no graph; allowed: <graphml><graph edgedefault=\"undirected\">…"},
 		{"GraphML: other XML", GraphML, "\n<html></html>", "2: the outermost element is <html>; allowed: <graphml>"},
@@ -53,7 +53,7 @@ func TestBadInput(t *testing.T) {
 		{"GraphML: ends", GraphML, "<graphml><graph edgedefault=\"directed\"><node id=\"a\"/>\n<edge source=\"a\"/>\n<edge source=\"a\" target=\"b\"/>\n<edge source=\"a\" target=\"a\" directed=\"no\"/></graph></graphml>",
 			"2: edge[0].target: is missing from <edge>; allowed: a node id\n3: edge[1].target = \"b\": is not a node in this file\n4: warning: edge[2].directed = \"no\": is not known; allowed: true false; ignored\n4: warning: edge[2]: a is linked to itself; link ignored"},
 		{"GraphML: values", GraphML, "<graphml><key id=\"l\" attr.name=\"latency\"/><key/><graph edgedefault=\"directed\"><node id=\"a\"/><node id=\"b\"/>\n<edge source=\"a\" target=\"b\">\n<data key=\"l\">soon</data>\n<data key=\"m\">1</data></edge></graph></graphml>",
-			"1: id: is missing from <key>; allowed: the name that <data key=\"…\"> uses\n3: warning: edge[0].latency = \"soon\": is not a number with a known unit; allowed: a time such as \"20ms\"; ignored, but the link stays\n4: warning: ignored 1 unknown link attribute: m"},
+			"1: id: is missing from <key>; allowed: the name that <data key=\"…\"> uses\n3: warning: edge[0].latency = \"soon\": is not a number with a known unit; allowed: a time such as \"20ms\"; ignored\n4: warning: ignored 1 unknown link attribute: m"},
 
 		{"DOT: other text", DOT, "{\"nodes\": []}", "1: syntax: expected graph { … } or digraph { … }"},
 		{"DOT: no nodes", DOT, "graph {}", "1: has no nodes; allowed: at least one"},
@@ -67,7 +67,7 @@ func TestBadInput(t *testing.T) {
 		{"DOT: two graphs", DOT, "graph { a }\ngraph { b }", "2: warning: has more than one graph; reading only the first"},
 		{"DOT: character", DOT, "graph { a & b }", "1: syntax: unexpected character &"},
 		{"DOT: values", DOT, "graph { a [pos=\"here\"]\na -- b [latency=\"-1ms\"]\nb -- c [loss=\"101%\"] }",
-			"1: warning: pos = \"here\": is not a position; allowed: \"x,y\"; ignored\n2: warning: latency = \"-1ms\": must not be negative; allowed: a time such as \"20ms\"; ignored, but the link stays\n3: warning: loss = \"101%\": is out of range; allowed: a fraction from 0 to 1, or a percentage such as \"1.5%\"; ignored, but the link stays"},
+			"1: warning: pos = \"here\": is not a position; allowed: \"x,y\"; ignored\n2: warning: latency = \"-1ms\": must not be negative; allowed: a time such as \"20ms\"; ignored\n3: warning: loss = \"101%\": is out of range; allowed: a fraction from 0 to 1, or a percentage such as \"1.5%\"; ignored"},
 		{"DOT: ids", DOT, "graph { \"\" -- a }", "1: id = \"\": is no id"},
 
 		{"JSON: other text", JSON, "graph { a }", "1: syntax: invalid character 'g' looking for beginning of value"},
@@ -86,9 +86,9 @@ func TestBadInput(t *testing.T) {
 			"2: links[0].source: is missing from the link; allowed: source and target, a and b, or from and to\n4: links[2].b: is missing from the link; allowed: source and target, a and b, or from and to\n3: links[1].b = \"c\": is not a node in this file\n5: warning: links[3]: a is linked to itself; link ignored"},
 		{"JSON: unlisted node of meshnet-lab", JSON, "{\"nodes\": [{\"id\": \"a\"}], \"links\": [\n{\"source\": \"a\", \"target\": \"c\"}]}", "2: warning: links[0].target = \"c\": is not in the node list; node added"},
 		{"JSON: values", JSON, "{\"links\": [\n{\"source\": \"a\", \"target\": \"b\", \"source_tq\": 1.5},\n{\"source\": \"a\", \"target\": \"b\", \"latency_us\": -1},\n{\"source\": \"a\", \"target\": \"b\", \"latency_us\": {}}]}",
-			"3: warning: links[1].latency_us = -1: must not be negative; allowed: a time such as \"20ms\"; ignored, but the link stays\n4: warning: links[2].latency_us: is not a number; allowed: a time such as \"20ms\"; ignored, but the link stays\n2: warning: links[0].source_tq = 1.5: has no unit and is above 1; assuming that all delivery ratios are percentages (--assume tq=tq reads them as 0 to 255)\n3: warning: links[1]: a and b are also linked on line 2; using the link on line 2 (and 1 more)"},
+			"3: warning: links[1].latency_us = -1: must not be negative; allowed: a time such as \"20ms\"; ignored\n4: warning: links[2].latency_us: is not a number; allowed: a time such as \"20ms\"; ignored\n2: warning: links[0].source_tq = 1.5: has no unit and is above 1; assuming that all delivery ratios are percentages (--assume tq=tq reads them as 0 to 255)\n3: warning: links[1]: a and b are also linked on line 2; using the link on line 2 (and 1 more)"},
 		{"JSON: times without a unit", JSON, "{\"links\": [{\"source\": \"a\", \"target\": \"b\", \"latency\": 2},\n{\"source\": \"b\", \"target\": \"c\", \"delay\": 3}]}", "1: warning: links[0].latency = 2: has no unit; assuming milliseconds (--assume latency=s overrides this) (and 1 more)"},
-		{"JSON: rate of 0", JSON, "{\"links\": [{\"source\": \"a\", \"target\": \"b\", \"bandwidth\": 0}]}", "1: warning: links[0].bandwidth = 0: is zero; ignored, but the link stays"},
+		{"JSON: rate of 0", JSON, "{\"links\": [{\"source\": \"a\", \"target\": \"b\", \"bandwidth\": 0}]}", "1: warning: links[0].bandwidth = 0: is zero; ignored"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, problems := parse(c.format, []byte(c.text), 100, 1000)
@@ -154,7 +154,7 @@ func TestHostileInput(t *testing.T) {
 				require.Len(t, problems, 100, "as many as the report takes")
 			case "long":
 				require.Len(t, problems, 1)
-				require.Equal(t, "is not a number; allowed: a time such as \"20ms\"; ignored, but the link stays", problems[0].Message)
+				require.Equal(t, "is not a number; allowed: a time such as \"20ms\"; ignored", problems[0].Message)
 			default:
 				require.Equal(t, c.want, told(problems))
 			}

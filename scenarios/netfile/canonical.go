@@ -16,6 +16,7 @@ type Cells struct {
 	quantity quantity // none: they are no quantities
 	decimal  Decimal
 	note     bareUnit // zero if bare numbers need none
+	guessed  scale    // of bare losses that fit two scales; otherwise 0
 }
 
 // CellsOf finds out how the cells of one of the Columns are read. Bare losses and rates are
@@ -39,9 +40,15 @@ func (t *Table) CellsOf(column int, assume *Assumptions) Cells {
 	case m.key == latency || m.key == roundTrip:
 		c.unit, c.note = 1e6, bareUnit{message: bareTime(m.key)}
 	case m.key == loss:
-		c.unit, c.note = int64(sim.One), bareShare
-		if _, largest := t.bareRange(place, c); largest >= int64(sim.One) {
-			c.unit, c.note = int64(sim.One)/100, barePercent
+		c.unit = int64(sim.One)
+		_, largest := t.bareRange(place, c)
+		s := fraction
+		if largest >= fraction.whole() {
+			s = percent
+		}
+		c.unit /= int64(s)
+		if largest <= fraction.whole() {
+			c.guessed = s
 		}
 	case m.key == bandwidth:
 		c.unit = mega
@@ -76,31 +83,32 @@ func (t *Table) bareRange(place int, c Cells) (least, largest int64) {
 // HasUnit reports whether the header or the user gives bare numbers a unit.
 func (c Cells) HasUnit() bool { return c.unit != 0 }
 
-// Guess returns Problem.Guess for the note of Canonical.
-func (c Cells) Guess() string { return c.note.guess }
-
 // RoundTrips reports whether a link takes half of each value.
 func (c Cells) RoundTrips() bool { return c.key == roundTrip }
 
 // Canonical is the value of a cell as scenarios write it, such as 4ms for 0,004 below
 // latency_s. ok is false for what is no quantity, or no number of it. note says which unit
-// a bare number was taken to have, or is "".
-func (c Cells) Canonical(text string) (value, note string, ok bool) {
+// a bare number was taken to have, or is nil.
+func (c Cells) Canonical(text string) (value string, note *Problem, ok bool) {
 	if c.quantity.unit == nil {
-		return "", "", false
+		return "", nil, false
 	}
 	text = c.decimal.plain(text)
 	if c.note == bareMega {
 		if n, bare, problem := c.quantity.scaled(text, 1); bare && problem == "" && n > fast {
-			return fmt.Sprintf("%dbit/s", n), "", true
+			return fmt.Sprintf("%dbit/s", n), nil, true
 		}
 	}
 	n, bare, problem := c.quantity.scaled(text, max(c.unit, 1))
 	if problem != "" {
-		return "", "", false
+		return "", nil, false
 	}
-	if bare && (n > 0 || c.quantity.want == timeQuantity.want) {
-		note = c.note.message
+	if c.guessed != 0 {
+		c.note = bareLoss(c.guessed, n*int64(c.guessed))
+	}
+	dependsOnUnit := n > 0 || c.quantity.want == timeQuantity.want
+	if bare && dependsOnUnit && c.note.message != "" {
+		note = &Problem{Mistake: "no_unit", Guess: c.note.guess, Message: c.note.message, Refusal: c.note.refusal}
 	}
 	switch c.key {
 	case roundTrip:

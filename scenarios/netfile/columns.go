@@ -89,6 +89,21 @@ func places(columns []Column, header []string, assume *Assumptions) (found []int
 	return found, complete
 }
 
+// noteDuplicate notes a column whose header an earlier one has too.
+func (t *Table) noteDuplicate(header Row, place int) {
+	name := header.Cells[place]
+	p := Problem{Mistake: "duplicate_column", Line: header.Line, Key: name, Message: "is a duplicate column; using the first", Warning: true}
+	if first := slices.Index(header.Cells, name); slices.Contains(t.Places, first) {
+		for row := range t.Rows() {
+			if cell := cellAt(row, place); cell != "" && cell != cellAt(row, first) {
+				p.Refusal = "names two columns with different values; remove or rename one"
+				break
+			}
+		}
+	}
+	t.Notes = append(t.Notes, p)
+}
+
 // HeaderOf returns the header of one of the Columns, as the assumptions rename it.
 func (t *Table) HeaderOf(column int, assume *Assumptions) string {
 	if place := t.Places[column]; place >= 0 && place < len(t.Header) && t.Header[place] != "" {

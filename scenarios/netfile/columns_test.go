@@ -92,7 +92,7 @@ func TestStrayDeliveryRatioCostsOneValue(t *testing.T) {
 	rules.Lenient = true
 	got := linksOf(Parse(CSV, []byte(text+"1.02"), rules))
 	assert.Contains(t, got, "a>b 100000000ppb")
-	assert.Equal(t, 1, strings.Count(fmt.Sprint(problems), "above 1"))
+	assert.Equal(t, 1, strings.Count(told(problems), "above 1"))
 	assert.Equal(t, linksOf(Parse(CSV, []byte(text), rules)), got)
 }
 

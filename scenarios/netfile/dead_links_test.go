@@ -13,9 +13,9 @@ func TestDeadLinks(t *testing.T) {
 	}
 	checkReadings(t, append(readings, []reading{
 		{"an empty cell", CSV, header + "x,y,\n", "x>y, y>x", ""},
-		{"an invalid value", CSV, header + "x,y,-1\n", "x>y, y>x", "the link stays"},
-		{"no throughput", CSV, "source,target,throughput\nx,y,0\n", "x>y, y>x", "the link stays"},
-		{"unlimited bandwidth", CSV, "source,target,bandwidth\nx,y,inf\n", "x>y, y>x", "the link stays"},
+		{"an invalid value", CSV, header + "x,y,-1\n", "x>y, y>x", "ignored"},
+		{"no throughput", CSV, "source,target,throughput\nx,y,0\n", "x>y, y>x", "ignored"},
+		{"unlimited bandwidth", CSV, "source,target,bandwidth\nx,y,inf\n", "x>y, y>x", "ignored"},
 		{"after the opposite row", CSV, header + "x,y,4\ny,x,timeout\n", "x>y 4000000ns", dead},
 		{"before the opposite row", CSV, header + "y,x,timeout\nx,y,4\n", "x>y 4000000ns", dead},
 		{"a parallel link", CSV, header + "x,y,timeout\nx,y,4\n", "x>y 4000000ns, y>x 4000000ns", "works in another entry"},

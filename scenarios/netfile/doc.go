@@ -8,6 +8,7 @@
 //	netfile.go                       formats, and what Parse returns
 //	text.go                          encodings, line ends, names of nodes
 //	table.go, csv.go, matrix.go      tables, of links or of latencies between all places
+//	matrix_unread.go                 the rows and columns that a matrix leaves out
 //	guess.go                         the check of every layout that was guessed
 //	rocketfuel.go, sndlib.go         the formats of two collections of networks
 //	gml.go, graphml.go, dot*.go      the formats of graph tools
@@ -33,8 +34,9 @@
 // and nothing in a file makes a reader do more than read it: there are no entities to
 // expand, no includes, no references to follow.
 //
-// A bad value is skipped with a warning; a file is rejected only if it doesn't determine a
-// network. If two attributes give the same quantity, a warning says which one is used.
+// A file is rejected only if it doesn't determine a network. A value that is guessed or skipped gets a warning
+// with a Refusal, and the caller decides whether that is an error.
+// If two attributes give the same quantity, a warning says which one is used.
 // Positions x and y that look like degrees get a warning until the user assumes x=lon and y=lat,
 // or x=m. Two different positions of a node at one time are an error. docs/spec/files.md has
 // the other rules that users see.

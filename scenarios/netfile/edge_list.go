@@ -28,7 +28,7 @@ func parseEdgeList(b *builder, text string) bool {
 			continue
 		}
 		if rest := strings.Trim(listedItem.ReplaceAllString(found[3], ""), ", "); rest != "" {
-			b.note(Problem{Mistake: "bad_item", Line: line, Value: rest, Message: "is not a dictionary item; ignored"})
+			b.note(attribute{value: rest, line: line}.unreadable("bad_item", shorten(rest)+" is not a dictionary item"))
 		}
 		var attributes []attribute
 		for _, item := range listedItem.FindAllStringSubmatch(found[3], -1) {

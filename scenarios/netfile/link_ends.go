@@ -87,7 +87,8 @@ func (b *builder) describeEnds(t *Table, row Row, columns []endColumn) {
 			b.noteUnplaced("at_origin", n.ID, row.Line, atOrigin)
 			n.Place = before
 		} else if before.Kind != netmodel.Nowhere && n.Place != before {
-			b.notes.Add("moved", 1, Problem{Mistake: "two_positions", Line: row.Line, Message: n.ID + " has another position in an earlier row; using the first"})
+			why := n.ID + " has another position in an earlier row"
+			b.notes.Add("moved", 1, Problem{Mistake: "two_positions", Line: row.Line, Message: why + "; using the first", Refusal: why})
 			n.Place = before
 		}
 	}

@@ -21,7 +21,7 @@ func (b *builder) value(a attribute, m meaning) (g given, ok bool) {
 	} else {
 		g.values, ok = b.otherValue(a, m)
 	}
-	g.name = a.name
+	g.attribute = a
 	g.meaning = m
 	return g, ok
 }
@@ -70,10 +70,10 @@ func (b *builder) latency(a attribute, m meaning) (v values, ok bool) {
 	}
 	switch {
 	case n > b.rules.MaxLatency:
-		b.leaveOutAs("out_of_range", a, fmt.Sprintf("is too large; allowed: at most %ds", b.rules.MaxLatency/1e9))
+		b.leaveOutOfRange(a, fmt.Sprintf("is too large; allowed: at most %ds", b.rules.MaxLatency/1e9))
 		return v, false
 	case n == 0 && !b.rules.ZeroLatency:
-		b.leaveOutAs("zero", a, "must be above 0 unless [link] has zero_latency = true")
+		b.noteAbsent("zero", a, "must be above 0 unless [link] has zero_latency = true")
 		return v, false
 	case bare && m.unit == 0:
 		b.note(Problem{Mistake: "no_unit", Line: a.line, Key: a.name, Value: a.value, Message: bareTime(m.key)})
@@ -99,7 +99,7 @@ func (b *builder) share(a attribute, m meaning) (g given, ok bool) {
 	switch {
 	case m.key == etx && !b.oneWayETX:
 		if n < one {
-			b.leaveOutAs("out_of_range", a, "is out of range; allowed: at least 1")
+			b.leaveOutOfRange(a, "is out of range; allowed: at least 1")
 			return g, false
 		}
 		// ETX covers a packet and its acknowledgement, so each direction gets the square root.
@@ -115,7 +115,7 @@ func (b *builder) share(a attribute, m meaning) (g given, ok bool) {
 		return b.readBare(a, m, n), true
 	}
 	if n > one || m.key == etx && n == 0 {
-		b.leaveOutAs("out_of_range", a, "is out of range; allowed: "+shareQuantity.want)
+		b.leaveOutOfRange(a, "is out of range; allowed: "+shareQuantity.want)
 		return g, false
 	}
 	if m.key != loss {
@@ -136,10 +136,10 @@ func (b *builder) bandwidth(a attribute, m meaning) (v values, ok bool) {
 	case !ok:
 		return v, false
 	case v.bandwidth == 0:
-		b.leaveOutAs("zero", a, "is zero")
+		b.noteAbsent("zero", a, "is zero")
 		return v, false
 	case n > b.rules.MaxBandwidth:
-		b.leaveOutAs("out_of_range", a, fmt.Sprintf("is too large; allowed: at most %d bit/s", b.rules.MaxBandwidth))
+		b.leaveOutOfRange(a, fmt.Sprintf("is too large; allowed: at most %d bit/s", b.rules.MaxBandwidth))
 		return v, false
 	}
 	if bare {

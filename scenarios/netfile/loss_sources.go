@@ -109,27 +109,32 @@ func (g *given) compareWith(all []given, s side, v *values) {
 	c.unconfirmed = c.unconfirmed || needsConfirmation && !isConfirmed
 }
 
-// noteOutOfRange notes that the last attribute is beyond the scale of its column.
-func (b *builder) noteOutOfRange(a attribute, all []given) {
-	last := &all[len(all)-1]
+// noteOutOfRange notes that one attribute of an entry is beyond the scale of its column.
+func (b *builder) noteOutOfRange(all []given, index int) {
+	odd := &all[index]
 	allowed := shareQuantity.want
 	switch {
-	case last.column == nil || last.hasLoss():
+	case odd.column == nil || odd.hasLoss():
 		return
-	case last.column.scale == upTo255:
+	case odd.column.scale == upTo255:
 		allowed = "0 to 255"
-	case last.number <= percent.whole():
-		return // tellQualities explains these values, once their number is known.
+	case odd.number <= percent.whole():
+		return // tellOddQualities explains these values, once their number is known.
 	}
-	for i := range all[:len(all)-1] {
+	for i := range all[:index] {
 		g := &all[i]
-		isAlike := g.key == last.key && g.side == last.side && b.isGuess(g) == b.isGuess(last)
-		if isAlike && g.hasLoss() && !b.before(ofLink, last.name, g.name) {
-			b.passedOver(a.line, last.name, g.name, last.key.String()) // Its value is of no interest.
+		isAlike := g.key == odd.key && g.side == odd.side && b.isGuess(g) == b.isGuess(odd)
+		if isAlike && g.hasLoss() && !b.before(ofLink, odd.name, g.name) {
+			b.passedOver(odd.line, odd.name, g.name, odd.key.String()) // Its value is of no interest.
 			return
 		}
 	}
-	b.leaveOutAs("out_of_range", a, "is out of range; allowed: "+allowed)
+	p := odd.unreadable("out_of_range", "is out of range; allowed: "+allowed)
+	replacesIt := func(g given) bool { return g.hasLoss() && g.givesLoss(odd.side) }
+	if odd.key == quality && slices.ContainsFunc(all, replacesIt) {
+		p.Refusal = ""
+	}
+	b.note(p)
 }
 
 // noteTwoLosses notes that two attributes of an entry disagree.

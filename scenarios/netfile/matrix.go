@@ -28,7 +28,7 @@ func parseMatrix(b *builder, text string) bool {
 	if !named {
 		var square bool
 		if m, square = matrixOf(t, comma); !square {
-			return false
+			return b.refuseBrokenMatrix(t)
 		}
 	}
 	b.rules.Assume.Use("layout")
@@ -61,6 +61,9 @@ func (b *builder) readMatrix(m matrix, t *Table) {
 	b.decimal = t.Decimal
 	for _, n := range t.Notes {
 		b.note(n)
+	}
+	if p := b.unread(m, t); p.Line > 0 {
+		b.note(p)
 	}
 	title, _, _ := strings.Cut(t.text, "\n")
 	b.matrix(m, b.matrixValue(title), func(yield func(line int, cells []string) bool) {
@@ -109,7 +112,7 @@ func (b *builder) cell(a attribute, text string) (v values, measured bool) {
 	if len(text) >= 4 && strings.Trim(text, "9") == "" {
 		b.note(Problem{Mistake: "large_cells", Line: a.line, Message: "reading " + shorten(text) + " as a measurement; if it means no link, leave the cell empty"})
 	}
-	v, _ = b.linkValues([]attribute{a})
+	v, _ = b.weigh([]attribute{a})
 	return v, v.dead || v.known&(HasLatency|hasLevel) != 0
 }
 
@@ -161,16 +164,16 @@ func (b *builder) matrix(m matrix, name string, rows func(yield func(line int, c
 	}
 }
 
+const maxTitleRows = 10 // above a matrix
+
 // namedMatrix finds a matrix whose places stand above the columns and before the rows, as
 // spreadsheets have it: below titles, with further rows and columns.
 func namedMatrix(t *Table, comma bool) (m matrix, ok bool) {
-	const furthest = 10 // rows that may be a title
-	i := 0
-	for top := range t.all() {
-		if i++; i > furthest || top.Error != "" {
+	for _, top := range t.firstRows(maxTitleRows) {
+		if top.Error != "" {
 			break
 		}
-		if m, ok = t.matrixUnder(Row{Line: top.Line, Cells: slices.Clone(top.Cells)}, comma); ok {
+		if m, ok = t.matrixUnder(top, comma); ok {
 			return m, true
 		}
 		if _, links := endsIn(top.Cells); links && len(top.Cells) > 2 && !slices.Contains(top.Cells[1:], "") {

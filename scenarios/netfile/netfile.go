@@ -185,6 +185,10 @@ type Problem struct {
 	Message string
 	Warning bool // the rest of the file serves all the same
 
+	// Refusal is set if a warning is about a value that was guessed or dropped. It replaces Message in the error that
+	// the caller makes of such a warning, unless the user has accepted it.
+	Refusal string
+
 	// Mistake is the word for a warning's kind in its name. With a colon, it also replaces Key there.
 	Mistake string
 	// Guess is the reading that the file's data decided, such as "percent", or "". It ends the warning's exact name.

@@ -6,7 +6,9 @@ import (
 	"iter"
 	"slices"
 	"strings"
+	"unicode"
 
+	"meshsim/internal/output/shell"
 	"meshsim/internal/results/warnname"
 	"meshsim/scenarios/internal/layout"
 )
@@ -63,6 +65,10 @@ func (n *Notes) count(sort string, count int, p Problem) *note {
 		n.by[sort] = found
 		n.order = append(n.order, sort)
 	}
+	if found.Refusal == "" && p.Refusal != "" {
+		found.Problem = p
+		found.Warning = true
+	}
 	found.count += count
 	return found
 }
@@ -76,7 +82,11 @@ func (n *Notes) All() (problems []Problem) {
 		case len(found.names)+len(found.statuses.order) > 0:
 			p = found.unknowns(sort)
 		case found.count > 1:
-			p.Message += fmt.Sprintf(" (and %d more)", found.count-1)
+			more := fmt.Sprintf(" (and %d more)", found.count-1)
+			p.Message += more
+			if p.Refusal != "" {
+				p.Refusal += more
+			}
 		}
 		if found.parts != nil && len(found.parts.order) > 1 {
 			p.Parts = new(found.parts.All())
@@ -179,12 +189,35 @@ func (b *builder) strange(of owner, a attribute) {
 // noteStatus notes a status that is off or unknown.
 func (b *builder) noteStatus(a attribute, state layout.State) {
 	status, _ := a.text()
-	text := strings.Clone(shorten(status))
-	guess, message := layout.StatusWarning(state, status, text)
-	b.notes.count("link", 1, Problem{Line: a.line}).statuses.countPart(1, Problem{
-		Mistake: "status:" + layout.StatusMistake, Guess: cmp.Or(guess, "no_text"), Line: a.line,
-		Message: fmt.Sprintf("the status %q %s", text, message),
-	})
+	p := StatusNote(state, status)
+	p.Mistake = "status:" + p.Mistake
+	p.Line = a.line
+	p.Message = fmt.Sprintf("the status %q %s", shorten(status), p.Message)
+	if p.Refusal != "" {
+		p.Refusal = fmt.Sprintf("the status %q %s", shorten(status), p.Refusal)
+	}
+	b.notes.count("link", 1, Problem{Line: a.line}).statuses.countPart(1, p)
+}
+
+// StatusNote returns the warning about a status that is off or unknown. Stored names accept both with one mistake.
+func StatusNote(state layout.State, status string) Problem {
+	shown := strings.Clone(shorten(status))
+	p := Problem{Mistake: "unknown_value", Guess: cmp.Or(shown, "no_text")}
+	switch {
+	case state == layout.Off:
+		p.Guess = "switched_off"
+		p.Message = "means that the link is switched off, so this entry adds no working link"
+	case IsNothing(status):
+		p.Message = "is neither up nor down; assuming that the link works"
+	default:
+		if shown != status || strings.ContainsFunc(status, func(r rune) bool { return !unicode.IsGraphic(r) }) {
+			status = "STATUS"
+		}
+		choice := fmt.Sprintf("choose with --assume %s or --assume %s", shell.Quote(status+"=down"), shell.Quote(status+"=up"))
+		p.Message = "is neither up nor down; assuming that the link works (" + choice + ")"
+		p.Refusal = "is neither up nor down; " + choice
+	}
+	return p
 }
 
 // Alike notes nodes whose names differ only as people type them: in capitals, wide letters, a stop at the end,

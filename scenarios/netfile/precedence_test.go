@@ -57,7 +57,7 @@ func TestLargestLossOfOne(t *testing.T) {
 	)
 	checkReadings(t, []reading{
 		{"alone", DOT, fmt.Sprintf(chain, "", ""), percents, "--assume loss=fraction"},
-		{"Shadow", DOT, fmt.Sprintf(chain, `x [host_bandwidth_up="1Mbit/s"]`, ""), fractions, "--assume loss=percent"},
+		{"Shadow", DOT, fmt.Sprintf(chain, `x [host_bandwidth_up="1Mbit/s"]`, ""), fractions, ""},
 		{"a dead link", DOT, fmt.Sprintf(chain, "", "pdr=0.04"), fractions, "--assume loss=percent"},
 		{"a timeout", DOT, fmt.Sprintf(chain, "", "latency=timeout"), "x>y 300000000ppb", "--assume loss=percent"},
 		{"a link that is down", DOT, fmt.Sprintf(chain, "", "status=down tq=0"),

@@ -41,7 +41,7 @@ func (b *builder) noteUnplaced(mistake, name string, line int, reason string) {
 // doubt refuses a file, unless the rules are lenient.
 func (b *builder) doubt(mistake string, line int, message string) {
 	if b.rules.Lenient {
-		b.note(Problem{Mistake: mistake, Line: line, Message: message})
+		b.note(Problem{Mistake: mistake, Line: line, Message: message, Refusal: message})
 	} else {
 		b.stop(line, "%s", message)
 	}

@@ -107,11 +107,11 @@ func (c keyColumn) set(s *Settings, a attribute, decimal Decimal, note func(Prob
 	}
 	switch before := s.Get(c.key); {
 	case problem != "":
-		note(Problem{Mistake: "bad_value", Line: a.line, Key: a.name, Value: a.value, Message: problem + "; ignored"})
+		note(a.unreadable("bad_value", problem))
 	case before == "":
 		*s += Settings(c.key + "=" + value + "\n")
 	case before != value:
-		note(Problem{Mistake: "conflict", Line: a.line, Key: a.name, Value: a.value, Message: "differs from an earlier value; using the first"})
+		note(a.unreadable("conflict", "differs from an earlier value"))
 	}
 }
 

@@ -1,28 +1,39 @@
 package netfile
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"meshsim/internal/output/shell"
+	"meshsim/sim"
 )
 
 // This file tells the user which scales of losses and qualities are guesses.
 
 var (
-	barePercent = bareUnit{"percent",
-		"has no unit; assuming percentages, since a loss in this file is 1 or more " +
-			"(--assume loss=fraction overrides this)"}
-	bareAgreed = bareUnit{"percent",
-		"has no unit; assuming percentages, to agree with another column (--assume loss=fraction overrides this)"}
-	bareShare = bareUnit{"fraction",
-		"has no unit; assuming a fraction from 0 to 1 (--assume loss=percent overrides this)"}
-	bareRatios = bareUnit{"percent", "has no unit and is above 1; assuming that all delivery ratios are percentages"}
-	bareLowTQ  = bareUnit{"0-255",
-		"has no unit; assuming 0 to 255, to agree with another column (--assume tq=percent overrides this)"}
-	bareTQ = bareUnit{"0-255", "has no unit and is above 100; assuming that all link qualities run from 0 to 255 " +
+	bareRatios = bareUnit{guess: "percent", message: "has no unit and is above 1; assuming that all delivery ratios are percentages"}
+	bareLowTQ  = bareUnit{guess: "0-255",
+		message: "has no unit; assuming 0 to 255, to agree with another column (--assume tq=percent overrides this)"}
+	bareTQ = bareUnit{guess: "0-255", message: "has no unit and is above 100; assuming that all link qualities run from 0 to 255 " +
 		"(--assume tq=percent overrides this)"}
 )
+
+// bareLoss returns the warning about losses that are read on a scale, although none is above 1. example is one of them.
+func bareLoss(s scale, example int64) bareUnit {
+	asPercent := float64(example) / float64(sim.One)
+	asFraction := float64(100*example) / float64(sim.One)
+	message := "has no unit; assuming a fraction from 0 to 1 (--assume loss=percent overrides this)"
+	if s == percent {
+		message = "has no unit; assuming percentages (--assume loss=fraction overrides this)"
+	}
+	return bareUnit{
+		guess:   s.String(),
+		message: message,
+		refusal: fmt.Sprintf("has no unit, so %[1]v may mean %[1]v%% or %[2]v%%; name the column loss_percent or loss_fraction "+
+			"(--assume loss=percent or --assume loss=fraction states it too)", asPercent, asFraction),
+	}
+}
 
 // tellScales gives one warning for each guess about the losses, or about the qualities. It stands at the first number
 // that the guess applies to, even in a column that no link uses, because stored lists in allow_warnings have
@@ -43,6 +54,7 @@ func (b *builder) tellScales(k key) {
 			otherNumbers, otherUnit := b.guessAbout(other)
 			if other != c && other.key == k && otherUnit.guess == unit.guess {
 				numbers.include(otherNumbers)
+				unit.refusal = cmp.Or(unit.refusal, otherUnit.refusal)
 			}
 		}
 		b.assumed(numbers, unit)
@@ -52,21 +64,20 @@ func (b *builder) tellScales(k key) {
 // guessAbout returns the numbers of a column that were read on a guessed scale, if any, and the warning about them.
 func (b *builder) guessAbout(c *shareColumn) (bareNumbers, bareUnit) {
 	isAgreed := c.scale != b.likelyScale(c)
-	hasOtherScale := func(other *shareColumn) bool { return other.key == loss && other.scale != c.scale }
-	isOneOfTwoScales := c.key == loss && slices.ContainsFunc(b.shares, hasOtherScale)
 	switch {
-	case (isAgreed || isOneOfTwoScales) && !c.unconfirmed:
-		// Other columns give the same network, so nothing is in doubt.
-	case c.key == loss && c.scale != percent:
-		return c.positive, bareShare
-	case c.key == loss && isAgreed:
-		return c.positive, bareAgreed
+	case c.key == loss && b.hasCertainScale(c):
 	case c.key == loss:
-		return c.positive, barePercent
+		return c.positive, bareLoss(max(c.scale, fraction), c.firstPositive)
+	case isAgreed && !c.unconfirmed:
+		// Other columns give the same network, so nothing is in doubt.
 	case c.scale == percent:
 		unit := bareRatios
 		if c.mayBeTQ() {
 			unit.message += " (" + c.optionFor255() + " reads them as 0 to 255)"
+		}
+		isInDoubt := c.used && c.unconfirmed
+		if isInDoubt && c.isTQ && c.fits255() {
+			unit.refusal = "has no unit, so it may run to 100 or to 255; choose with --assume tq=percent or " + c.optionFor255()
 		}
 		return c.upTo100, unit
 	case c.scale != upTo255 || c.renamed:
@@ -76,6 +87,13 @@ func (b *builder) guessAbout(c *shareColumn) (bareNumbers, bareUnit) {
 		return c.above100, bareTQ
 	}
 	return bareNumbers{}, bareUnit{}
+}
+
+// hasCertainScale reports whether other columns, the format or a value above 1 leave only one scale for a loss.
+func (b *builder) hasCertainScale(c *shareColumn) bool {
+	exceedsFractions := func(other *shareColumn) bool { return other.key == loss && other.upTo100.count > 0 }
+	isPercent := c.scale == percent && slices.ContainsFunc(b.shares, exceedsFractions)
+	return !c.unconfirmed || isPercent || b.isShadowGraph()
 }
 
 // mayBeTQ reports whether a column's name and values allow the scale of 255. A delivery ratio never has it.
@@ -105,8 +123,11 @@ func (b *builder) tellOddQualities(c *shareColumn) {
 	case c.upTo100.count > 0:
 		odd := c.upTo100.first
 		odd.Mistake = "out_of_range"
-		odd.Message = "is above 1 among fractions; ignored, but the link stays " +
-			"(--assume pdr=percent reads all as percentages)"
+		const advice = " (--assume pdr=percent reads all as percentages)"
+		odd.Message = "is above 1 among fractions; ignored" + advice
+		if c.used {
+			odd.Refusal = "is above 1 among fractions" + advice
+		}
 		b.notes.Add(odd.Message, c.upTo100.count, odd)
 	}
 }

@@ -1,6 +1,7 @@
 package netfile
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -38,6 +39,7 @@ type shareColumn struct {
 	all, fractions, above255    int
 	positive, upTo100, above100 bareNumbers // upTo100 are above 1
 	largest, largestUpTo100     int64       // neither counts values above 255
+	firstPositive               int64
 
 	leads       bool // in some entry, no other column of its kind outranks it
 	used        bool // in some entry, nothing outranks it
@@ -124,6 +126,7 @@ func (c *shareColumn) add(n int64, count func(*bareNumbers)) {
 	}
 	if n <= percent.whole() {
 		count(&c.positive)
+		c.firstPositive = cmp.Or(c.firstPositive, n)
 		c.largestUpTo100 = max(c.largestUpTo100, n)
 	}
 	if n > upTo255.whole() {

@@ -108,7 +108,10 @@ func (r *sndlibReader) capacity(capacity string, modules []string, line int) []a
 	unit := cmp.Or(r.rules.Assume.units[bandwidth], r.unit)
 	if unit == "" {
 		unit = "Mbit/s"
-		r.note(Problem{Mistake: "no_unit", Line: line, Message: "the capacity has no unit; assuming Mbit/s (--assume bandwidth=kbit/s overrides this)"})
+		r.note(Problem{Mistake: "no_unit", Line: line,
+			Message: "the capacity has no unit; assuming Mbit/s (--assume bandwidth=kbit/s overrides this)",
+			Refusal: "the capacity has no unit, so it may be in kbit/s, Mbit/s or Gbit/s; " +
+				"add unit = MBITPERSEC to the section META (--assume bandwidth=Mbit/s does the same)"})
 	}
 	return []attribute{{"capacity", capacity + " " + unit, line}}
 }

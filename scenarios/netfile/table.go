@@ -88,12 +88,7 @@ func readHeader(text string, columns []Column, assume *Assumptions, suggest func
 	t.separator = separatorOf(text, columns)
 	names := assume.Columns
 	const furthest = 20 // rows that may be a title
-	var first []Row
-	for row := range t.all() {
-		if first = append(first, Row{row.Line, slices.Clone(row.Cells), row.Error}); len(first) == furthest || row.Error != "" {
-			break
-		}
-	}
+	first := t.firstRows(furthest)
 	if len(first) == 0 {
 		t.Problem = &Problem{Line: 1, Message: "is empty; allowed: a header with " + columnNames(columns)}
 		return t
@@ -112,6 +107,17 @@ func readHeader(text string, columns []Column, assume *Assumptions, suggest func
 	}
 	t.findHeader(first, assume)
 	return t
+}
+
+// firstRows returns at most n rows, up to any with an error.
+func (t *Table) firstRows(n int) (first []Row) {
+	for row := range t.all() {
+		first = append(first, Row{row.Line, slices.Clone(row.Cells), row.Error})
+		if len(first) == n || row.Error != "" {
+			break
+		}
+	}
+	return first
 }
 
 // findHeader takes the first row that names all columns which are needed; without one,
@@ -142,7 +148,7 @@ func (t *Table) findHeader(first []Row, assume *Assumptions) {
 	t.Places, _ = places(t.Columns, row.Cells, assume)
 	for i, name := range row.Cells {
 		if name != "" && slices.Contains(row.Cells[:i], name) {
-			t.Notes = append(t.Notes, Problem{Mistake: "duplicate_column", Line: row.Line, Key: name, Message: "is a duplicate column; using the first", Warning: true})
+			t.noteDuplicate(row, i)
 		}
 	}
 	for i, c := range t.Columns {

@@ -2,6 +2,7 @@ package run_test
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -17,7 +18,8 @@ import (
 
 func scenarioWith(t *testing.T, kind, table string, entries ...string) *scenarios.Scenario {
 	text := "version = 5\nduration = '1s'\nlink.latency = '2ms'\ntopology = { kind = '" + kind + "', path = 'l.csv' }"
-	s, err := scenarios.Load(scenariotest.Files("s.toml", text, "l.csv", table), "s.toml")
+	text += "\nfiles.'l.csv' = " + strconv.Quote(table+"\n") // In an embedded file, no guess is an error.
+	s, err := scenarios.Load(scenariotest.Files("s.toml", text), "s.toml")
 	require.NoError(t, err)
 	s.AllowWarnings = entries
 	return s
@@ -32,8 +34,8 @@ func rejectedParts(t *testing.T, kind, table string, entries ...string) []run.No
 func TestAnAcceptedGuessAcceptsNoOther(t *testing.T) {
 	const links, plan = "source,target,%\np,q,%\nq,r,%\nr,p,", "source,target,start,end,%\np,q,0s,9s,%\nq,r,0s,9s,%\nr,p,0s,9s,"
 	for _, c := range []struct{ cells, otherCells, stored, guess string }{
-		{"loss 0.5 2", "loss 0.5 0.9", "loss:no_unit", "percent"},
-		{"loss 0.5 0.9", "loss 0.5 2", "loss:no_unit", "fraction"},
+		{"loss 0.5 1", "loss 0.5 0.9", "loss:no_unit", "percent"},
+		{"loss 0.5 0.9", "loss 0.5 1", "loss:no_unit", "fraction"},
 		{"bandwidth 100 2000", "bandwidth 1500 2000", "bandwidth:no_unit", "mbit/s"},
 		{"status planned up", "status planned testing", "status:unknown_value", "planned"},
 		{"status Planned up", "status disabled up", "status:unknown_value", "planned"},

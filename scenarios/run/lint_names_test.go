@@ -12,14 +12,13 @@ import (
 
 	"meshsim/internal/results/tally"
 	"meshsim/internal/testkit/scenariotest"
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
 // reportedNames returns the names of the warnings about a network file that the entries don't accept.
 func reportedNames(t require.TestingT, file, text string, entries ...string) (names []string) {
-	files := scenariotest.Files("s.toml", "version = 5\nduration = '1s'\nlink.latency = '2ms'\ntopology = { kind = 'file', path = '"+file+"' }", file, text)
-	s, err := scenarios.Load(files, "s.toml")
+	const scenario = "link.latency = '2ms'\ntopology = { kind = 'file', path = %[1]q }\nfiles.%[1]q = %[2]q"
+	s, err := scenariotest.Parse(fmt.Sprintf(scenario, file, text+"\n")) // In an embedded file, no mistake is an error.
 	require.NoError(t, err)
 	s.AllowWarnings = entries
 	for _, n := range tally.Lints((*schema.Scenario)(s)) {

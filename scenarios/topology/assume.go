@@ -20,6 +20,7 @@ type assumed struct {
 	words  []string // as the scenario has them
 	prefix string   // with which --assume reaches this file and no other
 	closed bool     // the file takes no assumptions
+	tolerance
 
 	statuses layout.Statuses  // for contacts, which netfile doesn't read
 	begins   *schema.Duration // the time of the run at which a dated file begins, or nil
@@ -27,7 +28,7 @@ type assumed struct {
 
 // assumedFor returns the assumptions about the file that a key names. The last word on a name counts.
 func assumedFor(s *schema.Scenario, r *schema.Report, key, name string) assumed {
-	a := assumed{key: key}
+	a := assumed{key: key, tolerance: toleranceFor(s, name)}
 	var bare, keys []string
 	add := func(list string, words []string) {
 		for i, word := range words {
@@ -83,7 +84,7 @@ func (a *assumed) used() []string {
 }
 
 var (
-	assumeFlag = regexp.MustCompile(`--assume "?`)
+	assumeFlag = regexp.MustCompile(`--assume ["']?`)
 	assumeHint = regexp.MustCompile(` \(--assume [^)]*\)|; --assume \S+ overrides this`)
 )
 

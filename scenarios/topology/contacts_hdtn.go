@@ -90,7 +90,7 @@ func (p *planner) hdtn(c *hdtnContact, line int) {
 	if text := row.text("rate"); text != "" {
 		var rate float64
 		if _, err := fmt.Sscan(text, &rate); err != nil || rate < 0 || rate > float64(schema.MaxBitRate) {
-			row.warning("bad_value", "rate", "is not a rate; ignored")
+			row.drop("bad_value", "rate", "is not a rate", "ignored")
 		} else {
 			at.values.bandwidth = new(schema.BitRate(rate))
 		}

@@ -20,7 +20,8 @@ func (p *planner) setValues(ends [2]int, spans []span) {
 	for _, s := range spans {
 		changes = changes || first.contradict(s.values)
 		if differs(first.queue, s.values.queue) {
-			p.notes.Add("queue", 1, netfile.Problem{Mistake: "conflict", Line: s.line, Key: "queue", Message: "differs between contacts; using the first"})
+			p.notes.Add("queue", 1, netfile.Problem{Mistake: "conflict", Line: s.line, Key: "queue",
+				Message: "differs between contacts; using the first", Refusal: "differs between contacts, but a link has only one queue"})
 		}
 		first.take(s.values, false)
 	}

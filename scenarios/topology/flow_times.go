@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/output/shell"
 	"meshsim/scenarios/internal/calendar"
 	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
@@ -42,25 +43,18 @@ func (f *flowFile) readDatedStop(row *csvRow, begins schema.Duration, v *flow) {
 	row.cells[f.Places[f.stopColumn]] = ""
 }
 
-// rowKind says what a row with an interval means if nothing ends it.
-type rowKind int
-
-const (
-	flowRows     rowKind = iota // it repeats, as an entry of [[traffic]] does
-	loggedRows                  // it is one message, and the interval only describes its sender
-	doubtfulRows                // it is read as one message, with a warning
-)
-
-// kindOfRows tells a log by two signs: a header such as time instead of start, and pairs that recur at other times.
-func (f *flowFile) kindOfRows() rowKind {
+// mayBeLog reports whether a row with an interval may be one message, whose interval only describes its sender.
+// A log has a header such as time instead of start, or pairs that recur at other times.
+func (f *flowFile) mayBeLog() bool {
 	if f.Problem != nil || f.Places[intervalColumn] < 0 {
-		return flowRows
+		return false
 	}
 	header := strings.ToLower(f.HeaderOf(startColumn, &f.assume))
-	isStamped := !strings.HasPrefix(header, "start") && !strings.HasPrefix(header, "begin")
+	if !strings.HasPrefix(header, "start") && !strings.HasPrefix(header, "begin") {
+		return true
+	}
 	row := rowOf(f.Table)
 	starts := map[[2]string]string{}
-	recurs := false
 	for line := range f.Rows() {
 		row.cells = line.Cells
 		if !f.isOpenEnded(row) || f.Repeats(line) {
@@ -68,18 +62,23 @@ func (f *flowFile) kindOfRows() rowKind {
 		}
 		pair := [2]string{row.text("source"), row.text("destination")}
 		if start, known := starts[pair]; known && start != row.text("start") {
-			recurs = true
-			break
+			return true
 		}
 		starts[pair] = row.text("start")
 	}
-	switch {
-	case isStamped && recurs:
-		return loggedRows
-	case isStamped || recurs:
-		return doubtfulRows
+	return false
+}
+
+// noteIgnoredInterval notes a row that is read as one message, although it may be a flow.
+func (f *flowFile) noteIgnoredInterval(row *csvRow) {
+	header := "interval"
+	if f.Header != nil {
+		header = f.Header[f.Places[intervalColumn]]
 	}
-	return flowRows
+	advice := "for flows, add a column stop or count (--assume " + shell.Quote(header+"=comment") + " confirms a log)"
+	row.count("interval", netfile.Problem{Mistake: "unused", Key: "interval",
+		Message: "is ignored, because the table may be a log with a row for each message; " + advice,
+		Refusal: "may make this row a flow that repeats, or describe one message in a log; " + advice})
 }
 
 // isOpenEnded reports whether a row has an interval, but neither a count nor a stop.

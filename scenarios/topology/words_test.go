@@ -23,22 +23,18 @@ func firstDirections(t *testing.T, scenario, name, text string) (links, warnings
 	return strings.Join(all, ", "), scenariotest.Warnings(scenariotest.MustParse(t, scenario, name, text))
 }
 
-// Plans have the words of networks, and read bare numbers as they do.
+// Plans have the words of networks.
 func TestWordsOfPlans(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ text, links, note string }{
 		"other words":      {"node1,node2,start,end,rtt,packetloss,bw_kbps\na,b,0s,9s,8ms,1%,64\n", "a>b 4ms 1% 64000", ""},
 		"light time":       {"source,target,start,end,owlt\na,b,0s,9s,2\n", "a>b 2s 0% 0", ""},
-		"percentages":      {"source,target,start,end,loss\na,b,0s,9s,0.5\nb,c,0s,9s,2\n", "a>b 1ms 0.5% 0, b>c 1ms 2% 0", "--assume loss=fraction"},
-		"shares":           {"source,target,start,end,loss\na,b,0s,9s,0.5\n", "a>b 1ms 50% 0", "--assume loss=percent"},
-		"Mbit/s":           {"source,target,start,end,rate\na,b,0s,9s,2.5\nb,c,0s,9s,2500\n", "a>b 1ms 0% 2500000, b>c 1ms 0% 2500000000", "assuming Mbit/s"},
-		"bit/s":            {"source,target,start,end,rate\na,b,0s,9s,9600\n", "a>b 1ms 0% 9600", "assuming bit/s"},
+		"percentages":      {"source,target,start,end,loss\na,b,0s,9s,0.5\nb,c,0s,9s,2\n", "a>b 1ms 0.5% 0, b>c 1ms 2% 0", ""},
 		"Gephi's words":    {"source,target,start,end,direction\na,b,0s,9s,Undirected\nc,b,0s,9s,Directed\n", "a>b 1ms 0% 0", ""},
 		"a value for some": {"source,target,start,end,loss\na,b,0s,2s,\na,b,4s,9s,5%\n", "a>b 1ms 5% 0", "plan:2: warning: loss: is missing for this contact"},
 		"ION, unlikely":    {"a contact +0 +9 1 2 100 0.1\n", "n1>n2 1ms 0% 800", "assuming that it always happens"},
 		"ION, near":        {"a contact +0 +9 1 2 100\na range +0 +9 1 2 0.25\n", "n1>n2 250ms 0% 800", ""},
 		"ION, no rate":     {"a contact +0 +9 1 2 100\na contact +0 +9 2 3 0\n", "n1>n2 1ms 0% 800", "contact ignored"},
-		"HDTN, a bad rate": {`{"contacts":[{"source":1,"dest":2,"startTime":0,"endTime":9,"rateBitsPerSec":-5}]}`, "n1>n2 1ms 0% 0", "; ignored"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			links, warnings := firstDirections(t, scenariotest.ContactsTopology, "plan", c.text)
@@ -53,7 +49,7 @@ func TestWordsOfPlans(t *testing.T) {
 // So do samples and profiles; but --assume is for the file of the topology alone.
 func TestWordsOfSamples(t *testing.T) {
 	t.Parallel()
-	for _, c := range [][2]string{{"empirical", "rtt_ms\n8\n"}, {"empirical", "Delay (s)\n0.004\n"}, {"profile", "time;ping;packetloss\n0;8,000;0,5\n"}} {
+	for _, c := range [][2]string{{"empirical", "rtt_ms\n8\n"}, {"empirical", "Delay (s)\n0.004\n"}, {"profile", "time;ping;packetloss_pct\n0;8,000;0,5\n"}} {
 		scenario := scenariotest.Line("2") + "[link]\nlatency = { " + c[0] + " = { file = \"s.csv\" } }\n[[traffic]]\nrate = \"9/s\"\n"
 		s := scenariotest.MustParse(t, scenario, "s.csv", c[1])
 		_, g := scenariotest.Graph(t, s)

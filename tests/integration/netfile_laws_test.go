@@ -1,6 +1,7 @@
 package integration
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -21,8 +22,14 @@ func (f knownFile) readBack(assume ...string) (network hops, messages string) {
 		CheckID: func(string) string { return "" }, Suggest: func(string, []string) string { return "" },
 		MaxNodes: 100, MaxLinks: 100, Latency: 1e6, MaxLatency: 1e12, MaxBandwidth: 1e13,
 		Report: func(p netfile.Problem) bool {
-			refused = refused || !p.Warning
-			messages += p.Key + ": " + p.Message + "\n"
+			parts := []netfile.Problem{p}
+			if p.Parts != nil {
+				parts = *p.Parts
+			}
+			for _, part := range parts {
+				refused = refused || !part.Warning || part.Refusal != ""
+				messages += part.Key + ": " + cmp.Or(part.Refusal, part.Message) + "\n"
+			}
 			return true
 		},
 	}

@@ -19,7 +19,7 @@ topology = { kind = "file", path = "links.csv" }
 routing.strategy = "shortest_path"
 fault = [{ name = "failure", kind = "crash", nodes = "cafe", at = "1s" }]
 expect = [{ settles = "routing.reachability == 1", after = "failure", limit = "1s" }]`)
-	for status, want := range map[string]int{"enabled": exitPassed, "planned": exitPassed, "disabled": exitFailed} {
+	for status, want := range map[string]int{"enabled": exitPassed, "planned": exitBadInput, "disabled": exitFailed} {
 		write(t, "links.csv", "source,target,status\ngate,cafe,active\ncafe,hall,active\nhall,gate,"+status)
 		got := meshsim("sweep", "s.toml", "--vary-each", "fault[0].nodes", "--runs", "1", "--out", status)
 		assert.Equal(t, want, got.status, status)
@@ -31,21 +31,35 @@ func TestADisabledContactCarriesNothing(t *testing.T) {
 duration = "2s"
 topology = { kind = "contacts", path = "plan.csv" }
 expect = [{ at_end = "route('p', 'q').up" }]`)
-	for status, want := range map[string]int{"planned": exitPassed, "inactive": exitFailed} {
+	for status, want := range map[string]int{"up": exitPassed, "planned": exitBadInput, "inactive": exitFailed} {
 		write(t, "plan.csv", "source,target,start,end,status\nq,r,0s,9s,up\np,q,0s,9s,"+status)
 		assert.Equal(t, want, meshsim("run", "s.toml", "--no-file", "--no-rerun").status, status)
 	}
 }
 
-func TestThePrintedNameAcceptsOnlyItsGuess(t *testing.T) {
+func TestAnExactNameAcceptsOnlyItsGuess(t *testing.T) {
 	scenario(t, "s.toml", "version = 5\nduration = '1s'\nlink.latency = '2ms'\ntopology = { kind = 'file', path = 'l.csv' }")
 	const table, name = "source,target,loss\np,q,0.5\nq,r,", "file:l.csv:loss:no_unit=percent"
 	validate := strings.Fields(`scenario validate s.toml --deny-warnings --set allow_warnings=["` + name + `"]`)
-	write(t, "l.csv", table+"2")
-	assert.Contains(t, meshsim("scenario", "validate", "s.toml").stderr, "["+name+"]")
+	write(t, "l.csv", table+"1")
+	assert.Equal(t, exitBadInput, meshsim("scenario", "validate", "s.toml").status)
 	assert.Equal(t, exitPassed, meshsim(validate...).status)
 	write(t, "l.csv", table+"0.9")
-	assert.Equal(t, exitVacuous, meshsim(validate...).status)
+	assert.Equal(t, exitBadInput, meshsim(validate...).status)
+}
+
+func TestNoCommandGuessesAUnit(t *testing.T) {
+	scenario(t, "s.toml", "version = 5\nduration = '1s'\ntopology = { kind = 'file', path = 'l.csv' }")
+	write(t, "l.csv", "source,target,latency_ms,loss\na,b,5,0.5\nb,c,5,0.2\nc,d,5,0\nd,a,5,0")
+	for _, command := range []string{"run s.toml --no-file", "topology l.csv", "scenario import l.csv"} {
+		got := meshsim(strings.Fields(command)...)
+		assert.Equal(t, exitBadInput, got.status, command)
+		assert.Contains(t, got.stderr, "--assume loss=percent", command)
+		got = meshsim(strings.Fields(command + " --assume loss=percent")...)
+		assert.NotEqual(t, exitBadInput, got.status, command)
+	}
+	assert.Equal(t, exitBadInput, meshsim(strings.Fields("scenario new t.toml --network l.csv")...).status)
+	assert.NoFileExists(t, "t.toml")
 }
 
 func TestARangeAsANodesID(t *testing.T) {

@@ -48,7 +48,7 @@ func TestOperatorsTables(t *testing.T) {
 		{"odd.csv", assumptionsIn(refusal.stderr), 2, `\["church", "school"\]`},
 		{"speed.csv", nil, 2, "attribute: Link Speed"},
 		{"speed.csv", assumptionsIn(meshsim("topology", "speed.csv").stderr), 2, `"64kbit/s"`},
-		{"oper.csv", []string{"--assume", "oper=status"}, 2, `status "planned" is neither up nor down; assuming that the link works`},
+		{"oper.csv", []string{"--assume", "oper=status"}, 0, `status "planned" is neither up nor down`},
 		{"olsr-broken.json", nil, 1, "nothing arrives"},
 		{"olsr2-twice.json", nil, 2, "192.0.2.0"},
 		{"olsr-topology.txt", assumptionsIn(advice), 3, `from = "10.0.0.1"\nto = "10.0.0.2"\nloss = "60%"`},

@@ -108,6 +108,10 @@ func importFiles(files []input, options []schema.Option) (*schema.Scenario, erro
 func scenarioWith(files []input, kind schema.TopologyKind, options []schema.Option) *schema.Scenario {
 	s := &schema.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: kind}, Assume: schema.Assumed(options)}
 	s.Origin().Set = map[string]schema.SetValue{"assume": {}} // they come from the flag
+	allowed, _ := overrides(options)["allow_warnings"].([]any)
+	for _, name := range allowed {
+		s.AllowWarnings = append(s.AllowWarnings, fmt.Sprint(name))
+	}
 	for _, in := range files {
 		s.Embed(in.embedded(), in.data)
 	}

@@ -32,7 +32,7 @@ node [ id 1 label "Chicago" Latitude 41.85003 Longitude -87.65005 ]
 node [ id 2 ]
 edge [ source 0 target 1 ]
 edge [ source 1 target 0 ]
-edge [ source 1 target 2 latency "4ms" loss 0.1 ]
+edge [ source 1 target 2 latency "4ms" loss_fraction 0.1 ]
 edge [ source 0 target 2 ]
 edge [ source 2 target 2 ] ]`)
 	assert.Equal(t, `# Imported from square.gml: 3 nodes, 3 links.
@@ -41,7 +41,6 @@ edge [ source 2 target 2 ] ]`)
 # Note: no latency for 2 link directions; computed from coordinates, as with geo in [link]
 # Note: no latency for 2 link directions; assuming 1ms
 # Note: line 6: edge[1]: n1 and n0 are also linked on line 5; using the link on line 5
-# Note: line 7: edge[2].loss = 0.1: has no unit; assuming a fraction from 0 to 1 (--assume loss=percent overrides this)
 # Note: line 9: edge[4]: n2 is linked to itself; link ignored
 version = 5
 name = "square"
@@ -237,7 +236,7 @@ func TestImportIsFaithful(t *testing.T) {
 		for range rapid.IntRange(0, 2*n).Draw(t, "links") {
 			a, b := rapid.IntRange(0, n-1).Draw(t, "a"), rapid.IntRange(0, n-1).Draw(t, "b")
 			link := fmt.Sprintf(`{"source":%d,"target":%d`, a, b)
-			for key, values := range map[string][]string{"latency_ms": {"1", "2", "30"}, "source_tq": {"0", "0.5", "1"}, "bandwidth": {"100", "1e9"}} {
+			for key, values := range map[string][]string{"latency_ms": {"1", "2", "30"}, "source_tq": {"0", "0.5", "1"}, "bw_mbps": {"100", "1e3"}} {
 				if v := rapid.SampledFrom(append(values, "")).Draw(t, key); v != "" {
 					link += `,"` + key + `":` + v
 				}

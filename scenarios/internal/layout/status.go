@@ -2,13 +2,10 @@ package layout
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode"
-
-	"meshsim/internal/output/shell"
 )
 
 // State is what a status says about a link or contact.
@@ -25,7 +22,10 @@ const (
 
 // The statuses that need no guess, as statusKey spells them. An empty status counts as up.
 var (
-	upStatuses  = []string{"", "up", "active", "connected", "online", "enabled", "true", "on", "yes"}
+	upStatuses = []string{
+		"", "up", "active", "connected", "online", "enabled", "true", "on", "yes",
+		"ok", "working", "operational", "running", "live", "inservice", "established",
+	}
 	offStatuses = []string{
 		"inactive", "disabled", "disconnected", "false", "off", "no", "deactivated", "decommissioned", "switchedoff",
 		"shutdown", "admindown", "administrativelydown", "errdisabled", "notconnect", "notconnected",
@@ -110,22 +110,4 @@ func (s Statuses) Of(status string, use func(name string), isTimeout func(string
 		return Down
 	}
 	return Unknown
-}
-
-// StatusMistake is the mistake of a status that is off or unknown. Stored names accept both with this word.
-const StatusMistake = "unknown_value"
-
-// StatusWarning returns the guess and the message for a status that is off or unknown. shown is its shortened text.
-func StatusWarning(state State, status, shown string) (guess, message string) {
-	if state == Off {
-		return "switched_off", "means that the link is switched off, so this entry adds no working link"
-	}
-	message = "is neither up nor down; assuming that the link works"
-	if status == "" {
-		return "", message
-	}
-	if shown != status || strings.ContainsFunc(status, func(r rune) bool { return !unicode.IsGraphic(r) }) {
-		status = "STATUS"
-	}
-	return shown, fmt.Sprintf("%s (choose with --assume %s or --assume %s)", message, shell.Quote(status+"=down"), shell.Quote(status+"=up"))
 }
