@@ -105,7 +105,7 @@ func TestValueWithOneReadingIsNoError(t *testing.T) {
 	for _, c := range []struct{ name, text, links string }{
 		{"zeros.csv", lossHeader + "a,b,5,0", "a>b 5ms 0% 0"},
 		{"above.csv", lossHeader + "a,b,5,0.5\nb,c,5,2", "a>b 5ms 0.5% 0, b>c 5ms 2% 0"},
-		{"absent.csv", "source,target,latency,loss,status\na,b,5,n/a,-\nb,c,5,,OK", "a>b 5ms 0% 0, b>c 5ms 0% 0"},
+		{"absent.csv", "source,target,latency,loss,status\na,b,5,n/a,-\nb,c,5,,ＯＫ.", "a>b 5ms 0% 0, b>c 5ms 0% 0"},
 		{"advised.csv", "source,target,loss_fraction,bandwidth_mbps\na,b,0.5,2", "a>b 1ms 50% 2000000"},
 		{"confirmed.csv", "source,target,loss,pdr,bw,rate_mbps\na,b,0.5,50%,2,2", "a>b 1ms 50% 2000000"},
 		{"unknown.csv", "source,target,port,port,owner\na,b,1,2,club", "a>b 1ms 0% 0"},

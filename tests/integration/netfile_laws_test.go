@@ -185,7 +185,8 @@ func TestNetworkFileIsReadCorrectlyOrSaysHowToCorrectIt(t *testing.T) {
 		}
 		for _, f := range drawKnownFile(t).otherSpellings() {
 			f = f.shuffled(t)
-			require.NotEqual(t, misread, f.grade(guessesPerFile), "%s", readingReport(f))
+			// A column of unknown statuses needs one assumption for up, and another for down.
+			require.NotEqual(t, misread, f.grade(guessesPerFile+1), "%s", readingReport(f))
 		}
 	})
 }

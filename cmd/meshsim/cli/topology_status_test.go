@@ -21,7 +21,7 @@ func TestAssumedStatusInEachFormat(t *testing.T) {
 			assert.NotContains(t, got.stderr, "planned", file)
 		}
 	}
-	assert.Contains(t, meshsim("topology", "links.csv", "--assume", "spare=down").stderr, "was not used")
+	assert.Contains(t, meshsim("topology", "links.csv", "--assume", "spare=down", "--assume", "planned=up").stderr, "was not used")
 }
 
 func TestMeshviewerFieldsTakeOneLine(t *testing.T) {

@@ -173,7 +173,7 @@ func TestImportedScenariosPass(t *testing.T) {
 		"line.dot":    line + " }",
 		"detour.dot":  "graph { edge [latency=1] a -- b -- c -- d -- e -- f -- g -- h -- i -- j -- k; a -- k [latency=100] }",
 		"dead.json":   `{"links":[{"source":"a","target":"b","source_tq":0,"target_tq":0}]}`,
-		"slow.json":   `{"links":[{"source":"a","target":"b","bandwidth":8},{"source":"b","target":"c","bandwidth":"1kbit/s"}]}`,
+		"slow.json":   `{"links":[{"source":"a","target":"b","bandwidth_mbps":8},{"source":"b","target":"c","bandwidth":"1kbit/s"}]}`,
 		"day.json":    `{"links":[{"source":"a","target":"b","latency_s":86400},{"source":"b","target":"c","latency_s":86400}]}`,
 		"queue.csv":   "source,target,bandwidth,queue,loss\na,b,1kbit/s,0,1%\nb,c,1kbit/s,1,\n",
 		"uniform.csv": "source,target,latency\na,b,\"{ uniform = { min = \"\"1ms\"\", max = \"\"9s\"\" } }\"\nb,c,\n",

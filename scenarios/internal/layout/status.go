@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"golang.org/x/text/width"
 )
 
 // State is what a status says about a link or contact.
@@ -101,8 +103,9 @@ func (s Statuses) Of(status string, use func(name string), isTimeout func(string
 	isAmong := func(known []string) bool {
 		return slices.ContainsFunc(keys, func(key string) bool { return slices.Contains(known, key) })
 	}
+	typed := strings.TrimSuffix(width.Narrow.String(keys[0]), ".")
 	switch {
-	case isAmong(upStatuses):
+	case isAmong(upStatuses), slices.Contains(upStatuses, typed):
 		return Up
 	case isAmong(offStatuses):
 		return Off
