@@ -47,6 +47,8 @@ var doubtfulFiles = []doubtfulFile{
 	{"cell.csv", "source,target,latency_ms,loss_percent\na,b,5,0\nb,c,5,30-40", `"30-40": is not a number`, "loss_percent:bad_value",
 		"a>b 5ms 0% 0, b>c 5ms 0% 0", "", ""},
 	{"range.csv", lossHeader + "a,b,5,140%", "is out of range", "loss:out_of_range", "a>b 5ms 0% 0", "", ""},
+	{"level.csv", "tx,rx,rssi\np,q,120.5", "a negative number of dBm", "rssi:bad_value", "p>q 1ms 0% 0", "", ""},
+	{"power.csv", "tx,rx,tx_power\np,q,100", "too high for dBm", "tx_power:bad_value", "p>q 1ms 0% 0", "", ""},
 	{"twice.gml", "graph [ node [id 1] node [id 2] edge [source 1 target 2 delay_ms 5 delay_ms 9] ]", "is given twice",
 		"edge.delay_ms:superseded", "n1>n2 5ms 0% 0", "", ""},
 	{"twice.json", `{"links": [{"source": "a", "target": "b", "delay_ms": 5, "delay_ms": 9}]}`, "is given twice",
@@ -58,7 +60,8 @@ var doubtfulFiles = []doubtfulFile{
 		"a>b 1ms 0% 0, a>c 1ms 0% 0", "", ""},
 	{"row.csv", matrixTop + "Zürich,15,10,,108\nKobe,110,105,108,", `"Zürich" has no column of that name, and the column "Zurich"`,
 		"unread_row", "Oslo>Rome 20ms 0% 0", "", ""},
-	{"column.csv", "ms,a,b,km\na,,4,70\nb,4,,90", `the column "km" has no row`, "unread_column", "a>b 4ms 0% 0", "km=comment", "a>b 4ms 0% 0"},
+	{"column.csv", "ms,a,b,km\na,,4,70\nb,4,,90", `the column "km" has no row`, "unread_column",
+		"a>b 4ms 0% 0", "km=comment", "a>b 4ms 0% 0"},
 	{"plan", planHeader + "loss\na,b,0s,9s,0.5", "0.5% or 50%", "loss:no_unit=fraction", "a>b 1ms 50% 0", "loss=percent", "a>b 1ms 0.5% 0"},
 	{"plan", planHeader + "rate\na,b,0s,9s,2.5", "kbit/s or Mbit/s", "bandwidth:no_unit=mbit/s",
 		"a>b 1ms 0% 2500000", "bandwidth=kbit/s", "a>b 1ms 0% 2500"},
@@ -149,7 +152,8 @@ func TestDoubtsAboutOtherTablesAreErrors(t *testing.T) {
 	tracks := "topology = { kind = 'field', range = '50m' }\nmobility = [{ kind = 'file', path = 'f.csv' }]\n"
 	samples := scenariotest.Line("2") + "[link]\nlatency = { profile = { file = 'f.csv' } }\n"
 	for _, c := range []struct{ scenario, table, cause, warning string }{
-		{flows, "time,source,destination,interval,size\n0s,a,c,10ms,1000\n30s,a,c,10ms,1000", "--assume f.csv:interval=comment", "interval:unused"},
+		{flows, "time,source,destination,interval,size\n0s,a,c,10ms,1000\n30s,a,c,10ms,1000",
+			"--assume f.csv:interval=comment", "interval:unused"},
 		{flows, "time,source,destination,period\n0s,a,c,10ms", "--assume f.csv:period=comment", "interval:unused"},
 		{flows, "source,destination,start,interval,stop\na,c,5s,1s,2s", "is not after the start", "stop:before_start"},
 		{tracks, "time,node,x,y,role\n0,a,0,0,chief\n0,b,9,0,\n5,a,5,5,", `"chief"`, "role:bad_value"},

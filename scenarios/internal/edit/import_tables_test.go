@@ -75,7 +75,6 @@ func TestRadioLinkTables(t *testing.T) {
 		"Site A,Site B,Loss (dB)\np,q,120.5 dB\n":                               ab,
 		"tx,rx,rssi,snr\np,q,-110,3.5\nq,p,-112,2\n":                            "p>q=130dB q>p=132dB",
 		"tx,rx,rssi\np,q,-100.5\nq,p,\n":                                        "p>q=120.5dB",
-		"tx,rx,rssi\np,q,120.5\n":                                               "",
 		"from,to,RSSI A->B,RSSI B->A\np,q,-110,-112\n":                          "p>q=130dB q>p=132dB",
 		"sender,receiver,RSSI (dBm)\np,q,-100\np,q,-101\n":                      ab,
 		"tx,rx,rssi,tx_power,rx_gain\np,q,-103.5,14,3\n":                        ab,
@@ -104,9 +103,9 @@ func TestColumnsSetKeys(t *testing.T) {
 		"name,lat,lon,power,gain,role\nhill,50.1,9.2,27,6.5,router\n":                         `power = "27dBm" gain = "6.5dB" role = "router"`,
 		"name,lat,lon,TX Power (mW),Antenna gain,Role\nhill,50.1,9.2,100,3 dBi,CLIENT_MUTE\n": `power = "20dBm" gain = "3dB" role = "mute"`,
 		"name,x (ft),y (ft),hop_limit,start\nhill,2400,200,3,1.5\n":                           `x = "731.52m" y = "60.96m" start = "1.5s" max_hops = 4`,
-		"name,lat,lon,power,Device role,tx,rx\nhill,50.1,9.2,100,repeater,868,869\n":          `lon = 9.2 role = "router"`,
+		"name,lat,lon,Device role,tx,rx\nhill,50.1,9.2,repeater,868,869\n":                    `lon = 9.2 role = "router"`,
 		"id,name,lat,lon\n!01,Base,50.1,9.2\n!02,Base,50.11,9.2\n":                            `id = "!02" label = "Base"`,
-		"name,lat,lon,exec,role\nhill,50.1,9.2,reboot,gateway\n":                              `lon = 9.2  [routing]`,
+		"name,lat,lon,exec\nhill,50.1,9.2,reboot\n":                                           `lon = 9.2  [routing]`,
 	} {
 		for _, saved := range retyped(text) {
 			s, said := importAll(field, nil, "s.csv", saved)
