@@ -32,7 +32,7 @@ node [ id 1 label "Chicago" Latitude 41.85003 Longitude -87.65005 ]
 node [ id 2 ]
 edge [ source 0 target 1 ]
 edge [ source 1 target 0 ]
-edge [ source 1 target 2 latency "4ms" loss 0.1 ]
+edge [ source 1 target 2 latency "4ms" loss_fraction 0.1 ]
 edge [ source 0 target 2 ]
 edge [ source 2 target 2 ] ]`)
 	assert.Equal(t, `# Imported from square.gml: 3 nodes, 3 links.
@@ -41,7 +41,6 @@ edge [ source 2 target 2 ] ]`)
 # Note: no latency for 2 link directions; computed from coordinates, as with geo in [link]
 # Note: no latency for 2 link directions; assuming 1ms
 # Note: line 6: edge[1]: n1 and n0 are also linked on line 5; using the link on line 5
-# Note: line 7: edge[2].loss = 0.1: has no unit; assuming a fraction from 0 to 1 (--assume loss=percent overrides this)
 # Note: line 9: edge[4]: n2 is linked to itself; link ignored
 version = 5
 name = "square"
@@ -174,7 +173,7 @@ func TestImportedScenariosPass(t *testing.T) {
 		"line.dot":    line + " }",
 		"detour.dot":  "graph { edge [latency=1] a -- b -- c -- d -- e -- f -- g -- h -- i -- j -- k; a -- k [latency=100] }",
 		"dead.json":   `{"links":[{"source":"a","target":"b","source_tq":0,"target_tq":0}]}`,
-		"slow.json":   `{"links":[{"source":"a","target":"b","bandwidth":8},{"source":"b","target":"c","bandwidth":"1kbit/s"}]}`,
+		"slow.json":   `{"links":[{"source":"a","target":"b","bandwidth_mbps":8},{"source":"b","target":"c","bandwidth":"1kbit/s"}]}`,
 		"day.json":    `{"links":[{"source":"a","target":"b","latency_s":86400},{"source":"b","target":"c","latency_s":86400}]}`,
 		"queue.csv":   "source,target,bandwidth,queue,loss\na,b,1kbit/s,0,1%\nb,c,1kbit/s,1,\n",
 		"uniform.csv": "source,target,latency\na,b,\"{ uniform = { min = \"\"1ms\"\", max = \"\"9s\"\" } }\"\nb,c,\n",
@@ -237,7 +236,7 @@ func TestImportIsFaithful(t *testing.T) {
 		for range rapid.IntRange(0, 2*n).Draw(t, "links") {
 			a, b := rapid.IntRange(0, n-1).Draw(t, "a"), rapid.IntRange(0, n-1).Draw(t, "b")
 			link := fmt.Sprintf(`{"source":%d,"target":%d`, a, b)
-			for key, values := range map[string][]string{"latency_ms": {"1", "2", "30"}, "source_tq": {"0", "0.5", "1"}, "bandwidth": {"100", "1e9"}} {
+			for key, values := range map[string][]string{"latency_ms": {"1", "2", "30"}, "source_tq": {"0", "0.5", "1"}, "bw_mbps": {"100", "1e3"}} {
 				if v := rapid.SampledFrom(append(values, "")).Draw(t, key); v != "" {
 					link += `,"` + key + `":` + v
 				}

@@ -2,13 +2,12 @@ package layout
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
-	"meshsim/internal/output/shell"
+	"golang.org/x/text/width"
 )
 
 // State is what a status says about a link or contact.
@@ -25,7 +24,10 @@ const (
 
 // The statuses that need no guess, as statusKey spells them. An empty status counts as up.
 var (
-	upStatuses  = []string{"", "up", "active", "connected", "online", "enabled", "true", "on", "yes"}
+	upStatuses = []string{
+		"", "up", "active", "connected", "online", "enabled", "true", "on", "yes",
+		"ok", "working", "operational", "running", "live", "inservice", "established",
+	}
 	offStatuses = []string{
 		"inactive", "disabled", "disconnected", "false", "off", "no", "deactivated", "decommissioned", "switchedoff",
 		"shutdown", "admindown", "administrativelydown", "errdisabled", "notconnect", "notconnected",
@@ -101,8 +103,9 @@ func (s Statuses) Of(status string, use func(name string), isTimeout func(string
 	isAmong := func(known []string) bool {
 		return slices.ContainsFunc(keys, func(key string) bool { return slices.Contains(known, key) })
 	}
+	typed := strings.TrimSuffix(width.Narrow.String(keys[0]), ".")
 	switch {
-	case isAmong(upStatuses):
+	case isAmong(upStatuses), slices.Contains(upStatuses, typed):
 		return Up
 	case isAmong(offStatuses):
 		return Off
@@ -110,22 +113,4 @@ func (s Statuses) Of(status string, use func(name string), isTimeout func(string
 		return Down
 	}
 	return Unknown
-}
-
-// StatusMistake is the mistake of a status that is off or unknown. Stored names accept both with this word.
-const StatusMistake = "unknown_value"
-
-// StatusWarning returns the guess and the message for a status that is off or unknown. shown is its shortened text.
-func StatusWarning(state State, status, shown string) (guess, message string) {
-	if state == Off {
-		return "switched_off", "means that the link is switched off, so this entry adds no working link"
-	}
-	message = "is neither up nor down; assuming that the link works"
-	if status == "" {
-		return "", message
-	}
-	if shown != status || strings.ContainsFunc(status, func(r rune) bool { return !unicode.IsGraphic(r) }) {
-		status = "STATUS"
-	}
-	return shown, fmt.Sprintf("%s (choose with --assume %s or --assume %s)", message, shell.Quote(status+"=down"), shell.Quote(status+"=up"))
 }
