@@ -103,12 +103,13 @@ func (c Cells) Canonical(text string) (value string, note *Problem, ok bool) {
 	if problem != "" {
 		return "", nil, false
 	}
+	unit := c.note
 	if c.guessed != 0 {
-		c.note = bareLoss(c.guessed, n*int64(c.guessed))
+		unit = bareLoss(c.guessed, n*int64(c.guessed))
 	}
 	dependsOnUnit := n > 0 || c.quantity.want == timeQuantity.want
-	if bare && dependsOnUnit && c.note.message != "" {
-		note = &Problem{Mistake: "no_unit", Guess: c.note.guess, Message: c.note.message, Refusal: c.note.refusal}
+	if bare && dependsOnUnit && unit.message != "" {
+		note = &Problem{Mistake: "no_unit", Guess: unit.guess, Message: unit.message, Refusal: unit.refusal}
 	}
 	switch c.key {
 	case roundTrip:

@@ -114,7 +114,12 @@ func (t *Table) decimalByCells(assume *Assumptions) {
 		read = "a decimal fraction"
 	}
 	message := fmt.Sprintf("%s is read as %s; --assume decimal=%s overrides this", told.Cells[0], read, instead)
-	t.Notes = append(t.Notes, Problem{Mistake: "decimal_mark", Guess: guess, Line: told.Line, Message: message, Warning: true})
+	note := Problem{Mistake: "decimal_mark", Guess: guess, Line: told.Line, Message: message, Warning: true}
+	if isSettled := points != commas; !isSettled {
+		note.Refusal = fmt.Sprintf("%s may mean %s (--assume decimal=point) or %s (--assume decimal=comma)",
+			told.Cells[0], decimalPoint.plain(told.Cells[0]), decimalComma.plain(told.Cells[0]))
+	}
+	t.Notes = append(t.Notes, note)
 }
 
 var groups = regexp.MustCompile(`^[+-]?[0-9]{1,3}([,.'’ \x{00A0}\x{202F}][0-9]{3})+$`)

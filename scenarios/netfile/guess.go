@@ -1,7 +1,9 @@
 package netfile
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 
 	"meshsim/scenarios/internal/layout"
 )
@@ -53,6 +55,27 @@ func (b *builder) plausibleLinks(t *Table, advice string) bool {
 		doubt = "does not look like a table of links: " + doubt + advice
 	}
 	return b.plausible(t.text, doubt, "columns=source,target")
+}
+
+var (
+	titleOfLatency = regexp.MustCompile(`(?i)latenc|delay|ping|\b(ms|µs|us)\b`)
+	titleOfOther   = regexp.MustCompile(`(?i)\b(loss|bandwidth|throughput|capacity|etx|pdr|delivery|quality|distance|jitter|[kmg]b(it|ps))|%`)
+)
+
+// foreignTitle returns the title and corner of a matrix if they announce something other than latencies or levels, or else "".
+func (m *matrix) foreignTitle(t *Table) string {
+	var title string
+	for _, row := range t.firstRows(maxTitleRows) {
+		isPlace := len(row.Cells) == 0 || slices.Contains(m.names, row.Cells[0])
+		if row.Line < m.first && !isPlace {
+			title += " " + row.Cells[0]
+		}
+	}
+	isReadable := titleOfLatency.MatchString(title) || titleRoundTrip.MatchString(title) || titleLevel.MatchString(title)
+	if isReadable || !titleOfOther.MatchString(title) {
+		return ""
+	}
+	return strings.TrimSpace(title)
 }
 
 // doubt returns the reason why a square of numbers is unlikely to be a matrix of

@@ -135,6 +135,9 @@ func (b *builder) bandwidth(a attribute, m meaning) (v values, ok bool) {
 	switch {
 	case !ok:
 		return v, false
+	case v.bandwidth == 0 && b.tabular: // other formats use 0 for no limit
+		b.note(a.unreadable("zero", "may mean a dead link or no limit; remove the row, or leave the cell empty"))
+		return v, false
 	case v.bandwidth == 0:
 		b.noteAbsent("zero", a, "is zero")
 		return v, false

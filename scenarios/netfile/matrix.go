@@ -42,6 +42,11 @@ func parseMatrix(b *builder, text string) bool {
 			return true
 		}
 	}
+	if title := m.foreignTitle(t); title != "" && b.rules.Assume.layout != "matrix" {
+		why := fmt.Sprintf("is a matrix of %q, but a matrix must hold latencies", shorten(title))
+		b.note(Problem{Mistake: "other_measure", Guess: "latency", Line: 1, Message: why,
+			Refusal: why + "; list the links in rows instead (--assume layout=matrix confirms latencies)"})
+	}
 	b.readMatrix(m, t)
 	return true
 }

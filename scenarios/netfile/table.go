@@ -279,7 +279,7 @@ func (t *Table) all() iter.Seq[Row] {
 			for i := range cells {
 				cells[i] = strings.TrimSpace(cells[i])
 			}
-			if hasData(cells) && !yield(Row{Line: line, Cells: cells}) {
+			if t.hasData(cells) && !yield(Row{Line: line, Cells: cells}) {
 				return
 			}
 		}
@@ -287,8 +287,16 @@ func (t *Table) all() iter.Seq[Row] {
 }
 
 // hasData is false for an empty row, and for a rule such as the one below the header of a Markdown table.
-func hasData(cells []string) bool {
-	return slices.ContainsFunc(cells, func(cell string) bool { return strings.Trim(cell, "-:+") != "" })
+// Short dashes outside such a table are data, since a half matrix has them in place of numbers.
+func (t *Table) hasData(cells []string) bool {
+	if slices.ContainsFunc(cells, func(cell string) bool { return strings.Trim(cell, "-:+") != "" }) {
+		return true
+	}
+	longest := 0
+	for _, cell := range cells {
+		longest = max(longest, len(cell))
+	}
+	return t.separator != '|' && 0 < longest && longest < len("---")
 }
 
 // words are the rows of a text whose cells are separated by blanks.
@@ -297,7 +305,7 @@ func (t *Table) words() iter.Seq[Row] {
 		line := 0
 		for text := range strings.Lines(t.text) {
 			line++
-			if cells := strings.Fields(text); hasData(cells) && cells[0][0] != '#' && !yield(Row{Line: line, Cells: cells}) {
+			if cells := strings.Fields(text); t.hasData(cells) && cells[0][0] != '#' && !yield(Row{Line: line, Cells: cells}) {
 				return
 			}
 		}

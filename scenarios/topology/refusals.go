@@ -16,11 +16,12 @@ import (
 type tolerance struct {
 	stored  bool     // all of them: the scenario's text embeds the file, as a record of a run does
 	allowed []string // allow_warnings
+	hasFile bool     // there is a scenario file, to which the user can add an entry
 }
 
 func toleranceFor(s *schema.Scenario, name string) tolerance {
 	_, embedded := s.Files[name]
-	return tolerance{stored: embedded && s.Origin().Decoded, allowed: s.AllowWarnings}
+	return tolerance{stored: embedded && s.Origin().Decoded, allowed: s.AllowWarnings, hasFile: s.Origin().Name != ""}
 }
 
 // accepts reports whether the scenario goes on despite a part of a warning. prefix begins the names for its file.
@@ -45,7 +46,7 @@ func (a *assumed) put(r *schema.Report, file string, p netfile.Problem) {
 		}
 		isRefused = true
 		message := part.Refusal
-		if part.Guess == "" { // A guess is better stated than accepted.
+		if part.Guess == "" && a.hasFile { // A guess is better stated than accepted.
 			message += fmt.Sprintf("; to use the file as it is, add %q to allow_warnings", prefix+warnname.InFile(part.Key, part.Mistake))
 		}
 		r.PutForeign(a.problemIn(file, netfile.Problem{Line: part.Line, Key: part.Key, Value: part.Value, Message: message}))

@@ -262,7 +262,7 @@ func TestAdviceWorks(t *testing.T) {
 	}{
 		{field, "look like degrees", "mill>school school>mill", 2, []string{"s.csv", "X,Y,name\n8.1,47.1,school\n8.131,47.102,mill\n8.96,47.9,farm\n"}},
 		{field, "look like degrees", "n0>n1 n1>n0", 2, []string{"s.csv", "X,Y\n11.000,48.000\n11.010,48.005\n-122.413,37.772\n0,0\n"}},
-		{ranged, "4.500 is read as", "", 1, []string{"s.csv", "name;x;y\nschool;0;0\nmill;4.500;250\n"}},
+		{ranged, "4.500 may mean", "mill>school school>mill", 1, []string{"s.csv", "name;x;y\nschool;0;0\nmill;4.500;250\n"}},
 		{ranged, "without a fix: p", "p>q q>p", 1, []string{"s.csv", "name,lat,lon\np,0,0\nq,0,0.01\n"}},
 		{ranged, "look like times", "n0>n1 n1>n0", 1, []string{"t.movements", "0,0,5,5\n1,0,45,5\n1,0.5,25,5\n1,1.5,12,5\n"}},
 		{ranged, "Unix times in milliseconds", "p>q q>p", 1, []string{"t.csv", "time,id,x,y\n1767225600000,p,0,0\n1767225609000,p,9,0\n1767225600000,q,1,0\n"}},
