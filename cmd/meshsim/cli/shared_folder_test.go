@@ -98,6 +98,16 @@ func TestEachFailureKeepsItsReport(t *testing.T) {
 	}
 }
 
+func TestAReportIsNamedAfterAFailureThatWasMovedAside(t *testing.T) {
+	for _, file := range namesakes(t, 2) {
+		atOnce(t, []string{"run --no-rerun " + file})
+	}
+	for _, path := range filesInFound(t, "*.fail.toml") {
+		outputOf(t, exitPassed, "report "+path)
+		assert.FileExists(t, strings.TrimSuffix(filepath.Base(path), ".fail.toml")+".html")
+	}
+}
+
 // onFullDisk runs a command that can't write a single byte to a file.
 func onFullDisk(t *testing.T, line string) {
 	t.Helper()
