@@ -56,7 +56,7 @@ func linkChanges(a, b *scenarios.Scenario) []schema.LinkChange {
 		if k < 0 {
 			k, all = len(all), append(all, schema.LinkChange{Set: set})
 		}
-		all[k].Links = append(all[k].Links, before.Nodes[old.From].ID+"->"+before.Nodes[old.To].ID)
+		all[k].Links = append(all[k].Links, before.LinkName(&old))
 	}
 	return all
 }

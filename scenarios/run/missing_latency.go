@@ -26,7 +26,7 @@ func (r *execution) missingLatency() expect.Omission {
 	links := r.Mesh.MissingLatencies()
 	wasUsed := func(l topology.Ends) bool { return r.world.LinkStats(l.From, l.To).Copies > 0 }
 	reason := ""
-	return expect.Omission{Name: "no_latency", Affects: readsLatency, Reason: func() string {
+	return expect.Omission{Name: "no_latency", Affects: readsLatency, VoidsFailures: true, Reason: func() string {
 		if reason != "" {
 			return reason
 		}

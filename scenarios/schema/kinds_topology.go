@@ -90,6 +90,8 @@ type ScaleFree struct {
 // OwnLinks has only the links that [[links]] entries list.
 type OwnLinks struct {
 	Nodes int64 `toml:"nodes" min:"1" max:"1000000" doc:"number of nodes, named n0, n1, …; default: the nodes in [[node]], or else those named in [[links]]"`
+
+	FromMap bool `toml:"from_map" default:"false" doc:"the links were copied from a map with missing latencies, and these stay missing unless link.latency is set; scenario import and shrink write this key"`
 }
 
 // LinkFile reads nodes and links from a file. Package netfile documents what it supports

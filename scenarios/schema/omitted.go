@@ -37,7 +37,8 @@ func (s *Scenario) OmitsLatency() bool {
 // the default is no choice of the user's.
 func (s *Scenario) DerivesLatencies() bool {
 	_, isMap := s.Topology.Kind.(LinkFile)
-	return isMap || s.Link.Geo
+	listed, _ := s.Topology.Kind.(OwnLinks)
+	return isMap || listed.FromMap || s.Link.Geo
 }
 
 // keepsGivenDefault reports whether the text has a noted key although its value is the default. The canonical form

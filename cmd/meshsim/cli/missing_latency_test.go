@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -17,7 +18,7 @@ func TestMissingLatencyMakesItsChecksVacuous(t *testing.T) {
 		`at_end="traffic.in_time('20ms') == 1"`:           exitVacuous,
 		`always="envelope.latency < '20ms'"`:              exitVacuous,
 		`at_end="traffic.flows.t1.latency_ns.p50 < '1s'"`: exitVacuous,
-		`at_end="traffic.latency_ns.max < '2ms'"`:         exitFailed,
+		`at_end="traffic.latency_ns.max < '2ms'"`:         exitVacuous,
 		`at_end="traffic.delivery_ratio == 1"`:            exitPassed,
 	} {
 		outputOf(t, status, run, "--set", "expect=[{"+check+"}]")
@@ -38,6 +39,34 @@ func TestCopiesKnowWhetherALatencyIsMissing(t *testing.T) {
 	}
 	write(t, "given.toml", read(t, "blank_latency.toml")+`link.latency = "1ms"`)
 	outputOf(t, exitPassed, "sweep given.toml --runs 1 --vary traffic[0].size=100,200")
+}
+
+func TestALatencyStaysMissingWhenTheMapIsConverted(t *testing.T) {
+	withNamedMaps(t)
+	for _, file := range []string{"copy.dot", "copy.graphml"} {
+		outputOf(t, exitPassed, "topology blank_latency.csv --out "+file)
+		outputOf(t, exitVacuous, "run blank_latency.toml --set topology.path="+file)
+	}
+
+	outputOf(t, exitPassed, "scenario import blank_latency.csv --out imported.toml")
+	s, err := scenarios.Load(nil, "blank_latency.toml")
+	require.NoError(t, err)
+	listed, err := s.Explicit() // as shrink does
+	require.NoError(t, err)
+	write(t, "listed.toml", string(listed.TOML()))
+	for _, file := range []string{"imported.toml", "listed.toml"} {
+		run := "run " + file + ` --set expect=[{at_end="traffic.latency_ns.max<'1s'"}]`
+		outputOf(t, exitVacuous, run)
+		outputOf(t, exitPassed, run+" --set link.latency=1ms")
+	}
+}
+
+func TestOlderFailureFileKeepsItsLatency(t *testing.T) {
+	withNamedMaps(t)
+	outputOf(t, exitFailed, `run blank_latency.toml --no-rerun --set link.latency=1ms --set expect=[{at_end="traffic.latency_ns.max<'2ms'"}]`)
+	asEngine17 := strings.NewReplacer("latency = \"1ms\"\n", "", "engine = 18", "engine = 17")
+	write(t, "old.fail.toml", asEngine17.Replace(read(t, "scenario-1.fail.toml")))
+	outputOf(t, exitFailed, "run old.fail.toml --no-rerun")
 }
 
 func TestGeoTimesTheLinksThatHaveCoordinates(t *testing.T) {

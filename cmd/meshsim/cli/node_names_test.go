@@ -90,6 +90,8 @@ func TestEveryNodeHasAnUnambiguousName(t *testing.T) {
 	outputOf(t, exitFailed, "run -q copy.toml")
 	assert.Contains(t, outputOf(t, exitFailed, "sweep s.toml --runs 1 --vary-each fault[0].nodes"), `fault[0].nodes="id:`)
 
+	outputOf(t, exitPassed, "fork s.toml --at 1s --set link.loss=1%")
+
 	outputOf(t, exitPassed, "scenario new t.toml --network swap.dot")
 	assert.Contains(t, outputOf(t, exitPassed, "fuzz t.toml --faults --runs 1"), " faults: ")
 }

@@ -83,7 +83,7 @@ func (p *Picture) linkFeature(l *Link, directed bool) feature {
 	}
 	if l.Radio {
 		f.Properties["medium"] = "radio"
-	} else {
+	} else if !l.IsUntimed {
 		f.Properties["latency_ms"] = float64(l.Latency) / 1e6
 	}
 	if l.Bandwidth > 0 {

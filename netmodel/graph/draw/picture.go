@@ -71,6 +71,8 @@ type Link struct {
 	Loss      string // as in a scenario; "" for none
 	Bridge    bool   // its loss splits the graph
 
+	IsUntimed bool // Latency is only a default, so files omit it
+
 	Radio bool     // a radio link, to which Latency and Bandwidth don't apply
 	Level *float64 // of a radio link, in dBm; nil if it is unknown
 
@@ -121,7 +123,9 @@ func (p *Picture) edges() []edge {
 // equal reports whether two links have the same properties.
 func (l *Link) equal(other *Link) bool {
 	sameLevel := l.Level == other.Level || l.Level != nil && other.Level != nil && *l.Level == *other.Level
-	return l.Latency == other.Latency && l.Bandwidth == other.Bandwidth && l.Loss == other.Loss && l.Radio == other.Radio && sameLevel
+	sameLatency := l.Latency == other.Latency && l.IsUntimed == other.IsUntimed
+	sameMedium := l.Radio == other.Radio && sameLevel
+	return sameLatency && sameMedium && l.Bandwidth == other.Bandwidth && l.Loss == other.Loss
 }
 
 // undirected reports whether every link is the same in both directions, so that the graph
@@ -169,10 +173,11 @@ func (p *Picture) properties(node int) []property {
 	return all
 }
 
-func (l *Link) properties() []property {
-	all := []property{{"latency_ns", "long", strconv.FormatInt(int64(l.Latency), 10)}}
+func (l *Link) properties() (all []property) {
 	if l.Radio {
-		all = []property{{"medium", "string", "radio"}}
+		all = append(all, property{"medium", "string", "radio"})
+	} else if !l.IsUntimed {
+		all = append(all, property{"latency_ns", "long", strconv.FormatInt(int64(l.Latency), 10)})
 	}
 	if l.Level != nil {
 		all = append(all, property{"level_dbm", "double", strconv.FormatFloat(*l.Level, 'f', -1, 64)})

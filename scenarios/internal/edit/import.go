@@ -160,7 +160,7 @@ type importer struct {
 func (i *importer) scenario(name string, warnings []schema.Problem) *schema.Scenario {
 	base := path.Base(filepath.ToSlash(name))
 	s := &schema.Scenario{
-		Name: importName(base), Seed: 1, Topology: schema.Topology{Kind: schema.OwnLinks{}}, Radio: i.Scenario.Radio,
+		Name: importName(base), Seed: 1, Radio: i.Scenario.Radio,
 	}
 	i.readEntries()
 	i.nameNodes()
@@ -176,6 +176,7 @@ func (i *importer) scenario(name string, warnings []schema.Problem) *schema.Scen
 			i.untimed++
 		}
 	}
+	s.Topology.Kind = schema.OwnLinks{FromMap: i.untimed > 0 && s.Radio == nil}
 	s.Link.ZeroLatency = i.Scenario.Link.ZeroLatency
 	s.Link.Geo = i.located > 0 && i.untimed == 0 && s.Radio == nil
 	for k := range i.Links {

@@ -49,6 +49,7 @@ duration = "10s"
 
 [topology]
 kind = "links"
+from_map = true
 
 [[links]]
 between = ["n0", "n1"]

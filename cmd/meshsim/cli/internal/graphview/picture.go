@@ -9,6 +9,7 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/netmodel/graph/draw"
 	"meshsim/scenarios"
+	"meshsim/scenarios/topology"
 )
 
 // Picture returns the graph with cut points, bridges, and communities as colours, or else with
@@ -34,9 +35,12 @@ func (v *View) Picture(mesh *scenarios.Mesh) *draw.Picture {
 		})
 	}
 	radios := v.Radio.byEnds()
+	untimed := mesh.MissingLatencies()
 	for i, l := range v.Graph.Links() {
 		ends := [2]string{p.Nodes[l.From].ID, p.Nodes[l.To].ID}
 		link := draw.Link{From: l.From, To: l.To, Latency: l.Latency, Bandwidth: l.Bandwidth, Loss: mesh.Links[i].LossText(), Bridge: bridge[ends]}
+		direction := topology.Ends{From: mesh.Links[i].From, To: mesh.Links[i].To}
+		_, link.IsUntimed = slices.BinarySearchFunc(untimed, direction, topology.CompareEnds)
 		if heard := radios[ends]; heard != nil {
 			link.Radio, link.Level = true, heard.Level
 		}
