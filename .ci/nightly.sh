@@ -1,5 +1,5 @@
 # The steps that ".ci/run all" adds to the gate. Failure files go to the folder "failures".
-nightly_steps=(fresh search mutations plants architectures properties laws reference failover settings recipes download races readers raft stress bugs daemons scaling dependencies overlay)
+nightly_steps=(fresh search corpus mutations plants architectures properties laws reference failover settings recipes download races readers raft stress bugs daemons scaling dependencies overlay)
 round=${GITHUB_RUN_NUMBER:-1} # selects new seeds
 
 # The workflow runs this one on every change too.
@@ -10,6 +10,8 @@ step_search() {
 	go run ./cmd/meshsim fuzz cmd/meshsim/cli/starters/trust.toml --faults --set fuzz.sample_oracles=false \
 		--seed $((round * 1000)) --time 10m --out failures
 }
+
+step_corpus() { go test -count=1 -timeout 50m ./scenarios/campaign -run TestNoSettingFailsAnOracle -corpus-seed $((round * 1000)); }
 
 # All tests but the laws and the reference model, at full size. rapid adds 0, 1, 3, 6, … to its seed, so nearby seeds would repeat each other's examples.
 step_properties() {

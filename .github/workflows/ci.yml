@@ -49,6 +49,8 @@ jobs:
         include:
           # other seeds every night; what fails is kept, small and self-contained
           - { steps: search, minutes: 90 }
+          # all oracles, on meshes like those of users, whose searches skip most of them
+          - { steps: corpus, minutes: 60 }
           # how many small mistakes fuzz finds that nobody planted for it
           - { steps: mutations, minutes: 90 }
           # the fuzzer finds and shrinks each planted bug

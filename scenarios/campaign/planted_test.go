@@ -68,6 +68,22 @@ func TestPlantedBugsAreFound(t *testing.T) {
 }
 
 // It isn't parallel, because the active bug is global.
+func TestPlantedBugIsExplainedAlthoughNoRunIsRecorded(t *testing.T) {
+	defer func() { planted.Bug = planted.None }()
+	planted.Bug = planted.HopLimit
+	s := must(scenarios.LoadBytes([]byte(`duration = "10s"
+topology = { kind = "ring", nodes = 6 }
+routing = { strategy = "shortest_path", max_hops = 4 }
+traffic = [{ from = "n0", to = "n1", rate = "20/s" }]`), "ring.toml"))
+	c := &Campaign{Scenario: s, Seed: 1, Runs: 5, Faults: true, FailFast: true}
+	require.True(t, c.skipsEventOracles())
+	r := must(c.Run())
+	require.Len(t, r.Signatures, 1)
+	assert.Equal(t, Signature("invariant hop_limit"), r.Signatures[0].Signature)
+	assert.Contains(t, r.Signatures[0].Detail, "; in that run, ")
+}
+
+// It isn't parallel, because the active bug is global.
 func TestPlantedBugsAreFoundInAPacedRun(t *testing.T) {
 	defer func() { planted.Bug = planted.None }()
 	s, err := scenarios.Load(os.DirFS("../../tests/testdata/rare"), "reach.toml")

@@ -7,6 +7,7 @@ import (
 	"path"
 	"runtime/debug"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -18,17 +19,20 @@ const DefaultMaxEvents = oracle.MaxEvents
 
 const (
 	bytesPerEvent   = 1300                  // a worker's peak memory per recorded event, including garbage
+	bytesUnrecorded = 400                   // the same per event of a run without a record
 	assumedMemory   = 8 << 30               // where the system doesn't report it
 	assumedPerEvent = 20 * time.Microsecond // a cautious time to check an event, until a seed has been timed
 	minPacedEvents  = 10_000                // a lower limit would save next to nothing
 )
 
-// usage is what the finished seeds of a campaign have cost. Each counts with the recorded events of its longest run.
+// usage is what the finished seeds of a campaign have cost. Each counts with the events of its longest run, up to the limit.
 type usage struct {
 	took    time.Duration
 	events  int64
 	longest int
 	limit   atomic.Int64 // the events per run that the deadline allows
+
+	recording sync.Mutex // held while a run is recorded in a campaign that has memory for only one such record
 }
 
 func (u *usage) add(events int, took time.Duration) {
@@ -61,12 +65,16 @@ func (c *Campaign) pace(seeds, workers int, left time.Duration) {
 // fittingWorkers returns how many workers fit in the given bytes. It assumes that runs reach the limit,
 // until a seed of Campaign.Scenario has shown that they are much shorter.
 func (c *Campaign) fittingWorkers(memory int64, cpus int) int {
-	events := c.maxEvents()
+	events, perEvent := int64(c.maxEvents()), int64(bytesPerEvent)
+	if c.Scenario != nil && c.skipsEventOracles() {
+		memory -= events * bytesPerEvent // see faultSearch.withCause
+		events, perEvent = DefaultMaxEvents, bytesUnrecorded
+	}
 	if c.Scenario != nil && c.usage.longest > 0 {
 		const margin = 8 // seeds differ, and a record grows in large steps
-		events = min(events, margin*c.usage.longest)
+		events = min(events, margin*int64(c.usage.longest))
 	}
-	return int(max(min(memory/bytesPerEvent/int64(events), int64(cpus)), 1))
+	return int(max(min(memory/perEvent/events, int64(cpus)), 1))
 }
 
 // availableMemory returns the lowest of GOMEMLIMIT, Linux's available memory and the limits of the

@@ -33,6 +33,9 @@ func TestWorkersFitInMemory(t *testing.T) {
 	assert.Equal(t, 3, c.fittingWorkers(4<<30, 16))
 	c.usage.add(5000, time.Second)
 	assert.Equal(t, 16, c.fittingWorkers(4<<30, 16), "the runs turn out to be short")
+
+	unrecorded := &Campaign{Scenario: &scenarios.Scenario{}, Faults: true, usage: &usage{}}
+	assert.Equal(t, 7, unrecorded.fittingWorkers(4<<30, 16))
 }
 
 func TestPaceSharesTheTimeBetweenSeeds(t *testing.T) {

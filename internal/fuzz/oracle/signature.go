@@ -55,8 +55,8 @@ func Violation(oracle, detail string) Failure {
 	return NewFailure(failure.Identity{Kind: failure.Oracle, Name: oracle}, detail)
 }
 
-// isSymptom reports whether a run is stuck or violates an invariant. An oracle may then find the faulty step.
-func (f Failure) isSymptom() bool {
+// IsSymptom reports whether a run is stuck or violates an invariant. An oracle may then find the faulty step.
+func (f Failure) IsSymptom() bool {
 	return f.ID.Kind == failure.Stuck || f.ID.Kind == failure.Invariant
 }
 

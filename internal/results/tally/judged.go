@@ -17,9 +17,13 @@ type Judged struct {
 	Expr    string `json:"expr"`
 	FromNS  int64  `json:"from_ns"` // 0 if it was checked as written
 	UntilNS int64  `json:"until_ns"`
-	Why     string `json:"why,omitempty"`  // it was checked as written, although it may concern service
-	Hint    string `json:"hint,omitempty"` // about a postponed condition
-	Seeds   int    `json:"seeds"`          // that checked it this way
+
+	// SettledUntilNS replaces UntilNS in runs where everything has settled at FromNS. It is 0 if that makes no difference.
+	SettledUntilNS int64 `json:"settled_until_ns,omitempty"`
+
+	Why   string `json:"why,omitempty"`  // it was checked as written, although it may concern service
+	Hint  string `json:"hint,omitempty"` // about a postponed condition
+	Seeds int    `json:"seeds"`          // that checked it this way
 
 	IsAsIntended bool `json:"-"` // few users would expect it to be postponed, so a summary can omit Why
 }
@@ -44,8 +48,11 @@ func DescribeJudged(all []Judged, seeds int) (lines []string) {
 	for _, j := range all {
 		line := "judged as written"
 		if j.FromNS > 0 {
-			from, until := time.Duration(j.FromNS), time.Duration(j.UntilNS)
+			from, until := time.Duration(j.FromNS), time.Duration(cmp.Or(j.SettledUntilNS, j.UntilNS))
 			line = "judged only after recovery, from " + schema.FormatDuration(from) + " to " + schema.FormatDuration(until)
+		}
+		if j.SettledUntilNS > 0 {
+			line += ", or to " + schema.FormatDuration(time.Duration(j.UntilNS)) + " if the mesh settles later"
 		}
 		if j.Seeds < seeds {
 			line += fmt.Sprintf(", in %d of %d seeds", j.Seeds, seeds)
