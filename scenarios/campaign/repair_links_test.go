@@ -53,7 +53,7 @@ expect = [{ at_end = "traffic.delivery_ratio > '85%' && traffic.latency_ns.p50 <
 			table += "n5,unused," + c.middle + "\n" // it is as bad, but no cause
 			dir := t.TempDir()
 			if c.source == "file" {
-				text = "topology = { kind = 'file', path = 'net.csv' }"
+				text = "topology = { kind = 'file', path = 'net.csv' }\nlink.latency = '1ms'"
 				require.NoError(t, os.WriteFile(filepath.Join(dir, "net.csv"), []byte(table), 0o600))
 			}
 			path := filepath.Join(dir, "s.toml")
