@@ -17,7 +17,8 @@ type LinkOutages interface {
 // disturbances follows the events that may cause an outage.
 type disturbances struct {
 	activeFaults int
-	latest       clock.Time // when a fault last began, a link went down, or an adversary dropped a message
+	latest       clock.Time // when a fault last began, or a link went down
+	latestDrop   clock.Time // when an adversary last dropped a measured message
 }
 
 func (d *disturbances) onEvent(e *Event) {
@@ -31,7 +32,7 @@ func (d *disturbances) onEvent(e *Event) {
 		d.latest = e.T
 	case EnvelopeDropped:
 		if e.Reason == Adversary {
-			d.latest = e.T
+			d.latestDrop = e.T
 		}
 	}
 }
@@ -40,7 +41,7 @@ func (d *disturbances) onEvent(e *Event) {
 func (m *Metrics) isCalm(en *entry, w *window) bool {
 	middle := max(0, m.now-clock.Time(w.length/2))
 	interrupted := m.cfg.Outages != nil && m.cfg.Outages.OnAnyLink(middle, m.now)
-	if interrupted || m.disturbances.latest > middle {
+	if interrupted || max(m.disturbances.latest, m.disturbances.latestDrop) > middle {
 		return false
 	}
 	threatened := m.disturbances.activeFaults > 0 || len(m.cfg.Dishonest) > 0

@@ -5,26 +5,24 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/core/sequel"
 	"meshsim/internal/fuzz/recovery"
 	"meshsim/internal/fuzz/swarm"
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
-type resumer = func() (*scenarios.Result, error)
-
 // continuesAlike compares both results of a continued run with those of separate runs. It returns the second, or nil if
 // the run can't be continued.
 func continuesAlike(t require.TestingT, s, longer *scenarios.Scenario) *scenarios.Result {
-	run := sequel.Run.(func(s, longer *schema.Scenario, o scenarios.Options) (*scenarios.Result, resumer, error))
-	first, resume, err := run((*schema.Scenario)(s), (*schema.Scenario)(longer), scenarios.Options{})
+	first, resume, err := run.WithSequel((*schema.Scenario)(s), (*schema.Scenario)(longer), scenarios.Options{})
 	require.NoError(t, err)
 	requireSameAsSeparate(t, s, first)
 	if resume == nil {
@@ -89,7 +87,54 @@ fault = [%s]
 	require.NotEmpty(t, verdicts, "no run was continued")
 }
 
-// Generated scenarios have the features that the property lacks, such as sessions, claims, stores and contacts.
+// The protocols have work under way at the old end, and begin more of it in that instant.
+func TestContinuedProtocolsEqualSeparateOnes(t *testing.T) {
+	t.Parallel()
+	continued := 0
+	rapid.Check(t, func(t *rapid.T) {
+		one := func(label string, values ...string) string { return rapid.SampledFrom(values).Draw(t, label) }
+		s, err := scenarios.LoadBytes(fmt.Appendf(nil, `version = 5
+seed = %d
+duration = "6s"
+measure = { %s }
+topology = { kind = "ring", nodes = 5 }
+routing = { %s }
+link = { latency = "13ms", loss = %q }
+handshake.auto = "all"
+session.enabled = %s
+knowledge.facts = [{ id = "charter", known_by = %s }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "2s", start = "2s" }, { arrivals = "periodic", %s, %s }]
+fault = [%s]
+adversary = [%s]`,
+			rapid.IntRange(1, 1000).Draw(t, "seed"), one("measure", "", `drain = "1s"`, `warmup = "2s", drain = "50ms"`),
+			one("routing", `strategy = "shortest_path"`, `strategy = "link_state"`, `strategy = "flood"`, `max_hops = 2`),
+			one("loss", "0%", "10%", "40%"), one("sessions", "false", "true"), one("known by", `"*"`, `["n0", "n2"]`),
+			one("traffic", `kind = "claims", to = "each"`, `kind = "requests", to = "each", deadline = "200ms"`, `kind = "reflections"`,
+				`to = "each"`, `to = "*"`),
+			one("times", `interval = "500ms", start = "1s"`, `interval = "500ms", start = "990ms"`, `interval = "300ms", start = "880ms"`),
+			one("fault", "", `{ kind = "crash", nodes = "n1", at = "2s", until = "3s", lose = "state" }`,
+				`{ kind = "crash", nodes = "n2", at = "4s" }`,
+				`{ kind = "pause", nodes = "n2", at = "4s", until = "5s" }`, `{ kind = "pause", nodes = "n2", at = "4s" }`,
+				`{ kind = "partition", groups = [["n0"], ["*"]], at = "4s" }`),
+			one("adversary", "", `{ nodes = "n3", behaviour = "lie", at = "3s" }`, `{ nodes = "n3", behaviour = "blackhole" }`),
+		), "ring.toml")
+		require.NoError(t, err)
+		longer := s.Clone()
+		longer.Duration, longer.Measure.Warmup = s.Duration*3/2, s.Duration
+		longer.Expects = []schema.Expect{
+			{Name: "totals", AtEnd: "last('3s').traffic.sent + last('3s').traffic.lost + node('n0').traffic.sent + claims.sent < 1"},
+			{Name: "always", Stays: "last('1s').traffic.in_flight + control.bytes + handshakes.started < 1e9", From: 7 * time.Second},
+		}
+		_, err = longer.Validate()
+		require.NoError(t, err)
+		if continuesAlike(t, s, longer) != nil {
+			continued++
+		}
+	})
+	require.NotZero(t, continued)
+}
+
+// Generated scenarios have the features that the properties lack, such as contacts and most faults.
 func TestGeneratedScenariosContinueAlike(t *testing.T) {
 	t.Parallel()
 	continued := 0

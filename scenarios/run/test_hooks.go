@@ -29,7 +29,7 @@ func runExhaustively(s *schema.Scenario, options build.Options) (*Result, error)
 	if err != nil {
 		return nil, err
 	}
-	o := r.newObserver(r.expects.Instant)
+	o := r.newObserver(r.world.Metrics(), r.expects.Instant)
 	o.customRoutes, o.local = true, nil
 	r.expects.Watch(forgetfulObserver{observer: o})
 	return r.run(nil)

@@ -51,17 +51,13 @@ func (w *World) queueStats(from, to sim.NodeID) (s *netmodel.Stats) {
 	return s
 }
 
-// countOverflow counts a drop by a link's queue or a downlink, also for the sequel.
+// countOverflow counts a drop by a link's queue or a downlink. It blames the sender's uplink instead of a link if
+// packets only ever waited there.
 func (w *World) countOverflow(from, to sim.NodeID) {
-	w.addOverflow(from, to)
-	if w.next != nil && w.engine.Now() >= w.next.config.Metrics.From {
-		w.next.with(func() { w.addOverflow(from, to) })
-	}
-}
-
-// addOverflow blames the sender's uplink instead of a link if packets only ever waited there.
-func (w *World) addOverflow(from, to sim.NodeID) {
 	now := w.engine.Now()
+	if w.sequel != nil && now >= w.sequel.config.Metrics.From {
+		w.sequel = nil // it would have to count this drop too
+	}
 	if now < w.config.Metrics.From {
 		return
 	}

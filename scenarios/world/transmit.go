@@ -36,9 +36,6 @@ func (w *World) handOverOnly(from, to sim.NodeID, e *mesh.Envelope, unneeded boo
 		return cause, w.obeyVerdict(from, to, e, e.Key, cause, unneeded)
 	}
 	hop := trace.Transmission{To: to, Start: v.Start, Arrive: v.Arrive, Header: v.Header}
-	if w.hub.later != nil {
-		w.hub.emitLaterHop(&w.event, hop)
-	}
 	arrives := w.hub.EmitHop(&w.event, hop)
 	e.Hint = w.event.Hint
 	w.scheduleArrival(from, to, e, 0, arrives, unneeded)
