@@ -69,6 +69,9 @@ func (e *Event) follow(t Transmission, cause uint64) {
 
 // hop follows both events of a hop, if they are as usual, and reports whether it did.
 func (o *Observers) hop(e *Event, t Transmission) bool {
+	if o.Metrics.cfg.Outages != nil { // Metrics.onTransmitted must see whether one interrupts this hop
+		return false
+	}
 	o.Metrics.before(e.T)
 	l := o.Ledger
 	l.current = step{}

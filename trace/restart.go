@@ -59,9 +59,6 @@ func (r *Restart) Mark() {
 	if m.warming || len(m.postponed) > 0 {
 		return
 	}
-	if m.cfg.Outages != nil { // only the hops that a sink reads count in entry.uninterrupted
-		return
-	}
 	r.before = &counters{m.ledger.endedCopies, m.links, m.control, maps.Clone(m.bytesByType), m.protocolCounters()}
 	r.instant.listen(r.recorder)
 }

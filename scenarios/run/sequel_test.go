@@ -12,6 +12,7 @@ import (
 
 	"meshsim/internal/fuzz/recovery"
 	"meshsim/internal/fuzz/swarm"
+	"meshsim/internal/testkit/scenariotest"
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
@@ -132,6 +133,19 @@ adversary = [%s]`,
 		}
 	})
 	require.NotZero(t, continued)
+}
+
+func TestARunWithOutagesInAProfileContinuesAlike(t *testing.T) {
+	t.Parallel()
+	s, err := scenarios.Load(scenariotest.Files("s.toml", `duration = "6s"
+topology = { kind = "line", nodes = 4 }
+link.latency = { profile = { file = "p.csv" } }
+traffic = [{ from = "n0", to = "each", arrivals = "periodic", interval = "200ms" }]
+expect = [{ at_end = "last('4s').traffic.availability == 1" }]
+`, "p.csv", "time,latency,loss\n0s,300ms,0%\n2s,300ms,100%\n3s,300ms,0%\n"), "s.toml")
+	require.NoError(t, err)
+	plan := recovery.PlanOf(s)
+	require.NotNil(t, continuesAlike(t, plan.Scenario(recovery.DuringFaults, s), plan.Scenario(recovery.AfterFaults, s)))
 }
 
 // Generated scenarios have the features that the properties lack, such as contacts and most faults.

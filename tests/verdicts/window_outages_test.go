@@ -10,6 +10,8 @@ import (
 	"meshsim/internal/testkit/scenariotest"
 	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/trace"
+	"meshsim/trace/analysis"
 )
 
 func loadWithProfile(t *testing.T, text, rows string) *scenarios.Scenario {
@@ -79,6 +81,20 @@ routing.strategy = "shortest_path"
 			})
 		}
 	}
+}
+
+func TestAWindowHasTheSameValueWhetherOrNotASinkReadsTheHops(t *testing.T) {
+	t.Parallel()
+	s := loadWithProfile(t, `duration = "12s"
+topology = { kind = "line", nodes = 4 }
+link.latency = { profile = { file = "p.csv" } }
+traffic = [{ from = "n0", to = "each", arrivals = "periodic", interval = "200ms" }]
+`, "time,latency,loss\n0s,600ms,0%\n2s,600ms,100%\n3s,600ms,0%\n")
+	availability := func(sinks ...trace.Sink) any {
+		o := scenarios.Options{Sinks: sinks, Formulas: []string{"last('6s').traffic.availability"}}
+		return scenariotest.Run(t, s, o).Formulas[0].Value
+	}
+	assert.Equal(t, availability(new(analysis.Recording)), availability())
 }
 
 func TestWindowedLatencyChecksMentionOverdueMessages(t *testing.T) {
