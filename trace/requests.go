@@ -144,7 +144,9 @@ func (m *Metrics) answered(entry int32, e *Event) {
 	q := &m.requests.all[at]
 	m.each(q.owner, func(t *tally, _ *window) {
 		t.requests.Answered++
-		t.roundTrip.Add(int64(e.T.Sub(q.sent)))
+		if t.roundTrip != nil {
+			t.roundTrip.Add(int64(e.T.Sub(q.sent)))
+		}
 	})
 	m.closeRequest(&m.entries[entry].asked, at)
 }
@@ -186,6 +188,14 @@ func (m *Metrics) closeRequest(list *requestList, at int32) {
 	}
 	delete(r.places, q.key)
 	r.free = append(r.free, at)
+}
+
+// nextTimeout returns when the next request of an entry will have missed its deadline, or clock.Never.
+func (m *Metrics) nextTimeout(en *entry) clock.Time {
+	if en.asked.due < 0 || en.Deadline == 0 {
+		return clock.Never
+	}
+	return m.requests.all[en.asked.due].sent.Add(en.Deadline + 1)
 }
 
 // expireRequests counts the requests of an entry whose deadline passed before now.

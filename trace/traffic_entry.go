@@ -32,6 +32,9 @@ type entry struct {
 
 	inSessions ageList // the open messages that sessions hold
 	held       bool    // a fault held one of its messages at the end of the run
+
+	isIncluded bool // in Metrics.totals
+	isEdited   bool // it is in totals.edited
 }
 
 // pathDelay has two maxima whose product bounds the delay of an envelope that never waits.
@@ -123,8 +126,7 @@ func (m *Metrics) addEntry(e TrafficEntry) int32 {
 
 // messageTotals returns traffic.sent and traffic.delivered.
 func (m *Metrics) messageTotals() (sent, delivered int64) {
-	for i := range m.entries {
-		sent, delivered = sent+m.entries[i].sent, delivered+m.entries[i].delivered
-	}
-	return sent, delivered
+	m.track()
+	all := m.totals.byClass[0]
+	return all.sent, all.delivered
 }

@@ -27,7 +27,7 @@ func (m *Metrics) TrafficVersion() uint64 {
 }
 
 func (m *Metrics) hasOverdueWork() bool {
-	for i := range m.entries {
+	for i := range m.aged {
 		en := &m.entries[i]
 		var due clock.Time
 		if en.Deadline != 0 {
@@ -45,7 +45,10 @@ func (m *Metrics) hasOverdueWork() bool {
 // work becomes overdue, or misses a deadline or a limit given to Follow. Call TrafficVersion first.
 func (m *Metrics) NextTrafficChange() clock.Time {
 	next := clock.Never
-	for i := range m.entries {
+	for _, limit := range m.limits {
+		next = min(next, m.totals.byClass[0].moving.nextOlderThan(limit, m.now))
+	}
+	for i := m.nextAged(0, next); i >= 0; i = m.nextAged(i+1, next) {
 		en := &m.entries[i]
 		if en.moving.total > 0 {
 			next = min(next, m.nextMessageChange(en))
@@ -53,9 +56,7 @@ func (m *Metrics) NextTrafficChange() clock.Time {
 		if en.asking.total > 0 {
 			next = min(next, m.nextOverdue(en, &en.asking, 2, en.roundTrip, en.requests.Sent))
 		}
-		if due := en.asked.due; due >= 0 && en.Deadline != 0 {
-			next = min(next, m.requests.all[due].sent.Add(en.Deadline+1))
-		}
+		next = min(next, m.nextTimeout(en))
 	}
 	return next
 }
@@ -66,9 +67,6 @@ func (m *Metrics) nextMessageChange(en *entry) clock.Time {
 	next = min(next, en.moving.nextOlderThan(queuedAge, m.now))
 	if deadline := en.messageDeadline(); deadline != 0 {
 		next = min(next, en.moving.nextOlderThan(deadline, m.now))
-	}
-	for _, limit := range m.limits {
-		next = min(next, en.moving.nextOlderThan(limit, m.now))
 	}
 	return next
 }

@@ -59,11 +59,28 @@ func (m *Metrics) excuseReceivers(of owner, due clock.Time, all, honest int64) {
 
 // excuse counts unsent messages, and deliveries that are due but not expected.
 func (m *Metrics) excuse(of owner, due clock.Time, unsent, deliveries int64) {
+	en := &m.entries[of.entry]
 	m.each(of, func(t *tally, w *window) {
 		t.unsent += unsent
 		t.excused += deliveries
+		t.omit(en, unsent, deliveries)
 		if w != nil {
 			w.excuse(due, unsent, deliveries)
 		}
 	})
+}
+
+// omit counts what the metrics of deadlines and requests leave out of an entry's excused traffic.
+func (c *counts) omit(en *entry, unsent, deliveries int64) {
+	isRequest := en.Request != ""
+	if isRequest {
+		c.omittedUnanswered += unsent
+	}
+	switch {
+	case en.Deadline == 0:
+	case isRequest:
+		c.omittedTimedOut += unsent
+	default:
+		c.omittedLate += deliveries
+	}
 }
