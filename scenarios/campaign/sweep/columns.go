@@ -50,27 +50,25 @@ func (p *Plan) listedName(name string) string {
 	switch {
 	case metricdef.IsTook(name):
 		return tookColumns
-	case slices.Contains(p.recorded, onRequest+name):
+	case strings.HasPrefix(p.definitionOf(name), onRequest):
 		return requestedColumns
 	}
-	for group, parts := range map[string][]string{"traffic.flows.": p.Flows, "traffic.classes.": p.Classes} {
-		for _, part := range parts {
-			if rest, ok := strings.CutPrefix(name, group+part+"."); ok && batchOf("traffic."+rest) != math.MaxInt {
-				return "traffic." + rest
-			}
-		}
+	if key := p.metrics.KeyInPart(name); key != "" && batchOf("traffic."+key) != math.MaxInt {
+		return "traffic." + key
 	}
 	return name
 }
 
 // metricColumns returns the metrics in the order of their columns.
 func (r *Results) metricColumns() []metric {
-	all, batches := r.Plan.allMetrics(), map[string]int{}
+	all := r.Plan.allMetrics()
+	batches := make([]int, len(all))
 	for _, m := range all {
-		if batches[m.name] = batchOf(formulaColumns); !m.formula {
-			batches[m.name] = batchOf(r.Plan.listedName(m.name))
+		batches[m.column] = batchOf(formulaColumns)
+		if !m.formula {
+			batches[m.column] = batchOf(r.Plan.listedName(m.name))
 		}
 	}
-	slices.SortStableFunc(all, func(a, b metric) int { return cmp.Compare(batches[a.name], batches[b.name]) })
+	slices.SortStableFunc(all, func(a, b metric) int { return cmp.Compare(batches[a.column], batches[b.column]) })
 	return all
 }

@@ -17,6 +17,7 @@ var update = flag.Bool("update", false, "append new metrics to columns.txt")
 func TestColumnsListEveryMetric(t *testing.T) {
 	p := &Plan{Classes: []string{"a"}, Flows: []string{"b"}}
 	table := expect.NewTable(p.Classes, p.Flows...)
+	p.metrics = table
 	table.Include(func(string, expect.Subject) bool { return true })
 	var missing []string
 	for _, name := range table.Names {

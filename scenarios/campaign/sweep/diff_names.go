@@ -71,12 +71,21 @@ func (d *FolderDiff) alignNames(before *Results, after *Plan, asked []string) {
 		renamed[fmt.Sprintf("expectation %q", was)] = fmt.Sprintf("expectation %q", now)
 	}
 	flows := laterNames(p.entries("traffic"), after.entries("traffic"), sameChosenName, sameKeys, sameEnds, sameName)
+	sorted := slices.Sorted(slices.Values(p.metrics.Names))
 	for _, was := range p.Flows {
-		for _, name := range p.metrics.Names {
-			if rest, ok := strings.CutPrefix(name, "traffic.flows."+was+"."); ok && cmp.Or(flows[was], was) != was {
-				renamed[name] = "traffic.flows." + flows[was] + "." + rest
-				d.addNote("the first sweep's flow %s is called %s here", was, flows[was])
+		now := cmp.Or(flows[was], was)
+		if now == was {
+			continue
+		}
+		d.addNote("the first sweep's flow %s is called %s here", was, now)
+		prefix := "traffic.flows." + was + "."
+		first, _ := slices.BinarySearch(sorted, prefix)
+		for _, name := range sorted[first:] {
+			rest, ofFlow := strings.CutPrefix(name, prefix)
+			if !ofFlow {
+				break
 			}
+			renamed[name] = "traffic.flows." + now + "." + rest
 		}
 	}
 	for _, name := range without(asked, after.metrics.Names) {
@@ -89,10 +98,12 @@ func (d *FolderDiff) alignNames(before *Results, after *Plan, asked []string) {
 		return later
 	}
 	p.metrics.Names, p.recorded, p.requested = rename(p.metrics.Names), rename(p.recorded), rename(p.requested)
+	p.reindex()
 	for _, point := range before.Points {
 		for i, run := range point.Runs {
 			own := *run // equal points share their runs
 			own.unmet, own.bounded = rename(run.unmet), rename(run.bounded)
+			slices.Sort(own.bounded)
 			point.Runs[i] = &own
 		}
 	}

@@ -11,7 +11,7 @@ import (
 
 // number returns a metric of a run, or 0 if it has none.
 func (p *Plan) number(name string, r *Run) float64 {
-	if !slices.Contains(p.metrics.Names, name) {
+	if p.column(name) < 0 {
 		return 0
 	}
 	v, _ := p.metric(name).value(r)

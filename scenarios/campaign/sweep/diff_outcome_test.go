@@ -19,6 +19,7 @@ type metricValues = map[string]float64
 func fakeSweep(seeds int, values func(seed int) metricValues) *Results {
 	plan := &Plan{TOML: "version = 5", metrics: expect.NewTable(nil)}
 	plan.recorded = plan.metrics.Names
+	plan.reindex()
 	var point PointRuns
 	for seed := 1; seed <= seeds; seed++ {
 		run := &Run{Verdict: scenarios.Passed}
@@ -90,6 +91,7 @@ func TestAnUnrecordedCauseIsNotZero(t *testing.T) {
 
 	isCause := func(name string) bool { return name == "traffic.lost_by.no_route" }
 	before.Plan.recorded = slices.DeleteFunc(slices.Clone(before.Plan.recorded), isCause)
+	before.Plan.reindex()
 	assert.NotContains(t, diffOf(t, before, after, defaultTolerance).Text(false), "no_route rose")
 }
 

@@ -20,26 +20,17 @@ var diffMetrics = []string{
 // flowOutcome matches further default metrics, because a large flow hides a small one in the totals.
 var flowOutcome = regexp.MustCompile(`^traffic\.(flows|classes)\..+\.(availability|latency_ns\.mean)$`)
 
-// definitionOf returns a metric as the plan records it, with its formula if it has one, or "".
-func (p *Plan) definitionOf(name string) string {
-	for _, recorded := range p.recorded {
-		if nameOf(recorded) == name {
-			return recorded
-		}
-	}
-	return ""
-}
-
 // selectMetrics returns the metrics that both sweeps record, of those asked for or else of the main ones.
 func (d *FolderDiff) selectMetrics(before, after *Results, asked []string) (selected []string, err error) {
 	byDefault := len(asked) == 0
 	if byDefault {
 		asked = d.mainMetrics(before, after)
 	}
+	first := indexOf(asked)
 	for i, name := range asked {
 		was, now := before.Plan.definitionOf(name), after.Plan.definitionOf(name)
 		switch {
-		case slices.Contains(asked[:i], name):
+		case first[name] < i:
 		case was == "" && now == "" && byDefault:
 		case was == "" && now == "":
 			return nil, fmt.Errorf("--metric %s: neither sweep recorded it; check its name, or pass it to both sweeps", name)

@@ -96,7 +96,8 @@ func load(folder string) (*Plan, shard.Shard, error) {
 	p.requested = f.Requested
 	p.Warnings = f.Warnings
 	p.metrics = expect.NewTable(p.Classes, p.Flows...)
-	p.metrics.Include(func(name string, _ expect.Subject) bool { return slices.Contains(f.Metrics, name) })
+	p.reindex() // for definitionOf
+	p.metrics.Include(func(name string, _ expect.Subject) bool { return p.definitionOf(name) == name })
 	if f.Map != nil && f.Map.fits(len(f.Points)) {
 		p.ground = f.Map
 	}
@@ -111,6 +112,7 @@ func load(folder string) (*Plan, shard.Shard, error) {
 		}
 		used = append(used, nameOf(recorded))
 	}
+	p.reindex()
 	if f.Stop != nil && !slices.Contains(used, f.Stop.Metric) {
 		used = append(used, f.Stop.Metric)
 	}
@@ -132,5 +134,9 @@ func load(folder string) (*Plan, shard.Shard, error) {
 
 // without returns the names that are not among others.
 func without(names, others []string) []string {
-	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(others, name) })
+	index := indexOf(others)
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		_, found := index[name]
+		return found
+	})
 }

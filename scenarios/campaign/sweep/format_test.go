@@ -24,7 +24,7 @@ func runWith(p *Plan, values cells) *Run {
 		case "verdict":
 			run.Verdict = v.(string)
 		case "bounded":
-			run.bounded = v.([]string)
+			run.bounded = slices.Sorted(slices.Values(v.([]string)))
 		default:
 			run.Values[slices.Index(p.metrics.Names, name)] = v
 		}

@@ -54,6 +54,9 @@ func formulaOf(name string) string {
 
 // nameOf returns the name of a recorded metric.
 func nameOf(recorded string) string {
+	if !strings.Contains(recorded, "=") { // far quicker than the pattern
+		return recorded
+	}
 	if match := definition.FindStringSubmatch(recorded); match != nil {
 		return match[1]
 	}
@@ -67,7 +70,7 @@ func (p *Plan) Define(text string) (name string, err error) {
 	switch {
 	case isReadable(text):
 		return text, nil
-	case match == nil && strings.ContainsAny(text, "=+*/(") && !slices.Contains(p.metrics.Names, text):
+	case match == nil && strings.ContainsAny(text, "=+*/(") && p.column(text) < 0:
 		return "", errors.New("a formula needs a name of letters, digits and _; use NAME=FORMULA")
 	case match == nil:
 		return text, nil
@@ -75,7 +78,7 @@ func (p *Plan) Define(text string) (name string, err error) {
 	name, formula := match[1], match[2]
 	taken := slices.Concat(p.metrics.Names, p.Keys, []string{"seed", "verdict", "digest", "runs", passRate.name})
 	switch {
-	case slices.Contains(p.recorded, name+"="+formula):
+	case p.definitionOf(name) == name+"="+formula:
 		return name, nil
 	case slices.ContainsFunc(taken, func(other string) bool { return strings.EqualFold(other, name) }):
 		return "", fmt.Errorf("the name %s is already in use", name)
@@ -102,6 +105,8 @@ func (p *Plan) record(name, formula, key string) error {
 	}
 	p.addFormula(name, formula)
 	p.recorded = append(slices.Clip(p.recorded), key)
+	p.index.columns[name] = len(p.metrics.Names) - 1
+	p.index.definitions[name] = key
 	return nil
 }
 

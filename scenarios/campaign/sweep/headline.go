@@ -24,7 +24,7 @@ func (p *Plan) Highlight(metric string) error {
 }
 
 func (p *Plan) checkMetric(name string) error {
-	if slices.Contains(p.metrics.Names, name) {
+	if p.column(name) >= 0 {
 		return nil
 	}
 	return errors.New("unknown metric" + suggest.Hint(suggest.Word(name, p.metrics.Names)) + "; use the same names as in expectations")
@@ -42,15 +42,15 @@ func (r *Results) Headline() []string {
 	asked = append(asked, r.Metrics()[len(r.Metrics())-len(r.Plan.formulas):]...) // a merge need not name them again
 	var all []string
 	for _, name := range append(asked, r.Plan.namesInExpectations(r.Plan.TOML)...) {
-		if slices.Contains(r.Metrics(), name) && !slices.Contains(all, name) {
+		if r.Plan.column(name) >= 0 && !slices.Contains(all, name) {
 			all = append(all, name)
 		}
 	}
 	if len(all) == 0 {
 		all = slices.Clone(defaultHeadline)
 	}
-	for _, name := range without(r.Metrics(), all) {
-		if metricdef.IsTook(name) {
+	for _, name := range r.Metrics() {
+		if metricdef.IsTook(name) && !slices.Contains(all, name) {
 			all = append(all, name)
 		}
 	}

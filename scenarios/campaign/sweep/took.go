@@ -62,7 +62,7 @@ func (p *Plan) setTimes(run *Run, results []expect.Result) {
 		if !waits {
 			continue
 		}
-		column := slices.Index(p.metrics.Names, names.next(e.Name))
+		column := p.column(names.next(e.Name))
 		if column < 0 || e.Verdict != expect.Passed {
 			continue
 		}
