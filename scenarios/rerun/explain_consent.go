@@ -35,7 +35,7 @@ func (q *failureExplainer) consentDecisions(r expect.Read, at clock.Time) error 
 	q.Accounts = append(q.Accounts,
 		matching.describe(counted("decisions counted by "+r.Metric, len(matching.events)), matching.events),
 		others.describe(counted("other decisions", len(others.events)), others.events))
-	return q.history("changes of the humans' states", func(e *trace.Event) bool {
-		return e.Kind == trace.Action && e.What == "set_human" && e.T <= at
+	return q.history("changes of the humans' states", at, func(e *trace.Event) bool {
+		return e.Kind == trace.Action && e.What == "set_human"
 	})
 }

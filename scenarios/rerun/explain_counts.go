@@ -208,7 +208,7 @@ func (q *failureExplainer) occurrences(r expect.Read, at clock.Time) error {
 	if sum != int64(len(list)) {
 		title += fmt.Sprintf(", which total %d", sum)
 	}
-	if err := q.history(title, func(e *trace.Event) bool { return counted[e.Seq] }); err != nil {
+	if err := q.history(title, at, func(e *trace.Event) bool { return counted[e.Seq] }); err != nil {
 		return err
 	}
 	shown := 0

@@ -62,10 +62,16 @@ func customPanic(err error) *scenarios.Crash {
 
 // playUntilPanic is play for questions that the events before a panic in custom code can answer.
 func (p *RecordedRun) playUntilPanic(sink trace.Sink) error {
-	if _, err := p.play(sink); customPanic(err) == nil {
-		return err
+	_, err := p.play(sink)
+	return exceptPanic(err)
+}
+
+// exceptPanic returns err, or nil if it is a panic in custom code.
+func exceptPanic(err error) error {
+	if customPanic(err) != nil {
+		return nil
 	}
-	return nil
+	return err
 }
 
 // maxCalls is the number of stack frames in the explanation of a panic.

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync/atomic"
 	"time"
 
 	"meshsim/clock"
@@ -13,7 +12,6 @@ import (
 	"meshsim/scenarios/build"
 	"meshsim/scenarios/internal/control"
 	"meshsim/scenarios/internal/edit"
-	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
 
@@ -184,7 +182,7 @@ func (n *needSearch) fails(without []*suspect) (fails, tested bool) {
 		return false, false
 	}
 	n.runs--
-	r, err := n.runToHorizon(n.without(without))
+	r, err := runUntilFailed(n.without(without), n.options, n.name, after(n.horizon))
 	if errors.Is(err, ErrInterrupted) {
 		n.err = err
 	}
@@ -196,19 +194,6 @@ func (n *needSearch) fails(without []*suspect) (fails, tested bool) {
 	}
 	brokeDown := r.Program != "" || r.HostFailure != nil || r.Stuck != ""
 	return false, !brokeDown || clock.Time(r.SimNS) > n.decidedAt
-}
-
-func (n *needSearch) runToHorizon(s *scenarios.Scenario) (*scenarios.Result, error) {
-	isInterrupted := func() bool { return n.options.Stop != nil && n.options.Stop() }
-	var reached atomic.Bool // hosts poll Stop concurrently
-	o := n.options
-	o.Progress = func(now time.Duration) { reached.Store(clock.Time(now) > n.horizon) }
-	o.Stop = func() bool { return reached.Load() || isInterrupted() }
-	r, err := run.Checked((*schema.Scenario)(s), o)
-	if isInterrupted() {
-		return nil, ErrInterrupted
-	}
-	return r, err
 }
 
 func (n *needSearch) without(suspects []*suspect) *scenarios.Scenario {

@@ -77,14 +77,14 @@ func (q *failureExplainer) faultsBefore(at clock.Time) error {
 	}
 	crashed := map[sim.NodeID]bool{}
 	begun := map[uint64]string{} // the names of faults, by event
-	err := q.history(faultsTitle, func(e *trace.Event) bool {
+	err := q.history(faultsTitle, at, func(e *trace.Event) bool {
 		if e.Kind == trace.FaultBegin {
 			begun[e.Seq] = e.Name
 		}
 		if e.Kind == trace.NodeDown {
 			crashed[e.Node] = true
 		}
-		return e.T <= at && (e.Kind == trace.FaultBegin || e.Kind == trace.FaultEnd || e.Kind == trace.NodeDown || e.Kind == trace.NodeUp && crashed[e.Node])
+		return isOfFault(e) || crashed[e.Node] && (e.Kind == trace.NodeDown || e.Kind == trace.NodeUp)
 	})
 	if last := len(q.Accounts) - 1; err == nil && len(q.Accounts[last].Steps) == 0 {
 		q.Accounts = q.Accounts[:last]
@@ -113,7 +113,7 @@ var reportedNumber = regexp.MustCompile(`program\('([^']+)'\)\.(\w+) = `)
 func (q *failureExplainer) reportChanges(node, name string, at clock.Time) error {
 	chain := CausalChain{Title: fmt.Sprintf("latest changes of program('%s').%s", node, name)}
 	last := ""
-	_, err := q.run.play(eventSink(func(e *trace.Event) {
+	_, err := q.run.playUntil(after(at), eventSink(func(e *trace.Event) {
 		var answer struct{ Report map[string]json.RawMessage }
 		if e.Kind != trace.ProgramAnswer || e.T > at || q.run.Names[e.Node] != node || json.Unmarshal([]byte(e.Detail), &answer) != nil {
 			return
@@ -134,7 +134,7 @@ func (q *failureExplainer) reportChanges(node, name string, at clock.Time) error
 func (q *failureExplainer) ownEvents(at clock.Time) error {
 	w := q.run.formatter()
 	latest, total := map[string][]trace.Event{}, 0
-	_, err := q.run.play(eventSink(func(e *trace.Event) {
+	_, err := q.run.playUntil(after(at), eventSink(func(e *trace.Event) {
 		if e.Kind == trace.ProgramEvent && e.T <= at && !logline.Is(e) {
 			latest[e.What], total = lastOf(append(latest[e.What], e.Clone()), maxOfType), total+1
 		}

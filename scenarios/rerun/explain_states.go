@@ -122,7 +122,7 @@ func (q *failureExplainer) memoryNodes(r expect.Read, at clock.Time) error {
 
 // convergence lists the changes of trust until the end of the run, which decides whether trust had converged earlier.
 func (q *failureExplainer) convergence(expect.Read, clock.Time) error {
-	return q.history("trust changes", func(e *trace.Event) bool { return e.Kind == trace.TrustUpdated })
+	return q.history("trust changes", clock.Never, func(e *trace.Event) bool { return e.Kind == trace.TrustUpdated })
 }
 
 // lies explains a count of judged lies, of which the trace has only the effects.

@@ -62,5 +62,5 @@ func (q *failureExplainer) unsentClaims(r expect.Read, at clock.Time) error {
 		return nil
 	}
 	q.addAnswer("%s due while the sender was down or paused", human.PlainPlural(int(r.Value), "claim was", "claims were"))
-	return q.history("faults", func(e *trace.Event) bool { return e.Kind == trace.FaultBegin && e.T <= at })
+	return q.history("faults", at, func(e *trace.Event) bool { return e.Kind == trace.FaultBegin })
 }

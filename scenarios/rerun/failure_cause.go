@@ -54,6 +54,9 @@ func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o 
 		return err
 	}
 	p.isUnneeded = isUnneeded
+	if s.Record == nil { // there is nothing to compare a complete rerun with
+		p.whole = r
+	}
 	q := &failureExplainer{run: p, result: r}
 	if err := q.causes(); err != nil {
 		return err

@@ -72,7 +72,10 @@ func (a *FailureReport) rerunWithout(s *scenarios.Scenario, o scenarios.Options)
 			continue
 		}
 		o.Sinks, o.Answers, o.WithoutFaults = nil, nil, c.withoutFaults
-		without, err := runToEnd(c.scenario, o)
+		without, err := runUntilFailed(c.scenario, o, a.What, after(clock.Never))
+		if err == nil && without.Interrupted && verdictOf(without, a.What) != scenarios.Failed { // only a namesake has failed
+			without, err = runToEnd(c.scenario, o)
+		}
 		if err != nil {
 			return err
 		}

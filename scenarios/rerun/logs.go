@@ -198,7 +198,7 @@ func (q *failureExplainer) distinctLogLines(at clock.Time) ([]distinctLine, erro
 		template string
 	}
 	lines := map[key]distinctLine{}
-	_, err := q.run.play(eventSink(func(e *trace.Event) {
+	_, err := q.run.playUntil(after(at), eventSink(func(e *trace.Event) {
 		if logline.Is(e) && e.T <= at {
 			k := key{e.Node, templateOf(e)}
 			lines[k] = distinctLine{new(e.Clone()), lines[k].times + 1}

@@ -85,7 +85,7 @@ func (q *failureExplainer) closedLoopHistory(closing *trace.Event) error {
 	s := q.run.formatter()
 	destination, _ := s.routeDestination(closing)
 	w, causes := newLoopWatch(s, closing.Node, destination), causeLog{0}
-	_, err := q.run.play(eventSink(func(e *trace.Event) {
+	_, err := q.run.playUntil(after(closing.T), eventSink(func(e *trace.Event) {
 		if e.Seq <= closing.Seq {
 			s.observe(e)
 			w.add(e)

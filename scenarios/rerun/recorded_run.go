@@ -34,7 +34,8 @@ type RecordedRun struct {
 	compared bool
 	warned   bool
 
-	withCode *schema.Scenario // see described
+	withCode *schema.Scenario  // see described
+	whole    *scenarios.Result // of a complete run; nil until there has been one
 
 	isUnneeded func(fault string) bool // the failure is known not to need it; may be nil
 }
@@ -199,7 +200,20 @@ func (p *RecordedRun) playWithSent(sink trace.Sink, onSent func(*mesh.Envelope))
 		return nil, err
 	}
 	p.noteChanges(r)
+	p.whole = r
 	return r, nil
+}
+
+// playUntil is play for a sink that needs only the start of the run. The sink may get later events too.
+// The first run is always complete, since it must be compared with the record, and supplies the result.
+func (p *RecordedRun) playUntil(isEnough stopRule, sink trace.Sink) (*scenarios.Result, error) {
+	if p.whole == nil {
+		return p.play(sink)
+	}
+	o := p.options
+	o.Sinks, o.OnSent = []trace.Sink{sink}, nil
+	_, err := runUntil(p.Scenario, o, isEnough)
+	return p.whole, err
 }
 
 // read passes the events of the trace to sink.
