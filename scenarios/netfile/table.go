@@ -82,13 +82,15 @@ func (t *Table) noteCommentedRows() {
 	t.Notes = append(t.Notes, notes.All()...)
 }
 
+// maxHeaderRows is the number of rows in which a header is looked for.
+const maxHeaderRows = 20
+
 // readHeader is ReadTable for the first rows only.
 func readHeader(text string, columns []Column, assume *Assumptions, suggest func(string, []string) string) *Table {
 	t := &Table{Columns: columns, text: text, from: 1, suggest: suggest}
 	t.separator = separatorOf(text, columns)
 	names := assume.Columns
-	const furthest = 20 // rows that may be a title
-	first := t.firstRows(furthest)
+	first := t.firstRows(maxHeaderRows)
 	if len(first) == 0 {
 		t.Problem = &Problem{Line: 1, Message: "is empty; allowed: a header with " + columnNames(columns)}
 		return t
@@ -146,10 +148,12 @@ func (t *Table) findHeader(first []Row, assume *Assumptions) {
 	row := first[best]
 	t.Header, t.from, t.width = row.Cells, row.Line+1, len(row.Cells)
 	t.Places, _ = places(t.Columns, row.Cells, assume)
+	seen := map[string]bool{}
 	for i, name := range row.Cells {
-		if name != "" && slices.Contains(row.Cells[:i], name) {
+		if name != "" && seen[name] {
 			t.noteDuplicate(row, i)
 		}
+		seen[name] = true
 	}
 	for i, c := range t.Columns {
 		if c.Required && t.Places[i] < 0 {

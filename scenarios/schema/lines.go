@@ -3,6 +3,8 @@ package schema
 import (
 	"strconv"
 	"strings"
+
+	"meshsim/internal/core/plainfile"
 )
 
 // Limits of nesting. The TOML reader is recursive, and no scenario needs more.
@@ -168,10 +170,25 @@ func (s *lineScanner) value(path string, depth int) {
 		s.list(path, depth)
 	case s.at("{"):
 		s.inline(path, depth)
+	case s.at("'''") && strings.HasPrefix(path, "files."):
+		s.embeddedFile(path)
 	case s.at(`"`), s.at("'"):
 		s.str()
 	default:
 		s.until(",]}#\n")
+	}
+}
+
+// embeddedFile skips a multi-line literal string. If it is a plain file, it records its first line as element 0 of the key.
+func (s *lineScanner) embeddedFile(path string) {
+	start, line := s.pos+len("'''"), s.line
+	s.str()
+	text := s.text[start:s.pos]
+	if strings.HasPrefix(text, "\n") || strings.HasPrefix(text, "\r\n") { // TOML drops this line break
+		line++
+	}
+	if plainfile.Is(text) {
+		s.record(ElementPath(path, 0), line)
 	}
 }
 

@@ -186,7 +186,7 @@ func (r *Report) Result() (warnings []Problem, err error) {
 		if p.Warning {
 			warnings = append(warnings, p)
 		} else {
-			errs = append(errs, p)
+			errs = append(errs, r.Src.Locate(p))
 		}
 	}
 	if r.Skipped > 0 {

@@ -19,6 +19,9 @@ var rewrites = []struct{ key, beside, advice string }{
 	{"count", "behaviour", "write nodes = { random = N }"},
 }
 
+// maxUnknownKeys bounds the unknown keys that are named for one table. A file with more is probably no scenario.
+const maxUnknownKeys = 20
+
 // ownNetworkHint answers names or links in [topology].
 const ownNetworkHint = ` (for your own nodes and links, write only topology.kind = "links", ` +
 	`and links = [{ between = ["a", "b"] }] at the top level)`
@@ -66,7 +69,7 @@ func (s *schema) intendedKeys(m map[string]any, chosen reflect.Type, missing []*
 		unknown = slices.DeleteFunc(unknown, func(key string) bool { return len(kindsWith(f.Type, key)) > 0 })
 	}
 	hasOnePairing := len(unknown) == 1 && len(missing) == 1
-	for _, key := range unknown[:min(len(unknown), MaxProblems)] {
+	for _, key := range unknown[:min(len(unknown), maxUnknownKeys)] {
 		near := suggest.Word(key, s.Keys(chosen))
 		if rewriteHint(key, s.Keys(chosen)) != "" { // that hint names no missing key
 			continue
@@ -102,7 +105,12 @@ func (s *schema) onlyKeyFor(raw any, m map[string]any) string {
 // unknownKeys reports the keys of m that the table does not have. meant is the result of intendedKeys.
 func (d decoder) unknownKeys(path string, m map[string]any, s *schema, chosen reflect.Type, meant map[string]*Field) {
 	kindField := s.kindField()
-	for _, key := range s.unknownKeysOf(m, chosen) {
+	unknown, before := s.unknownKeysOf(m, chosen), d.ErrorCount()
+	for i, key := range unknown {
+		if d.ErrorCount()-before >= maxUnknownKeys && i < len(unknown)-1 {
+			d.Add(JoinKey(path, key), m[key], "is not a key, and neither are %d more in this table", len(unknown)-i-1)
+			return
+		}
 		var others []string
 		if kindField != nil {
 			others = kindsWith(kindField.Type, key)
