@@ -36,13 +36,13 @@ func phasesOf(from, to time.Duration, events ...trace.Event) []Phase {
 	return n.finish(clock.Time(20 * time.Second))
 }
 
-func after(d time.Duration, kind trace.Kind, node, peer sim.NodeID, p trace.Payload) trace.Event {
+func eventAfter(d time.Duration, kind trace.Kind, node, peer sim.NodeID, p trace.Payload) trace.Event {
 	return trace.Event{Kind: kind, T: clock.Time(d), Node: node, Peer: peer, Payload: p}
 }
 
 // moves is a change of trust.
 func moves(d time.Duration, node, peer sim.NodeID, from, to trust.Level, e trust.Event, by string, voices ...sim.NodeID) trace.Event {
-	return after(d, trace.TrustUpdated, node, peer, trace.Payload{
+	return eventAfter(d, trace.TrustUpdated, node, peer, trace.Payload{
 		From: trace.Trust(from), To: trace.Trust(to), Evidence: trace.Evidence(e), By: by, Voices: voices,
 	})
 }
@@ -69,10 +69,10 @@ func TestPhasesBeginWithChanges(t *testing.T) {
 		{"from the start", 0, time.Duration(clock.Never), nil, []span{{0, 20 * second, nil, lies}}},
 		{"for a while", 5 * second, 8 * second, nil, []span{{0, 5 * second, nil, nil}, {5 * second, 8 * second, nil, lies}, {8 * second, 20 * second, nil, nil}}},
 		{"with a fault", 5 * second, 8 * second, []trace.Event{
-			after(5*second, trace.FaultBegin, sim.NoNode, sim.NoNode, fault), after(9*second, trace.FaultEnd, sim.NoNode, sim.NoNode, fault),
+			eventAfter(5*second, trace.FaultBegin, sim.NoNode, sim.NoNode, fault), eventAfter(9*second, trace.FaultEnd, sim.NoNode, sim.NoNode, fault),
 		}, []span{{0, 5 * second, nil, nil}, {5 * second, 8 * second, cut, lies}, {8 * second, 9 * second, cut, nil}, {9 * second, 20 * second, nil, nil}}},
 		{"an operator, twice at once", 30 * second, 40 * second, []trace.Event{
-			after(2*second, trace.Action, alfa, bravo, trace.Payload{What: "warn"}), after(2*second, trace.Action, alfa, charlie, trace.Payload{What: "warn"}),
+			eventAfter(2*second, trace.Action, alfa, bravo, trace.Payload{What: "warn"}), eventAfter(2*second, trace.Action, alfa, charlie, trace.Payload{What: "warn"}),
 		}, []span{{0, 2 * second, nil, nil}, {2 * second, 20 * second, nil, nil}}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -96,12 +96,12 @@ func TestTimelineOfTrust(t *testing.T) {
 		events = append(events, moves(before+time.Duration(len(events)), pair[0], pair[1], trust.Probing, trust.Trusted, trust.Verified, "local"))
 	}
 	events = append(events,
-		after(before+20, trace.HandshakeCompleted, alfa, bravo, trace.Payload{}), // which changes nothing
+		eventAfter(before+20, trace.HandshakeCompleted, alfa, bravo, trace.Payload{}), // which changes nothing
 		moves(lie, bravo, mallory, trust.Trusted, trust.Probing, trust.Conflict, "contradiction"),
 		moves(lie+1, bravo, mallory, trust.Probing, trust.Blocked, trust.Conflict, "contradiction"),
-		after(lie+2, trace.Warned, charlie, bravo, trace.Payload{Subject: mallory}),
-		after(lie+3, trace.Warned, charlie, bravo, trace.Payload{Subject: mallory}),
-		after(lie+3, trace.Warned, mallory, bravo, trace.Payload{Subject: alfa}), // received by an adversary
+		eventAfter(lie+2, trace.Warned, charlie, bravo, trace.Payload{Subject: mallory}),
+		eventAfter(lie+3, trace.Warned, charlie, bravo, trace.Payload{Subject: mallory}),
+		eventAfter(lie+3, trace.Warned, mallory, bravo, trace.Payload{Subject: alfa}), // received by an adversary
 		moves(lie+4, charlie, mallory, trust.Trusted, trust.Blocked, trust.Conflict, "warnings", bravo),
 		moves(lie+5, mallory, alfa, trust.Trusted, trust.Blocked, trust.Malicious, ""), // an adversary's opinion does not count
 		moves(lie+6, alfa, bravo, trust.Trusted, trust.Probing, trust.Decay, ""),
@@ -151,11 +151,11 @@ func TestTimelineOfClaims(t *testing.T) {
 	resolved := trace.Payload{Claim: "m/a/1", State: "rejected", Voices: []sim.NodeID{bravo, charlie}}
 	other := trace.Payload{Claim: "c/a/1", Statement: "ferry-runs", Holds: true}
 	phases := phasesOf(5*time.Second, 9*time.Second,
-		after(1, trace.ClaimReceived, alfa, mallory, claim),
-		after(2, trace.ClaimReceived, alfa, charlie, other),
-		after(3, trace.ClaimReceived, mallory, charlie, other), // received by an adversary
-		after(6*time.Second, trace.ClaimResolved, alfa, mallory, resolved),
-		after(10*time.Second, trace.NodeUp, alfa, sim.NoNode, trace.Payload{Lose: trace.LoseState}),
+		eventAfter(1, trace.ClaimReceived, alfa, mallory, claim),
+		eventAfter(2, trace.ClaimReceived, alfa, charlie, other),
+		eventAfter(3, trace.ClaimReceived, mallory, charlie, other), // received by an adversary
+		eventAfter(6*time.Second, trace.ClaimResolved, alfa, mallory, resolved),
+		eventAfter(10*time.Second, trace.NodeUp, alfa, sim.NoNode, trace.Payload{Lose: trace.LoseState}),
 	)
 	assert.Equal(t, []ClaimsStats{
 		{Received: 2, Waiting: 2, Turns: []string{
@@ -187,32 +187,32 @@ func TestTimelineOfSessions(t *testing.T) {
 	control.Flow = trace.Flow{}
 	s := time.Second
 	phases := phasesOf(10*s, 30*s,
-		after(0, trace.NodeUp, alfa, sim.NoNode, trace.Payload{}),
-		after(1*s, trace.SessionOffer, alfa, bravo, message(1)),
-		after(1*s, trace.SessionOpen, alfa, bravo, trace.Payload{}),
-		after(2*s, trace.SessionOffer, alfa, bravo, message(2)),
-		after(2*s, trace.SessionOverflow, alfa, bravo, trace.Payload{Policy: "block"}),
-		after(3*s, trace.SessionOffer, charlie, bravo, message(3)),
-		after(3*s, trace.SessionOffer, charlie, bravo, control),
-		after(3*s, trace.EnvelopeSent, alfa, bravo, segment(0)),
-		after(3*s, trace.EnvelopeDropped, alfa, bravo, segment(trace.QueueFull)),
-		after(3*s, trace.EnvelopeDropped, alfa, bravo, segment(trace.Stale)),
-		after(4*s, trace.SessionRetransmit, alfa, bravo, trace.Payload{}),
-		after(4*s, trace.SessionOverflow, alfa, bravo, trace.Payload{Policy: "block"}),
-		after(5*s, trace.SessionDeliver, bravo, alfa, read(1, 4*s)),
-		after(6*s, trace.SessionDeliver, bravo, alfa, read(2, 4*s)),
-		after(7*s, trace.HeartbeatTimeout, alfa, bravo, trace.Payload{}),
-		after(7*s, trace.SessionClose, alfa, bravo, trace.Payload{Why: "heartbeat_timeout"}),
-		after(8*s, trace.SessionOpen, alfa, bravo, trace.Payload{Reconnects: 1}),
-		after(9*s, trace.SessionOffer, alfa, bravo, message(4)),
-		after(9*s, trace.NodeDown, alfa, sim.NoNode, trace.Payload{}),
-		after(10*s, trace.HeartbeatTimeout, bravo, alfa, trace.Payload{}),
-		after(11*s, trace.SessionOffer, charlie, bravo, message(5)),
-		after(12*s, trace.SessionDeliver, bravo, alfa, read(4, 3*s)), // alfa's session no longer holds it
-		after(13*s, trace.SessionDrop, charlie, bravo, why(3, "lost")),
-		after(13*s, trace.SessionDeliver, bravo, charlie, read(3, 9*s)), // likewise
-		after(14*s, trace.SessionOffer, charlie, bravo, message(6)),
-		after(15*s, trace.SessionOffer, charlie, bravo, message(7)),
+		eventAfter(0, trace.NodeUp, alfa, sim.NoNode, trace.Payload{}),
+		eventAfter(1*s, trace.SessionOffer, alfa, bravo, message(1)),
+		eventAfter(1*s, trace.SessionOpen, alfa, bravo, trace.Payload{}),
+		eventAfter(2*s, trace.SessionOffer, alfa, bravo, message(2)),
+		eventAfter(2*s, trace.SessionOverflow, alfa, bravo, trace.Payload{Policy: "block"}),
+		eventAfter(3*s, trace.SessionOffer, charlie, bravo, message(3)),
+		eventAfter(3*s, trace.SessionOffer, charlie, bravo, control),
+		eventAfter(3*s, trace.EnvelopeSent, alfa, bravo, segment(0)),
+		eventAfter(3*s, trace.EnvelopeDropped, alfa, bravo, segment(trace.QueueFull)),
+		eventAfter(3*s, trace.EnvelopeDropped, alfa, bravo, segment(trace.Stale)),
+		eventAfter(4*s, trace.SessionRetransmit, alfa, bravo, trace.Payload{}),
+		eventAfter(4*s, trace.SessionOverflow, alfa, bravo, trace.Payload{Policy: "block"}),
+		eventAfter(5*s, trace.SessionDeliver, bravo, alfa, read(1, 4*s)),
+		eventAfter(6*s, trace.SessionDeliver, bravo, alfa, read(2, 4*s)),
+		eventAfter(7*s, trace.HeartbeatTimeout, alfa, bravo, trace.Payload{}),
+		eventAfter(7*s, trace.SessionClose, alfa, bravo, trace.Payload{Why: "heartbeat_timeout"}),
+		eventAfter(8*s, trace.SessionOpen, alfa, bravo, trace.Payload{Reconnects: 1}),
+		eventAfter(9*s, trace.SessionOffer, alfa, bravo, message(4)),
+		eventAfter(9*s, trace.NodeDown, alfa, sim.NoNode, trace.Payload{}),
+		eventAfter(10*s, trace.HeartbeatTimeout, bravo, alfa, trace.Payload{}),
+		eventAfter(11*s, trace.SessionOffer, charlie, bravo, message(5)),
+		eventAfter(12*s, trace.SessionDeliver, bravo, alfa, read(4, 3*s)), // alfa's session no longer holds it
+		eventAfter(13*s, trace.SessionDrop, charlie, bravo, why(3, "lost")),
+		eventAfter(13*s, trace.SessionDeliver, bravo, charlie, read(3, 9*s)), // likewise
+		eventAfter(14*s, trace.SessionOffer, charlie, bravo, message(6)),
+		eventAfter(15*s, trace.SessionOffer, charlie, bravo, message(7)),
 	)
 	require.Len(t, phases, 2)
 	first := &phases[0]

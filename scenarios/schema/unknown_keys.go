@@ -105,9 +105,12 @@ func (s *schema) onlyKeyFor(raw any, m map[string]any) string {
 // unknownKeys reports the keys of m that the table does not have. meant is the result of intendedKeys.
 func (d decoder) unknownKeys(path string, m map[string]any, s *schema, chosen reflect.Type, meant map[string]*Field) {
 	kindField := s.kindField()
-	unknown, before := s.unknownKeysOf(m, chosen), d.ErrorCount()
+	unknown := s.unknownKeysOf(m, chosen)
+	if kindField != nil && chosen == nil { // the kind is wrong or missing, so the keys of any kind may be right
+		unknown = slices.DeleteFunc(unknown, func(key string) bool { return len(kindsWith(kindField.Type, key)) > 0 })
+	}
 	for i, key := range unknown {
-		if d.ErrorCount()-before >= maxUnknownKeys && i < len(unknown)-1 {
+		if i == maxUnknownKeys && i < len(unknown)-1 {
 			d.Add(JoinKey(path, key), m[key], "is not a key, and neither are %d more in this table", len(unknown)-i-1)
 			return
 		}
@@ -116,12 +119,10 @@ func (d decoder) unknownKeys(path string, m map[string]any, s *schema, chosen re
 			others = kindsWith(kindField.Type, key)
 		}
 		full, allowed := JoinKey(path, key), s.Keys(chosen)
-		switch {
-		case len(others) > 0 && chosen == nil: // the kind is wrong or missing, so the allowed keys are unknown
-		case len(others) > 0:
+		if len(others) > 0 {
 			d.Add(full, m[key], "applies only to %s %s%s; allowed: %s",
 				kindField.Key, strings.Join(others, ", "), rewriteHint(key, allowed), strings.Join(allowed, " "))
-		default:
+		} else {
 			d.unknownKey(path, key, m, s, allowed, meant[key])
 		}
 	}
