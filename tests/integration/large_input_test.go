@@ -2,10 +2,9 @@ package integration
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -34,10 +33,7 @@ func TestUnknownKeysAreBounded(t *testing.T) {
 func TestWideTableIsRefusedUnlessStored(t *testing.T) {
 	t.Parallel()
 	table := "from,to,latency_ms" + strings.Repeat(",", 9998) + "\na,b,1\n"
-	folder := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(folder, "map.csv"), []byte(table), 0o666))
-	require.NoError(t, os.WriteFile(filepath.Join(folder, "x.toml"), []byte(onMap), 0o666))
-	_, err := scenarios.Load(filepath.Join(folder, "x.toml"))
+	_, err := scenarios.Load(fstest.MapFS{"x.toml": {Data: []byte(onMap)}, "map.csv": {Data: []byte(table)}}, "x.toml")
 	assert.ErrorContains(t, err, "map.csv:1: has 10001 columns; allowed: at most 10000")
 
 	_, err = scenarios.LoadBytes([]byte(onMap+"[files]\n'map.csv' = '''\n"+table+"'''\n"), "x.toml")
