@@ -78,7 +78,7 @@ func TestAgedEntriesAgainstAllEntries(t *testing.T) {
 				m.submit(of, &Event{T: m.now, Payload: Payload{Type: "Q", N: int64(n)}}, m.now, 1)
 				m.open(of, m.now, 1)
 				open = append(open, openMessage{of: of, sent: m.now, n: int64(n)})
-				if draw("waits for a session", 9) == 9 {
+				if draw("waits for a session", 2) == 2 {
 					en.lastOpening = m.now
 				}
 			case 2:
