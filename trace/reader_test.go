@@ -87,13 +87,13 @@ func TestReaderNeedsAHeader(t *testing.T) {
 		"[1]":                                "not a trace: line 1: the header must be a JSON object",
 		"{":                                  "not a trace: line 1: unexpected end of JSON input",
 		"{}\n":                               `not a trace: line 1: the header must have the key "trace" with a version of 1 or higher`,
-		`{"trace":"1"}`:                      "not a trace: line 1: json: cannot unmarshal",
-		`{"trace":1}`:                        `not a trace: line 1: the header must have the key "names" with the node ids`,
-		`{"trace":1,"names":["a","a"]}`:      `not a trace: line 1: names: node id "a" occurs twice`,
+		`{"trace":"1"}`:                      "the trace is damaged: line 1: json: cannot unmarshal",
+		`{"trace":1}`:                        `the trace is damaged: line 1: the header must have the key "names" with the node ids`,
+		`{"trace":1,"names":["a","a"]}`:      `the trace is damaged: line 1: names: node id "a" occurs twice`,
 		`{"trace":1,"level":"x"}`:            `unknown level "x"; allowed: summary protocol all`,
 		"{" + strings.Repeat(" ", maxHeader): "not a trace: line 1: the line is too long",
-		"\x28\xb5\x2f\xfd broken":            "not a trace: ",
-		"\x28\xb5\x2f\xfd":                   "not a trace: ",
+		"\x28\xb5\x2f\xfd broken":            "the trace is damaged: ",
+		"\x28\xb5\x2f\xfd":                   "the trace is damaged: ",
 	} {
 		_, err := NewReader(strings.NewReader(file))
 		assert.ErrorContains(t, err, want, "%.40q", file)

@@ -18,7 +18,7 @@ func TestARestartHandlesEveryField(t *testing.T) {
 	}{
 		{Metrics{}, "ledger roster now protocols sessions opening protocolEvents disturbances stranding",
 			"cfg classOf names entries entryAt lastFlow lastEntry rowEntry requests dishonest honestNodes postponed latestDue " +
-				"parts partTallies honest connected limits alarm warming tracking ended merged part partSummary overdueMessages " +
+				"parts ownParts partTallies totals honest connected limits alarm warming tracking ended part partSummary overdueMessages " +
 				"overdueRequests warmUp links control bytesByType misses stores radios changes"},
 		{LinkSummary{}, "", "Transmissions Bytes By"},
 		{ControlSummary{}, "", "Envelopes Transmissions Bytes Drops"},
