@@ -88,15 +88,14 @@ func (m *metrics) completeTraffic(classes, flows []string) {
 	m.causes("traffic", &m.sum.Traffic.ClassSummary, nil)
 	all := slices.DeleteFunc(slices.Clone(m.inGroup["traffic"]), func(key string) bool { return key == "connected" })
 	m.group("traffic", "flows")
-	for _, flow := range flows {
-		m.group("traffic.flows", flow)
-		m.inGroup[join("traffic.flows", flow)] = all
+	if len(flows) > 0 {
+		m.inGroup["traffic.flows"] = slices.Clip(flows) // group would search the list for each flow
 	}
 	m.group("traffic", "classes")
 	m.group("traffic", honest)
 	m.inGroup["traffic.honest"] = append(slices.Clip(all), "flows", "classes")
 	m.inGroup["traffic.honest.flows"], m.inGroup["traffic.honest.classes"] = flows, classes
-	for _, group := range []string{"traffic.honest.flows", "traffic.honest.classes"} {
+	for _, group := range []string{"traffic.flows", "traffic.honest.flows", "traffic.honest.classes"} {
 		for _, name := range m.inGroup[group] {
 			m.inGroup[join(group, name)] = all
 		}
