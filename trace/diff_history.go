@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"cmp"
 	"fmt"
 	"sort"
 
@@ -10,15 +11,16 @@ import (
 
 const (
 	maxHistory = 1 << 20 // events, of 56 bytes each
+	pageEvents = 1 << 10 // allocated at once
 	maxCauses  = 100     // longest reported chain of causes
 )
 
 // history keeps the latest common events of two runs, to explain the causes of their
-// first difference.
+// first difference. It is a ring of pages, because a growing slice would leave four times its size as garbage.
 type history struct {
-	limit int         // number of events
-	ring  []pastEvent // ascending by seq, beginning at next
-	next  int         // index of the oldest event once the ring is full
+	limit int // number of events to keep
+	added int // number of events so far
+	pages []*[pageEvents]pastEvent
 }
 
 // pastEvent is the kept part of an event.
@@ -33,23 +35,27 @@ type pastEvent struct {
 func newHistory() history { return history{limit: maxHistory} }
 
 func (h *history) add(e *Event) {
-	p := pastEvent{e.Seq, e.Cause, e.T, e.ID, e.Node, e.Peer, e.Kind}
-	if len(h.ring) < h.limit {
-		h.ring = append(h.ring, p)
-		return
+	if h.added < h.limit && h.added%pageEvents == 0 {
+		h.pages = append(h.pages, new([pageEvents]pastEvent))
 	}
-	h.ring[h.next] = p
-	h.next = (h.next + 1) % h.limit
+	*h.slot(h.added) = pastEvent{e.Seq, e.Cause, e.T, e.ID, e.Node, e.Peer, e.Kind}
+	h.added++
+}
+
+// slot returns the place of the nth event that was added, counting from 0.
+func (h *history) slot(n int) *pastEvent {
+	n %= h.limit
+	return &h.pages[n/pageEvents][n%pageEvents]
 }
 
 // find returns the event with a number, if it is still kept.
 func (h *history) find(seq uint64) (pastEvent, bool) {
-	at := func(i int) pastEvent { return h.ring[(h.next+i)%len(h.ring)] }
-	i := sort.Search(len(h.ring), func(i int) bool { return at(i).seq >= seq })
-	if i == len(h.ring) || at(i).seq != seq {
+	oldest := max(0, h.added-h.limit)
+	i, found := sort.Find(h.added-oldest, func(i int) int { return cmp.Compare(seq, h.slot(oldest+i).seq) })
+	if !found {
 		return pastEvent{}, false
 	}
-	return at(i), true
+	return *h.slot(oldest + i), true
 }
 
 // causes describes the chain of causes from seq back, the nearest first, as far as it

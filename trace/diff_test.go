@@ -5,8 +5,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"runtime"
 	"testing"
 	"time"
+	"unsafe"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -238,6 +240,23 @@ func TestHistoryFindsTheLastEvents(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestHistoryAllocatesOnlyWhatItKeeps(t *testing.T) {
+	const limit = 20*pageEvents + 5
+	const added = 3 * limit
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	h := history{limit: limit}
+	for seq := uint64(1); seq <= added; seq++ {
+		h.add(&Event{Seq: seq})
+	}
+	runtime.ReadMemStats(&after)
+	assert.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(limit*unsafe.Sizeof(pastEvent{})*3/2))
+	for seq := uint64(1); seq <= added; seq++ {
+		_, found := h.find(seq)
+		require.Equal(t, seq > added-limit, found, seq)
+	}
 }
 
 func TestCausesAreBounded(t *testing.T) {
