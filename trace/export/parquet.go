@@ -1,6 +1,7 @@
 package export
 
 import (
+	"cmp"
 	"io"
 	"reflect"
 	"strconv"
@@ -19,6 +20,7 @@ var parquetFormat = Format{
 const (
 	parquetBatch    = 1 << 10 // rows that are handed on at once
 	parquetRowGroup = 1 << 18 // rows that are gathered in memory
+	parquetChunk    = 1 << 12 // bytes; each column's pages take at least one chunk
 )
 
 // parquetTable writes a table column by column. Any cell may be null.
@@ -36,6 +38,7 @@ func newParquet(w io.Writer, t *Table, r *Run) *parquetTable {
 	return &parquetTable{
 		w: parquet.NewGenericWriter[any](w, parquet.NewSchema(t.Name, newParquetRow(t.Columns)),
 			parquet.Compression(&parquet.Zstd), parquet.DataPageVersion(1), parquet.CreatedBy("meshsim", r.Header.Meshsim, ""),
+			parquet.ColumnPageBuffers(parquet.NewChunkBufferPool(parquetChunk)),
 			parquet.KeyValueMetadata("meshsim.scenario", r.Header.Scenario),
 			parquet.KeyValueMetadata("meshsim.seed", strconv.FormatUint(uint64(r.Header.Seed), 10))),
 		columns: t.Columns, batch: make([][]parquet.Value, len(t.Columns)), filled: make([]int, len(t.Columns)),
@@ -97,11 +100,7 @@ func (p *parquetTable) endRow() {
 // flush hands the batch on, and the row group if it is full.
 func (p *parquetTable) flush() {
 	for i, column := range p.w.ColumnWriters() {
-		p.fill(i)
-		if p.err == nil {
-			_, p.err = column.WriteRowValues(p.batch[i])
-		}
-		p.batch[i], p.filled[i] = p.batch[i][:0], 0
+		p.writeColumn(i, column)
 	}
 	p.group += p.rows
 	p.rows = 0
@@ -110,9 +109,23 @@ func (p *parquetTable) flush() {
 	}
 }
 
+// writeColumn hands on one column of the batch.
+func (p *parquetTable) writeColumn(i int, column *parquet.ColumnWriter) {
+	p.fill(i)
+	if p.err == nil {
+		_, p.err = column.WriteRowValues(p.batch[i])
+	}
+	p.batch[i] = p.batch[i][:0]
+	p.filled[i] = 0
+}
+
+// close finishes each column before the next, which reuses its buffers. The runs of a sweep may have 100,000 columns.
 func (p *parquetTable) close() error {
-	if p.rows > 0 {
-		p.flush()
+	for i, column := range p.w.ColumnWriters() {
+		if p.rows > 0 {
+			p.writeColumn(i, column)
+		}
+		p.err = cmp.Or(p.err, column.Close())
 	}
 	if p.err != nil {
 		return p.err

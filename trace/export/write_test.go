@@ -2,6 +2,9 @@ package export
 
 import (
 	"bytes"
+	"fmt"
+	"io"
+	"runtime"
 	"slices"
 	"testing"
 
@@ -40,4 +43,21 @@ func TestWriteTable(t *testing.T) {
 
 	_, err = WriteTable(&text, "dot", table, trace.Header{}, slices.Values(rows))
 	assert.Error(t, err)
+}
+
+// The runs of a sweep have a column for each metric of each flow.
+func TestWideParquetTableNeedsLittleMemoryPerColumn(t *testing.T) {
+	const columns = 2000
+	table := &Table{Name: "runs"}
+	var row []any
+	for i := range int64(columns) {
+		table.Columns = append(table.Columns, Column{Name: fmt.Sprint("c", i), Type: Integer})
+		row = append(row, i)
+	}
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	_, err := WriteTable(io.Discard, "parquet", table, trace.Header{}, slices.Values([][]any{row}))
+	runtime.ReadMemStats(&after)
+	require.NoError(t, err)
+	assert.Less(t, int(after.TotalAlloc-before.TotalAlloc)/columns, 20_000)
 }
