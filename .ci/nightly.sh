@@ -1,5 +1,5 @@
 # The steps that ".ci/run all" adds to the gate. Failure files go to the folder "failures".
-nightly_steps=(fresh search mutations plants architectures properties laws reference failover settings recipes download races readers raft stress bugs daemons scaling dependencies overlay)
+nightly_steps=(fresh search mutations plants architectures properties laws reference failover settings recipes download races readers raft stress bugs daemons scaling costs dependencies overlay)
 round=${GITHUB_RUN_NUMBER:-1} # selects new seeds
 
 # The workflow runs this one on every change too.
@@ -40,6 +40,7 @@ step_stress() { .ci/need tshark; .ci/hosts nightly; }
 step_bugs() { .ci/bugs; }
 step_daemons() { .ci/daemons; }
 step_scaling() { env -u GOGC -u GOMEMLIMIT .ci/scaling; } # garbage collection is part of the cost
+step_costs() { .ci/need python3; build; .ci/costs/costs.py "$bin/meshsim" | tee -a "${GITHUB_STEP_SUMMARY:-/dev/null}"; }
 step_overlay() { go test -v -run 'TestNewestPatchFits|TestLinkableClocks' ./internal/hosting/overlay -any-go; }
 
 # Go selects the highest version that any module requires, so go.mod doesn't protect programs that import meshsim.

@@ -29,6 +29,7 @@ var jobModules = map[string][]string{
 	"daemons":       {".", "examples/hosts"},
 	"plants":        {"."},
 	"scaling":       {"."},
+	"costs":         {"."},
 	"newest":        {"."},
 }
 

@@ -73,6 +73,8 @@ jobs:
           - { steps: daemons, minutes: 90, module: examples/hosts/ }
           # the cost of an event doesn't grow with the job
           - { steps: scaling, minutes: 30 }
+          # no command's time or memory grows faster than its job
+          - { steps: costs, minutes: 30 }
     steps:
       - uses: actions/checkout@v7
         with:
