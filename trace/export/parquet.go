@@ -1,7 +1,6 @@
 package export
 
 import (
-	"cmp"
 	"io"
 	"reflect"
 	"strconv"
@@ -20,7 +19,7 @@ var parquetFormat = Format{
 const (
 	parquetBatch    = 1 << 10 // rows that are handed on at once
 	parquetRowGroup = 1 << 18 // rows that are gathered in memory
-	parquetChunk    = 1 << 12 // bytes; each column's pages take at least one chunk
+	parquetChunk    = 1 << 12 // bytes; each column takes at least one chunk, and a sweep may have 100,000 columns
 )
 
 // parquetTable writes a table column by column. Any cell may be null.
@@ -100,7 +99,11 @@ func (p *parquetTable) endRow() {
 // flush hands the batch on, and the row group if it is full.
 func (p *parquetTable) flush() {
 	for i, column := range p.w.ColumnWriters() {
-		p.writeColumn(i, column)
+		p.fill(i)
+		if p.err == nil {
+			_, p.err = column.WriteRowValues(p.batch[i])
+		}
+		p.batch[i], p.filled[i] = p.batch[i][:0], 0
 	}
 	p.group += p.rows
 	p.rows = 0
@@ -109,23 +112,9 @@ func (p *parquetTable) flush() {
 	}
 }
 
-// writeColumn hands on one column of the batch.
-func (p *parquetTable) writeColumn(i int, column *parquet.ColumnWriter) {
-	p.fill(i)
-	if p.err == nil {
-		_, p.err = column.WriteRowValues(p.batch[i])
-	}
-	p.batch[i] = p.batch[i][:0]
-	p.filled[i] = 0
-}
-
-// close finishes each column before the next, which reuses its buffers. The runs of a sweep may have 100,000 columns.
 func (p *parquetTable) close() error {
-	for i, column := range p.w.ColumnWriters() {
-		if p.rows > 0 {
-			p.writeColumn(i, column)
-		}
-		p.err = cmp.Or(p.err, column.Close())
+	if p.rows > 0 {
+		p.flush()
 	}
 	if p.err != nil {
 		return p.err
