@@ -75,7 +75,8 @@ COMMANDS = {
     "shard 1": Command(SWEEP + " --shard 1/2 --out part1"),
     "sweep merge": Command(
         "meshsim sweep merge part0 part1 --out all", ("shard 0", "shard 1")),
-    "diff sweeps": Command("meshsim diff sweep all", ("sweep", "sweep merge")),
+    "diff sweeps": Command(  # two seeds are too few for a verdict
+        "meshsim diff sweep all", ("sweep", "sweep merge"), status=4),
     "diff traces": on_trace("diff job.mtrace.zst"),
     "fuzz": Command("meshsim fuzz job.toml --runs 1"),
     "explain": on_failure("explain"),
