@@ -19,6 +19,7 @@ var parquetFormat = Format{
 const (
 	parquetBatch    = 1 << 10 // rows that are handed on at once
 	parquetRowGroup = 1 << 18 // rows that are gathered in memory
+	parquetChunk    = 1 << 12 // bytes; each column takes at least one chunk, and a sweep may have 100,000 columns
 )
 
 // parquetTable writes a table column by column. Any cell may be null.
@@ -36,6 +37,7 @@ func newParquet(w io.Writer, t *Table, r *Run) *parquetTable {
 	return &parquetTable{
 		w: parquet.NewGenericWriter[any](w, parquet.NewSchema(t.Name, newParquetRow(t.Columns)),
 			parquet.Compression(&parquet.Zstd), parquet.DataPageVersion(1), parquet.CreatedBy("meshsim", r.Header.Meshsim, ""),
+			parquet.ColumnPageBuffers(parquet.NewChunkBufferPool(parquetChunk)),
 			parquet.KeyValueMetadata("meshsim.scenario", r.Header.Scenario),
 			parquet.KeyValueMetadata("meshsim.seed", strconv.FormatUint(uint64(r.Header.Seed), 10))),
 		columns: t.Columns, batch: make([][]parquet.Value, len(t.Columns)), filled: make([]int, len(t.Columns)),
