@@ -37,16 +37,16 @@ func (h *faultSearch) optionsFor(how *schedule, isThorough bool) oracle.Options 
 }
 
 // withCause repeats a run with a record if it got stuck or violated an invariant, so that an oracle can name the faulty event.
-func (h *faultSearch) withCause(s *scenarios.Scenario, oracles []Oracle, found oracle.Failure) (oracle.Failure, error) {
+func (h *faultSearch) withCause(s *scenarios.Scenario, oracles []Oracle, found oracle.Failure) oracle.Failure {
 	if !found.IsSymptom() {
-		return found, nil
+		return found
 	}
 	h.usage.recording.Lock()
 	defer h.usage.recording.Unlock()
 	ran, explained, err := h.examine(s, oracles, oracle.Options{NoDigest: true})
 	oracle.Release(ran)
-	if explained.Signature != found.Signature { // it was stopped, or custom code is nondeterministic
-		return found, err
+	if err != nil || explained.Signature != found.Signature { // it was stopped, or custom code is nondeterministic
+		return found
 	}
-	return explained, err
+	return explained
 }
