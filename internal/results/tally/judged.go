@@ -18,7 +18,7 @@ type Judged struct {
 	FromNS  int64  `json:"from_ns"` // 0 if it was checked as written
 	UntilNS int64  `json:"until_ns"`
 
-	// SettledUntilNS replaces UntilNS in runs where everything has settled at FromNS. It is 0 if that makes no difference.
+	// SettledUntilNS is when a run may end instead, if its routes have settled at FromNS. It is 0 if none ends sooner.
 	SettledUntilNS int64 `json:"settled_until_ns,omitempty"`
 
 	Why   string `json:"why,omitempty"`  // it was checked as written, although it may concern service
@@ -45,14 +45,15 @@ func MergeJudged(all, others []Judged) []Judged {
 
 // DescribeJudged returns a line for each condition of a campaign with the given number of seeds.
 func DescribeJudged(all []Judged, seeds int) (lines []string) {
+	format := func(ns int64) string { return schema.FormatDuration(time.Duration(ns)) }
 	for _, j := range all {
 		line := "judged as written"
 		if j.FromNS > 0 {
-			from, until := time.Duration(j.FromNS), time.Duration(cmp.Or(j.SettledUntilNS, j.UntilNS))
-			line = "judged only after recovery, from " + schema.FormatDuration(from) + " to " + schema.FormatDuration(until)
-		}
-		if j.SettledUntilNS > 0 {
-			line += ", or to " + schema.FormatDuration(time.Duration(j.UntilNS)) + " if the mesh settles later"
+			until := " to " + format(j.UntilNS)
+			if j.SettledUntilNS > 0 {
+				until = " until between " + format(j.SettledUntilNS) + " and " + format(j.UntilNS)
+			}
+			line = "judged only after recovery, from " + format(j.FromNS) + until
 		}
 		if j.Seeds < seeds {
 			line += fmt.Sprintf(", in %d of %d seeds", j.Seeds, seeds)
