@@ -19,17 +19,18 @@ type File struct {
 
 // Save writes the next version. It then discards a previous version that has another name.
 func (f *File) Save(v Failure) error {
-	if p := v.place(f.text); p.isInput { // nothing is written, so the folder may be read-only
+	folder, lockErr := outfile.Lock(v.Folder)
+	if lockErr == nil {
+		defer folder.Unlock()
+	}
+	p := v.place(f.text)
+	if p.isInput { // nothing is written, so the folder may be read-only
 		*f = File{Path: p.path}
 		return nil
 	}
-	folder, err := outfile.Lock(v.Folder)
-	if err != nil {
-		return err
+	if lockErr != nil {
+		return lockErr
 	}
-	defer folder.Unlock()
-	v.ReusesInput = false
-	p := v.place(f.text)
 	record := v.Scenario.Record
 	next := File{Path: p.path, aside: asidePath(p.path, v.Ending, *record), text: v.text(p.path, record.Original), replaced: p.replaced}
 	if err := folder.Write(next.Path, []byte(next.text), p.makeRoom); err != nil {
