@@ -67,6 +67,9 @@ func (m *Mesh) findID(name string) (sim.NodeID, bool) {
 
 // rivals returns the node that has a name as its id, and another one that has it as its label, if both exist.
 func (m *Mesh) rivals(name string) (identified, labelled sim.NodeID, exist bool) {
+	if len(m.byLabel) == 0 { // as in most meshes, whose flow tables may have many rows
+		return 0, 0, false
+	}
 	nodes := m.byLabel[norm.NFC.String(name)]
 	if len(nodes) == 0 {
 		return 0, 0, false
