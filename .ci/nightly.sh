@@ -25,12 +25,12 @@ step_reference() { RAPID_CHECKS=1000 RAPID_SEED=$((round * 1000000)) go test -co
 
 # These packages have goroutines, unlike the run path.
 step_races() {
-	go test -tags full -race -timeout 50m ./trace/export ./scenarios/program/... ./scenarios/campaign/... ./internal/fuzz/...
+	go test -tags full -race -timeout 50m ./trace/export ./scenarios/program/... ./scenarios/campaign/... ./fuzz/...
 	go test -tags full -race ./tests/property -run 'FastAndPlain|SecondCore'
 }
 
 step_mutations() { go run ./.ci/mutations --seed "$round" | tee -a "${GITHUB_STEP_SUMMARY:-/dev/null}"; }
-step_plants() { go run ./scenarios/campaign/plants; }
+step_plants() { go run ./tests/planted/plants; }
 step_architectures() { .ci/need qemu-aarch64-static; .ci/architectures; }
 step_recipes() { go test -tags full -timeout 50m ./cmd/meshsim/cli -run TestRecipesInTheNightlyJob -recipe-seeds 40; }
 step_failover() { LARGE_MAP=1 go test -C .ci/manifest -count=1 -timeout 30m -run OnALargeMap; }
@@ -43,7 +43,7 @@ step_bugs() { .ci/bugs; }
 step_daemons() { .ci/daemons; }
 step_scaling() { env -u GOGC -u GOMEMLIMIT .ci/scaling; } # garbage collection is part of the cost
 step_costs() { .ci/need python3; build; .ci/costs/costs.py "$bin/meshsim" | tee -a "${GITHUB_STEP_SUMMARY:-/dev/null}"; }
-step_overlay() { go test -v -run 'TestNewestPatchFits|TestLinkableClocks' ./internal/hosting/overlay -any-go; }
+step_overlay() { go test -v -run 'TestNewestPatchFits|TestLinkableClocks' ./scenarios/hosting/overlay -any-go; }
 
 # Go selects the highest version that any module requires, so go.mod doesn't protect programs that import meshsim.
 step_dependencies() {

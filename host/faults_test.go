@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/host"
-	"meshsim/internal/core/strategy"
+	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"

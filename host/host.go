@@ -11,9 +11,9 @@ import (
 
 	"meshsim/host/internal/machine"
 	"meshsim/host/internal/sockets"
-	"meshsim/internal/hosting/hostrun"
-	"meshsim/internal/hosting/wire"
 	"meshsim/mesh"
+	"meshsim/scenarios/hosting/hostrun"
+	"meshsim/scenarios/hosting/wire"
 	"meshsim/scenarios/world"
 )
 

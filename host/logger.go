@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"meshsim/internal/hosting/hostrun"
 	"meshsim/internal/results/logline"
+	"meshsim/scenarios/hosting/hostrun"
 )
 
 // Logger returns a logger whose lines, of all levels, appear in "meshsim logs" and "meshsim explain"

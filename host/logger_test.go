@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/hosting/hostrun"
 	"meshsim/internal/results/logline"
+	"meshsim/scenarios/hosting/hostrun"
 )
 
 func TestLoggerLines(t *testing.T) {

@@ -9,9 +9,9 @@ import (
 
 	"meshsim/host/internal/machine"
 	"meshsim/host/internal/process"
-	"meshsim/internal/hosting/hostrun"
-	"meshsim/internal/hosting/wire"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/hosting/hostrun"
+	"meshsim/scenarios/hosting/wire"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
@@ -20,7 +20,7 @@ import (
 type node struct {
 	*machine.Machine
 	env  world.NodeEnv
-	run  build.HostRun
+	run  assemble.HostRun
 	name string // of the program
 	main func(*Host) error
 
@@ -28,7 +28,7 @@ type node struct {
 	lastOp atomic.Uint64 // of the history; a kill leaves operations pending, so only a power failure resets it
 }
 
-func newNode(name string, main func(*Host) error, env world.NodeEnv, run build.HostRun) *node {
+func newNode(name string, main func(*Host) error, env world.NodeEnv, run assemble.HostRun) *node {
 	n := &node{env: env, run: run, name: name, main: main}
 	n.Machine = machine.New(machine.Config{
 		Node: hostrun.NodeOf(name, env, run), Start: n.start, Ended: n.ended,

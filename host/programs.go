@@ -9,10 +9,10 @@ import (
 
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
-	"meshsim/internal/hosting/hostrun"
-	"meshsim/internal/hosting/wire"
 	"meshsim/mesh"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/hosting/hostrun"
+	"meshsim/scenarios/hosting/wire"
 	"meshsim/scenarios/world"
 )
 
@@ -22,7 +22,7 @@ import (
 // A program is called when its node starts, and again after each crash. An error fails the run.
 // If the program returns nil, the goroutines that it started keep running.
 //
-// The methods implement [build.Hosts]; only the simulator calls them.
+// The methods implement [assemble.Hosts]; only the simulator calls them.
 type Programs map[string]func(*Host) error
 
 var errNoOverlay = errors.New("host programs need the runtime overlay, and this binary was built without it; use `meshsim go run . …` or `meshsim go test` in place of the go command")
@@ -39,7 +39,7 @@ func (Programs) Runtime() (string, error) {
 }
 
 // NewHost returns the protocol that runs a program on one node.
-func (p Programs) NewHost(program string, env world.NodeEnv, run build.HostRun) build.Host {
+func (p Programs) NewHost(program string, env world.NodeEnv, run assemble.HostRun) assemble.Host {
 	hostrun.Started.Store(true)
 	return hostrun.New(newNode(program, p[program], env, run), env, run)
 }

@@ -3,7 +3,7 @@ package mesh
 import (
 	"slices"
 
-	"meshsim/internal/core/msgtype"
+	"meshsim/internal/protocol/msgtype"
 	"meshsim/sim"
 	"meshsim/trace"
 )

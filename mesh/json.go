@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/sim"
 	"meshsim/trace"
 )

@@ -1,6 +1,6 @@
 package mesh
 
-import "meshsim/internal/core/msgtype"
+import "meshsim/internal/protocol/msgtype"
 
 // MessageType describes a message type of a protocol. All other types belong to the
 // application.

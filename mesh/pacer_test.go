@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/core/pacing"
+	"meshsim/internal/protocol/pacing"
 	"meshsim/sim"
 	"meshsim/trace"
 )

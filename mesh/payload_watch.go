@@ -1,6 +1,6 @@
 package mesh
 
-import "meshsim/internal/core/usercode"
+import "meshsim/internal/usercode"
 
 // WatchPayloads has changed called for the first custom payload that users' code receives with other
 // content than it was signed with. Payloads are opaque, so they can't be copied instead.

@@ -1,7 +1,7 @@
 package mesh
 
 import (
-	"meshsim/internal/core/msgtype"
+	"meshsim/internal/protocol/msgtype"
 	"meshsim/rtt"
 	"meshsim/sim"
 	"meshsim/trace"

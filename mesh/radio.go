@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/internal/core/jitter"
+	"meshsim/internal/protocol/jitter"
 	"meshsim/sim"
 	"meshsim/trace"
 )

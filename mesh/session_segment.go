@@ -3,7 +3,7 @@ package mesh
 import (
 	"strconv"
 
-	"meshsim/internal/core/fragment"
+	"meshsim/internal/protocol/fragment"
 	"meshsim/trace"
 )
 

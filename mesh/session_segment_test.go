@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/core/fragment"
+	"meshsim/internal/protocol/fragment"
 	"meshsim/rtt"
 )
 

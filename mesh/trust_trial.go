@@ -6,7 +6,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/core/proofs"
-	"meshsim/internal/core/usercode"
+	"meshsim/internal/usercode"
 	"meshsim/sim"
 	"meshsim/trust"
 )

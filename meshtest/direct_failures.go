@@ -9,8 +9,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
+	"meshsim/verdict/failure"
 )
 
 // failedThroughT describes a failure that the user's code reports directly to the test. A test can't be

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"meshsim/internal/output/shell"
+	"meshsim/internal/text/shell"
 	"meshsim/scenarios"
 )
 

@@ -6,10 +6,10 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
+	"meshsim/tests/testsize"
 	"meshsim/trust"
 )
 

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"testing"
 
-	"meshsim/internal/hosting/isolate"
+	"meshsim/host/isolate"
 	"meshsim/scenarios"
 )
 

@@ -9,10 +9,10 @@ import (
 
 	"pgregory.net/rapid"
 
-	"meshsim/internal/output/shell"
-	"meshsim/internal/output/termtext"
-	"meshsim/internal/results/tally"
+	"meshsim/internal/text/shell"
+	"meshsim/internal/text/termtext"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run/tally"
 )
 
 // keepHint ends the report of a new failure.

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/results/failure"
-	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/run/tally"
 	"meshsim/trace"
+	"meshsim/verdict/failure"
 )
 
 // trial is one run of a scenario, with the verdict of the property.

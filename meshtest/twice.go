@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"time"
 
-	"meshsim/internal/output/termtext"
-	"meshsim/internal/results/tally"
+	"meshsim/internal/text/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/internal/testcache"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 // userModule is a module outside the repository, with the files of testdata/user.

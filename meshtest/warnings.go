@@ -6,10 +6,10 @@ import (
 	"os"
 	"sync"
 
-	"meshsim/internal/output/termtext"
-	"meshsim/internal/results/tally"
+	"meshsim/internal/text/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/tally"
 )
 
 // warned holds the kinds of warning that each test has printed, since a test may make several searches.

@@ -4,8 +4,8 @@ import (
 	"math"
 	"testing"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

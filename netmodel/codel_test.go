@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

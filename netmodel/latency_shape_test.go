@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/assert"
 )

@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 )
 
 // The links of a ring with chords come and go, so that islands form, join the rest and leave it.

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 )
 
 // generator draws a graph of one kind with fixed parameters.

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/core/congestion"
+	"meshsim/internal/protocol/congestion"
 	"meshsim/sim"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 // limitRate lets the link send Data at a fixed rate, one segment after the other. Other

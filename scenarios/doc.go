@@ -30,6 +30,6 @@
 //
 //	go doc meshsim/scenarios.Scenario          loading and running
 //	go doc meshsim/scenarios/schema.Scenario   the fields of a scenario
-//	go doc meshsim/scenarios/build.Options     the options of a run
+//	go doc meshsim/scenarios/assemble.Options     the options of a run
 //	go doc meshsim/scenarios/run.Result        its result
 package scenarios

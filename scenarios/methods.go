@@ -1,13 +1,13 @@
 package scenarios
 
 import (
-	"meshsim/internal/validate"
-	"meshsim/scenarios/build"
-	"meshsim/scenarios/internal/edit"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/internal/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/scenarios/validate"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -28,17 +28,17 @@ func (s *Scenario) WithNodes(o Options) *Scenario {
 }
 
 // Code returns the Go code that WithNodes gave the scenario's nodes.
-func (s *Scenario) Code() build.Code { return build.CodeOf(in(s)) }
+func (s *Scenario) Code() assemble.Code { return assemble.CodeOf(in(s)) }
 
 // Programs returns the programs of the nodes, as in "python3 node.py (n3)".
-func (s *Scenario) Programs() ([]string, error) { return build.Programs(in(s)) }
+func (s *Scenario) Programs() ([]string, error) { return assemble.Programs(in(s)) }
 
 // CheckExec returns an error if the scenario needs programs that it may not start.
 func (s *Scenario) CheckExec() error { return run.CheckExec(in(s)) }
 
 // CheckCode returns an error if the scenario records a run whose nodes ran Go code, and
 // WithNodes gave it none.
-func (s *Scenario) CheckCode() error { return build.CheckCode(in(s), s.Code()) }
+func (s *Scenario) CheckCode() error { return assemble.CheckCode(in(s), s.Code()) }
 
 // ExecDir returns the folder in which the programs of nodes run.
 func (s *Scenario) ExecDir() string { return in(s).Origin().ExecDir() }
@@ -47,10 +47,12 @@ func (s *Scenario) ExecDir() string { return in(s).Origin().ExecDir() }
 func (s *Scenario) MayExec() bool { return in(s).Origin().MayExec() }
 
 // Misconducts returns the schedules of all adversaries, in the order of the scenario.
-func (s *Scenario) Misconducts(m *Mesh) []build.AdversarySchedule { return build.Misconducts(in(s), m) }
+func (s *Scenario) Misconducts(m *Mesh) []assemble.AdversarySchedule {
+	return assemble.Misconducts(in(s), m)
+}
 
 // Anchors returns for each node the nodes that it trusts from the start.
-func (s *Scenario) Anchors(m *Mesh) trace.Anchors { return build.Anchors(in(s), m) }
+func (s *Scenario) Anchors(m *Mesh) trace.Anchors { return assemble.Anchors(in(s), m) }
 
 // Clone returns a deep copy of the scenario.
 func (s *Scenario) Clone() *Scenario { return (*Scenario)(in(s).Clone()) }
@@ -61,7 +63,7 @@ func (s *Scenario) WithSeed(seed sim.Seed) *Scenario { return (*Scenario)(in(s).
 // Closure computes who comes to trust whom in a run without faults that is long enough.
 // In any run it is an upper bound, as long as nobody deceives: adversaries count as
 // honest. It assumes that nodes meet if an operator makes one forgive the other.
-func (s *Scenario) Closure() (*trust.Closure, error) { return build.Closure(in(s)) }
+func (s *Scenario) Closure() (*trust.Closure, error) { return assemble.Closure(in(s)) }
 
 // MeshAt returns the graph at time t of the run, 0 … Duration, ignoring faults: Mesh
 // without the links of a contact plan that have no contact then.
@@ -100,10 +102,10 @@ func (s *Scenario) ReadFile(name string) ([]byte, error) { return topology.ReadF
 // SelfContained returns a copy of the scenario that runs without any other file: it
 // embeds the files that the scenario names, and writes out its node sets and the random
 // choices of its faults.
-func (s *Scenario) SelfContained() (*Scenario, error) { return out(build.SelfContained(in(s))) }
+func (s *Scenario) SelfContained() (*Scenario, error) { return out(assemble.SelfContained(in(s))) }
 
 // Resolved is SelfContained with every { random = N } drawn. It has the same digest.
-func (s *Scenario) Resolved() (*Scenario, error) { return out(build.Resolved(in(s))) }
+func (s *Scenario) Resolved() (*Scenario, error) { return out(assemble.Resolved(in(s))) }
 
 // Flows reads the flow file of traffic entry i, one flow per row. It returns nil for an
 // entry without a file.

@@ -4,10 +4,10 @@ import (
 	"io"
 	"io/fs"
 
-	"meshsim/scenarios/build"
-	"meshsim/scenarios/internal/edit"
+	"meshsim/netmodel/netfile"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/internal/load"
-	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -39,7 +39,7 @@ func (s *Scenario) Simpler() []Reduction {
 // Types that callers of this package need besides Scenario.
 type (
 	// Code is the Go code of a scenario's nodes; see Scenario.WithNodes.
-	Code = build.Code
+	Code = assemble.Code
 	// Crash is the error of a run that ended in a panic.
 	Crash = run.Crash
 	// Entry describes a built-in scenario.
@@ -49,13 +49,13 @@ type (
 	// Mesh is the graph of a scenario: nodes by number, and links.
 	Mesh = topology.Mesh
 	// Message identifies an application message, for Options.Omit.
-	Message = build.Message
+	Message = assemble.Message
 	// Snapshot is the state of a mesh at some time of a run.
 	Snapshot = run.Snapshot
 	// Option changes what Load reads: WithSeed, WithSet, WithFiles, WithEnv.
 	Option = schema.Option
-	// Options are what may differ between runs of one scenario; see build.Options.
-	Options = build.Options
+	// Options are what may differ between runs of one scenario; see assemble.Options.
+	Options = assemble.Options
 	// Problem is an error or a warning with its place.
 	Problem = schema.Problem
 	// Result is the outcome of a run: verdict, metrics, digest; see run.Result.
@@ -190,8 +190,8 @@ func FromTrace(h trace.Header) (*Scenario, error) { return out(load.FromTrace(h)
 // units, defaults and bounds.
 func Reference() string { return edit.Reference() }
 
-// The values of Options.Processes; see build.Processes.
+// The values of Options.Processes; see assemble.Processes.
 const (
-	SeparateProcesses = build.SeparateProcesses // package-level variables start afresh in each run
-	SharedProcess     = build.SharedProcess     // hosts share variables with the caller
+	SeparateProcesses = assemble.SeparateProcesses // package-level variables start afresh in each run
+	SharedProcess     = assemble.SharedProcess     // hosts share variables with the caller
 )

@@ -5,7 +5,7 @@ import (
 	"math"
 	"testing"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/require"
 )

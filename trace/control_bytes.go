@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/core/msgtype"
+	"meshsim/internal/protocol/msgtype"
 )
 
 // otherControl is the group of control traffic whose type belongs to no protocol, such as junk.

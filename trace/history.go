@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"meshsim/clock"
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 )
 
 // The event types of the program events that record a client operation. Their payload is a

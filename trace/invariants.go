@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/core/datagram"
+	"meshsim/internal/protocol/datagram"
 	"meshsim/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 func TestMain(m *testing.M) { testsize.Main(m, os.LookupEnv) }

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/core/forwarding"
+	"meshsim/internal/protocol/forwarding"
 	"meshsim/sim"
 )
 

@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
-	"meshsim/internal/core/forwarding"
+	"meshsim/internal/protocol/forwarding"
 	"meshsim/sim"
 )
 

@@ -14,8 +14,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 )
 
 // sampleTrace returns a complete trace and its events.

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/core/forecast"
 	"meshsim/sim"
+	"meshsim/trace/forecast"
 )
 
 // Outlook predicts whether trust between honest nodes would still change if the run went on after now.

@@ -2,7 +2,7 @@ package trace
 
 import (
 	"meshsim/clock"
-	"meshsim/internal/core/metricdef"
+	"meshsim/trace/metricdef"
 )
 
 // Changes tells expectations when the part's window needs an evaluation. It returns nil if the part has no window.

@@ -13,7 +13,7 @@ import (
 )
 
 func TestLongTests(t *testing.T) {
-	const testsize = `package x; import "meshsim/internal/testkit/testsize"; `
+	const testsize = `package x; import "meshsim/tests/testsize"; `
 	for _, c := range []struct{ name, code, want string }{
 		{"skipped", testsize + `func TestA() { testsize.FullOnly(t) }`, "TestA"},
 		{"helpers", testsize + `func TestA() { f() }; func f() { g() }; func g() { f(); testsize.Pick(1, 2) }`, "TestA"},

@@ -35,7 +35,7 @@ var packagesByDefault = []string{"mesh", "trust", "rtt", "netmodel"}
 // parts are the packages on the run path that are measured with another one.
 var parts = map[string][]string{
 	"mesh":     {"mesh/adaptive", "mesh/dtn", "mesh/managed", "mesh/ratelimit"},
-	"rtt":      {"internal/core/congestion"},
+	"rtt":      {"internal/protocol/congestion"},
 	"netmodel": {"netmodel/earliest", "netmodel/mobility", "netmodel/radio"},
 }
 

@@ -18,7 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/host"
-	"meshsim/internal/hosting/isolate"
+	"meshsim/host/isolate"
 	"meshsim/scenarios"
 )
 

@@ -5,7 +5,7 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 
-	"meshsim/internal/core/usercode"
+	"meshsim/internal/usercode"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"

@@ -5,7 +5,7 @@ import (
 
 	"github.com/zeebo/xxh3"
 
-	"meshsim/internal/core/usercode"
+	"meshsim/internal/usercode"
 	"meshsim/sim"
 	"meshsim/trace"
 )

@@ -3,7 +3,7 @@ package managed
 import (
 	"strconv"
 
-	"meshsim/internal/core/usercode"
+	"meshsim/internal/usercode"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"

@@ -3,7 +3,7 @@ package managed
 import (
 	"time"
 
-	"meshsim/internal/core/msgtype"
+	"meshsim/internal/protocol/msgtype"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"

@@ -1,10 +1,10 @@
 package campaign
 
 import (
-	"meshsim/internal/core/usercode"
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/fuzz/oracle/watched"
-	"meshsim/internal/fuzz/swarm"
+	"meshsim/fuzz/oracle"
+	"meshsim/fuzz/oracle/watched"
+	"meshsim/fuzz/swarm"
+	"meshsim/internal/usercode"
 	"meshsim/scenarios"
 	"meshsim/sim"
 )

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/output/human"
-	"meshsim/internal/validate"
+	"meshsim/explain/fixes"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/control"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/scenarios/validate"
 )
 
 // Attack describes the generated adversaries that cause a failure.
@@ -67,7 +67,7 @@ func attackOf(s *scenarios.Scenario) *Attack {
 		if a.RejoinAfter > 0 {
 			add("take", "new ids")
 		}
-		if !control.IsHarmless(a) {
+		if !fixes.IsHarmless(a) {
 			verb, object := describeBehaviour(a.Behaviour)
 			add(verb, object)
 			clauses[len(clauses)-1] += describeSchedule(a)
@@ -136,7 +136,7 @@ func describeSchedule(a schema.Adversary) string {
 // behavioursOf returns the sorted names of what a scenario's adversaries do.
 func behavioursOf(s *scenarios.Scenario) (names []string) {
 	for _, a := range s.Adversaries {
-		if !control.IsHarmless(a) {
+		if !fixes.IsHarmless(a) {
 			names = append(names, schema.KindName(a.Behaviour))
 		}
 		if a.RejoinAfter > 0 {

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/fuzz/nemesis"
-	"meshsim/internal/output/human"
+	"meshsim/fuzz/nemesis"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 )
 
@@ -68,7 +68,7 @@ func (r *AttackReport) findGap() string {
 	if r.Active == 0 {
 		return "no generated adversary had a chance to misbehave, so nothing was tested"
 	}
-	hasOwnChecks := len(r.scenario.Expects) > 0 || r.scenario.History != nil || build.Describe((*schema.Scenario)(r.scenario)).AddsChecks
+	hasOwnChecks := len(r.scenario.Expects) > 0 || r.scenario.History != nil || assemble.Describe((*schema.Scenario)(r.scenario)).AddsChecks
 	if !hasOwnChecks {
 		return "the scenario has no [[expect]], so no attack could fail it"
 	}
@@ -123,6 +123,6 @@ func (r *AttackReport) Summary() []string {
 // hasCustomMessages reports whether users' code may send messages, which no behaviour can forge.
 func hasCustomMessages(s *scenarios.Scenario) bool {
 	programs, _ := s.Programs() // the scenario has run
-	hasGoCode := build.Describe((*schema.Scenario)(s)).SendsMessages
-	return hasGoCode || len(programs) > 0 || build.HasHosts((*schema.Scenario)(s))
+	hasGoCode := assemble.Describe((*schema.Scenario)(s)).SendsMessages
+	return hasGoCode || len(programs) > 0 || assemble.HasHosts((*schema.Scenario)(s))
 }

@@ -6,15 +6,15 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/internal/fuzz/nemesis"
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/results/failure"
-	"meshsim/internal/results/tally"
-	"meshsim/internal/validate"
+	"meshsim/fuzz/nemesis"
+	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/validate"
 	"meshsim/trace"
+	"meshsim/verdict/failure"
 )
 
 // generatesAdversaries is false for a failure file, which repeats one run.

@@ -7,11 +7,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 const village = `version = 5

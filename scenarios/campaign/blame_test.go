@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/tests/testsize"
 )
 
 // severed is a line whose middle fails for long enough, among much that does not matter.

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/tests/testsize"
 )
 
 func TestPermanentCutsRevealBadBackups(t *testing.T) {

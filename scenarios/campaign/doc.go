@@ -19,10 +19,10 @@
 // preserves the failure: a candidate that fails in another way is rejected, and so is one that the
 // original's repair no longer fixes; see [Repairer].
 //
-// This package is the driver. It generates scenarios with internal/fuzz/swarm and faults with
-// internal/fuzz/nemesis, and checks runs with internal/fuzz/oracle. It alone decides how much work
+// This package is the driver. It generates scenarios with fuzz/swarm and faults with
+// fuzz/nemesis, and checks runs with fuzz/oracle. It alone decides how much work
 // each seed gets. Start with seed.go, which chooses the search. Under generated faults, a plan from
-// internal/fuzz/recovery says which runs judge which expectations; see judge.go.
+// fuzz/recovery says which runs judge which expectations; see judge.go.
 //
 // Two delivery failures count as the same failure only if their main drop reason matches. Otherwise
 // shrinking would end at one message in flight, which explains nothing.
@@ -66,7 +66,7 @@
 //
 // # Extending the package
 //
-// A built-in oracle must take only a few milliseconds and raise no false alarm. In internal/fuzz/oracle, add
+// A built-in oracle must take only a few milliseconds and raise no false alarm. In fuzz/oracle, add
 // oracle_NAME.go, a row in Oracles, and a faulty run in oracles_test.go. The row's Cost declares any further
 // runs. The function adversariesThat finds a scenario's adversaries by their behaviour.
 //
@@ -79,12 +79,12 @@
 // that names a watcher needs two breaches in a doctored_*_test.go file: one run that does too little, and one
 // that does too much. TestEveryWatchedRuleIsDoctored reports missing ones.
 //
-// For a fault that "fuzz --faults" generates, add a row to kinds in internal/fuzz/nemesis/kinds.go. Add its name to
+// For a fault that "fuzz --faults" generates, add a row to kinds in fuzz/nemesis/kinds.go. Add its name to
 // fuzzKinds and the doc tag of Kinds in scenarios/schema/fuzz.go, and describe it in the comment of
 // package nemesis.
 // TestEveryKindHasARow compares the first three.
 //
-// For a kind of failure, add a Kind to meshsim/internal/results/failure and to the enum of Stored.Kind. Rank it in
+// For a kind of failure, add a Kind to meshsim/verdict/failure and to the enum of Stored.Kind. Rank it in
 // check.NewList, and add it to TestCommandsAgreeOnTheFailure, which finds the views that lack words for it. Compare
 // identities, never descriptions: only legacy.go reads a failure from its text.
 package campaign

@@ -9,12 +9,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/fuzz/swarm"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/fuzz/oracle"
+	"meshsim/fuzz/swarm"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 

@@ -1,10 +1,10 @@
 package campaign
 
 import (
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/results/failure"
+	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/verdict/failure"
 )
 
 // Recorded returns the signature of the failure that a scenario records, or "".

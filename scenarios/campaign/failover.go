@@ -7,12 +7,12 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/core/outage"
-	"meshsim/internal/fuzz/nemesis"
-	"meshsim/internal/fuzz/recovery"
+	"meshsim/fuzz/nemesis"
+	"meshsim/fuzz/recovery"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
 	"meshsim/scenarios/run"
+	"meshsim/verdict/expect"
+	"meshsim/verdict/outage"
 )
 
 // failovers records which limits on failover some runs have timed. It does not depend on the order of the runs.

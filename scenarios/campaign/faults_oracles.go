@@ -3,7 +3,7 @@ package campaign
 import (
 	"slices"
 
-	"meshsim/internal/fuzz/oracle"
+	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
 )
 

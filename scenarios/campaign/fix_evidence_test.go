@@ -7,10 +7,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 )
 
 func TestTheEvidenceOfAFixCanBeRecounted(t *testing.T) {

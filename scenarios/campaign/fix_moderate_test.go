@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios/campaign"
+	"meshsim/tests/testsize"
 )
 
 func TestAFixIsModerateAndStatesItsCost(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"meshsim/internal/effective"
-	"meshsim/internal/results/warnname"
+	"meshsim/internal/text/warnname"
+	"meshsim/scenarios/effective"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )

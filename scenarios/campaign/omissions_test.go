@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 )
 
 func busyRing(duration string) *scenarios.Scenario {

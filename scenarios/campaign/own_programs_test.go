@@ -12,9 +12,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/tests/testsize"
 )
 
 // playProgram is a program as a node: it floods. One that is "deaf" takes nothing after a

@@ -6,9 +6,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/results/failure"
+	"meshsim/explain/fixes"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/control"
+	"meshsim/verdict/failure"
 )
 
 func TestAMereCauseIsNotStoredAsAFix(t *testing.T) {
@@ -19,14 +19,14 @@ radio = { preset = "long_fast", duty_cycle = "1%" }
 routing.max_hops = 1
 session.enabled = true`), "s.toml")
 	require.NoError(t, err)
-	resets := map[string]control.Change{}
-	for _, part := range control.Parts(s) {
+	resets := map[string]fixes.Change{}
+	for _, part := range fixes.Parts(s) {
 		resets[part.Name] = part
 	}
-	repairOf := func(changes ...control.Change) *Repair {
-		passed := control.Outcome{Verdict: scenarios.Passed, Failure: "expectation fast", QuotedFailure: `expectation "fast"`}
-		found := control.Findings{Trials: []control.Trial{{Repair: changes, Outcome: passed}}}
-		r := newRepair(s, &control.Search{Scenario: s}, found)
+	repairOf := func(changes ...fixes.Change) *Repair {
+		passed := fixes.Outcome{Verdict: scenarios.Passed, Failure: "expectation fast", QuotedFailure: `expectation "fast"`}
+		found := fixes.Findings{Trials: []fixes.Trial{{Repair: changes, Outcome: passed}}}
+		r := newRepair(s, &fixes.Search{Scenario: s}, found)
 		r.addOriginal(s, found)
 		return r
 	}

@@ -6,15 +6,15 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/scenarios/internal/control"
+	"meshsim/explain/fixes"
 )
 
 func TestNewLossesAreSideEffects(t *testing.T) {
-	outcome := func(counts []int64) control.Outcome {
-		o := control.Outcome{Losses: map[string]control.Loss{}}
+	outcome := func(counts []int64) fixes.Outcome {
+		o := fixes.Outcome{Losses: map[string]fixes.Loss{}}
 		for i, n := range counts {
 			if n > 0 {
-				o.Losses[string(rune('a'+i))] = control.Loss{Count: n, MainCause: "loss"}
+				o.Losses[string(rune('a'+i))] = fixes.Loss{Count: n, MainCause: "loss"}
 			}
 		}
 		return o

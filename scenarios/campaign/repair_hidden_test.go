@@ -6,10 +6,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/fuzz/recovery"
-	"meshsim/internal/results/failure"
+	"meshsim/fuzz/oracle"
+	"meshsim/fuzz/recovery"
 	"meshsim/scenarios"
+	"meshsim/verdict/failure"
 )
 
 func TestFailureWasHiddenOnlyIfItOccursWithoutTheRepair(t *testing.T) {

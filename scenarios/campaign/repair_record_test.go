@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/results/failure"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/testsize"
+	"meshsim/verdict/failure"
 )
 
 func releasedFailure(t *testing.T, name string, set ...string) *scenarios.Scenario {

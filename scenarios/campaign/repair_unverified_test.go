@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain/fixes"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/control"
 	"meshsim/sim"
 )
 
@@ -21,7 +21,7 @@ traffic = [{ from = "n0", to = "n1", interval = "1s" }]
 fault = [{ name = "cut", kind = "link_down", links = "n0-n1", at = "1s" }]
 expect = [{ at_end = "traffic.out_of_hops == 0" }]`), "net.toml")
 	require.NoError(t, err)
-	verifies := func(*control.Trial) (bool, int64) { return true, 0 }
+	verifies := func(*fixes.Trial) (bool, int64) { return true, 0 }
 	for name, test := range map[string]struct {
 		shrinker   Shrinker
 		unverified bool
@@ -32,7 +32,7 @@ expect = [{ at_end = "traffic.out_of_hops == 0" }]`), "net.toml")
 	} {
 		shrinker := test.shrinker
 		shrinker.Attempts = 20
-		shrinker.redraw = func(sim.Seed) *scenarios.Scenario { return control.NoFaults(s).Of(s) }
+		shrinker.redraw = func(sim.Seed) *scenarios.Scenario { return fixes.NoFaults(s).Of(s) }
 		shrunk, err := shrinker.Shrink(s)
 		require.NoError(t, err)
 		evidence := shrunk.Repair.advice().Evidence

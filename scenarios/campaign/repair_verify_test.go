@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain/fixes"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/control"
 )
 
 func TestFixAnswersOnlyForTheFailuresThatItCauses(t *testing.T) {
@@ -41,7 +41,7 @@ expect = [
 
 		repaired, err := s.With(scenarios.WithSet(test.repair...))
 		require.NoError(t, err)
-		trial := control.Trial{Repair: control.Repair{{Apply: func(s *scenarios.Scenario) { *s = *repaired }}}}
+		trial := fixes.Trial{Repair: fixes.Repair{{Apply: func(s *scenarios.Scenario) { *s = *repaired }}}}
 		passes, _ := c.verifier(&r.Signatures[0], r.Signatures)(&trial)
 		assert.Equal(t, test.passes, passes, name)
 		assert.Equal(t, test.othersFail, trial.Failure != "", name)

@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"meshsim/internal/fuzz/oracle"
+	"meshsim/fuzz/oracle"
 )
 
 // DefaultMaxEvents is the default and highest value of Campaign.MaxEvents.

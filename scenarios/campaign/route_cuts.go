@@ -4,13 +4,13 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/internal/core/outage"
-	"meshsim/internal/effective"
-	"meshsim/internal/fuzz/nemesis"
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/fuzz/recovery"
+	"meshsim/fuzz/nemesis"
+	"meshsim/fuzz/oracle"
+	"meshsim/fuzz/recovery"
 	"meshsim/scenarios"
+	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
+	"meshsim/verdict/outage"
 )
 
 // maxRouteCuts bounds the cuts with which a seed tries to time one subject of a limit. The first one usually suffices,

@@ -12,12 +12,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/explain/fixes"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
-	"meshsim/scenarios/internal/control"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -78,7 +78,7 @@ func addAdversary(r *rand.Rand, s *scenarios.Scenario) sabotage {
 }
 
 func changeSetting(r *rand.Rand, s *scenarios.Scenario) sabotage {
-	k := oneOf(r, control.Settings(s))
+	k := oneOf(r, fixes.Settings(s))
 	values, old := k.Alternatives(), reflect.Indirect(k.Value)
 	if !old.IsValid() || strings.Contains(k.Key, "[") { // undo could not find an entry after shrinking
 		return sabotage{}

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/results/failfile"
-	"meshsim/internal/results/failure"
+	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run/failfile"
+	"meshsim/verdict/failure"
 )
 
 // saveCompared writes the run that an oracle derived for comparison, such as the one with clean

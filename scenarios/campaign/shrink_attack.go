@@ -4,19 +4,19 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/fuzz/nemesis"
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/output/human"
+	"meshsim/explain/fixes"
+	"meshsim/fuzz/nemesis"
+	"meshsim/fuzz/oracle"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
-	"meshsim/scenarios/internal/control"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 )
 
 // withHarmlessAdversaries returns a scenario in which the same nodes count as adversaries, but do nothing.
 func withHarmlessAdversaries(s *scenarios.Scenario) *scenarios.Scenario {
 	idle := s.Clone()
-	idle.Adversaries = []schema.Adversary{{Nodes: idle.Adversaries[0].Nodes, Behaviour: control.Harmless[0]}}
+	idle.Adversaries = []schema.Adversary{{Nodes: idle.Adversaries[0].Nodes, Behaviour: fixes.Harmless[0]}}
 	return idle
 }
 
@@ -122,7 +122,7 @@ func (h *attackShrinking) behaviours() {
 			}
 		})
 		mayHaveToStay := a.RejoinAfter > 0 || len(h.Scenario.Adversaries) == 2
-		if !removed && mayHaveToStay && !control.IsHarmless(a) {
+		if !removed && mayHaveToStay && !fixes.IsHarmless(a) {
 			h.try(what, func(s *scenarios.Scenario) { disarm(s, i) })
 		}
 	}
@@ -132,9 +132,9 @@ func (h *attackShrinking) behaviours() {
 func disarm(s *scenarios.Scenario, entry int) {
 	others := slices.Concat(s.Adversaries[:entry], s.Adversaries[entry+1:])
 	a := s.Adversaries[entry]
-	for _, kind := range control.Harmless {
+	for _, kind := range fixes.Harmless {
 		a.Behaviour = kind
-		if !slices.ContainsFunc(others, func(other schema.Adversary) bool { return build.Contradiction(&a, &other) != "" }) {
+		if !slices.ContainsFunc(others, func(other schema.Adversary) bool { return assemble.Contradiction(&a, &other) != "" }) {
 			s.Adversaries[entry] = a
 			return
 		}
@@ -156,7 +156,7 @@ func (h *attackShrinking) members() {
 func (h *attackShrinking) entries() {
 	mayDropAll := slices.Contains(nemesis.Behaviours(h.base), "blackhole")
 	for i, a := range h.Scenario.Adversaries {
-		if mayDropAll && build.ForwardsBadly(a.Behaviour) && !control.IsHarmless(a) { // so that one weak spot makes one group
+		if mayDropAll && assemble.ForwardsBadly(a.Behaviour) && !fixes.IsHarmless(a) { // so that one weak spot makes one group
 			h.try("blackhole instead", func(s *scenarios.Scenario) { s.Adversaries[i].Behaviour = schema.Blackhole{} })
 		}
 		for _, step := range simplerEntries {

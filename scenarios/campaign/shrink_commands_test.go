@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/edit"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/schema"
 )
 

@@ -5,10 +5,10 @@ import (
 	"iter"
 	"slices"
 
-	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
+	"meshsim/verdict/failure"
 )
 
 // A loop takes many attempts, but most of them are tiny. Unless the user has set a limit, a campaign goes on
@@ -34,8 +34,8 @@ const (
 // need remain. That isn't known of other checks, which may fail just because a run ends early.
 func (h *shrinking) recogniseLoop() {
 	s, id := (*schema.Scenario)(h.Scenario), h.found.ID
-	h.limits.isLoop = id.Kind == failure.Invariant && id.Name == "loop_free" && !build.HasHosts(s)
-	h.mayExtend = h.mayExtend && h.limits.isLoop && !build.HasPrograms(s) // starting processes is never cheap
+	h.limits.isLoop = id.Kind == failure.Invariant && id.Name == "loop_free" && !assemble.HasHosts(s)
+	h.mayExtend = h.mayExtend && h.limits.isLoop && !assemble.HasPrograms(s) // starting processes is never cheap
 }
 
 // attemptsLeft returns how many more attempts the search may make.

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/fuzz/oracle"
+	"meshsim/fuzz/oracle"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"

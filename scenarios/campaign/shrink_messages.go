@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/edit"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"

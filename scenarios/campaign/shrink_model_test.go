@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios/internal/control"
+	"meshsim/explain/fixes"
 )
 
 func TestShrinkingKeepsAMeshConnected(t *testing.T) {
@@ -30,7 +30,7 @@ fault = [{ kind = "crash", nodes = "n1", at = "1s", until = "2s" }]
 `
 	ring := loadText(t, restart+`topology = { kind = "ring", nodes = 4 }`)
 	line := loadText(t, restart+`topology = { kind = "line", nodes = 3 }`)
-	fix := []control.Trial{{Repair: control.Repair{{Kind: control.Setting, Name: "session.enabled"}}}}
+	fix := []fixes.Trial{{Repair: fixes.Repair{{Kind: fixes.Setting, Name: "session.enabled"}}}}
 	assert.False(t, neededDetours(ring, fix, true).RemainIn(line))
 	assert.True(t, neededDetours(ring, fix, false).RemainIn(line))
 }

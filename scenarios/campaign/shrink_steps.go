@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/edit"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/schema"
 )
 

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/effective"
 	"meshsim/scenarios"
+	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 )
 

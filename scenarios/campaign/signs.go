@@ -3,11 +3,11 @@ package campaign
 import (
 	"slices"
 
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/hosting/weakdisk"
-	"meshsim/internal/results/failure"
+	"meshsim/explain/liveness"
+	"meshsim/explain/weakdisk"
+	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
-	"meshsim/scenarios/internal/liveness"
+	"meshsim/verdict/failure"
 )
 
 // signsOfCase names the signs of a case whose main failure is an expectation that fails after the faults of hosts.

@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/fuzz/swarm"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/fuzz/oracle"
+	"meshsim/fuzz/swarm"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 

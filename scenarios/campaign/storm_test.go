@@ -10,7 +10,7 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -71,7 +71,7 @@ func TestOnlyCustomRoutingGetsStorms(t *testing.T) {
 	reporting := wrappedIn(func(w plainWrapper) mesh.Node { return reportingWrapper{w} })
 	noPolicy := func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return nil, nil }
 	loopFree := func(names []string) []trace.CheckingSink { return []trace.CheckingSink{trace.NewLoopFree(names)} }
-	perRun := func([]string) build.Code { return build.Code{NewPolicy: newFirstFree} }
+	perRun := func([]string) assemble.Code { return assemble.Code{NewPolicy: newFirstFree} }
 	for name, test := range map[string]struct {
 		judge string
 		code  code

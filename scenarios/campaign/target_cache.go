@@ -4,9 +4,9 @@ import (
 	"crypto/sha256"
 	"sync"
 
+	"meshsim/explain/fixes"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
-	"meshsim/scenarios/internal/control"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 )
 
@@ -23,8 +23,8 @@ var uncacheable runKey
 // runsUserCode reports whether a scenario has nodes or checks in Go, programs or hosts.
 func runsUserCode(s *scenarios.Scenario) bool {
 	raw := (*schema.Scenario)(s)
-	hasGoCode := !s.Code().IsZero() || build.Describe(raw).Any()
-	return hasGoCode || build.HasPrograms(raw) || build.HasHosts(raw)
+	hasGoCode := !s.Code().IsZero() || assemble.Describe(raw).Any()
+	return hasGoCode || assemble.HasPrograms(raw) || assemble.HasHosts(raw)
 }
 
 // keyOf trusts only meshsim's own code to be deterministic. Repeating a result of the user's code would hide a run
@@ -36,13 +36,13 @@ func keyOf(s *scenarios.Scenario) runKey {
 	return sha256.Sum256(s.TOML())
 }
 
-func (c *outcomeCache) load(key runKey) (o control.Outcome, found bool) {
+func (c *outcomeCache) load(key runKey) (o fixes.Outcome, found bool) {
 	known, _ := c.byKey.Load(key)
-	o, found = known.(control.Outcome)
+	o, found = known.(fixes.Outcome)
 	return o, found
 }
 
-func (c *outcomeCache) store(key runKey, o control.Outcome) {
+func (c *outcomeCache) store(key runKey, o fixes.Outcome) {
 	if key != uncacheable {
 		c.byKey.Store(key, o)
 	}

@@ -5,11 +5,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/results/failure"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/verdict/failure"
 )
 
 const cachedLine = `version = 5

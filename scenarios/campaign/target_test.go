@@ -6,13 +6,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/results/failure"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
+	"meshsim/verdict/failure"
 )
 
 const asked = "n0: python3 node.py, asked start at 0s (question 1), ended without an answer (exit status 1); its last words:\n"

@@ -3,9 +3,9 @@ package campaign
 import (
 	"cmp"
 
-	"meshsim/internal/results/failure"
 	"meshsim/internal/results/unexported"
 	"meshsim/scenarios/schema"
+	"meshsim/verdict/failure"
 )
 
 func init() {

@@ -1,7 +1,7 @@
 package campaign
 
 import (
-	"meshsim/internal/results/warnname"
+	"meshsim/internal/text/warnname"
 	"meshsim/scenarios/run"
 )
 

@@ -8,12 +8,12 @@ import (
 
 	"pgregory.net/rapid"
 
-	"meshsim/internal/results/failfile"
-	"meshsim/internal/results/failure"
 	"meshsim/internal/testcache"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/failfile"
 	"meshsim/scenarios/schema"
+	"meshsim/verdict/failure"
 )
 
 // Check checks a property of drawn scenarios like rapid.Check. On failure it also

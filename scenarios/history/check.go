@@ -9,10 +9,10 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
-	"meshsim/internal/core/usercode"
-	"meshsim/scenarios/expect"
+	"meshsim/internal/usercode"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // Names of the invariant in a result. A malformed history has its own, so that shrinking can't

@@ -13,7 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 

@@ -1,6 +1,6 @@
 package outfile
 
-import "meshsim/internal/output/outfile"
+import "meshsim/internal/outfile"
 
 // ErrBusy is returned if another process is writing the file.
 var ErrBusy = outfile.ErrBusy

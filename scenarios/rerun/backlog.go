@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/core/pacing"
-	"meshsim/internal/effective"
+	"meshsim/internal/protocol/pacing"
+	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"

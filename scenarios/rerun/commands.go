@@ -3,9 +3,9 @@ package rerun
 import (
 	"strings"
 
-	"meshsim/internal/cmdspec"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/hosting/cmdspec"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
@@ -31,7 +31,7 @@ func changedBinaries(s *scenarios.Scenario, recorded map[string]string) (notes [
 	if !cmdspec.Any(raw) {
 		return nil
 	}
-	now := build.ProgramFiles(raw)
+	now := assemble.ProgramFiles(raw)
 	for _, name := range schema.SortedKeys(recorded) {
 		if sum, used := now[name]; used && sum != recorded[name] {
 			notes = append(notes, name+" has changed since this run was recorded")

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/scenarios/expect"
 	"meshsim/sim"
+	"meshsim/verdict/expect"
 )
 
 // totals are the metrics that usually are only the reference that another one is compared with.

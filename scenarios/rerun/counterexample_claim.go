@@ -6,12 +6,12 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/core/pacing"
-	"meshsim/internal/output/human"
+	"meshsim/internal/protocol/pacing"
+	"meshsim/internal/text/human"
 	"meshsim/mesh"
-	"meshsim/scenarios/expect"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // claimCase is a claim at an honest node.

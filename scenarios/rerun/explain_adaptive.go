@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 )

@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/results/abridge"
 	"meshsim/internal/results/logline"
-	"meshsim/scenarios/expect"
+	"meshsim/internal/text/abridge"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // changeWatch is a sink that keeps the latest changes of state at the nodes where things stopped.

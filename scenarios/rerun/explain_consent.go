@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/scenarios/expect"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // consentDecisions explains a consent counter by the decisions that it counts. It also lists the other

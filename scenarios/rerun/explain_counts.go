@@ -10,11 +10,11 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/core/metricdef"
-	"meshsim/internal/output/human"
-	"meshsim/scenarios/expect"
+	"meshsim/internal/text/human"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/metricdef"
+	"meshsim/verdict/expect"
 )
 
 // Explanations have no rules of their own for which events a counter counts. They repeat the

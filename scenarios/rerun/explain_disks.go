@@ -2,9 +2,9 @@ package rerun
 
 import (
 	"meshsim/clock"
-	"meshsim/internal/hosting/weakdisk"
+	"meshsim/explain/weakdisk"
 	"meshsim/internal/results/logline"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
@@ -12,7 +12,7 @@ import (
 // diskHistory adds what happened to hosts' disks before the failure, and whether ext4 would have prevented it.
 func (q *failureExplainer) diskHistory(failedAt clock.Time) error {
 	s := q.run.Scenario
-	if len(s.Faults) == 0 || !build.HasHosts((*schema.Scenario)(s)) {
+	if len(s.Faults) == 0 || !assemble.HasHosts((*schema.Scenario)(s)) {
 		return nil
 	}
 	lines := func(wanted func(logline.Line) bool) *eventRecorder {

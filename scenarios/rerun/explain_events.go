@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/output/human"
-	"meshsim/scenarios/expect"
+	"meshsim/internal/text/human"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // measured returns a test for the events that counters include at a time.

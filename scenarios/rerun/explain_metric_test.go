@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // Every metric that an expectation can name has an explanation, also when it is 0.

@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/results/tally"
+	"meshsim/explain/fixes"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
-	"meshsim/scenarios/internal/control"
-	"meshsim/scenarios/internal/edit"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 )
 
@@ -88,7 +88,7 @@ func (p *RecordedRun) findNeeds(f *failedExpectation) (*needSearch, error) {
 		return n, nil
 	}
 	n.runs = int(min(max(maxNeedEvents/max(f.events, 1), minNeedRuns), maxNeedRuns))
-	if s := (*schema.Scenario)(p.Scenario); build.HasPrograms(s) || build.HasHosts(s) {
+	if s := (*schema.Scenario)(p.Scenario); assemble.HasPrograms(s) || assemble.HasHosts(s) {
 		n.runs = min(n.runs, maxNeedRunsOfProcesses)
 	}
 	n.assign(n.faults, needed, n.fails)
@@ -117,7 +117,7 @@ func (n *needSearch) listSuspects() {
 	}
 	for i, f := range (*schema.Scenario)(n.scenario).WithDefaults().Faults {
 		add(&n.faults, f.At, suspect{text: edit.DescribeFault(&f), fault: f.Name, remove: func(s *scenarios.Scenario) {
-			s.Faults = slices.Replace(s.Faults, i, i+1, control.StandIn(s, f)...)
+			s.Faults = slices.Replace(s.Faults, i, i+1, fixes.StandIn(s, f)...)
 		}})
 	}
 	for i, a := range n.scenario.Adversaries {

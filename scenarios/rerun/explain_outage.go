@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/core/outage"
-	"meshsim/scenarios/expect"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
+	"meshsim/verdict/outage"
 )
 
 // maxRepairSteps limits the changes that are shown as the end of an outage.

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/output/human"
 	"meshsim/internal/results/logline"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios/program"
 	"meshsim/sim"
 	"meshsim/trace"

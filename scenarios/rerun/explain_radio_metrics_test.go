@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
+	"meshsim/tests/scenariotest"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // crowdedLine has hidden senders, which offer more than the channel carries.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/core/msgtype"
-	"meshsim/internal/output/human"
+	"meshsim/internal/protocol/msgtype"
+	"meshsim/internal/text/human"
 	"meshsim/sim"
 	"meshsim/trace"
 )

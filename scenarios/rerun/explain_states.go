@@ -4,10 +4,10 @@ import (
 	"fmt"
 
 	"meshsim/clock"
-	"meshsim/internal/output/human"
-	"meshsim/scenarios/expect"
+	"meshsim/internal/text/human"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // subject is a node and a peer, or a node alone with sim.NoNode.

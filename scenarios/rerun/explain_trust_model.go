@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
@@ -22,7 +22,7 @@ const maxModelText = 200
 // Describe more often than any other, so it only counts if it has the given digest.
 func (p *RecordedRun) unchangedTrust(f *eventFormatter, pair subject, until clock.Time, finalLevel, digest string) (CausalChain, error) {
 	log := &evidenceLog{pair: pair, until: until}
-	code := p.options.Code().Over(build.CodeOf((*schema.Scenario)(p.Scenario)))
+	code := p.options.Code().Over(assemble.CodeOf((*schema.Scenario)(p.Scenario)))
 	o := p.options.With(log.watch(code))
 	o.Sinks, o.OnStderr, o.OnNote = nil, nil, func(string) {} // the first run has printed the same
 	switch r, err := runToEnd(p.Scenario, o); {
@@ -62,9 +62,9 @@ type evidenceLog struct {
 }
 
 // watch returns code whose model at the log's node reports to the log.
-func (l *evidenceLog) watch(code build.Code) build.Code {
+func (l *evidenceLog) watch(code assemble.Code) assemble.Code {
 	if perRun := code.PerRun; perRun != nil {
-		code.PerRun = func(names []string) build.Code { return l.watch(perRun(names)) }
+		code.PerRun = func(names []string) assemble.Code { return l.watch(perRun(names)) }
 	}
 	if newTrust := code.NewTrust; newTrust != nil {
 		code.NewTrust = func(env world.NodeEnv) (trust.Model, error) {

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios/rerun"
+	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
 

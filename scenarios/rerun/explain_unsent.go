@@ -2,9 +2,9 @@ package rerun
 
 import (
 	"meshsim/clock"
-	"meshsim/internal/output/human"
-	"meshsim/scenarios/expect"
+	"meshsim/internal/text/human"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // availability explains the deliveries that are due but not expected, and then the missing ones.

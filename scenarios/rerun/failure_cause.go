@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/results/failure"
-	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
+	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
+	"meshsim/verdict/expect"
+	"meshsim/verdict/failure"
 )
 
 // Nobody asked for the causes in a FailureReport, so finding them must be cheap. Each name

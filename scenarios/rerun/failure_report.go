@@ -5,14 +5,14 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/core/datagram"
-	"meshsim/internal/results/failure"
-	"meshsim/internal/results/tally"
+	"meshsim/internal/protocol/datagram"
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/tally"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/verdict/failure"
 )
 
 // LastEvents is the maximum number of events in a FailureReport.

@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/tests/testsize"
 )
 
 func TestFork(t *testing.T) {

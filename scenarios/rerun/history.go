@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/output/human"
 	"meshsim/internal/results/logline"
+	"meshsim/internal/text/human"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/analysis"

@@ -2,8 +2,8 @@ package rerun
 
 import (
 	"meshsim/clock"
-	"meshsim/internal/results/delivery"
 	"meshsim/trace"
+	"meshsim/trace/delivery"
 )
 
 // InFlight is a sink that follows copies from event to event, as the invariant

@@ -10,7 +10,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
@@ -83,7 +83,7 @@ func configOf(s *scenarios.Scenario, h *trace.Header) (world.Config, error) {
 	if !slices.Equal(m.IDs(), h.Names) {
 		return world.Config{}, fmt.Errorf("scenario %s and its trace have different nodes", s.Name)
 	}
-	b, err := build.NewBuilder((*schema.Scenario)(s), m, build.Options{OutcomeOnly: true, Answers: new(program.Recording).Play}, nil)
+	b, err := assemble.NewBuilder((*schema.Scenario)(s), m, assemble.Options{OutcomeOnly: true, Answers: new(program.Recording).Play}, nil)
 	if err != nil {
 		return world.Config{}, err
 	}

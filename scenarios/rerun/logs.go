@@ -9,12 +9,12 @@ import (
 	"sync"
 
 	"meshsim/clock"
-	"meshsim/internal/output/human"
-	"meshsim/internal/results/failure"
 	"meshsim/internal/results/logline"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios/program"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/verdict/failure"
 )
 
 // LogLine is a line that a node wrote through host.Host.Logger, or that its program printed or failed with.

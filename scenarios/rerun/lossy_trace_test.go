@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/tests/testsize"
 )
 
 // Lines that are JSON but not a valid event count as lost, like lines that are not

@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"meshsim/clock"
-	"meshsim/internal/core/forwarding"
+	"meshsim/internal/protocol/forwarding"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
 	"meshsim/sim"

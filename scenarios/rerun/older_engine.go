@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"io"
 
-	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema/engines"
 	"meshsim/trace"
 )
 

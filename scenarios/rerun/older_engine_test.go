@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema/engines"
 )
 
 // Who has a record of an older engine is told which commit can repeat it.

@@ -6,14 +6,14 @@ import (
 	"fmt"
 	"io"
 
-	"meshsim/internal/core/usercode"
-	"meshsim/internal/effective/customcode"
-	"meshsim/internal/results/engines"
+	"meshsim/internal/usercode"
 	"meshsim/mesh"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/effective/customcode"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/schema/engines"
 	"meshsim/trace"
 )
 
@@ -133,11 +133,11 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	return p, nil
 }
 
-// described returns the scenario with all of the run's code, for build.Describe and package customcode.
+// described returns the scenario with all of the run's code, for assemble.Describe and package customcode.
 // p must have a scenario.
 func (p *RecordedRun) described() *schema.Scenario {
 	if p.withCode == nil {
-		p.withCode = build.WithCode((*schema.Scenario)(p.Scenario), &p.options)
+		p.withCode = assemble.WithCode((*schema.Scenario)(p.Scenario), &p.options)
 		customcode.Resolve(p.withCode)
 	}
 	return p.withCode

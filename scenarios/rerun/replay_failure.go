@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
+	"meshsim/verdict/failure"
 )
 
 // compareFailure compares a completed run with a record that has no digest, such as that of an interrupted search.

@@ -9,14 +9,14 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/core/forwarding"
-	"meshsim/internal/effective/customcode"
-	"meshsim/internal/output/human"
-	"meshsim/internal/results/delivery"
-	"meshsim/internal/results/split"
+	"meshsim/explain/split"
+	"meshsim/internal/protocol/forwarding"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios"
+	"meshsim/scenarios/effective/customcode"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/delivery"
 )
 
 type nodePair = [2]sim.NodeID

@@ -3,9 +3,9 @@ package rerun
 import (
 	"fmt"
 
-	"meshsim/internal/core/routetable"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/routetable"
 )
 
 // routeReport returns the route that custom code reports with an event, if it does so.

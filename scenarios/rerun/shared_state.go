@@ -9,7 +9,7 @@ import (
 	"strconv"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 )
 
@@ -23,10 +23,10 @@ type Repeated struct {
 // run. That reveals package-level state, unless the hosts of each run get a new process. It
 // returns nil if the scenario has no hosts.
 func RepeatHosts(s *scenarios.Scenario, o scenarios.Options, first *scenarios.Result) (*Repeated, error) {
-	if !build.HasHosts((*schema.Scenario)(s)) {
+	if !assemble.HasHosts((*schema.Scenario)(s)) {
 		return nil, nil
 	}
-	hint := build.DifferenceHint(o.Code().Over(s.Code()).Hosts)
+	hint := assemble.DifferenceHint(o.Code().Over(s.Code()).Hosts)
 	r, err := runToEnd(s, o)
 	if crash, ok := errors.AsType[*scenarios.Crash](err); ok {
 		return &Repeated{Cause: "only the second run crashed: " + crash.Error() + "; " + hint}, nil

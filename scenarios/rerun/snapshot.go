@@ -3,8 +3,8 @@ package rerun
 import (
 	"encoding/json"
 
-	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema/engines"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
 )

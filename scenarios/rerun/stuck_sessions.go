@@ -3,7 +3,7 @@ package rerun
 import (
 	"slices"
 
-	"meshsim/internal/core/msgtype"
+	"meshsim/internal/protocol/msgtype"
 	"meshsim/trace"
 )
 

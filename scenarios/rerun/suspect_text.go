@@ -3,8 +3,8 @@ package rerun
 import (
 	"fmt"
 
-	"meshsim/internal/output/human"
-	"meshsim/scenarios/internal/edit"
+	"meshsim/internal/text/human"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/schema"
 )
 

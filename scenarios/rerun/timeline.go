@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/results/delivery"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/delivery"
 )
 
 // Phase is a part of a run between two changes from outside: a fault begins or ends, an
@@ -65,7 +65,7 @@ func BuildTimeline(s *scenarios.Scenario, o scenarios.Options) (*Timeline, error
 		return nil, err
 	}
 	n := newPhaseCollector(m.IDs(), s.Anchors(m), s.Misconducts(m), clock.Time(s.Duration))
-	n.hostOf = build.HostIndex((*schema.Scenario)(s))
+	n.hostOf = assemble.HostIndex((*schema.Scenario)(s))
 	o.Sinks = []trace.Sink{n}
 	r, err := run.Checked((*schema.Scenario)(s), o)
 	if err != nil {
@@ -101,7 +101,7 @@ type adversaryChange struct {
 	who  string
 }
 
-func newPhaseCollector(names []string, anchors trace.Anchors, misconducts []build.AdversarySchedule, end clock.Time) *phaseCollector {
+func newPhaseCollector(names []string, anchors trace.Anchors, misconducts []assemble.AdversarySchedule, end clock.Time) *phaseCollector {
 	n := &phaseCollector{eventFormatter: newEventFormatter(names)}
 	n.messages = delivery.NewTracker(len(names), math.MaxInt, delivery.Hooks[sentMessage]{
 		OnSent: n.sent, OnDelivered: n.delivered, OnEvent: n.followMessage,

@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trust"
 )
@@ -28,7 +28,7 @@ var names = []string{"alfa", "bravo", "charlie", "mallory"}
 
 // phasesOf divides these events, up to 20 s, into phases.
 func phasesOf(from, to time.Duration, events ...trace.Event) []Phase {
-	n := newPhaseCollector(names, nil, []build.AdversarySchedule{{Behaviour: "lie", Nodes: []sim.NodeID{mallory}, From: clock.Time(from), To: clock.Time(to)}}, clock.Never)
+	n := newPhaseCollector(names, nil, []assemble.AdversarySchedule{{Behaviour: "lie", Nodes: []sim.NodeID{mallory}, From: clock.Time(from), To: clock.Time(to)}}, clock.Never)
 	for i := range events {
 		events[i].Seq = uint64(i + 1)
 		n.Emit(&events[i])

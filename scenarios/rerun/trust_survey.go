@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/effective"
-	"meshsim/internal/output/human"
-	"meshsim/scenarios/build"
+	"meshsim/internal/text/human"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/effective"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -80,7 +80,7 @@ func (q *failureExplainer) surveyTrust(at clock.Time, metric string) (s *trustSu
 	if err != nil {
 		return nil, err
 	}
-	s.maxAge = (&build.Builder{Scenario: s.scenario, Mesh: mesh}).MaxMessageAge()
+	s.maxAge = (&assemble.Builder{Scenario: s.scenario, Mesh: mesh}).MaxMessageAge()
 	var metrics *trace.Metrics
 	var summary trace.Summary
 	s.world, err = q.worldAt(at, func(m *trace.Metrics) { metrics = m }, func(e *trace.Event) {

@@ -1,7 +1,7 @@
 package run
 
 import (
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
@@ -29,7 +29,7 @@ func (r *execution) adversaryResults() []AdversaryResult {
 	results := []AdversaryResult{}
 	peers, claims := r.world.Metrics().Peers(), r.world.Metrics().Claims()
 	for i, a := range r.Scenario.Adversaries {
-		result := AdversaryResult{Behaviour: schema.KindName(a.Behaviour), ExposedBy: build.ExposedBy(a.Behaviour), Nodes: []string{}, Harm: r.harms.Of(i)}
+		result := AdversaryResult{Behaviour: schema.KindName(a.Behaviour), ExposedBy: assemble.ExposedBy(a.Behaviour), Nodes: []string{}, Harm: r.harms.Of(i)}
 		nodes := r.Adversaries(i)
 		all, some, none := peers.Blockers(nodes)
 		result.HonestNodes, result.BlockedBy, result.PartlyBlockedBy, result.NeverLied = all+some+none, all, some, []string{}

@@ -5,20 +5,20 @@ import (
 	"path/filepath"
 	"sync"
 
-	"meshsim/internal/cmdspec"
-	"meshsim/internal/hosting/command"
-	"meshsim/internal/hosting/overlay"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/hosting/cmdspec"
+	"meshsim/scenarios/hosting/command"
+	"meshsim/scenarios/hosting/overlay"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/schema"
 )
 
-// CheckExec is build.CheckExec, and also checks the binaries of all commands, including those of upgrades.
+// CheckExec is assemble.CheckExec, and also checks the binaries of all commands, including those of upgrades.
 func CheckExec(s *schema.Scenario) error {
 	if err := command.Supported(); err != nil && cmdspec.Any(s) {
 		return err
 	}
-	if err := build.CheckExec(s); err != nil {
+	if err := assemble.CheckExec(s); err != nil {
 		return err
 	}
 	r, seen := s.NewReport(), map[string]bool{}
@@ -66,7 +66,7 @@ func (r *execution) suggestCommand(res *Result) {
 	if res.Program == "" || !r.Scenario.Origin().MayExec() {
 		return
 	}
-	execOf, seen := build.ExecIndex(r.Scenario), map[string]bool{}
+	execOf, seen := assemble.ExecIndex(r.Scenario), map[string]bool{}
 	for _, id := range r.Mesh.IDs() {
 		words, _, table := execOf(id)
 		if len(words) == 0 || seen[words[0]] {

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/cmdspec"
-	"meshsim/internal/hosting/command"
-	"meshsim/internal/output/human"
-	"meshsim/scenarios/build"
+	"meshsim/internal/text/human"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/hosting/cmdspec"
+	"meshsim/scenarios/hosting/command"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -19,7 +19,7 @@ const clientInvariant = "clients_succeed"
 
 // commands holds the nodes of a run that have the key command. It is nil if there are none.
 type commands struct {
-	builder *build.Builder
+	builder *assemble.Builder
 	specOf  func(id string) *cmdspec.Spec
 	scope   cmdspec.Scope
 	hosts   []*command.Host // by node; nil if it has no command
@@ -27,7 +27,7 @@ type commands struct {
 }
 
 // prepareCommands checks all binaries, and tells the builder how to start them.
-func prepareCommands(b *build.Builder) (*commands, error) {
+func prepareCommands(b *assemble.Builder) (*commands, error) {
 	s := b.Scenario
 	if !cmdspec.Any(s) {
 		return nil, nil
@@ -43,7 +43,7 @@ func prepareCommands(b *build.Builder) (*commands, error) {
 	return c, nil
 }
 
-func (c *commands) newHost(env world.NodeEnv, run build.HostRun) build.Host {
+func (c *commands) newHost(env world.NodeEnv, run assemble.HostRun) assemble.Host {
 	c.hosts[env.Self] = command.New(c.config(env.Self), env, run)
 	return c.hosts[env.Self]
 }

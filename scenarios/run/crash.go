@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/core/usercode"
+	"meshsim/internal/usercode"
 	"meshsim/netmodel"
 	"meshsim/sim"
 )

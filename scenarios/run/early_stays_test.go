@@ -7,12 +7,12 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/clock"
-	"meshsim/internal/core/usercode"
 	"meshsim/internal/results/routestate"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/internal/usercode"
 	"meshsim/mesh"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/world"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -22,7 +22,7 @@ type timeline struct{ routestate.Listener }
 func (timeline) Emit(*trace.Event) {}
 
 func TestStaysSkipsOnlyEvaluationsThatNobodyReads(t *testing.T) {
-	code := build.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }}
+	code := assemble.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }}
 	listening := code
 	listening.Sinks = []trace.Sink{timeline{func(clock.Time, routestate.States) {}}}
 	var probes, allProbes usercode.Probes

@@ -1,7 +1,7 @@
 package run
 
 import (
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
 )
@@ -10,7 +10,7 @@ import (
 func (r *execution) watchEnd(c *world.Config) {
 	if r.Options.AtEnd != nil {
 		n := len(c.Checks) // the slice is the user's, so append must copy it
-		c.Checks = append(c.Checks[:n:n], trace.NewEndCheck(build.AtEndName, nil, r.Options.AtEnd))
+		c.Checks = append(c.Checks[:n:n], trace.NewEndCheck(assemble.AtEndName, nil, r.Options.AtEnd))
 	}
 	for _, check := range c.Checks {
 		if e, ok := check.(trace.EndChecker); ok {

@@ -9,11 +9,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/results/tally"
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/scenariotest"
 )
 
 func scenarioWith(t *testing.T, kind, table string, entries ...string) *scenarios.Scenario {

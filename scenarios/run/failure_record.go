@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 
-	"meshsim/internal/results/failure"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
+	"meshsim/verdict/failure"
 )
 
 // maxAnswers bounds the recorded answers, so that the file can be read again.
@@ -32,7 +32,7 @@ func (r *Result) Record(description string) *schema.Record {
 // result, as after a panic, the record has no digest. It still names the programs
 // and the Go code, because without them the file would run built-in nodes and might pass.
 func RecordOf(s *schema.Scenario, description string, r *Result, err error) *schema.Record {
-	record := &schema.Record{Engine: Engine, Failure: description, Programs: build.ProgramFiles(s), Code: codeToRecord(s)}
+	record := &schema.Record{Engine: Engine, Failure: description, Programs: assemble.ProgramFiles(s), Code: codeToRecord(s)}
 	var crash *Crash
 	switch {
 	case r != nil:
@@ -52,8 +52,8 @@ func RecordOf(s *schema.Scenario, description string, r *Result, err error) *sch
 // RunForRecord runs a failing scenario and returns its record. It survives a panic outside
 // the event loop, such as in a node's constructor, since that may be the failure to record.
 // If description names another failure, the record names the panic instead.
-func RunForRecord(s *schema.Scenario, description string, o build.Options) (record *schema.Record) {
-	s = build.WithCode(s, &o)
+func RunForRecord(s *schema.Scenario, description string, o assemble.Options) (record *schema.Record) {
+	s = assemble.WithCode(s, &o)
 	defer func() {
 		if p := recover(); p != nil {
 			crash := failure.OfCrash(fmt.Sprint(p))

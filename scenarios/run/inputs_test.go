@@ -6,15 +6,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/core/strategy"
-	"meshsim/internal/fuzz/swarm"
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/fuzz/swarm"
+	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/internal/testhook"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -61,7 +61,7 @@ func runBothWays(t *testing.T, s *scenarios.Scenario, claims []trace.Event) *sce
 }
 
 func requireSameUntracked(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
-	want, err := testhook.RunExhaustively.(runFunc)((*schema.Scenario)(s), build.Options{})
+	want, err := testhook.RunExhaustively.(runFunc)((*schema.Scenario)(s), assemble.Options{})
 	require.NoError(t, err)
 	got := scenariotest.Run(t, s, scenarios.Options{})
 	for i, x := range s.Expects {

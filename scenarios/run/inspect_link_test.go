@@ -9,7 +9,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
@@ -25,7 +25,7 @@ traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1ms", co
 bandwidth = "8kbit/s"
 `+policy), "backlog.toml")
 		require.NoError(t, err)
-		w, err := run.World((*schema.Scenario)(s), build.Options{})
+		w, err := run.World((*schema.Scenario)(s), assemble.Options{})
 		require.NoError(t, err)
 		w.Run(clock.Time(1500 * time.Millisecond))
 

@@ -12,11 +12,11 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
-	"meshsim/internal/core/strategy"
-	"meshsim/internal/validate"
+	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/validate"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
@@ -111,7 +111,7 @@ routing.strategy = %q
 func requireFreshRoutes(t *rapid.T, s *scenarios.Scenario) {
 	m, warnings, err := validate.ValidMesh((*schema.Scenario)(s))
 	require.NoError(t, err)
-	b, err := build.NewBuilder((*schema.Scenario)(s), m, build.Options{}, warnings)
+	b, err := assemble.NewBuilder((*schema.Scenario)(s), m, assemble.Options{}, warnings)
 	require.NoError(t, err)
 	config, err := b.Config()
 	require.NoError(t, err)

@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/results/tally"
-	"meshsim/internal/testkit/scenariotest"
+	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/scenariotest"
 )
 
 // reportedNames returns the names of the warnings about a network file that the entries don't accept.

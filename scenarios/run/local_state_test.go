@@ -11,16 +11,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/core/usercode"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/internal/usercode"
 	"meshsim/mesh"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/internal/testhook"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 )
 
 func loadSchema(t testing.TB, text string) *schema.Scenario {
@@ -31,10 +31,10 @@ func loadSchema(t testing.TB, text string) *schema.Scenario {
 
 type runner runFunc
 
-type runFunc = func(*schema.Scenario, build.Options) (*run.Result, error)
+type runFunc = func(*schema.Scenario, assemble.Options) (*run.Result, error)
 
 // with runs a scenario with a value of routing.local_state.
-func (f runner) with(t testing.TB, s *schema.Scenario, o build.Options, local *bool) *run.Result {
+func (f runner) with(t testing.TB, s *schema.Scenario, o assemble.Options, local *bool) *run.Result {
 	s = s.Clone()
 	s.Routing.LocalState, o.OnNote = local, func(string) {}
 	r, err := f(s, o)
@@ -119,7 +119,7 @@ links = [{ between = ["n0", "n2"], latency.profile.file = "p.csv" }]
 routing.max_hops = 2
 traffic = [{ from = "n0", to = "n1", interval = "100ms" }]
 expect = [{ always = "route('n0', 'n3').up" }]`, "p.csv", "time,latency\n0s,1ms\n2s,50ms\n9s,50ms\n")
-	code := build.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return mesh.Flood{}, nil }}
+	code := assemble.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return mesh.Flood{}, nil }}
 	want, got := long.with(t, (*schema.Scenario)(s), code, new(false)), long.with(t, (*schema.Scenario)(s), code, new(true))
 	assert.Equal(t, run.Failed, got.Verdict)
 	assert.Equal(t, want.Expectations, got.Expectations)
@@ -187,9 +187,9 @@ func TestChangeWithoutAStepIsExactOrReported(t *testing.T) {
 func TestWhichRunsAssumeLocalState(t *testing.T) {
 	const assumed, slow = "route checks assumed", "set routing.local_state = true"
 	direct := localCode["view"]
-	perRun := build.Options{PerRun: func([]string) build.Code { return direct.Code() }}
+	perRun := assemble.Options{PerRun: func([]string) assemble.Code { return direct.Code() }}
 	for i, c := range []struct {
-		code    build.Options
+		code    assemble.Options
 		key     *bool
 		warning string
 	}{

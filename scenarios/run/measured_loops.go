@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/core/strategy"
-	"meshsim/internal/core/usercode"
-	"meshsim/internal/output/human"
-	"meshsim/scenarios/expect"
+	"meshsim/internal/protocol/strategy"
+	"meshsim/internal/text/human"
+	"meshsim/internal/usercode"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 func init() { usercode.MarkBuiltIn(relayDrops(nil)) }

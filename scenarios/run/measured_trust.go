@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/effective"
-	"meshsim/internal/output/human"
-	"meshsim/internal/validate"
+	"meshsim/internal/text/human"
+	"meshsim/scenarios/effective"
+	"meshsim/scenarios/validate"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )

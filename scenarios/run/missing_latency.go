@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios/expect"
 	"meshsim/scenarios/topology"
+	"meshsim/verdict/expect"
 )
 
 // latencyMetrics are the values that add up the latencies of links, or compare that sum with a deadline.

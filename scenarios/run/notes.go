@@ -5,9 +5,9 @@ import (
 	"os"
 	"sync"
 
-	"meshsim/internal/output/termtext"
-	"meshsim/internal/results/warnname"
-	"meshsim/scenarios/build"
+	"meshsim/internal/text/termtext"
+	"meshsim/internal/text/warnname"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 )
 
@@ -16,14 +16,14 @@ var told sync.Map
 
 // tellNotes reports what the scenario asks of custom nodes in vain. A run that silently did
 // without sessions or adversaries would seem to pass.
-func (r *execution) tellNotes(notes []build.Note) {
+func (r *execution) tellNotes(notes []assemble.Note) {
 	r.notes = append(r.notes, notes...)
 	for _, note := range notes {
 		tellNote(r.Scenario, &r.Options, note.Kind, note.Text)
 	}
 }
 
-func tellNote(s *schema.Scenario, o *build.Options, kind, note string) {
+func tellNote(s *schema.Scenario, o *assemble.Options, kind, note string) {
 	if warnname.Allows(s.AllowWarnings, kind) {
 		return
 	}

@@ -2,12 +2,12 @@ package run
 
 import (
 	"meshsim/clock"
-	"meshsim/internal/core/forwarding"
-	"meshsim/internal/core/outage"
-	"meshsim/internal/core/outage/meter"
-	"meshsim/internal/core/strategy"
+	"meshsim/internal/protocol/forwarding"
+	"meshsim/internal/protocol/strategy"
+	"meshsim/scenarios/run/outagemeter"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
+	"meshsim/verdict/outage"
 )
 
 // severities tells expectations what the faults do. It does no work unless it is asked.
@@ -31,7 +31,7 @@ func (s *severities) Severity(fault string) outage.Severity {
 	}
 	severity, isKnown := s.known[fault]
 	if !isKnown {
-		severity = meter.SeverityOf(s.spans[fault], clock.Time(r.Scenario.Duration), s.graph, r.IdealRouters() > 0)
+		severity = outagemeter.SeverityOf(s.spans[fault], clock.Time(r.Scenario.Duration), s.graph, r.IdealRouters() > 0)
 		s.known[fault] = severity
 	}
 	return severity

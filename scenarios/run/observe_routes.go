@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/core/forwarding"
+	"meshsim/internal/protocol/forwarding"
 	"meshsim/internal/results/routestate"
 	"meshsim/scenarios/world"
 	"meshsim/trace"

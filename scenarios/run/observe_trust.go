@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/core/forecast"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/forecast"
 )
 
 // trustWatch notices the crashes that end unfinished work on trust. Convergence concerns only running nodes, so such

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"sync"
 
-	"meshsim/internal/core/metricdef"
-	"meshsim/internal/core/outage"
-	"meshsim/internal/output/human"
-	"meshsim/internal/validate"
-	"meshsim/scenarios/expect"
+	"meshsim/internal/text/human"
+	"meshsim/scenarios/validate"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/metricdef"
+	"meshsim/verdict/expect"
+	"meshsim/verdict/outage"
 )
 
 // Omissions tells expectations what the metrics of this run may leave out.

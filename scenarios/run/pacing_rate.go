@@ -3,7 +3,7 @@ package run
 import (
 	"fmt"
 
-	"meshsim/internal/effective"
+	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"

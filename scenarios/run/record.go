@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
@@ -16,11 +16,11 @@ import (
 // TraceHeader returns the first line of a trace. It has everything that is needed to
 // repeat the run.
 func TraceHeader(s *schema.Scenario) (trace.Header, error) {
-	whole, err := build.SelfContained(s)
+	whole, err := assemble.SelfContained(s)
 	if err != nil {
 		return trace.Header{}, err
 	}
-	sum, err := build.SHA256(whole)
+	sum, err := assemble.SHA256(whole)
 	if err != nil {
 		return trace.Header{}, err
 	}
@@ -35,7 +35,7 @@ func TraceHeader(s *schema.Scenario) (trace.Header, error) {
 	}
 	return trace.Header{
 		Meshsim: Version, Engine: Engine, Scenario: whole.Name, ScenarioSHA256: sum, ScenarioTOML: string(whole.TOML()),
-		Files: files, Programs: build.ProgramFiles(s), Code: codeToRecord(s), Seed: whole.Seed, Epoch: whole.Epoch, Names: m.IDs(),
+		Files: files, Programs: assemble.ProgramFiles(s), Code: codeToRecord(s), Seed: whole.Seed, Epoch: whole.Epoch, Names: m.IDs(),
 	}, nil
 }
 
@@ -63,7 +63,7 @@ func TraceFilter(s *schema.Scenario, level string, from, to schema.Duration, nod
 // StateBefore runs the scenario until just before the event with number seq, and returns
 // the state of the nodes with the given ids. It is the run that the options make, without
 // its observers.
-func StateBefore(s *schema.Scenario, seq uint64, ids []string, o build.Options) ([]world.State, error) {
+func StateBefore(s *schema.Scenario, seq uint64, ids []string, o assemble.Options) ([]world.State, error) {
 	shot := &stateRecorder{seq: seq, ids: ids}
 	o = o.SameRun()
 	o.Sinks, o.Stop = []trace.Sink{shot}, func() bool { return shot.states != nil }
@@ -100,14 +100,14 @@ func (s *stateRecorder) Emit(e *trace.Event) {
 }
 
 // leaveOut lets a run leave out the message that its record names, if it names one.
-func leaveOut(r *schema.Record, o *build.Options) error {
+func leaveOut(r *schema.Record, o *assemble.Options) error {
 	if r == nil || len(r.Without) == 0 || o.Omit != nil {
 		return nil
 	}
 	if len(r.Without) != 3 {
 		return fmt.Errorf("record.without: %q; must be a traffic entry name, an origin and a message number", r.Without)
 	}
-	o.Omit = func(m build.Message) bool {
+	o.Omit = func(m assemble.Message) bool {
 		return m.Flow == r.Without[0] && m.Origin == r.Without[1] && strconv.FormatUint(m.N, 10) == r.Without[2]
 	}
 	return nil

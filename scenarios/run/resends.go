@@ -3,8 +3,8 @@ package run
 import (
 	"fmt"
 
-	"meshsim/internal/core/usercode"
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
+	"meshsim/internal/usercode"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"

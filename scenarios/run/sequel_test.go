@@ -10,14 +10,14 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/fuzz/recovery"
-	"meshsim/internal/fuzz/swarm"
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/fuzz/recovery"
+	"meshsim/fuzz/swarm"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 // continuesAlike compares both results of a continued run with those of separate runs. It returns the second, or nil if

@@ -2,7 +2,7 @@ package run
 
 import (
 	"meshsim/internal/core/lazysign"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 )
 
 // postponeSignatures saves signing each CIP message, if only built-in nodes can see envelopes.
@@ -10,7 +10,7 @@ import (
 func (r *execution) postponeSignatures() {
 	o := &r.Options
 	isWatched := o.OnSent != nil || o.OnOffered != nil || o.Trace != nil
-	runsUsersCode := r.userCode.Any() || r.Programs != nil || build.HasHosts(r.Scenario)
+	runsUsersCode := r.userCode.Any() || r.Programs != nil || assemble.HasHosts(r.Scenario)
 	rendersMessages := r.Scenario.Session.Enabled // segments contain the signatures, so postponing would only add work
 	if !isWatched && !runsUsersCode && !rendersMessages {
 		lazysign.Enable(r.world)

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"meshsim/clock"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -18,7 +18,7 @@ var ErrInterrupted = errors.New("interrupted")
 // runUntil runs the scenario up to and including time t, and then calls look. It is
 // the run that the options make, without its observers. A run that a program ended stays
 // where it ended.
-func runUntil(s *schema.Scenario, t schema.Duration, o build.Options, look func(*execution) error) error {
+func runUntil(s *schema.Scenario, t schema.Duration, o assemble.Options, look func(*execution) error) error {
 	if t < 0 || t > s.Duration {
 		return fmt.Errorf("%s is outside the run, which lasts %s", schema.FormatDuration(t), schema.FormatDuration(s.Duration))
 	}
@@ -57,7 +57,7 @@ type RoutePath struct {
 
 // RouteAt returns the path that an envelope from a to b would take at time t; see
 // world.World.RouteUp.
-func RouteAt(s *schema.Scenario, a, b string, t schema.Duration, o build.Options) (route RoutePath, err error) {
+func RouteAt(s *schema.Scenario, a, b string, t schema.Duration, o assemble.Options) (route RoutePath, err error) {
 	err = runUntil(s, t, o, func(r *execution) error {
 		var ends [2]sim.NodeID
 		for i, id := range []string{a, b} {
@@ -98,7 +98,7 @@ type Snapshot struct {
 
 // Inspect runs the scenario up to and including time t, and returns the state of the
 // mesh. ids selects the nodes to describe; none: all.
-func Inspect(s *schema.Scenario, t schema.Duration, ids []string, o build.Options) (*Snapshot, error) {
+func Inspect(s *schema.Scenario, t schema.Duration, ids []string, o assemble.Options) (*Snapshot, error) {
 	m := &Snapshot{TNS: int64(t), Faults: []string{}, Nodes: []world.State{}}
 	o.InspectAt = &t
 	err := runUntil(s, t, o, func(r *execution) error {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )

@@ -1,8 +1,8 @@
 package run
 
 import (
-	"meshsim/internal/core/usercode"
-	"meshsim/scenarios/build"
+	"meshsim/internal/usercode"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/internal/testhook"
 	"meshsim/scenarios/schema"
 )
@@ -15,7 +15,7 @@ type forgetfulObserver struct {
 	RouteVersion, ProtocolEvents struct{}
 }
 
-func runAsIfLong(s *schema.Scenario, o build.Options) (*Result, error) {
+func runAsIfLong(s *schema.Scenario, o assemble.Options) (*Result, error) {
 	r, err := prepare(s, o)
 	if err != nil {
 		return nil, err
@@ -24,7 +24,7 @@ func runAsIfLong(s *schema.Scenario, o build.Options) (*Result, error) {
 	return r.run(nil)
 }
 
-func runExhaustively(s *schema.Scenario, options build.Options) (*Result, error) {
+func runExhaustively(s *schema.Scenario, options assemble.Options) (*Result, error) {
 	r, err := prepare(s, options)
 	if err != nil {
 		return nil, err

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/core/forwarding"
-	"meshsim/internal/results/split/faultcut"
-	"meshsim/scenarios/expect"
+	"meshsim/internal/protocol/forwarding"
+	"meshsim/scenarios/effective/faultcut"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/verdict/expect"
 )
 
 // reportTrustOutlook tells the readers of trust.converged what would still grow, or what can't be foreseen.

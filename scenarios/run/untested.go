@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/internal/results/warnname"
-	"meshsim/internal/validate"
+	"meshsim/internal/text/warnname"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/validate"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"

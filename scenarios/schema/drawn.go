@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"meshsim/internal/core/idrange"
-	"meshsim/internal/output/suggest"
+	"meshsim/internal/text/suggest"
 )
 
 // Drawn returns the entry that stands for n randomly drawn nodes in a NodeList, n pairs

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"unicode"
 
-	"meshsim/internal/output/suggest"
+	"meshsim/internal/text/suggest"
 )
 
 // term is a word that has a meaning somewhere in a scenario: a table, a key, or one of a key's words.

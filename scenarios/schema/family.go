@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"strings"
 
-	"meshsim/internal/output/suggest"
+	"meshsim/internal/text/suggest"
 )
 
 // A family is a type whose values are either plain, such as "20ms", or of a kind with

@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"strings"
 
-	"meshsim/internal/output/suggest"
+	"meshsim/internal/text/suggest"
 )
 
 // Decode stores the parameters in the value that into points to; see world.Params.Decode. The

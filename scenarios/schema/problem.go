@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode"
 
-	"meshsim/internal/output/suggest"
+	"meshsim/internal/text/suggest"
 )
 
 // Problem is one error or warning about a scenario or a file that it names.

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"meshsim/internal/units"
+	"meshsim/internal/text/units"
 	"meshsim/sim"
 )
 

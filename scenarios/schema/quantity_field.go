@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"meshsim/internal/units"
+	"meshsim/internal/text/units"
 )
 
 // Distance is a distance or a coordinate in micrometres. In TOML it is a string such as "120m"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/output/suggest"
+	"meshsim/internal/text/suggest"
 )
 
 // inlineKey is a key of an inline table.

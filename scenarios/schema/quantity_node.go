@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"meshsim/internal/core/idrange"
-	"meshsim/internal/output/suggest"
-	"meshsim/internal/units"
+	"meshsim/internal/text/suggest"
+	"meshsim/internal/text/units"
 )
 
 func parseNodeList(raw any) (NodeList, error) {

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"meshsim/internal/units"
+	"meshsim/internal/text/units"
 	"meshsim/netmodel/radio"
 )
 

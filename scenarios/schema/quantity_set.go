@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"meshsim/internal/core/idrange"
-	"meshsim/internal/units"
+	"meshsim/internal/text/units"
 )
 
 func parseQueueSize(raw any) (QueueSize, error) {

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/output/human"
-	"meshsim/internal/units"
+	"meshsim/internal/text/human"
+	"meshsim/internal/text/units"
 	"meshsim/sim"
 )
 

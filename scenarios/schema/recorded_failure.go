@@ -3,7 +3,7 @@ package schema
 import (
 	"github.com/BurntSushi/toml"
 
-	"meshsim/internal/results/failure"
+	"meshsim/verdict/failure"
 )
 
 // FailureRecord reads the keys of [record] that name the failure and its engine from the text of a .fail.toml,

@@ -8,7 +8,7 @@ import (
 
 	"github.com/BurntSushi/toml"
 
-	"meshsim/internal/units"
+	"meshsim/internal/text/units"
 )
 
 // sameName reports whether two keywords are equal, ignoring case and treating - like _.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/internal/core/strategy"
+	"meshsim/internal/protocol/strategy"
 )
 
 // HasTraffic reports whether any traffic entry is of kind K.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/output/suggest"
+	"meshsim/internal/text/suggest"
 )
 
 // rewrites explains guessed keys that can't simply be renamed, because the value must change too.

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios/internal/calendar"
-	"meshsim/scenarios/internal/layout"
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
+	"meshsim/netmodel/netfile/calendar"
+	"meshsim/netmodel/netfile/layout"
 	"meshsim/scenarios/schema"
 )
 

@@ -1,7 +1,7 @@
 package topology
 
 import (
-	"meshsim/internal/output/suggest"
+	"meshsim/internal/text/suggest"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"meshsim/netmodel"
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
 

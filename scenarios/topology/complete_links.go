@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"meshsim/netmodel"
+	"meshsim/netmodel/netfile"
 	"meshsim/netmodel/radio"
-	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 )
 

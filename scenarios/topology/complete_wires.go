@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
 

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/scenariotest"
 )
 
 // datedPlan is a contact table with a link of its own for each "start;end[;date]".

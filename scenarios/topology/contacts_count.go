@@ -6,7 +6,7 @@ import (
 
 	"github.com/zeebo/xxh3"
 
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
 

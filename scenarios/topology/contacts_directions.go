@@ -3,7 +3,7 @@ package topology
 import (
 	"slices"
 
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
 )
 
 // preferOwnRows removes the mirrored contacts that overlap a row of this direction, if the link's

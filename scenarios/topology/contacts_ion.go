@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios/internal/layout"
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
+	"meshsim/netmodel/netfile/layout"
 	"meshsim/scenarios/schema"
 )
 

@@ -12,11 +12,11 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 // planText writes the contacts of a mesh as one line.

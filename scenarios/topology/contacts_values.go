@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"meshsim/netmodel"
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
 

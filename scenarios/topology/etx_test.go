@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/netmodel/graph"
+	"meshsim/tests/scenariotest"
 )
 
 const etxHeader = "routing.metric = 'etx'\n"

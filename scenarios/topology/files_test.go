@@ -10,13 +10,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/netmodel"
 	"meshsim/scenarios"
 	"meshsim/scenarios/library"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
 )
 
 // A topology of kind file takes its nodes, labels, places and links from any

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/output/shell"
-	"meshsim/scenarios/internal/calendar"
-	"meshsim/scenarios/netfile"
+	"meshsim/internal/text/shell"
+	"meshsim/netmodel/netfile"
+	"meshsim/netmodel/netfile/calendar"
 	"meshsim/scenarios/schema"
 )
 

@@ -1,8 +1,8 @@
 package topology
 
 import (
-	"meshsim/internal/core/forwarding"
-	"meshsim/internal/core/strategy"
+	"meshsim/internal/protocol/forwarding"
+	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )

@@ -12,11 +12,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/netmodel"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
 )
 
 func TestRegularKinds(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"meshsim/internal/core/idrange"
-	"meshsim/internal/effective"
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
+	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 )
 

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/encoding/unicode/utf32"
 
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/testkit/scenariotest"
+	"meshsim/tests/scenariotest"
 )
 
 const networkFile = "[topology]\nkind = \"file\"\npath = \"net.csv\"\n"

@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"meshsim/internal/results/warnname"
-	"meshsim/scenarios/netfile"
+	"meshsim/internal/text/warnname"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
 

@@ -3,7 +3,7 @@ package topology
 import (
 	"os"
 
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
 

@@ -1,7 +1,7 @@
 package topology
 
 import (
-	"meshsim/internal/effective/mention"
+	"meshsim/scenarios/effective/mention"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )

@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
 

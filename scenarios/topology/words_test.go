@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/testkit/scenariotest"
+	"meshsim/tests/scenariotest"
 )
 
 // firstDirections shows the values of the links that lead to a later node.

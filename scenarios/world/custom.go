@@ -2,7 +2,7 @@ package world
 
 import (
 	"meshsim/clock"
-	"meshsim/internal/core/usercode"
+	"meshsim/internal/usercode"
 	"meshsim/mesh"
 	"meshsim/sim"
 )

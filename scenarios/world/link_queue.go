@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/core/waitsum"
+	"meshsim/internal/waitsum"
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"

@@ -3,7 +3,7 @@ package world
 import (
 	"unicode/utf8"
 
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/sim"
 )
 

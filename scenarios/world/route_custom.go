@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/core/usercode"
+	"meshsim/internal/usercode"
 	"meshsim/mesh"
 	"meshsim/sim"
 )

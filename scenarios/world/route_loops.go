@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	"meshsim/internal/core/routetable"
 	"meshsim/mesh"
 	"meshsim/sim"
+	"meshsim/trace/routetable"
 )
 
 // describeLoop names the loop at which a route to b ends, or returns "". A probe can't return to a node that it has

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/core/forecast"
 	"meshsim/sim"
+	"meshsim/trace/forecast"
 )
 
 // maxOmitted is the number of omitted arrivals in the future after which a preview gives up.

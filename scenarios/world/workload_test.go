@@ -12,10 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 )
 
 const packetHops = 987_000 // total of the comparison workload

@@ -6,7 +6,7 @@
 // copies of the source files and builds those with the tag planted. In such a build (on.go), the
 // environment variable MESHSIM_PLANTED names the active bug. To try one:
 //
-//	go run ./scenarios/campaign/plants --only hop_limit   # find, shrink and explain it; without --only, all bugs
+//	go run ./tests/planted/plants --only hop_limit   # find, shrink and explain it; without --only, all bugs
 //	MESHSIM_PLANTED=hop_limit go run ./tests/planted run ./cmd/meshsim fuzz
 //
 // The first command fails if the fuzzer misses a bug.

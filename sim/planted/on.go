@@ -18,7 +18,7 @@ const editsApplied = false
 
 func selected(name string) Kind {
 	if !editsApplied {
-		fmt.Fprintln(os.Stderr, "-tags planted alone plants no bugs; replace `go` with `go run ./tests/planted`, or use `go run ./scenarios/campaign/plants`")
+		fmt.Fprintln(os.Stderr, "-tags planted alone plants no bugs; replace `go` with `go run ./tests/planted`, or use `go run ./tests/planted/plants`")
 		os.Exit(2)
 	}
 	k, ok := byName(name)

@@ -117,7 +117,7 @@ var rows = [count]Row{
 	ClosedIntervals:    {"closed_intervals", "netmodel/radio", "a frame that starts just as another ends collides with it", ""},
 	CollidedSilent:     {"collided_silent", "netmodel/radio", "a frame that has overlapped another no longer interferes with later ones", ""},
 
-	RttvarOrder:    {"rttvar_order", "internal/core/congestion", "RTTVAR is updated after SRTT", ""},
+	RttvarOrder:    {"rttvar_order", "internal/protocol/congestion", "RTTVAR is updated after SRTT", ""},
 	KarnOff:        {"karn_off", "rtt", "the RTT of a retransmitted segment is measured from its last transmission", ""},
 	ResumeLoses:    {"resume_loses", "rtt", "a resumed session loses the last unacknowledged message", ""},
 	CreditLost:     {"credit_lost", "rtt", "credit is ignored after a reconnect", ""},

@@ -11,8 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/fuzz/oracle"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/fuzz/oracle"
 	"meshsim/mesh"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
@@ -20,6 +19,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/host"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/tests/testsize"
 )
 
 // printedRecipe returns the first group of a pattern in the manual's section on routing daemons.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 func TestCommandsShowScores(t *testing.T) {

@@ -13,10 +13,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/testsize"
 )
 
 func TestMain(m *testing.M) { testsize.Main(m, os.LookupEnv) }

@@ -9,12 +9,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 var reachSeeds = flag.Int("reach-seeds", testsize.Pick(2, 8), "number of seeds for TestAdaptiveReach")
@@ -103,7 +103,7 @@ func measureRouting(t *testing.T, file string, set []string) routingTotals {
 func moveFlowsToHonestNodes(t *testing.T, s *scenarios.Scenario) {
 	m, err := s.Mesh()
 	require.NoError(t, err)
-	attackers := build.Dishonest((*schema.Scenario)(s), m)
+	attackers := assemble.Dishonest((*schema.Scenario)(s), m)
 	for _, flow := range s.Traffic {
 		for _, end := range [][]string{flow.From.IDs, flow.To.IDs} {
 			for n, ok := m.Lookup(end[0]); ok && len(end) == 1 && slices.Contains(attackers, n); n, ok = m.Lookup(end[0]) {

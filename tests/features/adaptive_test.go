@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/scenariotest"
 )
 
 // adaptiveRing has one flow of 50 messages, whose shortest path is n0 → n1 → n2.

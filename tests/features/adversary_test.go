@@ -10,11 +10,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	runner "meshsim/scenarios/run"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 

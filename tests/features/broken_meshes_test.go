@@ -10,10 +10,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
+	"meshsim/verdict/expect"
 )
 
 // Every mesh of this file is six fully connected nodes that run for a minute. It consists of

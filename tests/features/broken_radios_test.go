@@ -7,9 +7,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 // radioRoom has five radios in range of each other, whose frames take 29 ms.

@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 // Messages that wait in stores are not lost, so none of these expectations finds a loss.

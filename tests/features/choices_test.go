@@ -10,10 +10,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"gonum.org/v1/gonum/stat"
 
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
 )

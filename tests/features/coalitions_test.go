@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
+	"meshsim/tests/scenariotest"
 )
 
 // requireBuiltInEnds runs a built-in scenario with other settings, and requires that an expression

@@ -11,11 +11,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/netmodel/earliest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
 )

@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/scenariotest"
 )
 
 func verdictOfFile(t *testing.T, file string, settings ...string) string {

@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trust"
 )

@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 var update = flag.Bool("update", false, "rewrite the stored digests")

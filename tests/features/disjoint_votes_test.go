@@ -11,10 +11,10 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trust"
 )

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/tests/testsize"
 )
 
 // Each scenario tempts an expectation into a wrong verdict; its first lines say how.

@@ -7,13 +7,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
+	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
 
 // allowedRuns has the scenarios on which the reference models must raise no alarm.
-const allowedRuns = "../../internal/fuzz/oracle/testdata/allowed/"
+const allowedRuns = "../../fuzz/oracle/testdata/allowed/"
 
 // The comment in each file explains its expectations.
 func TestRareCombinationsOfFeatures(t *testing.T) {

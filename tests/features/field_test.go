@@ -13,9 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/netmodel/mobility"
 	"meshsim/scenarios"
+	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
 

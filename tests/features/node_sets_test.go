@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
 )
 
 // gathering has traffic, facts and handshakes, so that every key that names nodes affects the

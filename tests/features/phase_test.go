@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
 

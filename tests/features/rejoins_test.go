@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
+	"meshsim/tests/scenariotest"
 )
 
 // runAndRerun runs a scenario and requires that it passes, and that its resolved form runs the same.

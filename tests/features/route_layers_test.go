@@ -10,12 +10,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/core/strategy"
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/internal/protocol/strategy"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 

@@ -3,7 +3,7 @@ package features_test
 import (
 	"testing"
 
-	"meshsim/internal/testkit/scenariotest"
+	"meshsim/tests/scenariotest"
 )
 
 // On a long path without faults, most strategies keep a message, or their neighbours decline it.

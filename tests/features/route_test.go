@@ -12,11 +12,11 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
-	"meshsim/internal/core/strategy"
-	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
 

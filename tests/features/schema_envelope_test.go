@@ -15,11 +15,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
+	"meshsim/tests/testsize"
 )
 
 // envelopeSchema is the schema of the mesh envelope, with those of the messages in it.

@@ -9,11 +9,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 // bulk is a line of six nodes, whose ends are five hops apart and have a session, in

@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 // Strategies whose nodes do most: they copy everything to many, or have a protocol.

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/fuzz/oracle"
+	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
 	"meshsim/sim"

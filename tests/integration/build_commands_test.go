@@ -8,11 +8,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
 )

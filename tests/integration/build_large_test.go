@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"meshsim/internal/testkit/scenariotest"
+	"meshsim/tests/scenariotest"
 )
 
 // BenchmarkManyTables loads a line of nodes that are written out. The time per node must not

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 )
 
@@ -16,22 +16,22 @@ func TestSHA256IdentifiesWhatRuns(t *testing.T) {
 	t.Parallel()
 	s, err := scenarios.Load(nil, "flood-abilene")
 	require.NoError(t, err)
-	want, err := build.SHA256((*schema.Scenario)(s))
+	want, err := assemble.SHA256((*schema.Scenario)(s))
 	require.NoError(t, err)
 	whole, err := s.SelfContained()
 	require.NoError(t, err)
 	whole.Comment = nil
 	whole.Record = &schema.Record{Engine: scenarios.Engine}
-	got, err := build.SHA256((*schema.Scenario)(whole))
+	got, err := assemble.SHA256((*schema.Scenario)(whole))
 	require.NoError(t, err)
 	require.Equal(t, want, got)
 
 	whole.Files["abilene.csv"] = schema.Pack([]byte("source,target,latency\nAtlanta,Houston,1ms\n"))
-	got, err = build.SHA256((*schema.Scenario)(whole))
+	got, err = assemble.SHA256((*schema.Scenario)(whole))
 	require.NoError(t, err)
 	require.NotEqual(t, want, got, "another file")
 	s.Seed++
-	got, err = build.SHA256((*schema.Scenario)(s))
+	got, err = assemble.SHA256((*schema.Scenario)(s))
 	require.NoError(t, err)
 	require.NotEqual(t, want, got, "another seed")
 }

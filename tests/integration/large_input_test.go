@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/results/tally"
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/scenariotest"
 )
 
 const onMap = "version = 5\nduration = \"1s\"\ntopology = { kind = \"file\", path = \"map.csv\" }\n"

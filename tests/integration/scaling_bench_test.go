@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/core/strategy"
+	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
 )
 

@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 

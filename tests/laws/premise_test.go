@@ -6,7 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 // checkWithPremise is rapid.Check for a law that skips examples. Those cost runs too, so a quick test counts only half as many.

@@ -16,13 +16,13 @@ import (
 	"meshsim/cmd/meshsim/cli"
 	"meshsim/host"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 )
 
 // asCommand makes the test binary act as a user's command. Its value is a key of processes.
 const asCommand = "PROBES_COMMAND"
 
-var processes = map[string]build.Processes{"shared": scenarios.SharedProcess, "separate": scenarios.SeparateProcesses}
+var processes = map[string]assemble.Processes{"shared": scenarios.SharedProcess, "separate": scenarios.SeparateProcesses}
 
 // A program has a bug unless it is fixed. Those that are always correct ignore the argument.
 type program func(h *host.Host, fixed bool) error

@@ -13,14 +13,14 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/fuzz/nemesis"
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/fuzz/nemesis"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trust"
 )
@@ -237,6 +237,6 @@ func (a *trustAudit) mustConvince(holder, liar, node sim.NodeID) bool {
 	}
 	allCanCheck := c.by == "equivocation" || !a.knows(holder, rareDomain) || !a.liesAbout(liar, rareDomain)
 	// Only scenarios with a chain of experts have droppers.
-	hasChain := slices.ContainsFunc(a.scenario.Adversaries, func(e schema.Adversary) bool { return build.ForwardsBadly(e.Behaviour) })
+	hasChain := slices.ContainsFunc(a.scenario.Adversaries, func(e schema.Adversary) bool { return assemble.ForwardsBadly(e.Behaviour) })
 	return allCanCheck || a.knows(node, rareDomain) && (isWitness || hasChain)
 }

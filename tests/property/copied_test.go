@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 // userPolicy floods. Unless FIXED is set, it drops what it should relay. FIXED also selects other correct code.

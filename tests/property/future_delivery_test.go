@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 // deliveryCase is a scenario without a duration, and a time after which no fault or attack begins or ends.

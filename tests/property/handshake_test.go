@@ -9,12 +9,12 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 

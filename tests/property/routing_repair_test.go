@@ -6,10 +6,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/tests/testsize"
 )
 
 // The properties would prove nothing if their scenarios were easy enough for nodes that never repeat a lost update.

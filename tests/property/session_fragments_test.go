@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
 

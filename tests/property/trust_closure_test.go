@@ -8,12 +8,12 @@ import (
 
 	"pgregory.net/rapid"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 // TestTrustConvergence would prove nothing if its scenarios were easy enough for nodes that repair nothing.

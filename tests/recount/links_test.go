@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/core/msgtype"
+	"meshsim/internal/protocol/msgtype"
 	"meshsim/scenarios/schema"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/trace"
@@ -62,7 +62,7 @@ type run struct {
 	*schema.Scenario // with defaults, and with random nodes and links resolved
 	mesh             *scenarios.Mesh
 	nodes            []string
-	adversaries      []build.AdversarySchedule
+	adversaries      []assemble.AdversarySchedule
 	dishonest        map[string]bool
 	events           []*event
 	bySeq            map[int64]*event
@@ -112,7 +112,7 @@ func record(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *run {
 }
 
 func settings(t *testing.T, s *scenarios.Scenario) *run {
-	resolved, err := build.Resolved((*schema.Scenario)(s))
+	resolved, err := assemble.Resolved((*schema.Scenario)(s))
 	require.NoError(t, err)
 	mesh, err := s.Mesh()
 	require.NoError(t, err)

@@ -13,21 +13,21 @@ var layers = []struct {
 	name    string
 	folders []string
 }{
-	{"base", []string{"clock", "sim", "internal/output", "internal/units", "internal/testcache"}},
-	{"simulation", []string{"netmodel", "mesh", "trust", "rtt", "trace", "scenarios/world", "scenarios/expect", "internal/core"}},
+	{"base", []string{"clock", "sim", "internal/output", "internal/text/units", "internal/testcache"}},
+	{"simulation", []string{"netmodel", "mesh", "trust", "rtt", "trace", "scenarios/world", "verdict/expect", "internal/core"}},
 	{"one run", []string{
-		"scenarios", "netmodel/graph", "trace/analysis", "trace/export", "trace/report", "internal/validate", "internal/cmdspec", "internal/results",
-		"internal/effective", "internal/hosting/command", "internal/hosting/hostrun", "internal/hosting/overlay", "internal/hosting/wire",
+		"scenarios", "netmodel/graph", "trace/analysis", "trace/export", "report", "scenarios/validate", "scenarios/hosting/cmdspec", "internal/results",
+		"scenarios/effective", "scenarios/hosting/command", "scenarios/hosting/hostrun", "scenarios/hosting/overlay", "scenarios/hosting/wire",
 	}},
-	{"search and hosts", []string{"scenarios/campaign", "scenarios/rerun", "scenarios/gen", "scenarios/internal/liveness", "scenarios/internal/control", "host", "internal/fuzz", "internal/hosting"}},
-	{"commands", []string{"cmd", "meshtest", "scenarios/campaign/plants", "internal/results/explaintext", "internal/results/repairtext",
+	{"search and hosts", []string{"scenarios/campaign", "scenarios/rerun", "scenarios/gen", "explain/liveness", "explain/fixes", "host", "fuzz", "scenarios/hosting"}},
+	{"commands", []string{"cmd", "meshtest", "tests/planted/plants", "internal/results/explaintext", "internal/results/repairtext",
 		"internal/testkit", "tests"}},
 }
 
 var (
 	nodes      = []string{"mesh", "trust", "rtt"}
-	generators = []string{"internal/fuzz/swarm", "internal/fuzz/nemesis"}
-	oracles    = []string{"internal/fuzz/oracle"}
+	generators = []string{"fuzz/swarm", "fuzz/nemesis"}
+	oracles    = []string{"fuzz/oracle"}
 )
 
 // A ban forbids imports that the layers would allow. Each folder includes those below it.
@@ -43,7 +43,7 @@ var bans = []ban{
 	{rule: "links can't see nodes", from: []string{"netmodel"}, to: append([]string{"scenarios"}, nodes...)},
 	{
 		rule: "sinks only read events",
-		from: []string{"trace", "scenarios/expect"},
+		from: []string{"trace", "verdict/expect"},
 		to:   append([]string{"netmodel", "scenarios/world"}, nodes...),
 	},
 	{rule: "commands don't depend on nodes", from: []string{"cmd"}, to: nodes, except: []string{"cmd/meshsim/cli/internal/packets"}},
@@ -52,15 +52,15 @@ var bans = []ban{
 		rule:   "oracles are independent of the generators and of the algorithms that they check",
 		from:   oracles,
 		to:     append([]string{"rtt", "mesh/adaptive", "mesh/dtn", "mesh/managed", "mesh/ratelimit", "netmodel/radio", "netmodel/graph", "internal/core"}, generators...),
-		except: []string{"internal/core/inputlog", "internal/core/usercode"},
+		except: []string{"internal/core/inputlog", "internal/usercode"},
 	},
-	{rule: "only campaigns use the fuzzer", to: []string{"internal/fuzz"}, except: []string{"scenarios/campaign"}},
+	{rule: "only campaigns use the fuzzer", to: []string{"fuzz"}, except: []string{"scenarios/campaign"}},
 	{
 		rule:   "production code has no planted bugs",
 		to:     []string{"sim/planted"},
-		except: []string{"cmd", "scenarios/campaign/plants", "tests"},
+		except: []string{"cmd", "tests/planted/plants", "tests"},
 	},
-	{rule: "only tests use the test kit", to: []string{"internal/testkit", "tests"}, except: []string{"scenarios/campaign/plants"}},
+	{rule: "only tests use the test kit", to: []string{"internal/testkit", "tests"}, except: []string{"tests/planted/plants"}},
 }
 
 func (b ban) forbids(from, to string) bool {
@@ -74,7 +74,7 @@ func (b ban) forbids(from, to string) bool {
 // layerOf returns the index of a package's layer, or -1 if it has none.
 func layerOf(dir string) int {
 	if dir == "." || dir == module { // the root package only embeds files for the overlay
-		dir = "internal/hosting/overlay"
+		dir = "scenarios/hosting/overlay"
 	}
 	for ; dir != "."; dir = path.Dir(dir) {
 		for i, layer := range layers {

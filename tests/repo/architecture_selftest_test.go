@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/require"
 )
@@ -43,15 +43,15 @@ var planted = []struct {
 	{"a package without a layer", "helpers/x.go", `import _ "meshsim/clock"`, "layer"},
 	{"an import without a layer", "cmd/meshsim/x.go", `import _ "meshsim/helpers"`, "layer"},
 	{"a run starts a search", "scenarios/run/x.go", `import _ "meshsim/scenarios/campaign"`, "layer"},
-	{"an expectation imports the world", "scenarios/expect/x.go", `import _ "meshsim/scenarios/world"`, "layer"},
-	{"a campaign imports an oracle", "scenarios/campaign/x.go", `import _ "meshsim/internal/fuzz/oracle"`, ""},
-	{"a command imports an oracle", "cmd/meshsim/x.go", `import _ "meshsim/internal/fuzz/oracle"`, "layer"},
-	{"a generator imports an oracle", "internal/fuzz/swarm/x.go", `import _ "meshsim/internal/fuzz/oracle/rules"`, "layer"},
-	{"an oracle imports a generator", "internal/fuzz/oracle/x.go", `import _ "meshsim/internal/fuzz/swarm"`, "layer"},
-	{"a model imports its subject", "internal/fuzz/oracle/sessionmodel/x.go", `import _ "meshsim/rtt"`, "layer"},
-	{"an oracle reads the input log", "internal/fuzz/oracle/x.go", `import _ "meshsim/internal/core/inputlog"`, ""},
+	{"an expectation imports the world", "verdict/expect/x.go", `import _ "meshsim/scenarios/world"`, "layer"},
+	{"a campaign imports an oracle", "scenarios/campaign/x.go", `import _ "meshsim/fuzz/oracle"`, ""},
+	{"a command imports an oracle", "cmd/meshsim/x.go", `import _ "meshsim/fuzz/oracle"`, "layer"},
+	{"a generator imports an oracle", "fuzz/swarm/x.go", `import _ "meshsim/fuzz/oracle/rules"`, "layer"},
+	{"an oracle imports a generator", "fuzz/oracle/x.go", `import _ "meshsim/fuzz/swarm"`, "layer"},
+	{"a model imports its subject", "fuzz/oracle/sessionmodel/x.go", `import _ "meshsim/rtt"`, "layer"},
+	{"an oracle reads the input log", "fuzz/oracle/x.go", `import _ "meshsim/internal/core/inputlog"`, ""},
 	{"a planted bug in mesh", "mesh/x.go", `import _ "meshsim/sim/planted"`, "layer"},
-	{"a command imports the test kit", "cmd/meshsim/x.go", `import _ "meshsim/internal/testkit/testsize"`, "layer"},
+	{"a command imports the test kit", "cmd/meshsim/x.go", `import _ "meshsim/tests/testsize"`, "layer"},
 	{"a test may look upwards", "mesh/x_test.go", `import _ "meshsim/scenarios"`, ""},
 	{"gonum in netmodel", "netmodel/x.go", `import _ "gonum.org/v1/gonum/graph"`, "layer"},
 	{"gonum in the graph", "netmodel/graph/x.go", `import _ "gonum.org/v1/gonum/graph"`, ""},
@@ -91,7 +91,7 @@ var planted = []struct {
 	{"a method called Now", "mesh/x.go", `type e struct{}; func (e) Now() int { return 1 };; _ = e{}.Now()`, ""},
 	{"wall clock off the run path", "scenarios/x.go", `import "time";; _ = time.Now()`, ""},
 	{"wall clock below the run path", "netmodel/radio/x.go", `import "time";; _ = time.Now()`, "wallclock"},
-	{"wall clock in an exempt package", "netmodel/graph/draw/x.go", `import "time";; _ = time.Now()`, ""},
+	{"wall clock in an exempt package", "report/draw/x.go", `import "time";; _ = time.Now()`, ""},
 	{"wall clock in a test", "mesh/x_test.go", `import "time";; _ = time.Now()`, ""},
 
 	{"goroutine", "sim/x.go", `;; go func() {}()`, "goroutine"},
@@ -184,9 +184,9 @@ func TestRunPathMembership(t *testing.T) {
 		{"internal/testonly/x.go", "", false},
 		{"mesh/internal/dtn/x.go", "sim/planted", true},
 		{"sim/planted/x.go", "", false},
-		{"trace/export/x.go", "internal/results/delivery", false},
-		{"internal/results/delivery/x.go", "", false},
-		{"netmodel/graph/draw/x.go", "", false},
+		{"trace/export/x.go", "trace/delivery", false},
+		{"trace/delivery/x.go", "", false},
+		{"report/draw/x.go", "", false},
 		{"netmodel/graphite/x.go", "", true},
 		{"meshtest/x.go", "mesh", false},
 	}

@@ -29,17 +29,17 @@ const (
 
 // runPath lists the packages that simulate a run. The packages below them and the packages
 // that they import are on the run path too, unless offRunPath exempts them.
-var runPath = []string{"clock", "sim", "trace", "netmodel", "trust", "rtt", "mesh", "scenarios/world", "scenarios/expect"}
+var runPath = []string{"clock", "sim", "trace", "netmodel", "trust", "rtt", "mesh", "scenarios/world", "verdict/expect"}
 
 // offRunPath lists the packages that, with all below them, are exempt from the run path's rules.
 var offRunPath = []string{
-	"sim/planted", "trace/analysis", "trace/export", "trace/report", "netmodel/graph",
-	"internal/output/scale", "internal/output/trustmark",
+	"sim/planted", "trace/analysis", "trace/export", "report", "netmodel/graph",
+	"internal/text/scale", "internal/text/trustmark",
 }
 
 // confined lists in which files other modules may be imported. Tests are exempt.
 var confined = map[string][]string{
-	"gonum.org/v1/":               {"scenarios/campaign/sweep/statistics.go", "netmodel/graph/*.go", "netmodel/graph/draw/*.go", "netmodel/generat*.go", "internal/core/backbone/*.go"},
+	"gonum.org/v1/":               {"sweep/statistics.go", "netmodel/graph/*.go", "report/draw/*.go", "netmodel/generat*.go", "internal/core/backbone/*.go"},
 	"github.com/BurntSushi/toml":  {"scenarios/schema/*.go", "tests/planted/edits.go"},
 	"github.com/anishathalye/":    {"scenarios/history/*.go"},
 	"github.com/bmatcuk/":         {"cmd/meshsim/cli/files.go"},
@@ -47,11 +47,11 @@ var confined = map[string][]string{
 	"github.com/santhosh-tekuri/": {},
 	"github.com/spf13/":           {"cmd/meshsim/cli/*.go"},
 	"github.com/stretchr/testify": {},
-	"github.com/tidwall/gjson": {"scenarios/netfile/json.go", "internal/fuzz/oracle/rules/*.go", "internal/fuzz/oracle/routemodel/messages.go",
-		"internal/fuzz/oracle/record/pacing.go",
-		"internal/fuzz/oracle/sessionmodel/model.go",
-		"internal/fuzz/oracle/storemodel/control.go",
-		"internal/fuzz/oracle/cipmodel/*.go"},
+	"github.com/tidwall/gjson": {"netmodel/netfile/json.go", "fuzz/oracle/rules/*.go", "fuzz/oracle/routemodel/messages.go",
+		"fuzz/oracle/record/pacing.go",
+		"fuzz/oracle/sessionmodel/model.go",
+		"fuzz/oracle/storemodel/control.go",
+		"fuzz/oracle/cipmodel/*.go"},
 	"golang.org/x/tools": {},
 	"pgregory.net/rapid": {"scenarios/gen/*.go", "meshtest/*.go"},
 }
@@ -139,7 +139,7 @@ var environmentFuncs = []string{"Environ", "ExpandEnv", "Getenv", "LookupEnv"}
 // built only with planted bugs. Packages isolate and guest read a variable that the simulator has set.
 // Package testcache discards the values that it reads.
 func (s *source) environment() []problem {
-	exempt := []string{"internal/hosting/isolate/protocol.go", "host/internal/guest/serve.go", "internal/testcache/testcache.go"}
+	exempt := []string{"host/isolate/protocol.go", "host/internal/guest/serve.go", "internal/testcache/testcache.go"}
 	if slices.Contains(exempt, s.path) {
 		return nil
 	}

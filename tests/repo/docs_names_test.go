@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 // codePages describe the code, so a lower-case word in code font must exist there too. On

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 // The gate selects expensive tests by name alone, so a second test of that name would lose its examples unnoticed.

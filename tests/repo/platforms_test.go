@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/go/packages"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 // A type check takes a tenth of the time of a build, which compiles every dependency.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 // Otherwise Go's test cache would answer for a new RAPID_SEED. The searches of meshtest and gen prevent that themselves.

@@ -10,11 +10,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/core/strategy"
-	"meshsim/internal/testkit/scenariotest"
+	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
 

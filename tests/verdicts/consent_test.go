@@ -8,11 +8,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/scenariotest"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // consentRequests has a request in each second, and a human who goes through all the rules.

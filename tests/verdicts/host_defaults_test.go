@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 )
 
@@ -17,7 +17,7 @@ type isolation struct{ strict, n0, n1 bool }
 
 func isolationOf(s *scenarios.Scenario) isolation {
 	full := (*schema.Scenario)(s).WithDefaults()
-	isPrivate := build.DiskIndex(full)
+	isPrivate := assemble.DiskIndex(full)
 	return isolation{full.NodeDefaults.Strict, isPrivate("n0"), isPrivate("n1")}
 }
 

@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/core/strategy"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 

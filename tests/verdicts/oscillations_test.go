@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/scenarios/expect"
+	"meshsim/verdict/expect"
 )
 
 // A failure shrinks to one honest node and a liar, and that scenario must pass after the fix.

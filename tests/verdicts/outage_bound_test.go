@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
+	"meshsim/tests/scenariotest"
 )
 
 // knownOutage is a scenario whose outage is as long as its silent cut, because the routing never takes the detour.

@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
+	"meshsim/tests/scenariotest"
+	"meshsim/verdict/expect"
 )
 
 func TestCutsAreOutages(t *testing.T) {

@@ -11,11 +11,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/results/delivery"
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
 	"meshsim/trace"
+	"meshsim/trace/delivery"
 )
 
 // The run of a drawnMesh.

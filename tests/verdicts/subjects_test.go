@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
+	"meshsim/tests/scenariotest"
+	"meshsim/verdict/expect"
 )
 
 const (

@@ -8,13 +8,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
 )
 
 // ringOfFive returns a ring in which n0 sends to n2 through n1, with some settings changed.

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
+	"meshsim/tests/scenariotest"
 )
 
 // Right after the first message is sent, nothing is late or unanswered yet, even on a dead path.

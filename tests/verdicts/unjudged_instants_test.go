@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
+	"meshsim/tests/scenariotest"
 )
 
 // A hold keeps the work back from 20 s to 50 s. The grace period of 700 ms ends between two events.

@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
 	"meshsim/scenarios/rerun"
+	"meshsim/tests/scenariotest"
+	"meshsim/verdict/expect"
 )
 
 func firstExpectation(t *testing.T, text string) expect.Result {

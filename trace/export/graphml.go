@@ -3,7 +3,7 @@ package export
 import (
 	"io"
 
-	"meshsim/internal/output/xmlout"
+	"meshsim/internal/text/xmlout"
 )
 
 var graphMLFormat = Format{

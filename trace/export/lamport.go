@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"meshsim/clock"
-	"meshsim/internal/output/human"
-	"meshsim/internal/results/delivery"
+	"meshsim/internal/text/human"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/delivery"
 )
 
 var lamportFormat = Format{

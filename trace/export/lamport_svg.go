@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"unicode/utf8"
 
-	"meshsim/internal/output/human"
-	"meshsim/internal/output/xmlout"
+	"meshsim/internal/text/human"
+	"meshsim/internal/text/xmlout"
 	"meshsim/sim"
 )
 

@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/results/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/delivery"
 )
 
 // maxEnded is how many messages without a copy under way an export remembers.

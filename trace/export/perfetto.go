@@ -7,9 +7,9 @@ import (
 	"strconv"
 
 	"meshsim/clock"
-	"meshsim/internal/results/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/delivery"
 )
 
 var perfettoFormat = Format{

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/results/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/delivery"
 )
 
 // Table is a table that a format with tables can hold.

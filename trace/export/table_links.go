@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/results/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/delivery"
 )
 
 var linksTable = Table{

@@ -3,9 +3,9 @@ package export
 import (
 	"slices"
 
-	"meshsim/internal/results/delivery"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/delivery"
 )
 
 var messagesTable = Table{

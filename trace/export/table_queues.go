@@ -3,8 +3,8 @@ package export
 import (
 	"slices"
 
-	"meshsim/internal/results/sendqueue"
 	"meshsim/trace"
+	"meshsim/trace/sendqueue"
 )
 
 var queuesTable = Table{

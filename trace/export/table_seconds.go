@@ -2,8 +2,8 @@ package export
 
 import (
 	"meshsim/clock"
-	"meshsim/internal/results/delivery"
 	"meshsim/trace"
+	"meshsim/trace/delivery"
 )
 
 var secondsTable = Table{

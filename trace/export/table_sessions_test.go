@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/testkit/scenariotest"
+	"meshsim/tests/scenariotest"
 )
 
 // The queue overflows before the first opening and during a partition, and the slow reader crashes later.

@@ -14,10 +14,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/fuzz/swarm"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/fuzz/swarm"
 	"meshsim/scenarios"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/campaignview"
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios/campaign"
+	"meshsim/tests/testsize"
 )
 
 // The liar n0 is out of reach of n3 and n4. Only n1 blocks it, and then relays no more of its lies.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/assert"
 )

@@ -17,8 +17,8 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/cmd/meshsim/cli/internal/packets"
-	"meshsim/internal/hosting/isolate"
-	"meshsim/internal/output/cleanup"
+	"meshsim/host/isolate"
+	"meshsim/internal/outfile/cleanup"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"

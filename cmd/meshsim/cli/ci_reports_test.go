@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/cmd/meshsim/cli/internal/cireport"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 var allReports = []string{"--junit", "r.xml", "--code-quality", "q.json", "--annotate"}

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/scenarios/expect"
 	"meshsim/scenarios/schema"
+	"meshsim/verdict/expect"
 )
 
 func completeMetric(_ *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {

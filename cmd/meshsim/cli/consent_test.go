@@ -3,7 +3,7 @@ package cli
 import (
 	"testing"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/assert"
 )

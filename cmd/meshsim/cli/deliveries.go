@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/trace"
 )
 

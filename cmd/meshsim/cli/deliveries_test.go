@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 

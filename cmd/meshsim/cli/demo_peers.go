@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios/rerun"
 )
 

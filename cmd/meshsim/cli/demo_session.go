@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios/rerun"
 )
 

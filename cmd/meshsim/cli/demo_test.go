@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios/rerun"
+	"meshsim/tests/testsize"
 )
 
 // Without a name three stories are told: of a partition that heals, of a liar who is

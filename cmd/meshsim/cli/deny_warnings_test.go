@@ -9,11 +9,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
-	"meshsim/scenarios/campaign/sweep"
 	"meshsim/scenarios/run"
+	"meshsim/sweep"
+	"meshsim/tests/testsize"
 )
 
 // warnsThrice passes with a lint, a measured warning and a note on code.

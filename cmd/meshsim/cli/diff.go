@@ -9,10 +9,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/packets"
-	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/schema/engines"
 	"meshsim/trace"
 )
 

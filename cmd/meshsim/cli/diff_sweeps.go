@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/scenarios/campaign/sweep"
+	"meshsim/sweep"
 )
 
 // sweepDiffFlags are the flags of diff that apply to sweep folders.

@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 // lossyLine has no detour, so dropping a live neighbour costs messages.

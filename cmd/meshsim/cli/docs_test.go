@@ -12,7 +12,7 @@ import (
 	"sync"
 	"testing"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

@@ -4,11 +4,11 @@ import (
 	"strings"
 	"testing"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/assert"
 )

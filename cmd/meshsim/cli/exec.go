@@ -6,10 +6,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/internal/cmdspec"
-	"meshsim/internal/output/shell"
+	"meshsim/internal/text/shell"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/hosting/cmdspec"
 	"meshsim/scenarios/schema"
 )
 
@@ -71,7 +71,7 @@ func hasCommands(s *scenarios.Scenario) bool { return s != nil && cmdspec.Any((*
 // namesPrograms reports whether a scenario has any exec or command, even one that no node uses.
 func namesPrograms(s *scenarios.Scenario) bool {
 	raw := (*schema.Scenario)(s)
-	return build.HasPrograms(raw) || len(cmdspec.Uses(raw)) > 0
+	return assemble.HasPrograms(raw) || len(cmdspec.Uses(raw)) > 0
 }
 
 // restrictedTOML returns the text of a scenario for printing. If the scenario may not start its programs,

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"syscall"
 
-	"meshsim/internal/output/termtext"
+	"meshsim/internal/text/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 )

@@ -13,7 +13,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/shell"
+	"meshsim/internal/text/shell"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 )

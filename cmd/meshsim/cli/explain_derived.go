@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
+	"meshsim/verdict/failure"
 )
 
 // recordsCrash reports whether s, which may be nil, is the failure file of a crash.

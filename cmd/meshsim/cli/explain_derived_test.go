@@ -5,10 +5,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/scenariotest"
 )
 
 func TestCrashInADerivedRunPointsToFuzz(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/internal/output/suggest"
+	"meshsim/internal/text/suggest"
 	nodeprogram "meshsim/scenarios/program"
 	"meshsim/scenarios/program/starter"
 	"meshsim/scenarios/rerun"

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/shell"
+	"meshsim/internal/text/shell"
 	"meshsim/scenarios"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 )

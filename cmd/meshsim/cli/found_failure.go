@@ -6,15 +6,15 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/results/failure"
 	"meshsim/internal/results/repairtext"
-	"meshsim/internal/results/tally"
 	"meshsim/internal/results/unexported"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
-	"meshsim/scenarios/expect"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run/tally"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
+	"meshsim/verdict/failure"
 )
 
 // foundFailure is a failed check that fuzz or blame has found, with all that run would say about it.

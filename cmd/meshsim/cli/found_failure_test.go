@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/verdict/failure"
 )
 
 // shortHops fails only while a fault forces its flow onto the long way round.

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios/campaign"
+	"meshsim/tests/testsize"
 )
 
 // Warnings are votes in gossips, because slander achieves nothing where they need proof.

@@ -8,10 +8,10 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/campaignview"
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/results/tally"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/run/tally"
+	"meshsim/tests/testsize"
 )
 
 func TestCaveatsOfAGreenCampaign(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/output/outfile"
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
 )
 

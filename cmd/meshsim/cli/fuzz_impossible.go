@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"meshsim/cmd/meshsim/cli/internal/cireport"
-	"meshsim/internal/results/warnname"
+	"meshsim/internal/text/warnname"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/run"

@@ -3,7 +3,7 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"meshsim/internal/hosting/overlay"
+	"meshsim/scenarios/hosting/overlay"
 )
 
 func (a *app) goCommand() *cobra.Command {

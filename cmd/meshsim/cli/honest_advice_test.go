@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/tests/testsize"
 )
 
 // adviceCase is a scenario in testdata/advice with a known mistake. The mistakes are model-labelled.

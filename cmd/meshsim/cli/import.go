@@ -10,10 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/internal/output/outfile"
-	"meshsim/internal/output/shell"
+	"meshsim/internal/outfile"
+	"meshsim/internal/text/shell"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/trace/export"

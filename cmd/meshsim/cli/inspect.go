@@ -12,12 +12,12 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/cmd/meshsim/cli/internal/nodeview"
-	"meshsim/internal/effective"
-	"meshsim/internal/output/human"
-	"meshsim/internal/output/termtext"
-	"meshsim/internal/results/tally"
+	"meshsim/internal/text/human"
+	"meshsim/internal/text/termtext"
 	"meshsim/scenarios"
+	"meshsim/scenarios/effective"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 )
 

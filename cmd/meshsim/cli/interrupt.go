@@ -13,8 +13,8 @@ import (
 	"syscall"
 	"time"
 
-	"meshsim/internal/hosting/isolate"
-	"meshsim/internal/output/cleanup"
+	"meshsim/host/isolate"
+	"meshsim/internal/outfile/cleanup"
 	"meshsim/scenarios/rerun"
 )
 

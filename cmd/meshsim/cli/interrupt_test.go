@@ -17,11 +17,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/output/cleanup"
-	"meshsim/internal/output/outfile"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/internal/outfile"
+	"meshsim/internal/outfile/cleanup"
 	"meshsim/scenarios"
 	"meshsim/scenarios/history"
+	"meshsim/tests/testsize"
 )
 
 // supervised is an app whose signals come from the test.

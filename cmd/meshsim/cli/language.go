@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/scenarios/expect"
+	"meshsim/verdict/expect"
 )
 
 // languageSummary fits two screens of 24 lines. Tests check that its assertions match docs/recipes.md.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"io"
 
-	"meshsim/internal/output/outfile"
-	"meshsim/internal/output/termtext"
+	"meshsim/internal/outfile"
+	"meshsim/internal/text/termtext"
 	"meshsim/scenarios"
 )
 

@@ -7,10 +7,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/scenariotest"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/sweep"
-	"meshsim/scenarios/expect"
+	"meshsim/sweep"
+	"meshsim/tests/scenariotest"
+	"meshsim/verdict/expect"
 )
 
 // In these tests, flows, nodes, strings and comments look like metrics.

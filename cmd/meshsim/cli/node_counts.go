@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/trace"
 )
 

@@ -8,9 +8,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"meshsim/internal/output/outfile"
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 )
 
@@ -49,7 +49,7 @@ func (a *app) prepare(cmd *cobra.Command, args []string) error {
 // checkOutputs refuses, before a scenario runs, the outputs that would replace one of its
 // files. Loading has protected all of these except the files of its programs.
 func (a *app) checkOutputs(s *scenarios.Scenario) error {
-	for name := range build.ProgramFiles((*schema.Scenario)(s)) {
+	for name := range assemble.ProgramFiles((*schema.Scenario)(s)) {
 		if !filepath.IsAbs(name) {
 			name = filepath.Join(s.ExecDir(), name)
 		}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/internal/hosting/isolate"
+	"meshsim/host/isolate"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 )
 
 func TestCodeFromPerRunIsExplainedLikeAnyOther(t *testing.T) {
@@ -26,7 +26,7 @@ func TestCodeFromPerRunIsExplainedLikeAnyOther(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			scenario(t, "s.toml", lineToN3+c.more)
-			perRun := scenarios.Options{PerRun: func([]string) build.Code { return c.code.Code() }}
+			perRun := scenarios.Options{PerRun: func([]string) assemble.Code { return c.code.Code() }}
 			require.Contains(t, withCode(c.code, "explain", "s.toml").unwrapped(), c.want)
 			for _, command := range []string{"explain s.toml", "explain s.toml --json", "explain s.toml --route n0 n3"} {
 				args := strings.Fields(command)

@@ -5,8 +5,8 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/cmd/meshsim/cli/internal/graphview"
-	"meshsim/internal/output/human"
 	"meshsim/internal/results/metrictext"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios/run"
 	"meshsim/trace"
 )

@@ -5,8 +5,8 @@ import (
 	"text/tabwriter"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/human"
 	"meshsim/internal/results/metrictext"
+	"meshsim/internal/text/human"
 	"meshsim/trace"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios/campaign"
 )
 

@@ -8,12 +8,12 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/results/tally"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/tally"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // rowLabels returns the labels of a summary's rows, without immediate repetitions.

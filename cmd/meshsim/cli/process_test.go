@@ -15,9 +15,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/tests/testsize"
 )
 
 // start begins a command line and waits until the file has some content. The

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/human"
-	"meshsim/internal/output/termtext"
+	"meshsim/internal/text/human"
+	"meshsim/internal/text/termtext"
 )
 
 // progressLine shows on a terminal how far something has come, and when it will be done.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/core/msgtype"
+	"meshsim/internal/protocol/msgtype"
 	"meshsim/mesh"
 )
 
@@ -53,7 +53,7 @@ func messageSchema(t *testing.T) string {
 	}
 	text, err := json.MarshalIndent(object{
 		"$schema": "https://json-schema.org/draft/2020-12/schema", "$id": "messages.schema.json", "title": "Payloads of protocols, by message type",
-		"$comment": "Generated from internal/core/msgtype/table.go by go test ./cmd/meshsim/cli -run Reference -update", "allOf": all,
+		"$comment": "Generated from internal/protocol/msgtype/table.go by go test ./cmd/meshsim/cli -run Reference -update", "allOf": all,
 	}, "", "  ")
 	require.NoError(t, err)
 	return string(text) + "\n"

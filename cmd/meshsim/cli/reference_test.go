@@ -15,12 +15,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/core/metricdef"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/expect"
 	"meshsim/scenarios/library"
-	"meshsim/scenarios/netfile"
 	"meshsim/trace"
+	"meshsim/trace/metricdef"
+	"meshsim/verdict/expect"
 )
 
 var update = flag.Bool("update", false, "rewrite generated pages, and outputs in the docs")

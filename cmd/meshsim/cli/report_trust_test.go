@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/output/scale"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/internal/text/scale"
+	"meshsim/tests/testsize"
 )
 
 // A partition delays the blocks of both liars, and the liars also rate each other.

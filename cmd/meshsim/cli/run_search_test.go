@@ -8,17 +8,17 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 )
 
 // interruptedInRun returns an app that gets an interrupt when its nth run begins.
 func interruptedInRun(t *testing.T, n int) *supervised {
 	s := newSupervised(t, time.Hour)
-	s.code.PerRun = func([]string) build.Code {
+	s.code.PerRun = func([]string) assemble.Code {
 		if n--; n == 0 {
 			s.interrupt()
 		}
-		return build.Code{}
+		return assemble.Code{}
 	}
 	return s
 }

@@ -6,11 +6,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/internal/results/failure"
-	"meshsim/internal/results/tally"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
+	"meshsim/verdict/failure"
 )
 
 func registerExpectation(cmd *cobra.Command, name *string) {

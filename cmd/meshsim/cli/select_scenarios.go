@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/shell"
+	"meshsim/internal/text/shell"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )

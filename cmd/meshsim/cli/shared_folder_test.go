@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/output/outfile"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/internal/outfile"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/testsize"
 )
 
 // namesakes writes scenario files that have one name and fail alike.

@@ -10,10 +10,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/results/engines"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema/engines"
 )
 
 func (a *app) shrinkCommand() *cobra.Command {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

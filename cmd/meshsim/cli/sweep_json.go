@@ -4,10 +4,10 @@ import (
 	"math"
 	"slices"
 
-	"meshsim/internal/results/tally"
 	"meshsim/scenarios/campaign/shard"
-	"meshsim/scenarios/campaign/sweep"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/tally"
+	"meshsim/sweep"
 )
 
 // sweepDocument is the JSON document of `sweep` and `sweep merge`.

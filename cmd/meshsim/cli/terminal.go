@@ -13,7 +13,7 @@ import (
 	"golang.org/x/term"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/termtext"
+	"meshsim/internal/text/termtext"
 )
 
 // terminalWidth returns the columns of the terminal behind w, or 0 if there is none or its size is unknown.

@@ -16,7 +16,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 // onTerminal returns what run writes to a pseudo-terminal.

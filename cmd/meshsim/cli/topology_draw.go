@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
-	"meshsim/internal/output/outfile"
-	"meshsim/netmodel/graph/draw"
+	"meshsim/internal/outfile"
+	"meshsim/report/draw"
 	"meshsim/scenarios"
 )
 

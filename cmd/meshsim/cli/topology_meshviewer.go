@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/results/tally"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/tally"
 )
 
 // meshviewerFields are the standard fields of a node in meshviewer.json that don't affect a simulation.

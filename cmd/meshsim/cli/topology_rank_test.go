@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 func topologyJSON(t *testing.T, args ...string) (v graphview.View) {

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
+	"meshsim/tests/testsize"
 )
 
 // barbell is two triangles that a line of two links joins at m.

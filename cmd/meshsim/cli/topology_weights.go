@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )

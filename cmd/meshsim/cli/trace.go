@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/internal/output/outfile"
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
@@ -73,7 +73,7 @@ func (f *traceFlags) open(s *scenarios.Scenario, argument string, o *scenarios.O
 		newWriter = trace.NewBinaryWriter
 	}
 	o.Trace = func(names []string) (*trace.Writer, error) {
-		if !build.Describe((*schema.Scenario)(s)).ChangesNodes() { // only now has PerRun been called
+		if !assemble.Describe((*schema.Scenario)(s)).ChangesNodes() { // only now has PerRun been called
 			header.Code = ""
 		}
 		return newWriter(file, names, header, filter)

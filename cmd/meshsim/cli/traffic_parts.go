@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/trace"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/results/failure"
+	"meshsim/verdict/failure"
 )
 
 func TestNoReportSaysUnderWayIfEveryMessageArrived(t *testing.T) {

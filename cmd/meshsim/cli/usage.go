@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"meshsim/internal/output/suggest"
+	"meshsim/internal/text/suggest"
 	"meshsim/scenarios"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"

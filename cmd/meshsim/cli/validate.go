@@ -8,11 +8,11 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/validate"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/sweep"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/validate"
+	"meshsim/sweep"
 )
 
 func (a *app) scenarioValidate() *cobra.Command {

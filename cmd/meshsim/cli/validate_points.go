@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign/sweep"
 	"meshsim/scenarios/schema"
+	"meshsim/sweep"
 )
 
 // The lints of a point visit each link once per destination, up to maxPointWork visits.

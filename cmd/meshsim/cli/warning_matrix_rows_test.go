@@ -7,7 +7,7 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trust"
@@ -268,7 +268,7 @@ type fakeHosts struct{}
 func (fakeHosts) Names() []string          { return []string{"fake"} }
 func (fakeHosts) Runtime() (string, error) { return "go1.2, overlay 1", nil }
 
-func (fakeHosts) NewHost(string, world.NodeEnv, build.HostRun) build.Host {
+func (fakeHosts) NewHost(string, world.NodeEnv, assemble.HostRun) assemble.Host {
 	return fakeHost{func(*mesh.Context, *mesh.Input) {}}
 }
 

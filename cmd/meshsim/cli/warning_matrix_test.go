@@ -14,9 +14,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/results/warnname"
-	"meshsim/internal/testkit/testsize"
+	"meshsim/internal/text/warnname"
 	"meshsim/scenarios"
+	"meshsim/tests/testsize"
 )
 
 // warningRow provokes one warning.

@@ -10,10 +10,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
+	"meshsim/tests/testsize"
 )
 
 // doubtful passes, but its deadline is after its end and its channel is full.

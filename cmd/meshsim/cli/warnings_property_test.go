@@ -13,10 +13,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/results/tally"
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/run/tally"
+	"meshsim/tests/testsize"
 )
 
 // doubtfulScenarios generates scenarios whose warnings depend on the seed and on link.bandwidth.

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"meshsim/host/internal/process"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 func init() {

@@ -13,7 +13,7 @@ import (
 
 	"meshsim/host/internal/kernel"
 	"meshsim/host/internal/machine"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // panicStatus is the exit status with which the Go runtime ends a program.

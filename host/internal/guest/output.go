@@ -9,7 +9,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"meshsim/host/internal/process"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // These limit the output of a step. Exceeding them fails the run, since the scenario's patterns must see all output.

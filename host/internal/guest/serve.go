@@ -16,7 +16,7 @@ import (
 	"meshsim/host/internal/kernel"
 	"meshsim/host/internal/machine"
 	"meshsim/host/internal/sockets"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 func init() {

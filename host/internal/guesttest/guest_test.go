@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/host/internal/process"
-	"meshsim/internal/hosting/overlay"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/overlay"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // node stands in for the simulator.

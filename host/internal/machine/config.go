@@ -7,7 +7,7 @@ import (
 	"meshsim/host/internal/kernel"
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // Config describes a machine and its program. Only Node and Start are required.

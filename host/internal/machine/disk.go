@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"meshsim/host/internal/kernel"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // maxUndone bounds the changes that the log lists for one power failure.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"meshsim/host/internal/kernel"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // fileFaults applies crash points and the fault disk to a node's file operations. It implements kernel.Faults.

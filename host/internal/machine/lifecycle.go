@@ -8,7 +8,7 @@ import (
 	"meshsim/host/internal/kernel"
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // boot starts the machine for the given time, and its program unless that is being kept down.

@@ -9,7 +9,7 @@ import (
 	"meshsim/host/internal/kernel"
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // maxWait bounds the simulator's timers, so that a very long sleep can't overflow the clock.

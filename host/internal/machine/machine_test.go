@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/host/internal/sockets"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 func machineOf(t *testing.T, main func(m *Machine, incarnation uint64)) (m *Machine) {

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"meshsim/host/internal/kernel"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // scheduleLog is the process.Observer of one incarnation. The machine's mutex guards its fields.

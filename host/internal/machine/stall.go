@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"meshsim/host/internal/kernel"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // applyStall prepares the next step for the fault stall, if there is one.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"meshsim/host/internal/kernel"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // listState adds an action for each file on the private disk, and for each open socket. Unlike the

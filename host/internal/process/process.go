@@ -5,7 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // Never is the result of Step if no timer is set.

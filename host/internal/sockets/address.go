@@ -7,7 +7,7 @@ import (
 	"strings"
 	"syscall"
 
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // subnets are the networks in which every node has an address: IPv4, global IPv6 and link-local IPv6.

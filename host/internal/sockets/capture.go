@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"meshsim/host/internal/tcp"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // windowScale lets a 16-bit window describe the buffers of package tcp.

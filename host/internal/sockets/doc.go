@@ -1,6 +1,6 @@
 // Package sockets is the network stack of a simulated host: IP addresses, ports, UDP, and blocking
 // TCP sockets on top of package tcp. In a build with the overlay, package net finds the caller's Stack
-// through the runtime and calls its exported methods; internal/hosting/overlay has that side.
+// through the runtime and calls its exported methods; scenarios/hosting/overlay has that side.
 //
 // docs/spec/sockets.md describes the addresses, options and limits that programs see. Linux is the reference:
 // TestCallsMatchLinux makes generated calls on both, and lists the deliberate differences.

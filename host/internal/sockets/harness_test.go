@@ -12,7 +12,7 @@ import (
 
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 const latency = 10 * time.Millisecond

@@ -6,7 +6,7 @@ import (
 	"net/netip"
 	"slices"
 
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 const (

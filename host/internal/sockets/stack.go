@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"meshsim/host/internal/tcp"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // Config describes a host.

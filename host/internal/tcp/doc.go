@@ -8,7 +8,7 @@
 // # Reuse of package rtt
 //
 // The round-trip estimator (RFC 6298) and the NewReno window (RFC 9002) are those of rtt's
-// sessions; both are in internal/core/congestion. The sessions themselves do not fit. They carry
+// sessions; both are in internal/protocol/congestion. The sessions themselves do not fit. They carry
 // messages and grant credit in segments, not bytes. They have no ports, half-close or wire
 // format. Above all, they send heartbeats and reconnect, which would hide the failures that
 // a program under test must handle.

@@ -6,7 +6,7 @@ import (
 	"syscall"
 	"time"
 
-	"meshsim/internal/core/congestion"
+	"meshsim/internal/protocol/congestion"
 )
 
 // Never is the Deadline of a connection that needs no Tick.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 )
 
 // maxRange bounds the ids of one range; no mesh has more nodes.

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"meshsim/internal/output/human"
-	"meshsim/internal/results/abridge"
+	"meshsim/internal/text/abridge"
+	"meshsim/internal/text/human"
 	"meshsim/scenarios/rerun"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/results/abridge"
+	"meshsim/internal/text/abridge"
 	"meshsim/scenarios/rerun"
 )
 

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/core/metricdef"
-	"meshsim/internal/output/human"
-	"meshsim/internal/output/scale"
+	"meshsim/internal/text/human"
+	"meshsim/internal/text/scale"
+	"meshsim/trace/metricdef"
 )
 
 // Format formats a value of a metric for people, with its unit.

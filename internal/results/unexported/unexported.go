@@ -3,8 +3,8 @@
 package unexported
 
 import (
-	"meshsim/internal/results/failure"
 	"meshsim/scenarios/schema"
+	"meshsim/verdict/failure"
 )
 
 var (

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios/netfile"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )

@@ -1,8 +1,8 @@
 package load
 
 import (
-	"meshsim/internal/results/engines"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/schema/engines"
 )
 
 // suggestOlderEngine adds advice to the errors of an older failure file, which was valid when it was written.

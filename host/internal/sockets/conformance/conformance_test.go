@@ -18,7 +18,7 @@ import (
 
 	"meshsim/host/internal/process"
 	"meshsim/host/internal/sockets"
-	"meshsim/internal/hosting/wire"
+	"meshsim/scenarios/hosting/wire"
 )
 
 // inHost runs f in the host n1. TestConn uses both ends of a connection from one goroutine, so the

@@ -6,7 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 func TestMain(m *testing.M) { testsize.Main(m, os.LookupEnv) }

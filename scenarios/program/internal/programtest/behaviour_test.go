@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"meshsim/internal/testkit/testsize"
+	"meshsim/tests/testsize"
 )
 
 // asProgram is the first argument by which the test binary becomes a program that is a

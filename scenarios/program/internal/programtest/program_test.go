@@ -12,11 +12,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/program/internal/timeouts"
 	"meshsim/scenarios/rerun"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
 )

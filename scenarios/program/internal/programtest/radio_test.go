@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/testkit/testsize"
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
+	"meshsim/tests/testsize"
 )
 
 // relaying radiates each new envelope with this air, and cancels it at a duplicate. A careless

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/results/failure"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/verdict/failure"
 )
 
 // FailureText rewords the title of a failure of s. An expectation's name is often a sentence,

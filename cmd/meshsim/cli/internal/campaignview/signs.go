@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/hosting/weakdisk"
+	"meshsim/explain/weakdisk"
 	"meshsim/scenarios/campaign"
 )
 

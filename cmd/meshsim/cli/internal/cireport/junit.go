@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/output/outfile"
+	"meshsim/internal/outfile"
 )
 
 // A JUnit report, as CI systems read it. There is no standard; these elements and

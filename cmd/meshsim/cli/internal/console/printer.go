@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"meshsim/internal/output/termtext"
+	"meshsim/internal/text/termtext"
 	"meshsim/scenarios"
 )
 

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/trustmark"
+	"meshsim/internal/text/trustmark"
 	"meshsim/netmodel/graph"
-	"meshsim/netmodel/graph/draw"
+	"meshsim/report/draw"
 )
 
 // Cutoffs ranks single failures by what they cut off from all targets.

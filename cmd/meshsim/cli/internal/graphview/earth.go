@@ -5,8 +5,8 @@ import (
 
 	"meshsim/clock"
 	"meshsim/netmodel"
-	"meshsim/netmodel/graph/draw"
 	"meshsim/netmodel/mobility"
+	"meshsim/report/draw"
 	"meshsim/scenarios"
 )
 

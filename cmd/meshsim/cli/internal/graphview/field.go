@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/human"
-	"meshsim/netmodel/graph/draw"
+	"meshsim/internal/text/human"
+	"meshsim/report/draw"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/trace/export"

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/netmodel/graph/draw"
+	"meshsim/report/draw"
 	"meshsim/scenarios"
 	"meshsim/scenarios/topology"
 )

@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/netmodel/graph"
-	"meshsim/netmodel/graph/draw"
+	"meshsim/report/draw"
 )
 
 // maxNames is how many names of a list are shown.

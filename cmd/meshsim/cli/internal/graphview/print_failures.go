@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/netmodel/graph"
-	"meshsim/netmodel/graph/draw"
+	"meshsim/report/draw"
 )
 
 const maxFailureRows = 10 // without -v

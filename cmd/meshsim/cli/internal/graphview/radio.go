@@ -9,12 +9,12 @@ import (
 
 	"meshsim/clock"
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/human"
-	"meshsim/netmodel/graph/draw"
+	"meshsim/internal/text/human"
+	"meshsim/report"
+	"meshsim/report/draw"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
-	"meshsim/trace/report"
 )
 
 // Channel describes the radio channel, and who hears whom on it.

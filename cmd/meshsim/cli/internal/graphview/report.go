@@ -3,11 +3,11 @@ package graphview
 import (
 	"time"
 
-	"meshsim/netmodel/graph/draw"
+	"meshsim/report"
+	"meshsim/report/draw"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
-	"meshsim/trace/report"
 )
 
 // A report draws the whole paths of moving nodes only if they are few and simple, such as a bus route.
@@ -29,7 +29,7 @@ func ReportMesh(s *scenarios.Scenario, mesh *scenarios.Mesh, field *draw.Field) 
 	if field != nil {
 		m.Field = &report.Field{Moves: field.Movers > 0}
 	}
-	m.SessionMTU = build.SessionMTU((*schema.Scenario)(s), mesh)
+	m.SessionMTU = assemble.SessionMTU((*schema.Scenario)(s), mesh)
 	up := upAtStart(mesh)
 	m.Radio = reportRadio(s, mesh, up)
 	for i := range mesh.Links {

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/output/trustmark"
+	"meshsim/internal/text/trustmark"
 	"meshsim/netmodel"
-	"meshsim/netmodel/graph/draw"
+	"meshsim/report/draw"
 	"meshsim/scenarios"
 	"meshsim/sim"
 )

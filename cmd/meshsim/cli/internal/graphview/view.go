@@ -2,7 +2,7 @@ package graphview
 
 import (
 	"meshsim/netmodel/graph"
-	"meshsim/netmodel/graph/draw"
+	"meshsim/report/draw"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/topology"
 )

@@ -5,7 +5,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/core/backbone"
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"

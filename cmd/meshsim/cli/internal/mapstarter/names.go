@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"meshsim/internal/core/idrange"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
+	"meshsim/netmodel/netfile"
 	"meshsim/scenarios"
-	"meshsim/scenarios/netfile"
 	"meshsim/scenarios/topology"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/human"
+	"meshsim/internal/text/human"
 	"meshsim/netmodel"
 	"meshsim/scenarios/world"
 )

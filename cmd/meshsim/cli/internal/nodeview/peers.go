@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/output/trustmark"
 	"meshsim/internal/results/prooftext"
+	"meshsim/internal/text/trustmark"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 )

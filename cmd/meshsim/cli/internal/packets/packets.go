@@ -9,15 +9,15 @@ import (
 
 	"meshsim/clock"
 	"meshsim/host"
-	"meshsim/internal/cmdspec"
-	"meshsim/internal/hosting/hostrun"
-	"meshsim/internal/hosting/isolate"
-	"meshsim/internal/results/engines"
+	"meshsim/host/isolate"
 	"meshsim/mesh"
 	"meshsim/scenarios"
-	"meshsim/scenarios/build"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/hosting/cmdspec"
+	"meshsim/scenarios/hosting/hostrun"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/schema/engines"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/export"
@@ -46,7 +46,7 @@ func newCapture(s *scenarios.Scenario) func(*mesh.Envelope) []byte {
 		return host.Programs{}.NewCapture()
 	}
 	hosts, ok := s.Code().Hosts.(hostrun.Capturer)
-	if !ok || !build.HasHosts((*schema.Scenario)(s)) {
+	if !ok || !assemble.HasHosts((*schema.Scenario)(s)) {
 		return nil
 	}
 	return hosts.NewCapture()
@@ -55,7 +55,7 @@ func newCapture(s *scenarios.Scenario) func(*mesh.Envelope) []byte {
 // ForExport returns export.Run.HostPacket for a run whose envelopes go to text. The scenario may be nil. If
 // the format could show the hosts' packets, but this binary can't repeat them, lacking is true.
 func ForExport(f *export.Format, h trace.Header, s *scenarios.Scenario, text *rerun.EnvelopeText) (packet func() []byte, lacking bool) {
-	if !f.HostPackets || s == nil || !build.HasHosts((*schema.Scenario)(s)) {
+	if !f.HostPackets || s == nil || !assemble.HasHosts((*schema.Scenario)(s)) {
 		return nil, false
 	}
 	capture := newCapture(s)

@@ -1,0 +1,5 @@
+package fixes
+
+import "meshsim/internal/usercode"
+
+func init() { usercode.MarkBuiltIn(new(past)) }

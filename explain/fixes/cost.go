@@ -1,0 +1,110 @@
+package fixes
+
+import (
+	"slices"
+
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/validate"
+	"meshsim/trace"
+)
+
+// isFix reports whether a trial helps, and raises no new warning. Its changes must also be deployable.
+func (c *Search) isFix(t Trial) bool { return c.helps(t) && c.NewWarning(t) == "" }
+
+// helps reports whether a trial meets more expectations at no cost.
+func (c *Search) helps(t Trial) bool { return c.meetsMore(t) && !c.isCostly(t) }
+
+// meetsMore reports whether a trial passes, and leaves fewer expectations unmet.
+func (c *Search) meetsMore(t Trial) bool {
+	return t.Passed() && !t.NoSubject && t.Unmet < max(c.Original.Unmet, 1) // Unmet omits a custom property
+}
+
+func (c *Search) isHarmless(t Trial) bool { return !c.isCostly(t) && c.NewWarning(t) == "" }
+
+// isCostly judges the run that results from a repair: does it give something up, or merely hide the problem?
+func (c *Search) isCostly(t Trial) bool {
+	freesLiars := 2*t.Caught < c.Original.Caught && !c.isAboutTrust()
+	givesUp := c.DropsTraffic(t) || c.harmsTrust(t) || c.disablesSessions(t) || freesLiars
+	evades := c.renamesLoss(t) || c.merelyAvoidsAttacker(t)
+	if givesUp || evades {
+		return true
+	}
+	return c.hidesOverload(t) || c.liftsLimit(t.Repair)
+}
+
+// DropsTraffic reports whether a repair costs over a tenth of the deliveries, or any by a new shortage
+// of hops. A bound on hops or latency is easy to meet by losing the messages that exceed it.
+func (c *Search) DropsTraffic(t Trial) bool {
+	countsLess := t.Touches(Change{Kind: Setting, Name: warmupKey})
+	losesMany := 10*t.Delivered < 9*c.Original.Delivered
+	cutsLongPaths := t.OutOfHops && !c.Original.OutOfHops && t.Delivered < c.Original.Delivered
+	return !countsLess && (losesMany || cutsLongPaths)
+}
+
+// hidesOverload reports whether the load still exceeds the duty cycle that caused the losses, or the bandwidth
+// behind a queue that the repair changes. A longer run would fail.
+func (c *Search) hidesOverload(t Trial) bool {
+	if c.Original.MainLoss == trace.DutyCycle.String() && t.warnsOf("duty_cycle") {
+		return true
+	}
+	if !slices.ContainsFunc(t.Repair, func(change Change) bool { return fieldOf(change.Name) == "queue" }) {
+		return false
+	}
+	before := validate.OverloadedQueues((*schema.Scenario)(c.Scenario))
+	for transmitter, queue := range validate.OverloadedQueues((*schema.Scenario)(c.repaired(t.Repair))) {
+		if old, wasOverloaded := before[transmitter]; !wasOverloaded || queue != old {
+			return true
+		}
+	}
+	return false
+}
+
+// renamesLoss reports whether another protocol meets a bound on losses without delivering more.
+// A session, for one, keeps an undeliverable message in flight.
+func (c *Search) renamesLoss(t Trial) bool {
+	boundsLosses := isUnder(c.Original.FailedOn, "traffic.lost", "traffic.lost_by", "traffic.out_of_hops")
+	changesService := slices.ContainsFunc(t.Repair, func(change Change) bool { return services.has(change.Name) })
+	return boundsLosses && changesService && t.Delivered <= c.Original.Delivered
+}
+
+// merelyAvoidsAttacker reports whether settings merely move the routes away from a node that drops packets.
+// No node has noticed it, so an attacker elsewhere would succeed.
+func (c *Search) merelyAvoidsAttacker(t Trial) bool {
+	facesAttacker := t.DroppedByAdversary || t.Caught > c.Original.Caught
+	return c.Original.MainLoss == trace.Adversary.String() && t.IsAdvice() && !facesAttacker
+}
+
+// dropsTrust reports whether a repair loses most of the meetings, trusted pairs or true claims.
+func (c *Search) dropsTrust(t Trial) bool {
+	o := c.Original
+	if t.Touches(Change{Kind: Setting, Name: warmupKey}) { // it only counts fewer
+		o.TrueClaims = 0
+	}
+	return 2*t.Met < o.Met || 2*t.Trusted < o.Trusted || 2*t.TrueClaims < o.TrueClaims
+}
+
+// feignsConvergence reports whether trust counts as converged only because a repair prevents its
+// growth, or makes it unpredictable.
+func (c *Search) feignsConvergence(t Trial) bool {
+	o := c.Original
+	preventsGrowth := o.TrustOutlook.Grows && t.Trusted <= o.Trusted && t.Met <= o.Met
+	hasNewDoubt := t.TrustOutlook.Doubt != "" && t.TrustOutlook.Doubt != o.TrustOutlook.Doubt
+	blindsForecast := hasNewDoubt && slices.ContainsFunc(t.Repair, func(c Change) bool { return isUnder(c.Name, "trust", "handshake") })
+	return (preventsGrowth || blindsForecast) && c.Reads("trust.converged", "trust.converged_at_ns")
+}
+
+func (c *Search) harmsTrust(t Trial) bool { return c.dropsTrust(t) || c.feignsConvergence(t) }
+
+// disablesSubject reports whether a setting meets an expectation by leaving little trust, or no session, to check.
+func (c *Search) disablesSubject(t Trial) bool {
+	disablesTrust := t.changesSetting() && c.isAboutTrust() && c.harmsTrust(t)
+	return disablesTrust || c.disablesSessions(t)
+}
+
+func (c *Search) isAboutSessionState() bool {
+	return c.Scenario.Session.Enabled && c.Reads("session", "sessions.closed", "sessions.reconnects")
+}
+
+func (c *Search) disablesSessions(t Trial) bool {
+	return c.isAboutSessionState() && t.Touches(Change{Kind: Setting, Name: "session.enabled"})
+}

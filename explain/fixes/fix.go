@@ -1,0 +1,183 @@
+package fixes
+
+import (
+	"slices"
+	"time"
+
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/effective"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/validate"
+	"meshsim/trace"
+	"meshsim/verdict/expect"
+)
+
+// findFix looks for settings with which the expectation passes although all faults, adversaries and links stay.
+// It leaves half of the budget to the search for the trigger.
+func (c *Search) findFix() *Trial {
+	defer c.reserveHalf()()
+
+	candidates := slices.DeleteFunc(c.remedies(), func(r Repair) bool { return !c.isDeployable(r) || c.newLint(r) != "" })
+	if len(candidates) > 1 {
+		candidates = append(candidates, slices.Concat(candidates...))
+	}
+	for _, candidate := range candidates {
+		try := c.Try
+		isDetour := c.needsDetour() && candidate[0].Name == strategyKey
+		if candidate.onlyPaces() || isDetour { // a miniature has another load, and other paths
+			try = c.confirm
+		}
+		if passed := try(candidate); passed != nil && c.isFix(passed[0]) {
+			return new(c.trim(passed[0], func(t Trial) bool { return c.isFix(t) && t.Unmet <= passed[0].Unmet }))
+		}
+	}
+	return nil
+}
+
+// Reads reports whether the expectation reads a name in one of the groups.
+func (c *Search) Reads(groups ...string) bool {
+	return slices.ContainsFunc(expect.NamesIn(c.Target.Expr), func(name string) bool { return isUnder(name, groups...) })
+}
+
+func (c *Search) isAboutTrust() bool { return c.Reads("trust", "claims", "claim") }
+
+const (
+	warmupKey     = "measure.warmup"
+	pacingKey     = "trust.pacing"
+	pacingRateKey = "trust.pacing_rate"
+)
+
+func (r Repair) onlyPaces() bool {
+	if len(r) != 1 {
+		return false
+	}
+	enablesPacing := r[0].Name == pacingKey && r[0].Value == "true"
+	return enablesPacing || r[0].Name == pacingRateKey
+}
+
+// remedies returns the settings that the failed run points to, the most likely first. They are a shortcut
+// for scenarios that can afford only a few runs; derivedFix needs no entry here.
+func (c *Search) remedies() (all []Repair) {
+	if assemble.Describe((*schema.Scenario)(c.Scenario)).ChangesNodes() { // custom nodes may ignore all of them
+		return nil
+	}
+	s, o := (*schema.Scenario)(c.Scenario).WithDefaults(), c.Original
+	suggest := func(applies bool, key string, value any) {
+		if applies {
+			all = append(all, Repair{override(key, value)})
+		}
+	}
+	aboutTrust := c.isAboutTrust()
+	attacked := aboutTrust && len(s.Adversaries) > 0
+	isBeta := s.Trust.Model == "beta" // a single strike would overrule its scores
+	hasProofs := effective.Proofs(s)
+	misled := attacked && (o.Accused || o.Deceived)
+	mayProve := attacked && !hasProofs && !misled // otherwise hearsayKeys has it
+	lacksRoutes := o.Unroutable > 0 && (o.MainLoss == "" || o.MainLoss == trace.NoRoute.String())
+	lacksHops := o.OutOfHops && !validate.FloodHasEnoughHops((*schema.Scenario)(c.Scenario))
+	warmup := c.warmup()
+
+	suggest(c.needsDetour(), strategyKey, "link_state")
+	suggest(o.Congested && (aboutTrust || o.TrustDominates) && !effective.Paces(s), pacingKey, true)
+	suggest(o.UsesTrust && o.PacingRate != "", pacingRateKey, o.PacingRate)
+	suggest(aboutTrust && s.Handshake.Auto != "all", "handshake.auto", "all")
+	if c.isAboutSessionState() && s.Session.HeartbeatTimeout > shortTimeout {
+		all = append(all, fasterHeartbeats(s))
+	}
+	suggest(c.mayNeedLongerSendQueue(), "session.max_queue", sufficientSendQueue(s.Session.MaxQueue, o.Overflowed))
+	suggest(lacksHops, "routing.max_hops", c.moreHops(s))
+	missesBreaks := s.Routing.SilentBreaks && o.MainLoss == trace.LinkIsDown.String()
+	if missesBreaks || hasSlowHellosAndOwnDeadInterval(s) {
+		all = append(all, fasterHellos(s))
+	}
+	suggest(c.mayNoticeTooLate(s), "routing.dead_interval", edit.Round(max(effective.DeadInterval(s)/4, 2*s.Routing.Hello)).String())
+	suggest(c.mayNeedETX(s), "routing.metric", "etx")
+	if keys := c.hearsayKeys(s); misled && keys != nil {
+		all = append(all, keys)
+	}
+	suggest(aboutTrust && hasProofs && o.Oversized && !s.Session.Enabled, "session.enabled", true)
+	suggest(aboutTrust && hasProofs && o.Accused && !isBeta, "trust.model", "beta") // it tolerates honest mistakes
+	suggest(mayProve && s.Trust.Warnings == "none", "trust.warnings", "proof")      // a disabled defence is the first suspect
+	suggest(attacked && isBeta && s.Trust.Tolerance != 1, "trust.tolerance", int64(1))
+	suggest(attacked && !isBeta && s.Trust.Strikes != 1, "trust.strikes", int64(1))
+	suggest(mayProve && s.Trust.Warnings != "none", "trust.warnings", "proof")
+	suggest(o.Throttled && !o.Congested && effective.Paces(s), pacingKey, false)
+	suggest(c.MayNeedLearning() && !c.needsDetour(), strategyKey, "link_state")
+	suggest(!aboutTrust && lacksRoutes && s.Routing.Learns() && warmup > s.Measure.Warmup, warmupKey, warmup.String())
+	return all
+}
+
+// moreHops returns a higher hop limit. It starts from the default if wrongValue has ruled that out.
+func (c *Search) moreHops(s *schema.Scenario) int64 {
+	const defaultHops = 8
+	hops := s.Routing.MaxHops
+	if c.resetsFirst() {
+		hops = max(hops, defaultHops)
+	}
+	return min(4*hops, 255)
+}
+
+// mayNeedLongerSendQueue reports whether a send queue may have been too short for an outage. Without faults, it
+// overflows under load, which a longer queue may only hide. Under generated faults, slow recovery is as likely.
+func (c *Search) mayNeedLongerSendQueue() bool {
+	overflows := c.Original.Overflowed > 0 && c.Original.MainLoss == trace.Overflow.String()
+	return overflows && len(c.Scenario.Faults) > 0 && !c.inFaultCampaign()
+}
+
+// sufficientSendQueue returns a multiple of a queue's size that holds its overflow, with a margin for other seeds.
+func sufficientSendQueue(size, overflowed int64) int64 {
+	needed := 2 * (size + overflowed)
+	for size < needed {
+		size *= 2
+	}
+	return size
+}
+
+// shortTimeout is further below the default of session.heartbeat_timeout than variations reach.
+const shortTimeout = time.Second
+
+// fasterHeartbeats lets sessions notice a dead peer after shortTimeout.
+func fasterHeartbeats(s *schema.Scenario) (keys Repair) {
+	const key, interval = "session.heartbeat", shortTimeout / 4
+	if s.Chooses(key) && s.Session.Heartbeat > interval { // otherwise it follows the timeout
+		keys = append(keys, override(key, interval.String()))
+	}
+	return append(keys, override("session.heartbeat_timeout", shortTimeout.String()))
+}
+
+// hearsayKeys keeps nodes from believing what they can't check.
+func (c *Search) hearsayKeys(s *schema.Scenario) (keys Repair) {
+	if !effective.Proofs(s) {
+		keys = append(keys, override("trust.warnings", "proof"))
+		keys = append(keys, slices.Concat(unset(c.Scenario, "trust.warners")...)...) // it would have no effect
+	}
+	return keys
+}
+
+// warmup returns a time for nodes to learn their routes. It ends before any fault or attack, which it would hide.
+func (c *Search) warmup() time.Duration {
+	s := (*schema.Scenario)(c.Scenario).WithDefaults()
+	learning := 2 * s.Routing.Hello
+	if hello := s.Routing.Hello; s.Routing.Periodic { // two rounds of adverts, each of whole hello intervals
+		learning += 2 * (s.Routing.Advertise + hello - 1).Truncate(hello)
+	}
+	end := min(max(s.Duration/10, learning), s.Duration/2)
+	for _, f := range s.Faults {
+		end = min(end, f.At)
+	}
+	for _, a := range s.Adversaries {
+		end = min(end, a.Begins())
+	}
+	return end
+}
+
+// combined tries all remedies on lossless links, for a failure with two causes.
+func (c *Search) combined() []Trial {
+	remedies, lossless := c.remedies(), c.lossless()
+	if remedies == nil || lossless == nil || c.Original.LostOnLinks == 0 {
+		return nil
+	}
+	widest := lossless[len(lossless)-1]
+	return c.tryTogether(slices.Concat(widest, slices.Concat(remedies...)))
+}

@@ -1,0 +1,125 @@
+package fixes
+
+import (
+	"bytes"
+	"reflect"
+	"slices"
+	"strings"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/schema"
+)
+
+// Overrides returns the arguments of --set that apply the repair, or nil if there are none.
+func (r Repair) Overrides(s *scenarios.Scenario) []string {
+	repaired := r.Of(s)
+	want := repaired.TOML()
+	before, after := givenKeys(s), givenKeys(repaired)
+	if before == nil || after == nil {
+		return nil
+	}
+	defaults := map[string]reflect.Value{}
+	for _, k := range edit.Settings((*schema.Scenario)(repaired)) {
+		if isBlamed(k.Key) || isUnder(k.Key, "traffic", "knowledge.facts") {
+			defaults[k.Key] = reflect.Indirect(k.Value)
+		}
+	}
+	// Some defaults can't be written out. Then the whole table is replaced.
+	candidates := [][]string{diff("", before, after, defaults), diff("", before, after, nil)}
+	if r.Touches(Change{Kind: Link, Name: AllLinks}) {
+		candidates = slices.Insert(candidates, 0, withLossWildcard(candidates[0]))
+	}
+	for _, set := range candidates {
+		if got, err := s.With(scenarios.WithSet(set...)); err == nil && bytes.Equal(got.TOML(), want) {
+			return set
+		}
+	}
+	return nil
+}
+
+// givenKeys returns a scenario as a table. It keeps explicit defaults, since a crash of Go nodes needs its lose.
+func givenKeys(s *scenarios.Scenario) map[string]any {
+	asGiven := *(*schema.Scenario)(s)
+	asGiven.Origin().WritesGivenKeys = true
+	table, _, _, _ := schema.ParseTOML(string(asGiven.TOML()))
+	return table
+}
+
+// withLossWildcard replaces the overrides of each entry's loss by one for all entries.
+func withLossWildcard(set []string) []string {
+	set = slices.Clone(set)
+	for i, text := range set {
+		if strings.HasPrefix(text, "links[") && strings.HasSuffix(text, "].loss=0%") {
+			set[i] = "links[*].loss=0%"
+		}
+	}
+	return slices.Compact(set)
+}
+
+// diff returns the overrides that turn one TOML value into another. nil stands for an absent value.
+func diff(path string, before, after any, values map[string]reflect.Value) (set []string) {
+	if reflect.DeepEqual(before, after) {
+		return nil
+	}
+	if v := values[path]; v.IsValid() {
+		return []string{path + "=" + Unquoted(schema.FormatValue(v))}
+	}
+	if old, isList := before.([]map[string]any); isList {
+		list, _ := after.([]map[string]any)
+		if len(list) != len(old) {
+			return []string{path + "=" + inline(list)}
+		}
+		for i := range list {
+			set = append(set, diff(schema.ElementPath(path, i), old[i], list[i], values)...)
+		}
+		return set
+	}
+	old, wasTable := before.(map[string]any)
+	table, isTable := after.(map[string]any)
+	if !isTable && (after != nil || !wasTable) {
+		return []string{path + "=" + Unquoted(inline(after))}
+	}
+	for _, key := range schema.SortedKeys(old) {
+		if table[key] != nil {
+			continue
+		}
+		full := schema.JoinKey(path, key)
+		if path != "" && !values[full].IsValid() { // --set can't delete a key
+			return []string{path + "=" + inline(table)}
+		}
+		set = append(set, diff(full, old[key], nil, values)...)
+	}
+	for _, key := range schema.SortedKeys(table) {
+		set = append(set, diff(schema.JoinKey(path, key), old[key], table[key], values)...)
+	}
+	return set
+}
+
+// Unquoted drops the quotes of a string that --set reads the same without them.
+func Unquoted(text string) string {
+	if s, ok := schema.ParseTOMLValue(text).(string); ok && s != "" && schema.ParseTOMLValue(s) == any(s) {
+		return s
+	}
+	return text
+}
+
+// inline formats a TOML value on one line, which the library's encoder doesn't do for tables.
+func inline(value any) string {
+	var items []string
+	switch v := value.(type) {
+	case string:
+		return schema.Quote(v)
+	case map[string]any:
+		for _, key := range schema.SortedKeys(v) {
+			items = append(items, schema.JoinKey("", key)+"="+inline(v[key]))
+		}
+		return "{" + strings.Join(items, ", ") + "}"
+	case []any, []map[string]any:
+		for _, item := range reflect.ValueOf(v).Seq2() {
+			items = append(items, inline(item.Interface()))
+		}
+		return "[" + strings.Join(items, ", ") + "]"
+	}
+	return schema.RenderValue(value)
+}

@@ -1,0 +1,393 @@
+// Package fixes finds controls for a failed expectation. A control is the failing scenario with
+// a small repair that makes the expectation pass. The repair is the cause that blame reports, and
+// shrink keeps only those candidates that it still repairs.
+//
+// A large run is first reduced to a miniature, on which repairs are cheap to try. On 18 to 500 nodes, it is one of these:
+//
+//   - One neighbourhood.
+//   - The nodes that the scenario names, with the others merged into a few relays. That keeps detours, but shortens
+//     paths. Radio meshes aren't merged, and a merged mesh is rejected if it also fails without the scenario's faults.
+//   - The routes and detours of up to eight pairs of nodes under up to 12 faults, if they cover at most half of the mesh.
+package fixes
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"meshsim/scenarios"
+	"meshsim/sim"
+	"meshsim/trace"
+	"meshsim/trace/forecast"
+	"meshsim/verdict/failure"
+)
+
+// Outcome is what a complete run says about the expectation. Verdict is "" if the run didn't complete.
+type Outcome struct {
+	Verdict, Value string
+	At             time.Duration // when the verdict was certain
+	Unmet          int           // the number of expectations that did not pass
+	Failure        string        // the title of the run's main failure, if any
+	QuotedFailure  string        // the same for people
+	Events         int64
+	Warnings       string // the names of those that the run measured, one per line
+	FailedOn       string // the last name that a failed expectation read, which shows the operand of "and" that was false
+
+	Delivered, Unroutable, LostOnLinks int64 // deliveries, by outcome
+	MaxHops                            int64 // of a delivered message
+	Queued                             int64 // deliveries that wait for a link or in a session at the end
+	Overflowed                         int64 // messages that found a session's send queue full
+	ControlBytes                       int64
+	MeanLatency                        time.Duration
+
+	Losses map[string]Loss // by flow; only of those that lost deliveries
+
+	Abandoned bool // custom routing was probed too often, so the run was ended although it might have passed
+
+	UsesTrust bool // nodes shook hands or sent claims
+	Lossy     bool // working links lost packets
+	OutOfHops bool // packets exceeded the hop limit
+	Blocked   bool // nodes refused packets of blocked peers
+	Oversized bool // packets exceeded an mtu
+	Congested bool // a link, channel or store was full
+	Throttled bool // claims were overdue or evicted
+	Accused   bool // honest nodes lowered their trust in honest peers
+	Deceived  bool // honest nodes accepted false claims
+
+	DroppedByPartition bool // a partition dropped packets
+	DroppedByAdversary bool // an adversary dropped packets
+
+	BlockedRelays  bool // the run warns that its routes lead through blocked relays
+	LacksServer    bool // see tally.LacksServer
+	TrustDominates bool // see validate.TrustDominates
+	CustomControl  bool // a custom protocol sent control messages
+
+	Met, Trusted   int64  // pairs of honest nodes
+	Caught         int64  // pairs in which an honest node blocks an adversary
+	TrueClaims     int64  // that were accepted
+	MainLoss       string // see run.MainLoss
+	CountsArrivals bool   // the failure read a metric of arrivals, even if it has no MainLoss
+
+	TrustOutlook forecast.Outlook // see run.Result
+
+	// A change may remove the subject of the expectation or of another, such as the only liar. That is
+	// a cause of the failure, so Verdict and Unmet count it as a pass, but no report may call it one.
+	NoSubject, OtherLacksSubject bool
+
+	PacingRate string // a trust.pacing_rate that fits the fullest link, or ""
+}
+
+// Loss counts the lost deliveries of a flow.
+type Loss struct {
+	Count     int64
+	MainCause string
+}
+
+// Passed reports whether the expectation passed or lost its subject. Any other vacuous one did not.
+func (o Outcome) Passed() bool { return o.Verdict == scenarios.Passed }
+
+// ByLoss reports whether the expectation is about arrival, and its main cause is a loss.
+func (o Outcome) ByLoss() bool { return o.MainLoss != "" && o.MainLoss != failure.UnderWay }
+
+// Trial is a repair with the outcome of its run.
+type Trial struct {
+	Repair
+	Outcome
+	Evidence Evidence
+
+	SkippedSteps bool // a smaller step may pass, but the search couldn't afford to try it
+
+	standing standing
+	isMilder bool // it comes from milderFixes
+}
+
+// Search looks for the smallest repairs. Its result doesn't depend on the number of workers.
+type Search struct {
+	Scenario *scenarios.Scenario
+	Target   failure.Identity // the expectation; zero for a custom property
+	OwnNodes bool             // the nodes run custom code
+	Original Outcome
+	Run      func(*scenarios.Scenario) Outcome
+	Budget   Budget
+	Workers  int
+	Stop     func() bool    // may be nil
+	Progress func(runs int) // may be nil
+
+	// Redraw returns the scenario with the faults that another seed generates. It is nil if none were generated.
+	Redraw func(sim.Seed) *scenarios.Scenario
+
+	// Verify reports whether a repair makes the campaign's failing seeds pass, and how many events that took. It may be nil.
+	// If they go on to another failure, it sets the trial's Failure.
+	Verify func(*Trial) (passes bool, events int64)
+
+	// HasOtherFaults means that the failing seed generates faults that only Verify would try.
+	// A seed that fails without any has none.
+	HasOtherFaults bool
+
+	ForShrinking bool // shrinking follows, and will start from the Miniature
+
+	Recorded *failure.Repair // the result of an earlier search, which Find repeats; may be nil
+
+	Spent     Budget
+	Cut       bool       // some repairs were not tried
+	Abandoned bool       // see Outcome
+	Refuted   int        // repairs that passed, but not on other seeds
+	Miniature *Miniature // nil unless Find has found one
+
+	screening   bool    // repairs must pass on the miniature first
+	smallEvents int64   // the part of Spent that miniatures took
+	reserved    Budget  // for later stages
+	leads       []Trial // see noteLead
+	setbacks    []Trial // see noteSetback
+	longer      []Trial // the result of moreTime; nil until it has run
+
+	failsWithout []string // see noteClearedFaults
+
+	building buildAccount
+
+	verifiedEvents int64 // spent by Verify
+	milderEvents   int64 // spent by runMilder
+	variedWorkload bool  // workload has run
+	skippedFixes   bool  // some settings were too costly to try or to verify
+
+	known knownFacts
+
+	varied   map[string]Outcome // the variations that the budget has paid for, by key=value
+	milder   map[string]Outcome // the runs of runMilder, by Repair.key
+	refuted  map[string]bool    // the repairs that other seeds have refuted; see Repair.key
+	screened *Search            // the search with which derivedFix has varied the miniature, or nil
+	others   *sample            // nil until weigh needs it
+	redrawn  *sample            // likewise, from Redraw
+}
+
+// inFaultCampaign reports whether a campaign generated the scenario's faults.
+func (c *Search) inFaultCampaign() bool { return c.Redraw != nil }
+
+// smallest returns the repairs of the first stage that makes the whole run pass, or else those of the
+// first that makes the expectation pass. A large scenario settles for the latter.
+// links is the result of badLinks, and fix may be nil.
+func (c *Search) smallest(links []Trial, fix *Trial) []Trial {
+	stages := []struct {
+		run        func() []Trial
+		wide       bool // it gets only half of the remaining budget
+		beforeFix  bool // it runs even if there is a fix
+		lastResort bool // it is skipped if the expectation has a repair
+		masks      bool // it would hide an earlier stage's trigger, as more statements hide a restart that loses trust
+	}{
+		{run: c.Removals, beforeFix: true},
+		{run: c.allFaults, beforeFix: true},
+		{run: func() []Trial { return links }, beforeFix: true},
+		{run: c.postponedLossyLinks, beforeFix: true},
+		{run: c.workload, beforeFix: true, masks: true},
+		{run: c.allLoss, beforeFix: true},
+		{run: c.hiddenMistake, wide: true, lastResort: true},
+		{run: c.changedNumbers, wide: true, beforeFix: !c.isLarge()},
+		{run: c.moreTime},
+		{run: c.pairs, wide: true},
+		{run: c.combined, lastResort: true},
+		{run: c.otherValues, lastResort: true},
+	}
+	fixed := fix != nil && (fix.Unmet == 0 || c.isLarge())
+	var best []Trial
+	for _, stage := range stages {
+		repaired := best != nil || fix != nil
+		losesToFix := fixed && !stage.beforeFix
+		isNeedless := losesToFix || repaired && stage.lastResort
+		if isNeedless || stage.masks && best != nil {
+			continue
+		}
+		var forLater Budget
+		if left := c.remaining(); stage.wide {
+			forLater = Budget{left.Runs / 2, left.Events / 2}
+		}
+		release := c.reserve(forLater)
+		found := slices.DeleteFunc(stage.run(), func(t Trial) bool { return c.disablesSubject(t) || c.hidesOverload(t) })
+		release()
+		if len(found) == 0 {
+			continue
+		}
+		fewest := slices.MinFunc(found, func(a, b Trial) int { return cmp.Compare(a.Unmet, b.Unmet) }).Unmet
+		found = slices.DeleteFunc(found, func(t Trial) bool { return t.Unmet > fewest })
+		if fewest == 0 || c.isLarge() {
+			return found
+		}
+		if best == nil {
+			best = found
+		}
+	}
+	return best
+}
+
+// Try returns the realistic repairs that make the expectation pass, as far as the budget allows.
+func (c *Search) Try(repairs ...Repair) []Trial {
+	// Once the search is stopped, nothing runs, and the check would only delay its end.
+	isRejected := func(r Repair) bool { return !c.stopped() && !c.isRealistic(r) }
+	repairs = slices.DeleteFunc(slices.Clone(c.payToBuild(repairs...)), isRejected)
+	if c.screening {
+		return c.screen(repairs)
+	}
+	return c.confirm(repairs...)
+}
+
+// confirm tries repairs at full size, and on other seeds.
+func (c *Search) confirm(repairs ...Repair) (passed []Trial) {
+	for len(repairs) > 0 && c.affordable() > 0 {
+		batch := make([]Trial, min(len(repairs), max(c.Workers, 1), c.affordable()))
+		Parallel(len(batch), func(i int) { batch[i] = Trial{Repair: repairs[i], Outcome: c.Run(repairs[i].Of(c.Scenario))} })
+		for _, t := range batch {
+			if c.affordable() <= 0 { // a single worker would not have started this run
+				break
+			}
+			repairs = repairs[1:]
+			c.spend(c.note(t.Outcome))
+			c.noteLead(t)
+			c.noteSetback(t)
+			c.noteClearedFaults(t)
+			if !t.Passed() || !c.coversOriginal(t.Repair) {
+				continue
+			}
+			t = c.withDependents(t)
+			weigh := c.weigh
+			if len(passed) > 0 && outranks(passed[0], t) && !c.liftsLimit(t.Repair) {
+				weigh = c.weighAsControl // choose does the rest, if it wants this trial as the fix
+			}
+			if weigh(&t) {
+				passed = append(passed, t)
+			}
+		}
+	}
+	c.Cut = c.Cut || len(repairs) > 0
+	return passed
+}
+
+// outranks reports whether the first trial removes a fault, and will be reported as the trigger rather than the second.
+func outranks(first, second Trial) bool {
+	return first.Repair[0].Kind == Fault && hasSubject(first) && first.Unmet <= second.Unmet
+}
+
+func (c *Search) run(s *scenarios.Scenario) Outcome { return c.note(c.Run(s)) }
+
+// note records that the search has used an outcome. Runs that workers made ahead of it must not count.
+func (c *Search) note(o Outcome) Outcome {
+	c.Abandoned = c.Abandoned || o.Abandoned
+	return o
+}
+
+// Removals tries to remove each part on its own. Random loss comes first if it is the largest cause.
+func (c *Search) Removals() []Trial {
+	parts := slices.DeleteFunc(removals(c.Scenario), func(part Change) bool { return part.inert })
+	all := slices.Collect(slices.Chunk(parts, 1))
+	if loss := unset(c.Scenario, defaultLossKey); loss != nil && c.Original.MainLoss == trace.Loss.String() {
+		all = append(loss, slices.DeleteFunc(all, func(r Repair) bool { return loss[0].Touches(r[0]) })...)
+	}
+	passed := c.Try(all...)
+	for i, t := range passed {
+		passed[i] = c.withSufficientMTU(t)
+	}
+	return passed
+}
+
+func (c *Search) pairs() (passed []Trial) {
+	all := removals(c.Scenario)
+	for i, second := range all[:min(len(all), c.Budget.Runs+1)] {
+		if c.Cut && c.affordable() <= 0 {
+			break
+		}
+		var repairs []Repair
+		for _, first := range all[:i] {
+			repairs = append(repairs, Repair{first, second})
+		}
+		passed = append(passed, c.Try(repairs...)...)
+	}
+	return passed
+}
+
+// allFaults removes all faults, then restores those that do no harm.
+func (c *Search) allFaults() []Trial {
+	faults := NoFaults(c.Scenario)
+	if len(faults) < 2 {
+		return nil
+	}
+	return c.tryTogether(faults)
+}
+
+// tryTogether tries several changes at once, and keeps those that some expectation needs.
+func (c *Search) tryTogether(changes Repair) []Trial {
+	all := c.Try(changes)
+	if all == nil {
+		return nil
+	}
+	return []Trial{c.trim(all[0], func(t Trial) bool { return t.Unmet <= all[0].Unmet })}
+}
+
+// narrow is trim for a repair of which probably only one change matters. It halves the repair while it can.
+func (c *Search) narrow(best Trial) Trial {
+	isAsGood := func(t Trial) bool { return t.Unmet <= best.Unmet && t.NoSubject == best.NoSubject }
+	if n := len(best.Repair); n > 2 {
+		for _, half := range []Repair{best.Repair[:n/2], best.Repair[n/2:]} {
+			if passed := c.Try(half); passed != nil && isAsGood(passed[0]) {
+				return c.narrow(passed[0])
+			}
+		}
+	}
+	return c.trim(best, isAsGood)
+}
+
+// trim drops one change after another, as long as the rest passes and is acceptable.
+func (c *Search) trim(best Trial, acceptable func(Trial) bool) Trial {
+	for i := len(best.Repair) - 1; i >= 0 && len(best.Repair) > 1; i-- {
+		fewer := c.Try(slices.Delete(slices.Clone(best.Repair), i, i+1))
+		if fewer != nil && acceptable(fewer[0]) {
+			best = fewer[0]
+		}
+	}
+	return best
+}
+
+// changedNumbers finds, for each number that the scenario sets, the nearest multiple that passes.
+// It goes no further in a direction that has proved a setback.
+func (c *Search) changedNumbers() (passed []Trial) {
+	type direction struct {
+		key string
+		up  bool
+	}
+	isHopeless, settings := map[direction]bool{}, Settings(c.Scenario)
+	for _, factor := range []float64{2, 1. / 2, 4, 1. / 4, 8, 1. / 8, 32, 1. / 32, 128, 1. / 128} {
+		var repairs []Repair
+		for _, k := range settings {
+			repaired := slices.ContainsFunc(passed, func(t Trial) bool { return t.Repair[0].Name == k.Key })
+			isSettled := repaired || isHopeless[direction{k.Key, factor > 1}]
+			if v, ok := k.Scaled(factor); ok && !k.IsDefault() && !isSettled {
+				repairs = append(repairs, assign(c.Scenario, k.Key, v))
+			}
+		}
+		c.setbacks = nil
+		passed = append(passed, c.Try(repairs...)...)
+		for _, t := range c.setbacks {
+			isHopeless[direction{t.Repair[0].Name, factor > 1}] = true
+		}
+	}
+	return passed
+}
+
+// noteSetback remembers a trial that misses clearly more messages than the original. In a large run, that is
+// unlikely to be chance, and further runs are costly.
+func (c *Search) noteSetback(t Trial) {
+	deliversFewer := 20*t.Delivered < 19*c.Original.Delivered
+	failsByLoss := c.Original.ByLoss() && t.Verdict == scenarios.Failed
+	if c.isLarge() && failsByLoss && deliversFewer {
+		c.setbacks = append(c.setbacks, t)
+	}
+}
+
+// otherValues varies the keys of the protocols in use. With no other cause to name, even an unlisted change will do.
+func (c *Search) otherValues() []Trial {
+	for _, allowed := range []func(Repair) bool{c.isDeployable, anyRepair} {
+		if fix := c.derivedFix(allowed); fix != nil {
+			return []Trial{*fix}
+		}
+	}
+	return nil
+}
+
+func anyRepair(Repair) bool { return true }

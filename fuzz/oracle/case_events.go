@@ -1,0 +1,27 @@
+package oracle
+
+import (
+	"iter"
+
+	"meshsim/fuzz/oracle/record"
+	"meshsim/trace"
+)
+
+// index returns the index of the case's events.
+func (c *Case) index() *record.Index {
+	if r := c.record; r != nil && len(c.Events) == len(r.Events) && (len(c.Events) == 0 || &c.Events[0] == &r.Events[0]) {
+		return &r.Index
+	}
+	return record.IndexOf(c.Events) // the caller has replaced the events
+}
+
+// events iterates over the events of the given kinds.
+func (c *Case) events(of []trace.Kind) iter.Seq[*trace.Event] {
+	return func(yield func(*trace.Event) bool) {
+		for i := range c.index().About(record.Kinds(of...)) {
+			if !yield(&c.Events[i]) {
+				return
+			}
+		}
+	}
+}

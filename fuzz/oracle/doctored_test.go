@@ -1,0 +1,155 @@
+package oracle
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/fuzz/oracle/record"
+	"meshsim/fuzz/oracle/watched"
+	"meshsim/scenarios"
+	"meshsim/sim"
+	"meshsim/tests/testsize"
+	"meshsim/trace"
+)
+
+// direction is one of the two ways to break a rule.
+type direction string
+
+const (
+	tooLittle direction = "too little" // a required step is missing or late, or a limit is applied too strictly
+	tooMuch   direction = "too much"   // a step is forbidden, early or repeated, or a limit is exceeded
+)
+
+// breach is a faulty run that proves a row of watched.Rules.
+type breach struct {
+	rule, by  string // the rule's id; the oracle or invariant that must object
+	direction direction
+	doctor    doctor
+}
+
+// breaches maps the text of a correct scenario to breaches of its run. The files
+// doctored_*_test.go fill it. A scenario turns pacing off if its doctors edit a request's message but not
+// the events that queue it, and has ordered ties if they pick one of several simultaneous events.
+var breaches = map[string][]breach{}
+
+func doctored(scenario string, rows ...breach) bool {
+	breaches[scenario] = append(breaches[scenario], rows...)
+	return true
+}
+
+func TestDoctored(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	for _, text := range slices.Sorted(maps.Keys(breaches)) {
+		var checked bool
+		for _, b := range breaches[text] {
+			t.Run(b.rule+" "+b.by+" "+string(b.direction), func(t *testing.T) {
+				s, err := scenarios.LoadBytes([]byte(text), "doctored.toml")
+				require.NoError(t, err)
+				if !checked {
+					_, found, _ := Examine(s, ruleOracles(), Options{})
+					require.Zero(t, found, "the scenario itself")
+					checked = true
+				}
+				p := &tape{t: t, scenario: s}
+				p.run()
+				require.Empty(t, p.objection(b.by), "before the run is doctored")
+				b.doctor(p)
+				said := p.objection(b.by)
+				t.Log(said)
+				require.NotEmpty(t, said)
+				assert.NotContains(t, said, record.UnknownSetting)
+				// State that a crash wrongly keeps or erases violates a rule of the protocol that it belongs to.
+				if o, ok := Named(Signature("oracle " + b.by)); ok && !o.cost.Derives && !o.cost.Repeats && b.rule != "X2" {
+					assert.Contains(t, said, "\nrule: ["+b.rule+"]")
+				}
+			})
+		}
+	}
+}
+
+// Every watched rule is breached in both directions, and each of its watchers objects to a breach.
+func TestEveryWatchedRuleIsDoctored(t *testing.T) {
+	t.Parallel()
+	all := slices.Concat(slices.Collect(maps.Values(breaches))...)
+	for _, w := range watched.Rules {
+		id := w.Rule[1:strings.Index(w.Rule, "]")]
+		t.Run(id, func(t *testing.T) {
+			directions, by := map[direction]bool{}, map[string]bool{}
+			for _, b := range all {
+				if b.rule == id {
+					directions[b.direction], by[b.by] = true, true
+				}
+			}
+			assert.ElementsMatch(t, strings.Fields(w.By), slices.Collect(maps.Keys(by)), "the watchers in the table, and those with a breach")
+			assert.True(t, w.By == "" || directions[tooLittle] && directions[tooMuch], "breached only as %v", directions)
+		})
+	}
+}
+
+// objection returns what an oracle or invariant says about the tape.
+func (p *tape) objection(by string) string {
+	r := p.record()
+	if o, ok := Named(Signature("oracle " + by)); ok {
+		return o.Check(&Case{
+			Scenario: p.scenario, Result: p.result, Mesh: p.mesh, Events: r.Events,
+			record: r, options: Options{Thorough: true, simulate: p.simulate},
+		})
+	}
+	return invariantOn(p.t, r, by)
+}
+
+// invariantOn replays a record into an invariant, and returns its violation.
+func invariantOn(t *testing.T, r *record.Run, name string) string {
+	var names []string
+	for _, n := range r.Mesh.Nodes {
+		names = append(names, n.ID)
+	}
+	s, anchors := r.Scenario, r.Scenario.Anchors(r.Mesh)
+	ledger := trace.NewLedger(len(names), int(s.Routing.SeenMax))
+	radios := &trace.RadioConfig{Nodes: slices.Repeat([]bool{true}, len(names)), HalfDuplex: true}
+	if s.Radio != nil && s.Radio.DutyCycle != nil {
+		radios.PerHour = time.Hour / 1e9 * time.Duration(*s.Radio.DutyCycle)
+	}
+	metrics := trace.NewMetrics(ledger, trace.MetricsConfig{Nodes: len(names), Anchors: anchors, Radio: radios, Stores: storeLimits(r), Header: func(_, _ sim.NodeID) int64 { return 0 }})
+	o := &trace.Observers{
+		Ledger: ledger, Metrics: metrics, Effects: trace.NewEffects(), Conservation: trace.NewConservation(ledger, names),
+		HopLimit: trace.NewHopLimitCheck(int(s.Routing.MaxHops), names), NoRevisit: trace.NewNoRevisit(ledger, names),
+	}
+	checkers := []trace.Checker{o.Conservation, o.HopLimit, o.NoRevisit}
+	var sinks []trace.Sink
+	quorum := trace.NewQuorum(metrics.Peers(), names, int(s.Trust.Quorum), int(s.Trust.Warners))
+	quorum.Strikes, quorum.MinAge = int(s.Trust.Strikes), s.Trust.MinAge
+	for _, c := range []trace.CheckingSink{
+		trace.NewLoopFree(names), trace.NewTrustTransitions(names, anchors), trace.NewTrustHandshake(names, anchors),
+		quorum, trace.NewBlockedCheck(metrics.Peers(), names),
+		trace.NewClaimCheck(metrics.Peers(), names, int(s.Trust.Quorum)), trace.NewSessionOnce(names), trace.NewChannelOrder(names),
+		trace.NewRadios(metrics, names), trace.NewStores(metrics, names),
+	} {
+		checkers, sinks = append(checkers, c), append(sinks, c)
+	}
+	recorder := trace.NewRecorderWithoutDigest(o, sinks...)
+	for i := range r.Events {
+		e := r.Events[i].Clone()
+		recorder.Emit(&e)
+	}
+	i := slices.IndexFunc(checkers, func(c trace.Checker) bool { return c.Result().Name == name })
+	require.GreaterOrEqual(t, i, 0, "no oracle or invariant is called %s", name)
+	if result := checkers[i].Result(); result.Verdict == scenarios.Failed {
+		return result.Detail
+	}
+	return ""
+}
+
+// named returns an oracle.
+func named(t *testing.T, name string) Oracle {
+	o, ok := Named(Signature("oracle " + name))
+	require.True(t, ok, name)
+	return o
+}

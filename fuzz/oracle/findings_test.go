@@ -1,0 +1,47 @@
+package oracle
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"meshsim/fuzz/oracle/record"
+	"meshsim/scenarios"
+	"meshsim/trace"
+)
+
+func TestFindingsEscapeControlCharacters(t *testing.T) {
+	t.Parallel()
+	c := ranCase(t, "version = 5\nduration = \"1s\"\ntopology = { kind = \"line\", nodes = 1 }\n")
+	e := &trace.Event{Seq: 1, Kind: trace.Action, Payload: trace.Payload{What: "tell", Detail: "\x1b[2J"}}
+	lines := strings.Split(c.report(record.Violation("N1", e, "first\nrule: forged").Because("a\rb")), "\n")
+	require.Len(t, lines, 4)
+	assert.Equal(t, `first\nrule: forged`, lines[0])
+	assert.Contains(t, lines[2], `tell \x1b[2J`)
+	assert.Equal(t, `basis: a\rb`, lines[3])
+}
+
+func TestFindingsGiveTheReasonForAnExpectation(t *testing.T) {
+	const pair = "topology = { kind = \"line\", nodes = 2 }\n"
+	const messages = "traffic = [{ from = \"n0\", to = \"n1\", rate = \"10/s\" }]\n"
+	for _, c := range []struct {
+		oracle, scenario, want string
+		doctor                 doctor
+	}{
+		{"routes", pair + `routing = { strategy = "link_state", hello_interval = "100ms" }`, `omits n1, whose hello #\d+ keeps it up until`,
+			rewrite("envelope_sent node=n0 type=ROUTE_HELLO from_time=1s", `"n1"`, "")},
+		{"routes", pair + `routing = { strategy = "link_state", hello_interval = "100ms" }`, `still lists n1, which is down because it has not been heard`,
+			rewrite("envelope_sent node=n0 type=ROUTE_HELLO", `\[\]`, `["n1"]`)},
+		{"wires", pair + messages + `fault = [{ name = "f", kind = "hold", links = ["n0-n1"], at = "1s", until = "1500ms" }]`, `had to wait under the hold fault f on the link n0 → n1`,
+			remove("envelope_transmitted from_time=1s")},
+		{"adaptive", `topology = { kind = "ring", nodes = 3 }` + "\n" + messages + `routing = { strategy = "adaptive" }`, `although it was told that their link is down`,
+			repeat("node_up node=n0", 0, func(e *trace.Event) { e.Kind, e.Peer = trace.LinkDown, 1 })},
+	} {
+		p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte("version = 5\nduration = \"2s\"\n"+c.scenario), "reason.toml"))}
+		p.run()
+		c.doctor(p)
+		assert.Regexp(t, c.want, p.objection(c.oracle))
+	}
+}

@@ -1,0 +1,24 @@
+package oracle
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/scenarios"
+	"meshsim/tests/scenariotest"
+)
+
+func TestACustomOracleGetsTheNotesOfItsOwnRuns(t *testing.T) {
+	t.Parallel()
+	s := scenariotest.MustParse(t, "topology = { kind = 'line', nodes = 2 }\nnode_defaults.params.unread = 1")
+	var own, ofCampaign []string
+	c := &Case{options: Options{OnNote: func(note string) { ofCampaign = append(ofCampaign, note) }}}
+
+	c.Run(s, scenarios.Options{OnNote: func(note string) { own = append(own, note) }})
+	assert.Len(t, own, 1)
+	assert.Empty(t, ofCampaign)
+
+	c.Run(s, scenarios.Options{})
+	assert.Equal(t, own, ofCampaign)
+}

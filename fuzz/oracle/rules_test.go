@@ -1,0 +1,119 @@
+package oracle
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"meshsim/fuzz/swarm"
+	"meshsim/mesh"
+	"meshsim/scenarios"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+	"meshsim/tests/testsize"
+	"meshsim/trace"
+	"meshsim/verdict/failure"
+)
+
+// announcing returns a correct run in which n0 restarts at 2.6s.
+func announcing(t *testing.T) *tape {
+	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(`version = 5
+duration = "4s"
+topology = { kind = "full", nodes = 2 }
+handshake = { auto = "all" }
+registry = { announce_interval = "1s" }
+fault = [{ kind = "crash", nodes = ["n0"], at = "2.5s", until = "2.6s", lose = "nothing" }]`), "announcing.toml"))}
+	p.run()
+	return p
+}
+
+func (p *tape) asCase() *Case {
+	r := p.record()
+	return &Case{Scenario: p.scenario, Result: p.result, Mesh: p.mesh, Events: r.Events, record: r}
+}
+
+// The record lacks its mesh, so that a model panics.
+func TestStuckRunShowsAPanicOfAModel(t *testing.T) {
+	t.Parallel()
+	c := announcing(t).asCase()
+	c.record.Mesh = nil
+	f := c.withFirstViolation(NewFailure(failure.Identity{Kind: failure.Stuck}, "a loop"), []Oracle{named(t, "forwarding")})
+	assert.Equal(t, Signature("stuck"), f.Signature)
+	assert.Regexp(t, `^a loop\nthe oracle forwarding panicked in \S+, called by \S+: .*nil pointer dereference$`, f.Detail)
+}
+
+func TestViolatedInvariantNamesTheFaultyStepOfALink(t *testing.T) {
+	t.Parallel()
+	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(talking), "talking.toml"))}
+	p.run()
+	change("envelope_transmitted", func(e *trace.Event) { e.Arrive += 1e9 })(p)
+	c := p.asCase()
+	custom := Oracle{Name: "custom", Check: func(*Case) string { return "a custom finding" }}
+	f := c.withFirstViolation(brokenInvariant("conservation", "a copy is missing"), []Oracle{custom, named(t, "wires")})
+	assert.Regexp(t, `^a copy is missing; in that run, .*\nrule: \[N`, f.Detail)
+}
+
+// A timer that is set for half of the remaining time gets the run stuck just before its deadline.
+func TestStuckRunNamesAStepThatIsNearlyDue(t *testing.T) {
+	t.Parallel()
+	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(talking), "talking.toml"))}
+	p.run()
+	due := *p.find("envelope_sent type=RTT_HEARTBEAT")
+	p.events = p.events[:due.Seq-1]
+	p.result.SimNS, p.result.Stuck = int64(due.T)-1, "a timer"
+	f := p.asCase().withFirstViolation(MainFailure(p.result, nil), []Oracle{named(t, "queues")})
+	assert.Regexp(t, `^a timer; in that run, n\d does not send RTT_HEARTBEAT.*\nrule: `, f.Detail)
+}
+
+// The record has overflowed, so the oracles check the beginning of a second run.
+func TestViolatedInvariantIsDiagnosed(t *testing.T) {
+	t.Parallel()
+	p := announcing(t)
+	c := p.asCase()
+	c.options.simulate = func(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+		return must(s.With(scenarios.WithSet("registry.announce_interval=700ms"))).Run(o)
+	}
+	c.record.Full, c.Events = true, nil
+	assert.Regexp(t, `^broken; in that run, n\d must announce itself again`, c.withFirstViolation(brokenInvariant("x", "broken"), Oracles()).Detail)
+}
+
+// spinner is a protocol whose timer fires for ever, from some time after each start.
+type spinner time.Duration
+
+func (spinner) Types() []string                                             { return nil }
+func (spinner) Take(*mesh.Context, *mesh.Envelope, sim.NodeID) trace.Reason { return trace.NoReason }
+
+func (s spinner) Tell(c *mesh.Context, in *mesh.Input) {
+	switch in.Kind {
+	case mesh.Start:
+		c.Wake(time.Duration(s), 0)
+	case mesh.Timer:
+		c.Wake(0, 0)
+	}
+}
+
+func TestRunThatEndsEarlyViolatesNoRule(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	flooded := must(scenarios.LoadBytes([]byte(`version = 5
+duration = "2s"
+ties = "random"
+topology = { kind = "full", nodes = 8 }
+adversary = [{ behaviour = "flood", nodes = ["n1", "n2", "n3", "n4", "n5", "n6"], rate = "1/s" }]`), "flooded.toml"))
+	all := []*scenarios.Scenario{flooded} // its floods are due in the instant that never ends
+	for seed := range testsize.Pick[sim.Seed](4, 20) {
+		all = append(all, swarm.DraftCloseUp(seed+1, 0).FilledIn())
+	}
+	for i, s := range all {
+		spin := func(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+			o.NewProtocols = func(world.NodeEnv) ([]mesh.Protocol, error) {
+				return []mesh.Protocol{spinner(s.Duration / 2)}, nil
+			}
+			return s.Run(o)
+		}
+		c, f, _ := Examine(s, Oracles(), Options{OutcomeOnly: true, simulate: spin})
+		assert.Equal(t, FatalFailures(c.Result)[0], f, "scenario %d", i)
+		Release(c)
+	}
+}

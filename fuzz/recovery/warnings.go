@@ -1,0 +1,65 @@
+package recovery
+
+import (
+	"slices"
+	"strings"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/validate"
+	"meshsim/verdict/exprsyntax"
+)
+
+// DropFalseWarnings removes the warnings that a run with generated faults has only because its scenario is
+// derived. The stage WithoutFaults gives the lints of the user's own file, and the warnings about its own faults.
+// It leaves Undelivered to JudgeLosses.
+func (p *Plan) DropFalseWarnings(stage Stage, r *scenarios.Result) {
+	if r != nil {
+		for _, n := range slices.Clone(r.AllWarnings) {
+			if FollowsFromAnyCut(n) {
+				dropWarnings(r, func(w run.Warning) bool { return w == n.Warning })
+			}
+		}
+	}
+	if !p.HasControl() || r == nil {
+		return
+	}
+	answering := p.scenario
+	if stage == AfterFaults { // the run has applied its own expectations
+		answering = p.Scenario(DuringFaults, p.scenario)
+	}
+	dropWarnings(r, func(w run.Warning) bool {
+		isAnswered := validate.IsAnswered((*schema.Scenario)(answering), validate.Refine(w.Kind, &r.Metrics))
+		return isAnswered && !isUndelivered(w) || strings.HasPrefix(w.Kind, "before_fault:")
+	})
+	r.AllWarnings = slices.DeleteFunc(r.AllWarnings, func(n run.Notice) bool {
+		return n.Source == run.FromScenario || n.Source == run.FromDataFile
+	})
+}
+
+// FollowsFromAnyCut reports whether generated faults can cause a warning in any mesh, because they cut off flows.
+func FollowsFromAnyCut(n run.Notice) bool {
+	return isUndelivered(n.Warning) && n.Key != ""
+}
+
+// ExcuseLostClaims edits a result of the stage DuringFaults, if the stage AfterFaults shows whether claims arrive again.
+func (p *Plan) ExcuseLostClaims(during *scenarios.Result) {
+	if p.postponesName("claims.sent") || p.postponesName("claims.overdue") {
+		for i := range during.Expectations {
+			e := &during.Expectations[i]
+			e.Unexercised = e.Unexercised || e.LostClaims
+		}
+	}
+}
+
+func (p *Plan) postponesName(name string) bool {
+	return slices.ContainsFunc(p.conditions, func(c condition) bool {
+		return c.later && slices.ContainsFunc(exprsyntax.UsesIn(c.text), func(use exprsyntax.Use) bool { return use.Name == name })
+	})
+}
+
+func dropWarnings(r *scenarios.Result, isFalse func(run.Warning) bool) {
+	r.KeyedWarnings = slices.DeleteFunc(r.KeyedWarnings, isFalse)
+	r.AllWarnings = slices.DeleteFunc(r.AllWarnings, func(n run.Notice) bool { return isFalse(n.Warning) })
+}

@@ -1,0 +1,115 @@
+// Package warnname defines the names by which users see and accept warnings.
+package warnname
+
+import (
+	"fmt"
+	"maps"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"meshsim/internal/text/suggest"
+)
+
+// lintSuffix matches the checksum and the ordinal that tell apart the lints of one key.
+var lintSuffix = regexp.MustCompile(`(@[0-9a-f]{8})?(#\d+)?$`)
+
+// index matches the position of an entry in a data file, as in links[17].cost.
+var index = regexp.MustCompile(`\[\d+\](\.|$)`)
+
+func withoutIndex(key string) string {
+	if !strings.Contains(key, "[") { // this runs for every note on millions of rows
+		return key
+	}
+	return index.ReplaceAllString(key, "$1")
+}
+
+// DeadContact is the mistake of a contact that carries nothing. Its kind has the column latency, even if the status says so.
+const DeadContact = "dead_contact"
+
+// OfLint returns the name for a mistake at a key of a scenario.
+func OfLint(key, mistake string) string { return "scenario:" + key + ":" + mistake }
+
+// InstantReroutes accepts the mistake instant_reroute in any fault. Searches add it for the faults that they generate.
+const InstantReroutes = "scenario:fault.set:instant_reroute"
+
+// ImpossibleFault returns the name that accepts a kind of generated fault that no seed can have.
+func ImpossibleFault(kind string) string { return "impossible_fault:" + kind }
+
+// InFile returns the end of the name for a mistake at a key of a data file. It doesn't depend on the order of the entries.
+func InFile(key, mistake string) string {
+	if key == "" || strings.Contains(mistake, ":") {
+		return mistake
+	}
+	return withoutIndex(key) + ":" + mistake
+}
+
+// WithGuess returns the name that accepts a warning only while it makes one guess. The guess may come from a cell,
+// so it is escaped: no text may end a name early, or look like its suffix.
+func WithGuess(name, guess string) string {
+	var escaped strings.Builder
+	for _, r := range strings.Join(strings.Fields(strings.ToLower(guess)), "_") {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("_-./,", r) {
+			escaped.WriteRune(r)
+		} else {
+			escaped.WriteString(url.QueryEscape(string(r)))
+		}
+	}
+	return name + "=" + escaped.String()
+}
+
+// Of returns the broad name for a kind of warning. That of a lint identifies only its key or column.
+func Of(kind string) string {
+	if !isLint(familyOf(kind)) { // it may end in the name of an expectation, which can be any text
+		return kind
+	}
+	return lintSuffix.ReplaceAllString(kind, "")
+}
+
+// Allows reports whether the entries of allow_warnings accept a kind of warning.
+func Allows(entries []string, kind string) bool { return Accepting(entries, kind) != "" }
+
+// Accepting returns the first entry that accepts a kind of warning by its broad name, or "".
+func Accepting(entries []string, kind string) string {
+	name := Of(kind)
+	for _, entry := range entries {
+		isSamePlace := familyOf(name) == "file" && withoutIndex(name) == withoutIndex(entry) && withoutIndex(entry) != entry
+		if name == entry || isSamePlace || strings.HasPrefix(name, entry+":") {
+			return entry
+		}
+	}
+	return ""
+}
+
+// Check returns what is wrong with an entry of allow_warnings, or nil.
+func Check(entry string) error {
+	family := familyOf(entry)
+	switch {
+	case slices.Contains(retired, family):
+	case Families[family] == "":
+		hint := suggest.Hint(suggest.Spelling(family, slices.Sorted(maps.Keys(Families))))
+		return fmt.Errorf("is not the name of a warning%s; each warning ends with its name in brackets", hint)
+	case isLint(entry):
+		return fmt.Errorf("would hide unrelated mistakes; give the warning's full name, which starts with %q", entry+":")
+	case Of(entry) != entry:
+		return fmt.Errorf("has a suffix that may change; write %q", Of(entry))
+	}
+	return nil
+}
+
+// IsOutnumbered reports whether the entries list a broad name less often than unrelated warnings share it.
+// It then accepts none of them, or a harmless warning about a file would hide a later mistake in that file.
+func IsOutnumbered(entries []string, name string, warnings int) bool {
+	others := slices.DeleteFunc(slices.Clone(entries), func(entry string) bool { return entry == name })
+	listed := len(entries) - len(others)
+	return listed > 0 && listed < warnings && !Allows(others, name)
+}
+
+func familyOf(name string) string {
+	family, _, _ := strings.Cut(name, ":")
+	return family
+}
+
+func isLint(family string) bool { return family == "scenario" || family == "file" }

@@ -1,0 +1,44 @@
+package assemble
+
+import (
+	"slices"
+
+	"meshsim/mesh"
+	"meshsim/scenarios/world"
+)
+
+// maxCopiedNames is the largest mesh in which each node gets its own NodeEnv.Names, since that takes quadratic memory.
+const maxCopiedNames = 256
+
+// userEnv returns env with lists that users' code may reorder. Costs stays a view of the network,
+// because code relies on seeing it change.
+func (b *Builder) userEnv(env world.NodeEnv) world.NodeEnv {
+	b.watchContacts(env)
+	if env.HopLimit = b.hopLimit; env.HopLimit == nil {
+		env.HopLimit = func(*mesh.Envelope) int { return int(b.Scenario.Routing.MaxHops) }
+	}
+	env.Neighbours = slices.Clone(env.Neighbours)
+	env.Costs = slices.Clip(env.Costs)
+	if env.Radio != nil {
+		env.Radio = new(*env.Radio)
+		env.Radio.Wired = slices.Clone(env.Radio.Wired)
+	}
+	if len(env.Names) <= maxCopiedNames {
+		env.Names = slices.Clone(env.Names)
+		return env
+	}
+	if b.sharedNames == nil {
+		b.sharedNames = slices.Clip(slices.Clone(env.Names))
+	}
+	env.Names = b.sharedNames
+	return env
+}
+
+// KeyedOwnershipNotes reports, after a run, what users' code has changed by mistake.
+func (b *Builder) KeyedOwnershipNotes() (notes []Note) {
+	if b.sharedNames != nil && !slices.Equal(b.sharedNames, b.Mesh.IDs()) {
+		notes = append(notes, Note{"changed_names",
+			"your code changed NodeEnv.Names, which all nodes share in a mesh of this size; copy it first"})
+	}
+	return notes
+}

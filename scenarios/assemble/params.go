@@ -1,0 +1,72 @@
+package assemble
+
+import (
+	"fmt"
+
+	"meshsim/internal/text/human"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
+)
+
+// nodeParams holds the scenario's params, and records which nodes read them.
+type nodeParams struct {
+	defaults schema.Params
+	own      map[string]schema.Params // of [[node]] entries, by id
+	read     map[string]bool          // by id
+}
+
+// readParams reads the params of a valid scenario.
+func (b *Builder) readParams() {
+	p := &b.params
+	if given := b.Scenario.NodeDefaults.Params; len(given) > 0 {
+		p.defaults, _ = given.Normalized()
+	}
+	for i := range b.Scenario.Nodes {
+		if n := &b.Scenario.Nodes[i]; len(n.Params) > 0 {
+			if p.own == nil {
+				p.own = map[string]schema.Params{}
+			}
+			p.own[n.ID], _ = n.Params.Normalized()
+		}
+	}
+	if p.defaults != nil || p.own != nil {
+		p.read = map[string]bool{}
+	}
+}
+
+// paramsOf returns NodeEnv.Params for a node.
+func (b *Builder) paramsOf(node sim.NodeID) world.Params {
+	p, id := &b.params, b.Mesh.Nodes[node].ID
+	merged := p.own[id].Over(p.defaults)
+	if len(merged) == 0 {
+		return nil
+	}
+	return func(into any) error {
+		p.read[id] = true
+		return merged.Decode(into)
+	}
+}
+
+// unreadParams returns notes about params that no node read when it was created. Some nodes
+// may ignore the defaults, as built-in relays among custom nodes do.
+func (b *Builder) unreadParams() (notes []Note) {
+	advice := "only programs, and Go code that calls NodeEnv.Params.Decode when a node is created, read params"
+	if b.Options.Hosts != nil {
+		advice = "a host program reads them with Host.Params.Decode"
+	}
+	p := &b.params
+	if p.defaults != nil && len(p.read) == 0 {
+		notes = append(notes, Note{"unread_default_params", "no node reads node_defaults.params; " + advice})
+	}
+	var unread []string
+	for _, id := range schema.SortedKeys(p.own) {
+		if !p.read[id] {
+			unread = append(unread, id)
+		}
+	}
+	if unread != nil {
+		notes = append(notes, Note{"unread_params", fmt.Sprintf("nothing reads the params of %s; %s", human.List(unread, 5), advice)})
+	}
+	return notes
+}

@@ -1,0 +1,252 @@
+package edit
+
+import (
+	"fmt"
+	"maps"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+
+	"meshsim/internal/text/warnname"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/effective"
+	"meshsim/scenarios/schema"
+)
+
+// Reference returns the reference page in Markdown: all tables, keys, units, defaults and
+// bounds. It is generated from the struct tags of package schema.
+func Reference() string {
+	var b strings.Builder
+	b.WriteString("# Scenario reference\n\n" +
+		"A scenario is a TOML file. Quantities are strings with units; counts, bytes and seeds are integers. " +
+		"Keys are case-sensitive, and unknown keys are errors." +
+		nodeSetsText)
+	writeTable(&b, "", "", reflect.TypeFor[schema.Scenario](), "Top-level keys must come before the first table.")
+	writeFamily(&b, "Latencies", schema.TypeOfLatency)
+	writeFamily(&b, "Sizes", schema.TypeOfSize)
+	b.WriteString(lintWarnings)
+	writeWarningNames(&b)
+	return b.String()
+}
+
+func writeWarningNames(b *strings.Builder) {
+	b.WriteString("\n## Warning names\n\n" +
+		"A name starts with its family, and may continue after a colon, as in `unsent:EXPECTATION`. " +
+		"`allow_warnings` takes names, and any family except `scenario` and `file`.\n\n" +
+		"The name of a lint ends with its kind of mistake, as in `scenario:routing.max_hops:too_low` or `file:links.csv:status:dead`. " +
+		"It covers that mistake in one key or column, in any number of rows.\n\n" +
+		"If the data decide a guess, the name ends with it, as in `loss:no_unit=percent` or `status:unknown_value=planned`. " +
+		"A key that a table's rows set has no index, as in `scenario:node.role:no_effect`. JSON has these names as `exact_name`. " +
+		"Its `name` has the index and lacks the guess, so that one accepts every guess.\n\n" +
+		"A shorter entry accepts all mistakes in a key or a file, or the values of a column, and a note lists them if they differ. " +
+		"Each `file:links.csv:` accepts one warning without a column, where all unknown columns and statuses count as one.\n\n" +
+		"| family | meaning |\n|---|---|\n")
+	for _, family := range slices.Sorted(maps.Keys(warnname.Families)) {
+		fmt.Fprintf(b, "| `%s` | %s |\n", family, warnname.Families[family])
+	}
+}
+
+// lintWarnings is the section on the warnings of lint.
+const lintWarnings = `
+## Warnings
+
+meshsim warns about likely mistakes in a scenario, both before the run and in its result. The scenario still runs. These checks ignore faults.
+
+| warning | suppressed by an expectation on |
+|---|---|
+| max_hops is too low for some source and destination pairs. It is compared with the hop count of the least-latency path (shortest_path; for link_state and distance_vector, only over links that exist in both directions), of the path in the table (static), or of the path with the fewest hops (flood, gossip, broadcasts and contact plans, which may need more) | ` + "`drops.hop_limit`" + ` |
+| pairs without a path; with direct, pairs that are not neighbours; with static, dead ends and loops; nodes without links; in a contact plan, pairs without a path at any time at which they send (shortest_path: the whole path at once; direct: the link; flood, static and broadcasts: also a path that appears while a packet is in flight) | ` + "`drops.no_route`" + ` |
+| with a strategy that stores messages: pairs without a path in time, which is a sequence of contacts between the start of their traffic and the end of the run. This replaces the check of contact plans above | ` + "`store.held`" + `, also for pairs without a path and nodes without links |
+| with link_state and distance_vector, a link that the mesh needs and that loses all hellos of a dead_interval at least 1 % of the time | ` + "`drops.no_route`" + ` |
+| broadcasts and announcements with spray_and_wait, prophet or contact_graph, which drop them | ` + "`drops.no_route`" + ` |
+| a timestamp_window that is shorter than the time for which stores may hold messages, in a scenario with handshakes and with contacts or faults, unless trust.pacing chooses the window | ` + "`drops.stale`" + ` |
+| keys of [store] that the strategy ignores; fanout with a strategy that stores messages | |
+| routing.dead_interval with a strategy other than link_state and distance_vector | |
+| with adaptive, an ack_timeout that does not exceed the round-trip time of some pairs, taken as twice the latency of the least-latency path | |
+| sources that do not know their destination at the start | ` + "`drops.unknown_peer`" + ` |
+| links, uplinks and downlinks whose offered load exceeds their bandwidth. The load is messages per second × (size + header) along each path, with shorter bursts averaged over one second. Facts and claims count unless trust.pacing limits them. Not checked for contact plans, moving nodes and stores | ` + "`drops.queue_full`" + `; if the queue is unlimited, ` + "`traffic.in_flight`" + ` |
+| application messages of a type that is reserved for a protocol, such as HELLO | ` + "`drops.unknown_type`" + ` |
+| messages whose smallest possible size exceeds the mtu of every link of their source, unless sessions fragment them | ` + "`drops.mtu`" + ` |
+| with link_state and distance_vector, links that exist in one direction only, which these strategies do not use | ` + "`drops.no_route`" + ` |
+| with link_state and distance_vector, links whose mtu is too small for control messages that will certainly be sent | ` + "`drops.mtu`" + ` |
+| with trust.warnings = "proof", links whose mtu is too small for a proof, unless sessions fragment it | ` + "`drops.mtu`" + ` |
+| records of shared memory whose chunk can exceed the mtu of a link | ` + "`drops.mtu`" + ` |
+| with on_reconnect = "clear", segments that take longer to transmit along their path than session.heartbeat_timeout. Only checked for fixed wires and strategies with a single path | ` + "`sessions.reconnects`" + ` |
+| trust.warners with trust.warnings = "proof", which ignores it | |
+| adversaries with behaviour replay, or the action set_presence, in a scenario without handshakes | |
+| traffic of kind facts or claims in a scenario without handshakes or anchors | ` + "`trust.levels`" + ` for facts, ` + "`claims.pending`" + ` for claims |
+| with verify = "quorum", facts known to fewer nodes than the quorum, not counting the proposer | ` + "`trust.levels`" + ` |
+| facts proposed to nodes that can never trust the proposer, because the two never complete a handshake or the receiver can verify none of its facts; not checked with adversaries or in large meshes | ` + "`trust.levels`" + ` |
+| liars, equivocators and sybils that know no fact to lie about, with the scenario's seed or one of the first 100 seeds of its sweep | |
+| facts that no node knows; knowledge that nothing uses | |
+| adversaries that interfere with forwarding, if none of them has two neighbours to forward between | |
+| faults, contacts, flows and expectation times that lie outside the run; traffic that sends nothing during the run or the measurement window | |
+
+An expectation that only requires ` + "`… == 0`" + ` does not suppress the warning. In a large mesh only a sample of destinations is checked, and the warning says so.
+`
+
+// writeFamily writes the section about a type of values that have kinds.
+func writeFamily(b *strings.Builder, title string, t reflect.Type) {
+	fmt.Fprintf(b, "\n## %s\n\n%s. Each value is sampled from one random number by inverse transform sampling, and then clamped to the bounds.\n", title, strings.TrimSuffix(sentence(schema.Codecs[t].Want), "."))
+	for _, row := range schema.Kinds[schema.KindsOf(t)] {
+		kind := reflect.TypeOf(row.Zero)
+		fmt.Fprintf(b, "\n`%s`: %s\n\n| key | value | default | meaning |\n|---|---|---|---|\n", row.Name, sentence(row.Doc))
+		for i := range schema.Schemas[kind].Fields {
+			writeKey(b, schema.Schemas[kind].Fields[i], nil)
+		}
+	}
+}
+
+// writeTable writes the sections of the table at a path and of its nested tables.
+func writeTable(b *strings.Builder, title, path string, t reflect.Type, doc string) {
+	s := schema.Schemas[t]
+	if title != "" {
+		fmt.Fprintf(b, "\n## %s\n", title)
+	}
+	fmt.Fprintf(b, "\n%s\n", sentence(doc))
+	if slices.ContainsFunc(s.Fields, func(f *schema.Field) bool { return tableWithin(f.Type) == nil }) {
+		b.WriteString("\n| key | value | default | meaning |\n|---|---|---|---|\n")
+	}
+	for i := range s.Fields {
+		if f := s.Fields[i]; tableWithin(f.Type) == nil {
+			writeKey(b, f, unsetDefaults()[schema.JoinKey(path, f.Key)])
+		}
+	}
+	for _, f := range s.Fields {
+		if f.Kind {
+			writeKinds(b, f.Key, f.Type)
+		}
+	}
+	for _, f := range s.Fields {
+		full := schema.JoinKey(path, f.Key)
+		switch inner := tableWithin(f.Type); {
+		case inner == nil:
+		case f.Type.Kind() == reflect.Slice:
+			writeTable(b, "[["+full+"]]", full, inner, f.Doc)
+		default:
+			writeTable(b, "["+full+"]", full, inner, f.Doc)
+		}
+	}
+}
+
+// tableWithin returns the type of the table in a field of type t, or nil.
+func tableWithin(t reflect.Type) reflect.Type {
+	if k := t.Kind(); k == reflect.Slice || k == reflect.Pointer {
+		t = t.Elem()
+	}
+	if schema.IsTable(t) {
+		return t
+	}
+	return nil
+}
+
+func writeKinds(b *strings.Builder, key string, of reflect.Type) {
+	for _, row := range schema.Kinds[of] {
+		t := reflect.TypeOf(row.Zero)
+		fmt.Fprintf(b, "\n`%s = %q`: %s%s\n", key, row.Name, sentence(row.Doc), exposureNote(row.Zero))
+		if len(schema.Schemas[t].Fields) == 0 {
+			continue
+		}
+		b.WriteString("\n| key | value | default | meaning |\n|---|---|---|---|\n")
+		for i := range schema.Schemas[t].Fields {
+			writeKey(b, schema.Schemas[t].Fields[i], nil)
+		}
+		for _, f := range schema.Schemas[t].Fields {
+			if inner := tableWithin(f.Type); inner != nil {
+				writeTableOf(b, f, inner)
+			}
+		}
+	}
+}
+
+// exposureNote describes the evidence by which an adversary of the kind can be blocked.
+func exposureNote(kind any) string {
+	a, ok := kind.(schema.AdversaryKind)
+	switch {
+	case !ok:
+		return ""
+	case assemble.ExposedBy(a) == "":
+		return " Honest nodes get no evidence on which to block this adversary."
+	}
+	return " Honest nodes can block this adversary on evidence of kind `" + assemble.ExposedBy(a) + "`."
+}
+
+// writeTableOf writes the keys of a nested table of a kind.
+func writeTableOf(b *strings.Builder, f *schema.Field, inner reflect.Type) {
+	fmt.Fprintf(b, "\nKeys of the table `%s`:\n\n| key | value | default | meaning |\n|---|---|---|---|\n", f.Key)
+	for i := range schema.Schemas[inner].Fields {
+		writeKey(b, schema.Schemas[inner].Fields[i], nil)
+	}
+}
+
+// unsetDefaults returns the defaults of the keys that stay unset unless they are given.
+func unsetDefaults() map[string]any {
+	s := new(schema.Scenario).WithDefaults()
+	return map[string]any{
+		"ties":                       "random",
+		"node_defaults.clock_spread": effective.ClockSpread(s),
+		"node_defaults.enforce_ttl":  effective.EnforcesTTL(s),
+		"routing.dead_interval":      effective.DeadInterval(s),
+		"routing.local_state":        effective.AssumesLocalState(s, false),
+		"trust.pacing":               effective.Paces(s),
+		"fuzz.sample_oracles":        effective.SamplesOracles(s),
+	}
+}
+
+// statedDefault matches the end of the doc of such a key. The reference has a column for it.
+var statedDefault = regexp.MustCompile(`; default: \w+$`)
+
+// writeKey writes the row of a key. current replaces the default in its tag, unless it is nil.
+func writeKey(b *strings.Builder, f *schema.Field, current any) {
+	value := f.Want()
+	if len(f.Enum) > 0 {
+		value = "`" + strings.Join(f.Enum, "` `") + "`"
+	}
+	if bounds := f.Bounds(); bounds != "" {
+		value += ", " + bounds
+	}
+	standard := ""
+	switch {
+	case f.Required:
+		standard = "required"
+	case current != nil:
+		standard = "`" + schema.FormatValue(reflect.ValueOf(current)) + "`"
+	case f.Kind && f.DefaultText != "":
+		standard = "`" + schema.Quote(f.DefaultText) + "`"
+	case f.Fallback.IsValid():
+		standard = "`" + schema.FormatValue(f.Fallback) + "`"
+	}
+	doc := f.Doc
+	if current != nil {
+		doc = statedDefault.ReplaceAllString(doc, "")
+	}
+	if f.Kind {
+		doc = "selects one of the variants below, each with its own keys"
+	}
+	fmt.Fprintf(b, "| `%s` | %s | %s | %s |\n", f.Key, cellText(value), standard, cellText(doc))
+}
+
+// cellText escapes a text for a cell of a Markdown table.
+func cellText(s string) string { return strings.ReplaceAll(s, "|", `\|`) }
+
+// sentence turns the text of a doc tag into a sentence.
+func sentence(s string) string {
+	if s == "" {
+		return ""
+	}
+	return strings.ToUpper(s[:1]) + strings.TrimSuffix(s[1:], ".") + "."
+}
+
+// nodeSetsText explains the forms that all keys with nodes share.
+const nodeSetsText = "\n" +
+	"Keys that take node ids also accept two named sets: `\"adversaries\"` is the nodes of all `[[adversary]]` entries, including Sybil identities, " +
+	"and `\"honest\"` is all other nodes. A node with one of these ids takes precedence over the set. " +
+	"`{ random = 3, among = \"honest\" }` picks random nodes from a set. A list may contain one such table, which adds nodes that are not already in the list: " +
+	"`[\"adversaries\", { random = 9 }]`. An empty set is an error wherever a node is required.\n\n" +
+	"`{ random = \"20%\" }` picks a percentage of the candidate nodes or links, rounded to the nearest number (halves up) and at least one. " +
+	"With the same seed, a larger percentage includes the choices of a smaller one. " +
+	"Only links that are in contact when a fault begins are counted; " +
+	"each later one is picked with that probability. " +
+	"Only `[[adversary]]` accepts `\"0%\"`, which selects no node, " +
+	"so that a sweep can start without attackers: `--vary 'adversary[0].nodes.random=0%,10%,20%'`. Actions on `\"adversaries\"` are then skipped.\n"

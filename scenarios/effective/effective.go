@@ -1,0 +1,61 @@
+// Package effective returns the values of scenario keys whose defaults are applied only when they are read.
+package effective
+
+import (
+	"cmp"
+	"time"
+
+	"meshsim/internal/protocol/strategy"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+	"meshsim/trust"
+)
+
+// AssumesLocalState returns the value of routing.local_state. perRun is whether the code comes from Options.PerRun,
+// whose purpose is to share state.
+func AssumesLocalState(s *schema.Scenario, perRun bool) bool {
+	return isOn(s.Routing.LocalState) && (!perRun || s.Routing.LocalState != nil)
+}
+
+// UsesETX reports whether routing.metric is etx, and applies to the strategy.
+func UsesETX(s *schema.Scenario) bool {
+	return s.Routing.Metric == "etx" && strategy.Of(s.Routing.Strategy).Reads("routing.metric")
+}
+
+// DeadInterval returns the value of routing.dead_interval.
+func DeadInterval(s *schema.Scenario) time.Duration {
+	return cmp.Or(s.Routing.Dead, 10*s.Routing.Hello)
+}
+
+// Paces returns the value of trust.pacing.
+func Paces(s *schema.Scenario) bool { return isOn(s.Trust.Pacing) }
+
+// Proofs reports whether warnings carry proof.
+func Proofs(s *schema.Scenario) bool { return cmp.Or(s.Trust.Warnings, "proof") == "proof" }
+
+// EnforcesTTL returns the value of node_defaults.enforce_ttl.
+func EnforcesTTL(s *schema.Scenario) bool { return isOn(s.NodeDefaults.EnforceTTL) }
+
+// ClockSpread returns the value of node_defaults.clock_spread. The spread keeps programs that seed their
+// jitter with the time from acting in lockstep.
+func ClockSpread(s *schema.Scenario) time.Duration {
+	if spread := s.NodeDefaults.ClockSpread; spread != nil {
+		return *spread
+	}
+	return time.Millisecond
+}
+
+// isOn returns the value of a key that is true by default.
+func isOn(key *bool) bool { return key == nil || *key }
+
+// Beta returns a new Beta model with a scenario's parameters, or their defaults.
+func Beta(s *schema.Scenario) *trust.Beta {
+	beta := &trust.Beta{Threshold: sim.Percent(65), Forgetting: sim.Percent(5), Tolerance: int(cmp.Or(s.Trust.Tolerance, 4))}
+	if s.Trust.Threshold != nil {
+		beta.Threshold = *s.Trust.Threshold
+	}
+	if s.Trust.Forgetting != nil {
+		beta.Forgetting = *s.Trust.Forgetting
+	}
+	return beta
+}

@@ -1,0 +1,45 @@
+package outagemeter
+
+import (
+	"meshsim/clock"
+	"meshsim/internal/protocol/forwarding"
+	"meshsim/netmodel"
+	"meshsim/scenarios/world"
+	"meshsim/verdict/outage"
+)
+
+// SeverityOf returns the severity of a fault, given all of its spans in a run that lasts until end.
+// isIdeal means that the nodes get their routes from the whole topology.
+func SeverityOf(spans []world.Outage, end clock.Time, graph *forwarding.Graph, isIdeal bool) outage.Severity {
+	severity := outage.Negligible
+	for _, span := range spans {
+		h := effectOf(span.Effect, graph).harm
+		_, mayCrash := span.Effect.(world.CrashPoint)
+		isFailure := h.cuts() && len(spans) == 1 && span.Until >= end
+		switch {
+		case isFailure && h.isSilent(isIdeal):
+			return outage.SilentFailure
+		case isFailure:
+			return outage.Failure
+		case h.cuts() || mayCrash:
+			return outage.TemporaryCut
+		case h == impairs:
+			severity = outage.Impairment
+		case mayCostPackets(span.Effect):
+			severity = max(severity, outage.Mild)
+		}
+	}
+	return severity
+}
+
+// mayCostPackets reports whether a harmless effect can still make nodes miss or reject packets.
+func mayCostPackets(e world.Effect) bool {
+	switch e := e.(type) {
+	case world.Skew:
+		return e.Drift != 0
+	case world.LinkEffect:
+		f, isSet := e.Fault.(netmodel.LinkSetFault)
+		return !isSet || f.Set.Loss != nil || f.Set.Corrupt != nil
+	}
+	return true
+}

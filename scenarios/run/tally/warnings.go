@@ -1,0 +1,145 @@
+package tally
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"meshsim/internal/text/human"
+	"meshsim/internal/text/warnname"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/validate"
+)
+
+// Warning counts the runs that have one kind of warning. Its text is from the lowest seed.
+type Warning struct {
+	run.Notice
+	Runs int    `json:"runs"`
+	Seed uint64 `json:"seed"`
+	At   string `json:"at,omitempty"` // in a sweep, the settings of that run
+}
+
+// Warnings has one entry per kind, sorted by kind. It does not depend on the order of seeds.
+type Warnings []Warning
+
+// Add counts the warnings of a run.
+func (all *Warnings) Add(seed uint64, at string, warnings []run.Notice) {
+	counted := map[string]bool{}
+	for _, w := range warnings {
+		if !counted[w.Kind] {
+			counted[w.Kind] = true
+			all.Merge(Warning{w, 1, seed, at})
+		}
+	}
+}
+
+// AddMeasured counts for the JSON key "warnings". Unlike Add, it counts a kind as often as the run has it.
+func (all *Warnings) AddMeasured(seed uint64, at string, warnings []run.Warning) {
+	for _, w := range warnings {
+		all.Merge(Warning{run.Notice{Warning: w}, 1, seed, at})
+	}
+}
+
+// Merge adds the counts of other runs.
+func (all *Warnings) Merge(others ...Warning) {
+	for _, other := range others {
+		i, found := slices.BinarySearchFunc(*all, other.Kind, func(w Warning, kind string) int { return strings.Compare(w.Kind, kind) })
+		if !found {
+			*all = slices.Insert(*all, i, other)
+			continue
+		}
+		w := &(*all)[i]
+		runs := w.Runs + other.Runs
+		isBetterExample := other.Seed < w.Seed
+		if w.Allowed != other.Allowed { // a sweep can vary allow_warnings
+			isBetterExample = w.Allowed
+		}
+		if isBetterExample {
+			*w, other = other, *w
+		}
+		w.Runs = runs
+		w.addParts(other.Notice)
+	}
+}
+
+// addParts adds the mistakes that only another run has, because the points of a sweep may read different files.
+func (w *Warning) addParts(other run.Notice) {
+	parts := PartsOf(w.Notice)
+	for _, part := range PartsOf(other) {
+		isKnown := slices.ContainsFunc(parts, func(known run.Notice) bool { return NameOf(known) == NameOf(part) })
+		if !isKnown && part.Source == run.FromDataFile {
+			parts = append(parts, part)
+			w.Parts = &parts
+		}
+	}
+}
+
+func (w Warning) String() string {
+	where := fmt.Sprintf("seed %d", w.Seed)
+	if w.At != "" {
+		where += " with " + w.At
+	}
+	return fmt.Sprintf("in %s, first at %s: %s", human.Plural(int64(w.Runs), "run", "runs"), where, w.Text)
+}
+
+// NameOf returns the name that accepts a warning. Measured ones, and those in older sweeps, have only a kind.
+func NameOf(w run.Notice) string { return cmp.Or(w.ExactName, w.Name, warnname.Of(w.Kind)) }
+
+// PartsOf returns a notice for each mistake in the warnings.
+func PartsOf(warnings ...run.Notice) (parts []run.Notice) {
+	for _, w := range warnings {
+		if w.Parts == nil {
+			parts = append(parts, w)
+		} else {
+			parts = append(parts, *w.Parts...)
+		}
+	}
+	return parts
+}
+
+// NamesOf returns the names of a warning's mistakes. It omits the accepted ones, unless all are accepted.
+func NamesOf(w run.Notice) (names []string) {
+	for _, part := range PartsOf(w) {
+		if w.Allowed || !part.Allowed {
+			names = append(names, NameOf(part))
+		}
+	}
+	return names
+}
+
+// Named returns a warning as people see it: with its name after its text.
+func Named(w run.Notice) run.Notice {
+	w.Text += " [" + strings.Join(NamesOf(w), "] [") + "]"
+	if w.Allowed {
+		w.Text += " (allowed)"
+	}
+	return w
+}
+
+// Describe is String with the warning's name.
+func (w Warning) Describe() string {
+	w.Notice = Named(w.Notice)
+	return w.String()
+}
+
+// Lints returns the warnings of a scenario's validation.
+func Lints(s *schema.Scenario) []run.Notice { return run.NoticesOf(s, validate.Warnings(s)) }
+
+// SweepLints returns the lints that only the scenario's [sweep] table causes, so that no run of the sweep has them.
+func SweepLints(s *schema.Scenario) []run.Notice {
+	if s.Sweep == nil {
+		return nil
+	}
+	plain := s.Clone()
+	plain.Sweep = nil
+	return WithoutKinds(Lints(s), Lints(plain))
+}
+
+// WithoutKinds returns the warnings whose kinds are not among the known ones.
+func WithoutKinds(warnings, known []run.Notice) []run.Notice {
+	return slices.DeleteFunc(slices.Clone(warnings), func(w run.Notice) bool {
+		return slices.ContainsFunc(known, func(other run.Notice) bool { return other.Kind == w.Kind })
+	})
+}

@@ -1,0 +1,319 @@
+package sweep
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/tally"
+	"meshsim/sim"
+	"meshsim/verdict/expect"
+)
+
+// The journal has a line for each run, written when the run ends, so that nothing is lost
+// when the process is killed. A line that is cut off, or of another release, stays in the
+// file but is ignored: that run is done again. Lines of several processes may be mixed.
+
+const journalName = "runs.jsonl"
+
+// Run is the result of one run of a sweep.
+type Run struct {
+	Verdict string
+	Digest  string
+	Values  []expect.Value // in the order of the plan's metrics
+
+	// cuts has the metrics whose values depend on how time without a path counts.
+	// It is nil without formulas, and in the runs of older releases.
+	cuts map[string]cutValues
+
+	cutsTraffic bool // see outage.Report.IsCutOff
+
+	bounded  []string // the metrics whose values unfinished work may still change, sorted
+	gap      tally.Gap
+	cutOff   int           // see tally.CutOffPairs
+	ideal    bool          // some nodes had idealised routing
+	idle     []string      // the faults that had no effect
+	warnings []run.Warning // the measured ones, unless they are allowed
+	notices  []run.Notice  // the others; nil if an older release stored the run
+
+	acted    []string       // see run.Result
+	untested []run.Untested // likewise
+
+	unmet     []string // the checks that kept the run from passing, the most serious first
+	reproduce string   // the command that repeats the run
+}
+
+func (p *Plan) newRun(r *scenarios.Result) *Run {
+	verdict := run.VerdictOfChecks(r) // a fault needs to act in only one run; see Results.Idle
+	run := &Run{
+		Verdict: verdict, Digest: r.Digest, Values: p.metrics.Values(&r.Metrics),
+		bounded: p.metrics.Bounded(&r.Metrics), warnings: r.KeyedWarnings, notices: noticesToStore(r),
+		cutOff: tally.CutOffPairs(r), ideal: r.IdealRouters > 0, idle: tally.IdleFaults(r),
+		acted: r.Acted, untested: r.Untested,
+	}
+	p.setTimes(run, r.Expectations)
+	if verdict != scenarios.Passed {
+		run.gap = tally.GapOf(r)
+		run.unmet = unmetChecks(r)
+	}
+	if len(r.Formulas) > 0 {
+		run.cuts = map[string]cutValues{}
+	}
+	for _, e := range r.Expectations {
+		run.cutsTraffic = run.cutsTraffic || e.Outage != nil && e.Outage.IsCutOff
+	}
+	for i, reading := range r.Formulas {
+		column := len(run.Values) - len(r.Formulas) + i
+		if run.Values[column] = reading.Value; reading.Censored {
+			run.bounded = append(run.bounded, p.metrics.Names[column])
+		}
+		with, hasWith := reading.WithCuts.(float64)
+		without, hasWithout := reading.WithoutCuts.(float64)
+		if hasWith && hasWithout && with != without {
+			run.cuts[p.metrics.Names[column]] = cutValues{With: with, Without: without}
+		}
+	}
+	slices.Sort(run.bounded)
+	return run
+}
+
+func (r *Run) isBounded(metric string) bool {
+	_, found := slices.BinarySearch(r.bounded, metric)
+	return found
+}
+
+// runKey identifies a run, whatever plan it was made for.
+type runKey struct {
+	point string
+	seed  sim.Seed
+}
+
+// journalHead begins what one process writes.
+type journalHead struct {
+	Release
+	Metrics []string `json:"metrics"`
+	transition
+}
+
+type journalLine struct {
+	journalHead
+	Point    string        `json:"point"`
+	Seed     sim.Seed      `json:"seed"`
+	Verdict  string        `json:"verdict"`
+	Digest   string        `json:"digest"`
+	Values   []any         `json:"values"`
+	Bounded  []string      `json:"bounded"`
+	Gap      tally.Gap     `json:"gap"`
+	CutOff   int           `json:"cut_off_pairs"`
+	Ideal    bool          `json:"ideal_routing"`
+	Idle     []string      `json:"idle_faults"`
+	Warnings []run.Warning `json:"warnings"`
+	Notices  []run.Notice  `json:"notices"`
+
+	Cuts        map[string]cutValues `json:"cuts"`
+	CutsTraffic bool                 `json:"cuts_traffic"`
+	WithCuts    map[string]float64   `json:"with_cuts"` // engine 17 stored this instead of Cuts
+
+	Acted    []string       `json:"acted"`
+	Untested []run.Untested `json:"untested"`
+
+	Unmet     []string `json:"unmet"`
+	Reproduce string   `json:"reproduce"`
+}
+
+// runLine is a journalLine as it is written.
+type runLine struct {
+	Point    string         `json:"point"`
+	Seed     sim.Seed       `json:"seed"`
+	Verdict  string         `json:"verdict"`
+	Digest   string         `json:"digest"`
+	Values   []expect.Value `json:"values"`
+	Bounded  []string       `json:"bounded,omitempty"`
+	Gap      tally.Gap      `json:"gap,omitzero"`
+	CutOff   int            `json:"cut_off_pairs,omitempty"`
+	Ideal    bool           `json:"ideal_routing,omitempty"`
+	Idle     []string       `json:"idle_faults,omitempty"`
+	Warnings []run.Warning  `json:"warnings,omitempty"`
+	Notices  []run.Notice   `json:"notices,omitzero"`
+
+	Cuts        map[string]cutValues `json:"cuts,omitzero"`
+	CutsTraffic bool                 `json:"cuts_traffic,omitempty"`
+
+	Acted    []string       `json:"acted,omitempty"`
+	Untested []run.Untested `json:"untested,omitempty"`
+
+	Unmet     []string `json:"unmet,omitempty"`
+	Reproduce string   `json:"reproduce,omitempty"`
+}
+
+// readJournal returns the runs in a folder that the plan's release made and that have all its
+// metrics. It also returns the keys of the runs that other releases made.
+func readJournal(folder string, p *Plan) (runs map[runKey]*Run, foreign map[runKey]bool, err error) {
+	h, err := readHistory(folder, p)
+	return h.runs, h.foreign, err
+}
+
+// readHistory is readJournal with the suspended runs.
+func readHistory(folder string, p *Plan) (history, error) {
+	h := history{runs: map[runKey]*Run{}, suspended: map[runKey]*Run{}, foreign: map[runKey]bool{}}
+	f, err := os.Open(filepath.Join(folder, journalName))
+	if errors.Is(err, fs.ErrNotExist) {
+		return h, nil
+	}
+	if err != nil {
+		return history{}, err
+	}
+	defer f.Close()
+	zeros := make([]expect.Value, len(p.metrics.Names))
+	for i, name := range p.metrics.Names {
+		zeros[i] = p.metrics.Zero(name)
+	}
+	release := p.release
+	var columns []int // of the plan's metrics in a line; nil if the line lacks some
+	in := bufio.NewReaderSize(f, 1<<16)
+	for {
+		text, err := in.ReadBytes('\n')
+		var line journalLine
+		d := json.NewDecoder(bytes.NewReader(text))
+		d.UseNumber()
+		switch {
+		case d.Decode(&line) != nil: // cut off
+		case line.Metrics != nil:
+			release, columns = line.Release, p.columnsIn(line.Metrics)
+			h.apply(line.transition)
+		case release != p.release:
+			h.foreign[runKey{line.Point, line.Seed}] = true
+		case columns != nil:
+			if values := valuesOf(line.Values, columns, zeros); values != nil {
+				slices.Sort(line.Bounded)
+				line.migrateCuts(p.metrics.Names, values)
+				h.add(runKey{line.Point, line.Seed}, &Run{
+					Verdict: line.Verdict, Digest: line.Digest, Values: values, bounded: line.Bounded, gap: line.Gap,
+					cutOff: line.CutOff, ideal: line.Ideal, idle: line.Idle, cuts: line.Cuts, cutsTraffic: line.CutsTraffic,
+					warnings: line.Warnings, notices: line.Notices, unmet: line.Unmet, reproduce: storedCommand(line.Reproduce),
+					acted: line.Acted, untested: line.Untested,
+				})
+			}
+		}
+		if err == io.EOF {
+			return h, nil
+		}
+		if err != nil {
+			return history{}, err
+		}
+	}
+}
+
+// migrateCuts fills Cuts for a run of engine 17, whose values never included time without a path.
+func (line *journalLine) migrateCuts(metrics []string, values []expect.Value) {
+	if line.WithCuts == nil {
+		return
+	}
+	line.Cuts = map[string]cutValues{}
+	for i, name := range metrics {
+		with, hasWith := line.WithCuts[name]
+		without, hasWithout := values[i].(float64)
+		if hasWith && hasWithout {
+			line.Cuts[name] = cutValues{With: with, Without: without}
+		}
+	}
+}
+
+// columnsIn returns the index of each metric among the stored ones, or −1 if the plan's
+// release does not record it. It returns nil if a recorded metric is missing.
+func (p *Plan) columnsIn(stored []string) []int {
+	columns := slices.Repeat([]int{-1}, len(p.metrics.Names))
+	storedAt := indexOf(stored)
+	for _, name := range p.recorded {
+		column, found := storedAt[name]
+		if !found {
+			return nil
+		}
+		columns[p.column(nameOf(name))] = column
+	}
+	return columns
+}
+
+// valuesOf gives the values of a line their types back; nil if the line is damaged.
+func valuesOf(raw []any, columns []int, zeros []expect.Value) []expect.Value {
+	values := make([]expect.Value, len(columns))
+	for i, column := range columns {
+		if column < 0 {
+			continue
+		}
+		if column >= len(raw) {
+			return nil
+		}
+		var err error
+		switch v := raw[column].(type) {
+		case nil:
+		case bool:
+			values[i] = v
+		case json.Number:
+			if _, whole := zeros[i].(int64); whole {
+				values[i], err = v.Int64()
+			} else {
+				values[i], err = v.Float64()
+			}
+		}
+		if err != nil {
+			return nil
+		}
+	}
+	return values
+}
+
+// journal appends runs.
+type journal struct {
+	file    *os.File
+	columns []int // of the recorded metrics in the values of a Run
+
+	byColumn func(a, b string) int // orders the names of metrics
+}
+
+func openJournal(folder string, p *Plan, t transition) (*journal, error) {
+	f, err := os.OpenFile(filepath.Join(folder, journalName), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o666)
+	if err != nil {
+		return nil, err
+	}
+	j := &journal{file: f, byColumn: func(a, b string) int { return p.column(a) - p.column(b) }}
+	for _, name := range p.recorded {
+		j.columns = append(j.columns, p.column(nameOf(name)))
+	}
+	if _, err = f.WriteString("\n"); err == nil { // ends a line that was cut off
+		err = j.write(journalHead{p.release, p.recorded, t})
+	}
+	return j, err
+}
+
+func (j *journal) add(key runKey, r *Run) error {
+	values := make([]expect.Value, len(j.columns))
+	for i, column := range j.columns {
+		values[i] = r.Values[column]
+	}
+	return j.write(runLine{
+		Point: key.point, Seed: key.seed, Verdict: r.Verdict, Digest: r.Digest, Values: values,
+		Bounded: slices.SortedFunc(slices.Values(r.bounded), j.byColumn), Gap: r.gap, CutOff: r.cutOff, Ideal: r.ideal, Idle: r.idle, Cuts: r.cuts, CutsTraffic: r.cutsTraffic,
+		Warnings: r.warnings, Notices: r.notices, Unmet: r.unmet, Reproduce: r.reproduce, Acted: r.acted, Untested: r.untested,
+	})
+}
+
+// write writes a line at once, so that lines of several processes don't mix.
+func (j *journal) write(v any) error {
+	line, err := json.Marshal(v)
+	if err != nil {
+		return err
+	}
+	_, err = j.file.Write(append(line, '\n'))
+	return err
+}
+
+func (j *journal) close() error { return j.file.Close() }

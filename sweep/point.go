@@ -1,0 +1,111 @@
+package sweep
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"sync"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// Point is a point of the grid: the scenario with one value for each key.
+type Point struct {
+	Values []any  // by key, as TOML has them
+	ID     string // hash of all that determines its runs besides the seed
+
+	scenario *scenarios.Scenario
+}
+
+func newPoint(s *scenarios.Scenario, set []string, values []any) (*Point, error) {
+	changed, err := s.With(scenarios.WithSet(set...))
+	if err != nil {
+		return nil, err
+	}
+	changed.Sweep = nil
+	plain := (*schema.Scenario)(changed.WithSeed(0))
+	id, err := assemble.SHA256(plain)
+	if files := assemble.ProgramFiles(plain); len(files) > 0 { // an edited program runs anew
+		h := sha256.New()
+		io.WriteString(h, id)
+		for _, name := range schema.SortedKeys(files) {
+			fmt.Fprintf(h, " %q %s", name, files[name])
+		}
+		id = hex.EncodeToString(h.Sum(nil))
+	}
+	for _, ignored := range plain.IgnoredKeys() { // the hash lacks it, but its warning is stored with the runs
+		id += " " + ignored.Key
+	}
+	if !assemble.CodeOf(plain).IsZero() { // edited Go code runs anew too
+		sum, err := programSum()
+		if err != nil {
+			return nil, err
+		}
+		id += sum
+	}
+	return &Point{values, id, changed}, err
+}
+
+// programSum is the hash of this program, which contains the Go code of its nodes.
+var programSum = sync.OnceValues(func() (string, error) {
+	path, err := os.Executable()
+	if err != nil {
+		return "", err
+	}
+	program, err := os.ReadFile(path)
+	sum := sha256.Sum256(program)
+	return hex.EncodeToString(sum[:]), err
+})
+
+// settings are the values as for --set.
+func settings(keys []string, values []any) []string {
+	all := make([]string, len(keys))
+	for i, key := range keys {
+		all[i] = key + "=" + schema.FormatRaw(values[i])
+	}
+	return all
+}
+
+// settingsText describes values in a sentence.
+func settingsText(keys []string, values []any) string {
+	all := make([]string, len(keys))
+	for i, key := range keys {
+		all[i] = key + " = " + plainText(values[i])
+	}
+	return strings.Join(all, ", ")
+}
+
+// plainText is a value without quotes.
+func plainText(v any) string {
+	if text, ok := v.(string); ok {
+		return text
+	}
+	return schema.FormatRaw(v)
+}
+
+// valueLabel is plainText for tables and charts. It names a link by its ends, if a partition cuts just that link.
+func valueLabel(v any) string {
+	groups, _ := v.([]any)
+	var ends []string
+	for _, group := range groups {
+		if nodes, _ := group.([]any); len(nodes) == 1 {
+			ends = append(ends, plainText(nodes[0]))
+		}
+	}
+	if len(groups) == 2 && len(ends) == 2 {
+		return ends[0] + "–" + ends[1]
+	}
+	return plainText(v)
+}
+
+// run runs the point with one seed.
+func (p *Point) run(seed sim.Seed, formulas []string, stop func() bool) (*scenarios.Result, error) {
+	return run.Checked((*schema.Scenario)(p.scenario.WithSeed(seed)), scenarios.Options{Stop: stop, Formulas: formulas})
+}

@@ -1,0 +1,167 @@
+package sweep
+
+import (
+	"embed"
+	"errors"
+	"fmt"
+	"html/template"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"meshsim/internal/outfile"
+	"meshsim/internal/text/human"
+	"meshsim/report"
+	"meshsim/scenarios"
+)
+
+//go:embed page
+var files embed.FS
+
+// Names of what Write leaves in the folder of a sweep.
+const (
+	ReportName = "report.html"
+	plotsName  = "plots"
+)
+
+// reportPage is what the template of the page is given.
+type reportPage struct {
+	CSS          template.CSS
+	Name, Lead   string
+	Conclusion   []string
+	Notes        []string
+	Warnings     []string
+	TOML         string
+	Points       table
+	Baseline     table
+	Changes      table // in the headline metrics
+	OtherChanges table
+	Legend       []string
+	Maps         []template.HTML
+	Headline     []*chart
+	Others       []*chart
+	Constant     table // metrics that are the same in every run
+}
+
+// Write writes tables, plots and the page to a folder. A key that is not "" is compared.
+// Notes are what readers of the tables have to know.
+func (r *Results) Write(folder, compared string) (notes []string, err error) {
+	release, err := r.Plan.claimForResults(folder)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
+	if notes, err = r.writeTables(folder); err != nil {
+		return nil, err
+	}
+	if err := os.MkdirAll(filepath.Join(folder, plotsName), 0o777); err != nil {
+		return nil, err
+	}
+	headline := r.Headline()
+	for _, m := range r.Plan.allMetrics() {
+		if !slices.Contains(headline, m.name) && (IsDetail(m.name, headline) || !r.varies(m)) {
+			continue
+		}
+		f, err := outfile.CreateRegular(plotPath(folder, m.name))
+		if err != nil {
+			return nil, err
+		}
+		if err := errors.Join(r.chart(m).write(f), f.Commit()); err != nil {
+			return nil, err
+		}
+	}
+	p := r.page(compared)
+	maps, err := r.writeMaps(folder)
+	if err != nil {
+		return nil, err
+	}
+	for _, svg := range maps {
+		p.Maps = append(p.Maps, template.HTML(svg)) // package draw has escaped the names
+	}
+	f, err := outfile.CreateRegular(filepath.Join(folder, ReportName))
+	if err != nil {
+		return nil, err
+	}
+	return notes, errors.Join(templates.ExecuteTemplate(f, "report", p), f.Commit())
+}
+
+func (r *Results) page(compared string) *reportPage {
+	runs, failed := r.Count()
+	headline, differences := r.Headline(), r.Compare(compared)
+	others, aliases := r.secondary(false)
+	p := &reportPage{
+		CSS: template.CSS(report.Style()), Name: r.Plan.Scenario, TOML: r.Plan.TOML, Notes: r.ReleaseNotes(),
+		Lead:   fmt.Sprintf("%s, seeds %v.", r.outcome(), r.Plan.Seeds),
+		Points: r.pointsTable(metric.cell), Baseline: r.baselineTable(metric.cell),
+		Constant: r.constantTable(), Conclusion: r.Conclusion(differences),
+		Changes: r.mainChanges(differences, headline), OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
+	}
+	if !r.HasChecks() && r.RejectedBy == "" && len(r.Idle()) == 0 {
+		p.Lead = fmt.Sprintf("%s at %s, seeds %v. The scenario has no expectations.",
+			human.Plural(int64(runs), "run", "runs"), human.Plural(int64(len(r.Points)), "point", "points"), r.Plan.Seeds)
+	}
+	for _, w := range r.AllWarnings() {
+		if !w.Allowed {
+			p.Warnings = append(p.Warnings, w.Describe())
+		}
+	}
+	if r.Missing > 0 {
+		p.Lead += fmt.Sprintf(" The sweep is incomplete: up to %d runs are missing.", r.Missing)
+	}
+	p.Legend = slices.Concat(legend(p.Points, p.Baseline, p.Changes, p.OtherChanges.withoutSeeds()),
+		r.slowestNotes(), r.cutOffNotes(true), r.sortNotes())
+	p.Legend = slices.Concat(p.Legend, r.stopNotes(), r.baselineNotes(), r.idleKeyNotes(), r.Plan.skipNotes(true))
+	charts := func(names []string) (all []*chart) {
+		for _, name := range names {
+			c := r.chart(r.Plan.metric(name))
+			c.Aliases = strings.Join(aliases[name], ", ")
+			all = append(all, c)
+		}
+		return all
+	}
+	p.Headline, p.Others = charts(slices.DeleteFunc(headline, r.isFlat)), charts(others)
+	if failed > 0 && failed < runs {
+		p.Headline = append(p.Headline, r.chart(passRate))
+	}
+	return p
+}
+
+// outcome states the verdict as the terminal's first line does.
+func (r *Results) outcome() string {
+	runs, failed := r.Count()
+	size := human.Plural(int64(runs), "run", "runs") + " at " + human.Plural(int64(len(r.Points)), "point", "points")
+	if failed > 0 {
+		size += fmt.Sprintf(", %d did not pass", failed)
+	}
+	if r.Missing > 0 {
+		return size
+	}
+	for _, verdict := range []string{scenarios.Failed, scenarios.Vacuous} {
+		if slices.ContainsFunc(r.Points, func(p PointRuns) bool { return p.Verdicts().Verdict() == verdict }) {
+			return verdict + " (" + size + ")"
+		}
+	}
+	if len(r.Idle()) > 0 {
+		return scenarios.Vacuous + " (" + size + ")"
+	}
+	if r.RejectedBy != "" {
+		return "rejected by " + r.RejectedBy + " (" + size + ")"
+	}
+	return scenarios.Passed + " (" + size + ")"
+}
+
+// constantTable lists the metrics outside the headline that have the same value in every run.
+func (r *Results) constantTable() table {
+	t, headline, uninformative := table{Head: []string{"metric", "value"}}, r.Headline(), r.uninformative()
+	point := slices.IndexFunc(r.Points, func(p PointRuns) bool { return len(p.Runs) > 0 })
+	for _, m := range r.Plan.allMetrics() {
+		if point < 0 || slices.Contains(headline, m.name) || IsDetail(m.name, headline) || uninformative(m.name) || r.varies(m) {
+			continue
+		}
+		if v, known := m.value(r.Points[point].Runs[0]); known {
+			t.Rows = append(t.Rows, []string{m.name, markBound(m.format(v), m.isLowerBound(r.anyRun(m.isCensored)))})
+		}
+	}
+	return t
+}

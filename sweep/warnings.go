@@ -1,0 +1,83 @@
+package sweep
+
+import (
+	"fmt"
+	"slices"
+
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/tally"
+	"meshsim/scenarios/schema"
+	"meshsim/sim"
+)
+
+// Warnings counts the measured warnings of all runs.
+func (r *Results) Warnings() (all tally.Warnings) {
+	for _, p := range r.Points {
+		at := settingsText(r.Plan.Keys, p.Values)
+		for i, stored := range p.Runs {
+			all.AddMeasured(uint64(p.Seeds[i]), at, stored.warnings)
+		}
+	}
+	return all
+}
+
+// AllWarnings counts the warnings of all runs. Those about the sweep as a whole count for each run.
+func (r *Results) AllWarnings() (all tally.Warnings) {
+	for _, p := range r.Points {
+		at := settingsText(r.Plan.Keys, p.Values)
+		for i, stored := range p.Runs {
+			all.Add(uint64(p.Seeds[i]), at, r.Plan.warningsOf(stored))
+			all.Add(uint64(p.Seeds[i]), "", r.own)
+		}
+	}
+	return all
+}
+
+// noticesToStore returns the warnings that KeyedWarnings lacks. It omits their places, which may differ between shards.
+func noticesToStore(r *run.Result) []run.Notice {
+	notices := []run.Notice{}
+	for _, w := range r.AllWarnings {
+		if w.Source != run.FromRun || w.Allowed {
+			notices = append(notices, withoutPlace(w))
+		}
+	}
+	return notices
+}
+
+func withoutPlace(w run.Notice) run.Notice {
+	w.File, w.Line = "", 0
+	if w.Parts != nil {
+		var parts []run.Notice
+		for _, part := range *w.Parts {
+			parts = append(parts, withoutPlace(part))
+		}
+		w.Parts = &parts
+	}
+	return w
+}
+
+// warningsOf returns all warnings of a stored run.
+func (p *Plan) warningsOf(stored *Run) []run.Notice {
+	all := slices.Clone(stored.notices)
+	if all == nil { // older releases kept only those of the base scenario
+		for i, text := range p.Warnings {
+			w := run.Warning{Kind: fmt.Sprintf("scenario:#%d", i+1), Text: text}
+			all = append(all, run.Notice{Warning: w, Source: run.FromScenario})
+		}
+	}
+	for _, w := range stored.warnings {
+		all = append(all, run.Notice{Warning: w})
+	}
+	return all
+}
+
+// announceLints reports the lints of a run before it starts, since it may take long.
+func (s *Sweep) announceLints(point int, seed sim.Seed) {
+	if s.OnWarning == nil {
+		return
+	}
+	seeded := s.Plan.Points[point].scenario.WithSeed(seed)
+	for _, w := range slices.Concat(s.Plan.lints, tally.Lints((*schema.Scenario)(seeded))) {
+		s.OnWarning(w)
+	}
+}
