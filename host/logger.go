@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"meshsim/internal/results/logline"
 	"meshsim/scenarios/hosting/hostrun"
+	"meshsim/trace"
 )
 
 // Logger returns a logger whose lines, of all levels, appear in "meshsim logs" and "meshsim explain"
@@ -18,17 +18,17 @@ import (
 // "0x…". Don't log stack traces, whose goroutine numbers also vary. "fuzz --faults" aims at
 // the events of Host.Event, but never at log lines.
 func (h *Host) Logger() *slog.Logger {
-	return newLogger(func(line logline.Line) { h.Event(logline.EventType, line) })
+	return newLogger(func(line trace.LogLine) { h.Event(trace.LogEventType, line) })
 }
 
 // newLogger returns a logger that passes its lines of all levels to emit.
-func newLogger(emit func(logline.Line)) *slog.Logger {
+func newLogger(emit func(trace.LogLine)) *slog.Logger {
 	return slog.New(slog.NewTextHandler(logWriter(emit), &slog.HandlerOptions{Level: slog.Level(math.MinInt)}))
 }
 
 // logWriter splits the records of a slog.TextHandler, which arrive in one Write each, as
 // `time=… level=… msg=… key=value…`. It drops the time, because the event has its own.
-type logWriter func(logline.Line)
+type logWriter func(trace.LogLine)
 
 func (emit logWriter) Write(record []byte) (int, error) {
 	_, text, _ := strings.Cut(strings.TrimSuffix(string(record), "\n"), slog.LevelKey+"=")
@@ -39,6 +39,6 @@ func (emit logWriter) Write(record []byte) (int, error) {
 		message, _ = strconv.Unquote(quoted)
 		attrs = strings.TrimPrefix(text[len(quoted):], " ")
 	}
-	emit(logline.Line{Level: level, Message: hostrun.StableText(message), Attrs: hostrun.StableText(attrs)})
+	emit(trace.LogLine{Level: level, Message: hostrun.StableText(message), Attrs: hostrun.StableText(attrs)})
 	return len(record), nil
 }

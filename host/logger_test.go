@@ -10,19 +10,19 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/internal/results/logline"
 	"meshsim/scenarios/hosting/hostrun"
+	"meshsim/trace"
 )
 
 func TestLoggerLines(t *testing.T) {
-	var got []logline.Line
-	log := newLogger(func(l logline.Line) { got = append(got, l) })
+	var got []trace.LogLine
+	log := newLogger(func(l trace.LogLine) { got = append(got, l) })
 	log.Debug("started")
 	log.With("term", 3).WithGroup("peer").Warn(`no "vote" level=x`, "name", "n 1", "time", time.Second)
 	log.Log(t.Context(), slog.LevelError+2, "", "msg", "x")
 	log.Info(fmt.Sprintf("at %p", &got), "pointer", new(int), "mask", "0xffff", "hash", "0x0123456789abcdef")
 	log.Info(strings.Repeat("x", hostrun.MaxLogBytes+1))
-	require.Equal(t, []logline.Line{
+	require.Equal(t, []trace.LogLine{
 		{Level: "DEBUG", Message: "started"},
 		{Level: "WARN", Message: `no "vote" level=x`, Attrs: `term=3 peer.name="n 1" peer.time=1s`},
 		{Level: "ERROR+2", Attrs: "msg=x"},
@@ -34,8 +34,8 @@ func TestLoggerLines(t *testing.T) {
 func TestLoggerKeepsAnyMessage(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		message := rapid.OneOf(rapid.String(), rapid.StringOf(rapid.RuneFrom([]rune("a \"'`=\\\n")))).Draw(t, "message")
-		var got logline.Line
-		newLogger(func(l logline.Line) { got = l }).Info(message, "k", "v")
-		require.Equal(t, logline.Line{Level: "INFO", Message: message, Attrs: "k=v"}, got)
+		var got trace.LogLine
+		newLogger(func(l trace.LogLine) { got = l }).Info(message, "k", "v")
+		require.Equal(t, trace.LogLine{Level: "INFO", Message: message, Attrs: "k=v"}, got)
 	})
 }

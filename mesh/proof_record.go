@@ -1,7 +1,6 @@
 package mesh
 
 import (
-	"meshsim/internal/core/proofs"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -10,21 +9,21 @@ import (
 type ProofRecord struct {
 	From       string            `json:"from,omitempty"` // the warner; "" if the node is the witness
 	AtNS       int64             `json:"at_ns"`          // by the node's own clock
-	Outcome    proofs.Outcome    `json:"outcome"`        // "lies" and "equivocation" convict; any other says why the proof failed
+	Outcome    ProofOutcome      `json:"outcome"`        // "lies" and "equivocation" convict; any other says why the proof failed
 	Statements []SignedStatement `json:"statements,omitempty"`
 }
 
 // SignedStatement is a message that is held against a peer.
 type SignedStatement struct {
-	ID          string         `json:"id"` // its msg_id
-	Type        string         `json:"type"`
-	Author      string         `json:"author"`
-	To          string         `json:"to"`
-	Statement   string         `json:"statement"` // the fact's id, with "not " before it if denied
-	Version     uint64         `json:"version"`
-	Incarnation uint64         `json:"incarnation"`
-	SignedNS    int64          `json:"signed_ns"`      // by the author's clock
-	Flaw        proofs.Outcome `json:"flaw,omitempty"` // "" if it counts
+	ID          string       `json:"id"` // its msg_id
+	Type        string       `json:"type"`
+	Author      string       `json:"author"`
+	To          string       `json:"to"`
+	Statement   string       `json:"statement"` // the fact's id, with "not " before it if denied
+	Version     uint64       `json:"version"`
+	Incarnation uint64       `json:"incarnation"`
+	SignedNS    int64        `json:"signed_ns"`      // by the author's clock
+	Flaw        ProofOutcome `json:"flaw,omitempty"` // "" if it counts
 }
 
 // recordCharges adds the statements that are held against a peer to its record.

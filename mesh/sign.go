@@ -8,7 +8,6 @@ import (
 
 	"github.com/zeebo/xxh3"
 
-	"meshsim/internal/core/contacts"
 	"meshsim/internal/core/lazysign"
 	"meshsim/sim"
 )
@@ -48,7 +47,7 @@ type Keyring struct {
 	watched  map[uint32]*signedPayload   // by serial number
 	serial   uint32                      // of the latest of them
 
-	mistakes *contacts.Mistakes // see WatchContacts
+	mistakes *ContactMistakes // see WatchContacts
 
 	lazySigning //lint:ignore U1000 package lazysign reaches it through an unexported method
 }

@@ -77,26 +77,26 @@ func (s *court) present(asText bool, statements ...*cipMessage) PeerRecord {
 }
 
 // worthless returns statements that add nothing to one lie by n2 about a, by their flaws.
-func (s *court) worthless(lie *cipMessage) map[proofs.Outcome][]*cipMessage {
+func (s *court) worthless(lie *cipMessage) map[ProofOutcome][]*cipMessage {
 	byOther := s.states(1, 0, false)
-	return map[proofs.Outcome][]*cipMessage{
-		proofs.BadSignature: {
+	return map[ProofOutcome][]*cipMessage{
+		ProofBadSignature: {
 			altered(lie, func(m *cipMessage) { m.fact.holds = true }),
 			altered(lie, func(m *cipMessage) { m.fact.proposal[1]++ }),
 			altered(s.states(2, 1, true), func(m *cipMessage) { m.fact.holds = false }),
 			altered(byOther, func(m *cipMessage) { m.sender, m.key = 2, lie.key }),
 			altered(s.states(2, 0, false), func(m *cipMessage) { m.signature = nil }),
 		},
-		proofs.WrongAuthor: {byOther, s.states(1, 0, true), s.states(2, 0, false, func(m *cipMessage) { m.sender = 1 })},
-		proofs.WrongKey:    {s.states(1, 0, false, func(m *cipMessage) { m.sender = 2 })},
-		proofs.Repeated:    {lie, s.sign(2, typeFactPropose, lie.cipPayload)},
-		proofs.UnknownFact: {s.states(2, 2, false)},
-		proofs.Agrees: {
+		ProofWrongAuthor: {byOther, s.states(1, 0, true), s.states(2, 0, false, func(m *cipMessage) { m.sender = 1 })},
+		ProofWrongKey:    {s.states(1, 0, false, func(m *cipMessage) { m.sender = 2 })},
+		ProofRepeated:    {lie, s.sign(2, typeFactPropose, lie.cipPayload)},
+		ProofUnknownFact: {s.states(2, 2, false)},
+		ProofAgrees: {
 			s.states(2, 1, true),
 			s.states(2, 0, true, func(m *cipMessage) { m.fact.version++ }),
 			s.states(2, 0, true, func(m *cipMessage) { m.incarnation++ }),
 		},
-		proofs.NoProposal: {
+		ProofNoProposal: {
 			s.states(2, 0, false, func(m *cipMessage) { m.fact.relay = byOther }),
 			s.states(2, 0, false, func(m *cipMessage) { m.typ = typeFactConfirm }),
 			s.states(2, 0, true, func(m *cipMessage) { m.typ = typeFactReject }),
@@ -107,8 +107,8 @@ func (s *court) worthless(lie *cipMessage) map[proofs.Outcome][]*cipMessage {
 
 func TestAlteredRepeatedOrMisattributedStatementsConvictNobody(t *testing.T) {
 	t.Parallel()
-	flaws := []proofs.Outcome{
-		proofs.BadSignature, proofs.WrongAuthor, proofs.WrongKey, proofs.Repeated, proofs.UnknownFact, proofs.Agrees, proofs.NoProposal,
+	flaws := []ProofOutcome{
+		ProofBadSignature, ProofWrongAuthor, ProofWrongKey, ProofRepeated, ProofUnknownFact, ProofAgrees, ProofNoProposal,
 	}
 	rapid.Check(t, func(r *rapid.T) {
 		s := newCourt(t, nil)
@@ -130,7 +130,7 @@ func TestAlteredRepeatedOrMisattributedStatementsConvictNobody(t *testing.T) {
 func TestFailedProofsKeepTheirReasons(t *testing.T) {
 	t.Parallel()
 	s := newCourt(t, nil)
-	outcome := func(statements ...*cipMessage) proofs.Outcome {
+	outcome := func(statements ...*cipMessage) ProofOutcome {
 		failed := s.present(false, statements...).FailedProofs
 		require.NotEmpty(t, failed)
 		return failed[len(failed)-1].Outcome
@@ -141,13 +141,13 @@ func TestFailedProofsKeepTheirReasons(t *testing.T) {
 			assert.Equal(t, flaw, outcome(lie, m))
 		}
 	}
-	assert.Equal(t, proofs.TooFew, outcome(lie))
-	assert.Equal(t, proofs.Empty, outcome())
+	assert.Equal(t, ProofTooFew, outcome(lie))
+	assert.Equal(t, ProofEmpty, outcome())
 	assert.Len(t, s.present(false).FailedProofs, 9, "one for each outcome")
 	s.command(0, Command{Kind: Override, Peer: 2})
 	s.run(time.Second)
-	assert.Equal(t, proofs.Forgiven, outcome(lie, second))
-	assert.Equal(t, proofs.Equivocation, s.present(false, s.states(2, 2, true), s.states(2, 2, false)).Conviction.Outcome)
+	assert.Equal(t, ProofForgiven, outcome(lie, second))
+	assert.Equal(t, ProofEquivocation, s.present(false, s.states(2, 2, true), s.states(2, 2, false)).Conviction.Outcome)
 }
 
 func TestStrikesInAProofExpire(t *testing.T) {

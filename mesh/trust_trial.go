@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/core/proofs"
 	"meshsim/internal/usercode"
 	"meshsim/sim"
 	"meshsim/trust"
@@ -15,16 +14,16 @@ import (
 type trial struct {
 	from       sim.NodeID // the warner; NoNode if the node is the witness
 	at         clock.Time
-	outcome    proofs.Outcome
-	statements []*cipMessage    // if they convict, only those that are needed
-	flaws      []proofs.Outcome // by statement; nil if they convict
+	outcome    ProofOutcome
+	statements []*cipMessage  // if they convict, only those that are needed
+	flaws      []ProofOutcome // by statement; nil if they convict
 }
 
-func (t *trial) convicts() bool { return t.outcome == proofs.Lies || t.outcome == proofs.Equivocation }
+func (t *trial) convicts() bool { return t.outcome == ProofLies || t.outcome == ProofEquivocation }
 
 // needsFactsOf reports whether every node that can check this proof can check another. An equivocation needs no facts.
 func (t *trial) needsFactsOf(other *trial) bool {
-	if other.outcome == proofs.Equivocation {
+	if other.outcome == ProofEquivocation {
 		return true
 	}
 	for _, m := range other.statements {
@@ -32,18 +31,18 @@ func (t *trial) needsFactsOf(other *trial) bool {
 			return false
 		}
 	}
-	return t.outcome == proofs.Lies
+	return t.outcome == ProofLies
 }
 
 // tryProof decides whether statements convict a peer.
 func (j *Judgement) tryProof(c *Context, from, peer sim.NodeID, statements []*cipMessage) *trial {
 	var genuine, lies []*cipMessage
-	var flaws []proofs.Outcome
+	var flaws []ProofOutcome
 	for _, m := range statements {
 		flaw := j.whyInadmissible(c, peer, m)
 		if flaw == "" {
 			if i := slices.IndexFunc(genuine, m.opposes); i >= 0 {
-				return &trial{from: from, at: c.Now, outcome: proofs.Equivocation, statements: []*cipMessage{genuine[i], m}}
+				return &trial{from: from, at: c.Now, outcome: ProofEquivocation, statements: []*cipMessage{genuine[i], m}}
 			}
 			genuine = append(genuine, m)
 			flaw = j.whyNoNewLie(m, lies)
@@ -54,42 +53,42 @@ func (j *Judgement) tryProof(c *Context, from, peer sim.NodeID, statements []*ci
 		flaws = append(flaws, flaw)
 	}
 	if j.convicts(c, peer, lies) {
-		return &trial{from: from, at: c.Now, outcome: proofs.Lies, statements: j.neededLies(c, peer, lies)}
+		return &trial{from: from, at: c.Now, outcome: ProofLies, statements: j.neededLies(c, peer, lies)}
 	}
-	return &trial{from: from, at: c.Now, outcome: proofs.MainFlaw(flaws), statements: statements, flaws: flaws}
+	return &trial{from: from, at: c.Now, outcome: MainFlaw(flaws), statements: statements, flaws: flaws}
 }
 
 // whyInadmissible returns "" if a message is a peer's own, unforgiven statement about a fact. A poll's
 // question is not: it repeats another node's statement over the signature of the one that asks.
-func (j *Judgement) whyInadmissible(c *Context, peer sim.NodeID, m *cipMessage) proofs.Outcome {
+func (j *Judgement) whyInadmissible(c *Context, peer sim.NodeID, m *cipMessage) ProofOutcome {
 	switch forgiven := j.state(peer).forgiven; {
 	case m.sender != peer:
-		return proofs.WrongAuthor
+		return ProofWrongAuthor
 	case !m.verify():
-		return proofs.BadSignature
+		return ProofBadSignature
 	case m.key != c.router.pinned(peer):
-		return proofs.WrongKey
+		return ProofWrongKey
 	case m.fact == nil, !m.asserts(), m.fact.relay != nil:
-		return proofs.NoProposal
+		return ProofNoProposal
 	case m.fact.fact < 0:
-		return proofs.UnknownFact
+		return ProofUnknownFact
 	case forgiven != nil && m.timestamp <= *forgiven:
-		return proofs.Forgiven
+		return ProofForgiven
 	}
 	return ""
 }
 
 // whyNoNewLie returns "" if a statement is a proposal that the node knows to be false, and no retry of an earlier one.
-func (j *Judgement) whyNoNewLie(m *cipMessage, earlier []*cipMessage) proofs.Outcome {
+func (j *Judgement) whyNoNewLie(m *cipMessage, earlier []*cipMessage) ProofOutcome {
 	switch holds, knows := j.knows(m.fact.fact); {
 	case m.typ != typeFactPropose:
-		return proofs.NoProposal
+		return ProofNoProposal
 	case !knows:
-		return proofs.UnknownFact
+		return ProofUnknownFact
 	case holds == m.fact.holds:
-		return proofs.Agrees
+		return ProofAgrees
 	case slices.ContainsFunc(earlier, func(o *cipMessage) bool { return o.fact.proposal == m.fact.proposal }):
-		return proofs.Repeated
+		return ProofRepeated
 	}
 	return ""
 }

@@ -4,9 +4,9 @@ import (
 	"cmp"
 
 	"meshsim/clock"
-	"meshsim/internal/results/routestate"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // Limits of what is drawn: above them nobody can read it, and the page would not fit in
@@ -53,7 +53,7 @@ func NewCollector(m Mesh) *Collector {
 	c.queues = newQueues(c.axis, m)
 	c.outages = newOutages(c.axis, m.Down)
 	c.routes, c.honestRoutes, c.reachable = newRouteLane(c.axis), newRouteLane(c.axis), newRouteLane(c.axis)
-	c.routeListener = func(t clock.Time, states routestate.States) {
+	c.routeListener = func(t clock.Time, states expect.RouteStates) {
 		c.routes.sample(t, states.All)
 		c.honestRoutes.sample(t, states.Honest)
 		c.reachable.sample(t, states.Reachable)

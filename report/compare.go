@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/results/metrictext"
 	"meshsim/internal/text/human"
 	"meshsim/internal/text/scale"
 	"meshsim/trace"
@@ -140,7 +139,7 @@ func measure[N int64 | float64](metric, title string, first, second N, judged bo
 	if b < a {
 		sign, direction = "−", metricdef.Lower
 	}
-	change := sign + metrictext.Format(metric, math.Abs(b-a))
+	change := sign + metricdef.Format(metric, math.Abs(b-a))
 	switch {
 	case metricdef.UnitOf(metric) == metricdef.Ratio:
 		change = strings.Replace(change, "%", "pp", 1)
@@ -157,7 +156,7 @@ func measure[N int64 | float64](metric, title string, first, second N, judged bo
 	default:
 		change += " (worse)"
 	}
-	return []difference{{cmp.Or(title, metricdef.Title(metric)), metrictext.Format(metric, a), metrictext.Format(metric, b), change}}
+	return []difference{{cmp.Or(title, metricdef.Title(metric)), metricdef.Format(metric, a), metricdef.Format(metric, b), change}}
 }
 
 // measures are the numbers that tell runs apart, most important first.

@@ -5,30 +5,30 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/results/routestate"
 	"meshsim/internal/text/scale"
+	"meshsim/verdict/expect"
 )
 
-type routeListener = routestate.Listener
+type routeListener = expect.Listener
 
 // routeLane follows the convergence of routes, as far as the run's expectations measured it.
 type routeLane struct {
 	axis          axis
-	steps         []routestate.State // all the states that occurred in each step
-	state         routestate.State
+	steps         []expect.RouteState // all the states that occurred in each step
+	state         expect.RouteState
 	since, latest clock.Time // the first and the latest sample of that state
 }
 
 func newRouteLane(a axis) *routeLane {
-	return &routeLane{axis: a, steps: make([]routestate.State, a.n), state: routestate.Unknown}
+	return &routeLane{axis: a, steps: make([]expect.RouteState, a.n), state: expect.RoutesUnknown}
 }
 
-func (l *routeLane) sample(t clock.Time, state routestate.State) {
+func (l *routeLane) sample(t clock.Time, state expect.RouteState) {
 	if t > l.latest {
 		for i := l.axis.at(l.latest); i <= l.axis.at(t-1); i++ {
 			l.steps[i] |= l.state
 		}
-	} else if state == routestate.Unknown {
+	} else if state == expect.RoutesUnknown {
 		return // the end of the run repeats its last instant, without measuring again
 	}
 	l.steps[l.axis.at(t)] |= state
@@ -47,15 +47,15 @@ func routeKey(good string) []swatch {
 }
 
 // routeClass returns the colour of a step. However brief a gap is, it shows.
-func routeClass(seen routestate.State) string {
-	switch known := seen &^ routestate.Unknown; {
+func routeClass(seen expect.RouteState) string {
+	switch known := seen &^ expect.RoutesUnknown; {
 	case known == 0:
 		return "way"
-	case seen == routestate.Converged:
+	case seen == expect.RoutesConverged:
 		return "good"
-	case known == routestate.Converged:
+	case known == expect.RoutesConverged:
 		return "soft"
-	case known == routestate.Unconverged:
+	case known == expect.RoutesUnconverged:
 		return "bad"
 	}
 	return "b2"
@@ -65,7 +65,7 @@ func routeClass(seen routestate.State) string {
 func (l *routeLane) tracks(name, good string) []track {
 	const height = 14
 	if time.Duration(l.latest) < l.axis.end { // the run ended within this step
-		l.steps[l.axis.at(l.latest)] |= routestate.Unknown
+		l.steps[l.axis.at(l.latest)] |= expect.RoutesUnknown
 	}
 	t := track{Name: name, Plot: &plot{Columns: l.axis.n, Height: height}}
 	for _, s := range routeKey(good) {
@@ -83,7 +83,7 @@ func (l *routeLane) tracks(name, good string) []track {
 	if t.Key[0].Class == "way" {
 		return nil
 	}
-	if l.state == routestate.Converged && l.since < l.latest {
+	if l.state == expect.RoutesConverged && l.since < l.latest {
 		t.Note = good + " from " + scale.Moment(time.Duration(l.since)) + " to " + scale.Moment(time.Duration(l.latest))
 	}
 	return []track{t}

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/results/routestate"
 	"meshsim/scenarios"
+	"meshsim/verdict/expect"
 )
 
 // laneText has a character for each step.
@@ -66,13 +66,13 @@ fault = [
 }
 
 func TestRouteLaneNamesTheTimeOnlyIfConvergenceLasted(t *testing.T) {
-	for last, want := range map[routestate.State]string{
-		routestate.Converged: "converged from 1" + nbsp + "s to 2" + nbsp + "s", routestate.Unconverged: "", routestate.Unknown: "",
+	for last, want := range map[expect.RouteState]string{
+		expect.RoutesConverged: "converged from 1" + nbsp + "s to 2" + nbsp + "s", expect.RoutesUnconverged: "", expect.RoutesUnknown: "",
 	} {
 		l := newRouteLane(newAxis(2 * time.Second))
-		l.sample(1e9, routestate.Converged)
+		l.sample(1e9, expect.RoutesConverged)
 		l.sample(2e9, last)
-		l.sample(2e9, routestate.Unknown)
+		l.sample(2e9, expect.RoutesUnknown)
 		assert.Equal(t, want, l.tracks("Routes", "converged")[0].Note)
 	}
 }

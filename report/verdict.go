@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/results/metrictext"
 	"meshsim/internal/text/human"
 	"meshsim/internal/text/scale"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/metricdef"
 	"meshsim/verdict/check"
 	"meshsim/verdict/expect"
 	"meshsim/verdict/failure"
@@ -61,7 +61,7 @@ func (e Expectation) result() expect.Result {
 
 func (c *checkRow) describe(e expect.Result) {
 	c.Expr = e.Expr
-	c.Found = metrictext.RoundTimes(e.Expr, metrictext.Found(e.Expr, e.Value), human.Round)
+	c.Found = metricdef.RoundTimes(e.Expr, metricdef.FormatFound(e.Expr, e.Value), human.Round)
 	c.Note = e.Note
 	if e.Form == "at_end" {
 		c.When = "at the end, " + c.When

@@ -6,13 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/results/metrictext"
 	"meshsim/internal/text/human"
 	"meshsim/trace/metricdef"
 )
 
 // FormatMetric formats a value of a metric for people, with its unit.
-func FormatMetric(name string, v float64) string { return metrictext.Format(name, v) }
+func FormatMetric(name string, v float64) string { return metricdef.Format(name, v) }
 
 func percent(fraction float64) string { return human.Percent(fraction, 'g', 4) + " %" }
 
@@ -25,7 +24,7 @@ func (m metric) format(v float64) string {
 	if m.boolean && !math.IsNaN(v) {
 		return percent(v)
 	}
-	return metrictext.Compact(m.name, v)
+	return metricdef.Compact(m.name, v)
 }
 
 // formatStatistic formats a statistic of the values that s describes.
@@ -157,7 +156,7 @@ func legend(tables ...table) []string {
 	for _, t := range tables {
 		seeds, hasMeans, hasIntervals = max(seeds, t.seeds), hasMeans || t.hasMeans, hasIntervals || t.hasIntervals
 	}
-	lines := []string{metrictext.Legend(hasMeans, hasIntervals)}
+	lines := []string{metricdef.Legend(hasMeans, hasIntervals)}
 	needed := "more"
 	if seeds > 0 {
 		needed = "about " + human.Count(int64(seeds))

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"meshsim/internal/core/backbone"
+	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -153,14 +153,14 @@ func (c *Search) withSufficientMTU(unlimited Trial) Trial {
 }
 
 // suspects returns the worst links, the worst first, and the median one; see backbone.Split.
-func (p linkProperty) suspects(m *scenarios.Mesh, defaults schema.Link) (needed, spare []backbone.Link, _ schema.Link) {
+func (p linkProperty) suspects(m *scenarios.Mesh, defaults schema.Link) (needed, spare []graph.CostedLink, _ schema.Link) {
 	const farWorse, maxSuspects = 4, 8
-	links := make([]backbone.Link, len(m.Links))
+	links := make([]graph.CostedLink, len(m.Links))
 	for i := range m.Links {
 		l := &m.Links[i]
-		links[i] = backbone.Link{From: l.From, To: l.To, Cost: p.cost(&l.Link)}
+		links[i] = graph.CostedLink{From: l.From, To: l.To, Cost: p.cost(&l.Link)}
 	}
-	slices.SortStableFunc(links, func(a, b backbone.Link) int { return cmp.Compare(b.Cost, a.Cost) })
+	slices.SortStableFunc(links, func(a, b graph.CostedLink) int { return cmp.Compare(b.Cost, a.Cost) })
 	median := links[len(links)/2]
 	limit := farWorse * median.Cost
 	if p.key == lossKey { // a link that loses most packets is bad on any map, unless [link] is to blame
@@ -169,7 +169,7 @@ func (p linkProperty) suspects(m *scenarios.Mesh, defaults schema.Link) (needed,
 	if links[0].Cost <= limit {
 		return nil, nil, schema.Link{}
 	}
-	worstOf := func(links []backbone.Link) (worst []backbone.Link) {
+	worstOf := func(links []graph.CostedLink) (worst []graph.CostedLink) {
 		for _, l := range links {
 			if l.Cost > limit && len(worst) < maxSuspects {
 				worst = append(worst, l)
@@ -177,7 +177,7 @@ func (p linkProperty) suspects(m *scenarios.Mesh, defaults schema.Link) (needed,
 		}
 		return worst
 	}
-	needed, spare = backbone.Split(links)
+	needed, spare = graph.Backbone(links)
 	return worstOf(needed), worstOf(spare), m.Link(median.From, median.To).Link
 }
 

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/results/logline"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/hosting/wire"
@@ -127,10 +126,10 @@ func observe(s *scenarios.Scenario, o scenarios.Options, quiet time.Duration) (*
 
 // Emit implements trace.Sink.
 func (o *observation) Emit(e *trace.Event) {
-	if !logline.Is(e) || logline.Of(e).OfPowerFailure() || logline.Of(e).OfFileFault() {
+	if !trace.IsLogLine(e) || trace.LogLineOf(e).OfPowerFailure() || trace.LogLineOf(e).OfFileFault() {
 		return
 	}
-	text := failure.MaskNumbers(logline.Of(e).Message)
+	text := failure.MaskNumbers(trace.LogLineOf(e).Message)
 	t := o.templates[text]
 	if t == nil {
 		t = &Template{Text: text}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"meshsim/internal/results/logline"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
@@ -75,5 +74,5 @@ type detector struct{ seen bool }
 
 // Emit implements trace.Sink.
 func (d *detector) Emit(e *trace.Event) {
-	d.seen = d.seen || logline.Is(e) && logline.Of(e).Level == logline.WeakDiskLevel
+	d.seen = d.seen || trace.IsLogLine(e) && trace.LogLineOf(e).Level == trace.WeakDiskLevel
 }

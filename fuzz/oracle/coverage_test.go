@@ -5,14 +5,13 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/results/logline"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
 func TestLogLinesAreNotCustomEvents(t *testing.T) {
 	var c Case
-	for _, eventType := range []string{logline.EventType, "voted", logline.EventType} {
+	for _, eventType := range []string{trace.LogEventType, "voted", trace.LogEventType} {
 		c.Events = append(c.Events, trace.Event{Kind: trace.ProgramEvent, Payload: trace.Payload{What: eventType}})
 	}
 	var visited []string

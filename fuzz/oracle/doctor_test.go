@@ -15,8 +15,8 @@ import (
 
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
 	"meshsim/scenarios"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -40,8 +40,8 @@ type tape struct {
 	events   []trace.Event
 	payloads map[trace.EnvelopeID]record.Payload
 	keys     map[trace.EnvelopeID]sim.Key
-	inputs   [][]inputlog.Step // by node
-	settings []string          // see ranWith
+	inputs   [][]world.Step // by node
+	settings []string       // see ranWith
 }
 
 // ranWith runs the scenario and its variants with other settings than the oracles are told.
@@ -191,7 +191,7 @@ func (p *tape) record() *record.Run {
 
 // renumberSteps adds a node's steps to the log of a doctored run. A step keeps its time, and those of its
 // events that still happen then.
-func (p *tape) renumberSteps(r *record.Run, node sim.NodeID, steps []inputlog.Step, numbers map[uint64]uint64) {
+func (p *tape) renumberSteps(r *record.Run, node sim.NodeID, steps []world.Step, numbers map[uint64]uint64) {
 	for _, s := range steps {
 		first, end := s.First, s.End
 		i := sort.Search(len(p.events), func(i int) bool { return p.events[i].T >= s.T })

@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
 
@@ -37,7 +37,7 @@ func TestInputThatAPauseLoses(t *testing.T) {
 	require.Empty(t, p.objection("outages"))
 	all := p.inputs[1]
 	for event, kind := range inputKinds {
-		p.inputs[1] = slices.DeleteFunc(slices.Clone(all), func(s inputlog.Step) bool { return s.Kind == kind })
+		p.inputs[1] = slices.DeleteFunc(slices.Clone(all), func(s world.Step) bool { return s.Kind == kind })
 		require.Contains(t, p.objection("outages"), "n1 does not handle this "+event.String()+" event at 3s")
 	}
 }
@@ -47,7 +47,7 @@ func TestModelsNeedTheWholeLog(t *testing.T) {
 	p := announcing(t)
 	ranWith("registry.announce_interval=1h")(p)
 	require.NotEmpty(t, p.objection("registry"))
-	p.inputs[0] = []inputlog.Step{{ID: 2*sim.MaxInstant + 1, Kind: mesh.Timer}}
+	p.inputs[0] = []world.Step{{ID: 2*sim.MaxInstant + 1, Kind: mesh.Timer}}
 	require.Empty(t, p.record().Inputs(0))
 	require.Empty(t, p.objection("registry"))
 	require.Empty(t, p.objection("outages"))

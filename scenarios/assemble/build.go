@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/core/contacts"
 	"meshsim/internal/protocol/datagram"
 	"meshsim/mesh"
 	"meshsim/netmodel"
@@ -80,7 +79,7 @@ type Builder struct {
 
 	sharedNames []string // see userEnv
 
-	ContactMistakes *contacts.Mistakes // nil unless users' code runs among changing contacts
+	ContactMistakes *mesh.ContactMistakes // nil unless users' code runs among changing contacts
 }
 
 // NewBuilder returns the builder for a valid scenario and its graph.

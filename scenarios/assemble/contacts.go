@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/core/contacts"
 	"meshsim/mesh"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -80,7 +79,7 @@ func contactWaits(m *topology.Mesh, from clock.Time) map[topology.Ends]clock.Tim
 // watchContacts starts to record ContactMistakes, before users' code gets its first NodeEnv.
 func (b *Builder) watchContacts(env world.NodeEnv) {
 	if env.Contacts != nil && b.ContactMistakes == nil {
-		b.ContactMistakes = &contacts.Mistakes{}
+		b.ContactMistakes = &mesh.ContactMistakes{}
 		mesh.WatchContacts(env.Keyring, b.ContactMistakes)
 	}
 }

@@ -5,15 +5,15 @@ import (
 	"sync"
 
 	"meshsim/clock"
-	"meshsim/internal/core/hoplimit"
 	"meshsim/internal/protocol/forwarding"
 	"meshsim/netmodel"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // isCut tells which links are cut. Only a run in which a packet meets the hop limit pays for the index.
-func (b *Builder) isCut(graph func() *forwarding.Graph, nodes []world.NodeSpec) hoplimit.CutTest {
+func (b *Builder) isCut(graph func() *forwarding.Graph, nodes []world.NodeSpec) trace.CutTest {
 	faults := b.Faults
 	if b.Options.WithoutFaults {
 		faults = nil

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/core/idrange"
 	"meshsim/scenarios/schema"
 )
 
@@ -21,7 +20,7 @@ func Directions[N any](entry *schema.Links, lookup func(id string) (N, bool)) it
 	for k, text := range ends {
 		ids[k] = []string{text}
 		if _, isNode := lookup(text); !isNode {
-			ids[k], _ = idrange.Expand(text) // validation reports the error
+			ids[k], _ = schema.ExpandRange(text) // validation reports the error
 		}
 		for _, id := range ids[k] {
 			sides[id]++

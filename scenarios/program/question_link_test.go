@@ -6,14 +6,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/core/contacts"
+	"meshsim/mesh"
 	"meshsim/sim"
 )
 
 func TestNeighboursAreRepeatedOnlyAfterAChange(t *testing.T) {
 	h := &Host{costs: []time.Duration{4, 5}}
 	h.env.Names, h.env.Neighbours = []string{"a", "b", "c"}, []sim.NodeID{1, 2}
-	h.env.Contacts = new(contacts.New([]sim.NodeID{1}))
+	h.env.Contacts = new(mesh.NewContactList([]sim.NodeID{1}))
 	require.Equal(t, `,"neighbours":[{"id":"b","latency_ns":4},{"id":"c","away":true,"latency_ns":5}]`, string(h.appendNeighbours(nil, true)))
 	next := func() string {
 		h.question = nil

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/results/logline"
 	"meshsim/internal/text/abridge"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -73,7 +72,7 @@ func (w *changeWatch) isChange(e *trace.Event) bool {
 	case trace.NodeDown, trace.NodeUp:
 		return e.T > 0 && w.watches(e.Node, e.T)
 	case trace.ProgramEvent:
-		return w.watches(e.Node, e.T) && !logline.Is(e) && !w.isOtherRoute(e)
+		return w.watches(e.Node, e.T) && !trace.IsLogLine(e) && !w.isOtherRoute(e)
 	case trace.Action:
 		return w.watches(e.Node, e.T)
 	case trace.SessionClose:

@@ -3,7 +3,6 @@ package rerun
 import (
 	"meshsim/clock"
 	"meshsim/explain/weakdisk"
-	"meshsim/internal/results/logline"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
@@ -15,12 +14,12 @@ func (q *failureExplainer) diskHistory(failedAt clock.Time) error {
 	if len(s.Faults) == 0 || !assemble.HasHosts((*schema.Scenario)(s)) {
 		return nil
 	}
-	lines := func(wanted func(logline.Line) bool) *eventRecorder {
+	lines := func(wanted func(trace.LogLine) bool) *eventRecorder {
 		return &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool {
-			return e.T <= failedAt && logline.Is(e) && wanted(logline.Of(e))
+			return e.T <= failedAt && trace.IsLogLine(e) && wanted(trace.LogLineOf(e))
 		}}
 	}
-	affected, w := lines(logline.Line.OfFileFault), lines(logline.Line.OfPowerFailure)
+	affected, w := lines(trace.LogLine.OfFileFault), lines(trace.LogLine.OfPowerFailure)
 	if err := q.run.playUntilPanic(eventSink(func(e *trace.Event) { affected.Emit(e); w.Emit(e) })); err != nil {
 		return err
 	}

@@ -225,7 +225,7 @@ func (r *relatedEvents) Emit(e *trace.Event) {
 	if slices.Contains(r.cited, e.Seq) {
 		r.found = append(where(r.found, func(f *trace.Event) bool { return f.Node != e.Node }), new(e.Clone()))
 	}
-	if r.similar == nil || e.Kind != trace.ProgramEvent || logline.Is(e) || e.Node < 0 || e.Node == r.target.Node {
+	if r.similar == nil || e.Kind != trace.ProgramEvent || trace.IsLogLine(e) || e.Node < 0 || e.Node == r.target.Node {
 		return
 	}
 	score := 0

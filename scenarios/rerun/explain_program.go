@@ -135,7 +135,7 @@ func (q *failureExplainer) ownEvents(at clock.Time) error {
 	w := q.run.formatter()
 	latest, total := map[string][]trace.Event{}, 0
 	_, err := q.run.playUntil(after(at), eventSink(func(e *trace.Event) {
-		if e.Kind == trace.ProgramEvent && e.T <= at && !logline.Is(e) {
+		if e.Kind == trace.ProgramEvent && e.T <= at && !trace.IsLogLine(e) {
 			latest[e.What], total = lastOf(append(latest[e.What], e.Clone()), maxOfType), total+1
 		}
 	}))

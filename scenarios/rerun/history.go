@@ -84,7 +84,7 @@ func newHistory(f *eventFormatter, order *analysis.Causality, target *trace.Even
 // category groups events for selection, and names them in the list of omissions.
 func category(e *trace.Event) string {
 	switch {
-	case logline.Is(e):
+	case trace.IsLogLine(e):
 		return "log"
 	case e.Kind == trace.ProgramEvent:
 		return fmt.Sprintf("%q", e.What)
@@ -148,7 +148,7 @@ func (p *pastEvents) add(e *trace.Event) {
 	if category(e) == "packet" || e.Kind.OfMessage() || e.Kind == trace.ProgramAnswer || e.Kind == trace.NodeUp || e.Seq == p.of.Seq {
 		return
 	}
-	if logline.Is(e) {
+	if trace.IsLogLine(e) {
 		p.logs.add(e)
 		return
 	}
@@ -276,7 +276,7 @@ func (s *eventFormatter) standalone(e *trace.Event) string {
 		return fmt.Sprintf("%s from %s to %s: %s", e.Type, s.name(e.Origin), s.name(e.Destination), s.sentence(e))
 	case onAir(e):
 		return fmt.Sprintf("envelope %.8s: %s", e.ID, s.sentence(e))
-	case e.Kind == trace.ProgramEvent && !logline.Is(e):
+	case e.Kind == trace.ProgramEvent && !trace.IsLogLine(e):
 		return strings.TrimSpace(fmt.Sprintf("%s: %s %s", s.name(e.Node), e.What, human.ClipBytes(e.Detail, maxDetailBytes)))
 	}
 	return s.sentence(e)

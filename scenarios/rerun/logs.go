@@ -28,7 +28,7 @@ type LogLine struct {
 }
 
 // Text returns the message and its attributes.
-func (l LogLine) Text() string { return logline.Line{Message: l.Message, Attrs: l.Attrs}.Text() }
+func (l LogLine) Text() string { return trace.LogLine{Message: l.Message, Attrs: l.Attrs}.Text() }
 
 // Logs returns the log lines of a node, or of all nodes if node is "". A trace is read and not
 // rerun, so it needs no custom code.
@@ -83,18 +83,18 @@ func (c *logCollector) Emit(e *trace.Event) {
 	c.now, c.seq = e.T, e.Seq
 	switch {
 	case e.Node < 0:
-	case logline.Is(e):
-		c.add(c.names[e.Node], logline.Of(e))
+	case trace.IsLogLine(e):
+		c.add(c.names[e.Node], trace.LogLineOf(e))
 	case e.Kind == trace.ProgramAnswer:
 		c.hasPrograms = true
 		c.flush(c.names[e.Node])
 		for line := range strings.Lines(program.Readable(e.Why)) {
-			c.add(c.names[e.Node], logline.Line{Level: "ERROR", Message: strings.TrimSuffix(line, "\n")})
+			c.add(c.names[e.Node], trace.LogLine{Level: "ERROR", Message: strings.TrimSuffix(line, "\n")})
 		}
 	}
 }
 
-func (c *logCollector) add(node string, l logline.Line) {
+func (c *logCollector) add(node string, l trace.LogLine) {
 	c.lines = append(c.lines, LogLine{c.now, c.seq, node, l.Level, l.Message, l.Attrs})
 }
 
@@ -108,7 +108,7 @@ func (c *logCollector) flush(node string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, line := range c.printed[node] {
-		c.add(node, logline.Line{Level: "PRINT", Message: line})
+		c.add(node, trace.LogLine{Level: "PRINT", Message: line})
 	}
 	delete(c.printed, node)
 }
@@ -129,7 +129,7 @@ const maxLogLines = 8
 const maxLogBytes = 200
 
 func (s *eventFormatter) logText(e *trace.Event) string {
-	line := logline.Of(e)
+	line := trace.LogLineOf(e)
 	return fmt.Sprintf("%s logs %s %s", s.name(e.Node), line.Level, human.ClipBytes(line.Text(), maxLogBytes))
 }
 
@@ -189,7 +189,7 @@ type distinctLine struct {
 	times int64
 }
 
-func templateOf(e *trace.Event) string { return failure.MaskNumbers(logline.Of(e).Text()) }
+func templateOf(e *trace.Event) string { return failure.MaskNumbers(trace.LogLineOf(e).Text()) }
 
 // distinctLogLines returns the lines up to a time, in the order of their last occurrence.
 func (q *failureExplainer) distinctLogLines(at clock.Time) ([]distinctLine, error) {
@@ -199,7 +199,7 @@ func (q *failureExplainer) distinctLogLines(at clock.Time) ([]distinctLine, erro
 	}
 	lines := map[key]distinctLine{}
 	_, err := q.run.playUntil(after(at), eventSink(func(e *trace.Event) {
-		if logline.Is(e) && e.T <= at {
+		if trace.IsLogLine(e) && e.T <= at {
 			k := key{e.Node, templateOf(e)}
 			lines[k] = distinctLine{new(e.Clone()), lines[k].times + 1}
 		}

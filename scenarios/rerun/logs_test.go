@@ -10,12 +10,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/results/logline"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // loggingRun returns a run in which each node ticks every 100 ms and may log 10 lines per tick.
@@ -32,7 +32,7 @@ func loggingRun(t *testing.T, text string, logs, crash bool) *rerun.RecordedRun 
 			}
 			c.Event(fmt.Sprint("tick", ticks%4), ticks)
 			for i := 0; logs && i < 10; i++ {
-				c.Event(logline.EventType, logline.Line{Level: "WARN", Message: "a <line>", Attrs: fmt.Sprintf("tick=%d i=%d", ticks, i)})
+				c.Event(trace.LogEventType, trace.LogLine{Level: "WARN", Message: "a <line>", Attrs: fmt.Sprintf("tick=%d i=%d", ticks, i)})
 			}
 			c.Report("ticks", float64(ticks))
 			ticks++

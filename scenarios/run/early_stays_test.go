@@ -7,24 +7,24 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/clock"
-	"meshsim/internal/results/routestate"
 	"meshsim/internal/usercode"
 	"meshsim/mesh"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/world"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // timeline follows convergence as a report does, so every instant is evaluated.
-type timeline struct{ routestate.Listener }
+type timeline struct{ expect.Listener }
 
 func (timeline) Emit(*trace.Event) {}
 
 func TestStaysSkipsOnlyEvaluationsThatNobodyReads(t *testing.T) {
 	code := assemble.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }}
 	listening := code
-	listening.Sinks = []trace.Sink{timeline{func(clock.Time, routestate.States) {}}}
+	listening.Sinks = []trace.Sink{timeline{func(clock.Time, expect.RouteStates) {}}}
 	var probes, allProbes usercode.Probes
 	for seed := range testsize.Pick(4, 24) {
 		text := restlessMesh(seed)

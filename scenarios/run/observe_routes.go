@@ -5,9 +5,9 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/protocol/forwarding"
-	"meshsim/internal/results/routestate"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
+	"meshsim/verdict/expect"
 )
 
 // routes returns the watch of the routes. It is created on first use, because it slows every step.
@@ -65,20 +65,20 @@ func (k *keptSurvey) confirm(version uint64) {
 	}
 }
 
-func (k *keptSurvey) state() routestate.State {
+func (k *keptSurvey) state() expect.RouteState {
 	switch {
 	case !k.current:
 	case k.survey.Wrong > 0:
-		return routestate.Unconverged
+		return expect.RoutesUnconverged
 	case k.survey.Right > 0 && k.survey.Unknown == 0:
-		return routestate.Converged
+		return expect.RoutesConverged
 	}
-	return routestate.Unknown
+	return expect.RoutesUnknown
 }
 
 // hasRouteListener reports whether a sink wants the state of the routes, even before an expectation checks it.
 func (r *execution) hasRouteListener() bool {
-	return slices.ContainsFunc(r.Options.Sinks, func(s trace.Sink) bool { return routestate.ListenerOf(s) != nil })
+	return slices.ContainsFunc(r.Options.Sinks, func(s trace.Sink) bool { return expect.ListenerOf(s) != nil })
 }
 
 // evaluate runs one step of the expectations, and tells the sinks what it found out about convergence.
@@ -88,8 +88,8 @@ func (r *execution) evaluate(step func(clock.Time), t clock.Time) {
 	all.current, honest.current, reachable.current = false, false, false
 	step(t)
 	for _, sink := range r.Options.Sinks {
-		if listen := routestate.ListenerOf(sink); listen != nil {
-			listen(t, routestate.States{All: all.state(), Honest: honest.state(), Reachable: reachable.state()})
+		if listen := expect.ListenerOf(sink); listen != nil {
+			listen(t, expect.RouteStates{All: all.state(), Honest: honest.state(), Reachable: reachable.state()})
 		}
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"meshsim/internal/core/idrange"
 	"meshsim/internal/text/suggest"
 )
 
@@ -80,7 +79,7 @@ func parseGroups(raw any) ([][]string, error) {
 }
 
 func isSetOrRange(text string) bool {
-	ids, err := idrange.Expand(text)
+	ids, err := ExpandRange(text)
 	isRange := err != nil || ids[0] != text
 	return isRange || text == Everyone || text == Honest || text == Adversaries
 }

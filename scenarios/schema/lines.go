@@ -3,8 +3,6 @@ package schema
 import (
 	"strconv"
 	"strings"
-
-	"meshsim/internal/core/plainfile"
 )
 
 // Limits of nesting. The TOML reader is recursive, and no scenario needs more.
@@ -187,7 +185,7 @@ func (s *lineScanner) embeddedFile(path string) {
 	if strings.HasPrefix(text, "\n") || strings.HasPrefix(text, "\r\n") { // TOML drops this line break
 		line++
 	}
-	if plainfile.Is(text) {
+	if IsPlainFile(text) {
 		s.record(ElementPath(path, 0), line)
 	}
 }

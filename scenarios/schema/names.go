@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"meshsim/internal/core/idrange"
 )
 
 // rangeError is the error for an invalid range of ids.
@@ -20,7 +18,7 @@ func expandRanges(ids []string) ([]string, error) {
 	}
 	var all []string
 	for _, id := range ids {
-		expanded, err := idrange.Expand(id)
+		expanded, err := ExpandRange(id)
 		if err != nil {
 			return nil, rangeError{err}
 		}

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"meshsim/internal/core/idrange"
 	"meshsim/internal/text/suggest"
 	"meshsim/internal/text/units"
 )
@@ -25,7 +24,7 @@ func parseNodeList(raw any) (NodeList, error) {
 func parseNames(raw any) ([]string, error) {
 	switch v := raw.(type) {
 	case string:
-		return idrange.Expand(v)
+		return ExpandRange(v)
 	case []any:
 		return parseNodeEntries(v)
 	case map[string]any:

@@ -104,7 +104,7 @@ func parseTarget(raw any) (Target, error) {
 		if i := slices.Index(TargetWords, v); i >= 0 {
 			return Target{How: TargetKind(i)}, nil
 		}
-		ids, err := idrange.Expand(v)
+		ids, err := ExpandRange(v)
 		return Target{ToNodes, ids}, err
 	case []any:
 		ids, err := stringList(v)

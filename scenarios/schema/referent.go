@@ -4,8 +4,6 @@ import (
 	"errors"
 	"reflect"
 	"strings"
-
-	"meshsim/internal/effective/mention/nodekey"
 )
 
 // Referent says what the value of a key refers to.
@@ -51,7 +49,7 @@ func ReferentOf(s *Scenario, key string) (Referent, error) {
 	case t == reflect.TypeFor[LinkSet](), isString && name == "link":
 		return RefersToLink, nil
 	case t == reflect.TypeFor[NodeList](), t == reflect.TypeFor[NodeSet](), t == reflect.TypeFor[Target](),
-		isString && nodekey.Is(name):
+		isString && KeyNamesNodes(name):
 		return RefersToNode, nil
 	case field.Tag.Get("text") == "nodes", name == "groups" && v.Type() == reflect.TypeFor[[]string]():
 		return RefersToNodeList, nil

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/internal/core/overlap"
 	"meshsim/netmodel/earliest"
 	"meshsim/sim"
 )
@@ -25,7 +24,7 @@ func (m *Mesh) TwoWayPlan(latency func(*MeshLink) time.Duration, ranking sim.Ran
 				return cmp.Or(cmp.Compare(a.From, l.To), cmp.Compare(a.To, l.From))
 			})
 			if ok {
-				l.Contacts, ok = overlap.Contacts(l.Contacts, all[back].Contacts)
+				l.Contacts, ok = earliest.Overlap(l.Contacts, all[back].Contacts)
 			}
 			if !ok {
 				continue

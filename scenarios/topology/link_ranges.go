@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/internal/core/idrange"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -24,7 +23,7 @@ func (g *Builder) isRange(text string) bool {
 	if _, known := g.positionOf(text); known || !g.closed {
 		return false
 	}
-	ids, err := idrange.Expand(text)
+	ids, err := schema.ExpandRange(text)
 	return err != nil || ids[0] != text
 }
 
@@ -87,7 +86,7 @@ func (g *Builder) countEnd(key, text string) int {
 	if _, known := g.positionOf(text); known {
 		return 1
 	}
-	ids, err := idrange.Expand(text)
+	ids, err := schema.ExpandRange(text)
 	if err != nil {
 		g.Report.Add(key, text, "%v", err)
 	}

@@ -7,7 +7,6 @@ import (
 	"math"
 	"slices"
 
-	"meshsim/internal/core/backbone"
 	"meshsim/netmodel"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios/schema"
@@ -51,7 +50,7 @@ func (m *Mesh) addLink(name string) (AddedLink, error) {
 		return AddedLink{}, errors.New("links a node to itself; name two different nodes")
 	}
 	works := func(e Ends) bool { return m.hasLink(e) && !m.Link(e.From, e.To).LosesAll() }
-	isWeak := func(e Ends) bool { return m.Link(e.From, e.To).Loss > backbone.MaxBackupLoss }
+	isWeak := func(e Ends) bool { return m.Link(e.From, e.To).Loss > graph.MaxBackupLoss }
 	if missing := slices.DeleteFunc(slices.Clone(ends), works); len(missing) > 0 {
 		ends = missing
 	} else if !slices.ContainsFunc(ends, isWeak) {

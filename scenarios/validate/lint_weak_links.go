@@ -3,8 +3,8 @@ package validate
 import (
 	"slices"
 
-	"meshsim/internal/core/backbone"
 	"meshsim/internal/text/human"
+	"meshsim/netmodel/graph"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -18,18 +18,18 @@ func lintWeakLinks(b *assemble.Builder, r *schema.Report) {
 	if s.Routing.Hello <= 0 || isIntended(s, "drops.no_route") {
 		return
 	}
-	var links []backbone.Link
+	var links []graph.CostedLink
 	for i := range b.Mesh.Links {
 		if l := &b.Mesh.Links[i]; !l.LosesAll() { // such a link is cut on purpose
-			links = append(links, backbone.Link{From: l.From, To: l.To, Cost: float64(l.Loss)})
+			links = append(links, graph.CostedLink{From: l.From, To: l.To, Cost: float64(l.Loss)})
 		}
 	}
-	isWeak := func(l backbone.Link) bool { return helloDowntime(s, sim.Ratio(l.Cost)) >= often }
+	isWeak := func(l graph.CostedLink) bool { return helloDowntime(s, sim.Ratio(l.Cost)) >= often }
 	if !slices.ContainsFunc(links, isWeak) {
 		return
 	}
-	needed, _ := backbone.Split(links)
-	weak := slices.DeleteFunc(needed, func(l backbone.Link) bool { return !isWeak(l) })
+	needed, _ := graph.Backbone(links)
+	weak := slices.DeleteFunc(needed, func(l graph.CostedLink) bool { return !isWeak(l) })
 	if len(weak) == 0 {
 		return
 	}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"
@@ -52,7 +51,7 @@ type deferred struct {
 	in    mesh.Input
 	cause uint64
 	fault netmodel.FaultID // the first pause that delayed it
-	setIn inputlog.StepID  // of a timer
+	setIn StepID           // of a timer
 }
 
 // setActive adds a fault to the node's active faults, or removes it.

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/results/repairtext"
 	"meshsim/internal/results/unexported"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -86,7 +85,7 @@ func (p *printer) foundFailure(f *foundFailure, verbose bool) {
 	screen.Rows(scenarios.Failed, checkLines(f.result, failed, verbose)...)
 	screen.failureAnalysis(f.result, f.diagnosis)
 	if len(f.faults) > 0 {
-		screen.Rows("after", repairtext.Faults(f.faults))
+		screen.Rows("after", campaign.ListFaults(f.faults))
 	}
 	p.Err = screen.Err
 }

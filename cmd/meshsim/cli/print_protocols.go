@@ -5,10 +5,10 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/cmd/meshsim/cli/internal/graphview"
-	"meshsim/internal/results/metrictext"
 	"meshsim/internal/text/human"
 	"meshsim/scenarios/run"
 	"meshsim/trace"
+	"meshsim/trace/metricdef"
 )
 
 // peers prints trust, claims, the shared memory and handshakes, if the run had any.
@@ -44,7 +44,7 @@ func whitewashingNote(r *run.Result) string {
 func (p *printer) sharedMemory(m *trace.Summary) {
 	if s := &m.Memory; s.Records > 0 {
 		p.Rows("memory", fmt.Sprintf("%s, %s replicated, %s behind", console.Plural(s.Records, "record"),
-			metrictext.Format("memory.completeness", s.Completeness), console.Plural(s.Behind, "node")),
+			metricdef.Format("memory.completeness", s.Completeness), console.Plural(s.Behind, "node")),
 			waitingTime("time to catch up after a start", &s.SyncLatencyNS))
 	}
 }
@@ -98,7 +98,7 @@ func (p *printer) trustLevels(t *trace.TrustSummary, adversaryNS int64) {
 	var falseBlocks string
 	if t.FalseBlocked > 0 {
 		falseBlocks = fmt.Sprintf("%s (false-positive rate %s)", console.Plural(t.FalseBlocked, "false block"),
-			metrictext.Format("trust.false_positive_ratio", t.FalsePositiveRatio))
+			metricdef.Format("trust.false_positive_ratio", t.FalsePositiveRatio))
 	}
 	p.Rows("trust", joinParts(", ", state, console.Plural(t.Transitions, "level change"), pluralUnlessZero("%s", t.Oscillations, "oscillation"),
 		pluralUnlessZero("%s", t.FalseAccusations, "false accusation"), falseBlocks), levels)
@@ -129,7 +129,7 @@ func (p *printer) exposure(t *trace.TrustSummary) {
 	var eclipse string
 	if t.TrustedLiars > 0 {
 		eclipse = fmt.Sprintf("adversaries are up to %s of one node's trusted peers",
-			metrictext.Format("trust.eclipse_ratio", t.EclipseRatio))
+			metricdef.Format("trust.eclipse_ratio", t.EclipseRatio))
 	}
 	pairs := console.Plural(t.AttackerPairs, "(honest node, adversary) pair") +
 		unlessZero(", including %s without a current handshake", t.AttackerPairs-t.MetAttackers) // a restart may have erased one

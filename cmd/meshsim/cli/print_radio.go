@@ -5,9 +5,9 @@ import (
 	"text/tabwriter"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/results/metrictext"
 	"meshsim/internal/text/human"
 	"meshsim/trace"
+	"meshsim/trace/metricdef"
 )
 
 // radio prints the use of the shared channel, if there is one.
@@ -25,15 +25,15 @@ func (p *printer) radio(r *trace.RadioSummary) {
 	}
 	collided, load := "none heard", ""
 	if r.Heard > 0 {
-		collided = metrictext.Format("radio.collision_ratio", r.CollisionRatio) + " of receptions collided"
+		collided = metricdef.Format("radio.collision_ratio", r.CollisionRatio) + " of receptions collided"
 	}
 	if r.Busy.Max > 0 { // a trace does not tell
 		load = fmt.Sprintf("channel busy %s mean, %s max",
-			metrictext.Format("radio.busy.mean", r.Busy.Mean), metrictext.Format("radio.busy.max", r.Busy.Max))
+			metricdef.Format("radio.busy.mean", r.Busy.Mean), metricdef.Format("radio.busy.max", r.Busy.Max))
 	}
-	duty := "duty cycle " + metrictext.Format("radio.duty.max", r.Duty.Max) + " max"
+	duty := "duty cycle " + metricdef.Format("radio.duty.max", r.Duty.Max) + " max"
 	if r.HourLeft == 0 {
-		duty += ", " + metrictext.Format("radio.worst_hour_duty", r.WorstHourDuty) + " in the worst hour"
+		duty += ", " + metricdef.Format("radio.worst_hour_duty", r.WorstHourDuty) + " in the worst hour"
 	}
 	p.Rows("radio", frames+", "+collided, joinParts("; ", load, duty))
 }

@@ -6,8 +6,8 @@ import (
 
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -107,7 +107,7 @@ func (m *Machine) starved(p *pending) bool {
 		return false
 	}
 	// The loop never ends, so the last step of the run belongs to it.
-	spinning, last := sim.NoNode, inputlog.Step{}
+	spinning, last := sim.NoNode, world.Step{}
 	for node := range sim.NodeID(len(m.run.Mesh.Nodes)) {
 		if steps := m.run.Inputs(node); len(steps) > 0 && steps[len(steps)-1].ID > last.ID {
 			spinning, last = node, steps[len(steps)-1]

@@ -5,14 +5,14 @@ import (
 	"slices"
 
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
+	"meshsim/scenarios/world"
 	"meshsim/trace"
 )
 
 // meeting is a link_up that makes a node greet a peer.
 type meeting struct {
 	event trace.Event // with the time of the step, which a pause may delay
-	step  *inputlog.Step
+	step  *world.Step
 }
 
 // OnGreeting makes Replay call greet with a link_up when an honest node handles it by greeting the peer.

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -52,7 +52,7 @@ func (r *Run) Clock(node sim.NodeID, e *trace.Event) *Clock {
 }
 
 // ClockIn returns a node's clock during one of its steps.
-func (r *Run) ClockIn(node sim.NodeID, s *inputlog.Step) *Clock {
+func (r *Run) ClockIn(node sim.NodeID, s *world.Step) *Clock {
 	states := r.allClocks().states[node]
 	return &states[sort.Search(len(states)-1, func(i int) bool { return states[i+1].since.Seq >= s.First })]
 }
@@ -101,7 +101,7 @@ func (r *Run) Fires(node sim.NodeID, set Window, wait, jitter time.Duration) Win
 // HandledIn returns the step in which a node handles a start, an action or the change of a link, which a
 // pause may delay. It returns nil if the node crashes or the run ends before. The oracle outages reports a
 // step that is missing for any other reason.
-func (r *Run) HandledIn(e *trace.Event) *inputlog.Step {
+func (r *Run) HandledIn(e *trace.Event) *world.Step {
 	steps, latest := r.Inputs(e.Node), r.Unpaused(e.Node, e.T)
 	for i := sort.Search(len(steps), func(i int) bool { return steps[i].First > e.Seq }); i < len(steps) && steps[i].T <= latest; i++ {
 		if s := &steps[i]; s.Cause == e.Seq && s.Kind != mesh.Timer && s.Kind != mesh.OwnTimer {

@@ -6,7 +6,6 @@ import (
 	"sort"
 
 	"meshsim/clock"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
@@ -79,7 +78,7 @@ func (r *Run) findTerms() {
 var phases = map[trace.Kind]int{trace.NodeUp: nodesStart, trace.LinkDown: contactsEnd, trace.LinkUp: contactsBegin}
 
 // momentOf places a step within its instant. Starts and contacts differ from faults in that they have no cause.
-func (r *Run) momentOf(s *inputlog.Step) moment {
+func (r *Run) momentOf(s *world.Step) moment {
 	if s.Cause > 0 && s.Kind != mesh.Timer && s.Kind != mesh.OwnTimer {
 		e := &r.Events[s.Cause-1]
 		if phase, ok := phases[e.Kind]; ok && e.Cause == 0 && e.T == s.T && !r.Clock(e.Node, e).Paused {
@@ -90,12 +89,12 @@ func (r *Run) momentOf(s *inputlog.Step) moment {
 }
 
 // stepFor returns the step that handles or records an event. It makes one up if the log has none.
-func (r *Run) stepFor(e *trace.Event) *inputlog.Step {
+func (r *Run) stepFor(e *trace.Event) *world.Step {
 	step := r.StepOf(e.Node, e)
 	if e.Kind == trace.NodeUp || e.Kind == trace.LinkUp {
 		step = r.HandledIn(e)
 	}
-	return cmp.Or(step, &inputlog.Step{T: e.T, First: e.Seq})
+	return cmp.Or(step, &world.Step{T: e.T, First: e.Seq})
 }
 
 // Away reports whether an event's node has a link to a peer that is not in contact, as far as it knows.
@@ -104,7 +103,7 @@ func (r *Run) Away(e *trace.Event, peer sim.NodeID) bool {
 }
 
 // AwayIn is like Away, for a step of a node.
-func (r *Run) AwayIn(s *inputlog.Step, node, peer sim.NodeID) bool {
+func (r *Run) AwayIn(s *world.Step, node, peer sim.NodeID) bool {
 	terms := r.termsOf(node, peer)
 	if terms == nil {
 		return false
@@ -120,7 +119,7 @@ func (r *Run) IsNeighbour(e *trace.Event, peer sim.NodeID) bool {
 }
 
 // Meeting returns the step in which a node meets the peer of a link_up, or nil if the event is no meeting.
-func (r *Run) Meeting(e *trace.Event) *inputlog.Step {
+func (r *Run) Meeting(e *trace.Event) *world.Step {
 	terms := r.termsOf(e.Node, e.Peer)
 	if e.Kind != trace.LinkUp || terms == nil {
 		return nil
@@ -177,7 +176,7 @@ type linkNews struct {
 
 type handledEvent struct {
 	*trace.Event
-	step *inputlog.Step // nil if the node never handles it
+	step *world.Step // nil if the node never handles it
 }
 
 func (r *Run) linkNews() *linkNews {

@@ -38,7 +38,7 @@ fault = [{ kind = "pause", nodes = "n1", at = "500ms", until = "3s" }]`), "timer
 	require.NoError(t, err)
 
 	var times []time.Duration
-	var previous inputlog.StepID
+	var previous world.StepID
 	for _, step := range r.Inputs(1) {
 		if step.Kind == mesh.Timer {
 			require.Equal(t, previous, step.SetIn)

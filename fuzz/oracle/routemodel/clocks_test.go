@@ -10,6 +10,7 @@ import (
 	"meshsim/fuzz/oracle/record"
 	"meshsim/internal/core/inputlog"
 	"meshsim/scenarios"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
 
@@ -71,7 +72,7 @@ func TestSkewedAndPausedNodesAreChecked(t *testing.T) {
 }
 
 // withTimers returns a copy of a run with the same events, in which edit has replaced each silent routing timer.
-func withTimers(r *record.Run, edit func(inputlog.Step) []inputlog.Step) *record.Run {
+func withTimers(r *record.Run, edit func(world.Step) []world.Step) *record.Run {
 	edited := record.New(r.Scenario, r.Mesh)
 	edited.Result = r.Result
 	for i := range r.Events {
@@ -84,7 +85,7 @@ func withTimers(r *record.Run, edit func(inputlog.Step) []inputlog.Step) *record
 	}
 	for node := range sim.NodeID(len(r.Mesh.Nodes)) {
 		for _, step := range r.Inputs(node) {
-			steps := []inputlog.Step{step}
+			steps := []world.Step{step}
 			if isRoutingTimer(&step) && step.First == step.End {
 				steps = edit(step)
 			}
@@ -100,12 +101,12 @@ func withTimers(r *record.Run, edit func(inputlog.Step) []inputlog.Step) *record
 func TestSilentTimersAreChecked(t *testing.T) {
 	t.Parallel()
 	r := recordOf(t, `routing = { strategy = "adaptive", ack_timeout = "101ms" }`)
-	repeated := func(n int) func(inputlog.Step) []inputlog.Step {
-		return func(s inputlog.Step) []inputlog.Step {
+	repeated := func(n int) func(world.Step) []world.Step {
+		return func(s world.Step) []world.Step {
 			if time.Duration(s.T) < 1600*time.Millisecond {
-				return []inputlog.Step{s}
+				return []world.Step{s}
 			}
-			return slices.Repeat([]inputlog.Step{s}, n)
+			return slices.Repeat([]world.Step{s}, n)
 		}
 	}
 	require.Nil(t, Adaptive(withTimers(r, repeated(1))))

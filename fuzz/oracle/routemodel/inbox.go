@@ -9,9 +9,9 @@ import (
 
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -32,10 +32,10 @@ type inbox struct {
 	running     bool
 	missedCosts bool // a cost changed, and the node was down or crashed before it was told
 	clock       *record.Clock
-	pending     []input         // in the order in which they become due
-	current     input           // the input that next returned last
-	position    int             // index of current in pending; valid until take
-	log         []inputlog.Step // the steps that are still to come
+	pending     []input      // in the order in which they become due
+	current     input        // the input that next returned last
+	position    int          // index of current in pending; valid until take
+	log         []world.Step // the steps that are still to come
 
 	// mistimed is the first disagreement with the log. The replay continues as if the input had come on
 	// time, because a finding about a message or a route says more.
@@ -167,7 +167,7 @@ func (b *inbox) after(now clock.Time, delay time.Duration) clock.Time {
 // next returns the node's next step, if that begins before the event with the given time and number. The input is
 // nil if the step handles none from the inbox, and the step is nil for an overdue input. Both are nil at the end.
 // The caller must then take the input.
-func (b *inbox) next(t clock.Time, seq uint64) (in *input, step *inputlog.Step) {
+func (b *inbox) next(t clock.Time, seq uint64) (in *input, step *world.Step) {
 	if len(b.log) > 0 && (b.log[0].T < t || b.log[0].T == t && b.log[0].First <= seq) {
 		step, t = &b.log[0], b.log[0].T
 	}
@@ -192,7 +192,7 @@ func (b *inbox) next(t clock.Time, seq uint64) (in *input, step *inputlog.Step) 
 }
 
 // eventBefore returns the latest event of the run before a step, or nil.
-func (b *inbox) eventBefore(step *inputlog.Step) *trace.Event {
+func (b *inbox) eventBefore(step *world.Step) *trace.Event {
 	if step.First < 2 {
 		return nil
 	}
@@ -200,7 +200,7 @@ func (b *inbox) eventBefore(step *inputlog.Step) *trace.Event {
 }
 
 // handles reports whether a step is that of an input which is due.
-func (b *inbox) handles(step *inputlog.Step, in *input) bool {
+func (b *inbox) handles(step *world.Step, in *input) bool {
 	switch {
 	case step.Kind != in.kind || step.From != in.peer:
 		return false
@@ -220,12 +220,12 @@ func (b *inbox) handles(step *inputlog.Step, in *input) bool {
 }
 
 // isRoutingTimer reports whether a step handles a timer of a routing protocol. Only those can forge routes.
-func isRoutingTimer(step *inputlog.Step) bool {
+func isRoutingTimer(step *world.Step) bool {
 	_, ok := step.Owner.(mesh.RouteForger)
 	return ok
 }
 
-func isAdversaryTimer(step *inputlog.Step) bool { return step.Kind == mesh.Timer && step.Owner == nil }
+func isAdversaryTimer(step *world.Step) bool { return step.Kind == mesh.Timer && step.Owner == nil }
 
 // choose makes a pending input the current one. It stays in the inbox until take, because a sinkhole acts
 // before its routing sees the input.
@@ -266,7 +266,7 @@ func (b *inbox) reportOverdue(in *input) {
 }
 
 // checkUnexpected notes a step that matches no input of the inbox, if it is a timer of the routing.
-func (b *inbox) checkUnexpected(step *inputlog.Step) {
+func (b *inbox) checkUnexpected(step *world.Step) {
 	if b.mistimed == nil && isRoutingTimer(step) {
 		const format = "%s handles a timer of its routing at %v, when none is due"
 		b.mistimed = record.Violation(b.rule, b.eventBefore(step), format, b.run.Name(b.node), step.T)

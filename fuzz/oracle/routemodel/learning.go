@@ -6,9 +6,9 @@ import (
 
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -122,7 +122,7 @@ func (l *learner) catchUp(t clock.Time, seq uint64) *finding {
 }
 
 // replayStep applies a result of inbox.next to the model.
-func (l *learner) replayStep(in *input, step *inputlog.Step) {
+func (l *learner) replayStep(in *input, step *world.Step) {
 	if in != nil {
 		l.now, l.cause = in.at, in.since
 	} else {
@@ -142,7 +142,7 @@ func (l *learner) replayStep(in *input, step *inputlog.Step) {
 // commandsItself reports whether an adversary gives its own node a command in a step, as sybils and slanderers
 // do on a timer. That matters only if the node has yet to notice a block or its end. The command shows in the
 // message that it asks for, or in the reaction of the routing. A replayer sends messages without a command.
-func (l *learner) commandsItself(step *inputlog.Step) bool {
+func (l *learner) commandsItself(step *world.Step) bool {
 	if !isAdversaryTimer(step) || !l.adjacencyOutdated() {
 		return false
 	}
@@ -151,12 +151,12 @@ func (l *learner) commandsItself(step *inputlog.Step) bool {
 			return true
 		}
 	}
-	startsBatch := func(later inputlog.Step) bool { return later.SetIn == step.ID && isRoutingTimer(&later) }
+	startsBatch := func(later world.Step) bool { return later.SetIn == step.ID && isRoutingTimer(&later) }
 	return l.hasRoutingOutput(step) || slices.ContainsFunc(l.inbox.log, startsBatch)
 }
 
 // hasRoutingOutput reports whether the step that is about to begin has a routing message or a route change.
-func (l *learner) hasRoutingOutput(step *inputlog.Step) bool {
+func (l *learner) hasRoutingOutput(step *world.Step) bool {
 	return l.next < len(l.events) && l.events[l.next].Seq < step.End && isRoutingOutput(l.events[l.next])
 }
 

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
 
@@ -79,7 +79,7 @@ func (l *learner) setAttackTimer() {
 
 // reachesSinkhole reports whether the sinkhole sees the input of a step. The rate limit keeps packets from it.
 // The node's other behaviours may keep their timers from it, which only the step's messages show.
-func (l *learner) reachesSinkhole(step *inputlog.Step) bool {
+func (l *learner) reachesSinkhole(step *world.Step) bool {
 	if step.Kind == mesh.OwnTimer || isAdversaryTimer(step) {
 		return l.hasRoutingOutput(step)
 	}

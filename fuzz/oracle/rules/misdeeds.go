@@ -10,8 +10,8 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -96,7 +96,7 @@ func (m *misdeedsModel) take(e *trace.Event) *finding {
 }
 
 // heldIn returns the step in which a delayer received the packet that it releases in e, or nil.
-func (m *misdeedsModel) heldIn(e *trace.Event) *inputlog.Step {
+func (m *misdeedsModel) heldIn(e *trace.Event) *world.Step {
 	if e.Misdeed != trace.Delayed {
 		return nil
 	}

@@ -8,9 +8,9 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -53,7 +53,7 @@ func (m *misdeedsModel) floods(e *trace.Event, a *adversaryEntry, b schema.Flood
 
 // expectJunk expects the first broadcast that is due at least some time after a step (A12). If the node's
 // clock is set back before the timer fires, the node sends nothing and sets the timer again.
-func (m *misdeedsModel) expectJunk(s *adversaryState, step *inputlog.Step, a *adversaryEntry, b schema.Flood, after time.Duration) {
+func (m *misdeedsModel) expectJunk(s *adversaryState, step *world.Step, a *adversaryEntry, b schema.Flood, after time.Duration) {
 	if step == nil {
 		return
 	}
@@ -71,7 +71,7 @@ func (m *misdeedsModel) expectJunk(s *adversaryState, step *inputlog.Step, a *ad
 
 // adversaryTimer returns the step, if any, in which an adversary handles a timer that it set in another,
 // and what its clock shows then.
-func (m *misdeedsModel) adversaryTimer(node sim.NodeID, setIn *inputlog.Step, due clock.Time) (*inputlog.Step, clock.Time) {
+func (m *misdeedsModel) adversaryTimer(node sim.NodeID, setIn *world.Step, due clock.Time) (*world.Step, clock.Time) {
 	for s := range m.timersAt(node, due, setIn.ID) {
 		if s.Owner == nil {
 			return s, m.ClockIn(node, s).Local.At(due)

@@ -3,7 +3,7 @@ package rules
 import (
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -65,7 +65,7 @@ type pauseFilter struct {
 
 type delayedInput struct {
 	event *trace.Event
-	step  *inputlog.Step
+	step  *world.Step
 }
 
 func (p *pauseFilter) step(e *trace.Event) *finding {

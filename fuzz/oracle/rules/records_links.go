@@ -7,6 +7,7 @@ import (
 	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -41,7 +42,7 @@ func (r *replay) chunkRoom() int {
 
 // neighbourTurn is the request to a neighbour that follows a scheduled request.
 type neighbourTurn struct {
-	step     *inputlog.Step // of the scheduled request; nil after the turn
+	step     *world.Step // of the scheduled request; nil after the turn
 	eligible []sim.NodeID
 	timer    machine.Timer
 
@@ -50,7 +51,7 @@ type neighbourTurn struct {
 }
 
 // followLinks applies the changes of links that a node has handled before the turn.
-func (t *neighbourTurn) followLinks(steps []inputlog.Step) {
+func (t *neighbourTurn) followLinks(steps []world.Step) {
 	for ; steps[t.stepsRead].ID < t.step.ID; t.stepsRead++ {
 		switch s := &steps[t.stepsRead]; s.Kind {
 		case mesh.Start:

@@ -10,6 +10,7 @@ import (
 	"meshsim/fuzz/oracle/record"
 	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -39,7 +40,7 @@ func (r *replay) followHonest(about record.Topics, take func(*trace.Event) *find
 }
 
 // setterOf returns the step that set the timer of a step, or nil if the step handles no timer.
-func (r *replay) setterOf(node sim.NodeID, timer *inputlog.Step) *inputlog.Step {
+func (r *replay) setterOf(node sim.NodeID, timer *world.Step) *world.Step {
 	if timer == nil {
 		return nil
 	}
@@ -51,8 +52,8 @@ func (r *replay) setterOf(node sim.NodeID, timer *inputlog.Step) *inputlog.Step 
 }
 
 // timersAt returns the steps at a time in which a node handles the timers that it set in one step.
-func (r *replay) timersAt(node sim.NodeID, t clock.Time, setIn inputlog.StepID) iter.Seq[*inputlog.Step] {
-	return func(yield func(*inputlog.Step) bool) {
+func (r *replay) timersAt(node sim.NodeID, t clock.Time, setIn world.StepID) iter.Seq[*world.Step] {
+	return func(yield func(*world.Step) bool) {
 		steps := r.Inputs(node)
 		for i := sort.Search(len(steps), func(i int) bool { return steps[i].T >= t }); i < len(steps) && steps[i].T == t; i++ {
 			if steps[i].Kind == mesh.Timer && steps[i].SetIn == setIn && !yield(&steps[i]) {

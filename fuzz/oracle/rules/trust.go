@@ -9,6 +9,7 @@ import (
 	"meshsim/fuzz/oracle/record"
 	"meshsim/internal/core/inputlog"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -55,12 +56,12 @@ type trustModel struct {
 	stated  map[pair][]*keptStatement // by author and receiver; no crash erases them
 	doubted map[sim.NodeID]bool       // paced nodes stay in doubt, since the model has lost track of those statements
 
-	n       *trustNode     // the node whose turn it is
-	step    *inputlog.Step // in which it acts
-	clock   *record.Clock  // in that step
-	input   *trace.Event   // the event that it reacts to; nil for a timeout
-	latest  *trustStep     // its latest step in this turn, or nil
-	aged    *trustPeer     // the peer that has come of age in this turn, or nil
+	n       *trustNode    // the node whose turn it is
+	step    *world.Step   // in which it acts
+	clock   *record.Clock // in that step
+	input   *trace.Event  // the event that it reacts to; nil for a timeout
+	latest  *trustStep    // its latest step in this turn, or nil
+	aged    *trustPeer    // the peer that has come of age in this turn, or nil
 	changed []trustChange
 	busy    bool // applying the consequences of changed
 	failure *finding
@@ -80,9 +81,9 @@ type trustNode struct {
 	deceptions []deceptionState
 	raised     map[string]int64 // by fact: how far a colluder's votes have raised its version
 
-	timers    map[inputlog.StepID][]*trustTimer // by the step that set them
-	undecided []*trustTimer                     // those without jitter that may have fired
-	inDoubt   bool                              // see trust_timers.go
+	timers    map[world.StepID][]*trustTimer // by the step that set them
+	undecided []*trustTimer                  // those without jitter that may have fired
+	inDoubt   bool                           // see trust_timers.go
 }
 
 // trustPeer is what a node knows about a peer.
@@ -155,7 +156,7 @@ func (m *trustModel) takeNext(node sim.NodeID) {
 			step = m.HandledIn(s.event)
 		}
 		if step == nil || step.T != s.event.T {
-			step = &inputlog.Step{T: s.event.T, First: s.event.Seq}
+			step = &world.Step{T: s.event.T, First: s.event.Seq}
 		}
 	}
 	m.turn(node, step, func() {
@@ -176,7 +177,7 @@ func (m *trustModel) takeNext(node sim.NodeID) {
 }
 
 // turn lets a node act in a step.
-func (m *trustModel) turn(node sim.NodeID, step *inputlog.Step, act func()) {
+func (m *trustModel) turn(node sim.NodeID, step *world.Step, act func()) {
 	m.n, m.step, m.input, m.latest, m.aged = m.nodes.Peek(node, struct{}{}), step, nil, nil, nil
 	if m.clock = m.ClockIn(node, step); step.First == 0 { // a timer that the log lacks
 		m.clock = m.ClockAt(node, step.T)

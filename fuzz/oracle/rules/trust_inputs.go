@@ -7,6 +7,7 @@ import (
 	"meshsim/fuzz/oracle/record"
 	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -14,10 +15,10 @@ import (
 // trustStep is an input or step in the trace.
 type trustStep struct {
 	trustMove
-	event  *trace.Event   // nil if the step comes from the input log
-	said   *cipText       // nil unless the step is a message
-	input  *trace.Event   // the event of an input; nil for a timer
-	logged *inputlog.Step // of a timer, or of an input that a pause has delayed
+	event  *trace.Event // nil if the step comes from the input log
+	said   *cipText     // nil unless the step is a message
+	input  *trace.Event // the event of an input; nil for a timer
+	logged *world.Step  // of a timer, or of an input that a pause has delayed
 
 	checkFirstTry func(*trustStep) // of a queued request
 }
@@ -40,7 +41,7 @@ func (s *trustStep) position() uint64 {
 // readSteps lists the inputs and steps of each node. Its list ends at an unpredictable external message.
 func (m *trustModel) readSteps(about record.Topics) {
 	m.unread, m.cutOff = make([][]trustStep, len(m.Mesh.Nodes)), map[sim.NodeID]bool{}
-	logs, delayed := make([][]inputlog.Step, len(m.Mesh.Nodes)), map[inputlog.StepID]*trace.Event{}
+	logs, delayed := make([][]world.Step, len(m.Mesh.Nodes)), map[world.StepID]*trace.Event{}
 	for node := range logs {
 		logs[node] = m.Inputs(sim.NodeID(node))
 	}
@@ -94,7 +95,7 @@ func (m *trustModel) learnFirstKey(e *trace.Event, renewed map[sim.NodeID]bool) 
 }
 
 // isTrustTimer reports whether a step may handle one of the timers that the model follows.
-func (m *trustModel) isTrustTimer(node sim.NodeID, s *inputlog.Step) bool {
+func (m *trustModel) isTrustTimer(node sim.NodeID, s *world.Step) bool {
 	_, ofHandshakes := s.Owner.(*mesh.Handshakes)
 	return ofHandshakes || s.Kind == mesh.Timer && s.Owner == nil && m.deceivers[node].campaigns != nil
 }

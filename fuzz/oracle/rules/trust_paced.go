@@ -5,6 +5,7 @@ import (
 
 	"meshsim/fuzz/oracle/record"
 	"meshsim/internal/core/inputlog"
+	"meshsim/scenarios/world"
 	"meshsim/trace"
 )
 
@@ -50,7 +51,7 @@ func (m *trustModel) isPacedTry(e *trace.Event) bool {
 func (m *trustModel) takeTry(e *trace.Event) {
 	move, _ := m.moveOfMessage(e)
 	s := &trustStep{trustMove: move, event: e, said: m.cip(e)}
-	m.turn(e.Node, &inputlog.Step{T: e.T, First: e.Seq}, func() {
+	m.turn(e.Node, &world.Step{T: e.T, First: e.Seq}, func() {
 		p := m.peer(s.peer)
 		switch r := m.requestOf(p, s); {
 		case m.n.inDoubt:

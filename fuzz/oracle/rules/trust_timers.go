@@ -8,6 +8,7 @@ import (
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
 	"meshsim/internal/core/inputlog"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -22,7 +23,7 @@ import (
 type trustTimer struct {
 	record.Window // from when it is due until when the node must have handled it
 	kind          timerKind
-	setIn         inputlog.StepID
+	setIn         world.StepID
 	expire        func()
 	deadline      machine.Timer
 	pending       bool
@@ -40,7 +41,7 @@ const (
 )
 
 // anyStep is the setIn of an adversary's timers, which are identified by their time alone.
-const anyStep inputlog.StepID = -1
+const anyStep world.StepID = -1
 
 func (t *trustTimer) isPending() bool { return t != nil && t.pending }
 
@@ -75,7 +76,7 @@ func (m *trustModel) setTimerWithin(kind timerKind, w record.Window, expire func
 	put(&m.n.timers, t.setIn, append(m.n.timers[t.setIn], t))
 	m.n.Expect(&t.deadline, machine.Deadline{Latest: w.Latest, Adjusted: true, Then: func() *finding {
 		if m.takeSilentSteps(node, w.Latest); t.pending {
-			m.turn(node, &inputlog.Step{T: w.Latest}, t.fire)
+			m.turn(node, &world.Step{T: w.Latest}, t.fire)
 		}
 		return m.failure
 	}})
@@ -146,7 +147,7 @@ func (m *trustModel) routeInterrupts() bool {
 }
 
 // timersDue returns the timers of one step that are due, in the order in which the node handles them.
-func (m *trustModel) timersDue(setIn inputlog.StepID) (due []*trustTimer) {
+func (m *trustModel) timersDue(setIn world.StepID) (due []*trustTimer) {
 	pending := slices.DeleteFunc(m.n.timers[setIn], func(t *trustTimer) bool { return !t.pending })
 	if len(pending) == 0 {
 		delete(m.n.timers, setIn)
@@ -193,7 +194,7 @@ func (m *trustModel) explainByTimer(s *trustStep, due []*trustTimer) {
 }
 
 // doubtOrder puts the node in doubt if a timer may or may not have fired. It ignores the timers of one step.
-func (m *trustModel) doubtOrder(except inputlog.StepID) {
+func (m *trustModel) doubtOrder(except world.StepID) {
 	m.n.undecided = slices.DeleteFunc(m.n.undecided, func(t *trustTimer) bool { return !t.pending })
 	m.n.inDoubt = m.n.inDoubt || slices.ContainsFunc(m.n.undecided, func(t *trustTimer) bool { return t.setIn != except })
 }

@@ -9,8 +9,8 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -18,11 +18,11 @@ import (
 // node holds what the ends of one node share until it crashes.
 type node struct {
 	up       bool
-	steps    []inputlog.Step // that the model has not reached
-	step     inputlog.StepID // the latest that it has
-	mistimed bool            // that step is a timer of a session, but none was due
-	timers   []*timer        // in the order in which they are due
-	commands []*trace.Event  // the actions that the node has yet to carry out
+	steps    []world.Step   // that the model has not reached
+	step     world.StepID   // the latest that it has
+	mistimed bool           // that step is a timer of a session, but none was due
+	timers   []*timer       // in the order in which they are due
+	commands []*trace.Event // the actions that the node has yet to carry out
 
 	// now is the time of the node's sessions, and local what its clock showed when they last read it.
 	now, local clock.Time
@@ -31,7 +31,7 @@ type node struct {
 // timer is a timer of an end. One that was replaced still fires, because a node can't remove its timers.
 type timer struct {
 	end   *end
-	setIn inputlog.StepID
+	setIn world.StepID
 	due   clock.Time // in true time; a pause postpones it further
 	rule  string     // id of the rule that requires the timer
 }
@@ -73,7 +73,7 @@ func (m *model) catchUp(id sim.NodeID, until clock.Time, seq uint64) (f *finding
 
 // takeTimer removes the timer that a step stands for. It returns nil if none is due. The step then gets no
 // predictions, so whatever a timer does too early is reported, and it is still missing when it is due.
-func (n *node) takeTimer(step *inputlog.Step) *timer {
+func (n *node) takeTimer(step *world.Step) *timer {
 	for i, t := range n.timers {
 		if t.due > step.T {
 			break

@@ -6,7 +6,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/machine"
-	"meshsim/internal/core/inputlog"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -72,7 +72,7 @@ func (m *model) awaitStart(up *trace.Event) {
 
 // reopen predicts that a node which starts opens the sessions that were open when it crashed. It does so in rank
 // order, which also orders retries that are due in the same instant.
-func (m *model) reopen(id sim.NodeID, start *inputlog.Step) *finding {
+func (m *model) reopen(id sim.NodeID, start *world.Step) *finding {
 	var peers []sim.NodeID
 	for peer, p := range m.peers.Of(id) {
 		if p.open {

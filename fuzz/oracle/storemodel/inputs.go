@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -25,8 +25,8 @@ type input struct {
 // inputKey identifies an input in the log. Inputs with the same key are handled in the order in which they are due.
 type inputKey struct {
 	kind  mesh.InputKind
-	peer  sim.NodeID      // of a link; otherwise NoNode
-	setIn inputlog.StepID // of a timer; otherwise 0
+	peer  sim.NodeID   // of a link; otherwise NoNode
+	setIn world.StepID // of a timer; otherwise 0
 }
 
 // cancel makes a timer do nothing. It stays pending, because a node can't remove its timers: the log

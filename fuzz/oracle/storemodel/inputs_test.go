@@ -13,6 +13,7 @@ import (
 	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/world"
 	"meshsim/trace"
 )
 
@@ -49,11 +50,11 @@ func TestSilentTimerMustFireOnTime(t *testing.T) {
 		"paused": {`fault = [{ kind = "pause", nodes = "n0", at = "4500ms", until = "6s" }]`, 6 * time.Second},
 		"skewed": {`fault = [{ kind = "clock_skew", nodes = "n0", at = "3s", offset = "-500ms" }]`, 5 * time.Second},
 	} {
-		for mistake, edit := range map[string]func(*inputlog.Step){
-			"missing":             func(s *inputlog.Step) { s.Kind = mesh.LinkCost },
-			"early":               func(s *inputlog.Step) { s.T-- },
-			"late":                func(s *inputlog.Step) { s.T++ },
-			"set in another step": func(s *inputlog.Step) { s.SetIn++ },
+		for mistake, edit := range map[string]func(*world.Step){
+			"missing":             func(s *world.Step) { s.Kind = mesh.LinkCost },
+			"early":               func(s *world.Step) { s.T-- },
+			"late":                func(s *world.Step) { s.T++ },
+			"set in another step": func(s *world.Step) { s.SetIn++ },
 		} {
 			if name == "paused" && mistake == "early" { // a paused node takes no steps, which the oracle outages checks
 				continue
@@ -61,7 +62,7 @@ func TestSilentTimerMustFireOnTime(t *testing.T) {
 			t.Run(name+" "+mistake, func(t *testing.T) {
 				r := capture(t, silentTimer+c.fault)
 				steps := r.Inputs(0)
-				i := slices.IndexFunc(steps, func(s inputlog.Step) bool {
+				i := slices.IndexFunc(steps, func(s world.Step) bool {
 					return s.Kind == mesh.Timer && s.T == clock.Time(c.due) && s.First == s.End
 				})
 				require.GreaterOrEqual(t, i, 0)

@@ -9,10 +9,10 @@ import (
 	"meshsim/fuzz/oracle/faultmodel"
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -108,8 +108,8 @@ type node struct {
 
 	now     clock.Time // in true time
 	clock   *record.Clock
-	log     []inputlog.Step // the steps that have yet to begin
-	pending []*input        // in the order in which they are due
+	log     []world.Step // the steps that have yet to begin
+	pending []*input     // in the order in which they are due
 
 	expected []action     // predicted, but not yet seen in the trace
 	trigger  *trace.Event // the event on which new predictions rest

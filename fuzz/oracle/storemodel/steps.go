@@ -2,8 +2,8 @@ package storemodel
 
 import (
 	"meshsim/clock"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -11,8 +11,8 @@ import (
 // step is the state of a node's current step. In a step, a store drops its expired messages, handles the
 // input, reacts to changes of trust, stores new messages, settles its requests and sends packets, in that order.
 type step struct {
-	logged  inputlog.Step // zero between steps
-	handled bool          // the expired messages are gone, and the input has been handled
+	logged  world.Step // zero between steps
+	handled bool       // the expired messages are gone, and the input has been handled
 
 	trustChanges []sim.NodeID // peers whose trust_updated the router has yet to react to
 	hasSent      bool         // the packets that end the step are predicted

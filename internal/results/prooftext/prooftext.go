@@ -5,25 +5,24 @@ import (
 	"fmt"
 
 	"meshsim/clock"
-	"meshsim/internal/core/proofs"
 	"meshsim/mesh"
 )
 
 // reasons apply both to a proof and to one of its statements.
-var reasons = map[proofs.Outcome]string{
-	proofs.Lies:         "statements that contradict first-hand knowledge",
-	proofs.Equivocation: "statements that contradict each other",
-	proofs.Excused:      "the receiver's trust model or collusion excuses the peer",
-	proofs.UnknownFact:  "the receiver doesn't know the fact first-hand",
-	proofs.Forgiven:     "the statement predates an override",
-	proofs.WrongKey:     "the receiver has not pinned the signing key",
-	proofs.BadSignature: "the signature is invalid",
-	proofs.WrongAuthor:  "another node made the statement",
-	proofs.Agrees:       "the statement matches the receiver's knowledge",
-	proofs.Repeated:     "a copy of a statement doesn't count again",
-	proofs.NoProposal:   "the message is not the peer's own proposal",
-	proofs.TooFew:       "it has too few false statements for the trust model",
-	proofs.Empty:        `it has no signed statement, which trust.warnings = "proof" requires`,
+var reasons = map[mesh.ProofOutcome]string{
+	mesh.ProofLies:         "statements that contradict first-hand knowledge",
+	mesh.ProofEquivocation: "statements that contradict each other",
+	mesh.ProofExcused:      "the receiver's trust model or collusion excuses the peer",
+	mesh.ProofUnknownFact:  "the receiver doesn't know the fact first-hand",
+	mesh.ProofForgiven:     "the statement predates an override",
+	mesh.ProofWrongKey:     "the receiver has not pinned the signing key",
+	mesh.ProofBadSignature: "the signature is invalid",
+	mesh.ProofWrongAuthor:  "another node made the statement",
+	mesh.ProofAgrees:       "the statement matches the receiver's knowledge",
+	mesh.ProofRepeated:     "a copy of a statement doesn't count again",
+	mesh.ProofNoProposal:   "the message is not the peer's own proposal",
+	mesh.ProofTooFew:       "it has too few false statements for the trust model",
+	mesh.ProofEmpty:        `it has no signed statement, which trust.warnings = "proof" requires`,
 }
 
 // Lines lists the statements that convicted a peer, or else says why each warning about it failed.

@@ -5,7 +5,6 @@ import (
 	"reflect"
 	"slices"
 
-	"meshsim/internal/effective/mention/nodekey"
 	"meshsim/scenarios/schema"
 )
 
@@ -85,11 +84,11 @@ func (e *editor) walk(v reflect.Value, key string) {
 	case *[]schema.LinkOutage:
 		editOutages(e, p, Key{Name: key, OfLinks: true}, func(o *schema.LinkOutage) *string { return &o.Link })
 	case *[]string:
-		if nodekey.Is(key) {
+		if schema.KeyNamesNodes(key) {
 			e.list(p, plain)
 		}
 	case *string:
-		if nodekey.Is(key) && len(e.single(p, plain)) == 0 {
+		if schema.KeyNamesNodes(key) && len(e.single(p, plain)) == 0 {
 			e.emptied = true
 		}
 	default:

@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"strings"
 
-	"meshsim/internal/results/logline"
 	"meshsim/internal/text/human"
 	"meshsim/mesh"
 	"meshsim/scenarios/hosting/wire"
@@ -46,8 +45,8 @@ func emitEvent(c *mesh.Context, eventType, detail string) {
 }
 
 func emitLog(c *mesh.Context, level, message string) {
-	text, _ := json.Marshal(logline.Line{Level: level, Message: message}) // it has only strings
-	emitEvent(c, logline.EventType, string(text))
+	text, _ := json.Marshal(trace.LogLine{Level: level, Message: message}) // it has only strings
+	emitEvent(c, trace.LogEventType, string(text))
 }
 
 // emitFailure ends the run. The log line puts the failure into the digest, so that a replay notices when it is gone.

@@ -5,15 +5,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/results/logline"
 	"meshsim/scenarios/hosting/wire"
 	"meshsim/sim"
+	"meshsim/trace"
 )
 
 // Package wire repeats these constants, because it can't import the simulator.
 func TestWireAgreesWithTheSimulator(t *testing.T) {
 	require.EqualValues(t, sim.Everyone, wire.Everyone)
 	require.Equal(t,
-		[]string{logline.StallLevel, logline.UndoneLevel, logline.WeakDiskLevel, logline.FaultLevel},
+		[]string{trace.StallLevel, trace.UndoneLevel, trace.WeakDiskLevel, trace.FaultLevel},
 		[]string{wire.StallLevel, wire.UndoneLevel, wire.WeakDiskLevel, wire.FaultLevel})
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/core/backbone"
 	"meshsim/internal/text/human"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
@@ -31,11 +30,11 @@ type WithoutWeakBackups struct {
 
 // FindWeakLinks finds the weakest link that the mesh needs, and the weak links that it doesn't need.
 func (v *View) FindWeakLinks(s *scenarios.Scenario, mesh *scenarios.Mesh) {
-	standsOut := func(l topology.MeshLink) bool { return l.Loss != mesh.Links[0].Loss || l.Loss > backbone.MaxBackupLoss }
+	standsOut := func(l topology.MeshLink) bool { return l.Loss != mesh.Links[0].Loss || l.Loss > graph.MaxBackupLoss }
 	if !slices.ContainsFunc(mesh.Links, standsOut) {
 		return
 	}
-	needed, spare := backbone.Split(linksByLoss(s, mesh))
+	needed, spare := graph.Backbone(linksByLoss(s, mesh))
 	var worst sim.Ratio
 	for _, l := range needed {
 		if loss := mesh.Link(l.From, l.To).Loss; loss > worst {
@@ -62,7 +61,7 @@ func (v *View) FindWeakLinks(s *scenarios.Scenario, mesh *scenarios.Mesh) {
 
 // linksByLoss returns the links that routes can use, with their losses as costs. Those of a mute
 // node cost more than any loss, because a path through it replaces no link.
-func linksByLoss(s *scenarios.Scenario, mesh *scenarios.Mesh) (links []backbone.Link) {
+func linksByLoss(s *scenarios.Scenario, mesh *scenarios.Mesh) (links []graph.CostedLink) {
 	forwarding := topology.Forwarding((*schema.Scenario)(s), mesh)
 	for i := range mesh.Links {
 		l := &mesh.Links[i]
@@ -75,20 +74,20 @@ func linksByLoss(s *scenarios.Scenario, mesh *scenarios.Mesh) (links []backbone.
 				cost += float64(sim.One)
 			}
 		}
-		links = append(links, backbone.Link{From: l.From, To: l.To, Cost: cost})
+		links = append(links, graph.CostedLink{From: l.From, To: l.To, Cost: cost})
 	}
 	return links
 }
 
 // weakBackups returns the spare links that lose too much. The backbone has no one-way links, so
 // those count as spare only if there is a detour.
-func weakBackups(g *graph.Graph, mesh *scenarios.Mesh, spare []backbone.Link) []backbone.Link {
-	weak := slices.DeleteFunc(spare, func(l backbone.Link) bool { return mesh.Link(l.From, l.To).Loss <= backbone.MaxBackupLoss })
+func weakBackups(g *graph.Graph, mesh *scenarios.Mesh, spare []graph.CostedLink) []graph.CostedLink {
+	weak := slices.DeleteFunc(spare, func(l graph.CostedLink) bool { return mesh.Link(l.From, l.To).Loss <= graph.MaxBackupLoss })
 	if len(weak) == 0 {
 		return nil
 	}
 	rest := withoutLinks(g, weak)
-	return slices.DeleteFunc(weak, func(l backbone.Link) bool {
+	return slices.DeleteFunc(weak, func(l graph.CostedLink) bool {
 		back := mesh.Link(l.To, l.From)
 		isOneWay := back == nil || back.LosesAll()
 		return isOneWay && len(rest.Paths(int(l.From), int(l.To), 1)) == 0
@@ -96,7 +95,7 @@ func weakBackups(g *graph.Graph, mesh *scenarios.Mesh, spare []backbone.Link) []
 }
 
 // withoutLinks removes both directions of some links.
-func withoutLinks(g *graph.Graph, links []backbone.Link) *graph.Graph {
+func withoutLinks(g *graph.Graph, links []graph.CostedLink) *graph.Graph {
 	var directions [][2]int
 	for _, l := range links {
 		directions = append(directions, [2]int{int(l.From), int(l.To)}, [2]int{int(l.To), int(l.From)})
@@ -105,7 +104,7 @@ func withoutLinks(g *graph.Graph, links []backbone.Link) *graph.Graph {
 	return rest
 }
 
-func lossyLink(mesh *scenarios.Mesh, l backbone.Link) LossyLink {
+func lossyLink(mesh *scenarios.Mesh, l graph.CostedLink) LossyLink {
 	loss := float64(mesh.Link(l.From, l.To).Loss) / float64(sim.One)
 	return LossyLink{[]string{mesh.Nodes[l.From].ID, mesh.Nodes[l.To].ID}, loss}
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/internal/core/idrange"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
@@ -40,7 +39,7 @@ func selectsOnly(m *scenarios.Mesh, name string, n sim.NodeID) bool {
 	if topology.CheckID(name) != "" {
 		return false
 	}
-	names, err := idrange.Expand(name)
+	names, err := schema.ExpandRange(name)
 	if err != nil {
 		return false
 	}

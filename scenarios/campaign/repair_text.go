@@ -1,5 +1,4 @@
-// Package repairtext describes a repair for people. All commands, reports and test helpers use it, so that they agree.
-package repairtext
+package campaign
 
 import (
 	"cmp"
@@ -10,41 +9,40 @@ import (
 	"meshsim/internal/protocol/strategy"
 	"meshsim/internal/text/human"
 	"meshsim/internal/text/shell"
-	"meshsim/scenarios/campaign"
 )
 
-// Statement is one fact about a repair.
-type Statement struct {
+// RepairStatement is one fact about a repair.
+type RepairStatement struct {
 	Label, Text string
 	Flags       string // that apply the change which Text describes; may be empty
 
-	Change *campaign.Repair // nil unless Text describes one
+	Change *Repair // nil unless Text describes one
 }
 
-// Lines describes a repair, which may be nil, with the flags that apply it. Each line starts with a label.
-func Lines(r *campaign.Repair) []string { return linesOf(Statements(r)) }
+// RepairLines describes a repair, which may be nil, with the flags that apply it. Each line starts with a label.
+func RepairLines(r *Repair) []string { return linesOf(RepairStatements(r)) }
 
-// LinesWithoutFaults is Lines for a caller that lists the faults of a failure file. The repair has those that fuzz
+// RepairLinesWithoutFaults is Lines for a caller that lists the faults of a failure file. The repair has those that fuzz
 // generated, which shrinking may have changed or removed.
-func LinesWithoutFaults(r *campaign.Repair) []string {
-	return linesOf(slices.DeleteFunc(Statements(r), func(s Statement) bool { return s.Label == "after" || s.Label == "split" }))
+func RepairLinesWithoutFaults(r *Repair) []string {
+	return linesOf(slices.DeleteFunc(RepairStatements(r), func(s RepairStatement) bool { return s.Label == "after" || s.Label == "split" }))
 }
 
-func linesOf(statements []Statement) (lines []string) {
+func linesOf(statements []RepairStatement) (lines []string) {
 	for _, s := range statements {
 		lines = append(lines, strings.TrimSuffix(s.Label+": "+s.Text+": "+s.Flags, ": "))
 	}
 	return lines
 }
 
-// Statements describes a repair, which may be nil: the trigger, the fix, their side effects, and the evidence.
-func Statements(r *campaign.Repair) (all []Statement) {
+// RepairStatements describes a repair, which may be nil: the trigger, the fix, their side effects, and the evidence.
+func RepairStatements(r *Repair) (all []RepairStatement) {
 	if r == nil {
 		return nil
 	}
-	add := func(label, text string) { all = append(all, Statement{Label: label, Text: text}) }
+	add := func(label, text string) { all = append(all, RepairStatement{Label: label, Text: text}) }
 	if len(r.Faults) > 0 {
-		add("after", Faults(r.Faults))
+		add("after", ListFaults(r.Faults))
 	}
 	if r.Split != "" {
 		add("split", r.Split)
@@ -58,18 +56,18 @@ func Statements(r *campaign.Repair) (all []Statement) {
 	repeatsFaults := r.Causes[0].Kind == "fault" && len(r.Faults) > 0 && r.OriginalSet == nil
 	switch {
 	case isFix && len(r.Faults) > 0: // those are the trigger
-		all = append(all, change("fix", advice)...)
+		all = append(all, changeStatements("fix", advice)...)
 	case repeatsFaults:
 		add("fix", WithoutFix(r, "to search further, shrink the failure file"))
 		return all
 	case r.Fix != nil:
-		all = slices.Concat(all, change("trigger", r), change("fix", r.Fix))
+		all = slices.Concat(all, changeStatements("trigger", r), changeStatements("fix", r.Fix))
 	case isFix && !r.FixCut:
-		all = append(all, change("fix", r)...)
+		all = append(all, changeStatements("fix", r)...)
 	case r.Causes[0].Kind == "code", r.Causes[0].Kind == "time": // neither is an event in the run
-		all = append(all, change("cause", r)...)
+		all = append(all, changeStatements("cause", r)...)
 	default:
-		all = append(all, change("trigger", r)...)
+		all = append(all, changeStatements("trigger", r)...)
 	}
 	if advice.Evidence != nil {
 		add("evidence", advice.Evidence.String())
@@ -83,7 +81,7 @@ func Statements(r *campaign.Repair) (all []Statement) {
 const unknownFix = "unknown, since this search did not try every setting"
 
 // WithoutFix says why a failure has no fix. further tells how to continue a search that was cut short.
-func WithoutFix(r *campaign.Repair, further string) string {
+func WithoutFix(r *Repair, further string) string {
 	switch {
 	case r.FixCut:
 		return unknownFix + "; " + further
@@ -93,34 +91,34 @@ func WithoutFix(r *campaign.Repair, further string) string {
 	return "none found among the settings"
 }
 
-// ForShrunkFile returns the line that applies the advice to a shrunk scenario, unless the original's flags do.
-func ForShrunkFile(r *campaign.Repair) []string {
+// RepairLinesForShrunkFile returns the line that applies the advice to a shrunk scenario, unless the original's flags do.
+func RepairLinesForShrunkFile(r *Repair) []string {
 	if r == nil {
 		return nil
 	}
 	advice := cmp.Or(r.Fix, r)
 	hasBoth := advice.OriginalSet != nil && len(advice.Set) > 0
-	if !hasBoth || Flags(advice) == "" || slices.Equal(advice.Set, advice.OriginalSet) {
+	if !hasBoth || RepairFlags(advice) == "" || slices.Equal(advice.Set, advice.OriginalSet) {
 		return nil
 	}
 	return []string{"that is for the original scenario; the shrunk one needs " + setFlags(advice.Set)}
 }
 
-// Faults joins the descriptions of generated faults.
-func Faults(faults []string) string { return human.List(faults, 3) }
+// ListFaults joins the descriptions of generated faults.
+func ListFaults(faults []string) string { return human.List(faults, 3) }
 
-// Flags returns the flags that apply a repair to the user's scenario, quoted for a shell. It returns "" if they would
+// RepairFlags returns the flags that apply a repair to the user's scenario, quoted for a shell. It returns "" if they would
 // hold a placeholder for a fault, leave the expectation with nothing to check, or merely remove all faults.
-func Flags(r *campaign.Repair) string {
-	isVoid := slices.ContainsFunc(r.Causes, func(c campaign.Cause) bool { return c.StandIn || c.NoSubject })
-	if isVoid || slices.Contains(Overrides(r), "fault=[]") {
+func RepairFlags(r *Repair) string {
+	isVoid := slices.ContainsFunc(r.Causes, func(c Cause) bool { return c.StandIn || c.NoSubject })
+	if isVoid || slices.Contains(RepairOverrides(r), "fault=[]") {
 		return ""
 	}
-	return setFlags(Overrides(r))
+	return setFlags(RepairOverrides(r))
 }
 
-// Overrides returns the arguments of --set that apply a repair to the user's scenario.
-func Overrides(r *campaign.Repair) []string {
+// RepairOverrides returns the arguments of --set that apply a repair to the user's scenario.
+func RepairOverrides(r *Repair) []string {
 	switch {
 	case r.PlainSet() != nil:
 		return r.PlainSet()
@@ -138,31 +136,31 @@ func setFlags(overrides []string) string {
 	return strings.Join(words, " ")
 }
 
-// change describes one change, and then what else it does.
-func change(label string, r *campaign.Repair) []Statement {
+// changeStatements describes one change, and then what else it does.
+func changeStatements(label string, r *Repair) []RepairStatement {
 	plain, sideEffects := r.WithoutSideEffects()
-	var all []Statement
+	var all []RepairStatement
 	if r.TrueAt > 0 && r.Causes[0].Kind != "time" { // otherwise that is the change
-		all = append(all, Statement{Label: "late", Text: fmt.Sprintf("it becomes true at %v, after its deadline", r.TrueAt)})
+		all = append(all, RepairStatement{Label: "late", Text: fmt.Sprintf("it becomes true at %v, after its deadline", r.TrueAt)})
 		plain.TrueAt = 0
 	}
 	text := plain.String()
 	if c := r.Causes[0]; len(r.Causes) == 1 && replacesIdealRouting(c) {
 		text += " (unlike the default strategy, it learns which routes work)"
 	}
-	if len(r.Causes) > 1 && !slices.ContainsFunc(r.Causes, func(c campaign.Cause) bool { return c.Kind != "setting" || c.ForOthers }) {
+	if len(r.Causes) > 1 && !slices.ContainsFunc(r.Causes, func(c Cause) bool { return c.Kind != "setting" || c.ForOthers }) {
 		text += ", taken together"
 	}
 	if len(r.Alternatives) > 0 {
 		text += " (or with the default " + strings.Join(r.Alternatives, " or ") + ")"
 	}
-	all = append(all, Statement{label, text, Flags(r), r})
+	all = append(all, RepairStatement{label, text, RepairFlags(r), r})
 	for _, effect := range sideEffects {
-		all = append(all, Statement{Label: "side effect", Text: effect})
+		all = append(all, RepairStatement{Label: "side effect", Text: effect})
 	}
 	return all
 }
 
-func replacesIdealRouting(c campaign.Cause) bool {
+func replacesIdealRouting(c Cause) bool {
 	return c.Name == "routing.strategy" && c.Was == "" && strategy.Of(strings.Trim(c.PassesWith, `"`)).Learns
 }

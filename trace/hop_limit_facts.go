@@ -1,14 +1,13 @@
-// Package hoplimit has the facts about a scenario that traffic.out_of_hops needs, and that no event contains.
-package hoplimit
+package trace
 
 import (
 	"meshsim/clock"
 	"meshsim/sim"
 )
 
-// Facts is what the builder of a run tells its metrics. The zero value describes a run without faults
+// HopLimitFacts is what the builder of a run tells its metrics. The zero value describes a run without faults
 // in which only applications have traffic.
-type Facts struct {
+type HopLimitFacts struct {
 	// ProtocolTypes are the message types of the entries that send facts, claims or handshakes, answers included.
 	ProtocolTypes []string
 

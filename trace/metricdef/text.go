@@ -1,5 +1,4 @@
-// Package metrictext formats the values of metrics for people, in the units that metricdef gives them.
-package metrictext
+package metricdef
 
 import (
 	"cmp"
@@ -13,17 +12,16 @@ import (
 
 	"meshsim/internal/text/human"
 	"meshsim/internal/text/scale"
-	"meshsim/trace/metricdef"
 )
 
 // Format formats a value of a metric for people, with its unit.
 func Format(name string, v float64) string {
-	switch unit := metricdef.UnitOf(name); {
+	switch unit := UnitOf(name); {
 	case math.IsNaN(v):
 		return "–"
-	case unit == metricdef.Time && math.Abs(v) < math.MaxInt64:
+	case unit == Time && math.Abs(v) < math.MaxInt64:
 		return scale.Duration(time.Duration(v), 4) // scenarios accept its non-breaking spaces, but no others
-	case unit == metricdef.Ratio:
+	case unit == Ratio:
 		return human.Percent(v, 'g', 4) + " %"
 	case math.Abs(v) >= 1e3 && math.Abs(v) < 1e15:
 		return human.Thousands(fmt.Sprintf("%.0f", v))
@@ -33,7 +31,7 @@ func Format(name string, v float64) string {
 
 // Compact is Format with times in Go's form, such as 1m46.9s, which reads the same for short and long times.
 func Compact(name string, v float64) string {
-	if metricdef.UnitOf(name) != metricdef.Time || !(math.Abs(v) < math.MaxInt64) { // NaN fails the comparison too
+	if UnitOf(name) != Time || !(math.Abs(v) < math.MaxInt64) { // NaN fails the comparison too
 		return Format(name, v)
 	}
 	d, unit := time.Duration(v), time.Nanosecond
@@ -68,9 +66,9 @@ var (
 	reading = regexp.MustCompile(` = '.*?'(?:, |$)|(` + namePattern + `)( = (?:at least |between [\d.]+ and )?[\d.]+(?:, | \(|$))`)
 )
 
-// Found formats the values that an expectation found. It takes them as text, since a trace has nothing else.
+// FormatFound formats the values that an expectation found. It takes them as text, since a trace has nothing else.
 // A number is rounded only if that can't change the result of a comparison in expr.
-func Found(expr, values string) string {
+func FormatFound(expr, values string) string {
 	limits, mayRound := limitsOf(expr)
 	return reading.ReplaceAllStringFunc(values, func(text string) string {
 		match := reading.FindStringSubmatch(text)
@@ -78,7 +76,7 @@ func Found(expr, values string) string {
 			return text
 		}
 		factor, unit := big.NewRat(1, 1), ""
-		if metricdef.UnitOf(match[1]) == metricdef.Ratio || match[1] == "routing.reachability" { // it is no metric of a result
+		if UnitOf(match[1]) == Ratio || match[1] == "routing.reachability" { // it is no metric of a result
 			factor, unit = big.NewRat(100, 1), " %"
 		}
 		return match[1] + number.ReplaceAllStringFunc(match[2], func(digits string) string {

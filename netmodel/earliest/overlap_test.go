@@ -1,15 +1,13 @@
-package overlap
+package earliest
 
 import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-
-	"meshsim/netmodel/earliest"
 )
 
 func TestContacts(t *testing.T) {
-	type contacts = []earliest.Contact
+	type contacts = []Contact
 	some := contacts{{Start: 0, End: 4}, {Start: 6, End: 9}}
 	for name, c := range map[string]struct {
 		other, want contacts
@@ -20,7 +18,7 @@ func TestContacts(t *testing.T) {
 		"only touching": {contacts{{Start: 4, End: 6}}, nil, false},
 	} {
 		for _, pair := range [][2]contacts{{some, c.other}, {c.other, some}} {
-			got, ok := Contacts(pair[0], pair[1])
+			got, ok := Overlap(pair[0], pair[1])
 			assert.Equal(t, c.want, got, name)
 			assert.Equal(t, c.ok, ok, name)
 		}

@@ -1,5 +1,4 @@
-// Package backbone finds the links that a mesh needs: those of its minimum spanning tree.
-package backbone
+package graph
 
 import (
 	"cmp"
@@ -14,20 +13,20 @@ import (
 // MaxBackupLoss is the highest loss at which a link can replace another. olsrd refuses worse links.
 const MaxBackupLoss = sim.One / 10 * 9
 
-// Link is one direction of a link.
-type Link struct {
+// CostedLink is one direction of a link.
+type CostedLink struct {
 	From, To sim.NodeID
 	Cost     float64 // such as its loss or latency
 }
 
-// Split divides links into the two-way links that connect the mesh at the least cost, and the rest. Every detour
+// Backbone divides links into the two-way links that connect the mesh at the least cost, and the rest. Every detour
 // around a needed link has a link that costs at least as much. Both lists begin with the costliest link, and
 // have only the costlier direction of each. The order of the input decides ties.
-func Split(links []Link) (needed, spare []Link) {
+func Backbone(links []CostedLink) (needed, spare []CostedLink) {
 	links = slices.Clone(links)
-	slices.SortStableFunc(links, func(a, b Link) int { return cmp.Compare(b.Cost, a.Cost) })
+	slices.SortStableFunc(links, func(a, b CostedLink) int { return cmp.Compare(b.Cost, a.Cost) })
 
-	var pairs []Link
+	var pairs []CostedLink
 	ranks := map[[2]sim.NodeID]int{}
 	twoWay := simple.NewWeightedUndirectedGraph(0, 0)
 	for _, l := range links {

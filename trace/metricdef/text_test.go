@@ -1,4 +1,4 @@
-package metrictext
+package metricdef
 
 import (
 	"testing"
@@ -23,9 +23,9 @@ func TestFound(t *testing.T) {
 		{"traffic.latency_ns.max", " <= '1s'", "1.000000001s", "1.000000001s"},
 		{"envelope.type", " == 'x'", "'traffic.loss = 0.5, b'", "'traffic.loss = 0.5, b'"},
 	} {
-		assert.Equal(t, c.name+" = "+c.want, Found(c.name+c.rest, c.name+" = "+c.value))
+		assert.Equal(t, c.name+" = "+c.want, FormatFound(c.name+c.rest, c.name+" = "+c.value))
 	}
-	assert.Equal(t, "traffic.loss = 1.00001 %", Found("", "traffic.loss = 0.0100001"), "a trace lacks the expression")
+	assert.Equal(t, "traffic.loss = 1.00001 %", FormatFound("", "traffic.loss = 0.0100001"), "a trace lacks the expression")
 }
 
 func TestRoundTimes(t *testing.T) {

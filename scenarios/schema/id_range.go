@@ -1,5 +1,4 @@
-// Package idrange expands ranges of node ids, such as "n3..n9".
-package idrange
+package schema
 
 import (
 	"fmt"
@@ -12,8 +11,8 @@ import (
 // maxRange bounds the ids of one range; no mesh has more nodes.
 const maxRange = 100_000
 
-// Expand returns the ids of a range. Any other text stands for itself.
-func Expand(text string) ([]string, error) {
+// ExpandRange returns the ids of a range. Any other text stands for itself.
+func ExpandRange(text string) ([]string, error) {
 	from, to, ok := strings.Cut(text, "..")
 	prefix, first := splitIndex(from)
 	other, last := splitIndex(to)
