@@ -10,7 +10,6 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
-	"meshsim/internal/core/proofs"
 	"meshsim/sim"
 	"meshsim/trust"
 )

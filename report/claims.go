@@ -10,6 +10,7 @@ import (
 	"meshsim/internal/text/human"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // claims follows the claims of the whole run. It counts them per receiver, because the
@@ -46,20 +47,20 @@ func (c *claims) emit(e *trace.Event) {
 			open = map[string]*claim{}
 			c.open[e.Node] = open
 		}
-		open[e.Claim] = &claim{e.Node, e.Peer, e.Holds, trace.ClaimPending.String()}
+		open[e.Claim] = &claim{e.Node, e.Peer, e.Holds, observe.ClaimPending.String()}
 		c.counts[*open[e.Claim]]++
 	case e.Kind == trace.ClaimResolved && open[e.Claim] != nil: // a filtered trace may lack the receipt
 		one := open[e.Claim]
 		c.move(one, e.State)
-		if e.State != trace.ClaimPending.String() && e.State != trace.ClaimDisputed.String() {
+		if e.State != observe.ClaimPending.String() && e.State != observe.ClaimDisputed.String() {
 			delete(open, e.Claim)
 		}
-		if e.State == trace.ClaimAccepted.String() && !one.holds && len(c.mistakes) < maxKept {
+		if e.State == observe.ClaimAccepted.String() && !one.holds && len(c.mistakes) < maxKept {
 			c.mistakes = append(c.mistakes, falseAcceptance{e.Node, one.sender, time.Duration(e.T), e.Claim, slices.Clone(e.Voices)})
 		}
 	case e.Kind == trace.NodeUp && e.Lose >= trace.LoseState:
 		for _, one := range open {
-			c.move(one, trace.ClaimDropped.String())
+			c.move(one, observe.ClaimDropped.String())
 		}
 		clear(open)
 	}
@@ -74,7 +75,7 @@ func (c *claims) move(one *claim, state string) {
 // claimTally counts claims by state.
 type claimTally map[string]int64
 
-func (t claimTally) of(s trace.ClaimState) int64 { return t[s.String()] }
+func (t claimTally) of(s observe.ClaimState) int64 { return t[s.String()] }
 
 func (t claimTally) received() (sum int64) {
 	for _, n := range t {
@@ -85,8 +86,8 @@ func (t claimTally) received() (sum int64) {
 
 func (t claimTally) row(name, aside string) row {
 	return row{Name: name, Aside: aside, Cells: []cell{
-		number(t.received()), number(t.of(trace.ClaimAccepted)), number(t.of(trace.ClaimRejected)),
-		number(t.of(trace.ClaimDisputed)), number(t.of(trace.ClaimPending)), number(t.of(trace.ClaimDropped)),
+		number(t.received()), number(t.of(observe.ClaimAccepted)), number(t.of(observe.ClaimRejected)),
+		number(t.of(observe.ClaimDisputed)), number(t.of(observe.ClaimPending)), number(t.of(observe.ClaimDropped)),
 	}}
 }
 
@@ -125,7 +126,7 @@ func (r *Run) claimSide() (side, bool) {
 	}
 	senders := slices.SortedFunc(maps.Keys(bySender), func(a, b sim.NodeID) int {
 		x, y := bySender[a], bySender[b]
-		return cmp.Or(cmp.Compare(y.of(trace.ClaimAccepted), x.of(trace.ClaimAccepted)), cmp.Compare(y.received(), x.received()), cmp.Compare(a, b))
+		return cmp.Or(cmp.Compare(y.of(observe.ClaimAccepted), x.of(observe.ClaimAccepted)), cmp.Compare(y.received(), x.received()), cmp.Compare(a, b))
 	})
 	caption := "Claims that " + r.judges() + "s received, by their final state"
 	if r.mesh.From > 0 {
@@ -143,10 +144,10 @@ func (r *Run) claimSide() (side, bool) {
 	titles := []string{"Claims", "Received", "Accepted", "Rejected", "Disputed", "Pending", "Dropped"}
 	find := "No false claim was received."
 	if lies.received() > 0 {
-		find = "False claims accepted: " + outOf(lies.of(trace.ClaimAccepted), lies.received()) + "."
+		find = "False claims accepted: " + outOf(lies.of(observe.ClaimAccepted), lies.received()) + "."
 	}
 	if truths.received() > 0 {
-		find += " True claims rejected: " + outOf(truths.of(trace.ClaimRejected), truths.received()) + "."
+		find += " True claims rejected: " + outOf(truths.of(observe.ClaimRejected), truths.received()) + "."
 	}
 	return side{Find: find, Claims: &claimView{newTable("claims", caption, titles, rows).without(3), r.mistakeMoments(10)}}, true
 }

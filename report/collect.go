@@ -6,6 +6,7 @@ import (
 	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 	"meshsim/verdict/expect"
 )
 
@@ -37,7 +38,7 @@ type Collector struct {
 	routeListener
 	routes, honestRoutes, reachable *routeLane
 
-	dropFilter trace.DropFilter
+	dropFilter observe.DropFilter
 }
 
 // NewCollector returns a sink for the run of a mesh.

@@ -11,6 +11,7 @@ import (
 	"meshsim/internal/text/scale"
 	"meshsim/trace"
 	"meshsim/trace/metricdef"
+	"meshsim/trace/observe"
 )
 
 // comparison is how two runs differ. Of what is the same it says nothing.
@@ -176,7 +177,7 @@ func measures(a, b *Run) []difference {
 			return r.Metrics.Claims.FalseAccepted
 		}
 		_, lies, _ := r.claimTallies()
-		return lies.of(trace.ClaimAccepted)
+		return lies.of(observe.ClaimAccepted)
 	}
 	allHonest := len(a.Adversaries)+len(b.Adversaries) == 0 // blocking an adversary is no mistake
 	for _, m := range []struct {

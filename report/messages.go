@@ -7,6 +7,7 @@ import (
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/delivery"
+	"meshsim/trace/observe"
 )
 
 // messages adds up application messages over time, by flow and by pair of nodes.
@@ -22,7 +23,7 @@ type messages struct {
 	pairs []reach // by sender, then receiver; nil if there are too many
 
 	measured  tally
-	latencies []trace.Histogram // by the step of sending
+	latencies []observe.Histogram // by the step of sending
 }
 
 type message = delivery.Message[messageData]
@@ -43,7 +44,7 @@ type flow struct {
 // tally counts the deliveries of measured messages.
 type tally struct {
 	counts  trace.ClassSummary
-	latency trace.Histogram
+	latency observe.Histogram
 }
 
 func (t *tally) add(m *message) {
@@ -70,7 +71,7 @@ type reach struct{ due, got int32 }
 const maxEnded = 1 << 14
 
 func newMessages(a axis, mesh Mesh, n *nodes) *messages {
-	m := &messages{axis: a, from: mesh.From, to: mesh.To, nodes: n, flows: map[string]*flow{}, latencies: make([]trace.Histogram, a.n)}
+	m := &messages{axis: a, from: mesh.From, to: mesh.To, nodes: n, flows: map[string]*flow{}, latencies: make([]observe.Histogram, a.n)}
 	m.journeys = newJourneys(mesh)
 	hooks := delivery.Hooks[messageData]{OnSent: m.sent, OnDelivered: m.delivered, OnEvent: m.journeys.record, OnEnded: m.ended}
 	m.Tracker = delivery.NewTracker(len(mesh.Names), maxEnded, hooks)

@@ -8,6 +8,7 @@ import (
 	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // The levels, in the order of trace.Trusts.
@@ -21,7 +22,7 @@ const (
 // trust is how nodes came to trust and to block each other.
 type trust struct {
 	axis       axis
-	peers      *trace.Peers
+	peers      *observe.Peers
 	nodes      int
 	changes    []change                // at most maxKept
 	up         map[sim.NodeID]bool     // of the nodes that were seen to start or crash
@@ -69,7 +70,7 @@ type opinion struct {
 
 func newTrust(a axis, m Mesh) trust {
 	t := trust{
-		axis: a, peers: trace.NewPeers(trace.MetricsConfig{Nodes: len(m.Names), Anchors: m.Anchors}), nodes: len(m.Names),
+		axis: a, peers: observe.NewPeers(observe.MetricsConfig{Nodes: len(m.Names), Anchors: m.Anchors}), nodes: len(m.Names),
 		up: map[sim.NodeID]bool{}, introduced: map[pair]sim.NodeID{}, made: map[sim.NodeID]int64{},
 		opinions: map[accusation]*opinion{},
 	}

@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 	"meshsim/trust"
 )
 
@@ -52,7 +53,7 @@ func (s *Scenario) Misconducts(m *Mesh) []assemble.AdversarySchedule {
 }
 
 // Anchors returns for each node the nodes that it trusts from the start.
-func (s *Scenario) Anchors(m *Mesh) trace.Anchors { return assemble.Anchors(in(s), m) }
+func (s *Scenario) Anchors(m *Mesh) observe.Anchors { return assemble.Anchors(in(s), m) }
 
 // Clone returns a deep copy of the scenario.
 func (s *Scenario) Clone() *Scenario { return (*Scenario)(in(s).Clone()) }

@@ -14,7 +14,7 @@ import (
 // outside the record, such as a failed expectation.
 func writeRun(t require.TestingT, w *Writer, names []string, events []Event) {
 	d := NewDigest(names)
-	follows := w.follow(d)
+	follows := w.Follow(d)
 	for i, e := range events {
 		e.Seq = uint64(i + 1)
 		d.Emit(&e)
@@ -113,7 +113,7 @@ func TestDamagedBinaryTraces(t *testing.T) {
 // FuzzBinaryReader checks that whatever is read from a binary trace is written and read as
 // the same events again.
 func FuzzBinaryReader(f *testing.F) {
-	events := allKinds(int(kindCount))
+	events := allKinds(int(KindCount))
 	_, data := bothForms(f, sampleNames, Filter{Level: LevelAll}, events)
 	f.Add(data)
 	_, data = bothForms(f, sampleNames, Filter{Level: LevelProtocol}, events[:5])

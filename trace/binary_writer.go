@@ -27,10 +27,10 @@ type recordWriter struct {
 	records []byte // of selected events
 }
 
-// follow lets the trace take its records from the digest of the run, unless it contains
+// Follow lets the trace take its records from the digest of the run, unless it contains
 // only a selection. It reports whether it does: then Emit is only for events outside the
 // record.
-func (w *Writer) follow(d *Digest) bool {
+func (w *Writer) Follow(d *Digest) bool {
 	f := &w.filter
 	if w.binary == nil || f.Level != LevelAll || f.From != 0 || f.To != 0 || len(f.Nodes) != 0 {
 		return false

@@ -18,10 +18,10 @@ const longestField = 32
 // hardly ever touched.
 type recordBuf [1<<16 + longestField]byte
 
-// fits reports whether the record of an envelope_* event is smaller than a batch, so
+// FitsDigestBuffer reports whether the record of an envelope_* event is smaller than a batch, so
 // that it can be written in place. 256 bytes are more than enough for everything except
 // path, type and flow.
-func fits(e *Event) bool {
+func FitsDigestBuffer(e *Event) bool {
 	return 256+4*len(e.Path)+len(e.Type)+len(e.Flow.Name) < digestBatch
 }
 
@@ -106,15 +106,15 @@ func putRest(b *recordBuf, i uint16, e *Event) uint16 {
 	return i
 }
 
-// emitHop adds e and the transmission that follows from it. The second record repeats most
+// EmitHop adds e and the transmission that follows from it. The second record repeats most
 // of the first, which must fit.
-func (d *Digest) emitHop(e *Event, t Transmission) {
+func (d *Digest) EmitHop(e *Event, t Transmission) {
 	d.link(e)
 	b, envelope := d.buf, d.n+headLength
 	path, end := putEnvelope(b, putHead(b, d.n, e), e)
 	i := putRest(b, end, e)
 
-	e.follow(t, e.Seq)
+	e.BecomeTransmission(t, e.Seq)
 	e.Seq++
 	d.link(e)
 	i = repeat(b, putHead(b, i, e), envelope, path)

@@ -336,7 +336,7 @@ func TestDigestInPlaceAgreesWithTable(t *testing.T) {
 			e.Path = append(e.Path, slices.Repeat([]sim.NodeID{0}, rapid.IntRange(0, 255).Draw(t, "hops"))...)
 		}
 		want := appendRecord(nil, &e)
-		if !fits(&e) {
+		if !FitsDigestBuffer(&e) {
 			return
 		}
 		buf, start := d.buf[:2*digestBatch], rapid.IntRange(0, digestBatch-1).Draw(t, "start")
@@ -373,7 +373,7 @@ func TestDigestWritesMostEnvelopesInPlace(t *testing.T) {
 	for k := EnvelopeSent; k <= EnvelopeDropped; k++ {
 		e := sampleEvent(k, 1)
 		e.Path = make([]sim.NodeID, 100)
-		assert.True(t, fits(&e), fmt.Sprint(k))
+		assert.True(t, FitsDigestBuffer(&e), fmt.Sprint(k))
 	}
 }
 
@@ -414,11 +414,11 @@ func TestDigestOfHopAgreesWithTable(t *testing.T) {
 			setSample(&e, f)
 		}
 		second := e.Clone()
-		second.follow(hop, 1)
+		second.BecomeTransmission(hop, 1)
 		want := appendRecord(appendRecord(nil, &e), &second)
 
 		d := NewDigest(sampleNames)
-		d.emitHop(&e, hop)
+		d.EmitHop(&e, hop)
 		assert.Equal(t, want, d.buf[:d.n], k)
 	}
 }

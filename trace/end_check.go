@@ -17,7 +17,7 @@ type endCheck struct {
 // NewEndCheck is NewCheck for an invariant that is also checked at the end of the run. An
 // error from atEnd is a violation. broken may be nil.
 func NewEndCheck(name string, broken func(*Event) string, atEnd func() error) EndChecker {
-	return &endCheck{ownCheck{newViolationLog(name, nil), broken}, atEnd}
+	return &endCheck{ownCheck{NewViolationLog(name, nil), broken}, atEnd}
 }
 
 // Emit implements Sink.
@@ -31,6 +31,6 @@ func (c *endCheck) Emit(e *Event) {
 func (c *endCheck) RunEnded(at clock.Time) {
 	c.Evaluations++
 	if err := c.atEnd(); err != nil {
-		c.violated(at, 0, err.Error)
+		c.Violated(at, 0, err.Error)
 	}
 }

@@ -26,7 +26,7 @@ func NewEventCheck[T any](name, eventType string, broken func(*Event, T) string)
 		}
 		return broken(e, detail)
 	}
-	return &eventCheck{ownCheck{newViolationLog(name, nil), decoded}, eventType}
+	return &eventCheck{ownCheck{NewViolationLog(name, nil), decoded}, eventType}
 }
 
 // Emit implements Sink.

@@ -18,7 +18,7 @@ type Evictions struct {
 	Claims        int64 `json:"claims"`        // unanswered claims, at their sender
 }
 
-func (v *Evictions) count(list string) {
+func (v *Evictions) Count(list string) {
 	switch list {
 	case EvictedIntroductions:
 		v.Introductions++

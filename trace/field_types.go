@@ -118,7 +118,7 @@ func flowField(name, doc string) *field {
 }
 
 func hopsField(name, doc string) *field {
-	get := func(p *Payload) int64 { return hops(p.Path) }
+	get := func(p *Payload) int64 { return HopsOf(p.Path) }
 	return (&field{form: formInteger, bits: 64, get: get, storage: derived}).named(name, doc)
 }
 

@@ -114,8 +114,21 @@ func (id *EnvelopeID) Hash() uint64 {
 	return fold(binary.LittleEndian.Uint64(id[:8])^salt0, binary.LittleEndian.Uint64(id[8:])^salt1)
 }
 
+// HashCopy mixes the hashes of an envelope's id and path with the number of a copy.
+func HashCopy(id, path uint64, copy int32) uint64 {
+	return fold(id^(path+salt3*uint64(uint32(copy))), salt2)
+}
+
 // fold multiplies two words and folds the product, the mixing step of wyhash.
 func fold(a, b uint64) uint64 {
 	hi, lo := bits.Mul64(a, b)
 	return hi ^ lo
 }
+
+// Arbitrary odd constants with half of their bits set, as in wyhash.
+const (
+	salt0 = 0xa0761d6478bd642f
+	salt1 = 0xe7037ed1a0b428db
+	salt2 = 0x8ebc6af09c88c6e3
+	salt3 = 0x589965cc75374cc3
+)

@@ -69,7 +69,7 @@ func (d *decoder) split(line []byte) (raw rawLine, err error) {
 
 // kindByName maps names to kinds.
 var kindByName = func() map[string]Kind {
-	byName := make(map[string]Kind, kindCount)
+	byName := make(map[string]Kind, KindCount)
 	for _, k := range Kinds() {
 		byName[k.String()] = k
 	}
@@ -144,7 +144,7 @@ func (d *decoder) setPayload(value []byte) error {
 			return errors.New(f.mismatch)
 		}
 	}
-	if slices.Contains(row, fieldHops) && d.hops != hops(e.Path) {
+	if slices.Contains(row, fieldHops) && d.hops != HopsOf(e.Path) {
 		return fmt.Errorf("hops is %d, but path has %d nodes", d.hops, len(e.Path))
 	}
 	return nil

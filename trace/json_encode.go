@@ -28,7 +28,7 @@ func newEncoder(names []string, epoch time.Time) encoder {
 }
 
 // kindText is the middle of an event's line, which depends only on the kind.
-var kindText = func() (text [kindCount]string) {
+var kindText = func() (text [KindCount]string) {
 	for k, row := range kinds {
 		text[k] = `],"event_type":"` + row.name + `","node":`
 	}
@@ -121,8 +121,8 @@ func (c *encoder) path(b []byte, path []sim.NodeID) []byte {
 	return append(b, ']')
 }
 
-// hops returns the number of links that a path has crossed.
-func hops(path []sim.NodeID) int64 { return int64(max(len(path)-1, 0)) }
+// HopsOf returns the number of links that a path has crossed.
+func HopsOf(path []sim.NodeID) int64 { return int64(max(len(path)-1, 0)) }
 
 // instant appends the date of t like clock.Time.AppendRFC3339, but faster.
 func (c *encoder) instant(b []byte, t clock.Time) []byte {

@@ -50,7 +50,7 @@ func (c *encoder) envelope(b []byte, e *Event) []byte {
 		t.path = append(t.path, node)
 	}
 	b = append(append(b, t.head...), `],"hops":`...)
-	b = appendInt(b, hops(e.Path))
+	b = appendInt(b, HopsOf(e.Path))
 	return append(b, t.tail...)
 }
 

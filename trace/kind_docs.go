@@ -2,7 +2,7 @@ package trace
 
 // kindDocs describes the kinds of events, for the reference page. "Node" and "peer" are
 // the event's keys that name nodes.
-var kindDocs = [kindCount]string{
+var kindDocs = [KindCount]string{
 	NodeUp:              "the node starts, for the first time or after a crash",
 	LinkUp:              "the link from node to peer recovers, or its contact begins",
 	LinkDown:            "the link from node to peer fails, or its contact ends",

@@ -17,7 +17,7 @@ const (
 	SessionEnd                                 // held by a session that ended for good
 	causeCount
 
-	noCause = LossCause(NoReason)
+	NoCause = LossCause(NoReason)
 )
 
 // LossCause returns the index in Losses of a message whose last copy was dropped for the reason.
@@ -27,7 +27,7 @@ func (r Reason) LossCause() LossCause { return r.ExactCause().General() }
 var causeNames = [...]string{"unreached", "overflow", "session_end"}
 
 func (c LossCause) String() string {
-	if r := c.Reason(); r != NoReason || c == noCause {
+	if r := c.Reason(); r != NoReason || c == NoCause {
 		return r.String()
 	}
 	return causeNames[c-Unreached]
@@ -36,22 +36,10 @@ func (c LossCause) String() string {
 // LossCauses lists the indexes of Losses in order. ExactCauses lists the keys of traffic.lost_by.
 func LossCauses() []LossCause {
 	all := make([]LossCause, 0, causeCount-1)
-	for c := noCause + 1; c < causeCount; c++ {
+	for c := NoCause + 1; c < causeCount; c++ {
 		all = append(all, c)
 	}
 	return all
-}
-
-// LostIn returns the cause for the reason of a SessionDrop event.
-func LostIn(why string) LossCause {
-	switch why {
-	case "drop_oldest", "drop_newest", "error", "block", "timeout", "disconnected":
-		return Overflow
-	}
-	if r := slices.Index(reasonNames[:], why); r > 0 {
-		return Reason(r).LossCause()
-	}
-	return SessionEnd
 }
 
 // Losses counts lost messages by cause. In JSON it has the causes that occurred.
@@ -95,4 +83,16 @@ func (l *Losses) UnmarshalJSON(text []byte) error {
 		return fmt.Errorf("unknown causes of loss: %v", byName)
 	}
 	return nil
+}
+
+// LostIn returns the cause for the reason of a SessionDrop event.
+func LostIn(why string) LossCause {
+	switch why {
+	case "drop_oldest", "drop_newest", "error", "block", "timeout", "disconnected":
+		return Overflow
+	}
+	if r := slices.Index(reasonNames[:], why); r > 0 {
+		return Reason(r).LossCause()
+	}
+	return SessionEnd
 }

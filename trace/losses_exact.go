@@ -12,7 +12,7 @@ import (
 // counts the specific causes separately, and all output shows them by their own names.
 
 const (
-	specificCauses  = int(reasonCount - BufferFull)
+	specificCauses  = int(ReasonCount - BufferFull)
 	exactCauseCount = causeCount + LossCause(specificCauses)
 )
 
@@ -68,11 +68,11 @@ func ExactCauses() []LossCause {
 	return all
 }
 
-// specificLosses counts the part of a Losses that has a specific cause.
-type specificLosses [specificCauses]int64
+// SpecificLosses counts the part of a Losses that has a specific cause.
+type SpecificLosses [specificCauses]int64
 
-// add counts n losses in all, and in s too if their cause is specific.
-func (s *specificLosses) add(all *Losses, c LossCause, n int64) {
+// Add counts n losses in all, and in s too if their cause is specific.
+func (s *SpecificLosses) Add(all *Losses, c LossCause, n int64) {
 	all[c.General()] += n
 	if c >= causeCount {
 		s[c-causeCount] += n
@@ -80,7 +80,10 @@ func (s *specificLosses) add(all *Losses, c LossCause, n int64) {
 }
 
 // CountLost adds n to the losses by one of ExactCauses. It does not change Lost.
-func (s *ClassSummary) CountLost(c LossCause, n int64) { s.specific.add(&s.LostBy, c, n) }
+func (s *ClassSummary) CountLost(c LossCause, n int64) { s.specific.Add(&s.LostBy, c, n) }
+
+// SetSpecificLosses says which part of LostBy has a specific cause.
+func (s *ClassSummary) SetSpecificLosses(l SpecificLosses) { s.specific = l }
 
 // LostTo returns traffic.lost_by for one of ExactCauses. Their sum is Lost.
 func (s *ClassSummary) LostTo(c LossCause) int64 {

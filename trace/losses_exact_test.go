@@ -10,7 +10,7 @@ import (
 )
 
 func TestEveryLaterReasonKeepsItsName(t *testing.T) {
-	for r := BufferFull; r < reasonCount; r++ {
+	for r := BufferFull; r < ReasonCount; r++ {
 		var s ClassSummary
 		s.CountLost(r.ExactCause(), 3)
 		s.CountLost(r.LossCause(), 2)

@@ -41,7 +41,7 @@ const (
 	Cancelled
 	Mute
 	BadPath
-	reasonCount
+	ReasonCount
 )
 
 // stage is the point on a packet's way at which it is dropped.
@@ -56,15 +56,15 @@ const (
 
 // The subjects of reasons; see Reason.Subject.
 const (
-	ofStores    = "stores"
-	ofRadios    = "radios"
+	OfStores    = "stores"
+	OfRadios    = "radios"
 	ofMuteNodes = "mute nodes"
 	ofPaths     = "checked paths"
 )
 
 // reasons is the table of reasons. Metrics, names in expectations, reports, explanations
 // and the reference page are made from it.
-var reasons = [reasonCount]struct {
+var reasons = [ReasonCount]struct {
 	name  string
 	stage stage
 	brief string // what became of such copies, for lists
@@ -121,19 +121,19 @@ var reasons = [reasonCount]struct {
 		doc: "the node's program neither accepted nor forwarded the packet"},
 	RateLimited: {name: "rate_limited", stage: beforeProtocols, brief: "rate limit",
 		doc: "the previous hop had exceeded `routing.rate_limit`"},
-	BufferFull: {name: "buffer_full", stage: atRelay, brief: "store full", general: Overflow, subject: ofStores,
+	BufferFull: {name: "buffer_full", stage: atRelay, brief: "store full", general: Overflow, subject: OfStores,
 		doc: "the node's store had no room for the message, or dropped it to make room (`store.size`)"},
-	Collision: {name: "collision", stage: onTheWay, brief: "collision", general: LossCause(Loss), subject: ofRadios,
+	Collision: {name: "collision", stage: onTheWay, brief: "collision", general: LossCause(Loss), subject: OfRadios,
 		doc: "another frame overlapped the packet's frame at the receiver"},
-	HalfDuplex: {name: "half_duplex", stage: onTheWay, brief: "receiver was sending", general: LossCause(Loss), subject: ofRadios,
+	HalfDuplex: {name: "half_duplex", stage: onTheWay, brief: "receiver was sending", general: LossCause(Loss), subject: OfRadios,
 		doc: "the receiver's radio was sending during the packet's frame"},
-	ChannelBusy: {name: "channel_busy", stage: onTheWay, brief: "channel busy", general: Overflow, subject: ofRadios,
+	ChannelBusy: {name: "channel_busy", stage: onTheWay, brief: "channel busy", general: Overflow, subject: OfRadios,
 		doc: "the radio found the channel busy `radio.senses` times and gave up"},
-	DutyCycle: {name: "duty_cycle", stage: onTheWay, brief: "duty cycle exceeded", general: Overflow, subject: ofRadios,
+	DutyCycle: {name: "duty_cycle", stage: onTheWay, brief: "duty cycle exceeded", general: Overflow, subject: OfRadios,
 		doc: "the packet's frame would have exceeded `radio.duty_cycle`"},
-	Unheard: {name: "unheard", stage: onTheWay, brief: "no receiver in range", general: LossCause(NoRoute), subject: ofRadios,
+	Unheard: {name: "unheard", stage: onTheWay, brief: "no receiver in range", general: LossCause(NoRoute), subject: OfRadios,
 		doc: "no intended receiver was in range of the packet's frame"},
-	Cancelled: {name: "cancelled", stage: onTheWay, brief: "cancelled", general: Unreached, subject: ofRadios,
+	Cancelled: {name: "cancelled", stage: onTheWay, brief: "cancelled", general: Unreached, subject: OfRadios,
 		doc: "the node took the packet out of its radio's queue, usually because it heard another node relay it"},
 	Mute: {name: "mute", stage: atRelay, brief: "mute node", general: Unreached, subject: ofMuteNodes,
 		doc: "the node's `role` is `mute`, so it did not relay the packet"},
@@ -142,7 +142,7 @@ var reasons = [reasonCount]struct {
 }
 
 // reasonNames are the names by number, for the decoder.
-var reasonNames = func() (names [reasonCount]string) {
+var reasonNames = func() (names [ReasonCount]string) {
 	for r, row := range reasons {
 		names[r] = row.name
 	}
@@ -164,6 +164,9 @@ func (r Reason) ByHandler() bool { return reasons[r].stage == byProtocol }
 // BeforeProtocols reports whether a node drops a packet for this reason before its protocols see it.
 func (r Reason) BeforeProtocols() bool { return reasons[r].stage == beforeProtocols }
 
+// AtRelay reports whether the node had accepted the packet, and could have passed it on.
+func (r Reason) AtRelay() bool { return reasons[r].stage == atRelay }
+
 // Subject names what a scenario must have for the reason to occur, as an expect.Subject. It is ""
 // if every sweep has the reason's metrics.
 func (r Reason) Subject() string { return reasons[r].subject }
@@ -173,13 +176,13 @@ func (r Reason) Subject() string { return reasons[r].subject }
 // dead ends of a flood and its cancelled relays are normal too, so they count only if nothing
 // else does.
 func (r Reason) Outranks(earlier Reason) bool {
-	return r.weight() > earlier.weight() || r.weight() == fullWeight
+	return r.Weight() > earlier.Weight() || r.Weight() == fullWeight
 }
 
 const fullWeight = 3
 
-// weight says how well a drop for this reason explains a loss.
-func (r Reason) weight() int {
+// Weight says how well a drop for this reason explains a loss.
+func (r Reason) Weight() int {
 	switch r {
 	case NoReason, Duplicate:
 		return 0
@@ -193,8 +196,8 @@ func (r Reason) weight() int {
 
 // Reasons lists every reason in order.
 func Reasons() []Reason {
-	all := make([]Reason, 0, reasonCount-1)
-	for r := Loss; r < reasonCount; r++ {
+	all := make([]Reason, 0, ReasonCount-1)
+	for r := Loss; r < ReasonCount; r++ {
 		all = append(all, r)
 	}
 	return all

@@ -53,7 +53,7 @@ func (d *recordDecoder) next() (*Event, error) {
 	*e = Event{Because: e.Because[:0], Payload: Payload{Path: e.Path[:0], Voices: e.Voices[:0]}}
 	d.err = nil
 	d.readLinks(e)
-	if e.Kind = Kind(d.byte()); e.Kind == 0 || e.Kind >= kindCount {
+	if e.Kind = Kind(d.byte()); e.Kind == 0 || e.Kind >= KindCount {
 		return nil, fmt.Errorf("unknown event kind %d", e.Kind)
 	}
 	if e.T = clock.Time(d.integer()); e.T < 0 {

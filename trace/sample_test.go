@@ -233,3 +233,12 @@ func sampleRun(last Kind) []Event {
 }
 
 var sampleEpoch = time.Date(2025, 1, 1, 0, 0, 0, 0, time.UTC)
+
+const (
+	alfa sim.NodeID = iota
+	bravo
+	charlie
+	delta
+)
+
+var fiveNames = []string{"alfa", "bravo", "charlie", "delta", "echo"}

@@ -52,8 +52,8 @@ func (p *SetPool) Lend() int32 {
 // Return takes a set back.
 func (p *SetPool) Return(set int32) { p.free = append(p.free, set) }
 
-// each calls f with the members of a set, in any order.
-func (p *SetPool) each(set int32, f func(uint32)) {
+// Each calls f with the members of a set, in any order.
+func (p *SetPool) Each(set int32, f func(uint32)) {
 	s := &p.sets[set]
 	for i, word := range s.words {
 		if !s.isBits {

@@ -8,15 +8,16 @@ import (
 	"meshsim/fuzz/oracle/record"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // storeLimits configures the invariant "store" for scenarios that limit all stores alike, in messages.
-func storeLimits(r *record.Run) *trace.StoreConfig {
-	s, size := (*schema.Scenario)(r.Scenario).StoreSettings(), trace.StoreSize{Messages: math.MaxInt64, Bytes: math.MaxInt64}
+func storeLimits(r *record.Run) *observe.StoreConfig {
+	s, size := (*schema.Scenario)(r.Scenario).StoreSettings(), observe.StoreSize{Messages: math.MaxInt64, Bytes: math.MaxInt64}
 	if s.Size.Unit == schema.QueueCopies {
 		size.Messages = s.Size.Max
 	}
-	c := &trace.StoreConfig{Sizes: slices.Repeat([]trace.StoreSize{size}, len(r.Mesh.Nodes)), Lifetime: s.Lifetime}
+	c := &observe.StoreConfig{Sizes: slices.Repeat([]observe.StoreSize{size}, len(r.Mesh.Nodes)), Lifetime: s.Lifetime}
 	if r.Scenario.Routing.Strategy == "spray_and_wait" {
 		c.Copies = s.Copies
 	}

@@ -16,6 +16,7 @@ import (
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // direction is one of the two ways to break a rule.
@@ -112,29 +113,29 @@ func invariantOn(t *testing.T, r *record.Run, name string) string {
 		names = append(names, n.ID)
 	}
 	s, anchors := r.Scenario, r.Scenario.Anchors(r.Mesh)
-	ledger := trace.NewLedger(len(names), int(s.Routing.SeenMax))
-	radios := &trace.RadioConfig{Nodes: slices.Repeat([]bool{true}, len(names)), HalfDuplex: true}
+	ledger := observe.NewLedger(len(names), int(s.Routing.SeenMax))
+	radios := &observe.RadioConfig{Nodes: slices.Repeat([]bool{true}, len(names)), HalfDuplex: true}
 	if s.Radio != nil && s.Radio.DutyCycle != nil {
 		radios.PerHour = time.Hour / 1e9 * time.Duration(*s.Radio.DutyCycle)
 	}
-	metrics := trace.NewMetrics(ledger, trace.MetricsConfig{Nodes: len(names), Anchors: anchors, Radio: radios, Stores: storeLimits(r), Header: func(_, _ sim.NodeID) int64 { return 0 }})
-	o := &trace.Observers{
-		Ledger: ledger, Metrics: metrics, Effects: trace.NewEffects(), Conservation: trace.NewConservation(ledger, names),
-		HopLimit: trace.NewHopLimitCheck(int(s.Routing.MaxHops), names), NoRevisit: trace.NewNoRevisit(ledger, names),
+	metrics := observe.NewMetrics(ledger, observe.MetricsConfig{Nodes: len(names), Anchors: anchors, Radio: radios, Stores: storeLimits(r), Header: func(_, _ sim.NodeID) int64 { return 0 }})
+	o := &observe.Observers{
+		Ledger: ledger, Metrics: metrics, Effects: observe.NewEffects(), Conservation: observe.NewConservation(ledger, names),
+		HopLimit: observe.NewHopLimitCheck(int(s.Routing.MaxHops), names), NoRevisit: observe.NewNoRevisit(ledger, names),
 	}
 	checkers := []trace.Checker{o.Conservation, o.HopLimit, o.NoRevisit}
 	var sinks []trace.Sink
-	quorum := trace.NewQuorum(metrics.Peers(), names, int(s.Trust.Quorum), int(s.Trust.Warners))
+	quorum := observe.NewQuorum(metrics.Peers(), names, int(s.Trust.Quorum), int(s.Trust.Warners))
 	quorum.Strikes, quorum.MinAge = int(s.Trust.Strikes), s.Trust.MinAge
 	for _, c := range []trace.CheckingSink{
-		trace.NewLoopFree(names), trace.NewTrustTransitions(names, anchors), trace.NewTrustHandshake(names, anchors),
-		quorum, trace.NewBlockedCheck(metrics.Peers(), names),
-		trace.NewClaimCheck(metrics.Peers(), names, int(s.Trust.Quorum)), trace.NewSessionOnce(names), trace.NewChannelOrder(names),
-		trace.NewRadios(metrics, names), trace.NewStores(metrics, names),
+		trace.NewLoopFree(names), observe.NewTrustTransitions(names, anchors), observe.NewTrustHandshake(names, anchors),
+		quorum, observe.NewBlockedCheck(metrics.Peers(), names),
+		observe.NewClaimCheck(metrics.Peers(), names, int(s.Trust.Quorum)), observe.NewSessionOnce(names), observe.NewChannelOrder(names),
+		observe.NewRadios(metrics, names), observe.NewStores(metrics, names),
 	} {
 		checkers, sinks = append(checkers, c), append(sinks, c)
 	}
-	recorder := trace.NewRecorderWithoutDigest(o, sinks...)
+	recorder := observe.NewRecorderWithoutDigest(o, sinks...)
 	for i := range r.Events {
 		e := r.Events[i].Clone()
 		recorder.Emit(&e)

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/explain"
 	"meshsim/fuzz/oracle/watched"
 	"meshsim/scenarios"
-	"meshsim/scenarios/rerun"
 	"meshsim/trace"
 )
 
@@ -26,11 +26,11 @@ func Named(signature Signature) (Oracle, bool) {
 
 // Explain describes the violation that an oracle found in a case, with the causal chain of the
 // event that it cited.
-func Explain(c *Case, oracle Oracle, found Failure, o scenarios.Options) (*rerun.Explanation, error) {
-	x := &rerun.Explanation{
+func Explain(c *Case, oracle Oracle, found Failure, o scenarios.Options) (*explain.Explanation, error) {
+	x := &explain.Explanation{
 		Question: fmt.Sprintf("why the oracle %s reports a violation", oracle.Name),
 		Answer:   slices.Insert(strings.Split(WithRootCause(c, found).Detail, "\n"), 1, "oracle: "+oracle.Doc+oracle.sections()),
-		Accounts: []rerun.CausalChain{}, Notes: []string{},
+		Accounts: []explain.CausalChain{}, Notes: []string{},
 	}
 	if c.evidence.scenario == nil {
 		return x, nil
@@ -39,11 +39,11 @@ func Explain(c *Case, oracle Oracle, found Failure, o scenarios.Options) (*rerun
 	if c.evidence.scenario != c.Scenario {
 		x.Notes = append(x.Notes, fmt.Sprintf("the event is from a run that the oracle derived from this scenario; fuzz and shrink write that run to NAME-SEED.%s.fail.toml", oracle.Name))
 	}
-	p, err := rerun.OfScenario(c.evidence.scenario, o)
+	p, err := explain.OfScenario(c.evidence.scenario, o)
 	if err != nil {
 		return nil, err
 	}
-	if x.Accounts, err = rerun.AccountsOf(p, c.evidence.seq); err != nil {
+	if x.Accounts, err = explain.AccountsOf(p, c.evidence.seq); err != nil {
 		return nil, err
 	}
 	for _, chain := range x.Accounts {

@@ -9,6 +9,7 @@ import (
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // end returns the last instant of the run, which may be incomplete.
@@ -96,7 +97,7 @@ func (m *outageModel) checkTransmission(b *record.Brief, e *trace.Event) *record
 // reschedule records a packet's new arrival time.
 func (m *outageModel) reschedule(e *trace.Event) {
 	sent := &m.Events[max(1, e.Cause)-1]
-	if n, crossed := m.copies.Find(trace.CopyHash(sent.ID, sent.Path, sent.Copy)); crossed && m.due[n] != ambiguous {
+	if n, crossed := m.copies.Find(observe.CopyHash(sent.ID, sent.Path, sent.Copy)); crossed && m.due[n] != ambiguous {
 		m.due[n] = e.Arrive
 	}
 }

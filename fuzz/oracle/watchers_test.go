@@ -9,7 +9,7 @@ import (
 
 	"meshsim/fuzz/oracle/rules"
 	"meshsim/fuzz/oracle/watched"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // Every name in watched.Rules is an oracle or an invariant, and every rule oracle is in watched.Rules.
@@ -19,7 +19,7 @@ func TestWatchersExist(t *testing.T) {
 	for _, o := range Oracles() {
 		names = append(names, o.Name)
 	}
-	for _, i := range trace.InvariantDocs {
+	for _, i := range observe.InvariantDocs {
 		assert.NotContains(t, names, i.Name, "an oracle and an invariant have one name")
 		names = append(names, i.Name)
 	}

@@ -12,7 +12,7 @@ import (
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // readAdversaries resolves which nodes misbehave, and how.
@@ -47,7 +47,7 @@ func (b *Builder) Adversaries(i int) []sim.NodeID {
 }
 
 // liars returns all adversaries in order, and whether peers that met them can expose them.
-func (b *Builder) liars() (all []trace.Liar) {
+func (b *Builder) liars() (all []observe.Liar) {
 	for id, entries := range b.behaviour {
 		if entries == nil {
 			continue
@@ -57,7 +57,7 @@ func (b *Builder) liars() (all []trace.Liar) {
 		if a == nil {
 			a = slices.MinFunc(entries, func(x, y *schema.Adversary) int { return cmp.Compare(x.Begins(), y.Begins()) })
 		}
-		all = append(all, trace.Liar{Node: node, Start: max(clock.Time(a.Begins()), b.Mesh.Nodes[id].Joins), Exposable: ExposedBy(a.Behaviour) != "", During: b.lyingSpan(a, node)})
+		all = append(all, observe.Liar{Node: node, Start: max(clock.Time(a.Begins()), b.Mesh.Nodes[id].Joins), Exposable: ExposedBy(a.Behaviour) != "", During: b.lyingSpan(a, node)})
 	}
 	return all
 }
@@ -250,13 +250,13 @@ func SelfForwarding(s *schema.Scenario) func(id string) bool {
 }
 
 // Harms returns the sink that sums up the effects of adversaries.
-func (b *Builder) Harms() *trace.AttackImpacts {
-	entries := make([]trace.HarmConfig, len(b.Scenario.Adversaries))
+func (b *Builder) Harms() *observe.AttackImpacts {
+	entries := make([]observe.HarmConfig, len(b.Scenario.Adversaries))
 	for i := range entries {
 		entries[i].Nodes, entries[i].Harm = b.Adversaries(i), harmOf(b.Scenario.Adversaries[i].Behaviour)
 		if _, floods := b.Scenario.Adversaries[i].Behaviour.(schema.Flood); floods {
 			entries[i].Junk = mesh.TypeFlood
 		}
 	}
-	return trace.NewAttackImpacts(entries)
+	return observe.NewAttackImpacts(entries)
 }

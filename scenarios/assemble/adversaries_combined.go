@@ -7,24 +7,24 @@ import (
 
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // harmOf returns what a behaviour does to packets.
-func harmOf(kind schema.AdversaryKind) trace.HarmKind {
+func harmOf(kind schema.AdversaryKind) observe.HarmKind {
 	switch kind.(type) {
 	case schema.Replay:
-		return trace.HarmReplay
+		return observe.HarmReplay
 	case schema.Flood:
-		return trace.HarmJunk
+		return observe.HarmJunk
 	case schema.Blackhole, schema.Grayhole, schema.Sinkhole:
-		return trace.HarmDrop
+		return observe.HarmDrop
 	case schema.Tamper:
-		return trace.HarmAlter
+		return observe.HarmAlter
 	case schema.Delay:
-		return trace.HarmDelay
+		return observe.HarmDelay
 	}
-	return trace.NoHarm
+	return observe.NoHarm
 }
 
 // liesAboutFacts reports whether a behaviour changes what the node says about facts.
@@ -67,7 +67,7 @@ func Contradiction(a, b *schema.Adversary) string {
 	switch {
 	case first == second:
 		return fmt.Sprintf("a node can have the behaviour %s only once; use every to repeat it", first)
-	case harmOf(a.Behaviour) == trace.HarmDrop && harmOf(b.Behaviour) == trace.HarmDrop:
+	case harmOf(a.Behaviour) == observe.HarmDrop && harmOf(b.Behaviour) == observe.HarmDrop:
 		return fmt.Sprintf("%s and %s both decide which packets the node drops; keep one of them", first, second)
 	case liesAboutFacts(a.Behaviour) && liesAboutFacts(b.Behaviour):
 		return fmt.Sprintf("%s and %s both decide what the node says about facts; keep one of them", first, second)

@@ -20,6 +20,7 @@ import (
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // Builder turns a scenario into the configuration of a world.
@@ -189,7 +190,7 @@ func (b *Builder) Config() (world.Config, error) {
 		Sinkholes:   b.sinkholes,
 		NoDigest:    b.Options.NoDigest && b.Options.Trace == nil,
 		UniqueIDs:   b.Options.Code().IsZero() && b.Programs == nil,
-		Metrics: trace.MetricsConfig{
+		Metrics: observe.MetricsConfig{
 			Records: b.sharedMemory().Limit, Settle: max(s.Trust.Settle, s.Trust.MinAge),
 			Grace:        time.Duration(min(s.Trust.Settle, s.Duration/10)),
 			Unverifiable: b.unverifiable(),

@@ -7,7 +7,7 @@ import (
 	"meshsim/netmodel/radio"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // readRadios adds the shared channel, if the scenario has one, to the configuration of a world.
@@ -17,12 +17,12 @@ func (b *Builder) readRadios(c *world.Config) {
 		return
 	}
 	c.Radios = &world.Radios{Config: *m.Radio}
-	c.Metrics.Radio = &trace.RadioConfig{Nodes: make([]bool, len(m.Nodes)), HalfDuplex: m.Radio.Collisions, Access: m.Radio.IdleAccess()}
+	c.Metrics.Radio = &observe.RadioConfig{Nodes: make([]bool, len(m.Nodes)), HalfDuplex: m.Radio.Collisions, Access: m.Radio.IdleAccess()}
 	if m.Radio.DutyCycle < sim.One {
 		c.Metrics.Radio.PerHour = m.Radio.PerHour()
 	}
 	for i := range m.Nodes {
-		c.Metrics.Radio.InUse = append(c.Metrics.Radio.InUse, trace.Interval{Start: m.Nodes[i].Joins, End: cmp.Or(m.Nodes[i].Leaves, clock.Never)})
+		c.Metrics.Radio.InUse = append(c.Metrics.Radio.InUse, observe.Interval{Start: m.Nodes[i].Joins, End: cmp.Or(m.Nodes[i].Leaves, clock.Never)})
 		if m.Nodes[i].Radio {
 			c.Radios.Nodes, c.Metrics.Radio.Nodes[i] = append(c.Radios.Nodes, sim.NodeID(i)), true
 		}

@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 	"meshsim/trust"
 	"meshsim/verdict/failure"
 )
@@ -146,7 +147,7 @@ func failedCheck(s *schema.Scenario) string {
 		expectations = append(expectations, x.Name)
 	}
 	name := failure.Read(s.Record.Failure, s.Record.Identity).InvariantName(expectations)
-	builtIn := slices.ContainsFunc(trace.InvariantDocs, func(d trace.InvariantDoc) bool { return d.Name == name })
+	builtIn := slices.ContainsFunc(observe.InvariantDocs, func(d observe.InvariantDoc) bool { return d.Name == name })
 	if builtIn || s.History != nil && (name == history.Invariant || name == history.Malformed) {
 		return ""
 	}

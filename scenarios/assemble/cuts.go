@@ -9,11 +9,11 @@ import (
 	"meshsim/netmodel"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // isCut tells which links are cut. Only a run in which a packet meets the hop limit pays for the index.
-func (b *Builder) isCut(graph func() *forwarding.Graph, nodes []world.NodeSpec) trace.CutTest {
+func (b *Builder) isCut(graph func() *forwarding.Graph, nodes []world.NodeSpec) observe.CutTest {
 	faults := b.Faults
 	if b.Options.WithoutFaults {
 		faults = nil

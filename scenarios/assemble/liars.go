@@ -7,12 +7,12 @@ import (
 	"meshsim/internal/protocol/msgtype"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // delayToFirstLie moves the start of each exposable liar to the earliest time at which it can
 // lie: a fact that it knows and lies about must have come up.
-func (b *Builder) delayToFirstLie(liars []trace.Liar) []trace.Liar {
+func (b *Builder) delayToFirstLie(liars []observe.Liar) []observe.Liar {
 	raised := b.factsRaised()
 	for i, l := range liars {
 		if !l.Exposable {

@@ -7,11 +7,11 @@ import (
 	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // describePaths tells the metrics where messages can go, so that they can attribute missed deliveries.
-func (b *Builder) describePaths(c *trace.MetricsConfig) {
+func (b *Builder) describePaths(c *observe.MetricsConfig) {
 	// Most runs never need the graph. The run and its recorder may ask for it on different cores.
 	c.Graph = sync.OnceValue(func() *forwarding.Graph { return topology.Forwarding(b.Scenario, b.Mesh) })
 	c.Floods = strategy.Of(b.Scenario.Routing.Strategy).Floods
@@ -20,9 +20,9 @@ func (b *Builder) describePaths(c *trace.MetricsConfig) {
 	if len(b.Mesh.Contacts) == 0 {
 		return
 	}
-	c.Contacts = func(yield func([2]sim.NodeID, trace.Interval) bool) {
+	c.Contacts = func(yield func([2]sim.NodeID, observe.Interval) bool) {
 		for _, contact := range b.Mesh.Contacts {
-			if !yield([2]sim.NodeID{contact.From, contact.To}, trace.Interval{Start: contact.Start, End: contact.End}) {
+			if !yield([2]sim.NodeID{contact.From, contact.To}, observe.Interval{Start: contact.Start, End: contact.End}) {
 				return
 			}
 		}

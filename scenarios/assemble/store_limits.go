@@ -7,17 +7,17 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios/schema"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // storeLimits returns the limits that the invariant "store" checks, or nil if there are no stores.
-func (b *Builder) storeLimits() *trace.StoreConfig {
+func (b *Builder) storeLimits() *observe.StoreConfig {
 	s := b.Scenario
 	if !s.Routing.Stores() {
 		return nil
 	}
 	settings := s.StoreSettings()
-	c := new(trace.StoreConfig)
+	c := new(observe.StoreConfig)
 	if s.Routing.Strategy == "spray_and_wait" {
 		c.Copies = settings.Copies
 	}
@@ -30,7 +30,7 @@ func (b *Builder) storeLimits() *trace.StoreConfig {
 		own[s.Nodes[i].ID] = s.Nodes[i].Store
 	}
 	for _, id := range b.Mesh.IDs() {
-		size, limit := settings.Size, trace.StoreSize{Messages: math.MaxInt64, Bytes: math.MaxInt64}
+		size, limit := settings.Size, observe.StoreSize{Messages: math.MaxInt64, Bytes: math.MaxInt64}
 		if own[id] != nil {
 			size = *own[id]
 		}

@@ -14,6 +14,7 @@ import (
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // Traffic returns the source of an entry [[traffic]].
@@ -107,27 +108,27 @@ func (b *Builder) Keys() []string {
 }
 
 // classes returns which flows belong to which class of the metrics.
-func (b *Builder) classes() []trace.FlowClass {
-	var classes []trace.FlowClass
+func (b *Builder) classes() []observe.FlowClass {
+	var classes []observe.FlowClass
 	for i, t := range b.Scenario.Traffic {
 		if t.Class == "" {
 			continue
 		}
 		for _, flow := range b.flowsOf(i) {
-			classes = append(classes, trace.FlowClass{Flow: flow, Class: t.Class})
+			classes = append(classes, observe.FlowClass{Flow: flow, Class: t.Class})
 		}
 	}
 	return classes
 }
 
 // entries returns the traffic entries whose messages count in the metrics.
-func (b *Builder) entries() []trace.TrafficEntry {
-	var all []trace.TrafficEntry
+func (b *Builder) entries() []observe.TrafficEntry {
+	var all []observe.TrafficEntry
 	for _, t := range b.Scenario.Traffic {
 		if !t.Counts() {
 			continue
 		}
-		e := trace.TrafficEntry{Name: t.Name, Deadline: time.Duration(t.Deadline)}
+		e := observe.TrafficEntry{Name: t.Name, Deadline: time.Duration(t.Deadline)}
 		if kind, ok := t.Kind.(schema.Requests); ok {
 			e.Request, e.Answer = kind.Type, msgtype.AnswerTo(kind.Type)
 		}

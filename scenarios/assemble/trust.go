@@ -10,7 +10,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // readFacts creates the table of facts and sources that all nodes share.
@@ -150,7 +150,7 @@ func (b *Builder) anchors(node sim.NodeID) []sim.NodeID {
 }
 
 // Anchors returns for each node the nodes that it trusts from the start.
-func Anchors(s *schema.Scenario, m *topology.Mesh) trace.Anchors {
+func Anchors(s *schema.Scenario, m *topology.Mesh) observe.Anchors {
 	return (&Builder{Scenario: s, Mesh: m}).allAnchors()
 }
 

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"meshsim/explain"
 	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
@@ -30,7 +31,7 @@ const maxExplainRuns = 20
 // ExplainOracle explains the violation reported by the oracle that the scenario's [record] table
 // names. ok is false if it names no oracle. The error is rerun.ErrNothingFailed if the oracle finds
 // no violation, and a *NotReproducedError if the run fails in another way.
-func ExplainOracle(s *scenarios.Scenario, o scenarios.Options) (x *rerun.Explanation, ok bool, err error) {
+func ExplainOracle(s *scenarios.Scenario, o scenarios.Options) (x *explain.Explanation, ok bool, err error) {
 	checker, ok := oracle.Named(Signature(recordedFailure(s).Signature()))
 	if !ok {
 		return nil, false, nil
@@ -53,7 +54,7 @@ func ExplainOracle(s *scenarios.Scenario, o scenarios.Options) (x *rerun.Explana
 	case !finished:
 		return nil, true, rerun.ErrInterrupted
 	case found.Signature == "":
-		return nil, true, rerun.ErrNothingFailed
+		return nil, true, explain.ErrNothingFailed
 	case found.Signature != oracle.SignatureFor(checker):
 		return nil, true, notReproduced(string(oracle.SignatureFor(checker)), found)
 	}

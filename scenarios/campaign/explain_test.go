@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
@@ -28,7 +29,7 @@ func TestExplainOracleOfAPass(t *testing.T) {
 	s.Record = &schema.Record{Failure: "oracle wires"}
 	_, ok, err = ExplainOracle(s, scenarios.Options{})
 	assert.True(t, ok)
-	assert.ErrorIs(t, err, rerun.ErrNothingFailed)
+	assert.ErrorIs(t, err, explain.ErrNothingFailed)
 	_, ok, err = ExplainOracle(s, scenarios.Options{Stop: func() bool { return true }})
 	assert.True(t, ok)
 	assert.ErrorIs(t, err, rerun.ErrInterrupted)

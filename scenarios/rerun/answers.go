@@ -1,10 +1,6 @@
 package rerun
 
 import (
-	"errors"
-	"io"
-
-	"meshsim/scenarios"
 	"meshsim/scenarios/program"
 	"meshsim/trace"
 )
@@ -62,26 +58,4 @@ func (l answersAhead) Next() (program.Answer, error) {
 	answer := a.answers[0]
 	a.answers = a.answers[1:]
 	return answer, nil
-}
-
-// Answers reads the rest of a trace for what programs answered, for Options.Answers. It
-// returns nil if the scenario has no programs.
-func Answers(s *scenarios.Scenario, r *trace.Reader) (func() program.Playback, error) {
-	programs, err := s.Programs()
-	if err != nil {
-		return nil, err
-	}
-	recording := new(program.Recording)
-	for {
-		e, err := r.Next()
-		switch {
-		case errors.Is(err, io.EOF) && len(programs) == 0:
-			return nil, nil
-		case errors.Is(err, io.EOF):
-			return recording.Play, nil
-		case err != nil:
-			return nil, err
-		}
-		recording.Emit(e)
-	}
 }

@@ -9,12 +9,12 @@ import (
 	"meshsim/trace"
 )
 
-// changedNetworkError refuses the scenario of a trace, because its nodes are not those of the events.
-type changedNetworkError struct{ engine EngineError }
+// ChangedNetworkError refuses the scenario of a trace, because its nodes are not those of the events.
+type ChangedNetworkError struct{ engine EngineError }
 
-func (e changedNetworkError) Unwrap() error { return e.engine }
+func (e ChangedNetworkError) Unwrap() error { return e.engine }
 
-func (e changedNetworkError) Error() string {
+func (e ChangedNetworkError) Error() string {
 	const changed = "this version of meshsim reads the embedded network file differently"
 	if e.engine.Recorded == scenarios.Engine {
 		return changed + " from the version that recorded the trace, so the run can't be repeated"

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
@@ -28,10 +29,10 @@ files = { "n.csv" = "`+recorded+`" }`)
 	original := strings.Join(record(t, s, scenarios.Options{}, everything), "")
 	for _, links := range []string{"p,q\nq,r\n", "x,y\n"} {
 		text := strings.ReplaceAll(original, recorded, pack(links))
-		p, err := rerun.OfTrace(func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(text)), nil }, scenarios.Options{})
+		p, err := explain.OfTrace(func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(text)), nil }, scenarios.Options{})
 		require.NoError(t, err, links)
 		assert.Equal(t, []string{"p", "q"}, p.Names, links)
-		snapshot, err := rerun.Inspect(p, time.Second, nil)
+		snapshot, err := explain.Inspect(p, time.Second, nil)
 		require.NoError(t, err, links)
 		assert.Len(t, snapshot.Nodes, 2, links)
 		assert.Contains(t, strings.Join(p.Notes, "\n"), "reads the embedded network file differently", links)

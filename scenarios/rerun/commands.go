@@ -20,13 +20,13 @@ func ScenarioOf(h trace.Header, o scenarios.Options) (*scenarios.Scenario, error
 		rules.Allow, rules.Dir = o.Exec.Allow, o.Exec.Dir
 	}
 	if hasChangedNetwork(h, s, err) {
-		return nil, changedNetworkError{EngineError{h.Engine}}
+		return nil, ChangedNetworkError{EngineError{h.Engine}}
 	}
 	return s, err
 }
 
-// changedBinaries returns a note for each binary of a scenario with commands whose hash is not the recorded one.
-func changedBinaries(s *scenarios.Scenario, recorded map[string]string) (notes []string) {
+// ChangedBinaries returns a note for each binary of a scenario with commands whose hash is not the recorded one.
+func ChangedBinaries(s *scenarios.Scenario, recorded map[string]string) (notes []string) {
 	raw := (*schema.Scenario)(s)
 	if !cmdspec.Any(raw) {
 		return nil

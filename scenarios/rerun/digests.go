@@ -11,33 +11,33 @@ import (
 	"meshsim/trace"
 )
 
-// digests are the checkpoints and end line of a run. They cover all events, so they
+// Digests are the checkpoints and end line of a run. They cover all events, so they
 // tell two runs apart whose traces contain too few events to differ.
-type digests struct {
+type Digests struct {
 	recordVersion int // version of the record that the digests cover
-	checkpoints   []trace.Checkpoint
-	end           *trace.EndLine // nil: not reached
+	Checkpoints   []trace.Checkpoint
+	End           *trace.EndLine // nil: not reached
 	complete      bool           // the trace contains every event
 }
 
-// digestsOf returns the digests of a trace, as far as it was read.
-func digestsOf(r *trace.Reader) digests {
+// DigestsOf returns the digests of a trace, as far as it was read.
+func DigestsOf(r *trace.Reader) Digests {
 	h := r.Header()
-	d := digests{
-		recordVersion: h.Record, checkpoints: r.Checkpoints(),
+	d := Digests{
+		recordVersion: h.Record, Checkpoints: r.Checkpoints(),
 		complete: h.Complete() && r.Damaged() == 0,
 	}
 	if end, ok := r.End(); ok {
-		d.end = &end
+		d.End = &end
 	}
 	return d
 }
 
 // digestsOfRun returns the digests of a run.
-func digestsOfRun(r *scenarios.Result) digests {
-	d := digests{recordVersion: trace.RecordVersion, checkpoints: r.Checkpoints, complete: true}
+func digestsOfRun(r *scenarios.Result) Digests {
+	d := Digests{recordVersion: trace.RecordVersion, Checkpoints: r.Checkpoints, complete: true}
 	if !r.Interrupted {
-		d.end = &trace.EndLine{End: true, Events: r.Events, Digest: r.Digest, Verdict: run.VerdictOfChecks(r)}
+		d.End = &trace.EndLine{End: true, Events: r.Events, Digest: r.Digest, Verdict: run.VerdictOfChecks(r)}
 	}
 	return d
 }
@@ -51,16 +51,16 @@ type digestMismatch struct {
 	unrecorded bool // the events in between are missing from a trace
 }
 
-// compareDigests returns the first difference between the digests of two runs, or nil.
+// CompareDigests returns the first difference between the digests of two runs, or nil.
 // Only checkpoints that both have are compared: a run has as many as its duration demands,
 // and lines may be lost.
-func compareDigests(a, b digests) *digestMismatch {
+func CompareDigests(a, b Digests) *digestMismatch {
 	if a.recordVersion != b.recordVersion {
 		return nil
 	}
 	d := &digestMismatch{unrecorded: !a.complete || !b.complete}
-	for i, j := 0, 0; i < len(a.checkpoints) && j < len(b.checkpoints); {
-		x, y := a.checkpoints[i], b.checkpoints[j]
+	for i, j := 0, 0; i < len(a.Checkpoints) && j < len(b.Checkpoints); {
+		x, y := a.Checkpoints[i], b.Checkpoints[j]
 		switch {
 		case x == y:
 			d.since = x
@@ -75,30 +75,30 @@ func compareDigests(a, b digests) *digestMismatch {
 			j++
 		}
 	}
-	if a.end == nil || b.end == nil || a.sameEnd(b) {
+	if a.End == nil || b.End == nil || a.SameEnd(b) {
 		return nil
 	}
-	if a.end.Events != b.end.Events && (a.end.Interrupted || b.end.Interrupted) {
+	if a.End.Events != b.End.Events && (a.End.Interrupted || b.End.Interrupted) {
 		return nil // the runs ended at different times
 	}
-	d.what, d.a, d.b = "end line", *a.end, *b.end
-	d.unrecorded = d.unrecorded && max(a.end.Events, b.end.Events) > d.since.Events
+	d.what, d.a, d.b = "end line", *a.End, *b.End
+	d.unrecorded = d.unrecorded && max(a.End.Events, b.End.Events) > d.since.Events
 	return d
 }
 
 // agree reports whether two runs have a later digest in common. A digest covers all
 // events so far, so then only a line differs, not the runs.
-func agree(a, b digests, i, j int) bool {
-	for _, c := range a.checkpoints[i:] {
-		if slices.Contains(b.checkpoints[j:], c) {
+func agree(a, b Digests, i, j int) bool {
+	for _, c := range a.Checkpoints[i:] {
+		if slices.Contains(b.Checkpoints[j:], c) {
 			return true
 		}
 	}
-	return a.end != nil && b.end != nil && a.sameEnd(b)
+	return a.End != nil && b.End != nil && a.SameEnd(b)
 }
 
-func (d *digests) sameEnd(other digests) bool {
-	return d.end.Events == other.end.Events && d.end.Digest == other.end.Digest
+func (d *Digests) SameEnd(other Digests) bool {
+	return d.End.Events == other.End.Events && d.End.Digest == other.End.Digest
 }
 
 // contradict reports whether two different checkpoints can't be of the same run: they have

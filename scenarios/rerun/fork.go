@@ -184,12 +184,12 @@ func (f *Forked) run(a, b *scenarios.Scenario, announced []string, o scenarios.O
 		emit := func(e *trace.Event) { left = left || !yield(e) }
 		own.Sinks = []trace.Sink{&unannounced{names: announced, otherLinks: otherLinks, emit: emit}}
 		own.Stop = func() bool { return left || o.Stop != nil && o.Stop() }
-		f.A, errA = runToEnd(a, own)
+		f.A, errA = RunToEnd(a, own)
 	})
 	defer stop()
 	live := trace.NewComparison(&liveStream{headerA, next}, headerB)
 	o.Sinks = []trace.Sink{&unannounced{names: announced, otherLinks: otherLinks, emit: live.Emit}}
-	if f.B, err = runToEnd(b, o); err != nil {
+	if f.B, err = RunToEnd(b, o); err != nil {
 		return err
 	}
 	if f.FirstDifference, err = live.Done(); err != nil {

@@ -34,7 +34,7 @@ func isOlder(engine int64) bool { return 0 < engine && engine < scenarios.Engine
 // custom Go code of the recorded run, if any.
 func refuseChanged(engine int64, code string, out *Replayed, err error) (*Replayed, error) {
 	switch {
-	case errors.Is(err, ErrInterrupted), errors.Is(err, errEmptyTrace), errors.As(err, new(changedNetworkError)):
+	case errors.Is(err, ErrInterrupted), errors.Is(err, errEmptyTrace), errors.As(err, new(ChangedNetworkError)):
 		return nil, err
 	case err != nil:
 		return nil, fmt.Errorf("%w\nthe attempt to repeat it failed: %w", EngineError{engine}, err)
@@ -61,11 +61,11 @@ const (
 )
 
 // coverageOf returns the coverage of a comparison between a trace and a run.
-func coverageOf(recorded *lookahead, run digests) coverage {
-	header, stored := recorded.Header(), digestsOf(recorded.Reader)
+func coverageOf(recorded *lookahead, run Digests) coverage {
+	header, stored := recorded.Header(), DigestsOf(recorded.Reader)
 	// A digest also covers the events that the trace omits, unless the encoding has changed.
 	hasDigests := stored.recordVersion == run.recordVersion
-	switch ended := !recorded.cutOff() && stored.end != nil && run.end != nil; {
+	switch ended := !recorded.cutOff() && stored.End != nil && run.End != nil; {
 	case ended && (hasDigests || stored.complete):
 		return coversRun
 	case header.Complete() && recorded.last > 0 && (hasDigests || stored.complete):
@@ -84,9 +84,9 @@ func olderTrace(r *trace.Reader, o scenarios.Options) (*Replayed, error) {
 	return refuseChanged(header.Engine, header.Code, out, err)
 }
 
-// repeatsWholeRun reports whether this engine repeats the run of another engine's trace from
+// RepeatsWholeRun reports whether this engine repeats the run of another engine's trace from
 // start to end. It fails only if it is interrupted or can't open the trace.
-func repeatsWholeRun(open func() (io.ReadCloser, error), o scenarios.Options) (bool, error) {
+func RepeatsWholeRun(open func() (io.ReadCloser, error), o scenarios.Options) (bool, error) {
 	f, err := open()
 	if err != nil {
 		return false, err

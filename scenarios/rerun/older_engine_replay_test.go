@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
@@ -72,7 +73,7 @@ func TestTraceOfAnOlderEngineIsTried(t *testing.T) {
 				assert.ErrorAs(t, err, new(rerun.EngineError))
 			}
 			open := func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(strings.Join(c.lines, ""))), nil }
-			p, err := rerun.OfTrace(open, scenarios.Options{})
+			p, err := explain.OfTrace(open, scenarios.Options{})
 			require.NoError(t, err)
 			assert.Equal(t, c.rerun, p.Scenario != nil)
 		})
@@ -130,8 +131,10 @@ func TestChangedRunOfAStoppingAdversaryNamesItsCommit(t *testing.T) {
 	changed := slices.Concat(alike[:1], stored("4s")[1:])
 	_, err = rerun.Trace(reader(t, changed), scenarios.Options{})
 	assert.ErrorContains(t, err, "commit ab89e453")
-	p := ofTrace(t, changed)
-	_, err = rerun.Inspect(p, time.Second, nil)
+	open := func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(strings.Join(changed, ""))), nil }
+	p, err := explain.OfTrace(open, scenarios.Options{})
+	require.NoError(t, err)
+	_, err = explain.Inspect(p, time.Second, nil)
 	require.NoError(t, err)
 	assert.Contains(t, strings.Join(p.Notes, "\n"), "commit ab89e453")
 
@@ -168,3 +171,13 @@ func TestChangedCodeRunOfAnOlderEngineNamesItsCommit(t *testing.T) {
 		assert.Equal(t, commit != "", strings.Contains(out.Note, "commit "+commit), out.Note)
 	}
 }
+
+const acquainted = `duration = "12s"
+topology = { kind = "ring", nodes = 4 }
+link.latency = "5ms"
+routing.strategy = "link_state"
+handshake.auto = "all"
+traffic = [
+  { kind = "facts", to = "each", arrivals = "periodic", interval = "2s", start = "1s", count = 2 },
+  { kind = "claims", from = "n0", to = "n1", arrivals = "periodic", interval = "1s", start = "5s", count = 1 },
+]`

@@ -43,11 +43,11 @@ func failsAsRecorded(r *scenarios.Result, recorded failure.Recorded) bool {
 	return slices.Contains(failed, wanted)
 }
 
-const fixedNote = "the events are the same, but the recorded failure doesn't occur with the current code"
+const FixedNote = "the events are the same, but the recorded failure doesn't occur with the current code"
 
-// isFixed reports whether a run has the recorded digest, but passes the check that failed.
+// IsFixed reports whether a run has the recorded digest, but passes the check that failed.
 // Digests omit the values that Go nodes report, and a release may correct a verdict.
-func isFixed(record *schema.Record, r *scenarios.Result) bool {
+func IsFixed(record *schema.Record, r *scenarios.Result) bool {
 	kind := failure.Read(record.Failure, record.Identity).Kind
 	checkFailed := kind == failure.Invariant || kind == failure.Expectation
 	return checkFailed && record.Digest == r.Digest && r.Verdict != scenarios.Failed

@@ -1,22 +1,17 @@
 package rerun
 
 import (
-	"sync/atomic"
-	"time"
-
-	"meshsim/clock"
 	"meshsim/internal/usercode"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
-	"meshsim/trace"
 )
 
 // ErrInterrupted is returned when Options.Stop ended a run before there was an answer.
 var ErrInterrupted = scenarios.ErrInterrupted
 
-// runToEnd runs the scenario to its end; an interrupted run is an error.
-func runToEnd(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+// RunToEnd runs the scenario to its end; an interrupted run is an error.
+func RunToEnd(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
 	r, err := run.Checked((*schema.Scenario)(s), o)
 	if err == nil && r.Interrupted {
 		return nil, ErrInterrupted
@@ -24,40 +19,4 @@ func runToEnd(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, er
 	return r, err
 }
 
-// stopRule reports whether a run that has reached a time has shown enough.
-type stopRule func(now clock.Time) bool
-
-// after stops a run once all events at t have happened.
-func after(t clock.Time) stopRule { return func(now clock.Time) bool { return now > t } }
-
-// runUntil runs the scenario until a rule stops it, which it checks about once per virtual second.
-// A run that o.Stop interrupts is an error.
-func runUntil(s *scenarios.Scenario, o scenarios.Options, isEnough stopRule) (*scenarios.Result, error) {
-	var reached atomic.Bool // hosts poll Stop concurrently
-	advance, stop := o.Advance, o.Stop
-	isInterrupted := func() bool { return stop != nil && stop() }
-	o.Stop = func() bool { return reached.Load() || isInterrupted() }
-	o.Advance = func(now, end time.Duration) {
-		if advance != nil {
-			advance(now, end)
-		}
-		reached.Store(isEnough(clock.Time(now)))
-	}
-	r, err := run.Checked((*schema.Scenario)(s), o)
-	if isInterrupted() {
-		return nil, ErrInterrupted
-	}
-	return r, err
-}
-
-// runUntilFailed is runUntil, but also stops once the expectation with a name has failed.
-func runUntilFailed(s *scenarios.Scenario, o scenarios.Options, name string, isEnough stopRule) (*scenarios.Result, error) {
-	hasFailed := false
-	o.OnFailed = func(e *trace.Event) { hasFailed = hasFailed || e.Name == name }
-	return runUntil(s, o, func(now clock.Time) bool { return hasFailed || isEnough(now) })
-}
-
-func init() {
-	usercode.MarkBuiltIn(eventSink(nil), annotatedSink{}, new(eventRecorder), new(recentEvents), new(history), new(unannounced),
-		new(lossyComparer), new(nodeObserver), new(phaseCollector))
-}
+func init() { usercode.MarkBuiltIn(new(unannounced), new(lossyComparer)) }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"sync"
 
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // usesSecondCore reports whether the run is recorded beside it. That needs a run in which nobody
@@ -17,7 +17,7 @@ func (r *execution) usesSecondCore() bool {
 // secondCore is a trace.Worker with a goroutine. Only empty batches come back, so the scheduler
 // can't change the run.
 type secondCore struct {
-	full, empty chan *trace.Batch
+	full, empty chan *observe.Batch
 	done        sync.WaitGroup
 	crash       string // a panic while recording
 }
@@ -26,7 +26,7 @@ type secondCore struct {
 const spareBatches = 16
 
 func newSecondCore() *secondCore {
-	c := &secondCore{full: make(chan *trace.Batch, spareBatches), empty: make(chan *trace.Batch, spareBatches+2)}
+	c := &secondCore{full: make(chan *observe.Batch, spareBatches), empty: make(chan *observe.Batch, spareBatches+2)}
 	c.done.Go(func() {
 		for b := range c.full {
 			if c.crash == "" {
@@ -37,7 +37,7 @@ func newSecondCore() *secondCore {
 	return c
 }
 
-func (c *secondCore) record(b *trace.Batch) {
+func (c *secondCore) record(b *observe.Batch) {
 	defer func() {
 		if p := recover(); p != nil {
 			c.crash = fmt.Sprintf("%v (on the second core; rerun with GOMAXPROCS=1 to see the event)", p)
@@ -48,13 +48,13 @@ func (c *secondCore) record(b *trace.Batch) {
 }
 
 // Exchange implements trace.Worker.
-func (c *secondCore) Exchange(b *trace.Batch) *trace.Batch {
+func (c *secondCore) Exchange(b *observe.Batch) *observe.Batch {
 	c.full <- b
 	select {
 	case b = <-c.empty:
 		return b
 	default:
-		return new(trace.Batch)
+		return new(observe.Batch)
 	}
 }
 

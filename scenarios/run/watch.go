@@ -5,13 +5,13 @@ import (
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // Watch runs the scenario up to and including time t, and returns its world. It calls attach
 // before the first event, so that the sinks in o can read the metrics as they change. Unlike
 // World, it supports programs.
-func Watch(s *schema.Scenario, t clock.Time, o assemble.Options, attach func(*trace.Metrics)) (*world.World, error) {
+func Watch(s *schema.Scenario, t clock.Time, o assemble.Options, attach func(*observe.Metrics)) (*world.World, error) {
 	r, err := prepare(s, o)
 	if err != nil {
 		return nil, err

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"meshsim/internal/core/idrange"
 	"meshsim/internal/text/units"
 )
 

@@ -18,7 +18,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 	"meshsim/verdict/expect"
 	"meshsim/verdict/exprsyntax"
 )
@@ -116,7 +116,7 @@ func expectEnv(s *schema.Scenario, m *topology.Mesh) expect.Env {
 	env := expect.Env{Nodes: m.IDs(), Constants: constants(s), Nearest: suggest.Word, Subjects: Subjects(s)}
 	env.ToleratesMisreadings = s.MustOpen()
 	env.Allows = func(omission string) bool { return warnname.Allows(s.AllowWarnings, omission) }
-	env.HasDeadline = func(of trace.Part, requests bool) bool { return hasDeadline(s, of, requests) }
+	env.HasDeadline = func(of observe.Part, requests bool) bool { return hasDeadline(s, of, requests) }
 	env.NodeID = func(name string) (id, problem string) {
 		if n, known := m.Lookup(name); known && name == topology.IDPrefix+m.Nodes[n].ID {
 			return m.Nodes[n].ID, ""

@@ -7,7 +7,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 	"meshsim/verdict/expect"
 )
 
@@ -74,7 +74,7 @@ func mayHaveEvidence(s *schema.Scenario) bool {
 }
 
 // hasDeadline implements expect.Env.HasDeadline.
-func hasDeadline(s *schema.Scenario, of trace.Part, requests bool) bool {
+func hasDeadline(s *schema.Scenario, of observe.Part, requests bool) bool {
 	return slices.ContainsFunc(s.Traffic, func(t schema.Traffic) bool {
 		_, asks := t.Kind.(schema.Requests)
 		return t.Deadline != 0 && asks == requests && (of.Flow == "" || of.Flow == t.Name) && (of.Class == "" || of.Class == t.Class)

@@ -6,6 +6,7 @@ import (
 	"meshsim/netmodel"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // unsentCopy is a copy that a tracked link has taken. Until it is completely sent, a fault or
@@ -86,7 +87,7 @@ func (w *World) dropUnsent(r netmodel.Revision) {
 	if r.Withdrawn {
 		e := w.unsent[r.Transmission][0].arrival.envelope
 		messageType, flow := e.Type, e.Flow
-		w.hub.WithMetrics(func(m *trace.Metrics) { m.Withdraw(messageType, flow, r.Bytes) })
+		w.hub.WithMetrics(func(m *observe.Metrics) { m.Withdraw(messageType, flow, r.Bytes) })
 	}
 	for i := range w.unsent[r.Transmission] {
 		if c := &w.unsent[r.Transmission][i]; c.arrival.envelope != nil {

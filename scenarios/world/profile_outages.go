@@ -2,11 +2,11 @@ package world
 
 import (
 	"meshsim/netmodel"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // profileOutages returns the outages of the links' own profiles and of those that faults set, or nil if there are none.
-func (c *Config) profileOutages() trace.LinkOutages {
+func (c *Config) profileOutages() observe.LinkOutages {
 	outages := new(netmodel.ProfileOutages)
 	for i := range c.Links {
 		l := &c.Links[i]

@@ -10,6 +10,7 @@ import (
 	"meshsim/netmodel/radio"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // This file and radio_*.go drive the shared channel of package netmodel/radio. S is the sender of a
@@ -214,7 +215,7 @@ func (w *World) eachRadioCopy(t *transceiver, f func(*mesh.Envelope, []sim.NodeI
 	}
 	t.eachOutgoing(func(o *outgoing) {
 		if o.waits {
-			f(o.envelope, w.pathOf(o.envelope), trace.HandOver, trace.InQueue)
+			f(o.envelope, w.pathOf(o.envelope), observe.HandOver, trace.InQueue)
 		}
 	})
 	for _, frame := range t.frames {

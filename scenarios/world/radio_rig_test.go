@@ -15,6 +15,7 @@ import (
 	"meshsim/netmodel/radio"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // msAt returns the time this many milliseconds into a run.
@@ -163,7 +164,7 @@ func (r rig) config() (Config, *radioLog) {
 		r.set(&c.Radios.Config)
 	}
 	c.Duration, c.Metrics.To = clock.Time(24*time.Hour), clock.Time(24*time.Hour)
-	c.Metrics.Radio = &trace.RadioConfig{HalfDuplex: c.Radios.Collisions, PerHour: c.Radios.PerHour()}
+	c.Metrics.Radio = &observe.RadioConfig{HalfDuplex: c.Radios.Collisions, PerHour: c.Radios.PerHour()}
 	for id := range sim.NodeID(rigNodes) {
 		c.Nodes = append(c.Nodes, NodeSpec{ID: letterOf(id), Key: letterOf(id), New: moveList(r.moves).newNode})
 		c.Radios.Nodes, c.Metrics.Radio.Nodes = append(c.Radios.Nodes, id), append(c.Metrics.Radio.Nodes, true)

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/explain"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -220,9 +221,9 @@ func TestOwnInvariant(t *testing.T) {
 	small, err := campaign.Shrinker{Attempts: 100}.Shrink(s)
 	require.NoError(t, err)
 	assert.Equal(t, campaign.Signature("invariant n3_is_quiet"), small.Signature)
-	p, err := rerun.OfScenario(small.Scenario, scenarios.Options{})
+	p, err := explain.OfScenario(small.Scenario, scenarios.Options{})
 	require.NoError(t, err)
-	x, err := rerun.ExplainFailure(p)
+	x, err := explain.ExplainFailure(p)
 	require.NoError(t, err)
 	assert.Contains(t, x.Question, "why invariant n3_is_quiet was violated")
 	header, err := s.TraceHeader()

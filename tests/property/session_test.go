@@ -17,6 +17,7 @@ import (
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // correspondence draws a connected mesh in which some nodes write to each other through
@@ -256,15 +257,15 @@ func (m *mail) drop(t require.TestingT, e *trace.Event) {
 	require.NotNil(t, p, "nobody offered it")
 	require.Contains(t, []sim.NodeID{p.Node, p.Peer}, e.Node)
 	require.NotContains(t, p.gone, e.Why)
-	endedSession := e.Why == trace.LostInSession || e.Why == "unread" && p.open()
+	endedSession := e.Why == observe.LostInSession || e.Why == "unread" && p.open()
 	lostAtReader := slices.Contains(p.gone, "unread") || slices.Contains(p.gone, readerCrashed)
 	if endedSession && !lostAtReader { // both ends may lose one message
 		m.counted.Lost++
 	}
-	if e.Node == p.Node && e.Why != trace.LostInSession {
+	if e.Node == p.Node && e.Why != observe.LostInSession {
 		require.Empty(t, p.delivered, "dropped though it was read")
 	}
-	if e.Why == trace.LostInSession && m.config.OnReconnect == "resume" {
+	if e.Why == observe.LostInSession && m.config.OnReconnect == "resume" {
 		require.True(t, m.fallen[p.Node] || m.fallen[p.Peer], "lost by a session that resumes, between nodes that never went down")
 	}
 	p.gone = append(p.gone, e.Why)

@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
-	"meshsim/scenarios/rerun"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 )
@@ -109,7 +109,7 @@ func TestWarningAndCauseNameTheSameFullLink(t *testing.T) {
 		result := scenariotest.Run(t, s, scenarios.Options{})
 		full := regexp.MustCompile(place + " was full").FindString(strings.Join(result.MeasuredWarnings, "\n"))
 		require.NotEmpty(t, full, set)
-		report, err := rerun.TraceFailure(s, result, scenarios.Options{}, false)
+		report, err := explain.TraceFailure(s, result, scenarios.Options{}, false)
 		require.NoError(t, err)
 		assert.Contains(t, strings.Join(report.Cause.Answer, "\n"), full, set)
 	}
@@ -160,7 +160,7 @@ func TestCausesNameBottlenecksAndWaitingRequests(t *testing.T) {
 		{briefLiar, "n0 queued lies, but sent none", "check the domain"},
 	} {
 		s := crowdWith(t, c.set)
-		report, err := rerun.TraceFailure(s, scenariotest.Run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+		report, err := explain.TraceFailure(s, scenariotest.Run(t, s, scenarios.Options{}), scenarios.Options{}, false)
 		require.NoError(t, err)
 		require.NotNil(t, report, c.set)
 		lines := report.Cause.Answer
@@ -171,12 +171,12 @@ func TestCausesNameBottlenecksAndWaitingRequests(t *testing.T) {
 
 func TestExplainKnowsWaitingRequests(t *testing.T) {
 	t.Parallel()
-	p, err := rerun.OfScenario(crowdWith(t, slowRadio+"traffic[0].kind=claims duration=6s"), scenarios.Options{})
+	p, err := explain.OfScenario(crowdWith(t, slowRadio+"traffic[0].kind=claims duration=6s"), scenarios.Options{})
 	require.NoError(t, err)
-	x, err := rerun.ExplainClaim(p, "n0/n1/3")
+	x, err := explain.ExplainClaim(p, "n0/n1/3")
 	require.NoError(t, err)
 	assert.Equal(t, []string{"n0's claim for n1 has been waiting for its turn since 5s (trust.pacing)"}, x.Answer)
-	x, err = rerun.ExplainTrust(p, "n1", "n3", rerun.AtTheEnd)
+	x, err = explain.ExplainTrust(p, "n1", "n3", explain.AtTheEnd)
 	require.NoError(t, err)
 	assert.Contains(t, x.Answer[1], "waiting for its turn")
 }

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/explain"
 	"meshsim/mesh"
 	"meshsim/scenarios"
-	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -88,10 +88,10 @@ func TestIgnoredBlockWarning(t *testing.T) {
 
 func TestBlockByCodeIsNoAction(t *testing.T) {
 	s := ringOfFive(t, "handshake.auto=neighbours", `action=[{at="1s",node="n0",kind="block",peer="n4"}]`)
-	past, err := rerun.OfScenario(s, withDetector(0, 1))
+	past, err := explain.OfScenario(s, withDetector(0, 1))
 	require.NoError(t, err)
 	for peer, want := range map[string]string{"n1": "the code of n0 blocked n1", "n4": "an operator blocked n4"} {
-		x, err := rerun.ExplainTrust(past, "n0", peer, rerun.AtTheEnd)
+		x, err := explain.ExplainTrust(past, "n0", peer, explain.AtTheEnd)
 		require.NoError(t, err)
 		assert.Contains(t, x.Answer[0], want)
 	}

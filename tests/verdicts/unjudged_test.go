@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain"
 	"meshsim/scenarios"
-	"meshsim/scenarios/rerun"
 	"meshsim/tests/scenariotest"
 	"meshsim/verdict/expect"
 )
@@ -119,9 +119,9 @@ func TestAStaleWindowIsNoEvidenceAtAnyDeadline(t *testing.T) {
 
 func TestAMissedDeadlineIsExplainedByTheWindowThatWasFalse(t *testing.T) {
 	t.Parallel()
-	past, err := rerun.OfScenario(loadWithProfile(t, fmt.Sprintf(luckyTail, "eventually", "by", "20s"), ""), scenarios.Options{})
+	past, err := explain.OfScenario(loadWithProfile(t, fmt.Sprintf(luckyTail, "eventually", "by", "20s"), ""), scenarios.Options{})
 	require.NoError(t, err)
-	explanation, err := rerun.ExplainFailure(past)
+	explanation, err := explain.ExplainFailure(past)
 	require.NoError(t, err)
 	assert.Contains(t, strings.Join(explanation.Answer, "\n"), "1 of 4 deliveries are missing")
 }

@@ -8,6 +8,7 @@ import (
 	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // Message is an application message and what has happened to it so far.
@@ -197,7 +198,7 @@ func (m *Message[T]) follow(e *trace.Event) bool {
 	return false
 }
 
-func copyHash(e *trace.Event) uint64 { return trace.CopyHash(e.ID, e.Path, e.Copy) }
+func copyHash(e *trace.Event) uint64 { return observe.CopyHash(e.ID, e.Path, e.Copy) }
 
 // arrive counts an arrival if it is the first one at a receiver, and reports whether it is.
 func (m *Message[T]) arrive(node sim.NodeID) bool {

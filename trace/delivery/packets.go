@@ -8,6 +8,7 @@ import (
 	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // Packets follows packets from event to event, as the invariant conservation does, and remembers
@@ -63,7 +64,7 @@ func (p *Packets) Apply(e *trace.Event) {
 		return
 	}
 	last := len(e.Path) - 1
-	arrived, enqueued := keyOf(e, e.Path, e.Copy), keyOf(e, e.Path, trace.HandOver)
+	arrived, enqueued := keyOf(e, e.Path, e.Copy), keyOf(e, e.Path, observe.HandOver)
 	switch e.Kind {
 	case trace.EnvelopeSent, trace.EnvelopeForwarded:
 		if e.Kind == trace.EnvelopeForwarded && !p.stores.Has(e) {
@@ -78,7 +79,7 @@ func (p *Packets) Apply(e *trace.Event) {
 		p.begin(enqueued, e, e.Copies)
 	case trace.EnvelopeTransmitted:
 		if e.Copy == 0 {
-			p.end(keyOf(e, e.Path[:last], trace.HandOver), e)
+			p.end(keyOf(e, e.Path[:last], observe.HandOver), e)
 		}
 		p.begin(arrived, e, 1)
 	case trace.RadioFrame:
@@ -86,7 +87,7 @@ func (p *Packets) Apply(e *trace.Event) {
 		p.begin(enqueued, e, e.Copies)
 	case trace.RadioMissed:
 		p.end(arrived, e)
-		p.begin(keyOf(e, e.Path[:last], trace.HandOver), e, 1)
+		p.begin(keyOf(e, e.Path[:last], observe.HandOver), e, 1)
 	case trace.EnvelopeDelivered:
 		p.end(arrived, e)
 	case trace.EnvelopeDropped:

@@ -11,7 +11,6 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/internal/core/carried"
 	"meshsim/internal/protocol/fragment"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -114,7 +113,7 @@ func (t *Tracker[T]) submit(e *trace.Event) *Message[T] {
 		delete(t.postponed, e.ID)
 	}
 	if e.Kind == trace.SessionOffer {
-		m.InSession, m.Carried, m.Destination = true, carried.Is(e), e.Peer
+		m.InSession, m.Carried, m.Destination = true, e.IsCarried(), e.Peer
 		t.hold(m.Origin, m)
 		t.awaited.Add(m.segmentName(), m)
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain"
 	"meshsim/scenarios"
-	"meshsim/scenarios/rerun"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
@@ -48,7 +48,7 @@ func runOf(t *testing.T, s *scenarios.Scenario) Run {
 	header, err := s.TraceHeader()
 	require.NoError(t, err)
 	header.Level = trace.LevelAll
-	config, err := rerun.MetricsConfig(s, &header)
+	config, err := explain.MetricsConfig(s, &header)
 	require.NoError(t, err)
 	return Run{Header: header, Metrics: config, Unmeasured: func(t time.Duration) bool { return t < s.Measure.Warmup }}
 }

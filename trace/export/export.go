@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // Format is a way to write a run down.
@@ -62,8 +63,8 @@ func ByEnding(path string) (*Format, bool) {
 
 // Run says which run is exported, and what of it.
 type Run struct {
-	Header  trace.Header      // of its trace, or as a trace of it would have it
-	Classes []trace.FlowClass // of its traffic
+	Header  trace.Header        // of its trace, or as a trace of it would have it
+	Classes []observe.FlowClass // of its traffic
 	Cut     Cut
 	Table   string // of a format with tables; "" is the first
 	Exact   bool   // csv: text as it is, also where spreadsheets take it for a formula
@@ -84,7 +85,7 @@ type Run struct {
 
 	// Metrics gives the tables trust and nodes their adversaries, liars, anchors and warm-up; see rerun.MetricsConfig.
 	// It is nil if the scenario is unknown.
-	Metrics *trace.MetricsConfig
+	Metrics *observe.MetricsConfig
 
 	SessionMTU int64 // for the table queues; 0 if sessions don't fragment messages
 

@@ -4,6 +4,7 @@ import (
 	"meshsim/clock"
 	"meshsim/trace"
 	"meshsim/trace/delivery"
+	"meshsim/trace/observe"
 )
 
 var flowsTable = Table{
@@ -38,7 +39,7 @@ type flowRow struct {
 	// A histogram takes several kB, and a flow file can have a million rows. So latencies
 	// wait in a list until there are many.
 	waiting   []int64
-	histogram *trace.Histogram
+	histogram *observe.Histogram
 }
 
 // ofArrivals returns v, or null if nothing arrived.
@@ -54,7 +55,7 @@ func (f *flowRow) arrive(m *flowMessage, a receipt) {
 // flush moves the waiting latencies to the histogram.
 func (f *flowRow) flush() {
 	if f.histogram == nil {
-		f.histogram = new(trace.Histogram)
+		f.histogram = new(observe.Histogram)
 	}
 	for _, ns := range f.waiting {
 		f.histogram.Add(ns)

@@ -4,6 +4,7 @@ import (
 	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 var nodesTable = Table{Name: "nodes", Doc: "a node, with its totals", Columns: columns(nodeColumns), open: openNodes}
@@ -36,7 +37,7 @@ type nodes struct {
 	cut *chosen
 	out rowWriter
 
-	drops trace.DropFilter
+	drops observe.DropFilter
 	plans *plans[*nodeRow]
 }
 

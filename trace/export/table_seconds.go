@@ -4,6 +4,7 @@ import (
 	"meshsim/clock"
 	"meshsim/trace"
 	"meshsim/trace/delivery"
+	"meshsim/trace/observe"
 )
 
 var secondsTable = Table{
@@ -62,7 +63,7 @@ type seconds struct {
 	cut  *chosen
 	out  rowWriter
 
-	drops trace.DropFilter
+	drops observe.DropFilter
 	plans *plans[acceptedPacket]
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 const (
@@ -46,7 +47,7 @@ func TestTables(t *testing.T) {
 		},
 	} {
 		r := sample(sampleNames)
-		r.Classes = []trace.FlowClass{{Flow: trace.Flow{Name: "t1"}, Class: "web"}}
+		r.Classes = []observe.FlowClass{{Flow: trace.Flow{Name: "t1"}, Class: "web"}}
 		assert.Equal(t, want, lines(t, r, table), table)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // call is a function that expressions can call, such as node('a').up or trust('a', 'b').
@@ -132,7 +133,7 @@ func readReport(w World, a, name string) any {
 }
 
 // The levels of trust and the states of claims, boxed once to avoid allocations.
-var levels, claims = boxed(trace.Trusts()), boxed(trace.ClaimStates())
+var levels, claims = boxed(trace.Trusts()), boxed(observe.ClaimStates())
 
 func boxed[T fmt.Stringer](values []T) (all []any) {
 	for _, v := range values {

@@ -7,6 +7,7 @@ import (
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/metricdef"
+	"meshsim/trace/observe"
 )
 
 // Subject is something that a scenario may have, and that metrics are about.
@@ -195,7 +196,7 @@ func (n *name) question(v any) any {
 			return n.questionBiased(v, &doubt{why, missing})
 		}
 	}
-	if n.call != nil && n.call.name == "claim" && v == claims[trace.NoClaim] && !s.claims[n.args[0]] {
+	if n.call != nil && n.call.name == "claim" && v == claims[observe.NoClaim] && !s.claims[n.args[0]] {
 		return &doubt{"no node received a claim with the id '" + n.args[0] + "'", missing}
 	}
 	s.machine.operands = append(s.machine.operands, operand{name: n, zero: n.metric != nil && v == any(0.0)})

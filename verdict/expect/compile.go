@@ -11,7 +11,7 @@ import (
 	"github.com/expr-lang/expr/file"
 
 	"meshsim/sim"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // Env has the names that expressions can use in a scenario.
@@ -44,7 +44,7 @@ type Env struct {
 	HasLink func(a, b string) bool
 	// HasDeadline reports whether any requests, or else any plain messages, of a flow or class
 	// have a deadline. It is nil if that is not known.
-	HasDeadline func(of trace.Part, requests bool) bool
+	HasDeadline func(of observe.Part, requests bool) bool
 	// Constants has the scenario's keys: bool, string, int, int64, float64 and
 	// time.Duration, in map[string]any for tables and []any for lists.
 	// A list in a table may also be a func() []any, which is called only if an expression reads it.

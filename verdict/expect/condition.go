@@ -10,7 +10,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 
 	"meshsim/sim"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 	"meshsim/verdict/outage"
 )
 
@@ -185,13 +185,13 @@ func (c *condition) reads(s *Set) []Read {
 		switch {
 		case !n.read || n.constant:
 		case n.timing != nil && n.timing.reading != nil:
-			of, reading := trace.AllTraffic, n.timing.reading
+			of, reading := observe.AllTraffic, n.timing.reading
 			of.Flow = n.timing.flow
 			all = append(all, Read{Metric: outage.Metric, Of: of, Value: float64(reading.Figure), Outage: reading.Longest})
 		case n.brokenRoute != "":
 			all = append(all, Read{Call: "route", Args: n.args, Field: "up"})
 		case n.metric != nil:
-			r := Read{Metric: n.metric.path, Of: trace.AllTraffic, InTime: n.metric.limit}
+			r := Read{Metric: n.metric.path, Of: observe.AllTraffic, InTime: n.metric.limit}
 			value, _ := intervalOf(n.value)
 			r.Value = value.lo
 			r.Miss = c.miss(s, n)
@@ -223,7 +223,7 @@ type name struct {
 	constant  bool
 	get       func() any
 	metric    *metric
-	of        trace.Part                 // the messages that a metric of traffic is about
+	of        observe.Part               // the messages that a metric of traffic is about
 	nodeOf    func(id string) sim.NodeID // of node(…).traffic
 	partial   bool                       // it is read from a part, see parts.go
 	call      *call
@@ -255,7 +255,7 @@ type name struct {
 // changesOften reports whether the value has no declared inputs, and may change with time or
 // with an event of an envelope.
 func (n *name) changesOften() bool {
-	return !n.constant && n.inputs == nil && (n.metric == nil || n.partial || n.call != nil || n.metric.bound != nil || !trace.OfProtocols(n.metric.path))
+	return !n.constant && n.inputs == nil && (n.metric == nil || n.partial || n.call != nil || n.metric.bound != nil || !observe.OfProtocols(n.metric.path))
 }
 
 // evaluated is what an evaluation read for a name.

@@ -7,6 +7,7 @@ import (
 	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // Forms of expectations.
@@ -56,7 +57,7 @@ type World interface {
 	// ended the work that could have changed one. It returns 0 if neither has happened.
 	TrustChanged() clock.Time
 	// Claim returns the state of claim c at node a.
-	Claim(c, a string) trace.ClaimState
+	Claim(c, a string) observe.ClaimState
 	// FillSummary updates s with the current metrics; latencies only if requested. It
 	// gets the same s each time, so that its maps can be reused.
 	FillSummary(s *trace.Summary, latency bool)
@@ -69,7 +70,7 @@ type TrafficReader interface {
 	Link(from, to string) trace.LinkDetail
 	// Follow returns the numbers of a part of the traffic, and counts which messages
 	// arrive within each of the given times. It is called before the first event.
-	Follow(of trace.Part, limits ...time.Duration) TrafficPart
+	Follow(of observe.Part, limits ...time.Duration) TrafficPart
 }
 
 // GroupReader is implemented by a World that can update a part of the summary, which is
@@ -131,8 +132,8 @@ type Set struct {
 		nextMoment int64      // for which next was computed
 	}
 
-	hasDeadline func(of trace.Part, requests bool) bool // see Env
-	allows      func(omission string) bool              // likewise
+	hasDeadline func(of observe.Part, requests bool) bool // see Env
+	allows      func(omission string) bool                // likewise
 
 	lossChecks  []lossCheck // of all expressions
 	misreadings []Problem   // see Env.ToleratesMisreadings

@@ -5,6 +5,7 @@ import (
 
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 	"meshsim/verdict/outage"
 )
 
@@ -51,7 +52,7 @@ func (s *Set) watchSubjects(c *condition) {
 			continue
 		}
 		of := n.part()
-		n.flows, _ = reader.Follow(trace.Part{Flow: of.Flow, Class: of.Class, Node: sim.NoNode}).(flowSelector)
+		n.flows, _ = reader.Follow(observe.Part{Flow: of.Flow, Class: of.Class, Node: sim.NoNode}).(flowSelector)
 	}
 }
 

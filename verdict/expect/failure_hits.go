@@ -3,7 +3,6 @@ package expect
 import (
 	"slices"
 
-	"meshsim/internal/core/carried"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/verdict/outage"
@@ -62,7 +61,7 @@ func (h *failureHits) follow(s *Set, e *trace.Event) {
 			h.failures[e.Seq] = failure
 		}
 	case trace.SessionOffer:
-		if carried.Is(e) {
+		if e.IsCarried() {
 			h.carried.add(sender{e.Flow, e.Node})
 		}
 	case trace.EnvelopeDelivered:

@@ -10,6 +10,7 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/text/human"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // finish sets the verdict at the end of the run, and adds notes to one that passed.
@@ -181,7 +182,7 @@ func (x *expectation) flaw(s *Set) string {
 	}
 	if why == "" && !x.once && slices.ContainsFunc(x.cond.names, func(n *name) bool { return n.path == "envelope.latency" }) {
 		s.summary()
-		return cmp.Or(deliveredEnvelopes.bias(s, x.cond.names[0].expectation, "envelope.latency", &metric{messages: &s.metrics.sum.Traffic.ClassSummary}, trace.AllTraffic), x.overdueEnvelopes(s))
+		return cmp.Or(deliveredEnvelopes.bias(s, x.cond.names[0].expectation, "envelope.latency", &metric{messages: &s.metrics.sum.Traffic.ClassSummary}, observe.AllTraffic), x.overdueEnvelopes(s))
 	}
 	return why
 }

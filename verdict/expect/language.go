@@ -3,7 +3,7 @@ package expect
 import (
 	"strings"
 
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // Section is a section of the description of the language.
@@ -19,7 +19,7 @@ func Language() []Section {
 		{"traffic.classes.web.…", "the traffic metrics for one class"},
 		{"traffic.flows.t1.…", "the traffic metrics for one [[traffic]] entry"},
 		{"node('a').traffic.…", "the traffic metrics for the messages that a node sent"},
-		{"last('10s').traffic.…", "the traffic metrics " + strings.Join(trace.WindowKeys, ", ") + " and in_time, for the messages sent during the last 10 s; also with classes and flows. The ratios exclude messages that may still arrive, and a window with only such messages is ignored. Evaluation starts once the run has lasted that long or has ended"},
+		{"last('10s').traffic.…", "the traffic metrics " + strings.Join(observe.WindowKeys, ", ") + " and in_time, for the messages sent during the last 10 s; also with classes and flows. The ratios exclude messages that may still arrive, and a window with only such messages is ignored. Evaluation starts once the run has lasted that long or has ended"},
 		{"last('10s').traffic.in_time('2s')", "if the limit is at most a third of the window, " +
 			"a message in flight counts only once it has missed the limit"},
 		{"traffic.honest.…", "the traffic metrics for deliveries between honest nodes; also with classes and flows, and after last(…) and node(…)"},
@@ -42,7 +42,7 @@ func Language() []Section {
 		"handshakes", "trust", "claims", "sessions", "memory", "consent",
 	}
 	for _, group := range groups {
-		all = append(all, Section{"Metrics: " + group, withoutMarks(trace.MetricDocs[group]), metricRows(group)})
+		all = append(all, Section{"Metrics: " + group, withoutMarks(observe.MetricDocs[group]), metricRows(group)})
 	}
 	return append(all,
 		Section{"Unknown values", "A value is undefined if there is nothing to measure: a ratio with a zero denominator, the mean of an empty list, or a trust level at a node that is down. " +
@@ -158,14 +158,14 @@ func metricRows(of string) [][2]string {
 		group, word := path[:dot], path[dot+1:]
 		byKey := group == "drops" || group == "control_bytes"
 		if !byKey && group != "traffic.lost_by" && !strings.HasSuffix(group, "_ns") {
-			rows = append(rows, [2]string{path, trace.MetricDocs[path]})
+			rows = append(rows, [2]string{path, observe.MetricDocs[path]})
 			continue
 		}
 		at, known := row[group]
 		if !known {
 			at = len(rows)
 			row[group] = at
-			doc := trace.MetricDocs[group] + ": "
+			doc := observe.MetricDocs[group] + ": "
 			if byKey {
 				doc = ""
 			}

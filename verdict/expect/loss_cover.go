@@ -6,6 +6,7 @@ import (
 
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // The metrics that count lost messages.
@@ -23,7 +24,7 @@ var radioQueueDrops = []trace.Reason{trace.QueueFull, trace.ChannelBusy, trace.D
 // lossCheck is a count of losses that an expectation reads.
 type lossCheck struct {
 	path string
-	of   trace.Part
+	of   observe.Part
 	link [2]string
 	owner
 }
@@ -45,8 +46,8 @@ func (s *Set) lossChecksFor(expectation int) []lossCheck {
 }
 
 // part returns the messages that the name is about, with its latest arguments.
-func (n *name) part() trace.Part {
-	of := trace.AllTraffic
+func (n *name) part() observe.Part {
+	of := observe.AllTraffic
 	switch {
 	case n.metric == nil:
 	case n.partial:
@@ -100,13 +101,13 @@ type lossCover struct {
 	checks    []lossCheck
 	survivors *survivors
 	metric    *metric
-	in        trace.Part // the metric's messages
+	in        observe.Part // the metric's messages
 	lost      int64
 }
 
 // reads reports whether an expectation reads one of some metrics, for all messages.
 func (c lossCover) reads(metrics string) bool {
-	return slices.ContainsFunc(c.checks, func(x lossCheck) bool { return x.of == trace.AllTraffic && isAmong(x.path, metrics) })
+	return slices.ContainsFunc(c.checks, func(x lossCheck) bool { return x.of == observe.AllTraffic && isAmong(x.path, metrics) })
 }
 
 func (c lossCover) ofClaims() int64 {
@@ -128,7 +129,7 @@ func (c lossCover) ofRadioQueues() (n int64) {
 // family says by what a part selects its messages. Different parts of one family share none.
 type family struct{ class, flow, node, honest, connected bool }
 
-func familyOf(of trace.Part) family {
+func familyOf(of observe.Part) family {
 	return family{of.Class != "", of.Flow != "", of.Node != sim.NoNode, of.Honest, of.Connected}
 }
 
@@ -136,8 +137,8 @@ func familyOf(of trace.Part) family {
 // and returns the largest such sum.
 func (c lossCover) ofMessages() int64 {
 	c.world.FillSummary(&c.metrics.sum, c.metrics.latency || c.metrics.ended)
-	var parts []trace.Part
-	checks := map[trace.Part][]string{}
+	var parts []observe.Part
+	checks := map[observe.Part][]string{}
 	for _, x := range c.checks {
 		if checks[x.of] == nil {
 			parts = append(parts, x.of)
@@ -205,7 +206,7 @@ func (c lossCover) countedWithCause(check string, cause trace.LossCause, t *trac
 }
 
 // shared applies a count to the messages that are both the metric's and in another part.
-func (c lossCover) shared(other trace.Part, count func(*trace.ClassSummary) int64) int64 {
+func (c lossCover) shared(other observe.Part, count func(*trace.ClassSummary) int64) int64 {
 	both, overlap := intersection(c.in, other)
 	switch {
 	case !overlap:
@@ -223,7 +224,7 @@ func (c lossCover) shared(other trace.Part, count func(*trace.ClassSummary) int6
 }
 
 // messagesOf returns the numbers of a part, or nil if it would have had to be followed from the start.
-func (s *Set) messagesOf(of trace.Part) *trace.ClassSummary {
+func (s *Set) messagesOf(of observe.Part) *trace.ClassSummary {
 	followed := slices.ContainsFunc(s.parts, func(p *part) bool { return p.of == of })
 	if !followed && (of.Honest || of.Node != sim.NoNode) {
 		return nil
@@ -237,12 +238,12 @@ func (s *Set) messagesOf(of trace.Part) *trace.ClassSummary {
 }
 
 // intersection returns the messages that are in both parts, and whether there can be any.
-func intersection(a, b trace.Part) (trace.Part, bool) {
-	both := trace.Part{
+func intersection(a, b observe.Part) (observe.Part, bool) {
+	both := observe.Part{
 		Class: max(a.Class, b.Class), Flow: max(a.Flow, b.Flow), Node: max(a.Node, b.Node),
 		Honest: a.Honest || b.Honest, Connected: a.Connected || b.Connected,
 	}
-	within := func(p trace.Part) bool {
+	within := func(p observe.Part) bool {
 		return (p.Class == "" || p.Class == both.Class) && (p.Flow == "" || p.Flow == both.Flow) && (p.Node == sim.NoNode || p.Node == both.Node)
 	}
 	return both, within(a) && within(b)

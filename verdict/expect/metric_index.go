@@ -8,6 +8,7 @@ import (
 
 	"meshsim/trace"
 	"meshsim/trace/metricdef"
+	"meshsim/trace/observe"
 )
 
 // allRoots makes index register every metric.
@@ -48,7 +49,7 @@ func (m *metrics) complete(root string, classes, flows []string) {
 		}
 		m.boundUnfollowedDrops()
 	case "control_bytes":
-		for _, group := range trace.ControlGroups() {
+		for _, group := range observe.ControlGroups() {
 			last := new(box[float64])
 			m.leaf("control_bytes", group, &metric{get: func() any { return last.of(float64(s.ControlBytes[group])) }})
 		}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/trace"
+	"meshsim/trace/observe"
 	"meshsim/verdict/exprsyntax"
 )
 
@@ -58,7 +58,7 @@ func Names() []NameDoc {
 		doc := nameDocs[c.name]
 		if c.name == "link" {
 			value = [...]string{plain: "number", duration: "duration", ratio: "ratio"}[c.unit]
-			doc = cmp.Or(trace.MetricDocs["link."+c.field], "fraction of packets that the link from a to b dropped")
+			doc = cmp.Or(observe.MetricDocs["link."+c.field], "fraction of packets that the link from a to b dropped")
 		}
 		all = append(all, NameDoc{c.title(sampleArguments(c.of)), value, doc})
 	}

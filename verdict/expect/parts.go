@@ -11,6 +11,7 @@ import (
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/metricdef"
+	"meshsim/trace/observe"
 	"meshsim/verdict/outage"
 )
 
@@ -38,7 +39,7 @@ const honest = "honest"
 
 // part is a part of the traffic that expressions read, such as node('a').traffic.
 type part struct {
-	of       trace.Part
+	of       observe.Part
 	sum      trace.ClassSummary
 	names    metrics // of sum, with paths such as traffic.sent
 	limits   []time.Duration
@@ -52,7 +53,7 @@ type part struct {
 }
 
 // part returns the part of the traffic with these properties.
-func (s *Set) part(of trace.Part) *part {
+func (s *Set) part(of observe.Part) *part {
 	if i := slices.IndexFunc(s.parts, func(p *part) bool { return p.of == of }); i >= 0 {
 		return s.parts[i]
 	}
@@ -62,7 +63,7 @@ func (s *Set) part(of trace.Part) *part {
 	p.tooShort = &doubt{"the run was shorter than " + of.Last.String(), premature}
 	if of.Last > 0 {
 		p.names.each("traffic", func(_ string, m *metric) { m.ofWindow = true })
-		p.names.keep("traffic", trace.WindowKeys)
+		p.names.keep("traffic", observe.WindowKeys)
 	}
 	p.names.group("traffic", inTime) // keep may have removed it
 	s.parts = append(s.parts, p)
@@ -124,7 +125,7 @@ func (p *part) missesMessages(atEnd bool) bool {
 // selection is what an expression says before the name of a metric, such as last('10s').
 // traffic.classes.web.
 type selection struct {
-	trace.Part
+	observe.Part
 	title string
 	node  *ast.CallNode // the call node(…), if there is one
 	rest  []string      // the path that follows
@@ -133,7 +134,7 @@ type selection struct {
 // selection returns the part of the traffic that a path begins with. ok is false if the
 // path begins otherwise, is not complete, or was reported as wrong.
 func (r *resolver) selection(path ast.Node) (s selection, ok bool) {
-	s.Part = trace.AllTraffic
+	s.Part = observe.AllTraffic
 	root := path
 	for {
 		m, isMember := root.(*ast.MemberNode)

@@ -6,6 +6,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 	"meshsim/verdict/outage"
 )
 
@@ -25,7 +26,7 @@ type Read struct {
 	// has the path of that of all messages, such as traffic.lost.
 	Metric string
 
-	Of     trace.Part    // the messages that a metric of traffic is about
+	Of     observe.Part  // the messages that a metric of traffic is about
 	InTime time.Duration // argument of traffic.in_time
 	Value  float64       // of a metric that is a number
 

@@ -12,6 +12,7 @@ import (
 	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 var abc = Env{
@@ -49,7 +50,7 @@ type scripted struct {
 	down      map[string]bool
 	active    map[string]bool
 	trust     map[string]trace.Trust // by "a>b"
-	claims    map[string]trace.ClaimState
+	claims    map[string]observe.ClaimState
 	links     map[string]trace.LinkDetail // by "a>b"
 	changed   clock.Time
 	sum       trace.Summary
@@ -58,7 +59,7 @@ type scripted struct {
 }
 
 func newScripted() *scripted {
-	w := &scripted{down: map[string]bool{}, active: map[string]bool{}, trust: map[string]trace.Trust{}, claims: map[string]trace.ClaimState{}}
+	w := &scripted{down: map[string]bool{}, active: map[string]bool{}, trust: map[string]trace.Trust{}, claims: map[string]observe.ClaimState{}}
 	w.links = map[string]trace.LinkDetail{"a>b": {Copies: 4, Drops: 1}}
 	w.sum.Drops = map[string]int64{}
 	w.sum.Traffic.Classes = map[string]trace.ClassSummary{}
@@ -70,7 +71,7 @@ func (w *scripted) SessionUp(a, b string) bool    { return !w.down[a+"~"+b] }
 func (w *scripted) NodeUp(a string) bool          { return !w.down[a] }
 func (w *scripted) Trust(a, b string) trace.Trust { return w.trust[a+">"+b] }
 func (w *scripted) TrustChanged() clock.Time      { return w.changed }
-func (w *scripted) Claim(c, a string) trace.ClaimState {
+func (w *scripted) Claim(c, a string) observe.ClaimState {
 	return w.claims[c+" at "+a]
 }
 func (w *scripted) FaultActive(f string) bool {
@@ -79,13 +80,13 @@ func (w *scripted) FaultActive(f string) bool {
 
 func (w *scripted) Link(from, to string) trace.LinkDetail { return w.links[from+">"+to] }
 
-func (w *scripted) Follow(of trace.Part, limits ...time.Duration) TrafficPart {
+func (w *scripted) Follow(of observe.Part, limits ...time.Duration) TrafficPart {
 	return &scriptedPart{of, w}
 }
 
 // scriptedPart has the numbers of all messages, sent by a node or not.
 type scriptedPart struct {
-	of trace.Part
+	of observe.Part
 	w  *scripted
 }
 
@@ -158,7 +159,7 @@ func (w *scripted) apply(t require.TestingT, set *Set, now clock.Time, words []s
 		w.sum.Trust.Transitions++
 		w.sum.Trust.Met++
 	case "accepted":
-		w.claims[words[1]+" at "+words[2]] = trace.ClaimAccepted
+		w.claims[words[1]+" at "+words[2]] = observe.ClaimAccepted
 		set.Emit(&trace.Event{Kind: trace.ClaimReceived, T: now, Payload: trace.Payload{Claim: words[1]}})
 	case "undecided":
 		w.sum.Traffic.Undecided = number(1)

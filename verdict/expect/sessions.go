@@ -6,7 +6,6 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 
-	"meshsim/internal/core/carried"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/verdict/exprsyntax"
@@ -72,10 +71,10 @@ func (s *Set) followSessions(e *trace.Event) {
 		m := s.copyEvent(e, int(e.SegmentHops))
 		m.Kind, m.Origin, m.Destination = trace.EnvelopeDelivered, e.Peer, e.Node
 		v := ofSessionDelivery
-		if carried.Is(e) {
+		if e.IsCarried() {
 			v = ofCustomDelivery
 		}
-		s.noHops = carried.LacksHops(e)
+		s.noHops = e.LacksHops()
 		s.onEnvelope(m, v)
 		s.noHops = false
 	default:

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // Latencies describe the messages that were not lost, and counts of claims describe the
@@ -88,7 +89,7 @@ func survivorsOf(path string) *survivors {
 }
 
 // bias says why an expectation's metric of some messages proves nothing, or returns "".
-func (v *survivors) bias(s *Set, expectation int, title string, m *metric, in trace.Part) string {
+func (v *survivors) bias(s *Set, expectation int, title string, m *metric, in observe.Part) string {
 	lost, of := v.count(s, m)
 	tolerated := func(unseen int64) bool { return unseen*100 <= of*maxUnseenLoss }
 	if tolerated(lost) || tolerated(lost-v.checked(lossCover{s, s.lossChecksFor(expectation), v, m, in, lost})) {

@@ -6,6 +6,7 @@ import (
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/metricdef"
+	"meshsim/trace/observe"
 )
 
 // UncheckedDeliveries returns how many of a finished run's missed deliveries no expectation can see.
@@ -19,7 +20,7 @@ func (s *Set) UncheckedDeliveries(t *trace.TrafficSummary) int64 {
 // sumVisible adds up the missed deliveries that the expectations see in disjoint parts of the
 // traffic, and returns the largest such sum.
 func (s *Set) sumVisible(t *trace.TrafficSummary, visible func(*name, *trace.ClassSummary) int64) (most int64) {
-	byPart, byFamily := map[trace.Part]int64{}, map[family]int64{}
+	byPart, byFamily := map[observe.Part]int64{}, map[family]int64{}
 	for _, x := range s.all {
 		if x.passedBeforeFault {
 			continue
@@ -87,7 +88,7 @@ func (s *Set) lostToCheckedCauses(t *trace.ClassSummary) (n int64) {
 	for _, cause := range trace.ExactCauses() {
 		var most int64
 		for _, check := range checks {
-			if check.lasts && check.of == trace.AllTraffic {
+			if check.lasts && check.of == observe.AllTraffic {
 				most = max(most, cover.countedWithCause(check.path, cause, t))
 			}
 		}
@@ -98,7 +99,7 @@ func (s *Set) lostToCheckedCauses(t *trace.ClassSummary) (n int64) {
 
 // concernOf returns the messages that a name is about, over the whole run. They include those of
 // adversaries, which a check on honest nodes omits on purpose. node(#) stands for all nodes.
-func (s *Set) concernOf(n *name, t *trace.TrafficSummary) (trace.Part, trace.ClassSummary) {
+func (s *Set) concernOf(n *name, t *trace.TrafficSummary) (observe.Part, trace.ClassSummary) {
 	of := n.of
 	if !n.computed {
 		of = n.part()
@@ -108,7 +109,7 @@ func (s *Set) concernOf(n *name, t *trace.TrafficSummary) (trace.Part, trace.Cla
 			return of, *messages
 		}
 	}
-	of = trace.Part{Class: of.Class, Flow: of.Flow, Node: sim.NoNode}
+	of = observe.Part{Class: of.Class, Flow: of.Flow, Node: sim.NoNode}
 	switch {
 	case of.Flow != "":
 		return of, t.Flows[of.Flow]

@@ -8,15 +8,15 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/explain"
 	"meshsim/internal/text/human"
-	"meshsim/scenarios/rerun"
 )
 
 // maxSuspects bounds how many suspects are described one by one.
 const maxSuspects = 3
 
 // trustStats describes who began to trust whom, and who was found out.
-func (p *printer) trustStats(t *rerun.TrustStats) {
+func (p *printer) trustStats(t *explain.TrustStats) {
 	if t.Gained > 0 {
 		p.Line("  %s is the first node to trust a peer (%s), at %v: %s.", t.First.Node, t.First.Peer, at(t.First.T), t.First.Why)
 		if t.Gained > 1 {
@@ -35,7 +35,7 @@ func (p *printer) trustStats(t *rerun.TrustStats) {
 	}
 }
 
-func trustSummary(t *rerun.TrustStats) string {
+func trustSummary(t *explain.TrustStats) string {
 	node := "honest node"
 	if t.AllHonest {
 		node = "node"
@@ -47,7 +47,7 @@ func trustSummary(t *rerun.TrustStats) string {
 }
 
 // suspect describes in order of time how a node was found out, or slandered.
-func (p *printer) suspect(s *rerun.Suspect) {
+func (p *printer) suspect(s *explain.Suspect) {
 	type sentence struct {
 		t     int64
 		words func(who string) string
@@ -98,7 +98,7 @@ func warners(names []string) string {
 }
 
 // claimsStats describes what happened to claims.
-func (p *printer) claimsStats(t *rerun.ClaimsStats) {
+func (p *printer) claimsStats(t *explain.ClaimsStats) {
 	for _, turn := range console.Abridged(t.Turns, 4) {
 		p.Line("  %s", turn)
 	}

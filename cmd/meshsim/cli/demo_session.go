@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/explain"
 	"meshsim/internal/text/human"
-	"meshsim/scenarios/rerun"
 )
 
 // overflowEffects say what a full queue does with a new message.
@@ -16,7 +16,7 @@ var overflowEffects = map[string]string{
 
 // sessionsStats describes what sessions did with the messages, and how they coped with
 // loss.
-func (p *printer) sessionsStats(t *rerun.SessionsStats) {
+func (p *printer) sessionsStats(t *explain.SessionsStats) {
 	if words := sessionChanges(t); words != "" {
 		p.Line("  Sessions: %s.", words)
 	}
@@ -46,7 +46,7 @@ func (p *printer) sessionsStats(t *rerun.SessionsStats) {
 }
 
 // sessionChanges says how many ends of sessions opened and closed.
-func sessionChanges(t *rerun.SessionsStats) string {
+func sessionChanges(t *explain.SessionsStats) string {
 	var words []string
 	if t.Opened > 0 {
 		opened := console.Plural(t.Opened, "endpoint") + " opened"

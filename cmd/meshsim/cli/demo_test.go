@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/scenarios/rerun"
+	"meshsim/explain"
 	"meshsim/tests/testsize"
 )
 
@@ -89,7 +89,7 @@ func TestStatusOfDefaultDemos(t *testing.T) {
 }
 
 // phaseText is what is said of a phase.
-func phaseText(phase *rerun.Phase) string {
+func phaseText(phase *explain.Phase) string {
 	var text strings.Builder
 	(&printer{Printer: console.Printer{W: &text}}).phase(phase)
 	return text.String()
@@ -125,11 +125,11 @@ func TestOtherDemos(t *testing.T) {
 
 // A suspect's story is in order of time, and says once who it is.
 func TestSuspectsInOrderOfTime(t *testing.T) {
-	s := rerun.Suspect{
-		Name: "eve", Doubts: 1, FirstDoubt: rerun.TrustChange{T: 4e9, Node: "ann", Why: "so"}, Blocks: 1, First: rerun.TrustChange{T: 3e9, Node: "bob", Why: "thus"},
-		By: []rerun.Count{{What: "warnings", N: 1}}, Warnings: 1, FirstWarning: rerun.TrustChange{T: 2e9, Node: "bob", Peer: "cy"}, Warners: []string{"cy"}, Blockers: 1, Of: 3,
+	s := explain.Suspect{
+		Name: "eve", Doubts: 1, FirstDoubt: explain.TrustChange{T: 4e9, Node: "ann", Why: "so"}, Blocks: 1, First: explain.TrustChange{T: 3e9, Node: "bob", Why: "thus"},
+		By: []explain.Count{{What: "warnings", N: 1}}, Warnings: 1, FirstWarning: explain.TrustChange{T: 2e9, Node: "bob", Peer: "cy"}, Warners: []string{"cy"}, Blockers: 1, Of: 3,
 	}
-	text := phaseText(&rerun.Phase{To: 9e9, Trust: rerun.TrustStats{Suspects: []rerun.Suspect{s, s, s, s}}})
+	text := phaseText(&explain.Phase{To: 9e9, Trust: explain.TrustStats{Suspects: []explain.Suspect{s, s, s, s}}})
 	assert.Contains(t, text, `
   cy warns about eve (an adversary): the first of 1 warning reaches bob from cy at 2s.
   bob is the first to block eve, at 3s: thus.

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/packets"
+	"meshsim/explain"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
@@ -119,7 +120,7 @@ func (a *app) firstDifferentPacket(pathA, pathB string) (*packets.Difference, er
 
 // stateBefore returns the state of the nodes of an event, just before it. The run needs
 // what its programs answered, which the trace at path has.
-func (a *app) stateBefore(path string, h trace.Header, event string) (*rerun.Before, error) {
+func (a *app) stateBefore(path string, h trace.Header, event string) (*explain.Before, error) {
 	s, err := scenarios.FromTrace(h)
 	codeMayDiffer := h.Code != "" || hasCommands(s)
 	likeness := engines.CompareRun(h.Engine, h.Files, (*schema.Scenario)(s))
@@ -130,7 +131,7 @@ func (a *app) stateBefore(path string, h trace.Header, event string) (*rerun.Bef
 		}
 	}
 	if err != nil || path == "-" {
-		return rerun.StateBeforeWith(a.repeating(h.Code, scenarios.Options{}), h, event)
+		return explain.StateBeforeWith(a.repeating(h.Code, scenarios.Options{}), h, event)
 	}
 	f, err := os.Open(path)
 	if err != nil {
@@ -142,10 +143,10 @@ func (a *app) stateBefore(path string, h trace.Header, event string) (*rerun.Bef
 		return nil, err
 	}
 	o := a.repeating(h.Code, scenarios.Options{})
-	if o.Answers, err = rerun.Answers(s, r); err != nil {
+	if o.Answers, err = explain.Answers(s, r); err != nil {
 		return nil, err
 	}
-	return rerun.StateBeforeWith(o, h, event)
+	return explain.StateBeforeWith(o, h, event)
 }
 
 // confirmTrace returns an error unless the current code repeats the run of a trace.

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/explain"
 	"meshsim/internal/results/unexported"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
-	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run/tally"
 	"meshsim/trace"
 	"meshsim/verdict/expect"
@@ -44,9 +44,9 @@ func rerunFailure(s *scenarios.Scenario, id failure.Identity, stop func() bool) 
 		return nil
 	}
 	found := &foundFailure{scenario: s, result: r}
-	found.FailureReport, err = rerun.TraceFailure(s, r, o, false)
+	found.FailureReport, err = explain.TraceFailure(s, r, o, false)
 	if err != nil { // the values are still worth showing
-		found.FailureReport = rerun.FirstFailure(r)
+		found.FailureReport = explain.FirstFailure(r)
 	}
 	return found
 }

@@ -12,11 +12,11 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/cmd/meshsim/cli/internal/nodeview"
+	"meshsim/explain"
 	"meshsim/internal/text/human"
 	"meshsim/internal/text/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
-	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 )
@@ -76,7 +76,7 @@ func (a *app) inspect(name string, at time.Duration, nodes []string) error {
 	if err != nil {
 		return err
 	}
-	m, err := rerun.Inspect(p, at, nodes)
+	m, err := explain.Inspect(p, at, nodes)
 	done()
 	a.printNotes(p.Notes)
 	if err != nil {

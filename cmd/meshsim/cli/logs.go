@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/scenarios/rerun"
+	"meshsim/explain"
 )
 
 func (a *app) logsCommand() *cobra.Command {
@@ -26,14 +26,14 @@ trace lacks what programs with the key exec printed. -q prints only the text of 
 func (a *app) logs(name, node string) error {
 	o, _, done := a.watch(name)
 	defer done()
-	run, err := a.openRun(name, o, rerun.OfEvents)
+	run, err := a.openRun(name, o, explain.OfEvents)
 	if err != nil {
 		return err
 	}
 	if _, err := nodesOf(run.Scenario, name, node); err != nil {
 		return err
 	}
-	lines, err := rerun.Logs(run, node)
+	lines, err := explain.Logs(run, node)
 	if done(); err != nil {
 		return withFile(name, err)
 	}

@@ -6,13 +6,14 @@ import (
 
 	"meshsim/internal/text/human"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // nodeCounts is a sink that counts what each node does with the messages of applications.
 type nodeCounts struct {
 	names []string
 	of    []nodeCount
-	drops trace.DropFilter
+	drops observe.DropFilter
 }
 
 type nodeCount struct{ sent, received, forwarded, dropped int64 }

@@ -7,27 +7,27 @@ import (
 	"os"
 	"sync"
 
+	"meshsim/explain"
 	"meshsim/scenarios"
-	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
 )
 
 // recordedRun returns the run that an argument stands for: of a scenario, a .fail.toml
 // or a trace.
-func (a *app) recordedRun(name string, o scenarios.Options) (*rerun.RecordedRun, error) {
-	return a.openRun(name, o, func(open opener) (*rerun.RecordedRun, error) {
-		p, err := rerun.OfEvents(open)
+func (a *app) recordedRun(name string, o scenarios.Options) (*explain.RecordedRun, error) {
+	return a.openRun(name, o, func(open opener) (*explain.RecordedRun, error) {
+		p, err := explain.OfEvents(open)
 		if err != nil {
 			return nil, err
 		}
-		return rerun.OfTrace(open, a.repeating(p.Trace().Code, o))
+		return explain.OfTrace(open, a.repeating(p.Trace().Code, o))
 	})
 }
 
 type opener = func() (io.ReadCloser, error)
 
 // openRun is recordedRun with a choice of how to read a trace.
-func (a *app) openRun(name string, o scenarios.Options, ofTrace func(opener) (*rerun.RecordedRun, error)) (*rerun.RecordedRun, error) {
+func (a *app) openRun(name string, o scenarios.Options, ofTrace func(opener) (*explain.RecordedRun, error)) (*explain.RecordedRun, error) {
 	f, shown, err := a.openFile(name)
 	if err != nil {
 		return a.scenarioRun(name, o) // a built-in, or a helpful error
@@ -49,16 +49,16 @@ func (a *app) openRun(name string, o scenarios.Options, ofTrace func(opener) (*r
 		}
 		open = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(text)), nil }
 	}
-	p, err := untilInterrupt(a.context(), func() (*rerun.RecordedRun, error) { return ofTrace(open) })
+	p, err := untilInterrupt(a.context(), func() (*explain.RecordedRun, error) { return ofTrace(open) })
 	return p, withFile(shown, err)
 }
 
-func (a *app) scenarioRun(name string, o scenarios.Options) (*rerun.RecordedRun, error) {
+func (a *app) scenarioRun(name string, o scenarios.Options) (*explain.RecordedRun, error) {
 	s, err := a.load(name)
 	if err != nil {
 		return nil, err
 	}
-	return rerun.OfScenario(s, o)
+	return explain.OfScenario(s, o)
 }
 
 // printNote prints a caveat about a run as a warning.

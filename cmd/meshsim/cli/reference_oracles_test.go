@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"meshsim/scenarios/campaign"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // oraclePage lists what `fuzz` asks of each run, and which rules of the protocols that is
@@ -48,7 +48,7 @@ func watchers(names string) string {
 	var all []string
 	for _, name := range strings.Fields(names) {
 		text := code(name)
-		for _, i := range trace.InvariantDocs {
+		for _, i := range observe.InvariantDocs {
 			if i.Name == name {
 				text = "invariant " + text
 			}

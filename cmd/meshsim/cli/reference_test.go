@@ -20,6 +20,7 @@ import (
 	"meshsim/scenarios/library"
 	"meshsim/trace"
 	"meshsim/trace/metricdef"
+	"meshsim/trace/observe"
 	"meshsim/verdict/expect"
 )
 
@@ -230,15 +231,15 @@ func metricPage(t *testing.T) string {
 // summary describes the numbers of a part of the summary.
 func (p *page) summary(path string, of reflect.Type) {
 	if path != "" {
-		assert.NotEmpty(p, trace.MetricDocs[path], path)
-		p.text("\n## %s\n\n%s", strings.ToUpper(path[:1])+path[1:], trace.MetricDocs[path])
+		assert.NotEmpty(p, observe.MetricDocs[path], path)
+		p.text("\n## %s\n\n%s", strings.ToUpper(path[:1])+path[1:], observe.MetricDocs[path])
 	}
 	switch {
 	case path == "drops":
 		p.text("\nThere is one metric `drops.REASON` for each [drop reason](events.md#drop-reasons), such as `drops.loss`.")
 		return
 	case path == "control_bytes":
-		p.text("\nThere is one metric `control_bytes.KEY` for each of these keys: `%s`.", strings.Join(trace.ControlGroups(), "`, `"))
+		p.text("\nThere is one metric `control_bytes.KEY` for each of these keys: `%s`.", strings.Join(observe.ControlGroups(), "`, `"))
 		return
 	case path == "programs":
 		return
@@ -263,16 +264,16 @@ func (p *page) metrics(path string, of reflect.Type) {
 		case path == "":
 			p.summary(key, f.Type)
 		case f.Type == reflect.TypeFor[trace.LatencySummary]():
-			p.row(code(name+".…"), trace.MetricDocs[name]+"; see [latency](#latency), as in `"+name+".p99`")
+			p.row(code(name+".…"), observe.MetricDocs[name]+"; see [latency](#latency), as in `"+name+".p99`")
 		case f.Type.Kind() == reflect.Struct:
-			if doc := trace.MetricDocs[name]; doc != "" {
+			if doc := observe.MetricDocs[name]; doc != "" {
 				p.row(code(name+".…"), doc)
 			}
 			p.metrics(name, f.Type)
 		case path == "latency" || path == "link": // used as a part of other names
-			p.row(code(key), trace.MetricDocs[name])
+			p.row(code(key), observe.MetricDocs[name])
 		default:
-			p.row(code(name), trace.MetricDocs[name])
+			p.row(code(name), observe.MetricDocs[name])
 		}
 	}
 }
@@ -281,7 +282,7 @@ func (p *page) metrics(path string, of reflect.Type) {
 func TestMetricsCanBeExpected(t *testing.T) {
 	t.Chdir(t.TempDir())
 	described := 0
-	for name := range trace.MetricDocs {
+	for name := range observe.MetricDocs {
 		group, _, dotted := strings.Cut(name, ".")
 		if !dotted || group == "latency" || group == "link" || slices.Contains([]string{"links.by", "radio.by", "traffic.classes", "traffic.flows", "traffic.honest", "traffic.lost_by"}, name) {
 			continue
@@ -382,7 +383,7 @@ until = "12s"
 func invariantPage(t *testing.T) string {
 	p := newPage(t, "Invariants", "meshsim checks these invariants automatically. A run that violates one fails, even if all its expectations pass. The result names the first violation, and `meshsim explain` shows its causes.")
 	p.table("invariant", "checked if", "guarantee")
-	for _, i := range trace.InvariantDocs {
+	for _, i := range observe.InvariantDocs {
 		p.row(code(i.Name), i.Watched, i.Guarantees)
 	}
 	p.row(code("host_programs"), "with hosts", "No [host](../hosts.md) returns an error, panics or calls `Failf`.")

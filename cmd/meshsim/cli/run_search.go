@@ -1,8 +1,8 @@
 package cli
 
 import (
+	"meshsim/explain"
 	"meshsim/scenarios"
-	"meshsim/scenarios/rerun"
 )
 
 // searchForCause is diagnose for a command whose runs have all ended. A terminal shows its progress,
@@ -20,7 +20,7 @@ func (a *app) searchForCause(s *scenarios.Scenario, r *scenarios.Result, o scena
 	}
 	d, err := diagnoseWith(s, r, o, diagnosisOptions{progress: setRuns, allFaults: a.verbose})
 	if a.interrupted() {
-		return diagnosis{FailureReport: rerun.FirstFailure(r), interrupted: true}, nil
+		return diagnosis{FailureReport: explain.FirstFailure(r), interrupted: true}, nil
 	}
 	return d, err
 }

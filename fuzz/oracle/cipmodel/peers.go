@@ -13,6 +13,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 	"meshsim/trust"
 )
 
@@ -94,7 +95,7 @@ const (
 )
 
 func newPeerTable(r *replay) *peerTable {
-	anchors := sync.OnceValue(func() trace.Anchors { return r.Scenario.Anchors(r.Mesh) })
+	anchors := sync.OnceValue(func() observe.Anchors { return r.Scenario.Anchors(r.Mesh) })
 	c := &peerTable{replay: r, lives: make([]life, len(r.Mesh.Nodes)), keyNumbers: map[string]int{}}
 	c.Table = machine.NewTable(r.Machine, "record of", machine.UntilStateLost, func(p *peerRecord, peer sim.NodeID) {
 		if p.envelopeKey = 1; anchors().Has(p.Node(), peer) {

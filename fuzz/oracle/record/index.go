@@ -8,6 +8,7 @@ import (
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // Index lets oracles find the events that they need. An event takes several hundred bytes, so
@@ -84,14 +85,14 @@ func (x *Index) abridge(b *Brief, e *trace.Event, envelope int32) {
 	}
 	switch last := len(e.Path) - 1; {
 	case e.Kind == trace.EnvelopeTransmitted:
-		b.Copy, b.Arrive = trace.CopyHash(e.ID, e.Path, e.Copy), e.Arrive
+		b.Copy, b.Arrive = observe.CopyHash(e.ID, e.Path, e.Copy), e.Arrive
 	case e.Kind == trace.StorePut: // it has no path, but it may be the arrival of a packet, unless no copy is left
 		if sent := x.causeOf(b); sent.Kind == trace.EnvelopeTransmitted && sent.Envelope == envelope && e.Copies > 0 {
 			b.Copy, b.CameOver = sent.Copy, sent.Link
 		}
 	case x.causeOf(b).Kind == trace.StorePut: // the packet arrived earlier
 	case last > 0 && e.Path[last] == e.Node:
-		b.Copy, b.CameOver = trace.CopyHash(e.ID, e.Path, e.Copy), x.link(topology.Ends{From: e.Path[last-1], To: e.Node})
+		b.Copy, b.CameOver = observe.CopyHash(e.ID, e.Path, e.Copy), x.link(topology.Ends{From: e.Path[last-1], To: e.Node})
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
 	"meshsim/sim"

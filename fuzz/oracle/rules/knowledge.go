@@ -3,7 +3,7 @@ package rules
 import (
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
-	"meshsim/trace"
+	"meshsim/trace/observe"
 )
 
 // belief is a node's first-hand knowledge of a fact.
@@ -11,7 +11,7 @@ type belief struct{ knows, holds bool }
 
 // knowledge holds the nodes' beliefs and trust anchors at the start of the scenario.
 type knowledge struct {
-	anchors trace.Anchors
+	anchors observe.Anchors
 	domains map[string]string // by fact
 	beliefs map[string][]belief
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"meshsim/fuzz/oracle/machine"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"

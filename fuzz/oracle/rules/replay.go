@@ -8,7 +8,6 @@ import (
 	"meshsim/fuzz/oracle/cipmodel"
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 	"meshsim/sim"

@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
+	"meshsim/trace/observe"
 	"meshsim/trust"
 )
 
@@ -30,7 +31,7 @@ func rounds(r *replay) *finding {
 type roundsModel struct {
 	*claimState
 	ranking   sim.Ranking
-	anchors   trace.Anchors
+	anchors   observe.Anchors
 	changedAt map[sim.NodeID]clock.Time // the latest change of a trust level or a claim's state
 	peers     *machine.Table[sim.NodeID, polledPeer]
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
 )

@@ -7,7 +7,6 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/internal/core/inputlog"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"

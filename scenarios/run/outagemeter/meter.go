@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/internal/core/carried"
 	"meshsim/internal/usercode"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -187,7 +186,7 @@ func (m *Meter) apply(c *change) {
 }
 
 func (m *Meter) onMessage(of *entry, e *trace.Event) {
-	of.isCarried = of.isCarried || carried.Is(e)
+	of.isCarried = of.isCarried || e.IsCarried()
 	isForNode := e.Destination == e.Node || e.Destination == sim.Everyone
 	if e.Kind == trace.EnvelopeDelivered && isForNode {
 		m.noteRoute(of, e)

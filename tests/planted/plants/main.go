@@ -20,9 +20,9 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/explain"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
-	"meshsim/scenarios/rerun"
 	"meshsim/sim/planted"
 	"meshsim/verdict/failure"
 )
@@ -138,10 +138,10 @@ func (h *runner) line(row planted.Row) (text string, found bool, err error) {
 		return "", false, err
 	}
 	var why struct {
-		rerun.Explanation
+		explain.Explanation
 		Errors []struct{ Message string } // only for a crash
 	}
-	if err := h.run(row, &why, "explain", shrunk.File); err != nil && strings.Contains(err.Error(), rerun.ErrNothingFailed.Error()) {
+	if err := h.run(row, &why, "explain", shrunk.File); err != nil && strings.Contains(err.Error(), explain.ErrNothingFailed.Error()) {
 		why.Question, why.Answer = "no explanation", []string{"the shrunk scenario passes in a new process"} // the bug is not deterministic
 	} else if err != nil {
 		return "", false, err

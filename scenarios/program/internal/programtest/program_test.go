@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain"
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/program/internal/timeouts"
@@ -233,9 +234,9 @@ func checkFailure(t *testing.T, s *scenarios.Scenario, node, want string) {
 	assert.Equal(t, r.Program, again.Program)
 	assert.Equal(t, r.Digest, again.Digest)
 
-	recorded, err := rerun.OfScenario(saved, scenarios.Options{})
+	recorded, err := explain.OfScenario(saved, scenarios.Options{})
 	require.NoError(t, err)
-	why, err := rerun.ExplainFailure(recorded)
+	why, err := explain.ExplainFailure(recorded)
 	require.NoError(t, err)
 	assert.Regexp(t, "^why the program of "+node+` failed at \S+$`, why.Question, "explain -q prints this line, so it is frozen")
 	assert.Equal(t, program.Readable(r.Program), node+": "+strings.Join(why.Answer, "\n"))

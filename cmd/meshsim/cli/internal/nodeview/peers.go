@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/internal/results/prooftext"
+	"meshsim/explain"
 	"meshsim/internal/text/trustmark"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -58,7 +58,7 @@ func (p *printer) peerRecord(d *world.PeerRecord) {
 			p.Line("        the vote by %s does not count: %s", v.Peer, trustmark.WhyUncounted(v.Shared, v.With))
 		}
 	}
-	for _, line := range prooftext.Lines(d) {
+	for _, line := range explain.ProofLines(d) {
 		p.Line("      %s", line)
 	}
 	for _, w := range d.Warnings {

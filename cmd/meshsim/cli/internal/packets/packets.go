@@ -8,6 +8,7 @@ import (
 	"io"
 
 	"meshsim/clock"
+	"meshsim/explain"
 	"meshsim/host"
 	"meshsim/host/isolate"
 	"meshsim/mesh"
@@ -54,7 +55,7 @@ func newCapture(s *scenarios.Scenario) func(*mesh.Envelope) []byte {
 
 // ForExport returns export.Run.HostPacket for a run whose envelopes go to text. The scenario may be nil. If
 // the format could show the hosts' packets, but this binary can't repeat them, lacking is true.
-func ForExport(f *export.Format, h trace.Header, s *scenarios.Scenario, text *rerun.EnvelopeText) (packet func() []byte, lacking bool) {
+func ForExport(f *export.Format, h trace.Header, s *scenarios.Scenario, text *explain.EnvelopeText) (packet func() []byte, lacking bool) {
 	if !f.HostPackets || s == nil || !assemble.HasHosts((*schema.Scenario)(s)) {
 		return nil, false
 	}

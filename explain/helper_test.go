@@ -1,0 +1,75 @@
+package explain_test
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
+	"meshsim/trace"
+)
+
+// cut is a line whose last link fails for a second, with traffic in both directions.
+const cut = `# Three in a line; the far link fails.
+version = 5
+name = "cut"
+seed = 5
+duration = "4s"
+[topology]
+kind = "line"
+nodes = 4
+[link]
+latency = { uniform = { min = "4ms", max = "6ms" } }
+loss = "2%"
+[[traffic]]
+name = "t"
+kind = "messages"
+rate = "20/s"
+[[fault]]
+name = "far"
+kind = "link_down"
+at = "1s"
+until = "2s"
+links = ["n2-n3"]
+`
+
+func load(t *testing.T, parts ...string) *scenarios.Scenario {
+	t.Helper()
+	s, err := scenarios.LoadBytes([]byte(strings.Join(parts, "\n")), "test.toml")
+	require.NoError(t, err)
+	return s
+}
+
+func run(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
+	t.Helper()
+	r, err := s.Run(o)
+	require.NoError(t, err)
+	return r
+}
+
+// record runs the scenario and returns its trace, line by line.
+func record(t *testing.T, s *scenarios.Scenario, o scenarios.Options, filter trace.Filter) []string {
+	t.Helper()
+	var out bytes.Buffer
+	header, err := s.TraceHeader()
+	require.NoError(t, err)
+	o.Trace = func(names []string) (*trace.Writer, error) { return trace.NewWriter(&out, names, header, filter) }
+	run(t, s, o)
+	return strings.SplitAfter(out.String(), "\n")
+}
+
+var everything = trace.Filter{Level: trace.LevelAll}
+
+func reader(t *testing.T, lines []string) *trace.Reader {
+	t.Helper()
+	r, err := trace.NewReader(strings.NewReader(strings.Join(lines, "")))
+	require.NoError(t, err)
+	return r
+}
+
+// stopAfter interrupts the run at the n-th poll.
+func stopAfter(n int) func() bool {
+	return func() bool { n--; return n < 0 }
+}

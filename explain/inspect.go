@@ -1,0 +1,23 @@
+package explain
+
+import (
+	"time"
+
+	"meshsim/scenarios"
+	"meshsim/trace"
+)
+
+// Inspect returns the state of the mesh at a time, with the nodes of the given ids, or
+// all. For a failure file, a complete run first checks that it is still the same. A trace of
+// a run that can't be repeated is answered from its events; see Snapshot.Missing.
+func Inspect(p *RecordedRun, at time.Duration, ids []string) (*scenarios.Snapshot, error) {
+	if p.Scenario == nil {
+		return p.inspectTrace(at, ids)
+	}
+	if !p.Recorded() && p.Scenario.Record != nil {
+		if _, err := p.play(eventSink(func(*trace.Event) {})); err != nil {
+			return nil, err
+		}
+	}
+	return p.Scenario.Inspect(at, ids, p.options)
+}

@@ -1,0 +1,104 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// changesPerMember usually shows a working route, its loss, and the stale route that replaced it.
+const changesPerMember = 3
+
+// loopWatch collects the history of any loop that the route between two nodes leads into.
+type loopWatch struct {
+	*eventFormatter // the caller lets it observe each event first
+	from, to        sim.NodeID
+
+	loop    []sim.NodeID                 // after the latest event
+	changes map[sim.NodeID][]trace.Event // by node, the latest changes of its route
+	outages map[sim.NodeID][]trace.Event // by node, its latest restarts and changes of links
+}
+
+func newLoopWatch(s *eventFormatter, from, to sim.NodeID) *loopWatch {
+	return &loopWatch{
+		eventFormatter: s, from: from, to: to,
+		changes: map[sim.NodeID][]trace.Event{}, outages: map[sim.NodeID][]trace.Event{},
+	}
+}
+
+func (w *loopWatch) add(e *trace.Event) {
+	keepLatest := func(events []trace.Event) []trace.Event {
+		events = append(events, e.Clone())
+		return events[max(0, len(events)-changesPerMember):]
+	}
+	change, isRoute := w.loops.reported.ChangeOf(e.Seq)
+	switch {
+	case isRoute && change.Destination == w.to:
+		w.changes[e.Node] = keepLatest(w.changes[e.Node])
+	case e.Kind == trace.NodeDown, e.Kind == trace.NodeUp && e.T > 0, e.Kind == trace.LinkDown, e.Kind == trace.LinkUp:
+		w.outages[e.Node] = keepLatest(w.outages[e.Node])
+	default:
+		return
+	}
+	w.loop = w.loops.reported.Loop(w.from, w.to)
+}
+
+// history returns each member's latest route changes, and the members' outages since the first of those.
+func (w *loopWatch) history() (events []trace.Event) {
+	bySeq := func(a, b trace.Event) int { return cmp.Compare(a.Seq, b.Seq) }
+	members := w.loop[1:]
+	for _, member := range members {
+		events = append(events, w.changes[member]...)
+	}
+	first := slices.MinFunc(events, bySeq).Seq
+	for _, member := range members {
+		events = append(events, where(w.outages[member], func(e trace.Event) bool { return e.Seq > first })...)
+	}
+	slices.SortFunc(events, bySeq)
+	return events
+}
+
+// describeLoop puts the history of a loop into words. causes has the cause of each event, by number.
+func (p *RecordedRun) describeLoop(w *loopWatch, causes causeLog) (CausalChain, error) {
+	events := w.history()
+	origins, err := p.routeCauses(events, causes)
+	account := CausalChain{Title: fmt.Sprintf("how the loop %s formed", w.list(w.loop, " → "))}
+	for i := range events {
+		e := &events[i]
+		step := w.step(e)
+		if e.Kind == trace.RouteChanged && e.Seqno != 0 {
+			step.Text += fmt.Sprintf(", sequence number %d", e.Seqno)
+		}
+		if because := origins[e.Seq]; len(because) > 0 {
+			step.Because = because[:1] // the members' other changes show the rest of the chain
+		}
+		account.Steps = append(account.Steps, step)
+	}
+	return account, err
+}
+
+// closedLoopHistory explains a violation of loop_free, given the change that closed the loop.
+func (q *failureExplainer) closedLoopHistory(closing *trace.Event) error {
+	s := q.run.formatter()
+	destination, _ := s.routeDestination(closing)
+	w, causes := newLoopWatch(s, closing.Node, destination), causeLog{0}
+	_, err := q.run.playUntil(after(closing.T), eventSink(func(e *trace.Event) {
+		if e.Seq <= closing.Seq {
+			s.observe(e)
+			w.add(e)
+			causes.add(e)
+		}
+	}))
+	if err != nil {
+		return err
+	}
+	if w.loop == nil { // a custom check has the same name, or the trace omits routes
+		return q.causesOf(closing)
+	}
+	account, err := q.run.describeLoop(w, causes)
+	q.Accounts = append(q.Accounts, account)
+	return err
+}

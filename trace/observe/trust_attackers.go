@@ -1,0 +1,69 @@
+package observe
+
+import (
+	"meshsim/sim"
+	"meshsim/trace"
+)
+
+// exposure is the part of Peers that measures how honest nodes treat attackers. An attacker is
+// any dishonest node, whether or not its behaviour leaves evidence.
+type exposure struct {
+	running      int64          // honest nodes
+	trustedPeers []trustedPeers // by node
+	blockedUnmet int64          // pairs of TrustLevels.Blocked that TrustSummary.Met doesn't count
+
+	eclipse      float64 // TrustSummary.EclipseRatio, unless stale
+	eclipseStale bool
+}
+
+// trustedPeers counts the peers that a running honest node trusts. A crashed honest peer can't
+// outvote anyone, so it is omitted. A crashed attacker is not: it may return.
+type trustedPeers struct{ honest, attackers int64 }
+
+// countAttacker adds or subtracts a running honest node's opinion of an attacker.
+func (p *Peers) countAttacker(node sim.NodeID, o opinion, sign int64) {
+	if o.met {
+		p.trust.MetAttackers += sign
+	}
+	switch o.level {
+	case trace.TrustBlocked:
+		p.trust.BlockedAttackers += sign
+	case trace.TrustTrusted:
+		p.trust.TrustedLiars += sign
+		p.trustedPeers[node].attackers += sign
+		p.eclipseStale = true
+	}
+}
+
+// countHonest adds or subtracts a running honest node's opinion of an honest peer.
+func (p *Peers) countHonest(node, peer sim.NodeID, o opinion, sign int64) {
+	up := p.up[peer]
+	if !up && o.level != trace.TrustBlocked { // a false block is not undone by the crash of its victim
+		return
+	}
+	p.levels[o.level] += sign
+	if up && o.met {
+		p.trust.Met += sign
+	} else if o.level == trace.TrustBlocked {
+		p.blockedUnmet += sign
+	}
+	if o.level == trace.TrustTrusted {
+		p.trustedPeers[node].honest += sign
+		p.eclipseStale = p.eclipseStale || p.trustedPeers[node].attackers > 0
+	}
+}
+
+// fillExposure sets the ratios of a summary whose counts are up to date.
+func (p *Peers) fillExposure(s *trace.TrustSummary) {
+	if p.eclipseStale {
+		p.eclipse, p.eclipseStale = 0, false
+		for _, node := range p.holders {
+			t := p.trustedPeers[node]
+			p.eclipse = max(p.eclipse, trace.Ratio(t.attackers, t.attackers+t.honest))
+		}
+	}
+	s.EclipseRatio = p.eclipse
+	s.AttackerPairs = p.running * int64(len(p.cfg.Dishonest))
+	s.DetectionRatio = trace.Ratio(s.BlockedAttackers, s.AttackerPairs)
+	s.FalsePositiveRatio = trace.Ratio(s.FalseBlocked, s.Met+p.blockedUnmet)
+}
