@@ -8,7 +8,6 @@ import (
 
 	"github.com/zeebo/xxh3"
 
-	"meshsim/internal/core/lazysign"
 	"meshsim/sim"
 )
 
@@ -49,10 +48,15 @@ type Keyring struct {
 
 	mistakes *ContactMistakes // see WatchContacts
 
-	lazySigning //lint:ignore U1000 package lazysign reaches it through an unexported method
+	postponesSignatures bool
 }
 
-type lazySigning = lazysign.Switch
+// PostponeSignatures signs CIP messages only when their signature is read. That changes the tokens of envelopes,
+// though not their validity, so only built-in nodes may see envelopes afterwards.
+func (r *Keyring) PostponeSignatures() { r.postponesSignatures = true }
+
+// PostponesSignatures reports whether PostponeSignatures has been called.
+func (r *Keyring) PostponesSignatures() bool { return r.postponesSignatures }
 
 // typeCode is a message type and its hash.
 type typeCode struct {

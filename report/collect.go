@@ -3,11 +3,9 @@ package report
 import (
 	"cmp"
 
-	"meshsim/clock"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/observe"
-	"meshsim/verdict/expect"
 )
 
 // Limits of what is drawn: above them nobody can read it, and the page would not fit in
@@ -35,7 +33,6 @@ type Collector struct {
 	channel  *channel // nil without radios
 	stores   *stores  // nil until a node stores a message
 
-	routeListener
 	routes, honestRoutes, reachable *routeLane
 
 	dropFilter observe.DropFilter
@@ -54,11 +51,6 @@ func NewCollector(m Mesh) *Collector {
 	c.queues = newQueues(c.axis, m)
 	c.outages = newOutages(c.axis, m.Down)
 	c.routes, c.honestRoutes, c.reachable = newRouteLane(c.axis), newRouteLane(c.axis), newRouteLane(c.axis)
-	c.routeListener = func(t clock.Time, states expect.RouteStates) {
-		c.routes.sample(t, states.All)
-		c.honestRoutes.sample(t, states.Honest)
-		c.reachable.sample(t, states.Reachable)
-	}
 	if m.Field != nil {
 		c.up = newUpLinks(c.axis, m.Field)
 	}

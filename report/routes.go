@@ -9,7 +9,12 @@ import (
 	"meshsim/verdict/expect"
 )
 
-type routeListener = expect.Listener
+// RoutesAre implements expect.RouteListener.
+func (c *Collector) RoutesAre(t clock.Time, states expect.RouteStates) {
+	c.routes.sample(t, states.All)
+	c.honestRoutes.sample(t, states.Honest)
+	c.reachable.sample(t, states.Reachable)
+}
 
 // routeLane follows the convergence of routes, as far as the run's expectations measured it.
 type routeLane struct {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"meshsim/internal/protocol/strategy"
-	"meshsim/internal/usercode"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/validate"
@@ -14,7 +13,7 @@ import (
 // Routing says where users' code routes. The zero value means nowhere.
 type Routing struct {
 	IsCustom bool
-	routers  map[sim.NodeID]bool // see usercode.Routers
+	routers  map[sim.NodeID]bool // see run.Result.CustomRouters
 	written  *scenarios.Scenario
 }
 
@@ -24,7 +23,7 @@ func RoutingOf(r *scenarios.Result, written *scenarios.Scenario) Routing {
 	if r == nil {
 		return Routing{}
 	}
-	return Routing{r.CustomRouting, usercode.RoutersOf(r), written}
+	return Routing{r.CustomRouting, r.CustomRouters, written}
 }
 
 func (g *Generator) strategy() strategy.Strategy {

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/internal/usercode"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run/tally"
 	"meshsim/trace"
@@ -69,7 +68,7 @@ func MainFailure(r *scenarios.Result, err error) Failure {
 	var crash *scenarios.Crash
 	if errors.As(err, &crash) {
 		f := NewFailure(failure.OfCrash(crash.Cause), errorText(err))
-		f.Refused = usercode.Refused(crash)
+		f.Refused = crash.Refused
 		return f
 	}
 	if err != nil || r == nil {

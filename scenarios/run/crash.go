@@ -24,11 +24,8 @@ type Crash struct {
 	Node     string // the node whose step panicked; "" if the panic was outside of a step
 	Trigger  uint64 // number of the event that triggered that step; 0 if there is none
 	Host     bool   // Node's host program panicked, returned an error or called Failf
-
-	refusal
+	Refused bool // the panic is a usercode.Refusal
 }
-
-type refusal = usercode.Refusal
 
 // Error describes the crash in one line, without the stack.
 func (c *Crash) Error() string {
@@ -122,7 +119,7 @@ func (r *execution) recoverCrash(result **Result, err *error) {
 		return
 	}
 	crash := r.crash(r.causeOf(p), debug.Stack())
-	crash.refusal, _ = p.(refusal)
+	_, crash.Refused = p.(usercode.Refusal)
 	for name := range crash.frames {
 		if name == "meshsim/scenarios/world.(*World).step" { // a flag for this would slow down every step
 			crash.Node, crash.Trigger = r.world.LatestStep()

@@ -17,14 +17,16 @@ import (
 )
 
 // timeline follows convergence as a report does, so every instant is evaluated.
-type timeline struct{ expect.Listener }
+type timeline struct{}
+
+func (timeline) RoutesAre(clock.Time, expect.RouteStates) {}
 
 func (timeline) Emit(*trace.Event) {}
 
 func TestStaysSkipsOnlyEvaluationsThatNobodyReads(t *testing.T) {
 	code := assemble.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }}
 	listening := code
-	listening.Sinks = []trace.Sink{timeline{func(clock.Time, expect.RouteStates) {}}}
+	listening.Sinks = []trace.Sink{timeline{}}
 	var probes, allProbes usercode.Probes
 	for seed := range testsize.Pick(4, 24) {
 		text := restlessMesh(seed)
@@ -35,8 +37,8 @@ func TestStaysSkipsOnlyEvaluationsThatNobodyReads(t *testing.T) {
 		want, got := short.with(t, s, listening, new(false)), short.with(t, s, code, new(false))
 		assert.Equal(t, want.Expectations, got.Expectations, "seed %d", seed)
 		assert.Equal(t, want.Digest, got.Digest, "seed %d", seed)
-		probes += *usercode.ProbesOf(got)
-		allProbes += *usercode.ProbesOf(want)
+		probes += got.Probes
+		allProbes += want.Probes
 	}
 	assert.Less(t, probes, allProbes/2)
 }

@@ -10,7 +10,7 @@ import (
 	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
-	"meshsim/scenarios/internal/testhook"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
@@ -61,7 +61,7 @@ func runBothWays(t *testing.T, s *scenarios.Scenario, claims []trace.Event) *sce
 }
 
 func requireSameUntracked(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
-	want, err := testhook.RunExhaustively.(runFunc)((*schema.Scenario)(s), assemble.Options{})
+	want, err := run.Exhaustively((*schema.Scenario)(s), assemble.Options{})
 	require.NoError(t, err)
 	got := scenariotest.Run(t, s, scenarios.Options{})
 	for i, x := range s.Expects {

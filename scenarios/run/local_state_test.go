@@ -11,11 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/internal/usercode"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
-	"meshsim/scenarios/internal/testhook"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -29,9 +27,7 @@ func loadSchema(t testing.TB, text string) *schema.Scenario {
 	return (*schema.Scenario)(s)
 }
 
-type runner runFunc
-
-type runFunc = func(*schema.Scenario, assemble.Options) (*run.Result, error)
+type runner func(*schema.Scenario, assemble.Options) (*run.Result, error)
 
 // with runs a scenario with a value of routing.local_state.
 func (f runner) with(t testing.TB, s *schema.Scenario, o assemble.Options, local *bool) *run.Result {
@@ -42,7 +38,7 @@ func (f runner) with(t testing.TB, s *schema.Scenario, o assemble.Options, local
 	return r
 }
 
-var short, long runner = run.Run, testhook.RunAsIfLong.(runFunc)
+var short, long runner = run.Run, run.AsIfLong
 
 func inexact(r *run.Result) string {
 	for _, i := range r.Invariants {
@@ -103,7 +99,7 @@ func TestLocalStateAgreesWithEveryInstant(t *testing.T) {
 				require.Equal(t, want.Faults, got.Faults, "seed %d", seed)
 				require.Equal(t, want.Digest, got.Digest, "seed %d", seed)
 				if name != "hostile" {
-					require.Less(t, *usercode.ProbesOf(got), *usercode.ProbesOf(want), "seed %d", seed)
+					require.Less(t, got.Probes, want.Probes, "seed %d", seed)
 				}
 			}
 		})
@@ -227,7 +223,7 @@ func BenchmarkCustomRoutes(b *testing.B) {
 			for b.Loop() {
 				r := short.with(b, s, localCode[code], new(way != "exact"))
 				require.True(b, r.OK)
-				b.ReportMetric(float64(*usercode.ProbesOf(r)), "probes")
+				b.ReportMetric(float64(r.Probes), "probes")
 			}
 		})
 	}

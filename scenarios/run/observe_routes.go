@@ -78,7 +78,10 @@ func (k *keptSurvey) state() expect.RouteState {
 
 // hasRouteListener reports whether a sink wants the state of the routes, even before an expectation checks it.
 func (r *execution) hasRouteListener() bool {
-	return slices.ContainsFunc(r.Options.Sinks, func(s trace.Sink) bool { return expect.ListenerOf(s) != nil })
+	return slices.ContainsFunc(r.Options.Sinks, func(s trace.Sink) bool {
+_, listens := s.(expect.RouteListener)
+return listens
+})
 }
 
 // evaluate runs one step of the expectations, and tells the sinks what it found out about convergence.
@@ -88,8 +91,8 @@ func (r *execution) evaluate(step func(clock.Time), t clock.Time) {
 	all.current, honest.current, reachable.current = false, false, false
 	step(t)
 	for _, sink := range r.Options.Sinks {
-		if listen := expect.ListenerOf(sink); listen != nil {
-			listen(t, expect.RouteStates{All: all.state(), Honest: honest.state(), Reachable: reachable.state()})
+		if listener, ok := sink.(expect.RouteListener); ok {
+			listener.RoutesAre(t, expect.RouteStates{All: all.state(), Honest: honest.state(), Reachable: reachable.state()})
 		}
 	}
 }

@@ -1,9 +1,6 @@
 package run
 
-import (
-	"meshsim/internal/core/lazysign"
-	"meshsim/scenarios/assemble"
-)
+import "meshsim/scenarios/assemble"
 
 // postponeSignatures saves signing each CIP message, if only built-in nodes can see envelopes.
 // It must not be called for a world that is handed to the caller.
@@ -13,6 +10,6 @@ func (r *execution) postponeSignatures() {
 	runsUsersCode := r.userCode.Any() || r.Programs != nil || assemble.HasHosts(r.Scenario)
 	rendersMessages := r.Scenario.Session.Enabled // segments contain the signatures, so postponing would only add work
 	if !isWatched && !runsUsersCode && !rendersMessages {
-		lazysign.Enable(r.world)
+		r.world.Keyring().PostponeSignatures()
 	}
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/internal/core/lazysign"
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
@@ -77,9 +76,9 @@ func TestOnlyInvisibleSignaturesArePostponed(t *testing.T) {
 		"PerRun":  {PerRun: func([]string) scenarios.Code { return scenarios.Code{NewNode: wrap} }},
 	} {
 		runSigning(t, s, o)
-		assert.False(t, lazysign.Enabled(keyring), name)
+		assert.False(t, keyring.PostponesSignatures(), name)
 	}
 	w, err := run.World((*schema.Scenario)(s), scenarios.Options{})
 	require.NoError(t, err)
-	assert.False(t, lazysign.Enabled(w), "run.World")
+	assert.False(t, w.Keyring().PostponesSignatures(), "run.World")
 }

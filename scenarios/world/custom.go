@@ -2,7 +2,6 @@ package world
 
 import (
 	"meshsim/clock"
-	"meshsim/internal/usercode"
 	"meshsim/mesh"
 	"meshsim/sim"
 )
@@ -51,15 +50,13 @@ func (w *World) relayCustom(e *event) {
 	w.inTransit = false
 }
 
-type probes = usercode.Probes
-
 // askRoute appends to buf where a node would send a probe.
 func (w *World) askRoute(id sim.NodeID, router Router, probe *mesh.Envelope, from sim.NodeID, buf []sim.NodeID) []sim.NodeID {
 	p := &w.nodes[id]
 	if !p.customNode && !p.customPolicy {
 		return router.Route(probe, from, buf)
 	}
-	w.probes++
+	w.Probes++
 	if w.config.Metrics.Stores == nil { // custom code may drop old messages; stores expect undated probes
 		probe.Sent = w.Now()
 		probe.Created = w.nodes[probe.Origin].now(w.Now())
@@ -77,4 +74,4 @@ func (w *World) askRoute(id sim.NodeID, router Router, probe *mesh.Envelope, fro
 func (w *World) CostsOverwritten() bool { return w.net.CostsOverwritten() }
 
 // Probed reports whether a custom node or policy has been asked for a route.
-func (w *World) Probed() bool { return w.probes > 0 }
+func (w *World) Probed() bool { return w.Probes > 0 }

@@ -1,27 +1,22 @@
 package world
 
-import (
-	"meshsim/clock"
-	"meshsim/internal/core/lookahead"
-)
-
-type eventsAhead = lookahead.Func
+import "meshsim/clock"
 
 // scansPerStep limits how many queued events a lookahead examines, so that its cost grows only with the run.
 const scansPerStep = 4
 
-func (w *World) newLookahead() lookahead.Func {
-	var scanned uint64
-	return func(limit clock.Time) (latest clock.Time) {
-		if scanned > scansPerStep*w.Steps() {
-			return 0
-		}
-		scanned += uint64(w.engine.Len())
-		w.engine.Each(func(t clock.Time, e *event) {
-			if isCertain := e.kind == timer || e.kind == sourceAct; isCertain && t < limit { // these are never cancelled
-				latest = max(latest, t)
-			}
-		})
-		return latest
+// LatestCertainEvent returns a late instant before a limit at which an event is certain to happen,
+// or 0 if it knows none. Expectations use it to skip evaluations that nobody reads.
+func (w *World) LatestCertainEvent(limit clock.Time) (latest clock.Time) {
+	if w.scannedAhead > scansPerStep*w.Steps() {
+		return 0
 	}
+	w.scannedAhead += uint64(w.engine.Len())
+	w.engine.Each(func(t clock.Time, e *event) {
+		isCertain := e.kind == timer || e.kind == sourceAct // these are never cancelled
+		if isCertain && t < limit {
+			latest = max(latest, t)
+		}
+	})
+	return latest
 }

@@ -100,7 +100,7 @@ func (r *RouteWatch) askAgain() {
 		return
 	}
 	r.turn = (r.turn + 1) % len(r.asked)
-	all := r.w.probes <= usercode.HeavyProbes
+	all := r.w.Probes <= usercode.HeavyProbes
 	r.local.ReliedOn = !all
 	for i, id := range r.asked {
 		if all || i == r.turn || r.mayHaveChanged(id) {

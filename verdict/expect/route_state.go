@@ -18,16 +18,8 @@ type RouteStates struct {
 	Reachable   RouteState // Converged if routing.reachability is 1
 }
 
-// Listener receives the states, which last until the next call.
-// A sink embeds it, which adds no method to the sink's public API.
-type Listener func(clock.Time, RouteStates)
-
-func (l Listener) listener() Listener { return l }
-
-// ListenerOf returns the Listener that a sink embeds, or nil.
-func ListenerOf(sink any) Listener {
-	if s, ok := sink.(interface{ listener() Listener }); ok {
-		return s.listener()
-	}
-	return nil
+// RouteListener is implemented by a sink that wants to know what the expectations found out about convergence.
+type RouteListener interface {
+	// RoutesAre receives the states, which last until the next call.
+	RoutesAre(clock.Time, RouteStates)
 }

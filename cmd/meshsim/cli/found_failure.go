@@ -7,7 +7,6 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/explain"
-	"meshsim/internal/results/unexported"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/run/tally"
@@ -62,8 +61,8 @@ func (a *app) rerunFailures(r *campaign.Report, f fuzzFlags) map[*campaign.Failu
 	all := map[*campaign.Failure]*foundFailure{}
 	for i := range r.Signatures {
 		failed := &r.Signatures[i]
-		s := (*scenarios.Scenario)(unexported.ScenarioOf(failed))
-		found := rerunFailure(s, unexported.FailureOf(failed), stop)
+		s := failed.FirstScenario()
+		found := rerunFailure(s, failed.Identity(), stop)
 		if found == nil {
 			continue
 		}

@@ -12,8 +12,7 @@ import (
 	"slices"
 	"strings"
 
-	_ "meshsim" // sets sources.Guest
-	"meshsim/internal/hosting/overlay/sources"
+	"meshsim"
 )
 
 //go:embed guest_unix.go.txt
@@ -40,9 +39,9 @@ var guestGlue = map[string]string{
 // guestPackages returns the guest's own files, by their paths below GOROOT/src.
 func guestPackages() map[string]string {
 	files := map[string]string{}
-	_ = fs.WalkDir(sources.Guest, ".", func(name string, _ fs.DirEntry, _ error) error { // embedded files can't fail
+	_ = fs.WalkDir(meshsim.GuestSources, ".", func(name string, _ fs.DirEntry, _ error) error { // embedded files can't fail
 		if strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go") {
-			data, _ := sources.Guest.ReadFile(name)
+			data, _ := meshsim.GuestSources.ReadFile(name)
 			files[guestRoot+name] = strings.ReplaceAll(string(data), "\r\n", "\n") // a checkout may have either
 		}
 		return nil

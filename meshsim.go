@@ -1,4 +1,4 @@
-// Package meshsim exports nothing: it says where to begin in the packages of this module.
+// Package meshsim says where to begin in the packages of this module.
 //
 // To run scenarios, read them in this order:
 //
@@ -22,3 +22,12 @@
 // meshsim are in the folder examples, and package scenarios has Examples of a custom policy,
 // protocol, node and check.
 package meshsim
+
+import "embed"
+
+// GuestSources has package host/internal/guest and its imports, which the overlay copies into a command.
+// Only a package above all of them can embed them.
+//
+//go:embed host/internal/guest/*.go host/internal/machine/*.go host/internal/kernel/*.go host/internal/process/*.go
+//go:embed host/internal/sockets/*.go host/internal/tcp/*.go scenarios/hosting/wire/*.go internal/protocol/congestion/*.go clock/*.go
+var GuestSources embed.FS

@@ -3,11 +3,11 @@ package run
 import (
 	"meshsim/internal/usercode"
 	"meshsim/scenarios/assemble"
-	"meshsim/scenarios/internal/testhook"
 	"meshsim/scenarios/schema"
 )
 
-func init() { testhook.RunAsIfLong, testhook.RunExhaustively = runAsIfLong, runExhaustively }
+// Tests compare Run with these variants. They are not in an export_test.go, which would make Go compile
+// this package and its importers a second time.
 
 // forgetfulObserver hides the methods by which expectations learn that nothing has changed.
 type forgetfulObserver struct {
@@ -15,16 +15,18 @@ type forgetfulObserver struct {
 	RouteVersion, ProtocolEvents struct{}
 }
 
-func runAsIfLong(s *schema.Scenario, o assemble.Options) (*Result, error) {
+// AsIfLong is Run without the start in which route checks ask all nodes.
+func AsIfLong(s *schema.Scenario, o assemble.Options) (*Result, error) {
 	r, err := prepare(s, o)
 	if err != nil {
 		return nil, err
 	}
-	*usercode.ProbesOf(r.world) = usercode.HeavyProbes + 1
+	r.world.Probes = usercode.HeavyProbes + 1
 	return r.run(nil)
 }
 
-func runExhaustively(s *schema.Scenario, options assemble.Options) (*Result, error) {
+// Exhaustively is Run, but searches every route and fills every metric at every instant.
+func Exhaustively(s *schema.Scenario, options assemble.Options) (*Result, error) {
 	r, err := prepare(s, options)
 	if err != nil {
 		return nil, err
