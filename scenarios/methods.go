@@ -3,7 +3,7 @@ package scenarios
 import (
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/edit"
-	"meshsim/scenarios/internal/load"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"

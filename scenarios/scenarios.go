@@ -7,7 +7,7 @@ import (
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/edit"
-	"meshsim/scenarios/internal/load"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -169,18 +169,18 @@ func WithEnv(lookup func(string) (string, bool)) Option { return schema.WithEnv(
 // the environment, which overrides the file. The error is of type Errors and has all
 // problems, sorted by line.
 func Load(fsys fs.FS, name string, options ...Option) (*Scenario, error) {
-	return out(load.Load(fsys, name, options...))
+	return out(load.File(fsys, name, options...))
 }
 
 // LoadReader reads a scenario of at most 16 MiB from r. name appears in messages. Files
 // that the scenario names are read from fsys, relative to name; nil means Disk.
 func LoadReader(fsys fs.FS, r io.Reader, name string, options ...Option) (*Scenario, error) {
-	return out(load.LoadReader(fsys, r, name, options...))
+	return out(load.Reader(fsys, r, name, options...))
 }
 
 // LoadBytes is LoadReader for a text, with files on Disk.
 func LoadBytes(text []byte, name string, options ...Option) (*Scenario, error) {
-	return out(load.LoadBytes(text, name, options...))
+	return out(load.Bytes(text, name, options...))
 }
 
 // FromTrace returns the scenario in the header of a trace.

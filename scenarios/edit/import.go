@@ -14,7 +14,7 @@ import (
 	"meshsim/internal/text/suggest"
 	"meshsim/netmodel"
 	"meshsim/netmodel/netfile"
-	"meshsim/scenarios/internal/load"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -91,7 +91,7 @@ func finishImport(draft *schema.Scenario, name string, notes []schema.Problem, o
 	if len(text) > schema.MaxScenarioBytes {
 		return nil, tooLarge(name)
 	}
-	s, err := load.LoadBytes(text, name)
+	s, err := load.Bytes(text, name)
 	if err == nil {
 		s.Origin().Exec.Recorded = false // the text is ours, though the name is the network's
 	}

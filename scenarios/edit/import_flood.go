@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"meshsim/scenarios/assemble"
-	"meshsim/scenarios/internal/load"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
@@ -28,7 +28,7 @@ func calibrateFlood(draft *schema.Scenario, name string, options []schema.Option
 	if len(draft.Expects) != 1 || draft.Expects[0].AtEnd != floodExpectation.AtEnd || overrides(options)["expect"] != nil {
 		return nil
 	}
-	trial, err := load.LoadBytes(draft.TOML(), name)
+	trial, err := load.Bytes(draft.TOML(), name)
 	if hops := overridden(options, "routing", "max_hops"); err == nil && hops != nil {
 		trial, err = load.With(trial, schema.WithSet(fmt.Sprint("routing.max_hops=", hops)))
 	}

@@ -400,7 +400,7 @@ var recipeCases = map[string]map[string]recipeCase{
 			diesAt: 59 * time.Second,
 		},
 	},
-	"scenarios/internal/load/starter.toml": {
+	"scenarios/load/starter.toml": {
 		"almost all messages arrive after recovery": {
 			breaks: []string{`link.loss=5%`, `link.bandwidth=12kbit/s`},
 			diesAt: 27 * time.Second,

@@ -18,7 +18,7 @@ var recommendingFiles = []string{
 	"docs/*.md",
 	"examples/*/README.md",
 	"cmd/meshsim/cli/starters/*.toml",
-	"scenarios/internal/load/starter.toml",
+	"scenarios/load/starter.toml",
 	"scenarios/library/turncoat.toml",
 	"scenarios/program/starter/*.toml",
 	"scenarios/program/starter/*/*.toml",

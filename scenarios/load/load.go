@@ -19,11 +19,11 @@ import (
 	"meshsim/trace"
 )
 
-// Load reads the scenario file name from fsys; nil means schema.Disk. If there is no such
+// File reads the scenario file name from fsys; nil means schema.Disk. If there is no such
 // file and name is not a path, it loads the built-in scenario of that name. Options
 // override the environment, which overrides the file. The error is of type schema.Errors
 // and has all problems, sorted by line.
-func Load(fsys fs.FS, name string, options ...schema.Option) (*schema.Scenario, error) {
+func File(fsys fs.FS, name string, options ...schema.Option) (*schema.Scenario, error) {
 	if fsys == nil {
 		fsys = schema.Disk
 	}
@@ -45,9 +45,9 @@ func Load(fsys fs.FS, name string, options ...schema.Option) (*schema.Scenario, 
 	return nil, schema.Errors{{File: name, Message: err.Error()}}
 }
 
-// LoadReader reads a scenario of at most 16 MiB from r. name appears in messages. Files
+// Reader reads a scenario of at most 16 MiB from r. name appears in messages. Files
 // that the scenario names are read from fsys, relative to name; nil means schema.Disk.
-func LoadReader(fsys fs.FS, r io.Reader, name string, options ...schema.Option) (*schema.Scenario, error) {
+func Reader(fsys fs.FS, r io.Reader, name string, options ...schema.Option) (*schema.Scenario, error) {
 	data, err := topology.ReadAll(r, schema.MaxScenarioBytes)
 	if err != nil {
 		return nil, schema.Errors{{File: name, Message: err.Error()}}
@@ -55,9 +55,9 @@ func LoadReader(fsys fs.FS, r io.Reader, name string, options ...schema.Option) 
 	return fileSource(fsys, name).decode(data, options)
 }
 
-// LoadBytes is LoadReader for a text, with files on schema.Disk.
-func LoadBytes(text []byte, name string, options ...schema.Option) (*schema.Scenario, error) {
-	return LoadReader(nil, bytes.NewReader(text), name, options...)
+// Bytes is LoadReader for a text, with files on schema.Disk.
+func Bytes(text []byte, name string, options ...schema.Option) (*schema.Scenario, error) {
+	return Reader(nil, bytes.NewReader(text), name, options...)
 }
 
 // With returns a copy of the scenario with the options applied. Its problems have no line
