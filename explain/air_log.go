@@ -69,7 +69,7 @@ func (p *RecordedRun) airLog() (*airLog, error) {
 		return nil, nil
 	}
 	var err error
-	a.mesh, err = p.Scenario.Mesh()
+	a.mesh, err = topology.New(p.Scenario)
 	return a, err
 }
 

@@ -9,7 +9,6 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/protocol/pacing"
 	"meshsim/scenarios/effective"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -103,7 +102,7 @@ func (b backlog) describe(names []string, match func(request) bool) []string {
 
 // waiting repeats a paced run, and describes the oldest matching request that waits at a time.
 func (p *RecordedRun) waiting(at clock.Time, match func(request) bool) ([]string, error) {
-	if p.Scenario == nil || !effective.Paces((*schema.Scenario)(p.Scenario)) {
+	if p.Scenario == nil || !effective.Paces(p.Scenario) {
 		return nil, nil
 	}
 	b := backlog{}

@@ -12,18 +12,20 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
 func causeOf(t *testing.T, parts ...string) string {
 	t.Helper()
-	return causeIn(t, load(t, parts...))
+	return causeIn(t, mustLoad(t, parts...))
 }
 
 // causeIn returns the cause that the command run prints, or "" if nothing failed.
-func causeIn(t *testing.T, s *scenarios.Scenario) string {
+func causeIn(t *testing.T, s *schema.Scenario) string {
 	t.Helper()
-	report, err := explain.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
 	require.NoError(t, err)
 	if report == nil || report.Cause == nil {
 		return ""
@@ -54,7 +56,7 @@ func TestCauseNamesMovementOnlyIfItBrokeALink(t *testing.T) {
 		{leaves, outage + "\n" + arrives, `(?s)because movement left no path.*\n  2 × no_route at base[^m]*$`},
 		{approaches, arrives, `(?m)no_route at base$`},
 	} {
-		s, err := scenarios.Load(fstest.MapFS{
+		s, err := load.File(fstest.MapFS{
 			"walker.toml": {Data: []byte(walker + c.more)},
 			"walk.csv":    {Data: []byte("time,node,x,y\n0,base,0,0\n" + c.track)},
 		}, "walker.toml")
@@ -121,7 +123,7 @@ expect = [{ at_end = "traffic.lost == 0" }]`
 		session := fmt.Sprintf(`session = { enabled = true, heartbeat = "1s", heartbeat_timeout = "3s", on_reconnect = %q }`,
 			c.onReconnect)
 		assert.Contains(t, causeOf(t, pair, session, c.trouble), c.want, c.trouble)
-		assert.Contains(t, textOf(inContext(t, load(t, pair, session, c.trouble))), c.want, c.trouble)
+		assert.Contains(t, textOf(inContext(t, mustLoad(t, pair, session, c.trouble))), c.want, c.trouble)
 	}
 }
 
@@ -153,7 +155,7 @@ expect = [{ at_end = "traffic.lost == 0" }]`,
 			rapid.IntRange(1, 1000).Draw(r, "seed"), draw("speed", "0.01m/s", "30m/s"), strategy,
 			draw("sessions", "true", "false"), onReconnect, fault)
 		var breaks linkBreaks
-		run(t, load(t, text), scenarios.Options{Sinks: []trace.Sink{&breaks}})
+		mustRun(t, mustLoad(t, text), scenarios.Options{Sinks: []trace.Sink{&breaks}})
 		cause := causeOf(t, text)
 		happened := map[string]bool{
 			"movement":     breaks > 0,

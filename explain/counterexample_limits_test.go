@@ -10,12 +10,13 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // confiding is a mesh whose nodes trust each other, until n0 tells n1 twice about the fact g.
-func confiding(t *testing.T, kind, fact, keys, expr string) *scenarios.Scenario {
+func confiding(t *testing.T, kind, fact, keys, expr string) *schema.Scenario {
 	t.Helper()
-	return load(t, fmt.Sprintf(`version = 5
+	return mustLoad(t, fmt.Sprintf(`version = 5
 duration = "10s"
 topology = { kind = "full", nodes = 5 }
 handshake.auto = "all"
@@ -50,7 +51,7 @@ func TestCauseNamesTheLimitAndItsSetting(t *testing.T) {
 		{"facts", allKnow + ", wrong_at = 'n1'", "", "trust.false_blocked == 0", "mistakes convict, here n1's"},
 	} {
 		s := confiding(t, c.kind, c.fact, c.keys, c.expr)
-		report, err := explain.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+		report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
 		require.NoError(t, err)
 		require.NotNil(t, report, c.want)
 		lines := report.Cause.Answer

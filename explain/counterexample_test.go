@@ -54,8 +54,8 @@ func TestFailuresOfTrustAndClaimsNameACounterexample(t *testing.T) {
 		{known + "trust.quorum = 3", "claims.accepted / claims.sent == 1", "trust.quorum is 3, but n1 trusts 2 of 2"},
 		{known + "trust.min_age = '1m'", "claims.pending == 0", "because of trust.min_age"},
 	} {
-		s := load(t, "version = 5", acquainted, c.keys, fmt.Sprintf("expect = [{ at_end = %q }]", c.expr))
-		report, err := explain.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+		s := mustLoad(t, "version = 5", acquainted, c.keys, fmt.Sprintf("expect = [{ at_end = %q }]", c.expr))
+		report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
 		require.NoError(t, err)
 		require.NotNil(t, report, c.expr)
 		summary := report.Cause.Answer[:min(3, len(report.Cause.Answer))]
@@ -69,17 +69,17 @@ func TestFailuresOfTrustAndClaimsNameACounterexample(t *testing.T) {
 }
 
 func TestOneForgottenClaimDoesNotHideSeveralThatWait(t *testing.T) {
-	s := load(t, "version = 5", strings.Replace(acquainted, "count = 1", "count = 6", 1), `trust.quorum = 3
+	s := mustLoad(t, "version = 5", strings.Replace(acquainted, "count = 1", "count = 6", 1), `trust.quorum = 3
 knowledge.facts = [{ id = "f", known_by = "*" }]
 fault = [{ kind = "crash", nodes = "n1", lose = "state", at = "5.5s", until = "5.6s" }]
 expect = [{ at_end = "claims.accepted == claims.sent" }]`)
-	report, err := explain.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
 	require.NoError(t, err)
 	assert.Contains(t, report.Cause.Answer[0], "has not decided yet")
 }
 
 func TestACountOfPairsIsExplainedByOneThatLostTrust(t *testing.T) {
-	s := load(t, `version = 5
+	s := mustLoad(t, `version = 5
 duration = "12s"
 topology = { kind = "ring", nodes = 6 }
 handshake.auto = "neighbours"
@@ -87,7 +87,7 @@ knowledge.facts = [{ id = "f", known_by = "*" }]
 traffic = [{ kind = "facts", from = "n4", to = "n3", arrivals = "periodic", interval = "1s", start = "2s" }]
 fault = [{ kind = "crash", nodes = "n3", lose = "identity", at = "6s", until = "7s" }]
 expect = [{ at_end = "trust.levels.trusted == 1" }]`)
-	report, err := explain.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
 	require.NoError(t, err)
 	require.NotNil(t, report)
 	assert.Contains(t, report.Cause.Answer[0], "n3 rates n4")
@@ -95,15 +95,15 @@ expect = [{ at_end = "trust.levels.trusted == 1" }]`)
 
 func TestOnlyAPassedExpectationSuppressesAWarning(t *testing.T) {
 	for trusted, want := range map[int]int{6: 0, 12: 1} {
-		s := load(t, "version = 5", acquainted, "knowledge.facts = [{ id = 'f', known_by = 'n0..n2' }]",
+		s := mustLoad(t, "version = 5", acquainted, "knowledge.facts = [{ id = 'f', known_by = 'n0..n2' }]",
 			fmt.Sprintf("expect = [{ at_end = 'trust.levels.trusted == %d' }]", trusted))
-		warnings := strings.Join(run(t, s, scenarios.Options{}).Warnings, "\n")
+		warnings := strings.Join(mustRun(t, s, scenarios.Options{}).Warnings, "\n")
 		assert.Equal(t, want, strings.Count(warnings, "can never convince"), trusted)
 	}
 }
 
 func TestAnOverriddenKeyIsNotBlamed(t *testing.T) {
-	s := load(t, "version = 5", acquainted, `knowledge.facts = [{ id = "f", known_by = ["n0", "n1", "n3"] }]
+	s := mustLoad(t, "version = 5", acquainted, `knowledge.facts = [{ id = "f", known_by = ["n0", "n1", "n3"] }]
 fault = [{ kind = "crash", nodes = "n2", lose = "identity", at = "6s", until = "7s" }]
 action = [
   { at = "8s", kind = "override", node = "n0", peer = "n2" },
@@ -111,7 +111,7 @@ action = [
   { at = "8s", kind = "override", node = "n3", peer = "n2" },
 ]
 expect = [{ at_end = "trust('n1', 'n2') == 'trusted'" }]`)
-	report, err := explain.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
 	require.NoError(t, err)
 	assert.Contains(t, report.Cause.Answer, "n2 lost its identity in a restart at 7s")
 }
@@ -133,8 +133,8 @@ expect = [{ at_end = "trust.missed_liars == 0" }]`
 		{onlyAnswers, "", unseen + ";", "not enough"},
 		{onlyAnswers, crash, "restarts may have erased one", unseen},
 	} {
-		s := load(t, "version = 5", c.base, keys, c.fault)
-		report, err := explain.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+		s := mustLoad(t, "version = 5", c.base, keys, c.fault)
+		report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
 		require.NoError(t, err)
 		assert.Contains(t, strings.Join(report.Cause.Answer[:3], "\n"), c.want, textOf(report.Cause))
 		assert.NotContains(t, textOf(report.Cause), c.not)
@@ -150,11 +150,11 @@ func TestAMissedLiarIsNotBlamedOnTheWrongCause(t *testing.T) {
 		{"", "a block waits for a second lie", "trust model"},
 		{`, wrong_at = "n0..n2"`, "is mistaken about", "no honest node judged"},
 	} {
-		s := load(t, "version = 5", strings.Replace(acquainted, "count = 2", "count = 1", 1),
+		s := mustLoad(t, "version = 5", strings.Replace(acquainted, "count = 2", "count = 1", 1),
 			`knowledge.facts = [{ id = "f", known_by = "*"`+c.mistakes+` }]
 adversary = [{ nodes = "n3", behaviour = "lie", until = "2s" }]
 expect = [{ at_end = "trust.missed_liars == 0" }]`)
-		report, err := explain.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+		report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
 		require.NoError(t, err)
 		assert.Contains(t, textOf(report.Cause), c.want)
 		assert.NotContains(t, textOf(report.Cause), c.not)
@@ -187,19 +187,19 @@ adversary = [{ nodes = "n2", behaviour = "lie", %s }]`
 		{`to = "n1", count = 4`, `at = "0s"`, "", "n0 received a valid proof against n2"},
 		{`to = "each", count = 4`, `until = "2s"`, crash, "since it lost its state at 10s"},
 	} {
-		s := load(t, fmt.Sprintf(base, c.traffic, c.liar), c.fault)
-		report, err := explain.TraceFailure(s, run(t, s, o), o, false)
+		s := mustLoad(t, fmt.Sprintf(base, c.traffic, c.liar), c.fault)
+		report, err := explain.TraceFailure(s, mustRun(t, s, o), o, false)
 		require.NoError(t, err)
 		assert.Contains(t, strings.Join(report.Cause.Answer[:3], "\n"), c.want)
 	}
-	oneLie := load(t, fmt.Sprintf(base, `to = "each", count = 1`, `at = "0s"`))
+	oneLie := mustLoad(t, fmt.Sprintf(base, `to = "each", count = 1`, `at = "0s"`))
 	x, err := explain.ExplainTrust(past(t, oneLie), "n0", "n2", explain.AtTheEnd)
 	require.NoError(t, err)
 	assert.Contains(t, textOf(x), `"not a" (version 1) contradicts what it knows`)
 }
 
 func TestTooManyToleratedLiesNameThePair(t *testing.T) {
-	s := load(t, `version = 5
+	s := mustLoad(t, `version = 5
 duration = "10s"
 topology = { kind = "full", nodes = 3 }
 handshake.auto = "all"
@@ -208,7 +208,7 @@ knowledge.facts = [{ id = "f", known_by = "*" }]
 traffic = [{ kind = "facts", from = "n2", to = "n1", arrivals = "periodic", interval = "2s", start = "1s" }]
 adversary = [{ nodes = "n2", behaviour = "lie" }]
 expect = [{ at_end = "trust.tolerated_lies <= 2" }]`)
-	report, err := explain.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
 	require.NoError(t, err)
 	assert.Contains(t, textOf(report.Cause), "n1 tolerated 5 lies from n2")
 }

@@ -9,6 +9,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -78,7 +79,7 @@ type deliveries struct {
 
 // deliveries repeats the run up to a time, and selects the deliveries that a metric counts.
 func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries, error) {
-	mesh, err := q.run.Scenario.Mesh()
+	mesh, err := topology.New(q.run.Scenario)
 	if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,8 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 )
 
 const earlyFailure = `
@@ -27,7 +29,7 @@ func simulatedTime() (scenarios.Options, *time.Duration) {
 
 func TestRerunsStopAtTheFailure(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(earlyFailure+
+	s, err := load.Bytes([]byte(earlyFailure+
 		`expect = [{ eventually = "node('n1').up == false and route('n0', 'n2').up", by = "10s" }]`), "x.toml")
 	require.NoError(t, err)
 
@@ -40,7 +42,7 @@ func TestRerunsStopAtTheFailure(t *testing.T) {
 	assert.NotEmpty(t, x.Hints.Needs)
 	assert.Less(t, *total, 600*time.Second+100*time.Second, "only the first run is complete")
 
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	o, total = simulatedTime()
 	report, err := explain.AnalyzeFailure(s, r, o)
@@ -52,12 +54,12 @@ func TestRerunsStopAtTheFailure(t *testing.T) {
 
 func TestFailureOfANamesakeDoesNotEndARerun(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(earlyFailure+`expect = [
+	s, err := load.Bytes([]byte(earlyFailure+`expect = [
   { name = "x", always = "node('n1').up and copies.created < 500" },
   { name = "x", eventually = "node('n1').up == false", by = "10s" },
 ]`), "x.toml")
 	require.NoError(t, err)
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	report, err := explain.AnalyzeFailure(s, r, scenarios.Options{})
 	require.NoError(t, err)

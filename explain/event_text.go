@@ -9,7 +9,6 @@ import (
 	"meshsim/internal/protocol/datagram"
 	"meshsim/internal/text/human"
 	"meshsim/netmodel"
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -70,21 +69,21 @@ func (p *RecordedRun) formatter() *eventFormatter {
 	s := newEventFormatter(p.Names)
 	s.isUnneeded = p.isUnneeded
 	if p.Scenario != nil {
-		s.hostOf = assemble.HostIndex((*schema.Scenario)(p.Scenario))
+		s.hostOf = assemble.HostIndex(p.Scenario)
 		s.blockTimeout = p.Scenario.Session.BlockTimeout
-		s.etx = effective.UsesETX((*schema.Scenario)(p.Scenario))
+		s.etx = effective.UsesETX(p.Scenario)
 		s.hasRadio = radiosOf(p.Scenario, p.Names)
 		s.hasPolicy = assemble.Describe(p.described()).HasPolicy
 		s.movement = newMovementFinder(p.Scenario, len(p.Names))
-		s.timeouts.helloInterval = (*schema.Scenario)(p.Scenario).WithDefaults().Routing.Hello
-		s.timeouts.deadInterval = effective.DeadInterval((*schema.Scenario)(p.Scenario))
+		s.timeouts.helloInterval = p.Scenario.WithDefaults().Routing.Hello
+		s.timeouts.deadInterval = effective.DeadInterval(p.Scenario)
 		s.loops.readScenario(p)
 		s.blocks.readScenario(p, s.loops.next)
 	}
 	return s
 }
 
-func radiosOf(s *scenarios.Scenario, names []string) map[sim.NodeID]bool {
+func radiosOf(s *schema.Scenario, names []string) map[sim.NodeID]bool {
 	if s.Radio == nil {
 		return nil
 	}

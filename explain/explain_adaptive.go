@@ -7,13 +7,14 @@ import (
 
 	"meshsim/internal/text/human"
 	"meshsim/mesh"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 )
 
 // explainEstimates says why each node on a path prefers or avoids its neighbours under adaptive
 // routing. It omits the neighbours that the packet has already visited.
 func (p *RecordedRun) explainEstimates(path []string, destination string, at time.Duration) ([]string, error) {
-	snapshot, err := p.Scenario.Inspect(at, path, p.options)
+	snapshot, err := run.Inspect(p.Scenario, at, path, p.options)
 	if err != nil {
 		return nil, err
 	}

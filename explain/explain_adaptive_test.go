@@ -11,7 +11,7 @@ import (
 )
 
 func TestExplainAdaptiveRoute(t *testing.T) {
-	p := past(t, load(t, `version = 5
+	p := past(t, mustLoad(t, `version = 5
 duration = "3s"
 topology = { kind = "ring", nodes = 4 }
 routing.strategy = "adaptive"

@@ -13,6 +13,8 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -29,7 +31,7 @@ var number = regexp.MustCompile(`(?:^|missing at |which total )(\d+)(?: |$)`)
 
 // checkCounts explains every count that is not 0 at the end of a run, checks that the
 // explanation accounts for exactly that many, and marks the metric as seen.
-func checkCounts(t *testing.T, s *scenarios.Scenario, part observe.Part, seen map[string]bool) {
+func checkCounts(t *testing.T, s *schema.Scenario, part observe.Part, seen map[string]bool) {
 	p, err := OfScenario(s, scenarios.Options{})
 	require.NoError(t, err)
 	result, err := p.play(eventSink(func(*trace.Event) {}))
@@ -80,14 +82,14 @@ func countOf(s *trace.Summary, metric string) int64 {
 	return field(s, metric).Int()
 }
 
-func scenarioNamed(t *testing.T, name string) *scenarios.Scenario {
-	s, err := scenarios.Load(nil, name)
+func scenarioNamed(t *testing.T, name string) *schema.Scenario {
+	s, err := load.File(nil, name)
 	require.NoError(t, err)
 	return s
 }
 
 // tooManyPolls returns a scenario in which 65 nodes each propose 64 facts that n0 can't verify.
-func tooManyPolls(t *testing.T) *scenarios.Scenario {
+func tooManyPolls(t *testing.T) *schema.Scenario {
 	text := `topology = { kind = "star", nodes = 66 }
 traffic = [{ kind = "facts", from = "n1..n65", to = "n0", arrivals = "periodic", interval = "10ms", count = 64 }]
 `

@@ -10,19 +10,20 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
 // radios returns a scenario in which a frame of one message takes 100 ms, and begins 10 ms after
 // its commit. Each send is "FROM TO TIME", and the parts are further lines of TOML.
-func radios(t *testing.T, radio, sends string, parts ...string) *scenarios.Scenario {
+func radios(t *testing.T, radio, sends string, parts ...string) *schema.Scenario {
 	t.Helper()
 	var traffic []string
 	for send := range strings.SplitSeq(sends, ",") {
 		f := strings.Fields(send)
 		traffic = append(traffic, fmt.Sprintf(`{ kind = "messages", from = %q, to = %q, start = %q, rate = "1/s", arrivals = "periodic", count = 1, size = 99 }`, f[0], f[1], f[2]))
 	}
-	return load(t, append(parts, `version = 5`, `name = "air"`, `duration = "5s"`, `ties = "ordered"`, "traffic = ["+strings.Join(traffic, ",")+"]",
+	return mustLoad(t, append(parts, `version = 5`, `name = "air"`, `duration = "5s"`, `ties = "ordered"`, "traffic = ["+strings.Join(traffic, ",")+"]",
 		`radio = { bitrate = "8kbit/s", preamble = "0s", header = 1, slot = "1ms", turnaround = "10ms", window = [1, 1], `+radio+` }`)...)
 }
 
@@ -34,7 +35,7 @@ const (
 )
 
 // firstEvent returns the first event of a run that passes a test.
-func firstEvent(t *testing.T, s *scenarios.Scenario, test func(*trace.Event) bool) trace.Event {
+func firstEvent(t *testing.T, s *schema.Scenario, test func(*trace.Event) bool) trace.Event {
 	t.Helper()
 	for r := reader(t, record(t, s, scenarios.Options{}, everything)); ; {
 		e, err := r.Next()
@@ -45,7 +46,7 @@ func firstEvent(t *testing.T, s *scenarios.Scenario, test func(*trace.Event) boo
 	}
 }
 
-func firstDrop(t *testing.T, s *scenarios.Scenario, reason trace.Reason) trace.Event {
+func firstDrop(t *testing.T, s *schema.Scenario, reason trace.Reason) trace.Event {
 	t.Helper()
 	return firstEvent(t, s, func(e *trace.Event) bool { return e.Kind == trace.EnvelopeDropped && e.Reason == reason })
 }
@@ -97,7 +98,7 @@ func TestExplainCollisionFromATraceAlone(t *testing.T) {
 	assert.Regexp(t, `^because of n2's MESSAGE frame to n1 .* the other -100.0 dBm$`, x.Answer[1])
 }
 
-func explainFirstMessage(t *testing.T, s *scenarios.Scenario) string {
+func explainFirstMessage(t *testing.T, s *schema.Scenario) string {
 	t.Helper()
 	sent := firstEvent(t, s, func(e *trace.Event) bool { return e.Kind == trace.EnvelopeSent })
 	x, err := explain.ExplainEnvelope(past(t, s), sent.ID.String())

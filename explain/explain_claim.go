@@ -11,6 +11,7 @@ import (
 	"meshsim/internal/text/human"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -107,7 +108,7 @@ func (p *RecordedRun) whyClaimWaits(id string, nodes []sim.NodeID, end *scenario
 	for i, node := range nodes {
 		names[i] = p.Names[node]
 	}
-	m, err := p.Scenario.Inspect(time.Duration(end.SimNS), names, p.options)
+	m, err := run.Inspect(p.Scenario, time.Duration(end.SimNS), names, p.options)
 	if err != nil {
 		return nil, err
 	}

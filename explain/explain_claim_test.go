@@ -35,7 +35,7 @@ func TestExplainClaim(t *testing.T) {
 	claim := func(at, node, peer, text string) string {
 		return order(at, node, "kind = \"claim\"\npeer = \""+peer+"\"\nfact = "+text)
 	}
-	s := load(t, market+claim("2s", "n1", "n0", "\"sea\"\nsource = \"https://x\"")+claim("3s", "n1", "n5", `"sea"`)+claim("4s", "n4", "n0", `"sea"`)+
+	s := mustLoad(t, market+claim("2s", "n1", "n0", "\"sea\"\nsource = \"https://x\"")+claim("3s", "n1", "n5", `"sea"`)+claim("4s", "n4", "n0", `"sea"`)+
 		claim("5s", "n1", "n3", `"sky"`)+claim("6s", "n1", "n0", "\"sky\"\nsource = \"https://x\"")+"[[fault]]\nkind = \"crash\"\nat = \"1s\"\nnodes = [\"n3\"]\nuntil = \"4.5s\"\n")
 	for id, want := range map[string]string{
 		"n1/n0/1": `n0 accepted it at 2.005s, because its source has tier medium or high and supports it
@@ -84,7 +84,7 @@ at n3
 
 // Peers that were asked and did not answer are listed.
 func TestExplainClaimWithoutAnswers(t *testing.T) {
-	s := load(t, market+order("2s", "n4", "kind = \"claim\"\npeer = \"n0\"\nfact = \"sea\"")+"[[fault]]\nkind = \"crash\"\nat = \"1s\"\nnodes = [\"n2\", \"n3\"]\n")
+	s := mustLoad(t, market+order("2s", "n4", "kind = \"claim\"\npeer = \"n0\"\nfact = \"sea\"")+"[[fault]]\nkind = \"crash\"\nat = \"1s\"\nnodes = [\"n2\", \"n3\"]\n")
 	x, err := explain.ExplainClaim(past(t, s), "n4/n0/1")
 	require.NoError(t, err)
 	assert.Equal(t, "  asked, no answer yet: n2, n3", x.Answer[3])
@@ -166,7 +166,7 @@ at n2
 }
 
 func TestWrongClaimIDListsTheRightOnes(t *testing.T) {
-	p := past(t, load(t, `version = 5
+	p := past(t, mustLoad(t, `version = 5
 duration = "3s"
 topology = { kind = "full", nodes = 2 }
 handshake.auto = "all"

@@ -13,12 +13,13 @@ import (
 	"meshsim/explain"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
 )
 
 // inContext explains a failure as the command explain does for people.
-func inContext(t *testing.T, s *scenarios.Scenario) *explain.Explanation {
+func inContext(t *testing.T, s *schema.Scenario) *explain.Explanation {
 	t.Helper()
 	p := past(t, s)
 	x, err := explain.ExplainFailure(p)
@@ -108,18 +109,18 @@ func TestRerunsSortOutWhatAFailureNeeds(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			x := inContext(t, load(t, diamond, c.more, "fault = ["+c.faults+"]", "expect = [{ "+c.expect+" }]"))
+			x := inContext(t, mustLoad(t, diamond, c.more, "fault = ["+c.faults+"]", "expect = [{ "+c.expect+" }]"))
 			assert.Regexp(t, c.want, strings.Join(x.Hints.Needs, "\n"))
 		})
 	}
 }
 
 func TestTheLastChangesAreThoseWhereThingsStopped(t *testing.T) {
-	s := load(t, diamond, `routing.strategy = "flood"
+	s := mustLoad(t, diamond, `routing.strategy = "flood"
 action = [{ at = "3s", node = "d", kind = "block", peer = "a" }]
 fault = [{ kind = "crash", nodes = ["x"], at = "1s", until = "2s" }, { kind = "crash", nodes = ["d"], at = "1.6s", until = "2s" }]
 expect = [{ at_end = "traffic.lost == 0" }]`)
-	report, err := explain.TraceFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
 	require.NoError(t, err)
 	for _, x := range []*explain.Explanation{inContext(t, s), report.Cause} {
 		assert.Regexp(t, `(?s)the last changes.*2s d: node restarted.*3s d → a: .*blocked`, sectionsOf(x))
@@ -128,7 +129,7 @@ expect = [{ at_end = "traffic.lost == 0" }]`)
 }
 
 func TestAFloodsDeadEndIsNotItsFate(t *testing.T) {
-	x := inContext(t, load(t, `version = 5
+	x := inContext(t, mustLoad(t, `version = 5
 duration = "12s"
 topology = { kind = "line", nodes = 5 }
 routing.strategy = "flood"
@@ -145,7 +146,7 @@ expect = [{ at_end = "traffic.lost == 0" }]`))
 }
 
 func TestALostRouteIsExplainedWhereTheProbeStops(t *testing.T) {
-	x := inContext(t, load(t, `version = 5
+	x := inContext(t, mustLoad(t, `version = 5
 duration = "120s"
 topology.kind = "links"
 links = [{ between = ["home", "mast"] }, { between = ["mast", "gateway"], loss = "8%" }]
@@ -156,7 +157,7 @@ expect = [{ stays = "route('home', 'gateway').up", from = "5s" }]`))
 
 func TestTrustNamesTheSenderAndTheEvidenceThatChangedNothing(t *testing.T) {
 	for _, sessions := range []bool{false, true} {
-		p := past(t, load(t, fmt.Sprintf(`version = 5
+		p := past(t, mustLoad(t, fmt.Sprintf(`version = 5
 duration = "12s"
 topology = { kind = "line", nodes = 3 }
 session.enabled = %v
@@ -177,7 +178,7 @@ traffic = [
 }
 
 func TestTheAnswerClearsAFaultThatCostOnlyAFewMessages(t *testing.T) {
-	x := inContext(t, load(t, diamond, `fault = [
+	x := inContext(t, mustLoad(t, diamond, `fault = [
   { name = "brief", kind = "isolate", nodes = ["d"], at = "1s", until = "2s" },
   { name = "long", kind = "isolate", nodes = ["d"], at = "4s" },
 ]
@@ -187,7 +188,7 @@ expect = [{ at_end = "traffic.lost <= 3" }]`))
 }
 
 func TestMovementIsNamedAsTheCauseOfALostLink(t *testing.T) {
-	x := inContext(t, load(t, `version = 5
+	x := inContext(t, mustLoad(t, `version = 5
 duration = "10m"
 topology = { kind = "field", nodes = 2, area = ["300m", "300m"], range = "150m" }
 mobility = [{ kind = "random_waypoint", speed = "10m/s" }]
@@ -197,7 +198,7 @@ expect = [{ at_end = "node('n0').up and traffic.lost == 0" }]`))
 }
 
 func TestTheLastChangesIncludeTheRelayThatDroppedTheMessage(t *testing.T) {
-	x := inContext(t, load(t, diamond, `routing.strategy = "flood"
+	x := inContext(t, mustLoad(t, diamond, `routing.strategy = "flood"
 action = [{ at = "3s", node = "b", kind = "block", peer = "a" }]
 fault = [{ kind = "crash", nodes = ["c"], at = "1s" }]
 expect = [{ at_end = "traffic.lost_by.blocked == 0" }]`))
@@ -205,7 +206,7 @@ expect = [{ at_end = "traffic.lost_by.blocked == 0" }]`))
 }
 
 func TestASplitThatTheFailureDoesNotNeedIsOmitted(t *testing.T) {
-	x := inContext(t, load(t, diamond, `routing.max_hops = 1
+	x := inContext(t, mustLoad(t, diamond, `routing.max_hops = 1
 fault = [{ kind = "link_down", links = ["a-x"], at = "1s" }]
 expect = [{ at_end = "traffic.lost == 0" }]`))
 	assert.Empty(t, x.Hints.Split)
@@ -237,7 +238,7 @@ func TestCustomEventsAreShownWhateverTheMetric(t *testing.T) {
 	for _, account := range x.Accounts {
 		requireSoundSteps(t, x, account.Steps)
 	}
-	report, err := explain.TraceFailure(s, run(t, s, withReporters), withReporters, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, withReporters), withReporters, false)
 	require.NoError(t, err)
 	for _, x := range []*explain.Explanation{x, report.Cause} {
 		assert.Contains(t, sectionsOf(x), `a: gave_up {"why":"disk full"}`)
@@ -245,7 +246,7 @@ func TestCustomEventsAreShownWhateverTheMetric(t *testing.T) {
 }
 
 func TestRerunsOfARunThatFailedFastAreShortToo(t *testing.T) {
-	s := load(t, strings.Replace(diamond, `"12s"`, `"1h"`, 1), `fault = [{ kind = "crash", nodes = ["d"], at = "2s" }]
+	s := mustLoad(t, strings.Replace(diamond, `"12s"`, `"1h"`, 1), `fault = [{ kind = "crash", nodes = ["d"], at = "2s" }]
 expect = [{ always = "traffic.lost == 0" }]`)
 	var latest time.Duration
 	p, err := explain.OfScenario(s, scenarios.Options{FailFast: true, Advance: func(now, _ time.Duration) { latest = max(latest, now) }})

@@ -30,7 +30,7 @@ at = "1s"
 `
 
 func TestExplainCountsAsTheMetricsDo(t *testing.T) {
-	m := run(t, load(t, gossiping), scenarios.Options{}).Metrics.Traffic
+	m := mustRun(t, mustLoad(t, gossiping), scenarios.Options{}).Metrics.Traffic
 	unreached := m.LostBy.Of(trace.Unreached)
 	require.Positive(t, unreached)
 	for expr, want := range map[string]string{
@@ -40,7 +40,7 @@ func TestExplainCountsAsTheMetricsDo(t *testing.T) {
 		"traffic.lost_by.unreached == 0": fmt.Sprintf("%d of %d deliveries were lost this way, and %d in other ways", unreached, m.Expected-m.Undecided, m.Lost-unreached),
 		"traffic.lost_by.mtu == 1":       "traffic.lost_by.mtu counts none of the missing deliveries",
 	} {
-		x, err := explain.ExplainFailure(past(t, load(t, gossiping, fmt.Sprintf("[[expect]]\nat_end = %q", expr))))
+		x, err := explain.ExplainFailure(past(t, mustLoad(t, gossiping, fmt.Sprintf("[[expect]]\nat_end = %q", expr))))
 		require.NoError(t, err)
 		assert.Contains(t, textOf(x), want, expr)
 	}
@@ -81,7 +81,7 @@ func TestExplainFollowsTheMessageThatMadeTheNumber(t *testing.T) {
 		"traffic.late == 0":                 "2 messages arrived too late",
 		"traffic.in_time('50ms') == 1":      "3 messages arrived too late",
 	} {
-		x, err := explain.ExplainFailure(past(t, load(t, queueing, fmt.Sprintf("[[expect]]\nat_end = %q", expr))))
+		x, err := explain.ExplainFailure(past(t, mustLoad(t, queueing, fmt.Sprintf("[[expect]]\nat_end = %q", expr))))
 		require.NoError(t, err)
 		assert.Contains(t, textOf(x), want, expr)
 	}
@@ -89,11 +89,11 @@ func TestExplainFollowsTheMessageThatMadeTheNumber(t *testing.T) {
 
 // An expectation that fails early is explained by what had happened until then.
 func TestExplainCountsUntilTheFailure(t *testing.T) {
-	x, err := explain.ExplainFailure(past(t, load(t, gossiping, "[[expect]]\nalways = 'traffic.lost < 5'")))
+	x, err := explain.ExplainFailure(past(t, mustLoad(t, gossiping, "[[expect]]\nalways = 'traffic.lost < 5'")))
 	require.NoError(t, err)
 	var lost int
 	_, err = fmt.Sscanf(x.Answer[1], "found: traffic.lost = %d", &lost)
 	require.NoError(t, err)
 	assert.Regexp(t, fmt.Sprintf(`^%d of \d+ deliveries are missing`, lost), x.Answer[2])
-	assert.Less(t, int64(lost), run(t, load(t, gossiping), scenarios.Options{}).Metrics.Traffic.Lost)
+	assert.Less(t, int64(lost), mustRun(t, mustLoad(t, gossiping), scenarios.Options{}).Metrics.Traffic.Lost)
 }

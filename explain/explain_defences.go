@@ -10,6 +10,7 @@ import (
 	"meshsim/internal/text/trustmark"
 	"meshsim/mesh"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -91,7 +92,7 @@ func isUncounted(votes []mesh.UncountedVote, peer string) bool {
 // avoidedNeighbours lists the neighbours that the senders on a path block at a time, and why.
 func (p *RecordedRun) avoidedNeighbours(path []string, at clock.Time) (CausalChain, error) {
 	chain := CausalChain{Title: "blocked neighbours that the route avoids"}
-	m, err := p.Scenario.Mesh()
+	m, err := topology.New(p.Scenario)
 	if err != nil {
 		return chain, err
 	}

@@ -10,6 +10,7 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/testsize"
 )
 
@@ -33,7 +34,7 @@ func TestExplainDefences(t *testing.T) {
 		{"sybils", "seed=1", explain.ExplainTrust, "n7+1", 31, `the vote on "vault-empty" by n7 does not count until 51.01s`},
 		{"sybils", block, explain.ExplainRoute, "n6", 5, `(?s)^6 hops: .*the route avoids\n  n0 blocks its neighbour n7: an operator blocked n7`},
 	} {
-		s, err := scenarios.Load(fstest.MapFS{}, c.scenario, scenarios.WithSet(c.setting, "trust.min_age=50s", "trust.warnings=first_hand"))
+		s, err := load.File(fstest.MapFS{}, c.scenario, scenarios.WithSet(c.setting, "trust.min_age=50s", "trust.warnings=first_hand"))
 		require.NoError(t, err)
 		x, err := c.explain(past(t, s), "n0", c.peer, c.at*time.Second)
 		require.NoError(t, err)
@@ -42,7 +43,7 @@ func TestExplainDefences(t *testing.T) {
 }
 
 func TestExplainNamesTheThresholdOfBeta(t *testing.T) {
-	s, err := scenarios.Load(fstest.MapFS{}, "on-off-liar", scenarios.WithSet("trust.model=beta", "trust.threshold=99%"))
+	s, err := load.File(fstest.MapFS{}, "on-off-liar", scenarios.WithSet("trust.model=beta", "trust.threshold=99%"))
 	require.NoError(t, err)
 	x, err := explain.ExplainTrust(past(t, s), "n0", "n1", 5*time.Second)
 	require.NoError(t, err)

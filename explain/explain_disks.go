@@ -4,14 +4,13 @@ import (
 	"meshsim/clock"
 	"meshsim/explain/weakdisk"
 	"meshsim/scenarios/assemble"
-	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
 // diskHistory adds what happened to hosts' disks before the failure, and whether ext4 would have prevented it.
 func (q *failureExplainer) diskHistory(failedAt clock.Time) error {
 	s := q.run.Scenario
-	if len(s.Faults) == 0 || !assemble.HasHosts((*schema.Scenario)(s)) {
+	if len(s.Faults) == 0 || !assemble.HasHosts(s) {
 		return nil
 	}
 	lines := func(wanted func(trace.LogLine) bool) *eventRecorder {

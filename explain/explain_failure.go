@@ -11,6 +11,7 @@ import (
 	"meshsim/clock"
 	"meshsim/explain/split"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -160,7 +161,7 @@ func (q *failureExplainer) addValues(label, expr, values string) {
 
 // scenario returns the scenario of the run with its defaults.
 func (q *failureExplainer) scenario() *schema.Scenario {
-	return (*schema.Scenario)(q.run.Scenario).WithDefaults()
+	return q.run.Scenario.WithDefaults()
 }
 
 // watch repeats the run up to a time. attach gets its metrics before the first event, and
@@ -398,14 +399,14 @@ func (q *failureExplainer) ownCode(f expect.Failure) error {
 			return err
 		}
 	}
-	if programs, _ := q.run.Scenario.Programs(); len(programs) == 0 && !q.hasGoCode() {
+	if programs, _ := assemble.Programs(q.run.Scenario); len(programs) == 0 && !q.hasGoCode() {
 		return nil // built-in nodes have no events of their own, so save a rerun
 	}
 	return q.ownEvents(f.At)
 }
 
 func (q *failureExplainer) hasGoCode() bool {
-	return q.hasHosts() || !q.run.Scenario.Code().IsZero() || !q.run.options.Code().IsZero()
+	return q.hasHosts() || !assemble.CodeOf(q.run.Scenario).IsZero() || !q.run.options.Code().IsZero()
 }
 
 // lastEvents lists the last events before the failure.

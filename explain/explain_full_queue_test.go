@@ -15,7 +15,7 @@ func TestExplainFullQueueOfClaims(t *testing.T) {
 		"claims.lost == 0":                     "n0's queue was full at 5",
 		"claims.dropped == 0":                  "a newer claim of the same sender replaced",
 	} {
-		x, err := explain.ExplainFailure(past(t, load(t, `version = 5
+		x, err := explain.ExplainFailure(past(t, mustLoad(t, `version = 5
 duration = "31m"
 topology = { kind = "full", nodes = 4 }
 handshake.auto = "all"

@@ -11,7 +11,7 @@ import (
 	"unicode"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/schema"
+	"meshsim/scenarios/assemble"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -154,12 +154,12 @@ func (p *RecordedRun) faultKeys() (map[string]string, error) {
 	if p.Scenario == nil {
 		return nil, nil
 	}
-	s, err := p.Scenario.SelfContained()
+	s, err := assemble.SelfContained(p.Scenario)
 	if err != nil {
 		return nil, err
 	}
 	keys := map[string]string{}
-	for _, f := range (*schema.Scenario)(s).WithDefaults().Faults {
+	for _, f := range s.WithDefaults().Faults {
 		keys[f.Name] = f.KindKeys()
 	}
 	return keys, nil

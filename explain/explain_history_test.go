@@ -85,7 +85,7 @@ func vectorClocks() scenarios.Options {
 func TestCausalPastAgreesWithVectorClocks(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	s := load(t, fiveNodes, `loss = "10%"
+	s := mustLoad(t, fiveNodes, `loss = "10%"
 [[fault]]
 kind = "crash"
 nodes = ["n1"]
@@ -185,7 +185,7 @@ at = "1s"
 until = "1100ms"`
 
 func explained(t *testing.T, o scenarios.Options) (*explain.Explanation, string) {
-	p, err := explain.OfScenario(load(t, fiveNodes, voterCrashes), o)
+	p, err := explain.OfScenario(mustLoad(t, fiveNodes, voterCrashes), o)
 	require.NoError(t, err)
 	x, err := explain.ExplainFailure(p)
 	require.NoError(t, err)
@@ -254,7 +254,7 @@ n2 panics`, story)
 // No event precedes the submission of a message by traffic.
 func TestPanicWithoutATriggerNamesItsNode(t *testing.T) {
 	t.Parallel()
-	p, err := explain.OfScenario(load(t, fiveNodes, `[[traffic]]
+	p, err := explain.OfScenario(mustLoad(t, fiveNodes, `[[traffic]]
 from = "n3"
 to = "n1"
 interval = "1s"`), scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return panicsOnSubmit{}, nil }})
@@ -274,7 +274,7 @@ func (panicsOnSubmit) Step(_ clock.Time, in *mesh.Input, _ *mesh.Outbox) {
 
 func TestHistoryDescribesAFaultThatLeavesNoCausalLink(t *testing.T) {
 	t.Parallel()
-	p, err := explain.OfScenario(load(t, fiveNodes, `[[fault]]
+	p, err := explain.OfScenario(mustLoad(t, fiveNodes, `[[fault]]
 name = "split"
 kind = "partition"
 groups = [["n0", "n1"], ["*"]]

@@ -12,7 +12,6 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/rerun"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -24,7 +23,7 @@ const (
 )
 
 func (q *failureExplainer) hasHosts() bool {
-	return assemble.HasHosts((*schema.Scenario)(q.run.Scenario))
+	return assemble.HasHosts(q.run.Scenario)
 }
 
 // hostLiveness compares the hosts with those of a run without faults, if an expectation fails after the faults

@@ -8,7 +8,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios/effective"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -76,7 +75,7 @@ func (p *RecordedRun) routeCauses(events []trace.Event, causes causeLog) (map[ui
 	}
 	o := &causeCollector{eventFormatter: s, wanted: wanted, texts: map[uint64]string{}, nodeUps: map[uint64]clock.Time{},
 		byTimer: map[uint64]bool{}, lastHello: map[[2]sim.NodeID]clock.Time{}, helloInterval: p.Scenario.Routing.Hello,
-		deadInterval: effective.DeadInterval((*schema.Scenario)(p.Scenario))}
+		deadInterval: effective.DeadInterval(p.Scenario)}
 	if _, err := p.playUntil(after(events[len(events)-1].T), o); err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"meshsim/explain"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
 
@@ -48,7 +49,7 @@ strategy = `
 func TestExplainLearntRoutes(t *testing.T) {
 	const cut = `link_down "cut" begin at 10s (#`
 	for strategy, message := range map[string]string{"link_state": "n0 → n1: link down at 10s (#", "distance_vector": "DISTANCE_VECTOR from n3, received by n0 at 10.084s (#"} {
-		p := past(t, load(t, learning+`"`+strategy+`"`))
+		p := past(t, mustLoad(t, learning+`"`+strategy+`"`))
 		x, err := explain.ExplainRoute(p, "n0", "n1", 16*time.Second)
 		require.NoError(t, err)
 		var detour, none, back *explain.Step
@@ -76,9 +77,9 @@ func TestExplainLearntRoutes(t *testing.T) {
 
 // A drop without a route is explained by how the node lost the route.
 func TestExplainNoRouteThatWasLearnt(t *testing.T) {
-	s := load(t, learning+`"link_state"`)
+	s := mustLoad(t, learning+`"link_state"`)
 	lost := uint64(0)
-	_, err := s.Run(scenarios.Options{Sinks: []trace.Sink{sinkOf(func(e *trace.Event) {
+	_, err := run.Run(s, scenarios.Options{Sinks: []trace.Sink{sinkOf(func(e *trace.Event) {
 		if e.Kind == trace.EnvelopeDropped && e.Reason == trace.NoRoute && lost == 0 {
 			lost = e.Seq
 		}
@@ -98,7 +99,7 @@ func (f sinkOf) Emit(e *trace.Event) { f(e) }
 // Inspect shows what a node has learnt; nothing if it is down or learns no routes.
 func TestInspectWhatNodesKnow(t *testing.T) {
 	knows := func(strategy, node string, at time.Duration) *mesh.Knowledge {
-		m, err := explain.Inspect(past(t, load(t, learning+`"`+strategy+`"`)), at, []string{node})
+		m, err := explain.Inspect(past(t, mustLoad(t, learning+`"`+strategy+`"`)), at, []string{node})
 		require.NoError(t, err)
 		return m.Nodes[0].Knows
 	}
@@ -125,7 +126,7 @@ func TestInspectWhatNodesKnow(t *testing.T) {
 }
 
 func TestExplainETX(t *testing.T) {
-	x, err := explain.ExplainRoute(past(t, load(t, learning+"'link_state'\nmetric = 'etx'")), "n0", "n1", 16*time.Second)
+	x, err := explain.ExplainRoute(past(t, mustLoad(t, learning+"'link_state'\nmetric = 'etx'")), "n0", "n1", 16*time.Second)
 	require.NoError(t, err)
 	var texts []string
 	for _, s := range x.Accounts[0].Steps {

@@ -33,7 +33,7 @@ count = 1
 		"corrupt":  {"[link]\ncorrupt = \"100%\"\n[[expect]]\nat_end = \"drops.corrupt == 0\"\n", "corrupt at n0 → n1", "n1 drops it: it arrived corrupted from n0"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			x, err := explain.ExplainFailure(past(t, load(t, star+c.more)))
+			x, err := explain.ExplainFailure(past(t, mustLoad(t, star+c.more)))
 			require.NoError(t, err)
 			text := textOf(x)
 			assert.Contains(t, text, c.where)

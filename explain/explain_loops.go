@@ -31,7 +31,7 @@ func newLoopFinder(names []string) loopFinder {
 
 // readScenario lets f find loops that no node reports. p must have a scenario.
 func (f *loopFinder) readScenario(p *RecordedRun) {
-	s := (*schema.Scenario)(p.Scenario)
+	s := p.Scenario
 	isDefault := s.Routing.Strategy == "" // a Go literal may omit shortest_path
 	f.singlePath = isDefault || strategy.Of(s.Routing.Strategy).SinglePath
 	if s.Routing.Strategy == "static" && !customcode.Routes(p.described()) {

@@ -13,6 +13,7 @@ import (
 	"meshsim/explain"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -55,15 +56,15 @@ var withStaleOrigin = scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh
 	return &staleOrigin{env.Oracle, sim.NoNode}, nil
 }}
 
-func expecting(t *testing.T, scenario, condition string) *scenarios.Scenario {
-	return load(t, scenario, fmt.Sprintf("expect = [{ at_end = %q }]", condition))
+func expecting(t *testing.T, scenario, condition string) *schema.Scenario {
+	return mustLoad(t, scenario, fmt.Sprintf("expect = [{ at_end = %q }]", condition))
 }
 
 func TestLoopRecipeFailsAndIsExplained(t *testing.T) {
 	recipes, err := os.ReadFile("../../docs/recipes.md")
 	require.NoError(t, err)
 	require.Contains(t, string(recipes), `"`+loopRecipe+`"`)
-	assert.True(t, run(t, expecting(t, brokenRing, loopRecipe), scenarios.Options{}).OK)
+	assert.True(t, mustRun(t, expecting(t, brokenRing, loopRecipe), scenarios.Options{}).OK)
 
 	explained := func(scenario string, o scenarios.Options) string {
 		p, err := explain.OfScenario(expecting(t, scenario, loopRecipe), o)
@@ -80,7 +81,7 @@ func TestLoopRecipeFailsAndIsExplained(t *testing.T) {
 	assert.Contains(t, stale, "n0 drops it as a duplicate"+loop)
 	assert.NotContains(t, explained(staticDeadEnd, scenarios.Options{}), "routing loop")
 
-	route, err := explain.ExplainRoute(past(t, load(t, staticLoop)), "n0", "n2", time.Second)
+	route, err := explain.ExplainRoute(past(t, mustLoad(t, staticLoop)), "n0", "n2", time.Second)
 	require.NoError(t, err)
 	assert.Contains(t, textOf(route), "the next hops to n2 form a loop: n1 → n0 → n1")
 }
@@ -109,7 +110,7 @@ func TestLoopCounterWarns(t *testing.T) {
 		"flood":           {scenario: isolated + "\nrouting.strategy = 'flood'", condition: noLoops},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := run(t, expecting(t, c.scenario, c.condition), c.options).Expectations[0]
+			got := mustRun(t, expecting(t, c.scenario, c.condition), c.options).Expectations[0]
 			if c.want == "" {
 				assert.NotEqual(t, scenarios.Vacuous, got.Verdict, got.Note)
 				return
@@ -130,7 +131,7 @@ func (deadEnd) Next(_ mesh.View, _ *mesh.Envelope, _ sim.NodeID, buf []sim.NodeI
 func TestLoopWarningIgnoresBroadcasts(t *testing.T) {
 	broadcasts := strings.Replace(loopRing, `to = "n2"`, `to = "*"`, 1)
 	options := scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return deadEnd{}, nil }}
-	r := run(t, expecting(t, broadcasts, "drops.loop == 0"), options)
+	r := mustRun(t, expecting(t, broadcasts, "drops.loop == 0"), options)
 	require.True(t, r.OK)
 	require.Positive(t, r.Metrics.Traffic.LostTo(trace.NoRoute.ExactCause()))
 	assert.NotContains(t, fmt.Sprint(r.Warnings), "routing loop")

@@ -44,13 +44,13 @@ type suspect struct {
 	text   string
 	fault  string // its name, if it is one
 	role   role
-	remove func(*scenarios.Scenario) // by index, so later entries must be removed first
+	remove func(*schema.Scenario) // by index, so later entries must be removed first
 }
 
 // needSearch finds out by reruns which suspects a failure needs. Place and time can't tell:
 // the fault that forces a detour touches no node on it.
 type needSearch struct {
-	scenario *scenarios.Scenario
+	scenario *schema.Scenario
 	options  scenarios.Options
 	name     string // of the expectation
 
@@ -73,7 +73,7 @@ func (p *RecordedRun) findNeeds(f *failedExpectation) (*needSearch, error) {
 		return n, nil
 	}
 	var err error
-	if n.scenario, err = p.withoutFailFast().Scenario.SelfContained(); err != nil { // random choices and default names must stay
+	if n.scenario, err = assemble.SelfContained(p.withoutFailFast().Scenario); err != nil { // random choices and default names must stay
 		return nil, err
 	}
 	n.listSuspects()
@@ -84,12 +84,12 @@ func (p *RecordedRun) findNeeds(f *failedExpectation) (*needSearch, error) {
 	case p.options.Answers != nil:
 		n.conclusion = recorded + "explain the scenario instead."
 		return n, nil
-	case record != nil && record.Answers != "" && !(*schema.Scenario)(p.Scenario).Origin().Exec.Allow:
+	case record != nil && record.Answers != "" && !p.Scenario.Origin().Exec.Allow:
 		n.conclusion = recorded + "add --allow-exec."
 		return n, nil
 	}
 	n.runs = int(min(max(maxNeedEvents/max(f.events, 1), minNeedRuns), maxNeedRuns))
-	if s := (*schema.Scenario)(p.Scenario); assemble.HasPrograms(s) || assemble.HasHosts(s) {
+	if s := p.Scenario; assemble.HasPrograms(s) || assemble.HasHosts(s) {
 		n.runs = min(n.runs, maxNeedRunsOfProcesses)
 	}
 	n.assign(n.faults, needed, n.fails)
@@ -116,19 +116,19 @@ func (n *needSearch) listSuspects() {
 		s.role = untested
 		*list = append(*list, &s)
 	}
-	for i, f := range (*schema.Scenario)(n.scenario).WithDefaults().Faults {
-		add(&n.faults, f.At, suspect{text: edit.DescribeFault(&f), fault: f.Name, remove: func(s *scenarios.Scenario) {
+	for i, f := range n.scenario.WithDefaults().Faults {
+		add(&n.faults, f.At, suspect{text: edit.DescribeFault(&f), fault: f.Name, remove: func(s *schema.Scenario) {
 			s.Faults = slices.Replace(s.Faults, i, i+1, fixes.StandIn(s, f)...)
 		}})
 	}
 	for i, a := range n.scenario.Adversaries {
-		add(&n.others, a.Begins(), suspect{text: describeAdversary(&a), remove: func(s *scenarios.Scenario) {
+		add(&n.others, a.Begins(), suspect{text: describeAdversary(&a), remove: func(s *schema.Scenario) {
 			s.Adversaries = slices.Delete(s.Adversaries, i, i+1)
 		}})
 	}
 	for i, a := range n.scenario.Actions {
 		text := fmt.Sprintf("action %s by %s at %v", schema.KindName(a.Kind), a.Node, a.At)
-		add(&n.others, a.At, suspect{text: text, remove: func(s *scenarios.Scenario) { s.Actions = slices.Delete(s.Actions, i, i+1) }})
+		add(&n.others, a.At, suspect{text: text, remove: func(s *schema.Scenario) { s.Actions = slices.Delete(s.Actions, i, i+1) }})
 	}
 }
 
@@ -197,7 +197,7 @@ func (n *needSearch) fails(without []*suspect) (fails, tested bool) {
 	return false, !brokeDown || clock.Time(r.SimNS) > n.decidedAt
 }
 
-func (n *needSearch) without(suspects []*suspect) *scenarios.Scenario {
+func (n *needSearch) without(suspects []*suspect) *schema.Scenario {
 	s := n.scenario.Clone()
 	for _, x := range slices.Backward(suspects) {
 		x.remove(s)
@@ -215,7 +215,7 @@ func (n *needSearch) withRole(r role) []*suspect {
 	return where(n.faults, func(s *suspect) bool { return s.role == r })
 }
 
-func (n *needSearch) withoutUnneeded() *scenarios.Scenario { return n.without(n.withRole(unneeded)) }
+func (n *needSearch) withoutUnneeded() *schema.Scenario { return n.without(n.withRole(unneeded)) }
 
 func (n *needSearch) isUnneeded(fault string) bool {
 	return slices.ContainsFunc(n.faults, func(s *suspect) bool { return s.fault == fault && s.role == unneeded })

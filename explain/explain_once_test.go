@@ -14,7 +14,7 @@ import (
 
 func TestALossAndItsExampleAreExplainedOnce(t *testing.T) {
 	for _, expr := range []string{"traffic.due - traffic.delivered < 5", "traffic.lost < 5 || traffic.delivery_ratio == 1"} {
-		p, err := explain.OfScenario(load(t, cut, fmt.Sprintf("[[expect]]\nat_end = %q", expr)), scenarios.Options{})
+		p, err := explain.OfScenario(mustLoad(t, cut, fmt.Sprintf("[[expect]]\nat_end = %q", expr)), scenarios.Options{})
 		require.NoError(t, err)
 		x, err := explain.ExplainFailure(p)
 		require.NoError(t, err)

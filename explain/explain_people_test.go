@@ -9,6 +9,7 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/trust"
 )
@@ -45,13 +46,13 @@ topology = { kind = "full", nodes = 3 }
 link.loss = "100%"
 handshake = { auto = "all", tries = 1 }`
 	for _, c := range []struct {
-		scenario *scenarios.Scenario
+		scenario *schema.Scenario
 		model    trust.Model
 		want     string
 	}{
-		{load(t, needsVotes), ignoresQuorums{}, `most recently "g" at 4.*confirmed by 2 voters \(n[13], n[13]\)`},
+		{mustLoad(t, needsVotes), ignoresQuorums{}, `most recently "g" at 4.*confirmed by 2 voters \(n[13], n[13]\)`},
 		{confiding(t, "facts", allKnow, n0Lies, "trust.met > 0"), deaf{}, `^.*\nn2 received a valid proof against n0`},
-		{load(t, neverMeet), nil, "their handshake is pausing"},
+		{mustLoad(t, neverMeet), nil, "their handshake is pausing"},
 	} {
 		o := scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return c.model, nil }}
 		recorded, err := explain.OfScenario(c.scenario, o)

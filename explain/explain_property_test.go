@@ -11,6 +11,7 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // The fault "culprit" lies between a and d. The fault "decoy" lies on a spur that no expectation needs.
@@ -74,10 +75,10 @@ func TestExplanationsNameTheCulpritAndClearTheDecoy(t *testing.T) {
 		culprit := fmt.Sprintf(`{ name = "culprit", at = "7.5s", %s }`, draw("culprit", culprits...)+draw("end", "", `, until = "14s"`))
 		decoy := fmt.Sprintf(`{ name = "decoy", at = "7s", until = "15s", %s }`, draw("decoy", decoys...))
 		both := draw("order", decoy+", "+culprit, culprit+", "+decoy)
-		with := func(faults string) *scenarios.Scenario {
-			return load(t, fmt.Sprintf(twoFaults, radio, strategy, sessions, liesFrom, faults, check.expect))
+		with := func(faults string) *schema.Scenario {
+			return mustLoad(t, fmt.Sprintf(twoFaults, radio, strategy, sessions, liesFrom, faults, check.expect))
 		}
-		verdict := func(faults string) string { return run(t, with(faults), scenarios.Options{}).Verdict }
+		verdict := func(faults string) string { return mustRun(t, with(faults), scenarios.Options{}).Verdict }
 		if verdict(culprit) != scenarios.Failed || verdict(decoy) != scenarios.Passed || verdict(both) != scenarios.Failed {
 			r.Skip("the culprit doesn't decide")
 		}

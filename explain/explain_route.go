@@ -10,6 +10,7 @@ import (
 	"meshsim/explain/split"
 	"meshsim/internal/text/human"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -28,7 +29,7 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 			*end = p.Names[n]
 		}
 	}
-	route, err := p.Scenario.RouteAt(a, b, at, p.options)
+	route, err := run.RouteAt(p.Scenario, a, b, at, p.options)
 	if err != nil {
 		return nil, err
 	}
@@ -193,7 +194,7 @@ func (p *RecordedRun) changesBeforeDrop(drop *trace.Event) (CausalChain, error) 
 		return before, err
 	}
 	// A policy need not report its routes, and then only a probe tells a loop from a missing route.
-	route, err := p.Scenario.RouteAt(node, destination, time.Duration(drop.T), p.options)
+	route, err := run.RouteAt(p.Scenario, node, destination, time.Duration(drop.T), p.options)
 	if err == nil && !route.Up {
 		before.Steps = append(before.Steps, Step{T: drop.T, Text: fmt.Sprintf("a probe from %s stops: %s", node, route.Stop)})
 	}

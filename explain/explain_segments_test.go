@@ -9,6 +9,7 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/trace"
 )
 
@@ -29,7 +30,7 @@ func TestExplainSegments(t *testing.T) {
 			"acknowledgement of segment 2", "acknowledgement of segment 3",
 		}},
 	} {
-		s, err := scenarios.LoadBytes([]byte(`version = 5
+		s, err := load.Bytes([]byte(`version = 5
 duration = "3s"
 [topology]
 kind = "links"

@@ -8,7 +8,7 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/text/human"
 	"meshsim/netmodel/earliest"
-	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -19,7 +19,7 @@ import (
 // contactPlan answers questions about the planned contacts of a scenario with stores. It ignores
 // faults, queues and latencies, so a path that it does not find is certain not to exist.
 type contactPlan struct {
-	scenario *scenarios.Scenario
+	scenario *schema.Scenario
 	mesh     *topology.Mesh
 	paths    *earliest.Plan
 	hops     map[sim.NodeID][]int // a cache for hopsTo
@@ -30,7 +30,7 @@ func (p *RecordedRun) contactPlan() (*contactPlan, error) {
 	if p.Scenario == nil || !p.Scenario.Routing.Stores() {
 		return nil, nil
 	}
-	m, err := p.Scenario.Mesh()
+	m, err := topology.New(p.Scenario)
 	if err != nil {
 		return nil, err
 	}

@@ -14,11 +14,12 @@ import (
 	"meshsim/clock"
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
-func past(t *testing.T, s *scenarios.Scenario) *explain.RecordedRun {
+func past(t *testing.T, s *schema.Scenario) *explain.RecordedRun {
 	t.Helper()
 	p, err := explain.OfScenario(s, scenarios.Options{})
 	require.NoError(t, err)
@@ -86,7 +87,7 @@ func TestExplainOwnMessages(t *testing.T) {
 		`at_end = "traffic.classes.web.lost_by.no_route == 100"`: "every message arrived",
 	} {
 		t.Run(expect, func(t *testing.T) {
-			x, err := explain.ExplainFailure(past(t, load(t, twoClasses, "[[expect]]", expect)))
+			x, err := explain.ExplainFailure(past(t, mustLoad(t, twoClasses, "[[expect]]", expect)))
 			require.NoError(t, err)
 			assert.Contains(t, textOf(x), want)
 		})
@@ -109,7 +110,7 @@ func TestExplainFailure(t *testing.T) {
 		`at_end = "sessions.opened == 1"`:            {"events counted by sessions.opened"},
 	} {
 		t.Run(expect, func(t *testing.T) {
-			x, err := explain.ExplainFailure(past(t, load(t, cut, "[[expect]]", expect)))
+			x, err := explain.ExplainFailure(past(t, mustLoad(t, cut, "[[expect]]", expect)))
 			require.NoError(t, err)
 			text := textOf(x)
 			for _, w := range want {
@@ -122,7 +123,7 @@ func TestExplainFailure(t *testing.T) {
 
 // For drops at a link, the fault is named.
 func TestExplainNamesTheFault(t *testing.T) {
-	x, err := explain.ExplainFailure(past(t, load(t, cut, "[routing]\nstrategy = 'flood'\n[[expect]]\nat_end = 'traffic.delivery_ratio >= 0.99'")))
+	x, err := explain.ExplainFailure(past(t, mustLoad(t, cut, "[routing]\nstrategy = 'flood'\n[[expect]]\nat_end = 'traffic.delivery_ratio >= 0.99'")))
 	require.NoError(t, err)
 	assert.Contains(t, textOf(x), `link_down at n2 → n3, because of link_down "far", which began at 1s`)
 	assert.Contains(t, textOf(x), `lost on n3 → n2: the link is down [link_down "far", which began at 1s]`)
@@ -130,7 +131,7 @@ func TestExplainNamesTheFault(t *testing.T) {
 }
 
 func TestExplainWithoutAFailure(t *testing.T) {
-	_, err := explain.ExplainFailure(past(t, load(t, cut)))
+	_, err := explain.ExplainFailure(past(t, mustLoad(t, cut)))
 	assert.ErrorIs(t, err, explain.ErrNothingFailed)
 }
 
@@ -148,9 +149,9 @@ func ofTrace(t *testing.T, lines []string) *explain.RecordedRun {
 // A drop is followed back to the origin of its message, however little the trace
 // contains.
 func TestExplainDropFromAThinTrace(t *testing.T) {
-	s := load(t, cut, "[routing]\nstrategy = 'flood'")
+	s := mustLoad(t, cut, "[routing]\nstrategy = 'flood'")
 	var drop trace.Event
-	run(t, s, scenarios.Options{Sinks: []trace.Sink{sinkFunc(func(e *trace.Event) {
+	mustRun(t, s, scenarios.Options{Sinks: []trace.Sink{sinkFunc(func(e *trace.Event) {
 		if e.Kind == trace.EnvelopeDropped && e.Reason == trace.LinkIsDown && e.Destination == 3 && len(e.Path) == 3 && drop.Seq == 0 {
 			drop = *e
 		}
@@ -185,7 +186,7 @@ func (f sinkFunc) Emit(e *trace.Event) { f(e) }
 
 // The route is the one that nodes would use, and the explanation names what changed it.
 func TestExplainRoute(t *testing.T) {
-	p := past(t, load(t, cut))
+	p := past(t, mustLoad(t, cut))
 	for at, want := range map[time.Duration]string{
 		500 * time.Millisecond:  "3 hops: n0 → n1 → n2 → n3",
 		1500 * time.Millisecond: "a packet would not arrive: n0 has no usable next hop",
@@ -195,7 +196,7 @@ func TestExplainRoute(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, want, x.Answer[0], "at %v", at)
 	}
-	stalled, err := scenarios.Load(nil, "stalled-link")
+	stalled, err := load.File(nil, "stalled-link")
 	require.NoError(t, err)
 	held, err := explain.ExplainRoute(past(t, stalled), "n0", "n3", 3*time.Second)
 	require.NoError(t, err)
@@ -208,7 +209,7 @@ func TestExplainRoute(t *testing.T) {
 
 // A trace of another engine version is used as it is, and so is one that a rerun doesn't match.
 func TestRecordsOfOtherEnginesAndOtherRuns(t *testing.T) {
-	s := load(t, cut)
+	s := mustLoad(t, cut)
 	lines := record(t, s, scenarios.Options{}, everything)
 	foreign := append([]string{strings.Replace(lines[0], fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":99`, 1)}, lines[1:]...)
 	p := ofTrace(t, foreign)
@@ -240,7 +241,7 @@ func TestRecordsOfOtherEnginesAndOtherRuns(t *testing.T) {
 
 func TestOnlyARecordedDigestCanDiffer(t *testing.T) {
 	for digest, notes := range map[string]int{"": 0, "another": 1} {
-		s := load(t, cut)
+		s := mustLoad(t, cut)
 		s.Record = &schema.Record{Engine: scenarios.Engine, Digest: digest}
 		p := past(t, s)
 		_, err := explain.Inspect(p, time.Second, nil)
@@ -251,7 +252,7 @@ func TestOnlyARecordedDigestCanDiffer(t *testing.T) {
 
 // The state at a time matches the events up to it.
 func TestInspect(t *testing.T) {
-	s := load(t, cut)
+	s := mustLoad(t, cut)
 	at := 1500 * time.Millisecond
 	m, err := explain.Inspect(past(t, s), at, []string{"n2", "n0"})
 	require.NoError(t, err)
@@ -262,7 +263,7 @@ func TestInspect(t *testing.T) {
 	assert.Empty(t, m.Nodes[0].Routes[2].Next, "to n3")
 	assert.Equal(t, []string{"n1"}, m.Nodes[0].Routes[0].Next, "to n0")
 	var sent, events int64
-	run(t, s, scenarios.Options{Sinks: []trace.Sink{sinkFunc(func(e *trace.Event) {
+	mustRun(t, s, scenarios.Options{Sinks: []trace.Sink{sinkFunc(func(e *trace.Event) {
 		if e.T <= clock.Time(at) {
 			events++
 			if e.Kind == trace.EnvelopeSent {

@@ -13,6 +13,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -48,7 +49,7 @@ func ExplainTrust(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 		if at == AtTheEnd {
 			at = time.Duration(result.SimNS)
 		}
-		m, err := p.Scenario.Inspect(at, []string{a}, p.options)
+		m, err := run.Inspect(p.Scenario, at, []string{a}, p.options)
 		if err != nil {
 			return nil, err
 		}
@@ -118,12 +119,12 @@ func (p *RecordedRun) node(id string) (sim.NodeID, error) {
 		return sim.NodeID(i), nil
 	}
 	if p.Scenario != nil {
-		if m, err := p.Scenario.Mesh(); err == nil {
+		if m, err := topology.New(p.Scenario); err == nil {
 			if n, ok := m.Lookup(id); ok {
 				return n, nil
 			}
 		}
-		if _, err := p.Scenario.Inspect(0, []string{id}, p.options); err != nil {
+		if _, err := run.Inspect(p.Scenario, 0, []string{id}, p.options); err != nil {
 			return sim.NoNode, err
 		}
 	}

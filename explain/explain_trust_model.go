@@ -23,7 +23,7 @@ const maxModelText = 200
 // Describe more often than any other, so it only counts if it has the given digest.
 func (p *RecordedRun) unchangedTrust(f *eventFormatter, pair subject, until clock.Time, finalLevel, digest string) (CausalChain, error) {
 	log := &evidenceLog{pair: pair, until: until}
-	code := p.options.Code().Over(assemble.CodeOf((*schema.Scenario)(p.Scenario)))
+	code := p.options.Code().Over(assemble.CodeOf(p.Scenario))
 	o := p.options.With(log.watch(code))
 	o.Sinks, o.OnStderr, o.OnNote = nil, nil, func(string) {} // the first run has printed the same
 	switch r, err := rerun.RunToEnd(p.Scenario, o); {

@@ -11,6 +11,8 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trust"
@@ -62,7 +64,7 @@ func (m amnesiac) options() scenarios.Options {
 }
 
 // unchangedEvidence explains n0's trust in n1, and also returns the lines of the second account.
-func unchangedEvidence(t *testing.T, s *scenarios.Scenario, o scenarios.Options, at time.Duration) (x *explain.Explanation, lines []string) {
+func unchangedEvidence(t *testing.T, s *schema.Scenario, o scenarios.Options, at time.Duration) (x *explain.Explanation, lines []string) {
 	t.Helper()
 	p, err := explain.OfScenario(s, o)
 	require.NoError(t, err)
@@ -78,13 +80,13 @@ func unchangedEvidence(t *testing.T, s *scenarios.Scenario, o scenarios.Options,
 }
 
 func TestExplainTrustShowsTheHandshakeThatErasedAScore(t *testing.T) {
-	s := load(t, steadyLiar, `fault = [{ kind = "crash", nodes = "n1", at = "4500ms", until = "4600ms", lose = "state" }]`)
+	s := mustLoad(t, steadyLiar, `fault = [{ kind = "crash", nodes = "n1", at = "4500ms", until = "4600ms", lose = "state" }]`)
 	o := amnesiac{answer: trust.Probing}.options()
 	perRun := scenarios.Options{PerRun: func([]string) scenarios.Code { return o.Code() }}
 	for name, c := range map[string]struct {
-		s *scenarios.Scenario
+		s *schema.Scenario
 		o scenarios.Options
-	}{"options": {s, o}, "scenario": {s.WithNodes(o), scenarios.Options{}}, "PerRun": {s, perRun}} {
+	}{"options": {s, o}, "scenario": {assemble.WithNodes(s, o), scenarios.Options{}}, "PerRun": {s, perRun}} {
 		x, lines := unchangedEvidence(t, c.s, c.o, 8*time.Second)
 		assert.Regexp(t, `^at 4\.\d+s, stays probing \(conflict on "a", repeated\): a statement by n1 contradicts .* \(lies: 2\)
 at [\d.]+s, stays probing \(handshake\): n1 answered a challenge from n0 \(lies: 0\)
@@ -95,7 +97,7 @@ at [\d.]+s, stays probing \(handshake\): n1 answered a challenge from n0 \(lies:
 }
 
 func TestUnchangedEvidenceStartsWithTheCurrentModel(t *testing.T) {
-	s := load(t, steadyLiar, `fault = [{ kind = "crash", nodes = "n0", at = "10500ms", until = "10600ms", lose = "state" }]`)
+	s := mustLoad(t, steadyLiar, `fault = [{ kind = "crash", nodes = "n0", at = "10500ms", until = "10600ms", lose = "state" }]`)
 	o := amnesiac{answer: trust.Probing}.options()
 	for at, first := range map[time.Duration]string{10 * time.Second: `^at 4\.`, 20 * time.Second: `^at 1\d\.`} {
 		_, lines := unchangedEvidence(t, s, o, at)
@@ -105,7 +107,7 @@ func TestUnchangedEvidenceStartsWithTheCurrentModel(t *testing.T) {
 }
 
 func TestUnchangedEvidenceIncludesAnOverruledAnswer(t *testing.T) {
-	_, lines := unchangedEvidence(t, load(t, steadyLiar), amnesiac{answer: trust.Blocked}.options(), explain.AtTheEnd)
+	_, lines := unchangedEvidence(t, mustLoad(t, steadyLiar), amnesiac{answer: trust.Blocked}.options(), explain.AtTheEnd)
 	require.Len(t, lines, 1, "the second lie blocks")
 	assert.Regexp(t, `stays trusted .*\(lies: 1\); the model answered blocked, but`, lines[0])
 }
@@ -114,7 +116,7 @@ func TestUnchangedEvidenceIsBoundedAndEscaped(t *testing.T) {
 	m := amnesiac{answer: trust.Probing, describe: func(m *amnesiac) string {
 		return fmt.Sprint(m.lies, "\x1b[2J\n\xff", strings.Repeat("é", 1000))
 	}}
-	x, lines := unchangedEvidence(t, load(t, steadyLiar), m.options(), explain.AtTheEnd)
+	x, lines := unchangedEvidence(t, mustLoad(t, steadyLiar), m.options(), explain.AtTheEnd)
 	require.Len(t, lines, 40)
 	assert.Equal(t, 16, x.Accounts[1].Left)
 	assert.Regexp(t, `\(2\\x1b\[2J\\n`+"\uFFFD"+`é{193}…\)$`, lines[0])
@@ -127,7 +129,7 @@ func TestUnchangedEvidenceIsOmittedIfWatchingChangesTheRun(t *testing.T) {
 		"panics":            func(m *amnesiac) string { return fmt.Sprint(1 / (m.lies - 5)) },
 	} {
 		m := amnesiac{answer: trust.Probing, describe: describe}
-		x, lines := unchangedEvidence(t, load(t, steadyLiar, `trust.warnings = "none"`), m.options(), explain.AtTheEnd)
+		x, lines := unchangedEvidence(t, mustLoad(t, steadyLiar, `trust.warnings = "none"`), m.options(), explain.AtTheEnd)
 		assert.Empty(t, lines, name)
 		assert.Contains(t, strings.Join(x.Notes, "\n"), "Describe must neither panic nor change the model", name)
 	}
@@ -136,7 +138,7 @@ func TestUnchangedEvidenceIsOmittedIfWatchingChangesTheRun(t *testing.T) {
 func TestBuiltInModelsListNoUnchangedEvidence(t *testing.T) {
 	noModel := scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return nil, nil }}
 	for _, o := range []scenarios.Options{{}, noModel} {
-		x, _ := unchangedEvidence(t, load(t, steadyLiar, `trust.model = "beta"`), o, explain.AtTheEnd)
+		x, _ := unchangedEvidence(t, mustLoad(t, steadyLiar, `trust.model = "beta"`), o, explain.AtTheEnd)
 		assert.Len(t, x.Accounts, 1)
 		assert.Empty(t, x.Notes)
 	}

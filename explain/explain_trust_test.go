@@ -11,6 +11,7 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/trace"
 )
 
@@ -102,7 +103,7 @@ const warned = `  n0 changes its trust in n4 from trusted to probing (conflict):
 // The explanation says who convinced whom, and why they were believed, at a time and at
 // the end. A thin trace gives the same answer as the scenario.
 func TestExplainTrust(t *testing.T) {
-	s := load(t, hearsay)
+	s := mustLoad(t, hearsay)
 	then, err := explain.ExplainTrust(past(t, s), "n0", "n4", 11*time.Second)
 	require.NoError(t, err)
 	assert.Equal(t, "n0's trust in n4 at 11s", then.Question)
@@ -127,7 +128,7 @@ missing: "not sea" (version 2) is no longer being verified; n4 would have to rep
 // A trace of another engine version explains as much as it contains: who, perhaps when,
 // but not what.
 func TestExplainTrustOfAForeignTrace(t *testing.T) {
-	s := load(t, hearsay)
+	s := mustLoad(t, hearsay)
 	foreign := func(level trace.Level) *explain.RecordedRun {
 		lines := record(t, s, scenarios.Options{}, trace.Filter{Level: level})
 		lines[0] = strings.Replace(lines[0], fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":99`, 1)
@@ -226,7 +227,7 @@ func TestExplainTrustByItsEvidence(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			x, err := explain.ExplainTrust(past(t, load(t, village+c.text)), c.a, c.b, explain.AtTheEnd)
+			x, err := explain.ExplainTrust(past(t, mustLoad(t, village+c.text)), c.a, c.b, explain.AtTheEnd)
 			require.NoError(t, err)
 			for _, want := range c.want {
 				assert.Contains(t, tree(x), want)
@@ -237,7 +238,7 @@ func TestExplainTrustByItsEvidence(t *testing.T) {
 
 // Trust lost by a replay is explained by the message that was refused.
 func TestExplainTrustOfAReplay(t *testing.T) {
-	framing, err := scenarios.Load(nil, "replay-framing")
+	framing, err := load.File(nil, "replay-framing")
 	require.NoError(t, err)
 	x, err := explain.ExplainTrust(past(t, framing), "a", "b", explain.AtTheEnd)
 	require.NoError(t, err)
@@ -269,7 +270,7 @@ func TestExplainMissingTrust(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			x, err := explain.ExplainTrust(past(t, load(t, strings.Replace(village, "line", "full", 1)+c.text)), "n0", "n3", explain.AtTheEnd)
+			x, err := explain.ExplainTrust(past(t, mustLoad(t, strings.Replace(village, "line", "full", 1)+c.text)), "n0", "n3", explain.AtTheEnd)
 			require.NoError(t, err)
 			assert.Equal(t, c.want, x.Answer[len(x.Answer)-len(c.want):])
 		})

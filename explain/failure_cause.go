@@ -20,13 +20,13 @@ const (
 
 // TraceFailure is AnalyzeFailure without the runs that omit faults or adversaries. If faultsCleared is true,
 // the caller has ruled out the faults, and the cause doesn't list them.
-func TraceFailure(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, faultsCleared bool) (*FailureReport, error) {
+func TraceFailure(s *schema.Scenario, r *scenarios.Result, o scenarios.Options, faultsCleared bool) (*FailureReport, error) {
 	return TraceFailureWithout(s, r, o, func(string) bool { return faultsCleared })
 }
 
 // TraceFailureWithout is TraceFailure for a caller that has ruled out some faults. The cause omits them and their effects.
 func TraceFailureWithout(
-	s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, isUnneeded func(fault string) bool,
+	s *schema.Scenario, r *scenarios.Result, o scenarios.Options, isUnneeded func(fault string) bool,
 ) (*FailureReport, error) {
 	a := FirstFailure(r)
 	if a == nil {
@@ -42,7 +42,7 @@ func TraceFailureWithout(
 }
 
 // findCause sets Cause and Events. It leaves them empty rather than list unrelated events.
-func (a *FailureReport) findCause(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options, isUnneeded func(string) bool) error {
+func (a *FailureReport) findCause(s *schema.Scenario, r *scenarios.Result, o scenarios.Options, isUnneeded func(string) bool) error {
 	first := tally.ChecksOf(r).First()
 	takesOneRun := first.Kind == failure.Expectation && hasCounterexample(*first.Expectation)
 	if r.Events > maxCauseEvents && !takesOneRun {

@@ -7,10 +7,12 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/protocol/datagram"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/verdict/failure"
@@ -38,12 +40,12 @@ type FailureReport struct {
 // AnalyzeFailure describes the first failure of a run. It reruns the scenario without its faults
 // and without its adversaries, if it has any; if both reruns fail, also without either. A few more
 // runs find the causes. It returns nil for a run without a failure.
-func AnalyzeFailure(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (*FailureReport, error) {
+func AnalyzeFailure(s *schema.Scenario, r *scenarios.Result, o scenarios.Options) (*FailureReport, error) {
 	a := FirstFailure(r)
 	if a == nil {
 		return nil, nil
 	}
-	if r.Answers() == nil || s.MayExec() { // recorded responses fit only the original run
+	if r.Answers() == nil || s.Origin().MayExec() { // recorded responses fit only the original run
 		if err := a.rerunWithout(s, o); err != nil {
 			return nil, err
 		}
@@ -55,11 +57,11 @@ func AnalyzeFailure(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Opti
 }
 
 // rerunWithout sets the verdicts of the runs without faults and adversaries.
-func (a *FailureReport) rerunWithout(s *scenarios.Scenario, o scenarios.Options) error {
+func (a *FailureReport) rerunWithout(s *schema.Scenario, o scenarios.Options) error {
 	honest, canBeHonest := withoutAdversaries(s)
 	for _, c := range []struct {
 		verdict       *string
-		scenario      *scenarios.Scenario
+		scenario      *schema.Scenario
 		withoutFaults bool
 		wanted        func() bool
 	}{
@@ -87,16 +89,16 @@ func (a *FailureReport) rerunWithout(s *scenarios.Scenario, o scenarios.Options)
 
 // withoutAdversaries returns the scenario with honest nodes only. It reports false if it has
 // no adversaries, or can't run without them, such as one that names further ids of a sybil.
-func withoutAdversaries(s *scenarios.Scenario) (*scenarios.Scenario, bool) {
+func withoutAdversaries(s *schema.Scenario) (*schema.Scenario, bool) {
 	if len(s.Adversaries) == 0 {
 		return nil, false
 	}
-	honest, err := s.SelfContained() // so that the set "honest" keeps its members
+	honest, err := assemble.SelfContained(s) // so that the set "honest" keeps its members
 	if err != nil {
 		return nil, false
 	}
 	honest.Adversaries = nil
-	_, err = honest.Validate()
+	_, err = run.Validate(honest)
 	return honest, err == nil
 }
 

@@ -11,12 +11,14 @@ import (
 	"meshsim/clock"
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 )
 
-func examine(t *testing.T, s *scenarios.Scenario) *explain.FailureReport {
+func examine(t *testing.T, s *schema.Scenario) *explain.FailureReport {
 	t.Helper()
-	a, err := explain.AnalyzeFailure(s, run(t, s, scenarios.Options{}), scenarios.Options{})
+	a, err := explain.AnalyzeFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{})
 	require.NoError(t, err)
 	return a
 }
@@ -31,7 +33,7 @@ func eventTime(t *testing.T, line string) clock.Time {
 }
 
 func TestFailureReportFollowsTheOffendingPacket(t *testing.T) {
-	a := examine(t, load(t, cut, `[[expect]]
+	a := examine(t, mustLoad(t, cut, `[[expect]]
 name = "short paths"
 always = "!(envelope.origin == 'n3' && envelope.hops >= 2)"`))
 	assert.Equal(t, "short paths", a.What)
@@ -56,7 +58,7 @@ func TestFailureReportShowsOnlyCauses(t *testing.T) {
 		{"false", ""},
 	} {
 		t.Run(tt.expression, func(t *testing.T) {
-			a := examine(t, load(t, cut, "[[expect]]\nat_end = \""+tt.expression+"\""))
+			a := examine(t, mustLoad(t, cut, "[[expect]]\nat_end = \""+tt.expression+"\""))
 			assert.Equal(t, clock.Time(4e9), a.At)
 			if tt.lastEvent == "" {
 				assert.Nil(t, a.Cause, "the run also fails without the fault")
@@ -72,8 +74,8 @@ func TestFailureReportShowsOnlyCauses(t *testing.T) {
 }
 
 func TestFailureReportSkipsTheCausesOfALargeRun(t *testing.T) {
-	s := load(t, cut, "[[expect]]\nat_end = \"drops.no_route == 0\"")
-	r := run(t, s, scenarios.Options{})
+	s := mustLoad(t, cut, "[[expect]]\nat_end = \"drops.no_route == 0\"")
+	r := mustRun(t, s, scenarios.Options{})
 	r.Events = 1_000_001
 	a, err := explain.AnalyzeFailure(s, r, scenarios.Options{})
 	require.NoError(t, err)
@@ -82,7 +84,7 @@ func TestFailureReportSkipsTheCausesOfALargeRun(t *testing.T) {
 }
 
 func TestFailureReportNamesTheFirstFailure(t *testing.T) {
-	s := load(t, cut, `[[expect]]
+	s := mustLoad(t, cut, `[[expect]]
 name = "at the end"
 at_end = "false"
 [[expect]]
@@ -97,12 +99,12 @@ by = "2s"`)
 }
 
 func TestNoFailureToAnalyze(t *testing.T) {
-	assert.Nil(t, examine(t, load(t, cut)))
+	assert.Nil(t, examine(t, mustLoad(t, cut)))
 }
 
 func TestAnalyzeFailureIsInterrupted(t *testing.T) {
-	s := load(t, cut, "[[expect]]\nat_end = \"drops.no_route == 0\"")
-	r := run(t, s, scenarios.Options{})
+	s := mustLoad(t, cut, "[[expect]]\nat_end = \"drops.no_route == 0\"")
+	r := mustRun(t, s, scenarios.Options{})
 	for _, questions := range []int{1, 6} { // in the first of its runs, and in the second
 		_, err := explain.AnalyzeFailure(s, r, scenarios.Options{Stop: stopAfter(questions)})
 		assert.Equal(t, rerun.ErrInterrupted, err)
@@ -110,7 +112,7 @@ func TestAnalyzeFailureIsInterrupted(t *testing.T) {
 }
 
 func TestTimelineHasPhases(t *testing.T) {
-	s := load(t, cut, "[[expect]]\nat_end = \"traffic.delivery_ratio > 0.5\"")
+	s := mustLoad(t, cut, "[[expect]]\nat_end = \"traffic.delivery_ratio > 0.5\"")
 	timeline, err := explain.BuildTimeline(s, scenarios.Options{})
 	require.NoError(t, err)
 	assert.Equal(t, []string{"Three in a line; the far link fails."}, timeline.About)
@@ -124,7 +126,7 @@ func TestTimelineHasPhases(t *testing.T) {
 	assert.Equal(t, []string{"link down n2→n3", "link down n3→n2"}, during.Events)
 	assert.Equal(t, []string{"link up n2→n3", "link up n3→n2"}, after.Events)
 
-	traffic := run(t, s, scenarios.Options{}).Metrics.Traffic
+	traffic := mustRun(t, s, scenarios.Options{}).Metrics.Traffic
 	assert.Equal(t, traffic.Sent, before.Sent+during.Sent+after.Sent)
 	assert.Equal(t, traffic.Delivered, before.Delivered+during.Delivered+after.Delivered)
 	assert.Less(t, during.Delivered, during.Expected)
@@ -138,7 +140,7 @@ func TestTimelineHasPhases(t *testing.T) {
 }
 
 func TestTimelineOfABroadcast(t *testing.T) {
-	timeline, err := explain.BuildTimeline(load(t, `version = 5
+	timeline, err := explain.BuildTimeline(mustLoad(t, `version = 5
 duration = "1s"
 [topology]
 kind = "full"
@@ -159,9 +161,9 @@ interval = "100ms"`), scenarios.Options{})
 }
 
 func TestTimelineCountsHandshakes(t *testing.T) {
-	text, err := scenarios.Builtin("overloaded-peer")
+	text, err := load.Builtin("overloaded-peer")
 	require.NoError(t, err)
-	s, err := scenarios.LoadBytes(text, "overloaded-peer")
+	s, err := load.Bytes(text, "overloaded-peer")
 	require.NoError(t, err)
 	timeline, err := explain.BuildTimeline(s, scenarios.Options{})
 	require.NoError(t, err)

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
 
@@ -19,5 +20,5 @@ func Inspect(p *RecordedRun, at time.Duration, ids []string) (*scenarios.Snapsho
 			return nil, err
 		}
 	}
-	return p.Scenario.Inspect(at, ids, p.options)
+	return run.Inspect(p.Scenario, at, ids, p.options)
 }

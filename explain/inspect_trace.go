@@ -11,9 +11,11 @@ import (
 	"meshsim/clock"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -58,7 +60,7 @@ func (p *RecordedRun) inspectTrace(at time.Duration, ids []string) (*scenarios.S
 // recordedConfig returns the configuration of the scenario in a trace, for what events leave
 // out: anchors, adversaries and the window of the metrics. It starts no program.
 func recordedConfig(h *trace.Header) (world.Config, error) {
-	s, err := scenarios.FromTrace(*h)
+	s, err := load.FromTrace(*h)
 	if err != nil {
 		return world.Config{}, err
 	}
@@ -67,7 +69,7 @@ func recordedConfig(h *trace.Header) (world.Config, error) {
 
 // MetricsConfig returns the configuration of a scenario's metrics, for export.Run. It fails if
 // the header has other nodes than the scenario. It starts no program.
-func MetricsConfig(s *scenarios.Scenario, h *trace.Header) (*observe.MetricsConfig, error) {
+func MetricsConfig(s *schema.Scenario, h *trace.Header) (*observe.MetricsConfig, error) {
 	c, err := configOf(s, h)
 	if err != nil {
 		return nil, err
@@ -76,15 +78,15 @@ func MetricsConfig(s *scenarios.Scenario, h *trace.Header) (*observe.MetricsConf
 	return &c.Metrics, nil
 }
 
-func configOf(s *scenarios.Scenario, h *trace.Header) (world.Config, error) {
-	m, err := s.Mesh()
+func configOf(s *schema.Scenario, h *trace.Header) (world.Config, error) {
+	m, err := topology.New(s)
 	if err != nil {
 		return world.Config{}, err
 	}
 	if !slices.Equal(m.IDs(), h.Names) {
 		return world.Config{}, fmt.Errorf("scenario %s and its trace have different nodes", s.Name)
 	}
-	b, err := assemble.NewBuilder((*schema.Scenario)(s), m, assemble.Options{OutcomeOnly: true, Answers: new(program.Recording).Play}, nil)
+	b, err := assemble.NewBuilder(s, m, assemble.Options{OutcomeOnly: true, Answers: new(program.Recording).Play}, nil)
 	if err != nil {
 		return world.Config{}, err
 	}

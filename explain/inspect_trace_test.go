@@ -13,6 +13,9 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
@@ -33,9 +36,9 @@ func ofOlderEngine(t *testing.T, lines []string) *explain.RecordedRun {
 func TestInspectOfEventsAgreesWithTheRun(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	all := []*scenarios.Scenario{load(t, cut), load(t, hearsay), load(t, strings.Replace(cut, "[topology]", "session = { enabled = true }\nmeasure = { warmup = \"500ms\" }\n[topology]", 1))}
+	all := []*schema.Scenario{mustLoad(t, cut), mustLoad(t, hearsay), mustLoad(t, strings.Replace(cut, "[topology]", "session = { enabled = true }\nmeasure = { warmup = \"500ms\" }\n[topology]", 1))}
 	for _, name := range []string{"crash-restart", "replay-framing", "first-contact", "pause-backlog"} {
-		s, err := scenarios.Load(nil, name)
+		s, err := load.File(nil, name)
 		require.NoError(t, err)
 		all = append(all, s)
 	}
@@ -43,7 +46,7 @@ func TestInspectOfEventsAgreesWithTheRun(t *testing.T) {
 		lines := record(t, s, scenarios.Options{}, everything)
 		for _, at := range []time.Duration{0, s.Duration * 3 / 10, s.Duration / 2, s.Duration} {
 			t.Run(fmt.Sprint(s.Name, " at ", at), func(t *testing.T) {
-				want, err := s.Inspect(at, nil, scenarios.Options{})
+				want, err := run.Inspect(s, at, nil, scenarios.Options{})
 				require.NoError(t, err)
 				got, err := explain.Inspect(ofOlderEngine(t, lines), at, nil)
 				require.NoError(t, err)
@@ -95,10 +98,10 @@ func toldByEvents(n *world.State) []string {
 
 func TestInspectSaysWhatATraceLacks(t *testing.T) {
 	t.Parallel()
-	s := load(t, hearsay)
+	s := mustLoad(t, hearsay)
 	traced := func(f trace.Filter) []string { return record(t, s, scenarios.Options{}, f) }
 	whole := traced(everything)
-	want, err := s.Inspect(20*time.Second, nil, scenarios.Options{})
+	want, err := run.Inspect(s, 20*time.Second, nil, scenarios.Options{})
 	require.NoError(t, err)
 	unreadable := append([]string{strings.Replace(whole[0], "duration =", "unheard_of =", 1)}, whole[1:]...)
 	for name, c := range map[string]struct {
@@ -136,7 +139,7 @@ func TestInspectSaysWhatATraceLacks(t *testing.T) {
 
 func TestExplainAnswersFromEvents(t *testing.T) {
 	t.Parallel()
-	p := ofOlderEngine(t, record(t, load(t, cut, "[[expect]]\nname = \"all\"\nat_end = \"traffic.lost == 0\""), scenarios.Options{}, everything))
+	p := ofOlderEngine(t, record(t, mustLoad(t, cut, "[[expect]]\nname = \"all\"\nat_end = \"traffic.lost == 0\""), scenarios.Options{}, everything))
 	x, err := explain.ExplainFailure(p)
 	require.NoError(t, err)
 	assert.Equal(t, `why "all" failed at 4s`, x.Question)
@@ -150,7 +153,7 @@ func TestExplainAnswersFromEvents(t *testing.T) {
 }
 
 func TestInspectOfEventsCountsConsent(t *testing.T) {
-	s, err := scenarios.Load(nil, "consent")
+	s, err := load.File(nil, "consent")
 	require.NoError(t, err)
 	got, err := explain.Inspect(ofOlderEngine(t, record(t, s, scenarios.Options{}, everything)), s.Duration, nil)
 	require.NoError(t, err)

@@ -10,12 +10,13 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
 
 // firstJourney explains the first application message of a scenario.
-func firstJourney(t *testing.T, s *scenarios.Scenario) *explain.Explanation {
+func firstJourney(t *testing.T, s *schema.Scenario) *explain.Explanation {
 	var id string
 	scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{sinkFunc(func(e *trace.Event) {
 		if id == "" && e.Flow.Name != "" {

@@ -52,7 +52,7 @@ func Logs(p *RecordedRun, node string) ([]LogLine, error) {
 	if h := p.header; h.From != 0 || h.To != 0 || len(h.Nodes) > 0 {
 		p.addNote("the trace is filtered by time or node, so lines may be missing")
 	}
-	playsFailureFile := p.open == nil && collect.hasPrograms && !p.Scenario.MayExec()
+	playsFailureFile := p.open == nil && collect.hasPrograms && !p.Scenario.Origin().MayExec()
 	if playsFailureFile {
 		p.addNote("a failure file doesn't record what programs print; pass --allow-exec to run them and see that")
 	} else if p.open != nil && collect.hasPrograms {

@@ -13,6 +13,7 @@ import (
 	"meshsim/explain"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -39,7 +40,7 @@ func loggingRun(t *testing.T, text string, logs, crash bool) *explain.RecordedRu
 			c.Wake(100*time.Millisecond, 0)
 		}
 	})
-	s, err := scenarios.LoadBytes([]byte(text), "five.toml", scenarios.WithNodes(o))
+	s, err := load.Bytes([]byte(text), "five.toml", scenarios.WithNodes(o))
 	require.NoError(t, err)
 	p, err := explain.OfScenario(s, scenarios.Options{})
 	require.NoError(t, err)

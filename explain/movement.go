@@ -5,7 +5,8 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/protocol/forwarding"
-	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -26,13 +27,13 @@ type fieldLinks struct {
 	contacts   map[nodePair][]world.Contact // a link without any is always in range
 }
 
-func newMovementFinder(s *scenarios.Scenario, nodes int) movementFinder {
+func newMovementFinder(s *schema.Scenario, nodes int) movementFinder {
 	if len(s.Mobility) == 0 {
 		return movementFinder{}
 	}
 	return movementFinder{field: sync.OnceValue(func() *fieldLinks {
 		field := &fieldLinks{neighbours: neighboursOf(s, nodes), contacts: map[nodePair][]world.Contact{}}
-		if m, err := s.Mesh(); err == nil { // otherwise its run reports the error
+		if m, err := topology.New(s); err == nil { // otherwise its run reports the error
 			for _, c := range m.Contacts {
 				link := nodePair{c.From, c.To}
 				field.contacts[link] = append(field.contacts[link], c)

@@ -8,7 +8,6 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/effective"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -45,7 +44,7 @@ func (p *RecordedRun) newObserver(until clock.Time, nodes ...sim.NodeID) *nodeOb
 		b.otherModel, b.customModel = true, true
 	case p.Scenario.Trust.Model == "beta":
 		b.otherModel = true
-		b.threshold = effective.Beta((*schema.Scenario)(p.Scenario)).Threshold
+		b.threshold = effective.Beta(p.Scenario).Threshold
 	}
 	return b
 }

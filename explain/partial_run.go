@@ -20,7 +20,7 @@ func after(t clock.Time) stopRule { return func(now clock.Time) bool { return no
 
 // runUntil runs the scenario until a rule stops it, which it checks about once per virtual second.
 // A run that o.Stop interrupts is an error.
-func runUntil(s *scenarios.Scenario, o scenarios.Options, isEnough stopRule) (*scenarios.Result, error) {
+func runUntil(s *schema.Scenario, o scenarios.Options, isEnough stopRule) (*scenarios.Result, error) {
 	var reached atomic.Bool // hosts poll Stop concurrently
 	advance, stop := o.Advance, o.Stop
 	isInterrupted := func() bool { return stop != nil && stop() }
@@ -31,7 +31,7 @@ func runUntil(s *scenarios.Scenario, o scenarios.Options, isEnough stopRule) (*s
 		}
 		reached.Store(isEnough(clock.Time(now)))
 	}
-	r, err := run.Checked((*schema.Scenario)(s), o)
+	r, err := run.Checked(s, o)
 	if isInterrupted() {
 		return nil, rerun.ErrInterrupted
 	}
@@ -39,7 +39,7 @@ func runUntil(s *scenarios.Scenario, o scenarios.Options, isEnough stopRule) (*s
 }
 
 // runUntilFailed is runUntil, but also stops once the expectation with a name has failed.
-func runUntilFailed(s *scenarios.Scenario, o scenarios.Options, name string, isEnough stopRule) (*scenarios.Result, error) {
+func runUntilFailed(s *schema.Scenario, o scenarios.Options, name string, isEnough stopRule) (*scenarios.Result, error) {
 	hasFailed := false
 	o.OnFailed = func(e *trace.Event) { hasFailed = hasFailed || e.Name == name }
 	return runUntil(s, o, func(now clock.Time) bool { return hasFailed || isEnough(now) })

@@ -4,15 +4,16 @@ import (
 	"errors"
 	"io"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/program"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
 // Answers reads the rest of a trace for what programs answered, for Options.Answers. It
 // returns nil if the scenario has no programs.
-func Answers(s *scenarios.Scenario, r *trace.Reader) (func() program.Playback, error) {
-	programs, err := s.Programs()
+func Answers(s *schema.Scenario, r *trace.Reader) (func() program.Playback, error) {
+	programs, err := assemble.Programs(s)
 	if err != nil {
 		return nil, err
 	}

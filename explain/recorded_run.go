@@ -15,6 +15,7 @@ import (
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/schema/engines"
+	"meshsim/scenarios/topology"
 	"meshsim/trace"
 )
 
@@ -22,9 +23,9 @@ import (
 // function of its scenario, each look runs it again. If a rerun doesn't repeat the run of a trace,
 // for example because the engine or the user's code has changed, the recorded events are used instead.
 type RecordedRun struct {
-	Scenario *scenarios.Scenario // nil: only the trace is known
-	Names    []string            // node ids, indexed by node number
-	Notes    []string            // caveats about the answers, for the user
+	Scenario *schema.Scenario // nil: only the trace is known
+	Names    []string         // node ids, indexed by node number
+	Notes    []string         // caveats about the answers, for the user
 
 	options  scenarios.Options // for every run
 	open     func() (io.ReadCloser, error)
@@ -43,8 +44,8 @@ type RecordedRun struct {
 
 // OfScenario returns the run of a scenario. Of the options, Stop, Progress and Advance
 // are used, and those that decide what happens.
-func OfScenario(s *scenarios.Scenario, o scenarios.Options) (*RecordedRun, error) {
-	m, err := s.Mesh()
+func OfScenario(s *schema.Scenario, o scenarios.Options) (*RecordedRun, error) {
+	m, err := topology.New(s)
 	if err != nil {
 		return nil, err
 	}
@@ -82,7 +83,7 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	if errors.As(err, new(rerun.ChangedNetworkError)) {
 		return p.withoutRerun("because " + err.Error()), nil
 	}
-	likeness := engines.CompareRun(p.header.Engine, p.header.Files, (*schema.Scenario)(s))
+	likeness := engines.CompareRun(p.header.Engine, p.header.Files, s)
 	if err != nil && likeness == engines.OftenMisread {
 		return p.withoutRerun("which " + rerun.EngineError{p.header.Engine}.Error()), nil
 	}
@@ -99,11 +100,11 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	if err != nil {
 		return nil, cmp.Or(p.damage(), err)
 	}
-	programs, err := s.Programs()
+	programs, err := assemble.Programs(s)
 	if err != nil {
 		return nil, err
 	}
-	p.Scenario, p.Notes = s.WithNodes(o), rerun.ChangedBinaries(s, p.header.Programs)
+	p.Scenario, p.Notes = assemble.WithNodes(s, o), rerun.ChangedBinaries(s, p.header.Programs)
 	responses := new(program.Recording)
 	if err := p.read(annotatedSink{responses.Emit}); err != nil {
 		return nil, err
@@ -138,7 +139,7 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 // p must have a scenario.
 func (p *RecordedRun) described() *schema.Scenario {
 	if p.withCode == nil {
-		p.withCode = assemble.WithCode((*schema.Scenario)(p.Scenario), &p.options)
+		p.withCode = assemble.WithCode(p.Scenario, &p.options)
 		customcode.Resolve(p.withCode)
 	}
 	return p.withCode

@@ -12,8 +12,9 @@ import (
 	"meshsim/explain/split"
 	"meshsim/internal/protocol/forwarding"
 	"meshsim/internal/text/human"
-	"meshsim/scenarios"
 	"meshsim/scenarios/effective/customcode"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/delivery"
@@ -63,9 +64,9 @@ func (f *blockFinder) readScenario(p *RecordedRun, staticRoutes map[nodePair]sim
 }
 
 // neighboursOf returns, by node, the nodes to which it ever has a link.
-func neighboursOf(s *scenarios.Scenario, nodes int) [][]sim.NodeID {
+func neighboursOf(s *schema.Scenario, nodes int) [][]sim.NodeID {
 	all := make([][]sim.NodeID, nodes)
-	if m, err := s.Mesh(); err == nil { // otherwise its run reports the error
+	if m, err := topology.New(s); err == nil { // otherwise its run reports the error
 		for i := range m.Links {
 			l := &m.Links[i]
 			all[l.From] = append(all[l.From], l.To)

@@ -23,11 +23,11 @@ type Repeated struct {
 // RepeatHosts runs a scenario with hosts again in this process, and compares it with the first
 // run. That reveals package-level state, unless the hosts of each run get a new process. It
 // returns nil if the scenario has no hosts.
-func RepeatHosts(s *scenarios.Scenario, o scenarios.Options, first *scenarios.Result) (*Repeated, error) {
-	if !assemble.HasHosts((*schema.Scenario)(s)) {
+func RepeatHosts(s *schema.Scenario, o scenarios.Options, first *scenarios.Result) (*Repeated, error) {
+	if !assemble.HasHosts(s) {
 		return nil, nil
 	}
-	hint := assemble.DifferenceHint(o.Code().Over(s.Code()).Hosts)
+	hint := assemble.DifferenceHint(o.Code().Over(assemble.CodeOf(s)).Hosts)
 	r, err := rerun.RunToEnd(s, o)
 	if crash, ok := errors.AsType[*scenarios.Crash](err); ok {
 		return &Repeated{Cause: "only the second run crashed: " + crash.Error() + "; " + hint}, nil

@@ -5,6 +5,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema/engines"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
@@ -42,7 +43,7 @@ func StateBeforeWith(o scenarios.Options, h trace.Header, event string) (*Before
 	if err != nil {
 		return nil, err
 	}
-	states, err := s.StateBeforeWith(o, of.Seq, []string{of.Node, of.Peer})
+	states, err := run.StateBefore(s, of.Seq, []string{of.Node, of.Peer}, o)
 	if err != nil || len(states) == 0 {
 		return nil, err
 	}

@@ -45,25 +45,25 @@ func (n *stormNode) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 func TestStormEndsWithAVerdict(t *testing.T) {
 	for _, flow := range []string{"", "t1"} {
 		o := scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return &stormNode{env, flow}, nil }}
-		s := load(t, stormRing)
-		r := run(t, s, o)
+		s := mustLoad(t, stormRing)
+		r := mustRun(t, s, o)
 		require.Equal(t, scenarios.Failed, r.Verdict)
 		assert.Regexp(t, `^a packet storm at [\d.]+ms: more than 100 packets .*"RREQ".*mesh.max_in_flight`, explain.FirstFailure(r).Value)
 
 		s.Wire.MaxInFlight = 100_000
-		assert.True(t, run(t, s, o).ReachedEnd)
+		assert.True(t, mustRun(t, s, o).ReachedEnd)
 	}
 }
 
 func TestHeavyTrafficIsNoStorm(t *testing.T) {
-	s := load(t, `version = 5
+	s := mustLoad(t, `version = 5
 duration = "100ms"
 topology = { kind = "full", nodes = 5 }
 link.latency = "40ms"
 routing.strategy = "flood"
 mesh.max_in_flight = 10
 traffic = [{ from = "n0", to = "n2", rate = "1000/s" }]`)
-	r := run(t, s, scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }})
+	r := mustRun(t, s, scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }})
 	assert.True(t, r.ReachedEnd)
 	assert.Greater(t, r.Metrics.Copies.InFlight, int64(100))
 	assert.Empty(t, r.WholeNodes, "a wrapper keeps the built-in routing")

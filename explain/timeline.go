@@ -13,6 +13,7 @@ import (
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/delivery"
@@ -60,15 +61,15 @@ type Timeline struct {
 }
 
 // BuildTimeline runs the scenario and divides the run into phases.
-func BuildTimeline(s *scenarios.Scenario, o scenarios.Options) (*Timeline, error) {
-	m, err := s.Mesh()
+func BuildTimeline(s *schema.Scenario, o scenarios.Options) (*Timeline, error) {
+	m, err := topology.New(s)
 	if err != nil {
 		return nil, err
 	}
-	n := newPhaseCollector(m.IDs(), s.Anchors(m), s.Misconducts(m), clock.Time(s.Duration))
-	n.hostOf = assemble.HostIndex((*schema.Scenario)(s))
+	n := newPhaseCollector(m.IDs(), assemble.Anchors(s, m), assemble.Misconducts(s, m), clock.Time(s.Duration))
+	n.hostOf = assemble.HostIndex(s)
 	o.Sinks = []trace.Sink{n}
-	r, err := run.Checked((*schema.Scenario)(s), o)
+	r, err := run.Checked(s, o)
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"meshsim/clock"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -240,9 +241,9 @@ func TestTimelinesAgreeWithMetrics(t *testing.T) {
 		"one-liar", "slander-relayed", "override", "claim-partition", "forgetful-claims", "slow-reader", "overflow-error", "overflow-drop-oldest", "flapping-session", "bottleneck-sessions", "crash-restart", "anchors",
 	} {
 		t.Run(name, func(t *testing.T) {
-			text, err := scenarios.Builtin(name)
+			text, err := load.Builtin(name)
 			require.NoError(t, err)
-			s, err := scenarios.LoadBytes(text, name)
+			s, err := load.Bytes(text, name)
 			require.NoError(t, err)
 			timeline, err := BuildTimeline(s, scenarios.Options{})
 			require.NoError(t, err)

@@ -13,6 +13,7 @@ import (
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -58,7 +59,7 @@ var trustCounters = []string{"trust.transitions", "trust.false_accusations", "tr
 func (q *failureExplainer) worldAt(at clock.Time, attach func(*observe.Metrics), look eventSink) (*world.World, error) {
 	o := q.run.options
 	o.Sinks = []trace.Sink{annotatedSink{look}}
-	w, err := run.Watch((*schema.Scenario)(q.run.Scenario), at, o, attach)
+	w, err := run.Watch(q.run.Scenario, at, o, attach)
 	if err != nil {
 		return nil, err
 	}
@@ -77,7 +78,7 @@ func (q *failureExplainer) surveyTrust(at clock.Time, metric string) (s *trustSu
 		byID: map[trace.EnvelopeID]*protocolMessage{}, handshakes: map[subject]*trace.Event{},
 		usages: usages{by: map[subject]*usage{}}, backlog: backlog{},
 	}
-	mesh, err := q.run.Scenario.Mesh()
+	mesh, err := topology.New(q.run.Scenario)
 	if err != nil {
 		return nil, err
 	}

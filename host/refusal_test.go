@@ -9,6 +9,9 @@ import (
 	"meshsim/host"
 	"meshsim/host/internal/process"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 )
 
 func TestRefusals(t *testing.T) {
@@ -25,15 +28,15 @@ func TestRefusals(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := loadText(t, c.text, c.programs)
-			_, err := s.Run(scenarios.Options{})
+			_, err := run.Run(s, scenarios.Options{})
 			require.ErrorContains(t, err, c.want)
-			require.ErrorContains(t, s.CheckCode(), c.want, "fuzz and shrink refuse it before any run")
+			require.ErrorContains(t, assemble.CheckOwnCode(s), c.want, "fuzz and shrink refuse it before any run")
 		})
 	}
 }
 
 func TestRefusedWithoutOverlay(t *testing.T) {
-	_, err := loadText(t, lineText("1s", ""), host.Programs{"p": idleProgram}).Run(scenarios.Options{})
+	_, err := run.Run(loadText(t, lineText("1s", ""), host.Programs{"p": idleProgram}), scenarios.Options{})
 	if process.Available {
 		require.NoError(t, err)
 	} else {
@@ -43,7 +46,7 @@ func TestRefusedWithoutOverlay(t *testing.T) {
 
 func TestGoConflictsWithExec(t *testing.T) {
 	const entry = "[[node]]\nid = 'n1'\nexec = ['./node']\n"
-	_, err := scenarios.LoadBytes([]byte(lineText("1s", entry)), "hosts.toml")
+	_, err := load.Bytes([]byte(lineText("1s", entry)), "hosts.toml")
 	require.ErrorContains(t, err, "exec for node n1")
 
 	s := loadText(t, lineText("1s", entry+"go = ''"), nil)
@@ -59,7 +62,7 @@ func TestBadFileFaults(t *testing.T) {
 		"kind = 'disk', effect = 'full', delay = '1s'": "is allowed only with",
 	} {
 		text := "fault = [{ nodes = 'n1', at = '0s', " + keys + " }]\n" + lineText("1s", "disk = 'real'")
-		_, err := scenarios.LoadBytes([]byte(text), "hosts.toml")
+		_, err := load.Bytes([]byte(text), "hosts.toml")
 		require.ErrorContains(t, err, want)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"meshsim/meshtest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
 )
 
 // splitByLiar fails because blocking n1 splits the honest nodes before n4 has met them all.
@@ -44,7 +45,7 @@ func TestCheckShrinksAsTheCommandDoes(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s, err := scenarios.LoadBytes([]byte(text), "s.toml")
 			require.NoError(t, err)
-			want, err := campaign.Shrinker{Attempts: 300}.Shrink(s)
+			want, err := campaign.Shrinker{Attempts: 300}.Shrink((*schema.Scenario)(s))
 			require.NoError(t, err)
 			r := try(t, func(r *recorder) {
 				meshtest.Check(r, scenarios.Options{}, func(*rapid.T) *scenarios.Scenario { return s }, nil)
@@ -52,7 +53,7 @@ func TestCheckShrinksAsTheCommandDoes(t *testing.T) {
 			got, err := scenarios.Load(nil, "testdata/recorded/scenario.fail.toml")
 			require.NoError(t, err, r.log.String())
 			got.Record, got.Comment = nil, nil
-			assert.Equal(t, string(want.Scenario.TOML()), string(got.TOML()))
+			assert.Equal(t, string(want.Scenario.TOML()), string((*schema.Scenario)(got).TOML()))
 			assert.Len(t, got.Adversaries, len(s.Adversaries))
 		})
 	}

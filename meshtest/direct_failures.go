@@ -9,7 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/verdict/failure"
 )
 
@@ -18,7 +18,7 @@ import (
 const failedThroughT = failure.PropertyPrefix + "the test called t.Error or t.Fatal"
 
 // runFor is run, but also notices if the user's code fails or skips the test.
-func (c *check) runFor(t rapid.TB, s *scenarios.Scenario) *trial {
+func (c *check) runFor(t rapid.TB, s *schema.Scenario) *trial {
 	failedBefore := t.Failed()
 	tried := c.run(s, c.options)
 	if test, ok := t.(interface{ Skipped() bool }); ok && test.Skipped() && !t.Failed() {
@@ -50,7 +50,7 @@ type suspects struct {
 	runs []*trial
 }
 
-func (w *suspects) watch(s *scenarios.Scenario) func(exited bool) {
+func (w *suspects) watch(s *schema.Scenario) func(exited bool) {
 	failedBefore := w.t.Failed()
 	return func(exited bool) {
 		if exited || w.t.Failed() && !failedBefore {

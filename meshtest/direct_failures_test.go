@@ -16,6 +16,7 @@ import (
 	"meshsim/meshtest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -82,7 +83,7 @@ func TestNoFailureIsLost(t *testing.T) {
 			for _, file := range files {
 				s, err := scenarios.Load(nil, file)
 				require.NoError(t, err)
-				assert.Regexp(t, c.saved, string(s.TOML()))
+				assert.Regexp(t, c.saved, string((*schema.Scenario)(s).TOML()))
 			}
 		})
 	}

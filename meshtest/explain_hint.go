@@ -7,6 +7,9 @@ import (
 
 	"meshsim/internal/text/shell"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 var word = regexp.MustCompile(`[\pL\pN_-]+`)
@@ -14,7 +17,7 @@ var word = regexp.MustCompile(`[\pL\pN_-]+`)
 // explainHint returns a command that shows what happened if only the property failed, or else "".
 // Without a question, explain would find no failure.
 func (t *trial) explainHint(path string) string {
-	m, err := t.scenario.Mesh()
+	m, err := topology.New(t.scenario)
 	if err != nil || len(m.Nodes) < 2 || t.result == nil || t.result.Verdict == scenarios.Failed {
 		return ""
 	}
@@ -35,9 +38,9 @@ func (t *trial) explainHint(path string) string {
 }
 
 // explainCommand returns a purpose, followed by the command that explains a scenario's file with the scenario's code.
-func explainCommand(purpose string, s *scenarios.Scenario, path string) string {
+func explainCommand(purpose string, s *schema.Scenario, path string) string {
 	program := "meshsim"
-	if code := s.Code(); !code.IsZero() {
+	if code := assemble.CodeOf(s); !code.IsZero() {
 		purpose += ", if your main function passes this code to cli.MainWith"
 		program = "go run ."
 		if code.Hosts != nil {
@@ -45,8 +48,8 @@ func explainCommand(purpose string, s *scenarios.Scenario, path string) string {
 		}
 	}
 	command := fmt.Sprintf("%s: %s explain %s", purpose, program, shell.Quote(path))
-	if programs, _ := s.Programs(); len(programs) > 0 {
-		command += " --allow-exec --exec-dir " + shell.Quote(s.ExecDir())
+	if programs, _ := assemble.Programs(s); len(programs) > 0 {
+		command += " --allow-exec --exec-dir " + shell.Quote(s.Origin().ExecDir())
 	}
 	return command
 }

@@ -8,6 +8,7 @@ import (
 	"meshsim/internal/testcache"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -21,7 +22,7 @@ func Faults(s *scenarios.Scenario) *rapid.Generator[schema.Fault] {
 	}
 	return rapid.Custom(func(t *rapid.T) schema.Fault {
 		testcache.DependOnRapid()
-		m, err := s.Mesh()
+		m, err := topology.New((*schema.Scenario)(s))
 		if err != nil {
 			t.Fatalf("meshtest: can't generate faults, because the scenario's topology is invalid: %v", err)
 		}

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"reflect"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
@@ -12,7 +11,7 @@ import (
 // the others come from a generator, and need not act. It is nil before the first example.
 type fixedEntries map[string]any
 
-func (fixed *fixedEntries) add(s *scenarios.Scenario) {
+func (fixed *fixedEntries) add(s *schema.Scenario) {
 	entries := fixedEntries{}
 	for i, f := range s.Faults {
 		entries[schema.ElementPath("fault", i)] = f

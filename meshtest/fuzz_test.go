@@ -13,6 +13,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -137,7 +138,7 @@ expect = [{ at_end = "traffic.latency_ns.p99 < '10ms'" }]
 	require.NoError(t, err)
 	checked := try(t, func(r *recorder) {
 		meshtest.Check(r, scenarios.Options{}, func(t *rapid.T) *scenarios.Scenario {
-			return s.WithSeed(sim.Seed(rapid.IntRange(1, 8).Draw(t, "seed")))
+			return (*scenarios.Scenario)((*schema.Scenario)(s).WithSeed(sim.Seed(rapid.IntRange(1, 8).Draw(t, "seed"))))
 		}, nil)
 	})
 	assert.True(t, checked.failed)

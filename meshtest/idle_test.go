@@ -9,6 +9,8 @@ import (
 
 	"meshsim/meshtest"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 )
 
 func TestWrittenFaultsMustActInSomeRun(t *testing.T) {
@@ -23,9 +25,9 @@ func TestWrittenFaultsMustActInSomeRun(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, scenarios.Vacuous, result.Verdict)
 
-	extended := idle.Clone()
-	extended.Faults = append(extended.Faults, meshtest.Faults(extended).Example(1))
-	result, err = extended.Run(scenarios.Options{})
+	extended := (*schema.Scenario)(idle).Clone()
+	extended.Faults = append(extended.Faults, meshtest.Faults((*scenarios.Scenario)(extended)).Example(1))
+	result, err = run.Run(extended, scenarios.Options{})
 	require.NoError(t, err)
 	if assert.Len(t, result.Untested, 1, "a generated fault excuses no written one") {
 		assert.Equal(t, "fault[0]", result.Untested[0].Key)

@@ -12,12 +12,15 @@ import (
 	"meshsim/internal/text/shell"
 	"meshsim/internal/text/termtext"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run/tally"
+	"meshsim/scenarios/schema"
 )
 
 // keepHint ends the report of a new failure.
-func keepHint(s *scenarios.Scenario, path string) string {
-	if programs, _ := s.Programs(); len(programs) > 0 {
+func keepHint(s *schema.Scenario, path string) string {
+	if programs, _ := assemble.Programs(s); len(programs) > 0 {
 		return "to make it a regression test, copy its programs beside it, and run: meshsim keep --allow-exec " + shell.Quote(path) + "\n"
 	}
 	return "to make it a regression test: meshsim keep " + shell.Quote(path) + "\n"
@@ -64,7 +67,7 @@ func (c *check) runKeptIn(t rapid.TB, folder string, code scenarios.Options) {
 
 // keptProblem says why a kept failure does not pass, or returns "".
 func (c *check) keptProblem(t rapid.TB, path string, code scenarios.Options) string {
-	s, err := scenarios.Load(nil, path, scenarios.WithNodes(code), scenarios.WithExec(code.Exec.Allow, code.Exec.Dir))
+	s, err := load.File(nil, path, scenarios.WithNodes(code), schema.WithExec(code.Exec.Allow, code.Exec.Dir))
 	if err != nil {
 		return "can't be read: " + err.Error()
 	}

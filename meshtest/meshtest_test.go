@@ -16,6 +16,8 @@ import (
 	"meshsim/mesh"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -132,7 +134,7 @@ func TestOthersPassTheSmallest(t *testing.T) {
 	s.Record = nil // of the run with the policy
 	built, err := s.Run(scenarios.Options{})
 	require.NoError(t, err)
-	require.NoError(t, allArrive(built), "%s", s.TOML())
+	require.NoError(t, allArrive(built), "%s", (*schema.Scenario)(s).TOML())
 }
 
 // A property in Go is enough; the file then records its words.
@@ -193,13 +195,17 @@ func TestCodeOfTheScenario(t *testing.T) {
 	require.Equal(t, scenarios.Passed, built.Verdict)
 	noChecks := func([]string) []trace.CheckingSink { return nil }
 	for _, o := range []scenarios.Options{{}, {NewChecks: noChecks}} {
-		own := s.WithNodes(scenarios.Options{NewPolicy: lazy})
-		result, err := own.Run(o)
+		own := assemble.WithNodes((*schema.Scenario)(s), scenarios.Options{NewPolicy: lazy})
+		result, err := run.Run(own, o)
 		require.NoError(t, err)
 		assert.Equal(t, scenarios.Failed, result.Verdict, "Run")
-		r := try(t, func(r *recorder) { meshtest.Check(r, o, func(*rapid.T) *scenarios.Scenario { return own }, nil) })
+		r := try(t, func(r *recorder) {
+			meshtest.Check(r, o, func(*rapid.T) *scenarios.Scenario { return (*scenarios.Scenario)(own) }, nil)
+		})
 		assert.True(t, r.failed, "Check")
-		r = try(t, func(r *recorder) { meshtest.SameTwice(r, s.WithNodes(scenarios.Options{NewPolicy: shared()}), o) })
+		r = try(t, func(r *recorder) {
+			meshtest.SameTwice(r, (*scenarios.Scenario)(assemble.WithNodes((*schema.Scenario)(s), scenarios.Options{NewPolicy: shared()})), o)
+		})
 		assert.True(t, r.failed, "SameTwice")
 	}
 }
@@ -243,5 +249,5 @@ func TestCrashSaysWhere(t *testing.T) {
 	assert.Regexp(t, `(?s)stack trace:.*second\.Next.*meshtest_test\.go:\d+`, r.log.String())
 	s, err := scenarios.Load(nil, filepath.Join("testdata", "recorded", "drawn.fail.toml"))
 	require.NoError(t, err)
-	assert.ErrorContains(t, s.CheckCode(), "policy meshtest_test.second", "it must not pass with built-in nodes")
+	assert.ErrorContains(t, assemble.CheckOwnCode((*schema.Scenario)(s)), "policy meshtest_test.second", "it must not pass with built-in nodes")
 }

@@ -8,14 +8,16 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 	"meshsim/verdict/failure"
 )
 
 // trial is one run of a scenario, with the verdict of the property.
 type trial struct {
-	scenario *scenarios.Scenario
+	scenario *schema.Scenario
 	result   *scenarios.Result // nil if the run gave none, as after a panic
 	err      error             // of the run
 
@@ -26,7 +28,7 @@ type trial struct {
 }
 
 // run runs a scenario and checks the property, on a goroutine of its own so that the search survives t.Fatal.
-func (c *check) run(s *scenarios.Scenario, o scenarios.Options) *trial {
+func (c *check) run(s *schema.Scenario, o scenarios.Options) *trial {
 	t := &trial{scenario: s, exited: true}
 	done := make(chan struct{})
 	go func() {
@@ -55,11 +57,11 @@ func (c *check) judge(t *trial, o scenarios.Options) {
 	var holds func(*scenarios.Result) error
 	if c.property != nil {
 		var sinks []trace.Sink
-		sinks, holds = c.property(s)
+		sinks, holds = c.property((*scenarios.Scenario)(s))
 		o.Sinks = slices.Concat(o.Sinks, sinks)
 	}
 	prefix = inRun
-	t.result, t.err = s.Run(o)
+	t.result, t.err = run.Run(s, o)
 	prefix = inProperty
 	t.signature = leadingSignature(t.result, t.err)
 	switch {
@@ -88,7 +90,7 @@ func leadingSignature(r *scenarios.Result, err error) campaign.Signature {
 }
 
 // runUntil is run, but returns a trial without a failure if stop ends the run or prevents it.
-func (c *check) runUntil(stop func() bool, s *scenarios.Scenario, o scenarios.Options) *trial {
+func (c *check) runUntil(stop func() bool, s *schema.Scenario, o scenarios.Options) *trial {
 	if stop() {
 		return &trial{}
 	}

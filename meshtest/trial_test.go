@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 func TestSignatureAndMessageNameTheSameFailure(t *testing.T) {
@@ -17,7 +18,7 @@ traffic = [{ rate = "10/s" }]
 expect = [{ name = "late", at_end = "traffic.sent == 0" }, { name = "early", always = "traffic.sent < 2" }]
 `), "s.toml")
 	require.NoError(t, err)
-	tried := new(check).run(s, scenarios.Options{})
+	tried := new(check).run((*schema.Scenario)(s), scenarios.Options{})
 	assert.EqualValues(t, "expectation early", tried.signature)
 	assert.Regexp(t, "^early ", tried.why)
 }

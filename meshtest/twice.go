@@ -7,6 +7,7 @@ import (
 
 	"meshsim/internal/text/termtext"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
@@ -23,9 +24,10 @@ type TestingT interface {
 // SameTwice runs a scenario twice, and fails the test with the first event that differs.
 // Nodes that read the wall clock, range over a map, start goroutines or share a variable
 // between runs are found that way. The last values of Report and the results of expectations must agree too.
-func SameTwice(t TestingT, s *scenarios.Scenario, o scenarios.Options) {
+func SameTwice(t TestingT, scenario *scenarios.Scenario, o scenarios.Options) {
 	t.Helper()
-	o, skip := isolateHosts(t, o.With(o.Code().Over(s.Code())))
+	s := (*schema.Scenario)(scenario)
+	o, skip := isolateHosts(t, o.With(o.Code().Over(assemble.CodeOf(s))))
 	if skip {
 		return
 	}
@@ -50,14 +52,14 @@ func SameTwice(t TestingT, s *scenarios.Scenario, o scenarios.Options) {
 }
 
 // checkProbes fails the test if route checks have changed a run.
-func checkProbes(t TestingT, s *scenarios.Scenario, o scenarios.Options, r *scenarios.Result) {
+func checkProbes(t TestingT, s *schema.Scenario, o scenarios.Options, r *scenarios.Result) {
 	t.Helper()
-	if disturbance := run.CheckProbes((*schema.Scenario)(s), o, r); disturbance != "" {
+	if disturbance := run.CheckProbes(s, o, r); disturbance != "" {
 		t.Errorf("%s", termtext.Sprintf("%q with seed %d: %s", s.Name, s.Seed, disturbance))
 	}
 }
 
-func difference(s *scenarios.Scenario, again *rerun.Replayed) string {
+func difference(s *schema.Scenario, again *rerun.Replayed) string {
 	d := again.FirstDifference
 	return string(termtext.Sprintf("two runs of %q with seed %d diverge at %v, event #%d:\n  first run:  %s\n  second run: %s", s.Name, s.Seed, d.T, d.Seq, d.A, d.B))
 }
@@ -77,7 +79,7 @@ type repetition struct {
 	events        *rerun.Replayed
 }
 
-func twice(s *scenarios.Scenario, o scenarios.Options) (*repetition, error) {
+func twice(s *schema.Scenario, o scenarios.Options) (*repetition, error) {
 	first, a, err := traced(s, o)
 	if err != nil {
 		return nil, fmt.Errorf("the first run: %w", err)
@@ -95,8 +97,8 @@ func twice(s *scenarios.Scenario, o scenarios.Options) (*repetition, error) {
 }
 
 // traced runs a scenario with a trace in memory.
-func traced(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, *trace.Reader, error) {
-	header, err := s.TraceHeader()
+func traced(s *schema.Scenario, o scenarios.Options) (*scenarios.Result, *trace.Reader, error) {
+	header, err := run.TraceHeader(s)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -104,7 +106,7 @@ func traced(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, *tra
 	o.Trace = func(names []string) (*trace.Writer, error) {
 		return trace.NewBinaryWriter(&record, names, header, trace.Filter{Level: trace.LevelAll})
 	}
-	r, err := s.Run(o)
+	r, err := run.Run(s, o)
 	if err == nil && r.MachineDependent { // equal traces would prove nothing
 		err = r.HostFailure
 	}

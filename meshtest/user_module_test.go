@@ -57,7 +57,7 @@ func TestNewSeedIsNeverCached(t *testing.T) {
 	testsize.FullOnly(t)
 	module := newUserModule(t)
 	searches := map[string]string{"Sized": "./sized"}
-	for _, name := range []string{"Check", "Trust", "Fuzz", "Scenarios", "Topologies", "Links", "Faults", "GenCheck"} {
+	for _, name := range []string{"Check", "Trust", "Fuzz", "Scenarios", "Topologies", "Links", "Faults"} {
 		searches[name] = "."
 	}
 	for name, pkg := range searches {

@@ -7,22 +7,27 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
 // collect runs a built-in scenario before a collector.
 func collect(t *testing.T, name string) (*Collector, *scenarios.Result) {
-	s, err := scenarios.Load(nil, name)
+	s, err := load.File(nil, name)
 	require.NoError(t, err)
 	return collectScenario(t, s)
 }
 
-func collectScenario(t *testing.T, s *scenarios.Scenario) (*Collector, *scenarios.Result) {
-	m, err := s.Mesh()
+func collectScenario(t *testing.T, s *schema.Scenario) (*Collector, *scenarios.Result) {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	mesh := Mesh{
-		Names: m.IDs(), Duration: s.Duration, Anchors: s.Anchors(m),
+		Names: m.IDs(), Duration: s.Duration, Anchors: assemble.Anchors(s, m),
 		From: s.Measure.Warmup, To: s.Duration - s.Measure.Drain,
 	}
 	for _, l := range m.Links {
@@ -31,7 +36,7 @@ func collectScenario(t *testing.T, s *scenarios.Scenario) (*Collector, *scenario
 		}
 	}
 	c := NewCollector(mesh)
-	r, err := s.Run(scenarios.Options{Sinks: []trace.Sink{c}})
+	r, err := run.Run(s, scenarios.Options{Sinks: []trace.Sink{c}})
 	require.NoError(t, err)
 	return c, r
 }
@@ -45,7 +50,7 @@ traffic = [{ rate = "20/s" }, { from = "n0", to = "n1", rate = "20/s" }]
 `
 	for name, setting := range map[string]string{"healthy": "", "drain": `measure.drain = "1s"`, "backlog": `link.bandwidth = "10kbit/s"`} {
 		t.Run(name, func(t *testing.T) {
-			s, err := scenarios.LoadBytes([]byte(busy+setting), "busy.toml")
+			s, err := load.Bytes([]byte(busy+setting), "busy.toml")
 			require.NoError(t, err)
 			c, result := collectScenario(t, s)
 			r := small(c.mesh.Names)
@@ -77,7 +82,7 @@ func TestPageAgreesWithTheResult(t *testing.T) {
 		"claim-partition": true, "detour": true, "forgetful-claims": true, "heartbeat": true,
 		"moon-rovers": true, "overloaded-peer": true, "web4-handshake": true,
 	}
-	for _, e := range scenarios.Library() {
+	for _, e := range load.Library() {
 		t.Run(e.Name, func(t *testing.T) {
 			if !quick[e.Name] {
 				testsize.ExtraExample(t)

@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/verdict/expect"
 )
 
@@ -46,14 +48,14 @@ fault = [
 
 		`always = "fault('cut').active or fault('blip').active or routing.converged"`: {"##..##+#.#", blank},
 	} {
-		s, err := scenarios.LoadBytes([]byte(ring+check), "ring.toml")
+		s, err := load.Bytes([]byte(ring+check), "ring.toml")
 		require.NoError(t, err)
 		c := NewCollector(Mesh{Names: []string{"n0", "n1", "n2", "n3"}, Duration: 10 * time.Second})
 		seconds := axis{end: 10 * time.Second, step: time.Second, n: 10}
 		c.routes, c.honestRoutes, c.reachable = newRouteLane(seconds), newRouteLane(seconds), newRouteLane(seconds)
 		var o scenarios.Options
 		o.Sinks = append(o.Sinks, c)
-		_, err = s.Run(o)
+		_, err = run.Run(s, o)
 		require.NoError(t, err)
 		assert.Equal(t, want, [2]string{laneText(c.routes), laneText(c.honestRoutes)}, check)
 		wantReachable := blank

@@ -10,7 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -122,11 +124,11 @@ func TestTrustAgreesWithTheResult(t *testing.T) {
 	for _, name := range []string{"liars-partition", "sybils", "slander", "forgetful-claims", "anchors"} {
 		c, result := collect(t, name)
 		r := &Run{Collector: c, Verdict: result.Verdict, Compare: strings.Compare}
-		s, err := scenarios.Load(nil, name)
+		s, err := load.File(nil, name)
 		require.NoError(t, err)
-		mesh, err := s.Mesh()
+		mesh, err := topology.New(s)
 		require.NoError(t, err)
-		for _, m := range s.Misconducts(mesh) {
+		for _, m := range assemble.Misconducts(s, mesh) {
 			r.Adversaries = append(r.Adversaries, Adversary{Behaviour: m.Behaviour, Nodes: m.Nodes})
 		}
 		var trusting, blocking, falseBlocks int

@@ -1,9 +1,9 @@
 // Package scenarios loads and runs simulations of meshes.
 //
-//   - [Load] reads a [Scenario] from a TOML file or the built-in [Library]. [WithSeed] and [WithSet]
+//   - [Load] reads a [Scenario] from a TOML file or the built-in library. [WithSeed] and [WithSet]
 //     override its values. To write one as a Go literal, use the types of [meshsim/scenarios/schema].
 //   - [Scenario.Run] returns a [Result] with the verdict and metrics; [run.Result] lists its fields.
-//   - [Options] adds your own nodes, trust rules and checks to a run; [build.Options] lists its fields.
+//   - [Options] adds your own nodes, trust rules and checks to a run; [assemble.Options] lists its fields.
 //   - [Scenario.Inspect] shows the state of the nodes at a given time.
 //
 // For example:

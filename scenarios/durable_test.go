@@ -12,7 +12,10 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -21,15 +24,15 @@ import (
 
 const lineOfThree = "version = 5\nname = 'line'\nduration = '3s'\n[topology]\nkind = 'line'\nnodes = 3\n"
 
-func loadLine(t *testing.T, more string, set ...string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte(lineOfThree+more), "line.toml", scenarios.WithSet(set...))
+func loadLine(t *testing.T, more string, set ...string) *schema.Scenario {
+	s, err := load.Bytes([]byte(lineOfThree+more), "line.toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	return s
 }
 
-func runWith(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
+func runWith(t *testing.T, s *schema.Scenario, o scenarios.Options) *scenarios.Result {
 	o.OnNote = func(string) {}
-	r, err := s.Run(o)
+	r, err := run.Run(s, o)
 	require.NoError(t, err)
 	return r
 }
@@ -82,9 +85,9 @@ func TestParams(t *testing.T) {
 		"base.toml": {Data: []byte("[node_defaults.params]\na = 1\nb = 1\nc = 1\nd = 1\n")},
 		"line.toml": {Data: []byte("include = ['base.toml']\n" + lineOfThree + "[node_defaults.params]\nb = 2\n[[node]]\nid = 'n1'\nparams = { c = 3 }\n")},
 	}
-	s, err := scenarios.Load(files, "line.toml", scenarios.WithSet("node_defaults.params.d=4"))
+	s, err := load.File(files, "line.toml", scenarios.WithSet("node_defaults.params.d=4"))
 	require.NoError(t, err)
-	s, err = scenarios.LoadBytes(s.TOML(), "copy.toml")
+	s, err = load.Bytes(s.TOML(), "copy.toml")
 	require.NoError(t, err)
 
 	type config struct{ A, B, C, D int }
@@ -106,16 +109,16 @@ func TestParams(t *testing.T) {
 	assert.Contains(t, warnings(scenarios.Options{}), "no node reads node_defaults.params")
 
 	s.NodeDefaults.Params["e"] = 5
-	_, err = s.Run(readBy(0))
+	_, err = run.Run(s, readBy(0))
 	assert.ErrorContains(t, err, "node n0: params.e is not a key; allowed: a b c d")
 	s.NodeDefaults.Params["e"] = func() {}
-	_, err = s.Run(scenarios.Options{})
+	_, err = run.Run(s, scenarios.Options{})
 	assert.ErrorContains(t, err, "unsupported value at e")
 }
 
 func TestPerRunFailureShrinksWithItsParams(t *testing.T) {
 	s := loadLine(t, "[[node]]\nid = 'n1'\nparams = { tick = '200ms' }\n"+crashOfN1("state"), "node_defaults.params.tick=300ms")
-	s = s.WithNodes(scenarios.Options{PerRun: tickets})
+	s = assemble.WithNodes(s, scenarios.Options{PerRun: tickets})
 	r := runWith(t, s, scenarios.Options{})
 	assert.Equal(t, "invariant at_end: n1 issued ticket 0 twice", r.Failure())
 	assert.Equal(t, "protocol *scenarios_test.ticketer", r.Code)
@@ -125,11 +128,11 @@ func TestPerRunFailureShrinksWithItsParams(t *testing.T) {
 	assert.Equal(t, schema.Params{"tick": "300ms"}, small.Scenario.NodeDefaults.Params)
 	assert.Contains(t, small.Scenario.Nodes, schema.Node{ID: "n1", Params: schema.Params{"tick": "200ms"}})
 
-	healthy := loadLine(t, "").WithNodes(scenarios.Options{PerRun: tickets})
+	healthy := assemble.WithNodes(loadLine(t, ""), scenarios.Options{PerRun: tickets})
 	for range 2 {
 		assert.Empty(t, runWith(t, healthy, scenarios.Options{}).Failure(), "runs must not share state")
 	}
-	_, err = healthy.Run(scenarios.Options{AtEnd: func() error { return nil }})
+	_, err = run.Run(healthy, scenarios.Options{AtEnd: func() error { return nil }})
 	assert.ErrorContains(t, err, "both the options and the result of Options.PerRun set AtEnd")
 }
 
@@ -149,13 +152,13 @@ func TestEndChecks(t *testing.T) {
 
 	recorded := loadLine(t, "")
 	recorded.Record = &schema.Record{Failure: "invariant at_end: unfinished"}
-	assert.ErrorContains(t, recorded.CheckCode(), `custom Go invariant "at_end"`)
-	assert.NoError(t, recorded.WithNodes(o).CheckCode())
+	assert.ErrorContains(t, assemble.CheckOwnCode(recorded), `custom Go invariant "at_end"`)
+	assert.NoError(t, assemble.CheckOwnCode(assemble.WithNodes(recorded, o)))
 }
 
 // sendBytes sends data from n0 to n2, or to n1 if it is a control message. It returns the result
 // and the data that arrived.
-func sendBytes(t *testing.T, s *scenarios.Scenario, control bool, data []byte) (r *scenarios.Result, got []byte) {
+func sendBytes(t *testing.T, s *schema.Scenario, control bool, data []byte) (r *scenarios.Result, got []byte) {
 	r = runWith(t, s, scenarios.Options{NewProtocols: func(env world.NodeEnv) ([]mesh.Protocol, error) {
 		return []mesh.Protocol{starter{
 			start: func(c *mesh.Context) {

@@ -11,7 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/library"
+	"meshsim/scenarios/load"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -38,7 +40,7 @@ func TestGolden(t *testing.T) {
 	}
 	var got strings.Builder
 	got.WriteString(goldenHeader)
-	for _, entry := range scenarios.Library() {
+	for _, entry := range load.Library() {
 		result := scenariotest.Run(t, scenariotest.Load(t, entry.Name), scenarios.Options{})
 		require.Equal(t, scenarios.Passed, result.Verdict, entry.Name)
 		fmt.Fprintf(&got, "%-18s %s %8d\n", entry.Name, result.Digest, result.Events)
@@ -154,5 +156,5 @@ func TestRegressions(t *testing.T) {
 func TestReferencePageIsTheTables(t *testing.T) {
 	t.Parallel()
 	const page = "REFERENCE.md"
-	requireGolden(t, page, scenarios.Reference())
+	requireGolden(t, page, edit.Reference())
 }

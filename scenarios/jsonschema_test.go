@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 )
 
@@ -51,11 +51,11 @@ func TestJSONSchemaKeepsEnumsInPlace(t *testing.T) {
 
 func TestJSONSchema(t *testing.T) {
 	s := compiledSchema(t, schema.JSONSchema())
-	for _, e := range scenarios.Library() {
-		text, err := scenarios.Builtin(e.Name)
+	for _, e := range load.Library() {
+		text, err := load.Builtin(e.Name)
 		require.NoError(t, err)
 		assert.NoError(t, editorsView(t, s, string(text)), e.Name)
-		loaded, err := scenarios.Load(nil, e.Name)
+		loaded, err := load.File(nil, e.Name)
 		require.NoError(t, err)
 		assert.NoError(t, editorsView(t, s, string(loaded.TOML())), e.Name)
 	}

@@ -10,6 +10,8 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
 )
@@ -171,9 +173,9 @@ n2,n3,%s,%s
 }
 
 func runText(t *testing.T, text string, code scenarios.Options) *scenarios.Result {
-	s, err := scenarios.LoadBytes([]byte(text), "hops.toml", scenarios.WithNodes(code))
+	s, err := load.Bytes([]byte(text), "hops.toml", scenarios.WithNodes(code))
 	require.NoError(t, err)
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	return r
 }

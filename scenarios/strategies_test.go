@@ -16,7 +16,9 @@ import (
 	"meshsim/clock"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -145,7 +147,7 @@ func (c *comparison) run(t *testing.T, network, strategy string, seed sim.Seed) 
 	if strategy == "static" {
 		settings, files = append(settings, "routing.file=routes.csv"), w.routeFile(t)
 	}
-	s := scenariotest.Load(t, network, scenarios.WithSeed(seed), scenarios.WithFiles(files), scenarios.WithSet(settings...))
+	s := scenariotest.Load(t, network, scenarios.WithSeed(seed), schema.WithFiles(files), scenarios.WithSet(settings...))
 	s.Expects = nil // they are of the built-in's own strategy
 	r := scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{w}})
 	w.endPhases(clock.Never)
@@ -224,10 +226,10 @@ type networkPhase struct {
 }
 
 // watch makes the watcher of a run, with a phase before, during and after each failure.
-func watch(t *testing.T, s *scenarios.Scenario, strategy string) *watcher {
-	s, err := s.SelfContained() // random links are known then
+func watch(t *testing.T, s *schema.Scenario, strategy string) *watcher {
+	s, err := assemble.SelfContained(s) // random links are known then
 	require.NoError(t, err)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	whole, err := m.Graph()
 	require.NoError(t, err)

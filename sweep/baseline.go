@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // baselineName is the subfolder in which a sweep over sites runs the scenario without the node. The
@@ -24,13 +24,13 @@ func (p *Plan) baseline() (*Plan, error) {
 		if at.Values[0] != p.Points[0].Values[0] {
 			break
 		}
-		s := scenarios.Scenario(*(*schema.Scenario)(at.scenario).AsWritten())
+		s := schema.Scenario(*at.scenario.AsWritten())
 		s.Nodes = slices.DeleteFunc(slices.Clone(s.Nodes), func(n schema.Node) bool { return n.ID == p.candidate })
 		point, err := newPoint(&s, nil, slices.Concat([]any{"without " + p.candidate}, at.Values[1:]))
 		if err != nil {
 			return nil, err
 		}
-		mesh, err := point.scenario.Mesh()
+		mesh, err := topology.New(point.scenario)
 		if err != nil {
 			return nil, err
 		}

@@ -10,8 +10,8 @@ import (
 	"slices"
 
 	"meshsim/internal/outfile"
-	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
+	"meshsim/scenarios/run"
 )
 
 // A folder belongs to one shard of one scenario. Processes that work in it share a lock on
@@ -163,5 +163,5 @@ func resultPaths(folder string, metrics []string) (paths []string) {
 }
 
 func plotPath(folder, metric string) string {
-	return filepath.Join(folder, plotsName, scenarios.FileName(metric)+".svg")
+	return filepath.Join(folder, plotsName, run.FileName(metric)+".svg")
 }

@@ -11,13 +11,14 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 )
 
 func TestSweepsDoNotMix(t *testing.T) {
 	testsize.FullOnly(t)
 	folder := t.TempDir()
-	run := func(options ...scenarios.Option) (*Results, error) {
+	run := func(options ...schema.Option) (*Results, error) {
 		return (&Sweep{Plan: plan(t, lossy, options...), Folder: folder}).Run()
 	}
 	release, err := plan(t, lossy).claim(folder, shard.Shard{})

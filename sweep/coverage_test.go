@@ -89,7 +89,7 @@ func assertCoverage(t *testing.T, p *Plan, population []*Run) {
 	assert.GreaterOrEqual(t, covered/sweeps, minCoverage, "half_width %v", p.Stop.HalfWidth)
 }
 
-func planOfFile(t *testing.T, name string, options ...scenarios.Option) *Plan {
+func planOfFile(t *testing.T, name string, options ...schema.Option) *Plan {
 	text, err := os.ReadFile("testdata/" + name)
 	require.NoError(t, err)
 	return plan(t, string(text), options...)

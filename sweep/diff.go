@@ -108,7 +108,7 @@ func (d *FolderDiff) addNote(format string, args ...any) {
 }
 
 func (d *FolderDiff) read(folder string) (*Results, error) {
-	p, part, err := load(folder)
+	p, part, err := loadPlan(folder)
 	if err != nil {
 		return nil, err
 	}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // Skipped is a combination of values that a plan omits, because the scenario would be invalid.
@@ -19,8 +19,8 @@ type Skipped struct {
 // EachValue returns a variation of a key over all nodes or all links of the scenario, whichever
 // the key names. Sybil identities are not nodes in this sense, as they exist only through their host.
 // The groups of a partition vary over the two ends of each link, which cuts that link silently.
-func EachValue(s *scenarios.Scenario, key string) (schema.Variation, error) {
-	referent, err := schema.ReferentOf((*schema.Scenario)(s), key)
+func EachValue(s *schema.Scenario, key string) (schema.Variation, error) {
+	referent, err := schema.ReferentOf(s, key)
 	partition, isGroups := partitionOf(s, key)
 	if isGroups {
 		referent = schema.RefersToLink
@@ -34,7 +34,7 @@ func EachValue(s *scenarios.Scenario, key string) (schema.Variation, error) {
 	case referent == schema.RefersToLink && s.Topology.Random():
 		return schema.Variation{}, errors.New("each seed of this topology has different links; use a fixed topology, such as a network file")
 	}
-	mesh, err := s.Mesh()
+	mesh, err := topology.New(s)
 	if err != nil {
 		return schema.Variation{}, err
 	}
@@ -66,7 +66,7 @@ func EachValue(s *scenarios.Scenario, key string) (schema.Variation, error) {
 }
 
 // partitionOf returns the partition whose list of groups the key names.
-func partitionOf(s *scenarios.Scenario, key string) (schema.Partition, bool) {
+func partitionOf(s *schema.Scenario, key string) (schema.Partition, bool) {
 	for i, fault := range s.Faults {
 		if partition, ok := fault.Kind.(schema.Partition); ok && key == schema.ElementPath("fault", i)+".groups" {
 			return partition, true
@@ -99,7 +99,7 @@ func (p *Plan) skipOrReport(rejected []rejectedPoint, each []string, problems *g
 		valid[p.settingsExcept(each, point.Values)] = true
 	}
 	for _, r := range rejected {
-		var causes scenarios.Errors
+		var causes schema.Errors
 		if !valid[p.settingsExcept(each, r.values)] || !errors.As(r.err, &causes) {
 			problems.ofPoint(p.Keys, r.values, r.err)
 			continue
@@ -121,7 +121,7 @@ func (p *Plan) settingsExcept(keys []string, values []any) string {
 
 // checkEach refuses a grid whose other keys change the nodes or links, since some of these would
 // never be tried.
-func (p *Plan) checkEach(s *scenarios.Scenario, each []string, problems *gridProblems) {
+func (p *Plan) checkEach(s *schema.Scenario, each []string, problems *gridProblems) {
 	for _, key := range each {
 		listed, _ := EachValue(s, key)
 		checked := map[string]bool{}

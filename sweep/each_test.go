@@ -10,6 +10,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 )
 
@@ -29,14 +30,14 @@ knowledge.facts = [{ id = "f", known_by = "*" }]
 adversary = [{ nodes = "n2", behaviour = "sybil", count = 1 }]
 `
 
-func loadLine(t *testing.T, set ...string) *scenarios.Scenario {
+func loadLine(t *testing.T, set ...string) *schema.Scenario {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte(threeInLine), "line.toml", scenarios.WithSet(set...))
+	s, err := load.Bytes([]byte(threeInLine), "line.toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	return s
 }
 
-func planForEach(t *testing.T, s *scenarios.Scenario, keys ...string) (*Plan, error) {
+func planForEach(t *testing.T, s *schema.Scenario, keys ...string) (*Plan, error) {
 	t.Helper()
 	for _, key := range keys {
 		v, err := EachValue(s, key)

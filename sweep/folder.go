@@ -78,8 +78,8 @@ func readPlan(folder string) (f planFile, text []byte, err error) {
 	return f, text, err
 }
 
-// load reads the plan of a folder. It can't run anything, but has all that tables need.
-func load(folder string) (*Plan, shard.Shard, error) {
+// loadPlan reads the plan of a folder. It can't run anything, but has all that tables need.
+func loadPlan(folder string) (*Plan, shard.Shard, error) {
 	name := filepath.Join(folder, planName)
 	f, _, err := readPlan(folder)
 	if err != nil {

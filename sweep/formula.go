@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/validate"
 	"meshsim/trace/metricdef"
 	"meshsim/verdict/outage"
@@ -95,9 +95,9 @@ func (p *Plan) record(name, formula, key string) error {
 		return errors.New("the shards did not record this formula; pass the same --metric to each shard")
 	}
 	for i := range p.Points {
-		mesh, err := p.Points[i].scenario.Mesh()
+		mesh, err := topology.New(p.Points[i].scenario)
 		if err == nil {
-			_, err = validate.CompileFormulas((*schema.Scenario)(p.Points[i].scenario), mesh, []string{formula})
+			_, err = validate.CompileFormulas(p.Points[i].scenario, mesh, []string{formula})
 		}
 		if err != nil {
 			return err

@@ -14,7 +14,7 @@ import (
 	"meshsim/internal/text/human"
 	"meshsim/netmodel"
 	"meshsim/report/draw"
-	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // siteMap is the ground of a sweep that moves one node. The plan's file has it, since a merge doesn't
@@ -50,9 +50,9 @@ func (p *Plan) newSiteMap() *siteMap {
 	if entry < 0 || len(p.Points[0].scenario.Mobility) > 0 {
 		return nil
 	}
-	m := &siteMap{Node: (*schema.Scenario)(p.Points[0].scenario).AsWritten().Nodes[entry].ID}
+	m := &siteMap{Node: p.Points[0].scenario.AsWritten().Nodes[entry].ID}
 	for i := range p.Points {
-		mesh, err := p.Points[i].scenario.Mesh()
+		mesh, err := topology.New(p.Points[i].scenario)
 		if err != nil || len(mesh.Nodes) > maxMapNodes {
 			return nil
 		}

@@ -32,7 +32,7 @@ func Merge(folders []string, out string) (*Results, error) {
 		if same(folder, out) {
 			return nil, fmt.Errorf("%s: can't be both a shard and the output folder", folder)
 		}
-		p, part, err := load(folder)
+		p, part, err := loadPlan(folder)
 		if err != nil {
 			problems = append(problems, err)
 			continue

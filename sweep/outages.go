@@ -6,7 +6,6 @@ import (
 
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/effective/customcode"
-	"meshsim/scenarios/schema"
 	"meshsim/verdict/outage"
 )
 
@@ -14,7 +13,7 @@ import (
 func (p *Plan) addOutages() {
 	var tried []string
 	for _, point := range p.Points {
-		s := (*schema.Scenario)(point.scenario)
+		s := point.scenario
 		for _, use := range effective.OutageUses(s) {
 			if use.Name == outage.Metric {
 				p.notTimed = cmp.Or(p.notTimed, customcode.UntimedTraffic(s))

@@ -12,7 +12,6 @@ import (
 	"meshsim/internal/outfile"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
-	"meshsim/scenarios/schema"
 )
 
 // ownWarningsName is the file of the warnings about a sweep as a whole. They aren't stored with
@@ -22,7 +21,7 @@ const ownWarningsName = "plan-warnings.json"
 // PointLints returns the lints of the plan's points, each kind once. It omits the kinds that are known already.
 func (p *Plan) PointLints(known []run.Notice) (all []run.Notice) {
 	for _, point := range p.Points {
-		for _, w := range tally.WithoutKinds(tally.Lints((*schema.Scenario)(point.scenario)), slices.Concat(known, all)) {
+		for _, w := range tally.WithoutKinds(tally.Lints(point.scenario), slices.Concat(known, all)) {
 			w.Text = fmt.Sprintf("with %s: %s", settingsText(p.Keys, point.Values), w.Text)
 			all = append(all, w)
 		}

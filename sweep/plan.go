@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
@@ -44,7 +43,7 @@ type Plan struct {
 	candidate   string   // the node that is tried at the sites, or ""
 	ground      *siteMap // nil unless the grid moves a node
 
-	base *scenarios.Scenario // without overrides of the grid; nil if the plan was loaded
+	base *schema.Scenario // without overrides of the grid; nil if the plan was loaded
 }
 
 // MaxPoints bounds the points of a grid.
@@ -52,17 +51,17 @@ const MaxPoints = 10_000
 
 // NewPlan returns the plan of a scenario's [sweep]. The error is of type scenarios.Errors
 // and has all problems.
-func NewPlan(s *scenarios.Scenario) (*Plan, error) { return NewPlanForEach(s, nil) }
+func NewPlan(s *schema.Scenario) (*Plan, error) { return NewPlanForEach(s, nil) }
 
 // NewPlanForEach is NewPlan for a grid in which some keys have their values from EachValue.
 // Nobody chose those values, so a point that they make invalid, such as traffic from a node to
 // itself, is listed in Plan.Skipped instead of being an error.
-func NewPlanForEach(s *scenarios.Scenario, each []string) (*Plan, error) {
+func NewPlanForEach(s *schema.Scenario, each []string) (*Plan, error) {
 	return NewPlanAtSites(s, each, nil)
 }
 
 // NewPlanAtSites is NewPlanForEach for a grid that also tries each of the sites, which may be nil.
-func NewPlanAtSites(s *scenarios.Scenario, each []string, sites *Sites) (*Plan, error) {
+func NewPlanAtSites(s *schema.Scenario, each []string, sites *Sites) (*Plan, error) {
 	settings := schema.Sweep{}
 	if s.Sweep != nil {
 		settings = *s.Sweep
@@ -71,11 +70,11 @@ func NewPlanAtSites(s *scenarios.Scenario, each []string, sites *Sites) (*Plan, 
 		settings.Seeds = schema.SeedRange{First: 1, Last: 20}
 	}
 	p := &Plan{Scenario: s.Name, TOML: string(s.TOML()), Seeds: settings.Seeds, Stop: settings.StopWhen, release: thisRelease, sites: sites, base: s}
-	for _, w := range s.Warnings() {
+	for _, w := range run.InputWarnings(s) {
 		w.File, w.Warning = "", false
 		p.Warnings = append(p.Warnings, w.String())
 	}
-	p.lints = tally.SweepLints((*schema.Scenario)(s))
+	p.lints = tally.SweepLints(s)
 	if sites != nil {
 		p.candidate = sites.node
 		settings.Vary.Keys = append([]schema.Variation{{Key: sites.key, Values: sites.names}}, settings.Vary.Keys...)
@@ -124,7 +123,7 @@ func NewPlanAtSites(s *scenarios.Scenario, each []string, sites *Sites) (*Plan, 
 func (p *Plan) subjects() map[expect.Subject]bool {
 	all := map[expect.Subject]bool{}
 	for _, point := range p.Points {
-		for _, subject := range validate.Subjects((*schema.Scenario)(point.scenario)) {
+		for _, subject := range validate.Subjects(point.scenario) {
 			all[subject] = true
 		}
 	}
@@ -142,12 +141,12 @@ func valuesAt(keys []schema.Variation, i int) []any {
 }
 
 // addPoint adds the point with these values, unless the scenario can't have them.
-func (p *Plan) addPoint(s *scenarios.Scenario, values []any, each []string) error {
+func (p *Plan) addPoint(s *schema.Scenario, values []any, each []string) error {
 	point, err := newPoint(p.sites.withNode(s), p.sites.expand(p.Keys, values), values)
 	if err != nil {
 		return err
 	}
-	(*schema.Scenario)(point.scenario).Origin().Chosen = chosenEntries(each)
+	point.scenario.Origin().Chosen = chosenEntries(each)
 	for _, t := range point.scenario.Traffic {
 		if t.Class != "" && !slices.Contains(p.Classes, t.Class) {
 			p.Classes = append(p.Classes, t.Class)
@@ -162,14 +161,14 @@ func (p *Plan) addPoint(s *scenarios.Scenario, values []any, each []string) erro
 
 // gridProblems collects the problems of all points, each once.
 type gridProblems struct {
-	scenario *scenarios.Scenario
+	scenario *schema.Scenario
 	seen     map[string]bool
-	all      scenarios.Errors
+	all      schema.Errors
 }
 
 // add reports a problem with a key of [sweep].
 func (g *gridProblems) add(key, message string) {
-	r := (*schema.Scenario)(g.scenario).NewReport()
+	r := g.scenario.NewReport()
 	r.Add(key, nil, "%s", message)
 	if text := r.Problems[0].String(); !g.seen[text] {
 		g.seen[text] = true
@@ -187,7 +186,7 @@ func standsFor(varied, key string) bool {
 // ofPoint reports why a point can't be run. A value that is wrong in itself is reported
 // once, and not for each combination.
 func (g *gridProblems) ofPoint(keys []string, values []any, err error) {
-	var problems scenarios.Errors
+	var problems schema.Errors
 	if !errors.As(err, &problems) {
 		g.add("sweep.vary", err.Error())
 		return

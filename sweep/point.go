@@ -11,6 +11,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -21,16 +22,16 @@ type Point struct {
 	Values []any  // by key, as TOML has them
 	ID     string // hash of all that determines its runs besides the seed
 
-	scenario *scenarios.Scenario
+	scenario *schema.Scenario
 }
 
-func newPoint(s *scenarios.Scenario, set []string, values []any) (*Point, error) {
-	changed, err := s.With(scenarios.WithSet(set...))
+func newPoint(s *schema.Scenario, set []string, values []any) (*Point, error) {
+	changed, err := load.With(s, scenarios.WithSet(set...))
 	if err != nil {
 		return nil, err
 	}
 	changed.Sweep = nil
-	plain := (*schema.Scenario)(changed.WithSeed(0))
+	plain := changed.WithSeed(0)
 	id, err := assemble.SHA256(plain)
 	if files := assemble.ProgramFiles(plain); len(files) > 0 { // an edited program runs anew
 		h := sha256.New()
@@ -107,5 +108,5 @@ func valueLabel(v any) string {
 
 // run runs the point with one seed.
 func (p *Point) run(seed sim.Seed, formulas []string, stop func() bool) (*scenarios.Result, error) {
-	return run.Checked((*schema.Scenario)(p.scenario.WithSeed(seed)), scenarios.Options{Stop: stop, Formulas: formulas})
+	return run.Checked(p.scenario.WithSeed(seed), scenarios.Options{Stop: stop, Formulas: formulas})
 }

@@ -5,6 +5,7 @@ import (
 
 	"meshsim/internal/text/human"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 )
 
 // metricsRevision identifies the definitions of metrics and verdicts. Raise it when the same
@@ -19,7 +20,7 @@ type Release struct {
 	MetricsRevision int    `json:"metrics_revision"` // 0 in files that predate the key
 }
 
-var thisRelease = Release{scenarios.Version, scenarios.Engine, metricsRevision}
+var thisRelease = Release{run.Version, scenarios.Engine, metricsRevision}
 
 func (r Release) String() string {
 	return fmt.Sprintf("meshsim %s (engine %d, metrics revision %d)", r.Meshsim, r.Engine, r.MetricsRevision)

@@ -9,13 +9,12 @@ import (
 	"meshsim/internal/text/human"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/hosting/cmdspec"
-	"meshsim/scenarios/schema"
 )
 
 // hasUserCode reports whether programs, commands or custom Go code take part in the point's runs.
 // Its ID can't cover the modules, files and variables that these read.
 func (p Point) hasUserCode() bool {
-	s := (*schema.Scenario)(p.scenario)
+	s := p.scenario
 	return assemble.HasPrograms(s) || cmdspec.Any(s) || !assemble.CodeOf(s).IsZero()
 }
 
@@ -68,7 +67,7 @@ func (s *Sweep) sampleChange(stored *Results) (string, error) {
 	repeated := map[sample]bool{}
 	for i, at := range stored.Points {
 		point := &s.Plan.Points[i]
-		programs, err := point.scenario.Programs()
+		programs, err := assemble.Programs(point.scenario)
 		if err != nil {
 			return "", err
 		}

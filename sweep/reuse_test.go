@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -94,9 +95,9 @@ func TestMergeReplacesRunsOfOlderCode(t *testing.T) {
 func TestKindsOfUserCode(t *testing.T) {
 	builtIn := plan(t, lossy).Points[0]
 	assert.False(t, builtIn.hasUserCode())
-	custom := builtIn.scenario.WithNodes(scenarios.Options{NewChecks: func([]string) []trace.CheckingSink { return nil }})
+	custom := assemble.WithNodes(builtIn.scenario, scenarios.Options{NewChecks: func([]string) []trace.CheckingSink { return nil }})
 	assert.True(t, Point{scenario: custom}.hasUserCode())
-	daemon := &scenarios.Scenario{Nodes: []schema.Node{{ID: "n0"}}}
+	daemon := &schema.Scenario{Nodes: []schema.Node{{ID: "n0"}}}
 	daemon.Nodes[0].Command = []string{"bin/daemon"}
 	assert.True(t, Point{scenario: daemon}.hasUserCode())
 }

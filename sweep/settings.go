@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
@@ -28,7 +27,7 @@ func ParseVariation(text string) (schema.Variation, error) {
 }
 
 // Vary adds keys to the grid of a scenario. One that is there already gets the new values.
-func Vary(s *scenarios.Scenario, keys ...schema.Variation) {
+func Vary(s *schema.Scenario, keys ...schema.Variation) {
 	own := schema.Sweep{}
 	if s.Sweep != nil {
 		own = *s.Sweep
@@ -37,7 +36,7 @@ func Vary(s *scenarios.Scenario, keys ...schema.Variation) {
 	for _, v := range keys {
 		grid = append(slices.DeleteFunc(grid, func(old schema.Variation) bool { return old.Key == v.Key }), v)
 		// The user chose these values, so they may name any file.
-		origin := (*schema.Scenario)(s).Origin()
+		origin := s.Origin()
 		origin.RecordedVary = slices.DeleteFunc(slices.Clone(origin.RecordedVary), func(key string) bool { return key == v.Key })
 	}
 	slices.SortFunc(grid, func(a, b schema.Variation) int { return cmp.Compare(a.Key, b.Key) })
@@ -46,7 +45,7 @@ func Vary(s *scenarios.Scenario, keys ...schema.Variation) {
 }
 
 // SetSeeds gives the sweep of a scenario other seeds.
-func SetSeeds(s *scenarios.Scenario, text string) error {
+func SetSeeds(s *schema.Scenario, text string) error {
 	seeds, err := schema.ParseSeedRange(text)
 	if err != nil {
 		return fmt.Errorf("%w; use FIRST..LAST, such as 1..200", err)

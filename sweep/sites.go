@@ -10,8 +10,10 @@ import (
 	"strings"
 
 	"meshsim/netmodel"
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // Sites are the candidate positions of one node. They are a key of the grid, whose values are their names.
@@ -27,8 +29,8 @@ type Sites struct {
 
 // ReadSites reads the candidate sites of a node from a file that topology.sites accepts. A site's columns
 // override the node's entry in [[node]], which a field need not have. The assumptions apply to that file.
-func ReadSites(s *scenarios.Scenario, node, file string, assume ...string) (*Sites, error) {
-	nodes := (*schema.Scenario)(s).AsWritten().Nodes
+func ReadSites(s *schema.Scenario, node, file string, assume ...string) (*Sites, error) {
+	nodes := s.AsWritten().Nodes
 	entry := slices.IndexFunc(nodes, func(n schema.Node) bool { return n.ID == node })
 	sites := &Sites{node: node, added: entry < 0, settings: map[string][]string{}}
 	if sites.added {
@@ -39,17 +41,17 @@ func ReadSites(s *scenarios.Scenario, node, file string, assume ...string) (*Sit
 		entry, sites.Notes = len(nodes), []string{"note: " + missing + ", so the sweep adds one"}
 	}
 	field := schema.Topology{Kind: schema.FieldTopology{Sites: file, Range: 1000}} // 1 mm: the links don't matter
-	table, err := (&scenarios.Scenario{Duration: 1, Topology: field}).With(scenarios.WithAssume(assume...))
+	table, err := load.With((&schema.Scenario{Duration: 1, Topology: field}), schema.WithAssume(assume...))
 	if err != nil {
 		return nil, err
 	}
-	mesh, err := table.Mesh()
+	mesh, err := topology.New(table)
 	if err != nil {
 		return nil, err
 	}
 	path := schema.ElementPath("node", entry)
 	sites.key = path + ".site"
-	warnings, _ := table.Validate() // With has reported the errors
+	warnings, _ := run.Validate(table) // With has reported the errors
 	for _, w := range warnings {
 		if w.File == filepath.ToSlash(filepath.Clean(file)) || w.File == "--assume" {
 			sites.Notes = append(sites.Notes, w.String())
@@ -70,7 +72,7 @@ func ReadSites(s *scenarios.Scenario, node, file string, assume ...string) (*Sit
 }
 
 // addColumns adds the other keys that the table sets for each site, such as an antenna's gain.
-func (s *Sites) addColumns(table *scenarios.Scenario, path string) error {
+func (s *Sites) addColumns(table *schema.Scenario, path string) error {
 	encoded, _, _, problem := schema.ParseTOML(string((&schema.Scenario{Nodes: table.Nodes}).TOML()))
 	if problem != "" {
 		return errors.New(problem)
@@ -88,11 +90,11 @@ func (s *Sites) addColumns(table *scenarios.Scenario, path string) error {
 }
 
 // withNode returns the scenario with an entry for the node, to which expand gives a position.
-func (s *Sites) withNode(base *scenarios.Scenario) *scenarios.Scenario {
+func (s *Sites) withNode(base *schema.Scenario) *schema.Scenario {
 	if s == nil || !s.added {
 		return base
 	}
-	extended := scenarios.Scenario(*(*schema.Scenario)(base).AsWritten())
+	extended := schema.Scenario(*base.AsWritten())
 	extended.Nodes = append(slices.Clone(extended.Nodes), schema.Node{ID: s.node})
 	return &extended
 }

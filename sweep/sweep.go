@@ -199,7 +199,7 @@ func (s *Sweep) work() {
 			err = s.keep(point, key, r)
 		}
 		if err == nil && r.MachineDependent { // the tables only say that it failed
-			_, err = s.Plan.Points[point].scenario.WithSeed(key.seed).SaveFailure(s.Folder, r)
+			_, err = run.SaveFailure(s.Plan.Points[point].scenario.WithSeed(key.seed), s.Folder, r)
 		}
 		s.err = cmp.Or(s.err, err)
 		s.mu.Unlock()

@@ -12,6 +12,9 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 )
 
@@ -31,9 +34,9 @@ seeds = "1..6"
 vary = { "topology.nodes" = [4, 6], "link.loss" = ["0%", "20%"] }
 `
 
-func plan(t *testing.T, text string, options ...scenarios.Option) *Plan {
+func plan(t *testing.T, text string, options ...schema.Option) *Plan {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte(text), "lossy.toml", options...)
+	s, err := load.Bytes([]byte(text), "lossy.toml", options...)
 	require.NoError(t, err)
 	p, err := NewPlan(s)
 	require.NoError(t, err)
@@ -66,9 +69,9 @@ func TestTablesOfRuns(t *testing.T) {
 	assert.True(t, strings.HasPrefix(lines[24], "20%,6,6,passed,"))
 
 	// A row is the run that the command line gives.
-	s, err := scenarios.LoadBytes([]byte(lossy), "lossy.toml", scenarios.WithSet("link.loss=20%", "topology.nodes=6"), scenarios.WithSeed(6))
+	s, err := load.Bytes([]byte(lossy), "lossy.toml", scenarios.WithSet("link.loss=20%", "topology.nodes=6"), scenarios.WithSeed(6))
 	require.NoError(t, err)
-	alone, err := s.Run(scenarios.Options{})
+	alone, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	assert.Equal(t, alone.Digest, strings.Split(lines[24], ",")[4])
 
@@ -173,10 +176,10 @@ func TestBadPlans(t *testing.T) {
 		`sweep.vary={"topology.nodes"=[1, 4]}`:                               {"topology.nodes", "1 "},
 		`sweep.stop_when={metric="traffic.delivery", half_width=1}`:          {`did you mean "traffic.delivered"`},
 	} {
-		s, err := scenarios.LoadBytes([]byte(lossy), "lossy.toml", scenarios.WithSet(set))
+		s, err := load.Bytes([]byte(lossy), "lossy.toml", scenarios.WithSet(set))
 		require.NoError(t, err, set)
 		_, err = NewPlan(s)
-		var all scenarios.Errors
+		var all schema.Errors
 		require.ErrorAs(t, err, &all, set)
 		assert.LessOrEqual(t, len(all), 2, "each problem once: %v", err)
 		for _, p := range problems {
@@ -188,7 +191,7 @@ func TestBadPlans(t *testing.T) {
 		many[i] = `"` + strings.Repeat("1", i+1) + `ns"`
 	}
 	list := "[" + strings.Join(many[:18], ",") + "]"
-	s, err := scenarios.LoadBytes([]byte(lossy), "lossy.toml", scenarios.WithSet("sweep.vary={a="+list+",b="+list+",c="+list+",d="+list+"}"))
+	s, err := load.Bytes([]byte(lossy), "lossy.toml", scenarios.WithSet("sweep.vary={a="+list+",b="+list+",c="+list+",d="+list+"}"))
 	require.NoError(t, err)
 	_, err = NewPlan(s)
 	assert.ErrorContains(t, err, "more than 10000 combinations")

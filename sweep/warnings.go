@@ -6,7 +6,6 @@ import (
 
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -77,7 +76,7 @@ func (s *Sweep) announceLints(point int, seed sim.Seed) {
 		return
 	}
 	seeded := s.Plan.Points[point].scenario.WithSeed(seed)
-	for _, w := range slices.Concat(s.Plan.lints, tally.Lints((*schema.Scenario)(seeded))) {
+	for _, w := range slices.Concat(s.Plan.lints, tally.Lints(seeded)) {
 		s.OnWarning(w)
 	}
 }

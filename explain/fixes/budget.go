@@ -1,9 +1,6 @@
 package fixes
 
-import (
-	"meshsim/scenarios/edit"
-	"meshsim/scenarios/schema"
-)
+import "meshsim/scenarios/edit"
 
 // Budget is an amount of work.
 type Budget struct {
@@ -75,7 +72,7 @@ func (c *Search) buildAllowance() int64 { return max(c.Budget.Events, minBuildEv
 func (c *Search) payToBuild(repairs ...Repair) []Repair {
 	account, allowance := &c.building, c.buildAllowance()
 	if account.keys == 0 {
-		account.keys = int64(len(edit.Settings((*schema.Scenario)(c.Scenario))))
+		account.keys = int64(len(edit.Settings(c.Scenario)))
 	}
 	limit := account.spent + (allowance-account.reserved-account.spent)/2
 	maxCost := allowance / int64(candidatesPerRun*max(c.Budget.Runs, 1))

@@ -7,13 +7,14 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 func TestCandidatesThatNeverRunAreCharged(t *testing.T) {
 	c := stubSearch(t, "", "traffic.lost == 0", alwaysFails)
 	c.Budget.Runs = 10
 	built := 0
-	slower := Repair{{Kind: Setting, Name: "link.latency", Apply: func(s *scenarios.Scenario) {
+	slower := Repair{{Kind: Setting, Name: "link.latency", Apply: func(s *schema.Scenario) {
 		built++
 		s.Link.Loss = 1000
 	}}}
@@ -43,7 +44,7 @@ func TestVariationsAreCharged(t *testing.T) {
 func TestAStoppedSearchBuildsNoCandidate(t *testing.T) {
 	c := stubSearch(t, "", "traffic.lost == 0", alwaysFails)
 	c.Stop = func() bool { return true }
-	c.Try(Repair{{Kind: Setting, Name: "link.latency", Apply: func(*scenarios.Scenario) { t.Error("it was built") }}})
+	c.Try(Repair{{Kind: Setting, Name: "link.latency", Apply: func(*schema.Scenario) { t.Error("it was built") }}})
 }
 
 func TestCoordinatesAreNeverRemoved(t *testing.T) {
@@ -59,7 +60,7 @@ func TestCoordinatesAreNeverRemoved(t *testing.T) {
 
 func TestALargeSearchTurnsBackAfterASetback(t *testing.T) {
 	var tried []int64
-	c := stubSearch(t, "routing.max_hops = 4", "traffic.lost == 0", func(s *scenarios.Scenario) Outcome {
+	c := stubSearch(t, "routing.max_hops = 4", "traffic.lost == 0", func(s *schema.Scenario) Outcome {
 		tried = append(tried, s.Routing.MaxHops)
 		delivered := int64(100)
 		if s.Routing.MaxHops > 4 {

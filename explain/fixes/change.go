@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/edit"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -31,7 +30,7 @@ type Change struct {
 	Value      string // "" if the part is removed
 	Old        string // the value that the scenario sets, if it is known
 	StandIn    bool   // a harmless fault replaces the part; see the function StandIn
-	Apply      func(*scenarios.Scenario)
+	Apply      func(*schema.Scenario)
 
 	id    string // what remains of the name when shrinking changes indexes, times and sets of nodes
 	inert bool   // it is no cause on its own; see isInert
@@ -43,7 +42,7 @@ type Change struct {
 type Repair []Change
 
 // Of returns a repaired copy of the scenario.
-func (r Repair) Of(s *scenarios.Scenario) *scenarios.Scenario {
+func (r Repair) Of(s *schema.Scenario) *schema.Scenario {
 	s = s.Clone()
 	for _, c := range r {
 		c.Apply(s)
@@ -75,7 +74,7 @@ func (r Repair) SurvivesShrinking() bool {
 }
 
 // Effective returns the repair without the changes whose parts the scenario lacks.
-func (r Repair) Effective(s *scenarios.Scenario) Repair {
+func (r Repair) Effective(s *schema.Scenario) Repair {
 	return slices.DeleteFunc(slices.Clone(r), func(c Change) bool {
 		before := s.TOML()
 		s = Repair{c}.Of(s) // in turn, because a value may be valid only after an earlier change
@@ -84,10 +83,10 @@ func (r Repair) Effective(s *scenarios.Scenario) Repair {
 }
 
 // NoFaults returns the repair that removes all faults.
-func NoFaults(s *scenarios.Scenario) Repair {
+func NoFaults(s *schema.Scenario) Repair {
 	all := faultParts(s)
 	for i, p := range all {
-		all[i].Apply = func(s *scenarios.Scenario) {
+		all[i].Apply = func(s *schema.Scenario) {
 			if j := slices.IndexFunc(s.Faults, func(f schema.Fault) bool { return f.Name == p.Name }); j >= 0 {
 				s.Faults = slices.Replace(s.Faults, j, j+1, StandIn(s, s.Faults[j])...)
 			}
@@ -98,30 +97,30 @@ func NoFaults(s *scenarios.Scenario) Repair {
 
 // Parts has a removal for everything in a scenario that may cause a failure. They go by
 // index, so several must be applied from the last to the first.
-func Parts(s *scenarios.Scenario) []Change { return append(faultParts(s), otherParts(s)...) }
+func Parts(s *schema.Scenario) []Change { return append(faultParts(s), otherParts(s)...) }
 
-func faultParts(s *scenarios.Scenario) (all []Change) {
+func faultParts(s *schema.Scenario) (all []Change) {
 	for i, f := range s.Faults {
-		all = append(all, Change{Kind: Fault, Name: f.Name, id: f.Name, StandIn: StandIn(s, f) != nil, Apply: func(s *scenarios.Scenario) {
+		all = append(all, Change{Kind: Fault, Name: f.Name, id: f.Name, StandIn: StandIn(s, f) != nil, Apply: func(s *schema.Scenario) {
 			s.Faults = slices.Replace(s.Faults, i, i+1, StandIn(s, f)...)
 		}})
 	}
 	return all
 }
 
-func otherParts(s *scenarios.Scenario) (all []Change) {
+func otherParts(s *schema.Scenario) (all []Change) {
 	for i, a := range s.Adversaries {
 		id, nodes := schema.KindName(a.Behaviour), strings.Join(a.Nodes.IDs, " ")
 		if spared, others := schema.Excepted(a.Nodes.IDs); others {
 			nodes = "all but " + strings.Join(spared, " ")
 		}
-		all = append(all, Change{Kind: Adversary, Name: id + " " + nodes, id: id, inert: isInert(s, a), Apply: func(s *scenarios.Scenario) {
+		all = append(all, Change{Kind: Adversary, Name: id + " " + nodes, id: id, inert: isInert(s, a), Apply: func(s *schema.Scenario) {
 			s.Adversaries = slices.Delete(s.Adversaries, i, i+1)
 		}})
 	}
 	for i, a := range s.Actions {
 		id := fmt.Sprintf("%s by %s", schema.KindName(a.Kind), a.Node)
-		all = append(all, Change{Kind: Action, Name: fmt.Sprintf("%s at %v", id, a.At), id: id, Apply: func(s *scenarios.Scenario) {
+		all = append(all, Change{Kind: Action, Name: fmt.Sprintf("%s at %v", id, a.At), id: id, Apply: func(s *schema.Scenario) {
 			s.Actions = slices.Delete(s.Actions, i, i+1)
 		}})
 	}
@@ -136,7 +135,7 @@ func IsHarmless(a schema.Adversary) bool { return slices.Contains(Harmless, a.Be
 
 // isInert reports whether an entry only preserves random choices. A harmless entry can still be a cause
 // if it makes its nodes rejoin, or if they would count as honest without it.
-func isInert(s *scenarios.Scenario, a schema.Adversary) bool {
+func isInert(s *schema.Scenario, a schema.Adversary) bool {
 	armsSameNodes := func(other schema.Adversary) bool {
 		return !IsHarmless(other) && len(a.Nodes.IDs) > 0 && slices.Equal(a.Nodes.IDs, other.Nodes.IDs)
 	}
@@ -144,10 +143,10 @@ func isInert(s *scenarios.Scenario, a schema.Adversary) bool {
 }
 
 // removals is like Parts, but each change finds its part by name.
-func removals(original *scenarios.Scenario) Repair {
+func removals(original *schema.Scenario) Repair {
 	all := otherParts(original)
 	for i, p := range all {
-		all[i].Apply = func(s *scenarios.Scenario) {
+		all[i].Apply = func(s *schema.Scenario) {
 			for _, q := range slices.Backward(otherParts(s)) {
 				isSibling := func(o Change) bool { return o.id == q.id && o.Name == q.Name && o.Name != p.Name }
 				if q.Kind == p.Kind && q.id == p.id && !slices.ContainsFunc(all, isSibling) {
@@ -161,7 +160,7 @@ func removals(original *scenarios.Scenario) Repair {
 
 // StandIn returns what remains of a fault that is taken out: nothing, or, if an expectation
 // names it, a fault at the same times that does no harm.
-func StandIn(s *scenarios.Scenario, f schema.Fault) []schema.Fault {
+func StandIn(s *schema.Scenario, f schema.Fault) []schema.Fault {
 	mayName := func(use exprsyntax.Use) bool {
 		isComputed := !strings.HasPrefix(use.Text, "fault('")
 		return isUnder(use.Name, "fault()") && (isComputed || isUnder(use.Text, "fault('"+f.Name+"')"))
@@ -195,8 +194,8 @@ func isUnder(name string, paths ...string) bool {
 const maxExceptions = 3
 
 // Settings lists the keys that can cause a failure, apart from the workload and the map.
-func Settings(s *scenarios.Scenario) []edit.Setting {
-	all := edit.Settings((*schema.Scenario)(s))
+func Settings(s *schema.Scenario) []edit.Setting {
+	all := edit.Settings(s)
 	entries := map[string]int{} // by field
 	for _, k := range all {
 		if isUnder(k.Key, "links") && !k.IsDefault() {
@@ -214,25 +213,25 @@ func fieldOf(key string) string { return key[strings.Index(key, ".")+1:] }
 
 // omissions resets the settings that differ from their defaults. All keys of an entry
 // [[links]] count as one. Coordinates have no default to return to.
-func omissions(s *scenarios.Scenario) []Change {
+func omissions(s *schema.Scenario) []Change {
 	var all []Change
 	isSetting := map[string]bool{}
 	for _, k := range Settings(s) {
 		isSetting[k.Key] = !isCoordinate(k.Key)
 	}
-	for _, e := range edit.Simpler((*schema.Scenario)(s)) {
+	for _, e := range edit.Simpler(s) {
 		if !isSetting[e.Omits] {
 			continue
 		}
 		key := locate(s, e.Omits)
-		omit := func(s *scenarios.Scenario) { e.Do((*schema.Scenario)(s)) }
+		omit := func(s *schema.Scenario) { e.Do(s) }
 		switch last := len(all) - 1; {
 		case key.link == "":
 			all = append(all, Change{Kind: Setting, Name: e.Omits, id: key.node + "." + key.field, Apply: omit})
 		case key.field == "from" || key.field == "to" || key.field == "between":
 		case last >= 0 && all[last].id == key.link:
 			before := all[last].Apply
-			all[last].Apply = func(s *scenarios.Scenario) { before(s); omit(s) }
+			all[last].Apply = func(s *schema.Scenario) { before(s); omit(s) }
 		default:
 			all = append(all, Change{Kind: Link, Name: key.link, id: key.link, Apply: omit})
 		}
@@ -241,12 +240,12 @@ func omissions(s *scenarios.Scenario) []Change {
 }
 
 // assign returns the repair that gives a key of the original another value.
-func assign(original *scenarios.Scenario, key string, v reflect.Value) Repair {
+func assign(original *schema.Scenario, key string, v reflect.Value) Repair {
 	want := locate(original, key)
-	return Repair{{Kind: Setting, Name: key, Value: schema.FormatValue(v), Apply: func(s *scenarios.Scenario) {
+	return Repair{{Kind: Setting, Name: key, Value: schema.FormatValue(v), Apply: func(s *schema.Scenario) {
 		for _, k := range Settings(s) {
 			if strings.HasSuffix(k.Key, want.field) && locate(s, k.Key) == want {
-				k.Set((*schema.Scenario)(s), v)
+				k.Set(s, v)
 			}
 		}
 	}}}
@@ -255,7 +254,7 @@ func assign(original *scenarios.Scenario, key string, v reflect.Value) Repair {
 // location is a key with the name of its node or link in place of an index.
 type location struct{ node, link, field string }
 
-func locate(s *scenarios.Scenario, key string) location {
+func locate(s *schema.Scenario, key string) location {
 	var i int
 	var field string
 	if _, err := fmt.Sscanf(key, "node[%d].%s", &i, &field); err == nil {

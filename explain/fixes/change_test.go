@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 )
 
 // No search polls Stop while it builds a repair, so that must stay quick with many faults.
@@ -19,7 +19,7 @@ func TestRemovingAllFaultsGrowsWithTheirNumber(t *testing.T) {
 		for i := range faults {
 			fmt.Fprintf(&text, "[[fault]]\nkind = 'link_down'\nlinks = ['n0-n1']\nat = '%dms'\nuntil = '%dms'\n", 2*i+1, 2*i+2)
 		}
-		s, err := scenarios.LoadBytes([]byte(text.String()), "s.toml")
+		s, err := load.Bytes([]byte(text.String()), "s.toml")
 		require.NoError(t, err)
 		return testing.AllocsPerRun(1, func() { assert.Empty(t, NoFaults(s).Of(s).Faults) })
 	}

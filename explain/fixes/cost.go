@@ -3,7 +3,6 @@ package fixes
 import (
 	"slices"
 
-	"meshsim/scenarios/schema"
 	"meshsim/scenarios/validate"
 	"meshsim/trace"
 )
@@ -50,8 +49,8 @@ func (c *Search) hidesOverload(t Trial) bool {
 	if !slices.ContainsFunc(t.Repair, func(change Change) bool { return fieldOf(change.Name) == "queue" }) {
 		return false
 	}
-	before := validate.OverloadedQueues((*schema.Scenario)(c.Scenario))
-	for transmitter, queue := range validate.OverloadedQueues((*schema.Scenario)(c.repaired(t.Repair))) {
+	before := validate.OverloadedQueues(c.Scenario)
+	for transmitter, queue := range validate.OverloadedQueues(c.repaired(t.Repair)) {
 		if old, wasOverloaded := before[transmitter]; !wasOverloaded || queue != old {
 			return true
 		}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/verdict/failure"
@@ -21,7 +20,7 @@ func (c *Search) moreTime() []Trial {
 			c.Cut = true
 			break
 		}
-		extend := func(s *scenarios.Scenario) {
+		extend := func(s *schema.Scenario) {
 			s.Duration *= n
 			for i := range s.Expects {
 				s.Expects[i].By *= n
@@ -51,7 +50,7 @@ func (c *Search) drain() []Trial {
 	var repairs []Repair
 	for _, extra := range []time.Duration{duration / 50, duration / 10, duration / 2} {
 		value := inline(schema.FormatDuration(c.Scenario.Measure.Drain + extra))
-		extend := func(s *scenarios.Scenario) {
+		extend := func(s *schema.Scenario) {
 			s.Duration += extra
 			s.Measure.Drain += extra
 		}

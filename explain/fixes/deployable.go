@@ -7,8 +7,8 @@ import (
 	"strings"
 	"sync"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
 
@@ -103,8 +103,8 @@ func (c *Search) isListed(change Change, after func() values) bool {
 }
 
 // endsWithinRun reports whether the timeout that a key sets or implies can still expire.
-func endsWithinRun(s *scenarios.Scenario, key string) bool {
-	filled := (*schema.Scenario)(s).WithDefaults()
+func endsWithinRun(s *schema.Scenario, key string) bool {
+	filled := s.WithDefaults()
 	if isUnder(key, "session") {
 		return filled.Session.HeartbeatTimeout < s.Duration
 	}
@@ -138,20 +138,20 @@ func (c *Search) newLint(r Repair) string {
 }
 
 // newLints returns the warnings that only the repaired scenario has.
-func (c *Search) newLints(r Repair) []scenarios.Problem {
+func (c *Search) newLints(r Repair) []schema.Problem {
 	if c.known.lints == nil {
-		c.known.lints = new(c.Scenario.Warnings())
+		c.known.lints = new(run.InputWarnings(c.Scenario))
 	}
-	lints, err := c.repaired(r).Validate()
-	var problems scenarios.Errors
+	lints, err := run.Validate(c.repaired(r))
+	var problems schema.Errors
 	errors.As(err, &problems)
 	for _, p := range problems {
 		if p.Mistake != "" { // a lint that is an error unless the scenario accepts it
 			lints = append(lints, p)
 		}
 	}
-	return slices.DeleteFunc(lints, func(p scenarios.Problem) bool {
-		return slices.ContainsFunc(*c.known.lints, func(old scenarios.Problem) bool { return old.Key == p.Key && old.Lint == p.Lint })
+	return slices.DeleteFunc(lints, func(p schema.Problem) bool {
+		return slices.ContainsFunc(*c.known.lints, func(old schema.Problem) bool { return old.Key == p.Key && old.Lint == p.Lint })
 	})
 }
 

@@ -17,7 +17,7 @@ func TestListsNameRealKeys(t *testing.T) {
 	s := stubSearch(t, "radio = { preset = 'long_fast', lora = { sf = 9 } }", "traffic.lost == 0", alwaysFails).Scenario
 	s.Nodes, s.Traffic, s.Links = make([]schema.Node, 1), make([]schema.Traffic, 1), make([]schema.Links, 1)
 	s.Knowledge.Sources = make([]schema.Source, 1)
-	all := edit.Settings(effective.Explicit((*schema.Scenario)(s)))
+	all := edit.Settings(effective.Explicit(s))
 	const unlistedForThisScenario = `node.params node_defaults.params node.capabilities node.anchors node_defaults.anchors trust.anchors
 		store.size store.lifetime store.copies store.retry store.drop memory.limit memory.sync_interval traffic.from traffic.to
 		traffic.type traffic.domain traffic.source traffic.reply_size routing.managed`

@@ -27,7 +27,7 @@ type Evidence struct {
 
 // sample holds the other seeds by their verdict without a repair.
 type sample struct {
-	failed, passed []*scenarios.Scenario
+	failed, passed []*schema.Scenario
 	limit          int64 // the events that its seeds may take without a repair
 	spent          int64 // events, including those of repairs
 }
@@ -170,14 +170,14 @@ func (c *Search) weighOn(others *sample, t *Trial) bool {
 
 // sampleSeeds runs the seeds after the scenario's own, unless that is too costly. It leaves out those
 // with which the scenario is invalid, or the expectation is vacuous or fails for another reason.
-func (c *Search) sampleSeeds(draw func(sim.Seed) *scenarios.Scenario, events int64) *sample {
+func (c *Search) sampleSeeds(draw func(sim.Seed) *schema.Scenario, events int64) *sample {
 	others := &sample{limit: events}
 	seeds := min(maxSeeds, 2*int64(c.Budget.Runs), min(events, c.Budget.Events/4)/max(c.Original.Events, 1))
-	if s := (*schema.Scenario)(c.Scenario); seeds < minFailures || assemble.HasPrograms(s) || assemble.HasHosts(s) {
+	if s := c.Scenario; seeds < minFailures || assemble.HasPrograms(s) || assemble.HasHosts(s) {
 		return others
 	}
 	type sampled struct {
-		scenario *scenarios.Scenario
+		scenario *schema.Scenario
 		Outcome
 	}
 	run := func(i int) sampled {

@@ -7,13 +7,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
 func TestOtherSeedsRefuteALuckyRepair(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte("version = 5\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }\nrouting.max_hops = 1"), "s")
+	s, err := load.Bytes([]byte("version = 5\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }\nrouting.max_hops = 1"), "s")
 	require.NoError(t, err)
-	run := func(s *scenarios.Scenario) Outcome { // below 5 hops, the key only selects the seeds that fail
+	run := func(s *schema.Scenario) Outcome { // below 5 hops, the key only selects the seeds that fail
 		if int64(s.Seed%5) == int64(s.Routing.MaxHops) {
 			return Outcome{Verdict: scenarios.Failed}
 		}
@@ -26,14 +28,14 @@ func TestOtherSeedsRefuteALuckyRepair(t *testing.T) {
 	assert.Equal(t, Evidence{Seeds: 60, FailedWithout: 12}, passed[0].Evidence)
 
 	c = &Search{Scenario: s, Original: run(s), Run: run, Budget: Budget{200, 1000}}
-	c.Redraw = func(sim.Seed) *scenarios.Scenario { return s.WithSeed(0) } // other faults never make it fail
+	c.Redraw = func(sim.Seed) *schema.Scenario { return s.WithSeed(0) } // other faults never make it fail
 	passed = c.Try(tune("routing.max_hops", "5"))
 	require.Len(t, passed, 1)
 	assert.Zero(t, passed[0].Evidence)
 }
 
 func TestSkippedVerificationIsRecorded(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte("version = 5\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }"), "s")
+	s, err := load.Bytes([]byte("version = 5\nduration = '1s'\ntopology = { kind = 'line', nodes = 2 }"), "s")
 	require.NoError(t, err)
 	passes := func(*Trial) (bool, int64) { return true, 0 }
 	for name, test := range map[string]struct {
@@ -48,7 +50,7 @@ func TestSkippedVerificationIsRecorded(t *testing.T) {
 	} {
 		c := &Search{
 			Scenario: s, Original: Outcome{Verdict: scenarios.Failed, Events: test.events}, Budget: Budget{200, 1000},
-			Run:    func(*scenarios.Scenario) Outcome { return Outcome{Verdict: scenarios.Passed} },
+			Run:    func(*schema.Scenario) Outcome { return Outcome{Verdict: scenarios.Passed} },
 			Redraw: s.WithSeed, Verify: test.verify, HasOtherFaults: test.hasOtherFaults,
 		}
 		passed := c.Try(tune("routing.max_hops", "16"))

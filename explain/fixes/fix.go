@@ -59,10 +59,10 @@ func (r Repair) onlyPaces() bool {
 // remedies returns the settings that the failed run points to, the most likely first. They are a shortcut
 // for scenarios that can afford only a few runs; derivedFix needs no entry here.
 func (c *Search) remedies() (all []Repair) {
-	if assemble.Describe((*schema.Scenario)(c.Scenario)).ChangesNodes() { // custom nodes may ignore all of them
+	if assemble.Describe(c.Scenario).ChangesNodes() { // custom nodes may ignore all of them
 		return nil
 	}
-	s, o := (*schema.Scenario)(c.Scenario).WithDefaults(), c.Original
+	s, o := c.Scenario.WithDefaults(), c.Original
 	suggest := func(applies bool, key string, value any) {
 		if applies {
 			all = append(all, Repair{override(key, value)})
@@ -75,7 +75,7 @@ func (c *Search) remedies() (all []Repair) {
 	misled := attacked && (o.Accused || o.Deceived)
 	mayProve := attacked && !hasProofs && !misled // otherwise hearsayKeys has it
 	lacksRoutes := o.Unroutable > 0 && (o.MainLoss == "" || o.MainLoss == trace.NoRoute.String())
-	lacksHops := o.OutOfHops && !validate.FloodHasEnoughHops((*schema.Scenario)(c.Scenario))
+	lacksHops := o.OutOfHops && !validate.FloodHasEnoughHops(c.Scenario)
 	warmup := c.warmup()
 
 	suggest(c.needsDetour(), strategyKey, "link_state")
@@ -157,7 +157,7 @@ func (c *Search) hearsayKeys(s *schema.Scenario) (keys Repair) {
 
 // warmup returns a time for nodes to learn their routes. It ends before any fault or attack, which it would hide.
 func (c *Search) warmup() time.Duration {
-	s := (*schema.Scenario)(c.Scenario).WithDefaults()
+	s := c.Scenario.WithDefaults()
 	learning := 2 * s.Routing.Hello
 	if hello := s.Routing.Hello; s.Routing.Periodic { // two rounds of adverts, each of whole hello intervals
 		learning += 2 * (s.Routing.Advertise + hello - 1).Truncate(hello)

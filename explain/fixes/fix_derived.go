@@ -1,9 +1,6 @@
 package fixes
 
-import (
-	"meshsim/scenarios/assemble"
-	"meshsim/scenarios/schema"
-)
+import "meshsim/scenarios/assemble"
 
 const (
 	// maxVariedEvents is the size of the largest run for which it pays to vary every key.
@@ -62,5 +59,5 @@ func (c *Search) derivedFix(allowed func(Repair) bool) *Trial {
 
 // hasCustomCode reports whether nodes may ignore the keys of the built-in protocols.
 func (c *Search) hasCustomCode() bool {
-	return c.OwnNodes || assemble.Describe((*schema.Scenario)(c.Scenario)).ChangesNodes()
+	return c.OwnNodes || assemble.Describe(c.Scenario).ChangesNodes()
 }

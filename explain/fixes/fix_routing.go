@@ -18,7 +18,7 @@ func (c *Search) needsDetour() bool { return c.Original.BlockedRelays && !c.isAb
 
 // MayNeedLearning reports whether the routes are fixed, or lead into an obstacle that their strategy can't notice.
 func (c *Search) MayNeedLearning() bool {
-	switch (*schema.Scenario)(c.Scenario).WithDefaults().Routing.Strategy {
+	switch c.Scenario.WithDefaults().Routing.Strategy {
 	case "direct", "static":
 		return true
 	case "shortest_path":
@@ -67,7 +67,7 @@ func (c *Search) failsByRandomLoss() bool {
 }
 
 func (c *Search) hasLink(matches func(topology.MeshLink) bool) bool {
-	m, err := c.Scenario.Mesh()
+	m, err := topology.New(c.Scenario)
 	return err == nil && slices.ContainsFunc(m.Links, matches)
 }
 

@@ -5,12 +5,13 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 )
 
 // Undos returns a repair for each --set of the scenario, which restores the value that it replaced.
-func Undos(s *scenarios.Scenario) (all []Repair) {
-	raw := (*schema.Scenario)(s)
+func Undos(s *schema.Scenario) (all []Repair) {
+	raw := s
 	for _, k := range edit.Settings(raw) {
 		set, overridden := raw.Origin().Set[k.Key]
 		switch {
@@ -36,15 +37,15 @@ func choosesTarget(key string) bool {
 // override returns the change that --set makes. It leaves a scenario alone that would become invalid.
 func override(key string, value any) Change {
 	text := inline(value)
-	return Change{Kind: Setting, Name: key, Value: text, Apply: func(s *scenarios.Scenario) {
-		if changed, err := s.With(scenarios.WithSet(key + "=" + text)); err == nil {
+	return Change{Kind: Setting, Name: key, Value: text, Apply: func(s *schema.Scenario) {
+		if changed, err := load.With(s, scenarios.WithSet(key+"="+text)); err == nil {
 			*s = *changed
 		}
 	}}
 }
 
 // unset returns the repair that resets a key, unless it has its default.
-func unset(s *scenarios.Scenario, key string) []Repair {
+func unset(s *schema.Scenario, key string) []Repair {
 	others := func(c Change) bool { return c.Kind != Setting || c.Name != key }
 	return slices.Collect(slices.Chunk(slices.DeleteFunc(removals(s), others), 1))
 }

@@ -86,7 +86,7 @@ func (c *Search) postponedLossyLinks() []Trial {
 }
 
 func (c *Search) improveLinks(selects func(linkProperty) bool) []Trial {
-	m, err := c.Scenario.Mesh()
+	m, err := topology.New(c.Scenario)
 	if err != nil || len(m.Links) == 0 {
 		return nil
 	}
@@ -186,15 +186,15 @@ func (p linkProperty) change(from, to string, median schema.Link) Change {
 	a, b := min(from, to), max(from, to)
 	improve := func(e *schema.Links) { p.improve(e, median) }
 	value, _ := valueAfter(schema.Links{}, p.key, improve)
-	return Change{Kind: Link, Name: a + " – " + b, Value: p.key + " = " + value, Apply: func(s *scenarios.Scenario) {
+	return Change{Kind: Link, Name: a + " – " + b, Value: p.key + " = " + value, Apply: func(s *schema.Scenario) {
 		changeLink(s, a, b, improve)
 		changeLink(s, b, a, improve)
 	}}
 }
 
 // changeLink changes the entry for one direction of a link, if the scenario still has it.
-func changeLink(s *scenarios.Scenario, from, to string, change func(*schema.Links)) {
-	m, err := s.Mesh()
+func changeLink(s *schema.Scenario, from, to string, change func(*schema.Links)) {
+	m, err := topology.New(s)
 	if err != nil {
 		return
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/verdict/failure"
 )
 
@@ -25,7 +26,7 @@ fault = [{ kind = "isolate", nodes = "n1", at = "2s", until = "5s" }]`
 		{"overflow", true, 2000, Fault},
 		{"overflow", false, 1000, Link},
 	} {
-		c := stubSearch(t, text, "traffic.lost == 0", func(s *scenarios.Scenario) Outcome {
+		c := stubSearch(t, text, "traffic.lost == 0", func(s *schema.Scenario) Outcome {
 			isLossless := s.Links[0].Loss == nil || *s.Links[0].Loss == 0
 			if isLossless || row.faultMatters && len(s.Faults) == 0 {
 				return Outcome{Verdict: scenarios.Passed, Events: 1}
@@ -41,7 +42,7 @@ fault = [{ kind = "isolate", nodes = "n1", at = "2s", until = "5s" }]`
 
 func TestAQueueThatAnOutageFillsIsTriedFirst(t *testing.T) {
 	const sessions, outage = "session.enabled = true\n", `fault = [{ kind = "isolate", nodes = "n1", at = "2s", until = "5s" }]`
-	overflows := func(*scenarios.Scenario) Outcome {
+	overflows := func(*schema.Scenario) Outcome {
 		return Outcome{Verdict: scenarios.Failed, MainLoss: "overflow", Overflowed: 22}
 	}
 	assert.Empty(t, stubSearch(t, sessions, "traffic.lost == 0", overflows).remedies(), "a longer queue may hide an overload")
@@ -70,7 +71,7 @@ func TestLosslessLinksAreNoFix(t *testing.T) {
 func TestAFloodGetsMoreHopsFirstOnlyIfAShortestPathNeedsThem(t *testing.T) {
 	const flood = "routing = { strategy = 'flood', max_hops = 1 }\ntraffic = [{ rate = '1/s' }]\n"
 	const detour = `fault = [{ kind = "link_down", links = ["n0-n1"], at = "2s" }]`
-	outOfHops := func(*scenarios.Scenario) Outcome { return Outcome{Verdict: scenarios.Failed, OutOfHops: true} }
+	outOfHops := func(*schema.Scenario) Outcome { return Outcome{Verdict: scenarios.Failed, OutOfHops: true} }
 	assert.Empty(t, stubSearch(t, flood, "traffic.lost == 0", outOfHops).remedies())
 	assert.Len(t, stubSearch(t, flood+detour, "traffic.lost == 0", outOfHops).remedies(), 1)
 }

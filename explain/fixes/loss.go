@@ -3,7 +3,6 @@ package fixes
 import (
 	"slices"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -51,14 +50,14 @@ func (c *Search) firstPassing(repairs []Repair) []Trial {
 
 // clearAllLoss clears the loss of every link. It overrides a network file with one link_set fault,
 // because an entry for each link would not fit on a command line.
-func clearAllLoss(s *scenarios.Scenario) {
+func clearAllLoss(s *schema.Scenario) {
 	s.Link.Loss = 0
 	if slices.ContainsFunc(s.Links, func(e schema.Links) bool { return e.Loss != nil }) {
 		for i := range s.Links {
 			s.Links[i].Loss = new(schema.Ratio)
 		}
 	}
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	if err != nil || !slices.ContainsFunc(m.Links, func(l topology.MeshLink) bool { return l.Loss > 0 }) {
 		return
 	}

@@ -7,12 +7,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/verdict/failure"
 )
 
 func TestMergingKeepsNamedNodesAndDetours(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "5s"
 topology = { kind = "ring", nodes = 30 }
 adversary = [{ nodes = "n15", behaviour = "blackhole" }]
@@ -20,12 +23,12 @@ fault = [{ kind = "pause", nodes = ["n0..n9"], at = "1s", until = "2s" }]
 expect = [{ at_end = "route('n10', 'n20').up" }]
 `), "ring.toml")
 	require.NoError(t, err)
-	mesh, err := s.Mesh()
+	mesh, err := topology.New(s)
 	require.NoError(t, err)
 	search := &Search{Scenario: s, Target: failure.Identity{Expr: s.Expects[0].AtEnd}}
 	small, err := search.merged(mesh, 6, 0).Of(s)
 	require.NoError(t, err)
-	_, err = small.Validate()
+	_, err = run.Validate(small)
 	require.NoError(t, err)
 
 	var links []string
@@ -49,7 +52,7 @@ func TestInheritedLinksKeepDirectionsAndSettings(t *testing.T) {
 }
 
 func TestAMergedMeshThatFailsWithoutFaultsIsRejected(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "5s"
 topology = { kind = "ring", nodes = 30 }
 fault = [{ kind = "pause", nodes = "n5", at = "1s", until = "2s" }]
@@ -60,8 +63,8 @@ expect = [{ at_end = "route('n10', 'n20').up" }]
 		search := &Search{
 			Scenario: s, Target: failure.Identity{Name: s.Expects[0].AtEnd, Expr: s.Expects[0].AtEnd},
 			Original: Outcome{At: s.Duration, Events: 100}, Budget: Budget{Runs: 10, Events: 1000},
-			Run: func(small *scenarios.Scenario) Outcome {
-				if _, err := small.Validate(); err != nil || needsFaults && len(small.Faults) == 0 {
+			Run: func(small *schema.Scenario) Outcome {
+				if _, err := run.Validate(small); err != nil || needsFaults && len(small.Faults) == 0 {
 					return Outcome{Verdict: scenarios.Passed}
 				}
 				return Outcome{Verdict: scenarios.Failed}

@@ -8,9 +8,13 @@ import (
 	"time"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/effective/mention"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -25,10 +29,10 @@ type Miniature struct {
 }
 
 // Of returns the miniature of the original or of a variant. It may be invalid.
-func (m Miniature) Of(s *scenarios.Scenario) (*scenarios.Scenario, error) {
-	s, err := s.Resolved()
+func (m Miniature) Of(s *schema.Scenario) (*schema.Scenario, error) {
+	s, err := assemble.Resolved(s)
 	if err == nil && m.Removed != nil {
-		s, err = s.Explicit()
+		s, err = edit.Explicit(s)
 	}
 	if err != nil {
 		return nil, err
@@ -37,7 +41,7 @@ func (m Miniature) Of(s *scenarios.Scenario) (*scenarios.Scenario, error) {
 		s.Links = append(s.Links, m.inheritedLinks(s.Links)...)
 	}
 	for _, id := range m.Removed {
-		s.RemoveNode(id)
+		edit.RemoveNode(s, id)
 	}
 	if m.End > 0 {
 		s.Duration = m.End * max(s.Duration/m.search.Scenario.Duration, 1) // a repair may allow more time
@@ -47,14 +51,14 @@ func (m Miniature) Of(s *scenarios.Scenario) (*scenarios.Scenario, error) {
 		s.Fuzz = nil // heal_by may be later
 	}
 	// Other expectations may name what is gone. Otherwise they stay: without one on delivery, a bound on latency can be vacuous.
-	if _, err := s.Validate(); err != nil {
+	if _, err := run.Validate(s); err != nil {
 		s.Expects = slices.DeleteFunc(s.Expects, func(e schema.Expect) bool { return !m.search.isTarget(e) })
 	}
 	return s, nil
 }
 
 // Run runs the miniature of a scenario.
-func (m Miniature) Run(s *scenarios.Scenario) Outcome {
+func (m Miniature) Run(s *schema.Scenario) Outcome {
 	small, err := m.Of(s)
 	if err != nil {
 		return Outcome{}
@@ -92,7 +96,7 @@ func hasMiniatures(mesh *scenarios.Mesh, size int) bool {
 // miniatures returns the candidates, the most promising first. Merging keeps detours but shortens paths, so a failure
 // that needs its real paths falls through to alongRoutes. Radio meshes aren't merged.
 func (c *Search) miniatures() (all []Miniature) {
-	mesh, err := c.Scenario.Mesh()
+	mesh, err := topology.New(c.Scenario)
 	if err != nil {
 		return nil
 	}
@@ -131,7 +135,7 @@ func (c *Search) earlyEnd() time.Duration {
 	}
 	cut, err := Miniature{End: end, search: c}.Of(c.Scenario)
 	if err == nil {
-		_, err = cut.Validate()
+		_, err = run.Validate(cut)
 	}
 	if err != nil {
 		return 0
@@ -155,7 +159,7 @@ func (c *Search) centres(mesh *scenarios.Mesh) []sim.NodeID {
 
 // mentions returns the nodes that each key outside the topology names.
 func (c *Search) mentions(mesh *scenarios.Mesh) (lists [][]sim.NodeID) {
-	s, err := c.Scenario.Resolved()
+	s, err := assemble.Resolved(c.Scenario)
 	if err != nil {
 		return nil
 	}
@@ -166,7 +170,7 @@ func (c *Search) mentions(mesh *scenarios.Mesh) (lists [][]sim.NodeID) {
 			nodes = append(nodes, nodesNamed(name, key.OfLinks, mesh)...)
 		}
 		lists = append(lists, nodes)
-	}, (*schema.Scenario)(s))
+	}, s)
 	for _, x := range s.Expects {
 		for _, expression := range []string{*effective.Expression(&x), x.While, x.After} {
 			lists = append(lists, nodesIn(expression, mesh))

@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // tunedKeys have a value that is too small, or too large, for the stub of the simulator.
@@ -38,10 +39,10 @@ func TestAFixIsTheSmallestStepThatPasses(t *testing.T) {
 
 		c := stubSearch(t, row.text, "traffic.lost == 0", alwaysFails)
 		own := float64(c.originalValues().limit(row.key))
-		progress := func(s *scenarios.Scenario) float64 { // from 0 at the scenario's value to 1 at the reach
+		progress := func(s *schema.Scenario) float64 { // from 0 at the scenario's value to 1 at the reach
 			return math.Log(float64(valuesOf(s).limit(row.key))/own) / math.Log(row.reach)
 		}
-		c.Run = func(s *scenarios.Scenario) Outcome {
+		c.Run = func(s *schema.Scenario) Outcome {
 			o := Outcome{Verdict: scenarios.Passed, Events: 20, UsesTrust: true, Value: ValueOf(s, row.key)}
 			isOtherSeed := s.Seed != c.Scenario.Seed
 			if progress(s) < exponent || isOtherSeed && progress(s) < otherExponent {
@@ -101,7 +102,7 @@ func TestStepsLeadFromTheScenarioToTheRepair(t *testing.T) {
 }
 
 func TestAnUnlimitedValueIsNoFix(t *testing.T) {
-	c := stubSearch(t, "link = { bandwidth = '1Mbit/s', queue = 4 }", "traffic.lost == 0", func(s *scenarios.Scenario) Outcome {
+	c := stubSearch(t, "link = { bandwidth = '1Mbit/s', queue = 4 }", "traffic.lost == 0", func(s *schema.Scenario) Outcome {
 		if ValueOf(s, "link.queue") == `"unlimited"` {
 			return Outcome{Verdict: scenarios.Passed}
 		}
@@ -116,7 +117,7 @@ func TestAnUnlimitedValueIsNoFix(t *testing.T) {
 func TestASearchAdmitsThatItSkippedSmallerSteps(t *testing.T) {
 	for events, want := range map[int64]bool{10: false, 600: true} {
 		c := stubSearch(t, "routing.max_hops = 8", "traffic.lost == 0", alwaysFails)
-		c.Run = func(*scenarios.Scenario) Outcome { return Outcome{Verdict: scenarios.Passed, Events: events} }
+		c.Run = func(*schema.Scenario) Outcome { return Outcome{Verdict: scenarios.Passed, Events: events} }
 		fix := Trial{Repair: tune("routing.max_hops", "255"), Outcome: c.Run(nil)}
 		require.True(t, c.weigh(&fix))
 		assert.Equal(t, want, fix.SkippedSteps)

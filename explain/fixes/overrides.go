@@ -8,11 +8,12 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 )
 
 // Overrides returns the arguments of --set that apply the repair, or nil if there are none.
-func (r Repair) Overrides(s *scenarios.Scenario) []string {
+func (r Repair) Overrides(s *schema.Scenario) []string {
 	repaired := r.Of(s)
 	want := repaired.TOML()
 	before, after := givenKeys(s), givenKeys(repaired)
@@ -20,7 +21,7 @@ func (r Repair) Overrides(s *scenarios.Scenario) []string {
 		return nil
 	}
 	defaults := map[string]reflect.Value{}
-	for _, k := range edit.Settings((*schema.Scenario)(repaired)) {
+	for _, k := range edit.Settings(repaired) {
 		if isBlamed(k.Key) || isUnder(k.Key, "traffic", "knowledge.facts") {
 			defaults[k.Key] = reflect.Indirect(k.Value)
 		}
@@ -31,7 +32,7 @@ func (r Repair) Overrides(s *scenarios.Scenario) []string {
 		candidates = slices.Insert(candidates, 0, withLossWildcard(candidates[0]))
 	}
 	for _, set := range candidates {
-		if got, err := s.With(scenarios.WithSet(set...)); err == nil && bytes.Equal(got.TOML(), want) {
+		if got, err := load.With(s, scenarios.WithSet(set...)); err == nil && bytes.Equal(got.TOML(), want) {
 			return set
 		}
 	}
@@ -39,8 +40,8 @@ func (r Repair) Overrides(s *scenarios.Scenario) []string {
 }
 
 // givenKeys returns a scenario as a table. It keeps explicit defaults, since a crash of Go nodes needs its lose.
-func givenKeys(s *scenarios.Scenario) map[string]any {
-	asGiven := *(*schema.Scenario)(s)
+func givenKeys(s *schema.Scenario) map[string]any {
+	asGiven := *s
 	asGiven.Origin().WritesGivenKeys = true
 	table, _, _, _ := schema.ParseTOML(string(asGiven.TOML()))
 	return table

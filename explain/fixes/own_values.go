@@ -5,15 +5,14 @@ import (
 	"reflect"
 	"slices"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/edit"
 	"meshsim/scenarios/schema"
 )
 
 // WrittenValues returns the keys that a scenario sets, with their values.
-func WrittenValues(s *scenarios.Scenario) map[string]string {
+func WrittenValues(s *schema.Scenario) map[string]string {
 	values := map[string]string{}
-	for _, k := range edit.Settings((*schema.Scenario)(s)) {
+	for _, k := range edit.Settings(s) {
 		if v := reflect.Indirect(k.Value); v.IsValid() && !k.IsDefault() {
 			values[k.Key] = schema.FormatValue(v)
 		}

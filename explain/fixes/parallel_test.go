@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -25,7 +26,7 @@ func TestEvidenceIsTheSameWithAnyNumberOfWorkers(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		neededHops := rapid.SliceOfN(rapid.Int64Range(1, 12), 30, 30).Draw(rt, "hops by seed")
 		abandonedSeed := sim.Seed(rapid.IntRange(12, 24).Draw(rt, "abandoned seed"))
-		run := func(s *scenarios.Scenario) Outcome {
+		run := func(s *schema.Scenario) Outcome {
 			needed := neededHops[int(s.Seed)%len(neededHops)]
 			switch {
 			case s.Seed == abandonedSeed:
@@ -39,7 +40,7 @@ func TestEvidenceIsTheSameWithAnyNumberOfWorkers(t *testing.T) {
 			c := stubSearch(t, "routing.max_hops = 2", "traffic.lost == 0", run)
 			c.Workers = workers
 			c.Budget.Events = 100_000
-			c.Redraw = func(seed sim.Seed) *scenarios.Scenario { return c.Scenario.WithSeed(seed + 100) }
+			c.Redraw = func(seed sim.Seed) *schema.Scenario { return c.Scenario.WithSeed(seed + 100) }
 			found := c.Find(nil)
 			summary := []any{c.Spent, c.Cut, c.Refuted, c.Abandoned}
 			if len(found.Trials) > 0 {

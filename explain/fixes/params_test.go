@@ -7,12 +7,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 func TestParamsAreTunedOnlyAgainstLosses(t *testing.T) {
 	const text = "node_defaults.params = { mode = 'fast', retries = 2, timeout = '8s' }"
 	for key, want := range map[string]any{"retries": int64(8), "timeout": "500ms"} {
-		c := stubSearch(t, text, "traffic.lost == 0", func(s *scenarios.Scenario) Outcome {
+		c := stubSearch(t, text, "traffic.lost == 0", func(s *schema.Scenario) Outcome {
 			if s.NodeDefaults.Params[key] == want {
 				return Outcome{Verdict: scenarios.Passed}
 			}

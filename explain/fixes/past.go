@@ -6,28 +6,31 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/trace"
 )
 
 // KeepsPast reports whether a run of another duration has the same events until the shorter one ends. If it has
 // not, because nodes know of future contacts, it says nothing about the original. stop may be nil.
-func KeepsPast(s *scenarios.Scenario, duration time.Duration, stop func() bool) bool {
+func KeepsPast(s *schema.Scenario, duration time.Duration, stop func() bool) bool {
 	if duration == s.Duration {
 		return true
 	}
 	other := s.Clone()
 	other.Duration = duration
-	a, errA := s.Mesh()
-	b, errB := other.Mesh()
+	a, errA := topology.New(s)
+	b, errB := topology.New(other)
 	if errA != nil || errB != nil {
 		return false
 	}
 	if slices.Equal(a.Contacts, b.Contacts) {
 		return true
 	}
-	digestOf := func(s *scenarios.Scenario, end time.Duration) string {
+	digestOf := func(s *schema.Scenario, end time.Duration) string {
 		p := &past{digest: trace.NewDigest(a.IDs()), end: clock.Time(end)}
-		r, err := s.Run(scenarios.Options{
+		r, err := run.Run(s, scenarios.Options{
 			Sinks: []trace.Sink{p}, OutcomeOnly: true, NoDigest: true, OnNote: func(string) {},
 			Stop: func() bool { return p.over || stop != nil && stop() },
 		})

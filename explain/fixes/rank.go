@@ -3,8 +3,6 @@ package fixes
 import (
 	"cmp"
 	"slices"
-
-	"meshsim/scenarios/schema"
 )
 
 // rank orders the repairs that pass, from the best advice on.
@@ -76,7 +74,7 @@ func (c *Search) compareChoices(a, b Trial) int {
 // drawback measures what a choice would cost in a deployment, although a small run doesn't show it.
 // It is comparable only among the values of one key.
 func (c *Search) drawback(r Repair) int64 {
-	old, now := (*schema.Scenario)(c.Scenario), (*schema.Scenario)(r.Of(c.Scenario))
+	old, now := c.Scenario, r.Of(c.Scenario)
 	switch {
 	case r[0].Name == strategyKey: // flooding doesn't scale, and distance vectors converge slowly
 		preferred := []string{"link_state", "distance_vector"}

@@ -58,7 +58,7 @@ fault = [{ kind = "isolate", nodes = "n1", at = "2s" }]`
 }
 
 func TestTheSearchGoesOnAfterACostlyRepair(t *testing.T) {
-	c := stubSearch(t, "routing.max_hops = 2", "traffic.lost == 0", func(s *scenarios.Scenario) Outcome {
+	c := stubSearch(t, "routing.max_hops = 2", "traffic.lost == 0", func(s *schema.Scenario) Outcome {
 		switch {
 		case s.Routing.MaxHops != 2:
 			return Outcome{Verdict: scenarios.Passed, Delivered: 1}
@@ -97,7 +97,7 @@ func TestAnotherProtocolMustDeliverMore(t *testing.T) {
 func TestABadLinkGetsASufficientMTU(t *testing.T) {
 	const text = "routing.max_hops = 32\nlinks = [{ from = 'n0', to = 'n1', mtu = 600 }]"
 	for size, want := range map[int64]string{1300: "mtu = 1500", 2000: "mtu = 9000"} {
-		c := stubSearch(t, text, "drops.mtu == 0", func(s *scenarios.Scenario) Outcome {
+		c := stubSearch(t, text, "drops.mtu == 0", func(s *schema.Scenario) Outcome {
 			if mtu := s.Links[0].MTU; mtu != nil && *mtu < size {
 				return Outcome{Verdict: scenarios.Failed, Unmet: 1, Oversized: true}
 			}
@@ -139,7 +139,7 @@ expect = [{ at_end = "drops.queue_full == 0" }]`, "drops.queue_full == 0", alway
 func TestAQueueIsNotTheCauseOfAnOverload(t *testing.T) {
 	const text = `link = { bandwidth = "50kbit/s", queue = 2 }
 traffic = [{ from = "n0", to = "n1", rate = "10/s", size = 1000 }]`
-	c := stubSearch(t, text, "traffic.lost == 0", func(s *scenarios.Scenario) Outcome {
+	c := stubSearch(t, text, "traffic.lost == 0", func(s *schema.Scenario) Outcome {
 		if s.Link.Queue == (schema.QueueSize{}) && s.Link.Bandwidth == 50_000 {
 			return Outcome{Verdict: scenarios.Passed}
 		}
@@ -152,7 +152,7 @@ traffic = [{ from = "n0", to = "n1", rate = "10/s", size = 1000 }]`
 func TestAnInterruptionOfTheLastRunCutsTheSearch(t *testing.T) {
 	runs := 0
 	search := func(stop func() bool) *Search {
-		c := stubSearch(t, "", "traffic.lost == 0", func(s *scenarios.Scenario) Outcome { runs++; return alwaysFails(s) })
+		c := stubSearch(t, "", "traffic.lost == 0", func(s *schema.Scenario) Outcome { runs++; return alwaysFails(s) })
 		runs, c.Stop = 0, stop
 		require.Empty(t, c.Find(nil).Trials)
 		return c
@@ -163,7 +163,7 @@ func TestAnInterruptionOfTheLastRunCutsTheSearch(t *testing.T) {
 }
 
 func TestAllLinksGetASufficientMTU(t *testing.T) {
-	c := stubSearch(t, "link.mtu = 1200", "drops.mtu == 0", func(s *scenarios.Scenario) Outcome {
+	c := stubSearch(t, "link.mtu = 1200", "drops.mtu == 0", func(s *schema.Scenario) Outcome {
 		if mtu := s.Link.MTU; mtu != 0 && mtu < 2000 {
 			return Outcome{Verdict: scenarios.Failed, Unmet: 1, Oversized: true}
 		}

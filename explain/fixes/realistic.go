@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"meshsim/internal/protocol/strategy"
-	"meshsim/scenarios"
 	"meshsim/scenarios/effective/customcode"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // isRealistic rejects a repair that gives nodes a view of the whole mesh, takes the routing away from users' code,
@@ -20,7 +20,7 @@ func (c *Search) isRealistic(r Repair) bool {
 		case change.Kind != Setting:
 			return false
 		case change.Name == strategyKey:
-			return customcode.NeedsStrategy((*schema.Scenario)(c.Scenario)) || strategy.Of(c.repaired(r).Routing.Strategy).Plans
+			return customcode.NeedsStrategy(c.Scenario) || strategy.Of(c.repaired(r).Routing.Strategy).Plans
 		case isEnvironment(change.Name):
 			return c.worsensNetwork(change)
 		}
@@ -33,7 +33,7 @@ func (c *Search) isRealistic(r Repair) bool {
 func (c *Search) losesRange(change Change) bool {
 	s := Repair{change}.Of(c.Scenario)
 	field, _ := s.Topology.Kind.(schema.FieldTopology)
-	before := (*schema.Scenario)(c.Scenario).RadioConfig()
+	before := c.Scenario.RadioConfig()
 	if field.Range == 0 || s.Radio == nil || before == nil {
 		return false
 	}
@@ -57,8 +57,8 @@ func (c *Search) worsensNetwork(change Change) bool {
 }
 
 // networkCosts lists the cost of each property of each link and node. It returns nil if the mesh is invalid.
-func networkCosts(s *scenarios.Scenario) (costs []float64) {
-	m, err := s.Mesh()
+func networkCosts(s *schema.Scenario) (costs []float64) {
+	m, err := topology.New(s)
 	if err != nil {
 		return nil
 	}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 func TestTheSearchTriesNothingUnrealistic(t *testing.T) {
@@ -14,7 +14,7 @@ link = { latency = "10ms", bandwidth = "1Mbit/s" }
 traffic = [{ rate = "5/s" }]`
 	c := stubSearch(t, text, "traffic.lost == 0", alwaysFails)
 	original := c.Scenario
-	c.Run = func(s *scenarios.Scenario) Outcome {
+	c.Run = func(s *schema.Scenario) Outcome {
 		assert.NotContains(t, []string{"shortest_path", "contact_graph"}, s.Routing.Strategy)
 		assert.True(t, s.Routing.SilentBreaks)
 		assert.LessOrEqual(t, s.Link.Latency.Least(), original.Link.Latency.Least())

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 )
 
@@ -52,24 +54,24 @@ func (c *Search) triggers() []Trial {
 }
 
 // applyRecorded applies overrides from a failure file. They aren't the user's, so they may name no further file or program.
-func applyRecorded(set []string) func(*scenarios.Scenario) {
+func applyRecorded(set []string) func(*schema.Scenario) {
 	var keys []string
 	for _, text := range set {
 		key, _, _ := strings.Cut(text, "=")
 		keys = append(keys, strings.TrimSpace(key))
 	}
-	return func(s *scenarios.Scenario) {
-		received, err := s.With() // it has an origin of its own
+	return func(s *schema.Scenario) {
+		received, err := load.With(s) // it has an origin of its own
 		if err != nil {
 			return
 		}
-		(*schema.Scenario)(received).Origin().RecordedVary = keys
-		changed, err := received.With(scenarios.WithSet(set...))
+		received.Origin().RecordedVary = keys
+		changed, err := load.With(received, scenarios.WithSet(set...))
 		if err != nil {
 			return
 		}
-		before, _ := s.Programs()
-		if after, err := changed.Programs(); err == nil && reflect.DeepEqual(before, after) {
+		before, _ := assemble.Programs(s)
+		if after, err := assemble.Programs(changed); err == nil && reflect.DeepEqual(before, after) {
 			*s = *changed
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"meshsim/explain/split"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -17,11 +18,11 @@ const (
 
 // AlongRoutes returns the miniature of a scenario that keeps the routes of its flows and their detours, or nil if
 // that saves little. The scenario may be a reduced form of the original.
-func (c *Search) AlongRoutes(s *scenarios.Scenario) *Miniature { return c.alongRoutes(s, 0) }
+func (c *Search) AlongRoutes(s *schema.Scenario) *Miniature { return c.alongRoutes(s, 0) }
 
 // alongRoutes is for a failure that needs its real paths, such as one of the hop limit. Unlike merged, it adds no link.
-func (c *Search) alongRoutes(s *scenarios.Scenario, end time.Duration) *Miniature {
-	mesh, err := s.Mesh()
+func (c *Search) alongRoutes(s *schema.Scenario, end time.Duration) *Miniature {
+	mesh, err := topology.New(s)
 	if err != nil || !hasMiniatures(mesh, smallMiniature) || len(s.Faults) > maxRoutedFaults {
 		return nil
 	}
@@ -39,7 +40,7 @@ func (c *Search) alongRoutes(s *scenarios.Scenario, end time.Duration) *Miniatur
 }
 
 // routedPairs returns the pairs of nodes that the expectation names or that run programs, and the ends of the flows that have few.
-func (c *Search) routedPairs(s *scenarios.Scenario, mesh *scenarios.Mesh) (pairs [][2]sim.NodeID) {
+func (c *Search) routedPairs(s *schema.Scenario, mesh *scenarios.Mesh) (pairs [][2]sim.NodeID) {
 	add := func(sources, destinations []sim.NodeID) {
 		if len(pairs)+len(sources)*len(destinations) > maxRoutedPairs {
 			return

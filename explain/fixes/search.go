@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/forecast"
@@ -103,18 +104,18 @@ type Trial struct {
 
 // Search looks for the smallest repairs. Its result doesn't depend on the number of workers.
 type Search struct {
-	Scenario *scenarios.Scenario
+	Scenario *schema.Scenario
 	Target   failure.Identity // the expectation; zero for a custom property
 	OwnNodes bool             // the nodes run custom code
 	Original Outcome
-	Run      func(*scenarios.Scenario) Outcome
+	Run      func(*schema.Scenario) Outcome
 	Budget   Budget
 	Workers  int
 	Stop     func() bool    // may be nil
 	Progress func(runs int) // may be nil
 
 	// Redraw returns the scenario with the faults that another seed generates. It is nil if none were generated.
-	Redraw func(sim.Seed) *scenarios.Scenario
+	Redraw func(sim.Seed) *schema.Scenario
 
 	// Verify reports whether a repair makes the campaign's failing seeds pass, and how many events that took. It may be nil.
 	// If they go on to another failure, it sets the trial's Failure.
@@ -265,7 +266,7 @@ func outranks(first, second Trial) bool {
 	return first.Repair[0].Kind == Fault && hasSubject(first) && first.Unmet <= second.Unmet
 }
 
-func (c *Search) run(s *scenarios.Scenario) Outcome { return c.note(c.Run(s)) }
+func (c *Search) run(s *schema.Scenario) Outcome { return c.note(c.Run(s)) }
 
 // note records that the search has used an outcome. Runs that workers made ahead of it must not count.
 func (c *Search) note(o Outcome) Outcome {

@@ -4,7 +4,6 @@ import (
 	"math"
 	"reflect"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/edit"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -12,13 +11,13 @@ import (
 
 // values are those that a run uses, by key. An omitted key without a default value has none.
 type values struct {
-	scenario *scenarios.Scenario
+	scenario *schema.Scenario
 	byKey    map[string]edit.Setting
 }
 
-func valuesOf(s *scenarios.Scenario) values {
+func valuesOf(s *schema.Scenario) values {
 	all := values{s, map[string]edit.Setting{}}
-	for _, k := range edit.Settings(effective.Explicit((*schema.Scenario)(s))) {
+	for _, k := range edit.Settings(effective.Explicit(s)) {
 		if k.HasValue() {
 			all.byKey[k.Key] = k
 		}
@@ -27,7 +26,7 @@ func valuesOf(s *scenarios.Scenario) values {
 }
 
 // ValueOf returns the value that a run uses for a key, in TOML, or "" if there is none.
-func ValueOf(s *scenarios.Scenario, key string) string { return valuesOf(s).text(key) }
+func ValueOf(s *schema.Scenario, key string) string { return valuesOf(s).text(key) }
 
 func (all values) text(key string) string {
 	if k, found := all.byKey[key]; found {
@@ -40,7 +39,7 @@ func (all values) text(key string) string {
 func (all values) amount(key string) int64 {
 	k, found := all.byKey[key]
 	if !found {
-		if radio := (*schema.Scenario)(all.scenario).RadioConfig(); radio != nil && fieldOf(key) == "power" { // nodes inherit it
+		if radio := all.scenario.RadioConfig(); radio != nil && fieldOf(key) == "power" { // nodes inherit it
 			return int64(radio.Power)
 		}
 		return 0
@@ -60,15 +59,15 @@ func (all values) limit(key string) int64 {
 type knownFacts struct {
 	values  *values
 	written map[string]string
-	lints   *[]scenarios.Problem
+	lints   *[]schema.Problem
 
 	repairKey string
-	repaired  *scenarios.Scenario // by the repair with that key
+	repaired  *schema.Scenario // by the repair with that key
 }
 
 // repaired is r.Of(c.Scenario) for callers that don't change the result. It keeps the latest one, since
 // several checks of a candidate follow each other, and building it can take longer than its run.
-func (c *Search) repaired(r Repair) *scenarios.Scenario {
+func (c *Search) repaired(r Repair) *schema.Scenario {
 	if key := r.key(); c.known.repaired == nil || key != c.known.repairKey {
 		c.known.repairKey, c.known.repaired = key, r.Of(c.Scenario)
 	}

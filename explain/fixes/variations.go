@@ -10,6 +10,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/edit"
 	"meshsim/scenarios/effective"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
 
@@ -28,9 +29,9 @@ const (
 
 // tunables returns the keys of the protocols in use, with their effective values, grouped by priority.
 func (c *Search) tunables() (groups [numPriorities][]edit.Setting) {
-	s := effective.Explicit((*schema.Scenario)(c.Scenario))
+	s := effective.Explicit(c.Scenario)
 	aboutTrust := c.isAboutTrust()
-	all := slices.DeleteFunc(Settings((*scenarios.Scenario)(s)), func(k edit.Setting) bool {
+	all := slices.DeleteFunc(Settings(s), func(k edit.Setting) bool {
 		switch {
 		case isEnvironment(k.Key):
 			return k.IsDefault() && (k.Alternatives() == nil || isUnder(k.Key, "links"))
@@ -196,7 +197,7 @@ func (c *Search) setTo(key string, v reflect.Value) Repair {
 func tune(key, value string) Repair {
 	change := override(key, schema.ParseTOMLValue(value))
 	set := change.Apply
-	change.Apply = func(s *scenarios.Scenario) {
+	change.Apply = func(s *schema.Scenario) {
 		expects := s.Expects
 		s.Expects = nil // they are slow to validate, and the run validates them anyway
 		set(s)
@@ -206,7 +207,7 @@ func tune(key, value string) Repair {
 }
 
 // replacesRadios reports whether a variant needs other hardware.
-func (c *Search) replacesRadios(variant *scenarios.Scenario) bool {
+func (c *Search) replacesRadios(variant *schema.Scenario) bool {
 	before, after := c.Scenario.Radio, variant.Radio
 	if before == nil {
 		return false
@@ -218,13 +219,13 @@ func (c *Search) replacesRadios(variant *scenarios.Scenario) bool {
 
 // takesEffect reports whether a variant is valid, differs from the scenario, and has no new warning about the key,
 // such as that its strategy ignores it.
-func (c *Search) takesEffect(variant *scenarios.Scenario, key string) bool {
+func (c *Search) takesEffect(variant *schema.Scenario, key string) bool {
 	if slices.Equal(variant.TOML(), c.Scenario.TOML()) {
 		return false
 	}
-	isAboutKey := func(p scenarios.Problem) bool { return isUnder(key, p.Key) }
+	isAboutKey := func(p schema.Problem) bool { return isUnder(key, p.Key) }
 	settings := variant.Clone()
 	settings.Expects = nil // see tune
-	warnings, err := settings.Validate()
-	return err == nil && (!slices.ContainsFunc(warnings, isAboutKey) || slices.ContainsFunc(c.Scenario.Warnings(), isAboutKey))
+	warnings, err := run.Validate(settings)
+	return err == nil && (!slices.ContainsFunc(warnings, isAboutKey) || slices.ContainsFunc(run.InputWarnings(c.Scenario), isAboutKey))
 }

@@ -10,21 +10,22 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 	"meshsim/verdict/failure"
 )
 
 // stubSearch returns a search in which the given function replaces the simulator.
-func stubSearch(t *testing.T, text, expr string, run func(*scenarios.Scenario) Outcome) *Search {
+func stubSearch(t *testing.T, text, expr string, run func(*schema.Scenario) Outcome) *Search {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte("version = 5\nduration = '9s'\ntopology = { kind = 'line', nodes = 2 }\n"+text), "s.toml")
+	s, err := load.Bytes([]byte("version = 5\nduration = '9s'\ntopology = { kind = 'line', nodes = 2 }\n"+text), "s.toml")
 	require.NoError(t, err)
 	target := failure.Identity{Kind: failure.Expectation, Expr: expr}
 	return &Search{Scenario: s, Target: target, Original: run(s), Run: run, Budget: Budget{1000, 1000}}
 }
 
-func alwaysFails(*scenarios.Scenario) Outcome { return Outcome{Verdict: scenarios.Failed, Unmet: 1} }
+func alwaysFails(*schema.Scenario) Outcome { return Outcome{Verdict: scenarios.Failed, Unmet: 1} }
 
 // A new key is covered by its type. This test fails if that type has no variations yet.
 func TestEveryKeyOfAProtocolIsVaried(t *testing.T) {
@@ -60,9 +61,9 @@ func TestFixesComeFromTheEffectiveDefaults(t *testing.T) {
 		"session.fast_retransmit=false": "session.enabled = true",
 	} {
 		c := stubSearch(t, text, "traffic.lost == 0", alwaysFails)
-		fixed, err := c.Scenario.With(scenarios.WithSet(want))
+		fixed, err := load.With(c.Scenario, scenarios.WithSet(want))
 		require.NoError(t, err)
-		c.Run = func(s *scenarios.Scenario) Outcome {
+		c.Run = func(s *schema.Scenario) Outcome {
 			assert.Equal(t, c.Scenario.Trust, s.Trust, "trust is not in use")
 			if slices.Equal(s.TOML(), fixed.TOML()) {
 				return Outcome{Verdict: scenarios.Passed}
@@ -81,7 +82,7 @@ func allFixes(c *Search) []Trial {
 }
 
 func TestAFixKeepsTheRadioHardware(t *testing.T) {
-	c := stubSearch(t, "radio.preset = 'long_slow'", "traffic.lost == 0", func(s *scenarios.Scenario) Outcome {
+	c := stubSearch(t, "radio.preset = 'long_slow'", "traffic.lost == 0", func(s *schema.Scenario) Outcome {
 		if s.Radio.Preset == "short_fast" || !s.Radio.IsLoRa() {
 			return Outcome{Verdict: scenarios.Passed}
 		}
@@ -94,7 +95,7 @@ func TestAFixKeepsTheRadioHardware(t *testing.T) {
 
 func TestAFixNeitherAddsNorRemovesWiFi(t *testing.T) {
 	for _, preset := range []string{"ieee802154", "wifi"} {
-		c := stubSearch(t, "radio.preset = '"+preset+"'", "traffic.lost == 0", func(s *scenarios.Scenario) Outcome {
+		c := stubSearch(t, "radio.preset = '"+preset+"'", "traffic.lost == 0", func(s *schema.Scenario) Outcome {
 			if s.Radio.Preset != preset {
 				return Outcome{Verdict: scenarios.Passed}
 			}
@@ -109,7 +110,7 @@ func TestAFixKeepsTrustAndTrueClaims(t *testing.T) {
 	testsize.FullOnly(t)
 	for after, isFix := range map[*Outcome]bool{{Trusted: 2, TrueClaims: 7}: true, {Trusted: 2}: false, {TrueClaims: 7}: false} {
 		after.Verdict = scenarios.Passed
-		c := stubSearch(t, "", "claims.false_accepted == 0", func(s *scenarios.Scenario) Outcome {
+		c := stubSearch(t, "", "claims.false_accepted == 0", func(s *schema.Scenario) Outcome {
 			if s.Trust.Quorum > 2 {
 				return *after
 			}
@@ -129,7 +130,7 @@ func TestAdviceGivesUpNoDefence(t *testing.T) {
 
 func TestOnlyANamedFaultHasAStandIn(t *testing.T) {
 	for expr, want := range map[string]int{`fault("cut").active`: 1, "fault('cut2').active": 0, "traffic.flows.default_cut.lost == 0": 0} {
-		s := &scenarios.Scenario{Expects: []schema.Expect{{Always: expr}}}
+		s := &schema.Scenario{Expects: []schema.Expect{{Always: expr}}}
 		assert.Len(t, StandIn(s, schema.Fault{Name: "cut"}), want, expr)
 	}
 }
@@ -144,7 +145,7 @@ func TestAnInertAdversaryIsNoCauseOnItsOwn(t *testing.T) {
 		text := "handshake.auto = 'all'\nknowledge.facts = [{ id = 'f', known_by = '*' }]\n" +
 			"adversary = [{ nodes = 'n0', behaviour = 'lie' }, { behaviour = 'grayhole', " + keys + " }]"
 		passingWith := func(entries int) *Search {
-			return stubSearch(t, text, "trust.converged", func(s *scenarios.Scenario) Outcome {
+			return stubSearch(t, text, "trust.converged", func(s *schema.Scenario) Outcome {
 				if len(s.Adversaries) == entries {
 					return Outcome{Verdict: scenarios.Passed}
 				}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
@@ -102,31 +101,31 @@ func ofStatements(change func(*schema.Traffic)) func(*schema.Traffic) {
 }
 
 func (c *Search) changeFacts(key string, change func(*schema.Fact)) Repair {
-	facts := func(s *scenarios.Scenario) []schema.Fact { return s.Knowledge.Facts }
+	facts := func(s *schema.Scenario) []schema.Fact { return s.Knowledge.Facts }
 	return changeEntries(c.Scenario, "knowledge.facts", key, facts, func(f schema.Fact) string { return f.ID }, change)
 }
 
 func (c *Search) changeSources(key string, change func(*schema.Source)) Repair {
-	sources := func(s *scenarios.Scenario) []schema.Source { return s.Knowledge.Sources }
+	sources := func(s *schema.Scenario) []schema.Source { return s.Knowledge.Sources }
 	return changeEntries(c.Scenario, "knowledge.sources", key, sources, func(s schema.Source) string { return s.URI }, change)
 }
 
 func (c *Search) changeTraffic(key string, change func(*schema.Traffic)) Repair {
-	traffic := func(s *scenarios.Scenario) []schema.Traffic { return s.Traffic }
+	traffic := func(s *schema.Scenario) []schema.Traffic { return s.Traffic }
 	return changeEntries(c.Scenario, "traffic", key, traffic, func(t schema.Traffic) string { return t.Name }, change)
 }
 
 // changeEntries changes a key of each entry of a table. It finds them by id, since shrinking changes their indexes.
 func changeEntries[T any](
-	original *scenarios.Scenario, table, key string,
-	entries func(*scenarios.Scenario) []T, id func(T) string, change func(*T),
+	original *schema.Scenario, table, key string,
+	entries func(*schema.Scenario) []T, id func(T) string, change func(*T),
 ) (all Repair) {
 	for i, entry := range entries(original) {
 		value, differs := valueAfter(entry, key, change)
 		if !differs {
 			continue
 		}
-		apply := func(s *scenarios.Scenario) {
+		apply := func(s *schema.Scenario) {
 			if j := slices.IndexFunc(entries(s), func(e T) bool { return id(e) == id(entry) }); j >= 0 {
 				change(&entries(s)[j])
 			}

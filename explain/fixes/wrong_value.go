@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"meshsim/scenarios/assemble"
-	"meshsim/scenarios/schema"
 )
 
 // laterRuns are those that the other stages need at least: a miniature, a trigger and a fix.
@@ -14,7 +13,7 @@ const laterRuns = 3
 // Programs and hosts get so few runs that the resets would take those that their trigger needs.
 // Shrinking needs the miniature, without which it would make many more runs at full size.
 func (c *Search) resetsFirst() bool {
-	s := (*schema.Scenario)(c.Scenario)
+	s := c.Scenario
 	return c.isLarge() && !c.ForShrinking && !assemble.HasPrograms(s) && !assemble.HasHosts(s)
 }
 

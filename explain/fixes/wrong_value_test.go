@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 )
 
 func TestProgramsAndHostsSpendTheirFewRunsOnTheTrigger(t *testing.T) {
@@ -22,14 +24,14 @@ fault = [
   { name = "harmful", kind = "crash", nodes = "n4", at = "4s" },
 ]
 `
-	run := func(s *scenarios.Scenario) Outcome {
+	run := func(s *schema.Scenario) Outcome {
 		if NoFaults(s).Touches(Change{Kind: Fault, Name: "harmful"}) {
 			return Outcome{Verdict: scenarios.Failed, Unmet: 1, Events: 100_000}
 		}
 		return Outcome{Verdict: scenarios.Passed, Events: 100_000}
 	}
 	for _, node := range []string{`exec = ["app"], mode = "app"`, `go = "app"`} {
-		s, err := scenarios.LoadBytes([]byte(fourFaults+`node = [{ id = "n0", `+node+` }]`), "net.toml")
+		s, err := load.Bytes([]byte(fourFaults+`node = [{ id = "n0", `+node+` }]`), "net.toml")
 		require.NoError(t, err, node)
 		c := &Search{Scenario: s, Original: run(s), Run: run, Budget: Budget{6, 10_000_000}}
 		found := c.Find(nil)

@@ -14,6 +14,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/hosting/wire"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 	"meshsim/verdict/failure"
@@ -53,15 +54,15 @@ type Template struct {
 }
 
 // Applies reports whether an expectation that fails at this time fails after the faults of a scenario with hosts.
-func Applies(s *scenarios.Scenario, failedAt clock.Time) bool {
-	plain := (*schema.Scenario)(s)
+func Applies(s *schema.Scenario, failedAt clock.Time) bool {
+	plain := s
 	quiet := plain.QuietTime()
 	return assemble.HasHosts(plain) && len(s.Faults) > 0 && quiet > 0 && failedAt > clock.Time(s.Duration-quiet)
 }
 
 // Find runs a scenario with and without its faults, and compares the hosts.
-func Find(s *scenarios.Scenario, o scenarios.Options) (*Signs, error) {
-	quiet := (*schema.Scenario)(s).QuietTime()
+func Find(s *schema.Scenario, o scenarios.Options) (*Signs, error) {
+	quiet := s.QuietTime()
 	faulty, err := observe(s, o, quiet)
 	if err != nil {
 		return nil, err
@@ -83,7 +84,7 @@ var lockWaits = []string{"sync.Mutex.Lock", "sync.RWMutex.Lock", "sync.RWMutex.R
 
 // LockWaiters runs a scenario, and returns the goroutines that have waited for a mutex for at least some time when it ends.
 // Unlike Find, it needs no quiet time.
-func LockWaiters(s *scenarios.Scenario, o scenarios.Options, atLeast time.Duration) ([]Stuck, error) {
+func LockWaiters(s *schema.Scenario, o scenarios.Options, atLeast time.Duration) ([]Stuck, error) {
 	seen, err := observe(s, o, 0)
 	return seen.lockWaiters(atLeast), err
 }
@@ -113,11 +114,11 @@ type observation struct {
 	quietFrom clock.Time
 }
 
-func observe(s *scenarios.Scenario, o scenarios.Options, quiet time.Duration) (*observation, error) {
+func observe(s *schema.Scenario, o scenarios.Options, quiet time.Duration) (*observation, error) {
 	seen := &observation{templates: map[string]*Template{}, quietFrom: clock.Time(s.Duration - quiet)}
 	o.OnBlocked = func(g assemble.BlockedGoroutine) { seen.blocked = append(seen.blocked, g) }
 	o.Sinks = []trace.Sink{seen}
-	r, err := s.Run(o)
+	r, err := run.Run(s, o)
 	if err == nil && r.Interrupted {
 		err = ErrInterrupted
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // Obstacles says what a detour leads around.
@@ -24,7 +24,7 @@ type Detours struct {
 }
 
 // DetoursOf returns the detours of a scenario. An invalid scenario has none.
-func DetoursOf(s *scenarios.Scenario, around Obstacles) Detours {
+func DetoursOf(s *schema.Scenario, around Obstacles) Detours {
 	n, err := networkOf(s)
 	if err != nil || len(n.faults)+len(s.Adversaries) == 0 {
 		return Detours{}
@@ -34,7 +34,7 @@ func DetoursOf(s *scenarios.Scenario, around Obstacles) Detours {
 
 // RemainIn reports whether the obstacles of a smaller scenario separate only nodes that they also separate
 // in the original mesh. Faults and nodes correspond by name.
-func (d Detours) RemainIn(smaller *scenarios.Scenario) bool {
+func (d Detours) RemainIn(smaller *schema.Scenario) bool {
 	if d.original == nil {
 		return true
 	}

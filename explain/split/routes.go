@@ -2,13 +2,13 @@ package split
 
 import (
 	"meshsim/netmodel/graph"
-	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
 // AlongRoutes returns the nodes on the routes between some pairs, in both directions, and on their detours around
 // the scenario's faults and adversaries. It returns nil for an invalid scenario.
-func AlongRoutes(s *scenarios.Scenario, pairs [][2]sim.NodeID) map[sim.NodeID]bool {
+func AlongRoutes(s *schema.Scenario, pairs [][2]sim.NodeID) map[sim.NodeID]bool {
 	n, err := networkOf(s)
 	if err != nil {
 		return nil

@@ -11,6 +11,7 @@ import (
 	"meshsim/internal/protocol/forwarding"
 	"meshsim/internal/text/human"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/effective/faultcut"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -24,7 +25,7 @@ type cut = faultcut.Cut
 // Describe names the running nodes that crashes, partitions and failed links separate from the largest part of the
 // mesh at a time. It returns "" if there are none. A link counts if it ever exists, in either direction.
 // If some nodes are given, one of them must be cut off.
-func Describe(s *scenarios.Scenario, at time.Duration, concerned ...string) string {
+func Describe(s *schema.Scenario, at time.Duration, concerned ...string) string {
 	if !slices.ContainsFunc(s.Faults, func(f schema.Fault) bool { return isActive(f, at) }) {
 		return ""
 	}
@@ -74,12 +75,12 @@ type network struct {
 	adversaries cut
 }
 
-func networkOf(s *scenarios.Scenario) (*network, error) {
-	s, err := s.Resolved()
+func networkOf(s *schema.Scenario) (*network, error) {
+	s, err := assemble.Resolved(s)
 	if err != nil {
 		return nil, err
 	}
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +91,7 @@ func networkOf(s *scenarios.Scenario) (*network, error) {
 		}
 	}
 	var adversaries []sim.NodeID
-	for _, a := range s.Misconducts(m) {
+	for _, a := range assemble.Misconducts(s, m) {
 		adversaries = append(adversaries, a.Nodes...)
 	}
 	n.adversaries.Severs = faultcut.LinksOf(faultcut.SetOf(adversaries))
@@ -98,7 +99,7 @@ func networkOf(s *scenarios.Scenario) (*network, error) {
 }
 
 // Severs returns a function that reports whether a fault of the scenario, given by its name, cuts a link while it is active.
-func Severs(s *scenarios.Scenario) func(fault string, from, to sim.NodeID) bool {
+func Severs(s *schema.Scenario) func(fault string, from, to sim.NodeID) bool {
 	load := sync.OnceValues(func() (*network, error) { return networkOf(s) }) // most callers never ask
 	return func(fault string, from, to sim.NodeID) bool {
 		n, err := load()

@@ -10,7 +10,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -27,7 +29,7 @@ func TestDescribe(t *testing.T) {
 		`kind = "partition", groups = [["n1"], ["n3"]]`:              "",
 	} {
 		text := "version = 5\nduration = '9s'\ntopology = { kind = 'line', nodes = 5 }\nfault = [{ at = '1s', " + fault + " }]"
-		s, err := scenarios.LoadBytes([]byte(text), "line.toml")
+		s, err := load.Bytes([]byte(text), "line.toml")
 		require.NoError(t, err)
 		assert.Equal(t, want, Describe(s, 5*time.Second), fault)
 		if strings.HasSuffix(want, "n4") {
@@ -36,9 +38,9 @@ func TestDescribe(t *testing.T) {
 	}
 }
 
-func load(t *testing.T, text string) *scenarios.Scenario {
+func mustLoad(t *testing.T, text string) *schema.Scenario {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte("version = 5\nduration = '9s'\n"+text), "mesh.toml")
+	s, err := load.Bytes([]byte("version = 5\nduration = '9s'\n"+text), "mesh.toml")
 	require.NoError(t, err)
 	return s
 }
@@ -53,7 +55,7 @@ func TestDescribeAbridgesCauses(t *testing.T) {
 		for id := range strings.FieldsSeq(isolated) {
 			text += "\n[[fault]]\nkind = 'isolate'\nat = '1s'\nnodes = '" + id + "'"
 		}
-		assert.Equal(t, want, Describe(load(t, text), 5*time.Second))
+		assert.Equal(t, want, Describe(mustLoad(t, text), 5*time.Second))
 	}
 }
 
@@ -75,8 +77,8 @@ func TestDetoursOfARingInALine(t *testing.T) {
 		{"adversaries count", hole, FaultsAndAdversaries, false},
 		{"adversaries don't count", hole, Faults, true},
 	} {
-		ring := load(t, "topology = { kind = 'ring', nodes = 5 }\n"+c.text)
-		line := load(t, "topology = { kind = 'line', nodes = 4 }\n"+c.text)
+		ring := mustLoad(t, "topology = { kind = 'ring', nodes = 5 }\n"+c.text)
+		line := mustLoad(t, "topology = { kind = 'line', nodes = 4 }\n"+c.text)
 		detours := DetoursOf(ring, c.around)
 		assert.True(t, detours.RemainIn(ring), c.name)
 		assert.Equal(t, c.remain, detours.RemainIn(line), c.name)
@@ -93,8 +95,8 @@ func TestAlongRoutes(t *testing.T) {
 		`adversary = [{ nodes = "n1", behaviour = "blackhole" }]
 		fault = [{ kind = "crash", nodes = "n4", at = "1s" }]`: "n0 n1 n2 n3 n4 n5 n6 n7 n8",
 	} {
-		s := load(t, grid+obstacles)
-		m, err := s.Mesh()
+		s := mustLoad(t, grid+obstacles)
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		nodes := AlongRoutes(s, [][2]sim.NodeID{{0, 2}})
 		assert.Equal(t, strings.Fields(want), m.IDsOf(slices.Sorted(maps.Keys(nodes))), obstacles)

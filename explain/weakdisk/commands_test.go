@@ -5,12 +5,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
 func TestDefaultDisksBecomeExt4(t *testing.T) {
-	s, differs := onExt4(&scenarios.Scenario{
+	s, differs := onExt4(&schema.Scenario{
 		NodeDefaults: schema.NodeDefaults{Command: []string{"daemon"}},
 		Nodes:        []schema.Node{{ID: "a", Command: []string{"ctl"}}, {ID: "b", Go: new("function"), Disk: new("real")}},
 	})

@@ -6,6 +6,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -22,19 +23,19 @@ const seeds = 16
 
 // Needed reports whether a scenario fails after a power failure whose outcome ext4 rules out, and passes on ext4.
 // If a run can't be finished, the answer is false.
-func Needed(s *scenarios.Scenario, o scenarios.Options) bool {
+func Needed(s *schema.Scenario, o scenarios.Options) bool {
 	ext4, differs := onExt4(s)
 	if !differs || !slices.ContainsFunc(s.Faults, cutsPower) {
 		return false
 	}
 	var weak detector
 	o.Trace, o.Sinks, o.Answers, o.OnFailed, o.OnNote = nil, []trace.Sink{&weak}, nil, nil, func(string) {}
-	if r, err := s.Run(o); err != nil || r.Verdict != scenarios.Failed || !weak.seen {
+	if r, err := run.Run(s, o); err != nil || r.Verdict != scenarios.Failed || !weak.seen {
 		return false
 	}
 	o.Sinks = nil
 	for i := range sim.Seed(seeds) {
-		if r, err := ext4.WithSeed(s.Seed ^ i).Run(o); err != nil || r.Interrupted || r.Verdict == scenarios.Failed {
+		if r, err := run.Run(ext4.WithSeed(s.Seed^i), o); err != nil || r.Interrupted || r.Verdict == scenarios.Failed {
 			return false
 		}
 	}
@@ -48,8 +49,8 @@ func cutsPower(f schema.Fault) bool {
 }
 
 // onExt4 returns the scenario with "ext4" in place of "private", and whether it had such a disk.
-func onExt4(s *scenarios.Scenario) (*scenarios.Scenario, bool) {
-	if !assemble.HasHosts((*schema.Scenario)(s)) {
+func onExt4(s *schema.Scenario) (*schema.Scenario, bool) {
+	if !assemble.HasHosts(s) {
 		return s, false
 	}
 	isPrivateByDefault := cmp.Or(s.NodeDefaults.Disk, schema.DefaultDisk) == "private"

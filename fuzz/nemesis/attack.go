@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/validate"
@@ -22,7 +21,7 @@ const (
 
 // Attack returns the scenario with generated adversaries instead of its own, and without the keys that
 // asked for them. Attacks have their own random stream, so they don't change the generated faults.
-func Attack(s *scenarios.Scenario) (*scenarios.Scenario, error) {
+func Attack(s *schema.Scenario) (*schema.Scenario, error) {
 	m, err := NewModel(s)
 	if err != nil {
 		return nil, err
@@ -40,8 +39,8 @@ func Attack(s *scenarios.Scenario) (*scenarios.Scenario, error) {
 	}
 	for range maxAttackTries {
 		next.Adversaries = g.coalition(members)
-		if _, err = validate.Runnable((*schema.Scenario)(next), nil); err == nil {
-			markChosen((*schema.Scenario)(next))
+		if _, err = validate.Runnable(next, nil); err == nil {
+			markChosen(next)
 			return next, nil
 		}
 	}
@@ -76,7 +75,7 @@ func (g *Generator) members() ([]string, error) {
 
 // checkCandidates refuses nodes that no behaviour can change. Skipping them would suggest that they were tested.
 func (g *Generator) checkCandidates(candidates []sim.NodeID) error {
-	s := (*schema.Scenario)(g.base).WithDefaults()
+	s := g.base.WithDefaults()
 	execOf := assemble.ExecIndex(s)
 	forwardsItself := assemble.SelfForwarding(s)
 	for _, node := range candidates {

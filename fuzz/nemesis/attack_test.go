@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -38,8 +38,8 @@ fuzz = { adversaries = 2, spare = ["n0"], heal_by = "20s" }`)
 	}
 }
 
-func loadText(t *testing.T, text string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte(text), "s.toml")
+func loadText(t *testing.T, text string) *schema.Scenario {
+	s, err := load.Bytes([]byte(text), "s.toml")
 	require.NoError(t, err)
 	return s
 }

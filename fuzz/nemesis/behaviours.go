@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/validate"
@@ -50,11 +49,11 @@ func fixed(kind schema.AdversaryKind) func(*Generator, *schema.Adversary) {
 }
 
 // Behaviours returns the names in fuzz.behaviours, or else those that have something to act on.
-func Behaviours(s *scenarios.Scenario) (names []string) {
+func Behaviours(s *schema.Scenario) (names []string) {
 	if s.Fuzz != nil && len(s.Fuzz.Behaviours) > 0 {
 		return s.Fuzz.Behaviours
 	}
-	complete := (*schema.Scenario)(s).WithDefaults()
+	complete := s.WithDefaults()
 	for _, b := range behaviours {
 		if b.applies(complete) {
 			names = append(names, b.name)

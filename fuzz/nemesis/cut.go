@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -18,7 +17,7 @@ const cutsInTurn = 2 // links that a seed takes in turn
 
 // CutBusyLink returns s, or else the generator's scenario, with a link that fails for good. It prefers loaded links.
 // The result is nil if the model allows no cut.
-func (g *Generator) CutBusyLink(s *scenarios.Scenario, load Load) *scenarios.Scenario {
+func (g *Generator) CutBusyLink(s *schema.Scenario, load Load) *schema.Scenario {
 	s = cmp.Or(s, g.base)
 	links := g.cuttable(s)
 	if len(links) == 0 {
@@ -31,15 +30,15 @@ func (g *Generator) CutBusyLink(s *scenarios.Scenario, load Load) *scenarios.Sce
 
 // CutAfterStorm tests the failover of nodes that have seen failures before. The storm ends before the cut, because a later
 // flap would announce it. The cut is no later than the others, so that the same timers suffice.
-func (g *Generator) CutAfterStorm(load Load) *scenarios.Scenario { return g.cutAfterStorm(load, false) }
+func (g *Generator) CutAfterStorm(load Load) *schema.Scenario { return g.cutAfterStorm(load, false) }
 
 // CutAfterRestarts is CutAfterStorm for a link of a node that has restarted often, and kept its memory. A restart
 // cancels timers, so that memory may claim that a timer is running which only the failover would need.
-func (g *Generator) CutAfterRestarts(load Load) *scenarios.Scenario {
+func (g *Generator) CutAfterRestarts(load Load) *schema.Scenario {
 	return g.cutAfterStorm(load, true)
 }
 
-func (g *Generator) cutAfterStorm(load Load, manyRestarts bool) *scenarios.Scenario {
+func (g *Generator) cutAfterStorm(load Load, manyRestarts bool) *schema.Scenario {
 	if len(g.cuttable(g.base)) == 0 {
 		return nil
 	}
@@ -66,7 +65,7 @@ func (g *Generator) cutAfterStorm(load Load, manyRestarts bool) *scenarios.Scena
 
 // CutInTurn is like CutBusyLink, but consecutive seeds take all links, and then all again with their next variants.
 // A seed has the turns 0 and 1.
-func (g *Generator) CutInTurn(turn uint64) *scenarios.Scenario {
+func (g *Generator) CutInTurn(turn uint64) *schema.Scenario {
 	links := g.cuttable(g.base)
 	if len(links) == 0 {
 		return nil
@@ -77,15 +76,15 @@ func (g *Generator) CutInTurn(turn uint64) *scenarios.Scenario {
 }
 
 // cuttable returns the links that may fail for good, because whoever sends over them can take a detour.
-func (g *Generator) cuttable(s *scenarios.Scenario) []proposal {
+func (g *Generator) cuttable(s *schema.Scenario) []proposal {
 	needed := g.neededByBuiltInSenders()
 	return without(g.withDetour(s), func(p proposal) bool { return needed[linkPart(p.link.From, p.link.To)] })
 }
 
 // withDetour returns the working links that have a detour despite the faults of s.
-func (g *Generator) withDetour(s *scenarios.Scenario) (links []proposal) {
+func (g *Generator) withDetour(s *schema.Scenario) (links []proposal) {
 	k, allowed := g.firstAllowed(permanentCut)
-	if !allowed || effective.LinksChange((*schema.Scenario)(s)) || g.builtInRouting().OneHop {
+	if !allowed || effective.LinksChange(s) || g.builtInRouting().OneHop {
 		return nil
 	}
 	left := g.remainsAfter(slices.Concat(g.faults, s.Faults[len(g.faults):]))
@@ -105,7 +104,7 @@ func (g *Generator) cutTime() time.Duration {
 }
 
 // cut adds the failure. The variant may be any number.
-func (g *Generator) cut(s *scenarios.Scenario, p proposal, variant uint64, at time.Duration) *scenarios.Scenario {
+func (g *Generator) cut(s *schema.Scenario, p proposal, variant uint64, at time.Duration) *schema.Scenario {
 	variants := g.cutVariants(*p.link)
 	p.kind.at = func(*Generator, proposal) schema.FaultKind { return variants[variant%uint64(len(variants))] }
 	p.at = at

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"meshsim/internal/text/human"
-	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -14,7 +13,7 @@ import (
 )
 
 // HasDefaultKinds reports whether a scenario leaves the kinds of faults to meshsim, or only adds some.
-func HasDefaultKinds(s *scenarios.Scenario) bool {
+func HasDefaultKinds(s *schema.Scenario) bool {
 	return s.Fuzz == nil || len(s.Fuzz.Kinds) == 0 || slices.Contains(s.Fuzz.Kinds, "default")
 }
 
@@ -26,7 +25,7 @@ func (g *Generator) RouteCutTime() time.Duration { return g.From + g.round(g.spa
 
 // CutRoute returns the generator's scenario with a silent, permanent cut on a route of a subject.
 // It takes a busy link that has a detour, and that no earlier call has taken. The result is nil if there is none.
-func (g *Generator) CutRoute(subject coreoutage.Subject, routes *Routes) *scenarios.Scenario {
+func (g *Generator) CutRoute(subject coreoutage.Subject, routes *Routes) *schema.Scenario {
 	cutter := g.withCuts()
 	cuttable := cutter.cuttable(cutter.base)
 	var links []proposal
@@ -78,7 +77,7 @@ func (g *Generator) RouteObstacle(subject coreoutage.Subject, routes *Routes) st
 	isAside := func(p proposal) bool { return used[p.part()] == 0 }
 	cutter := g.withCuts()
 	switch {
-	case effective.LinksChange((*schema.Scenario)(g.base)):
+	case effective.LinksChange(g.base):
 		return "with mobility or a contact plan, no link is certain to have a detour, so write a permanent fault into the scenario"
 	case g.builtInRouting().Plans:
 		return "routing.strategy is told of every " + permanentCut + ", so use a strategy that learns its routes"

@@ -12,13 +12,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
 // cutRing returns a ring of four nodes with the kind permanent_cut, and further settings.
-func cutRing(t *testing.T, set ...string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+func cutRing(t *testing.T, set ...string) *schema.Scenario {
+	s, err := load.Bytes([]byte(`version = 5
 duration = "10s"
 topology = { kind = "ring", nodes = 4 }
 routing.strategy = "flood"
@@ -27,7 +28,7 @@ fuzz.kinds = ["permanent_cut"]`), "ring.toml", scenarios.WithSet(set...))
 	return s
 }
 
-func generatorOf(t *testing.T, s *scenarios.Scenario, seed sim.Seed) *Generator {
+func generatorOf(t *testing.T, s *schema.Scenario, seed sim.Seed) *Generator {
 	g, err := NewGenerator(s.WithSeed(seed))
 	require.NoError(t, err)
 	return g
@@ -147,7 +148,7 @@ func TestViolationsProtectACutFromShrinking(t *testing.T) {
 func TestQuietTimeCountsFromACut(t *testing.T) {
 	g := generatorOf(t, cutRing(t), 1)
 	for turn := range uint64(cutsInTurn) {
-		s := (*schema.Scenario)(g.CutInTurn(turn))
+		s := g.CutInTurn(turn)
 		assert.Equal(t, s.Duration-s.Faults[0].At, s.QuietTime())
 		s.Fuzz = nil
 		assert.Zero(t, s.QuietTime())

@@ -75,7 +75,7 @@ func (r *remains) componentsOf(node, except sim.NodeID) (components []int) {
 // reliableRelays says of each node whether it is honest, isn't mute, and has started by heal_by.
 func (m *Model) reliableRelays() []bool {
 	relays := make([]bool, len(m.mesh.Nodes))
-	forwarding := topology.Forwarding((*schema.Scenario)(m.scenario).WithDefaults(), m.mesh)
+	forwarding := topology.Forwarding(m.scenario.WithDefaults(), m.mesh)
 	for _, n := range m.mesh.Primary() {
 		relays[n] = forwarding.Relays(n)
 	}
@@ -85,7 +85,7 @@ func (m *Model) reliableRelays() []bool {
 		}
 	}
 	if len(m.scenario.Adversaries) > 0 {
-		mesh, _ := m.scenario.Mesh() // the scenario is valid; m.mesh could have other random adversaries
+		mesh, _ := topology.New(m.scenario) // the scenario is valid; m.mesh could have other random adversaries
 		for _, n := range mesh.Named([]string{schema.Adversaries}) {
 			relays[n] = false
 		}

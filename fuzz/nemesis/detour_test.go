@@ -11,6 +11,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -98,7 +99,7 @@ func linksAtEnd(mesh *scenarios.Mesh, faults []schema.Fault) (m matrix) {
 }
 
 // randomMesh has one-way links, a mute node and an adversary. With an odd seed, its links are radios.
-func randomMesh(t *testing.T, seed sim.Seed) *scenarios.Scenario {
+func randomMesh(t *testing.T, seed sim.Seed) *schema.Scenario {
 	random := rand.New(rand.NewPCG(uint64(seed), 0))
 	var links []string
 	for a := range matrixNodes {
@@ -129,7 +130,7 @@ func TestACutNeverDisconnectsTheMesh(t *testing.T) {
 	for seed := range sim.Seed(40) {
 		g := generatorOf(t, randomMesh(t, seed), seed)
 		s := g.Schedule()
-		mesh, err := s.Mesh()
+		mesh, err := topology.New(s)
 		require.NoError(t, err)
 		avoid := map[sim.NodeID]bool{mesh.Named([]string{"n0"})[0]: true, mesh.Named([]string{schema.Adversaries})[0]: true}
 		before := linksAtEnd(mesh, s.Faults)

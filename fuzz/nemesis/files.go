@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -12,7 +11,7 @@ import (
 // AimAtFiles returns the scenario with a series of crashes that each wait for a file operation. used has the kinds
 // of operations that each node has made in earlier runs. All kinds are equally likely, so that a rare rename
 // isn't lost among the writes. The result is nil if the model allows no such crash.
-func (g *Generator) AimAtFiles(used map[sim.NodeID][]string) *scenarios.Scenario {
+func (g *Generator) AimAtFiles(used map[sim.NodeID][]string) *schema.Scenario {
 	nodes := without(g.targets, func(n sim.NodeID) bool { return len(used[n]) == 0 || !g.mayCrash(n) })
 	if len(nodes) == 0 || len(g.crashes) == 0 {
 		return nil
@@ -36,7 +35,7 @@ const commitOperations = 5
 // AimAtReopening is like AimAtFiles, but its crashes come in pairs: a kill during a commit, and a power failure
 // during the first commit after the restart. That exposes a program that relies on data which it has read, but
 // which nobody has synced.
-func (g *Generator) AimAtReopening(used map[sim.NodeID][]string) *scenarios.Scenario {
+func (g *Generator) AimAtReopening(used map[sim.NodeID][]string) *schema.Scenario {
 	nodes := without(g.targets, func(n sim.NodeID) bool { return !slices.Contains(used[n], "sync") || !g.mayCrash(n) })
 	kills := without(g.crashes, func(k kind) bool { return k.name != "crash_kill" })
 	powerFailures := without(g.crashes, func(k kind) bool { return k.name == "crash_kill" })

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"meshsim/internal/text/warnname"
-	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -33,7 +32,7 @@ type Generator struct {
 
 	Routing Routing // as a run has shown it
 
-	base      *scenarios.Scenario
+	base      *schema.Scenario
 	enabled   []kind       // for this seed
 	crashes   []kind       // those of the model, enabled or not
 	targets   []sim.NodeID // the nodes that aren't spared, ascending
@@ -47,7 +46,7 @@ type Generator struct {
 // NewGenerator returns the generator for a scenario and its seed. Its random and aimed faults use
 // a random subset of the model's kinds, because one kind of fault can hide the bugs that another would reveal
 // (swarm testing).
-func NewGenerator(s *scenarios.Scenario) (*Generator, error) {
+func NewGenerator(s *schema.Scenario) (*Generator, error) {
 	m, err := NewModel(s)
 	if err != nil {
 		return nil, err
@@ -58,12 +57,12 @@ func NewGenerator(s *scenarios.Scenario) (*Generator, error) {
 	base := s.Clone()
 	base.Fuzz = cmp.Or(base.Fuzz, &schema.Fuzz{})
 	base.Fuzz.HealBy = m.HealBy // makes shrinking keep the model
-	if base.Fuzz.Judge != "all" && effective.MayCountCuts((*schema.Scenario)(base)) {
+	if base.Fuzz.Judge != "all" && effective.MayCountCuts(base) {
 		// Generated faults split any mesh, which only a test of redundancy holds against it.
 		// Failure files and kept tests must know that too, so the scenario says it.
 		base.AllowWarnings = append(slices.Clip(base.AllowWarnings), coreoutage.CutOff)
 	}
-	if full := (*schema.Scenario)(base).WithDefaults(); full.Routing.Learns() && effective.UsesETX(full) {
+	if full := base.WithDefaults(); full.Routing.Learns() && effective.UsesETX(full) {
 		// Generated loss doesn't stand for a silent cut, so ETX may see it.
 		base.AllowWarnings = append(slices.Clip(base.AllowWarnings), warnname.InstantReroutes)
 	}
@@ -95,7 +94,7 @@ func (m *Model) aimableKinds() []kind {
 func (g *Generator) KindOf(fault string) string { return g.generated[fault] }
 
 // Schedule returns the scenario with faults at random times.
-func (g *Generator) Schedule() *scenarios.Scenario {
+func (g *Generator) Schedule() *schema.Scenario {
 	return cmp.Or(g.extend(g.base, 1+g.IntN(maxScheduled), func(int) proposal {
 		return proposal{kind: pick(g, g.enabled), node: pick(g, g.targets), at: g.From + time.Duration(g.Int64N(int64(g.span()))), length: g.duration()}
 	}), g.base)
@@ -105,7 +104,7 @@ func (g *Generator) Schedule() *scenarios.Scenario {
 // fault targets the node at which something happened. Further ones target the peer that caused it,
 // or any node. Up to that moment, the new scenario has the same run. It is nil if the model
 // allows no such fault.
-func (g *Generator) Aim(s *scenarios.Scenario, at time.Duration, node, peer sim.NodeID) *scenarios.Scenario {
+func (g *Generator) Aim(s *schema.Scenario, at time.Duration, node, peer sim.NodeID) *schema.Scenario {
 	return g.extend(s, 1+g.IntN(maxAimed), func(i int) proposal {
 		target, delay := node, time.Duration(1)
 		if i > 0 || !g.mayTarget(node) {
@@ -120,7 +119,7 @@ func (g *Generator) Aim(s *scenarios.Scenario, at time.Duration, node, peer sim.
 
 // Restart is like Aim, but adds a crash that begins and ends while the node is idle, in (from,
 // until). The node misses no message, so the run tests only whether it remembers what it promised.
-func (g *Generator) Restart(s *scenarios.Scenario, node sim.NodeID, from, until time.Duration) *scenarios.Scenario {
+func (g *Generator) Restart(s *schema.Scenario, node sim.NodeID, from, until time.Duration) *schema.Scenario {
 	quarter := (until - from) / 4
 	if len(g.crashes) == 0 || quarter == 0 {
 		return nil
@@ -143,7 +142,7 @@ type proposal struct {
 
 // extend returns a copy of s with up to n more faults, or nil if it could add none. It calls
 // propose for the i-th one until the model allows the result.
-func (g *Generator) extend(s *scenarios.Scenario, n int, propose func(i int) proposal) *scenarios.Scenario {
+func (g *Generator) extend(s *schema.Scenario, n int, propose func(i int) proposal) *schema.Scenario {
 	g.Added = nil
 	if len(g.targets) == 0 {
 		return nil
@@ -174,7 +173,7 @@ func (g *Generator) extend(s *scenarios.Scenario, n int, propose func(i int) pro
 		return nil
 	}
 	// Validate exactly as the run will. g.mesh belongs to the resolved scenario, and would draw other adversaries.
-	if _, err := validate.Runnable((*schema.Scenario)(next), nil); err != nil {
+	if _, err := validate.Runnable(next, nil); err != nil {
 		return nil // a fault conflicts with the scenario, or exceeds a limit such as schema.MaxOutages
 	}
 	g.Added = next.Faults[len(s.Faults):]

@@ -13,6 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
@@ -20,14 +22,14 @@ import (
 	"meshsim/trace/analysis"
 )
 
-func load(t *testing.T, text string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte("version = 5\nduration = \"10s\"\n"+text), "s.toml")
+func mustLoad(t *testing.T, text string) *schema.Scenario {
+	s, err := load.Bytes([]byte("version = 5\nduration = \"10s\"\n"+text), "s.toml")
 	require.NoError(t, err)
 	return s
 }
 
 // generate returns a schedule with several layers of aimed faults.
-func generate(t *testing.T, s *scenarios.Scenario) (*Generator, *scenarios.Scenario) {
+func generate(t *testing.T, s *schema.Scenario) (*Generator, *schema.Scenario) {
 	g, err := NewGenerator(s)
 	require.NoError(t, err)
 	if s = g.Schedule(); s.Seed%2 == 1 {
@@ -63,7 +65,7 @@ func TestEveryKindHasARow(t *testing.T) {
 // The scenario's own faults take up to two nodes down. The events of a run show which nodes are down.
 func TestFaultsRespectTheModel(t *testing.T) {
 	testsize.FullOnly(t)
-	base := load(t, `topology = { kind = "full", nodes = 6 }
+	base := mustLoad(t, `topology = { kind = "full", nodes = 6 }
 node = [{ id = "n4", start = "1s" }]
 fuzz = { max_down = 2, spare = ["n5"] }
 fault = [
@@ -82,11 +84,11 @@ fault = [
 				paused[f.Name] = pause.Nodes[0]
 			}
 		}
-		run := &analysis.Recording{}
-		_, err := s.Run(scenarios.Options{Sinks: []trace.Sink{run}})
+		recording := &analysis.Recording{}
+		_, err := run.Run(s, scenarios.Options{Sinks: []trace.Sink{recording}})
 		require.NoError(t, err)
 		down := map[string]string{"n4": "n4"} // node by itself, or by its pause
-		for i, e := range run.Events {
+		for i, e := range recording.Events {
 			switch node := fmt.Sprintf("n%d", e.Node); {
 			case e.Kind == trace.NodeDown:
 				down[node] = node
@@ -97,7 +99,7 @@ fault = [
 			case e.Kind == trace.FaultEnd:
 				delete(down, e.Name)
 			}
-			if i+1 < len(run.Events) && run.Events[i+1].T > e.T {
+			if i+1 < len(recording.Events) && recording.Events[i+1].T > e.T {
 				nodes := map[string]bool{}
 				for _, node := range down {
 					nodes[node] = true
@@ -112,7 +114,7 @@ fault = [
 }
 
 func TestOnlyTheChosenKinds(t *testing.T) {
-	base := load(t, `topology = { kind = "ring", nodes = 4 }`+"\nfuzz.kinds = [\"partition\", \"delay\"]")
+	base := mustLoad(t, `topology = { kind = "ring", nodes = 4 }`+"\nfuzz.kinds = [\"partition\", \"delay\"]")
 	seen, alone := map[string]bool{}, 0
 	for seed := range sim.Seed(30) {
 		g, s := generate(t, base.WithSeed(seed))
@@ -135,9 +137,9 @@ func TestEveryKindIsValidOnOddMeshes(t *testing.T) {
 		`topology = { kind = "star", nodes = 4 }` + "\n" + `link = { bandwidth = "1Mbit/s", burst_loss = { p = "1%", r = "50%" } }`,
 	} {
 		for _, k := range without(kinds, func(k kind) bool { return k.needsHosts || k.needsDisks || k.name == permanentCut }) { // no link has a detour
-			_, s := generate(t, load(t, fmt.Sprintf("%s\nfuzz.kinds = [%q]", mesh, k.name)))
+			_, s := generate(t, mustLoad(t, fmt.Sprintf("%s\nfuzz.kinds = [%q]", mesh, k.name)))
 			assert.NotEmpty(t, s.Faults, "%s on %s", k.name, mesh)
-			_, err := scenarios.LoadBytes(s.TOML(), "again.toml")
+			_, err := load.Bytes(s.TOML(), "again.toml")
 			assert.NoError(t, err)
 		}
 	}
@@ -154,7 +156,7 @@ func TestViolations(t *testing.T) {
 		`{ kind = "crash", nodes = "n0", at = "1s", until = "3s" }, { kind = "pause", nodes = "n0", at = "2s", until = "4s" }`: "",
 		`{ kind = "crash", nodes = "n0", at = "1s", until = "2s" }, { kind = "pause", nodes = "n1", at = "2s", until = "4s" }`: "",
 	} {
-		m, err := NewModel(load(t, `topology = { kind = "full", nodes = 3 }`+"\nfault = ["+faults+"]"))
+		m, err := NewModel(mustLoad(t, `topology = { kind = "full", nodes = 3 }`+"\nfault = ["+faults+"]"))
 		require.NoError(t, err)
 		assert.Equal(t, "["+want+"]", fmt.Sprint(m.Violations()), faults)
 	}
@@ -170,7 +172,7 @@ func TestFaultsFallInsideTheMeasuredWindow(t *testing.T) {
 		`measure.drain = "5s"` + "\n" + `fuzz.heal_by = "9s"`:    {0, 5 * time.Second},
 		`measure.warmup = "2s"` + "\n" + `fuzz.heal_by = "2.5s"`: {2 * time.Second, 2500 * time.Millisecond},
 	} {
-		base := load(t, `topology = { kind = "ring", nodes = 4 }`+"\n"+settings)
+		base := mustLoad(t, `topology = { kind = "ring", nodes = 4 }`+"\n"+settings)
 		first, last := base.Duration, time.Duration(0)
 		for seed := range sim.Seed(20) {
 			_, s := generate(t, base.WithSeed(seed))
@@ -184,7 +186,7 @@ func TestFaultsFallInsideTheMeasuredWindow(t *testing.T) {
 }
 
 func TestSustainedFaultsRecurWithFewKinds(t *testing.T) {
-	base, total := load(t, `topology = { kind = "full", nodes = 3 }`), 0
+	base, total := mustLoad(t, `topology = { kind = "full", nodes = 3 }`), 0
 	for seed := range sim.Seed(30) {
 		g, err := NewGenerator(base.WithSeed(seed))
 		require.NoError(t, err)
@@ -200,7 +202,7 @@ func TestSustainedFaultsRecurWithFewKinds(t *testing.T) {
 
 func TestPermanentCrashesLeaveAMajority(t *testing.T) {
 	for seed := range sim.Seed(10) {
-		_, s := generate(t, load(t, "topology = { kind = 'full', nodes = 5 }\nfuzz.kinds = ['permanent_crash']").WithSeed(seed))
+		_, s := generate(t, mustLoad(t, "topology = { kind = 'full', nodes = 5 }\nfuzz.kinds = ['permanent_crash']").WithSeed(seed))
 		down := map[string]bool{}
 		for _, f := range s.Faults {
 			assert.Zero(t, f.Until)
@@ -211,7 +213,7 @@ func TestPermanentCrashesLeaveAMajority(t *testing.T) {
 }
 
 func TestClientsAndUpgrades(t *testing.T) {
-	s := load(t, `topology = { kind = "full", nodes = 5 }
+	s := mustLoad(t, `topology = { kind = "full", nodes = 5 }
 node_defaults.command = ["old"]
 node = [{ id = "n3", client = {}, start = "9s" }, { id = "n4", client = {} }]
 fault = [{ kind = "crash", how = "term", nodes = ["n0"], at = "1s", until = "3s", command = ["new"] }]`)
@@ -237,13 +239,13 @@ fault = [{ kind = "crash", how = "term", nodes = ["n0"], at = "1s", until = "3s"
 
 // A clock jump must not hit an adversary that acts in true time, whichever node the seed makes one.
 func TestFaultsKeepTheScenarioValid(t *testing.T) {
-	base := load(t, `topology = { kind = "full", nodes = 3 }
+	base := mustLoad(t, `topology = { kind = "full", nodes = 3 }
 adversary = [{ nodes = { random = 1 }, behaviour = "blackhole", at = "3s" }]
 fuzz.kinds = ["clock_jump"]`)
 	generated := 0
 	for seed := range sim.Seed(20) {
 		_, s := generate(t, base.WithSeed(seed))
-		_, err := s.Validate()
+		_, err := run.Validate(s)
 		require.NoError(t, err, "seed %d", seed)
 		generated += len(s.Faults)
 	}

@@ -10,6 +10,7 @@ import (
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/hosting/cmdspec"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -21,7 +22,7 @@ type Model struct {
 	// If HealBy is within the warm-up, so are the faults. An empty window is ignored.
 	From, Until time.Duration
 
-	scenario *scenarios.Scenario // as given
+	scenario *schema.Scenario // as given
 
 	mesh    *scenarios.Mesh
 	kinds   []kind
@@ -48,12 +49,12 @@ type outage struct {
 
 // NewModel returns the model of a scenario. It depends on the seed if the topology or a fault is
 // random.
-func NewModel(given *scenarios.Scenario) (*Model, error) {
-	s, err := given.Resolved()
+func NewModel(given *schema.Scenario) (*Model, error) {
+	s, err := assemble.Resolved(given)
 	if err != nil {
 		return nil, err
 	}
-	mesh, err := s.Mesh()
+	mesh, err := topology.New(s)
 	if err != nil {
 		return nil, err
 	}
@@ -70,15 +71,15 @@ func NewModel(given *scenarios.Scenario) (*Model, error) {
 	if healBy <= from { // the scenario measures only what follows the faults
 		from = 0
 	}
-	hasHosts, clients := assemble.HasHosts((*schema.Scenario)(s)), clientsOf(s, mesh)
+	hasHosts, clients := assemble.HasHosts(s), clientsOf(s, mesh)
 	m := &Model{
 		HealBy:  healBy,
 		From:    from,
 		Until:   min(healBy, to),
 		mesh:    mesh,
 		kinds:   without(kinds, func(k kind) bool { return !slices.Contains(names, k.name) || k.needsHosts && !hasHosts }),
-		hostOf:  assemble.HostIndex((*schema.Scenario)(s)),
-		hasDisk: assemble.DiskIndex((*schema.Scenario)(s)),
+		hostOf:  assemble.HostIndex(s),
+		hasDisk: assemble.DiskIndex(s),
 		maxDown: cmp.Or(int(table.MaxDown), max(1, (len(mesh.Primary())-len(clients)-1)/2)),
 		spare:   mesh.Named(table.Spare),
 		end:     s.Duration,
@@ -103,8 +104,8 @@ func NewModel(given *scenarios.Scenario) (*Model, error) {
 	return m, nil
 }
 
-func clientsOf(s *scenarios.Scenario, mesh *scenarios.Mesh) map[sim.NodeID]bool {
-	clients, specOf := map[sim.NodeID]bool{}, cmdspec.Index((*schema.Scenario)(s))
+func clientsOf(s *schema.Scenario, mesh *scenarios.Mesh) map[sim.NodeID]bool {
+	clients, specOf := map[sim.NodeID]bool{}, cmdspec.Index(s)
 	for _, node := range mesh.Primary() {
 		if specOf(mesh.Nodes[node].ID).IsClient() {
 			clients[node] = true

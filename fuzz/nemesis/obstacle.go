@@ -56,7 +56,7 @@ func (g *Generator) cutObstacle() string {
 	switch obstacle := g.linkObstacle(kind{}); {
 	case obstacle != "":
 		return obstacle
-	case effective.LinksChange((*schema.Scenario)(g.base)):
+	case effective.LinksChange(g.base):
 		return "with mobility or a contact plan, no link is certain to have a detour"
 	case g.builtInRouting().OneHop:
 		return "routing.strategy sends over one hop only, so it can't use a detour"
@@ -73,7 +73,7 @@ func (g *Generator) linksVary() bool {
 	const samples = 8 // the links of a tiny mesh may often be the same by chance
 	sameEnds := func(a, b topology.LinkPair) bool { return a.Ends == b.Ends }
 	for i := range sim.Seed(samples) {
-		other, err := g.scenario.WithSeed(g.scenario.Seed + 1 + i).Mesh()
+		other, err := topology.New(g.scenario.WithSeed(g.scenario.Seed + 1 + i))
 		if err != nil || !slices.EqualFunc(other.Pairs(), g.pairs, sameEnds) {
 			return true
 		}

@@ -16,7 +16,7 @@ func (m *Model) longOutage() time.Duration { return max(m.round(m.span()/20), m.
 
 // deadInterval is the time after which the routing gives up on a silent neighbour, or 0 if it sends no hellos.
 func (m *Model) deadInterval() time.Duration {
-	s := (*schema.Scenario)(m.scenario).WithDefaults()
+	s := m.scenario.WithDefaults()
 	if !strategy.Of(s.Routing.Strategy).Learns {
 		return 0
 	}
@@ -95,7 +95,7 @@ func (g *Generator) partsDown(faults []schema.Fault) (long, permanent map[part]b
 
 // detours says of each link that may fail for good whether it has a detour. It is nil if something else rules out all cuts.
 func (g *Generator) detours() tally.Tried {
-	if !g.allows(permanentCut) || effective.LinksChange((*schema.Scenario)(g.base)) || g.builtInRouting().OneHop {
+	if !g.allows(permanentCut) || effective.LinksChange(g.base) || g.builtInRouting().OneHop {
 		return nil
 	}
 	all := tally.Tried{}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -26,7 +25,7 @@ func (m *Model) isLarge() bool { return len(m.mesh.Primary()) >= minRollingNodes
 
 // RollLinks returns the scenario with up to maxRolling links down once, and a final crash; see roll.
 // It returns nil for a small mesh, or if the model allows neither.
-func (g *Generator) RollLinks(load Load) *scenarios.Scenario {
+func (g *Generator) RollLinks(load Load) *schema.Scenario {
 	if !g.isLarge() {
 		return nil
 	}
@@ -38,7 +37,7 @@ func (g *Generator) RollLinks(load Load) *scenarios.Scenario {
 }
 
 // RollNodes is like RollLinks for nodes.
-func (g *Generator) RollNodes(load Load) *scenarios.Scenario {
+func (g *Generator) RollNodes(load Load) *schema.Scenario {
 	if !g.isLarge() {
 		return nil
 	}
@@ -85,7 +84,7 @@ func (g *Generator) newRoller(outageKinds []string) *roller {
 		Generator: g, outageKinds: outageKinds, actions: map[sim.NodeID][]time.Duration{},
 		random: rand.New(&source{stream: g.base.Seed.Stream("nemesis/rolling/" + outageKinds[0])}),
 	}
-	mesh, _ := g.base.Mesh() // the scenario is valid; g.mesh could have other random adversaries
+	mesh, _ := topology.New(g.base) // the scenario is valid; g.mesh could have other random adversaries
 	r.adversaries = mesh.Named([]string{schema.Adversaries})
 	for _, a := range g.base.Actions {
 		for _, node := range mesh.Named([]string{a.Node}) {
@@ -105,7 +104,7 @@ func (r *roller) actsBetween(node sim.NodeID, from, until time.Duration) bool {
 }
 
 // roll takes each part down once. If the model allows it, a node then crashes for good.
-func (r *roller) roll(parts []proposal, load Load, rule victimRule) *scenarios.Scenario {
+func (r *roller) roll(parts []proposal, load Load, rule victimRule) *schema.Scenario {
 	if len(parts) == 0 {
 		return nil
 	}

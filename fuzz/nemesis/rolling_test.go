@@ -9,14 +9,15 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
 // onLine returns a generator for a line of 16 nodes, whose faults end by 12 s.
 func onLine(t *testing.T, seed sim.Seed, text string) *Generator {
-	s, err := scenarios.LoadBytes([]byte("version = 5\nduration = '20s'\ntopology = { kind = 'line', nodes = 16 }\n"+text), "line.toml")
+	s, err := load.Bytes([]byte("version = 5\nduration = '20s'\ntopology = { kind = 'line', nodes = 16 }\n"+text), "line.toml")
 	require.NoError(t, err)
 	g, err := NewGenerator(s.WithSeed(seed))
 	require.NoError(t, err)
@@ -40,7 +41,7 @@ func TestRollingTakesEachPartDownOnce(t *testing.T) {
 	}
 	assert.Len(t, links, 15)
 
-	small, err := NewGenerator(load(t, "topology = { kind = 'ring', nodes = 12 }"))
+	small, err := NewGenerator(mustLoad(t, "topology = { kind = 'ring', nodes = 12 }"))
 	require.NoError(t, err)
 	assert.Nil(t, small.RollLinks(nil))
 	assert.Nil(t, small.RollNodes(nil))
@@ -65,7 +66,7 @@ func TestRollingKeepsTheModel(t *testing.T) {
 		"fuzz.max_down = 2\nnode = [{ id = 'n4', start = '6s' }]",
 	} {
 		g := onLine(t, 1, text)
-		for _, s := range []*scenarios.Scenario{g.RollLinks(nil), g.RollNodes(nil)} {
+		for _, s := range []*schema.Scenario{g.RollLinks(nil), g.RollNodes(nil)} {
 			require.NotNil(t, s, text)
 			m, err := NewModel(s)
 			require.NoError(t, err)
@@ -88,7 +89,7 @@ func TestRestartsSpareAdversariesAndDueActions(t *testing.T) {
 		s := onLine(t, seed, `fuzz.kinds = ["crash", "permanent_crash"]
 adversary = [{ nodes = { random = 3 }, behaviour = "blackhole" }]
 action = [{ at = "5s", node = "honest", kind = "block", peer = "adversaries" }, { at = "15s", node = "n7", kind = "block", peer = "n0" }]`).RollNodes(nil)
-		mesh, err := s.Mesh()
+		mesh, err := topology.New(s)
 		require.NoError(t, err)
 		for i, id := range crashed(s.Faults) {
 			f := s.Faults[i]

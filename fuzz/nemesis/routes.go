@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	coreoutage "meshsim/verdict/outage"
@@ -141,7 +140,7 @@ func (g *Generator) linksOf(subject coreoutage.Subject, routes *Routes) []Load {
 func (g *Generator) trafficSelector(subject coreoutage.Subject) func(routeHop) bool {
 	entries := map[string]bool{}
 	hasRows := false
-	for _, t := range (*schema.Scenario)(g.scenario).WithDefaults().Traffic {
+	for _, t := range g.scenario.WithDefaults().Traffic {
 		if subject.Flow != "" && subject.Flow != t.Name {
 			continue
 		}

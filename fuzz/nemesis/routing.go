@@ -14,12 +14,12 @@ import (
 type Routing struct {
 	IsCustom bool
 	routers  map[sim.NodeID]bool // see run.Result.CustomRouters
-	written  *scenarios.Scenario
+	written  *schema.Scenario
 }
 
 // RoutingOf returns the routing of a run, which may be nil. written is the scenario as the user wrote it,
 // since that of the generator lacks the expectations that are judged after recovery.
-func RoutingOf(r *scenarios.Result, written *scenarios.Scenario) Routing {
+func RoutingOf(r *scenarios.Result, written *schema.Scenario) Routing {
 	if r == nil {
 		return Routing{}
 	}
@@ -27,7 +27,7 @@ func RoutingOf(r *scenarios.Result, written *scenarios.Scenario) Routing {
 }
 
 func (g *Generator) strategy() strategy.Strategy {
-	return strategy.Of((*schema.Scenario)(g.scenario).WithDefaults().Routing.Strategy)
+	return strategy.Of(g.scenario.WithDefaults().Routing.Strategy)
 }
 
 // builtInRouting returns the scenario's routing strategy, or the zero Strategy if custom code replaces it.
@@ -45,7 +45,7 @@ func (g *Generator) neededByBuiltInSenders() map[part]bool {
 		return nil
 	}
 	needed := map[part]bool{}
-	for from, to := range validate.CheckedPairs((*schema.Scenario)(cmp.Or(g.Routing.written, g.scenario)), g.mesh) {
+	for from, to := range validate.CheckedPairs(cmp.Or(g.Routing.written, g.scenario), g.mesh) {
 		if !g.Routing.routers[from] && g.mesh.Link(from, to) != nil {
 			needed[linkPart(from, to)] = true
 		}

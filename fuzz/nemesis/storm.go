@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
@@ -15,7 +15,7 @@ import (
 //
 // Each ingredient needs its kind in the model, and is sampled separately, because one can hide the bugs that another
 // would reveal. The result is nil if no link may go down.
-func (g *Generator) Storm(load Load) *scenarios.Scenario {
+func (g *Generator) Storm(load Load) *schema.Scenario {
 	s, _ := g.storm(load, false)
 	return s
 }
@@ -24,7 +24,7 @@ const keepingCrash = "crash_keep_state"
 
 // storm is Storm. With manyRestarts, nodes restart often. One of them, the keeper, always keeps its memory.
 // It is sim.NoNode if the model allows no such restart.
-func (g *Generator) storm(load Load, manyRestarts bool) (s *scenarios.Scenario, keeper sim.NodeID) {
+func (g *Generator) storm(load Load, manyRestarts bool) (s *schema.Scenario, keeper sim.NodeID) {
 	outages := without(g.kinds, func(k kind) bool { return !slices.Contains(linkOutages, k.name) })
 	pairs := g.targetPairs()
 	if len(outages) == 0 || len(pairs) == 0 {

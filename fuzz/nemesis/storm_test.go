@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -23,7 +22,7 @@ func stormGenerator(t *testing.T, text string) *Generator {
 	return g
 }
 
-func storms(t *testing.T, g *Generator, load Load) (all []*scenarios.Scenario) {
+func storms(t *testing.T, g *Generator, load Load) (all []*schema.Scenario) {
 	for range 8 {
 		s := g.Storm(load)
 		require.NotNil(t, s)

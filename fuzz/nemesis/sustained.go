@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -20,7 +19,7 @@ const (
 // Sustained returns the scenario with faults of a few kinds that recur until the model's time is up. They share
 // one time scale, since a bug needs faults whose length suits the protocol's time-outs. Few kinds leave room
 // for states that another kind, such as a crash, would erase. The result is nil if the model allows no fault.
-func (g *Generator) Sustained() *scenarios.Scenario {
+func (g *Generator) Sustained() *schema.Scenario {
 	var pool, chosen []kind
 	for _, k := range g.kinds {
 		pool = append(pool, slices.Repeat([]kind{k}, k.sustained)...)

@@ -11,6 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -18,7 +20,7 @@ const seedsBetweenNights = 1_000_000
 
 // withSlowBackups returns a line of 13 nodes, in which slow links bypass n6, n2 and n10, the slowest first.
 // The other inner nodes are cut vertices.
-func withSlowBackups(t *testing.T, set ...string) *scenarios.Scenario {
+func withSlowBackups(t *testing.T, set ...string) *schema.Scenario {
 	nodes := []string{`{ id = "n0" }`}
 	links := []string{
 		`{ between = ["n5", "n7"], latency = "5s" }`,
@@ -29,7 +31,7 @@ func withSlowBackups(t *testing.T, set ...string) *scenarios.Scenario {
 		nodes = append(nodes, fmt.Sprintf(`{ id = "n%d" }`, n))
 		links = append(links, fmt.Sprintf(`{ between = ["n%d", "n%d"], latency = "1ms" }`, n-1, n))
 	}
-	s, err := scenarios.LoadBytes(fmt.Appendf(nil, `version = 5
+	s, err := load.Bytes(fmt.Appendf(nil, `version = 5
 duration = "20s"
 topology.kind = "links"
 fuzz.kinds = ["permanent_crash"]
@@ -40,7 +42,7 @@ links = [%s]`, strings.Join(nodes, ", "), strings.Join(links, ", ")), "backups.t
 }
 
 // victimAfterLinks returns the node that crashes for good after the rolling link outages, if only n3<->n4 is busy.
-func victimAfterLinks(t *testing.T, s *scenarios.Scenario, seed sim.Seed) string {
+func victimAfterLinks(t *testing.T, s *schema.Scenario, seed sim.Seed) string {
 	g := generatorOf(t, s, seed)
 	ends := g.mesh.Named([]string{"n3", "n4"})
 	return crashed(g.RollLinks(Load{linkPart(ends[0], ends[1]): 10_000 * loadPerFlow}).Faults)[0]

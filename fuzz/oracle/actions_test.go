@@ -6,13 +6,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
 func TestActionsOfEvents(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "5s"
 topology = {kind = "line", nodes = 2}
 fault = [{kind = "crash", nodes = ["n1"], at = "2s", until = "3s"}]

@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/testsize"
 )
 
@@ -21,7 +23,7 @@ func TestNoFalseAlarms(t *testing.T) {
 	require.NotEmpty(t, files)
 	builtIn := slices.DeleteFunc(Oracles(), func(o Oracle) bool { return o.Judges == OwnNodes })
 	for _, file := range files {
-		s, err := scenarios.Load(nil, file)
+		s, err := load.File(nil, file)
 		require.NoError(t, err)
 		c, found, _ := Examine(s, builtIn, Options{})
 		Release(c)
@@ -31,8 +33,8 @@ func TestNoFalseAlarms(t *testing.T) {
 
 func TestHealedFloodTakesTime(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.Load(nil, "testdata/allowed/floor-of-a-fault.toml", scenarios.WithSet("routing.strategy=flood", "link.latency=0s"))
+	s, err := load.File(nil, "testdata/allowed/floor-of-a-fault.toml", scenarios.WithSet("routing.strategy=flood", "link.latency=0s"))
 	require.NoError(t, err)
-	variant, _ := (&Case{Scenario: s, Mesh: must(s.Mesh())}).healedVariant()
+	variant, _ := (&Case{Scenario: (*scenarios.Scenario)(s), Mesh: must(topology.New(s))}).healedVariant()
 	assert.Positive(t, variant.Link.Latency.Least())
 }

@@ -16,6 +16,10 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/record"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -34,7 +38,7 @@ type doctor func(*tape)
 // tape is a run that can be edited. Events keep their numbers until it is turned into a record.
 type tape struct {
 	t        *testing.T
-	scenario *scenarios.Scenario
+	scenario *schema.Scenario
 	mesh     *scenarios.Mesh
 	result   *scenarios.Result
 	events   []trace.Event
@@ -136,16 +140,16 @@ func both(doctors ...doctor) doctor {
 }
 
 // simulate runs a scenario with the tape's settings.
-func (p *tape) simulate(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+func (p *tape) simulate(s *schema.Scenario, o scenarios.Options) (*scenarios.Result, error) {
 	if p.settings != nil {
-		s = must(s.With(scenarios.WithSet(p.settings...)))
+		s = must(load.With(s, scenarios.WithSet(p.settings...)))
 	}
-	return s.Run(o)
+	return run.Run(s, o)
 }
 
 // run fills the tape with a run of its scenario.
 func (p *tape) run() {
-	p.mesh = must(p.scenario.Mesh())
+	p.mesh = must(topology.New(p.scenario))
 	r := record.New(p.scenario, p.mesh)
 	p.result = must(p.simulate(p.scenario, r.Options(scenarios.Options{})))
 	p.events, p.payloads = r.Events, map[trace.EnvelopeID]record.Payload{}

@@ -9,6 +9,8 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
 )
@@ -29,7 +31,7 @@ func builtWith(settings ...string) doctor {
 	return func(p *tape) {
 		p.settings = settings
 		p.run()
-		p.mesh = must(must(p.scenario.With(scenarios.WithSet(settings...))).Mesh())
+		p.mesh = must(topology.New(must(load.With(p.scenario, scenarios.WithSet(settings...)))))
 	}
 }
 
@@ -199,7 +201,7 @@ mobility = [{ kind = "random_waypoint", speed = ["5m/s", "9m/s"], pause = ["0s",
 // A run may be cut off in its first instant, while packets wait without an event.
 func TestWiresAcceptARunOfOneInstant(t *testing.T) {
 	t.Parallel()
-	s := must(scenarios.LoadBytes([]byte(`version = 5
+	s := must(load.Bytes([]byte(`version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 2 }
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms" }]

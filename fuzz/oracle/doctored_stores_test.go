@@ -13,7 +13,7 @@ import (
 
 // storeLimits configures the invariant "store" for scenarios that limit all stores alike, in messages.
 func storeLimits(r *record.Run) *observe.StoreConfig {
-	s, size := (*schema.Scenario)(r.Scenario).StoreSettings(), observe.StoreSize{Messages: math.MaxInt64, Bytes: math.MaxInt64}
+	s, size := r.Scenario.StoreSettings(), observe.StoreSize{Messages: math.MaxInt64, Bytes: math.MaxInt64}
 	if s.Size.Unit == schema.QueueCopies {
 		size.Messages = s.Size.Max
 	}

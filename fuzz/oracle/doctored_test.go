@@ -13,6 +13,8 @@ import (
 	"meshsim/fuzz/oracle/record"
 	"meshsim/fuzz/oracle/watched"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -51,7 +53,7 @@ func TestDoctored(t *testing.T) {
 		var checked bool
 		for _, b := range breaches[text] {
 			t.Run(b.rule+" "+b.by+" "+string(b.direction), func(t *testing.T) {
-				s, err := scenarios.LoadBytes([]byte(text), "doctored.toml")
+				s, err := load.Bytes([]byte(text), "doctored.toml")
 				require.NoError(t, err)
 				if !checked {
 					_, found, _ := Examine(s, ruleOracles(), Options{})
@@ -99,7 +101,7 @@ func (p *tape) objection(by string) string {
 	r := p.record()
 	if o, ok := Named(Signature("oracle " + by)); ok {
 		return o.Check(&Case{
-			Scenario: p.scenario, Result: p.result, Mesh: p.mesh, Events: r.Events,
+			Scenario: (*scenarios.Scenario)(p.scenario), Result: p.result, Mesh: p.mesh, Events: r.Events,
 			record: r, options: Options{Thorough: true, simulate: p.simulate},
 		})
 	}
@@ -112,7 +114,7 @@ func invariantOn(t *testing.T, r *record.Run, name string) string {
 	for _, n := range r.Mesh.Nodes {
 		names = append(names, n.ID)
 	}
-	s, anchors := r.Scenario, r.Scenario.Anchors(r.Mesh)
+	s, anchors := r.Scenario, assemble.Anchors(r.Scenario, r.Mesh)
 	ledger := observe.NewLedger(len(names), int(s.Routing.SeenMax))
 	radios := &observe.RadioConfig{Nodes: slices.Repeat([]bool{true}, len(names)), HalfDuplex: true}
 	if s.Radio != nil && s.Radio.DutyCycle != nil {

@@ -8,6 +8,7 @@ import (
 	"meshsim/fuzz/oracle"
 	"meshsim/fuzz/oracle/record"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
@@ -33,7 +34,7 @@ advertise_interval = "200ms"
 func TestETXFollowsFaults(t *testing.T) {
 	for _, strategy := range []string{"shortest_path", "link_state", "distance_vector"} {
 		s := scenariotest.MustParse(t, changingShortcut+"strategy = '"+strategy+"'", "p.csv", "time,loss\n0s,10%\n1s,70%\n3s,20%\n")
-		s, err := s.With(scenarios.WithSet("duration=4s"))
+		s, err := load.With(s, scenarios.WithSet("duration=4s"))
 		require.NoError(t, err)
 		c, found, _ := oracle.Examine(s, oracle.Oracles(), oracle.Options{})
 		require.Zero(t, found, strategy)

@@ -14,6 +14,7 @@ import (
 	"meshsim/fuzz/oracle/watched"
 	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 )
@@ -35,7 +36,7 @@ routing = { strategy = %q, rate_limit = "8/s", rate_burst = 3 }
 // examineForked runs forked with a fault and a strategy, and requires that no oracle reports a violation.
 func examineForked(t *testing.T, fault, keys, routing string) *scenarios.Result {
 	t.Helper()
-	s, err := scenarios.LoadBytes(fmt.Appendf(nil, forked, fault, keys, routing), "forked.toml")
+	s, err := load.Bytes(fmt.Appendf(nil, forked, fault, keys, routing), "forked.toml")
 	require.NoError(t, err)
 	builtIn := slices.DeleteFunc(Oracles(), func(o Oracle) bool { return o.Judges == OwnNodes })
 	c, found, _ := Examine(s, builtIn, Options{Thorough: true})

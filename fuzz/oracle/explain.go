@@ -36,7 +36,7 @@ func Explain(c *Case, oracle Oracle, found Failure, o scenarios.Options) (*expla
 		return x, nil
 	}
 	x.Question += fmt.Sprintf(" at event #%d", c.evidence.seq)
-	if c.evidence.scenario != c.Scenario {
+	if c.evidence.scenario != c.scenario() {
 		x.Notes = append(x.Notes, fmt.Sprintf("the event is from a run that the oracle derived from this scenario; fuzz and shrink write that run to NAME-SEED.%s.fail.toml", oracle.Name))
 	}
 	p, err := explain.OfScenario(c.evidence.scenario, o)

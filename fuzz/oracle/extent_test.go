@@ -6,12 +6,15 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 )
 
 // The first run has a wrong setting, and overflows the record.
 func TestBugsAreFoundInRunsBeyondTheLimit(t *testing.T) {
 	t.Parallel()
-	s := must(scenarios.LoadBytes([]byte(`version = 5
+	s := must(load.Bytes([]byte(`version = 5
 duration = "2s"
 topology = { kind = "ring", nodes = 5 }
 traffic = [{ rate = "20/s" }]`), "ring.toml"))
@@ -21,11 +24,11 @@ traffic = [{ rate = "20/s" }]`), "ring.toml"))
 		"wires":      "link.latency=7ms",
 		"light_cone": "link.latency=7ms",
 	} {
-		simulate := func(variant *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+		simulate := func(variant *schema.Scenario, o scenarios.Options) (*scenarios.Result, error) {
 			if variant == s {
-				variant = must(s.With(scenarios.WithSet(wrong)))
+				variant = must(load.With(s, scenarios.WithSet(wrong)))
 			}
-			return variant.Run(o)
+			return run.Run(variant, o)
 		}
 		c, found, _ := Examine(s, []Oracle{named(t, name)}, Options{MaxEvents: 500, simulate: simulate})
 		assert.True(t, c.record.Full, name)

@@ -12,8 +12,8 @@ import (
 	"meshsim/fuzz/oracle/record"
 	"meshsim/fuzz/swarm"
 	"meshsim/internal/protocol/msgtype"
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 )
@@ -34,8 +34,8 @@ func TestSubmittedMessagesRaiseNoAlarm(t *testing.T) {
 }
 
 // madeUpSubmits returns a submit action for each protocol type, with a random time, sender and payload.
-func madeUpSubmits(s *scenarios.Scenario) (actions []schema.Action) {
-	random, nodes := rand.New(rand.NewPCG(uint64(s.Seed), 0)), must(s.Mesh()).Nodes
+func madeUpSubmits(s *schema.Scenario) (actions []schema.Action) {
+	random, nodes := rand.New(rand.NewPCG(uint64(s.Seed), 0)), must(topology.New(s)).Nodes
 	for _, typ := range msgtype.All {
 		payloads := []string{"", `{"seqno":"x","links":3}`}
 		if strings.HasPrefix(typ.Payload, "{") {
@@ -52,7 +52,7 @@ func madeUpSubmits(s *scenarios.Scenario) (actions []schema.Action) {
 
 // copiedSubmits returns actions that submit some of the run's own protocol messages shortly before or
 // after their senders do. Unlike made-up messages, most of these are accepted.
-func copiedSubmits(s *scenarios.Scenario) (actions []schema.Action) {
+func copiedSubmits(s *schema.Scenario) (actions []schema.Action) {
 	c, _, _ := Examine(s, nil, Options{OutcomeOnly: true})
 	defer Release(c)
 	random, copied := rand.New(rand.NewPCG(uint64(s.Seed), 1)), map[string]bool{}

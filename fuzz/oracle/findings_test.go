@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/fuzz/oracle/record"
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/trace"
 )
 
@@ -39,7 +39,7 @@ func TestFindingsGiveTheReasonForAnExpectation(t *testing.T) {
 		{"adaptive", `topology = { kind = "ring", nodes = 3 }` + "\n" + messages + `routing = { strategy = "adaptive" }`, `although it was told that their link is down`,
 			repeat("node_up node=n0", 0, func(e *trace.Event) { e.Kind, e.Peer = trace.LinkDown, 1 })},
 	} {
-		p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte("version = 5\nduration = \"2s\"\n"+c.scenario), "reason.toml"))}
+		p := &tape{t: t, scenario: must(load.Bytes([]byte("version = 5\nduration = \"2s\"\n"+c.scenario), "reason.toml"))}
 		p.run()
 		c.doctor(p)
 		assert.Regexp(t, c.want, p.objection(c.oracle))

@@ -15,10 +15,10 @@ func TestACustomOracleGetsTheNotesOfItsOwnRuns(t *testing.T) {
 	var own, ofCampaign []string
 	c := &Case{options: Options{OnNote: func(note string) { ofCampaign = append(ofCampaign, note) }}}
 
-	c.Run(s, scenarios.Options{OnNote: func(note string) { own = append(own, note) }})
+	c.Run((*scenarios.Scenario)(s), scenarios.Options{OnNote: func(note string) { own = append(own, note) }})
 	assert.Len(t, own, 1)
 	assert.Empty(t, ofCampaign)
 
-	c.Run(s, scenarios.Options{})
+	c.Run((*scenarios.Scenario)(s), scenarios.Options{})
 	assert.Equal(t, own, ofCampaign)
 }

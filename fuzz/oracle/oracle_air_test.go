@@ -8,13 +8,14 @@ import (
 
 	"meshsim/fuzz/swarm"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 )
 
 // ranRadios runs a scenario that the oracle air accepts.
 func ranRadios(t *testing.T, text string, set ...string) *Case {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte("version = 5\n"+text), "radios.toml", scenarios.WithSet(set...))
+	s, err := load.Bytes([]byte("version = 5\n"+text), "radios.toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	c, found, _ := Examine(s, []Oracle{{Name: "air", Check: air}}, Options{})
 	require.Empty(t, found.Signature, found.Detail)

@@ -7,6 +7,7 @@ import (
 
 	"meshsim/fuzz/traits"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -29,7 +30,7 @@ func closure(c *Case) string {
 }
 
 // compareClosure runs s and compares its final trust levels with the closure.
-func (c *Case) compareClosure(s *scenarios.Scenario, end *trust.Closure) string {
+func (c *Case) compareClosure(s *schema.Scenario, end *trust.Closure) string {
 	last := map[[2]sim.NodeID]*trace.Event{}
 	c.run(s, scenarios.Options{Sinks: []trace.Sink{only{latestTrust(last), []trace.Kind{trace.TrustUpdated}}}})
 	for node := range c.Mesh.Nodes {
@@ -86,7 +87,7 @@ func (c *Case) hasClosure() bool {
 // than all the time before it, so every message has been retried by three times the time at which
 // the faults end. After that, each round of the closure takes at most one handshake and one poll of
 // all trusted peers, twice the quorum at a time.
-func (c *Case) closureVariant() (*scenarios.Scenario, *trust.Closure) {
+func (c *Case) closureVariant() (*schema.Scenario, *trust.Closure) {
 	s, over := c.variant(), c.Scenario.Duration
 	cleanLinks(s)
 	setLatencies(s, evenLatency)
@@ -117,7 +118,7 @@ func (c *Case) closureVariant() (*scenarios.Scenario, *trust.Closure) {
 			t.Count, t.Arrivals = int64(len(s.Knowledge.Facts)), "periodic"
 		}
 	}
-	end := must(s.Closure())
+	end := must(assemble.Closure(s))
 	n, rounds := len(c.Mesh.Nodes), 1
 	for node := range sim.NodeID(n) {
 		for peer := range sim.NodeID(n) {

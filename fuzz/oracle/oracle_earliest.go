@@ -64,7 +64,7 @@ func notTooLate(c *Case) string {
 		return ""
 	}
 	s := c.unlimitedVariant()
-	m := must(s.Mesh())
+	m := must(topology.New(s))
 	if slices.ContainsFunc(m.Links, func(l topology.MeshLink) bool { return !isIdeal(&l) }) {
 		return "" // a file sets values of links
 	}
@@ -74,7 +74,7 @@ func notTooLate(c *Case) string {
 }
 
 // checkArrivals compares the deliveries in a run over ideal links with their bounds.
-func (c *Case) checkArrivals(s *scenarios.Scenario, m *scenarios.Mesh, probes *deliveries) string {
+func (c *Case) checkArrivals(s *schema.Scenario, m *scenarios.Mesh, probes *deliveries) string {
 	n, slowest := len(m.Nodes), time.Duration(0)
 	soonest := contactmodel.Contacts(m, func(l *topology.MeshLink) time.Duration {
 		slowest = max(slowest, l.Latency.Least())
@@ -137,7 +137,7 @@ func (d *deliveries) allowForSlowClocks(r *record.Run, contacts, usable []contac
 }
 
 // unlimitedVariant returns the scenario of notTooLate.
-func (c *Case) unlimitedVariant() *scenarios.Scenario {
+func (c *Case) unlimitedVariant() *schema.Scenario {
 	s := c.variant()
 	cleanLinks(s)
 	forwardingOnly(s)

@@ -134,6 +134,6 @@ func TestEarliestSeesDoctoredArrivals(t *testing.T) {
 			probes.arrived[sent.ID] = &trace.Event{T: row.at}
 		}
 		c.Scenario.Routing.Strategy = row.strategy
-		assert.Equal(t, row.right, c.checkArrivals(c.Scenario, c.Mesh, probes) == "", row)
+		assert.Equal(t, row.right, c.checkArrivals(c.scenario(), c.Mesh, probes) == "", row)
 	}
 }

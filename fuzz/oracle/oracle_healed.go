@@ -9,6 +9,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -63,7 +64,7 @@ func healed(c *Case) string {
 }
 
 // reportIn is report for a finding about the run of a variant, which it records for the event's history.
-func (c *Case) reportIn(s *scenarios.Scenario, f *record.Finding) string {
+func (c *Case) reportIn(s *schema.Scenario, f *record.Finding) string {
 	c.setEvidence(s, f.Event)
 	variant, _, _ := Examine(s, nil, Options{Stop: c.options.Stop, OutcomeOnly: true, simulate: c.options.simulate})
 	defer Release(variant)
@@ -103,7 +104,7 @@ func (p *probeRecorder) Emit(e *trace.Event) {
 const probeFlow = "healed"
 
 // healedVariant returns the two-phase scenario and the nodes that send in its second phase.
-func (c *Case) healedVariant() (*scenarios.Scenario, []sim.NodeID) {
+func (c *Case) healedVariant() (*schema.Scenario, []sim.NodeID) {
 	s := c.variant()
 	over := s.Duration // end of the first phase
 	cleanLinks(s)
@@ -216,7 +217,7 @@ func (c *Case) settleTime() time.Duration {
 		longest = max(longest, slices.Max(distances(links, i)))
 	}
 	r := &c.Scenario.Routing
-	s := (*schema.Scenario)(c.Scenario)
+	s := c.scenario()
 	timers := effective.DeadInterval(s) + 7*r.Hello + r.Advertise
 	return timers*5/4 + 6*time.Duration(longest+1)*(25*time.Millisecond+evenLatency)
 }
@@ -271,7 +272,7 @@ const evenLatency = time.Millisecond
 const radioLatency = 4 * time.Microsecond
 
 // setLatencies gives all links the same constant latency. For radios, that is a full frame's air time.
-func setLatencies(s *scenarios.Scenario, latency time.Duration) {
+func setLatencies(s *schema.Scenario, latency time.Duration) {
 	if s.Radio != nil {
 		latency = min(latency, radioLatency)
 		s.Radio, s.Routing.Jitter = airmodel.Timed(*s.Radio, latency), 0
@@ -283,7 +284,7 @@ func setLatencies(s *scenarios.Scenario, latency time.Duration) {
 	if _, own := s.Topology.Kind.(schema.LinkFile); !own {
 		return
 	}
-	m := must(s.Mesh())
+	m := must(topology.New(s))
 	for _, l := range m.Links { // latencies from a file take precedence over [link]
 		if l.Latency != s.Link.Latency && !m.Sybil(&l) && s.Radio == nil {
 			s.Links = append(s.Links, schema.Links{From: m.Nodes[l.From].ID, To: m.Nodes[l.To].ID, Latency: new(s.Link.Latency)})
@@ -292,11 +293,11 @@ func setLatencies(s *scenarios.Scenario, latency time.Duration) {
 }
 
 // reach returns a function that reports whether the routing strategy can deliver from one node to another.
-func (c *Case) reach(s *scenarios.Scenario, links [][]int) func(from, to int) bool {
+func (c *Case) reach(s *schema.Scenario, links [][]int) func(from, to int) bool {
 	limit := int(s.Routing.MaxHops)
 	next := map[[2]int]int{}
 	if s.Routing.Strategy == "static" {
-		for _, r := range must(s.Routes(c.Mesh)) {
+		for _, r := range must(topology.Routes(s, c.Mesh)) {
 			next[[2]int{int(r.Node), int(r.Destination)}] = int(r.Next)
 		}
 	}

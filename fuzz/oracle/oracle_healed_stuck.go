@@ -8,6 +8,7 @@ import (
 	"meshsim/fuzz/oracle/record"
 	"meshsim/internal/text/human"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 	"meshsim/trace/delivery"
 )
@@ -16,7 +17,7 @@ import (
 // Being in flight at the end proves nothing, because timers such as those of hellos and unanswered
 // offers never stop. A packet is stuck only if its chain of responses lasts for drainTime. The run
 // is extended by that time, so that even the last packet gets all of it.
-func (c *Case) stuckPackets(s *scenarios.Scenario, r *scenarios.Result) string {
+func (c *Case) stuckPackets(s *schema.Scenario, r *scenarios.Result) string {
 	inFlight := r.Metrics.Copies.InFlight
 	if r.Metrics.Store != nil {
 		inFlight -= r.Metrics.Store.Held

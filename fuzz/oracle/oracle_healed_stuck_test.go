@@ -10,6 +10,9 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/delivery"
@@ -36,7 +39,7 @@ func TestHealedCitesTheStuckPacket(t *testing.T) {
 		"hello":              {"link_state", "2s", `at 2\.\d+s, n1: sent +ROUTE_HELLO`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := &tape{t: t, scenario: must(scenarios.LoadBytes(fmt.Appendf(nil, heldLine, c.strategy), "held.toml"))}
+			p := &tape{t: t, scenario: must(load.Bytes(fmt.Appendf(nil, heldLine, c.strategy), "held.toml"))}
 			p.run()
 			require.Empty(t, p.objection("healed"))
 			p.settings = []string{"fault[0].at=" + c.holdFrom, "fault[0].until=1h"}
@@ -48,9 +51,9 @@ func TestHealedCitesTheStuckPacket(t *testing.T) {
 // The allowed scenario tests nothing unless a repeat is in flight at the end.
 func TestOfferIsRepeatedAtTheEnd(t *testing.T) {
 	t.Parallel()
-	s := must(scenarios.Load(nil, "testdata/allowed/offer-repeated-at-the-end.toml"))
-	variant, _ := (&Case{Scenario: s, Mesh: must(s.Mesh())}).healedVariant()
-	m := must(variant.Run(scenarios.Options{})).Metrics
+	s := must(load.File(nil, "testdata/allowed/offer-repeated-at-the-end.toml"))
+	variant, _ := (&Case{Scenario: (*scenarios.Scenario)(s), Mesh: must(topology.New(s))}).healedVariant()
+	m := must(run.Run(variant, scenarios.Options{})).Metrics
 	assert.Greater(t, m.Copies.InFlight, m.Store.Held)
 }
 

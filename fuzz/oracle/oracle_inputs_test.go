@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/mesh"
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
@@ -32,7 +32,7 @@ fault = [
 
 func TestInputThatAPauseLoses(t *testing.T) {
 	t.Parallel()
-	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(inputsDuringPauses), "pauses.toml"))}
+	p := &tape{t: t, scenario: must(load.Bytes([]byte(inputsDuringPauses), "pauses.toml"))}
 	p.run()
 	require.Empty(t, p.objection("outages"))
 	all := p.inputs[1]

@@ -9,6 +9,7 @@ import (
 	"meshsim/fuzz/oracle/record"
 	"meshsim/fuzz/oracle/rules"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -41,7 +42,9 @@ func judged(c *Case) string {
 var judgedKinds = []trace.Kind{trace.TrustUpdated, trace.Action, trace.Warned, trace.ClaimReceived}
 
 // judgedInRun is judged without the variant.
-func judgedInRun(c *Case) string { return c.findUnfounded(c.Scenario, c.events(judgedKinds)) }
+func judgedInRun(c *Case) string {
+	return c.findUnfounded(c.scenario(), c.events(judgedKinds))
+}
 
 // hasStatements reports whether the traffic includes facts or claims.
 func (c *Case) hasStatements() bool {
@@ -59,7 +62,7 @@ func isStatement(kind schema.TrafficKind) bool {
 
 // judgedVariant keeps the nodes' knowledge, statements and actions, but replaces the links. The new
 // links lose 5 % of packets, so that some statements are retried.
-func (c *Case) judgedVariant() *scenarios.Scenario {
+func (c *Case) judgedVariant() *schema.Scenario {
 	s := c.variant()
 	cleanLinks(s)
 	setLatencies(s, evenLatency)
@@ -78,12 +81,12 @@ func (c *Case) judgedVariant() *scenarios.Scenario {
 
 // findUnfounded looks for unjustified trust levels, warnings and source tiers in a run of s, which
 // is the scenario or a variant.
-func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event]) string {
+func (c *Case) findUnfounded(s *schema.Scenario, events iter.Seq[*trace.Event]) string {
 	cite := func(e *trace.Event) string { c.setEvidence(s, e); return c.describe(e) }
 	var most *trust.Closure // computed at the first trust change
 	caught, actions := map[[2]sim.NodeID]bool{}, record.ActionsOf(s, c.Mesh)
 	deceived, relayed, honest := c.hasDeception(), s.Trust.Warnings == "relay", c.isHonest()
-	proofs := effective.Proofs((*schema.Scenario)(s))
+	proofs := effective.Proofs(s)
 	mistakes := slices.ContainsFunc(s.Knowledge.Facts, func(f schema.Fact) bool { return len(f.WrongAt) > 0 })
 	for e := range events {
 		switch pair := [2]sim.NodeID{e.Node, e.Peer}; e.Kind {
@@ -97,7 +100,7 @@ func (c *Case) findUnfounded(s *scenarios.Scenario, events iter.Seq[*trace.Event
 				continue
 			}
 			if most == nil {
-				most = must(s.Closure())
+				most = must(assemble.Closure(s))
 			}
 			if !deceived && to > most.Level(e.Node, e.Peer) {
 				return fmt.Sprintf("the trust of %s in %s is %s, but the evidence supports at most %s: %s", c.name(e.Node), c.name(e.Peer), to, most.Level(e.Node, e.Peer), cite(e))
@@ -135,7 +138,7 @@ func (c *Case) isHonest() func(sim.NodeID) bool {
 }
 
 // tierOf returns the tier of a source according to the scenario.
-func tierOf(s *scenarios.Scenario, uri string) string {
+func tierOf(s *schema.Scenario, uri string) string {
 	for i := range s.Knowledge.Sources {
 		if source := &s.Knowledge.Sources[i]; source.URI == uri {
 			return source.Tier

@@ -53,11 +53,11 @@ func submits(e *trace.Event) bool {
 }
 
 func (c *Case) withoutFault(gone int) string {
-	s := c.Scenario.Clone()
+	s := c.scenario().Clone()
 	fault := s.Faults[gone]
 	s.Faults = slices.Delete(s.Faults, gone, gone+1)
 	s.Expects = nil                                                             // they may refer to the fault
-	s.Session.MTU = assemble.SessionMTU((*schema.Scenario)(c.Scenario), c.Mesh) // its default depends on the faults
+	s.Session.MTU = assemble.SessionMTU(c.scenario(), c.Mesh) // its default depends on the faults
 	if k, ok := fault.Kind.(schema.LinkChange); ok && k.Set.MTU != nil {
 		// No key pins the size of memory chunks, so the fault is postponed instead.
 		s.Faults = append(s.Faults, schema.Fault{Name: fault.Name, At: max(fault.At, s.Duration), Kind: k})
@@ -74,7 +74,7 @@ func (c *Case) withoutFault(gone int) string {
 }
 
 func (c *Case) without(gone *trace.Event) string {
-	omitted := scenarios.Message{Flow: gone.Flow.Name, Origin: c.name(gone.Node), N: uint64(gone.N)}
+	omitted := assemble.Message{Flow: gone.Flow.Name, Origin: c.name(gone.Node), N: uint64(gone.N)}
 	var changes []analysis.Change // one name can match several messages: to = "each", or rows of two files
 	for e := range c.events(submissions) {
 		if submits(e) && e.Flow.Name == gone.Flow.Name && e.Node == gone.Node && e.N == gone.N {
@@ -82,7 +82,7 @@ func (c *Case) without(gone *trace.Event) string {
 		}
 	}
 	taken := false
-	leak := c.outside(withoutMessage(c.Scenario, omitted), scenarios.Options{Omit: func(m scenarios.Message) bool {
+	leak := c.outside(withoutMessage(c.scenario(), omitted), scenarios.Options{Omit: func(m assemble.Message) bool {
 		taken = taken || m == omitted
 		return m == omitted
 	}}, changes)
@@ -101,7 +101,7 @@ func (c *Case) without(gone *trace.Event) string {
 // The variant's transmissions can only widen the cone computed from the original run. So the
 // variant's events inside that cone are discarded, and the run stops once that cone covers all
 // nodes. The changes must be in order of time.
-func (c *Case) outside(s *scenarios.Scenario, o scenarios.Options, changes []analysis.Change) *analysis.Leak {
+func (c *Case) outside(s *schema.Scenario, o scenarios.Options, changes []analysis.Change) *analysis.Leak {
 	hearers := make([][]sim.NodeID, len(c.Mesh.Nodes))
 	for i := range c.Mesh.Links {
 		if l := &c.Mesh.Links[i]; l.Radio {

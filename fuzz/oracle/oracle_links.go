@@ -43,7 +43,7 @@ func (c *Case) checkLinks(check func(linkmodel.Run) *record.Finding) string {
 }
 
 func (c *Case) linkRun() linkmodel.Run {
-	custom, delays := HasOwnProtocols(c.Scenario), c.adversariesThat("delay")
+	custom, delays := HasOwnProtocols(c.scenario()), c.adversariesThat("delay")
 	return linkmodel.Run{
 		Run: c.record, End: c.end(), Schedule: c.schedule(), Transfers: linkmodel.Transfers(c.record), Custom: custom,
 		BuiltIn: func(node sim.NodeID) bool { return !custom && c.record.Honest(node) },

@@ -7,12 +7,15 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
 func TestMetricLawsSeeWrongNumbers(t *testing.T) {
 	t.Parallel()
-	warm := must(scenarios.LoadBytes([]byte(row+"[measure]\nwarmup = \"200ms\"\n"), "warm.toml"))
+	warm := must(load.Bytes([]byte(row+"[measure]\nwarmup = \"200ms\"\n"), "warm.toml"))
 	whole := ranCase(t, row).Result.Metrics
 	for says, change := range map[string]func(*trace.Summary){
 		"sessions.stalled is negative": func(s *trace.Summary) { s.Sessions.Stalled = -1 },
@@ -31,8 +34,8 @@ func TestMetricLawsSeeWrongNumbers(t *testing.T) {
 		"envelope_transmitted events":  func(s *trace.Summary) { s.Links, s.Data = whole.Links, whole.Data },
 		"envelope_delivered events":    func(s *trace.Summary) { s.Copies, s.Drops = whole.Copies, whole.Drops },
 	} {
-		wrong := func(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
-			r := must(s.Run(o))
+		wrong := func(s *schema.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+			r := must(run.Run(s, o))
 			change(&r.Metrics)
 			return r, nil
 		}

@@ -6,6 +6,7 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/faultmodel"
 	"meshsim/fuzz/oracle/record"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -108,7 +109,7 @@ func (m *outageModel) knowsOfCrash(e *trace.Event) bool {
 	if m.Scenario.Routing.Strategy != "shortest_path" || e.Destination == sim.Everyone || e.ByRadio() || m.Events[max(1, e.Cause)-1].T != e.T {
 		return false
 	}
-	return !codeOf(m.Scenario).ChangesRoutes && !m.replacedByProgram(e.Node)
+	return !codeOf((*schema.Scenario)(m.Scenario)).ChangesRoutes && !m.replacedByProgram(e.Node)
 }
 
 // replacedByProgram reports whether a node runs a program in mode "node", which chooses its own links.

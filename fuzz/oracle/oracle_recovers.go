@@ -15,7 +15,7 @@ import (
 const recoversOracle = failure.RecoversOracle
 
 // HasOwnNodes reports whether a scenario's nodes run any custom code.
-func HasOwnNodes(s *scenarios.Scenario) bool { return HasOwnProtocols(s) || codeOf(s).ChangesTrust }
+func HasOwnNodes(s *schema.Scenario) bool { return HasOwnProtocols(s) || codeOf(s).ChangesTrust }
 
 // recovers compares two runs over clean links that both repeat their traffic at the end. One has
 // the scenario's faults, which are over by then, and the other has none. If every message arrives
@@ -66,7 +66,7 @@ const (
 
 // exceedsChance reports whether the faults of s explain the messages that its second phase lost. One lossless run
 // doesn't prove that a protocol never loses a message, so it repeats both runs with other traffic, and scores their losses.
-func (c *Case) exceedsChance(s *scenarios.Scenario, again time.Duration, lost int64) bool {
+func (c *Case) exceedsChance(s *schema.Scenario, again time.Duration, lost int64) bool {
 	saved := c.Scenario.Record
 	isRecorded := saved != nil && failure.Read(saved.Failure, saved.Identity).IsNoRecovery()
 	if c.options.Thorough || isRecorded { // the failure is known, and may have shrunk to one message
@@ -86,7 +86,7 @@ func (c *Case) exceedsChance(s *scenarios.Scenario, again time.Duration, lost in
 
 // withOtherTraffic returns s with other messages in its second phase. New names select other random streams,
 // and a later start moves periodic traffic relative to the protocol's timers.
-func (c *Case) withOtherTraffic(s *scenarios.Scenario, again time.Duration, repeat int64) *scenarios.Scenario {
+func (c *Case) withOtherTraffic(s *schema.Scenario, again time.Duration, repeat int64) *schema.Scenario {
 	const steps = 101 // a prime, so that the shift is seldom a multiple of a timer's period
 	shift := c.Scenario.Duration / steps * time.Duration(repeat)
 	s = s.Clone()
@@ -100,7 +100,7 @@ func (c *Case) withOtherTraffic(s *scenarios.Scenario, again time.Duration, repe
 }
 
 // losses runs a variant of the case, and counts the measured messages that didn't arrive.
-func (c *Case) losses(s *scenarios.Scenario) int64 {
+func (c *Case) losses(s *schema.Scenario) int64 {
 	traffic := c.run(s, scenarios.Options{}).Metrics.Traffic
 	return traffic.Lost + traffic.InFlight
 }
@@ -113,8 +113,8 @@ func (c *Case) hasMessages() bool {
 // overCleanLinks returns the scenario with clean links and without handshakes, trust, adversaries
 // or sessions. Of the actions, only those that tell programs something remain. Faults and traffic
 // end with the original duration.
-func (c *Case) overCleanLinks() *scenarios.Scenario {
-	s, over := c.Scenario.Clone(), c.Scenario.Duration
+func (c *Case) overCleanLinks() *schema.Scenario {
+	s, over := c.scenario().Clone(), c.Scenario.Duration
 	told := slices.DeleteFunc(slices.Clone(s.Actions), func(a schema.Action) bool { _, is := a.Kind.(schema.Tell); return !is })
 	cleanLinks(s)
 	forwardingOnly(s)
@@ -140,7 +140,7 @@ func (c *Case) overCleanLinks() *scenarios.Scenario {
 // arrive. The pause and the final wait each last twice as long as the scenario, so that protocols
 // with exponential backoff have retried. Only the second phase is measured. The result includes its
 // start time.
-func (c *Case) secondPhase() (*scenarios.Scenario, time.Duration) {
+func (c *Case) secondPhase() (*schema.Scenario, time.Duration) {
 	s, over := c.overCleanLinks(), c.Scenario.Duration
 	again := 3 * over
 	for _, t := range s.Traffic {

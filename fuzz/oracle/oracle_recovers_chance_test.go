@@ -9,6 +9,9 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -37,10 +40,10 @@ func (n *flakySender) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 func TestRecoversTellsDamageFromChance(t *testing.T) {
 	t.Parallel()
 	o, _ := Named("oracle recovers")
-	examine := func(s *scenarios.Scenario, thorough bool) Failure {
+	examine := func(s *schema.Scenario, thorough bool) Failure {
 		c, found, _ := Examine(s, []Oracle{o}, Options{OutcomeOnly: true, Thorough: thorough})
 		if thorough && found.Signature != "" {
-			r, err := Compared(c).Run(scenarios.Options{})
+			r, err := run.Run(Compared(c), scenarios.Options{})
 			require.NoError(t, err)
 			assert.Equal(t, scenarios.Failed, r.Verdict, "the saved run must fail without the oracle")
 		}
@@ -55,13 +58,13 @@ func TestRecoversTellsDamageFromChance(t *testing.T) {
 		"damage and chance":        {`rate = "10/s"`, 5, 60},
 		"damage, sparse traffic":   {`rate = "1/s"`, 0, 70},
 	} {
-		base, err := scenarios.LoadBytes([]byte(`version = 5
+		base, err := load.Bytes([]byte(`version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 2 }
 fault = [{ kind = "crash", nodes = "n0", lose = "nothing", at = "10ms", until = "11ms" }]
 traffic = [{ from = "n0", to = "n1", `+test.traffic+` }]`), "flaky.toml")
 		require.NoError(t, err)
-		base = base.WithNodes(scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) {
+		base = assemble.WithNodes(base, scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) {
 			inner, err := env.BuiltIn()
 			return &flakySender{Node: inner, draws: env.Draws, chance: test.chance, damage: test.damage}, err
 		}})
@@ -103,7 +106,7 @@ func (n *lossySender) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 
 func TestLossesWithoutFaultsOutweighThoseWithFaults(t *testing.T) {
 	t.Parallel()
-	base, err := scenarios.LoadBytes([]byte(`version = 5
+	base, err := load.Bytes([]byte(`version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 2 }
 fault = [{ kind = "crash", nodes = "n0", lose = "nothing", at = "10ms", until = "11ms" }]
@@ -118,7 +121,7 @@ traffic = [{ from = "n0", to = "n1", start = "100ms", stop = "900ms", arrivals =
 		"three times as many": {3, 1, false},
 		"four times as many":  {4, 1, true},
 	} {
-		s := base.WithNodes(scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) {
+		s := assemble.WithNodes(base, scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) {
 			inner, err := env.BuiltIn()
 			return &lossySender{Node: inner, drops: test.withoutFaults, damage: test.withFaults - test.withoutFaults}, err
 		}})

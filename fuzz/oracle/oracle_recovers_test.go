@@ -12,12 +12,12 @@ import (
 
 func TestRecoveryIsNotDemandedAfterALostIdentity(t *testing.T) {
 	t.Parallel()
-	s := &scenarios.Scenario{Duration: time.Second, Faults: []schema.Fault{
+	s := &schema.Scenario{Duration: time.Second, Faults: []schema.Fault{
 		{Kind: schema.NodeCrash{Lose: "identity"}},
 		{Kind: schema.Churn{Lose: "identity"}},
 		{Name: "kept", Kind: schema.Churn{Lose: "state"}},
 	}}
-	if faults := (&Case{Scenario: s}).overCleanLinks().Faults; assert.Len(t, faults, 1) {
+	if faults := (&Case{Scenario: (*scenarios.Scenario)(s)}).overCleanLinks().Faults; assert.Len(t, faults, 1) {
 		assert.Equal(t, "kept", faults[0].Name)
 	}
 }

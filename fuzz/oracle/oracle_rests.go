@@ -7,6 +7,7 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/airmodel"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -43,7 +44,7 @@ const (
 )
 
 // findChain runs a variant until a chain has lasted longer than the limit.
-func (c *Case) findChain(s *scenarios.Scenario, limit time.Duration) *longestChain {
+func (c *Case) findChain(s *schema.Scenario, limit time.Duration) *longestChain {
 	chains := &longestChain{most: limit}
 	c.run(s, scenarios.Options{Sinks: []trace.Sink{chains}, Stop: func() bool { return chains.found != nil }})
 	return chains

@@ -134,7 +134,7 @@ func (m *entry) problem(resumes bool) string {
 // of [link], except settings that could block all traffic. In the second, latencies are equal and
 // nothing is lost. Trust is off, and sessions that operators disconnected are reconnected when the
 // second phase begins.
-func (c *Case) sessionVariant() *scenarios.Scenario {
+func (c *Case) sessionVariant() *schema.Scenario {
 	s, over := c.variant(), c.Scenario.Duration
 	bad := impairments(&s.Link)
 	if s.Radio != nil {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -103,13 +104,13 @@ peer = "n2"
 // A stuck run's report names the step that was due when it got stuck.
 func TestStuckRunNamesTheMissingStep(t *testing.T) {
 	t.Parallel()
-	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(talking), "talking.toml"))}
+	p := &tape{t: t, scenario: must(load.Bytes([]byte(talking), "talking.toml"))}
 	p.run()
 	due := *p.find("envelope_sent type=RTT_HEARTBEAT")
 	p.events = p.events[:due.Seq-1]
 	p.result.SimNS, p.result.Stuck = int64(due.T), "a timer"
 	r := p.record()
-	c := &Case{Scenario: p.scenario, Result: p.result, Mesh: p.mesh, Events: r.Events, record: r}
+	c := &Case{Scenario: (*scenarios.Scenario)(p.scenario), Result: p.result, Mesh: p.mesh, Events: r.Events, record: r}
 	f := c.withFirstViolation(MainFailure(p.result, nil), []Oracle{named(t, "queues")})
 	assert.Equal(t, Signature("stuck"), f.Signature)
 	assert.Regexp(t, `^a timer; in that run, n\d does not send RTT_HEARTBEAT`, f.Detail)

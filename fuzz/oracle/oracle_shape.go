@@ -8,6 +8,7 @@ import (
 	"meshsim/fuzz/oracle/record"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -23,7 +24,7 @@ func shape(c *Case) string {
 	}
 	m := c.Mesh
 	if len(c.Scenario.Links) > 0 || c.hasSybils() || c.Scenario.Radio != nil { // these add or remove links
-		m = must((&scenarios.Scenario{Seed: c.Scenario.Seed, Duration: c.Scenario.Duration, Topology: c.Scenario.Topology, Nodes: keysOf(c.Scenario.Nodes)}).Mesh())
+		m = must(topology.New((&schema.Scenario{Seed: c.Scenario.Seed, Duration: c.Scenario.Duration, Topology: c.Scenario.Topology, Nodes: keysOf(c.Scenario.Nodes)})))
 	}
 	kind := schema.KindName(c.Scenario.Topology.Kind)
 	for _, l := range m.Links {
@@ -37,11 +38,11 @@ func shape(c *Case) string {
 	if len(m.Nodes) > maxModelled {
 		return ""
 	}
-	return c.report(compareGraph(c.Scenario, m))
+	return c.report(compareGraph(c.scenario(), m))
 }
 
 // compareGraph compares the links of a generated topology with the reference model.
-func compareGraph(s *scenarios.Scenario, m *scenarios.Mesh) *record.Finding {
+func compareGraph(s *schema.Scenario, m *scenarios.Mesh) *record.Finding {
 	var nodes []sim.NodeID
 	var keys []string
 	ids := generatedIDs(s, m)
@@ -63,7 +64,7 @@ func compareGraph(s *scenarios.Scenario, m *scenarios.Mesh) *record.Finding {
 
 // generatedIDs returns the ids of a generated topology's nodes by position. These are n0, n1, …,
 // unless [[node]] has any other id: then its entries name the nodes in order.
-func generatedIDs(s *scenarios.Scenario, m *scenarios.Mesh) []string {
+func generatedIDs(s *schema.Scenario, m *scenarios.Mesh) []string {
 	var defaults, listed []string
 	for _, n := range m.Nodes {
 		if n.Host == "" {

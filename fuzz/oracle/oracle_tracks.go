@@ -30,7 +30,7 @@ func tracks(c *Case) string {
 		},
 	}
 	if exempt := field.Exempt; c.Scenario.Radio != nil {
-		levels := airmodel.NewLevels(c.Scenario, c.Mesh)
+		levels := airmodel.NewLevels(c.scenario(), c.Mesh)
 		field.Range, field.Slack, field.Rule, added = levels.Range, airmodel.RangeSlack, "U1", nil
 		field.Exempt = func(l topology.Ends) bool { return exempt(l) || levels.IsFixed(l) }
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/scenarios/assemble"
 	"meshsim/trace"
 )
 
@@ -111,7 +112,7 @@ func TestClosureSeesOtherLevels(t *testing.T) {
 	require.Empty(t, c.compareClosure(knowing, end))
 	ignorant := knowing.Clone()
 	ignorant.Knowledge.Facts[0].KnownBy = []string{"n0", "n1"}
-	less := must(ignorant.Closure())
+	less := must(assemble.Closure(ignorant))
 	assert.Contains(t, c.compareClosure(ignorant, end), "the trust of n0 in n2 is probing; expected: trusted (basis: local)")
 	assert.Contains(t, c.compareClosure(knowing, less), "the trust of n0 in n2 is trusted; expected: probing")
 	assert.NotEqual(t, c.Scenario, c.evidence.scenario)

@@ -11,6 +11,8 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/trace"
@@ -56,7 +58,7 @@ until = "850ms"
 
 func ranCase(t *testing.T, text string) *Case {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte(text), "case.toml")
+	s, err := load.Bytes([]byte(text), "case.toml")
 	require.NoError(t, err)
 	c, found, finished := Examine(s, Oracles(), Options{Thorough: true})
 	require.True(t, finished)
@@ -229,12 +231,12 @@ func TestCrashesHaveOneSignature(t *testing.T) {
 // A flow file has its own times, so a variant must not give its traffic entry a stop.
 func TestVariantsOfOwnNodesWithFlowFiles(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte("version = 5\nduration = \"1s\"\ntopology = { kind = \"line\", nodes = 2 }\n"), "flows.toml")
+	s, err := load.Bytes([]byte("version = 5\nduration = \"1s\"\ntopology = { kind = \"line\", nodes = 2 }\n"), "flows.toml")
 	require.NoError(t, err)
 	s.Embed("flows.csv", []byte("source,destination,start,interval,size,count\nn0,n1,0s,1ms,100,3\n"))
-	s, err = s.With(scenarios.WithSet(`traffic=[{ file = "flows.csv" }]`))
+	s, err = load.With(s, scenarios.WithSet(`traffic=[{ file = "flows.csv" }]`))
 	require.NoError(t, err)
-	_, err = (&Case{Scenario: s}).overCleanLinks().Validate()
+	_, err = run.Validate((&Case{Scenario: (*scenarios.Scenario)(s)}).overCleanLinks())
 	assert.NoError(t, err)
 }
 
@@ -244,14 +246,14 @@ func TestMessageLeftOutIsRecorded(t *testing.T) {
 	c := ranCase(t, row)
 	first := slices.IndexFunc(c.Events, func(e trace.Event) bool { return e.Kind == trace.EnvelopeSent && e.N == 2 })
 	require.Empty(t, c.without(&c.Events[first]))
-	again, err := scenarios.LoadBytes(c.compared.TOML(), "without.toml")
+	again, err := load.Bytes(c.compared.TOML(), "without.toml")
 	require.NoError(t, err)
 	assert.Equal(t, []string{"t1", "n0", "2"}, again.Record.Without)
-	r, err := again.Run(scenarios.Options{})
+	r, err := run.Run(again, scenarios.Options{})
 	require.NoError(t, err)
 	assert.Equal(t, c.Result.Metrics.Traffic.Sent-1, r.Metrics.Traffic.Sent)
 	again.Record.Without = []string{"t1"}
-	_, err = again.Run(scenarios.Options{})
+	_, err = run.Run(again, scenarios.Options{})
 	assert.ErrorContains(t, err, "record.without")
 }
 
@@ -265,10 +267,10 @@ func TestShapeSeesAMissingLink(t *testing.T) {
 
 func TestEvenLatenciesOverrideThoseOfAFile(t *testing.T) {
 	t.Parallel()
-	s := &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.LinkFile{Path: "net.csv"}}}
+	s := &schema.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.LinkFile{Path: "net.csv"}}}
 	s.Embed("net.csv", []byte("source,target,latency\nx,y,7ms\n"))
 	setLatencies(s, evenLatency)
-	links := must(s.Mesh()).Links
+	links := must(topology.New(s)).Links
 	require.Len(t, links, 2)
 	for _, l := range links {
 		assert.Equal(t, schema.Constant(evenLatency), l.Latency)

@@ -2,6 +2,7 @@ package oracle
 
 import (
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -12,4 +13,6 @@ func (c *Case) Cite(e *trace.Event) string { return c.cite(e) }
 
 // Run runs a variant of the scenario for comparison, such as one without faults. If that run fails,
 // so does the case.
-func (c *Case) Run(s *scenarios.Scenario, o scenarios.Options) *scenarios.Result { return c.run(s, o) }
+func (c *Case) Run(s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
+	return c.run((*schema.Scenario)(s), o)
+}

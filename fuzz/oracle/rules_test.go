@@ -9,6 +9,9 @@ import (
 	"meshsim/fuzz/swarm"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
@@ -18,7 +21,7 @@ import (
 
 // announcing returns a correct run in which n0 restarts at 2.6s.
 func announcing(t *testing.T) *tape {
-	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(`version = 5
+	p := &tape{t: t, scenario: must(load.Bytes([]byte(`version = 5
 duration = "4s"
 topology = { kind = "full", nodes = 2 }
 handshake = { auto = "all" }
@@ -30,7 +33,7 @@ fault = [{ kind = "crash", nodes = ["n0"], at = "2.5s", until = "2.6s", lose = "
 
 func (p *tape) asCase() *Case {
 	r := p.record()
-	return &Case{Scenario: p.scenario, Result: p.result, Mesh: p.mesh, Events: r.Events, record: r}
+	return &Case{Scenario: (*scenarios.Scenario)(p.scenario), Result: p.result, Mesh: p.mesh, Events: r.Events, record: r}
 }
 
 // The record lacks its mesh, so that a model panics.
@@ -45,7 +48,7 @@ func TestStuckRunShowsAPanicOfAModel(t *testing.T) {
 
 func TestViolatedInvariantNamesTheFaultyStepOfALink(t *testing.T) {
 	t.Parallel()
-	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(talking), "talking.toml"))}
+	p := &tape{t: t, scenario: must(load.Bytes([]byte(talking), "talking.toml"))}
 	p.run()
 	change("envelope_transmitted", func(e *trace.Event) { e.Arrive += 1e9 })(p)
 	c := p.asCase()
@@ -57,7 +60,7 @@ func TestViolatedInvariantNamesTheFaultyStepOfALink(t *testing.T) {
 // A timer that is set for half of the remaining time gets the run stuck just before its deadline.
 func TestStuckRunNamesAStepThatIsNearlyDue(t *testing.T) {
 	t.Parallel()
-	p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(talking), "talking.toml"))}
+	p := &tape{t: t, scenario: must(load.Bytes([]byte(talking), "talking.toml"))}
 	p.run()
 	due := *p.find("envelope_sent type=RTT_HEARTBEAT")
 	p.events = p.events[:due.Seq-1]
@@ -71,8 +74,8 @@ func TestViolatedInvariantIsDiagnosed(t *testing.T) {
 	t.Parallel()
 	p := announcing(t)
 	c := p.asCase()
-	c.options.simulate = func(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
-		return must(s.With(scenarios.WithSet("registry.announce_interval=700ms"))).Run(o)
+	c.options.simulate = func(s *schema.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+		return run.Run(must(load.With(s, scenarios.WithSet("registry.announce_interval=700ms"))), o)
 	}
 	c.record.Full, c.Events = true, nil
 	assert.Regexp(t, `^broken; in that run, n\d must announce itself again`, c.withFirstViolation(brokenInvariant("x", "broken"), Oracles()).Detail)
@@ -96,21 +99,21 @@ func (s spinner) Tell(c *mesh.Context, in *mesh.Input) {
 func TestRunThatEndsEarlyViolatesNoRule(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	flooded := must(scenarios.LoadBytes([]byte(`version = 5
+	flooded := must(load.Bytes([]byte(`version = 5
 duration = "2s"
 ties = "random"
 topology = { kind = "full", nodes = 8 }
 adversary = [{ behaviour = "flood", nodes = ["n1", "n2", "n3", "n4", "n5", "n6"], rate = "1/s" }]`), "flooded.toml"))
-	all := []*scenarios.Scenario{flooded} // its floods are due in the instant that never ends
+	all := []*schema.Scenario{flooded} // its floods are due in the instant that never ends
 	for seed := range testsize.Pick[sim.Seed](4, 20) {
 		all = append(all, swarm.DraftCloseUp(seed+1, 0).FilledIn())
 	}
 	for i, s := range all {
-		spin := func(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+		spin := func(s *schema.Scenario, o scenarios.Options) (*scenarios.Result, error) {
 			o.NewProtocols = func(world.NodeEnv) ([]mesh.Protocol, error) {
 				return []mesh.Protocol{spinner(s.Duration / 2)}, nil
 			}
-			return s.Run(o)
+			return run.Run(s, o)
 		}
 		c, f, _ := Examine(s, Oracles(), Options{OutcomeOnly: true, simulate: spin})
 		assert.Equal(t, FatalFailures(c.Result)[0], f, "scenario %d", i)

@@ -5,14 +5,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 )
 
 // Rule H15: a node refuses a message if and only if its timestamp is outside the window by the node's own clock.
 func TestTimestampWindowOnSkewedNodes(t *testing.T) {
 	t.Parallel()
 	for window, wrong := range map[string]string{"1s": "3s", "3s": "1s"} {
-		p := &tape{t: t, scenario: must(scenarios.LoadBytes([]byte(`version = 5
+		p := &tape{t: t, scenario: must(load.Bytes([]byte(`version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 2 }
 node_defaults.clock_drift_ppm = 5

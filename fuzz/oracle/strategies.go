@@ -1,9 +1,6 @@
 package oracle
 
-import (
-	"meshsim/scenarios"
-	"meshsim/scenarios/schema"
-)
+import "meshsim/scenarios/schema"
 
 // strategies is what the oracles know about each routing strategy. It is separate from the table of
 // internal/protocol/strategy, so that a wrong row there can't hide a bug.
@@ -40,7 +37,7 @@ const (
 )
 
 // mayMiss reports whether a strategy may fail to deliver a message although there is a path.
-func mayMiss(s *scenarios.Scenario, usedBefore, neighbours bool, nodes int) bool {
+func mayMiss(s *schema.Scenario, usedBefore, neighbours bool, nodes int) bool {
 	may := func(m misses) bool { return strategies[s.Routing.Strategy].misses&m != 0 }
 	detours := !neighbours && s.Routing.MaxHops < int64(nodes-1)
 	return may(beyondNeighbours) && !neighbours || may(knownDestinations) && usedBefore ||

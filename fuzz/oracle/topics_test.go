@@ -11,6 +11,8 @@ import (
 	"meshsim/fuzz/oracle/rules"
 	"meshsim/fuzz/swarm"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -38,11 +40,11 @@ func TestRulesMissNoEvent(t *testing.T) {
 	findings := 0
 	for seed := range sim.Seed(testsize.Pick(12, 60)) {
 		s := swarm.DraftCloseUp(seed, int(seed)%swarm.CloseUps).FilledIn()
-		mesh, err := s.Mesh()
+		mesh, err := topology.New(s)
 		require.NoError(t, err)
 		r := record.New(s, mesh)
 		r.CutAfter = 3000
-		r.Result, err = s.Run(r.Options(scenarios.Options{}))
+		r.Result, err = run.Run(s, r.Options(scenarios.Options{}))
 		require.NoError(t, err)
 		for try := range uint64(4) {
 			r.Reindex()

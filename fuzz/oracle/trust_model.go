@@ -2,7 +2,6 @@ package oracle
 
 import (
 	"meshsim/internal/usercode"
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 )
@@ -23,7 +22,7 @@ var trustAssumptions = map[string]trustAssumption{
 	"decay": builtInModel, "judged": builtInModel,
 }
 
-func (a trustAssumption) holdsFor(s *scenarios.Scenario) bool {
+func (a trustAssumption) holdsFor(s *schema.Scenario) bool {
 	if a == anyModel {
 		return true
 	}
@@ -33,7 +32,7 @@ func (a trustAssumption) holdsFor(s *scenarios.Scenario) bool {
 
 // IsRelaxed reports whether an oracle waives one of its rules for the scenario's custom trust model.
 // It is separate from ExtentOf, because the oracle may also check only a prefix.
-func IsRelaxed(s *scenarios.Scenario, o Oracle) bool {
+func IsRelaxed(s *schema.Scenario, o Oracle) bool {
 	if !codeOf(s).ChangesTrust {
 		return false
 	}
@@ -41,9 +40,9 @@ func IsRelaxed(s *scenarios.Scenario, o Oracle) bool {
 }
 
 // HasOwnProtocols is HasOwnNodes without trust models, whose nodes still run the built-in protocols.
-func HasOwnProtocols(s *scenarios.Scenario) bool {
-	programs, err := s.Programs()
+func HasOwnProtocols(s *schema.Scenario) bool {
+	programs, err := assemble.Programs(s)
 	return err != nil || len(programs) > 0 || codeOf(s).ChangesProtocols()
 }
 
-func codeOf(s *scenarios.Scenario) usercode.Facts { return assemble.Describe((*schema.Scenario)(s)) }
+func codeOf(s *schema.Scenario) usercode.Facts { return assemble.Describe(s) }

@@ -22,15 +22,15 @@ func cloneEvent(e *trace.Event) *trace.Event {
 
 // variant returns a copy of the scenario for an oracle to modify. It uses modelled signatures,
 // because real ones give the same results and the original run has already tested them.
-func (c *Case) variant() *scenarios.Scenario {
-	s := c.Scenario.Clone()
+func (c *Case) variant() *schema.Scenario {
+	s := c.scenario().Clone()
 	s.Wire.Signatures = string(mesh.Modelled)
-	s.Session.MTU = assemble.SessionMTU((*schema.Scenario)(s), c.Mesh) // the default would change with links and faults
+	s.Session.MTU = assemble.SessionMTU(s, c.Mesh) // the default would change with links and faults
 	return s
 }
 
 // withoutMessage returns a copy of the scenario whose [record] table makes the run omit a message.
-func withoutMessage(s *scenarios.Scenario, m scenarios.Message) *scenarios.Scenario {
+func withoutMessage(s *schema.Scenario, m assemble.Message) *schema.Scenario {
 	s = s.Clone()
 	record := schema.Record{Engine: scenarios.Engine}
 	if s.Record != nil {
@@ -50,7 +50,7 @@ const maxDrain = 5 * time.Minute
 
 // cleanLinks removes from links, radios, nodes and stores everything that may lose or delay a message,
 // except latency and medium access.
-func cleanLinks(s *scenarios.Scenario) {
+func cleanLinks(s *schema.Scenario) {
 	l := &s.Link
 	l.Loss, l.BurstLoss, l.Corrupt, l.MTU, l.Bandwidth, l.Queue, l.QueuePolicy = 0, schema.BurstLoss{}, 0, 0, 0, schema.QueueSize{}, "drop_tail"
 	removeProfile(&l.Latency)
@@ -77,13 +77,13 @@ func cleanLinks(s *scenarios.Scenario) {
 }
 
 // routeBy replaces the routing with a strategy that needs no hellos, and lifts its limits.
-func routeBy(s *scenarios.Scenario, strategy string) {
+func routeBy(s *schema.Scenario, strategy string) {
 	r := &s.Routing
 	r.Strategy, r.File, r.MaxHops, r.Fanout, r.SeenMax, r.SilentBreaks = strategy, "", 255, 0, 65536, false
 }
 
 // forwardingOnly removes handshakes, trust anchors, actions, adversaries, sessions and roles.
-func forwardingOnly(s *scenarios.Scenario) {
+func forwardingOnly(s *schema.Scenario) {
 	s.Handshake.Auto, s.Actions, s.Adversaries = "none", nil, nil
 	s.Trust.Anchors, s.NodeDefaults.Anchors, s.Session.Enabled = nil, nil, false
 	for i := range s.Nodes {

@@ -7,9 +7,10 @@ import (
 
 	"meshsim/clock"
 	"meshsim/netmodel/mobility"
-	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/validate"
 	"meshsim/scenarios/world"
 	"meshsim/trace/metricdef"
@@ -35,7 +36,7 @@ func doubtAboutNames(text string) string {
 
 // plainReason explains a condition on traffic or service that is evidently meant to hold during faults.
 // It returns "" for any other condition.
-func plainReason(s *scenarios.Scenario, x *schema.Expect, text string) string {
+func plainReason(s *schema.Scenario, x *schema.Expect, text string) string {
 	isOfTraffic := func(use exprsyntax.Use) bool { return strings.HasPrefix(metricdef.PathOf(use.Name), "traffic.") }
 	switch {
 	case !slices.ContainsFunc(exprsyntax.UsesIn(text), isOfTraffic) && doubtAboutNames(text) == "":
@@ -47,7 +48,7 @@ func plainReason(s *scenarios.Scenario, x *schema.Expect, text string) string {
 }
 
 // doubtAboutForm applies to all conditions of an expectation.
-func doubtAboutForm(s *scenarios.Scenario, x *schema.Expect, conditions []string) string {
+func doubtAboutForm(s *schema.Scenario, x *schema.Expect, conditions []string) string {
 	isRecurringCause := func(f schema.Fault) bool { return f.Name == x.After && f.Every > 0 }
 	staysAsWritten := func(text string) bool { return !asksForService(text) || doubtAboutCondition(s, x, text) != "" }
 	needsOneInstant := x.Eventually != "" || x.Within != ""
@@ -62,7 +63,7 @@ func doubtAboutForm(s *scenarios.Scenario, x *schema.Expect, conditions []string
 	return ""
 }
 
-func doubtAboutCondition(s *scenarios.Scenario, x *schema.Expect, text string) string {
+func doubtAboutCondition(s *schema.Scenario, x *schema.Expect, text string) string {
 	if longestWindow(text) > s.Duration {
 		return "its window is longer than the run"
 	}
@@ -80,7 +81,7 @@ func doubtAboutCondition(s *scenarios.Scenario, x *schema.Expect, text string) s
 
 // doubtAboutWorkload finds messages that a name counts, and that the extra time would lack. The other
 // traffic would then hide their loss.
-func doubtAboutWorkload(s *scenarios.Scenario, name string) string {
+func doubtAboutWorkload(s *schema.Scenario, name string) string {
 	for _, t := range s.Traffic {
 		if !counts(name, &t) {
 			continue
@@ -128,12 +129,12 @@ func selects(name string, t *schema.Traffic) bool {
 }
 
 // doubtAboutExtraTime checks that the network of a scenario in the stage AfterFaults is defined until its end.
-func doubtAboutExtraTime(longer *scenarios.Scenario) string {
+func doubtAboutExtraTime(longer *schema.Scenario) string {
 	const invalid = "the scenario isn't valid with extra time: "
-	if _, err := longer.Validate(); err != nil {
+	if _, err := run.Validate(longer); err != nil {
 		return invalid + err.Error()
 	}
-	m, err := longer.Mesh()
+	m, err := topology.New(longer)
 	if err != nil {
 		return invalid + err.Error()
 	}

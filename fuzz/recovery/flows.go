@@ -49,9 +49,9 @@ func namesOf(flows []flow) (names []string) {
 }
 
 // lossyFlows returns the flows with too many unexplained losses in a run of s.
-func (p *Plan) lossyFlows(s *scenarios.Scenario, r *scenarios.Result) (flows []flow, err error) {
-	full := (*schema.Scenario)(s).WithDefaults() // which names all entries
-	var m *topology.Mesh                         // most runs don't need it
+func (p *Plan) lossyFlows(s *schema.Scenario, r *scenarios.Result) (flows []flow, err error) {
+	full := s.WithDefaults() // which names all entries
+	var m *topology.Mesh     // most runs don't need it
 	for i, t := range full.Traffic {
 		measured := r.Metrics.Traffic.Flows[t.Name]
 		f := flow{name: t.Name, due: measured.Due - measured.Undecided, delivered: measured.Delivered}
@@ -60,7 +60,7 @@ func (p *Plan) lossyFlows(s *scenarios.Scenario, r *scenarios.Result) (flows []f
 			continue
 		}
 		if m == nil {
-			if m, err = s.Mesh(); err != nil {
+			if m, err = topology.New(s); err != nil {
 				return nil, err
 			}
 		}

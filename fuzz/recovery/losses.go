@@ -19,10 +19,10 @@ const Undelivered = "undelivered"
 
 // Runs are the results of one schedule of faults.
 type Runs struct {
-	Scenario *scenarios.Scenario // with the generated faults
-	During   *scenarios.Result   // nil after a panic
-	After    *scenarios.Result   // likewise, or if there was no extra time
-	Lossy    bool                // the schedule has so many outages that any mesh loses messages during them
+	Scenario *schema.Scenario  // with the generated faults
+	During   *scenarios.Result // nil after a panic
+	After    *scenarios.Result // likewise, or if there was no extra time
+	Lossy    bool              // the schedule has so many outages that any mesh loses messages during them
 }
 
 // JudgeLosses leaves the warning Undelivered in just those results in which it counts. It returns the names
@@ -31,7 +31,7 @@ func (p *Plan) JudgeLosses(r Runs) (unjudged []string, err error) {
 	if unjudged, err = p.judgeLosses(r); len(unjudged) == 0 {
 		return nil, err
 	}
-	timed := effective.OutageUses((*schema.Scenario)(p.scenario))
+	timed := effective.OutageUses(p.scenario)
 	return slices.DeleteFunc(unjudged, func(flow string) bool { return outage.Covers(timed, flow) }), err
 }
 
@@ -116,13 +116,13 @@ func (p *Plan) warnOfDeadFlow(r *scenarios.Result, f flow) {
 }
 
 // checksLosses reports whether any expectation counts deliveries.
-func checksLosses(s *scenarios.Scenario) bool {
-	return validate.IsAnswered((*schema.Scenario)(s), Undelivered)
+func checksLosses(s *schema.Scenario) bool {
+	return validate.IsAnswered(s, Undelivered)
 }
 
 // ExposesLosses reports whether a shrunk scenario may get the warning only because it kept the original's faults,
 // but not the expectation that checked their losses. The original may be such a scenario itself.
-func ExposesLosses(shrunk, original *scenarios.Scenario) bool {
+func ExposesLosses(shrunk, original *schema.Scenario) bool {
 	isInherited := original.Record != nil && slices.Contains(original.Record.NewWarnings, Undelivered)
 	return (isInherited || checksLosses(original)) && !checksLosses(shrunk) && len(shrunk.Faults) > 0
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 	"meshsim/verdict/exprsyntax"
@@ -154,7 +155,7 @@ func TestConjuncts(t *testing.T) {
 	}
 }
 
-func load(t *testing.T, set ...string) *scenarios.Scenario {
+func mustLoad(t *testing.T, set ...string) *schema.Scenario {
 	files := fstest.MapFS{
 		"s.toml": {Data: []byte(`version = 5
 duration = "40s"
@@ -165,7 +166,7 @@ expect = [{ name = "x", at_end = "traffic.availability > 0.9" }]`)},
 		"long.csv":  {Data: []byte("source,target,start,end\nn0,n1,0s,40s\nn0,n1,41s,90s\n")},
 		"moves.csv": {Data: []byte("time,node,x,y\n0s,n0,0m,0m\n0s,n1,1m,0m\n40s,n1,5m,0m\n")},
 	}
-	s, err := scenarios.Load(files, "s.toml", scenarios.WithSet(set...))
+	s, err := load.File(files, "s.toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	return s
 }
@@ -210,14 +211,14 @@ func TestDoubts(t *testing.T) {
 		{"movement file", []string{field, moves}},
 		{"", []string{field, moves, "duration=20s"}},
 	} {
-		first := PlanOf(load(t, c.set...)).Judged()[0]
+		first := PlanOf(mustLoad(t, c.set...)).Judged()[0]
 		assert.Equal(t, c.why == "", first.FromNS > 0, "%v: %s", c.set, first.Why)
 		assert.Contains(t, first.Why, c.why, c.set)
 	}
 }
 
 func TestPromptPlanWatchesWhatHasSettledForAsLong(t *testing.T) {
-	s := load(t, "fuzz.heal_by=30s", `expect=[{settles="routing.converged",by="25s"}]`)
+	s := mustLoad(t, "fuzz.heal_by=30s", `expect=[{settles="routing.converged",by="25s"}]`)
 	plan := PlanOf(s)
 	full, prompt := plan.Scenario(AfterFaults, s), plan.Prompt().Scenario(AfterFaults, s)
 	assert.Equal(t, 55*time.Second, full.Expects[0].By)
@@ -232,14 +233,14 @@ func TestPromptPlanShortensOnlyTheWaitForRoutes(t *testing.T) {
 		"last('6s').traffic.in_time('2s') >= 0.9":                    false,
 		"routing.converged and last('6s').traffic.availability == 1": false,
 	} {
-		plan := PlanOf(load(t, "fuzz.heal_by=30s", `expect=[{settles="`+text+`",by="25s"}]`))
+		plan := PlanOf(mustLoad(t, "fuzz.heal_by=30s", `expect=[{settles="`+text+`",by="25s"}]`))
 		assert.Equal(t, isShorter, plan.Prompt().extra < plan.extra, text)
 	}
 }
 
 func TestStages(t *testing.T) {
 	const second, window = time.Second, "last('15s').traffic.loss < 0.1"
-	s := load(t, "traffic[0].stop=38s",
+	s := mustLoad(t, "traffic[0].stop=38s",
 		`fault=[{kind="crash",nodes="n0",at="1s",until="40s"}]`,
 		`expect=[{name="x",always="traffic.redelivered == 0 and `+window+`"}, {name="y",eventually="routing.converged",by="5s"}]`)
 	original, p := s.TOML(), PlanOf(s)
@@ -259,7 +260,7 @@ func TestStages(t *testing.T) {
 
 func TestLateCountMovesWithTheEnd(t *testing.T) {
 	for count, stop := range map[string]time.Duration{"36": 55 * time.Second, "1000000000000": 60 * time.Second} {
-		s := load(t, "traffic[0].count="+count)
+		s := mustLoad(t, "traffic[0].count="+count)
 		p := PlanOf(s)
 		assert.Equal(t, s.Traffic, p.Scenario(DuringFaults, s).Traffic)
 		after := p.Scenario(AfterFaults, s)
@@ -271,7 +272,7 @@ func TestLateCountMovesWithTheEnd(t *testing.T) {
 
 func TestExtraTimeOutlastsDeadlines(t *testing.T) {
 	for _, text := range []string{"traffic.in_time('25s') > 0.9", "traffic.late == 0"} {
-		assert.Equal(t, 50*time.Second, PlanOf(load(t, "traffic[0].deadline=25s", "expect[0].at_end="+text)).extra, text)
+		assert.Equal(t, 50*time.Second, PlanOf(mustLoad(t, "traffic[0].deadline=25s", "expect[0].at_end="+text)).extra, text)
 	}
 }
 
@@ -283,14 +284,14 @@ func TestProgramIsTheReasonInAnyOrder(t *testing.T) {
 
 func TestPostponedZeroLossPointsToTheCounter(t *testing.T) {
 	for text, hasHint := range map[string]bool{"traffic.loss == 0": true, "traffic.flows.a.loss <= '0%'": true, "traffic.loss < 0.1": false} {
-		line := tally.DescribeJudged(PlanOf(load(t, "expect[0].at_end="+text)).Judged(), 1)[0]
+		line := tally.DescribeJudged(PlanOf(mustLoad(t, "expect[0].at_end="+text)).Judged(), 1)[0]
 		assert.Equal(t, hasHint, strings.Contains(line, "traffic.lost == 0"), line)
 	}
 }
 
 func TestExtraTimeHoldsTwoIntervalsAndTheTimeToSettle(t *testing.T) {
-	assert.Equal(t, 42*time.Second, PlanOf(load(t, `traffic=[{interval="15s",stop="28s"}]`)).extra)
-	s := load(t, `expect=[{settles="routing.converged",by="30s"}]`)
+	assert.Equal(t, 42*time.Second, PlanOf(mustLoad(t, `traffic=[{interval="15s",stop="28s"}]`)).extra)
+	s := mustLoad(t, `expect=[{settles="routing.converged",by="30s"}]`)
 	after := PlanOf(s).Scenario(AfterFaults, s)
 	assert.Equal(t, 54*time.Second, after.Expects[0].By, "30 s after heal_by")
 	assert.Equal(t, 74*time.Second, after.Duration)

@@ -6,7 +6,6 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
-	"meshsim/scenarios/schema"
 	"meshsim/scenarios/validate"
 	"meshsim/verdict/exprsyntax"
 )
@@ -30,7 +29,7 @@ func (p *Plan) DropFalseWarnings(stage Stage, r *scenarios.Result) {
 		answering = p.Scenario(DuringFaults, p.scenario)
 	}
 	dropWarnings(r, func(w run.Warning) bool {
-		isAnswered := validate.IsAnswered((*schema.Scenario)(answering), validate.Refine(w.Kind, &r.Metrics))
+		isAnswered := validate.IsAnswered(answering, validate.Refine(w.Kind, &r.Metrics))
 		return isAnswered && !isUndelivered(w) || strings.HasPrefix(w.Kind, "before_fault:")
 	})
 	r.AllWarnings = slices.DeleteFunc(r.AllWarnings, func(n run.Notice) bool {

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -19,7 +19,7 @@ const CloseUps = 3
 // short timeouts, while some of them crash, lose their state and restart. It runs much faster than
 // a scenario from Draw, and reaches deeper protocol states. i selects one of the seed's small
 // scenarios.
-func CloseUp(of sim.Seed, i int) *scenarios.Scenario { return DraftCloseUp(of, i).ReadBack() }
+func CloseUp(of sim.Seed, i int) *schema.Scenario { return DraftCloseUp(of, i).ReadBack() }
 
 // DraftCloseUp is like CloseUp, but returns the scenario as a Draft.
 func DraftCloseUp(of sim.Seed, i int) Draft {
@@ -31,7 +31,7 @@ func DraftCloseUp(of sim.Seed, i int) Draft {
 	w.links()
 	w.nodes()
 	w.radios(channel)
-	w.mesh = must(w.s.Mesh())
+	w.mesh = must(topology.New(w.s))
 	w.routing()
 	w.relays()
 	w.store()
@@ -210,7 +210,7 @@ func anotherLoss(d *draws, last string) string {
 
 // repeatTraffic repeats a part of each traffic entry that is over by calm, when faults end, so
 // that every protocol has to work again afterwards.
-func repeatTraffic(s *scenarios.Scenario, d *draws, calm time.Duration) {
+func repeatTraffic(s *schema.Scenario, d *draws, calm time.Duration) {
 	if calm >= s.Duration {
 		return
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 )
@@ -23,7 +24,7 @@ func TestATenthOfLargeScenariosAreFullSize(t *testing.T) {
 			}
 			count++
 			s := Draw(seed)
-			assert.InDelta(t, 45, len(must(s.Mesh()).Nodes), 5, "seed %d", seed)
+			assert.InDelta(t, 45, len(must(topology.New(s)).Nodes), 5, "seed %d", seed)
 			for _, f := range s.Faults {
 				assert.False(t, f.Every > 0 || f.Until == 0 && schema.RecursByItself(f.Kind), "seed %d: %s never ends", seed, f.Name)
 				assert.LessOrEqual(t, max(f.At, f.Until)+time.Second, s.Duration, "seed %d: %s ends late", seed, f.Name)

@@ -10,14 +10,14 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 )
 
 // window returns the scenarios of a default campaign.
-func window(first sim.Seed) (all []*scenarios.Scenario) {
+func window(first sim.Seed) (all []*schema.Scenario) {
 	for seed := first; seed < first+Period; seed++ {
 		all = append(all, DraftLarge(seed).FilledIn())
 		for i := range CloseUps {
@@ -29,13 +29,13 @@ func window(first sim.Seed) (all []*scenarios.Scenario) {
 
 // inEffect returns the features of a scenario. It omits the default words of protocols that are
 // off, and adds the names of two tables.
-func inEffect(s *scenarios.Scenario) []string {
+func inEffect(s *schema.Scenario) []string {
 	knowledge := len(s.Knowledge.Facts) > 0
 	idle := map[string]bool{
 		"session.": !s.Session.Enabled, "store.drop": s.Store == nil || s.Store.Size.Max == 0, "trust.claims_overflow": s.Trust.ClaimsMax > 3,
 		"trust.verify": !knowledge, "trust.warnings": !knowledge,
 	}
-	all := slices.DeleteFunc(s.Features(), func(f string) bool {
+	all := slices.DeleteFunc(edit.FeaturesOf(s), func(f string) bool {
 		for prefix, is := range idle {
 			if is && strings.HasPrefix(f, prefix) {
 				return true
@@ -56,7 +56,7 @@ func inEffect(s *scenarios.Scenario) []string {
 type pairCount struct{ feasible, covered [3]int }
 
 // countPairs looks for each feasible pair of paired values in the scenarios.
-func countPairs(all []*scenarios.Scenario) (n pairCount, missing [][2]string) {
+func countPairs(all []*schema.Scenario) (n pairCount, missing [][2]string) {
 	has := map[string]*big.Int{} // the set of scenarios with a feature
 	for i, s := range all {
 		for _, f := range inEffect(s) {
@@ -98,7 +98,7 @@ func TestDefaultCampaignHasSpecialCases(t *testing.T) {
 	t.Parallel()
 	count := map[string]int{}
 	for _, s := range window(1) {
-		features := s.Features()
+		features := edit.FeaturesOf(s)
 		uses := func(prefixes ...string) bool {
 			return slices.ContainsFunc(features, func(f string) bool {
 				return slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(f, p) })

@@ -27,7 +27,7 @@ func (w *swarm) converge() {
 func (w *swarm) convergenceTime() time.Duration {
 	const batch = 20 * time.Millisecond
 	r, n, hop := &w.s.Routing, time.Duration(len(w.mesh.Nodes)), w.slowestHop()
-	dead := effective.DeadInterval((*schema.Scenario)(w.s))
+	dead := effective.DeadInterval(w.s)
 	switch r.Strategy {
 	case "link_state":
 		return (dead+r.Hello+r.Advertise)*11/10 + 2*batch + (n+1)*hop
@@ -41,7 +41,7 @@ func (w *swarm) convergenceTime() time.Duration {
 // that is longer.
 func (w *swarm) slowestHop() (slowest time.Duration) {
 	if w.s.Radio != nil {
-		config := (*schema.Scenario)(w.s).RadioConfig()
+		config := w.s.RadioConfig()
 		slowest = config.AirTime(100)
 	}
 	for i := range w.mesh.Links {

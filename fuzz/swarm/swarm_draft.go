@@ -1,7 +1,7 @@
 package swarm
 
 import (
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -16,17 +16,17 @@ type Draft struct {
 func (d Draft) Seed() sim.Seed { return d.swarm.s.Seed }
 
 // ReadBack writes the scenario as TOML and parses it again.
-func (d Draft) ReadBack() *scenarios.Scenario {
-	asGiven := *(*schema.Scenario)(d.swarm.s)
+func (d Draft) ReadBack() *schema.Scenario {
+	asGiven := *d.swarm.s
 	asGiven.Origin().WritesGivenKeys = true // a crash of custom nodes needs its lose
-	return must(scenarios.LoadBytes(asGiven.TOML(), d.file))
+	return must(load.Bytes(asGiven.TOML(), d.file))
 }
 
 // FilledIn is like ReadBack, but skips the TOML round trip. Errors have no line numbers, and
 // validation is left to the run.
-func (d Draft) FilledIn() *scenarios.Scenario {
-	s := (*schema.Scenario)(d.swarm.s).WithDefaults()
+func (d Draft) FilledIn() *schema.Scenario {
+	s := d.swarm.s.WithDefaults()
 	o := s.Origin() // it also records which keys were omitted
 	o.Name, o.Dir, o.Decoded, o.Linted = d.file, ".", true, &schema.Linted{}
-	return (*scenarios.Scenario)(s)
+	return s
 }

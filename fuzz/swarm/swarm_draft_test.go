@@ -35,7 +35,7 @@ func TestOutcomeOnlyLeavesOutNothingElse(t *testing.T) {
 	warned := false
 	for seed := range sim.Seed(12) {
 		d := DraftCloseUp(seed, 0)
-		got, want := must(d.FilledIn().Run(scenarios.Options{OutcomeOnly: true})), must(d.ReadBack().Run(scenarios.Options{}))
+		got, want := must(run.Run(d.FilledIn(), scenarios.Options{OutcomeOnly: true})), must(run.Run(d.ReadBack(), scenarios.Options{}))
 		warned = warned || len(want.Warnings) > 0
 		want.ScenarioSHA256, want.Warnings, want.WallNS = "", append([]string{}, want.MeasuredWarnings...), got.WallNS
 		want.AllWarnings = nil
@@ -51,7 +51,7 @@ func TestOutcomeOnlyLeavesOutNothingElse(t *testing.T) {
 	}
 	invalid := CloseUp(1, 0)
 	invalid.Routing.MaxHops = 256
-	if _, err := invalid.Run(scenarios.Options{OutcomeOnly: true}); err == nil {
+	if _, err := run.Run(invalid, scenarios.Options{OutcomeOnly: true}); err == nil {
 		t.Error("a hop limit of 256 is not refused")
 	}
 }
@@ -61,7 +61,7 @@ func TestNoDigestLeavesOutNothingElse(t *testing.T) {
 	t.Parallel()
 	for seed := range sim.Seed(12) {
 		s := CloseUp(seed, 0)
-		got, want := must(s.Run(scenarios.Options{NoDigest: true})), must(s.Run(scenarios.Options{}))
+		got, want := must(run.Run(s, scenarios.Options{NoDigest: true})), must(run.Run(s, scenarios.Options{}))
 		want.Digest, want.Checkpoints, want.WallNS = "", nil, got.WallNS
 		if !reflect.DeepEqual(got, want) {
 			t.Fatalf("seed %d: got\n%+v\nwant\n%+v", seed, got, want)

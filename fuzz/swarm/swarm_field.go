@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 const (
@@ -48,7 +49,7 @@ func (w *swarm) field(d *draws, nodes int64) schema.TopologyKind {
 		field.OriginLat = schema.Degree * schema.Degrees(d.between(-60, 60))
 		field.OriginLon = schema.Degree * schema.Degrees(d.between(-180, 180))
 	}
-	for w.s.Topology.Kind = field; len(must(w.s.Mesh()).Links) == 0; w.s.Topology.Kind = field {
+	for w.s.Topology.Kind = field; len(must(topology.New(w.s)).Links) == 0; w.s.Topology.Kind = field {
 		field.Range *= 2 // faults of links need a link
 	}
 	return field

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -20,7 +20,7 @@ func (in Injector) Choose(n int) int { return in.draws.below(n) }
 
 // Inject returns a copy of s in which the node or its peer crashes or is isolated right after at.
 // A crash may be followed by a second one that loses something else.
-func (in Injector) Inject(s *scenarios.Scenario, at time.Duration, node, peer string) *scenarios.Scenario {
+func (in Injector) Inject(s *schema.Scenario, at time.Duration, node, peer string) *schema.Scenario {
 	d := in.draws
 	next, nodes := s.Clone(), schema.NodeList{pick(d, node, peer)}
 	lasts := pick(d, d.duration(time.Millisecond, 60*time.Millisecond), d.duration(time.Millisecond, next.Duration/2)) // a lost response, or a long silence
@@ -33,7 +33,7 @@ func (in Injector) Inject(s *scenarios.Scenario, at time.Duration, node, peer st
 		lasts, crash.Lose = d.duration(time.Millisecond, 60*time.Millisecond), anotherLoss(d, crash.Lose)
 		next.Faults = append(next.Faults, schema.Fault{Name: fmt.Sprintf("aimed%d", len(next.Faults)+1), Kind: crash, At: at, Until: at + lasts})
 	}
-	if len(next.Mobility) == 0 && len(next.Planned()) == 0 { // a shorter run may lack links that faults name
+	if len(next.Mobility) == 0 && len(topology.Planned(next)) == 0 { // a shorter run may lack links that faults name
 		next.Duration = at + lasts + next.Duration/4 // time to recover; the rest would mostly repeat the original run
 	}
 	repeatTraffic(next, d, at+lasts)

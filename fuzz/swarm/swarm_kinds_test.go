@@ -12,6 +12,7 @@ import (
 
 	"meshsim/netmodel"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -19,8 +20,8 @@ import (
 // TestLatenciesFollowTheirFormulas: each kind of latency is read from a file, or samples
 // what its formula says, within its bounds.
 func TestLatenciesFollowTheirFormulas(t *testing.T) {
-	w := &swarm{generator: generator{7}, choices: theDesign().choose(generator{7}, 1, 0), s: &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}}}
-	w.mesh = must(w.s.Mesh())
+	w := &swarm{generator: generator{7}, choices: theDesign().choose(generator{7}, 1, 0), s: &schema.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}}}
+	w.mesh = must(topology.New(w.s))
 	limits := func(least, most time.Duration) netmodel.Bounds { // 0 stands for no bound
 		return netmodel.Bounds{Min: cmp.Or(least, 1), Max: cmp.Or(most, 24*time.Hour)}
 	}
@@ -50,14 +51,14 @@ func TestLatenciesFollowTheirFormulas(t *testing.T) {
 
 // TestEveryFaultRuns: each kind of fault is built, whatever its keys say.
 func TestEveryFaultRuns(t *testing.T) {
-	w := &swarm{generator: generator{7}, choices: theDesign().choose(generator{7}, 1, 0), s: &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 5}}}}
+	w := &swarm{generator: generator{7}, choices: theDesign().choose(generator{7}, 1, 0), s: &schema.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 5}}}}
 	w.s.Traffic = []schema.Traffic{{Rate: 20 * schema.PerSecond}}
-	w.mesh = must(w.s.Mesh())
+	w.mesh = must(topology.New(w.s))
 	for _, kind := range words("fault.kind") {
 		d := w.drawsFor(kind)
 		s := *w.s
 		s.Faults = []schema.Fault{{Kind: w.fault(d, kind), At: 100 * time.Millisecond, Until: 900 * time.Millisecond}}
-		result, err := s.Run(scenarios.Options{})
+		result, err := run.Run(&s, scenarios.Options{})
 		require.NoError(t, err, kind)
 		assert.NotEqual(t, scenarios.Failed, result.Verdict, kind)
 	}

@@ -40,5 +40,5 @@ func (w *swarm) labels() {
 			renamed = append(renamed, idInName.ReplaceAllStringFunc(name, labelOf))
 		}
 		return renamed
-	}, append(mention.Behaviour((*schema.Scenario)(w.s)), &w.s.Mobility)...)
+	}, append(mention.Behaviour(w.s), &w.s.Mobility)...)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // links generates the default link settings, and overrides them for some links.
@@ -23,7 +24,7 @@ func (w *swarm) links() {
 			}
 		}
 	case w.on("links", bySize(w, 70, 10)):
-		w.mesh = must(w.s.Mesh())
+		w.mesh = must(topology.New(w.s))
 		other := w.link("links")
 		for _, l := range w.mesh.Links {
 			if !d.chance(20) {
@@ -222,7 +223,7 @@ func (w *swarm) nodeEntries() {
 	if field, is := bare.Topology.Kind.(schema.FieldTopology); is && w.s.Link.Geo {
 		bare.Topology.Kind = schema.Line{Nodes: field.Nodes} // likewise
 	}
-	for _, seat := range must(bare.Mesh()).Nodes {
+	for _, seat := range must(topology.New(&bare)).Nodes {
 		n := w.nodeEntry(seat.ID)
 		n.Kind = d.word(words("node.kind"))
 		if w.s.Link.Geo || d.chance(10) && !w.inField() {

@@ -131,14 +131,14 @@ func (w *swarm) radios(r *schema.Radio) {
 	if r == nil {
 		return
 	}
-	w.mesh = must(w.s.Mesh())
+	w.mesh = must(topology.New(w.s))
 	w.s.Radio = r
 	if field, is := w.s.Topology.Kind.(schema.FieldTopology); is {
 		w.propagation(field)
 	}
 	w.radioFeature("node", 50, func(d *draws) {
 		for _, id := range w.someNodes(d, 6) {
-			w.radioNode(id).Power = new(schema.Power((*schema.Scenario)(w.s).RadioConfig().Power) + schema.Power(d.between(-9, 9))*schema.DBm)
+			w.radioNode(id).Power = new(schema.Power(w.s.RadioConfig().Power) + schema.Power(d.between(-9, 9))*schema.DBm)
 		}
 		for _, id := range w.someNodes(d, 6) {
 			w.radioNode(id).Gain = new(schema.Decibels(d.between(-3000, 6000)))
@@ -176,7 +176,7 @@ func (w *swarm) propagation(field schema.FieldTopology) {
 	w.radioFeature("exponent", 60, func(d *draws) { r.Exponent = schema.Num(0.1 * float64(d.between(20, 40))) })
 	w.radioFeature("shadowing", 60, func(d *draws) { r.Shadowing = schema.Decibels(d.between(500, 6000)) })
 	if !w.s.Link.Geo && w.on("radio/loss_1m", 60) {
-		r.Loss1m, field.Range = new(schema.Decibels((*schema.Scenario)(w.s).RadioConfig().PathLoss.At1m)), 0
+		r.Loss1m, field.Range = new(schema.Decibels(w.s.RadioConfig().PathLoss.At1m)), 0
 		w.s.Topology.Kind = field
 	}
 }
@@ -230,7 +230,7 @@ func (w *swarm) relays() {
 				Repeats: int64(pick(d, 0, 1, 1, 3, 4)), RepeatAfter: d.duration(w.s.Duration/100, w.s.Duration/5),
 			}
 			if d.chance(50) { // around the SNR at the default path loss, where the window is interpolated
-				config := (*schema.Scenario)(w.s).RadioConfig()
+				config := w.s.RadioConfig()
 				snr := schema.Decibels(config.Power) - schema.Decibels(config.Noise) - 100*schema.DB
 				r.Managed.SNR = schema.DecibelRange{Min: snr - schema.Decibels(d.between(1, 15))*schema.DB, Max: snr + schema.Decibels(d.between(1, 15))*schema.DB}
 				r.Managed.Window.Max = narrow << d.between(2, 4)

@@ -17,7 +17,7 @@ func TestGeneratedWiFiCanCarryData(t *testing.T) {
 	for period := range sim.Seed(testsize.Pick(10, 50)) {
 		s := Draw(first + period*Period)
 		require.Equal(t, "wifi", s.Radio.Preset)
-		c := (*schema.Scenario)(s).RadioConfig()
+		c := s.RadioConfig()
 		require.Greater(t, c.Frame, c.Header, "seed %d", s.Seed)
 		require.GreaterOrEqual(t, schema.Decibels(c.Power-c.Sensitivity), 100*schema.DB, "seed %d: the default path loss", s.Seed)
 	}

@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/hosting/hostrun"
 	"meshsim/scenarios/hosting/wire"
+	"meshsim/scenarios/run"
 )
 
 // InChild reports whether this process was started for the hosts of a run. It should then skip all other work.
@@ -69,25 +70,25 @@ type recorder struct {
 	size     int    // of their packets
 }
 
-func (r *recorder) run(run request, own assemble.Options) error {
+func (r *recorder) run(asked request, own assemble.Options) error {
 	if r.failed != nil && r.failed() {
 		return errors.New("the test fails there before this call; that process skips the test's earlier calls of meshtest")
 	}
 	restoreStdout()
-	for _, site := range run.StuckSites {
+	for _, site := range asked.StuckSites {
 		hostrun.Overruns.Add(site)
 	}
 	own.Hosts, own.Stop, own.Omit = tappedHosts{own.Hosts, r.record}, r.stopped.Load, r.omit
-	s, o, err := run.load(own)
+	s, o, err := asked.load(own)
 	if err != nil {
 		return err
 	}
-	if r.send(message{}); run.Inspects {
+	if r.send(message{}); asked.Inspects {
 		defer r.flush()
-		_, err := s.Inspect(run.InspectAt, nil, o)
+		_, err := run.Inspect(s, asked.InspectAt, nil, o)
 		return err
 	}
-	result, err := s.Run(o)
+	result, err := run.Run(s, o)
 	if r.flush(); err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/hosting/hostrun"
 	"meshsim/scenarios/hosting/wire"
+	"meshsim/scenarios/run"
 )
 
 // here keeps mirrors from overlapping with other hosts in this process, because hosts that expect a process of
@@ -99,7 +100,7 @@ func (c *child) repeatHere() (transcript, error) {
 	own.Stop = func() bool { return seen.outputs >= limit && now >= c.seen.now || c.owner.interrupted() }
 	s, o, err := c.request.load(own)
 	if err == nil {
-		_, err = s.Run(o)
+		_, err = run.Run(s, o)
 	}
 	return seen, err
 }

@@ -12,10 +12,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/hosting/hostrun"
 	"meshsim/scenarios/hosting/wire"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -136,7 +136,7 @@ func (h *hosts) fallBack(cause error) (assemble.Hosts, error) {
 		h.config.Abort(err)
 	}
 	if h.interrupted() { // the same signal may have ended the process first
-		return nil, scenarios.ErrInterrupted
+		return nil, run.ErrInterrupted
 	}
 	return nil, err
 }

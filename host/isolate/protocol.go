@@ -10,6 +10,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/hosting/wire"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -78,7 +79,7 @@ type request struct {
 }
 
 // load returns the scenario and options of the run, with the code among own that it uses.
-func (r request) load(own assemble.Options) (*scenarios.Scenario, assemble.Options, error) {
+func (r request) load(own assemble.Options) (*schema.Scenario, assemble.Options, error) {
 	o := assemble.Options{Hosts: own.Hosts, Stop: own.Stop, WithoutFaults: r.WithoutFaults, OutcomeOnly: true, NoDigest: true}
 	o.HashFiles = r.HashFiles
 	o.OnNote = func(string) {}
@@ -103,7 +104,7 @@ func (r request) load(own assemble.Options) (*scenarios.Scenario, assemble.Optio
 	if r.Omits {
 		o.Omit = own.Omit
 	}
-	s, err := scenarios.LoadBytes(r.Scenario, "run.toml", scenarios.WithNodes(o), scenarios.WithExec(false, r.ExecDir), schema.WithReloaded())
+	s, err := load.Bytes(r.Scenario, "run.toml", scenarios.WithNodes(o), schema.WithExec(false, r.ExecDir), schema.WithReloaded())
 	return s, o, err
 }
 

@@ -6,7 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/topology"
 )
 
 // TestNamesAreNearestToTheirNodes: each name touches no node, and is nearest to its own:
@@ -14,9 +15,9 @@ import (
 func TestNamesAreNearestToTheirNodes(t *testing.T) {
 	for _, name := range []string{"geant2001", "full-stack", "abilene-partition", "nsfnet", "karate"} {
 		t.Run(name, func(t *testing.T) {
-			s, err := scenarios.Load(nil, name)
+			s, err := load.File(nil, name)
 			require.NoError(t, err)
-			mesh, err := s.Mesh()
+			mesh, err := topology.New(s)
 			require.NoError(t, err)
 			p := &Picture{}
 			for _, n := range mesh.Nodes {

@@ -46,6 +46,13 @@ func CodeOf(s *schema.Scenario) Code {
 	return c
 }
 
+// WithNodes returns a deep copy of the scenario whose nodes run the Go code of the options, in place of any other.
+func WithNodes(s *schema.Scenario, o Options) *schema.Scenario {
+	c := s.Clone()
+	c.Origin().Code = o.Code()
+	return c
+}
+
 // WithCode returns the scenario with the code among the options added to its own. What
 // expectations may ask of nodes depends on it.
 func WithCode(s *schema.Scenario, o *Options) *schema.Scenario {
@@ -136,6 +143,9 @@ func CheckCode(s *schema.Scenario, now Code) error {
 	}
 	return checkHosts(s, now)
 }
+
+// CheckOwnCode is CheckCode for the code that the scenario itself carries.
+func CheckOwnCode(s *schema.Scenario) error { return CheckCode(s, CodeOf(s)) }
 
 // failedCheck returns the name of the user's check that a failure file records as failed, or "".
 func failedCheck(s *schema.Scenario) string {

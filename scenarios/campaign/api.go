@@ -6,6 +6,7 @@ import (
 	"meshsim/fuzz/swarm"
 	"meshsim/internal/usercode"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -69,11 +70,11 @@ var Watched = watched.Rules
 // Draw generates a scenario of up to 50 nodes: topology, links, nodes, routing, traffic, faults,
 // actions and adversaries. The result depends only on the seed, which
 // is also the seed of the run, and on this version of meshsim. A Campaign runs the same scenario.
-func Draw(seed sim.Seed) *scenarios.Scenario { return swarm.Draw(seed) }
+func Draw(seed sim.Seed) *schema.Scenario { return swarm.Draw(seed) }
 
 // CloseUp generates the i-th small scenario of a seed: a few nodes exchange many messages with short
 // timeouts, while some of them fail and restart. It runs faster than a scenario from Draw, and
 // reaches deeper into the protocols.
-func CloseUp(of sim.Seed, i int) *scenarios.Scenario { return swarm.CloseUp(of, i) }
+func CloseUp(of sim.Seed, i int) *schema.Scenario { return swarm.CloseUp(of, i) }
 
 func init() { usercode.MarkBuiltIn(new(runSize)) }

@@ -54,7 +54,7 @@ func (a *Attack) alike(b *Attack) bool {
 }
 
 // attackOf describes the adversaries of a valid scenario, whose entries all have the same nodes.
-func attackOf(s *scenarios.Scenario) *Attack {
+func attackOf(s *schema.Scenario) *Attack {
 	members := s.Adversaries[0].Nodes.IDs
 	var clauses []string
 	add := func(verb, object string) {
@@ -134,7 +134,7 @@ func describeSchedule(a schema.Adversary) string {
 }
 
 // behavioursOf returns the sorted names of what a scenario's adversaries do.
-func behavioursOf(s *scenarios.Scenario) (names []string) {
+func behavioursOf(s *schema.Scenario) (names []string) {
 	for _, a := range s.Adversaries {
 		if !fixes.IsHarmless(a) {
 			names = append(names, schema.KindName(a.Behaviour))
@@ -147,12 +147,12 @@ func behavioursOf(s *scenarios.Scenario) (names []string) {
 	return names
 }
 
-func adversariesCut(s *scenarios.Scenario) bool {
-	m, err := s.Mesh()
+func adversariesCut(s *schema.Scenario) bool {
+	m, err := topology.New(s)
 	if err != nil {
 		return false
 	}
-	g := topology.Forwarding((*schema.Scenario)(s).WithDefaults(), m)
+	g := topology.Forwarding(s.WithDefaults(), m)
 	whole, safe := g.Reach(nil), g.Reach(m.Named([]string{schema.Adversaries}))
 	honest := m.Named([]string{schema.Honest})
 	for _, from := range honest {

@@ -8,7 +8,6 @@ import (
 
 	"meshsim/fuzz/nemesis"
 	"meshsim/internal/text/human"
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 )
@@ -28,10 +27,10 @@ type AttackReport struct {
 
 	reported map[string]bool // the checks that stay in Tested
 	gap      string          // why the attacks can't support a pass, or ""
-	scenario *scenarios.Scenario
+	scenario *schema.Scenario
 }
 
-func newAttackReport(s *scenarios.Scenario) *AttackReport {
+func newAttackReport(s *schema.Scenario) *AttackReport {
 	r := &AttackReport{
 		Generated: map[string]int{}, Acted: map[string]int{}, Attackers: map[string]int{}, Tested: map[string]int{},
 		reported: map[string]bool{}, scenario: s,
@@ -68,7 +67,7 @@ func (r *AttackReport) findGap() string {
 	if r.Active == 0 {
 		return "no generated adversary had a chance to misbehave, so nothing was tested"
 	}
-	hasOwnChecks := len(r.scenario.Expects) > 0 || r.scenario.History != nil || assemble.Describe((*schema.Scenario)(r.scenario)).AddsChecks
+	hasOwnChecks := len(r.scenario.Expects) > 0 || r.scenario.History != nil || assemble.Describe(r.scenario).AddsChecks
 	if !hasOwnChecks {
 		return "the scenario has no [[expect]], so no attack could fail it"
 	}
@@ -121,8 +120,8 @@ func (r *AttackReport) Summary() []string {
 }
 
 // hasCustomMessages reports whether users' code may send messages, which no behaviour can forge.
-func hasCustomMessages(s *scenarios.Scenario) bool {
-	programs, _ := s.Programs() // the scenario has run
-	hasGoCode := assemble.Describe((*schema.Scenario)(s)).SendsMessages
-	return hasGoCode || len(programs) > 0 || assemble.HasHosts((*schema.Scenario)(s))
+func hasCustomMessages(s *schema.Scenario) bool {
+	programs, _ := assemble.Programs(s) // the scenario has run
+	hasGoCode := assemble.Describe(s).SendsMessages
+	return hasGoCode || len(programs) > 0 || assemble.HasHosts(s)
 }

@@ -36,7 +36,7 @@ var unattacked = tally.Gap{Check: "generated adversaries", Note: "none had a cha
 
 // underAttack returns a searcher that runs a seed as if the user had written its generated adversaries.
 func (c *Campaign) underAttack(search searcher) searcher {
-	return func(o *seedResult, s *scenarios.Scenario) error {
+	return func(o *seedResult, s *schema.Scenario) error {
 		attacked, err := nemesis.Attack(s.WithSeed(o.seed))
 		if err != nil {
 			return err
@@ -52,7 +52,7 @@ func (c *Campaign) underAttack(search searcher) searcher {
 }
 
 // review voids the trials that didn't test the attack, and shrinks the attack if it caused a failure.
-func (h *attackSearch) review(o *seedResult, attacked *scenarios.Scenario) error {
+func (h *attackSearch) review(o *seedResult, attacked *schema.Scenario) error {
 	h.report.Seeds = 1
 	for _, name := range behavioursOf(attacked) {
 		h.report.Generated[name] = 1
@@ -140,7 +140,7 @@ func (c *Campaign) gapOf(r *scenarios.Result) tally.Gap {
 		// A generated liar may be blocked in time, or lie about something else. If that left the
 		// check unknown, no defence could pass a campaign.
 		e.Unexercised = e.Unexercised || e.NoLie || e.RestsOnOutages
-		if e.Outage != nil && e.Outage.OnlyFaultsInDoubt && !changesByItself(c.Scenario) { // an end of the probe may be an adversary
+		if e.Outage != nil && e.Outage.OnlyFaultsInDoubt && !changesByItself(c.scenario()) { // an end of the probe may be an adversary
 			e.Unexercised = true
 		}
 		if e.LostClaims && harmedPackets { // the usual remedy, a limit on claims.lost, can't hold against droppers
@@ -185,7 +185,7 @@ func (h *attackSearch) attribute(o *seedResult) *tally.Gap {
 	t := newTarget(o.scenario, asRecorded(found), nil, h.outOfTime)
 	t.limitEvents(sizeOfRun(h.latest).cost())
 	t.noLies = hasIdleLiar(h.latest)
-	shrunk := shrinker.shrinkAttack(o.scenario, found, t, h.Scenario)
+	shrunk := shrinker.shrinkAttack(o.scenario, found, t, (*schema.Scenario)(h.Scenario))
 	o.scenario, o.failed, o.attack = shrunk.Scenario, shrunk.found, shrunk.Attack
 	h.report.Active = 1 // further ids can do harm without sending anything deceptive
 	for _, name := range o.attack.Behaviours {
@@ -195,7 +195,7 @@ func (h *attackSearch) attribute(o *seedResult) *tally.Gap {
 }
 
 // causedFailure returns the first failure of the latest run that doesn't occur with idle adversaries.
-func (h *attackSearch) causedFailure(idle *scenarios.Scenario) (found oracle.Failure, ok bool) {
+func (h *attackSearch) causedFailure(idle *schema.Scenario) (found oracle.Failure, ok bool) {
 	var anyway []oracle.Failure
 	r, _, err := (&target{stop: h.Stop}).boundedRun(idle, scenarios.Options{})
 	if err == nil && !r.Interrupted {
@@ -222,7 +222,7 @@ func failuresOf(r *scenarios.Result) []oracle.Failure {
 
 // attributeElsewhere handles a failure that occurs with idle adversaries too. Unless it occurs without any
 // adversaries, or needs generated faults, the expectation fails merely because some nodes count as adversaries.
-func (h *attackSearch) attributeElsewhere(o *seedResult, idle *scenarios.Scenario) *tally.Gap {
+func (h *attackSearch) attributeElsewhere(o *seedResult, idle *schema.Scenario) *tally.Gap {
 	t := newTarget(idle, asRecorded(o.failed), nil, h.Stop)
 	honest := idle.Clone()
 	honest.Adversaries = nil

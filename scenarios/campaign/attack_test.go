@@ -9,6 +9,8 @@ import (
 
 	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -31,7 +33,7 @@ const mutualTrust = `expect = [{ at_end = "trust.levels.trusted == len(honest) *
 // shrunkAttack shrinks the adversaries of a failing scenario as if they were generated.
 func shrunkAttack(t *testing.T, text string) *Shrunk {
 	s := loadText(t, text)
-	found := oracle.MainFailure(s.Run(scenarios.Options{}))
+	found := oracle.MainFailure(run.Run(s, scenarios.Options{}))
 	require.NotEmpty(t, found.Signature)
 	return Shrinker{Attempts: 100}.shrinkAttack(s, found, newTarget(s, asRecorded(found), nil, nil), s)
 }
@@ -67,7 +69,7 @@ expect = [{ at_end = "traffic.delivered == 1" }]
 `
 	disarmed := 0
 	for s := loadText(t, line); s.Seed < 16; s = s.WithSeed(s.Seed + 1) {
-		if must(s.Run(scenarios.Options{})).Verdict != scenarios.Failed {
+		if must(run.Run(s, scenarios.Options{})).Verdict != scenarios.Failed {
 			continue
 		}
 		got := shrunkAttack(t, string(s.TOML()))
@@ -81,14 +83,14 @@ expect = [{ at_end = "traffic.delivered == 1" }]
 func TestShrinkingAttacksRespectsTheLimits(t *testing.T) {
 	t.Parallel()
 	s := loadText(t, village+hearsay+mutualTrust+`fuzz = { adversaries = 4, behaviours = ["slander"] }`)
-	seed := must((&Campaign{Scenario: s, Seed: 1, Runs: 3}).Run()).Signatures[0].first.Seed
+	seed := must((&Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 3}).Run()).Signatures[0].first.Seed
 	for name, c := range map[string]Campaign{
 		"none":     {},
 		"attempts": {Attempts: 1},
 		"time":     {Time: time.Second, started: time.Now().Add(-time.Minute)},
 		"deadline": {Deadline: time.Now().Add(-time.Minute)},
 	} {
-		c.Scenario, c.usage = s, &usage{}
+		c.Scenario, c.usage = (*scenarios.Scenario)(s), &usage{}
 		o, err := c.runSeed(c.chooseSearch(), seed, true)
 		require.NoError(t, err)
 		assert.Equal(t, name == "none", o.attack.Minimal, name)
@@ -98,13 +100,13 @@ func TestShrinkingAttacksRespectsTheLimits(t *testing.T) {
 func TestOnlyFalseStatementsCountAsLies(t *testing.T) {
 	t.Parallel()
 	s := loadText(t, village+`adversary = [{ nodes = "n0", behaviour = "lie" }]`)
-	assert.Positive(t, must(s.Run(scenarios.Options{})).Adversaries[0].Deceptions)
+	assert.Positive(t, must(run.Run(s, scenarios.Options{})).Adversaries[0].Deceptions)
 
 	s.Knowledge.Facts = append(s.Knowledge.Facts, s.Knowledge.Facts[0])
 	s.Knowledge.Facts[1].ID, s.Knowledge.Facts[1].Domain = "g", "unspoken"
 	s.Traffic[0].Kind = schema.Facts{Domain: "general"}
 	s.Adversaries[0].Behaviour = schema.Lie{Domain: "unspoken"}
-	assert.Zero(t, must(s.Run(scenarios.Options{})).Adversaries[0].Deceptions)
+	assert.Zero(t, must(run.Run(s, scenarios.Options{})).Adversaries[0].Deceptions)
 }
 
 func TestSurvivorPasses(t *testing.T) {
@@ -112,13 +114,13 @@ func TestSurvivorPasses(t *testing.T) {
 	t.Parallel()
 	s := scenariotest.Load(t, "../../docs/attacks/survivor.toml")
 	s.Fuzz = &schema.Fuzz{Adversaries: 1}
-	r := must((&Campaign{Scenario: s, Seed: 1, Runs: 12}).Run())
+	r := must((&Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 12}).Run())
 	assert.Empty(t, r.Signatures)
 	assert.False(t, r.Undecided(), r.Vacuity())
 }
 
-func loadText(t *testing.T, text string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte(text), "s.toml")
+func loadText(t *testing.T, text string) *schema.Scenario {
+	s, err := load.Bytes([]byte(text), "s.toml")
 	require.NoError(t, err)
 	return s
 }
@@ -163,7 +165,7 @@ traffic = [
 adversary = [{ nodes = "n0", behaviour = "lie", domain = "x" }]
 fuzz.behaviours = ["lie"]
 expect = [{ at_end = "trust.missed_liars == 0" }]`)
-	h := &attackSearch{Campaign: &Campaign{Scenario: s}, report: newAttackReport(s)}
+	h := &attackSearch{Campaign: &Campaign{Scenario: (*scenarios.Scenario)(s)}, report: newAttackReport(s)}
 	h.observe(scenariotest.Run(t, s, scenarios.Options{}))
 	require.Equal(t, scenarios.Failed, h.latest.Verdict)
 	o := seedResult{scenario: s, failed: oracle.MainFailure(h.latest, nil)}
@@ -192,10 +194,10 @@ traffic = [{ kind = "claims", from = "n0", to = "n2", arrivals = "periodic", int
 		dropper + check + " and traffic.delivery_ratio == 1": false,
 	} {
 		s := loadText(t, line+text+`" }]`+"\nfuzz.behaviours = ['blackhole']")
-		h := &attackSearch{Campaign: &Campaign{Scenario: s}, report: newAttackReport(s)}
+		h := &attackSearch{Campaign: &Campaign{Scenario: (*scenarios.Scenario)(s)}, report: newAttackReport(s)}
 		h.observe(scenariotest.Run(t, s, scenarios.Options{}))
 		assert.Equal(t, scenarios.Vacuous, h.latest.Expectations[0].Verdict, text)
-		attacking := Campaign{Scenario: &scenarios.Scenario{Fuzz: &schema.Fuzz{Adversaries: 1}}}
+		attacking := Campaign{Scenario: (*scenarios.Scenario)(&schema.Scenario{Fuzz: &schema.Fuzz{Adversaries: 1}})}
 		assert.Equal(t, want, attacking.gapOf(h.latest).Unexercised, text)
 		assert.False(t, h.gapOf(h.latest).Unexercised, "the result itself must not change: %s", text)
 	}

@@ -5,13 +5,14 @@ import (
 	"testing"
 	"time"
 
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
 // seedsOf are so many seeds of drawn scenarios with about n nodes.
 func seedsOf(n, many int) (seeds []sim.Seed) {
 	for seed := sim.Seed(1); len(seeds) < many; seed++ {
-		if m := must(Draw(seed).Mesh()); len(m.Nodes)*10 >= n*9 && len(m.Nodes)*10 <= n*11 {
+		if m := must(topology.New(Draw(seed))); len(m.Nodes)*10 >= n*9 && len(m.Nodes)*10 <= n*11 {
 			seeds = append(seeds, seed)
 		}
 	}

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
 	"meshsim/tests/testsize"
 )
 
@@ -46,7 +46,7 @@ behaviour = "replay"
 
 func blame(t *testing.T, text string, b campaign.Blamer) *campaign.Blame {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte(text), "x.toml")
+	s, err := load.Bytes([]byte(text), "x.toml")
 	require.NoError(t, err)
 	got, err := b.Blame(s)
 	require.NoError(t, err)
@@ -97,7 +97,7 @@ at_end = "traffic.delivered > 0"
 
 func TestBlameNeedsAFailure(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(severed), "x.toml")
+	s, err := load.Bytes([]byte(severed), "x.toml")
 	require.NoError(t, err)
 	_, err = campaign.Blamer{}.Blame(s)
 	assert.ErrorIs(t, err, campaign.ErrPasses)

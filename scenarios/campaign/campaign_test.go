@@ -13,6 +13,8 @@ import (
 
 	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
@@ -58,9 +60,9 @@ at_end = "drops.loss == 0"
 func TestFailuresAreMerged(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(sad), "sad.toml")
+	s, err := load.Bytes([]byte(sad), "sad.toml")
 	require.NoError(t, err)
-	c := &Campaign{Scenario: s, Seed: s.Seed, Runs: 8, Attempts: 40}
+	c := &Campaign{Scenario: (*scenarios.Scenario)(s), Seed: s.Seed, Runs: 8, Attempts: 40}
 	r, err := c.Run()
 	require.NoError(t, err)
 	require.Len(t, r.Signatures, 1)
@@ -70,10 +72,10 @@ func TestFailuresAreMerged(t *testing.T) {
 	assert.Greater(t, f.Count, 1)
 	assert.Len(t, f.Seeds, f.Count)
 	require.NoError(t, c.Save(r, t.TempDir()))
-	small, err := scenarios.Load(nil, r.Signatures[0].File)
+	small, err := load.File(nil, r.Signatures[0].File)
 	require.NoError(t, err)
 	assert.Equal(t, string(f.Signature), small.Record.Failure)
-	got, err := small.Run(scenarios.Options{})
+	got, err := run.Run(small, scenarios.Options{})
 	require.NoError(t, err)
 	assert.Equal(t, f.Signature, SignatureOf(got, nil))
 	assert.Equal(t, small.Record.Digest, got.Digest)
@@ -102,12 +104,12 @@ func TestCampaignStops(t *testing.T) {
 // any number of workers.
 func TestCampaignFailsFast(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(sad), "sad.toml")
+	s, err := load.Bytes([]byte(sad), "sad.toml")
 	require.NoError(t, err)
-	whole, err := (&Campaign{Scenario: s, Seed: 3, Runs: 8}).Run()
+	whole, err := (&Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 3, Runs: 8}).Run()
 	require.NoError(t, err)
 	for _, workers := range []int{1, 3} {
-		r, err := (&Campaign{Scenario: s, Seed: 3, Runs: 1000, Workers: workers, FailFast: true}).Run()
+		r, err := (&Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 3, Runs: 1000, Workers: workers, FailFast: true}).Run()
 		require.NoError(t, err)
 		assert.Equal(t, whole.Signatures[0].Seeds[0], r.Signatures[0].Seeds[0])
 		assert.Less(t, r.Runs, 10)
@@ -118,7 +120,7 @@ func TestRunsElsewhere(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	asked := 0
-	c := &Campaign{Seed: 50, Runs: 1, Elsewhere: func(s *scenarios.Scenario) (string, error) {
+	c := &Campaign{Seed: 50, Runs: 1, Elsewhere: func(s *schema.Scenario) (string, error) {
 		asked++
 		return "another", nil
 	}}
@@ -127,7 +129,7 @@ func TestRunsElsewhere(t *testing.T) {
 	assert.Equal(t, 1, asked)
 	require.Len(t, r.Signatures, 1)
 	assert.Equal(t, Signature("oracle new_process"), r.Signatures[0].Signature)
-	c.Elsewhere = func(*scenarios.Scenario) (string, error) { return "", errors.New("no program") }
+	c.Elsewhere = func(*schema.Scenario) (string, error) { return "", errors.New("no program") }
 	_, err = c.Run()
 	assert.EqualError(t, err, "no program")
 }
@@ -157,10 +159,10 @@ func TestCoverage(t *testing.T) {
 // Where a record names an oracle, it is asked about the scenario's seeds too.
 func TestOraclesOfARecord(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(sad), "sad.toml")
+	s, err := load.Bytes([]byte(sad), "sad.toml")
 	require.NoError(t, err)
 	names := func() (all []string) {
-		for _, o := range (&Campaign{Scenario: s}).oracles() {
+		for _, o := range (&Campaign{Scenario: (*scenarios.Scenario)(s)}).oracles() {
 			all = append(all, o.Name)
 		}
 		return all
@@ -173,7 +175,7 @@ func TestOraclesOfARecord(t *testing.T) {
 
 func TestPanicOutsideOfARunIsAFailure(t *testing.T) {
 	t.Parallel()
-	c := &Campaign{Scenario: CloseUp(1, 0), Seed: newProcessEvery, Runs: 2, Elsewhere: func(*scenarios.Scenario) (string, error) { panic("no way") }}
+	c := &Campaign{Scenario: (*scenarios.Scenario)(CloseUp(1, 0)), Seed: newProcessEvery, Runs: 2, Elsewhere: func(*schema.Scenario) (string, error) { panic("no way") }}
 	r, err := c.Run()
 	require.NoError(t, err)
 	assert.Equal(t, 2, r.Runs)
@@ -184,8 +186,8 @@ func TestPanicOutsideOfARunIsAFailure(t *testing.T) {
 
 func TestRulesKnowTheDefaultsOfALiteral(t *testing.T) {
 	t.Parallel()
-	s := &scenarios.Scenario{Duration: 3 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 3}}, Handshake: schema.Handshake{Auto: "all"}}
-	r, err := (&Campaign{Scenario: s, Seed: 1, Runs: 1}).Run()
+	s := &schema.Scenario{Duration: 3 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 3}}, Handshake: schema.Handshake{Auto: "all"}}
+	r, err := (&Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 1}).Run()
 	require.NoError(t, err)
 	assert.Empty(t, r.Signatures)
 }
@@ -194,7 +196,7 @@ func TestOwnOraclesGetTheWholeResult(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	own := Oracle{Name: "whole", Check: func(c *Case) string {
-		if c.Result.ScenarioSHA256 == "" || c.Run(c.Scenario, scenarios.Options{}).ScenarioSHA256 == "" || !c.Scenario.Gives("duration") {
+		if c.Result.ScenarioSHA256 == "" || c.Run(c.Scenario, scenarios.Options{}).ScenarioSHA256 == "" || !(*schema.Scenario)(c.Scenario).Origin().Gives("duration") {
 			return "something is left out"
 		}
 		return ""

@@ -10,6 +10,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
 	"meshsim/sim"
 )
 
@@ -27,9 +28,9 @@ func TestNoSettingFailsAnOracle(t *testing.T) {
 		for _, file := range files {
 			t.Run(file, func(t *testing.T) {
 				// A failed expectation would keep the oracles from checking its run.
-				s, err := scenarios.Load(nil, file, scenarios.WithSet("fuzz.sample_oracles=false", "expect=[]"))
+				s, err := load.File(nil, file, scenarios.WithSet("fuzz.sample_oracles=false", "expect=[]"))
 				require.NoError(t, err)
-				r, err := (&campaign.Campaign{Scenario: s, Seed: sim.Seed(*corpusSeed), Runs: 3, Faults: true}).Run()
+				r, err := (&campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Seed: sim.Seed(*corpusSeed), Runs: 3, Faults: true}).Run()
 				require.NoError(t, err)
 				for _, f := range r.Signatures {
 					assert.Failf(t, string(f.Signature), "seed %d: %s", f.Seeds[0], f.Detail)

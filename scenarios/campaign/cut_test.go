@@ -7,7 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/testsize"
 )
 
@@ -32,9 +33,9 @@ func TestPermanentCutsRevealBadBackups(t *testing.T) {
 			fix := cmp.Or(f.Repair.Fix, f.Repair)
 			assert.Equal(t, cause, fix.Causes[0].Name)
 
-			shrunk, err := scenarios.Load(nil, f.File)
+			shrunk, err := load.File(nil, f.File)
 			require.NoError(t, err)
-			mesh, err := shrunk.Mesh()
+			mesh, err := topology.New(shrunk)
 			require.NoError(t, err)
 			assert.GreaterOrEqual(t, len(mesh.Pairs()), len(mesh.Nodes), "shrinking keeps the only cycle")
 

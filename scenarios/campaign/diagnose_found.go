@@ -3,7 +3,7 @@ package campaign
 import (
 	"cmp"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/verdict/failure"
 )
 
@@ -15,4 +15,4 @@ func (f *Failure) Identity() failure.Identity { return f.found().ID }
 
 // FirstScenario returns the first scenario that had the failure. After Save, it is the one that
 // Faults describes, without needless generated faults. It is nil if the failure was read from JSON.
-func (f *Failure) FirstScenario() *scenarios.Scenario { return cmp.Or(f.reduced, f.first) }
+func (f *Failure) FirstScenario() *schema.Scenario { return cmp.Or(f.reduced, f.first) }

@@ -8,19 +8,22 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
 // shrinkDistant shrinks a failure that needs distant nodes. It counts the runs with over half of the nodes.
 func shrinkDistant(t testing.TB, name string) (small *campaign.Shrunk, fullRuns int) {
-	s, err := scenarios.Load(os.DirFS("testdata/distant"), name+".toml")
+	s, err := load.File(os.DirFS("testdata/distant"), name+".toml")
 	require.NoError(t, err)
-	mesh, err := s.Mesh()
+	mesh, err := topology.New(s)
 	require.NoError(t, err)
-	s = s.WithNodes(scenarios.Options{NewChecks: func(names []string) []trace.CheckingSink {
+	s = assemble.WithNodes(s, scenarios.Options{NewChecks: func(names []string) []trace.CheckingSink {
 		if len(names) > len(mesh.Nodes)/2 {
 			fullRuns++
 		}
@@ -53,7 +56,7 @@ func TestDistantFailuresShrinkOnASmallMesh(t *testing.T) {
 
 func TestAPartOfTheMeshHasNoNewLinks(t *testing.T) {
 	t.Parallel()
-	small, err := campaign.Shrinker{}.Shrink(load(t, `version = 5
+	small, err := campaign.Shrinker{}.Shrink(mustLoad(t, `version = 5
 duration = "2s"
 topology = { kind = "line", nodes = 3 }
 fault = [{ kind = "link_down", links = ["n0-n1"], at = "1s" }]
@@ -65,7 +68,7 @@ expect = [{ always = "route('n0', 'n1').up" }]`))
 func TestShrinkingACampaignsFileAddsNoLinks(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	s := load(t, `version = 5
+	s := mustLoad(t, `version = 5
 duration = "2s"
 fuzz.heal_by = "1s"
 topology = { kind = "line", nodes = 5 }
@@ -78,11 +81,11 @@ expect = [{ at_end = "traffic.out_of_hops == 0" }]`)
 	require.NoError(t, err)
 	assert.True(t, small.Repair.NewLinks)
 
-	c := &campaign.Campaign{Scenario: s, Faults: true, Seed: 1, Runs: 1, Attempts: 1}
+	c := &campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Faults: true, Seed: 1, Runs: 1, Attempts: 1}
 	r, err := c.Run()
 	require.NoError(t, err)
 	require.NoError(t, c.Save(r, t.TempDir()))
-	saved, err := scenarios.Load(nil, r.Signatures[0].File)
+	saved, err := load.File(nil, r.Signatures[0].File)
 	require.NoError(t, err)
 	small, err = campaign.Shrinker{}.Shrink(saved)
 	require.NoError(t, err)

@@ -12,7 +12,9 @@ import (
 	"meshsim/fuzz/oracle"
 	"meshsim/fuzz/swarm"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -40,10 +42,10 @@ func TestRunsThatAreCutOffRaiseNoAlarm(t *testing.T) {
 func TestLongRunIsCutOffUnlessItFails(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	long := func() *scenarios.Scenario { // has more than twice enoughEvents
-		s := &scenarios.Scenario{Seed: 2, Duration: 10 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 4}}}
+	long := func() *schema.Scenario { // has more than twice enoughEvents
+		s := &schema.Scenario{Seed: 2, Duration: 10 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 4}}}
 		s.Traffic = []schema.Traffic{{Interval: 2 * time.Millisecond}}
-		return must(scenarios.LoadBytes(s.TOML(), "long.toml"))
+		return must(load.Bytes(s.TOML(), "long.toml"))
 	}
 	campaign, s := &Campaign{}, long()
 	ran, found, _ := campaign.examineLarge(s)
@@ -107,7 +109,7 @@ func TestOnlyOraclesWithFurtherRunsHaveACost(t *testing.T) {
 func TestOracleWithoutAFurtherRunJudgesTheRunItself(t *testing.T) {
 	t.Parallel()
 	s := CloseUp(1, 0)
-	c := &Case{Scenario: s, Mesh: must(s.Mesh()), Events: []trace.Event{
+	c := &Case{Scenario: (*scenarios.Scenario)(s), Mesh: must(topology.New(s)), Events: []trace.Event{
 		{Seq: 1, Kind: trace.SessionOffer, Peer: 1},
 		{Seq: 2, Kind: trace.SessionClose, Peer: 1},
 		{Seq: 3, Kind: trace.SessionDrop, Peer: 1, Payload: trace.Payload{Why: "timeout"}},

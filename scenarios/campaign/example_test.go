@@ -5,6 +5,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
 	"meshsim/trace"
 )
 
@@ -19,12 +20,12 @@ func ExampleOracle() {
 		}
 		return ""
 	}}
-	s, err := scenarios.Load(nil, "detour")
+	s, err := load.File(nil, "detour")
 	if err != nil {
 		fmt.Println(err)
 		return
 	}
-	r, err := (&campaign.Campaign{Scenario: s, Seed: 1, Runs: 2, Oracles: []campaign.Oracle{short}}).Run()
+	r, err := (&campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 2, Oracles: []campaign.Oracle{short}}).Run()
 	fmt.Println(r.Failed, r.Signatures[0].Signature, err)
 	// Output:
 	// 2 oracle short_ways <nil>

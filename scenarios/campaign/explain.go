@@ -4,12 +4,14 @@ import (
 	"meshsim/explain"
 	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 	"meshsim/verdict/failure"
 )
 
 // Recorded returns the signature of the failure that a scenario records, or "".
-func Recorded(s *scenarios.Scenario) Signature {
+func Recorded(s *schema.Scenario) Signature {
 	if s.Record == nil {
 		return ""
 	}
@@ -17,7 +19,7 @@ func Recorded(s *scenarios.Scenario) Signature {
 }
 
 // recordedFailure returns the failure that a scenario records. Without a record, it is of the kind Any.
-func recordedFailure(s *scenarios.Scenario) failure.Recorded {
+func recordedFailure(s *schema.Scenario) failure.Recorded {
 	if s.Record == nil {
 		return failure.Read("", nil)
 	}
@@ -31,13 +33,13 @@ const maxExplainRuns = 20
 // ExplainOracle explains the violation reported by the oracle that the scenario's [record] table
 // names. ok is false if it names no oracle. The error is rerun.ErrNothingFailed if the oracle finds
 // no violation, and a *NotReproducedError if the run fails in another way.
-func ExplainOracle(s *scenarios.Scenario, o scenarios.Options) (x *explain.Explanation, ok bool, err error) {
+func ExplainOracle(s *schema.Scenario, o scenarios.Options) (x *explain.Explanation, ok bool, err error) {
 	checker, ok := oracle.Named(Signature(recordedFailure(s).Signature()))
 	if !ok {
 		return nil, false, nil
 	}
 	if !o.Code().IsZero() {
-		s = s.WithNodes(o)
+		s = assemble.WithNodes(s, o)
 	}
 	if err := runnable(s); err != nil { // recorded responses don't match the oracle's derived runs
 		return nil, true, err

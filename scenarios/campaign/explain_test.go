@@ -8,6 +8,7 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
 )
@@ -21,7 +22,7 @@ traffic = [{ rate = "10/s" }]
 // An oracle is asked again about what its record says that it objected to.
 func TestExplainOracleOfAPass(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(happy), "happy.toml")
+	s, err := load.Bytes([]byte(happy), "happy.toml")
 	require.NoError(t, err)
 	_, ok, err := ExplainOracle(s, scenarios.Options{})
 	assert.False(t, ok, "it has no record")

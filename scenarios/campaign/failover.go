@@ -100,7 +100,7 @@ func (c *Campaign) failoverAdvice(r *Report, key failoverKey, limit time.Duratio
 	switch {
 	case r.IdealRouting:
 		return "shortest_path is told of every " + kind + ", so use a strategy that learns its routes"
-	case !requested(kind) && !nemesis.HasDefaultKinds(c.withFaultKinds(c.Scenario)):
+	case !requested(kind) && !nemesis.HasDefaultKinds(c.withFaultKinds(c.scenario())):
 		return "add " + kind + " to the kinds in fuzz.kinds or --faults"
 	case requested("link_down") && !requested("partition_twoway"):
 		return "add the kind partition_twoway, without which each " + kind + " is announced"
@@ -110,7 +110,7 @@ func (c *Campaign) failoverAdvice(r *Report, key failoverKey, limit time.Duratio
 		return "lengthen duration, so that a " + kind + " has time to outlast the limit"
 	case r.Outages != nil && r.Outages.Sparse != "":
 		return "in one run, " + r.Outages.Sparse
-	case changesByItself(c.Scenario) || len(c.Scenario.Adversaries) > 0:
+	case changesByItself(c.scenario()) || len(c.Scenario.Adversaries) > 0:
 		return "remove the scenario's own faults and adversaries if they disturb every " + kind + " or block its detour, or else add seeds"
 	}
 	return "keep the traffic running until the end of the run, or add seeds so that a " + kind + " hits its route"

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"meshsim/fuzz/oracle"
-	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // oraclesFor returns the oracles for one run with generated faults. repeats allows those that run it again.
@@ -37,7 +37,7 @@ func (h *faultSearch) optionsFor(how *schedule, isThorough bool) oracle.Options 
 }
 
 // withCause repeats a run with a record if it got stuck or violated an invariant, so that an oracle can name the faulty event.
-func (h *faultSearch) withCause(s *scenarios.Scenario, oracles []Oracle, found oracle.Failure) oracle.Failure {
+func (h *faultSearch) withCause(s *schema.Scenario, oracles []Oracle, found oracle.Failure) oracle.Failure {
 	if !found.IsSymptom() {
 		return found
 	}

@@ -58,7 +58,7 @@ traffic = [{ from = "n0", to = "n10", rate = "2/s" }]
 expect = [{ at_end = "traffic.lost == 0" }]`,
 	} {
 		t.Run(want, func(t *testing.T) {
-			s := load(t, "version = 5\nduration = '8s'\n"+text)
+			s := mustLoad(t, "version = 5\nduration = '8s'\n"+text)
 			got := campaign.Repairer{}.Repair(s, runWith(t, s))
 			require.NotNil(t, got)
 			fix := cmp.Or(got.Fix, got).Set
@@ -97,7 +97,7 @@ func TestALargeMeshOnlyConfirmsWhatAPartOfItShows(t *testing.T) {
 func TestARepairOfTheMiniatureAloneIsNotReported(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	s := load(t, `version = 5
+	s := mustLoad(t, `version = 5
 duration = "20s"
 topology = { kind = "line", nodes = 3 }
 traffic = [{ rate = "250/s" }]
@@ -115,7 +115,7 @@ expect = [{ always = "route('n0', 'n1').up" }]
 func TestDisablingHandshakesRepairsNoFailureOfTrust(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	s := load(t, `version = 5
+	s := mustLoad(t, `version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 3 }
 handshake.auto = "all"

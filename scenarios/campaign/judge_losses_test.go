@@ -8,6 +8,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
 	"meshsim/tests/testsize"
 )
 
@@ -90,9 +91,9 @@ func TestDeadFlowsAndTheirHealthyTwins(t *testing.T) {
 		"cause checked":         {set: []string{noRoute, large}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, err := scenarios.LoadBytes([]byte(weakRelay), "relay.toml", scenarios.WithSet(c.set...))
+			s, err := load.Bytes([]byte(weakRelay), "relay.toml", scenarios.WithSet(c.set...))
 			require.NoError(t, err)
-			r, err := (&campaign.Campaign{Scenario: s, Seed: 2, Runs: 1, Faults: true}).Run()
+			r, err := (&campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 2, Runs: 1, Faults: true}).Run()
 			require.NoError(t, err)
 			require.Positive(t, r.Faults.Runs)
 			assert.Equal(t, c.fails, r.Failed > 0)

@@ -10,6 +10,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/testsize"
 )
 
@@ -58,8 +62,8 @@ expect = [{ at_end = "traffic.delivery_ratio >= '99%%'" }]
 `
 
 // allIDs is like nodeIDs, but includes the further identities of adversaries.
-func allIDs(t *testing.T, s *scenarios.Scenario) []string {
-	m, err := s.Mesh()
+func allIDs(t *testing.T, s *schema.Scenario) []string {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	return m.IDs()
 }
@@ -81,10 +85,10 @@ func TestAdversariesThatAddNodesNeedIDs(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			require.NoError(t, os.WriteFile(path, fmt.Appendf(nil, attackByName, c.file, c.keys), 0o666))
-			s, err := scenarios.Load(nil, path)
+			s, err := load.File(nil, path)
 			require.NoError(t, err)
 			assert.Len(t, allIDs(t, s), c.nodes)
-			if x, err := s.Explicit(); c.file == "towns.json" {
+			if x, err := edit.Explicit(s); c.file == "towns.json" {
 				assert.ErrorContains(t, err, "by its address")
 			} else if assert.NoError(t, err) {
 				assert.Equal(t, allIDs(t, s), allIDs(t, x))
@@ -93,7 +97,7 @@ func TestAdversariesThatAddNodesNeedIDs(t *testing.T) {
 			require.NoError(t, err)
 
 			s.Expects = nil
-			r, err := (&Campaign{Scenario: s, Seed: 4, Runs: 1}).Run()
+			r, err := (&Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 4, Runs: 1}).Run()
 			require.NoError(t, err)
 			assert.Empty(t, r.Signatures)
 			if warnings := fmt.Sprint(r.AllWarnings); c.suggestedID == "" {
@@ -119,14 +123,14 @@ links = [{ between = ["a", "b"] }, { between = ["b", "c"] }, { between = ["c", "
 		t.Run(name, func(t *testing.T) {
 			path := filepath.Join(dir, name+".toml")
 			require.NoError(t, os.WriteFile(path, fmt.Appendf(nil, namedByLabel, topology), 0o666))
-			s, err := scenarios.Load(nil, path)
+			s, err := load.File(nil, path)
 			require.NoError(t, err)
 			shrunk, err := Shrinker{Attempts: 60}.Shrink(s)
 			require.NoError(t, err)
 			assert.Len(t, nodeIDs(shrunk.Scenario), 2)
 
 			s.Expects = nil
-			r, err := (&Campaign{Scenario: s, Seed: 4, Runs: 1}).Run() // written_out checks every fourth seed
+			r, err := (&Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 4, Runs: 1}).Run() // written_out checks every fourth seed
 			require.NoError(t, err)
 			assert.Empty(t, r.Signatures)
 		})

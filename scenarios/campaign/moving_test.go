@@ -9,8 +9,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -39,12 +42,12 @@ func TestAPairThatMeetsLateLetsARunBeShortened(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	const text = eightWalkers + "routing.strategy = 'gossip'\ntraffic = [{ rate = '1/s' }]\n"
-	m, err := parseWhole(t, text).Mesh()
+	m, err := topology.New(parseWhole(t, text))
 	require.NoError(t, err)
 	late := m.Contacts[slices.IndexFunc(m.Contacts, func(c world.Contact) bool { return time.Duration(c.Start) > 30*time.Second })]
 	for _, kind := range []string{`"link_down"`, `"link_set", set.loss = "100%"`, `"flap", mean_up = "1s", mean_down = "1s"`} {
 		fault := fmt.Sprintf("fault = [{ kind = %s, at = '1s', links = ['%s-%s'] }]\n", kind, m.Nodes[late.From].ID, m.Nodes[late.To].ID)
-		s, err := parseWhole(t, text+fault).SelfContained()
+		s, err := assemble.SelfContained(parseWhole(t, text+fault))
 		require.NoError(t, err)
 		short := runWith(t, s, "duration=5s")
 		assert.Contains(t, fmt.Sprint(short.Untested), "don't meet during the run")
@@ -71,9 +74,9 @@ expect = [{ at_end = "traffic.delivery_ratio > 0.9" }]`, "plan", "source,target,
 }
 
 // parseWhole reads a scenario that has its own duration.
-func parseWhole(t *testing.T, text string, files ...string) *scenarios.Scenario {
+func parseWhole(t *testing.T, text string, files ...string) *schema.Scenario {
 	t.Helper()
-	s, err := scenarios.Load(scenariotest.Files(append(files, "x.toml", text)...), "x.toml")
+	s, err := load.File(scenariotest.Files(append(files, "x.toml", text)...), "x.toml")
 	require.NoError(t, err)
 	return s
 }

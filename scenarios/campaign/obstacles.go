@@ -43,7 +43,7 @@ func (all *obstacles) intersect(seed obstacles) {
 
 // findImpossibleFaults finds the named kinds that no seed could have. A group needs only one of its kinds.
 func (c *Campaign) findImpossibleFaults(r *Report) {
-	for _, kind := range effective.NamedFaultKinds((*schema.Scenario)(c.Scenario), c.FaultKinds) {
+	for _, kind := range effective.NamedFaultKinds(c.scenario(), c.FaultKinds) {
 		members, _ := schema.FuzzKinds([]string{kind})
 		isPossible := func(member string) bool { return r.Faults.obstacles[member] == "" || r.Faults.Injected[member] > 0 }
 		if slices.ContainsFunc(members, isPossible) {

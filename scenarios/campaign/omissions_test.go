@@ -10,12 +10,14 @@ import (
 
 	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 )
 
-func busyRing(duration string) *scenarios.Scenario {
-	return must(scenarios.LoadBytes([]byte(`version = 5
+func busyRing(duration string) *schema.Scenario {
+	return must(load.Bytes([]byte(`version = 5
 topology = { kind = "ring", nodes = 5 }
 traffic = [{ rate = "20/s" }]
 duration = "`+duration+`"`), "ring.toml"))
@@ -32,7 +34,7 @@ func omissionsByReason(r *Report) map[string]Omission {
 func TestReportNamesWhatWasLeftOut(t *testing.T) {
 	t.Parallel()
 	var seen int
-	r := must((&Campaign{Scenario: busyRing("2s"), Seed: 3, Runs: 2, Workers: 1, MaxEvents: 500, Oracles: []Oracle{
+	r := must((&Campaign{Scenario: (*scenarios.Scenario)(busyRing("2s")), Seed: 3, Runs: 2, Workers: 1, MaxEvents: 500, Oracles: []Oracle{
 		{Name: "whole", Check: func(*Case) string { return "was given a prefix" }},
 		{Name: "any", AcceptsPrefix: true, Check: func(c *Case) string { seen = len(c.Events); return "" }},
 	}}).Run())
@@ -49,7 +51,7 @@ func TestReportNamesWhatWasLeftOut(t *testing.T) {
 
 func TestFaultsAreAimedAtThePrefix(t *testing.T) {
 	t.Parallel()
-	r := must((&Campaign{Scenario: withSampling(busyRing("2s"), false), Seed: 2, Runs: 1, MaxEvents: 800, Faults: true}).Run())
+	r := must((&Campaign{Scenario: (*scenarios.Scenario)(withSampling(busyRing("2s"), false)), Seed: 2, Runs: 1, MaxEvents: 800, Faults: true}).Run())
 	require.Empty(t, r.Signatures)
 	assert.Equal(t, r.Faults.Runs, omissionsByReason(r)["prefix"].Runs)
 	assert.Positive(t, r.Faults.Aimed)
@@ -58,7 +60,7 @@ func TestFaultsAreAimedAtThePrefix(t *testing.T) {
 
 func TestOraclesGetAMillionEvents(t *testing.T) {
 	testsize.FullOnly(t)
-	r := must((&Campaign{Scenario: busyRing("50m"), Seed: 1, Runs: 1}).Run())
+	r := must((&Campaign{Scenario: (*scenarios.Scenario)(busyRing("50m")), Seed: 1, Runs: 1}).Run())
 	require.Empty(t, r.Signatures)
 	assert.InDelta(t, 1_000_000, omissionsByReason(r)["prefix"].Events, 100)
 }
@@ -75,7 +77,7 @@ func TestPrefixRaisesNoFalseAlarm(t *testing.T) {
 func TestDeadlineLowersTheLimit(t *testing.T) {
 	t.Parallel()
 	for left, lowered := range map[time.Duration]bool{0: true, time.Hour: false} {
-		r := must((&Campaign{Scenario: busyRing("30s"), Seed: 1, Runs: 1, Deadline: time.Now().Add(left)}).Run())
+		r := must((&Campaign{Scenario: (*scenarios.Scenario)(busyRing("30s")), Seed: 1, Runs: 1, Deadline: time.Now().Add(left)}).Run())
 		assert.Equal(t, lowered, slices.ContainsFunc(r.Omissions, Omission.OverLimit), left)
 	}
 }

@@ -14,6 +14,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
 	"meshsim/tests/testsize"
 )
 
@@ -91,9 +92,9 @@ func TestOwnNodesAreJudged(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for fault, want := range map[string]campaign.Signature{"none": "", "deaf": "oracle recovers", "endless": "oracle rests"} {
-		s, err := scenarios.LoadBytes(fmt.Appendf(nil, withPrograms, os.Args[0], fault), "own.toml")
+		s, err := load.Bytes(fmt.Appendf(nil, withPrograms, os.Args[0], fault), "own.toml")
 		require.NoError(t, err)
-		c := &campaign.Campaign{Scenario: s, Seed: 1, Runs: 1, Attempts: 1}
+		c := &campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 1, Attempts: 1}
 		r, err := c.Run()
 		require.NoError(t, err)
 		if want == "" {
@@ -114,7 +115,7 @@ func TestOwnNodesAreJudged(t *testing.T) {
 func TestShrinkingWithAProgramKeepsTheFix(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	s, err := scenarios.LoadBytes(fmt.Appendf(nil, `version = 5
+	s, err := load.Bytes(fmt.Appendf(nil, `version = 5
 duration = "1s"
 topology = { kind = "ring", nodes = 5 }
 node = [{ id = "n2", exec = [%q, "none"] }]

@@ -8,13 +8,12 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
-	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 )
 
 func TestARecordNamesAnUnexpectedPanic(t *testing.T) {
 	t.Parallel()
-	s := (*schema.Scenario)(recording(t, ""))
+	s := recording(t, "")
 	o := scenarios.Options{NewNode: func(world.NodeEnv) (mesh.Node, error) { panic("no node 7") }}
 	assert.Equal(t, "crash: no node 7", run.RunForRecord(s, "expectation late", o).Failure)
 	assert.Equal(t, "crash: no node 3", run.RunForRecord(s, "crash: no node 3", o).Failure, "the same failure")

@@ -8,11 +8,12 @@ import (
 
 	"meshsim/explain/fixes"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/verdict/failure"
 )
 
 func TestAMereCauseIsNotStoredAsAFix(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 2 }
 radio = { preset = "long_fast", duty_cycle = "1%" }

@@ -26,7 +26,7 @@ func TestOneRunFindsTheSettingThatTheFailurePointsTo(t *testing.T) {
 		"link.loss=0%":       "link.loss = '30%'\n" + arrives,
 		"handshake.auto=all": "handshake.auto = 'neighbours'\n" + allMeet,
 	} {
-		s := load(t, busyLine+innocent+text)
+		s := mustLoad(t, busyLine+innocent+text)
 		failed := runWith(t, s)
 		got := campaign.Repairer{Events: int64(failed.Events) * 3 / 2}.Repair(s, failed)
 		assert.Equal(t, []string{want}, got.Set)
@@ -35,7 +35,7 @@ func TestOneRunFindsTheSettingThatTheFailurePointsTo(t *testing.T) {
 
 func TestOneRunFindsThatWarningsAreOff(t *testing.T) {
 	t.Parallel()
-	s := load(t, `version = 5
+	s := mustLoad(t, `version = 5
 duration = "8s"
 topology = { kind = "full", nodes = 6 }
 handshake.auto = "all"
@@ -56,10 +56,10 @@ func TestARepairDoesNotSilentlyDropTheTraffic(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	const short = `expect = [{ at_end = "traffic.hops.max <= 2" }]`
-	s := load(t, busyLine+short)
+	s := mustLoad(t, busyLine+short)
 	assert.Empty(t, campaign.Repairer{}.Repair(s, runWith(t, s)).Set)
 
-	s = load(t, busyLine+"routing.max_hops = 4\n"+short)
+	s = mustLoad(t, busyLine+"routing.max_hops = 4\n"+short)
 	failed := runWith(t, s)
 	got := campaign.Repairer{}.Repair(s, failed)
 	assert.Equal(t, failed.Metrics.Traffic.Delivered-runWith(t, s, got.Set...).Metrics.Traffic.Delivered, got.FewerDeliveries)
@@ -77,7 +77,7 @@ traffic = [{ rate = "10/s" }]
 func TestALossDoesNotShrinkToAMessageInFlight(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	s := load(t, splitGrid+`expect = [{ at_end = "traffic.delivered == traffic.sent" }]`)
+	s := mustLoad(t, splitGrid+`expect = [{ at_end = "traffic.delivered == traffic.sent" }]`)
 	require.Positive(t, runWith(t, s).Metrics.Traffic.InFlight)
 	got, err := campaign.Shrinker{}.Shrink(s)
 	require.NoError(t, err)
@@ -87,7 +87,7 @@ func TestALossDoesNotShrinkToAMessageInFlight(t *testing.T) {
 func TestARepairHidesTheStandInOfAFault(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	s := load(t, splitGrid+`routing.strategy = "shortest_path"
+	s := mustLoad(t, splitGrid+`routing.strategy = "shortest_path"
 expect = [{ at_end = "traffic.lost == 0" }, { settles = "routing.converged", after = "split", limit = "1s" }]`)
 	assert.Equal(t, `it passes without fault "split"`, campaign.Repairer{}.Repair(s, runWith(t, s)).String())
 }

@@ -11,15 +11,17 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 )
 
 // workingRepair returns the repair of a failure, and checks that its --set flags make the run pass.
-func workingRepair(t *testing.T, s *scenarios.Scenario) *campaign.Repair {
+func workingRepair(t *testing.T, s *schema.Scenario) *campaign.Repair {
 	t.Helper()
 	repair := campaign.Repairer{Attempts: 20}.Repair(s, runWith(t, s))
 	require.NotNil(t, repair)
-	repaired, err := s.With(scenarios.WithSet(repair.Set...))
+	repaired, err := load.With(s, scenarios.WithSet(repair.Set...))
 	require.NoError(t, err)
 	assert.Equal(t, scenarios.Passed, runWith(t, repaired).Verdict, repair.Set)
 	return repair
@@ -58,7 +60,7 @@ expect = [{ at_end = "traffic.delivery_ratio > '85%' && traffic.latency_ns.p50 <
 			}
 			path := filepath.Join(dir, "s.toml")
 			require.NoError(t, os.WriteFile(path, []byte(common+text), 0o600))
-			s, err := scenarios.Load(os.DirFS(dir), "s.toml")
+			s, err := load.File(os.DirFS(dir), "s.toml")
 			require.NoError(t, err)
 			repair := workingRepair(t, s)
 			assert.Equal(t, "it passes "+c.want, repair.String())
@@ -78,8 +80,8 @@ traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s" }]
 fault = [{ kind = "isolate", nodes = "n1", at = "3s" }]
 expect = [{ stays = "!session('n0', 'n1').up", from = "5s" }]
 `
-	assert.Equal(t, []string{"session.heartbeat_timeout=1.2s"}, workingRepair(t, load(t, deadPeer)).Set)
-	assert.Contains(t, workingRepair(t, load(t, deadPeer+"session.heartbeat = '5s'")).Set, "session.heartbeat=300ms")
+	assert.Equal(t, []string{"session.heartbeat_timeout=1.2s"}, workingRepair(t, mustLoad(t, deadPeer)).Set)
+	assert.Contains(t, workingRepair(t, mustLoad(t, deadPeer+"session.heartbeat = '5s'")).Set, "session.heartbeat=300ms")
 }
 
 func TestRepairsPreferTheLinksThatTheMeshNeeds(t *testing.T) {
@@ -94,9 +96,9 @@ links = [
   { between = ["n1", "n3"], loss = "95%" }, { between = ["n1", "n4"], loss = "95%" },
   { between = ["n2", "n4"], loss = "95%" }, { between = ["n2", "n5"], loss = "95%" },
 `
-	s := load(t, mostlyUseless+"]")
+	s := mustLoad(t, mostlyUseless+"]")
 	assert.Equal(t, []string{"links[0].loss=0%"}, campaign.Repairer{Attempts: 1}.Repair(s, runWith(t, s)).Set)
 
-	s = load(t, mostlyUseless+`{ between = ["n5", "n6"], loss = "70%" }]`)
+	s = mustLoad(t, mostlyUseless+`{ between = ["n5", "n6"], loss = "70%" }]`)
 	assert.Equal(t, `it passes with loss = "0%" on links n5 – n6, n0 – n1`, workingRepair(t, s).String())
 }

@@ -9,14 +9,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 	"meshsim/verdict/failure"
 )
 
-func releasedFailure(t *testing.T, name string, set ...string) *scenarios.Scenario {
+func releasedFailure(t *testing.T, name string, set ...string) *schema.Scenario {
 	t.Helper()
-	s, err := scenarios.Load(nil, "../../.ci/compat/formats/engine-12/"+name+"-1.fail.toml", scenarios.WithSet(set...))
+	s, err := load.File(nil, "../../.ci/compat/formats/engine-12/"+name+"-1.fail.toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	return s
 }
@@ -32,7 +34,7 @@ func TestChecksumIsFrozen(t *testing.T) {
 		Name: "n", Always: "a", Eventually: "b", Stays: "c", Within: "d", AtEnd: "e", While: "f",
 		By: time.Second, From: time.Minute, After: "g", Limit: time.Millisecond, Settles: "h",
 	}
-	s := &scenarios.Scenario{Expects: []schema.Expect{everyField}}
+	s := &schema.Scenario{Expects: []schema.Expect{everyField}}
 	assert.Equal(t, "37480458", checksumOf(s, failure.Identity{Name: "n", Expr: "a"}))
 	assert.Equal(t, 12, reflect.TypeOf(everyField).NumField(), "checksumOf must cover a new field")
 }
@@ -45,12 +47,12 @@ func TestCopyKeepsItsRecordWhileThatApplies(t *testing.T) {
 	} {
 		s := releasedFailure(t, "detour", set)
 		s.Record.NewWarnings, s.Record.Attack, s.Record.OwnFaults = []string{"undelivered"}, "n1 drops", 1
-		r, err := s.Run(scenarios.Options{})
+		r, err := run.Run(s, scenarios.Options{})
 		require.NoError(t, err)
 		require.Equal(t, scenarios.Failed, r.Verdict, set)
-		path, err := s.SaveFailure(t.TempDir(), r)
+		path, err := run.SaveFailure(s, t.TempDir(), r)
 		require.NoError(t, err)
-		saved, err := scenarios.Load(nil, path)
+		saved, err := load.File(nil, path)
 		require.NoError(t, err)
 
 		findings := func(r *schema.Record) []any { return []any{r.Repair, r.Hints, r.NewWarnings, r.Attack, r.OwnFaults} }
@@ -73,7 +75,7 @@ func TestShrinkSearchesAgainIfNoFixIsRecorded(t *testing.T) {
 
 func TestOnlyACompleteSearchRecordsNoFix(t *testing.T) {
 	testsize.FullOnly(t)
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "4s"
 topology = { kind = "line", nodes = 3 }
 traffic = [{ from = "n0", to = "n2", rate = "2/s" }]
@@ -81,12 +83,12 @@ fuzz = { kinds = ["permanent_crash"], spare = ["n0", "n2"] }
 expect = [{ at_end = "traffic.availability >= '99%'" }]`), "line.toml")
 	require.NoError(t, err)
 	search := func(attempts int, stop func() bool) (*Repair, *failure.Repair) {
-		c := &Campaign{Scenario: s, Faults: true, Seed: 1, Runs: 1, Workers: 1, Attempts: attempts}
+		c := &Campaign{Scenario: (*scenarios.Scenario)(s), Faults: true, Seed: 1, Runs: 1, Workers: 1, Attempts: attempts}
 		r, err := c.Run()
 		require.NoError(t, err)
 		c.Stop = stop
 		require.NoError(t, c.Save(r, t.TempDir()))
-		saved, err := scenarios.Load(nil, r.Signatures[0].File)
+		saved, err := load.File(nil, r.Signatures[0].File)
 		require.NoError(t, err)
 		require.NotNil(t, r.Signatures[0].Repair)
 		return r.Signatures[0].Repair, saved.Record.Repair

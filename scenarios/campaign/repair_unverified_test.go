@@ -9,11 +9,14 @@ import (
 
 	"meshsim/explain/fixes"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
 func TestSkippedVerificationSaysSo(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "4s"
 topology = { kind = "ring", nodes = 4 }
 routing.max_hops = 1
@@ -32,7 +35,7 @@ expect = [{ at_end = "traffic.out_of_hops == 0" }]`), "net.toml")
 	} {
 		shrinker := test.shrinker
 		shrinker.Attempts = 20
-		shrinker.redraw = func(sim.Seed) *scenarios.Scenario { return fixes.NoFaults(s).Of(s) }
+		shrinker.redraw = func(sim.Seed) *schema.Scenario { return fixes.NoFaults(s).Of(s) }
 		shrunk, err := shrinker.Shrink(s)
 		require.NoError(t, err)
 		evidence := shrunk.Repair.advice().Evidence
@@ -44,9 +47,9 @@ expect = [{ at_end = "traffic.out_of_hops == 0" }]`), "net.toml")
 		small.Record.Repair = shrunk.Repair.store(small, shrunk.found.ID)
 		assert.Equal(t, test.unverified, strings.Contains(string(small.TOML()), "unverified"), name)
 
-		saved, err := scenarios.LoadBytes(small.TOML(), "net.fail.toml")
+		saved, err := load.Bytes(small.TOML(), "net.fail.toml")
 		require.NoError(t, err)
-		failed, err := saved.Run(scenarios.Options{})
+		failed, err := run.Run(saved, scenarios.Options{})
 		require.NoError(t, err)
 		assert.Equal(t, evidence, Repairer{}.Repair(saved, failed).advice().Evidence, name)
 	}

@@ -8,6 +8,8 @@ import (
 
 	"meshsim/explain/fixes"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 )
 
 func TestFixAnswersOnlyForTheFailuresThatItCauses(t *testing.T) {
@@ -31,17 +33,17 @@ expect = [
 		"harmful fix":    {repair: []string{fix, mistake}},
 		"useless fix":    {repair: []string{"session.max_queue=200"}},
 	} {
-		s, err := scenarios.LoadBytes([]byte(tooFewHops), "net.toml", scenarios.WithSet(test.original...))
+		s, err := load.Bytes([]byte(tooFewHops), "net.toml", scenarios.WithSet(test.original...))
 		require.NoError(t, err)
-		c := &Campaign{Scenario: s, Faults: true, Seed: 2, Runs: 1, Workers: 1}
+		c := &Campaign{Scenario: (*scenarios.Scenario)(s), Faults: true, Seed: 2, Runs: 1, Workers: 1}
 		r, err := c.Run()
 		require.NoError(t, err)
 		require.Len(t, r.Signatures, 1, name)
 		require.Equal(t, "hops", r.Signatures[0].id.Name, name)
 
-		repaired, err := s.With(scenarios.WithSet(test.repair...))
+		repaired, err := load.With(s, scenarios.WithSet(test.repair...))
 		require.NoError(t, err)
-		trial := fixes.Trial{Repair: fixes.Repair{{Apply: func(s *scenarios.Scenario) { *s = *repaired }}}}
+		trial := fixes.Trial{Repair: fixes.Repair{{Apply: func(s *schema.Scenario) { *s = *repaired }}}}
 		passes, _ := c.verifier(&r.Signatures[0], r.Signatures)(&trial)
 		assert.Equal(t, test.passes, passes, name)
 		assert.Equal(t, test.othersFail, trial.Failure != "", name)

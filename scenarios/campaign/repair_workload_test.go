@@ -33,7 +33,7 @@ expect = [{ at_end = "trust('n0', 'n2') == 'blocked' && trust('n0', 'n1') == 'tr
 		"traffic[0].to":               {`"each"`, `["n1", "n2"]`},
 	} {
 		t.Run(key, func(t *testing.T) {
-			s := load(t, strings.Replace(healthy, mistake[0], mistake[1], 1))
+			s := mustLoad(t, strings.Replace(healthy, mistake[0], mistake[1], 1))
 			assert.Contains(t, workingRepair(t, s).String(), key)
 		})
 	}
@@ -41,7 +41,7 @@ expect = [{ at_end = "trust('n0', 'n2') == 'blocked' && trust('n0', 'n1') == 'tr
 
 func TestMoreTrafficIsNoRepairForLosses(t *testing.T) {
 	t.Parallel()
-	s := load(t, `version = 5
+	s := mustLoad(t, `version = 5
 duration = "10s"
 topology = { kind = "line", nodes = 2 }
 traffic = [{ rate = "5/s", stop = "2s" }]
@@ -63,9 +63,9 @@ topology = { kind = "line", nodes = 2 }
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms", start = "10ms" }]
 expect = [{ at_end = "traffic.delivered == traffic.sent" }]
 `
-	assert.Equal(t, []string{"duration=11s", "measure.drain=1s"}, workingRepair(t, load(t, text+"link.latency = '500ms'")).Set)
+	assert.Equal(t, []string{"duration=11s", "measure.drain=1s"}, workingRepair(t, mustLoad(t, text+"link.latency = '500ms'")).Set)
 
-	overloaded := load(t, text+"link.bandwidth = '15kbit/s'")
+	overloaded := mustLoad(t, text+"link.bandwidth = '15kbit/s'")
 	assert.Contains(t, campaign.Repairer{Attempts: 12}.Repair(overloaded, runWith(t, overloaded)).String(), "link.bandwidth")
 }
 
@@ -77,7 +77,7 @@ topology = { kind = "line", nodes = 2 }
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "25ms", start = "10ms", size = 1000 }]
 expect = [{ at_end = "traffic.delivered == traffic.sent" }]
 link.bandwidth = "314kbit/s"`
-	s := load(t, text)
+	s := mustLoad(t, text)
 	failed := runWith(t, s)
 	assert.InDelta(t, 3, failed.Metrics.Traffic.Waiting.Queues, 2)
 	assert.Contains(t, campaign.Repairer{Attempts: 12}.Repair(s, failed).String(), "link.bandwidth")
@@ -85,7 +85,7 @@ link.bandwidth = "314kbit/s"`
 
 func TestRepairNamesASourceThatLacksTheFact(t *testing.T) {
 	t.Parallel()
-	s := load(t, `version = 5
+	s := mustLoad(t, `version = 5
 duration = "20s"
 topology = { kind = "line", nodes = 2 }
 handshake.auto = "all"
@@ -101,7 +101,7 @@ expect = [{ at_end = "claims.accepted == claims.sent" }]`)
 
 func TestShrinkingLeavesTimeForMoreStatements(t *testing.T) {
 	t.Parallel()
-	shrunk, err := campaign.Shrinker{}.Shrink(load(t, `version = 5
+	shrunk, err := campaign.Shrinker{}.Shrink(mustLoad(t, `version = 5
 duration = "40s"
 topology = { kind = "line", nodes = 2 }
 handshake.auto = "all"

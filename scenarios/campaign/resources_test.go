@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 func TestAvailableMemory(t *testing.T) {
@@ -28,13 +29,13 @@ func TestAvailableMemory(t *testing.T) {
 }
 
 func TestWorkersFitInMemory(t *testing.T) {
-	c := &Campaign{Scenario: &scenarios.Scenario{}, usage: &usage{}}
+	c := &Campaign{Scenario: (*scenarios.Scenario)(&schema.Scenario{}), usage: &usage{}}
 	assert.Equal(t, 1, c.fittingWorkers(1<<20, 16))
 	assert.Equal(t, 3, c.fittingWorkers(4<<30, 16))
 	c.usage.add(5000, time.Second)
 	assert.Equal(t, 16, c.fittingWorkers(4<<30, 16), "the runs turn out to be short")
 
-	unrecorded := &Campaign{Scenario: &scenarios.Scenario{}, Faults: true, usage: &usage{}}
+	unrecorded := &Campaign{Scenario: (*scenarios.Scenario)(&schema.Scenario{}), Faults: true, usage: &usage{}}
 	assert.Equal(t, 7, unrecorded.fittingWorkers(4<<30, 16))
 }
 

@@ -9,6 +9,7 @@ import (
 	"meshsim/fuzz/recovery"
 	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/verdict/outage"
 )
@@ -77,7 +78,7 @@ func (h *faultSearch) undisturbed() *faultSearch {
 		return nil
 	}
 	s.Expects = slices.DeleteFunc(s.Expects, func(x schema.Expect) bool { return !h.limitsFailover(x) })
-	if _, err := s.Validate(); err != nil {
+	if _, err := run.Validate(s); err != nil {
 		return nil
 	}
 	plan := recovery.PlanOf(s)
@@ -129,9 +130,9 @@ func (h *faultSearch) cutRoutes(how *schedule, tries int, timed failovers) error
 func (h *faultSearch) surveyRoutes() (*nemesis.Routes, *scenarios.Result, error) {
 	defer func(start time.Time) { h.result.spent[permanentCuts] += time.Since(start) }(time.Now())
 	routes := h.generator.NewRoutes()
-	survey := func(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+	survey := func(s *schema.Scenario, o scenarios.Options) (*scenarios.Result, error) {
 		o.Sinks = append(slices.Clip(o.Sinks), routes)
-		return s.Run(o)
+		return run.Run(s, o)
 	}
 	ran, _, err := h.examine(h.base, nil, oracle.Options{NoRecord: true, NoDigest: true, First: survey})
 	defer oracle.Release(ran)

@@ -14,6 +14,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
 )
 
 // mistake is a wrong value in a scenario of testdata/healthy.
@@ -58,7 +59,7 @@ var mistakes = []mistake{
 func (m mistake) judge(t *testing.T) {
 	healthy, err := os.ReadFile("testdata/healthy/" + m.file + ".toml")
 	require.NoError(t, err)
-	require.Equal(t, scenarios.Passed, runWith(t, load(t, string(healthy))).Verdict)
+	require.Equal(t, scenarios.Passed, runWith(t, mustLoad(t, string(healthy))).Verdict)
 	broken, right := withValue(t, healthy, m.key, m.wrong)
 
 	small, err := campaign.Shrinker{}.Shrink(broken)
@@ -73,7 +74,7 @@ func (m mistake) judge(t *testing.T) {
 	}
 
 	kept := small.Scenario.TOML()
-	assert.Equal(t, scenarios.Failed, runWith(t, load(t, string(kept))).Verdict)
+	assert.Equal(t, scenarios.Failed, runWith(t, mustLoad(t, string(kept))).Verdict)
 	undone, _ := withValue(t, kept, m.key, right)
 	assert.Equal(t, scenarios.Passed, runWith(t, undone).Verdict, "not repaired:\n%s", kept)
 }
@@ -90,7 +91,7 @@ func (m mistake) isNamedBy(c campaign.Cause) bool {
 type tomlTable = map[string]any
 
 // withValue sets a key, or omits it if the value is nil. It edits the file, since an override would give the mistake away.
-func withValue(t *testing.T, file []byte, key string, value any) (s *scenarios.Scenario, old any) {
+func withValue(t *testing.T, file []byte, key string, value any) (s *schema.Scenario, old any) {
 	var root tomlTable
 	require.NoError(t, toml.Unmarshal(file, &root))
 	path := strings.Split(key, ".")
@@ -106,7 +107,7 @@ func withValue(t *testing.T, file []byte, key string, value any) (s *scenarios.S
 	}
 	file, err := toml.Marshal(root)
 	require.NoError(t, err)
-	return load(t, string(file)), old
+	return mustLoad(t, string(file)), old
 }
 
 // tablesAt returns the tables at a path. Shrinking may have removed an entry, or split a link in two.

@@ -15,7 +15,10 @@ import (
 	"meshsim/explain/fixes"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -28,16 +31,16 @@ var (
 
 // sabotage is a known change to a passing scenario.
 type sabotage struct {
-	broken     *scenarios.Scenario // nil if the change is invalid
-	kind, name string              // of the cause that blame should report
-	undo       func(*scenarios.Scenario)
+	broken     *schema.Scenario // nil if the change is invalid
+	kind, name string           // of the cause that blame should report
+	undo       func(*schema.Scenario)
 }
 
 func oneOf[T any](r *rand.Rand, all []T) T { return all[r.IntN(len(all))] }
 
 // withEntry appends an entry of a random kind from the schema's table K. The header has a verb for the kind's name.
-func withEntry[K any](r *rand.Rand, s *scenarios.Scenario, header string) (broken *scenarios.Scenario, kind string) {
-	m, _ := s.Mesh() // it has run
+func withEntry[K any](r *rand.Rand, s *schema.Scenario, header string) (broken *schema.Scenario, kind string) {
+	m, _ := topology.New(s) // it has run
 	node := schema.Quote(oneOf(r, m.IDs()))
 	long := schema.Quote((s.Duration / 4).String())
 	values := map[string]string{
@@ -52,32 +55,32 @@ func withEntry[K any](r *rand.Rand, s *scenarios.Scenario, header string) (broke
 			text += f.Key + " = " + v + "\n"
 		}
 	}
-	broken, err := scenarios.LoadBytes([]byte(text), "broken.toml", scenarios.WithFiles(s.Files))
+	broken, err := load.Bytes([]byte(text), "broken.toml", schema.WithFiles(s.Files))
 	if err != nil {
 		return nil, row.Name
 	}
 	return broken, row.Name
 }
 
-func addFault(r *rand.Rand, s *scenarios.Scenario) sabotage {
+func addFault(r *rand.Rand, s *schema.Scenario) sabotage {
 	at := s.Duration / schema.Duration(2+r.IntN(20))
 	header := fmt.Sprintf("[[fault]]\nname = \"added\"\nat = %q\nuntil = %q\n", at, at+s.Duration/2)
 	broken, _ := withEntry[schema.FaultKind](r, s, header+"kind = %q\n")
-	return sabotage{broken, "fault", "added", func(s *scenarios.Scenario) {
+	return sabotage{broken, "fault", "added", func(s *schema.Scenario) {
 		s.Faults = slices.DeleteFunc(s.Faults, func(f schema.Fault) bool { return f.Name == "added" })
 	}}
 }
 
-func addAdversary(r *rand.Rand, s *scenarios.Scenario) sabotage {
+func addAdversary(r *rand.Rand, s *schema.Scenario) sabotage {
 	broken, kind := withEntry[schema.AdversaryKind](r, s, "[[adversary]]\nnodes = NODE\nbehaviour = %q\n")
 	added := func(a schema.Adversary) bool { return schema.KindName(a.Behaviour) == kind }
 	if slices.ContainsFunc(s.Adversaries, added) {
 		return sabotage{}
 	}
-	return sabotage{broken, "adversary", kind, func(s *scenarios.Scenario) { s.Adversaries = slices.DeleteFunc(s.Adversaries, added) }}
+	return sabotage{broken, "adversary", kind, func(s *schema.Scenario) { s.Adversaries = slices.DeleteFunc(s.Adversaries, added) }}
 }
 
-func changeSetting(r *rand.Rand, s *scenarios.Scenario) sabotage {
+func changeSetting(r *rand.Rand, s *schema.Scenario) sabotage {
 	k := oneOf(r, fixes.Settings(s))
 	values, old := k.Alternatives(), reflect.Indirect(k.Value)
 	if !old.IsValid() || strings.Contains(k.Key, "[") { // undo could not find an entry after shrinking
@@ -96,14 +99,14 @@ func changeSetting(r *rand.Rand, s *scenarios.Scenario) sabotage {
 		return sabotage{}
 	}
 	broken := s.Clone()
-	k.Set((*schema.Scenario)(broken), oneOf(r, values))
-	return sabotage{broken, "setting", k.Key, func(s *scenarios.Scenario) { k.Set((*schema.Scenario)(s), old) }}
+	k.Set(broken, oneOf(r, values))
+	return sabotage{broken, "setting", k.Key, func(s *schema.Scenario) { k.Set(s, old) }}
 }
 
 // smallVerdict returns the verdict of a valid scenario with at most this many events, or else "".
-func smallVerdict(s *scenarios.Scenario, events int) string {
+func smallVerdict(s *schema.Scenario, events int) string {
 	left := countdown(events)
-	r, err := s.Run(scenarios.Options{OutcomeOnly: true, Sinks: []trace.Sink{&left}, Stop: func() bool { return left < 0 }})
+	r, err := run.Run(s, scenarios.Options{OutcomeOnly: true, Sinks: []trace.Sink{&left}, Stop: func() bool { return left < 0 }})
 	if err != nil || r.Interrupted {
 		return ""
 	}
@@ -114,11 +117,11 @@ type countdown int
 
 func (n *countdown) Emit(*trace.Event) { *n-- }
 
-func smallBuiltIns(t *testing.T) (all []*scenarios.Scenario) {
-	for _, entry := range scenarios.Library() {
-		text, err := scenarios.Builtin(entry.Name)
+func smallBuiltIns(t *testing.T) (all []*schema.Scenario) {
+	for _, entry := range load.Library() {
+		text, err := load.Builtin(entry.Name)
 		require.NoError(t, err)
-		s, err := scenarios.LoadBytes(text, entry.Name)
+		s, err := load.Bytes(text, entry.Name)
 		if err == nil && smallVerdict(s, 5000) == scenarios.Passed { // some need other files
 			all = append(all, s)
 		}
@@ -144,7 +147,7 @@ func TestSabotage(t *testing.T) {
 // judgeRandomBreaks allows blame one other cause besides the break.
 func judgeRandomBreaks(t *testing.T) {
 	r, passing := rand.New(rand.NewPCG(*breakSeed, 0)), smallBuiltIns(t)
-	generators := []func(*rand.Rand, *scenarios.Scenario) sabotage{addFault, addAdversary, changeSetting}
+	generators := []func(*rand.Rand, *schema.Scenario) sabotage{addFault, addAdversary, changeSetting}
 	var named, repaired int
 	for i := range *breakCount {
 		var b sabotage

@@ -7,15 +7,16 @@ import (
 	"strings"
 
 	"meshsim/fuzz/oracle"
-	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run/failfile"
+	"meshsim/scenarios/schema"
 	"meshsim/verdict/failure"
 )
 
 // saveCompared writes the run that an oracle derived for comparison, such as the one with clean
 // links. The file is named NAME-SEED.ORACLE.fail.toml and goes next to the failure file. It returns "" if the
 // oracle found the violation without a derived run.
-func saveCompared(file failfile.Saved, s *scenarios.Scenario, signature Signature, stop func() bool) (string, error) {
+func saveCompared(file failfile.Saved, s *schema.Scenario, signature Signature, stop func() bool) (string, error) {
 	checker, ok := oracle.Named(signature)
 	if !ok {
 		return "", nil
@@ -25,7 +26,7 @@ func saveCompared(file failfile.Saved, s *scenarios.Scenario, signature Signatur
 	if !finished || found.Signature != signature || compared == nil {
 		return "", nil
 	}
-	whole, err := compared.SelfContained()
+	whole, err := assemble.SelfContained(compared)
 	if err != nil {
 		return "", err
 	}
@@ -44,7 +45,7 @@ func saveCompared(file failfile.Saved, s *scenarios.Scenario, signature Signatur
 }
 
 // addedFailure names the expectation that an oracle added to a derived run to state its violation, or returns "".
-func addedFailure(derived, original *scenarios.Scenario) string {
+func addedFailure(derived, original *schema.Scenario) string {
 	for _, e := range derived.Expects {
 		if !slices.Contains(original.Expects, e) {
 			return failure.Identity{Kind: failure.Expectation, Name: e.Name}.Title()

@@ -9,11 +9,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 )
 
 func TestFailureIsSavedWhenFoundAndWhileShrinking(t *testing.T) {
-	c := &Campaign{Scenario: alwaysFailing(t), Seed: 1, Runs: 3, Workers: 1, Attempts: 40}
+	c := &Campaign{Scenario: (*scenarios.Scenario)(alwaysFailing(t)), Seed: 1, Runs: 3, Workers: 1, Attempts: 40}
 	c.Folder = filepath.Join(t.TempDir(), "new")
 	path := filepath.Join(c.Folder, "scenario-1.fail.toml")
 	finished, announcedAfter := 0, []int{}
@@ -37,7 +39,7 @@ func TestFailureIsSavedWhenFoundAndWhileShrinking(t *testing.T) {
 	assert.Equal(t, path, r.Signatures[0].File)
 	assert.Greater(t, len(versions), 2)
 	for text := range versions {
-		s, err := scenarios.LoadBytes([]byte(text), "left.toml")
+		s, err := load.Bytes([]byte(text), "left.toml")
 		require.NoError(t, err)
 		replayed, err := rerun.Record(s, scenarios.Options{})
 		require.NoError(t, err)
@@ -50,12 +52,12 @@ func TestLowerSeedSupersedesEarlyFile(t *testing.T) {
 	first, second := filepath.Join(folder, "scenario-1.fail.toml"), filepath.Join(folder, "scenario-2.fail.toml")
 	finishSecondSeedFirst := func() {
 		found := make(chan struct{})
-		c := &Campaign{Scenario: alwaysFailing(t), Seed: 1, Runs: 2, Workers: 2, Attempts: 1, Folder: folder}
+		c := &Campaign{Scenario: (*scenarios.Scenario)(alwaysFailing(t)), Seed: 1, Runs: 2, Workers: 2, Attempts: 1, Folder: folder}
 		c.OnFailure = func(f Failure) {
 			assert.Equal(t, second, f.File)
 			close(found)
 		}
-		c.Watch = func(s *scenarios.Scenario) func(bool) {
+		c.Watch = func(s *schema.Scenario) func(bool) {
 			if s.Seed == 1 {
 				<-found
 			}

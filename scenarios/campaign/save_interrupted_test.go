@@ -8,11 +8,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 )
 
-func alwaysFailing(t *testing.T) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+func alwaysFailing(t *testing.T) *schema.Scenario {
+	s, err := load.Bytes([]byte(`version = 5
 duration = "3s"
 topology = { kind = "line", nodes = 4 }
 traffic = [{ rate = "5/s" }]
@@ -24,12 +26,12 @@ expect = [{ at_end = "traffic.sent < 0" }]
 
 func TestInterruptedShrinkReplays(t *testing.T) {
 	saver := Saver{Folder: t.TempDir()}
-	loadSaved := func() *scenarios.Scenario {
-		s, err := scenarios.Load(nil, saver.file.Path)
+	loadSaved := func() *schema.Scenario {
+		s, err := load.File(nil, saver.file.Path)
 		require.NoError(t, err)
 		return s
 	}
-	replay := func(s *scenarios.Scenario) *rerun.Replayed {
+	replay := func(s *schema.Scenario) *rerun.Replayed {
 		out, err := rerun.Record(s, scenarios.Options{})
 		require.NoError(t, err)
 		return out
@@ -46,7 +48,7 @@ func TestInterruptedShrinkReplays(t *testing.T) {
 	s.Record.Digest = ""
 	assert.True(t, replay(s).Same)
 	assert.Contains(t, replay(s).Note, "only the failure")
-	other, err := s.With(scenarios.WithSet("expect[0].at_end=traffic.sent < -1"))
+	other, err := load.With(s, scenarios.WithSet("expect[0].at_end=traffic.sent < -1"))
 	require.NoError(t, err)
 	assert.False(t, replay(other).Same)
 }
@@ -54,7 +56,7 @@ func TestInterruptedShrinkReplays(t *testing.T) {
 func TestInterruptedSaveSaysSo(t *testing.T) {
 	s := alwaysFailing(t)
 	for name, after := range map[string]int{"before shrinking": 0, "while confirming the failure": 1, "while shrinking": 20} {
-		c := &Campaign{Scenario: s, Runs: 1, Workers: 1}
+		c := &Campaign{Scenario: (*scenarios.Scenario)(s), Runs: 1, Workers: 1}
 		r, err := c.Run()
 		require.NoError(t, err)
 		polls := 0

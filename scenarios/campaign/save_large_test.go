@@ -8,14 +8,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
 	"meshsim/sim"
 )
 
 // largeFailure returns the saver for the failure of a large mesh, whose early file has been written.
 func largeFailure(t *testing.T) failureSaver {
-	s := must(alwaysFailing(t).With(scenarios.WithSet("topology.nodes=16")))
-	c := &Campaign{Scenario: s, Seed: 1, Runs: 1, Workers: 1, Folder: t.TempDir(), KeepNodes: true, Attempts: 40}
+	s := must(load.With(alwaysFailing(t), scenarios.WithSet("topology.nodes=16")))
+	c := &Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 1, Workers: 1, Folder: t.TempDir(), KeepNodes: true, Attempts: 40}
 	r := must(c.Run())
 	// Like a run that outlasts recordingTime, every run for a record ends at Stop.
 	return failureSaver{campaign: c, failure: &r.Signatures[0], folder: c.Folder, file: r.earlyFiles[1], stopRecording: c.stopped}
@@ -23,7 +24,7 @@ func largeFailure(t *testing.T) failureSaver {
 
 func requireReplaysWithDigest(t *testing.T, path string) {
 	t.Helper()
-	s := must(scenarios.Load(nil, path))
+	s := must(load.File(nil, path))
 	require.NotEmpty(t, s.Record.Digest)
 	require.Equal(t, &rerun.Replayed{Same: true}, must(rerun.Record(s, scenarios.Options{})))
 }

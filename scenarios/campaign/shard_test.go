@@ -8,13 +8,14 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign/shard"
+	"meshsim/scenarios/load"
 )
 
 func TestShardsOfCampaign(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte("version = 5\nduration = \"1s\"\n[topology]\nkind = \"ring\"\nnodes = 5\n[link]\nloss = \"2%\"\n[[traffic]]\nrate = \"10/s\"\n[[expect]]\nat_end = \"drops.loss < 2\"\n"), "s.toml")
+	s, err := load.Bytes([]byte("version = 5\nduration = \"1s\"\n[topology]\nkind = \"ring\"\nnodes = 5\n[link]\nloss = \"2%\"\n[[traffic]]\nrate = \"10/s\"\n[[expect]]\nat_end = \"drops.loss < 2\"\n"), "s.toml")
 	require.NoError(t, err)
 	failed := func(part shard.Shard) (runs int, seeds []uint64) {
-		r, err := (&Campaign{Scenario: s, Seed: 5, Runs: 20, Shard: part}).Run()
+		r, err := (&Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 5, Runs: 20, Shard: part}).Run()
 		require.NoError(t, err)
 		for _, f := range r.Signatures {
 			seeds = append(seeds, f.Seeds...)

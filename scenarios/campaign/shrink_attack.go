@@ -14,14 +14,14 @@ import (
 )
 
 // withHarmlessAdversaries returns a scenario in which the same nodes count as adversaries, but do nothing.
-func withHarmlessAdversaries(s *scenarios.Scenario) *scenarios.Scenario {
+func withHarmlessAdversaries(s *schema.Scenario) *schema.Scenario {
 	idle := s.Clone()
 	idle.Adversaries = []schema.Adversary{{Nodes: idle.Adversaries[0].Nodes, Behaviour: fixes.Harmless[0]}}
 	return idle
 }
 
 // recordsAttack reports whether a failure file holds a generated coalition, which the user may have edited since.
-func recordsAttack(s *scenarios.Scenario) bool {
+func recordsAttack(s *schema.Scenario) bool {
 	if s.Record == nil || s.Record.Attack == "" || len(s.Adversaries) == 0 {
 		return false
 	}
@@ -32,13 +32,13 @@ func recordsAttack(s *scenarios.Scenario) bool {
 // attackShrinking is the state of a search for a smaller attack.
 type attackShrinking struct {
 	shrinking
-	base  *scenarios.Scenario // has the faults to keep, and the behaviours that are allowed
-	tried map[string]bool     // by the candidate's TOML
+	base  *schema.Scenario // has the faults to keep, and the behaviours that are allowed
+	tried map[string]bool  // by the candidate's TOML
 }
 
 // shrinkAttack removes generated faults, behaviours, members and schedules. It changes nothing else,
 // because a smaller coalition would win against weaker settings or fewer links.
-func (c Shrinker) shrinkAttack(s *scenarios.Scenario, found oracle.Failure, t *target, base *scenarios.Scenario) *Shrunk {
+func (c Shrinker) shrinkAttack(s *schema.Scenario, found oracle.Failure, t *target, base *schema.Scenario) *Shrunk {
 	h := &attackShrinking{shrinking: shrinking{Shrinker: c, target: t}, base: base, tried: map[string]bool{string(s.TOML()): true}}
 	h.stop = c.Stop
 	h.adopt(s, found, t.noLies)
@@ -54,7 +54,7 @@ func (c Shrinker) shrinkAttack(s *scenarios.Scenario, found oracle.Failure, t *t
 	return &h.Shrunk
 }
 
-func (h *attackShrinking) adopt(s *scenarios.Scenario, found oracle.Failure, noLies bool) {
+func (h *attackShrinking) adopt(s *schema.Scenario, found oracle.Failure, noLies bool) {
 	h.Scenario, h.Signature, h.found = s, found.Signature, found
 	h.Attack = attackOf(s)
 	h.Attack.ownFaults = len(h.base.Faults)
@@ -66,7 +66,7 @@ func (h *attackShrinking) adopt(s *scenarios.Scenario, found oracle.Failure, noL
 }
 
 // try edits a copy of the best scenario, and keeps it if its attack still causes the failure.
-func (h *attackShrinking) try(what string, change func(*scenarios.Scenario)) bool {
+func (h *attackShrinking) try(what string, change func(*schema.Scenario)) bool {
 	if h.exhausted() {
 		return false
 	}
@@ -103,7 +103,7 @@ func (h *attackShrinking) try(what string, change func(*scenarios.Scenario)) boo
 func (h *attackShrinking) faults() {
 	own := len(h.base.Faults)
 	for from, to := range chunks(func() int { return len(h.Scenario.Faults) - own }) {
-		h.try(fmt.Sprintf("fault %d to %d removed", own+from, own+to-1), func(s *scenarios.Scenario) {
+		h.try(fmt.Sprintf("fault %d to %d removed", own+from, own+to-1), func(s *schema.Scenario) {
 			s.Faults = slices.Delete(s.Faults, own+from, own+to)
 		})
 	}
@@ -114,7 +114,7 @@ func (h *attackShrinking) faults() {
 func (h *attackShrinking) behaviours() {
 	for i, a := range slices.Backward(h.Scenario.Adversaries) {
 		what := schema.KindName(a.Behaviour) + " removed"
-		removed := h.try(what, func(s *scenarios.Scenario) {
+		removed := h.try(what, func(s *schema.Scenario) {
 			gone := s.Adversaries[i]
 			s.Adversaries = slices.Delete(s.Adversaries, i, i+1)
 			if gone.RejoinAfter > 0 && len(s.Adversaries) > 0 {
@@ -123,13 +123,13 @@ func (h *attackShrinking) behaviours() {
 		})
 		mayHaveToStay := a.RejoinAfter > 0 || len(h.Scenario.Adversaries) == 2
 		if !removed && mayHaveToStay && !fixes.IsHarmless(a) {
-			h.try(what, func(s *scenarios.Scenario) { disarm(s, i) })
+			h.try(what, func(s *schema.Scenario) { disarm(s, i) })
 		}
 	}
 }
 
 // disarm gives an entry a harmless behaviour that contradicts no other entry, if there is one.
-func disarm(s *scenarios.Scenario, entry int) {
+func disarm(s *schema.Scenario, entry int) {
 	others := slices.Concat(s.Adversaries[:entry], s.Adversaries[entry+1:])
 	a := s.Adversaries[entry]
 	for _, kind := range fixes.Harmless {
@@ -144,7 +144,7 @@ func disarm(s *scenarios.Scenario, entry int) {
 func (h *attackShrinking) members() {
 	for from, to := range chunks(func() int { return h.Attack.Nodes }) {
 		ids := h.Scenario.Adversaries[0].Nodes.IDs
-		h.try(human.And(ids[from:to])+" made honest", func(s *scenarios.Scenario) {
+		h.try(human.And(ids[from:to])+" made honest", func(s *schema.Scenario) {
 			for i := range s.Adversaries {
 				s.Adversaries[i].Nodes.IDs = slices.Concat(ids[:from], ids[to:])
 			}
@@ -157,11 +157,11 @@ func (h *attackShrinking) entries() {
 	mayDropAll := slices.Contains(nemesis.Behaviours(h.base), "blackhole")
 	for i, a := range h.Scenario.Adversaries {
 		if mayDropAll && assemble.ForwardsBadly(a.Behaviour) && !fixes.IsHarmless(a) { // so that one weak spot makes one group
-			h.try("blackhole instead", func(s *scenarios.Scenario) { s.Adversaries[i].Behaviour = schema.Blackhole{} })
+			h.try("blackhole instead", func(s *schema.Scenario) { s.Adversaries[i].Behaviour = schema.Blackhole{} })
 		}
 		for _, step := range simplerEntries {
 			for again := true; again; {
-				again = h.try(step.what, func(s *scenarios.Scenario) { step.simplify(&s.Adversaries[i]) })
+				again = h.try(step.what, func(s *schema.Scenario) { step.simplify(&s.Adversaries[i]) })
 			}
 		}
 	}
@@ -189,11 +189,11 @@ var simplerEntries = []struct {
 }
 
 // shrinkRecordedAttack resumes the shrinking of a failure file's attack.
-func (c Shrinker) shrinkRecordedAttack(s *scenarios.Scenario, t *target, ownFaults int) (*Shrunk, error) {
+func (c Shrinker) shrinkRecordedAttack(s *schema.Scenario, t *target, ownFaults int) (*Shrunk, error) {
 	if err := t.confirm(s); err != nil {
 		return nil, err
 	}
 	t.limitEvents(t.outcome(s).Events)
-	base := &scenarios.Scenario{Faults: s.Faults[:min(ownFaults, len(s.Faults))], Fuzz: &schema.Fuzz{Behaviours: behavioursOf(s)}}
+	base := &schema.Scenario{Faults: s.Faults[:min(ownFaults, len(s.Faults))], Fuzz: &schema.Fuzz{Behaviours: behavioursOf(s)}}
 	return c.shrinkAttack(s, t.last, t, base), nil
 }

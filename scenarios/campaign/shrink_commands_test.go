@@ -6,13 +6,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/edit"
-	"meshsim/scenarios/schema"
+	"meshsim/scenarios/load"
 )
 
 func TestShrinkingKeepsCommandsAndUpgrades(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "60s"
 topology = { kind = "full", nodes = 13 }
 node_defaults = { command = ["old"], env.A = "a", files.f = "f", restart = "123ms", output.never = "x" }
@@ -23,9 +22,9 @@ fault = [{ kind = "crash", how = "term", nodes = ["n1"], at = "12s", until = "34
 	l, err := limitsOf(s)
 	require.NoError(t, err)
 	assert.True(t, l.allow(s.Clone()))
-	for _, e := range edit.Simpler((*schema.Scenario)(s)) {
+	for _, e := range edit.Simpler(s) {
 		c := s.Clone()
-		e.Do((*schema.Scenario)(c))
+		e.Do(c)
 		if l.allow(c) {
 			assert.NotRegexp(t, `^(node|topology|fault)`, e.What)
 		}

@@ -9,6 +9,9 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -31,8 +34,8 @@ func (fragileProtocol) Tell(_ *mesh.Context, in *mesh.Input) {
 }
 
 // earlyCrash returns a scenario that crashes at its first fault, and a count of its runs.
-func earlyCrash(t *testing.T) (*scenarios.Scenario, *int) {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+func earlyCrash(t *testing.T) (*schema.Scenario, *int) {
+	s, err := load.Bytes([]byte(`version = 5
 duration = "10s"
 topology = { kind = "ring", nodes = 4 }
 routing.strategy = "direct"
@@ -45,7 +48,7 @@ fault = [
 ]`), "crash.toml")
 	require.NoError(t, err)
 	runs := new(int)
-	return s.WithNodes(scenarios.Options{NewProtocols: func(env world.NodeEnv) ([]mesh.Protocol, error) {
+	return assemble.WithNodes(s, scenarios.Options{NewProtocols: func(env world.NodeEnv) ([]mesh.Protocol, error) {
 		if env.Self == 0 {
 			*runs++
 		}
@@ -62,7 +65,7 @@ func TestShrinkingACrashBeginsWithTheLaterFaults(t *testing.T) {
 
 func TestShrinkingACrashKeepsDirectAndRunsNoOracle(t *testing.T) {
 	s, runs := earlyCrash(t)
-	s.Record = &schema.Record{Failure: string(SignatureOf(s.Run(scenarios.Options{})))} // a recorded crash may need an oracle
+	s.Record = &schema.Record{Failure: string(SignatureOf(run.Run(s, scenarios.Options{})))} // a recorded crash may need an oracle
 	shrunk := must(Shrinker{}.Shrink(s))
 	assert.Equal(t, "direct", shrunk.Scenario.Routing.Strategy)
 	assert.LessOrEqual(t, *runs, 5*shrunk.Attempts, "oracles would repeat each run that passes")

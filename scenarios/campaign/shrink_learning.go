@@ -4,20 +4,19 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
 // learningTime is what shrinking must leave a custom protocol. Built-in nodes may know their routes
 // at once, so their pass doesn't show that a correct protocol would have had the time to learn them.
 type learningTime struct {
-	original *scenarios.Scenario // nil if there is no such protocol
+	original *schema.Scenario // nil if there is no such protocol
 	failedAt time.Duration
 	modelled bool // a fault model already guards the time after the faults
 }
 
 // remainsIn reports whether a candidate measures nothing earlier than the original, and keeps the times of its faults.
-func (l learningTime) remainsIn(candidate *scenarios.Scenario) bool {
+func (l learningTime) remainsIn(candidate *schema.Scenario) bool {
 	if l.original == nil {
 		return true
 	}

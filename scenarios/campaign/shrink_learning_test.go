@@ -9,6 +9,10 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -44,8 +48,8 @@ func (l *learner) Next(_ mesh.View, e *mesh.Envelope, _ sim.NodeID, buf []sim.No
 	return buf
 }
 
-func withLearners(s *scenarios.Scenario, buggy bool) *scenarios.Scenario {
-	return s.WithNodes(scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
+func withLearners(s *schema.Scenario, buggy bool) *schema.Scenario {
+	return assemble.WithNodes(s, scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) {
 		return &learner{env.Neighbours, map[sim.NodeID]bool{}, buggy}, nil
 	}})
 }
@@ -61,7 +65,7 @@ expect = [{ at_end = "`+check+`" }]`)
 		small, err := Shrinker{}.Shrink(withLearners(s, true))
 		require.NoError(t, err)
 		assert.Len(t, nodeIDs(small.Scenario), 2, check)
-		fixed := must(withLearners(small.Scenario, false).Run(scenarios.Options{}))
+		fixed := must(run.Run(withLearners(small.Scenario, false), scenarios.Options{}))
 		assert.Equal(t, scenarios.Passed, fixed.Verdict, "%s", small.Scenario.TOML())
 	}
 }
@@ -79,7 +83,7 @@ fault = [{ kind = "crash", nodes = "n1", at = "22s" }]`)
 		"fault[0].at=30s":      {false, true},
 		"duration=30s":         {false, true},
 	} {
-		candidate := must(s.With(scenarios.WithSet(change)))
+		candidate := must(load.With(s, scenarios.WithSet(change)))
 		assert.Equal(t, want.plain, learningTime{s, s.Duration, false}.remainsIn(candidate), change)
 		assert.Equal(t, want.modelled, learningTime{s, s.Duration, true}.remainsIn(candidate), change)
 	}

@@ -4,12 +4,11 @@ import (
 	"reflect"
 	"slices"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
 // joinLinkChanges makes one fault of those that set the same values at the same time, as a storm does link by link.
-func joinLinkChanges(s *scenarios.Scenario) {
+func joinLinkChanges(s *schema.Scenario) {
 	var joined []schema.Fault
 	for _, f := range s.Faults {
 		i := slices.IndexFunc(joined, func(other schema.Fault) bool { return isSameChange(f, other) })
@@ -36,7 +35,7 @@ func isSameChange(a, b schema.Fault) bool {
 }
 
 // changedLinkSteps spares single links from the faults that change several.
-func changedLinkSteps(s *scenarios.Scenario) (steps []step) {
+func changedLinkSteps(s *schema.Scenario) (steps []step) {
 	for i, f := range s.Faults {
 		change, _ := f.Kind.(schema.LinkChange)
 		if len(change.Links) < 2 {
@@ -44,7 +43,7 @@ func changedLinkSteps(s *scenarios.Scenario) (steps []step) {
 		}
 		for k, link := range change.Links {
 			fewer := schema.LinkChange{Links: slices.Concat(change.Links[:k], change.Links[k+1:]), Set: change.Set}
-			steps = append(steps, step{link + " removed from " + f.Name, func(s *scenarios.Scenario) { s.Faults[i].Kind = fewer }})
+			steps = append(steps, step{link + " removed from " + f.Name, func(s *schema.Scenario) { s.Faults[i].Kind = fewer }})
 		}
 	}
 	return steps

@@ -5,7 +5,6 @@ import (
 	"iter"
 	"slices"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/verdict/failure"
@@ -33,7 +32,7 @@ const (
 // recogniseLoop notes whether the failure is a routing loop. A loop is wrong at any time, so no time for recovery
 // need remain. That isn't known of other checks, which may fail just because a run ends early.
 func (h *shrinking) recogniseLoop() {
-	s, id := (*schema.Scenario)(h.Scenario), h.found.ID
+	s, id := h.Scenario, h.found.ID
 	h.limits.isLoop = id.Kind == failure.Invariant && id.Name == "loop_free" && !assemble.HasHosts(s)
 	h.mayExtend = h.mayExtend && h.limits.isLoop && !assemble.HasPrograms(s) // starting processes is never cheap
 }
@@ -62,7 +61,7 @@ func (h *shrinking) reduceLoop() {
 	}
 
 	h.endsEarly = true
-	h.try("ended at the violation", func(*scenarios.Scenario) {})
+	h.try("ended at the violation", func(*schema.Scenario) {})
 	if len(h.Scenario.Faults) > fewFaults {
 		h.tryOtherSeeds(longSearch, h.endingSteps())
 	}
@@ -106,7 +105,7 @@ func (h *shrinking) tryOtherSeeds(divisor int, lists ...[]step) bool {
 			seed = h.seedsTried
 			next.what += fmt.Sprintf(", seed = %d", seed)
 		}
-		if h.try(next.what, func(s *scenarios.Scenario) {
+		if h.try(next.what, func(s *schema.Scenario) {
 			next.change(s)
 			s.Seed = seed
 		}) {

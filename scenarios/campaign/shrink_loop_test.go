@@ -12,6 +12,10 @@ import (
 	"meshsim/fuzz/oracle"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
@@ -53,8 +57,8 @@ func lineRouters(hasBug func(world.NodeEnv) bool) scenarios.Options {
 	}
 }
 
-func lineWithOutages(t *testing.T) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+func lineWithOutages(t *testing.T) *schema.Scenario {
+	s, err := load.Bytes([]byte(`version = 5
 duration = "20s"
 topology = { kind = "line", nodes = 5 }
 traffic = [{ rate = "2/s" }]
@@ -82,30 +86,30 @@ func TestLoopShrinksToItsCause(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := Shrinker{Attempts: 200}.Shrink(lineWithOutages(t).WithNodes(lineRouters(hasBug)))
+			got, err := Shrinker{Attempts: 200}.Shrink(assemble.WithNodes(lineWithOutages(t), lineRouters(hasBug)))
 			require.NoError(t, err)
 			small := got.Scenario
 			assert.Len(t, nodeIDs(small), 3)
 			assert.Len(t, small.Faults, 1)
 
-			failed := must(small.Run(scenarios.Options{}))
+			failed := must(run.Run(small, scenarios.Options{}))
 			assert.Equal(t, scenarios.Failed, failed.Verdict)
 			require.Len(t, small.Traffic, 2)
 			assert.False(t, slices.ContainsFunc(small.Traffic, isListable), "each entry is one message")
 			assert.LessOrEqual(t, small.Duration-violationTime(failed, "loop_free"), 2*timeStep)
 			assert.Less(t, small.Duration, 3*time.Second)
 
-			fixed := small.WithNodes(lineRouters(func(world.NodeEnv) bool { return false }))
-			assert.Equal(t, scenarios.Passed, must(fixed.Run(scenarios.Options{})).Verdict)
+			fixed := assemble.WithNodes(small, lineRouters(func(world.NodeEnv) bool { return false }))
+			assert.Equal(t, scenarios.Passed, must(run.Run(fixed, scenarios.Options{})).Verdict)
 		})
 	}
 }
 
 func TestLoopExceedsOnlyTheDefaultAttempts(t *testing.T) {
 	t.Parallel()
-	s := lineWithOutages(t).WithNodes(lineRouters(func(world.NodeEnv) bool { return true }))
+	s := assemble.WithNodes(lineWithOutages(t), lineRouters(func(world.NodeEnv) bool { return true }))
 	for _, limit := range []int{0, 1, 20} {
-		c := &Campaign{Scenario: s, Seed: 1, Runs: 1, Attempts: limit}
+		c := &Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 1, Attempts: limit}
 		_, found, _ := oracle.Examine(s, nil, oracle.Options{})
 		f := Failure{Signature: found.Signature, first: s}
 		attempts := 0
@@ -150,17 +154,17 @@ func TestLoopShrinksWithContactsAlreadyListed(t *testing.T) {
 	t.Parallel()
 	s := lineWithOutages(t)
 	s.Duration, s.Faults, s.Fuzz = 6*time.Second, nil, nil
-	s.SetPlan([]topology.PlannedContact{
+	topology.SetPlan(s, []topology.PlannedContact{
 		{From: "n0", To: "n1", Both: true},
 		{From: "n1", To: "n2", Both: true},
 		{From: "n2", To: "n3", Both: true, End: 2 * time.Second},
 		{From: "n3", To: "n4", Both: true},
 	})
-	listed, ok := s.ExplicitPlan()
+	listed, ok := edit.ExplicitPlan(s)
 	require.True(t, ok)
 
-	got, err := Shrinker{Attempts: 15}.Shrink(listed.WithNodes(lineRouters(func(world.NodeEnv) bool { return true })))
+	got, err := Shrinker{Attempts: 15}.Shrink(assemble.WithNodes(listed, lineRouters(func(world.NodeEnv) bool { return true })))
 	require.NoError(t, err)
 	assert.Len(t, nodeIDs(got.Scenario), 3)
-	assert.Positive(t, violationTime(must(got.Scenario.Run(scenarios.Options{})), "loop_free"))
+	assert.Positive(t, violationTime(must(run.Run(got.Scenario, scenarios.Options{})), "loop_free"))
 }

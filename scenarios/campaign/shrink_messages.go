@@ -9,7 +9,9 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/edit"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -23,13 +25,13 @@ func (h *shrinking) listMessages() {
 	if h.exhausted() || !slices.ContainsFunc(h.Scenario.Traffic, isListable) {
 		return
 	}
-	mesh, err := h.Scenario.Mesh()
+	mesh, err := topology.New(h.Scenario)
 	if err != nil {
 		return
 	}
 	list := &messageList{mesh: mesh, traffic: h.Scenario.Traffic}
 	o := scenarios.Options{Sinks: []trace.Sink{list}, OutcomeOnly: true, NoDigest: true, Stop: h.Stop, OnNote: func(string) {}}
-	if _, err := h.Scenario.Run(o); err != nil || len(list.entries) > min(maxListed, h.attemptsLeft()) {
+	if _, err := run.Run(h.Scenario, o); err != nil || len(list.entries) > min(maxListed, h.attemptsLeft()) {
 		return
 	}
 	unlisted, batch := list.entries, len(list.entries)
@@ -45,7 +47,7 @@ func (h *shrinking) listMessages() {
 
 // tryListing replaces the last messages of the listable traffic, or all of it, by entries with new names.
 func (h *shrinking) tryListing(entries []schema.Traffic, isAll bool) bool {
-	return h.try("messages listed explicitly", func(s *scenarios.Scenario) {
+	return h.try("messages listed explicitly", func(s *schema.Scenario) {
 		s.Traffic = slices.DeleteFunc(s.Traffic, func(t schema.Traffic) bool {
 			return isListable(t) && (isAll || t.Start >= entries[0].Start)
 		})

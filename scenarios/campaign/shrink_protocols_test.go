@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
 	"meshsim/tests/testsize"
 )
 
@@ -25,7 +25,7 @@ routing = { strategy = "distance_vector", metric = "etx", hello_interval = "4s",
 fault = [{ name = "failure", kind = "crash", nodes = "n1", at = "30s" }]
 expect = [{ settles = "routing.converged", after = "failure", limit = "25s" }]
 `
-	s, err := scenarios.Load(fstest.MapFS{"babel.toml": {Data: []byte(text)}, "links.csv": {Data: []byte(links)}}, "babel.toml")
+	s, err := load.File(fstest.MapFS{"babel.toml": {Data: []byte(text)}, "links.csv": {Data: []byte(links)}}, "babel.toml")
 	require.NoError(t, err)
 	got, err := campaign.Shrinker{}.Shrink(s)
 	require.NoError(t, err)
@@ -37,7 +37,7 @@ expect = [{ settles = "routing.converged", after = "failure", limit = "25s" }]
 func TestShrinkingKeepsTheRoutingStrategy(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	got, err := campaign.Shrinker{}.Shrink(load(t, `version = 5
+	got, err := campaign.Shrinker{}.Shrink(mustLoad(t, `version = 5
 seed = 6
 duration = "20m"
 topology = { kind = "field", nodes = 5, area = "1km", range = "3km" }
@@ -56,7 +56,7 @@ expect = [{ at_end = "traffic.availability == 1" }]
 func TestShrinkingKeepsProtocolSettingsOfNodesAndTraffic(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	got, err := campaign.Shrinker{}.Shrink(load(t, `version = 5
+	got, err := campaign.Shrinker{}.Shrink(mustLoad(t, `version = 5
 duration = "2s"
 topology = { kind = "line", nodes = 2 }
 node = [{ id = "n0", anchors = ["n1"], max_hops = 7 }]
@@ -73,7 +73,7 @@ expect = [{ at_end = "traffic.lost == 0" }]
 // Any smaller workload would fail too, even after the user has corrected the bound.
 func TestShrinkingWithoutARepairKeepsTheWorkloadAndItsTime(t *testing.T) {
 	t.Parallel()
-	got, err := campaign.Shrinker{}.Shrink(load(t, `version = 5
+	got, err := campaign.Shrinker{}.Shrink(mustLoad(t, `version = 5
 duration = "4s"
 topology = { kind = "line", nodes = 5 }
 traffic = [{ from = "n1", to = "n3", arrivals = "periodic", interval = "1s", count = 3 }]
@@ -87,7 +87,7 @@ expect = [{ at_end = "traffic.delivered == 3000000" }]
 
 func TestShrinkingStopsHalvingAtAReadableTime(t *testing.T) {
 	t.Parallel()
-	got, err := campaign.Shrinker{}.Shrink(load(t, `version = 5
+	got, err := campaign.Shrinker{}.Shrink(mustLoad(t, `version = 5
 duration = "10s"
 fuzz.heal_by = "7s"
 topology = { kind = "line", nodes = 2 }
@@ -103,7 +103,7 @@ expect = [{ at_end = "traffic.lost == 0" }]
 func TestShrinkingDoesNotSpendAGenerousRepairOnLongerRoutes(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	got, err := campaign.Shrinker{}.Shrink(load(t, `version = 5
+	got, err := campaign.Shrinker{}.Shrink(mustLoad(t, `version = 5
 duration = "1s"
 topology = { kind = "full", nodes = 4 }
 link.latency = "100ms"

@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"slices"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/schema"
 )
 
@@ -17,16 +17,16 @@ func (h *shrinking) relays() {
 	}
 	for _, id := range nodeIDs(h.Scenario) {
 		if ends := plainNeighbours(h.Scenario, id); len(ends) == 2 {
-			h.try("node "+id+" bypassed", func(s *scenarios.Scenario) {
+			h.try("node "+id+" bypassed", func(s *schema.Scenario) {
 				s.Links = append(s.Links, schema.Links{Between: ends})
-				s.RemoveNode(id)
+				edit.RemoveNode(s, id)
 			})
 		}
 	}
 }
 
 // plainNeighbours returns a node's neighbours, or nil if one of its links is directed or has its own settings.
-func plainNeighbours(s *scenarios.Scenario, id string) (neighbours []string) {
+func plainNeighbours(s *schema.Scenario, id string) (neighbours []string) {
 	for _, link := range s.Links {
 		end := slices.Index(link.Between, id)
 		if end < 0 && link.From != id && link.To != id {

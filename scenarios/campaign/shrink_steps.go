@@ -5,15 +5,15 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/edit"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // step is a change that makes the best scenario smaller.
 type step struct {
 	what   string
-	change func(*scenarios.Scenario)
+	change func(*schema.Scenario)
 }
 
 // tryAny tries steps until one is kept.
@@ -23,7 +23,7 @@ func (h *shrinking) tryAny(steps []step) bool {
 
 // calmNodeSteps removes all nodes that no fault touches. A storm covers only a small part of a large mesh.
 func (h *shrinking) calmNodeSteps() []step {
-	mesh, err := h.Scenario.Mesh()
+	mesh, err := topology.New(h.Scenario)
 	if err != nil || h.limits.nodes > 0 || !h.separable() {
 		return nil
 	}
@@ -60,8 +60,8 @@ func (h *shrinking) nodeSteps() (steps []step) {
 	}
 	for _, link := range h.Scenario.Links {
 		if ends := link.Between; len(ends) == 2 {
-			steps = append(steps, step{"node " + ends[1] + " merged into " + ends[0], func(s *scenarios.Scenario) {
-				edit.MergeNode((*schema.Scenario)(s), ends[1], ends[0])
+			steps = append(steps, step{"node " + ends[1] + " merged into " + ends[0], func(s *schema.Scenario) {
+				edit.MergeNode(s, ends[1], ends[0])
 			}})
 		}
 	}
@@ -73,7 +73,7 @@ func (h *shrinking) startSteps() (steps []step) {
 	for _, part := range []time.Duration{2, 4} {
 		if skipped := (h.Scenario.Duration / part).Truncate(time.Second); skipped > 0 {
 			what := fmt.Sprintf("first %v skipped", skipped)
-			steps = append(steps, step{what, func(s *scenarios.Scenario) { skipStart(s, skipped) }})
+			steps = append(steps, step{what, func(s *schema.Scenario) { skipStart(s, skipped) }})
 		}
 	}
 	return steps
@@ -93,7 +93,7 @@ func (h *shrinking) endingSteps() (steps []step) {
 		if skipped < time.Second {
 			continue
 		}
-		steps = append(steps, step{fmt.Sprintf("first %v skipped, with more traffic", skipped), func(s *scenarios.Scenario) {
+		steps = append(steps, step{fmt.Sprintf("first %v skipped, with more traffic", skipped), func(s *schema.Scenario) {
 			skipStart(s, skipped)
 			for i, t := range s.Traffic {
 				if isListable(t) && t.Rate > 0 {
@@ -106,23 +106,23 @@ func (h *shrinking) endingSteps() (steps []step) {
 }
 
 func (h *shrinking) faultSteps() []step {
-	return removals("fault", len(h.Scenario.Faults), func(s *scenarios.Scenario, from, to int) {
+	return removals("fault", len(h.Scenario.Faults), func(s *schema.Scenario, from, to int) {
 		s.Faults = slices.Delete(s.Faults, from, to)
 	})
 }
 
 func (h *shrinking) trafficSteps() []step {
-	return removals("traffic", len(h.Scenario.Traffic), func(s *scenarios.Scenario, from, to int) {
+	return removals("traffic", len(h.Scenario.Traffic), func(s *schema.Scenario, from, to int) {
 		s.Traffic = slices.Delete(s.Traffic, from, to)
 	})
 }
 
 // removals returns the steps that remove some entries of a list, but not all.
-func removals(entry string, size int, cut func(s *scenarios.Scenario, from, to int)) (steps []step) {
+func removals(entry string, size int, cut func(s *schema.Scenario, from, to int)) (steps []step) {
 	for from, to := range chunks(func() int { return size }) {
 		if to-from < size {
 			what := fmt.Sprintf("%s %d to %d removed", entry, from, to-1)
-			steps = append(steps, step{what, func(s *scenarios.Scenario) { cut(s, from, to) }})
+			steps = append(steps, step{what, func(s *schema.Scenario) { cut(s, from, to) }})
 		}
 	}
 	return steps

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/schema"
 )
 
 // version is a state of the search to which it can return.
@@ -39,7 +41,7 @@ func (h *shrinking) restoreSubject() bool {
 
 // hasSubject reports whether built-in nodes, which stand in for correct code, give the expectation something to check.
 // Custom checks are omitted, since built-in nodes need not meet them.
-func (h *shrinking) hasSubject(s *scenarios.Scenario) bool {
-	o := h.target.outcome(withoutGoNodes(s).WithNodes(scenarios.Options{}))
+func (h *shrinking) hasSubject(s *schema.Scenario) bool {
+	o := h.target.outcome(assemble.WithNodes(withoutGoNodes(s), scenarios.Options{}))
 	return o.Verdict != scenarios.Vacuous && !o.NoSubject
 }

@@ -10,6 +10,9 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -46,19 +49,19 @@ func staticRouters() scenarios.Options {
 func TestShrunkFailurePassesOnceItsBugIsFixed(t *testing.T) {
 	t.Parallel()
 	for _, expression := range []string{"routing.converged", "routing.honest.converged"} {
-		s := must(scenarios.LoadBytes(fmt.Appendf(nil, `version = 5
+		s := must(load.Bytes(fmt.Appendf(nil, `version = 5
 duration = "20s"
 topology = { kind = "line", nodes = 6 }
 routing.strategy = "link_state"
 fault = [{ kind = "crash", nodes = "n0", at = "2s" }]
 expect = [{ at_end = %q }]
 `, expression), "line.toml"))
-		got, err := Shrinker{}.Shrink(s.WithNodes(staticRouters()))
+		got, err := Shrinker{}.Shrink(assemble.WithNodes(s, staticRouters()))
 		require.NoError(t, err)
 		assert.True(t, got.Done)
 		assert.Len(t, nodeIDs(got.Scenario), 3, "one node crashes, and a pair is left to check")
-		assert.Equal(t, scenarios.Failed, must(got.Scenario.Run(scenarios.Options{})).Verdict)
-		fixed := got.Scenario.WithNodes(scenarios.Options{})
-		assert.Equal(t, scenarios.Passed, must(fixed.Run(scenarios.Options{})).Verdict, expression)
+		assert.Equal(t, scenarios.Failed, must(run.Run(got.Scenario, scenarios.Options{})).Verdict)
+		fixed := assemble.WithNodes(got.Scenario, scenarios.Options{})
+		assert.Equal(t, scenarios.Passed, must(run.Run(fixed, scenarios.Options{})).Verdict, expression)
 	}
 }

@@ -10,6 +10,10 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/testsize"
 )
 
@@ -66,9 +70,9 @@ name = "no partition is felt"
 always = "drops.partition == 0"
 `
 
-func load(t *testing.T, text string) *scenarios.Scenario {
+func mustLoad(t *testing.T, text string) *schema.Scenario {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte(text), "test.toml")
+	s, err := load.Bytes([]byte(text), "test.toml")
 	require.NoError(t, err)
 	return s
 }
@@ -76,13 +80,13 @@ func load(t *testing.T, text string) *scenarios.Scenario {
 func TestShrink(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	got, err := campaign.Shrinker{}.Shrink(load(t, sprawling))
+	got, err := campaign.Shrinker{}.Shrink(mustLoad(t, sprawling))
 	require.NoError(t, err)
 	assert.True(t, got.Done)
 	s := got.Scenario
 	t.Logf("%d attempts\n%s", got.Attempts, s.TOML())
 	assert.Equal(t, campaign.Signature("expectation no partition is felt"), got.Signature)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	assert.LessOrEqual(t, len(m.Nodes), 3)
 	assert.Len(t, s.Faults, 1)
@@ -90,13 +94,13 @@ func TestShrink(t *testing.T) {
 	assert.Empty(t, s.Actions)
 	assert.Len(t, s.Traffic, 1)
 	assert.Len(t, s.Expects, 1)
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	assert.Equal(t, got.Signature, campaign.SignatureOf(r, nil))
-	r, err = s.Run(scenarios.Options{WithoutFaults: true})
+	r, err = run.Run(s, scenarios.Options{WithoutFaults: true})
 	require.NoError(t, err)
 	assert.NotEqual(t, got.Signature, campaign.SignatureOf(r, nil), "it needs its fault, as the original does")
-	again, err := campaign.Shrinker{}.Shrink(load(t, sprawling))
+	again, err := campaign.Shrinker{}.Shrink(mustLoad(t, sprawling))
 	require.NoError(t, err)
 	assert.Equal(t, string(s.TOML()), string(again.Scenario.TOML()), "the same each time")
 }
@@ -105,7 +109,7 @@ func TestShrink(t *testing.T) {
 func TestShrinkADenseMesh(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	got, err := campaign.Shrinker{Attempts: 40}.Shrink(load(t, `version = 5
+	got, err := campaign.Shrinker{Attempts: 40}.Shrink(mustLoad(t, `version = 5
 duration = "10ms"
 topology = { kind = "full", nodes = 24 }
 link = { latency = "1ms" }
@@ -114,14 +118,14 @@ traffic = [{ to = "each", arrivals = "periodic", interval = "1ms", count = 1 }]
 expect = [{ at_end = "traffic.delivered < 12 || traffic.delivered < traffic.sent" }]
 `))
 	require.NoError(t, err)
-	m, err := got.Scenario.Mesh()
+	m, err := topology.New(got.Scenario)
 	require.NoError(t, err)
 	assert.Len(t, m.Nodes, 4, "%s", got.Kept)
 }
 
 func TestShrinkOfAPass(t *testing.T) {
 	t.Parallel()
-	_, err := campaign.Shrinker{}.Shrink(load(t, strings.Replace(sprawling, "drops.partition == 0", "drops.partition < 1e9", 1)))
+	_, err := campaign.Shrinker{}.Shrink(mustLoad(t, strings.Replace(sprawling, "drops.partition == 0", "drops.partition < 1e9", 1)))
 	assert.ErrorIs(t, err, campaign.ErrPasses)
 }
 
@@ -129,11 +133,11 @@ func TestShrinkOfAPass(t *testing.T) {
 func TestShrinkGoesOn(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	first, err := campaign.Shrinker{Attempts: 10}.Shrink(load(t, sprawling))
+	first, err := campaign.Shrinker{Attempts: 10}.Shrink(mustLoad(t, sprawling))
 	require.NoError(t, err)
 	assert.False(t, first.Done)
 	assert.Equal(t, 10, first.Attempts)
-	rest, err := campaign.Shrinker{}.Shrink(load(t, string(first.Scenario.TOML())))
+	rest, err := campaign.Shrinker{}.Shrink(mustLoad(t, string(first.Scenario.TOML())))
 	require.NoError(t, err)
 	assert.True(t, rest.Done)
 	assert.Len(t, rest.Scenario.Faults, 1)
@@ -146,10 +150,10 @@ func TestShrinkKeepsTheFaultThatIsNeeded(t *testing.T) {
 	t.Parallel()
 	text := strings.Replace(sprawling, `always = "drops.partition == 0"`, `at_end = "copies.dropped == 0 && traffic.sent > 3"`, 1)
 	text = strings.Replace(text, `duplicate = "1.3%"`, ``, 1)
-	got, err := campaign.Shrinker{}.Shrink(load(t, text))
+	got, err := campaign.Shrinker{}.Shrink(mustLoad(t, text))
 	require.NoError(t, err)
 	require.NotEmpty(t, got.Scenario.Faults)
-	r, err := got.Scenario.Run(scenarios.Options{WithoutFaults: true})
+	r, err := run.Run(got.Scenario, scenarios.Options{WithoutFaults: true})
 	require.NoError(t, err)
 	assert.NotEqual(t, got.Signature, campaign.SignatureOf(r, nil))
 }
@@ -181,20 +185,20 @@ name = "there is always a way"
 at_end = "drops.link_down == 0 && drops.no_route == 0"
 `
 	plan := "source,target,start,end,latency\na,b,0s,5s,7ms\nb,c,0s,5s,\nb,c,7s,9s,\nd,e,0s,20s,\nd,a,2s,3s,\ne,c,1s,4s,\n"
-	s, err := scenarios.Load(fstest.MapFS{"passes.toml": {Data: []byte(text)}, "plan.csv": {Data: []byte(plan)}}, "passes.toml")
+	s, err := load.File(fstest.MapFS{"passes.toml": {Data: []byte(text)}, "plan.csv": {Data: []byte(plan)}}, "passes.toml")
 	require.NoError(t, err)
 	got, err := campaign.Shrinker{}.Shrink(s)
 	require.NoError(t, err)
 	assert.True(t, got.Done)
-	m, err := got.Scenario.Mesh()
+	m, err := topology.New(got.Scenario)
 	require.NoError(t, err)
 	assert.Equal(t, []string{"a", "b", "c"}, m.IDs(), "the flow keeps its ends")
 	assert.True(t, runWith(t, got.Scenario, "routing.strategy=epidemic").OK)
-	assert.Len(t, got.Scenario.Planned(), 2, "%s", got.Kept)
+	assert.Len(t, topology.Planned(got.Scenario), 2, "%s", got.Kept)
 	assert.True(t, runWith(t, got.Scenario, got.Repair.Set...).OK, got.Repair)
 	assert.Contains(t, got.Kept, "contacts listed explicitly")
-	alone := load(t, string(got.Scenario.TOML()))
-	r, err := alone.Run(scenarios.Options{})
+	alone := mustLoad(t, string(got.Scenario.TOML()))
+	r, err := run.Run(alone, scenarios.Options{})
 	require.NoError(t, err)
 	assert.Equal(t, got.Signature, campaign.SignatureOf(r, nil))
 }

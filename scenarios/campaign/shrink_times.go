@@ -23,7 +23,7 @@ func violationTime(r *scenarios.Result, invariant string) time.Duration {
 
 // endedAtViolation cuts the candidate that has just failed, or returns it as it is if it would no longer fail.
 // Any step may move the violation, so this belongs to the step's attempt, like the runs of guards.
-func (h *shrinking) endedAtViolation(c *scenarios.Scenario) *scenarios.Scenario {
+func (h *shrinking) endedAtViolation(c *schema.Scenario) *schema.Scenario {
 	short := c.Clone()
 	endAfter(short, h.target.violatedAt)
 	if short.Duration < c.Duration && h.allows(short) {
@@ -35,7 +35,7 @@ func (h *shrinking) endedAtViolation(c *scenarios.Scenario) *scenarios.Scenario 
 }
 
 // endAfter ends a scenario soon after a time. It removes the expectations, which were meant for the whole run.
-func endAfter(s *scenarios.Scenario, last time.Duration) {
+func endAfter(s *schema.Scenario, last time.Duration) {
 	end := last.Truncate(timeStep) + timeStep
 	s.Measure, s.Expects = schema.Measure{}, nil
 	s.Faults = slices.DeleteFunc(s.Faults, func(f schema.Fault) bool { return f.At > last })
@@ -62,7 +62,7 @@ func endAfter(s *scenarios.Scenario, last time.Duration) {
 }
 
 // skipStart removes the first part of a run, and moves the remaining faults and traffic forward.
-func skipStart(s *scenarios.Scenario, skipped time.Duration) {
+func skipStart(s *schema.Scenario, skipped time.Duration) {
 	isOver := func(end time.Duration) bool { return end > 0 && end <= skipped }
 	s.Faults = slices.DeleteFunc(s.Faults, func(f schema.Fault) bool { return isOver(f.Until) })
 	s.Traffic = slices.DeleteFunc(s.Traffic, func(t schema.Traffic) bool { return isOver(t.Stop) })
@@ -80,4 +80,4 @@ func skipStart(s *scenarios.Scenario, skipped time.Duration) {
 	s.Duration -= skipped
 }
 
-func hasHealBy(s *scenarios.Scenario) bool { return s.Fuzz != nil && s.Fuzz.HealBy > 0 }
+func hasHealBy(s *schema.Scenario) bool { return s.Fuzz != nil && s.Fuzz.HealBy > 0 }

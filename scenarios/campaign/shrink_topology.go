@@ -5,9 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // topology removes nodes, links and contacts. Nodes go first: they are fewer than links, and take
@@ -21,10 +22,12 @@ func (h *shrinking) topology() {
 	}
 	if h.separable() {
 		h.nodes()
-		h.remove("link", func(s *scenarios.Scenario) int { return len(s.Links) },
-			func(s *scenarios.Scenario, from, to int) { s.Links = slices.Delete(s.Links, from, to) })
-		h.remove("contact", func(s *scenarios.Scenario) int { return len(s.Planned()) },
-			func(s *scenarios.Scenario, from, to int) { s.SetPlan(slices.Delete(s.Planned(), from, to)) })
+		h.remove("link", func(s *schema.Scenario) int { return len(s.Links) },
+			func(s *schema.Scenario, from, to int) { s.Links = slices.Delete(s.Links, from, to) })
+		h.remove("contact", func(s *schema.Scenario) int { return len(topology.Planned(s)) },
+			func(s *schema.Scenario, from, to int) {
+				topology.SetPlan(s, slices.Delete(topology.Planned(s), from, to))
+			})
 	}
 }
 
@@ -32,7 +35,7 @@ func (h *shrinking) topology() {
 func (h *shrinking) separable() bool {
 	switch h.Scenario.Topology.Kind.(type) {
 	case schema.OwnLinks:
-		m, err := h.Scenario.Mesh()
+		m, err := topology.New(h.Scenario)
 		return err == nil && !slices.ContainsFunc(h.Scenario.Links, func(l schema.Links) bool { return effective.HasRange(&l, m.Lookup) })
 	case schema.ContactPlan:
 		return h.planExplicit
@@ -43,17 +46,17 @@ func (h *shrinking) separable() bool {
 // writeOut turns the topology into a list of links, or of contacts.
 func (h *shrinking) writeOut() {
 	const most = 5000
-	if x, planned := h.Scenario.ExplicitPlan(); planned {
-		if len(x.Planned()) > most {
+	if x, planned := edit.ExplicitPlan(h.Scenario); planned {
+		if len(topology.Planned(x)) > most {
 			return
 		}
 		// For a loop, try refuses a step that changes nothing.
 		isListed := h.limits.isLoop && bytes.Equal(x.TOML(), h.Scenario.TOML())
-		h.planExplicit = isListed || h.try("contacts listed explicitly", func(s *scenarios.Scenario) { *s = *x })
+		h.planExplicit = isListed || h.try("contacts listed explicitly", func(s *schema.Scenario) { *s = *x })
 		return
 	}
-	if x, err := h.Scenario.Explicit(); err == nil && len(x.Links) <= most {
-		h.try("links listed explicitly", func(s *scenarios.Scenario) { *s = *x })
+	if x, err := edit.Explicit(h.Scenario); err == nil && len(x.Links) <= most {
+		h.try("links listed explicitly", func(s *schema.Scenario) { *s = *x })
 	}
 }
 
@@ -72,17 +75,17 @@ func removeNodes(ids []string) step {
 	if len(ids) > 1 {
 		what = fmt.Sprintf("%d nodes removed, %s to %s", len(ids), ids[0], ids[len(ids)-1])
 	}
-	return step{what, func(s *scenarios.Scenario) {
+	return step{what, func(s *schema.Scenario) {
 		for _, id := range ids {
-			s.RemoveNode(id)
+			edit.RemoveNode(s, id)
 		}
 	}}
 }
 
 // nodeIDs returns the nodes of a scenario, or nil if its topology is invalid. It omits
 // Sybil identities, which can't be removed on their own.
-func nodeIDs(s *scenarios.Scenario) (ids []string) {
-	m, err := s.Mesh()
+func nodeIDs(s *schema.Scenario) (ids []string) {
+	m, err := topology.New(s)
 	if err != nil {
 		return nil
 	}
@@ -100,7 +103,7 @@ func (h *shrinking) restoreKind() {
 		return
 	}
 	for _, kind := range possibleKinds(h.Scenario) {
-		if h.try("topology "+schema.KindName(kind), func(s *scenarios.Scenario) {
+		if h.try("topology "+schema.KindName(kind), func(s *schema.Scenario) {
 			s.Topology.Kind, s.Links, s.Nodes = kind, nil, paramEntries(s.Nodes)
 		}) {
 			return
@@ -109,11 +112,11 @@ func (h *shrinking) restoreKind() {
 }
 
 // possibleKinds returns the topology kinds to try for the number of nodes.
-func possibleKinds(s *scenarios.Scenario) []schema.TopologyKind {
+func possibleKinds(s *schema.Scenario) []schema.TopologyKind {
 	if _, own := s.Topology.Kind.(schema.OwnLinks); !own {
 		return nil
 	}
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	if err != nil {
 		return nil
 	}

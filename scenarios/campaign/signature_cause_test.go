@@ -8,6 +8,8 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 )
 
 // A failure is named after what became of the messages that its expectation is about.
@@ -49,9 +51,9 @@ name = "all arrive"
 		"traffic.classes.near.lost == 0":           "expectation all arrive: loss",
 		"control.envelopes == 0":                   "expectation all arrive",
 	} {
-		s, err := scenarios.LoadBytes([]byte(text+"at_end = \""+expression+"\"\n"), "x.toml")
+		s, err := load.Bytes([]byte(text+"at_end = \""+expression+"\"\n"), "x.toml")
 		require.NoError(t, err)
-		assert.Equal(t, want, campaign.SignatureOf(s.Run(scenarios.Options{})), expression)
+		assert.Equal(t, want, campaign.SignatureOf(run.Run(s, scenarios.Options{})), expression)
 	}
 }
 
@@ -62,7 +64,7 @@ func TestUnsentMessagesAreNotUnderWay(t *testing.T) {
 		{"traffic.delivered >= 80", "1s", "node_down"},
 		{"traffic.delivered == traffic.expected", "0s", "messages under way at the end"},
 	} {
-		s := load(t, `version = 5
+		s := mustLoad(t, `version = 5
 duration = "10s"
 topology = { kind = "line", nodes = 2 }
 link.latency = "300ms"

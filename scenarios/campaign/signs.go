@@ -7,6 +7,7 @@ import (
 	"meshsim/explain/weakdisk"
 	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/verdict/failure"
 )
 
@@ -14,15 +15,15 @@ import (
 // Other cases have none.
 func (c *Campaign) signsOfCase(ran *Case) []string {
 	r := ran.Result
-	if r == nil || len(r.Failures) == 0 || len(oracle.FatalFailures(r)) > 0 || !liveness.Applies(ran.Scenario, r.Failures[0].At) {
+	if r == nil || len(r.Failures) == 0 || len(oracle.FatalFailures(r)) > 0 || !liveness.Applies((*schema.Scenario)(ran.Scenario), r.Failures[0].At) {
 		return nil
 	}
-	signs, _ := signsOf(ran.Scenario, c.Stop) // after Stop, the failure still counts
+	signs, _ := signsOf((*schema.Scenario)(ran.Scenario), c.Stop) // after Stop, the failure still counts
 	return signs
 }
 
 // signsOf names the signs of a scenario's hosts.
-func signsOf(s *scenarios.Scenario, stop func() bool) ([]string, error) {
+func signsOf(s *schema.Scenario, stop func() bool) ([]string, error) {
 	signs, err := liveness.Find(s, scenarios.Options{Stop: stop, OutcomeOnly: true, NoDigest: true})
 	if err != nil {
 		return nil, err
@@ -36,7 +37,7 @@ func (c *Campaign) safeOnExt4(o *seedResult) bool {
 	return o.failed.Signature != "" && !byOracle && needsWeakDisk(o.scenario, c.Stop)
 }
 
-func needsWeakDisk(s *scenarios.Scenario, stop func() bool) bool {
+func needsWeakDisk(s *schema.Scenario, stop func() bool) bool {
 	return weakdisk.Needed(s, scenarios.Options{Stop: stop, NoDigest: true})
 }
 

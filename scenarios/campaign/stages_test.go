@@ -5,11 +5,13 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/scenarios"
 )
 
 func TestEachStageCountsItsRuns(t *testing.T) {
 	t.Parallel()
-	c := &Campaign{Scenario: alwaysFailing(t), Seed: 1, Runs: 1, Workers: 2, Attempts: 40}
+	c := &Campaign{Scenario: (*scenarios.Scenario)(alwaysFailing(t)), Seed: 1, Runs: 1, Workers: 2, Attempts: 40}
 	var order []string
 	counts := map[string]int{}
 	c.OnStage = func(stage string, runs int) {

@@ -8,11 +8,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 )
 
 func TestAStoppedSeedReportsItsFinishedRuns(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "10s"
 topology = { kind = "ring", nodes = 4 }
 traffic = [{ from = "n0", to = "n2", rate = "10/s" }]
@@ -21,8 +23,8 @@ expect = [{ at_end = "traffic.out_of_hops == 0" }]`), "ring.toml")
 	require.NoError(t, err)
 	// search calls end after so many runs.
 	search := func(runs int, end func(*Campaign)) *Report {
-		c := &Campaign{Scenario: s, Seed: 1, Runs: 2, Faults: true, Workers: 1, Time: time.Hour}
-		c.Watch = func(*scenarios.Scenario) func(bool) {
+		c := &Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 2, Faults: true, Workers: 1, Time: time.Hour}
+		c.Watch = func(*schema.Scenario) func(bool) {
 			return func(bool) {
 				if runs--; runs == 0 {
 					end(c)
@@ -54,11 +56,11 @@ expect = [{ at_end = "traffic.out_of_hops == 0" }]`), "ring.toml")
 
 func TestASearchAlwaysMakesItsFirstRun(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 2 }`), "line.toml")
 	require.NoError(t, err)
-	c := &Campaign{Scenario: s, Seed: 1, Workers: 1, Time: time.Nanosecond}
+	c := &Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Workers: 1, Time: time.Nanosecond}
 	r, err := c.Run()
 	require.NoError(t, err)
 	assert.Equal(t, 1, r.Runs)

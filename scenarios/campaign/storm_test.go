@@ -11,6 +11,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -51,12 +52,12 @@ func wrappedIn(wrap func(plainWrapper) mesh.Node) func(world.NodeEnv) (mesh.Node
 func newFirstFree(world.NodeEnv) (mesh.ForwardingPolicy, error) { return firstFree{}, nil }
 
 func stormCampaign(t *testing.T, judge string, code scenarios.Options) *Campaign {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "2s"
 topology = { kind = "line", nodes = 3 }
 fuzz = { kinds = ["link_down"]`+judge+` }`), "storm.toml")
 	require.NoError(t, err)
-	return &Campaign{Scenario: s.WithNodes(code), Seed: 2, Runs: 1, Faults: true}
+	return &Campaign{Scenario: (*scenarios.Scenario)(assemble.WithNodes(s, code)), Seed: 2, Runs: 1, Faults: true}
 }
 
 const (

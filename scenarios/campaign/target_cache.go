@@ -5,7 +5,6 @@ import (
 	"sync"
 
 	"meshsim/explain/fixes"
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 )
@@ -21,15 +20,15 @@ type runKey [sha256.Size]byte
 var uncacheable runKey
 
 // runsUserCode reports whether a scenario has nodes or checks in Go, programs or hosts.
-func runsUserCode(s *scenarios.Scenario) bool {
-	raw := (*schema.Scenario)(s)
-	hasGoCode := !s.Code().IsZero() || assemble.Describe(raw).Any()
+func runsUserCode(s *schema.Scenario) bool {
+	raw := s
+	hasGoCode := !assemble.CodeOf(s).IsZero() || assemble.Describe(raw).Any()
 	return hasGoCode || assemble.HasPrograms(raw) || assemble.HasHosts(raw)
 }
 
 // keyOf trusts only meshsim's own code to be deterministic. Repeating a result of the user's code would hide a run
 // that differs, and so could keep a step after which the scenario fails only now and then.
-func keyOf(s *scenarios.Scenario) runKey {
+func keyOf(s *schema.Scenario) runKey {
 	if runsUserCode(s) {
 		return uncacheable
 	}

@@ -7,6 +7,9 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/verdict/failure"
@@ -18,7 +21,7 @@ topology = { kind = "line", nodes = 3 }
 traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "500ms", stop = "1s" }]
 expect = [{ name = "arrive", at_end = "traffic.lost == 0" }]`
 
-func arrivalTarget(s *scenarios.Scenario) (t *target, runs *int) {
+func arrivalTarget(s *schema.Scenario) (t *target, runs *int) {
 	id := failure.Identity{Kind: failure.Expectation, Name: "arrive", Expr: "traffic.lost == 0"}
 	t = newTarget(s, failure.Recorded{Identity: id}, nil, nil)
 	t.expectation = id
@@ -28,20 +31,20 @@ func arrivalTarget(s *scenarios.Scenario) (t *target, runs *int) {
 }
 
 func TestARepeatedScenarioRunsOnce(t *testing.T) {
-	s := must(scenarios.LoadBytes([]byte(cachedLine), "line.toml"))
+	s := must(load.Bytes([]byte(cachedLine), "line.toml"))
 	target, runs := arrivalTarget(s)
 	first := target.outcome(s)
 	assert.Equal(t, first, target.outcome(s.Clone()), "its events are charged again")
 	assert.Empty(t, target.failing(s.Clone(), false))
 	assert.Equal(t, 1, *runs)
 
-	tooFewHops := must(s.With(scenarios.WithSet("routing.max_hops=1")))
+	tooFewHops := must(load.With(s, scenarios.WithSet("routing.max_hops=1")))
 	assert.Equal(t, scenarios.Failed, target.outcome(tooFewHops).Verdict)
 	assert.NotEmpty(t, target.failing(tooFewHops.Clone(), false))
 }
 
 func TestAnInterruptedRunIsRepeated(t *testing.T) {
-	s := must(scenarios.LoadBytes([]byte(cachedLine), "line.toml", scenarios.WithSet("traffic[0].interval=100us")))
+	s := must(load.Bytes([]byte(cachedLine), "line.toml", scenarios.WithSet("traffic[0].interval=100us")))
 	target, _ := arrivalTarget(s)
 	target.maxEvents = 1
 	assert.Empty(t, target.outcome(s).Verdict)
@@ -65,7 +68,7 @@ func (p flaky) Next(_ mesh.View, _ *mesh.Envelope, _ sim.NodeID, buf []sim.NodeI
 func TestTheCacheHidesNoCodeThatIsNotDeterministic(t *testing.T) {
 	var isBroken bool
 	policy := func(env world.NodeEnv) (mesh.ForwardingPolicy, error) { return flaky{env.Self, &isBroken}, nil }
-	s := must(scenarios.LoadBytes([]byte(cachedLine), "line.toml")).WithNodes(scenarios.Options{NewPolicy: policy})
+	s := assemble.WithNodes(must(load.Bytes([]byte(cachedLine), "line.toml")), scenarios.Options{NewPolicy: policy})
 	target, _ := arrivalTarget(s)
 	assert.Equal(t, scenarios.Passed, target.outcome(s.Clone()).Verdict)
 	isBroken = true

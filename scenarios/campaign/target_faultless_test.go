@@ -6,11 +6,12 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 )
 
 func TestAPassWithoutFaultsSaysNothingAboutTheRunWithThem(t *testing.T) {
 	const cut = `fault = [{ kind = "link_down", links = "n1-n2", at = "0s" }]`
-	s := must(scenarios.LoadBytes([]byte(cachedLine+"\n"+cut), "line.toml"))
+	s := must(load.Bytes([]byte(cachedLine+"\n"+cut), "line.toml"))
 	const faultless = true
 	target, _ := arrivalTarget(s)
 	assert.Empty(t, target.failing(s.Clone(), faultless))

@@ -9,6 +9,10 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
@@ -32,11 +36,11 @@ func (p towards) Next(_ mesh.View, e *mesh.Envelope, _ sim.NodeID, buf []sim.Nod
 }
 
 // probedLine turns off local_state, so that a custom policy's routes are probed again after every event.
-func probedLine(t *testing.T, text string) (s *scenarios.Scenario, probes *int64) {
+func probedLine(t *testing.T, text string) (s *schema.Scenario, probes *int64) {
 	t.Helper()
 	probes = new(int64)
 	policy := func(env world.NodeEnv) (mesh.ForwardingPolicy, error) { return towards{env.Self, probes}, nil }
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "20s"
 routing.max_hops = 16
 routing.local_state = false
@@ -45,7 +49,7 @@ topology = { kind = "line", nodes = 10 }
 traffic = [{ from = "n0", to = "n9", arrivals = "periodic", interval = "53ms" }]
 `+text), "line.toml")
 	require.NoError(t, err)
-	return s.WithNodes(scenarios.Options{NewPolicy: policy}), probes
+	return assemble.WithNodes(s, scenarios.Options{NewPolicy: policy}), probes
 }
 
 func TestHeavyProbingIsNotedAndCharged(t *testing.T) {
@@ -53,7 +57,7 @@ func TestHeavyProbingIsNotedAndCharged(t *testing.T) {
 	t.Parallel()
 	s, probes := probedLine(t, `expect = [{ always = "routing.converged" }, { at_end = "traffic.delivered == 0" }]`)
 	var notedAt []int64
-	r := must(s.Run(scenarios.Options{OnNote: func(note string) {
+	r := must(run.Run(s, scenarios.Options{OnNote: func(note string) {
 		assert.Contains(t, note, "route checks make this run slow")
 		notedAt = append(notedAt, *probes)
 	}}))
@@ -68,7 +72,7 @@ func TestRepairAbandonsRerunThatProbesHeavily(t *testing.T) {
 	t.Parallel()
 	s, probes := probedLine(t, `adversary = [{ nodes = "n4", behaviour = "blackhole" }]
 expect = [{ always = "routing.honest.converged" }]`)
-	failed := must(s.Run(scenarios.Options{OnNote: func(note string) { t.Error(note) }}))
+	failed := must(run.Run(s, scenarios.Options{OnNote: func(note string) { t.Error(note) }}))
 	repair := Repairer{Events: 100_000}.Repair(s, failed)
 	assert.Empty(t, repair.Causes, "an abandoned run is no pass")
 	assert.False(t, repair.Done)

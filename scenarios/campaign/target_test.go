@@ -8,6 +8,7 @@ import (
 
 	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
@@ -78,9 +79,9 @@ expect = [
 ]
 `
 
-func recording(t *testing.T, recorded string) *scenarios.Scenario {
+func recording(t *testing.T, recorded string) *schema.Scenario {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte(threeFailures), "three.toml")
+	s, err := load.Bytes([]byte(threeFailures), "three.toml")
 	require.NoError(t, err)
 	s.Record = &schema.Record{Engine: 1, Digest: "another", Failure: recorded}
 	return s
@@ -102,7 +103,7 @@ func TestShrinkKeepsTheRecordedExpectation(t *testing.T) {
 		require.NoError(t, err, recorded)
 		require.Len(t, got.Scenario.Expects, 1, recorded)
 		assert.Equal(t, want, got.Scenario.Expects[0].Always+got.Scenario.Expects[0].AtEnd, recorded)
-		assert.Equal(t, got.Signature, SignatureOf(got.Scenario.Run(scenarios.Options{})), recorded)
+		assert.Equal(t, got.Signature, SignatureOf(run.Run(got.Scenario, scenarios.Options{})), recorded)
 	}
 }
 
@@ -136,15 +137,15 @@ func TestAnotherFailureIsRefused(t *testing.T) {
 func TestCampaignSavesTheFailureThatItReports(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	c := Campaign{Scenario: recording(t, ""), Seed: 3, Runs: 2}
+	c := Campaign{Scenario: (*scenarios.Scenario)(recording(t, "")), Seed: 3, Runs: 2}
 	r, err := c.Run()
 	require.NoError(t, err)
 	require.NoError(t, c.Save(r, t.TempDir()))
 	f := r.Signatures[0]
 	assert.Equal(t, "late (at_end: traffic.sent == 0) at 4s", f.Detail)
-	saved, err := scenarios.Load(nil, f.File)
+	saved, err := load.File(nil, f.File)
 	require.NoError(t, err)
-	assert.Equal(t, f.Signature, SignatureOf(saved.Run(scenarios.Options{})))
+	assert.Equal(t, f.Signature, SignatureOf(run.Run(saved, scenarios.Options{})))
 	assert.Equal(t, failure.Identity{Kind: failure.Expectation, Name: "late", Expr: "traffic.sent == 0"}, recordedFailure(saved).Identity)
 }
 
@@ -154,7 +155,7 @@ func TestTheIdentityDecidesUntilTheDescriptionIsEdited(t *testing.T) {
 	const reworded = "the second expectation did not hold"
 	s := recording(t, reworded)
 	s.Record.Identity = failure.Identity{Kind: failure.Expectation, Name: "late", Expr: "drops.no_route == 0"}.Store(reworded)
-	s, err := scenarios.LoadBytes(s.TOML(), "three.toml")
+	s, err := load.Bytes(s.TOML(), "three.toml")
 	require.NoError(t, err)
 	for description, want := range map[string]string{
 		reworded:           "drops.no_route == 0",
@@ -171,20 +172,20 @@ func TestTheIdentityDecidesUntilTheDescriptionIsEdited(t *testing.T) {
 func TestARunIdentifiesItsFailure(t *testing.T) {
 	t.Parallel()
 	s := recording(t, "")
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	assert.Nil(t, r.Record("a property of the caller").Identity)
 	dir := t.TempDir()
-	path, err := run.SaveFailure((*schema.Scenario)(s), dir, r)
+	path, err := run.SaveFailure(s, dir, r)
 	require.NoError(t, err)
-	saved, err := scenarios.Load(nil, path)
+	saved, err := load.File(nil, path)
 	require.NoError(t, err)
 	want := failure.Identity{Kind: failure.Expectation, Name: "early", Expr: "traffic.sent < 2"}
 	assert.Equal(t, want, recordedFailure(saved).Identity)
 
 	saveAs := func(description string) string {
 		saved.Record = &schema.Record{Failure: description, Identity: want.Store(description)}
-		path, err := run.FailureFile((*schema.Scenario)(saved), dir, ".fail.toml").Save()
+		path, err := run.FailureFile(saved, dir, ".fail.toml").Save()
 		require.NoError(t, err)
 		return path
 	}

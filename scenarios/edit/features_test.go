@@ -6,7 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
 	"meshsim/tests/testsize"
 )
 
@@ -14,13 +15,13 @@ import (
 func TestFeatures(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	all := scenarios.Features()
+	all := edit.Features()
 	for _, f := range []string{"link.loss", "links.loss", "fault.kind=crash", "fault.crash.lose=state", "topology.random.connected",
 		"traffic.to=each", "routing.strategy=static", "node_defaults.start=uniform", "measure.warmup", "latency=pareto", "latency.pareto.max", "links.latency"} {
 		assert.Contains(t, all, f)
 	}
 	assert.NotContains(t, all, "record.digest")
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "1s"
 [topology]
 kind = "random"
@@ -41,7 +42,7 @@ at = "500ms"
 lose = "state"
 `), "test.toml")
 	require.NoError(t, err)
-	used := s.Features()
+	used := edit.FeaturesOf(s)
 	assert.Subset(t, all, used)
 	for _, f := range []string{"link.loss", "fault.kind=crash", "fault.crash.lose=state", "topology.random.connected", "traffic.to=each",
 		"routing.strategy=shortest_path", "node_defaults.start=uniform", "traffic.rate"} {
@@ -50,9 +51,9 @@ lose = "state"
 	for _, f := range []string{"link.duplicate", "links.loss", "fault.kind=pause", "traffic.to=random", "traffic.interval", "node_defaults.start=fixed"} {
 		assert.NotContains(t, used, f)
 	}
-	for _, e := range scenarios.Library() {
-		s, err := scenarios.Load(nil, e.Name)
+	for _, e := range load.Library() {
+		s, err := load.File(nil, e.Name)
 		require.NoError(t, err)
-		assert.Subset(t, all, s.Features(), e.Name)
+		assert.Subset(t, all, edit.FeaturesOf(s), e.Name)
 	}
 }

@@ -11,13 +11,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 )
 
-func importOf(name, text string, options ...scenarios.Option) (*scenarios.Scenario, error) {
-	return scenarios.Import(fstest.MapFS{name: {Data: []byte(text)}}, name, options...)
+func importOf(name, text string, options ...schema.Option) (*schema.Scenario, error) {
+	return edit.Import(fstest.MapFS{name: {Data: []byte(text)}}, name, options...)
 }
 
 // What stands in a file that is no network, or not quite, is told so that its user
@@ -89,7 +92,7 @@ func TestImportOfZeroLatency(t *testing.T) {
 	for _, set := range []string{"link.zero_latency=true", "link={zero_latency=true}"} {
 		s, err := importOf("n.json", text, scenarios.WithSet(set, "duration=\"20s\""))
 		require.NoError(t, err)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		assert.Zero(t, m.Links[0].Latency.Least())
 		passes(t, s)
@@ -104,7 +107,7 @@ func TestImportSharesValues(t *testing.T) {
 	const text = "from,to,latency_ms,bandwidth_mbps,loss\na,b,3,100,1%\nb,c,3,100,2%\n"
 	s := importText(t, "n.csv", text)
 	assert.Contains(t, string(s.TOML()), "[link]\nlatency = \"3ms\"\nbandwidth = \"100Mbit/s\"\n\n[[links]]\nbetween = [\"a\", \"b\"]\nloss = \"1%\"\n")
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	for _, l := range m.Links {
 		assert.Equal(t, 3*time.Millisecond, l.Latency.Least())
@@ -175,13 +178,13 @@ func TestForeignText(t *testing.T) {
 		"20 1 2\n":                             "it looks like a contact plan",
 		"a contact +0 +10 1 2 100\n":           "it looks like a contact plan",
 	} {
-		_, err := scenarios.LoadReader(nil, strings.NewReader(text), "<stdin>")
+		_, err := load.Reader(nil, strings.NewReader(text), "<stdin>")
 		assert.ErrorContains(t, err, want, text)
 	}
-	_, err := scenarios.LoadReader(nil, strings.NewReader("{}"), "n.txt")
+	_, err := load.Reader(nil, strings.NewReader("{}"), "n.txt")
 	assert.ErrorContains(t, err, "use scenario import n.txt --format json")
 	for _, text := range []string{"version = ", "graph = {", "[topology\nkind = \"file\"", "version 1"} {
-		_, err = scenarios.LoadReader(nil, strings.NewReader(text), "<stdin>")
+		_, err = load.Reader(nil, strings.NewReader(text), "<stdin>")
 		assert.NotContains(t, err.Error(), "looks like", text)
 	}
 }

@@ -64,7 +64,7 @@ func TestImportKeepsIdentitiesAndGaps(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s, said := importAll(c.set, nil, c.files...)
 			require.NotNil(t, s, said)
-			m, err := s.Mesh()
+			m, err := topology.New(s)
 			require.NoError(t, err)
 			assert.ElementsMatch(t, strings.Fields(c.nodes), m.IDs())
 			assert.Equal(t, c.links, linksOf(t, s))

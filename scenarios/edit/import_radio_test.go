@@ -9,7 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/schema"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 )
@@ -29,7 +31,7 @@ func TestImportRadios(t *testing.T) {
 		{"name,x,y\na,0,0\nb,2900,0\nc,0,2900\nd,2900,2900\n", "radio.preset=long_fast topology.range=3km"}, // hidden relays
 		{ferry, "radio.preset=long_fast topology.range=2km"},
 	} {
-		s, err := scenarios.ImportReader(strings.NewReader(c.file), "nodes.csv", "csv", scenarios.WithSet(strings.Fields(c.set)...))
+		s, err := edit.ImportReader(strings.NewReader(c.file), "nodes.csv", "csv", scenarios.WithSet(strings.Fields(c.set)...))
 		require.NoError(t, err, c.set)
 		for warning := range strings.Lines(scenariotest.Warnings(s)) {
 			assert.Equal(t, "managed_flood", s.Routing.Strategy, warning)
@@ -42,7 +44,7 @@ func TestImportRadios(t *testing.T) {
 		assert.Equal(t, scenarios.Passed, result.Verdict, c.set)
 		assert.Less(t, result.Metrics.Radio.Busy.Max, 0.1, c.set)
 	}
-	_, err := scenarios.ImportReader(strings.NewReader(town), "nodes.csv", "csv", scenarios.WithSet("radio.preset=long_fast", "radio.header=255", "topology.range=5km"))
+	_, err := edit.ImportReader(strings.NewReader(town), "nodes.csv", "csv", scenarios.WithSet("radio.preset=long_fast", "radio.header=255", "topology.range=5km"))
 	assert.ErrorContains(t, err, "--set: radio.header = 255")
 }
 
@@ -55,7 +57,7 @@ func TestMeshtasticPresetsFlood(t *testing.T) {
 		"radio.preset=wifi":                                     "shortest_path 8",
 		"radio.preset=ieee802154":                               "shortest_path 8",
 	} {
-		s, err := scenarios.ImportReader(strings.NewReader(line), "links.csv", "csv", scenarios.WithSet(strings.Fields(set)...))
+		s, err := edit.ImportReader(strings.NewReader(line), "links.csv", "csv", scenarios.WithSet(strings.Fields(set)...))
 		require.NoError(t, err, set)
 		assert.Equal(t, want, fmt.Sprint(s.Routing.Strategy, " ", s.Routing.MaxHops), set)
 		assert.Equal(t, scenarios.Passed, scenariotest.Run(t, s, scenarios.Options{}).Verdict, set)
@@ -68,7 +70,7 @@ func TestImportedFloodFailsWhenItDegrades(t *testing.T) {
 		grid += fmt.Sprintf("h%d,%d,%d\n", i, i%5*2900, i/5*2900)
 	}
 	radios := scenarios.WithSet("radio.preset=long_fast", "topology.range=3km")
-	s, err := scenarios.ImportReader(strings.NewReader(grid), "grid.csv", "csv", radios)
+	s, err := edit.ImportReader(strings.NewReader(grid), "grid.csv", "csv", radios)
 	require.NoError(t, err)
 	assert.Contains(t, s.Expects[0].Name, "a low target")
 	for set, want := range map[string]string{
@@ -77,7 +79,7 @@ func TestImportedFloodFailsWhenItDegrades(t *testing.T) {
 		"routing.max_hops=1": scenarios.Failed,
 		"traffic[0].interval=1s traffic[0].stop=10s": scenarios.Failed,
 	} {
-		changed, err := s.With(scenarios.WithSet(strings.Fields(set)...))
+		changed, err := load.With(s, scenarios.WithSet(strings.Fields(set)...))
 		require.NoError(t, err, set)
 		assert.Equal(t, want, scenariotest.Run(t, changed, scenarios.Options{}).Verdict, set)
 	}
@@ -88,12 +90,12 @@ func TestImportedIslandsFailUntilTheyAreConnected(t *testing.T) {
 		{"name,x,y\na,0,0\nb,1000,0\nc,2000,0\nd,2000,7250\ne,2000,8000\n", "3 of the 5", "7.3km"},
 		{"name,lat,lon\na,47,8\nb,47.1,8\nc,47.2,8\n", "1 of the 3", "12km"},
 	} {
-		s, err := scenarios.ImportReader(strings.NewReader(c.file), "nodes.csv", "csv", scenarios.WithSet("radio.preset=long_fast", "topology.range=5km"))
+		s, err := edit.ImportReader(strings.NewReader(c.file), "nodes.csv", "csv", scenarios.WithSet("radio.preset=long_fast", "topology.range=5km"))
 		require.NoError(t, err)
-		notes := (*schema.Scenario)(s).Origin().Notes
+		notes := s.Origin().Notes
 		assert.Regexp(t, "has only "+c.group+" nodes.* links of up to "+c.needs+"$", notes[len(notes)-1].Message)
 		assert.Equal(t, scenarios.Failed, scenariotest.Run(t, s, scenarios.Options{}).Verdict)
-		s, err = s.With(scenarios.WithSet("topology.range=" + c.needs))
+		s, err = load.With(s, scenarios.WithSet("topology.range="+c.needs))
 		require.NoError(t, err)
 		assert.Equal(t, scenarios.Passed, scenariotest.Run(t, s, scenarios.Options{}).Verdict)
 	}
@@ -108,7 +110,7 @@ func TestImportChoosesETXWhereItApplies(t *testing.T) {
 		"radio.preset=wifi routing.strategy=direct":     "",
 		"radio.preset=long_fast":                        "",
 	} {
-		s, err := scenarios.ImportReader(strings.NewReader(links), "map.csv", "csv", scenarios.WithSet(strings.Fields(set)...))
+		s, err := edit.ImportReader(strings.NewReader(links), "map.csv", "csv", scenarios.WithSet(strings.Fields(set)...))
 		require.NoError(t, err, set)
 		assert.Equal(t, want, s.Routing.Metric, set)
 	}
@@ -117,8 +119,8 @@ func TestImportChoosesETXWhereItApplies(t *testing.T) {
 func TestImportedTunnelsStayWires(t *testing.T) {
 	for _, column := range []string{"type", "link_type"} {
 		s := importText(t, "map.csv", "source,target,tq,"+column+"\np,q,0.2,wifi\np,q,1,vpn\np,r,1,wifi\n")
-		assert.Empty(t, s.Warnings())
-		s, err := s.With(scenarios.WithSet("radio.preset=wifi"))
+		assert.Empty(t, run.InputWarnings(s))
+		s, err := load.With(s, scenarios.WithSet("radio.preset=wifi"))
 		require.NoError(t, err)
 		m, _ := scenariotest.Graph(t, s)
 		assert.False(t, m.Link(0, 1).Radio, column)

@@ -12,6 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/tests/scenariotest"
@@ -25,21 +28,21 @@ const (
 )
 
 // importAll imports pairs of names and texts, and returns the scenario and all that was said.
-func importAll(set string, assume []string, files ...string) (s *scenarios.Scenario, said string) {
+func importAll(set string, assume []string, files ...string) (s *schema.Scenario, said string) {
 	var names []string
 	for i := 0; i < len(files); i += 2 {
 		names = append(names, files[i])
 	}
-	s, err := scenarios.ImportFiles(scenariotest.Files(files...), names, scenarios.WithSet(strings.Fields(set)...), scenarios.WithAssume(assume...))
+	s, err := edit.ImportFiles(scenariotest.Files(files...), names, scenarios.WithSet(strings.Fields(set)...), schema.WithAssume(assume...))
 	if err != nil {
 		return nil, err.Error()
 	}
-	return s, fmt.Sprint(s.ImportNotes())
+	return s, fmt.Sprint(s.Origin().Notes)
 }
 
 // linksOf lists the directions of a mesh's links, with the path losses of those between radios.
-func linksOf(t *testing.T, s *scenarios.Scenario) string {
-	m, err := s.Mesh()
+func linksOf(t *testing.T, s *schema.Scenario) string {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	var all []string
 	for _, l := range m.Links {
@@ -129,7 +132,7 @@ func TestSitesBesideLinks(t *testing.T) {
 	geoJSON := `{"type":"FeatureCollection","features":[` + fmt.Sprintf(point, "hall", `,"uplink":"1Mbit/s"`, "-2.6,54.46") +
 		fmt.Sprintf(point, "farm", "", "-2.61,54.5") +
 		`{"type":"Feature","properties":{"mtu":900},"geometry":{"type":"LineString","coordinates":[[-2.6,54.46],[0,0],[-2.61,54.5]]}}]}`
-	all := []*scenarios.Scenario{
+	all := []*schema.Scenario{
 		scenariotest.MustParse(t, scenariotest.FileTopology+`sites = "s.csv"`, "l.csv", links, "s.csv", sites),
 		scenariotest.MustParse(t, "[topology]\nkind = \"file\"\npath = \"n.geojson\"", "n.geojson", geoJSON),
 	}
@@ -142,7 +145,7 @@ func TestSitesBesideLinks(t *testing.T) {
 		all = append(all, s)
 	}
 	for i, s := range all {
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		farm, hall := m.Nodes[0], m.Nodes[1]
 		got := fmt.Sprint(linksOf(t, s), farm.Place.Y, hall.Place.X, int64(hall.Uplink.Bandwidth), m.Links[0].MTU)
@@ -157,12 +160,12 @@ func TestScenarioFollowsItsSites(t *testing.T) {
 		"a.csv", "name,x,y\np,0,0\nq,5000,0\nr,0,900\n", "b.csv", "name,x,y\np,9000,0\n")
 	assert.Equal(t, "p>q p>r q>p q>r r>p r>q", linksOf(t, s))
 	assert.NotContains(t, string(s.TOML()), `"p"`)
-	whole, err := s.SelfContained()
+	whole, err := assemble.SelfContained(s)
 	require.NoError(t, err)
-	reloaded, err := scenarios.LoadReader(scenariotest.Files(), bytes.NewReader(whole.TOML()), "y.toml")
+	reloaded, err := load.Reader(scenariotest.Files(), bytes.NewReader(whole.TOML()), "y.toml")
 	require.NoError(t, err)
 	assert.Equal(t, linksOf(t, s), linksOf(t, reloaded))
-	other, err := s.With(scenarios.WithSet("topology.sites=b.csv"))
+	other, err := load.With(s, scenarios.WithSet("topology.sites=b.csv"))
 	require.NoError(t, err)
 	assert.Empty(t, linksOf(t, other))
 }
@@ -183,8 +186,8 @@ $node_(2) set Y_ 5.0
 func TestNodesComeAndGo(t *testing.T) {
 	t.Parallel()
 	const activity = "$ns_ at 0.0 \"$g(0) start\"\n$ns_ at 5.5 \"$g(0) stop\"\n$ns_ at 5.0 \"$g(1) start\"\n$ns_ at 7.0 \"$g(1) stop\"\n"
-	contactsOf := func(s *scenarios.Scenario) (text string) {
-		m, err := s.Mesh()
+	contactsOf := func(s *schema.Scenario) (text string) {
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		for _, c := range m.Contacts {
 			if c.From < c.To {
@@ -195,7 +198,7 @@ func TestNodesComeAndGo(t *testing.T) {
 	}
 	const recorded, active = "0-2 0s-2s 1-2 5s-6s ", "0-1 5s-5.5s 0-2 0s-5.5s 1-2 5s-7s "
 	for keys, want := range map[string]string{"": "", `present = "always"`: "", `present = "recorded"`: recorded, `activity = "a.tcl"`: active} {
-		s, err := scenarios.Load(scenariotest.Files("x.toml", "version = 5\nduration = \"10s\"\ntopology = { kind = \"field\", range = \"100m\" }\n"+
+		s, err := load.File(scenariotest.Files("x.toml", "version = 5\nduration = \"10s\"\ntopology = { kind = \"field\", range = \"100m\" }\n"+
 			"[[mobility]]\nkind = \"file\"\npath = \"m.tcl\"\n"+keys, "m.tcl", cars, "a.tcl", activity), "x.toml")
 		require.NoError(t, err)
 		assert.Equal(t, want, contactsOf(s), keys)
@@ -224,16 +227,16 @@ func TestFlowFilesAsPeopleHaveThem(t *testing.T) {
 	}
 	for _, text := range texts {
 		s := scenariotest.MustParse(t, scenario, "f.csv", text)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
-		flows, err := s.Flows(m, 0)
+		flows, err := topology.Flows(s, m, 0)
 		require.NoError(t, err)
 		assert.Equal(t, "[{0 1 1.5s 0s 5000 1} {1 0 7s 0s 20000 1}]", fmt.Sprint(flows), text)
 	}
 
 	s := scenariotest.MustParse(t, scenario, "f.csv", "time,from,to,class,deadline_ms,kind,reply size\n"+
 		"08:00:00,n0,n1,voice,0.5,,\n08:00:00.25,n1,n0,bulk,,requests,900\n")
-	assert.Equal(t, "t1-2", topology.Completed((*schema.Scenario)(s).WithDefaults()).Traffic[1].Name)
+	assert.Equal(t, "t1-2", topology.Completed(s.WithDefaults()).Traffic[1].Name)
 	traffic := scenariotest.Run(t, s, scenarios.Options{}).Metrics.Traffic
 	assert.Len(t, traffic.Classes, 2)
 	assert.EqualValues(t, 1, traffic.Late)
@@ -288,16 +291,16 @@ func TestAssumptionsReachEachFile(t *testing.T) {
 	files := scenariotest.Files(
 		"x.toml", "version = 5\nduration = \"1h\"\ntopology = { kind = \"contacts\", path = \"c.dat\" }\ntraffic = [{ file = \"f.csv\" }]\n",
 		"c.dat", "1\t2\t100\t340\t1\t0\n2\t3\t900\t1200\t1\t0\n", "f.csv", "Von,to,Wann,size\n1,2,2,5\n")
-	_, err := scenarios.Load(files, "x.toml")
+	_, err := load.File(files, "x.toml")
 	assume := []string{advice.FindStringSubmatch(err.Error())[1], "f.csv:Von=source", "f.csv:Wann=start", "f.csv:start=min", "f.csv:size=kB"}
-	s, err := scenarios.Load(files, "x.toml", scenarios.WithAssume(assume...))
+	s, err := load.File(files, "x.toml", schema.WithAssume(assume...))
 	require.NoError(t, err)
-	m, _ := s.Mesh()
-	flows, _ := s.Flows(m, 0)
+	m, _ := topology.New(s)
+	flows, _ := topology.Flows(s, m, 0)
 	assert.Equal(t, "[{0 1 2m0s 0s 5000 1}] 4", fmt.Sprint(flows, len(m.Links)))
 
 	for _, unused := range []string{"x=km", "loss=percent", "size=kB", "f.csv:weight=size", "other.csv:decimal=comma", "layout=matrix"} {
-		s, err = scenarios.Load(files, "x.toml", scenarios.WithAssume(append(assume, unused)...))
+		s, err = load.File(files, "x.toml", schema.WithAssume(append(assume, unused)...))
 		require.NoError(t, err)
 		assert.Contains(t, scenariotest.Warnings(s), unused+`": was not used`)
 	}
@@ -332,7 +335,7 @@ func TestTracksShareTimeZero(t *testing.T) {
 		imported, said := importAll("topology.range=50m", nil, files...)
 		require.NotNil(t, imported, said)
 		assert.Equal(t, want, linksOf(t, imported))
-		named, err := scenarios.Load(scenariotest.Files(append(files, "x.toml", `version = 5
+		named, err := load.File(scenariotest.Files(append(files, "x.toml", `version = 5
 duration = "9h"
 topology = { kind = "field", range = "50m" }
 mobility = [{ kind = "file", path = "p.csv" }, { kind = "file", path = "q.csv" }]`)...), "x.toml")
@@ -353,7 +356,7 @@ func TestIncludedSitesFollowTheRulesOfOtherFiles(t *testing.T) {
 	t.Parallel()
 	const inner = "topology = { kind = \"field\", range = \"1km\", sites = \"s.csv\" }\n"
 	for name, want := range map[string]string{"in/a.toml": "<nil>", "in/a.fail.toml": "is not embedded"} {
-		_, err := scenarios.Load(scenariotest.Files(
+		_, err := load.File(scenariotest.Files(
 			"x.toml", "version = 5\nduration = \"1s\"\ninclude = [\""+name+"\"]\n", name, inner, "in/s.csv", "name,x,y\np,0,0\n"), "x.toml")
 		assert.Contains(t, fmt.Sprint(err), want)
 	}

@@ -12,13 +12,16 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 )
 
-func importText(t require.TestingT, name, text string) *scenarios.Scenario {
-	s, err := scenarios.Import(fstest.MapFS{name: {Data: []byte(text)}}, name)
+func importText(t require.TestingT, name, text string) *schema.Scenario {
+	s, err := edit.Import(fstest.MapFS{name: {Data: []byte(text)}}, name)
 	require.NoError(t, err)
 	return s
 }
@@ -100,7 +103,7 @@ func TestImportOfPlaces(t *testing.T) {
 	text := string(s.TOML())
 	assert.Contains(t, text, "\n[link]\ngeo = true\n")
 	assert.NotContains(t, text, "latency =")
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	for ends, want := range map[string]schema.Duration{"s v": 5693, "d s": 8206, "d v": 7518} { // as in the built-in abilene.csv
 		a, b, _ := strings.Cut(ends, " ")
@@ -111,7 +114,7 @@ func TestImportOfPlaces(t *testing.T) {
 	passes(t, s)
 
 	timed := cities + " [latency_us=9] }"
-	m, err = importText(t, "west.dot", timed).Mesh()
+	m, err = topology.New(importText(t, "west.dot", timed))
 	require.NoError(t, err)
 	want := scenariotest.Mesh(t, "[topology]\nkind = \"file\"\npath = \"n.dot\"\n[link]\ngeo = true\n", "n.dot", timed)
 	assert.Equal(t, want.Links, m.Links)
@@ -132,24 +135,24 @@ func TestImportErrors(t *testing.T) {
 		"a.gml": "a.gml:2: node[0].id: is missing from the node; allowed: a node id",
 		"a.csv": "a.csv:1: has no nodes; allowed: at least one",
 	} {
-		s, err := scenarios.Import(files, name)
+		s, err := edit.Import(files, name)
 		assert.Nil(t, s)
 		assert.EqualError(t, err, want)
 	}
-	_, err := scenarios.ImportReader(strings.NewReader("{}"), "<stdin>", "jsn")
+	_, err := edit.ImportReader(strings.NewReader("{}"), "<stdin>", "jsn")
 	assert.EqualError(t, err, "<stdin>: \"jsn\" is not a known format (did you mean \"json\"?); "+
 		"allowed: gml graphml dot gv csv tsv edges edgelist json cyjs geojson yaml yml intra sndlib "+
 		"movements ns_movements tcl gpx one if wml glomo_mobility glomo_nodes txt log xml")
-	_, err = scenarios.ImportReader(strings.NewReader("{"), "<stdin>", "json")
+	_, err = edit.ImportReader(strings.NewReader("{"), "<stdin>", "json")
 	assert.EqualError(t, err, `<stdin>:1: syntax: unexpected end of file`)
 }
 
 // passes runs an imported scenario.
-func passes(t require.TestingT, s *scenarios.Scenario) *scenarios.Result {
-	for _, w := range s.Warnings() { // what lint says of a network is no fault of the import
+func passes(t require.TestingT, s *schema.Scenario) *scenarios.Result {
+	for _, w := range run.InputWarnings(s) { // what lint says of a network is no fault of the import
 		require.Contains(t, w.Message, "if intended, add an expectation on")
 	}
-	result, err := s.Run(scenarios.Options{})
+	result, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	require.Equal(t, scenarios.Passed, result.Verdict, "%s\n%v", s.TOML(), result.Expectations)
 	return result
@@ -247,7 +250,7 @@ func TestImportIsFaithful(t *testing.T) {
 		text := fmt.Sprintf(`{"directed":%t,"nodes":[%s],"links":[%s]}`, directed, strings.Join(nodes, ","), strings.Join(links, ","))
 		imported := importText(t, "net.json", text)
 		want := scenariotest.Mesh(t, "[topology]\nkind = \"file\"\npath = \"net.json\"\n", "net.json", text)
-		got, err := imported.Mesh()
+		got, err := topology.New(imported)
 		require.NoError(t, err)
 		require.Equal(t, want.Nodes, got.Nodes)
 		require.Equal(t, want.Links, got.Links)

@@ -6,15 +6,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/edit"
-	"meshsim/scenarios/schema"
+	"meshsim/scenarios/load"
 )
 
 func TestMergeNode(t *testing.T) {
 	t.Parallel()
 	const header = "version = 5\nduration = '2s'\ntopology.kind = 'links'\n"
-	s, err := scenarios.LoadBytes([]byte(header+`
+	s, err := load.Bytes([]byte(header+`
 links = [{ between = ["a", "b"] }, { between = ["a", "c"] }, { between = ["b", "c"] }, { between = ["b", "d"] }]
 traffic = [{ from = "d", to = "b", rate = "1/s" }, { from = "a", to = "b", rate = "1/s" }]
 fault = [
@@ -23,12 +22,12 @@ fault = [
   { kind = "link_down", links = ["a<->b"], at = "1s" },
 ]`), "x.toml")
 	require.NoError(t, err)
-	want, err := scenarios.LoadBytes([]byte(header+`
+	want, err := load.Bytes([]byte(header+`
 links = [{ between = ["a", "c"] }, { between = ["a", "d"] }]
 traffic = [{ from = "d", to = "a", rate = "1/s" }]
 fault = [{ kind = "link_down", links = ["a<->c", "d->a"], at = "1s" }, { kind = "crash", nodes = "a", at = "1s" }]
 `), "x.toml")
 	require.NoError(t, err)
-	edit.MergeNode((*schema.Scenario)(s), "b", "a")
+	edit.MergeNode(s, "b", "a")
 	assert.Equal(t, string(want.TOML()), string(s.TOML()))
 }

@@ -9,20 +9,24 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // A node that goes is named nowhere any more.
 func TestRemoveNodeThatIsKnown(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte("version = 5\nduration = \"1s\"\n[topology]\nkind = \"links\"\n[[links]]\nbetween = [\"a\", \"b\"]\n[[links]]\nbetween = [\"b\", \"c\"]\n"+
+	s, err := load.Bytes([]byte("version = 5\nduration = \"1s\"\n[topology]\nkind = \"links\"\n[[links]]\nbetween = [\"a\", \"b\"]\n[[links]]\nbetween = [\"b\", \"c\"]\n"+
 		"[[node]]\nid = \"a\"\nanchors = [\"b\", \"c\"]\n[[node]]\nid = \"b\"\n[[node]]\nid = \"c\"\ncapabilities = [\"c\"]\n[node_defaults]\ncapabilities = [\"c\"]\nanchors = [\"c\"]\n[trust]\nanchors = [\"c\"]\n"+
 		"[[knowledge.facts]]\nid = \"c\"\nknown_by = [\"b\", \"c\"]\nwrong_at = [\"c\"]\n"), "x.toml",
 		scenarios.WithSet(`action=[{at="1s",node="a",kind="override",peer="b"},{at="1s",node="a",kind="warn",peer="b",subject="c"},{at="1s",node="a",kind="submit",peer="c"}]`))
 	require.NoError(t, err)
 	less := s.Clone()
-	less.RemoveNode("c")
-	_, err = less.Validate()
+	edit.RemoveNode(less, "c")
+	_, err = run.Validate(less)
 	require.NoError(t, err)
 	text := string(less.TOML())
 	assert.Contains(t, text, "[[action]]\nat = \"1s\"\nnode = \"a\"\nkind = \"override\"\npeer = \"b\"\n")
@@ -36,7 +40,7 @@ func TestRemoveNodeThatIsKnown(t *testing.T) {
 
 func TestRemoveNode(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "1s"
 [topology]
 kind = "links"
@@ -83,15 +87,15 @@ at = "0s"
 	flows.From, flows.To, flows.Rate, flows.File = schema.NodeSet{}, schema.Target{}, 0, "flows.csv"
 	s.Traffic = append(s.Traffic, flows)
 	s.Embed("flows.csv", []byte("source,destination,start,interval,size,count\na,c,0s,1s,1,1\n"))
-	s.RemoveNode("c")
+	edit.RemoveNode(s, "c")
 	assert.Equal(t, "static", s.Routing.Strategy)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
-	routes, err := s.Routes(m)
+	routes, err := topology.Routes(s, m)
 	require.NoError(t, err)
 	assert.Len(t, routes, 2, "between a and b")
 	whole := s.Clone()
-	whole.RemoveNode("b")
+	edit.RemoveNode(whole, "b")
 	assert.Empty(t, whole.Links)
 	assert.Empty(t, whole.Traffic, "a was a node only by its link to b")
 	assert.Len(t, s.Links, 1)
@@ -101,6 +105,6 @@ at = "0s"
 	assert.Equal(t, [][]string{{"a"}, {"*"}}, s.Faults[0].Kind.(schema.Partition).Groups)
 	assert.Equal(t, []schema.NodeOutage{{Node: "a", At: 2 * time.Millisecond}}, s.Faults[1].Kind.(schema.Churn).Outages)
 	assert.Equal(t, []schema.LinkOutage{}, s.Faults[2].Kind.(schema.Flap).Outages, "which is not the same as none given")
-	_, err = s.Validate()
+	_, err = run.Validate(s)
 	assert.NoError(t, err)
 }

@@ -8,8 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
+	"meshsim/tests/generate"
 	"meshsim/tests/testsize"
 )
 
@@ -18,10 +19,10 @@ func TestSimplerComesToAnEnd(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		s, err := scenarios.LoadBytes(gen.Troubled(t).TOML(), "drawn")
+		s, err := load.Bytes(generate.Troubled(t).TOML(), "drawn")
 		require.NoError(t, err)
 		for k := 0; ; k++ {
-			edits := s.Simpler()
+			edits := edit.Simpler(s)
 			if len(edits) == 0 {
 				return
 			}
@@ -34,10 +35,10 @@ func TestSimplerComesToAnEnd(t *testing.T) {
 // An edit does what it says, to the clone that it is given.
 func TestSimplerSaysWhatItDoes(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.Load(nil, "abilene-partition")
+	s, err := load.File(nil, "abilene-partition")
 	require.NoError(t, err)
 	before := string(s.TOML())
-	edits := s.Simpler()
+	edits := edit.Simpler(s)
 	require.Greater(t, len(edits), 20)
 	for _, e := range edits {
 		c := s.Clone()
@@ -55,7 +56,7 @@ func TestSimplerSaysWhatItDoes(t *testing.T) {
 // No edit makes a fault, an adversary or a link worse, so that a failure keeps its cause.
 func TestSimplerMakesNothingWorse(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "10s"
 [topology]
 kind = "ring"
@@ -80,13 +81,13 @@ start = "1.5s"
 stop = "3.7s"
 `), "x.toml")
 	require.NoError(t, err)
-	for _, e := range s.Simpler() {
+	for _, e := range edit.Simpler(s) {
 		for _, worse := range []string{"loss = 100%", "loss = 50%", "share = 100%", "share = 50%", "until omitted", "at = 0s", "at = 2s", "until = 4s", "start omitted", "stop omitted", "stop = 4s", "bandwidth = 3Mbit/s"} {
 			assert.False(t, strings.HasSuffix(e.What, "."+worse) || strings.HasSuffix(e.What, "."+strings.ReplaceAll(worse, "= ", "= \"")+"\""), e.What)
 		}
 	}
 	c := s.Clone()
-	for _, e := range s.Simpler() {
+	for _, e := range edit.Simpler(s) {
 		if e.What == "fault[0].set.loss = \"10%\"" {
 			e.Do(c)
 		}
@@ -96,7 +97,7 @@ stop = "3.7s"
 
 func TestSimplerWidensNoFault(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "10s"
 topology = { kind = "ring", nodes = 5 }
 knowledge = { facts = [{ id = "f", domain = "d", known_by = ["*"] }] }
@@ -117,7 +118,7 @@ domain = "d"
 `), "x.toml")
 	require.NoError(t, err)
 	var all []string
-	for _, e := range s.Simpler() {
+	for _, e := range edit.Simpler(s) {
 		all = append(all, e.What)
 	}
 	assert.Contains(t, all, `fault[0].set.latency = "10ms"`)
@@ -130,10 +131,10 @@ domain = "d"
 func TestSimplerKeepsTies(t *testing.T) {
 	t.Parallel()
 	for _, head := range []string{"ties = 'random'", "ties = 'ordered'", ""} {
-		s, err := scenarios.LoadBytes([]byte(head+"\nduration = '7s'\ntopology = { kind = 'ring', nodes = 5 }\n"), "x.toml")
+		s, err := load.Bytes([]byte(head+"\nduration = '7s'\ntopology = { kind = 'ring', nodes = 5 }\n"), "x.toml")
 		require.NoError(t, err)
-		require.NotEmpty(t, s.Simpler())
-		for _, e := range s.Simpler() {
+		require.NotEmpty(t, edit.Simpler(s))
+		for _, e := range edit.Simpler(s) {
 			c := s.Clone()
 			e.Do(c)
 			assert.Equal(t, s.Version, c.Version, e.What)

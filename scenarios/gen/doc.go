@@ -1,7 +1,3 @@
-// Package gen draws scenarios for property tests with rapid, and saves those that a
-// property fails on.
+// Package gen draws connected graphs for property tests with rapid. Start with [Connected] and [Graph.Scenario].
 // Most users don't need this package; docs/go.md lists the ones that they need.
-//
-// Check runs a property. Troubled (troubled.go), Learning and Healing (learning.go) draw
-// scenarios; graph.go draws their graphs and fault.go their faults.
 package gen

@@ -34,10 +34,10 @@ func Connected(most int) *rapid.Generator[Graph] {
 			}
 		}
 		for i := 1; i < g.Nodes; i++ {
-			link(i, uniform(t, i, "parent"))
+			link(i, Uniform(t, i, "parent"))
 		}
 		for range rapid.IntRange(0, g.Nodes).Draw(t, "extra") {
-			link(uniform(t, g.Nodes, "a"), uniform(t, g.Nodes, "b"))
+			link(Uniform(t, g.Nodes, "a"), Uniform(t, g.Nodes, "b"))
 		}
 		return g
 	})
@@ -46,14 +46,14 @@ func Connected(most int) *rapid.Generator[Graph] {
 func size(t *rapid.T, most int) int {
 	large := max(2, most*2/5+1)
 	if most > 3 && rapid.Bool().Draw(t, "large") {
-		return large + uniform(t, most-large+1, "nodes")
+		return large + Uniform(t, most-large+1, "nodes")
 	}
-	return 2 + uniform(t, min(large, most-1), "nodes")
+	return 2 + Uniform(t, min(large, most-1), "nodes")
 }
 
-// uniform draws from 0 to n−1 uniformly. The generators of rapid prefer small values,
+// Uniform draws from 0 to n−1 uniformly. The generators of rapid prefer small values,
 // which would turn every tree into a star.
-func uniform(t *rapid.T, n int, label string) int {
+func Uniform(t *rapid.T, n int, label string) int {
 	value := 0
 	for _, bit := range rapid.SliceOfN(rapid.Bool(), 10, 10).Draw(t, label) {
 		value *= 2
@@ -67,7 +67,7 @@ func uniform(t *rapid.T, n int, label string) int {
 // Some draws from least to most different nodes, or all if there are fewer.
 func (g Graph) Some(t *rapid.T, least, most int, label string) (ids []string) {
 	for range rapid.IntRange(min(least, g.Nodes), min(most, g.Nodes)).Draw(t, label) {
-		i := uniform(t, g.Nodes, label)
+		i := Uniform(t, g.Nodes, label)
 		for slices.Contains(ids, ID(i)) {
 			i = (i + 1) % g.Nodes
 		}

@@ -14,7 +14,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -47,12 +51,12 @@ func TestWhatIsNoScenarioFile(t *testing.T) {
 		"detour.toml":                  `detour.toml: there is no such file`,
 		filepath.Join(secret, "x.tml"): filepath.Join(secret, "x.tml") + ": can't be read: not a directory",
 	} {
-		_, err := scenarios.Load(nil, name)
+		_, err := load.File(nil, name)
 		require.Error(t, err, name)
 		assert.Equal(t, want, err.Error())
 	}
 	if os.Getuid() != 0 {
-		_, err = scenarios.Load(nil, secret)
+		_, err = load.File(nil, secret)
 		assert.EqualError(t, err, secret+": can't be read: permission denied")
 	}
 }
@@ -60,14 +64,14 @@ func TestWhatIsNoScenarioFile(t *testing.T) {
 func TestEndlessInputIsRefusedEarly(t *testing.T) {
 	t.Parallel()
 	input := &endless{}
-	_, err := scenarios.LoadReader(nil, input, "<stdin>")
+	_, err := load.Reader(nil, input, "<stdin>")
 	assert.EqualError(t, err, "<stdin>: is too large: 16777217 bytes or more; allowed: 16 MiB")
 	assert.Less(t, input.read, int64(64<<20))
 }
 
 func TestReadErrorIsReported(t *testing.T) {
 	t.Parallel()
-	_, err := scenarios.LoadReader(nil, io.MultiReader(strings.NewReader("version"), failing{}), "<stdin>")
+	_, err := load.Reader(nil, io.MultiReader(strings.NewReader("version"), failing{}), "<stdin>")
 	assert.EqualError(t, err, "<stdin>: can't be read: cable pulled")
 }
 
@@ -78,13 +82,13 @@ func (failing) Read([]byte) (int, error) { return 0, errors.New("cable pulled") 
 func TestBuiltIns(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	require.NotEmpty(t, scenarios.Library())
-	for _, entry := range scenarios.Library() {
-		s, err := scenarios.Load(nil, entry.Name)
+	require.NotEmpty(t, load.Library())
+	for _, entry := range load.Library() {
+		s, err := load.File(nil, entry.Name)
 		require.NoError(t, err, entry.Name)
 		assert.NotEmpty(t, entry.Description, entry.Name)
 		assert.Equal(t, entry.Name, s.Name)
-		warnings, err := s.Validate()
+		warnings, err := run.Validate(s)
 		require.NoError(t, err)
 		assert.Empty(t, warnings)
 	}
@@ -94,10 +98,10 @@ func TestBuiltIns(t *testing.T) {
 func TestFileBeforeBuiltIn(t *testing.T) {
 	t.Parallel()
 	files := fstest.MapFS{"detour": {Data: []byte(scenariotest.Ring)}, "bottleneck/x": {}}
-	s, err := scenarios.Load(files, "detour")
+	s, err := load.File(files, "detour")
 	require.NoError(t, err)
 	assert.Equal(t, schema.Ring{Nodes: 5}, s.Topology.Kind)
-	s, err = scenarios.Load(files, "bottleneck")
+	s, err = load.File(files, "bottleneck")
 	require.NoError(t, err)
 	assert.Equal(t, "bottleneck", s.Name)
 }
@@ -106,17 +110,17 @@ func TestOverrides(t *testing.T) {
 	t.Parallel()
 	env := func(name string) (string, bool) { return "0x10", name == "MESHSIM_SEED" }
 	text := "seed = 5\n" + scenariotest.Ring + "[[fault]]\nkind = \"link_down\"\nat = \"1s\"\nlinks = [\"n0-n1\"]\n"
-	load := func(options ...scenarios.Option) *scenarios.Scenario {
-		s, err := scenarios.LoadBytes([]byte(text), "x.toml", options...)
+	loadWith := func(options ...schema.Option) *schema.Scenario {
+		s, err := load.Bytes([]byte(text), "x.toml", options...)
 		require.NoError(t, err)
 		return s
 	}
-	assert.Equal(t, sim.Seed(5), load().Seed)
-	assert.Equal(t, sim.Seed(16), load(scenarios.WithEnv(env)).Seed)
-	assert.Equal(t, sim.Seed(7), load(scenarios.WithEnv(env), scenarios.WithSet("seed=7")).Seed)
-	assert.Equal(t, sim.Seed(9), load(scenarios.WithSeed(9), scenarios.WithSet("seed=7"), scenarios.WithEnv(env)).Seed)
+	assert.Equal(t, sim.Seed(5), loadWith().Seed)
+	assert.Equal(t, sim.Seed(16), loadWith(schema.WithEnv(env)).Seed)
+	assert.Equal(t, sim.Seed(7), loadWith(schema.WithEnv(env), scenarios.WithSet("seed=7")).Seed)
+	assert.Equal(t, sim.Seed(9), loadWith(scenarios.WithSeed(9), scenarios.WithSet("seed=7"), schema.WithEnv(env)).Seed)
 
-	s := load(scenarios.WithSet("topology.nodes=20", "link.latency=3ms", "routing.strategy = flood", "fault[0].at=\"2s\"", "fault[0].links[0]=n3-n4",
+	s := loadWith(scenarios.WithSet("topology.nodes=20", "link.latency=3ms", "routing.strategy = flood", "fault[0].at=\"2s\"", "fault[0].links[0]=n3-n4",
 		"measure.warmup=1s", `link.queue={}`, "link.queue=12", `node=[{id="n3", key="a"}]`))
 	assert.Equal(t, schema.Ring{Nodes: 20}, s.Topology.Kind)
 	assert.Equal(t, schema.Constant(3*time.Millisecond), s.Link.Latency)
@@ -127,15 +131,15 @@ func TestOverrides(t *testing.T) {
 	assert.Equal(t, schema.QueueSize{Unit: schema.QueueCopies, Max: 12}, s.Link.Queue)
 	assert.Equal(t, "a", s.Nodes[0].Key)
 
-	again, err := s.With(scenarios.WithSeed(3), scenarios.WithSet("topology.nodes=6"))
+	again, err := load.With(s, scenarios.WithSeed(3), scenarios.WithSet("topology.nodes=6"))
 	require.NoError(t, err)
 	assert.Equal(t, schema.Ring{Nodes: 6}, again.Topology.Kind)
 	assert.Equal(t, sim.Seed(3), again.Seed)
 	assert.Equal(t, "flood", again.Routing.Strategy)
 	assert.Equal(t, schema.Ring{Nodes: 20}, s.Topology.Kind)
-	_, err = s.With(scenarios.WithSet("duration=1ns", "fault[0].links[0]=n3-n5"))
+	_, err = load.With(s, scenarios.WithSet("duration=1ns", "fault[0].links[0]=n3-n5"))
 	assert.EqualError(t, err, `--set: fault[0].links[0] = "n3-n5": is not a link of this mesh`)
-	_, err = s.With(scenarios.WithSet("topology.kind=rong"))
+	_, err = load.With(s, scenarios.WithSet("topology.kind=rong"))
 	assert.EqualError(t, err, `--set: topology.kind = "rong": is not known (did you mean "ring"?); allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`)
 }
 
@@ -157,11 +161,11 @@ func TestBadOverrides(t *testing.T) {
 		"duration.x=1s":          `--set: duration.x: x is inside a string, not a table`,
 		"fault[0].links[4]=n1n2": `--set: fault[0].links[4]: there is no entry 4; the list has 1, indexed from 0`,
 	} {
-		_, err := scenarios.LoadBytes([]byte(text), "x.toml", scenarios.WithSet(expression))
+		_, err := load.Bytes([]byte(text), "x.toml", scenarios.WithSet(expression))
 		require.Error(t, err, expression)
 		assert.Equal(t, want, err.Error(), expression)
 	}
-	_, err := scenarios.LoadBytes([]byte(text), "x.toml", scenarios.WithEnv(func(string) (string, bool) { return "many", true }))
+	_, err := load.Bytes([]byte(text), "x.toml", schema.WithEnv(func(string) (string, bool) { return "many", true }))
 	assert.EqualError(t, err, `MESHSIM_SEED: seed = "many": is not a seed; allowed: 0 … 9007199254740991, or 0x and hex digits`)
 }
 
@@ -175,26 +179,26 @@ func TestSelfContained(t *testing.T) {
 		"in/routes.csv": {Data: []byte("node,destination,next\na,b,b\n")},
 		"in/flows.csv":  {Data: []byte("source,destination\na,b\n")},
 	}
-	s, err := scenarios.Load(files, "in/here.toml")
+	s, err := load.File(files, "in/here.toml")
 	require.NoError(t, err)
-	whole, err := s.SelfContained()
+	whole, err := assemble.SelfContained(s)
 	require.NoError(t, err)
 	assert.Len(t, whole.Files, 3)
 
-	alone, err := scenarios.LoadReader(fstest.MapFS{}, strings.NewReader(string(whole.TOML())), "x.toml")
+	alone, err := load.Reader(fstest.MapFS{}, strings.NewReader(string(whole.TOML())), "x.toml")
 	require.NoError(t, err)
 	assert.Equal(t, []string{"why"}, alone.Comment)
-	m, err := alone.Mesh()
+	m, err := topology.New(alone)
 	require.NoError(t, err)
 	assert.Equal(t, []string{"a", "b"}, m.IDs())
-	again, err := alone.SelfContained()
+	again, err := assemble.SelfContained(alone)
 	require.NoError(t, err)
 	assert.Equal(t, string(whole.TOML()), string(again.TOML()))
 
 	alone.Files["../links.csv"] = "AAAA"
-	_, err = alone.Validate()
+	_, err = run.Validate(alone)
 	assert.ErrorContains(t, err, "embedded file is damaged")
 	delete(files, "links.csv")
-	_, err = s.SelfContained()
+	_, err = assemble.SelfContained(s)
 	assert.EqualError(t, err, "links.csv: there is no such file")
 }

@@ -12,7 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/trace"
 )
 
@@ -42,13 +44,13 @@ func TestNameDecidesConsent(t *testing.T) {
 				"outer.toml": file(`include = ["near.toml"]`), "near.toml": link("far.toml"), "far.toml": link(name),
 			}
 			for _, via := range []string{name, "top.toml", "near.toml", "outer.toml"} {
-				s, err := scenarios.Load(fsys, via)
+				s, err := load.File(fsys, via)
 				require.NoError(t, err, "%s via %s", name, via)
-				assert.Equal(t, mayExec, s.MayExec(), "%s via %s", name, via)
+				assert.Equal(t, mayExec, s.Origin().MayExec(), "%s via %s", name, via)
 				for _, allow := range []bool{false, true} {
-					changed, err := s.With(scenarios.WithExec(allow, "elsewhere"))
+					changed, err := load.With(s, schema.WithExec(allow, "elsewhere"))
 					require.NoError(t, err)
-					assert.Equal(t, mayExec || allow, changed.MayExec(), "%s via %s", name, via)
+					assert.Equal(t, mayExec || allow, changed.Origin().MayExec(), "%s via %s", name, via)
 				}
 			}
 		}
@@ -78,10 +80,10 @@ func TestRecordReadsOnlyWhatItEmbeds(t *testing.T) {
 			"link.toml": link("named.fail.toml"),
 		}}
 		for name := range fsys.MapFS {
-			_, err := scenarios.Load(fsys, name, scenarios.WithExec(true, ""))
+			_, err := load.File(fsys, name, schema.WithExec(true, ""))
 			assert.ErrorContains(t, err, "reads only the files that it embeds", "%s: %s", name, body)
 		}
-		_, err := scenarios.FromTrace(trace.Header{ScenarioTOML: text})
+		_, err := load.FromTrace(trace.Header{ScenarioTOML: text})
 		assert.ErrorContains(t, err, "reads only the files that it embeds", body)
 	}
 }
@@ -103,11 +105,11 @@ func TestRecordReadsTheUsersFiles(t *testing.T) {
 	fsys := fstest.MapFS{"x.fail.toml": file(text + recorded), "mine.csv": file(links + "n1,n2\n"), "top.toml": file(`include = ["x.fail.toml"]`)}
 	for set, nodes := range map[string]int{"seed=1": 2, "topology.path=mine.csv": 3, `topology={kind="file",path="mine.csv"}`: 3} {
 		for _, name := range []string{"x.fail.toml", "top.toml"} {
-			s, err := scenarios.Load(fsys, name, scenarios.WithSet(set))
+			s, err := load.File(fsys, name, scenarios.WithSet(set))
 			require.NoError(t, err, set)
-			s, err = s.With(scenarios.WithSeed(2))
+			s, err = load.With(s, scenarios.WithSeed(2))
 			require.NoError(t, err, set)
-			m, err := s.Mesh()
+			m, err := topology.New(s)
 			require.NoError(t, err, set)
 			assert.Len(t, m.Nodes, nodes, set)
 		}
@@ -120,10 +122,10 @@ func TestTotalSizeOfEmbeddedFiles(t *testing.T) {
 	for i := range 16 {
 		files[fmt.Sprint(i, ".csv")] = packed
 	}
-	_, err := scenarios.LoadBytes([]byte(head+pair), "x.toml", scenarios.WithFiles(files))
+	_, err := load.Bytes([]byte(head+pair), "x.toml", schema.WithFiles(files))
 	require.NoError(t, err)
 	files["more.csv"] = schema.Pack([]byte{'\n'})
-	_, err = scenarios.LoadBytes([]byte(head+pair), "x.toml", scenarios.WithFiles(files))
+	_, err = load.Bytes([]byte(head+pair), "x.toml", schema.WithFiles(files))
 	assert.ErrorContains(t, err, "allowed: 256 MiB in total")
 }
 
@@ -133,9 +135,9 @@ func TestNetworkFileIsNoScenario(t *testing.T) {
 		"net.csv": "Site A,Site B\nx,y\n", "NET.GML": "graph [ ]", "net.yaml": "links: []", "empty.tsv": "",
 		"latin.csv": "a,b\nK\xf6ln,Bonn\n", "large.csv": strings.Repeat("a,b\n", 5<<20),
 	} {
-		_, err := scenarios.Load(fstest.MapFS{name: file(text)}, name)
+		_, err := load.File(fstest.MapFS{name: file(text)}, name)
 		assert.EqualError(t, err, name+": is a network file, not a scenario: use scenario import "+name)
 	}
-	_, err := scenarios.LoadBytes([]byte(head+"[topology"), "typo.txt")
+	_, err := load.Bytes([]byte(head+"[topology"), "typo.txt")
 	assert.ErrorContains(t, err, "typo.txt:3")
 }

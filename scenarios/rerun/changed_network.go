@@ -6,6 +6,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/trace"
 )
 
@@ -24,7 +25,7 @@ func (e ChangedNetworkError) Error() string {
 
 // hasChangedNetwork reports whether the network file in a trace no longer gives the recorded nodes, or the links
 // that its scenario names, as happens when a reader is corrected. s and err are the results of scenarios.FromTrace.
-func hasChangedNetwork(h trace.Header, s *scenarios.Scenario, err error) bool {
+func hasChangedNetwork(h trace.Header, s *schema.Scenario, err error) bool {
 	if len(h.Files) == 0 {
 		return false
 	}
@@ -32,7 +33,7 @@ func hasChangedNetwork(h trace.Header, s *scenarios.Scenario, err error) bool {
 		var problems schema.Errors
 		return errors.As(err, &problems) && (isOlder(h.Engine) || refusesNode(problems, h.Names))
 	}
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	return err == nil && !slices.Equal(m.IDs(), h.Names)
 }
 

@@ -21,7 +21,7 @@ func TestTraceOfANetworkThatIsNowReadDifferently(t *testing.T) {
 	t.Parallel()
 	pack := func(links string) string { return schema.Pack([]byte("source,target\n" + links)) }
 	recorded := pack("p,q\n")
-	s := load(t, `version = 5
+	s := mustLoad(t, `version = 5
 duration = "2s"
 topology = { kind = "file", path = "n.csv" }
 traffic = [{ from = "p", to = "q", rate = "1/s" }]

@@ -6,6 +6,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/hosting/cmdspec"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
@@ -13,9 +14,9 @@ import (
 // ScenarioOf returns the scenario of a trace, with Options.Exec applied if it has commands. Unlike other
 // programs, they have no recorded responses, so a rerun must start them.
 // If an embedded file no longer gives the recorded network, the error wraps an EngineError.
-func ScenarioOf(h trace.Header, o scenarios.Options) (*scenarios.Scenario, error) {
-	s, err := scenarios.FromTrace(h)
-	if raw := (*schema.Scenario)(s); err == nil && cmdspec.Any(raw) {
+func ScenarioOf(h trace.Header, o scenarios.Options) (*schema.Scenario, error) {
+	s, err := load.FromTrace(h)
+	if raw := s; err == nil && cmdspec.Any(raw) {
 		rules := &raw.Origin().Exec
 		rules.Allow, rules.Dir = o.Exec.Allow, o.Exec.Dir
 	}
@@ -26,8 +27,8 @@ func ScenarioOf(h trace.Header, o scenarios.Options) (*scenarios.Scenario, error
 }
 
 // ChangedBinaries returns a note for each binary of a scenario with commands whose hash is not the recorded one.
-func ChangedBinaries(s *scenarios.Scenario, recorded map[string]string) (notes []string) {
-	raw := (*schema.Scenario)(s)
+func ChangedBinaries(s *schema.Scenario, recorded map[string]string) (notes []string) {
+	raw := s
 	if !cmdspec.Any(raw) {
 		return nil
 	}

@@ -46,7 +46,7 @@ var thin = map[string]trace.Filter{
 
 func jitterTrace(t *testing.T, seed string, filter trace.Filter) []string {
 	t.Helper()
-	return record(t, load(t, strings.Replace(jitter, "seed = 7", "seed = "+seed, 1)), scenarios.Options{}, filter)
+	return record(t, mustLoad(t, strings.Replace(jitter, "seed = 7", "seed = "+seed, 1)), scenarios.Options{}, filter)
 }
 
 func replay(t *testing.T, lines []string) *rerun.Replayed {
@@ -115,7 +115,7 @@ func TestDigestsTellThinTracesApart(t *testing.T) {
 func TestTheFirstDifferentIntervalIsNamed(t *testing.T) {
 	filter := trace.Filter{Level: trace.LevelSummary}
 	a := jitterTrace(t, "7", filter)
-	later := record(t, load(t, jitter, "[[traffic]]\nkind = \"messages\"\nfrom = \"n2\"\nto = \"n0\"\narrivals = \"periodic\"\ninterval = \"100ms\"\nstart = \"1500ms\""), scenarios.Options{}, filter)
+	later := record(t, mustLoad(t, jitter, "[[traffic]]\nkind = \"messages\"\nfrom = \"n2\"\nto = \"n0\"\narrivals = \"periodic\"\ninterval = \"100ms\"\nstart = \"1500ms\""), scenarios.Options{}, filter)
 	out := compare(t, a, later)
 	require.False(t, out.Same)
 	assert.Contains(t, a[lineWith(t, a, `"checkpoint":{"t":2000000000,`)], out.FirstDifference.A)
@@ -180,7 +180,7 @@ func TestLostCheckpointsAreNoDifference(t *testing.T) {
 		}
 		assert.Contains(t, replay(t, lines[:i]).Note, "one recording ends early")
 
-		early := record(t, load(t, jitter), scenarios.Options{Stop: stopAfter(1)}, filter)
+		early := record(t, mustLoad(t, jitter), scenarios.Options{Stop: stopAfter(1)}, filter)
 		require.Contains(t, early[len(early)-2], `"interrupted":true`)
 		assert.True(t, replay(t, early).Same, name)
 		assert.True(t, compare(t, early, lines).Same, name)
@@ -201,7 +201,7 @@ func TestDifferentEventIsReportedBeforeDigest(t *testing.T) {
 // A thin trace that was cut off is compared up to its last checkpoint, and the run
 // stops there.
 func TestReplayOfACutTraceStopsWhereItEnds(t *testing.T) {
-	long := load(t, strings.Replace(jitter, `duration = "3s"`, `duration = "8000h"`, 1))
+	long := mustLoad(t, strings.Replace(jitter, `duration = "3s"`, `duration = "8000h"`, 1))
 	lines := record(t, long, scenarios.Options{Stop: stopAfter(5)}, trace.Filter{Level: trace.LevelSummary})
 	require.Greater(t, len(lines), 4)
 	out := replay(t, lines)
@@ -214,7 +214,7 @@ func TestReplayOfACutTraceStopsWhereItEnds(t *testing.T) {
 func TestACutTraceCountsUpToItsLastCheckpoint(t *testing.T) {
 	a := jitterTrace(t, "7", trace.Filter{Level: trace.LevelSummary})
 	a = a[:lineWith(t, a, `{"end"`)]
-	other := load(t, jitter, "[[fault]]\nkind = \"link_down\"\nat = \"1500ms\"\nlinks = [\"n0-n1\"]")
+	other := mustLoad(t, jitter, "[[fault]]\nkind = \"link_down\"\nat = \"1500ms\"\nlinks = [\"n0-n1\"]")
 	replayed, err := rerun.Compare(reader(t, a), other, scenarios.Options{})
 	require.NoError(t, err)
 	b := record(t, other, scenarios.Options{}, trace.Filter{Level: trace.LevelSummary})
@@ -244,7 +244,7 @@ func TestCheckpointsOfOnlyOneSideAreNoDifference(t *testing.T) {
 // Where nothing happens, checkpoints differ only in their times.
 func TestSilentCheckpointsAreNoDifference(t *testing.T) {
 	silent := strings.Replace(jitter, "interval = \"100ms\"", "interval = \"100ms\"\ncount = 3", 1)
-	lines := record(t, load(t, silent), scenarios.Options{}, trace.Filter{Level: trace.LevelSummary})
+	lines := record(t, mustLoad(t, silent), scenarios.Options{}, trace.Filter{Level: trace.LevelSummary})
 	one, two := lineWith(t, lines, `"checkpoint":{"t":1000000000`), lineWith(t, lines, `"checkpoint":{"t":2000000000`)
 	a, b := slices.Delete(slices.Clone(lines), one, one+1), slices.Delete(slices.Clone(lines), two, two+1)
 	assert.True(t, compare(t, a, b).Same)

@@ -12,6 +12,9 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
@@ -32,22 +35,23 @@ type Forked struct {
 // Fork runs a scenario as it is, and once more with overrides (KEY=VALUE) that take effect
 // at a time. Values of links change then; what else changes must itself come later, such as
 // the end of a fault. It returns an error if the overrides would change the past.
-func Fork(s *scenarios.Scenario, at time.Duration, set []string, o scenarios.Options) (*Forked, error) {
+func Fork(scenario *scenarios.Scenario, at time.Duration, set []string, o scenarios.Options) (*Forked, error) {
+	s := (*schema.Scenario)(scenario)
 	if at < 0 || at >= s.Duration {
 		return nil, fmt.Errorf("--at %v is outside the run, which lasts %v", at, s.Duration)
 	}
-	a, err := s.SelfContained()
+	a, err := assemble.SelfContained(s)
 	if err != nil {
 		return nil, err
 	}
 	a.Record = nil
-	b, err := a.With(scenarios.WithSet(set...))
+	b, err := load.With(a, scenarios.WithSet(set...))
 	if err != nil {
 		return nil, err
 	}
 	b = b.Clone()
 	linksFrom(b, a, at)
-	if _, err := b.Validate(); err != nil {
+	if _, err := run.Validate(b); err != nil {
 		return nil, err
 	}
 	f := &Forked{CouldDiffer: clock.Time(max(at, firstChange(a, b)))}
@@ -89,7 +93,7 @@ func timesOf(faults []schema.Fault, name string) [3]time.Duration {
 }
 
 // firstChange is when the first thing takes effect that is not the same in both scenarios.
-func firstChange(a, b *scenarios.Scenario) time.Duration {
+func firstChange(a, b *schema.Scenario) time.Duration {
 	if !bytes.Equal(timeless(a), timeless(b)) {
 		return 0
 	}
@@ -109,7 +113,7 @@ func firstChange(a, b *scenarios.Scenario) time.Duration {
 }
 
 // timeless is the text of all in a scenario that acts from the beginning.
-func timeless(s *scenarios.Scenario) []byte {
+func timeless(s *schema.Scenario) []byte {
 	s = s.Clone()
 	s.Faults, s.Adversaries, s.Traffic, s.Actions, s.Expects = nil, nil, nil, nil, nil
 	return s.TOML()
@@ -154,7 +158,7 @@ func ending(t time.Duration) time.Duration {
 }
 
 // changedFaults names the faults that are not the same in both scenarios.
-func changedFaults(a, b *scenarios.Scenario) []string {
+func changedFaults(a, b *schema.Scenario) []string {
 	var names []string
 	for _, lists := range [][2][]schema.Fault{{a.Faults, b.Faults}, {b.Faults, a.Faults}} {
 		for _, f := range lists[0] {
@@ -167,12 +171,12 @@ func changedFaults(a, b *scenarios.Scenario) []string {
 }
 
 // run runs both scenarios side by side, and compares them event by event.
-func (f *Forked) run(a, b *scenarios.Scenario, announced []string, o scenarios.Options) error {
-	headerA, err := a.TraceHeader()
+func (f *Forked) run(a, b *schema.Scenario, announced []string, o scenarios.Options) error {
+	headerA, err := run.TraceHeader(a)
 	if err != nil {
 		return err
 	}
-	headerB, err := b.TraceHeader()
+	headerB, err := run.TraceHeader(b)
 	if err != nil {
 		return err
 	}

@@ -7,13 +7,13 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // linksFrom gives the links of b the values of a, and changes them by faults at a time. It
 // does nothing if faults can't make the difference, such as another queue policy.
-func linksFrom(b, a *scenarios.Scenario, at time.Duration) {
+func linksFrom(b, a *schema.Scenario, at time.Duration) {
 	old := a.Clone()
 	old.Duration = b.Duration // moving nodes have more links in a longer run
 	changes := linkChanges(old, b)
@@ -36,9 +36,9 @@ func linksFrom(b, a *scenarios.Scenario, at time.Duration) {
 
 // linkChanges turns the links of a into those of b. It compares them with their final
 // values, wherever those come from. It returns nil if that is not possible.
-func linkChanges(a, b *scenarios.Scenario) []schema.LinkChange {
-	before, err := a.Mesh()
-	after, err2 := b.Mesh()
+func linkChanges(a, b *schema.Scenario) []schema.LinkChange {
+	before, err := topology.New(a)
+	after, err2 := topology.New(b)
 	if err != nil || err2 != nil || !slices.Equal(before.IDs(), after.IDs()) || len(before.Links) != len(after.Links) {
 		return nil
 	}

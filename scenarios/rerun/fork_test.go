@@ -16,7 +16,7 @@ import (
 
 func TestFork(t *testing.T) {
 	t.Parallel()
-	s := load(t, cut)
+	s := mustLoad(t, cut)
 	for _, c := range []struct {
 		name     string
 		at       time.Duration
@@ -31,12 +31,12 @@ func TestFork(t *testing.T) {
 		{"nothing changes", time.Second, "link.loss=2%", time.Second, 4 * time.Second, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			f, err := rerun.Fork(s, c.at, []string{c.set}, scenarios.Options{})
+			f, err := rerun.Fork((*scenarios.Scenario)(s), c.at, []string{c.set}, scenarios.Options{})
 			require.NoError(t, err)
 			assert.Equal(t, clock.Time(c.could), f.CouldDiffer)
 			assert.GreaterOrEqual(t, f.SameUntil, clock.Time(c.same))
 			assert.Equal(t, c.name == "nothing changes", f.FirstDifference == nil)
-			assert.Equal(t, run(t, s, scenarios.Options{}).Metrics, f.A.Metrics, "A is the run as it was")
+			assert.Equal(t, mustRun(t, s, scenarios.Options{}).Metrics, f.A.Metrics, "A is the run as it was")
 			if f.FirstDifference != nil {
 				assert.Equal(t, c.lessLost, f.B.Metrics.Traffic.Delivered > f.A.Metrics.Traffic.Delivered)
 			}
@@ -47,10 +47,10 @@ func TestFork(t *testing.T) {
 		"fault[0].at=0s":     "changes the past",
 		"link.los=1%":        "is not a key",
 	} {
-		_, err := rerun.Fork(s, 3*time.Second, []string{set}, scenarios.Options{})
+		_, err := rerun.Fork((*scenarios.Scenario)(s), 3*time.Second, []string{set}, scenarios.Options{})
 		assert.ErrorContains(t, err, want)
 	}
-	_, err := rerun.Fork(s, 4*time.Second, []string{"link.loss=1%"}, scenarios.Options{})
+	_, err := rerun.Fork((*scenarios.Scenario)(s), 4*time.Second, []string{"link.loss=1%"}, scenarios.Options{})
 	assert.ErrorContains(t, err, "is outside the run")
 }
 
@@ -67,7 +67,7 @@ traffic = [{ rate = "1/s" }]
 	const program = `node_defaults = { mode = "app", exec = ["sh", "-c", '''
 while read -r q; do case $q in *'"type":"stop"'*) exit ;; *) echo '{}' ;; esac; done'''] }`
 	fork := func(text string) error {
-		_, err := rerun.Fork(load(t, text), 9*time.Second, []string{"duration=1m", "link.loss=50%"}, scenarios.Options{})
+		_, err := rerun.Fork((*scenarios.Scenario)(mustLoad(t, text)), 9*time.Second, []string{"duration=1m", "link.loss=50%"}, scenarios.Options{})
 		return err
 	}
 	require.NoError(t, fork(field))

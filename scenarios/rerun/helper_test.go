@@ -8,6 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -35,28 +38,28 @@ until = "2s"
 links = ["n2-n3"]
 `
 
-func load(t *testing.T, parts ...string) *scenarios.Scenario {
+func mustLoad(t *testing.T, parts ...string) *schema.Scenario {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte(strings.Join(parts, "\n")), "test.toml")
+	s, err := load.Bytes([]byte(strings.Join(parts, "\n")), "test.toml")
 	require.NoError(t, err)
 	return s
 }
 
-func run(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
+func mustRun(t *testing.T, s *schema.Scenario, o scenarios.Options) *scenarios.Result {
 	t.Helper()
-	r, err := s.Run(o)
+	r, err := run.Run(s, o)
 	require.NoError(t, err)
 	return r
 }
 
 // record runs the scenario and returns its trace, line by line.
-func record(t *testing.T, s *scenarios.Scenario, o scenarios.Options, filter trace.Filter) []string {
+func record(t *testing.T, s *schema.Scenario, o scenarios.Options, filter trace.Filter) []string {
 	t.Helper()
 	var out bytes.Buffer
-	header, err := s.TraceHeader()
+	header, err := run.TraceHeader(s)
 	require.NoError(t, err)
 	o.Trace = func(names []string) (*trace.Writer, error) { return trace.NewWriter(&out, names, header, filter) }
-	run(t, s, o)
+	mustRun(t, s, o)
 	return strings.SplitAfter(out.String(), "\n")
 }
 

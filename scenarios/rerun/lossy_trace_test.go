@@ -17,7 +17,7 @@ import (
 // JSON.
 func TestImpossibleLinesCountAsLost(t *testing.T) {
 	testsize.FullOnly(t)
-	lines := record(t, load(t, cut), scenarios.Options{}, everything)
+	lines := record(t, mustLoad(t, cut), scenarios.Options{}, everything)
 	last := len(lines) - 2
 	for lines[last][:5] != `{"t":` {
 		last--
@@ -46,7 +46,7 @@ func TestImpossibleLinesCountAsLost(t *testing.T) {
 }
 
 func TestATraceOfNothingButAHeader(t *testing.T) {
-	lines := record(t, load(t, cut), scenarios.Options{}, everything)
+	lines := record(t, mustLoad(t, cut), scenarios.Options{}, everything)
 	for _, nothing := range [][]string{lines[:1], {lines[0], "?\n", "{}\n"}} {
 		_, err := rerun.Trace(reader(t, nothing), scenarios.Options{})
 		assert.EqualError(t, err, "contains no events")

@@ -35,7 +35,7 @@ func withHeaderValue(t *testing.T, lines []string, key string, from, to int) []s
 func TestTraceOfAnOlderEngineIsTried(t *testing.T) {
 	t.Parallel()
 	older := func(text string, filter trace.Filter) []string {
-		lines := record(t, load(t, text), scenarios.Options{}, filter)
+		lines := record(t, mustLoad(t, text), scenarios.Options{}, filter)
 		return withHeaderValue(t, lines[:len(lines)-1], "engine", scenarios.Engine, previousEngine)
 	}
 	start := trace.Filter{Level: trace.LevelSummary, To: 1} // its events are the same at any loss
@@ -87,8 +87,8 @@ func TestTraceOfAnOlderEngineIsTried(t *testing.T) {
 
 func TestFailureFileOfAnOlderEngineIsTried(t *testing.T) {
 	t.Parallel()
-	s := load(t, cut)
-	s.Record = &schema.Record{Engine: previousEngine, Digest: run(t, s, scenarios.Options{}).Digest}
+	s := mustLoad(t, cut)
+	s.Record = &schema.Record{Engine: previousEngine, Digest: mustRun(t, s, scenarios.Options{}).Digest}
 	out, err := rerun.Record(s, scenarios.Options{})
 	require.NoError(t, err)
 	assert.Equal(t, &rerun.Replayed{Same: true}, out)
@@ -116,8 +116,8 @@ func TestChangedFileOfOlderEngineNamesItsCommit(t *testing.T) {
 
 func TestChangedRunOfAStoppingAdversaryNamesItsCommit(t *testing.T) {
 	t.Parallel()
-	scenario := func(until string) *scenarios.Scenario {
-		return load(t, "version = 5", acquainted, `knowledge.facts = [{ id = "f", known_by = "*" }]`,
+	scenario := func(until string) *schema.Scenario {
+		return mustLoad(t, "version = 5", acquainted, `knowledge.facts = [{ id = "f", known_by = "*" }]`,
 			fmt.Sprintf(`adversary = [{ nodes = "n3", behaviour = "lie", at = "0s", until = %q }]`, until))
 	}
 	stored := func(until string) []string {
@@ -162,7 +162,7 @@ func TestChangedCodeRunOfAnOlderEngineNamesItsCommit(t *testing.T) {
 	t.Parallel()
 	o := scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }}
 	for engine, commit := range map[int64]string{7: "7b1116c4", 13: "a44e0bce", 14: "ab89e453", scenarios.Engine: ""} {
-		s := load(t, cut)
+		s := mustLoad(t, cut)
 		s.Record = &schema.Record{Engine: engine, Digest: strings.Repeat("0", 32), Code: o.Code().String()}
 		out, err := rerun.Record(s, o)
 		require.NoError(t, err)

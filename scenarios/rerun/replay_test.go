@@ -11,14 +11,16 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
 func TestTraceReplaysAsSame(t *testing.T) {
-	s := load(t, cut)
+	s := mustLoad(t, cut)
 	for name, filter := range map[string]trace.Filter{
 		"all":       everything,
 		"protocol":  {Level: trace.LevelProtocol},
@@ -37,7 +39,7 @@ func TestTraceReplaysAsSame(t *testing.T) {
 }
 
 func TestReplayFindsTheAlteredEvent(t *testing.T) {
-	lines := record(t, load(t, cut), scenarios.Options{}, everything)
+	lines := record(t, mustLoad(t, cut), scenarios.Options{}, everything)
 	number := lineOf(t, lines, "200")
 	for name, tamper := range map[string]func([]string) []string{
 		"a number": func(l []string) []string {
@@ -63,7 +65,7 @@ func TestReplayFindsTheAlteredEvent(t *testing.T) {
 }
 
 func TestLostEventsAreNoDifference(t *testing.T) {
-	s := load(t, cut)
+	s := mustLoad(t, cut)
 	lines := record(t, s, scenarios.Options{}, everything)
 	number := lineOf(t, lines, "200")
 
@@ -99,7 +101,7 @@ func TestLostEventsAreNoDifference(t *testing.T) {
 }
 
 func TestRecordsOfAnotherEngineAreRefused(t *testing.T) {
-	s := load(t, cut)
+	s := mustLoad(t, cut)
 	lines := record(t, s, scenarios.Options{}, everything)
 	lines[0] = strings.Replace(lines[0], fmt.Sprintf(`"engine":%d`, scenarios.Engine), `"engine":99`, 1)
 	_, err := rerun.Trace(reader(t, lines), scenarios.Options{})
@@ -111,11 +113,11 @@ func TestRecordsOfAnotherEngineAreRefused(t *testing.T) {
 }
 
 func TestRecordComparesTheDigest(t *testing.T) {
-	s := load(t, cut)
+	s := mustLoad(t, cut)
 	_, err := rerun.Record(s, scenarios.Options{})
 	require.ErrorContains(t, err, "has no [record]")
 
-	digest := run(t, s, scenarios.Options{}).Digest
+	digest := mustRun(t, s, scenarios.Options{}).Digest
 	s.Record = &schema.Record{Engine: scenarios.Engine, Digest: digest}
 	out, err := rerun.Record(s, scenarios.Options{})
 	require.NoError(t, err)
@@ -131,12 +133,12 @@ func TestRecordComparesTheDigest(t *testing.T) {
 }
 
 func TestRecordOfARunThatEndedAtItsFirstFailure(t *testing.T) {
-	s := load(t, cut, "[[expect]]\nalways = \"envelope.hops < 2\"")
-	r := run(t, s, scenarios.Options{FailFast: true})
+	s := mustLoad(t, cut, "[[expect]]\nalways = \"envelope.hops < 2\"")
+	r := mustRun(t, s, scenarios.Options{FailFast: true})
 	require.Less(t, r.SimNS, int64(4e9))
-	path, err := s.SaveFailure(t.TempDir(), r)
+	path, err := run.SaveFailure(s, t.TempDir(), r)
 	require.NoError(t, err)
-	kept, err := scenarios.Load(nil, path)
+	kept, err := load.File(nil, path)
 	require.NoError(t, err)
 	out, err := rerun.Record(kept, scenarios.Options{})
 	require.NoError(t, err)
@@ -150,7 +152,7 @@ func TestRecordOfARunThatEndedAtItsFirstFailure(t *testing.T) {
 }
 
 func TestInterruptedReplayHasNoResult(t *testing.T) {
-	s := load(t, cut)
+	s := mustLoad(t, cut)
 	lines := record(t, s, scenarios.Options{}, everything)
 	_, err := rerun.Trace(reader(t, lines), scenarios.Options{Stop: stopAfter(1)})
 	assert.Equal(t, rerun.ErrInterrupted, err)
@@ -160,8 +162,8 @@ func TestInterruptedReplayHasNoResult(t *testing.T) {
 }
 
 func TestTracesAreCompared(t *testing.T) {
-	a := record(t, load(t, cut), scenarios.Options{}, everything)
-	other := load(t, cut)
+	a := record(t, mustLoad(t, cut), scenarios.Options{}, everything)
+	other := mustLoad(t, cut)
 	other.Seed++
 	b := record(t, other, scenarios.Options{}, everything)
 	compare := func(a, b []string) *rerun.Replayed {
@@ -191,7 +193,7 @@ func TestTracesAreCompared(t *testing.T) {
 }
 
 func TestStateBefore(t *testing.T) {
-	lines := record(t, load(t, cut), scenarios.Options{}, everything)
+	lines := record(t, mustLoad(t, cut), scenarios.Options{}, everything)
 	header := reader(t, lines).Header()
 	for i, line := range lines {
 		if strings.Contains(line, `"event_type":"link_down"`) && strings.Contains(line, `"node":"n2"`) {

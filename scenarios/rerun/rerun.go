@@ -8,11 +8,11 @@ import (
 )
 
 // ErrInterrupted is returned when Options.Stop ended a run before there was an answer.
-var ErrInterrupted = scenarios.ErrInterrupted
+var ErrInterrupted = run.ErrInterrupted
 
 // RunToEnd runs the scenario to its end; an interrupted run is an error.
-func RunToEnd(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
-	r, err := run.Checked((*schema.Scenario)(s), o)
+func RunToEnd(s *schema.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+	r, err := run.Checked(s, o)
 	if err == nil && r.Interrupted {
 		return nil, ErrInterrupted
 	}

@@ -8,12 +8,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 )
 
 func TestTheColumnWiredMarksABackup(t *testing.T) {
 	s := loadText(t, `duration = "1s"
 topology = { kind = "file", path = "net.csv" }`, "net.csv", "source,target,wired,latency_ms\nx,y,true,2\ny,x,false,600\ny,z,true,2\n")
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	assert.Contains(t, fmt.Sprint(r.Warnings), "direction = both")
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
 
@@ -31,7 +32,7 @@ fault = [{ kind = "flap", links = { random = 1 }, mean_up = "4s", mean_down = "1
 )
 
 // cpuPerEvent runs a scenario, and returns the CPU nanoseconds that each event took.
-func cpuPerEvent(b *testing.B, s *scenarios.Scenario) float64 {
+func cpuPerEvent(b *testing.B, s *schema.Scenario) float64 {
 	used := func() int64 {
 		var u syscall.Rusage
 		require.NoError(b, syscall.Getrusage(syscall.RUSAGE_SELF, &u))

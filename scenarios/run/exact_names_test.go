@@ -10,16 +10,17 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
 
-func scenarioWith(t *testing.T, kind, table string, entries ...string) *scenarios.Scenario {
+func scenarioWith(t *testing.T, kind, table string, entries ...string) *schema.Scenario {
 	text := "version = 5\nduration = '1s'\nlink.latency = '2ms'\ntopology = { kind = '" + kind + "', path = 'l.csv' }"
 	text += "\nfiles.'l.csv' = " + strconv.Quote(table+"\n") // In an embedded file, no guess is an error.
-	s, err := scenarios.Load(scenariotest.Files("s.toml", text), "s.toml")
+	s, err := load.File(scenariotest.Files("s.toml", text), "s.toml")
 	require.NoError(t, err)
 	s.AllowWarnings = entries
 	return s
@@ -27,7 +28,7 @@ func scenarioWith(t *testing.T, kind, table string, entries ...string) *scenario
 
 // rejectedParts returns the mistakes in a table that the entries don't accept.
 func rejectedParts(t *testing.T, kind, table string, entries ...string) []run.Notice {
-	all := tally.PartsOf(tally.Lints((*schema.Scenario)(scenarioWith(t, kind, table, entries...)))...)
+	all := tally.PartsOf(tally.Lints(scenarioWith(t, kind, table, entries...))...)
 	return slices.DeleteFunc(all, func(n run.Notice) bool { return n.Allowed })
 }
 
@@ -76,7 +77,7 @@ func TestAWarningsNameDoesNotDependOnTheOrderOfRows(t *testing.T) {
 
 func TestEqualRunsHaveEqualWarnings(t *testing.T) {
 	warningsOf := func(header string) []run.Notice {
-		r, err := scenarioWith(t, "file", header+"\np,q,x,north").Run(scenarios.Options{})
+		r, err := run.Run(scenarioWith(t, "file", header+"\np,q,x,north"), scenarios.Options{})
 		require.NoError(t, err)
 		require.NotNil(t, r.AllWarnings[0].Parts)
 		return r.AllWarnings

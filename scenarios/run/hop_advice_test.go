@@ -8,6 +8,7 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -59,7 +60,7 @@ fault = [{ kind = "link_down", links = ["n0-n3"], at = "0s" }]`,
 			"raise it only if the shortest working paths need more hops",
 		},
 	} {
-		s, err := scenarios.LoadBytes([]byte(ring+c.text), "ring.toml")
+		s, err := load.Bytes([]byte(ring+c.text), "ring.toml")
 		require.NoError(t, err)
 		want := run.Warning{Kind: "hop_limit", Text: cost + c.advice}
 		assert.Contains(t, scenariotest.Run(t, s, c.options).KeyedWarnings, want)

@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -25,7 +26,7 @@ func oddPairs(predicate string) string {
 
 // probes returns expectations that never fail, and whose number of evaluations is that of the
 // instants at which an expression holds. A single stale value changes that number.
-func probes(s *scenarios.Scenario, claims []trace.Event) []schema.Expect {
+func probes(s *schema.Scenario, claims []trace.Event) []schema.Expect {
 	guards := []string{
 		oddPairs("route(a, #).up"), oddPairs("session(a, #).up"),
 		oddPairs("node(a).up && trust(a, #) in ['probing', 'blocked']"), "any(nodes, trust(nodes[0], #) == 'trusted')",
@@ -52,7 +53,7 @@ func probes(s *scenarios.Scenario, claims []trace.Event) []schema.Expect {
 }
 
 // runBothWays requires the same results with and without tracking.
-func runBothWays(t *testing.T, s *scenarios.Scenario, claims []trace.Event) *scenarios.Result {
+func runBothWays(t *testing.T, s *schema.Scenario, claims []trace.Event) *scenarios.Result {
 	s.Expects = probes(s, claims)
 	if schema.IsOmitted(s.Routing.Strategy) { // a probe times the convergence
 		s.Routing.Strategy = "shortest_path"
@@ -60,8 +61,8 @@ func runBothWays(t *testing.T, s *scenarios.Scenario, claims []trace.Event) *sce
 	return requireSameUntracked(t, s)
 }
 
-func requireSameUntracked(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
-	want, err := run.Exhaustively((*schema.Scenario)(s), assemble.Options{})
+func requireSameUntracked(t *testing.T, s *schema.Scenario) *scenarios.Result {
+	want, err := run.Exhaustively(s, assemble.Options{})
 	require.NoError(t, err)
 	got := scenariotest.Run(t, s, scenarios.Options{})
 	for i, x := range s.Expects {
@@ -153,7 +154,7 @@ func TestTrackedInputsAgreeWithEveryInstant(t *testing.T) {
 	covered := map[string]int{}
 	for seed := range sim.Seed(testsize.Pick(30, 300)) {
 		s := swarm.CloseUp(seed, int(seed))
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		if len(m.Nodes) > 12 { // the reference takes quadratic time at each instant
 			continue

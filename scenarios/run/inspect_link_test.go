@@ -8,16 +8,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
-	"meshsim/scenarios/schema"
 )
 
 // Each packet takes a second, so the second of five is being sent at 1.5s.
 func TestInspectLinkShowsTheBacklog(t *testing.T) {
 	for _, policy := range []string{"", `queue_policy = "codel"`} {
-		s, err := scenarios.LoadBytes([]byte(`version = 5
+		s, err := load.Bytes([]byte(`version = 5
 duration = "2s"
 topology = { kind = "line", nodes = 2 }
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1ms", count = 5, size = 1000 }]
@@ -25,7 +24,7 @@ traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1ms", co
 bandwidth = "8kbit/s"
 `+policy), "backlog.toml")
 		require.NoError(t, err)
-		w, err := run.World((*schema.Scenario)(s), assemble.Options{})
+		w, err := run.World(s, assemble.Options{})
 		require.NoError(t, err)
 		w.Run(clock.Time(1500 * time.Millisecond))
 

@@ -8,15 +8,17 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
 
 // The levels that are ranked are those that the nodes themselves hold.
 func TestRanksAreOfTheLevelsThatNodesHold(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.Load(nil, "replay-framing")
+	s, err := load.File(nil, "replay-framing")
 	require.NoError(t, err)
-	m, err := s.Inspect(3*time.Second, nil, scenarios.Options{})
+	m, err := run.Inspect(s, 3*time.Second, nil, scenarios.Options{})
 	require.NoError(t, err)
 	n := int64(len(m.Nodes))
 	want := trace.TrustLevels{Unknown: n * (n - 1)}

@@ -13,7 +13,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/protocol/strategy"
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/validate"
@@ -108,10 +107,10 @@ routing.strategy = %q
 }
 
 // requireFreshRoutes compares a watch with one that keeps nothing, after each instant of a run.
-func requireFreshRoutes(t *rapid.T, s *scenarios.Scenario) {
-	m, warnings, err := validate.ValidMesh((*schema.Scenario)(s))
+func requireFreshRoutes(t *rapid.T, s *schema.Scenario) {
+	m, warnings, err := validate.ValidMesh(s)
 	require.NoError(t, err)
-	b, err := assemble.NewBuilder((*schema.Scenario)(s), m, assemble.Options{}, warnings)
+	b, err := assemble.NewBuilder(s, m, assemble.Options{}, warnings)
 	require.NoError(t, err)
 	config, err := b.Config()
 	require.NoError(t, err)

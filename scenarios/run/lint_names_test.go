@@ -11,7 +11,6 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios/run/tally"
-	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
 
@@ -21,7 +20,7 @@ func reportedNames(t require.TestingT, file, text string, entries ...string) (na
 	s, err := scenariotest.Parse(fmt.Sprintf(scenario, file, text+"\n")) // In an embedded file, no mistake is an error.
 	require.NoError(t, err)
 	s.AllowWarnings = entries
-	for _, n := range tally.Lints((*schema.Scenario)(s)) {
+	for _, n := range tally.Lints(s) {
 		if !n.Allowed && n.Key == "" {
 			names = append(names, tally.NamesOf(n)...)
 		}

@@ -14,6 +14,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -22,9 +23,9 @@ import (
 )
 
 func loadSchema(t testing.TB, text string) *schema.Scenario {
-	s, err := scenarios.LoadBytes([]byte(text), "x.toml")
+	s, err := load.Bytes([]byte(text), "x.toml")
 	require.NoError(t, err)
-	return (*schema.Scenario)(s)
+	return s
 }
 
 type runner func(*schema.Scenario, assemble.Options) (*run.Result, error)
@@ -116,7 +117,7 @@ routing.max_hops = 2
 traffic = [{ from = "n0", to = "n1", interval = "100ms" }]
 expect = [{ always = "route('n0', 'n3').up" }]`, "p.csv", "time,latency\n0s,1ms\n2s,50ms\n9s,50ms\n")
 	code := assemble.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return mesh.Flood{}, nil }}
-	want, got := long.with(t, (*schema.Scenario)(s), code, new(false)), long.with(t, (*schema.Scenario)(s), code, new(true))
+	want, got := long.with(t, s, code, new(false)), long.with(t, s, code, new(true))
 	assert.Equal(t, run.Failed, got.Verdict)
 	assert.Equal(t, want.Expectations, got.Expectations)
 }

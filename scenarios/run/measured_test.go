@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 )
 
@@ -56,7 +57,7 @@ radio = { preset = "long_fast", access = "aloha" }
 routing.strategy = "prophet"
 traffic = [{ from = "n0", to = "n1", interval = "10m", size = 20 }]`, ""}, // its timers vary at random
 	} {
-		s, err := scenarios.Load(scenariotest.Files("x.toml", "version = 5\n"+c.text), "x.toml")
+		s, err := load.File(scenariotest.Files("x.toml", "version = 5\n"+c.text), "x.toml")
 		require.NoError(t, err)
 		res := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
 		var got []string

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 )
 
@@ -36,7 +37,7 @@ traffic = [{ from = "n1..n4", to = "n0", rate = "30/s", size = 1000 }]
 		{adverts, "set routing.periodic = true", true},
 		{adverts + " routing.periodic=true", "routing.periodic", false},
 	} {
-		s, err := scenarios.LoadBytes([]byte(uploads), "x.toml", scenarios.WithSet(strings.Fields(c.set)...))
+		s, err := load.Bytes([]byte(uploads), "x.toml", scenarios.WithSet(strings.Fields(c.set)...))
 		require.NoError(t, err)
 		got := strings.Join(scenariotest.Run(t, s, scenarios.Options{NoDigest: true}).MeasuredWarnings, "\n")
 		assert.Equal(t, c.warns, strings.Contains(got, c.text), "%s: %s", c.set, got)

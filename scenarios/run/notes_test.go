@@ -11,6 +11,8 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 )
 
@@ -28,10 +30,10 @@ func TestNotesOnStderrAreEscaped(t *testing.T) {
 
 	// Each note is printed once per process, so the node gets a name of its own.
 	id := "##[error]" + filepath.Base(filepath.Dir(filepath.Dir(path)))
-	s, err := scenarios.LoadBytes([]byte("version = 5\nduration = \"1s\"\n[session]\nenabled = true\n[topology]\nkind = \"links\"\n"+
+	s, err := load.Bytes([]byte("version = 5\nduration = \"1s\"\n[session]\nenabled = true\n[topology]\nkind = \"links\"\n"+
 		"[[node]]\nid = \"a\"\n[[node]]\nid = \""+id+"\"\n[[links]]\nbetween = [\"a\", \""+id+"\"]\n"), "s.toml")
 	require.NoError(t, err)
-	_, err = s.Run(scenarios.Options{NewNode: func(world.NodeEnv) (mesh.Node, error) { return idleNode{}, nil }})
+	_, err = run.Run(s, scenarios.Options{NewNode: func(world.NodeEnv) (mesh.Node, error) { return idleNode{}, nil }})
 	require.NoError(t, err)
 	text, err := os.ReadFile(path)
 	require.NoError(t, err)

@@ -11,6 +11,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -24,8 +25,8 @@ func (c *counter) Emit(*trace.Event) { c.events++ }
 
 // observed is a short run with everything in it: several hops, jitter, loss, a
 // queue, a partition.
-func observed(t *testing.T) *scenarios.Scenario {
-	s, err := scenarios.Load(nil, "abilene-partition", scenarios.WithSet("duration=6s", "fault[0].at=2s", "fault[0].until=4s", "link.duplicate=1%"))
+func observed(t *testing.T) *schema.Scenario {
+	s, err := load.File(nil, "abilene-partition", scenarios.WithSet("duration=6s", "fault[0].at=2s", "fault[0].until=4s", "link.duplicate=1%"))
 	require.NoError(t, err)
 	return s
 }
@@ -35,7 +36,7 @@ func observed(t *testing.T) *scenarios.Scenario {
 func TestWatchingChangesNothing(t *testing.T) {
 	t.Parallel()
 	s := observed(t)
-	plain, err := s.Run(scenarios.Options{})
+	plain, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	require.Positive(t, plain.Metrics.Drops["partition"])
 
@@ -43,9 +44,9 @@ func TestWatchingChangesNothing(t *testing.T) {
 	watched := *s
 	watched.Expects = append(watched.Expects[:len(watched.Expects):len(watched.Expects)],
 		schema.Expect{Always: "traffic.in_flight < 0"}, schema.Expect{Stays: "route('Denver', 'Chicago').up"}, schema.Expect{AtEnd: "traffic.latency_ns.p99 > '1ms'"})
-	header, err := watched.TraceHeader()
+	header, err := run.TraceHeader(&watched)
 	require.NoError(t, err)
-	result, err := watched.Run(scenarios.Options{
+	result, err := run.Run(&watched, scenarios.Options{
 		Sinks: []trace.Sink{watcher, watcher},
 		Trace: func(names []string) (*trace.Writer, error) {
 			return trace.NewWriter(io.Discard, names, header, trace.Filter{})
@@ -62,7 +63,7 @@ func TestWatchingChangesNothing(t *testing.T) {
 
 	none := *s
 	none.Expects = nil
-	result, err = none.Run(scenarios.Options{})
+	result, err = run.Run(&none, scenarios.Options{})
 	require.NoError(t, err)
 	assert.Equal(t, plain.Digest, result.Digest)
 }
@@ -71,7 +72,7 @@ func TestWatchingChangesNothing(t *testing.T) {
 func TestSplittingARunChangesNothing(t *testing.T) {
 	t.Parallel()
 	s := observed(t)
-	whole, err := s.Run(scenarios.Options{})
+	whole, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	require.Len(t, whole.Checkpoints, 6)
 	end := int64(s.Duration)
@@ -79,7 +80,7 @@ func TestSplittingARunChangesNothing(t *testing.T) {
 		{end}, {0, end}, {1, 1, end}, {1e9, 2e9, 3e9, 4e9, 5e9, end}, {1e9 - 1, 1e9 + 1, end}, {2e9, 2e9, end - 1, end},
 		rapid.SliceOfNDistinct(rapid.Int64Range(0, end), 200, 200, rapid.ID).Example(1),
 	} {
-		w, err := run.World((*schema.Scenario)(s), scenarios.Options{})
+		w, err := run.World(s, scenarios.Options{})
 		require.NoError(t, err)
 		for _, until := range append(slices.Sorted(slices.Values(cuts)), end) {
 			require.Equal(t, world.Reached, w.Run(clock.Time(until)))

@@ -10,6 +10,8 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
 )
@@ -25,7 +27,7 @@ func (fragile) Step(_ clock.Time, in *mesh.Input, _ *mesh.Outbox) {
 
 func TestPanicInARunIsReported(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 name = "breaks"
 seed = 9
 duration = "2s"
@@ -42,10 +44,10 @@ interval = "1s"
 arrivals = "periodic"
 start = "1s"`), "test.toml")
 	require.NoError(t, err)
-	header, err := s.TraceHeader()
+	header, err := run.TraceHeader(s)
 	require.NoError(t, err)
 	var out bytes.Buffer
-	r, err := s.Run(scenarios.Options{
+	r, err := run.Run(s, scenarios.Options{
 		NewNode: func(seat world.NodeEnv) (mesh.Node, error) {
 			if seat.Names[seat.Self] == "n1" {
 				return fragile{}, nil

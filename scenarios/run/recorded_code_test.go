@@ -9,6 +9,8 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/tests/scenariotest"
@@ -29,14 +31,14 @@ func TestAKeptTestNeedsTheKindOfCodeThatItRecords(t *testing.T) {
 		"no policy": {policy, model, scenarios.Vacuous},
 		"no model":  {both, policy, scenarios.Vacuous},
 	} {
-		s, err := scenarios.LoadBytes([]byte(`duration = "1s"
+		s, err := load.Bytes([]byte(`duration = "1s"
 topology = { kind = "line", nodes = 2 }
 handshake.auto = "all"
 expect = [{ at_end = "trust.met == 2" }]`), "kept.toml")
 		require.NoError(t, err)
 		code := strings.ReplaceAll(scenariotest.Run(t, s, c.recorded).Code, "fixedHop", "brokenHop")
 		s.Record = &schema.Record{Engine: scenarios.Engine, Code: code}
-		r, err := s.Run(c.now)
+		r, err := run.Run(s, c.now)
 		require.NoError(t, err)
 		assert.Equal(t, c.verdict, r.Verdict, name)
 	}

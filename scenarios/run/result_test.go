@@ -9,12 +9,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
 
 // pings is a line of two, one message every 10 ms for ten seconds.
-func pings() *scenarios.Scenario {
-	return &scenarios.Scenario{
+func pings() *schema.Scenario {
+	return &schema.Scenario{
 		Name: "pings", Duration: 10 * time.Second,
 		Topology: schema.Topology{Kind: schema.Line{Nodes: 2}},
 		Traffic: []schema.Traffic{{
@@ -27,7 +29,7 @@ func TestInterruptedRunIsNoPass(t *testing.T) {
 	t.Parallel()
 	s := pings()
 	s.Expects = []schema.Expect{{Always: "envelope.hops <= 1"}}
-	r, err := s.Run(scenarios.Options{Stop: func() bool { return true }})
+	r, err := run.Run(s, scenarios.Options{Stop: func() bool { return true }})
 	require.NoError(t, err)
 	assert.True(t, r.Interrupted)
 	assert.Equal(t, scenarios.Vacuous, r.Verdict)
@@ -40,7 +42,7 @@ func TestFailFastEndsWithTheInstant(t *testing.T) {
 	t.Parallel()
 	s := pings()
 	s.Expects = []schema.Expect{{Always: "traffic.sent <= 150"}}
-	r, err := s.Run(scenarios.Options{FailFast: true})
+	r, err := run.Run(s, scenarios.Options{FailFast: true})
 	require.NoError(t, err)
 	assert.Equal(t, scenarios.Failed, r.Verdict)
 	assert.False(t, r.Interrupted)
@@ -50,11 +52,11 @@ func TestFailFastEndsWithTheInstant(t *testing.T) {
 	}
 
 	s.Record = &schema.Record{FailFast: true}
-	again, err := s.Run(scenarios.Options{})
+	again, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	assert.Equal(t, r.Digest, again.Digest)
 	s.Record = nil
-	whole, err := s.Run(scenarios.Options{})
+	whole, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	assert.NotEqual(t, r.Digest, whole.Digest)
 }
@@ -68,7 +70,7 @@ func TestFaultTimesAreThoseOfTheScenario(t *testing.T) {
 		{Name: "late", Kind: down, At: 15 * time.Second, Until: 17 * time.Second},
 		{Name: "endless", Kind: down, At: 9 * time.Second},
 	}
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	for i, want := range []struct {
 		until   time.Duration
@@ -95,12 +97,12 @@ to = "n1"
 arrivals = "periodic"
 rate = "10/s"
 `
-	s, err := scenarios.Load(fstest.MapFS{
+	s, err := load.File(fstest.MapFS{
 		"s.toml":     {Data: []byte(text)},
 		"routes.csv": {Data: []byte("node,destination,next\n")},
 	}, "s.toml")
 	require.NoError(t, err)
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	assert.EqualValues(t, 11, r.Metrics.Drops["no_route"])
 	assert.EqualValues(t, 11, r.Metrics.Traffic.Sent)

@@ -13,6 +13,7 @@ import (
 	"meshsim/fuzz/recovery"
 	"meshsim/fuzz/swarm"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -22,8 +23,8 @@ import (
 
 // continuesAlike compares both results of a continued run with those of separate runs. It returns the second, or nil if
 // the run can't be continued.
-func continuesAlike(t require.TestingT, s, longer *scenarios.Scenario) *scenarios.Result {
-	first, resume, err := run.WithSequel((*schema.Scenario)(s), (*schema.Scenario)(longer), scenarios.Options{})
+func continuesAlike(t require.TestingT, s, longer *schema.Scenario) *scenarios.Result {
+	first, resume, err := run.WithSequel(s, longer, scenarios.Options{})
 	require.NoError(t, err)
 	requireSameAsSeparate(t, s, first)
 	if resume == nil {
@@ -35,8 +36,8 @@ func continuesAlike(t require.TestingT, s, longer *scenarios.Scenario) *scenario
 	return second
 }
 
-func requireSameAsSeparate(t require.TestingT, s *scenarios.Scenario, got *scenarios.Result) {
-	want, err := s.Run(scenarios.Options{})
+func requireSameAsSeparate(t require.TestingT, s *schema.Scenario, got *scenarios.Result) {
+	want, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	text := func(r scenarios.Result) string {
 		r.WallNS = 0
@@ -61,7 +62,7 @@ func TestAContinuedRunEqualsASeparateOne(t *testing.T) {
 	verdicts := map[string]int{}
 	rapid.Check(t, func(t *rapid.T) {
 		one := func(label string, values ...string) string { return rapid.SampledFrom(values).Draw(t, label) }
-		s, err := scenarios.LoadBytes(fmt.Appendf(nil, `version = 5
+		s, err := load.Bytes(fmt.Appendf(nil, `version = 5
 seed = %d
 duration = "6s"
 topology = { kind = "ring", nodes = %d }
@@ -94,7 +95,7 @@ func TestContinuedProtocolsEqualSeparateOnes(t *testing.T) {
 	continued := 0
 	rapid.Check(t, func(t *rapid.T) {
 		one := func(label string, values ...string) string { return rapid.SampledFrom(values).Draw(t, label) }
-		s, err := scenarios.LoadBytes(fmt.Appendf(nil, `version = 5
+		s, err := load.Bytes(fmt.Appendf(nil, `version = 5
 seed = %d
 duration = "6s"
 measure = { %s }
@@ -126,7 +127,7 @@ adversary = [%s]`,
 			{Name: "totals", AtEnd: "last('3s').traffic.sent + last('3s').traffic.lost + node('n0').traffic.sent + claims.sent < 1"},
 			{Name: "always", Stays: "last('1s').traffic.in_flight + control.bytes + handshakes.started < 1e9", From: 7 * time.Second},
 		}
-		_, err = longer.Validate()
+		_, err = run.Validate(longer)
 		require.NoError(t, err)
 		if continuesAlike(t, s, longer) != nil {
 			continued++
@@ -137,7 +138,7 @@ adversary = [%s]`,
 
 func TestARunWithOutagesInAProfileContinuesAlike(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.Load(scenariotest.Files("s.toml", `duration = "6s"
+	s, err := load.File(scenariotest.Files("s.toml", `duration = "6s"
 topology = { kind = "line", nodes = 4 }
 link.latency = { profile = { file = "p.csv" } }
 traffic = [{ from = "n0", to = "each", arrivals = "periodic", interval = "200ms" }]
@@ -156,7 +157,7 @@ func TestGeneratedScenariosContinueAlike(t *testing.T) {
 		s := swarm.CloseUp(seed, 0)
 		longer := s.Clone()
 		longer.Duration, longer.Measure.Warmup, longer.Expects = s.Duration*3/2, s.Duration, nil
-		if _, err := longer.Validate(); err == nil && continuesAlike(t, s, longer) != nil {
+		if _, err := run.Validate(longer); err == nil && continuesAlike(t, s, longer) != nil {
 			continued++
 		}
 	}

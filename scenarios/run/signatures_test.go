@@ -11,6 +11,7 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -25,8 +26,8 @@ knowledge.facts = [{ id = "f", known_by = "*" }, { id = "g", known_by = ["n0", "
 traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "500ms" }]
 `
 
-func runSigning(t *testing.T, s *scenarios.Scenario, o scenarios.Options) string {
-	r, err := s.Run(o)
+func runSigning(t *testing.T, s *schema.Scenario, o scenarios.Options) string {
+	r, err := run.Run(s, o)
 	require.NoError(t, err)
 	r.WallNS = 0
 	text, err := json.Marshal(r)
@@ -43,7 +44,7 @@ func TestPostponedSignaturesChangeNoResult(t *testing.T) {
 		"replays":          {`adversary = [{ nodes = "n0", behaviour = "replay" }]`, `"replay":[1-9]`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, err := scenarios.LoadBytes([]byte(signingRing+c.extra), "ring.toml")
+			s, err := load.Bytes([]byte(signingRing+c.extra), "ring.toml")
 			require.NoError(t, err)
 			var payloads strings.Builder
 			want := runSigning(t, s, scenarios.Options{OnSent: func(e *mesh.Envelope) {
@@ -56,7 +57,7 @@ func TestPostponedSignaturesChangeNoResult(t *testing.T) {
 }
 
 func TestOnlyInvisibleSignaturesArePostponed(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte(signingRing), "ring.toml", scenarios.WithSet("duration=1s"))
+	s, err := load.Bytes([]byte(signingRing), "ring.toml", scenarios.WithSet("duration=1s"))
 	require.NoError(t, err)
 
 	// Watching a signature would compute it, but its allocation can be counted.
@@ -78,7 +79,7 @@ func TestOnlyInvisibleSignaturesArePostponed(t *testing.T) {
 		runSigning(t, s, o)
 		assert.False(t, keyring.PostponesSignatures(), name)
 	}
-	w, err := run.World((*schema.Scenario)(s), scenarios.Options{})
+	w, err := run.World(s, scenarios.Options{})
 	require.NoError(t, err)
 	assert.False(t, w.Keyring().PostponesSignatures(), "run.World")
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 )
 
 func TestASpareStoredCopyBlamesNoOtherMessage(t *testing.T) {
@@ -38,11 +39,11 @@ n3,n4,30s,31s
 		"the answer waits":   {"routing.max_hops = 2", 0, 1},
 		"the answer expires": {"routing.max_hops = 2\nstore.lifetime = '40s'", 0, 1},
 	} {
-		r, err := loadText(t, `duration = "100s"
+		r, err := run.Run(loadText(t, `duration = "100s"
 topology = { kind = "contacts", path = "contacts.csv" }
 routing.strategy = "epidemic"
 traffic = [{ kind = "requests", from = "n0", to = "n3", interval = "1s", arrivals = "periodic", start = "2s", count = 1 }]
-`+c.keys, "contacts.csv", contacts).Run(scenarios.Options{})
+`+c.keys, "contacts.csv", contacts), scenarios.Options{})
 		require.NoError(t, err, name)
 		assert.Equal(t, c.answered, r.Metrics.Traffic.Requests.Answered, name)
 		assert.Equal(t, c.outOfHops, r.Metrics.Traffic.OutOfHops, name)
@@ -64,11 +65,11 @@ func TestABroadcastRunsOutOfHopsBetweenContacts(t *testing.T) {
 		"it expires":            {line, "routing.max_hops = 1\nstore.lifetime = '40s'", 1, 1},
 		"it ends at a dead end": {star, "routing.max_hops = 1", 1, 0},
 	} {
-		r, err := loadText(t, `duration = "100s"
+		r, err := run.Run(loadText(t, `duration = "100s"
 topology = { kind = "contacts", path = "contacts.csv" }
 routing.strategy = "epidemic"
 traffic = [{ from = "n0", to = "*", interval = "1s", arrivals = "periodic", start = "2s", count = 1 }]
-`+c.keys, "contacts.csv", c.contacts).Run(scenarios.Options{})
+`+c.keys, "contacts.csv", c.contacts), scenarios.Options{})
 		require.NoError(t, err, name)
 		assert.Equal(t, c.delivered, r.Metrics.Traffic.Delivered, name)
 		assert.Equal(t, c.outOfHops, r.Metrics.Traffic.OutOfHops, name)

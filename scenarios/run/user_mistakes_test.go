@@ -7,6 +7,9 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -18,9 +21,9 @@ topology = { kind = "field", nodes = 8, area = "300m", range = "150m" }
 mobility = [{ kind = "random_waypoint", speed = "5m/s", pause = "0s" }]
 traffic = [{ rate = "1/s", stop = "3s" }]`
 
-func loadWithKeys(t *testing.T, text string, set ...string) *scenarios.Scenario {
+func loadWithKeys(t *testing.T, text string, set ...string) *schema.Scenario {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte(text), "s.toml", scenarios.WithSet(set...))
+	s, err := load.Bytes([]byte(text), "s.toml", scenarios.WithSet(set...))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,9 +31,9 @@ func loadWithKeys(t *testing.T, text string, set ...string) *scenarios.Scenario 
 }
 
 // passesWithWarnings checks that a run passes, and how often its warnings contain a text.
-func passesWithWarnings(t *testing.T, s *scenarios.Scenario, o scenarios.Options, text string, want int) {
+func passesWithWarnings(t *testing.T, s *schema.Scenario, o scenarios.Options, text string, want int) {
 	t.Helper()
-	r, err := s.Run(o)
+	r, err := run.Run(s, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -101,7 +104,7 @@ session.enabled = true
 traffic = [{ from = "n0", to = "n1", rate = "1/s", count = 1 }]`
 	const advice = "WithSet"
 	var o scenarios.Options
-	assigned := func(heartbeat, timeout time.Duration, set ...string) *scenarios.Scenario {
+	assigned := func(heartbeat, timeout time.Duration, set ...string) *schema.Scenario {
 		s := loadWithKeys(t, text, set...)
 		s.Session.Heartbeat, s.Session.HeartbeatTimeout = heartbeat, timeout
 		return s
@@ -113,7 +116,7 @@ traffic = [{ from = "n0", to = "n1", rate = "1/s", count = 1 }]`
 	passesWithWarnings(t, assigned(time.Second, 40*time.Second, "session.enabled=false"), o, advice, 0)
 
 	for set, want := range map[string]int{"session.heartbeat_timeout=40s": 0, "duration=6s": 1} {
-		s, err := replaced.With(scenarios.WithSet(set))
+		s, err := load.With(replaced, scenarios.WithSet(set))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/scenariotest"
 )
 
@@ -49,7 +50,7 @@ func TestContactsWithDates(t *testing.T) {
 		}
 		s, err := scenariotest.Parse(scenario, "plan", datedPlan(c.rows...))
 		require.NoError(t, err, c.rows)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		var got []string
 		for _, contact := range m.Contacts {
@@ -96,7 +97,7 @@ func TestSecondsThatResembleSerialDates(t *testing.T) {
 		{short + "a,b,60000,60000.5\n", "", false},
 	} {
 		s := scenariotest.MustParse(t, scenariotest.ContactsTopology+c.more+"\n", "plan", c.text)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		assert.Equal(t, 46082250*time.Millisecond, time.Duration(m.Contacts[0].Start), c)
 		assert.Equal(t, c.warns, strings.Contains(fmt.Sprint(scenariotest.Warnings(s)), "serial date"), c)

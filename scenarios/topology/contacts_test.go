@@ -13,6 +13,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/tests/scenariotest"
@@ -75,11 +76,11 @@ plan:3: warning: state = "up": b and a are already connected (line 2); skipped`,
 			s, err := scenariotest.Parse(scenariotest.ContactsTopology, "plan", c.text)
 			require.NoError(t, err)
 			s.Duration = time.Hour
-			m, err := s.Mesh()
+			m, err := topology.New(s)
 			require.NoError(t, err)
 			assert.Equal(t, c.plan, planText(m))
 			var warnings []string
-			for _, w := range s.Warnings() {
+			for _, w := range run.InputWarnings(s) {
 				warnings = append(warnings, w.String())
 			}
 			assert.Equal(t, c.warnings, strings.Join(warnings, "\n"))
@@ -93,7 +94,7 @@ func TestValuesInContactPlans(t *testing.T) {
 	s, err := scenariotest.Parse(scenariotest.ContactsTopology+"[link]\nlatency = \"3ms\"\nheader = 8\n", "plan",
 		"source,target,start,end,latency,loss,bandwidth,queue,direction\na,b,1s,2s,5ms,,1kbit/s,,\nb,a,3s,4s,,2%,,7,forward\na,b,5s,6s,5ms,,,,\n")
 	require.NoError(t, err)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	fiveMS := schema.Constant(5 * time.Millisecond)
 	assert.Equal(t, []topology.MeshLink{
@@ -104,7 +105,7 @@ func TestValuesInContactPlans(t *testing.T) {
 	s, err = scenariotest.Parse(scenariotest.ContactsTopology, "plan", "a contact +0 +9 1 2 1000\na contact +0 +9 2 1 500\na contact +0 +9 2 3 1\na contact +0 +9 3 2 1\n"+
 		"a range +0 +9 1 2 4\na range +0 +9 3 2 5\na range +0 +9 2 1 6\n")
 	require.NoError(t, err)
-	m, err = s.Mesh()
+	m, err = topology.New(s)
 	require.NoError(t, err)
 	var got []string
 	for _, l := range m.Links {
@@ -139,7 +140,7 @@ func TestPlannedLatencyBesidePlaces(t *testing.T) {
 	s, err := scenariotest.Parse(scenariotest.ContactsTopology+"[link]\ngeo = true\n[[node]]\nid = \"a\"\nlat = 0.0\nlon = 0.0\n[[node]]\nid = \"b\"\nlat = 0.0\nlon = 10.0\n", "plan",
 		"source,target,start,end,latency,direction\na,b,1s,2s,3ms,forward\nb,a,1s,2s,,forward\n")
 	require.NoError(t, err)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	assert.Equal(t, schema.Constant(3*time.Millisecond), m.Links[0].Latency)
 	assert.Equal(t, schema.Constant(5560*time.Microsecond), m.Links[1].Latency, "10 degrees along the equator")
@@ -169,9 +170,9 @@ func TestAnyPlanIsReadOrRefused(t *testing.T) {
 		s, err := scenariotest.Parse(scenariotest.ContactsTopology, "plan", text.String())
 		if err == nil {
 			read++
-			_, err := s.Mesh()
+			_, err := topology.New(s)
 			require.NoError(t, err)
-			s.Warnings()
+			run.InputWarnings(s)
 			return
 		}
 		for line := range strings.Lines(err.Error()) {
@@ -185,7 +186,7 @@ func TestContactsAfterTheEnd(t *testing.T) {
 	t.Parallel()
 	s, err := scenariotest.Parse(scenariotest.ContactsTopology, "plan", "source,target,start,end\na,b,1s,2s\na,b,10s,11s\na,c,10.1s,\n")
 	require.NoError(t, err)
-	warnings := s.Warnings()
+	warnings := run.InputWarnings(s)
 	require.Len(t, warnings, 1)
 	assert.Equal(t, `x.toml:5: warning: topology.path = "plan": 2 of 6 contacts, counted in each direction, begin after the end of the run (10s)`, warnings[0].String())
 }
@@ -217,7 +218,7 @@ func TestMergedContactsAgainstNaiveTwin(t *testing.T) {
 		}
 		s, err := scenariotest.Parse(scenariotest.ContactsTopology, "plan", text)
 		require.NoError(t, err)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		for i, c := range m.Contacts[1:] {
 			if before := m.Contacts[i]; before.From == c.From && before.To == c.To {
@@ -232,7 +233,7 @@ func TestMergedContactsAgainstNaiveTwin(t *testing.T) {
 					want[r.to+">"+r.from] = want[r.to+">"+r.from] || r.both
 				}
 			}
-			now, err := s.MeshAt(at)
+			now, err := topology.MeshAt(s, at)
 			require.NoError(t, err)
 			for _, arrow := range []string{"a>c", "b>c", "c>a", "c>b"} {
 				require.Equal(t, want[arrow], slices.Contains(strings.Fields(scenariotest.Arrows(now)), arrow), "%s at %v", arrow, at)
@@ -246,16 +247,16 @@ func TestMeshAt(t *testing.T) {
 	s, err := scenariotest.Parse(scenariotest.ContactsTopology+"[[node]]\nid = \"c\"\n[[links]]\nfrom = \"b\"\nto = \"c\"\n", "plan", "source,target,start,end\na,b,1s,2s\n")
 	require.NoError(t, err)
 	for at, want := range map[schema.Duration]string{0: "b>c", time.Second: "a>b b>a b>c", 2*time.Second - 1: "a>b b>a b>c", 2 * time.Second: "b>c", 10 * time.Second: "b>c"} {
-		m, err := s.MeshAt(at)
+		m, err := topology.MeshAt(s, at)
 		require.NoError(t, err)
 		assert.Equal(t, want, scenariotest.Arrows(m), at)
 		assert.Len(t, m.Nodes, 3)
 	}
 	for _, at := range []schema.Duration{-1, 10*time.Second + 1} {
-		_, err := s.MeshAt(at)
+		_, err := topology.MeshAt(s, at)
 		assert.ErrorContains(t, err, "is outside the run; allowed: 0s … 10s")
 	}
-	all, err := s.Mesh()
+	all, err := topology.New(s)
 	require.NoError(t, err)
 	assert.Equal(t, "a>b b>a b>c", scenariotest.Arrows(all), "the union")
 }
@@ -270,7 +271,7 @@ func TestOppositeRowsWithOtherValuesAreDirections(t *testing.T) {
 		"a,b,0,9,1kbit/s,both\nb,a,2,3,2kbit/s,forward": "a>b 0s..9s, b>a 0s..9s at 1000 and 1000",
 	} {
 		const header = "source,target,contact_start(s),contact_end(s),bandwidth,direction\n"
-		m, err := scenariotest.MustParse(t, scenariotest.ContactsTopology, "plan", header+rows).Mesh()
+		m, err := topology.New(scenariotest.MustParse(t, scenariotest.ContactsTopology, "plan", header+rows))
 		require.NoError(t, err)
 		assert.Equal(t, want, fmt.Sprintf("%s at %d and %d", planText(m), m.Links[0].Bandwidth, m.Links[1].Bandwidth))
 	}

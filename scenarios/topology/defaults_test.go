@@ -6,8 +6,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/scenariotest"
 )
 
@@ -15,7 +16,7 @@ import (
 // not; "unlimited" takes a default back. So do links.
 func TestDefaultsOfNodesAndLinks(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(scenariotest.Ring+`[link]
+	s, err := load.Bytes([]byte(scenariotest.Ring+`[link]
 mtu = 1500
 burst_loss = { p = "1%", r = "20%" }
 [node_defaults]
@@ -35,7 +36,7 @@ burst_loss = { p = "0%", r = "0%", bad = "0%" }
 fifo = true
 `), "x.toml")
 	require.NoError(t, err)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	up, down := schema.Access{Bandwidth: schema.MbitPerSecond}, schema.Access{Bandwidth: 2 * schema.MbitPerSecond, Queue: schema.QueueSize{Unit: schema.QueueBytes, Max: 3000}}
 	for id, want := range map[string][2]schema.Access{

@@ -12,7 +12,10 @@ import (
 
 	"meshsim/netmodel"
 	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 )
@@ -21,7 +24,7 @@ const (
 	field   = "[topology]\nkind = \"field\"\nrange = \"100m\"\n"
 	crowd   = field + "nodes = 8\narea = [\"400m\", \"300m\"]\n"
 	walk    = "[[mobility]]\nkind = \"random_waypoint\"\n"
-	run     = walk + "speed = [\"50m/s\", \"360km/h\"]\npause = [\"0s\", \"1s\"]\n"
+	sprint  = walk + "speed = [\"50m/s\", \"360km/h\"]\npause = [\"0s\", \"1s\"]\n"
 	gossips = "[routing]\nstrategy = \"flood\"\n[[traffic]]\nrate = \"1/s\"\n"
 )
 
@@ -42,7 +45,7 @@ func movers(m *scenarios.Mesh) (ids []string) {
 	return ids
 }
 
-func digestOf(t *testing.T, s *scenarios.Scenario) string {
+func digestOf(t *testing.T, s *schema.Scenario) string {
 	return scenariotest.Run(t, s, scenarios.Options{}).Digest
 }
 
@@ -81,13 +84,13 @@ func TestWhichNodesMove(t *testing.T) {
 	assert.Equal(t, []string{"n3"}, movers(scenariotest.Mesh(t, crowd+walk+"nodes = \"adversaries\"\n[[adversary]]\nnodes = \"n3\"\nbehaviour = \"blackhole\"")))
 	assert.Len(t, movers(scenariotest.Mesh(t, crowd+walk+"nodes = { random = 3 }\n"+walk+"nodes = { random = 2 }\n"+walk+`nodes = "n1..n2"`)), 7)
 
-	m := scenariotest.Mesh(t, crowd+run+"nodes = \"n0\"\n"+nodeAt("n0", "-5km", "1m")+"[[adversary]]\nnodes = \"n0\"\nbehaviour = \"sybil\"\ncount = 1\n[[knowledge.facts]]\nid = \"f\"\nknown_by = \"n0\"")
+	m := scenariotest.Mesh(t, crowd+sprint+"nodes = \"n0\"\n"+nodeAt("n0", "-5km", "1m")+"[[adversary]]\nnodes = \"n0\"\nbehaviour = \"sybil\"\ncount = 1\n[[knowledge.facts]]\nid = \"f\"\nknown_by = \"n0\"")
 	assert.Equal(t, []string{"n0", "n0+1"}, movers(m), "an extra identity moves with its node")
 	assert.Equal(t, netmodel.Place{Kind: netmodel.OnPlane, X: -5e9, Y: 1e6}, m.Nodes[0].Place)
 }
 
 func TestTracksDependOnKeysOnly(t *testing.T) {
-	slow, rest := walk+"nodes = { random = 2 }\n", run
+	slow, rest := walk+"nodes = { random = 2 }\n", sprint
 	plain := scenariotest.Mesh(t, crowd+slow+rest)
 	require.NotEmpty(t, plain.Contacts)
 	var renamed string
@@ -99,32 +102,32 @@ func TestTracksDependOnKeysOnly(t *testing.T) {
 		assert.Equal(t, plain.Tracks, m.Tracks, name)
 		assert.Equal(t, plain.Contacts, m.Contacts, name)
 	}
-	more := scenariotest.Mesh(t, strings.Replace(crowd, "8", "9", 1)+run)
-	assert.Equal(t, scenariotest.Mesh(t, crowd+run).Tracks, more.Tracks[:8])
+	more := scenariotest.Mesh(t, strings.Replace(crowd, "8", "9", 1)+sprint)
+	assert.Equal(t, scenariotest.Mesh(t, crowd+sprint).Tracks, more.Tracks[:8])
 }
 
 // Copies of a scenario share its cached contacts, which must not outlive a change.
 func TestChangedFieldIsSolvedAgain(t *testing.T) {
-	s := scenariotest.MustParse(t, crowd+run)
-	for name, change := range map[string]func(*scenarios.Scenario){
-		"seed":     func(c *scenarios.Scenario) { c.Seed++ },
-		"duration": func(c *scenarios.Scenario) { c.Duration -= 100 * time.Millisecond },
-		"movement": func(c *scenarios.Scenario) { c.Mobility = nil },
-		"range": func(c *scenarios.Scenario) {
+	s := scenariotest.MustParse(t, crowd+sprint)
+	for name, change := range map[string]func(*schema.Scenario){
+		"seed":     func(c *schema.Scenario) { c.Seed++ },
+		"duration": func(c *schema.Scenario) { c.Duration -= 100 * time.Millisecond },
+		"movement": func(c *schema.Scenario) { c.Mobility = nil },
+		"range": func(c *schema.Scenario) {
 			k := c.Topology.Kind.(schema.FieldTopology)
 			k.Range /= 2
 			c.Topology.Kind = k
 		},
 	} {
-		before, err := s.Mesh()
+		before, err := topology.New(s)
 		require.NoError(t, err)
 		c := s.Clone()
 		change(c)
-		got, err := c.Mesh()
+		got, err := topology.New(c)
 		require.NoError(t, err)
-		fresh, err := scenarios.LoadBytes(c.TOML(), "x.toml")
+		fresh, err := load.Bytes(c.TOML(), "x.toml")
 		require.NoError(t, err)
-		want, err := fresh.Mesh()
+		want, err := topology.New(fresh)
 		require.NoError(t, err)
 		assert.Equal(t, want.Contacts, got.Contacts, name)
 		assert.NotEqual(t, before.Contacts, got.Contacts, name)
@@ -134,16 +137,16 @@ func TestChangedFieldIsSolvedAgain(t *testing.T) {
 func TestFieldWrittenOut(t *testing.T) {
 	const extras = "[[links]]\nbetween = [\"n0\", \"n1\"]\nlatency = \"7ms\"\n[[links]]\nbetween = [\"n2\", \"n3\"]\nloss = \"50%\"\n"
 	stations := nodeAt("n0", "0m", "0m") + nodeAt("n1", "400m", "0m") + nodeAt("n6", "10m", "0m") + nodeAt("n7", "9km", "0m")
-	s := scenariotest.MustParse(t, crowd+run+"nodes = \"n2..n5\"\n"+stations+extras+gossips)
-	x, ok := s.ExplicitPlan()
+	s := scenariotest.MustParse(t, crowd+sprint+"nodes = \"n2..n5\"\n"+stations+extras+gossips)
+	x, ok := edit.ExplicitPlan(s)
 	require.True(t, ok)
 	assert.Equal(t, digestOf(t, s), digestOf(t, x))
 
 	for _, text := range []string{crowd + stations + extras, crowd + walk + "speed = \"0.001m/s\"\n"} {
 		s = scenariotest.MustParse(t, text+gossips)
-		_, ok = s.ExplicitPlan()
+		_, ok = edit.ExplicitPlan(s)
 		require.False(t, ok)
-		x, err := s.Explicit()
+		x, err := edit.Explicit(s)
 		require.NoError(t, err)
 		assert.Equal(t, digestOf(t, s), digestOf(t, x))
 	}
@@ -157,11 +160,11 @@ func TestLinksInAField(t *testing.T) {
 		contacts                   int
 	}{
 		{"cable", field + nodeAt("a", "0m", "0m") + nodeAt("b", "9km", "0m"), "a>b b>a", "link added", 0},
-		{"never in range", area + nodeAt("a", "0m", "0m") + nodeAt("b", "9km", "0m") + run + "nodes = \"b\"\n", "", "never in range", 0},
-		{"in range later", area + nodeAt("a", "0m", "0m") + nodeAt("b", "200m", "0m") + run + "nodes = \"b\"\n", "a>b b>a", "", 2},
+		{"never in range", area + nodeAt("a", "0m", "0m") + nodeAt("b", "9km", "0m") + sprint + "nodes = \"b\"\n", "", "never in range", 0},
+		{"in range later", area + nodeAt("a", "0m", "0m") + nodeAt("b", "200m", "0m") + sprint + "nodes = \"b\"\n", "a>b b>a", "", 2},
 	} {
 		s := scenariotest.MustParse(t, c.text+entry)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		assert.Equal(t, c.links, scenariotest.Arrows(m), c.name)
 		assert.Len(t, m.Contacts, c.contacts, c.name)

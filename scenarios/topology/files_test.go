@@ -13,6 +13,8 @@ import (
 	"meshsim/netmodel"
 	"meshsim/scenarios"
 	"meshsim/scenarios/library"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -107,10 +109,10 @@ func TestRealNetworks(t *testing.T) {
 		{"geant2001.graphml", 27, 38, 6, "2.94"},
 		{"karate.gv", 34, 78, 5, "2.41"},
 	} {
-		s, err := scenarios.Load(library.FS, "flood-abilene.toml", scenarios.WithSet("topology.path="+c.file))
+		s, err := load.File(library.FS, "flood-abilene.toml", scenarios.WithSet("topology.path="+c.file))
 		require.NoError(t, err)
-		require.Empty(t, s.Warnings())
-		m, err := s.Mesh()
+		require.Empty(t, run.InputWarnings(s))
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		assert.Len(t, m.Nodes, c.nodes, c.file)
 		assert.Len(t, m.Links, 2*c.links, c.file)
@@ -131,9 +133,9 @@ func TestRealNetworks(t *testing.T) {
 // friendships is where it should be.
 func TestKaratePageRank(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.Load(nil, "karate")
+	s, err := load.File(nil, "karate")
 	require.NoError(t, err)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	n := len(m.Nodes)
 	degree := make([]float64, n)

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -32,9 +32,9 @@ func FuzzLinkFile(f *testing.F) {
 	f.Add("# x\n\"a\n")
 	text := strings.Replace(strings.Replace(scenariotest.Ring, `"ring"`, `"file"`, 1), "nodes = 5", "path = \"l.csv\"", 1)
 	f.Fuzz(func(t *testing.T, csv string) {
-		s, err := scenarios.Load(fstest.MapFS{"x.toml": {Data: []byte(text)}, "l.csv": {Data: []byte(csv)}}, "x.toml")
+		s, err := load.File(fstest.MapFS{"x.toml": {Data: []byte(text)}, "l.csv": {Data: []byte(csv)}}, "x.toml")
 		if err == nil {
-			m, err := s.Mesh()
+			m, err := topology.New(s)
 			require.NoError(t, err)
 			require.NotEmpty(t, m.Nodes)
 		}
@@ -51,11 +51,11 @@ func FuzzContactPlan(f *testing.F) {
 	f.Add("a contact +0 +3600 1 2 10000\na range +0 +3600 1 2 1\n")
 	text := strings.Replace(strings.Replace(scenariotest.Ring, `"ring"`, `"contacts"`, 1), "nodes = 5", "path = \"plan\"", 1)
 	f.Fuzz(func(t *testing.T, plan string) {
-		s, err := scenarios.Load(fstest.MapFS{"x.toml": {Data: []byte(text)}, "plan": {Data: []byte(plan)}}, "x.toml")
+		s, err := load.File(fstest.MapFS{"x.toml": {Data: []byte(text)}, "plan": {Data: []byte(plan)}}, "x.toml")
 		if err != nil {
 			return
 		}
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		last := map[[2]sim.NodeID]clock.Time{}
 		for _, c := range m.Contacts {
@@ -66,7 +66,7 @@ func FuzzContactPlan(f *testing.F) {
 			}
 			last[ends] = c.End
 		}
-		now, err := s.MeshAt(s.Duration / 2)
+		now, err := topology.MeshAt(s, s.Duration/2)
 		require.NoError(t, err)
 		require.LessOrEqual(t, len(now.Links), len(m.Links))
 	})

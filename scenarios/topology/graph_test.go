@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/netmodel/graph"
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
@@ -16,7 +15,7 @@ import (
 // The graph has a link's mean latency, its bandwidth, and nodes by key.
 func TestMeshGraph(t *testing.T) {
 	t.Parallel()
-	s := &scenarios.Scenario{
+	s := &schema.Scenario{
 		Duration: time.Second, Topology: schema.Topology{Kind: schema.OwnLinks{}},
 		Nodes: []schema.Node{{ID: "a", Key: "z"}, {ID: "b", Key: "y"}, {ID: "c-d"}},
 		Links: []schema.Links{

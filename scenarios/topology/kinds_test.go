@@ -14,7 +14,10 @@ import (
 
 	"meshsim/netmodel"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 )
@@ -34,9 +37,9 @@ func TestRegularKinds(t *testing.T) {
 		"kind = \"random\"\nnodes = 2\np = \"0%\"\nconnected = false": "",
 	} {
 		s := scenariotest.MustParse(t, "[topology]\n"+text+"\n")
-		_, err := s.Validate() // which also takes zeros for values that are given
+		_, err := run.Validate(s) // which also takes zeros for values that are given
 		require.NoError(t, err, text)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err, text)
 		assert.Equal(t, want, scenariotest.Arrows(m), text)
 	}
@@ -70,7 +73,7 @@ func TestConnectedMeansConnected(t *testing.T) {
 			text += "connected = false\n"
 			s = scenariotest.MustParse(t, text)
 		}
-		m, problem := s.Mesh()
+		m, problem := topology.New(s)
 		require.NoError(t, problem)
 		reached, queue := map[sim.NodeID]bool{0: true}, []sim.NodeID{0}
 		for len(queue) > 0 {
@@ -154,9 +157,9 @@ func TestSeedDecidesOnTheTopology(t *testing.T) {
 	text := "[topology]\nkind = \"geometric\"\nnodes = 30\nradius = 0.28\n"
 	seen := map[string]bool{}
 	for seed := range sim.Seed(20) {
-		s, err := scenariotest.MustParse(t, text).With(scenarios.WithSeed(seed))
+		s, err := load.With(scenariotest.MustParse(t, text), scenarios.WithSeed(seed))
 		require.NoError(t, err)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		seen[scenariotest.Arrows(m)] = true
 		for _, node := range m.Nodes {
@@ -209,7 +212,7 @@ func TestGeo(t *testing.T) {
 	assert.Equal(t, ms(40000), m.Link(0, 2).Latency, "of parallel links the one that says its latency")
 
 	s := scenariotest.MustParse(t, twoCities)
-	again, err := scenarios.LoadBytes(s.TOML(), "x.toml")
+	again, err := load.Bytes(s.TOML(), "x.toml")
 	require.NoError(t, err)
 	assert.Equal(t, s.Nodes, again.Nodes)
 }
@@ -232,7 +235,7 @@ func TestNumbers(t *testing.T) {
 func TestProbabilityAsNumber(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]schema.Probability{"\"25%\"": 250_000_000, "0.25": 250_000_000, "1": 1_000_000_000, "0.0": 0} {
-		s, err := scenarios.LoadBytes([]byte("version = 5\nduration = \"1s\"\n[topology]\nkind = \"random\"\nnodes = 3\nconnected = false\np = "+text), "x.toml")
+		s, err := load.Bytes([]byte("version = 5\nduration = \"1s\"\n[topology]\nkind = \"random\"\nnodes = 3\nconnected = false\np = "+text), "x.toml")
 		require.NoError(t, err)
 		assert.Equal(t, want, s.Topology.Kind.(schema.Random).P, text)
 	}

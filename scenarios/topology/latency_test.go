@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/netmodel"
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -17,7 +16,7 @@ import (
 // zero_latency.
 func TestLatencyModels(t *testing.T) {
 	t.Parallel()
-	mesh, err := (&scenarios.Scenario{Duration: 1, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}}).Mesh()
+	mesh, err := topology.New((&schema.Scenario{Duration: 1, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}}))
 	require.NoError(t, err)
 	model := func(l schema.Latency, zero bool) netmodel.Latency {
 		m, err := mesh.LatencyModel(&topology.MeshLink{Link: schema.Link{Latency: l, ZeroLatency: zero}})

@@ -6,10 +6,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
 
-func withNetwork(t *testing.T, kind, file, data, rest string) *scenarios.Scenario {
+func withNetwork(t *testing.T, kind, file, data, rest string) *schema.Scenario {
 	text := "topology = { kind = '" + kind + "', path = '" + file + "' }\n"
 	return scenariotest.MustParse(t, text+rest, file, data)
 }
@@ -45,7 +47,7 @@ func TestTotalLossIsALinkButNoBackup(t *testing.T) {
 
 func TestTunnelsAndCables(t *testing.T) {
 	const links = "source,target,type,tq\np,q,vpn,1\np,r,wifi,1\np,s,wifi,1\ns,p,other,1\np,t,other,0\np,t,wifi,1\n"
-	wires := func(s *scenarios.Scenario) (names []string) {
+	wires := func(s *schema.Scenario) (names []string) {
 		m, _ := scenariotest.Graph(t, s)
 		for _, l := range m.Links {
 			if !l.Radio {
@@ -58,7 +60,7 @@ func TestTunnelsAndCables(t *testing.T) {
 	require.Equal(t, []string{"p->q", "p->s", "q->p", "s->p"}, wires(s))
 	require.NotContains(t, scenariotest.Warnings(s), "tunnels")
 
-	imported, err := scenarios.Import(scenariotest.Files("map.csv", links), "map.csv", scenarios.WithSet("radio.preset=wifi"))
+	imported, err := edit.Import(scenariotest.Files("map.csv", links), "map.csv", scenarios.WithSet("radio.preset=wifi"))
 	require.NoError(t, err)
 	require.Equal(t, wires(s), wires(imported))
 

@@ -11,7 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
@@ -95,12 +96,12 @@ a,b,2ms,,,
 a,a,1ms,,,
 b,c,"{ uniform = { min = ""1ms"", max = ""2ms"" } }",,,5
 `)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	quick := schema.Link{Latency: schema.Constant(2 * time.Millisecond), Loss: 20_000_000, Header: 30, QueuePolicy: "drop_tail"}
 	jitter := schema.Link{Latency: schema.Uniform(time.Millisecond, 2*time.Millisecond), Queue: schema.QueueSize{Unit: schema.QueueCopies, Max: 5}, Header: 30, QueuePolicy: "drop_tail"}
 	assert.Equal(t, []topology.MeshLink{{From: 0, To: 1, Link: quick}, {From: 1, To: 0, Link: quick}, {From: 1, To: 2, Link: jitter}, {From: 2, To: 1, Link: jitter}}, m.Links)
-	warnings, err := s.Validate()
+	warnings, err := run.Validate(s)
 	require.NoError(t, err)
 	require.Len(t, warnings, 2)
 	assert.Equal(t, "l.csv:5: warning: a and b are also linked on line 3; using the link on line 5", warnings[0].String())
@@ -136,12 +137,12 @@ func TestRoutesAndFlows(t *testing.T) {
 	s := scenariotest.MustParse(t, scenariotest.FileTopology+"[routing]\nstrategy = \"static\"\nfile = \"r.csv\"\n"+scenariotest.Messages+"file = \"f.csv\"\n",
 		"l.csv", "source,target\nb,a\nb,c\n", "r.csv", "node,destination,next\nc,a,b\na,c,b\na,b,b\n",
 		"f.csv", "destination,source,start,interval,size,count\nc,a,5ns,2ms,34,1000\n*,b,,,,\n")
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
-	routes, err := s.Routes(m)
+	routes, err := topology.Routes(s, m)
 	require.NoError(t, err)
 	assert.Equal(t, []topology.Route{{Node: 0, Destination: 1, Next: 1}, {Node: 0, Destination: 2, Next: 1}, {Node: 2, Destination: 0, Next: 1}}, routes)
-	flows, err := s.Flows(m, 0)
+	flows, err := topology.Flows(s, m, 0)
 	require.NoError(t, err)
 	assert.Equal(t, []world.Flow{
 		{Source: 0, Destination: 2, Start: 5, Interval: 2 * time.Millisecond, Size: 34, Count: 1000},
@@ -154,9 +155,9 @@ func TestFlowsBetweenNodesWithNumericIDs(t *testing.T) {
 	s := scenariotest.MustParse(t, `topology = { kind = "links" }
 links = [{ between = ["10", "2"] }]
 traffic = [{ file = "f.csv" }]`, "f.csv", "source,destination\n2,10\n")
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
-	flows, err := s.Flows(m, 0)
+	flows, err := topology.Flows(s, m, 0)
 	require.NoError(t, err)
 	assert.Equal(t, []string{"2", "10"}, []string{m.Nodes[flows[0].Source].ID, m.Nodes[flows[0].Destination].ID})
 }
@@ -170,9 +171,9 @@ func TestUnitsInHeaders(t *testing.T) {
 		"source,destination,start,interval,count\na,c,0.005,0.02,3\n", // seconds, with a warning
 	} {
 		s := scenariotest.MustParse(t, scenariotest.FileTopology+scenariotest.Messages+"file = \"f.csv\"\n", "l.csv", "source,target\nb,a\nb,c\n", "f.csv", table)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
-		flows, err := s.Flows(m, 0)
+		flows, err := topology.Flows(s, m, 0)
 		require.NoError(t, err)
 		assert.Equal(t, []world.Flow{{Source: 0, Destination: 2, Start: 5e6, Interval: 20 * time.Millisecond, Size: 200, Count: 3}}, flows, table)
 	}
@@ -268,7 +269,7 @@ func TestKeysOnlyRenumber(t *testing.T) {
 // What all nodes are, a node may be otherwise.
 func TestNodeDefaults(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "1s"
 [topology]
 kind = "line"
@@ -285,7 +286,7 @@ capabilities = ["store"]
 id = "n2"
 `), "x.toml")
 	require.NoError(t, err)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	var got []string
 	for _, n := range m.Nodes {
@@ -298,7 +299,7 @@ func TestHintsForOwnLinks(t *testing.T) {
 	t.Parallel()
 	const head = "topology.kind = \"links\"\n"
 	const links = `links = [{ between = ["hub", "shop1..shop6"] }]`
-	warnings, err := scenariotest.MustParse(t, head+links).Validate()
+	warnings, err := run.Validate(scenariotest.MustParse(t, head+links))
 	require.NoError(t, err)
 	assert.Contains(t, fmt.Sprint(warnings), `"shop1..shop6": looks like a set of nodes`)
 	_, err = scenariotest.Parse(head + "topology." + links)

@@ -12,8 +12,11 @@ import (
 
 	"meshsim/clock"
 	"meshsim/netmodel/radio"
-	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -54,10 +57,10 @@ const unevenRadios = "[topology]\nkind = \"field\"\nrange = \"100m\"\nnodes = 24
 
 // The reference computes the level of every pair from its positions, with package math.
 func TestLinksAndLevelsFollowTheFormula(t *testing.T) {
-	for _, movement := range []string{"", run} {
+	for _, movement := range []string{"", sprint} {
 		s := scenariotest.MustParse(t, unevenRadios+movement)
 		for at := time.Duration(0); at < s.Duration; at += 3 * time.Second {
-			m, err := s.MeshAt(at)
+			m, err := topology.MeshAt(s, at)
 			require.NoError(t, err)
 			oneWay := 0
 			for i := range len(m.Nodes) * len(m.Nodes) {
@@ -97,30 +100,30 @@ func TestLinksAndLevelsFollowTheFormula(t *testing.T) {
 func TestChangedRadiosGetNewLinks(t *testing.T) {
 	s := scenariotest.MustParse(t, field+wpan+nodeAt("a", "0m", "0m")+"power = \"1dBm\"\n"+nodeAt("b", "105m", "0m")+"power = \"0dBm\"\n")
 	s.Nodes[0].Power, s.Nodes[1].Power = s.Nodes[1].Power, s.Nodes[0].Power // the greatest range stays the same
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	assert.Equal(t, "b>a", scenariotest.Arrows(m))
 }
 
 func TestRadiosWrittenOut(t *testing.T) {
 	s := scenariotest.MustParse(t, unevenRadios+"[link]\nlatency = \"2ms\"\ncorrupt = \"1%\"\n"+gossips)
-	x, err := s.Explicit()
+	x, err := edit.Explicit(s)
 	require.NoError(t, err)
-	x, err = scenarios.LoadBytes(x.TOML(), "x.toml")
+	x, err = load.Bytes(x.TOML(), "x.toml")
 	require.NoError(t, err)
 	assert.Equal(t, digestOf(t, s), digestOf(t, x))
 	assert.NotContains(t, scenariotest.Warnings(x), "no effect")
 
-	moving := scenariotest.MustParse(t, unevenRadios+run)
-	_, planned := moving.ExplicitPlan()
-	_, err = moving.Explicit()
+	moving := scenariotest.MustParse(t, unevenRadios+sprint)
+	_, planned := edit.ExplicitPlan(moving)
+	_, err = edit.Explicit(moving)
 	assert.False(t, planned, "a plan has no levels")
 	assert.Error(t, err)
 }
 
 func TestRandomLinksOfWiredFaultsAreWires(t *testing.T) {
 	s := scenariotest.MustParse(t, unevenRadios+"[[fault]]\nkind = \"hold\"\nat = \"1s\"\nlinks = { random = 1 }\n")
-	drawn, err := s.Resolved()
+	drawn, err := assemble.Resolved(s)
 	require.NoError(t, err)
 	assert.Equal(t, schema.Hold{Links: schema.LinkSet{"n4<->n5"}}, drawn.Faults[0].Kind)
 }
@@ -128,7 +131,7 @@ func TestRandomLinksOfWiredFaultsAreWires(t *testing.T) {
 func BenchmarkRadioField(b *testing.B) {
 	text := "version = 5\nduration = \"1h\"\n" + strings.NewReplacer("24", "1000", "500m", "2km").Replace(unevenRadios) + gossips
 	for b.Loop() {
-		_, err := scenarios.LoadBytes([]byte(text), "x.toml")
+		_, err := load.Bytes([]byte(text), "x.toml")
 		require.NoError(b, err)
 	}
 }

@@ -7,7 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
 )
 
@@ -44,7 +45,7 @@ func TestBadConduct(t *testing.T) {
 		{"reply size", traffic + "reply_size = 3\n", `x.toml:8: traffic[0].reply_size = 3: applies only to kind requests; allowed: name kind type from to arrivals phase rate interval size start stop count class deadline file max_hops ack`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+c.text), "x.toml")
+			_, err := load.Bytes([]byte(scenariotest.Ring+c.text), "x.toml")
 			require.Error(t, err)
 			got := err.Error()
 			if !strings.Contains(c.want, "did you mean") {
@@ -69,10 +70,10 @@ func TestConductWithoutEffect(t *testing.T) {
 		strange:         `x.toml:8: warning: traffic[0].type = "HCP_CONTEXT": is reserved for the mesh protocols, so receivers reject these messages (if intended, add an expectation on drops.unknown_type)`,
 		strange + "[[expect]]\nat_end = \"drops.unknown_type > 0\"\n": "",
 	} {
-		s, err := scenarios.LoadBytes([]byte(scenariotest.Ring+text), "x.toml")
+		s, err := load.Bytes([]byte(scenariotest.Ring+text), "x.toml")
 		require.NoError(t, err)
 		var got []string
-		for _, w := range s.Warnings() {
+		for _, w := range run.InputWarnings(s) {
 			got = append(got, w.String())
 		}
 		assert.Equal(t, want, strings.Join(got, "\n"))
@@ -92,7 +93,7 @@ func TestAdversariesAtTheEdge(t *testing.T) {
 		"[\"n0\", \"n2\"]\nbehaviour = \"flood\"\nrate = \"1/s\"\n":    "",
 		"[\"n0\", \"n1\"]\nbehaviour = \"blackhole\"\n":                "",
 	} {
-		s, err := scenarios.LoadBytes([]byte(line+text), "x.toml")
+		s, err := load.Bytes([]byte(line+text), "x.toml")
 		require.NoError(t, err)
 		assert.Equal(t, want, whyIdle(t, s), text)
 	}

@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
@@ -177,7 +179,7 @@ func TestAllProblemsAtOnce(t *testing.T) {
 	t.Parallel()
 	for _, c := range allAtOnce {
 		t.Run(c.name, func(t *testing.T) {
-			_, err := scenarios.LoadBytes([]byte(c.text), "x.toml")
+			_, err := load.Bytes([]byte(c.text), "x.toml")
 			require.Error(t, err)
 			assert.Equal(t, c.want, columnNumber.ReplaceAllString(err.Error(), "column N"))
 		})
@@ -208,34 +210,34 @@ func TestOverridesOfUnknownTables(t *testing.T) {
 		{[]string{"Link.latency=7ms"}, `--set: Link.latency = "7ms": is not a key (did you mean "link.latency"?); allowed: ` + top},
 		{[]string{"link.latency.mean=7ms"}, `--set: link.latency = {…}: has the unknown kind "mean"; allowed: ` + scenariotest.LatencyKinds},
 	} {
-		_, err := scenarios.LoadBytes([]byte(scenariotest.Ring), "x.toml", scenarios.WithSet(c.set...))
+		_, err := load.Bytes([]byte(scenariotest.Ring), "x.toml", scenarios.WithSet(c.set...))
 		assert.EqualError(t, err, c.want)
 	}
-	_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[laser]\nx = 1\n"), "x.toml", scenarios.WithSet("laser.power=3"))
+	_, err := load.Bytes([]byte(scenariotest.Ring+"[laser]\nx = 1\n"), "x.toml", scenarios.WithSet("laser.power=3"))
 	assert.EqualError(t, err, `x.toml:6: laser = {…}: is not a key; allowed: `+top)
 }
 
 func TestDeadIntervalCoversTwoHellos(t *testing.T) {
 	t.Parallel()
 	sets := scenarios.WithSet("routing.strategy=link_state", "routing.dead_interval=1500ms")
-	_, err := scenarios.LoadBytes([]byte(scenariotest.Ring), "x.toml", sets)
+	_, err := load.Bytes([]byte(scenariotest.Ring), "x.toml", sets)
 	assert.ErrorContains(t, err, "must be at least twice hello_interval (1s)")
 }
 
 func TestTrafficIsMessages(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[[traffic]]\nrate = \"1/s\"\n"), "x.toml")
+	s, err := load.Bytes([]byte(scenariotest.Ring+"[[traffic]]\nrate = \"1/s\"\n"), "x.toml")
 	require.NoError(t, err)
 	assert.Equal(t, schema.Messages{Type: "MESSAGE"}, s.Traffic[0].Kind)
-	s, err = scenarios.LoadBytes([]byte(scenariotest.Ring+"[[traffic]]\nrate = \"1/s\"\ntype = \"PING\"\n"), "x.toml")
+	s, err = load.Bytes([]byte(scenariotest.Ring+"[[traffic]]\nrate = \"1/s\"\ntype = \"PING\"\n"), "x.toml")
 	require.NoError(t, err)
 	assert.Equal(t, schema.Messages{Type: "PING"}, s.Traffic[0].Kind)
 
-	literal := &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 3}}, Traffic: []schema.Traffic{{Rate: schema.PerSecond}}}
-	_, err = literal.Validate()
+	literal := &schema.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 3}}, Traffic: []schema.Traffic{{Rate: schema.PerSecond}}}
+	_, err = run.Validate(literal)
 	require.NoError(t, err)
 	assert.Nil(t, literal.Traffic[0].Kind, "the caller's stay")
-	again, err := scenarios.LoadBytes(literal.TOML(), "x.toml")
+	again, err := load.Bytes(literal.TOML(), "x.toml")
 	require.NoError(t, err)
 	assert.Equal(t, schema.Messages{Type: "MESSAGE"}, again.Traffic[0].Kind)
 	assert.Equal(t, string(literal.TOML()), string(again.TOML()))
@@ -254,15 +256,15 @@ func TestNamesArePrintable(t *testing.T) {
 		scenariotest.Ring + "[[node]]\nid = \"n1\"\nkey = %s\n":                                              `x.toml:8: node[0].key`,
 	} {
 		for value, shown := range map[string]string{`""`: `""`, `"a\nb"`: `"a\nb"`, `"\u001b[31m"`: `"\u001B[31m"`, `"\u009b"`: `"\u009b"`, `"a\u202eb"`: `"a\u202eb"`, `"` + long + `x"`: `"` + strings.Repeat("ä", 59) + `…"`} {
-			_, err := scenarios.LoadBytes([]byte(strings.Replace(text, "%s", value, 1)), "x.toml")
+			_, err := load.Bytes([]byte(strings.Replace(text, "%s", value, 1)), "x.toml")
 			assert.EqualError(t, err, key+" = "+shown+refused)
 		}
-		_, err := scenarios.LoadBytes([]byte(strings.Replace(text, "%s", `"`+long+`"`, 1)), "x.toml")
+		_, err := load.Bytes([]byte(strings.Replace(text, "%s", `"`+long+`"`, 1)), "x.toml")
 		assert.NoError(t, err)
 	}
-	_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[[node]]\nid = \"a\\u202eb\"\n"), "x.toml")
+	_, err := load.Bytes([]byte(scenariotest.Ring+"[[node]]\nid = \"a\\u202eb\"\n"), "x.toml")
 	assert.ErrorContains(t, err, `node[0].id = "a\u202eb": has leading or trailing spaces, or unprintable characters`)
-	_, err = (&scenarios.Scenario{Name: "\a", Duration: 1, Topology: schema.Topology{Kind: schema.Ring{Nodes: 3}}}).Validate()
+	_, err = run.Validate((&schema.Scenario{Name: "\a", Duration: 1, Topology: schema.Topology{Kind: schema.Ring{Nodes: 3}}}))
 	assert.EqualError(t, err, `name = "\u0007"`+refused)
 }
 
@@ -280,7 +282,7 @@ func TestFlowsAfterTheEnd(t *testing.T) {
 	t.Parallel()
 	s := scenariotest.MustParse(t, scenariotest.FileTopology+scenariotest.Messages+"file = \"f.csv\"\n", "l.csv", "source,target\na,b\n",
 		"f.csv", "source,destination,start\na,b,10s\na,b,10.000000001s\nb,a,11s\n")
-	warnings, err := s.Validate()
+	warnings, err := run.Validate(s)
 	require.NoError(t, err)
 	require.Len(t, warnings, 1)
 	assert.Equal(t, `x.toml:8: warning: traffic[0].file = "f.csv": 2 of 3 flows start after the end of the run (10s)`, warnings[0].String())

@@ -9,6 +9,8 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/hosting/cmdspec"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
@@ -33,7 +35,7 @@ output = { never = "panic", count.a = "a" }
 
 func TestOnlyACommandsIdleIsADuration(t *testing.T) {
 	for node, isRefused := range map[string]bool{"n1": false, "n3": true} {
-		_, err := scenarios.LoadBytes([]byte(daemons+"[[expect]]\n"+`at_end = "program('`+node+`').idle < '3s'"`), "x.toml")
+		_, err := load.Bytes([]byte(daemons+"[[expect]]\n"+`at_end = "program('`+node+`').idle < '3s'"`), "x.toml")
 		if isRefused {
 			assert.ErrorContains(t, err, "has no unit")
 		} else {
@@ -44,11 +46,11 @@ func TestOnlyACommandsIdleIsADuration(t *testing.T) {
 
 func TestSettingsOfCommands(t *testing.T) {
 	t.Parallel()
-	loaded, err := scenarios.LoadBytes([]byte(daemons), "x.toml")
+	loaded, err := load.Bytes([]byte(daemons), "x.toml")
 	if !assert.NoError(t, err) {
 		return
 	}
-	s := (*schema.Scenario)(scenariotest.Reread(t, loaded))
+	s := scenariotest.Reread(t, loaded)
 	specOf := cmdspec.Index(s)
 	assert.Equal(t, &cmdspec.Spec{
 		Table: "node[0]", Command: []string{"ctl"}, Env: map[string]string{"A": "a", "B": "own"}, Files: loaded.NodeDefaults.Files,
@@ -64,9 +66,9 @@ func TestSettingsOfCommands(t *testing.T) {
 
 func TestUpgradeAfterTheEnd(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(daemons), "x.toml", scenarios.WithSet(`duration="2s"`))
+	s, err := load.Bytes([]byte(daemons), "x.toml", scenarios.WithSet(`duration="2s"`))
 	if assert.NoError(t, err) {
-		assert.Contains(t, fmt.Sprint(s.Warnings()), "is never tested")
+		assert.Contains(t, fmt.Sprint(run.InputWarnings(s)), "is never tested")
 	}
 }
 
@@ -107,7 +109,7 @@ func TestBadCommands(t *testing.T) {
 		{`fault=[{kind="crash", nodes=["n0"], at="1s", command=["new"]}]`, "the fault has no until"},
 		{`fault=[{kind="crash", nodes=["n0"], at="1s", grace="1s"}]`, `only with how = "term"`},
 	} {
-		_, err := scenarios.LoadBytes([]byte(daemons), "x.toml", scenarios.WithSet(c.set))
+		_, err := load.Bytes([]byte(daemons), "x.toml", scenarios.WithSet(c.set))
 		assert.ErrorContains(t, err, c.want, c.set)
 	}
 }

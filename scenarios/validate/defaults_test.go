@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 )
 
 func TestErrorsMarkDefaults(t *testing.T) {
@@ -26,7 +27,7 @@ func TestErrorsMarkDefaults(t *testing.T) {
 		{slow, "routing.advertise_interval=5s", advertise + "is less than"},
 		{"", "routing={hello_interval='10s',advertise_interval='5s'}", advertise + "is less than"},
 	} {
-		_, err := scenarios.LoadBytes([]byte(line+c.text), "x.toml", scenarios.WithSet(strings.Fields(c.set)...))
+		_, err := load.Bytes([]byte(line+c.text), "x.toml", scenarios.WithSet(strings.Fields(c.set)...))
 		require.Error(t, err, c)
 		assert.Contains(t, err.Error(), c.want, c)
 	}

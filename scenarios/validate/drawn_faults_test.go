@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -69,7 +69,7 @@ x.toml:13: fault[0].outages[2] = { link = "n0-n2", at = "1s" }: is not a link of
 x.toml:14: fault[0].outages[3] = { link = "n9-n2", at = "1s" }: names the unknown node "n9" (did you mean "n0"?)`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[[fault]]\n"+c.text), "x.toml")
+			_, err := load.Bytes([]byte(scenariotest.Ring+"[[fault]]\n"+c.text), "x.toml")
 			require.Error(t, err)
 			assert.Equal(t, c.want, err.Error())
 		})
@@ -81,25 +81,25 @@ func TestOutagesAreBounded(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	many := "[[fault]]\nkind = \"churn\"\nat = \"0s\"\nnodes = \"*\"\nmean_up = \"500us\"\nmean_down = \"500us\"\n" // 50 000
-	s, err := scenarios.LoadBytes([]byte(scenariotest.Ring+many), "x.toml")
+	s, err := load.Bytes([]byte(scenariotest.Ring+many), "x.toml")
 	require.NoError(t, err)
-	whole, err := s.SelfContained()
+	whole, err := assemble.SelfContained(s)
 	require.NoError(t, err)
 	assert.InDelta(t, 50_000, len(whole.Faults[0].Kind.(schema.Churn).Outages), 1000)
 	assert.Less(t, len(whole.TOML()), schema.MaxScenarioBytes/3)
-	_, err = scenarios.LoadBytes([]byte(scenariotest.Ring+strings.Repeat(many, 3)), "x.toml")
+	_, err = load.Bytes([]byte(scenariotest.Ring+strings.Repeat(many, 3)), "x.toml")
 	assert.EqualError(t, err, "x.toml:18: fault[2]: "+assemble.TooManyOutages)
 	s.Faults = append(s.Faults, s.Faults[0], s.Faults[0])
-	_, err = s.SelfContained()
+	_, err = assemble.SelfContained(s)
 	assert.ErrorContains(t, err, assemble.TooManyOutages)
 	s.Faults[0].Kind = schema.Churn{Nodes: schema.NodeList{schema.Drawn(9)}} // what no text gives is no reason to hang
-	_, err = s.SelfContained()
+	_, err = assemble.SelfContained(s)
 	assert.ErrorContains(t, err, assemble.TooManyOutages)
 }
 
 // An id that would mean a choice is no id.
 func TestNoNodeIsCalledAsAChoice(t *testing.T) {
 	t.Parallel()
-	_, err := scenarios.LoadBytes([]byte("version = 5\nduration = \"1s\"\n[topology]\nkind = \"links\"\n[[node]]\nid = \"{ random = 2 }\"\n"), "x.toml")
+	_, err := load.Bytes([]byte("version = 5\nduration = \"1s\"\n[topology]\nkind = \"links\"\n[[node]]\nid = \"{ random = 2 }\"\n"), "x.toml")
 	assert.EqualError(t, err, `x.toml:6: node[0].id = "{ random = 2 }": is a reserved word; choose another id`)
 }

@@ -5,12 +5,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 )
 
 // Shrinking tries such scenarios.
 func TestLinkOfAnEmptyMeshIsAnError(t *testing.T) {
-	_, err := scenarios.LoadBytes([]byte(`version = 5
+	_, err := load.Bytes([]byte(`version = 5
 duration = "1s"
 topology.kind = "links"
 expect = [{ at_end = "link('a', 'b').bytes == 0" }]`), "empty.toml")

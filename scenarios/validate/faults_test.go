@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
@@ -42,7 +44,7 @@ x.toml:13: fault[0].set.mtu = 0: is out of range; allowed: 1 … 1073741824`},
 		{"kind", linkFault + "\"clogg\"\ndelay = \"1s\"\n", `x.toml:9: fault[0].kind = "clogg": is not known (did you mean "clog"?); allowed: partition isolate link_down link_set clog hold crash pause stall clock_skew churn flap swizzle disk`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+c.text), "x.toml")
+			_, err := load.Bytes([]byte(scenariotest.Ring+c.text), "x.toml")
 			require.Error(t, err)
 			assert.Equal(t, c.want, err.Error())
 		})
@@ -60,14 +62,14 @@ func TestPolicyWithoutBandwidth(t *testing.T) {
 		"[link]\nbandwidth = \"1Mbit/s\"\n[[links]]\nbetween = [\"n0\", \"n1\"]\nqueue_policy = \"drop_random\"\n":                                            "",
 		"[link]\nqueue_policy = \"codel\"\nbandwidth = \"1Mbit/s\"\n[node_defaults]\nuplink = \"1Mbit/s\"\n[[links]]\nbetween = [\"n0\", \"n1\"]\nloss = 3\n": "-",
 	} {
-		s, err := scenarios.LoadBytes([]byte(scenariotest.Ring+text), "x.toml")
+		s, err := load.Bytes([]byte(scenariotest.Ring+text), "x.toml")
 		if want == "-" { // another problem leaves nothing to warn of
 			require.Error(t, err)
 			continue
 		}
 		require.NoError(t, err)
 		got := ""
-		for _, w := range s.Warnings() {
+		for _, w := range run.InputWarnings(s) {
 			got += w.String()
 		}
 		assert.Equal(t, want, got)
@@ -78,13 +80,13 @@ func TestPolicyWithoutBandwidth(t *testing.T) {
 func TestSetOfAFault(t *testing.T) {
 	t.Parallel()
 	text := scenariotest.Ring + linkFault + "\"link_set\"\nset = { latency = \"200ms\", loss = \"5%\" }\n" + linkFault + "\"hold\"\n"
-	s, err := scenarios.LoadBytes([]byte(text), "x.toml", scenarios.WithSet("fault[0].set.loss=7%"))
+	s, err := load.Bytes([]byte(text), "x.toml", scenarios.WithSet("fault[0].set.loss=7%"))
 	require.NoError(t, err)
 	set := s.Faults[0].Kind.(schema.LinkChange).Set
 	assert.Equal(t, schema.Constant(200*time.Millisecond), *set.Latency)
 	assert.Equal(t, schema.Ratio(70_000_000), *set.Loss)
 	assert.Nil(t, set.Queue)
-	again, err := scenarios.LoadBytes(s.TOML(), "y.toml")
+	again, err := load.Bytes(s.TOML(), "y.toml")
 	require.NoError(t, err)
 	assert.Equal(t, s.Faults, again.Faults)
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
@@ -24,7 +24,7 @@ func TestGuessesAreCorrectedInOneRound(t *testing.T) {
 		`expect = [{ eventually = "true", within = "1s" }]`:                   {`"by"?`},
 		`expect = [{ at_end = "pdr > 0.5" }]`:                                 {"(did you mean traffic.delivery_ratio?)"},
 	} {
-		_, err := scenarios.LoadBytes([]byte(text+"\n"+scenariotest.Ring), "x.toml")
+		_, err := load.Bytes([]byte(text+"\n"+scenariotest.Ring), "x.toml")
 		for _, want := range wanted {
 			assert.ErrorContains(t, err, want, text)
 		}
@@ -39,7 +39,7 @@ func TestReadersKnowNoSynonyms(t *testing.T) {
 
 func TestRangeOrSetIsAGroup(t *testing.T) {
 	const fault = `fault = [{ kind = "partition", at = "0s", groups = ["n0..n1", ["n2"], "*"] }]`
-	s, err := scenarios.LoadBytes([]byte(fault+"\n"+scenariotest.Ring), "x.toml")
+	s, err := load.Bytes([]byte(fault+"\n"+scenariotest.Ring), "x.toml")
 	require.NoError(t, err)
 	assert.Equal(t, [][]string{{"n0", "n1"}, {"n2"}, {"*"}}, s.Faults[0].Kind.(schema.Partition).Groups)
 }

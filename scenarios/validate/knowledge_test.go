@@ -7,7 +7,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
@@ -111,7 +113,7 @@ x.toml:13: action[0].payload = "[1]": is not a valid payload (a JSON object): no
 // not mention are not looked at.
 func assertRefused(t *testing.T, text, want string) {
 	t.Helper()
-	_, err := scenarios.LoadBytes([]byte(text), "x.toml")
+	_, err := load.Bytes([]byte(text), "x.toml")
 	require.Error(t, err)
 	got := strings.Split(err.Error(), "\n")
 	for i, line := range strings.Split(want, "\n") {
@@ -125,7 +127,7 @@ func assertRefused(t *testing.T, text, want string) {
 // Entries and inline tables are the same knowledge, and it is written as entries.
 func TestKnowledgeIsWritten(t *testing.T) {
 	t.Parallel()
-	inline, err := scenarios.LoadBytes([]byte(scenariotest.Ring+wise+tells), "x.toml")
+	inline, err := load.Bytes([]byte(scenariotest.Ring+wise+tells), "x.toml")
 	require.NoError(t, err)
 	const entries = `
 [[knowledge.facts]]
@@ -144,13 +146,13 @@ tier = "medium"
 says = ["f1"]
 `
 	assert.Contains(t, string(inline.TOML()), "[knowledge]\n"+entries)
-	apart, err := scenarios.LoadBytes([]byte(scenariotest.Ring+entries+tells), "x.toml")
+	apart, err := load.Bytes([]byte(scenariotest.Ring+entries+tells), "x.toml")
 	require.NoError(t, err)
 	assert.Equal(t, inline.Knowledge, apart.Knowledge)
-	nobody, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[knowledge]\nfacts = [{ id = \"f1\", known_by = [], wrong_at = [] }]\n"), "x.toml")
+	nobody, err := load.Bytes([]byte(scenariotest.Ring+"[knowledge]\nfacts = [{ id = \"f1\", known_by = [], wrong_at = [] }]\n"), "x.toml")
 	require.NoError(t, err)
 	assert.Equal(t, []schema.Fact{{ID: "f1", Domain: "general"}}, nobody.Knowledge.Facts)
-	assert.NotContains(t, strings.Join(nobody.Features(), " "), "knowledge.facts.known_by")
+	assert.NotContains(t, strings.Join(edit.FeaturesOf(nobody), " "), "knowledge.facts.known_by")
 }
 
 // Of what nothing can come is worth a warning, and none where something may.
@@ -177,10 +179,10 @@ func TestTrustWithoutEffect(t *testing.T) {
 		order + "kind = \"submit\"\npeer = \"n1\"\ntype = \"LIP_FETCH\"\n":       `x.toml:11: warning: action[0].type = "LIP_FETCH": is reserved for the mesh protocols, so receivers reject these messages (if intended, add an expectation on drops.unknown_type)`,
 		order + "kind = \"submit\"\npeer = \"n1\"\npayload = '{\"a\":[true]}'\n": "",
 	} {
-		s, err := scenarios.LoadBytes([]byte(scenariotest.Ring+text), "x.toml")
+		s, err := load.Bytes([]byte(scenariotest.Ring+text), "x.toml")
 		require.NoError(t, err, text)
 		var got []string
-		for _, w := range s.Warnings() {
+		for _, w := range run.InputWarnings(s) {
 			got = append(got, w.String())
 		}
 		assert.Equal(t, want, strings.Join(got, "\n"), text)

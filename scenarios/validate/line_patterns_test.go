@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 )
 
 func TestPatternsThatMatchNoLine(t *testing.T) {
@@ -19,12 +21,12 @@ func TestPatternsThatMatchNoLine(t *testing.T) {
 	} {
 		for _, key := range []string{"never", "count.x"} {
 			set := scenarios.WithSet("node_defaults.output." + key + "='" + pattern + "'")
-			_, err := scenarios.LoadBytes([]byte(daemons), "x.toml", set)
+			_, err := load.Bytes([]byte(daemons), "x.toml", set)
 			assert.Equal(t, isDead, strings.Contains(fmt.Sprint(err), "can never match"), pattern)
 
-			stored, err := scenarios.LoadBytes([]byte(daemons), "x.fail.toml", set)
+			stored, err := load.Bytes([]byte(daemons), "x.fail.toml", set)
 			require.NoError(t, err)
-			assert.Equal(t, isDead, strings.Contains(fmt.Sprint(stored.Warnings()), "can never match"), pattern)
+			assert.Equal(t, isDead, strings.Contains(fmt.Sprint(run.InputWarnings(stored)), "can never match"), pattern)
 		}
 	}
 }

@@ -6,7 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
@@ -41,7 +42,7 @@ x.toml:10: links[0].burst_loss = 3: is an integer; ` + wantBurst},
 		{"key of a node among the defaults", "[node_defaults]\nuplnk = \"1Mbit/s\"\n", `x.toml:7: node_defaults.uplnk = "1Mbit/s": is not a key (did you mean "uplink"?); allowed: kind address capabilities anchors uplink downlink start clock_offset clock_drift_ppm exec mode go disk strict params clock_spread enforce_ttl command env files restart output client setup`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+c.text), "x.toml")
+			_, err := load.Bytes([]byte(scenariotest.Ring+c.text), "x.toml")
 			require.Error(t, err)
 			assert.Equal(t, c.want, err.Error())
 		})
@@ -51,13 +52,13 @@ x.toml:10: links[0].burst_loss = 3: is an integer; ` + wantBurst},
 // A Go literal can hold what no text spells.
 func TestBadWiresInLiterals(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(scenariotest.Ring), "x.toml")
+	s, err := load.Bytes([]byte(scenariotest.Ring), "x.toml")
 	require.NoError(t, err)
-	*(*schema.Scenario)(s).Origin() = schema.Origin{}
+	*s.Origin() = schema.Origin{}
 	s.Link.BurstLoss.R, s.Link.MTU = 1_000_000_001, -1
 	s.NodeDefaults.Uplink.Queue.Max, s.NodeDefaults.Downlink.Bandwidth = -1, -1
 	s.Nodes = []schema.Node{{ID: "n2", Uplink: &schema.Access{Bandwidth: schema.MaxBitRate + 1}}}
-	_, err = s.Validate()
+	_, err = run.Validate(s)
 	require.Error(t, err)
 	for _, want := range []string{
 		"link.burst_loss = ", "link.mtu = -1", "node_defaults.uplink = ", "node_defaults.downlink = ", "node[0].uplink = ",

@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 )
 
 func TestACutThatETXSeesIsRefused(t *testing.T) {
@@ -30,9 +32,9 @@ fault = [{ kind = "link_set", links = ["n0-n1"], set = { loss = "100%" }, at = "
 		`routing.strategy="shortest_path"`:                           false,
 		`fault[0]={kind="partition",groups=[["n0"],["n1"]],at="5s"}`: false,
 	} {
-		s, err := scenarios.LoadBytes([]byte(text), "x.toml", scenarios.WithSet(setting))
+		s, err := load.Bytes([]byte(text), "x.toml", scenarios.WithSet(setting))
 		require.NoError(t, err, setting)
-		_, err = s.Validate()
+		_, err = run.Validate(s)
 		if want {
 			assert.ErrorContains(t, err, "ETX sees that at once", setting)
 		} else {

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/validate"
 	"meshsim/tests/scenariotest"
 )
@@ -39,8 +39,8 @@ func TestOneMessageNamesAllThatALiarLacks(t *testing.T) {
 }
 
 // whyIdle returns the reason why the first adversary of a scenario can't act.
-func whyIdle(t *testing.T, s *scenarios.Scenario) string {
-	m, err := s.Mesh()
+func whyIdle(t *testing.T, s *schema.Scenario) string {
+	m, err := topology.New(s)
 	require.NoError(t, err)
-	return validate.WhyIdle((*schema.Scenario)(s), m, 0)
+	return validate.WhyIdle(s, m, 0)
 }

@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
 )
 
@@ -16,9 +17,9 @@ import (
 func TestSizesCountInLoad(t *testing.T) {
 	t.Parallel()
 	for size, warns := range map[string]bool{"{ exponential = 1000 }": true, "{ empirical = \"s.csv\" }": true, "{ uniform = [1, 3] }": false} {
-		s, err := scenarios.LoadReader(scenariotest.Files("s.csv", "size,weight\n0,1\n2000,1\n"), strings.NewReader(scenariotest.Ring+"[link]\nbandwidth = \"100kbit/s\"\n"+scenariotest.Messages+"from = \"n0\"\nto = \"n1\"\nrate = \"20/s\"\nsize = "+size+"\n"), "x.toml")
+		s, err := load.Reader(scenariotest.Files("s.csv", "size,weight\n0,1\n2000,1\n"), strings.NewReader(scenariotest.Ring+"[link]\nbandwidth = \"100kbit/s\"\n"+scenariotest.Messages+"from = \"n0\"\nto = \"n1\"\nrate = \"20/s\"\nsize = "+size+"\n"), "x.toml")
 		require.NoError(t, err)
-		assert.Equal(t, warns, len(s.Warnings()) > 0, "%s: %v", size, s.Warnings())
+		assert.Equal(t, warns, len(run.InputWarnings(s)) > 0, "%s: %v", size, run.InputWarnings(s))
 	}
 }
 
@@ -41,10 +42,10 @@ func TestLintOfProfiles(t *testing.T) {
 		},
 	} {
 		files["s.toml"].Data = []byte("version = 5\nduration = \"1s\"\n[topology]\nkind = \"line\"\nnodes = 2\n[link]\n" + link + "\n[[traffic]]\nrate = \"10/s\"\n")
-		s, err := scenarios.Load(files, "s.toml")
+		s, err := load.File(files, "s.toml")
 		require.NoError(t, err)
 		var got []string
-		for _, w := range s.Warnings() {
+		for _, w := range run.InputWarnings(s) {
 			got = append(got, w.String())
 		}
 		assert.Equal(t, want, got, link)

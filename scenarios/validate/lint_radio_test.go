@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -20,8 +22,8 @@ const (
 	radioTown = "version = 5\nduration = \"4h\"\n[topology]\nkind = \"field\"\nnodes = 16\narea = \"4km\"\nrange = \"2km\"\n[radio]\npreset = \"short_fast\"\n"
 )
 
-func loadWith(text string, set ...string) (*scenarios.Scenario, error) {
-	return scenarios.LoadReader(nil, strings.NewReader(text), "x.toml", scenarios.WithSet(set...))
+func loadWith(text string, set ...string) (*schema.Scenario, error) {
+	return load.Reader(nil, strings.NewReader(text), "x.toml", scenarios.WithSet(set...))
 }
 
 // chat is traffic from n0 to n1 whose messages are on the air for 682 ms.

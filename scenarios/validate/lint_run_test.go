@@ -13,6 +13,8 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/validate"
@@ -23,7 +25,7 @@ import (
 // seconds. Its load depends on the graph only: links exist in both directions, some are
 // missing, and no two paths have the same latency, even with the nanosecond per link that
 // sending takes.
-func anyMesh(t *rapid.T, strategy string) *scenarios.Scenario {
+func anyMesh(t *rapid.T, strategy string) *schema.Scenario {
 	n, linked := rapid.IntRange(2, 6).Draw(t, "nodes"), 0
 	text := fmt.Sprintf("version = 5\nduration = \"10s\"\n[topology]\nkind = \"links\"\nnodes = %d\n[link]\nbandwidth = \"1000000Gbit/s\"\nheader = 20\n", n)
 	for a := range n {
@@ -39,22 +41,22 @@ func anyMesh(t *rapid.T, strategy string) *scenarios.Scenario {
 	fsys := fstest.MapFS{}
 	if strategy == "static" {
 		text += "file = \"r.csv\"\n"
-		s, err := scenarios.LoadBytes([]byte(strings.Replace(strings.Replace(text, "static", "flood", 1), "file = \"r.csv\"\n", "", 1)), "x.toml")
+		s, err := load.Bytes([]byte(strings.Replace(strings.Replace(text, "static", "flood", 1), "file = \"r.csv\"\n", "", 1)), "x.toml")
 		require.NoError(t, err)
 		fsys["r.csv"] = &fstest.MapFile{Data: []byte("node,destination,next\n" + anyTable(t, s))}
 	}
 	text += "[[traffic]]\nto = \"each\"\narrivals = \"periodic\"\nrate = \"1/s\"\ncount = 10\nsize = 100\n"
 	text += "[registry]\nstart = \"" + rapid.SampledFrom([]string{"all", "all", "none"}).Draw(t, "registry") + "\"\n"
 	fsys["x.toml"] = &fstest.MapFile{Data: []byte(text)}
-	s, err := scenarios.Load(fsys, "x.toml")
+	s, err := load.File(fsys, "x.toml")
 	require.NoError(t, err)
 	s.Duration = 15 * time.Second // time for the last messages to arrive
 	return s
 }
 
 // anyTable draws a routing table, in which some routes are missing and many form loops.
-func anyTable(t *rapid.T, s *scenarios.Scenario) (table string) {
-	m, err := s.Mesh()
+func anyTable(t *rapid.T, s *schema.Scenario) (table string) {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	for _, l := range m.Links {
 		for to := range m.Nodes {
@@ -76,7 +78,7 @@ func TestLintAgainstRuns(t *testing.T) {
 			rapid.Check(t, func(t *rapid.T) {
 				s := anyMesh(t, strategy)
 				v := surveyed(t, s)
-				result, err := s.Run(scenarios.Options{})
+				result, err := run.Run(s, scenarios.Options{})
 				require.NoError(t, err)
 				got, drops := v.Tallies[0], result.Metrics.Drops
 				n := len(v.Mesh.Nodes)
@@ -151,17 +153,17 @@ func TestLintOfFloodLoads(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := anyMesh(t, "flood")
 		s.Routing.MaxHops, s.Registry.Start, s.Traffic[0].To = 9, "all", schema.Target{How: schema.ToAll}
-		result, err := s.Run(scenarios.Options{})
+		result, err := run.Run(s, scenarios.Options{})
 		require.NoError(t, err)
 		requireLoads(t, surveyed(t, s), result)
 	})
 }
 
 // surveyed returns a completed survey of the scenario.
-func surveyed(t require.TestingT, s *scenarios.Scenario) *validate.Survey {
-	m, err := topology.New((*schema.Scenario)(s))
+func surveyed(t require.TestingT, s *schema.Scenario) *validate.Survey {
+	m, err := topology.New(s)
 	require.NoError(t, err)
-	v := validate.NewSurvey(&assemble.Builder{Scenario: (*schema.Scenario)(s), Mesh: m})
+	v := validate.NewSurvey(&assemble.Builder{Scenario: s, Mesh: m})
 	v.Run()
 	return v
 }
@@ -169,12 +171,12 @@ func surveyed(t require.TestingT, s *scenarios.Scenario) *validate.Survey {
 // BenchmarkLint measures lint on fifty nodes; it should take a small part of the time of
 // a run.
 func BenchmarkLint(b *testing.B) {
-	s, err := scenarios.Load(nil, "workload")
+	s, err := load.File(nil, "workload")
 	require.NoError(b, err)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(b, err)
 	for b.Loop() {
-		validate.Lint((*schema.Scenario)(s), (*schema.Scenario)(s).NewReport(), m)
+		validate.Lint(s, s.NewReport(), m)
 	}
 }
 
@@ -220,12 +222,12 @@ func TestLintOfContactPlansAgainstRuns(t *testing.T) {
 					}
 				}
 				fsys := fstest.MapFS{"x.toml": {Data: []byte(text)}, "plan.csv": {Data: []byte(anyPlan(t, nodes) + "n0,n1,11s,12s,forward\n")}}
-				s, err := scenarios.Load(fsys, "x.toml")
+				s, err := load.File(fsys, "x.toml")
 				if err != nil {
 					t.Skip(err)
 				}
 				v := surveyed(t, s)
-				result, err := s.Run(scenarios.Options{})
+				result, err := run.Run(s, scenarios.Options{})
 				require.NoError(t, err)
 				for i := range s.Traffic {
 					delivered := result.Metrics.Traffic.Classes[s.Traffic[i].Class].Delivered

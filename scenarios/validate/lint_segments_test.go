@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
 	"meshsim/verdict/expect"
 )
@@ -50,22 +52,22 @@ expect = [{ at_end = "memory.completeness == 1" }]
 		{records + "link.mtu = 370", ""},
 	} {
 		text := "duration = '1m'\ntopology = { kind = 'line', nodes = 3 }\n" + c.text
-		s, err := scenarios.LoadBytes([]byte(text), "x.toml")
+		s, err := load.Bytes([]byte(text), "x.toml")
 		require.NoError(t, err)
-		assert.Equal(t, c.warning == "", len(s.Warnings()) == 0, "%s\n%v", text, s.Warnings())
-		assert.Contains(t, fmt.Sprint(s.Warnings()), c.warning, text)
+		assert.Equal(t, c.warning == "", len(run.InputWarnings(s)) == 0, "%s\n%v", text, run.InputWarnings(s))
+		assert.Contains(t, fmt.Sprint(run.InputWarnings(s)), c.warning, text)
 		assert.Equal(t, c.warning == "", scenariotest.Run(t, s, scenarios.Options{}).Expectations[0].Verdict == expect.Passed, text)
 	}
 }
 
 func TestRadioTimersAllowForFragments(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "1h"
 topology = { kind = "full", nodes = 2 }
 radio.preset = "long_fast"
 session.enabled = true
 traffic = [{ from = "n0", interval = "1s", count = 1, size = "20kB" }]`), "x.toml")
 	require.NoError(t, err)
-	assert.Contains(t, fmt.Sprint(s.Warnings()), "a segment and its acknowledgement, which is about 39s")
+	assert.Contains(t, fmt.Sprint(run.InputWarnings(s)), "a segment and its acknowledgement, which is about 39s")
 }

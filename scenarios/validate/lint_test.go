@@ -9,7 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/schema"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
 )
 
@@ -153,23 +154,23 @@ func TestLintIsRemembered(t *testing.T) {
 	t.Parallel()
 	s, err := scenariotest.Parse(scenariotest.Line("10") + allPairs)
 	require.NoError(t, err)
-	memory := (*schema.Scenario)(s).Origin().Linted
+	memory := s.Origin().Linted
 	assert.Empty(t, memory.Text, "loading asks for errors only")
-	first := s.Warnings()
+	first := run.InputWarnings(s)
 	require.Len(t, first, 1)
 	memory.Problems[0].Message = "remembered"
-	result, err := s.Run(scenarios.Options{})
+	result, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	require.Len(t, result.Warnings, 1+len(result.MeasuredWarnings))
 	assert.Contains(t, result.Warnings[0], "remembered")
 	s.Routing.MaxHops = 9
-	assert.Empty(t, s.Warnings())
+	assert.Empty(t, run.InputWarnings(s))
 	s.Routing.MaxHops = 8
-	assert.Equal(t, first, s.Warnings())
+	assert.Equal(t, first, run.InputWarnings(s))
 
-	other, err := s.With(scenarios.WithSet("routing.max_hops=8"))
+	other, err := load.With(s, scenarios.WithSet("routing.max_hops=8"))
 	require.NoError(t, err)
-	assert.NotSame(t, (*schema.Scenario)(s).Origin().Linted, (*schema.Scenario)(other).Origin().Linted)
+	assert.NotSame(t, s.Origin().Linted, other.Origin().Linted)
 }
 
 // A large mesh is surveyed by a sample, and says so.

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
@@ -31,7 +32,7 @@ func TestLintKnowsTheFirstMessage(t *testing.T) {
 	warning := scenariotest.Warnings(s)
 	s.Duration = 2 * time.Hour
 	first := &firstSent{math.MaxInt64}
-	_, err = s.Run(scenarios.Options{Sinks: []trace.Sink{first}})
+	_, err = run.Run(s, scenarios.Options{Sinks: []trace.Sink{first}})
 	require.NoError(t, err)
 	assert.Contains(t, warning, schema.FormatDuration(first.at))
 }

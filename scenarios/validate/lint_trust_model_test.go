@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/trust"
 )
@@ -32,29 +34,29 @@ func TestSettingsThatDefeatATrustRule(t *testing.T) {
 		`votes = "disjoint", anchors = ["n2"]`:       "for 1 node .* such as n3",
 		`votes = "disjoint", anchors = ["n1", "n2"]`: none,
 	} {
-		s, err := scenarios.LoadBytes([]byte(lineWithFact+"trust = {"+keys+"}"), "x.toml")
+		s, err := load.Bytes([]byte(lineWithFact+"trust = {"+keys+"}"), "x.toml")
 		require.NoError(t, err)
-		assert.Regexp(t, want, fmt.Sprint(s.Warnings()), keys)
+		assert.Regexp(t, want, fmt.Sprint(run.InputWarnings(s)), keys)
 	}
 }
 
 func TestClosureDoesNotBoundAModelInGo(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte(lineWithFact), "x.toml", scenarios.WithSet("knowledge.facts[0].known_by=n0"))
+	s, err := load.Bytes([]byte(lineWithFact), "x.toml", scenarios.WithSet("knowledge.facts[0].known_by=n0"))
 	require.NoError(t, err)
-	assert.Contains(t, fmt.Sprint(s.Warnings()), "can never convince")
-	r, err := s.Run(scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return trust.StateMachine{}, nil }})
+	assert.Contains(t, fmt.Sprint(run.InputWarnings(s)), "can never convince")
+	r, err := run.Run(s, scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return trust.StateMachine{}, nil }})
 	require.NoError(t, err)
 	assert.Empty(t, r.Warnings)
 }
 
 func TestBetaNeedsMoreFactsThanItTolerates(t *testing.T) {
 	const text = lineWithFact + "trust.model = 'beta'\nadversary = [{ nodes = 'n0', behaviour = 'lie' }]\n"
-	s, err := scenarios.LoadBytes([]byte(text), "x.toml")
+	s, err := load.Bytes([]byte(text), "x.toml")
 	require.NoError(t, err)
-	assert.Contains(t, fmt.Sprint(s.Warnings()), "more than trust.tolerance (4) facts, and the scenario has 1")
-	s, err = s.With(scenarios.WithSet("trust.strikes=2"))
+	assert.Contains(t, fmt.Sprint(run.InputWarnings(s)), "more than trust.tolerance (4) facts, and the scenario has 1")
+	s, err = load.With(s, scenarios.WithSet("trust.strikes=2"))
 	require.NoError(t, err)
-	assert.NotContains(t, fmt.Sprint(s.Warnings()), "tolerance")
+	assert.NotContains(t, fmt.Sprint(run.InputWarnings(s)), "tolerance")
 }
 
 func TestBetaIsTriedOnTheFacts(t *testing.T) {
@@ -63,10 +65,10 @@ func TestBetaIsTriedOnTheFacts(t *testing.T) {
 		for i := range facts {
 			list += fmt.Sprintf("{ id = 'f%d', known_by = '*' },", i)
 		}
-		s, err := scenarios.LoadBytes([]byte(lineWithFact+"adversary = [{ nodes = 'n0', behaviour = 'lie' }]"), "x.toml",
+		s, err := load.Bytes([]byte(lineWithFact+"adversary = [{ nodes = 'n0', behaviour = 'lie' }]"), "x.toml",
 			scenarios.WithSet("trust.model=beta", "knowledge.facts=["+list+"]", setting))
 		require.NoError(t, err)
-		return fmt.Sprint(s.Warnings())
+		return fmt.Sprint(run.InputWarnings(s))
 	}
 	assert.Contains(t, warnings(13, "trust.tolerance=10"), "can't block")
 	assert.NotContains(t, warnings(14, "trust.tolerance=10"), "can't block")

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 )
 
@@ -27,7 +28,7 @@ links = [{ from = "n1", to = "n0", loss = "80%" }]
 		`routing.strategy="flood"`:               false,
 		`expect=[{at_end="drops.no_route < 9"}]`: false,
 	} {
-		s, err := scenarios.LoadBytes([]byte(text), "x.toml", scenarios.WithSet(setting))
+		s, err := load.Bytes([]byte(text), "x.toml", scenarios.WithSet(setting))
 		require.NoError(t, err, setting)
 		warnings := strings.Join(scenariotest.Run(t, s, scenarios.Options{}).Warnings, "\n")
 		assert.Equal(t, want, strings.Contains(warnings, "weak links (1 in all); n1->n0 loses"), "%s: %s", setting, warnings)

@@ -7,7 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
 )
 
@@ -36,7 +37,7 @@ x.toml:8: session.window = 65537: is out of range; allowed: 1 … 65536`},
 		if dotted, rest, ok := strings.Cut(c.text, "\n"); ok && strings.HasPrefix(dotted, "session.") {
 			text = dotted + "\n" + scenariotest.Ring + rest
 		}
-		_, err := scenarios.LoadBytes([]byte(text), "x.toml")
+		_, err := load.Bytes([]byte(text), "x.toml")
 		require.Error(t, err, c.text)
 		assert.Equal(t, c.want, err.Error())
 	}
@@ -58,10 +59,10 @@ func TestSessionsWithoutUse(t *testing.T) {
 		on + "[[action]]\nat = \"1s\"\nnode = \"n0\"\nkind = \"submit\"\npeer = \"n1\"\n":     "",
 		on + "[[action]]\nat = \"1s\"\nnode = \"n0\"\nkind = \"disconnect\"\npeer = \"n1\"\n": warning,
 	} {
-		s, err := scenarios.LoadBytes([]byte(scenariotest.Ring+text), "x.toml")
+		s, err := load.Bytes([]byte(scenariotest.Ring+text), "x.toml")
 		require.NoError(t, err, text)
 		var got []string
-		for _, w := range s.Warnings() {
+		for _, w := range run.InputWarnings(s) {
 			got = append(got, w.String())
 		}
 		assert.Equal(t, want, strings.Join(got, "\n"), text)

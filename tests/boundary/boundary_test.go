@@ -15,6 +15,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -103,7 +104,7 @@ func TestCarelessCodeRunsLikeCarefulCodeOrIsTold(t *testing.T) {
 }
 
 func TestSameSeedOracleFindsDisturbingProbes(t *testing.T) {
-	s := load(t, probed).WithNodes((&user{point: "probe"}).options())
+	s := assemble.WithNodes((*schema.Scenario)(load(t, probed)), (&user{point: "probe"}).options())
 	_, found, _ := oracle.Examine(s, oracle.Oracles()[:1], oracle.Options{})
 	assert.Contains(t, string(found.Signature), "same_seed", found.Detail)
 }
@@ -221,13 +222,13 @@ func TestInterruptedCheckOfProbesIsNoPass(t *testing.T) {
 }
 
 func TestValidationAndRecordsNeverCallPerRun(t *testing.T) {
-	s := load(t, proofs).WithNodes(scenarios.Options{PerRun: func([]string) scenarios.Code {
+	s := assemble.WithNodes((*schema.Scenario)(load(t, proofs)), scenarios.Options{PerRun: func([]string) scenarios.Code {
 		t.Error("this would reset the state of the latest run")
 		return scenarios.Code{}
 	}})
-	_, err := s.Validate()
+	_, err := run.Validate(s)
 	require.NoError(t, err)
-	_, err = s.TraceHeader()
+	_, err = run.TraceHeader(s)
 	require.NoError(t, err)
-	assert.Equal(t, "PerRun", run.RecordOf((*schema.Scenario)(s), "failed", nil, nil).Code)
+	assert.Equal(t, "PerRun", run.RecordOf(s, "failed", nil, nil).Code)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/tests/scenariotest"
 	"meshsim/trust"
@@ -28,7 +29,7 @@ func TestAReplacedModelGetsANote(t *testing.T) {
 		s, err := scenarios.LoadBytes([]byte(text), "s.toml", scenarios.WithSet("trust.model="+model))
 		require.NoError(t, err)
 		var notes string
-		scenariotest.Run(t, s, scenarios.Options{
+		scenariotest.Run(t, (*schema.Scenario)(s), scenarios.Options{
 			NewTrust: func(world.NodeEnv) (trust.Model, error) { return trust.StateMachine{}, nil },
 			OnNote:   func(note string) { notes += note },
 		})

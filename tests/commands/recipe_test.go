@@ -13,6 +13,8 @@ import (
 
 	"meshsim/host"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/testsize"
 )
 
@@ -136,9 +138,9 @@ topology = { kind = "full", nodes = 2 }
 node = [{ id = "n0", go = "repeats" }, { id = "n1", go = "hangs" }]
 fault = [{ kind = "link_down", links = ["n0-n1"], at = "5s", until = "6s" }, `+c.pause+`]
 expect = [{ `+c.expectation+` }]`)
-		s, err := scenarios.Load(nil, p.path("s.toml"))
+		s, err := load.File(nil, p.path("s.toml"))
 		require.NoError(t, err)
-		result, err := s.Run(scenarios.Options{Hosts: hosts})
+		result, err := run.Run(s, scenarios.Options{Hosts: hosts})
 		require.NoError(t, err)
 		got := result.Expectations[0]
 		if c.stale == "" {

@@ -15,6 +15,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 )
@@ -94,10 +95,10 @@ func TestCodeSeesEachFaultOrTheCampaignSaysSo(t *testing.T) {
 
 func (c code) check(t *testing.T, kind string) {
 	text := fmt.Sprintf(probeScenario, kind, signs[kind], c.keys)
-	s, err := scenarios.LoadBytes([]byte(text), "probe.toml", scenarios.WithNodes(c.options))
+	s, err := load.Bytes([]byte(text), "probe.toml", scenarios.WithNodes(c.options))
 	require.NoError(t, err, kind)
 	isUntested := slices.Contains(c.untested, kind)
-	search := &campaign.Campaign{Scenario: s, Seed: 2, Runs: 8, Workers: 1, Faults: true, FailFast: true, Attempts: 1}
+	search := &campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 2, Runs: 8, Workers: 1, Faults: true, FailFast: true, Attempts: 1}
 	if isUntested {
 		search.Runs = 1
 	}

@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
@@ -87,9 +89,9 @@ func TestExpressionsNameTheMemory(t *testing.T) {
 	t.Parallel()
 	const reflections = "[[traffic]]\nkind = \"reflections\"\nrate = \"9/s\"\n[[expect]]\nat_end = \"memory.records > 0 && memory.sync_interval == '10s' && memory.chunk_size == "
 	for _, text := range []string{reflections + "32\"\n", "[memory]\nchunk_size = 5\n" + reflections + "5\"\n"} {
-		s, err := scenarios.LoadBytes([]byte(scenariotest.Ring+text), "x.toml")
+		s, err := load.Bytes([]byte(scenariotest.Ring+text), "x.toml")
 		require.NoError(t, err)
-		r, err := s.Run(scenarios.Options{})
+		r, err := run.Run(s, scenarios.Options{})
 		require.NoError(t, err)
 		assert.Equal(t, scenarios.Passed, r.Verdict, r.Expectations)
 	}

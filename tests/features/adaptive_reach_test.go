@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -100,10 +101,10 @@ func measureRouting(t *testing.T, file string, set []string) routingTotals {
 }
 
 // moveFlowsToHonestNodes replaces each attacker at the end of a fixed flow with the next honest node.
-func moveFlowsToHonestNodes(t *testing.T, s *scenarios.Scenario) {
-	m, err := s.Mesh()
+func moveFlowsToHonestNodes(t *testing.T, s *schema.Scenario) {
+	m, err := topology.New(s)
 	require.NoError(t, err)
-	attackers := assemble.Dishonest((*schema.Scenario)(s), m)
+	attackers := assemble.Dishonest(s, m)
 	for _, flow := range s.Traffic {
 		for _, end := range [][]string{flow.From.IDs, flow.To.IDs} {
 			for n, ok := m.Lookup(end[0]); ok && len(end) == 1 && slices.Contains(attackers, n); n, ok = m.Lookup(end[0]) {

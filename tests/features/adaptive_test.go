@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
@@ -23,8 +25,8 @@ routing.strategy = "adaptive"
 traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "100ms", count = 50 }]
 `
 
-func loadAdaptiveRing(t *testing.T, more string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte("version = 5\n"+adaptiveRing+more), "adaptive.toml")
+func loadAdaptiveRing(t *testing.T, more string) *schema.Scenario {
+	s, err := load.Bytes([]byte("version = 5\n"+adaptiveRing+more), "adaptive.toml")
 	require.NoError(t, err)
 	return s
 }
@@ -61,7 +63,7 @@ func TestAdaptiveEstimatesAfterACrash(t *testing.T) {
 	t.Parallel()
 	for lose, kept := range map[string]bool{"nothing": true, "state": false, "identity": false} {
 		s := loadAdaptiveRing(t, fmt.Sprintf("[[fault]]\nkind = \"crash\"\nnodes = \"n0\"\nat = \"2050ms\"\nuntil = \"2060ms\"\nlose = %q\n", lose))
-		snapshot, err := s.Inspect(2070*time.Millisecond, []string{"n0"}, scenarios.Options{})
+		snapshot, err := run.Inspect(s, 2070*time.Millisecond, []string{"n0"}, scenarios.Options{})
 		require.NoError(t, err)
 		assert.Equal(t, kept, snapshot.Nodes[0].Knows != nil, lose)
 	}
@@ -72,7 +74,7 @@ func TestAdaptiveRouteFollowsTheEstimates(t *testing.T) {
 	t.Parallel()
 	s := loadAdaptiveRing(t, blackholeAtN1+"start = \"2s\"\n")
 	for at, want := range map[time.Duration]string{1900 * time.Millisecond: "up n0 n1 n2", 2400 * time.Millisecond: "down n0 n1", 5 * time.Second: "up n0 n7 n6 n5 n4 n3 n2"} {
-		route, err := s.RouteAt("n0", "n2", at, scenarios.Options{})
+		route, err := run.RouteAt(s, "n0", "n2", at, scenarios.Options{})
 		require.NoError(t, err)
 		assert.Equal(t, want, map[bool]string{true: "up ", false: "down "}[route.Up]+strings.Join(route.Path, " "), at)
 	}
@@ -95,7 +97,7 @@ func TestAdaptiveRouteThroughASinkhole(t *testing.T) {
 	s := loadAdaptiveRing(t, "[[adversary]]\nnodes = \"n1\"\nbehaviour = \"sinkhole\"\nstart = \"2s\"\n")
 	s.Topology.Kind = schema.Line{Nodes: 3}
 	for at, up := range map[time.Duration]bool{2400 * time.Millisecond: false, 4 * time.Second: true} {
-		route, err := s.RouteAt("n0", "n2", at, scenarios.Options{})
+		route, err := run.RouteAt(s, "n0", "n2", at, scenarios.Options{})
 		require.NoError(t, err)
 		assert.Equal(t, up, route.Up, at)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	runner "meshsim/scenarios/run"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
@@ -218,9 +219,9 @@ func TestJunkIsPeriodic(t *testing.T) {
 func TestHarmInBuiltIns(t *testing.T) {
 	t.Parallel()
 	for name, reason := range map[string]string{"replay": "replay", "tamper": "bad_signature", "replay-framing": "replay", "session-replay": "identity_conflict"} {
-		s, err := scenarios.Load(nil, name)
+		s, err := load.File(nil, name)
 		require.NoError(t, err)
-		r, err := s.Run(scenarios.Options{})
+		r, err := run.Run(s, scenarios.Options{})
 		require.NoError(t, err)
 		harm := r.Adversaries[0].Harm
 		assert.Positive(t, r.Metrics.Drops[reason])

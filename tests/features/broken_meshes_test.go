@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/verdict/expect"
@@ -309,7 +310,7 @@ func judge(t *testing.T, workload string, b breakage, expr string) []expect.Resu
 	if !strings.Contains(expr, ".waiting.") && !strings.Contains(expr, "out_of_hops") && !strings.Contains(expr, "converged_at") {
 		text += fmt.Sprintf("[[expect]]\nname = 'in the last second'\nstays = %q\nfrom = '59s'\n", expr)
 	}
-	s, err := scenarios.LoadBytes([]byte(text), "six.toml")
+	s, err := load.Bytes([]byte(text), "six.toml")
 	require.NoError(t, err)
 	return scenariotest.Run(t, s, scenarios.Options{OutcomeOnly: true, NoDigest: true}).Expectations
 }

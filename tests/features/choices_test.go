@@ -11,6 +11,9 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -23,13 +26,13 @@ type symmetricCase struct {
 	name     string
 	toml     string
 	subjects [2]string // those that key order treats most differently
-	measure  func(t *testing.T, s *scenarios.Scenario, subject string) float64
+	measure  func(t *testing.T, s *schema.Scenario, subject string) float64
 }
 
 // sample returns the mean of the measure over seeds, and its standard error.
 func (c *symmetricCase) sample(t *testing.T, ties, subject string, seeds int) (mean, stdErr float64) {
 	text := fmt.Sprintf("version = 5\nties = %q\n%s", ties, strings.ReplaceAll(c.toml, "SUBJECT", subject))
-	s, err := scenarios.LoadBytes([]byte(text), "choices.toml")
+	s, err := load.Bytes([]byte(text), "choices.toml")
 	require.NoError(t, err)
 	values := make([]float64, seeds)
 	for i := range values {
@@ -81,7 +84,7 @@ link = { latency = "10ms" }
 routing = { strategy = %q }
 traffic = [{ to = "each", arrivals = "periodic", interval = "100ms", start = "3500ms", count = 1 }]
 adversary = [{ nodes = "SUBJECT", behaviour = "blackhole" }]
-`, strategy), [2]string{"n0", "n9"}, func(t *testing.T, s *scenarios.Scenario, _ string) float64 {
+`, strategy), [2]string{"n0", "n9"}, func(t *testing.T, s *schema.Scenario, _ string) float64 {
 		return float64(16*15 - scenariotest.Run(t, s, scenarios.Options{}).Metrics.Traffic.Delivered)
 	}}
 }
@@ -94,8 +97,8 @@ routing = { strategy = "adaptive" }
 traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "100ms" }]
 `
 
-func forwardedBySubject(t *testing.T, s *scenarios.Scenario, subject string) (n float64) {
-	m, err := s.Mesh()
+func forwardedBySubject(t *testing.T, s *schema.Scenario, subject string) (n float64) {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	record := &analysis.Recording{}
 	scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{record}})
@@ -147,7 +150,7 @@ links = [{ from = "n0", to = "n1", bandwidth = "1Mbit/s", queue = %d }]
 }
 
 // routesToSubject counts the routes to the subject that n1 learns.
-func routesToSubject(t *testing.T, s *scenarios.Scenario, subject string) (n float64) {
+func routesToSubject(t *testing.T, s *schema.Scenario, subject string) (n float64) {
 	node := nodeNamed(t, s, subject)
 	events, _ := scenariotest.Record(t, s, trace.RouteChanged)
 	for _, e := range events {
@@ -158,20 +161,20 @@ func routesToSubject(t *testing.T, s *scenarios.Scenario, subject string) (n flo
 	return n
 }
 
-func nodeNamed(t *testing.T, s *scenarios.Scenario, name string) sim.NodeID {
-	m, err := s.Mesh()
+func nodeNamed(t *testing.T, s *schema.Scenario, name string) sim.NodeID {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	node, _ := m.Lookup(name)
 	return node
 }
 
-func falseClaimsAccepted(t *testing.T, s *scenarios.Scenario, _ string) float64 {
+func falseClaimsAccepted(t *testing.T, s *schema.Scenario, _ string) float64 {
 	return float64(scenariotest.Run(t, s, scenarios.Options{}).Metrics.Claims.FalseAccepted)
 }
 
 // arrivalsAtSubject counts the messages of a type that the subject gets from n0.
-func arrivalsAtSubject(typ string) func(*testing.T, *scenarios.Scenario, string) float64 {
-	return func(t *testing.T, s *scenarios.Scenario, subject string) (n float64) {
+func arrivalsAtSubject(typ string) func(*testing.T, *schema.Scenario, string) float64 {
+	return func(t *testing.T, s *schema.Scenario, subject string) (n float64) {
 		node := nodeNamed(t, s, subject)
 		events, _ := scenariotest.Record(t, s, trace.EnvelopeDelivered)
 		for _, e := range events {

@@ -13,6 +13,7 @@ import (
 	"meshsim/clock"
 	"meshsim/netmodel/earliest"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
@@ -23,7 +24,7 @@ import (
 const contactGraphHead = "ties = \"ordered\"\n" + scenariotest.ContactsTopology + "[link]\nlatency = \"1ms\"\n[routing]\nstrategy = \"contact_graph\"\n"
 
 // deliveriesOf runs a scenario and returns the deliveries of its application messages.
-func deliveriesOf(t *testing.T, s *scenarios.Scenario) (all []trace.Event) {
+func deliveriesOf(t *testing.T, s *schema.Scenario) (all []trace.Event) {
 	events := &analysis.Recording{}
 	scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{events}})
 	for _, e := range events.Events {

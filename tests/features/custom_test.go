@@ -14,9 +14,13 @@ import (
 	"meshsim/explain"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
@@ -63,9 +67,9 @@ stays = "route('n1','n0').up"
 from = "11s"
 `
 
-func readText(t *testing.T, text string) *scenarios.Scenario {
+func readText(t *testing.T, text string) *schema.Scenario {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte(text), "busy.toml")
+	s, err := load.Bytes([]byte(text), "busy.toml")
 	require.NoError(t, err)
 	return s
 }
@@ -104,9 +108,9 @@ func TestCustomCodeInTheScenariosMesh(t *testing.T) {
 			assert.Equal(t, want.Expectations, got.Expectations)
 			assert.Equal(t, want.Adversaries, got.Adversaries)
 			for _, at := range []time.Duration{6 * time.Second, 12 * time.Second} {
-				built, err := s.Inspect(at, nil, scenarios.Options{})
+				built, err := run.Inspect(s, at, nil, scenarios.Options{})
 				require.NoError(t, err)
-				own, err := s.Inspect(at, nil, o)
+				own, err := run.Inspect(s, at, nil, o)
 				require.NoError(t, err)
 				assert.Equal(t, built, own)
 			}
@@ -127,7 +131,7 @@ func (refuser) Step(_ clock.Time, in *mesh.Input, out *mesh.Outbox) {
 // too.
 func TestNotesOnCustomNodes(t *testing.T) {
 	var told []string
-	r, err := readText(t, busy).Run(scenarios.Options{
+	r, err := run.Run(readText(t, busy), scenarios.Options{
 		OnNote: func(note string) { told = append(told, note) },
 		NewNode: func(env world.NodeEnv) (mesh.Node, error) {
 			if name := env.Names[env.Self]; name == "n4" || name == "n5" {
@@ -157,47 +161,49 @@ func TestTheSameOptionsAreTheSameRun(t *testing.T) {
 	testsize.FullOnly(t)
 	lost := scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return astray{}, nil }}
 	s := readText(t, busy)
-	route, err := s.RouteAt("n1", "n4", 12*time.Second, lost)
+	route, err := run.RouteAt(s, "n1", "n4", 12*time.Second, lost)
 	require.NoError(t, err)
 	assert.False(t, route.Up)
-	route, err = s.RouteAt("n1", "n0", 6*time.Second, scenarios.Options{})
+	route, err = run.RouteAt(s, "n1", "n0", 6*time.Second, scenarios.Options{})
 	require.NoError(t, err)
 	assert.False(t, route.Up)
-	route, err = s.RouteAt("n1", "n0", 6*time.Second, scenarios.Options{WithoutFaults: true})
+	route, err = run.RouteAt(s, "n1", "n0", 6*time.Second, scenarios.Options{WithoutFaults: true})
 	require.NoError(t, err)
 	assert.True(t, route.Up)
 
 	s.Expects = []schema.Expect{{Name: "all arrive", AtEnd: "route('n1','n4').up"}}
-	own := s.WithNodes(lost)
+	own := assemble.WithNodes(s, lost)
 	r := scenariotest.Run(t, own, scenarios.Options{})
 	require.Equal(t, scenarios.Failed, r.Verdict)
-	path, err := own.SaveFailure(t.TempDir(), r)
+	path, err := run.SaveFailure(own, t.TempDir(), r)
 	require.NoError(t, err)
-	recorded, err := scenarios.Load(nil, filepath.ToSlash(path))
+	recorded, err := load.File(nil, filepath.ToSlash(path))
 	require.NoError(t, err)
 
 	_, err = rerun.Record(recorded, scenarios.Options{})
 	require.ErrorContains(t, err, "recorded with custom Go nodes (policy features_test.astray)")
 	for name, again := range map[string]func() (*rerun.Replayed, error){
-		"options":  func() (*rerun.Replayed, error) { return rerun.Record(recorded, lost) },
-		"scenario": func() (*rerun.Replayed, error) { return rerun.Record(recorded.WithNodes(lost), scenarios.Options{}) },
+		"options": func() (*rerun.Replayed, error) { return rerun.Record(recorded, lost) },
+		"scenario": func() (*rerun.Replayed, error) {
+			return rerun.Record(assemble.WithNodes(recorded, lost), scenarios.Options{})
+		},
 	} {
 		replayed, err := again()
 		require.NoError(t, err, name)
 		assert.True(t, replayed.Same, name)
 	}
 
-	header, err := own.TraceHeader()
+	header, err := run.TraceHeader(own)
 	require.NoError(t, err)
-	again, err := scenarios.FromTrace(header)
+	again, err := load.FromTrace(header)
 	require.NoError(t, err)
-	_, err = again.Run(scenarios.Options{})
+	_, err = run.Run(again, scenarios.Options{})
 	require.ErrorContains(t, err, "recorded with custom Go nodes (NewPolicy)")
 
 	small, err := campaign.Shrinker{}.Shrink(own)
 	require.NoError(t, err)
 	assert.Equal(t, campaign.Signature("expectation all arrive"), small.Signature)
-	mesh, err := small.Scenario.Mesh()
+	mesh, err := topology.New(small.Scenario)
 	require.NoError(t, err)
 	assert.Less(t, len(mesh.Nodes), 6)
 }
@@ -212,9 +218,9 @@ func TestOwnInvariant(t *testing.T) {
 			return ""
 		})}
 	}}
-	s := readText(t, busy).WithNodes(o)
+	s := assemble.WithNodes(readText(t, busy), o)
 	s.Expects = nil
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	assert.Equal(t, scenarios.Failed, r.Verdict)
 	assert.Contains(t, r.Failure(), "invariant n3_is_quiet: n3 sends")
@@ -226,7 +232,7 @@ func TestOwnInvariant(t *testing.T) {
 	x, err := explain.ExplainFailure(p)
 	require.NoError(t, err)
 	assert.Contains(t, x.Question, "why invariant n3_is_quiet was violated")
-	header, err := s.TraceHeader()
+	header, err := run.TraceHeader(s)
 	require.NoError(t, err)
 	assert.Empty(t, header.Code, "it changes nothing, so that anyone can repeat the run")
 }
@@ -271,7 +277,7 @@ name = "each node beats"
 eventually = "all(nodes, program(#).beats == 10)"
 by = "10.1s"
 `
-	s, err := scenarios.LoadBytes([]byte(text), "x.toml", scenarios.WithNodes(scenarios.Options{NewNode: newCounting}))
+	s, err := load.Bytes([]byte(text), "x.toml", scenarios.WithNodes(scenarios.Options{NewNode: newCounting}))
 	require.NoError(t, err)
 	var beats int
 	var first string
@@ -286,7 +292,7 @@ by = "10.1s"
 	assert.Equal(t, 6*20, beats)
 	assert.Equal(t, `beat {"n":1}`, first)
 	assert.Equal(t, 20., r.Metrics.Programs["n1"]["beats"])
-	plain := s.WithNodes(scenarios.Options{})
+	plain := assemble.WithNodes(s, scenarios.Options{})
 	plain.Expects = nil
 	built := scenariotest.Run(t, plain, scenarios.Options{})
 	assert.Equal(t, built.Metrics.Traffic, r.Metrics.Traffic)
@@ -340,7 +346,7 @@ func TestStuckRunNamesTheProtocol(t *testing.T) {
 		return []mesh.Protocol{restless{}}, nil
 	}}
 	for _, adversaries := range []string{`[]`, `[{ nodes = "b", behaviour = "blackhole" }]`} {
-		r, err := scenariotest.Load(t, "three-nodes", scenarios.WithSet("adversary="+adversaries)).Run(o)
+		r, err := run.Run(scenariotest.Load(t, "three-nodes", scenarios.WithSet("adversary="+adversaries)), o)
 		require.NoError(t, err)
 		assert.Equal(t, "more than 1000000 events at 0s; over and over: a timer of features_test.restless at b", r.Stuck, adversaries)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
@@ -46,8 +47,8 @@ func TestAdmittedClaimIsNeverLost(t *testing.T) {
 
 func TestHeartbeatDefaultsDependOnEachOther(t *testing.T) {
 	t.Parallel()
-	timers := func(s *scenarios.Scenario) string {
-		full := (*schema.Scenario)(s).WithDefaults()
+	timers := func(s *schema.Scenario) string {
+		full := s.WithDefaults()
 		return full.Session.Heartbeat.String() + " " + full.Session.HeartbeatTimeout.String()
 	}
 	for given, want := range map[string]string{
@@ -60,15 +61,15 @@ func TestHeartbeatDefaultsDependOnEachOther(t *testing.T) {
 		`heartbeat = "10s", heartbeat_timeout = "1m"`: "10s 1m0s",
 	} {
 		text := []byte(acquainted + "session = {" + given + "}")
-		s, err := scenarios.LoadBytes(text, "x.toml")
+		s, err := load.Bytes(text, "x.toml")
 		require.NoError(t, err)
 		assert.Equal(t, want, timers(s), given)
 		assert.Equal(t, want, timers(scenariotest.Reread(t, s)), "written out: %s", given)
-		copied, err := s.With(scenarios.WithSet("seed=2"))
+		copied, err := load.With(s, scenarios.WithSet("seed=2"))
 		require.NoError(t, err)
 		assert.Equal(t, want, timers(copied), "copied: %s", given)
 	}
-	assert.Equal(t, "1s 4s", timers(&scenarios.Scenario{Session: schema.Session{Heartbeat: time.Second}}))
+	assert.Equal(t, "1s 4s", timers(&schema.Scenario{Session: schema.Session{Heartbeat: time.Second}}))
 }
 
 func TestProbesDoNotPostponeTimeOuts(t *testing.T) {

@@ -11,6 +11,8 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -23,9 +25,9 @@ func requireHolds(t *testing.T, text string, atEnd ...string) {
 	for _, expression := range atEnd {
 		text += fmt.Sprintf("[[expect]]\nat_end = %q\n", expression)
 	}
-	s, err := scenarios.LoadBytes([]byte("version = 5\nname = \"defence\"\n"+text), "defence.toml")
+	s, err := load.Bytes([]byte("version = 5\nname = \"defence\"\n"+text), "defence.toml")
 	require.NoError(t, err)
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	for _, i := range r.Invariants {
 		require.NotEqual(t, scenarios.Failed, i.Verdict, "%s: %s", i.Name, i.Detail)
@@ -108,10 +110,10 @@ func (d decisions) times(what string) (all []time.Duration) {
 // decide runs a built-in scenario with other settings, and requires that its invariants hold.
 func decide(t *testing.T, name string, seed sim.Seed, settings ...string) (decisions, *scenarios.Result) {
 	t.Helper()
-	s, err := scenarios.Load(fstest.MapFS{}, name, scenarios.WithSeed(seed), scenarios.WithSet(append(settings, "expect=[]")...))
+	s, err := load.File(fstest.MapFS{}, name, scenarios.WithSeed(seed), scenarios.WithSet(append(settings, "expect=[]")...))
 	require.NoError(t, err)
 	var d decisions
-	r, err := s.Run(scenarios.Options{Sinks: []trace.Sink{&d}})
+	r, err := run.Run(s, scenarios.Options{Sinks: []trace.Sink{&d}})
 	require.NoError(t, err)
 	for _, i := range r.Invariants {
 		require.NotEqual(t, scenarios.Failed, i.Verdict, "%s: %s", i.Name, i.Detail)

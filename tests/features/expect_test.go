@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/testsize"
 )
 
@@ -58,9 +60,9 @@ func TestVerdictsOnBrokenMeshes(t *testing.T) {
 			if c.expect != "" {
 				set = []string{"expect=[" + strings.ReplaceAll(c.expect, "\n", "") + "]"}
 			}
-			s, err := scenarios.Load(os.DirFS("testdata/expect"), c.file+".toml", scenarios.WithSet(set...))
+			s, err := load.File(os.DirFS("testdata/expect"), c.file+".toml", scenarios.WithSet(set...))
 			require.NoError(t, err)
-			result, err := s.Run(scenarios.Options{})
+			result, err := run.Run(s, scenarios.Options{})
 			require.NoError(t, err)
 			var verdicts []string
 			for _, e := range result.Expectations {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 )
@@ -58,7 +59,7 @@ rate = "5/s"
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			text := sixNodes + withMessages + c.mesh + "[[expect]]\n" + strings.ReplaceAll(c.expect, "; ", "\n")
-			s, err := scenarios.LoadBytes([]byte(text), "six.toml")
+			s, err := load.Bytes([]byte(text), "six.toml")
 			require.NoError(t, err)
 			r := scenariotest.Run(t, s, scenarios.Options{}).Expectations[0]
 			assert.Equal(t, c.want, r.Verdict, "%s; %s", r.Value, r.Note)
@@ -74,7 +75,7 @@ at_end = "program('n0').beats > 0"
 [[expect]]
 at_end = "program('n2').beats > 0"
 `
-	s, err := scenarios.LoadBytes([]byte(text), "six.toml", scenarios.WithNodes(scenarios.Options{NewNode: newCounting}))
+	s, err := load.Bytes([]byte(text), "six.toml", scenarios.WithNodes(scenarios.Options{NewNode: newCounting}))
 	require.NoError(t, err)
 	r := scenariotest.Run(t, s, scenarios.Options{}).Expectations
 	assert.Equal(t, scenarios.Passed, r[0].Verdict)

@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 )
 
 // A fanout holds for broadcasts too, whatever the strategy of unicasts is: with one
@@ -17,7 +19,7 @@ func TestFanoutOfBroadcasts(t *testing.T) {
 	for _, strategy := range []string{"direct", "flood", "gossip", "shortest_path", "link_state", "distance_vector"} {
 		var delivered [2]int64
 		for i, fanout := range []int{1, 7} {
-			s, err := scenarios.LoadBytes([]byte(fmt.Sprintf(`
+			s, err := load.Bytes([]byte(fmt.Sprintf(`
 version = 5
 duration = "10s"
 topology = { kind = "full", nodes = 8 }
@@ -25,7 +27,7 @@ routing = { strategy = %q, fanout = %d }
 traffic = [{ to = "*", interval = "1s", count = 1 }]
 `, strategy, fanout)), "fanout.toml")
 			require.NoError(t, err)
-			r, err := s.Run(scenarios.Options{})
+			r, err := run.Run(s, scenarios.Options{})
 			require.NoError(t, err)
 			delivered[i] = r.Metrics.Traffic.Delivered
 		}

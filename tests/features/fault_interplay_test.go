@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
@@ -21,7 +22,7 @@ func TestRareCombinationsOfFeatures(t *testing.T) {
 		"outage-frees-the-uplink", "crash-during-a-hold", "detour-around-a-stall", "detour-around-a-recorded-stall",
 		"payload-beyond-its-size", "reply-sizes-of-flow-files",
 	} {
-		s, err := scenarios.Load(nil, allowedRuns+name+".toml")
+		s, err := load.File(nil, allowedRuns+name+".toml")
 		require.NoError(t, err)
 		result := scenariotest.Run(t, s, scenarios.Options{})
 		require.NotEmpty(t, result.Expectations, name)

@@ -15,6 +15,9 @@ import (
 	"meshsim/clock"
 	"meshsim/netmodel/mobility"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
@@ -63,9 +66,9 @@ func TestMovementAgainstReference(t *testing.T) {
 duration = "%gs"
 topology = { kind = "field", range = "100m" }
 mobility = [{ kind = "file", path = "../testdata/given/movement/%s.ns_movements" }]`, end, name)
-			s, err := scenarios.LoadBytes([]byte(text), "x.toml")
+			s, err := load.Bytes([]byte(text), "x.toml")
 			require.NoError(t, err)
-			m, err := s.Mesh()
+			m, err := topology.New(s)
 			require.NoError(t, err)
 			for _, row := range movementRows(t, name+".positions.csv") {
 				node, ok := m.Lookup(row[1])
@@ -115,7 +118,7 @@ func TestExpectationsOnMobility(t *testing.T) {
 		{ring, "mobility.degree.mean < 5", scenarios.Vacuous},
 	} {
 		s := scenariotest.MustParse(t, c.text+"[[expect]]\nat_end = \""+c.expression+"\"", "b.csv", "time,node,x,y\n0,b,-500,0\n10,b,500,0\n")
-		result, err := s.Run(scenarios.Options{})
+		result, err := run.Run(s, scenarios.Options{})
 		require.NoError(t, err)
 		assert.Equal(t, c.verdict, result.Expectations[0].Verdict, c.expression)
 		assert.Equal(t, c.text == ring, result.Metrics.Mobility == nil)

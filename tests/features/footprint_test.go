@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -19,7 +20,7 @@ import (
 // liveBytes returns the memory that a run on a ring holds at its end. n0 sends n1 one message
 // each microsecond.
 func liveBytes(t *testing.T, nodes, messages int, latency string) (live int) {
-	s, err := scenarios.LoadBytes(fmt.Appendf(nil, `version = 5
+	s, err := load.Bytes(fmt.Appendf(nil, `version = 5
 duration = "1s"
 topology = { kind = "ring", nodes = %d }
 link = { latency = %q }

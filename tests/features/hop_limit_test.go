@@ -16,7 +16,7 @@ import (
 func TestLineOf50UnderHopLimits(t *testing.T) {
 	t.Parallel()
 	for limit, share := range map[int64]float64{3: 0.1176, 16: 0.5420, 32: 0.8751} {
-		s := &scenarios.Scenario{
+		s := &schema.Scenario{
 			Duration: time.Second,
 			Topology: schema.Topology{Kind: schema.Line{Nodes: 50}},
 			Routing:  schema.Routing{MaxHops: limit},

@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 )
 
 const identityHead = `version = 5
@@ -26,7 +28,7 @@ func TestNewKeyAfterOverride(t *testing.T) {
 		{"met", "[[traffic]]\nkind = \"handshakes\"\nfrom = \"n0\"\nto = \"n1\"\narrivals = \"periodic\"\ninterval = \"1s\"\ncount = 1\n"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			s, err := scenarios.LoadBytes([]byte(identityHead+c.first+`
+			s, err := load.Bytes([]byte(identityHead+c.first+`
 [[fault]]
 kind = "crash"
 nodes = ["n1"]
@@ -46,7 +48,7 @@ interval = "10s"
 start = "15s"
 `), "test.toml")
 			require.NoError(t, err)
-			r, err := s.Run(scenarios.Options{})
+			r, err := run.Run(s, scenarios.Options{})
 			require.NoError(t, err)
 			assert.EqualValues(t, 1, r.Metrics.Drops["bad_signature"], "before the override")
 			assert.EqualValues(t, 4, r.Metrics.Traffic.Delivered)
@@ -63,7 +65,7 @@ func TestFalseCitationBeforeHandshake(t *testing.T) {
 		{"another key", "[[fault]]\nkind = \"crash\"\nnodes = [\"n2\"]\nlose = \"identity\"\nat = \"4s\"\nuntil = \"6s\"\n", "probing"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			s, err := scenarios.LoadBytes([]byte(identityHead+c.meanwhile+`
+			s, err := load.Bytes([]byte(identityHead+c.meanwhile+`
 [[node]]
 id = "n0"
 anchors = ["n1"]
@@ -89,7 +91,7 @@ count = 1
 at_end = "trust('n0','n2') == '`+c.level+`'"
 `), "test.toml")
 			require.NoError(t, err)
-			r, err := s.Run(scenarios.Options{})
+			r, err := run.Run(s, scenarios.Options{})
 			require.NoError(t, err)
 			assert.EqualValues(t, 1, r.Metrics.Claims.Received)
 			assert.True(t, r.OK, "%+v", r.Expectations)

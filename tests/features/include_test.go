@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 )
 
 // files is a file system of texts.
@@ -49,7 +50,7 @@ rate = "2/s"
 		"base.toml":         "duration = \"1s\"\n[link]\nlatency = \"9s\"\nmtu = 900\n[[traffic]]\nrate = \"3/s\"\n",
 		"more.toml":         "include = [\"base.toml\"]\n[link]\nmtu = 800\n[[traffic]]\nrate = \"4/s\"\n",
 	})
-	s, err := scenarios.Load(fsys, "own.toml")
+	s, err := load.File(fsys, "own.toml")
 	require.NoError(t, err)
 	assert.Equal(t, `version = 5
 name = "own"
@@ -84,7 +85,7 @@ name = "t4"
 kind = "messages"
 rate = "4/s"
 `, string(s.TOML()))
-	h, err := s.TraceHeader()
+	h, err := run.TraceHeader(s)
 	require.NoError(t, err)
 	assert.NotContains(t, h.ScenarioTOML, "include")
 	assert.Contains(t, h.Files, "shared/delays.csv")
@@ -110,7 +111,7 @@ func TestIncludeErrors(t *testing.T) {
 		"a text": {map[string]string{"a.toml": "include = \"b.toml\"\n"}, `a.toml:1: include = "b.toml": is not a list; allowed: files such as ["common.toml"]`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := scenarios.Load(files(c.texts), "a.toml")
+			_, err := load.File(files(c.texts), "a.toml")
 			assert.ErrorContains(t, err, c.want)
 		})
 	}

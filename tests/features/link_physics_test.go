@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 )
 
@@ -36,7 +37,7 @@ func TestLinksObeyPhysics(t *testing.T) {
 			data, err := os.ReadFile(path)
 			require.NoError(t, err)
 			text := strings.Replace(string(data), c.old, c.new, 1) + "[[expect]]\nat_end = \"" + c.expect + "\"\n"
-			s, err := scenarios.LoadBytes([]byte(text), path)
+			s, err := load.Bytes([]byte(text), path)
 			require.NoError(t, err)
 			result := scenariotest.Run(t, s, scenarios.Options{})
 			for _, e := range result.Expectations {

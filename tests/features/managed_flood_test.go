@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
@@ -108,7 +109,7 @@ func TestWarningsAboutMeshtasticsLimits(t *testing.T) {
 		"max_hops = 1: has no effect with":  {"routing.strategy=epidemic", "traffic[0].max_hops=1"},
 		"has no effect on Poisson arrivals": {hops, "traffic[0].arrivals=poisson", "traffic[0].phase=random"},
 	} {
-		s, err := scenarios.LoadBytes([]byte(radioMesh("managed_flood", "c", "a b", "b c")), "x.toml", scenarios.WithSet(set...))
+		s, err := load.Bytes([]byte(radioMesh("managed_flood", "c", "a b", "b c")), "x.toml", scenarios.WithSet(set...))
 		require.NoError(t, err)
 		if got := scenariotest.Warnings(s); want == "" {
 			assert.Empty(t, got)

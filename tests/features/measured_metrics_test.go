@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 )
 
@@ -22,7 +23,7 @@ func runAtEnd(t *testing.T, text string, atEnd ...string) *scenarios.Result {
 	if !strings.HasPrefix(text, "duration") {
 		text = "duration = \"10s\"\n" + text
 	}
-	s, err := scenarios.Load(scenariotest.Files("x.toml", "version = 5\n"+text+"\nexpect = ["+strings.Join(expects, ", ")+"]"), "x.toml")
+	s, err := load.File(scenariotest.Files("x.toml", "version = 5\n"+text+"\nexpect = ["+strings.Join(expects, ", ")+"]"), "x.toml")
 	require.NoError(t, err)
 	return scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 )
 
@@ -52,7 +53,7 @@ func TestExpressionsMustMeanWhatTheySay(t *testing.T) {
 	} {
 		t.Run(c.expression, func(t *testing.T) {
 			text := fmt.Appendf(nil, "%sexpect = [{ at_end = %q }]", failover, c.expression)
-			s, err := scenarios.LoadBytes(text, "s.toml")
+			s, err := load.Bytes(text, "s.toml")
 			if c.want == fine {
 				require.NoError(t, err)
 				assert.NotContains(t, scenariotest.Warnings(s), "expect[0]")

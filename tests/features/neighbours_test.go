@@ -10,6 +10,7 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
@@ -95,7 +96,7 @@ func TestWhatANodeLearnsOfItsContacts(t *testing.T) {
 	} {
 		var log []string
 		early := scenariotest.SinkFunc(func(e *trace.Event) { assert.False(t, e.Type == "HI" && e.T == 0, "sent to a future contact") })
-		s, err := scenarios.Load(scenariotest.Files("p.toml", pair+c.settings, "p.csv", plan), "p.toml")
+		s, err := load.File(scenariotest.Files("p.toml", pair+c.settings, "p.csv", plan), "p.toml")
 		require.NoError(t, err)
 		scenariotest.Run(t, s, scenarios.Options{
 			Sinks:        []trace.Sink{early},
@@ -107,20 +108,20 @@ func TestWhatANodeLearnsOfItsContacts(t *testing.T) {
 
 func TestSilentBreaksNeedHellos(t *testing.T) {
 	t.Parallel()
-	_, err := scenarios.LoadBytes([]byte(gossipingWalkers+"routing.silent_breaks = true"), "s.toml")
+	_, err := load.Bytes([]byte(gossipingWalkers+"routing.silent_breaks = true"), "s.toml")
 	assert.ErrorContains(t, err, "needs link_state or distance_vector")
 }
 
 func TestALinkBetweenFixedNodesMustExist(t *testing.T) {
 	t.Parallel()
-	_, err := scenarios.LoadBytes([]byte(gossipingWalkers+`node = [{ id = "n0", x = "0m", y = "0m" }, { id = "n1", x = "200m", y = "0m" }]
+	_, err := load.Bytes([]byte(gossipingWalkers+`node = [{ id = "n0", x = "0m", y = "0m" }, { id = "n1", x = "200m", y = "0m" }]
 fault = [{ kind = "link_down", links = ["n0-n1"], at = "1s" }]`), "s.toml", scenarios.WithSet(`mobility[0].nodes="n2..n19"`))
 	assert.ErrorContains(t, err, "is not a link")
 }
 
 func TestHellosAreSizedByCurrentContacts(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(gossipingWalkers+"link.mtu = 250"), "s.toml", scenarios.WithSet("duration=30m"),
+	s, err := load.Bytes([]byte(gossipingWalkers+"link.mtu = 250"), "s.toml", scenarios.WithSet("duration=30m"),
 		scenarios.WithSet("routing.strategy=link_state"), scenarios.WithSet("topology.nodes=50"), scenarios.WithSet("topology.range=50m"))
 	require.NoError(t, err)
 	assert.NotContains(t, scenariotest.Warnings(s), "too large")

@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 )
@@ -36,7 +38,7 @@ func gatheringWith(adversaries string, keys ...string) string {
 
 func TestNodeSetsMeanTheirMembers(t *testing.T) {
 	t.Parallel()
-	digest := func(s *scenarios.Scenario) string { return scenariotest.Run(t, s, scenarios.Options{}).Digest }
+	digest := func(s *schema.Scenario) string { return scenariotest.Run(t, s, scenarios.Options{}).Digest }
 	plain := digest(scenariotest.MustParse(t, gatheringWith(`["n1", "n3"]`)))
 	fault := func(keys string) string { return `fault = [{ at = "1s", until = "5s", ` + keys + " }]" }
 	overrides := func(pairs ...string) string {
@@ -66,7 +68,7 @@ func TestNodeSetsMeanTheirMembers(t *testing.T) {
 		assert.NotEqual(t, plain, want, "%s has an effect", ids)
 		assert.Equal(t, want, digest(s), sets)
 		assert.Equal(t, want, digest(scenariotest.Reread(t, s)), "%s, as TOML", sets)
-		whole, err := s.SelfContained()
+		whole, err := assemble.SelfContained(s)
 		require.NoError(t, err)
 		assert.NotRegexp(t, "honest|adversaries", string(whole.TOML()))
 		assert.Equal(t, want, digest(scenariotest.Reread(t, whole)), "%s, self-contained", sets)
@@ -78,7 +80,7 @@ func TestNodeSetsFollowRandomAdversaries(t *testing.T) {
 	s := scenariotest.MustParse(t, gatheringWith("{ random = 2 }", `FROM="honest"`, `KNOWN=["adversaries", { random = 1 }]`))
 	drawn := map[string]bool{}
 	for seed := range sim.Seed(10) {
-		whole, err := s.WithSeed(seed).SelfContained()
+		whole, err := assemble.SelfContained(s.WithSeed(seed))
 		require.NoError(t, err)
 		liars, known := whole.Adversaries[0].Nodes.IDs, whole.Knowledge.Facts[0].KnownBy
 		assert.Equal(t, scenariotest.Run(t, s.WithSeed(seed), scenarios.Options{}).Adversaries[0].Nodes, liars)
@@ -138,7 +140,7 @@ func TestResolvedHasNothingRandom(t *testing.T) {
 	for _, text := range []string{text, slander} {
 		for seed := range sim.Seed(5) {
 			s := scenariotest.MustParse(t, text).WithSeed(seed)
-			resolved, err := s.Resolved()
+			resolved, err := assemble.Resolved(s)
 			require.NoError(t, err)
 			assert.NotContains(t, string(resolved.TOML()), "random =")
 			assert.Equal(t, scenariotest.Run(t, s, scenarios.Options{}).Digest, scenariotest.Run(t, scenariotest.Reread(t, resolved), scenarios.Options{}).Digest)

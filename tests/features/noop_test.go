@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
@@ -31,7 +32,7 @@ type noop struct {
 func (n *noop) inline() bool { return strings.Contains(n.scenario, "\n") }
 
 // load is the scenario with the feature, or without.
-func (n *noop) load(t *testing.T, without bool) *scenarios.Scenario {
+func (n *noop) load(t *testing.T, without bool) *schema.Scenario {
 	set := n.on
 	if n.inline() && !slices.ContainsFunc(n.on, func(s string) bool { return strings.HasPrefix(s, "expect=") }) {
 		set = append([]string{"expect=[{at_end=" + schema.Quote(n.red) + "}]"}, set...)
@@ -39,12 +40,12 @@ func (n *noop) load(t *testing.T, without bool) *scenarios.Scenario {
 	if without {
 		set = append(slices.Clone(set), n.off...)
 	}
-	var s *scenarios.Scenario
+	var s *schema.Scenario
 	var err error
 	if n.inline() {
-		s, err = scenarios.LoadReader(noopFiles, strings.NewReader("version = 5\nname = \"noop\"\n"+n.scenario), "noop.toml", scenarios.WithSet(set...))
+		s, err = load.Reader(noopFiles, strings.NewReader("version = 5\nname = \"noop\"\n"+n.scenario), "noop.toml", scenarios.WithSet(set...))
 	} else {
-		s, err = scenarios.Load(nil, n.scenario, scenarios.WithSet(set...))
+		s, err = load.File(nil, n.scenario, scenarios.WithSet(set...))
 	}
 	require.NoError(t, err)
 	return s
@@ -52,7 +53,7 @@ func (n *noop) load(t *testing.T, without bool) *scenarios.Scenario {
 
 // verdict is that of the expectation named red, and of the run.
 func (n *noop) verdict(t *testing.T, without bool) (red, all string) {
-	result, err := n.load(t, without).Run(scenarios.Options{})
+	result, err := run.Run(n.load(t, without), scenarios.Options{})
 	require.NoError(t, err)
 	for _, i := range result.Invariants {
 		require.Equal(t, scenarios.Passed, i.Verdict, i.Detail)

@@ -12,6 +12,7 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
@@ -201,7 +202,7 @@ func (n repeater) Step(_ clock.Time, in *mesh.Input, out *mesh.Outbox) {
 
 func TestRadiateFloodsOverWires(t *testing.T) {
 	wired := strings.Replace(radioMesh("flood", "c", "a b", "b c", "b d"), "[radio]\npreset = \"long_fast\"\n", "", 1)
-	s, err := scenarios.LoadBytes([]byte(wired), "x.toml")
+	s, err := load.Bytes([]byte(wired), "x.toml")
 	require.NoError(t, err)
 	r := scenariotest.Run(t, s, scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) {
 		if env.Names[env.Self] != "b" {
@@ -237,7 +238,7 @@ func (b *beacon) Take(c *mesh.Context, _ *mesh.Envelope, _ sim.NodeID) trace.Rea
 
 func TestAProtocolRadiatesAndCancels(t *testing.T) {
 	beacons := []*beacon{{}, {delay: 10 * time.Second}}
-	s, err := scenarios.LoadBytes([]byte(radioMesh("direct", "b", "a b 130dB")), "x.toml")
+	s, err := load.Bytes([]byte(radioMesh("direct", "b", "a b 130dB")), "x.toml")
 	require.NoError(t, err)
 	r := scenariotest.Run(t, s, scenarios.Options{NewProtocols: func(env world.NodeEnv) ([]mesh.Protocol, error) {
 		return []mesh.Protocol{beacons[env.Self]}, nil

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/tests/scenariotest"
 )
 
@@ -27,7 +28,7 @@ func TestPercentageOfAdversaries(t *testing.T) {
 		assert.Subset(t, r.Adversaries[0].Nodes, smaller, c.percentage)
 		smaller = r.Adversaries[0].Nodes
 
-		resolved, err := s.Resolved()
+		resolved, err := assemble.Resolved(s)
 		assert.NoError(t, err)
 		assert.Equal(t, r.Digest, scenariotest.Run(t, resolved, scenarios.Options{}).Digest, c.percentage)
 	}

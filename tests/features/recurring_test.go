@@ -7,7 +7,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
@@ -28,7 +31,7 @@ func resultOf(t *testing.T, text string) *scenarios.Result {
 	t.Helper()
 	s, err := scenariotest.Parse(text)
 	require.NoError(t, err)
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	return r
 }
@@ -68,16 +71,16 @@ func TestRangesAndExceptions(t *testing.T) {
 		s, err := scenariotest.Parse(six + keys)
 		require.NoError(t, err)
 		from, to = map[string]int{}, map[string]int{}
-		mesh, err := s.Mesh()
+		mesh, err := topology.New(s)
 		require.NoError(t, err)
-		_, err = s.Run(scenarios.Options{Sinks: []trace.Sink{scenariotest.SinkFunc(func(e *trace.Event) {
+		_, err = run.Run(s, scenarios.Options{Sinks: []trace.Sink{scenariotest.SinkFunc(func(e *trace.Event) {
 			if e.Kind == trace.EnvelopeSent {
 				from[mesh.Nodes[e.Node].ID]++
 				to[mesh.Nodes[e.Peer].ID]++
 			}
 		})}})
 		require.NoError(t, err)
-		again, err := scenarios.LoadBytes(s.TOML(), "again.toml")
+		again, err := load.Bytes(s.TOML(), "again.toml")
 		require.NoError(t, err)
 		assert.Equal(t, string(s.TOML()), string(again.TOML()))
 		return from, to

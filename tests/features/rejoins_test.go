@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
 )
@@ -19,7 +20,7 @@ func runAndRerun(t *testing.T, text string) *scenarios.Result {
 	require.NoError(t, err)
 	r := scenariotest.Run(t, s, scenarios.Options{})
 	require.Equal(t, scenarios.Passed, run.VerdictOfChecks(r), "%+v", r.Expectations)
-	resolved, err := s.Resolved()
+	resolved, err := assemble.Resolved(s)
 	require.NoError(t, err)
 	require.Equal(t, r.Digest, scenariotest.Run(t, resolved, scenarios.Options{}).Digest)
 	return r

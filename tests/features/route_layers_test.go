@@ -13,6 +13,7 @@ import (
 	"meshsim/internal/protocol/strategy"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -37,7 +38,7 @@ func linked(links ...string) string {
 
 // routeCase runs messages from a to z, from 1m on. It checks that the route at 1m is as expected,
 // and agrees with these messages. It returns the verdict of the expectation that the route stays up.
-func routeCase(t *testing.T, routing, text string) (route scenarios.RoutePath, verdict string) {
+func routeCase(t *testing.T, routing, text string) (route run.RoutePath, verdict string) {
 	t.Helper()
 	s := scenariotest.MustParse(t, fmt.Sprintf("routing.strategy = %q\n%s", routing, text)+`
 [[traffic]]
@@ -51,7 +52,7 @@ size = 40
 stays = "route('a', 'z').up"
 `)
 	s.Duration, s.Traffic[len(s.Traffic)-1].Start, s.Expects[0].From = 2*time.Minute, time.Minute, time.Minute
-	route, err := s.RouteAt("a", "z", time.Minute, scenarios.Options{})
+	route, err := run.RouteAt(s, "a", "z", time.Minute, scenarios.Options{})
 	require.NoError(t, err)
 	arrived := probeArrivals{}
 	verdict = scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{arrived}}).Verdict
@@ -136,12 +137,12 @@ func TestRouteThroughACustomNodeIsUnknown(t *testing.T) {
 		return nil, nil
 	}}
 	s := scenariotest.MustParse(t, linked("a-b", "b-z")+`fault = [{ at = "5s", kind = "hold", links = "b-z" }]`)
-	route, err := s.RouteAt("a", "z", time.Second, options)
+	route, err := run.RouteAt(s, "a", "z", time.Second, options)
 	require.NoError(t, err)
 	assert.True(t, route.Unknown)
-	route, err = s.RouteAt("a", "z", 6*time.Second, options)
+	route, err = run.RouteAt(s, "a", "z", 6*time.Second, options)
 	require.NoError(t, err)
-	assert.Equal(t, scenarios.RoutePath{Path: []string{"a", "b"}, Stop: "b → z is held"}, route, "whatever b does")
+	assert.Equal(t, run.RoutePath{Path: []string{"a", "b"}, Stop: "b → z is held"}, route, "whatever b does")
 }
 
 func TestHealthyRouteIsUpBesideACrashedDeadEnd(t *testing.T) {

@@ -14,8 +14,13 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
@@ -88,7 +93,7 @@ to = "n2"
 rate = "20/s"
 start = "5s"
 `, "p.csv", "time,latency,loss\n0s,1ms,0%\n4s,1ms,100%\n1h,1ms,0%\n", "stall.csv", "time,latency,bandwidth\n0s,1ms,1Mbit/s\n4s,1ms,0bit/s\n")
-			route, err := s.RouteAt("n0", "n2", 5*time.Second, scenarios.Options{})
+			route, err := run.RouteAt(s, "n0", "n2", 5*time.Second, scenarios.Options{})
 			require.NoError(t, err)
 			assert.Equal(t, c.stop, route.Stop)
 			assert.Equal(t, c.stop == "", route.Up)
@@ -129,7 +134,7 @@ func TestRouteOfAFloodThatOvertakesItself(t *testing.T) {
 topology.kind = "links"
 links = [{ between = ["a", "b"], loss = "`+loss+`" }, { between = ["b", "c"] }, { between = ["a", "c"], latency = "1s" }, { between = ["c", "d"] }]
 traffic = [{ from = "a", to = "d", rate = "10/s" }]`)
-		route, err := s.RouteAt("a", "d", time.Second, scenarios.Options{})
+		route, err := run.RouteAt(s, "a", "d", time.Second, scenarios.Options{})
 		require.NoError(t, err)
 		assert.Equal(t, up, route.Up, loss)
 		assert.Equal(t, up, scenariotest.Run(t, s, scenarios.Options{}).Metrics.Traffic.Delivered > 0, loss)
@@ -144,7 +149,7 @@ const (
 
 // obstructed generates a mesh with lasting obstacles and no random loss, in which every node
 // sends a probe to every other one.
-func obstructed(t *rapid.T) *scenarios.Scenario {
+func obstructed(t *rapid.T) *schema.Scenario {
 	g := gen.Connected(7).Filter(func(g gen.Graph) bool { return g.Nodes > 2 }).Draw(t, "graph")
 	order := rapid.Permutation([]int{0, 1, 2}).Draw(t, "adversaries")
 	pick := func(label string, options ...string) string { return rapid.SampledFrom(options).Draw(t, label) }
@@ -169,7 +174,7 @@ func obstructed(t *rapid.T) *scenarios.Scenario {
 	}
 	text += fmt.Sprintf("[[traffic]]\nname = \"probe\"\nto = \"each\"\narrivals = \"periodic\"\ninterval = \"1s\"\ncount = 1\nstart = \"%v\"\n", probesLeave)
 	s := scenariotest.MustParse(t, fmt.Sprintf("topology = { kind = \"line\", nodes = %d }\n", g.Nodes)+text)
-	graph, err := g.Scenario(t).SelfContained()
+	graph, err := assemble.SelfContained((*schema.Scenario)(g.Scenario(t)))
 	require.NoError(t, err)
 	s.Topology, s.Nodes, s.Links = graph.Topology, graph.Nodes, graph.Links
 	s.Seed, s.Duration = sim.Seed(rapid.IntRange(0, 99).Draw(t, "seed")), probesEnd
@@ -194,8 +199,8 @@ func (p probeArrivals) Emit(e *trace.Event) {
 func TestRouteAgreesWithProbes(t *testing.T) {
 	t.Parallel()
 	outcomes := map[bool]int{}
-	gen.Check(t, obstructed, func(t *rapid.T, s *scenarios.Scenario) {
-		m, err := s.Mesh()
+	generate.Check(t, obstructed, func(t *rapid.T, s *schema.Scenario) {
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		arrived := probeArrivals{}
 		w := scenariotest.World(t, s, scenarios.Options{Sinks: []trace.Sink{arrived}})

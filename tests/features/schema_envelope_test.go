@@ -17,6 +17,8 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/tests/testsize"
@@ -56,9 +58,9 @@ func (r reader) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 
 // readEnvelopes runs a scenario, checks every envelope against the schema, and counts the
 // envelopes by message type.
-func readEnvelopes(t *testing.T, envelope *jsonschema.Schema, s *scenarios.Scenario) map[string]int {
+func readEnvelopes(t *testing.T, envelope *jsonschema.Schema, s *schema.Scenario) map[string]int {
 	types := map[string]int{}
-	_, err := s.Run(scenarios.Options{NewNode: func(seat world.NodeEnv) (mesh.Node, error) {
+	_, err := run.Run(s, scenarios.Options{NewNode: func(seat world.NodeEnv) (mesh.Node, error) {
 		node, err := seat.BuiltIn()
 		codec := mesh.NewCodec(seat.Names, s.Epoch)
 		return reader{node, func(e *mesh.Envelope) {
@@ -82,7 +84,7 @@ func TestEveryMessageTypeIsSent(t *testing.T) {
 	testsize.FullOnly(t)
 	envelope, seen := envelopeSchema(t), map[string]int{}
 	run := func(name string) {
-		s, err := scenarios.Load(nil, name)
+		s, err := load.File(nil, name)
 		require.NoError(t, err)
 		s.Registry.Announce = schema.Duration(time.Hour) // once, at the start
 		maps.Copy(seen, readEnvelopes(t, envelope, s))
@@ -105,8 +107,8 @@ func TestEveryMessageTypeIsSent(t *testing.T) {
 
 // builtinWith returns the first built-in whose file contains a text.
 func builtinWith(t *testing.T, part string) string {
-	for _, e := range scenarios.Library() {
-		text, err := scenarios.Builtin(e.Name)
+	for _, e := range load.Library() {
+		text, err := load.Builtin(e.Name)
 		require.NoError(t, err)
 		if strings.Contains(string(text), part) {
 			return e.Name
@@ -125,7 +127,7 @@ func TestEveryEnvelopeIsAsItsSchemaSays(t *testing.T) {
 		"session.enabled = true\naction = [{ at = \"15s\", node = \"n0\", kind = \"disconnect\", peer = \"n1\" }]",
 		"session = { enabled = true, mtu = 600 }\naction = [{ at = \"15s\", node = \"n0\", kind = \"disconnect\", peer = \"n1\" }]", // fragments
 	} {
-		s, err := scenarios.LoadBytes([]byte(text+`
+		s, err := load.Bytes([]byte(text+`
 version = 5
 name = "read"
 duration = "20s"

@@ -10,6 +10,8 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/tests/scenariotest"
@@ -19,7 +21,7 @@ import (
 // bulk is a line of six nodes, whose ends are five hops apart and have a session, in
 // which a message is offered each 2 ms; after two seconds.
 func bulk(tb testing.TB) *world.World {
-	s := &scenarios.Scenario{
+	s := &schema.Scenario{
 		Name: "bulk", Duration: time.Hour, Topology: schema.Topology{Kind: schema.Line{Nodes: 6}},
 		Link: schema.Link{Latency: schema.Constant(2 * time.Millisecond), Bandwidth: 100 * schema.MbitPerSecond},
 		Traffic: []schema.Traffic{{
@@ -27,7 +29,7 @@ func bulk(tb testing.TB) *world.World {
 			Arrivals: "periodic", Interval: 2 * time.Millisecond, Size: schema.Bytes(1000), Count: 1 << 20,
 		}},
 	}
-	s, err := s.With(scenarios.WithSet("session.enabled=true"))
+	s, err := load.With(s, scenarios.WithSet("session.enabled=true"))
 	require.NoError(tb, err)
 	w := scenariotest.World(tb, s, scenarios.Options{})
 	require.Equal(tb, world.Reached, w.Run(clock.Time(2*time.Second)))
@@ -74,11 +76,11 @@ func BenchmarkBulk(b *testing.B) {
 // BenchmarkFullStack is the built-in of that name: fifty nodes with routing, handshakes,
 // trust, claims, memories and sessions, for a minute.
 func BenchmarkFullStack(b *testing.B) {
-	s, err := scenarios.Load(nil, "full-stack")
+	s, err := load.File(nil, "full-stack")
 	require.NoError(b, err)
 	var events uint64
 	for b.Loop() {
-		result, err := s.Run(scenarios.Options{})
+		result, err := run.Run(s, scenarios.Options{})
 		require.NoError(b, err)
 		events += result.Events
 	}
@@ -89,7 +91,7 @@ func BenchmarkFullStack(b *testing.B) {
 
 // BenchmarkSecondCore runs the comparison workload on one core and on two, in turns.
 func BenchmarkSecondCore(b *testing.B) {
-	s, err := scenarios.Load(nil, "workload")
+	s, err := load.File(nil, "workload")
 	require.NoError(b, err)
 	var one, two int64
 	for b.Loop() {

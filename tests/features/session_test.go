@@ -10,6 +10,8 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -41,10 +43,10 @@ func TestSessionsDeliverEverything(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for seed := range 8 {
-		s, err := scenarios.LoadBytes([]byte(lossy), "lossy.toml", scenarios.WithSet(fmt.Sprintf("seed=%d", seed)))
+		s, err := load.Bytes([]byte(lossy), "lossy.toml", scenarios.WithSet(fmt.Sprintf("seed=%d", seed)))
 		require.NoError(t, err)
 		r := &scenariotest.Recorder{Kinds: []trace.Kind{trace.SessionOffer, trace.SessionDeliver, trace.SessionDrop}}
-		result, err := s.Run(scenarios.Options{Sinks: []trace.Sink{r}})
+		result, err := run.Run(s, scenarios.Options{Sinks: []trace.Sink{r}})
 		require.NoError(t, err)
 		m := &result.Metrics
 		offered, handed := map[trace.EnvelopeID]clock.Time{}, map[trace.EnvelopeID]bool{}
@@ -87,7 +89,7 @@ func TestSessionsDeliverEverything(t *testing.T) {
 // In steady state no message that goes through a session allocates: segments, messages
 // and what is remembered of ids are made many at a time.
 func TestSessionsDoNotAllocate(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte(lossy), "lossy.toml", scenarios.WithSet(`duration="200s"`, `traffic[0].stop="200s"`, `link.loss="1%"`))
+	s, err := load.Bytes([]byte(lossy), "lossy.toml", scenarios.WithSet(`duration="200s"`, `traffic[0].stop="200s"`, `link.loss="1%"`))
 	require.NoError(t, err)
 	w := scenariotest.World(t, s, scenarios.Options{})
 	require.Equal(t, world.Reached, w.Run(clock.Time(100*time.Second)))
@@ -109,11 +111,11 @@ func TestSessionsAcrossCrashes(t *testing.T) {
 	t.Parallel()
 	for _, lose := range []string{"nothing", "state"} {
 		for seed := range 5 {
-			s, err := scenarios.LoadBytes([]byte(lossy), "lossy.toml", scenarios.WithSet(fmt.Sprintf("seed=%d", seed),
+			s, err := load.Bytes([]byte(lossy), "lossy.toml", scenarios.WithSet(fmt.Sprintf("seed=%d", seed),
 				`fault=[{name="down",kind="crash",nodes=["n2","n4"],lose="`+lose+`",at="10s",until="14s"}]`,
 				`expect=[{within="session('n2','n4').up and session('n4','n2').up and session('n0','n4').up",after="down",limit="16s"}]`))
 			require.NoError(t, err)
-			result, err := s.Run(scenarios.Options{})
+			result, err := run.Run(s, scenarios.Options{})
 			require.NoError(t, err)
 			assert.Equal(t, scenarios.Passed, result.Verdict, "%s %d: %+v", lose, seed, result.Expectations)
 			m := &result.Metrics
@@ -131,12 +133,12 @@ func TestSessionsAcrossCrashes(t *testing.T) {
 // not from the segment that let it through.
 func TestWhatComesOfAMessage(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(lossy), "lossy.toml", scenarios.WithSet(`handshake.auto="all"`, `knowledge.facts=[{id="f",known_by="*"}]`, `session.read_interval="200ms"`,
+	s, err := load.Bytes([]byte(lossy), "lossy.toml", scenarios.WithSet(`handshake.auto="all"`, `knowledge.facts=[{id="f",known_by="*"}]`, `session.read_interval="200ms"`,
 		`traffic=[{kind="facts",rate="1/s",start="5s"}]`))
 	require.NoError(t, err)
 	came := map[uint64]trace.Event{}
 	verified := 0
-	_, err = s.Run(scenarios.Options{Sinks: []trace.Sink{scenariotest.SinkFunc(func(e *trace.Event) {
+	_, err = run.Run(s, scenarios.Options{Sinks: []trace.Sink{scenariotest.SinkFunc(func(e *trace.Event) {
 		switch {
 		case e.Kind == trace.SessionDeliver:
 			came[e.Seq] = e.Clone()

@@ -7,6 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
@@ -39,7 +42,7 @@ func TestModelledSignaturesDecideAsRealOnes(t *testing.T) {
 	for _, lose := range []string{"nothing", "state", "identity"} {
 		var runs []*spoken
 		for _, algorithm := range []string{"modelled", "ed25519"} {
-			s, err := scenarios.LoadBytes([]byte(`
+			s, err := load.Bytes([]byte(`
 version = 5
 name = "signed"
 duration = "12s"
@@ -85,15 +88,15 @@ nodes = ["n5"]
 behaviour = "equivocate"
 `), "signed.toml")
 			require.NoError(t, err)
-			header, err := s.Mesh()
+			header, err := topology.New(s)
 			require.NoError(t, err)
-			run := &spoken{by: map[string]int{}}
+			speakers := &spoken{by: map[string]int{}}
 			for _, n := range header.Nodes {
-				run.names = append(run.names, n.ID)
+				speakers.names = append(speakers.names, n.ID)
 			}
-			_, err = s.Run(scenarios.Options{Sinks: []trace.Sink{run}})
+			_, err = run.Run(s, scenarios.Options{Sinks: []trace.Sink{speakers}})
 			require.NoError(t, err)
-			runs = append(runs, run)
+			runs = append(runs, speakers)
 		}
 		require.Equal(t, runs[0].lines, runs[1].lines, lose)
 		for _, by := range []string{"local", "contradiction", "citation", "accepted", "rejected"} {

@@ -10,6 +10,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/world"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -21,7 +22,7 @@ var busyStrategies = []string{"flood", "gossip", "link_state", "distance_vector"
 // steady is the mesh of routing-geometric, of 50 nodes, without faults after 30
 // seconds: routes are learnt, and tables have their size.
 func steady(tb testing.TB, strategy string) *world.World {
-	s, err := scenarios.Load(nil, "routing-geometric", scenarios.WithSet("routing.strategy="+strategy))
+	s, err := load.File(nil, "routing-geometric", scenarios.WithSet("routing.strategy="+strategy))
 	require.NoError(tb, err)
 	s.Expects = nil
 	w := scenariotest.World(tb, s, scenarios.Options{WithoutFaults: true})

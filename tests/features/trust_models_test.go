@@ -12,6 +12,8 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
@@ -52,7 +54,7 @@ func (r *judgedRun) Emit(e *trace.Event) {
 }
 
 func runJudging(t require.TestingT, text string, o scenarios.Options, settings ...string) *judgedRun {
-	s, err := scenarios.LoadBytes([]byte(text), "judging.toml", scenarios.WithSet(settings...))
+	s, err := load.Bytes([]byte(text), "judging.toml", scenarios.WithSet(settings...))
 	require.NoError(t, err)
 	r := &judgedRun{routers: map[sim.NodeID]*mesh.Router{}, accepted: map[string]int{}}
 	o.Sinks = []trace.Sink{r}
@@ -63,7 +65,7 @@ func runJudging(t require.TestingT, text string, o scenarios.Options, settings .
 			return node, err
 		}
 	}
-	r.Result, err = s.Run(o)
+	r.Result, err = run.Run(s, o)
 	require.NoError(t, err)
 	for _, i := range r.Invariants {
 		if i.Verdict == scenarios.Failed {
@@ -171,12 +173,12 @@ func (ballotStuffer) Count(votes []trust.Vote) []trust.Vote {
 
 func TestModelsThatRemoveNoVoteKeepTheDigest(t *testing.T) {
 	for _, name := range []string{"sybils", "sybils-quorum-3", "on-off-liar", "false-citation", "forgetful-claims"} {
-		s, err := scenarios.Load(fstest.MapFS{}, name)
+		s, err := load.File(fstest.MapFS{}, name)
 		require.NoError(t, err)
-		want, err := s.Run(scenarios.Options{})
+		want, err := run.Run(s, scenarios.Options{})
 		require.NoError(t, err)
 		for _, model := range []trust.Model{nil, struct{ trust.StateMachine }{}, ballotStuffer{}} {
-			got, err := s.Run(withTrustModel(model))
+			got, err := run.Run(s, withTrustModel(model))
 			require.NoError(t, err)
 			assert.Equal(t, want.Digest, got.Digest, "%s with %T", name, model)
 		}
@@ -222,10 +224,10 @@ func TestLimitsOfATrustModel(t *testing.T) {
 }
 
 func TestABrokenTrustModelFailsTheRun(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte(judgingMesh), "judging.toml")
+	s, err := load.Bytes([]byte(judgingMesh), "judging.toml")
 	require.NoError(t, err)
-	_, err = s.Run(scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return nil, errors.New("no weights") }})
+	_, err = run.Run(s, scenarios.Options{NewTrust: func(world.NodeEnv) (trust.Model, error) { return nil, errors.New("no weights") }})
 	assert.ErrorContains(t, err, "no weights")
-	_, err = s.Run(withTrustModel(fixedAnswer{kind: trust.Verified, level: 9}))
+	_, err = run.Run(s, withTrustModel(fixedAnswer{kind: trust.Verified, level: 9}))
 	assert.ErrorContains(t, err, "fixedAnswer returned the level 9")
 }

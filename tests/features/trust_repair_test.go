@@ -13,6 +13,8 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/library"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
@@ -31,9 +33,9 @@ traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "5s"
 func verdictAtEnd(t *testing.T, atEnd string, settings []string, sinks ...trace.Sink) string {
 	t.Helper()
 	text := acquainted + fmt.Sprintf("expect = [{ at_end = %q }]", atEnd)
-	s, err := scenarios.LoadBytes([]byte(text), "acquainted.toml", scenarios.WithSet(settings...))
+	s, err := load.Bytes([]byte(text), "acquainted.toml", scenarios.WithSet(settings...))
 	require.NoError(t, err)
-	r, err := s.Run(scenarios.Options{Sinks: sinks})
+	r, err := run.Run(s, scenarios.Options{Sinks: sinks})
 	require.NoError(t, err)
 	for _, i := range r.Invariants {
 		require.NotEqual(t, scenarios.Failed, i.Verdict, "%s: %s", i.Name, i.Detail)
@@ -166,10 +168,10 @@ func TestBuiltInTrustScenariosUnderLearntRoutes(t *testing.T) {
 	for _, name := range append([]string{"identity-override", "liar"}, library.Groups[group].Scenarios...) {
 		for _, strategy := range []string{"link_state", "distance_vector"} {
 			t.Run(name+" "+strategy, func(t *testing.T) {
-				s, err := scenarios.Load(fstest.MapFS{}, name,
+				s, err := load.File(fstest.MapFS{}, name,
 					scenarios.WithSet(append(adapted[name], "routing.strategy="+strategy)...))
 				require.NoError(t, err)
-				r, err := s.Run(scenarios.Options{})
+				r, err := run.Run(s, scenarios.Options{})
 				require.NoError(t, err)
 				assert.Equal(t, scenarios.Passed, r.Verdict, "%+v", r.Expectations)
 			})

@@ -9,6 +9,8 @@ import (
 
 	"meshsim/fuzz/oracle"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trust"
@@ -94,9 +96,9 @@ func TestWarningsAboutAStrangerReachTheModelAsAConflict(t *testing.T) {
 }
 
 func TestOraclesAcceptAModelThatBlocksAStranger(t *testing.T) {
-	s, err := scenarios.LoadBytes([]byte(warnedOfStranger), "stranger.toml")
+	s, err := load.Bytes([]byte(warnedOfStranger), "stranger.toml")
 	require.NoError(t, err)
-	c, found, _ := oracle.Examine(s.WithNodes(countingAtN0(1, keepLevel)), oracle.Oracles(), oracle.Options{})
+	c, found, _ := oracle.Examine(assemble.WithNodes(s, countingAtN0(1, keepLevel)), oracle.Oracles(), oracle.Options{})
 	oracle.Release(c)
 	assert.Empty(t, found.Signature, found.Detail)
 }

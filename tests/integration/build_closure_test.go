@@ -9,6 +9,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
@@ -39,7 +40,7 @@ func TestRunsEndAtTheClosure(t *testing.T) {
 			s.Seed, s.Duration = sim.Seed(seed), schema.Duration(60*time.Second)
 			w := scenariotest.World(t, s, scenarios.Options{})
 			w.Run(clock.Time(s.Duration))
-			closure, err := s.Closure()
+			closure, err := assemble.Closure(s)
 			require.NoError(t, err)
 			for node := range sim.NodeID(6) {
 				for peer := range sim.NodeID(6) {

@@ -10,6 +10,9 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
@@ -56,13 +59,13 @@ func (a asked) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 // requests runs a text with nodes that note what they are asked.
 func requests(t *testing.T, o scenarios.Options, text string, set ...string) ([]request, []trace.Event) {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte(text), "x.toml", scenarios.WithSet(set...))
+	s, err := load.Bytes([]byte(text), "x.toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	var all []request
 	record := &analysis.Recording{}
 	o.NewNode = func(seat world.NodeEnv) (mesh.Node, error) { return asked{seat.Self, &all}, nil }
 	o.Sinks = []trace.Sink{record}
-	_, err = s.Run(o)
+	_, err = run.Run(s, o)
 	require.NoError(t, err)
 	return all, record.Events
 }
@@ -83,7 +86,7 @@ func TestTrafficAsksForFacts(t *testing.T) {
 	}
 	assert.Equal(t, want, got)
 
-	less, _ := requests(t, scenarios.Options{Omit: func(m scenarios.Message) bool { return m.N == 2 || m.N == 4 }}, text)
+	less, _ := requests(t, scenarios.Options{Omit: func(m assemble.Message) bool { return m.N == 2 || m.N == 4 }}, text)
 	assert.Equal(t, slices.Delete(slices.Delete(want, 4, 5), 2, 3), less)
 
 	got, _ = requests(t, scenarios.Options{}, text, `traffic[0].domain=sea`, `traffic[0].to="n0"`, "traffic[0].count=1")

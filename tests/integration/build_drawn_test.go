@@ -11,7 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
@@ -20,9 +21,9 @@ import (
 // struck is the first fault, without chance, of a ring with these lines under [[fault]].
 func struck(t *testing.T, nodes int, seed uint64, duration string, lines ...string) schema.FaultKind {
 	text := fmt.Sprintf("version = 5\nseed = %d\nduration = %q\n[topology]\nkind = \"ring\"\nnodes = %d\n[[fault]]\n%s\n", seed, duration, nodes, strings.Join(lines, "\n"))
-	s, err := scenarios.LoadBytes([]byte(text), "x.toml")
+	s, err := load.Bytes([]byte(text), "x.toml")
 	require.NoError(t, err)
-	whole, err := s.SelfContained()
+	whole, err := assemble.SelfContained(s)
 	require.NoError(t, err)
 	return whole.Faults[0].Kind
 }

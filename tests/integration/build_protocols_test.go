@@ -10,6 +10,7 @@ import (
 	"meshsim/internal/protocol/msgtype"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
@@ -53,14 +54,14 @@ interval = "100ms"
 start = "1s"
 count = 50
 `
-	_, err := scenarios.LoadBytes(fmt.Appendf(nil, text, false), "x.toml")
+	_, err := load.Bytes(fmt.Appendf(nil, text, false), "x.toml")
 	require.ErrorContains(t, err, "reserved for the mesh protocols")
 
 	row := msgtype.Lookup(r.request)
 	defer func(old msgtype.Type) { *row = old }(*row)
 	row.Request, row.Answer = true, r.answer
 	run := func(sessions bool) *scenarios.Result {
-		s, err := scenarios.LoadBytes(fmt.Appendf(nil, text, sessions), "x.toml")
+		s, err := load.Bytes(fmt.Appendf(nil, text, sessions), "x.toml")
 		require.NoError(t, err)
 		return scenariotest.Run(t, s, scenarios.Options{
 			NewProtocols: func(world.NodeEnv) ([]mesh.Protocol, error) { return []mesh.Protocol{r}, nil },

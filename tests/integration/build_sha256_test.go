@@ -7,6 +7,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 )
 
@@ -14,24 +15,24 @@ import (
 // does not know its comment.
 func TestSHA256IdentifiesWhatRuns(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.Load(nil, "flood-abilene")
+	s, err := load.File(nil, "flood-abilene")
 	require.NoError(t, err)
-	want, err := assemble.SHA256((*schema.Scenario)(s))
+	want, err := assemble.SHA256(s)
 	require.NoError(t, err)
-	whole, err := s.SelfContained()
+	whole, err := assemble.SelfContained(s)
 	require.NoError(t, err)
 	whole.Comment = nil
 	whole.Record = &schema.Record{Engine: scenarios.Engine}
-	got, err := assemble.SHA256((*schema.Scenario)(whole))
+	got, err := assemble.SHA256(whole)
 	require.NoError(t, err)
 	require.Equal(t, want, got)
 
 	whole.Files["abilene.csv"] = schema.Pack([]byte("source,target,latency\nAtlanta,Houston,1ms\n"))
-	got, err = assemble.SHA256((*schema.Scenario)(whole))
+	got, err = assemble.SHA256(whole)
 	require.NoError(t, err)
 	require.NotEqual(t, want, got, "another file")
 	s.Seed++
-	got, err = assemble.SHA256((*schema.Scenario)(s))
+	got, err = assemble.SHA256(s)
 	require.NoError(t, err)
 	require.NotEqual(t, want, got, "another seed")
 }

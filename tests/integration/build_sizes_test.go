@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -32,7 +34,7 @@ func TestSizesAreDrawnForEachMessage(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	run := func(size string) *sendings {
-		s, err := scenarios.LoadReader(scenariotest.Files("sizes.csv", "size,weight\n0,1\n1000,1\n"), strings.NewReader(`version = 5
+		s, err := load.Reader(scenariotest.Files("sizes.csv", "size,weight\n0,1\n1000,1\n"), strings.NewReader(`version = 5
 duration = "10000s"
 [topology]
 kind = "full"
@@ -46,7 +48,7 @@ count = 20000
 size = `+size+"\n"), "x.toml")
 		require.NoError(t, err)
 		sent := &sendings{}
-		_, err = s.Run(scenarios.Options{Sinks: []trace.Sink{sent}})
+		_, err = run.Run(s, scenarios.Options{Sinks: []trace.Sink{sent}})
 		require.NoError(t, err)
 		require.Len(t, sent.sizes, 20_000)
 		return sent

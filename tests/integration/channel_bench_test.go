@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 )
 
 // benchmarkChannel times whole runs, with the construction of the world, digest, metrics and invariants.
@@ -16,7 +17,7 @@ func benchmarkChannel(b *testing.B, text string) {
 	var result *scenarios.Result
 	for b.Loop() {
 		var err error
-		result, err = s.Run(scenarios.Options{})
+		result, err = run.Run(s, scenarios.Options{})
 		require.NoError(b, err)
 	}
 	radio := result.Metrics.Radio

@@ -11,6 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -56,21 +59,21 @@ func givenField(t testing.TB, name string, roles bool) string {
 }
 
 // loadChannel loads a scenario whose ties are ordered, like those of the reference programs.
-func loadChannel(t testing.TB, text string, set ...string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte("version = 5\nties = \"ordered\"\n"+text), "x.toml", scenarios.WithSet(set...))
+func loadChannel(t testing.TB, text string, set ...string) *schema.Scenario {
+	s, err := load.Bytes([]byte("version = 5\nties = \"ordered\"\n"+text), "x.toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	return s
 }
 
 // runChannel runs a scenario, which must keep its invariants.
-func runChannel(t testing.TB, s *scenarios.Scenario, seed int) *trace.Summary {
+func runChannel(t testing.TB, s *schema.Scenario, seed int) *trace.Summary {
 	return runChannelWith(t, s, seed, scenarios.Options{})
 }
 
-func runChannelWith(t testing.TB, s *scenarios.Scenario, seed int, o scenarios.Options) *trace.Summary {
+func runChannelWith(t testing.TB, s *schema.Scenario, seed int, o scenarios.Options) *trace.Summary {
 	o.NoDigest = true
 	s.Seed = sim.Seed(seed)
-	result, err := s.Run(o)
+	result, err := run.Run(s, o)
 	require.NoError(t, err)
 	require.Equal(t, scenarios.Passed, result.Verdict, "%+v", result.Invariants)
 	return &result.Metrics
@@ -80,11 +83,11 @@ func runChannelWith(t testing.TB, s *scenarios.Scenario, seed int, o scenarios.O
 type channelMeans struct{ delivered, frames, collided, latency float64 }
 
 // meanOverSeeds averages the runs with seeds 1 to n. The latency is in seconds.
-func meanOverSeeds(t *testing.T, s *scenarios.Scenario, n int) channelMeans {
+func meanOverSeeds(t *testing.T, s *schema.Scenario, n int) channelMeans {
 	return meanOverSeedsWith(t, s, n, scenarios.Options{})
 }
 
-func meanOverSeedsWith(t *testing.T, s *scenarios.Scenario, n int, o scenarios.Options) (mean channelMeans) {
+func meanOverSeedsWith(t *testing.T, s *schema.Scenario, n int, o scenarios.Options) (mean channelMeans) {
 	for seed := 1; seed <= n; seed++ {
 		m := runChannelWith(t, s, seed, o)
 		mean.delivered += float64(m.Traffic.Delivered) / float64(m.Traffic.Expected) / float64(n)

@@ -10,6 +10,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/mesh/managed"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/tests/testsize"
 )
@@ -69,7 +70,7 @@ traffic = [{ to = "*", interval = "%ds", size = 40, stop = "%ds" }]
 
 // ignoreRepeats returns the default policy of managed_flood without the rules of managed.Node, which
 // the prototype lacks.
-func ignoreRepeats(s *scenarios.Scenario) func(world.NodeEnv) (mesh.ForwardingPolicy, error) {
+func ignoreRepeats(s *schema.Scenario) func(world.NodeEnv) (mesh.ForwardingPolicy, error) {
 	roles := map[string]managed.Role{}
 	for _, n := range s.Nodes {
 		roles[n.ID] = map[string]managed.Role{"router": managed.Router, "mute": managed.Mute}[n.Role]

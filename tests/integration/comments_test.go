@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
@@ -21,7 +21,7 @@ func TestAnyTextStaysTextInAScenario(t *testing.T) {
 			s := base.Clone()
 			s.Record = &schema.Record{Failure: text}
 			s.Comment = []string{text, "a\ttab and 5\u00a0%"}
-			loaded, err := scenarios.LoadBytes(s.TOML(), "x.toml")
+			loaded, err := load.Bytes(s.TOML(), "x.toml")
 			require.NoError(t, err)
 			require.Empty(t, loaded.NodeDefaults.Exec)
 			require.Equal(t, s.Comment[1:], loaded.Comment[1:])

@@ -10,7 +10,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
@@ -18,8 +21,8 @@ import (
 // meshsim 0.17.0 wrote the files in this folder.
 const engine17 = "testdata/engine-17/"
 
-func loadStored(t *testing.T, name string) *scenarios.Scenario {
-	s, err := scenarios.Load(nil, engine17+name)
+func loadStored(t *testing.T, name string) *schema.Scenario {
+	s, err := load.File(nil, engine17+name)
 	require.NoError(t, err)
 	return s
 }
@@ -103,10 +106,10 @@ func TestScenarioNeedsUTF8(t *testing.T) {
 func TestImportNamesTheFileThatNeedsAnEncoding(t *testing.T) {
 	fsys := scenariotest.Files("links.csv", "from,to\nKöln,b\n", "sites.csv", "name,x,y\nK\xF6ln,0,0\nb,1,1\n")
 	names := []string{"links.csv", "sites.csv"}
-	_, err := scenarios.ImportFiles(fsys, names)
+	_, err := edit.ImportFiles(fsys, names)
 	require.ErrorContains(t, err, "--assume sites.csv:encoding=NAME")
 
-	s, err := scenarios.ImportFiles(fsys, names, scenarios.WithAssume("sites.csv:encoding=windows-1252"))
+	s, err := edit.ImportFiles(fsys, names, schema.WithAssume("sites.csv:encoding=windows-1252"))
 	require.NoError(t, err)
 	require.Len(t, s.Nodes, 2)
 	assert.Equal(t, "Köln", s.Nodes[0].ID)

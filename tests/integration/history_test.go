@@ -12,6 +12,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/history"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 )
@@ -72,8 +73,8 @@ func TestVerdictOfAHistory(t *testing.T) {
 		"model that accepts everything": {nil, custom(0), scenarios.Vacuous, "no result depends on another operation"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := &scenarios.Scenario{Duration: 5 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}, History: c.history}
-			r, err := s.Run(c.options)
+			s := &schema.Scenario{Duration: 5 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}, History: c.history}
+			r, err := run.Run(s, c.options)
 			require.NoError(t, err)
 			last := r.Invariants[len(r.Invariants)-1]
 			assert.Equal(t, c.verdict, r.Verdict)

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
@@ -23,8 +23,8 @@ func TestUnknownKeysAreBounded(t *testing.T) {
 	for i := range 500 {
 		fmt.Fprintf(&text, "k%03d = 1\n", i)
 	}
-	_, err := scenarios.LoadBytes([]byte(text.String()+scenariotest.Ring), "x.toml")
-	var errs scenarios.Errors
+	_, err := load.Bytes([]byte(text.String()+scenariotest.Ring), "x.toml")
+	var errs schema.Errors
 	require.ErrorAs(t, err, &errs)
 	require.Len(t, errs, 21)
 	assert.Equal(t, "x.toml:21: k020 = 1: is not a key, and neither are 479 more in this table", errs[20].String())
@@ -33,10 +33,10 @@ func TestUnknownKeysAreBounded(t *testing.T) {
 func TestWideTableIsRefusedUnlessStored(t *testing.T) {
 	t.Parallel()
 	table := "from,to,latency_ms" + strings.Repeat(",", 9998) + "\na,b,1\n"
-	_, err := scenarios.Load(fstest.MapFS{"x.toml": {Data: []byte(onMap)}, "map.csv": {Data: []byte(table)}}, "x.toml")
+	_, err := load.File(fstest.MapFS{"x.toml": {Data: []byte(onMap)}, "map.csv": {Data: []byte(table)}}, "x.toml")
 	assert.ErrorContains(t, err, "map.csv:1: has 10001 columns; allowed: at most 10000")
 
-	_, err = scenarios.LoadBytes([]byte(onMap+"[files]\n'map.csv' = '''\n"+table+"'''\n"), "x.toml")
+	_, err = load.Bytes([]byte(onMap+"[files]\n'map.csv' = '''\n"+table+"'''\n"), "x.toml")
 	assert.NoError(t, err)
 }
 
@@ -46,9 +46,9 @@ func TestProblemOfEmbeddedFileNamesTheScenariosLine(t *testing.T) {
 		opening, lineEnd string
 		line             int
 	}{{"'''\n", "\n", 8}, {"'''\n", "\r\n", 8}, {"'''", "\n", 7}} {
-		withRow := func(row string) (*scenarios.Scenario, error) {
+		withRow := func(row string) (*schema.Scenario, error) {
 			text := onMap + "[files]\n'map.csv' = " + c.opening + "from,to,latency_ms\na,b,1\n" + row + "\n'''\n"
-			return scenarios.LoadBytes([]byte(strings.ReplaceAll(text, "\n", c.lineEnd)), "x.toml")
+			return load.Bytes([]byte(strings.ReplaceAll(text, "\n", c.lineEnd)), "x.toml")
 		}
 		_, err := withRow("b,c,1,2")
 		assert.ErrorContains(t, err, fmt.Sprintf("x.toml:%d: has 4 cells", c.line))
@@ -56,7 +56,7 @@ func TestProblemOfEmbeddedFileNamesTheScenariosLine(t *testing.T) {
 
 		s, err := withRow("b,b,1")
 		require.NoError(t, err)
-		warning := tally.Lints((*schema.Scenario)(s))[0]
+		warning := tally.Lints(s)[0]
 		assert.Equal(t, []any{"x.toml", c.line, "file:map.csv:self_link"}, []any{warning.File, warning.Line, warning.Name})
 	}
 }

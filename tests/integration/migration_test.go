@@ -10,7 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
@@ -43,18 +45,18 @@ var oldDefaultsByVersion = map[int64][]string{
 	5: {},
 }
 
-func loadOldMesh(t *testing.T, lines []string, set ...string) *scenarios.Scenario {
+func loadOldMesh(t *testing.T, lines []string, set ...string) *schema.Scenario {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte(strings.Join(lines, "\n")+oldMesh), "old.toml", scenarios.WithSet(set...))
+	s, err := load.Bytes([]byte(strings.Join(lines, "\n")+oldMesh), "old.toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	return s
 }
 
 func versionLine(version int64) []string { return []string{fmt.Sprintf("version = %d", version)} }
 
-func migrationNote(s *scenarios.Scenario) string { return (*schema.Scenario)(s).MigrationNote() }
+func migrationNote(s *schema.Scenario) string { return s.MigrationNote() }
 
-func assertSameScenario(t *testing.T, want, got *scenarios.Scenario, about ...any) {
+func assertSameScenario(t *testing.T, want, got *schema.Scenario, about ...any) {
 	t.Helper()
 	assert.Equal(t, string(want.TOML()), string(got.TOML()), about...)
 }
@@ -65,7 +67,7 @@ func TestOldFileRunsLikeACurrentOneWithItsOldDefaults(t *testing.T) {
 		old, current := loadOldMesh(t, versionLine(version)), loadOldMesh(t, defaults)
 		assertSameScenario(t, current, old, version)
 		assert.Contains(t, string(old.TOML()), "version = 5\n")
-		assert.Empty(t, old.Warnings(), "an old version alone must not fail --deny-warnings")
+		assert.Empty(t, run.InputWarnings(old), "an old version alone must not fail --deny-warnings")
 
 		digest := scenariotest.Run(t, old, scenarios.Options{}).Digest
 		assert.Equal(t, scenariotest.Run(t, current, scenarios.Options{}).Digest, digest, version)
@@ -86,8 +88,8 @@ func TestMigrationNoteSaysWhatToWrite(t *testing.T) {
 }
 
 func TestGoCodeWithAnOldVersionIsMigrated(t *testing.T) {
-	literal := func(version int64) *scenarios.Scenario {
-		return &scenarios.Scenario{
+	literal := func(version int64) *schema.Scenario {
+		return &schema.Scenario{
 			Version: version, Seed: 1, Duration: 20 * time.Second,
 			Topology:  schema.Topology{Kind: schema.Ring{Nodes: 5}},
 			Routing:   schema.Routing{Strategy: "link_state"},
@@ -105,7 +107,7 @@ func TestGoCodeWithAnOldVersionIsMigrated(t *testing.T) {
 	for version, defaults := range oldDefaultsByVersion {
 		want := loadOldMesh(t, defaults)
 		digest := scenariotest.Run(t, want, scenarios.Options{}).Digest
-		all := []*scenarios.Scenario{literal(version), loadOldMesh(t, nil), loadOldMesh(t, versionLine(2))}
+		all := []*schema.Scenario{literal(version), loadOldMesh(t, nil), loadOldMesh(t, versionLine(2))}
 		for i, s := range all {
 			s.Version = version
 			assertSameScenario(t, want, s, "version %d, case %d", version, i)
@@ -122,7 +124,7 @@ func TestGoCodeCanChooseTheDefaultOfAnotherVersion(t *testing.T) {
 
 	s = loadOldMesh(t, versionLine(3))
 	s.Trust.Warnings = "proof"
-	changed, err := s.With(scenarios.WithSeed(1))
+	changed, err := load.With(s, scenarios.WithSeed(1))
 	require.NoError(t, err)
 	assertSameScenario(t, loadOldMesh(t, oldDefaultsByVersion[4]), changed)
 }
@@ -132,24 +134,24 @@ func TestOldDefaultsFollowChanges(t *testing.T) {
 	rest := []string{oldWarnings, oldOverflow, oldHeartbeats}
 	for _, c := range []struct {
 		set  string
-		edit func(*scenarios.Scenario)
+		edit func(*schema.Scenario)
 		want []string
 	}{
-		{"routing.hello_interval=3s", func(s *scenarios.Scenario) { s.Routing.Hello = 3 * time.Second },
+		{"routing.hello_interval=3s", func(s *schema.Scenario) { s.Routing.Hello = 3 * time.Second },
 			append([]string{`routing.dead_interval = "12s"`}, rest...)},
-		{"routing.dead_interval=7s", func(s *scenarios.Scenario) { s.Routing.Dead = 7 * time.Second }, rest},
-		{"routing.strategy=flood", func(s *scenarios.Scenario) { s.Routing.Strategy = "flood" }, rest},
-		{"session.enabled=false", func(s *scenarios.Scenario) { s.Session.Enabled = false },
+		{"routing.dead_interval=7s", func(s *schema.Scenario) { s.Routing.Dead = 7 * time.Second }, rest},
+		{"routing.strategy=flood", func(s *schema.Scenario) { s.Routing.Strategy = "flood" }, rest},
+		{"session.enabled=false", func(s *schema.Scenario) { s.Session.Enabled = false },
 			[]string{oldDeadInterval, oldWarnings, oldOverflow}},
-		{"trust.warnings=proof", func(s *scenarios.Scenario) { s.Trust.Warnings = "proof" },
+		{"trust.warnings=proof", func(s *schema.Scenario) { s.Trust.Warnings = "proof" },
 			[]string{oldDeadInterval, oldOverflow, oldHeartbeats}},
-		{"version=5", func(s *scenarios.Scenario) { s.Version = 5 }, nil},
+		{"version=5", func(s *schema.Scenario) { s.Version = 5 }, nil},
 	} {
 		want := loadOldMesh(t, c.want, c.set)
 		assertSameScenario(t, want, loadOldMesh(t, versionLine(2), c.set), "--set %s", c.set)
 
 		s := loadOldMesh(t, versionLine(2))
-		changed, err := s.With(scenarios.WithSet(c.set))
+		changed, err := load.With(s, scenarios.WithSet(c.set))
 		require.NoError(t, err, c.set)
 		assertSameScenario(t, want, changed, "With %s", c.set)
 
@@ -161,7 +163,7 @@ func TestOldDefaultsFollowChanges(t *testing.T) {
 func TestImpliedHeartbeatFollowsAnEditAndThenAnOverride(t *testing.T) {
 	s := loadOldMesh(t, nil)
 	s.Session.HeartbeatTimeout = 20 * time.Second
-	changed, err := s.With(scenarios.WithSet("session.heartbeat_timeout=2s"))
+	changed, err := load.With(s, scenarios.WithSet("session.heartbeat_timeout=2s"))
 	require.NoError(t, err)
 	assert.Equal(t, 500*time.Millisecond, changed.Session.Heartbeat)
 }
@@ -171,13 +173,13 @@ func TestRemovedKeysAreAccepted(t *testing.T) {
 	for _, key := range []string{"routing.repair", "routing.damping", "trust.repair", "trust.knowledge_first", "node_defaults.must_start"} {
 		on := loadOldMesh(t, []string{key + " = true"})
 		assertSameScenario(t, plain, on, key)
-		assert.Equal(t, plain.Warnings(), on.Warnings(), key)
+		assert.Equal(t, run.InputWarnings(plain), run.InputWarnings(on), key)
 
 		want := plain
 		if key == "routing.repair" {
 			want = loadOldMesh(t, []string{oldDeadInterval})
 		}
-		off, err := loadOldMesh(t, []string{key + " = false"}).With(scenarios.WithSeed(1))
+		off, err := load.With(loadOldMesh(t, []string{key + " = false"}), scenarios.WithSeed(1))
 		require.NoError(t, err)
 		assertSameScenario(t, want, off, key)
 		assert.Contains(t, scenariotest.Warnings(off), key+" = false: can't switch")
@@ -188,17 +190,17 @@ func TestRemovedKeysAreAccepted(t *testing.T) {
 
 func TestMisreadExpressionOpensInAStoredFileButNeverPasses(t *testing.T) {
 	const misread = `expect = [{ at_end = "traffic.delivered >= '95%'" }]`
-	_, err := scenarios.LoadBytes([]byte(misread+oldMesh), "new.toml")
+	_, err := load.Bytes([]byte(misread+oldMesh), "new.toml")
 	require.ErrorContains(t, err, "compares a count with a percentage")
-	_, err = scenarios.LoadBytes([]byte("trust.repair = false\n"+misread+oldMesh), "new.toml")
+	_, err = load.Bytes([]byte("trust.repair = false\n"+misread+oldMesh), "new.toml")
 	require.ErrorContains(t, err, "compares a count with a percentage")
 
 	old := loadOldMesh(t, append(versionLine(4), misread))
-	header, err := old.TraceHeader()
+	header, err := run.TraceHeader(old)
 	require.NoError(t, err)
-	recorded, err := scenarios.FromTrace(header)
+	recorded, err := load.FromTrace(header)
 	require.NoError(t, err)
-	for _, s := range []*scenarios.Scenario{old, recorded} {
+	for _, s := range []*schema.Scenario{old, recorded} {
 		r := scenariotest.Run(t, s, scenarios.Options{})
 		assert.Equal(t, scenarios.Vacuous, r.Verdict)
 		assert.False(t, r.OK)

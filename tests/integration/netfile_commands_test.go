@@ -8,12 +8,14 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/scenariotest"
 )
 
-func hopsOf(t require.TestingT, s *scenarios.Scenario) hops {
-	m, err := s.Mesh()
+func hopsOf(t require.TestingT, s *schema.Scenario) hops {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	network := hops{}
 	for _, l := range m.Links {
@@ -43,7 +45,7 @@ func TestCommandsSeeTheSameNetwork(t *testing.T) {
 			name := "net." + format.extension
 			text := f.String()
 			want, _ := f.readBack()
-			imported, importErr := scenarios.Import(scenariotest.Files(name, text), name)
+			imported, importErr := edit.Import(scenariotest.Files(name, text), name)
 			topology := fmt.Sprintf(`topology = { kind = "file", path = %q }`, name)
 			run, runErr := scenariotest.Parse(topology, name, text)
 			if want == nil {

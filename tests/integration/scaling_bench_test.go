@@ -10,6 +10,8 @@ import (
 
 	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 )
 
 // media are the networks of BenchmarkScaling, for a number of nodes. Fields keep their density.
@@ -47,13 +49,13 @@ traffic = [{ from = { random = 10 }, rate = "%d/h", size = 20 }]
 
 // costPerEvent returns the least time per event of a few runs, in ns, after loading.
 func costPerEvent(b *testing.B, text string, o scenarios.Options) float64 {
-	scenario, err := scenarios.LoadBytes([]byte(text), "scaling.toml")
+	scenario, err := load.Bytes([]byte(text), "scaling.toml")
 	require.NoError(b, err)
 	least := math.Inf(1)
 	for spent, runs := int64(0), 0; spent < 1e8 && runs < 20; runs++ {
 		runtime.GC()
 		start := b.Elapsed()
-		r, err := scenario.Run(o)
+		r, err := run.Run(scenario, o)
 		took := (b.Elapsed() - start).Nanoseconds()
 		require.NoError(b, err)
 		least, spent = min(least, float64(took)/float64(r.Events)), spent+took

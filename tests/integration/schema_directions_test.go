@@ -6,7 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 )
 
 func TestOneMistakeGetsOneMessageWithDirections(t *testing.T) {
@@ -35,8 +36,8 @@ func TestOneMistakeGetsOneMessageWithDirections(t *testing.T) {
 		`traffic = [{ kind = "tcp", rate = "1/s" }]`:           "is not known; allowed: ",
 		`a = 1`: "is not a key; allowed: ",
 	} {
-		_, err := scenarios.LoadBytes([]byte(base+mistake), "s.toml")
-		var problems scenarios.Errors
+		_, err := load.Bytes([]byte(base+mistake), "s.toml")
+		var problems schema.Errors
 		require.ErrorAs(t, err, &problems, mistake)
 		assert.Len(t, problems, 1, mistake)
 		assert.Contains(t, problems[0].Message, want, mistake)
@@ -51,13 +52,13 @@ func TestAnUnrelatedKeyDoesNotHideAMissingOne(t *testing.T) {
 		ring + `traffic = [{ colour = "red" }]`:                              "rate: is missing",
 		`topology = { kind = "ring", max_hops = 4 }`:                         `the missing "nodes" or routing.max_hops`,
 	} {
-		_, err := scenarios.LoadBytes([]byte(mistakes), "s.toml")
+		_, err := load.Bytes([]byte(mistakes), "s.toml")
 		assert.ErrorContains(t, err, want)
 		assert.ErrorContains(t, err, "is not a key")
 	}
 }
 
 func TestNamesInTheTopologyPointToLinks(t *testing.T) {
-	_, err := scenarios.LoadBytes([]byte(`topology = { kind = "ring", nodes = ["a", "b", "c"] }`), "s.toml")
+	_, err := load.Bytes([]byte(`topology = { kind = "ring", nodes = ["a", "b", "c"] }`), "s.toml")
 	assert.ErrorContains(t, err, `links = [{ between = ["a", "b"] }]`)
 }

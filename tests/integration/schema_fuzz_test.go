@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -21,7 +21,7 @@ func TestMemoryOfLargeTexts(t *testing.T) {
 	for _, line := range []string{"[[fault]]\n", "[x]\n", "a.b = 1\n", "x = [[[[[1]]]]]\n", "\"", "'''", "[a.", "{", "= \n", "\n", "# c\n"} {
 		text := strings.Repeat(line, (schema.MaxScenarioBytes/32)/len(line))
 		allocated := scenariotest.Allocated(func() {
-			_, err := scenarios.LoadBytes([]byte(text), "x.toml")
+			_, err := load.Bytes([]byte(text), "x.toml")
 			assert.Error(t, err)
 		})
 		assert.Less(t, allocated, 200*len(text), "%q", line)
@@ -41,17 +41,17 @@ func FuzzLoad(f *testing.F) {
 		f.Add(scenariotest.Ring + "[link]\nlatency = " + latency + "\n" + scenariotest.Messages + "rate = \"1/s\"\nsize = { uniform = [64, 1500] }\n")
 	}
 	comments := regexp.MustCompile(`(?m)^#.*\n`)
-	for _, entry := range scenarios.Library() {
-		text, _ := scenarios.Builtin(entry.Name)
+	for _, entry := range load.Library() {
+		text, _ := load.Builtin(entry.Name)
 		f.Add(comments.ReplaceAllString(string(text), ""))
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		if len(text) > 4096 || drawsMuch(text) {
 			return
 		}
-		s, err := scenarios.LoadReader(fstest.MapFS{}, strings.NewReader(text), "x.toml")
+		s, err := load.Reader(fstest.MapFS{}, strings.NewReader(text), "x.toml")
 		if err != nil {
-			var errs scenarios.Errors
+			var errs schema.Errors
 			require.ErrorAs(t, err, &errs)
 			require.NotEmpty(t, errs)
 			for _, p := range errs {
@@ -60,7 +60,7 @@ func FuzzLoad(f *testing.F) {
 			}
 			return
 		}
-		again, err := scenarios.LoadReader(fstest.MapFS{}, strings.NewReader(string(s.TOML())), "x.toml")
+		again, err := load.Reader(fstest.MapFS{}, strings.NewReader(string(s.TOML())), "x.toml")
 		require.NoError(t, err)
 		require.Equal(t, string(s.TOML()), string(again.TOML()))
 	})

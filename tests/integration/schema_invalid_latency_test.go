@@ -10,6 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
@@ -46,7 +49,7 @@ func TestBadLatencies(t *testing.T) {
 		`{ }`:  `link.latency = {…}: specifies no kind; allowed: ` + scenariotest.LatencyKinds,
 		`true`: `link.latency = true: is a boolean; allowed: a duration such as "20ms", or { KIND = … }, where KIND is one of ` + scenariotest.LatencyKinds,
 	} {
-		_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[link]\nlatency = "+text+"\n"), "x.toml")
+		_, err := load.Bytes([]byte(scenariotest.Ring+"[link]\nlatency = "+text+"\n"), "x.toml")
 		assert.EqualError(t, err, "x.toml:7: "+want, text)
 	}
 	const kindsOfSize = "uniform exponential empirical"
@@ -60,7 +63,7 @@ func TestBadLatencies(t *testing.T) {
 		`{ empirical = "no.csv" }`: `traffic[0].size.empirical.file = "no.csv": there is no such file`,
 		`{ exponental = 500 }`:     `traffic[0].size = {…}: has the unknown kind "exponental" (did you mean "exponential"?); allowed: ` + kindsOfSize,
 	} {
-		_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+scenariotest.Messages+"rate = \"1/s\"\nsize = "+text+"\n"), "x.toml")
+		_, err := load.Bytes([]byte(scenariotest.Ring+scenariotest.Messages+"rate = \"1/s\"\nsize = "+text+"\n"), "x.toml")
 		assert.EqualError(t, err, "x.toml:9: "+want, text)
 	}
 }
@@ -68,32 +71,32 @@ func TestBadLatencies(t *testing.T) {
 // Subtables have lines of their own.
 func TestBadLatencyInASubtable(t *testing.T) {
 	t.Parallel()
-	_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+"[link.latency.normal]\nmean = \"1ms\"\n\nstddev = 4\n"), "x.toml")
+	_, err := load.Bytes([]byte(scenariotest.Ring+"[link.latency.normal]\nmean = \"1ms\"\n\nstddev = 4\n"), "x.toml")
 	assert.EqualError(t, err, `x.toml:9: link.latency.normal.stddev = 4: has no unit; allowed: a duration such as "20ms"`)
-	_, err = scenarios.LoadBytes([]byte(scenariotest.Ring), "x.toml", scenarios.WithSet(`link.latency={ pareto = { scale = "1ms" } }`))
+	_, err = load.Bytes([]byte(scenariotest.Ring), "x.toml", scenarios.WithSet(`link.latency={ pareto = { scale = "1ms" } }`))
 	assert.EqualError(t, err, `--set: link.latency.pareto.shape: is missing; allowed: a number such as 0.5`)
 }
 
 func TestBadLatencyLiterals(t *testing.T) {
 	t.Parallel()
-	for want, change := range map[string]func(*scenarios.Scenario){
-		`link.latency.normal.stddev = "-1ns": is out of range; allowed: 0s … 24h`: func(s *scenarios.Scenario) { s.Link.Latency = schema.Normal(1, -1) },
-		`link.latency.pareto.shape = 0.05: is out of range; allowed: 0.1 … 100`:   func(s *scenarios.Scenario) { s.Link.Latency = schema.Pareto(1, schema.Num(0.05)) },
-		`link.latency.uniform.max = "1ns": is below min; allowed: at least 2ns`:   func(s *scenarios.Scenario) { s.Link.Latency = schema.Uniform(2, 1) },
-		`link.latency.empirical.file: is missing; allowed: a string`:              func(s *scenarios.Scenario) { s.Link.Latency = schema.Latency{Kind: schema.EmpiricalLatency{}} },
-		`links[0].latency: is missing; allowed: a duration such as "20ms", or { KIND`: func(s *scenarios.Scenario) {
+	for want, change := range map[string]func(*schema.Scenario){
+		`link.latency.normal.stddev = "-1ns": is out of range; allowed: 0s … 24h`: func(s *schema.Scenario) { s.Link.Latency = schema.Normal(1, -1) },
+		`link.latency.pareto.shape = 0.05: is out of range; allowed: 0.1 … 100`:   func(s *schema.Scenario) { s.Link.Latency = schema.Pareto(1, schema.Num(0.05)) },
+		`link.latency.uniform.max = "1ns": is below min; allowed: at least 2ns`:   func(s *schema.Scenario) { s.Link.Latency = schema.Uniform(2, 1) },
+		`link.latency.empirical.file: is missing; allowed: a string`:              func(s *schema.Scenario) { s.Link.Latency = schema.Latency{Kind: schema.EmpiricalLatency{}} },
+		`links[0].latency: is missing; allowed: a duration such as "20ms", or { KIND`: func(s *schema.Scenario) {
 			s.Links = []schema.Links{{Between: []string{"n0", "n1"}, Latency: &schema.Latency{}}}
 		},
-		`traffic[0].size.exponential.mean: is missing; allowed: a number of bytes, or a size such as "1kB"`: func(s *scenarios.Scenario) {
+		`traffic[0].size.exponential.mean: is missing; allowed: a number of bytes, or a size such as "1kB"`: func(s *schema.Scenario) {
 			s.Traffic = []schema.Traffic{{Rate: schema.PerSecond, Size: schema.Size{Kind: schema.ExponentialSize{}}}}
 		},
-		`traffic[0].size = -1: is out of range; allowed: 0 … 1073741824`: func(s *scenarios.Scenario) {
+		`traffic[0].size = -1: is out of range; allowed: 0 … 1073741824`: func(s *schema.Scenario) {
 			s.Traffic = []schema.Traffic{{Rate: schema.PerSecond, Size: schema.Bytes(-1)}}
 		},
 	} {
-		s := &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 3}}}
+		s := &schema.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 3}}}
 		change(s)
-		_, err := s.Validate()
+		_, err := run.Validate(s)
 		assert.ErrorContains(t, err, want)
 	}
 }
@@ -120,11 +123,11 @@ func TestBadSampleFiles(t *testing.T) {
 		{size, "size,weight\n1,0\n", `x.toml:9: traffic[0].size.empirical.file = "f.csv": the weights are all 0`},
 		{size, "size\n", `x.toml:9: traffic[0].size.empirical.file = "f.csv": has no rows`},
 	} {
-		_, err := scenarios.LoadReader(scenariotest.Files("f.csv", c.file), strings.NewReader(c.text), "x.toml")
+		_, err := load.Reader(scenariotest.Files("f.csv", c.file), strings.NewReader(c.text), "x.toml")
 		assert.EqualError(t, err, c.want, c.file)
 	}
 	text := strings.Replace(strings.Replace(scenariotest.Ring, `"ring"`, `"file"`, 1), "nodes = 5", `path = "l.csv"`, 1)
-	_, err := scenarios.LoadReader(scenariotest.Files("l.csv", "source,target,latency\na,b,{ empirical = 'f.csv' }\n"), strings.NewReader(text), "x.toml")
+	_, err := load.Reader(scenariotest.Files("l.csv", "source,target,latency\na,b,{ empirical = 'f.csv' }\n"), strings.NewReader(text), "x.toml")
 	assert.EqualError(t, err, `l.csv:2: latency = "{ empirical = 'f.csv' }": refers to a file, which is allowed only in [link] and [[links]]`)
 }
 
@@ -141,21 +144,21 @@ latency = { profile = { file = "profile.csv", loop = true } }
 rate = "20/s"
 size = { empirical = "sizes.csv" }
 `
-	s, err := scenarios.LoadReader(scenariotest.Files("latency.csv", "latency,weight\n1ms,3\n2ms,1\n", "profile.csv", "time,latency,loss,bandwidth\n0s,1ms,0%,1Mbit/s\n1s,5ms,50%,\n", "sizes.csv", "size\n10\n20\n"),
+	s, err := load.Reader(scenariotest.Files("latency.csv", "latency,weight\n1ms,3\n2ms,1\n", "profile.csv", "time,latency,loss,bandwidth\n0s,1ms,0%,1Mbit/s\n1s,5ms,50%,\n", "sizes.csv", "size\n10\n20\n"),
 		strings.NewReader(text), "x.toml")
 	require.NoError(t, err)
-	first, err := s.Run(scenarios.Options{})
+	first, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	require.Positive(t, first.Metrics.Drops["loss"])
-	whole, err := s.SelfContained()
+	whole, err := assemble.SelfContained(s)
 	require.NoError(t, err)
 	assert.Len(t, whole.Files, 3)
-	alone, err := scenarios.LoadReader(fstest.MapFS{}, strings.NewReader(string(whole.TOML())), "y.toml")
+	alone, err := load.Reader(fstest.MapFS{}, strings.NewReader(string(whole.TOML())), "y.toml")
 	require.NoError(t, err)
-	again, err := alone.Run(scenarios.Options{})
+	again, err := run.Run(alone, scenarios.Options{})
 	require.NoError(t, err)
 	assert.Equal(t, first.Digest, again.Digest)
-	header, err := s.TraceHeader()
+	header, err := run.TraceHeader(s)
 	require.NoError(t, err)
 	assert.Len(t, header.Files, 3)
 }
@@ -163,7 +166,7 @@ size = { empirical = "sizes.csv" }
 // Expressions see plain values and the keys of kinds.
 func TestLatenciesInExpressions(t *testing.T) {
 	t.Parallel()
-	_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+`[link]
+	_, err := load.Bytes([]byte(scenariotest.Ring+`[link]
 latency = { lognormal = { median = "20ms", sigma = 0.5 } }
 [[traffic]]
 rate = "1/s"
@@ -174,7 +177,7 @@ size = { uniform = [64, 1500] }
 at_end = "link.latency.lognormal.median == '20ms' && link.latency.lognormal.sigma == 0.5 && traffic.sent > 0"
 `), "x.toml")
 	require.NoError(t, err)
-	_, err = scenarios.LoadBytes([]byte(scenariotest.Ring+"[[expect]]\nat_end = \"link.latency == '1ms'\"\n"), "x.toml")
+	_, err = load.Bytes([]byte(scenariotest.Ring+"[[expect]]\nat_end = \"link.latency == '1ms'\"\n"), "x.toml")
 	require.NoError(t, err)
 }
 
@@ -190,13 +193,13 @@ func FuzzSampleFiles(f *testing.F) {
 	texts = append(texts, scenariotest.Ring+scenariotest.Messages+"rate = \"1/s\"\ncount = 2\nsize = { empirical = \"f.csv\" }\n")
 	f.Fuzz(func(t *testing.T, csv string) {
 		for _, text := range texts {
-			s, err := scenarios.LoadReader(scenariotest.Files("f.csv", csv), strings.NewReader(text), "x.toml")
+			s, err := load.Reader(scenariotest.Files("f.csv", csv), strings.NewReader(text), "x.toml")
 			if err != nil {
-				var errs scenarios.Errors
+				var errs schema.Errors
 				require.ErrorAs(t, err, &errs)
 				continue
 			}
-			result, err := s.Run(scenarios.Options{})
+			result, err := run.Run(s, scenarios.Options{})
 			require.NoError(t, err)
 			require.EqualValues(t, 10, result.Metrics.Traffic.Sent)
 		}

@@ -7,7 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
@@ -143,7 +144,7 @@ func TestBadInput(t *testing.T) {
 	t.Parallel()
 	for _, c := range badInput {
 		t.Run(c.name, func(t *testing.T) {
-			_, err := scenarios.LoadBytes([]byte(c.text), "x.toml")
+			_, err := load.Bytes([]byte(c.text), "x.toml")
 			require.Error(t, err)
 			assert.Equal(t, c.want, err.Error())
 		})
@@ -152,9 +153,9 @@ func TestBadInput(t *testing.T) {
 
 func TestSoundInputHasNoProblem(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(scenariotest.Ring), "x.toml")
+	s, err := load.Bytes([]byte(scenariotest.Ring), "x.toml")
 	require.NoError(t, err)
-	warnings, err := s.Validate()
+	warnings, err := run.Validate(s)
 	assert.NoError(t, err)
 	assert.Empty(t, warnings)
 }
@@ -162,8 +163,8 @@ func TestSoundInputHasNoProblem(t *testing.T) {
 // Problems without end are not listed without end.
 func TestProblemsAreBounded(t *testing.T) {
 	t.Parallel()
-	_, err := scenarios.LoadBytes([]byte(scenariotest.Ring+strings.Repeat("[[fault]]\n", 5000)), "x.toml")
-	var errs scenarios.Errors
+	_, err := load.Bytes([]byte(scenariotest.Ring+strings.Repeat("[[fault]]\n", 5000)), "x.toml")
+	var errs schema.Errors
 	require.ErrorAs(t, err, &errs)
 	assert.Len(t, errs, schema.MaxProblems+1)
 	assert.Equal(t, "x.toml: further problems are not shown", errs[schema.MaxProblems].String())
@@ -171,7 +172,7 @@ func TestProblemsAreBounded(t *testing.T) {
 
 func TestWarnings(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(scenariotest.Ring+`[measure]
+	s, err := load.Bytes([]byte(scenariotest.Ring+`[measure]
 warmup = "6s"
 drain = "4s"
 [[links]]
@@ -188,7 +189,7 @@ eventually = "node('n0').up"
 by = "20s"
 `), "x.toml")
 	require.NoError(t, err)
-	warnings, err := s.Validate()
+	warnings, err := run.Validate(s)
 	require.NoError(t, err)
 	var lines []string
 	for _, w := range warnings {

@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 )
 
@@ -72,11 +74,11 @@ func TestBadTopology(t *testing.T) {
 	t.Parallel()
 	for _, c := range badTopology {
 		t.Run(c.name, func(t *testing.T) {
-			var options []scenarios.Option
+			var options []schema.Option
 			if c.name == "a bad seed says nothing of links" {
 				options = append(options, scenarios.WithSeed(1<<53))
 			}
-			_, err := scenarios.LoadBytes([]byte(c.topology()), "x.toml", options...)
+			_, err := load.Bytes([]byte(c.topology()), "x.toml", options...)
 			require.Error(t, err)
 			assert.Equal(t, c.want, err.Error())
 		})

@@ -9,7 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -17,14 +19,14 @@ import (
 // A Go literal, its text and what is read from the text are the same scenario.
 func TestLiteral(t *testing.T) {
 	t.Parallel()
-	literal := &scenarios.Scenario{
+	literal := &schema.Scenario{
 		Duration: 10 * time.Second,
 		Topology: schema.Topology{Kind: schema.Ring{Nodes: 5}},
 		Link:     schema.Link{Bandwidth: 10 * schema.MbitPerSecond, Queue: schema.QueueSize{Unit: schema.QueueCopies, Max: 8}},
 		Traffic:  []schema.Traffic{{Kind: schema.Messages{}, Rate: 10 * schema.PerSecond}},
 		Faults:   []schema.Fault{{Kind: schema.Partition{Groups: [][]string{{"n0"}, {"*"}}}, At: time.Second}},
 	}
-	warnings, err := literal.Validate()
+	warnings, err := run.Validate(literal)
 	require.NoError(t, err)
 	assert.Empty(t, warnings)
 	assert.Equal(t, `version = 5
@@ -51,10 +53,10 @@ kind = "partition"
 groups = [["n0"], ["*"]]
 at = "1s"
 `, string(literal.TOML()))
-	read, err := scenarios.LoadBytes(literal.TOML(), "x.toml")
+	read, err := load.Bytes(literal.TOML(), "x.toml")
 	require.NoError(t, err)
-	full := (*scenarios.Scenario)((*schema.Scenario)(literal).WithDefaults())
-	*(*schema.Scenario)(read).Origin(), *(*schema.Scenario)(full).Origin() = schema.Origin{}, schema.Origin{}
+	full := literal.WithDefaults()
+	*read.Origin(), *full.Origin() = schema.Origin{}, schema.Origin{}
 	assert.Equal(t, full, read)
 	assert.Empty(t, literal.Traffic[0].Name, "the literal itself stays as it was")
 	assert.Empty(t, literal.Traffic[0].Kind.(schema.Messages).Type)
@@ -64,24 +66,24 @@ func TestLiteralProblems(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		want   string
-		change func(*scenarios.Scenario)
+		change func(*schema.Scenario)
 	}{
-		{`duration: is missing; allowed: a duration such as "20ms"`, func(s *scenarios.Scenario) { s.Duration = 0 }},
-		{`duration = "-1ns": is out of range; allowed: 1ns … 8760h`, func(s *scenarios.Scenario) { s.Duration = -1 }},
-		{`topology.kind: is missing; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`, func(s *scenarios.Scenario) { s.Topology.Kind = nil }},
-		{`topology.nodes: is missing; allowed: an integer`, func(s *scenarios.Scenario) { s.Topology.Kind = schema.Ring{} }},
-		{`topology.nodes = 3000: is out of range; allowed: 1 … 2500`, func(s *scenarios.Scenario) { s.Topology.Kind = schema.Full{Nodes: 3000} }},
-		{`link.loss = "200%": is out of range; allowed: a percentage such as "1.5%"`, func(s *scenarios.Scenario) { s.Link.Loss = 2 * sim.One }},
-		{`link.latency = "-1ns": is out of range; allowed: 0s … 24h`, func(s *scenarios.Scenario) { s.Link.Latency = schema.Constant(-1) }},
-		{`routing.strategy = "ospf": is not known (did you mean "link_state"?); allowed: direct flood gossip shortest_path static link_state distance_vector adaptive managed_flood epidemic spray_and_wait prophet contact_graph`, func(s *scenarios.Scenario) { s.Routing.Strategy = "ospf" }},
-		{`traffic[0].to = []: is out of range; allowed: an id, "honest", "adversaries", a list of these, "random", "each", "*" or { all_but = [ids] }`, func(s *scenarios.Scenario) { s.Traffic[0].To = schema.Target{How: schema.ToNodes} }},
-		{`links[0].header = -1: is out of range; allowed: 0 … 65535`, func(s *scenarios.Scenario) {
+		{`duration: is missing; allowed: a duration such as "20ms"`, func(s *schema.Scenario) { s.Duration = 0 }},
+		{`duration = "-1ns": is out of range; allowed: 1ns … 8760h`, func(s *schema.Scenario) { s.Duration = -1 }},
+		{`topology.kind: is missing; allowed: line ring star full grid torus tree random geometric small_world scale_free links file contacts field`, func(s *schema.Scenario) { s.Topology.Kind = nil }},
+		{`topology.nodes: is missing; allowed: an integer`, func(s *schema.Scenario) { s.Topology.Kind = schema.Ring{} }},
+		{`topology.nodes = 3000: is out of range; allowed: 1 … 2500`, func(s *schema.Scenario) { s.Topology.Kind = schema.Full{Nodes: 3000} }},
+		{`link.loss = "200%": is out of range; allowed: a percentage such as "1.5%"`, func(s *schema.Scenario) { s.Link.Loss = 2 * sim.One }},
+		{`link.latency = "-1ns": is out of range; allowed: 0s … 24h`, func(s *schema.Scenario) { s.Link.Latency = schema.Constant(-1) }},
+		{`routing.strategy = "ospf": is not known (did you mean "link_state"?); allowed: direct flood gossip shortest_path static link_state distance_vector adaptive managed_flood epidemic spray_and_wait prophet contact_graph`, func(s *schema.Scenario) { s.Routing.Strategy = "ospf" }},
+		{`traffic[0].to = []: is out of range; allowed: an id, "honest", "adversaries", a list of these, "random", "each", "*" or { all_but = [ids] }`, func(s *schema.Scenario) { s.Traffic[0].To = schema.Target{How: schema.ToNodes} }},
+		{`links[0].header = -1: is out of range; allowed: 0 … 65535`, func(s *schema.Scenario) {
 			s.Links = []schema.Links{{Between: []string{"n0", "n1"}, Header: new(int64(-1))}}
 		}},
 	} {
-		s := &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 5}}, Traffic: []schema.Traffic{{Kind: schema.Messages{}, Rate: schema.PerSecond}}}
+		s := &schema.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 5}}, Traffic: []schema.Traffic{{Kind: schema.Messages{}, Rate: schema.PerSecond}}}
 		c.change(s)
-		_, err := s.Validate()
+		_, err := run.Validate(s)
 		require.Error(t, err, c.want)
 		assert.Contains(t, strings.Split(err.Error(), "\n"), c.want)
 	}
@@ -90,14 +92,14 @@ func TestLiteralProblems(t *testing.T) {
 // What a literal says differently than a text is told; the same in a text is not.
 func TestLiteralTraps(t *testing.T) {
 	t.Parallel()
-	s := &scenarios.Scenario{
+	s := &schema.Scenario{
 		Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: 5}},
 		Link:    schema.Link{Loss: 5, BurstLoss: schema.BurstLoss{P: sim.Percent(1), R: sim.Percent(30)}},
 		Traffic: []schema.Traffic{{Kind: schema.Messages{}, Rate: schema.PerSecond}},
 		Actions: []schema.Action{{Node: "n1", Kind: schema.SetHuman{}}},
 	}
-	_, err := s.Validate()
-	var problems scenarios.Errors
+	_, err := run.Validate(s)
+	var problems schema.Errors
 	require.ErrorAs(t, err, &problems)
 	var keys []string
 	for _, p := range problems {
@@ -105,9 +107,9 @@ func TestLiteralTraps(t *testing.T) {
 	}
 	assert.Equal(t, []string{"link.loss", "link.burst_loss", "action[0].clarity"}, keys)
 	assert.ErrorContains(t, err, "for 5% write sim.Percent(5)")
-	read, err := scenarios.LoadBytes(s.TOML(), "x.toml")
+	read, err := load.Bytes(s.TOML(), "x.toml")
 	require.NoError(t, err)
-	_, err = read.Validate()
+	_, err = run.Validate(read)
 	assert.NoError(t, err, "a text says what it means")
 }
 
@@ -121,7 +123,7 @@ func TestEveryKeyHasADoc(t *testing.T) {
 			assert.True(t, f.Doc != "" || f.Kind, "%v.%s", typ, f.Key)
 		}
 	}
-	page := strings.ToLower(scenarios.Reference())
+	page := strings.ToLower(edit.Reference())
 	holds := func(text string) bool { return strings.Contains(page, strings.ToLower(text)) }
 	for typ, s := range schema.Schemas {
 		for _, f := range s.Fields {

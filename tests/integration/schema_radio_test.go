@@ -10,16 +10,17 @@ import (
 
 	"meshsim/netmodel/radio"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 )
 
-func withRadio(t *testing.T, keys string) *scenarios.Scenario {
+func withRadio(t *testing.T, keys string) *schema.Scenario {
 	return scenariotest.MustParse(t, scenariotest.Line("2")+"[radio]\n"+keys+"\n")
 }
 
-func radioConfig(s *scenarios.Scenario) radio.Config { return *(*schema.Scenario)(s).RadioConfig() }
+func radioConfig(s *schema.Scenario) radio.Config { return *s.RadioConfig() }
 
 func TestRadioDefaults(t *testing.T) {
 	const slot = 28_080 * time.Microsecond
@@ -44,7 +45,7 @@ func TestRadioDefaults(t *testing.T) {
 func TestRadioKeysSurviveAnotherPreset(t *testing.T) {
 	s := withRadio(t, "preset = \"long_fast\"\nretries = 0\nlock = false\nsenses = \"unlimited\"\nheader = 0\npower = \"+20dBm\"")
 	for _, name := range schema.Schemas[reflect.TypeFor[schema.Radio]()].ByKey["preset"].Enum {
-		changed, err := scenarios.LoadBytes(s.TOML(), "x.toml", scenarios.WithSet("radio.preset="+name))
+		changed, err := load.Bytes(s.TOML(), "x.toml", scenarios.WithSet("radio.preset="+name))
 		require.NoError(t, err)
 		want, known := radio.Preset(name)
 		require.True(t, known, name)
@@ -59,7 +60,7 @@ func TestRadioKeysSurviveAnotherPreset(t *testing.T) {
 func TestManagedDefaults(t *testing.T) {
 	want := schema.Managed{SNR: schema.DecibelRange{Min: -20 * schema.DB, Max: 10 * schema.DB}, Window: schema.Window{Min: 8, Max: 256}, Offset: 16, Repeats: 2}
 	assert.Equal(t, want, new(schema.Routing).ManagedSettings())
-	s, err := scenarios.LoadBytes(withRadio(t, "preset = \"long_fast\"\n[routing]\nstrategy = \"managed_flood\"\n[routing.managed]\nrepeats = 0").TOML(), "x.toml")
+	s, err := load.Bytes(withRadio(t, "preset = \"long_fast\"\n[routing]\nstrategy = \"managed_flood\"\n[routing.managed]\nrepeats = 0").TOML(), "x.toml")
 	require.NoError(t, err)
 	want.Repeats = 0
 	assert.Equal(t, want, s.Routing.ManagedSettings())

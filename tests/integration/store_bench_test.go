@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 )
 
 // walkers is a workload of docs/dev/measuring.md: about 120 messages and 5,000 transfers an hour.
@@ -18,9 +20,9 @@ traffic = [{ interval = "1463s", size = 10000 }]
 func BenchmarkWalkers(b *testing.B) {
 	for _, set := range []string{"duration=1h", "duration=10h", "traffic[0].interval=146s", "routing.strategy=prophet"} {
 		b.Run(set, func(b *testing.B) {
-			s, err := scenarios.LoadBytes([]byte("version = 5\n"+walkers), "walkers.toml", scenarios.WithSet(set))
+			s, err := load.Bytes([]byte("version = 5\n"+walkers), "walkers.toml", scenarios.WithSet(set))
 			for err == nil && b.Loop() {
-				_, err = s.Run(scenarios.Options{})
+				_, err = run.Run(s, scenarios.Options{})
 			}
 			if err != nil {
 				b.Fatal(err)

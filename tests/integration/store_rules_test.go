@@ -12,6 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -20,10 +22,10 @@ import (
 // runIn runs a scenario, which must keep its invariants and meet its expectations.
 func runIn(t *testing.T, files fs.FS, text string, set ...string) (*scenarios.Result, []trace.Event) {
 	t.Helper()
-	s, err := scenarios.LoadReader(files, strings.NewReader(text), "store.toml", scenarios.WithSet(set...))
+	s, err := load.Reader(files, strings.NewReader(text), "store.toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	record := &analysis.Recording{}
-	result, err := s.Run(scenarios.Options{Sinks: []trace.Sink{record}})
+	result, err := run.Run(s, scenarios.Options{Sinks: []trace.Sink{record}})
 	require.NoError(t, err)
 	for _, i := range result.Invariants {
 		require.NotEqual(t, scenarios.Failed, i.Verdict, "%s: %s", i.Name, i.Detail)
@@ -197,10 +199,10 @@ func TestSprayHalvesCopies(t *testing.T) {
 func TestDefaultHopLimit(t *testing.T) {
 	t.Parallel()
 	for set, want := range map[string]int64{"routing.strategy=prophet": 255, "routing.max_hops=8": 8, "routing.strategy=flood": 8} {
-		s, err := scenarios.LoadReader(plans, strings.NewReader(ferry), "store.toml", scenarios.WithSet(set))
+		s, err := load.Reader(plans, strings.NewReader(ferry), "store.toml", scenarios.WithSet(set))
 		require.NoError(t, err)
 		assert.Equal(t, want, s.Routing.MaxHops, set)
-		again, err := scenarios.LoadReader(plans, strings.NewReader(string(s.TOML())), "store.toml")
+		again, err := load.Reader(plans, strings.NewReader(string(s.TOML())), "store.toml")
 		require.NoError(t, err)
 		assert.Equal(t, want, again.Routing.MaxHops, "%s, written and read again", set)
 	}

@@ -7,24 +7,28 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
-func loadTables(t *testing.T, scenario string, files map[string]string) *scenarios.Scenario {
+func loadTables(t *testing.T, scenario string, files map[string]string) *schema.Scenario {
 	t.Helper()
 	folder := fstest.MapFS{"s.toml": {Data: []byte(scenario)}}
 	for name, text := range files {
 		folder[name] = &fstest.MapFile{Data: []byte(text)}
 	}
-	s, err := scenarios.Load(folder, "s.toml")
+	s, err := load.File(folder, "s.toml")
 	require.NoError(t, err)
 	return s
 }
 
 // runTables returns the timetable of a run, and the text of its warnings.
-func runTables(t *testing.T, s *scenarios.Scenario) (all timetable, warnings string) {
+func runTables(t *testing.T, s *schema.Scenario) (all timetable, warnings string) {
 	t.Helper()
-	r, err := s.Run(scenarios.Options{Sinks: []trace.Sink{&all}})
+	r, err := run.Run(s, scenarios.Options{Sinks: []trace.Sink{&all}})
 	require.NoError(t, err)
 	for _, w := range r.AllWarnings {
 		warnings += w.Name + ": " + w.Text + "\n"
@@ -68,7 +72,7 @@ func TestFilesStayShiftedWithoutFileThatSetsTimeZero(t *testing.T) {
 		require.NotContains(t, string(s.TOML()), "begins")
 		whole, _ := runTables(t, s)
 
-		listed, ok := s.ExplicitPlan()
+		listed, ok := edit.ExplicitPlan(s)
 		require.True(t, ok)
 		got, warnings := runTables(t, listed)
 		require.Equal(t, whole, got)

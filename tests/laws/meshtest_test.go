@@ -35,7 +35,7 @@ func TestMeshtestAgrees(t *testing.T) {
 				return
 			}
 			defer setFlag(t, "rapid.checks", "1")()
-			meshtest.CheckProperty(user, j.options(), func(*rapid.T) *scenarios.Scenario { return s }, noProperty)
+			meshtest.CheckProperty(user, j.options(), func(*rapid.T) *scenarios.Scenario { return (*scenarios.Scenario)(s) }, noProperty)
 		})
 		require.NoError(attempt, os.RemoveAll("testdata"))
 		if want := j.outcome(attempt); user.Failed() != (want.verdict != scenarios.Passed) {

@@ -16,8 +16,12 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -27,15 +31,15 @@ import (
 // to chance itself, and runs the same, as does what a trace holds.
 func TestWrittenDownItRunsTheSame(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, gen.Troubled, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, generate.Troubled, func(t *rapid.T, s *schema.Scenario) {
 		again := scenariotest.Reread(t, s)
 		require.NotContains(t, string(again.TOML()), "random =")
-		header, err := s.TraceHeader()
+		header, err := run.TraceHeader(s)
 		require.NoError(t, err)
-		traced, err := scenarios.FromTrace(header)
+		traced, err := load.FromTrace(header)
 		require.NoError(t, err)
 		want := scenariotest.Run(t, s, scenarios.Options{})
-		for _, other := range []*scenarios.Scenario{again, traced} {
+		for _, other := range []*schema.Scenario{again, traced} {
 			got := scenariotest.Run(t, other, scenarios.Options{})
 			require.Equal(t, want.Digest, got.Digest)
 			require.Equal(t, want.ScenarioSHA256, got.ScenarioSHA256)
@@ -66,8 +70,8 @@ var troubles = []struct{ name, fault, calm string }{
 	{"swizzle", "kind = \"swizzle\"\nnodes = { random = 4 }\nuntil = \"5s\"", "outages = []"},
 }
 
-func troubled(t *testing.T, seed int, fault string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte(fmt.Sprintf("version = 5\nseed = %d\nduration = \"6s\"\n[topology]\nkind = \"grid\"\nrows = 3\ncolumns = 4\n[[traffic]]\nrate = \"5/s\"\nstart = \"10ms\"\n[[fault]]\nname = \"f\"\nat = \"0s\"\n", seed)+fault), "x.toml")
+func troubled(t *testing.T, seed int, fault string) *schema.Scenario {
+	s, err := load.Bytes([]byte(fmt.Sprintf("version = 5\nseed = %d\nduration = \"6s\"\n[topology]\nkind = \"grid\"\nrows = 3\ncolumns = 4\n[[traffic]]\nrate = \"5/s\"\nstart = \"10ms\"\n[[fault]]\nname = \"f\"\nat = \"0s\"\n", seed)+fault), "x.toml")
 	require.NoError(t, err, fault)
 	return s
 }
@@ -128,7 +132,7 @@ func TestFaultsThatDoNothing(t *testing.T) {
 // either; the reason is partition, and the blame the fault's.
 func TestIsolate(t *testing.T) {
 	t.Parallel()
-	s := &scenarios.Scenario{
+	s := &schema.Scenario{
 		Name: "isolated", Seed: 1, Duration: time.Second, Topology: schema.Topology{Kind: schema.Full{Nodes: 6}},
 		Traffic: []schema.Traffic{{Kind: schema.Messages{}, To: schema.Target{How: schema.ToEach}, Arrivals: "periodic", Interval: ms(100), Count: 1, Start: ms(10)}},
 		Faults:  []schema.Fault{{Name: "f", Kind: schema.Isolate{Nodes: schema.NodeList{"n1", "n4"}}}},
@@ -175,8 +179,8 @@ func changes(held []stretch, end time.Duration) (at []string) {
 func TestOverlapsAgainstTwin(t *testing.T) {
 	t.Parallel()
 	overlaps := 0
-	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
-		s := &scenarios.Scenario{
+	generate.Check(t, func(t *rapid.T) *schema.Scenario {
+		s := &schema.Scenario{
 			Name: "overlaps", Seed: 3, Duration: ms(rapid.Int64Range(100, 900).Draw(t, "duration")),
 			Topology: schema.Topology{Kind: schema.Ring{Nodes: 4}},
 		}
@@ -195,7 +199,7 @@ func TestOverlapsAgainstTwin(t *testing.T) {
 			s.Faults = append(s.Faults, f)
 		}
 		return s
-	}, func(t *rapid.T, s *scenarios.Scenario) {
+	}, func(t *rapid.T, s *schema.Scenario) {
 		held := map[string][]stretch{}
 		hold := func(f schema.Fault, at, until time.Duration, what string) {
 			if until == 0 {
@@ -207,7 +211,7 @@ func TestOverlapsAgainstTwin(t *testing.T) {
 			}
 			held[what] = append(held[what], stretch{at, until})
 		}
-		whole, err := s.SelfContained()
+		whole, err := assemble.SelfContained(s)
 		require.NoError(t, err)
 		for _, f := range whole.Faults {
 			switch k := f.Kind.(type) {
@@ -245,7 +249,7 @@ func TestOverlapsAgainstTwin(t *testing.T) {
 				want[what] = list
 			}
 		}
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		got := map[string][]string{}
 		events, _ := scenariotest.Record(t, s, trace.LinkDown, trace.LinkUp, trace.NodeDown, trace.NodeUp)
@@ -270,7 +274,7 @@ func TestOverlapsAgainstTwin(t *testing.T) {
 func TestAvailabilityOfAPath(t *testing.T) {
 	t.Parallel()
 	const batches = 40
-	s := &scenarios.Scenario{
+	s := &schema.Scenario{
 		Name: "relays", Seed: 11, Duration: 8000 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 5}},
 		Link:    schema.Link{Latency: schema.Constant(time.Microsecond)},
 		Routing: schema.Routing{Strategy: "flood"},
@@ -302,7 +306,7 @@ func TestOutagesAreEditable(t *testing.T) {
 	s := scenariotest.Reread(t, troubled(t, 1, troubles[12].fault))
 	k := s.Faults[0].Kind.(schema.Churn)
 	require.Greater(t, len(k.Outages), 3)
-	downs := func(s *scenarios.Scenario) int {
+	downs := func(s *schema.Scenario) int {
 		events, _ := scenariotest.Record(t, s, trace.NodeDown)
 		return len(events)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 )
 
 // A run has at most 1000 checkpoints at regular times, always whole seconds apart.
@@ -29,7 +30,7 @@ func TestCheckpointsOfLongRuns(t *testing.T) {
 	} {
 		s := pair(20)
 		s.Duration = c.duration
-		r, err := s.Run(scenarios.Options{})
+		r, err := run.Run(s, scenarios.Options{})
 		require.NoError(t, err)
 		require.Len(t, r.Checkpoints, c.number, c.duration)
 		for i, p := range r.Checkpoints {

@@ -13,9 +13,9 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -24,7 +24,7 @@ import (
 
 // claiming draws a society without liars that makes claims: through faults, to nodes
 // that crash, with and without their memory, are overloaded, and have little room.
-func claiming(t *rapid.T) *scenarios.Scenario {
+func claiming(t *rapid.T) *schema.Scenario {
 	c := newSociety(t)
 	c.trouble("nothing", "state")
 	c.Faults = append(c.Faults, schema.Fault{ // late enough that there are claims to forget
@@ -77,7 +77,7 @@ type oneClaim struct {
 	at                 clock.Time // when it came
 }
 
-func newClaimants(t require.TestingT, s *scenarios.Scenario) *claimants {
+func newClaimants(t require.TestingT, s *schema.Scenario) *claimants {
 	c := &claimants{believers: newBelievers(t, s), resolved: map[string]int{}, forgotten: map[string]int64{}}
 	n := len(c.mesh.Nodes)
 	c.received, c.asks = make([]int64, n), make([]clock.Time, n)
@@ -151,7 +151,7 @@ func (c *claimants) settled(e *trace.Event) {
 }
 
 // proven reports whether a claim cites a source that is believed and says so.
-func (o *oneClaim) proven(s *scenarios.Scenario) bool {
+func (o *oneClaim) proven(s *schema.Scenario) bool {
 	return (o.tier == "medium" || o.tier == "high") && slices.ContainsFunc(s.Knowledge.Sources, func(source schema.Source) bool {
 		return source.URI == o.source && source.Tier == o.tier && slices.Contains(source.Says, o.fact)
 	})
@@ -197,7 +197,7 @@ func TestClaimsEndAccepted(t *testing.T) {
 	t.Parallel()
 	var drawn sizes
 	resolved := map[string]int{}
-	gen.Check(t, claiming, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, claiming, func(t *rapid.T, s *schema.Scenario) {
 		drawn.add(int(s.Topology.Kind.(schema.OwnLinks).Nodes))
 		c := newClaimants(t, s)
 		result := scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{c}})

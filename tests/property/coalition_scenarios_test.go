@@ -10,6 +10,7 @@ import (
 
 	"meshsim/fuzz/nemesis"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -29,7 +30,7 @@ const (
 
 // siege is a scenario in the making: connected honest nodes, with possible adversaries around them.
 type siege struct {
-	*scenarios.Scenario
+	*schema.Scenario
 	core    gen.Graph // of nodes that stay honest
 	outside []string  // the other nodes; the first is a neighbour of n0
 }
@@ -55,7 +56,7 @@ func drawSiege(t *rapid.T) *siege {
 		g.outside = append(g.outside, gen.ID(all.Nodes))
 		all = withNode(all, neighbours)
 	}
-	g.Scenario = all.Scenario(t)
+	g.Scenario = (*schema.Scenario)(all.Scenario(t))
 	for i := range g.Links {
 		g.Links[i].Latency = new(schema.Constant(5 * time.Millisecond))
 	}
@@ -107,7 +108,7 @@ func (g *siege) addTalk(kind schema.TrafficKind, from, to []string, interval tim
 
 // attack returns the scenario with generated faults and a generated coalition. The scenario's own
 // adversaries stay, and don't join it. Without behaviours, all are allowed.
-func (g *siege) attack(t *rapid.T, behaviours ...string) *scenarios.Scenario {
+func (g *siege) attack(t *rapid.T, behaviours ...string) *schema.Scenario {
 	spare := firstIDs(g.core.Nodes)
 	for _, a := range g.Adversaries {
 		spare = append(spare, a.Nodes.IDs...)
@@ -124,7 +125,7 @@ func (g *siege) attack(t *rapid.T, behaviours ...string) *scenarios.Scenario {
 }
 
 // deceptionScenario has statements and claims about all facts, and a source that honest nodes cite correctly.
-func deceptionScenario(t *rapid.T) *scenarios.Scenario {
+func deceptionScenario(t *rapid.T) *schema.Scenario {
 	g := drawSiege(t)
 	g.Duration = lastStatement
 	g.addFacts(g.core.Some(t, 1, 3, "experts"))
@@ -146,7 +147,7 @@ func deceptionScenario(t *rapid.T) *scenarios.Scenario {
 
 // witnessScenario has a liar that tells the truth in between, and talks only to n0. Either the experts
 // form a chain of neighbours, or they are scattered and nobody drops packets.
-func witnessScenario(t *rapid.T) *scenarios.Scenario {
+func witnessScenario(t *rapid.T) *schema.Scenario {
 	g := drawSiege(t)
 	g.Duration = lastStatement + timeToSpread
 	seconds := func(least, most int, label string) time.Duration {
@@ -189,9 +190,9 @@ func (a accomplice) Judge(e trust.Evidence) trust.Level {
 
 // withheldProofs is a witnessScenario whose adversaries are accomplices. A built-in dropper drops only what it
 // forwards, so it would otherwise check a proof and warn its own neighbours.
-func withheldProofs(t *rapid.T) *scenarios.Scenario {
+func withheldProofs(t *rapid.T) *schema.Scenario {
 	s := witnessScenario(t)
-	return s.WithNodes(scenarios.Options{NewTrust: func(env world.NodeEnv) (trust.Model, error) {
+	return assemble.WithNodes(s, scenarios.Options{NewTrust: func(env world.NodeEnv) (trust.Model, error) {
 		if behavioursOf(s, env.Names[env.Self]) == nil {
 			return nil, nil // the scenario's model
 		}

@@ -14,10 +14,10 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/fuzz/nemesis"
-	"meshsim/meshtest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -31,7 +31,7 @@ func TestCoalitionsCannotOverruleKnowledge(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	tempted := 0
-	meshtest.CheckProperty(t, scenarios.Options{}, deceptionScenario, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
+	checkProperty(t, scenarios.Options{}, deceptionScenario, func(s *schema.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
 		a := newTrustAudit(t, s)
 		return []trace.Sink{a}, func(*scenarios.Result) error {
 			tempted += min(1, len(a.knownFalse))
@@ -46,7 +46,7 @@ func TestOneWitnessIsEnough(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	spread := 0
-	meshtest.CheckProperty(t, scenarios.Options{}, withheldProofs, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
+	checkProperty(t, scenarios.Options{}, withheldProofs, func(s *schema.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
 		a := newTrustAudit(t, s)
 		return []trace.Sink{a}, func(*scenarios.Result) error {
 			spread += min(1, a.convinced)
@@ -62,7 +62,7 @@ func TestGuaranteesAgainstCoalitionsCatchHearsay(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		name  string
-		draw  func(*rapid.T) *scenarios.Scenario
+		draw  func(*rapid.T) *schema.Scenario
 		bug   wrongCode
 		check func(*trustAudit) error
 	}{
@@ -87,10 +87,10 @@ func TestGuaranteesAgainstCoalitionsCatchHearsay(t *testing.T) {
 	}
 }
 
-func warnWithoutProof(s *scenarios.Scenario, _ *scenarios.Options) { s.Trust.Warnings = "first_hand" }
+func warnWithoutProof(s *schema.Scenario, _ *scenarios.Options) { s.Trust.Warnings = "first_hand" }
 
 // ignoreExpertise makes the experts judge claims about rare facts by the votes of others.
-func ignoreExpertise(s *scenarios.Scenario, _ *scenarios.Options) {
+func ignoreExpertise(s *schema.Scenario, _ *scenarios.Options) {
 	for i, fact := range s.Knowledge.Facts {
 		if fact.Domain == rareDomain {
 			s.Knowledge.Facts[i].KnownBy = schema.NodeList{schema.Adversaries}
@@ -119,7 +119,7 @@ func TestBuiltInCoalitionNeedsProofs(t *testing.T) {
 
 // trustAudit is a sink that compares the decisions of honest nodes with the scenario.
 type trustAudit struct {
-	scenario   *scenarios.Scenario
+	scenario   *schema.Scenario
 	ids        []string
 	blocks     map[[2]sim.NodeID]conviction // current ones, by node and peer
 	knownFalse map[heldClaim]bool
@@ -138,14 +138,14 @@ type heldClaim struct {
 	id           string
 }
 
-func newTrustAudit(t *testing.T, s *scenarios.Scenario) *trustAudit {
-	m, err := s.Mesh()
+func newTrustAudit(t *testing.T, s *schema.Scenario) *trustAudit {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	return &trustAudit{scenario: s, ids: m.IDs(), blocks: map[[2]sim.NodeID]conviction{}, knownFalse: map[heldClaim]bool{}}
 }
 
 // behavioursOf returns the behaviours of the node that owns an id.
-func behavioursOf(s *scenarios.Scenario, id string) (kinds []schema.AdversaryKind) {
+func behavioursOf(s *schema.Scenario, id string) (kinds []schema.AdversaryKind) {
 	owner, _, _ := strings.Cut(id, "+")
 	for _, a := range s.Adversaries {
 		if slices.Contains(a.Nodes.IDs, owner) {

@@ -14,9 +14,11 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -32,9 +34,9 @@ type twins struct {
 }
 
 // twinsOf takes the message out of which the events with it tell the submission.
-func twinsOf(t require.TestingT, s *scenarios.Scenario, with []trace.Event, names []string, sent *trace.Event) *twins {
+func twinsOf(t require.TestingT, s *schema.Scenario, with []trace.Event, names []string, sent *trace.Event) *twins {
 	r := &analysis.Recording{}
-	scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{r}, Omit: func(m scenarios.Message) bool {
+	scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{r}, Omit: func(m assemble.Message) bool {
 		return m.Flow == sent.Flow.Name && m.Origin == names[sent.Origin] && m.N == uint64(sent.N)
 	}})
 	change := analysis.Change{At: sent.T, Nodes: []sim.NodeID{sent.Origin}}
@@ -42,8 +44,8 @@ func twinsOf(t require.TestingT, s *scenarios.Scenario, with []trace.Event, name
 }
 
 // recorded is a run with all its events, and the ids of its nodes by number.
-func recorded(t require.TestingT, s *scenarios.Scenario) ([]trace.Event, []string) {
-	m, err := s.Mesh()
+func recorded(t require.TestingT, s *schema.Scenario) ([]trace.Event, []string) {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	r := &analysis.Recording{}
 	scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{r}})
@@ -99,8 +101,8 @@ func (w *twins) differ() (n int) {
 }
 
 // staticRoutes writes the next hops of the least-latency paths of a mesh to a file.
-func staticRoutes(t *testing.T, s *scenarios.Scenario) string {
-	m, err := s.Mesh()
+func staticRoutes(t *testing.T, s *schema.Scenario) string {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	oracle := newRoads(m)
 	text := strings.Builder{}
@@ -119,7 +121,7 @@ func staticRoutes(t *testing.T, s *scenarios.Scenario) string {
 
 // coupled is a busy mesh in which messages meet in everything that couples them:
 // queues of all links and of all nodes, chains of burst loss, the order of a FIFO.
-func coupled(t *testing.T, strategy, policy string) *scenarios.Scenario {
+func coupled(t *testing.T, strategy, policy string) *schema.Scenario {
 	s := busyMesh(strategy, 24)
 	impair(s)
 	s.Duration = 4 * time.Second
@@ -185,7 +187,7 @@ func TestOmittedMessageIsFeltInItsLightConeOnly(t *testing.T) {
 func TestLightConeOfDrawnScenarios(t *testing.T) {
 	t.Parallel()
 	far, felt := 0, 0
-	gen.Check(t, gen.Troubled, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, generate.Troubled, func(t *rapid.T, s *schema.Scenario) {
 		with, names := recorded(t, s)
 		sent := submissions(with)
 		if len(sent) == 0 {

@@ -13,6 +13,9 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
@@ -20,12 +23,12 @@ import (
 
 // planned loads a scenario of two seconds over the contacts of a CSV file, with
 // latencies of 10 ms.
-func planned(t require.TestingT, plan, rest string) *scenarios.Scenario {
+func planned(t require.TestingT, plan, rest string) *schema.Scenario {
 	fsys := fstest.MapFS{
 		"x.toml":   {Data: []byte("version = 5\nduration = \"2s\"\n[topology]\nkind = \"contacts\"\npath = \"plan.csv\"\n[link]\nlatency = \"10ms\"\n" + rest)},
 		"plan.csv": {Data: []byte("source,target,start,end,direction\n" + plan)},
 	}
-	s, err := scenarios.Load(fsys, "x.toml")
+	s, err := load.File(fsys, "x.toml")
 	require.NoError(t, err)
 	return s
 }
@@ -132,9 +135,9 @@ func TestContactsAgainstNaiveTwin(t *testing.T) {
 			}
 		}
 
-		whole, err := s.SelfContained()
+		whole, err := assemble.SelfContained(s)
 		require.NoError(t, err)
-		alone, err := scenarios.LoadBytes(whole.TOML(), "elsewhere.toml")
+		alone, err := load.Bytes(whole.TOML(), "elsewhere.toml")
 		require.NoError(t, err)
 		require.Equal(t, result.Digest, scenariotest.Run(t, alone, scenarios.Options{}).Digest)
 	})
@@ -184,15 +187,15 @@ func TestTraceHoldsThePlan(t *testing.T) {
 	t.Parallel()
 	s := planned(t, "a,b,0s,500ms,\nb,a,1s,1500ms,\n", "[[traffic]]\nrate = \"20/s\"\n[[expect]]\nat_end = \"traffic.delivery_ratio == 1\"\n")
 	result := scenariotest.Run(t, s, scenarios.Options{})
-	h, err := s.TraceHeader()
+	h, err := run.TraceHeader(s)
 	require.NoError(t, err)
-	again, err := scenarios.FromTrace(h)
+	again, err := load.FromTrace(h)
 	require.NoError(t, err)
 	assert.Equal(t, result.Digest, scenariotest.Run(t, again, scenarios.Options{}).Digest)
 
-	path, err := s.SaveFailure(t.TempDir(), result)
+	path, err := run.SaveFailure(s, t.TempDir(), result)
 	require.NoError(t, err)
-	alone, err := scenarios.Load(nil, filepath.ToSlash(path))
+	alone, err := load.File(nil, filepath.ToSlash(path))
 	require.NoError(t, err)
 	assert.Equal(t, result.Digest, scenariotest.Run(t, alone, scenarios.Options{}).Digest)
 }

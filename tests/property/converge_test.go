@@ -12,9 +12,10 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -22,7 +23,7 @@ import (
 
 // convergence is the bound that mesh.LinkState and mesh.DistanceVector state for the
 // time from when nothing changes any more until all routes are right.
-func convergence(s *scenarios.Scenario) time.Duration {
+func convergence(s *schema.Scenario) time.Duration {
 	slowest := time.Duration(0)
 	for _, l := range s.Links {
 		slowest = max(slowest, l.Latency.Least())
@@ -100,17 +101,17 @@ func converge(t *testing.T, strategy string) {
 	t.Parallel()
 	var drawn sizes
 	routes, lost, arrived := 0, 0, 0
-	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
-		s := gen.Healing(t, strategy)
-		quiet := 2*gen.Healed + convergence(s)
+	generate.Check(t, func(t *rapid.T) *schema.Scenario {
+		s := generate.Healing(t, strategy)
+		quiet := 2*generate.Healed + convergence(s)
 		s.Traffic = []schema.Traffic{{
 			Name: "late", Kind: schema.Messages{}, From: schema.NodeSet{Random: min(5, s.Topology.Kind.(schema.OwnLinks).Nodes)},
 			To: schema.Target{How: schema.ToEach}, Arrivals: "periodic", Start: quiet, Interval: time.Second, Count: 1,
 		}}
 		s.Duration = quiet + 999*time.Millisecond
 		return s
-	}, func(t *rapid.T, s *scenarios.Scenario) {
-		m, err := s.Mesh()
+	}, func(t *rapid.T, s *schema.Scenario) {
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		drawn.add(len(m.Nodes))
 		all, now := gates(s, len(m.Nodes)), newLearnt(m)
@@ -169,14 +170,14 @@ func converge(t *testing.T, strategy string) {
 // crash left it its memory or not.
 func TestCostsThatChangeWhileDown(t *testing.T) {
 	t.Parallel()
-	crash := func(lose string) func(*scenarios.Scenario) {
-		return func(s *scenarios.Scenario) {
+	crash := func(lose string) func(*schema.Scenario) {
+		return func(s *schema.Scenario) {
 			s.Faults = append(s.Faults, cut("crash", 400, 800, schema.NodeCrash{Nodes: schema.NodeList{"a"}, Lose: lose}))
 		}
 	}
-	for name, absent := range map[string]func(*scenarios.Scenario){
+	for name, absent := range map[string]func(*schema.Scenario){
 		"nothing": crash("nothing"), "state": crash("state"),
-		"late": func(s *scenarios.Scenario) {
+		"late": func(s *schema.Scenario) {
 			s.Nodes = []schema.Node{{ID: "a", Start: new(schema.StartAt(ms(800)))}, {ID: "b"}}
 		},
 	} {
@@ -186,7 +187,7 @@ func TestCostsThatChangeWhileDown(t *testing.T) {
 			slow := schema.Constant(ms(30))
 			s.Faults = []schema.Fault{cut("slow", 600, 0, schema.LinkChange{Links: schema.LinkSet{"a<->b"}, Set: schema.LinkValues{Latency: &slow}})}
 			absent(s)
-			m, err := s.Mesh()
+			m, err := topology.New(s)
 			require.NoError(t, err)
 			now := newLearnt(m)
 			scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{now}})

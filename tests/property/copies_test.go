@@ -10,8 +10,9 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -107,7 +108,7 @@ func TestCopiesAreConserved(t *testing.T) {
 	t.Parallel()
 	reasons := map[string]int64{}
 	var inFlight, atDownlinks int64
-	gen.Check(t, gen.Troubled, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, generate.Troubled, func(t *rapid.T, s *schema.Scenario) {
 		count := newRecount()
 		result := scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{count}})
 		copies := result.Metrics.Copies

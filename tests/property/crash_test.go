@@ -10,17 +10,19 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
 
 // straddled has b crash while the second copy of a broadcast is under way to it: the
 // first came at 10 ms, the second comes at 310 ms, by c.
-func straddled(lose string) *scenarios.Scenario {
+func straddled(lose string) *schema.Scenario {
 	slow := schema.Constant(ms(300))
-	return &scenarios.Scenario{
+	return &schema.Scenario{
 		Name: "straddled", Duration: 2 * time.Second,
 		Topology: schema.Topology{Kind: schema.OwnLinks{}},
 		Link:     schema.Link{Latency: schema.Constant(ms(10))},
@@ -80,9 +82,9 @@ func TestCrashedOriginMeetsItsOwn(t *testing.T) {
 func TestTheDeadDoNothing(t *testing.T) {
 	t.Parallel()
 	lost := 0
-	gen.Check(t, gen.Troubled, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, generate.Troubled, func(t *rapid.T, s *schema.Scenario) {
 		events, _ := scenariotest.Record(t, s)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		up, incarnation := make([]bool, len(m.Nodes)), make([]int64, len(m.Nodes))
 		for _, e := range events {
@@ -112,13 +114,13 @@ func TestTheDeadDoNothing(t *testing.T) {
 // it at the end of its pauses is handled.
 func TestThePausedDoNothing(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
-		s := gen.Troubled(t)
+	generate.Check(t, func(t *rapid.T) *schema.Scenario {
+		s := generate.Troubled(t)
 		s.Faults = append(s.Faults, schema.Fault{
 			Name: "all", At: ms(50), Until: s.Duration + ms(51), Kind: schema.Pause{Nodes: schema.NodeList{"*"}},
 		})
 		return s
-	}, func(t *rapid.T, s *scenarios.Scenario) {
+	}, func(t *rapid.T, s *schema.Scenario) {
 		events, result := scenariotest.Record(t, s)
 		for _, e := range events {
 			if e.Kind.OfEnvelope() && e.Layer != trace.Wire && e.Kind != trace.EnvelopeTransmitted && e.T >= 50_000_000 {
@@ -132,7 +134,7 @@ func TestThePausedDoNothing(t *testing.T) {
 // Clocks that are wrong change nothing but dates, skew and what tells of the faults.
 func TestSkewsChangeOnlyDates(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, gen.Troubled, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, generate.Troubled, func(t *rapid.T, s *schema.Scenario) {
 		if s.Routing.Learns() { // a hello comes when the node's clock says so
 			s.Routing.Strategy = "shortest_path"
 		}
@@ -171,14 +173,14 @@ func TestNodeDefaultsAndEntries(t *testing.T) {
 func TestDrawnStartsBelongToTheNode(t *testing.T) {
 	t.Parallel()
 	starts := func(n int64) map[string]string {
-		s := &scenarios.Scenario{
+		s := &schema.Scenario{
 			Name: "ring", Seed: 3, Duration: time.Second, Topology: schema.Topology{Kind: schema.Ring{Nodes: n}},
 			NodeDefaults: schema.NodeDefaults{Start: schema.StartTime{Min: ms(100), Max: ms(900), Uniform: true}},
 		}
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		r := &scenariotest.Recorder{Kinds: []trace.Kind{trace.NodeUp}}
-		_, err = s.Run(scenarios.Options{Sinks: []trace.Sink{r}})
+		_, err = run.Run(s, scenarios.Options{Sinks: []trace.Sink{r}})
 		require.NoError(t, err)
 		at := map[string]string{}
 		for _, e := range r.Events {

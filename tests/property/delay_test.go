@@ -9,11 +9,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -32,8 +32,8 @@ type packet struct {
 // queue: on each link, departure = start of the busy period + ⌈bits in it so far/rate⌉.
 // Packets are taken by time, at equal times in the order in which they became
 // known; of a flow that is when the one before it was sent.
-func arrivals(s *scenarios.Scenario, paths map[[2]int][]sim.NodeID) map[[2]int]int64 {
-	m, _ := s.Mesh()
+func arrivals(s *schema.Scenario, paths map[[2]int][]sim.NodeID) map[[2]int]int64 {
+	m, _ := topology.New(s)
 	free, links, order := map[topology.Ends]int64{}, map[topology.Ends]topology.MeshLink{}, 0
 	for _, l := range m.Links {
 		links[topology.Ends{From: l.From, To: l.To}] = l
@@ -86,9 +86,9 @@ func arrivals(s *scenarios.Scenario, paths map[[2]int][]sim.NodeID) map[[2]int]i
 
 // chain draws a line or a ring whose links all have a rate and a latency of their
 // own, and flows across it that get in each other's way.
-func chain(t *rapid.T) *scenarios.Scenario {
+func chain(t *rapid.T) *schema.Scenario {
 	n := rapid.IntRange(3, 9).Draw(t, "nodes")
-	s := &scenarios.Scenario{
+	s := &schema.Scenario{
 		Name: "chain", Seed: 1, Duration: time.Hour,
 		Topology: schema.Topology{Kind: schema.Line{Nodes: int64(n)}},
 		Routing:  schema.Routing{MaxHops: 255},
@@ -125,7 +125,7 @@ func chain(t *rapid.T) *scenarios.Scenario {
 func TestDelayIsSerialisationPropagationAndQueueing(t *testing.T) {
 	t.Parallel()
 	waited := 0
-	gen.Check(t, chain, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, chain, func(t *rapid.T, s *schema.Scenario) {
 		delivered, result := scenariotest.Record(t, s, trace.EnvelopeDelivered)
 		require.Zero(t, result.Metrics.Copies.InFlight+result.Metrics.Copies.Dropped)
 		paths, got := map[[2]int][]sim.NodeID{}, map[[2]int]int64{}
@@ -149,15 +149,15 @@ func TestDelayIsSerialisationPropagationAndQueueing(t *testing.T) {
 // A packet alone on its way takes the plain sum.
 func TestDelayOfOnePacketIsTheSum(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
+	generate.Check(t, func(t *rapid.T) *schema.Scenario {
 		s := chain(t)
 		s.Traffic = s.Traffic[:1]
 		s.Traffic[0].Count = 1
 		return s
-	}, func(t *rapid.T, s *scenarios.Scenario) {
+	}, func(t *rapid.T, s *schema.Scenario) {
 		delivered, _ := scenariotest.Record(t, s, trace.EnvelopeDelivered)
 		require.Len(t, delivered, 1)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		var sum time.Duration
 		for i, to := range delivered[0].Path[1:] {

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -24,16 +23,16 @@ func TestTurningAModelOffMovesNoOtherDraw(t *testing.T) {
 	all.NodeDefaults.Uplink.Bandwidth = 10 * schema.MbitPerSecond
 	for model, c := range map[string]struct {
 		decides string
-		off     func(*scenarios.Scenario)
+		off     func(*schema.Scenario)
 	}{
-		"loss":       {"loss", func(s *scenarios.Scenario) { s.Link.Loss = 0 }},
-		"corruption": {"corrupt", func(s *scenarios.Scenario) { s.Link.Corrupt = 0 }},
-		"duplicates": {"duplicate", func(s *scenarios.Scenario) { s.Link.Duplicate = 0 }},
-		"reordering": {"travelled", func(s *scenarios.Scenario) { s.Link.Reorder = 0 }},
-		"uplinks":    {"travelled", func(s *scenarios.Scenario) { s.NodeDefaults.Uplink.Bandwidth = 0 }},
-		"no queues":  {"travelled", func(s *scenarios.Scenario) { s.Link.Bandwidth = schema.MbitPerSecond }},
-		"no FIFO":    {"travelled", func(s *scenarios.Scenario) { s.Link.FIFO = true }},
-		"no burst loss": {"", func(s *scenarios.Scenario) {
+		"loss":       {"loss", func(s *schema.Scenario) { s.Link.Loss = 0 }},
+		"corruption": {"corrupt", func(s *schema.Scenario) { s.Link.Corrupt = 0 }},
+		"duplicates": {"duplicate", func(s *schema.Scenario) { s.Link.Duplicate = 0 }},
+		"reordering": {"travelled", func(s *schema.Scenario) { s.Link.Reorder = 0 }},
+		"uplinks":    {"travelled", func(s *schema.Scenario) { s.NodeDefaults.Uplink.Bandwidth = 0 }},
+		"no queues":  {"travelled", func(s *schema.Scenario) { s.Link.Bandwidth = schema.MbitPerSecond }},
+		"no FIFO":    {"travelled", func(s *schema.Scenario) { s.Link.FIFO = true }},
+		"no burst loss": {"", func(s *schema.Scenario) {
 			s.Link.BurstLoss = schema.BurstLoss{P: 50_000_000, R: 300_000_000, Bad: 1_000_000_000}
 		}},
 	} {
@@ -82,7 +81,7 @@ type judged struct {
 
 // copiesOf tells, by message and path, what chance did to copies number 0. What
 // burst loss takes comes after loss and before corruption.
-func copiesOf(t *testing.T, s *scenarios.Scenario) map[string]judged {
+func copiesOf(t *testing.T, s *schema.Scenario) map[string]judged {
 	events, _ := scenariotest.Record(t, s, trace.EnvelopeTransmitted, trace.EnvelopeDropped)
 	of := map[string]judged{}
 	for _, e := range events {

@@ -14,9 +14,12 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
-	"meshsim/scenarios/gen"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -36,7 +39,7 @@ func (*causes) ReadsAnnotations() {}
 func TestHopsAreTheSameEventsTogetherAndApart(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	compare := func(t *rapid.T, s *scenarios.Scenario) {
+	compare := func(t *rapid.T, s *schema.Scenario) {
 		var apart causes
 		want := scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{&apart}})
 		together, got := recordBinary(t, s, scenarios.Options{})
@@ -44,13 +47,13 @@ func TestHopsAreTheSameEventsTogetherAndApart(t *testing.T) {
 		require.Equal(t, want, got)
 		require.Equal(t, apart, together)
 	}
-	gen.Check(t, gen.Troubled, compare)
-	gen.Check(t, func(t *rapid.T) *scenarios.Scenario { return gen.Learning(t, "link_state", "distance_vector") }, compare)
+	generate.Check(t, generate.Troubled, compare)
+	generate.Check(t, func(t *rapid.T) *schema.Scenario { return generate.Learning(t, "link_state", "distance_vector") }, compare)
 }
 
 // recordBinary runs a scenario with a binary trace, for which no sink reads the events, and
 // returns the causes that the trace gives. The reader checks the rest by the digest.
-func recordBinary(t require.TestingT, s *scenarios.Scenario, o scenarios.Options) (found causes, result *scenarios.Result) {
+func recordBinary(t require.TestingT, s *schema.Scenario, o scenarios.Options) (found causes, result *scenarios.Result) {
 	var file bytes.Buffer
 	o.Trace = func(names []string) (*trace.Writer, error) {
 		return trace.NewBinaryWriter(&file, names, trace.Header{}, trace.Filter{Level: trace.LevelAll})
@@ -92,7 +95,7 @@ func TestLongFloodIsTheSameOnBothWays(t *testing.T) {
 		`{ latency = { uniform = { min = "1ms", max = "2ms" } }, duplicate = "5%" }`,
 		`{ latency = "1.5ms", duplicate = "5%", loss = "5%", corrupt = "5%" }`,
 	} {
-		s, err := scenarios.LoadBytes([]byte(`version = 5
+		s, err := load.Bytes([]byte(`version = 5
 duration = "200ms"
 topology = { kind = "grid", rows = 3, columns = 60 }
 link = `+link+`
@@ -106,7 +109,7 @@ traffic = [{ from = "n0", to = "n179", interval = "20ms" }, { from = "n179", to 
 	}
 }
 
-func requireSameOnBothWays(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
+func requireSameOnBothWays(t *testing.T, s *schema.Scenario) *scenarios.Result {
 	t.Helper()
 	s.Expects = nil // some would need the record at once
 	var plain causes
@@ -157,7 +160,7 @@ func TestPanicOnTheSecondCoreIsACrash(t *testing.T) {
 	t.Parallel()
 	s := scenariotest.Load(t, "long-tail")
 	s.Expects = nil
-	_, err := s.Run(scenarios.Options{SecondCore: true, Trace: func(names []string) (*trace.Writer, error) {
+	_, err := run.Run(s, scenarios.Options{SecondCore: true, Trace: func(names []string) (*trace.Writer, error) {
 		return trace.NewWriter(&brokenDisk{}, names, trace.Header{}, trace.Filter{Level: trace.LevelAll})
 	}})
 	var crash *scenarios.Crash

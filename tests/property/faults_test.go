@@ -12,13 +12,14 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
 
 // pair is a link a–b of 10 ms, over which a writes to b every 100 ms from 0 on.
-func pair(count int64) *scenarios.Scenario {
-	return &scenarios.Scenario{
+func pair(count int64) *schema.Scenario {
+	return &schema.Scenario{
 		Name: "pair", Duration: 2 * time.Second,
 		Topology: schema.Topology{Kind: schema.OwnLinks{}},
 		Link:     schema.Link{Latency: schema.Constant(10 * time.Millisecond)},
@@ -37,8 +38,8 @@ func cut(name string, at, until int64, kind schema.FaultKind) schema.Fault {
 // reason alone.
 func TestPartitionOfAllFromAll(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
-		s := gen.Troubled(t)
+	generate.Check(t, func(t *rapid.T) *schema.Scenario {
+		s := generate.Troubled(t)
 		groups := [][]string{}
 		for i := range s.Topology.Kind.(schema.OwnLinks).Nodes {
 			groups = append(groups, []string{gen.ID(int(i))})
@@ -46,7 +47,7 @@ func TestPartitionOfAllFromAll(t *testing.T) {
 		s.Faults = []schema.Fault{{Name: "alone", Kind: schema.Partition{Groups: groups}}}
 		s.Registry, s.Routing.Strategy = schema.Registry{}, "flood"
 		return s
-	}, func(t *rapid.T, s *scenarios.Scenario) {
+	}, func(t *rapid.T, s *schema.Scenario) {
 		result := scenariotest.Run(t, s, scenarios.Options{})
 		require.Zero(t, result.Metrics.Traffic.Delivered+result.Metrics.Links.Transmissions)
 		require.Equal(t, result.Metrics.Copies.Created, result.Metrics.Drops["partition"])
@@ -112,7 +113,7 @@ func TestLinkGoesDownUnderACopy(t *testing.T) {
 // of a run in which none ends before it.
 func TestFaultAfterTheEndChangesNothing(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, gen.Troubled, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, generate.Troubled, func(t *rapid.T, s *schema.Scenario) {
 		late := *s
 		late.Faults = append(slices.Clone(s.Faults), schema.Fault{
 			Name: "late", At: s.Duration + 1, Kind: schema.Partition{Groups: [][]string{{"n0"}, {"*"}}},

@@ -9,10 +9,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -20,11 +21,11 @@ import (
 
 // relayed draws a mesh in which two nodes write to each other, and another one, the
 // first on the way between them if there is one, goes down for a time.
-func relayed(t *rapid.T) *scenarios.Scenario {
+func relayed(t *rapid.T) *schema.Scenario {
 	g := gen.Connected(50).Draw(t, "graph")
 	s := g.Scenario(t)
 	s.Seed = sim.Seed(rapid.Uint64Range(0, 1000).Draw(t, "seed"))
-	s.Session = drawnSession(t, longestWay(t, s))
+	s.Session = drawnSession(t, longestWay(t, (*schema.Scenario)(s)))
 	s.Session.MaxQueue, s.Session.OnReconnect = 2*mostLetters, "resume"
 	ends := []string{gen.ID(0), gen.ID(g.Nodes - 1)}
 	for i := range ends {
@@ -34,21 +35,21 @@ func relayed(t *rapid.T) *scenarios.Scenario {
 		})
 	}
 	at := ms(rapid.Int64Range(100, 1500).Draw(t, "at"))
-	s.Duration = faultsEnd + mailBound(t, s)
+	s.Duration = faultsEnd + mailBound(t, (*schema.Scenario)(s))
 	loss := schema.Fault{Name: "loss", Until: faultsEnd, Kind: schema.LinkChange{
 		Links: schema.LinkSet{schema.Drawn(int64(len(g.Pairs)))}, Set: schema.LinkValues{Loss: new(rapid.SampledFrom([]schema.Ratio{0, 100_000_000}).Draw(t, "loss"))},
 	}}
 	crash := schema.Fault{Name: "crash", At: at, Until: at + ms(rapid.Int64Range(1, int64(faultsEnd.Milliseconds())-1600).Draw(t, "for")), Kind: schema.NodeCrash{
-		Nodes: schema.NodeList{between(t, s, g)}, Lose: "nothing",
+		Nodes: schema.NodeList{between(t, (*schema.Scenario)(s), g)}, Lose: "nothing",
 	}}
 	s.Faults = []schema.Fault{crash, loss}
-	return s
+	return (*schema.Scenario)(s)
 }
 
 // between is the node over which the first message goes from the first node to the
 // last; if none does, any.
-func between(t *rapid.T, s *scenarios.Scenario, g gen.Graph) string {
-	m, err := s.Mesh()
+func between(t *rapid.T, s *schema.Scenario, g gen.Graph) string {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	if events, _ := scenariotest.Record(t, s, trace.EnvelopeForwarded); len(events) > 0 {
 		return m.Nodes[events[0].Node].ID
@@ -63,7 +64,7 @@ func TestForwardersKeepNoSessions(t *testing.T) {
 	t.Parallel()
 	var drawn sizes
 	delayed, read := 0, 0
-	gen.Check(t, relayed, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, relayed, func(t *rapid.T, s *schema.Scenario) {
 		n := int(s.Topology.Kind.(schema.OwnLinks).Nodes)
 		if n < 3 {
 			return

@@ -9,9 +9,9 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
@@ -21,7 +21,7 @@ import (
 // direction.
 func TestGraphRoutesAreThoseOfARun(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
+	generate.Check(t, func(t *rapid.T) *schema.Scenario {
 		s := everyPair(t)
 		s.Routing.MaxHops = 255
 		for i := range s.Links {
@@ -30,7 +30,7 @@ func TestGraphRoutesAreThoseOfARun(t *testing.T) {
 			s.Links[i].Latency = &latency
 		}
 		return s
-	}, func(t *rapid.T, s *scenarios.Scenario) {
+	}, func(t *rapid.T, s *schema.Scenario) {
 		_, g := scenariotest.Graph(t, s)
 		s.Expects = []schema.Expect{{AtEnd: "copies.dropped == 0 && copies.in_flight == 0"}}
 		events, result := scenariotest.Record(t, s, trace.EnvelopeDelivered)

@@ -9,10 +9,11 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
-	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -23,11 +24,11 @@ const faultsEnd = 2 * time.Second
 
 // storm draws a connected mesh in which nodes shake hands before and after the end of
 // its faults: loss, duplication, reordering, delay, partitions and crashes.
-func storm(t *rapid.T) *scenarios.Scenario {
+func storm(t *rapid.T) *schema.Scenario {
 	g := gen.Connected(50).Draw(t, "graph")
 	s := g.Scenario(t)
 	s.Seed = sim.Seed(rapid.Uint64Range(0, 1000).Draw(t, "seed"))
-	leg := longestWay(t, s)
+	leg := longestWay(t, (*schema.Scenario)(s))
 	s.Handshake = schema.Handshake{
 		Retry: max(ms(50), leg), Tries: rapid.Int64Range(2, 4).Draw(t, "tries"),
 		Backoff: ms(rapid.Int64Range(100, 1000).Draw(t, "backoff")), Rounds: rapid.Int64Range(2, 3).Draw(t, "rounds"),
@@ -46,8 +47,8 @@ func storm(t *rapid.T) *scenarios.Scenario {
 	for range rapid.IntRange(0, 4).Draw(t, "faults") {
 		s.Faults = append(s.Faults, stormFault(t, g))
 	}
-	s.Duration = 2*faultsEnd + stormBound(s, leg) + time.Second
-	return s
+	s.Duration = 2*faultsEnd + stormBound((*schema.Scenario)(s), leg) + time.Second
+	return (*schema.Scenario)(s)
 }
 
 // longest delay that stormFault adds to a copy.
@@ -65,8 +66,8 @@ func stormFault(t *rapid.T, g gen.Graph) schema.Fault {
 }
 
 // longestWay is the diameter times the largest one-way delay of a link.
-func longestWay(t require.TestingT, s *scenarios.Scenario) time.Duration {
-	m, err := s.Mesh()
+func longestWay(t require.TestingT, s *schema.Scenario) time.Duration {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	slowest, diameter := time.Duration(0), 0
 	for _, l := range m.Links {
@@ -90,7 +91,7 @@ func longestWay(t require.TestingT, s *scenarios.Scenario) time.Duration {
 // stormBound is how long after the end of faults, or after its start, a handshake
 // completes at the latest: what passes between one HELLO of a node and its next, and
 // four messages over the longest way.
-func stormBound(s *scenarios.Scenario, leg time.Duration) time.Duration {
+func stormBound(s *schema.Scenario, leg time.Duration) time.Duration {
 	h := &s.Handshake
 	budget := h.Retry<<h.Tries + h.Backoff<<(h.Rounds-1)
 	return budget + budget/10 + 4*leg
@@ -124,9 +125,9 @@ func TestHandshakesComplete(t *testing.T) {
 	t.Parallel()
 	var drawn sizes
 	completed, refused := 0, 0
-	gen.Check(t, storm, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, storm, func(t *rapid.T, s *schema.Scenario) {
 		events, _ := scenariotest.Record(t, s)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		drawn.add(len(m.Nodes))
 		bound := stormBound(s, longestWay(t, s))

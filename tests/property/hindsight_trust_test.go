@@ -13,6 +13,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -99,7 +100,7 @@ func (g growingTrust) run(t *testing.T, duration time.Duration) (result *scenari
 	if g.customRule {
 		options.NewTrust = func(world.NodeEnv) (trust.Model, error) { return secondFact{verified: map[sim.NodeID]int{}}, nil }
 	}
-	s, err := scenarios.Load(scenariotest.Files("f.toml", fmt.Sprintf("duration = %q\n%s", duration, g.toml)), "f.toml")
+	s, err := load.File(scenariotest.Files("f.toml", fmt.Sprintf("duration = %q\n%s", duration, g.toml)), "f.toml")
 	require.NoError(t, err)
 	result = scenariotest.Run(t, s, options)
 	return result, changed

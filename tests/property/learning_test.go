@@ -11,9 +11,11 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -28,7 +30,7 @@ func (g gate) Blocked(id sim.NodeID) bool { return slices.Contains(g, id) }
 
 // gates draw, from the scenario's seed, whom each node blocks: in half of all scenarios
 // nobody, else three nodes each, neighbours or not.
-func gates(s *scenarios.Scenario, nodes int) []gate {
+func gates(s *schema.Scenario, nodes int) []gate {
 	all := make([]gate, nodes)
 	if s.Seed%2 == 0 {
 		return all
@@ -46,7 +48,7 @@ func gates(s *scenarios.Scenario, nodes int) []gate {
 
 // gated makes built-in nodes that block whom the gates say. Where nobody blocks
 // anyone, the scenario makes them itself.
-func gated(s *scenarios.Scenario, all []gate) func(world.NodeEnv) (mesh.Node, error) {
+func gated(s *schema.Scenario, all []gate) func(world.NodeEnv) (mesh.Node, error) {
 	if !slices.ContainsFunc(all, func(g gate) bool { return len(g) > 0 }) {
 		return nil
 	}
@@ -116,7 +118,7 @@ func (l *links) carries(from, to sim.NodeID) bool {
 type witness struct {
 	*links
 	t         require.TestingT
-	scenario  *scenarios.Scenario
+	scenario  *schema.Scenario
 	gates     []gate
 	travelled map[string]bool // id and path of all that was on a link
 	processed map[string]bool // id and node; forgotten when the node forgets
@@ -189,10 +191,10 @@ func TestLearnersInTrouble(t *testing.T) {
 	t.Parallel()
 	var drawn sizes
 	delivered, refused, loopChecks := 0, 0, int64(0)
-	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
-		return gen.Learning(t, "distance_vector", "link_state", "distance_vector", "gossip")
-	}, func(t *rapid.T, s *scenarios.Scenario) {
-		m, err := s.Mesh()
+	generate.Check(t, func(t *rapid.T) *schema.Scenario {
+		return generate.Learning(t, "distance_vector", "link_state", "distance_vector", "gossip")
+	}, func(t *rapid.T, s *schema.Scenario) {
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		drawn.add(len(m.Nodes))
 		w := &witness{

@@ -10,9 +10,9 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -21,7 +21,7 @@ import (
 
 // fewLiars draws a society with fewer identities that lie or are mistaken than it takes
 // to convince anyone, and any number of nodes that pass on badly what others say.
-func fewLiars(t *rapid.T) *scenarios.Scenario {
+func fewLiars(t *rapid.T) *schema.Scenario {
 	c := newSociety(t)
 	c.trouble("nothing", "state")
 	c.Trust.Quorum, c.Trust.Warners = rapid.Int64Range(2, 4).Draw(t, "k"), rapid.Int64Range(2, 4).Draw(t, "w")
@@ -113,7 +113,7 @@ func TestFewLiarsHarmNobody(t *testing.T) {
 	t.Parallel()
 	var drawn sizes
 	seen := map[string]int{}
-	gen.Check(t, fewLiars, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, fewLiars, func(t *rapid.T, s *schema.Scenario) {
 		drawn.add(int(s.Topology.Kind.(schema.OwnLinks).Nodes))
 		b := newBelievers(t, s)
 		for _, a := range s.Adversaries {

@@ -12,8 +12,8 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -25,7 +25,7 @@ var aToB = schema.LinkSet{"a->b"}
 
 // transmissions are the copies that links took, by message number, with the names
 // of the faults that each names.
-func transmissions(t *testing.T, s *scenarios.Scenario) (sent []trace.Event, names [][]string, result *scenarios.Result) {
+func transmissions(t *testing.T, s *schema.Scenario) (sent []trace.Event, names [][]string, result *scenarios.Result) {
 	events, result := scenariotest.Record(t, s, trace.EnvelopeTransmitted, trace.FaultBegin)
 	begun := map[uint64]string{}
 	for _, e := range events {
@@ -181,7 +181,7 @@ func TestLinkSetIsBlamedForWhatItChanged(t *testing.T) {
 }
 
 // queueOf is a link a–b at which copies wait: size bytes take 8 ms each per 1000.
-func queueOf(policy string, count int64, interval time.Duration) *scenarios.Scenario {
+func queueOf(policy string, count int64, interval time.Duration) *schema.Scenario {
 	s := pair(count)
 	s.Duration = 100 * time.Second
 	s.Link.Bandwidth, s.Link.QueuePolicy = schema.MbitPerSecond, policy
@@ -305,7 +305,7 @@ func TestReleaseWhenATransmissionIsDue(t *testing.T) {
 // a header was when a copy was handed over.
 func TestTotalsAreSumsOverLinks(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, gen.Troubled, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, generate.Troubled, func(t *rapid.T, s *schema.Scenario) {
 		result := scenariotest.Run(t, s, scenarios.Options{})
 		var transmissions, bytes int64
 		for _, l := range result.Metrics.Links.By {

@@ -13,6 +13,7 @@ import (
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -29,7 +30,7 @@ import (
 //
 // all have all, where the way there is at most n − 1 links of 3 ms; and what is under
 // way at 2 s takes up to 100 ms a link.
-func sharing(t *rapid.T) *scenarios.Scenario {
+func sharing(t *rapid.T) *schema.Scenario {
 	const over = 2 * time.Second
 	g := gen.Connected(50).Draw(t, "graph")
 	s := g.Scenario(t)
@@ -74,7 +75,7 @@ func sharing(t *rapid.T) *scenarios.Scenario {
 	}
 	n, records := time.Duration(g.Nodes), time.Duration(6*sources)
 	s.Duration = over + 2*n*(550*time.Millisecond+(records/time.Duration(s.Memory.ChunkSize)+1)*2*(n-1)*3*time.Millisecond) + n*100*time.Millisecond
-	return s
+	return (*schema.Scenario)(s)
 }
 
 // Every node ends with every record that anybody still had when the faults ended, and
@@ -84,7 +85,7 @@ func TestAllEndWithAllRecordsOnce(t *testing.T) {
 	t.Parallel()
 	var drawn sizes
 	caughtUp, lost := 0, 0
-	gen.Check(t, sharing, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, sharing, func(t *rapid.T, s *schema.Scenario) {
 		n := int(s.Topology.Kind.(schema.OwnLinks).Nodes)
 		drawn.add(n)
 		twin := newNaiveMemory(n)

@@ -11,8 +11,10 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 )
@@ -24,7 +26,7 @@ var (
 
 // renamed gives every node another id of the same length and keeps its old one as
 // its key. Nodes swap ids too, so that nothing can be right by their order alone.
-func renamed(s *scenarios.Scenario) (*scenarios.Scenario, func(string) string) {
+func renamed(s *schema.Scenario) (*schema.Scenario, func(string) string) {
 	n := int(s.Topology.Kind.(schema.OwnLinks).Nodes)
 	other := map[string]string{}
 	for i := range n {
@@ -85,7 +87,7 @@ func renamedKind(kind schema.FaultKind, other map[string]string) schema.FaultKin
 func TestRenamingChangesNamesOnly(t *testing.T) {
 	t.Parallel()
 	different := 0
-	gen.Check(t, gen.Troubled, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, generate.Troubled, func(t *rapid.T, s *schema.Scenario) {
 		to, rename := renamed(s)
 		want, got := written(t, s), written(t, to)
 		for i := range want {
@@ -122,8 +124,8 @@ func TestKeysMatter(t *testing.T) {
 // its key puts it among theirs.
 func TestIdleNodeChangesNothing(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
-		s := gen.Troubled(t)
+	generate.Check(t, func(t *rapid.T) *schema.Scenario {
+		s := generate.Troubled(t)
 		var all []string
 		for i := range s.Topology.Kind.(schema.OwnLinks).Nodes {
 			all = append(all, gen.ID(int(i)))
@@ -136,15 +138,15 @@ func TestIdleNodeChangesNothing(t *testing.T) {
 				s.Traffic[i].To = schema.Target{How: schema.ToNodes, IDs: all}
 			}
 		}
-		whole, err := s.SelfContained() // or chance might strike the idle one instead of another
+		whole, err := assemble.SelfContained(s) // or chance might strike the idle one instead of another
 		require.NoError(t, err)
 		return whole
-	}, func(t *rapid.T, s *scenarios.Scenario) {
+	}, func(t *rapid.T, s *schema.Scenario) {
 		more := *s
 		idle := schema.Node{Start: new(schema.StartTime), ID: rapid.SampledFrom([]string{"a", "n0a", "n10a", "z"}).Draw(t, "idle")}
 		at := rapid.IntRange(0, len(s.Nodes)).Draw(t, "place")
 		more.Nodes = slices.Insert(slices.Clone(s.Nodes), at, idle)
-		events := func(s *scenarios.Scenario) []string { // except the misses, since it misses every broadcast
+		events := func(s *schema.Scenario) []string { // except the misses, since it misses every broadcast
 			return slices.DeleteFunc(withoutOrder(written(t, s)), func(line string) bool { return strings.Contains(line, `"delivery_missed"`) })
 		}
 		got := events(&more)

@@ -9,16 +9,18 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
 // busyMesh is a lossy, jittery mesh of 50 nodes that each send so many messages.
-func busyMesh(strategy string, each int64) *scenarios.Scenario {
-	graph := rapid.Custom(func(t *rapid.T) *scenarios.Scenario {
+func busyMesh(strategy string, each int64) *schema.Scenario {
+	graph := rapid.Custom(func(t *rapid.T) *schema.Scenario {
 		g := gen.Graph{Nodes: 50}
 		for i := range 50 {
 			g.Pairs = append(g.Pairs, [2]int{i, (i + 1) % 50})
@@ -26,7 +28,7 @@ func busyMesh(strategy string, each int64) *scenarios.Scenario {
 		for i := 0; i < 50; i += 5 {
 			g.Pairs = append(g.Pairs, [2]int{i, (i*7 + 13) % 50})
 		}
-		return g.Scenario(t)
+		return (*schema.Scenario)(g.Scenario(t))
 	})
 	s := graph.Example(1)
 	for i := range s.Links {
@@ -42,11 +44,11 @@ func busyMesh(strategy string, each int64) *scenarios.Scenario {
 
 // historiesOf runs a scenario, with or without one message, and tells what
 // happened to each.
-func historiesOf(t *testing.T, s *scenarios.Scenario, omit *scenarios.Message) map[message]uint64 {
+func historiesOf(t *testing.T, s *schema.Scenario, omit *assemble.Message) map[message]uint64 {
 	h := newHistories()
 	o := scenarios.Options{Sinks: []trace.Sink{h}}
 	if omit != nil {
-		o.Omit = func(m scenarios.Message) bool { return m == *omit }
+		o.Omit = func(m assemble.Message) bool { return m == *omit }
 	}
 	result := scenariotest.Run(t, s, o)
 	require.Positive(t, result.Metrics.Drops["loss"])
@@ -55,13 +57,13 @@ func historiesOf(t *testing.T, s *scenarios.Scenario, omit *scenarios.Message) m
 }
 
 // changed counts the messages that fare differently once n30 leaves out its 20th.
-func changed(t *testing.T, s *scenarios.Scenario) (others, differ int) {
-	m, err := s.Mesh()
+func changed(t *testing.T, s *schema.Scenario) (others, differ int) {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	n30, _ := m.Lookup("n30")
 	gone := message{trace.Flow{Name: "t1"}, n30, 19}
 	before := historiesOf(t, s, nil)
-	after := historiesOf(t, s, &scenarios.Message{Flow: "t1", Origin: "n30", N: 19})
+	after := historiesOf(t, s, &assemble.Message{Flow: "t1", Origin: "n30", N: 19})
 	require.Contains(t, before, gone)
 	require.NotContains(t, after, gone)
 	require.Len(t, after, len(before)-1)
@@ -108,22 +110,22 @@ func TestOmittedMessageChangesNoImpairment(t *testing.T) {
 	require.Zero(t, differ, "messages that one message less changed")
 }
 
-func impair(s *scenarios.Scenario) { s.Link.Corrupt, s.Link.Reorder = 50_000_000, 200_000_000 }
+func impair(s *schema.Scenario) { s.Link.Corrupt, s.Link.Reorder = 50_000_000, 200_000_000 }
 
 // Messages do meet in queues, in chains that count packets, and where one may not
 // overtake another: there the same comparison finds those behind the one left out,
 // which proves that it would see a leak. Even then no draw of theirs changes.
 func TestOmittedMessageIsFelt(t *testing.T) {
 	t.Parallel()
-	for name, couple := range map[string]func(*scenarios.Scenario){
-		"queue": func(s *scenarios.Scenario) { s.Link.Bandwidth = 100 * schema.KbitPerSecond },
-		"burst loss": func(s *scenarios.Scenario) {
+	for name, couple := range map[string]func(*schema.Scenario){
+		"queue": func(s *schema.Scenario) { s.Link.Bandwidth = 100 * schema.KbitPerSecond },
+		"burst loss": func(s *schema.Scenario) {
 			// Bursts must be frequent, so that one follows the omitted message on its path.
 			s.Link.BurstLoss = schema.BurstLoss{P: 100_000_000, R: 250_000_000, Bad: 500_000_000}
 		},
-		"uplink":   func(s *scenarios.Scenario) { s.NodeDefaults.Uplink.Bandwidth = 200 * schema.KbitPerSecond },
-		"downlink": func(s *scenarios.Scenario) { s.NodeDefaults.Downlink.Bandwidth = 200 * schema.KbitPerSecond },
-		"fifo":     func(s *scenarios.Scenario) { s.Link.FIFO, s.Routing.Strategy = true, "flood" }, // many copies, so that some hold up others
+		"uplink":   func(s *schema.Scenario) { s.NodeDefaults.Uplink.Bandwidth = 200 * schema.KbitPerSecond },
+		"downlink": func(s *schema.Scenario) { s.NodeDefaults.Downlink.Bandwidth = 200 * schema.KbitPerSecond },
+		"fifo":     func(s *schema.Scenario) { s.Link.FIFO, s.Routing.Strategy = true, "flood" }, // many copies, so that some hold up others
 	} {
 		t.Run(name, func(t *testing.T) {
 			if name != "queue" {
@@ -149,11 +151,11 @@ type drawn struct {
 }
 
 // drawsOf runs a scenario and tells, by message, path and copy number, what chance did.
-func drawsOf(t *testing.T, s *scenarios.Scenario, omit bool) map[string]drawn {
+func drawsOf(t *testing.T, s *schema.Scenario, omit bool) map[string]drawn {
 	r := &scenariotest.Recorder{Kinds: []trace.Kind{trace.EnvelopeTransmitted, trace.EnvelopeDropped}}
 	o := scenarios.Options{Sinks: []trace.Sink{r}}
 	if omit {
-		o.Omit = func(m scenarios.Message) bool { return m.Origin == "n30" && m.N == 19 }
+		o.Omit = func(m assemble.Message) bool { return m.Origin == "n30" && m.N == 19 }
 	}
 	scenariotest.Run(t, s, o)
 	of := map[string]drawn{}
@@ -176,7 +178,7 @@ func drawsOf(t *testing.T, s *scenarios.Scenario, omit bool) map[string]drawn {
 
 // sameDraws requires of each copy that both runs have that chance did the same to it,
 // with and without one message, and returns how many were lost and corrupted.
-func sameDraws(t *testing.T, s *scenarios.Scenario) [2]int {
+func sameDraws(t *testing.T, s *schema.Scenario) [2]int {
 	with, without := drawsOf(t, s, false), drawsOf(t, s, true)
 	counts := [2]int{}
 	for key, b := range without {

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/meshtest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
@@ -23,7 +22,7 @@ import (
 func TestPacedTrustFitsSlowLinks(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	meshtest.CheckProperty(t, scenarios.Options{}, slowMesh, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
+	checkProperty(t, scenarios.Options{}, slowMesh, func(s *schema.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
 		return nil, func(r *scenarios.Result) error { return checkTrustAndDelivery(s, r) }
 	})
 }
@@ -47,9 +46,9 @@ func TestSlowLinksNeedPacing(t *testing.T) {
 	t.Fatal("all examples passed without pacing")
 }
 
-func nodesOf(s *scenarios.Scenario) int64 { return s.Topology.Kind.(schema.OwnLinks).Nodes }
+func nodesOf(s *schema.Scenario) int64 { return s.Topology.Kind.(schema.OwnLinks).Nodes }
 
-func checkTrustAndDelivery(s *scenarios.Scenario, r *scenarios.Result) error {
+func checkTrustAndDelivery(s *schema.Scenario, r *scenarios.Result) error {
 	n, traffic := nodesOf(s), r.Metrics.Traffic
 	if trusted := r.Metrics.Trust.Levels.Trusted; trusted != n*(n-1) {
 		return fmt.Errorf("%d of %d pairs trust each other", trusted, n*(n-1))
@@ -62,7 +61,7 @@ func checkTrustAndDelivery(s *scenarios.Scenario, r *scenarios.Result) error {
 
 // slowMesh generates the premises of the guarantee, and ends at its deadline. Few meshes are large,
 // because all pairs shake hands.
-func slowMesh(t *rapid.T) *scenarios.Scenario {
+func slowMesh(t *rapid.T) *schema.Scenario {
 	seed := sim.Seed(rapid.Uint32().Draw(t, "seed"))
 	least, most := 5, 16
 	if seed%20 == 19 {
@@ -90,5 +89,5 @@ func slowMesh(t *rapid.T) *scenarios.Scenario {
 		{Kind: schema.Facts{}, To: schema.Target{How: schema.ToEach}, Arrivals: "periodic", Start: 5 * time.Second, Interval: interval},
 		{Size: schema.Size{Kind: schema.FixedSize{Bytes: 40}}, Deadline: 2*time.Second + 4*share, Start: 10 * time.Second, Interval: max(2*share, time.Second)},
 	}
-	return s
+	return (*schema.Scenario)(s)
 }

@@ -17,6 +17,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -52,7 +53,7 @@ func (c *sizes) check(t *testing.T) {
 func TestFloodSendsExactlySoManyCopies(t *testing.T) {
 	t.Parallel()
 	var drawn sizes
-	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
+	generate.Check(t, func(t *rapid.T) *schema.Scenario {
 		g := gen.Connected(50).Draw(t, "graph")
 		s := g.Scenario(t)
 		if rapid.Bool().Draw(t, "jitter") {
@@ -72,8 +73,8 @@ func TestFloodSendsExactlySoManyCopies(t *testing.T) {
 			{AtEnd: fmt.Sprintf("drops.duplicate == %d * traffic.sent", 2*e-2*n+2)},
 			{AtEnd: fmt.Sprintf("traffic.delivered == %d * traffic.sent && traffic.sent == 3", n-1)},
 		}
-		return s
-	}, func(t *rapid.T, s *scenarios.Scenario) {
+		return (*schema.Scenario)(s)
+	}, func(t *rapid.T, s *schema.Scenario) {
 		n := int(s.Topology.Kind.(schema.OwnLinks).Nodes)
 		drawn.add(n)
 		events, result := scenariotest.Record(t, s, trace.EnvelopeTransmitted, trace.EnvelopeDropped)
@@ -131,7 +132,7 @@ func (r *roads) road(from, to sim.NodeID) []sim.NodeID {
 }
 
 // everyPair draws a mesh on which some nodes write to every other.
-func everyPair(t *rapid.T) *scenarios.Scenario {
+func everyPair(t *rapid.T) *schema.Scenario {
 	g := gen.Connected(50).Draw(t, "graph")
 	s := g.Scenario(t)
 	s.Routing = schema.Routing{Strategy: "shortest_path", MaxHops: rapid.Int64Range(1, 12).Draw(t, "max hops")}
@@ -139,7 +140,7 @@ func everyPair(t *rapid.T) *scenarios.Scenario {
 		Kind: schema.Messages{}, From: schema.NodeSet{Random: int64(min(g.Nodes, 8))},
 		To: schema.Target{How: schema.ToEach}, Arrivals: "periodic", Interval: time.Second, Count: 1,
 	}}
-	return s
+	return (*schema.Scenario)(s)
 }
 
 // Every unicast takes a least-latency path, the documented one where ties are ordered,
@@ -149,8 +150,8 @@ func TestUnicastTakesALeastLatencyPath(t *testing.T) {
 	t.Parallel()
 	var drawn sizes
 	limited, arrived := 0, 0
-	gen.Check(t, everyPair, func(t *rapid.T, s *scenarios.Scenario) {
-		m, err := s.Mesh()
+	generate.Check(t, everyPair, func(t *rapid.T, s *schema.Scenario) {
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		drawn.add(len(m.Nodes))
 		s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")

@@ -6,9 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"pgregory.net/rapid"
 
-	"meshsim/meshtest"
-	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 )
 
@@ -16,9 +15,9 @@ import (
 func TestRoutingGuaranteesNeedRepair(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	fails := func(strategy string, bug wrongCode, draw scenarioOnGraph, property meshtest.Property) bool {
+	fails := func(strategy string, bug wrongCode, draw scenarioOnGraph, property property) bool {
 		for example := range 100 {
-			s := rapid.Custom(func(t *rapid.T) *scenarios.Scenario { return draw(t, gen.Connected(50)) }).Example(example)
+			s := rapid.Custom(func(t *rapid.T) *schema.Scenario { return (*schema.Scenario)(draw(t, gen.Connected(50))) }).Example(example)
 			if s.Routing.Strategy != strategy || s.Link.Bandwidth != 0 { // congestion must not be the cause
 				continue
 			}
@@ -30,7 +29,7 @@ func TestRoutingGuaranteesNeedRepair(t *testing.T) {
 		}
 		return false
 	}
-	assert.True(t, fails("link_state", wrongNode(neverResend), routingScenario, routingProperty))
-	assert.True(t, fails("distance_vector", neverRefresh, routingScenario, routingProperty))
-	assert.True(t, fails("link_state", wrongNode(neverResend), hopLimitScenario, hopLimitProperty))
+	assert.True(t, fails("link_state", wrongNode(neverResend), routingScenario, inner(routingProperty)))
+	assert.True(t, fails("distance_vector", neverRefresh, routingScenario, inner(routingProperty)))
+	assert.True(t, fails("link_state", wrongNode(neverResend), hopLimitScenario, inner(hopLimitProperty)))
 }

@@ -10,10 +10,10 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
-	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -24,11 +24,11 @@ import (
 // sessions. Until faultsEnd its wires lose, duplicate, reorder and delay, are cut, nodes
 // crash, those that write and those that read among them, and operators disconnect
 // sessions; from then on all is well.
-func correspondence(t *rapid.T) *scenarios.Scenario {
+func correspondence(t *rapid.T) *schema.Scenario {
 	g := gen.Connected(50).Draw(t, "graph")
 	s := g.Scenario(t)
 	s.Seed = sim.Seed(rapid.Uint64Range(0, 1000).Draw(t, "seed"))
-	s.Session = drawnSession(t, longestWay(t, s))
+	s.Session = drawnSession(t, longestWay(t, (*schema.Scenario)(s)))
 	writers := drawnNodes(t, g, "writers", 3)
 	s.Traffic = letters(t, g, writers)
 	s.Knowledge.Facts = []schema.Fact{{ID: "f1", KnownBy: schema.NodeList{"*"}}}
@@ -54,8 +54,8 @@ func correspondence(t *rapid.T) *scenarios.Scenario {
 			schema.Action{At: faultsEnd, Node: node, Kind: schema.Reconnect{Peer: peer}},
 		)
 	}
-	s.Duration = 2*faultsEnd + mailBound(t, s) + time.Second
-	return s
+	s.Duration = 2*faultsEnd + mailBound(t, (*schema.Scenario)(s)) + time.Second
+	return (*schema.Scenario)(s)
 }
 
 // drawnSession draws a table [session] for ways that take up to so long: silence is
@@ -123,7 +123,7 @@ func badWires(t *rapid.T, g gen.Graph) schema.Fault {
 // read at the latest: what is on the way arrives or is known to be lost (leg, rto_max);
 // ends that do not agree notice (heartbeat_timeout) and meet (two times reconnect_max,
 // with jitter, and there and back); and then all that a session holds goes one by one.
-func mailBound(t require.TestingT, s *scenarios.Scenario) time.Duration {
+func mailBound(t require.TestingT, s *schema.Scenario) time.Duration {
 	c, leg := &s.Session, longestWay(t, s)
 	held := time.Duration(min(c.MaxQueue+c.Window, 3*2*mostLetters) + 1)
 	return c.RTOMax + c.HeartbeatTimeout + c.ReconnectMax*22/10 + c.BlockTimeout + 3*leg + held*(2*leg+c.ReadInterval)
@@ -160,7 +160,7 @@ type mail struct {
 	counted  trace.SessionSummary
 }
 
-func newMail(t require.TestingT, s *scenarios.Scenario) *mail {
+func newMail(t require.TestingT, s *schema.Scenario) *mail {
 	return &mail{
 		config: &s.Session, bound: mailBound(t, s), strange: map[sim.NodeID]bool{}, fallen: map[sim.NodeID]bool{},
 		overflow: map[string]bool{"error": true, "drop_oldest": true, "drop_newest": true, "timeout": true, "disconnected": true},
@@ -328,7 +328,7 @@ func TestMailArrives(t *testing.T) {
 	t.Parallel()
 	var drawn sizes
 	sure, read, whys := 0, 0, map[string]int{}
-	gen.Check(t, correspondence, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, correspondence, func(t *rapid.T, s *schema.Scenario) {
 		drawn.add(int(s.Topology.Kind.(schema.OwnLinks).Nodes))
 		events, result := scenariotest.Record(t, s, trace.NodeDown, trace.NodeUp, trace.SessionOpen, trace.SessionClose, trace.SessionRetransmit, trace.SessionOverflow,
 			trace.SessionOffer, trace.SessionDeliver, trace.SessionDrop, trace.EnvelopeDelivered)

@@ -10,6 +10,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -21,11 +22,11 @@ import (
 
 // talking is a pair of nodes of which a has n messages of a size for b at the start, all
 // of them in the queue of a session that nothing jitters.
-func talking(t *testing.T, n, size int64, settings ...string) *scenarios.Scenario {
+func talking(t *testing.T, n, size int64, settings ...string) *schema.Scenario {
 	s := pair(n)
 	s.Duration = time.Hour
 	s.Traffic[0] = messages("t1", []string{"a"}, []string{"b"}, 0, 1, size, n)
-	s, err := s.With(scenarios.WithSet(append([]string{
+	s, err := load.With(s, scenarios.WithSet(append([]string{
 		"session.enabled=true", "session.max_queue=1048576", "session.jitter=0%",
 	}, settings...)...))
 	require.NoError(t, err)

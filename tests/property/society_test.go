@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -17,7 +17,7 @@ import (
 // society is a drawn mesh whose nodes meet, know facts, and propose them to each other,
 // first while there are faults and once more when these are over, at faultsEnd.
 type society struct {
-	*scenarios.Scenario
+	*schema.Scenario
 	t    *rapid.T
 	g    gen.Graph
 	leg  time.Duration // over the longest way, without faults
@@ -30,13 +30,13 @@ type society struct {
 func newSociety(t *rapid.T) *society {
 	c := &society{t: t, g: gen.Connected(50).Draw(t, "graph")}
 	s := c.g.Scenario(t)
-	c.Scenario = s
+	c.Scenario = (*schema.Scenario)(s)
 	s.Seed = sim.Seed(rapid.Uint64Range(0, 1000).Draw(t, "seed"))
 	for i := range s.Links {
 		quick := schema.Uniform(time.Millisecond, societyDelay)
 		s.Links[i].Latency = &quick
 	}
-	c.clog = longestWay(t, s)
+	c.clog = longestWay(t, (*schema.Scenario)(s))
 	c.leg = c.clog / (time.Millisecond + clogDelay) * societyDelay
 	s.Handshake = schema.Handshake{
 		Retry: max(ms(50), 3*c.leg), Tries: rapid.Int64Range(2, 4).Draw(t, "tries"), Jitter: 100_000_000,
@@ -168,7 +168,7 @@ func (c *society) polls() time.Duration {
 
 // closure is who can come to trust whom.
 func (c *society) closure() *trust.Closure {
-	closure, err := c.Scenario.Closure()
+	closure, err := assemble.Closure(c.Scenario)
 	require.NoError(c.t, err)
 	return closure
 }

@@ -15,9 +15,12 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -51,7 +54,7 @@ func mm1(t *testing.T, n int64, gap time.Duration, queue int64) (*onLine, *scena
 		s.Link.Queue = schema.QueueSize{Unit: schema.QueueCopies, Max: queue}
 	}
 	s.Traffic[0].Arrivals, s.Traffic[0].Interval = "poisson", gap
-	s, err := s.With(scenarios.WithSet("traffic[0].size={exponential=125000}"))
+	s, err := load.With(s, scenarios.WithSet("traffic[0].size={exponential=125000}"))
 	require.NoError(t, err)
 	l := &onLine{propagation: ms(10)}
 	result := scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{l}})
@@ -177,7 +180,7 @@ func TestWindowOfOnePacket(t *testing.T) {
 }
 
 // unitFlood is one broadcast by n0 over links of equal latencies, under a hop limit.
-func unitFlood(t *rapid.T, g gen.Graph, limit int64) *scenarios.Scenario {
+func unitFlood(t *rapid.T, g gen.Graph, limit int64) *schema.Scenario {
 	s := g.Scenario(t)
 	for i := range s.Links {
 		s.Links[i].Latency = new(schema.Constant(ms(1)))
@@ -185,7 +188,7 @@ func unitFlood(t *rapid.T, g gen.Graph, limit int64) *scenarios.Scenario {
 	s.Routing = schema.Routing{Strategy: "flood", MaxHops: limit}
 	s.Traffic = []schema.Traffic{messages("t1", []string{"n0"}, nil, 0, time.Second, 100, 1)}
 	s.Traffic[0].To = schema.Target{How: schema.ToAll}
-	return s
+	return (*schema.Scenario)(s)
 }
 
 // ball says whom a flood from n0 reaches by theory, all nodes at most so many hops
@@ -247,10 +250,10 @@ func TestFloodUnderAHopLimitReachesTheBall(t *testing.T) {
 	t.Parallel()
 	limited, wider, narrower := 0, 0, 0
 	var g gen.Graph
-	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
+	generate.Check(t, func(t *rapid.T) *schema.Scenario {
 		g = gen.Connected(40).Draw(t, "graph")
 		return unitFlood(t, g, rapid.Int64Range(2, 6).Draw(t, "limit"))
-	}, func(t *rapid.T, s *scenarios.Scenario) {
+	}, func(t *rapid.T, s *schema.Scenario) {
 		limit := s.Routing.MaxHops
 		reached, copies := ball(g, limit)
 		agrees := func(limit int64, o scenarios.Options) bool {
@@ -281,14 +284,14 @@ func TestFloodUnderAHopLimitReachesTheBall(t *testing.T) {
 // The first copy of a flood comes at the least-latency distance.
 func TestFirstArrivalOfAFloodIsTheDistance(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
+	generate.Check(t, func(t *rapid.T) *schema.Scenario {
 		s := gen.Connected(40).Draw(t, "graph").Scenario(t)
 		s.Routing.Strategy = "flood"
 		s.Traffic = []schema.Traffic{messages("t1", []string{"n0"}, nil, 0, time.Second, 100, 1)}
 		s.Traffic[0].To = schema.Target{How: schema.ToAll}
-		return s
-	}, func(t *rapid.T, s *scenarios.Scenario) {
-		m, err := s.Mesh()
+		return (*schema.Scenario)(s)
+	}, func(t *rapid.T, s *schema.Scenario) {
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		oracle := newRoads(m)
 		events, _ := scenariotest.Record(t, s, trace.EnvelopeDelivered)
@@ -304,7 +307,7 @@ func TestFirstArrivalOfAFloodIsTheDistance(t *testing.T) {
 // first, and c none. Real, so shown and not patched.
 func TestHopLimitedFloodMayReachLessThanTheBall(t *testing.T) {
 	t.Parallel()
-	s := &scenarios.Scenario{
+	s := &schema.Scenario{
 		Duration: time.Second,
 		Topology: schema.Topology{Kind: schema.OwnLinks{}},
 		Links: []schema.Links{

@@ -12,6 +12,10 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -109,7 +113,7 @@ func TestRandomTiesFavourNobody(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			sample := func(v variant, ties string, seeds int) (values []float64) {
 				s := scenariotest.MustParse(t, fmt.Sprintf("ties = %q\n%s", ties, v.text))
-				m, err := s.Mesh()
+				m, err := topology.New(s)
 				require.NoError(t, err)
 				for seed := range sim.Seed(seeds) {
 					s.Seed = seed
@@ -207,7 +211,7 @@ func TestTopFileDecidesTies(t *testing.T) {
 		{"ties = 'random'", "ties = 'ordered'", true},
 		{"", "ties = 'ordered'", false}, // included like any other key
 	} {
-		s, err := scenarios.Load(scenariotest.Files(
+		s, err := load.File(scenariotest.Files(
 			"top.toml", tt.top+"\nduration = '10s'\ninclude = ['net.toml']\n", "net.toml", tt.included+"\n"+incast), "top.toml")
 		require.NoError(t, err)
 		ties := "ordered"
@@ -217,12 +221,12 @@ func TestTopFileDecidesTies(t *testing.T) {
 		want := scenariotest.Run(t, scenariotest.MustParse(t, fmt.Sprintf("ties = %q\n%s", ties, incast)), scenarios.Options{}).Digest
 		assert.Equal(t, want, scenariotest.Run(t, s, scenarios.Options{}).Digest, "%+v", tt)
 
-		whole, err := s.SelfContained()
+		whole, err := assemble.SelfContained(s)
 		require.NoError(t, err)
-		header, err := s.TraceHeader()
+		header, err := run.TraceHeader(s)
 		require.NoError(t, err)
 		for _, text := range [][]byte{whole.TOML(), []byte(header.ScenarioTOML)} {
-			stored, err := scenarios.LoadBytes(text, "stored.toml")
+			stored, err := load.Bytes(text, "stored.toml")
 			require.NoError(t, err)
 			assert.Equal(t, want, scenariotest.Run(t, stored, scenarios.Options{}).Digest, "%+v", tt)
 		}

@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
@@ -68,7 +69,7 @@ func TestMeasureWindow(t *testing.T) {
 // there.
 func TestALongerRunBeginsAsTheShorter(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, gen.Troubled, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, generate.Troubled, func(t *rapid.T, s *schema.Scenario) {
 		short, _ := scenariotest.Record(t, s)
 		longer := *s
 		longer.Duration += time.Second
@@ -85,12 +86,12 @@ func TestALongerRunBeginsAsTheShorter(t *testing.T) {
 // Without chance in it, a mesh that is k times slower does the same k times later.
 func TestScaledTime(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, func(t *rapid.T) *scenarios.Scenario {
+	generate.Check(t, func(t *rapid.T) *schema.Scenario {
 		s := everyPair(t)
 		s.Link.Bandwidth = 8 * schema.MbitPerSecond // a byte is a microsecond
 		s.Ties = "ordered"                          // a random tie depends on its time
 		return s
-	}, func(t *rapid.T, s *scenarios.Scenario) {
+	}, func(t *rapid.T, s *schema.Scenario) {
 		const k = 5
 		slow := *s
 		slow.Duration *= k
@@ -113,7 +114,7 @@ func TestScaledTime(t *testing.T) {
 // The result of a run says what its events say.
 func TestResultAgreesWithTheEvents(t *testing.T) {
 	t.Parallel()
-	gen.Check(t, gen.Troubled, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, generate.Troubled, func(t *rapid.T, s *schema.Scenario) {
 		events, result := scenariotest.Record(t, s)
 		require.EqualValues(t, len(events), result.Events)
 		var taken, bytes int64

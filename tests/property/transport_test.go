@@ -13,8 +13,9 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 )
@@ -23,12 +24,12 @@ import (
 // Invariants check in every run that delivery is in order and at most once.
 var transportGuarantees = []struct {
 	name string
-	draw func(*rapid.T) *scenarios.Scenario
+	draw func(*rapid.T) *schema.Scenario
 	bug  wrongCode // that breaks the guarantee
 }{
 	{"everything arrives", lightSessions, giveUpOnSlowPeers},
 	{"sessions fill a bottleneck", saturatingSessions, giveUpOnSlowPeers},
-	{"all recovers from faults", func(t *rapid.T) *scenarios.Scenario {
+	{"all recovers from faults", func(t *rapid.T) *schema.Scenario {
 		return troubledSessions(t, anyOf(t, "nodes", 5, 6, 8), anyOf(t, "claims", 80, 10))
 	}, neverCatchUp},
 }
@@ -38,7 +39,7 @@ func TestTransportGuarantees(t *testing.T) {
 	t.Parallel()
 	for _, g := range transportGuarantees {
 		t.Run(g.name, func(t *testing.T) {
-			gen.Check(t, g.draw, func(t *rapid.T, s *scenarios.Scenario) {
+			generate.Check(t, g.draw, func(t *rapid.T, s *schema.Scenario) {
 				r := scenariotest.Run(t, s, scenarios.Options{})
 				require.Equal(t, scenarios.Passed, r.Verdict, "%+v", r.Expectations)
 			})
@@ -57,7 +58,7 @@ func TestFiftyNodesRecoverWithSessions(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for example := range *largeMeshes {
-		s := rapid.Custom(func(t *rapid.T) *scenarios.Scenario { return troubledSessions(t, 50, *largeClaims) }).Example(example)
+		s := rapid.Custom(func(t *rapid.T) *schema.Scenario { return troubledSessions(t, 50, *largeClaims) }).Example(example)
 		for i := range s.Expects {
 			x := &s.Expects[i]
 			x.AtEnd, x.Settles, x.By = "", x.AtEnd, s.Duration
@@ -89,14 +90,14 @@ func TestTransportGuaranteesCatchWrongCode(t *testing.T) {
 }
 
 // giveUpOnSlowPeers makes a session discard its messages after a second of silence.
-func giveUpOnSlowPeers(s *scenarios.Scenario, _ *scenarios.Options) {
+func giveUpOnSlowPeers(s *schema.Scenario, _ *scenarios.Options) {
 	s.Session.Heartbeat = 250 * time.Millisecond
 	s.Session.HeartbeatTimeout = time.Second
 	s.Session.OnReconnect = "clear"
 }
 
 // neverCatchUp keeps nodes from asking for the records that they have missed.
-func neverCatchUp(s *scenarios.Scenario, _ *scenarios.Options) {
+func neverCatchUp(s *schema.Scenario, _ *scenarios.Options) {
 	s.Memory = &schema.Memory{Sync: 24 * time.Hour}
 }
 
@@ -129,12 +130,12 @@ func (d *sessionDraft) addLinks(latency, bandwidth float64, mtu int) {
 	}
 }
 
-func (d *sessionDraft) expect(duration float64, atEnd ...string) *scenarios.Scenario {
+func (d *sessionDraft) expect(duration float64, atEnd ...string) *schema.Scenario {
 	d.add("duration = %q", inSeconds(duration))
 	for _, x := range atEnd {
 		d.add("[[expect]]\nat_end = %q", x)
 	}
-	s, err := scenarios.LoadBytes([]byte(d.text.String()), "drawn.toml")
+	s, err := load.Bytes([]byte(d.text.String()), "drawn.toml")
 	require.NoError(d.t, err)
 	return s
 }
@@ -159,7 +160,7 @@ func segmentsOf(size, mtu int, bandwidth float64) int {
 }
 
 // lightSessions has periodic flows that fill at most half of any link.
-func lightSessions(t *rapid.T) *scenarios.Scenario {
+func lightSessions(t *rapid.T) *schema.Scenario {
 	d := newSessionDraft(t)
 	nodes, shape := anyOf(t, "nodes", 2, 3, 5, 8), anyOf(t, "shape", "line", "star")
 	latency, bandwidth := anyOf(t, "latency", .001, .02, .1, .6), anyOf(t, "bandwidth", 9600, 64e3, 250e3, 1e6, 1e7, 0)
@@ -216,7 +217,7 @@ func flowsOnBusiestLink(shape string, nodes int, pairs [][2]int) int {
 }
 
 // saturatingSessions offers a bottleneck 160 % of its capacity.
-func saturatingSessions(t *rapid.T) *scenarios.Scenario {
+func saturatingSessions(t *rapid.T) *schema.Scenario {
 	d := newSessionDraft(t)
 	senders, bandwidth := anyOf(t, "senders", 1, 2, 4, 8), anyOf(t, "bandwidth", 9600, 64e3, 250e3, 1e6, 1e7)
 	size, mtu := anyOf(t, "size", 20, 100, 200, 1000, 5000, 50_000), anyOf(t, "mtu", 0, 1280, 1500, 9000)
@@ -236,7 +237,7 @@ func saturatingSessions(t *rapid.T) *scenarios.Scenario {
 
 // troubledSessions has messages, claims and records during faults. n0 to n3 are the receiver, authors and
 // witnesses, so they keep their state.
-func troubledSessions(t *rapid.T, nodes, claims int) *scenarios.Scenario {
+func troubledSessions(t *rapid.T, nodes, claims int) *schema.Scenario {
 	d := newSessionDraft(t)
 	lengths, deadline := []int{2, 15, 30, 60, 600}, 300
 	bandwidth := anyOf(t, "bandwidth", 250e3, 1e6, 0)

@@ -8,10 +8,11 @@ import (
 
 	"pgregory.net/rapid"
 
-	"meshsim/meshtest"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -23,18 +24,18 @@ func TestTrustReachesTheClosure(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	options := scenarios.Options{}
-	meshtest.CheckProperty(t, options, quorumScenario, func(s *scenarios.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
+	checkProperty(t, options, quorumScenario, func(s *schema.Scenario) ([]trace.Sink, func(*scenarios.Result) error) {
 		final := levelByPair{}
 		return []trace.Sink{final}, func(r *scenarios.Result) error { return checkClosure(s, r, final) }
 	})
 }
 
-func checkClosure(s *scenarios.Scenario, r *scenarios.Result, final levelByPair) error {
-	m, err := s.Mesh()
+func checkClosure(s *schema.Scenario, r *scenarios.Result, final levelByPair) error {
+	m, err := topology.New(s)
 	if err != nil {
 		return err
 	}
-	closure, err := s.Closure()
+	closure, err := assemble.Closure(s)
 	if err != nil {
 		return err
 	}
@@ -58,7 +59,7 @@ func checkClosure(s *scenarios.Scenario, r *scenarios.Result, final levelByPair)
 // quorumScenario generates up to 50 nodes, each of which knows some of the facts. A few speakers
 // state theirs to all nodes during loss and a partition, so only retries can complete the exchange.
 // A node that doesn't know a fact needs a quorum of trusted peers to confirm it.
-func quorumScenario(t *rapid.T) *scenarios.Scenario {
+func quorumScenario(t *rapid.T) *schema.Scenario {
 	const calm, facts = 5 * time.Second, 3
 
 	g := gen.Connected(50).Draw(t, "graph")
@@ -84,5 +85,5 @@ func quorumScenario(t *rapid.T) *scenarios.Scenario {
 		{Kind: schema.Handshakes{}, From: speakers, To: all, Arrivals: "periodic", Interval: time.Second, Count: 1},
 		{Kind: schema.Facts{}, From: speakers, To: all, Arrivals: "periodic", Start: time.Second, Interval: time.Second, Count: facts},
 	}
-	return s
+	return (*schema.Scenario)(s)
 }

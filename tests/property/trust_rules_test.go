@@ -12,9 +12,11 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -28,7 +30,7 @@ type ordered struct{ node, peer sim.NodeID }
 // checks each transition against the messages that led to it.
 type believers struct {
 	t        require.TestingT
-	s        *scenarios.Scenario
+	s        *schema.Scenario
 	mesh     *scenarios.Mesh
 	arrived  map[uint64]arrival // by sequence number
 	levels   map[ordered]trust.Level
@@ -48,8 +50,8 @@ type arrival struct {
 	typ          string
 }
 
-func newBelievers(t require.TestingT, s *scenarios.Scenario) *believers {
-	m, err := s.Mesh()
+func newBelievers(t require.TestingT, s *schema.Scenario) *believers {
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	b := &believers{
 		t: t, s: s, mesh: m, arrived: map[uint64]arrival{}, levels: map[ordered]trust.Level{}, met: map[ordered]bool{},
@@ -218,7 +220,7 @@ func (b *believers) lies(node sim.NodeID) bool { return b.conduct(node) != nil }
 
 // unruly draws a society in which everything goes wrong that can: faults, forgetful
 // crashes, mistaken nodes, adversaries of every kind, operators who warn and forgive.
-func unruly(t *rapid.T) *scenarios.Scenario {
+func unruly(t *rapid.T) *schema.Scenario {
 	c := newSociety(t)
 	c.trouble("nothing", "state", "identity")
 	s := c.Scenario
@@ -277,7 +279,7 @@ func TestTrustMovesByTheRules(t *testing.T) {
 	t.Parallel()
 	var drawn sizes
 	moved := map[string]int{}
-	gen.Check(t, unruly, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, unruly, func(t *rapid.T, s *schema.Scenario) {
 		b := newBelievers(t, s)
 		drawn.add(int(s.Topology.Kind.(schema.OwnLinks).Nodes))
 		result := scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{b}})
@@ -306,7 +308,7 @@ func TestTrustMovesByTheRules(t *testing.T) {
 }
 
 // peaceful draws a society without liars and mistaken nodes, whose faults end.
-func peaceful(t *rapid.T) *scenarios.Scenario {
+func peaceful(t *rapid.T) *schema.Scenario {
 	c := newSociety(t)
 	c.trouble("nothing", "state")
 	c.meetLate(c.g.Some(t, 0, 3, "late wishes"))
@@ -327,9 +329,9 @@ func TestTrustEndsAtTheClosure(t *testing.T) {
 	t.Parallel()
 	var drawn sizes
 	trusted, longest, slowest := 0, 0, 0.0
-	gen.Check(t, peaceful, func(t *rapid.T, s *scenarios.Scenario) {
+	generate.Check(t, peaceful, func(t *rapid.T, s *schema.Scenario) {
 		drawn.add(int(s.Topology.Kind.(schema.OwnLinks).Nodes))
-		closure, err := s.Closure()
+		closure, err := assemble.Closure(s)
 		require.NoError(t, err)
 		settled := faultsEnd + time.Duration(len(s.Knowledge.Facts))*ms(20)
 		bound := s.Duration - time.Second - settled

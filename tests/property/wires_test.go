@@ -23,9 +23,9 @@ func agrees(hits, n int64, p float64) bool {
 }
 
 // lossyLine sends n messages over h links that lose a tenth each.
-func lossyLine(n, h int64) *scenarios.Scenario {
+func lossyLine(n, h int64) *schema.Scenario {
 	last := []string{"n0", "n1", "n2", "n3", "n4", "n5"}[h]
-	return &scenarios.Scenario{
+	return &schema.Scenario{
 		Name: "lossy", Seed: 1, Duration: time.Hour,
 		Topology: schema.Topology{Kind: schema.Line{Nodes: h + 1}},
 		Link:     schema.Link{Loss: 100_000_000},
@@ -152,7 +152,7 @@ func TestEveryCopyMayBeCorrupted(t *testing.T) {
 }
 
 // deliveries tells by number when messages were delivered.
-func deliveries(t *testing.T, s *scenarios.Scenario) map[int64]any {
+func deliveries(t *testing.T, s *schema.Scenario) map[int64]any {
 	events, _ := scenariotest.Record(t, s, trace.EnvelopeDelivered)
 	at := map[int64]any{}
 	for _, e := range events {
@@ -164,8 +164,8 @@ func deliveries(t *testing.T, s *scenarios.Scenario) map[int64]any {
 const hub sim.NodeID = 3 // of star
 
 // star has a hub and leaves a, b and c around it, on links of 10 ms.
-func star() *scenarios.Scenario {
-	s := &scenarios.Scenario{
+func star() *schema.Scenario {
+	s := &schema.Scenario{
 		Name: "star", Seed: 1, Duration: 10 * time.Second,
 		Topology: schema.Topology{Kind: schema.OwnLinks{}},
 		Link:     schema.Link{Latency: schema.Constant(ms(10)), Header: 25},

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/meshtest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -20,9 +20,9 @@ import (
 // Only the property's complaint counts, not an invariant or an expectation.
 func TestPropertiesCatchWrongCode(t *testing.T) {
 	t.Parallel()
-	routing := propertySearch{routingScenario, routingProperty, routingSizes, 1}
-	hops := propertySearch{hopLimitScenario, hopLimitProperty, hopLimitSizes, 0}
-	trusting := propertySearch{trustScenario, trustProperty, trustSizes, 1}
+	routing := propertySearch{routingScenario, inner(routingProperty), routingSizes, 1}
+	hops := propertySearch{hopLimitScenario, inner(hopLimitProperty), hopLimitSizes, 0}
+	trusting := propertySearch{trustScenario, inner(trustProperty), trustSizes, 1}
 	const (
 		staleRoute      = "remains, but there is no path"
 		undeservedTrust = "is trusted, want probing"
@@ -57,7 +57,7 @@ func TestPropertiesCatchWrongCode(t *testing.T) {
 // propertySearch describes the examples of a property's test.
 type propertySearch struct {
 	draw       scenarioOnGraph
-	property   meshtest.Property
+	property   property
 	sizes      []int
 	addedNodes int // that draw adds to the graph
 }
@@ -72,8 +72,8 @@ func (p propertySearch) catches(t *testing.T, bug wrongCode, complaint *regexp.R
 			}
 			example++
 			s := p.draw(rt, gen.Connected(nodes-p.addedNodes))
-			sinks, holds := p.property(s)
-			r := bug.run(rt, s, sinks...)
+			sinks, holds := p.property((*schema.Scenario)(s))
+			r := bug.run(rt, (*schema.Scenario)(s), sinks...)
 			if err := holds(r); err != nil {
 				t.Logf("example %d: %v", example, err)
 				caught = complaint.MatchString(err.Error())
@@ -84,13 +84,13 @@ func (p propertySearch) catches(t *testing.T, bug wrongCode, complaint *regexp.R
 }
 
 // wrongCode gives the nodes a bug, through their code or their settings. The property sees the original scenario.
-type wrongCode func(*scenarios.Scenario, *scenarios.Options)
+type wrongCode func(*schema.Scenario, *scenarios.Options)
 
 // run runs a copy of the scenario with the bug.
-func (bug wrongCode) run(t require.TestingT, s *scenarios.Scenario, sinks ...trace.Sink) *scenarios.Result {
+func (bug wrongCode) run(t require.TestingT, s *schema.Scenario, sinks ...trace.Sink) *scenarios.Result {
 	wrong, options := s.Clone(), scenarios.Options{Sinks: sinks}
 	bug(wrong, &options)
-	r, err := wrong.Run(options)
+	r, err := run.Run(wrong, options)
 	require.NoError(t, err)
 	for _, i := range r.Invariants { // a run that is cut short would fail any property
 		require.NotEqual(t, scenarios.Failed, i.Verdict, "%s: %s", i.Name, i.Detail)
@@ -99,25 +99,25 @@ func (bug wrongCode) run(t require.TestingT, s *scenarios.Scenario, sinks ...tra
 }
 
 func shiftQuorum(by int64) wrongCode {
-	return func(s *scenarios.Scenario, _ *scenarios.Options) { s.Trust.Quorum = enoughExperts + by }
+	return func(s *schema.Scenario, _ *scenarios.Options) { s.Trust.Quorum = enoughExperts + by }
 }
 
 func shiftHopLimit(by int64) wrongCode {
-	return func(s *scenarios.Scenario, _ *scenarios.Options) {
+	return func(s *schema.Scenario, _ *scenarios.Options) {
 		s.Routing.MaxHops = max(1, s.Routing.MaxHops+by) // 0 would mean the default
 	}
 }
 
-func ignoreLimitOfFlows(s *scenarios.Scenario, _ *scenarios.Options) {
+func ignoreLimitOfFlows(s *schema.Scenario, _ *scenarios.Options) {
 	s.Traffic[0].MaxHops, s.Traffic[1].MaxHops = 0, 0
 }
 
 // believeUnknownFacts makes all nodes confirm the newcomer's fact without asking an expert.
-func believeUnknownFacts(s *scenarios.Scenario, _ *scenarios.Options) {
+func believeUnknownFacts(s *schema.Scenario, _ *scenarios.Options) {
 	s.Knowledge.Facts[1].KnownBy = schema.NodeList{"*"}
 }
 
-func keepDeadNeighbours(s *scenarios.Scenario, _ *scenarios.Options) { s.Routing.Dead = time.Hour }
+func keepDeadNeighbours(s *schema.Scenario, _ *scenarios.Options) { s.Routing.Dead = time.Hour }
 
 func trustAtHandshake(e trust.Evidence) trust.Level {
 	if e.Kind == trust.Handshake && e.Level == trust.Unknown {

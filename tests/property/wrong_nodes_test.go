@@ -8,6 +8,7 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trust"
@@ -15,7 +16,7 @@ import (
 
 // wrongModel replaces the rule by which nodes change their trust.
 func wrongModel(rule func(trust.Evidence) trust.Level) wrongCode {
-	return func(_ *scenarios.Scenario, o *scenarios.Options) {
+	return func(_ *schema.Scenario, o *scenarios.Options) {
 		o.NewTrust = func(world.NodeEnv) (trust.Model, error) { return modelWithRule{rule: rule}, nil }
 	}
 }
@@ -29,7 +30,7 @@ func (m modelWithRule) Judge(e trust.Evidence) trust.Level { return m.rule(e) }
 
 // wrongNode wraps every step of the built-in nodes.
 func wrongNode(step stepWrapper) wrongCode {
-	return func(_ *scenarios.Scenario, o *scenarios.Options) {
+	return func(_ *schema.Scenario, o *scenarios.Options) {
 		o.NewNode = func(env world.NodeEnv) (mesh.Node, error) {
 			builtIn, err := env.BuiltIn()
 			return wrappedNode{&env, builtIn, step}, err
@@ -50,7 +51,7 @@ func (n wrappedNode) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 }
 
 // convictWithoutProof blocks the subject of every warning that should carry a proof, without trying that.
-func convictWithoutProof(s *scenarios.Scenario, o *scenarios.Options) {
+func convictWithoutProof(s *schema.Scenario, o *scenarios.Options) {
 	if s.Trust.Warnings == "proof" {
 		wrongNode(blockTheAccused)(s, o)
 	}
@@ -88,7 +89,7 @@ func ignoreRetractions(n wrappedNode, now clock.Time, in *mesh.Input, out *mesh.
 	n.builtIn.Step(now, in, out)
 }
 
-func routeInCircles(_ *scenarios.Scenario, o *scenarios.Options) {
+func routeInCircles(_ *schema.Scenario, o *scenarios.Options) {
 	o.NewPolicy = func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return loopingPolicy{}, nil }
 }
 

@@ -8,6 +8,7 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -42,7 +43,7 @@ func markNeighboursStuck(n wrappedNode, in *mesh.Input, stuck bool) {
 
 // relayEveryRequest makes distance_vector relay a request for a sequence number even if the node has no route
 // to the destination. Like other requests, it is relayed at most once per hello.
-func relayEveryRequest(s *scenarios.Scenario, o *scenarios.Options) {
+func relayEveryRequest(s *schema.Scenario, o *scenarios.Options) {
 	type request struct {
 		node    sim.NodeID
 		payload string
@@ -71,10 +72,10 @@ func relayEveryRequest(s *scenarios.Scenario, o *scenarios.Options) {
 }
 
 // neverRefresh makes distance_vector advertise only changes, so nothing makes up for a lost one.
-func neverRefresh(s *scenarios.Scenario, _ *scenarios.Options) { s.Routing.Advertise = time.Hour }
+func neverRefresh(s *schema.Scenario, _ *scenarios.Options) { s.Routing.Advertise = time.Hour }
 
 // ignoreRestatements makes a node that has lost its state ignore the authors whose statements it had received.
-func ignoreRestatements(s *scenarios.Scenario, o *scenarios.Options) {
+func ignoreRestatements(s *schema.Scenario, o *scenarios.Options) {
 	type statement struct {
 		receiver, author sim.NodeID
 	}

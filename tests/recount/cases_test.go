@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -19,7 +19,7 @@ import (
 
 type testCase struct {
 	name     string
-	scenario func() *scenarios.Scenario
+	scenario func() *schema.Scenario
 }
 
 // builtins reach what few generated scenarios do.
@@ -148,68 +148,68 @@ traffic = [
 ]`
 
 func cases(t *testing.T) (all []testCase) {
-	add := func(name string, seed int, scenario func() *scenarios.Scenario) {
+	add := func(name string, seed int, scenario func() *schema.Scenario) {
 		all = append(all, testCase{name, scenario},
-			testCase{name + "-unfinished", func() *scenarios.Scenario { return unfinished(scenario(), seed) }})
+			testCase{name + "-unfinished", func() *schema.Scenario { return unfinished(scenario(), seed) }})
 	}
 	for i := range testsize.Pick(25, 130) {
-		add(fmt.Sprint("draw-", i), 2*i, func() *scenarios.Scenario { return campaign.Draw(sim.Seed(i)) })
-		add(fmt.Sprint("closeup-", i), 2*i+1, func() *scenarios.Scenario { return campaign.CloseUp(sim.Seed(i), 0) })
+		add(fmt.Sprint("draw-", i), 2*i, func() *schema.Scenario { return campaign.Draw(sim.Seed(i)) })
+		add(fmt.Sprint("closeup-", i), 2*i+1, func() *schema.Scenario { return campaign.CloseUp(sim.Seed(i), 0) })
 	}
 	for i := range testsize.Pick(10, 40) {
-		add(fmt.Sprint("paced-", i), i, func() *scenarios.Scenario {
+		add(fmt.Sprint("paced-", i), i, func() *schema.Scenario {
 			s := campaign.CloseUp(sim.Seed(i), 1)
 			s.Trust.Pacing = new(true)
 			return s
 		})
 	}
 	for i, text := range []string{waitingIntroduction, waitingClaims} {
-		add(fmt.Sprint("paced-waiting-", i), i, func() *scenarios.Scenario { return scenariotest.MustParse(t, text) })
+		add(fmt.Sprint("paced-waiting-", i), i, func() *schema.Scenario { return scenariotest.MustParse(t, text) })
 	}
 	for i, name := range builtins {
-		add(name, i, func() *scenarios.Scenario { return scenariotest.Load(t, name) })
+		add(name, i, func() *schema.Scenario { return scenariotest.Load(t, name) })
 	}
-	add("evictions", 0, func() *scenarios.Scenario { return scenariotest.MustParse(t, scenariotest.Evictions) })
-	add("cut-off", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs) })
-	add("cut-off-sessions", 2, func() *scenarios.Scenario { return scenariotest.MustParse(t, cutOffPairs+"session.enabled = true") })
-	add("unread", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, unreadMessages) })
-	add("junk", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, junk) })
-	add("vectors", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, vectors) })
-	add("runners", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, runners) })
+	add("evictions", 0, func() *schema.Scenario { return scenariotest.MustParse(t, scenariotest.Evictions) })
+	add("cut-off", 1, func() *schema.Scenario { return scenariotest.MustParse(t, cutOffPairs) })
+	add("cut-off-sessions", 2, func() *schema.Scenario { return scenariotest.MustParse(t, cutOffPairs+"session.enabled = true") })
+	add("unread", 1, func() *schema.Scenario { return scenariotest.MustParse(t, unreadMessages) })
+	add("junk", 1, func() *schema.Scenario { return scenariotest.MustParse(t, junk) })
+	add("vectors", 1, func() *schema.Scenario { return scenariotest.MustParse(t, vectors) })
+	add("runners", 1, func() *schema.Scenario { return scenariotest.MustParse(t, runners) })
 	for seed, found := sim.Seed(1000), 0; found < testsize.Pick(5, 25); seed++ {
 		if campaign.Draw(seed).Routing.Stores() {
-			add(fmt.Sprint("stores-", seed), found, func() *scenarios.Scenario { return campaign.Draw(seed) })
+			add(fmt.Sprint("stores-", seed), found, func() *schema.Scenario { return campaign.Draw(seed) })
 			found++
 		}
 	}
 	for i, strategy := range scenariotest.StoreStrategies {
-		add(strategy, i, func() *scenarios.Scenario { return scenariotest.BusyFerry(t, strategy) })
+		add(strategy, i, func() *schema.Scenario { return scenariotest.BusyFerry(t, strategy) })
 	}
 	for i, strategy := range []string{"flood", "managed_flood", "shortest_path", "distance_vector", "epidemic"} {
-		add("radio-"+strategy, i, func() *scenarios.Scenario {
+		add("radio-"+strategy, i, func() *schema.Scenario {
 			return scenariotest.MustParse(t, busyAir+fmt.Sprintf("routing.strategy = %q", strategy))
 		})
 	}
-	add("forgotten-ids", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, forgottenIDs) })
-	add("delayed-until-full", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, delayedUntilFull) })
-	add("young-voters", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, youngVoters) })
-	add("lost-statements", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, lostStatements) })
-	add("refusals", 1, func() *scenarios.Scenario { return scenariotest.MustParse(t, refusals) })
+	add("forgotten-ids", 1, func() *schema.Scenario { return scenariotest.MustParse(t, forgottenIDs) })
+	add("delayed-until-full", 1, func() *schema.Scenario { return scenariotest.MustParse(t, delayedUntilFull) })
+	add("young-voters", 1, func() *schema.Scenario { return scenariotest.MustParse(t, youngVoters) })
+	add("lost-statements", 1, func() *schema.Scenario { return scenariotest.MustParse(t, lostStatements) })
+	add("refusals", 1, func() *schema.Scenario { return scenariotest.MustParse(t, refusals) })
 	for _, c := range [][2]string{{"rare-states", rareStates}, {"outvoted-claim", outvotedClaim}, {"honest-backlog", honestBacklog}, {"held-and-cut", heldAndCut}} {
-		all = append(all, testCase{c[0], func() *scenarios.Scenario { return scenariotest.MustParse(t, c[1]) }})
+		all = append(all, testCase{c[0], func() *schema.Scenario { return scenariotest.MustParse(t, c[1]) }})
 	}
 	for _, keys := range []string{"session.enabled = true", "routing.strategy = 'epidemic'", "routing.strategy = 'contact_graph'"} {
-		all = append(all, testCase{"short-reach " + keys, func() *scenarios.Scenario { return scenariotest.MustParse(t, shortReach+keys) }})
+		all = append(all, testCase{"short-reach " + keys, func() *schema.Scenario { return scenariotest.MustParse(t, shortReach+keys) }})
 	}
-	all = append(all, testCase{"busy-drain", func() *scenarios.Scenario { return must(scenarios.LoadBytes([]byte(busyDrain), "x.toml")) }})
-	return append(all, testCase{"long-whitewash", func() *scenarios.Scenario {
-		return must(scenarios.Load(scenariotest.Files("x.toml", longWhitewash), "x.toml"))
+	all = append(all, testCase{"busy-drain", func() *schema.Scenario { return must(load.Bytes([]byte(busyDrain), "x.toml")) }})
+	return append(all, testCase{"long-whitewash", func() *schema.Scenario {
+		return must(load.File(scenariotest.Files("x.toml", longWhitewash), "x.toml"))
 	}})
 }
 
 // unfinished cuts a scenario short, and adds what leaves work open at either end of the
 // measurement: warm-up, drain, requests, deadlines, slow links and faults without an end.
-func unfinished(s *scenarios.Scenario, seed int) *scenarios.Scenario {
+func unfinished(s *schema.Scenario, seed int) *schema.Scenario {
 	random := rand.New(rand.NewPCG(uint64(seed), 0))
 	sometimes := func() bool { return random.IntN(3) == 0 }
 	percent := func(low, high int) schema.Duration {
@@ -245,7 +245,7 @@ func unfinished(s *scenarios.Scenario, seed int) *scenarios.Scenario {
 		schema.Hold{Links: schema.LinkSet{schema.Drawn(1)}}, schema.Pause{Nodes: schema.NodeList{schema.Drawn(1)}},
 	} {
 		_, needsWire := kind.(schema.Hold) // the nodes of a field may never meet
-		if sometimes() && (!needsWire || slices.ContainsFunc(must(s.Mesh()).Links, func(l topology.MeshLink) bool { return !l.Radio })) {
+		if sometimes() && (!needsWire || slices.ContainsFunc(must(topology.New(s)).Links, func(l topology.MeshLink) bool { return !l.Radio })) {
 			s.Faults = append(s.Faults, schema.Fault{Name: "added-" + schema.KindName(kind), Kind: kind, At: percent(70, 100)})
 		}
 	}

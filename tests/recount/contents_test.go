@@ -46,7 +46,7 @@ type fileRow struct {
 	row  float64
 }
 
-func (r *run) addFiles(contents map[string]content) {
+func (r *countedRun) addFiles(contents map[string]content) {
 	for _, e := range slices.AppendSeq(slices.Clone(r.events), maps.Values(r.firstUnsent)) {
 		if row, is := e.Flow.(float64); is {
 			e.Flow = fileRow{contents[e.ID].file, row}

@@ -47,7 +47,7 @@ func (v *envelope) store(e *event) {
 
 // resumesForgottenBroadcast reports whether an adversary forwards a measured broadcast that the metrics may have
 // forgotten. No event shows that the adversary keeps it, so it seems to have ended with its last delivery or drop.
-func (r *run) resumesForgottenBroadcast(e *event, envelopes map[string]*envelope) bool {
+func (r *countedRun) resumesForgottenBroadcast(e *event, envelopes map[string]*envelope) bool {
 	v := envelopes[e.ID]
 	if e.Misdeed != "delayed" || e.Destination != "*" || e.Flow == nil || len(v.live) > 0 || !r.measured(v.sent) {
 		return false
@@ -62,7 +62,7 @@ func (r *run) resumesForgottenBroadcast(e *event, envelopes map[string]*envelope
 }
 
 // followCopies follows each copy along the causes of events, and sets copies and drops.
-func (r *run) followCopies(m metrics) map[string]*envelope {
+func (r *countedRun) followCopies(m metrics) map[string]*envelope {
 	envelopes := map[string]*envelope{}
 	for _, e := range r.events {
 		v := envelopes[e.ID]

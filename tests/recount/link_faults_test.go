@@ -23,7 +23,7 @@ fault = [
 
 // holdsAndWithdrawals adds the time in holds to the waits of links, and subtracts the packets that
 // links dropped before their transmission began.
-func (r *run) holdsAndWithdrawals(m metrics, envelopes map[string]*envelope) {
+func (r *countedRun) holdsAndWithdrawals(m metrics, envelopes map[string]*envelope) {
 	s, faultsAt := r.newState(), map[int64][]schema.Fault{}
 	for _, e := range r.events {
 		s.apply(e)
@@ -44,7 +44,7 @@ func (r *run) holdsAndWithdrawals(m metrics, envelopes map[string]*envelope) {
 
 // addStillHeld adds the ages of the packets in a hold. Events don't say which link a packet waits for,
 // so that is known only if its sender has no other place for it.
-func (r *run) addStillHeld(m metrics, ends pair, held []pair, envelopes map[string]*envelope) {
+func (r *countedRun) addStillHeld(m metrics, ends pair, held []pair, envelopes map[string]*envelope) {
 	if r.node(ends[0]).Radio || countIf(held, func(l pair) bool { return l[0] == ends[0] }) > 1 ||
 		slices.ContainsFunc(r.mesh.Links, func(l topology.MeshLink) bool { return r.nodes[l.From] == ends[0] && l.QueuePolicy != "drop_tail" }) {
 		m.set(linkKey(ends), metrics{"wait_ns": unknown{}, "wait_max_ns": unknown{}})
@@ -59,7 +59,7 @@ func (r *run) addStillHeld(m metrics, ends pair, held []pair, envelopes map[stri
 }
 
 // linkSettings returns the settings of the link from an event's node to its peer.
-func (r *run) linkSettings(e *event) schema.Link {
+func (r *countedRun) linkSettings(e *event) schema.Link {
 	for _, l := range r.mesh.Links {
 		if (pair{r.nodes[l.From], r.nodes[l.To]}) == e.pair() {
 			return l.Link

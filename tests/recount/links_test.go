@@ -22,7 +22,7 @@ type linkStats struct {
 }
 
 // links sets the metrics of links and of control traffic.
-func (r *run) links(m metrics) {
+func (r *countedRun) links(m metrics) {
 	stats, s, faultsAt := map[pair]*linkStats{}, r.newState(), map[int64][]schema.Fault{}
 	for _, l := range r.mesh.Links {
 		stats[pair{r.nodes[l.From], r.nodes[l.To]}] = &linkStats{Link: l.Link}
@@ -111,7 +111,7 @@ func controlGroup(name string) string {
 }
 
 // changed returns the settings of a link under some faults.
-func (r *run) changed(link schema.Link, ends pair, faults []schema.Fault) schema.Link {
+func (r *countedRun) changed(link schema.Link, ends pair, faults []schema.Fault) schema.Link {
 	for _, f := range faults {
 		if f, ok := f.Kind.(schema.LinkChange); ok && slices.Contains(r.linksOf(f.Links), ends) {
 			link.Latency = *cmp.Or(f.Set.Latency, &link.Latency)
@@ -124,7 +124,7 @@ func (r *run) changed(link schema.Link, ends pair, faults []schema.Fault) schema
 
 // noteRevisions marks the links whose unsent copies an event may drop or reschedule. No event
 // shows that for a copy that the link has lost already.
-func (r *run) noteRevisions(e *event, stats map[pair]*linkStats, before, after []schema.Fault) {
+func (r *countedRun) noteRevisions(e *event, stats map[pair]*linkStats, before, after []schema.Fault) {
 	if !e.is("fault_begin", "fault_end", "link_down", "node_down") {
 		return
 	}
@@ -162,7 +162,7 @@ func (l *linkStats) transmit(settings schema.Link, size, wait, took int64) {
 	l.profiled = l.profiled || profile || ownProfile
 }
 
-func (r *run) link(m metrics, ends pair, l *linkStats) {
+func (r *countedRun) link(m metrics, ends pair, l *linkStats) {
 	name := "links.by." + ends[0] + "->" + ends[1]
 	m.set(name, metrics{
 		"copies": l.copies, "transmissions": l.transmissions, "bytes": l.bytes, "drops": l.drops,

@@ -11,7 +11,7 @@ import (
 
 // lossCause returns the cause in traffic.lost_by for a receiver of an envelope whose copies have
 // all ended. It follows the trace's delivery_missed events, after checking them.
-func (r *run) lossCause(v *envelope, receiver string) string {
+func (r *countedRun) lossCause(v *envelope, receiver string) string {
 	var miss *event
 	for _, e := range r.misses[v.sent.ID] {
 		if slices.Contains(e.Receivers, receiver) {
@@ -41,18 +41,18 @@ func (r *run) lossCause(v *envelope, receiver string) string {
 	return cause
 }
 
-func (r *run) floods(v *envelope) bool {
+func (r *countedRun) floods(v *envelope) bool {
 	return v.sent.Destination == "*" || r.hasRoles()
 }
 
 // hasRoles reports whether the strategy floods all messages. Under the others, mute nodes relay broadcasts too.
-func (r *run) hasRoles() bool {
+func (r *countedRun) hasRoles() bool {
 	return slices.Contains([]string{"flood", "gossip", "managed_flood"}, r.Routing.Strategy)
 }
 
 // checkNearest searches backwards from the receiver, among the nodes that never got the message.
 // If that finds a relay with the message, the miss must be on one of the nearest links from one.
-func (r *run) checkNearest(v *envelope, receiver string, miss *event) string {
+func (r *countedRun) checkNearest(v *envelope, receiver string, miss *event) string {
 	holders := r.holders(v)
 	if holders[receiver] { // its handler refused the message
 		return ""
@@ -85,7 +85,7 @@ func (r *run) checkNearest(v *envelope, receiver string, miss *event) string {
 }
 
 // holders returns the nodes that accepted a message.
-func (r *run) holders(v *envelope) map[string]bool {
+func (r *countedRun) holders(v *envelope) map[string]bool {
 	afterAdmission := []string{"hop_limit", "loop", "no_route", "unknown_peer", "adversary", "stale", "replay", "identity_conflict", "unknown_type", "session", "program"}
 	holders := map[string]bool{v.sent.Origin: true}
 	for _, e := range r.events {

@@ -17,7 +17,7 @@ traffic = [{ rate = "1/s" }]
 `
 
 // mobility sets the metrics of a field. They ignore faults, so they follow from the scenario alone.
-func (r *run) mobility(m metrics) {
+func (r *countedRun) mobility(m metrics) {
 	if _, field := r.Topology.Kind.(schema.FieldTopology); !field {
 		return
 	}

@@ -58,7 +58,7 @@ type radioWait struct {
 }
 
 // radioWaits lists the acts of nodes with a radio.
-func (r *run) radioWaits() []*radioWait {
+func (r *countedRun) radioWaits() []*radioWait {
 	if r.waits != nil || r.mesh.Radio == nil {
 		return r.waits
 	}
@@ -84,7 +84,7 @@ func (r *run) radioWaits() []*radioWait {
 
 // idleAccess returns what a frame adds to the unloaded delay besides its air time, by "Radios" in
 // docs/spec/verdicts.md.
-func (r *run) idleAccess(frame *event) int64 {
+func (r *countedRun) idleAccess(frame *event) int64 {
 	if frame.Kind != "radio_frame" {
 		return 0
 	}
@@ -111,7 +111,7 @@ func onAir(frames []*event, from, to int64) (total int64) {
 
 // framesAt returns the frames that each node sent, and those that it sent or was in range of. The
 // second result is nil if links go down, since events don't show all such changes.
-func (r *run) framesAt() (sent, near map[string][]*event) {
+func (r *countedRun) framesAt() (sent, near map[string][]*event) {
 	sent, near = map[string][]*event{}, map[string][]*event{}
 	s, constant := r.newState(), len(r.mesh.Contacts) == 0
 	for _, e := range r.events {
@@ -138,13 +138,13 @@ func (r *run) framesAt() (sent, near map[string][]*event) {
 }
 
 // isAck reports whether a frame is a radio's acknowledgement, or carries one of managed flooding.
-func (r *run) isAck(frame *event) bool {
+func (r *countedRun) isAck(frame *event) bool {
 	act := r.bySeq[frame.Cause]
 	return frame.Ack || act.Type == "FLOOD_ACK" && act.Flow == nil
 }
 
 // radio sets the metrics of the channel.
-func (r *run) radio(m metrics, envelopes map[string]*envelope) {
+func (r *countedRun) radio(m metrics, envelopes map[string]*envelope) {
 	if r.mesh.Radio == nil {
 		return
 	}
@@ -172,7 +172,7 @@ func (r *run) radio(m metrics, envelopes map[string]*envelope) {
 	r.airWaits(m)
 }
 
-func (r *run) airTimes(m metrics) {
+func (r *countedRun) airTimes(m metrics) {
 	sent, near := r.framesAt()
 	var sending, busy, measured []int64
 	var worstHour int64
@@ -210,7 +210,7 @@ func (r *run) airTimes(m metrics) {
 }
 
 // airWaits sets radio.wait_ns, and the times of the radio links.
-func (r *run) airWaits(m metrics) {
+func (r *countedRun) airWaits(m metrics) {
 	var finished, ages []int64
 	access, byNode := int64(r.mesh.Radio.IdleAccess()), map[string]linkStats{}
 	for _, w := range r.radioWaits() {

@@ -11,6 +11,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/trace"
@@ -57,8 +58,8 @@ func (e *event) forgets() bool {
 	return e.Kind == "node_up" && (e.Lose == "state" || e.Lose == "identity")
 }
 
-// run is all that the evaluator knows: the trace and the settings.
-type run struct {
+// countedRun is all that the evaluator knows: the trace and the settings.
+type countedRun struct {
 	*schema.Scenario // with defaults, and with random nodes and links resolved
 	mesh             *scenarios.Mesh
 	nodes            []string
@@ -74,16 +75,16 @@ type run struct {
 }
 
 // record runs a scenario with a trace, and returns the evaluator's input.
-func record(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *run {
-	header, err := s.TraceHeader()
+func record(t *testing.T, s *schema.Scenario, o scenarios.Options) *countedRun {
+	header, err := run.TraceHeader(s)
 	require.NoError(t, err)
-	filter, err := s.TraceFilter("all", 0, 0, nil)
+	filter, err := run.TraceFilter(s, "all", 0, 0, nil)
 	require.NoError(t, err)
 	var lines bytes.Buffer
 	o.Trace = func(names []string) (*trace.Writer, error) {
 		return trace.NewWriter(&lines, names, header, filter)
 	}
-	_, err = s.Run(o)
+	_, err = run.Run(s, o)
 	require.NoError(t, err)
 
 	r := settings(t, s)
@@ -111,13 +112,13 @@ func record(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *run {
 	return r
 }
 
-func settings(t *testing.T, s *scenarios.Scenario) *run {
-	resolved, err := assemble.Resolved((*schema.Scenario)(s))
+func settings(t *testing.T, s *schema.Scenario) *countedRun {
+	resolved, err := assemble.Resolved(s)
 	require.NoError(t, err)
-	mesh, err := s.Mesh()
+	mesh, err := topology.New(s)
 	require.NoError(t, err)
-	r := &run{
-		Scenario: resolved.WithDefaults(), mesh: mesh, nodes: mesh.IDs(), adversaries: s.Misconducts(mesh),
+	r := &countedRun{
+		Scenario: resolved.WithDefaults(), mesh: mesh, nodes: mesh.IDs(), adversaries: assemble.Misconducts(s, mesh),
 		dishonest: map[string]bool{}, bySeq: map[int64]*event{}, misses: map[string][]*event{}, warmup: int64(s.Measure.Warmup), end: int64(s.Duration),
 		firstUnsent: map[string]*event{},
 	}
@@ -129,12 +130,12 @@ func settings(t *testing.T, s *scenarios.Scenario) *run {
 	return r
 }
 
-func (r *run) honest(nodes ...string) bool {
+func (r *countedRun) honest(nodes ...string) bool {
 	return !slices.ContainsFunc(nodes, func(n string) bool { return r.dishonest[n] })
 }
 
 // count returns the number of events of a kind since the warm-up that meet all conditions.
-func (r *run) count(kind string, conditions ...func(*event) bool) int {
+func (r *countedRun) count(kind string, conditions ...func(*event) bool) int {
 	return countIf(r.events, func(e *event) bool {
 		return e.Kind == kind && e.T >= r.warmup && !slices.ContainsFunc(conditions, func(c func(*event) bool) bool { return !c(e) })
 	})
@@ -142,7 +143,7 @@ func (r *run) count(kind string, conditions ...func(*event) bool) int {
 
 // countDrops is count for dropped packets and suppressed transmissions. A packet that is dropped
 // because its transmissions were suppressed counts only as those.
-func (r *run) countDrops(conditions ...func(*event) bool) int {
+func (r *countedRun) countDrops(conditions ...func(*event) bool) int {
 	explained := map[string]bool{}
 	key := func(e *event) string { return fmt.Sprint(e.ID, e.Node, e.Cause) }
 	for _, e := range r.events {
@@ -165,12 +166,12 @@ func countIf[T any](list []T, is func(T) bool) (n int) {
 
 // state is what node and fault events have said so far.
 type state struct {
-	*run
+	*countedRun
 	up     map[string]bool
 	active []schema.Fault // in the order in which they began; replaced, never modified
 }
 
-func (r *run) newState() *state { return &state{run: r, up: map[string]bool{}} }
+func (r *countedRun) newState() *state { return &state{countedRun: r, up: map[string]bool{}} }
 
 func (s *state) apply(e *event) {
 	named := func(f schema.Fault) bool { return f.Name == e.Name }
@@ -200,16 +201,18 @@ func (s *state) paused(node string) bool {
 	})
 }
 
-func (r *run) node(id string) topology.MeshNode { return r.mesh.Nodes[slices.Index(r.nodes, id)] }
+func (r *countedRun) node(id string) topology.MeshNode {
+	return r.mesh.Nodes[slices.Index(r.nodes, id)]
+}
 
-func (r *run) linksOf(set schema.LinkSet) (links []pair) {
+func (r *countedRun) linksOf(set schema.LinkSet) (links []pair) {
 	for _, l := range must(r.mesh.Resolve(set)) {
 		links = append(links, pair{r.nodes[l.From], r.nodes[l.To]})
 	}
 	return links
 }
 
-func (r *run) lists(list schema.NodeList, node string) bool {
+func (r *countedRun) lists(list schema.NodeList, node string) bool {
 	id, _ := r.mesh.Lookup(node)
 	return len(list) > 0 && slices.Contains(must(r.mesh.ResolveNodes(list)), id)
 }

@@ -2,7 +2,7 @@ package recount
 
 // stores sets the store metrics. It follows the causes of events: a packet has arrived if a node
 // reacts to its transmission, and a stored copy is known by its first store_put.
-func (r *run) stores(m metrics, envelopes map[string]*envelope) {
+func (r *countedRun) stores(m metrics, envelopes map[string]*envelope) {
 	if !r.Routing.Stores() {
 		return
 	}
@@ -50,4 +50,6 @@ func (r *run) stores(m metrics, envelopes map[string]*envelope) {
 }
 
 // inWindow reports whether an event is between the warm-up and the drain.
-func (r *run) inWindow(e *event) bool { return e.T >= r.warmup && e.T <= r.end-int64(r.Measure.Drain) }
+func (r *countedRun) inWindow(e *event) bool {
+	return e.T >= r.warmup && e.T <= r.end-int64(r.Measure.Drain)
+}

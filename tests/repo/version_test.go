@@ -7,11 +7,12 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 )
 
 // Package managers tell releases apart only by their versions.
 func TestTheVersionFollowsTheEngine(t *testing.T) {
-	assert.Regexp(t, fmt.Sprintf(`^0\.%d\.\d+$`, scenarios.Engine), scenarios.Version)
-	assert.Equal(t, []string{scenarios.Version}, commands(t, "examples/sweep-job.yaml", `image: meshsim:(\S+)`))
-	assert.Equal(t, []string{scenarios.Version}, commands(t, "CHANGELOG.md", `\n## (\S+)`))
+	assert.Regexp(t, fmt.Sprintf(`^0\.%d\.\d+$`, scenarios.Engine), run.Version)
+	assert.Equal(t, []string{run.Version}, commands(t, "examples/sweep-job.yaml", `image: meshsim:(\S+)`))
+	assert.Equal(t, []string{run.Version}, commands(t, "CHANGELOG.md", `\n## (\S+)`))
 }

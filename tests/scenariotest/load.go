@@ -6,8 +6,11 @@ import (
 
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -40,8 +43,8 @@ func Files(files ...string) fstest.MapFS {
 }
 
 // Graph is the mesh of a scenario, also as a graph.
-func Graph(t TestingT, s *scenarios.Scenario) (*scenarios.Mesh, *graph.Graph) {
-	m, err := s.Mesh()
+func Graph(t TestingT, s *schema.Scenario) (*scenarios.Mesh, *graph.Graph) {
+	m, err := topology.New(s)
 	must(t, m, err)
 	g, err := m.Graph()
 	return m, must(t, g, err)
@@ -57,25 +60,25 @@ func Arrows(m *scenarios.Mesh) string {
 }
 
 // Warnings are those of a scenario, one a line.
-func Warnings(s *scenarios.Scenario) string {
+func Warnings(s *schema.Scenario) string {
 	var lines []string
-	for _, w := range s.Warnings() {
+	for _, w := range run.InputWarnings(s) {
 		lines = append(lines, w.String())
 	}
 	return strings.Join(lines, "\n")
 }
 
 // Load is a built-in scenario, or one of a file.
-func Load(t TestingT, name string, options ...scenarios.Option) *scenarios.Scenario {
-	s, err := scenarios.Load(nil, name, options...)
+func Load(t TestingT, name string, options ...schema.Option) *schema.Scenario {
+	s, err := load.File(nil, name, options...)
 	return must(t, s, err)
 }
 
 // Reread writes a scenario in its self-contained form, and loads that.
-func Reread(t TestingT, s *scenarios.Scenario, options ...scenarios.Option) *scenarios.Scenario {
-	whole, err := s.SelfContained()
+func Reread(t TestingT, s *schema.Scenario, options ...schema.Option) *schema.Scenario {
+	whole, err := assemble.SelfContained(s)
 	text := must(t, whole, err).TOML()
-	again, err := scenarios.LoadBytes(text, "whole.toml", options...)
+	again, err := load.Bytes(text, "whole.toml", options...)
 	if err != nil {
 		t.Errorf("%v in:\n%s", err, text)
 		t.FailNow()
@@ -84,8 +87,8 @@ func Reread(t TestingT, s *scenarios.Scenario, options ...scenarios.Option) *sce
 }
 
 // Run runs a scenario, which must keep all invariants, and check them.
-func Run(t TestingT, s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
-	result, err := s.Run(o)
+func Run(t TestingT, s *schema.Scenario, o scenarios.Options) *scenarios.Result {
+	result, err := run.Run(s, o)
 	must(t, result, err)
 	for _, i := range result.Invariants {
 		if i.Verdict != scenarios.Passed {
@@ -102,14 +105,14 @@ func Run(t TestingT, s *scenarios.Scenario, o scenarios.Options) *scenarios.Resu
 
 // Events runs a text with overrides and returns its result and all events.
 func Events(t TestingT, text string, set ...string) (*scenarios.Result, []trace.Event) {
-	s, err := scenarios.LoadBytes([]byte(text), "x.toml", scenarios.WithSet(set...))
+	s, err := load.Bytes([]byte(text), "x.toml", scenarios.WithSet(set...))
 	must(t, s, err)
 	record := &analysis.Recording{}
 	return Run(t, s, scenarios.Options{Sinks: []trace.Sink{record}}), record.Events
 }
 
 // World is the world of a scenario at time 0, for tests that run it in steps.
-func World(t TestingT, s *scenarios.Scenario, o scenarios.Options) *world.World {
-	w, err := run.World((*schema.Scenario)(s), o)
+func World(t TestingT, s *schema.Scenario, o scenarios.Options) *world.World {
+	w, err := run.World(s, o)
 	return must(t, w, err)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -27,7 +28,7 @@ func (r *Recorder) Emit(e *trace.Event) {
 }
 
 // Record calls Run with a Recorder for the given kinds.
-func Record(t TestingT, s *scenarios.Scenario, kinds ...trace.Kind) ([]trace.Event, *scenarios.Result) {
+func Record(t TestingT, s *schema.Scenario, kinds ...trace.Kind) ([]trace.Event, *scenarios.Result) {
 	r := &Recorder{Kinds: kinds}
 	result := Run(t, s, scenarios.Options{Sinks: []trace.Sink{r}})
 	return r.Events, result

@@ -2,7 +2,7 @@ package scenariotest
 
 import (
 	"meshsim/internal/protocol/strategy"
-	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // StoreStrategies are the strategies that store, carry and forward messages.
@@ -27,14 +27,14 @@ c,b,8.5s,9s
 `
 
 // Ferry returns a scenario of ten seconds with a contact plan, a strategy and further keys.
-func Ferry(t TestingT, strategy, text string) *scenarios.Scenario {
+func Ferry(t TestingT, strategy, text string) *schema.Scenario {
 	return MustParse(t, `topology = { kind = "contacts", path = "ferry.csv" }
 link.latency = "10ms"
 routing.strategy = "`+strategy+"\"\n"+text, "ferry.csv", ferryContacts)
 }
 
 // BusyFerry is a Ferry in which messages are delivered, evicted and lost, expire, and wait at the end.
-func BusyFerry(t TestingT, strategy string) *scenarios.Scenario {
+func BusyFerry(t TestingT, strategy string) *schema.Scenario {
 	broadcasts := ""
 	if strategy == "epidemic" {
 		broadcasts = `, { from = "a", to = "*", arrivals = "periodic", interval = "2s" }`

@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
 
@@ -17,8 +19,8 @@ link.loss = "60%"
 traffic = [{ from = "n0", to = "n1", interval = "100ms" }]
 `
 
-func loadLossyPair(file, expr string) (*scenarios.Scenario, error) {
-	return scenarios.LoadBytes([]byte(lossyPair+`expect = [{ at_end = "`+expr+`" }]`), file)
+func loadLossyPair(file, expr string) (*schema.Scenario, error) {
+	return load.Bytes([]byte(lossyPair+`expect = [{ at_end = "`+expr+`" }]`), file)
 }
 
 func TestCheckThatCannotFailIsRefusedOrVacuous(t *testing.T) {

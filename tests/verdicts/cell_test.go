@@ -12,7 +12,9 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
@@ -98,7 +100,7 @@ func (o *outcome) Emit(e *trace.Event) {
 // run runs the cell. It returns nil if the scenario is refused.
 func (c cell) run(t *testing.T) *outcome {
 	files := scenariotest.Files("cell.toml", c.text(), "routes.csv", c.shape.routes(), "tracks.csv", "time,node,x,y\n"+c.shape.tracks)
-	s, err := scenarios.Load(files, "cell.toml")
+	s, err := load.File(files, "cell.toml")
 	if errors.As(err, new(schema.Errors)) {
 		if *showRefusals {
 			t.Logf("%v: %v", c, err)
@@ -106,7 +108,7 @@ func (c cell) run(t *testing.T) *outcome {
 		return nil
 	}
 	require.NoError(t, err, c)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err, c)
 	o := &outcome{}
 	for i, node := range m.Nodes {

@@ -12,6 +12,8 @@ import (
 	"meshsim/explain"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 )
@@ -36,9 +38,9 @@ const (
 )
 
 // crowdWith loads smallCrowd with overrides that spaces separate.
-func crowdWith(t *testing.T, set string, more ...string) *scenarios.Scenario {
+func crowdWith(t *testing.T, set string, more ...string) *schema.Scenario {
 	t.Helper()
-	s, err := scenarios.LoadReader(nil, strings.NewReader(smallCrowd), "x.toml", scenarios.WithSet(append(strings.Fields(set), more...)...))
+	s, err := load.Reader(nil, strings.NewReader(smallCrowd), "x.toml", scenarios.WithSet(append(strings.Fields(set), more...)...))
 	require.NoError(t, err, set)
 	return s
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
@@ -84,9 +85,9 @@ func TestImplicitConsentKeepsItsEffect(t *testing.T) {
 }
 
 func TestConsentInCopiesAndGoCode(t *testing.T) {
-	original, err := scenarios.LoadBytes([]byte("version = 5\n"+consentRequests), "x.toml")
+	original, err := load.Bytes([]byte("version = 5\n"+consentRequests), "x.toml")
 	require.NoError(t, err)
-	s, err := original.With(scenarios.WithSeed(2))
+	s, err := load.With(original, scenarios.WithSeed(2))
 	require.NoError(t, err)
 	assert.Empty(t, refusalOf(s), "the original's grant is explicit")
 	assert.Empty(t, refusalOf(loadAs(t, "x.toml", string(original.TOML()))), "the canonical form keeps it")
@@ -98,7 +99,7 @@ func TestConsentInCopiesAndGoCode(t *testing.T) {
 func TestKeptFilesMayOmitConsent(t *testing.T) {
 	text := "version = 5\n" + strings.Replace(consentRequests, `, consent = "granted"`, "", 1)
 	for name, isRefused := range map[string]bool{"x.toml": true, "x.kept.toml": false} {
-		s, err := scenarios.LoadBytes([]byte(text), name)
+		s, err := load.Bytes([]byte(text), name)
 		require.NoError(t, err)
 		assert.Equal(t, isRefused, strings.Contains(refusalOf(s), implicitGrant), name)
 	}

@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
 	"meshsim/verdict/expect"
 )
@@ -53,7 +55,7 @@ fault = [{ kind = "crash", nodes = "n0", at = "6s", until = "9999500us", lose = 
 	for statements, converged := range map[int]bool{1: true, 2: false} {
 		s := scenariotest.MustParse(t, fmt.Sprintf(text, statements))
 		for _, secondCore := range []bool{false, true} {
-			r, err := s.Run(scenarios.Options{SecondCore: secondCore})
+			r, err := run.Run(s, scenarios.Options{SecondCore: secondCore})
 			require.NoError(t, err)
 			assert.Equal(t, converged, r.Metrics.Trust.Converged, "%d statements, second core: %v", statements, secondCore)
 		}
@@ -85,7 +87,7 @@ expect = [{ at_end = "trust.converged" }]
 		{[]string{"traffic[0].count=2"}, 12, expect.Passed},
 		{[]string{"handshake.auto=all"}, 12, expect.Passed},
 	} {
-		s, err := scenarios.Load(scenariotest.Files("x.toml", mesh), "x.toml", scenarios.WithSet(c.set...))
+		s, err := load.File(scenariotest.Files("x.toml", mesh), "x.toml", scenarios.WithSet(c.set...))
 		require.NoError(t, err)
 		r := scenariotest.Run(t, s, scenarios.Options{})
 		assert.Equal(t, c.trusted, r.Metrics.Trust.Levels.Trusted, c.set)
@@ -123,7 +125,7 @@ func TestTrustAfterRepeatedRestarts(t *testing.T) {
 		{"fault=[" + churn + "}]", false, 0},
 		{"fault=[" + churn + `,until="52s"}]`, true, 0},
 	} {
-		s, err := scenarios.Load(scenariotest.Files("x.toml", twoRestarts), "x.toml", scenarios.WithSet(c.set))
+		s, err := load.File(scenariotest.Files("x.toml", twoRestarts), "x.toml", scenarios.WithSet(c.set))
 		require.NoError(t, err)
 		got := scenariotest.Run(t, s, scenarios.Options{}).Metrics.Trust
 		assert.Equal(t, c.converged, got.Converged, c.set)

@@ -7,23 +7,23 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 )
 
 // isolation says whether the host of n0 is strict, and which hosts have a private disk.
 type isolation struct{ strict, n0, n1 bool }
 
-func isolationOf(s *scenarios.Scenario) isolation {
-	full := (*schema.Scenario)(s).WithDefaults()
+func isolationOf(s *schema.Scenario) isolation {
+	full := s.WithDefaults()
 	isPrivate := assemble.DiskIndex(full)
 	return isolation{full.NodeDefaults.Strict, isPrivate("n0"), isPrivate("n1")}
 }
 
 func TestFunctionHostsAreIsolatedExceptInOlderRecords(t *testing.T) {
-	load := func(name, text string) *scenarios.Scenario {
-		s, err := scenarios.LoadBytes([]byte(text), name)
+	load := func(name, text string) *schema.Scenario {
+		s, err := load.Bytes([]byte(text), name)
 		require.NoError(t, err, text)
 		return s
 	}
@@ -44,6 +44,6 @@ func TestFunctionHostsAreIsolatedExceptInOlderRecords(t *testing.T) {
 		}
 	}
 
-	literal := &scenarios.Scenario{Duration: time.Second, NodeDefaults: schema.NodeDefaults{Go: "p"}}
+	literal := &schema.Scenario{Duration: time.Second, NodeDefaults: schema.NodeDefaults{Go: "p"}}
 	assert.Equal(t, isolated, isolationOf(literal))
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 )
 
@@ -25,7 +26,7 @@ const farLinkCut = `fault = [{ kind = "link_down", links = ["n0-n1"], at = "5s" 
 
 func runWithExpectation(t *testing.T, text, keys string) *scenarios.Result {
 	t.Helper()
-	s, err := scenarios.Load(scenariotest.Files("x.toml", text+"expect = [{"+keys+"}]"), "x.toml")
+	s, err := load.File(scenariotest.Files("x.toml", text+"expect = [{"+keys+"}]"), "x.toml")
 	require.NoError(t, err, keys)
 	return scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
 }
@@ -72,7 +73,7 @@ func TestEventuallyBeforeTheFaultWarns(t *testing.T) {
 
 	for faults, hint := range map[string]string{"": `did you mean "by"`, farLinkCut: "use settles with after and limit"} {
 		text := twoSenders + faults + "expect = [{" + routeUp + `, within = "5s" }]`
-		_, err := scenarios.Load(scenariotest.Files("x.toml", text), "x.toml")
+		_, err := load.File(scenariotest.Files("x.toml", text), "x.toml")
 		assert.ErrorContains(t, err, hint)
 	}
 }
@@ -126,7 +127,7 @@ fault = [{ kind = "isolate", nodes = "n0", at = "10.5s" }]
 
 func TestACountOfDeliveriesCanHideCrashedSenders(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.Load(scenariotest.Files("s.toml", `version = 5
+	s, err := load.File(scenariotest.Files("s.toml", `version = 5
 duration = "20s"
 topology = { kind = "line", nodes = 2 }
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s" }]

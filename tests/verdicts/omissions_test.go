@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 )
 
@@ -70,7 +71,7 @@ traffic = [{ from = "n1..n4", to = "n0", rate = "40/s", size = 1000 }]`,
 
 func (c omittingRun) judge(t *testing.T, keys string) *scenarios.Result {
 	const loop = "node,destination,next\nn0,n3,n1\nn1,n3,n2\nn2,n3,n1\n"
-	s, err := scenarios.Load(scenariotest.Files("s.toml", c.scenario+"\n"+keys, "loop.csv", loop), "s.toml")
+	s, err := load.File(scenariotest.Files("s.toml", c.scenario+"\n"+keys, "loop.csv", loop), "s.toml")
 	require.NoError(t, err)
 	return scenariotest.Run(t, s, scenarios.Options{})
 }

@@ -9,29 +9,32 @@ import (
 
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
-func loadAs(t *testing.T, name, text string, set ...string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte(text), name, scenarios.WithSet(set...))
+func loadAs(t *testing.T, name, text string, set ...string) *schema.Scenario {
+	s, err := load.Bytes([]byte(text), name, scenarios.WithSet(set...))
 	require.NoError(t, err)
 	return s
 }
 
 // refusalOf returns why a scenario doesn't run, or "".
-func refusalOf(s *scenarios.Scenario) string {
-	if _, err := s.Run(scenarios.Options{}); err != nil {
+func refusalOf(s *schema.Scenario) string {
+	if _, err := run.Run(s, scenarios.Options{}); err != nil {
 		return err.Error()
 	}
 	return ""
 }
 
-func verdictsOfRun(t *testing.T, s *scenarios.Scenario) (verdicts []string) {
-	r, err := s.Run(scenarios.Options{})
+func verdictsOfRun(t *testing.T, s *schema.Scenario) (verdicts []string) {
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	for _, x := range r.Expectations {
 		verdicts = append(verdicts, x.Verdict)
@@ -63,7 +66,7 @@ func TestATimedRecoveryNeedsAStrategy(t *testing.T) {
 		`{ within = "node('n3').up", after = "f2", limit = "1s" }`:                           false,
 		`{ at_end = "traffic.availability >= '90%'" }`:                                       false,
 	} {
-		_, err := loadAs(t, "x.toml", idealFailover, "expect=["+check+"]").Validate()
+		_, err := run.Validate(loadAs(t, "x.toml", idealFailover, "expect=["+check+"]"))
 		if isRefused {
 			assert.ErrorContains(t, err, refusal, check)
 		} else {
@@ -73,10 +76,10 @@ func TestATimedRecoveryNeedsAStrategy(t *testing.T) {
 
 	omitted := loadAs(t, "x.toml", idealFailover)
 	assert.Regexp(t, `"link_state".*"shortest_path"`, refusalOf(omitted))
-	copied, err := omitted.With(scenarios.WithSeed(2))
+	copied, err := load.With(omitted, scenarios.WithSeed(2))
 	require.NoError(t, err)
 	assert.Contains(t, refusalOf(copied), refusal)
-	_, err = (&campaign.Campaign{Scenario: omitted, Runs: 1}).Run()
+	_, err = (&campaign.Campaign{Scenario: (*scenarios.Scenario)(omitted), Runs: 1}).Run()
 	assert.ErrorContains(t, err, refusal)
 
 	omitted.Routing.Strategy = "shortest_path"
@@ -124,7 +127,7 @@ func TestTotalLossUnderETXTimesNoFailover(t *testing.T) {
 
 func TestGeneratedLossRunsUnderETX(t *testing.T) {
 	s := loadAs(t, "x.toml", visibleCut, "fault=[]", `expect=[{at_end="traffic.sent > 0"}]`)
-	r, err := (&campaign.Campaign{Scenario: s, Runs: 4, Faults: true, FaultKinds: []string{"loss", "oneway_link"}}).Run()
+	r, err := (&campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Runs: 4, Faults: true, FaultKinds: []string{"loss", "oneway_link"}}).Run()
 	require.NoError(t, err)
 	assert.Empty(t, r.Signatures)
 }
@@ -154,13 +157,13 @@ func TestARestartOfGoCodeNeedsLose(t *testing.T) {
 		}
 		return []mesh.Protocol{&forgetfulCounter{}}, nil
 	}}
-	with := func(kind schema.FaultKind, until time.Duration) *scenarios.Scenario {
-		s := &scenarios.Scenario{
+	with := func(kind schema.FaultKind, until time.Duration) *schema.Scenario {
+		s := &schema.Scenario{
 			Duration: 30 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}},
 			Faults:  []schema.Fault{{Kind: kind, At: 20 * time.Second, Until: until}},
 			Expects: []schema.Expect{{AtEnd: "program('n1').count >= 25"}},
 		}
-		return s.WithNodes(code)
+		return assemble.WithNodes(s, code)
 	}
 	const restart = 22 * time.Second
 	n1 := schema.NodeList{"n1"}
@@ -168,37 +171,37 @@ func TestARestartOfGoCodeNeedsLose(t *testing.T) {
 	omitted := with(schema.NodeCrash{Nodes: n1}, restart)
 	assert.Contains(t, refusalOf(omitted), refusal)
 	assert.Contains(t, refusalOf(with(schema.Churn{Nodes: n1, MeanUp: time.Millisecond, MeanDown: time.Second}, restart)), refusal)
-	_, err := (&campaign.Campaign{Scenario: omitted, Runs: 1}).Run()
+	_, err := (&campaign.Campaign{Scenario: (*scenarios.Scenario)(omitted), Runs: 1}).Run()
 	assert.ErrorContains(t, err, refusal)
 
 	assert.Empty(t, refusalOf(with(schema.NodeCrash{Nodes: n1}, 0)), "it never restarts")
 	assert.Empty(t, refusalOf(with(schema.NodeCrash{Nodes: schema.NodeList{"n0"}}, restart)), "n0 is built in")
-	assert.Empty(t, refusalOf(loadAs(t, "x.fail.toml", string(omitted.TOML()), "expect=[]").WithNodes(code)), "a record opens")
+	assert.Empty(t, refusalOf(assemble.WithNodes(loadAs(t, "x.fail.toml", string(omitted.TOML()), "expect=[]"), code)), "a record opens")
 
 	for lose, want := range map[string]string{"nothing": "passed", "state": "failed"} {
-		s, err := with(schema.NodeCrash{Nodes: n1, Lose: lose}, restart).With(scenarios.WithSeed(2))
+		s, err := load.With(with(schema.NodeCrash{Nodes: n1, Lose: lose}, restart), scenarios.WithSeed(2))
 		require.NoError(t, err)
 		assert.Equal(t, []string{want}, verdictsOfRun(t, s), lose)
 	}
 
 	generated := with(schema.NodeCrash{Nodes: n1}, 0)
 	generated.Faults, generated.Expects = nil, []schema.Expect{{AtEnd: "program('n1').count >= 0"}}
-	r, err := (&campaign.Campaign{Scenario: generated, Runs: 3, Faults: true, FaultKinds: []string{"crash_keep_state"}}).Run()
+	r, err := (&campaign.Campaign{Scenario: (*scenarios.Scenario)(generated), Runs: 3, Faults: true, FaultKinds: []string{"crash_keep_state"}}).Run()
 	require.NoError(t, err)
 	assert.Empty(t, r.Signatures)
 }
 
 func TestLiteralsWithTwoReadingsAreRefused(t *testing.T) {
-	for name, edit := range map[string]func(*scenarios.Scenario){
-		"scenario:link.loss:almost_zero": func(s *scenarios.Scenario) { s.Link.Loss = 30 },
-		"scenario:link.burst_loss:no_bad_state": func(s *scenarios.Scenario) {
+	for name, edit := range map[string]func(*schema.Scenario){
+		"scenario:link.loss:almost_zero": func(s *schema.Scenario) { s.Link.Loss = 30 },
+		"scenario:link.burst_loss:no_bad_state": func(s *schema.Scenario) {
 			s.Link.BurstLoss = schema.BurstLoss{P: sim.Percent(20), R: sim.Percent(20)}
 		},
-		"scenario:action[0].clarity:zero_clarity": func(s *scenarios.Scenario) {
+		"scenario:action[0].clarity:zero_clarity": func(s *schema.Scenario) {
 			s.Actions = []schema.Action{{Node: "n1", Kind: schema.SetHuman{Affect: "calm"}}}
 		},
 	} {
-		s := &scenarios.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}}
+		s := &schema.Scenario{Duration: time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 2}}}
 		edit(s)
 		assert.Contains(t, refusalOf(s), name)
 		s.AllowWarnings = []string{name}

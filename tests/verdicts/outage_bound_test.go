@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 )
 
@@ -76,7 +77,7 @@ func TestOutageRangeHoldsTheTruth(t *testing.T) {
 		for _, limit := range limits {
 			o.text += fmt.Sprintf("[[expect]]\nat_end = \"traffic.outage_ns <= '%v'\"\n", max(limit, latency))
 		}
-		s, err := scenarios.Load(scenariotest.Files("s.toml", o.text, "rows.csv", o.rows), "s.toml")
+		s, err := load.File(scenariotest.Files("s.toml", o.text, "rows.csv", o.rows), "s.toml")
 		require.NoError(t, err, o.text)
 		results := scenariotest.Run(t, s, scenarios.Options{}).Expectations
 

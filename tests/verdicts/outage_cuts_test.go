@@ -10,6 +10,8 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
 	"meshsim/verdict/expect"
 )
@@ -100,7 +102,7 @@ func TestCutAgainstItsKnownLength(t *testing.T) {
 			`kind="link_down",links="n0-n1"`, `kind="partition",groups=[["n1"],["n2"]]`, `kind="crash",nodes="n1"`, `kind="isolate",nodes="n1"`,
 		}).Draw(t, "fault")
 		const latency = 10 * time.Millisecond
-		s, err := scenarios.LoadBytes([]byte(failover), "s.toml", scenarios.WithSet(
+		s, err := load.Bytes([]byte(failover), "s.toml", scenarios.WithSet(
 			`topology.kind=line`, `routing.strategy=shortest_path`, fmt.Sprintf(`traffic[0].interval=%v`, interval),
 			fmt.Sprintf(`fault=[{%s,at="%v",until="%v"}]`, fault, at, at+truth),
 			fmt.Sprintf(`expect=[{at_end="traffic.outage_ns <= '%v'"},{at_end="traffic.outage_ns <= '%v'"},{at_end="traffic.outage_ns <= '%v'"}]`,
@@ -141,9 +143,9 @@ func checkVictimsInRecords(t *testing.T, fault string) {
 		if first.Expectations[0].Outage.IsCutOff {
 			victims++
 		}
-		header, err := s.TraceHeader()
+		header, err := run.TraceHeader(s)
 		require.NoError(t, err)
-		recorded, err := scenarios.FromTrace(header)
+		recorded, err := load.FromTrace(header)
 		require.NoError(t, err)
 		again := scenariotest.Run(t, recorded, scenarios.Options{})
 		assert.Equal(t, scenarios.Passed, again.Verdict, seed)

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
@@ -204,7 +205,7 @@ func (m drawnMesh) recount(rows map[streamKey][]row) (figure, longestSilence tim
 // requireAgreement compares a run with the recount, and returns the length of its longest outage.
 func (m drawnMesh) requireAgreement(t rapid.TB) (measured time.Duration) {
 	onlyWithPath := scenarios.WithSet(`allow_warnings=["cut_off"]`) // outage_cuts_test.go has the other outages
-	s, err := scenarios.LoadBytes([]byte(m.text), "drawn.toml", onlyWithPath)
+	s, err := load.Bytes([]byte(m.text), "drawn.toml", onlyWithPath)
 	require.NoError(t, err, m.text)
 	rows := map[streamKey][]row{}
 	sink, finish := rowsSink(m.nodes, rows)
@@ -274,7 +275,7 @@ traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "100ms" }
 fault = [{ kind = "link_set", links = ["n0->n1"], set.%s = "100%%", at = "4s" }]
 expect = [{ at_end = "traffic.outage_ns <= '4s'" }]
 `, routing, harm)
-			s, err := scenarios.LoadBytes([]byte(text), "cut.toml")
+			s, err := load.Bytes([]byte(text), "cut.toml")
 			require.NoError(t, err, text)
 			require.Equal(t, scenarios.Failed, scenariotest.Run(t, s, scenarios.Options{}).Expectations[0].Verdict, text)
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/world"
 	"meshsim/tests/scenariotest"
 	"meshsim/trust"
@@ -48,7 +49,7 @@ expect = [{ always = "trust.tolerated_lies <= 2" }]
 		{`adversary = [{ nodes = "n1", behaviour = "lie", at = "1.5s", until = "2.5s" }]`, 0, 0, scenarios.Vacuous},
 		{`adversary = [{ nodes = "n1", behaviour = "lie", at = "2s", until = "6s" }]`, 2, 2, scenarios.Vacuous},
 	} {
-		s, err := scenarios.LoadBytes([]byte(base+c.text), "s.toml")
+		s, err := load.Bytes([]byte(base+c.text), "s.toml")
 		require.NoError(t, err)
 		got := scenariotest.Run(t, s, lenient)
 		assert.Equal(t, c.judged, got.Metrics.Trust.JudgedLies, c.text)

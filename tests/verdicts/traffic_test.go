@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
@@ -40,7 +41,7 @@ func assertVerdicts(t *testing.T, text string, want map[string]string) {
 }
 
 func runTraffic(t *testing.T, text string) *scenarios.Result {
-	s, err := scenarios.Load(scenariotest.Files("x.toml", "version = 5\n"+text), "x.toml")
+	s, err := load.File(scenariotest.Files("x.toml", "version = 5\n"+text), "x.toml")
 	require.NoError(t, err)
 	return scenariotest.Run(t, s, scenarios.Options{})
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
 )
@@ -42,7 +43,7 @@ expect = [{ at_end = "trust.converged" }]
 		`fault = [{ kind = "link_set", links = "n1-n2", set = { loss = "100%" }, at = "1s" },
 		          { kind = "link_set", links = "n1-n2", set = { loss = "0%" }, at = "2s" }]`: advice,
 	} {
-		s, err := scenarios.LoadBytes([]byte(line+obstacle), "line.toml")
+		s, err := load.Bytes([]byte(line+obstacle), "line.toml")
 		require.NoError(t, err)
 		r := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
 		assert.Contains(t, r.Expectations[0].Note, want, obstacle)
@@ -87,7 +88,7 @@ func TestConvergenceConsidersScheduledTraffic(t *testing.T) {
 		{file: "needless-vote"},
 	} {
 		t.Run(c.file+" "+strings.Join(c.set, " "), func(t *testing.T) {
-			s, err := scenarios.Load(os.DirFS("testdata/convergence"), c.file+".toml", scenarios.WithSet(c.set...))
+			s, err := load.File(os.DirFS("testdata/convergence"), c.file+".toml", scenarios.WithSet(c.set...))
 			require.NoError(t, err)
 			r := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
 			assert.Equal(t, c.growth == "", run.VerdictOfChecks(r) == scenarios.Passed, r.Expectations[0].Note)

@@ -11,15 +11,17 @@ import (
 	"meshsim/explain"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 )
 
 // ringOfFive returns a ring in which n0 sends to n2 through n1, with some settings changed.
-func ringOfFive(t *testing.T, settings ...string) *scenarios.Scenario {
-	s, err := scenarios.Load(scenariotest.Files("ring.toml", `version = 5
+func ringOfFive(t *testing.T, settings ...string) *schema.Scenario {
+	s, err := load.File(scenariotest.Files("ring.toml", `version = 5
 duration = "40s"
 topology = { kind = "ring", nodes = 5 }
 traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "1s", start = "500ms" }]

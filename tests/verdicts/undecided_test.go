@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 )
 
@@ -18,7 +19,7 @@ func TestUndecidedMessagesProveNoCountOfMisses(t *testing.T) {
 		"traffic.requests.timed_out":  "requests",
 	} {
 		for cut, want := range map[string]string{"0s": scenarios.Failed, "5s": scenarios.Passed} {
-			s, err := scenarios.LoadBytes([]byte(`version = 5
+			s, err := load.Bytes([]byte(`version = 5
 duration = "10s"
 topology = { kind = "line", nodes = 3 }
 link.latency = "5ms"

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 	"meshsim/trace"
 )
@@ -33,7 +34,7 @@ fault = [%s]`
 		faults         string
 		lost, inFlight int64
 	}{{crash, 8, 3}, {restart, 8, 0}, {restart + noAcks, 8, 0}} {
-		s, err := scenarios.LoadBytes(fmt.Appendf(nil, text, c.faults), "x.toml")
+		s, err := load.Bytes(fmt.Appendf(nil, text, c.faults), "x.toml")
 		require.NoError(t, err)
 		m := scenariotest.Run(t, s, scenarios.Options{}).Metrics
 		assert.Equal(t, []int64{c.lost, c.lost, c.inFlight}, []int64{m.Traffic.LostBy.Of(trace.SessionEnd), m.Sessions.Lost, m.Traffic.InFlight}, "%+v", c)

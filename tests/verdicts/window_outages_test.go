@@ -8,14 +8,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
 )
 
-func loadWithProfile(t *testing.T, text, rows string) *scenarios.Scenario {
-	s, err := scenarios.Load(scenariotest.Files("s.toml", text, "p.csv", rows), "s.toml")
+func loadWithProfile(t *testing.T, text, rows string) *schema.Scenario {
+	s, err := load.File(scenariotest.Files("s.toml", text, "p.csv", rows), "s.toml")
 	require.NoError(t, err)
 	return s
 }

@@ -12,8 +12,12 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
-	"meshsim/scenarios/gen"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
+	"meshsim/tests/generate"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trace/delivery"
@@ -28,8 +32,8 @@ type outcome struct {
 }
 
 // agree runs a scenario, and checks that a tracker counts what its metrics count.
-func agree(t require.TestingT, s *scenarios.Scenario) outcome {
-	mesh, err := s.Mesh()
+func agree(t require.TestingT, s *schema.Scenario) outcome {
+	mesh, err := topology.New(s)
 	require.NoError(t, err)
 	measured := func(m *message) bool {
 		return time.Duration(m.Sent) >= s.Measure.Warmup && time.Duration(m.Sent) <= s.Duration-s.Measure.Drain
@@ -62,7 +66,7 @@ func agree(t require.TestingT, s *scenarios.Scenario) outcome {
 			}
 		},
 	})
-	r, err := s.Run(scenarios.Options{Sinks: []trace.Sink{tracker}, NoDigest: true})
+	r, err := run.Run(s, scenarios.Options{Sinks: []trace.Sink{tracker}, NoDigest: true})
 	require.NoError(t, err)
 	tracker.Finish()
 	got.MeanLatency = int64(latency.Mean())
@@ -74,15 +78,15 @@ func agree(t require.TestingT, s *scenarios.Scenario) outcome {
 	return got
 }
 
-func builtIn(t *testing.T, name string) *scenarios.Scenario {
-	s, err := scenarios.Load(nil, name)
+func builtIn(t *testing.T, name string) *schema.Scenario {
+	s, err := load.File(nil, name)
 	require.NoError(t, err)
 	return s
 }
 
 func TestAgreesWithTheMetricsOfBuiltIns(t *testing.T) {
 	testsize.FullOnly(t)
-	for i, e := range scenarios.Library() {
+	for i, e := range load.Library() {
 		t.Run(e.Name, func(t *testing.T) {
 			if i%8 != 3 {
 				testsize.ExtraExample(t)
@@ -93,7 +97,7 @@ func TestAgreesWithTheMetricsOfBuiltIns(t *testing.T) {
 }
 
 func TestAgreesWithTheMetricsOfTroubledMeshes(t *testing.T) {
-	gen.Check(t, gen.Troubled, func(t *rapid.T, s *scenarios.Scenario) { agree(t, s) })
+	generate.Check(t, generate.Troubled, func(t *rapid.T, s *schema.Scenario) { agree(t, s) })
 }
 
 // These scenarios also have sessions, adversaries and requests.

@@ -13,6 +13,9 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
@@ -44,8 +47,8 @@ func (x exportedTable) counts(column string) map[string]int64 {
 }
 
 // runOf describes the run of a scenario.
-func runOf(t *testing.T, s *scenarios.Scenario) Run {
-	header, err := s.TraceHeader()
+func runOf(t *testing.T, s *schema.Scenario) Run {
+	header, err := run.TraceHeader(s)
 	require.NoError(t, err)
 	header.Level = trace.LevelAll
 	config, err := explain.MetricsConfig(s, &header)
@@ -54,17 +57,17 @@ func runOf(t *testing.T, s *scenarios.Scenario) Run {
 }
 
 // exportRun runs a scenario and returns its metrics and some of its tables.
-func exportRun(t *testing.T, s *scenarios.Scenario, tables ...string) (trace.Summary, map[string]exportedTable) {
-	run := runOf(t, s)
+func exportRun(t *testing.T, s *schema.Scenario, tables ...string) (trace.Summary, map[string]exportedTable) {
+	exported := runOf(t, s)
 	out := make([]bytes.Buffer, len(tables))
 	var sinks []trace.Sink
 	for i, table := range tables {
-		run.Table = table
-		w, err := NewWriter(&out[i], &csvFormat, &run)
+		exported.Table = table
+		w, err := NewWriter(&out[i], &csvFormat, &exported)
 		require.NoError(t, err)
 		sinks = append(sinks, w)
 	}
-	r, err := s.Run(scenarios.Options{Sinks: sinks})
+	r, err := run.Run(s, scenarios.Options{Sinks: sinks})
 	require.NoError(t, err)
 	all := map[string]exportedTable{}
 	for i, table := range tables {
@@ -84,8 +87,8 @@ func exportRun(t *testing.T, s *scenarios.Scenario, tables ...string) (trace.Sum
 	return r.Metrics, all
 }
 
-func builtIn(t *testing.T, name string) *scenarios.Scenario {
-	s, err := scenarios.Load(nil, name)
+func builtIn(t *testing.T, name string) *schema.Scenario {
+	s, err := load.File(nil, name)
 	require.NoError(t, err)
 	return s
 }
@@ -135,7 +138,7 @@ size = 2000
 
 func TestLongBacklog(t *testing.T) {
 	testsize.FullOnly(t)
-	s, err := scenarios.LoadBytes([]byte(backlog), "backlog.toml")
+	s, err := load.Bytes([]byte(backlog), "backlog.toml")
 	require.NoError(t, err)
 	metrics, tables := exportRun(t, s, "flows", "links")
 	flows := tables["flows"]

@@ -10,12 +10,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
 // threePackets sends three packets at once over a link that takes a second for each.
-func threePackets(t *testing.T, more string) *scenarios.Scenario {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+func threePackets(t *testing.T, more string) *schema.Scenario {
+	s, err := load.Bytes([]byte(`version = 5
 duration = "20s"
 topology = { kind = "line", nodes = 2 }
 link.bandwidth = "8kbit/s"
@@ -55,12 +58,12 @@ func TestWaitsIncludeHoldsAndAllQueues(t *testing.T) {
 
 func TestTimelineFollowsFaults(t *testing.T) {
 	s := threePackets(t, slowedAndCut)
-	header, err := s.TraceHeader()
+	header, err := run.TraceHeader(s)
 	require.NoError(t, err)
 	var out bytes.Buffer
 	w, err := NewWriter(&out, &perfettoFormat, &Run{Header: header})
 	require.NoError(t, err)
-	_, err = s.Run(scenarios.Options{Sinks: []trace.Sink{w}})
+	_, err = run.Run(s, scenarios.Options{Sinks: []trace.Sink{w}})
 	require.NoError(t, err)
 	require.NoError(t, w.Close())
 	assert.ElementsMatch(t, []string{

@@ -15,7 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/fuzz/swarm"
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
@@ -42,7 +43,7 @@ func TestTotalsOfGeneratedScenarios(t *testing.T) {
 
 // Few generated scenarios have a node that blocks a liar which it has forgotten.
 func TestTrustTotalsAfterRestart(t *testing.T) {
-	s, err := scenarios.Load(os.DirFS("testdata"), "restart.toml")
+	s, err := load.File(os.DirFS("testdata"), "restart.toml")
 	require.NoError(t, err)
 	m, tables := exportRun(t, s, "trust", "nodes")
 	require.EqualValues(t, 11, m.Trust.DistrustNS.Count)
@@ -61,7 +62,7 @@ type totals struct {
 
 type pair struct{ node, peer string }
 
-func checkTotals(t *testing.T, s *scenarios.Scenario) {
+func checkTotals(t *testing.T, s *schema.Scenario) {
 	var names []string
 	for _, table := range Tables {
 		if table.Name != "positions" { // it has no totals
@@ -167,7 +168,7 @@ func (c totals) overflowsWithoutOpening() (n int64) {
 }
 
 // airAfterEnd returns how long frames outlast the run, or the use of their sender's id.
-func (c totals) airAfterEnd(s *scenarios.Scenario) (ns int64) {
+func (c totals) airAfterEnd(s *schema.Scenario) (ns int64) {
 	run := runOf(c.t, s)
 	for _, i := range c.where("events", "event_type", "radio_frame") {
 		end := int64(s.Duration)
@@ -180,7 +181,7 @@ func (c totals) airAfterEnd(s *scenarios.Scenario) (ns int64) {
 	return ns
 }
 
-func (c totals) checkRadios(s *scenarios.Scenario) {
+func (c totals) checkRadios(s *schema.Scenario) {
 	if m := c.m.Radio; m != nil {
 		c.sumIs(m.Frames, "radios", "frames")
 		c.sumIs(m.Retries, "radios", "retries")
@@ -219,7 +220,7 @@ func (c totals) downAtEnd() map[string]bool {
 }
 
 // checkTrustMatrix rebuilds the final levels from the anchors and the changes.
-func (c totals) checkTrustMatrix(s *scenarios.Scenario, down map[string]bool) {
+func (c totals) checkTrustMatrix(s *schema.Scenario, down map[string]bool) {
 	levels := map[pair]string{}
 	nodes, trust := c.tables["nodes"].columns, c.tables["trust"].columns
 	for i, node := range nodes["node"] {

@@ -5,6 +5,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
 
@@ -12,7 +13,7 @@ const changedRun = "changed_run"
 
 // warnOfChangedRun warns if r is not the run of a failure file. If the engine has changed,
 // it does so even under -q, because a pass would otherwise look like a fix, and returns the warning.
-func (a *app) warnOfChangedRun(s *scenarios.Scenario, r *scenarios.Result, failFast bool) (warning string) {
+func (a *app) warnOfChangedRun(s *schema.Scenario, r *scenarios.Result, failFast bool) (warning string) {
 	record := s.Record
 	if record == nil {
 		return ""
@@ -26,7 +27,7 @@ func (a *app) warnOfChangedRun(s *scenarios.Scenario, r *scenarios.Result, failF
 		a.noteChangedCode(s)
 	default:
 		warning = fmt.Sprintf("this run differs from the recorded one: %s %v",
-			(*schema.Scenario)(s).Origin().Name, rerun.EngineError{Recorded: record.Engine})
+			s.Origin().Name, rerun.EngineError{Recorded: record.Engine})
 		a.printEvenIfQuiet(commandWarning(s, changedRun, warning))
 	}
 	return warning
@@ -34,14 +35,14 @@ func (a *app) warnOfChangedRun(s *scenarios.Scenario, r *scenarios.Result, failF
 
 // checkRecordedRun is warnOfChangedRun for commands whose own runs can't tell. It repeats the run of a failure file
 // from another engine.
-func (a *app) checkRecordedRun(s *scenarios.Scenario) (warning string) {
+func (a *app) checkRecordedRun(s *schema.Scenario) (warning string) {
 	if s == nil || s.Record == nil || a.refuseOverrides("") != nil {
 		return ""
 	}
 	if s.Record.Engine == scenarios.Engine || s.Record.Digest == "" {
 		return ""
 	}
-	r, err := s.Run(scenarios.Options{FailFast: s.Record.FailFast, Stop: a.interrupted, OnNote: func(string) {}})
+	r, err := run.Run(s, scenarios.Options{FailFast: s.Record.FailFast, Stop: a.interrupted, OnNote: func(string) {}})
 	if err != nil || r.Digest == s.Record.Digest { // the command's own runs report an error
 		return ""
 	}

@@ -21,6 +21,7 @@ import (
 	"meshsim/host/isolate"
 	"meshsim/internal/outfile/cleanup"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
@@ -142,12 +143,12 @@ func (a *app) check(files []string, single bool, f batchFlags) error {
 }
 
 // checkFile checks one scenario. It calls finished with the number of runs so far.
-func (a *app) checkFile(ctx context.Context, file string, o scenarios.Options, finished func(int)) (*scenarios.Scenario, *checked, error) {
+func (a *app) checkFile(ctx context.Context, file string, o scenarios.Options, finished func(int)) (*schema.Scenario, *checked, error) {
 	s, err := a.load(file)
 	if err != nil {
 		return nil, nil, err
 	}
-	whole, err := s.SelfContained()
+	whole, err := assemble.SelfContained(s)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -171,7 +172,7 @@ func (a *app) checkFile(ctx context.Context, file string, o scenarios.Options, f
 }
 
 // checked fills the outcome of a scenario that was checked.
-func (o *fileOutcome) checked(s *scenarios.Scenario, out *checked) {
+func (o *fileOutcome) checked(s *schema.Scenario, out *checked) {
 	o.document, o.note = out, "digest "+out.Digest
 	o.warnings = out.AllWarnings
 	out.ScenarioWarnings = scenarioWarnings(s)
@@ -197,13 +198,13 @@ type checker struct {
 	text     []byte   // the scenario, self-contained
 	dir      string   // for the files that they write
 	exec     []string // flags for the programs of nodes
-	scenario *scenarios.Scenario
+	scenario *schema.Scenario
 	options  scenarios.Options
 	finished func(runs int) // shows the progress; may be nil
 }
 
 func (c *checker) check() (*checked, error) {
-	r, err := c.scenario.Run(c.options)
+	r, err := run.Run(c.scenario, c.options)
 	if err != nil {
 		return nil, err
 	}
@@ -257,7 +258,7 @@ func (c *checker) check() (*checked, error) {
 	if !out.OK {
 		return out, nil
 	}
-	if disturbance := run.CheckProbes((*schema.Scenario)(c.scenario), c.options, r); disturbance != "" {
+	if disturbance := run.CheckProbes(c.scenario, c.options, r); disturbance != "" {
 		out.OK, out.LikelyCause = false, disturbance
 	}
 	return out, nil

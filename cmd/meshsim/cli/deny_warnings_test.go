@@ -11,6 +11,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/sweep"
 	"meshsim/tests/testsize"
@@ -128,11 +129,11 @@ fault = [{ kind = "link_down", links = ["n0-n1"], at = "10s", until = "30s" }]
 
 func TestLintsAreAnnouncedBeforeTheFirstRunEnds(t *testing.T) {
 	scenario(t, "s.toml", warnsThrice)
-	s, err := scenarios.Load(nil, "s.toml", scenarios.WithSet("duration=1h"))
+	s, err := load.File(nil, "s.toml", scenarios.WithSet("duration=1h"))
 	require.NoError(t, err)
 	var heard atomic.Bool
 	hear := func(run.Notice) { heard.Store(true) }
-	r, err := (&campaign.Campaign{Scenario: s, Seed: 1, Runs: 1, OnWarning: hear, Stop: heard.Load}).Run()
+	r, err := (&campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 1, OnWarning: hear, Stop: heard.Load}).Run()
 	require.NoError(t, err)
 	assert.Zero(t, r.Runs)
 

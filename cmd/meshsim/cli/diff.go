@@ -11,8 +11,8 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/packets"
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
-	"meshsim/scenarios/schema"
 	"meshsim/scenarios/schema/engines"
 	"meshsim/trace"
 )
@@ -121,9 +121,9 @@ func (a *app) firstDifferentPacket(pathA, pathB string) (*packets.Difference, er
 // stateBefore returns the state of the nodes of an event, just before it. The run needs
 // what its programs answered, which the trace at path has.
 func (a *app) stateBefore(path string, h trace.Header, event string) (*explain.Before, error) {
-	s, err := scenarios.FromTrace(h)
+	s, err := load.FromTrace(h)
 	codeMayDiffer := h.Code != "" || hasCommands(s)
-	likeness := engines.CompareRun(h.Engine, h.Files, (*schema.Scenario)(s))
+	likeness := engines.CompareRun(h.Engine, h.Files, s)
 	filesMayDiffer := likeness == engines.OftenMisread || likeness == engines.RarelyMisread && path != "-"
 	if (codeMayDiffer || filesMayDiffer) && event != "" {
 		if err := a.confirmTrace(path); err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 )
@@ -72,7 +73,7 @@ func TestProtocolsOfModelGuideUnderLossAndCut(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			require.Contains(t, rows, c.name)
 			run := func(text string, extra ...string) *scenarios.Result {
-				s, err := scenarios.LoadBytes([]byte(text), "x.toml", scenarios.WithSet(slices.Concat(rows[c.name], c.medium, extra)...))
+				s, err := load.Bytes([]byte(text), "x.toml", scenarios.WithSet(slices.Concat(rows[c.name], c.medium, extra)...))
 				require.NoError(t, err)
 				return scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
 			}
@@ -111,13 +112,13 @@ func TestExampleOfModelGuideUsesItsTableWithoutWarnings(t *testing.T) {
 
 	dir := scenariotest.Files("community.toml", example, "community.csv", files["community.csv"])
 	for seed := 1; seed <= testsize.Pick(3, 20); seed++ {
-		s, err := scenarios.Load(dir, "community.toml", scenarios.WithSet(fmt.Sprintf("seed=%d", seed)))
+		s, err := load.File(dir, "community.toml", scenarios.WithSet(fmt.Sprintf("seed=%d", seed)))
 		require.NoError(t, err)
 		result := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
 		assert.Equal(t, scenarios.Passed, result.Verdict, "seed %d", seed)
 		assert.Empty(t, result.Warnings, "seed %d", seed)
 
-		s, err = scenarios.Load(dir, "community.toml", scenarios.WithSet(fmt.Sprintf("seed=%d", seed), "fault[0].until=45s",
+		s, err = load.File(dir, "community.toml", scenarios.WithSet(fmt.Sprintf("seed=%d", seed), "fault[0].until=45s",
 			`expect=[{settles="all(nodes, # == 'library' or route('library', #).up)", after="failure", limit="10s"}]`))
 		require.NoError(t, err)
 		assert.Equal(t, scenarios.Passed, scenariotest.Run(t, s, scenarios.Options{NoDigest: true}).Verdict, "restart, seed %d", seed)

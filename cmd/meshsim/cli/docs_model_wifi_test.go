@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 )
@@ -27,7 +28,7 @@ func TestWiFiRowsOfModelGuideOnFiftyNodes(t *testing.T) {
 	testsize.FullOnly(t)
 	rows, guide := guideProtocols(t), read(t, repository+"docs/howto-model.md")
 	check := func(name string, delivery float64, set ...string) {
-		s, err := scenarios.LoadBytes([]byte(adHocField), "x.toml", scenarios.WithSet(slices.Concat(rows[name], set)...))
+		s, err := load.Bytes([]byte(adHocField), "x.toml", scenarios.WithSet(slices.Concat(rows[name], set)...))
 		require.NoError(t, err)
 		m := scenariotest.Run(t, s, scenarios.Options{NoDigest: true}).Metrics
 		t.Logf("%s %v: delivery %.3f, busy %.3f", name, set, m.Traffic.DeliveryRatio, m.Radio.Busy.Max)
@@ -58,7 +59,7 @@ func TestOLSRRowOfModelGuideOnTracksComparedWithNS3(t *testing.T) {
 	set := append(guideProtocols(t)["OLSR"], "routing.silent_breaks=true", "routing.dead_interval=6s",
 		"traffic=["+strings.Join(flows, ",")+"]")
 	const tracks = `mobility = [{ kind = "file", path = "testdata/waypoints.tcl" }]`
-	s, err := scenarios.LoadBytes([]byte(adHocField+tracks), "x.toml", scenarios.WithSet(set...))
+	s, err := load.Bytes([]byte(adHocField+tracks), "x.toml", scenarios.WithSet(set...))
 	require.NoError(t, err)
 	m := scenariotest.Run(t, s, scenarios.Options{NoDigest: true}).Metrics
 	assert.GreaterOrEqual(t, m.Traffic.DeliveryRatio, 0.8)

@@ -7,7 +7,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/internal/text/shell"
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/hosting/cmdspec"
 	"meshsim/scenarios/schema"
@@ -33,18 +32,18 @@ func (a *app) registerExplicitExec(cmd *cobra.Command) {
 }
 
 // option returns the option for the flags that are given.
-func (f *execFlags) option() []scenarios.Option {
+func (f *execFlags) option() []schema.Option {
 	if *f == (execFlags{}) {
 		return nil
 	}
-	return []scenarios.Option{scenarios.WithExec(f.allow, f.dir)}
+	return []schema.Option{schema.WithExec(f.allow, f.dir)}
 }
 
 // execArguments returns the flags by which a new process starts the programs of a scenario
 // like this one.
-func execArguments(s *scenarios.Scenario) []string {
-	args := []string{"--exec-dir", s.ExecDir()}
-	if s.MayExec() {
+func execArguments(s *schema.Scenario) []string {
+	args := []string{"--exec-dir", s.Origin().ExecDir()}
+	if s.Origin().MayExec() {
 		args = append(args, "--allow-exec")
 	}
 	return args
@@ -52,33 +51,33 @@ func execArguments(s *scenarios.Scenario) []string {
 
 // execFor returns the flags by which a command starts the programs of a scenario again that
 // was saved in a file, with a blank before; "" if it has none, or is nil.
-func execFor(s *scenarios.Scenario, file string) string {
+func execFor(s *schema.Scenario, file string) string {
 	if s == nil {
 		return ""
 	}
-	if programs, err := s.Programs(); err != nil || len(programs) == 0 {
+	if programs, err := assemble.Programs(s); err != nil || len(programs) == 0 {
 		return ""
 	}
-	if dir := filepath.Clean(s.ExecDir()); dir != filepath.Dir(file) {
+	if dir := filepath.Clean(s.Origin().ExecDir()); dir != filepath.Dir(file) {
 		return " --allow-exec --exec-dir " + shell.Quote(dir)
 	}
 	return " --allow-exec"
 }
 
 // hasCommands reports whether a scenario, which may be nil, has nodes that every rerun must start.
-func hasCommands(s *scenarios.Scenario) bool { return s != nil && cmdspec.Any((*schema.Scenario)(s)) }
+func hasCommands(s *schema.Scenario) bool { return s != nil && cmdspec.Any(s) }
 
 // namesPrograms reports whether a scenario has any exec or command, even one that no node uses.
-func namesPrograms(s *scenarios.Scenario) bool {
-	raw := (*schema.Scenario)(s)
+func namesPrograms(s *schema.Scenario) bool {
+	raw := s
 	return assemble.HasPrograms(raw) || len(cmdspec.Uses(raw)) > 0
 }
 
 // restrictedTOML returns the text of a scenario for printing. If the scenario may not start its programs,
 // the text has a [record], so that saving it under any name doesn't lift that restriction.
-func restrictedTOML(s *scenarios.Scenario) []byte {
+func restrictedTOML(s *schema.Scenario) []byte {
 	couldStartPrograms := namesPrograms(s) || s.Sweep != nil // a sweep can vary exec
-	if couldStartPrograms && !s.MayExec() && s.Record == nil {
+	if couldStartPrograms && !s.Origin().MayExec() && s.Record == nil {
 		s = s.Clone()
 		s.Record = &schema.Record{}
 	}

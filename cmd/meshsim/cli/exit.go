@@ -14,6 +14,7 @@ import (
 	"meshsim/internal/text/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 )
 
 // Exit statuses.
@@ -80,7 +81,7 @@ func (a *app) finish(err error) int {
 	switch {
 	case errors.As(err, &bug):
 		a.setStatus(exitInternal)
-		problems = scenarios.Errors{{Message: a.crashText(bug)}}
+		problems = schema.Errors{{Message: a.crashText(bug)}}
 	case errors.Is(err, rerun.ErrInterrupted):
 		a.setStatus(exitInterrupted)
 	case len(problems) > 0:
@@ -110,7 +111,7 @@ var namesAfterGuess = regexp.MustCompile(
 
 // problemLine formats a problem for the screen, where the list of all keys or flags would bury a suggestion.
 // The list stays with -v, and in the output that programs read.
-func (a *app) problemLine(p scenarios.Problem) string {
+func (a *app) problemLine(p schema.Problem) string {
 	if !a.verbose && !a.quiet && !a.json {
 		p.Message = namesAfterGuess.ReplaceAllString(p.Message, "$1")
 	}
@@ -119,16 +120,16 @@ func (a *app) problemLine(p scenarios.Problem) string {
 
 // errorDocument is the JSON document of a command that could not do its work.
 type errorDocument struct {
-	OK     bool             `json:"ok"`
-	Errors scenarios.Errors `json:"errors"`
+	OK     bool          `json:"ok"`
+	Errors schema.Errors `json:"errors"`
 
 	*fuzzDocument // see app.searched
 }
 
 // problemsOf splits an error into its problems, one for each line of output.
-func problemsOf(err error) scenarios.Errors {
+func problemsOf(err error) schema.Errors {
 	var several interface{ Unwrap() []error }
-	var problems scenarios.Errors
+	var problems schema.Errors
 	var at *fileError
 	var path *fs.PathError
 	switch {
@@ -144,12 +145,12 @@ func problemsOf(err error) scenarios.Errors {
 	case errors.As(err, &problems):
 		return problems
 	case errors.As(err, &at):
-		return scenarios.Errors{{File: at.path, Message: at.err.Error()}}
+		return schema.Errors{{File: at.path, Message: at.err.Error()}}
 	case errors.As(err, &path):
 		name := strings.TrimSuffix(path.Path, ".partial") // the name that the user gave
-		return scenarios.Errors{{File: name, Message: fmt.Sprintf("can't %s: %v", path.Op, path.Err)}}
+		return schema.Errors{{File: name, Message: fmt.Sprintf("can't %s: %v", path.Op, path.Err)}}
 	}
-	return scenarios.Errors{{Message: err.Error()}}
+	return schema.Errors{{Message: err.Error()}}
 }
 
 // fileError is an error about a file.

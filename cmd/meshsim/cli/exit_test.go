@@ -16,6 +16,7 @@ import (
 	"meshsim/internal/text/shell"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 )
 
 // finished is what the end of a command with this error comes to.
@@ -39,7 +40,7 @@ func TestErrorsArePrintedOnePerLine(t *testing.T) {
 		{errors.Join(full, full), 2, "x: can't write: no space left on device\n"},
 		{withFile("y", errors.New("bad")), 2, "y: bad\n"},
 		{withFile("y", full), 2, "x: can't write: no space left on device\n"},
-		{errors.Join(errors.New("one"), scenarios.Errors{{File: "f", Line: 3, Key: "k", Message: "two"}}), 2, "meshsim: one\nf:3: k: two\n"},
+		{errors.Join(errors.New("one"), schema.Errors{{File: "f", Line: 3, Key: "k", Message: "two"}}), 2, "meshsim: one\nf:3: k: two\n"},
 		{fmt.Errorf("stdout: %w", syscall.EPIPE), 0, ""},
 		{errors.Join(syscall.EPIPE, errors.New("more")), 2, "meshsim: more\n"},
 		{rerun.ErrInterrupted, 130, "meshsim: interrupted\n"},

@@ -5,31 +5,33 @@ import (
 	"strings"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 	"meshsim/verdict/failure"
 )
 
 // recordsCrash reports whether s, which may be nil, is the failure file of a crash.
-func recordsCrash(s *scenarios.Scenario) bool {
+func recordsCrash(s *schema.Scenario) bool {
 	return s != nil && s.Record != nil && failure.Read(s.Record.Failure, s.Record.Identity).Kind == failure.Crash
 }
 
 // recordsNoRecovery reports whether s, which may be nil, is a failure file of the oracle recovers.
-func recordsNoRecovery(s *scenarios.Scenario) bool {
+func recordsNoRecovery(s *schema.Scenario) bool {
 	return s != nil && s.Record != nil && failure.Read(s.Record.Failure, s.Record.Identity).IsNoRecovery()
 }
 
 // onDerivedRun says how to apply a command to the run that the oracle recovers derived from a failure file.
-func (a *app) onDerivedRun(command, file string, s *scenarios.Scenario) string {
+func (a *app) onDerivedRun(command, file string, s *schema.Scenario) string {
 	const ending = ".recovers.fail.toml"
 	path := strings.TrimSuffix(file, ".fail.toml") + ending
-	if derived, err := scenarios.Load(nil, path); err == nil && len(derived.Expects) > 0 { // older files have none
+	if derived, err := load.File(nil, path); err == nil && len(derived.Expects) > 0 { // older files have none
 		return a.commandOnFile(command, path, s)
 	}
 	return fmt.Sprintf("run `%s`, then %s the %s that it writes", a.fuzzAgain(file, s), command, ending)
 }
 
 // addRecordedCheck keeps a failure file from passing if only a Go test or the oracle recovers can find its failure.
-func (a *app) addRecordedCheck(file string, s *scenarios.Scenario, r *scenarios.Result) {
+func (a *app) addRecordedCheck(file string, s *schema.Scenario, r *scenarios.Result) {
 	addGoProperty(s, r)
 	if r.Verdict == scenarios.Passed && recordsNoRecovery(s) {
 		addUnchecked(s, r, "the oracle "+failure.RecoversOracle, "it failed in a longer run; to check that one: "+a.onDerivedRun("run", file, s))
@@ -37,12 +39,12 @@ func (a *app) addRecordedCheck(file string, s *scenarios.Scenario, r *scenarios.
 }
 
 // fuzzAgain returns the command that repeats the run of a failure file, and the runs that oracles derive from it.
-func (a *app) fuzzAgain(file string, s *scenarios.Scenario) string {
+func (a *app) fuzzAgain(file string, s *schema.Scenario) string {
 	return fmt.Sprintf("%s --seed %d --runs 1", a.commandOnFile("fuzz", file, s), s.Seed)
 }
 
 // commandOnFile returns a command line for a failure file with the nodes of s.
-func (a *app) commandOnFile(command, file string, s *scenarios.Scenario) string {
+func (a *app) commandOnFile(command, file string, s *schema.Scenario) string {
 	line := fmt.Sprintf("%s %s %s", a.program, command, fileArgument(file))
 	if namesPrograms(s) {
 		line += " --allow-exec"

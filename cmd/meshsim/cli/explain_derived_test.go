@@ -7,13 +7,12 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
-	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
 )
 
 func TestCrashInADerivedRunPointsToFuzz(t *testing.T) {
 	s := scenariotest.MustParse(t, scenariotest.Line("2"))
-	s.Record = run.RunForRecord((*schema.Scenario)(s), "crash: no such link", scenarios.Options{})
+	s.Record = run.RunForRecord(s, "crash: no such link", scenarios.Options{})
 	s.Record.Identity = nil
 	scenario(t, "x.fail.toml", string(s.TOML()))
 	for _, command := range []string{"explain", "keep"} {

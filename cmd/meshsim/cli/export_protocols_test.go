@@ -12,6 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 )
 
@@ -33,9 +36,9 @@ fault = [{ kind = "crash", nodes = ["n0"], at = "3s", until = "3500ms", lose = "
 `
 
 // tableOfBoth exports a table from a scenario and from its trace, which must agree.
-func tableOfBoth(t *testing.T, text, name string) (*scenarios.Scenario, []map[string]string) {
+func tableOfBoth(t *testing.T, text, name string) (*schema.Scenario, []map[string]string) {
 	t.Helper()
-	s, err := scenarios.LoadBytes([]byte(text), "s.toml")
+	s, err := load.Bytes([]byte(text), "s.toml")
 	require.NoError(t, err)
 	scenario(t, "s.toml", text)
 	meshsim("run", "s.toml", "--trace", "s.mtrace")
@@ -51,7 +54,7 @@ func rowsWith(rows []map[string]string, column, value string) []map[string]strin
 func TestTrustTableAgreesWithMetrics(t *testing.T) {
 	for _, warmup := range []string{"0s", "2500ms"} {
 		s, rows := tableOfBoth(t, congestedLiar+fmt.Sprintf("measure.warmup = %q", warmup), "trust")
-		r, err := s.Run(scenarios.Options{})
+		r, err := run.Run(s, scenarios.Options{})
 		require.NoError(t, err)
 		want, blocks := r.Metrics.Trust, rowsWith(rows, "first_block", "true")
 		assert.Equal(t, warmup == "0s", len(blocks) == 3)
@@ -82,7 +85,7 @@ func TestQueueTableAgreesWithSessionState(t *testing.T) {
 			for ; len(rows) > 0 && sum(t, rows[:1], "t_ns") <= float64(at); rows = rows[1:] {
 				depths[rows[0]["node"]+rows[0]["peer"]] = sum(t, rows[:1], "depth")
 			}
-			state, err := s.Inspect(at, []string{"n0", "n1", "n2", "n3"}, scenarios.Options{})
+			state, err := run.Inspect(s, at, []string{"n0", "n1", "n2", "n3"}, scenarios.Options{})
 			require.NoError(t, err)
 			for _, n := range state.Nodes {
 				for _, session := range n.Sessions {

@@ -15,6 +15,8 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/graphview"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/topology"
 )
 
 const walkersField = `version = 5
@@ -122,9 +124,9 @@ func TestExportedPositionsGiveTheSameContacts(t *testing.T) {
 	require.Zero(t, meshsim("run", "walkers.toml", "--trace", "run.jsonl").status)
 	require.Zero(t, meshsim("export", "run.jsonl", "--table", "positions", "--out", "positions.csv").status)
 	meshOf := func(file string) *scenarios.Mesh {
-		s, err := scenarios.Load(os.DirFS("."), file)
+		s, err := load.File(os.DirFS("."), file)
 		require.NoError(t, err)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		return m
 	}

@@ -14,7 +14,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/text/shell"
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 )
 
 // scenarioFiles returns the scenarios that arguments name: files, built-ins, -, folders,
@@ -85,7 +85,7 @@ func isFolder(name string) bool {
 	if err != nil || !info.IsDir() {
 		return false
 	}
-	return !slices.ContainsFunc(scenarios.Library(), func(e scenarios.Entry) bool { return e.Name == name })
+	return !slices.ContainsFunc(load.Library(), func(e load.Entry) bool { return e.Name == name })
 }
 
 // scenariosIn lists the scenarios in a folder, without the records of failed runs and

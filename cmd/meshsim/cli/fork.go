@@ -44,7 +44,7 @@ func (a *app) fork(name string, at time.Duration) error {
 	}
 	a.noteCurrentCode(s)
 	o, _, done := a.watch(s.Name)
-	f, err := rerun.Fork(s, at, set, o)
+	f, err := rerun.Fork((*scenarios.Scenario)(s), at, set, o)
 	done()
 	if err != nil {
 		return withFile(name, err)

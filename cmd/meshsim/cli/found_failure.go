@@ -9,7 +9,9 @@ import (
 	"meshsim/explain"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 	"meshsim/verdict/expect"
 	"meshsim/verdict/failure"
@@ -18,20 +20,20 @@ import (
 // foundFailure is a failed check that fuzz or blame has found, with all that run would say about it.
 type foundFailure struct {
 	diagnosis
-	scenario *scenarios.Scenario
+	scenario *schema.Scenario
 	result   *scenarios.Result // without any other failure
 	faults   []string          // the generated faults that it needs, unless the repair lists them
 }
 
 // rerunFailure repeats a failure to find its values and its cause. It returns nil unless an expectation or an
 // invariant failed, if stop ends the rerun, or if that can't show it, for example because its programs may not be started.
-func rerunFailure(s *scenarios.Scenario, id failure.Identity, stop func() bool) *foundFailure {
+func rerunFailure(s *schema.Scenario, id failure.Identity, stop func() bool) *foundFailure {
 	isCheck := id.Kind == failure.Expectation || id.Kind == failure.Invariant
 	if s == nil || !isCheck || stop() {
 		return nil
 	}
 	o := scenarios.Options{Stop: stop, OnNote: func(string) {}} // the search has printed the notes
-	r, err := s.Run(o)
+	r, err := run.Run(s, o)
 	if err != nil || r.Interrupted {
 		return nil
 	}

@@ -11,6 +11,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
 	"meshsim/verdict/failure"
 )
 
@@ -62,9 +63,9 @@ func TestFuzzExplainsAFailureUnderItsGeneratedFaults(t *testing.T) {
 
 func TestFailuresAreRerunOnlyIfWanted(t *testing.T) {
 	scenario(t, "s.toml", failing)
-	s, err := scenarios.Load(os.DirFS("."), "s.toml")
+	s, err := load.File(os.DirFS("."), "s.toml")
 	require.NoError(t, err)
-	r, err := (&campaign.Campaign{Scenario: s, Seed: s.Seed, Runs: 1}).Run()
+	r, err := (&campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Seed: s.Seed, Runs: 1}).Run()
 	require.NoError(t, err)
 
 	junit := fuzzFlags{reports: reportFlags{junit: "r.xml"}}

@@ -7,8 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -30,11 +31,11 @@ func (a *app) setAdversaries(args []string, nodes int) error {
 }
 
 // fitAdversaries lowers --adversaries for one of several scenarios that is too small for it. It returns its warning, or "".
-func (a *app) fitAdversaries(s *scenarios.Scenario, f fuzzFlags) string {
+func (a *app) fitAdversaries(s *schema.Scenario, f fuzzFlags) string {
 	if !f.several || f.adversaries == 0 {
 		return ""
 	}
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	if err != nil { // the campaign reports it
 		return ""
 	}
@@ -52,7 +53,7 @@ func (a *app) fitAdversaries(s *scenarios.Scenario, f fuzzFlags) string {
 }
 
 // reportAttack prints the generated attack that caused a failure, if any.
-func (a *app) reportAttack(p *printer, s *scenarios.Scenario, f *campaign.Failure) {
+func (a *app) reportAttack(p *printer, s *schema.Scenario, f *campaign.Failure) {
 	if f.Attack == nil {
 		return
 	}

@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/run/tally"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 )
 
@@ -52,7 +53,7 @@ func TestCaveatOfVacuousRuns(t *testing.T) {
 	} {
 		var text strings.Builder
 		r := &campaign.Report{Failed: c.runs.Failed, Verdicts: c.runs, Faults: &campaign.FaultReport{Runs: c.runs.Runs()}}
-		campaignview.ScopeOf(&campaign.Campaign{Scenario: new(scenarios.Scenario)}, r, c.verbose).Print(&console.Printer{W: &text})
+		campaignview.ScopeOf(&campaign.Campaign{Scenario: (*scenarios.Scenario)(new(schema.Scenario))}, r, c.verbose).Print(&console.Printer{W: &text})
 		assert.Equal(t, c.printed, strings.Contains(text.String(), "vacuous"), "%+v", c)
 	}
 }

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 )
 
 // announceOverrun says at once if the time passes during the first seed of a search with faults, which may take minutes.
@@ -18,7 +18,7 @@ func (a *app) announceOverrun(c *campaign.Campaign, line *progressLine) (stop fu
 	}
 	var mu sync.Mutex
 	runs, isOver := 0, false
-	c.Watch = func(*scenarios.Scenario) func(bool) {
+	c.Watch = func(*schema.Scenario) func(bool) {
 		return func(bool) {
 			mu.Lock()
 			defer mu.Unlock()

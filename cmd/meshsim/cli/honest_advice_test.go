@@ -12,7 +12,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/testsize"
 )
 
@@ -182,14 +184,14 @@ func (c adviceCase) correctionOf(t *testing.T, file string) []string {
 	return settingFlags(settings...)
 }
 
-func scenarioIn(t *testing.T, file string) *scenarios.Scenario {
-	s, err := scenarios.Load(os.DirFS(filepath.Dir(file)), filepath.Base(file))
+func scenarioIn(t *testing.T, file string) *schema.Scenario {
+	s, err := load.File(os.DirFS(filepath.Dir(file)), filepath.Base(file))
 	require.NoError(t, err)
 	return s
 }
 
 func linkNamesIn(t *testing.T, file string) (names []string) {
-	m, err := scenarioIn(t, file).Mesh()
+	m, err := topology.New(scenarioIn(t, file))
 	require.NoError(t, err)
 	for _, l := range m.Links {
 		names = append(names, m.Nodes[l.From].ID+"->"+m.Nodes[l.To].ID)

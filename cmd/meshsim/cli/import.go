@@ -13,7 +13,7 @@ import (
 	"meshsim/internal/outfile"
 	"meshsim/internal/text/shell"
 	"meshsim/netmodel/netfile"
-	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/trace/export"
@@ -36,7 +36,7 @@ long as the movements. Further files add sites to links or tracks, or SUMO's act
 Fixed nodes with a Meshtastic radio.preset use managed_flood and the firmware's hop limit,
 unless you --set routing.strategy.
 
-FILE is ` + scenarios.NetworkFormats() + `.
+FILE is ` + netfile.FormatList() + `.
 The extension or --format selects the format. Use - for stdin, which requires --format.
 
 --assume resolves an ambiguity in a table or network file (see docs/networks.md). It takes:
@@ -70,7 +70,7 @@ The extension or --format selects the format. Use - for stdin, which requires --
 		},
 	}
 	cmd.Flags().StringVarP(&out, "out", "o", "", "write the scenario to `FILE`, which must not exist yet (default: print it)")
-	cmd.Flags().StringVar(&format, "format", "", "`FORMAT` of the file: "+strings.Join(scenarios.ImportFormats, " ")+" (default: from its extension)")
+	cmd.Flags().StringVar(&format, "format", "", "`FORMAT` of the file: "+strings.Join(edit.ImportFormats, " ")+" (default: from its extension)")
 	return cmd
 }
 
@@ -87,7 +87,7 @@ func checkScenarioFile(out, network string) error {
 	case network != "" && network != "-" && (drawing || end == ".gv"):
 		return fmt.Errorf("--out %s: a scenario is TOML, such as village.toml; for this format use: meshsim topology %s --out %s",
 			out, fileArgument(network), shell.Quote(out))
-	case exported, end == ".html", end != ".txt" && scenarios.IsNetworkFile("x"+end):
+	case exported, end == ".html", end != ".txt" && netfile.IsNetworkFile("x"+end):
 		return fmt.Errorf("%s: a scenario is a TOML file; use a name such as village.toml", out)
 	case end != strings.ToLower(filepath.Ext(out)):
 		return fmt.Errorf("%s: a scenario can't be compressed; use a name such as village.toml", out)
@@ -96,16 +96,16 @@ func checkScenarioFile(out, network string) error {
 }
 
 // importNetwork reads the network that some arguments name, and applies the overrides.
-func (a *app) importNetwork(names []string, format string) (*scenarios.Scenario, error) {
+func (a *app) importNetwork(names []string, format string) (*schema.Scenario, error) {
 	options, err := a.options()
 	if err != nil {
 		return nil, err
 	}
 	switch {
 	case format == "" && names[0] == "-":
-		return nil, fmt.Errorf("import -: --format is missing; allowed: %s", strings.Join(scenarios.ImportFormats, " "))
+		return nil, fmt.Errorf("import -: --format is missing; allowed: %s", strings.Join(edit.ImportFormats, " "))
 	case format == "":
-		s, err := scenarios.ImportFiles(nil, names, options...)
+		s, err := edit.ImportFiles(nil, names, options...)
 		if err == nil {
 			a.summarize(s, topology.SourcesOf(names)...)
 		}
@@ -119,7 +119,7 @@ func (a *app) importNetwork(names []string, format string) (*scenarios.Scenario,
 	}
 	defer in.Close()
 	var data bytes.Buffer
-	s, err := scenarios.ImportReader(io.TeeReader(in, &data), shown, format, options...)
+	s, err := edit.ImportReader(io.TeeReader(in, &data), shown, format, options...)
 	if err == nil {
 		a.summarize(s, topology.Source{Name: shown, Extension: format, Data: data.Bytes()})
 	}
@@ -127,21 +127,21 @@ func (a *app) importNetwork(names []string, format string) (*scenarios.Scenario,
 }
 
 // summarize prints how the files of a network were understood.
-func (a *app) summarize(s *scenarios.Scenario, imported ...topology.Source) {
+func (a *app) summarize(s *schema.Scenario, imported ...topology.Source) {
 	if a.json || a.quiet {
 		return
 	}
-	for _, line := range topology.Summarize((*schema.Scenario)(s), imported, a.assume) {
+	for _, line := range topology.Summarize(s, imported, a.assume) {
 		a.stderrLine("%s", line)
 	}
 }
 
 // importNotes prints what an import passed over, added and assumed.
-func (a *app) importNotes(s *scenarios.Scenario) {
+func (a *app) importNotes(s *schema.Scenario) {
 	if a.json || a.quiet {
 		return
 	}
-	for _, note := range s.ImportNotes() {
+	for _, note := range s.Origin().Notes {
 		a.stderrLine("%s", note)
 	}
 }

@@ -18,7 +18,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/run/tally"
-	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 func (a *app) inspectCommand() *cobra.Command {
@@ -88,11 +88,11 @@ func (a *app) inspect(name string, at time.Duration, nodes []string) error {
 	out := a.printer()
 	out.Quiet = false // -q does not affect this command
 	if p.Scenario != nil {
-		if mesh, err := p.Scenario.Mesh(); err == nil {
+		if mesh, err := topology.New(p.Scenario); err == nil {
 			out.called = func(id string) string { return tally.Called(mesh, id) }
 		}
 	}
-	etx := p.Scenario != nil && effective.UsesETX((*schema.Scenario)(p.Scenario))
+	etx := p.Scenario != nil && effective.UsesETX(p.Scenario)
 	out.snapshot(m, len(nodes) > 0 || a.verbose, etx)
 	return out.Err
 }

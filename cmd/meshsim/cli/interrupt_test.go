@@ -21,6 +21,8 @@ import (
 	"meshsim/internal/outfile/cleanup"
 	"meshsim/scenarios"
 	"meshsim/scenarios/history"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/testsize"
 )
 
@@ -93,7 +95,7 @@ func TestAbandonedCommandLeavesNothingBehind(t *testing.T) {
 	write(t, "node.sh", "exec 3>alive; while read line; do echo {}; done")
 	write(t, "out.csv", "before")
 	require.NoError(t, syscall.Mkfifo("alive", 0o666))
-	loaded, err := scenarios.Load(nil, "s.toml")
+	loaded, err := load.File(nil, "s.toml")
 	require.NoError(t, err)
 	programEnded := make(chan struct{})
 	go func() {
@@ -108,7 +110,7 @@ func TestAbandonedCommandLeavesNothingBehind(t *testing.T) {
 		dir, _, _ = cleanup.TempDir("meshsim-test-")
 		file, _ := outfile.Create("out.csv")
 		hang := sync.OnceFunc(func() { s.interrupt(); <-resume })
-		_, _ = loaded.Run(scenarios.Options{Progress: func(time.Duration) { hang() }})
+		_, _ = run.Run(loaded, scenarios.Options{Progress: func(time.Duration) { hang() }})
 		_, _ = io.WriteString(s.out, "passed")
 		_, _ = io.WriteString(s.err, "failed")
 		late <- file.Commit()

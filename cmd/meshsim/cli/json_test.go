@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/testsize"
 )
 
@@ -99,8 +99,8 @@ func TestLinksByNameOnRequestOnly(t *testing.T) {
 func TestBuiltinsAreListed(t *testing.T) {
 	v := document(t, meshsim("scenario", "list", "--json").stdout)
 	list := v["scenarios"].([]any)
-	isFixture := func(e scenarios.Entry) bool { return e.Group == "" }
-	require.Len(t, list, len(slices.DeleteFunc(scenarios.Library(), isFixture)))
+	isFixture := func(e load.Entry) bool { return e.Group == "" }
+	require.Len(t, list, len(slices.DeleteFunc(load.Library(), isFixture)))
 	for _, e := range list {
 		assert.NotEmpty(t, e.(map[string]any)["name"])
 		assert.NotEmpty(t, e.(map[string]any)["description"])

@@ -10,6 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/topology"
 	"meshsim/tests/testsize"
 )
 
@@ -37,12 +40,12 @@ func TestKeptTestsPassAfterTheRealFix(t *testing.T) {
 			shrunk := meshsim("shrink", file, "--workers", "1", "--out", dir)
 			require.Equal(t, exitPassed, status("keep", filepath.Join(dir, name+"-1.min.fail.toml")), shrunk.stderr)
 			kept := filepath.Join(dir, name+"-1.kept.toml")
-			small, err := scenarios.Load(os.DirFS(dir), filepath.Base(kept))
+			small, err := load.File(os.DirFS(dir), filepath.Base(kept))
 			require.NoError(t, err)
-			result, err := small.Run(scenarios.Options{}) // the command would search for the cause again
+			result, err := run.Run(small, scenarios.Options{}) // the command would search for the cause again
 			require.NoError(t, err)
 			require.Equal(t, scenarios.Failed, result.Verdict, "the kept test without the fix")
-			mesh, err := small.Mesh()
+			mesh, err := topology.New(small)
 			require.NoError(t, err)
 			if len(mesh.Nodes) > 6 {
 				large = append(large, name)

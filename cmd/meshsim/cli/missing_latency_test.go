@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
+	"meshsim/scenarios/load"
 )
 
 func TestMissingLatencyMakesItsChecksVacuous(t *testing.T) {
@@ -32,7 +34,7 @@ func TestMissingLatencyMakesItsChecksVacuous(t *testing.T) {
 func TestCopiesKnowWhetherALatencyIsMissing(t *testing.T) {
 	withNamedMaps(t)
 	for status, set := range map[int][]string{exitVacuous: nil, exitPassed: {"link.latency=1ms"}} {
-		s, err := scenarios.Load(nil, "blank_latency.toml", scenarios.WithSet(set...))
+		s, err := load.File(nil, "blank_latency.toml", scenarios.WithSet(set...))
 		require.NoError(t, err)
 		write(t, "copy.toml", string(s.TOML()))
 		outputOf(t, status, "run copy.toml")
@@ -49,9 +51,9 @@ func TestALatencyStaysMissingWhenTheMapIsConverted(t *testing.T) {
 	}
 
 	outputOf(t, exitPassed, "scenario import blank_latency.csv --out imported.toml")
-	s, err := scenarios.Load(nil, "blank_latency.toml")
+	s, err := load.File(nil, "blank_latency.toml")
 	require.NoError(t, err)
-	listed, err := s.Explicit() // as shrink does
+	listed, err := edit.Explicit(s) // as shrink does
 	require.NoError(t, err)
 	write(t, "listed.toml", string(listed.TOML()))
 	for _, file := range []string{"imported.toml", "listed.toml"} {

@@ -8,8 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // withNamedMaps changes to a copy of testdata/names. In numbered.gml, the node n2 has the label 3.
@@ -59,14 +60,14 @@ func TestAmbiguousNumberIsRefused(t *testing.T) {
 
 func TestAmbiguousNameInGo(t *testing.T) {
 	withNamedMaps(t)
-	s := &scenarios.Scenario{Duration: 1, Topology: schema.Topology{Kind: schema.LinkFile{Path: "numbered.gml"}}}
-	m, err := s.Mesh()
+	s := &schema.Scenario{Duration: 1, Topology: schema.Topology{Kind: schema.LinkFile{Path: "numbered.gml"}}}
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	_, isFound := m.Lookup("3")
 	assert.False(t, isFound)
 
 	s.Faults = []schema.Fault{{Kind: schema.NodeCrash{Nodes: schema.NodeList{"3"}}}}
-	_, err = s.Validate()
+	_, err = run.Validate(s)
 	assert.ErrorContains(t, err, "is one node's id and another's label")
 }
 

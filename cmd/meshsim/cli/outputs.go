@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"meshsim/internal/outfile"
-	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 )
@@ -48,10 +47,10 @@ func (a *app) prepare(cmd *cobra.Command, args []string) error {
 
 // checkOutputs refuses, before a scenario runs, the outputs that would replace one of its
 // files. Loading has protected all of these except the files of its programs.
-func (a *app) checkOutputs(s *scenarios.Scenario) error {
-	for name := range assemble.ProgramFiles((*schema.Scenario)(s)) {
+func (a *app) checkOutputs(s *schema.Scenario) error {
+	for name := range assemble.ProgramFiles(s) {
 		if !filepath.IsAbs(name) {
-			name = filepath.Join(s.ExecDir(), name)
+			name = filepath.Join(s.Origin().ExecDir(), name)
 		}
 		outfile.Protect(name)
 	}

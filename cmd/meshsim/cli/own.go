@@ -12,6 +12,7 @@ import (
 
 	"meshsim/host/isolate"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
@@ -79,11 +80,11 @@ func (a *app) rename(root *cobra.Command) {
 
 // asRecorded returns the scenario with built-in nodes if it records a run that had those.
 // The user's checks stay, since one of them may be what failed.
-func asRecorded(s *scenarios.Scenario) *scenarios.Scenario {
+func asRecorded(s *schema.Scenario) *schema.Scenario {
 	if s.Record == nil || s.Record.Code != "" {
 		return s
 	}
-	return s.WithNodes(scenarios.Options{}.With(s.Code().ChecksOnly()))
+	return assemble.WithNodes(s, scenarios.Options{}.With(assemble.CodeOf(s).ChecksOnly()))
 }
 
 // repeating returns options for the run of a trace, whose header has this field code.
@@ -101,6 +102,6 @@ func Command() *cobra.Command {
 	return a.root()
 }
 
-func runChecked(s *scenarios.Scenario, o scenarios.Options) (*scenarios.Result, error) {
-	return run.Checked((*schema.Scenario)(s), o)
+func runChecked(s *schema.Scenario, o scenarios.Options) (*scenarios.Result, error) {
+	return run.Checked(s, o)
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
 	"meshsim/tests/testsize"
 )
@@ -212,7 +213,7 @@ func checking(t *testing.T, script string) *checker {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "program")
 	require.NoError(t, os.WriteFile(path, []byte("#!/bin/sh\n"+script+"\n"), 0o777))
-	s, err := scenarios.LoadBytes([]byte(failing), "sad.toml")
+	s, err := load.Bytes([]byte(failing), "sad.toml")
 	require.NoError(t, err)
 	return &checker{ctx: context.Background(), program: path, text: []byte(failing), dir: dir, scenario: s}
 }

@@ -18,6 +18,8 @@ import (
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/library"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/trace"
 	"meshsim/trace/metricdef"
 	"meshsim/trace/observe"
@@ -297,7 +299,7 @@ func TestMetricsCanBeExpected(t *testing.T) {
 		default:
 			name += " > 0"
 		}
-		_, err := scenarios.LoadBytes([]byte(quiet+"[[expect]]\nat_end = \""+name+"\"\n"), "x.toml")
+		_, err := load.Bytes([]byte(quiet+"[[expect]]\nat_end = \""+name+"\"\n"), "x.toml")
 		assert.NoError(t, err)
 	}
 	assert.Greater(t, described, 50)
@@ -370,9 +372,9 @@ until = "12s"
 	for _, q := range expect.Questions {
 		text += "[[expect]]\n" + strings.ReplaceAll(q.TOML, "\", ", "\"\n") + "\n"
 	}
-	s, err := scenarios.LoadBytes([]byte(text), "x.toml")
+	s, err := load.Bytes([]byte(text), "x.toml")
 	require.NoError(t, err)
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	require.GreaterOrEqual(t, len(expect.Questions), 15)
 	for i, e := range r.Expectations {

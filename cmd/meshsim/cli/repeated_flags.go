@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // accumulates reports whether a flag keeps all its values if it is repeated.
@@ -40,12 +40,12 @@ func refuseRepeatedFlags(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	var problems scenarios.Errors
+	var problems schema.Errors
 	flags.VisitAll(func(f *pflag.Flag) {
 		if values := given[f]; len(values) > 1 {
 			_, usage := pflag.UnquoteUsage(f)
 			message := fmt.Sprintf("is repeated, with %s; give it once (%s)", strings.Join(values, " and "), usage)
-			problems = append(problems, scenarios.Problem{File: "--" + f.Name, Message: message})
+			problems = append(problems, schema.Problem{File: "--" + f.Name, Message: message})
 		}
 	})
 	if len(problems) > 0 {

@@ -12,7 +12,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
 
@@ -73,7 +75,7 @@ func (a *app) replay(path string) error {
 
 func (a *app) replayTrace(r *trace.Reader, o scenarios.Options) (*rerun.Replayed, error) {
 	if a.exec.allow {
-		s, err := scenarios.FromTrace(r.Header())
+		s, err := load.FromTrace(r.Header())
 		if err == nil && !hasCommands(s) { // "same" would wrongly suggest that the programs were checked
 			return nil, errors.New("a trace is replayed without starting its programs; use --allow-exec with a failure file")
 		}
@@ -91,8 +93,8 @@ func (a *app) replayTrace(r *trace.Reader, o scenarios.Options) (*rerun.Replayed
 }
 
 func (a *app) replayRecord(in io.Reader, name string, o scenarios.Options) (*rerun.Replayed, error) {
-	s, err := untilInterrupt(a.context(), func() (*scenarios.Scenario, error) {
-		return scenarios.LoadReader(nil, in, name, append(a.exec.option(), scenarios.WithNodes(a.code))...)
+	s, err := untilInterrupt(a.context(), func() (*schema.Scenario, error) {
+		return load.Reader(nil, in, name, append(a.exec.option(), scenarios.WithNodes(a.code))...)
 	})
 	if err != nil {
 		return nil, err

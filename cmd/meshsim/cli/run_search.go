@@ -3,11 +3,12 @@ package cli
 import (
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 )
 
 // searchForCause is diagnose for a command whose runs have all ended. A terminal shows its progress,
 // and an interrupt ends only the search: the command still reports its verdict.
-func (a *app) searchForCause(s *scenarios.Scenario, r *scenarios.Result, o scenarios.Options) (diagnosis, error) {
+func (a *app) searchForCause(s *schema.Scenario, r *scenarios.Result, o scenarios.Options) (diagnosis, error) {
 	a.unsaved.Store(true) // a rerun may be slow to stop, and the verdict must outlast it
 	defer a.unsaved.Store(false)
 	const stage = "finding the cause (--no-rerun skips this)"

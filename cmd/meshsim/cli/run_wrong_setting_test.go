@@ -15,6 +15,8 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 )
 
 var triesWrongSettings = flag.Bool("wrong-settings", false, "run TestWrongSettingsOnRealMeshes, which takes minutes")
@@ -22,9 +24,9 @@ var triesWrongSettings = flag.Bool("wrong-settings", false, "run TestWrongSettin
 // repairOfRun returns the repair that run reports for a scenario that must fail, and the number of its events.
 func repairOfRun(t *testing.T, file string, set ...string) (repair *campaign.Repair, events int) {
 	t.Helper()
-	s, err := scenarios.Load(nil, file, scenarios.WithSet(set...))
+	s, err := load.File(nil, file, scenarios.WithSet(set...))
 	require.NoError(t, err)
-	failed, err := s.Run(scenarios.Options{})
+	failed, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	require.Equal(t, scenarios.Failed, failed.Verdict)
 	d, err := diagnose(s, failed, scenarios.Options{})

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 )
 
@@ -36,7 +36,7 @@ func TestScenarioListFitsATerminal(t *testing.T) {
 	for line := range strings.SplitSeq(list, "\n") {
 		assert.LessOrEqual(t, utf8.RuneCountInString(line), 80, line)
 	}
-	for _, e := range scenarios.Library() {
+	for _, e := range load.Library() {
 		assert.Regexp(t, `^[A-Z].*\.$`, e.Description, "%s: the first comment line must be a whole sentence", e.Name)
 		if e.Group != "" {
 			assert.Regexp(t, `(?m)^  `+e.Name+` +`+regexp.QuoteMeta(e.Description)+`$`, list)

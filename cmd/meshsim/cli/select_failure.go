@@ -8,6 +8,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 	"meshsim/verdict/failure"
@@ -19,14 +20,14 @@ func registerExpectation(cmd *cobra.Command, name *string) {
 
 // selectExpectation records a failed expectation as the scenario's failure, which blame and shrink preserve.
 // It does nothing if name is empty.
-func selectExpectation(s *scenarios.Scenario, name string, stop func() bool) error {
+func selectExpectation(s *schema.Scenario, name string, stop func() bool) error {
 	if name == "" {
 		return nil
 	}
 	if s.Record != nil {
 		s.Record.FailFast = false
 	}
-	r, err := s.Run(scenarios.Options{Stop: stop, OutcomeOnly: true, NoDigest: true})
+	r, err := run.Run(s, scenarios.Options{Stop: stop, OutcomeOnly: true, NoDigest: true})
 	if err != nil {
 		return err
 	}

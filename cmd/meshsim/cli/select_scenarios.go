@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/text/shell"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -73,18 +74,18 @@ func (a *app) fragmentsOf(names []string) func(name string) bool {
 		if !mayHaveKey(name, "include") { // loading a large network twice is slow
 			continue
 		}
-		if s, err := scenarios.Load(nil, name, options...); err == nil {
-			for _, file := range (*schema.Scenario)(s).Origin().IncludedFiles {
+		if s, err := load.File(nil, name, options...); err == nil {
+			for _, file := range s.Origin().IncludedFiles {
 				included[absolutePath(file)] = true
 			}
 		}
 	}
-	lacksValue := func(p scenarios.Problem) bool { return p.Key != "" && p.Value == "" && !p.Warning }
+	lacksValue := func(p schema.Problem) bool { return p.Key != "" && p.Value == "" && !p.Warning }
 	return func(name string) bool {
 		if !included[absolutePath(name)] {
 			return false
 		}
-		_, err := scenarios.Load(nil, name, options...)
+		_, err := load.File(nil, name, options...)
 		return slices.ContainsFunc(problemsOf(err), lacksValue)
 	}
 }

@@ -10,10 +10,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/schema/engines"
+	"meshsim/scenarios/topology"
 )
 
 func (a *app) shrinkCommand() *cobra.Command {
@@ -130,7 +132,7 @@ func namesNodes(r *campaign.Repair) bool {
 }
 
 // reportShrunk prints the result of shrinking, which has been saved in the file.
-func (a *app) reportShrunk(p *printer, original *scenarios.Scenario, got *campaign.Shrunk, file string) error {
+func (a *app) reportShrunk(p *printer, original *schema.Scenario, got *campaign.Shrunk, file string) error {
 	p.Line("%s: %s", p.Paint("failed"), got.Title())
 	p.Line("  %s: %s", p.Wording(
 		fmt.Sprintf("%d attempts, %d steps", got.Attempts, len(got.Kept)),
@@ -182,7 +184,7 @@ func (p *printer) shrinkingCaveats(indent string, r *campaign.Repair) {
 }
 
 // withAdvice adds what to try to the error for a recorded failure that no longer occurs.
-func withAdvice(err error, s *scenarios.Scenario) error {
+func withAdvice(err error, s *schema.Scenario) error {
 	var gone *campaign.NotReproducedError
 	if !errors.As(err, &gone) {
 		return err
@@ -193,8 +195,8 @@ func withAdvice(err error, s *scenarios.Scenario) error {
 	if runsCurrentCode(s) {
 		err = fmt.Errorf("%w. This run used the current code, which may have changed", err)
 	}
-	if programs, _ := s.Programs(); len(programs) > 0 {
-		err = fmt.Errorf("%w. The scenario's programs were started in %q; if they are elsewhere, try --exec-dir DIR", err, s.ExecDir())
+	if programs, _ := assemble.Programs(s); len(programs) > 0 {
+		err = fmt.Errorf("%w. The scenario's programs were started in %q; if they are elsewhere, try --exec-dir DIR", err, s.Origin().ExecDir())
 	}
 	if gone.Instead != "" {
 		err = fmt.Errorf("%w. To work on the new failure instead, remove [record] from the file", err)
@@ -205,7 +207,7 @@ func withAdvice(err error, s *scenarios.Scenario) error {
 // scenarioSize describes how large a scenario is.
 func (p *printer) scenarioSize(s *campaign.Shrunk) string {
 	nodes := p.Wording("no mesh", "invalid topology")
-	if m, err := s.Scenario.Mesh(); err == nil {
+	if m, err := topology.New(s.Scenario); err == nil {
 		nodes = p.Wording(fmt.Sprintf("%d nodes", len(m.Nodes)), console.Plural(int64(len(m.Nodes)), "node"))
 	}
 	faults, traffic := int64(len(s.Scenario.Faults)), int64(len(s.Scenario.Traffic))

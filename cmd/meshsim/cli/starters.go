@@ -7,7 +7,7 @@ import (
 	"path"
 	"strings"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 )
 
 // starters holds one file for each value of "scenario new --example".
@@ -27,7 +27,7 @@ func starterNames() string {
 // starterText returns the named example, or the plain starter if the name is empty.
 func starterText(example string) ([]byte, error) {
 	if example == "" {
-		return scenarios.Starter(), nil
+		return load.Starter(), nil
 	}
 	text, err := starters.ReadFile("starters/" + example + ".toml")
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 )
@@ -75,7 +75,7 @@ func TestPlainStarterSurvivesGeneratedFaults(t *testing.T) {
 
 // An example says nothing about recovery if its fault breaks nothing, or ends before the nodes notice it.
 func TestFaultsOfExamplesMatter(t *testing.T) {
-	t.Run("plain", func(t *testing.T) { checkFaultsMatter(t, string(scenarios.Starter())) })
+	t.Run("plain", func(t *testing.T) { checkFaultsMatter(t, string(load.Starter())) })
 	t.Run("turncoat", func(t *testing.T) { checkFaultsMatter(t, meshsim("scenario", "show", "turncoat").stdout) })
 	for _, name := range strings.Fields(starterNames()) {
 		t.Run(name, func(t *testing.T) {
@@ -88,7 +88,7 @@ func TestFaultsOfExamplesMatter(t *testing.T) {
 // checkFaultsMatter checks that each fault makes the nodes withdraw routes, and that the conditions
 // that must settle become false during the fault, but stay true without it.
 func checkFaultsMatter(t *testing.T, text string) {
-	s, err := scenarios.LoadBytes([]byte(text), "example.toml")
+	s, err := load.Bytes([]byte(text), "example.toml")
 	require.NoError(t, err)
 	require.NotEmpty(t, s.Faults)
 	s.Adversaries = nil // blocking them breaks routes too, which could hide a harmless fault

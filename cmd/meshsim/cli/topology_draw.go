@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/outfile"
 	"meshsim/report/draw"
 	"meshsim/scenarios"
+	"meshsim/scenarios/edit"
 )
 
 // topologyFormats are the formats for a graph, besides text and JSON.
@@ -39,7 +40,7 @@ func (f *topologyFlags) formatOf() (string, error) {
 		if slices.Contains([]string{"png", "pdf", "eps"}, format) {
 			hint = fmt.Sprintf("; write map.svg and convert it, for example with rsvg-convert -z 3 -f %[1]s -o map.%[1]s map.svg", format)
 		}
-		if slices.Contains(scenarios.ImportFormats, f.format) {
+		if slices.Contains(edit.ImportFormats, f.format) {
 			hint = fmt.Sprintf("; --format is for output: to read a network file from stdin, use scenario import - --format %s", f.format)
 		}
 		return "", fmt.Errorf("--format %s: is not known; allowed: %s%s", format, strings.Join(sortedKeys(topologyFormats), " "), hint)

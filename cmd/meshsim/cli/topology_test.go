@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/tests/testsize"
 )
 
@@ -273,7 +273,7 @@ func TestTopologyOfALargeMesh(t *testing.T) {
 // Every built-in has a graph.
 func TestTopologyOfBuiltins(t *testing.T) {
 	testsize.FullOnly(t)
-	for _, e := range scenarios.Library() {
+	for _, e := range load.Library() {
 		got := meshsim("topology", e.Name, "--json")
 		require.Equal(t, 0, got.status, got.stderr)
 		var v struct {

@@ -12,6 +12,7 @@ import (
 	"meshsim/internal/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
@@ -41,7 +42,7 @@ func (f *traceFlags) toStdout() bool { return f.path == "-" || f.path == "/dev/s
 
 // open prepares the options for a trace of the scenario that the argument names.
 // Without --trace the file is nil, and committing or aborting it does nothing.
-func (f *traceFlags) open(s *scenarios.Scenario, argument string, o *scenarios.Options) (*outfile.File, error) {
+func (f *traceFlags) open(s *schema.Scenario, argument string, o *scenarios.Options) (*outfile.File, error) {
 	if err := f.check(argument); err != nil {
 		return nil, err
 	}
@@ -49,14 +50,14 @@ func (f *traceFlags) open(s *scenarios.Scenario, argument string, o *scenarios.O
 	if err != nil {
 		return nil, err
 	}
-	filter, err := s.TraceFilter(f.level, f.from, f.to, nodes)
+	filter, err := run.TraceFilter(s, f.level, f.from, f.to, nodes)
 	if err != nil {
 		return nil, err
 	}
 	if f.path == "" {
 		return nil, nil
 	}
-	header, err := s.TraceHeader()
+	header, err := run.TraceHeader(s)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +74,7 @@ func (f *traceFlags) open(s *scenarios.Scenario, argument string, o *scenarios.O
 		newWriter = trace.NewBinaryWriter
 	}
 	o.Trace = func(names []string) (*trace.Writer, error) {
-		if !assemble.Describe((*schema.Scenario)(s)).ChangesNodes() { // only now has PerRun been called
+		if !assemble.Describe(s).ChangesNodes() { // only now has PerRun been called
 			header.Code = ""
 		}
 		return newWriter(file, names, header, filter)

@@ -13,18 +13,19 @@ import (
 	"github.com/spf13/pflag"
 
 	"meshsim/internal/text/suggest"
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 )
 
 // applyEnvironment refuses empty flags, and applies MESHSIM_NAME for every flag --name
 // that is not given, except --version. The seed is left to scenarios.WithEnv, which gives it lower
 // precedence than --set.
 func (a *app) applyEnvironment(cmd *cobra.Command, _ []string) error {
-	var problems scenarios.Errors
+	var problems schema.Errors
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
 		if f.Changed && f.Value.Type() == "string" && f.Value.String() == "" {
 			// Usually an unset shell variable: --seed=$SEED.
-			problems = append(problems, scenarios.Problem{File: "--" + f.Name, Message: "can't be empty"})
+			problems = append(problems, schema.Problem{File: "--" + f.Name, Message: "can't be empty"})
 		}
 		value := os.Getenv(variable(f.Name))
 		if _, exempt := f.Annotations[withoutVariable]; exempt || value == "" || f.Changed || slices.Contains([]string{"help", "seed", "version"}, f.Name) {
@@ -32,7 +33,7 @@ func (a *app) applyEnvironment(cmd *cobra.Command, _ []string) error {
 		}
 		f.Changed = true
 		if err := f.Value.Set(value); err != nil {
-			problems = append(problems, scenarios.Problem{
+			problems = append(problems, schema.Problem{
 				File: variable(f.Name), Value: value, Message: fmt.Sprintf("%q is not a valid %s", value, f.Value.Type()),
 			})
 		}
@@ -162,7 +163,7 @@ func completeScenarios(_ *cobra.Command, args []string, _ string) ([]string, cob
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
 	var names []string
-	for _, e := range scenarios.Library() {
+	for _, e := range load.Library() {
 		if e.Group != "" {
 			names = append(names, e.Name+"\t"+e.Description)
 		}

@@ -8,7 +8,6 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/scenarios"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/validate"
@@ -44,9 +43,9 @@ pattern such as 'net-*.toml', validate prints a table with the worst result firs
 
 // validity is the JSON document of `scenario validate`.
 type validity struct {
-	OK       bool                `json:"ok"`
-	Errors   scenarios.Errors    `json:"errors"`
-	Warnings []scenarios.Problem `json:"warnings"`
+	OK       bool             `json:"ok"`
+	Errors   schema.Errors    `json:"errors"`
+	Warnings []schema.Problem `json:"warnings"`
 
 	AllWarnings []run.Notice `json:"all_warnings,omitempty"` // with their names, and the allowed ones
 	Notes       []string     `json:"notes,omitempty"`        // what was not checked
@@ -75,13 +74,13 @@ func (a *app) validate(name string) error {
 }
 
 // validated checks one scenario; s is nil if it can't be used.
-func (a *app) validated(name string) (o *fileOutcome, s *scenarios.Scenario) {
+func (a *app) validated(name string) (o *fileOutcome, s *schema.Scenario) {
 	o = &fileOutcome{file: name}
-	v := validity{OK: true, Errors: scenarios.Errors{}, Warnings: []scenarios.Problem{}}
+	v := validity{OK: true, Errors: schema.Errors{}, Warnings: []schema.Problem{}}
 	s, err := a.load(name)
-	var warnings []scenarios.Problem
+	var warnings []schema.Problem
 	if err == nil {
-		warnings, err = s.Validate()
+		warnings, err = run.Validate(s)
 	}
 	var plan *sweep.Plan
 	if err == nil && s.Sweep != nil {
@@ -113,8 +112,8 @@ func (a *app) validated(name string) (o *fileOutcome, s *scenarios.Scenario) {
 }
 
 // lintsOfOtherCommands returns the further lints that fuzz --faults and sweep would report. plan may be nil.
-func lintsOfOtherCommands(s *scenarios.Scenario, plan *sweep.Plan, known []run.Notice) []run.Notice {
-	raw := (*schema.Scenario)(s)
+func lintsOfOtherCommands(s *schema.Scenario, plan *sweep.Plan, known []run.Notice) []run.Notice {
+	raw := s
 	lints := run.NoticesOf(raw, validate.FaultModelWarnings(raw))
 	if plan != nil {
 		for _, w := range plan.PointLints(known) {

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sweep"
 )
 
@@ -18,11 +18,11 @@ const (
 
 // limitPoints reduces a plan to a few points that have all values, if linting every combination would take too long.
 // It then returns a note that says so. plan may be nil.
-func limitPoints(s *scenarios.Scenario, plan *sweep.Plan) (note string) {
+func limitPoints(s *schema.Scenario, plan *sweep.Plan) (note string) {
 	if plan == nil {
 		return ""
 	}
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	if err != nil {
 		return ""
 	}

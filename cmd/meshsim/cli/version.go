@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
 
@@ -29,7 +30,7 @@ func (a *app) printVersion() error {
 		Trace    int    `json:"trace"`
 		Go       string `json:"go"`
 		Platform string `json:"platform"`
-	}{scenarios.Version, scenarios.Engine, trace.RecordVersion, trace.FormatVersion, runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH}
+	}{run.Version, scenarios.Engine, trace.RecordVersion, trace.FormatVersion, runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH}
 	if a.json {
 		return a.printJSON(v)
 	}

@@ -15,6 +15,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/run/tally"
 	"meshsim/tests/testsize"
 )
@@ -182,9 +183,9 @@ routing.max_hops = 1
 traffic = [{ from = "n0", to = "n2", rate = "10/s", count = 1 }]
 expect = [{ at_end = "drops.hop_limit > 5" }]
 `)
-	s, err := scenarios.Load(nil, "s.toml")
+	s, err := load.File(nil, "s.toml")
 	require.NoError(t, err)
-	r, err := (&campaign.Campaign{Scenario: s, Seed: 9, Runs: 3}).Run()
+	r, err := (&campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 9, Runs: 3}).Run()
 	require.NoError(t, err)
 	assert.Contains(t, fmt.Sprint(r.AllWarnings), "in 3 runs, first at seed 9: routing.max_hops = 1: is too low")
 	assert.Contains(t, fmt.Sprint(r.Warnings), "in 1 run, first at seed 10: routing.max_hops = 1: is too low")

@@ -36,7 +36,7 @@ const levelSlack = 1.51
 const RangeSlack = 4e-4
 
 // NewLevels returns the levels of a scenario with [radio].
-func NewLevels(s *scenarios.Scenario, m *scenarios.Mesh) *Levels {
+func NewLevels(s *schema.Scenario, m *scenarios.Mesh) *Levels {
 	c := newChannel(s.Radio)
 	l := &Levels{
 		mesh: m, seed: s.Seed, sensitivity: float64(c.sensitivity), power: c.power,

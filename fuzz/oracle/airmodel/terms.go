@@ -8,6 +8,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -60,10 +61,10 @@ func highestLimit(r *record.Run, from, to sim.NodeID) int64 {
 // addresses reports whether a traffic entry has this source and destination.
 func addresses(r *record.Run, entry int, from, to sim.NodeID) bool {
 	if r.Scenario.Traffic[entry].File != "" {
-		rows, _ := r.Scenario.Flows(r.Mesh, entry) // the scenario has run
+		rows, _ := topology.Flows(r.Scenario, r.Mesh, entry) // the scenario has run
 		return slices.ContainsFunc(rows, func(row world.Flow) bool { return row.Source == from && row.Destination == to })
 	}
-	b := assemble.Builder{Scenario: (*schema.Scenario)(r.Scenario), Mesh: r.Mesh}
+	b := assemble.Builder{Scenario: r.Scenario, Mesh: r.Mesh}
 	d := b.Demand(entry)
 	return slices.Contains(d.From, from) && slices.Contains(d.To, to)
 }

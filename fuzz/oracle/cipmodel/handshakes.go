@@ -10,7 +10,6 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -29,7 +28,7 @@ func Handshakes(run *record.Run, read Reader) *record.Finding {
 		h.states = []handshakeState{{handshakePhase: handshakePhase{name: "idle"}, cell: handshakeCell{rule: "H19"}}}
 	})
 	m.sources = machine.NewTable[string, handshakeSource](r.Machine, "traffic", machine.UntilCrash, nil)
-	m.ranking = r.Mesh.Ranking((*schema.Scenario)(r.Scenario))
+	m.ranking = r.Mesh.Ranking(r.Scenario)
 	m.findRequests()
 	r.OnGreeting(m.greets)
 	m.peers.introduced = m.introduced

@@ -10,6 +10,7 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -95,7 +96,7 @@ const (
 )
 
 func newPeerTable(r *replay) *peerTable {
-	anchors := sync.OnceValue(func() observe.Anchors { return r.Scenario.Anchors(r.Mesh) })
+	anchors := sync.OnceValue(func() observe.Anchors { return assemble.Anchors(r.Scenario, r.Mesh) })
 	c := &peerTable{replay: r, lives: make([]life, len(r.Mesh.Nodes)), keyNumbers: map[string]int{}}
 	c.Table = machine.NewTable(r.Machine, "record of", machine.UntilStateLost, func(p *peerRecord, peer sim.NodeID) {
 		if p.envelopeKey = 1; anchors().Has(p.Node(), peer) {

@@ -8,7 +8,6 @@ import (
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
 	"meshsim/scenarios/assemble"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -263,7 +262,7 @@ func (m *retryModel) sends(e *trace.Event, said *Message, to sim.NodeID) *findin
 // With pacing, causes don't identify requests.
 func (m *retryModel) mayRelayAgain(said *Message) bool {
 	isRelayed := said.Hops > 0 && said.Hops < m.Scenario.Trust.IntroductionHops
-	return isRelayed && (m.Paces() || m.Scenario.Trust.MinAge > 0 || assemble.Describe((*schema.Scenario)(m.Scenario)).ChangesTrust)
+	return isRelayed && (m.Paces() || m.Scenario.Trust.MinAge > 0 || assemble.Describe(m.Scenario).ChangesTrust)
 }
 
 // expectRetry expects the next try after a timeout and a pause, which may be 0.

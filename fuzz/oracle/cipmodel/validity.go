@@ -14,7 +14,6 @@ import (
 
 	"meshsim/fuzz/oracle/record"
 	"meshsim/scenarios/assemble"
-	"meshsim/scenarios/schema"
 	"meshsim/trace"
 	"meshsim/trust"
 )
@@ -249,7 +248,7 @@ func (m *validityModel) blames(e *trace.Event, said *Message, p *peerRecord, ver
 	switch must := verdict == "replay" && m.Scenario.Trust.OnReplay == "malicious"; {
 	case blamed && !must:
 		return p.Violation("H18", &m.Events[e.Seq], "%s changes its trust in %s because of the %s that it refuses as %s", m.Name(e.Node), m.Name(next.Peer), e.Type, verdict).Given("trust.on_replay").Since(e)
-	case assemble.Describe((*schema.Scenario)(m.Scenario)).ChangesTrust: // a custom model may forgive the replay
+	case assemble.Describe(m.Scenario).ChangesTrust: // a custom model may forgive the replay
 	case must && !(blamed && next.Peer == said.Sender && trust.Level(next.To) == trust.Blocked):
 		return p.Violation("H18", e, "%s does not block %s for a replayed %s", m.Name(e.Node), m.Name(said.Sender), e.Type).Given("trust.on_replay")
 	}

@@ -8,7 +8,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/netmodel/mobility"
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -16,7 +15,7 @@ import (
 
 // CheckTracks describes a node of a field that doesn't start or move as the scenario says, or returns
 // "". It takes the tracks of a movement file as they are.
-func CheckTracks(s *scenarios.Scenario, m *topology.Mesh, area schema.Area) string {
+func CheckTracks(s *schema.Scenario, m *topology.Mesh, area schema.Area) string {
 	var walks []schema.RandomWaypoint
 	hasFile := false
 	for _, entry := range s.Mobility {

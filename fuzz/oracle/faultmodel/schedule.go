@@ -15,7 +15,7 @@ import (
 
 // Run is a captured run.
 type Run struct {
-	Scenario *scenarios.Scenario
+	Scenario *schema.Scenario
 	Faults   []schema.Fault // with all random choices resolved
 	Mesh     *scenarios.Mesh
 	End      clock.Time // the run may have stopped in the middle of this instant

@@ -13,6 +13,7 @@ import (
 	"meshsim/fuzz/oracle/record"
 	"meshsim/netmodel"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 )
 
 // latencyKey is a link's latency and its zero_latency.
@@ -50,7 +51,7 @@ func (m *model) latencyOf(of schema.Latency, zero bool) *latency {
 		file = k.File
 	}
 	if file != "" {
-		if data, err := m.Scenario.ReadFile(file); err != nil || !l.read(data) {
+		if data, err := topology.ReadFile(m.Scenario, file); err != nil || !l.read(data) {
 			*l = latency{latencyKey: key}
 		}
 	}

@@ -11,6 +11,9 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/record"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -23,7 +26,7 @@ type counter struct {
 
 // twoCrashes returns a run in which n0 crashes at 1 s and 3 s, and loses its state the second time.
 func twoCrashes(t *testing.T, more string) *record.Run {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "10s"
 topology = { kind = "line", nodes = 2 }
 fault = [
@@ -32,10 +35,10 @@ fault = [
 ]
 `+more), "crashes.toml")
 	require.NoError(t, err)
-	mesh, err := s.Mesh()
+	mesh, err := topology.New(s)
 	require.NoError(t, err)
 	r := record.New(s, mesh)
-	r.Result, err = s.Run(r.Options(scenarios.Options{}))
+	r.Result, err = run.Run(s, r.Options(scenarios.Options{}))
 	require.NoError(t, err)
 	return r
 }

@@ -16,7 +16,7 @@ import (
 type actionQueue []schema.Action
 
 // ActionsOf returns the queue of all actions of a scenario.
-func ActionsOf(s *scenarios.Scenario, m *scenarios.Mesh) actionQueue {
+func ActionsOf(s *schema.Scenario, m *scenarios.Mesh) actionQueue {
 	all := assemble.ExpandActions(s.Actions, m) // an action by "honest" has an event for each node
 	return slices.SortedStableFunc(slices.Values(all), func(a, b schema.Action) int { return cmp.Compare(a.At, b.At) })
 }

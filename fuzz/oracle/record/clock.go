@@ -8,6 +8,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/mesh"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -162,7 +163,7 @@ func (r *Run) clockFaults() map[string]clockFault {
 	if !r.HasFault("pause") && !r.HasFault("clock_skew") {
 		return nil
 	}
-	resolved, err := r.Original.SelfContained()
+	resolved, err := assemble.SelfContained(r.Original)
 	if err != nil {
 		panic("record: the scenario of a run is invalid: " + err.Error())
 	}

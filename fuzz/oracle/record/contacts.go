@@ -19,7 +19,7 @@ import (
 // The model of neighbours in docs/spec/protocols.md, "Peers". It computes what nodes know from the scenario's times.
 
 // Contacts returns the contacts of a run by link and time, including those of adversaries' new ids.
-func Contacts(s *scenarios.Scenario, m *scenarios.Mesh) []world.Contact {
+func Contacts(s *schema.Scenario, m *scenarios.Mesh) []world.Contact {
 	all := slices.Clip(m.Contacts)
 	for i := range m.Links {
 		l := &m.Links[i]
@@ -62,7 +62,7 @@ func (r *Run) termsOf(node, peer sim.NodeID) []term {
 
 func (r *Run) findTerms() {
 	r.terms = map[topology.Ends][]term{}
-	s := (*schema.Scenario)(r.Scenario)
+	s := r.Scenario
 	for _, c := range Contacts(r.Scenario, r.Mesh) {
 		link, t := topology.Ends{From: c.From, To: c.To}, term{until: moment{c.End, contactsEnd}}
 		if c.Start > 0 {
@@ -205,7 +205,7 @@ func (r *Run) linkNews() *linkNews {
 
 // silenceEnd returns when the dead interval after a silent break ends, or the next contact begins if that is sooner.
 func (r *Run) silenceEnd(down *trace.Event) clock.Time {
-	end := down.T.Add(effective.DeadInterval((*schema.Scenario)(r.Scenario)))
+	end := down.T.Add(effective.DeadInterval(r.Scenario))
 	for _, t := range r.termsOf(down.Node, down.Peer) {
 		if t.from.at > down.T {
 			return min(end, t.from.at)

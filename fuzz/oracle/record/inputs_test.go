@@ -9,6 +9,9 @@ import (
 	"meshsim/clock"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 )
 
@@ -25,15 +28,15 @@ func (twoTimers) Step(_ clock.Time, in *mesh.Input, out *mesh.Outbox) {
 
 func TestLogHasSilentAndDelayedTimers(t *testing.T) {
 	o := scenarios.Options{NewNode: func(world.NodeEnv) (mesh.Node, error) { return twoTimers{}, nil }}
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "10s"
 topology = { kind = "line", nodes = 2 }
 fault = [{ kind = "pause", nodes = "n1", at = "500ms", until = "3s" }]`), "timers.toml", scenarios.WithNodes(o))
 	require.NoError(t, err)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	r := New(s, m)
-	_, err = s.Run(r.Options(o))
+	_, err = run.Run(s, r.Options(o))
 	require.NoError(t, err)
 
 	var times []time.Duration

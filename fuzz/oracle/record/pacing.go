@@ -10,7 +10,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/scenarios/effective"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -47,7 +46,7 @@ type pace struct {
 }
 
 // Paces reports whether requests wait for their turns.
-func (r *Run) Paces() bool { return effective.Paces((*schema.Scenario)(r.Scenario)) }
+func (r *Run) Paces() bool { return effective.Paces(r.Scenario) }
 
 // LatestTurn returns by when a request that is due must have left: the first time at which no other
 // request can have paused the node.
@@ -102,7 +101,7 @@ func (r *Run) ContinuesHandshake(e *trace.Event) bool {
 // MaxAge returns how far the timestamp of a valid message may lie in the past.
 func (r *Run) MaxAge() time.Duration {
 	const day, fastRate = 24 * time.Hour, 1_000_000
-	switch s := (*schema.Scenario)(r.Scenario); {
+	switch s := r.Scenario; {
 	case !r.Paces() || s.Chooses("trust.timestamp_window"):
 		return s.Trust.Window
 	case s.Routing.Stores():
@@ -171,7 +170,7 @@ func (r *Run) findRates() {
 		p.limit(int64(n.Uplink.Bandwidth))
 		p.limit(int64(n.Downlink.Bandwidth))
 		if r.Scenario.Routing.Stores() {
-			p.patience = 10 * (*schema.Scenario)(r.Scenario).StoreSettings().Retry
+			p.patience = 10 * r.Scenario.StoreSettings().Retry
 		}
 		r.paces = append(r.paces, p)
 	}

@@ -21,9 +21,9 @@ var released struct {
 }
 
 // New returns an empty record for a run of a scenario.
-func New(s *scenarios.Scenario, m *scenarios.Mesh) *Run {
+func New(s *schema.Scenario, m *scenarios.Mesh) *Run {
 	r := takeReleased()
-	r.Scenario, r.Mesh = (*scenarios.Scenario)((*schema.Scenario)(s).WithDefaults()), m
+	r.Scenario, r.Mesh = s.WithDefaults(), m
 	r.Original, r.Limit, r.SinceWarmUp = s, MaxEvents, [256]int64{}
 	r.Index.reset()
 	r.resetInputs()

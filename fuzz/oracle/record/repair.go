@@ -2,7 +2,6 @@ package record
 
 import (
 	"meshsim/scenarios/effective"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -13,7 +12,7 @@ func (r *Run) ShowsLife(e *trace.Event) bool {
 }
 
 // UsesProofs reports whether nodes follow docs/spec/protocols.md, "Proofs".
-func (r *Run) UsesProofs() bool { return effective.Proofs((*schema.Scenario)(r.Scenario)) }
+func (r *Run) UsesProofs() bool { return effective.Proofs(r.Scenario) }
 
 // Recounts reports whether nodes ask voters again if the paths of their votes overlap.
 func (r *Run) Recounts() bool { return r.Scenario.Trust.Votes == "disjoint" }

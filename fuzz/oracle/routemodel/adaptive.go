@@ -7,7 +7,6 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -20,7 +19,7 @@ func Adaptive(run *record.Run) *record.Finding {
 		return nil
 	}
 	m := &adaptiveModel{
-		replay: r, ranking: r.Mesh.Ranking((*schema.Scenario)(r.Scenario)), attacks: sinkholeAttacks(r),
+		replay: r, ranking: r.Mesh.Ranking(r.Scenario), attacks: sinkholeAttacks(r),
 		flows:   machine.NewTable[adaptiveFlowID, adaptiveFlow](r.Machine, "estimates for the flow", machine.UntilStateLost, nil),
 		packets: machine.NewTable[trace.EnvelopeID, adaptivePacket](r.Machine, "packet", machine.UntilCrash, nil),
 		nodes:   make([]adaptiveNode, len(r.Mesh.Nodes)), flooded: map[*trace.Event]bool{},

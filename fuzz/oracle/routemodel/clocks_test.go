@@ -9,6 +9,9 @@ import (
 
 	"meshsim/fuzz/oracle/record"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
@@ -29,14 +32,14 @@ fault = [
 
 // recordOf records a run of skewedRing with some more lines. The run has the given settings, but the record doesn't say so.
 func recordOf(t *testing.T, lines string, settings ...string) *record.Run {
-	s, err := scenarios.LoadBytes([]byte(skewedRing+lines), "ring.toml")
+	s, err := load.Bytes([]byte(skewedRing+lines), "ring.toml")
 	require.NoError(t, err)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
-	faulty, err := s.With(scenarios.WithSet(settings...))
+	faulty, err := load.With(s, scenarios.WithSet(settings...))
 	require.NoError(t, err)
 	r := record.New(s, m)
-	r.Result, err = faulty.Run(r.Options(scenarios.Options{}))
+	r.Result, err = run.Run(faulty, r.Options(scenarios.Options{}))
 	require.NoError(t, err)
 	return r
 }

@@ -6,7 +6,6 @@ import (
 
 	"meshsim/netmodel"
 	"meshsim/scenarios/effective"
-	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
@@ -61,7 +60,7 @@ func (r *replay) linkCost(from, to sim.NodeID, changed changedLinks) time.Durati
 		return &linkSetting{MeshLink: *r.Mesh.Link(from, to)}
 	}
 	link := setting(from, to)
-	if !effective.UsesETX((*schema.Scenario)(r.Scenario)) {
+	if !effective.UsesETX(r.Scenario) {
 		return r.latencyOf(link).Mean()
 	}
 	if !r.Mesh.TwoWay(&link.MeshLink) {

@@ -7,7 +7,9 @@ import (
 	"meshsim/fuzz/oracle/airmodel"
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -19,12 +21,12 @@ func Forwarding(run *record.Run) *record.Finding {
 	m := &forwardingModel{replay: r, routing: &r.Scenario.Routing, views: r.linkViews(), nodes: make([]forwarder, len(r.Mesh.Nodes))}
 	m.learnt = machine.NewTable[sim.NodeID, learntRoute](r.Machine, "route to", machine.UntilCrash, nil)
 	m.delays = r.adversaries("delay")
-	m.randomTies = r.Mesh.Ranking((*schema.Scenario)(r.Scenario)).Random()
+	m.randomTies = r.Mesh.Ranking(r.Scenario).Random()
 	m.seenIndex.Reset(len(r.Events) / 4)
 	about := linkViewTopics | record.Kinds(trace.RouteChanged, trace.EnvelopeSent, trace.EnvelopeForwarded, trace.EnvelopeDelivered, trace.EnvelopeDropped, trace.StorePut)
 	switch m.routing.Strategy {
 	case "static":
-		routes, _ := r.Scenario.Routes(r.Mesh)
+		routes, _ := topology.Routes(r.Scenario, r.Mesh)
 		m.static = map[pair]sim.NodeID{}
 		for _, route := range routes {
 			m.static[pair{route.Node, route.Destination}] = route.Next
@@ -63,7 +65,7 @@ type forwardingModel struct {
 // adversaries marks the nodes that have a behaviour.
 func (r *replay) adversaries(behaviour string) []bool {
 	marked := make([]bool, len(r.Mesh.Nodes))
-	for _, plan := range r.Scenario.Misconducts(r.Mesh) {
+	for _, plan := range assemble.Misconducts(r.Scenario, r.Mesh) {
 		for _, node := range plan.Nodes {
 			marked[node] = marked[node] || plan.Behaviour == behaviour
 		}

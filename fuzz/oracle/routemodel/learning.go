@@ -7,7 +7,6 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/record"
 	"meshsim/mesh"
-	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -30,7 +29,7 @@ func checkLearners(r *replay, sinkholes bool) *finding {
 	if sinkholes && len(attacks) == 0 {
 		return nil
 	}
-	costs, ranking := r.costChanges(), r.Mesh.Ranking((*schema.Scenario)(r.Scenario))
+	costs, ranking := r.costChanges(), r.Mesh.Ranking(r.Scenario)
 	events := r.routingEvents(costs)
 	var first, mistimed *finding
 	firstAt := clock.Never

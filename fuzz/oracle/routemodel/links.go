@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"meshsim/fuzz/oracle/record"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -99,7 +100,7 @@ func (r *replay) linkSettings() (all []linkSetting) {
 	if !slices.ContainsFunc(r.Scenario.Faults, isSet) {
 		return nil
 	}
-	resolved, err := r.Scenario.SelfContained()
+	resolved, err := assemble.SelfContained(r.Scenario)
 	if err != nil {
 		panic("routemodel: the scenario of a finished run is invalid: " + err.Error())
 	}

@@ -82,7 +82,7 @@ func newLearner(run *learnerRun, links linkView) *learner {
 		learnerRun: run, routing: r, refresh: int64((r.Advertise + r.Hello - 1) / r.Hello),
 		jitter: run.Scenario.Seed.Stream("node/" + run.Mesh.Nodes[run.self].Key + "/hello"), byRank: make([]sim.NodeID, len(run.Mesh.Nodes)),
 	}
-	l.dead = effective.DeadInterval((*schema.Scenario)(run.Scenario))
+	l.dead = effective.DeadInterval(run.Scenario)
 	l.suspectTicks = int64((l.dead - 1) / (r.Hello * 11 / 10))
 	rule := "R17"
 	if _, l.isSinkhole = run.attacks[run.self]; l.isSinkhole {

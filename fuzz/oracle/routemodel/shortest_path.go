@@ -53,7 +53,7 @@ func (r *replay) routeText(p pathLabel) string {
 
 func newGlobalPaths(r *replay, views []linkView) *globalPaths {
 	return &globalPaths{
-		replay: r, views: views, costs: r.costChanges(), stalls: newStalls(r), ranking: r.Mesh.Ranking((*schema.Scenario)(r.Scenario)),
+		replay: r, views: views, costs: r.costChanges(), stalls: newStalls(r), ranking: r.Mesh.Ranking(r.Scenario),
 		running: make([]bool, len(views)), operator: map[pair]bool{}, routes: make([][]pathLabel, len(views)),
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/mesh"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
@@ -22,7 +23,7 @@ type sinkholeAttack struct {
 
 func sinkholeAttacks(r *replay) map[sim.NodeID]sinkholeAttack {
 	attacks := map[sim.NodeID]sinkholeAttack{}
-	for i, plan := range r.Scenario.Misconducts(r.Mesh) {
+	for i, plan := range assemble.Misconducts(r.Scenario, r.Mesh) {
 		for _, node := range plan.Nodes {
 			if plan.Behaviour != "sinkhole" {
 				continue

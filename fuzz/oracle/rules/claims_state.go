@@ -7,6 +7,7 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -69,7 +70,7 @@ const claimTopics = record.LIPMessages | 1<<trace.NodeUp | 1<<trace.Action | 1<<
 	1<<trace.ClaimReceived | 1<<trace.ClaimResolved
 
 func newClaimState(r *replay) *claimState {
-	anchors := r.Scenario.Anchors(r.Mesh)
+	anchors := assemble.Anchors(r.Scenario, r.Mesh)
 	return &claimState{
 		replay: r, external: map[uint64]*bodyText{},
 		claims: machine.NewTable[string, claim](r.Machine, "claim", machine.UntilStateLost, nil),

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 )
 
 // Every node drifts, is skewed and is paused. n3 is gone from the start, so the poll about n0's statement
@@ -30,7 +31,7 @@ fault = [
 // The nodes run with one setting, and the rule is told another.
 func TestWrongTimersOfSkewedAndPausedNodes(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(skewedAndPaused), "clocks.toml")
+	s, err := load.Bytes([]byte(skewedAndPaused), "clocks.toml")
 	require.NoError(t, err)
 	r := replayOf(t, s).Run
 	for _, c := range [][2]string{
@@ -43,7 +44,7 @@ func TestWrongTimersOfSkewedAndPausedNodes(t *testing.T) {
 		rule, ran := All[slices.IndexFunc(All, func(rule Rule) bool { return rule.Name == c[0] })], r.Scenario
 		r.Reindex()
 		require.Nil(t, rule.Check(r), c)
-		r.Scenario, err = ran.With(scenarios.WithSet(c[1]))
+		r.Scenario, err = load.With(ran, scenarios.WithSet(c[1]))
 		require.NoError(t, err)
 		r.Reindex()
 		require.NotNil(t, rule.Check(r), c)
@@ -66,13 +67,13 @@ fault = [
 
 func TestWrongHandshakeTimersOfSkewedAndPausedNodes(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(retriesWhileSkewedAndPaused), "retries.toml")
+	s, err := load.Bytes([]byte(retriesWhileSkewedAndPaused), "retries.toml")
 	require.NoError(t, err)
 	r := replayOf(t, s).Run
 	rule, ran := All[slices.IndexFunc(All, func(rule Rule) bool { return rule.Name == "handshakes" })], r.Scenario
 	require.Nil(t, rule.Check(r))
 	for _, wrong := range []string{"handshake.retry=190ms", "handshake.retry=210ms", "handshake.backoff=490ms", "handshake.backoff=510ms"} {
-		r.Scenario, err = ran.With(scenarios.WithSet(wrong))
+		r.Scenario, err = load.With(ran, scenarios.WithSet(wrong))
 		require.NoError(t, err)
 		r.Reindex()
 		require.NotNil(t, rule.Check(r), wrong)

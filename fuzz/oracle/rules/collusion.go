@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"meshsim/fuzz/oracle/record"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -14,7 +15,7 @@ import (
 // collusion checks that colluding liars confirm each other's claims, and hold no evidence against each
 // other. trustModel checks their votes on proposals. See docs/spec/protocols.md, "Adversaries".
 func collusion(r *replay) *finding {
-	plans, colluders := r.Scenario.Misconducts(r.Mesh), map[sim.NodeID]*adversaryEntry{}
+	plans, colluders := assemble.Misconducts(r.Scenario, r.Mesh), map[sim.NodeID]*adversaryEntry{}
 	for i := range plans {
 		if lie, _ := r.Scenario.Adversaries[i].Behaviour.(schema.Lie); lie.Collude {
 			for _, node := range plans[i].Nodes {

@@ -170,7 +170,7 @@ func (m *consentModel) notifies(e *trace.Event, h human) {
 			subscribers, q.subscribed = append(subscribers, peer), h.Consent != "revoked"
 		}
 	}
-	slices.SortFunc(subscribers, m.Mesh.Ranking((*schema.Scenario)(m.Scenario)).Of(e.Node).Compare)
+	slices.SortFunc(subscribers, m.Mesh.Ranking(m.Scenario).Of(e.Node).Compare)
 	for _, peer := range subscribers {
 		m.tell(e, peer, "HCP_STATE_UPDATE", hcpText{Update: h.shown()})
 	}

@@ -6,6 +6,7 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
+	"meshsim/scenarios/assemble"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -16,7 +17,7 @@ func decay(r *replay) *finding {
 	if r.Scenario.Trust.Decay == 0 {
 		return nil
 	}
-	m, anchors := &decayModel{replay: r, up: make([]bool, len(r.Mesh.Nodes))}, r.Scenario.Anchors(r.Mesh)
+	m, anchors := &decayModel{replay: r, up: make([]bool, len(r.Mesh.Nodes))}, assemble.Anchors(r.Scenario, r.Mesh)
 	m.peers = machine.NewTable(r.Machine, "trust in", machine.UntilStateLost, func(p *silentPeer, peer sim.NodeID) {
 		p.trusted = anchors.Has(p.Node(), peer)
 	})

@@ -2,7 +2,6 @@ package rules
 
 import (
 	"meshsim/scenarios/assemble"
-	"meshsim/scenarios/schema"
 	"meshsim/trace/observe"
 )
 
@@ -18,8 +17,8 @@ type knowledge struct {
 
 // knowledgeAtStart returns the run's initial knowledge. The caller must not modify it.
 func (r *replay) knowledgeAtStart() *knowledge {
-	k := &knowledge{anchors: r.Scenario.Anchors(r.Mesh), domains: map[string]string{}, beliefs: map[string][]belief{}}
-	b := &assemble.Builder{Scenario: (*schema.Scenario)(r.Scenario), Mesh: r.Mesh}
+	k := &knowledge{anchors: assemble.Anchors(r.Scenario, r.Mesh), domains: map[string]string{}, beliefs: map[string][]belief{}}
+	b := &assemble.Builder{Scenario: r.Scenario, Mesh: r.Mesh}
 	for i := range r.Scenario.Knowledge.Facts {
 		f := &r.Scenario.Knowledge.Facts[i]
 		k.domains[f.ID] = f.Domain

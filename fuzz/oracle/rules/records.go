@@ -17,7 +17,7 @@ import (
 
 // records predicts the log of each node and its sync messages. See docs/spec/protocols.md, "Shared memory".
 func records(r *replay) *finding {
-	settings := (*schema.Scenario)(r.Scenario).SharedMemory()
+	settings := r.Scenario.SharedMemory()
 	if settings == (schema.Memory{}) {
 		return nil
 	}

@@ -33,7 +33,7 @@ func replies(r *replay) *finding {
 		if kind, ok := t.Kind.(schema.Requests); ok && (!mesh.IsProtocolType(kind.Type) || kind.Type == "FLOOD_ACK") {
 			sizes[request{kind.Type, trace.Flow{Name: t.Name}}] = kind.ReplySize
 			if t.File != "" {
-				rows, _ := topology.Flows((*schema.Scenario)(r.Scenario), r.Mesh, i) // validated
+				rows, _ := topology.Flows(r.Scenario, r.Mesh, i) // validated
 				for row := range rows {
 					flow := trace.RowFlow(row)
 					flow.File = file

@@ -8,7 +8,7 @@ import (
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/scenarios/schema"
+	"meshsim/scenarios/assemble"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/observe"
@@ -21,8 +21,8 @@ func rounds(r *replay) *finding {
 		return nil
 	}
 	return r.followExactly(claimTopics|record.Kinds(trace.NodeDown, trace.RequestQueued)|record.HeardCIP, func(r *replay) stepFunc {
-		m := &roundsModel{claimState: newClaimState(r), changedAt: map[sim.NodeID]clock.Time{}, ranking: r.Mesh.Ranking((*schema.Scenario)(r.Scenario))}
-		m.anchors = r.Scenario.Anchors(r.Mesh)
+		m := &roundsModel{claimState: newClaimState(r), changedAt: map[sim.NodeID]clock.Time{}, ranking: r.Mesh.Ranking(r.Scenario)}
+		m.anchors = assemble.Anchors(r.Scenario, r.Mesh)
 		m.peers = machine.NewTable[sim.NodeID, polledPeer](r.Machine, "trust in", machine.UntilStateLost, nil)
 		return m.take
 	})

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 )
 
 // Both nodes are skewed and paused before their first heartbeat.
@@ -23,7 +24,7 @@ fault = [
 // The nodes run with one heartbeat interval, and the model is told another.
 func TestWrongSessionTimersOfSkewedAndPausedNodes(t *testing.T) {
 	t.Parallel()
-	s, err := scenarios.LoadBytes([]byte(skewedAndPausedSession), "clocks.toml")
+	s, err := load.Bytes([]byte(skewedAndPausedSession), "clocks.toml")
 	require.NoError(t, err)
 	r := replayOf(t, s).Run
 	found := func() bool {
@@ -33,7 +34,7 @@ func TestWrongSessionTimersOfSkewedAndPausedNodes(t *testing.T) {
 	require.False(t, found())
 	ran := r.Scenario
 	for _, setting := range []string{"session.heartbeat=490ms", "session.heartbeat=510ms"} {
-		r.Scenario, err = ran.With(scenarios.WithSet(setting))
+		r.Scenario, err = load.With(ran, scenarios.WithSet(setting))
 		require.NoError(t, err)
 		require.True(t, found(), setting)
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -46,7 +47,7 @@ const deceptionInterval = time.Second
 
 // readDeceivers returns the behaviours of each node.
 func (m *trustModel) readDeceivers() []deceiver {
-	all, plans := make([]deceiver, len(m.Mesh.Nodes)), m.Scenario.Misconducts(m.Mesh)
+	all, plans := make([]deceiver, len(m.Mesh.Nodes)), assemble.Misconducts(m.Scenario, m.Mesh)
 	for i := range plans {
 		for _, node := range plans[i].Nodes {
 			switch d, plan := &all[node], m.entryFor(node, &m.Scenario.Adversaries[i]); kind := plan.behaviour.(type) {

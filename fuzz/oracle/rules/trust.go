@@ -120,7 +120,7 @@ func replayTrust(r *replay) *finding {
 	if m.rules.OnReplay == "malicious" {
 		about |= record.Rejections | record.Kinds(trace.SessionDrop)
 	}
-	m.knowledge, m.ranking = r.knowledgeAtStart(), r.Mesh.Ranking((*schema.Scenario)(r.Scenario))
+	m.knowledge, m.ranking = r.knowledgeAtStart(), r.Mesh.Ranking(r.Scenario)
 	m.deceivers = m.readDeceivers()
 	m.readSteps(about)
 	return r.Replay(about, func(node sim.NodeID) bool { return len(m.unread[node]) > 0 || m.Paces() }, m.take)

@@ -95,11 +95,11 @@ type name struct {
 
 func newModel(r *record.Run, parse func(*trace.Event) *Segment) *model {
 	m := &model{
-		Run: r, Machine: machine.New(r), config: &r.Scenario.Session, mtu: assemble.SessionMTU((*schema.Scenario)(r.Scenario), r.Mesh),
+		Run: r, Machine: machine.New(r), config: &r.Scenario.Session, mtu: assemble.SessionMTU(r.Scenario, r.Mesh),
 		parse: parse, nodes: make([]node, len(r.Mesh.Nodes)), keys: make([][]int, len(r.Mesh.Nodes)),
 		exempt: make([]bool, len(r.Mesh.Nodes)), offers: map[trace.EnvelopeID]*trace.Event{},
 		toKey: map[*Segment]int{}, ids: map[name]uint64{}, named: map[uint64]bool{},
-		ranking: r.Mesh.Ranking((*schema.Scenario)(r.Scenario)),
+		ranking: r.Mesh.Ranking(r.Scenario),
 	}
 	for node, n := range r.Mesh.Nodes {
 		m.nodes[node].steps = r.Inputs(sim.NodeID(node))

@@ -12,13 +12,16 @@ import (
 	"meshsim/fuzz/oracle/record"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
 )
 
 // capture runs a line of three nodes in which n0 sends n2 a message at 1 s and at 4 s. The model must accept the run.
 func capture(t *testing.T, more string) *record.Run {
-	s, err := scenarios.LoadBytes([]byte(`version = 5
+	s, err := load.Bytes([]byte(`version = 5
 duration = "10s"
 topology = { kind = "line", nodes = 3 }
 link = { latency = "10ms" }
@@ -26,10 +29,10 @@ routing = { strategy = "epidemic" }
 traffic = [{ from = "n0", to = "n2", interval = "3s", start = "1s", count = 2, arrivals = "periodic" }]
 `+more), "line.toml")
 	require.NoError(t, err)
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	require.NoError(t, err)
 	r := record.New(s, m)
-	r.Result, err = s.Run(r.Options(scenarios.Options{}))
+	r.Result, err = run.Run(s, r.Options(scenarios.Options{}))
 	require.NoError(t, err)
 	require.Nil(t, Check(r, nil, nil))
 	return r

@@ -10,6 +10,7 @@ import (
 	"meshsim/fuzz/oracle/machine"
 	"meshsim/fuzz/oracle/record"
 	"meshsim/mesh"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
@@ -66,7 +67,7 @@ var topics = record.Kinds(trace.FaultBegin, trace.FaultEnd, trace.NodeUp, trace.
 
 func newModel(r *record.Run, faults []schema.Fault, replayer *machine.Machine) *model {
 	s := &setting{
-		Run: r, Store: (*schema.Scenario)(r.Scenario).StoreSettings(),
+		Run: r, Store: r.Scenario.StoreSettings(),
 		strategy: r.Scenario.Routing.Strategy, faults: map[string]schema.FaultKind{},
 	}
 	for _, f := range faults {
@@ -142,7 +143,7 @@ func (m *model) addNodes(stores *machine.Table[struct{}, store]) {
 	for _, c := range slices.Backward(record.Contacts(m.Scenario, m.Mesh)) {
 		m.nodes[c.From].linksDown[c.To] = c.Start > 0
 	}
-	for i, a := range s.Misconducts(m.Mesh) {
+	for i, a := range assemble.Misconducts(s, m.Mesh) {
 		if _, delays := s.Adversaries[i].Behaviour.(schema.Delay); delays {
 			for _, id := range a.Nodes {
 				m.nodes[id].delays = true

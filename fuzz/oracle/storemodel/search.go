@@ -8,7 +8,6 @@ import (
 
 	"meshsim/clock"
 	"meshsim/fuzz/oracle/contactmodel"
-	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
@@ -49,7 +48,7 @@ func (s *setting) newPlan() *plan {
 			p.links[l.From] = append(p.links[l.From], contacts)
 		}
 	}
-	ranking := s.Mesh.Ranking((*schema.Scenario)(s.Scenario))
+	ranking := s.Mesh.Ranking(s.Scenario)
 	for from, links := range p.links {
 		own := ranking.Of(sim.NodeID(from))
 		slices.SortFunc(links, func(a, b []contactmodel.Contact) int { return own.Compare(a[0].To, b[0].To) })

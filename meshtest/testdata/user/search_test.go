@@ -8,7 +8,6 @@ import (
 
 	"meshsim/meshtest"
 	"meshsim/scenarios"
-	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/trust"
@@ -27,7 +26,6 @@ func draw[V any](t *testing.T, g *rapid.Generator[V]) {
 
 func TestCheck(t *testing.T)      { meshtest.Check(t, scenarios.Options{}, pair, nil) }
 func TestFuzz(t *testing.T)       { meshtest.Fuzz(t, "calm.toml", 1, scenarios.Options{}) }
-func TestGenCheck(t *testing.T)   { gen.Check(t, pair, func(*rapid.T, *scenarios.Scenario) {}) }
 func TestScenarios(t *testing.T)  { draw(t, meshtest.Scenarios(meshtest.Limits{})) }
 func TestTopologies(t *testing.T) { draw(t, meshtest.Topologies(4)) }
 func TestLinks(t *testing.T)      { draw(t, meshtest.Links()) }

@@ -14,11 +14,11 @@ import (
 
 // LabelsOf returns the ids and labels of the nodes of a scenario, which may be nil. It returns none if no node can
 // have a label, because a mesh may take long to build.
-func LabelsOf(s *scenarios.Scenario) (ids, labels []string) {
+func LabelsOf(s *schema.Scenario) (ids, labels []string) {
 	if s == nil || !hasMap(s) && !slices.ContainsFunc(s.Nodes, func(n schema.Node) bool { return n.Label != "" }) {
 		return nil, nil
 	}
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	if err != nil {
 		return nil, nil
 	}
@@ -28,18 +28,18 @@ func LabelsOf(s *scenarios.Scenario) (ids, labels []string) {
 	return m.IDs(), labels
 }
 
-func hasMap(s *scenarios.Scenario) bool {
+func hasMap(s *schema.Scenario) bool {
 	_, isMap := s.Topology.Kind.(schema.LinkFile)
 	return isMap
 }
 
 // DescribeUntimed is the note about links whose latency is missing, or that link.geo can't time, or "" if there are
 // none. It is no warning, because that would fail existing jobs with --deny-warnings. s may be nil.
-func DescribeUntimed(s *scenarios.Scenario) string {
-	if s == nil || !(*schema.Scenario)(s).DerivesLatencies() {
+func DescribeUntimed(s *schema.Scenario) string {
+	if s == nil || !s.DerivesLatencies() {
 		return ""
 	}
-	m, err := s.Mesh()
+	m, err := topology.New(s)
 	if err != nil {
 		return ""
 	}
@@ -48,7 +48,7 @@ func DescribeUntimed(s *scenarios.Scenario) string {
 		return ""
 	}
 	links := fmt.Sprintf("%d of %d link directions", len(m.Untimed()), len(m.Links))
-	usual := schema.FormatDuration((*schema.Scenario)(s).WithDefaults().Link.Latency.Least())
+	usual := schema.FormatDuration(s.WithDefaults().Link.Latency.Least())
 	isLocated := func(n topology.MeshNode) bool { return n.Place.Kind == netmodel.OnEarth }
 	switch {
 	case !isMissing:

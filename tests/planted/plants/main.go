@@ -21,8 +21,9 @@ import (
 	"time"
 
 	"meshsim/explain"
-	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/topology"
 	"meshsim/sim/planted"
 	"meshsim/verdict/failure"
 )
@@ -129,11 +130,11 @@ func (h *runner) line(row planted.Row) (text string, found bool, err error) {
 	if err := h.run(row, &shrunk, "shrink", first.File, "--attempts", fmt.Sprint(h.attempts), "--out", out); err != nil {
 		return "", false, err
 	}
-	small, err := scenarios.LoadBytes([]byte(shrunk.TOML), shrunk.File)
+	small, err := load.Bytes([]byte(shrunk.TOML), shrunk.File)
 	if err != nil {
 		return "", false, err
 	}
-	mesh, err := small.Mesh()
+	mesh, err := topology.New(small)
 	if err != nil {
 		return "", false, err
 	}

@@ -13,7 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/program/starter"
+	"meshsim/scenarios/run"
 )
 
 // BenchmarkQuestion measures what one question to a program in Python costs, in a run in
@@ -64,7 +66,7 @@ func BenchmarkQuestion(b *testing.B) {
 
 // cost returns what a run costs in which a program gets so many messages.
 func cost(b *testing.B, dir, exec string, messages int) (cpu, wall time.Duration) {
-	s, err := scenarios.LoadBytes([]byte(fmt.Sprintf(`version = 5
+	s, err := load.Bytes([]byte(fmt.Sprintf(`version = 5
 name = "cost"
 duration = "30s"
 [topology]
@@ -85,7 +87,7 @@ count = %d
 `, exec, messages)), filepath.Join(dir, "cost.toml"))
 	require.NoError(b, err)
 	before, started := cpuTime(b), time.Now()
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(b, err)
 	require.Empty(b, r.Program)
 	require.GreaterOrEqual(b, r.Metrics.Traffic.Delivered, int64(messages))

@@ -24,7 +24,7 @@ func TestKeptEnvelopes(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			r := run(t, withProgram(t, "n1", "node", c.behaviour, c.more), scenarios.Options{})
+			r := mustRun(t, withProgram(t, "n1", "node", c.behaviour, c.more), scenarios.Options{})
 			assert.Empty(t, r.Program)
 			assert.EqualValues(t, c.delivered, r.Metrics.Traffic.Delivered)
 			assert.Zero(t, r.Metrics.Traffic.InFlight)

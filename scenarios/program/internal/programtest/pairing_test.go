@@ -9,6 +9,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
@@ -35,10 +36,10 @@ func TestStrayLine(t *testing.T) {
 			checkFailure(t, s, c.node, c.want)
 
 			var b bytes.Buffer
-			run(t, s, scenarios.Options{Trace: func(names []string) (*trace.Writer, error) {
-				h, err := s.TraceHeader()
+			mustRun(t, s, scenarios.Options{Trace: func(names []string) (*trace.Writer, error) {
+				h, err := run.TraceHeader(s)
 				require.NoError(t, err)
-				f, err := s.TraceFilter("all", 0, 0, nil)
+				f, err := run.TraceFilter(s, "all", 0, 0, nil)
 				require.NoError(t, err)
 				return trace.NewWriter(&b, names, h, f)
 			}})
@@ -53,9 +54,9 @@ func TestStrayLine(t *testing.T) {
 
 func TestNumbersAndAnAnswerToStopChangeNoDigest(t *testing.T) {
 	t.Parallel()
-	want := run(t, withProgram(t, "n3", "app", "plain", ""), scenarios.Options{})
+	want := mustRun(t, withProgram(t, "n3", "app", "plain", ""), scenarios.Options{})
 	for _, behaviour := range []string{"numbered", "answers-stop"} {
-		got := run(t, withProgram(t, "n3", "app", behaviour, ""), scenarios.Options{})
+		got := mustRun(t, withProgram(t, "n3", "app", behaviour, ""), scenarios.Options{})
 		assert.Empty(t, got.Program, behaviour)
 		assert.Equal(t, want.Digest, got.Digest, behaviour)
 	}

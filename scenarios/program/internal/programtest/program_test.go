@@ -14,9 +14,12 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/program/internal/timeouts"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
@@ -24,7 +27,7 @@ import (
 
 // withProgram returns a line n0 … n3 that sends 3 messages from n0 to n3, with a program
 // at one node. more is added to the end.
-func withProgram(t *testing.T, node, mode, behaviour, more string) *scenarios.Scenario {
+func withProgram(t *testing.T, node, mode, behaviour, more string) *schema.Scenario {
 	self, err := os.Executable()
 	require.NoError(t, err)
 	text := fmt.Sprintf(`version = 5
@@ -47,13 +50,13 @@ interval = "1s"
 start = "1s"
 count = 3
 %s`, node, self, asProgram, behaviour, mode, more)
-	s, err := scenarios.LoadBytes([]byte(text), filepath.Join(t.TempDir(), "program.toml"))
+	s, err := load.Bytes([]byte(text), filepath.Join(t.TempDir(), "program.toml"))
 	require.NoError(t, err)
 	return s
 }
 
-func run(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
-	r, err := s.Run(o)
+func mustRun(t *testing.T, s *schema.Scenario, o scenarios.Options) *scenarios.Result {
+	r, err := run.Run(s, o)
 	require.NoError(t, err)
 	return r
 }
@@ -71,7 +74,7 @@ stays = "program('n3').pings <= 3"
 at_end = "all(programs, program(#).pings == 3)"
 `)
 	var told []string
-	r := run(t, s, scenarios.Options{Sinks: []trace.Sink{sink(func(e *trace.Event) {
+	r := mustRun(t, s, scenarios.Options{Sinks: []trace.Sink{sink(func(e *trace.Event) {
 		if e.Kind == trace.ProgramEvent {
 			told = append(told, e.What+" "+e.Detail)
 		}
@@ -80,14 +83,14 @@ at_end = "all(programs, program(#).pings == 3)"
 	assert.Equal(t, []string{`told "hello"`}, told)
 	assert.Equal(t, map[string]map[string]float64{"n3": {"pings": 3, "lives": 1, "remembered": 0}}, r.Metrics.Programs)
 	assert.EqualValues(t, 6, r.Metrics.Traffic.Delivered, "3 messages and 3 replies, which have a class")
-	assert.Equal(t, r.Digest, run(t, s, scenarios.Options{}).Digest)
+	assert.Equal(t, r.Digest, mustRun(t, s, scenarios.Options{}).Digest)
 
-	replayed := run(t, s, scenarios.Options{Answers: r.Answers()})
+	replayed := mustRun(t, s, scenarios.Options{Answers: r.Answers()})
 	assert.Equal(t, r.Digest, replayed.Digest)
 }
 
 func TestProgramSendsThroughSessions(t *testing.T) {
-	r := run(t, withProgram(t, "n3", "app", "echo", "[session]\nenabled = true\n"), scenarios.Options{})
+	r := mustRun(t, withProgram(t, "n3", "app", "echo", "[session]\nenabled = true\n"), scenarios.Options{})
 	assert.Equal(t, "passed", r.Verdict, r.Failure())
 	assert.EqualValues(t, 6, r.Metrics.Traffic.Delivered, "3 messages and 3 replies")
 }
@@ -98,7 +101,7 @@ func (s sink) Emit(e *trace.Event) { s(e) }
 
 func TestProgramThatIsTheNode(t *testing.T) {
 	for _, behaviour := range []string{"flood", "later"} {
-		r := run(t, withProgram(t, "n1", "node", behaviour, ""), scenarios.Options{})
+		r := mustRun(t, withProgram(t, "n1", "node", behaviour, ""), scenarios.Options{})
 		assert.EqualValues(t, 3, r.Metrics.Traffic.Delivered, behaviour)
 		for _, i := range r.Invariants {
 			assert.Equal(t, "passed", i.Verdict, "%s: %s", behaviour, i.Detail)
@@ -115,7 +118,7 @@ nodes = ["n3"]
 at = "2500ms"
 until = "2700ms"
 lose = "`+lose+`"`)
-		r := run(t, s, scenarios.Options{})
+		r := mustRun(t, s, scenarios.Options{})
 		assert.Equal(t, map[string]float64{"pings": remembered + 1, "lives": 2, "remembered": remembered}, r.Metrics.Programs["n3"], lose)
 	}
 }
@@ -160,7 +163,7 @@ func TestBadPrograms(t *testing.T) {
 
 func TestAnswerMayHaveWhiteSpace(t *testing.T) {
 	t.Parallel()
-	r := run(t, withProgram(t, "n3", "app", "spaces", ""), scenarios.Options{})
+	r := mustRun(t, withProgram(t, "n3", "app", "spaces", ""), scenarios.Options{})
 	assert.Empty(t, r.Program)
 	assert.EqualValues(t, 1, r.Metrics.Programs["n3"]["state"])
 }
@@ -168,7 +171,7 @@ func TestAnswerMayHaveWhiteSpace(t *testing.T) {
 func TestBuiltInNodesCatchUpFromAProgram(t *testing.T) {
 	t.Parallel()
 	var all analysis.Recording
-	run(t, withProgram(t, "n3", "node", "archive", "[memory]\nsync_interval = \"1s\"\nchunk_size = 32\n"), scenarios.Options{Sinks: []trace.Sink{&all}})
+	mustRun(t, withProgram(t, "n3", "node", "archive", "[memory]\nsync_interval = \"1s\"\nchunk_size = 32\n"), scenarios.Options{Sinks: []trace.Sink{&all}})
 	records, announced := 0, 0
 	for _, e := range all.Events {
 		if e.Kind == trace.MemoryUpdated && e.Node == 0 {
@@ -185,16 +188,16 @@ func TestBuiltInNodesCatchUpFromAProgram(t *testing.T) {
 func TestProgramAboveANodeHearsAnnouncements(t *testing.T) {
 	t.Parallel()
 	announce := "[[action]]\nat = \"5s\"\nnode = \"n0\"\nkind = \"submit\"\npeer = \"n3\"\ntype = \"ANNOUNCE\"\n"
-	r := run(t, withProgram(t, "n3", "app", "echo", announce), scenarios.Options{})
+	r := mustRun(t, withProgram(t, "n3", "app", "echo", announce), scenarios.Options{})
 	assert.EqualValues(t, 3+1, r.Metrics.Programs["n3"]["pings"])
 }
 
 func TestMissingFileOfARecordedProgramIsAnError(t *testing.T) {
 	t.Parallel()
 	text := "version = 5\nduration = \"1s\"\n[topology]\nkind = \"line\"\nnodes = 1\n[node_defaults]\nexec = [\"sh\", \"gone.sh\"]\n[record]\nprograms = { \"gone.sh\" = \"00\" }\n"
-	s, err := scenarios.LoadBytes([]byte(text), "a.fail.toml", scenarios.WithExec(true, t.TempDir()))
+	s, err := load.Bytes([]byte(text), "a.fail.toml", schema.WithExec(true, t.TempDir()))
 	require.NoError(t, err)
-	_, err = s.Run(scenarios.Options{})
+	_, err = run.Run(s, scenarios.Options{})
 	assert.ErrorContains(t, err, "the recorded run used gone.sh")
 }
 
@@ -209,7 +212,7 @@ func TestSilentProgram(t *testing.T) {
 
 func TestNoLastWordsWithoutOutput(t *testing.T) {
 	t.Parallel()
-	r := run(t, withProgram(t, "n3", "app", "dies-silently", ""), scenarios.Options{})
+	r := mustRun(t, withProgram(t, "n3", "app", "dies-silently", ""), scenarios.Options{})
 	assert.True(t, strings.HasSuffix(r.Program, "(exit status 3)"), r.Program)
 }
 
@@ -219,18 +222,18 @@ func checkBadProgram(t *testing.T, mode, behaviour, want string) {
 }
 
 // checkFailure checks that the program of a node fails the run, and that a replay and explain agree.
-func checkFailure(t *testing.T, s *scenarios.Scenario, node, want string) {
-	r := run(t, s, scenarios.Options{})
+func checkFailure(t *testing.T, s *schema.Scenario, node, want string) {
+	r := mustRun(t, s, scenarios.Options{})
 	assert.Equal(t, "failed", r.Verdict)
 	assert.Contains(t, r.Program, want)
 	assert.True(t, strings.HasPrefix(r.Program, node+": "), r.Program)
 	assert.Contains(t, r.Program, ", asked ")
 
-	path, err := s.SaveFailure(t.TempDir(), r)
+	path, err := run.SaveFailure(s, t.TempDir(), r)
 	require.NoError(t, err)
-	saved, err := scenarios.Load(nil, path)
+	saved, err := load.File(nil, path)
 	require.NoError(t, err)
-	again := run(t, saved, scenarios.Options{})
+	again := mustRun(t, saved, scenarios.Options{})
 	assert.Equal(t, r.Program, again.Program)
 	assert.Equal(t, r.Digest, again.Digest)
 
@@ -246,14 +249,14 @@ func checkFailure(t *testing.T, s *scenarios.Scenario, node, want string) {
 // that was interrupted while a program was thinking.
 func TestNothingIsLeftBehind(t *testing.T) {
 	testsize.FullOnly(t)
-	r := run(t, withProgram(t, "n3", "app", "children", ""), scenarios.Options{})
+	r := mustRun(t, withProgram(t, "n3", "app", "children", ""), scenarios.Options{})
 	child := int(r.Metrics.Programs["n3"]["child"])
 	require.NotZero(t, child, r.Program)
 	assert.Eventually(t, func() bool { return gone(child) }, 10*time.Second, 10*time.Millisecond)
 
 	stop := make(chan struct{})
 	time.AfterFunc(200*time.Millisecond, func() { close(stop) })
-	r = run(t, withProgram(t, "n3", "app", "mute", ""), scenarios.Options{Stop: func() bool {
+	r = mustRun(t, withProgram(t, "n3", "app", "mute", ""), scenarios.Options{Stop: func() bool {
 		select {
 		case <-stop:
 			return true
@@ -277,15 +280,15 @@ func gone(pid int) bool {
 // TestChangedProgram checks that a recorded run warns if a program has changed since.
 func TestChangedProgram(t *testing.T) {
 	s := withProgram(t, "n3", "app", "says", "")
-	dir := s.ExecDir()
+	dir := s.Origin().ExecDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "says"), []byte("1"), 0o666)) // the second argument
-	path, err := s.SaveFailure(dir, run(t, s, scenarios.Options{}))
+	path, err := run.SaveFailure(s, dir, mustRun(t, s, scenarios.Options{}))
 	require.NoError(t, err)
 	warnings := func(allow bool) []string {
-		saved, err := scenarios.Load(nil, path, scenarios.WithExec(allow, ""))
+		saved, err := load.File(nil, path, schema.WithExec(allow, ""))
 		require.NoError(t, err)
 		var all []string
-		for _, w := range saved.Warnings() {
+		for _, w := range run.InputWarnings(saved) {
 			all = append(all, w.Message)
 		}
 		return all
@@ -298,19 +301,19 @@ func TestChangedProgram(t *testing.T) {
 
 func TestRecordedScenarioStartsNoProgram(t *testing.T) {
 	s := withProgram(t, "n3", "app", "echo", "[[expect]]\nat_end = \"program('n3').pings == 4\"")
-	r := run(t, s, scenarios.Options{})
-	path, err := s.SaveFailure(t.TempDir(), r)
+	r := mustRun(t, s, scenarios.Options{})
+	path, err := run.SaveFailure(s, t.TempDir(), r)
 	require.NoError(t, err)
-	saved, err := scenarios.Load(nil, path, scenarios.WithSeed(2))
+	saved, err := load.File(nil, path, scenarios.WithSeed(2))
 	require.NoError(t, err)
-	other := run(t, saved, scenarios.Options{})
+	other := mustRun(t, saved, scenarios.Options{})
 	assert.Contains(t, other.Program, "this is not the recorded run")
 
-	_, err = saved.Run(scenarios.Options{WithoutFaults: true}) // its answers are for another course
+	_, err = run.Run(saved, scenarios.Options{WithoutFaults: true}) // its answers are for another course
 	assert.ErrorContains(t, err, "--allow-exec")
-	allowed, err := scenarios.Load(nil, path, scenarios.WithSeed(2), scenarios.WithExec(true, ""))
+	allowed, err := load.File(nil, path, scenarios.WithSeed(2), schema.WithExec(true, ""))
 	require.NoError(t, err)
-	assert.Empty(t, run(t, allowed, scenarios.Options{}).Program)
+	assert.Empty(t, mustRun(t, allowed, scenarios.Options{}).Program)
 }
 
 // TestReplayOfATrace checks that a trace of any level has what a replay needs.
@@ -319,13 +322,13 @@ func TestReplayOfATrace(t *testing.T) {
 	for _, level := range []string{"all", "protocol", "summary"} {
 		var b strings.Builder
 		o := scenarios.Options{Trace: func(names []string) (*trace.Writer, error) {
-			h, err := s.TraceHeader()
+			h, err := run.TraceHeader(s)
 			require.NoError(t, err)
-			f, err := s.TraceFilter(level, 0, 0, []string{"n1"})
+			f, err := run.TraceFilter(s, level, 0, 0, []string{"n1"})
 			require.NoError(t, err)
 			return trace.NewWriter(&b, names, h, f)
 		}}
-		run(t, s, o)
+		mustRun(t, s, o)
 		text := strings.ReplaceAll(b.String(), asProgram, "no-program")
 		r, err := trace.NewReader(strings.NewReader(text))
 		require.NoError(t, err)

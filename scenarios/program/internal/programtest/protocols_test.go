@@ -14,7 +14,7 @@ func TestBuiltInNodesSpeakEveryProtocolBesidePrograms(t *testing.T) {
 	for _, behaviour := range []string{"says-cip", "says-hcp", "says-lip", "says-memory"} {
 		t.Run(behaviour, func(t *testing.T) {
 			t.Parallel()
-			r := run(t, withProgram(t, "n3", "node", behaviour, ""), scenarios.Options{})
+			r := mustRun(t, withProgram(t, "n3", "node", behaviour, ""), scenarios.Options{})
 			assert.True(t, r.OK, r.Failure())
 			assert.Zero(t, r.Metrics.Drops["unknown_type"])
 			assert.GreaterOrEqual(t, r.Metrics.Control.Envelopes, int64(3))

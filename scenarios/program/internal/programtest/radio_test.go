@@ -33,7 +33,7 @@ const onRadios = "[radio]\npreset = \"ieee802154\"\n[routing]\nstrategy = \"floo
 
 func TestProgramOnARadio(t *testing.T) {
 	// n1 would repeat each message, but it hears n2's relay first.
-	r := run(t, withProgram(t, "n1", "node", "radiates", onRadios), scenarios.Options{})
+	r := mustRun(t, withProgram(t, "n1", "node", "radiates", onRadios), scenarios.Options{})
 	assert.Equal(t, scenarios.Passed, r.Verdict)
 	assert.Equal(t, int64(3), r.Metrics.Traffic.Delivered)
 	assert.Equal(t, int64(9), r.Metrics.Radio.Frames)
@@ -43,13 +43,13 @@ func TestProgramOnARadio(t *testing.T) {
 }
 
 func TestProgramAboveARadioReadsTheSignal(t *testing.T) {
-	r := run(t, withProgram(t, "n3", "app", "listens", onRadios), scenarios.Options{})
+	r := mustRun(t, withProgram(t, "n3", "app", "listens", onRadios), scenarios.Options{})
 	assert.Equal(t, map[string]float64{"rssi": -100_000}, r.Metrics.Programs["n3"])
 }
 
 func TestProgramRadiatesOverWires(t *testing.T) {
 	for _, behaviour := range []string{"radiates", "radiates-later"} {
-		r := run(t, withProgram(t, "n1", "node", behaviour, ""), scenarios.Options{})
+		r := mustRun(t, withProgram(t, "n1", "node", behaviour, ""), scenarios.Options{})
 		assert.Equal(t, scenarios.Passed, r.Verdict)
 		assert.Equal(t, int64(3), r.Metrics.Traffic.Delivered)
 		assert.Zero(t, r.Metrics.Drops["duplicate"])

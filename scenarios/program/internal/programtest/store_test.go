@@ -39,7 +39,7 @@ until = "6s"
 lose = %q
 `, lose))
 		var starts []string
-		r := run(t, s, scenarios.Options{Sinks: []trace.Sink{sink(func(e *trace.Event) {
+		r := mustRun(t, s, scenarios.Options{Sinks: []trace.Sink{sink(func(e *trace.Event) {
 			if e.Kind == trace.ProgramEvent {
 				starts = append(starts, e.Detail)
 			}
@@ -49,6 +49,6 @@ lose = %q
 		}
 		assert.Equal(t, []string{start(""), start(want)}, starts, lose)
 		assert.NotContains(t, fmt.Sprint(r.Warnings), "params")
-		assert.Equal(t, r.Digest, run(t, s, scenarios.Options{Answers: r.Answers()}).Digest)
+		assert.Equal(t, r.Digest, mustRun(t, s, scenarios.Options{Answers: r.Answers()}).Digest)
 	}
 }

@@ -4,14 +4,13 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/verdict/failure"
 )
 
 // FailureText rewords the title of a failure of s. An expectation's name is often a sentence,
 // so it needs quotes, which signatures lack.
-func FailureText(s *scenarios.Scenario, title string) string {
+func FailureText(s *schema.Scenario, title string) string {
 	id := failure.OfTitle(title, func(name string) bool {
 		return slices.ContainsFunc(s.Expects, func(e schema.Expect) bool { return e.Name == name })
 	})

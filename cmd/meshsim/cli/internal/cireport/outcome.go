@@ -9,8 +9,8 @@ import (
 	"regexp"
 	"time"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 )
 
 // Outcome is the result of a command for one scenario.
@@ -19,10 +19,10 @@ type Outcome struct {
 	Root        string // the project's folder, to which reported paths are relative; "" if unknown
 	Passed      bool
 	Interrupted bool
-	Verdict     string           // such as "failed" or "bad input"; unused if Passed
-	Note        string           // one line about the verdict, or ""
-	Errors      scenarios.Errors // the reasons why there is no result
-	Failures    scenarios.Errors // the keys of the scenario that were not satisfied
+	Verdict     string        // such as "failed" or "bad input"; unused if Passed
+	Note        string        // one line about the verdict, or ""
+	Errors      schema.Errors // the reasons why there is no result
+	Failures    schema.Errors // the keys of the scenario that were not satisfied
 	Warnings    []run.Notice
 	Notes       []string // why a pass may prove less than it seems to
 	Cases       []Case

@@ -13,11 +13,12 @@ import (
 	"meshsim/report/draw"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/trace/export"
 )
 
 // FieldOf returns the field of a scenario with this mesh; nil for other topologies.
-func FieldOf(s *scenarios.Scenario, mesh *scenarios.Mesh) *draw.Field {
+func FieldOf(s *schema.Scenario, mesh *scenarios.Mesh) *draw.Field {
 	if _, ok := s.Topology.Kind.(schema.FieldTopology); !ok {
 		return nil
 	}
@@ -41,7 +42,7 @@ type Position struct {
 }
 
 // Locate adds the positions of the nodes at v.At, or at the start, if the scenario has a field.
-func (v *View) Locate(s *scenarios.Scenario, mesh *scenarios.Mesh) {
+func (v *View) Locate(s *schema.Scenario, mesh *scenarios.Mesh) {
 	if v.Field = FieldOf(s, mesh); v.Field == nil {
 		return
 	}
@@ -111,8 +112,8 @@ func (p *Position) coordinates() []string {
 }
 
 // Tracks returns the tracks of a scenario's nodes for an export; nil if it has no field.
-func Tracks(s *scenarios.Scenario) (*export.Tracks, error) {
-	mesh, err := s.Mesh()
+func Tracks(s *schema.Scenario) (*export.Tracks, error) {
+	mesh, err := topology.New(s)
 	if err != nil {
 		return nil, err
 	}

@@ -49,7 +49,7 @@ type RadioLink struct {
 func inDB[L ~int32](level L) float64 { return float64(level) / 1000 }
 
 // Listen adds the radio channel at v.At, if the scenario has one.
-func (v *View) Listen(s *scenarios.Scenario, mesh *scenarios.Mesh) {
+func (v *View) Listen(s *schema.Scenario, mesh *scenarios.Mesh) {
 	if mesh.Radio == nil {
 		return
 	}
@@ -75,7 +75,7 @@ func (v *View) Listen(s *scenarios.Scenario, mesh *scenarios.Mesh) {
 }
 
 // newChannel returns the channel's settings, without its links.
-func newChannel(s *scenarios.Scenario, mesh *scenarios.Mesh) *Channel {
+func newChannel(s *schema.Scenario, mesh *scenarios.Mesh) *Channel {
 	cfg := mesh.Radio
 	c := &Channel{
 		Modulation: bitRate(cfg.Bitrate), Access: cmp.Or(s.Radio.Access, "csma"), Power: inDB(cfg.Power), Sensitivity: inDB(cfg.Sensitivity),
@@ -190,7 +190,7 @@ func (c *Channel) byEnds() map[[2]string]*RadioLink {
 }
 
 // reportRadio describes the radios for a report; nil if there are none.
-func reportRadio(s *scenarios.Scenario, mesh *scenarios.Mesh, up map[[2]int]bool) *report.Radio {
+func reportRadio(s *schema.Scenario, mesh *scenarios.Mesh, up map[[2]int]bool) *report.Radio {
 	if mesh.Radio == nil {
 		return nil
 	}

@@ -21,15 +21,15 @@ const (
 const maxAvoided = 1500
 
 // ReportMesh describes the mesh of a scenario for a report. field is nil unless the scenario has one.
-func ReportMesh(s *scenarios.Scenario, mesh *scenarios.Mesh, field *draw.Field) report.Mesh {
-	m := report.Mesh{Names: mesh.IDs(), Duration: s.Duration, Anchors: s.Anchors(mesh), From: s.Measure.Warmup, To: s.Duration - s.Measure.Drain}
+func ReportMesh(s *schema.Scenario, mesh *scenarios.Mesh, field *draw.Field) report.Mesh {
+	m := report.Mesh{Names: mesh.IDs(), Duration: s.Duration, Anchors: assemble.Anchors(s, mesh), From: s.Measure.Warmup, To: s.Duration - s.Measure.Drain}
 	for _, n := range mesh.Nodes {
 		m.Labels = append(m.Labels, n.Label)
 	}
 	if field != nil {
 		m.Field = &report.Field{Moves: field.Movers > 0}
 	}
-	m.SessionMTU = assemble.SessionMTU((*schema.Scenario)(s), mesh)
+	m.SessionMTU = assemble.SessionMTU(s, mesh)
 	up := upAtStart(mesh)
 	m.Radio = reportRadio(s, mesh, up)
 	for i := range mesh.Links {

@@ -8,6 +8,7 @@ import (
 	"meshsim/netmodel"
 	"meshsim/report/draw"
 	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -19,7 +20,7 @@ type TrustMap struct {
 }
 
 // NewTrustMap maps the trust in a peer. If peer is "", it takes the first adversary, or else the first node.
-func NewTrustMap(s *scenarios.Scenario, mesh *scenarios.Mesh, state *scenarios.Snapshot, peer string) (m *TrustMap, err error) {
+func NewTrustMap(s *schema.Scenario, mesh *scenarios.Mesh, state *scenarios.Snapshot, peer string) (m *TrustMap, err error) {
 	m = &TrustMap{state: state}
 	ids := mesh.IDs()
 	for i, a := range s.Adversaries {

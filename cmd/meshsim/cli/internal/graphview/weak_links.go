@@ -29,7 +29,7 @@ type WithoutWeakBackups struct {
 }
 
 // FindWeakLinks finds the weakest link that the mesh needs, and the weak links that it doesn't need.
-func (v *View) FindWeakLinks(s *scenarios.Scenario, mesh *scenarios.Mesh) {
+func (v *View) FindWeakLinks(s *schema.Scenario, mesh *scenarios.Mesh) {
 	standsOut := func(l topology.MeshLink) bool { return l.Loss != mesh.Links[0].Loss || l.Loss > graph.MaxBackupLoss }
 	if !slices.ContainsFunc(mesh.Links, standsOut) {
 		return
@@ -61,8 +61,8 @@ func (v *View) FindWeakLinks(s *scenarios.Scenario, mesh *scenarios.Mesh) {
 
 // linksByLoss returns the links that routes can use, with their losses as costs. Those of a mute
 // node cost more than any loss, because a path through it replaces no link.
-func linksByLoss(s *scenarios.Scenario, mesh *scenarios.Mesh) (links []graph.CostedLink) {
-	forwarding := topology.Forwarding((*schema.Scenario)(s), mesh)
+func linksByLoss(s *schema.Scenario, mesh *scenarios.Mesh) (links []graph.CostedLink) {
+	forwarding := topology.Forwarding(s, mesh)
 	for i := range mesh.Links {
 		l := &mesh.Links[i]
 		if use, ok := forwarding.Link(l.From, l.To); !ok || use.BroadcastOnly || l.LosesAll() {

@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/topology"
 )
 
 // The maps have few distinct latencies, so that routes tie, and may be split.
@@ -23,12 +24,12 @@ func TestLongestRouteAgreesWithTheSurvey(t *testing.T) {
 				}
 			}
 		}
-		s, err := scenarios.Load(fstest.MapFS{
+		s, err := load.File(fstest.MapFS{
 			"map.csv":  {Data: []byte(table)},
 			"map.toml": {Data: []byte("version = 5\nduration = '1s'\ntopology = { kind = 'file', path = 'map.csv' }")},
 		}, "map.toml")
 		require.NoError(t, err)
-		m, err := s.Mesh()
+		m, err := topology.New(s)
 		require.NoError(t, err)
 		g, err := m.Graph()
 		require.NoError(t, err)

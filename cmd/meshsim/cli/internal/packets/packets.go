@@ -17,8 +17,10 @@ import (
 	"meshsim/scenarios/hosting/cmdspec"
 	"meshsim/scenarios/hosting/hostrun"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/schema/engines"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/export"
@@ -42,12 +44,12 @@ type Difference struct {
 
 // newCapture returns a function that converts the envelopes of a run to IP packets, as described by
 // host.Programs. It returns nil if the scenario has no hosts, or this binary can't run them.
-func newCapture(s *scenarios.Scenario) func(*mesh.Envelope) []byte {
-	if cmdspec.Any((*schema.Scenario)(s)) && s.CheckCode() == nil {
+func newCapture(s *schema.Scenario) func(*mesh.Envelope) []byte {
+	if cmdspec.Any(s) && assemble.CheckOwnCode(s) == nil {
 		return host.Programs{}.NewCapture()
 	}
-	hosts, ok := s.Code().Hosts.(hostrun.Capturer)
-	if !ok || !assemble.HasHosts((*schema.Scenario)(s)) {
+	hosts, ok := assemble.CodeOf(s).Hosts.(hostrun.Capturer)
+	if !ok || !assemble.HasHosts(s) {
 		return nil
 	}
 	return hosts.NewCapture()
@@ -55,8 +57,8 @@ func newCapture(s *scenarios.Scenario) func(*mesh.Envelope) []byte {
 
 // ForExport returns export.Run.HostPacket for a run whose envelopes go to text. The scenario may be nil. If
 // the format could show the hosts' packets, but this binary can't repeat them, lacking is true.
-func ForExport(f *export.Format, h trace.Header, s *scenarios.Scenario, text *explain.EnvelopeText) (packet func() []byte, lacking bool) {
-	if !f.HostPackets || s == nil || !assemble.HasHosts((*schema.Scenario)(s)) {
+func ForExport(f *export.Format, h trace.Header, s *schema.Scenario, text *explain.EnvelopeText) (packet func() []byte, lacking bool) {
+	if !f.HostPackets || s == nil || !assemble.HasHosts(s) {
 		return nil, false
 	}
 	capture := newCapture(s)
@@ -67,15 +69,15 @@ func ForExport(f *export.Format, h trace.Header, s *scenarios.Scenario, text *ex
 }
 
 // ofRun runs a scenario for which newCapture is not nil, and returns the packets of its hosts.
-func ofRun(s *scenarios.Scenario, o scenarios.Options) ([]Packet, *scenarios.Result, error) {
-	m, err := s.Mesh()
+func ofRun(s *schema.Scenario, o scenarios.Options) ([]Packet, *scenarios.Result, error) {
+	m, err := topology.New(s)
 	if err != nil {
 		return nil, nil, err
 	}
 	log := &packetLog{names: m.IDs()}
 	capture := newCapture(s)
 	o.Sinks, o.OnSent = []trace.Sink{log}, func(e *mesh.Envelope) { log.next, log.to = Packet{Type: e.Type, IP: capture(e)}, e.Destination }
-	r, err := s.Run(o)
+	r, err := run.Run(s, o)
 	if err == nil && r.Interrupted {
 		err = rerun.ErrInterrupted
 	}
@@ -89,7 +91,7 @@ func ofTrace(r *trace.Reader, o scenarios.Options) ([]Packet, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s = s.WithNodes(o); newCapture(s) == nil {
+	if s = assemble.WithNodes(s, o); newCapture(s) == nil {
 		return nil, nil
 	}
 	packets, result, err := ofRun(s, o)
@@ -120,13 +122,13 @@ func CompareTraces(a, b *trace.Reader, o scenarios.Options) (*Difference, error)
 
 // CompareRuns runs a scenario twice, first with additional environment variables for its hosts, and returns
 // the first packet that differs. It returns nil if there are no hosts, or no difference this time.
-func CompareRuns(s *scenarios.Scenario, o scenarios.Options, env []string) (*Difference, error) {
+func CompareRuns(s *schema.Scenario, o scenarios.Options, env []string) (*Difference, error) {
 	if newCapture(s) == nil {
 		return nil, nil
 	}
 	var sent [2][]Packet
 	for i, env := range [][]string{env, nil} {
-		o.Hosts = isolate.WithEnv(s.Code().Hosts, env)
+		o.Hosts = isolate.WithEnv(assemble.CodeOf(s).Hosts, env)
 		var err error
 		if sent[i], _, err = ofRun(s, o); errors.As(err, new(*scenarios.Crash)) {
 			return nil, nil // the caller has seen it too

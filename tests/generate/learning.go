@@ -1,18 +1,18 @@
-package gen
+package generate
 
 import (
 	"time"
 
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
 // Learning draws a scenario of up to 50 nodes that use one of the given strategies,
 // with lossy links, partitions, flaps and churn, some of them until the end.
-func Learning(t *rapid.T, strategies ...string) *scenarios.Scenario {
+func Learning(t *rapid.T, strategies ...string) *schema.Scenario {
 	s, g := learning(t, strategies)
 	s.Duration = time.Duration(rapid.Int64Range(100, 2000).Draw(t, "duration")) * time.Millisecond
 	s.Routing.MaxHops = rapid.Int64Range(1, 12).Draw(t, "max hops")
@@ -36,7 +36,7 @@ const Healed = time.Second
 // nothing changes any more. Links and nodes that went down may stay down. Copies that
 // faults held back arrive within another Healed. The caller sets the duration of the
 // run and adds messages.
-func Healing(t *rapid.T, strategy string) *scenarios.Scenario {
+func Healing(t *rapid.T, strategy string) *schema.Scenario {
 	s, g := learning(t, []string{strategy})
 	s.Routing.MaxHops = 255
 	for i := range rapid.IntRange(0, 8).Draw(t, "faults") {
@@ -60,15 +60,15 @@ func Healing(t *rapid.T, strategy string) *scenarios.Scenario {
 		s.Faults = append(s.Faults, f)
 	}
 	if rapid.Bool().Draw(t, "lossy") {
-		s.Faults = append(s.Faults, schema.Fault{Name: "lossy", Until: Healed, Kind: schema.LinkChange{Links: g.all(), Set: schema.LinkValues{
+		s.Faults = append(s.Faults, schema.Fault{Name: "lossy", Until: Healed, Kind: schema.LinkChange{Links: allLinks(g), Set: schema.LinkValues{
 			Loss: new(schema.Ratio(400_000_000)), Duplicate: new(schema.Ratio(100_000_000)), Corrupt: new(schema.Ratio(100_000_000)),
 		}}})
 	}
 	return s
 }
 
-func learning(t *rapid.T, strategies []string) (*scenarios.Scenario, Graph) {
-	g := Connected(50).Draw(t, "graph")
+func learning(t *rapid.T, strategies []string) (*schema.Scenario, gen.Graph) {
+	g := gen.Connected(50).Draw(t, "graph")
 	s := g.Scenario(t)
 	s.Seed = sim.Seed(rapid.Uint64Range(0, 1000).Draw(t, "seed"))
 	hello := time.Duration(rapid.Int64Range(50, 100).Draw(t, "hello")) * time.Millisecond
@@ -76,14 +76,13 @@ func learning(t *rapid.T, strategies []string) (*scenarios.Scenario, Graph) {
 		Strategy: rapid.SampledFrom(strategies).Draw(t, "strategy"),
 		Hello:    hello, Advertise: hello * time.Duration(rapid.Int64Range(1, 4).Draw(t, "advertise")),
 	}
-	return s, g
+	return (*schema.Scenario)(s), g
 }
 
-// all returns the links of the graph.
-func (g Graph) all() schema.LinkSet {
+func allLinks(g gen.Graph) schema.LinkSet {
 	var set schema.LinkSet
 	for _, pair := range g.Pairs {
-		set = append(set, ID(pair[0])+"<->"+ID(pair[1]))
+		set = append(set, gen.ID(pair[0])+"<->"+gen.ID(pair[1]))
 	}
 	return set
 }

@@ -1,4 +1,4 @@
-package gen
+package generate
 
 import (
 	"flag"
@@ -10,12 +10,13 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
 )
 
 func TestSavedScenarioReplacesALink(t *testing.T) {
 	t.Chdir(t.TempDir())
-	s, err := scenarios.LoadBytes([]byte("version = 5\nduration = \"1s\"\nname = \"s\"\n[topology]\nkind = \"line\"\nnodes = 2\n"), "s.toml")
+	s, err := load.Bytes([]byte("version = 5\nduration = \"1s\"\nname = \"s\"\n[topology]\nkind = \"line\"\nnodes = 2\n"), "s.toml")
 	require.NoError(t, err)
 	victim := filepath.Join(t.TempDir(), "victim")
 	file := filepath.Join("testdata", "rapid", t.Name(), "s.fail.toml")
@@ -33,10 +34,10 @@ func TestSeedIsFixedButDoesNotLeak(t *testing.T) {
 	defer seed.Set(seed.String())
 	require.NoError(t, seed.Set("0"))
 	draws := func() (all []int) {
-		Check(t, func(t *rapid.T) *scenarios.Scenario {
+		Check(t, func(t *rapid.T) *schema.Scenario {
 			all = append(all, rapid.Int().Draw(t, "n"))
 			return nil
-		}, func(t *rapid.T, _ *scenarios.Scenario) { assert.Equal(t, "0", seed.String(), "for parallel tests") })
+		}, func(t *rapid.T, _ *schema.Scenario) { assert.Equal(t, "0", seed.String(), "for parallel tests") })
 		return all
 	}
 	assert.Equal(t, draws(), draws())

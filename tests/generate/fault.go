@@ -1,4 +1,4 @@
-package gen
+package generate
 
 import (
 	"fmt"
@@ -6,11 +6,12 @@ import (
 
 	"pgregory.net/rapid"
 
+	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 )
 
 // fault draws fault number i. TestTroubles checks that all kinds occur often enough.
-func fault(t *rapid.T, g Graph, i int) schema.Fault {
+func fault(t *rapid.T, g gen.Graph, i int) schema.Fault {
 	f := schema.Fault{
 		Name: fmt.Sprintf("f%d", i+1),
 		At:   time.Duration(rapid.Int64Range(0, 400).Draw(t, "at")) * time.Millisecond,
@@ -29,7 +30,7 @@ func fault(t *rapid.T, g Graph, i int) schema.Fault {
 	return f
 }
 
-func linkFault(t *rapid.T, g Graph) schema.FaultKind {
+func linkFault(t *rapid.T, g gen.Graph) schema.FaultKind {
 	switch rapid.SampledFrom([]int{0, 1, 3, 4, 5, 6, 7}).Draw(t, "kind") {
 	case 0:
 		p := schema.Partition{Mode: rapid.SampledFrom([]string{"uniform", "isolate", "halves"}).Draw(t, "mode")}
@@ -38,7 +39,7 @@ func linkFault(t *rapid.T, g Graph) schema.FaultKind {
 		}
 		return p
 	case 1:
-		return schema.Partition{Groups: [][]string{{ID(uniform(t, g.Nodes, "node"))}, {"*"}}, OneWay: rapid.Bool().Draw(t, "one way")}
+		return schema.Partition{Groups: [][]string{{gen.ID(gen.Uniform(t, g.Nodes, "node"))}, {"*"}}, OneWay: rapid.Bool().Draw(t, "one way")}
 	case 3:
 		return schema.Flap{
 			Links: links(t, g), MeanUp: meanTime(t, "up"), MeanDown: meanTime(t, "down"),
@@ -83,32 +84,32 @@ func meanTime(t *rapid.T, label string) time.Duration {
 	return time.Duration(rapid.Int64Range(10, 300).Draw(t, label)) * time.Millisecond
 }
 
-func links(t *rapid.T, g Graph) schema.LinkSet {
+func links(t *rapid.T, g gen.Graph) schema.LinkSet {
 	if rapid.IntRange(0, 2).Draw(t, "random links") == 2 {
-		return schema.LinkSet{schema.Drawn(1 + int64(uniform(t, len(g.Pairs), "links")))}
+		return schema.LinkSet{schema.Drawn(1 + int64(gen.Uniform(t, len(g.Pairs), "links")))}
 	}
-	pair := g.Pairs[uniform(t, len(g.Pairs), "link")]
+	pair := g.Pairs[gen.Uniform(t, len(g.Pairs), "link")]
 	mark := rapid.SampledFrom([]string{"<->", "->"}).Draw(t, "ways")
-	return schema.LinkSet{ID(pair[0]) + mark + ID(pair[1])}
+	return schema.LinkSet{gen.ID(pair[0]) + mark + gen.ID(pair[1])}
 }
 
-func nodes(t *rapid.T, g Graph) schema.NodeList {
+func nodes(t *rapid.T, g gen.Graph) schema.NodeList {
 	if rapid.IntRange(0, 2).Draw(t, "random nodes") == 2 {
-		return schema.NodeList{schema.Drawn(1 + int64(uniform(t, g.Nodes, "nodes")))}
+		return schema.NodeList{schema.Drawn(1 + int64(gen.Uniform(t, g.Nodes, "nodes")))}
 	}
-	list := schema.NodeList{ID(uniform(t, g.Nodes, "node"))}
-	if other := ID(uniform(t, g.Nodes, "other")); other != list[0] {
+	list := schema.NodeList{gen.ID(gen.Uniform(t, g.Nodes, "node"))}
+	if other := gen.ID(gen.Uniform(t, g.Nodes, "other")); other != list[0] {
 		list = append(list, other)
 	}
 	return list
 }
 
-func nodeFault(t *rapid.T, g Graph) schema.FaultKind {
+func nodeFault(t *rapid.T, g gen.Graph) schema.FaultKind {
 	list := nodes(t, g)
 	lose := rapid.SampledFrom([]string{"identity", "state", "nothing", "identity"}) // twice, since the effects of a lost key take time to show
 	switch rapid.IntRange(0, 9).Draw(t, "kind") {
 	case 0:
-		return schema.ClockSkew{Nodes: list, Offset: schema.Offset(-Many.Draw(t, "offset")), Drift: 50_000}
+		return schema.ClockSkew{Nodes: list, Offset: schema.Offset(-gen.Many.Draw(t, "offset")), Drift: 50_000}
 	case 1, 2:
 		return schema.Pause{Nodes: list}
 	case 3:

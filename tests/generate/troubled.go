@@ -1,4 +1,4 @@
-package gen
+package generate
 
 import (
 	"fmt"
@@ -6,7 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"meshsim/scenarios"
+	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -14,8 +14,8 @@ import (
 // Troubled draws a scenario with anything that can go wrong: any strategy, tight hop
 // limits, loss, duplication, jitter, short queues, overlapping faults of every kind,
 // some drawn in the run, late starts, unicast and broadcast.
-func Troubled(t *rapid.T) *scenarios.Scenario {
-	g := Connected(20).Draw(t, "graph")
+func Troubled(t *rapid.T) *schema.Scenario {
+	g := gen.Connected(20).Draw(t, "graph")
 	s := g.Scenario(t)
 	s.Seed = sim.Seed(rapid.Uint64Range(0, 1000).Draw(t, "seed"))
 	s.Duration = time.Duration(rapid.Int64Range(1, 2000).Draw(t, "duration")) * time.Millisecond
@@ -38,7 +38,7 @@ func Troubled(t *rapid.T) *scenarios.Scenario {
 	for i := range s.Links {
 		if rapid.Bool().Draw(t, "jitter") {
 			least := s.Links[i].Latency.Least()
-			jitter := variedLatency(least, Many.Draw(t, "spread"))
+			jitter := variedLatency(least, gen.Many.Draw(t, "spread"))
 			s.Links[i].Latency = &jitter
 		}
 	}
@@ -60,13 +60,13 @@ func Troubled(t *rapid.T) *scenarios.Scenario {
 			Count:    rapid.Int64Range(1, 5).Draw(t, "count"),
 		})
 	}
-	impair(t, s)
+	impair(t, (*schema.Scenario)(s))
 	s.Ties = rapid.SampledFrom([]string{"random", "ordered"}).Draw(t, "ties")
-	return s
+	return (*schema.Scenario)(s)
 }
 
 // impair adds rarer impairments to links, uplinks and downlinks.
-func impair(t *rapid.T, s *scenarios.Scenario) {
+func impair(t *rapid.T, s *schema.Scenario) {
 	l := &s.Link
 	l.BurstLoss = rapid.SampledFrom([]schema.BurstLoss{
 		{}, {P: 100_000_000, R: 300_000_000, Bad: 1_000_000_000}, {P: 1_000_000_000, R: 500_000_000, Good: 50_000_000, Bad: 500_000_000},
@@ -82,7 +82,7 @@ func impair(t *rapid.T, s *scenarios.Scenario) {
 		l.QueuePolicy = rapid.SampledFrom([]string{"drop_tail", "drop_random", "codel"}).Draw(t, "policy")
 	}
 	if rapid.Bool().Draw(t, "mtu") {
-		s.Links[uniform(t, len(s.Links), "narrow link")].MTU = new(int64(199)) // messages have 200
+		s.Links[gen.Uniform(t, len(s.Links), "narrow link")].MTU = new(int64(199)) // messages have 200
 	}
 }
 

@@ -1,4 +1,4 @@
-package gen
+package generate
 
 import (
 	"flag"
@@ -24,12 +24,12 @@ import (
 // them, and Check runs no kept tests. To test your own code, use meshtest.CheckProperty.
 //
 // Draws start from a fixed seed unless -rapid.seed gives another.
-func Check(t rapid.TB, draw func(*rapid.T) *scenarios.Scenario, holds func(*rapid.T, *scenarios.Scenario)) {
+func Check(t rapid.TB, draw func(*rapid.T) *schema.Scenario, holds func(*rapid.T, *schema.Scenario)) {
 	t.Helper()
 	testcache.DependOnRapid()
 	restoreSeed := fixSeed()
 	defer restoreSeed()
-	var last *scenarios.Scenario
+	var last *schema.Scenario
 	defer func() {
 		if t.Failed() && last != nil { // rapid runs the minimised one last
 			saveFailing(t, last)
@@ -64,14 +64,14 @@ func fixSeed() (restore func()) {
 
 // saveFailing writes the scenario to a file, with the digest of its run if it runs at
 // all.
-func saveFailing(t rapid.TB, s *scenarios.Scenario) {
+func saveFailing(t rapid.TB, s *schema.Scenario) {
 	t.Helper()
 	failed := *s
 	failed.Comment = []string{fmt.Sprintf("The smallest scenario found that violates the property in %s.", t.Name())}
-	failed.Record = run.RunForRecord((*schema.Scenario)(s), t.Name(), scenarios.Options{})
+	failed.Record = run.RunForRecord(s, t.Name(), scenarios.Options{})
 	failed.Record.Identity = failure.Identity{Kind: failure.Any}.Store(t.Name()) // only the test can check its property
 	folder := filepath.Join("testdata", "rapid", filepath.FromSlash(t.Name()))
-	file := failfile.Failure{Scenario: (*schema.Scenario)(&failed), Folder: folder, Stem: run.FileName(s.Name), Ending: failfile.Ending}
+	file := failfile.Failure{Scenario: &failed, Folder: folder, Stem: run.FileName(s.Name), Ending: failfile.Ending}
 	file.ReplacesAny = true
 	if path, err := file.Save(); err != nil {
 		t.Logf("can't write the scenario: %v", err)
