@@ -6,6 +6,7 @@ import (
 	"go/constant"
 	"go/token"
 	"go/types"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -31,9 +32,26 @@ func markRunPath(sources map[string]*source) {
 	}
 }
 
-// isWithin reports whether a package is one of the roots or below one.
+// runPathDirs returns the sorted packages that markRunPath has marked.
+func runPathDirs(sources map[string]*source) []string {
+	var dirs []string
+	for _, s := range sources {
+		if s.onRunPath {
+			dirs = append(dirs, s.dir())
+		}
+	}
+	slices.Sort(dirs)
+	return slices.Compact(dirs)
+}
+
+// isWithin reports whether a package is one of the roots or below one. The root "!DIR" leaves out DIR and all below it.
 func isWithin(name string, roots []string) bool {
-	return slices.ContainsFunc(roots, func(root string) bool { return name == root || strings.HasPrefix(name, root+"/") })
+	for ; name != "." && !slices.Contains(roots, "!"+name); name = path.Dir(name) {
+		if slices.Contains(roots, name) {
+			return true
+		}
+	}
+	return false
 }
 
 // bannedImports are packages that the run path must not use: they depend on the machine,

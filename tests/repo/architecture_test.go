@@ -16,6 +16,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/go/packages"
 )
@@ -33,13 +34,24 @@ var runPath = []string{"clock", "sim", "trace", "netmodel", "trust", "rtt", "mes
 
 // offRunPath lists the packages that, with all below them, are exempt from the run path's rules.
 var offRunPath = []string{
-	"sim/planted", "trace/analysis", "trace/export", "report", "netmodel/graph",
-	"internal/text/scale", "internal/text/trustmark",
+	"sim/planted", "internal/text/scale", "trace/analysis", "trace/delivery", "trace/export", "trace/sendqueue",
+	"netmodel/graph", "netmodel/netfile",
+}
+
+// wholeRunPath is what follows from runPath and offRunPath. It is written out so that no move or import changes it unnoticed.
+var wholeRunPath = []string{
+	"clock", "sim", "internal/text/human", "internal/text/units", "internal/usercode", "internal/waitsum",
+	"internal/protocol/congestion", "internal/protocol/datagram", "internal/protocol/forwarding", "internal/protocol/fragment",
+	"internal/protocol/jitter", "internal/protocol/msgtype", "internal/protocol/pacing", "internal/protocol/strategy",
+	"trace", "trace/forecast", "trace/metricdef", "trace/observe", "trace/routetable", "trust", "rtt",
+	"netmodel", "netmodel/earliest", "netmodel/mobility", "netmodel/radio",
+	"mesh", "mesh/adaptive", "mesh/dtn", "mesh/managed", "mesh/ratelimit",
+	"verdict/expect", "verdict/exprsyntax", "verdict/outage", "scenarios/world",
 }
 
 // confined lists in which files other modules may be imported. Tests are exempt.
 var confined = map[string][]string{
-	"gonum.org/v1/":               {"sweep/statistics.go", "netmodel/graph/*.go", "report/draw/*.go", "netmodel/generat*.go", "internal/core/backbone/*.go"},
+	"gonum.org/v1/":               {"sweep/statistics.go", "netmodel/graph/*.go", "report/draw/*.go"},
 	"github.com/BurntSushi/toml":  {"scenarios/schema/*.go", "tests/planted/edits.go"},
 	"github.com/anishathalye/":    {"scenarios/history/*.go"},
 	"github.com/bmatcuk/":         {"cmd/meshsim/cli/files.go"},
@@ -111,7 +123,7 @@ func (s *source) sizes() []problem {
 	return found
 }
 
-// imports checks imports against layers, bans and confined.
+// imports checks imports against folders, bans and confined.
 func (s *source) imports() []problem {
 	var found []problem
 	for _, spec := range s.file.Imports {
@@ -162,6 +174,8 @@ func TestArchitectureRules(t *testing.T) {
 	sources := readModule(t)
 	require.NotEmpty(t, sources)
 	markRunPath(sources)
+	assert.ElementsMatch(t, wholeRunPath, runPathDirs(sources), "the run path has changed")
+	checkOracleNames(t, sources)
 	typecheck(t, sources)
 	for _, s := range sources {
 		for _, p := range s.check() {
@@ -208,12 +222,9 @@ func readModule(t *testing.T) map[string]*source {
 // platform, otherwise some machine could run code that was never checked.
 func typecheck(t *testing.T, sources map[string]*source) {
 	var patterns []string
-	for _, s := range sources {
-		if p := "./" + s.dir(); s.onRunPath && !slices.Contains(patterns, p) {
-			patterns = append(patterns, p)
-		}
+	for _, dir := range runPathDirs(sources) {
+		patterns = append(patterns, "./"+dir)
 	}
-	slices.Sort(patterns)
 	mode := packages.NeedName | packages.NeedFiles | packages.NeedCompiledGoFiles | packages.NeedImports | packages.NeedTypes | packages.NeedSyntax | packages.NeedTypesInfo
 	loaded, err := packages.Load(&packages.Config{Mode: mode}, patterns...)
 	require.NoError(t, err)
