@@ -25,7 +25,7 @@ step_reference() { RAPID_CHECKS=1000 RAPID_SEED=$((round * 1000000)) go test -co
 
 # These packages have goroutines, unlike the run path.
 step_races() {
-	go test -tags full -race -timeout 50m ./trace/export ./scenarios/program/... ./scenarios/campaign/... ./fuzz/...
+	go test -tags full -race -timeout 50m ./trace/export ./scenarios/program/... ./scenarios/campaign/... ./fuzz/... ./sweep
 	go test -tags full -race ./tests/property -run 'FastAndPlain|SecondCore'
 }
 

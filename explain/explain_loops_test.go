@@ -60,7 +60,7 @@ func expecting(t *testing.T, scenario, condition string) *scenarios.Scenario {
 }
 
 func TestLoopRecipeFailsAndIsExplained(t *testing.T) {
-	recipes, err := os.ReadFile("../../docs/recipes.md")
+	recipes, err := os.ReadFile("../docs/recipes.md")
 	require.NoError(t, err)
 	require.Contains(t, string(recipes), `"`+loopRecipe+`"`)
 	assert.True(t, run(t, expecting(t, brokenRing, loopRecipe), scenarios.Options{}).OK)

@@ -17,11 +17,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
+	"meshsim/explain"
 	"meshsim/explain/weakdisk"
 	"meshsim/host"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
-	"meshsim/scenarios/rerun"
 	"meshsim/sim"
 )
 
@@ -152,7 +152,7 @@ func TestOnlyFindingsThatNeedAWeakerDiskAreMarked(t *testing.T) {
 		assert.Equal(t, c.safe, r.Signatures[0].SafeOnExt4, c.undone)
 
 		failing := s.WithSeed(sim.Seed(r.Signatures[0].Seeds[0]))
-		x := check(rerun.ExplainFailure(check(rerun.OfScenario(failing, scenarios.Options{}))))
+		x := check(explain.ExplainFailure(check(explain.OfScenario(failing, scenarios.Options{}))))
 		assert.Equal(t, c.safe, slices.Contains(x.Answer, weakdisk.Mark), c.undone)
 		assert.Contains(t, fmt.Sprint(x.Accounts[len(x.Accounts)-1]), c.undone)
 	}

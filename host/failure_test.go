@@ -15,6 +15,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain"
 	"meshsim/host"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -101,9 +102,9 @@ func TestExplainsWhatARestartLoses(t *testing.T) {
 
 func explanationOf(t *testing.T, s *scenarios.Scenario) string {
 	t.Helper()
-	p, err := rerun.OfScenario(s, scenarios.Options{})
+	p, err := explain.OfScenario(s, scenarios.Options{})
 	require.NoError(t, err)
-	x, err := rerun.ExplainFailure(p)
+	x, err := explain.ExplainFailure(p)
 	require.NoError(t, err)
 	return fmt.Sprintf("%+v", *x)
 }
@@ -215,7 +216,7 @@ func TestSharedStateIsDetected(t *testing.T) {
 			c.use(h)
 			return nil
 		})
-		again, err := rerun.RepeatHosts(s, scenarios.Options{}, mustRun(t, s))
+		again, err := explain.RepeatHosts(s, scenarios.Options{}, mustRun(t, s))
 		require.NoError(t, err, name)
 		require.Contains(t, again.Cause, c.want, name)
 		require.Equal(t, c.want != "", strings.Contains(again.Cause, "package-level state"), name)

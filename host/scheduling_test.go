@@ -14,9 +14,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain"
 	"meshsim/host"
 	"meshsim/scenarios"
-	"meshsim/scenarios/rerun"
 )
 
 // onFirstHost runs f on one host, and requires it to return nil.
@@ -170,7 +170,7 @@ func TestDeadlockIsExplained(t *testing.T) {
 	const tables = "[[expect]]\nat_end = 'all(nodes, program(#).done == 1)'\n" +
 		"[[fault]]\nkind = 'stall'\nnodes = 'n1'\nlongest = '1ns'\nyield_one_in = 2\nat = '1ms'\n"
 	for _, until := range []string{"", "until = '2s'"} {
-		run, err := rerun.OfScenario(lineOf(t, "10s", tables+until, func(h *host.Host) error {
+		run, err := explain.OfScenario(lineOf(t, "10s", tables+until, func(h *host.Host) error {
 			h.Report("done", 0)
 			time.Sleep(time.Second)
 			for range 100 {
@@ -184,7 +184,7 @@ func TestDeadlockIsExplained(t *testing.T) {
 			return nil
 		}), scenarios.Options{})
 		require.NoError(t, err)
-		x, err := rerun.ExplainFailure(run)
+		x, err := explain.ExplainFailure(run)
 		require.NoError(t, err)
 		require.Regexp(t, `(n1: sync.Mutex.Lock in \S+ \(scheduling_test.go:\d+\), since 1s.*){2}`, fmt.Sprint(x.Accounts[0].Steps))
 	}

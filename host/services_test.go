@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain"
 	"meshsim/host"
 	"meshsim/scenarios"
-	"meshsim/scenarios/rerun"
 )
 
 // appender logs its file at each start. It then appends one byte per second, and syncs after
@@ -51,9 +51,9 @@ fault = [{ kind = "crash", nodes = ["n1"], at = %q, until = "5s", lose = %q }]
 `, c.at, c.lose)
 		s, err := scenarios.LoadBytes([]byte(text), "disk.toml", scenarios.WithNodes(scenarios.Options{Hosts: host.Programs{"appender": appender}}))
 		require.NoError(t, err)
-		p, err := rerun.OfScenario(s, scenarios.Options{})
+		p, err := explain.OfScenario(s, scenarios.Options{})
 		require.NoError(t, err)
-		lines, err := rerun.Logs(p, "n1")
+		lines, err := explain.Logs(p, "n1")
 		require.NoError(t, err)
 		require.Len(t, lines, 2, c)
 		require.EqualValues(t, 5*time.Second, lines[1].T, c)

@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain"
 	"meshsim/host"
 	"meshsim/scenarios"
-	"meshsim/scenarios/rerun"
 )
 
 func TestStallsDelayGoroutinesOnlyWhileTheyLast(t *testing.T) {
@@ -50,9 +50,9 @@ func leaky(h *host.Host) error {
 
 func TestLivenessFailureIsExplained(t *testing.T) {
 	const tables = "[[fault]]\nkind = 'pause'\nnodes = 'n1'\nat = '1s'\nuntil = '5s'\n[[expect]]\nat_end = 'all(nodes, program(#).ok == 1)'"
-	run, err := rerun.OfScenario(lineOf(t, "30s", tables, leaky), scenarios.Options{})
+	run, err := explain.OfScenario(lineOf(t, "30s", tables, leaky), scenarios.Options{})
 	require.NoError(t, err)
-	x, err := rerun.ExplainFailure(run)
+	x, err := explain.ExplainFailure(run)
 	require.NoError(t, err)
 	steps := map[string][]string{}
 	for _, chain := range x.Accounts {

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/explain"
 	"meshsim/scenarios"
-	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/sim/planted"
@@ -55,7 +55,7 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		assert.LessOrEqual(t, len(small.Scenario.Faults), 3, "bug %d", bug)
 		small.Scenario.Record = &schema.Record{Failure: string(first.Signature)}
 		why, ok, err := ExplainOracle(small.Scenario, scenarios.Options{})
-		for i := 0; bug == planted.MapRange && errors.Is(err, rerun.ErrNothingFailed) && i < 3; i++ { // see retried
+		for i := 0; bug == planted.MapRange && errors.Is(err, explain.ErrNothingFailed) && i < 3; i++ { // see retried
 			why, ok, err = ExplainOracle(small.Scenario, scenarios.Options{})
 		}
 		require.NoError(t, err)

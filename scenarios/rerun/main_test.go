@@ -1,4 +1,4 @@
-package rerun
+package rerun_test
 
 import (
 	"os"

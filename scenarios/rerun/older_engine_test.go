@@ -1,4 +1,4 @@
-package rerun
+package rerun_test
 
 import (
 	"fmt"
@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema/engines"
 )
 
@@ -21,8 +22,8 @@ func TestEveryOlderEngineHasItsLastCommit(t *testing.T) {
 		commit := engines.Commits[engine]
 		assert.Regexp(t, "^[0-9a-f]{7,8}$", commit, "engine %d", engine)
 		assert.Regexp(t, fmt.Sprintf("(?m)^\\| %d \\| \\d+ \\| `%s` \\|", engine, commit), string(page))
-		assert.ErrorContains(t, EngineError{engine}, commit)
+		assert.ErrorContains(t, rerun.EngineError{Recorded: engine}, commit)
 	}
 	assert.Equal(t, engines.Same, engines.Compare(scenarios.Engine, map[string]string{"net.csv": ""}))
-	assert.ErrorContains(t, EngineError{scenarios.Engine + 1}, "newer")
+	assert.ErrorContains(t, rerun.EngineError{Recorded: scenarios.Engine + 1}, "newer")
 }

@@ -18,7 +18,7 @@ func TestEncodingAsksForWhatTheSchemasRequire(t *testing.T) {
 		if !strings.HasSuffix(m.Payload, ".json") {
 			continue
 		}
-		text, err := os.ReadFile("../../../../mesh/schema/" + m.Payload)
+		text, err := os.ReadFile("../../../mesh/schema/" + m.Payload)
 		require.NoError(t, err)
 		required := gjson.GetBytes(text, "required").Array()
 		require.NotEmpty(t, required, m.Payload)

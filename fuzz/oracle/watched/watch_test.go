@@ -17,7 +17,7 @@ func TestWatchedRulesAreThoseOfThePage(t *testing.T) {
 	t.Parallel()
 	var inPage, inTable []string
 	for _, page := range []string{"protocols", "links", "radio"} {
-		text, err := os.ReadFile("../../../../docs/spec/" + page + ".md")
+		text, err := os.ReadFile("../../../docs/spec/" + page + ".md")
 		require.NoError(t, err)
 		for _, section := range strings.Split("\n"+string(text), "\n#")[2:] { // without the title
 			heading, body, _ := strings.Cut(strings.TrimLeft(section, "# "), "\n")

@@ -19,7 +19,7 @@ import (
 	"meshsim/sim"
 )
 
-const moduleRoot = "../../../.."
+const moduleRoot = "../../.."
 
 func TestEveryKindOfFaultHasAnEffect(t *testing.T) {
 	nodes := []sim.NodeID{1}
