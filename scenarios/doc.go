@@ -3,7 +3,7 @@
 //   - [Load] reads a [Scenario] from a TOML file or the built-in [Library]. [WithSeed] and [WithSet]
 //     override its values. To write one as a Go literal, use the types of [meshsim/scenarios/schema].
 //   - [Scenario.Run] returns a [Result] with the verdict and metrics; [run.Result] lists its fields.
-//   - [Options] adds your own nodes, trust rules and checks to a run; [build.Options] lists its fields.
+//   - [Options] adds your own nodes, trust rules and checks to a run; [assemble.Options] lists its fields.
 //   - [Scenario.Inspect] shows the state of the nodes at a given time.
 //
 // For example:
@@ -13,7 +13,13 @@
 //	result, err := s.Run(scenarios.Options{})
 //
 // Package [meshsim/scenarios/campaign] runs a scenario many times to find failures, and
-// [meshsim/scenarios/rerun] repeats a run to explain it.
+// [meshsim/scenarios/rerun] repeats a run with a change.
+//
+// # The packages below
+//
+// A scenario is described by schema, and read from a file or the library. Then topology builds its graph,
+// validate checks it, assemble configures a world, world steps it, and run judges it. The packages program and
+// hosting connect code that runs outside the simulator. docs/dev/architecture.md shows the way of a run.
 //
 // # Depending on meshsim
 //
@@ -30,6 +36,6 @@
 //
 //	go doc meshsim/scenarios.Scenario          loading and running
 //	go doc meshsim/scenarios/schema.Scenario   the fields of a scenario
-//	go doc meshsim/scenarios/assemble.Options     the options of a run
+//	go doc meshsim/scenarios/assemble.Options  the options of a run
 //	go doc meshsim/scenarios/run.Result        its result
 package scenarios

@@ -1,4 +1,4 @@
-// Package trace defines the events of a run, and the metrics, checks and trace files derived from them.
+// Package trace defines the events of a run, their digest and trace files, and the types of metrics and checks.
 //
 //   - An [Event] has a [Kind], a time, a node and a [Payload]. [Describe] formats it as a line of text.
 //   - [NewCheck], [NewEventCheck] and [NewEndCheck] create invariants for NewChecks in
@@ -9,10 +9,9 @@
 //
 // # Recording
 //
-// A simulation passes each event to a [Recorder]. The Recorder numbers it and hands it to the
-// [Digest], the [Observers] (ledger, metrics and invariant checkers) and any further sinks,
-// always in that order. A [Writer] is a sink that saves the events as JSON lines or in a
-// binary format.
+// Package [meshsim/trace/observe] numbers each event of a simulation, and hands it to the [Digest], to its own
+// metrics and invariants, and to any further sinks. A [Writer] is a sink that saves the events as JSON lines
+// or in a binary format.
 //
 // The following must hold:
 //
@@ -36,7 +35,10 @@
 //
 // # Files
 //
-// Two tables define the events. The table of kinds (kinds.go) lists the fields of each
+// Start with event.go. Two tables define the events. The table of kinds (kinds.go) lists the fields of each
 // Kind. The table of fields (fields.go) gives each field's key, type, member of Payload and
 // description. The digest, the encoders, the decoders and the reference follow both tables.
+//
+// The packages below this one read events: observe computes the metrics, delivery follows messages,
+// analysis finds causes, and export writes tables and captures.
 package trace

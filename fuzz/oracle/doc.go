@@ -1,4 +1,5 @@
 // Package oracle decides whether a run is correct, without knowing its expected result.
+// Most users don't need this package; docs/go.md lists the ones that they need.
 //
 // [Examine] runs a scenario, captures its events in a [Case], and checks a list of oracles until
 // one reports a [Failure]. The caller then calls [Release], after which the events are invalid.

@@ -8,7 +8,7 @@ import (
 	"meshsim/sim"
 )
 
-// cutOff returns trace.MetricsConfig.CutOff. It ignores the adversaries that pass every message
+// cutOff returns observe.MetricsConfig.CutOff. It ignores the adversaries that pass every message
 // on, because excusing the pairs behind them would hide other losses.
 func (b *Builder) cutOff() func(from, to sim.NodeID) bool {
 	var harmful []sim.NodeID

@@ -140,7 +140,7 @@ func (b *Builder) entries() []observe.TrafficEntry {
 	return all
 }
 
-// protocolTypes returns hoplimit.Facts.ProtocolTypes.
+// protocolTypes returns observe.HopLimitFacts.ProtocolTypes.
 func (b *Builder) protocolTypes() (types []string) {
 	s := b.Scenario
 	if schema.HasTraffic[schema.Claims](s) {

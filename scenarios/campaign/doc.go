@@ -50,7 +50,7 @@
 //
 // Most built-in oracles replay a state machine from the events. They predict each step, report any other,
 // and have a deadline for each step that is due. Timers and commands may leave no event, so the models take
-// the order of a node's inputs from a log (meshsim/internal/core/inputlog). They take nothing else from it: they
+// the order of a node's inputs from a log (world.StepSink). They take nothing else from it: they
 // compute when each timer is due, on the node's own clock and after any pause.
 //
 // A finding states the rule, the faulty step, the settings and earlier events behind the expectation, and

@@ -29,7 +29,7 @@ func recordedFailure(s *scenarios.Scenario) failure.Recorded {
 const maxExplainRuns = 20
 
 // ExplainOracle explains the violation reported by the oracle that the scenario's [record] table
-// names. ok is false if it names no oracle. The error is rerun.ErrNothingFailed if the oracle finds
+// names. ok is false if it names no oracle. The error is explain.ErrNothingFailed if the oracle finds
 // no violation, and a *NotReproducedError if the run fails in another way.
 func ExplainOracle(s *scenarios.Scenario, o scenarios.Options) (x *explain.Explanation, ok bool, err error) {
 	checker, ok := oracle.Named(Signature(recordedFailure(s).Signature()))

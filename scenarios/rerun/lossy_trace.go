@@ -23,7 +23,7 @@ func (p *lossyComparer) Emit(e *trace.Event) {
 	p.Comparison.Emit(e)
 }
 
-// Checkpoint implements trace.CheckpointSink.
+// Checkpoint implements observe.CheckpointSink.
 func (p *lossyComparer) Checkpoint(c trace.Checkpoint) { p.lastCheckpoint = c }
 
 // finished reports whether the rest of the run can't change the result. A trace that

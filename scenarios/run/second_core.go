@@ -14,7 +14,7 @@ func (r *execution) usesSecondCore() bool {
 	return o.SecondCore && !r.readsInstants() && len(o.Sinks) == 0 && !r.userCode.Any() && r.Programs == nil && r.commands == nil
 }
 
-// secondCore is a trace.Worker with a goroutine. Only empty batches come back, so the scheduler
+// secondCore is a observe.Worker with a goroutine. Only empty batches come back, so the scheduler
 // can't change the run.
 type secondCore struct {
 	full, empty chan *observe.Batch
@@ -47,7 +47,7 @@ func (c *secondCore) record(b *observe.Batch) {
 	c.empty <- b
 }
 
-// Exchange implements trace.Worker.
+// Exchange implements observe.Worker.
 func (c *secondCore) Exchange(b *observe.Batch) *observe.Batch {
 	c.full <- b
 	select {
@@ -58,7 +58,7 @@ func (c *secondCore) Exchange(b *observe.Batch) *observe.Batch {
 	}
 }
 
-// Finish implements trace.Worker. It repeats a panic of the goroutine.
+// Finish implements observe.Worker. It repeats a panic of the goroutine.
 func (c *secondCore) Finish() {
 	close(c.full)
 	c.done.Wait()

@@ -1,10 +1,11 @@
 // Package validate checks scenarios before they run. Errors are about what can't run;
 // warnings (lint) about what probably does not do what its author meant.
+// Most users don't need this package; docs/go.md lists the ones that they need.
 //
 // Begin with Validate and Check in validate.go, and with lint in lint.go.
 //
 //	validate.go                               order of all checks; times, nodes, traffic
-//	faults.go, faults_recurring.go, kinds.go  faults
+//	faults*.go                                faults
 //	actors.go                                 actions, adversaries, anchors
 //	knowledge.go, session.go, trust.go        facts and sources, sessions, trust
 //	expect.go                                 expectations, and what their expressions can name

@@ -1,6 +1,6 @@
 // Package world runs a mesh: it has the nodes, the links between them, the engine that
 // drives them, and the recorder of everything that happens. It knows nothing of TOML;
-// package build creates its Config from a scenario.
+// package assemble creates its Config from a scenario.
 //
 // New creates a World from a Config, Run advances it, and Finish ends it. A Source, such as
 // traffic or Faults, acts on the world from outside. A node handles one input at a time, in

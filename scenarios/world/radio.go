@@ -21,7 +21,7 @@ import (
 //
 // envelope_sent or envelope_forwarded has copies = the wires that get one, plus 1 for the radio. The
 // wires are served first. The radio's copy then waits like any copy that no link has taken
-// (trace.HandOver). If it ends there, envelope_dropped has layer wire, node S, the frame's peer, a
+// (observe.HandOver). If it ends there, envelope_dropped has layer wire, node S, the frame's peer, a
 // path that ends at S, and the envelope_sent or envelope_forwarded as its cause. The reasons are
 // mtu, queue_full, channel_busy, duty_cycle, cancelled and node_down.
 //

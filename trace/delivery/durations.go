@@ -6,7 +6,7 @@ import (
 )
 
 // Durations has the mean and the maximum of some times, in far less memory than a
-// trace.Histogram. Their sum needs 128 bits: 64 hold only 292 years, which the waits in a
+// observe.Histogram. Their sum needs 128 bits: 64 hold only 292 years, which the waits in a
 // month-long backlog exceed.
 type Durations struct {
 	Count     int64

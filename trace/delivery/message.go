@@ -152,7 +152,7 @@ func (m *Message[T]) Stored() int { return m.stores.Len() }
 // open also looks at the stores, because a trace below the level "all" has no event for a new copy.
 func (m *Message[T]) open() bool { return m.Copies > m.ended || m.Stored() > 0 }
 
-// follow counts the copies that an event creates and ends, as trace.Ledger does. It
+// follow counts the copies that an event creates and ends, as observe.Ledger does. It
 // reports whether the event is the first arrival at a receiver.
 func (m *Message[T]) follow(e *trace.Event) bool {
 	m.stores.Apply(e)

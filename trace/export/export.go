@@ -83,7 +83,7 @@ type Run struct {
 
 	Tracks *Tracks // for the table positions; nil without a field
 
-	// Metrics gives the tables trust and nodes their adversaries, liars, anchors and warm-up; see rerun.MetricsConfig.
+	// Metrics gives the tables trust and nodes their adversaries, liars, anchors and warm-up; see explain.MetricsConfig.
 	// It is nil if the scenario is unknown.
 	Metrics *observe.MetricsConfig
 

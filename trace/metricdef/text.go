@@ -17,7 +17,7 @@ import (
 // Format formats a value of a metric for people, with its unit.
 func Format(name string, v float64) string {
 	switch unit := UnitOf(name); {
-	case math.IsNaN(v):
+	case math.IsNaN(v): //meshsim:allow math: IsNaN does not round
 		return "–"
 	case unit == Time && math.Abs(v) < math.MaxInt64:
 		return scale.Duration(time.Duration(v), 4) // scenarios accept its non-breaking spaces, but no others

@@ -40,7 +40,7 @@ type trafficTracker interface {
 	NextEvent() clock.Time
 }
 
-// inputs returns what changes a metric. For those of protocols, see trace.OfProtocols.
+// inputs returns what changes a metric. For those of protocols, see observe.OfProtocols.
 func (l *metric) inputs() *inputs {
 	if isAmong(l.path, "traffic") && !l.ofWindow {
 		return onTraffic

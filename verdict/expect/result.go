@@ -109,7 +109,7 @@ type Result struct {
 	// a window's in_time.
 	TooRecent int64 `json:"too_recent,omitempty"`
 
-	// Stalled is the part of TooRecent that suggests an outage; see trace.TrafficPart.Stalled.
+	// Stalled is the part of TooRecent that suggests an outage; see observe.TrafficPart.Stalled.
 	Stalled int64 `json:"stalled,omitempty"`
 
 	// SlowFailover is set if an expectation passed because its condition had recovered before the fault

@@ -13,7 +13,7 @@ import (
 // instant in which a run gets stuck. Oracles therefore check only the first 2,000,000 node steps of a run.
 const maxSteps = 2 * sim.MaxInstant
 
-// Handled implements inputlog.Sink.
+// Handled implements world.StepSink.
 func (r *Run) Handled(node sim.NodeID, s world.Step) {
 	switch {
 	case r.Full, r.Cut:
@@ -36,7 +36,7 @@ func (r *Run) resetInputs() {
 	}
 }
 
-// Inputs returns the steps of a node in order. Models may take only that order from them; see package inputlog.
+// Inputs returns the steps of a node in order. Models may take only that order from them; see world.StepSink.
 func (r *Run) Inputs(node sim.NodeID) []world.Step {
 	steps := r.inputs[node]
 	// Until its next event, a run that is being cut may take silent steps after its end.

@@ -37,7 +37,7 @@ const AcceptWait = "socket Accept"
 // Unlogged is the Tag of a Fail whose cause lies outside the run, and so must stay out of its log.
 const Unlogged = 1
 
-// The levels of a machine's own log lines; see package logline.
+// The levels of a machine's own log lines; see trace/log_line.go.
 const (
 	InfoLevel     = "INFO"
 	StallLevel    = "STALL"

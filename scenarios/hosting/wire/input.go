@@ -17,7 +17,7 @@ type Node struct {
 	Epoch time.Duration // the date at time 0, relative to the variable Epoch
 	MTU   int
 
-	PrivateDisk, Ext4, Strict, EnforceTTL bool // as in build.HostRun
+	PrivateDisk, Ext4, Strict, EnforceTTL bool // as in assemble.HostRun
 }
 
 // Epoch is the origin of a machine's clocks.

@@ -1,4 +1,5 @@
 // Package engines describes the earlier versions of the engine, whose files users have stored.
+// Most users don't need this package; docs/go.md lists the ones that they need.
 package engines
 
 import (

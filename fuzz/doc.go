@@ -1,0 +1,14 @@
+// Package fuzz has no code. The packages in its folder generate scenarios and faults, and judge the runs.
+// Most users don't need this package; docs/go.md lists the ones that they need.
+//
+// Start with [meshsim/scenarios/campaign], which drives them all, and shrinks the failures that they find.
+//
+//	swarm      draws whole scenarios
+//	nemesis    draws faults for a user's scenario
+//	recovery   plans which runs judge which expectations under those faults
+//	oracle     checks what must hold in every run, with reference models
+//	traits     what the generators and the oracles both need to know
+//
+// Generators and oracles don't import each other, and the oracles don't use the algorithms that they check.
+// Otherwise one mistake could hide itself.
+package fuzz
