@@ -52,9 +52,9 @@ func TestNamesInDocs(t *testing.T) {
 	// Wrong names of each kind must be reported.
 	for text, want := range map[string]int{
 		"`mesh.Router`, `Router.Step`, `mesh/adversary_NAME.go`, `time.Now()`, `folders` in `architecture_layers_test.go`": 0,
-		"`mesh/nowhere.go`, `nowhere.go`, `.ci/nowhere`, `scenarios/nowhere`":                                             4,
-		"`flawByRule`, `TestNowhere`, `LinkSpec.Watched`, `clock.Router`, `nosuchword`":                                   5,
-		"`folders` in `doc.go`, `folders` (`mesh/node.go`)":                                                                 2,
+		"`mesh/nowhere.go`, `nowhere.go`, `.ci/nowhere`, `scenarios/nowhere`":                                              4,
+		"`flawByRule`, `TestNowhere`, `LinkSpec.Watched`, `clock.Router`, `nosuchword`":                                    5,
+		"`folders` in `doc.go`, `folders` (`mesh/node.go`)":                                                                2,
 	} {
 		assert.Len(t, repo.missing(text, true), want, text)
 	}
