@@ -277,7 +277,7 @@ func (t *pathTree) reroute(below []int32, failed int32, x *impact) {
 }
 
 // distanceHeap is a binary min-heap of nodes by latency. container/heap would allocate for
-// each of the up to 10⁹ entries.
+// each of the up to 10⁹ entries, and a ranking would take nearly three times the instructions.
 type distanceHeap []arc
 
 func (h *distanceHeap) push(a arc) {

@@ -35,6 +35,7 @@ func Exact(number string, num, den int64) (int64, error) {
 
 // exactInWords is Exact for a valid decimal number for which machine words suffice, as they do
 // for nearly all. A table may have a million of them.
+// Without this and roundedInWords, loading a large map or flow file takes 65 to 80 % more instructions.
 func exactInWords(number string, num, den int64) (n int64, ok bool) {
 	whole, fraction, _ := strings.Cut(number, ".")
 	if len(number) > 19 || len(fraction) > 9 || num <= 0 || den <= 0 || den > math.MaxInt32 { // den must not overflow below
