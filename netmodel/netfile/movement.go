@@ -14,6 +14,7 @@ import (
 	"meshsim/clock"
 	"meshsim/netmodel"
 	"meshsim/netmodel/mobility"
+	"meshsim/netmodel/netfile/calendar"
 	"meshsim/netmodel/netfile/layout"
 )
 
@@ -35,7 +36,7 @@ type Located struct {
 	Track       mobility.Track // nil if ParsePositions has read latitude and longitude
 	Place       netmodel.Place // latitude and longitude of its first row, if the file gives them
 	Origin      netmodel.Place // the place on Earth from which Track then counts
-	Zero        *time.Time     // from which its times count, if the file has dates or clock times
+	Zero        *calendar.Zero // from which its times count, if the file has dates or clock times
 }
 
 // ParseMovement reads a movement file or a table of positions, in any format that Reference lists.

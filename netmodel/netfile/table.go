@@ -8,7 +8,8 @@ import (
 	"iter"
 	"slices"
 	"strings"
-	"time"
+
+	"meshsim/netmodel/netfile/calendar"
 )
 
 // Column is a column that a table may have.
@@ -35,12 +36,12 @@ type Table struct {
 	suggest   func(string, []string) string
 	text      string
 	separator rune
-	from      int           // line of the first row
-	width     int           // cells of a row
-	source    iter.Seq[Row] // the rows, if they don't come from text
-	keys      []keyColumn   // the last of Columns
-	zero      *time.Time    // that Times has found
-	numeric   []int         // places of numbers that the header's words don't announce
+	from      int            // line of the first row
+	width     int            // cells of a row
+	source    iter.Seq[Row]  // the rows, if they don't come from text
+	keys      []keyColumn    // the last of Columns
+	zero      *calendar.Zero // that Times has found
+	numeric   []int          // places of numbers that the header's words don't announce
 }
 
 // Row is a row of a table with its line; the cells are those of the next row later.

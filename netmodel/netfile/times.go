@@ -180,7 +180,7 @@ func (r *sheetReader) crossMidnight() {
 	zeroNote := &r.Notes[len(r.Notes)-1] // which Times has just added
 	for i, start := range all[1:] {
 		if start-all[i] >= longPause {
-			r.zero = new(r.zero.Add(start))
+			r.zero = &calendar.Zero{Time: r.zero.Add(start), Zoned: r.zero.Zoned}
 			r.times = func(row Row) (time.Duration, error) {
 				t, err := sameDay(row)
 				return (t - start + day) % day, err

@@ -100,5 +100,6 @@ func periodOfFlows(s *schema.Scenario, i int) *period {
 	if f.timeline == nil {
 		return nil
 	}
-	return &period{file: f.name, start: f.timeline.Zero, end: f.timeline.Zero.Add(last), ofFlows: true}
+	zero := f.timeline.Zero
+	return &period{file: f.name, start: zero.Time, end: zero.Add(last), isZoned: zero.Zoned, ofFlows: true}
 }

@@ -25,8 +25,8 @@ type Cell struct {
 
 // Calendar holds the conventions of one table.
 type Calendar struct {
-	Earliest Cell      // its Line is 0 if no cell is valid
-	Zero     time.Time // of that cell
+	Earliest Cell // its Line is 0 if no cell is valid
+	Zero     Zero // of that cell
 
 	order  string    // of day and month: "dmy", "mdy", or "" if the table doesn't settle it
 	serial bool      // numbers are the serial dates of spreadsheets
@@ -68,10 +68,7 @@ func (c *Calendar) findZero(cells iter.Seq[Cell]) {
 	first, _ := slices.BinarySearchFunc(times, times[(len(times)-1)/2].Add(-longestRun), time.Time.Compare)
 	for cell := range cells {
 		if at, err := c.timeOf(cell); err == nil && at.Equal(times[first]) {
-			c.Zero, c.Earliest = at, cell
-			if c.first.zoned {
-				c.Zero = at.In(knownZone)
-			}
+			c.Zero, c.Earliest = Zero{Time: at, Zoned: c.first.zoned}, cell
 			return
 		}
 	}
@@ -94,10 +91,10 @@ func (c *Calendar) Note() string {
 // Time returns the time since the earliest cell.
 func (c *Calendar) Time(cell Cell) (time.Duration, error) {
 	t, err := c.timeOf(cell)
-	if err == nil && t.Before(c.Zero) {
+	if err == nil && t.Before(c.Zero.Time) {
 		return 0, ErrOutlier
 	}
-	return t.Sub(c.Zero), err
+	return t.Sub(c.Zero.Time), err
 }
 
 func (c *Calendar) timestampOf(cell Cell) (timestamp, error) {

@@ -12,20 +12,22 @@ const EarliestUnixTime = 3 * longestRun
 
 // Timeline reads the dates, clock times or Unix times of a table.
 type Timeline struct {
-	Zero time.Time // the earliest one; clock times fall in the year 1
+	Zero Zero
 
 	// Since returns the time from Zero to a cell of a row.
 	Since func(cells []string, column int) (time.Duration, error)
 }
 
-// knownZone is the location of a time zero whose file states its zone. Other times are in time.UTC only for lack of one.
-var knownZone = time.FixedZone("UTC", 0)
+// Zero is the earliest time of a file. Clock times fall in the year 1.
+type Zero struct {
+	time.Time
+	Zoned bool // the file states its time zone; otherwise Time is in UTC only for lack of one
+}
 
 // Unix returns the time zero of a file with Unix times.
-func Unix(sinceEpoch time.Duration) time.Time { return time.Unix(0, int64(sinceEpoch)).In(knownZone) }
-
-// IsZoned reports whether the file of a time zero states its time zone.
-func IsZoned(zero time.Time) bool { return zero.Location() == knownZone }
+func Unix(sinceEpoch time.Duration) Zero {
+	return Zero{Time: time.Unix(0, int64(sinceEpoch)).UTC(), Zoned: true}
+}
 
 // ParseBegins reads the assumption begins=DURATION, which is the time of the run at which a dated file begins.
 func ParseBegins(word string) (begins time.Duration, ok bool) {
