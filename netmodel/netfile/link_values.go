@@ -97,7 +97,7 @@ func (b *builder) setLinkKey(settings *Settings, a attribute) {
 }
 
 func (v values) with(settings Settings) values {
-	if settings != "" {
+	if len(settings) > 0 {
 		v.set(values{words: &OwnWords{Settings: settings}})
 	}
 	return v

@@ -2,7 +2,6 @@ package netfile
 
 import (
 	"cmp"
-	"iter"
 	"regexp"
 	"slices"
 	"strconv"
@@ -16,25 +15,17 @@ type Keys struct {
 	Check func(key, text string) (value, problem string)
 }
 
-// Settings are values of Keys, as lines of KEY=VALUE. They are a string so that links stay comparable.
-type Settings string
+// Setting is the value of one of Keys.
+type Setting struct{ Key, Value string }
 
-// All yields the keys with their values.
-func (s Settings) All() iter.Seq2[string, string] {
-	return func(yield func(key, value string) bool) {
-		for line := range strings.Lines(string(s)) {
-			if key, value, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "="); !yield(key, value) {
-				return
-			}
-		}
-	}
-}
+// Settings are in the order of their columns.
+type Settings []Setting
 
 // Get returns the value of a key, or "".
 func (s Settings) Get(key string) string {
-	for k, value := range s.All() {
-		if k == key {
-			return value
+	for _, setting := range s {
+		if setting.Key == key {
+			return setting.Value
 		}
 	}
 	return ""
@@ -109,7 +100,7 @@ func (c keyColumn) set(s *Settings, a attribute, decimal Decimal, note func(Prob
 	case problem != "":
 		note(a.unreadable("bad_value", problem))
 	case before == "":
-		*s += Settings(c.key + "=" + value + "\n")
+		*s = append(*s, Setting{c.key, value})
 	case before != value:
 		note(a.unreadable("conflict", "differs from an earlier value"))
 	}

@@ -119,7 +119,7 @@ func addMovement(s *schema.Scenario, nodes []netfile.Located, absences bool) {
 	metres := func(v int64) string { return strconv.FormatFloat(float64(v)/float64(schema.Metre), 'f', -1, 64) }
 	for _, n := range nodes {
 		track := n.Track
-		if n.Settings != "" || n.Label != "" {
+		if len(n.Settings) > 0 || n.Label != "" {
 			s.Nodes = append(s.Nodes, schema.Node{ID: n.ID, Label: n.Label})
 			topology.Fill(&s.Nodes[len(s.Nodes)-1], n.Settings)
 		}

@@ -96,14 +96,14 @@ func (c *completer) addNodes(network *netfile.Network) {
 		c.addSites(name, network)
 	}
 	for _, n := range network.Nodes {
-		if n.Settings != "" {
+		if len(n.Settings) > 0 {
 			Fill(c.node(n.ID), n.Settings)
 		}
 	}
 	for i, entry := range c.s.Mobility {
 		if k, ok := entry.Kind.(schema.MovementFile); ok {
 			for _, n := range c.quietBuilder().parseMovement(mobilityPath(i)+".path", k, netmodel.Place{}) {
-				if n.Settings != "" {
+				if len(n.Settings) > 0 {
 					Fill(c.node(n.ID), n.Settings)
 				}
 			}

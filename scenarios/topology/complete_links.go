@@ -28,7 +28,7 @@ func (c *completer) addLinks(network *netfile.Network) {
 	measured, unmeasured := 0, 0
 	for i := range network.Links {
 		l := &network.Links[i]
-		if (!levels || c.s.Radio == nil) && (l.Own == nil || l.Own.Settings == "") {
+		if (!levels || c.s.Radio == nil) && (l.Own == nil || len(l.Own.Settings) == 0) {
 			continue
 		}
 		if entries == nil {

@@ -82,9 +82,9 @@ func readingsOf(text string) []string {
 // Fill sets the keys of an entry that are unset to the settings of a file, which have been checked.
 func Fill(entry any, settings netfile.Settings) {
 	table := reflect.ValueOf(entry).Elem()
-	for key, value := range settings.All() {
-		if table.Field(schema.Schemas[table.Type()].ByKey[key].Index).IsZero() {
-			setKey(entry, key, value)
+	for _, setting := range settings {
+		if table.Field(schema.Schemas[table.Type()].ByKey[setting.Key].Index).IsZero() {
+			setKey(entry, setting.Key, setting.Value)
 		}
 	}
 }
