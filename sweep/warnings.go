@@ -46,13 +46,11 @@ func noticesToStore(r *run.Result) []run.Notice {
 
 func withoutPlace(w run.Notice) run.Notice {
 	w.File, w.Line = "", 0
-	if w.Parts != nil {
-		var parts []run.Notice
-		for _, part := range *w.Parts {
-			parts = append(parts, withoutPlace(part))
-		}
-		w.Parts = &parts
+	var parts []run.Notice
+	for _, part := range w.Parts {
+		parts = append(parts, withoutPlace(part))
 	}
+	w.Parts = parts
 	return w
 }
 

@@ -82,7 +82,7 @@ func TestEqualRunsHaveEqualWarnings(t *testing.T) {
 		return r.AllWarnings
 	}
 	first := warningsOf("source,target,note,owner")
-	assert.True(t, slices.Equal(first, warningsOf("source,target,note,owner")))
+	assert.Equal(t, first, warningsOf("source,target,note,owner"))
 	assert.NotEqual(t, first[0].Parts, warningsOf("source,target,note,group")[0].Parts)
 }
 

@@ -71,7 +71,7 @@ func (w *Warning) addParts(other run.Notice) {
 		isKnown := slices.ContainsFunc(parts, func(known run.Notice) bool { return NameOf(known) == NameOf(part) })
 		if !isKnown && part.Source == run.FromDataFile {
 			parts = append(parts, part)
-			w.Parts = &parts
+			w.Parts = parts
 		}
 	}
 }
@@ -90,10 +90,10 @@ func NameOf(w run.Notice) string { return cmp.Or(w.ExactName, w.Name, warnname.O
 // PartsOf returns a notice for each mistake in the warnings.
 func PartsOf(warnings ...run.Notice) (parts []run.Notice) {
 	for _, w := range warnings {
-		if w.Parts == nil {
+		if len(w.Parts) == 0 {
 			parts = append(parts, w)
 		} else {
-			parts = append(parts, *w.Parts...)
+			parts = append(parts, w.Parts...)
 		}
 	}
 	return parts
