@@ -196,13 +196,11 @@ func (s *Scenario) Validate() (warnings []Problem, err error) {
 	return s.remaining(warnings), err
 }
 
-// remaining returns the warnings that allow_warnings doesn't accept. It clears the fields for names, so that
-// callers can compare them with literals.
+// remaining returns the warnings that allow_warnings doesn't accept.
 func (s *Scenario) remaining(warnings []Problem) (left []Problem) {
 	notices := run.NoticesOf(in(s), warnings)
 	for i, w := range warnings {
 		if !notices[i].Allowed {
-			w.Lint, w.Mistake, w.Guess, w.Parts = "", "", "", nil
 			left = append(left, w)
 		}
 	}

@@ -132,6 +132,9 @@ func (c *Search) NewWarning(t Trial) string { return cmp.Or(c.newRunWarning(t), 
 
 func (c *Search) newLint(r Repair) string {
 	if lints := c.newLints(r); len(lints) > 0 {
+		if lints[0].Warning {
+			return lints[0].Key
+		}
 		return cmp.Or(lints[0].Lint, lints[0].Key)
 	}
 	return ""
@@ -151,7 +154,8 @@ func (c *Search) newLints(r Repair) []scenarios.Problem {
 		}
 	}
 	return slices.DeleteFunc(lints, func(p scenarios.Problem) bool {
-		return slices.ContainsFunc(*c.known.lints, func(old scenarios.Problem) bool { return old.Key == p.Key && old.Lint == p.Lint })
+		isRefusal := !p.Warning && p.Lint != "" // which the original can't have had
+		return !isRefusal && slices.ContainsFunc(*c.known.lints, func(old scenarios.Problem) bool { return old.Key == p.Key })
 	})
 }
 
