@@ -256,12 +256,11 @@ func assign(original *scenarios.Scenario, key string, v reflect.Value) Repair {
 type location struct{ node, link, field string }
 
 func locate(s *scenarios.Scenario, key string) location {
-	var i int
-	var field string
-	if _, err := fmt.Sscanf(key, "node[%d].%s", &i, &field); err == nil {
+	if i, field, _ := schema.CutElement(key, "node"); field != "" {
 		return location{node: s.Nodes[i].ID, field: field}
 	}
-	if _, err := fmt.Sscanf(key, "links[%d].%s", &i, &field); err != nil {
+	i, field, _ := schema.CutElement(key, "links")
+	if field == "" {
 		return location{field: key}
 	}
 	if ends := s.Links[i].Between; len(ends) == 2 {

@@ -286,6 +286,17 @@ func JoinKey(path, key string) string {
 
 func ElementPath(path string, i int) string { return path + "[" + strconv.Itoa(i) + "]" }
 
+// CutElement is the inverse of ElementPath: for the list node, it splits node[2].start into 2 and start.
+func CutElement(path, list string) (i int, key string, ok bool) {
+	rest, isInList := strings.CutPrefix(path, list+"[")
+	index, key, _ := strings.Cut(rest, "]")
+	i, err := strconv.Atoi(index)
+	if !isInList || err != nil {
+		return 0, "", false
+	}
+	return i, strings.TrimPrefix(key, "."), true
+}
+
 // parentPath removes the last key or index from a path; the parent of a top-level key is
 // "".
 func parentPath(path string) string {

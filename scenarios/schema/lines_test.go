@@ -110,3 +110,12 @@ func TestPaths(t *testing.T) {
 	assert.Equal(t, "fault", parentPath("fault[0]"))
 	assert.Equal(t, "", parentPath("fault"))
 }
+
+func TestCutElement(t *testing.T) {
+	i, key, ok := CutElement(ElementPath("node", 12)+".disk.size", "node")
+	assert.Equal(t, []any{12, "disk.size", true}, []any{i, key, ok})
+	for _, path := range []string{"", "node", "node_defaults.disk", "links[1].loss", "node[n1].start"} {
+		_, _, ok := CutElement(path, "node")
+		assert.False(t, ok, path)
+	}
+}

@@ -2,21 +2,19 @@ package cli
 
 import (
 	"fmt"
-	"strings"
 
 	"meshsim/internal/text/human"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
 )
 
 // removalAdvice says which settings to delete from the scenario. The flags for that would replace whole tables.
 func (p *printer) removalAdvice(change *campaign.Repair) string {
 	var parts []string
 	for _, c := range change.Causes {
-		var index int
-		_, err := fmt.Sscanf(c.Name, "node[%d].", &index)
-		_, key, _ := strings.Cut(c.Name, ".")
+		index, key, _ := schema.CutElement(c.Name, "node")
 		switch {
-		case err != nil:
+		case key == "":
 			parts = append(parts, c.Name)
 		case change.Original == "" && p.scenario != nil && index < len(p.scenario.Nodes):
 			parts = append(parts, key+" from node "+p.scenario.Nodes[index].ID)
