@@ -12,7 +12,7 @@ import (
 	"meshsim/clock"
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
-	runner "meshsim/scenarios/run"
+	"meshsim/scenarios/run"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
@@ -62,7 +62,7 @@ func TestNothingGetsPastABlackhole(t *testing.T) {
 		assert.Equal(t, 8, n, way)
 	}
 	assert.Equal(t, int64(4*8+4*4), r.Metrics.Drops["adversary"], "messages and broadcasts")
-	assert.Equal(t, []runner.AdversaryResult{{
+	assert.Equal(t, []run.AdversaryResult{{
 		Behaviour: "blackhole", Nodes: []string{"n2"}, Harm: trace.AttackImpact{Dropped: 4*8 + 4*4}, HonestNodes: 4, NeverLied: []string{},
 	}}, r.Adversaries)
 }
