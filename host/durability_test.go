@@ -22,6 +22,7 @@ import (
 	"meshsim/host"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -52,7 +53,7 @@ func survivors() string {
 }
 
 // acrossCrashes calls change at the start of n0, and verify at each restart.
-func acrossCrashes(t *testing.T, disk, faults string, change func(), verify func() error) *scenarios.Scenario {
+func acrossCrashes(t *testing.T, disk, faults string, change func(), verify func() error) *schema.Scenario {
 	return lineOf(t, "100s", fmt.Sprintf("disk = %q\n%s", disk, faults), func(h *host.Host) error {
 		if h.Name == "n0" && h.Incarnation == 1 {
 			change()
@@ -147,7 +148,7 @@ func TestOnlyFindingsThatNeedAWeakerDiskAreMarked(t *testing.T) {
 			}
 			return nil
 		})
-		r := check((&campaign.Campaign{Scenario: s, Runs: 24}).Run())
+		r := check((&campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Runs: 24}).Run())
 		require.Len(t, r.Signatures, 1, c.undone)
 		assert.Equal(t, c.safe, r.Signatures[0].SafeOnExt4, c.undone)
 
@@ -159,7 +160,7 @@ func TestOnlyFindingsThatNeedAWeakerDiskAreMarked(t *testing.T) {
 }
 
 // twoCauses fails at a restart if a replaced file is empty, which ext4 prevents, and also if onAnyDisk says so.
-func twoCauses(t *testing.T, faults string, onAnyDisk func(*host.Host) bool) *scenarios.Scenario {
+func twoCauses(t *testing.T, faults string, onAnyDisk func(*host.Host) bool) *schema.Scenario {
 	return lineOf(t, "10s", "disk = 'private'\n"+faults, func(h *host.Host) error {
 		if h.Incarnation == 1 {
 			replaceByRename()
@@ -171,8 +172,8 @@ func twoCauses(t *testing.T, faults string, onAnyDisk func(*host.Host) bool) *sc
 }
 
 // findMarked returns a campaign whose only finding is safe on ext4.
-func findMarked(t *testing.T, s *scenarios.Scenario) (*campaign.Campaign, *campaign.Report) {
-	c := &campaign.Campaign{Scenario: s, Runs: 24, FailFast: true, Attempts: 40}
+func findMarked(t *testing.T, s *schema.Scenario) (*campaign.Campaign, *campaign.Report) {
+	c := &campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Runs: 24, FailFast: true, Attempts: 40}
 	r := check(c.Run())
 	require.Len(t, r.Signatures, 1)
 	require.True(t, r.Signatures[0].SafeOnExt4)

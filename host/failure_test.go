@@ -20,6 +20,8 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/rerun"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 )
 
 func TestFailures(t *testing.T) {
@@ -100,7 +102,7 @@ func TestExplainsWhatARestartLoses(t *testing.T) {
 	}
 }
 
-func explanationOf(t *testing.T, s *scenarios.Scenario) string {
+func explanationOf(t *testing.T, s *schema.Scenario) string {
 	t.Helper()
 	p, err := explain.OfScenario(s, scenarios.Options{})
 	require.NoError(t, err)
@@ -142,11 +144,11 @@ func TestFuzzFindsShrinksAndExplains(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := lineOf(t, "20s", c.tables, c.program)
-			calm, err := (&campaign.Campaign{Scenario: s, Runs: 4}).Run()
+			calm, err := (&campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Runs: 4}).Run()
 			require.NoError(t, err)
 			require.Empty(t, calm.Signatures)
 
-			fuzz := &campaign.Campaign{Scenario: s, Runs: 4, Faults: true, FaultKinds: []string{"crash"}, Attempts: 60}
+			fuzz := &campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Runs: 4, Faults: true, FaultKinds: []string{"crash"}, Attempts: 60}
 			report, err := fuzz.Run()
 			require.NoError(t, err)
 			require.Len(t, report.Signatures, 1)
@@ -161,17 +163,17 @@ func TestFuzzFindsShrinksAndExplains(t *testing.T) {
 			shrunk := loadText(t, string(text), host.Programs{"p": c.program})
 			require.Len(t, shrunk.Faults, 1)
 			require.Contains(t, shrunk.Record.Code, "hosts p ["+runtime.Version())
-			require.Equal(t, report.Signatures[0].Signature, campaign.SignatureOf(shrunk.Run(scenarios.Options{})))
+			require.Equal(t, report.Signatures[0].Signature, campaign.SignatureOf(run.Run(shrunk, scenarios.Options{})))
 			require.Contains(t, explanationOf(t, shrunk), c.explanation)
 
-			_, err = loadText(t, string(text), nil).Run(scenarios.Options{})
+			_, err = run.Run(loadText(t, string(text), nil), scenarios.Options{})
 			require.ErrorContains(t, err, "this binary does not contain")
 		})
 	}
 }
 
 func TestFuzzPassesACorrectProgram(t *testing.T) {
-	report, err := (&campaign.Campaign{Scenario: lineOf(t, "20s", "", pingEcho), Runs: 6, Faults: true}).Run()
+	report, err := (&campaign.Campaign{Scenario: (*scenarios.Scenario)(lineOf(t, "20s", "", pingEcho)), Runs: 6, Faults: true}).Run()
 	require.NoError(t, err)
 	require.Empty(t, report.Signatures)
 	require.False(t, report.Undecided())

@@ -14,6 +14,8 @@ import (
 	"meshsim/host"
 	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 )
@@ -69,12 +71,12 @@ node_defaults.go = "p"
 routing.strategy = %q
 fault = [%s]
 expect = [{ stays = "%s route('n0', 'n2').up", from = "6s" }]`, routing.Name, faults, route)
-			s, err := scenarios.LoadBytes([]byte(text), "hosts.toml", scenarios.WithNodes(scenarios.Options{Hosts: host.Programs{"p": datagrams}}))
+			s, err := load.Bytes([]byte(text), "hosts.toml", scenarios.WithNodes(scenarios.Options{Hosts: host.Programs{"p": datagrams}}))
 			if err != nil {
 				return nil, nil, err
 			}
 			drops := packetDrops{}
-			r, err := s.Run(scenarios.Options{Sinks: []trace.Sink{drops}, OnNote: func(string) {}})
+			r, err := run.Run(s, scenarios.Options{Sinks: []trace.Sink{drops}, OnNote: func(string) {}})
 			require.NoError(t, err)
 			return r, drops, nil
 		}

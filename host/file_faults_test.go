@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/host"
+	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/sim"
 )
@@ -168,7 +169,7 @@ func copier(careful bool) func(*host.Host) error {
 func TestSearchAimsAKillAndThenAPowerFailure(t *testing.T) {
 	search := func(careful bool, runs int) (*campaign.Campaign, *campaign.Report) {
 		s := lineOf(t, "20s", "disk = 'private'", copier(careful))
-		c := &campaign.Campaign{Scenario: s, Runs: runs, Faults: true, FaultKinds: []string{"crash"}, FailFast: true, Attempts: 100}
+		c := &campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Runs: runs, Faults: true, FaultKinds: []string{"crash"}, FailFast: true, Attempts: 100}
 		return c, check(c.Run())
 	}
 	_, report := search(true, 2)

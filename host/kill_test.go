@@ -16,6 +16,7 @@ import (
 
 	"meshsim/host"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 )
 
 // crash returns a fault that crashes n0.
@@ -124,7 +125,7 @@ func TestKillNeedsAHostProgram(t *testing.T) {
 		"[[node]]\nid = 'n0'\ngo = ''\n" + crash("kill", "1s", "2s"): "node n0 has none",
 		crash("kill", "1s", "2s") + "lose = 'state'":                 `can't be combined with how = "kill"`,
 	} {
-		_, err := scenarios.LoadBytes([]byte(lineText("5s", tables)), "hosts.toml")
+		_, err := load.Bytes([]byte(lineText("5s", tables)), "hosts.toml")
 		assert.ErrorContains(t, err, want)
 	}
 }

@@ -21,19 +21,21 @@ import (
 	"meshsim/host"
 	"meshsim/mesh"
 	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
 
-func lineOf(t *testing.T, duration, tables string, program func(*host.Host) error) *scenarios.Scenario {
+func lineOf(t *testing.T, duration, tables string, program func(*host.Host) error) *schema.Scenario {
 	t.Helper()
 	return loadText(t, lineText(duration, tables), host.Programs{"p": program})
 }
 
-func mustRun(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
+func mustRun(t *testing.T, s *schema.Scenario) *scenarios.Result {
 	t.Helper()
-	r, err := s.Run(scenarios.Options{OnNote: func(string) {}})
+	r, err := run.Run(s, scenarios.Options{OnNote: func(string) {}})
 	require.NoError(t, err)
 	return r
 }
@@ -222,11 +224,11 @@ func TestSelectionAndParams(t *testing.T) {
 
 func TestRefusesRunsWithoutTheProgram(t *testing.T) {
 	overridden := "[[node]]\nid = 'n0'\ngo = ''\n[[node]]\nid = 'n1'\ngo = ''\n[[node]]\nid = 'n2'\ngo = ''"
-	_, err := lineOf(t, "1s", overridden, idleProgram).Run(scenarios.Options{})
+	_, err := run.Run(lineOf(t, "1s", overridden, idleProgram), scenarios.Options{})
 	require.ErrorContains(t, err, "no node runs a host program")
 
 	replace := func(world.NodeEnv) (mesh.Node, error) { return struct{ mesh.Node }{}, nil }
-	_, err = lineOf(t, "1s", "", idleProgram).Run(scenarios.Options{NewNode: replace})
+	_, err = run.Run(lineOf(t, "1s", "", idleProgram), scenarios.Options{NewNode: replace})
 	require.ErrorContains(t, err, "needs the built-in node")
 }
 
@@ -241,17 +243,17 @@ func TestEveryEndOfARunFreesTheHosts(t *testing.T) {
 		}
 		return pingEcho(h)
 	})
-	failing := s.WithNodes(scenarios.Options{Hosts: host.Programs{"p": func(h *host.Host) error {
+	failing := assemble.WithNodes(s, scenarios.Options{Hosts: host.Programs{"p": func(h *host.Host) error {
 		go pingEcho(h)
 		time.Sleep(time.Second)
 		panic("stop")
 	}}})
 	for name, end := range map[string]func(){
-		"complete":         func() { s.Run(scenarios.Options{}) },
-		"interrupted":      func() { s.Run(scenarios.Options{Stop: func() bool { return true }}) },
-		"panic in a host":  func() { failing.Run(scenarios.Options{}) },
-		"panic in a check": func() { s.Run(scenarios.Options{AtEnd: func() error { panic("stop") }}) },
-		"inspection":       func() { s.Inspect(s.Duration, nil, scenarios.Options{}) },
+		"complete":         func() { run.Run(s, scenarios.Options{}) },
+		"interrupted":      func() { run.Run(s, scenarios.Options{Stop: func() bool { return true }}) },
+		"panic in a host":  func() { run.Run(failing, scenarios.Options{}) },
+		"panic in a check": func() { run.Run(s, scenarios.Options{AtEnd: func() error { panic("stop") }}) },
+		"inspection":       func() { run.Inspect(s, s.Duration, nil, scenarios.Options{}) },
 	} {
 		end()
 		goroutines, heap := runtime.NumGoroutine(), liveHeap()

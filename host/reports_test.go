@@ -11,6 +11,7 @@ import (
 
 	"meshsim/host"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 )
 
 func TestAReportIsStaleOnlyWhileItsGoroutineIsStuck(t *testing.T) {
@@ -33,10 +34,10 @@ func TestAReportIsStaleOnlyWhileItsGoroutineIsStuck(t *testing.T) {
 		"reports once": {func(h *host.Host) { reportFor(h, 1); select {} }, check, scenarios.Passed},
 		"gets stuck":   {func(h *host.Host) { reportFor(h, 5); select {} }, check, scenarios.Vacuous},
 	} {
-		r, err := lineOf(t, "20s", c.tables, func(h *host.Host) error {
+		r, err := run.Run(lineOf(t, "20s", c.tables, func(h *host.Host) error {
 			go c.reporter(h)
 			select {}
-		}).Run(scenarios.Options{})
+		}), scenarios.Options{})
 		if assert.NoError(t, err, name) {
 			assert.Equal(t, c.verdict, r.Expectations[0].Verdict, "%s: %s", name, r.Expectations[0].Note)
 		}

@@ -13,6 +13,7 @@ import (
 	"meshsim/explain"
 	"meshsim/host"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 )
 
 // appender logs its file at each start. It then appends one byte per second, and syncs after
@@ -49,7 +50,7 @@ topology = { kind = "line", nodes = 2 }
 node_defaults = { go = "appender", disk = "real" }
 fault = [{ kind = "crash", nodes = ["n1"], at = %q, until = "5s", lose = %q }]
 `, c.at, c.lose)
-		s, err := scenarios.LoadBytes([]byte(text), "disk.toml", scenarios.WithNodes(scenarios.Options{Hosts: host.Programs{"appender": appender}}))
+		s, err := load.Bytes([]byte(text), "disk.toml", scenarios.WithNodes(scenarios.Options{Hosts: host.Programs{"appender": appender}}))
 		require.NoError(t, err)
 		p, err := explain.OfScenario(s, scenarios.Options{})
 		require.NoError(t, err)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/host"
+	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 )
 
@@ -37,7 +38,7 @@ const stillWorks = "[[expect]]\nat_end = \"program('n1').ok == 1\"\n"
 
 func TestFuzzReportsTwoBugsSeparately(t *testing.T) {
 	s := lineOf(t, "30s", stillWorks+"[fuzz]\nkinds = ['pause']\nspare = ['n0', 'n2']\nheal_by = '10s'", twoBugs)
-	r, err := (&campaign.Campaign{Scenario: s, Runs: 12, Faults: true}).Run()
+	r, err := (&campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Runs: 12, Faults: true}).Run()
 	require.NoError(t, err)
 	var kinds []string
 	for _, f := range r.Signatures {

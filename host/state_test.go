@@ -13,6 +13,7 @@ import (
 
 	"meshsim/host"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 )
 
@@ -40,7 +41,7 @@ func TestInspectShowsFilesAndSockets(t *testing.T) {
 	}
 	for disk, name := range disks {
 		s := lineOf(t, "9s", "disk = '"+disk+"'\n[[fault]]\nkind = 'crash'\nnodes = 'n2'\nat = '1s'", program)
-		m, err := s.Inspect(2*time.Second, nil, scenarios.Options{})
+		m, err := run.Inspect(s, 2*time.Second, nil, scenarios.Options{})
 		require.NoError(t, err)
 		for _, n := range m.Nodes {
 			assert.Equal(t, []world.File{{Name: name, Bytes: 5}}, n.Files, n.ID)

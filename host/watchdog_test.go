@@ -13,6 +13,7 @@ import (
 	"meshsim/host"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 )
 
 type errorLog struct{ text string }
@@ -29,7 +30,7 @@ func TestWatchdogFailsTheRun(t *testing.T) {
 		}
 		return nil
 	})
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	require.Equal(t, scenarios.Failed, r.Verdict)
 	require.True(t, r.MachineDependent)
@@ -37,6 +38,6 @@ func TestWatchdogFailsTheRun(t *testing.T) {
 	require.Contains(t, string(r.HostFailure.Stack), t.Name())
 
 	var log errorLog
-	meshtest.SameTwice(&log, s, scenarios.Options{})
+	meshtest.SameTwice(&log, (*scenarios.Scenario)(s), scenarios.Options{})
 	require.Contains(t, log.text, "machine-dependent")
 }

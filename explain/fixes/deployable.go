@@ -132,10 +132,7 @@ func (c *Search) NewWarning(t Trial) string { return cmp.Or(c.newRunWarning(t), 
 
 func (c *Search) newLint(r Repair) string {
 	if lints := c.newLints(r); len(lints) > 0 {
-		if lints[0].Warning {
-			return lints[0].Key
-		}
-		return cmp.Or(lints[0].Lint, lints[0].Key)
+		return lints[0].Key
 	}
 	return ""
 }

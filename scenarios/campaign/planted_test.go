@@ -12,7 +12,9 @@ import (
 
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/sim/planted"
 )
@@ -49,7 +51,7 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		}
 		small, err := Shrinker{Attempts: 300, Failing: failing}.Shrink(first.first)
 		require.NoError(t, err)
-		mesh, err := small.Scenario.Mesh()
+		mesh, err := topology.New(small.Scenario)
 		require.NoError(t, err)
 		assert.LessOrEqual(t, len(mesh.Nodes), 6, "bug %d", bug)
 		assert.LessOrEqual(t, len(small.Scenario.Faults), 3, "bug %d", bug)
@@ -71,11 +73,11 @@ func TestPlantedBugsAreFound(t *testing.T) {
 func TestPlantedBugIsExplainedAlthoughNoRunIsRecorded(t *testing.T) {
 	defer func() { planted.Bug = planted.None }()
 	planted.Bug = planted.HopLimit
-	s := must(scenarios.LoadBytes([]byte(`duration = "10s"
+	s := must(load.Bytes([]byte(`duration = "10s"
 topology = { kind = "ring", nodes = 6 }
 routing = { strategy = "shortest_path", max_hops = 4 }
 traffic = [{ from = "n0", to = "n1", rate = "20/s" }]`), "ring.toml"))
-	c := &Campaign{Scenario: s, Seed: 1, Runs: 5, Faults: true, FailFast: true}
+	c := &Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 5, Faults: true, FailFast: true}
 	require.True(t, c.skipsEventOracles())
 	r := must(c.Run())
 	require.Len(t, r.Signatures, 1)
@@ -86,13 +88,13 @@ traffic = [{ from = "n0", to = "n1", rate = "20/s" }]`), "ring.toml"))
 // It isn't parallel, because the active bug is global.
 func TestPlantedBugsAreFoundInAPacedRun(t *testing.T) {
 	defer func() { planted.Bug = planted.None }()
-	s, err := scenarios.Load(os.DirFS("../../tests/testdata/rare"), "reach.toml")
+	s, err := load.File(os.DirFS("../../tests/testdata/rare"), "reach.toml")
 	require.NoError(t, err)
 	for bug, rule := range map[planted.Kind]string{
 		planted.OneLieConvicts: "[T27]", planted.ForgivenConvicts: "[T27]", planted.EquivocationIgnored: "[T27]", planted.HearsayCited: "[C10]",
 	} {
 		planted.Bug = bug
-		r, err := (&Campaign{Scenario: s, Seed: 1, Runs: 1}).Run()
+		r, err := (&Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 1}).Run()
 		require.NoError(t, err)
 		if name := planted.Names()[bug-1]; assert.NotEmpty(t, r.Signatures, name) {
 			assert.Contains(t, r.Signatures[0].Detail, rule, name)
@@ -102,8 +104,8 @@ func TestPlantedBugsAreFoundInAPacedRun(t *testing.T) {
 
 // retried repeats a check that passes by chance. Two runs of a small scenario often iterate over
 // a map in the same order, and the shrinker would then reject a good candidate.
-func retried(failing func(*scenarios.Scenario, bool) Signature) func(*scenarios.Scenario, bool) Signature {
-	return func(s *scenarios.Scenario, faultless bool) Signature {
+func retried(failing func(*schema.Scenario, bool) Signature) func(*schema.Scenario, bool) Signature {
+	return func(s *schema.Scenario, faultless bool) Signature {
 		for range 20 {
 			if signature := failing(s, faultless); signature != "" {
 				return signature
