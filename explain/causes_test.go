@@ -25,7 +25,7 @@ func causeOf(t *testing.T, parts ...string) string {
 // causeIn returns the cause that the command run prints, or "" if nothing failed.
 func causeIn(t *testing.T, s *schema.Scenario) string {
 	t.Helper()
-	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, nil)
 	require.NoError(t, err)
 	if report == nil || report.Cause == nil {
 		return ""

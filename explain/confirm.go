@@ -53,7 +53,7 @@ func (p *RecordedRun) sameOutcome(verdict string, failures map[failedValue]bool)
 func (p *RecordedRun) rerunDigests() (rerun.Digests, map[failedValue]bool, error) {
 	var written bytes.Buffer
 	o := p.options
-	o.Sinks, o.OnStderr, o.OnNote = nil, nil, func(string) {} // later runs print the same
+	o.Sinks, o.OnStderr, o.OnNote = nil, nil, func(_, _ string) {} // later runs print the same
 	failures := map[failedValue]bool{}
 	o.OnFailed = func(e *trace.Event) { failures[failedValue{e.Name, e.Detail}] = true }
 	o.Trace = func(names []string) (*trace.Writer, error) {

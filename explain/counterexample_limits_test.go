@@ -51,7 +51,7 @@ func TestCauseNamesTheLimitAndItsSetting(t *testing.T) {
 		{"facts", allKnow + ", wrong_at = 'n1'", "", "trust.false_blocked == 0", "mistakes convict, here n1's"},
 	} {
 		s := confiding(t, c.kind, c.fact, c.keys, c.expr)
-		report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
+		report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, nil)
 		require.NoError(t, err)
 		require.NotNil(t, report, c.want)
 		lines := report.Cause.Answer

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/protocol/pacing"
 	"meshsim/internal/text/human"
 	"meshsim/mesh"
@@ -207,7 +208,7 @@ func (s *trustSurvey) explainPair(x subject, title string) subject {
 	state := s.world.State(x.node)
 	record := peerRecord(&state, s.name(x.peer))
 	if record.Model != "" {
-		title += ": " + schema.OneLine(record.Model)
+		title += ": " + diagnostic.OneLine(record.Model)
 	}
 	s.add("%s", title)
 	changes := s.trustChanges(x.node, x.peer, math.MaxUint64)

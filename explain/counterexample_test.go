@@ -55,7 +55,7 @@ func TestFailuresOfTrustAndClaimsNameACounterexample(t *testing.T) {
 		{known + "trust.min_age = '1m'", "claims.pending == 0", "because of trust.min_age"},
 	} {
 		s := mustLoad(t, "version = 5", acquainted, c.keys, fmt.Sprintf("expect = [{ at_end = %q }]", c.expr))
-		report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
+		report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, nil)
 		require.NoError(t, err)
 		require.NotNil(t, report, c.expr)
 		summary := report.Cause.Answer[:min(3, len(report.Cause.Answer))]
@@ -73,7 +73,7 @@ func TestOneForgottenClaimDoesNotHideSeveralThatWait(t *testing.T) {
 knowledge.facts = [{ id = "f", known_by = "*" }]
 fault = [{ kind = "crash", nodes = "n1", lose = "state", at = "5.5s", until = "5.6s" }]
 expect = [{ at_end = "claims.accepted == claims.sent" }]`)
-	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, nil)
 	require.NoError(t, err)
 	assert.Contains(t, report.Cause.Answer[0], "has not decided yet")
 }
@@ -87,7 +87,7 @@ knowledge.facts = [{ id = "f", known_by = "*" }]
 traffic = [{ kind = "facts", from = "n4", to = "n3", arrivals = "periodic", interval = "1s", start = "2s" }]
 fault = [{ kind = "crash", nodes = "n3", lose = "identity", at = "6s", until = "7s" }]
 expect = [{ at_end = "trust.levels.trusted == 1" }]`)
-	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, nil)
 	require.NoError(t, err)
 	require.NotNil(t, report)
 	assert.Contains(t, report.Cause.Answer[0], "n3 rates n4")
@@ -111,7 +111,7 @@ action = [
   { at = "8s", kind = "override", node = "n3", peer = "n2" },
 ]
 expect = [{ at_end = "trust('n1', 'n2') == 'trusted'" }]`)
-	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, nil)
 	require.NoError(t, err)
 	assert.Contains(t, report.Cause.Answer, "n2 lost its identity in a restart at 7s")
 }
@@ -134,7 +134,7 @@ expect = [{ at_end = "trust.missed_liars == 0" }]`
 		{onlyAnswers, crash, "restarts may have erased one", unseen},
 	} {
 		s := mustLoad(t, "version = 5", c.base, keys, c.fault)
-		report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
+		report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, nil)
 		require.NoError(t, err)
 		assert.Contains(t, strings.Join(report.Cause.Answer[:3], "\n"), c.want, textOf(report.Cause))
 		assert.NotContains(t, textOf(report.Cause), c.not)
@@ -154,7 +154,7 @@ func TestAMissedLiarIsNotBlamedOnTheWrongCause(t *testing.T) {
 			`knowledge.facts = [{ id = "f", known_by = "*"`+c.mistakes+` }]
 adversary = [{ nodes = "n3", behaviour = "lie", until = "2s" }]
 expect = [{ at_end = "trust.missed_liars == 0" }]`)
-		report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
+		report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, nil)
 		require.NoError(t, err)
 		assert.Contains(t, textOf(report.Cause), c.want)
 		assert.NotContains(t, textOf(report.Cause), c.not)
@@ -188,7 +188,7 @@ adversary = [{ nodes = "n2", behaviour = "lie", %s }]`
 		{`to = "each", count = 4`, `until = "2s"`, crash, "since it lost its state at 10s"},
 	} {
 		s := mustLoad(t, fmt.Sprintf(base, c.traffic, c.liar), c.fault)
-		report, err := explain.TraceFailure(s, mustRun(t, s, o), o, false)
+		report, err := explain.TraceFailure(s, mustRun(t, s, o), o, nil)
 		require.NoError(t, err)
 		assert.Contains(t, strings.Join(report.Cause.Answer[:3], "\n"), c.want)
 	}
@@ -208,7 +208,7 @@ knowledge.facts = [{ id = "f", known_by = "*" }]
 traffic = [{ kind = "facts", from = "n2", to = "n1", arrivals = "periodic", interval = "2s", start = "1s" }]
 adversary = [{ nodes = "n2", behaviour = "lie" }]
 expect = [{ at_end = "trust.tolerated_lies <= 2" }]`)
-	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, nil)
 	require.NoError(t, err)
 	assert.Contains(t, textOf(report.Cause), "n1 tolerated 5 lies from n2")
 }

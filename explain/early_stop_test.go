@@ -24,7 +24,7 @@ fault = [{ kind = "crash", nodes = "n1", at = "5s", until = "60s" }]
 // simulatedTime returns options that add up the virtual time of all runs.
 func simulatedTime() (scenarios.Options, *time.Duration) {
 	total := new(time.Duration)
-	return scenarios.Options{Advance: func(_, _ time.Duration) { *total += time.Second }}, total
+	return scenarios.Options{Progress: func(_, _ time.Duration) { *total += time.Second }}, total
 }
 
 func TestRerunsStopAtTheFailure(t *testing.T) {

@@ -120,7 +120,7 @@ func TestTheLastChangesAreThoseWhereThingsStopped(t *testing.T) {
 action = [{ at = "3s", node = "d", kind = "block", peer = "a" }]
 fault = [{ kind = "crash", nodes = ["x"], at = "1s", until = "2s" }, { kind = "crash", nodes = ["d"], at = "1.6s", until = "2s" }]
 expect = [{ at_end = "traffic.lost == 0" }]`)
-	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, scenarios.Options{}), scenarios.Options{}, nil)
 	require.NoError(t, err)
 	for _, x := range []*explain.Explanation{inContext(t, s), report.Cause} {
 		assert.Regexp(t, `(?s)the last changes.*2s d: node restarted.*3s d → a: .*blocked`, sectionsOf(x))
@@ -238,7 +238,7 @@ func TestCustomEventsAreShownWhateverTheMetric(t *testing.T) {
 	for _, account := range x.Accounts {
 		requireSoundSteps(t, x, account.Steps)
 	}
-	report, err := explain.TraceFailure(s, mustRun(t, s, withReporters), withReporters, false)
+	report, err := explain.TraceFailure(s, mustRun(t, s, withReporters), withReporters, nil)
 	require.NoError(t, err)
 	for _, x := range []*explain.Explanation{x, report.Cause} {
 		assert.Contains(t, sectionsOf(x), `a: gave_up {"why":"disk full"}`)
@@ -249,7 +249,7 @@ func TestRerunsOfARunThatFailedFastAreShortToo(t *testing.T) {
 	s := mustLoad(t, strings.Replace(diamond, `"12s"`, `"1h"`, 1), `fault = [{ kind = "crash", nodes = ["d"], at = "2s" }]
 expect = [{ always = "traffic.lost == 0" }]`)
 	var latest time.Duration
-	p, err := explain.OfScenario(s, scenarios.Options{FailFast: true, Advance: func(now, _ time.Duration) { latest = max(latest, now) }})
+	p, err := explain.OfScenario(s, scenarios.Options{FailFast: true, Progress: func(now, _ time.Duration) { latest = max(latest, now) }})
 	require.NoError(t, err)
 	x, err := explain.ExplainFailure(p)
 	require.NoError(t, err)

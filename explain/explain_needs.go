@@ -78,7 +78,7 @@ func (p *RecordedRun) findNeeds(f *failedExpectation) (*needSearch, error) {
 	}
 	n.listSuspects()
 	n.options.Sinks, n.options.FailFast = nil, false
-	n.options.OnStderr, n.options.OnNote = nil, func(string) {} // these runs aren't the user's
+	n.options.OnStderr, n.options.OnNote = nil, func(_, _ string) {} // these runs aren't the user's
 	const recorded = "Recorded responses fit only the original run. To rerun the programs, "
 	switch record := p.Scenario.Record; {
 	case p.options.Answers != nil:

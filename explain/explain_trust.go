@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/human"
 	"meshsim/mesh"
 	"meshsim/scenarios/run"
-	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -70,7 +70,7 @@ func ExplainTrust(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 			x.Answer = slices.Insert(x.Answer, 1, waits...)
 		}
 		if record.Model != "" {
-			x.Answer = slices.Insert(x.Answer, 1, "the trust model now has: "+schema.OneLine(record.Model))
+			x.Answer = slices.Insert(x.Answer, 1, "the trust model now has: "+diagnostic.OneLine(record.Model))
 		}
 		if t.otherModel && record.Conflicts > 0 && record.Trust != "blocked" { // tolerated conflicts leave no event
 			x.Answer = append(x.Answer, describeConflicts(a, record))
@@ -230,7 +230,7 @@ func modelNote(view string) string {
 	if view == "" {
 		return ""
 	}
-	return " (" + schema.OneLine(view) + ")"
+	return " (" + diagnostic.OneLine(view) + ")"
 }
 
 // grounds returns what an event rests on: the messages received and, for each peer that

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/rerun"
-	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -25,7 +25,7 @@ func (p *RecordedRun) unchangedTrust(f *eventFormatter, pair subject, until cloc
 	log := &evidenceLog{pair: pair, until: until}
 	code := p.options.Code().Over(assemble.CodeOf(p.Scenario))
 	o := p.options.With(log.watch(code))
-	o.Sinks, o.OnStderr, o.OnNote = nil, nil, func(string) {} // the first run has printed the same
+	o.Sinks, o.OnStderr, o.OnNote = nil, nil, func(_, _ string) {} // the first run has printed the same
 	switch r, err := rerun.RunToEnd(p.Scenario, o); {
 	case errors.Is(err, rerun.ErrInterrupted):
 		return CausalChain{}, err
@@ -141,7 +141,7 @@ func (s *eventFormatter) describeCall(pair subject, c judgeCall) string {
 	case c.Kind == trust.Override:
 		reason = "an operator forgave " + s.name(pair.peer)
 	case reason == "": // custom code can accuse a peer on grounds of its own
-		reason = schema.OneLine(shortModelText(evidenceKind(e)))
+		reason = diagnostic.OneLine(shortModelText(evidenceKind(e)))
 	}
 	text := fmt.Sprintf("at %v, stays %v (%s): %s%s", c.at, c.Level, kind, reason, modelNote(c.description))
 	if c.answer == trust.Blocked && c.Kind != trust.Override {

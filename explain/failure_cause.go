@@ -18,19 +18,17 @@ const (
 	maxCauseReads  = 3
 )
 
-// TraceFailure is AnalyzeFailure without the runs that omit faults or adversaries. If faultsCleared is true,
-// the caller has ruled out the faults, and the cause doesn't list them.
-func TraceFailure(s *schema.Scenario, r *scenarios.Result, o scenarios.Options, faultsCleared bool) (*FailureReport, error) {
-	return TraceFailureWithout(s, r, o, func(string) bool { return faultsCleared })
-}
-
-// TraceFailureWithout is TraceFailure for a caller that has ruled out some faults. The cause omits them and their effects.
-func TraceFailureWithout(
+// TraceFailure is AnalyzeFailure without the runs that omit faults or adversaries. The cause omits the faults
+// that the caller has ruled out, and their effects. isUnneeded may be nil.
+func TraceFailure(
 	s *schema.Scenario, r *scenarios.Result, o scenarios.Options, isUnneeded func(fault string) bool,
 ) (*FailureReport, error) {
 	a := FirstFailure(r)
 	if a == nil {
 		return nil, nil
+	}
+	if isUnneeded == nil {
+		isUnneeded = func(string) bool { return false }
 	}
 	if err := a.findCause(s, r, o, isUnneeded); err != nil {
 		return nil, err

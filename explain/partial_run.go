@@ -22,10 +22,10 @@ func after(t clock.Time) stopRule { return func(now clock.Time) bool { return no
 // A run that o.Stop interrupts is an error.
 func runUntil(s *schema.Scenario, o scenarios.Options, isEnough stopRule) (*scenarios.Result, error) {
 	var reached atomic.Bool // hosts poll Stop concurrently
-	advance, stop := o.Advance, o.Stop
+	advance, stop := o.Progress, o.Stop
 	isInterrupted := func() bool { return stop != nil && stop() }
 	o.Stop = func() bool { return reached.Load() || isInterrupted() }
-	o.Advance = func(now, end time.Duration) {
+	o.Progress = func(now, end time.Duration) {
 		if advance != nil {
 			advance(now, end)
 		}

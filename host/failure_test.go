@@ -192,7 +192,7 @@ func TestReplayExplainsAnotherRuntime(t *testing.T) {
 	require.Contains(t, replayed.Note, "may have changed since")
 
 	s.Record.Code = strings.Replace(s.Record.Code, runtime.Version(), "go1.1", 1)
-	replayed, err = rerun.Record(s, scenarios.Options{OnNote: func(string) {}})
+	replayed, err = rerun.Record(s, scenarios.Options{OnNote: func(_, _ string) {}})
 	require.NoError(t, err)
 	require.Regexp(t, `recorded with go1\.1, overlay \w+, but this binary has `+runtime.Version(), replayed.Note)
 }

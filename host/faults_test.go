@@ -76,7 +76,7 @@ expect = [{ stays = "%s route('n0', 'n2').up", from = "6s" }]`, routing.Name, fa
 				return nil, nil, err
 			}
 			drops := packetDrops{}
-			r, err := run.Run(s, scenarios.Options{Sinks: []trace.Sink{drops}, OnNote: func(string) {}})
+			r, err := run.Run(s, scenarios.Options{Sinks: []trace.Sink{drops}, OnNote: func(_, _ string) {}})
 			require.NoError(t, err)
 			return r, drops, nil
 		}

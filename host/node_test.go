@@ -35,7 +35,7 @@ func lineOf(t *testing.T, duration, tables string, program func(*host.Host) erro
 
 func mustRun(t *testing.T, s *schema.Scenario) *scenarios.Result {
 	t.Helper()
-	r, err := run.Run(s, scenarios.Options{OnNote: func(string) {}})
+	r, err := run.Run(s, scenarios.Options{OnNote: func(_, _ string) {}})
 	require.NoError(t, err)
 	return r
 }

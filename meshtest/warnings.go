@@ -37,7 +37,7 @@ func printWarnings(t TestingT, all tally.Warnings, o scenarios.Options) {
 // withoutPrintedNotes keeps runs from printing their notes on code, which printWarnings reports.
 func withoutPrintedNotes(o scenarios.Options) scenarios.Options {
 	if o.OnNote == nil {
-		o.OnNote = func(string) {}
+		o.OnNote = func(_, _ string) {}
 	}
 	return o
 }

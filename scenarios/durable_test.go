@@ -31,7 +31,7 @@ func loadLine(t *testing.T, more string, set ...string) *schema.Scenario {
 }
 
 func runWith(t *testing.T, s *schema.Scenario, o scenarios.Options) *scenarios.Result {
-	o.OnNote = func(string) {}
+	o.OnNote = func(_, _ string) {}
 	r, err := run.Run(s, o)
 	require.NoError(t, err)
 	return r

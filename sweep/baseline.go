@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -77,5 +78,5 @@ func (r *Results) baselineNotes() []string {
 	if r.baselineErr == nil {
 		return nil
 	}
-	return []string{schema.OneLine(fmt.Sprintf("There is no result without %s: %v", r.Plan.candidate, r.baselineErr))}
+	return []string{diagnostic.OneLine(fmt.Sprintf("There is no result without %s: %v", r.Plan.candidate, r.baselineErr))}
 }

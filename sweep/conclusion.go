@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/human"
 	"meshsim/internal/text/shell"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run/tally"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace/metricdef"
 	"meshsim/verdict/outage"
@@ -180,7 +180,7 @@ func (r *Results) failedPointFindings() []string {
 		subject, limit = "("+strings.Join(keys, ", ")+")", maxNamedPoints/2
 	}
 	line := fmt.Sprintf("%d of %d points failed: %s = %s.", len(failed), len(r.Points), subject, human.List(names, limit))
-	return []string{schema.OneLine(line)}
+	return []string{diagnostic.OneLine(line)}
 }
 
 // pointName names a point in a list: by its value, or by its values in parentheses.
@@ -220,11 +220,11 @@ func (r *Results) failureFindings() (lines []string) {
 	}
 	for _, check := range checks {
 		line := fmt.Sprintf("%s failed on %s, first with %s.", human.Plural(counts[check], "run", "runs"), check, examples[check])
-		lines = append(lines, schema.OneLine(line))
+		lines = append(lines, diagnostic.OneLine(line))
 	}
 	lines = firstFindings(lines, "Other failed checks")
 	if command != "" {
-		lines = append(lines, "To see why: "+schema.OneLine(command))
+		lines = append(lines, "To see why: "+diagnostic.OneLine(command))
 	}
 	return lines
 }
@@ -246,7 +246,7 @@ func (r *Results) changeFindings(differences []Difference) []string {
 		}
 		where := strings.TrimSuffix(fmt.Sprintf("%s = %s instead of %s, %s", d.Key, d.To, d.From, d.Settings), ", ")
 		change := d.metric.formatChange(d.Change.Mean)
-		line := fmt.Sprintf("With %s, %s changes by %s (%s).", schema.OneLine(where), d.Metric, change, d.result())
+		line := fmt.Sprintf("With %s, %s changes by %s (%s).", diagnostic.OneLine(where), d.Metric, change, d.result())
 		rose := d.Change.Mean > 0
 		costRose := rose && metricdef.OfName(d.Metric).Good == metricdef.Lower
 		successFell := !rose && higherIsBetter(d.Metric)

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/run"
-	"meshsim/scenarios/schema"
 	"meshsim/verdict/outage"
 )
 
@@ -137,7 +137,7 @@ func (r *Results) cutOffNotes(verbose bool) []string {
 			for _, value := range p.Values {
 				labels = append(labels, valueLabel(value))
 			}
-			points = append(points, schema.OneLine(strings.Join(labels, ", ")))
+			points = append(points, diagnostic.OneLine(strings.Join(labels, ", ")))
 		}
 	}
 	if points == nil {

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/human"
 	"meshsim/scenarios"
-	"meshsim/scenarios/schema"
 	"meshsim/trace/metricdef"
 )
 
@@ -97,7 +97,7 @@ func (d *FolderDiff) findings() (lines []string) {
 		lines = append(lines, "note: "+note)
 	}
 	for i := range lines {
-		lines[i] = schema.OneLine(lines[i])
+		lines[i] = diagnostic.OneLine(lines[i])
 	}
 	return lines
 }
@@ -114,7 +114,7 @@ func (d *FolderDiff) table(all bool) table {
 			c.Result = "changed, which may be worse"
 		}
 		if isJudgedCount && d.durations != "" {
-			c.Result += ", but duration went " + schema.OneLine(d.durations)
+			c.Result += ", but duration went " + diagnostic.OneLine(d.durations)
 		}
 		if c.Informational {
 			c.Result = "not judged"
@@ -126,7 +126,7 @@ func (d *FolderDiff) table(all bool) table {
 		}
 		before := markBound(c.format(c.Before), c.beforeIsBound)
 		after := markBound(c.format(c.After), c.afterIsBound)
-		t.Rows = append(t.Rows, []string{schema.OneLine(atPoint(c.Metric, c.Point)), before, after, change, c.Result})
+		t.Rows = append(t.Rows, []string{diagnostic.OneLine(atPoint(c.Metric, c.Point)), before, after, change, c.Result})
 	}
 	return t
 }
@@ -141,10 +141,10 @@ func (c *metricChange) format(mean *float64) string {
 // command returns the command for the first finding, or "".
 func (d *FolderDiff) command() string {
 	if len(d.Broken) > 0 {
-		return schema.OneLine(d.Broken[0].Command)
+		return diagnostic.OneLine(d.Broken[0].Command)
 	}
 	if suspects := d.changesThatAre(worse, undecided); len(suspects) > 0 {
-		return schema.OneLine(suspects[0].Command)
+		return diagnostic.OneLine(suspects[0].Command)
 	}
 	return ""
 }

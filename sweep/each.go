@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 )
@@ -147,7 +148,7 @@ func (p *Plan) skipNotes(all bool) (notes []string) {
 		shown = shown[:min(len(shown), 5)]
 	}
 	for _, s := range shown {
-		notes = append(notes, schema.OneLine(fmt.Sprintf("Skipped %s: %s.", s.Settings, s.Reason)))
+		notes = append(notes, diagnostic.OneLine(fmt.Sprintf("Skipped %s: %s.", s.Settings, s.Reason)))
 	}
 	if more := len(p.Skipped) - len(shown); more > 0 {
 		notes = append(notes, fmt.Sprintf("Skipped %d more (use -v to list them).", more))

@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/scenarios/schema"
+	"meshsim/internal/diagnostic"
 )
 
 // idleKeyNotes names the varied keys that changed no run. Validation knows only some of the ways to ignore a key.
 func (r *Results) idleKeyNotes() (notes []string) {
 	for i, key := range r.Plan.Keys {
 		if r.isIdle(i) {
-			notes = append(notes, schema.OneLine(fmt.Sprintf("All values of %s gave the same events and verdicts.", key)))
+			notes = append(notes, diagnostic.OneLine(fmt.Sprintf("All values of %s gave the same events and verdicts.", key)))
 		}
 	}
 	return notes

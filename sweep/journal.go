@@ -55,7 +55,7 @@ func (p *Plan) newRun(r *scenarios.Result) *Run {
 	verdict := run.VerdictOfChecks(r) // a fault needs to act in only one run; see Results.Idle
 	run := &Run{
 		Verdict: verdict, Digest: r.Digest, Values: p.metrics.Values(&r.Metrics),
-		bounded: p.metrics.Bounded(&r.Metrics), warnings: r.KeyedWarnings, notices: noticesToStore(r),
+		bounded: p.metrics.Bounded(&r.Metrics), warnings: r.MeasuredWarnings, notices: noticesToStore(r),
 		cutOff: tally.CutOffPairs(r), ideal: r.IdealRouters > 0, idle: tally.IdleFaults(r),
 		acted: r.Acted, untested: r.Untested,
 	}

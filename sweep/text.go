@@ -8,8 +8,8 @@ import (
 	"text/tabwriter"
 	"unicode/utf8"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios"
-	"meshsim/scenarios/schema"
 	"meshsim/verdict/outage"
 )
 
@@ -120,7 +120,7 @@ func (r *Results) tableOf(points []int, metrics []metric, cell cellFormat) table
 		point := &r.Points[i]
 		var row []string
 		for _, v := range point.Values {
-			row = append(row, schema.OneLine(valueLabel(v)))
+			row = append(row, diagnostic.OneLine(valueLabel(v)))
 		}
 		row = append(row, strconv.Itoa(len(point.Runs)))
 		for _, m := range metrics {
@@ -145,7 +145,7 @@ func (r *Results) rejectionOf(p *PointRuns) string {
 	for _, run := range p.Runs {
 		for _, w := range run.warnings {
 			family, _, _ := strings.Cut(w.Kind, ":")
-			families = append(families, schema.OneLine(family))
+			families = append(families, diagnostic.OneLine(family))
 		}
 	}
 	if r.RejectedBy != "--deny-warnings" || families == nil || p.Verdicts().Verdict() != scenarios.Passed {
@@ -162,17 +162,17 @@ func changesTable(differences []Difference, metrics []string) (t table) {
 			if d.Metric != name {
 				continue
 			}
-			t.Head = []string{"metric", d.Key, "pairs", "change from " + schema.OneLine(d.From), "result"}
+			t.Head = []string{"metric", d.Key, "pairs", "change from " + diagnostic.OneLine(d.From), "result"}
 			change := withInterval(d.Change, d.metric.formatChange)
 			if d.Change.isSingle() { // the row counts the pairs
 				change = d.metric.formatChange(d.Change.Mean)
 			}
-			row := []string{name, schema.OneLine(d.To), strconv.Itoa(d.Change.N), change, d.result()}
+			row := []string{name, diagnostic.OneLine(d.To), strconv.Itoa(d.Change.N), change, d.result()}
 			if d.Change.Vacuous > 0 {
 				row[2] += fmt.Sprintf(", %d%s", d.Change.Vacuous, markVacuous)
 			}
 			if d.Settings != "" {
-				t.Head, row = slices.Insert(t.Head, 1, "with"), slices.Insert(row, 1, schema.OneLine(d.Settings))
+				t.Head, row = slices.Insert(t.Head, 1, "with"), slices.Insert(row, 1, diagnostic.OneLine(d.Settings))
 			}
 			t.Rows = append(t.Rows, row)
 			t.record(d.Change, d.Change.hasInterval())

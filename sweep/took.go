@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/human"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace/metricdef"
 	"meshsim/verdict/expect"
@@ -112,7 +112,7 @@ func (r *Results) describeTime(m metric, values []any, seed sim.Seed, run *Run) 
 	}
 	text += fmt.Sprintf(", with seed %d", seed)
 	for k, key := range r.Plan.Keys {
-		text += ", " + schema.OneLine(key+" = "+valueLabel(values[k]))
+		text += ", " + diagnostic.OneLine(key+" = "+valueLabel(values[k]))
 	}
 	return fmt.Sprintf("The longest %s is %s.", m.name, text)
 }

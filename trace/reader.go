@@ -7,6 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+
+	"meshsim/internal/diagnostic"
 )
 
 const (
@@ -36,7 +38,7 @@ type Reader struct {
 	damaged     int   // skipped lines that may have contained an event
 	hasUnknown  bool  // events of an unknown type were skipped, so the digests can't match
 	damage      error // see Damage
-	warnings    []Warning
+	warnings    []diagnostic.Diagnostic
 	unreported  int             // warnings beyond maxWarnings
 	once        map[string]bool // warnings that are not repeated
 }

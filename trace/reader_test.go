@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/sim"
 	"meshsim/tests/testsize"
 )
@@ -31,7 +32,7 @@ func compress(t require.TestingT, data []byte) []byte {
 }
 
 // warningTexts returns the warnings as text, one per line.
-func warningTexts(warnings []Warning) string {
+func warningTexts(warnings []diagnostic.Diagnostic) string {
 	var b strings.Builder
 	for _, w := range warnings {
 		fmt.Fprintln(&b, w)
@@ -304,7 +305,7 @@ func TestReaderBoundsLinesAndWarnings(t *testing.T) {
 	r, got := readAll(t, []byte(string(data[:header])+garbage+string(data[header:])))
 	assert.Equal(t, clones(events), got)
 	require.Len(t, r.Warnings(), maxWarnings+1)
-	assert.Equal(t, Warning{286, "150 more warnings omitted"}, r.Warnings()[maxWarnings])
+	assert.Equal(t, diagnostic.Diagnostic{Line: 286, Message: "150 more warnings omitted"}, r.Warnings()[maxWarnings])
 }
 
 func FuzzReader(f *testing.F) {

@@ -3,20 +3,9 @@ package trace
 import (
 	"fmt"
 	"slices"
+
+	"meshsim/internal/diagnostic"
 )
-
-// Warning is a problem in a trace that did not stop its reader.
-type Warning struct {
-	Line int // from 1; 0 in a binary trace, where Text names the block
-	Text string
-}
-
-func (w Warning) String() string {
-	if w.Line == 0 {
-		return w.Text
-	}
-	return fmt.Sprintf("line %d: %s", w.Line, w.Text)
-}
 
 // Damage returns the first proof so far that the file has changed since it was written, such as
 // a wrong checksum or digest. It is nil for a trace that is intact, or only truncated.
@@ -31,7 +20,7 @@ func (r *Reader) Verify() error {
 }
 
 // Warnings returns the problems in the lines read so far, at most about a hundred.
-func (r *Reader) Warnings() []Warning {
+func (r *Reader) Warnings() []diagnostic.Diagnostic {
 	if r.unreported == 0 {
 		return r.warnings
 	}
@@ -47,11 +36,11 @@ func (r *Reader) warn(format string, args ...any) {
 }
 
 // warning returns a warning about the latest line or block.
-func (r *Reader) warning(text string) Warning {
+func (r *Reader) warning(text string) diagnostic.Diagnostic {
 	if r.blocks != nil {
-		return Warning{0, fmt.Sprintf("block %d: %s", r.blocks.number, text)}
+		return diagnostic.Diagnostic{Message: fmt.Sprintf("block %d: %s", r.blocks.number, text)}
 	}
-	return Warning{r.lines.number, text}
+	return diagnostic.Diagnostic{Line: r.lines.number, Message: text}
 }
 
 // warnOnce is like warn, but gives the same warning only once.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
@@ -138,7 +139,7 @@ func (c *Search) newLint(r Repair) string {
 }
 
 // newLints returns the warnings that only the repaired scenario has.
-func (c *Search) newLints(r Repair) []schema.Problem {
+func (c *Search) newLints(r Repair) []diagnostic.Diagnostic {
 	if c.known.lints == nil {
 		c.known.lints = new(run.InputWarnings(c.Scenario))
 	}
@@ -150,9 +151,9 @@ func (c *Search) newLints(r Repair) []schema.Problem {
 			lints = append(lints, p)
 		}
 	}
-	return slices.DeleteFunc(lints, func(p schema.Problem) bool {
+	return slices.DeleteFunc(lints, func(p diagnostic.Diagnostic) bool {
 		isRefusal := !p.Warning && p.Lint != "" // which the original can't have had
-		return !isRefusal && slices.ContainsFunc(*c.known.lints, func(old schema.Problem) bool { return old.Key == p.Key })
+		return !isRefusal && slices.ContainsFunc(*c.known.lints, func(old diagnostic.Diagnostic) bool { return old.Key == p.Key })
 	})
 }
 

@@ -31,7 +31,7 @@ func KeepsPast(s *schema.Scenario, duration time.Duration, stop func() bool) boo
 	digestOf := func(s *schema.Scenario, end time.Duration) string {
 		p := &past{digest: trace.NewDigest(a.IDs()), end: clock.Time(end)}
 		r, err := run.Run(s, scenarios.Options{
-			Sinks: []trace.Sink{p}, OutcomeOnly: true, NoDigest: true, OnNote: func(string) {},
+			Sinks: []trace.Sink{p}, OutcomeOnly: true, NoDigest: true, OnNote: func(_, _ string) {},
 			Stop: func() bool { return p.over || stop != nil && stop() },
 		})
 		if err != nil || r.Interrupted && !p.over {

@@ -4,6 +4,7 @@ import (
 	"math"
 	"reflect"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/edit"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -59,7 +60,7 @@ func (all values) limit(key string) int64 {
 type knownFacts struct {
 	values  *values
 	written map[string]string
-	lints   *[]schema.Problem
+	lints   *[]diagnostic.Diagnostic
 
 	repairKey string
 	repaired  *schema.Scenario // by the repair with that key

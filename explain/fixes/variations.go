@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios"
 	"meshsim/scenarios/edit"
 	"meshsim/scenarios/effective"
@@ -223,7 +224,7 @@ func (c *Search) takesEffect(variant *schema.Scenario, key string) bool {
 	if slices.Equal(variant.TOML(), c.Scenario.TOML()) {
 		return false
 	}
-	isAboutKey := func(p schema.Problem) bool { return isUnder(key, p.Key) }
+	isAboutKey := func(p diagnostic.Diagnostic) bool { return isUnder(key, p.Key) }
 	settings := variant.Clone()
 	settings.Expects = nil // see tune
 	warnings, err := run.Validate(settings)

@@ -29,7 +29,7 @@ func Needed(s *schema.Scenario, o scenarios.Options) bool {
 		return false
 	}
 	var weak detector
-	o.Trace, o.Sinks, o.Answers, o.OnFailed, o.OnNote = nil, []trace.Sink{&weak}, nil, nil, func(string) {}
+	o.Trace, o.Sinks, o.Answers, o.OnFailed, o.OnNote = nil, []trace.Sink{&weak}, nil, nil, func(_, _ string) {}
 	if r, err := run.Run(s, o); err != nil || r.Verdict != scenarios.Failed || !weak.seen {
 		return false
 	}

@@ -111,7 +111,7 @@ func (p *Plan) warnOfDeadFlow(r *scenarios.Result, f flow) {
 	allowed := warnname.Allows(p.scenario.AllowWarnings, Undelivered)
 	r.AllWarnings = append(r.AllWarnings, run.Notice{Warning: w, Allowed: allowed})
 	if !allowed {
-		r.KeyedWarnings = append(r.KeyedWarnings, w)
+		r.MeasuredWarnings = append(r.MeasuredWarnings, w)
 	}
 }
 

@@ -59,6 +59,6 @@ func (p *Plan) postponesName(name string) bool {
 }
 
 func dropWarnings(r *scenarios.Result, isFalse func(run.Warning) bool) {
-	r.KeyedWarnings = slices.DeleteFunc(r.KeyedWarnings, isFalse)
+	r.MeasuredWarnings = slices.DeleteFunc(r.MeasuredWarnings, isFalse)
 	r.AllWarnings = slices.DeleteFunc(r.AllWarnings, func(n run.Notice) bool { return isFalse(n.Warning) })
 }

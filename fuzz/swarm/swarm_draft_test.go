@@ -8,6 +8,7 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/scenariotest"
 	"meshsim/tests/testsize"
 )
 
@@ -37,9 +38,9 @@ func TestOutcomeOnlyLeavesOutNothingElse(t *testing.T) {
 		d := DraftCloseUp(seed, 0)
 		got, want := must(run.Run(d.FilledIn(), scenarios.Options{OutcomeOnly: true})), must(run.Run(d.ReadBack(), scenarios.Options{}))
 		warned = warned || len(want.Warnings) > 0
-		want.ScenarioSHA256, want.Warnings, want.WallNS = "", append([]string{}, want.MeasuredWarnings...), got.WallNS
+		want.ScenarioSHA256, want.Warnings, want.WallNS = "", append([]string{}, scenariotest.MeasuredWarnings(want)...), got.WallNS
 		want.AllWarnings = nil
-		for _, measured := range want.KeyedWarnings {
+		for _, measured := range want.MeasuredWarnings {
 			want.AllWarnings = append(want.AllWarnings, run.Notice{Warning: measured})
 		}
 		if !reflect.DeepEqual(got, want) {

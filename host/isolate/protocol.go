@@ -82,7 +82,7 @@ type request struct {
 func (r request) load(own assemble.Options) (*schema.Scenario, assemble.Options, error) {
 	o := assemble.Options{Hosts: own.Hosts, Stop: own.Stop, WithoutFaults: r.WithoutFaults, OutcomeOnly: true, NoDigest: true}
 	o.HashFiles = r.HashFiles
-	o.OnNote = func(string) {}
+	o.OnNote = func(_, _ string) {}
 	if r.NewChecks {
 		o.NewChecks = own.NewChecks
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/warnname"
 )
 
@@ -24,7 +25,7 @@ func checkTable(t *testing.T, text, links, names string) {
 	network, problems := parse(CSV, []byte(text), 100, 100)
 	var found []string
 	for _, whole := range problems {
-		parts := []Problem{whole}
+		parts := []diagnostic.Diagnostic{whole}
 		if whole.Parts != nil {
 			parts = *whole.Parts
 		}

@@ -8,6 +8,7 @@ import (
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/htmlindex"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile/calendar"
 	"meshsim/netmodel/netfile/layout"
 )
@@ -119,12 +120,8 @@ func (a *Assumptions) allowsOrigin() bool {
 }
 
 // ParseAssumptions reads words such as loss=percent. problem is that of word i.
-func ParseAssumptions(words []string) (a Assumptions, i int, problem string) {
-	return ParseAssumptionsFor(words, nil)
-}
-
-// ParseAssumptionsFor is ParseAssumptions for tables in which columns may also be renamed to some keys.
-func ParseAssumptionsFor(words []string, keys *Keys) (a Assumptions, i int, problem string) {
+// Columns may also be renamed to keys, which may be nil.
+func ParseAssumptions(words []string, keys *Keys) (a Assumptions, i int, problem string) {
 	a.units, a.names, a.measured, a.used = map[key]string{}, map[string]string{}, map[string]string{}, map[string]bool{}
 	a.statuses = layout.AssumedStatuses(words)
 	for i, word := range words {
@@ -240,7 +237,7 @@ func (r *bareRates) inBits() bool { return r.slowest > slow }
 
 // bareNumbers are the first of a sort and their number.
 type bareNumbers struct {
-	first    Problem
+	first    diagnostic.Diagnostic
 	position int // of the first, in the order of the file
 	count    int
 }
@@ -251,7 +248,7 @@ func (b *builder) countBare(n *bareNumbers, a attribute) {
 	if n.count == 1 {
 		b.firstNumbers++
 		n.position = b.firstNumbers
-		n.first = b.keyed(Problem{Mistake: "no_unit", Line: a.line, Key: a.name, Value: a.value})
+		n.first = b.keyed(diagnostic.Diagnostic{Mistake: "no_unit", Line: a.line, Key: a.name, RawValue: a.value})
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/text/width"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
 )
 
@@ -99,7 +100,7 @@ func (b *builder) label(a attribute, text string) string {
 	}
 	label, problem := b.rules.Label(text)
 	if problem != "" {
-		b.note(Problem{Mistake: "bad_label", Line: a.line, Key: a.name, Value: a.value, Message: problem})
+		b.note(diagnostic.Diagnostic{Mistake: "bad_label", Line: a.line, Key: a.name, RawValue: a.value, Message: problem})
 	}
 	return strings.Clone(label)
 }
@@ -115,7 +116,7 @@ func (b *builder) access(a attribute, m meaning, rate *int64) {
 			unit = "Mbit/s"
 		}
 		if n > 0 {
-			b.note(Problem{Mistake: "no_unit", Line: a.line, Key: a.name, Value: a.value,
+			b.note(diagnostic.Diagnostic{Mistake: "no_unit", Line: a.line, Key: a.name, RawValue: a.value,
 				Message: "has no unit; assuming " + unit, Refusal: rateRefusal(m.key)})
 		}
 	}
@@ -149,12 +150,12 @@ func (b *builder) leaveOutOfRange(a attribute, why string) { b.note(a.unreadable
 
 // noteAbsent notes a text that stands for no value, such as n/a.
 func (b *builder) noteAbsent(mistake string, a attribute, why string) {
-	b.note(Problem{Mistake: mistake, Line: a.line, Key: a.name, Value: a.value, Message: why + "; ignored"})
+	b.note(diagnostic.Diagnostic{Mistake: mistake, Line: a.line, Key: a.name, RawValue: a.value, Message: why + "; ignored"})
 }
 
 // unreadable returns the note on a stated value that is dropped.
-func (a attribute) unreadable(mistake, why string) Problem {
-	return Problem{Mistake: mistake, Line: a.line, Key: a.name, Value: a.value, Message: why + "; ignored", Refusal: why}
+func (a attribute) unreadable(mistake, why string) diagnostic.Diagnostic {
+	return diagnostic.Diagnostic{Mistake: mistake, Line: a.line, Key: a.name, RawValue: a.value, Message: why + "; ignored", Refusal: why}
 }
 
 // degrees reads a place on earth.

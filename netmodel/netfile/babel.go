@@ -6,6 +6,8 @@ import (
 	"math/bits"
 	"strconv"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 // babelDump is what one babeld says of itself and its neighbours.
@@ -124,7 +126,7 @@ func (b *builder) babelLink(d *babelDump, n babelNeighbour, dumped bool) {
 	source, target := attribute{"neighbour", d.id(n), n.line}, attribute{"my-id", d.self, n.line}
 	b.edge(source, target, n.line, oneWay, from)
 	if !dumped && n.words["txcost"] != "65535" { // an infinite cost means that the neighbour doesn't hear this node
-		b.note(Problem{Mistake: "no_dump", Line: n.line, Message: "the file has no dump from this neighbour, so the loss towards it is unknown; using the default"})
+		b.note(diagnostic.Diagnostic{Mistake: "no_dump", Line: n.line, Message: "the file has no dump from this neighbour, so the loss towards it is unknown; using the default"})
 		b.edge(target, source, n.line, oneWay, both)
 	}
 }

@@ -5,10 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"meshsim/tests/testsize"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/diagnostic"
+	"meshsim/tests/testsize"
 )
 
 // Each text is refused with exactly these lines, and all of them.
@@ -95,7 +96,7 @@ func TestBadInput(t *testing.T) {
 	}
 }
 
-func told(problems []Problem) string {
+func told(problems []diagnostic.Diagnostic) string {
 	var lines []string
 	for _, p := range problems {
 		text := fmt.Sprintf("%d: ", p.Line)
@@ -104,10 +105,10 @@ func told(problems []Problem) string {
 		}
 		if p.Key != "" {
 			text += p.Key
-			if s, quoted := p.Value.(string); quoted {
+			if s, quoted := p.RawValue.(string); quoted {
 				text += fmt.Sprintf(" = %q", s)
-			} else if p.Value != nil {
-				text += fmt.Sprintf(" = %v", p.Value)
+			} else if p.RawValue != nil {
+				text += fmt.Sprintf(" = %v", p.RawValue)
 			}
 			text += ": "
 		}

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 // attribute is one name with its value.
@@ -110,10 +112,10 @@ func newBuilder(rules Rules) *builder {
 // problem reports what is wrong.
 func (b *builder) problem(line int, key string, value any, format string, args ...any) {
 	b.wrong = true
-	b.report(b.keyed(Problem{Line: line, Key: key, Value: value, Message: fmt.Sprintf(format, args...)}))
+	b.report(b.keyed(diagnostic.Diagnostic{Line: line, Key: key, RawValue: value, Message: fmt.Sprintf(format, args...)}))
 }
 
-func (b *builder) report(p Problem) {
+func (b *builder) report(p diagnostic.Diagnostic) {
 	if !b.full && !b.rules.Report(p) {
 		b.full = true
 	}
@@ -288,7 +290,7 @@ func (b *builder) byPosition() {
 			e.ends[k] = int32(of[positions[end]-1])
 		}
 	}
-	b.notes.Add("positions", 1, Problem{Mistake: "indexes", Line: first, Message: "assuming that links refer to nodes by their index in the node list, starting at 0"})
+	b.notes.Add("positions", 1, diagnostic.Diagnostic{Mistake: "indexes", Line: first, Message: "assuming that links refer to nodes by their index in the node list, starting at 0"})
 }
 
 // natural reads a small number without sign.

@@ -7,6 +7,7 @@ import (
 
 	"golang.org/x/text/width"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/sim"
 )
 
@@ -89,7 +90,7 @@ func (c Cells) RoundTrips() bool { return c.key == roundTrip }
 // Canonical is the value of a cell as scenarios write it, such as 4ms for 0,004 below
 // latency_s. ok is false for what is no quantity, or no number of it. note says which unit
 // a bare number was taken to have, or is nil.
-func (c Cells) Canonical(text string) (value string, note *Problem, ok bool) {
+func (c Cells) Canonical(text string) (value string, note *diagnostic.Diagnostic, ok bool) {
 	if c.quantity.unit == nil {
 		return "", nil, false
 	}
@@ -109,7 +110,7 @@ func (c Cells) Canonical(text string) (value string, note *Problem, ok bool) {
 	}
 	dependsOnUnit := n > 0 || c.quantity.want == timeQuantity.want
 	if bare && dependsOnUnit && unit.message != "" {
-		note = &Problem{Mistake: "no_unit", Guess: unit.guess, Message: unit.message, Refusal: unit.refusal}
+		note = &diagnostic.Diagnostic{Mistake: "no_unit", Guess: unit.guess, Message: unit.message, Refusal: unit.refusal}
 	}
 	switch c.key {
 	case roundTrip:

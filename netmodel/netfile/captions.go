@@ -3,6 +3,8 @@ package netfile
 import (
 	"regexp"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 // measureInText matches a number with the unit of a latency, loss or bandwidth.
@@ -20,7 +22,7 @@ func (b *builder) labelled(a attribute, text string, there, back *values) {
 			return
 		}
 		if v, ok := b.value(a, meaning{key: k}); ok && there.known&v.known == 0 {
-			b.note(Problem{Mistake: "assumed_meaning", Guess: k.String(), Line: a.line, Key: a.name, Value: a.value,
+			b.note(diagnostic.Diagnostic{Mistake: "assumed_meaning", Guess: k.String(), Line: a.line, Key: a.name, RawValue: a.value,
 				Message: "is a link label; assuming that it is the link's " + k.String()})
 			v.setOn(bothSides, there, back)
 		}
@@ -28,7 +30,7 @@ func (b *builder) labelled(a attribute, text string, there, back *values) {
 	}
 	switch {
 	case isNumber(strings.TrimSpace(text)):
-		b.note(Problem{Mistake: "no_unit", Line: a.line, Key: a.name, Value: a.value,
+		b.note(diagnostic.Diagnostic{Mistake: "no_unit", Line: a.line, Key: a.name, RawValue: a.value,
 			Message: "is a numeric link label without a unit; ignored (--assume label=etx or label=latency_ms reads it)"})
 	case measureInText.MatchString(text), IsTimeout(text):
 		b.leaveOut(a, "may describe the link, but is not one value; use the attributes latency, loss, bandwidth and status "+

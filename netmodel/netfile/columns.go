@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/units"
 )
 
@@ -92,7 +93,7 @@ func places(columns []Column, header []string, assume *Assumptions) (found []int
 // noteDuplicate notes a column whose header an earlier one has too.
 func (t *Table) noteDuplicate(header Row, place int) {
 	name := header.Cells[place]
-	p := Problem{Mistake: "duplicate_column", Line: header.Line, Key: name, Message: "is a duplicate column; using the first", Warning: true}
+	p := diagnostic.Diagnostic{Mistake: "duplicate_column", Line: header.Line, Key: name, Message: "is a duplicate column; using the first", Warning: true}
 	if first := slices.Index(header.Cells, name); slices.Contains(t.Places, first) {
 		for row := range t.Rows() {
 			if cell := cellAt(row, place); cell != "" && cell != cellAt(row, first) {

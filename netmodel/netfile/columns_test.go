@@ -8,10 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"meshsim/tests/testsize"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/internal/diagnostic"
+	"meshsim/tests/testsize"
 )
 
 func TestColumnsOfTracks(t *testing.T) {
@@ -57,7 +58,7 @@ func TestDegreesWinOverProjection(t *testing.T) {
 
 func TestNumberedSitesWithACategoryAreAccepted(t *testing.T) {
 	const sites = "id,time,category,x,y\n1,0,roof,0,0\n2,10,mast,50,0\n3,20,roof,100,0\n4,30,mast,150,0\n"
-	var problems []Problem
+	var problems []diagnostic.Diagnostic
 	rules := testRules(100, 0, &problems)
 	assert.Len(t, ParseMovement(sites, rules), 4)
 	assert.Contains(t, fmt.Sprint(problems), "--assume category=node", "the rows may also be two tracks")
@@ -73,7 +74,7 @@ func TestColumnsOfLinks(t *testing.T) {
 		{"name,coordinates\na,\"47.1, 8.1\"\nb,\"47.101, 8.1\"", "", "lat and lon"},
 	} {
 		network, problems := parse(CSV, []byte(c.text), 100, 100)
-		refused := slices.ContainsFunc(problems, func(p Problem) bool { return !p.Warning })
+		refused := slices.ContainsFunc(problems, func(p diagnostic.Diagnostic) bool { return !p.Warning })
 		assert.Equal(t, c.link == "", refused, c.text)
 		assert.Contains(t, linksOf(network), c.link, c.text)
 		assert.Contains(t, fmt.Sprint(problems), c.message, c.text)
@@ -82,12 +83,12 @@ func TestColumnsOfLinks(t *testing.T) {
 
 func TestNumberedSitesStaySites(t *testing.T) {
 	const text = "id,owner,t,x,y\n1,A,7,0,0\n2,B,3,90,0\n3,A,2,5,0\n4,B,9,95,0"
-	assert.Len(t, ParseMovement(text, testRules(4, 0, new([]Problem))), 4)
+	assert.Len(t, ParseMovement(text, testRules(4, 0, new([]diagnostic.Diagnostic))), 4)
 }
 
 func TestStrayDeliveryRatioCostsOneValue(t *testing.T) {
 	const text = "src,dst,pdr\na,b,0.9\nb,c,0.8\nc,d,"
-	var problems []Problem
+	var problems []diagnostic.Diagnostic
 	rules := testRules(100, 100, &problems)
 	rules.Lenient = true
 	got := linksOf(Parse(CSV, text+"1.02", rules))
@@ -97,7 +98,7 @@ func TestStrayDeliveryRatioCostsOneValue(t *testing.T) {
 }
 
 func TestWholeNumberSetsKey(t *testing.T) {
-	rules := testRules(3, 0, new([]Problem))
+	rules := testRules(3, 0, new([]diagnostic.Diagnostic))
 	rules.NodeKeys = &Keys{[]string{"max_hops"}, func(_, text string) (string, string) { return text, "" }}
 	nodes := ParsePositions("name,x,y,hop_limit\na,0,0,3.0\nb,5,0,", rules)
 	require.Len(t, nodes, 2)
@@ -114,7 +115,7 @@ func TestSummary(t *testing.T) {
 		"read f: 1 node from 2 rows, 1 skipped",
 		"  columns     id = node, t = time (s), x_km = x (km), y (m)",
 		"  extent      30 m × 40 m over 10s, top speed 5.0 m/s (a)",
-	}, SummarizeLocated(ParseMovement, "f", "id,t,x_km,y\na,0,0,0\na,5,,\na,10,0.03,40", testRules(3, 0, new([]Problem))))
+	}, SummarizeLocated(ParseMovement, "f", "id,t,x_km,y\na,0,0,0\na,5,,\na,10,0.03,40", testRules(3, 0, new([]diagnostic.Diagnostic))))
 }
 
 // shuffledTable writes rows and columns in random order, with row numbers and a column that means nothing.
@@ -154,12 +155,12 @@ func TestGeneratedTrackTables(t *testing.T) {
 		}
 		header := fmt.Sprintf("%s %s %s x y", anyWord(random, "node_id DeviceID taxi_id"), anyWord(random, "name label model"),
 			anyWord(random, "time gps_timestamp"))
-		var problems []Problem
+		var problems []diagnostic.Diagnostic
 		text, rules := string(shuffledTable(random, header, rows)), testRules(100, 0, &problems)
 		nodes := ParseMovement(text, rules)
 		if nodes == nil {
 			require.Contains(t, problems[0].Message, "--assume taxi_id=node", "seed %d", seed)
-			rules.Assume, _, _ = ParseAssumptions([]string{"taxi_id=node"})
+			rules.Assume, _, _ = ParseAssumptions([]string{"taxi_id=node"}, nil)
 			nodes = ParseMovement(text, rules)
 		}
 		for _, n := range nodes {

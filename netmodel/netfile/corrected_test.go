@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/internal/diagnostic"
 )
 
 // both formats the two directions of a link as checkReadings expects them.
@@ -14,9 +16,9 @@ func both(a, b, values string) string {
 }
 
 func parseAssuming(text string, assume ...string) (links, problems string) {
-	var found []Problem
+	var found []diagnostic.Diagnostic
 	rules := testRules(100, 100, &found)
-	rules.Assume, _, _ = ParseAssumptions(assume)
+	rules.Assume, _, _ = ParseAssumptions(assume, nil)
 	network := Parse(CSV, textOf(text, &rules), rules)
 	return strings.ReplaceAll(linksOf(network), "\n", ", "), told(found)
 }

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 // parseCSV reads a table of links, or a matrix of latencies.
@@ -158,7 +160,7 @@ func (b *builder) linkRows(t *Table) {
 			if len(without) < mostWithout {
 				without = append(without, attribute{end, "", row.Line})
 			}
-			b.notes.Add("row", 1, Problem{Mistake: "empty", Line: row.Line, Key: end, Value: "", Message: "is empty; row skipped"})
+			b.notes.Add("row", 1, diagnostic.Diagnostic{Mistake: "empty", Line: row.Line, Key: end, RawValue: "", Message: "is empty; row skipped"})
 			continue
 		}
 		if mixed {
@@ -215,7 +217,7 @@ func linkTable(text string, rules *Rules) *Table {
 		}
 		if mayBeLink || mayBeNodes && len(t.Header) == 2 {
 			message := "assuming that this line is the header (" + sample{}.assumption([2]int(t.Places)) + " reads it as a link)"
-			t.Notes = append(t.Notes, Problem{Mistake: "assumed_header", Line: t.from - 1, Message: message})
+			t.Notes = append(t.Notes, diagnostic.Diagnostic{Mistake: "assumed_header", Line: t.from - 1, Message: message})
 		}
 		t.others()
 		return t

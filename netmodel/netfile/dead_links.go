@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/shell"
 	"meshsim/netmodel/netfile/layout"
 	"meshsim/sim"
@@ -131,10 +132,10 @@ func (b *builder) removeDead(at map[[2]int32]int32) {
 		case !linked, b.borrowed[i] && !d.borrowed:
 			n.Dead[d.ends] = true
 		case !d.borrowed && !d.off:
-			b.notes.Add("partly dead", 1, Problem{Mistake: "partly_dead", Line: d.line,
+			b.notes.Add("partly dead", 1, diagnostic.Diagnostic{Mistake: "partly_dead", Line: d.line,
 				Message: "this link works in another entry, so it stays; failed measurements don't count as loss"})
 		case !d.borrowed && d.dated:
-			b.notes.Add("partly off", 1, Problem{Mistake: "partly_dead", Line: d.line,
+			b.notes.Add("partly off", 1, diagnostic.Diagnostic{Mistake: "partly_dead", Line: d.line,
 				Message: "this link is switched off here but works in another entry, so it stays for the whole run; " +
 					"to leave it out, remove the entries in which it works"})
 		}

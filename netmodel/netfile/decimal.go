@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 // Decimal says how a table writes numbers. The zero value is the notation of programs: a
@@ -114,7 +116,7 @@ func (t *Table) decimalByCells(assume *Assumptions) {
 		read = "a decimal fraction"
 	}
 	message := fmt.Sprintf("%s is read as %s; --assume decimal=%s overrides this", told.Cells[0], read, instead)
-	note := Problem{Mistake: "decimal_mark", Guess: guess, Line: told.Line, Message: message, Warning: true}
+	note := diagnostic.Diagnostic{Mistake: "decimal_mark", Guess: guess, Line: told.Line, Message: message, Warning: true}
 	if isSettled := points != commas; !isSettled {
 		note.Refusal = fmt.Sprintf("%s may mean %s (--assume decimal=point) or %s (--assume decimal=comma)",
 			told.Cells[0], decimalPoint.plain(told.Cells[0]), decimalComma.plain(told.Cells[0]))

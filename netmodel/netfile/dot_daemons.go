@@ -1,6 +1,10 @@
 package netfile
 
-import "regexp"
+import (
+	"regexp"
+
+	"meshsim/internal/diagnostic"
+)
 
 // Only the DOT output of routing daemons has these statements.
 var (
@@ -14,10 +18,10 @@ func (b *builder) recogniseDaemon(text string) {
 	switch {
 	case batmanClient.MatchString(text), batmanLink.MatchString(text):
 		b.oneWayETX = true
-		b.note(Problem{Mistake: "batadv_drawing", Line: 1, Message: "looks like a drawing by batadv-vis, whose clients and second interfaces become separate nodes; " +
+		b.note(diagnostic.Diagnostic{Mistake: "batadv_drawing", Line: 1, Message: "looks like a drawing by batadv-vis, whose clients and second interfaces become separate nodes; " +
 			"use the output of batadv-vis -f jsondoc instead"})
 	case olsrPrefix.MatchString(text):
-		b.note(Problem{Mistake: "olsrd_drawing", Line: 1, Message: "looks like a drawing by olsrd, whose announced prefixes become nodes; " +
+		b.note(diagnostic.Diagnostic{Mistake: "olsrd_drawing", Line: 1, Message: "looks like a drawing by olsrd, whose announced prefixes become nodes; " +
 			"use the output of its jsoninfo or netjson plugin instead"})
 	}
 }

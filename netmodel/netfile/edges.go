@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/sim"
 )
 
@@ -135,10 +136,10 @@ func (b *builder) join() {
 		case !ok:
 			continue
 		case ends[0] == ends[1]:
-			b.notes.Add("loop", 1, b.keyed(Problem{Mistake: "self_link", Line: int(e.line), Message: b.network.Nodes[ends[0]].ID + " is linked to itself; link ignored"}))
+			b.notes.Add("loop", 1, b.keyed(diagnostic.Diagnostic{Mistake: "self_link", Line: int(e.line), Message: b.network.Nodes[ends[0]].ID + " is linked to itself; link ignored"}))
 			continue
 		case b.isSuperseded(e, working):
-			b.notes.Add("media", 1, b.keyed(Problem{Mistake: "two_media", Line: int(e.line), Message: "these nodes have both a wire and a radio link; " +
+			b.notes.Add("media", 1, b.keyed(diagnostic.Diagnostic{Mistake: "two_media", Line: int(e.line), Message: "these nodes have both a wire and a radio link; " +
 				"entry ignored, because only the wire is used, or the radio link if the wire doesn't work"}))
 			continue
 		}
@@ -159,7 +160,7 @@ func (b *builder) join() {
 		}
 		if first > 0 {
 			a, z := b.network.Nodes[ends[0]].ID, b.network.Nodes[ends[1]].ID
-			parallel = b.notes.Add("parallel", 1, b.keyed(Problem{Mistake: "parallel_links", Line: int(e.line), Message: fmt.Sprintf("%s and %s are also linked on line %d", a, z, first)}))
+			parallel = b.notes.Add("parallel", 1, b.keyed(diagnostic.Diagnostic{Mistake: "parallel_links", Line: int(e.line), Message: fmt.Sprintf("%s and %s are also linked on line %d", a, z, first)}))
 		}
 	}
 	if parallel != nil { // only now is it known which link stays
@@ -192,7 +193,7 @@ func (b *builder) ends(e *edge) (nodes [2]int, ok bool) {
 			nodes[k] = n.node
 		case b.implied:
 			if b.listed {
-				b.note(Problem{Mistake: "nodes:unlisted", Line: int(e.line), Key: key, Value: n.id, Message: "is not in the node list; node added"})
+				b.note(diagnostic.Diagnostic{Mistake: "nodes:unlisted", Line: int(e.line), Key: key, RawValue: n.id, Message: "is not in the node list; node added"})
 			}
 			nodes[k] = b.declare(int(e.ends[k]), int(e.line))
 		default:
@@ -270,7 +271,7 @@ func (b *builder) keepOwn(index int32, other Link) {
 		delete(b.kept, index)
 	}
 	if other.Known&^own.Known != 0 || other.Own != nil && own.Own == nil {
-		b.note(Problem{Mistake: "one_sided_value", Line: own.Line, Message: "lacks a value that the opposite direction has; using the default"})
+		b.note(diagnostic.Diagnostic{Mistake: "one_sided_value", Line: own.Line, Message: "lacks a value that the opposite direction has; using the default"})
 	}
 }
 
@@ -287,7 +288,7 @@ func (b *builder) mergeLosses(index int32, l *Link) bool {
 	s = levelSum{s.sum + int64(l.Loss), s.count + 1}
 	b.losses[index], old.Loss, old.Known = s, sim.Ratio(s.sum/s.count), old.Known|HasLoss
 	if !b.borrowed[index] {
-		b.note(Problem{Mistake: "repeated_loss", Line: l.Line, Message: "repeats a link that has a loss; using the mean"})
+		b.note(diagnostic.Diagnostic{Mistake: "repeated_loss", Line: l.Line, Message: "repeats a link that has a loss; using the mean"})
 	}
 	return true
 }

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/internal/diagnostic"
 )
 
 // The nodes of twoNodes in further formats.
@@ -156,7 +158,7 @@ func FuzzActivityAndMessages(f *testing.F) {
 	f.Add("$ns_ at 0.0 \"$g(0) start\"; # SUMO-ID: a\n$ns_ at 4.0 \"$g(0) stop\"\n")
 	f.Add("1.5 C M1 0 2 4k 10\n2 CONN 0 1 up\n3 C\n")
 	f.Fuzz(func(t *testing.T, text string) {
-		var problems []Problem
+		var problems []diagnostic.Diagnostic
 		nodes := ParseActivity(text, testRules(200, 0, &problems))
 		assert.True(t, nodes != nil || problems != nil)
 		if table := ONEMessages(text, endColumns(endWords[3]), &Assumptions{}); table != nil {

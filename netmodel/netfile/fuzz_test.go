@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
 	"meshsim/sim"
 )
@@ -72,8 +73,8 @@ func fuzz(f *testing.F, format Format, seeds []string) {
 }
 
 // parse reads with the rules of scenarios, but for its bounds.
-func parse(format Format, data []byte, nodes, links int) (*Network, []Problem) {
-	var problems []Problem
+func parse(format Format, data []byte, nodes, links int) (*Network, []diagnostic.Diagnostic) {
+	var problems []diagnostic.Diagnostic
 	rules := testRules(nodes, links, &problems)
 	network := Parse(format, textOf(string(data), &rules), rules)
 	return network, problems
@@ -83,12 +84,12 @@ func parse(format Format, data []byte, nodes, links int) (*Network, []Problem) {
 func textOf(saved string, rules *Rules) string {
 	text, problem := Text([]byte(saved), rules.Assume.Encoding)
 	if problem != nil {
-		rules.Report(Problem{Line: problem.Line, Message: problem.Message})
+		rules.Report(diagnostic.Diagnostic{Line: problem.Line, Message: problem.Message})
 	}
 	return text
 }
 
-func testRules(nodes, links int, problems *[]Problem) Rules {
+func testRules(nodes, links int, problems *[]diagnostic.Diagnostic) Rules {
 	return Rules{
 		CheckID: func(id string) string {
 			if id == "" || len(id) > 128 || strings.TrimSpace(id) != id {
@@ -99,7 +100,7 @@ func testRules(nodes, links int, problems *[]Problem) Rules {
 		Suggest:  func(string, []string) string { return "" },
 		MaxNodes: nodes, MaxLinks: links / 2,
 		Latency: 1e6, ZeroLatency: true, MaxLatency: 24 * 3600 * 1e9, MaxBandwidth: 1e15,
-		Report: func(p Problem) bool {
+		Report: func(p diagnostic.Diagnostic) bool {
 			*problems = append(*problems, p)
 			return len(*problems) < 100
 		},

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"meshsim/internal/diagnostic"
 )
 
 // shuffledLines joins records in a random order.
@@ -61,7 +63,7 @@ func TestGeneratedDevicesStayApart(t *testing.T) {
 				devices = append(devices, strings.Replace(fill(f.device, i, name, 0, x), "$9", shuffledLines(t, records, "\n"), 1))
 				want = append(want, fmt.Sprint(x, max(1, len(records))))
 			}
-			var problems []Problem
+			var problems []diagnostic.Diagnostic
 			text := strings.Replace(f.file, "$9", shuffledLines(t, devices, f.separator), 1)
 			for _, n := range ParseMovement(text, testRules(9, 0, &problems)) {
 				x := n.Track[0].X / metre

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
 	"meshsim/netmodel/netfile/layout"
 )
@@ -39,7 +40,7 @@ func (b *builder) features(top jsonValue) (points, lines []jsonValue) {
 	for _, feature := range all {
 		switch kind := feature.get("geometry").get("type").cell(); {
 		case feature.get("properties").get("proposed").cell() == "true": // topology --suggest wrote it
-			b.note(Problem{Mistake: "not_built", Line: feature.line(), Key: "proposed", Value: "true", Message: "marks a link that doesn't exist yet; ignored"})
+			b.note(diagnostic.Diagnostic{Mistake: "not_built", Line: feature.line(), Key: "proposed", RawValue: "true", Message: "marks a link that doesn't exist yet; ignored"})
 		case kind == "" && !sitesHaveEnds && namesEnds(feature):
 			lines = append(lines, feature)
 		case kind == "Point", kind == "", kind == "MultiPoint" && len(positionsOf(feature)) == 1:
@@ -47,7 +48,7 @@ func (b *builder) features(top jsonValue) (points, lines []jsonValue) {
 		case strings.HasSuffix(kind, "LineString"):
 			lines = append(lines, feature)
 		default:
-			b.note(Problem{Mistake: "unsupported", Line: feature.line(), Key: "geometry", Value: kind, Message: "is neither a point nor a line; ignored"})
+			b.note(diagnostic.Diagnostic{Mistake: "unsupported", Line: feature.line(), Key: "geometry", RawValue: kind, Message: "is neither a point nor a line; ignored"})
 		}
 	}
 	return points, lines
@@ -138,7 +139,7 @@ func (b *builder) namePoints(header []string, rows []Row) {
 	}
 	for _, row := range unnamed(column) {
 		row.Cells[column] = taken.Unique("point")
-		b.notes.Add("unnamed", 1, Problem{Mistake: "unnamed_point", Line: row.Line, Message: "has a point without a name; calling it " + row.Cells[column]})
+		b.notes.Add("unnamed", 1, diagnostic.Diagnostic{Mistake: "unnamed_point", Line: row.Line, Message: "has a point without a name; calling it " + row.Cells[column]})
 	}
 }
 
@@ -205,7 +206,7 @@ func (r *locator) pathsOf(line jsonValue, byPlace map[netmodel.Place]string) (pa
 			lon, _ := r.angle(attribute{"lon", p[0], line.line()}, 180)
 			lat, _ := r.angle(attribute{"lat", p[1], line.line()}, 90)
 			if i == 0 && path != nil && (lat != end.Y || (lon-end.X)%inDegrees(360) != 0) {
-				r.note(Problem{Mistake: "loose_end", Line: line.line(), Message: "has a line with a part that ends at no point; joining it to the next part"})
+				r.note(diagnostic.Diagnostic{Mistake: "loose_end", Line: line.line(), Message: "has a line with a part that ends at no point; joining it to the next part"})
 			}
 			end = netmodel.Place{Kind: netmodel.OnEarth, X: lon, Y: lat}
 			path = append(path, byPlace[end])
@@ -240,7 +241,7 @@ func (b *builder) linkAlong(path []string, line int, attributes []attribute) {
 	if len(stops) == 1 {
 		stops = append(stops, stops[0]) // edge reports the loop
 	} else if len(stops) > 2 {
-		b.note(Problem{Mistake: "intermediate_points", Line: line, Message: "has a line through further points; each section becomes a link with the line's properties"})
+		b.note(diagnostic.Diagnostic{Mistake: "intermediate_points", Line: line, Message: "has a line through further points; each section becomes a link with the line's properties"})
 	}
 	for i, to := range stops[1:] {
 		b.edge(attribute{"geometry", stops[i], line}, attribute{"geometry", to, line}, line, asGraph, attributes)

@@ -7,6 +7,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 // graphmlReader reads GraphML. Nodes of nested graphs are nodes like all others.
@@ -122,7 +124,7 @@ func (r *graphmlReader) start(t xml.StartElement) {
 		r.flush()
 		r.edge(t)
 	case "hyperedge":
-		r.b.note(Problem{Mistake: "hyperedges", Line: r.at, Message: "hyperedges are not supported; ignored"})
+		r.b.note(diagnostic.Diagnostic{Mistake: "hyperedges", Line: r.at, Message: "hyperedges are not supported; ignored"})
 	case "data":
 		r.startData(t)
 	case "Geometry":
@@ -173,7 +175,7 @@ func (r *graphmlReader) key(t xml.StartElement) {
 			return // some versions of Cytoscape repeat themselves
 		}
 		if k.of == of {
-			r.b.note(Problem{Mistake: "repeated_key", Line: r.at, Key: "id", Value: id, Message: "is already the id of a <key> with a different name; using the first"})
+			r.b.note(diagnostic.Diagnostic{Mistake: "repeated_key", Line: r.at, Key: "id", RawValue: id, Message: "is already the id of a <key> with a different name; using the first"})
 			r.declaring = graphmlDefault{}
 			return
 		}
@@ -217,7 +219,7 @@ func (r *graphmlReader) graph(t xml.StartElement) {
 	case ok:
 		r.b.leaveOut(attribute{"edgedefault", direction, r.at}, "is not known; allowed: directed undirected")
 	case !isNested:
-		r.b.note(Problem{Mistake: "missing", Line: r.at, Key: "edgedefault", Message: "is missing; assuming undirected"})
+		r.b.note(diagnostic.Diagnostic{Mistake: "missing", Line: r.at, Key: "edgedefault", Message: "is missing; assuming undirected"})
 	}
 	r.directed = append(r.directed, directed)
 	r.b.directed = r.directed[0]

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile/layout"
 )
 
@@ -22,7 +23,7 @@ func (b *builder) plausible(text, doubt, assume string) bool {
 	}
 	message := layout.Refusal(doubt, tableLayouts, assume)
 	if b.rules.Lenient {
-		b.note(Problem{Mistake: "doubtful_layout", Line: 1, Message: message, Refusal: message})
+		b.note(diagnostic.Diagnostic{Mistake: "doubtful_layout", Line: 1, Message: message, Refusal: message})
 		return true
 	}
 	b.stop(1, "%s", message)

@@ -84,7 +84,7 @@ func (t *Table) hasRowLikeHeader() bool {
 	return len(isOrdinary) > 1 && slices.Contains(slices.Collect(maps.Values(isOrdinary)), false)
 }
 
-// guess returns Problem.Guess. It includes what contradicts the ends, so that a name that was accepted for a correct
+// guess returns Diagnostic.Guess. It includes what contradicts the ends, so that a name that was accepted for a correct
 // table doesn't accept a misread one. It must not depend on the order of the rows.
 func (g guessedEnds) guess(t *Table, skipsHeader bool) string {
 	guess := fmt.Sprintf("columns_%d_%d", g.taken[0]+1, g.taken[1]+1)

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 var (
@@ -175,7 +177,7 @@ func (r *jsonReader) node(v jsonValue) {
 			return
 		}
 		id.value = Bare(strings.TrimSuffix(strings.TrimPrefix(r.b.at.key(""), r.b.at.list+"["), "]"))
-		r.b.note(Problem{Mistake: "no_id", Line: v.line(), Message: "has no id; using its index in the list"})
+		r.b.note(diagnostic.Diagnostic{Mistake: "no_id", Line: v.line(), Message: "has no id; using its index in the list"})
 	}
 	if v.get("is_online").scalar() == Bare("true") {
 		r.online[id.value] = true
@@ -259,7 +261,7 @@ func (r *jsonReader) fillUnreported(all []attribute) {
 	}
 	if unreported >= 0 && reported >= 0 {
 		all[unreported].value = all[reported].value
-		r.b.note(Problem{Mistake: "one_sided_tq", Line: all[unreported].line, Message: "only one end reports this link's TQ; using it for both directions"})
+		r.b.note(diagnostic.Diagnostic{Mistake: "one_sided_tq", Line: all[unreported].line, Message: "only one end reports this link's TQ; using it for both directions"})
 	}
 }
 

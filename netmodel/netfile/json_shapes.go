@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 func isAdjacency(top jsonValue) bool { return top.get("nodes").is('[') && top.get("adjacency").is('[') }
@@ -108,7 +110,7 @@ func (r *jsonReader) batadv(top jsonValue) {
 }
 
 func (r *jsonReader) noteClients(count, line int) {
-	r.b.notes.Add("clients", count, Problem{Mistake: "clients", Line: line, Message: "clients are not mesh nodes; ignored"})
+	r.b.notes.Add("clients", count, diagnostic.Diagnostic{Mistake: "clients", Line: line, Message: "clients are not mesh nodes; ignored"})
 }
 
 func (r *jsonReader) batadvLink(n jsonValue, primary map[any]attribute, algorithm any) {
@@ -206,7 +208,7 @@ func (r *jsonReader) containerlab(top jsonValue) {
 			}
 		}
 		if toHost {
-			r.b.note(Problem{Mistake: "link_to_host", Line: v.line(), Message: "is a link to the host; ignored"})
+			r.b.note(diagnostic.Diagnostic{Mistake: "link_to_host", Line: v.line(), Message: "is a link to the host; ignored"})
 			return
 		}
 		for name, value := range v.members() {
@@ -307,7 +309,7 @@ func (r *jsonReader) matrix(top jsonValue) {
 	}
 	for key, v := range top.members() {
 		if key != name && squareSize(v) > 0 {
-			r.b.note(Problem{Mistake: "further_matrix", Line: v.line(), Key: key, Message: "is an additional matrix; ignored"})
+			r.b.note(diagnostic.Diagnostic{Mistake: "further_matrix", Line: v.line(), Key: key, Message: "is an additional matrix; ignored"})
 		}
 	}
 	r.b.matrix(m, name, func(yield func(line int, cells []string) bool) {

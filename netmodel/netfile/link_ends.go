@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
 )
 
@@ -88,7 +89,7 @@ func (b *builder) describeEnds(t *Table, row Row, columns []endColumn) {
 			n.Place = before
 		} else if before.Kind != netmodel.Nowhere && n.Place != before {
 			why := n.ID + " has another position in an earlier row"
-			b.notes.Add("moved", 1, Problem{Mistake: "two_positions", Line: row.Line, Message: why + "; using the first", Refusal: why})
+			b.notes.Add("moved", 1, diagnostic.Diagnostic{Mistake: "two_positions", Line: row.Line, Message: why + "; using the first", Refusal: why})
 			n.Place = before
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"math"
 	"strconv"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 // This file reads the path losses and measured levels of radio links.
@@ -58,7 +60,7 @@ func (b *builder) mergeLevels(index int32, l *Link) {
 		s = levelSum{s.sum + l.Level, s.count + 1}
 		b.levels[index], l.Level = s, s.sum/s.count
 		if !l.Mirrored {
-			b.notes.Add("levels", 1, Problem{Mistake: "repeated_level", Line: l.Line, Message: "repeats a link that has a level; using the mean, in dB"})
+			b.notes.Add("levels", 1, diagnostic.Diagnostic{Mistake: "repeated_level", Line: l.Line, Message: "repeats a link that has a level; using the mean, in dB"})
 		}
 	}
 }

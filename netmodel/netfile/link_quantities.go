@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/sim"
 )
 
@@ -76,7 +77,7 @@ func (b *builder) latency(a attribute, m meaning) (v values, ok bool) {
 		b.noteAbsent("zero", a, "must be above 0 unless [link] has zero_latency = true")
 		return v, false
 	case bare && m.unit == 0:
-		b.note(Problem{Mistake: "no_unit", Line: a.line, Key: a.name, Value: a.value, Message: bareTime(m.key)})
+		b.note(diagnostic.Diagnostic{Mistake: "no_unit", Line: a.line, Key: a.name, RawValue: a.value, Message: bareTime(m.key)})
 	}
 	return values{known: HasLatency, latency: n}, true
 }
@@ -182,7 +183,7 @@ func (b *builder) netem(a attribute) (v values) {
 		}
 	}
 	if len(others) > 0 {
-		b.note(Problem{Mistake: "netem_options", Line: a.line, Key: a.name, Value: strings.Join(others, " "),
+		b.note(diagnostic.Diagnostic{Mistake: "netem_options", Line: a.line, Key: a.name, RawValue: strings.Join(others, " "),
 			Message: "is ignored; only the netem options delay, loss and rate are read, with one value each"})
 	}
 	return v

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/shell"
 	"meshsim/netmodel/netfile/layout"
 )
@@ -24,7 +25,7 @@ func (b *builder) weigh(attributes []attribute) (there, back values) {
 			wired = true
 			continue
 		case b.meansDead(a, m.key):
-			b.note(Problem{Mistake: "dead", Line: a.line, Key: a.name, Value: a.value,
+			b.note(diagnostic.Diagnostic{Mistake: "dead", Line: a.line, Key: a.name, RawValue: a.value,
 				Message: "means that nothing arrives, so this entry adds no working link"})
 			there.dead = there.dead || m.side != fromTarget
 			back.dead = back.dead || m.side != fromSource
@@ -161,7 +162,7 @@ func (b *builder) noteOutranked(a, chosen attribute, k key) {
 
 // noteTwice notes the second of two different values of an attribute.
 func (b *builder) noteTwice(mistake string, a attribute) {
-	p := Problem{Mistake: mistake, Line: a.line, Key: a.name, Value: a.value, Message: "is given twice; using the first"}
+	p := diagnostic.Diagnostic{Mistake: mistake, Line: a.line, Key: a.name, RawValue: a.value, Message: "is given twice; using the first"}
 	for _, of := range []owner{ofNode, ofLink} {
 		if k := b.rules.Assume.of(of, a.name).key; k != unknown && k != descriptive {
 			p.Refusal = "is given twice, with different values; remove or rename one"
@@ -177,7 +178,7 @@ func (b *builder) passedOver(line int, name, chosen, what string) {
 		message = fmt.Sprintf("is ignored because %s also gives the %s (--assume %s overrides this)",
 			chosen, what, shell.Quote(chosen+"=comment"))
 	}
-	b.note(Problem{Mistake: "superseded", Line: line, Key: name, Message: message})
+	b.note(diagnostic.Diagnostic{Mistake: "superseded", Line: line, Key: name, Message: message})
 }
 
 // namesUnit reports whether the name of an attribute has a unit, as opposed to one that the user assumes.

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile/layout"
 	"meshsim/sim"
 )
@@ -106,7 +107,7 @@ func parsePing(b *builder, text string) {
 	for _, p := range parts {
 		var attributes []attribute
 		if mean := meanRoundTrip(p.text); mean != "" {
-			b.note(Problem{Mistake: "jitter", Line: p.line, Message: "using the mean round-trip time and ignoring jitter"})
+			b.note(diagnostic.Diagnostic{Mistake: "jitter", Line: p.line, Message: "using the mean round-trip time and ignoring jitter"})
 			attributes = append(attributes, attribute{"rtt", mean, p.line})
 		}
 		attributes = append(attributes, b.roundTripLoss(percentLost(p.text), p.line)...)
@@ -193,7 +194,7 @@ func (b *builder) roundTripLoss(percent string, line int) []attribute {
 	if err != nil || lost <= 0 || lost > 100 {
 		return nil
 	}
-	b.notes.Add("round trip loss", 1, Problem{Mistake: "round_trip_loss", Line: line, Message: "loss was measured over round trips; assuming equal loss in both directions"})
+	b.notes.Add("round trip loss", 1, diagnostic.Diagnostic{Mistake: "round_trip_loss", Line: line, Message: "loss was measured over round trips; assuming equal loss in both directions"})
 	one := float64(sim.One)
 	share := int64(math.Floor(float64(one*(1-math.Sqrt(1-lost/100))) + 0.5))
 	return []attribute{{"loss", fmt.Sprintf("%d.%07d%%", share/1e7, share%1e7), line}}

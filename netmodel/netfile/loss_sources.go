@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/shell"
 )
 
@@ -151,6 +152,6 @@ func (b *builder) noteTwoLosses(line int, first, second *given) {
 		}
 		message := fmt.Sprintf("is used instead of %s, which %s (--assume %s overrides this)",
 			second.name, reason, shell.Quote(first.name+"=comment"))
-		b.note(Problem{Mistake: "superseded", Line: line, Key: first.name, Message: message})
+		b.note(diagnostic.Diagnostic{Mistake: "superseded", Line: line, Key: first.name, Message: message})
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile/layout"
 )
 
@@ -44,7 +45,7 @@ func parseMatrix(b *builder, text string) bool {
 	}
 	if title := m.foreignTitle(t); title != "" && b.rules.Assume.layout != "matrix" {
 		why := fmt.Sprintf("is a matrix of %q, but a matrix must hold latencies", shorten(title))
-		b.note(Problem{Mistake: "other_measure", Guess: "latency", Line: 1, Message: why,
+		b.note(diagnostic.Diagnostic{Mistake: "other_measure", Guess: "latency", Line: 1, Message: why,
 			Refusal: why + "; list the links in rows instead (--assume layout=matrix confirms latencies)"})
 	}
 	b.readMatrix(m, t)
@@ -110,12 +111,12 @@ func (b *builder) cell(a attribute, text string) (v values, measured bool) {
 	}
 	if text[0] == '-' && b.meanings.find(ofLink, a.name).key != rssi || text[0] == '0' {
 		if n, _, problem := timeQuantity.scaled(b.decimal.plain(text), 1e9); text[0] == '-' || n == 0 && problem == "" {
-			b.note(Problem{Mistake: "zero_cells", Line: a.line, Message: "assuming that 0 or less means no link, as in an adjacency matrix"})
+			b.note(diagnostic.Diagnostic{Mistake: "zero_cells", Line: a.line, Message: "assuming that 0 or less means no link, as in an adjacency matrix"})
 			return v, false
 		}
 	}
 	if len(text) >= 4 && strings.Trim(text, "9") == "" {
-		b.note(Problem{Mistake: "large_cells", Line: a.line, Message: "reading " + shorten(text) + " as a measurement; if it means no link, leave the cell empty"})
+		b.note(diagnostic.Diagnostic{Mistake: "large_cells", Line: a.line, Message: "reading " + shorten(text) + " as a measurement; if it means no link, leave the cell empty"})
 	}
 	v, _ = b.weigh([]attribute{a})
 	return v, v.dead || v.known&(HasLatency|hasLevel) != 0
@@ -142,7 +143,7 @@ func (b *builder) matrix(m matrix, name string, rows func(yield func(line int, c
 			columns = ids // they are called otherwise, such as "to Rome"
 		}
 	}
-	b.notes.Add("matrix", 1, Problem{Mistake: "assumed_matrix", Line: m.first, Message: fmt.Sprintf("assuming a matrix of %s between %d nodes, with sources in rows and targets in columns", name, m.size)})
+	b.notes.Add("matrix", 1, diagnostic.Diagnostic{Mistake: "assumed_matrix", Line: m.first, Message: fmt.Sprintf("assuming a matrix of %s between %d nodes, with sources in rows and targets in columns", name, m.size)})
 	i, above, below := 0, false, false // of the diagonal, there are values
 	rows(func(line int, cells []string) bool {
 		for k, text := range cells[:min(len(cells), len(columns))] {
@@ -162,7 +163,7 @@ func (b *builder) matrix(m matrix, name string, rows func(yield func(line int, c
 		return i < m.size
 	})
 	if above != below {
-		b.note(Problem{Mistake: "half_matrix", Line: m.first, Message: "only half of the matrix has values; using them for both directions"})
+		b.note(diagnostic.Diagnostic{Mistake: "half_matrix", Line: m.first, Message: "only half of the matrix has values; using them for both directions"})
 		for e := range b.edges.all() {
 			e.way = bothWays
 		}

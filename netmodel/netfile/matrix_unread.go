@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/shell"
 )
 
@@ -69,13 +70,13 @@ func (t *Table) labelsFrom(line int) map[string]bool {
 }
 
 // unread returns the note on the first row below a matrix that has numbers, or else on the first such column without
-// a row. It returns a zero Problem if the matrix has all numbers of its table.
-func (b *builder) unread(m matrix, t *Table) Problem {
+// a row. It returns a zero Diagnostic if the matrix has all numbers of its table.
+func (b *builder) unread(m matrix, t *Table) diagnostic.Diagnostic {
 	isLabel := t.labelsFrom(m.first)
 	if m.label == 0 || !slices.ContainsFunc(m.above, func(name string) bool { return isLabel[name] }) {
-		return Problem{} // Rows and columns are matched by position.
+		return diagnostic.Diagnostic{} // Rows and columns are matched by position.
 	}
-	var footnote Problem
+	var footnote diagnostic.Diagnostic
 	rows, end := 0, 0 // end is the line below the matrix
 	for row := range t.all() {
 		if row.Line < m.first || len(row.Cells) == 0 {
@@ -95,8 +96,8 @@ func (b *builder) unread(m matrix, t *Table) Problem {
 	return cmp.Or(b.unreadColumn(m, t, end), footnote)
 }
 
-// unreadRow returns the note on a row below the matrix, or a zero Problem if it has no measurements.
-func (b *builder) unreadRow(m matrix, row Row, isLabel map[string]bool, end int) Problem {
+// unreadRow returns the note on a row below the matrix, or a zero Diagnostic if it has no measurements.
+func (b *builder) unreadRow(m matrix, row Row, isLabel map[string]bool, end int) diagnostic.Diagnostic {
 	name, numbers := row.Cells[0], 0
 	for _, cell := range row.Cells[1:] {
 		if b.holdsNumber(cell) {
@@ -104,7 +105,7 @@ func (b *builder) unreadRow(m matrix, row Row, isLabel map[string]bool, end int)
 		}
 	}
 	if numbers == 0 || b.isBesideMatrix(name) {
-		return Problem{}
+		return diagnostic.Diagnostic{}
 	}
 	hasColumn := name != "" && slices.Contains(m.above, name)
 	withoutRow := slices.IndexFunc(m.above, func(above string) bool { return above != "" && !isLabel[above] })
@@ -126,9 +127,9 @@ func (b *builder) unreadRow(m matrix, row Row, isLabel map[string]bool, end int)
 	return p
 }
 
-// unreadColumn returns the note on the first number in a column that isn't read, or a zero Problem.
+// unreadColumn returns the note on the first number in a column that isn't read, or a zero Diagnostic.
 // end is the line below the matrix, or 0.
-func (b *builder) unreadColumn(m matrix, t *Table, end int) Problem {
+func (b *builder) unreadColumn(m matrix, t *Table, end int) diagnostic.Diagnostic {
 	isRead := make([]bool, len(m.above))
 	for _, name := range m.names {
 		if k := slices.Index(m.above, name); k >= 0 {
@@ -149,7 +150,7 @@ func (b *builder) unreadColumn(m matrix, t *Table, end int) Problem {
 			}
 		}
 	}
-	return Problem{}
+	return diagnostic.Diagnostic{}
 }
 
 // whyUnread explains why the column at a place isn't read.

@@ -3,6 +3,7 @@ package netfile
 import (
 	"cmp"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/shell"
 	"meshsim/sim"
 )
@@ -26,7 +27,7 @@ func (b *builder) timed() bool { return len(b.timeTitles) > 0 }
 // noteTimeColumn warns even if no row repeats, because the user may have meant a schedule or a latency.
 func (b *builder) noteTimeColumn(a attribute) {
 	const message = "only marks repeated rows as measurements to average; links don't change over time"
-	b.notes.Add("time column", 0, Problem{Mistake: "time_column", Line: a.line, Key: a.name, Message: message})
+	b.notes.Add("time column", 0, diagnostic.Diagnostic{Mistake: "time_column", Line: a.line, Key: a.name, Message: message})
 }
 
 // runningMean uses floats, because the sum of a long log could overflow an integer.
@@ -67,7 +68,7 @@ func (b *builder) average(index int32, row *Link) {
 		for _, title := range b.timeTitles {
 			message += "--assume " + shell.Quote(title+"=comment") + " "
 		}
-		b.note(Problem{Mistake: "repeated_measurements", Line: row.Line, Message: message + "reads parallel links instead)"})
+		b.note(diagnostic.Diagnostic{Mistake: "repeated_measurements", Line: row.Line, Message: message + "reads parallel links instead)"})
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/sim"
 )
 
@@ -42,7 +43,7 @@ func (b *builder) noteUnknownMedium(a attribute) {
 		return
 	}
 	if text, _ := a.text(); text != "" && !isMedium(text) && wayOfWord(text, false) == asGraph {
-		b.note(Problem{Mistake: "unknown_medium", Guess: strings.Clone(shorten(text)), Line: a.line, Key: a.name, Value: a.value,
+		b.note(diagnostic.Diagnostic{Mistake: "unknown_medium", Guess: strings.Clone(shorten(text)), Line: a.line, Key: a.name, RawValue: a.value,
 			Message: "is no known medium; assuming a radio link, unless it has wired = true"})
 	}
 }
@@ -112,7 +113,7 @@ func (b *builder) noteMixedMedia() {
 	}
 	for _, e := range replacing {
 		b.at = place{b.network.Edges, int(e.entry)}
-		b.note(Problem{Mistake: "two_media", Line: int(e.line),
+		b.note(diagnostic.Diagnostic{Mistake: "two_media", Line: int(e.line),
 			Message: "the opposite entry is a wire, but this one isn't; assuming that they are the two directions " +
 				"of one link (if they are parallel links, give them direction = both)"})
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/mobility"
 )
 
@@ -88,7 +89,7 @@ func TestOneTrackOrSeveral(t *testing.T) {
 		{"a fixed node", "kite_id", ",0,0,a\n20,20,0,b\n30,30,0,b\n", "a b", "HEADER names the nodes"},
 	} {
 		for header := range strings.FieldsSeq(c.headers) {
-			var problems []Problem
+			var problems []diagnostic.Diagnostic
 			var ids []string
 			for _, n := range ParseMovement("time,x,y,"+header+"\n"+c.rows, testRules(9, 0, &problems)) {
 				ids = append(ids, n.ID)

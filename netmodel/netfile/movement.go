@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/width"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
 	"meshsim/netmodel/mobility"
 	"meshsim/netmodel/netfile/calendar"
@@ -136,7 +137,7 @@ func (r *locator) follow(node int, points []waypoint, measured bool) {
 	n.First, n.Last, n.Fixed = first.T, points[len(points)-1].T, len(points) == 1 && first.T == 0 && !r.vehicles
 	if first.T > 0 && !r.rules.Absences {
 		message := fmt.Sprintf("%s has no position before %s; it waits at its first position", n.ID, time.Duration(first.T))
-		r.notes.Add("late", 1, Problem{Mistake: "late_start", Line: first.line, Message: message})
+		r.notes.Add("late", 1, diagnostic.Diagnostic{Mistake: "late_start", Line: first.line, Message: message})
 	}
 	r.noteGaps(n.ID, points, measured)
 	n.Track = append(make(mobility.Track, 0, len(points)), first.Point)
@@ -148,7 +149,7 @@ func (r *locator) follow(node int, points []waypoint, measured bool) {
 			n.Track = append(n.Track, p.Point)
 			r.noteStep(p.T - last.T)
 		} else if p.Point != last && measured {
-			r.note(Problem{Mistake: "same_time", Line: p.line, Message: "has the same time as another position of its node; skipped"})
+			r.note(diagnostic.Diagnostic{Mistake: "same_time", Line: p.line, Message: "has the same time as another position of its node; skipped"})
 		} else if p.Point != last {
 			r.problem(p.line, "", nil, "%s already has another position at %s, on line %d; a node can't jump", n.ID, time.Duration(p.T), points[i-1].line)
 			return
@@ -214,7 +215,7 @@ func (r *locator) angle(a attribute, limit float64) (n int64, ok bool) {
 // heights notes that a file has a third coordinate, unless its value is 0.
 func (r *locator) heights(a attribute) {
 	if v, err := strconv.ParseFloat(r.number(a), 64); err != nil || v != 0 {
-		r.notes.Add("heights", 0, Problem{Mistake: "heights", Line: a.line, Message: "has heights, which are ignored; distances are measured in the plane"})
+		r.notes.Add("heights", 0, diagnostic.Diagnostic{Mistake: "heights", Line: a.line, Message: "has heights, which are ignored; distances are measured in the plane"})
 	}
 }
 

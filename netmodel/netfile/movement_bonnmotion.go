@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/mobility"
 	"meshsim/netmodel/netfile/layout"
 )
@@ -50,7 +51,7 @@ func (r *locator) bonnMotion(text string) {
 		}
 	}
 	if ambiguous {
-		r.note(Problem{Mistake: "assumed_waypoints", Line: 1, Message: "assuming waypoints of t x y; if they are t x y z, add the first line #3D"})
+		r.note(diagnostic.Diagnostic{Mistake: "assumed_waypoints", Line: 1, Message: "assuming waypoints of t x y; if they are t x y z, add the first line #3D"})
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/mobility"
 )
 
@@ -38,7 +39,7 @@ func (r *locator) noteGaps(id string, points []waypoint, measured bool) {
 	for i, p := range points[1:] {
 		from := points[i]
 		if distance := math.Hypot(float64(p.X-from.X), float64(p.Y-from.Y)); p.T-from.T > gapSteps*median && distance > noise {
-			r.notes.Add("gaps", 1, Problem{Mistake: "gaps", Line: p.line, Message: fmt.Sprintf(
+			r.notes.Add("gaps", 1, diagnostic.Diagnostic{Mistake: "gaps", Line: p.line, Message: fmt.Sprintf(
 				"%s reappears %.0f m away after %v without a record; %s", id, distance/metre, time.Duration(p.T-from.T), acrossGap)})
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
 	"meshsim/netmodel/mobility"
 	"meshsim/netmodel/netfile/layout"
@@ -145,14 +146,14 @@ func (r *sheetReader) findHeader(s sheet, moving bool) {
 	case r.Header == nil && r.width == 4 && moving:
 		r.Header, r.Problem = []string{"time", "node", "x", "y"}, nil
 		r.Places, _ = places(r.Columns, r.Header, &r.rules.Assume)
-		r.Notes = []Problem{{Mistake: "no_header", Line: r.from, Message: "has no header; assuming the columns time,node,x,y"}}
+		r.Notes = []diagnostic.Diagnostic{{Mistake: "no_header", Line: r.from, Message: "has no header; assuming the columns time,node,x,y"}}
 		r.guessed = true
 	case r.Header == nil:
-		r.Problem = &Problem{Line: r.from, Message: "has no header, so its numbers may be metres or degrees; " +
+		r.Problem = &diagnostic.Diagnostic{Line: r.from, Message: "has no header, so its numbers may be metres or degrees; " +
 			"add the header name,x,y, name,lat,lon or time,node,x,y (or use --assume columns=name,x,y)"}
 	case r.Problem == nil || r.Problem.Key == r.Columns[eastColumn].Name || r.Problem.Key == r.Columns[northColumn].Name:
 		missing := r.Columns[slices.Index(r.Places, -1)].Name
-		r.Problem = &Problem{Line: max(1, r.from-1), Key: missing, Message: "is missing; allowed: name,x,y or name,lat,lon, and time if nodes move"}
+		r.Problem = &diagnostic.Diagnostic{Line: max(1, r.from-1), Key: missing, Message: "is missing; allowed: name,x,y or name,lat,lon, and time if nodes move"}
 	}
 }
 
@@ -332,7 +333,7 @@ func (r *sheetReader) makeTracks(moving bool) {
 // checkSense looks for a table that was read in the wrong way.
 func (r *sheetReader) checkSense() {
 	if r.bare && looksLikeDegrees(r.points, r.rules.Range) {
-		r.note(Problem{Mistake: "degrees", Line: max(1, r.from-1), Message: "x and y look like degrees, but bare numbers are metres; " +
+		r.note(diagnostic.Diagnostic{Mistake: "degrees", Line: max(1, r.from-1), Message: "x and y look like degrees, but bare numbers are metres; " +
 			"for degrees, use --assume x=lon --assume y=lat, and for metres, --assume x=m"})
 	}
 	if !r.guessed {

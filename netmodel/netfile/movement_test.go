@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/mobility"
 )
 
@@ -40,9 +41,9 @@ type locatedParser func(string, Rules) []Located
 
 // readLocated returns the nodes of a text in metres or degrees, and its problems.
 func readLocated(parse locatedParser, text string, assume ...string) (nodes, problems string) {
-	var found []Problem
+	var found []diagnostic.Diagnostic
 	rules := testRules(3, 0, &found)
-	rules.Assume, _, _ = ParseAssumptions(assume)
+	rules.Assume, _, _ = ParseAssumptions(assume, nil)
 	var all []string
 	for _, n := range parse(textOf(text, &rules), rules) {
 		s := n.ID + ":"
@@ -226,7 +227,7 @@ func fuzzLocated(f *testing.F, parse locatedParser, seeds ...string) {
 		f.Add([]byte(seed[:len(seed)*2/3]))
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		var problems []Problem
+		var problems []diagnostic.Diagnostic
 		text, _ := Text(data, nil)
 		nodes := parse(text, testRules(200, 0, &problems))
 		ContentsOf(CSV, text, Assumptions{})

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile/calendar"
 	"meshsim/netmodel/netfile/layout"
 )
@@ -92,7 +93,7 @@ func (r *locator) readDevices(columns string, devices []device) {
 		id, _ := NodeID(d.name)
 		if seen[id] {
 			d.name = taken.Unique(id)
-			r.notes.Add("namesakes", 1, Problem{Mistake: "namesakes", Line: d.line, Message: layout.Renamed(id, d.name)})
+			r.notes.Add("namesakes", 1, diagnostic.Diagnostic{Mistake: "namesakes", Line: d.line, Message: layout.Renamed(id, d.name)})
 		}
 		seen[id] = true
 		for _, row := range d.rows {
@@ -132,7 +133,7 @@ func (r *locator) gpx(text string) {
 			add(e, "track", track)
 			track = nil
 		case "rte":
-			r.notes.Add("routes", 1, Problem{Mistake: "planned_route", Line: e.line, Message: "is a planned route, not a recorded track; ignored"})
+			r.notes.Add("routes", 1, diagnostic.Diagnostic{Mistake: "planned_route", Line: e.line, Message: "is a planned route, not a recorded track; ignored"})
 		case "ele":
 			r.heights(attribute{"ele", v[""], e.line})
 		}
@@ -141,7 +142,7 @@ func (r *locator) gpx(text string) {
 		r.readDevices("name time lat lon", devices)
 	}
 	if resumedAt > 0 { // GPX starts a segment when reception was lost, however briefly
-		r.notes.Add("gaps", 0, Problem{Mistake: "gaps", Line: resumedAt, Message: "starts a new segment of its track; " + acrossGap})
+		r.notes.Add("gaps", 0, diagnostic.Diagnostic{Mistake: "gaps", Line: resumedAt, Message: "starts a new segment of its track; " + acrossGap})
 	}
 }
 

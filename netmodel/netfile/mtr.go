@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 var (
@@ -75,7 +77,7 @@ func (b *builder) appendHop(hops []hop, h hop, columns, cells []string) []hop {
 	var timed bool
 	h.loss, _ = number("Loss%")
 	if h.time, timed = number("Avg"); !timed {
-		b.note(Problem{Mistake: "incomplete_hop", Line: h.line, Message: "is an incomplete hop line; skipped"})
+		b.note(diagnostic.Diagnostic{Mistake: "incomplete_hop", Line: h.line, Message: "is an incomplete hop line; skipped"})
 		return hops
 	}
 	return append(hops, h)
@@ -115,12 +117,12 @@ func (b *builder) path(source string, hops []hop) {
 	silent := func(h hop) bool { return h.host == "???" || h.loss >= 100 }
 	if n := len(hops); n > 0 {
 		if hops = slices.DeleteFunc(slices.Clone(hops), silent); len(hops) < n {
-			b.notes.Add("silent", n-len(hops), Problem{Mistake: "silent_hop", Line: 1, Message: "a hop did not respond; skipped"})
+			b.notes.Add("silent", n-len(hops), diagnostic.Diagnostic{Mistake: "silent_hop", Line: 1, Message: "a hop did not respond; skipped"})
 		}
 	}
 	for i := len(hops) - 2; i >= 0; i-- {
 		if hops[i].loss > hops[i+1].loss || hops[i].time > hops[i+1].time {
-			b.note(Problem{Mistake: "slow_hop", Line: hops[i].line, Message: "a hop has more latency or loss than a later hop; using the later hop's values"})
+			b.note(diagnostic.Diagnostic{Mistake: "slow_hop", Line: hops[i].line, Message: "a hop has more latency or loss than a later hop; using the later hop's values"})
 		}
 		hops[i].loss, hops[i].time = min(hops[i].loss, hops[i+1].loss), min(hops[i].time, hops[i+1].time)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
 	"meshsim/sim"
 )
@@ -177,26 +178,6 @@ const (
 	HasRSSI // the level that was measured at the receiver
 )
 
-// Problem is one thing that is wrong with a file.
-type Problem struct {
-	Line    int    // from 1
-	Key     string // of an attribute, an entry such as links[17], or both; or ""
-	Value   any    // of Key: a string, a Bare word, or nil
-	Message string
-	Warning bool // the rest of the file serves all the same
-
-	// Refusal is set if a warning is about a value that was guessed or dropped. It replaces Message in the error that
-	// the caller makes of such a warning, unless the user has accepted it.
-	Refusal string
-
-	// Mistake is the word for a warning's kind in its name. With a colon, it also replaces Key there.
-	Mistake string
-	// Guess is the reading that the file's data decided, such as "percent", or "". It ends the warning's exact name.
-	Guess string
-	// Parts is nil unless the warning sums up several kinds or columns, or unknown attributes. It then has one for each.
-	Parts *[]Problem
-}
-
 // Bare is a value that stood without quotes.
 type Bare string
 
@@ -240,7 +221,7 @@ type Rules struct {
 	Absences bool            // nodes will be absent before their first records
 
 	// Report takes each problem as it is found; false ends the reading.
-	Report func(Problem) bool
+	Report func(diagnostic.Diagnostic) bool
 
 	// Label is a label as it is kept, and what is to be said of that, or ""; nil
 	// keeps all.

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
 	"meshsim/report/draw"
 )
@@ -149,7 +150,7 @@ func TestPlaces(t *testing.T) {
 	network, problems = parse(JSON, []byte(`{"nodes":[{"id":"a","x":3,"y":3},{"id":"b","lat":2},{"id":"c","Latitude":"NaN","Longitude":"NaN"}]}`), 100, 100)
 	assert.Equal(t, netmodel.Place{Kind: netmodel.InSquare}, network.Nodes[0].Place, "alone in its plane")
 	require.Len(t, problems, 1)
-	assert.Equal(t, Problem{Line: 1, Key: "nodes[1].lat", Value: Bare("2"), Message: "has no matching longitude; ignored", Warning: true, Mistake: "half_position"}, problems[0])
+	assert.Equal(t, diagnostic.Diagnostic{Line: 1, Key: "nodes[1].lat", RawValue: Bare("2"), Message: "has no matching longitude; ignored", Warning: true, Mistake: "half_position"}, problems[0])
 }
 
 // What the tools of this project draw as DOT or GraphML is read back as it was.

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/shell"
 	"meshsim/internal/text/warnname"
 	"meshsim/netmodel/netfile/layout"
@@ -22,7 +23,7 @@ type Notes struct {
 
 // note is a sort of notes: the first of them, and how many there are.
 type note struct {
-	Problem
+	diagnostic.Diagnostic
 	count    int
 	names    []string // of attributes that are not known
 	parts    *Notes   // the same notes by column, kind of mistake and guess; nil in a part
@@ -34,7 +35,7 @@ type note struct {
 const maxParts = 1000
 
 // Add counts a note; the first of its sort is told.
-func (n *Notes) Add(sort string, count int, p Problem) *note {
+func (n *Notes) Add(sort string, count int, p diagnostic.Diagnostic) *note {
 	found := n.count(sort, count, p)
 	if found.parts == nil {
 		found.parts = &Notes{}
@@ -44,7 +45,7 @@ func (n *Notes) Add(sort string, count int, p Problem) *note {
 }
 
 // countPart counts a note under its exact name.
-func (n *Notes) countPart(count int, p Problem) {
+func (n *Notes) countPart(count int, p diagnostic.Diagnostic) {
 	name := warnname.InFile(p.Key, p.Mistake)
 	if p.Guess != "" {
 		name = warnname.WithGuess(name, p.Guess)
@@ -54,19 +55,19 @@ func (n *Notes) countPart(count int, p Problem) {
 	}
 }
 
-func (n *Notes) count(sort string, count int, p Problem) *note {
+func (n *Notes) count(sort string, count int, p diagnostic.Diagnostic) *note {
 	found := n.by[sort]
 	if found == nil {
 		if n.by == nil {
 			n.by = map[string]*note{}
 		}
 		p.Warning = true
-		found = &note{Problem: p}
+		found = &note{Diagnostic: p}
 		n.by[sort] = found
 		n.order = append(n.order, sort)
 	}
 	if found.Refusal == "" && p.Refusal != "" {
-		found.Problem = p
+		found.Diagnostic = p
 		found.Warning = true
 	}
 	found.count += count
@@ -74,10 +75,10 @@ func (n *Notes) count(sort string, count int, p Problem) *note {
 }
 
 // All are the notes, ready to be told.
-func (n *Notes) All() (problems []Problem) {
+func (n *Notes) All() (problems []diagnostic.Diagnostic) {
 	for _, sort := range n.order {
 		found := n.by[sort]
-		p := found.Problem
+		p := found.Diagnostic
 		switch {
 		case len(found.names)+len(found.statuses.order) > 0:
 			p = found.unknowns(sort)
@@ -98,12 +99,12 @@ func (n *Notes) All() (problems []Problem) {
 
 // unknowns returns the warning about all unknown attributes and statuses. They make one warning without a key,
 // because stored lists in allow_warnings count them as one.
-func (n *note) unknowns(of string) Problem {
-	var parts []Problem
+func (n *note) unknowns(of string) diagnostic.Diagnostic {
+	var parts []diagnostic.Diagnostic
 	var texts []string
 	mistake := map[string]string{"link": ":unknown", "node": ":unknown_for_nodes"}[of]
 	for _, name := range n.names {
-		parts = append(parts, Problem{Mistake: name + mistake, Line: n.Line, Message: listed([]string{name}, of), Warning: true})
+		parts = append(parts, diagnostic.Diagnostic{Mistake: name + mistake, Line: n.Line, Message: listed([]string{name}, of), Warning: true})
 	}
 	if n.names != nil {
 		texts = append(texts, listed(n.names, of))
@@ -114,7 +115,7 @@ func (n *note) unknowns(of string) Problem {
 			texts = append(texts, status.Message)
 		}
 	}
-	return Problem{Mistake: "unknown", Line: n.Line, Message: strings.Join(texts, "; "), Warning: true, Parts: &parts}
+	return diagnostic.Diagnostic{Mistake: "unknown", Line: n.Line, Message: strings.Join(texts, "; "), Warning: true, Parts: &parts}
 }
 
 // asCauses formats the notes for the end of an error, because the warnings of a refused file aren't shown.
@@ -168,10 +169,10 @@ func assumeHint(name string) string {
 }
 
 // note counts what the network can do without, by its message.
-func (b *builder) note(p Problem) { b.notes.Add(p.Message, 1, b.keyed(p)) }
+func (b *builder) note(p diagnostic.Diagnostic) { b.notes.Add(p.Message, 1, b.keyed(p)) }
 
 // keyed gives a problem the place that is read.
-func (b *builder) keyed(p Problem) Problem {
+func (b *builder) keyed(p diagnostic.Diagnostic) diagnostic.Diagnostic {
 	p.Key = b.at.key(p.Key)
 	return p
 }
@@ -180,7 +181,7 @@ func (b *builder) keyed(p Problem) Problem {
 func (b *builder) strange(of owner, a attribute) {
 	sort := [2]string{ofNode: "node", ofLink: "link"}[of]
 	const most = 1000
-	found := b.notes.count(sort, 1, Problem{Line: a.line})
+	found := b.notes.count(sort, 1, diagnostic.Diagnostic{Line: a.line})
 	if len(found.names) < most && !slices.Contains(found.names, a.name) {
 		found.names = append(found.names, strings.Clone(a.name))
 	}
@@ -196,13 +197,13 @@ func (b *builder) noteStatus(a attribute, state layout.State) {
 	if p.Refusal != "" {
 		p.Refusal = fmt.Sprintf("the status %q %s", shorten(status), p.Refusal)
 	}
-	b.notes.count("link", 1, Problem{Line: a.line}).statuses.countPart(1, p)
+	b.notes.count("link", 1, diagnostic.Diagnostic{Line: a.line}).statuses.countPart(1, p)
 }
 
 // StatusNote returns the warning about a status that is off or unknown. Stored names accept both with one mistake.
-func StatusNote(state layout.State, status string) Problem {
+func StatusNote(state layout.State, status string) diagnostic.Diagnostic {
 	shown := strings.Clone(shorten(status))
-	p := Problem{Mistake: "unknown_value", Guess: cmp.Or(shown, "no_text")}
+	p := diagnostic.Diagnostic{Mistake: "unknown_value", Guess: cmp.Or(shown, "no_text")}
 	switch {
 	case state == layout.Off:
 		p.Guess = "switched_off"
@@ -229,7 +230,7 @@ func (n *Notes) Alike(ids []string, line func(id string) int) {
 // alike is Alike for all nodes but those that are linked to each other.
 func (n *Notes) alike(ids []string, links iter.Seq[[2]int], line func(id string) int) {
 	layout.Alike(ids, links, line, func(mistake string, line int, message string) {
-		n.Add(mistake, 1, Problem{Mistake: mistake, Line: line, Message: message})
+		n.Add(mistake, 1, diagnostic.Diagnostic{Mistake: mistake, Line: line, Message: message})
 	})
 }
 
@@ -250,10 +251,10 @@ func (b *builder) linkedPairs(yield func([2]int) bool) {
 // furtherGraph notes that a file has more than one graph: several dumps of a mesh, say.
 func (b *builder) furtherGraph(line int) {
 	b.at = place{}
-	b.notes.Add("graphs", 1, Problem{Mistake: "further_graphs", Line: line, Message: "has more than one graph; reading only the first"})
+	b.notes.Add("graphs", 1, diagnostic.Diagnostic{Mistake: "further_graphs", Line: line, Message: "has more than one graph; reading only the first"})
 }
 
 // furtherDocument notes that a JSON or YAML file has more than one document.
 func (b *builder) furtherDocument(line int) {
-	b.notes.Add("graphs", 1, Problem{Mistake: "further_graphs", Line: line, Message: "the file has several documents; reading only the first network"})
+	b.notes.Add("graphs", 1, diagnostic.Diagnostic{Mistake: "further_graphs", Line: line, Message: "the file has several documents; reading only the first network"})
 }

@@ -3,6 +3,8 @@ package netfile
 import (
 	"slices"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 // This file decides whether opposite records in JSON or YAML are the two directions of one link.
@@ -88,7 +90,7 @@ func (b *builder) pairHalves() {
 		b.pair(single) // Each end of a link may have its own word for the medium.
 	case example != nil:
 		b.at = place{b.network.Edges, int(example.entry)}
-		b.note(Problem{Mistake: "opposite_records", Line: int(example.line),
+		b.note(diagnostic.Diagnostic{Mistake: "opposite_records", Line: int(example.line),
 			Message: "has an opposite record with other values; assuming that they are the two directions " +
 				`of one link (if they are parallel links, add "directed": false; otherwise allow this warning)`})
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
 )
 
@@ -46,7 +47,7 @@ func (b *builder) places() {
 		for i := range b.network.Nodes {
 			if onEarth(b.network.Nodes[i]) {
 				b.network.Nodes[i].Place = netmodel.Place{}
-				b.notes.Add("places", 1, Problem{Mistake: "not_degrees", Line: 1, Message: "the latitudes and longitudes in this file are not in degrees; ignoring all positions"})
+				b.notes.Add("places", 1, diagnostic.Diagnostic{Mistake: "not_degrees", Line: 1, Message: "the latitudes and longitudes in this file are not in degrees; ignoring all positions"})
 			}
 		}
 	}

@@ -1,6 +1,10 @@
 package netfile
 
-import "maps"
+import (
+	"maps"
+
+	"meshsim/internal/diagnostic"
+)
 
 // The scale of a column decides which of its values count, but only the whole column reveals it. This file therefore
 // reads a file again if it has found a better guess.
@@ -51,7 +55,7 @@ func (b *builder) endPreview() {
 // readAgain repeats a complete reading with other guesses. It doesn't report the same problems again.
 func (b *builder) readAgain(as Format, text string, found guesses) *builder {
 	again := b.restarted(found)
-	again.rules.Report = func(Problem) bool { return true }
+	again.rules.Report = func(diagnostic.Diagnostic) bool { return true }
 	as.read(again, text)
 	again.rules.Report = b.rules.Report
 	again.noteUnconfirmedUnits(b.evidence)

@@ -3,6 +3,8 @@ package netfile
 import (
 	"regexp"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 // rocketfuelLine matches a link between routers with names such as San+Jose,+CA4062. Their
@@ -30,7 +32,7 @@ func parseRocketfuel(b *builder, text string) {
 	} else if len(columns) == 0 && b.rules.NamedLatencies {
 		value = "latency_ms"
 	} else {
-		b.note(Problem{Mistake: "weights", Line: 1, Message: "is a Rocketfuel map whose numbers may be routing weights, so they are skipped (--assume columns=source,target,latency reads them as latencies)"})
+		b.note(diagnostic.Diagnostic{Mistake: "weights", Line: 1, Message: "is a Rocketfuel map whose numbers may be routing weights, so they are skipped (--assume columns=source,target,latency reads them as latencies)"})
 	}
 	listed := map[[2]string]bool{}
 	for row := range (&Table{text: text}).words() {

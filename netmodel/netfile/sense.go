@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
 	"meshsim/netmodel/mobility"
 )
@@ -28,7 +29,7 @@ const (
 // noteUnplaced adds a node to the note on one reason.
 func (b *builder) noteUnplaced(mistake, name string, line int, reason string) {
 	const most = 8
-	n, name := b.notes.Add(reason, 0, Problem{Mistake: mistake, Line: line}), cmp.Or(shorten(printable(name)), "(no name)")
+	n, name := b.notes.Add(reason, 0, diagnostic.Diagnostic{Mistake: mistake, Line: line}), cmp.Or(shorten(printable(name)), "(no name)")
 	if len(n.listed) > most || slices.Contains(n.listed, name) {
 		return
 	}
@@ -41,7 +42,7 @@ func (b *builder) noteUnplaced(mistake, name string, line int, reason string) {
 // doubt refuses a file, unless the rules are lenient.
 func (b *builder) doubt(mistake string, line int, message string) {
 	if b.rules.Lenient {
-		b.note(Problem{Mistake: mistake, Line: line, Message: message, Refusal: message})
+		b.note(diagnostic.Diagnostic{Mistake: mistake, Line: line, Message: message, Refusal: message})
 	} else {
 		b.stop(line, "%s", message)
 	}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 // Keys are the keys of a scenario's table, such as [[node]], that columns of the same names set.
@@ -74,7 +76,7 @@ func (k *Keys) find(header string) keyColumn {
 }
 
 // set adds the value of a cell to s. The first value of a key counts.
-func (c keyColumn) set(s *Settings, a attribute, decimal Decimal, note func(Problem)) {
+func (c keyColumn) set(s *Settings, a attribute, decimal Decimal, note func(diagnostic.Diagnostic)) {
 	text := strings.Join(strings.Fields(decimal.plain(ascii(a))), " ")
 	if IsNothing(text) {
 		return
@@ -117,7 +119,7 @@ func (t *Table) AddKeys(keys *Keys, assume *Assumptions) bool {
 }
 
 // Set adds a row's values in the columns of AddKeys to s. It passes the bad ones to note.
-func (t *Table) Set(s *Settings, row Row, note func(Problem)) {
+func (t *Table) Set(s *Settings, row Row, note func(diagnostic.Diagnostic)) {
 	for i, c := range t.keys {
 		column := len(t.Columns) - len(t.keys) + i
 		c.set(s, attribute{t.Columns[column].Name, t.cell(row, column), row.Line}, t.Decimal, note)

@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 // checkSharedNames refuses a table in which one name has several ids at once. Consecutive ids are trips of one device.
@@ -68,7 +70,7 @@ func (r *sheetReader) checkOneDevice() {
 // It works on a copy of the reader, so that problems are reported only once.
 func (r *sheetReader) asOneTrack() (track []waypoint, ok bool) {
 	rules, table := r.rules, *r.Table
-	rules.Report, rules.summary, table.Notes = func(Problem) bool { return true }, nil, nil
+	rules.Report, rules.summary, table.Notes = func(diagnostic.Diagnostic) bool { return true }, nil, nil
 	trial := &sheetReader{locator: &locator{builder: newBuilder(rules)}, Table: &table, onEarth: r.onEarth, untimed: map[int]int{}}
 	trial.decimal = r.decimal
 	trial.chooseUnits()

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"meshsim/internal/diagnostic"
 )
 
 // This file decides which column of a sheet identifies the nodes.
@@ -250,11 +252,11 @@ func (r *sheetReader) ambiguous(meaning string, places ...int) {
 }
 
 func (r *sheetReader) noteHeader(mistake, format string, args ...any) {
-	r.note(Problem{Mistake: mistake, Line: max(1, r.from-1), Message: fmt.Sprintf(format, args...)})
+	r.note(diagnostic.Diagnostic{Mistake: mistake, Line: max(1, r.from-1), Message: fmt.Sprintf(format, args...)})
 }
 
 // noteColumn warns that its cells have decided what a column means.
 func (r *sheetReader) noteColumn(mistake, header, meaning string) {
 	message := fmt.Sprintf("assuming that %[1]s %[2]s (--assume %[1]s=comment ignores it)", header, meaning)
-	r.note(Problem{Mistake: mistake, Guess: header, Line: max(1, r.from-1), Message: message})
+	r.note(diagnostic.Diagnostic{Mistake: mistake, Guess: header, Line: max(1, r.from-1), Message: message})
 }

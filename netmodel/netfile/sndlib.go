@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile/layout"
 )
 
@@ -85,7 +86,7 @@ func (r *sndlibReader) entry(section, text string, line int) {
 			r.edge(attribute{"source", l[1], line}, attribute{"target", l[2], line}, line, bothWays, r.capacity(l[3], strings.Fields(l[4]), line))
 		}
 	default:
-		r.note(Problem{Mistake: "skipped_section", Line: line, Message: "the entries of " + section + " are skipped"})
+		r.note(diagnostic.Diagnostic{Mistake: "skipped_section", Line: line, Message: "the entries of " + section + " are skipped"})
 	}
 }
 
@@ -100,15 +101,15 @@ func (r *sndlibReader) capacity(capacity string, modules []string, line int) []a
 			}
 		}
 		if math.IsInf(smallest, 1) {
-			r.note(Problem{Mistake: "no_capacity", Line: line, Message: "the link has no capacity and no modules; using the default bandwidth"})
+			r.note(diagnostic.Diagnostic{Mistake: "no_capacity", Line: line, Message: "the link has no capacity and no modules; using the default bandwidth"})
 			return nil
 		}
-		r.note(Problem{Mistake: "smallest_module", Line: line, Message: "the link has no pre-installed capacity; using its smallest module"})
+		r.note(diagnostic.Diagnostic{Mistake: "smallest_module", Line: line, Message: "the link has no pre-installed capacity; using its smallest module"})
 	}
 	unit := cmp.Or(r.rules.Assume.units[bandwidth], r.unit)
 	if unit == "" {
 		unit = "Mbit/s"
-		r.note(Problem{Mistake: "no_unit", Line: line,
+		r.note(diagnostic.Diagnostic{Mistake: "no_unit", Line: line,
 			Message: "the capacity has no unit; assuming Mbit/s (--assume bandwidth=kbit/s overrides this)",
 			Refusal: "the capacity has no unit, so it may be in kbit/s, Mbit/s or Gbit/s; " +
 				"add unit = MBITPERSEC to the section META (--assume bandwidth=Mbit/s does the same)"})

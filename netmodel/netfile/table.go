@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile/calendar"
 )
 
@@ -27,11 +28,11 @@ type Table struct {
 	Header  []string // as the file has it, "" for a column without; nil for none
 	Decimal Decimal  // how numbers are written
 	Places  []int    // of each of Columns in a row; −1 when it is missing
-	Notes   []Problem
+	Notes   []diagnostic.Diagnostic
 
 	notableHeader int // the line of a header that follows a title, or that the user's columns replace; otherwise 0
 
-	Problem *Problem // why there is no table
+	Problem *diagnostic.Diagnostic // why there is no table
 
 	suggest   func(string, []string) string
 	text      string
@@ -77,7 +78,7 @@ func (t *Table) noteCommentedRows() {
 	line := 0
 	for text := range strings.Lines(t.text) {
 		if line++; line >= t.from && text[0] == '#' && t.width > 1 && !strings.HasPrefix(text, "# ") && marksIn(text, t.separator) == t.width-1 {
-			notes.Add("comment", 1, Problem{Mistake: "comment", Line: line, Message: "begins with #; skipped as a comment (quote a name that begins with #)"})
+			notes.Add("comment", 1, diagnostic.Diagnostic{Mistake: "comment", Line: line, Message: "begins with #; skipped as a comment (quote a name that begins with #)"})
 		}
 	}
 	t.Notes = append(t.Notes, notes.All()...)
@@ -93,7 +94,7 @@ func readHeader(text string, columns []Column, assume *Assumptions, suggest func
 	names := assume.Columns
 	first := t.firstRows(maxHeaderRows)
 	if len(first) == 0 {
-		t.Problem = &Problem{Line: 1, Message: "is empty; allowed: a header with " + columnNames(columns)}
+		t.Problem = &diagnostic.Diagnostic{Line: 1, Message: "is empty; allowed: a header with " + columnNames(columns)}
 		return t
 	}
 	if len(names) > 0 {
@@ -158,14 +159,14 @@ func (t *Table) findHeader(first []Row, assume *Assumptions) {
 	}
 	for i, c := range t.Columns {
 		if c.Required && t.Places[i] < 0 {
-			t.Problem = &Problem{Line: row.Line, Key: c.Name, Message: "is missing; allowed: " + columnNames(t.Columns)}
+			t.Problem = &diagnostic.Diagnostic{Line: row.Line, Key: c.Name, Message: "is missing; allowed: " + columnNames(t.Columns)}
 			for _, cell := range row.Cells {
 				if problem := c.unknownUnit(cell); problem != "" {
-					t.Problem = &Problem{Line: row.Line, Key: cell, Message: problem}
+					t.Problem = &diagnostic.Diagnostic{Line: row.Line, Key: cell, Message: problem}
 					return
 				}
 				if like := t.suggest(cell, []string{c.Name}); like != "" {
-					t.Problem = &Problem{Line: row.Line, Key: cell, Message: "is not a column" + like + "; allowed: " + columnNames(t.Columns)}
+					t.Problem = &diagnostic.Diagnostic{Line: row.Line, Key: cell, Message: "is not a column" + like + "; allowed: " + columnNames(t.Columns)}
 				}
 			}
 			return
@@ -179,7 +180,7 @@ func (t *Table) misspelled(first Row) bool {
 	for _, cell := range first.Cells {
 		for _, c := range t.Columns {
 			if like := t.suggest(cell, []string{c.Name}); like != "" && c.Name != "" {
-				t.Problem = &Problem{Line: first.Line, Key: cell, Message: "is not a column" + like + "; allowed: " + columnNames(t.Columns)}
+				t.Problem = &diagnostic.Diagnostic{Line: first.Line, Key: cell, Message: "is not a column" + like + "; allowed: " + columnNames(t.Columns)}
 				return true
 			}
 		}
@@ -205,14 +206,14 @@ func (t *Table) withoutHeader(first []Row) {
 		t.Places = append(t.Places, place)
 	}
 	if len(row.Cells) < required || len(row.Cells) > len(t.Columns) {
-		t.Problem = &Problem{Line: row.Line, Message: "is not a header; allowed: " + columnNames(t.Columns)}
+		t.Problem = &diagnostic.Diagnostic{Line: row.Line, Message: "is not a header; allowed: " + columnNames(t.Columns)}
 		return
 	}
 	names := make([]string, len(row.Cells))
 	for i := range names {
 		names[i] = t.Columns[i].Name
 	}
-	t.Notes = append(t.Notes, Problem{Mistake: "no_header", Line: row.Line, Message: "has no header; assuming the columns " + strings.Join(names, ","), Warning: true})
+	t.Notes = append(t.Notes, diagnostic.Diagnostic{Mistake: "no_header", Line: row.Line, Message: "has no header; assuming the columns " + strings.Join(names, ","), Warning: true})
 }
 
 func columnNames(columns []Column) string {

@@ -11,6 +11,8 @@ import (
 	"golang.org/x/text/encoding"
 	utf "golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
+
+	"meshsim/internal/diagnostic"
 )
 
 // ByteOrderMark declares a file to be UTF-8, whatever encoding is assumed.
@@ -98,7 +100,7 @@ func NodeID(text string) (id string, bare bool) {
 
 func printable(text string) string {
 	if strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) }) {
-		text = strings.Join(strings.FieldsFunc(text, unprintable), " ")
+		text = strings.Join(strings.FieldsFunc(text, diagnostic.Unprintable), " ")
 		// At either end of a name, a joiner joins nothing and would make an invisible difference.
 		text = strings.TrimFunc(text, func(r rune) bool { return r == ' ' || unicode.Is(unicode.Join_Control, r) })
 	}
@@ -106,11 +108,6 @@ func printable(text string) string {
 		text = strings.ReplaceAll(text, "->", "→")
 	}
 	return strings.TrimSpace(text)
-}
-
-// unprintable is schema.Unprintable, which this package may not import.
-func unprintable(r rune) bool {
-	return !unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r) && (r < 0xE0020 || r > 0xE007F)
 }
 
 // bareNumber is the numbers of TOML, and those of other formats that begin or end

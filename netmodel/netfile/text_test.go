@@ -9,7 +9,7 @@ import (
 )
 
 func textAssuming(data string, words string) (string, *NotText) {
-	assume, _, _ := ParseAssumptions(strings.Fields(words))
+	assume, _, _ := ParseAssumptions(strings.Fields(words), nil)
 	return Text([]byte(data), assume.Encoding)
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile/calendar"
 	"meshsim/netmodel/netfile/layout"
 )
@@ -42,7 +43,7 @@ func (t *Table) Times(column, date int, assume *Assumptions) Times {
 
 // Timeline is Times for several columns of some rows. It returns the note on time zero, or on numbers that look
 // like dates, instead of adding it. The note's Line is 0 if there is none.
-func (t *Table) Timeline(rows iter.Seq[Row], date int, assume *Assumptions, columns ...int) (*calendar.Timeline, Problem) {
+func (t *Table) Timeline(rows iter.Seq[Row], date int, assume *Assumptions, columns ...int) (*calendar.Timeline, diagnostic.Diagnostic) {
 	assume.Use("dates")
 	cellOf := func(row Row, column int) calendar.Cell {
 		return calendar.Cell{Line: row.Line, Column: t.Columns[column].Name, Text: t.cell(row, column), Date: t.cell(row, date)}
@@ -70,7 +71,7 @@ func (t *Table) Timeline(rows iter.Seq[Row], date int, assume *Assumptions, colu
 }
 
 // unixTimeline is Timeline for numbers. They are Unix times if most are large enough.
-func (t *Table) unixTimeline(unit int64, assume *Assumptions, cells iter.Seq[calendar.Cell]) (*calendar.Timeline, Problem) {
+func (t *Table) unixTimeline(unit int64, assume *Assumptions, cells iter.Seq[calendar.Cell]) (*calendar.Timeline, diagnostic.Diagnostic) {
 	read := func(text string) (int64, error) {
 		ns, _, problem := timeQuantity.scaled(t.Decimal.plain(text), cmp.Or(unit, second))
 		if problem != "" {
@@ -103,7 +104,7 @@ func (t *Table) unixTimeline(unit int64, assume *Assumptions, cells iter.Seq[cal
 		return nil, noteOnTime(earliest, "seconds", calendar.SerialNote)
 	}
 	if unix <= others || zero < int64(calendar.EarliestUnixTime) {
-		return nil, Problem{}
+		return nil, diagnostic.Diagnostic{}
 	}
 	since := func(cells []string, column int) (time.Duration, error) {
 		ns, err := read(t.cell(Row{Cells: cells}, column))
@@ -116,9 +117,9 @@ func (t *Table) unixTimeline(unit int64, assume *Assumptions, cells iter.Seq[cal
 	return line, noteOnTime(earliest, "time_zero", calendar.ZeroNote)
 }
 
-func noteOnTime(cell calendar.Cell, guess, message string) Problem {
-	return Problem{
-		Mistake: "assumed_time", Guess: guess, Line: cell.Line, Key: cell.Column, Value: cell.Text, Message: message, Warning: true,
+func noteOnTime(cell calendar.Cell, guess, message string) diagnostic.Diagnostic {
+	return diagnostic.Diagnostic{
+		Mistake: "assumed_time", Guess: guess, Line: cell.Line, Key: cell.Column, RawValue: cell.Text, Message: message, Warning: true,
 	}
 }
 
@@ -185,7 +186,7 @@ func (r *sheetReader) crossMidnight() {
 				t, err := sameDay(row)
 				return (t - start + day) % day, err
 			}
-			*zeroNote = Problem{Line: line, Message: "assuming that the times cross midnight; time zero is " + r.zero.Format(time.TimeOnly)}
+			*zeroNote = diagnostic.Diagnostic{Line: line, Message: "assuming that the times cross midnight; time zero is " + r.zero.Format(time.TimeOnly)}
 			return
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile/layout"
 )
 
@@ -141,7 +142,7 @@ func (t *Table) statusTitle(assume *Assumptions) (first Row, column int) {
 
 // noteEnds makes the columns of the ends the table's only warning. The format takes their numbers.
 func (t *Table) noteEnds(mistake string, line int, format string) {
-	t.Notes = []Problem{{Mistake: mistake, Line: line, Message: fmt.Sprintf(format, t.Places[0]+1, t.Places[1]+1)}}
+	t.Notes = []diagnostic.Diagnostic{{Mistake: mistake, Line: line, Message: fmt.Sprintf(format, t.Places[0]+1, t.Places[1]+1)}}
 }
 
 func namesNodeColumn(header string) bool { return endHeader.MatchString(spelled(header)) }

@@ -1,6 +1,10 @@
 package netfile
 
-import "slices"
+import (
+	"slices"
+
+	"meshsim/internal/diagnostic"
+)
 
 // web4Kinds are the kinds of nodes in a Web4 graph.
 var web4Kinds = []string{"agent", "service", "router"}
@@ -42,7 +46,7 @@ func (r *jsonReader) web4(top jsonValue) {
 		}
 	})
 	if others > 0 {
-		r.b.notes.Add("relations", others, Problem{Mistake: "other_edges", Line: 1, Message: "ignoring edges that are inactive or are not routes"})
+		r.b.notes.Add("relations", others, diagnostic.Diagnostic{Mistake: "other_edges", Line: 1, Message: "ignoring edges that are inactive or are not routes"})
 	}
 }
 

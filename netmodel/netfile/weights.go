@@ -5,13 +5,15 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+
+	"meshsim/internal/diagnostic"
 )
 
 const maxWeight = 1e12 // keeps sums finite
 
 // ReadWeights reads a column of a table of nodes, by node id. An empty cell is 0. The ids are in the
 // column that names the most nodes. weights is nil if the table lacks the column.
-func ReadWeights(text, column string, assume *Assumptions, isNode func(string) bool) (weights map[string]float64, problems []Problem) {
+func ReadWeights(text, column string, assume *Assumptions, isNode func(string) bool) (weights map[string]float64, problems []diagnostic.Diagnostic) {
 	t := readHeader(text, []Column{{Name: column, Required: true}}, assume, func(string, []string) string { return "" })
 	if t.Problem != nil || t.Header == nil || t.Places[0] < 0 {
 		return nil, nil
@@ -28,7 +30,7 @@ func ReadWeights(text, column string, assume *Assumptions, isNode func(string) b
 		id, cell := cells[ids], cells[t.Places[0]]
 		weight, err := strconv.ParseFloat(t.Decimal.plain(cmp.Or(cell, "0")), 64)
 		_, repeated := weights[id]
-		p := Problem{Line: row.Line, Message: cmp.Or(row.Error, t.Surplus(row))}
+		p := diagnostic.Diagnostic{Line: row.Line, Message: cmp.Or(row.Error, t.Surplus(row))}
 		switch {
 		case p.Message != "":
 		case !isNode(id):

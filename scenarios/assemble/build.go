@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/protocol/datagram"
 	"meshsim/mesh"
 	"meshsim/netmodel"
@@ -46,7 +47,7 @@ type Builder struct {
 	requests   []string       // message types that agent answers, sorted
 	Sum        string         // SHA-256 of the scenario; "" with Options.OutcomeOnly
 	sessionMTU int64          // see SessionMTU
-	Warnings   []schema.Problem
+	Warnings   []diagnostic.Diagnostic
 	wire       *mesh.Codec   // writes envelopes and CIP messages
 	clocks     []clock.Clock // by node, without the faults that set them
 	Programs   *program.Set  // programs of nodes; nil: none
@@ -84,7 +85,7 @@ type Builder struct {
 }
 
 // NewBuilder returns the builder for a valid scenario and its graph.
-func NewBuilder(s *schema.Scenario, m *topology.Mesh, o Options, warnings []schema.Problem) (*Builder, error) {
+func NewBuilder(s *schema.Scenario, m *topology.Mesh, o Options, warnings []diagnostic.Diagnostic) (*Builder, error) {
 	full, err := resolveFaults(s.WithDefaults(), m)
 	if err != nil {
 		return nil, err

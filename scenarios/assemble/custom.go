@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/protocol/datagram"
 	"meshsim/internal/protocol/msgtype"
 	"meshsim/internal/text/human"
@@ -120,9 +121,9 @@ func (b *Builder) customProtocols(env world.NodeEnv) ([]mesh.Protocol, error) {
 	return all, err
 }
 
-// KeyedNotes says what the scenario asks in vain of custom nodes that replace the built-in ones
+// Notes says what the scenario asks in vain of custom nodes that replace the built-in ones
 // altogether. It is known once the world is built.
-func (b *Builder) KeyedNotes() (notes []Note) {
+func (b *Builder) Notes() (notes []diagnostic.Diagnostic) {
 	var gaps []string
 	nodes := map[string][]string{}
 	for id := range b.custom {
@@ -141,20 +142,20 @@ func (b *Builder) KeyedNotes() (notes []Note) {
 			"the scenario uses features that custom nodes don't implement: %s (%s); to keep them, wrap NodeEnv.BuiltIn, or replace only the routing with Options.NewPolicy",
 			missing, human.List(nodes[missing], 5),
 		)
-		notes = append(notes, Note{"missing_features:" + missing, text})
+		notes = append(notes, diagnostic.Diagnostic{Mistake: "missing_features:" + missing, Message: text})
 	}
 	if b.Options.NewTrust != nil && b.Scenario.Trust.Model == "beta" {
-		notes = append(notes, Note{"replaced_model", `the model from NewTrust replaces trust.model = "beta"`})
+		notes = append(notes, diagnostic.Diagnostic{Mistake: "replaced_model", Message: `the model from NewTrust replaces trust.model = "beta"`})
 	}
 	if b.hasZeroBeta {
-		notes = append(notes, Note{"zero_beta",
-			"NewTrust returns a trust.Beta whose Threshold is zero, so no lie costs a peer its trust; set all its fields"})
+		notes = append(notes, diagnostic.Diagnostic{Mistake: "zero_beta",
+			Message: "NewTrust returns a trust.Beta whose Threshold is zero, so no lie costs a peer its trust; set all its fields"})
 	}
 	if b.hosts == nil {
 		return append(notes, b.unreadParams()...)
 	}
 	if change := RuntimeChange(RecordedCode(b.Scenario), b.Code()); change != "" {
-		notes = append(notes, Note{"changed_runtime", change})
+		notes = append(notes, diagnostic.Diagnostic{Mistake: "changed_runtime", Message: change})
 	}
 	return notes
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/scenarios/effective"
@@ -420,9 +421,9 @@ func (b *Builder) HostTypes() []string {
 	return nil
 }
 
-// KeyedHostNotes returns the notes that are known only at the end of a run with hosts, since a host
+// HostNotes returns the notes that are known only at the end of a run with hosts, since a host
 // program may read its params at any time.
-func (b *Builder) KeyedHostNotes() []Note {
+func (b *Builder) HostNotes() []diagnostic.Diagnostic {
 	if b.hosts == nil {
 		return nil
 	}

@@ -18,8 +18,7 @@ type Options struct {
 	Sinks     []trace.Sink                                // receive the stream of events, too
 	FailFast  bool                                        // end the run at the first failed expectation
 	Stop      func() bool                                 // polled regularly; true interrupts the run
-	Progress  func(now time.Duration)                     // called every virtual second
-	Advance   func(now, end time.Duration)                // like Progress, with the time at which the run will end; less often in runs of many hours
+	Progress  func(now, end time.Duration)                // called every virtual second, or less often in runs of many hours
 	OnSent    func(*mesh.Envelope)                        // called with a copy of the envelope before each envelope_sent
 	OnOffered func(*mesh.Envelope)                        // likewise before each session_offer
 	OnStderr  func(node, line string)                     // gets what programs of nodes print to stderr, from any goroutine
@@ -31,11 +30,9 @@ type Options struct {
 	// HashFiles fills Result.FileHashes, which takes as long as reading all files of the hosts.
 	HashFiles bool
 
-	// OnNote gets what the scenario asks of custom nodes in vain. nil: stderr gets it, once
-	// in a process. It is also among the warnings of the result.
-	OnNote func(note string)
-	// OnNamedNote replaces stderr if OnNote is nil. It also gets the note's name for allow_warnings.
-	OnNamedNote func(name, note string)
+	// OnNote gets what the scenario asks of custom nodes in vain, with the note's name for allow_warnings.
+	// If it is nil, stderr gets each note once per process.
+	OnNote func(name, note string)
 
 	// NewPolicy gives the built-in nodes a routing of their own, in place of the scenario's
 	// routing.strategy. Everything else stays: sessions, handshakes, replies, adversaries.
@@ -117,7 +114,7 @@ const (
 func (o Options) SameRun() Options {
 	return Options{
 		NewPolicy: o.NewPolicy, NewProtocols: o.NewProtocols, NewNode: o.NewNode, NewChecks: o.NewChecks, OnNote: o.OnNote,
-		AtEnd: o.AtEnd, PerRun: o.PerRun, Hosts: o.Hosts, NewTrust: o.NewTrust, OnNamedNote: o.OnNamedNote,
+		AtEnd: o.AtEnd, PerRun: o.PerRun, Hosts: o.Hosts, NewTrust: o.NewTrust,
 		Omit: o.Omit, Answers: o.Answers, WithoutFaults: o.WithoutFaults, Stop: o.Stop,
 	}
 }

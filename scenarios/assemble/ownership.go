@@ -3,6 +3,7 @@ package assemble
 import (
 	"slices"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/mesh"
 	"meshsim/scenarios/world"
 )
@@ -34,11 +35,11 @@ func (b *Builder) userEnv(env world.NodeEnv) world.NodeEnv {
 	return env
 }
 
-// KeyedOwnershipNotes reports, after a run, what users' code has changed by mistake.
-func (b *Builder) KeyedOwnershipNotes() (notes []Note) {
+// OwnershipNotes reports, after a run, what users' code has changed by mistake.
+func (b *Builder) OwnershipNotes() (notes []diagnostic.Diagnostic) {
 	if b.sharedNames != nil && !slices.Equal(b.sharedNames, b.Mesh.IDs()) {
-		notes = append(notes, Note{"changed_names",
-			"your code changed NodeEnv.Names, which all nodes share in a mesh of this size; copy it first"})
+		notes = append(notes, diagnostic.Diagnostic{Mistake: "changed_names",
+			Message: "your code changed NodeEnv.Names, which all nodes share in a mesh of this size; copy it first"})
 	}
 	return notes
 }

@@ -3,6 +3,7 @@ package assemble
 import (
 	"fmt"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/human"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
@@ -50,14 +51,14 @@ func (b *Builder) paramsOf(node sim.NodeID) world.Params {
 
 // unreadParams returns notes about params that no node read when it was created. Some nodes
 // may ignore the defaults, as built-in relays among custom nodes do.
-func (b *Builder) unreadParams() (notes []Note) {
+func (b *Builder) unreadParams() (notes []diagnostic.Diagnostic) {
 	advice := "only programs, and Go code that calls NodeEnv.Params.Decode when a node is created, read params"
 	if b.Options.Hosts != nil {
 		advice = "a host program reads them with Host.Params.Decode"
 	}
 	p := &b.params
 	if p.defaults != nil && len(p.read) == 0 {
-		notes = append(notes, Note{"unread_default_params", "no node reads node_defaults.params; " + advice})
+		notes = append(notes, diagnostic.Diagnostic{Mistake: "unread_default_params", Message: "no node reads node_defaults.params; " + advice})
 	}
 	var unread []string
 	for _, id := range schema.SortedKeys(p.own) {
@@ -66,7 +67,7 @@ func (b *Builder) unreadParams() (notes []Note) {
 		}
 	}
 	if unread != nil {
-		notes = append(notes, Note{"unread_params", fmt.Sprintf("nothing reads the params of %s; %s", human.List(unread, 5), advice)})
+		notes = append(notes, diagnostic.Diagnostic{Mistake: "unread_params", Message: fmt.Sprintf("nothing reads the params of %s; %s", human.List(unread, 5), advice)})
 	}
 	return notes
 }

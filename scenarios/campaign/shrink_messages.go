@@ -30,7 +30,7 @@ func (h *shrinking) listMessages() {
 		return
 	}
 	list := &messageList{mesh: mesh, traffic: h.Scenario.Traffic}
-	o := scenarios.Options{Sinks: []trace.Sink{list}, OutcomeOnly: true, NoDigest: true, Stop: h.Stop, OnNote: func(string) {}}
+	o := scenarios.Options{Sinks: []trace.Sink{list}, OutcomeOnly: true, NoDigest: true, Stop: h.Stop, OnNote: func(_, _ string) {}}
 	if _, err := run.Run(h.Scenario, o); err != nil || len(list.entries) > min(maxListed, h.attemptsLeft()) {
 		return
 	}

@@ -101,7 +101,7 @@ func TestUsersChecksApplyToStorms(t *testing.T) {
 	c := stormCampaign(t, byRecovery, scenarios.Options{NewNode: newIdleNode})
 	c.Scenario.Routing.Strategy = "distance_vector"
 	c.Scenario.NodeDefaults.Params = map[string]any{"unread": true}
-	c.OnNote = func(string) {}
+	c.OnNote = func(_, _ string) {}
 	checked := 0
 	c.Oracles = []Oracle{{Name: "counts", Check: func(*Case) string { checked++; return "" }}}
 	r, err := c.Run()

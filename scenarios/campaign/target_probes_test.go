@@ -57,7 +57,7 @@ func TestHeavyProbingIsNotedAndCharged(t *testing.T) {
 	t.Parallel()
 	s, probes := probedLine(t, `expect = [{ always = "routing.converged" }, { at_end = "traffic.delivered == 0" }]`)
 	var notedAt []int64
-	r := must(run.Run(s, scenarios.Options{OnNote: func(note string) {
+	r := must(run.Run(s, scenarios.Options{OnNote: func(_, note string) {
 		assert.Contains(t, note, "route checks make this run slow")
 		notedAt = append(notedAt, *probes)
 	}}))
@@ -72,7 +72,7 @@ func TestRepairAbandonsRerunThatProbesHeavily(t *testing.T) {
 	t.Parallel()
 	s, probes := probedLine(t, `adversary = [{ nodes = "n4", behaviour = "blackhole" }]
 expect = [{ always = "routing.honest.converged" }]`)
-	failed := must(run.Run(s, scenarios.Options{OnNote: func(note string) { t.Error(note) }}))
+	failed := must(run.Run(s, scenarios.Options{OnNote: func(_, note string) { t.Error(note) }}))
 	repair := Repairer{Events: 100_000}.Repair(s, failed)
 	assert.Empty(t, repair.Causes, "an abandoned run is no pass")
 	assert.False(t, repair.Done)

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/suggest"
 	"meshsim/netmodel"
 	"meshsim/netmodel/netfile"
@@ -63,7 +64,7 @@ func ImportReader(r io.Reader, name, format string, options ...schema.Option) (*
 }
 
 // importLinks makes the scenario of a graph.
-func importLinks(g *topology.Builder, name string, notes []schema.Problem, options []schema.Option) (*schema.Scenario, error) {
+func importLinks(g *topology.Builder, name string, notes []diagnostic.Diagnostic, options []schema.Option) (*schema.Scenario, error) {
 	const node, link = len("\n[[node]]\nid = \"x\"\n"), len("\n[[links]]\nbetween = [\"x\", \"y\"]\n")
 	if least := len(g.IDs)*node + len(g.Links)/2*link; least > schema.MaxScenarioBytes {
 		return nil, tooLarge(name)
@@ -76,13 +77,13 @@ func importLinks(g *topology.Builder, name string, notes []schema.Problem, optio
 		s.Routing.Metric = "etx"
 	}
 	for _, assumed := range i.assumed() {
-		notes = append(notes, schema.Problem{File: name, Message: assumed, Warning: true})
+		notes = append(notes, diagnostic.Diagnostic{File: name, Message: assumed, Warning: true})
 	}
 	return finishImport(s, name, notes, options)
 }
 
 // finishImport loads the text of an imported scenario, and applies the options.
-func finishImport(draft *schema.Scenario, name string, notes []schema.Problem, options []schema.Option) (*schema.Scenario, error) {
+func finishImport(draft *schema.Scenario, name string, notes []diagnostic.Diagnostic, options []schema.Option) (*schema.Scenario, error) {
 	if floodingNote(draft, name, options) != nil {
 		draft.Routing.Strategy, draft.Routing.MaxHops = "managed_flood", meshtasticHops
 		notes = append(notes, calibrateFlood(draft, name, options)...)
@@ -124,7 +125,7 @@ func overridden(options []schema.Option, tableName, key string) any {
 
 // renamed gives the problems of the file their name as the user knows it; what is
 // wrong with the file as a whole loses the key that named it.
-func renamed(problems []schema.Problem, file, name string) []schema.Problem {
+func renamed(problems []diagnostic.Diagnostic, file, name string) []diagnostic.Diagnostic {
 	for i := range problems {
 		p := &problems[i]
 		if p.File == file || p.File == "" {
@@ -157,7 +158,7 @@ type importer struct {
 }
 
 // scenario is the graph as [[node]] and [[links]], with something to do.
-func (i *importer) scenario(name string, warnings []schema.Problem) *schema.Scenario {
+func (i *importer) scenario(name string, warnings []diagnostic.Diagnostic) *schema.Scenario {
 	base := path.Base(filepath.ToSlash(name))
 	s := &schema.Scenario{
 		Name: importName(base), Seed: 1, Radio: i.Scenario.Radio,
@@ -346,11 +347,11 @@ func (i *importer) assumed() (lines []string) {
 }
 
 // comment says what was imported, dropped and assumed.
-func (i *importer) comment(base string, warnings []schema.Problem) []string {
+func (i *importer) comment(base string, warnings []diagnostic.Diagnostic) []string {
 	const most = 20
 	size := fmt.Sprintf("%s, %s", topology.Plural(len(i.IDs), "node"), topology.Plural(i.pairs, "link"))
 	lines := []string{
-		fmt.Sprintf("Imported from %s: %s.", schema.OneLine(schema.Shorten(base)), size),
+		fmt.Sprintf("Imported from %s: %s.", diagnostic.OneLine(schema.Shorten(base)), size),
 		"Every message between connected nodes must be delivered, unless a link drops it.",
 		"Use this as a starting point: edit the traffic and expectations, and add faults.",
 	}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/mobility"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
@@ -59,7 +60,7 @@ func importField(files []input, radio *schema.Radio, options []schema.Option) (*
 		within = schema.FormatDistance(reach)
 	}
 	if len(m.Links) == 0 {
-		notes = append(notes, schema.Problem{File: name, Warning: true, Message: "no two nodes are within " + within + " of each other"})
+		notes = append(notes, diagnostic.Diagnostic{File: name, Warning: true, Message: "no two nodes are within " + within + " of each other"})
 	}
 	i := &importer{Builder: topology.NewBuilder(s.NewReport(), s.WithDefaults()), pairs: len(m.Pairs()), floods: flooding != nil}
 	i.IDs = m.IDs()
@@ -72,7 +73,7 @@ func importField(files []input, radio *schema.Radio, options []schema.Option) (*
 		i.plan(s)
 		if _, part := i.hub(); radio != nil && max(len(part), 1) < len(i.IDs) {
 			i.planIslands(s)
-			notes = append(notes, schema.Problem{File: name, Warning: true, Message: islandsNote(nodes, max(len(part), 1))})
+			notes = append(notes, diagnostic.Diagnostic{File: name, Warning: true, Message: islandsNote(nodes, max(len(part), 1))})
 		}
 	case planStores(s, m):
 		s.Comment[1] = "The embedded file has the movements. Every message has a path in time, so it must be delivered."
@@ -82,7 +83,7 @@ func importField(files []input, radio *schema.Radio, options []schema.Option) (*
 	default:
 		s.Comment[1] = "The embedded file has the movements. No message would have a path in time, so there is no traffic."
 		message := "has no contact that lasts long enough for a message within " + within + ", so the scenario has no traffic"
-		notes = append(notes, schema.Problem{File: name, Warning: true, Message: message})
+		notes = append(notes, diagnostic.Diagnostic{File: name, Warning: true, Message: message})
 	}
 	return finishImport(s, name, notes, options)
 }

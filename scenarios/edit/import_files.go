@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
 	"meshsim/netmodel/netfile"
 	"meshsim/netmodel/netfile/layout"
@@ -122,7 +123,7 @@ func scenarioWith(files []input, kind schema.TopologyKind, options []schema.Opti
 }
 
 // resultOf returns the warnings or errors of reading some files, under the names that the user gave them.
-func resultOf(s *schema.Scenario, r *schema.Report, files []input) (notes []schema.Problem, err error) {
+func resultOf(s *schema.Scenario, r *schema.Report, files []input) (notes []diagnostic.Diagnostic, err error) {
 	topology.CheckAssumptions(s, r)
 	notes, err = r.Result()
 	var problems schema.Errors
@@ -137,7 +138,7 @@ func resultOf(s *schema.Scenario, r *schema.Report, files []input) (notes []sche
 }
 
 // readLinks reads a network file and perhaps its sites, and returns their graph and warnings.
-func readLinks(files []input, radio *schema.Radio, options []schema.Option) (*topology.Builder, []schema.Problem, error) {
+func readLinks(files []input, radio *schema.Radio, options []schema.Option) (*topology.Builder, []diagnostic.Diagnostic, error) {
 	kind := schema.LinkFile{Path: files[0].embedded()}
 	for _, in := range files[1:] {
 		if in.contents == netfile.OtherContents || kind.Sites != "" {
@@ -160,7 +161,7 @@ func readLinks(files []input, radio *schema.Radio, options []schema.Option) (*to
 }
 
 // readField reads files of tracks and sites. absences reports whether their nodes come and go.
-func readField(files []input, options []schema.Option) (nodes []netfile.Located, absences bool, notes []schema.Problem, err error) {
+func readField(files []input, options []schema.Option) (nodes []netfile.Located, absences bool, notes []diagnostic.Diagnostic, err error) {
 	reach, ranged := rangeOf(options)
 	s := scenarioWith(files, schema.FieldTopology{Range: reach}, options)
 	for _, in := range files {
@@ -175,12 +176,12 @@ func readField(files []input, options []schema.Option) (nodes []netfile.Located,
 		}
 	}
 	note := func(message string) {
-		r.PutForeign(schema.Problem{File: files[0].name, Warning: true, Message: message})
+		r.PutForeign(diagnostic.Diagnostic{File: files[0].name, Warning: true, Message: message})
 	}
 	if aligned, ok := topology.Align([][]netfile.Located{nodes}); ok {
 		nodes = aligned[0]
 	} else {
-		r.PutForeign(schema.Problem{File: files[0].name, Message: topology.TooFarApart})
+		r.PutForeign(diagnostic.Diagnostic{File: files[0].name, Message: topology.TooFarApart})
 	}
 	if late := slices.IndexFunc(nodes, func(n netfile.Located) bool { return n.First > 0 && n.Track[0].T > 0 }); absences {
 		note("has nodes that come and go as the activity file says")
@@ -190,7 +191,7 @@ func readField(files []input, options []schema.Option) (nodes []netfile.Located,
 		note(fmt.Sprintf("%s has no position before %v; it waits at its first position", nodes[late].ID, time.Duration(nodes[late].First)))
 	}
 	if !ranged && r.ErrorCount() == 0 {
-		r.Put(schema.Problem{File: files[0].name, Message: "has positions but no links; give the distance up to which nodes are linked with " +
+		r.Put(diagnostic.Diagnostic{File: files[0].name, Message: "has positions but no links; give the distance up to which nodes are linked with " +
 			"--set topology.range=…, such as --set topology.range=250m"})
 	}
 	notes, err = resultOf(s, r, files)
@@ -211,13 +212,13 @@ func addLocated(s *schema.Scenario, r *schema.Report, nodes []netfile.Located, i
 	}
 	for i, n := range more {
 		if len(nodes) > 0 && n.Origin != origin {
-			r.PutForeign(schema.Problem{File: in.name, Message: "has other coordinates than the first file; use either metres or degrees in all"})
+			r.PutForeign(diagnostic.Diagnostic{File: in.name, Message: "has other coordinates than the first file; use either metres or degrees in all"})
 			break
 		} else if earlier[n.ID] && in.extension == "gpx" {
 			more[i].ID = taken.Unique(n.ID)
-			r.PutForeign(schema.Problem{File: in.name, Line: n.Line, Warning: true, Message: layout.Renamed(n.ID, more[i].ID)})
+			r.PutForeign(diagnostic.Diagnostic{File: in.name, Line: n.Line, Warning: true, Message: layout.Renamed(n.ID, more[i].ID)})
 		} else if earlier[n.ID] {
-			r.PutForeign(schema.Problem{File: in.name, Line: n.Line, Message: n.ID + " already has a position, from another file"})
+			r.PutForeign(diagnostic.Diagnostic{File: in.name, Line: n.Line, Message: n.ID + " already has a position, from another file"})
 			break
 		}
 	}

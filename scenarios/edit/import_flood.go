@@ -3,6 +3,7 @@ package edit
 import (
 	"fmt"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
@@ -24,7 +25,7 @@ const trialMargin = 20
 
 // calibrateFlood derives the draft's delivery target from a trial run, and warns if it is low. The trial
 // applies only the hop limit of the options, since others may start programs or prolong the run.
-func calibrateFlood(draft *schema.Scenario, name string, options []schema.Option) []schema.Problem {
+func calibrateFlood(draft *schema.Scenario, name string, options []schema.Option) []diagnostic.Diagnostic {
 	if len(draft.Expects) != 1 || draft.Expects[0].AtEnd != floodExpectation.AtEnd || overrides(options)["expect"] != nil {
 		return nil
 	}
@@ -49,7 +50,7 @@ func calibrateFlood(draft *schema.Scenario, name string, options []schema.Option
 		return nil
 	}
 	draft.Expects[0].Name += fmt.Sprintf(" (a low target: this mesh lost %d %% when it was imported)", 100-percent)
-	return []schema.Problem{{File: name, Warning: true, Message: fmt.Sprintf(
+	return []diagnostic.Diagnostic{{File: name, Warning: true, Message: fmt.Sprintf(
 		"delivered only %d %% of the messages in a trial run, so the scenario expects just over %d %%; set your own target",
 		percent, target)}}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/protocol/strategy"
 	"meshsim/netmodel"
 	"meshsim/netmodel/netfile"
@@ -44,7 +45,7 @@ const meshtasticHops = 4
 
 // floodingNote returns the note that a scenario gets managed flooding: ideal routing would overrate a
 // Meshtastic mesh, and ignore roles. It returns nil for other scenarios.
-func floodingNote(s *schema.Scenario, name string, options []schema.Option) []schema.Problem {
+func floodingNote(s *schema.Scenario, name string, options []schema.Option) []diagnostic.Diagnostic {
 	if s.Radio == nil || len(s.Mobility) > 0 || overridden(options, "routing", "strategy") != nil {
 		return nil
 	}
@@ -60,7 +61,7 @@ func floodingNote(s *schema.Scenario, name string, options []schema.Option) []sc
 	if overridden(options, "routing", "max_hops") == nil {
 		message += fmt.Sprintf(", with max_hops = %d for Meshtastic's default limit of 3", meshtasticHops)
 	}
-	return []schema.Problem{{File: name, Warning: true, Message: message}}
+	return []diagnostic.Diagnostic{{File: name, Warning: true, Message: message}}
 }
 
 func hasRoles(s *schema.Scenario) bool {

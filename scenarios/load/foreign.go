@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile"
 	"meshsim/netmodel/netfile/layout"
 	"meshsim/scenarios/schema"
@@ -27,7 +28,7 @@ func foreignFormatHint(text, name string) string {
 	case name == "<stdin>":
 		return fmt.Sprintf("; it looks like a network file: save it, or use scenario import - --format %s", format)
 	}
-	return fmt.Sprintf("; it looks like a network file: use scenario import %s --format %s", schema.OneLine(schema.Shorten(name)), format)
+	return fmt.Sprintf("; it looks like a network file: use scenario import %s --format %s", diagnostic.OneLine(schema.Shorten(name)), format)
 }
 
 // networkFileProblem returns the message for a file that is named like a network, or "" if
@@ -40,7 +41,7 @@ func networkFileProblem(text, name string) string {
 	case named != netfile.Movements && topology.IsContactPlan(text):
 		return "is not a scenario; it " + topology.ContactPlanHint
 	}
-	command := "scenario import " + schema.OneLine(schema.Shorten(name))
+	command := "scenario import " + diagnostic.OneLine(schema.Shorten(name))
 	if format := networkFormat(text); format != "" && !strings.EqualFold(path.Ext(name), "."+format) {
 		command += " --format " + format
 	}

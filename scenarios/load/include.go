@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -50,7 +51,7 @@ func (x *includer) add(p *schema.Part, kind fileKind, chain []string, place func
 	}
 	report := func(value any, message string) {
 		file, line := place("include")
-		x.report.Put(schema.Problem{File: file, Line: line, Key: "include", Value: schema.RenderValue(value), Message: message})
+		x.report.Put(diagnostic.Diagnostic{File: file, Line: line, Key: "include", Value: schema.RenderValue(value), Message: message})
 	}
 	names, ok := raw.([]any)
 	if !ok {
@@ -99,7 +100,7 @@ func (x *includer) read(file string) (*schema.Part, fileKind, error) {
 	x.bytes += int64(len(data))
 	text, notText := netfile.Text(data, nil)
 	if notText != nil {
-		x.report.Put(schema.Problem{File: file, Line: notText.Line, Message: notText.Message})
+		x.report.Put(diagnostic.Diagnostic{File: file, Line: notText.Line, Message: notText.Message})
 		return nil, 0, nil
 	}
 	table, lines, line, problem := schema.ParseTOML(text)
@@ -124,7 +125,7 @@ func (x *includer) read(file string) (*schema.Part, fileKind, error) {
 func (x *includer) checkEmbedded(file string, table map[string]any) bool {
 	before := x.report.ErrorCount()
 	eachExternalFile(table, func(_ map[string]any, key, name string) {
-		x.report.Put(schema.Problem{File: file, Key: key, Value: schema.RenderValue(name), Message: notEmbedded})
+		x.report.Put(diagnostic.Diagnostic{File: file, Key: key, Value: schema.RenderValue(name), Message: notEmbedded})
 	})
 	return x.report.ErrorCount() == before
 }

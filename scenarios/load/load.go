@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -77,7 +78,7 @@ func With(s *schema.Scenario, options ...schema.Option) (*schema.Scenario, error
 		}
 		return nil, problems
 	}
-	changed.Origin().Zeros = slices.DeleteFunc(slices.Clone(src.Zeros), func(p schema.Problem) bool {
+	changed.Origin().Zeros = slices.DeleteFunc(slices.Clone(src.Zeros), func(p diagnostic.Diagnostic) bool {
 		_, answered := changed.Origin().Set[p.Key]
 		return answered
 	})

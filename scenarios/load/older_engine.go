@@ -1,6 +1,7 @@
 package load
 
 import (
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/schema/engines"
 )
@@ -13,7 +14,7 @@ func suggestOlderEngine(s *schema.Scenario, r *schema.Report) {
 	commit, isOlder := engines.Commits[s.Record.Engine]
 	overridden := len(s.Origin().Set) > 0
 	if isOlder && len(s.Files) > 0 && !overridden {
-		r.Put(schema.Problem{File: s.Origin().Name, Message: "was recorded by an older engine, which may have read its embedded files " +
+		r.Put(diagnostic.Diagnostic{File: s.Origin().Name, Message: "was recorded by an older engine, which may have read its embedded files " +
 			"differently; to repeat the recorded run, use meshsim at commit " + commit})
 	}
 }

@@ -63,6 +63,6 @@ fault = [{ kind = "link_down", links = ["n0-n3"], at = "0s" }]`,
 		s, err := load.Bytes([]byte(ring+c.text), "ring.toml")
 		require.NoError(t, err)
 		want := run.Warning{Kind: "hop_limit", Text: cost + c.advice}
-		assert.Contains(t, scenariotest.Run(t, s, c.options).KeyedWarnings, want)
+		assert.Contains(t, scenariotest.Run(t, s, c.options).MeasuredWarnings, want)
 	}
 }

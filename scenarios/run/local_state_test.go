@@ -33,7 +33,7 @@ type runner func(*schema.Scenario, assemble.Options) (*run.Result, error)
 // with runs a scenario with a value of routing.local_state.
 func (f runner) with(t testing.TB, s *schema.Scenario, o assemble.Options, local *bool) *run.Result {
 	s = s.Clone()
-	s.Routing.LocalState, o.OnNote = local, func(string) {}
+	s.Routing.LocalState, o.OnNote = local, func(_, _ string) {}
 	r, err := f(s, o)
 	require.NoError(t, err)
 	return r

@@ -61,13 +61,13 @@ traffic = [{ from = "n0", to = "n1", interval = "10m", size = 20 }]`, ""}, // it
 		require.NoError(t, err)
 		res := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
 		var got []string
-		for _, w := range res.KeyedWarnings {
+		for _, w := range res.MeasuredWarnings {
 			if w.Kind != "undelivered" { // a consequence of the problems tested here
 				got = append(got, w.Text)
 			}
 		}
 		assert.Subset(t, res.Warnings, got)
-		assert.Subset(t, res.MeasuredWarnings, got)
+		assert.Subset(t, scenariotest.MeasuredWarnings(res), got)
 		if c.want == "" {
 			assert.Empty(t, got, c.text)
 		} else if assert.Len(t, got, 1, c.text) {

@@ -39,7 +39,7 @@ traffic = [{ from = "n1..n4", to = "n0", rate = "30/s", size = 1000 }]
 	} {
 		s, err := load.Bytes([]byte(uploads), "x.toml", scenarios.WithSet(strings.Fields(c.set)...))
 		require.NoError(t, err)
-		got := strings.Join(scenariotest.Run(t, s, scenarios.Options{NoDigest: true}).MeasuredWarnings, "\n")
+		got := strings.Join(scenariotest.MeasuredWarnings(scenariotest.Run(t, s, scenarios.Options{NoDigest: true})), "\n")
 		assert.Equal(t, c.warns, strings.Contains(got, c.text), "%s: %s", c.set, got)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"os"
 	"sync"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/termtext"
 	"meshsim/internal/text/warnname"
 	"meshsim/scenarios/assemble"
@@ -16,10 +17,10 @@ var told sync.Map
 
 // tellNotes reports what the scenario asks of custom nodes in vain. A run that silently did
 // without sessions or adversaries would seem to pass.
-func (r *execution) tellNotes(notes []assemble.Note) {
+func (r *execution) tellNotes(notes []diagnostic.Diagnostic) {
 	r.notes = append(r.notes, notes...)
 	for _, note := range notes {
-		tellNote(r.Scenario, &r.Options, note.Kind, note.Text)
+		tellNote(r.Scenario, &r.Options, note.Mistake, note.Message)
 	}
 }
 
@@ -27,14 +28,9 @@ func tellNote(s *schema.Scenario, o *assemble.Options, kind, note string) {
 	if warnname.Allows(s.AllowWarnings, kind) {
 		return
 	}
-	switch {
-	case o.OnNote != nil:
-		o.OnNote(note)
-	case o.OnNamedNote != nil:
-		o.OnNamedNote(kind, note)
-	default:
-		if _, again := told.LoadOrStore(note, true); !again {
-			fmt.Fprint(os.Stderr, termtext.Sprintf("meshsim: scenario %q: %s [%s]\n", s.Name, note, kind))
-		}
+	if o.OnNote != nil {
+		o.OnNote(kind, note)
+	} else if _, again := told.LoadOrStore(note, true); !again {
+		fmt.Fprint(os.Stderr, termtext.Sprintf("meshsim: scenario %q: %s [%s]\n", s.Name, note, kind))
 	}
 }

@@ -52,7 +52,7 @@ func TestWatchingChangesNothing(t *testing.T) {
 			return trace.NewWriter(io.Discard, names, header, trace.Filter{})
 		},
 		Stop:     func() bool { return false },
-		Progress: func(schema.Duration) {},
+		Progress: func(_, _ schema.Duration) {},
 	})
 	require.NoError(t, err)
 	assert.Equal(t, scenarios.Failed, result.Verdict, "the expectations were looked at")

@@ -3,12 +3,14 @@ package schema
 import (
 	"reflect"
 	"slices"
+
+	"meshsim/internal/diagnostic"
 )
 
 // Completion records what the columns of a scenario's files have added to its entries.
 type Completion struct {
-	Problems []Problem // of the files that no later step reads
-	Used     []string  // the assumptions that had a bearing on these files
+	Problems []diagnostic.Diagnostic // of the files that no later step reads
+	Used     []string                // the assumptions that had a bearing on these files
 
 	before, after *Scenario // nil if the files have added nothing
 }

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/sim"
 )
 
@@ -137,7 +138,7 @@ func CutAssumption(word string) (file, rest string) {
 func (o *overrides) applyEnv(r *Report, table map[string]any, text string) {
 	seed, err := ParseSeed(text)
 	if err != nil {
-		r.Put(Problem{File: seedVariable, Key: "seed", Value: RenderValue(text), Message: err.Error()})
+		r.Put(diagnostic.Diagnostic{File: seedVariable, Key: "seed", Value: RenderValue(text), Message: err.Error()})
 		return
 	}
 	table["seed"] = int64(seed)
@@ -154,7 +155,7 @@ func applySet(r *Report, table map[string]any, expression string) {
 	if list, _, every := strings.Cut(key, everyEntry); every && hasValue {
 		entries := entriesAt(table, list)
 		if len(entries) == 0 {
-			r.Put(Problem{File: "--set", Key: key, Message: "matches nothing, because [*] doesn't follow a list with entries"})
+			r.Put(diagnostic.Diagnostic{File: "--set", Key: key, Message: "matches nothing, because [*] doesn't follow a list with entries"})
 		}
 		for i := range entries {
 			entryKey := strings.Replace(key, everyEntry, fmt.Sprintf("[%d]", i), 1)
@@ -166,7 +167,7 @@ func applySet(r *Report, table map[string]any, expression string) {
 		return
 	}
 	if key, value, problem := setKey(table, expression); problem != "" {
-		r.Put(Problem{File: "--set", Key: key, Message: problem})
+		r.Put(diagnostic.Diagnostic{File: "--set", Key: key, Message: problem})
 	} else {
 		r.Src.Set[key] = value
 	}

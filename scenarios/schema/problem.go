@@ -5,83 +5,14 @@ import (
 	"fmt"
 	"hash/crc32"
 	"slices"
-	"strconv"
 	"strings"
-	"unicode"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/suggest"
 )
 
-// Problem is one error or warning about a scenario or a file that it names.
-type Problem struct {
-	File    string `json:"file"`  // as given by the user; the source of an override, such as --set; empty for a Go literal
-	Line    int    `json:"line"`  // from 1; 0 if there is none
-	Key     string `json:"key"`   // full path such as traffic[1].rate, or a column of a CSV file
-	Value   string `json:"value"` // as TOML, shortened; empty if there is none
-	Message string `json:"message"`
-	Warning bool   `json:"-"` // the scenario can run nevertheless
-
-	// Lint tells apart the lints that warn about one key, whatever their figures.
-	// It is empty unless the problem is from Report.Warn.
-	Lint string `json:"-"`
-
-	// Mistake, Guess and Parts give a warning its names; see netfile.Problem.
-	Mistake string     `json:"-"`
-	Guess   string     `json:"-"`
-	Parts   *[]Problem `json:"-"`
-}
-
-// String formats the problem as one line: FILE:LINE: KEY = VALUE: message.
-func (p Problem) String() string {
-	var b strings.Builder
-	if p.File != "" {
-		b.WriteString(p.File)
-		if p.Line > 0 {
-			fmt.Fprintf(&b, ":%d", p.Line)
-		}
-		b.WriteString(": ")
-	}
-	if p.Warning {
-		b.WriteString("warning: ")
-	}
-	b.WriteString(p.Key)
-	if p.Key != "" && p.Value != "" {
-		b.WriteString(" = " + p.Value)
-	}
-	if p.Key != "" {
-		b.WriteString(": ")
-	}
-	b.WriteString(p.Message)
-	return OneLine(b.String())
-}
-
-// OneLine escapes line breaks and control characters of quoted input, which a terminal
-// would obey.
-func OneLine(s string) string {
-	if !strings.ContainsFunc(s, Unprintable) {
-		return s
-	}
-	var b strings.Builder
-	for _, c := range s {
-		if Unprintable(c) {
-			quoted := strconv.QuoteRuneToASCII(c)
-			b.WriteString(quoted[1 : len(quoted)-1])
-		} else {
-			b.WriteRune(c)
-		}
-	}
-	return b.String()
-}
-
-// Unprintable reports whether a character has no place in a name. The zero-width joiner and
-// non-joiner are part of emoji and of Persian and Indic spelling, and tags are part of flags.
-func Unprintable(c rune) bool {
-	const firstTag, lastTag = 0xE0020, 0xE007F
-	return !unicode.IsPrint(c) && !unicode.Is(unicode.Join_Control, c) && (c < firstTag || c > lastTag)
-}
-
 // Errors are all errors of a scenario, sorted by place.
-type Errors []Problem
+type Errors []diagnostic.Diagnostic
 
 // Error returns one line per problem.
 func (e Errors) Error() string {
@@ -99,14 +30,14 @@ const MaxProblems = 1000
 // Report collects the problems of one scenario.
 type Report struct {
 	Src        *Origin
-	Problems   []Problem
+	Problems   []diagnostic.Diagnostic
 	Skipped    int             // problems beyond MaxProblems
 	errorCount int             // errors among Problems
 	Touched    map[string]bool // keys with an error at or below them
 	Used       map[string]bool // the assumptions that have had a bearing on a file
 }
 
-func (r *Report) Put(p Problem) {
+func (r *Report) Put(p diagnostic.Diagnostic) {
 	if r.PutForeign(p); !p.Warning && r.Skipped == 0 {
 		r.touch(p.Key)
 	}
@@ -114,7 +45,7 @@ func (r *Report) Put(p Problem) {
 
 // PutForeign is Put for a problem in a file of another format, whose keys, such as
 // links[3].b, are not keys of the scenario.
-func (r *Report) PutForeign(p Problem) {
+func (r *Report) PutForeign(p diagnostic.Diagnostic) {
 	if len(r.Problems) < MaxProblems {
 		r.Problems = append(r.Problems, p)
 		if !p.Warning {
@@ -149,7 +80,7 @@ func (r *Report) touch(key string) {
 // Add reports an error in the value of a key.
 func (r *Report) Add(path string, value any, format string, args ...any) {
 	file, line := r.Src.place(path)
-	r.Put(Problem{File: file, Line: line, Key: path, Value: RenderValue(value), Message: fmt.Sprintf(format, args...)})
+	r.Put(diagnostic.Diagnostic{File: file, Line: line, Key: path, Value: RenderValue(value), Message: fmt.Sprintf(format, args...)})
 }
 
 // Place returns the file and line of a key.
@@ -165,7 +96,7 @@ func (r *Report) Warn(path string, value any, format string, args ...any) {
 func (r *Report) Lint(mistake, path string, value any, format string, args ...any) {
 	file, line := r.Src.place(path)
 	lint := fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(format)))
-	r.Put(Problem{File: file, Line: line, Key: path, Value: RenderValue(value),
+	r.Put(diagnostic.Diagnostic{File: file, Line: line, Key: path, Value: RenderValue(value),
 		Message: fmt.Sprintf(format, args...), Warning: true, Lint: lint, Mistake: mistake})
 }
 
@@ -179,7 +110,7 @@ func (r *Report) Touches(paths ...string) bool {
 }
 
 // Result returns warnings and errors separately; err is nil or of type Errors.
-func (r *Report) Result() (warnings []Problem, err error) {
+func (r *Report) Result() (warnings []diagnostic.Diagnostic, err error) {
 	slices.SortStableFunc(r.Problems, r.compare)
 	var errs Errors
 	for _, p := range r.Problems {
@@ -190,7 +121,7 @@ func (r *Report) Result() (warnings []Problem, err error) {
 		}
 	}
 	if r.Skipped > 0 {
-		errs = append(errs, Problem{File: r.Src.Name, Message: "further problems are not shown"})
+		errs = append(errs, diagnostic.Diagnostic{File: r.Src.Name, Message: "further problems are not shown"})
 	}
 	if len(errs) == 0 {
 		return warnings, nil
@@ -199,8 +130,8 @@ func (r *Report) Result() (warnings []Problem, err error) {
 }
 
 // compare orders problems by place: first those of the scenario, then by file and line.
-func (r *Report) compare(a, b Problem) int {
-	other := func(p Problem) int {
+func (r *Report) compare(a, b diagnostic.Diagnostic) int {
+	other := func(p diagnostic.Diagnostic) int {
 		if p.File == r.Src.Name {
 			return 0
 		}

@@ -42,7 +42,7 @@ func assumedFor(s *schema.Scenario, r *schema.Report, key, name string) assumed 
 		add("topology.assume", ownAssumptions(s))
 	}
 	add("assume", s.Assume)
-	assume, i, problem := netfile.ParseAssumptionsFor(bare, allKeys())
+	assume, i, problem := netfile.ParseAssumptions(bare, allKeys())
 	if problem != "" && !r.Touches(keys[i]) {
 		r.Add(keys[i], a.words[i], "%s", problem)
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
@@ -132,7 +133,7 @@ func (c *completer) addSites(name string, network *netfile.Network) {
 		delete(rules.Linked, site.ID)
 	}
 	if missing := slices.Sorted(maps.Keys(rules.Linked)); len(missing) > 0 && sites != nil {
-		c.PutForeign(schema.Problem{Mistake: "no_site", File: file, Warning: true, Message: fmt.Sprintf("has no site for %s with links: %s; names must match exactly",
+		c.PutForeign(diagnostic.Diagnostic{Mistake: "no_site", File: file, Warning: true, Message: fmt.Sprintf("has no site for %s with links: %s; names must match exactly",
 			Plural(len(missing), "node"), schema.Shorten(strings.Join(missing, ", ")))})
 	}
 }

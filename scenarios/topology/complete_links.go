@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
 	"meshsim/netmodel/netfile"
 	"meshsim/netmodel/radio"
@@ -58,7 +59,7 @@ func (c *completer) addLinks(network *netfile.Network) {
 }
 
 func (c *completer) noteOnLinks(mistake string, line int, message string) {
-	c.PutForeign(schema.Problem{Mistake: mistake, File: tableName(c.s, c.s.Topology.Kind.(schema.LinkFile).Path), Line: line, Message: message, Warning: true})
+	c.PutForeign(diagnostic.Diagnostic{Mistake: mistake, File: tableName(c.s, c.s.Topology.Kind.(schema.LinkFile).Path), Line: line, Message: message, Warning: true})
 }
 
 // pathLoss returns the loss at which a link's frames arrive with its measured level.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zeebo/xxh3"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
@@ -24,7 +25,7 @@ func (p *planner) tooManyPairs(text string, pairs iter.Seq2[int, [2]string]) boo
 			continue
 		}
 		if seen[[2]uint64{min(a, b), max(a, b)}] = struct{}{}; len(seen) > maxPlanLinks {
-			p.Report.Put(schema.Problem{File: p.file, Line: line, Message: atMost(maxPlanLinks, "links")})
+			p.Report.Put(diagnostic.Diagnostic{File: p.file, Line: line, Message: atMost(maxPlanLinks, "links")})
 			return true
 		}
 	}

@@ -3,7 +3,7 @@ package topology
 import (
 	"slices"
 
-	"meshsim/netmodel/netfile"
+	"meshsim/internal/diagnostic"
 )
 
 // preferOwnRows removes the mirrored contacts that overlap a row of this direction, if the link's
@@ -15,7 +15,7 @@ func (p *planner) preferOwnRows(spans []span) []span {
 	}
 	const message = "differs from the opposite row, so each describes one direction; " +
 		"rows without an opposite still go both ways, unless a column direction says forward"
-	p.notes.Add("directions", 0, netfile.Problem{Mistake: "directions", Line: line, Message: message})
+	p.notes.Add("directions", 0, diagnostic.Diagnostic{Mistake: "directions", Line: line, Message: message})
 	own := slices.DeleteFunc(slices.Clone(spans), func(s span) bool { return s.mirrored })
 	return slices.DeleteFunc(spans, func(s span) bool {
 		for len(own) > 0 && own[0].end <= s.start {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/schema"
 )
 
@@ -32,7 +33,7 @@ func (p *planner) readHDTN(text string) {
 			p.Report.Put(schema.SyntaxProblem(p.file, lineOf(), err.Error()))
 			return
 		}
-		p.Report.Put(schema.Problem{File: p.file, Line: 1, Message: "is not a contact plan in a known format; allowed: " + PlanFormats})
+		p.Report.Put(diagnostic.Diagnostic{File: p.file, Line: 1, Message: "is not a contact plan in a known format; allowed: " + PlanFormats})
 	}
 	for depth := 0; ; {
 		t, err := in.Token()

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"meshsim/netmodel/netfile"
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/schema"
 )
 
@@ -56,7 +56,7 @@ func (p *planner) readION(text string) {
 		case "a range":
 			r.rangeLine(row)
 		case "c contact", "d contact", "d range":
-			row.Put(schema.Problem{File: row.file, Line: row.line, Message: "modifies the plan, which is not supported; list the final plan as lines \"a contact\" and \"a range\""})
+			row.Put(diagnostic.Diagnostic{File: row.file, Line: row.line, Message: "modifies the plan, which is not supported; list the final plan as lines \"a contact\" and \"a range\""})
 		default:
 			if words[0] == "@" {
 				row.columns = []string{"@", "time"}
@@ -229,7 +229,7 @@ func (r *ion) connect(c *ionContact) {
 		}
 	}
 	if !hasRange && c.ids[0] != c.ids[1] {
-		r.notes.Add("range", 1, netfile.Problem{Mistake: "no_range", Line: c.row.line,
+		r.notes.Add("range", 1, diagnostic.Diagnostic{Mistake: "no_range", Line: c.row.line,
 			Message: "this contact has no range; meshsim uses it, but ION would not route over it"})
 	}
 	r.contact(&c.row, c.ids, false, at)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile"
 	"meshsim/netmodel/netfile/layout"
 	"meshsim/scenarios/schema"
@@ -118,7 +119,7 @@ func (p *planner) settleLayout(text string) bool {
 		return p.doubt("has no header, and its numbers fit more than one layout", columns)
 	default:
 		p.guessed, p.assume.Columns = columns, strings.Split(columns, ",")
-		p.notes.Add("layout", 1, netfile.Problem{Mistake: "no_header", Guess: columns, Line: 1,
+		p.notes.Add("layout", 1, diagnostic.Diagnostic{Mistake: "no_header", Guess: columns, Line: 1,
 			Message: "has no header; assuming the columns " + columns + " (--assume columns=… overrides this)"})
 	}
 	return true
@@ -151,7 +152,7 @@ func (p *planner) checkGuess() {
 // doubt refuses the plan, or only warns if it is stored. It reports whether to read on.
 func (p *planner) doubt(reason, columns string) bool {
 	stored, message := p.isStored(p.name), p.hint(layout.Refusal(reason, contactLayouts, "columns="+columns))
-	p.Report.Put(schema.Problem{File: p.file, Line: 1, Warning: stored, Message: message})
+	p.Report.Put(diagnostic.Diagnostic{File: p.file, Line: 1, Warning: stored, Message: message})
 	p.guessed = "" // one message is enough
 	return stored
 }

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel"
-	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
 
@@ -20,7 +20,7 @@ func (p *planner) setValues(ends [2]int, spans []span) {
 	for _, s := range spans {
 		changes = changes || first.contradict(s.values)
 		if differs(first.queue, s.values.queue) {
-			p.notes.Add("queue", 1, netfile.Problem{Mistake: "conflict", Line: s.line, Key: "queue",
+			p.notes.Add("queue", 1, diagnostic.Diagnostic{Mistake: "conflict", Line: s.line, Key: "queue",
 				Message: "differs between contacts; using the first", Refusal: "differs between contacts, but a link has only one queue"})
 		}
 		first.take(s.values, false)
@@ -37,7 +37,7 @@ func (p *planner) noteBorrowed(all linkValues, spans []span) {
 	note := func(lacks bool, s span, key string) {
 		if lacks && !p.borrowed[borrowing{s.line, key}] {
 			p.borrowed[borrowing{s.line, key}] = true
-			p.notes.Add("borrowed "+key, 1, netfile.Problem{Mistake: "missing", Line: s.line, Key: key, Message: "is missing for this contact; using the value from another contact of the same link"})
+			p.notes.Add("borrowed "+key, 1, diagnostic.Diagnostic{Mistake: "missing", Line: s.line, Key: key, Message: "is missing for this contact; using the value from another contact of the same link"})
 		}
 	}
 	for _, s := range spans {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/shell"
 	"meshsim/netmodel/netfile"
 	"meshsim/netmodel/netfile/calendar"
@@ -15,7 +16,7 @@ func (f *flowFile) findTimeZero() (begins schema.Duration) {
 	if f.Problem != nil || f.Places[startColumn] < 0 {
 		return 0
 	}
-	var note netfile.Problem
+	var note diagnostic.Diagnostic
 	f.timeline, note = f.Timeline(f.Rows(), dateColumn, &f.assume, startColumn)
 	if f.timeline != nil && note.Line > 0 && f.scenario != nil {
 		at := f.place(f.scenario, f.name)
@@ -76,7 +77,7 @@ func (f *flowFile) noteIgnoredInterval(row *csvRow) {
 		header = f.Header[f.Places[intervalColumn]]
 	}
 	advice := "for flows, add a column stop or count (--assume " + shell.Quote(header+"=comment") + " confirms a log)"
-	row.count("interval", netfile.Problem{Mistake: "unused", Key: "interval",
+	row.count("interval", diagnostic.Diagnostic{Mistake: "unused", Key: "interval",
 		Message: "is ignored, because the table may be a log with a row for each message; " + advice,
 		Refusal: "may make this row a flow that repeats, or describe one message in a log; " + advice})
 }

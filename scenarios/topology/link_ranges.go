@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -57,7 +58,7 @@ func (g *Builder) linkRanges(i int, ends, keys [2]string) {
 		if g.override([2]int{a, b}, entry, i, path+keys[0]); g.ErrorCount() > errors || g.Skipped > 0 {
 			return
 		}
-		isRepeat := func(p schema.Problem) bool { return p.Mistake == g.Problems[last].Mistake }
+		isRepeat := func(p diagnostic.Diagnostic) bool { return p.Mistake == g.Problems[last].Mistake }
 		if len(g.Problems) > last && slices.ContainsFunc(g.Problems[before:last], isRepeat) {
 			g.Problems = g.Problems[:last] // one example of each warning is enough
 		}

@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 	"slices"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/warnname"
-	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
 
@@ -25,7 +25,7 @@ func toleranceFor(s *schema.Scenario, name string) tolerance {
 }
 
 // accepts reports whether the scenario goes on despite a part of a warning. prefix begins the names for its file.
-func (t tolerance) accepts(prefix string, p netfile.Problem) bool {
+func (t tolerance) accepts(prefix string, p diagnostic.Diagnostic) bool {
 	name := prefix + warnname.InFile(p.Key, p.Mistake)
 	isNamed := warnname.Allows(t.allowed, name) || slices.Contains(t.allowed, warnname.WithGuess(name, p.Guess))
 	namesColumn := p.Key != "" && warnname.Allows(t.allowed, prefix+p.Key)
@@ -33,8 +33,8 @@ func (t tolerance) accepts(prefix string, p netfile.Problem) bool {
 }
 
 // put reports a reader's problem in a file, or else the errors that it amounts to.
-func (a *assumed) put(r *schema.Report, file string, p netfile.Problem) {
-	parts := []netfile.Problem{p}
+func (a *assumed) put(r *schema.Report, file string, p diagnostic.Diagnostic) {
+	parts := []diagnostic.Diagnostic{p}
 	if p.Parts != nil {
 		parts = *p.Parts
 	}
@@ -49,7 +49,7 @@ func (a *assumed) put(r *schema.Report, file string, p netfile.Problem) {
 		if part.Guess == "" && a.hasFile { // A guess is better stated than accepted.
 			message += fmt.Sprintf("; to use the file as it is, add %q to allow_warnings", prefix+warnname.InFile(part.Key, part.Mistake))
 		}
-		r.PutForeign(a.problemIn(file, netfile.Problem{Line: part.Line, Key: part.Key, Value: part.Value, Message: message}))
+		r.PutForeign(a.problemIn(file, diagnostic.Diagnostic{Line: part.Line, Key: part.Key, RawValue: part.RawValue, Message: message}))
 	}
 	if !isRefused {
 		r.PutForeign(a.problemIn(file, p))

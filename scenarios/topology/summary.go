@@ -3,6 +3,7 @@ package topology
 import (
 	"os"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
@@ -43,7 +44,7 @@ func Summarize(s *schema.Scenario, imported []Source, assume []string) (lines []
 		format, known := netfile.FormatOf(file.Extension)
 		rules := g.rules(file.Name, &assumed{assume: AssumptionsAbout(assume, file.Name)})
 		rules.Linked, rules.NamedLatencies = linked, NamedLatencies(file.Name)
-		rules.Report = func(p netfile.Problem) bool { return p.Warning } // the import has reported them
+		rules.Report = func(p diagnostic.Diagnostic) bool { return p.Warning } // the import has reported them
 		text, _ := netfile.Text(file.Data, rules.Assume.Encoding)
 		switch {
 		case field:

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/schema"
 )
@@ -36,7 +37,7 @@ func (a *assumed) decode(r *schema.Report, data []byte, shown string) (text stri
 	if problem.NeedsEncoding && !a.closed {
 		message += a.hint(", or name its encoding with --assume encoding=NAME, such as windows-1252")
 	}
-	r.PutForeign(schema.Problem{File: shown, Line: problem.Line, Message: message})
+	r.PutForeign(diagnostic.Diagnostic{File: shown, Line: problem.Line, Message: message})
 	return "", false
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/schema"
 )
 
@@ -46,7 +47,7 @@ func (g *Builder) tellUntimed(name string) {
 	}
 	if untimed > 0 {
 		usual := schema.FormatDuration(s.Link.Latency.Least())
-		g.Report.PutForeign(schema.Problem{Mistake: "no_latency", File: tableName(s, name), Warning: true,
+		g.Report.PutForeign(diagnostic.Diagnostic{Mistake: "no_latency", File: tableName(s, name), Warning: true,
 			Message: fmt.Sprintf("%d of %d link directions have no latency; assuming %s", untimed, len(g.Links), usual)})
 	}
 }

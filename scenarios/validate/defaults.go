@@ -4,12 +4,13 @@ import (
 	"reflect"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/schema"
 )
 
 // markDefaults notes in each error about a value that the user never wrote that the value is a default.
 // Otherwise the error would quote a key at a line that lacks it.
-func markDefaults(problems []schema.Problem, src *schema.Origin) {
+func markDefaults(problems []diagnostic.Diagnostic, src *schema.Origin) {
 	if src.Lines == nil { // without a text, nothing shows which keys were omitted
 		return
 	}
@@ -47,7 +48,7 @@ func isBelow(key, table string) bool {
 
 // canBeDefault reports whether the value of an omitted key is its default. An entry of a list may instead
 // inherit a value or take it from a file, and a value such as a latency has short forms that omit its keys.
-func canBeDefault(p schema.Problem) bool {
+func canBeDefault(p diagnostic.Diagnostic) bool {
 	if isInPlainTables(p.Key) {
 		return true
 	}

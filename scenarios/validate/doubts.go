@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/warnname"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
@@ -19,13 +20,13 @@ var doubts = []string{"instant_reroute", "implicit_grant", "almost_zero", "no_ba
 
 // refuseDoubts turns the warnings about doubts into errors, except those that the scenario accepts. It needs the
 // scenario as it will run, since Go code may change it after loading, and may route in place of routing.strategy.
-func refuseDoubts(s *schema.Scenario, nodes []string, warnings []schema.Problem) ([]schema.Problem, error) {
+func refuseDoubts(s *schema.Scenario, nodes []string, warnings []diagnostic.Diagnostic) ([]diagnostic.Diagnostic, error) {
 	if s.MustOpen() {
 		return warnings, nil // see recoveryDoubt
 	}
 	r := s.NewReport()
 	checkStrategyIsGiven(s, r, nodes)
-	var others []schema.Problem
+	var others []diagnostic.Diagnostic
 	for _, p := range warnings {
 		if !slices.Contains(doubts, p.Mistake) || accepts(s, p) {
 			others = append(others, p)
@@ -40,7 +41,7 @@ func refuseDoubts(s *schema.Scenario, nodes []string, warnings []schema.Problem)
 }
 
 // accepts reports whether allow_warnings names a warning about a key of the scenario.
-func accepts(s *schema.Scenario, p schema.Problem) bool {
+func accepts(s *schema.Scenario, p diagnostic.Diagnostic) bool {
 	return warnname.Allows(s.AllowWarnings, warnname.OfLint(p.Key, p.Mistake))
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/suggest"
 	"meshsim/internal/text/units"
 	"meshsim/internal/text/warnname"
@@ -86,7 +87,7 @@ func checkExpect(s *schema.Scenario, r *schema.Report, i int) {
 
 // CompileExpects compiles the expectations of a scenario in which each entry has exactly
 // one form.
-func CompileExpects(s *schema.Scenario, m *topology.Mesh) (*expect.Set, []expect.Problem) {
+func CompileExpects(s *schema.Scenario, m *topology.Mesh) (*expect.Set, []diagnostic.Diagnostic) {
 	full := s.WithDefaults()
 	var specs []expect.Spec
 	for i := range full.Expects {
@@ -243,7 +244,7 @@ func checkExpressions(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		problems = set.Warnings()
 	}
 	for _, p := range problems {
-		i := entries[p.Spec]
+		i := entries[p.Entry]
 		key := schema.ElementPath("expect", i) + "." + p.Key
 		if r.Touches(key) {
 			continue

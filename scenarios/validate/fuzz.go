@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"slices"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/suggest"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -28,7 +29,7 @@ func checkFuzz(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 }
 
 // FaultModelWarnings returns the lints for a campaign that generates faults. A single run ignores [fuzz].
-func FaultModelWarnings(s *schema.Scenario) []schema.Problem {
+func FaultModelWarnings(s *schema.Scenario) []diagnostic.Diagnostic {
 	r := s.NewReport()
 	if f := s.Fuzz; f != nil && f.HealBy > 0 && f.HealBy <= s.Measure.Warmup {
 		r.Lint("within_warmup", "fuzz.heal_by", f.HealBy,

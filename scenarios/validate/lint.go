@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -98,7 +99,7 @@ var suppressors = []string{"drops.", "radio.", "store.held", "traffic.in_flight"
 
 // Unsuppressed returns the warnings about reduced, which is s with some expectations blank. It saves the work, and
 // returns nil, if none of those could have suppressed a warning.
-func Unsuppressed(s, reduced *schema.Scenario, m *topology.Mesh) []schema.Problem {
+func Unsuppressed(s, reduced *schema.Scenario, m *topology.Mesh) []diagnostic.Diagnostic {
 	var removed schema.Scenario
 	for i, x := range s.Expects {
 		if x != reduced.Expects[i] {

@@ -161,7 +161,7 @@ func TestLintIsRemembered(t *testing.T) {
 	memory.Problems[0].Message = "remembered"
 	result, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
-	require.Len(t, result.Warnings, 1+len(result.MeasuredWarnings))
+	require.Len(t, result.Warnings, 1+len(scenariotest.MeasuredWarnings(result)))
 	assert.Contains(t, result.Warnings[0], "remembered")
 	s.Routing.MaxHops = 9
 	assert.Empty(t, run.InputWarnings(s))

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/protocol/strategy"
 	"meshsim/mesh"
 	"meshsim/scenarios/assemble"
@@ -16,14 +17,14 @@ import (
 // Validate checks everything that can be known before a run, including files. It is for
 // Go literals as well as for loaded scenarios, which have passed all but refuseDoubts. The error is of type
 // schema.Errors and has all problems; warnings do not prevent a run.
-func Validate(s *schema.Scenario) (warnings []schema.Problem, err error) {
+func Validate(s *schema.Scenario) (warnings []diagnostic.Diagnostic, err error) {
 	_, warnings, err = ValidMesh(s)
 	return warnings, err
 }
 
 // ValidMesh is Validate for a run. It also returns the graph, which is complete if there is no
 // error.
-func ValidMesh(s *schema.Scenario) (m *topology.Mesh, warnings []schema.Problem, err error) {
+func ValidMesh(s *schema.Scenario) (m *topology.Mesh, warnings []diagnostic.Diagnostic, err error) {
 	full := topology.Completed(s)
 	m, r := checkAll(full, nil)
 	if r.ErrorCount() == 0 {
@@ -396,7 +397,7 @@ func allowedTargets(t *schema.Traffic) string {
 }
 
 // Warnings returns the warnings of Validate.
-func Warnings(s *schema.Scenario) []schema.Problem {
+func Warnings(s *schema.Scenario) []diagnostic.Diagnostic {
 	warnings, _ := Validate(s)
 	return warnings
 }

@@ -165,7 +165,7 @@ func (w *World) reportUnsentStatement(id sim.NodeID, in *mesh.Input, due clock.T
 	case mesh.Propose:
 		w.hub.UnsentStatement(id, peer, due)
 	case mesh.Claim:
-		w.hub.WithMetrics(func(m *observe.Metrics) { m.UnsentClaimOf(id, peer, due) })
+		w.hub.WithMetrics(func(m *observe.Metrics) { m.UnsentClaim(id, peer, due) })
 	}
 }
 

@@ -51,7 +51,7 @@ func load(t *testing.T, text string) *scenarios.Scenario {
 }
 
 func runChecked(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *scenarios.Result {
-	o.OnNote = func(string) {}
+	o.OnNote = func(_, _ string) {}
 	r, err := run.Checked((*schema.Scenario)(s), o)
 	require.NoError(t, err)
 	return r

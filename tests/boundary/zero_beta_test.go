@@ -18,7 +18,7 @@ func TestZeroBetaGetsANote(t *testing.T) {
 	var notes string
 	scenariotest.Run(t, scenariotest.Load(t, "coalition"), scenarios.Options{
 		NewTrust: func(world.NodeEnv) (trust.Model, error) { return &trust.Beta{}, nil },
-		OnNote:   func(note string) { notes += note },
+		OnNote:   func(_, note string) { notes += note },
 	})
 	assert.Contains(t, notes, "Threshold is zero")
 }
@@ -31,7 +31,7 @@ func TestAReplacedModelGetsANote(t *testing.T) {
 		var notes string
 		scenariotest.Run(t, (*schema.Scenario)(s), scenarios.Options{
 			NewTrust: func(world.NodeEnv) (trust.Model, error) { return trust.StateMachine{}, nil },
-			OnNote:   func(note string) { notes += note },
+			OnNote:   func(_, note string) { notes += note },
 		})
 		assert.Equal(t, want, strings.Contains(notes, "replaces trust.model"), model)
 	}

@@ -102,7 +102,7 @@ func TestCustomCodeInTheScenariosMesh(t *testing.T) {
 	require.Positive(t, want.Metrics.Handshakes.Completed)
 	for name, o := range map[string]scenarios.Options{"policy": {NewPolicy: direct}, "wrapper": {NewNode: wrap}, "both": {NewPolicy: direct, NewNode: wrap}} {
 		t.Run(name, func(t *testing.T) {
-			o.OnNote = func(note string) { t.Error(note) }
+			o.OnNote = func(_, note string) { t.Error(note) }
 			got := scenariotest.Run(t, s, o)
 			assert.Equal(t, want.Digest, got.Digest)
 			assert.Equal(t, want.Expectations, got.Expectations)
@@ -132,7 +132,7 @@ func (refuser) Step(_ clock.Time, in *mesh.Input, out *mesh.Outbox) {
 func TestNotesOnCustomNodes(t *testing.T) {
 	var told []string
 	r, err := run.Run(readText(t, busy), scenarios.Options{
-		OnNote: func(note string) { told = append(told, note) },
+		OnNote: func(_, note string) { told = append(told, note) },
 		NewNode: func(env world.NodeEnv) (mesh.Node, error) {
 			if name := env.Names[env.Self]; name == "n4" || name == "n5" {
 				return refuser{}, nil

@@ -27,7 +27,7 @@ link = { latency = %q }
 traffic = [{ from = "n0", to = "n1", interval = "1us", arrivals = "periodic", count = %d }]
 `, nodes, latency, messages), "ring.toml")
 	require.NoError(t, err)
-	r := scenariotest.Run(t, s, scenarios.Options{Progress: func(time.Duration) {
+	r := scenariotest.Run(t, s, scenarios.Options{Progress: func(_, _ time.Duration) {
 		var m runtime.MemStats
 		runtime.GC()
 		runtime.GC() // empties the pools

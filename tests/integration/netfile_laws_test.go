@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile"
 	"meshsim/sim"
 )
@@ -21,8 +22,8 @@ func (f knownFile) readBack(assume ...string) (network hops, messages string) {
 	rules := netfile.Rules{
 		CheckID: func(string) string { return "" }, Suggest: func(string, []string) string { return "" },
 		MaxNodes: 100, MaxLinks: 100, Latency: 1e6, MaxLatency: 1e12, MaxBandwidth: 1e13,
-		Report: func(p netfile.Problem) bool {
-			parts := []netfile.Problem{p}
+		Report: func(p diagnostic.Diagnostic) bool {
+			parts := []diagnostic.Diagnostic{p}
 			if p.Parts != nil {
 				parts = *p.Parts
 			}
@@ -33,7 +34,7 @@ func (f knownFile) readBack(assume ...string) (network hops, messages string) {
 			return true
 		},
 	}
-	rules.Assume, _, _ = netfile.ParseAssumptions(assume)
+	rules.Assume, _, _ = netfile.ParseAssumptions(assume, nil)
 	format, _ := netfile.FormatOf(f.format.extension)
 	parsed := netfile.Parse(format, f.String(), rules)
 	if refused {

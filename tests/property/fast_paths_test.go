@@ -113,7 +113,7 @@ func requireSameOnBothWays(t *testing.T, s *schema.Scenario) *scenarios.Result {
 	t.Helper()
 	s.Expects = nil // some would need the record at once
 	var plain causes
-	want := scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{&plain}, OnNote: func(string) {}, NewNode: func(env world.NodeEnv) (mesh.Node, error) {
+	want := scenariotest.Run(t, s, scenarios.Options{Sinks: []trace.Sink{&plain}, OnNote: func(_, _ string) {}, NewNode: func(env world.NodeEnv) (mesh.Node, error) {
 		node, err := env.BuiltIn()
 		return transparent{node}, err
 	}})
@@ -127,12 +127,11 @@ func requireSameOnBothWays(t *testing.T, s *schema.Scenario) *scenarios.Result {
 	if trust := &want.Metrics.Trust; trust.Levels.Probing+trust.Levels.Unknown > 0 { // the forecast doesn't cover custom nodes
 		trust.Converged, trust.ConvergedAtNS = got.Metrics.Trust.Converged, got.Metrics.Trust.ConvergedAtNS
 	}
-	for i, w := range want.KeyedWarnings {
-		if w.Kind == "hop_limit" && i < len(got.KeyedWarnings) { // custom nodes may have routes, so only the advice differs
+	for i, w := range want.MeasuredWarnings {
+		if w.Kind == "hop_limit" && i < len(got.MeasuredWarnings) { // custom nodes may have routes, so only the advice differs
 			finding, _, _ := strings.Cut(w.Text, ";")
-			require.True(t, strings.HasPrefix(got.KeyedWarnings[i].Text, finding+";"), got.KeyedWarnings[i].Text)
-			want.MeasuredWarnings[slices.Index(want.MeasuredWarnings, w.Text)] = got.KeyedWarnings[i].Text
-			want.KeyedWarnings[i].Text = got.KeyedWarnings[i].Text
+			require.True(t, strings.HasPrefix(got.MeasuredWarnings[i].Text, finding+";"), got.MeasuredWarnings[i].Text)
+			want.MeasuredWarnings[i].Text = got.MeasuredWarnings[i].Text
 		}
 	}
 	for i, f := range got.Faults {

@@ -116,3 +116,11 @@ func World(t TestingT, s *schema.Scenario, o scenarios.Options) *world.World {
 	w, err := run.World(s, o)
 	return must(t, w, err)
 }
+
+// MeasuredWarnings returns the texts of the warnings that follow from a run's measurements.
+func MeasuredWarnings(r *scenarios.Result) (texts []string) {
+	for _, w := range r.MeasuredWarnings {
+		texts = append(texts, w.Text)
+	}
+	return texts
+}

@@ -91,7 +91,7 @@ func TestRunsWarnOfBusyChannels(t *testing.T) {
 		{thinWires + "session.enabled=true session.heartbeat=500ms", "raise session.heartbeat"},
 		{claimBurst, "nodes gave up"},
 	} {
-		got := strings.Join(scenariotest.Run(t, crowdWith(t, c.set), scenarios.Options{}).MeasuredWarnings, "\n")
+		got := strings.Join(scenariotest.MeasuredWarnings(scenariotest.Run(t, crowdWith(t, c.set), scenarios.Options{})), "\n")
 		assert.Contains(t, got, c.want, c.set)
 		assert.Equal(t, c.want == "", got == "", "%s: %s", c.set, got)
 	}
@@ -109,9 +109,9 @@ func TestWarningAndCauseNameTheSameFullLink(t *testing.T) {
 	} {
 		s := crowdWith(t, unpaced+"duration=40s "+set)
 		result := scenariotest.Run(t, s, scenarios.Options{})
-		full := regexp.MustCompile(place + " was full").FindString(strings.Join(result.MeasuredWarnings, "\n"))
+		full := regexp.MustCompile(place + " was full").FindString(strings.Join(scenariotest.MeasuredWarnings(result), "\n"))
 		require.NotEmpty(t, full, set)
-		report, err := explain.TraceFailure(s, result, scenarios.Options{}, false)
+		report, err := explain.TraceFailure(s, result, scenarios.Options{}, nil)
 		require.NoError(t, err)
 		assert.Contains(t, strings.Join(report.Cause.Answer, "\n"), full, set)
 	}
@@ -126,7 +126,7 @@ func TestOnlyAJamMakesALinkFullHoweverLongTheRun(t *testing.T) {
 		earlyJam + "link.queue=3": true,
 		"trust.pacing=false link.bandwidth=21kbit/s traffic[0].count=1 duration=10s": false,
 	} {
-		got := strings.Join(scenariotest.Run(t, crowdWith(t, set), scenarios.Options{}).MeasuredWarnings, "\n")
+		got := strings.Join(scenariotest.MeasuredWarnings(scenariotest.Run(t, crowdWith(t, set), scenarios.Options{})), "\n")
 		assert.Equal(t, want, strings.Contains(got, "was full"), "%s: %s", set, got)
 	}
 }
@@ -141,7 +141,7 @@ func TestAShortRunShowsAJamButAPacedStartIsNone(t *testing.T) {
 		"duration=2s":                     false,
 		"duration=10s":                    false,
 	} {
-		got := strings.Join(scenariotest.Run(t, crowdWith(t, ring+set), scenarios.Options{}).MeasuredWarnings, "\n")
+		got := strings.Join(scenariotest.MeasuredWarnings(scenariotest.Run(t, crowdWith(t, ring+set), scenarios.Options{})), "\n")
 		assert.Equal(t, want, strings.Contains(got, "was full"), "%s: %s", set, got)
 	}
 }
@@ -162,7 +162,7 @@ func TestCausesNameBottlenecksAndWaitingRequests(t *testing.T) {
 		{briefLiar, "n0 queued lies, but sent none", "check the domain"},
 	} {
 		s := crowdWith(t, c.set)
-		report, err := explain.TraceFailure(s, scenariotest.Run(t, s, scenarios.Options{}), scenarios.Options{}, false)
+		report, err := explain.TraceFailure(s, scenariotest.Run(t, s, scenarios.Options{}), scenarios.Options{}, nil)
 		require.NoError(t, err)
 		require.NotNil(t, report, c.set)
 		lines := report.Cause.Answer

@@ -87,7 +87,7 @@ func TestAPassThatRestsOnAnOmissionIsVacuous(t *testing.T) {
 			assert.False(t, got.Unexercised)
 			assert.Contains(t, got.Note, c.reason)
 			assert.Contains(t, got.Note, `To accept this, add "`+name)
-			for _, warning := range result.MeasuredWarnings {
+			for _, warning := range scenariotest.MeasuredWarnings(result) {
 				assert.NotContains(t, warning, c.reason, "the reason is given once")
 			}
 

@@ -15,7 +15,7 @@ import (
 
 func crowdWarnings(t *testing.T, set string) string {
 	t.Helper()
-	return strings.Join(scenariotest.Run(t, crowdWith(t, set), scenarios.Options{}).MeasuredWarnings, "\n")
+	return strings.Join(scenariotest.MeasuredWarnings(scenariotest.Run(t, crowdWith(t, set), scenarios.Options{})), "\n")
 }
 
 func TestWarningSuggestsHalfOfTheThinLink(t *testing.T) {
@@ -40,7 +40,7 @@ func TestFixSuggestsHalfOfTheThinLink(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	s := scenariotest.Load(t, "../features/testdata/pacing/sites.toml")
-	assert.Empty(t, scenariotest.Run(t, s, scenarios.Options{}).MeasuredWarnings)
+	assert.Empty(t, scenariotest.MeasuredWarnings(scenariotest.Run(t, s, scenarios.Options{})))
 	s.Trust.PacingRate = 0
 	repair := campaign.Repairer{Attempts: 4}.Repair(s, scenariotest.Run(t, s, scenarios.Options{}))
 	require.NotNil(t, repair)

@@ -87,19 +87,14 @@ func (m *Metrics) NameClaim(message trace.EnvelopeID, claim string) {
 }
 
 // UnsentClaim counts a claim whose sender was not running when it was due.
-func (m *Metrics) UnsentClaim(receiver sim.NodeID, due clock.Time) {
+func (m *Metrics) UnsentClaim(sender, receiver sim.NodeID, due clock.Time) {
 	m.transit.lastEnd = max(m.transit.lastEnd, due)
-	if m.within(due) && !m.isDishonest(receiver) {
-		m.transit.unsent++
+	if !m.within(due) || m.isDishonest(receiver) {
+		return
 	}
-}
-
-// UnsentClaimOf is UnsentClaim for a sender that is known.
-func (m *Metrics) UnsentClaimOf(sender, receiver sim.NodeID, due clock.Time) {
-	before := m.transit.unsent
-	m.UnsentClaim(receiver, due)
+	m.transit.unsent++
 	if !m.isDishonest(sender) {
-		m.transit.honestUnsent += m.transit.unsent - before
+		m.transit.honestUnsent++
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/file"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/sim"
 	"meshsim/trace/observe"
 )
@@ -66,16 +67,8 @@ func (e *Env) didYouMean(path, word string, known []string) string {
 	return " (did you mean " + join(path, near) + "?)"
 }
 
-// Problem is an error in a spec.
-type Problem struct {
-	Spec    int    // index from 0
-	Key     string // always … at_end, while, by, from, after, limit
-	Message string // one line
-	Mistake string // the word for a warning's kind in its name
-}
-
 // Compile compiles all specs, or returns every problem in them.
-func Compile(specs []Spec, env Env) (*Set, []Problem) {
+func Compile(specs []Spec, env Env) (*Set, []diagnostic.Diagnostic) {
 	s := &Set{last: -1, nodes: listOf(env.Nodes), subjects: make(map[Subject]bool), hasDeadline: env.HasDeadline, allows: env.Allows}
 	s.noEvidence = env.NoEvidence
 	s.endless = slices.Concat(env.Endless, env.EndingLater)
@@ -105,12 +98,12 @@ func Compile(specs []Spec, env Env) (*Set, []Problem) {
 }
 
 // Warnings returns the misreadings that Compile has tolerated.
-func (s *Set) Warnings() []Problem { return s.misreadings }
+func (s *Set) Warnings() []diagnostic.Diagnostic { return s.misreadings }
 
 // misreading returns why the expectation with an index can't mean what it says, or "".
 func (s *Set) misreading(index int) string {
 	for _, p := range s.misreadings {
-		if p.Spec == index {
+		if p.Entry == index {
 			return "it " + p.Message
 		}
 	}
@@ -122,11 +115,11 @@ type compiler struct {
 	set      *Set
 	env      Env
 	spec     int
-	problems []Problem
+	problems []diagnostic.Diagnostic
 }
 
 func (c *compiler) problem(key, format string, args ...any) {
-	c.problems = append(c.problems, Problem{Spec: c.spec, Key: key, Message: fmt.Sprintf(format, args...)})
+	c.problems = append(c.problems, diagnostic.Diagnostic{Entry: c.spec, Key: key, Message: fmt.Sprintf(format, args...)})
 }
 
 func (c *compiler) add(spec Spec) {
@@ -233,7 +226,7 @@ func (r *reading) add(more reading) {
 func (c *compiler) reportMisreadings(key string, all []misreading) {
 	for _, m := range all {
 		if c.env.ToleratesMisreadings {
-			c.set.misreadings = append(c.set.misreadings, Problem{c.spec, key, m.message, m.mistake})
+			c.set.misreadings = append(c.set.misreadings, diagnostic.Diagnostic{Entry: c.spec, Key: key, Message: m.message, Mistake: m.mistake})
 		} else {
 			c.problem(key, "%s", m.message)
 		}

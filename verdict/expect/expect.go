@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/internal/diagnostic"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trace/observe"
@@ -135,8 +136,8 @@ type Set struct {
 	hasDeadline func(of observe.Part, requests bool) bool // see Env
 	allows      func(omission string) bool                // likewise
 
-	lossChecks  []lossCheck // of all expressions
-	misreadings []Problem   // see Env.ToleratesMisreadings
+	lossChecks  []lossCheck             // of all expressions
+	misreadings []diagnostic.Diagnostic // see Env.ToleratesMisreadings
 
 	all       []*expectation
 	perEvent  []*expectation // undecided, and reading envelope.*

@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"meshsim/internal/diagnostic"
 )
 
 func TestProblems(t *testing.T) {
@@ -96,7 +98,7 @@ func TestProblems(t *testing.T) {
 			set, problems := Compile([]Spec{{Form: AtEnd, Expr: "true"}, c.spec}, abc)
 			assert.Nil(t, set)
 			require.Len(t, problems, 1)
-			assert.Equal(t, 1, problems[0].Spec)
+			assert.Equal(t, 1, problems[0].Entry)
 			assert.Equal(t, c.want, problems[0].Key+": "+problems[0].Message)
 		})
 	}
@@ -136,13 +138,13 @@ func TestHintNeverRepeatsWord(t *testing.T) {
 		"node('a').up":                 "column 6: no node 'a'",
 	} {
 		_, problems := Compile([]Spec{{Form: AtEnd, Expr: text}}, env)
-		assert.Equal(t, []Problem{{Key: AtEnd, Message: want}}, problems)
+		assert.Equal(t, []diagnostic.Diagnostic{{Key: AtEnd, Message: want}}, problems)
 	}
 }
 
 func TestNoHintsWithoutNearest(t *testing.T) {
 	_, problems := Compile([]Spec{{Form: AtEnd, Expr: "drops.los == 1"}}, Env{})
-	assert.Equal(t, []Problem{{Key: AtEnd, Message: "column 7: unknown name drops.los"}}, problems)
+	assert.Equal(t, []diagnostic.Diagnostic{{Key: AtEnd, Message: "column 7: unknown name drops.los"}}, problems)
 }
 
 func TestHintsForExpressions(t *testing.T) {

@@ -42,7 +42,7 @@ func (a *app) checkRecordedRun(s *schema.Scenario) (warning string) {
 	if s.Record.Engine == scenarios.Engine || s.Record.Digest == "" {
 		return ""
 	}
-	r, err := run.Run(s, scenarios.Options{FailFast: s.Record.FailFast, Stop: a.interrupted, OnNote: func(string) {}})
+	r, err := run.Run(s, scenarios.Options{FailFast: s.Record.FailFast, Stop: a.interrupted, OnNote: func(_, _ string) {}})
 	if err != nil || r.Digest == s.Record.Digest { // the command's own runs report an error
 		return ""
 	}

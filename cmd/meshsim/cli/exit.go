@@ -11,6 +11,7 @@ import (
 	"strings"
 	"syscall"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/termtext"
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
@@ -111,7 +112,7 @@ var namesAfterGuess = regexp.MustCompile(
 
 // problemLine formats a problem for the screen, where the list of all keys or flags would bury a suggestion.
 // The list stays with -v, and in the output that programs read.
-func (a *app) problemLine(p schema.Problem) string {
+func (a *app) problemLine(p diagnostic.Diagnostic) string {
 	if !a.verbose && !a.quiet && !a.json {
 		p.Message = namesAfterGuess.ReplaceAllString(p.Message, "$1")
 	}

@@ -1,19 +1,14 @@
 package cli
 
 import (
-	"slices"
 	"strings"
 	"time"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
-	"meshsim/explain"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
-	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
-	"meshsim/trace"
-	"meshsim/verdict/expect"
 	"meshsim/verdict/failure"
 )
 
@@ -25,34 +20,15 @@ type foundFailure struct {
 	faults   []string          // the generated faults that it needs, unless the repair lists them
 }
 
-// rerunFailure repeats a failure to find its values and its cause. It returns nil unless an expectation or an
-// invariant failed, if stop ends the rerun, or if that can't show it, for example because its programs may not be started.
-func rerunFailure(s *schema.Scenario, id failure.Identity, stop func() bool) *foundFailure {
-	isCheck := id.Kind == failure.Expectation || id.Kind == failure.Invariant
-	if s == nil || !isCheck || stop() {
+// asFound returns nil for a failure that could not be reproduced.
+func asFound(r *campaign.Reproduced) *foundFailure {
+	if r == nil {
 		return nil
 	}
-	o := scenarios.Options{Stop: stop, OnNote: func(string) {}} // the search has printed the notes
-	r, err := run.Run(s, o)
-	if err != nil || r.Interrupted {
-		return nil
-	}
-	isWanted := func(kind failure.Kind, name string) bool { return kind == id.Kind && name == id.Name }
-	r.Failures = slices.DeleteFunc(r.Failures, func(f expect.Failure) bool { return !isWanted(failure.Expectation, f.Name) })
-	r.Invariants = slices.DeleteFunc(r.Invariants, func(i trace.Invariant) bool { return !isWanted(failure.Invariant, i.Name) })
-	first := tally.ChecksOf(r).First()
-	if !first.Failed() || first.Kind != id.Kind {
-		return nil
-	}
-	found := &foundFailure{scenario: s, result: r}
-	found.FailureReport, err = explain.TraceFailure(s, r, o, false)
-	if err != nil { // the values are still worth showing
-		found.FailureReport = explain.FirstFailure(r)
-	}
-	return found
+	return &foundFailure{diagnosis: diagnosis{Diagnosis: r.Diagnosis}, scenario: r.Scenario, result: r.Result}
 }
 
-// rerunFailures calls rerunFailure for each failure of a campaign, if the terminal or a JUnit report will show the result.
+// rerunFailures reproduces each failure of a campaign, if the terminal or a JUnit report will show the result.
 // The search may have used up --time, so the reruns get as much again.
 func (a *app) rerunFailures(r *campaign.Report, f fuzzFlags) map[*campaign.Failure]*foundFailure {
 	if (a.quiet || a.json) && f.reports.junit == "" {
@@ -63,12 +39,10 @@ func (a *app) rerunFailures(r *campaign.Report, f fuzzFlags) map[*campaign.Failu
 	all := map[*campaign.Failure]*foundFailure{}
 	for i := range r.Signatures {
 		failed := &r.Signatures[i]
-		s := failed.FirstScenario()
-		found := rerunFailure(s, failed.Identity(), stop)
+		found := asFound(failed.Reproduce(stop))
 		if found == nil {
 			continue
 		}
-		found.repair = failed.Repair
 		found.further = "to search further, shrink the failure file"
 		if failed.Repair == nil {
 			found.faults = failed.Faults

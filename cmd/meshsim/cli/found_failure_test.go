@@ -12,7 +12,6 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/load"
-	"meshsim/verdict/failure"
 )
 
 // shortHops fails only while a fault forces its flow onto the long way round.
@@ -76,7 +75,6 @@ func TestFailuresAreRerunOnlyIfWanted(t *testing.T) {
 		assert.Empty(t, a.rerunFailures(r, fuzzFlags{}), output)
 		assert.Len(t, a.rerunFailures(r, junit), 1, output)
 	}
-	id := failure.Identity{Kind: failure.Expectation, Name: "nothing is lost"}
-	assert.NotNil(t, rerunFailure(s, id, func() bool { return false }))
-	assert.Nil(t, rerunFailure(s, id, func() bool { return true }), "after Ctrl-C or --time")
+	assert.NotNil(t, r.Signatures[0].Reproduce(func() bool { return false }))
+	assert.Nil(t, r.Signatures[0].Reproduce(func() bool { return true }), "after Ctrl-C or --time")
 }

@@ -110,7 +110,7 @@ func TestAbandonedCommandLeavesNothingBehind(t *testing.T) {
 		dir, _, _ = cleanup.TempDir("meshsim-test-")
 		file, _ := outfile.Create("out.csv")
 		hang := sync.OnceFunc(func() { s.interrupt(); <-resume })
-		_, _ = run.Run(loaded, scenarios.Options{Progress: func(time.Duration) { hang() }})
+		_, _ = run.Run(loaded, scenarios.Options{Progress: func(_, _ time.Duration) { hang() }})
 		_, _ = io.WriteString(s.out, "passed")
 		_, _ = io.WriteString(s.err, "failed")
 		late <- file.Commit()

@@ -64,7 +64,7 @@ func (a *app) scenarioRun(name string, o scenarios.Options) (*explain.RecordedRu
 // printNote prints a caveat about a run as a warning.
 func (a *app) printNote(note string) { a.printNotes([]string{note}) }
 
-// printEachNoteOnce returns an OnNamedNote for repeated runs, which may be concurrent.
+// printEachNoteOnce returns an OnNote for repeated runs, which may be concurrent.
 func (a *app) printEachNoteOnce() func(name, note string) {
 	var printed sync.Map
 	return func(name, note string) {

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/schema"
 )
 
@@ -45,7 +46,7 @@ func refuseRepeatedFlags(cmd *cobra.Command, args []string) error {
 		if values := given[f]; len(values) > 1 {
 			_, usage := pflag.UnquoteUsage(f)
 			message := fmt.Sprintf("is repeated, with %s; give it once (%s)", strings.Join(values, " and "), usage)
-			problems = append(problems, schema.Problem{File: "--" + f.Name, Message: message})
+			problems = append(problems, diagnostic.Diagnostic{File: "--" + f.Name, Message: message})
 		}
 	})
 	if len(problems) > 0 {

@@ -176,6 +176,6 @@ func (a *app) traceWarnings(path string, r *trace.Reader) {
 		return
 	}
 	for _, w := range r.Warnings() {
-		a.stderrLine("%s:%d: warning: %s", path, w.Line, w.Text)
+		a.stderrLine("%s:%d: warning: %s", path, w.Line, w.Message)
 	}
 }

@@ -3,6 +3,7 @@ package cli
 import (
 	"meshsim/explain"
 	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"
 )
 
@@ -15,13 +16,13 @@ func (a *app) searchForCause(s *schema.Scenario, r *scenarios.Result, o scenario
 	shown := &searchProgress{line: a.progress(s.Name), unit: "rerun", stage: stage}
 	defer shown.line.clear()
 	setRuns := func(runs int) { shown.set(stage, runs) }
-	o.Advance, o.Stop = nil, func() bool {
+	o.Progress, o.Stop = nil, func() bool {
 		shown.refresh()
 		return a.interrupted()
 	}
-	d, err := diagnoseWith(s, r, o, diagnosisOptions{progress: setRuns, allFaults: a.verbose})
+	d, err := campaign.Diagnose(s, r, campaign.DiagnoseOptions{Run: o, Progress: setRuns, AllFaults: a.verbose})
 	if a.interrupted() {
-		return diagnosis{FailureReport: explain.FirstFailure(r), interrupted: true}, nil
+		return diagnosis{Diagnosis: campaign.Diagnosis{FailureReport: explain.FirstFailure(r)}, interrupted: true}, nil
 	}
-	return d, err
+	return diagnosis{Diagnosis: d}, err
 }

@@ -31,8 +31,8 @@ func repairOfRun(t *testing.T, file string, set ...string) (repair *campaign.Rep
 	require.Equal(t, scenarios.Failed, failed.Verdict)
 	d, err := diagnose(s, failed, scenarios.Options{})
 	require.NoError(t, err)
-	require.NotNil(t, d.repair)
-	return d.repair, int(failed.Events)
+	require.NotNil(t, d.Repair)
+	return d.Repair, int(failed.Events)
 }
 
 func passesWithOverrides(set []string, args ...string) bool {

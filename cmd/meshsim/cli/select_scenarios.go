@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/shell"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios"
@@ -80,7 +81,7 @@ func (a *app) fragmentsOf(names []string) func(name string) bool {
 			}
 		}
 	}
-	lacksValue := func(p schema.Problem) bool { return p.Key != "" && p.Value == "" && !p.Warning }
+	lacksValue := func(p diagnostic.Diagnostic) bool { return p.Key != "" && p.Value == "" && !p.Warning }
 	return func(name string) bool {
 		if !included[absolutePath(name)] {
 			return false

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/human"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios"
@@ -90,7 +91,7 @@ func weightsByID(weights map[string]float64, mesh *scenarios.Mesh, file string) 
 	return byID, nil
 }
 
-func (w weightSource) read(file string, isNode func(string) bool) (map[string]float64, []netfile.Problem, error) {
+func (w weightSource) read(file string, isNode func(string) bool) (map[string]float64, []diagnostic.Diagnostic, error) {
 	data, err := topology.ReadLimited(schema.Disk, file, topology.MaxTableBytes)
 	if err != nil {
 		return nil, nil, err
@@ -102,7 +103,7 @@ func (w weightSource) read(file string, isNode func(string) bool) (map[string]fl
 			words = append(words, word)
 		}
 	}
-	assume, _, invalid := netfile.ParseAssumptions(words)
+	assume, _, invalid := netfile.ParseAssumptions(words, nil)
 	if invalid != "" {
 		return nil, nil, errors.New(invalid)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/suggest"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
@@ -25,7 +26,7 @@ func (a *app) applyEnvironment(cmd *cobra.Command, _ []string) error {
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
 		if f.Changed && f.Value.Type() == "string" && f.Value.String() == "" {
 			// Usually an unset shell variable: --seed=$SEED.
-			problems = append(problems, schema.Problem{File: "--" + f.Name, Message: "can't be empty"})
+			problems = append(problems, diagnostic.Diagnostic{File: "--" + f.Name, Message: "can't be empty"})
 		}
 		value := os.Getenv(variable(f.Name))
 		if _, exempt := f.Annotations[withoutVariable]; exempt || value == "" || f.Changed || slices.Contains([]string{"help", "seed", "version"}, f.Name) {
@@ -33,7 +34,7 @@ func (a *app) applyEnvironment(cmd *cobra.Command, _ []string) error {
 		}
 		f.Changed = true
 		if err := f.Value.Set(value); err != nil {
-			problems = append(problems, schema.Problem{
+			problems = append(problems, diagnostic.Diagnostic{
 				File: variable(f.Name), Value: value, Message: fmt.Sprintf("%q is not a valid %s", value, f.Value.Type()),
 			})
 		}

@@ -8,6 +8,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/diagnostic"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/validate"
@@ -43,9 +44,9 @@ pattern such as 'net-*.toml', validate prints a table with the worst result firs
 
 // validity is the JSON document of `scenario validate`.
 type validity struct {
-	OK       bool             `json:"ok"`
-	Errors   schema.Errors    `json:"errors"`
-	Warnings []schema.Problem `json:"warnings"`
+	OK       bool                    `json:"ok"`
+	Errors   schema.Errors           `json:"errors"`
+	Warnings []diagnostic.Diagnostic `json:"warnings"`
 
 	AllWarnings []run.Notice `json:"all_warnings,omitempty"` // with their names, and the allowed ones
 	Notes       []string     `json:"notes,omitempty"`        // what was not checked
@@ -76,9 +77,9 @@ func (a *app) validate(name string) error {
 // validated checks one scenario; s is nil if it can't be used.
 func (a *app) validated(name string) (o *fileOutcome, s *schema.Scenario) {
 	o = &fileOutcome{file: name}
-	v := validity{OK: true, Errors: schema.Errors{}, Warnings: []schema.Problem{}}
+	v := validity{OK: true, Errors: schema.Errors{}, Warnings: []diagnostic.Diagnostic{}}
 	s, err := a.load(name)
-	var warnings []schema.Problem
+	var warnings []diagnostic.Diagnostic
 	if err == nil {
 		warnings, err = run.Validate(s)
 	}

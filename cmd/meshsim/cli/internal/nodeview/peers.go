@@ -7,8 +7,8 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/explain"
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/trustmark"
-	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 )
 
@@ -43,7 +43,7 @@ func (p *printer) peerRecord(d *world.PeerRecord) {
 	}
 	p.Line("    peer %-12s %s", d.Peer, text)
 	if d.Model != "" {
-		p.Line("      trust model: %s", schema.OneLine(d.Model))
+		p.Line("      trust model: %s", diagnostic.OneLine(d.Model))
 	}
 	for _, s := range d.Said {
 		p.Line("      stated %s (version %d)", s.Statement, s.Version)

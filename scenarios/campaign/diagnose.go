@@ -1,0 +1,145 @@
+package campaign
+
+import (
+	"errors"
+	"slices"
+
+	"meshsim/explain"
+	"meshsim/scenarios"
+	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
+)
+
+// The user is waiting for a verdict, so a diagnosis searches only briefly for a repair; a Blamer goes on.
+const (
+	diagnosisEvents          = 2_200_000
+	diagnosisRuns            = 60
+	diagnosisRunsOfProcesses = 6 // programs and hosts take long to start
+
+	// See diagnosisBudget.
+	resetRuns          = 6
+	maxDiagnosisEvents = 10_000_000
+)
+
+// Depth says what a diagnosis looks for.
+type Depth int
+
+// The depths of a diagnosis.
+const (
+	CauseAndRepair Depth = iota
+	CauseOnly            // the caller has already searched for a repair
+	WholeAccount         // only Cause, with all that "meshsim explain" says; the result may be nil
+)
+
+// DiagnoseOptions are the options of Diagnose.
+type DiagnoseOptions struct {
+	Run       scenarios.Options // for the reruns
+	Depth     Depth
+	Progress  func(int) // gets the number of repairs that were tried; may be nil
+	AllFaults bool      // the cause also names the faults that the failure doesn't need
+}
+
+// Diagnosis is what reruns reveal about the first failure of a run.
+type Diagnosis struct {
+	*explain.FailureReport // nil if nothing failed
+
+	Repair *Repair  // nil unless an expectation failed
+	Attack string   // the generated attack that the run's failure file records, or ""
+	Hints  []string // likewise
+}
+
+// Diagnose reruns a failed scenario to find the cause. If the reruns end with an error, the diagnosis still has the failure.
+func Diagnose(s *schema.Scenario, r *scenarios.Result, o DiagnoseOptions) (d Diagnosis, err error) {
+	switch o.Depth {
+	case CauseOnly:
+		d.FailureReport, err = explain.TraceFailure(s, r, o.Run, nil)
+	case WholeAccount:
+		return wholeAccount(s, o.Run)
+	default:
+		d, err = findCauseAndRepair(s, r, o)
+	}
+	if d.FailureReport == nil {
+		d.FailureReport = explain.FirstFailure(r)
+	}
+	return d, err
+}
+
+func findCauseAndRepair(s *schema.Scenario, r *scenarios.Result, how DiagnoseOptions) (d Diagnosis, err error) {
+	o := how.Run
+	o.Trace, o.Sinks, o.FailFast = nil, nil, false
+	o.OnNote = func(_, _ string) {} // the first run has printed them
+	if s.Record != nil && s.Record.Digest == r.Digest {
+		d.Attack, d.Hints = s.Record.Attack, s.Record.Hints
+	}
+	search := Repairer{Attempts: diagnosisRuns, Events: diagnosisBudget(r), Options: o, Progress: how.Progress}
+	if assemble.HasPrograms(s) || assemble.HasHosts(s) {
+		search.Attempts = diagnosisRunsOfProcesses
+	}
+	if r.Answers() == nil || s.Origin().MayExec() { // recorded responses fit only the original run
+		d.Repair = search.Repair(s, r)
+	}
+	switch {
+	case o.Stop != nil && o.Stop():
+		err = run.ErrInterrupted
+	case d.Repair == nil, len(s.Faults) > 0 && !d.IsRepaired() && !d.Repair.Done: // only a rerun can clear the faults
+		d.FailureReport, err = explain.AnalyzeFailure(s, r, o)
+	default:
+		isUnneeded := func(fault string) bool { return !how.AllFaults && slices.Contains(d.Repair.UnneededFaults(), fault) }
+		d.FailureReport, err = explain.TraceFailure(s, r, o, isUnneeded)
+	}
+	return d, err
+}
+
+// diagnosisBudget adds enough events for a large scenario to reset the user's settings at full size.
+func diagnosisBudget(r *scenarios.Result) int64 {
+	return min(diagnosisEvents+resetRuns*int64(r.Events), maxDiagnosisEvents)
+}
+
+func wholeAccount(s *schema.Scenario, o scenarios.Options) (Diagnosis, error) {
+	recorded, err := explain.OfScenario(s, o)
+	if err != nil {
+		return Diagnosis{}, err
+	}
+	account, err := explain.ExplainFailure(recorded)
+	if errors.Is(err, explain.ErrNothingFailed) {
+		return Diagnosis{}, nil
+	}
+	if err != nil {
+		return Diagnosis{}, err
+	}
+	return Diagnosis{FailureReport: &explain.FailureReport{Cause: account}}, explain.AddContext(recorded, account)
+}
+
+// IsRepaired reports whether the search has found a change that makes the run pass.
+func (d Diagnosis) IsRepaired() bool { return d.Repair != nil && len(d.Repair.Causes) > 0 }
+
+// MayHaveFix reports whether a longer search may find a repair or a fix that this one missed.
+func (d Diagnosis) MayHaveFix() bool {
+	if d.IsRepaired() {
+		return d.Repair.FixCut && d.Repair.Causes[0].Kind != "code"
+	}
+	return d.Repair != nil && !d.Repair.Done
+}
+
+// RecordsRepair reports whether a scenario, which may be nil, is a failure file with a repair.
+func RecordsRepair(s *schema.Scenario) bool {
+	return s != nil && s.Record != nil && s.Record.Repair != nil
+}
+
+// RecordedRepair returns the repair that a failure file records, or nil unless that still applies.
+func RecordedRepair(s *schema.Scenario, o scenarios.Options) *Repair {
+	if !RecordsRepair(s) {
+		return nil
+	}
+	o.OnNote = func(_, _ string) {}
+	r, err := run.Run(s, o)
+	if err != nil || r.Verdict != scenarios.Failed {
+		return nil
+	}
+	const confirmations = 4 // of the fix and its triggers, whereas a search is not wanted
+	if repair := (Repairer{Attempts: confirmations, Options: o}).Repair(s, r); repair != nil && repair.Original != "" {
+		return repair
+	}
+	return nil
+}
