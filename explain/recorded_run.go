@@ -42,7 +42,7 @@ type RecordedRun struct {
 	isUnneeded func(fault string) bool // the failure is known not to need it; may be nil
 }
 
-// OfScenario returns the run of a scenario. Of the options, Stop, Progress and Advance
+// OfScenario returns the run of a scenario. Of the options, Stop and Progress
 // are used, and those that decide what happens.
 func OfScenario(s *schema.Scenario, o scenarios.Options) (*RecordedRun, error) {
 	m, err := topology.New(s)

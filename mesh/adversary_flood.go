@@ -24,14 +24,6 @@ const (
 	junkSize  = 200     // payload bytes, the default size of application messages
 )
 
-// rateUnit converts a rate to gaps: 10¹⁸ ns over messages per 10⁹ s.
-const rateUnit = 1e18
-
-// NewFlooder makes a node send rate messages per 10⁹ s, 1 … 10¹⁸.
-func NewFlooder(r *Router, when Span, rate uint64) *Flooder {
-	return NewFlooderPer(r, when, rate, rateUnit)
-}
-
 // NewFlooderPer makes a node send rate messages per period, which is in nanoseconds.
 func NewFlooderPer(r *Router, when Span, rate, period uint64) *Flooder {
 	return &Flooder{adversary: newAdversary(r, when), rate: rate, period: period}

@@ -54,14 +54,6 @@ func (m *SeenStore) assign(s *SeenSet, node sim.NodeID, limit int) {
 	m.owners[node], *s = s, SeenSet{store: m, node: node, limit: limit}
 }
 
-// Len returns the number of ids in the set.
-func (s *SeenSet) Len() int { return s.count }
-
-// Has reports whether the id is in the set.
-func (s *SeenSet) Has(id trace.EnvelopeID) bool {
-	return s.lookup(&Envelope{ID: id, row: noRow})
-}
-
 // Add adds the id and reports whether it is new. An id that is already there keeps its
 // age.
 func (s *SeenSet) Add(id trace.EnvelopeID) bool {

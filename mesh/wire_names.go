@@ -18,18 +18,6 @@ func WireType(typ string) string {
 	return typ
 }
 
-// TypeOf returns the type of a message from outside, given its name on the wire and its
-// payload.
-func TypeOf(wire string, p Payload) string {
-	if wire != typeCIPHello && wire != typeHelloAck {
-		return wire
-	}
-	if raw, ok := p.(RawPayload); ok && isHelloAck(readObject(raw).object("payload")) {
-		return typeHelloAck
-	}
-	return typeCIPHello
-}
-
 // isHelloAck reports whether the payload of a HELLO answers another one.
 func isHelloAck(p object) bool {
 	return p.has("answer") || p.has("in_reply_to") || p.text("handshake") == "ack"

@@ -127,13 +127,6 @@ func (r *routes) nextHop(from, to sim.NodeID) (sim.NodeID, bool) {
 	return next, next != sim.NoNode
 }
 
-// Distance returns the sum of mean latencies along the path given by NextHop, and its
-// number of links. It reports false if there is no path. Ask for one destination after the
-// other: a large network keeps only the paths to the latest one.
-func (n *Network) Distance(from, to sim.NodeID) (latency time.Duration, hops int, ok bool) {
-	return n.used.distance(from, to)
-}
-
 func (r *routes) distance(from, to sim.NodeID) (latency time.Duration, hops int, ok bool) {
 	e := &r.tree(to).entries[from]
 	if e.hops < 0 {

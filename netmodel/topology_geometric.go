@@ -11,9 +11,6 @@ import (
 // Billionths is the side of the unit square in units of a radius.
 const Billionths = 1_000_000_000
 
-// MaxRadius is the largest radius of Geometric. From √2 on, all nodes are linked.
-const MaxRadius = 2 * Billionths
-
 // Geometric places the nodes uniformly in the unit square, and links those that are at
 // most radius apart, in billionths of its side, 0 … MaxRadius: the random geometric graph
 // of Gilbert (1961).

@@ -52,28 +52,28 @@ const (
 // Load reads the scenario file name from fsys; nil means the disk. If there is no such file
 // and name is not a path, it loads the built-in scenario of that name. Options override
 // the file. The error is of type schema.Errors and has all problems, sorted by line.
-func Load(fsys fs.FS, name string, options ...schema.Option) (*Scenario, error) {
+func Load(fsys fs.FS, name string, options ...Option) (*Scenario, error) {
 	s, err := load.File(fsys, name, options...)
 	return (*Scenario)(s), err
 }
 
 // LoadBytes is Load for a text of at most 16 MiB. name appears in messages, and the files
 // that the scenario names are read from the disk, relative to it.
-func LoadBytes(text []byte, name string, options ...schema.Option) (*Scenario, error) {
+func LoadBytes(text []byte, name string, options ...Option) (*Scenario, error) {
 	s, err := load.Bytes(text, name, options...)
 	return (*Scenario)(s), err
 }
 
 // WithSeed sets the seed, like --seed.
-func WithSeed(seed sim.Seed) schema.Option { return schema.WithSeed(seed) }
+func WithSeed(seed sim.Seed) Option { return schema.WithSeed(seed) }
 
 // WithSet applies expressions KEY=VALUE in order, like --set. VALUE is TOML, or a plain
 // string if it does not parse. Entries of arrays are written fault[0].at.
-func WithSet(expressions ...string) schema.Option { return schema.WithSet(expressions...) }
+func WithSet(expressions ...string) Option { return schema.WithSet(expressions...) }
 
 // WithNodes lets the scenario's nodes run the Go code of the options NewPolicy, NewProtocols, NewTrust, NewNode and Hosts,
 // in every run and wherever the scenario goes: in Inspect, and in packages campaign and rerun.
-func WithNodes(o Options) schema.Option { return schema.WithCode(o.Code()) }
+func WithNodes(o Options) Option { return schema.WithCode(o.Code()) }
 
 // Run runs the scenario to its end and judges it. It returns an error if the scenario
 // can't run or the trace can't be written. A failed expectation is not an error; it is in

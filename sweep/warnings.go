@@ -32,7 +32,7 @@ func (r *Results) AllWarnings() (all tally.Warnings) {
 	return all
 }
 
-// noticesToStore returns the warnings that KeyedWarnings lacks. It omits their places, which may differ between shards.
+// noticesToStore returns the warnings that MeasuredWarnings lacks. It omits their places, which may differ between shards.
 func noticesToStore(r *run.Result) []run.Notice {
 	notices := []run.Notice{}
 	for _, w := range r.AllWarnings {

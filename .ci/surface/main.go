@@ -21,7 +21,7 @@ import (
 func main() {
 	dir := flag.String("C", ".", "root `folder` of the module")
 	why := flag.Bool("why", false, "say why each name is documented")
-	rest := flag.Bool("rest", false, "print the exported names that are not documented")
+	printsRest := flag.Bool("rest", false, "print the exported names that are not documented")
 	check := flag.String("check", "", "compare with this `file`, an earlier output")
 	flag.Parse()
 	log.SetFlags(0)
@@ -29,8 +29,11 @@ func main() {
 	m := load(*dir)
 	s := closure(m, readDocs(m))
 	switch {
-	case *rest:
-		printRest(m, s)
+	case *printsRest:
+		all := rest(m, s)
+		for _, name := range slices.Sorted(maps.Keys(all)) {
+			fmt.Printf("%s\t%s\n", name, all[name])
+		}
 	case *check != "":
 		broken := brokenPromises(s, string(must(os.ReadFile(*check))))
 		for _, line := range broken {

@@ -151,9 +151,9 @@ func (m *Model) cutViolations() (all []Violation) {
 	}
 	left := m.remainsAfter(m.faults)
 	for _, f := range lasting {
-		all = append(all, Violation{f.Name, permanentCut})
+		all = append(all, Violation{Fault: f.Name, Key: permanentCut})
 		if len(without(m.stoppedBy(f.Kind), left.hasDetour)) > 0 {
-			all = append(all, Violation{f.Name, "detour"})
+			all = append(all, Violation{Fault: f.Name, Key: "detour"})
 		}
 	}
 	return all

@@ -153,7 +153,7 @@ func (m *Model) Violations() (all []Violation) {
 	down := m.allOutages(m.faults)
 	for _, f := range m.faults {
 		for _, key := range m.broken(f, down) {
-			all = append(all, Violation{f.Name, key})
+			all = append(all, Violation{Fault: f.Name, Key: key})
 		}
 	}
 	return append(all, m.cutViolations()...)

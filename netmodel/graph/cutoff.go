@@ -14,13 +14,6 @@ type Cutoff struct {
 	Weight  float64  `json:"weight_cut"` // the sum over those nodes
 }
 
-// RankCutoffs returns the failures that cut nodes off from a target, apart from the target's own, by
-// descending weight and then number of nodes. It also returns the nodes that have no route anyway.
-// weights is indexed by node. A large graph gives a CostError, unless unlimited is set.
-func (g *Graph) RankCutoffs(target int, weights []float64, unlimited bool) (ranked []Cutoff, unreachable []string, err error) {
-	return g.RankCutoffsFromAll([]int{target}, weights, unlimited)
-}
-
 // RankCutoffsFromAll is RankCutoffs for nodes that need a route to any one of some distinct targets.
 // If there are several, their own failures are ranked too.
 func (g *Graph) RankCutoffsFromAll(targets []int, weights []float64, unlimited bool) (ranked []Cutoff, unreachable []string, err error) {

@@ -116,23 +116,9 @@ func (g *Graph) Nodes() int { return len(g.names) }
 // Name returns the name of a node.
 func (g *Graph) Name(node int) string { return g.names[node] }
 
-// Find returns the number of the node with a name.
-func (g *Graph) Find(name string) (int, bool) {
-	i := slices.Index(g.names, name)
-	return i, i >= 0
-}
-
 // Links returns the directed links, sorted by From, then To. The slice belongs to the
 // graph: do not change it.
 func (g *Graph) Links() []Link { return g.links }
-
-// Edges returns the pairs of nodes that are linked in either direction, the smaller node
-// first, ascending. The slice belongs to the graph: do not change it.
-func (g *Graph) Edges() [][2]int { return g.edges }
-
-// Neighbours returns the nodes that are linked with a node in either direction,
-// ascending. The slice belongs to the graph: do not change it.
-func (g *Graph) Neighbours(node int) []int { return g.neighbours[node] }
 
 // out returns the links that leave a node.
 func (g *Graph) out(node int) []Link { return g.links[g.first[node]:g.first[node+1]] }

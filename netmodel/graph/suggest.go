@@ -40,18 +40,6 @@ func CheckSuggestSize(nodes int64) error {
 	return nil
 }
 
-// Suggest picks up to count new links greedily, between nodes that have no link in either
-// direction. Each is the one that most reduces the sum of Failure.PairsCut over all single
-// failures, including its own. Ties go to the shortest link, and then to the first in the
-// graph's order. The result is shorter than count if no further link reduces the sum.
-//
-// places has the position of each node. Suggest returns a CostError for a large graph, such as a
-// line of more than about 2,150 nodes, unless unlimited is set (topology --all). It always refuses
-// more than 5,000 nodes.
-func (g *Graph) Suggest(count int, places []netmodel.Place, unlimited bool) ([]Suggestion, error) {
-	return g.SuggestWithin(count, places, math.Inf(1), unlimited)
-}
-
 // SuggestWithin is Suggest for links of at most maxKM. If that is finite, nodes without a position get no link.
 func (g *Graph) SuggestWithin(count int, places []netmodel.Place, maxKM float64, unlimited bool) ([]Suggestion, error) {
 	n := len(g.names)

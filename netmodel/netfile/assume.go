@@ -29,10 +29,6 @@ type Assumptions struct {
 	statuses layout.Statuses
 }
 
-// AssumptionHelp lists some of the assumptions. AssumptionForms lists all.
-const AssumptionHelp = `latency=ms, loss=percent, bandwidth=Mbit/s or another unit of bare numbers; NAME=WORD to read an attribute as another, such as weight=latency_ms; ` +
-	`columns=source;target;latency, decimal=comma, encoding=NAME`
-
 const encodingNames = "utf-8, windows-1252, iso-8859-2, shift_jis and the other WHATWG encodings"
 
 // choice is an assumption whose value is one of a few keywords.

@@ -221,12 +221,6 @@ func StatusNote(state layout.State, status string) diagnostic.Diagnostic {
 	return p
 }
 
-// Alike notes nodes whose names differ only as people type them: in capitals, wide letters, a stop at the end,
-// or a domain. line tells where a name was met first.
-func (n *Notes) Alike(ids []string, line func(id string) int) {
-	n.alike(ids, slices.Values([][2]int{}), line)
-}
-
 // alike is Alike for all nodes but those that are linked to each other.
 func (n *Notes) alike(ids []string, links iter.Seq[[2]int], line func(id string) int) {
 	layout.Alike(ids, links, line, func(mistake string, line int, message string) {

@@ -72,11 +72,6 @@ type AdversarySchedule struct {
 	Every     time.Duration // period with which it recurs; 0 if it doesn't
 }
 
-// Active reports whether the nodes misbehave at a time.
-func (a *AdversarySchedule) Active(t clock.Time) bool {
-	return mesh.Span{From: a.From, To: a.To, Every: a.Every}.Contains(t)
-}
-
 // Misconducts returns the schedules of all adversaries, in the order of the scenario.
 func Misconducts(s *schema.Scenario, m *topology.Mesh) []AdversarySchedule {
 	b := &Builder{Scenario: s, Mesh: m}

@@ -28,12 +28,6 @@ func (b *Builder) HostOverran() bool {
 	})
 }
 
-// HostCalls lists the calls of host programs that the simulation doesn't cover, each once.
-func (b *Builder) HostCalls() (calls []string) {
-	_, calls = b.KeyedHostCalls()
-	return calls
-}
-
 // KeyedHostCalls returns HostCalls with a key for each. A key omits details that differ between runs, such as a path.
 func (b *Builder) KeyedHostCalls() (keys, calls []string) {
 	all := map[string]string{}

@@ -3,11 +3,8 @@ package campaign
 import (
 	"meshsim/fuzz/oracle"
 	"meshsim/fuzz/oracle/watched"
-	"meshsim/fuzz/swarm"
 	"meshsim/internal/usercode"
 	"meshsim/scenarios"
-	"meshsim/scenarios/schema"
-	"meshsim/sim"
 )
 
 // Oracle checks a property that holds for every scenario. Its fields are:
@@ -56,25 +53,7 @@ type Signature = oracle.Signature
 // a crash of meshsim.
 func SignatureOf(r *scenarios.Result, err error) Signature { return oracle.SignatureOf(r, err) }
 
-// Watch names the oracles and invariants that check one rule of docs/spec/protocols.md or docs/spec/radio.md.
-// Its fields are:
-//
-//	Section string // the heading above the rule
-//	Rule    string // the rule's id in brackets, then a summary
-//	By      string // names separated by spaces; empty if nothing checks the rule during a run
-type Watch = watched.Watch
-
 // Watched lists the rules, grouped by section in the order of the page.
 var Watched = watched.Rules
-
-// Draw generates a scenario of up to 50 nodes: topology, links, nodes, routing, traffic, faults,
-// actions and adversaries. The result depends only on the seed, which
-// is also the seed of the run, and on this version of meshsim. A Campaign runs the same scenario.
-func Draw(seed sim.Seed) *schema.Scenario { return swarm.Draw(seed) }
-
-// CloseUp generates the i-th small scenario of a seed: a few nodes exchange many messages with short
-// timeouts, while some of them fail and restart. It runs faster than a scenario from Draw, and
-// reaches deeper into the protocols.
-func CloseUp(of sim.Seed, i int) *schema.Scenario { return swarm.CloseUp(of, i) }
 
 func init() { usercode.MarkBuiltIn(new(runSize)) }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"meshsim/fuzz/swarm"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
@@ -12,7 +13,7 @@ import (
 // seedsOf are so many seeds of drawn scenarios with about n nodes.
 func seedsOf(n, many int) (seeds []sim.Seed) {
 	for seed := sim.Seed(1); len(seeds) < many; seed++ {
-		if m := must(topology.New(Draw(seed))); len(m.Nodes)*10 >= n*9 && len(m.Nodes)*10 <= n*11 {
+		if m := must(topology.New(swarm.Draw(seed))); len(m.Nodes)*10 >= n*9 && len(m.Nodes)*10 <= n*11 {
 			seeds = append(seeds, seed)
 		}
 	}

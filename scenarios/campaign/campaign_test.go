@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/fuzz/oracle"
+	"meshsim/fuzz/swarm"
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
@@ -175,7 +176,7 @@ func TestOraclesOfARecord(t *testing.T) {
 
 func TestPanicOutsideOfARunIsAFailure(t *testing.T) {
 	t.Parallel()
-	c := &Campaign{Scenario: (*scenarios.Scenario)(CloseUp(1, 0)), Seed: newProcessEvery, Runs: 2, Elsewhere: func(*schema.Scenario) (string, error) { panic("no way") }}
+	c := &Campaign{Scenario: (*scenarios.Scenario)(swarm.CloseUp(1, 0)), Seed: newProcessEvery, Runs: 2, Elsewhere: func(*schema.Scenario) (string, error) { panic("no way") }}
 	r, err := c.Run()
 	require.NoError(t, err)
 	assert.Equal(t, 2, r.Runs)
@@ -219,7 +220,7 @@ func TestReportDescribesTheLowestSeed(t *testing.T) {
 	for _, order := range [][]sim.Seed{{2, 3}, {3, 2}} {
 		r := &Report{}
 		for _, seed := range order {
-			r.add(&seedResult{seed: seed, scenario: CloseUp(seed, 1), failed: oracle.Failure{Signature: "oracle x", Detail: fmt.Sprint("seed ", uint64(seed))}})
+			r.add(&seedResult{seed: seed, scenario: swarm.CloseUp(seed, 1), failed: oracle.Failure{Signature: "oracle x", Detail: fmt.Sprint("seed ", uint64(seed))}})
 		}
 		assert.Equal(t, []uint64{2, 3}, r.Signatures[0].Seeds)
 		assert.Equal(t, "seed 2", r.Signatures[0].Detail)

@@ -27,7 +27,7 @@ func TestRunsThatAreCutOffRaiseNoAlarm(t *testing.T) {
 	cut := 0
 	for seed := range testsize.Pick[sim.Seed](12, 200) {
 		limit := 300 + 100*int(seed%40)
-		c, found, finished := oracle.Examine(Draw(seed+1), runsIf(drawnOracles(), func(*Case, Oracle) bool { return false }), oracle.Options{CutAfter: limit})
+		c, found, finished := oracle.Examine(swarm.Draw(seed+1), runsIf(drawnOracles(), func(*Case, Oracle) bool { return false }), oracle.Options{CutAfter: limit})
 		require.True(t, finished)
 		require.Empty(t, found.Signature, "seed %d: %s", seed+1, found.Detail)
 		if oracle.WasCut(c) {
@@ -89,7 +89,7 @@ func TestEveryOracleGetsFurtherRunsOfLargeScenarios(t *testing.T) {
 				return o.Check(c)
 			}
 		}
-		c, _, _ := oracle.Examine(Draw(seed), oracles, oracle.Options{CutAfter: usualEvents})
+		c, _, _ := oracle.Examine(swarm.Draw(seed), oracles, oracle.Options{CutAfter: usualEvents})
 		oracle.Release(c)
 	}
 	for _, o := range drawnOracles() {
@@ -108,7 +108,7 @@ func TestOnlyOraclesWithFurtherRunsHaveACost(t *testing.T) {
 
 func TestOracleWithoutAFurtherRunJudgesTheRunItself(t *testing.T) {
 	t.Parallel()
-	s := CloseUp(1, 0)
+	s := swarm.CloseUp(1, 0)
 	c := &Case{Scenario: (*scenarios.Scenario)(s), Mesh: must(topology.New(s)), Events: []trace.Event{
 		{Seq: 1, Kind: trace.SessionOffer, Peer: 1},
 		{Seq: 2, Kind: trace.SessionClose, Peer: 1},

@@ -10,14 +10,6 @@ import (
 	"meshsim/verdict/failure"
 )
 
-// Recorded returns the signature of the failure that a scenario records, or "".
-func Recorded(s *schema.Scenario) Signature {
-	if s.Record == nil {
-		return ""
-	}
-	return Signature(s.Record.Failure)
-}
-
 // recordedFailure returns the failure that a scenario records. Without a record, it is of the kind Any.
 func recordedFailure(s *schema.Scenario) failure.Recorded {
 	if s.Record == nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/fuzz/oracle"
+	"meshsim/fuzz/swarm"
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
@@ -68,7 +69,7 @@ func TestOraclesGetAMillionEvents(t *testing.T) {
 func TestPrefixRaisesNoFalseAlarm(t *testing.T) {
 	t.Parallel()
 	for seed := range sim.Seed(testsize.Pick(2, 100)) {
-		ran, found, _ := oracle.Examine(CloseUp(seed, int(seed%4)), drawnOracles(), oracle.Options{MaxEvents: 1 + int(seed*397%2000)})
+		ran, found, _ := oracle.Examine(swarm.CloseUp(seed, int(seed%4)), drawnOracles(), oracle.Options{MaxEvents: 1 + int(seed*397%2000)})
 		assert.Empty(t, found.Detail, "seed %d", seed)
 		oracle.Release(ran)
 	}

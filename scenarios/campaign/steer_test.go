@@ -21,7 +21,7 @@ func TestAimedRunsReachNewSituations(t *testing.T) {
 	before, after := 0, 0
 	for seed := range sim.Seed(5) {
 		steer := newSteering(swarm.NewInjector(seed).Choose)
-		first, _, _ := oracle.Examine(CloseUp(seed, 0), nil, oracle.Options{})
+		first, _, _ := oracle.Examine(swarm.CloseUp(seed, 0), nil, oracle.Options{})
 		steer.add(first)
 		before += len(steer.reached)
 

@@ -86,12 +86,7 @@ func (r *Report) Add(path string, value any, format string, args ...any) {
 // Place returns the file and line of a key.
 func (r *Report) Place(key string) (file string, line int) { return r.Src.place(key) }
 
-// Warn reports a warning about the value of a key.
-func (r *Report) Warn(path string, value any, format string, args ...any) {
-	r.Lint("", path, value, format, args...)
-}
-
-// Lint is Warn with a word for the kind of mistake, which ends the warning's name. Users store that name,
+// Lint reports a warning about the value of a key. The word for the kind of mistake ends the warning's name. Users store that name,
 // so the word must never change.
 func (r *Report) Lint(mistake, path string, value any, format string, args ...any) {
 	file, line := r.Src.place(path)

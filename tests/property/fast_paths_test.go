@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/fuzz/swarm"
 	"meshsim/mesh"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
@@ -81,8 +81,8 @@ func TestFastAndPlainWayGiveTheSameRun(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for seed := range testsize.Pick[sim.Seed](4, 100) {
-		requireSameOnBothWays(t, campaign.Draw(seed))
-		requireSameOnBothWays(t, campaign.CloseUp(seed, 0))
+		requireSameOnBothWays(t, swarm.Draw(seed))
+		requireSameOnBothWays(t, swarm.CloseUp(seed, 0))
 	}
 }
 
@@ -123,7 +123,7 @@ func requireSameOnBothWays(t *testing.T, s *schema.Scenario) *scenarios.Result {
 		requireEqual = require.EqualExportedValues
 	}
 	want.WallNS, want.Code, want.Warnings, want.CustomRouting = got.WallNS, got.Code, got.Warnings, got.CustomRouting
-	want.AllWarnings = got.AllWarnings                                               // they include notes on custom code; KeyedWarnings has the measured ones
+	want.AllWarnings = got.AllWarnings                                               // they include notes on custom code; MeasuredWarnings has the measured ones
 	if trust := &want.Metrics.Trust; trust.Levels.Probing+trust.Levels.Unknown > 0 { // the forecast doesn't cover custom nodes
 		trust.Converged, trust.ConvergedAtNS = got.Metrics.Trust.Converged, got.Metrics.Trust.ConvergedAtNS
 	}

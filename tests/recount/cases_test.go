@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"meshsim/scenarios/campaign"
+	"meshsim/fuzz/swarm"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -153,12 +153,12 @@ func cases(t *testing.T) (all []testCase) {
 			testCase{name + "-unfinished", func() *schema.Scenario { return unfinished(scenario(), seed) }})
 	}
 	for i := range testsize.Pick(25, 130) {
-		add(fmt.Sprint("draw-", i), 2*i, func() *schema.Scenario { return campaign.Draw(sim.Seed(i)) })
-		add(fmt.Sprint("closeup-", i), 2*i+1, func() *schema.Scenario { return campaign.CloseUp(sim.Seed(i), 0) })
+		add(fmt.Sprint("draw-", i), 2*i, func() *schema.Scenario { return swarm.Draw(sim.Seed(i)) })
+		add(fmt.Sprint("closeup-", i), 2*i+1, func() *schema.Scenario { return swarm.CloseUp(sim.Seed(i), 0) })
 	}
 	for i := range testsize.Pick(10, 40) {
 		add(fmt.Sprint("paced-", i), i, func() *schema.Scenario {
-			s := campaign.CloseUp(sim.Seed(i), 1)
+			s := swarm.CloseUp(sim.Seed(i), 1)
 			s.Trust.Pacing = new(true)
 			return s
 		})
@@ -177,8 +177,8 @@ func cases(t *testing.T) (all []testCase) {
 	add("vectors", 1, func() *schema.Scenario { return scenariotest.MustParse(t, vectors) })
 	add("runners", 1, func() *schema.Scenario { return scenariotest.MustParse(t, runners) })
 	for seed, found := sim.Seed(1000), 0; found < testsize.Pick(5, 25); seed++ {
-		if campaign.Draw(seed).Routing.Stores() {
-			add(fmt.Sprint("stores-", seed), found, func() *schema.Scenario { return campaign.Draw(seed) })
+		if swarm.Draw(seed).Routing.Stores() {
+			add(fmt.Sprint("stores-", seed), found, func() *schema.Scenario { return swarm.Draw(seed) })
 			found++
 		}
 	}

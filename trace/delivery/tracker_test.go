@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"meshsim/fuzz/swarm"
 	"meshsim/scenarios"
-	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
@@ -104,13 +104,13 @@ func TestAgreesWithTheMetricsOfTroubledMeshes(t *testing.T) {
 func TestAgreesWithTheMetricsOfFuzzedScenarios(t *testing.T) {
 	testsize.FullOnly(t)
 	for seed := range sim.Seed(testsize.Pick(15, 150)) {
-		agree(t, campaign.Draw(seed))
+		agree(t, swarm.Draw(seed))
 	}
 }
 
 func TestAgreesWithTheMetricsOfStores(t *testing.T) {
 	for seed, found := sim.Seed(0), 0; found < testsize.Pick(2, 40); seed++ {
-		if s := campaign.Draw(seed); s.Routing.Stores() {
+		if s := swarm.Draw(seed); s.Routing.Stores() {
 			agree(t, s)
 			found++
 		}

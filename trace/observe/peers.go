@@ -233,9 +233,6 @@ func (p *Peers) count(node, peer sim.NodeID, sign int64) {
 // level at the time of the crash.
 func (p *Peers) Level(node, peer sim.NodeID) trace.Trust { return p.opinion(node, peer).level }
 
-// Handshakes returns the counts as of the latest event, or of the end of the run.
-func (p *Peers) Handshakes() trace.HandshakeSummary { return p.handshakes.summary(p.cfg.Grace, p.now) }
-
 // counts updates a summary, except for the times of distrust.
 func (p *Peers) counts(s trace.TrustSummary) trace.TrustSummary {
 	times := s.DistrustNS

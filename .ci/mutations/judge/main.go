@@ -81,9 +81,9 @@ func digest(seed sim.Seed) (d, crash string) {
 	}()
 	var s *scenarios.Scenario
 	if seed%4 == 0 {
-		s = campaign.Draw(seed)
+		s = swarm.Draw(seed)
 	} else {
-		s = campaign.CloseUp(seed, 0)
+		s = swarm.CloseUp(seed, 0)
 	}
 	r, err := s.Run(scenarios.Options{})
 	if c, ok := errors.AsType[*scenarios.Crash](err); ok {
