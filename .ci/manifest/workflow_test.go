@@ -30,6 +30,7 @@ var jobModules = map[string][]string{
 	"plants":        {"."},
 	"scaling":       {"."},
 	"costs":         {"."},
+	"corpus":        {"."},
 	"newest":        {"."},
 }
 

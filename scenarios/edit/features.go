@@ -37,7 +37,7 @@ func (f featureList) sorted() []string {
 // readings lists the keys that say how files and warnings are read. The tests of the packages netfile
 // and cli cover them.
 var readings = []string{
-	"allow_warnings", "assume", "topology.file.assume", "topology.contacts.assume",
+	"allow_warnings", "assume", "topology.file.assume", "topology.contacts.assume", "topology.links.from_map",
 	"topology.file.sites", "topology.contacts.sites", "topology.field.sites", "mobility.file.activity",
 }
 
