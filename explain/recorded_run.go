@@ -257,7 +257,11 @@ func (p *RecordedRun) noteDamage(r *trace.Reader) {
 	}
 	p.warned = true
 	for _, w := range r.Warnings() {
-		p.Notes = append(p.Notes, "in the trace, "+w.String())
+		place := "in the trace, "
+		if w.Line > 0 { // the message of a binary trace names the block
+			place += fmt.Sprintf("line %d: ", w.Line)
+		}
+		p.Notes = append(p.Notes, place+w.Message)
 	}
 }
 

@@ -35,7 +35,7 @@ func compress(t require.TestingT, data []byte) []byte {
 func warningTexts(warnings []diagnostic.Diagnostic) string {
 	var b strings.Builder
 	for _, w := range warnings {
-		fmt.Fprintln(&b, w)
+		fmt.Fprintf(&b, "line %d: %s\n", w.Line, w.Message)
 	}
 	return b.String()
 }

@@ -44,7 +44,7 @@ func TestSessionsSeeDoctoredEvents(t *testing.T) {
 	late.Why = "timeout"
 	c.Events = append(c.Events, late)
 	assert.Contains(t, sessions(c), "in a session that has closed: session_offer")
-	assert.Equal(t, c.Scenario, c.evidence.scenario)
+	assert.Equal(t, c.scenario(), c.evidence.scenario)
 }
 
 // What a message may come to depends on whether its session resumes.

@@ -70,7 +70,7 @@ func TestJudgedSeesDoctoredEvents(t *testing.T) {
 		require.Empty(t, judged(c))
 		doctor(c)
 		assert.Contains(t, judged(c), says)
-		assert.Equal(t, c.Scenario, c.evidence.scenario)
+		assert.Equal(t, c.scenario(), c.evidence.scenario)
 	}
 }
 
@@ -115,5 +115,5 @@ func TestClosureSeesOtherLevels(t *testing.T) {
 	less := must(assemble.Closure(ignorant))
 	assert.Contains(t, c.compareClosure(ignorant, end), "the trust of n0 in n2 is probing; expected: trusted (basis: local)")
 	assert.Contains(t, c.compareClosure(knowing, less), "the trust of n0 in n2 is trusted; expected: probing")
-	assert.NotEqual(t, c.Scenario, c.evidence.scenario)
+	assert.NotEqual(t, c.scenario(), c.evidence.scenario)
 }

@@ -101,7 +101,7 @@ func TestOraclesSeeDoctoredEvents(t *testing.T) {
 			doctor.change(c)
 			c.record.Reindex()
 			assert.Contains(t, oracle[doctor.by](c), doctor.says)
-			assert.Equal(t, c.Scenario, c.evidence.scenario)
+			assert.Equal(t, c.scenario(), c.evidence.scenario)
 			assert.Positive(t, c.evidence.seq)
 		})
 	}
@@ -150,7 +150,7 @@ func TestOraclesSeeOtherRuns(t *testing.T) {
 	assert.Contains(t, cleanFlood(c), "expected: ")
 	assert.Nil(t, c.evidence.scenario, "no copy goes back")
 	assert.Contains(t, healed(c), "n0 reaches n2, although there is no path that the strategy may use; last event: envelope_delivered")
-	assert.NotEqual(t, c.Scenario, c.evidence.scenario, "it is of another run")
+	assert.NotEqual(t, c.scenario(), c.evidence.scenario, "it is of another run")
 }
 
 // What a failure file lists of a fault beyond the run is no part of its healed twin.

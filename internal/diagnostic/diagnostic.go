@@ -47,8 +47,6 @@ func (d Diagnostic) String() string {
 			fmt.Fprintf(&b, ":%d", d.Line)
 		}
 		b.WriteString(": ")
-	} else if d.Line > 0 {
-		fmt.Fprintf(&b, "line %d: ", d.Line)
 	}
 	if d.Warning {
 		b.WriteString("warning: ")

@@ -224,6 +224,7 @@ func TestEveryFeatureHasItsNoOp(t *testing.T) {
 var noNoop = map[string]string{
 	"topology.file.assume":          "how a file is read; see package netfile",
 	"topology.contacts.assume":      "how a file is read; see package netfile",
+	"topology.links.from_map":       "changes verdicts only; see missing_latency_test.go in package cli",
 	"mesh.max_in_flight":            "limits only custom code; see the tests of storms",
 	"routing.local_state":           "only for custom code; see local_state_test.go in scenarios/run",
 	"traffic.name":                  "a name",

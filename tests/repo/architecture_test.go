@@ -40,7 +40,7 @@ var offRunPath = []string{
 
 // wholeRunPath is what follows from runPath and offRunPath. It is written out so that no move or import changes it unnoticed.
 var wholeRunPath = []string{
-	"clock", "sim", "internal/text/human", "internal/text/units", "internal/usercode", "internal/waitsum",
+	"clock", "sim", "internal/text/human", "internal/text/units", "internal/diagnostic", "internal/usercode", "internal/waitsum",
 	"internal/protocol/congestion", "internal/protocol/datagram", "internal/protocol/forwarding", "internal/protocol/fragment",
 	"internal/protocol/jitter", "internal/protocol/msgtype", "internal/protocol/pacing", "internal/protocol/strategy",
 	"trace", "trace/forecast", "trace/metricdef", "trace/observe", "trace/routetable", "trust", "rtt",
@@ -65,7 +65,7 @@ var confined = map[string][]string{
 		"fuzz/oracle/storemodel/control.go",
 		"fuzz/oracle/cipmodel/*.go"},
 	"golang.org/x/tools": {},
-	"pgregory.net/rapid": {"scenarios/gen/*.go", "meshtest/*.go"},
+	"pgregory.net/rapid": {"scenarios/gen/*.go", "tests/generate/*.go", "meshtest/*.go"},
 }
 
 // source is a Go file, with type information if it is on the run path.

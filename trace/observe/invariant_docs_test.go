@@ -12,15 +12,16 @@ import (
 )
 
 // TestEveryInvariantIsDescribed compares InvariantDocs with the names that checkers
-// pass to newViolationLog.
+// pass to NewViolationLog.
 func TestEveryInvariantIsDescribed(t *testing.T) {
 	files, err := filepath.Glob("*.go")
 	require.NoError(t, err)
+	files = append(files, "../loop_free.go")
 	var checked, described []string
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		require.NoError(t, err)
-		for _, call := range regexp.MustCompile(`newViolationLog\("(\w+)"`).FindAllSubmatch(text, -1) {
+		for _, call := range regexp.MustCompile(`NewViolationLog\("(\w+)"`).FindAllSubmatch(text, -1) {
 			checked = append(checked, string(call[1]))
 		}
 	}

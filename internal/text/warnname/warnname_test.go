@@ -29,7 +29,7 @@ func TestAllows(t *testing.T) {
 }
 
 // literalFamily matches the ways in which code gives a warning its kind.
-var literalFamily = regexp.MustCompile(`(?:res\.warn\(|\b(?:Note|Warning)\{(?:\{Kind: )?|\.add\((?:s|\w\.[sS]cenario), )"(\w+)`)
+var literalFamily = regexp.MustCompile(`(?:res\.warn\(|\bWarning\{(?:Kind: )?|\bDiagnostic\{\{?Mistake: |\.add\((?:s|\w\.[sS]cenario), )"(\w+)`)
 
 func TestFamiliesMatchTheCode(t *testing.T) {
 	used := map[string]bool{ // their kinds are not literals
