@@ -96,7 +96,7 @@ func (s *eventFormatter) causeInMesh(e *trace.Event) string {
 var sessionEnds = map[rtt.Reason]string{
 	rtt.ReasonBlocked:    "its session ended after a block",
 	rtt.ReasonReborn:     "its session ended after the peer restarted",
-	rtt.ReasonCleared:   `its session closed, and session.on_reconnect = "clear" discarded it`,
+	rtt.ReasonCleared:    `its session closed, and session.on_reconnect = "clear" discarded it`,
 	rtt.ReasonPeer:       "the peer ended its session",
 	rtt.ReasonRenumbered: "the peer replaced its session with a new one",
 }

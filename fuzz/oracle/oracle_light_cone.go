@@ -56,7 +56,7 @@ func (c *Case) withoutFault(gone int) string {
 	s := c.scenario().Clone()
 	fault := s.Faults[gone]
 	s.Faults = slices.Delete(s.Faults, gone, gone+1)
-	s.Expects = nil                                                             // they may refer to the fault
+	s.Expects = nil                                           // they may refer to the fault
 	s.Session.MTU = assemble.SessionMTU(c.scenario(), c.Mesh) // its default depends on the faults
 	if k, ok := fault.Kind.(schema.LinkChange); ok && k.Set.MTU != nil {
 		// No key pins the size of memory chunks, so the fault is postponed instead.

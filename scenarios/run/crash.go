@@ -24,7 +24,7 @@ type Crash struct {
 	Node     string // the node whose step panicked; "" if the panic was outside of a step
 	Trigger  uint64 // number of the event that triggered that step; 0 if there is none
 	Host     bool   // Node's host program panicked, returned an error or called Failf
-	Refused bool // the panic is a usercode.Refusal
+	Refused  bool   // the panic is a usercode.Refusal
 }
 
 // Error describes the crash in one line, without the stack.

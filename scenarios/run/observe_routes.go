@@ -79,9 +79,9 @@ func (k *keptSurvey) state() expect.RouteState {
 // hasRouteListener reports whether a sink wants the state of the routes, even before an expectation checks it.
 func (r *execution) hasRouteListener() bool {
 	return slices.ContainsFunc(r.Options.Sinks, func(s trace.Sink) bool {
-_, listens := s.(expect.RouteListener)
-return listens
-})
+		_, listens := s.(expect.RouteListener)
+		return listens
+	})
 }
 
 // evaluate runs one step of the expectations, and tells the sinks what it found out about convergence.

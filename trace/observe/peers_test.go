@@ -234,7 +234,7 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 			case trace.TrustUpdated:
 				e.From = trace.Trust(rapid.IntRange(0, int(trace.TrustCount)-1).Draw(t, "from"))
 				e.To = trace.Trust(rapid.IntRange(0, int(trace.TrustCount)-1).Draw(t, "to"))
-				e.Evidence = trace.Evidence(rapid.IntRange(0, int((trace.ByBlock + 1))-1).Draw(t, "evidence"))
+				e.Evidence = trace.Evidence(rapid.IntRange(0, int((trace.ByBlock+1))-1).Draw(t, "evidence"))
 				e.Voices = rapid.SliceOfN(node, 0, 3).Draw(t, "voices")
 			}
 			events = append(events, e)
