@@ -86,6 +86,12 @@ func (s *Scenario) Inspect(t schema.Duration, ids []string, o Options) (*Snapsho
 	return run.Inspect((*schema.Scenario)(s), t, ids, o)
 }
 
+// With returns a copy of the scenario with the options applied. Its problems have no line numbers.
+func (s *Scenario) With(options ...Option) (*Scenario, error) {
+	changed, err := load.With((*schema.Scenario)(s), options...)
+	return (*Scenario)(changed), err
+}
+
 // Mesh resolves the nodes and links of the scenario. The error is of type schema.Errors.
 func (s *Scenario) Mesh() (*Mesh, error) { return topology.New((*schema.Scenario)(s)) }
 

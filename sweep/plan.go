@@ -49,7 +49,7 @@ type Plan struct {
 // MaxPoints bounds the points of a grid.
 const MaxPoints = 10_000
 
-// NewPlan returns the plan of a scenario's [sweep]. The error is of type scenarios.Errors
+// NewPlan returns the plan of a scenario's [sweep]. The error is of type schema.Errors
 // and has all problems.
 func NewPlan(s *schema.Scenario) (*Plan, error) { return NewPlanForEach(s, nil) }
 

@@ -11,13 +11,12 @@ import (
 
 // Undos returns a repair for each --set of the scenario, which restores the value that it replaced.
 func Undos(s *schema.Scenario) (all []Repair) {
-	raw := s
-	for _, k := range edit.Settings(raw) {
-		set, overridden := raw.Origin().Set[k.Key]
+	for _, k := range edit.Settings(s) {
+		set, overridden := s.Origin().Set[k.Key]
 		switch {
 		case !overridden || k.Key == "seed": // another seed would only be luckier
 		case choosesTarget(k.Key): // so would another place for a fault
-		case set.Replaced() != nil && raw.Origin().Exec.Recorded:
+		case set.Replaced() != nil && s.Origin().Exec.Recorded:
 			// The sender's value was never checked. As an override, it could name any local file.
 		case set.Replaced() != nil:
 			undo := override(k.Key, set.Replaced())

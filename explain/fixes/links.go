@@ -152,7 +152,7 @@ func (c *Search) withSufficientMTU(unlimited Trial) Trial {
 	return unlimited
 }
 
-// suspects returns the worst links, the worst first, and the median one; see backbone.Split.
+// suspects returns the worst links, the worst first, and the median one; see graph.Backbone.
 func (p linkProperty) suspects(m *scenarios.Mesh, defaults schema.Link) (needed, spare []graph.CostedLink, _ schema.Link) {
 	const farWorse, maxSuspects = 4, 8
 	links := make([]graph.CostedLink, len(m.Links))

@@ -9,7 +9,7 @@ import (
 // factor is an optional feature whose presence the covering design decides. It is either on or off,
 // or it is a key that is off or has one of several words.
 type factor struct {
-	// name is the feature or key as scenarios.Features spells it. A suffix after "/" tells factors
+	// name is the feature or key as edit.Features spells it. A suffix after "/" tells factors
 	// of the same key apart.
 	name         string
 	words        []string

@@ -156,7 +156,7 @@ func (w *swarm) someNodes(d *draws, most int) []string {
 	return ids
 }
 
-// words returns the allowed values of a key, given its path in scenarios.Features.
+// words returns the allowed values of a key, given its path in edit.Features.
 func words(key string) []string { return allWords()[key] }
 
 var allWords = sync.OnceValue(func() map[string][]string {

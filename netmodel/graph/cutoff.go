@@ -14,8 +14,9 @@ type Cutoff struct {
 	Weight  float64  `json:"weight_cut"` // the sum over those nodes
 }
 
-// RankCutoffsFromAll is RankCutoffs for nodes that need a route to any one of some distinct targets.
-// If there are several, their own failures are ranked too.
+// RankCutoffsFromAll returns the failures that cut nodes off from all of some distinct targets, by descending weight and
+// then number of nodes. A target's own failure is ranked only if there are several. It also returns the nodes that have
+// no route anyway. weights is indexed by node. A large graph gives a CostError, unless unlimited is set.
 func (g *Graph) RankCutoffsFromAll(targets []int, weights []float64, unlimited bool) (ranked []Cutoff, unreachable []string, err error) {
 	t := newPathTree(g)
 	t.out, t.in, t.weights = t.in, t.out, weights // routes lead to the root

@@ -40,7 +40,16 @@ func CheckSuggestSize(nodes int64) error {
 	return nil
 }
 
-// SuggestWithin is Suggest for links of at most maxKM. If that is finite, nodes without a position get no link.
+// SuggestWithin picks up to count new links greedily, between nodes that have no link in either
+// direction. Each is the one that most reduces the sum of Failure.PairsCut over all single
+// failures, including its own. Ties go to the shortest link, and then to the first in the
+// graph's order. The result is shorter than count if no further link reduces the sum.
+//
+// places has the position of each node. It returns a CostError for a large graph, such as a
+// line of more than about 2,150 nodes, unless unlimited is set (topology --all). It always refuses
+// more than 5,000 nodes.
+//
+// No link is longer than maxKM. If that is finite, nodes without a position get no link.
 func (g *Graph) SuggestWithin(count int, places []netmodel.Place, maxKM float64, unlimited bool) ([]Suggestion, error) {
 	n := len(g.names)
 	if err := CheckSuggestSize(int64(n)); err != nil {

@@ -221,7 +221,8 @@ func StatusNote(state layout.State, status string) diagnostic.Diagnostic {
 	return p
 }
 
-// alike is Alike for all nodes but those that are linked to each other.
+// alike notes nodes whose names differ only as people type them: in capitals, wide letters, a stop at the end,
+// or a domain. It skips nodes that are linked to each other. line tells where a name was met first.
 func (n *Notes) alike(ids []string, links iter.Seq[[2]int], line func(id string) int) {
 	layout.Alike(ids, links, line, func(mistake string, line int, message string) {
 		n.Add(mistake, 1, diagnostic.Diagnostic{Mistake: mistake, Line: line, Message: message})

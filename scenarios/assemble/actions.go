@@ -94,6 +94,6 @@ func (b *Builder) setCommand(kind schema.ActionKind, a *world.Action) {
 		}
 		a.Message = m
 	default:
-		panic(fmt.Sprintf("build: no command is %T", kind))
+		panic(fmt.Sprintf("assemble: no command is %T", kind))
 	}
 }

@@ -138,7 +138,7 @@ func (b *Builder) misbehave(r *mesh.Router, a *schema.Adversary, env world.NodeE
 	case schema.SybilAttack:
 		return b.sybil(r, when)
 	}
-	panic(fmt.Sprintf("build: no node behaves as %T", a.Behaviour))
+	panic(fmt.Sprintf("assemble: no node behaves as %T", a.Behaviour))
 }
 
 // slandered returns the nodes that a slanderer warns about. Each draws its own.

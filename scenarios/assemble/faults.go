@@ -76,7 +76,7 @@ func effectOf(m *topology.Mesh, kind schema.FaultKind) (world.Effect, error) {
 	case schema.ClockSkew:
 		return world.Skew{Nodes: on.Nodes, Offset: time.Duration(k.Offset), Drift: clock.Drift(k.Drift)}, nil
 	}
-	panic(fmt.Sprintf("build: no fault is %T", kind))
+	panic(fmt.Sprintf("assemble: no fault is %T", kind))
 }
 
 const defaultGrace = 10 * time.Second

@@ -28,8 +28,9 @@ func (b *Builder) HostOverran() bool {
 	})
 }
 
-// KeyedHostCalls returns HostCalls with a key for each. A key omits details that differ between runs, such as a path.
-func (b *Builder) KeyedHostCalls() (keys, calls []string) {
+// HostCalls lists the calls of host programs that the simulation doesn't cover, each once and with a key.
+// A key omits details that differ between runs, such as a path.
+func (b *Builder) HostCalls() (keys, calls []string) {
 	all := map[string]string{}
 	for _, h := range slices.Backward(b.hosts) { // the first node's details win
 		if noting, ok := h.host.(notingHost); ok {

@@ -76,7 +76,7 @@ type Options struct {
 	// starts; see program.Recording.
 	Answers func() program.Playback
 	// Exec says whether and where package rerun may start the binaries of a trace whose nodes have the
-	// key command, and meshtest those of the files that it reads. Run ignores it; see scenarios.WithExec.
+	// key command, and meshtest those of the files that it reads. Run ignores it; see schema.WithExec.
 	Exec schema.ExecRules
 	// WithoutFaults runs the scenario without its faults.
 	WithoutFaults bool

@@ -21,9 +21,8 @@ var uncacheable runKey
 
 // runsUserCode reports whether a scenario has nodes or checks in Go, programs or hosts.
 func runsUserCode(s *schema.Scenario) bool {
-	raw := s
-	hasGoCode := !assemble.CodeOf(s).IsZero() || assemble.Describe(raw).Any()
-	return hasGoCode || assemble.HasPrograms(raw) || assemble.HasHosts(raw)
+	hasGoCode := !assemble.CodeOf(s).IsZero() || assemble.Describe(s).Any()
+	return hasGoCode || assemble.HasPrograms(s) || assemble.HasHosts(s)
 }
 
 // keyOf trusts only meshsim's own code to be deterministic. Repeating a result of the user's code would hide a run

@@ -56,7 +56,7 @@ func Reader(fsys fs.FS, r io.Reader, name string, options ...schema.Option) (*sc
 	return fileSource(fsys, name).decode(data, options)
 }
 
-// Bytes is LoadReader for a text, with files on schema.Disk.
+// Bytes is Reader for a text, with files on schema.Disk.
 func Bytes(text []byte, name string, options ...schema.Option) (*schema.Scenario, error) {
 	return Reader(nil, bytes.NewReader(text), name, options...)
 }

@@ -24,7 +24,7 @@ func (e ChangedNetworkError) Error() string {
 }
 
 // hasChangedNetwork reports whether the network file in a trace no longer gives the recorded nodes, or the links
-// that its scenario names, as happens when a reader is corrected. s and err are the results of scenarios.FromTrace.
+// that its scenario names, as happens when a reader is corrected. s and err are the results of load.FromTrace.
 func hasChangedNetwork(h trace.Header, s *schema.Scenario, err error) bool {
 	if len(h.Files) == 0 {
 		return false

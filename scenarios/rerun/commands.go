@@ -28,11 +28,10 @@ func ScenarioOf(h trace.Header, o scenarios.Options) (*schema.Scenario, error) {
 
 // ChangedBinaries returns a note for each binary of a scenario with commands whose hash is not the recorded one.
 func ChangedBinaries(s *schema.Scenario, recorded map[string]string) (notes []string) {
-	raw := s
-	if !cmdspec.Any(raw) {
+	if !cmdspec.Any(s) {
 		return nil
 	}
-	now := assemble.ProgramFiles(raw)
+	now := assemble.ProgramFiles(s)
 	for _, name := range schema.SortedKeys(recorded) {
 		if sum, used := now[name]; used && sum != recorded[name] {
 			notes = append(notes, name+" has changed since this run was recorded")

@@ -12,7 +12,7 @@ func (r *execution) fillHosts(res *Result) {
 	}
 	res.HostBytes = r.world.Metrics().ControlBytesOf(r.HostTypes())
 	res.FileOperations = r.FileOperations()
-	keys, calls := r.KeyedHostCalls()
+	keys, calls := r.HostCalls()
 	for i, call := range calls {
 		res.warn("hosts: "+keys[i], call)
 	}

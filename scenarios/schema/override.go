@@ -33,7 +33,7 @@ type overrides struct {
 	env   func(string) (string, bool)
 	files map[string]string
 	exec  func(*ExecRules)
-	code  any // of the nodes; nil: no other than before
+	code  NodeCode // of the nodes; nil: no other than before
 
 	reloaded     bool
 	recordedCode string

@@ -69,8 +69,7 @@ func hasCommands(s *schema.Scenario) bool { return s != nil && cmdspec.Any(s) }
 
 // namesPrograms reports whether a scenario has any exec or command, even one that no node uses.
 func namesPrograms(s *schema.Scenario) bool {
-	raw := s
-	return assemble.HasPrograms(raw) || len(cmdspec.Uses(raw)) > 0
+	return assemble.HasPrograms(s) || len(cmdspec.Uses(s)) > 0
 }
 
 // restrictedTOML returns the text of a scenario for printing. If the scenario may not start its programs,

@@ -99,3 +99,9 @@ func (a *app) repeating(code string, o scenarios.Options) scenarios.Options {
 func runChecked(s *schema.Scenario, o scenarios.Options) (*scenarios.Result, error) {
 	return run.Checked(s, o)
 }
+
+// Command returns the command line without running it, for programs that write its manual.
+func Command() *cobra.Command {
+	a := &app{in: os.Stdin, out: os.Stdout, err: os.Stderr, program: defaultProgram}
+	return a.root()
+}

@@ -19,7 +19,7 @@ import (
 )
 
 // applyEnvironment refuses empty flags, and applies MESHSIM_NAME for every flag --name
-// that is not given, except --version. The seed is left to scenarios.WithEnv, which gives it lower
+// that is not given, except --version. The seed is left to schema.WithEnv, which gives it lower
 // precedence than --set.
 func (a *app) applyEnvironment(cmd *cobra.Command, _ []string) error {
 	var problems schema.Errors

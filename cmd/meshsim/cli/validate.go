@@ -114,12 +114,11 @@ func (a *app) validated(name string) (o *fileOutcome, s *schema.Scenario) {
 
 // lintsOfOtherCommands returns the further lints that fuzz --faults and sweep would report. plan may be nil.
 func lintsOfOtherCommands(s *schema.Scenario, plan *sweep.Plan, known []run.Notice) []run.Notice {
-	raw := s
-	lints := run.NoticesOf(raw, validate.FaultModelWarnings(raw))
+	lints := run.NoticesOf(s, validate.FaultModelWarnings(s))
 	if plan != nil {
 		for _, w := range plan.PointLints(known) {
 			if w.Source == run.FromScenario { // a point is an edited copy, which has no places of its own
-				w.File, w.Line = raw.NewReport().Place("sweep.vary")
+				w.File, w.Line = s.NewReport().Place("sweep.vary")
 			}
 			lints = append(lints, w)
 		}

@@ -67,7 +67,7 @@ func effectOf(e world.Effect, graph *forwarding.Graph) effect {
 	case world.LinkEffect:
 		return effectOnLinks(e.Fault, graph)
 	}
-	panic(fmt.Sprintf("meter: effectOf has no case for %T", e))
+	panic(fmt.Sprintf("outagemeter: effectOf has no case for %T", e))
 }
 
 func effectOnLinks(f netmodel.Fault, graph *forwarding.Graph) effect {
@@ -83,7 +83,7 @@ func effectOnLinks(f netmodel.Fault, graph *forwarding.Graph) effect {
 	case netmodel.ClogFault:
 		return effect{harm: impairs, links: f.Links}
 	}
-	panic(fmt.Sprintf("meter: effectOnLinks has no case for %T", f))
+	panic(fmt.Sprintf("outagemeter: effectOnLinks has no case for %T", f))
 }
 
 func harmOf(set netmodel.LinkValues) harm {
