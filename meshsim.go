@@ -6,7 +6,8 @@
 //	scenarios/schema     the fields of a Scenario, as keys of a TOML file or as a Go literal
 //	trace                the events and metrics of a run
 //	scenarios/campaign   many runs: Campaign looks for failures, Shrinker makes them small
-//	scenarios/rerun      a run again: why it failed, and what a node looked like
+//	scenarios/rerun      a run again: Fork changes it from some time on
+//	explain              why a run failed, and what a node looked like
 //
 // To bring nodes of your own, go on with these:
 //

@@ -67,7 +67,7 @@ func (s *Sweep) commandAt(point int, seed sim.Seed) string {
 		return ""
 	}
 	command := s.Command(seed)
-	for _, set := range p.sites.expand(p.Keys, p.Points[point].Values) {
+	for _, set := range p.Points[point].overrides {
 		command += " --set " + shell.Quote(set)
 	}
 	return command

@@ -97,6 +97,7 @@ func NewPlanAtSites(s *schema.Scenario, each []string, sites *Sites) (*Plan, err
 	}
 	p.skipOrReport(rejected, each, problems)
 	p.checkEach(s, each, problems)
+	p.addFailures(problems)
 	if len(p.Flows) == 1 { // its numbers are those of all traffic
 		p.Flows = nil
 	}

@@ -14,6 +14,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim"
 )
 
@@ -22,7 +23,9 @@ type Point struct {
 	Values []any  // by key, as TOML has them
 	ID     string // hash of all that determines its runs besides the seed
 
-	scenario *schema.Scenario
+	scenario  *schema.Scenario
+	overrides []string               // the arguments of --set that give the scenario
+	failure   topology.SingleFailure // zero without [each_failure]
 }
 
 func newPoint(s *schema.Scenario, set []string, values []any) (*Point, error) {
@@ -31,7 +34,13 @@ func newPoint(s *schema.Scenario, set []string, values []any) (*Point, error) {
 		return nil, err
 	}
 	changed.Sweep = nil
-	plain := changed.WithSeed(0)
+	id, err := identify(changed)
+	return &Point{Values: values, ID: id, scenario: changed, overrides: set}, err
+}
+
+// identify returns the ID of a point.
+func identify(s *schema.Scenario) (string, error) {
+	plain := s.WithSeed(0)
 	id, err := assemble.SHA256(plain)
 	if files := assemble.ProgramFiles(plain); len(files) > 0 { // an edited program runs anew
 		h := sha256.New()
@@ -47,11 +56,11 @@ func newPoint(s *schema.Scenario, set []string, values []any) (*Point, error) {
 	if !assemble.CodeOf(plain).IsZero() { // edited Go code runs anew too
 		sum, err := programSum()
 		if err != nil {
-			return nil, err
+			return "", err
 		}
 		id += sum
 	}
-	return &Point{values, id, changed}, err
+	return id, err
 }
 
 // programSum is the hash of this program, which contains the Go code of its nodes.

@@ -19,7 +19,7 @@ const (
 )
 
 // faultTargetKey matches the keys that say where a fault strikes.
-var faultTargetKey = regexp.MustCompile(`^fault\[\d+\]\.(?:nodes|links|groups)$`)
+var faultTargetKey = regexp.MustCompile(`^(?:failure|fault\[\d+\]\.(?:nodes|links|groups))$`)
 
 // shortlist returns the points for a terminal, in their order, and a note if it omits any.
 func (r *Results) shortlist() (points []int, notes []string) {

@@ -28,7 +28,7 @@ type featureKind struct {
 }
 
 // bookkeeping lists the keys and tables that do not affect the run.
-var bookkeeping = []string{"sweep", "fuzz", "record", "files", "include"}
+var bookkeeping = []string{"each_failure", "sweep", "fuzz", "record", "files", "include"}
 
 // scenarioKeys returns the tree of all keys. It is made once, since a campaign asks for the
 // features of every scenario that it draws.

@@ -138,6 +138,9 @@ func (src source) decode(data []byte, options []schema.Option) (*schema.Scenario
 	if _, err := r.Result(); err != nil {
 		return nil, err
 	}
+	if one, err := validate.OneRun(s); err == nil { // then every command can use it
+		return one, nil
+	}
 	return s, nil
 }
 

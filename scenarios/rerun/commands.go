@@ -16,8 +16,8 @@ import (
 // If an embedded file no longer gives the recorded network, the error wraps an EngineError.
 func ScenarioOf(h trace.Header, o scenarios.Options) (*schema.Scenario, error) {
 	s, err := load.FromTrace(h)
-	if raw := s; err == nil && cmdspec.Any(raw) {
-		rules := &raw.Origin().Exec
+	if err == nil && cmdspec.Any(s) {
+		rules := &s.Origin().Exec
 		rules.Allow, rules.Dir = o.Exec.Allow, o.Exec.Dir
 	}
 	if hasChangedNetwork(h, s, err) {

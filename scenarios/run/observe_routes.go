@@ -5,6 +5,8 @@ import (
 
 	"meshsim/clock"
 	"meshsim/internal/protocol/forwarding"
+	"meshsim/internal/protocol/strategy"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/world"
 	"meshsim/trace"
 	"meshsim/verdict/expect"
@@ -95,4 +97,10 @@ func (r *execution) evaluate(step func(clock.Time), t clock.Time) {
 			listener.RoutesAre(t, expect.RouteStates{All: all.state(), Honest: honest.state(), Reachable: reachable.state()})
 		}
 	}
+}
+
+// summarizeRoutes follows routes only where each message has one, and the nodes can still be asked.
+func (r *execution) summarizeRoutes() world.RouteSummary {
+	hasEnded := r.Programs != nil || assemble.HasHosts(r.Scenario)
+	return r.observer.routes().Summary(!hasEnded && strategy.Of(r.Scenario.Routing.Strategy).SinglePath)
 }

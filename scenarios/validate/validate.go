@@ -28,6 +28,9 @@ func ValidMesh(s *schema.Scenario) (m *topology.Mesh, warnings []diagnostic.Diag
 	full := topology.Completed(s)
 	m, r := checkAll(full, nil)
 	if r.ErrorCount() == 0 {
+		if full.EachFailure != nil {
+			full = full.WithFailure(m.SingleFailures(full.EachFailure)[0].Fault)
+		}
 		lintOnce(full, r, m)
 		LintUnnamed(full, r)
 	}
@@ -69,6 +72,15 @@ func Check(s *schema.Scenario, r *schema.Report) *topology.Mesh {
 func check(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *topology.Mesh {
 	if r.Skipped > 0 {
 		return nil // too many problems already
+	}
+	if s.EachFailure != nil {
+		if m == nil {
+			m = topology.Sketch(s, r)
+			defer topology.CheckAssumptions(s, r)
+		}
+		if s = checkEachFailure(s, r, m); s == nil {
+			return m
+		}
 	}
 	if len(s.Include) > 0 {
 		r.Add("include", s.Include, "is supported only in scenario files")

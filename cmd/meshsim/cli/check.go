@@ -25,6 +25,7 @@ import (
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
 	"meshsim/sim/planted"
 	"meshsim/trace"
 )
@@ -147,6 +148,13 @@ func (a *app) checkFile(ctx context.Context, file string, o scenarios.Options, f
 	s, err := a.load(file)
 	if err != nil {
 		return nil, nil, err
+	}
+	if s.EachFailure != nil {
+		failures, err := topology.SingleFailuresOf(s)
+		if err != nil {
+			return nil, nil, err
+		}
+		s = s.WithFailure(failures[0].Fault)
 	}
 	whole, err := assemble.SelfContained(s)
 	if err != nil {

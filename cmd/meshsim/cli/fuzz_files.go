@@ -8,6 +8,7 @@ import (
 
 	"meshsim/internal/outfile"
 	"meshsim/scenarios"
+	"meshsim/scenarios/load"
 )
 
 // fuzzAll fuzzes the scenarios that the arguments name, or generated ones if there are no arguments.
@@ -28,7 +29,13 @@ func (a *app) fuzzAll(args []string, f fuzzFlags) error {
 		}
 		return skip
 	})
+	hadFiles := len(files) > 0
+	if !single || f.skipKept {
+		files = slices.DeleteFunc(files, a.skipsEachFailure)
+	}
 	switch {
+	case len(files) == 0 && !f.skipKept && hadFiles:
+		return errors.New("all scenarios have [each_failure]; to fuzz one, name it, and pick a failure with --set each_failure.nodes=NODE")
 	case len(files) == 0 && !f.skipKept:
 		return errors.New("there are only kept tests and failure files; to fuzz one, name it")
 	case len(files) == 0:
@@ -77,4 +84,20 @@ func (a *app) fuzzFiles(files []string, f fuzzFlags) error {
 	}
 	judgeImpossible(all)
 	return a.finishBatch(&batch{good: scenarios.Passed, warned: true}, all)
+}
+
+// skipsEachFailure reports whether a scenario stands for several runs, and says that it is skipped.
+func (a *app) skipsEachFailure(file string) bool {
+	if file == "" || isStream(file) {
+		return false
+	}
+	options, _ := a.options() // fuzzing the file reports any error
+	s, err := load.File(nil, file, append(options, scenarios.WithNodes(a.code))...)
+	if err != nil || s.EachFailure == nil {
+		return false
+	}
+	if !a.quiet {
+		a.stderrLine("skipped %s, which has [each_failure]; meshsim run tests it", file)
+	}
+	return true
 }

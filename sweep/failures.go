@@ -1,0 +1,63 @@
+package sweep
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+)
+
+// failureKey is the key of the grid whose values are the failures of [each_failure].
+const failureKey = "failure"
+
+// addFailures replaces each point of a scenario with [each_failure] by one point for each of its failures.
+func (p *Plan) addFailures(problems *gridProblems) {
+	hasTable := func(point Point) bool { return point.scenario.EachFailure != nil }
+	if !slices.ContainsFunc(p.Points, hasTable) {
+		return
+	}
+	if slices.ContainsFunc(p.Points, func(point Point) bool { return !hasTable(point) }) {
+		problems.add("each_failure", "selects several failures at only some points of the grid; run one sweep for each")
+		return
+	}
+	p.Keys = append(p.Keys, failureKey)
+	var points []Point
+	for _, point := range p.Points {
+		more, err := point.withEachFailure(p.Seeds)
+		if err != nil {
+			problems.add("each_failure", err.Error())
+			return
+		}
+		if points = append(points, more...); len(points) > MaxPoints {
+			problems.add("each_failure", fmt.Sprintf("gives more than %d combinations; narrow it with its keys links and nodes", MaxPoints))
+			return
+		}
+	}
+	p.Points = points
+}
+
+func (p Point) withEachFailure(seeds schema.SeedRange) (points []Point, err error) {
+	s := p.scenario.WithSeed(seeds.First)
+	failures, err := topology.SingleFailuresOf(s)
+	if err != nil {
+		return nil, err
+	}
+	if failures[0].IsLink() && s.Topology.Random() && seeds.Count() > 1 {
+		return nil, errors.New("fails links, but each seed of this topology has different ones; " +
+			`use a fixed topology, one seed, or only each_failure.nodes = "*"`)
+	}
+	for _, f := range failures {
+		one := p.scenario.WithFailure(f.Fault)
+		id, err := identify(one)
+		if err != nil {
+			return nil, err
+		}
+		points = append(points, Point{
+			Values: append(slices.Clip(p.Values), f.Name), ID: id,
+			scenario: one, overrides: append(slices.Clip(p.overrides), f.Override), failure: f,
+		})
+	}
+	return points, nil
+}
