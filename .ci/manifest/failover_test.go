@@ -23,27 +23,35 @@ func printed(t *testing.T, guide, text string) string {
 	return ""
 }
 
-// checkFailoverJob runs the CI guide's job on a healthy map, and then on broken versions of it.
+// checkFailoverJob runs the CI guide's workflow on the failover starter of a healthy map, and then on broken versions of it.
 func checkFailoverJob(t *testing.T, links, lastDetour, tooFewHops string) {
 	var w struct {
 		Jobs map[string]struct{ Steps []step }
 	}
-	must(t, yaml.Unmarshal([]byte(printed(t, "howto-ci.md", "  failover:")), &w))
-	scenario := printed(t, "howto-failover.md", "# single.toml")
+	must(t, yaml.Unmarshal([]byte(printed(t, "howto-ci.md", "  meshes:")), &w))
+	steps := w.Jobs["meshes"].Steps
 	r := newRunner(t)
+	must(t, os.MkdirAll("scenarios", 0o777))
+	write(t, "scenarios/backup.csv", links)
+	install := step{Uses: steps[1].Uses, With: map[string]string{"scenarios": ""}}
+	r.job([]step{install, {Run: "meshsim scenario new scenarios/single.toml --network scenarios/backup.csv --example failover"}}, true)
+	scenario := contents(t, "scenarios/single.toml")
+	with := func(key, value string) string {
+		return regexp.MustCompile(`(?m)^`+key+` = \S+`).ReplaceAllString(scenario, key+" = "+value)
+	}
 	job := func(scenario, links string, passes bool, parts ...string) {
 		t.Helper()
 		must(t, os.RemoveAll(r.temp))
 		must(t, os.Mkdir(r.temp, 0o777))
-		write(t, "single.toml", scenario)
-		write(t, "backup.csv", links)
-		r.job(w.Jobs["failover"].Steps, passes)
+		write(t, "scenarios/single.toml", scenario)
+		write(t, "scenarios/backup.csv", links)
+		r.job(steps, passes)
 		expect(t, "the log", r.log, parts...)
 	}
-	job(scenario, links, true, "/links/report.html", "/nodes/report.html")
-	job(strings.Replace(scenario, `dead_interval = "3s"`, `dead_interval = "6s"`, 1), links, false, "single: failed")
-	job(strings.Replace(scenario, "max_hops = 32", "max_hops = "+tooFewHops, 1), links, false, "single: failed")
-	job(scenario, strings.Replace(links, lastDetour, "", 1), false, "single: failed", "These points cut traffic off")
+	job(scenario, links, true, "single-failures.html")
+	job(with("routing.dead_interval", `"90s"`), links, false, "did not pass")
+	job(with("routing.max_hops", tooFewHops), links, false, "did not pass")
+	job(scenario, strings.Replace(links, lastDetour, "", 1), false, "did not pass")
 }
 
 func TestFailoverJob(t *testing.T) {

@@ -1,6 +1,8 @@
 package draw
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -81,6 +83,19 @@ type Link struct {
 
 	Down  bool   // cut by a fault; only SVG shows it
 	Label string // see Picture.Legend
+
+	Stroke *Stroke // if set, SVG draws the link with it, whatever else applies
+}
+
+// Stroke is a way to draw a link, and its meaning.
+type Stroke struct {
+	Text, Colour string
+	Width        float64
+	Dashes       string // as in stroke-dasharray; "" for a solid line
+}
+
+func (s *Stroke) style() string {
+	return fmt.Sprintf(` stroke="%s" stroke-width="%g" stroke-dasharray="%s"`, s.Colour, s.Width, cmp.Or(s.Dashes, "none"))
 }
 
 // edge is the link between two nodes, in one direction or both.

@@ -188,6 +188,9 @@ func (s *sheet) drawEdges() {
 		if e.down() {
 			style = downStyle
 		}
+		if stroke := e.anyLink().Stroke; stroke != nil {
+			style = stroke.style()
+		}
 		fmt.Fprintf(s.out, "<line x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\"%s><title>%s</title></line>\n", a.x, a.y, b.x, b.y, style, xmlout.Escape(s.describe(e)))
 		if e.forward == nil || e.backward == nil {
 			l := e.anyLink()

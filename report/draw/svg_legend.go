@@ -75,6 +75,13 @@ func (s *sheet) linkLegend() (entries []legendEntry) {
 			entries = append(entries, row.entry)
 		}
 	}
+	var strokes []*Stroke
+	for _, e := range s.edges {
+		if stroke := e.anyLink().Stroke; stroke != nil && !slices.Contains(strokes, stroke) {
+			strokes = append(strokes, stroke)
+			entries = append(entries, lineEntry(stroke.style(), stroke.Text))
+		}
+	}
 	for _, p := range s.picture.Proposals {
 		text := "proposed: " + s.picture.Nodes[p.A].displayName() + "–" + s.picture.Nodes[p.B].displayName()
 		if p.Metres > 0 {

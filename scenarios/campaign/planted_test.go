@@ -77,7 +77,7 @@ func TestPlantedBugIsExplainedAlthoughNoRunIsRecorded(t *testing.T) {
 topology = { kind = "ring", nodes = 6 }
 routing = { strategy = "shortest_path", max_hops = 4 }
 traffic = [{ from = "n0", to = "n1", rate = "20/s" }]`), "ring.toml"))
-	c := &Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 5, Faults: true, FailFast: true}
+	c := &Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 40, Faults: true, FaultKinds: []string{"link_down"}, FailFast: true}
 	require.True(t, c.skipsEventOracles())
 	r := must(c.Run())
 	require.Len(t, r.Signatures, 1)

@@ -37,16 +37,7 @@ func (a *app) printFailures(q *failureRuns, one *fileOutcome, d diagnosis) error
 		return p.Err
 	}
 	printLegend := p.startLegend(q.scenario)
-	named := maxNamedFailures
-	if a.verbose {
-		named = len(q.failures)
-	}
-	p.unmetChecks(q, named, a.verbose)
-	p.untested(q.idle)
-	p.damage(q, named)
-	p.outagesOf(q, max(named, longestOutages))
-	p.Rows("hops", q.describeHops())
-	p.Rows("note", one.notes...)
+	p.failuresSummary(q, one, a.verbose)
 	isAnnouncedLint := func(w tally.Warning) bool {
 		_, isAnnounced := a.announced[w.Kind]
 		return isAnnounced && w.Runs == len(q.finished)
@@ -73,6 +64,20 @@ func (a *app) printFailures(q *failureRuns, one *fileOutcome, d diagnosis) error
 	steps := a.nextStepsFor(&runRequest{scenario: worst.Scenario}, nil, q.left, p.mayHaveFix)
 	p.nextSteps(q.left, renamedNote(usualName(worst.Scenario, ".fail.toml"), q.left), steps)
 	return p.Err
+}
+
+// failuresSummary prints the rows below the headline.
+func (p *printer) failuresSummary(q *failureRuns, one *fileOutcome, verbose bool) {
+	named := maxNamedFailures
+	if verbose {
+		named = len(q.failures)
+	}
+	p.unmetChecks(q, named, verbose)
+	p.untested(q.idle)
+	p.damage(q, named)
+	p.outagesOf(q, max(named, longestOutages))
+	p.Rows("hops", q.describeHops())
+	p.Rows("note", one.notes...)
 }
 
 // describe says what was tested, for the headline.
@@ -209,14 +214,21 @@ func (p *printer) outagesOf(q *failureRuns, count int) {
 			continue
 		}
 		seen[r.Failure.Override] = true
-		least, most := r.Outage()
-		text := fmt.Sprintf("at least %v", outage.Round(least))
-		if most > 0 {
-			text = fmt.Sprintf("%v to %v", outage.Round(least), outage.Round(most))
-		}
-		lines = append(lines, text+" if "+failureClause(r))
+		lines = append(lines, describeOutage(r)+" if "+failureClause(r))
 	}
 	p.Rows("outages", lines...)
+}
+
+// describeOutage returns the bounds on a run's longest outage, or "" if it had none.
+func describeOutage(r sweep.FailureRun) string {
+	switch least, most := r.Outage(); {
+	case least == 0:
+		return ""
+	case most == 0:
+		return fmt.Sprintf("at least %v", outage.Round(least))
+	default:
+		return fmt.Sprintf("%v to %v", outage.Round(least), outage.Round(most))
+	}
 }
 
 // longestRoute returns the run that needs the most hops, or nil if no run tells.

@@ -292,11 +292,6 @@ var recipeCases = map[string]map[string]recipeCase{
 			diesAt:    80 * time.Second,
 			failsWith: []string{withCrashedSenders},
 		},
-		"back in 5 s": {
-			with:   `fault[0].groups=[["farm"],["ridge"]]`,
-			breaks: []string{`routing.dead_interval=8s`, `routing.max_hops=3`},
-			dead:   `fault=[{kind="isolate",nodes="*",at="0s"}]`,
-		},
 		"back in 8 s": {
 			with:   `routing.dead_interval=5s`,
 			breaks: []string{`routing.dead_interval=10s`},
@@ -305,16 +300,16 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`routing.max_hops=4`, `routing.dead_interval=70s`},
 		},
 		"the backup carries the traffic": {
-			with:   `fault=[{name="failure",kind="partition",groups=[["clinic"],["ridge"]],at="20s"}]`,
+			with:   `each_failure.links=clinic<->ridge`,
 			dead:   `fault=[{kind="isolate",nodes="*",at="0s"}]`,
 			diesAt: 38 * time.Second,
 			breaks: []string{`links=[{from="farm",to="clinic",loss="45%"}]`, `links=[{between=["farm","clinic"],corrupt="45%"}]`,
 				`links=[{between=["farm","clinic"],bandwidth="15kbit/s"}]`,
-				`fault=[{kind="crash",nodes="office",at="20s"}] link.corrupt=20% ` +
+				`each_failure={at="20s",nodes="office"} link.corrupt=20% ` +
 					`traffic=[{name="probe",kind="requests",rate="5/s",start="35s",deadline="1s"},{to="office",rate="10/s"}]`,
 				`link.corrupt=10% traffic=[{name="probe",kind="requests",rate="5/s",start="35s",deadline="1s"},{kind="requests",rate="9/s"}]`},
-			passes: []string{`fault=[] links=[{between=["farm","clinic"],latency="50ms",loss="45%"}]`,
-				`fault=[{kind="crash",nodes="farm",at="20s"}] session.enabled=true`},
+			passes: []string{`each_failure.links=office<->school links=[{between=["farm","clinic"],latency="50ms",loss="45%"}]`,
+				`each_failure={at="20s",nodes="farm"} session.enabled=true`},
 		},
 	},
 	"docs/howto-radio.md": {

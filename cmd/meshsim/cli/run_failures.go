@@ -17,6 +17,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/validate"
 	"meshsim/sweep"
+	"meshsim/verdict/outage"
 )
 
 // failureRuns are the runs of a scenario with [each_failure], for its reports.
@@ -105,6 +106,7 @@ func (a *app) runFailures(
 	}
 	q.judge(one)
 	one.took = time.Since(started)
+	one.eachFailure = q
 	one.document = newFailuresDocument(q, one.status)
 	return q, err
 }
@@ -206,7 +208,8 @@ func (q *failureRuns) judge(one *fileOutcome) {
 		if i > 0 {
 			continue
 		}
-		one.firstFailure, one.notes = c.Failure, own.notes
+		one.firstFailure = c.Failure
+		one.notes = sharedNotes(r)
 		if c.Failure != nil {
 			one.note = "worst if " + failureClause(r) + ": " + own.note
 			for _, problem := range own.failures {
@@ -226,6 +229,21 @@ func (q *failureRuns) judge(one *fileOutcome) {
 		one.failures = append(one.failures, report.Problems...)
 		one.note = cmp.Or(one.note, q.idle[0].String())
 	}
+}
+
+// sharedNotes returns the notes on a run, without those on its own outages, which the summary replaces.
+func sharedNotes(r sweep.FailureRun) []string {
+	result := *r.Result
+	result.Faults = nil
+	result.Expectations = slices.Clone(result.Expectations)
+	for i := range result.Expectations {
+		e := &result.Expectations[i]
+		e.CutOffPairs = 0
+		if e.Outage != nil {
+			e.Note = outage.DescribeNotTimed(e.Outage.NotTimed)
+		}
+	}
+	return notesOf(r.Scenario, &result)
 }
 
 // testCase sums up the outcome of one failure.

@@ -21,7 +21,7 @@ func starterNames() string {
 	for i, file := range names {
 		names[i] = strings.TrimSuffix(path.Base(file), ".toml")
 	}
-	return strings.Join(names, " ")
+	return strings.Join(append(names, failoverExample), " ")
 }
 
 // starterText returns the named example, or the plain starter if the name is empty.

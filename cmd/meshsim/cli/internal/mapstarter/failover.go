@@ -1,0 +1,159 @@
+package mapstarter
+
+import (
+	"bytes"
+	_ "embed"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"meshsim/cmd/meshsim/cli/internal/console"
+	"meshsim/internal/text/human"
+	"meshsim/netmodel/graph"
+	"meshsim/scenarios"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+)
+
+const (
+	minFailoverNodes = 3
+	probeBytes       = 32
+	shortestProbeGap = time.Second
+	spreadTime       = 3 * time.Second // for the news of a failure to reach all nodes, without loss or latency
+	falseAlarmRisk   = 1e-3            // that random loss breaks the limit in some run
+)
+
+//go:embed failover.tmpl
+var failoverText string
+
+var failover = parse(failoverText)
+
+// Failover has the values of failover.tmpl, which tests every single failure.
+type Failover struct {
+	Map
+
+	Nodes, Links     int
+	Hops, DetourHops int // of the longest route, before and after a failure
+	MaxHops          int
+	TooFewHops       int // a hop limit that fails the test, or 0 if there is none
+
+	At, Duration   time.Duration
+	DeadInterval   time.Duration
+	WhyPatient     string // why DeadInterval is longer than the default, or ""
+	Limit, TooSlow time.Duration
+
+	ProbeStart, ProbeInterval time.Duration
+	ProbeBytes                int
+
+	// Hardest is the failure with the longest detour among those that cut no node off, or nil if there is none.
+	Hardest *topology.SingleFailure
+}
+
+// Plan chooses the times and limits. Its error says why no such test makes sense on the mesh.
+func (f *Failover) Plan(m *scenarios.Mesh) error {
+	f.Nodes = len(m.Nodes)
+	f.Links = len(m.Pairs())
+	if f.Nodes < minFailoverNodes || f.Nodes > maxNodes {
+		return fmt.Errorf("has %s; this starter needs %d to %d", console.Plural(int64(f.Nodes), "node"), minFailoverNodes, maxNodes)
+	}
+	g, err := m.Graph()
+	if err != nil {
+		return err
+	}
+	whole := surveyOf(m, g)
+	if whole.missing != nil {
+		return whySplit(m, whole, f.File)
+	}
+	worst := f.surveyFailures(m, whole)
+	if worst.lossiest.loss > maxLoss {
+		return fmt.Errorf("is too lossy to time a failover: before or after a failure, the route %s loses %s; allowed: %s",
+			worst.lossiest.ends(m), percent(worst.lossiest.loss), percent(maxLoss))
+	}
+	f.Hops = whole.longest.hops
+	f.DetourHops = worst.longest.hops
+	f.MaxHops = min(f.DetourHops/4*4+4, 255) // link_state may take another route of the same cost
+	f.TooFewHops = f.DetourHops - 1
+	f.Allowed = slices.Insert(f.Allowed, 0, "undelivered")
+	f.setTimes(worst)
+	return nil
+}
+
+// surveyFailures returns the worst routes of all runs, and notes the failures that cut nodes off.
+func (f *Failover) surveyFailures(m *scenarios.Mesh, whole *survey) *survey {
+	worst := &survey{}
+	worst.addWorstOf(whole)
+	var critical []string
+	hardestHops := 0
+	for _, failure := range m.SingleFailures(&schema.EachFailure{}) {
+		after := surveyOf(m, without(whole.graph, failure))
+		worst.addWorstOf(after)
+		if after.missing != nil {
+			critical = append(critical, failure.Name)
+		} else if after.longest.hops > hardestHops {
+			hardestHops = after.longest.hops
+			f.Hardest = &failure
+		}
+	}
+	if len(critical) > 0 {
+		const note = "this test will fail, since the map has %s: %s; add links (meshsim topology suggests some with --suggest 3), " +
+			"or omit these failures in each_failure"
+		f.Notes = append(f.Notes, fmt.Sprintf(note, singlePoints(len(critical)), human.List(critical, 8)))
+	}
+	return worst
+}
+
+func singlePoints(n int) string {
+	if n == 1 {
+		return "a single point of failure"
+	}
+	return fmt.Sprintf("%d single points of failure", n)
+}
+
+func without(g *graph.Graph, failure topology.SingleFailure) *graph.Graph {
+	a := int(failure.Nodes[0])
+	if !failure.IsLink() {
+		rest, _ := g.Without([]int{a}, nil)
+		return rest
+	}
+	b := int(failure.Nodes[1])
+	rest, _ := g.Without(nil, [][2]int{{a, b}, {b, a}})
+	return rest
+}
+
+func (f *Failover) setTimes(worst *survey) {
+	latency := worst.slowest.latency
+	loss := worst.lossiest.loss
+	pairs := float64(f.Nodes * (f.Nodes - 1))
+	runs := float64(f.Nodes + f.Links)
+
+	// At most a quarter of all pairs cross a link in one direction. They may fill a quarter of it.
+	f.ProbeBytes = probeBytes
+	f.ProbeInterval = max(shortestProbeGap, roundUp(pairs*probeBytes*8*worst.thinnest.bitTime))
+
+	// Lost updates are repeated, so a lossy mesh takes longer to agree on its routes.
+	spread := time.Duration(float64(spreadTime)/(1-loss)) + 2*latency
+	f.ProbeStart = wholeSeconds(2*spread + 2*time.Second)
+	f.At = f.ProbeStart + 2*f.ProbeInterval
+
+	// Each run has about one hello per second in each direction of each link, for about a minute.
+	f.DeadInterval, f.WhyPatient = deadIntervalFor(worst.linkLoss, runs*2*float64(f.Links)*60)
+
+	// A gap between two arrivals also includes the probes that are lost by chance just before and after the outage.
+	lostInRow := 0.0
+	if loss > 0 {
+		lostInRow = math.Floor(math.Log(falseAlarmRisk/(runs*float64(f.Nodes))) / math.Log(loss))
+	}
+	f.Limit = wholeSeconds(f.DeadInterval + spread + time.Duration(lostInRow+2)*f.ProbeInterval)
+	f.TooSlow = 2 * f.Limit
+	f.Duration = f.At + f.Limit + 2*f.ProbeInterval + wholeSeconds(latency)
+}
+
+func wholeSeconds(d time.Duration) time.Duration { return d.Round(time.Second) }
+
+// TOML returns the scenario.
+func (f *Failover) TOML() ([]byte, error) {
+	var b bytes.Buffer
+	err := failover.Execute(&b, f)
+	return b.Bytes(), err
+}
