@@ -6,8 +6,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-
-	"sigs.k8s.io/yaml"
 )
 
 // printed returns the code block of a guide that has some text in it.
@@ -23,26 +21,20 @@ func printed(t *testing.T, guide, text string) string {
 	return ""
 }
 
-// checkFailoverJob runs the CI guide's workflow on the failover starter of a healthy map, and then on broken versions of it.
+// checkFailoverJob runs the action on the failover starter of a healthy map, and then on broken versions of it.
 func checkFailoverJob(t *testing.T, links, lastDetour, tooFewHops string) {
-	var w struct {
-		Jobs map[string]struct{ Steps []step }
-	}
-	must(t, yaml.Unmarshal([]byte(printed(t, "howto-ci.md", "  meshes:")), &w))
-	steps := w.Jobs["meshes"].Steps
 	r := newRunner(t)
+	steps := r.action()
 	must(t, os.MkdirAll("scenarios", 0o777))
 	write(t, "scenarios/backup.csv", links)
-	install := step{Uses: steps[1].Uses, With: map[string]string{"scenarios": ""}}
-	r.job([]step{install, {Run: "meshsim scenario new scenarios/single.toml --network scenarios/backup.csv --example failover"}}, true)
+	succeed(t, meshsim+" scenario new scenarios/single.toml --network scenarios/backup.csv --example failover")
+	r.values["inputs.binary"] = meshsim
 	scenario := contents(t, "scenarios/single.toml")
 	with := func(key, value string) string {
 		return regexp.MustCompile(`(?m)^`+key+` = \S+`).ReplaceAllString(scenario, key+" = "+value)
 	}
 	job := func(scenario, links string, passes bool, parts ...string) {
 		t.Helper()
-		must(t, os.RemoveAll(r.temp))
-		must(t, os.Mkdir(r.temp, 0o777))
 		write(t, "scenarios/single.toml", scenario)
 		write(t, "scenarios/backup.csv", links)
 		r.job(steps, passes)

@@ -115,11 +115,11 @@ func TestEachFailureSelects(t *testing.T) {
 		assert.ElementsMatch(t, strings.Fields(want), failuresWhere(d, func(failureDocument) bool { return true }), set)
 	}
 	for set, want := range map[string]string{
-		"each_failure.at=14s":           "each_failure.at = \"14s\": is not before the end of the run",
-		"each_failure.nodes=x":          "each_failure.nodes",
-		"each_failure.links=a-c":        "each_failure.links[0]",
-		"each_failure.nodes={random=2}": "can't be random",
-		"each_failure.links={random=2}": "keys other than all_but",
+		"each_failure.at=14s":                                          "each_failure.at = \"14s\": is not before the end of the run",
+		"each_failure.nodes=x":                                         "each_failure.nodes",
+		"each_failure.links=a-c":                                       "each_failure.links[0]",
+		"each_failure.nodes={random=2}":                                "can't be random",
+		"each_failure.links={random=2}":                                "keys other than all_but",
 		`each_failure.links={all_but=["a-b","b-c","c-d","a-d","d-e"]}`: "selects no link and no node",
 		`fault=[{name="failure",kind="crash",nodes="a",at="1s"}]`:      "is the name of the fault that [each_failure] adds",
 	} {
