@@ -40,6 +40,7 @@ func (p *Plan) baseline() (*Plan, error) {
 		}
 		b.Points = append(b.Points, *point)
 	}
+	b.separateAllowed()
 	return &b, nil
 }
 

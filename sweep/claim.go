@@ -78,7 +78,7 @@ func (p *Plan) predecessor(folder string, part shard.Shard) (*planFile, error) {
 		return nil, nil
 	case err != nil:
 		return nil, err
-	case f.Scenario != p.Scenario:
+	case !p.sharesScenario(&f):
 		return nil, fmt.Errorf("%s: contains a sweep of %q, not of %q; choose a different folder", folder, f.Scenario, p.Scenario)
 	case f.Shard.String() != part.String():
 		return nil, fmt.Errorf("%s: contains shard %v, not shard %v; use one folder per shard", folder, f.Shard, part)

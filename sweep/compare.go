@@ -20,6 +20,7 @@ type Difference struct {
 	After    float64 // mean with To
 	Change   Summary // of the differences, seed by seed; its Runs are the seeds that both sides ran
 
+	from, to  int // the indexes of the points
 	metric    metric
 	hasValues bool // some paired run has a value, on either side
 	// A censored value may hide a rise or a fall: the true change may be that way.
@@ -78,7 +79,7 @@ func (r *Results) compare(key string, metrics []metric) []Difference {
 		}
 		for _, m := range metrics {
 			d := Difference{
-				Settings: r.otherSettings(i, k), Metric: m.name, Key: key, metric: m,
+				Settings: r.otherSettings(i, k), Metric: m.name, Key: key, metric: m, from: first, to: i,
 				From: plainText(r.Points[first].Values[k]), To: plainText(r.Points[i].Values[k]),
 			}
 			d.measure(&r.Points[first], &r.Points[i])

@@ -66,7 +66,10 @@ func (s *Sweep) commandAt(point int, seed sim.Seed) string {
 	if s.Command == nil || addsNode {
 		return ""
 	}
-	command := s.Command(seed)
+	command := s.Command(p.Points[point].source, seed)
+	if command == "" {
+		return ""
+	}
 	for _, set := range p.Points[point].overrides {
 		command += " --set " + shell.Quote(set)
 	}
@@ -98,7 +101,8 @@ func (s *Sweep) refreshCommands(tasks int) error {
 // Conclusion says what failed, how to repeat it, which of the differences in the headline are significant,
 // and whether passing was too easy.
 func (r *Results) Conclusion(differences []Difference) []string {
-	lines := slices.Concat(r.failedPointFindings(), r.failureFindings(), r.changeFindings(differences), r.easyPassFindings())
+	lines := slices.Concat(r.failedPointFindings(), r.failureFindings(), r.changeFindings(differences),
+		r.Plan.unequalFindings(), r.easyPassFindings())
 	return append(lines, r.networkFindings(lines)...)
 }
 

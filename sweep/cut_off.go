@@ -10,7 +10,7 @@ import (
 	"meshsim/verdict/outage"
 )
 
-// maxCutOffPoints limits the note on a terminal, whose table still has all such points.
+// maxCutOffPoints limits the note on a terminal.
 const maxCutOffPoints = 20
 
 func (p *PointRuns) isCutOff() bool {

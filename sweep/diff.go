@@ -134,7 +134,27 @@ func (d *FolderDiff) compareSetups(before, after *Plan) {
 	if before.release != after.release {
 		d.addNote("the sweeps come from %v and %v, whose metrics may differ in meaning", before.release, after.release)
 	}
-	pairedByDuration := slices.Contains(before.Keys, "duration")
+	for _, was := range before.sources() {
+		for _, now := range after.sources() {
+			if was.Label == now.Label {
+				d.compareSources(was, now, slices.Contains(before.Keys, "duration"))
+			}
+		}
+	}
+}
+
+// compareSources is compareSetups for the two versions of one scenario.
+func (d *FolderDiff) compareSources(before, after source, pairedByDuration bool) {
+	where := ""
+	if before.Label != "" {
+		where = " in " + before.Label
+		flows := laterFlows(before, after)
+		for _, was := range schema.SortedKeys(flows) {
+			if flows[was] != was {
+				d.addGap("flow %s%s has a new name or position, but a sweep of several scenarios pairs flows by name", was, where)
+			}
+		}
+	}
 	if was, now := before.duration(), after.duration(); was != now && !pairedByDuration {
 		d.durations = fmt.Sprintf("from %s to %s", was, now)
 	}
@@ -142,15 +162,15 @@ func (d *FolderDiff) compareSetups(before, after *Plan) {
 	isKept := func(a entry) bool { return slices.ContainsFunc(now, func(b entry) bool { return sameKeys(a, b) }) }
 	switch changed := slices.DeleteFunc(slices.Clone(was), isKept); {
 	case len(now) < len(was):
-		d.addGap("the number of expectations fell from %d to %d", len(was), len(now))
+		d.addGap("the number of expectations%s fell from %d to %d", where, len(was), len(now))
 	case len(changed) > 0:
-		d.addNote("%d of the first sweep's expectations changed, so a pass may mean less", len(changed))
+		d.addNote("%d of the first sweep's expectations%s changed, so a pass may mean less", len(changed), where)
 	}
 }
 
 // duration returns the scenario's duration, as canonical TOML spells it.
-func (p *Plan) duration() string {
-	scenario, _, _, _ := schema.ParseTOML(p.TOML)
+func (s source) duration() string {
+	scenario, _, _, _ := schema.ParseTOML(s.TOML)
 	return fmt.Sprint(scenario["duration"])
 }
 

@@ -18,8 +18,8 @@ type entry struct {
 	keys     map[string]any // all but the name
 }
 
-func (p *Plan) entries(key string) (all []entry) {
-	scenario, _, _, _ := schema.ParseTOML(p.TOML)
+func (s source) entries(key string) (all []entry) {
+	scenario, _, _, _ := schema.ParseTOML(s.TOML)
 	tables, _ := scenario[key].([]map[string]any)
 	for i, t := range tables {
 		name := cmp.Or(t["name"], t[expect.Always], t[expect.Eventually], t[expect.Stays],
@@ -61,16 +61,24 @@ func laterNames(was, now []entry, rules ...func(a, b entry) bool) map[string]str
 	return names
 }
 
+func laterFlows(was, now source) map[string]string {
+	return laterNames(was.entries("traffic"), now.entries("traffic"), sameChosenName, sameKeys, sameEnds, sameName)
+}
+
 // alignNames gives the first sweep's flows and expectations the names that they have in the second.
 // The metrics that were asked for keep a name that the second sweep lacks, and so become gaps.
 func (d *FolderDiff) alignNames(before *Results, after *Plan, asked []string) {
 	p := before.Plan
+	if p.several != nil || after.several != nil { // their scenarios share the columns; see compareSources
+		return
+	}
+	earlier, later := p.sources()[0], after.sources()[0]
 	renamed := map[string]string{} // metrics and checks
-	for was, now := range laterNames(p.entries("expect"), after.entries("expect"), sameName, sameKeys) {
+	for was, now := range laterNames(earlier.entries("expect"), later.entries("expect"), sameName, sameKeys) {
 		renamed[tookNames{}.next(was)] = tookNames{}.next(now)
 		renamed[fmt.Sprintf("expectation %q", was)] = fmt.Sprintf("expectation %q", now)
 	}
-	flows := laterNames(p.entries("traffic"), after.entries("traffic"), sameChosenName, sameKeys, sameEnds, sameName)
+	flows := laterFlows(earlier, later)
 	sorted := slices.Sorted(slices.Values(p.metrics.Names))
 	for _, was := range p.Flows {
 		now := cmp.Or(flows[was], was)

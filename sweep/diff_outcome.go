@@ -106,7 +106,13 @@ func (d *FolderDiff) markInformational(before, after *Results, tolerance float64
 // the user has edited the load, or the packets only serve built-in routing, which expectations check.
 func changedOffers(before, after *Results) map[string]string {
 	offers := map[string]string{}
-	if !slices.EqualFunc(before.Plan.entries("traffic"), after.Plan.entries("traffic"), sameKeys) {
+	hasSameLoad := func(was source) bool {
+		return slices.ContainsFunc(after.Plan.sources(), func(now source) bool {
+			isLaterVersion := was.Label == now.Label
+			return isLaterVersion && slices.EqualFunc(was.entries("traffic"), now.entries("traffic"), sameKeys)
+		})
+	}
+	if !slices.ContainsFunc(before.Plan.sources(), hasSameLoad) { // one edited scenario must not excuse the others
 		for _, traffic := range []string{"traffic.", "traffic.honest."} {
 			offers[traffic+"delivered"] = traffic + "due"
 			offers[traffic+"requests.answered"] = traffic + "requests.sent"

@@ -81,13 +81,13 @@ var partialMetric = regexp.MustCompile(`^(last|node|link|program)\(\)\.`)
 func (d *FolderDiff) reportUnrecorded(before, after *Plan) {
 	for _, name := range append([]string{"routing.reachability"}, convergenceTimes...) {
 		lacks := func(p *Plan) bool {
-			return slices.Contains(p.namesInExpectations(p.TOML), name) && p.definitionOf(name) == ""
+			return slices.Contains(p.namesInExpectations(), name) && p.definitionOf(name) == ""
 		}
 		if lacks(before) || lacks(after) {
 			d.addGap("an expectation reads %s; pass --metric %[1]s to both sweeps to record it", name)
 		}
 	}
-	for _, use := range usesInExpectations(after.TOML) {
+	for _, use := range after.usesInExpectations() {
 		switch name := use.Text; {
 		case !partialMetric.MatchString(use.Name), after.definitionOf(name) != "":
 		case strings.Contains(name, "#"):

@@ -56,7 +56,7 @@ func (p Point) withEachFailure(seeds schema.SeedRange) (points []Point, err erro
 		}
 		points = append(points, Point{
 			Values: append(slices.Clip(p.Values), f.Name), ID: id,
-			scenario: one, overrides: append(slices.Clip(p.overrides), f.Override), failure: f,
+			scenario: one, overrides: append(slices.Clip(p.overrides), f.Override), failure: f, allowed: p.allowed,
 		})
 	}
 	return points, nil

@@ -41,11 +41,15 @@ type planFile struct {
 	Requested []string `json:"requested,omitempty"`
 
 	Warnings []string `json:"scenario_warnings,omitempty"`
+
+	Several []source `json:"scenarios,omitempty"`
 }
 
 type pointFile struct {
 	ID     string   `json:"id"`
 	Values []string `json:"values"` // as TOML
+
+	Allowed []string `json:"allow_warnings,omitempty"` // see Point.allowed
 }
 
 // planFormat is the version of planFile.
@@ -56,14 +60,14 @@ func (p *Plan) encode(part shard.Shard, requested []string) ([]byte, error) {
 	part.Total = max(part.Total, 1)
 	f := planFile{
 		planFormat, p.release, part, p.Scenario, p.TOML, p.Keys, nil, p.Seeds.String(), p.Stop, p.Classes, p.Flows,
-		p.recorded, p.Skipped, p.ground, p.candidate, requested, p.Warnings,
+		p.recorded, p.Skipped, p.ground, p.candidate, requested, p.Warnings, p.several,
 	}
 	for _, point := range p.Points {
 		values := make([]string, len(point.Values))
 		for i, v := range point.Values {
 			values[i] = schema.FormatRaw(v)
 		}
-		f.Points = append(f.Points, pointFile{point.ID, values})
+		f.Points = append(f.Points, pointFile{point.ID, values, point.allowed})
 	}
 	text, err := json.MarshalIndent(f, "", " ")
 	return append(text, '\n'), err
@@ -95,6 +99,7 @@ func loadPlan(folder string) (*Plan, shard.Shard, error) {
 	p.candidate = f.Candidate
 	p.requested = f.Requested
 	p.Warnings = f.Warnings
+	p.several = f.Several
 	p.metrics = expect.NewTable(p.Classes, p.Flows...)
 	p.reindex() // for definitionOf
 	p.metrics.Include(func(name string, _ expect.Subject) bool { return p.definitionOf(name) == name })
@@ -127,7 +132,7 @@ func loadPlan(folder string) (*Plan, shard.Shard, error) {
 		for i, v := range point.Values {
 			values[i] = schema.ParseTOMLValue(v)
 		}
-		p.Points = append(p.Points, Point{Values: values, ID: point.ID})
+		p.Points = append(p.Points, Point{Values: values, ID: point.ID, allowed: point.Allowed})
 	}
 	return p, f.Shard, nil
 }

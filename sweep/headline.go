@@ -41,7 +41,7 @@ func (r *Results) Headline() []string {
 	}
 	asked = append(asked, r.Metrics()[len(r.Metrics())-len(r.Plan.formulas):]...) // a merge need not name them again
 	var all []string
-	for _, name := range append(asked, r.Plan.namesInExpectations(r.Plan.TOML)...) {
+	for _, name := range append(asked, r.Plan.namesInExpectations()...) {
 		if r.Plan.column(name) >= 0 && !slices.Contains(all, name) {
 			all = append(all, name)
 		}
@@ -60,15 +60,18 @@ func (r *Results) Headline() []string {
 // HasChecks reports whether the verdicts say more than that the built-in invariants held.
 func (r *Results) HasChecks() bool {
 	_, failed := r.Count()
-	return failed > 0 || strings.Contains(r.Plan.TOML, "\n[[expect]]") || strings.Contains(r.Plan.TOML, "\n[history]") ||
+	hasChecks := func(s source) bool {
+		return strings.Contains(s.TOML, "\n[[expect]]") || strings.Contains(s.TOML, "\n[history]")
+	}
+	return failed > 0 || slices.ContainsFunc(r.Plan.sources(), hasChecks) ||
 		slices.ContainsFunc(r.Plan.Keys, func(key string) bool { return strings.HasPrefix(key, "expect") })
 }
 
 var flowPrefix = regexp.MustCompile(`^traffic\.flows\.[^.]+\.`)
 
-// namesInExpectations returns the names that a scenario's expectations read, as the plan's columns spell them.
-func (p *Plan) namesInExpectations(scenario string) (names []string) {
-	for _, use := range usesInExpectations(scenario) {
+// namesInExpectations returns the names that the expectations read, as the plan's columns spell them.
+func (p *Plan) namesInExpectations() (names []string) {
+	for _, use := range p.usesInExpectations() {
 		if len(p.Flows) == 0 && p.definitionOf(use.Name) == "" { // the only flow has no columns of its own
 			use.Name = flowPrefix.ReplaceAllString(use.Name, "traffic.")
 		}
@@ -77,10 +80,14 @@ func (p *Plan) namesInExpectations(scenario string) (names []string) {
 	return names
 }
 
-// usesInExpectations returns the names in the [[expect]] tables of a scenario in canonical
-// TOML. It does not load the scenario, whose files may be absent where shards are merged.
-func usesInExpectations(scenario string) (uses []exprsyntax.Use) {
-	for _, table := range expectationsIn(scenario) {
+// usesInExpectations returns the names in the [[expect]] tables of the plan's scenarios.
+// It does not load the scenarios, whose files may be absent where shards are merged.
+func (p *Plan) usesInExpectations() (uses []exprsyntax.Use) {
+	var tables []string
+	for _, s := range p.sources() {
+		tables = append(tables, expectationsIn(s.TOML)...)
+	}
+	for _, table := range tables {
 		for line := range strings.Lines(table) {
 			switch key, value, _ := strings.Cut(strings.TrimSpace(line), " = "); key {
 			case expect.Always, expect.Eventually, expect.Stays, expect.Within, expect.Settles, expect.AtEnd, "while":

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -43,6 +44,7 @@ type Run struct {
 	idle     []string      // the faults that had no effect
 	warnings []run.Warning // the measured ones, unless they are allowed
 	notices  []run.Notice  // the others; nil if an older release stored the run
+	allowed  []string      // see Point.allowed; they have judged its warnings
 
 	acted    []string       // see run.Result
 	untested []run.Untested // likewise
@@ -55,7 +57,7 @@ func (p *Plan) newRun(r *scenarios.Result) *Run {
 	verdict := run.VerdictOfChecks(r) // a fault needs to act in only one run; see Results.Idle
 	run := &Run{
 		Verdict: verdict, Digest: r.Digest, Values: p.metrics.Values(&r.Metrics),
-		bounded: p.metrics.Bounded(&r.Metrics), warnings: r.MeasuredWarnings, notices: noticesToStore(r),
+		bounded: p.metrics.Bounded(&r.Metrics), warnings: r.MeasuredWarnings, notices: noticesToStore(r.AllWarnings),
 		cutOff: tally.CutOffPairs(r), ideal: r.IdealRouters > 0, idle: tally.IdleFaults(r),
 		acted: r.Acted, untested: r.Untested,
 	}
@@ -117,6 +119,7 @@ type journalLine struct {
 	Idle     []string      `json:"idle_faults"`
 	Warnings []run.Warning `json:"warnings"`
 	Notices  []run.Notice  `json:"notices"`
+	Allowed  []string      `json:"allow_warnings"`
 
 	Cuts        map[string]cutValues `json:"cuts"`
 	CutsTraffic bool                 `json:"cuts_traffic"`
@@ -143,6 +146,7 @@ type runLine struct {
 	Idle     []string       `json:"idle_faults,omitempty"`
 	Warnings []run.Warning  `json:"warnings,omitempty"`
 	Notices  []run.Notice   `json:"notices,omitzero"`
+	Allowed  []string       `json:"allow_warnings,omitempty"`
 
 	Cuts        map[string]cutValues `json:"cuts,omitzero"`
 	CutsTraffic bool                 `json:"cuts_traffic,omitempty"`
@@ -158,6 +162,12 @@ type runLine struct {
 // metrics. It also returns the keys of the runs that other releases made.
 func readJournal(folder string, p *Plan) (runs map[runKey]*Run, foreign map[runKey]bool, err error) {
 	h, err := readHistory(folder, p)
+	allowed := map[string][]string{}
+	for _, point := range p.Points {
+		allowed[point.ID] = point.allowed
+	}
+	// An interrupted sweep may have left runs whose warnings another allow_warnings has judged.
+	maps.DeleteFunc(h.runs, func(key runKey, r *Run) bool { return !slices.Equal(r.allowed, allowed[key.point]) })
 	return h.runs, h.foreign, err
 }
 
@@ -199,7 +209,7 @@ func readHistory(folder string, p *Plan) (history, error) {
 					Verdict: line.Verdict, Digest: line.Digest, Values: values, bounded: line.Bounded, gap: line.Gap,
 					cutOff: line.CutOff, ideal: line.Ideal, idle: line.Idle, cuts: line.Cuts, cutsTraffic: line.CutsTraffic,
 					warnings: line.Warnings, notices: line.Notices, unmet: line.Unmet, reproduce: storedCommand(line.Reproduce),
-					acted: line.Acted, untested: line.Untested,
+					acted: line.Acted, untested: line.Untested, allowed: line.Allowed,
 				})
 			}
 		}
@@ -303,6 +313,7 @@ func (j *journal) add(key runKey, r *Run) error {
 		Point: key.point, Seed: key.seed, Verdict: r.Verdict, Digest: r.Digest, Values: values,
 		Bounded: slices.SortedFunc(slices.Values(r.bounded), j.byColumn), Gap: r.gap, CutOff: r.cutOff, Ideal: r.ideal, Idle: r.idle, Cuts: r.cuts, CutsTraffic: r.cutsTraffic,
 		Warnings: r.warnings, Notices: r.notices, Unmet: r.unmet, Reproduce: r.reproduce, Acted: r.acted, Untested: r.untested,
+		Allowed: r.allowed,
 	})
 }
 

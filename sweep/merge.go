@@ -116,6 +116,8 @@ func (p *Plan) differs(q *Plan) string {
 		return "different varied keys: " + strings.Join(q.Keys, ", ")
 	case !slices.Equal(ids(p), ids(q)):
 		return "a different scenario or different values"
+	case !slices.EqualFunc(p.Points, q.Points, func(a, b Point) bool { return slices.Equal(a.allowed, b.allowed) }):
+		return "a different allow_warnings; run the older shard again, which reuses its runs"
 	case p.Seeds != q.Seeds:
 		return "seeds " + q.Seeds.String() + " instead of " + p.Seeds.String()
 	case !reflect.DeepEqual(p.Stop, q.Stop):
@@ -145,7 +147,8 @@ func (p *Plan) keepMerged(runs map[runKey]*Run, folder string) (*Results, error)
 		return nil, err
 	}
 	for task := range len(p.Points) * p.Seeds.Count() {
-		if key, _ := p.task(task, shard.Shard{}); !runs[key].equal(there[key]) {
+		key, _ := p.task(task, shard.Shard{})
+		if !runs[key].equal(there[key]) || !slices.Equal(runs[key].allowed, there[key].allowed) {
 			err = errors.Join(err, j.add(key, runs[key]))
 		}
 	}

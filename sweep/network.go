@@ -16,17 +16,21 @@ func (r *Results) networkFindings(others []string) (lines []string) {
 	if p.variesAny("topology") {
 		return nil
 	}
-	if note := tally.DescribeUntimed(p.base); note != "" && !p.variesAny("link.latency", "link.geo", "links") {
-		lines = append(lines, note+".")
-	}
 	var text strings.Builder
 	fmt.Fprintln(&text, others)
 	for _, i := range r.displayOrder() {
 		fmt.Fprintln(&text, p.Points[i].Values...)
 	}
-	ids, labels := tally.LabelsOf(p.base)
-	if nodes := nodelegend.Of(text.String(), ids, labels); nodes != "" {
-		lines = append(lines, "Nodes: "+nodes+".")
+	for _, base := range p.bases {
+		var own []string
+		if note := tally.DescribeUntimed(base); note != "" && !p.variesAny("link.latency", "link.geo", "links") {
+			own = append(own, note+".")
+		}
+		ids, labels := tally.LabelsOf(base)
+		if nodes := nodelegend.Of(text.String(), ids, labels); nodes != "" {
+			own = append(own, "Nodes: "+nodes+".")
+		}
+		lines = append(lines, without(own, lines)...)
 	}
 	return lines
 }

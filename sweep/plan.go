@@ -19,7 +19,7 @@ import (
 // keys change.
 type Plan struct {
 	Scenario string // name
-	TOML     string // the scenario, without overrides of the grid
+	TOML     string // the scenario, without overrides of the grid; "" if there are several
 	Keys     []string
 	Points   []Point
 	Seeds    schema.SeedRange
@@ -43,7 +43,8 @@ type Plan struct {
 	candidate   string   // the node that is tried at the sites, or ""
 	ground      *siteMap // nil unless the grid moves a node
 
-	base *schema.Scenario // without overrides of the grid; nil if the plan was loaded
+	several []source           // nil unless the scenario is a key of the grid
+	bases   []*schema.Scenario // without overrides of the grid; nil if the plan was loaded
 }
 
 // MaxPoints bounds the points of a grid.
@@ -62,6 +63,15 @@ func NewPlanForEach(s *schema.Scenario, each []string) (*Plan, error) {
 
 // NewPlanAtSites is NewPlanForEach for a grid that also tries each of the sites, which may be nil.
 func NewPlanAtSites(s *schema.Scenario, each []string, sites *Sites) (*Plan, error) {
+	p, problems := newGrid(s, each, sites)
+	if p == nil {
+		return nil, problems.all
+	}
+	return p.finish(problems)
+}
+
+// newGrid returns a plan with its points, but without metrics. It is nil if there are too many points.
+func newGrid(s *schema.Scenario, each []string, sites *Sites) (*Plan, *gridProblems) {
 	settings := schema.Sweep{}
 	if s.Sweep != nil {
 		settings = *s.Sweep
@@ -69,7 +79,8 @@ func NewPlanAtSites(s *schema.Scenario, each []string, sites *Sites) (*Plan, err
 	if settings.Seeds == (schema.SeedRange{}) {
 		settings.Seeds = schema.SeedRange{First: 1, Last: 20}
 	}
-	p := &Plan{Scenario: s.Name, TOML: string(s.TOML()), Seeds: settings.Seeds, Stop: settings.StopWhen, release: thisRelease, sites: sites, base: s}
+	p := &Plan{Scenario: s.Name, TOML: string(s.TOML()), Seeds: settings.Seeds, Stop: settings.StopWhen, release: thisRelease, sites: sites}
+	p.bases = []*schema.Scenario{s}
 	for _, w := range run.InputWarnings(s) {
 		w.File, w.Warning = "", false
 		p.Warnings = append(p.Warnings, w.String())
@@ -85,7 +96,7 @@ func NewPlanAtSites(s *schema.Scenario, each []string, sites *Sites) (*Plan, err
 		p.Keys = append(p.Keys, v.Key)
 		if n *= len(v.Values); n > MaxPoints {
 			problems.add("sweep.vary", fmt.Sprintf("gives more than %d combinations", MaxPoints))
-			return nil, problems.all
+			return nil, problems
 		}
 	}
 	var rejected []rejectedPoint
@@ -98,6 +109,12 @@ func NewPlanAtSites(s *schema.Scenario, each []string, sites *Sites) (*Plan, err
 	p.skipOrReport(rejected, each, problems)
 	p.checkEach(s, each, problems)
 	p.addFailures(problems)
+	return p, problems
+}
+
+// finish adds the metrics that the points need.
+func (p *Plan) finish(problems *gridProblems) (*Plan, error) {
+	p.separateAllowed()
 	if len(p.Flows) == 1 { // its numbers are those of all traffic
 		p.Flows = nil
 	}

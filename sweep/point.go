@@ -26,6 +26,8 @@ type Point struct {
 	scenario  *schema.Scenario
 	overrides []string               // the arguments of --set that give the scenario
 	failure   topology.SingleFailure // zero without [each_failure]
+	source    int                    // the index of its scenario, if the plan has several
+	allowed   []string               // the entries of allow_warnings that its ID omits
 }
 
 func newPoint(s *schema.Scenario, set []string, values []any) (*Point, error) {
@@ -35,13 +37,16 @@ func newPoint(s *schema.Scenario, set []string, values []any) (*Point, error) {
 	}
 	changed.Sweep = nil
 	id, err := identify(changed)
-	return &Point{Values: values, ID: id, scenario: changed, overrides: set}, err
+	_, allowed := splitAllowed(changed)
+	return &Point{Values: values, ID: id, scenario: changed, overrides: set, allowed: allowed}, err
 }
 
 // identify returns the ID of a point.
 func identify(s *schema.Scenario) (string, error) {
 	plain := s.WithSeed(0)
-	id, err := assemble.SHA256(plain)
+	hashed := *plain
+	hashed.AllowWarnings, _ = splitAllowed(s)
+	id, err := assemble.SHA256(&hashed)
 	if files := assemble.ProgramFiles(plain); len(files) > 0 { // an edited program runs anew
 		h := sha256.New()
 		io.WriteString(h, id)

@@ -30,6 +30,9 @@ func (r Release) String() string {
 // shards of another.
 func (r *Results) Release() Release { return r.Plan.release }
 
+// Release returns the release that makes, or made, the runs.
+func (p *Plan) Release() Release { return p.release }
+
 // ReleaseNotes tells the reader about runs that this release did not make.
 func (r *Results) ReleaseNotes() (notes []string) {
 	missing := len(r.Metrics()) - len(r.Plan.recorded)

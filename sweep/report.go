@@ -32,7 +32,7 @@ type reportPage struct {
 	Conclusion   []string
 	Notes        []string
 	Warnings     []string
-	TOML         string
+	Scenarios    []source
 	Points       table
 	Baseline     table
 	Changes      table // in the headline metrics
@@ -91,11 +91,11 @@ func (r *Results) page(compared string) *reportPage {
 	headline, differences := r.Headline(), r.Compare(compared)
 	others, aliases := r.secondary(false)
 	p := &reportPage{
-		CSS: template.CSS(report.Style()), Name: r.Plan.Scenario, TOML: r.Plan.TOML, Notes: r.ReleaseNotes(),
+		CSS: template.CSS(report.Style()), Name: r.Plan.Scenario, Scenarios: r.Plan.sources(), Notes: r.ReleaseNotes(),
 		Lead:   fmt.Sprintf("%s, seeds %v.", r.outcome(), r.Plan.Seeds),
 		Points: r.pointsTable(metric.cell), Baseline: r.baselineTable(metric.cell),
 		Constant: r.constantTable(), Conclusion: r.Conclusion(differences),
-		Changes: r.mainChanges(differences, headline), OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
+		Changes: r.mainChanges(differences, headline, r.Order()), OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
 	}
 	if !r.HasChecks() && r.RejectedBy == "" && len(r.Idle()) == 0 {
 		p.Lead = fmt.Sprintf("%s at %s, seeds %v. The scenario has no expectations.",

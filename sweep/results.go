@@ -107,13 +107,25 @@ func (r *Results) Idle() []run.Untested {
 	if r.isShard || r.Missing > 0 {
 		return nil
 	}
-	var activity tally.Activity
-	for _, p := range r.Points {
-		for i, run := range p.Runs {
-			activity.Add(uint64(p.Seeds[i]), run.acted, run.untested)
+	var idle []run.Untested
+	for _, s := range r.Plan.sources() { // the fault of one scenario can't vouch for its namesake in another
+		var activity tally.Activity
+		for _, p := range r.Points {
+			if s.Label != "" && p.Values[0] != s.Label {
+				continue
+			}
+			for i, run := range p.Runs {
+				activity.Add(uint64(p.Seeds[i]), run.acted, run.untested)
+			}
+		}
+		for _, u := range activity.Idle() {
+			if s.Label != "" {
+				u.What += " in " + s.Label
+			}
+			idle = append(idle, u)
 		}
 	}
-	return activity.Idle()
+	return idle
 }
 
 // Collect returns the results of runs that were made without a folder, all of the plan's

@@ -1,9 +1,9 @@
 package sweep
 
 import (
+	"cmp"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 
 	"meshsim/internal/text/human"
@@ -12,52 +12,89 @@ import (
 	"meshsim/verdict/outage"
 )
 
-// A terminal shows only maxPassedPoints of the points that passed, if a sweep tries more than manyPoints failures.
+// A terminal shows only shownPoints of a sweep that tries nodes or links, or has more than manyPoints.
 const (
-	manyPoints      = 12
-	maxPassedPoints = 5
+	shownPoints = 5
+	manyPoints  = 20
 )
 
-// faultTargetKey matches the keys that say where a fault strikes.
-var faultTargetKey = regexp.MustCompile(`^(?:failure|fault\[\d+\]\.(?:nodes|links|groups))$`)
-
-// shortlist returns the points for a terminal, in their order, and a note if it omits any.
+// shortlist returns the points for a terminal, and notes on their order and on the omitted ones.
 func (r *Results) shortlist() (points []int, notes []string) {
 	points = r.displayOrder()
-	if len(points) <= manyPoints || !slices.ContainsFunc(r.Plan.Keys, faultTargetKey.MatchString) {
-		return points, nil
+	triesPlaces := slices.ContainsFunc(r.Plan.Keys, nodeOrLinkKey.MatchString)
+	if len(points) <= shownPoints || len(points) <= manyPoints && !triesPlaces {
+		return points, r.sortNotes()
 	}
-	hasPassed := func(i int) bool { // a cut that doesn't count must not be hidden
-		return r.Points[i].Verdicts().Verdict() == scenarios.Passed && !r.Points[i].isCutOff()
-	}
-	by, which := r.worstFirst()
-	passed := slices.DeleteFunc(r.orderBy(by, math.Inf(-1)), func(i int) bool { return !hasPassed(i) })
-	if len(passed) <= maxPassedPoints+1 {
-		return points, nil
-	}
-	if r.Plan.Sorting == nil {
-		points = slices.Concat(slices.DeleteFunc(points, hasPassed), passed[:maxPassedPoints])
+	which := "that come first"
+	if r.Plan.Sorting == nil && r.siteRanking() == nil {
+		points, which = r.worstFirst()
 	} else {
-		points = slices.DeleteFunc(points, func(i int) bool { return hasPassed(i) && !slices.Contains(passed[:maxPassedPoints], i) })
+		notes = r.sortNotes()
 	}
-	return points, []string{fmt.Sprintf("Of the %s points that passed, the table shows the %d %s; -v and the report show all.",
-		human.Count(int64(len(passed))), maxPassedPoints, which)}
+	omitted := map[string]int{}
+	for _, i := range points[shownPoints:] {
+		omitted[r.Points[i].Verdicts().Verdict()]++
+	}
+	others := "none failed"
+	if n := omitted[scenarios.Failed]; n > 0 {
+		others = human.Count(int64(n)) + " failed"
+	}
+	if n := omitted[scenarios.Vacuous]; n > 0 {
+		others += " and " + human.Plural(int64(n), "is vacuous", "are vacuous")
+	}
+	return points[:shownPoints], append(notes, fmt.Sprintf("The table shows the %d points %s.", shownPoints, which),
+		fmt.Sprintf("-v and the report show %s more, of which %s.", human.Count(int64(len(points)-shownPoints)), others))
 }
 
-// worstFirst returns the order that brings the most interesting passes to the front, and a phrase for those.
-// The order is nil if no metric of the table tells.
-func (r *Results) worstFirst() (by *Sorting, which string) {
-	if r.Plan.Sorting != nil {
-		return r.Plan.Sorting, "that come first"
+// worstFirst orders the points by their verdicts, their pass rates, whether they cut traffic off, and then by
+// the most telling metric. It also returns a phrase for the first ones.
+func (r *Results) worstFirst() (points []int, which string) {
+	type rank struct {
+		verdict, cutOff int
+		notPassed       float64
 	}
+	ranks := make([]rank, len(r.Points))
+	for i := range r.Points {
+		p := &r.Points[i]
+		verdict := p.Verdicts().Verdict()
+		if r.rejectionOf(p) != "" {
+			verdict = rejected
+		}
+		ranks[i].verdict = slices.Index([]string{scenarios.Passed, rejected, scenarios.Vacuous, scenarios.Failed}, verdict)
+		ranks[i].notPassed = float64(p.Failed()) / float64(max(len(p.Runs), 1))
+		if p.isCutOff() {
+			ranks[i].cutOff = 1
+		}
+	}
+	by := r.mostTelling()
+	points = r.orderBy(by, math.Inf(-1))
+	slices.SortStableFunc(points, func(i, j int) int {
+		a, b := ranks[j], ranks[i]
+		return cmp.Or(cmp.Compare(a.verdict, b.verdict), cmp.Compare(a.notPassed, b.notPassed), cmp.Compare(a.cutOff, b.cutOff))
+	})
+	if by == nil {
+		return points, "that are worst by verdict"
+	}
+	return points, "that are worst by verdict, and then by " + by.Metric
+}
+
+// mostTelling returns the order that brings the worst values of a headline metric to the front, or nil if no metric tells.
+func (r *Results) mostTelling() *Sorting {
 	headline := r.Headline()
 	if i := slices.IndexFunc(headline, func(name string) bool { return metricdef.IsTook(name) || outage.IsName(name) }); i >= 0 {
-		return &Sorting{Metric: headline[i]}, "slowest by " + headline[i]
+		return &Sorting{Metric: headline[i]}
 	}
 	for _, name := range headline {
 		if good := metricdef.OfName(name).Good; good != metricdef.Neither && !r.Plan.metric(name).formula && !r.isFlat(name) {
-			return &Sorting{name, good == metricdef.Higher}, "worst by " + name
+			return &Sorting{name, good == metricdef.Higher}
 		}
 	}
-	return nil, "that come first"
+	return nil
+}
+
+// involving returns the differences that concern some points. A first value counts only where another key picks its row.
+func involving(differences []Difference, points []int) []Difference {
+	return slices.DeleteFunc(slices.Clone(differences), func(d Difference) bool {
+		return !slices.Contains(points, d.to) && (d.Settings == "" || !slices.Contains(points, d.from))
+	})
 }

@@ -33,8 +33,9 @@ type Sweep struct {
 	// each new run. It is never called concurrently.
 	OnWarning func(run.Notice)
 
-	// Command returns the command line that repeats a run, without the settings of its point. It may be nil.
-	Command func(sim.Seed) string
+	// Command returns the command line that repeats a run, without the settings of its point. It may be nil,
+	// and may return "". scenario is an index into those of NewPlanForSeveral, or else 0.
+	Command func(scenario int, seed sim.Seed) string
 
 	firstRun  sync.Once
 	mu        sync.Mutex
@@ -88,10 +89,13 @@ func (s *Sweep) Run() (*Results, error) {
 	if s.journal, err = openJournal(s.Folder, s.Plan, change); err != nil {
 		return nil, err
 	}
+	for _, key := range s.rejudge(total) {
+		s.err = cmp.Or(s.err, s.journal.add(key, s.runs[key]))
+	}
 	superseded := s.start(total, foreign)
 	s.announceRepeats(h, superseded)
 	reused := s.now.Finished
-	s.err = s.refreshCommands(total)
+	s.err = cmp.Or(s.err, s.refreshCommands(total))
 	s.runRounds()
 	if err := cmp.Or(s.err, s.retireSuspended(), s.journal.close()); err != nil {
 		return nil, err
@@ -209,7 +213,7 @@ func (s *Sweep) work() {
 // keep records a run.
 func (s *Sweep) keep(point int, key runKey, r *scenarios.Result) error {
 	run := s.Plan.newRun(r)
-	run.reproduce = s.commandAt(point, key.seed)
+	run.reproduce, run.allowed = s.commandAt(point, key.seed), s.Plan.Points[point].allowed
 	s.runs[key] = run
 	s.now.add(run)
 	if s.OnWarning != nil {

@@ -97,6 +97,9 @@ func (r *Results) leadingMetrics() (all []metric) {
 	return all
 }
 
+// rejected takes the place of the verdict of a point that passed, but has a warning that is denied.
+const rejected = "rejected"
+
 // pointsTable has a row for each point, with the leading metrics.
 func (r *Results) pointsTable(cell cellFormat) table {
 	t := r.tableOf(r.displayOrder(), r.leadingMetrics(), cell)
@@ -105,7 +108,7 @@ func (r *Results) pointsTable(cell cellFormat) table {
 		if verdict := r.Points[i].Verdicts().Verdict(); verdict != scenarios.Passed {
 			t.Verdicts[row] = verdict
 		} else if r.rejectionOf(&r.Points[i]) != "" {
-			t.Verdicts[row] = "rejected"
+			t.Verdicts[row] = rejected
 		}
 	}
 	return t
@@ -162,12 +165,15 @@ func changesTable(differences []Difference, metrics []string) (t table) {
 			if d.Metric != name {
 				continue
 			}
-			t.Head = []string{"metric", d.Key, "pairs", "change from " + diagnostic.OneLine(d.From), "result"}
+			t.Head = []string{"metric", d.Key, "pairs", "change from " + diagnostic.OneLine(differences[0].From), "result"}
 			change := withInterval(d.Change, d.metric.formatChange)
 			if d.Change.isSingle() { // the row counts the pairs
 				change = d.metric.formatChange(d.Change.Mean)
 			}
 			row := []string{name, diagnostic.OneLine(d.To), strconv.Itoa(d.Change.N), change, d.result()}
+			if d.From != differences[0].From { // the first value lacks this point
+				row[1] += " (from " + diagnostic.OneLine(d.From) + ")"
+			}
 			if d.Change.Vacuous > 0 {
 				row[2] += fmt.Sprintf(", %d%s", d.Change.Vacuous, markVacuous)
 			}
@@ -181,12 +187,15 @@ func changesTable(differences []Difference, metrics []string) (t table) {
 	return t
 }
 
-// mainChanges is changesTable with the change in the pass rate first, unless all runs passed.
+// mainChanges is changesTable for some points, with the change in the pass rate first, unless all runs passed.
 // Compare omits that change, because programs index its result by Metrics.
-func (r *Results) mainChanges(differences []Difference, metrics []string) table {
+func (r *Results) mainChanges(differences []Difference, metrics []string, points []int) table {
 	if len(differences) > 0 {
 		differences = slices.Concat(r.ComparePassRates(differences[0].Key), differences)
 		metrics = slices.Concat([]string{passRate.name}, metrics)
+	}
+	if len(points) < len(r.Points) {
+		differences = involving(differences, points)
 	}
 	return changesTable(differences, metrics)
 }
@@ -201,13 +210,13 @@ func clearlyDifferent(differences []Difference, metrics []string) []string {
 // Text returns the points and the differences in the headline metrics as tables for a
 // terminal. With verbose, it has all points, and the differences in all metrics that vary.
 func (r *Results) Text(differences []Difference, verbose bool) string {
-	points, notes := r.displayOrder(), []string(nil)
+	points, order := r.displayOrder(), r.sortNotes()
 	if !verbose {
-		points, notes = r.shortlist()
+		points, order = r.shortlist()
 	}
 	tables, metrics := r.tableOf(points, r.leadingMetrics(), metric.briefCell).split(len(r.Plan.Keys)), r.Headline()
 	tables = append(tables, r.baselineTable(metric.briefCell).split(len(r.Plan.Keys))...)
-	notes = slices.Concat(notes, r.slowestNotes(), r.cutOffNotes(verbose), r.sortNotes(), r.baselineNotes(),
+	notes := slices.Concat(r.slowestNotes(), r.cutOffNotes(verbose), order, r.baselineNotes(),
 		r.stopNotes(), r.idleKeyNotes(), r.Plan.skipNotes(verbose))
 	if len(differences) > 0 {
 		others, _ := r.secondary(verbose)
@@ -216,7 +225,9 @@ func (r *Results) Text(differences []Difference, verbose bool) string {
 		} else if n := len(clearlyDifferent(differences, others)); n > 0 {
 			notes = append(notes, fmt.Sprintf("Other metrics with a significant change: %d (use -v to show them).", n))
 		}
-		tables = append(tables, r.mainChanges(differences, metrics))
+		if changes := r.mainChanges(differences, metrics, points); changes.Rows != nil {
+			tables = append(tables, changes)
+		}
 	}
 	return render(tables, notes)
 }

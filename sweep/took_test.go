@@ -33,7 +33,7 @@ func TestTimesAndConclusionSurviveAMerge(t *testing.T) {
 	require.NoError(t, p.Highlight("routing.reachability"))
 	require.ErrorContains(t, p.Highlight("routing.reach"), "unknown metric")
 	for _, command := range []string{"meshsim run old.toml", "meshsim run new.toml"} { // the second sweep reuses all runs
-		_, err := (&Sweep{Plan: p, Folder: folder, Command: func(sim.Seed) string { return command }}).Run()
+		_, err := (&Sweep{Plan: p, Folder: folder, Command: func(int, sim.Seed) string { return command }}).Run()
 		require.NoError(t, err)
 	}
 	r, err := Merge([]string{folder}, t.TempDir())

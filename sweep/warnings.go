@@ -33,9 +33,9 @@ func (r *Results) AllWarnings() (all tally.Warnings) {
 }
 
 // noticesToStore returns the warnings that MeasuredWarnings lacks. It omits their places, which may differ between shards.
-func noticesToStore(r *run.Result) []run.Notice {
+func noticesToStore(all []run.Notice) []run.Notice {
 	notices := []run.Notice{}
-	for _, w := range r.AllWarnings {
+	for _, w := range all {
 		if w.Source != run.FromRun || w.Allowed {
 			notices = append(notices, withoutPlace(w))
 		}
@@ -77,4 +77,17 @@ func (s *Sweep) announceLints(point int, seed sim.Seed) {
 	for _, w := range slices.Concat(s.Plan.lints, tally.Lints(seeded)) {
 		s.OnWarning(w)
 	}
+}
+
+// InputWarnings returns the warnings that are known before any run: those about the sweep, and about each point with the first seed.
+func (p *Plan) InputWarnings(stop func() bool) (all tally.Warnings) {
+	seed := p.Seeds.First
+	all.Add(uint64(seed), "", p.lints)
+	for _, point := range p.Points {
+		if stop() {
+			break
+		}
+		all.Add(uint64(seed), settingsText(p.Keys, point.Values), tally.Lints(point.scenario.WithSeed(seed)))
+	}
+	return all
 }

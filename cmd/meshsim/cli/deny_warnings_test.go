@@ -68,7 +68,9 @@ func TestWarningsAreDeniedUnlessAllowed(t *testing.T) {
 			}
 			for _, name := range names {
 				assert.Contains(t, plain, "["+name+"]")
-				assert.Contains(t, denied, `"`+name+`"`)
+				if hasReports || name == names[0] { // a sweep rejects its inputs before any run
+					assert.Contains(t, denied, `"`+name+`"`)
+				}
 				assert.Contains(t, listed, "["+name+"] (allowed)")
 			}
 		})

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"meshsim/scenarios/schema"
 )
 
 // onlyInvariants takes the place of the pass rate of many runs without expectations.
@@ -40,6 +42,9 @@ func (a *app) resolveSeeds(f *seedFlags) error {
 		return fmt.Errorf("--runs %s: must be a positive integer", f.runs)
 	default:
 		f.seeds = "1.." + f.runs
+		if _, err := schema.ParseSeedRange(f.seeds); err != nil {
+			return fmt.Errorf("--runs %s: must be at most %d", f.runs, schema.MaxSeeds)
+		}
 	}
 	return nil
 }

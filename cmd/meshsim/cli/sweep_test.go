@@ -91,7 +91,7 @@ func TestSweepRefuses(t *testing.T) {
 		"sweep merge nowhere":                         "--out DIR is required",
 		"sweep merge nowhere --out x":                 "contains no sweep",
 		"run s.toml --seeds 1..3 --seed 2":            "--seeds can't be combined with --seed",
-		"run s.toml wrong.toml --seeds 1..3":          "--seeds needs exactly one scenario",
+		"run s.toml wrong.toml --runs 3 --trace t":    "--runs can't be combined with --trace",
 		"run s.toml --set sweep.seeds=5":              "a range of seeds",
 		"run s.toml --set sweep.stop_when.metric='a'": "half_width",
 	} {
