@@ -64,7 +64,8 @@ func (r *Results) displayOrder() []int {
 }
 
 // nodeOrLinkKey matches the keys that name nodes or links. A merge has only the keys, not the scenario or the flags.
-var nodeOrLinkKey = regexp.MustCompile(`^(?:failure|(?:fault|adversary|action)\[\d+\]\.(?:nodes?|links|groups)|traffic\[\d+\]\.(?:from|to))$`)
+var nodeOrLinkKey = regexp.MustCompile(`^(?:failure|(?:each_failure|(?:fault|adversary|action)\[\d+\])\.(?:nodes?|links|groups)|` +
+	`traffic\[\d+\]\.(?:from|to))$`)
 
 // listsFailuresFirst reports whether failed points move to the top. Other grids keep their order, which shows a trend.
 func (r *Results) listsFailuresFirst() bool {

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"slices"
+	"strings"
 
 	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/human"
@@ -78,11 +79,13 @@ func labelsOf(files []string) []string {
 	return labels
 }
 
+// nameOfSeveral names a sweep after its files, since their scenarios may all have the same name.
 func nameOfSeveral(all []source) string {
+	first, last := strings.TrimSuffix(all[0].Label, ".toml"), strings.TrimSuffix(all[len(all)-1].Label, ".toml")
 	if len(all) > 2 {
-		return fmt.Sprintf("%s-vs-%d-others", all[0].Name, len(all)-1)
+		return fmt.Sprintf("%s-vs-%d-others", first, len(all)-1)
 	}
-	return all[0].Name + "-vs-" + all[len(all)-1].Name
+	return first + "-vs-" + last
 }
 
 // checkPairs returns an error if the runs of another scenario's grid can't be paired with those of this one.

@@ -87,14 +87,20 @@ func (r *Results) leadingMetrics() (all []metric) {
 		all = append(all, passRate)
 	}
 	for _, name := range r.Headline() {
-		m := r.Plan.metric(name)
-		hasValue := func(run *Run) bool { _, known := m.value(run); return known }
-		isEmptyDefault := slices.Contains(defaultHeadline, name) && !slices.Contains(r.Plan.highlighted, name) && !r.anyRun(hasValue)
-		if !isEmptyDefault {
-			all = append(all, m)
+		if !r.isEmptyDefault(name) {
+			all = append(all, r.Plan.metric(name))
 		}
 	}
 	return all
+}
+
+// isEmptyDefault reports whether a metric is in the headline only by default, and has no value in any run.
+func (r *Results) isEmptyDefault(name string) bool {
+	if !slices.Contains(defaultHeadline, name) || slices.Contains(r.Plan.highlighted, name) {
+		return false
+	}
+	m := r.Plan.metric(name)
+	return !r.anyRun(func(run *Run) bool { _, known := m.value(run); return known })
 }
 
 // rejected takes the place of the verdict of a point that passed, but has a warning that is denied.
@@ -194,6 +200,7 @@ func (r *Results) mainChanges(differences []Difference, metrics []string, points
 		differences = slices.Concat(r.ComparePassRates(differences[0].Key), differences)
 		metrics = slices.Concat([]string{passRate.name}, metrics)
 	}
+	metrics = slices.DeleteFunc(slices.Clone(metrics), r.isEmptyDefault)
 	if len(points) < len(r.Points) {
 		differences = involving(differences, points)
 	}

@@ -124,7 +124,8 @@ func TestSweepNamesTheMistakesOfEveryPoint(t *testing.T) {
 	require.NoError(t, os.Mkdir("d", 0o777))
 	write(t, "l.csv", "source,target,latency,owner,kit\na,b,1ms,club,red\n")
 	write(t, "d/l.csv", "source,target,latency,owner,los\na,b,1ms,club,60%\n")
-	got := meshsim(strings.Fields("sweep s.toml --vary topology.path=l.csv,d/l.csv --runs 1 --deny-warnings --json")...)
+	const sweep = "sweep s.toml --vary topology.path=l.csv,d/l.csv --runs 1 --json"
+	got := meshsim(strings.Fields(sweep + " --deny-warnings")...)
 	assert.Contains(t, got.stderr, `"file:l.csv:kit:unknown", "file:l.csv:los:unknown"`)
-	assert.NotContains(t, got.stdout, `"line":`, "places may differ between shards")
+	assert.NotContains(t, meshsim(strings.Fields(sweep)...).stdout, `"line":`, "places may differ between shards")
 }

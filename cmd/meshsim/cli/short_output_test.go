@@ -83,7 +83,7 @@ expect = [{ at_end = "traffic.outage_ns <= '4s'" }]`)
 	require.Len(t, rows(), 5)
 	assert.Regexp(t, `n0\W+n1\b`, strings.Join(rows()[:2], "\n"), "only two links carry the flow")
 	assert.Len(t, rows("-v"), 14)
-	assert.Len(t, rows("--set", `expect[0].at_end="traffic.outage_ns <= '500ms'"`), 2+5)
+	assert.Len(t, rows("--set", `expect[0].at_end="traffic.outage_ns <= '500ms'"`), 5)
 }
 
 func TestOnlyADecisiveRatioIsStated(t *testing.T) {

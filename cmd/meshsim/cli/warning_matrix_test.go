@@ -214,6 +214,12 @@ func (r warningRow) checkText(t *testing.T, c matrixCommand) {
 
 func (r warningRow) checkJSONAndDenial(t *testing.T, c matrixCommand) {
 	got := r.call(c, "json", "--json --deny-warnings")
+	if isOfInput := strings.HasPrefix(r.name, "scenario") || strings.HasPrefix(r.name, "file"); c.name == "sweep" && !isOfInput {
+		// A sweep makes no run until the warnings about its inputs are accepted.
+		if lints := regexp.MustCompile(`"scenario:[^"]*"`).FindAllString(got.stderr, -1); lints != nil {
+			got = r.call(c, "json", "--json --deny-warnings --set allow_warnings=["+strings.Join(lints, ",")+"]")
+		}
+	}
 	listed, err := json.Marshal(allWarningsIn(document(t, got.stdout)))
 	require.NoError(t, err)
 	assert.Regexp(t, r.nameBetween(`"`, `"`), string(listed), "all_warnings")
