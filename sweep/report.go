@@ -95,7 +95,8 @@ func (r *Results) page(compared string) *reportPage {
 		Lead:   fmt.Sprintf("%s, seeds %v.", r.outcome(), r.Plan.Seeds),
 		Points: r.pointsTable(metric.cell), Baseline: r.baselineTable(metric.cell),
 		Constant: r.constantTable(), Conclusion: r.Conclusion(differences),
-		Changes: r.mainChanges(differences, headline, r.Order()), OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
+		Changes:      r.mainChanges(differences, headline, r.Order()),
+		OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
 	}
 	if !r.HasChecks() && r.RejectedBy == "" && len(r.Idle()) == 0 {
 		p.Lead = fmt.Sprintf("%s at %s, seeds %v. The scenario has no expectations.",

@@ -10,7 +10,6 @@ import (
 
 	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/human"
-	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 )
 
@@ -105,7 +104,7 @@ func (p *Plan) checkPairs(q *Plan, file, other string, each []string) error {
 	case !reflect.DeepEqual(p.Stop, q.Stop):
 		return fmt.Errorf("%s and %s differ in sweep.stop_when; give them the same table", file, other)
 	case !slices.Equal(p.Keys, q.Keys):
-		return fmt.Errorf("only one of %s and %s selects several failures with [each_failure]; give both that table, or neither", file, other)
+		return fmt.Errorf("only one of %s and %s selects several failures with [each_failure]; use it in both or neither", file, other)
 	}
 	return nil
 }
@@ -124,7 +123,13 @@ func (p *Plan) addGrid(grid *Plan, index int, label string) {
 	p.Classes = append(p.Classes, without(grid.Classes, p.Classes)...)
 	p.Flows = append(p.Flows, without(grid.Flows, p.Flows)...)
 	p.Warnings = append(p.Warnings, without(grid.Warnings, p.Warnings)...)
-	p.lints = append(p.lints, tally.WithoutKinds(grid.lints, p.lints)...)
+	for _, w := range grid.lints { // only the first of a kind counts, so one that is allowed must not hide another
+		if w.Allowed {
+			p.lints = append(p.lints, w)
+		} else {
+			p.lints = slices.Insert(p.lints, 0, w)
+		}
+	}
 }
 
 // sharesScenario reports whether a folder with a stored plan may hold runs of this one.
