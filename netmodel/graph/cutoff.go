@@ -54,6 +54,7 @@ func (t *pathTree) addRoot(children []int) int32 {
 	t.out, t.in, t.relays = append(t.out, nil), append(t.in, nil), append(t.relays, true)
 	t.distance, t.detour = append(t.distance, 0), append(t.detour, 0)
 	t.parent, t.index, t.size = append(t.parent, 0), append(t.index, 0), append(t.size, 0)
+	t.depth, t.hops = append(t.depth, 0), append(t.hops, 0)
 	for _, v := range children {
 		t.out[root] = append(t.out[root], arc{int32(v), 0})
 		t.relays[v] = true // real routes end here, so it need not be a relay

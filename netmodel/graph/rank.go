@@ -18,6 +18,8 @@ type Failure struct {
 
 	AddedLatencyNS    int64 `json:"added_latency_ns"` // mean over the pairs that keep a route, rounded down
 	MaxAddedLatencyNS int64 `json:"max_added_latency_ns"`
+
+	NeededHops int `json:"needed_hops"` // Graph.NeededHops of what remains
 }
 
 // maxRankSteps bounds RankFailures to a minute or so. A step is a visit to a link.
@@ -55,17 +57,11 @@ func (g *Graph) RankFailures(unlimited bool) ([]Failure, error) {
 	if steps > maxRankSteps && !unlimited {
 		return nil, &CostError{steps, maxRankSteps}
 	}
-	impacts := make([]impact, n+len(g.edges)) // nodes, then edges
-	routes := 0
-	for source := range int32(n) {
-		t.grow(source)
-		routes += len(t.order) - 1
-		impacts[source].pairsOfLost += len(t.order) - 1
-		for _, v := range t.order[1:] {
-			impacts[v].pairsOfLost++
-			subtree := t.order[t.index[v]:][:t.size[v]]
-			t.reroute(subtree[1:], v, &impacts[v])
-			t.reroute(subtree, none, &impacts[n+g.edge(int(t.parent[v]), int(v))])
+	impacts, routes := g.tryFailures(t)
+	if g.cost != nil || slices.ContainsFunc(g.usable, func(l Link) bool { return l.Latency == 0 }) {
+		byCost, _ := g.tryFailures(g.newCostTree())
+		for i := range impacts {
+			impacts[i].hops = byCost[i].hops
 		}
 	}
 	if g.cost != nil {
@@ -73,7 +69,7 @@ func (g *Graph) RankFailures(unlimited bool) ([]Failure, error) {
 	}
 	failures := make([]Failure, len(impacts))
 	for i, x := range impacts {
-		f := Failure{PairsCut: x.cut, PairsSlower: int(x.added.count), MaxAddedLatencyNS: x.maxAdded}
+		f := Failure{PairsCut: x.cut, PairsSlower: int(x.added.count), MaxAddedLatencyNS: x.maxAdded, NeededHops: int(x.hops)}
 		x.added.count = uint64(routes - x.pairsOfLost - x.cut)
 		f.AddedLatencyNS = x.added.intMean()
 		if i < n {
@@ -90,12 +86,83 @@ func (g *Graph) RankFailures(unlimited bool) ([]Failure, error) {
 	return failures, nil
 }
 
+// tryFailures returns the impacts of all nodes and then all edges, and the number of routes without a failure.
+func (g *Graph) tryFailures(t *pathTree) (impacts []impact, routes int) {
+	n := len(g.names)
+	impacts = make([]impact, n+len(g.edges))
+	hops := make([]int32, len(impacts))                     // of the source's longest route after each failure
+	before, after := make([]int32, n+1), make([]int32, n+1) // the most hops in order[:i], and in order[i:]
+	for source := range int32(n) {
+		t.grow(source)
+		reached := len(t.order)
+		after[reached] = 0
+		for i := range reached {
+			before[i+1] = max(before[i], t.depth[t.order[i]])
+			after[reached-1-i] = max(after[reached-i], t.depth[t.order[reached-1-i]])
+		}
+		for i := range hops {
+			hops[i] = after[0]
+		}
+		hops[source] = 0
+		routes += reached - 1
+		impacts[source].pairsOfLost += reached - 1
+		for _, v := range t.order[1:] {
+			impacts[v].pairsOfLost++
+			subtree := t.order[t.index[v]:][:t.size[v]]
+			unaffected := max(before[t.index[v]], after[t.index[v]+t.size[v]])
+			link := n + g.edge(int(t.parent[v]), int(v))
+			hops[v] = max(unaffected, t.reroute(subtree[1:], v, &impacts[v]))
+			hops[link] = max(unaffected, t.reroute(subtree, none, &impacts[link]))
+		}
+		for i := range impacts {
+			impacts[i].hops = max(impacts[i].hops, hops[i])
+		}
+	}
+	return impacts, routes
+}
+
+// NeededHops returns the hop limit that the cheapest routes need, which may be far more than the diameter.
+// Of equally cheap routes it counts the longest, since strategies and seeds choose differently among them.
+func (g *Graph) NeededHops() int {
+	t := g.newCostTree()
+	var most int32
+	for source := range int32(len(g.names)) {
+		t.grow(source)
+		for _, v := range t.order {
+			most = max(most, t.depth[v])
+		}
+	}
+	return int(most)
+}
+
+// newCostTree returns a tree whose distances are those that routes minimise. It gives free links
+// the smallest cost, since routes take as few of them as they can.
+func (g *Graph) newCostTree() *pathTree {
+	t := newPathTree(g)
+	costOf := func(from, to int, latency int64) int64 {
+		if g.cost != nil {
+			return int64(g.cost(from, to))
+		}
+		return max(latency, 1)
+	}
+	for v := range t.out {
+		for i, a := range t.out[v] {
+			t.out[v][i].latency = costOf(v, int(a.node), a.latency)
+		}
+		for i, a := range t.in[v] {
+			t.in[v][i].latency = costOf(int(a.node), v, a.latency)
+		}
+	}
+	return t
+}
+
 // impact accumulates the effect of one failure over all sources.
 type impact struct {
 	pairsOfLost, cut int
 	cutWeight        float64
 	added            sum // latency, of the pairs that become slower
 	maxAdded         int64
+	hops             int32 // of the longest route
 }
 
 // addLatency counts a pair if it becomes slower.
@@ -138,8 +205,10 @@ type pathTree struct {
 	order    []int32 // the reachable nodes in preorder, which makes each subtree a subslice
 	index    []int32 // in order
 	size     []int32 // of the subtree
+	depth    []int32 // of equally short paths, the tree has the one with the most hops
 
 	detour []int64 // distances during a failure; equal to distance between calls of reroute
+	hops   []int32 // likewise for depth
 	queue  distanceHeap
 }
 
@@ -148,6 +217,7 @@ func newPathTree(g *Graph) *pathTree {
 	t := &pathTree{
 		distance: make([]int64, n), detour: make([]int64, n),
 		parent: make([]int32, n), index: make([]int32, n), size: make([]int32, n),
+		depth: make([]int32, n), hops: make([]int32, n),
 	}
 	t.out, t.in = g.adjacency()
 	for v := range n {
@@ -176,10 +246,8 @@ func (t *pathTree) estimate() (steps int64) {
 // rerouteSteps returns the cost of trying all failures in the current tree.
 func (t *pathTree) rerouteSteps() (steps int64) {
 	const nodeSteps = 2 // the cost of a node, apart from its links
-	depth := make([]int64, len(t.out))
 	for _, v := range t.order[1:] {
-		depth[v] = depth[t.parent[v]] + 1
-		steps += 2 * depth[v] * int64(nodeSteps+len(t.in[v])+len(t.out[v])) // each link and node above v fails once
+		steps += 2 * int64(t.depth[v]) * int64(nodeSteps+len(t.in[v])+len(t.out[v])) // each link and node above v fails once
 	}
 	return steps
 }
@@ -189,11 +257,12 @@ func (t *pathTree) grow(source int32) {
 	for v := range t.detour {
 		t.detour[v] = infinite
 	}
-	t.source, t.detour[source] = source, 0
+	t.source, t.detour[source], t.hops[source] = source, 0, 0
 	t.queue.push(arc{source, 0})
 	var settled []int32 // parents precede their children
 	t.settle(func(v int32) { settled = append(settled, v) }, t.parent)
 	copy(t.distance, t.detour)
+	copy(t.depth, t.hops)
 
 	for _, v := range settled {
 		t.size[v] = 1
@@ -225,21 +294,26 @@ func (t *pathTree) settle(visit func(int32), parent []int32) {
 		if !t.forwards(at.node) {
 			continue
 		}
+		hops := t.hops[at.node] + 1
 		for _, a := range t.out[at.node] {
-			if d := at.latency + a.latency; d < detour[a.node] {
+			switch d := at.latency + a.latency; {
+			case d < detour[a.node]:
 				detour[a.node] = d
 				t.queue.push(arc{a.node, d})
-				if parent != nil {
-					parent[a.node] = at.node
-				}
+			case d > detour[a.node] || a.latency == 0 || hops <= t.hops[a.node]: // over a free link, the node may be settled
+				continue
+			}
+			t.hops[a.node] = hops
+			if parent != nil {
+				parent[a.node] = at.node
 			}
 		}
 	}
 }
 
 // reroute finds new routes to the nodes below a failure, and adds the changes to x. If no node
-// has failed, the failure is the link between below[0] and its parent.
-func (t *pathTree) reroute(below []int32, failed int32, x *impact) {
+// has failed, the failure is the link between below[0] and its parent. It returns the hops of the longest new route.
+func (t *pathTree) reroute(below []int32, failed int32, x *impact) (mostHops int32) {
 	detour := t.detour
 	for _, v := range below {
 		detour[v] = infinite
@@ -251,8 +325,11 @@ func (t *pathTree) reroute(below []int32, failed int32, x *impact) {
 		}
 		best := int64(infinite)
 		for _, a := range t.in[v] {
-			if d := detour[a.node]; d != infinite && a.node != barred && t.forwards(a.node) {
-				best = min(best, d+a.latency)
+			if detour[a.node] == infinite || a.node == barred || !t.forwards(a.node) {
+				continue
+			}
+			if d, hops := detour[a.node]+a.latency, t.hops[a.node]+1; d < best || d == best && hops > t.hops[v] {
+				best, t.hops[v] = d, hops
 			}
 		}
 		if best != infinite {
@@ -271,9 +348,11 @@ func (t *pathTree) reroute(below []int32, failed int32, x *impact) {
 			}
 		} else {
 			x.addLatency(detour[v] - t.distance[v])
+			mostHops = max(mostHops, t.hops[v])
 		}
-		detour[v] = t.distance[v]
+		detour[v], t.hops[v] = t.distance[v], t.depth[v]
 	}
+	return mostHops
 }
 
 // distanceHeap is a binary min-heap of nodes by latency. container/heap would allocate for

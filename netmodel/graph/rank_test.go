@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -58,7 +59,50 @@ func bruteFailure(g *Graph, before [][]int64, nodes []int, links [][2]int) (f Fa
 		}
 	})
 	f.AddedLatencyNS = added / max(kept, 1)
+	f.NeededHops = bruteHops(left)
 	return f
+}
+
+// bruteHops relaxes all links until each pair has the longest of its cheapest routes.
+func bruteHops(g *Graph) (most int) {
+	for source := range g.Nodes() {
+		cost, hops := slices.Repeat([]int64{infinite}, g.Nodes()), make([]int, g.Nodes())
+		cost[source] = 0
+		for range g.Nodes() {
+			for _, l := range g.usable {
+				if cost[l.From] == infinite || l.From != source && !g.relays(l.From) {
+					continue
+				}
+				c := cost[l.From] + max(int64(g.routeCost(Route{l.Latency, []int{l.From, l.To}})), 1)
+				if c < cost[l.To] || c == cost[l.To] && hops[l.From] >= hops[l.To] {
+					cost[l.To], hops[l.To] = c, hops[l.From]+1
+				}
+			}
+		}
+		most = max(most, slices.Max(hops))
+	}
+	return most
+}
+
+func TestNeededHopsFollowTheCosts(t *testing.T) {
+	var links []Link
+	for v := range 5 {
+		links = append(links, Link{From: v, To: (v + 1) % 5, Latency: 1}, Link{From: (v + 1) % 5, To: v, Latency: 1})
+	}
+	g := newGraph(t, 5, links)
+	require.Equal(t, 2, g.NeededHops())
+	require.NoError(t, g.SetCosts(func(from, to int) time.Duration {
+		if from+to == 1 {
+			return 100
+		}
+		return 1
+	}))
+	require.Equal(t, 4, g.NeededHops())
+	failures, err := g.RankFailures(false)
+	require.NoError(t, err)
+	for _, f := range failures {
+		require.Equal(t, map[string]int{"node": 3, "link": 4}[f.Kind], f.NeededHops, f.Name)
+	}
 }
 
 func TestRankFailuresAgainstBruteForce(t *testing.T) {
@@ -88,6 +132,7 @@ func TestRankFailuresAgainstBruteForce(t *testing.T) {
 		got, err := g.RankFailures(false)
 		require.NoError(t, err)
 		require.Equal(t, want, got)
+		require.Equal(t, bruteHops(g), g.NeededHops())
 	})
 }
 
@@ -190,4 +235,30 @@ func TestLargeGraphsAreRefused(t *testing.T) {
 	assert.ErrorAs(t, err, &cost)
 	_, err = newGraph(t, 5001, nil).Suggest(1, nil, true)
 	assert.EqualError(t, err, "the graph has 5001 nodes; allowed: at most 5000")
+}
+
+// Latencies of 1 to 3 make many routes of equal cost but different length.
+func TestNeededHopsCountTheLongestOfEqualRoutes(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		const n = 6
+		var links []Link
+		for i := range n * n {
+			if latency := rapid.IntRange(0, 3).Draw(t, "latency"); latency > 0 && i/n != i%n {
+				links = append(links, Link{From: i / n, To: i % n, Latency: time.Duration(latency)})
+			}
+		}
+		g := newGraph(t, n, links)
+		require.Equal(t, bruteHops(g), g.NeededHops())
+		failures, err := g.RankFailures(false)
+		require.NoError(t, err)
+		var want, got []int
+		eachFailure(g, func(nodes []int, links [][2]int) {
+			left, _ := g.Without(nodes, links)
+			want = append(want, bruteHops(left))
+		})
+		for _, f := range failures {
+			got = append(got, f.NeededHops)
+		}
+		require.ElementsMatch(t, want, got)
+	})
 }

@@ -99,3 +99,26 @@ func TestCutoffsFromSeveralGateways(t *testing.T) {
 	assert.Equal(t, map[string]int{"h": 2, "g": 1, "a": 1, "b": 1, "b-h": 1}, got)
 	assert.Equal(t, []string{"g", "h"}, c.Targets)
 }
+
+func TestRankGivesTheHopsOfTheCheapestRoutes(t *testing.T) {
+	// The diameter is 2, but the route from a to d avoids the slow links.
+	scenario(t, "ring.csv", "from,to,latency_ms\na,b,1\nb,c,1\nc,d,1\nd,e,9\ne,a,9\n")
+	got := meshsim("topology", "ring.csv", "--rank").stdout
+	assert.Contains(t, got, "routes need 3 hops, and up to 4 after a single failure")
+	assert.Regexp(t, `(?m)^  link b–c .* 4$`, got)
+	assert.Regexp(t, `(?m)^  node b .* 3$`, got)
+	assert.Contains(t, meshsim("topology", "ring.csv", "--rank", "--json").stdout, `"needed_hops":4`)
+}
+
+func TestAnOutageAtTheHopLimitNamesTheLimitThatItNeeds(t *testing.T) {
+	scenario(t, "s.toml", `version = 5
+duration = "20s"
+topology = { kind = "ring", nodes = 7 }
+links = [{ between = ["n0", "n6"], latency = "1s" }]
+routing = { strategy = "shortest_path", max_hops = 20 }
+traffic = [{ from = "n0", to = "n6", arrivals = "periodic", interval = "100ms" }]
+expect = [{ at_end = "traffic.outage_ns <= '5s'" }]`)
+	got := meshsim("run", "s.toml", "--set", "routing.max_hops=3").stdout
+	assert.Contains(t, got, "longer than the hop limit, although this path worked all that time: n0 → n6")
+	assert.Contains(t, got, "it passes with routing.max_hops = 6")
+}

@@ -74,6 +74,9 @@ func (f *topologyFlags) findWeakPoints(r *graphview.Resilience, mesh *scenarios.
 	flag := "--rank"
 	if f.rank && !f.ranksCutoffs() {
 		r.Failures, err = mesh.RankFailures(left, f.all)
+		if err == nil {
+			r.NeededHops = left.NeededHops()
+		}
 	}
 	if err == nil && f.suggest > 0 {
 		flag = "--suggest"

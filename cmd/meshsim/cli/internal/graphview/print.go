@@ -133,7 +133,7 @@ func (v *View) Print(out *console.Printer, name func(id string) string, verbose 
 		p.loss(v.Cut, quiet)
 	}
 	if len(v.Failures) > 0 {
-		p.failures(v.Failures, quiet, verbose)
+		p.failures(v.Failures, v.NeededHops, quiet, verbose)
 	}
 	if v.Cutoffs != nil {
 		v.Cutoffs.Print(out, verbose)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"meshsim/cmd/meshsim/cli/internal/console"
@@ -15,18 +16,32 @@ import (
 const maxFailureRows = 10 // without -v
 
 // failures prints the worst single failures; only the first if quiet, and all if verbose.
-func (p *printer) failures(all []graph.Failure, quiet, verbose bool) {
+func (p *printer) failures(all []graph.Failure, intactHops int, quiet, verbose bool) {
 	if quiet {
 		p.Line("worst failure: %s %s, %s cut", all[0].Kind, all[0].Name, console.Plural(int64(all[0].PairsCut), "pair"))
 		return
 	}
+	p.Line("\n%s", neededHopsText(all, intactHops))
 	p.Line("\nsingle failures, worst first:")
-	p.ranking("failure\tpairs cut\tpairs slower\tmean added latency\tmax", len(all), verbose, func(i int) string {
+	p.ranking("failure\tpairs cut\tpairs slower\tmean added latency\tmax\thops needed", len(all), verbose, func(i int) string {
 		f := all[i]
-		f.Name = cmp.Or(strings.Join(f.Between, "–"), f.Name) // ids may contain hyphens
-		return fmt.Sprintf("%s %s\t%s\t%s\t%v\t%v", f.Kind, f.Name, human.Count(int64(f.PairsCut)), human.Count(int64(f.PairsSlower)),
-			console.Short(f.AddedLatencyNS), console.Short(f.MaxAddedLatencyNS))
+		return fmt.Sprintf("%s\t%s\t%s\t%v\t%v\t%d", failureName(f), human.Count(int64(f.PairsCut)), human.Count(int64(f.PairsSlower)),
+			console.Short(f.AddedLatencyNS), console.Short(f.MaxAddedLatencyNS), f.NeededHops)
 	})
+}
+
+func failureName(f graph.Failure) string {
+	return f.Kind + " " + cmp.Or(strings.Join(f.Between, "–"), f.Name) // ids may contain hyphens
+}
+
+// neededHopsText names the failure that needs the most hops, which may be far down the ranking.
+func neededHopsText(all []graph.Failure, intact int) string {
+	text := "routes need " + console.Plural(int64(intact), "hop")
+	worst := slices.MaxFunc(all, func(a, b graph.Failure) int { return cmp.Compare(a.NeededHops, b.NeededHops) })
+	if worst.NeededHops <= intact {
+		return text + ", and no more after any single failure"
+	}
+	return fmt.Sprintf("%s, and up to %d after a single failure (%s)", text, worst.NeededHops, failureName(worst))
 }
 
 // ranking prints the first rows of a table, or all if verbose. Tabs separate the cells.

@@ -40,6 +40,7 @@ type View struct {
 type Resilience struct {
 	Cut         *graph.Loss        `json:"cut,omitempty"`                   // with --cut
 	Failures    []graph.Failure    `json:"failures,omitzero"`               // with --rank
+	NeededHops  int                `json:"needed_hops,omitempty"`           // with Failures: the hop limit that routes need without any
 	Cutoffs     *Cutoffs           `json:"cutoffs,omitempty"`               // instead, with --rank --to and no --from
 	Suggestions []graph.Suggestion `json:"suggestions,omitzero"`            // with --suggest
 	NoLinkHelps bool               `json:"no_further_link_helps,omitempty"` // there are fewer suggestions than requested
