@@ -32,7 +32,11 @@ func (q *failureExplainer) outage(r expect.Read, _ clock.Time) error {
 		q.addAnswer("%v", o.Drop)
 		q.Hints.InCheck = append(q.Hints.InCheck, q.Answer[len(q.Answer)-1])
 	}
-	q.addAnswer("this path worked all that time: %s", strings.Join(o.Path, " → "))
+	if path := strings.Join(o.Path, " → "); o.Drop.Reason == trace.HopLimit.String() {
+		q.addAnswer("the route that the nodes take is longer than the hop limit, although this path worked all that time: %s", path)
+	} else {
+		q.addAnswer("this path worked all that time: %s", path)
+	}
 	if o.Unnoticed {
 		q.addAnswer(outage.UnnoticedAdvice)
 		q.Hints.InCheck = append(q.Hints.InCheck, outage.UnnoticedAdvice)

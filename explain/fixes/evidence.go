@@ -54,10 +54,11 @@ func (c *Search) weigh(t *Trial) bool {
 	for milder := range c.milderFixes(t) {
 		if c.weighAsAdvice(&milder) {
 			*t = milder
+			c.lowerHopLimit(t)
 			return true
 		}
 	}
-	return c.weighAsAdvice(t)
+	return c.lowerHopLimit(t) || c.weighAsAdvice(t)
 }
 
 // mayReport reports whether a trial that the search has found may be advice. It completes the trial's evidence.

@@ -16,6 +16,7 @@ import (
 const (
 	maxSteps            = 20 // between the scenario's value and a repair's
 	maxStepsToUnlimited = 10 // about a thousand times the scenario's value
+	oneBisection        = 5  // the runs that choose among maxSteps
 	smallCount          = 4  // up to here, a count moves by one instead of doubling
 )
 
@@ -45,7 +46,7 @@ func (c *Search) milderFixes(extreme *Trial) iter.Seq[Trial] {
 			return
 		}
 		passes := func(i int) bool {
-			o, wasRun := c.runMilder(repairs[i])
+			o, wasRun := c.runMilder(repairs[i], oneBisection)
 			extreme.SkippedSteps = extreme.SkippedSteps || !wasRun
 			return o.Passed() && o.Unmet <= extreme.Unmet
 		}
@@ -54,21 +55,23 @@ func (c *Search) milderFixes(extreme *Trial) iter.Seq[Trial] {
 				continue
 			}
 			t := Trial{Repair: repairs[i], Outcome: c.milder[repairs[i].key()], SkippedSteps: extreme.SkippedSteps, isMilder: true}
-			isUsable := c.isFix(t) && c.isDeployable(t.Repair) && c.coversOriginal(t.Repair)
-			if isUsable && !yield(t) {
+			if c.isUsableStep(t) && !yield(t) {
 				return
 			}
 		}
 	}
 }
 
+func (c *Search) isUsableStep(t Trial) bool {
+	return c.isFix(t) && c.isDeployable(t.Repair) && c.coversOriginal(t.Repair)
+}
+
 // runMilder runs a repair on an allowance of its own, since the search may have spent its budget on finding the extreme.
-func (c *Search) runMilder(r Repair) (o Outcome, wasRun bool) {
-	const oneBisection = 5 // runs
+func (c *Search) runMilder(r Repair, minRuns int) (o Outcome, wasRun bool) {
 	if o, wasRun = c.milder[r.key()]; wasRun {
 		return o, true
 	}
-	isSpent := len(c.milder) >= max(c.Budget.Runs/2, oneBisection) || c.milderEvents >= c.Budget.Events/2
+	isSpent := len(c.milder) >= max(c.Budget.Runs/2, minRuns) || c.milderEvents >= c.Budget.Events/2
 	if isSpent || c.stopped() {
 		return Outcome{}, false
 	}
@@ -99,7 +102,7 @@ func (c *Search) milderRepairs(r Repair) (all []Repair) {
 // stepsTo returns the changes that lead from the scenario's value towards that of a change.
 // after returns the values with the whole repair, without which the change may be invalid.
 func (c *Search) stepsTo(change Change, after func() values) (steps []Change) {
-	if change.Kind != Setting {
+	if change.Kind != Setting || setsHopLimit(change) { // see lowerHopLimit
 		return nil
 	}
 	if name, isParam := strings.CutPrefix(change.Name, paramsKey+"."); isParam {

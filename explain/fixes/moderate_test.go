@@ -75,8 +75,8 @@ func TestStepsLeadFromTheScenarioToTheRepair(t *testing.T) {
 		repair Repair
 		want   string
 	}{
-		{"routing.max_hops = 2", tune("routing.max_hops", "32"), "[[3] [4] [8] [16]]"},
-		{"routing.max_hops = 8", tune("routing.max_hops", "16"), "[]"},
+		{"trust.quorum = 2", tune("trust.quorum", "32"), "[[3] [4] [8] [16]]"},
+		{"trust.quorum = 8", tune("trust.quorum", "16"), "[]"},
 		{"", tune("trust.tolerance", "1"), "[[3] [2]]"},
 		{"", tune("trust.strikes", "1"), "[[4] [3] [2]]"},
 		{"", tune("measure.warmup", "'4s'"), "[]"},
@@ -121,8 +121,30 @@ func TestASearchAdmitsThatItSkippedSmallerSteps(t *testing.T) {
 		fix := Trial{Repair: tune("routing.max_hops", "255"), Outcome: c.Run(nil)}
 		require.True(t, c.weigh(&fix))
 		assert.Equal(t, want, fix.SkippedSteps)
-		assert.Equal(t, want, fix.Repair[0].Value != "16")
+		assert.Equal(t, want, fix.Repair[0].Value != "9")
 	}
+}
+
+func TestAFixHasTheLowestHopLimitThatPasses(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		needed := rapid.Int64Range(3, 255).Draw(rt, "needed")
+		onOtherSeeds := min(needed+rapid.Int64Range(0, 2).Draw(rt, "more on other seeds"), 255)
+		longest := rapid.SampledFrom([]int64{0, needed - 1, needed, needed + 3}).Draw(rt, "longest delivery")
+		c := stubSearch(t, "routing.max_hops = 2", "traffic.lost == 0", alwaysFails)
+		c.Budget = Budget{Runs: 60, Events: 100_000}
+		c.Run = func(s *schema.Scenario) Outcome {
+			if limit := s.Routing.MaxHops; limit < needed || s.Seed != c.Scenario.Seed && limit < onOtherSeeds {
+				return Outcome{Verdict: scenarios.Failed, Unmet: 1, Events: 20, Value: fmt.Sprint(limit)}
+			}
+			return Outcome{Verdict: scenarios.Passed, Events: 20, MaxHops: longest}
+		}
+		c.Original = c.Run(c.Scenario)
+		fix := Trial{Repair: tune("routing.max_hops", "255")}
+		fix.Outcome = c.Run(fix.Of(c.Scenario))
+		require.True(rt, c.weigh(&fix))
+		assert.Equal(rt, onOtherSeeds, fix.Of(c.Scenario).Routing.MaxHops)
+		assert.False(rt, fix.SkippedSteps)
+	})
 }
 
 func TestANewRateLimitNeedsAnAdversary(t *testing.T) {

@@ -91,7 +91,7 @@ rate = "5/s"
 [[expect]]
 at_end = "traffic.delivered > 0"
 `, campaign.Blamer{})
-	assert.Equal(t, []campaign.Cause{{Kind: "setting", Name: "routing.max_hops", Alone: true}}, got.Needed)
+	assert.Equal(t, []campaign.Cause{{Kind: "setting", Name: "routing.max_hops", Alone: true, PassesWith: "3"}}, got.Needed)
 	assert.Zero(t, got.InevitableFrom, "healing links does not help")
 }
 

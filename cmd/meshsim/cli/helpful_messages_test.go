@@ -93,7 +93,7 @@ routing.max_hops = 1
 traffic = [{ from = "n0", to = "n2", rate = "9/s" }]
 expect = [{ at_end = "traffic.lost == 0" }, { at_end = "`+other+`" }]`)
 		got := meshsim("run", "s.toml").stdout
-		require.Contains(t, got, "--set routing.max_hops=8")
+		require.Contains(t, got, "--set routing.max_hops=2")
 		assert.Equal(t, fails, strings.Contains(got, `side effect the run then fails on expectation "len(nodes) == 9"`), got)
 	}
 }

@@ -20,7 +20,7 @@ import (
 func TestFailuresAreShortAndTheirFixesDeployable(t *testing.T) {
 	for _, c := range []struct{ name, fix, says, omits string }{
 		{name: "oneway", fix: "routing.dead_interval=2.5s", says: "over that path", omits: "etx"},
-		{name: "hill", fix: "routing.max_hops=8", omits: `"update"`},
+		{name: "hill", fix: "routing.max_hops=4", omits: `"update"`},
 		{name: "flaky", fix: "routing.dead_interval=10s"},
 		{name: "hangup", fix: "session.max_queue=64", omits: "rain"},
 		{name: "witness", says: "none found", omits: "known_by"},
