@@ -33,7 +33,7 @@ type Collector struct {
 	channel  *channel // nil without radios
 	stores   *stores  // nil until a node stores a message
 
-	routes, honestRoutes, reachable *routeLane
+	routes, honestRoutes, reachable, honestReachable *routeLane
 
 	dropFilter observe.DropFilter
 }
@@ -50,7 +50,8 @@ func NewCollector(m Mesh) *Collector {
 	c.sessions = newSessions(c.axis, len(m.Names))
 	c.queues = newQueues(c.axis, m)
 	c.outages = newOutages(c.axis, m.Down)
-	c.routes, c.honestRoutes, c.reachable = newRouteLane(c.axis), newRouteLane(c.axis), newRouteLane(c.axis)
+	c.routes, c.honestRoutes = newRouteLane(c.axis), newRouteLane(c.axis)
+	c.reachable, c.honestReachable = newRouteLane(c.axis), newRouteLane(c.axis)
 	if m.Field != nil {
 		c.up = newUpLinks(c.axis, m.Field)
 	}

@@ -14,6 +14,7 @@ func (c *Collector) RoutesAre(t clock.Time, states expect.RouteStates) {
 	c.routes.sample(t, states.All)
 	c.honestRoutes.sample(t, states.Honest)
 	c.reachable.sample(t, states.Reachable)
+	c.honestReachable.sample(t, states.HonestReachable)
 }
 
 // routeLane follows the convergence of routes, as far as the run's expectations measured it.

@@ -52,7 +52,8 @@ fault = [
 		require.NoError(t, err)
 		c := NewCollector(Mesh{Names: []string{"n0", "n1", "n2", "n3"}, Duration: 10 * time.Second})
 		seconds := axis{end: 10 * time.Second, step: time.Second, n: 10}
-		c.routes, c.honestRoutes, c.reachable = newRouteLane(seconds), newRouteLane(seconds), newRouteLane(seconds)
+		c.routes, c.honestRoutes = newRouteLane(seconds), newRouteLane(seconds)
+		c.reachable, c.honestReachable = newRouteLane(seconds), newRouteLane(seconds)
 		var o scenarios.Options
 		o.Sinks = append(o.Sinks, c)
 		_, err = run.Run(s, o)

@@ -110,7 +110,7 @@ func (r *Run) tracks(s *scales) []track {
 	}
 	if !r.TraceOnly { // a rerun with another verdict doesn't show what the recorded run measured
 		all = slices.Concat(all, r.routes.tracks("Routes", "converged"), r.honestRoutes.tracks("Routes between honest nodes", "converged"),
-			r.reachable.tracks("Reachability", "complete"))
+			r.reachable.tracks("Reachability", "complete"), r.honestReachable.tracks("Reachability between honest nodes", "complete"))
 	}
 	if s.messages > 0 {
 		all = append(all, r.messageTrack(s))

@@ -79,7 +79,7 @@ var partialMetric = regexp.MustCompile(`^(last|node|link|program)\(\)\.`)
 
 // reportUnrecorded names the metrics that expectations read, but that sweeps record only on request.
 func (d *FolderDiff) reportUnrecorded(before, after *Plan) {
-	for _, name := range append([]string{"routing.reachability"}, convergenceTimes...) {
+	for _, name := range append([]string{"routing.reachability", "routing.honest_reachability"}, convergenceTimes...) {
 		lacks := func(p *Plan) bool {
 			return slices.Contains(p.namesInExpectations(p.TOML), name) && p.definitionOf(name) == ""
 		}

@@ -60,6 +60,7 @@ type Outcome struct {
 	DroppedByAdversary bool // an adversary dropped packets
 
 	BlockedRelays  bool // the run warns that its routes lead through blocked relays
+	SplitByBlocks  bool // the run warns that blocks keep honest nodes apart
 	LacksServer    bool // see tally.LacksServer
 	TrustDominates bool // see validate.TrustDominates
 	CustomControl  bool // a custom protocol sent control messages
@@ -100,7 +101,7 @@ type Trial struct {
 	SkippedSteps bool // a smaller step may pass, but the search couldn't afford to try it
 
 	standing standing
-	isMilder bool // it comes from milderFixes
+	isMilder bool // it comes from milderFixes or lowerHopLimit
 }
 
 // Search looks for the smallest repairs. Its result doesn't depend on the number of workers.

@@ -34,6 +34,9 @@ func (r *execution) addTrustWarnings(res *Result) {
 			` between honest nodes there; routing.strategy = "link_state" looks for a detour`
 		res.warn("blocked_relay", validate.UnlessIntended(r.withPassedExpectations(), warning, validate.IntendedBy("blocked_relay"))...)
 	}
+	if split := r.world.SplitByBlocks(); len(split.CutOff) > 0 {
+		res.warn("split_by_blocks", blockSplitWarning(split))
+	}
 	if evicted := res.Metrics.Trust.Evicted.Claims; evicted > 0 && effective.Paces(r.Scenario) {
 		warning := fmt.Sprintf("nodes gave up %d of their claims, because too many were unanswered or waiting for their turns; "+
 			"make fewer claims, or set trust.pacing = false if the links have room", evicted)
@@ -43,4 +46,14 @@ func (r *execution) addTrustWarnings(res *Result) {
 		res.warn("ignored_block",
 			`mesh.Block had no effect, because the nodes of this scenario keep no trust levels; set handshake.auto = "neighbours"`)
 	}
+}
+
+func blockSplitWarning(split world.BlockSplit) string {
+	const maxNames = 4
+	advice := "add a link that avoids the blocked nodes"
+	if slices.ContainsFunc(split.Blocked, func(name string) bool { return slices.Contains(split.CutOff, name) }) {
+		advice = "honest nodes are among the blocked; see trust.false_blocked"
+	}
+	return fmt.Sprintf("the blocks of %s have cut %s off from the others: %s; %s", human.List(split.Blocked, maxNames),
+		human.Plural(int64(len(split.CutOff)), "honest node", "honest nodes"), human.List(split.CutOff, maxNames), advice)
 }

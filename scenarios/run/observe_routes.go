@@ -25,6 +25,7 @@ func (o *observer) routes() *world.RouteWatch {
 func (o *observer) RouteVersion() uint64 {
 	version := o.routes().Version()
 	o.reachability.confirm(version)
+	o.honestReachability.confirm(version)
 	o.convergence.confirm(version)
 	o.honestConvergence.confirm(version)
 	return version
@@ -33,6 +34,11 @@ func (o *observer) RouteVersion() uint64 {
 // Reachability examines the routes for routing.reachability.
 func (o *observer) Reachability() forwarding.Survey {
 	return o.reachability.get(o.routes(), (*world.RouteWatch).Reachability)
+}
+
+// HonestReachability examines the routes for routing.honest_reachability.
+func (o *observer) HonestReachability() forwarding.Survey {
+	return o.honestReachability.get(o.routes(), (*world.RouteWatch).HonestReachability)
 }
 
 // Convergence examines the routes for routing.converged.
@@ -89,12 +95,17 @@ func (r *execution) hasRouteListener() bool {
 // evaluate runs one step of the expectations, and tells the sinks what it found out about convergence.
 // It examines no route itself, so a listener learns only of those that an expectation reads.
 func (r *execution) evaluate(step func(clock.Time), t clock.Time) {
-	all, honest, reachable := &r.observer.convergence, &r.observer.honestConvergence, &r.observer.reachability
-	all.current, honest.current, reachable.current = false, false, false
+	o := r.observer
+	for _, survey := range [...]*keptSurvey{&o.convergence, &o.honestConvergence, &o.reachability, &o.honestReachability} {
+		survey.current = false
+	}
 	step(t)
 	for _, sink := range r.Options.Sinks {
 		if listener, ok := sink.(expect.RouteListener); ok {
-			listener.RoutesAre(t, expect.RouteStates{All: all.state(), Honest: honest.state(), Reachable: reachable.state()})
+			listener.RoutesAre(t, expect.RouteStates{
+				All: o.convergence.state(), Honest: o.honestConvergence.state(),
+				Reachable: o.reachability.state(), HonestReachable: o.honestReachability.state(),
+			})
 		}
 	}
 }

@@ -16,7 +16,7 @@ func DemandedSplits(s *schema.Scenario) (routes [][2]string, anywhere bool) {
 	for _, x := range s.Expects {
 		for _, text := range exprsyntax.Conjuncts(cmp.Or(x.AtEnd, x.Always, x.Stays)) {
 			condition := exprsyntax.Parse(text)
-			if uses := exprsyntax.UsesOf(condition); len(uses) == 1 && uses[0].Name == "routing.reachability" {
+			if uses := exprsyntax.UsesOf(condition); len(uses) == 1 && isReachability(uses[0].Name) {
 				anywhere = anywhere || excludesOne(uses[0])
 			}
 			if ends, isRoute := endsOfRoute(negated(condition)); isRoute {
@@ -25,6 +25,10 @@ func DemandedSplits(s *schema.Scenario) (routes [][2]string, anywhere bool) {
 		}
 	}
 	return routes, anywhere
+}
+
+func isReachability(name string) bool {
+	return name == "routing.reachability" || name == "routing.honest_reachability"
 }
 
 // endsOfRoute returns a and b for the condition route('a', 'b').up.

@@ -103,7 +103,7 @@ func timesRecovery(s *schema.Scenario, x expect.Spec) bool {
 		if root == "routing" && strings.HasSuffix(name, "convergence_ns") {
 			return true
 		}
-		isSurvey := root == "routing" && (strings.HasSuffix(name, ".converged") || strings.HasSuffix(name, ".reachability"))
+		isSurvey := root == "routing" && (strings.HasSuffix(name, ".converged") || strings.HasSuffix(name, "reachability"))
 		isService := isRouteCall(use) || root == "traffic" || root == "envelope"
 		return hasDeadline && (isSurvey || isService)
 	})

@@ -1,7 +1,9 @@
 package verdicts
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -57,6 +59,36 @@ func withDetector(node, peer sim.NodeID) scenarios.Options {
 		inner, err := env.BuiltIn()
 		return detector{inner, peer}, err
 	}}
+}
+
+func TestBlocksThatSplitHonestNodesAreReported(t *testing.T) {
+	const ring = `version = 5
+duration = "40s"
+topology = { kind = "ring", nodes = 8 }
+routing.strategy = "link_state"
+handshake.auto = "all"
+knowledge.facts = [{ id = "charter", known_by = "*" }]
+traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "5s" }]
+`
+	const crash = `fault = [{ kind = "crash", nodes = "n2", at = "8s" }]`
+	const crashes = `fault = [{ kind = "crash", nodes = ["n2", "n4"], at = "8s" }]`
+	for _, c := range []struct{ liars, faults, reachability, warning string }{
+		{`"n0"`, "", "1", ""},
+		{`["n0", "n1"]`, "", "1", ""},
+		{`["n0", "n3"]`, "", "14 / 30", "the blocks of n0, n3 have cut 2 honest nodes off from the others: n1, n2;"},
+		{`"n0"`, crash, "20 / 30", "the blocks of n0 have cut 1 honest node off from the others: n1;"},
+		{`"n1"`, crashes, "12 / 20", ""}, // the crashes alone cut n3 off
+	} {
+		s, err := load.Bytes(fmt.Appendf(nil, `%s%s
+adversary = [{ nodes = %s, behaviour = "lie", collude = true, at = "12s" }]
+expect = [{ at_end = "trust.blocked_attackers > 0 and routing.honest_reachability == %s" }]`,
+			ring, c.faults, c.liars, c.reachability), "liars.toml")
+		require.NoError(t, err)
+		got := scenariotest.Run(t, s, scenarios.Options{})
+		assert.Equal(t, scenarios.Passed, got.Verdict, "%v: %v", c, got.Expectations)
+		assert.Equal(t, c.warning != "", hasWarning(got, "split_by_blocks"), c)
+		assert.Contains(t, strings.Join(got.Warnings, "\n"), c.warning)
+	}
 }
 
 func TestBlockedRelayWarning(t *testing.T) {

@@ -39,7 +39,7 @@ var Table = []Row{
 	{"links control data control_bytes", Nothing, Amount, Lower, cost, NoService},
 	{"link.loss", Samples, Fraction, Lower, oneCause, NoService},
 	{"link.drops link.wait_ns link.wait_max_ns link.queue_max", LinkPackets, Amount, Lower, cost, NoService},
-	{"routing.reachability", Samples, Fraction, Higher, never, Quality},
+	{"routing.reachability routing.honest_reachability", Samples, Fraction, Higher, never, Quality},
 
 	{"handshakes.started handshakes.abandoned", Nothing, Amount, Neither, never, NoService},
 	{"handshakes.completed", Handshakes, Amount, Higher, achieved, NoService},

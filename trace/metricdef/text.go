@@ -76,7 +76,8 @@ func FormatFound(expr, values string) string {
 			return text
 		}
 		factor, unit := big.NewRat(1, 1), ""
-		if UnitOf(match[1]) == Ratio || match[1] == "routing.reachability" { // it is no metric of a result
+		isReachability := match[1] == "routing.reachability" || match[1] == "routing.honest_reachability"
+		if UnitOf(match[1]) == Ratio || isReachability { // no result has these
 			factor, unit = big.NewRat(100, 1), " %"
 		}
 		return match[1] + number.ReplaceAllStringFunc(match[2], func(digits string) string {

@@ -16,6 +16,8 @@ const (
 type RouteStates struct {
 	All, Honest RouteState
 	Reachable   RouteState // Converged if routing.reachability is 1
+
+	HonestReachable RouteState // likewise for routing.honest_reachability
 }
 
 // RouteListener is implemented by a sink that wants to know what the expectations found out about convergence.

@@ -27,6 +27,11 @@ var routingNames = []routingName{
 		unit:    ratio, signature: new(func() float64), inputs: onRoutes, read: (*Set).reachability,
 	},
 	{
+		NameDoc: NameDoc{"routing.honest_reachability", "ratio",
+			"like `routing.reachability`, but only for pairs of honest nodes; it falls if blocking an adversary splits them"},
+		unit: ratio, signature: new(func() float64), inputs: onRoutes, read: (*Set).honestReachability,
+	},
+	{
 		NameDoc: NameDoc{"routing.converged", "true or false",
 			"every running node has a working route to each node that the current links connect it to; " +
 				"under `link_state` and `distance_vector`, it also has no route to any other node, unless it has a custom policy"},
@@ -57,6 +62,7 @@ const maxSurveyNodes = 2000
 // routeSurveyor is implemented by a World that can examine all routes.
 type routeSurveyor interface {
 	Reachability() forwarding.Survey
+	HonestReachability() forwarding.Survey
 	Convergence() forwarding.Survey
 	HonestConvergence() forwarding.Survey
 }
@@ -75,6 +81,7 @@ type convergence struct {
 
 var (
 	noPairs          = &doubt{"there is no pair of running nodes to check", missing}
+	noTwoHonestNodes = &doubt{"there is no pair of running honest nodes to check", missing}
 	noConnectedPairs = &doubt{"no two running nodes are connected, so there is no route to check", missing}
 	noHonestPairs    = &doubt{"no two running honest nodes are connected, so there is no route to check", missing}
 )
@@ -139,11 +146,19 @@ func (s *Set) survey(examine func(routeSurveyor) forwarding.Survey) forwarding.S
 }
 
 func (s *Set) reachability() (any, forwarding.Survey) {
-	v := s.survey(routeSurveyor.Reachability)
+	return fractionUp(s.survey(routeSurveyor.Reachability), noPairs)
+}
+
+func (s *Set) honestReachability() (any, forwarding.Survey) {
+	return fractionUp(s.survey(routeSurveyor.HonestReachability), noTwoHonestNodes)
+}
+
+// fractionUp turns a survey into the fraction of its routes that are up, or into ifEmpty if it has no route.
+func fractionUp(v forwarding.Survey, ifEmpty *doubt) (any, forwarding.Survey) {
 	up, pairs := float64(v.Right), float64(v.Right+v.Wrong+v.Unknown)
 	switch {
 	case pairs == 0:
-		return noPairs, v
+		return ifEmpty, v
 	case v.Unknown == 0:
 		return up / pairs, v
 	}

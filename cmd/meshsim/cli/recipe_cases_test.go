@@ -90,6 +90,10 @@ var recipeCases = map[string]map[string]recipeCase{
 			needs:  []string{recipeFacts},
 			breaks: []string{`knowledge.facts=[{id="charter",known_by={all_but=["n2"]},wrong_at=["n2"]}]`},
 		},
+		"honest nodes can still reach each other": {
+			setup:  recipeTrust + recipeFacts + recipeLiar,
+			breaks: []string{`routing.max_hops=2`, `adversary[0].nodes=["n1","n3","n4","n8"]`},
+		},
 		"all honest nodes trust each other": {
 			setup:     recipeTrust + recipeLiar,
 			needs:     []string{recipeFacts},
@@ -378,6 +382,10 @@ var recipeCases = map[string]map[string]recipeCase{
 		},
 	},
 	"cmd/meshsim/cli/starters/trust.toml": {
+		"honest nodes reach each other": {
+			with:   withFewerNodes,
+			breaks: []string{`routing.max_hops=2`},
+		},
 		"all routes recover": {
 			with:   withFewerNodes,
 			breaks: []string{`routing.max_hops=2`},

@@ -31,7 +31,7 @@ func TestTrustStarterFailsAsItsCommentsSay(t *testing.T) {
 	text := meshsim("scenario", "new", "--example", "trust").stdout
 	write(t, "trust.toml", text)
 	breaks := regexp.MustCompile(`--set (\S+)\n\[\[expect]]\nname = "(.*)"`).FindAllStringSubmatch(text, -1)
-	require.Len(t, breaks, 5)
+	require.Len(t, breaks, 6)
 	for _, b := range breaks {
 		got := meshsim("run", "trust.toml", "--no-rerun", "--no-file", "--set", b[1])
 		assert.Regexp(t, `failed +`+b[2], got.stdout)

@@ -99,6 +99,7 @@ func trustRows() []warningRow {
 		{name: "evicted_claims", scenario: tinyPair + oneFact + `link.bandwidth = "9600bit/s"
 traffic = [{ kind = "claims", from = "n0", to = "each", arrivals = "periodic", interval = "1ms", count = 1100 }]`},
 		{name: "blocked_relay", code: blocksN1AtN0(), scenario: tinyLine + flowToN2 + "handshake.auto = 'neighbours'"},
+		{name: "split_by_blocks", code: blocksN1AtN0(), scenario: tinyPair + shakesHands},
 		{name: "ignored_block", code: blocksN1AtN0(), scenario: tinyPair},
 		{name: "replaced_model", code: zeroBeta(), scenario: tinyPair + shakesHands + "trust.model = 'beta'"},
 		{name: "zero_beta", code: zeroBeta(), scenario: tinyPair + shakesHands},

@@ -36,6 +36,7 @@ var Families = map[string]string{
 	"restarts":              "the key restart excused exits of servers",
 	"router_contacts":       "a custom router was not given its contacts",
 	"scenario":              "a key has a likely mistake; the name continues with the key and the mistake",
+	"split_by_blocks":       "the run ended with honest nodes that only blocks keep apart",
 	"stale_report":          "no warning; allowing it lets a check pass on a report that a host has stopped repeating",
 	"stalled":               "no warning; allowing it lets a window pass without judging overdue messages, although nothing later arrived",
 	"stray_control":         "custom code sent a control message to a node that is never its neighbour",
