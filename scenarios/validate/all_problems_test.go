@@ -123,8 +123,8 @@ form = "n0"
 to = "n1"
 [[expect]]
 at_end = "fault('split').active && node('a').up"
-`, `x.toml:6: ndoe = [{…}]: is not a key (did you mean "node"?); allowed: version name seed duration epoch ties include assume allow_warnings measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files
-x.toml:8: fualt = [{…}]: is not a key (did you mean "fault"?); allowed: version name seed duration epoch ties include assume allow_warnings measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files
+`, `x.toml:6: ndoe = [{…}]: is not a key (did you mean "node"?); allowed: version name seed duration epoch ties include assume allow_warnings measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history each_failure sweep fuzz record files
+x.toml:8: fualt = [{…}]: is not a key (did you mean "fault"?); allowed: version name seed duration epoch ties include assume allow_warnings measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history each_failure sweep fuzz record files
 x.toml:8: fualt[0].kind: is missing; allowed: partition isolate link_down link_set clog hold crash pause stall clock_skew churn flap swizzle disk
 x.toml:8: fualt[0].at: is missing; allowed: a duration such as "20ms"
 x.toml:11: traffic[0].rtae = "1/s": is not a key (did you mean "rate"?); allowed: name kind type from to arrivals phase rate interval size start stop count class deadline file max_hops ack
@@ -200,7 +200,7 @@ func TestBadLinkFileHidesNoOther(t *testing.T) {
 
 func TestOverridesOfUnknownTables(t *testing.T) {
 	t.Parallel()
-	const top = "version name seed duration epoch ties include assume allow_warnings measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history sweep fuzz record files"
+	const top = "version name seed duration epoch ties include assume allow_warnings measure topology link links radio node mobility node_defaults registry routing store mesh handshake trust session memory knowledge traffic fault adversary action expect history each_failure sweep fuzz record files"
 	for _, c := range []struct {
 		set  []string
 		want string
