@@ -94,7 +94,7 @@ type Starter struct {
 func (s *Starter) Plan(m *scenarios.Mesh) error {
 	s.Nodes = len(m.Nodes)
 	if s.Nodes < minNodes || s.Nodes > maxNodes {
-		return fmt.Errorf("has %s; this starter needs %d to %d", console.Plural(int64(s.Nodes), "node"), minNodes, maxNodes)
+		return fmt.Errorf("has %s; this starter needs %d to %d", human.Plural(int64(s.Nodes), "node", "nodes"), minNodes, maxNodes)
 	}
 	g, err := m.Graph()
 	if err != nil {
@@ -160,7 +160,7 @@ func (s *Starter) addNotes(m *scenarios.Mesh, g *graph.Graph) {
 	}
 	const note = "this test spares the map's single points of failure: %s (%s) and %s; meshsim topology ranks them with --rank"
 	s.Notes = append(s.Notes, fmt.Sprintf(note,
-		console.Plural(int64(len(names)), "node"), human.List(names, 3), console.Plural(int64(len(bridges)), "link")))
+		human.Plural(int64(len(names)), "node", "nodes"), human.List(names, 3), human.Plural(int64(len(bridges)), "link", "links")))
 }
 
 // checkRoutes says why trust can't work on the worst routes of the run.
@@ -232,9 +232,9 @@ func (s *Starter) setProbes(inbound *survey, load float64) {
 	latency := inbound.slowest.latency
 	loss := inbound.lossiest.loss
 	s.ProbeInterval = s.Round / probes
-	length := console.Plural(int64(inbound.longest.hops), "hop")
+	length := human.Plural(int64(inbound.longest.hops), "hop", "hops")
 	if !s.Untimed {
-		length += fmt.Sprintf(" and %s", console.Short(int64(latency)))
+		length += fmt.Sprintf(" and %s", human.Round(latency))
 	}
 	s.ProbeRoutes = fmt.Sprintf("take up to %s, and lose up to %s", length, percent(loss))
 	s.Deadline = roundUp(2*latency.Seconds() + 4*load)

@@ -55,7 +55,7 @@ func (f *Failover) Plan(m *scenarios.Mesh) error {
 	f.Nodes = len(m.Nodes)
 	f.Links = len(m.Pairs())
 	if f.Nodes < minFailoverNodes || f.Nodes > maxNodes {
-		return fmt.Errorf("has %s; this starter needs %d to %d", console.Plural(int64(f.Nodes), "node"), minFailoverNodes, maxNodes)
+		return fmt.Errorf("has %s; this starter needs %d to %d", human.Plural(int64(f.Nodes), "node", "nodes"), minFailoverNodes, maxNodes)
 	}
 	g, err := m.Graph()
 	if err != nil {

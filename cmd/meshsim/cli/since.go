@@ -1,0 +1,74 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/bmatcuk/doublestar/v4"
+	"github.com/spf13/cobra"
+
+	"meshsim/scenarios"
+	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
+)
+
+// sinceFlag names an earlier copy of the scenarios.
+type sinceFlag struct {
+	old       string   // a file or a folder; "" without the flag
+	arguments []string // of the command
+}
+
+func (a *app) registerSince(cmd *cobra.Command) {
+	cmd.Flags().StringVar(&a.since.old, "since", "",
+		"if the run fails, name the changes since the earlier copy `OLD` that broke it; for several scenarios, OLD is a folder")
+}
+
+// fileFor returns the earlier copy of a scenario. In a folder, that has the scenario's whole path, as in an earlier
+// checkout, or its path from the folder that the command was given.
+func (f sinceFlag) fileFor(name string) (string, error) {
+	info, err := os.Stat(f.old)
+	if err != nil {
+		return "", fmt.Errorf("%s does not exist", f.old)
+	}
+	if !info.IsDir() {
+		return f.old, nil
+	}
+	paths := []string{name}
+	for _, argument := range f.arguments {
+		folder, _ := doublestar.SplitPattern(filepath.ToSlash(argument))
+		if info, err := os.Stat(argument); err == nil && info.IsDir() {
+			folder = argument
+		}
+		if relative, err := filepath.Rel(folder, name); err == nil {
+			paths = append(paths, relative)
+		}
+	}
+	for _, path := range paths {
+		old := filepath.Join(f.old, path)
+		if _, err := os.Stat(old); err == nil && filepath.IsLocal(path) {
+			return old, nil
+		}
+	}
+	return "", fmt.Errorf("%s has no copy of %s", f.old, name)
+}
+
+// earlierCopy returns the reference for a failed scenario, which is nil without --since. It has no overrides, since those
+// may be the mistake. If there is no usable copy, the second result says so.
+func (a *app) earlierCopy(name string, s *schema.Scenario) (old *schema.Scenario, note string) {
+	if a.since.old == "" {
+		return nil, ""
+	}
+	file, err := a.since.fileFor(name)
+	if err == nil {
+		old, err = load.File(nil, file, scenarios.WithNodes(a.code), schema.WithAssume(a.assume...))
+	}
+	if err != nil {
+		first, _, _ := strings.Cut(err.Error(), "\n")
+		return nil, campaign.WithoutSince(errors.New(first))
+	}
+	return campaign.WithSameFailure(old, s), ""
+}

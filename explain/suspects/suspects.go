@@ -1,0 +1,97 @@
+// Package suspects lists the entries in which a scenario and its map differ from a reference, and undoes them.
+// Most users don't need this package; docs/go.md lists the ones that they need.
+//
+// The reference is an earlier copy of the scenario ([Since]), or else what is usual ([Unusual]).
+// Package fixes searches for the fewest undoings that make a run pass.
+package suspects
+
+import (
+	"fmt"
+	"slices"
+
+	"meshsim/scenarios/load"
+	"meshsim/scenarios/schema"
+)
+
+// Kind is what a suspect is about.
+type Kind int
+
+// The kinds of suspects.
+const (
+	Setting     Kind = iota // a key, or a whole entry of a list
+	Link                    // a link of the map, or one of its values
+	File                    // the content of a file that the scenario names
+	Disturbance             // a fault, an adversary or an action
+	Question                // an expectation, the duration or the seed; undoing it changes what is asked
+)
+
+// Suspect is an entry that differs from the reference.
+type Suspect struct {
+	Kind Kind
+	Name string // a key such as "traffic[2].size", or the ends of a link
+	File string // where the user can change it; "" if that is unknown
+	Line int
+
+	// Now and Reference are values in TOML, or descriptions. "" means that the entry is absent.
+	Now, Reference string
+	Property       string // the key of a link's value; "" for a whole link
+
+	// Doubt is set if the reference is merely usual, and so not the right value. It says what looks wrong.
+	Doubt string
+
+	// Surprise is the factor by which an unusual value exceeds the usual one.
+	Surprise float64
+
+	editKeys  func(table map[string]any)
+	editLinks func(*network)
+}
+
+// Place returns the file and line, or "".
+func (s *Suspect) Place() string {
+	if s.Line > 0 {
+		return fmt.Sprintf("%s:%d", s.File, s.Line)
+	}
+	return s.File
+}
+
+// List has the suspects of one scenario.
+type List struct {
+	All []*Suspect
+
+	scenario *schema.Scenario
+
+	// restoreMap undoes all suspects of the map at once, and exactly. It is nil without an earlier map.
+	restoreMap func(table map[string]any)
+}
+
+// Undo returns the scenario without some of its differences. Such a mixture may be invalid.
+func (l *List) Undo(chosen []*Suspect) (*schema.Scenario, error) {
+	isOfMap := func(s *Suspect) bool { return s.editLinks != nil }
+	keepsOfMap := func(s *Suspect) bool { return isOfMap(s) && !slices.Contains(chosen, s) }
+	editsMap := slices.ContainsFunc(chosen, isOfMap)
+	restoresMap := editsMap && l.restoreMap != nil && !slices.ContainsFunc(l.All, keepsOfMap)
+	undone, err := load.With(l.scenario, schema.WithEdit(func(table map[string]any) {
+		for _, s := range chosen {
+			if s.editKeys != nil {
+				s.editKeys(table)
+			}
+		}
+		if restoresMap {
+			l.restoreMap(table)
+		}
+		settle(table)
+	}))
+	if err != nil || !editsMap || restoresMap {
+		return undone, err
+	}
+	links, err := networkOf(undone)
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range chosen {
+		if isOfMap(s) {
+			s.editLinks(links)
+		}
+	}
+	return links.writtenInto(undone)
+}

@@ -1,0 +1,117 @@
+package suspects
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"meshsim/scenarios/mapstarter"
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+)
+
+// Unusual returns the entries of a scenario that differ from what "scenario new" would write for its map, or else from
+// their defaults, and the links that differ from the map's usual ones. isSetting selects the keys that may be undone.
+// Faults, adversaries and expectations are the test itself, and so no suspects.
+func Unusual(s *schema.Scenario, isSetting func(key string) bool) (*List, error) {
+	now, err := tableOf(s)
+	if err != nil {
+		return nil, err
+	}
+	l := &List{scenario: s}
+	links := mapOf(s)
+	var starter map[string]any
+	if links != nil {
+		starter = starterOf(s)
+		l.addUnusualLinks(links)
+	}
+	l.addSettings(nil, now, starter, isSetting)
+	routing, _ := now["routing"].(map[string]any)
+	if usual, _ := starter["routing"].(map[string]any); routing["max_hops"] == nil && usual != nil {
+		l.addKey(path{"routing", "max_hops"}, nil, usual["max_hops"]) // the default suits few maps
+	}
+	for i, entry := range entriesOf(now["traffic"]) {
+		l.addHeavyTraffic(path{"traffic", i}, &s.Traffic[i], entry)
+	}
+	return l, nil
+}
+
+// starterOf returns the keys of the starter for a scenario's map, or nil if there is none.
+func starterOf(s *schema.Scenario) map[string]any {
+	bare := *s
+	bare.Links, bare.Adversaries = nil, nil
+	m, err := topology.New(&bare)
+	if err != nil {
+		return nil
+	}
+	starter := mapstarter.Starter{Map: mapstarter.Map{ETX: mapstarter.NeedsETX(m)}}
+	if starter.Plan(m) != nil {
+		return nil
+	}
+	text, _ := starter.TOML() // then the table is empty
+	table, _, _, _ := schema.ParseTOML(string(text))
+	return table
+}
+
+func (l *List) addSettings(p path, now, starter map[string]any, isSetting func(string) bool) {
+	for _, key := range schema.SortedKeys(now) {
+		at := p.to(key)
+		if isSetting(at.String()) {
+			if schema.FormatRaw(now[key]) != schema.FormatRaw(starter[key]) {
+				l.addKey(at, now[key], starter[key])
+			}
+			continue
+		}
+		if inner, isTable := now[key].(map[string]any); isTable {
+			usual, _ := starter[key].(map[string]any)
+			l.addSettings(at, inner, usual, isSetting)
+		}
+		for i, entry := range entriesOf(now[key]) {
+			l.addSettings(at.to(i), entry, nil, isSetting)
+		}
+	}
+}
+
+// usualInterval is the time between the messages of a source that no mesh should mind.
+const usualInterval = time.Second
+
+// addHeavyTraffic adds the sizes and the rate of a flow that exceed the usual ones.
+func (l *List) addHeavyTraffic(p path, flow *schema.Traffic, entry map[string]any) {
+	add := func(key string, surprise float64, doubt string, usual any) {
+		if surprise >= minSurprise {
+			s := l.addKey(p.to(key), entry[key], usual)
+			s.Reference, s.Surprise, s.Doubt = "", surprise, fmt.Sprintf("%s of flow %q", doubt, flow.Name)
+		}
+	}
+	if size, isFixed := flow.Size.Kind.(schema.FixedSize); isFixed {
+		add("size", float64(size.Bytes)/float64(schema.UsualSize()), "the large messages", nil)
+	}
+	if size, isFixed := entry["reply_size"].(int64); isFixed {
+		add("reply_size", float64(size)/float64(schema.UsualSize()), "the large replies", nil)
+	}
+	if entry["interval"] != nil {
+		add("interval", float64(usualInterval)/float64(flow.Interval), "the high rate", usualInterval.String())
+	}
+	if entry["rate"] != nil {
+		num, den := flow.Rate.Gap()
+		add("rate", float64(usualInterval)*float64(den)/float64(num), "the high rate", "1/s")
+	}
+}
+
+// downForGood returns the named nodes that the test itself takes out: those that crash permanently, and the adversaries.
+func downForGood(s *schema.Scenario) (ids []string) {
+	m, err := topology.New(s)
+	if err != nil {
+		return nil
+	}
+	for _, f := range s.Faults {
+		if crash, isCrash := f.Kind.(schema.NodeCrash); isCrash && f.IsEndless(s.Duration) {
+			ids = append(ids, m.IDsOf(m.Named(crash.Nodes))...)
+		}
+	}
+	for _, a := range s.Adversaries {
+		ids = append(ids, m.IDsOf(m.Named(a.Nodes.IDs))...)
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}

@@ -1,0 +1,102 @@
+package campaign
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"meshsim/explain/fixes"
+	"meshsim/explain/suspects"
+	"meshsim/internal/text/human"
+)
+
+// repairOf describes the undoings that make every check pass.
+func repairOf(c *fixes.Search, found *fixes.Undone) *Repair {
+	r := &Repair{Runs: c.Spent.Runs, Done: true, Since: found.IsSince}
+	r.Evidence = new(Evidence(found.Evidence))
+	changes := found.AsRepair()
+	for i, s := range found.Suspects {
+		r.Causes = append(r.Causes, Cause{
+			Kind: changes[i].Kind, Name: s.Name, PassesWith: passesWith(s), Was: s.Now, Alone: len(found.Suspects) == 1,
+			File: s.File, Line: s.Line, Suspect: s.Doubt != "", phrase: undoPhrase(s, found.IsSince),
+		})
+		if s.Kind == suspects.Setting && s.Doubt == "" && !found.IsSince {
+			r.details = append(r.details, withPlace(s, settingDetail(c.Scenario, found.Scenario, changes[i])))
+		} else {
+			r.details = append(r.details, withPlace(s, undoDetail(s, found.IsSince)))
+		}
+	}
+	// A usual value only shows that the entry matters, and --set can't edit a file.
+	lacksFlags := func(s *suspects.Suspect) bool { return s.Doubt != "" || s.Kind == suspects.Link || s.Kind == suspects.File }
+	if !slices.ContainsFunc(found.Suspects, lacksFlags) {
+		r.Set = changes.Overrides(c.Written)
+		r.plainSet = plainOverrides(c.Written, changes)
+	}
+	if !found.IsSince {
+		r.costs = slices.Concat(c.GivesUp(changes), costsOf(c.Original, found.Outcome))
+	}
+	return r
+}
+
+func passesWith(s *suspects.Suspect) string {
+	if s.Property != "" && s.Reference != "" {
+		return s.Property + " = " + s.Reference
+	}
+	return s.Reference
+}
+
+func withPlace(s *suspects.Suspect, text string) string {
+	if s.Line == 0 && s.Kind != suspects.Link || text == "" {
+		return text
+	}
+	return s.Place() + ": " + text
+}
+
+// undoPhrase continues "it passes". It returns "" if the phrase for any other repair fits.
+func undoPhrase(s *suspects.Suspect, isSince bool) string {
+	reference := human.ClipBytes(s.Reference, maxDetailBytes)
+	switch {
+	case s.Doubt != "":
+		return "without " + s.Doubt
+	case s.Kind == suspects.File:
+		return "with the earlier content of " + s.Name
+	case s.Property == "node":
+		return fmt.Sprintf("if link %s names %s instead of %s", s.Name, reference, s.Now)
+	case s.Property != "":
+		return ""
+	case s.Kind == suspects.Link && s.Reference == "":
+		return "without the new link " + s.Name
+	case s.Kind == suspects.Link && s.Now == "":
+		return "with the removed link " + s.Name
+	case s.Kind == suspects.Link:
+		return fmt.Sprintf("if link %s is %s", s.Name, reference)
+	case isSince && s.Reference == "":
+		return "without the new " + s.Name
+	case s.Reference == "":
+		return ""
+	}
+	return "with " + s.Name + " = " + reference
+}
+
+// undoDetail gives the present value of a suspect, and any earlier one.
+func undoDetail(s *suspects.Suspect, isSince bool) string {
+	subject := s.Name
+	if s.Kind == suspects.Link {
+		subject = "link " + s.Name
+	}
+	if s.Property != "" {
+		subject = "the " + s.Property + " of " + subject
+	}
+	value := func(text string) string { return cmp.Or(human.ClipBytes(text, maxDetailBytes), "absent") }
+	switch {
+	case s.Kind == suspects.File:
+		return ""
+	case isSince:
+		return fmt.Sprintf("%s is now %s, and was %s", subject, value(s.Now), value(s.Reference))
+	case s.Kind == suspects.Link && s.Now == "":
+		return "add a link, such as " + s.Name + ", or check whether a row is missing"
+	case s.Doubt != "":
+		return fmt.Sprintf("%s is %s, far from the usual value; check it, since meshsim can't know the right one", subject, value(s.Now))
+	}
+	return fmt.Sprintf("%s is %s", subject, value(s.Now))
+}
