@@ -34,7 +34,7 @@ step_plants() { go run ./tests/planted/plants; }
 step_architectures() { .ci/need qemu-aarch64-static; .ci/architectures; }
 step_recipes() { go test -tags full -timeout 50m ./cmd/meshsim/cli -run TestRecipesInTheNightlyJob -recipe-seeds 40; }
 step_failover() { LARGE_MAP=1 go test -C .ci/manifest -count=1 -timeout 30m -run OnALargeMap; }
-step_settings() { go test -count=1 -tags full -timeout 30m -v ./cmd/meshsim/cli -run TestWrongSettingsOnRealMeshes -wrong-settings; }
+step_settings() { go test -count=1 -tags full -timeout 30m -v ./cmd/meshsim/cli -run 'TestWrongSettingsOnRealMeshes|TestCausesOnRealMaps' -wrong-settings; }
 step_download() { .ci/install all; }
 step_readers() { .ci/need dot networkx; SEED=$round COUNT=2000 .ci/readers; }
 step_raft() { .ci/raft; }

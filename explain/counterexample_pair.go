@@ -128,7 +128,13 @@ func (s *trustSurvey) typicalPair(cases []subject) (x subject, scope string) {
 		hasStatements[subject{to, from}] = true
 	}
 	wasTrusted := s.everTrusted()
-	candidates := preferring(cases, func(x subject) bool { return hasStatements[x] })
+	isUp := make([]bool, len(s.names))
+	for node := range isUp {
+		isUp[node] = s.world.State(sim.NodeID(node)).Up
+	}
+	// A check may well allow for the nodes that are down, and the metrics omit them.
+	candidates := preferring(cases, func(x subject) bool { return isUp[x.node] && isUp[x.peer] })
+	candidates = preferring(candidates, func(x subject) bool { return hasStatements[x] })
 	candidates = preferring(candidates, func(x subject) bool { return s.handshakes[x] != nil })
 	candidates = preferring(candidates, func(x subject) bool { return wasTrusted[x] })
 	occurs := make([]int, len(s.names))

@@ -81,7 +81,9 @@ func (q *failureExplainer) requests(d *deliveries) error {
 			list, what = open[:young], "overdue"
 		}
 	}
-	q.addAnswer("%s %s", human.PlainPlural(len(list), "request is", "requests are"), what)
+	if isAboutSpeed := strings.Contains(d.read.Metric, "round_trip_ns") && what == "answered"; !isAboutSpeed || len(list) == 0 {
+		q.addAnswer("%s %s", human.PlainPlural(len(list), "request is", "requests are"), what)
+	}
 	if unanswered := slices.Concat(lost, open[:young]); d.read.Metric == "traffic.requests.answered" && len(unanswered) > 0 {
 		q.addAnswer("%s unanswered", human.PlainPlural(len(unanswered), "request is", "requests are"))
 		list = unanswered

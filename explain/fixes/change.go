@@ -29,6 +29,7 @@ type Change struct {
 	Kind, Name string
 	Value      string // "" if the part is removed
 	Old        string // the value that the scenario sets, if it is known
+	Doubt      string // what looks wrong, if Value is merely the usual one
 	StandIn    bool   // a harmless fault replaces the part; see the function StandIn
 	Apply      func(*schema.Scenario)
 

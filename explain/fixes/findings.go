@@ -12,6 +12,13 @@ import (
 type Findings struct {
 	Trials []Trial // the smallest repairs; the first is the one to report
 	Fix    *Trial  // other settings, which survive what the first repair changes; may be nil
+
+	Undone *Undone // if it isn't nil, it is the whole answer
+}
+
+// hasFix reports whether the findings have a change that the user can adopt.
+func (c *Search) hasFix(f Findings) bool {
+	return f.Undone != nil || f.Fix != nil || len(f.Trials) > 0 && f.Trials[0].IsAdvice() && !c.OnlyNamesCause(f.Trials[0])
 }
 
 // isLarge reports whether runs are so costly that the search should make as few as it can.
@@ -23,7 +30,13 @@ func (c *Search) Find(undos []Repair) Findings {
 		return found
 	}
 	c.Recorded = nil
-	found := c.choose(c.find(undos))
+	found := c.find(undos)
+	if found.Undone == nil {
+		found = c.choose(found)
+	}
+	if !c.isLarge() && c.mayUndo() && !c.hasFix(found) {
+		found.Undone = c.undoUnusual()
+	}
 	c.Cut = c.Cut || c.stopped() // an interrupted run looks like a repair that doesn't help
 	return found
 }
@@ -35,9 +48,9 @@ func (c *Search) find(undos []Repair) Findings {
 			return Findings{Trials: drained}
 		}
 	}
-	if len(undone) == 0 && c.resetsFirst() {
-		if fix := c.wrongValue(); fix != nil {
-			return newFindings(c.triggersOfWrongValue(), fix)
+	if len(undone) == 0 && c.undoesFirst() {
+		if found := c.undoUnusual(); found != nil {
+			return Findings{Undone: found}
 		}
 	}
 	found := c.findTrigger(undone)
@@ -166,7 +179,7 @@ func newFindings(trials []Trial, fix *Trial) Findings {
 	if fix != nil && slices.ContainsFunc(fix.Repair, trials[0].Touches) {
 		fix = nil
 	}
-	return Findings{trials, fix}
+	return Findings{Trials: trials, Fix: fix}
 }
 
 // Own returns the trial without the changes that only other expectations need.

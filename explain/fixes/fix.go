@@ -108,11 +108,11 @@ func (c *Search) remedies() (all []Repair) {
 	return all
 }
 
-// moreHops returns a higher hop limit. It starts from the default if wrongValue has ruled that out.
+// moreHops returns a higher hop limit. It starts from the default if undoUnusual has ruled that out.
 func (c *Search) moreHops(s *schema.Scenario) int64 {
 	const defaultHops = 8
 	hops := s.Routing.MaxHops
-	if c.resetsFirst() {
+	if c.undoesFirst() {
 		hops = max(hops, defaultHops)
 	}
 	return min(4*hops, 255)

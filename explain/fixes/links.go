@@ -15,6 +15,7 @@ import (
 // linkProperty is a respect in which one link can be worse than the others.
 type linkProperty struct {
 	key     string
+	flaw    string                     // what is wrong with such a link, if it can only be given the median, which is not its right value
 	cost    func(*schema.Link) float64 // grows as the link gets worse
 	improve func(entry *schema.Links, median schema.Link)
 }
@@ -32,11 +33,13 @@ var linkProperties = []linkProperty{
 	},
 	{
 		key:     "bandwidth",
+		flaw:    "low bandwidth",
 		cost:    func(l *schema.Link) float64 { return costOfLimit(l.Bandwidth) },
 		improve: func(e *schema.Links, median schema.Link) { e.Bandwidth = &median.Bandwidth },
 	},
 	{
-		key: "latency",
+		key:  "latency",
+		flaw: "high latency",
 		cost: func(l *schema.Link) float64 {
 			mean, _ := topology.MeanLatency(l.Latency)
 			return float64(mean)
@@ -186,10 +189,14 @@ func (p linkProperty) change(from, to string, median schema.Link) Change {
 	a, b := min(from, to), max(from, to)
 	improve := func(e *schema.Links) { p.improve(e, median) }
 	value, _ := valueAfter(schema.Links{}, p.key, improve)
-	return Change{Kind: Link, Name: a + " – " + b, Value: p.key + " = " + value, Apply: func(s *schema.Scenario) {
+	change := Change{Kind: Link, Name: a + " – " + b, Value: p.key + " = " + value, Apply: func(s *schema.Scenario) {
 		changeLink(s, a, b, improve)
 		changeLink(s, b, a, improve)
 	}}
+	if p.flaw != "" {
+		change.Doubt = "the " + p.flaw + " of link " + change.Name
+	}
+	return change
 }
 
 // changeLink changes the entry for one direction of a link, if the scenario still has it.

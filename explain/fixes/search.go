@@ -29,6 +29,8 @@ type Outcome struct {
 	Verdict, Value string
 	At             time.Duration // when the verdict was certain
 	Unmet          int           // the number of expectations that did not pass
+	IsComplete     bool          // the run reached its end without a fatal failure
+	NotPassed      []string      // the checks that failed or were vacuous, including those without a subject
 	Failure        string        // the title of the run's main failure, if any
 	QuotedFailure  string        // the same for people
 	Events         int64
@@ -107,6 +109,7 @@ type Trial struct {
 // Search looks for the smallest repairs. Its result doesn't depend on the number of workers.
 type Search struct {
 	Scenario *schema.Scenario
+	Written  *schema.Scenario // the same with its own files and lines; nil before shrinking
 	Target   failure.Identity // the expectation; zero for a custom property
 	OwnNodes bool             // the nodes run custom code
 	Original Outcome
@@ -126,8 +129,6 @@ type Search struct {
 	// HasOtherFaults means that the failing seed generates faults that only Verify would try.
 	// A seed that fails without any has none.
 	HasOtherFaults bool
-
-	ForShrinking bool // shrinking follows, and will start from the Miniature
 
 	Recorded *failure.Repair // the result of an earlier search, which Find repeats; may be nil
 

@@ -3,6 +3,7 @@ package fixes
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 
@@ -33,10 +34,8 @@ type Undone struct {
 	Outcome
 	Evidence Evidence
 	IsSince  bool // the reference is an earlier copy
+	IsLuck   bool // other seeds fail without the suspects too; only with IsSince
 }
-
-// ErrOldFails means that a run doesn't pass even if all differences from an earlier copy are undone.
-var ErrOldFails = errors.New("the earlier copy does not pass either")
 
 // undoing is the state of a search for the fewest undoings.
 type undoing struct {
@@ -64,13 +63,20 @@ func (c *Search) UndoSince(old *schema.Scenario) (*Undone, error) {
 		if found := u.try(candidates); found.passes() {
 			found = u.fewest(found)
 			found.IsSince = true
+			found.IsLuck = c.Target.Kind != "" && !c.holdsOnOtherSeeds(found)
 			return found, nil
 		}
 	}
-	if c.stopped() {
+	switch {
+	case c.stopped():
 		return nil, run.ErrInterrupted
+	case len(all) == 0:
+		return nil, errors.New("it describes the same run")
 	}
-	return nil, ErrOldFails
+	if _, err := list.Undo(all); err != nil {
+		return nil, fmt.Errorf("its differences can't be undone: %w", err)
+	}
+	return nil, fmt.Errorf("it does not pass with seed %d either", c.Scenario.Seed)
 }
 
 // undoesFirst reports whether the search begins with undoUnusual. A small scenario can afford every stage anyway.
@@ -125,6 +131,9 @@ func (c *Search) ownSettings() (isSetting, isPrecaution map[string]bool) {
 	for _, k := range Settings(c.Scenario) {
 		if k.IsDefault() || isCoordinate(k.Key) {
 			continue
+		}
+		if place := locate(c.Scenario, k.Key); place.link != "" && !suspects.HasInlineMap(c.Scenario) {
+			isSetting[k.Key] = !slices.Contains([]string{"from", "to", "between"}, place.field)
 		}
 		for _, reset := range unset(c.Scenario, k.Key) {
 			isSetting[k.Key] = c.isRealistic(reset)
@@ -270,13 +279,19 @@ func (u *undoing) withDependents(best *Undone) *Undone {
 	return best
 }
 
-// holdsUp reports whether undoings give nothing up, and also help on other seeds. It sets their evidence.
+// holdsUp reports whether undoings give nothing up, and also help on other seeds.
 func (c *Search) holdsUp(d *Undone) bool {
 	t := Trial{Repair: d.AsRepair(), Outcome: d.Outcome}
 	isOfSettings := !slices.ContainsFunc(d.Suspects, func(s *suspects.Suspect) bool { return s.Doubt != "" })
 	if isOfSettings && (c.DropsTraffic(t) || c.harmsTrust(t) || c.disablesSessions(t)) {
 		return false
 	}
+	return c.holdsOnOtherSeeds(d)
+}
+
+// holdsOnOtherSeeds sets the evidence, and returns false if that refutes the undoings.
+func (c *Search) holdsOnOtherSeeds(d *Undone) bool {
+	t := Trial{Repair: d.AsRepair(), Outcome: d.Outcome}
 	holds := c.weighAsAdvice(&t)
 	d.Evidence = t.Evidence
 	return holds

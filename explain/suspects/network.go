@@ -20,7 +20,9 @@ func (e ends) both() []ends { return []ends{e, {e[1], e[0]}} }
 
 func (e ends) pair() ends { return ends{min(e[0], e[1]), max(e[0], e[1])} }
 
-func compareEnds(a, b ends) int { return cmp.Or(strings.Compare(a[0], b[0]), strings.Compare(a[1], b[1])) }
+func compareEnds(a, b ends) int {
+	return cmp.Or(strings.Compare(a[0], b[0]), strings.Compare(a[1], b[1]))
+}
 
 // network is the links of a mesh in a form that can be edited.
 type network struct {
@@ -110,9 +112,13 @@ func (n *network) put(direction ends, link *schema.Link) {
 func (n *network) setValue(direction ends, f *schema.Field, from *schema.Link) {
 	if n.links[direction] != nil && from != nil {
 		changed := *n.links[direction]
-		reflect.ValueOf(&changed).Elem().Field(f.Index).Set(reflect.ValueOf(from).Elem().Field(f.Index))
+		copyValue(&changed, from, f)
 		n.links[direction] = &changed
 	}
+}
+
+func copyValue(to, from *schema.Link, f *schema.Field) {
+	reflect.ValueOf(to).Elem().Field(f.Index).Set(reflect.ValueOf(from).Elem().Field(f.Index))
 }
 
 // neighbours returns the nodes that each node is linked with in any direction, in order.
@@ -158,4 +164,28 @@ func (l *List) addLink(n *network, direction ends, undo func(*network)) *Suspect
 	s := &Suspect{Kind: Link, Name: pair[0] + " – " + pair[1], File: n.file, Line: line, editLinks: undo}
 	l.All = append(l.All, s)
 	return s
+}
+
+// HasInlineMap reports whether the entries of [[links]] are the map. Otherwise they override it.
+func HasInlineMap(s *schema.Scenario) bool {
+	_, isInline := s.Topology.Kind.(schema.OwnLinks)
+	return isInline
+}
+
+// inlineMapOf is mapOf for a scenario that lists its links.
+func inlineMapOf(s *schema.Scenario) *network {
+	n, err := networkOf(s)
+	if err != nil || len(n.links) == 0 || s.Radio != nil {
+		return nil
+	}
+	report := s.NewReport()
+	n.lines = map[ends]int{}
+	for i, entry := range s.Links {
+		direction := ends{entry.From, entry.To}
+		if len(entry.Between) == 2 {
+			direction = ends(entry.Between)
+		}
+		n.file, n.lines[direction] = report.Place(schema.ElementPath("links", i))
+	}
+	return n
 }

@@ -10,8 +10,9 @@ import (
 	"meshsim/scenarios/topology"
 )
 
-// ignoredKeys don't affect a run. The embedded files are compared by their content.
-var ignoredKeys = []string{"name", "record", "files", "sweep", "fuzz"}
+// ignoredKeys are no suspects. Most don't affect a run, embedded files are compared by their content, and another seed
+// would only be luckier.
+var ignoredKeys = []string{"seed", "name", "record", "files", "sweep", "fuzz"}
 
 // Since returns the differences of a scenario and its files from an earlier copy.
 func Since(s, old *schema.Scenario) (*List, error) {
@@ -53,7 +54,9 @@ func filesOf(s *schema.Scenario) (map[string][]byte, error) {
 	return files, nil
 }
 
-func embed(table map[string]any, name string, data []byte) { path{"files", name}.set(table, schema.Pack(data)) }
+func embed(table map[string]any, name string, data []byte) {
+	path{"files", name}.set(table, schema.Pack(data))
+}
 
 // compareFiles adds a suspect for each changed file other than a map whose links were compared.
 // An undone key may name a file that only the earlier copy has, so it embeds those.

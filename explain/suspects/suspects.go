@@ -22,7 +22,7 @@ const (
 	Link                    // a link of the map, or one of its values
 	File                    // the content of a file that the scenario names
 	Disturbance             // a fault, an adversary or an action
-	Question                // an expectation, the duration or the seed; undoing it changes what is asked
+	Question                // an expectation or the duration; undoing it changes what is asked
 )
 
 // Suspect is an entry that differs from the reference.

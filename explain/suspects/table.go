@@ -121,7 +121,7 @@ func (l *List) addKey(p path, now, reference any) *Suspect {
 
 func kindOf(p path) Kind {
 	switch p[0] {
-	case "expect", "duration", "seed", "allow_warnings", "history":
+	case "expect", "duration", "allow_warnings", "history":
 		return Question
 	case "fault", "adversary", "action":
 		return Disturbance

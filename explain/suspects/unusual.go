@@ -23,6 +23,10 @@ func Unusual(s *schema.Scenario, isSetting func(key string) bool) (*List, error)
 	var starter map[string]any
 	if links != nil {
 		starter = starterOf(s)
+	} else if HasInlineMap(s) {
+		links = inlineMapOf(s)
+	}
+	if links != nil {
 		l.addUnusualLinks(links)
 	}
 	l.addSettings(nil, now, starter, isSetting)

@@ -8,6 +8,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 )
 
@@ -18,7 +19,7 @@ const (
 	diagnosisRunsOfProcesses = 6 // programs and hosts take long to start
 
 	// See diagnosisBudget.
-	resetRuns          = 6
+	fullSizeRuns       = 6
 	maxDiagnosisEvents = 10_000_000
 )
 
@@ -38,15 +39,18 @@ type DiagnoseOptions struct {
 	Depth     Depth
 	Progress  func(int) // gets the number of repairs that were tried; may be nil
 	AllFaults bool      // the cause also names the faults that the failure doesn't need
+	Since     *Earlier  // may be nil
 }
 
 // Diagnosis is what reruns reveal about the first failure of a run.
 type Diagnosis struct {
 	*explain.FailureReport // nil if nothing failed
 
-	Repair *Repair  // nil unless an expectation failed
+	Repair *Repair  // nil unless an expectation failed, or an earlier copy has given the answer
 	Attack string   // the generated attack that the run's failure file records, or ""
 	Hints  []string // likewise
+
+	SinceUnused string // why DiagnoseOptions.Since gave no answer
 }
 
 // Diagnose reruns a failed scenario to find the cause. If the reruns end with an error, the diagnosis still has the failure.
@@ -77,7 +81,11 @@ func findCauseAndRepair(s *schema.Scenario, r *scenarios.Result, how DiagnoseOpt
 		search.Attempts = diagnosisRunsOfProcesses
 	}
 	if r.Answers() == nil || s.Origin().MayExec() { // recorded responses fit only the original run
-		d.Repair = search.Repair(s, r)
+		id := tally.ChecksOf(r).First().Identity()
+		d.Repair, d.SinceUnused = search.repairSince(how.Since, s, id, (&target{expectation: id}).outcomeOf(r))
+		if d.Repair == nil {
+			d.Repair = search.Repair(s, r)
+		}
 	}
 	switch {
 	case o.Stop != nil && o.Stop():
@@ -91,9 +99,9 @@ func findCauseAndRepair(s *schema.Scenario, r *scenarios.Result, how DiagnoseOpt
 	return d, err
 }
 
-// diagnosisBudget adds enough events for a large scenario to reset the user's settings at full size.
+// diagnosisBudget adds enough events for a large scenario to make a few runs at full size.
 func diagnosisBudget(r *scenarios.Result) int64 {
-	return min(diagnosisEvents+resetRuns*int64(r.Events), maxDiagnosisEvents)
+	return min(diagnosisEvents+fullSizeRuns*int64(r.Events), maxDiagnosisEvents)
 }
 
 func wholeAccount(s *schema.Scenario, o scenarios.Options) (Diagnosis, error) {

@@ -55,6 +55,13 @@ func RepairStatements(r *Repair) (all []RepairStatement) {
 	isFix := advice.Evidence != nil && !advice.OnlyCause
 	repeatsFaults := r.Causes[0].Kind == "fault" && len(r.Faults) > 0 && r.OriginalSet == nil
 	switch {
+	case r.Since:
+		return append(changeStatements("change", r), sinceEvidence(r)...)
+	case slices.ContainsFunc(r.Causes, func(c Cause) bool { return c.Suspect }):
+		all = append(all, changeStatements("suspect", r)...)
+		if r.Fix != nil {
+			all = append(all, changeStatements("fix", r.Fix)...)
+		}
 	case isFix && len(r.Faults) > 0: // those are the trigger
 		all = append(all, changeStatements("fix", advice)...)
 	case repeatsFaults:
@@ -76,6 +83,17 @@ func RepairStatements(r *Repair) (all []RepairStatement) {
 		add("fix", unknownFix)
 	}
 	return all
+}
+
+// sinceEvidence omits the usual caveat about other seeds, since the earlier copy has passed with this one.
+func sinceEvidence(r *Repair) []RepairStatement {
+	switch {
+	case r.MayBeChance:
+		return []RepairStatement{{Label: "evidence", Text: "other seeds fail without this change too, so it may only have exposed the failure"}}
+	case r.Evidence.Seeds > 0:
+		return []RepairStatement{{Label: "evidence", Text: r.Evidence.String()}}
+	}
+	return nil
 }
 
 const unknownFix = "unknown, since this search did not try every setting"
@@ -108,9 +126,9 @@ func RepairLinesForShrunkFile(r *Repair) []string {
 func ListFaults(faults []string) string { return human.List(faults, 3) }
 
 // RepairFlags returns the flags that apply a repair to the user's scenario, quoted for a shell. It returns "" if they would
-// hold a placeholder for a fault, leave the expectation with nothing to check, or merely remove all faults.
+// hold a placeholder for a fault or a value, leave the expectation with nothing to check, or merely remove all faults.
 func RepairFlags(r *Repair) string {
-	isVoid := slices.ContainsFunc(r.Causes, func(c Cause) bool { return c.StandIn || c.NoSubject })
+	isVoid := slices.ContainsFunc(r.Causes, func(c Cause) bool { return c.StandIn || c.NoSubject || c.Suspect })
 	if isVoid || slices.Contains(RepairOverrides(r), "fault=[]") {
 		return ""
 	}

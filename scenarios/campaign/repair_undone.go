@@ -12,7 +12,7 @@ import (
 
 // repairOf describes the undoings that make every check pass.
 func repairOf(c *fixes.Search, found *fixes.Undone) *Repair {
-	r := &Repair{Runs: c.Spent.Runs, Done: true, Since: found.IsSince}
+	r := &Repair{Runs: c.Spent.Runs, Done: true, Since: found.IsSince, MayBeChance: found.IsLuck}
 	r.Evidence = new(Evidence(found.Evidence))
 	changes := found.AsRepair()
 	for i, s := range found.Suspects {
@@ -27,7 +27,9 @@ func repairOf(c *fixes.Search, found *fixes.Undone) *Repair {
 		}
 	}
 	// A usual value only shows that the entry matters, and --set can't edit a file.
-	lacksFlags := func(s *suspects.Suspect) bool { return s.Doubt != "" || s.Kind == suspects.Link || s.Kind == suspects.File }
+	lacksFlags := func(s *suspects.Suspect) bool {
+		return s.Doubt != "" || s.Kind == suspects.Link || s.Kind == suspects.File
+	}
 	if !slices.ContainsFunc(found.Suspects, lacksFlags) {
 		r.Set = changes.Overrides(c.Written)
 		r.plainSet = plainOverrides(c.Written, changes)
@@ -56,6 +58,8 @@ func withPlace(s *suspects.Suspect, text string) string {
 func undoPhrase(s *suspects.Suspect, isSince bool) string {
 	reference := human.ClipBytes(s.Reference, maxDetailBytes)
 	switch {
+	case s.Doubt != "" && s.Kind == suspects.Link && s.Now == "":
+		return "with " + s.Doubt
 	case s.Doubt != "":
 		return "without " + s.Doubt
 	case s.Kind == suspects.File:
@@ -93,6 +97,8 @@ func undoDetail(s *suspects.Suspect, isSince bool) string {
 		return ""
 	case isSince:
 		return fmt.Sprintf("%s is now %s, and was %s", subject, value(s.Now), value(s.Reference))
+	case s.Property == "node":
+		return fmt.Sprintf("only this link names %s, so it may be misspelt", s.Now)
 	case s.Kind == suspects.Link && s.Now == "":
 		return "add a link, such as " + s.Name + ", or check whether a row is missing"
 	case s.Doubt != "":

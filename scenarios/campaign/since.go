@@ -1,25 +1,69 @@
 package campaign
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
+	"meshsim/explain/fixes"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
+	"meshsim/verdict/failure"
 )
 
-// WithoutSince says why a diagnosis could not use the earlier copy of a scenario.
-func WithoutSince(why error) string { return "--since was not used, because " + why.Error() }
+// Earlier is an earlier copy of a scenario. A search first looks for the changes since then that break the run.
+type Earlier struct {
+	Scenario *schema.Scenario
+	Err      error // why there is no Scenario
+}
 
-// WithSameFailure returns the run of an earlier copy that matches s. If the copy has [each_failure], that is the one
+// repairSince returns the fewest changes since an earlier copy that break a run, or else says why it can't.
+// It returns neither if there is no such copy.
+func (p Repairer) repairSince(old *Earlier, s *schema.Scenario, id failure.Identity, original fixes.Outcome) (_ *Repair, whyNot string) {
+	if old == nil {
+		return nil, ""
+	}
+	found, err := p.undoSince(old, s, id, original)
+	if err != nil {
+		reason, _, _ := strings.Cut(err.Error(), "\n")
+		return nil, "the earlier copy was not used: " + reason
+	}
+	return found, ""
+}
+
+func (p Repairer) undoSince(old *Earlier, s *schema.Scenario, id failure.Identity, original fixes.Outcome) (*Repair, error) {
+	if old.Err != nil {
+		return nil, old.Err
+	}
+	s = assemble.WithCode(s, &p.Options).Clone()
+	s.Record, s.Comment = nil, nil
+	reference := withSameFailure(assemble.WithCode(old.Scenario, &p.Options), s)
+	if err := cmp.Or(runnable(s), runnable(reference)); err != nil { // an undoing may start the copy's programs
+		return nil, err
+	}
+	if id.Kind != failure.Expectation {
+		id = failure.Identity{}
+	}
+	t := &target{expectation: id, stop: p.Options.Stop, options: p.Options} // no limit, since the copy may be far larger
+	search := p.search(s, id, original, t.outcome)
+	search.Written = s
+	found, err := search.UndoSince(reference)
+	if err != nil {
+		return nil, err
+	}
+	return repairOf(search, found), nil
+}
+
+// withSameFailure returns the run of an earlier copy that matches s. If the copy has [each_failure], that is the one
 // with the failure of s.
-func WithSameFailure(old, s *schema.Scenario) *schema.Scenario {
-	i := slices.IndexFunc(s.Faults, func(f schema.Fault) bool { return f.Name == schema.FailureFault })
+func withSameFailure(old, s *schema.Scenario) *schema.Scenario {
 	if old.EachFailure == nil {
 		return old
 	}
-	if i < 0 {
-		plain := *old
-		plain.EachFailure = nil
-		return &plain
+	if i := slices.IndexFunc(s.Faults, func(f schema.Fault) bool { return f.Name == schema.FailureFault }); i >= 0 {
+		return old.WithFailure(s.Faults[i].Kind)
 	}
-	return old.WithFailure(s.Faults[i].Kind)
+	plain := *old
+	plain.EachFailure = nil
+	return &plain
 }

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/text/human"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"

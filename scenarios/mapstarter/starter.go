@@ -9,15 +9,17 @@ import (
 	"fmt"
 	"math"
 	"reflect"
+	"slices"
 	"text/template"
 	"time"
 
-	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/human"
 	"meshsim/netmodel/graph"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/topology"
+	"meshsim/sim"
 )
 
 const (
@@ -268,3 +270,9 @@ func roundUp(seconds float64) time.Duration {
 }
 
 func percent(fraction float64) string { return human.Percent(fraction, 'f', 0) + " %" }
+
+// NeedsETX reports whether a map has links so lossy that routes should avoid them.
+func NeedsETX(m *topology.Mesh) bool {
+	const lossy = sim.One / 20
+	return slices.ContainsFunc(m.Links, func(l topology.MeshLink) bool { return l.Loss > lossy })
+}

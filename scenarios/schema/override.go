@@ -34,6 +34,7 @@ type overrides struct {
 	files map[string]string
 	exec  func(*ExecRules)
 	code  NodeCode // of the nodes; nil: no other than before
+	edit  func(table map[string]any)
 
 	reloaded     bool
 	recordedCode string
@@ -55,6 +56,9 @@ func NewOverrides(options []Option) *overrides {
 func WithSizeCheck(check func(nodes int64) error) Option {
 	return func(o *overrides) { o.checkSize = check }
 }
+
+// WithEdit changes the scenario's TOML table before it is decoded. Unlike --set, it can also remove keys.
+func WithEdit(edit func(table map[string]any)) Option { return func(o *overrides) { o.edit = edit } }
 
 // CheckSize applies WithSizeCheck to a topology. One that names no number of nodes passes.
 func (o *overrides) CheckSize(kind TopologyKind) error {
@@ -81,6 +85,9 @@ func (o *overrides) Apply(r *Report, table map[string]any) {
 	}
 	for _, expression := range o.set {
 		applySet(r, table, expression)
+	}
+	if o.edit != nil {
+		o.edit(table)
 	}
 	if o.exec != nil {
 		o.exec(&r.Src.Exec)

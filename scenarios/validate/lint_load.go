@@ -223,18 +223,21 @@ type overload struct {
 	lasts   schema.Duration // in total
 	ends    schema.Duration
 	ofTrust bool // facts and claims are most of the load when the overload begins
+	entry   int  // of the traffic that is most of the load at that time, or -1
 }
 
 // overloads returns all overloaded transmitters, the worst first.
 func (v *Survey) overloads() (all []overload) {
 	const tolerance = 1e-9 // rounding errors of sums
 	now, trust, line := 0.0, 0.0, -1
-	offers := v.Offers()
+	offers, byEntry := v.Offers(), map[int]float64{}
 	for i, o := range offers {
 		if o.Line != line {
 			now, trust, line = 0, 0, o.Line
+			clear(byEntry)
 		}
 		now += o.Change
+		byEntry[v.offered[o.demand].Entry] += o.Change
 		switch v.Scenario.Traffic[v.offered[o.demand].Entry].Kind.(type) {
 		case schema.Facts, schema.Claims:
 			trust += o.Change
@@ -246,7 +249,7 @@ func (v *Survey) overloads() (all []overload) {
 		if n := len(all); n > 0 && all[n-1].line == line {
 			all[n-1].bits, all[n-1].load = max(all[n-1].bits, now), max(all[n-1].load, load)
 		} else {
-			all = append(all, overload{line: line, bits: now, load: load, ofTrust: 2*trust > now})
+			all = append(all, overload{line: line, bits: now, load: load, ofTrust: 2*trust > now, entry: majorEntry(byEntry, now)})
 		}
 		if i+1 < len(offers) && offers[i+1].Line == line {
 			all[len(all)-1].lasts += offers[i+1].at - o.at
@@ -255,6 +258,16 @@ func (v *Survey) overloads() (all []overload) {
 	}
 	slices.SortStableFunc(all, func(a, b overload) int { return -cmp.Compare(a.load, b.load) })
 	return all
+}
+
+// majorEntry returns the entry of traffic that has well over half of a load, or -1. There is at most one.
+func majorEntry(loads map[int]float64, total float64) int {
+	for _, entry := range slices.Sorted(maps.Keys(loads)) {
+		if 3*loads[entry] > 2*total {
+			return entry
+		}
+	}
+	return -1
 }
 
 // OverloadedQueues returns the queues of the links, uplinks and downlinks whose load exceeds their bandwidth,
@@ -309,6 +322,8 @@ func (v *Survey) warnLoads(r *schema.Report) {
 		}
 		if o.ofTrust {
 			more += "; set trust.pacing = true to limit facts and claims"
+		} else if o.entry >= 0 && len(v.Scenario.Traffic) > 1 {
+			more += "; most of it is " + schema.ElementPath("traffic", o.entry) + ", so check its size and rate"
 		}
 		name, key, value := v.transmitterName(o.line)
 		r.Lint("overloaded", key, value, "%s has an offered load of %s, %s %% of its bandwidth%s%s", name, formatBitRate(o.bits, float64(line.Bandwidth)), formatExcess(100*o.load), more, why)

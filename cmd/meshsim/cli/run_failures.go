@@ -61,17 +61,18 @@ func (a *app) runEachFailure(name string, s *schema.Scenario, f runFlags) error 
 
 	worst := q.worst()
 	var d diagnosis
-	isShown := !a.json && !a.quiet
-	if worst != nil && worst.Result.Verdict == scenarios.Failed && !f.noRerun && q.missing == 0 {
-		if isShown || f.reportsCause(worst.Scenario, worst.Result) {
+	if worst != nil && f.mayRerun(worst.Result) && q.missing == 0 {
+		if a.json || !a.quiet || a.reportsCause(&f, worst.Scenario, worst.Result) {
 			var failed error
-			d, failed = a.searchForCause(worst.Scenario, worst.Result, o)
+			d, failed = a.searchForCause(name, worst.Scenario, worst.Result, o)
 			err = errors.Join(err, failed)
 			one.addCause(worst.Scenario, d)
 		}
 	}
 	if a.json {
-		return errors.Join(err, a.printJSON(a.judgedDocument(one)))
+		document := a.judgedDocument(one).(failuresDocument)
+		document.Diagnosis = one.diagnosis.document()
+		return errors.Join(err, a.printJSON(document))
 	}
 	return errors.Join(err, a.printFailures(q, one, d))
 }
@@ -294,8 +295,8 @@ func (a *app) runFileFailures(one *fileOutcome, s *schema.Scenario, f runFlags, 
 	if q.left != "" {
 		one.note += "; wrote " + q.left
 	}
-	if worst := q.worst(); worst != nil && q.missing == 0 && f.reportsCause(worst.Scenario, worst.Result) {
-		one.findCause(diagnose, worst.Scenario, worst.Result, o)
+	if worst := q.worst(); worst != nil && q.missing == 0 && a.reportsCause(&f, worst.Scenario, worst.Result) {
+		one.findCause(a.diagnose, worst.Scenario, worst.Result, o)
 	}
 	return nil
 }

@@ -16,8 +16,9 @@ type failuresDocument struct {
 	Interrupted bool   `json:"interrupted"`
 	NeededHops  int    `json:"needed_hops,omitempty"`
 
-	EachFailure []failureDocument `json:"each_failure"` // worst first
-	Worst       *scenarios.Result `json:"worst,omitempty"`
+	EachFailure []failureDocument  `json:"each_failure"` // worst first
+	Worst       *scenarios.Result  `json:"worst,omitempty"`
+	Diagnosis   *diagnosisDocument `json:"diagnosis,omitempty"` // of Worst
 
 	Untested    []run.Untested `json:"untested,omitempty"` // the faults and adversaries that acted in no run
 	AllWarnings tally.Warnings `json:"all_warnings,omitempty"`

@@ -64,6 +64,7 @@ func (q *seedRuns) sumUp(o *fileOutcome) {
 	for _, seed := range q.outcomes {
 		o.cases = append(o.cases, seed.cases...)
 		o.saved = append(o.saved, seed.saved...)
+		o.diagnosis = cmp.Or(o.diagnosis, seed.diagnosis)
 		o.warnings = append(o.warnings, seed.warnings...)
 		o.notes = unique(append(o.notes, seed.notes...))
 	}

@@ -29,7 +29,7 @@ func repairOfRun(t *testing.T, file string, set ...string) (repair *campaign.Rep
 	failed, err := run.Run(s, scenarios.Options{})
 	require.NoError(t, err)
 	require.Equal(t, scenarios.Failed, failed.Verdict)
-	d, err := diagnose(s, failed, scenarios.Options{})
+	d, err := campaign.Diagnose(s, failed, campaign.DiagnoseOptions{})
 	require.NoError(t, err)
 	require.NotNil(t, d.Repair)
 	return d.Repair, int(failed.Events)

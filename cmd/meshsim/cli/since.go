@@ -1,11 +1,9 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/bmatcuk/doublestar/v4"
 	"github.com/spf13/cobra"
@@ -56,19 +54,16 @@ func (f sinceFlag) fileFor(name string) (string, error) {
 	return "", fmt.Errorf("%s has no copy of %s", f.old, name)
 }
 
-// earlierCopy returns the reference for a failed scenario, which is nil without --since. It has no overrides, since those
-// may be the mistake. If there is no usable copy, the second result says so.
-func (a *app) earlierCopy(name string, s *schema.Scenario) (old *schema.Scenario, note string) {
+// earlierCopy returns the reference for a failed scenario, or nil without --since. It has no overrides, since those
+// may be the mistake.
+func (a *app) earlierCopy(name string) *campaign.Earlier {
 	if a.since.old == "" {
-		return nil, ""
+		return nil
 	}
 	file, err := a.since.fileFor(name)
-	if err == nil {
-		old, err = load.File(nil, file, scenarios.WithNodes(a.code), schema.WithAssume(a.assume...))
-	}
 	if err != nil {
-		first, _, _ := strings.Cut(err.Error(), "\n")
-		return nil, campaign.WithoutSince(errors.New(first))
+		return &campaign.Earlier{Err: err}
 	}
-	return campaign.WithSameFailure(old, s), ""
+	old, err := load.File(nil, file, append(a.exec.option(), scenarios.WithNodes(a.code), schema.WithAssume(a.assume...))...)
+	return &campaign.Earlier{Scenario: old, Err: err}
 }

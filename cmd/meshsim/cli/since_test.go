@@ -1,0 +1,100 @@
+package cli
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+const (
+	greenRing = `version = 5
+duration = "6s"
+topology = { kind = "file", path = "ring.csv" }
+include = ["limits.inc"]
+link.queue = 50
+fault = [{ name = "power", kind = "crash", nodes = "bay", at = "1s" }]
+traffic = [{ name = "probe", from = "alp", to = "cove", arrivals = "periodic", interval = "100ms", start = "2s" }]
+expect = [{ at_end = "traffic.flows.probe.in_time('50ms') == 1" }]
+`
+	greenLinks  = "from,to,latency_ms\nalp,bay,2\nbay,cove,2\ncove,dale,3\ndale,elm,2\nelm,alp,4\n"
+	greenLimits = "routing.max_hops = 5\n"
+)
+
+// editedRing writes a passing scenario to old/, and a copy with some replacements to the current folder.
+func editedRing(t *testing.T, replacements ...string) {
+	t.Chdir(t.TempDir())
+	require.NoError(t, os.Mkdir("old", 0o777))
+	for name, text := range map[string]string{"ring.toml": greenRing, "ring.csv": greenLinks, "limits.inc": greenLimits} {
+		write(t, "old/"+name, text)
+		write(t, name, strings.NewReplacer(replacements...).Replace(text))
+	}
+}
+
+func TestSinceNamesTheBreakingChange(t *testing.T) {
+	harmless := []string{"queue = 50", "queue = 60", "alp,bay,2", "alp,bay,1", `at = "1s"`, `at = "1.5s"`}
+	for _, test := range []struct{ old, now, answer string }{
+		{"max_hops = 5", "max_hops = 2", "limits.inc:1: routing.max_hops is now 2, and was 5"},
+		{"dale,elm,2", "dale,elm,200", `ring.csv:5: the latency of link dale – elm is now "200ms", and was "2ms"`},
+		{"elm,alp,4\n", "", "ring.csv: link alp – elm is now absent, and was two-way"},
+		{`nodes = "bay"`, `nodes = ["bay", "elm"]`, `ring.toml:6: fault[0].nodes is now ["bay", "elm"], and was`},
+		{"'50ms'", "'5ms'", "ring.toml:8: expect[0].at_end is now"},
+	} {
+		editedRing(t, append([]string{test.old, test.now}, harmless...)...)
+		for _, command := range [][]string{
+			{"run", "--no-file", "ring.toml", "--since", "old/ring.toml"},
+			{"run", "--no-file", ".", "--since", "old"},
+			{"run", "--no-file", "ring.toml", "--runs", "2", "--since", "old"},
+			{"blame", "ring.toml", "--since", "old/ring.toml"},
+		} {
+			o := meshsim(command...)
+			assert.Contains(t, o.stdout, test.answer, "%v: %s", command, o.stderr)
+			assert.Equal(t, 1, strings.Count(o.stdout, " is now "), o.stdout)
+		}
+	}
+}
+
+func TestSinceGoesOnWithoutAUsableCopy(t *testing.T) {
+	editedRing(t, "max_hops = 5", "max_hops = 2")
+	write(t, "old/limits.inc", "routing.max_hops = 1\n")
+	write(t, "old/bad.toml", "duration = true")
+	for old, reason := range map[string]string{
+		"old/ring.toml": "it does not pass with seed 1 either",
+		"ring.toml":     "it describes the same run",
+		"old/bad.toml":  "old/bad.toml",
+		"gone":          "gone does not exist",
+	} {
+		d := diagnosisOfRun(t, "ring.toml", "--since", old)
+		assert.Contains(t, d.SinceUnused, reason)
+		assert.False(t, d.Repair.Since)
+		assert.Contains(t, meshsim("run", "--no-file", "ring.toml", "--since", old).stdout, "routing.max_hops", "the usual search follows")
+	}
+}
+
+func TestSinceBlamesAnOverride(t *testing.T) {
+	editedRing(t)
+	d := diagnosisOfRun(t, "ring.toml", "--since", "old", "--seed", "9", "--set", "routing.max_hops=2")
+	require.Len(t, d.Repair.Causes, 1)
+	assert.Equal(t, []string{"routing.max_hops=5"}, d.Repair.Set)
+}
+
+func TestSuspiciousLinkIsNamedWithoutAValue(t *testing.T) {
+	editedRing(t, "dale,elm,2", "dale,elm,200")
+	d := diagnosisOfRun(t, "ring.toml")
+	require.Len(t, d.Repair.Causes, 1)
+	cause := d.Repair.Causes[0]
+	assert.Equal(t, "dale – elm", cause.Name)
+	assert.Equal(t, 5, cause.Line)
+	assert.True(t, cause.Suspect)
+	assert.Empty(t, cause.PassesWith)
+	assert.Empty(t, d.Repair.Set)
+
+	screen := meshsim("run", "--no-file", "ring.toml").stdout
+	require.NotEmpty(t, d.Cause)
+	assert.Contains(t, screen, d.Cause[0])
+	for _, row := range d.Advice {
+		assert.Contains(t, screen, row.Text)
+	}
+}
