@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/verdict/expect"
 	"meshsim/verdict/outage"
 )
 
@@ -77,11 +78,21 @@ func (f *FailureRun) Outage() (least, most time.Duration) {
 		least = time.Duration(ns)
 	}
 	for _, e := range f.Result.Expectations {
-		if e.Outage != nil && e.Outage.Longest != nil && e.Outage.Longest.Length == least {
+		if e.Outage == nil {
+			continue
+		}
+		if longest := e.Outage.Longest; longest == nil && least == 0 || longest != nil && longest.Length == least {
 			most = max(most, e.Outage.Most)
 		}
 	}
 	return least, most
+}
+
+// HasEndlessOutage reports whether an expectation has found traffic that is cut off for good.
+func (f *FailureRun) HasEndlessOutage() bool {
+	return slices.ContainsFunc(f.Result.Expectations, func(e expect.Result) bool {
+		return e.Outage != nil && e.Outage.Longest != nil && e.Outage.Longest.IsEndless()
+	})
 }
 
 // CompareOutages orders runs by the lower bounds of their outages, and then by the upper ones.

@@ -35,7 +35,10 @@ func (c *Search) Find(undos []Repair) Findings {
 		found = c.choose(found)
 	}
 	if !c.isLarge() && c.mayUndo() && !c.hasFix(found) {
-		found.Undone = c.undoUnusual()
+		namesCause := len(found.Trials) > 0 && found.Trials[0].IsAdvice()
+		if undone := c.undoUnusual(); undone != nil && !(namesCause && undone.lightensTraffic()) {
+			found.Undone = undone
+		}
 	}
 	c.Cut = c.Cut || c.stopped() // an interrupted run looks like a repair that doesn't help
 	return found

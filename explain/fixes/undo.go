@@ -95,7 +95,7 @@ func (c *Search) undoUnusual() *Undone {
 	if err != nil {
 		return nil
 	}
-	u := c.newUndoing(list, undoBudget)
+	u := c.newUndoing(list, Budget{min(undoBudget.Runs, c.Budget.Runs), undoBudget.Events})
 	best := &Undone{Outcome: c.Original}
 	var harmless []*suspects.Suspect
 	for groups := u.groups(isPrecaution); len(groups) > 0 && !best.passes(); {
@@ -129,7 +129,8 @@ func (c *Search) undoUnusual() *Undone {
 func (c *Search) ownSettings() (isSetting, isPrecaution map[string]bool) {
 	isSetting, isPrecaution = map[string]bool{}, map[string]bool{}
 	for _, k := range Settings(c.Scenario) {
-		if k.IsDefault() || isCoordinate(k.Key) {
+		mayDodgeTest := startTimes.has(k.Key) && len(c.Scenario.Faults)+len(c.Scenario.Adversaries) > 0
+		if k.IsDefault() || isCoordinate(k.Key) || mayDodgeTest {
 			continue
 		}
 		if place := locate(c.Scenario, k.Key); place.link != "" && !suspects.HasInlineMap(c.Scenario) {
@@ -217,6 +218,11 @@ func (u *undoing) runUndone(s *schema.Scenario) Outcome {
 }
 
 func (d *Undone) passes() bool { return d.IsComplete && len(d.NotPassed) == 0 }
+
+// lightensTraffic reports whether a flow is among the suspects. Less traffic hides many other mistakes.
+func (d *Undone) lightensTraffic() bool {
+	return slices.ContainsFunc(d.Suspects, func(s *suspects.Suspect) bool { return s.Kind == suspects.Setting && s.Doubt != "" })
+}
 
 // isAsGoodAs reports whether a run has passed all checks that another has.
 func (d *Undone) isAsGoodAs(other *Undone) bool {

@@ -76,29 +76,34 @@ func (l *List) addSettings(p path, now, starter map[string]any, isSetting func(s
 	}
 }
 
-// usualInterval is the time between the messages of a source that no mesh should mind.
-const usualInterval = time.Second
+const (
+	usualInterval = time.Second // between the messages of a source
+
+	// Flows of up to ten messages a second, each of one Ethernet frame, are common.
+	commonInterval = 100 * time.Millisecond
+	commonSize     = 1500
+)
 
 // addHeavyTraffic adds the sizes and the rate of a flow that exceed the usual ones.
 func (l *List) addHeavyTraffic(p path, flow *schema.Traffic, entry map[string]any) {
 	add := func(key string, surprise float64, doubt string, usual any) {
-		if surprise >= minSurprise {
-			s := l.addKey(p.to(key), entry[key], usual)
-			s.Reference, s.Surprise, s.Doubt = "", surprise, fmt.Sprintf("%s of flow %q", doubt, flow.Name)
-		}
+		s := l.addKey(p.to(key), entry[key], usual)
+		s.Reference, s.Surprise, s.Doubt = "", surprise, fmt.Sprintf("%s of flow %q", doubt, flow.Name)
 	}
-	if size, isFixed := flow.Size.Kind.(schema.FixedSize); isFixed {
+	if size, isFixed := flow.Size.Kind.(schema.FixedSize); isFixed && size.Bytes > commonSize {
 		add("size", float64(size.Bytes)/float64(schema.UsualSize()), "the large messages", nil)
 	}
-	if size, isFixed := entry["reply_size"].(int64); isFixed {
+	if size, isFixed := entry["reply_size"].(int64); isFixed && size > commonSize {
 		add("reply_size", float64(size)/float64(schema.UsualSize()), "the large replies", nil)
 	}
-	if entry["interval"] != nil {
+	if entry["interval"] != nil && flow.Interval < commonInterval {
 		add("interval", float64(usualInterval)/float64(flow.Interval), "the high rate", usualInterval.String())
 	}
 	if entry["rate"] != nil {
 		num, den := flow.Rate.Gap()
-		add("rate", float64(usualInterval)*float64(den)/float64(num), "the high rate", "1/s")
+		if gap := float64(num) / float64(den); gap < float64(commonInterval) {
+			add("rate", float64(usualInterval)/gap, "the high rate", "1/s")
+		}
 	}
 }
 

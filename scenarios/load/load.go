@@ -154,6 +154,7 @@ func (src source) fill(s *schema.Scenario, r *schema.Report, table map[string]an
 		origin.Reloaded = kind == recordFile || strings.HasSuffix(origin.Name, ".kept.toml")
 	} else {
 		src.base.RestoreAsGiven(table)
+		src.base.RestoreEachFailure(table, options)
 	}
 	strictest := include(r, table, kind)
 	origin.Exec.Recorded = origin.Exec.Recorded || strictest != scenarioFile

@@ -20,6 +20,7 @@ const (
 	probeBytes       = 32
 	shortestProbeGap = time.Second
 	spreadTime       = 3 * time.Second // for the news of a failure to reach all nodes, without loss or latency
+	notableLoss      = 0.2             // of a route
 	falseAlarmRisk   = 1e-3            // that random loss breaks the limit in some run
 )
 
@@ -66,8 +67,12 @@ func (f *Failover) Plan(m *scenarios.Mesh) error {
 	}
 	worst := f.surveyFailures(m, whole)
 	if worst.lossiest.loss > maxLoss {
-		return fmt.Errorf("is too lossy to time a failover: before or after a failure, the route %s loses %s; allowed: %s",
-			worst.lossiest.ends(m), percent(worst.lossiest.loss), percent(maxLoss))
+		return fmt.Errorf("is too lossy to time a failover: before or after a failure, the route %s loses %s; allowed: %s; "+
+			"meshsim topology ranks the failures with --rank", worst.lossiest.ends(m), percent(worst.lossiest.loss), percent(maxLoss))
+	}
+	if worst.lossiest.loss > notableLoss {
+		const note = "before or after a failure, the route %s loses %s; this test limits outages, and doesn't check loss"
+		f.Notes = append(f.Notes, fmt.Sprintf(note, worst.lossiest.ends(m), percent(worst.lossiest.loss)))
 	}
 	f.Hops = whole.longest.hops
 	f.DetourHops = worst.longest.hops

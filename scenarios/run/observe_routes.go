@@ -112,6 +112,6 @@ func (r *execution) evaluate(step func(clock.Time), t clock.Time) {
 
 // summarizeRoutes follows routes only where each message has one, and the nodes can still be asked.
 func (r *execution) summarizeRoutes() world.RouteSummary {
-	hasEnded := r.Programs != nil || assemble.HasHosts(r.Scenario)
+	hasEnded := r.Programs != nil && r.userCode.ChangesRoutes || assemble.HasHosts(r.Scenario)
 	return r.observer.routes().Summary(!hasEnded && strategy.Of(r.Scenario.Routing.Strategy).SinglePath)
 }

@@ -2,7 +2,9 @@ package schema
 
 import (
 	"errors"
+	"reflect"
 	"slices"
+	"strings"
 )
 
 // FailureFault is the name of the fault that [each_failure] adds to each of its runs.
@@ -48,4 +50,16 @@ func (s *Scenario) WithFailure(kind FaultKind) *Scenario {
 		one.origin.Linted = &Linted{}
 	}
 	return &one
+}
+
+// RestoreEachFailure changes the fault in a scenario's own table back to [each_failure], if options override one of its keys.
+func (s *Scenario) RestoreEachFailure(root map[string]any, options []Option) {
+	overrides := func(set string) bool { return strings.HasPrefix(strings.TrimSpace(set), "each_failure") }
+	faults, _ := asList(root["fault"])
+	last := len(faults) - 1
+	hasFault := last >= 0 && last == len(s.Faults)-1 && s.Faults[last].Name == FailureFault
+	if s.origin.EachFailure != nil && hasFault && slices.ContainsFunc(NewOverrides(options).set, overrides) {
+		root["fault"] = faults[:last]
+		root["each_failure"] = ParseTOMLValue(FormatValue(reflect.ValueOf(*s.origin.EachFailure)))
+	}
 }

@@ -25,8 +25,11 @@ func (f *Field) holdsTables() bool {
 	return f.shape == plainTable || f.shape == optionalTable || f.shape == tableList
 }
 
-// isProminent reports whether the term is no detail of a list's entry or of an inner table.
-func (t term) isProminent() bool { return !t.inEntry && !strings.Contains(t.table, ".") }
+// isProminent reports whether the term is no detail of a list's entry or of an inner table, and says more than where a
+// failure occurs.
+func (t term) isProminent() bool {
+	return !t.inEntry && !strings.Contains(t.table, ".") && t.table != "each_failure"
+}
 
 // rank puts tables first, then the keys of single tables, then those of lists.
 func (t term) rank() (rank int) {

@@ -22,6 +22,16 @@ func checkEachFailure(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *s
 	if schema.HasRandom(table.Nodes) {
 		r.Add("each_failure.nodes", table.Nodes, "can't be random; omit it to test all nodes")
 	}
+	if table.Nodes != nil && len(table.Nodes) == 0 {
+		r.Add("each_failure.nodes", table.Nodes, `is empty; to test only links, omit it and set links = "*"`)
+	}
+	if dependsOnRandomAdversaries(s, table.Nodes) {
+		r.Add("each_failure.nodes", table.Nodes, "would differ between seeds, because adversaries are drawn at random; name the nodes")
+	}
+	if learning := 2 * s.Routing.Hello; s.Routing.Learns() && table.At < learning && learning < s.Duration {
+		r.Add("each_failure.at", table.At, "is before nodes have learnt their routes, so no failover would be tested; allowed: at least %s",
+			schema.FormatDuration(learning))
+	}
 	m.CheckNodes(r, "each_failure.nodes", table.Nodes)
 	links, isInverted := schema.Excepted(table.Links)
 	if !isInverted {
@@ -37,6 +47,11 @@ func checkEachFailure(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *s
 		return nil
 	}
 	return s.WithFailure(failures[0].Fault)
+}
+
+func dependsOnRandomAdversaries(s *schema.Scenario, nodes schema.NodeList) bool {
+	namesRoles := slices.Contains(nodes, schema.Honest) || slices.Contains(nodes, schema.Adversaries)
+	return namesRoles && slices.ContainsFunc(s.Adversaries, func(a schema.Adversary) bool { return schema.HasRandom(a.Nodes.Names()) })
 }
 
 // SeveralFailuresError refuses to make one run of a scenario that stands for several.
@@ -62,5 +77,7 @@ func OneRun(s *schema.Scenario) (*schema.Scenario, error) {
 	if len(failures) > 1 {
 		return nil, SeveralFailuresError{failures}
 	}
-	return s.WithFailure(failures[0].Fault), nil
+	one := s.WithFailure(failures[0].Fault)
+	one.Origin().EachFailure = s.EachFailure
+	return one, nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 
+	"meshsim/scenarios/schema"
 	"meshsim/verdict/outage"
 )
 
@@ -220,7 +221,7 @@ func outageNote(r *outage.Reading, verdict, uncounted string) string {
 		}
 		switch cut := r.Longest.Cut; {
 		case cut != nil && verdict == Failed:
-			parts = append(parts, cut.String(), cut.Advice())
+			parts = append(parts, cut.String(), cut.Advice(r.Longest.After.Fault == schema.FailureFault))
 		case cut != nil:
 			parts = append(parts, cut.String())
 		case verdict == Failed && r.Longest.Drop.Reason != "":

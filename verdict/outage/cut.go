@@ -31,11 +31,14 @@ func (c *Cut) String() string {
 	return fmt.Sprintf("no path joined them for %v of that time", Round(c.Length))
 }
 
-// Advice says how to avoid or accept the cut.
-func (c *Cut) Advice() string {
+// Advice says how to avoid or accept the cut. isSingleFailure means that [each_failure] may have caused it.
+func (c *Cut) Advice(isSingleFailure bool) string {
 	remedy := "add a link"
 	if c.LostEnd != "" {
 		remedy = "give that traffic a second end"
+	}
+	if isSingleFailure { // allow_warnings would excuse all other single points of failure too
+		return remedy + `, or omit this failure with { all_but = […] } in each_failure.links or each_failure.nodes`
 	}
 	return fmt.Sprintf("%s, check only another flow, or add %q to allow_warnings if that is intended", remedy, CutOff)
 }

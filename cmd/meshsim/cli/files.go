@@ -164,3 +164,12 @@ func someScenarios(cmd *cobra.Command, args []string) error {
 func completeSeveral(cmd *cobra.Command, _ []string, start string) ([]string, cobra.ShellCompDirective) {
 	return completeScenarios(cmd, nil, start)
 }
+
+// folderOfArgument returns the folder in which a file, a folder or a pattern selects its scenarios.
+func folderOfArgument(argument string) string {
+	if info, err := os.Stat(argument); err == nil && info.IsDir() {
+		return argument
+	}
+	folder, _ := doublestar.SplitPattern(filepath.ToSlash(argument))
+	return folder
+}

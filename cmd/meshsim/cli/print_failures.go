@@ -175,7 +175,7 @@ func (p *printer) damage(q *failureRuns, named int) {
 	}
 	if len(cuts) > 0 {
 		p.Row("cut off", "nodes have no path after %s", listFailures(cuts, named, size))
-	} else if len(q.failures) > 0 {
+	} else if q.missing == 0 {
 		p.Row("cut off", "no failure leaves a node without a path")
 	}
 	broken := q.where(func(r sweep.FailureRun) bool { return r.Result.FinalRoutes.Broken > 0 })
@@ -203,8 +203,8 @@ func damageOf(r sweep.FailureRun) string {
 // outagesOf prints the longest outages between nodes that still had a path.
 func (p *printer) outagesOf(q *failureRuns, count int) {
 	longest := slices.DeleteFunc(slices.Clone(q.finished), func(r sweep.FailureRun) bool {
-		least, _ := r.Outage()
-		return least == 0
+		least, most := r.Outage()
+		return least == 0 && most == 0
 	})
 	slices.SortStableFunc(longest, func(b, a sweep.FailureRun) int { return sweep.CompareOutages(a, b) })
 	seen := map[string]bool{}
@@ -214,15 +214,23 @@ func (p *printer) outagesOf(q *failureRuns, count int) {
 			continue
 		}
 		seen[r.Failure.Override] = true
-		lines = append(lines, describeOutage(r)+" if "+failureClause(r))
+		lines = append(lines, describeBounds(r)+" if "+failureClause(r))
 	}
 	p.Rows("outages", lines...)
 }
 
-// describeOutage returns the bounds on a run's longest outage, or "" if it had none.
+// describeOutage is describeBounds, unless an outage never ends.
 func describeOutage(r sweep.FailureRun) string {
+	if r.HasEndlessOutage() {
+		return "never ends"
+	}
+	return describeBounds(r)
+}
+
+// describeBounds returns the bounds on a run's longest outage while a path existed, or "" if it had none.
+func describeBounds(r sweep.FailureRun) string {
 	switch least, most := r.Outage(); {
-	case least == 0:
+	case least == 0 && most == 0:
 		return ""
 	case most == 0:
 		return fmt.Sprintf("at least %v", outage.Round(least))

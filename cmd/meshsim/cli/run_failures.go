@@ -100,6 +100,7 @@ func (a *app) runFailures(
 	q.collect(runs)
 	for _, r := range q.finished {
 		r.Result.Reproduce = a.failureCommand("run", q, r)
+		a.noteStuck(r.Result)
 	}
 	if worst := q.worst(); worst != nil && worst.Result.Verdict == scenarios.Failed && !f.noFile {
 		q.left, err = a.failureFiles.save(worst.Scenario, worst.Result, f.out, one.file)

@@ -37,6 +37,7 @@ type failureDocument struct {
 	NeededHops   int           `json:"needed_hops,omitempty"`
 	Outage       time.Duration `json:"outage_ns"`
 	MaxOutage    time.Duration `json:"max_outage_ns,omitempty"`
+	NeverEnds    bool          `json:"outage_never_ends,omitempty"`
 	Reproduce    string        `json:"reproduce"`
 }
 
@@ -62,7 +63,7 @@ func newFailuresDocument(q *failureRuns, status int) failuresDocument {
 		one := failureDocument{
 			Failure: r.Failure.Name, Kind: "node", Seed: r.Result.Seed, Verdict: r.Result.Verdict, Digest: r.Result.Digest,
 			Unmet: r.Unmet(), CutOff: routes.CutOff, BrokenRoutes: routes.Broken + routes.TooLong, NeededHops: routes.NeededHops,
-			Reproduce: r.Result.Reproduce,
+			NeverEnds: r.HasEndlessOutage(), Reproduce: r.Result.Reproduce,
 		}
 		if r.Failure.IsLink() {
 			one.Kind = "link"

@@ -255,3 +255,36 @@ func isConnected(nodes int, links map[string][2]int, withoutLink string, without
 	}
 	return len(reached) == nodes
 }
+
+func TestEachFailureRefusesATestThatProvesLess(t *testing.T) {
+	scenario(t, "kite.toml", kite+`adversary = [{ nodes = { random = 1 }, behaviour = "blackhole", at = "13s" }]`)
+	for set, cause := range map[string]string{
+		"each_failure.nodes=honest":               "would differ between seeds",
+		`each_failure.nodes={all_but=["honest"]}`: "would differ between seeds",
+		"each_failure.nodes=[]":                   "each_failure.nodes",
+		"each_failure.at=10ms":                    "before nodes have learnt their routes",
+	} {
+		got := meshsim("run", "kite.toml", "--set", set)
+		assert.Equal(t, exitBadInput, got.status, set)
+		assert.Contains(t, got.stderr, cause)
+	}
+}
+
+func TestACutIsNotAdvisedAway(t *testing.T) {
+	scenario(t, "kite.toml", kite)
+	got := meshsim("run", "kite.toml", "--no-file", "--no-rerun").stdout
+	assert.Contains(t, got, "omit this failure")
+	assert.NotContains(t, got, "to allow_warnings")
+	endless := failuresWhere(eachFailure(t, exitFailed, "kite.toml", "--no-rerun"), func(f failureDocument) bool { return f.NeverEnds })
+	assert.ElementsMatch(t, []string{"d", "d<->e"}, endless)
+}
+
+func TestSweepsOfFailures(t *testing.T) {
+	scenario(t, "kite.toml", kite+`each_failure.links = ["a-b", "b-c", "c-d"]`)
+	got := meshsim("sweep", "kite.toml", "--set", "each_failure.links=a-b", "--vary", "each_failure.at=5s,6s", "--runs", "1", "--out", "one")
+	assert.Equal(t, exitPassed, got.status, got.stderr)
+
+	write(t, "slow.toml", strings.Replace(kite, `dead_interval = "2s"`, `dead_interval = "7s"`, 1)+`each_failure.links = ["a-b", "b-c", "c-d"]`)
+	got = meshsim("sweep", "kite.toml", "slow.toml", "--runs", "1", "--out", "two")
+	assert.Regexp(t, `\n  slow.toml +\S+ +1 +0 of 1.*\n  kite.toml +\S+ +1 +1 of 1`, got.stdout, "one row for each file")
+}

@@ -5,7 +5,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/bmatcuk/doublestar/v4"
 	"github.com/spf13/cobra"
 
 	"meshsim/scenarios"
@@ -37,11 +36,7 @@ func (f sinceFlag) fileFor(name string) (string, error) {
 	}
 	paths := []string{name}
 	for _, argument := range f.arguments {
-		folder, _ := doublestar.SplitPattern(filepath.ToSlash(argument))
-		if info, err := os.Stat(argument); err == nil && info.IsDir() {
-			folder = argument
-		}
-		if relative, err := filepath.Rel(folder, name); err == nil {
+		if relative, err := filepath.Rel(folderOfArgument(argument), name); err == nil {
 			paths = append(paths, relative)
 		}
 	}

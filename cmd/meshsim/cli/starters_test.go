@@ -51,7 +51,7 @@ func TestFirstExamplesGiveNoWarning(t *testing.T) {
 }
 
 func TestUnknownStarter(t *testing.T) {
-	want := outcome{2, "", "meshsim: --example ../x: unknown example; allowed: trust\n"}
+	want := outcome{2, "", "meshsim: --example ../x: unknown example; allowed: trust failover\n"}
 	assert.Equal(t, want, meshsim("scenario", "new", "--example", "../x"))
 }
 
