@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/verdict/expect"
@@ -59,7 +58,7 @@ func (q *failureExplainer) outage(r expect.Read, _ clock.Time) error {
 
 // cut explains an outage that no routing could have avoided.
 func (q *failureExplainer) cut(o *outage.Outage) error {
-	for _, text := range []string{o.Cut.String(), o.Cut.Advice(o.After.Fault == schema.FailureFault)} {
+	for _, text := range []string{o.Cut.String(), o.Cut.Advice(o.After)} {
 		q.addAnswer("%s", text)
 		q.Hints.InCheck = append(q.Hints.InCheck, text)
 	}

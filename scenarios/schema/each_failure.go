@@ -5,10 +5,12 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"meshsim/verdict/outage"
 )
 
 // FailureFault is the name of the fault that [each_failure] adds to each of its runs.
-const FailureFault = "failure"
+const FailureFault = outage.FailureFault
 
 // EachFailure is the table [each_failure]. A scenario with it stands for several runs, each with one more fault.
 type EachFailure struct {
@@ -60,6 +62,12 @@ func (s *Scenario) RestoreEachFailure(root map[string]any, options []Option) {
 	hasFault := last >= 0 && last == len(s.Faults)-1 && s.Faults[last].Name == FailureFault
 	if s.origin.EachFailure != nil && hasFault && slices.ContainsFunc(NewOverrides(options).set, overrides) {
 		root["fault"] = faults[:last]
-		root["each_failure"] = ParseTOMLValue(FormatValue(reflect.ValueOf(*s.origin.EachFailure)))
+		table, given := map[string]any{}, reflect.ValueOf(*s.origin.EachFailure)
+		for _, f := range Schemas[given.Type()].Fields {
+			if value := given.Field(f.Index); f.Required || !value.IsZero() {
+				table[f.Key] = ParseTOMLValue(FormatValue(value))
+			}
+		}
+		root["each_failure"] = table
 	}
 }

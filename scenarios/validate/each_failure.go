@@ -22,7 +22,8 @@ func checkEachFailure(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *s
 	if schema.HasRandom(table.Nodes) {
 		r.Add("each_failure.nodes", table.Nodes, "can't be random; omit it to test all nodes")
 	}
-	if table.Nodes != nil && len(table.Nodes) == 0 {
+	_, isWritten := r.Src.Lines["each_failure.nodes"]
+	if _, isSet := r.Src.Set["each_failure.nodes"]; (isWritten || isSet) && len(table.Nodes) == 0 {
 		r.Add("each_failure.nodes", table.Nodes, `is empty; to test only links, omit it and set links = "*"`)
 	}
 	if dependsOnRandomAdversaries(s, table.Nodes) {

@@ -9,7 +9,6 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 
-	"meshsim/scenarios/schema"
 	"meshsim/verdict/outage"
 )
 
@@ -221,7 +220,7 @@ func outageNote(r *outage.Reading, verdict, uncounted string) string {
 		}
 		switch cut := r.Longest.Cut; {
 		case cut != nil && verdict == Failed:
-			parts = append(parts, cut.String(), cut.Advice(r.Longest.After.Fault == schema.FailureFault))
+			parts = append(parts, cut.String(), cut.Advice(r.Longest.After))
 		case cut != nil:
 			parts = append(parts, cut.String())
 		case verdict == Failed && r.Longest.Drop.Reason != "":

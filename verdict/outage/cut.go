@@ -8,6 +8,9 @@ import (
 // CutOff is the entry of allow_warnings that keeps cuts from counting as outages.
 const CutOff = "cut_off"
 
+// FailureFault is the name of the fault that [each_failure] adds to each of its runs.
+const FailureFault = "failure"
+
 // CutOffIn returns the entry of allow_warnings that does so for one expectation.
 func CutOffIn(expectation string) string { return CutOff + ":" + expectation }
 
@@ -31,13 +34,13 @@ func (c *Cut) String() string {
 	return fmt.Sprintf("no path joined them for %v of that time", Round(c.Length))
 }
 
-// Advice says how to avoid or accept the cut. isSingleFailure means that [each_failure] may have caused it.
-func (c *Cut) Advice(isSingleFailure bool) string {
+// Advice says how to avoid or accept the cut that followed a change.
+func (c *Cut) Advice(after Change) string {
 	remedy := "add a link"
 	if c.LostEnd != "" {
 		remedy = "give that traffic a second end"
 	}
-	if isSingleFailure { // allow_warnings would excuse all other single points of failure too
+	if after.Fault == FailureFault { // allow_warnings would excuse all other single points of failure too
 		return remedy + `, or omit this failure with { all_but = […] } in each_failure.links or each_failure.nodes`
 	}
 	return fmt.Sprintf("%s, check only another flow, or add %q to allow_warnings if that is intended", remedy, CutOff)
