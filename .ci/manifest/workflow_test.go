@@ -12,7 +12,6 @@ import (
 )
 
 // jobModules lists the modules that each job of our workflow builds with the Go that it installs.
-// It omits those for which a script selects another Go, as .ci/hosts does for its libraries.
 var jobModules = map[string][]string{
 	"gate":          {".", ".ci/manifest", ".ci/release/pages", "examples", "examples/hosts", "examples/raft", "host/internal/sockets/conformance"},
 	"search":        {"."},

@@ -29,7 +29,7 @@ func sampleSurface(t *testing.T, oldAndNew ...string) *surface {
 	edit := strings.NewReplacer(oldAndNew...)
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, fstest.MapFS{
-		"go.mod":       {Data: []byte("module sample\n\ngo 1.26.0\n")},
+		"go.mod":       {Data: []byte("module sample\n\ngo 1.27.0\n")},
 		"README.md":    {Data: []byte(edit.Replace(samplePage))},
 		"link/link.go": {Data: []byte(edit.Replace(sampleCode))},
 	}))

@@ -27,8 +27,11 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v7
         with:
-          go-version: "1.26.8" # .ci/speed was measured with it, and go.mod's is too old for examples/hosts
+          go-version: "1.27.5" # .ci/speed was measured with it
           cache-dependency-path: go.sum
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" # it belongs to another user
       - run: bash .ci/run
       - run: bash .ci/run fresh
@@ -99,7 +102,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        go: ["1.26.0", "1.26.x", "1.27.0", "1.27.x"] # the first and the latest release of each supported version
+        go: ["1.27.0", "1.27.x"] # the first and the latest release of each supported version
     steps:
       - uses: actions/checkout@v7
         with:

@@ -26,7 +26,7 @@ import (
 type Hosts interface {
 	// Names returns the names of the programs, sorted.
 	Names() []string
-	// Runtime returns the versions of Go and of the runtime overlay, as in "go1.26.8, overlay 1".
+	// Runtime returns the versions of Go and of the runtime overlay, as in "go1.27.5, overlay 1".
 	// It returns an error if this binary can't run hosts.
 	Runtime() (string, error)
 	// NewHost returns the host of one node for a whole run.

@@ -60,14 +60,14 @@ func TestArguments(t *testing.T) {
 }
 
 func TestGoVersions(t *testing.T) {
-	for _, v := range []string{"go1.26.0", "go1.27.3", "go1.26.8", "go1.26.8-X:nodwarf5", "go1.26.8 X:nodwarf5"} {
+	for _, v := range []string{"go1.27.0", "go1.27.5", "go1.27.5-X:nodwarf5", "go1.27.5 X:nodwarf5"} {
 		_, err := patchFor(v)
 		assert.NoError(t, err, v)
 	}
-	for _, v := range []string{"go1.25.10", "go1.99.0", "go1.2", "go1.260", "devel go1.26-abcdef"} {
+	for _, v := range []string{"go1.26.8", "go1.99.0", "go1.2", "go1.270", "devel go1.27-abcdef"} {
 		cache := filepath.Join(t.TempDir(), "cache")
 		_, err := command(commandLine{verb: "build"}, goEnv{GOVERSION: v}, cache)
-		assert.ErrorContains(t, err, "do not support "+v+", only go1.26")
+		assert.ErrorContains(t, err, "do not support "+v+", only go1.27")
 		assert.NoDirExists(t, cache)
 	}
 }

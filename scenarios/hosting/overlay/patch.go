@@ -27,7 +27,6 @@ type patch struct {
 
 // patches has an entry for each supported minor version of Go.
 var patches = map[string]patch{
-	"go1.26": patchWith(go126Edits),
 	"go1.27": patchWith(go127Edits),
 }
 
@@ -46,7 +45,7 @@ func patchWith(own []edit) patch {
 	}
 }
 
-// patchFor returns the patch for a value of GOVERSION, such as "go1.26.8 X:nodwarf5".
+// patchFor returns the patch for a value of GOVERSION, such as "go1.27.5 X:nodwarf5".
 func patchFor(goVersion string) (patch, error) {
 	release, _, _ := strings.Cut(goVersion, " ")
 	p, ok := patches[version.Lang(release)]

@@ -9,7 +9,7 @@ var runtimeSource string
 var poolsSource string
 
 // runtimeEdits make the runtime call the functions in runtime.go.txt. They fit every supported version
-// of Go; files such as go126.go have the rest.
+// of Go; files such as go127.go have the rest.
 var runtimeEdits = []edit{
 	// The goroutines of a process take turns. One that becomes runnable joins the process's
 	// run queue, and one that blocks, yields or exits passes the turn on.
