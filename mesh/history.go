@@ -3,8 +3,11 @@ package mesh
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
 	"fmt"
 	"reflect"
+	"unicode/utf8"
 
 	"meshsim/trace"
 )
@@ -35,12 +38,15 @@ func (o *Outbox) Fail(id uint64) { o.Event(trace.HistoryFail, trace.HistoryEntry
 // mustSurviveJSON panics for two kinds of value whose differences JSON erases. A wrong read of
 // such a value would pass.
 func mustSurviveJSON(value any) {
-	text, _ := json.Marshal(value) // Event reports the error
+	text, err := json.Marshal(value) // Event reports the error
 	v := reflect.Indirect(reflect.ValueOf(value))
 	if string(text) == "{}" && v.Kind() == reflect.Struct && !v.IsZero() {
 		panic(fmt.Sprintf("mesh: a history can't record a %T, because JSON omits its fields; export them", value))
 	}
-	if bytes.Contains(bytes.ReplaceAll(text, []byte(`\\`), nil), []byte(`\ufffd`)) {
+	if err != nil || !bytes.ContainsRune(text, utf8.RuneError) {
+		return
+	}
+	if _, err := jsonv2.Marshal(value, json.DefaultOptionsV1(), jsontext.AllowInvalidUTF8(false)); err != nil {
 		panic("mesh: a history can't record a string that is not UTF-8; pass a []byte")
 	}
 }

@@ -23,7 +23,8 @@ func checkEachFailure(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *s
 		r.Add("each_failure.nodes", table.Nodes, "can't be random; omit it to test all nodes")
 	}
 	_, isWritten := r.Src.Lines["each_failure.nodes"]
-	if _, isSet := r.Src.Set["each_failure.nodes"]; (isWritten || isSet) && len(table.Nodes) == 0 {
+	_, isReplaced := r.Src.Set["each_failure"]
+	if _, isSet := r.Src.Set["each_failure.nodes"]; (isWritten && !isReplaced || isSet) && len(table.Nodes) == 0 {
 		r.Add("each_failure.nodes", table.Nodes, `is empty; to test only links, omit it and set links = "*"`)
 	}
 	if dependsOnRandomAdversaries(s, table.Nodes) {

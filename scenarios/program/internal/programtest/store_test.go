@@ -18,7 +18,7 @@ func storing(q *question) string {
 		if q.Incarnation == 1 {
 			writes = `{"vote":"a","gone":1,"log":[1]}`
 		}
-		return fmt.Sprintf(`{"store":%s,"events":[{"event_type":"start","payload":{"store":%q,"params":%q}}]}`, writes, q.Store, q.Params)
+		return fmt.Sprintf(`{"store":%s,"events":[{"event_type":"start","payload":{"store":%q,"params":%q}}]}`, writes, string(q.Store), q.Params)
 	case q.Type == "deliver":
 		return `{"store":{"vote":"b","gone":null}}`
 	}
