@@ -119,6 +119,9 @@ func explainerOf(path string) metricExplainer {
 // call explains route('a','b').up and similar calls.
 func (q *failureExplainer) call(r expect.Read, at clock.Time) error {
 	a, b := r.Args[0], r.Args[1]
+	if a == b && (r.Call == "route" || r.Call == "trust") { // as in a loop over all pairs
+		return nil
+	}
 	switch r.Call {
 	case "route":
 		return q.include(ExplainRoute(q.run, a, b, time.Duration(at)))

@@ -18,7 +18,7 @@ type Findings struct {
 
 // hasFix reports whether the findings have a change that the user can adopt.
 func (c *Search) hasFix(f Findings) bool {
-	return f.Undone != nil || f.Fix != nil || len(f.Trials) > 0 && f.Trials[0].IsAdvice() && !c.OnlyNamesCause(f.Trials[0])
+	return f.Fix != nil || len(f.Trials) > 0 && f.Trials[0].IsAdvice() && !c.OnlyNamesCause(f.Trials[0])
 }
 
 // isLarge reports whether runs are so costly that the search should make as few as it can.
@@ -30,32 +30,41 @@ func (c *Search) Find(undos []Repair) Findings {
 		return found
 	}
 	c.Recorded = nil
-	found := c.find(undos)
-	if found.Undone == nil {
-		found = c.choose(found)
-	}
-	if !c.isLarge() && c.mayUndo() && !c.hasFix(found) {
-		namesCause := len(found.Trials) > 0 && found.Trials[0].IsAdvice()
-		if undone := c.undoUnusual(); undone != nil && !(namesCause && undone.lightensTraffic()) {
-			found.Undone = undone
+	passed := slices.DeleteFunc(c.confirm(undos...), c.disablesSubject)
+	if len(passed) == 0 {
+		if drained := c.drain(); drained != nil {
+			return c.choose(Findings{Trials: drained})
 		}
 	}
+	found := c.findWithUndoing(passed)
 	c.Cut = c.Cut || c.stopped() // an interrupted run looks like a repair that doesn't help
 	return found
 }
 
-func (c *Search) find(undos []Repair) Findings {
-	undone := slices.DeleteFunc(c.confirm(undos...), c.disablesSubject)
-	if len(undone) == 0 {
-		if drained := c.drain(); drained != nil {
-			return Findings{Trials: drained}
+// findWithUndoing undoes what is unusual before the other stages, or after them. undone are the undos that pass.
+func (c *Search) findWithUndoing(undone []Trial) Findings {
+	var unusual *Undone
+	isFirst := len(undone) == 0 && c.undoesFirst()
+	if isFirst {
+		if unusual = c.undoUnusual(); unusual != nil && !unusual.improvesNetwork {
+			return Findings{Undone: unusual}
 		}
 	}
-	if len(undone) == 0 && c.undoesFirst() {
-		if found := c.undoUnusual(); found != nil {
-			return Findings{Undone: found}
-		}
+	found := c.choose(c.find(undone))
+	if c.hasFix(found) || !c.mayUndo() {
+		return found
 	}
+	if !c.isLarge() {
+		unusual = c.undoUnusual()
+	}
+	namesCause := len(found.Trials) > 0 && found.Trials[0].IsAdvice()
+	if unusual != nil && !(namesCause && unusual.lightensTraffic()) {
+		found.Undone = unusual
+	}
+	return found
+}
+
+func (c *Search) find(undone []Trial) Findings {
 	found := c.findTrigger(undone)
 	if found.Trials == nil || found.Fix != nil {
 		return found

@@ -2,7 +2,6 @@ package fixes
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -34,7 +33,10 @@ type Undone struct {
 	Outcome
 	Evidence Evidence
 	IsSince  bool // the reference is an earlier copy
+	IsCut    bool // the budget has ended the search, so fewer suspects may do
 	IsLuck   bool // other seeds fail without the suspects too; only with IsSince
+
+	improvesNetwork bool // a protocol's setting that copes with the network would be better advice
 }
 
 // undoing is the state of a search for the fewest undoings.
@@ -42,6 +44,7 @@ type undoing struct {
 	*Search
 	list   *suspects.List
 	budget Budget
+	isCut  bool
 	known  map[string]*Undone
 }
 
@@ -56,27 +59,45 @@ func (c *Search) UndoSince(old *schema.Scenario) (*Undone, error) {
 		return nil, err
 	}
 	u := c.newUndoing(list, sinceBudget)
-	// Suspects at the end are dropped first. A changed question is the answer only if nothing else is.
+	// Suspects at the end are dropped first.
 	all := slices.SortedStableFunc(slices.Values(list.All), func(a, b *suspects.Suspect) int { return cmp.Compare(a.Kind, b.Kind) })
-	changes := slices.DeleteFunc(slices.Clone(all), func(s *suspects.Suspect) bool { return s.Kind == suspects.Question })
-	for _, candidates := range [][]*suspects.Suspect{changes, all} {
-		if found := u.try(candidates); found.passes() {
-			found = u.fewest(found)
-			found.IsSince = true
-			found.IsLuck = c.Target.Kind != "" && !c.holdsOnOtherSeeds(found)
-			return found, nil
+	// A whole map is the answer only if its links are not, and a changed question only if nothing else is.
+	for _, omitted := range [][]suspects.Kind{{suspects.WholeMap, suspects.Question}, {suspects.Question}, {suspects.WholeMap}, nil} {
+		found := u.try(slices.DeleteFunc(slices.Clone(all), func(s *suspects.Suspect) bool { return slices.Contains(omitted, s.Kind) }))
+		if !found.passes() {
+			continue
 		}
+		found = u.orSingle(u.fewest(found))
+		found.IsSince, found.IsCut = true, u.isCut
+		keepsTarget := c.Target.Kind != "" && !slices.ContainsFunc(found.Suspects, isQuestion)
+		found.IsLuck = keepsTarget && !c.holdsOnOtherSeeds(found)
+		return found, nil
 	}
 	switch {
 	case c.stopped():
 		return nil, run.ErrInterrupted
 	case len(all) == 0:
-		return nil, errors.New("it describes the same run")
+		return nil, fmt.Errorf("it has no differences in its keys and files; the seed (%d) and code are not compared", c.Scenario.Seed)
 	}
 	if _, err := list.Undo(all); err != nil {
 		return nil, fmt.Errorf("its differences can't be undone: %w", err)
 	}
+	if assemble.HasPrograms(c.Scenario) || assemble.HasHosts(c.Scenario) {
+		return nil, fmt.Errorf("it does not pass with seed %d and the present code either", c.Scenario.Seed)
+	}
 	return nil, fmt.Errorf("it does not pass with seed %d either", c.Scenario.Seed)
+}
+
+func isQuestion(s *suspects.Suspect) bool { return s.Kind == suspects.Question }
+
+// orSingle prefers one suspect that is enough. Halving can't drop those that are valid only together, as after a rename.
+func (u *undoing) orSingle(best *Undone) *Undone {
+	for one := range slices.Chunk(best.Suspects, 1) {
+		if alone := u.try(one); alone.passes() {
+			return alone
+		}
+	}
+	return best
 }
 
 // undoesFirst reports whether the search begins with undoUnusual. A small scenario can afford every stage anyway.
@@ -90,15 +111,15 @@ func (c *Search) mayUndo() bool {
 // undoUnusual returns the unusual entries that break the run, or nil. It keeps each group of undoings that mends
 // a check and breaks none. If that isn't enough, it adds all that did no harm.
 func (c *Search) undoUnusual() *Undone {
-	isSetting, isPrecaution := c.ownSettings()
-	list, err := suspects.Unusual(c.Written, func(key string) bool { return isSetting[key] })
+	roles := c.ownSettings()
+	list, err := suspects.Unusual(c.Written, func(key string) bool { return roles[key] != noSuspect })
 	if err != nil {
 		return nil
 	}
 	u := c.newUndoing(list, Budget{min(undoBudget.Runs, c.Budget.Runs), undoBudget.Events})
 	best := &Undone{Outcome: c.Original}
 	var harmless []*suspects.Suspect
-	for groups := u.groups(isPrecaution); len(groups) > 0 && !best.passes(); {
+	for groups := u.groups(roles); len(groups) > 0 && !best.passes(); {
 		group := groups[0]
 		groups = groups[1:]
 		switch next := u.try(slices.Concat(best.Suspects, group)); {
@@ -108,7 +129,7 @@ func (c *Search) undoUnusual() *Undone {
 		case best.isAsGoodAs(next):
 			harmless = append(harmless, group...)
 		default:
-			best = next
+			best = u.fewest(next) // the others may spoil a check that has yet to pass
 		}
 	}
 	if !best.passes() {
@@ -121,27 +142,46 @@ func (c *Search) undoUnusual() *Undone {
 	if !c.holdsUp(best) {
 		return nil
 	}
+	best.IsCut = u.isCut
+	best.improvesNetwork = slices.ContainsFunc(best.Suspects, func(s *suspects.Suspect) bool { return roles[s.Name] == ofNetwork })
 	return best
 }
 
-// ownSettings returns the keys that the user has set and may undo. Some are precautions, such as a longer queue, which
-// the mesh often needs.
-func (c *Search) ownSettings() (isSetting, isPrecaution map[string]bool) {
-	isSetting, isPrecaution = map[string]bool{}, map[string]bool{}
+// role says how likely a setting is the mistake.
+type role int
+
+const (
+	noSuspect  role = iota
+	choice          // of a protocol, or an exception for one link
+	precaution      // such as a longer queue, which the mesh often needs
+	ofNetwork       // it describes all links or nodes, which may well be that bad
+)
+
+// ownSettings returns the keys that the user has set and may undo.
+func (c *Search) ownSettings() map[string]role {
+	roles := map[string]role{}
 	for _, k := range Settings(c.Scenario) {
 		mayDodgeTest := startTimes.has(k.Key) && len(c.Scenario.Faults)+len(c.Scenario.Adversaries) > 0
 		if k.IsDefault() || isCoordinate(k.Key) || mayDodgeTest {
 			continue
 		}
-		if place := locate(c.Scenario, k.Key); place.link != "" && !suspects.HasInlineMap(c.Scenario) {
-			isSetting[k.Key] = !slices.Contains([]string{"from", "to", "between"}, place.field)
+		place := locate(c.Scenario, k.Key)
+		if place.link != "" && !suspects.HasInlineMap(c.Scenario) && !slices.Contains([]string{"from", "to", "between"}, place.field) {
+			roles[k.Key] = choice
 		}
 		for _, reset := range unset(c.Scenario, k.Key) {
-			isSetting[k.Key] = c.isRealistic(reset)
-			isPrecaution[k.Key] = c.isPrecaution(reset[0])
+			switch {
+			case !c.isRealistic(reset):
+			case c.isPrecaution(reset[0]):
+				roles[k.Key] = precaution
+			case isUnder(k.Key, "link", "radio") && k.Key != "link."+mtuKey && !c.isDeployable(reset): // operators choose an mtu
+				roles[k.Key] = ofNetwork
+			default:
+				roles[k.Key] = choice
+			}
 		}
 	}
-	return isSetting, isPrecaution
+	return roles
 }
 
 // isPrecaution reports whether the user's value differs from its default in the direction that a fix would take.
@@ -155,7 +195,7 @@ func (c *Search) isPrecaution(reset Change) bool {
 
 // groups orders the suspects from the most likely on. Those of a group are tried together.
 // Better links and less traffic come last, since they hide many wrong settings.
-func (u *undoing) groups(isPrecaution map[string]bool) (groups [][]*suspects.Suspect) {
+func (u *undoing) groups(roles map[string]role) (groups [][]*suspects.Suspect) {
 	left := slices.SortedStableFunc(slices.Values(u.list.All), func(a, b *suspects.Suspect) int { return cmp.Compare(b.Surprise, a.Surprise) })
 	take := func(most int, matches func(*suspects.Suspect) bool) (taken []*suspects.Suspect) {
 		left = slices.DeleteFunc(left, func(s *suspects.Suspect) bool {
@@ -172,10 +212,11 @@ func (u *undoing) groups(isPrecaution map[string]bool) (groups [][]*suspects.Sus
 	all := len(left)
 	alone(take(all, func(s *suspects.Suspect) bool { return s.Surprise == suspects.Certain }))
 	together(take(all, func(s *suspects.Suspect) bool {
-		return s.Surprise == 0 && (s.Reference != "" || !isPrecaution[s.Name])
+		return s.Surprise == 0 && (s.Reference != "" || roles[s.Name] == choice)
 	}))
 	alone(take(maxExtremeLinks, func(s *suspects.Suspect) bool { return s.Kind == suspects.Link && s.Surprise > extremeSurprise }))
-	alone(take(all, func(s *suspects.Suspect) bool { return s.Surprise == 0 }))
+	alone(take(all, func(s *suspects.Suspect) bool { return roles[s.Name] == precaution }))
+	alone(take(all, func(s *suspects.Suspect) bool { return roles[s.Name] == ofNetwork }))
 	alone(take(all, func(s *suspects.Suspect) bool { return s.Kind != suspects.Link && s.Surprise > 10*extremeSurprise }))
 	together(take(all, func(s *suspects.Suspect) bool { return s.Kind == suspects.Link }))
 	alone(left)
@@ -196,7 +237,11 @@ func (u *undoing) try(chosen []*suspects.Suspect) *Undone {
 
 func (u *undoing) runWithout(chosen []*suspects.Suspect) *Undone {
 	found := &Undone{Suspects: chosen}
-	if len(chosen) == 0 || u.stopped() || u.budget.Runs <= 0 || u.budget.Events <= 0 {
+	if len(chosen) == 0 {
+		return found
+	}
+	if u.stopped() || u.budget.Runs <= 0 || u.budget.Events <= 0 {
+		u.isCut = true
 		return found
 	}
 	var err error
@@ -229,13 +274,13 @@ func (d *Undone) isAsGoodAs(other *Undone) bool {
 	return d.IsComplete && !slices.ContainsFunc(d.NotPassed, func(name string) bool { return !slices.Contains(other.NotPassed, name) })
 }
 
-// fewest drops the undoings that a pass doesn't need, by halves, then by quarters, and so on.
+// fewest drops the undoings that no passed check needs, by halves, then by quarters, and so on.
 func (u *undoing) fewest(best *Undone) *Undone {
 	for size := len(best.Suspects); size > 1; size = min(size, len(best.Suspects)) {
 		size = (size + 1) / 2
 		for _, part := range slices.Backward(slices.Collect(slices.Chunk(best.Suspects, size))) {
 			rest := slices.DeleteFunc(slices.Clone(best.Suspects), func(s *suspects.Suspect) bool { return slices.Contains(part, s) })
-			if fewer := u.try(rest); fewer.passes() {
+			if fewer := u.try(rest); fewer.isAsGoodAs(best) {
 				best = fewer
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -33,13 +34,12 @@ func Since(s, old *schema.Scenario) (*List, error) {
 	if err != nil {
 		return nil, err
 	}
-	if l.compareMaps(old, oldFiles) { // its keys are a part of the map
-		for _, table := range []map[string]any{now, was} {
-			delete(table, "topology")
-		}
-	}
 	l.compareTables(nil, now, was)
-	return l, l.compareFiles(oldFiles)
+	if err := l.compareFiles(oldFiles); err != nil {
+		return nil, err
+	}
+	l.compareMaps(old)
+	return l, nil
 }
 
 func filesOf(s *schema.Scenario) (map[string][]byte, error) {
@@ -58,14 +58,13 @@ func embed(table map[string]any, name string, data []byte) {
 	path{"files", name}.set(table, schema.Pack(data))
 }
 
-// compareFiles adds a suspect for each changed file other than a map whose links were compared.
+// compareFiles adds a suspect for each changed file.
 // An undone key may name a file that only the earlier copy has, so it embeds those.
 func (l *List) compareFiles(old map[string][]byte) error {
 	files, err := filesOf(l.scenario)
 	if err != nil {
 		return err
 	}
-	mapFile, _ := l.scenario.Topology.Kind.(schema.LinkFile)
 	for _, name := range slices.Sorted(maps.Keys(old)) {
 		restore := func(table map[string]any) { embed(table, name, old[name]) }
 		switch now, exists := files[name]; {
@@ -78,7 +77,6 @@ func (l *List) compareFiles(old map[string][]byte) error {
 					}
 				}
 			}
-		case name == mapFile.Path && l.restoreMap != nil:
 		case !bytes.Equal(now, old[name]):
 			l.All = append(l.All, &Suspect{Kind: File, Name: name, File: name, editKeys: restore})
 		}
@@ -87,9 +85,7 @@ func (l *List) compareFiles(old map[string][]byte) error {
 }
 
 func (l *List) compareTables(p path, now, was map[string]any) {
-	keys := slices.Concat(slices.Collect(maps.Keys(now)), slices.Collect(maps.Keys(was)))
-	slices.Sort(keys)
-	for _, key := range slices.Compact(keys) {
+	for _, key := range keysOfBoth(now, was) {
 		l.compareValues(p.to(key), now[key], was[key])
 	}
 }
@@ -112,25 +108,31 @@ func (l *List) compareValues(p path, now, was any) {
 	}
 }
 
-// identityKeys tell the entries of a list apart.
-var identityKeys = []string{"id", "name", "between", "kind", "behaviour"}
+// identityKeys tell the entries of a list apart. A name doesn't, since an unnamed entry gets one from its position.
+var identityKeys = []string{"id", "between", "kind", "behaviour"}
 
-// compareEntries pairs equal entries first, and then those with the same identity, so that their order doesn't matter.
+// compareEntries pairs the entries with the same identity, the most similar first, so that their order doesn't matter.
 func (l *List) compareEntries(p path, now, was []map[string]any) {
 	hasSameIdentity := func(a, b map[string]any) bool {
 		keys := identityKeys
 		if p[0] == "links" {
 			keys = []string{"between", "from", "to"}
 		}
-		return !slices.ContainsFunc(keys, func(key string) bool { return !reflect.DeepEqual(a[key], b[key]) })
+		isRelated := a["name"] == b["name"] || 2*differingKeys(a, b) <= len(keysOfBoth(a, b))
+		return isRelated && !slices.ContainsFunc(keys, func(key string) bool { return !reflect.DeepEqual(a[key], b[key]) })
 	}
-	isEqual := func(a, b map[string]any) bool { return reflect.DeepEqual(a, b) }
+	const maxDifferences = 32 // more than an entry has keys
 	partners := make([]map[string]any, len(now))
 	was = slices.Clone(was)
-	for _, matches := range []func(a, b map[string]any) bool{isEqual, hasSameIdentity} {
+	for allowed := 0; allowed <= maxDifferences && len(was) > 0; allowed++ {
 		for i, entry := range now {
-			j := slices.IndexFunc(was, func(old map[string]any) bool { return partners[i] == nil && matches(entry, old) })
-			if j >= 0 {
+			if partners[i] != nil {
+				continue
+			}
+			matches := func(old map[string]any) bool {
+				return hasSameIdentity(entry, old) && differingKeys(entry, old) <= allowed
+			}
+			if j := slices.IndexFunc(was, matches); j >= 0 {
 				partners[i] = was[j]
 				was = slices.Delete(was, j, j+1)
 			}
@@ -150,32 +152,52 @@ func (l *List) compareEntries(p path, now, was []map[string]any) {
 	}
 }
 
-// compareMaps adds the links that differ. It reports false unless both scenarios read wired links from a file.
-func (l *List) compareMaps(old *schema.Scenario, oldFiles map[string][]byte) bool {
-	withSameDefaults := *old
-	withSameDefaults.Link = l.scenario.Link
-	now, was := mapOf(l.scenario), mapOf(&withSameDefaults)
-	if now == nil || was == nil {
-		return false
+// differingKeys doesn't count the name.
+func differingKeys(a, b map[string]any) (count int) {
+	for _, key := range keysOfBoth(a, b) {
+		if key != "name" && !reflect.DeepEqual(a[key], b[key]) {
+			count++
+		}
 	}
-	before := len(l.All)
+	return count
+}
+
+func keysOfBoth(a, b map[string]any) []string {
+	keys := slices.Concat(schema.SortedKeys(a), schema.SortedKeys(b))
+	slices.Sort(keys)
+	return slices.Compact(keys)
+}
+
+// compareMaps adds the links that differ, if both scenarios read wired links from a file, and in the same way.
+func (l *List) compareMaps(old *schema.Scenario) {
+	mapFile, _ := l.scenario.Topology.Kind.(schema.LinkFile)
+	whole := slices.IndexFunc(l.All, func(s *Suspect) bool { return s.Name == "topology.path" || s.Kind == File && s.Name == mapFile.Path })
+	readsDifferently := slices.ContainsFunc(l.All, func(s *Suspect) bool { return s.Name == "topology.assume" || s.Name == "assume" })
+	if whole < 0 || readsDifferently {
+		return
+	}
+	now, was := mapOf(l.scenario), mapOf(withLinkDefaults(old, l.scenario))
+	if now == nil || was == nil {
+		return
+	}
+	l.All[whole].Kind = WholeMap
 	for _, pair := range pairsOf(now, was) {
 		l.compareLink(pair, now, was)
 	}
-	if len(l.All) == before {
-		return false
-	}
-	oldTable, _ := tableOf(old) // Since has read it
-	l.restoreMap = func(table map[string]any) {
-		path{"topology"}.set(table, oldTable["topology"])
-		kind := old.Topology.Kind.(schema.LinkFile)
-		for _, name := range []string{kind.Path, kind.Sites} {
-			if name != "" {
-				embed(table, name, oldFiles[name])
-			}
+}
+
+// withLinkDefaults gives an earlier copy the table [link] of s, whose differences are suspects of their own.
+// The copy also gets the files that s embeds for that table, since it must not look for them on the disk.
+func withLinkDefaults(old, s *schema.Scenario) *schema.Scenario {
+	mixed := *old
+	mixed.Link, mixed.Files = s.Link, map[string]string{}
+	maps.Copy(mixed.Files, old.Files)
+	for _, ref := range topology.FileReferences(s) {
+		if packed, isEmbedded := s.Files[ref.Name]; isEmbedded && strings.HasPrefix(ref.Key, "link.") {
+			mixed.Files[ref.Name] = packed
 		}
 	}
-	return true
+	return &mixed
 }
 
 // compareLink adds a suspect for a link that has other directions, or else one for each value that differs.

@@ -21,6 +21,7 @@ const (
 	Setting     Kind = iota // a key, or a whole entry of a list
 	Link                    // a link of the map, or one of its values
 	File                    // the content of a file that the scenario names
+	WholeMap                // the file of a map whose links are suspects too
 	Disturbance             // a fault, an adversary or an action
 	Question                // an expectation or the duration; undoing it changes what is asked
 )
@@ -59,29 +60,21 @@ type List struct {
 	All []*Suspect
 
 	scenario *schema.Scenario
-
-	// restoreMap undoes all suspects of the map at once, and exactly. It is nil without an earlier map.
-	restoreMap func(table map[string]any)
 }
 
 // Undo returns the scenario without some of its differences. Such a mixture may be invalid.
 func (l *List) Undo(chosen []*Suspect) (*schema.Scenario, error) {
 	isOfMap := func(s *Suspect) bool { return s.editLinks != nil }
-	keepsOfMap := func(s *Suspect) bool { return isOfMap(s) && !slices.Contains(chosen, s) }
-	editsMap := slices.ContainsFunc(chosen, isOfMap)
-	restoresMap := editsMap && l.restoreMap != nil && !slices.ContainsFunc(l.All, keepsOfMap)
+	restoresMap := slices.ContainsFunc(chosen, func(s *Suspect) bool { return s.Kind == WholeMap })
 	undone, err := load.With(l.scenario, schema.WithEdit(func(table map[string]any) {
 		for _, s := range chosen {
 			if s.editKeys != nil {
 				s.editKeys(table)
 			}
 		}
-		if restoresMap {
-			l.restoreMap(table)
-		}
 		settle(table)
 	}))
-	if err != nil || !editsMap || restoresMap {
+	if err != nil || restoresMap || !slices.ContainsFunc(chosen, isOfMap) {
 		return undone, err
 	}
 	links, err := networkOf(undone)

@@ -111,6 +111,8 @@ func (l *List) addKey(p path, now, reference any) *Suspect {
 	s.File, s.Line = l.scenario.NewReport().Place(s.Name)
 	if now != nil {
 		s.Now = schema.FormatRaw(now)
+	} else if s.Line == 1 { // the place of any key that the file lacks
+		s.Line = 0
 	}
 	if reference != nil {
 		s.Reference = schema.FormatRaw(reference)
@@ -120,6 +122,9 @@ func (l *List) addKey(p path, now, reference any) *Suspect {
 }
 
 func kindOf(p path) Kind {
+	if len(p) == 3 && p[2] == "name" { // expectations refer to an entry by it
+		return Question
+	}
 	switch p[0] {
 	case "expect", "duration", "allow_warnings", "history":
 		return Question

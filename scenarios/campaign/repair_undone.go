@@ -8,6 +8,7 @@ import (
 	"meshsim/explain/fixes"
 	"meshsim/explain/suspects"
 	"meshsim/internal/text/human"
+	"meshsim/scenarios/schema"
 )
 
 // repairOf describes the undoings that make every check pass.
@@ -23,12 +24,12 @@ func repairOf(c *fixes.Search, found *fixes.Undone) *Repair {
 		if s.Kind == suspects.Setting && s.Doubt == "" && !found.IsSince {
 			r.details = append(r.details, withPlace(s, settingDetail(c.Scenario, found.Scenario, changes[i])))
 		} else {
-			r.details = append(r.details, withPlace(s, undoDetail(s, found.IsSince)))
+			r.details = append(r.details, withPlace(s, undoDetail(withDefaults(s, c.Scenario, found.Scenario), found.IsSince)))
 		}
 	}
 	// A usual value only shows that the entry matters, and --set can't edit a file.
 	lacksFlags := func(s *suspects.Suspect) bool {
-		return s.Doubt != "" || s.Kind == suspects.Link || s.Kind == suspects.File
+		return s.Doubt != "" || s.Kind == suspects.Link || isOfFile(s)
 	}
 	if !slices.ContainsFunc(found.Suspects, lacksFlags) {
 		r.Set = changes.Overrides(c.Written)
@@ -37,7 +38,28 @@ func repairOf(c *fixes.Search, found *fixes.Undone) *Repair {
 	if !found.IsSince {
 		r.costs = slices.Concat(c.GivesUp(changes), costsOf(c.Original, found.Outcome))
 	}
+	if found.IsCut && len(found.Suspects) > 1 {
+		r.costs = append(r.costs, "it may be more than is needed, since fewer changes were too costly to try")
+	}
 	return r
+}
+
+// withDefaults spells out the default of a key that one side omits, or sets to its default.
+func withDefaults(s *suspects.Suspect, now, undone *schema.Scenario) *suspects.Suspect {
+	spelt := *s
+	orDefault := func(value string, scenario *schema.Scenario) string {
+		if standard := fixes.ValueOf(scenario, s.Name); value == "" && standard != "" && s.Kind == suspects.Setting {
+			return standard + " (the default)"
+		}
+		return value
+	}
+	spelt.Now, spelt.Reference = orDefault(s.Now, now), orDefault(s.Reference, undone)
+	return &spelt
+}
+
+// isOfFile reports whether a suspect is a file's content, and not the key that names it.
+func isOfFile(s *suspects.Suspect) bool {
+	return s.Kind == suspects.File || s.Kind == suspects.WholeMap && s.Reference == ""
 }
 
 func passesWith(s *suspects.Suspect) string {
@@ -62,7 +84,7 @@ func undoPhrase(s *suspects.Suspect, isSince bool) string {
 		return "with " + s.Doubt
 	case s.Doubt != "":
 		return "without " + s.Doubt
-	case s.Kind == suspects.File:
+	case isOfFile(s):
 		return "with the earlier content of " + s.Name
 	case s.Property == "node":
 		return fmt.Sprintf("if link %s names %s instead of %s", s.Name, reference, s.Now)
@@ -71,7 +93,7 @@ func undoPhrase(s *suspects.Suspect, isSince bool) string {
 	case s.Kind == suspects.Link && s.Reference == "":
 		return "without the new link " + s.Name
 	case s.Kind == suspects.Link && s.Now == "":
-		return "with the removed link " + s.Name
+		return "if link " + s.Name + " is restored"
 	case s.Kind == suspects.Link:
 		return fmt.Sprintf("if link %s is %s", s.Name, reference)
 	case isSince && s.Reference == "":
@@ -93,7 +115,7 @@ func undoDetail(s *suspects.Suspect, isSince bool) string {
 	}
 	value := func(text string) string { return cmp.Or(human.ClipBytes(text, maxDetailBytes), "absent") }
 	switch {
-	case s.Kind == suspects.File:
+	case isOfFile(s):
 		return ""
 	case isSince:
 		return fmt.Sprintf("%s is now %s, and was %s", subject, value(s.Now), value(s.Reference))

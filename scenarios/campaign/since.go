@@ -2,11 +2,13 @@ package campaign
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
 	"meshsim/explain/fixes"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/verdict/failure"
 )
@@ -38,7 +40,13 @@ func (p Repairer) undoSince(old *Earlier, s *schema.Scenario, id failure.Identit
 	s = assemble.WithCode(s, &p.Options).Clone()
 	s.Record, s.Comment = nil, nil
 	reference := withSameFailure(assemble.WithCode(old.Scenario, &p.Options), s)
-	if err := cmp.Or(runnable(s), runnable(reference)); err != nil { // an undoing may start the copy's programs
+	if _, err := run.Validate(reference); err != nil && old.Scenario.EachFailure != nil {
+		return nil, errors.New("it lacks the link or node that fails")
+	}
+	if !reference.Origin().MayExec() { // an undoing may start any program that the copy names, even if the copy doesn't
+		s.Origin().Exec = reference.Origin().Exec
+	}
+	if err := cmp.Or(runnable(s), runnable(reference)); err != nil {
 		return nil, err
 	}
 	if id.Kind != failure.Expectation {

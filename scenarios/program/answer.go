@@ -12,6 +12,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/mesh"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -85,7 +86,7 @@ func (n *names) UnmarshalJSON(b []byte) error {
 		*n = names{""}
 		return json.Unmarshal(b, &(*n)[0])
 	}
-	return json.Unmarshal(b, (*[]string)(n))
+	return inPlainWords(json.Unmarshal(b, (*[]string)(n)), "send.to or cancel") // the decoder adds no name to this error
 }
 
 // parseAnswer reads an answer. Unknown fields are errors, because a program that
@@ -143,7 +144,7 @@ func inPlainWords(err error, field string) error {
 	case reflect.Slice:
 		allowed = "a list"
 	}
-	return fmt.Errorf("%s can't be %s; allowed: %s", cmp.Or(field, wrong.Field), excerpt([]byte(wrong.Value)), allowed)
+	return fmt.Errorf("%s can't be %s; allowed: %s", cmp.Or(field, diagnostic.OneLine(wrong.Field)), excerpt([]byte(wrong.Value)), allowed)
 }
 
 // repeatedField returns the name of a field that a valid JSON object has twice, or nil. The

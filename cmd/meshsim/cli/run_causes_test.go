@@ -100,3 +100,11 @@ func TestCausesOnRealMaps(t *testing.T) {
 	t.Logf("missed without --since: %v", missed)
 	assert.LessOrEqual(t, len(missed), 2)
 }
+
+func TestAPairOfEqualNodesLeavesTheDiagnosisIntact(t *testing.T) {
+	scenario(t, "s.toml", `duration = "2s"
+topology = { kind = "line", nodes = 3 }
+handshake.auto = "all"
+expect = [{ at_end = "any(honest, trust(#, 'n0') == 'trusted')" }]`)
+	diagnosisOfRun(t, "s.toml")
+}

@@ -17,6 +17,8 @@ import (
 type sinceFlag struct {
 	old       string   // a file or a folder; "" without the flag
 	arguments []string // of the command
+
+	isForSeveral bool
 }
 
 func (a *app) registerSince(cmd *cobra.Command) {
@@ -31,10 +33,16 @@ func (f sinceFlag) fileFor(name string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("%s does not exist", f.old)
 	}
+	if !info.IsDir() && f.isForSeveral && filepath.Base(f.old) != filepath.Base(name) {
+		return "", fmt.Errorf("%s is one file; for several scenarios, give a folder", f.old)
+	}
 	if !info.IsDir() {
 		return f.old, nil
 	}
 	paths := []string{name}
+	if workingFolder, err := os.Getwd(); err == nil && filepath.IsAbs(name) {
+		paths[0], _ = filepath.Rel(workingFolder, name) // it is empty on another drive
+	}
 	for _, argument := range f.arguments {
 		if relative, err := filepath.Rel(folderOfArgument(argument), name); err == nil {
 			paths = append(paths, relative)

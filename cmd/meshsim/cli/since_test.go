@@ -62,7 +62,7 @@ func TestSinceGoesOnWithoutAUsableCopy(t *testing.T) {
 	write(t, "old/bad.toml", "duration = true")
 	for old, reason := range map[string]string{
 		"old/ring.toml": "it does not pass with seed 1 either",
-		"ring.toml":     "it describes the same run",
+		"ring.toml":     "it has no differences",
 		"old/bad.toml":  "old/bad.toml",
 		"gone":          "gone does not exist",
 	} {
@@ -97,4 +97,44 @@ func TestSuspiciousLinkIsNamedWithoutAValue(t *testing.T) {
 	for _, row := range d.Advice {
 		assert.Contains(t, screen, row.Text)
 	}
+}
+
+func TestSinceIsNotMisledByOtherEdits(t *testing.T) {
+	causesOf := func() (names []string) {
+		d := diagnosisOfRun(t, "ring.toml", "--since", "old")
+		assert.False(t, d.Repair.MayBeChance)
+		for _, c := range d.Repair.Causes {
+			names = append(names, c.Name)
+		}
+		return names
+	}
+	editedRing(t, "probe", "ping", "max_hops = 5", "max_hops = 2")
+	assert.Equal(t, []string{"routing.max_hops"}, causesOf(), "a renamed flow")
+
+	editedRing(t, "'50ms'", "'5ms'")
+	assert.Equal(t, []string{"expect[0].at_end"}, causesOf(), "a stricter limit")
+
+	editedRing(t, `name = "power", `, "", "fault = [", `fault = [{ kind = "crash", nodes = "elm", at = "1.2s" }, `)
+	write(t, "old/ring.toml", strings.Replace(greenRing, `name = "power", `, "", 1))
+	assert.Equal(t, []string{"fault[0]"}, causesOf(), "an inserted fault")
+
+	editedRing(t, "alp,bay,2", "alp,bay,1")
+	withSites := strings.Replace(greenRing, `"ring.csv"`, `"ring.csv", sites = "sites.csv"`, 1)
+	for folder, hops := range map[string]string{"old/": "5", "": "1"} {
+		write(t, folder+"ring.toml", withSites)
+		write(t, folder+"sites.csv", "name,x,y,max_hops\nalp,0,0,"+hops+"\nbay,1,0,5\ncove,2,0,5\ndale,3,0,5\nelm,4,0,5\n")
+	}
+	assert.Equal(t, []string{"sites.csv"}, causesOf(), "a link that has improved")
+}
+
+func TestSinceStartsNoProgramOfAReceivedFile(t *testing.T) {
+	editedRing(t, "max_hops = 5", "max_hops = 2")
+	require.Equal(t, exitFailed, meshsim("run", "ring.toml", "--no-rerun").status)
+	record := read(t, "scenario-1.fail.toml")
+	write(t, "received.fail.toml", strings.Replace(record, "\n[", "\nnode_defaults.exec = ['touch', 'started']\n"+
+		"node = [{id='alp',exec=[]}, {id='bay',exec=[]}, {id='cove',exec=[]}, {id='dale',exec=[]}, {id='elm',exec=[]}]\n[", 1))
+	write(t, "received.fail.toml", strings.Replace(read(t, "received.fail.toml"), "max_hops = 2", "max_hops = 5", 1))
+	d := diagnosisOfRun(t, "ring.toml", "--since", "received.fail.toml")
+	assert.True(t, d.Repair.Since, d.SinceUnused)
+	assert.NoFileExists(t, "started")
 }
