@@ -81,7 +81,8 @@ func (q *failureExplainer) requests(d *deliveries) error {
 			list, what = open[:young], "overdue"
 		}
 	}
-	if isAboutSpeed := strings.Contains(d.read.Metric, "round_trip_ns") && what == "answered"; !isAboutSpeed || len(list) == 0 {
+	isAboutSpeed := what == "answered" && strings.Contains(d.read.Metric, "round_trip_ns") && !strings.HasSuffix(d.read.Metric, ".count")
+	if !isAboutSpeed || len(list) == 0 {
 		q.addAnswer("%s %s", human.PlainPlural(len(list), "request is", "requests are"), what)
 	}
 	if unanswered := slices.Concat(lost, open[:young]); d.read.Metric == "traffic.requests.answered" && len(unanswered) > 0 {

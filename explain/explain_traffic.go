@@ -302,8 +302,9 @@ func (q *failureExplainer) late(d *deliveries) error {
 	expired := func(x missing) bool { return limit(x.message) > 0 && d.at.Sub(x.Sent) > limit(x.message) }
 	groups := d.groupMissing(where(d.lost, func(x missing) bool { return limit(x.message) > 0 }), where(slices.Concat(d.overdue, d.undecided), expired))
 	slow := where(d.arrived, func(a arrival) bool { return limit(a.message) > 0 && a.latency() > limit(a.message) })
-	if groups.total == 0 && len(slow) == 0 {
-		q.addAnswer("no delivery is late")
+	isSum := d.read.Metric == "traffic.late" && groups.total > 0 && len(slow) > 0
+	if total := int(groups.total) + len(slow); isSum || total == 0 { // otherwise the lines below say it all
+		q.addAnswer("%s late", human.PlainPlural(total, "delivery is", "deliveries are"))
 	}
 	if groups.total > 0 {
 		if err := q.listGroups(groups, human.PlainPlural(groups.total, "delivery is", "deliveries are")+" missing"); err != nil {

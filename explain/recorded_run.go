@@ -85,7 +85,7 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	}
 	likeness := engines.CompareRun(p.header.Engine, p.header.Files, s)
 	if err != nil && likeness == engines.OftenMisread {
-		return p.withoutRerun("which " + rerun.EngineError{p.header.Engine}.Error()), nil
+		return p.withoutRerun("which " + rerun.EngineError{Recorded: p.header.Engine}.Error()), nil
 	}
 	sameEngine := likeness != engines.Different
 	if !sameEngine {
@@ -94,7 +94,7 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 			return nil, err
 		}
 		if !repeats {
-			return p.withoutRerun("which " + rerun.EngineError{p.header.Engine}.Error()), nil
+			return p.withoutRerun("which " + rerun.EngineError{Recorded: p.header.Engine}.Error()), nil
 		}
 	}
 	if err != nil {
@@ -125,9 +125,9 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	}
 	mayBeCorrected := likeness == engines.RarelyMisread && errors.Is(err, errRerunDiffers)
 	if err != nil && likeness == engines.OftenMisread || mayBeCorrected {
-		err = fmt.Errorf("%w; the trace %w", err, rerun.EngineError{p.header.Engine})
+		err = fmt.Errorf("%w; the trace %w", err, rerun.EngineError{Recorded: p.header.Engine})
 	} else if errors.Is(err, errRerunDiffers) && hasCode && engines.MayRunCodeDifferently(p.header.Engine) {
-		err = fmt.Errorf("%w; or a correction to meshsim changed it: the trace %w", err, rerun.EngineError{p.header.Engine})
+		err = fmt.Errorf("%w; or a correction to meshsim changed it: the trace %w", err, rerun.EngineError{Recorded: p.header.Engine})
 	}
 	if err != nil {
 		return p.withoutRerun("because " + err.Error()), nil
@@ -281,7 +281,7 @@ func (p *RecordedRun) noteChanges(r *scenarios.Result) {
 		p.addNote("this output describes a new run: " + rerun.FixedNote)
 	case record.Digest == r.Digest:
 	case record.Engine != scenarios.Engine:
-		p.Notes = append(p.Notes, "this output describes a new run: the file "+rerun.EngineError{record.Engine}.Error())
+		p.Notes = append(p.Notes, "this output describes a new run: the file "+rerun.EngineError{Recorded: record.Engine}.Error())
 	case record.Digest != "": // a run that crashed or was interrupted has none
 		p.Notes = append(p.Notes, "this output describes a new run with the current code, which differs from the recorded run: its digest is "+r.Digest)
 	case record.Code != "":

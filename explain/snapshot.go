@@ -37,7 +37,7 @@ func StateBeforeWith(o scenarios.Options, h trace.Header, event string) (*Before
 		return nil, err
 	}
 	if engines.Compare(h.Engine, h.Files) == engines.Different {
-		return nil, rerun.EngineError{h.Engine}
+		return nil, rerun.EngineError{Recorded: h.Engine}
 	}
 	s, err := rerun.ScenarioOf(h, o)
 	if err != nil {

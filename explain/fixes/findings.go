@@ -58,7 +58,7 @@ func (c *Search) findWithUndoing(undone []Trial) Findings {
 		unusual = c.undoUnusual()
 	}
 	namesCause := len(found.Trials) > 0 && found.Trials[0].IsAdvice()
-	if unusual != nil && !(namesCause && unusual.lightensTraffic()) {
+	if unusual != nil && !(namesCause && (unusual.lightensTraffic() || unusual.improvesNetwork)) {
 		found.Undone = unusual
 	}
 	return found

@@ -115,6 +115,7 @@ type Search struct {
 	Original Outcome
 	Run      func(*schema.Scenario) Outcome
 	Budget   Budget
+	UndoRuns int // runs that only undoUnusual may make, besides Budget
 	Workers  int
 	Stop     func() bool    // may be nil
 	Progress func(runs int) // may be nil

@@ -12,9 +12,12 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// The undoings have a budget of their own, so that the other stages lose nothing if they find no answer.
+// MaxUndoRuns bounds the runs that undo unusual entries.
+const MaxUndoRuns = 30
+
+// The undoings have events of their own, so that the other stages lose none if they find no answer.
 var (
-	undoBudget  = Budget{Runs: 30, Events: 12_000_000}
+	undoBudget  = Budget{Runs: MaxUndoRuns, Events: 12_000_000}
 	sinceBudget = Budget{Runs: 100, Events: 100_000_000} // the user has asked, and the answer is certain
 )
 
@@ -116,7 +119,7 @@ func (c *Search) undoUnusual() *Undone {
 	if err != nil {
 		return nil
 	}
-	u := c.newUndoing(list, Budget{min(undoBudget.Runs, c.Budget.Runs), undoBudget.Events})
+	u := c.newUndoing(list, Budget{min(undoBudget.Runs, c.UndoRuns+c.remaining().Runs), undoBudget.Events})
 	best := &Undone{Outcome: c.Original}
 	var harmless []*suspects.Suspect
 	for groups := u.groups(roles); len(groups) > 0 && !best.passes(); {
@@ -256,7 +259,10 @@ func (u *undoing) runUndone(s *schema.Scenario) Outcome {
 	o := u.run(s)
 	u.budget.Runs--
 	u.budget.Events -= o.Events
-	u.Budget.Runs++ // the other stages keep their budget
+	if u.UndoRuns > 0 {
+		u.UndoRuns--
+		u.Budget.Runs++
+	}
 	u.Budget.Events += o.Events
 	u.spend(o)
 	return o

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"meshsim/explain"
+	"meshsim/explain/fixes"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run"
@@ -76,7 +77,7 @@ func findCauseAndRepair(s *schema.Scenario, r *scenarios.Result, how DiagnoseOpt
 	if s.Record != nil && s.Record.Digest == r.Digest {
 		d.Attack, d.Hints = s.Record.Attack, s.Record.Hints
 	}
-	search := Repairer{Attempts: diagnosisRuns, Events: diagnosisBudget(r), Options: o, Progress: how.Progress}
+	search := Repairer{Attempts: diagnosisRuns, Events: diagnosisBudget(r), Options: o, Progress: how.Progress, undoRuns: fixes.MaxUndoRuns}
 	if assemble.HasPrograms(s) || assemble.HasHosts(s) {
 		search.Attempts = diagnosisRunsOfProcesses
 	}

@@ -54,7 +54,6 @@ func TestTheFixIsASettingOfAProtocol(t *testing.T) {
 		quick              bool
 	}{
 		{"lossy-detour", "c – d", "routing.metric=etx", true},
-		{"small-window", "link.latency", "session.window=256", false},
 		{"blocked-relay", "lie n6", "routing.strategy=link_state", false},
 	} {
 		t.Run(c.file, func(t *testing.T) {
@@ -75,4 +74,14 @@ func TestAFaultThatOnlyHarmsTheMiniatureIsNoCause(t *testing.T) {
 	t.Parallel()
 	s := causeCase(t, "harmless-crash")
 	assert.Equal(t, []string{"adversary=[]"}, campaign.Repairer{}.Repair(s, runWith(t, s)).Set)
+}
+
+func TestAWrongSettingIsPreferredToAFasterNetwork(t *testing.T) {
+	testsize.FullOnly(t)
+	t.Parallel()
+	s := causeCase(t, "small-window")
+	repair := campaign.Repairer{}.Repair(s, runWith(t, s))
+	require.Len(t, repair.Causes, 1)
+	assert.Equal(t, "session.window", repair.Causes[0].Name)
+	assert.True(t, runWith(t, s, repair.Set...).OK)
 }

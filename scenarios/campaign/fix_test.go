@@ -33,7 +33,7 @@ knowledge.facts = [{ id = "f", known_by = "*" }, { id = "g", known_by = "*" }]
 traffic = [{ kind = "facts", to = "each", arrivals = "periodic", interval = "1s", start = "1s", count = 2 }]
 adversary = [{ nodes = "n2", behaviour = "lie" }]
 expect = [{ at_end = "trust.missed_liars == 0" }]`,
-		"routing.max_hops=16": `topology = { kind = "ring", nodes = 12 }
+		"routing.max_hops=11": `topology = { kind = "ring", nodes = 12 }
 traffic = [{ from = "n0", to = "n1", rate = "2/s" }]
 fault = [{ kind = "link_down", links = ["n0-n1"], at = "2s" }]
 expect = [{ at_end = "traffic.lost_by.hop_limit == 0" }]`,

@@ -36,15 +36,15 @@ expect = [{ at_end = "traffic.delivery_ratio > '85%' && traffic.latency_ns.p50 <
 `
 	const allLoss = "without random loss on any link"
 	for _, c := range []struct{ source, key, usual, middle, want string }{
-		{"entries", "bandwidth", "20Mbit/s", "10kbit/s", `with bandwidth = "20Mbit/s" on link n2 – n3`},
-		{"entries", "latency", "2ms", "600ms", `with latency = "2ms" on link n2 – n3`},
-		{"entries", "loss", "0.1%", "60%", `with loss = "0%" on link n2 – n3`},
+		{"entries", "bandwidth", "20Mbit/s", "10kbit/s", "without the low bandwidth of link n2 – n3"},
+		{"entries", "latency", "2ms", "600ms", "without the high latency of link n2 – n3"},
+		{"entries", "loss", "0.1%", "60%", "without the high loss of link n2 – n3"},
 		{"entries", "loss", "20%", "25%", allLoss},
 		{"file", "loss", "20%", "25%", allLoss},
-		{"file", "loss", "0.1%", "60%", `with loss = "0%" on link n2 – n3`},
-		{"file", "latency", "2ms", "600ms", `with latency = "2ms" on link n2 – n3`},
-		{"file", "bandwidth", "20Mbit/s", "10kbit/s", `with bandwidth = "20Mbit/s" on link n2 – n3`},
-		{"entries", "latency", "5ms", "60ms", `with latency = "5ms" on link n2 – n3`},
+		{"file", "loss", "0.1%", "60%", "without the high loss of link n2 – n3"},
+		{"file", "latency", "2ms", "600ms", "without the high latency of link n2 – n3"},
+		{"file", "bandwidth", "20Mbit/s", "10kbit/s", "without the low bandwidth of link n2 – n3"},
+		{"entries", "latency", "5ms", "60ms", "without the high latency of link n2 – n3"},
 	} {
 		t.Run(c.source+" "+c.key+" "+c.middle, func(t *testing.T) {
 			text, table := "topology.kind = 'links'\n", "source,target,"+c.key+"\n"
@@ -62,9 +62,14 @@ expect = [{ at_end = "traffic.delivery_ratio > '85%' && traffic.latency_ns.p50 <
 			require.NoError(t, os.WriteFile(path, []byte(common+text), 0o600))
 			s, err := load.File(os.DirFS(dir), "s.toml")
 			require.NoError(t, err)
-			repair := workingRepair(t, s)
+			repair := campaign.Repairer{}.Repair(s, runWith(t, s))
 			assert.Equal(t, "it passes "+c.want, repair.String())
-			assert.Len(t, repair.Set, 1)
+			if c.want == allLoss {
+				assert.Len(t, workingRepair(t, s).Set, 1)
+			} else {
+				assert.Empty(t, campaign.RepairFlags(repair), "the usual value is not the right one")
+				assert.NotZero(t, repair.Causes[0].Line)
+			}
 			assert.Equal(t, "link", repair.Causes[0].Kind, "no setting holds the loss of a network file")
 		})
 	}

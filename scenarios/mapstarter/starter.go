@@ -1,5 +1,6 @@
 // Package mapstarter writes a starter scenario for a user's map: one tests routing, the hop limit and trust,
 // and the other every single failure.
+// Most users don't need this package; docs/go.md lists the ones that they need.
 package mapstarter
 
 import (

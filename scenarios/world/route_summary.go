@@ -39,7 +39,7 @@ func (r *RouteWatch) Summary(followsRoutes bool) (s RouteSummary) {
 		}
 		for _, b := range nodes {
 			if followsRoutes && a != b && connected[a][b] {
-				s.add(w, a, b)
+				w.summarizeRoute(&s, a, b)
 			}
 		}
 	}
@@ -65,8 +65,8 @@ func largestGroup(nodes []sim.NodeID, connected [][]bool) (largest []sim.NodeID)
 	return largest
 }
 
-// add follows the route from a to b. Where the hop limit ends it, the route of the last node takes over.
-func (s *RouteSummary) add(w *World, a, b sim.NodeID) {
+// summarizeRoute follows the route from a to b. Where the hop limit ends it, the route of the last node takes over.
+func (w *World) summarizeRoute(s *RouteSummary, a, b sim.NodeID) {
 	route := w.envelopeRoute(a, b)
 	hops := len(route.Path) - 1
 	isTooLong := route.endsAtHopLimit()

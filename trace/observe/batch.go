@@ -107,7 +107,7 @@ func (f *follower) record(n *batchEntry, e *trace.Event) {
 	switch n.form {
 	case plainHop:
 		e.Start, e.Arrive, e.Latency, e.RSSI = 0, 0, 0, 0
-		f.recorder.EmitHop(e, trace.Transmission{n.to, n.start, n.arrive, n.header})
+		f.recorder.EmitHop(e, trace.Transmission{To: n.to, Start: n.start, Arrive: n.arrive, Header: n.header})
 	case plainEvent:
 		e.Start, e.Arrive, e.Latency, e.RSSI = n.start, n.arrive, n.latency, n.rssi
 		fallthrough

@@ -306,7 +306,7 @@ func TestLedgerAgainstReferenceModel(t *testing.T) {
 func (o *observerRun) requireSame(t *rapid.T, w *referenceLedger) {
 	open, fingerprint, inFlight := w.openNow()
 	s := o.Metrics.Summary()
-	require.Equal(t, trace.CopySummary{w.created, w.delivered, w.dropped, open}, s.Copies)
+	require.Equal(t, trace.CopySummary{Created: w.created, Delivered: w.delivered, Dropped: w.dropped, InFlight: open}, s.Copies)
 	require.Equal(t, w.created, w.delivered+w.dropped+open)
 	require.Equal(t, fingerprint, o.Ledger.Fingerprint())
 	require.Equal(t, []int64{w.sent, w.expected, w.arrived, w.duplicates, inFlight},

@@ -171,7 +171,7 @@ func TestLedgerFollowsCopies(t *testing.T) {
 			o := observe(10, MetricsConfig{})
 			o.emit(tt.story...)
 			assert.Empty(t, o.flaws)
-			assert.Equal(t, trace.CopySummary{tt.created, tt.delivered, tt.dropped, tt.open}, o.Metrics.Summary().Copies)
+			assert.Equal(t, trace.CopySummary{Created: tt.created, Delivered: tt.delivered, Dropped: tt.dropped, InFlight: tt.open}, o.Metrics.Summary().Copies)
 			assert.Equal(t, tt.open, o.Ledger.Open())
 			var sum uint64
 			for _, h := range tt.held {

@@ -317,7 +317,7 @@ var countGroups = []struct {
 	{"links", func(m *Metrics, s *trace.Summary) { s.Links = m.links }},
 	{"control", func(m *Metrics, s *trace.Summary) { s.Control = m.control }},
 	{"data", func(m *Metrics, s *trace.Summary) {
-		s.Data = trace.DataSummary{m.links.Transmissions - m.control.Transmissions, m.links.Bytes - m.control.Bytes}
+		s.Data = trace.DataSummary{Transmissions: m.links.Transmissions - m.control.Transmissions, Bytes: m.links.Bytes - m.control.Bytes}
 	}},
 	{"control_bytes", (*Metrics).fillControlBytes},
 	{"handshakes", (*Metrics).fillHandshakes},
@@ -412,5 +412,5 @@ func (m *Metrics) fillConnected(s *trace.TrafficSummary) {
 		c = &m.partSummary
 		m.connected.fillCounts(c)
 	}
-	s.Connected = trace.ConnectedSummary{c.Expected, c.Delivered, c.Undecided, c.DeliveryRatio}
+	s.Connected = trace.ConnectedSummary{Expected: c.Expected, Delivered: c.Delivered, Undecided: c.Undecided, DeliveryRatio: c.DeliveryRatio}
 }

@@ -36,32 +36,32 @@ func TestMetricsOfTraffic(t *testing.T) {
 		{"a unicast under way", []trace.Event{web.sent(1), web.transmitted(0, alfa, bravo)},
 			trace.ClassSummary{Sent: 1, Expected: 1, InFlight: 1, Undecided: 1}},
 		{"a unicast that arrives", []trace.Event{web.sent(1), web.transmitted(0, alfa, charlie), withLatency(70, web.delivered(0, alfa, charlie))},
-			trace.ClassSummary{Sent: 1, Expected: 1, Delivered: 1, DeliveryRatio: 1, LastDeliveryNS: 70, LatencyNS: arrival, Hops: trace.HopSummary{1, 1}}},
+			trace.ClassSummary{Sent: 1, Expected: 1, Delivered: 1, DeliveryRatio: 1, LastDeliveryNS: 70, LatencyNS: arrival, Hops: trace.HopSummary{Mean: 1, Max: 1}}},
 		{"a unicast that is lost", []trace.Event{web.sent(1), web.transmitted(0, alfa, bravo), web.lost(0, alfa, bravo)},
 			trace.ClassSummary{Sent: 1, Expected: 1, Lost: 1, Loss: 1, LostBy: trace.Losses{trace.Loss: 1}}},
 		{"only the first arrival counts; the second is a duplicate", []trace.Event{
 			web.sent(1), web.transmitted(0, alfa, charlie), web.transmitted(1, alfa, charlie), withLatency(70, web.delivered(0, alfa, charlie)), web.refused(trace.Duplicate, 1, alfa, charlie),
-		}, trace.ClassSummary{Sent: 1, Expected: 1, Delivered: 1, DeliveryRatio: 1, Duplicates: 1, LastDeliveryNS: 80, LatencyNS: arrival, Hops: trace.HopSummary{1, 1}}},
+		}, trace.ClassSummary{Sent: 1, Expected: 1, Delivered: 1, DeliveryRatio: 1, Duplicates: 1, LastDeliveryNS: 80, LatencyNS: arrival, Hops: trace.HopSummary{Mean: 1, Max: 1}}},
 		{"delivered twice counts once", []trace.Event{
 			web.sent(1), web.transmitted(0, alfa, charlie), web.transmitted(1, alfa, charlie), withLatency(70, web.delivered(0, alfa, charlie)), withLatency(90, web.delivered(1, alfa, charlie)),
-		}, trace.ClassSummary{Sent: 1, Expected: 1, Delivered: 1, DeliveryRatio: 1, Redelivered: 1, LastDeliveryNS: 80, LatencyNS: arrival, Hops: trace.HopSummary{1, 1}}},
+		}, trace.ClassSummary{Sent: 1, Expected: 1, Delivered: 1, DeliveryRatio: 1, Redelivered: 1, LastDeliveryNS: 80, LatencyNS: arrival, Hops: trace.HopSummary{Mean: 1, Max: 1}}},
 		{"a duplicate at a forwarder does not count", []trace.Event{web.sent(1), web.transmitted(0, alfa, bravo), web.refused(trace.Duplicate, 0, alfa, bravo)},
 			trace.ClassSummary{Sent: 1, Expected: 1, Lost: 1, Loss: 1, LostBy: trace.Losses{trace.Duplicate: 1}}},
 		{"delivery at another node does not count", []trace.Event{web.sent(1), web.transmitted(0, alfa, bravo), web.delivered(0, alfa, bravo)},
 			trace.ClassSummary{Sent: 1, Expected: 1, Lost: 1, Loss: 1, LostBy: trace.Losses{trace.Duplicate: 1}}},
 		{"a broadcast expects the other nodes that are up", []trace.Event{
 			news.sent(1), news.transmitted(0, alfa, charlie), withLatency(70, news.delivered(0, alfa, charlie)), news.forwarded(1, 0, alfa, charlie), news.transmitted(0, alfa, charlie, bravo),
-		}, trace.ClassSummary{Sent: 1, Expected: 2, Delivered: 1, DeliveryRatio: 1, InFlight: 1, Undecided: 1, LastDeliveryNS: 70, LatencyNS: arrival, Hops: trace.HopSummary{1, 1}}},
+		}, trace.ClassSummary{Sent: 1, Expected: 2, Delivered: 1, DeliveryRatio: 1, InFlight: 1, Undecided: 1, LastDeliveryNS: 70, LatencyNS: arrival, Hops: trace.HopSummary{Mean: 1, Max: 1}}},
 		{"its duplicates count anywhere", []trace.Event{news.sent(1), news.transmitted(0, alfa, bravo), news.refused(trace.Duplicate, 0, alfa, bravo)},
 			trace.ClassSummary{Sent: 1, Expected: 2, Duplicates: 1, Lost: 2, Loss: 1, LostBy: trace.Losses{trace.Unreached: 2}}},
 		{"a node that is down is not expected", []trace.Event{down(bravo), down(bravo), news.sent(1), up(bravo), news.transmitted(0, alfa, bravo)},
 			trace.ClassSummary{Sent: 1, Expected: 1, InFlight: 1, Undecided: 1}},
 		{"if it gets the broadcast anyway, it does not make up for another node", []trace.Event{
 			down(bravo), news.sent(1), up(bravo), news.transmitted(0, alfa, bravo), withLatency(70, news.delivered(0, alfa, bravo)),
-		}, trace.ClassSummary{Sent: 1, Expected: 2, Delivered: 1, DeliveryRatio: 0.5, Lost: 1, Loss: 0.5, LostBy: trace.Losses{trace.Unreached: 1}, LastDeliveryNS: 90, LatencyNS: arrival, Hops: trace.HopSummary{1, 1}}},
+		}, trace.ClassSummary{Sent: 1, Expected: 2, Delivered: 1, DeliveryRatio: 0.5, Lost: 1, Loss: 0.5, LostBy: trace.Losses{trace.Unreached: 1}, LastDeliveryNS: 90, LatencyNS: arrival, Hops: trace.HopSummary{Mean: 1, Max: 1}}},
 		{"a node that restarts meanwhile is expected once", []trace.Event{
 			news.sent(1), down(bravo), up(bravo), news.transmitted(0, alfa, bravo), withLatency(70, news.delivered(0, alfa, bravo)),
-		}, trace.ClassSummary{Sent: 1, Expected: 2, Delivered: 1, DeliveryRatio: 0.5, Lost: 1, Loss: 0.5, LostBy: trace.Losses{trace.Unreached: 1}, LastDeliveryNS: 90, LatencyNS: arrival, Hops: trace.HopSummary{1, 1}}},
+		}, trace.ClassSummary{Sent: 1, Expected: 2, Delivered: 1, DeliveryRatio: 0.5, Lost: 1, Loss: 0.5, LostBy: trace.Losses{trace.Unreached: 1}, LastDeliveryNS: 90, LatencyNS: arrival, Hops: trace.HopSummary{Mean: 1, Max: 1}}},
 		{"at its origin it does not arrive", []trace.Event{news.sent(0), news.delivered(0, alfa)},
 			trace.ClassSummary{Sent: 1, Expected: 2, Lost: 2, Loss: 1, LostBy: trace.Losses{trace.Unreached: 2}}},
 		{"control does not count", []trace.Event{hello.sent(1), hello.transmitted(0, alfa, bravo), hello.delivered(0, alfa, bravo)},
@@ -114,7 +114,7 @@ func TestMetricsPerClass(t *testing.T) {
 	assert.Equal(t, map[string]trace.ClassSummary{
 		"bulk": {Sent: 1, Due: 1, Expected: 1, InFlight: 1, LatencyNS: trace.LatencySummary{Censored: 1, CensoredMean: 40, P50: 40, P95: 40, P99: 40, Max: 40}},
 		"web": {
-			Sent: 2, Due: 2, Expected: 2, Delivered: 1, DeliveryRatio: 0.5, Availability: 0.5, InFlight: 1, LastDeliveryNS: 60, Hops: trace.HopSummary{1, 1},
+			Sent: 2, Due: 2, Expected: 2, Delivered: 1, DeliveryRatio: 0.5, Availability: 0.5, InFlight: 1, LastDeliveryNS: 60, Hops: trace.HopSummary{Mean: 1, Max: 1},
 			LatencyNS: trace.LatencySummary{Count: 1, Sum: 9, Min: 9, Mean: 9, P50: 9, P95: 30, P99: 30, Max: 30, Censored: 1, CensoredMean: 30},
 		},
 	}, s.Traffic.Classes)

@@ -239,7 +239,8 @@ func (p *Peers) counts(s trace.TrustSummary) trace.TrustSummary {
 	s = p.trust
 	s.DistrustNS = times
 	honest, l := int64(p.cfg.Nodes-len(p.cfg.Dishonest)), &p.levels
-	s.Levels = trace.TrustLevels{honest*(honest-1) - l[trace.TrustProbing] - l[trace.TrustTrusted] - l[trace.TrustBlocked], l[trace.TrustProbing], l[trace.TrustTrusted], l[trace.TrustBlocked]}
+	s.Levels = trace.TrustLevels{Probing: l[trace.TrustProbing], Trusted: l[trace.TrustTrusted], Blocked: l[trace.TrustBlocked]}
+	s.Levels.Unknown = honest*(honest-1) - s.Levels.Probing - s.Levels.Trusted - s.Levels.Blocked
 	s.FalseBlocked = s.Levels.Blocked
 	p.fillExposure(&s)
 	return s

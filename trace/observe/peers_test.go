@@ -52,7 +52,7 @@ func TestMetricsOfTrust(t *testing.T) {
 		return trace.LatencySummary{P50: ns, P95: ns, P99: ns, Max: ns, Censored: 1, CensoredMean: ns}
 	}
 	levels := func(probing, trusted, blocked int64) trace.TrustLevels {
-		return trace.TrustLevels{6 - probing - trusted - blocked, probing, trusted, blocked} // of three honest nodes
+		return trace.TrustLevels{Unknown: 6 - probing - trusted - blocked, Probing: probing, Trusted: trusted, Blocked: blocked} // of three honest nodes
 	}
 	for _, tt := range []struct {
 		rule   string

@@ -226,7 +226,7 @@ func TestRadioMetrics(t *testing.T) {
 	got.WaitNS = trace.LatencySummary{}
 	assert.Equal(t, trace.RadioSummary{
 		Frames: 3, Acks: 1, FramesPerMessage: 1, AirNS: 270, Heard: 2, CollisionRatio: 0.5,
-		Duty: trace.FractionSummary{0.27, 0.64}, Busy: trace.FractionSummary{0.47, 0.84}, WorstHourDuty: 200 / 3600e9, HourLeft: time.Hour - 250,
+		Duty: trace.FractionSummary{Mean: 0.27, Max: 0.64}, Busy: trace.FractionSummary{Mean: 0.47, Max: 0.84}, WorstHourDuty: 200 / 3600e9, HourLeft: time.Hour - 250,
 	}, got)
 	assert.Equal(t, trace.RadioDetail{TxNS: 10, RxNS: 200}, by["bravo"], "overlapping frames count once")
 

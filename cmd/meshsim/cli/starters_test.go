@@ -78,6 +78,9 @@ func TestFaultsOfExamplesMatter(t *testing.T) {
 	t.Run("plain", func(t *testing.T) { checkFaultsMatter(t, string(load.Starter())) })
 	t.Run("turncoat", func(t *testing.T) { checkFaultsMatter(t, meshsim("scenario", "show", "turncoat").stdout) })
 	for _, name := range strings.Fields(starterNames()) {
+		if name == failoverExample { // it needs a map; see TestFailoverStarterNamesTheCause
+			continue
+		}
 		t.Run(name, func(t *testing.T) {
 			testsize.FullOnly(t)
 			checkFaultsMatter(t, meshsim("scenario", "new", "--example", name).stdout)

@@ -145,7 +145,7 @@ func TestBadPrograms(t *testing.T) {
 		{"app", "past", "timer 1 is to fire 5ns ago"},
 		{"app", "when", "timer 1 has no after; allowed: ns, or null to cancel it"},
 		{"app", "seconds", "timers.after can't be number 1.5; allowed: an integer"},
-		{"app", "truth", "report can't be bool; allowed: a number"},
+		{"app", "truth", "report.done can't be bool; allowed: a number"},
 		{"app", "again", `has the field "send" twice`},
 		{"app", "choosy", "names types; allowed: in the answer to start"},
 		{"app", "drops", "drops or keeps an envelope, but the question has none"},
