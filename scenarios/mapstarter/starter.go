@@ -49,6 +49,8 @@ func parse(text string) *template.Template {
 		"toml": func(v any) string { return schema.FormatValue(reflect.ValueOf(v)) },
 		"line": diagnostic.OneLine, // a line break would end a comment
 		"time": schema.FormatDuration,
+
+		"secondBefore": func(d time.Duration) time.Duration { return d - time.Second },
 	}).Parse(text))
 }
 
@@ -255,9 +257,6 @@ func (s *Starter) TOML() ([]byte, error) {
 
 // After returns the time after some rounds.
 func (s *Starter) After(rounds int) time.Duration { return time.Duration(rounds) * s.Round }
-
-// BeforeCrash returns the last second in which all nodes are running.
-func (s *Starter) BeforeCrash() time.Duration { return s.After(2) - time.Second }
 
 // roundUp returns the next of 10ms, 20ms, 50ms, 100ms, ….
 func roundUp(seconds float64) time.Duration {

@@ -15,8 +15,11 @@ import (
 
 	"meshsim/.ci/mutations/protocol"
 	"meshsim/.ci/mutations/toggle"
+	"meshsim/fuzz/swarm"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
@@ -79,13 +82,13 @@ func digest(seed sim.Seed) (d, crash string) {
 			d, crash = "", fmt.Sprint("panic: ", p)
 		}
 	}()
-	var s *scenarios.Scenario
+	var s *schema.Scenario
 	if seed%4 == 0 {
 		s = swarm.Draw(seed)
 	} else {
 		s = swarm.CloseUp(seed, 0)
 	}
-	r, err := s.Run(scenarios.Options{})
+	r, err := run.Run(s, scenarios.Options{})
 	if c, ok := errors.AsType[*scenarios.Crash](err); ok {
 		return "", fmt.Sprintf("in %s: %s", c.Where(), c.Cause)
 	} else if err != nil {
