@@ -343,7 +343,7 @@ func TestActionNamesTheChangeOfAPullRequest(t *testing.T) {
 	r := newRunner(t)
 	steps := r.action()
 	origin := t.TempDir()
-	const line = "version = 5\ntopology = { kind = 'line', nodes = 4 }\nrouting.max_hops = %d\n" +
+	const line = "duration = '2s'\ntopology = { kind = 'line', nodes = 4 }\nrouting.max_hops = %d\n" +
 		"traffic = [{ from = 'n0', to = 'n3', rate = '5/s' }]\nexpect = [{ at_end = 'traffic.delivery_ratio == 1' }]\n"
 	for _, hops := range []int{5, 2} {
 		write(t, origin+"/line.toml", fmt.Sprintf(line, hops))
@@ -362,7 +362,7 @@ func TestActionNamesTheChangeOfAPullRequest(t *testing.T) {
 		r.values["github.event.pull_request.base.sha"], r.values["steps.base.outputs.copy"] = sha, ""
 		r.job(steps, false)
 		isAvailable := sha == strings.TrimSpace(base)
-		if strings.Contains(r.log, answer) != isAvailable || !strings.Contains(r.log, "line: failed") {
+		if strings.Contains(r.log, answer) != isAvailable || !strings.Contains(r.log, "scenario: failed") {
 			t.Errorf("base %s:\n%s", sha, r.log)
 		}
 	}
