@@ -19,7 +19,7 @@
 //	meshtest             property tests on drawn meshes
 //	cmd/meshsim/cli      MainWith: all commands for your nodes
 //
-// docs/go.md has a first program, and says which packages are stable. Programs that use
+// docs/code/write-go-nodes.md has a first program, and says which packages are stable. Programs that use
 // meshsim are in the folder examples, and package scenarios has Examples of a custom policy,
 // protocol, node and check.
 package meshsim

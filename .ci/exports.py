@@ -18,7 +18,7 @@ import networkx as nx  # type: ignore
 import pandas as pd  # type: ignore
 
 HERE = Path(__file__).resolve().parent
-PAGE = (HERE.parent / "docs" / "exports.md").read_text(encoding="utf-8")
+PAGE = (HERE.parent / "docs" / "scenarios" / "export-data.md").read_text(encoding="utf-8")
 GUIDE = PAGE.split("## Queries in pandas and DuckDB")[1]
 RECIPES = dict(re.findall(r"### ([^\n]+).+?```sql\n(.+?)```", GUIDE, re.S))
 
@@ -484,7 +484,7 @@ def main() -> None:
         check_timeline(trace)
     print("-- hostile names")
     check_hostile()
-    print("-- docs/exports.md")
+    print("-- docs/scenarios/export-data.md")
     check_questions()
     check_wireshark()
     check_metrics("torus-gossip")

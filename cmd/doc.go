@@ -1,5 +1,5 @@
 // Package cmd has no code. Its folder holds the command line.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 //	meshsim       the command, which only calls cli
 //	meshsim/cli   the subcommands, which users can also build with their own nodes

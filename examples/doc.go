@@ -1,5 +1,5 @@
 // Package examples has no code. Its folder holds programs that use meshsim as any other module would.
 //
 // Start with tiny, the smallest one. The folders hosts and raft are modules of their own, because they
-// depend on other projects. docs/go.md explains the interfaces that the examples implement.
+// depend on other projects. docs/code/write-go-nodes.md explains the interfaces that the examples implement.
 package examples

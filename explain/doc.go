@@ -1,6 +1,6 @@
 // Package explain answers questions about a run: why did it fail, what became of a message, and what did
 // a node look like at a given time?
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Start with [RecordedRun], which stands for the run of a scenario, a failure file or a trace. A run is a function
 // of its scenario, so most answers come from running it again. Of the Options that functions take, only those are

@@ -24,7 +24,7 @@ type Explanation struct {
 
 	Related []string `json:"related,omitempty"` // the other events involved in a violation
 
-	// SafeOnExt4 says that the failure needs a weaker file system; see docs/spec/disks.md.
+	// SafeOnExt4 says that the failure needs a weaker file system; see docs/spec/go-daemons.md.
 	SafeOnExt4 bool `json:"safe_on_ext4,omitempty"`
 
 	Envelope json.RawMessage `json:"envelope,omitempty"` // as it was sent; absent if only a trace is known, or a session carried the message

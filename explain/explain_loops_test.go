@@ -61,7 +61,7 @@ func expecting(t *testing.T, scenario, condition string) *schema.Scenario {
 }
 
 func TestLoopRecipeFailsAndIsExplained(t *testing.T) {
-	recipes, err := os.ReadFile("../docs/recipes.md")
+	recipes, err := os.ReadFile("../docs/scenarios/write-expectations.md")
 	require.NoError(t, err)
 	require.Contains(t, string(recipes), `"`+loopRecipe+`"`)
 	assert.True(t, mustRun(t, expecting(t, brokenRing, loopRecipe), scenarios.Options{}).OK)

@@ -11,7 +11,7 @@ import (
 // of type *fs.PathError, and are safe for concurrent use.
 //
 // With disk = "private", its files are those that package os shows in /data, and the rules of private
-// disks apply instead of the ones below; see docs/spec/disks.md.
+// disks apply instead of the ones below; see docs/spec/go-daemons.md.
 //
 // A power failure keeps exactly the durable state, unless it has lose = "identity", which erases the disk:
 //

@@ -11,7 +11,7 @@
 //
 // A node is a deterministic state machine that sees its neighbours, never the network. The built-in
 // node, [Router], forwards envelopes by its policy and passes those addressed to it to its protocols.
-// docs/go.md has a first program, and docs/spec/protocols.md has the rules of the built-in protocols.
+// docs/code/write-go-nodes.md has a first program, and docs/spec/protocols.md has the rules of the built-in protocols.
 //
 // # Files
 //

@@ -1,5 +1,5 @@
 // Package netmodel decides when a packet arrives over a link, or why it doesn't.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 //   - A [LinkSpec] describes one direction of a link, such as its [Latency], loss, bandwidth and [Queue].
 //   - [New] builds a [Network] from links.

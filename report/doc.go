@@ -1,7 +1,7 @@
 // Package report makes one page of HTML of a run, or of two beside each other: what was
 // expected and what came of it, what became of the messages, the mesh with its links,
 // and how all of that went over time.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // A Collector gathers what the page shows from the events of the run, in one pass. What
 // it keeps grows with the mesh, not with the length of the run. What only the scenario
@@ -15,5 +15,5 @@
 // and "Blocked by" omit nodes that are down. Above 150 nodes, the page omits the delivery matrix, and
 // "Trust in" offers only the first 40 nodes of the Trust table.
 //
-// docs/report.md is the user's guide, and docs/spec/exports.md lists the limits that keep the page small.
+// docs/scenarios/debug-a-failure.md is the user's guide, and docs/spec/output-files.md lists the limits that keep the page small.
 package report

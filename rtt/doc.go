@@ -1,6 +1,6 @@
 // Package rtt delivers messages between two peers in order and exactly once, over a mesh that loses,
 // duplicates and reorders them. RTT is the protocol's name; the round-trip estimate is called SRTT.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 //   - [New] creates one side of a [Session] from a [Config], such as [Default].
 //   - [Session.Offer] sends a message on a [Channel], and [Session.Take] receives a [Segment] from the peer.

@@ -24,11 +24,11 @@
 // # Depending on meshsim
 //
 // The module path meshsim is not a URL, so a module that imports it needs a replace directive; see
-// docs/go.md. "go install PATH@latest" can't install such a module, because it refuses replace
+// docs/code/write-go-nodes.md. "go install PATH@latest" can't install such a module, because it refuses replace
 // directives. Build from a checkout instead.
 //
 // A program that follows the user docs of the last release keeps working, or CHANGELOG.md has its
-// upgrade step. Names that those docs don't show may change; see docs/upgrading.md.
+// upgrade step. Names that those docs don't show may change; see docs/spec/compatibility.md.
 //
 // # Reading the API
 //

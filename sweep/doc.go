@@ -1,6 +1,6 @@
 // Package sweep runs a scenario at every point of a grid of settings, each with many
 // seeds, and says what the settings change and how sure that is.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Begin with NewPlan, which reads [sweep], and Sweep.Run, which can be killed at any
 // moment and goes on where it was.

@@ -1,5 +1,5 @@
 // Package verdict has no code. The packages in its folder decide whether a run passed, and identify its failure.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 //	exprsyntax   parses the expressions of expectations
 //	expect       evaluates them during a run and at its end

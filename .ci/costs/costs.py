@@ -2,7 +2,7 @@
 """Times each command at ten times the duration, traffic and rows of a job.
 
 Fails if CPU time or peak memory grows clearly faster than the job.
-docs/dev/measuring.md explains the table.
+docs/dev/performance.md explains the table.
 """
 import argparse
 import os

@@ -48,7 +48,7 @@ func checkFailoverJob(t *testing.T, links, lastDetour, tooFewHops string) {
 
 func TestFailoverJob(t *testing.T) {
 	const detour = "clinic,office,12,0.5,10\n"
-	checkFailoverJob(t, printed(t, "howto-failover.md", "# backup.csv")+detour, detour, "3")
+	checkFailoverJob(t, printed(t, "networks/test-failover.md", "# backup.csv")+detour, detour, "3")
 }
 
 // The map has 44 nodes, and 64 links that lose 0.1 to 2 % of their packets.

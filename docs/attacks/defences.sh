@@ -1,5 +1,5 @@
 #!/bin/sh
-# Measures the defences of docs/attacks.md, and writes its chart, attacks.svg, to the current folder.
+# Measures the defences of docs/trust/attacks-and-defences.md, and writes its chart, attacks.svg, to the current folder.
 # It needs meshsim on the PATH. SEEDS selects other seeds.
 #
 # The ideal detector also stops attackers' flows, so the extra bytes of the routing defences come from

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Measures the trust rules of docs/attacks.md, and writes its chart, trust-rules.svg, to the current folder.
+# Measures the trust rules of docs/trust/attacks-and-defences.md, and writes its chart, trust-rules.svg, to the current folder.
 # It needs meshsim on the PATH. Its arguments are passed to every sweep.
 set -eu
 here=$(dirname "$0")

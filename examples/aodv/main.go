@@ -1,5 +1,5 @@
 // Command aodv is meshsim with on-demand routing based on RFC 3561, written as a whole node.
-// docs/howto-routing.md uses it to find, explain and fix a routing loop:
+// docs/code/test-a-routing-protocol.md uses it to find, explain and fix a routing loop:
 //
 //	go run . fuzz scenarios --faults --fail-fast --out found \
 //		--set node_defaults.params.mistake=reboot_forgets

@@ -4,7 +4,7 @@
 //	meshsim go run . run bbolt.toml
 //	meshsim go run . fuzz raft.toml --fail-fast --set node_defaults.params.store=volatile
 //
-// See docs/hosts.md.
+// See docs/code/run-go-daemons.md.
 package main
 
 import (

@@ -1,7 +1,7 @@
 // Package fixes finds controls for a failed expectation. A control is the failing scenario with
 // a small repair that makes the expectation pass. The repair is the cause that blame reports, and
 // shrink keeps only those candidates that it still repairs.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // A large run is first reduced to a miniature, on which repairs are cheap to try. On 18 to 500 nodes, it is one of these:
 //

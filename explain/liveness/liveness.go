@@ -1,7 +1,7 @@
 // Package liveness finds the signs of hosts that don't recover: goroutines that stay blocked after the last fault,
 // and log lines that keep repeating. Most goroutines are always blocked and many lines are periodic, so only the
 // difference from a run without faults points at the bug.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // explain shows the signs. fuzz and shrink use them to tell apart two bugs that violate the same expectation.
 package liveness

@@ -1,5 +1,5 @@
 // Package split says when faults have cut a mesh in pieces. Otherwise that looks like a bug in routing.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package split
 
 import (

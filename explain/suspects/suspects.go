@@ -1,5 +1,5 @@
 // Package suspects lists the entries in which a scenario and its map differ from a reference, and undoes them.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // The reference is an earlier copy of the scenario ([Since]), or else what is usual ([Unusual]).
 // Package fixes searches for the fewest undoings that make a run pass.

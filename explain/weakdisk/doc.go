@@ -1,4 +1,4 @@
 // Package weakdisk recognizes failures that need a file system with weaker guarantees than default ext4's.
-// docs/spec/disks.md has the rules.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// docs/spec/go-daemons.md has the rules.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package weakdisk

@@ -1,5 +1,5 @@
 // Package nemesis generates faults and adversaries for a user's scenario. The name is Jepsen's.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // A [Model] (model.go) holds the limits of the [fuzz] table, and says which faults break them. A
 // [Generator] (generator.go) adds faults within those limits, at random times, sustained

@@ -1,5 +1,5 @@
 // Package oracle decides whether a run is correct, without knowing its expected result.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // [Examine] runs a scenario, captures its events in a [Case], and checks a list of oracles until
 // one reports a [Failure]. The caller then calls [Release], after which the events are invalid.
@@ -20,5 +20,5 @@
 // Package campaign exports aliases of Case, Oracle, Judged and Signature. An exported field
 // or method of these types is therefore public API; give the driver a function instead.
 //
-// docs/reference/oracles.md names the oracle for each rule, and docs/spec/oracles.md lists what none checks.
+// docs/reference/oracles.md names the oracle for each rule, and docs/spec/fuzzing.md lists what none checks.
 package oracle

@@ -1,6 +1,6 @@
 // Package recovery divides a scenario's expectations into what must hold in spite of generated faults,
 // and what must hold again after them. It implements the default of fuzz.judge, "recovery".
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Conditions that ask for service are judged only in extra time after the scenario's end. All other
 // conditions and all invariants are judged as written, during the faults too. Each seed must also pass

@@ -1,5 +1,5 @@
 // Package swarm generates random scenarios for campaigns.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // It uses swarm testing: each scenario enables a random subset of the features, which finds bugs
 // that all features together would hide. [Draw] generates a large scenario, and [CloseUp] a small

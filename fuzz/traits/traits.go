@@ -1,6 +1,6 @@
 // Package traits has the properties of scenarios that both the generator and the oracles need, so
 // that neither imports the other.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package traits
 
 import "meshsim/scenarios/topology"

@@ -1,5 +1,5 @@
 // Package isolate runs the hosts of each run in a new process, so that package-level variables start afresh.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // The new process is this executable again. It runs the whole scenario with the real programs, and streams
 // their actions to a pipe. The original process runs the scenario too, with hosts that repeat those actions.

@@ -1,7 +1,7 @@
 // Package adaptive implements the routing strategy adaptive, which learns from signed end-to-end
 // acknowledgements which neighbours deliver. It follows Castor (Galuba et al., INFOCOM 2010).
 // docs/spec/protocols.md, "Adaptive routing", has the rules.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Start with routing.go, which chooses the next hops. flows.go holds the estimates, packets.go
 // tracks packets until they time out, and ack.go defines the acknowledgement. node.go connects

@@ -1,6 +1,6 @@
 // Package dtn implements the store-carry-forward strategies of delay-tolerant networks.
 // docs/spec/protocols.md, "Stores", has the rules.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Start with carrier.go, which connects a store and a strategy to a node. store.go has capacity
 // and lifetimes, and knows nothing of neighbours. link.go paces packets. exchange*.go have the

@@ -1,7 +1,7 @@
 // Package graph measures the graph of a mesh: its size and connectivity, what it depends
 // on, which nodes are central, and which paths there are. The graph does not change, and
 // takes no part in a run.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Routes, k shortest paths, minimum cuts and PageRank follow links in their direction.
 // Everything else treats two nodes as linked if there is a link in either direction.

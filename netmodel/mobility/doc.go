@@ -1,6 +1,6 @@
 // Package mobility describes nodes that move on a plane, and computes when they are in range of
 // each other. Distances are in micrometres.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // A Track gives a node's position at any time, and RandomWaypoint generates one. Field.Contacts
 // solves for the times at which two tracks come into range and leave it, so a run needs no ticks

@@ -1,6 +1,6 @@
 // Package netfile reads files that describe networks, as programs and people save them. It
 // knows no scenario: bytes become nodes, links and problems.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Begin with Parse in netfile.go. A reader reports what it finds to builder, which names
 // nodes, reads values, merges links and collects notes.
@@ -38,7 +38,7 @@
 // with a Refusal, and the caller decides whether that is an error.
 // If two attributes give the same quantity, a warning says which one is used.
 // Positions x and y that look like degrees get a warning until the user assumes x=lon and y=lat,
-// or x=m. Two different positions of a node at one time are an error. docs/spec/files.md has
+// or x=m. Two different positions of a node at one time are an error. docs/spec/network-files.md has
 // the other rules that users see.
 //
 // The lines of an ns-2 file may be in any order. A setdest starts where the node is and ends its

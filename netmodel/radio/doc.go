@@ -1,5 +1,5 @@
 // Package radio models a shared radio channel. It computes times and levels, and schedules nothing.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Begin with Config in config.go. presets.go has the named configurations, airtime.go the length
 // of frames, and loss.go path loss and shadowing. medium.go has carrier sense and collisions,

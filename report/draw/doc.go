@@ -1,6 +1,6 @@
 // Package draw turns a graph into pictures, and into files for graph tools: SVG, DOT and
 // GraphML. On one machine, equal pictures give equal bytes.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Begin with Picture in picture.go. Its methods SVG, DOT and GraphML write the files, and
 // Arrange returns positions for other drawings.

@@ -1,6 +1,6 @@
 // Package assemble turns a valid scenario into the configuration of a world, which package run
 // then executes.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // NewBuilder resolves everything that the scenario leaves open, such as defaults and random
 // choices of nodes. Builder.Config then returns the nodes, links, faults and traffic. Package

@@ -73,7 +73,7 @@ func (r *AttackReport) findGap() string {
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.Tested)) {
 		if r.Tested[name] == 0 {
-			return fmt.Sprintf("no attack tested %s; run more seeds, or give the adversaries something to act on (docs/attacks.md)", name)
+			return fmt.Sprintf("no attack tested %s; run more seeds, or give the adversaries something to act on (docs/trust/attacks-and-defences.md)", name)
 		}
 	}
 	return ""

@@ -1,6 +1,6 @@
 // Package edit has everything that makes a new scenario from another one or from a network
 // file, and what is generated from the schema.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 //	import.go, import_plan.go  scenarios from network files and contact plans
 //	explicit.go, remove.go     every node and link written out; removing a node

@@ -1,5 +1,5 @@
 // Package effective returns the values of scenario keys whose defaults are applied only when they are read.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package effective
 
 import (

@@ -1,3 +1,3 @@
 // Package gen draws connected graphs for property tests with rapid. Start with [Connected] and [Graph.Scenario].
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package gen

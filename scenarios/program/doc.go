@@ -2,7 +2,7 @@
 // program one question at a time, as a line of JSON, and virtual time stands still until
 // the answer comes. So a run with programs is as exact as one without, if the programs
 // answer the same questions alike.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Begin with Set, all programs of a run, and Host, one program in all its lives.
 //

@@ -43,7 +43,7 @@ func cpuPerEvent(b *testing.B, s *schema.Scenario) float64 {
 	return float64(used()-before) / float64(events)
 }
 
-// BenchmarkExpectations gives the figures in docs/dev/measuring.md#expectations. It uses settles, which is
+// BenchmarkExpectations gives the figures in docs/dev/performance.md#expectations. It uses settles, which is
 // evaluated until the end of the run whatever its value.
 func BenchmarkExpectations(b *testing.B) {
 	workload := scenariotest.Load(b, "workload")

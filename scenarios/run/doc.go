@@ -1,5 +1,5 @@
 // Package run runs a scenario once and judges the result.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Begin with Run in run.go: it validates the scenario, builds its world, runs it and
 // evaluates the expectations.

@@ -16,7 +16,7 @@ var topologyKinds = tableOf([]rowOf[TopologyKind]{
 	{"links", "only the links listed in [[links]]", OwnLinks{}},
 	{"file", "nodes and links from a file: GML, GraphML, DOT, JSON, YAML, ping or mtr output, or CSV with the columns source and target and any of latency, loss, bandwidth, queue and direction", LinkFile{}},
 	{"contacts", "links that exist only during the contacts listed in a file: CSV with the columns source, target, start and end and any of latency, loss, bandwidth, queue and direction; `TIME CONN A B up|down` events of the ONE simulator; `t i j` lists of 20 s contacts; or an ION or HDTN contact plan", ContactPlan{}},
-	{"field", "nodes on a plane, which are linked while they are at most range apart; [[mobility]] moves them (see docs/mobility.md)", FieldTopology{}},
+	{"field", "nodes on a plane, which are linked while they are at most range apart; [[mobility]] moves them (see docs/networks/mobility-and-dtn.md)", FieldTopology{}},
 })
 
 // Line links n0 to n1 to n2 and so on.
@@ -97,9 +97,9 @@ type OwnLinks struct {
 // LinkFile reads nodes and links from a file. Package netfile documents what it supports
 // of each format except CSV.
 type LinkFile struct {
-	Path   string   `toml:"path" required:"true" doc:"path of the file, relative to the scenario. The extension selects the format (see docs/networks.md). A numeric id, such as 7, -1 or 1.5, gets the prefix n"`
+	Path   string   `toml:"path" required:"true" doc:"path of the file, relative to the scenario. The extension selects the format (see docs/networks/import-a-topology.md). A numeric id, such as 7, -1 or 1.5, gets the prefix n"`
 	Assume []string `toml:"assume" doc:"how to interpret ambiguous parts of the file, as with --assume: \"latency=s\", \"loss=percent\", \"weight=latency_ms\", \"planned=down\" …"`
-	Sites  string   `toml:"sites" doc:"path of a table with the positions of the nodes, and any other keys of [[node]] (see docs/networks.md)"`
+	Sites  string   `toml:"sites" doc:"path of a table with the positions of the nodes, and any other keys of [[node]] (see docs/networks/import-a-topology.md)"`
 }
 
 // ContactPlan reads from a file when each link exists.

@@ -1,6 +1,6 @@
 // Package topology builds the graph of a scenario: its nodes, and its links with all their
 // values. It also reads the files that a scenario names.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Begin with Mesh and New in mesh.go, and with Builder in builder.go.
 //

@@ -1,6 +1,6 @@
 // Package validate checks scenarios before they run. Errors are about what can't run;
 // warnings (lint) about what probably does not do what its author meant.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Begin with Validate and Check in validate.go, and with lint in lint.go.
 //

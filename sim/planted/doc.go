@@ -1,6 +1,6 @@
 // Package planted contains deliberate bugs that the project's own tests must find, such
 // as off-by-one errors, lost records and shared randomness.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // planted.go has the table of all bugs. Their code is in tests/planted, which inserts it into
 // copies of the source files and builds those with the tag planted. In such a build (on.go), the

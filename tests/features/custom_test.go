@@ -299,7 +299,7 @@ by = "10.1s"
 }
 
 // A node is told exactly of its own links that go down, whatever the fault; what happens
-// behind them it has to find out. docs/go.md lists the faults.
+// behind them it has to find out. docs/code/write-go-nodes.md lists the faults.
 func TestWhoIsToldOfLinks(t *testing.T) {
 	told := map[string]bool{"link_down": true, "flap": true, "swizzle": true}
 	kinds := map[string]string{
@@ -320,7 +320,7 @@ mean_down = "1s"`,
 			continue
 		}
 		keys, known := kinds[f.Name]
-		require.True(t, known, "%s: say in docs/go.md whether nodes are told", f.Name)
+		require.True(t, known, "%s: say in docs/code/write-go-nodes.md whether nodes are told", f.Name)
 		s := scenariotest.MustParse(t, "[topology]\nkind = \"ring\"\nnodes = 3\n[[fault]]\nkind = \""+f.Name+"\"\nat = \"1s\"\nuntil = \"9s\"\n"+keys+"\n")
 		r := scenariotest.Run(t, s, scenarios.Options{NewNode: newCounting})
 		n0 := r.Metrics.Programs["n0"]

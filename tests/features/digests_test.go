@@ -19,7 +19,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the stored digests")
 
-// These digests protect the rules that no oracle checks (docs/spec/oracles.md).
+// These digests protect the rules that no oracle checks (docs/spec/fuzzing.md).
 func TestStoredDigests(t *testing.T) {
 	t.Parallel()
 	checkDigests(t, "../testdata/rare")

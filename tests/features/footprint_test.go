@@ -38,7 +38,7 @@ traffic = [{ from = "n0", to = "n1", interval = "1us", arrivals = "periodic", co
 	return live
 }
 
-// The bounds of docs/dev/measuring.md, "Memory".
+// The bounds of docs/dev/performance.md, "Memory".
 func TestFootprint(t *testing.T) {
 	testsize.FullOnly(t)
 	const n = 5000

@@ -8,7 +8,7 @@ import (
 	"meshsim/scenarios/run"
 )
 
-// walkers is a workload of docs/dev/measuring.md: about 120 messages and 5,000 transfers an hour.
+// walkers is a workload of docs/dev/performance.md: about 120 messages and 5,000 transfers an hour.
 const walkers = `duration = "1h"
 topology = { kind = "field", nodes = 50, area = ["1km", "1km"], range = "50m" }
 mobility = [{ kind = "random_waypoint" }]

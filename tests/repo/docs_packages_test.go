@@ -70,7 +70,7 @@ func TestEveryTopLevelFolderHasADoc(t *testing.T) {
 func TestPackagesSayWhetherUsersNeedThem(t *testing.T) {
 	testsize.FullOnly(t)
 	const notice = "Most users don't need this package"
-	_, section, _ := strings.Cut(readText(t, "docs/go.md"), "\n## Packages\n")
+	_, section, _ := strings.Cut(readText(t, "docs/code/write-go-nodes.md"), "\n## Packages\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	needed := map[string]bool{}
 	for _, m := range regexp.MustCompile("`meshsim/([\\w/]+)`").FindAllStringSubmatch(section, -1) {
@@ -84,6 +84,6 @@ func TestPackagesSayWhetherUsersNeedThem(t *testing.T) {
 		}
 		first, _, _ := strings.Cut(text, "\n\n")
 		warns := strings.Contains(strings.ReplaceAll(first, "\n", " "), notice)
-		assert.NotEqual(t, needed[dir], warns, "either docs/go.md lists %s, or its first paragraph says %q", dir, notice)
+		assert.NotEqual(t, needed[dir], warns, "either docs/code/write-go-nodes.md lists %s, or its first paragraph says %q", dir, notice)
 	}
 }

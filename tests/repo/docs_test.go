@@ -76,11 +76,17 @@ func slug(title string) string {
 	return strings.ReplaceAll(strings.TrimSpace(words), " ", "-")
 }
 
+var guideFolders = []string{"start", "scenarios", "testing", "networks", "trust", "code"}
+
 // A reader who follows two pages in one folder must not overwrite a file of the first.
 func TestAFileNameMeansOneFile(t *testing.T) {
 	definition := regexp.MustCompile(`(?m)^(?:# |\$ meshsim scenario new )([\w.-]+\.(?:toml|csv|py))\b`)
 	pageOf := map[string]string{}
-	for _, page := range glob(t, "README.md", "docs/*.md") {
+	patterns := []string{"README.md"}
+	for _, folder := range guideFolders {
+		patterns = append(patterns, "docs/"+folder+"/*.md")
+	}
+	for _, page := range glob(t, patterns...) {
 		for _, m := range definition.FindAllStringSubmatch(readText(t, page), -1) {
 			assert.Empty(t, pageOf[m[1]], "%s defines %s again", page, m[1])
 			pageOf[m[1]] = page
@@ -99,7 +105,7 @@ func TestEveryPageIsInTheContents(t *testing.T) {
 			continue
 		}
 		assert.True(t, strings.Contains(text, "]("+page+")"), "%s must link to %s", contents, page)
-		assert.Contains(t, []string{".", "spec", "dev", "reference"}, path.Dir(page))
+		assert.Contains(t, append([]string{"spec", "dev", "reference"}, guideFolders...), path.Dir(page))
 		if path.Dir(page) == "reference" {
 			assert.True(t, strings.Contains(readText(t, file), " -update"), "%s must be generated", file)
 		}

@@ -1,5 +1,5 @@
 // Package delivery works out from a run's events what became of each application message.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Exports, report pages and explanations all use its Tracker. observe.Metrics counts the same
 // things on the fast path, without a record of each message; it is the reference, and the

@@ -78,7 +78,7 @@ func (c *csvTable) text(s string) string {
 // formula matches the start of a formula wherever a spreadsheet may begin a cell. One that
 // splits at semicolons or tabs sees our quotes in the middle of its cells and ignores them,
 // so quoting does not help. Apostrophes of the text itself are matched too, which makes
-// the added one removable. docs/exports.md has the inverse.
+// the added one removable. docs/scenarios/export-data.md has the inverse.
 var formula = regexp.MustCompile(`(^|[;\t\r\n])(['"]*[=+@-])`)
 
 // hasFormula reports whether formula matches s. Most cells are decided without it.

@@ -41,8 +41,8 @@ func columnTables() string {
 func TestDocs(t *testing.T) {
 	generated := regexp.MustCompile(`(?s)<!-- \w+: [^\n]* -->\n(.*?)<!-- end -->`)
 	for page, text := range map[string]string{
-		"../../docs/exports.md":           formatTable(),
-		"../../docs/reference/exports.md": columnTables(),
+		"../../docs/scenarios/export-data.md": formatTable(),
+		"../../docs/reference/exports.md":     columnTables(),
 	} {
 		got, err := os.ReadFile(page)
 		require.NoError(t, err)

@@ -1,6 +1,6 @@
 // Package forecast predicts whether trust between honest nodes would still grow if a run went on
 // and its messages arrived.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Any growth has a first step, so it is enough to apply one round of the rules of trust to the levels that
 // the run has reached. The closure of those rules would promise too much: it assumes that every

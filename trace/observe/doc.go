@@ -1,5 +1,5 @@
 // Package observe derives the metrics of a run from its events, and checks its invariants.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Start with [Recorder]. A simulation passes each event to it. The Recorder numbers the event and hands it to the
 // [trace.Digest], the [Observers] (ledger, metrics and invariant checkers) and any further sinks, always in that order.

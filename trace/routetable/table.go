@@ -1,5 +1,5 @@
 // Package routetable holds the next hops that nodes have reported, for the check and the explanation of loops.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package routetable
 
 import (

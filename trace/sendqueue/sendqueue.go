@@ -1,5 +1,5 @@
 // Package sendqueue reconstructs the send queues of sessions from events.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // No event says that a message leaves its queue. It does so with its first segment, which is an
 // RTT_DATA envelope that is neither a retransmission nor a further fragment of an earlier message.

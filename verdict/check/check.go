@@ -1,6 +1,6 @@
 // Package check lists the checks of a run in order of importance. Commands, reports and searches all
 // read this list, so that they agree on what failed. tally.ChecksOf returns the list of a result.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package check
 
 import (

@@ -1,7 +1,7 @@
 // Package expect evaluates the expectations of a scenario: expressions over the state of
 // a run, each in one of six forms. It reads the event stream and queries the world, but
 // can't change either.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Expressions can use every metric by its path in the result; envelope.* at envelope
 // events; the scenario's keys; route('a','b').up, node('a').up, session('a','b').up,

@@ -13,7 +13,7 @@ import (
 )
 
 // Limits of the text of an expression. budget.go has those of an evaluation, and
-// docs/limits.md states both.
+// docs/start/limits.md states both.
 const (
 	maxLength = 100_000 // characters
 	maxDepth  = 100     // brackets inside brackets

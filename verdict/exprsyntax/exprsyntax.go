@@ -1,5 +1,5 @@
 // Package exprsyntax reads the syntax of expressions, without a scenario.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package exprsyntax
 
 import (

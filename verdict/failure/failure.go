@@ -1,6 +1,6 @@
 // Package failure identifies the failures of runs by their fields, so that rewording a description
 // changes no behaviour. legacy.go reads the failures that are known only as text.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package failure
 
 import (

@@ -146,7 +146,7 @@ func TestWorkflowComparesAPullRequestWithItsBase(t *testing.T) {
 		t.Skip("needs git")
 	}
 	t.Parallel()
-	script := regexp.MustCompile("(?s)run: \\|\n(.*?)```").FindStringSubmatch(read(t, repository+"docs/howto-ci.md"))[1]
+	script := regexp.MustCompile("(?s)run: \\|\n(.*?)```").FindStringSubmatch(read(t, repository+"docs/testing/run-in-ci.md"))[1]
 	dir, temp := t.TempDir(), t.TempDir()
 	write(t, filepath.Join(dir, "mesh.toml"), healingRing)
 	write(t, filepath.Join(dir, "step"), script)

@@ -11,7 +11,7 @@ import (
 )
 
 // attacksPage has sweeps that are too long for TestDocs.
-const attacksPage = repository + "docs/attacks.md"
+const attacksPage = repository + "docs/trust/attacks-and-defences.md"
 
 // TestDocsOfAttacks runs the page's sweeps with one seed, so that their files, keys and
 // metrics stay valid. With -update, it runs all seeds and rewrites the chart.

@@ -33,7 +33,7 @@ traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "10s", st
 
 // guideProtocols returns the settings in the guide's table of protocols, by name.
 func guideProtocols(t *testing.T) map[string][]string {
-	table, _, _ := strings.Cut(read(t, repository+"docs/howto-model.md"), "## Links")
+	table, _, _ := strings.Cut(read(t, repository+"docs/networks/import-a-topology.md"), "## Links")
 	rows := map[string][]string{}
 	for line := range strings.Lines(table) {
 		if cells := strings.Split(line, "|"); len(cells) > 2 {
@@ -101,7 +101,7 @@ func TestProtocolsOfModelGuideUnderLossAndCut(t *testing.T) {
 
 func TestExampleOfModelGuideUsesItsTableWithoutWarnings(t *testing.T) {
 	files := map[string]string{}
-	for _, block := range fence.FindAllStringSubmatch(read(t, repository+"docs/howto-model.md"), -1) {
+	for _, block := range fence.FindAllStringSubmatch(read(t, repository+"docs/networks/import-a-topology.md"), -1) {
 		if name := fileName.FindStringSubmatch(block[2]); name != nil {
 			files[name[1]] = strings.TrimPrefix(block[2], name[0])
 		}

@@ -22,7 +22,7 @@ var codeSpan = regexp.MustCompile("`([^`]+)`")
 
 func TestSettingsOfModelGuideDeliver(t *testing.T) {
 	rows := 0
-	for line := range strings.Lines(read(t, repository+"docs/howto-model.md")) {
+	for line := range strings.Lines(read(t, repository+"docs/networks/import-a-topology.md")) {
 		cells := strings.Split(line, "|")
 		if len(cells) < 3 || !codeSpan.MatchString(cells[2]) {
 			continue

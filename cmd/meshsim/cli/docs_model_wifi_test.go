@@ -26,7 +26,7 @@ traffic = [{ rate = "1/s", size = 64, start = "20s", stop = "40s" }]
 
 func TestWiFiRowsOfModelGuideOnFiftyNodes(t *testing.T) {
 	testsize.FullOnly(t)
-	rows, guide := guideProtocols(t), read(t, repository+"docs/howto-model.md")
+	rows, guide := guideProtocols(t), read(t, repository+"docs/networks/import-a-topology.md")
 	check := func(name string, delivery float64, set ...string) {
 		s, err := load.Bytes([]byte(adHocField), "x.toml", scenarios.WithSet(slices.Concat(rows[name], set)...))
 		require.NoError(t, err)

@@ -10,7 +10,7 @@ import (
 	"meshsim/tests/testsize"
 )
 
-// docs/protocols.md says that no coalition can get a truthful node blocked, because warnings carry proof.
+// docs/start/concepts.md says that no coalition can get a truthful node blocked, because warnings carry proof.
 func TestDocsAttackFailsAgainstProofs(t *testing.T) {
 	testsize.FullOnly(t)
 	search := []string{"fuzz", "coalition", "--adversaries", "3", "--runs", "5", "--out", t.TempDir()}

@@ -3,6 +3,7 @@ package cli
 import (
 	"bytes"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -52,8 +53,27 @@ func TestDocs(t *testing.T) {
 	}
 }
 
-func handWrittenPages(t *testing.T) (pages []string) {
-	for _, pattern := range []string{"README.md", "docs/*.md", "docs/spec/*.md", "docs/dev/*.md", "examples/*/README.md"} {
+// guideCount keeps a guide from escaping the tests unnoticed, as it would if it moved to a deeper folder.
+const guideCount = 20
+
+// guides returns the pages of docs that teach a task.
+func guides(t *testing.T) (pages []string) {
+	require.NoError(t, filepath.WalkDir(repository+"docs", func(file string, d fs.DirEntry, err error) error {
+		if err == nil && d.IsDir() && slices.Contains([]string{"spec", "dev", "reference"}, d.Name()) {
+			return fs.SkipDir
+		}
+		if filepath.Ext(file) == ".md" && d.Name() != "README.md" {
+			pages = append(pages, filepath.ToSlash(file))
+		}
+		return err
+	}))
+	require.Len(t, pages, guideCount)
+	return pages
+}
+
+func handWrittenPages(t *testing.T) []string {
+	pages := guides(t)
+	for _, pattern := range []string{"README.md", "docs/README.md", "docs/spec/*.md", "docs/dev/*.md", "examples/*/README.md"} {
 		matches, err := filepath.Glob(repository + pattern)
 		require.NoError(t, err)
 		pages = append(pages, matches...)

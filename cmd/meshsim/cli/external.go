@@ -19,7 +19,7 @@ func (a *app) externalCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "external",
 		Short:   "Create and check a node program in any language",
-		Long:    "Create and check a program that acts as a node. It can be in any language. See docs/programs.md.",
+		Long:    "Create and check a program that acts as a node. It can be in any language. See docs/code/use-other-languages.md.",
 		Example: "  meshsim external new notes\n  meshsim external check -- python3 notes/node.py",
 	}
 	cmd.AddCommand(a.externalNewCommand(), a.externalCheckCommand())

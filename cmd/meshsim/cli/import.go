@@ -39,7 +39,7 @@ unless you --set routing.strategy.
 FILE is ` + netfile.FormatList() + `.
 The extension or --format selects the format. Use - for stdin, which requires --format.
 
---assume resolves an ambiguity in a table or network file (see docs/networks.md). It takes:
+--assume resolves an ambiguity in a table or network file (see docs/networks/import-a-topology.md). It takes:
   ` + strings.ReplaceAll(netfile.AssumptionForms(), "; ", "\n  "),
 		Example: "  meshsim scenario import Geant2001.graphml --out geant.toml\n  meshsim run geant.toml\n  meshsim scenario import hills.csv --set topology.range=12km",
 		Args:    argCount(1, mostNetworkFiles),

@@ -8,7 +8,7 @@ import (
 	"meshsim/verdict/expect"
 )
 
-// languageSummary fits two screens of 24 lines. Tests check that its assertions match docs/recipes.md.
+// languageSummary fits two screens of 24 lines. Tests check that its assertions match docs/scenarios/write-expectations.md.
 const languageSummary = `Copy an assertion to the end of your scenario. "split" names one of its faults.
 
 [[expect]]
@@ -52,7 +52,7 @@ An expression can contain:
 
 An assertion that the run never exercised is vacuous, and does not pass.
 
-More recipes:    docs/recipes.md
+More recipes:    docs/scenarios/write-expectations.md
 Full reference:  meshsim help language -v
 `
 

@@ -21,7 +21,7 @@ func assumptionsIn(text string) (args []string) {
 }
 
 func TestOperatorsTables(t *testing.T) {
-	advice := regexp.MustCompile(".*--assume 'Last hop.*").FindString(read(t, repository+"docs/networks.md"))
+	advice := regexp.MustCompile(".*--assume 'Last hop.*").FindString(read(t, repository+"docs/networks/import-a-topology.md"))
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, os.DirFS(repository+"cmd/meshsim/cli/testdata/tables")))
 	t.Chdir(dir)

@@ -229,20 +229,20 @@ var recipeCases = map[string]map[string]recipeCase{
 			diesAt: 59 * time.Second,
 		},
 	},
-	"docs/campaigns.md": {
+	"docs/testing/sweep-parameters.md": {
 		"traffic.availability > 0.5": {
 			breaks: []string{`link.loss=50%`},
 			diesAt: 800 * time.Millisecond,
 		},
 	},
-	"docs/go.md": {
+	"docs/code/write-go-nodes.md": {
 		"traffic.availability == 1": {
 			needs:  []string{recipeMessages},
 			breaks: []string{`routing.max_hops=2`},
 			diesAt: 36 * time.Second,
 		},
 	},
-	"docs/hosts.md": {
+	"docs/code/run-go-daemons.md": {
 		"all are alive": {
 			with:   withStandIns,
 			breaks: []string{`fault=[{kind="crash",nodes="n1",at="8s"}]`},
@@ -256,7 +256,7 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`fault=[{kind="isolate",nodes="n1",at="8s"}]`, `fault=[{kind="crash",nodes="*",at="8s"}]`},
 		},
 	},
-	"docs/howto-dtn.md": {
+	"docs/networks/mobility-and-dtn.md": {
 		"traffic.availability >= '95%'": {
 			needs:  []string{recipeMessages},
 			passes: []string{withStores},
@@ -269,13 +269,13 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`link.latency=2s`, `fault=[{kind="isolate",nodes="*",at="30s"}]`},
 		},
 	},
-	"docs/howto-faults.md": {
+	"docs/testing/fuzz-with-faults.md": {
 		"arrives": {
 			breaks: []string{`link.loss=20%`},
 			diesAt: 8 * time.Second,
 		},
 	},
-	"docs/howto-model.md": {
+	"docs/networks/import-a-topology.md": {
 		"gateway": {
 			breaks: []string{`fault[0].nodes=tower`, `fault[0].nodes="*"`},
 		},
@@ -316,7 +316,7 @@ var recipeCases = map[string]map[string]recipeCase{
 				`each_failure={at="20s",nodes="farm"} session.enabled=true`},
 		},
 	},
-	"docs/howto-radio.md": {
+	"docs/networks/simulate-radios.md": {
 		"traffic.availability >= 0.9": {
 			with:   `topology.range=20km`,
 			breaks: []string{`topology.range=3km`},
@@ -333,7 +333,7 @@ var recipeCases = map[string]map[string]recipeCase{
 		"calm":    {mistake: keepsDetour},
 		"no leak": {mistake: leaksEntry},
 	},
-	"docs/howto-trust.md": {
+	"docs/trust/test-a-trust-model.md": {
 		"trust converges": {
 			with:   `trust.warnings=first_hand`,
 			breaks: []string{`duration=2s`, `fault=[{kind="isolate",nodes="*",at="1s"}]`},
@@ -346,13 +346,13 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`knowledge.facts[1].known_by=["n0..n5"] knowledge.facts[1].wrong_at=["n6..n11"]`},
 		},
 	},
-	"docs/programs.md": {
+	"docs/code/use-other-languages.md": {
 		"program('n3').notes == 1": {
 			local:  true,
 			breaks: []string{`fault=[{kind="crash",nodes="n3",at="1s"}]`},
 		},
 	},
-	"docs/scenarios.md": {
+	"docs/scenarios/write-a-scenario.md": {
 		"all late traffic is delivered": {
 			breaks: []string{`link.loss=1%`},
 			diesAt: 55 * time.Second,
@@ -361,13 +361,13 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`routing.max_hops=2`},
 		},
 	},
-	"docs/tutorial.md": {
+	"docs/start/tutorial.md": {
 		"trust.oscillations == 0": {
 			setup:  recipeTrust + recipeLiar + recipeFacts,
 			breaks: []string{`adversary[0].until=15s`},
 		},
 	},
-	"docs/verdicts.md": {
+	"docs/scenarios/debug-a-failure.md": {
 		"most arrive": {
 			breaks: []string{`fault[0].until=6s`},
 			diesAt: 6 * time.Second,

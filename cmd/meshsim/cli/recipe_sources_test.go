@@ -15,7 +15,12 @@ import (
 // recommendingFiles matches the files from which users copy expectations.
 var recommendingFiles = []string{
 	"README.md",
-	"docs/*.md",
+	"docs/start/*.md",
+	"docs/scenarios/*.md",
+	"docs/testing/*.md",
+	"docs/networks/*.md",
+	"docs/trust/*.md",
+	"docs/code/*.md",
 	"examples/*/README.md",
 	"cmd/meshsim/cli/starters/*.toml",
 	"scenarios/load/starter.toml",
@@ -45,9 +50,6 @@ func readRecommendations(t *testing.T) map[string]map[string]recommendation {
 		require.NoError(t, err)
 		require.NotEmpty(t, paths, pattern)
 		for _, path := range paths {
-			if strings.HasPrefix(filepath.Base(path), "upgrading") {
-				continue // it quotes expectations that users should replace
-			}
 			if found := splitExpectations(t, snippetsWithExpectations(t, path)); len(found) > 0 {
 				all[strings.TrimPrefix(path, repository)] = found
 			}

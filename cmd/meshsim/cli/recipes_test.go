@@ -20,9 +20,9 @@ import (
 )
 
 const (
-	recipesPage  = "docs/recipes.md"
-	failoverPage = "docs/howto-failover.md"
-	routingGuide = "docs/howto-routing.md"
+	recipesPage  = "docs/scenarios/write-expectations.md"
+	failoverPage = "docs/networks/test-failover.md"
+	routingGuide = "docs/code/test-a-routing-protocol.md"
 )
 
 // A recipeCase has a healthy mesh for a recommended expectation, and ways to break it. The mesh is

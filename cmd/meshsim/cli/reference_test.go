@@ -60,7 +60,7 @@ func TestReference(t *testing.T) {
 
 // networkPage lists what the readers of network files know.
 func networkPage(t *testing.T) string {
-	p := newPage(t, "Network files", "The formats, columns and attributes that meshsim reads from network files. For usage, see [Importing network files](../networks.md). Column, key and attribute names are case-insensitive, and spaces, `_` and `-` in them are ignored. A name may end in a unit: `latency_ms`, `Delay (s)`, `loss %`. With the prefix `source_` or `target_`, a value applies only to the direction that starts at that end.")
+	p := newPage(t, "Network files", "The formats, columns and attributes that meshsim reads from network files. For usage, see [Importing network files](../networks/import-a-topology.md). Column, key and attribute names are case-insensitive, and spaces, `_` and `-` in them are ignored. A name may end in a unit: `latency_ms`, `Delay (s)`, `loss %`. With the prefix `source_` or `target_`, a value applies only to the direction that starts at that end.")
 	for _, topic := range netfile.Reference() {
 		p.text("\n## %s", topic.Title)
 		if topic.About != "" {
@@ -221,7 +221,7 @@ func metricPage(t *testing.T) string {
 	for _, n := range expect.Names() {
 		p.row(code(n.Name), n.Value, n.Doc)
 	}
-	p.text("\n## Service\n\n`fuzz --faults` [postpones](../howto-faults.md#judge-recovery) conditions that ask for a minimum of service. " +
+	p.text("\n## Service\n\n`fuzz --faults` [postpones](../testing/fuzz-with-faults.md#judge-recovery) conditions that ask for a minimum of service. " +
 		"Only these names and `trust('a', 'b')` measure service. All others, such as `traffic.lost`, are judged during the faults too.")
 	p.table("names", "conditions on service")
 	listed := func(s metricdef.Service) string { return "`" + strings.Join(metricdef.ServiceMetrics(s), "`, `") + "`" }
@@ -306,7 +306,7 @@ func TestMetricsCanBeExpected(t *testing.T) {
 }
 
 func languagePage(t *testing.T) string {
-	p := newPage(t, "The expectation language", "The syntax of a scenario's `[[expect]]` tables. `meshsim help language -v` prints the same text. The [recipes](../recipes.md) are assertions to copy. [Metrics](metrics.md) defines each metric.")
+	p := newPage(t, "The expectation language", "The syntax of a scenario's `[[expect]]` tables. `meshsim help language -v` prints the same text. The [recipes](../scenarios/write-expectations.md) are assertions to copy. [Metrics](metrics.md) defines each metric.")
 	for _, s := range expect.Language() {
 		p.text("\n## %s", s.Title)
 		if s.Text != "" {
@@ -388,8 +388,8 @@ func invariantPage(t *testing.T) string {
 	for _, i := range observe.InvariantDocs {
 		p.row(code(i.Name), i.Watched, i.Guarantees)
 	}
-	p.row(code("host_programs"), "with hosts", "No [host](../hosts.md) returns an error, panics or calls `Failf`.")
-	p.row(code("linearizable"), "`[history]`", "The [client operations](../go.md#client-histories) have an order that agrees with real time and with the model.")
+	p.row(code("host_programs"), "with hosts", "No [host](../code/run-go-daemons.md) returns an error, panics or calls `Failf`.")
+	p.row(code("linearizable"), "`[history]`", "The [client operations](../code/write-go-nodes.md#client-histories) have an order that agrees with real time and with the model.")
 	p.row(code("history"), "`[history]`", "The model knows every operation, and every return matches a call. It is listed only if violated.")
 	p.text("\nThese checks are listed only if they make a run vacuous, because its result is unreliable.")
 	p.table("check", "reason")

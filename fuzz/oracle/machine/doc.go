@@ -1,5 +1,5 @@
 // Package machine replays the state machine of a protocol from the events of a run.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // A model keeps its state in tables, with one entry for each node and key, such as a node's
 // handshake with a peer. [Machine.Replay] passes it the events in order. The package does the work

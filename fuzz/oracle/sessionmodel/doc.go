@@ -1,6 +1,6 @@
 // Package sessionmodel is the reference model of one end of a session. See docs/spec/protocols.md,
 // "Sessions", "Fragments" and "Loss recovery".
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // The model takes the inputs of an end from the trace: offers, arriving segments, actions and blocks.
 // From those and its own timers it predicts every step: each segment with all its counters, each

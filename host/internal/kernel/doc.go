@@ -14,5 +14,5 @@
 // write to a file that has reused the number.
 //
 // A Disk holds the current state, with what is needed to undo the changes that are not durable: a journal for
-// directories, and checkpoints for each file. docs/spec/disks.md says what a power failure may undo.
+// directories, and checkpoints for each file. docs/spec/go-daemons.md says what a power failure may undo.
 package kernel

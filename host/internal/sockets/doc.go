@@ -2,7 +2,7 @@
 // TCP sockets on top of package tcp. In a build with the overlay, package net finds the caller's Stack
 // through the runtime and calls its exported methods; scenarios/hosting/overlay has that side.
 //
-// docs/spec/sockets.md describes the addresses, options and limits that programs see. Linux is the reference:
+// docs/spec/go-daemons.md describes the addresses, options and limits that programs see. Linux is the reference:
 // TestCallsMatchLinux makes generated calls on both, and lists the deliberate differences.
 //
 // A closed UDP port answers with an ICMP message, which the trace counts as UDP. A connected socket reports it

@@ -27,9 +27,9 @@ func TestManualListsEveryStrategy(t *testing.T) {
 	for _, s := range strategy.All() {
 		table += fmt.Sprintf("| `%s` | %s |\n", s.Name, s.Doc)
 	}
-	page, err := os.ReadFile("../../../docs/scenarios.md")
+	page, err := os.ReadFile("../../../docs/scenarios/write-a-scenario.md")
 	require.NoError(t, err)
-	require.True(t, strings.Contains(string(page), table+"\n"), "docs/scenarios.md must contain:\n%s", table)
+	require.True(t, strings.Contains(string(page), table+"\n"), "docs/scenarios/write-a-scenario.md must contain:\n%s", table)
 }
 
 func TestList(t *testing.T) {

@@ -1,6 +1,6 @@
 // Package calendar converts the dates and clock times of a table to times of a run. The earliest
 // one is time zero.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package calendar
 
 import (

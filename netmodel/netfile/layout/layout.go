@@ -2,7 +2,7 @@
 // guesses a file's format. A table without a header can be read in several ways, and nearly
 // every wrong way still gives some network. Doubt finds such networks, Unsupported recognises
 // files of positions and movement, and Refusal tells the user how to settle the matter.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package layout
 
 import (

@@ -1,5 +1,5 @@
 // Package shard splits a campaign between machines that know nothing of each other.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // With --shard auto, the command reads the shard's index from the environment of Slurm, Kubernetes,
 // GitLab, CircleCI or Buildkite. The examples in the repository's examples folder were tested as follows:

@@ -1,6 +1,6 @@
 // Package customcode says what users' code does in a scenario, however it is supplied: in the options, by
 // Options.PerRun, as a program or as a host.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package customcode
 
 import (

@@ -1,5 +1,5 @@
 // Package faultcut says which links and nodes a fault takes out of a mesh.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package faultcut
 
 import (

@@ -1,5 +1,5 @@
 // Package mention finds the keys of a scenario that name nodes or links.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package mention
 
 import (

@@ -1,5 +1,5 @@
 // Package senders tells who sends the messages of a traffic entry to whom.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package senders
 
 import (

@@ -1,6 +1,6 @@
 // Package hostrun connects the simulator to the machine that runs a host's program. The two exchange only
 // data, so the machine can be in this process or in another one; see package isolate.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package hostrun
 
 import (

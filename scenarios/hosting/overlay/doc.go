@@ -1,6 +1,6 @@
 // Package overlay runs the go command with a patched runtime and standard library, in which
 // the goroutines of a simulated host are deterministic.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // The patch is a table of text edits for each supported minor version of Go. The edits are
 // applied to copies of the installed sources, which are kept in the user's cache directory

@@ -1,5 +1,5 @@
 // Package failfile names and writes failure files, so that commands which share a folder lose none.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Every change happens under the folder's lock, and looks at the folder only once it has the lock.
 // The latest failure gets the usual name, since scripts expect it there. The same failure of another

@@ -1,5 +1,5 @@
 // Package outagemeter measures traffic.outage_ns from the events of a run and the schedule of its faults and contacts.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // [Meter] (meter.go) sorts messages into streams, one for each traffic entry and pair of nodes. paths.go and state.go
 // say which pairs are connected, given the changes in schedule.go and the effects in faults.go.

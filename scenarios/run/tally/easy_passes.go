@@ -12,7 +12,7 @@ import (
 const IdealRouting = "shortest_path (idealised: built-in nodes know the whole topology)"
 
 // UncheckedLoops is the note for a run in which SkipsLoops is true.
-const UncheckedLoops = "custom, and not checked for loops (see docs/howto-routing.md)"
+const UncheckedLoops = "custom, and not checked for loops (see docs/code/test-a-routing-protocol.md)"
 
 // SkipsLoops reports whether a run had custom routing, but no check for loops.
 func SkipsLoops(r *scenarios.Result) bool {

@@ -158,7 +158,7 @@ func (u Untried) Advice() string {
 	case len(u.Nodes)+len(u.Links) == 0:
 		return ""
 	case u.FaultTime == 0 || u.reach.CustomRouting:
-		return "add seeds with --runs, or test each failure with [each_failure] (see docs/howto-failover.md)"
+		return "add seeds with --runs, or test each failure with [each_failure] (see docs/networks/test-failover.md)"
 	}
 	return fmt.Sprintf("few outages last that long, since all must fit into %v; "+
 		"raise fuzz.heal_by and duration, or lower routing.dead_interval", u.FaultTime)

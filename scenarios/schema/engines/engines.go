@@ -1,5 +1,5 @@
 // Package engines describes the earlier versions of the engine, whose files users have stored.
-// Most users don't need this package; docs/go.md lists the ones that they need.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package engines
 
 import (

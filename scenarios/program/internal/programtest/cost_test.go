@@ -21,7 +21,7 @@ import (
 // BenchmarkQuestion measures what one question to a program in Python costs, in a run in
 // which it gets a message every millisecond: the difference between a run with 20,001 and
 // one with 1 message. cpu-µs is the time of both processes, wall-µs that of a clock.
-// docs/programs.md has the results.
+// docs/code/use-other-languages.md has the results.
 func BenchmarkQuestion(b *testing.B) {
 	const questions = 20_000
 	dir := b.TempDir()
