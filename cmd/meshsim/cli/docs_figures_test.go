@@ -12,23 +12,6 @@ import (
 	"meshsim/tests/testsize"
 )
 
-// idleSession sends one message, and then only heartbeats.
-const idleSession = `version = 5
-duration = "1h"
-topology = { kind = "line", nodes = 2 }
-session.enabled = true
-traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "1s", count = 1 }]
-`
-
-// saturatedStore offers more than its radios can carry.
-const saturatedStore = `version = 5
-duration = "60s"
-topology = { kind = "full", nodes = 2 }
-radio.preset = "ieee802154"
-routing.strategy = "epidemic"
-traffic = [{ from = "n0", to = "each", arrivals = "periodic", interval = "20ms", size = 1000 }]
-`
-
 // TestDocsFigures repeats the runs behind the figures that the manual quotes in its prose, where TestDocs doesn't compare them.
 // If an output changes, correct both the page and its case.
 func TestDocsFigures(t *testing.T) {
@@ -45,10 +28,7 @@ func TestDocsFigures(t *testing.T) {
 		starter    = "meshsim scenario new trust.toml --example trust >/dev/null; "
 		lora       = "meshsim run lora-8.toml --set topology.kind=line --set duration=12h"
 	)
-	files := map[string]string{
-		"idle.toml": idleSession, "saturated.toml": saturatedStore,
-		"lora-8.toml": read(t, repository+"tests/features/testdata/pacing/lora-8.toml"),
-	}
+	files := map[string]string{"lora-8.toml": read(t, repository+"tests/features/testdata/pacing/lora-8.toml")}
 	for _, c := range []struct {
 		name, page string
 		says       string   // a passage of the page
@@ -89,19 +69,19 @@ func TestDocsFigures(t *testing.T) {
 			"for p in short_fast long_fast long_slow; do meshsim run town.toml --set radio.preset=$p" + airTime + "; done",
 			[]string{`"air_ns":57984000,`, `"air_ns":681984000,`, `"air_ns":4071424000,`}},
 		// 197,554 bytes in an hour are 439 bit/s, including the session's opening.
-		{"heartbeats", "start/limits.md", "about 440 bit/s per session",
+		{"heartbeats", "dev/validation.md", "about 440 bit/s per session",
 			"meshsim run idle.toml -v", []string{"bytes: 197,554 rtt"}},
 		// The channel has room for 1,875 such messages in a minute, and long_fast for 963 in two hours.
-		{"one sender", "start/limits.md", "about 70 % of the bit rate for one sender",
+		{"one sender", "dev/validation.md", "about 70 % of the bit rate for one sender",
 			"meshsim run saturated.toml; meshsim run saturated.toml" + onLoRa, []string{"traffic 1,305 of", "traffic 669 of"}},
-		{"two senders", "start/limits.md", "about 35 % each on `ieee802154`, but only 18 % each on `long_fast`",
+		{"two senders", "dev/validation.md", "about 35 % each on `ieee802154`, but only 18 % each on `long_fast`",
 			"meshsim run saturated.toml" + twoSenders + "; meshsim run saturated.toml" + twoSenders + onLoRa,
 			[]string{"traffic 1,286 of", "traffic 353 of"}},
-		{"trust on LoRa", "start/limits.md", "Eight nodes in a line need over five hours",
+		{"trust on LoRa", "dev/validation.md", "Eight nodes in a line need over five hours",
 			lora + ` --set 'expect=[{eventually="trust.levels.trusted == 56"}]'`, []string{"(at 5h24m37s)"}},
 		{"ranking", "start/limits.md", "more than 8 billion steps, such as a line of 1,300 nodes",
-			"meshsim topology idle.toml --set topology.nodes=1300 --rank", []string{"above the limit of 8000000000"}},
-		{"adverts", "start/limits.md", "saves 22 % of the events",
+			"meshsim topology line-hop-limit --set topology.nodes=1300 --rank", []string{"above the limit of 8000000000"}},
+		{"routing updates", "dev/performance.md", "saves 22 % of the events",
 			starter + "for i in 5s 60s; do meshsim run trust.toml --set routing.advertise_interval=$i --json; done",
 			[]string{`"events":778115,`, `"events":604417,`}},
 	} {
