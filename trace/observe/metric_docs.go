@@ -2,9 +2,9 @@ package observe
 
 // MetricDocs describes each number of the Summary, by its path in the result document.
 // The numbers of a LatencySummary are under "latency", those of a LinkDetail under
-// "link".
+// "link". A long description has several paragraphs, of which the first is a summary.
 var MetricDocs = map[string]string{
-	"programs": "Values reported by [programs](../programs.md) and [nodes written in Go](../go.md), by node and " +
+	"programs": "Values reported by [external nodes](../code/use-other-languages.md) and [nodes written in Go](../code/write-go-nodes.md), by node and " +
 		"name: `.metrics.programs.n3.notes` in the result, `program('n3').notes` in expectations. Absent if there are none.",
 	"traffic": "Application messages submitted after `[measure] warmup` and before `drain`. Each delivery of a " +
 		"broadcast counts. A message sent through a session counts once, from its `session_offer`.",
@@ -27,30 +27,31 @@ var MetricDocs = map[string]string{
 	"traffic.waiting.links": "the part of in_flight that is on a link or in a downlink at the end of the run. A " +
 		"message with several packets counts only in the first of these four groups that applies",
 	"traffic.waiting.queues":   "the part that is queued for a busy or held link",
-	"traffic.waiting.nodes":    "the part that is at a node that is paused or delays packets, or in a store",
+	"traffic.waiting.nodes":    "the part that is at a node that is paused or delays packets, or in a message buffer",
 	"traffic.waiting.sessions": "the part that is in a session, queued or unacknowledged",
 	"traffic.lost":             "deliveries that can no longer happen: expected − delivered − in_flight",
 	"traffic.loss":             "lost / (delivered + lost)",
-	"traffic.lost_by": "lost deliveries by cause, such as `traffic.lost_by.no_route`. Each missed " +
+	"traffic.lost_by": "lost deliveries by cause, such as `traffic.lost_by.no_route`\n\nEach missed " +
 		"receiver has [its own cause](../spec/verdicts.md#cause-of-loss), usually the " +
 		"[reason](events.md#drop-reasons) for a drop. A `rate_limited` drop counts as `overflow`. `unreached` means " +
-		"that no node chose a link towards the receiver. In a session, the first loss counts: `overflow` if the queue " +
+		"that no node chose a link towards the receiver.\n\nIn a session, the first loss counts: `overflow` if the queue " +
 		"discarded the message, `session_end` if the session ended permanently or the receiver crashed before reading it, " +
 		"`node_down` if the sender crashed, " +
 		"and otherwise the reason why a node rejected it",
-	"traffic.out_of_hops": "missed deliveries that the hop limit may have prevented; only in `at_end`. It is " +
-		"`lost_by.hop_limit`, plus the other lost or overdue deliveries that had a detour: a path from where the " +
-		"limit stopped a copy, over uncut links and through nodes that never had the packet. " +
-		"Sessions and protocols retry, so their pair is stranded from when the limit drops a packet with a detour " +
-		"until the next one arrives. A message that a session held in that time counts if it is given up or overdue. " +
-		"The totals also count the overdue claims of which the limit dropped a try, and the other dropped packets " +
-		"of `facts`, `claims` and `handshakes` entries, and of `handshake.auto = \"all\"`; " +
-		"the first of a pair is excused if a later one arrives. " +
-		"With stores, a detour may cross any node, and wait for any uncut contact within the message's lifetime. " +
+	"traffic.out_of_hops": "missed deliveries that the hop limit may have prevented; only in `at_end`\n\n" +
+		"The metric is `lost_by.hop_limit`, plus the other lost or overdue deliveries that had an alternative path. " +
+		"Such a path starts where the limit stopped a packet, and leads over working links and through nodes that never had the packet.\n\n" +
+		"Sessions and protocols retry. Their pair of nodes is therefore stranded from when the limit drops a packet with an alternative path " +
+		"until the next one arrives. A message that a session held in that time counts if it is given up or overdue.\n\n" +
+		"The totals also count the overdue claims of which the limit dropped an attempt, and the other dropped packets " +
+		"of `facts`, `claims` and `handshakes` entries, and of `handshake.auto = \"all\"`. " +
+		"The first such packet of a pair doesn't count if a later one arrives.\n\n" +
+		"With message buffers, an alternative path may cross any node, and wait for any working contact within the message's lifetime. " +
 		"The limit also stops a broadcast that arrives with no hop left at a node that could pass it on later. " +
-		"So does an answer if the limit has stopped a copy of any request that its receiver sent in that entry, " +
-		"because a delayed request can make the answer miss its contact. `contact_graph` plans within the limit, " +
-		"so whenever `max_hops` is too low for a path through all nodes, it adds those entries' missing packets, and the deliveries " +
+		"An answer counts too if the limit has stopped a copy of any request that its receiver sent in that entry, " +
+		"because a delayed request can make the answer miss its contact.\n\n" +
+		"`contact_graph` plans within the limit. " +
+		"Whenever `max_hops` is too low for a path through all nodes, the metric therefore includes the missing packets of those entries, and the deliveries " +
 		"that are overdue, or lost to `overflow`, `session_end`, `unreached`, `no_route`, `node_down`, `expired` or `buffer_full`",
 	"traffic.late": "deliveries that missed the `deadline` of their `[[traffic]]` entry: delivered after it, lost, " +
 		"or still in flight past it. For requests, see `requests.timed_out` instead",
@@ -92,28 +93,28 @@ var MetricDocs = map[string]string{
 	"copies.in_flight": "packets on links, in queues or held by nodes",
 
 	"drops": "Dropped packets by reason, including control traffic and suppressed transmissions. A reason that " +
-		"never occurred is 0. The result has `buffer_full` only if it occurred or the nodes have stores, and likewise " +
+		"never occurred is 0. The result has `buffer_full` only if it occurred or the nodes have message buffers, and likewise " +
 		"the reasons from `collision` to `cancelled` for radios. It has `mute` and `bad_path` only if they occurred.",
 
-	"store": "The [stores](../spec/protocols.md#stores) in which nodes carry messages " +
-		"between contacts. The result has them only under a strategy with stores. Stored control messages count too, " +
+	"store": "The [message buffers](../spec/protocols.md#stores) in which nodes carry messages " +
+		"between contacts. The result has them only under a strategy with buffers. Stored control messages count too, " +
 		"except in the transfers.",
 	"store.transfers":             "packets that arrived at a neighbour, including the destination, of the messages in `traffic.sent`",
 	"store.transfers_per_message": "transfers / `traffic.sent`",
 	"store.overhead_ratio": "(transfers − `traffic.delivered`) / `traffic.delivered`, as in The ONE's " +
 		"`MessageStatsReport`: the extra transfers for each delivery",
-	"store.held":       "messages in all stores; a message counts once for each store that holds it, even after it was delivered",
-	"store.peak":       "most messages that one store held after the warm-up",
-	"store.peak_bytes": "most bytes that one store held after the warm-up",
+	"store.held":       "messages in all buffers; a message counts once for each buffer that holds it, even after it was delivered",
+	"store.peak":       "most messages that one buffer held after the warm-up",
+	"store.peak_bytes": "most bytes that one buffer held after the warm-up",
 
-	"mobility": "The contacts in a [field](../mobility.md) after the warm-up. They ignore faults and the extra " +
+	"mobility": "The contacts in a [field](../networks/mobility-and-dtn.md) after the warm-up. They ignore faults and the extra " +
 		"identities of adversaries. The result has them only for a field, and expectations can read them only in `at_end`.",
 	"mobility.contacts": "intervals in which a pair of nodes was linked, including those that began during the " +
 		"warm-up or outlasted the run",
 	"mobility.contact_ns":  "length of a contact, cut off at the warm-up and at the end of the run. None is censored",
 	"mobility.degree.mean": "number of neighbours, averaged over nodes and time",
 
-	"radio": "The shared channel of the [radios](../radio.md) after the warm-up, including control traffic. The " +
+	"radio": "The shared channel of the [radios](../networks/simulate-radios.md) after the warm-up, including control traffic. The " +
 		"result has these metrics only if a node has a radio.",
 	"radio.frames":  "frames committed, including retries and repeats, but not acknowledgements. A train counts as one frame",
 	"radio.acks":    "acknowledgements committed: those of the radios, and all frames of a `FLOOD_ACK`",
@@ -155,13 +156,13 @@ var MetricDocs = map[string]string{
 	"data.transmissions": "packets accepted by links",
 	"data.bytes":         "bytes accepted by links, including headers",
 
-	"control_bytes": "`control.bytes` by protocol, which shows the overhead of a defence. CIP is split: " +
+	"control_bytes": "`control.bytes` by protocol, which shows the overhead of a defence. The handshake protocol (CIP) is split: " +
 		"`cip_facts` has the proposals, polls and votes on facts, " +
-		"`cip_intents` the warnings, introductions and goals of handshakes, and `cip` the rest of the handshakes. " +
+		"`cip_intents` the accusations, introductions and goals of handshakes, and `cip` the rest of the handshakes. " +
 		"`lip` has claims, with their polls and votes. " +
 		"Messages that a session carries count as `rtt`, and those of no protocol, such as a flooder's junk, as `other`.",
 
-	"sessions":             "Sessions between peers, counted at each of the two ends.",
+	"sessions":             "Sessions between peers, counted at both endpoints.",
 	"sessions.opened":      "sessions opened, including reconnects",
 	"sessions.closed":      "sessions closed, excluding those that ended because their node crashed",
 	"sessions.reconnects":  "sessions reopened",

@@ -6,7 +6,7 @@ func init() { maps.Copy(MetricDocs, protocolMetricDocs) }
 
 // protocolMetricDocs is the part of MetricDocs about handshakes, trust, claims and memory.
 var protocolMetricDocs = map[string]string{
-	"handshakes": "Handshakes of all nodes, counted at each of the two ends. Those that end during the warm-up don't count. " +
+	"handshakes": "Handshakes of all nodes, counted at both endpoints. Those that end during the warm-up don't count. " +
 		"In this and the following sections, the grace period is `[trust] settle` or a tenth of the run's duration, whichever is less. " +
 		"A node is running from its `node_up` to its `node_down`, even while it is paused.",
 	"handshakes.started":   "completed + failed + abandoned + pending. A handshake that completes and then fails, because the peer never confirms the proof, counts twice",
@@ -25,11 +25,12 @@ var protocolMetricDocs = map[string]string{
 	"trust.levels.probing": "ordered pairs of running honest nodes at `probing`",
 	"trust.levels.trusted": "ordered pairs of running honest nodes at `trusted`",
 	"trust.levels.blocked": "ordered pairs of honest nodes at `blocked` whose first node is running",
-	"trust.converged": "Trust has converged if the levels between honest nodes have been stable for `settle`, " +
+	"trust.converged": "whether the trust levels between honest nodes have stopped changing\n\n" +
+		"Trust has converged if the levels between honest nodes have been stable for `settle`, " +
 		"no message that they depend on is overdue, and no scheduled handshake or statement would raise one. " +
 		"It doesn't mean that everybody is trusted; check `trust.levels.trusted` for that. " +
-		"A warning tells you when meshsim can't foresee further changes. " +
-		"The specification of the protocols has the exact conditions, under Convergence. " +
+		"A warning tells you when meshsim can't foresee further changes.\n\n" +
+		"The specification has the [exact conditions](../spec/protocols.md#convergence). " +
 		"In an expectation, the value is determined at the end of the run and applies from the last change onwards",
 	"trust.converged_at_ns": "time of the last level change between honest nodes; 0 if trust did not converge. Among expectations, only `at_end` can use it",
 	"trust.false_blocked":   "the same as `trust.levels.blocked`",
@@ -37,24 +38,24 @@ var protocolMetricDocs = map[string]string{
 		"Even one lie counts, including one that no trust model sees because it is lost, can't be checked, or is only an answer. " +
 		"To test a trust rule, use `trust.tolerated_lies`",
 	"trust.judged_lies": "false proposals, false citations and equivocations that honest nodes detected first-hand " +
-		"in adversaries that they did not block yet, including during the warm-up. Votes and warnings don't count",
+		"in adversaries that they did not block yet, including during the warm-up. Votes and accusations don't count",
 	"trust.tolerated_lies": "the most `trust.judged_lies` that one node has had from one peer without blocking it: " +
 		"2 if it blocks at the third. A later block or crash doesn't lower it. " +
 		"A pair's count restarts when the node loses its state or overrides the peer, and each id of a peer has its own count",
 	"trust.met": "ordered pairs of running honest nodes in which the first has met the second. A node has met a peer after a `handshake_completed`, or a `trust_updated` with the evidence `handshake`. " +
 		"Any other `trust_updated` from `unknown` resets this. At the start, and after losing its state, a node has met only its anchors",
-	"trust.met_liars": "pairs of a running honest node and a liar that it has met, after that liar's first possible lie. A liar has the behaviour `lie` or `equivocate`. " +
-		"Such a pair still counts after the node loses its state. " +
-		"Its first possible lie is the first `FACT_PROPOSE`, `FACT_CONFIRM`, `FACT_CHALLENGE`, `LIP_EVIDENCE` or `LIP_CONFLICT` that it sends or offers while its `[[adversary]]` entry is active " +
+	"trust.met_liars": "pairs of a running honest node and a liar that it has met, after that liar's first possible lie\n\nA liar has the behaviour `lie` or `equivocate`. " +
+		"Such a pair still counts after the node loses its state.\n\n" +
+		"A liar's first possible lie is the first `FACT_PROPOSE`, `FACT_CONFIRM`, `FACT_CHALLENGE`, `LIP_EVIDENCE` or `LIP_CONFLICT` that it sends or offers while its `[[adversary]]` entry is active " +
 		"and a fact of its `domain` that it knows (`known_by`, `wrong_at`) is in play. A fact comes into play at the `start` of traffic of kind `facts` or `claims` in its domain, " +
-		"at a `claim` action about it, or at a `submit` action with a protocol's message type. With Sybil identities, programs or Go code, all facts are in play from time 0",
+		"at a `claim` action about it, or at a `submit` action with a protocol's message type. With Sybil identities, external nodes or Go code, all facts are in play from time 0",
 	"trust.false_accusations": "`trust_updated` events with the evidence `conflict` or `malicious` between honest nodes; a pair can count several times",
 	"trust.oscillations":      "`trust_updated` events that raise an honest node's level for any peer, when the previous change lowered it and the node has not lost its state since",
 	"trust.convinced":         "total number of votes (`voices`) in the `trust_updated` events of honest nodes",
 	"trust.evicted.introductions": "introductions evicted while waiting for their sender to become trusted (limit: `[trust] introductions_max`). " +
 		"Each `trust.evicted` metric counts the `evicted` events of that name at all nodes, including during the warm-up",
 	"trust.evicted.relays":    "introductions evicted from the list of those to relay (limit: `[trust] introductions_max`)",
-	"trust.evicted.requests":  "unanswered proposals, introductions and warnings evicted by their sender (limit: 256 per peer)",
+	"trust.evicted.requests":  "unanswered proposals, introductions and accusations evicted by their sender (limit: 256 per peer)",
 	"trust.evicted.polls":     "statements evicted while waiting for verification (limit: 4,096 per node)",
 	"trust.evicted.claims":    "unanswered claims that their sender stopped retrying (limit: 1,024)",
 	"trust.attacker_pairs":    "pairs of a running honest node and an adversary. Adversaries of every behaviour count, including Sybil identities and those that are down or not yet active",
@@ -112,10 +113,10 @@ var protocolMetricDocs = map[string]string{
 	"memory.records": "records that have appeared, including during the warm-up",
 	"memory.completeness": "fraction of all records that a node has received, averaged over running nodes. " +
 		"Records that appear during the drain don't count, unless there are no others. " +
-		"A node's count is capped at `[memory] limit`, and is 0 for a program in mode `node`. " +
+		"A node's count is capped at `[memory] limit`, and is 0 for an external node in mode `node`. " +
 		"The metric is 0 if there are no records or no running nodes",
 	"memory.behind": "running nodes that are missing a record that appeared before their last `node_up` or is older than the grace period",
-	"memory.sync_latency_ns": "time from a `node_up` at which a node is missing records until it has all records that appeared before its last `node_up`. Catching up during the warm-up does not count. " +
+	"memory.sync_latency_ns": "time from a `node_up` at which a node is missing records until it has all records that appeared before its last `node_up`\n\nCatching up during the warm-up does not count. " +
 		"If the node crashes again before it has caught up, the time still counts from the earlier start. Running nodes that have not caught up are censored " +
 		"if their time so far exceeds the grace period or the longest finished duration (0 if there is none)",
 }

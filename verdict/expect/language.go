@@ -12,7 +12,7 @@ type Section struct {
 	Rows        [][2]string // what can be written, and what it means
 }
 
-// Language describes everything that expressions can contain.
+// Language describes everything that expressions can contain, except the metrics.
 func Language() []Section {
 	names := [][2]string{
 		{"traffic.in_time('200ms')", "fraction of the expected messages that arrived within this time; lost messages count as late"},
@@ -26,30 +26,44 @@ func Language() []Section {
 		{"nodes, honest, adversaries", "the lists of all nodes, honest nodes and adversaries; they stay the same throughout the run"},
 		{"routing.max_hops", "the value of any scenario key; index lists as in traffic[0].size"},
 	}
-	for _, n := range Names() {
-		names = append(names, [2]string{n.Name, strings.ReplaceAll(n.Doc, "`", "") + " (" + strings.ReplaceAll(n.Value, "`", "") + ")"})
-	}
 	all := []Section{
 		{"Forms", "Each [[expect]] has exactly one of these keys. Its value is a boolean expression, and the key determines when the expression must be true.", forms},
 		{"Examples", "Common questions about a mesh, each written as the keys of an [[expect]].", questions()},
 		{"Values", "", values},
 		{"Operators", "", operators},
 		{"Functions", "In a condition, # is the current element of the list.", functions},
-		{"Names", "", names},
-	}
-	groups := []string{
-		"traffic", "copies", "drops", "links", "control", "data", "control_bytes",
-		"handshakes", "trust", "claims", "sessions", "memory", "consent",
-	}
-	for _, group := range groups {
-		all = append(all, Section{"Metrics: " + group, withoutMarks(observe.MetricDocs[group]), metricRows(group)})
+		{"Names", "", append(names, nameRows(false)...)},
 	}
 	return append(all,
 		Section{"Unknown values", "A value is undefined if there is nothing to measure: a ratio with a zero denominator, the mean of an empty list, or a trust level at a node that is down. " +
 			"While messages, handshakes or claims are overdue, the metrics below are known only within bounds. A comparison is then true if it holds for every possible value, false if it holds for none, and otherwise unknown. " +
 			"Logic is three-valued: (false and unknown) is false, and (true or unknown) is true, in either order. Instants at which the result is unknown are skipped.", bounds},
-		Section{"Vacuous expectations", "An expectation that the run never exercised is vacuous. It does not pass, and the result gives one of the reasons below. " +
+		Section{"Vacuous expectations", "An expectation that the run never exercised is inconclusive, and its verdict is vacuous. It does not pass, and the result gives one of the reasons below. " +
 			"The forms eventually, within and settles ignore instants at which the expression is only vacuously true.", vacuities})
+}
+
+// MetricSections describes the metrics that expressions can contain, as plain text.
+func MetricSections() []Section {
+	groups := []string{
+		"traffic", "copies", "drops", "links", "control", "data", "control_bytes",
+		"handshakes", "trust", "claims", "sessions", "memory", "consent",
+	}
+	var all []Section
+	for _, group := range groups {
+		all = append(all, Section{"Metrics: " + group, withoutMarks(observe.MetricDocs[group]), metricRows(group)})
+	}
+	return append(all, Section{"Other metrics", "", nameRows(true)})
+}
+
+// nameRows returns the rows for those Names that are metrics, or for the others.
+func nameRows(metrics bool) [][2]string {
+	var rows [][2]string
+	for _, n := range Names() {
+		if n.IsMetric() == metrics {
+			rows = append(rows, [2]string{n.Name, withoutMarks(n.Doc + " (" + n.Value + ")")})
+		}
+	}
+	return rows
 }
 
 var bounds = [][2]string{
@@ -90,8 +104,8 @@ var forms = [][2]string{
 	{`after = "*"`, "makes within or settles follow every fault, including generated ones, unless a fault has that name. " +
 		"The limit counts from when a fault ends, or one without an end begins, provided that no temporary fault is active. " +
 		"The next fault ends the check, but the result is vacuous unless the condition is seen to recover within the limit. " +
-		"A churn or flap is one fault, and an adversary is none. " +
-		"A search is vacuous unless some run passed after a permanent, silent failure, " +
+		"A churn or flap is one fault, and an adversary is not a fault. " +
+		"Fuzzing is inconclusive unless some run passed after a permanent, silent failure, " +
 		"which must lie on a route of the traffic that the condition reads, and break a route if it reads any"},
 }
 
@@ -181,9 +195,9 @@ func metricRows(of string) [][2]string {
 	return rows
 }
 
-// withoutMarks returns a text without marks of Markdown.
+// withoutMarks returns a text as one paragraph without marks of Markdown.
 func withoutMarks(text string) string {
-	text = strings.ReplaceAll(text, "`", "")
+	text = strings.NewReplacer("`", "", ".\n\n", ". ", "\n\n", ". ").Replace(text)
 	for {
 		before, rest, found := strings.Cut(text, "](")
 		if !found {
@@ -205,9 +219,9 @@ type Question struct {
 var Questions = []Question{
 	{"Does nearly everything arrive?", `at_end = "traffic.availability >= '99%'"`},
 	{"Is loss at most 5 % in every one-second window?", `always = "last('1s').traffic.loss <= '5%'"`},
-	{"Is availability back above 99 % within 10 s after the cut?",
+	{"Is availability back above 99 % within 10 s after the link failure?",
 		`within = "last('1s').traffic.availability > '99%'", after = "cut", limit = "10s"`},
-	{"Does the route recover within 10 s after the cut, and stay up?", `settles = "route('n0', 'n1').up", after = "cut", limit = "10s"`},
+	{"Does the route recover within 10 s after the link failure, and stay up?", `settles = "route('n0', 'n1').up", after = "cut", limit = "10s"`},
 	{"Are all messages sent, and do 95 % of them arrive within 200 ms?",
 		`at_end = "traffic.unsent == 0 and traffic.in_time('200ms') >= '95%'"`},
 	{"Is the p99 latency of voice traffic below 150 ms?", `at_end = "traffic.classes.voice.latency_ns.p99 < '150ms'"`},

@@ -15,10 +15,11 @@ func TestListedFunctionsExist(t *testing.T) {
 }
 
 func TestLanguageIsComplete(t *testing.T) {
-	for _, s := range Language() {
+	for _, s := range append(Language(), MetricSections()...) {
 		assert.True(t, s.Text != "" || len(s.Rows) > 0, s.Title)
 		for _, row := range s.Rows {
 			assert.NotContains(t, row[1], "`")
+			assert.NotContains(t, row[1], "\n")
 			assert.True(t, row[1] != "" && row[1] != ": " || row[0] == "true, false", row[0])
 		}
 	}

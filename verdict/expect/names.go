@@ -30,12 +30,19 @@ var nameDocs = map[string]string{
 	"route":   "an envelope sent now by node a could reach node b; unknown if the nodes can't tell",
 	"node":    "node a is running",
 	"fault":   "fault f is in effect",
-	"session": "the session between a and b is open at both ends",
+	"session": "the session between a and b is open at both endpoints",
 	"trust":   "node a's trust level for node b; undefined while a is down",
 	"program": "the latest number that node a's program or Go code reported under this name; " +
 		"undefined before the first report and while a is down or its program is killed",
 	"claim": "the state at node a of the claim with id c, which is SENDER/RECEIVER/N, such as `'n0/n1/1'`; " +
 		"`''` if a never received it; undefined while a is down",
+}
+
+// IsMetric reports whether the name is a measurement, rather than the state of one node, route or envelope.
+func (n NameDoc) IsMetric() bool {
+	return slices.ContainsFunc([]string{"link(", "routing.", "traffic."}, func(prefix string) bool {
+		return strings.HasPrefix(n.Name, prefix)
+	})
 }
 
 // Names returns the fields of envelope, the calls, the routing names and traffic.outage_ns, for the reference page.

@@ -14,7 +14,7 @@ import (
 
 var outageDoc = NameDoc{outage.Metric, "duration",
 	"longest time in which none of a traffic entry's messages from one node to another arrived, " +
-		"unless the mesh was split on purpose or an end was down; " +
+		"unless the mesh was split on purpose or an endpoint was down; " +
 		"a limit passes only if no gap between two arrivals exceeds it; only in `at_end`; `traffic.flows.NAME.outage_ns` selects one entry"}
 
 // outageReader is implemented by a World that measures outages.

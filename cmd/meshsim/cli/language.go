@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -50,7 +51,7 @@ An expression can contain:
   state       route('n0', 'n5').up   node('n0').up   trust('n0', 'n5')
   lists       all(honest, trust(#, 'n7') == 'blocked'), where # is each element
 
-An assertion that the run never exercised is vacuous, and does not pass.
+An assertion that was never exercised does not pass; its verdict is "vacuous".
 
 More recipes:    docs/scenarios/write-expectations.md
 Full reference:  meshsim help language -v
@@ -76,7 +77,7 @@ func (a *app) languageTopic() *cobra.Command {
 func languageText() string {
 	const longest = 26
 	var b strings.Builder
-	for i, s := range expect.Language() {
+	for i, s := range slices.Concat(expect.Language(), expect.MetricSections()) {
 		if i > 0 {
 			b.WriteByte('\n')
 		}

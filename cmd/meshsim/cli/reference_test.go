@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -60,7 +61,7 @@ func TestReference(t *testing.T) {
 
 // networkPage lists what the readers of network files know.
 func networkPage(t *testing.T) string {
-	p := newPage(t, "Network files", "The formats, columns and attributes that meshsim reads from network files. For usage, see [Importing network files](../networks/import-a-topology.md). Column, key and attribute names are case-insensitive, and spaces, `_` and `-` in them are ignored. A name may end in a unit: `latency_ms`, `Delay (s)`, `loss %`. With the prefix `source_` or `target_`, a value applies only to the direction that starts at that end.")
+	p := newPage(t, "Network files", "The formats, columns and attributes that meshsim reads from network files. For usage, see [Importing network files](../networks/import-a-topology.md). Column, key and attribute names are case-insensitive, and spaces, `_` and `-` in them are ignored. A name may end in a unit: `latency_ms`, `Delay (s)`, `loss %`. With the prefix `source_` or `target_`, a value applies only to the direction that starts at that endpoint.")
 	for _, topic := range netfile.Reference() {
 		p.text("\n## %s", topic.Title)
 		if topic.About != "" {
@@ -92,6 +93,8 @@ func firstDifference(a, b string) (int, string, string) {
 type page struct {
 	*testing.T
 	strings.Builder
+
+	subsections []string // that follow the current table
 }
 
 func newPage(t *testing.T, title, about string) *page {
@@ -212,18 +215,23 @@ func (p *page) fields() {
 func metricPage(t *testing.T) string {
 	p := newPage(t, "Metrics", "Use these names in a scenario's `[[expect]]` tables. `meshsim run --json` reports the same values under `metrics`, so `traffic.sent` is `.metrics.traffic.sent`.\n\n"+
 		"Metrics that end in `_ns` are in nanoseconds. In an expectation, you can compare them with strings such as `'40ms'`, and ratios with strings such as `'1%'`. "+
-		"A mean, ratio or percentile with no samples is reported as 0, and makes an expectation vacuous.")
+		"A mean, ratio or percentile with no samples is reported as 0, and makes an expectation inconclusive (`vacuous`).")
 	p.summary("", reflect.TypeFor[trace.Summary]())
 	p.summary("latency", reflect.TypeFor[trace.LatencySummary]())
 	p.summary("link", reflect.TypeFor[trace.LinkDetail]())
-	p.text("\n## Other names in expectations\n\nExpectations can also use scenario keys such as `routing.max_hops`, and the names below. `nodes` lists all nodes and `honest` lists the honest ones, as in `all(nodes, …)` and `any(honest, …)`.")
+	p.text("\n## Other names in expectations\n\nExpectations can also use the metrics below, and each metric of a [link](#link), as in `link('a', 'b').bytes`. " +
+		"The expectation language has [more names](language.md#names), for scenario keys, time windows and the state of nodes and routes.")
 	p.table("name", "value", "meaning")
 	for _, n := range expect.Names() {
-		p.row(code(n.Name), n.Value, n.Doc)
+		field, isOfLink := strings.CutPrefix(n.Name, "link('a', 'b').")
+		isListed := isOfLink && observe.MetricDocs["link."+field] != ""
+		if n.IsMetric() && !isListed {
+			p.row(code(n.Name), n.Value, n.Doc)
+		}
 	}
-	p.text("\n## Service\n\n`fuzz --faults` [postpones](../testing/fuzz-with-faults.md#judge-recovery) conditions that ask for a minimum of service. " +
-		"Only these names and `trust('a', 'b')` measure service. All others, such as `traffic.lost`, are judged during the faults too.")
-	p.table("names", "conditions on service")
+	p.text("\n## Service\n\n`fuzz --faults` [postpones](../testing/fuzz-with-faults.md) liveness checks, which are the conditions that ask for a minimum of service. " +
+		"Only these names and `trust('a', 'b')` measure service. All others, such as `traffic.lost`, are evaluated during the faults too.")
+	p.table("names", "which conditions are liveness checks")
 	listed := func(s metricdef.Service) string { return "`" + strings.Join(metricdef.ServiceMetrics(s), "`, `") + "`" }
 	p.row(listed(metricdef.Quality), "any limit that better service also meets")
 	p.row(listed(metricdef.Count), "the same, but only in a window, as a fraction of a total, or compared with 0")
@@ -249,6 +257,35 @@ func (p *page) summary(path string, of reflect.Type) {
 		p.table("name", "meaning")
 	}
 	p.metrics(path, of)
+	for _, text := range p.subsections {
+		p.text("%s", text)
+	}
+	p.subsections = nil
+}
+
+// metric adds the row of a metric. If its description has several paragraphs, all but the first go into a subsection.
+func (p *page) metric(label, name, suffix string) {
+	const maxCellWords = 60
+	summary, details, hasDetails := strings.Cut(observe.MetricDocs[name], "\n\n")
+	assert.LessOrEqual(p, len(strings.Fields(summary)), maxCellWords, "split the description of %s into paragraphs", name)
+	if name == "traffic.lost_by" {
+		details += ".\n\nAll causes: " + code(lossCauses()...)
+	}
+	if hasDetails {
+		summary += " ([details](#" + strings.ReplaceAll(name, ".", "") + "))"
+		p.subsections = append(p.subsections, "\n### "+name+"\n\n"+details+".")
+	}
+	p.row(code(label), summary+suffix)
+}
+
+// lossCauses returns the keys of traffic.lost_by.
+func lossCauses() (causes []string) {
+	for _, path := range expect.Metrics() {
+		if cause, ok := strings.CutPrefix(path, "traffic.lost_by."); ok {
+			causes = append(causes, cause)
+		}
+	}
+	return causes
 }
 
 // metrics adds a row for each number, and a section for each table at the top level.
@@ -266,16 +303,16 @@ func (p *page) metrics(path string, of reflect.Type) {
 		case path == "":
 			p.summary(key, f.Type)
 		case f.Type == reflect.TypeFor[trace.LatencySummary]():
-			p.row(code(name+".…"), observe.MetricDocs[name]+"; see [latency](#latency), as in `"+name+".p99`")
+			p.metric(name+".…", name, "; see [latency](#latency), as in `"+name+".p99`")
 		case f.Type.Kind() == reflect.Struct:
 			if doc := observe.MetricDocs[name]; doc != "" {
 				p.row(code(name+".…"), doc)
 			}
 			p.metrics(name, f.Type)
 		case path == "latency" || path == "link": // used as a part of other names
-			p.row(code(key), observe.MetricDocs[name])
+			p.metric(key, name, "")
 		default:
-			p.row(code(name), observe.MetricDocs[name])
+			p.metric(name, name, "")
 		}
 	}
 }
@@ -306,7 +343,8 @@ func TestMetricsCanBeExpected(t *testing.T) {
 }
 
 func languagePage(t *testing.T) string {
-	p := newPage(t, "The expectation language", "The syntax of a scenario's `[[expect]]` tables. `meshsim help language -v` prints the same text. The [recipes](../scenarios/write-expectations.md) are assertions to copy. [Metrics](metrics.md) defines each metric.")
+	p := newPage(t, "The expectation language", "The syntax of a scenario's `[[expect]]` tables. Besides the names on this page, an expression can use the [metrics](metrics.md). "+
+		"`meshsim help language -v` prints this text and the metrics. For assertions to copy, see the [recipes](../scenarios/write-expectations.md).")
 	for _, s := range expect.Language() {
 		p.text("\n## %s", s.Title)
 		if s.Text != "" {
@@ -320,6 +358,22 @@ func languagePage(t *testing.T) string {
 		}
 	}
 	return p.String()
+}
+
+// The page of the language leaves the metrics to their own page, so that one must have them all.
+func TestMetricsAreDefinedOnce(t *testing.T) {
+	metrics, language := metricPage(t), languagePage(t)
+	_, names, _ := strings.Cut(language, "\n## Names\n")
+	names, _, _ = strings.Cut(names, "\n## ")
+	require.NotEmpty(t, names)
+	for _, section := range expect.MetricSections() {
+		assert.NotContains(t, language, section.Title)
+		for _, row := range section.Rows {
+			assert.NotContains(t, names, "| `"+row[0]+"` |")
+			name := strings.TrimSuffix(strings.TrimPrefix(row[0], "link('a', 'b')."), ".…")
+			assert.True(t, regexp.MustCompile("[`.]"+regexp.QuoteMeta(name)+"[`.]").MatchString(metrics), "metrics.md lacks %s", row[0])
+		}
+	}
 }
 
 // Each question on the page gets an answer in a run.
@@ -391,7 +445,7 @@ func invariantPage(t *testing.T) string {
 	p.row(code("host_programs"), "with hosts", "No [host](../code/run-go-daemons.md) returns an error, panics or calls `Failf`.")
 	p.row(code("linearizable"), "`[history]`", "The [client operations](../code/write-go-nodes.md#client-histories) have an order that agrees with real time and with the model.")
 	p.row(code("history"), "`[history]`", "The model knows every operation, and every return matches a call. It is listed only if violated.")
-	p.text("\nThese checks are listed only if they make a run vacuous, because its result is unreliable.")
+	p.text("\nThese checks are listed only if they make a run inconclusive (`vacuous`), because its result is unreliable.")
 	p.table("check", "reason")
 	p.row(code("recorded_code"), "The file was recorded with custom code that this program lacks.")
 	p.row(code("harmless_probes"), "Route checks changed the run of custom code.")
