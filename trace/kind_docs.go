@@ -13,7 +13,7 @@ var kindDocs = [KindCount]string{
 	EnvelopeForwarded:   "the node forwards a packet received from peer",
 	EnvelopeDelivered:   "an envelope reaches a destination for the first time, via peer",
 	EnvelopeDropped:     "a packet is dropped",
-	RouteChanged:        "the node's route to a destination changes; under shortest_path also at whole nodes, which ignore that route",
+	RouteChanged:        "the node's route to a destination changes; under shortest_path also at custom nodes, which ignore that route",
 	ExpectationFailed:   "an `[[expect]]` fails; not part of the digest",
 	NodeDown:            "the node crashes, or an adversary abandons this id",
 	HandshakeStarted:    "the node starts a handshake with peer",
@@ -24,7 +24,7 @@ var kindDocs = [KindCount]string{
 	MemoryUpdated:       "the node receives a shared memory record from peer, or creates one",
 	Action:              "an `[[action]]` is applied to the node",
 	Introduced:          "the node accepts an introduction from peer",
-	Warned:              "the node accepts a warning from peer",
+	Warned:              "the node accepts an accusation from peer",
 	ClaimReceived:       "the node receives a claim from peer",
 	ClaimResolved:       "the node decides on a claim that it received from peer",
 	SessionOpen:         "the node's session with peer opens",
@@ -49,7 +49,7 @@ var kindDocs = [KindCount]string{
 	EnvelopeSuppressed: "the node doesn't relay an envelope that it got from peer (layer node), or a fault keeps it from sending to peer (layer wire); counts as a drop, but is not part of the digest",
 	DeliveryMissed:     "the last packet of a message that took several paths has ended, and these receivers missed it because it was stopped at the node, or on its link to peer (layer wire); a later event for the same receiver replaces this one; not part of the digest",
 
-	RequestQueued: "with trust.pacing, the node has a new statement, question, warning, introduction or claim for peer; " +
+	RequestQueued: "with trust.pacing, the node has a new statement, question, accusation, introduction or claim for peer; " +
 		"if it replaces one that waits, it has the same index",
 	RequestDequeued: "a queued request is sent for the first time, has lapsed because it is needless, or is an evicted claim; " +
 		"a crash ends all waits without this event",

@@ -60,12 +60,12 @@ meshsim warns about likely mistakes in a scenario, both before the run and in it
 | with a strategy that stores messages: pairs without a path in time, which is a sequence of contacts between the start of their traffic and the end of the run. This replaces the check of contact plans above | ` + "`store.held`" + `, also for pairs without a path and nodes without links |
 | with link_state and distance_vector, a link that the mesh needs and that loses all hellos of a dead_interval at least 1 % of the time | ` + "`drops.no_route`" + ` |
 | broadcasts and announcements with spray_and_wait, prophet or contact_graph, which drop them | ` + "`drops.no_route`" + ` |
-| a timestamp_window that is shorter than the time for which stores may hold messages, in a scenario with handshakes and with contacts or faults, unless trust.pacing chooses the window | ` + "`drops.stale`" + ` |
+| a timestamp_window that is shorter than the time for which message buffers may hold messages, in a scenario with handshakes and with contacts or faults, unless trust.pacing chooses the window | ` + "`drops.stale`" + ` |
 | keys of [store] that the strategy ignores; fanout with a strategy that stores messages | |
 | routing.dead_interval with a strategy other than link_state and distance_vector | |
 | with adaptive, an ack_timeout that does not exceed the round-trip time of some pairs, taken as twice the latency of the least-latency path | |
 | sources that do not know their destination at the start | ` + "`drops.unknown_peer`" + ` |
-| links, uplinks and downlinks whose offered load exceeds their bandwidth. The load is messages per second × (size + header) along each path, with shorter bursts averaged over one second. Facts and claims count unless trust.pacing limits them. Not checked for contact plans, moving nodes and stores | ` + "`drops.queue_full`" + `; if the queue is unlimited, ` + "`traffic.in_flight`" + ` |
+| links, uplinks and downlinks whose offered load exceeds their bandwidth. The load is messages per second × (size + header) along each path, with shorter bursts averaged over one second. Facts and claims count unless trust.pacing limits them. Not checked for contact plans, moving nodes and message buffers | ` + "`drops.queue_full`" + `; if the queue is unlimited, ` + "`traffic.in_flight`" + ` |
 | application messages of a type that is reserved for a protocol, such as HELLO | ` + "`drops.unknown_type`" + ` |
 | messages whose smallest possible size exceeds the mtu of every link of their source, unless sessions fragment them | ` + "`drops.mtu`" + ` |
 | with link_state and distance_vector, links that exist in one direction only, which these strategies do not use | ` + "`drops.no_route`" + ` |

@@ -5,15 +5,15 @@ var actionKinds = tableOf([]rowOf[ActionKind]{
 	{"set_presence", "sets the attention state that the node's agent reports; an overloaded agent defers requests", SetPresence{}},
 	{"override", "the node unblocks a peer: the peer's trust level becomes probing, and the node accepts the peer's current key", Override{}},
 	{"introduce", "the node introduces one peer to another", Introduce{}},
-	{"warn", "the node warns one peer about another; with trust.warnings = proof (the default), " +
-		"a warning has no effect unless the node holds signed lies of its subject", Warn{}},
+	{"warn", "the node sends one peer an accusation of another; with trust.warnings = proof (the default), " +
+		"an accusation has no effect unless the node holds signed lies of its subject", Warn{}},
 	{"set_human", "sets the state of the node's human", SetHuman{}},
 	{"claim", "the node sends a claim to a peer", Claim{}},
 	{"submit", "the node's application sends a message; it belongs to no traffic entry, and counts as control traffic", Submit{}},
 	{"tell", "sends a message to the node's program", Tell{}},
 	{"disconnect", "the node closes its session with a peer until a reconnect action; messages stay queued, up to the size of the queue", Disconnect{}},
 	{"reconnect", "the node opens its session with a peer", Reconnect{}},
-	{"block", "the node blocks a peer until an override, without evidence and without warning others. With node = \"honest\" and peer = \"adversaries\", this is an ideal detector", Block{}},
+	{"block", "the node blocks a peer until an override, without evidence and without accusing it. With node = \"honest\" and peer = \"adversaries\", this is an ideal detector", Block{}},
 })
 
 // SetPresence changes the attention that a node's agent reports.
@@ -40,8 +40,8 @@ type Introduce struct {
 
 // Warn makes a node warn one peer about another.
 type Warn struct {
-	Peer    string `toml:"peer" required:"true" doc:"the peer that receives the warning"`
-	Subject string `toml:"subject" required:"true" doc:"the peer that the warning is about"`
+	Peer    string `toml:"peer" required:"true" doc:"the peer that receives the accusation"`
+	Subject string `toml:"subject" required:"true" doc:"the accused peer"`
 }
 
 // SetHuman changes the state of the human behind a node.
@@ -65,17 +65,17 @@ type Submit struct {
 	Peer    string `toml:"peer" required:"true" doc:"destination"`
 	Type    string `toml:"type" default:"MESSAGE" doc:"message type"`
 	Size    *int64 `toml:"size" unit:"bytes" min:"0" max:"1073741824" doc:"payload size in bytes; default: the length of payload in canonical JSON, or 200 if there is no payload. A request to a human is never smaller than its encoded length"`
-	Payload string `toml:"payload" doc:"a JSON object, as a string; default: {}, or a standard request if the message is a request to a human. The node fills in the missing fields of such a request, unless the payload is a complete HCP message"`
+	Payload string `toml:"payload" doc:"a JSON object, as a string; default: {}, or a standard request if the message is a request to a human. The node fills in the missing fields of such a request, unless the payload is a complete consent (HCP) message"`
 }
 
 // Disconnect closes a node's session with a peer.
 type Disconnect struct {
-	Peer string `toml:"peer" required:"true" doc:"the other end of the session"`
+	Peer string `toml:"peer" required:"true" doc:"the other endpoint of the session"`
 }
 
 // Reconnect opens a node's session with a peer.
 type Reconnect struct {
-	Peer string `toml:"peer" required:"true" doc:"the other end of the session"`
+	Peer string `toml:"peer" required:"true" doc:"the other endpoint of the session"`
 }
 
 // Tell passes a message to the program of a node.

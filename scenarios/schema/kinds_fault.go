@@ -15,12 +15,12 @@ var faultKinds = tableOf([]rowOf[FaultKind]{
 	{"hold", "holds all packets on the links, and sends them in order when the fault ends; routing is not notified", Hold{}},
 	{"crash", "crashes nodes, which restart when the fault ends", NodeCrash{}},
 	{"pause", "suspends nodes: incoming packets wait until the fault ends, and other nodes are not notified", Pause{}},
-	{"stall", "makes goroutines of host programs sleep after a select or a receive, and yield at locks, as on a busy machine; no sleep outlasts the fault", Stall{}},
+	{"stall", "makes goroutines of Go daemons and library nodes sleep after a select or a receive, and yield at locks, as on a busy machine; no sleep outlasts the fault", Stall{}},
 	{"clock_skew", "gives the clocks of nodes an offset or a drift", ClockSkew{}},
 	{"churn", "crashes and restarts nodes independently, with exponentially distributed up and down times; all nodes are up when the fault begins", Churn{}},
 	{"flap", "takes links down and up independently, with exponentially distributed up and down times; all links are up when the fault begins", Flap{}},
 	{"swizzle", "takes down the links of a random half of the nodes one by one, then restores them in a different random order before the fault ends", Swizzle{}},
-	{"disk", "makes the private disks of host programs fail, fill up or slow down", DiskFault{}},
+	{"disk", "makes the private disks of simulated hosts fail, fill up or slow down", DiskFault{}},
 })
 
 // FaultKind is a kind of fault, such as Partition or NodeCrash.
@@ -136,13 +136,13 @@ func (Hold) impact() Impact { return LinksHeld }
 // NodeCrash takes nodes down. They restart when it ends, without the state that they lost.
 type NodeCrash struct {
 	Nodes NodeList `toml:"nodes" required:"true" doc:"the nodes that crash"`
-	Lose  string   `toml:"lose" default:"nothing" omit:"noted" enum:"nothing state identity" doc:"what a restart loses: nothing: only timers; state: everything the node has learnt, including the ids of envelopes it has seen, but not the store of a program or Go node; identity: also its store and its key, so other nodes reject its messages as bad_signature (a host without built-in handshakes or trust loses only its disk). Required if a whole node or a protocol in Go restarts"`
-	How   string   `toml:"how" enum:"power kill term" doc:"power (the default): the node goes silent, and a host loses unsynced data; kill: only the host program ends, so its peers see their connections close, and its written data survives; term: a command gets SIGTERM, and is killed after grace"`
+	Lose  string   `toml:"lose" default:"nothing" omit:"noted" enum:"nothing state identity" doc:"what a restart loses: nothing: only timers; state: everything the node has learnt, including the ids of envelopes it has seen, but not the key-value store of an external or Go node; identity: also that store and its key, so other nodes reject its messages as bad_signature (a simulated host without built-in handshakes or trust loses only its disk). Required if a custom node or a protocol in Go restarts"`
+	How   string   `toml:"how" enum:"power kill term" doc:"power (the default): the node goes silent, and a simulated host loses unsynced data; kill: only the Go daemon or library node ends, so its peers see their connections close, and its written data survives; term: a Go daemon gets SIGTERM, and is killed after grace"`
 
-	Before string `toml:"before" enum:"write sync rename truncate create remove" doc:"delays each node's crash until its host program is about to make such an operation on its private disk; a node that makes none during the fault doesn't crash"`
+	Before string `toml:"before" enum:"write sync rename truncate create remove" doc:"delays each node's crash until its Go daemon or library node is about to make such an operation on its private disk; a node that makes none during the fault doesn't crash"`
 	Skip   int64  `toml:"skip" min:"0" max:"1000000000" doc:"for before: the number of file operations, of any of those kinds, that still happen, starting with that one; default: 0"`
 
-	Grace   Duration `toml:"grace" min:"1ns" max:"8760h" doc:"for term: a command that still runs after this time, or when the fault ends, is killed; default: 10s"`
+	Grace   Duration `toml:"grace" min:"1ns" max:"8760h" doc:"for term: a Go daemon that still runs after this time, or when the fault ends, is killed; default: 10s"`
 	Command []string `toml:"command" doc:"replaces the nodes' command from this restart on, as an upgrade does; the argument {args} stands for the arguments in the node's own key command"`
 }
 
@@ -197,7 +197,7 @@ func (Pause) impact() Impact { return NodesPaused }
 
 // Stall delays single goroutines of host programs.
 type Stall struct {
-	Nodes   NodeList `toml:"nodes" required:"true" doc:"the nodes whose host programs stall"`
+	Nodes   NodeList `toml:"nodes" required:"true" doc:"the nodes whose Go daemons or library nodes stall"`
 	OneIn   int64    `toml:"one_in" worse:"less" default:"64" min:"1" max:"1000000" doc:"one in this many selects and receives is followed by a sleep, at random"`
 	Longest Duration `toml:"longest" worse:"more" required:"true" min:"1ns" max:"8760h" doc:"the longest sleep; shorter ones are equally likely"`
 

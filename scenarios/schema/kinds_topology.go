@@ -91,7 +91,7 @@ type ScaleFree struct {
 type OwnLinks struct {
 	Nodes int64 `toml:"nodes" min:"1" max:"1000000" doc:"number of nodes, named n0, n1, …; default: the nodes in [[node]], or else those named in [[links]]"`
 
-	FromMap bool `toml:"from_map" default:"false" doc:"the links were copied from a map with missing latencies, and these stay missing unless link.latency is set; scenario import and shrink write this key"`
+	FromMap bool `toml:"from_map" default:"false" doc:"the links were copied from a topology file with missing latencies, and these stay missing unless link.latency is set; scenario import and shrink write this key"`
 }
 
 // LinkFile reads nodes and links from a file. Package netfile documents what it supports

@@ -4,7 +4,7 @@ package schema
 var trafficKinds = tableOf([]rowOf[TrafficKind]{
 	{"messages", "application messages", Messages{}},
 	{"handshakes", "handshakes that a node initiates; size is ignored", Handshakes{}},
-	{"reflections", "records that a node creates and broadcasts, regardless of to. The size is that of the record's content, capped at 1 MiB. In a mesh with programs the cap is 1 KiB lower, because programs accept messages of up to 1 MiB", Reflections{}},
+	{"reflections", "records that a node creates and broadcasts, regardless of to. The size is that of the record's content, capped at 1 MiB. In a mesh with external nodes the cap is 1 KiB lower, because they accept messages of up to 1 MiB", Reflections{}},
 	{"facts", "facts that a node proposes to its peers, one per arrival. The node cycles through the facts of the domain that it knows first-hand, in order of id; size is ignored", Facts{}},
 	{"claims", "claims that a node sends to its peers, about the same facts as with kind = \"facts\"; size is ignored", Claims{}},
 	{"requests", "messages to which the receiver's application sends one reply each. The reply has the request's type with _REPLY appended, and the request's name and number. It counts in the metrics like any other message", Requests{}},

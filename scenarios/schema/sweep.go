@@ -14,9 +14,9 @@ import (
 // Sweep is the table [sweep]: which variants of the scenario are compared, and over which
 // seeds. It does not affect a run.
 type Sweep struct {
-	Seeds    SeedRange  `toml:"seeds" default:"1..20" doc:"seeds to run at every grid point"`
+	Seeds    SeedRange  `toml:"seeds" default:"1..20" doc:"seeds to run for every parameter combination"`
 	Vary     Variations `toml:"vary" doc:"scenario keys and the values to try for each; the grid contains all combinations"`
-	StopWhen *StopWhen  `toml:"stop_when" doc:"stop running seeds at a grid point once a metric is precise enough. Without this table, all seeds run"`
+	StopWhen *StopWhen  `toml:"stop_when" doc:"stop running seeds for a parameter combination once a metric is precise enough. Without this table, all seeds run"`
 }
 
 // StopWhen ends the seeds of a point once the mean of a metric is known well enough.
