@@ -191,8 +191,9 @@ def check_tables(trace: str) -> None:
     """DuckDB reads the same from Parquet and CSV, and what the trace has."""
     lists = ["path", "voices", "because"]
     as_json = ", ".join(f"to_json({x})::VARCHAR AS {x}" for x in lists)
-    help_text = run("meshsim", "export", "--help")
+    help_text = run("meshsim", "help", "export", "-v")
     tables = re.findall(r"^  (\w+) +a row is", help_text, re.M)
+    assert "events" in tables, "the help lists no tables"
     queries = []
     for table in tables:
         for ending in ("csv", "parquet"):

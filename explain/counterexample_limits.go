@@ -50,7 +50,7 @@ func (s *trustSurvey) noteAccusation(e *trace.Event) {
 		return
 	}
 	if e.By == "warnings" {
-		s.noteLimit(`%s believed hearsay; with trust.warnings = "proof" (the default), warnings need evidence`, s.name(e.Node))
+		s.noteLimit(`%s believed hearsay; with trust.warnings = "proof" (the default), accusations need evidence`, s.name(e.Node))
 		return
 	}
 	s.noteMistakes(subject{e.Node, e.Peer})
@@ -105,7 +105,7 @@ func (s *trustSurvey) noteUnconvinced(x subject) {
 	convictions := s.convictions(x.peer)
 	if len(convictions) == 0 {
 		if block := s.lastEvent(func(e *trace.Event) bool { return s.isHonestBlock(e) && e.Peer == x.peer }); block != nil {
-			s.noteLimit(`%s blocked %s, but no honest node holds a proof, which trust.warnings = "proof" requires for a warning`,
+			s.noteLimit(`%s blocked %s, but no honest node holds a proof, which trust.warnings = "proof" requires for an accusation`,
 				s.name(block.Node), peer)
 		}
 		return
@@ -128,7 +128,7 @@ func (s *trustSurvey) noteUnconvinced(x subject) {
 	default:
 		s.add("%s holds no proof against %s, although others do", node, peer)
 	}
-	s.addLosses("with warnings or other intents for "+node, func(m *protocolMessage) bool { return m.typ == "INTENT" && m.to == x.node })
+	s.addLosses("with accusations or other intents for "+node, func(m *protocolMessage) bool { return m.typ == "INTENT" && m.to == x.node })
 }
 
 const pacedLies = "with trust.pacing, a statement or claim is a lie only if its turn comes during the attack"

@@ -57,7 +57,7 @@ func TestCauseNamesTheLimitAndItsSetting(t *testing.T) {
 		lines := report.Cause.Answer
 		assert.Regexp(t, c.want, strings.Join(lines[:min(3, len(lines))], "\n"))
 		if s.Trust.Warnings == "proof" {
-			assert.NotContains(t, strings.Join(lines, "\n"), "new warnings")
+			assert.NotContains(t, strings.Join(lines, "\n"), "new accusations")
 		}
 	}
 }
@@ -66,7 +66,7 @@ func TestExplainTrustShowsProofs(t *testing.T) {
 	for _, c := range []struct{ fact, keys, node, want string }{
 		{allKnow, n0Lies, "n1", `witnessed directly(\n  n0 told n1 "not g" .*){2}`},
 		{allKnow, n0Lies, "n2", `passed on by n1(\n  n0 told n1 "not g" .*){2}`},
-		{twoKnow, n0Lies, "n2", "from n1 did not convict n0: the receiver doesn't know the fact.*\n.*not counted"},
+		{twoKnow, n0Lies, "n2", "by n1 did not convict n0: the receiver doesn't know the fact.*\n.*not counted"},
 		{allKnow, twoSlander, "n2", "did not convict n0: it has no signed statement"},
 	} {
 		s := confiding(t, "facts", c.fact, c.keys, "trust.met > 0")

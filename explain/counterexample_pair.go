@@ -355,7 +355,7 @@ func (s *trustSurvey) whyUnblocked(x subject, state *world.State) {
 		return
 	}
 	warnings := where(record.Warnings, func(w mesh.KeptWarning) bool { return w.Trusted && !w.Used })
-	s.add("%s has %d of the %d new warnings that would count as a conflict (trust.warnings is %q)",
+	s.add("%s has %d of the %d new accusations that would count as a conflict (trust.warnings is %q)",
 		state.ID, len(warnings)-len(record.UncountedWarnings), s.scenario.Trust.Warners, s.scenario.Trust.Warnings)
 }
 

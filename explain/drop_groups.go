@@ -110,7 +110,7 @@ func (s *eventFormatter) sessionDropReason(e *trace.Event) string {
 	case why == "timeout":
 		return "the send queue stayed full for too long (session.block_timeout)"
 	case why == observe.LostInSession:
-		return cmp.Or(sessionEnds[rtt.Reason(e.Detail)], "its session ended for good")
+		return cmp.Or(sessionEnds[rtt.Reason(e.Detail)], "its session ended permanently")
 	case why == "disconnected":
 		return "the session was disconnected while the send queue was full (session.max_queue)"
 	case trace.LostIn(why) == trace.Overflow:

@@ -58,10 +58,10 @@ func defenceState(state *world.State, peer string, rules *schema.Trust) (lines [
 	}
 	for _, w := range d.Warnings {
 		if !w.Used {
-			tooYoung("the warning by", w.By)
+			tooYoung("the accusation by", w.By)
 		}
 	}
-	return append(lines, uncountedVotes("the warning", d.UncountedWarnings)...)
+	return append(lines, uncountedVotes("the accusation", d.UncountedWarnings)...)
 }
 
 // ignoredProof says that a node has not blocked a peer despite a valid proof, or returns "".

@@ -30,7 +30,7 @@ func TestExplainDefences(t *testing.T) {
 		{"on-off-liar", "seed=1", explain.ExplainTrust, "n5", 9, `(?s)limit of strikes.*\nstrike 1 at 2.01s \(event \d+\).*\nstrike 2 at 4.01s .*\nstrike 3 at 6.01s `},
 		{"on-off-liar", "seed=1", explain.ExplainTrust, "n5", 5, `its latest strike, at 4.01s, was number 2 of 3`},
 		{"on-off-liar", block, explain.ExplainTrust, "n5", 5, `blocked since 1s: an operator blocked n5 with a block action`},
-		{"on-off-liar", warn, explain.ExplainTrust, "n2", 5, `the warning by n1 does not count until 51.01s: n0 has trusted n1 for less than min_age \(50s\)`},
+		{"on-off-liar", warn, explain.ExplainTrust, "n2", 5, `the accusation by n1 does not count until 51.01s: n0 has trusted n1 for less than min_age \(50s\)`},
 		{"sybils", "seed=1", explain.ExplainTrust, "n7+1", 31, `the vote on "vault-empty" by n7 does not count until 51.01s`},
 		{"sybils", block, explain.ExplainRoute, "n6", 5, `(?s)^6 hops: .*the route avoids\n  n0 blocks its neighbour n7: an operator blocked n7`},
 	} {

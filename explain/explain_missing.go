@@ -163,9 +163,9 @@ func (l *missingEvidence) untrustedAdvice(state *world.State) {
 		switch {
 		case w.Used, isUncounted(l.UncountedWarnings, w.By):
 		case w.Trusted:
-			l.add("%s warned about it", w.By)
+			l.add("%s accused it", w.By)
 		default:
-			l.add("%s warned about it, but %s does not trust %s", w.By, l.node, w.By)
+			l.add("%s accused it, but %s does not trust %s", w.By, l.node, w.By)
 		}
 	}
 }

@@ -93,7 +93,7 @@ const convinced = `changes of n0's trust in n4
         n2 states "air" (FACT_PROPOSE over n2 → n1 → n0 in 10ms)
 `
 
-const warned = `  n0 changes its trust in n4 from trusted to probing (conflict): n0 was warned about n4 by n1, n2, which it trusts
+const warned = `  n0 changes its trust in n4 from trusted to probing (conflict): n4 was accused by n1, n2, which n0 trusts
     n1 warns about n4 (INTENT over n1 → n0 in 5ms)
       n0 rates n1 as trusted (explained above)
     n2 warns about n4 (INTENT over n2 → n1 → n0 in 10ms)
@@ -110,7 +110,7 @@ func TestExplainTrust(t *testing.T) {
 	assert.Equal(t, "trusted since 5.821539777s: a statement by n4 was confirmed by n1, n2, which n0 trusts\n"+convinced, tree(then))
 	end, err := explain.ExplainTrust(past(t, s), "n0", "n4", explain.AtTheEnd)
 	require.NoError(t, err)
-	assert.Equal(t, `probing since 12.682472358s: n0 was warned about n4 by n1, n2, which it trusts
+	assert.Equal(t, `probing since 12.682472358s: n4 was accused by n1, n2, which n0 trusts
 missing: a new proof; "sea" (version 1) has already been used
 missing: "not sea" (version 2) is no longer being verified; n4 would have to repeat it
 113 messages from n4 to n0 did not arrive:
@@ -198,13 +198,13 @@ func TestExplainTrustByItsEvidence(t *testing.T) {
 			"unknown\nmissing: n3 has not answered a challenge from n0: no handshake was started\nn1 introduced it, but n0 does not trust n1\n",
 		}},
 		"warnings": {warnings, "n0", "n3", []string{
-			"blocked since 6.01s: n0 was warned about n3 by n1, n2, which it trusts\nonly an operator can lift the block\n",
+			"blocked since 6.01s: n3 was accused by n1, n2, which n0 trusts\nonly an operator can lift the block\n",
 			"    n1 warns about n3 (INTENT over n1 → n0 in 5ms)\n      n0 has trusted n1 from the start, as an anchor\n",
 			"    n2 warns about n3 (INTENT over n2 → n1 → n0 in 10ms)\n      n0 changes its trust in n2 from probing to trusted (verified)",
 		}},
-		"one warning": {strings.ReplaceAll(warnings, "6s", "20s"), "n0", "n3", []string{"n3 has not sent n0 any statement\nn1 warned about it\n"}},
+		"one warning": {strings.ReplaceAll(warnings, "6s", "20s"), "n0", "n3", []string{"n3 has not sent n0 any statement\nn1 accused it\n"}},
 		"warnings that did their part": {strings.Replace(warnings, "\"n2\"]", "\"n2\", \"n3\"]", 1) + tells("n3", "n0", "count = 1"), "n0", "n3", []string{
-			"missing: a new proof; \"air\" (version 1) has already been used\nchanges of n0's trust in n3\n", "its trust in n3 from trusted to probing (conflict): n0 was warned about n3 by n1, n2, which it trusts",
+			"missing: a new proof; \"air\" (version 1) has already been used\nchanges of n0's trust in n3\n", "its trust in n3 from trusted to probing (conflict): n3 was accused by n1, n2, which n0 trusts",
 		}},
 		"override": {warnings + order("8s", "n0", "kind = \"override\"\npeer = \"n3\""), "n0", "n3", []string{"an operator lifted the block on n3\n    n0 → n3: operator: override"}},
 		"anchor":   {warnings, "n0", "n1", []string{"trusted from the start: n1 is an anchor\n"}},

@@ -34,7 +34,7 @@ func ProofLines(d *mesh.PeerRecord) (lines []string) {
 		return withStatements(fmt.Sprintf("convicted by %s, %s", proofFlaws[p.Outcome], source), p)
 	}
 	for _, p := range d.FailedProofs {
-		title := fmt.Sprintf("the warning from %s did not convict %s: %s", p.From, d.Peer, proofFlaws[p.Outcome])
+		title := fmt.Sprintf("the accusation by %s did not convict %s: %s", p.From, d.Peer, proofFlaws[p.Outcome])
 		lines = append(lines, withStatements(title, &p)...)
 	}
 	return lines

@@ -125,7 +125,7 @@ func TestTimelineOfTrust(t *testing.T) {
 		Suspects: []Suspect{{
 			Name: "mallory", Doubts: 1, FirstDoubt: TrustChange{at(lie), "bravo", "mallory", exposed},
 			Blocks: 2, First: TrustChange{at(lie + 1), "bravo", "mallory", exposed},
-			Last: TrustChange{at(lie + 4), "charlie", "mallory", "charlie was warned about mallory by bravo, which it trusts"},
+			Last: TrustChange{at(lie + 4), "charlie", "mallory", "mallory was accused by bravo, which charlie trusts"},
 			By:   []Count{{"contradiction", 1}, {"warnings", 1}}, Warnings: 2, FirstWarning: TrustChange{T: at(lie + 2), Node: "charlie", Peer: "bravo"},
 			Warners: []string{"bravo"}, Blockers: 2, Of: 3,
 		}},

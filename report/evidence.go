@@ -27,7 +27,7 @@ type evidenceGroup struct {
 
 var reasonTexts = map[string]string{
 	"contradiction": "contradicted a known fact", "citation": "false citation", "block": "blocked by the scenario",
-	"warnings": "warnings from peers", "challenges": "challenges from peers", "proof": "convicted by its signed statements",
+	"warnings": "accusations by peers", "challenges": "challenges from peers", "proof": "convicted by its signed statements",
 }
 
 func reasonText(reason string) string {

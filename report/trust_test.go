@@ -72,7 +72,7 @@ func TestTrustSection(t *testing.T) {
 		"b was the first to block an adversary, d, at 1 s. The detection rate is 33.3 % of all (honest node, adversary) pairs. "+
 		"a has the largest fraction of adversaries among its trusted peers, 1 of 2. 1 honest node is blocked by another: c.", strings.ReplaceAll(s.Find, nbsp, " "))
 	assert.Equal(t, []string{"◆ d|lie|1|1|a|1|1 s|1 s|b (contradicted a known fact)",
-		"c|honest|1|0||1|1.5 s|1.5 s|a (warnings from peers)"}, rowTexts(s.Table))
+		"c|honest|1|0||1|1.5 s|1.5 s|a (accusations by peers)"}, rowTexts(s.Table))
 
 	m := sidesOf(r)["trust"].Trust.Matrix
 	assert.Equal(t, []any{adversaryMark + "d", "a", m.Cell}, []any{m.Columns[0].Text, m.Columns[1].Text, m.Framed})

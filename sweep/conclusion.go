@@ -160,7 +160,7 @@ func (r *Results) idleFaultFindings() (lines []string) {
 	case len(r.Points) == 1:
 		return []string{"In all runs, " + tally.DescribeIdle(names) + "."}
 	}
-	return []string{fmt.Sprintf("At %s, %s.", human.Plural(points, "point", "points"), tally.DescribeIdle(names))}
+	return []string{fmt.Sprintf("In %s, %s.", human.Plural(points, "combination", "combinations"), tally.DescribeIdle(names))}
 }
 
 // maxNamedPoints limits the failed points that a conclusion names by their value of a single key.
@@ -173,7 +173,7 @@ func (r *Results) failedPointFindings() []string {
 		return nil
 	}
 	if len(failed) == len(r.Points) {
-		return []string{fmt.Sprintf("All %d points failed.", len(failed))}
+		return []string{fmt.Sprintf("All %d combinations failed.", len(failed))}
 	}
 	var names []string
 	for _, i := range failed {
@@ -183,7 +183,7 @@ func (r *Results) failedPointFindings() []string {
 	if len(keys) > 1 {
 		subject, limit = "("+strings.Join(keys, ", ")+")", maxNamedPoints/2
 	}
-	line := fmt.Sprintf("%d of %d points failed: %s = %s.", len(failed), len(r.Points), subject, human.List(names, limit))
+	line := fmt.Sprintf("%d of %d combinations failed: %s = %s.", len(failed), len(r.Points), subject, human.List(names, limit))
 	return []string{diagnostic.OneLine(line)}
 }
 

@@ -146,5 +146,5 @@ func (r *Results) cutOffNotes(verbose bool) []string {
 	if n := len(points) - maxCutOffPoints; n > 0 && !verbose {
 		points = append(points[:maxCutOffPoints], fmt.Sprintf("%d more, which -v and the report name", n))
 	}
-	return []string{"These points cut traffic off: " + strings.Join(points, "; ") + "."}
+	return []string{"These combinations cut traffic off: " + strings.Join(points, "; ") + "."}
 }

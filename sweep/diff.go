@@ -191,7 +191,7 @@ func (d *FolderDiff) comparePoints(before, after *Results, metrics, named []stri
 	for i := range before.Points {
 		point := settingsText(before.Plan.Keys, before.Points[i].Values)
 		if later[point] == nil {
-			d.addGap("the second sweep lacks the point with %s", cmp.Or(point, "no varied key"))
+			d.addGap("the second sweep lacks the combination with %s", cmp.Or(point, "no varied key"))
 			continue
 		}
 		pairs := pairRuns(&before.Points[i], later[point])
@@ -282,7 +282,7 @@ func (d *FolderDiff) comparePassRates(point string, pairs []runPair) (steady []s
 		if low, _ := pairedProportions(broke, repaired, len(pairs)); low <= 0 {
 			steady = append(steady, check)
 			if broke >= minOneSidedBreaks && repaired == 0 {
-				d.addGap("%s broke in %d seeds and was repaired in none; run more seeds", atPoint(check, point), broke)
+				d.addGap("%s broke in %d seeds and was fixed in none; run more seeds", atPoint(check, point), broke)
 			}
 		}
 		if broke > 0 {
@@ -352,6 +352,6 @@ func (d *FolderDiff) checkUnpaired(before, after *Results) {
 		}
 	}
 	if vacuous > 0 {
-		d.addGap("vacuous runs at new points or seeds: %d", vacuous)
+		d.addGap("vacuous runs with new combinations or seeds: %d", vacuous)
 	}
 }

@@ -117,7 +117,7 @@ func (d *FolderDiff) table(all bool) table {
 			c.Result += ", but duration went " + diagnostic.OneLine(d.durations)
 		}
 		if c.Informational {
-			c.Result = "not judged"
+			c.Result = "not evaluated"
 		}
 		change := withInterval(c.summary, c.metric.formatChange)
 		t.record(c.summary, c.summary.N > 0 && c.summary.hasInterval())

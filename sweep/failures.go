@@ -19,7 +19,7 @@ func (p *Plan) addFailures(problems *gridProblems) {
 		return
 	}
 	if slices.ContainsFunc(p.Points, func(point Point) bool { return !hasTable(point) }) {
-		problems.add("each_failure", "selects several failures at only some points of the grid; run one sweep for each")
+		problems.add("each_failure", "selects several failures in only some parameter combinations; run one sweep for each")
 		return
 	}
 	p.Keys = append(p.Keys, failureKey)

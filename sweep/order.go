@@ -133,7 +133,7 @@ func (r *Results) sortNotes() []string {
 		return []string{fmt.Sprintf("Sites are ranked by the mean of %s, best first.", by.Metric)}
 	}
 	if r.listsFailuresFirst() {
-		return []string{"Failed points are listed first."}
+		return []string{"Failed combinations are listed first."}
 	}
 	by := r.Plan.Sorting
 	if by == nil {
@@ -143,5 +143,5 @@ func (r *Results) sortNotes() []string {
 	if by.Ascending {
 		first = "lowest"
 	}
-	return []string{fmt.Sprintf("Sorted by the mean of %s, %s first. Points without a value are at the top.", by.Metric, first)}
+	return []string{fmt.Sprintf("Sorted by the mean of %s, %s first. Combinations without a value are at the top.", by.Metric, first)}
 }

@@ -99,8 +99,8 @@ func (r *Results) page(compared string) *reportPage {
 		OtherChanges: changesTable(differences, clearlyDifferent(differences, others)),
 	}
 	if !r.HasChecks() && r.RejectedBy == "" && len(r.Idle()) == 0 {
-		p.Lead = fmt.Sprintf("%s at %s, seeds %v. The scenario has no expectations.",
-			human.Plural(int64(runs), "run", "runs"), human.Plural(int64(len(r.Points)), "point", "points"), r.Plan.Seeds)
+		p.Lead = fmt.Sprintf("%s over %s, seeds %v. The scenario has no expectations.",
+			human.Plural(int64(runs), "run", "runs"), human.Plural(int64(len(r.Points)), "combination", "combinations"), r.Plan.Seeds)
 	}
 	for _, w := range r.AllWarnings() {
 		if !w.Allowed {
@@ -131,7 +131,7 @@ func (r *Results) page(compared string) *reportPage {
 // outcome states the verdict as the terminal's first line does.
 func (r *Results) outcome() string {
 	runs, failed := r.Count()
-	size := human.Plural(int64(runs), "run", "runs") + " at " + human.Plural(int64(len(r.Points)), "point", "points")
+	size := human.Plural(int64(runs), "run", "runs") + " over " + human.Plural(int64(len(r.Points)), "combination", "combinations")
 	if failed > 0 {
 		size += fmt.Sprintf(", %d did not pass", failed)
 	}

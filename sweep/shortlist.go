@@ -31,7 +31,7 @@ func (r *Results) shortlist() (points []int, notes []string) {
 	} else {
 		notes = r.sortNotes()
 	}
-	count, heading := shownPoints, fmt.Sprintf("The table shows the %d points %s.", shownPoints, which)
+	count, heading := shownPoints, fmt.Sprintf("The table shows the %d combinations %s.", shownPoints, which)
 	if r.Plan.Keys[0] == ScenarioKey && slices.Contains(r.Plan.Keys, failureKey) && r.Plan.Sorting == nil {
 		points, count = r.firstOfEachScenario(points)
 		heading = "The table shows the worst failure of each scenario."

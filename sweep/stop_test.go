@@ -29,7 +29,7 @@ func TestStopDoesNotMissARareOutage(t *testing.T) {
 	require.NoError(t, err)
 	s := r.Summary(0, slices.Index(r.Metrics(), "traffic.delivery_ratio"))
 	assert.True(t, s.Low < 0.956 && 0.956 < s.High, "%+v", s)
-	assert.Contains(t, r.Text(nil, false), "1 of 1 points ran out of seeds before meeting stop_when")
+	assert.Contains(t, r.Text(nil, false), "1 of 1 combinations ran out of seeds before meeting stop_when")
 }
 
 func TestStopIsIndependentOfWorkers(t *testing.T) {

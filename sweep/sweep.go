@@ -58,7 +58,7 @@ const MaxRuns = 10_000_000
 func (s *Sweep) Run() (*Results, error) {
 	total := len(s.Plan.Points) * s.Plan.Seeds.Count()
 	if total > MaxRuns {
-		return nil, fmt.Errorf("%d points with %d seeds each exceed the limit of %d runs", len(s.Plan.Points), s.Plan.Seeds.Count(), MaxRuns)
+		return nil, fmt.Errorf("%d combinations with %d seeds each exceed the limit of %d runs", len(s.Plan.Points), s.Plan.Seeds.Count(), MaxRuns)
 	}
 	samePlan := s.Plan.isIn(s.Folder, &s.Shard)
 	release, err := s.Plan.claim(s.Folder, s.Shard)

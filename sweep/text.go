@@ -271,12 +271,12 @@ func (r *Results) Spread(point int, verbose bool) string {
 	return render([]table{t}, nil)
 }
 
-// stopNotes says if points ran out of seeds before they met stop_when.
+// stopNotes says if combinations ran out of seeds before they met stop_when.
 func (r *Results) stopNotes() []string {
 	if r.imprecise == 0 || r.Missing > 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("%d of %d points ran out of seeds before meeting stop_when.", r.imprecise, len(r.Points))}
+	return []string{fmt.Sprintf("%d of %d combinations ran out of seeds before meeting stop_when.", r.imprecise, len(r.Points))}
 }
 
 // render joins tables, their legend and notes.

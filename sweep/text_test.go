@@ -38,9 +38,9 @@ func TestFailedPointsComeFirstAndAreNamed(t *testing.T) {
 		point.Values = []any{[]any{node}}
 		r.Points = append(r.Points, point)
 	}
-	assert.Equal(t, "2 of 4 points failed: fault[0].nodes = b, d.", r.Conclusion(nil)[0])
+	assert.Equal(t, "2 of 4 combinations failed: fault[0].nodes = b, d.", r.Conclusion(nil)[0])
 	assert.Equal(t, []int{1, 3, 0, 2}, r.displayOrder())
-	assert.Equal(t, []string{"Failed points are listed first."}, r.sortNotes())
+	assert.Equal(t, []string{"Failed combinations are listed first."}, r.sortNotes())
 	assert.Equal(t, []int{0, 1, 2, 3}, r.Order(), "--json keeps the order of the grid")
 
 	r.Plan.Keys = []string{"link.loss"}

@@ -56,7 +56,7 @@ func TestTimesAndConclusionSurviveAMerge(t *testing.T) {
 	assert.Equal(t, want, r.Conclusion(nil))
 	assert.Contains(t, r.slowestNotes(), "That omits 2 runs without a time, as when the expectation fails.")
 	assert.Contains(t, outputs(t, r)["report.html"], html.EscapeString(want[0]))
-	assert.Contains(t, outputs(t, r)["report.html"], "failed (4 runs at 2 points, 2 did not pass)")
+	assert.Contains(t, outputs(t, r)["report.html"], "failed (4 runs over 2 combinations, 2 did not pass)")
 }
 
 func TestNamesOfTimesAreDistinct(t *testing.T) {

@@ -13,7 +13,7 @@ var safeguards = map[string]struct {
 }{
 	"trust.timestamp_window": {ifHigher: "a node that has lost its state accepts replayed messages for VALUE"},
 	"trust.quorum":           {ifLower: "fewer colluding liars suffice to confirm a false fact"},
-	"trust.warners":          {ifLower: "fewer false warnings suffice to harm an honest node"},
+	"trust.warners":          {ifLower: "fewer false accusations suffice to harm an honest node"},
 	"trust.threshold":        {ifLower: "a peer stays trusted with more false statements"},
 	"trust.min_age":          {ifLower: "the votes of new identities count sooner"},
 	"trust.decay":            {ifHigher: "a silent peer stays trusted for longer", zeroIsUnlimited: true},

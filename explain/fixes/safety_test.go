@@ -14,7 +14,7 @@ func TestAWeakerSafeguardSaysWhatItGivesUp(t *testing.T) {
 		{"", "trust.timestamp_window", "'5s'", ""},
 		{"trust.quorum = 4", "trust.quorum", "2", "fewer colluding liars"},
 		{"", "trust.quorum", "3", ""},
-		{"trust = { warnings = 'first_hand', warners = 4 }", "trust.warners", "2", "fewer false warnings"},
+		{"trust = { warnings = 'first_hand', warners = 4 }", "trust.warners", "2", "fewer false accusations"},
 		{beta, "trust.threshold", "'55%'", "more false statements"},
 		{beta, "trust.tolerance", "1", "fewer mistakes"},
 		{beta, "trust.tolerance", "8", "more lies"},

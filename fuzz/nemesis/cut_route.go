@@ -78,18 +78,18 @@ func (g *Generator) RouteObstacle(subject coreoutage.Subject, routes *Routes) st
 	cutter := g.withCuts()
 	switch {
 	case effective.LinksChange(g.base):
-		return "with mobility or a contact plan, no link is certain to have a detour, so write a permanent fault into the scenario"
+		return "with mobility or a contact plan, no link is certain to have a backup path, so write a permanent fault into the scenario"
 	case g.builtInRouting().Plans:
 		return "routing.strategy is told of every " + permanentCut + ", so use a strategy that learns its routes"
 	case g.builtInRouting().OneHop:
-		return "routing.strategy sends over one hop only, so use a strategy that can take a detour"
+		return "routing.strategy sends over one hop only, so use a strategy that can take a backup path"
 	case len(without(cutter.cuttable(cutter.base), isAside)) > 0:
 		return ""
 	}
 	cutter.targets = g.mesh.Primary()
 	if spared := without(cutter.cuttable(cutter.base), isAside); len(spared) > 0 {
 		ends := without([]sim.NodeID{spared[0].link.From, spared[0].link.To}, g.mayTarget)
-		return "every link of its route that has a detour has an end in fuzz.spare, so remove " + human.And(g.mesh.NamesOf(ends)) +
+		return "every link of its route that has a backup path has an endpoint in fuzz.spare, so remove " + human.And(g.mesh.NamesOf(ends)) +
 			" from that list, or check a route with a link between other nodes"
 	}
 	intact, left := g.remainsAfter(nil), g.remainsAfter(g.faults)
@@ -97,10 +97,10 @@ func (g *Generator) RouteObstacle(subject coreoutage.Subject, routes *Routes) st
 		link := linkPart(p.From, p.To)
 		isBlocked := left.lost[link] || !left.hasDetour(p.Ends)
 		if used[link] > 0 && intact.hasDetour(p.Ends) && isBlocked {
-			return "the scenario's own faults leave no link of its route with a detour, so remove them, or add a backup link"
+			return "the scenario's own faults leave no link of its route with a backup path, so remove them, or add a backup link"
 		}
 	}
-	return permanentCut + " found no link with a detour on its route, so add a backup link over honest relays"
+	return permanentCut + " found no link with a backup path on its route, so add a backup link over honest relays"
 }
 
 // withCuts returns a copy of the generator in which the default kinds include permanent cuts. Its scenario names

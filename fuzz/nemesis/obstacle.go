@@ -44,7 +44,7 @@ func (g *Generator) linkObstacle(k kind) string {
 	case len(g.pairs) == 0:
 		return "the mesh has no link"
 	case len(pairs) == 0:
-		return "every link has an end in fuzz.spare"
+		return "every link has an endpoint in fuzz.spare"
 	case k.needsWires && !slices.ContainsFunc(pairs, isWired):
 		return "it needs a wired link, and there are only radio links" + g.outsideSpare()
 	}
@@ -57,15 +57,15 @@ func (g *Generator) cutObstacle() string {
 	case obstacle != "":
 		return obstacle
 	case effective.LinksChange(g.base):
-		return "with mobility or a contact plan, no link is certain to have a detour"
+		return "with mobility or a contact plan, no link is certain to have a backup path"
 	case g.builtInRouting().OneHop:
-		return "routing.strategy sends over one hop only, so it can't use a detour"
+		return "routing.strategy sends over one hop only, so it can't use a backup path"
 	case len(g.cuttable(g.base)) > 0 || g.linksVary():
 		return ""
 	case len(g.withDetour(g.base)) > 0:
-		return "every link with a detour carries traffic that a built-in node sends over one hop only"
+		return "every link with a backup path carries traffic that a built-in node sends over one hop only"
 	}
-	return "no link" + g.outsideSpare() + " has a reliable two-way detour"
+	return "no link" + g.outsideSpare() + " has a reliable two-way backup path"
 }
 
 // linksVary reports whether other seeds have other links, so that the shape of this mesh says nothing about theirs.

@@ -111,7 +111,7 @@ func (c *Campaign) failoverAdvice(r *Report, key failoverKey, limit time.Duratio
 	case r.Outages != nil && r.Outages.Sparse != "":
 		return "in one run, " + r.Outages.Sparse
 	case changesByItself(c.scenario()) || len(c.Scenario.Adversaries) > 0:
-		return "remove the scenario's own faults and adversaries if they disturb every " + kind + " or block its detour, or else add seeds"
+		return "remove the scenario's own faults and adversaries if they disturb every " + kind + " or block its backup path, or else add seeds"
 	}
 	return "keep the traffic running until the end of the run, or add seeds so that a " + kind + " hits its route"
 }

@@ -55,7 +55,7 @@ func (f *Failover) Plan(m *scenarios.Mesh) error {
 	f.Nodes = len(m.Nodes)
 	f.Links = len(m.Pairs())
 	if f.Nodes < minFailoverNodes || f.Nodes > maxNodes {
-		return fmt.Errorf("has %s; this starter needs %d to %d", human.Plural(int64(f.Nodes), "node", "nodes"), minFailoverNodes, maxNodes)
+		return fmt.Errorf("has %s; this template needs %d to %d", human.Plural(int64(f.Nodes), "node", "nodes"), minFailoverNodes, maxNodes)
 	}
 	g, err := m.Graph()
 	if err != nil {
@@ -100,7 +100,7 @@ func (f *Failover) surveyFailures(m *scenarios.Mesh, whole *survey) *survey {
 		}
 	}
 	if len(critical) > 0 {
-		const note = "this test will fail, since the map has %s: %s; add links (meshsim topology suggests some with --suggest 3), " +
+		const note = "this test will fail, since the topology has %s: %s; add links (meshsim topology suggests some with --suggest 3), " +
 			"or omit these failures in each_failure"
 		f.Notes = append(f.Notes, fmt.Sprintf(note, singlePoints(len(critical)), human.List(critical, 8)))
 	}

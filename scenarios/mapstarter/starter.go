@@ -96,7 +96,7 @@ type Starter struct {
 func (s *Starter) Plan(m *scenarios.Mesh) error {
 	s.Nodes = len(m.Nodes)
 	if s.Nodes < minNodes || s.Nodes > maxNodes {
-		return fmt.Errorf("has %s; this starter needs %d to %d", human.Plural(int64(s.Nodes), "node", "nodes"), minNodes, maxNodes)
+		return fmt.Errorf("has %s; this template needs %d to %d", human.Plural(int64(s.Nodes), "node", "nodes"), minNodes, maxNodes)
 	}
 	g, err := m.Graph()
 	if err != nil {
@@ -160,7 +160,7 @@ func (s *Starter) addNotes(m *scenarios.Mesh, g *graph.Graph) {
 	for _, n := range points {
 		names = append(names, nameOf(m, g.Name(n)))
 	}
-	const note = "this test spares the map's single points of failure: %s (%s) and %s; meshsim topology ranks them with --rank"
+	const note = "this test spares the topology's single points of failure: %s (%s) and %s; meshsim topology ranks them with --rank"
 	s.Notes = append(s.Notes, fmt.Sprintf(note,
 		human.Plural(int64(len(names)), "node", "nodes"), human.List(names, 3), human.Plural(int64(len(bridges)), "link", "links")))
 }
@@ -178,7 +178,7 @@ func (s *Starter) checkRoutes(m *scenarios.Mesh, worst *survey) error {
 		return fmt.Errorf("is too lossy for trust: %s loses %s; allowed: %s",
 			describe(worst.lossiest), percent(worst.lossiest.loss), percent(maxLoss))
 	case rate < needed:
-		return fmt.Errorf("is too thin for trust: %s carries %g kbit/s; %d nodes need %g kbit/s",
+		return fmt.Errorf("has too little bandwidth for trust: %s carries %g kbit/s; %d nodes need %g kbit/s",
 			describe(worst.thinnest), rate/1000, s.Nodes, needed/1000)
 	case worst.slowest.latency > maxLatency:
 		return fmt.Errorf("is too slow for trust: %s takes %s; allowed: %s", describe(worst.slowest), worst.slowest.latency, maxLatency)
@@ -196,12 +196,12 @@ func (s *Starter) setTimes(worst *survey) {
 	delivery := 1 - worst.lossiest.loss
 
 	s.Round = shortestRound
-	s.lengthenRound(2*float64(s.Nodes)*load, "a round takes this long on the thinnest link")
+	s.lengthenRound(2*float64(s.Nodes)*load, "a round takes this long on the link with the least bandwidth")
 	if s.Round > shortestRound {
 		s.PacingRate = schema.BitRate(worst.thinnest.bitRate() / 2)
 	}
 	probing := float64(s.Nodes) * probes * probeBits * worst.thinnest.bitTime
-	s.lengthenRound(2*probing, "the probes may fill only half of the thinnest link")
+	s.lengthenRound(2*probing, "the probes may fill only half of the link with the least bandwidth")
 	s.lengthenRound(4*latency, "two round trips on the slowest route")
 	// A request and its answer must both arrive. The factor keeps the shortest round up to 20 % loss.
 	s.lengthenRound(6.4/delivery/delivery, "time for retries, since a route loses "+percent(worst.lossiest.loss))

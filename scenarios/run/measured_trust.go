@@ -31,7 +31,7 @@ func (r *execution) addTrustWarnings(res *Result) {
 	}
 	if r.lostAtBlockedRelays > 0 {
 		warning := "shortest_path doesn't avoid blocked relays, and lost " + human.Plural(r.lostAtBlockedRelays, "packet", "packets") +
-			` between honest nodes there; routing.strategy = "link_state" looks for a detour`
+			` between honest nodes there; routing.strategy = "link_state" looks for a backup path`
 		res.warn("blocked_relay", validate.UnlessIntended(r.withPassedExpectations(), warning, validate.IntendedBy("blocked_relay"))...)
 	}
 	if split := r.world.SplitByBlocks(); len(split.CutOff) > 0 {

@@ -32,7 +32,7 @@ func (r *execution) missingLatency() expect.Omission {
 		}
 		if i := slices.IndexFunc(links, wasUsed); i >= 0 {
 			link := r.Mesh.LinkName(r.Mesh.Link(links[i].From, links[i].To))
-			reason = "packets crossed " + link + ", whose latency is missing; add it to the map, or set link.latency"
+			reason = "packets crossed " + link + ", whose latency is missing; add it to the topology file, or set link.latency"
 		}
 		return reason
 	}}

@@ -41,7 +41,7 @@ topology = { kind = "line", nodes = 2 }
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms" }]
 fault = [{ kind = "hold", links = ["n0-n1"], at = "27.2s" }]`,
 		"last('10s').traffic.in_time('3s') >= '99%'", "last('10s').traffic.in_time('3s') >= '80%'",
-		"last('10s').traffic.in_time('3s') < '50%'", "", "did not judge 13 overdue messages"},
+		"last('10s').traffic.in_time('3s') < '50%'", "", "did not evaluate 13 overdue messages"},
 
 	"loop": {`duration = "3s"
 topology = { kind = "line", nodes = 4 }
@@ -143,5 +143,5 @@ traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms" }
 fault = [{ kind = "hold", links = ["n0-n1"], at = "20s" }, { name = "blip", kind = "clog", links = ["n0-n1"], delay = "1ms", at = "19s", until = "22s" }]`}
 	got := held.judge(t, `expect = [{ within = "last('10s').traffic.in_time('3s') == 1", after = "blip", limit = "5s" }]`).Expectations[0]
 	assert.Equal(t, scenarios.Vacuous, got.Verdict)
-	assert.Contains(t, got.Note, "did not judge")
+	assert.Contains(t, got.Note, "did not evaluate")
 }

@@ -178,7 +178,7 @@ func (x *expectation) whyUntimed() string {
 	case x.timed.cutShort > 0:
 		return fmt.Sprintf("nothing was timed, %s %v", interrupted, x.Limit)
 	}
-	return "nothing was timed, because no fault ended or began for good in this run"
+	return "nothing was timed, because no fault ended, and no permanent fault began, in this run"
 }
 
 // untimedNotes says what a pass has not timed.

@@ -49,7 +49,7 @@ const (
 var chances = map[metricdef.Subject]*chance{
 	metricdef.DueMessages:       {Messages, "no message was due", func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Due }},
 	metricdef.SentMessages:      {Messages, "no message was sent", func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Sent }},
-	metricdef.ExpectedMessages:  {Messages, noneExpected + ", or all were too recent to judge", decidedMessages},
+	metricdef.ExpectedMessages:  {Messages, noneExpected + ", or all were too recent to evaluate", decidedMessages},
 	metricdef.ConnectedMessages: {Messages, noneExpected, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Traffic.Connected.Expected }},
 	metricdef.Deliveries:        {Messages, noneDelivered, func(_ *trace.Summary, t *trace.ClassSummary) int64 { return t.Delivered }},
 	metricdef.Deadlines:         {Messages, noneExpected, decidedMessages},
@@ -62,7 +62,7 @@ var chances = map[metricdef.Subject]*chance{
 	metricdef.HonestPeers:       {Handshakes, noHonestHandshake, judgedPeers},
 	metricdef.AnyPeers:          {Handshakes, "no running honest node has completed a handshake", knownPeers},
 	metricdef.MetLiars:          {Liars, noLiarHandshake, func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.MetLiars }},
-	metricdef.JudgedLies:        {Attackers, "no honest node judged a lie", judgedLies},
+	metricdef.JudgedLies:        {Attackers, "no honest node detected a lie", judgedLies},
 	metricdef.MetAttackers:      {Attackers, "no honest node met or blocked an adversary", knownAttackers},
 	metricdef.AttackerPairs:     {Attackers, "no honest node is running", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Trust.AttackerPairs }},
 	metricdef.SentClaims:        {Claims, "no claim was sent", func(s *trace.Summary, _ *trace.ClassSummary) int64 { return s.Claims.Sent }},

@@ -202,7 +202,7 @@ func (x *expectation) notes(s *Set, end clock.Time) string {
 		notes = append(notes, unsentNote)
 	}
 	if n := x.unjudged.tooRecent; n > 0 {
-		notes = append(notes, fmt.Sprintf("messages too recent to judge: %d", n))
+		notes = append(notes, fmt.Sprintf("messages too recent to evaluate: %d", n))
 	}
 	if x.remark != "" {
 		notes = append(notes, x.remark)

@@ -451,7 +451,7 @@ func (x *expectation) fail(s *Set, t clock.Time) {
 		x.note = strings.TrimPrefix(x.note+"; "+overdue, "; ")
 	}
 	if x.foundAt != 0 {
-		x.note = strings.TrimPrefix(fmt.Sprintf("%s; there was too little to judge between %v and the deadline at %v",
+		x.note = strings.TrimPrefix(fmt.Sprintf("%s; there was too little to evaluate between %v and the deadline at %v",
 			x.note, human.Round(time.Duration(x.foundAt)), human.Round(time.Duration(t))), "; ")
 	}
 	x.reportOutages(s)

@@ -48,7 +48,7 @@ func TestVerdictsAndNotes(t *testing.T) {
 		{"overdue at the end", noLoss, "0s expected 2\n 1s overdue 2\n 9s over", Vacuous, 9 * s, "overdue messages: 2"},
 		{"an empty window at the end", Spec{Form: Always, Expr: "last('1s').traffic.delivery_ratio == 1"},
 			"0s expected 1, undecided 1\n 1s undecided 0, delivered 1\n 7s expected 0\n 9s over", Passed, 9 * s, "could not be evaluated for 3s of 9s (no message was expected)"},
-		{"an empty window is no recovery", Spec{Form: Eventually, Expr: "last('1s').traffic.lost == 0"}, "9s over", Vacuous, 9 * s, "last('1s').traffic.lost: no message was expected, or all were too recent to judge"},
+		{"an empty window is no recovery", Spec{Form: Eventually, Expr: "last('1s').traffic.lost == 0"}, "9s over", Vacuous, 9 * s, "last('1s').traffic.lost: no message was expected, or all were too recent to evaluate"},
 
 		{"untested or tested", Spec{Form: AtEnd, Expr: "traffic.lost == 0 or " + up}, "1s over", Passed, s, ""},
 		{"no adversaries", Spec{Form: Always, Expr: "all(adversaries, node(#).up)"}, "1s over", Vacuous, s, "all(…) over an empty list proves nothing"},

@@ -162,7 +162,7 @@ func (n *name) stalledMessages(expectation string) omission {
 			return ""
 		}
 		overdue := human.Plural(n.unjudged.stalled, "overdue message", "overdue messages")
-		return "in_time did not judge " + overdue + ", and nothing sent later had arrived; shorten its limit, or extend duration"
+		return "in_time did not evaluate " + overdue + ", and nothing sent later had arrived; shorten its limit, or extend duration"
 	}
 	return omission{
 		Omission{Name: "stalled:" + expectation, Reason: reason, FollowsOutages: true},

@@ -36,16 +36,18 @@ func (a *app) checkCommand() *cobra.Command {
 		Use:   "check SCENARIO…",
 		Short: "Check that a scenario runs deterministically",
 		Long: `Run the scenario in this process and in four new ones: with GOMAXPROCS=1, with
-GOMAXPROCS=7, without the CPU's fused multiply-add, and with a trace. All runs must
-have the same digest. If hosts differ, check prints the bytes of the first packet
-that does. Hosts must also end with the same reports and the same files on their
-simulated disks.
+GOMAXPROCS=7, without the CPU's fused multiply-add, and with a trace. All runs
+must have the same digest.
 
-Given several scenarios, a folder or a pattern such as 'net-*.toml', check prints a
-table with the worst result first.
+Simulated hosts must also end with the same reports and the same files on their
+disks. If their packets differ, check prints the bytes of the first that does.
 
-Exit status: 0 same, 3 different. The scenario's verdict doesn't affect it, unless the
-watchdog stops a host: check then writes a failure file and exits with status 1.`,
+Given several scenarios, a folder or a pattern such as 'net-*.toml', check
+prints a table with the worst result first.
+
+Exit status: 0 same, 3 different. The scenario's verdict doesn't affect it,
+unless the watchdog stops a host: check then writes a failure file and exits
+with status 1.`,
 		Example: "  meshsim check abilene-partition\n  meshsim check my.toml --seed 7 --json",
 		Args:    someScenarios, ValidArgsFunction: completeSeveral,
 		RunE: func(_ *cobra.Command, args []string) error {

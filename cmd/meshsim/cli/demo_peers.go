@@ -65,7 +65,7 @@ func (p *printer) suspect(s *explain.Suspect) {
 	}
 	if w := &s.FirstWarning; s.Warnings > 0 {
 		all = append(all, sentence{int64(w.T), func(who string) string {
-			return fmt.Sprintf("%s about %s: the first of %s reaches %s from %s at %v.", warners(s.Warners), who, console.Plural(s.Warnings, "warning"), w.Node, w.Peer, at(w.T))
+			return fmt.Sprintf("%s %s: the first of %s reaches %s from %s at %v.", warners(s.Warners), who, console.Plural(s.Warnings, "accusation"), w.Node, w.Peer, at(w.T))
 		}})
 	}
 	if l := &s.Last; s.Blocks > 1 {
@@ -92,9 +92,9 @@ func at[T ~int64](t T) time.Duration { return console.Short(int64(t)) }
 
 func warners(names []string) string {
 	if len(names) == 1 {
-		return names[0] + " warns"
+		return names[0] + " accuses"
 	}
-	return strings.Join(console.Abridged(names, 4), ", ") + " warn"
+	return strings.Join(console.Abridged(names, 4), ", ") + " accuse"
 }
 
 // claimsStats describes what happened to claims.

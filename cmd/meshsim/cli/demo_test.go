@@ -35,8 +35,8 @@ From 8s to 1m0s: adversary n9 (lie).
   Protocol events: 18 × trust_updated.
   n0 is the first to lower its trust in n9 (an adversary), at 10.01s: a statement by n9 contradicts a fact that n0 knows first-hand.
   n0 is the first to block n9, at 10.02s: a statement by n9 contradicts a fact that n0 knows first-hand.
-  n3, n0, n2, n1 warn about n9: the first of 32 warnings reaches n8 from n3 at 10.03s.
-  n6 is the last to block n9, at 10.03s: n6 was warned about n9 by n2, n0, which it trusts.
+  n3, n0, n2, n1 accuse n9: the first of 32 accusations reaches n8 from n3 at 10.03s.
+  n6 is the last to block n9, at 10.03s: n9 was accused by n2, n0, which n6 trusts.
   n9 is blocked 9 times (4 × contradiction, 5 × warnings). At the end of the phase, 9 of 9 honest nodes block it.
 `, "\none-liar: passed  (seed 8,", `
 From 0s to 12s: no faults.
@@ -104,7 +104,7 @@ func TestOtherDemos(t *testing.T) {
 			"From 5s to 10s: partition \"cut\".\n  No application traffic.\n",
 		},
 		"slander-relayed": {
-			"From 10s to 1m0s: adversaries n8, n9 (slander).\n", "n9, n8, n7, n4, … and 5 more warn about n1 (an honest node): the first of 53 warnings reaches n0 from n9 at 10.01s.\n",
+			"From 10s to 1m0s: adversaries n8, n9 (slander).\n", "n9, n8, n7, n4, … and 5 more accuse n1 (an honest node): the first of 53 accusations reaches n0 from n9 at 10.01s.\n",
 		},
 		"forgetful-claims": {"  Claims: 1 forgotten, 1 undecided at the end of the phase.\n", "  At the end of the phase, nodes trust their peers in 19 of 20 ordered pairs.\n"},
 		"bottleneck-sessions": {
@@ -131,7 +131,7 @@ func TestSuspectsInOrderOfTime(t *testing.T) {
 	}
 	text := phaseText(&explain.Phase{To: 9e9, Trust: explain.TrustStats{Suspects: []explain.Suspect{s, s, s, s}}})
 	assert.Contains(t, text, `
-  cy warns about eve (an adversary): the first of 1 warning reaches bob from cy at 2s.
+  cy accuses eve (an adversary): the first of 1 accusation reaches bob from cy at 2s.
   bob is the first to block eve, at 3s: thus.
   ann is the first to lower its trust in eve, at 4s: so.
   eve is blocked once (1 × warnings). At the end of the phase, 1 of 3 honest nodes block it.

@@ -22,24 +22,14 @@ func (a *app) diffCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "diff BEFORE AFTER",
 		Short: "Compare two sweep folders, or find where two traces first differ",
-		Long: `For two sweep folders, pair the runs by point and seed, and say what got worse.
-The sweeps may come from different builds or scenarios. -v lists every compared metric.
-
-Exit status: 0 no regression found, 1 a verdict or metric got worse, 4 something
-could not be compared, such as a missing point or fewer than six common seeds.
-The status is also 4 for a likely regression, such as a doubled cause of loss.
---metric, or a --tolerance above 1%, skips the check of causes.
+		Long: `For two sweep folders, pair the runs by parameter combination and seed, and say
+what got worse. The sweeps may come from different builds or scenarios. The exit
+status is 0 if no regression was found, 1 if a verdict or metric got worse, and
+4 if the comparison is inconclusive.
 
 For two traces, print the first event that differs, the chain of events that
-caused it, and the state of the affected nodes just before it. To get that state,
-diff reruns the scenarios stored in the traces. For hosts, it also prints the bytes of
-the first packet that differs.
-
-If the traces omit the differing event, their checkpoints and end lines still show
-which part of the run differs. A truncated trace is compared up to its last event,
-with a warning.
-
-Exit status: 0 same, 1 different, 2 a trace has no events.`,
+caused it, and the state of the affected nodes just before it. The exit status
+is 0 if they are the same, 1 if they differ, and 2 if a trace has no events.`,
 		Example: "  meshsim sweep detour --out main\n  meshsim sweep detour --set link.loss=5% --out pr\n  meshsim diff main pr\n" +
 			"  meshsim run detour --trace a.mtrace.zst\n  meshsim run detour --seed 8 --trace b.mtrace.zst\n" +
 			"  meshsim diff a.mtrace.zst b.mtrace.zst",
@@ -56,7 +46,7 @@ Exit status: 0 same, 1 different, 2 a trace has no events.`,
 	}
 	f.register(cmd)
 	a.registerExplicitExec(cmd)
-	cmd.Flag("allow-exec").Usage = "allow the traces to start the binaries that their key command names"
+	cmd.Flag("allow-exec").Usage = "allow the traces to start their Go daemons, which the key command names"
 	return cmd
 }
 

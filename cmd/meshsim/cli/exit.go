@@ -41,9 +41,9 @@ var statuses = []exitMeaning{
 	{exitInternal, "internal error: a bug in meshsim"},
 	{exitNotDeterministic, "`check` or `replay` found a difference: the run is not deterministic, or differs from the recording"},
 	{exitBadInput, "bad input or usage, the output can't be written, the file needs another engine version, the trace has no events, " +
-		"or the process of a run's hosts died"},
+		"or the process of a run's simulated hosts died"},
 	{exitFailed, "an expectation or invariant failed; `fuzz`: a run failed; `diff`: the traces differ"},
-	{exitVacuous, "vacuous: a check was unknown in some run, or no run of a scenario exercised all checks; " +
+	{exitVacuous, "inconclusive (the verdict `vacuous`): a check was unknown in some run, or no run of a scenario exercised all checks; " +
 		"a fault or adversary acted in no run; `--strict`: a seed was unexercised; " +
 		"`--deny-warnings`: a warning remains; " +
 		"`fuzz`: `--faults` affected no passing run, timed no failover or lacked a named kind, " +

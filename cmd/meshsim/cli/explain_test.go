@@ -187,14 +187,14 @@ func TestInspectTrustCommand(t *testing.T) {
 		"    first-hand facts: air\n",
 		"      stated air (version 1)\n", "      earned trust with air (version 1)\n",
 		"      sea (version 1) is being verified: 1 of 2 confirmations (n1), 0 contradictions (nobody), asked: nobody\n",
-		"      the warning from n3 did not convict n2: it has no signed statement, which trust.warnings = \"proof\" requires\n",
+		"      the accusation by n3 did not convict n2: it has no signed statement, which trust.warnings = \"proof\" requires\n",
 		"      introduced n1: pending until n2 is trusted, expires at ",
 		"    claim n2/n0/1 from n2: sea, source none (tier unknown): pending; needs 2 confirmations, confirmed by: n1, contradicted by: nobody, no answer from: nobody\n",
 	} {
 		assert.Contains(t, got.stdout, want)
 	}
 	voting := meshsim("inspect", "gossip.toml", "--at", "8s", "--node", "n0", "--set", "trust.warnings=first_hand")
-	assert.Contains(t, voting.stdout, "      warning from n3 (counts as a vote)\n")
+	assert.Contains(t, voting.stdout, "      accusation by n3 (counts as a vote)\n")
 	assert.Regexp(t, `peer n3 +trusted, an anchor, key [0-9a-f]{16}\n`, got.stdout)
 	n0 := document(t, meshsim("inspect", "gossip.toml", "--at", "8s", "--node", "n0", "--json").stdout)["nodes"].([]any)[0].(map[string]any)
 	assert.Equal(t, []any{"air"}, n0["first_hand"])

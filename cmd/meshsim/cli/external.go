@@ -18,8 +18,8 @@ import (
 func (a *app) externalCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "external",
-		Short:   "Create and check a node program in any language",
-		Long:    "Create and check a program that acts as a node. It can be in any language. See docs/code/use-other-languages.md.",
+		Short:   "Create and check an external node, written in any language",
+		Long:    "An external node is a program, in any language, that acts as a node.\nSee docs/code/use-other-languages.md.",
 		Example: "  meshsim external new notes\n  meshsim external check -- python3 notes/node.py",
 	}
 	cmd.AddCommand(a.externalNewCommand(), a.externalCheckCommand())
@@ -36,11 +36,13 @@ func (a *app) externalNewCommand() *cobra.Command {
 	examples := strings.Join(append(starter.Examples(), "host"), " ")
 	cmd := &cobra.Command{
 		Use:   "new DIR",
-		Short: "Create a starter node and a scenario that runs it",
-		Long: `Create a starter node and a scenario that runs it. DIR may contain other files.
-Existing files are kept, with a warning if they differ from the starter's.
+		Short: "Create an external node from a template, with a scenario",
+		Long: `Create an external node from a template, and a scenario that runs it. DIR may
+contain other files. Existing files are kept, with a warning if they differ from
+the template's.
 
---example host creates a Go module that runs net/http on simulated hosts, with a test.`,
+--example host creates a Go module that runs net/http on simulated hosts, with a
+test.`,
 		Example: "  meshsim external new notes\n  meshsim external new notes --lang go\n  meshsim external new gossip --example gossip",
 		Args:    argCount(1, 1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -64,7 +66,7 @@ Existing files are kept, with a warning if they differ from the starter's.
 		},
 	}
 	cmd.Flags().StringVar(&lang, "lang", names[0], "`LANGUAGE` of the node: "+strings.Join(names, " "))
-	cmd.Flags().StringVar(&example, "example", "", "create the example `NAME` instead of the starter: "+examples)
+	cmd.Flags().StringVar(&example, "example", "", "create the example `NAME` instead of the default template: "+examples)
 	return cmd
 }
 
@@ -72,11 +74,13 @@ func (a *app) externalCheckCommand() *cobra.Command {
 	var mode, dir string
 	cmd := &cobra.Command{
 		Use:   "check -- COMMAND...",
-		Short: "Check that a program follows the node protocol",
-		Long: `Send a program every kind of request that a node can receive, twice, and report any
-response that is invalid or not deterministic. COMMAND is the value of exec in a scenario.
+		Short: "Check that an external node follows the node protocol",
+		Long: `Send an external node every kind of request that it can receive, twice, and
+report any response that is invalid or not deterministic. COMMAND is the value
+of exec in a scenario.
 
-Exit status: 0 all checks passed, 1 a check failed, 2 the program can't be started.`,
+Exit status: 0 all checks passed, 1 a check failed, 2 the program can't be
+started.`,
 		Example: "  meshsim external check -- python3 node.py\n  meshsim external check --mode node -- ./node",
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {

@@ -77,8 +77,8 @@ func writeStarter(dir string, files []starter.File) (*starterFolder, error) {
 		}
 	}
 	if len(different) > 0 {
-		got.Warnings = append(got.Warnings, "the starter may not run, because these existing files differ from the starter's: "+
-			strings.Join(different, " ")+"; to compare them, write the starter to a new folder")
+		got.Warnings = append(got.Warnings, "the example may not run, because these existing files differ from the template's: "+
+			strings.Join(different, " ")+"; to compare them, write the template to a new folder")
 	}
 	if others := otherGoFiles(dir); slices.Contains(got.Written, "node.go") && len(others) > 0 {
 		got.Warnings = append(got.Warnings, "node.go is a main package, and may not build together with "+

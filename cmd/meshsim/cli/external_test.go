@@ -71,7 +71,7 @@ func TestExternalNewOverwritesNothing(t *testing.T) {
 	}
 	got = meshsim("external", "new", ".", "-q")
 	assert.Zero(t, got.status)
-	assert.Contains(t, got.stderr, "differ from the starter's: node.py meshws.py;")
+	assert.Contains(t, got.stderr, "differ from the template's: node.py meshws.py;")
 	assert.Equal(t, "mine", read(t, "node.py"))
 	assert.NoFileExists(t, "elsewhere")
 

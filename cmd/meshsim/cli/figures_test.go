@@ -39,7 +39,7 @@ func TestSweepFormulas(t *testing.T) {
 	assert.Equal(t, []float64{-4, -4, -12, -12}, column(t, "all/runs.csv", "net"))
 	assert.Equal(t, []float64{0, 0, 0, 0}, column(t, "all/runs.csv", "own_ratio"))
 	assert.Equal(t, []float64{6, 6, 12, 12}, column(t, "all/runs.csv", "planned"))
-	assert.Regexp(t, `(?s)^line: 4 runs at 2 points .* -12 \(no variance\).* -4 \(no variance\)`, got.stdout)
+	assert.Regexp(t, `(?s)^line: 4 runs over 2 combinations .* -12 \(no variance\).* -4 \(no variance\)`, got.stdout)
 	assert.Contains(t, got.stdout, "–, 0 of 2 runs")
 	assert.NotContains(t, got.stdout, "passed")
 	assert.Contains(t, read(t, "all/plots/net.svg"), ">-10<")

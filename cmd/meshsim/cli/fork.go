@@ -17,12 +17,13 @@ func (a *app) forkCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "fork SCENARIO --at TIME --set KEY=VALUE",
 		Short: "Change a setting in mid-run and compare the outcomes",
-		Long: `Run a scenario twice and compare the runs. The first is unchanged, and the second
-applies --set at the time --at. Until then, both runs have identical events.
+		Long: `Run a scenario twice and compare the runs. The first is unchanged, and the
+second applies --set at the time --at. Until then, both runs have identical
+events.
 
-You can change any link parameter, as in --set link.loss=5%. You can change faults,
-adversaries, actions and traffic if the change only affects times after --at, as in
---set fault[0].until=20s.`,
+You can change any link parameter, as in --set link.loss=5%. You can change
+faults, adversaries, actions and traffic if the change only affects times after
+--at, as in --set fault[0].until=20s.`,
 		Example: "  meshsim fork three-nodes --at 5s --set link.loss=20%\n  meshsim fork my.toml --at 10s --set 'fault[0].until=12s' --json",
 		Args:    argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.fork(args[0], at) },

@@ -21,7 +21,7 @@ func registerAdversaries(cmd *cobra.Command, nodes *int) {
 // setAdversaries applies --adversaries to the scenarios that will be loaded.
 func (a *app) setAdversaries(args []string, nodes int) error {
 	if len(args) == 0 {
-		return errors.New("--adversaries needs a SCENARIO, whose expectations judge the attacks")
+		return errors.New("--adversaries needs a SCENARIO, whose expectations decide whether an attack succeeds")
 	}
 	if nodes < 1 {
 		return fmt.Errorf("--adversaries %d: must be at least 1", nodes)

@@ -106,7 +106,7 @@ func TestACutSparesTrafficThatBuiltInNodesSendDirectly(t *testing.T) {
 		"a whole node elsewhere":  {neverReroutes(2), oneFlow + arrive, exitPassed, "1 of 3 links never failed permanently"},
 		"a whole node that sends": {neverReroutes(0), oneFlow + arrive, exitFailed, "traffic.availability"},
 		"every link is needed":    {idle, allFlow + arrive, exitVacuous, "a built-in node sends over one hop only"},
-		"nothing checks traffic":  {idle, allFlow + "expect = [{ at_end = 'control.bytes < 1e9' }]", exitPassed, "permanent cuts"},
+		"nothing checks traffic":  {idle, allFlow + "expect = [{ at_end = 'control.bytes < 1e9' }]", exitPassed, "permanent link failures"},
 		"only one flow is checked": {idle, "traffic = [{ name = 'a', from = 'n0', to = 'n1', rate = '9/s' }, { to = 'each', rate = '9/s' }]\n" +
 			"expect = [{ at_end = 'traffic.flows.a.lost == 0' }]", exitPassed, "1 of 3 links never failed permanently"},
 	} {

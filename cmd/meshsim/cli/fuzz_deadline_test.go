@@ -80,7 +80,7 @@ func TestFuzzSaysThatTheFirstSeedOverrunsItsTime(t *testing.T) {
 func TestFuzzSaysThatOnlyTheJudgeOfRecoveryRunsStorms(t *testing.T) {
 	scenario(t, "s.toml", "version = 5\n"+tinyPair+flowToN1+`expect = [{ at_end = "traffic.delivered > 0" }]`)
 	code := scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) { return upwards{1 - env.Self}, nil }}
-	const note = "no storms of outages ran"
+	const note = "no bursts of link faults ran"
 	search := []string{"fuzz", "s.toml", "--faults", "--runs", "1", "-v", "--attempts", "1"}
 	asWritten := append(search, "--judge", "all")
 	assert.Contains(t, withCode(code, asWritten...).unwrapped(), note)

@@ -37,7 +37,7 @@ func (a *app) fuzzAll(args []string, f fuzzFlags) error {
 	case len(files) == 0 && !f.skipKept && hadFiles:
 		return errors.New("all scenarios have [each_failure]; to fuzz one, name it, and pick a failure with --set each_failure.nodes=NODE")
 	case len(files) == 0 && !f.skipKept:
-		return errors.New("there are only kept tests and failure files; to fuzz one, name it")
+		return errors.New("there are only regression tests and failure files; to fuzz one, name it")
 	case len(files) == 0:
 		a.judgeSkipped()
 		if a.json {

@@ -10,20 +10,18 @@ func (a *app) goCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "go run|test|build|install|vet|env [ARG...]",
 		Short: "Run the go command with the runtime that simulated hosts need",
-		Long: `Run the go command with an overlay that makes the scheduling, timers and sockets of
-simulated hosts deterministic. The overlay is generated from the installed Go into the
-user's cache directory. Never ship a binary built with it: its hash seeds are fixed.
+		Long: `Run the go command with an overlay that makes the scheduling, timers and sockets
+of simulated hosts deterministic. Never ship a binary built with it: its hash
+seeds are fixed.
 
-With build or install, an unmodified main package becomes usable as the command of a node.
-Set GOBIN for install, so that it doesn't replace an ordinary binary.
+With build or install, an unmodified main package becomes a Go daemon that a
+node can run with the key command. Set GOBIN for install, so that it doesn't
+replace an ordinary binary.
 
-All arguments go to the go command, and meshsim returns its exit status. Note that go run
-returns 1 for every failure; for the program's own status, build it first. After Ctrl-C or
-SIGTERM, meshsim waits for the go command to stop, and returns 130.
+meshsim go env prints shell commands after which a plain go command uses the
+overlay, for example in an IDE or a Makefile.
 
-meshsim go env prints shell commands after which a plain go command uses the overlay,
-for example in an IDE or a Makefile. A -tags flag must then include meshsim_host.
-A plain go command can't build the command of a node.`,
+All arguments go to the go command, and meshsim returns its exit status.`,
 		Example:            "  meshsim go test ./...\n  meshsim go run . fuzz web.toml\n  eval \"$(meshsim go env)\"",
 		DisableFlagParsing: true,
 		Annotations:        map[string]string{forwardsSignals: "true"},

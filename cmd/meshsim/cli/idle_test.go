@@ -119,14 +119,14 @@ expect = [{ at_end = "traffic.flows.a.outage_ns <= '9s'" }, { at_end = "traffic.
 
 	assert.Contains(t, outputOf(t, exitVacuous, search+" --faults=duplicate"), "add permanent_cut to the kinds")
 	const onBridges = search + " --faults --set topology.kind=line"
-	assert.Contains(t, outputOf(t, exitVacuous, onBridges), "found no link with a detour")
+	assert.Contains(t, outputOf(t, exitVacuous, onBridges), "found no link with a backup path")
 	outputOf(t, exitPassed, onBridges+` --set allow_warnings=["untimed_failover"]`)
 }
 
 func TestANamedKindThatNoSeedCanHaveIsVacuous(t *testing.T) {
 	scenario(t, "s.toml", relayedLine+`fuzz = { kinds = ["crash"], spare = ["n0", "n2"], max_down = 1 }`)
 	const search = "fuzz s.toml --faults=crash,permanent_cut --runs 1 --set topology.nodes=3"
-	assert.Contains(t, outputOf(t, exitVacuous, search), "no run can test the kind permanent_cut: every link has an end in fuzz.spare")
+	assert.Contains(t, outputOf(t, exitVacuous, search), "no run can test the kind permanent_cut: every link has an endpoint in fuzz.spare")
 	outputOf(t, exitPassed, search+` --set allow_warnings=["impossible_fault:permanent_cut"]`)
 }
 

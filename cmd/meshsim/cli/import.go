@@ -10,10 +10,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/diagnostic"
 	"meshsim/internal/outfile"
 	"meshsim/internal/text/shell"
 	"meshsim/netmodel/netfile"
 	"meshsim/scenarios/edit"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/trace/export"
@@ -26,20 +29,11 @@ func (a *app) scenarioImport() *cobra.Command {
 	var out, format string
 	cmd := &cobra.Command{
 		Use: "import FILE [FILE…]", Short: "Convert a network file to a scenario",
-		Long: `Convert a network file to a complete scenario, with nodes, links, sample traffic and an
-expectation that passes. Anything that was ignored, added or assumed is reported on
-stderr and in a comment at the top of the scenario.
+		Long: `Convert a network file, such as CSV, GraphML or DOT, to a complete scenario with
+sample traffic and an expectation that passes. Anything that was ignored, added
+or assumed is reported on stderr and in a comment at the top of the scenario.
 
-Sites (such as name,lat,lon) or tracks (such as time,node,x,y) become a field, and need
---set topology.range=DISTANCE. Moving nodes use epidemic routing, and the run lasts as
-long as the movements. Further files add sites to links or tracks, or SUMO's activity.
-Fixed nodes with a Meshtastic radio.preset use managed_flood and the firmware's hop limit,
-unless you --set routing.strategy.
-
-FILE is ` + netfile.FormatList() + `.
-The extension or --format selects the format. Use - for stdin, which requires --format.
-
---assume resolves an ambiguity in a table or network file (see docs/networks/import-a-topology.md). It takes:
+--assume resolves an ambiguity in a table or network file. It takes:
   ` + strings.ReplaceAll(netfile.AssumptionForms(), "; ", "\n  "),
 		Example: "  meshsim scenario import Geant2001.graphml --out geant.toml\n  meshsim run geant.toml\n  meshsim scenario import hills.csv --set topology.range=12km",
 		Args:    argCount(1, mostNetworkFiles),
@@ -136,12 +130,20 @@ func (a *app) summarize(s *schema.Scenario, imported ...topology.Source) {
 	}
 }
 
-// importNotes prints what an import passed over, added and assumed.
+// importNotes prints what an import skipped, added and assumed. A likely mistake in a file is a warning, with the name
+// that it has in other commands. The import's own remarks have no name, so they are notes.
 func (a *app) importNotes(s *schema.Scenario) {
 	if a.json || a.quiet {
 		return
 	}
 	for _, note := range s.Origin().Notes {
-		a.stderrLine("%s", note)
+		if note.Mistake == "" {
+			note.Warning = false
+			a.stderrLine("note: %s", note)
+			continue
+		}
+		// s has the name of the network file, whose warnings would therefore be named like those of a scenario.
+		warning := run.NoticesOf(&schema.Scenario{}, []diagnostic.Diagnostic{note})[0]
+		a.stderrLine("%s", tally.Named(warning).Problem())
 	}
 }

@@ -69,7 +69,7 @@ func TestImportPositions(t *testing.T) {
 		assert.Contains(t, got.stderr, want, line)
 	}
 	apart := meshsim("scenario", "import", "ferry.csv", "--set", "topology.range=1m")
-	assert.Contains(t, apart.stderr, "ferry.csv: warning: has no contact")
+	assert.Contains(t, apart.stderr, "note: ferry.csv: has no contact")
 	assert.NotContains(t, apart.stdout, "[[traffic]]")
 }
 

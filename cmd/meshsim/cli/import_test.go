@@ -2,6 +2,7 @@ package cli
 
 import (
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -12,13 +13,33 @@ import (
 const square = "graph { a -- b -- c -- d -- a\nc -- c }\n"
 
 // What import prints runs, from a file and from a pipe; what it writes too.
+func TestImportNamesItsWarnings(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "links.csv", "source,target,latency,odd,odder\na,b,5,x,y\nb,c,5,x,y\n")
+	named := regexp.MustCompile(`\[file:[^]]+\]`)
+	names := named.FindAllString(meshsim("topology", "links.csv", "-v").stderr, -1)
+	assert.Contains(t, names, "[file:links.csv:latency:no_unit]")
+	assert.ElementsMatch(t, names, named.FindAllString(meshsim("scenario", "import", "links.csv").stderr, -1))
+
+	write(t, "valley.csv", "name,lat,lon\na,47.0,8.0\nb,47.01,8.0\nc,47.02,8.01\nd,47.2,8.0\n")
+	got := meshsim("scenario", "import", "valley.csv", "--set", "radio.preset=long_fast", "--set", "topology.range=3km")
+	assert.Contains(t, got.stderr, "\nnote: valley.csv: long_fast is a Meshtastic preset")
+	assert.Contains(t, got.stderr, "\nnote: valley.csv: the largest connected group has only 3 of the 4 nodes")
+	for _, line := range lines(got.stderr) {
+		if strings.Contains(line, "warning: ") {
+			assert.Regexp(t, `\[\S+\]$`, line)
+		}
+	}
+}
+
 func TestImport(t *testing.T) {
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.WriteFile("square.gv", []byte(square), 0o666))
 	got := meshsim("scenario", "import", "square.gv")
 	require.Equal(t, 0, got.status, got.stderr)
 	const notes = "read square.gv: 4 nodes, 8 link directions\n" +
-		"square.gv:2: warning: c is linked to itself; link ignored\nsquare.gv: warning: no latency for 8 link directions; assuming 1ms\n"
+		"square.gv:2: warning: c is linked to itself; link ignored [file:square.gv:self_link]\n" +
+		"note: square.gv: no latency for 8 link directions; assuming 1ms\n"
 	assert.Equal(t, notes, got.stderr)
 	assert.True(t, strings.HasPrefix(got.stdout, "# Imported from square.gv: 4 nodes, 4 links.\n"), got.stdout)
 	assert.Contains(t, got.stdout, "# Note: line 2: c is linked to itself; link ignored\n")

@@ -27,24 +27,15 @@ func (a *app) inspectCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "inspect FILE --at TIME",
 		Short: "Show the state of the network or a node at a given time",
-		Long: `Show the state of the network at a given time: packets in flight, active faults and
-unavailable links.
+		Long: `Show the state of the network at a given time: packets in flight, active faults
+and unavailable links. If the scenario has handshakes, the nodes are also ranked
+by trust.
 
-FILE is a scenario, a failure file or a trace. meshsim reruns the scenario up to that time,
-so a filtered trace shows as much as a complete one. The trace's checkpoints confirm that
-the rerun is identical. If this engine version can't repeat a trace's run, the state
-is rebuilt from its events. Warnings (with --json, also "missing") list the gaps.
+FILE is a scenario, a failure file or a trace. meshsim reruns the scenario up to
+that time, so a filtered trace shows as much as a complete one.
 
---node shows a node in full: its links, routes, sessions and undecided claims, and its
-record of each peer (key, statements, their verification, warnings and introductions).
-It also shows the node's store, its last reported numbers, and a host's simulated files and
-open sockets.
-
-If the scenario has handshakes, nodes are also ranked by trust. EigenTrust weights each
-node's opinion by the trust placed in that node, starting from the anchors. PageRank does
-the same, starting from all nodes. Reputation is (r+1)/(r+s+2) for a node that r nodes
-trust and s nodes block. --json lists the ranks of all nodes. The ranks do not affect
-the simulation.`,
+--node shows a node in full: its links, routes, sessions and undecided claims,
+and what it knows about each peer.`,
 		Example: `  meshsim inspect abilene-partition --at 12s
   meshsim inspect run.mtrace.zst --at 1.5s --node Denver --json`,
 		Args: argCount(1, 1), ValidArgsFunction: completeScenarios,
@@ -87,6 +78,7 @@ func (a *app) inspect(name string, at time.Duration, nodes []string) error {
 	}
 	out := a.printer()
 	out.Quiet = false // -q does not affect this command
+	out.midRun = true
 	if p.Scenario != nil {
 		if mesh, err := topology.New(p.Scenario); err == nil {
 			out.called = func(id string) string { return tally.Called(mesh, id) }

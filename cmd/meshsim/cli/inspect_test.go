@@ -80,3 +80,10 @@ func TestRanksInWords(t *testing.T) {
 `, text.String())
 	assert.Equal(t, "all equal", graphview.RanksText(nil, 5, 5))
 }
+
+func TestInspectCountsBlockedLiarsSoFar(t *testing.T) {
+	t.Chdir(t.TempDir())
+	got := meshsim("inspect", "turncoat", "--at", "16s")
+	assert.Contains(t, got.stdout, "liars       so far, blocked in 0 of 11 ")
+	assert.NotContains(t, got.stdout, "by the end")
+}

@@ -12,9 +12,12 @@ func (a *app) logsCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "logs FILE [NODE]",
 		Short: "Show the log lines of programs in virtual time",
-		Long: `Show what Go programs logged through Host.Logger, and what other programs printed or failed
-with, with the simulated time and the node. FILE is a scenario, a failure file or a trace, but a
-trace lacks what programs with the key exec printed. -q prints only the text of each line.`,
+		Long: `Show the log lines of your programs, with the simulated time and the node: what
+Go code logged through Host.Logger, and what Go daemons and external nodes
+printed or failed with. -q prints only the text of each line.
+
+FILE is a scenario, a failure file or a trace. A trace lacks the output of
+external nodes, which have the key exec.`,
 		Example: "  meshsim logs run.mtrace.zst n2",
 		Args:    argCount(1, 2), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.logs(args[0], strings.Join(args[1:], "")) },

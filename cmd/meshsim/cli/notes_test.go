@@ -46,11 +46,11 @@ topology = { kind = "field", nodes = 4, area = ["100m", "100m"], range = "60m" }
 	const moving = `topology = { kind = "field", nodes = 3, area = ["10m", "10m"], range = "100m" }
 mobility = [{ kind = "random_waypoint", speed = "1m/s" }]`
 	for _, c := range []struct{ text, kind, reason string }{
-		{line, "permanent_cut", "no link has a reliable two-way detour"},
+		{line, "permanent_cut", "no link has a reliable two-way backup path"},
 		{moving, "permanent_cut", "with mobility or a contact plan"},
 		{ring + "routing.strategy = 'direct'", "permanent_cut", "one hop only"},
 		{line + "radio.preset = 'wifi'", "hold", "it needs a wired link"},
-		{line + "fuzz.spare = ['n1']", "link_down", "every link has an end in fuzz.spare"},
+		{line + "fuzz.spare = ['n1']", "link_down", "every link has an endpoint in fuzz.spare"},
 		{line, "stall", "it needs a host program"},
 		{line, "crash", ""}, // crash_kill needs hosts, but the group has other kinds
 		{ring, "permanent_cut", ""},

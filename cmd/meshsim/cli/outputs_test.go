@@ -22,8 +22,8 @@ func TestEveryOutputFlag(t *testing.T) {
 	var lines []string
 	visit((&app{}).root(), func(c *cobra.Command) {
 		c.Flags().VisitAll(func(f *pflag.Flag) {
-			if namesOutput(f) && name(c) != "scenario import" { // see TestNameOfNewScenario
-				lines = append(lines, name(c)+" s.toml"+formats[name(c)]+" --"+f.Name+" ")
+			if namesOutput(f) && commandName(c) != "scenario import" { // see TestNameOfNewScenario
+				lines = append(lines, commandName(c)+" s.toml"+formats[commandName(c)]+" --"+f.Name+" ")
 			}
 		})
 	})

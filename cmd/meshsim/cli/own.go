@@ -101,7 +101,10 @@ func runChecked(s *schema.Scenario, o scenarios.Options) (*scenarios.Result, err
 }
 
 // Command returns the command line without running it, for programs that write its manual.
+// Its help texts are complete, as under -v.
 func Command() *cobra.Command {
 	a := &app{in: os.Stdin, out: os.Stdout, err: os.Stderr, program: defaultProgram}
-	return a.root()
+	root := a.root()
+	addDetails(root, a.program)
+	return root
 }

@@ -109,7 +109,11 @@ func (p *printer) liars(t *trace.TrustSummary) {
 	var blocked, delay string
 	if t.MetLiars > 0 {
 		pairs := console.Plural(t.MetLiars, "(honest node, liar) pair")
-		blocked = fmt.Sprintf("by the end, blocked in %s of %s", human.Count(t.MetLiars-t.MissedLiars), pairs)
+		when := "by the end"
+		if p.midRun {
+			when = "so far"
+		}
+		blocked = fmt.Sprintf("%s, blocked in %s of %s", when, human.Count(t.MetLiars-t.MissedLiars), pairs)
 		if t.MetAttackers < t.AttackerPairs {
 			blocked += " that met"
 		}

@@ -35,7 +35,7 @@ func TestLogsGetOneLineForEachStage(t *testing.T) {
 		"fuzz --runs 1": {
 			"fuzz  confirming the failure", "fuzz  finding the cause and a fix", "fuzz  shrinking", "fuzz  checking the result",
 		},
-		"shrink": {"shrinking sad  looking for a repair", "shrinking sad  trying smaller scenarios"},
+		"shrink": {"shrinking sad  looking for the cause", "shrinking sad  trying smaller scenarios"},
 		"blame":  {"blaming sad  finding the causes"},
 	} {
 		args := append(strings.Fields(command), "s.toml", "--attempts", "10")

@@ -13,10 +13,11 @@ import (
 
 // commandPage describes the command line, from the commands themselves.
 func commandPage(t *testing.T) string {
-	root := (&app{}).root()
+	root := Command()
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
-	p := newPage(t, "Command line", "SCENARIO is a TOML file, `-` for stdin, or the name of a [built-in](../../scenarios/library/README.md). FILE may be `-` for stdin or stdout.")
+	p := newPage(t, "Command line", "SCENARIO is a TOML file, `-` for stdin, or the name of a [built-in](../../scenarios/library/README.md). FILE may be `-` for stdin or stdout. "+
+		"`meshsim help COMMAND` prints a summary of a command, and with `-v` the whole text of its section here.")
 
 	p.table("command", "description")
 	visit(root, func(c *cobra.Command) {
@@ -77,13 +78,11 @@ func use(c *cobra.Command) string {
 	return line
 }
 
-func name(c *cobra.Command) string { return strings.TrimPrefix(c.CommandPath(), "meshsim ") }
-
-func anchor(c *cobra.Command) string { return strings.ReplaceAll(name(c), " ", "-") }
+func anchor(c *cobra.Command) string { return strings.ReplaceAll(commandName(c), " ", "-") }
 
 // command is the section of one command.
 func (p *page) command(c *cobra.Command) {
-	p.text("\n## %s\n\n```\nmeshsim %s\n```", name(c), use(c))
+	p.text("\n## %s\n\n```\nmeshsim %s\n```", commandName(c), use(c))
 	if c.Name() == "completion" { // cobra's own
 		var shells []string
 		for _, shell := range c.Commands() {
@@ -97,11 +96,24 @@ func (p *page) command(c *cobra.Command) {
 		about = c.Short + "."
 	}
 	assert.NotContains(p, about, "<", "would be HTML")
-	p.text("\n%s", strings.ReplaceAll(about, "*", `\*`))
+	p.helpText(about)
 	if c.HasAvailableLocalFlags() {
 		p.flags(c.LocalNonPersistentFlags())
 	}
 	p.text("\n```\n%s\n```", strings.ReplaceAll(strings.TrimPrefix(c.Example, "  "), "\n  ", "\n"))
+}
+
+// helpText adds a plain text. The indented lines that end a paragraph are aligned, so they become a code block.
+func (p *page) helpText(text string) {
+	for paragraph := range strings.SplitSeq(text, "\n\n") {
+		prose, indented, hasIndented := strings.Cut("\n"+paragraph, "\n  ")
+		if prose != "" {
+			p.text("%s", strings.ReplaceAll(prose, "*", `\*`))
+		}
+		if hasIndented {
+			p.text("\n```text\n%s\n```", strings.ReplaceAll(indented, "\n  ", "\n"))
+		}
+	}
 }
 
 // flags adds a table of flags, each with its environment variable.

@@ -39,11 +39,11 @@ func TestNoFlagDiscardsAnEarlierValue(t *testing.T) {
 			if !found {
 				values = [2]string{"17", "29"}
 			}
-			where := name(cmd) + " --" + f.Name
-			_, err := parseOnly(t, name(cmd), f.Name, values[0], values[0])
+			where := commandName(cmd) + " --" + f.Name
+			_, err := parseOnly(t, commandName(cmd), f.Name, values[0], values[0])
 			assert.NoError(t, err, "%s: an identical repetition is harmless", where)
 
-			got, err := parseOnly(t, name(cmd), f.Name, values[0], values[1])
+			got, err := parseOnly(t, commandName(cmd), f.Name, values[0], values[1])
 			if err != nil {
 				refused++
 				assert.ErrorContains(t, err, "--"+f.Name+": is repeated", where)

@@ -22,18 +22,20 @@ func (a *app) replayCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "replay FILE",
 		Short: "Repeat a recorded run and check that it is identical",
-		Long: `Repeat the run recorded in a trace or failure file (.fail.toml), and print "same" or the
-first event that differs. FILE includes the scenario and its data files, so no other
-file is needed. Only nodes with the key command need their binaries, and --allow-exec.
+		Long: `Repeat the run recorded in a trace or failure file (.fail.toml), and print
+"same" or the first event that differs. FILE includes the scenario and its data
+files, so no other file is needed. Only Go daemons (nodes with the key command)
+need their binaries, and --allow-exec.
 
-Checkpoints and the end line are compared too, so even a filtered trace shows whether
-the run is the same. A truncated trace is compared up to its last event, with a warning.
+Checkpoints and the end line are compared too, so even a filtered trace shows
+whether the run is the same. A truncated trace is compared up to its last event,
+with a warning.
 
-A file from an older engine version is tried too. If its run has changed, the error names
-the commit that can repeat it.
+A file from an older engine version is tried too. If its run has changed, the
+error names the commit that can repeat it.
 
-Exit status: 0 same, 3 different, whatever the scenario's verdict; 2 the file needs
-another engine version, or the trace has no events.`,
+Exit status: 0 same, 3 different, whatever the scenario's verdict; 2 the file
+needs another engine version, or the trace has no events.`,
 		Example: "  meshsim replay run.mtrace.zst\n  meshsim replay starter-1.fail.toml --json",
 		Args:    argCount(1, 1),
 		RunE:    func(_ *cobra.Command, args []string) error { return a.replay(args[0]) },

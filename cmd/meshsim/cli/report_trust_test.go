@@ -66,7 +66,7 @@ func exportChanges(t *testing.T, file string) (all exportedChanges) {
 	require.NotEmpty(t, rows, got.stderr)
 	phrases := map[string]string{
 		"contradiction": "contradicted a known fact",
-		"warnings":      "warnings from peers",
+		"warnings":      "accusations by peers",
 		"proof":         "convicted by its signed statements",
 	}
 	for _, row := range rows[1:] {

@@ -51,7 +51,7 @@ func TestACutElsewhereTimesNoLimit(t *testing.T) {
 		busy + " and last('1s').traffic.classes.voice.availability > 0.9",
 	} {
 		scenario(t, "s.toml", twoFlowRing+afterAnyFault(condition))
-		assert.Contains(t, outputOf(t, exitVacuous, search), "has an end in fuzz.spare, so remove n3 from that list", condition)
+		assert.Contains(t, outputOf(t, exitVacuous, search), "has an endpoint in fuzz.spare, so remove n3 from that list", condition)
 	}
 	outputOf(t, exitPassed, search+" --set traffic[1].to=n5") // the second link of that route can be cut
 }
@@ -89,5 +89,5 @@ func TestTheScenariosOwnRestartsDoNotPreventTheCut(t *testing.T) {
 	outputOf(t, exitPassed, cutSearch, needsRestart)
 
 	scenario(t, "s.toml", twoFlowRing+limitOnBusy+`fault = [{ kind = "link_down", links = [["n4", "n5"]], at = "17s" }]`)
-	assert.Contains(t, outputOf(t, exitVacuous, cutSearch), "the scenario's own faults leave no link of its route with a detour")
+	assert.Contains(t, outputOf(t, exitVacuous, cutSearch), "the scenario's own faults leave no link of its route with a backup path")
 }

@@ -184,7 +184,7 @@ func TestEachFailureInAFolder(t *testing.T) {
 
 	got = meshsim("sweep", "t/kite.toml", "--runs", "2", "--vary", "routing.dead_interval=2s,3s")
 	assert.Equal(t, exitFailed, got.status)
-	assert.Contains(t, got.stdout, "40 runs at 20 points, 8 did not pass")
+	assert.Contains(t, got.stdout, "40 runs over 20 combinations, 8 did not pass")
 }
 
 func TestFailoverStarterNamesTheCause(t *testing.T) {
@@ -202,7 +202,7 @@ func TestFailoverStarterNamesTheCause(t *testing.T) {
 	assert.Contains(t, meshsim("run", "s.toml").stdout, "nodes have no path after 9 failures")
 	made = meshsim("scenario", "new", "line.toml", "--network", "ring.csv", "--example", "failover")
 	assert.Equal(t, exitPassed, made.status)
-	assert.Contains(t, made.stdout, "this test will fail, since the map has 9 single points of failure: a<->b, ")
+	assert.Contains(t, made.stdout, "this test will fail, since the topology has 9 single points of failure: a<->b, ")
 }
 
 // The reference removes each link and node from a random map, and searches the rest.

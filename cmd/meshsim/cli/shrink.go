@@ -24,21 +24,14 @@ func (a *app) shrinkCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "shrink SCENARIO",
 		Short: "Reduce a failing scenario to a minimal one",
-		Long: `Remove faults, traffic, links and nodes from a failing scenario, shorten the run and
-simplify its numbers, as long as the same expectation, invariant or oracle still fails.
-For an expectation, shrink first finds the smallest repair, as blame does, and keeps
-only the steps after which that repair still works. It leaves your protocol settings,
-such as [routing], [trust] and [radio], as they are. If the scenario's [fuzz] table sets
-heal_by, the result stays within that fault model.
+		Long: `Remove faults, traffic, links and nodes from a failing scenario, shorten the run
+and simplify its numbers, as long as the same expectation, invariant or oracle
+still fails. Your protocol settings, such as [routing], [trust] and [radio],
+stay as they are. SCENARIO may be a failure file (.fail.toml).
 
-Given a failure file (.fail.toml), shrink preserves the recorded failure. If that
-failure no longer occurs, it exits with status 2. If the file records a generated attack,
-shrink changes only adversaries and generated faults, so that your defences stay as they are.
-
-The result is NAME-SEED.min.fail.toml. The file is updated after each step, so it holds
-the smallest scenario so far if shrink is interrupted. To resume, shrink that file.
-Shrinking may change the seed. If the result of another seed or scenario has the same
-name, that file is renamed.`,
+The result is NAME-SEED.min.fail.toml. The file is updated after each step, so
+it holds the smallest scenario so far if shrink is interrupted. To resume,
+shrink that file.`,
 		Example: "  meshsim shrink starter-1.fail.toml\n  meshsim shrink my.toml --seed 7 --attempts 500 --json",
 		Args:    argCount(1, 1), ValidArgsFunction: completeScenarios,
 		RunE: func(_ *cobra.Command, args []string) error { return a.shrink(args[0], expectation, c, out) },
@@ -89,8 +82,8 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 	p, line := a.printer(), a.progress("shrinking "+s.Name)
 	stages := a.stagesOf(line)
 	c.Searching = func(runs int) {
-		stages.set("looking for a repair", runs)
-		line.text("looking for a repair", console.Plural(int64(runs), "run"))
+		stages.set("looking for the cause", runs)
+		line.text("looking for the cause", console.Plural(int64(runs), "run"))
 	}
 	c.Progress = func(now campaign.Shrunk) {
 		if len(now.Kept) != steps {

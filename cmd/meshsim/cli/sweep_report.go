@@ -32,6 +32,11 @@ func (a *app) judgeSweep(r *sweep.Results, strict bool) {
 	r.RejectedBy = rejection(a.status, whole.denial != "")
 }
 
+// gridSize says how many parameter combinations a sweep has, after its number of runs.
+func gridSize(p *printer, points int) string {
+	return p.Wording("at "+console.Plural(int64(points), "point"), "over "+console.Plural(int64(points), "combination"))
+}
+
 // printVacuousPoints describes the vacuous runs of the first points that they keep from passing.
 func printVacuousPoints(p *printer, r *sweep.Results) {
 	const maxPoints = 5
@@ -44,7 +49,7 @@ func printVacuousPoints(p *printer, r *sweep.Results) {
 		p.Line("  %s%s", where, point.Verdicts().Describe())
 	}
 	if more := len(points) - maxPoints; more > 0 {
-		p.Line("  and %s; see --json", console.Plural(int64(more), "more point")+" with vacuous runs")
+		p.Line("  and %s; see --json", console.Plural(int64(more), "more combination")+" with vacuous runs")
 	}
 }
 
@@ -110,7 +115,7 @@ func (a *app) reportSweep(r *sweep.Results, folder, compared string) error {
 	a.printNotes(notes)
 	p := a.printer()
 	runs, failed := r.Count()
-	size := console.Plural(int64(runs), "run") + " at " + console.Plural(int64(len(r.Points)), "point")
+	size := console.Plural(int64(runs), "run") + " " + gridSize(p, len(r.Points))
 	switch {
 	case a.quiet || a.status != exitPassed: // scripts read the line of --quiet
 		p.Line("%s: %s  (%s, %d did not pass)", r.Plan.Scenario, p.headline(a.verdictOfAll()), size, failed)

@@ -36,7 +36,7 @@ func TestSweep(t *testing.T) {
 	scenario(t, "s.toml", swept)
 	got := meshsim("sweep", "s.toml")
 	assert.Equal(t, 1, got.status, got.stderr)
-	assert.Contains(t, got.stdout, "swept: failed  (16 runs at 2 points, 8 did not pass)")
+	assert.Contains(t, got.stdout, "swept: failed  (16 runs over 2 combinations, 8 did not pass)")
 	for _, file := range []string{"runs.csv", "runs.parquet", "summary.csv", "summary.parquet", "report.html", "plots/traffic.delivery_ratio.svg"} {
 		assert.FileExists(t, "swept-sweep/"+file)
 	}
@@ -260,7 +260,7 @@ expect = [{ at_end = "traffic.delivery_ratio == 1" }]`)
 	t.Setenv("MESHSIM_STRICT", "true")
 	got := meshsim("sweep", "s.toml", "--runs", "10", "--out", "a")
 	assert.Equal(t, exitPassed, got.status)
-	assert.Contains(t, got.stdout, "passed  (10 runs at 1 point, 2 vacuous;")
+	assert.Contains(t, got.stdout, "passed  (10 runs over 1 combination, 2 vacuous;")
 	assert.Equal(t, exitVacuous, meshsim("sweep", "s.toml", "--runs", "10", "--out", "a", "--strict").status)
 	assert.Equal(t, exitVacuous, meshsim("sweep", "merge", "a", "--out", "b", "--strict").status)
 }

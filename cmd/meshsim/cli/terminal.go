@@ -46,13 +46,15 @@ func (a *app) fitTerminal(root *cobra.Command) {
 	a.phrases = console.Phrases("(?:" + regexp.QuoteMeta(strings.ToValidUTF8(a.program, "")) + "|meshsim) (?:" + verbs + ")")
 	pipedHelp := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
+		footer := a.prepareHelp(cmd)
 		if a.layout(a.out).Width == 0 {
 			pipedHelp(cmd, args)
+			cmd.Print(footer)
 			return
 		}
 		cmd.InheritedFlags().VisitAll(func(f *pflag.Flag) { f.Hidden = !concerns(f.Name, cmd) })
 		about := proseBreak.ReplaceAllString(strings.TrimSpace(cmp.Or(cmd.Long, cmd.Short)), "$1 $2")
-		a.printHelp(cmd, about+"\n\n"+cmd.UsageString())
+		a.printHelp(cmd, about+"\n\n"+cmd.UsageString()+footer)
 	})
 }
 
@@ -78,11 +80,7 @@ func (a *app) printHelp(cmd *cobra.Command, text string) {
 
 // concerns reports whether a global flag belongs in the help of a command on a terminal.
 func concerns(flag string, cmd *cobra.Command) bool {
-	name := cmd.Name()
-	if cmd.Parent().HasParent() {
-		name = cmd.Parent().Name() + " " + name
-	}
-	return slices.Contains(strings.Fields(globalFlags[name]), flag)
+	return slices.Contains(strings.Fields(globalFlags[commandName(cmd)]), flag)
 }
 
 // globalFlags has the global flags that concern each command.

@@ -100,6 +100,10 @@ func TestTerminalHelp(t *testing.T) {
 			}
 		}
 	})
+	for _, cmd := range allCommands((&app{}).root()) {
+		assertFirstScreen(t, cmd, meshsimOnTerminal(t, 80, helpFlagArgs(cmd)...))
+		assertFits(t, 80, meshsimOnTerminal(t, 80, append([]string{"help", "-v"}, strings.Fields(cmd.CommandPath())[1:]...)...))
+	}
 	assert.NotContains(t, meshsimOnTerminal(t, 80, "replay", "--help"), "--seed")
 	assert.Contains(t, meshsim("replay", "--help").stdout, "--seed")
 }

@@ -53,7 +53,7 @@ func TestCutoffsFollowDirectionsAndWeights(t *testing.T) {
 		"-q":                  "node a, nodes cut off from gw: 3",
 		"-q --cut b":          "node a, nodes cut off from gw: 2",
 		"--format svg":        ">a: 3<",
-		"--from a":            "pairs slower",
+		"--from a":            "disconnected   slower",
 		"--cut gw":            "can't remove the --to node",
 		"--weight homes":      `a column "homes" in net.csv`,
 		"--weight w.csv:bad":  `w.csv:2: bad = "-1": is not a number`,

@@ -145,7 +145,8 @@ func flagError(cmd *cobra.Command, err error) error {
 // helpCommand is like cobra's, but reports an unknown command as an error.
 func helpCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "help [COMMAND]", Short: "Show help for a command", Example: "  meshsim help run",
+		Use: "help [COMMAND]", Short: "Show help for a command; with -v, all its details",
+		Example: "  meshsim help run\n  meshsim help run -v",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			found, rest, err := cmd.Root().Find(args)
 			if err != nil {

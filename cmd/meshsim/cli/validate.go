@@ -19,8 +19,9 @@ func (a *app) scenarioValidate() *cobra.Command {
 	var f batchFlags
 	cmd := &cobra.Command{
 		Use: "validate SCENARIO…", Short: "Check scenarios for errors without running them",
-		Long: `Check scenarios for errors without running them. Given several scenarios, a folder or a
-pattern such as 'net-*.toml', validate prints a table with the worst result first.`,
+		Long: `Check scenarios for errors without running them. Given several scenarios, a
+folder or a pattern such as 'net-*.toml', validate prints a table with the worst
+result first.`,
 		Example: "  meshsim scenario validate my.toml --json\n  meshsim scenario validate scenarios/",
 		Args:    someScenarios, ValidArgsFunction: completeSeveral,
 		RunE: func(_ *cobra.Command, args []string) error {

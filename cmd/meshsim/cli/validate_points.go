@@ -35,7 +35,7 @@ func limitPoints(s *schema.Scenario, plan *sweep.Plan) (note string) {
 	if len(plan.Points) == total {
 		return ""
 	}
-	return fmt.Sprintf("looked for warnings at %d of the %d points of [sweep], which have every value; "+
+	return fmt.Sprintf("looked for warnings in %d of the %d combinations of [sweep], which cover every value; "+
 		"the sweep itself warns about the other combinations", len(plan.Points), total)
 }
 

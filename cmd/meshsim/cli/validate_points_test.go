@@ -20,9 +20,9 @@ traffic = [{ from = "n0", to = "n5", rate = "1/s" }]
 		assert.Equal(t, exitVacuous, got.status)
 		assert.Contains(t, got.unwrapped(), "routing.max_hops = 2")
 		if isLimited {
-			assert.Contains(t, got.unwrapped(), "at 6 of the 36 points")
+			assert.Contains(t, got.unwrapped(), "in 6 of the 36 combinations")
 		} else {
-			assert.NotContains(t, got.unwrapped(), "points")
+			assert.NotContains(t, got.unwrapped(), "combinations")
 		}
 	}
 }

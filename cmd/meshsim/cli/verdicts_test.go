@@ -46,9 +46,9 @@ func TestWhatWasPutToTheTest(t *testing.T) {
 	const never, lossy = "traffic[0].start=14.5s", "link.loss=100%"
 	for _, c := range []struct{ form, expr, set, verdict, note string }{
 		{"always", "last('1s').traffic.lost == 0", "", "passed", ""}, // although the last window is empty
-		{"at_end", "last('1s').traffic.lost == 0", "", "vacuous", "last('1s').traffic.lost: no message was expected, or all were too recent to judge"},
+		{"at_end", "last('1s').traffic.lost == 0", "", "vacuous", "last('1s').traffic.lost: no message was expected, or all were too recent to evaluate"},
 		{"at_end", "all(nodes, node(#).traffic.lost == 0)", "", "passed", ""}, // although the last node is silent
-		{"at_end", "all(['n1', 'n2'], node(#).traffic.lost == 0)", "", "vacuous", "node('n1').traffic.lost: no message was expected, or all were too recent to judge"},
+		{"at_end", "all(['n1', 'n2'], node(#).traffic.lost == 0)", "", "vacuous", "node('n1').traffic.lost: no message was expected, or all were too recent to evaluate"},
 		{"at_end", "all(nodes, node(#).traffic.delivery_ratio == 1)", "", "vacuous", "n1: no message was expected"},
 		{"at_end", "link('n0', 'n1').drops == 0", "", "passed", ""},
 		{"at_end", "link('n1', 'n0').drops == 0", "", "vacuous", "link('n1', 'n0').drops: no packet was sent over the link"},

@@ -47,13 +47,13 @@ func MergeJudged(all, others []Judged) []Judged {
 func DescribeJudged(all []Judged, seeds int) (lines []string) {
 	format := func(ns int64) string { return schema.FormatDuration(time.Duration(ns)) }
 	for _, j := range all {
-		line := "judged as written"
+		line := "checked as written"
 		if j.FromNS > 0 {
 			until := " to " + format(j.UntilNS)
 			if j.SettledUntilNS > 0 {
 				until = " until between " + format(j.SettledUntilNS) + " and " + format(j.UntilNS)
 			}
-			line = "judged only after recovery, from " + format(j.FromNS) + until
+			line = "checked only after recovery, from " + format(j.FromNS) + until
 		}
 		if j.Seeds < seeds {
 			line += fmt.Sprintf(", in %d of %d seeds", j.Seeds, seeds)

@@ -60,7 +60,7 @@ func DescribeUntimed(s *schema.Scenario) string {
 	if slices.ContainsFunc(m.Nodes, isLocated) {
 		cure += ", or link.geo = true to use the coordinates"
 	}
-	return fmt.Sprintf("%s have no latency on the map, so they take %s; %s", links, usual, cure)
+	return fmt.Sprintf("%s have no latency in the topology file, so they take %s; %s", links, usual, cure)
 }
 
 // describeUnlocated names the nodes that keep link.geo from timing their links.

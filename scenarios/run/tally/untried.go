@@ -119,7 +119,7 @@ func (u Untried) Caveats() (all []Caveat) {
 	}
 	permanent, spared := u.reach.Permanent, u.reach.Spared
 	if u.NoDetour != nil {
-		all = append(all, Caveat{"permanent_cut skips links without a detour: " + human.List(u.NoDetour, maxNamed), nil, u.NoDetour})
+		all = append(all, Caveat{"permanent_cut skips links without a backup path: " + human.List(u.NoDetour, maxNamed), nil, u.NoDetour})
 	}
 	nodes := permanent.Nodes.Missed()
 	links := slices.DeleteFunc(permanent.Links.Missed(), func(name string) bool { return slices.Contains(u.NoDetour, name) })

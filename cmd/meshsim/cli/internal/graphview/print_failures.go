@@ -22,8 +22,8 @@ func (p *printer) failures(all []graph.Failure, intactHops int, quiet, verbose b
 		return
 	}
 	p.Line("\n%s", neededHopsText(all, intactHops))
-	p.Line("\nsingle failures, worst first:")
-	p.ranking("failure\tpairs cut\tpairs slower\tmean added latency\tmax\thops needed", len(all), verbose, func(i int) string {
+	p.Line("\nsingle failures, worst first, with the ordered pairs that they affect:")
+	p.ranking("failure\tdisconnected\tslower\tmean added latency\tmax\thops needed", len(all), verbose, func(i int) string {
 		f := all[i]
 		return fmt.Sprintf("%s\t%s\t%s\t%v\t%v\t%d", failureName(f), human.Count(int64(f.PairsCut)), human.Count(int64(f.PairsSlower)),
 			console.Short(f.AddedLatencyNS), console.Short(f.MaxAddedLatencyNS), f.NeededHops)
@@ -64,7 +64,7 @@ func (p *printer) ranking(header string, rows int, verbose bool, row func(int) s
 // suggestions prints the suggested links.
 func (p *printer) suggestions(v *View, quiet bool) {
 	if !quiet {
-		p.Line("\nnew links, with the pairs cut by all single failures in total:")
+		p.Line("\nnew links, with the pairs disconnected by all single failures in total:")
 	}
 	for i, s := range v.Suggestions {
 		p.Line("  %d. %s (was %s)", i+1, suggestionText(s), human.Count(s.TotalBefore))
@@ -74,10 +74,11 @@ func (p *printer) suggestions(v *View, quiet bool) {
 			}
 		}
 	}
+	pairs := p.Wording("pairs cut", "number of disconnected pairs")
 	if v.NoLinkHelps && v.MaxMetres > 0 {
-		p.Line("  no further link of up to %s reduces the pairs cut", draw.Distance(v.MaxMetres))
+		p.Line("  no further link of up to %s reduces the %s", draw.Distance(v.MaxMetres), pairs)
 	} else if v.NoLinkHelps {
-		p.Line("  no further link reduces the pairs cut")
+		p.Line("  no further link reduces the %s", pairs)
 	}
 	if v.Components > 1 || v.Cut != nil && v.Cut.Components > 1 {
 		p.Line("  pairs that already have no route are not counted; use --add to join the components")
