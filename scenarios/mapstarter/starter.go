@@ -1,5 +1,6 @@
 // Package mapstarter writes a starter scenario for a user's map: one tests routing, the hop limit and trust,
 // and the other every single failure.
+// Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package mapstarter
 
 import (
@@ -48,6 +49,8 @@ func parse(text string) *template.Template {
 		"toml": func(v any) string { return schema.FormatValue(reflect.ValueOf(v)) },
 		"line": diagnostic.OneLine, // a line break would end a comment
 		"time": schema.FormatDuration,
+
+		"secondBefore": func(d time.Duration) time.Duration { return d - time.Second },
 	}).Parse(text))
 }
 
@@ -254,9 +257,6 @@ func (s *Starter) TOML() ([]byte, error) {
 
 // After returns the time after some rounds.
 func (s *Starter) After(rounds int) time.Duration { return time.Duration(rounds) * s.Round }
-
-// BeforeCrash returns the last second in which all nodes are running.
-func (s *Starter) BeforeCrash() time.Duration { return s.After(2) - time.Second }
 
 // roundUp returns the next of 10ms, 20ms, 50ms, 100ms, ….
 func roundUp(seconds float64) time.Duration {
