@@ -20,6 +20,6 @@
 // goroutine. Result.HostFailure then has the stack. The run violates the invariant host_programs,
 // but "meshsim fuzz" lists the failure as a "crash".
 //
-// docs/code/run-go-daemons.md is the user's guide. The exact rules and limits are in docs/spec/nodes.md,
-// docs/spec/go-daemons.md and docs/spec/go-daemons.md.
+// docs/code/run-go-daemons.md is the user's guide. The exact rules and limits are in docs/spec/nodes.md
+// and docs/spec/go-daemons.md.
 package host

@@ -8,7 +8,7 @@ import (
 	"meshsim/trace"
 )
 
-// The simulator reuses its envelopes and lists, so users' code gets copies. See "Ownership" in docs/code/write-go-nodes.md.
+// The simulator reuses its envelopes and lists, so users' code gets copies. See "Ownership" in docs/spec/nodes.md.
 
 // WithCopy calls use with a copy of the envelope, which it may keep. Edits made during the call are
 // applied to e, unless they only reorder the hops.

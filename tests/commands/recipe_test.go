@@ -20,7 +20,7 @@ import (
 
 // printedRecipe returns the first group of a pattern in the manual's section on routing daemons.
 func (p project) printedRecipe(pattern string) string {
-	_, section, _ := strings.Cut(p.read("../../docs/code/run-go-daemons.md"), "\n## Test a routing daemon\n")
+	_, section, _ := strings.Cut(p.read("../../docs/code/test-a-routing-protocol.md"), "\n## Test a routing daemon\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	match := regexp.MustCompile(pattern).FindStringSubmatch(section)
 	require.NotNil(p, match, "the recipe lacks %s", pattern)

@@ -25,7 +25,7 @@ import (
 	"meshsim/trust"
 )
 
-// The first two guarantees against coalitions in docs/start/concepts.md: no truthful node is accused, and no node
+// The first two guarantees against coalitions in docs/trust/attacks-and-defences.md: no truthful node is accused, and no node
 // accepts a claim that it knows to be false.
 func TestCoalitionsCannotOverruleKnowledge(t *testing.T) {
 	testsize.FullOnly(t)

@@ -24,7 +24,7 @@ func TestDocsFigures(t *testing.T) {
 		sites      = " --vary 'node[0].lon=8.11,8.14,8.17,8.20,8.23' --sort traffic.availability:desc"
 		twoSenders = ` --set 'traffic[0].from="*"'`
 		onLoRa     = " --set radio.preset=long_fast --set duration=2h --set 'traffic[0].interval=5s'"
-		airTime    = " --set 'traffic[0].from=n0' --set 'traffic[0].count=1' --set 'traffic[0].ack=false' --set routing.max_hops=1 --json"
+		airTime    = " --set 'traffic[0].from=school' --set 'traffic[0].count=1' --set 'traffic[0].ack=false' --set routing.max_hops=1 --json"
 		starter    = "meshsim scenario new trust.toml --example trust >/dev/null; "
 		lora       = "meshsim run lora-8.toml --set topology.kind=line --set duration=12h"
 	)
@@ -49,7 +49,7 @@ func TestDocsFigures(t *testing.T) {
 			[]string{"10 of 10"}},
 		{"range of 2.8 km", "networks/simulate-radios.md", "With a range of 2.8 km, no run delivers 90 %",
 			valley + "meshsim sweep mast.toml --set topology.range=2.8km" + sites + tenSeeds,
-			[]string{"(50 runs at 5 points, 50 did not pass)"}},
+			[]string{"(50 runs over 5 combinations, 50 did not pass)"}},
 		{"range of 2.5 km", "networks/simulate-radios.md", "With 2.5 km, the site at longitude 8.14° is better",
 			valley + "meshsim sweep mast.toml --set topology.range=2.5km" + sites + tenSeeds,
 			[]string{"passed traffic.availability 8.14 "}},
@@ -66,7 +66,7 @@ func TestDocsFigures(t *testing.T) {
 		{"runs per seed", "testing/fuzz-with-faults.md", "each seed five to eight times",
 			"meshsim fuzz ring.toml --faults --runs 20", []string{"tested 110 runs"}},
 		{"air time", "networks/simulate-radios.md", "58 ms with `short_fast`, 682 ms with `long_fast` and 4,071 ms with `long_slow`",
-			"for p in short_fast long_fast long_slow; do meshsim run town.toml --set radio.preset=$p" + airTime + "; done",
+			valley + "for p in short_fast long_fast long_slow; do meshsim run plan.toml --no-rerun --set radio.preset=$p" + airTime + "; done",
 			[]string{`"air_ns":57984000,`, `"air_ns":681984000,`, `"air_ns":4071424000,`}},
 		// 197,554 bytes in an hour are 439 bit/s, including the session's opening.
 		{"heartbeats", "dev/validation.md", "about 440 bit/s per session",

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -33,7 +34,7 @@ traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "10s", st
 
 // guideProtocols returns the settings in the guide's table of protocols, by name.
 func guideProtocols(t *testing.T) map[string][]string {
-	table, _, _ := strings.Cut(read(t, repository+"docs/networks/import-a-topology.md"), "## Links")
+	table, _, _ := strings.Cut(modelSettings(t), "## Links")
 	rows := map[string][]string{}
 	for line := range strings.Lines(table) {
 		if cells := strings.Split(line, "|"); len(cells) > 2 {
@@ -101,7 +102,7 @@ func TestProtocolsOfModelGuideUnderLossAndCut(t *testing.T) {
 
 func TestExampleOfModelGuideUsesItsTableWithoutWarnings(t *testing.T) {
 	files := map[string]string{}
-	for _, block := range fence.FindAllStringSubmatch(read(t, repository+"docs/networks/import-a-topology.md"), -1) {
+	for _, block := range fence.FindAllStringSubmatch(read(t, repository+failoverPage), -1) {
 		if name := fileName.FindStringSubmatch(block[2]); name != nil {
 			files[name[1]] = strings.TrimPrefix(block[2], name[0])
 		}
@@ -110,15 +111,17 @@ func TestExampleOfModelGuideUsesItsTableWithoutWarnings(t *testing.T) {
 	assert.Contains(t, example, `radio.preset = "wifi"`)
 	assert.Contains(t, strings.ReplaceAll(example, " ", ""), strings.ReplaceAll(guideProtocols(t)["OLSR"][0], " ", ""))
 
-	dir := scenariotest.Files("community.toml", example, "community.csv", files["community.csv"])
+	const restart = `fault = [{ name = "failure", kind = "crash", nodes = "library", at = "20s", until = "45s" }]`
+	restarting := regexp.MustCompile(`(?m)^each_failure.*`).ReplaceAllString(example, restart)
+	dir := scenariotest.Files("community.toml", example, "restart.toml", restarting, "community.csv", files["community.csv"])
 	for seed := 1; seed <= testsize.Pick(3, 20); seed++ {
-		s, err := load.File(dir, "community.toml", scenarios.WithSet(fmt.Sprintf("seed=%d", seed)))
+		s, err := load.File(dir, "community.toml", scenarios.WithSet(fmt.Sprintf("seed=%d", seed), "each_failure.nodes=library"))
 		require.NoError(t, err)
 		result := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
 		assert.Equal(t, scenarios.Passed, result.Verdict, "seed %d", seed)
 		assert.Empty(t, result.Warnings, "seed %d", seed)
 
-		s, err = load.File(dir, "community.toml", scenarios.WithSet(fmt.Sprintf("seed=%d", seed), "fault[0].until=45s",
+		s, err = load.File(dir, "restart.toml", scenarios.WithSet(fmt.Sprintf("seed=%d", seed),
 			`expect=[{settles="all(nodes, # == 'library' or route('library', #).up)", after="failure", limit="10s"}]`))
 		require.NoError(t, err)
 		assert.Equal(t, scenarios.Passed, scenariotest.Run(t, s, scenarios.Options{NoDigest: true}).Verdict, "restart, seed %d", seed)

@@ -20,9 +20,16 @@ expect = [{ at_end = "traffic.delivered == 20" }]
 
 var codeSpan = regexp.MustCompile("`([^`]+)`")
 
+// modelSettings returns the guide's sections on real protocols and links.
+func modelSettings(t *testing.T) string {
+	_, sections, found := strings.Cut(read(t, repository+"docs/networks/import-a-topology.md"), "\n## Protocols\n")
+	require.True(t, found)
+	return sections
+}
+
 func TestSettingsOfModelGuideDeliver(t *testing.T) {
 	rows := 0
-	for line := range strings.Lines(read(t, repository+"docs/networks/import-a-topology.md")) {
+	for line := range strings.Lines(modelSettings(t)) {
 		cells := strings.Split(line, "|")
 		if len(cells) < 3 || !codeSpan.MatchString(cells[2]) {
 			continue

@@ -10,7 +10,7 @@ import (
 	"meshsim/tests/testsize"
 )
 
-// docs/start/concepts.md says that no coalition can get a truthful node blocked, because warnings carry proof.
+// docs/trust/attacks-and-defences.md says that no coalition can get a truthful node blocked, because accusations carry proof.
 func TestDocsAttackFailsAgainstProofs(t *testing.T) {
 	testsize.FullOnly(t)
 	search := []string{"fuzz", "coalition", "--adversaries", "3", "--runs", "5", "--out", t.TempDir()}

@@ -70,6 +70,9 @@ func checkOnlyFaultsReveal(t *testing.T, text, expectation, mistake string) {
 func TestRecipesForWastedEffort(t *testing.T) {
 	common := "version = 5\n" + meshKeys.FindString(read(t, exampleScenario)) + routingSnippet(t, "within_warmup")
 	for name, c := range recipeCases[routingGuide] {
+		if c.mistake == "" {
+			continue // see TestRecipes
+		}
 		t.Run(name, func(t *testing.T) {
 			checkOnlyFaultsReveal(t, common+routingSnippet(t, "name = "+strconv.Quote(name)), name, c.mistake)
 		})

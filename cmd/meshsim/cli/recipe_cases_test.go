@@ -247,10 +247,6 @@ var recipeCases = map[string]map[string]recipeCase{
 			with:   withStandIns,
 			breaks: []string{`fault=[{kind="crash",nodes="n1",at="8s"}]`},
 		},
-		"all(nodes, program(#).silence < 10)": {
-			with:   withStandIns + ` duration=30s fault=[{kind="partition",groups=[["n0"],["n1"]],at="12s"}]`,
-			breaks: []string{`fault=[{kind="isolate",nodes="n1",at="2s",until="12s"},{kind="isolate",nodes="n1",at="3s"}]`},
-		},
 		"writes resume": {
 			with:   withStandIns,
 			breaks: []string{`fault=[{kind="isolate",nodes="n1",at="8s"}]`, `fault=[{kind="crash",nodes="*",at="8s"}]`},
@@ -269,22 +265,7 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`link.latency=2s`, `fault=[{kind="isolate",nodes="*",at="30s"}]`},
 		},
 	},
-	"docs/testing/fuzz-with-faults.md": {
-		"arrives": {
-			breaks: []string{`link.loss=20%`},
-			diesAt: 8 * time.Second,
-		},
-	},
-	"docs/networks/import-a-topology.md": {
-		"gateway": {
-			breaks: []string{`fault[0].nodes=tower`, `fault[0].nodes="*"`},
-		},
-		"the detour isn't overloaded": {
-			breaks: []string{`traffic=[{from="church",to="school",rate="500/s",size=1400,start="50s",stop="53s"}]`},
-			diesAt: 60 * time.Second,
-		},
-	},
-	failoverPage: {
+	fuzzingPage: {
 		"back in time": {
 			breaks: []string{`routing.max_hops=2`, silentCut + ` routing.dead_interval=20s`, silentCut + ` routing.strategy=shortest_path`},
 			passes: []string{silentCut, `link.loss=10%`, `fault=[{kind="crash",nodes="n5",at="30s"}]`,
@@ -295,6 +276,21 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks:    []string{`routing.max_hops=2`, `link.loss=10%`},
 			diesAt:    80 * time.Second,
 			failsWith: []string{withCrashedSenders},
+		},
+		"arrives": {
+			breaks: []string{`link.loss=20%`},
+			diesAt: 8 * time.Second,
+		},
+	},
+	failoverPage: {
+		"gateway": {
+			with:   `each_failure.nodes=library`,
+			breaks: []string{`each_failure.nodes=tower`, `fault=[{kind="crash",nodes="*",at="20s"}]`},
+		},
+		"the backup path isn't overloaded": {
+			with:   `each_failure.nodes=library`,
+			breaks: []string{`traffic=[{from="church",to="school",rate="500/s",size=1400,start="50s",stop="53s"}]`},
+			diesAt: 60 * time.Second,
 		},
 		"back in 8 s": {
 			with:   `routing.dead_interval=5s`,
@@ -332,6 +328,10 @@ var recipeCases = map[string]map[string]recipeCase{
 		"quiet":   {mistake: secondTimer},
 		"calm":    {mistake: keepsDetour},
 		"no leak": {mistake: leaksEntry},
+		"all(nodes, program(#).silence < 10)": {
+			with:   withStandIns + ` duration=30s fault=[{kind="partition",groups=[["n0"],["n1"]],at="12s"}]`,
+			breaks: []string{`fault=[{kind="isolate",nodes="n1",at="2s",until="12s"},{kind="isolate",nodes="n1",at="3s"}]`},
+		},
 	},
 	"docs/trust/test-a-trust-model.md": {
 		"trust converges": {

@@ -22,6 +22,7 @@ import (
 const (
 	recipesPage  = "docs/scenarios/write-expectations.md"
 	failoverPage = "docs/networks/test-failover.md"
+	fuzzingPage  = "docs/testing/fuzz-with-faults.md"
 	routingGuide = "docs/code/test-a-routing-protocol.md"
 )
 
@@ -154,7 +155,7 @@ func generalRecipes(t *testing.T) (map[string]recommendation, map[string]recipeC
 	all := readRecommendations(t)
 	recipes, cases := maps.Clone(all[recipesPage]), maps.Clone(recipeCases[recipesPage])
 	for _, name := range []string{"back in time", "the probes arrive"} {
-		recipes[name], cases[name] = all[failoverPage][name], recipeCases[failoverPage][name]
+		recipes[name], cases[name] = all[fuzzingPage][name], recipeCases[fuzzingPage][name]
 	}
 	return recipes, cases
 }

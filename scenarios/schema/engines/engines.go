@@ -9,7 +9,7 @@ import (
 )
 
 // Commits names, for each earlier engine, the last commit that can repeat its records.
-// docs/spec/determinism.md says what changed after each of them.
+// docs/spec/determinism.md lists them too.
 var Commits = map[int64]string{
 	1: "ed8857b", 2: "bb0481a", 3: "8253161", 4: "af0fe70e", 5: "3e9a8707", 6: "21b4bf4f", 7: "7b1116c4", 8: "7c0782ca", 9: "afa8ee37",
 	10: "962d6e2c", 11: "ca6eab18", 12: "8bc57608", 13: "a44e0bce", 14: "ab89e453", 15: "4194eeeb", 16: "69a549a0",
