@@ -9,12 +9,18 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/edit"
 	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
 
 // Overrides returns the arguments of --set that apply the repair, or nil if there are none.
 func (r Repair) Overrides(s *schema.Scenario) []string {
 	repaired := r.Of(s)
+	for _, change := range r {
+		if change.StandIn { // it never acts, which would make the run vacuous
+			repaired.AllowWarnings = append(slices.Clip(repaired.AllowWarnings), run.IdleEntry(change.Name))
+		}
+	}
 	want := repaired.TOML()
 	before, after := givenKeys(s), givenKeys(repaired)
 	if before == nil || after == nil {

@@ -135,10 +135,7 @@ func (l *List) addMissingDetours(n *network, usual *schema.Link) {
 				}
 			})
 			s.Surprise = Certain
-			s.Doubt = fmt.Sprintf("a link around %s, on which %s depend", relay, human.List(group, 3))
-			if len(group) == 1 {
-				s.Doubt += "s"
-			}
+			s.Doubt = fmt.Sprintf("a link around %s (for %s)", relay, human.List(group, 3))
 			break
 		}
 	}

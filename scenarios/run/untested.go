@@ -43,6 +43,9 @@ func VerdictOfChecks(r *Result) string {
 
 const idlePrefix = "idle:"
 
+// IdleEntry returns the entry of allow_warnings that accepts a fault which never acts.
+func IdleEntry(fault string) string { return idlePrefix + fault }
+
 // judgeActivity lists the faults and adversaries that acted, and those that should have.
 // A stored record has to show its failure, whatever else it holds.
 func (r *execution) judgeActivity(res *Result) {

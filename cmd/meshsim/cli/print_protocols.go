@@ -111,7 +111,7 @@ func (p *printer) liars(t *trace.TrustSummary) {
 		pairs := console.Plural(t.MetLiars, "(honest node, liar) pair")
 		when := "by the end"
 		if p.midRun {
-			when = "so far"
+			when = p.Wording(when, "so far")
 		}
 		blocked = fmt.Sprintf("%s, blocked in %s of %s", when, human.Count(t.MetLiars-t.MissedLiars), pairs)
 		if t.MetAttackers < t.AttackerPairs {

@@ -74,7 +74,7 @@ func (p *printer) peerRecord(d *world.PeerRecord) {
 				counts = "does not count: " + trustmark.WhyUncounted(v.Shared, v.With)
 			}
 		}
-		p.Line("      accusation by %s (%s)", w.By, counts)
+		p.Line("      %s %s (%s)", p.Wording("warning from", "accusation by"), w.By, counts)
 	}
 	for _, i := range d.Introductions {
 		p.Line("      introduced %s: pending until %s is trusted, expires at %v", i.Subject, d.Peer, time.Duration(i.ExpiresNS))
