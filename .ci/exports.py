@@ -18,8 +18,9 @@ import networkx as nx  # type: ignore
 import pandas as pd  # type: ignore
 
 HERE = Path(__file__).resolve().parent
-PAGE = (HERE.parent / "docs" / "exports.md").read_text(encoding="utf-8")
-GUIDE = PAGE.split("## Queries in pandas and DuckDB")[1]
+PAGE = (HERE.parent / "docs" / "scenarios" / "export-data.md").read_text(encoding="utf-8")
+SPEC = (HERE.parent / "docs" / "spec" / "output-files.md").read_text(encoding="utf-8")
+GUIDE = PAGE.split("## Queries in pandas and DuckDB")[1] + SPEC.split("## Queries")[1]
 RECIPES = dict(re.findall(r"### ([^\n]+).+?```sql\n(.+?)```", GUIDE, re.S))
 
 # Ids that CSV, HTML, SQL, DOT or XML could take for more than text. A scenario
@@ -191,8 +192,9 @@ def check_tables(trace: str) -> None:
     """DuckDB reads the same from Parquet and CSV, and what the trace has."""
     lists = ["path", "voices", "because"]
     as_json = ", ".join(f"to_json({x})::VARCHAR AS {x}" for x in lists)
-    help_text = run("meshsim", "export", "--help")
+    help_text = run("meshsim", "help", "export", "-v")
     tables = re.findall(r"^  (\w+) +a row is", help_text, re.M)
+    assert "events" in tables, "the help lists no tables"
     queries = []
     for table in tables:
         for ending in ("csv", "parquet"):
@@ -484,7 +486,7 @@ def main() -> None:
         check_timeline(trace)
     print("-- hostile names")
     check_hostile()
-    print("-- docs/exports.md")
+    print("-- docs/scenarios/export-data.md")
     check_questions()
     check_wireshark()
     check_metrics("torus-gossip")

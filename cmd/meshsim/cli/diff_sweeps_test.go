@@ -43,14 +43,14 @@ func TestDiffOfSweeps(t *testing.T) {
 		{"--set link.loss=0% --set link.latency=12ms", "", exitFailed, "note: more messages arrive"},
 		{"--runs 1 --set expect[0].within=last('2s').traffic.loss<1", "", exitVacuous, `last\('2s'\).traffic.loss is compared only`},
 		{"--runs 1 --set expect[0].within=routing.reachability==1", "", exitVacuous, "an expectation reads routing.reachability"},
-		{"--runs 1 --vary duration=16001ms,30s", "", exitVacuous, "vacuous runs at new points or seeds: 1"},
+		{"--runs 1 --vary duration=16001ms,30s", "", exitVacuous, "vacuous runs with new combinations or seeds: 1"},
 		{"--set routing.hello_interval=3s", "", exitFailed, `routes_recover.took_ns .* worse`},
 		{"--set routing.max_hops=1", "--metric links.bytes", exitFailed, `20 runs broke.*"routes recover"`},
 		{"--set routing.max_hops=1", "-v", exitFailed, `latency_ns.mean .* −.* no clear change`},
 		{"--set link.loss=100% --set expect=[]", "--metric traffic.latency_ns.mean", exitFailed, `lost its value in 20 runs +worse`},
 		{"--set expect=[]", "", exitVacuous, "only the first sweep recorded expect.routes_recover"},
 		{"--seeds 16..21", "", exitVacuous, "common seeds: 5"},
-		{"--runs 1 --vary link.loss=1%,2%", "", exitVacuous, "lacks the point"},
+		{"--runs 1 --vary link.loss=1%,2%", "", exitVacuous, "lacks the combination"},
 		{"--runs 1 --vary routing.max_hops=1,8", "", exitFailed, "1 run broke, first seed 1 at routing.max_hops = 1"},
 		{"--set expect=[]", "--metric links.bytes", exitVacuous, "expectations fell from 1 to 0"},
 		{"--set traffic[0].rate=1/s", "", exitPassed, "traffic.delivered fell only along with traffic.due"},
@@ -146,7 +146,7 @@ func TestWorkflowComparesAPullRequestWithItsBase(t *testing.T) {
 		t.Skip("needs git")
 	}
 	t.Parallel()
-	script := regexp.MustCompile("(?s)run: \\|\n(.*?)```").FindStringSubmatch(read(t, repository+"docs/howto-ci.md"))[1]
+	script := regexp.MustCompile("(?s)run: \\|\n(.*?)```").FindStringSubmatch(read(t, repository+"docs/testing/run-in-ci.md"))[1]
 	dir, temp := t.TempDir(), t.TempDir()
 	write(t, filepath.Join(dir, "mesh.toml"), healingRing)
 	write(t, filepath.Join(dir, "step"), script)
@@ -178,10 +178,10 @@ traffic = [
 adversary = [{ nodes = "n0", behaviour = "sybil", count = 3, at = "5s" }]`
 	for _, c := range []struct{ toml, set, regression, repair, exempt string }{
 		{line, "link.loss=0.5%", `availability .* worse`, `availability .* better`, ""},
-		{line, "link.loss=10%", `availability .* worse`, `links.bytes .* not judged`, "links.bytes"},
+		{line, "link.loss=10%", `availability .* worse`, `links.bytes .* not evaluated`, "links.bytes"},
 		{line, "routing.max_hops=1", "8 runs broke", "8 failed runs now pass", "traffic.latency_ns.mean"},
 		{line, "traffic[0].size=900", `links.bytes .* worse`, `links.bytes .* better`, ""},
-		{sybils, "trust.votes=all", `false_accepted .* worse`, `claims.accepted .* not judged`, "claims.accepted"},
+		{sybils, "trust.votes=all", `false_accepted .* worse`, `claims.accepted .* not evaluated`, "claims.accepted"},
 		{sybils, "link.latency=40ms", `send_to_decision_ns.mean .* worse`, `converged_at_ns .* better`, ""},
 		{sybils, "traffic[2].to=n2", `true claims accepted .* worse`, `true claims accepted .* better`, ""},
 	} {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -8,7 +9,7 @@ import (
 	"meshsim/verdict/expect"
 )
 
-// languageSummary fits two screens of 24 lines. Tests check that its assertions match docs/recipes.md.
+// languageSummary fits two screens of 24 lines. Tests check that its assertions match docs/scenarios/write-expectations.md.
 const languageSummary = `Copy an assertion to the end of your scenario. "split" names one of its faults.
 
 [[expect]]
@@ -50,9 +51,9 @@ An expression can contain:
   state       route('n0', 'n5').up   node('n0').up   trust('n0', 'n5')
   lists       all(honest, trust(#, 'n7') == 'blocked'), where # is each element
 
-An assertion that the run never exercised is vacuous, and does not pass.
+An assertion that was never exercised does not pass; its verdict is "vacuous".
 
-More recipes:    docs/recipes.md
+More recipes:    docs/scenarios/write-expectations.md
 Full reference:  meshsim help language -v
 `
 
@@ -76,7 +77,7 @@ func (a *app) languageTopic() *cobra.Command {
 func languageText() string {
 	const longest = 26
 	var b strings.Builder
-	for i, s := range expect.Language() {
+	for i, s := range slices.Concat(expect.Language(), expect.MetricSections()) {
 		if i > 0 {
 			b.WriteByte('\n')
 		}

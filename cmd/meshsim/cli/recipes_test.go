@@ -20,9 +20,10 @@ import (
 )
 
 const (
-	recipesPage  = "docs/recipes.md"
-	failoverPage = "docs/howto-failover.md"
-	routingGuide = "docs/howto-routing.md"
+	recipesPage  = "docs/scenarios/write-expectations.md"
+	failoverPage = "docs/networks/test-failover.md"
+	fuzzingPage  = "docs/testing/fuzz-with-faults.md"
+	routingGuide = "docs/code/test-a-routing-protocol.md"
 )
 
 // A recipeCase has a healthy mesh for a recommended expectation, and ways to break it. The mesh is
@@ -154,7 +155,7 @@ func generalRecipes(t *testing.T) (map[string]recommendation, map[string]recipeC
 	all := readRecommendations(t)
 	recipes, cases := maps.Clone(all[recipesPage]), maps.Clone(recipeCases[recipesPage])
 	for _, name := range []string{"back in time", "the probes arrive"} {
-		recipes[name], cases[name] = all[failoverPage][name], recipeCases[failoverPage][name]
+		recipes[name], cases[name] = all[fuzzingPage][name], recipeCases[fuzzingPage][name]
 	}
 	return recipes, cases
 }

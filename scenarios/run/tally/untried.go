@@ -119,7 +119,7 @@ func (u Untried) Caveats() (all []Caveat) {
 	}
 	permanent, spared := u.reach.Permanent, u.reach.Spared
 	if u.NoDetour != nil {
-		all = append(all, Caveat{"permanent_cut skips links without a detour: " + human.List(u.NoDetour, maxNamed), nil, u.NoDetour})
+		all = append(all, Caveat{"permanent_cut skips links without a backup path: " + human.List(u.NoDetour, maxNamed), nil, u.NoDetour})
 	}
 	nodes := permanent.Nodes.Missed()
 	links := slices.DeleteFunc(permanent.Links.Missed(), func(name string) bool { return slices.Contains(u.NoDetour, name) })
@@ -158,7 +158,7 @@ func (u Untried) Advice() string {
 	case len(u.Nodes)+len(u.Links) == 0:
 		return ""
 	case u.FaultTime == 0 || u.reach.CustomRouting:
-		return "add seeds with --runs, or test each failure with [each_failure] (see docs/howto-failover.md)"
+		return "add seeds with --runs, or test each failure with [each_failure] (see docs/networks/test-failover.md)"
 	}
 	return fmt.Sprintf("few outages last that long, since all must fit into %v; "+
 		"raise fuzz.heal_by and duration, or lower routing.dead_interval", u.FaultTime)
