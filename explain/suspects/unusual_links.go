@@ -135,7 +135,7 @@ func (l *List) addMissingDetours(n *network, usual *schema.Link) {
 				}
 			})
 			s.Surprise = Certain
-			s.Doubt = fmt.Sprintf("a link around %s (for %s)", relay, human.List(group, 3))
+			s.Doubt = fmt.Sprintf("a link around %s for %s", relay, human.List(group, 3))
 			break
 		}
 	}

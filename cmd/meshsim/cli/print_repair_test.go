@@ -98,7 +98,7 @@ expect = [{ settles = "route('n0', 'n1').up", after = "cut", limit = "2s" }]`,
 		"a better network": {
 			scenario: line + messages + `link.latency = "50ms"
 expect = [{ at_end = "traffic.latency_ns.max < '100ms'" }]`,
-			want: []string{`the slowest message took 150ms\n`, `this change of link.latency is no fix`},
+			want: []string{`the slowest message took 150ms\n`, `this change of link.latency is not a fix`},
 		},
 		"two kinds of loss": {
 			scenario: line + `traffic = [{ from = ["n0", "n1"], to = "n3", arrivals = "periodic", interval = "100ms", stop = "3s" }]
