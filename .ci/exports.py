@@ -18,9 +18,11 @@ import networkx as nx  # type: ignore
 import pandas as pd  # type: ignore
 
 HERE = Path(__file__).resolve().parent
-PAGE = (HERE.parent / "docs" / "scenarios" / "export-data.md").read_text(encoding="utf-8")
-SPEC = (HERE.parent / "docs" / "spec" / "output-files.md").read_text(encoding="utf-8")
-GUIDE = PAGE.split("## Queries in pandas and DuckDB")[1] + SPEC.split("## Queries")[1]
+DOCS = HERE.parent / "docs"
+PAGE = (DOCS / "scenarios" / "export-data.md").read_text(encoding="utf-8")
+SPEC = (DOCS / "spec" / "output-files.md").read_text(encoding="utf-8")
+GUIDE = PAGE.split("## Queries in pandas and DuckDB")[1]
+GUIDE += SPEC.split("## Queries")[1]
 RECIPES = dict(re.findall(r"### ([^\n]+).+?```sql\n(.+?)```", GUIDE, re.S))
 
 # Ids that CSV, HTML, SQL, DOT or XML could take for more than text. A scenario

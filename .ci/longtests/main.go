@@ -24,7 +24,7 @@ import (
 
 // sizedImports are the packages whose behaviour depends on the tag. The tag sets rapid's number of
 // examples, and the last two call rapid.
-var sizedImports = []string{"meshsim/tests/testsize", "pgregory.net/rapid", "meshsim/scenarios/gen", "meshsim/meshtest"}
+var sizedImports = []string{"meshsim/tests/testsize", "pgregory.net/rapid", "meshsim/scenarios/gen", "meshsim/tests/generate", "meshsim/meshtest"}
 
 var (
 	testName    = regexp.MustCompile(`^(Test|Fuzz|Example)`)

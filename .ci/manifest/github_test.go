@@ -220,7 +220,7 @@ func TestActionPassesFaults(t *testing.T) {
 	expect(t, "log", r.log, "only the seed varies")
 	r.values["inputs.faults"] = "true"
 	r.run(steps)
-	expect(t, "JUnit", contents(t, r.artifacts+"/meshsim/fuzz-1.xml"), "judged ")
+	expect(t, "JUnit", contents(t, r.artifacts+"/meshsim/fuzz-1.xml"), "checked only after recovery")
 	const text = "crash $(touch ran) *"
 	r.values["inputs.faults"] = text
 	r.job(steps, false)

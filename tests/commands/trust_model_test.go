@@ -41,5 +41,5 @@ func TestCommandsNameTheSharedRelay(t *testing.T) {
 	u.run(passed, "explain --trust n0 n7+1"+disjoint, why)
 	u.run(passed, "inspect --at 50s --node n0"+disjoint, "being verified.*"+why+".*claim n7/n0/1.*"+why)
 	u.run(passed, "explain --trust n0 n5"+disjoint+warned, "the accusation by n3 does not count: its path shares n[12] with that of n2")
-	u.run(passed, "inspect --at 9s --node n0"+disjoint+warned, `from n2 \(counts as a vote`, `from n3 \(does not count`)
+	u.run(passed, "inspect --at 9s --node n0"+disjoint+warned, `by n2 \(counts as a vote`, `by n3 \(does not count`)
 }
