@@ -18,8 +18,10 @@ type Findings struct {
 
 // hasFix reports whether the findings have a change that the user can adopt.
 func (c *Search) hasFix(f Findings) bool {
-	return f.Fix != nil || len(f.Trials) > 0 && f.Trials[0].IsAdvice() && !c.OnlyNamesCause(f.Trials[0])
+	return f.Fix != nil || f.namesSettingOrLink() && !c.OnlyNamesCause(f.Trials[0])
 }
+
+func (f Findings) namesSettingOrLink() bool { return len(f.Trials) > 0 && f.Trials[0].IsAdvice() }
 
 // isLarge reports whether runs are so costly that the search should make as few as it can.
 func (c *Search) isLarge() bool { return c.Original.Events > 50_000 }
@@ -30,22 +32,21 @@ func (c *Search) Find(undos []Repair) Findings {
 		return found
 	}
 	c.Recorded = nil
-	passed := slices.DeleteFunc(c.confirm(undos...), c.disablesSubject)
-	if len(passed) == 0 {
-		if drained := c.drain(); drained != nil {
-			return c.choose(Findings{Trials: drained})
-		}
-	}
-	found := c.findWithUndoing(passed)
+	found := c.findWithUndoing(undos)
 	c.Cut = c.Cut || c.stopped() // an interrupted run looks like a repair that doesn't help
 	return found
 }
 
-// findWithUndoing undoes what is unusual before the other stages, or after them. undone are the undos that pass.
-func (c *Search) findWithUndoing(undone []Trial) Findings {
+// findWithUndoing undoes what is unusual before the other stages, or after them.
+func (c *Search) findWithUndoing(undos []Repair) Findings {
+	undone := slices.DeleteFunc(c.confirm(undos...), c.disablesSubject)
+	if len(undone) == 0 {
+		if drained := c.drain(); drained != nil {
+			return c.choose(Findings{Trials: drained})
+		}
+	}
 	var unusual *Undone
-	isFirst := len(undone) == 0 && c.undoesFirst()
-	if isFirst {
+	if len(undone) == 0 && c.undoesFirst() {
 		if unusual = c.undoUnusual(); unusual != nil && !unusual.improvesNetwork {
 			return Findings{Undone: unusual}
 		}
@@ -57,8 +58,11 @@ func (c *Search) findWithUndoing(undone []Trial) Findings {
 	if !c.isLarge() {
 		unusual = c.undoUnusual()
 	}
-	namesCause := len(found.Trials) > 0 && found.Trials[0].IsAdvice()
-	if unusual != nil && !(namesCause && (unusual.lightensTraffic() || unusual.improvesNetwork)) {
+	if unusual == nil {
+		return found
+	}
+	mayHideCause := unusual.lightensTraffic() || unusual.improvesNetwork
+	if !mayHideCause || !found.namesSettingOrLink() {
 		found.Undone = unusual
 	}
 	return found
