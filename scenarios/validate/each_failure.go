@@ -22,9 +22,7 @@ func checkEachFailure(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *s
 	if schema.HasRandom(table.Nodes) {
 		r.Add("each_failure.nodes", table.Nodes, "can't be random; omit it to test all nodes")
 	}
-	_, isWritten := r.Src.Lines["each_failure.nodes"]
-	_, isReplaced := r.Src.Set["each_failure"]
-	if _, isSet := r.Src.Set["each_failure.nodes"]; (isWritten && !isReplaced || isSet) && len(table.Nodes) == 0 {
+	if givesFailingNodes(r) && len(table.Nodes) == 0 {
 		r.Add("each_failure.nodes", table.Nodes, `is empty; to test only links, omit it and set links = "*"`)
 	}
 	if dependsOnRandomAdversaries(s, table.Nodes) {
@@ -49,6 +47,14 @@ func checkEachFailure(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *s
 		return nil
 	}
 	return s.WithFailure(failures[0].Fault)
+}
+
+// givesFailingNodes reports whether the user has set each_failure.nodes. Once decoded, an empty list looks like none.
+func givesFailingNodes(r *schema.Report) bool {
+	_, isWritten := r.Src.Lines["each_failure.nodes"]
+	_, isReplaced := r.Src.Set["each_failure"]
+	_, isSet := r.Src.Set["each_failure.nodes"]
+	return isSet || isWritten && !isReplaced
 }
 
 func dependsOnRandomAdversaries(s *schema.Scenario, nodes schema.NodeList) bool {
