@@ -111,6 +111,9 @@ func TestSinceIsNotMisledByOtherEdits(t *testing.T) {
 	editedRing(t, "probe", "ping", "max_hops = 5", "max_hops = 2")
 	assert.Equal(t, []string{"routing.max_hops"}, causesOf(), "a renamed flow")
 
+	editedRing(t, "bay", "bight", "cove", "creek", "max_hops = 5", "max_hops = 2")
+	assert.Equal(t, []string{"routing.max_hops"}, causesOf(), "renamed nodes")
+
 	editedRing(t, "'50ms'", "'5ms'")
 	assert.Equal(t, []string{"expect[0].at_end"}, causesOf(), "a stricter limit")
 
