@@ -126,8 +126,6 @@ func OfTrace(open func() (io.ReadCloser, error), o scenarios.Options) (*Recorded
 	mayBeCorrected := likeness == engines.RarelyMisread && errors.Is(err, errRerunDiffers)
 	if err != nil && likeness == engines.OftenMisread || mayBeCorrected {
 		err = fmt.Errorf("%w; the trace %w", err, rerun.EngineError{Recorded: p.header.Engine})
-	} else if errors.Is(err, errRerunDiffers) && hasCode && engines.MayRunCodeDifferently(p.header.Engine) {
-		err = fmt.Errorf("%w; or a correction to meshsim changed it: the trace %w", err, rerun.EngineError{Recorded: p.header.Engine})
 	}
 	if err != nil {
 		return p.withoutRerun("because " + err.Error()), nil

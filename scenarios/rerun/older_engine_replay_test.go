@@ -112,6 +112,20 @@ func TestChangedFileOfOlderEngineNamesItsCommit(t *testing.T) {
 	t.Parallel()
 	checkChangedFile(t, 7, "7b1116c4")
 	checkChangedFile(t, 8, "7c0782ca")
+	checkChangedFile(t, 18, "0af313e9")
+}
+
+func TestOnlyThisEnginesChangedRecordIsADifference(t *testing.T) {
+	t.Parallel()
+	s := mustLoad(t, cut)
+	s.Record = &schema.Record{Engine: 18, Digest: strings.Repeat("0", 32)}
+	_, err := rerun.Record(s, scenarios.Options{})
+	assert.ErrorContains(t, err, "commit 0af313e9")
+
+	s.Record.Engine = scenarios.Engine
+	out, err := rerun.Record(s, scenarios.Options{})
+	require.NoError(t, err)
+	assert.False(t, out.Same)
 }
 
 func TestChangedRunOfAStoppingAdversaryNamesItsCommit(t *testing.T) {
@@ -161,7 +175,7 @@ func checkChangedFile(t *testing.T, engine int, commit string) {
 func TestChangedCodeRunOfAnOlderEngineNamesItsCommit(t *testing.T) {
 	t.Parallel()
 	o := scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) { return env.BuiltIn() }}
-	for engine, commit := range map[int64]string{7: "7b1116c4", 13: "a44e0bce", 14: "ab89e453", scenarios.Engine: ""} {
+	for engine, commit := range map[int64]string{7: "7b1116c4", 13: "a44e0bce", 14: "ab89e453", 18: "0af313e9", scenarios.Engine: ""} {
 		s := mustLoad(t, cut)
 		s.Record = &schema.Record{Engine: engine, Digest: strings.Repeat("0", 32), Code: o.Code().String()}
 		out, err := rerun.Record(s, o)

@@ -213,7 +213,4 @@ func TestReplayOfAMigratedRecordNamesTheCommit(t *testing.T) {
 		_, err := rerun.Record(loadOldMesh(t, []string{line, record}), scenarios.Options{})
 		assert.ErrorContains(t, err, "use meshsim at commit 89844982", line)
 	}
-	replayed, err := rerun.Record(loadOldMesh(t, []string{record}), scenarios.Options{})
-	require.NoError(t, err)
-	assert.False(t, replayed.Same, "a current file runs as before, so a difference is a fault")
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -66,7 +67,7 @@ func TestALatencyStaysMissingWhenTheMapIsConverted(t *testing.T) {
 func TestOlderFailureFileKeepsItsLatency(t *testing.T) {
 	withNamedMaps(t)
 	outputOf(t, exitFailed, `run blank_latency.toml --no-rerun --set link.latency=1ms --set expect=[{at_end="traffic.latency_ns.max<'2ms'"}]`)
-	asEngine17 := strings.NewReplacer("latency = \"1ms\"\n", "", "engine = 18", "engine = 17")
+	asEngine17 := strings.NewReplacer("latency = \"1ms\"\n", "", fmt.Sprint("engine = ", scenarios.Engine), "engine = 17")
 	write(t, "old.fail.toml", asEngine17.Replace(read(t, "scenario-1.fail.toml")))
 	outputOf(t, exitFailed, "run old.fail.toml --no-rerun")
 }

@@ -2,18 +2,14 @@
 // Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 package engines
 
-import (
-	"slices"
-
-	"meshsim/scenarios/schema"
-)
+import "meshsim/scenarios/schema"
 
 // Commits names, for each earlier engine, the last commit that can repeat its records.
 // docs/spec/determinism.md lists them too.
 var Commits = map[int64]string{
 	1: "ed8857b", 2: "bb0481a", 3: "8253161", 4: "af0fe70e", 5: "3e9a8707", 6: "21b4bf4f", 7: "7b1116c4", 8: "7c0782ca", 9: "afa8ee37",
 	10: "962d6e2c", 11: "ca6eab18", 12: "8bc57608", 13: "a44e0bce", 14: "ab89e453", 15: "4194eeeb", 16: "69a549a0",
-	17: "89844982",
+	17: "89844982", 18: "0af313e9",
 }
 
 // Likeness says how far the current engine can be trusted to repeat a record, from most to least.
@@ -30,7 +26,7 @@ const (
 // Compare returns the likeness of a record that an engine wrote, with its embedded files.
 func Compare(engine int64, files map[string]string) Likeness {
 	switch {
-	case engine < 6 || engine > 18:
+	case engine < 6 || engine > 19:
 		return Different
 	case engine >= 18 || len(files) == 0:
 		return Same
@@ -41,26 +37,14 @@ func Compare(engine int64, files map[string]string) Likeness {
 }
 
 // CompareRun is Compare for a caller that needs the same events, and not only the same network.
-// Before engine 15, an adversary that had stopped still retried its lies. The scenario may be nil.
+// A later engine may have corrected any run of an earlier one. The scenario may be nil.
 func CompareRun(engine int64, files map[string]string, s *schema.Scenario) Likeness {
 	likeness := Compare(engine, files)
 	if s != nil && s.IsMigrated() && engine < 18 {
 		return max(likeness, OftenMisread)
 	}
-	stopsLying := func(a schema.Adversary) bool {
-		switch a.Behaviour.(type) {
-		case schema.Lie, schema.Equivocate, schema.Slander, schema.IntroduceLiars, schema.SybilAttack:
-			return a.Ends() != 0
-		}
-		return false
-	}
-	if engine < 15 && s != nil && slices.ContainsFunc(s.Adversaries, stopsLying) {
+	if _, isOlder := Commits[engine]; isOlder {
 		return max(likeness, RarelyMisread)
 	}
 	return likeness
 }
-
-// MayRunCodeDifferently reports whether an engine that is not Different may have given custom code or programs another run.
-// Engines 6 and 7 could corrupt such runs, before 14 no socket received a duplicate, and before 15 a trial model got the node's store.
-// Before 18, the built-in protocols had other defaults if Go code configured them.
-func MayRunCodeDifferently(engine int64) bool { return engine < 18 }
