@@ -57,49 +57,75 @@ def read_lines(path: Path) -> list[str]:
 # formats/
 
 
+def reader(file: Path) -> str:
+    """Returns the executable that has the code of a sample's nodes."""
+    return "program" if file.name.startswith("program-") else "meshsim"
+
+
 def check_replay(file: Path) -> None:
-    command = f"meshsim replay {file}"
+    command = f"{reader(file)} replay {file}"
     result = run(command)
     is_same = result.returncode == 0 and result.stdout.startswith("same")
-    names_commit = re.search(r"commit.* [0-9a-f]{7}", result.stderr)
-    if not is_same and not (result.returncode == 2 and names_commit):
+    # A changed run of users' code is a difference, with the commit in a note.
+    refusal = {2: result.stderr, 3: result.stdout}.get(result.returncode, "")
+    if not is_same and not re.search(r"commit.* [0-9a-f]{7}", refusal):
         fail(command, describe(result))
 
 
 def check_record(file: Path) -> None:
     """Checks a trace or a failure file."""
     check_replay(file)
-    succeed(f"meshsim report {file} --out out/page.html")
-    command = f"meshsim export {file} --table events --to csv"
+    succeed(f"{reader(file)} report {file} --out out/page.html")
+    command = f"{reader(file)} export {file} --table events --to csv"
     first = next(csv.DictReader(succeed(command).splitlines()), None)
     if first is None:
         fail(command, "the table has no rows")
     else:
-        succeed(f"meshsim explain {file} --event {first['seq']}")
+        succeed(f"{reader(file)} explain {file} --event {first['seq']}")
 
 
-def check_sweep(folder: Path) -> None:
-    """Resumes NAME-unfinished, or merges NAME-shard-0 and NAME-shard-1."""
-    stem = re.sub(r"-(unfinished|shard-\d)$", "", str(folder))
-    if folder.name.endswith("-unfinished"):
-        succeed(f"meshsim sweep {stem}.toml --out {folder}", JUDGED)
-    elif folder.name.endswith("-shard-0"):
-        shards = f"{folder} {stem}-shard-1"
-        succeed(f"meshsim sweep merge {shards} --out {stem}-merged", JUDGED)
-        command = f"meshsim diff {folder} {stem}-merged"
-        if not re.search(r"\([1-9]\d* paired run", succeed(command, JUDGED)):
-            fail(command, "no runs were compared")
+def check_scenario(file: Path) -> None:
+    succeed(f"{reader(file)} run {file} --no-file --no-rerun", JUDGED)
+    if file.name.endswith(".fail.toml"):
+        check_record(file)
+
+
+def check_merge(*folders: Path) -> None:
+    """Merges sweeps, and compares the first with the result."""
+    sources = " ".join(map(str, folders))
+    merged = f"out/{'-'.join(folders[0].parts)}"
+    succeed(f"meshsim sweep merge {sources} --out {merged}", JUDGED)
+    command = f"meshsim diff {folders[0]} {merged}"
+    if not re.search(r"\([1-9]\d* paired run", succeed(command, JUDGED)):
+        fail(command, "no runs were compared")
+
+
+def check_folder(folder: Path) -> None:
+    """Checks a sweep, or the starters of a release."""
+    name, kind = re.split(r"-(?=shard-\d+$|[a-z]+$)", str(folder))
+    if kind == "starters":
+        for file in sorted(folder.glob("*.toml")):
+            check_scenario(file)
+    elif kind == "unfinished":
+        succeed(f"meshsim sweep {name}.toml --out {folder}", JUDGED)
+    elif kind == "finished":
+        for plan in sorted(folder.rglob("plan.json")):  # also a baseline's
+            check_merge(plan.parent)
+    elif kind == "shard-0":
+        check_merge(folder, Path(f"{name}-shard-1"))
+    elif kind != "shard-1":
+        fail(str(folder), "no check knows this kind of folder")
 
 
 def check_formats() -> None:
     """Opens each sample, in the ways that its name calls for."""
     for path in sorted(Path("formats").glob("*/*")):
         if path.is_dir():
-            check_sweep(path)
-        elif path.name.endswith(".toml"):
-            succeed(f"meshsim run {path} --no-file --no-rerun", JUDGED)
-            if path.name.endswith(".fail.toml"):
-                check_record(path)
+            check_folder(path)
+        elif path.suffix == ".toml":
+            check_scenario(path)
+        elif path.suffix in (".dot", ".graphml"):
+            succeed(f"meshsim topology {path}")
         elif TRACE.search(path.name):
             check_record(path)
             succeed(f"meshsim diff {path} {path}")

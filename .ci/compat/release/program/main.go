@@ -1,4 +1,4 @@
-// Command program is meshsim with custom code. It follows docs/go.md of the last release.
+// Command program is meshsim with custom code. It follows docs/code/write-go-nodes.md of the last release.
 package main
 
 import (

@@ -15,7 +15,6 @@ import (
 func TestArrives(t *testing.T) {
 	meshtest.Check(t, scenarios.Options{NewPolicy: newOnward}, func(t *rapid.T) *scenarios.Scenario {
 		s := meshtest.Scenarios(meshtest.Limits{Nodes: 8}).Draw(t, "scenario")
-		s.Version = 5
 		s.Expects = []schema.Expect{{Name: "all arrive", AtEnd: "traffic.availability == 1"}}
 		return s
 	}, nil)
@@ -23,7 +22,6 @@ func TestArrives(t *testing.T) {
 
 func TestLiteralIsDeterministic(t *testing.T) {
 	s := &scenarios.Scenario{
-		Version:  5,
 		Name:     "literal",
 		Duration: 3 * time.Second,
 		Topology: schema.Topology{Kind: schema.Ring{Nodes: 4}},
