@@ -98,11 +98,11 @@ func (b *builder) share(a attribute, m meaning) (g given, ok bool) {
 	}
 	one := int64(sim.One)
 	switch {
+	case m.key == etx && n == 0:
+		b.leaveOutOfRange(a, "is out of range; allowed: above 0")
+		return g, false
 	case m.key == etx && !b.oneWayETX:
-		if n < one {
-			b.leaveOutOfRange(a, "is out of range; allowed: at least 1")
-			return g, false
-		}
+		n = max(n, one) // olsrd gives a lossless Ethernet link an ETX of about 0.1
 		// ETX covers a packet and its acknowledgement, so each direction gets the square root.
 		n = int64(math.Round(float64(one) / math.Sqrt(float64(n)/float64(one))))
 	case m.key == etx && n >= one:
@@ -115,7 +115,7 @@ func (b *builder) share(a attribute, m meaning) (g given, ok bool) {
 	case m.key != etx && bare && m.unit == 0:
 		return b.readBare(a, m, n), true
 	}
-	if n > one || m.key == etx && n == 0 {
+	if n > one {
 		b.leaveOutOfRange(a, "is out of range; allowed: "+shareQuantity.want)
 		return g, false
 	}

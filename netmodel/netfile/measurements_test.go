@@ -67,6 +67,29 @@ func TestETXCoversBothDirections(t *testing.T) {
 	checkReadings(t, []reading{
 		{"a square", CSV, "from,to,etx\np,q,4\n", "p>q 500000000ppb, q>p 500000000ppb", ""},
 		{"a decimal comma", CSV, "from;to;etx\np;q;6,25\n", "p>q 600000000ppb, q>p 600000000ppb", ""},
-		{"olsrd's Ethernet", CSV, "from,to,etx\np,q,0.1\n", "p>q, q>p", "at least 1"},
+	})
+}
+
+// With the metric etx_ffeth, olsrd divides the cost of a lossless Ethernet link by ten.
+func TestETXBelowOneMeansNoLoss(t *testing.T) {
+	const olsr = `{"type": "NetworkGraph", "protocol": "olsrv1", "version": "0.9.8", "metric": "etx",
+ "nodes": [{"id": "10.21.0.4"}, {"id": "10.21.0.9"}, {"id": "10.21.3.1"}, {"id": "10.21.7.2"}],
+ "links": [
+  {"source": "10.21.0.4", "target": "10.21.0.9", "cost": 0.099609},
+  {"source": "10.21.0.9", "target": "10.21.3.1", "cost": 1.31},
+  {"source": "10.21.3.1", "target": "10.21.7.2", "cost": 2.05},
+  {"source": "10.21.7.2", "target": "10.21.0.4", "cost": 1.08}]}`
+	// The other links lose 1 − 1/√ETX.
+	const losses = "10.21.0.4>10.21.0.9 0ppb, 10.21.0.9>10.21.0.4 0ppb, " +
+		"10.21.0.9>10.21.3.1 126295943ppb, 10.21.3.1>10.21.0.9 126295943ppb, " +
+		"10.21.3.1>10.21.7.2 301569704ppb, 10.21.7.2>10.21.3.1 301569704ppb, " +
+		"10.21.7.2>10.21.0.4 37749551ppb, 10.21.0.4>10.21.7.2 37749551ppb"
+	const lossless = "p>q 0ppb, q>p 0ppb"
+	checkReadings(t, []reading{
+		{"NetJSON", JSON, olsr, losses, ""},
+		{"CSV", CSV, "from,to,etx\np,q,0.1\n", lossless, ""},
+		{"DOT", DOT, "graph { p -- q [etx=0.1] }", lossless, ""},
+		{"zero", CSV, "from,to,etx\np,q,0\n", "p>q, q>p", "allowed: above 0"},
+		{"negative", CSV, "from,to,etx\np,q,-0.1\n", "p>q, q>p", "must not be negative"},
 	})
 }

@@ -62,7 +62,7 @@ var linkWords = []word{
 	{roundTrip, "rtt ping roundtrip roundtriptime rttavg avgrtt rttmean", "round-trip time; each direction gets half"},
 	{loss, "loss packetloss lossrate plr", "fraction of packets lost"},
 	{quality, "tq quality linkquality deliveryratio pdr prr", "fraction of packets delivered; a `tq` or `linkquality` may run to 255"},
-	{etx, "etx", "expected transmission count, at least 1; each direction delivers 1/√ETX"},
+	{etx, "etx", "expected transmission count, above 0; each direction delivers 1/√ETX, and a value below 1 means no loss"},
 	{bandwidth, "bandwidth rate bw speed linkspeedraw capacity datarate bitrate throughput", "capacity of the link"},
 	{queue, "queue", "queue limit, as in [link]"},
 	{netem, "tc", "netem options: delay, loss and rate"},
