@@ -26,6 +26,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 )
 
 func lineOf(t *testing.T, duration, tables string, program func(*host.Host) error) *schema.Scenario {
@@ -256,21 +257,13 @@ func TestEveryEndOfARunFreesTheHosts(t *testing.T) {
 		"inspection":       func() { run.Inspect(s, s.Duration, nil, scenarios.Options{}) },
 	} {
 		end()
-		goroutines, heap := runtime.NumGoroutine(), liveHeap()
+		goroutines, heap := runtime.NumGoroutine(), testmem.Live()
 		for range 100 {
 			end()
 		}
-		grown := liveHeap() - heap
+		grown := testmem.Live() - heap
 		t.Logf("%s: the heap grew by %d bytes in 100 runs", name, grown)
 		require.Less(t, runtime.NumGoroutine()-goroutines, 10, name) // the last ones may still be exiting
-		require.Less(t, grown, int64(1<<20), name)
+		require.Less(t, grown, 1<<20, name)
 	}
-}
-
-func liveHeap() int64 {
-	runtime.GC()
-	runtime.GC() // the first collection only retires the contents of pools
-	var m runtime.MemStats
-	runtime.ReadMemStats(&m)
-	return int64(m.HeapAlloc)
 }

@@ -9,6 +9,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 	"meshsim/trace"
 )
 
@@ -175,7 +176,7 @@ func TestAdversariesDoNotAllocate(t *testing.T) {
 			for range 10 {
 				round()
 			}
-			assert.Zero(t, testing.AllocsPerRun(100, round))
+			assert.Zero(t, testmem.AllocsPerRun(100, round))
 		})
 	}
 }

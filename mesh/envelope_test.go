@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 	"meshsim/trace"
 )
 
@@ -27,7 +28,7 @@ func TestBecomeReusesRoom(t *testing.T) {
 		}
 		travel()
 		travel()
-		require.Zero(t, testing.AllocsPerRun(10, travel), "%d hops", hops)
+		require.Zero(t, testmem.AllocsPerRun(10, travel), "%d hops", hops)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 	"meshsim/trace"
 )
 
@@ -38,7 +39,7 @@ func TestForwardDoesNotAllocate(t *testing.T) {
 	var out Outbox
 	var in Input
 	i := 0
-	require.Zero(t, testing.AllocsPerRun(len(envelopes)-1, func() {
+	require.Zero(t, testmem.AllocsPerRun(len(envelopes)-1, func() {
 		out.Reset()
 		in = Input{Kind: Arrive, Envelope: &envelopes[i], From: 2}
 		r.Step(0, &in, &out)

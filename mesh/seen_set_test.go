@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 	"meshsim/trace"
 )
 
@@ -104,7 +105,7 @@ func TestSeenSetMemory(t *testing.T) {
 		assert.LessOrEqual(t, set.store.size(), (24+4+4)*limit+32<<10, "limit %d", limit)
 		next := uint64(limit)
 		set.Add(idOf(next)) // the first one that replaces another
-		assert.Zero(t, testing.AllocsPerRun(100, func() { next++; set.Add(idOf(next)) }), "limit %d", limit)
+		assert.Zero(t, testmem.AllocsPerRun(100, func() { next++; set.Add(idOf(next)) }), "limit %d", limit)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 	"meshsim/trace"
 )
 
@@ -123,7 +124,7 @@ func TestVerifyDoesNotAllocate(t *testing.T) {
 		e := signedEnvelope()
 		e.Payload = payload
 		ids[1].Sign(e)
-		assert.Zero(t, testing.AllocsPerRun(100, func() { ring.Verify(e) }))
+		assert.Zero(t, testmem.AllocsPerRun(100, func() { ring.Verify(e) }))
 	}
 }
 

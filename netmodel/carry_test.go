@@ -7,6 +7,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -214,7 +215,7 @@ func TestCarryDoesNotAllocate(t *testing.T) {
 	for range 1000 {
 		step() // grow the queues
 	}
-	assert.Zero(t, testing.AllocsPerRun(10_000, step))
+	assert.Zero(t, testmem.AllocsPerRun(10_000, step))
 	up, down := n.AccessStats(0)
 	assert.Nil(t, down)
 	assert.Positive(t, up.QueueMax)

@@ -7,6 +7,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/assert"
@@ -121,10 +122,10 @@ func TestSamplingDoesNotAllocate(t *testing.T) {
 		Rows: []ProfileRow{{Bandwidth: 1e6}, {At: time.Second, Latency: 5, Bandwidth: 2e6}}, Bandwidth: true, Loop: true,
 	}))})
 	k := uint64(0)
-	assert.Zero(t, testing.AllocsPerRun(1000, func() { k++; carry(n, clock.Time(k)*10*ms, 100, k) }), "profile")
+	assert.Zero(t, testmem.AllocsPerRun(1000, func() { k++; carry(n, clock.Time(k)*10*ms, 100, k) }), "profile")
 	for name, l := range goldenKinds() {
 		draw := uint64(0)
-		assert.Zero(t, testing.AllocsPerRun(1000, func() { draw += 1 << 50; l.Sample(draw) }), name)
+		assert.Zero(t, testmem.AllocsPerRun(1000, func() { draw += 1 << 50; l.Sample(draw) }), name)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -99,7 +100,7 @@ func (m model) stepper(t require.TestingT) func() {
 
 func TestNoModelAllocates(t *testing.T) {
 	for name, m := range models() {
-		assert.Zero(t, testing.AllocsPerRun(5_000, m.stepper(t)), name)
+		assert.Zero(t, testmem.AllocsPerRun(5_000, m.stepper(t)), name)
 	}
 }
 

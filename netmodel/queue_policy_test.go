@@ -7,6 +7,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/assert"
@@ -335,7 +336,7 @@ func TestServingDoesNotAllocate(t *testing.T) {
 		for range 10_000 {
 			step() // grow the queue
 		}
-		assert.Zero(t, testing.AllocsPerRun(10_000, step))
+		assert.Zero(t, testmem.AllocsPerRun(10_000, step))
 		assert.Greater(t, n.Stats(0, 1).Drops, int64(1000))
 	}
 }

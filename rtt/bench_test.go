@@ -8,6 +8,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 )
 
 // idealLink connects two sessions that receive each other's segments at once.
@@ -49,7 +50,7 @@ func TestSessionsDoNotAllocate(t *testing.T) {
 	for m := range 1000 {
 		w.send(m)
 	}
-	assert.Zero(t, testing.AllocsPerRun(1000, func() { w.send(1) }))
+	assert.Zero(t, testmem.AllocsPerRun(1000, func() { w.send(1) }))
 	assert.Greater(t, w.read, 1900)
 }
 

@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/clock"
+	"meshsim/tests/testmem"
 )
 
 // listQueue is the reference model of queue: a list that insertion keeps sorted.
@@ -207,7 +208,7 @@ func TestQueueDoesNotAllocateInSteadyState(t *testing.T) {
 	for range 5000 {
 		cycle() // until tree, events and free list have grown
 	}
-	require.Zero(t, testing.AllocsPerRun(5000, cycle))
+	require.Zero(t, testmem.AllocsPerRun(5000, cycle))
 }
 
 func TestRefsSurviveCompaction(t *testing.T) {

@@ -7,5 +7,6 @@
 //	repo           the repository itself: imports, determinism, sizes and docs
 //	planted        builds the simulator with deliberate bugs, which the oracles must find
 //	scenariotest   helpers that load and run scenarios
+//	testmem        measures memory and allocations
 //	testsize       selects the quick or the full size of a test
 package tests

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"runtime"
 	"testing"
 	"time"
 	"unsafe"
@@ -16,6 +15,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 )
 
 // eventList is a Stream of events in memory.
@@ -245,14 +245,13 @@ func TestHistoryFindsTheLastEvents(t *testing.T) {
 func TestHistoryAllocatesOnlyWhatItKeeps(t *testing.T) {
 	const limit = 20*pageEvents + 5
 	const added = 3 * limit
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
 	h := history{limit: limit}
-	for seq := uint64(1); seq <= added; seq++ {
-		h.add(&Event{Seq: seq})
-	}
-	runtime.ReadMemStats(&after)
-	assert.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(limit*unsafe.Sizeof(pastEvent{})*3/2))
+	allocated := testmem.Allocated(func() {
+		for seq := uint64(1); seq <= added; seq++ {
+			h.add(&Event{Seq: seq})
+		}
+	})
+	assert.Less(t, allocated, int(limit*unsafe.Sizeof(pastEvent{})*3/2))
 	for seq := uint64(1); seq <= added; seq++ {
 		_, found := h.find(seq)
 		require.Equal(t, seq > added-limit, found, seq)

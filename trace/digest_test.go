@@ -16,6 +16,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 )
 
 func digestOf(events ...Event) string {
@@ -319,7 +320,7 @@ func TestDigestEmitDoesNotAllocate(t *testing.T) {
 	d := NewDigest(sampleNames)
 	for _, k := range Kinds() {
 		e := sampleEvent(k, 1)
-		allocs := testing.AllocsPerRun(2000, func() { d.Emit(&e) })
+		allocs := testmem.AllocsPerRun(2000, func() { d.Emit(&e) })
 		assert.Zero(t, allocs, fmt.Sprint(k))
 	}
 }

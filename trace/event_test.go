@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/tests/testmem"
 )
 
 // Equal follows the tables, so this also finds a member that has no row or belongs to no kind.
@@ -35,7 +37,7 @@ func TestCloneSharesNoList(t *testing.T) {
 func TestCloneWithoutListsDoesNotAllocate(t *testing.T) {
 	e := sampleEvent(SessionOpen, 1)
 	e.Because = nil
-	assert.Zero(t, testing.AllocsPerRun(100, func() { e = e.Clone() }))
+	assert.Zero(t, testmem.AllocsPerRun(100, func() { e = e.Clone() }))
 }
 
 // TestRecordsAreUnambiguous checks that a marker cannot be mistaken for a kind, a value or

@@ -15,6 +15,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 )
 
 // newSampleWriter returns a writer for a full trace with sampleNames.
@@ -173,7 +174,7 @@ func TestWriterEmitDoesNotAllocate(t *testing.T) {
 	w := newSampleWriter(t, io.Discard)
 	for _, k := range Kinds() {
 		e := sampleEvent(k, 1)
-		assert.Zero(t, testing.AllocsPerRun(1000, func() { e.T += 1e8; w.Emit(&e) }), k)
+		assert.Zero(t, testmem.AllocsPerRun(1000, func() { e.T += 1e8; w.Emit(&e) }), k)
 	}
 }
 

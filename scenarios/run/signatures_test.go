@@ -15,6 +15,7 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
+	"meshsim/tests/testmem"
 )
 
 const signingRing = `version = 5
@@ -62,7 +63,7 @@ func TestOnlyInvisibleSignaturesArePostponed(t *testing.T) {
 
 	// Watching a signature would compute it, but its allocation can be counted.
 	const handshakes = 10
-	allocations := func(o scenarios.Options) float64 { return testing.AllocsPerRun(1, func() { runSigning(t, s, o) }) }
+	allocations := func(o scenarios.Options) float64 { return testmem.AllocsPerRun(1, func() { runSigning(t, s, o) }) }
 	unwatched, hook := allocations(scenarios.Options{}), func(*mesh.Envelope) {}
 	assert.Greater(t, allocations(scenarios.Options{OnSent: hook}), unwatched+3*handshakes)
 	assert.Greater(t, allocations(scenarios.Options{OnOffered: hook}), unwatched+3*handshakes)

@@ -15,6 +15,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 	"meshsim/tests/testsize"
 )
 
@@ -129,7 +130,7 @@ func TestNoAllocationPerEvent(t *testing.T) {
 	w := workload(t)
 	w.Run(clock.Time(10 * time.Second))
 	before := w.Events()
-	allocs := testing.AllocsPerRun(1, func() { w.Run(w.engine.Now().Add(4 * time.Second)) })
+	allocs := testmem.AllocsPerRun(1, func() { w.Run(w.engine.Now().Add(4 * time.Second)) })
 	events := w.Events() - before
 	require.Greater(t, events, uint64(100_000))
 	require.Less(t, allocs/float64(events), 0.001, "%v allocations in %d events", allocs, events)

@@ -3,7 +3,6 @@ package features_test
 import (
 	"fmt"
 	"reflect"
-	"runtime"
 	"testing"
 	"time"
 
@@ -13,6 +12,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testmem"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
@@ -28,11 +28,7 @@ traffic = [{ from = "n0", to = "n1", interval = "1us", arrivals = "periodic", co
 `, nodes, latency, messages), "ring.toml")
 	require.NoError(t, err)
 	r := scenariotest.Run(t, s, scenarios.Options{Progress: func(_, _ time.Duration) {
-		var m runtime.MemStats
-		runtime.GC()
-		runtime.GC() // empties the pools
-		runtime.ReadMemStats(&m)
-		live = int(m.HeapAlloc)
+		live = testmem.Live()
 	}})
 	require.EqualValues(t, messages, r.Metrics.Traffic.Sent)
 	return live

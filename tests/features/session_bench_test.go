@@ -15,6 +15,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testmem"
 	"meshsim/tests/testsize"
 )
 
@@ -45,7 +46,7 @@ func TestBulkDoesNotAllocate(t *testing.T) {
 	testsize.FullOnly(t)
 	w := bulk(t)
 	first := got(w)
-	allocs := testing.AllocsPerRun(1, func() {
+	allocs := testmem.AllocsPerRun(1, func() {
 		first = got(w)
 		w.Run(w.Now().Add(20 * time.Second))
 	})

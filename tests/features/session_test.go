@@ -14,6 +14,7 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testmem"
 	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
@@ -94,7 +95,7 @@ func TestSessionsDoNotAllocate(t *testing.T) {
 	w := scenariotest.World(t, s, scenarios.Options{})
 	require.Equal(t, world.Reached, w.Run(clock.Time(100*time.Second)))
 	var events uint64
-	allocs := testing.AllocsPerRun(1, func() {
+	allocs := testmem.AllocsPerRun(1, func() {
 		before := w.Events()
 		w.Run(w.Now().Add(25 * time.Second))
 		events = w.Events() - before

@@ -13,6 +13,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/world"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testmem"
 	"meshsim/tests/testsize"
 )
 
@@ -38,7 +39,7 @@ func TestStrategiesDoNotAllocate(t *testing.T) {
 	for _, strategy := range busyStrategies {
 		w := steady(t, strategy)
 		before := w.Events()
-		allocs := testing.AllocsPerRun(1, func() {
+		allocs := testmem.AllocsPerRun(1, func() {
 			before = w.Events()
 			w.Run(w.Now().Add(10 * time.Second))
 		})

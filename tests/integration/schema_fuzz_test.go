@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testmem"
 	"meshsim/tests/testsize"
 )
 
@@ -20,7 +21,7 @@ func TestMemoryOfLargeTexts(t *testing.T) {
 	testsize.FullOnly(t)
 	for _, line := range []string{"[[fault]]\n", "[x]\n", "a.b = 1\n", "x = [[[[[1]]]]]\n", "\"", "'''", "[a.", "{", "= \n", "\n", "# c\n"} {
 		text := strings.Repeat(line, (schema.MaxScenarioBytes/32)/len(line))
-		allocated := scenariotest.Allocated(func() {
+		allocated := testmem.Allocated(func() {
 			_, err := load.Bytes([]byte(text), "x.toml")
 			assert.Error(t, err)
 		})

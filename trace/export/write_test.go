@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"io"
-	"runtime"
 	"slices"
 	"testing"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/tests/testmem"
 	"meshsim/trace"
 )
 
@@ -54,10 +54,10 @@ func TestWideParquetTableNeedsLittleMemoryPerColumn(t *testing.T) {
 		table.Columns = append(table.Columns, Column{Name: fmt.Sprint("c", i), Type: Integer})
 		row = append(row, i)
 	}
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	_, err := WriteTable(io.Discard, "parquet", table, trace.Header{}, slices.Values([][]any{row}))
-	runtime.ReadMemStats(&after)
-	require.NoError(t, err)
-	assert.Less(t, int(after.TotalAlloc-before.TotalAlloc)/columns, 20_000)
+	allocated := testmem.Allocated(func() {
+		_, err := WriteTable(io.Discard, "parquet", table, trace.Header{}, slices.Values([][]any{row}))
+		require.NoError(t, err)
+	})
+	t.Logf("%d bytes per column", allocated/columns)
+	assert.Less(t, allocated/columns, 20_000)
 }

@@ -8,6 +8,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 	"meshsim/trace"
 )
 
@@ -282,7 +283,7 @@ func TestObserversDoNotAllocate(t *testing.T) {
 	for range 50_000 {
 		s.step(o.Emit)
 	}
-	assert.Zero(t, testing.AllocsPerRun(10, func() {
+	assert.Zero(t, testmem.AllocsPerRun(10, func() {
 		for range 5_000 {
 			s.step(o.Emit)
 		}

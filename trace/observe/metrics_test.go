@@ -9,6 +9,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 	"meshsim/trace"
 )
 
@@ -190,5 +191,5 @@ func TestMetricsFillsInPlace(t *testing.T) {
 	assert.Equal(t, int64(9), s.Traffic.Classes["web"].LatencyNS.P99)
 	assert.Equal(t, int64(1), s.Traffic.Classes["web"].Delivered, "the counts stay")
 	assert.Equal(t, o.Metrics.Summary(), s)
-	assert.Zero(t, testing.AllocsPerRun(10, func() { o.Metrics.Fill(&s) }))
+	assert.Zero(t, testmem.AllocsPerRun(10, func() { o.Metrics.Fill(&s) }))
 }

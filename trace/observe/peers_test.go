@@ -12,6 +12,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/sim"
+	"meshsim/tests/testmem"
 	"meshsim/trace"
 )
 
@@ -342,7 +343,7 @@ func oneIf(condition bool) int64 {
 func TestMetricsOfTrustDoNotAllocate(t *testing.T) {
 	p := runningPeers(twoLiars)
 	events := []trace.Event{trustMoves(trace.TrustUnknown, trace.TrustProbing, trace.ByHandshake), trustMoves(trace.TrustProbing, trace.TrustBlocked, trace.ByMalicious), trustMoves(trace.TrustBlocked, trace.TrustProbing, trace.ByOverride), {Kind: trace.HandshakeCompleted, Node: alfa, Peer: delta}}
-	assert.Zero(t, testing.AllocsPerRun(100, func() {
+	assert.Zero(t, testmem.AllocsPerRun(100, func() {
 		for i := range events {
 			events[i].T = clock.Time(time.Second)
 			p.Emit(&events[i])

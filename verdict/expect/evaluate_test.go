@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/tests/testmem"
 	"meshsim/trace"
 )
 
@@ -16,7 +17,7 @@ func TestDivisionsDoNotAllocate(t *testing.T) {
 	set.Watch(newScripted())
 	e := &trace.Event{Kind: trace.EnvelopeForwarded}
 	e.Path = append(e.Path, 0, 1, 2)
-	assert.Zero(t, testing.AllocsPerRun(100, func() { set.Emit(e) }))
+	assert.Zero(t, testmem.AllocsPerRun(100, func() { set.Emit(e) }))
 	e.Path = e.Path[:1]
-	assert.Zero(t, testing.AllocsPerRun(100, func() { set.Emit(e) }))
+	assert.Zero(t, testmem.AllocsPerRun(100, func() { set.Emit(e) }))
 }

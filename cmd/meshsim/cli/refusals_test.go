@@ -1,11 +1,12 @@
 package cli
 
 import (
-	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/tests/testmem"
 )
 
 // Memory stands in for time here: building any of these networks takes gigabytes.
@@ -20,12 +21,11 @@ func TestHugeJobsAreRefusedBeforeTheyAreBuilt(t *testing.T) {
 		"topology torus.toml --rank --set topology.rows=2000": "at most 1000000 nodes",
 		"run dense.toml":                                      "links more than 2097152 pairs",
 	} {
-		var before, after runtime.MemStats
-		runtime.ReadMemStats(&before)
-		got := meshsim(strings.Fields(line)...)
-		runtime.ReadMemStats(&after)
-		assert.Equal(t, 2, got.status, line)
-		assert.Contains(t, got.stderr, want, line)
-		assert.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(200<<20), line)
+		allocated := testmem.Allocated(func() {
+			got := meshsim(strings.Fields(line)...)
+			assert.Equal(t, 2, got.status, line)
+			assert.Contains(t, got.stderr, want, line)
+		})
+		assert.Less(t, allocated, 200<<20, line)
 	}
 }
