@@ -14,8 +14,10 @@ import (
 	"meshsim/scenarios/run"
 )
 
-// A folder belongs to one shard of one scenario. Processes that work in it share a lock on
-// the journal, and only a process that is alone may change the plan.
+// A folder belongs to one shard of one scenario. Processes that work in it share a lock,
+// and only a process that is alone may change the plan.
+
+const lockName = ".meshsim.sweep.lock"
 
 // claim creates the folder of a sweep or continues in it, and keeps other sweeps out until
 // release is called.
@@ -29,6 +31,12 @@ func (p *Plan) claim(folder string, part shard.Shard) (release func(), err error
 	if err := os.MkdirAll(folder, 0o777); err != nil {
 		return nil, err
 	}
+	// A user who can't add runs must find out before the plan and its results are replaced.
+	journal, err := os.OpenFile(filepath.Join(folder, journalName), os.O_CREATE|os.O_WRONLY, 0o666)
+	if err != nil {
+		return nil, err
+	}
+	journal.Close()
 	return p.share(folder, func() error { return p.replacePlan(folder, part) }, &part)
 }
 
@@ -45,18 +53,15 @@ func (p *Plan) claimForResults(folder string) (release func(), err error) {
 
 // share locks the folder, and verifies that it has this plan. A nil part matches any shard.
 func (p *Plan) share(folder string, alone func() error, part *shard.Shard) (release func(), err error) {
-	lock, err := os.OpenFile(filepath.Join(folder, journalName), os.O_CREATE|os.O_RDWR, 0o666)
+	release, err = outfile.Share(filepath.Join(folder, lockName), alone)
 	if err != nil {
 		return nil, err
 	}
-	if err = outfile.Share(lock, alone); err == nil && !p.isIn(folder, part) {
-		err = fmt.Errorf("%s: is in use by another sweep; choose a different folder", folder)
+	if !p.isIn(folder, part) {
+		release()
+		return nil, fmt.Errorf("%s: is in use by another sweep; choose a different folder", folder)
 	}
-	if err != nil {
-		lock.Close()
-		return nil, err
-	}
-	return func() { lock.Close() }, nil
+	return release, nil
 }
 
 // isIn reports whether the folder has exactly this plan. A nil part matches any shard.

@@ -11,8 +11,7 @@ func Collide(a, b string) bool {
 	if isStream(a) || isStream(b) {
 		return false
 	}
-	a, b = resolveFolder(a), resolveFolder(b)
-	return a == b || a == b+partial || a+partial == b
+	return resolveFolder(a) == resolveFolder(b)
 }
 
 func isStream(path string) bool {

@@ -3,7 +3,6 @@ package outfile
 import (
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"time"
@@ -12,36 +11,48 @@ import (
 // lockWait is how long Lock waits. A holder only writes one file, so one that takes longer has been suspended.
 const lockWait = time.Minute
 
-// Folder is a locked folder. What its holder finds there stays true until it writes a file or unlocks it.
-//
-// The lock is the unfinished file .meshsim.partial. The rename that completes the file also
-// releases the lock, and the next holder removes the leftover of a killed process.
-type Folder struct {
-	staged *File // nil once the lock is released
-}
+// Folder is a locked folder. If the lock works, what its holder finds there stays true until it writes a
+// file or unlocks the folder.
+type Folder struct{ unlock func() }
 
 // Lock creates a folder if necessary, and waits for its lock.
 func Lock(folder string) (*Folder, error) {
-	staged, err := createWhenFree(filepath.Join(folder, ".meshsim"), CreateRegular, lockWait)
+	unlock, err := lock(filepath.Join(folder, ".meshsim.lock"), lockWait)
 	switch {
 	case errors.Is(err, ErrBusy):
 		return nil, fmt.Errorf("%s: another command has been writing to this folder for a minute; is it suspended?", folder)
 	case err != nil:
 		return nil, writeError(folder, err)
 	}
-	return &Folder{staged}, nil
+	return &Folder{unlock}, nil
 }
 
 // Write writes a file in the folder, and releases the lock. It calls makeRoom only once the data is
 // written, so that a full disk changes nothing. makeRoom may be nil.
 func (f *Folder) Write(path string, data []byte, makeRoom func() error) error {
+	return f.write(path, data, makeRoom, os.Rename)
+}
+
+// WriteNew is Write for a name that is free after makeRoom. It returns ErrTaken if a command that the
+// lock didn't keep out has taken the name.
+func (f *Folder) WriteNew(path string, data []byte, makeRoom func() error) error {
+	return f.write(path, data, makeRoom, renameNew)
+}
+
+func (f *Folder) write(path string, data []byte, makeRoom func() error, rename func(from, to string) error) error {
 	defer f.Unlock()
 	if err := Check(path); err != nil {
 		return err
 	}
-	_, err := f.staged.file.Write(data)
-	if err == nil {
-		err = f.staged.file.Close() // a network file system may report a full disk only now
+	// All these files have one label, so that each write removes the leftovers of the others.
+	staged, forget, err := stage(filepath.Join(filepath.Dir(path), "output"))
+	if err != nil {
+		return writeError(path, err)
+	}
+	defer forget()
+	defer discard(staged)
+	if _, err = staged.Write(data); err == nil {
+		err = staged.Close() // a network file system may report a full disk only now
 	}
 	if err != nil {
 		return writeError(path, err)
@@ -51,27 +62,11 @@ func (f *Folder) Write(path string, data []byte, makeRoom func() error) error {
 			return err
 		}
 	}
-	if err := os.Rename(f.staged.path+partial, path); err != nil {
-		return writeError(path, err)
-	}
-	f.staged.unlock()
-	f.staged = nil
-	return nil
+	return writeError(path, rename(staged.Name(), path))
 }
 
 // Unlock releases the lock, unless that has happened.
-func (f *Folder) Unlock() {
-	f.staged.Abort()
-	f.staged = nil
-}
-
-// writeError makes an error about the lock's file name the path that the user knows.
-func writeError(path string, err error) error {
-	if cause := errors.Unwrap(err); cause != nil {
-		return &fs.PathError{Op: "write", Path: path, Err: cause}
-	}
-	return err
-}
+func (f *Folder) Unlock() { f.unlock() }
 
 // HoldsData reports whether replacing path could lose anything. It can't if nothing is there, or a
 // pipe, a device or a link to one of these.

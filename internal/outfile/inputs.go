@@ -61,15 +61,13 @@ func Protect(names ...string) {
 func Check(path string) error {
 	inputs.Lock()
 	defer inputs.Unlock()
-	for _, name := range []string{path, path + partial} {
-		target, err := os.Stat(name)
-		if err != nil || path == "-" {
-			continue
-		}
-		for _, input := range inputs.files {
-			if os.SameFile(input, target) {
-				return fmt.Errorf("refusing to overwrite %s: it is an input of this command", name)
-			}
+	target, err := os.Stat(path)
+	if err != nil || path == "-" {
+		return nil
+	}
+	for _, input := range inputs.files {
+		if os.SameFile(input, target) {
+			return fmt.Errorf("refusing to overwrite %s: it is an input of this command", path)
 		}
 	}
 	return nil

@@ -9,49 +9,73 @@ import (
 	"syscall"
 )
 
-// openLocked are the flags that open the unfinished file after lock.
-const openLocked = os.O_WRONLY | syscall.O_NOFOLLOW
-
-// lock creates and locks the unfinished file at path. The system releases the lock when the
-// process ends, however that happens. A leftover is removed rather than reused, because it
-// may be a link to another file.
-func lock(path string) (release func(), err error) {
-	const tries = 10
-	for range tries {
-		f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o666)
-		leftover := errors.Is(err, fs.ErrExist)
-		if leftover {
-			f, err = openLeftover(path)
-		}
-		switch {
-		case leftover && errors.Is(err, fs.ErrNotExist):
-			continue
-		case err != nil:
-			return nil, err
-		case isLocked(f):
-			f.Close()
-			return nil, ErrBusy
-		case !isAt(f, path): // another process has just finished and renamed this file
-		case leftover:
-			err = os.Remove(path)
-		default:
-			return func() { f.Close() }, nil
-		}
-		if f.Close(); err != nil {
-			return nil, err
-		}
+// tryLock locks the file at path, or returns ErrBusy. The system releases the lock when the
+// process ends, however that happens, and the next holder removes the file.
+func tryLock(path string) (release func(), err error) {
+	f, err := openLock(path)
+	switch {
+	case errors.Is(err, ErrBusy):
+		return nil, err
+	case err != nil:
+		return func() {}, nil
+	case isLocked(f), !isAt(f, path):
+		f.Close()
+		return nil, ErrBusy
 	}
-	return nil, ErrBusy
+	return func() { closeLock(f) }, nil
 }
 
-// openLeftover opens a regular file. It removes anything else, and returns fs.ErrNotExist.
-func openLeftover(path string) (*os.File, error) {
-	if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() {
-		if err := os.Remove(path); err != nil {
-			return nil, err
+// Share takes a shared lock on the file at path. If nobody else holds the lock, Share first calls alone
+// with an exclusive one. The change is not atomic, so the caller must then verify what alone did.
+func Share(path string, alone func() error) (release func(), err error) {
+	for {
+		f, err := openLock(path)
+		switch {
+		case errors.Is(err, ErrBusy):
+			continue
+		case err != nil:
+			return func() {}, alone()
+		case !isLocked(f) && isAt(f, path):
+			if err := alone(); err != nil {
+				closeLock(f)
+				return nil, err
+			}
 		}
+		for errors.Is(syscall.Flock(int(f.Fd()), syscall.LOCK_SH), syscall.EINTR) {
+		}
+		if isAt(f, path) {
+			return func() { closeLock(f) }, nil
+		}
+		f.Close()
 	}
-	return os.OpenFile(path, os.O_RDWR|syscall.O_NOFOLLOW, 0)
+}
+
+// openLock opens or creates a lock file. It returns ErrBusy if the holder removes the file meanwhile.
+func openLock(path string) (*os.File, error) {
+	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o666)
+	if err == nil {
+		f.Chmod(0o666) // whatever the umask, since NFS locks only a file that is open for writing
+	}
+	if !errors.Is(err, fs.ErrExist) {
+		return f, err
+	}
+	const existing = syscall.O_NOFOLLOW | syscall.O_NONBLOCK // it may be a link or a pipe
+	f, err = os.OpenFile(path, os.O_RDWR|existing, 0)
+	if errors.Is(err, fs.ErrPermission) {
+		f, err = os.OpenFile(path, os.O_RDONLY|existing, 0)
+	}
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, ErrBusy
+	}
+	return f, err
+}
+
+// closeLock releases a lock. The last holder removes the file first, so whoever gets a lock must check isAt.
+func closeLock(f *os.File) {
+	if !isLocked(f) && isAt(f, f.Name()) {
+		os.Remove(f.Name())
+	}
+	f.Close()
 }
 
 // isLocked tries to lock f exclusively, and reports whether another holder prevents that. It
@@ -64,18 +88,4 @@ func isAt(f *os.File, path string) bool {
 	opened, errOpened := f.Stat()
 	current, errCurrent := os.Lstat(path)
 	return errOpened == nil && errCurrent == nil && os.SameFile(opened, current)
-}
-
-// Share takes a shared lock on f, which lasts until f is closed or the process ends. If
-// nobody else holds the lock, Share first calls alone with an exclusive one. The change is not
-// atomic, so the caller must then verify what alone did.
-func Share(f *os.File, alone func() error) error {
-	if !isLocked(f) {
-		if err := alone(); err != nil {
-			return err
-		}
-	}
-	for errors.Is(syscall.Flock(int(f.Fd()), syscall.LOCK_SH), syscall.EINTR) {
-	}
-	return nil
 }

@@ -17,15 +17,8 @@ import (
 	"github.com/klauspost/compress/zstd"
 	"golang.org/x/term"
 
-	"meshsim/internal/outfile/cleanup"
 	"meshsim/internal/text/termtext"
 )
-
-// partial is appended to the name of an unfinished file.
-const partial = ".partial"
-
-// ErrBusy is returned if another process is writing the file.
-var ErrBusy = errors.New("another run is writing this file")
 
 // File is a file that is being written. Write to it, then call either Commit or Abort once.
 type File struct {
@@ -35,7 +28,7 @@ type File struct {
 
 	filter io.WriteCloser // compresses, or escapes for a terminal; nil if neither
 
-	unlock func() // nil if there is no unfinished file
+	release func() // of the staging file and the lock; nil if the file is written in place
 }
 
 // Create creates the file at path, and any missing folders. "-" is standard output; a pipe
@@ -43,18 +36,21 @@ type File struct {
 // A name ending in .zst or .gz is compressed. An unusable
 // path fails here and not at the end of a long run; so does, with ErrBusy, one that another
 // process writes to.
-func Create(path string) (*File, error) { return create(path, (*File).open) }
+func Create(path string) (*File, error) { return create(path, (*File).open, 0) }
 
 // CreateRegular is Create for a name that the user did not choose. It replaces a link, pipe
 // or device of that name, and never writes to it.
-func CreateRegular(path string) (*File, error) { return create(path, (*File).openPartial) }
+func CreateRegular(path string) (*File, error) { return create(path, (*File).openStaged, 0) }
 
-func create(path string, open func(*File, string) error) (*File, error) {
+// opener opens a file. wait is how long it waits for another writer of the same path.
+type opener func(f *File, path string, wait time.Duration) error
+
+func create(path string, open opener, wait time.Duration) (*File, error) {
 	if err := Check(path); err != nil {
 		return nil, err
 	}
 	f := &File{}
-	if err := open(f, path); err != nil {
+	if err := open(f, path, wait); err != nil {
 		return nil, err
 	}
 	out := cmp.Or(f.file, os.Stdout)
@@ -84,7 +80,7 @@ func isTerminal(f *os.File) bool {
 	return err == nil && info.Mode()&fs.ModeCharDevice != 0 && term.IsTerminal(int(f.Fd()))
 }
 
-func (f *File) open(path string) error {
+func (f *File) open(path string, wait time.Duration) error {
 	info, err := os.Stat(path)
 	switch {
 	case path == "-", path == "/dev/stdout":
@@ -100,7 +96,7 @@ func (f *File) open(path string) error {
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return err
 	}
-	return f.openPartial(path)
+	return f.openStaged(path, wait)
 }
 
 // isDescriptor reports whether path names an open file of this process.
@@ -108,39 +104,38 @@ func isDescriptor(path string) bool {
 	return path == "/dev/stdout" || path == "/dev/stderr" || strings.HasPrefix(path, "/dev/fd/")
 }
 
-// openPartial creates the unfinished file, and arranges its removal if the command is abandoned.
-func (f *File) openPartial(path string) error {
-	forget, err := cleanup.Acquire(func() error { return f.lockAndOpen(path) }, func() {
-		f.file.Close() // Windows can't remove an open file
-		os.Remove(path + partial)
-	})
+// openStaged creates the staging file. The lock only tells a second writer early that one result would replace the other.
+func (f *File) openStaged(path string, wait time.Duration) error {
+	unlock, err := lock(filepath.Join(filepath.Dir(path), ".meshsim-"+label(path)+".lock"), wait)
 	if err != nil {
 		return err
 	}
-	unlock := f.unlock
-	f.unlock = func() {
-		forget() // first, since the name may then be another process's
+	staged, forget, err := stage(path)
+	if err != nil {
+		unlock()
+		return writeError(path, err)
+	}
+	f.path = path
+	f.file = staged
+	f.release = func() {
+		forget()
 		unlock()
 	}
 	return nil
 }
 
-func (f *File) lockAndOpen(path string) (err error) {
-	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
-		return err
-	}
-	if f.unlock, err = lock(path + partial); err != nil {
-		return err
-	}
-	f.path = path
-	if f.file, err = os.OpenFile(path+partial, openLocked, 0o666); err != nil {
-		f.unlock()
-	}
-	return err
+// Write writes to the file. As output is buffered, Commit may return a delayed error.
+func (f *File) Write(b []byte) (int, error) {
+	n, err := f.out().Write(b)
+	return n, f.named(err)
 }
 
-// Write writes to the file. As output is buffered, Commit may return a delayed error.
-func (f *File) Write(b []byte) (int, error) { return f.out().Write(b) }
+func (f *File) named(err error) error {
+	if f.path == "" {
+		return err
+	}
+	return writeError(f.path, err)
+}
 
 func (f *File) out() io.Writer {
 	if f.filter != nil {
@@ -149,15 +144,17 @@ func (f *File) out() io.Writer {
 	return f.buf
 }
 
-// Commit completes the file and renames it to its final name. After an error, the file
-// remains as PATH.partial. Commit and Abort do nothing for a nil File.
-func (f *File) Commit() error {
+// Commit completes the file and renames it to its final name. After an error, the staging
+// file remains. Commit and Abort do nothing for a nil File.
+func (f *File) Commit() error { return f.commit(os.Rename) }
+
+func (f *File) commit(rename func(from, to string) error) error {
 	if f == nil {
 		return nil
 	}
 	var err error
-	if f.unlock != nil {
-		defer f.unlock()
+	if f.release != nil {
+		defer f.release()
 	}
 	if f.filter != nil {
 		err = f.filter.Close()
@@ -167,72 +164,51 @@ func (f *File) Commit() error {
 		err = errors.Join(err, f.file.Close())
 	}
 	if err != nil || f.path == "" {
-		return err
+		return f.named(err)
 	}
-	return os.Rename(f.path+partial, f.path)
+	return rename(f.file.Name(), f.path)
 }
 
 // Abort discards the file; an existing file of the same name is unchanged. What was
 // written to standard output or a device remains.
 func (f *File) Abort() {
-	if f == nil {
-		return
-	}
-	if f.file != nil {
+	switch {
+	case f == nil:
+	case f.path != "":
+		discard(f.file)
+		f.release()
+	case f.file != nil:
 		f.file.Close()
-	}
-	if f.path != "" {
-		os.Remove(f.path + partial)
-		f.unlock()
 	}
 }
 
 // Write writes a file with the given content. If another process writes the same file, it
 // waits a moment, since that is usually another call of Write.
-func Write(path string, data []byte) error { return write(path, data, Create) }
+func Write(path string, data []byte) error { return write(path, data, (*File).open, os.Rename) }
 
 // WriteRegular is Write with CreateRegular.
-func WriteRegular(path string, data []byte) error { return write(path, data, CreateRegular) }
-
-func write(path string, data []byte, create func(string) (*File, error)) error {
-	f, err := createWhenFree(path, create, time.Second)
-	if err != nil {
-		return err
-	}
-	if _, err = f.Write(data); err == nil {
-		err = f.buf.Flush() // unlike a failed Commit, this leaves no unfinished file
-	}
-	if err != nil {
-		f.Abort()
-		return err
-	}
-	return f.Commit()
-}
-
-// createWhenFree calls create until no other process writes the file, or the time is over.
-func createWhenFree(path string, create func(string) (*File, error), wait time.Duration) (*File, error) {
-	const pause = 5 * time.Millisecond
-	f, err := create(path)
-	for ; errors.Is(err, ErrBusy) && wait > 0; wait -= pause {
-		time.Sleep(pause)
-		f, err = create(path)
-	}
-	return f, err
+func WriteRegular(path string, data []byte) error {
+	return write(path, data, (*File).openStaged, os.Rename)
 }
 
 // WriteNew is Write for a file that must not exist yet.
 func WriteNew(path string, data []byte) error {
-	if !isStream(path) {
-		folder, err := Lock(filepath.Dir(path))
-		if err != nil {
-			return err
-		}
-		defer folder.Unlock()
-	}
 	if err := CheckNew(path); err != nil {
 		return err
 	}
-	return Write(path, data)
+	return write(path, data, (*File).open, renameNew)
+}
+
+func write(path string, data []byte, open opener, rename func(from, to string) error) error {
+	f, err := create(path, open, time.Second)
+	if err != nil {
+		return err
+	}
+	defer f.Abort() // unlike a failed Commit, this leaves no staging file
+	if _, err := f.Write(data); err != nil {
+		return err
+	}
+	return f.named(f.commit(rename))
 }
 
 // CheckNew says why WriteNew would refuse a path, before there is anything to write. Pipes
@@ -244,5 +220,5 @@ func CheckNew(path string) error {
 	if info, err := os.Stat(path); err == nil && !info.IsDir() && !info.Mode().IsRegular() {
 		return nil
 	}
-	return fmt.Errorf("%s already exists and was not overwritten", path)
+	return fmt.Errorf("%s %w", path, ErrTaken)
 }

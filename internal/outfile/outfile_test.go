@@ -30,7 +30,7 @@ func TestFileAppearsWhole(t *testing.T) {
 	require.NoError(t, err)
 	_, err = f.Write([]byte("new"))
 	require.NoError(t, err)
-	assert.Equal(t, []string{"a.jsonl", "a.jsonl.partial"}, fileNames(t, filepath.Dir(path)))
+	assert.Len(t, Unfinished(path), 1)
 	text, err := os.ReadFile(path)
 	require.NoError(t, err)
 	assert.Equal(t, "old", string(text), "until it is complete")
@@ -137,12 +137,12 @@ func TestCommitReportsLateErrors(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, f.file.Close()) // as if the file had gone away
 	assert.Error(t, f.Commit())
-	assert.Equal(t, []string{"a.zst.partial"}, fileNames(t, filepath.Dir(path)))
+	assert.NoFileExists(t, path)
+	assert.Len(t, Unfinished(path), 1)
 }
 
 func TestOneWriterAtATime(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "a.jsonl")
-	require.NoError(t, os.WriteFile(path+partial, []byte("left by a run that was killed"), 0o600))
 	first, err := Create(path)
 	require.NoError(t, err)
 	_, err = first.Write([]byte("first"))

@@ -148,8 +148,7 @@ func problemsOf(err error) schema.Errors {
 	case errors.As(err, &at):
 		return schema.Errors{{File: at.path, Message: at.err.Error()}}
 	case errors.As(err, &path):
-		name := strings.TrimSuffix(path.Path, ".partial") // the name that the user gave
-		return schema.Errors{{File: name, Message: fmt.Sprintf("can't %s: %v", path.Op, path.Err)}}
+		return schema.Errors{{File: path.Path, Message: fmt.Sprintf("can't %s: %v", path.Op, path.Err)}}
 	}
 	return schema.Errors{{Message: err.Error()}}
 }

@@ -28,7 +28,7 @@ func finished(a *app, err error) outcome {
 }
 
 func TestErrorsArePrintedOnePerLine(t *testing.T) {
-	full := &fs.PathError{Op: "write", Path: "x.partial", Err: syscall.ENOSPC}
+	full := &fs.PathError{Op: "write", Path: "x", Err: syscall.ENOSPC}
 	for _, c := range []struct {
 		err    error
 		status int

@@ -121,7 +121,8 @@ func TestAbandonedCommandLeavesNothingBehind(t *testing.T) {
 	<-programEnded
 	assert.NotEmpty(t, dir)
 	assert.NoDirExists(t, dir)
-	assert.NoFileExists(t, "out.csv.partial")
+	assert.Empty(t, outfile.Unfinished("out.csv"))
+	assert.NoFileExists(t, ".meshsim-out.csv.lock")
 	assert.Contains(t, read(t, "junit.xml"), "interrupted")
 
 	close(resume)

@@ -40,7 +40,7 @@ func TestEveryOutputFlag(t *testing.T) {
 			}
 			require.NoError(t, os.Symlink("runs.csv", "soft"))
 			require.NoError(t, os.Link("runs.csv", "hard"))
-			require.NoError(t, os.Symlink("victim", "out.partial"))
+			require.NoError(t, os.Symlink("victim", ".meshsim-out.lock"))
 			refused := []string{"s.toml", "part.toml", "./runs.csv", "soft", "hard", "other.toml"}
 			if strings.HasPrefix(line, "sweep ") {
 				refused = []string{"."}
@@ -91,7 +91,7 @@ func TestTwoOutputsNeedTwoFiles(t *testing.T) {
 		{"a", "a", exitBadInput},
 		{"old", absolute, exitBadInput},
 		{"new/b", "here/new/./b", exitBadInput},
-		{"c", "c.partial", exitBadInput},
+		{"c", "c.partial", exitPassed},
 		{"one/d", "two/d", exitPassed},
 		{os.DevNull, os.DevNull, exitPassed},
 	} {

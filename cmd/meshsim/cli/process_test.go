@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -15,24 +16,28 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
 	"meshsim/tests/testsize"
 )
 
-// start begins a command line and waits until the file has some content. The
+// start begins a command line and waits until it has staged some content for the output. The
 // returned function ends it by a signal and waits for it.
-func start(t *testing.T, file string, args ...string) (end func(os.Signal) outcome) {
+func start(t *testing.T, output string, args ...string) (end func(os.Signal) outcome) {
 	t.Helper()
 	var stdout, stderr bytes.Buffer
 	cmd := exec.Command(program(), args...)
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
+	leftovers := outfile.Unfinished(output)
 	require.NoError(t, cmd.Start())
 	t.Cleanup(func() { _ = cmd.Process.Kill() })
 	waitFor(t, cmd, func() bool {
-		info, err := os.Stat(file)
-		return err == nil && info.Size() > 1<<18
+		return slices.ContainsFunc(outfile.Unfinished(output), func(file string) bool {
+			info, err := os.Stat(file)
+			return err == nil && info.Size() > 1<<18 && !slices.Contains(leftovers, file)
+		})
 	})
 	return func(s os.Signal) outcome {
 		require.NoError(t, cmd.Process.Signal(s))
@@ -52,13 +57,13 @@ func waitFor(t *testing.T, cmd *exec.Cmd, done func() bool) {
 
 func TestCtrlC(t *testing.T) {
 	scenario(t, "endless.toml", endless)
-	got := start(t, "t.jsonl.partial", "run", "endless.toml", "--json", "--trace", "t.jsonl")(os.Interrupt)
+	got := start(t, "t.jsonl", "run", "endless.toml", "--json", "--trace", "t.jsonl")(os.Interrupt)
 	assert.Equal(t, 130, got.status, "also though its expectation failed")
 	assert.Empty(t, got.stderr)
 	v := document(t, got.stdout)
 	assert.Equal(t, true, v["interrupted"])
 	assert.Equal(t, "failed", v["verdict"])
-	assert.NoFileExists(t, "t.jsonl.partial")
+	assert.Empty(t, outfile.Unfinished("t.jsonl"))
 	assert.NoFileExists(t, "endless-1.fail.toml", "that the time was too short is no failure to keep")
 
 	text := read(t, "t.jsonl")
@@ -76,7 +81,7 @@ func TestCtrlC(t *testing.T) {
 func TestCtrlCInOtherVerbs(t *testing.T) {
 	testsize.FullOnly(t)
 	scenario(t, "endless.toml", endless)
-	start(t, "t.jsonl.partial", "run", "endless.toml", "--trace", "t.jsonl")(os.Interrupt)
+	start(t, "t.jsonl", "run", "endless.toml", "--trace", "t.jsonl")(os.Interrupt)
 	write(t, "endless.fail.toml", endless+fmt.Sprintf("[record]\nengine = %d\n", scenarios.Engine))
 	for _, args := range [][]string{{"check", "endless.toml"}, {"replay", "endless.fail.toml"}, {"demo", "endless.toml"}, {"run", "endless.toml"},
 		{"explain", "endless.toml"}, {"inspect", "endless.toml", "--at", "8000h"}, {"shrink", "endless.toml"}} {
@@ -128,17 +133,22 @@ func TestShrinkLeavesTheSmallestSoFar(t *testing.T) {
 
 func TestKilledRunLeavesItsPartialTrace(t *testing.T) {
 	scenario(t, "endless.toml", endless)
-	start(t, "t.jsonl.partial", "run", "endless.toml", "--trace", "t.jsonl")(os.Kill)
+	start(t, "t.jsonl", "run", "endless.toml", "--trace", "t.jsonl")(os.Kill)
 	assert.NoFileExists(t, "t.jsonl")
 	got := meshsim("replay", "t.jsonl")
 	assert.Equal(t, 2, got.status)
-	assert.Contains(t, got.stderr, "t.jsonl.partial exists, probably from a run that was killed")
-	for _, args := range [][]string{{"replay", "t.jsonl.partial"}, {"diff", "t.jsonl.partial", "t.jsonl.partial"}} {
+	require.Len(t, outfile.Unfinished("t.jsonl"), 1)
+	partial := outfile.Unfinished("t.jsonl")[0]
+	assert.Contains(t, got.stderr, partial+" exists, probably from a run that was killed")
+	for _, args := range [][]string{{"replay", partial}, {"diff", partial, partial}} {
 		got := meshsim(args...)
 		assert.Equal(t, 0, got.status, args)
 		assert.Contains(t, got.stdout, "same\n")
 		assert.Contains(t, got.stderr, "warning: the end line is missing")
 	}
+	outputOf(t, exitPassed, "run detour --trace t.jsonl")
+	assert.NoFileExists(t, partial)
+	assert.NoFileExists(t, ".meshsim-t.jsonl.lock")
 }
 
 func TestClosedStdoutEndsQuietly(t *testing.T) {
@@ -250,7 +260,7 @@ func TestCheckOfAProcessThatDies(t *testing.T) {
 
 func TestSignalsEndAProcessOnce(t *testing.T) {
 	scenario(t, "endless.toml", endless)
-	got := start(t, "t.jsonl.partial", "run", "endless.toml", "--trace", "t.jsonl", "-q")(syscall.SIGTERM)
+	got := start(t, "t.jsonl", "run", "endless.toml", "--trace", "t.jsonl", "-q")(syscall.SIGTERM)
 	assert.Equal(t, 130, got.status)
 	assert.Contains(t, got.stdout, "endless: interrupted, failed so far")
 	assert.FileExists(t, "t.jsonl")

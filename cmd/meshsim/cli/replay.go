@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"meshsim/internal/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
@@ -135,8 +136,8 @@ func (a *app) openFile(path string) (f io.ReadCloser, name string, err error) {
 	file, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		hint := ""
-		if _, err := os.Stat(path + ".partial"); err == nil {
-			hint = fmt.Sprintf("; %s.partial exists, probably from a run that was killed", path)
+		if unfinished := outfile.Unfinished(path); len(unfinished) > 0 {
+			hint = fmt.Sprintf("; %s exists, probably from a run that was killed", unfinished[0])
 		}
 		return nil, path, &fileError{path, errors.New("no such file" + hint)}
 	}

@@ -12,8 +12,7 @@ import (
 
 func TestSecondWriterOfATraceIsRefused(t *testing.T) {
 	scenario(t, "endless.toml", endless)
-	write(t, "t.jsonl.partial", "left by a run that was killed\n")
-	end := start(t, "t.jsonl.partial", "run", "endless.toml", "--trace", "t.jsonl")
+	end := start(t, "t.jsonl", "run", "endless.toml", "--trace", "t.jsonl")
 	got := meshsim("run", "detour", "--trace", "t.jsonl")
 	assert.Equal(t, outcome{2, "", "t.jsonl: another run is writing this file\n"}, got)
 	assert.Equal(t, 130, end(os.Interrupt).status)

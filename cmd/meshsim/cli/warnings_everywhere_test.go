@@ -2,7 +2,6 @@ package cli
 
 import (
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -113,8 +112,8 @@ func TestSmallScenarioGetsFewerAdversaries(t *testing.T) {
 
 func TestFuzzReportsFailuresThatItCannotSave(t *testing.T) {
 	scenario(t, "s.toml", tooEarly)
-	require.NoError(t, os.MkdirAll(filepath.Join("taken", ".meshsim.partial", "x"), 0o777))
-	for _, out := range []string{"s.toml/x", "taken"} {
+	tooDeep := strings.Repeat(strings.Repeat("d", 254)+"/", 16) // the folder fits in PATH_MAX, but its files don't
+	for _, out := range []string{"s.toml/x", tooDeep} {
 		args := strings.Fields("fuzz s.toml --runs 1 --attempts 1 --out " + out)
 		got := meshsim(args...)
 		assert.Equal(t, exitBadInput, got.status, out)

@@ -37,7 +37,7 @@ func isCompanion(path string) bool {
 }
 
 // moveWithCompanions lists the renamings that move a failure file. It reports false if one would lose a file.
-func moveWithCompanions(from, to string) (moves []outfile.Renaming, ok bool) {
+func moveWithCompanions(from, to string, replaces bool) (moves []outfile.Renaming, ok bool) {
 	fromStem, toStem := strings.TrimSuffix(from, Ending), strings.TrimSuffix(to, Ending)
 	entries, err := os.ReadDir(filepath.Dir(from))
 	if err != nil || outfile.Check(to) != nil {
@@ -51,9 +51,9 @@ func moveWithCompanions(from, to string) (moves []outfile.Renaming, ok bool) {
 		if CheckCompanion(toStem+ending) != nil {
 			return nil, false
 		}
-		moves = append(moves, outfile.Renaming{From: fromStem + ending, To: toStem + ending})
+		moves = append(moves, outfile.Renaming{From: fromStem + ending, To: toStem + ending, Replaces: true})
 	}
-	return append(moves, outfile.Renaming{From: from, To: to}), true
+	return append(moves, outfile.Renaming{From: from, To: to, Replaces: replaces}), true
 }
 
 // Saved is a failure file that this command has finished. Another command may have moved it aside since.

@@ -18,12 +18,14 @@ type File struct {
 }
 
 // Save writes the next version. It then discards a previous version that has another name.
-func (f *File) Save(v Failure) error {
+func (f *File) Save(v Failure) error { return f.save(v, nil) }
+
+func (f *File) save(v Failure, denied []string) error {
 	folder, lockErr := outfile.Lock(v.Folder)
 	if lockErr == nil {
 		defer folder.Unlock()
 	}
-	p := v.place(f.text)
+	p := v.place(f.text, denied)
 	if p.isInput { // nothing is written, so the folder may be read-only
 		*f = File{Path: p.path}
 		return nil
@@ -33,7 +35,15 @@ func (f *File) Save(v Failure) error {
 	}
 	record := v.Scenario.Record
 	next := File{Path: p.path, aside: asidePath(p.path, v.Ending, *record), text: v.text(p.path, record.Original), replaced: p.replaced}
-	if err := folder.Write(next.Path, []byte(next.text), p.makeRoom); err != nil {
+	write := folder.Write
+	if p.replaced == "" {
+		write = folder.WriteNew
+	}
+	err := write(next.Path, []byte(next.text), p.makeRoom)
+	if p.isDenied(err) {
+		return f.save(v, append(denied, p.path))
+	}
+	if err != nil {
 		return err
 	}
 	previous := *f

@@ -1,9 +1,12 @@
 package failfile
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"meshsim/internal/outfile"
@@ -43,7 +46,7 @@ type placement struct {
 // makeRoom only renames. The earlier failure goes when the new one is renamed over it.
 func (p placement) makeRoom() error {
 	for _, r := range p.aside {
-		if err := outfile.Rename(r.From, r.To); err != nil {
+		if err := outfile.Rename(r); err != nil {
 			return err
 		}
 	}
@@ -55,19 +58,30 @@ func (p placement) makeRoom() error {
 	return nil
 }
 
+// isDenied reports whether an error of writing means that another name may still work. Either a command that the lock
+// didn't keep out was faster, or the file in the way is another user's, in a folder with the sticky bit.
+func (p placement) isDenied(err error) bool {
+	isOccupied := p.replaced != "" || len(p.aside) > 0
+	isImmovable := errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrPermission)
+	return errors.Is(err, outfile.ErrTaken) || isOccupied && isImmovable
+}
+
 // place chooses the usual name if it can. Otherwise a short hash of the failure, and then a number, precede
-// the ending. previous is the text of the previous version, or "".
-func (v Failure) place(previous string) placement {
-	base := filepath.Join(v.Folder, v.Stem)
-	p, ok := v.placeAt(base+v.Ending, previous)
-	base += shortHash(keyOf(*v.Scenario.Record))
-	if !ok {
-		p, ok = v.placeAt(base+v.Ending, previous)
+// the ending. previous is the text of the previous version, or "". It skips the denied paths.
+func (v Failure) place(previous string, denied []string) placement {
+	for n := 0; ; n++ {
+		path := filepath.Join(v.Folder, v.Stem)
+		if n > 0 {
+			path += shortHash(keyOf(*v.Scenario.Record))
+		}
+		if n > 1 {
+			path += fmt.Sprintf("-%d", n)
+		}
+		path += v.Ending
+		if p, ok := v.placeAt(path, previous); ok && !slices.Contains(denied, path) {
+			return p
+		}
 	}
-	for n := 2; !ok; n++ {
-		p, ok = v.placeAt(fmt.Sprintf("%s-%d%s", base, n, v.Ending), previous)
-	}
-	return p
 }
 
 // placeAt reports false if taking the path would lose something.
@@ -93,22 +107,31 @@ func (v Failure) placeAt(path, previous string) (p placement, ok bool) {
 // displace plans to move another scenario file's failure away from path.
 func (v Failure) displace(path string, other occupant) (p placement, ok bool) {
 	aside := asidePath(path, v.Ending, other.Record)
-	if there := read(aside); there.exists && there.Original != other.Original {
+	there := read(aside)
+	if there.exists && (there.Original != other.Original || isMoving(path, aside, other)) {
 		return placement{}, false
 	}
 	p.path = path
-	if p.aside, ok = moveWithCompanions(path, aside); !ok {
+	if p.aside, ok = moveWithCompanions(path, aside, there.exists); !ok {
 		return placement{}, false
 	}
 	ownAside := asidePath(path, v.Ending, *v.Scenario.Record)
 	earlier := read(ownAside)
 	isOutdated := earlier.isFailureFile() && earlier.Original == v.Scenario.Record.Original
 	if isOutdated && outfile.Check(ownAside) == nil {
-		if p.back, ok = moveWithCompanions(ownAside, path); ok {
+		if p.back, ok = moveWithCompanions(ownAside, path, true); ok {
 			p.replaced = earlier.text
 		}
 	}
 	return p, true
+}
+
+// isMoving reports whether a command that the lock didn't keep out has begun to move the occupant aside. It does
+// so by adding a link and then removing path, so the checks must have this order.
+func isMoving(path, aside string, o occupant) bool {
+	from, _ := os.Stat(path)
+	to, _ := os.Stat(aside)
+	return os.SameFile(from, to) || read(path).text != o.text
 }
 
 func (v Failure) isSameFailure(old occupant) bool {
