@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 )
 
@@ -56,19 +55,4 @@ func TestCoordinatesAreNeverRemoved(t *testing.T) {
 		}
 		assert.Equal(t, []string{"node[0].clock_offset"}, names)
 	}
-}
-
-func TestALargeSearchTurnsBackAfterASetback(t *testing.T) {
-	var tried []int64
-	c := stubSearch(t, "routing.max_hops = 4", "traffic.lost == 0", func(s *schema.Scenario) Outcome {
-		tried = append(tried, s.Routing.MaxHops)
-		delivered := int64(100)
-		if s.Routing.MaxHops > 4 {
-			delivered = 90
-		}
-		return Outcome{Verdict: scenarios.Failed, Events: 100_000, MainLoss: "hop_limit", Delivered: delivered}
-	})
-	c.Budget.Events = 10_000_000
-	c.changedNumbers()
-	assert.Equal(t, []int64{4, 8, 2, 1}, tried)
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"meshsim/explain/suspects"
 	"meshsim/scenarios/edit"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -29,35 +30,76 @@ type Change struct {
 	Kind, Name string
 	Value      string // "" if the part is removed
 	Old        string // the value that the scenario sets, if it is known
-	Doubt      string // what looks wrong, if Value is merely the usual one
 	StandIn    bool   // a harmless fault replaces the part; see the function StandIn
-	Apply      func(*schema.Scenario)
+
+	// Suspect is the entry that the change undoes, or nil. Apply is nil if the change restores that entry's reference.
+	Suspect *suspects.Suspect
+	Apply   func(*schema.Scenario)
 
 	id    string // what remains of the name when shrinking changes indexes, times and sets of nodes
 	inert bool   // it is no cause on its own; see isInert
 
-	undoesSet bool // it restores the value that a --set replaced
+	restores bool // Value is a suspect's reference, or the value that a --set replaced
 }
+
+func (c Change) isTrigger() bool { return c.Kind == Fault || c.Kind == Adversary || c.Kind == Action }
+
+// IsDoubtful reports whether a change merely tries a usual value, which shows that an entry matters.
+func (c Change) IsDoubtful() bool { return c.Suspect != nil && c.Suspect.Doubt != "" }
 
 // Repair turns a failing scenario into its control. It also applies to shrunk forms of that scenario.
 type Repair []Change
 
-// Of returns a repaired copy of the scenario.
+// Of returns a repaired copy of the scenario. It leaves out undoings that would make the scenario invalid.
 func (r Repair) Of(s *schema.Scenario) *schema.Scenario {
-	s = s.Clone()
+	repaired, _ := r.apply(s)
+	return repaired
+}
+
+// apply is Of with the reason why the undoings are invalid. It makes them in one step, since they may bound each other.
+func (r Repair) apply(s *schema.Scenario) (repaired *schema.Scenario, err error) {
+	var undone []*suspects.Suspect
 	for _, c := range r {
-		c.Apply(s)
+		if c.Apply == nil {
+			undone = append(undone, c.Suspect)
+		}
 	}
-	return s
+	if undone != nil {
+		repaired, err = suspects.Undo(s, undone)
+	}
+	if repaired == nil {
+		repaired = s.Clone()
+	}
+	for _, c := range r {
+		if c.Apply != nil {
+			c.Apply(repaired)
+		}
+	}
+	return repaired, err
 }
 
 // key identifies a repair among those of one search.
 func (r Repair) key() string {
 	var b strings.Builder
 	for _, c := range r {
-		fmt.Fprintf(&b, "%s %q=%q\n", c.Kind, c.Name, c.Value)
+		fmt.Fprintf(&b, "%s %q=%q", c.Kind, c.Name, c.Value)
+		if c.IsDoubtful() {
+			b.WriteString(c.Suspect.Doubt)
+		}
+		b.WriteByte('\n')
 	}
 	return b.String()
+}
+
+// UndoesSuspects reports whether the repair comes from undoing unusual entries.
+func (r Repair) UndoesSuspects() bool {
+	return slices.ContainsFunc(r, func(c Change) bool { return c.Suspect != nil })
+}
+
+// with returns another value for the same key. It keeps the place at which the user wrote the key.
+func (c Change) with(other Change) Change {
+	other.Suspect = c.Suspect
+	return other
 }
 
 // Touches reports whether the repair changes the same part as c.
@@ -78,8 +120,9 @@ func (r Repair) SurvivesShrinking() bool {
 func (r Repair) Effective(s *schema.Scenario) Repair {
 	return slices.DeleteFunc(slices.Clone(r), func(c Change) bool {
 		before := s.TOML()
-		s = Repair{c}.Of(s) // in turn, because a value may be valid only after an earlier change
-		return bytes.Equal(s.TOML(), before)
+		var err error
+		s, err = Repair{c}.apply(s) // in turn, because a value may be valid only after an earlier change
+		return err == nil && bytes.Equal(s.TOML(), before)
 	})
 }
 
@@ -191,7 +234,7 @@ func isUnder(name string, paths ...string) bool {
 }
 
 // maxExceptions is how many entries of [[links]] may set a key that still counts as a setting.
-// Beyond that, the values describe the map, and are left to badLinks.
+// Beyond that, the values describe the map, whose unusual links are suspects.
 const maxExceptions = 3
 
 // Settings lists the keys that can cause a failure, apart from the workload and the map.

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios/load"
+	"meshsim/tests/testmem"
 )
 
 // No search polls Stop while it builds a repair, so that must stay quick with many faults.
@@ -21,7 +22,7 @@ func TestRemovingAllFaultsGrowsWithTheirNumber(t *testing.T) {
 		}
 		s, err := load.Bytes([]byte(text.String()), "s.toml")
 		require.NoError(t, err)
-		return testing.AllocsPerRun(1, func() { assert.Empty(t, NoFaults(s).Of(s).Faults) })
+		return testmem.AllocsPerRun(1, func() { assert.Empty(t, NoFaults(s).Of(s).Faults) })
 	}
 	assert.Less(t, allocations(200), 15*allocations(20))
 }

@@ -7,18 +7,21 @@ import (
 	"meshsim/trace"
 )
 
-// isFix reports whether a trial helps, and raises no new warning. Its changes must also be deployable.
-func (c *Search) isFix(t Trial) bool { return c.helps(t) && c.NewWarning(t) == "" }
+// isFix decides what may be called a fix, whichever stage found it.
+func (c *Search) isFix(t Trial) bool { return c.helps(t) && c.isDeployable(t.Repair) }
 
-// helps reports whether a trial meets more expectations at no cost.
-func (c *Search) helps(t Trial) bool { return c.meetsMore(t) && !c.isCostly(t) }
+// helps reports whether a trial meets more expectations at no cost, and without a new warning.
+func (c *Search) helps(t Trial) bool {
+	return c.meetsMore(t) && !c.isCostly(t) && c.NewWarning(t) == ""
+}
 
 // meetsMore reports whether a trial passes, and leaves fewer expectations unmet.
 func (c *Search) meetsMore(t Trial) bool {
 	return t.Passed() && !t.NoSubject && t.Unmet < max(c.Original.Unmet, 1) // Unmet omits a custom property
 }
 
-func (c *Search) isHarmless(t Trial) bool { return !c.isCostly(t) && c.NewWarning(t) == "" }
+// hidesFailure reports whether a trial is not even a trigger, although it may pass.
+func (c *Search) hidesFailure(t Trial) bool { return c.disablesSubject(t) || c.hidesOverload(t) }
 
 // isCostly judges the run that results from a repair: does it give something up, or merely hide the problem?
 func (c *Search) isCostly(t Trial) bool {
@@ -69,7 +72,7 @@ func (c *Search) renamesLoss(t Trial) bool {
 // merelyAvoidsAttacker reports whether settings merely move the routes away from a node that drops packets.
 // No node has noticed it, so an attacker elsewhere would succeed.
 func (c *Search) merelyAvoidsAttacker(t Trial) bool {
-	facesAttacker := t.DroppedByAdversary || t.Caught > c.Original.Caught
+	facesAttacker := t.dropped(trace.Adversary) || t.Caught > c.Original.Caught
 	return c.Original.MainLoss == trace.Adversary.String() && t.IsAdvice() && !facesAttacker
 }
 

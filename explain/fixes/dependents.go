@@ -24,7 +24,7 @@ func (c *Search) withDependents(t Trial) Trial {
 	return t
 }
 
-func (c Change) isReset() bool { return c.Kind == Setting && (c.Value == "" || c.undoesSet) }
+func (c Change) isReset() bool { return c.Kind == Setting && (c.Value == "" || c.restores) }
 
 // dependentsOf returns the fewest further resets that silence the new lints of a reset, or nil.
 // A lint may name a whole table, of which only some keys are at fault.

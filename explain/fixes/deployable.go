@@ -17,7 +17,7 @@ import (
 const (
 	// raised may grow.
 	raised keys = `routing.max_hops routing.seen_max routing.fanout routing.ack_timeout routing.rate_burst registry.expire
-		node.max_hops node.store traffic.max_hops store.size store.lifetime store.copies memory.limit
+		link.mtu links.mtu node.max_hops node.store traffic.max_hops store.size store.lifetime store.copies memory.limit
 		session.max_queue session.window session.block_timeout handshake.tries handshake.rounds
 		trust.quorum trust.warners trust.claims_max trust.verify_timeout trust.timestamp_window trust.decay`
 
@@ -63,7 +63,7 @@ const (
 	startTimes keys = `node.start traffic.start`
 )
 
-// isDeployable reports whether an operator could make a repair. A fix must also pass isFix, which rejects new warnings.
+// isDeployable reports whether an operator could make a repair. See isFix for the other conditions.
 func (c *Search) isDeployable(r Repair) bool { return len(c.Unlisted(r)) == 0 }
 
 // Unlisted returns the changes of a repair that no list allows.
@@ -74,8 +74,15 @@ func (c *Search) Unlisted(r Repair) Repair {
 }
 
 func (c *Search) isListed(change Change, after func() values) bool {
-	if change.Kind != Setting { // an operator can't have a better network, but can mend a link that generated faults expose
+	switch {
+	case change.IsDoubtful(): // its right value is unknown
+		return false
+	case change.Kind == Link && change.restores: // it corrects a slip in the map
+		return true
+	case change.Kind != Setting: // an operator can't have a better network, but can mend a link that generated faults expose
 		return change.Kind == Link && change.Name != AllLinks && c.inFaultCampaign()
+	case isUnder(change.Name, "links") && change.restores && c.inFaultCampaign():
+		return true
 	}
 	key, hasFaults := change.Name, len(c.Scenario.Faults) > 0
 	isChoice := func() bool {
@@ -90,7 +97,7 @@ func (c *Search) isListed(change Change, after func() values) bool {
 	case tradeOffs.has(key):
 		return true
 	case key == strategyKey:
-		return (change.undoesSet || isChoice()) && c.isRealistic(Repair{change})
+		return (change.restores || isChoice()) && c.isRealistic(Repair{change})
 	case (restorable.has(key) || startTimes.has(key) && isUndisturbed) && c.undoesOwnValue(change, after):
 		return true
 	case raised.has(key) && after().limit(key) > c.originalValues().limit(key):
@@ -98,7 +105,8 @@ func (c *Search) isListed(change Change, after func() values) bool {
 	case lowered.has(key) && after().limit(key) < c.originalValues().limit(key):
 		return true
 	case timeouts.has(key):
-		return !hasFaults || c.writtenValues()[key] != "" && endsWithinRun(after().scenario, key)
+		isOwn := change.restores || c.writtenValues()[key] != ""
+		return !hasFaults || isOwn && endsWithinRun(after().scenario, key)
 	}
 	return !isEnvironment(key) && isChoice()
 }
@@ -114,7 +122,7 @@ func endsWithinRun(s *schema.Scenario, key string) bool {
 
 // undoesOwnValue reports whether a change resets a key, takes back a --set, or lies between the user's value and the default.
 func (c *Search) undoesOwnValue(change Change, after func() values) bool {
-	if change.Value == "" || change.undoesSet {
+	if change.Value == "" || change.restores {
 		return true
 	}
 	key := change.Name

@@ -25,9 +25,9 @@ func (c *Search) varyBy(k edit.Setting, factor float64, allowed func(Repair) boo
 // farStep returns a fix beyond the reach of multiples, if there is one. One run with a huge value shows whether
 // growing can help at all.
 func (c *Search) farStep(k edit.Setting, allowed func(Repair) bool) []Trial {
-	if raised.has(k.Key) && c.isFix(c.varyBy(k, maxGrowth, allowed)) {
+	if raised.has(k.Key) && c.helps(c.varyBy(k, maxGrowth, allowed)) {
 		for factor := float64(firstFarStep); factor <= maxGrowth; factor *= 4 {
-			if t := c.varyBy(k, factor, allowed); c.isFix(t) {
+			if t := c.varyBy(k, factor, allowed); c.helps(t) {
 				return []Trial{t}
 			}
 		}
@@ -37,7 +37,7 @@ func (c *Search) farStep(k edit.Setting, allowed func(Repair) bool) []Trial {
 	}
 	for divisor := float64(firstFarStep); divisor <= maxShrinkage; divisor *= 4 {
 		t := c.varyBy(k, 1/divisor, allowed)
-		if c.isFix(t) {
+		if c.helps(t) {
 			return []Trial{t}
 		}
 		if t.Verdict == "" || c.addsOverhead(t) || c.DropsTraffic(t) {
@@ -60,7 +60,7 @@ func (c *Search) largerStep(tooSmall Trial, allowed func(Repair) bool) *Trial {
 	case c.mayShrinkFar(key) && !c.addsOverhead(tooSmall):
 		t = c.varyBy(k, 1./maxShrinkage, allowed)
 	}
-	if c.isFix(t) && c.weigh(&t) {
+	if c.helps(t) && c.weigh(&t) {
 		return &t
 	}
 	return nil

@@ -22,7 +22,7 @@ func (c *Search) MayNeedLearning() bool {
 	case "direct", "static":
 		return true
 	case "shortest_path":
-		return c.Original.Blocked || c.Original.DroppedByPartition || c.needsDetour()
+		return c.Original.dropped(trace.Blocked) || c.Original.dropped(trace.Partition) || c.needsDetour()
 	}
 	return false
 }

@@ -4,10 +4,26 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"meshsim/scenarios/schema"
+	"meshsim/scenarios/validate"
 )
 
 // hopLimitRuns suffice for two guesses and a bisection of all hop limits, after the steps of other settings.
 const hopLimitRuns = 2 + 8 + oneBisection
+
+const hopLimitKey = "routing.max_hops"
+
+// lacksHops reports whether a higher hop limit may help.
+func (c *Search) lacksHops() bool {
+	return c.Original.OutOfHops && !validate.FloodHasEnoughHops(c.Scenario)
+}
+
+// moreHops returns a hop limit well above the scenario's and the default.
+func moreHops(s *schema.Scenario) int64 {
+	const defaultHops = 8
+	return min(4*max(s.Routing.MaxHops, defaultHops), 255)
+}
 
 func setsHopLimit(change Change) bool {
 	return change.Kind == Setting && strings.HasSuffix(change.Name, ".max_hops") && !isUnder(change.Name, paramsKey)
@@ -51,7 +67,8 @@ type hopSearch struct {
 
 // bisect returns the lowest limit above a failing one that passes and holds. The trial is nil if that is the extreme's.
 func (s *hopSearch) bisect(failing int64, holds func(*Trial) bool) (lowest *Trial, limit int64) {
-	guesses := []int64{s.extreme.MaxHops, s.extreme.MaxHops - 1} // the longest delivery is usually the threshold
+	longest := max(s.extreme.MaxHops, s.Original.NeededHops) // that delivery or route is usually the threshold
+	guesses := []int64{longest, longest - 1}
 	for limit = s.passing; failing+1 < limit; {
 		next := (failing + limit) / 2
 		if i := slices.IndexFunc(guesses, func(guess int64) bool { return failing < guess && guess < limit }); i >= 0 {
@@ -73,8 +90,8 @@ func (s *hopSearch) bisect(failing int64, holds func(*Trial) bool) (lowest *Tria
 
 func (s *hopSearch) runWith(limit int64) (t Trial, wasRun bool) {
 	old := s.extreme.Repair[s.change]
-	change := s.setTo(old.Name, reflect.ValueOf(limit))
-	t = Trial{Repair: slices.Replace(slices.Clone(s.extreme.Repair), s.change, s.change+1, change...), isMilder: true}
+	t = Trial{Repair: slices.Clone(s.extreme.Repair), isMilder: true}
+	t.Repair[s.change] = old.with(s.setTo(old.Name, reflect.ValueOf(limit))[0])
 	t.Outcome, wasRun = s.runMilder(t.Repair, hopLimitRuns)
 	return t, wasRun
 }

@@ -13,6 +13,9 @@ const (
 	assumptions keys = `mesh trust.settle routing.silent_breaks
 		radio.collisions radio.capture radio.lock radio.noise radio.exponent radio.loss_1m radio.shadowing`
 
+	// flowSettings are keys of the traffic that tune how it is carried. The others are the workload.
+	flowSettings keys = `traffic.max_hops`
+
 	// services start or replace a protocol, which changes the question.
 	services keys = `routing.strategy routing.periodic session.enabled handshake.auto trust.model`
 )

@@ -20,7 +20,7 @@ func Undos(s *schema.Scenario) (all []Repair) {
 			// The sender's value was never checked. As an override, it could name any local file.
 		case set.Replaced() != nil:
 			undo := override(k.Key, set.Replaced())
-			undo.undoesSet = true
+			undo.restores = true
 			all = append(all, Repair{undo})
 		default:
 			all = append(all, unset(s, k.Key)...)

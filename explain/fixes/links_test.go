@@ -11,35 +11,6 @@ import (
 	"meshsim/verdict/failure"
 )
 
-func TestALossyLinkOutranksAFaultOnlyIfItLosesTheMessages(t *testing.T) {
-	const text = `links = [{ from = "n0", to = "n1", loss = "5%" }]
-session.enabled = true
-fault = [{ kind = "isolate", nodes = "n1", at = "2s", until = "5s" }]`
-	for _, row := range []struct {
-		mainLoss     string
-		faultMatters bool
-		runs         int // if the events can't pay for them all, the search settles for the first likely repair
-		want         string
-	}{
-		{"loss", true, 1000, Link},
-		{"overflow", true, 1000, Fault},
-		{"overflow", true, 2000, Fault},
-		{"overflow", false, 1000, Link},
-	} {
-		c := stubSearch(t, text, "traffic.lost == 0", func(s *schema.Scenario) Outcome {
-			isLossless := s.Links[0].Loss == nil || *s.Links[0].Loss == 0
-			if isLossless || row.faultMatters && len(s.Faults) == 0 {
-				return Outcome{Verdict: scenarios.Passed, Events: 1}
-			}
-			return Outcome{Verdict: scenarios.Failed, Unmet: 1, Events: 1, Lossy: true, LostOnLinks: 1, MainLoss: row.mainLoss}
-		})
-		c.Budget.Runs = row.runs
-		found := c.findTrigger(nil)
-		require.NotEmpty(t, found.Trials, row)
-		assert.Equal(t, row.want, found.Trials[0].Repair[0].Kind, row)
-	}
-}
-
 func TestAQueueThatAnOutageFillsIsTriedFirst(t *testing.T) {
 	const sessions, outage = "session.enabled = true\n", `fault = [{ kind = "isolate", nodes = "n1", at = "2s", until = "5s" }]`
 	overflows := func(*schema.Scenario) Outcome {
@@ -54,8 +25,8 @@ func TestAQueueThatAnOutageFillsIsTriedFirst(t *testing.T) {
 func TestLosslessLinksAreNoFix(t *testing.T) {
 	c := stubSearch(t, "links = [{ from = 'n0', to = 'n1', loss = '5%' }]", "traffic.lost == 0", alwaysFails)
 	passed := Outcome{Verdict: scenarios.Passed}
-	all := Trial{Repair: noRandomLoss, Outcome: passed}
-	one := Trial{Repair: Repair{linkProperties[0].change("n0", "n1", c.Scenario.Link)}, Outcome: passed}
+	all := Trial{Repair: Repair{noRandomLoss}, Outcome: passed}
+	one := Trial{Repair: removals(c.Scenario), Outcome: passed}
 	assert.True(t, c.OnlyNamesCause(all))
 	assert.True(t, c.OnlyNamesCause(one))
 

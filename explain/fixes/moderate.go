@@ -21,7 +21,7 @@ const (
 )
 
 // optionalLimits have no limit by default.
-const optionalLimits keys = `routing.rate_limit store.lifetime`
+const optionalLimits keys = `routing.rate_limit store.lifetime link.mtu`
 
 // liftsLimit reports whether a repair makes a setting unlimited, which no device can offer.
 func (c *Search) liftsLimit(r Repair) bool {
@@ -63,7 +63,7 @@ func (c *Search) milderFixes(extreme *Trial) iter.Seq[Trial] {
 }
 
 func (c *Search) isUsableStep(t Trial) bool {
-	return c.isFix(t) && c.isDeployable(t.Repair) && c.coversOriginal(t.Repair)
+	return c.isFix(t) && c.coversOriginal(t.Repair)
 }
 
 // runMilder runs a repair on an allowance of its own, since the search may have spent its budget on finding the extreme.
@@ -93,7 +93,7 @@ func (c *Search) milderRepairs(r Repair) (all []Repair) {
 			if step == len(all) {
 				all = append(all, slices.Clone(r))
 			}
-			all[step][i] = milder
+			all[step][i] = change.with(milder)
 		}
 	}
 	return all
@@ -122,7 +122,7 @@ func (c *Search) valuesTo(change Change, after func() values) []reflect.Value {
 		}
 		return valuesBetween(own, math.MaxInt64, maxStepsToUnlimited)
 	}
-	if change.Value == "" || change.undoesSet { // a default, or the file's own value, needs no further reason
+	if change.Value == "" || change.restores { // a default, or the file's own value, needs no further reason
 		return nil
 	}
 	target, hasTarget := after().byKey[change.Name]

@@ -17,8 +17,7 @@ func (c *Search) FaultRemovals() []Trial {
 // SortFaults returns the faults that some of the passing trials remove, and those that the failure doesn't need.
 // The latter are the rest if a trial removes a trigger, and otherwise those without which a run has failed too.
 func (c *Search) SortFaults(passed []Trial) (needed, unneeded []string) {
-	triggers := []string{Fault, Adversary, Action}
-	hasTrigger := slices.ContainsFunc(passed, func(t Trial) bool { return slices.Contains(triggers, t.Repair[0].Kind) })
+	hasTrigger := slices.ContainsFunc(passed, func(t Trial) bool { return t.Repair[0].isTrigger() })
 	for _, f := range c.Scenario.Faults {
 		switch {
 		case slices.ContainsFunc(passed, func(t Trial) bool { return t.Touches(Change{Kind: Fault, Name: f.Name}) }):

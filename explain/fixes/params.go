@@ -8,9 +8,9 @@ import (
 
 const paramsKey = "node_defaults.params"
 
-// ParamFix returns a fix that scales one parameter of the custom nodes, or nil. It applies only to lost messages,
+// paramFix returns a fix that scales one parameter of the custom nodes, or nil. It applies only to lost messages,
 // since tuning would merely hide other bugs.
-func (c *Search) ParamFix() *Trial {
+func (c *Search) paramFix() *Trial {
 	if !c.Original.ByLoss() {
 		return nil
 	}

@@ -19,11 +19,11 @@ func TestParamsAreTunedOnlyAgainstLosses(t *testing.T) {
 			}
 			return Outcome{Verdict: scenarios.Failed, Unmet: 1, MainLoss: "partition"}
 		})
-		fix := c.ParamFix()
+		fix := c.paramFix()
 		require.NotNil(t, fix, key)
 		assert.Equal(t, "node_defaults.params."+key, fix.Repair[0].Name)
 
 		c.Original.MainLoss = ""
-		assert.Nil(t, c.ParamFix())
+		assert.Nil(t, c.paramFix())
 	}
 }

@@ -94,23 +94,6 @@ func TestAnotherProtocolMustDeliverMore(t *testing.T) {
 	}
 }
 
-func TestABadLinkGetsASufficientMTU(t *testing.T) {
-	const text = "routing.max_hops = 32\nlinks = [{ from = 'n0', to = 'n1', mtu = 600 }]"
-	for size, want := range map[int64]string{1300: "mtu = 1500", 2000: "mtu = 9000"} {
-		c := stubSearch(t, text, "drops.mtu == 0", func(s *schema.Scenario) Outcome {
-			if mtu := s.Links[0].MTU; mtu != nil && *mtu < size {
-				return Outcome{Verdict: scenarios.Failed, Unmet: 1, Oversized: true}
-			}
-			return Outcome{Verdict: scenarios.Passed}
-		})
-		found := c.badLinks()
-		require.Len(t, found, 1)
-		assert.Equal(t, want, found[0].Repair[0].Value)
-		c.Redraw = c.Scenario.WithSeed
-		assert.Nil(t, c.OwnReset(found, !c.Cut), "a campaign doesn't lift the limit instead")
-	}
-}
-
 func TestRoutesThatMissAnAttackerAreNoFix(t *testing.T) {
 	c := stubSearch(t, "", "traffic.availability == 1", alwaysFails)
 	c.Original.MainLoss = "adversary"
@@ -120,7 +103,7 @@ func TestRoutesThatMissAnAttackerAreNoFix(t *testing.T) {
 		want    bool
 	}{
 		{"no packet meets it", Outcome{}, false},
-		{"other copies arrive", Outcome{DroppedByAdversary: true}, true},
+		{"other copies arrive", Outcome{Drops: map[string]int64{"adversary": 1}}, true},
 		{"nodes block it first", Outcome{Caught: 1}, true},
 	} {
 		row.outcome.Verdict = scenarios.Passed
@@ -165,11 +148,11 @@ func TestAnInterruptionOfTheLastRunCutsTheSearch(t *testing.T) {
 func TestAllLinksGetASufficientMTU(t *testing.T) {
 	c := stubSearch(t, "link.mtu = 1200", "drops.mtu == 0", func(s *schema.Scenario) Outcome {
 		if mtu := s.Link.MTU; mtu != 0 && mtu < 2000 {
-			return Outcome{Verdict: scenarios.Failed, Unmet: 1, Oversized: true}
+			return Outcome{Verdict: scenarios.Failed, Unmet: 1}
 		}
 		return Outcome{Verdict: scenarios.Passed}
 	})
-	assert.Equal(t, "9000", c.Find(nil).Trials[0].Repair[0].Value)
+	assert.Equal(t, "2400", c.Find(nil).Trials[0].Repair[0].Value)
 }
 
 func TestARunThatEndsBeforeItsDutyCycleIsNoFix(t *testing.T) {

@@ -46,7 +46,7 @@ func (c *Search) recall() Findings {
 
 // triggers tries to remove each fault, adversary and action.
 func (c *Search) triggers() []Trial {
-	parts := slices.DeleteFunc(removals(c.Scenario), func(part Change) bool { return part.inert || part.Kind == Setting || part.Kind == Link })
+	parts := slices.DeleteFunc(removals(c.Scenario), func(part Change) bool { return part.inert || !part.isTrigger() })
 	if passed := c.confirm(slices.Collect(slices.Chunk(parts, 1))...); passed != nil {
 		return newFindings(passed, nil).Trials
 	}

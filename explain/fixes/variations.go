@@ -106,7 +106,7 @@ func byEvents(a, b Trial) int { return cmp.Compare(a.Events, b.Events) }
 
 func (c *Search) fixesOf(k edit.Setting, allowed func(Repair) bool) (fixes []Trial) {
 	for _, v := range k.Choices(c.Scenario.Duration) {
-		if t := c.vary(k, v, allowed); c.isFix(t) {
+		if t := c.vary(k, v, allowed); c.helps(t) {
 			fixes = append(fixes, t)
 		}
 	}
@@ -127,7 +127,8 @@ func scaled(k edit.Setting, factor float64) (reflect.Value, bool) {
 }
 
 // multiples returns the fixes that scale a key. If the first factor has no effect, it tries no other.
-// To save runs, it skips a small step where a larger one has failed, unless the key is a count, such as a quorum.
+// To save runs, it skips a small step where a larger one has failed, unless the key is a count, such as a quorum,
+// or a value of the network that the user wrote.
 func (c *Search) multiples(k edit.Setting, allowed func(Repair) bool, factors ...float64) (fixes []Trial) {
 	var costly, failed bool
 	for _, factor := range factors {
@@ -136,7 +137,7 @@ func (c *Search) multiples(k edit.Setting, allowed func(Repair) bool, factors ..
 			continue
 		}
 		isSmallStep := factor == 2 || factor == 1./2
-		if isSmallStep && failed && !isCount(v) {
+		if isSmallStep && failed && !isCount(v) && !isEnvironment(k.Key) {
 			continue
 		}
 		t := c.vary(k, v, allowed)
@@ -146,7 +147,7 @@ func (c *Search) multiples(k edit.Setting, allowed func(Repair) bool, factors ..
 		switch {
 		case factor == factors[0] && reflect.DeepEqual(t.Outcome, c.Original):
 			return fixes
-		case !c.isFix(t) || slices.ContainsFunc(fixes, isRepeated):
+		case !c.helps(t) || slices.ContainsFunc(fixes, isRepeated):
 		case factor == 4: // the likeliest to pass at full size; weigh then looks for a smaller step
 			fixes = slices.Insert(fixes, 0, t)
 		default:

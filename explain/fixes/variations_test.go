@@ -22,7 +22,15 @@ func stubSearch(t *testing.T, text, expr string, run func(*schema.Scenario) Outc
 	s, err := load.Bytes([]byte("version = 5\nduration = '9s'\ntopology = { kind = 'line', nodes = 2 }\n"+text), "s.toml")
 	require.NoError(t, err)
 	target := failure.Identity{Kind: failure.Expectation, Expr: expr}
-	return &Search{Scenario: s, Target: target, Original: run(s), Run: run, Budget: Budget{1000, 1000}}
+	complete := func(s *schema.Scenario) Outcome {
+		o := run(s)
+		o.IsComplete = o.Verdict != ""
+		if !o.Passed() {
+			o.NotPassed = []string{expr}
+		}
+		return o
+	}
+	return &Search{Scenario: s, Written: s, Target: target, Original: complete(s), Run: complete, Budget: Budget{1000, 1000}}
 }
 
 func alwaysFails(*schema.Scenario) Outcome { return Outcome{Verdict: scenarios.Failed, Unmet: 1} }
@@ -154,6 +162,6 @@ func TestAnInertAdversaryIsNoCauseOnItsOwn(t *testing.T) {
 		}
 		removesGrayhole := func(trial Trial) bool { return trial.Repair[0].id == "grayhole" }
 		assert.Equal(t, want, slices.ContainsFunc(passingWith(1).Removals(), removesGrayhole), keys)
-		assert.Len(t, passingWith(0).pairs(), 1, "both entries together can be the cause")
+		assert.Len(t, passingWith(0).allTriggers(), 1, "both entries together can be the cause")
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// workload tries to let nodes know more, and send for longer, further or more often. It never sends less,
+// workload tries to let nodes know more, and send for longer or more often. It never sends less,
 // which would meet almost any expectation.
 func (c *Search) workload() []Trial {
 	c.variedWorkload = true
@@ -29,7 +29,7 @@ func (c *Search) firstHelpful(repairs []Repair) []Trial {
 		if len(changes) == 0 {
 			continue
 		}
-		if passed := c.Try(changes); passed != nil && c.helps(passed[0]) {
+		if passed := c.Try(changes); passed != nil && c.meetsMore(passed[0]) && !c.isCostly(passed[0]) {
 			return []Trial{c.narrow(passed[0])}
 		}
 	}
@@ -55,7 +55,6 @@ func (c *Search) knowledgeRepairs() []Repair {
 // trafficRepairs is like knowledgeRepairs for the traffic. The repairs that add the fewest messages come first.
 func (c *Search) trafficRepairs() []Repair {
 	all := []Repair{
-		c.changeTraffic("max_hops", func(t *schema.Traffic) { t.MaxHops = 0 }),
 		c.changeTraffic("ack", func(t *schema.Traffic) { t.Ack = nil }),
 		c.changeTraffic("phase", func(t *schema.Traffic) { t.Phase = "" }),
 	}

@@ -33,7 +33,7 @@ fault = [
 	for _, node := range []string{`exec = ["app"], mode = "app"`, `go = "app"`} {
 		s, err := load.Bytes([]byte(fourFaults+`node = [{ id = "n0", `+node+` }]`), "net.toml")
 		require.NoError(t, err, node)
-		c := &Search{Scenario: s, Original: run(s), Run: run, Budget: Budget{6, 10_000_000}}
+		c := &Search{Written: s, Scenario: s, Original: run(s), Run: run, Budget: Budget{6, 10_000_000}}
 		found := c.Find(nil)
 		require.NotEmpty(t, found.Trials, node)
 		assert.Equal(t, "harmful", found.Trials[0].Repair[0].Name, node)

@@ -1,8 +1,6 @@
 package split
 
 import (
-	"maps"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -12,8 +10,6 @@ import (
 
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
-	"meshsim/scenarios/topology"
-	"meshsim/sim"
 )
 
 func TestDescribe(t *testing.T) {
@@ -82,23 +78,5 @@ func TestDetoursOfARingInALine(t *testing.T) {
 		detours := DetoursOf(ring, c.around)
 		assert.True(t, detours.RemainIn(ring), c.name)
 		assert.Equal(t, c.remain, detours.RemainIn(line), c.name)
-	}
-}
-
-func TestAlongRoutes(t *testing.T) {
-	const grid = "topology = { kind = 'grid', rows = 3, columns = 3 }\n"
-	for obstacles, want := range map[string]string{
-		``: "n0 n1 n2",
-		`fault = [{ kind = "crash", nodes = "n8", at = "1s" }]`:               "n0 n1 n2",
-		`fault = [{ kind = "crash", nodes = "n1", at = "1s", until = "2s" }]`: "n0 n1 n2 n3 n4 n5",
-		`adversary = [{ nodes = "n1", behaviour = "blackhole" }]`:             "n0 n1 n2 n3 n4 n5",
-		`adversary = [{ nodes = "n1", behaviour = "blackhole" }]
-		fault = [{ kind = "crash", nodes = "n4", at = "1s" }]`: "n0 n1 n2 n3 n4 n5 n6 n7 n8",
-	} {
-		s := mustLoad(t, grid+obstacles)
-		m, err := topology.New(s)
-		require.NoError(t, err)
-		nodes := AlongRoutes(s, [][2]sim.NodeID{{0, 2}})
-		assert.Equal(t, strings.Fields(want), m.IDsOf(slices.Sorted(maps.Keys(nodes))), obstacles)
 	}
 }

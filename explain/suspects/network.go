@@ -158,11 +158,11 @@ func (n *network) writtenInto(s *schema.Scenario) (*schema.Scenario, error) {
 }
 
 // addLink adds a suspect about the link of a map that has this direction, or lacks it.
-func (l *List) addLink(n *network, direction ends, undo func(*network)) *Suspect {
+func (l *list) addLink(n *network, direction ends, undo func(*network)) *Suspect {
 	pair := direction.pair()
 	line := cmp.Or(n.lines[direction], n.lines[direction.both()[1]])
-	s := &Suspect{Kind: Link, Name: pair[0] + " – " + pair[1], File: n.file, Line: line, editLinks: undo}
-	l.All = append(l.All, s)
+	s := &Suspect{Kind: Link, Name: pair[0] + " – " + pair[1], Ends: pair, File: n.file, Line: line, editLinks: undo}
+	l.all = append(l.all, s)
 	return s
 }
 

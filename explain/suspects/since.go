@@ -16,7 +16,7 @@ import (
 var ignoredKeys = []string{"seed", "name", "record", "files", "sweep", "fuzz"}
 
 // Since returns the differences of a scenario and its files from an earlier copy.
-func Since(s, old *schema.Scenario) (*List, error) {
+func Since(s, old *schema.Scenario) ([]*Suspect, error) {
 	now, err := tableOf(s)
 	if err != nil {
 		return nil, err
@@ -29,7 +29,7 @@ func Since(s, old *schema.Scenario) (*List, error) {
 		delete(now, key)
 		delete(was, key)
 	}
-	l := &List{scenario: s}
+	l := &list{scenario: s}
 	oldFiles, err := filesOf(old)
 	if err != nil {
 		return nil, err
@@ -39,7 +39,7 @@ func Since(s, old *schema.Scenario) (*List, error) {
 		return nil, err
 	}
 	l.compareMaps(old)
-	return l, nil
+	return l.all, nil
 }
 
 func filesOf(s *schema.Scenario) (map[string][]byte, error) {
@@ -60,7 +60,7 @@ func embed(table map[string]any, name string, data []byte) {
 
 // compareFiles adds a suspect for each changed file.
 // An undone key may name a file that only the earlier copy has, so it embeds those.
-func (l *List) compareFiles(old map[string][]byte) error {
+func (l *list) compareFiles(old map[string][]byte) error {
 	files, err := filesOf(l.scenario)
 	if err != nil {
 		return err
@@ -69,7 +69,7 @@ func (l *List) compareFiles(old map[string][]byte) error {
 		restore := func(table map[string]any) { embed(table, name, old[name]) }
 		switch now, exists := files[name]; {
 		case !exists:
-			for _, s := range l.All {
+			for _, s := range l.all {
 				if undo := s.editKeys; undo != nil && bytes.Contains([]byte(s.Reference), []byte(schema.Quote(name))) {
 					s.editKeys = func(table map[string]any) {
 						undo(table)
@@ -78,19 +78,19 @@ func (l *List) compareFiles(old map[string][]byte) error {
 				}
 			}
 		case !bytes.Equal(now, old[name]):
-			l.All = append(l.All, &Suspect{Kind: File, Name: name, File: name, editKeys: restore})
+			l.all = append(l.all, &Suspect{Kind: File, Name: name, File: name, editKeys: restore})
 		}
 	}
 	return nil
 }
 
-func (l *List) compareTables(p path, now, was map[string]any) {
+func (l *list) compareTables(p path, now, was map[string]any) {
 	for _, key := range keysOfBoth(now, was) {
 		l.compareValues(p.to(key), now[key], was[key])
 	}
 }
 
-func (l *List) compareValues(p path, now, was any) {
+func (l *list) compareValues(p path, now, was any) {
 	if reflect.DeepEqual(now, was) {
 		return
 	}
@@ -112,7 +112,7 @@ func (l *List) compareValues(p path, now, was any) {
 var identityKeys = []string{"id", "between", "kind", "behaviour"}
 
 // compareEntries pairs the entries with the same identity, the most similar first, so that their order doesn't matter.
-func (l *List) compareEntries(p path, now, was []map[string]any) {
+func (l *list) compareEntries(p path, now, was []map[string]any) {
 	hasSameIdentity := func(a, b map[string]any) bool {
 		keys := identityKeys
 		if p[0] == "links" {
@@ -169,10 +169,10 @@ func keysOfBoth(a, b map[string]any) []string {
 }
 
 // compareMaps adds the links that differ, if both scenarios read wired links from a file, and in the same way.
-func (l *List) compareMaps(old *schema.Scenario) {
+func (l *list) compareMaps(old *schema.Scenario) {
 	mapFile, _ := l.scenario.Topology.Kind.(schema.LinkFile)
-	whole := slices.IndexFunc(l.All, func(s *Suspect) bool { return s.Name == "topology.path" || s.Kind == File && s.Name == mapFile.Path })
-	readsDifferently := slices.ContainsFunc(l.All, func(s *Suspect) bool { return s.Name == "topology.assume" || s.Name == "assume" })
+	whole := slices.IndexFunc(l.all, func(s *Suspect) bool { return s.Name == "topology.path" || s.Kind == File && s.Name == mapFile.Path })
+	readsDifferently := slices.ContainsFunc(l.all, func(s *Suspect) bool { return s.Name == "topology.assume" || s.Name == "assume" })
 	if whole < 0 || readsDifferently {
 		return
 	}
@@ -180,7 +180,7 @@ func (l *List) compareMaps(old *schema.Scenario) {
 	if now == nil || was == nil {
 		return
 	}
-	l.All[whole].Kind = WholeMap
+	l.all[whole].Kind = WholeMap
 	for _, pair := range pairsOf(now, was) {
 		l.compareLink(pair, now, was)
 	}
@@ -201,7 +201,7 @@ func withLinkDefaults(old, s *schema.Scenario) *schema.Scenario {
 }
 
 // compareLink adds a suspect for a link that has other directions, or else one for each value that differs.
-func (l *List) compareLink(pair ends, now, was *network) {
+func (l *list) compareLink(pair ends, now, was *network) {
 	if now.directions(pair) != was.directions(pair) {
 		s := l.addLink(now, pair, func(n *network) {
 			for _, direction := range pair.both() {

@@ -29,8 +29,9 @@ const (
 // Suspect is an entry that differs from the reference.
 type Suspect struct {
 	Kind Kind
-	Name string // a key such as "traffic[2].size", or the ends of a link
-	File string // where the user can change it; "" if that is unknown
+	Name string    // a key such as "traffic[2].size", or the ends of a link
+	Ends [2]string // the ids of a link's nodes
+	File string    // where the user can change it; "" if that is unknown
 	Line int
 
 	// Now and Reference are values in TOML, or descriptions. "" means that the entry is absent.
@@ -55,18 +56,24 @@ func (s *Suspect) Place() string {
 	return s.File
 }
 
-// List has the suspects of one scenario.
-type List struct {
-	All []*Suspect
+// IsOfFile reports whether a suspect is a file's content, and not the key that names it.
+func (s *Suspect) IsOfFile() bool { return s.Kind == File || s.Kind == WholeMap && s.Reference == "" }
 
+// list collects the suspects of one scenario.
+type list struct {
+	all      []*Suspect
 	scenario *schema.Scenario
+
+	// table has the scenario's keys if the suspects must find their entries in shrunk scenarios too. It is otherwise nil.
+	table map[string]any
 }
 
-// Undo returns the scenario without some of its differences. Such a mixture may be invalid.
-func (l *List) Undo(chosen []*Suspect) (*schema.Scenario, error) {
+// Undo returns a scenario without some of its differences. Such a mixture may be invalid.
+// The suspects of Unusual also apply to shrunk forms of their scenario.
+func Undo(scenario *schema.Scenario, chosen []*Suspect) (*schema.Scenario, error) {
 	isOfMap := func(s *Suspect) bool { return s.editLinks != nil }
 	restoresMap := slices.ContainsFunc(chosen, func(s *Suspect) bool { return s.Kind == WholeMap })
-	undone, err := load.With(l.scenario, schema.WithEdit(func(table map[string]any) {
+	undone, err := load.With(scenario, schema.WithEdit(func(table map[string]any) {
 		for _, s := range chosen {
 			if s.editKeys != nil {
 				s.editKeys(table)

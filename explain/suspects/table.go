@@ -1,6 +1,8 @@
 package suspects
 
 import (
+	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -37,11 +39,11 @@ func tableOf(s *schema.Scenario) (table map[string]any, err error) {
 
 // entriesOf returns nil unless a value is a list of tables.
 func entriesOf(value any) (entries []map[string]any) {
-	if list, ok := value.([]map[string]any); ok {
-		return list
+	if tables, ok := value.([]map[string]any); ok {
+		return tables
 	}
-	list, _ := value.([]any)
-	for _, item := range list {
+	items, _ := value.([]any)
+	for _, item := range items {
 		entry, isTable := item.(map[string]any)
 		if !isTable {
 			return nil
@@ -83,6 +85,47 @@ func (p path) set(table map[string]any, value any) {
 	}
 }
 
+// relocate returns the paths that lead to the same key in a table whose entries may have moved or gone.
+// An entry for both directions of a link may have become two.
+func (p path) relocate(original, table map[string]any) (paths []path) {
+	if original == nil || len(p) < 3 {
+		return []path{p}
+	}
+	key := p[0].(string)
+	i, isIndex := p[1].(int)
+	if !isIndex {
+		innerOriginal, _ := original[key].(map[string]any)
+		inner, _ := table[key].(map[string]any)
+		for _, rest := range p[1:].relocate(innerOriginal, inner) {
+			paths = append(paths, append(path{key}, rest...))
+		}
+		return paths
+	}
+	were, are := entriesOf(original[key]), entriesOf(table[key])
+	identity := identityOf(key, were[i])
+	if len(are) == len(were) && identityOf(key, are[i]) == identity {
+		return []path{p}
+	}
+	for j, entry := range are {
+		if identityOf(key, entry) == identity {
+			paths = append(paths, append(path{key, j}, p[2:]...))
+		}
+	}
+	return paths
+}
+
+// identityOf returns what remains of an entry of a list when its scenario is shrunk.
+func identityOf(list string, entry map[string]any) string {
+	if list != "links" {
+		return schema.FormatRaw(cmp.Or(entry["id"], entry["uri"], entry["name"], any("")))
+	}
+	between, _ := entry["between"].([]any)
+	if len(between) != 2 {
+		between = []any{entry["from"], entry["to"]}
+	}
+	return fmt.Sprintf("%q", ends{fmt.Sprint(between[0]), fmt.Sprint(between[1])}.pair())
+}
+
 func copyOf(value any) any {
 	parsed, _, _, _ := schema.ParseTOML("value = " + schema.FormatRaw(value))
 	return parsed["value"]
@@ -106,8 +149,13 @@ func settle(table map[string]any) (isEmptied bool) {
 }
 
 // addKey adds the suspect that gives a path the reference's value. Either value may be nil.
-func (l *List) addKey(p path, now, reference any) *Suspect {
-	s := &Suspect{Kind: kindOf(p), Name: p.String(), editKeys: func(table map[string]any) { p.set(table, reference) }}
+func (l *list) addKey(p path, now, reference any) *Suspect {
+	s := &Suspect{Kind: kindOf(p), Name: p.String()}
+	s.editKeys = func(table map[string]any) {
+		for _, at := range p.relocate(l.table, table) {
+			at.set(table, reference)
+		}
+	}
 	s.File, s.Line = l.scenario.NewReport().Place(s.Name)
 	if now != nil {
 		s.Now = schema.FormatRaw(now)
@@ -117,7 +165,7 @@ func (l *List) addKey(p path, now, reference any) *Suspect {
 	if reference != nil {
 		s.Reference = schema.FormatRaw(reference)
 	}
-	l.All = append(l.All, s)
+	l.all = append(l.all, s)
 	return s
 }
 

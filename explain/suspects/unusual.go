@@ -13,12 +13,12 @@ import (
 // Unusual returns the entries of a scenario that differ from what "scenario new" would write for its map, or else from
 // their defaults, and the links that differ from the map's usual ones. isSetting selects the keys that may be undone.
 // Faults, adversaries and expectations are the test itself, and so no suspects.
-func Unusual(s *schema.Scenario, isSetting func(key string) bool) (*List, error) {
+func Unusual(s *schema.Scenario, isSetting func(key string) bool) ([]*Suspect, error) {
 	now, err := tableOf(s)
 	if err != nil {
 		return nil, err
 	}
-	l := &List{scenario: s}
+	l := &list{scenario: s, table: now}
 	links := mapOf(s)
 	var starter map[string]any
 	if links != nil {
@@ -28,6 +28,8 @@ func Unusual(s *schema.Scenario, isSetting func(key string) bool) (*List, error)
 	}
 	if links != nil {
 		l.addUnusualLinks(links)
+	} else if exceptions := inlineMapOf(s); exceptions != nil && len(s.Links) > 0 { // a generated shape has no slips
+		l.addUnusualValues(exceptions)
 	}
 	l.addSettings(nil, now, starter, isSetting)
 	routing, _ := now["routing"].(map[string]any)
@@ -37,7 +39,7 @@ func Unusual(s *schema.Scenario, isSetting func(key string) bool) (*List, error)
 	for i, entry := range entriesOf(now["traffic"]) {
 		l.addHeavyTraffic(path{"traffic", i}, &s.Traffic[i], entry)
 	}
-	return l, nil
+	return l.all, nil
 }
 
 // starterOf returns the keys of the starter for a scenario's map, or nil if there is none.
@@ -57,7 +59,7 @@ func starterOf(s *schema.Scenario) map[string]any {
 	return table
 }
 
-func (l *List) addSettings(p path, now, starter map[string]any, isSetting func(string) bool) {
+func (l *list) addSettings(p path, now, starter map[string]any, isSetting func(string) bool) {
 	for _, key := range schema.SortedKeys(now) {
 		at := p.to(key)
 		if isSetting(at.String()) {
@@ -85,7 +87,7 @@ const (
 )
 
 // addHeavyTraffic adds the sizes and the rate of a flow that exceed the usual ones.
-func (l *List) addHeavyTraffic(p path, flow *schema.Traffic, entry map[string]any) {
+func (l *list) addHeavyTraffic(p path, flow *schema.Traffic, entry map[string]any) {
 	add := func(key string, surprise float64, doubt string, usual any) {
 		s := l.addKey(p.to(key), entry[key], usual)
 		s.Reference, s.Surprise, s.Doubt = "", surprise, fmt.Sprintf("%s of flow %q", doubt, flow.Name)

@@ -38,7 +38,15 @@ var linkCosts = []struct {
 	{"mtu", "low", func(l *schema.Link) float64 { return 1 / float64(cmp.Or(l.MTU, math.MaxInt64)) }},
 }
 
-func (l *List) addUnusualLinks(n *network) {
+func (l *list) addUnusualLinks(n *network) {
+	usual := l.addUnusualValues(n)
+	l.addOneWayLinks(n)
+	l.addMisspeltNodes(n)
+	l.addMissingDetours(n, usual)
+}
+
+// addUnusualValues adds the values that are far worse than their median. It returns a link with the medians.
+func (l *list) addUnusualValues(n *network) *schema.Link {
 	directions := slices.SortedFunc(maps.Keys(n.links), compareEnds)
 	usual := *n.links[directions[0]]
 	for _, cost := range linkCosts {
@@ -63,13 +71,11 @@ func (l *List) addUnusualLinks(n *network) {
 			s.Doubt = fmt.Sprintf("the %s %s of link %s", cost.doubt, f.Key, s.Name)
 		}
 	}
-	l.addOneWayLinks(n)
-	l.addMisspeltNodes(n)
-	l.addMissingDetours(n, &usual)
+	return &usual
 }
 
 // addOneWayLinks adds the one-way links of a map in which most links go both ways.
-func (l *List) addOneWayLinks(n *network) {
+func (l *list) addOneWayLinks(n *network) {
 	pairs := pairsOf(n)
 	if len(n.links) <= len(pairs)*3/2 {
 		return
@@ -90,7 +96,7 @@ func (l *List) addOneWayLinks(n *network) {
 
 // addMisspeltNodes adds the nodes that only one link names, if another node has almost the same name.
 // Names that differ in their digits are a numbering.
-func (l *List) addMisspeltNodes(n *network) {
+func (l *list) addMisspeltNodes(n *network) {
 	neighbours := n.neighbours()
 	ids := slices.Sorted(maps.Keys(neighbours))
 	digitsOf := func(id string) string {
@@ -118,7 +124,7 @@ func (l *List) addMisspeltNodes(n *network) {
 }
 
 // addMissingDetours adds a usual link around each node whose loss in the test cuts others off.
-func (l *List) addMissingDetours(n *network, usual *schema.Link) {
+func (l *list) addMissingDetours(n *network, usual *schema.Link) {
 	gone, neighbours := downForGood(l.scenario), n.neighbours()
 	groups := groupsWithout(gone, neighbours)
 	for _, group := range groups[min(1, len(groups)):] {

@@ -79,7 +79,7 @@ func findCauseAndRepair(s *schema.Scenario, r *scenarios.Result, how DiagnoseOpt
 	}
 	search := Repairer{Attempts: diagnosisRuns, Events: diagnosisBudget(r), Options: o, Progress: how.Progress, undoRuns: fixes.MaxUndoRuns}
 	if assemble.HasPrograms(s) || assemble.HasHosts(s) {
-		search.Attempts = diagnosisRunsOfProcesses
+		search.Attempts, search.undoRuns = diagnosisRunsOfProcesses, 0
 	}
 	if r.Answers() == nil || s.Origin().MayExec() { // recorded responses fit only the original run
 		id := tally.ChecksOf(r).First().Identity()

@@ -34,17 +34,20 @@ func shrinkDistant(t testing.TB, name string) (small *campaign.Shrunk, fullRuns 
 	return small, fullRuns
 }
 
-func TestDistantFailuresShrinkOnASmallMesh(t *testing.T) {
+func TestDistantFailuresShrinkToASmallMesh(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for name, fix := range map[string]string{
 		"far": "expect[0].limit=5s", "fragile": "fault=[]", "long": "routing.max_hops=6",
 	} {
 		t.Run(name, func(t *testing.T) {
-			small, fullRuns := shrinkDistant(t, name)
-			t.Logf("%d full-size runs", fullRuns)
-			assert.Positive(t, fullRuns)
-			assert.LessOrEqual(t, fullRuns, 8)
+			if name == "fragile" {
+				testsize.ExtraExample(t)
+			}
+			small, _ := shrinkDistant(t, name)
+			mesh, err := topology.New(small.Scenario)
+			require.NoError(t, err)
+			assert.LessOrEqual(t, len(mesh.Nodes), 6)
 			assert.Equal(t, scenarios.Failed, runWith(t, small.Scenario).Verdict)
 			assert.Equal(t, scenarios.Passed, runWith(t, small.Scenario, fix).Verdict)
 			if name == "far" {

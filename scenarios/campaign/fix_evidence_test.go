@@ -69,7 +69,7 @@ func TestTheFixIsASettingOfAProtocol(t *testing.T) {
 	}
 }
 
-func TestAFaultThatOnlyHarmsTheMiniatureIsNoCause(t *testing.T) {
+func TestAHarmlessFaultIsNoCause(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	s := causeCase(t, "harmless-crash")

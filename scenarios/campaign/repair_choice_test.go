@@ -60,10 +60,7 @@ func TestARepairDoesNotSilentlyDropTheTraffic(t *testing.T) {
 	assert.Empty(t, campaign.Repairer{}.Repair(s, runWith(t, s)).Set)
 
 	s = mustLoad(t, busyLine+"routing.max_hops = 4\n"+short)
-	failed := runWith(t, s)
-	got := campaign.Repairer{}.Repair(s, failed)
-	assert.Equal(t, failed.Metrics.Traffic.Delivered-runWith(t, s, got.Set...).Metrics.Traffic.Delivered, got.FewerDeliveries)
-	assert.Contains(t, got.String(), "routing.max_hops = 2, but deliveries fall by ")
+	assert.Empty(t, campaign.Repairer{}.Repair(s, runWith(t, s)).Set, "a lower hop limit would pass")
 }
 
 const splitGrid = `version = 5

@@ -89,21 +89,36 @@ expect = [{ stays = "!session('n0', 'n1').up", from = "5s" }]
 	assert.Contains(t, workingRepair(t, mustLoad(t, deadPeer+"session.heartbeat = '5s'")).Set, "session.heartbeat=300ms")
 }
 
-func TestRepairsPreferTheLinksThatTheMeshNeeds(t *testing.T) {
-	const mostlyUseless = `version = 5
+func TestRepairsNameABadLinkAmongManyExceptions(t *testing.T) {
+	s := mustLoad(t, `version = 5
+duration = "4s"
+topology = { kind = "line", nodes = 12 }
+routing.max_hops = 12
+traffic = [{ from = "n0", to = "n5", rate = "10/s" }]
+expect = [{ at_end = "traffic.delivery_ratio > '85%'" }]
+links = [
+  { between = ["n0", "n1"], loss = "60%" },
+  { between = ["n7", "n8"], loss = "95%" }, { between = ["n8", "n9"], loss = "95%" }, { between = ["n9", "n10"], loss = "95%" },
+]`)
+	assert.Equal(t, "it passes without the high loss of link n0 – n1", campaign.Repairer{}.Repair(s, runWith(t, s)).String())
+}
+
+func TestSeveralLossyLinksAreOneSuspect(t *testing.T) {
+	s := mustLoad(t, `version = 5
 duration = "4s"
 topology = { kind = "line", nodes = 7 }
 routing.metric = "etx"
 traffic = [{ from = "n0", to = "n6", rate = "10/s" }]
 expect = [{ at_end = "traffic.delivery_ratio > '85%'" }]
 links = [
-  { between = ["n0", "n1"], loss = "60%" },
+  { between = ["n0", "n1"], loss = "60%" }, { between = ["n5", "n6"], loss = "70%" },
   { between = ["n1", "n3"], loss = "95%" }, { between = ["n1", "n4"], loss = "95%" },
   { between = ["n2", "n4"], loss = "95%" }, { between = ["n2", "n5"], loss = "95%" },
-`
-	s := mustLoad(t, mostlyUseless+"]")
-	assert.Equal(t, []string{"links[0].loss=0%"}, campaign.Repairer{Attempts: 1}.Repair(s, runWith(t, s)).Set)
+]`)
+	assert.Equal(t, "it passes without random loss on any link", workingRepair(t, s).String())
 
-	s = mustLoad(t, mostlyUseless+`{ between = ["n5", "n6"], loss = "70%" }]`)
-	assert.Equal(t, `it passes with loss = "0%" on links n5 – n6, n0 – n1`, workingRepair(t, s).String())
+	small, err := campaign.Shrinker{Attempts: 60}.Shrink(s)
+	require.NoError(t, err)
+	require.NotEmpty(t, small.Repair.Causes)
+	assert.Equal(t, "all links", small.Repair.Causes[0].Name)
 }

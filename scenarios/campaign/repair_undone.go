@@ -3,7 +3,6 @@ package campaign
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"meshsim/explain/fixes"
 	"meshsim/explain/suspects"
@@ -11,37 +10,13 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// repairOf describes the undoings that make every check pass.
-func repairOf(c *fixes.Search, found *fixes.Undone) *Repair {
-	r := &Repair{Runs: c.Spent.Runs, Done: true, Since: found.IsSince, MayBeChance: found.IsLuck}
-	r.Evidence = new(Evidence(found.Evidence))
-	changes := found.AsRepair()
-	for i, s := range found.Suspects {
-		r.Causes = append(r.Causes, Cause{
-			Kind: changes[i].Kind, Name: s.Name, PassesWith: passesWith(s), Was: s.Now, Alone: len(found.Suspects) == 1,
-			File: s.File, Line: s.Line, Suspect: s.Doubt != "", phrase: undoPhrase(s, found.IsSince),
-		})
-		if s.Kind == suspects.Setting && s.Doubt == "" && !found.IsSince {
-			r.details = append(r.details, withPlace(s, settingDetail(c.Scenario, found.Scenario, changes[i])))
-		} else {
-			r.details = append(r.details, withPlace(s, undoDetail(withDefaults(s, c.Scenario, found.Scenario), found.IsSince)))
-		}
+// suspectDetail says where a suspect is, and what value it has in s.
+func suspectDetail(s, repaired *schema.Scenario, change fixes.Change, isSince bool) string {
+	suspect := change.Suspect
+	if suspect.Kind == suspects.Setting && !change.IsDoubtful() && !isSince {
+		return withPlace(suspect, settingDetail(s, repaired, change))
 	}
-	// A usual value only shows that the entry matters, and --set can't edit a file.
-	lacksFlags := func(s *suspects.Suspect) bool {
-		return s.Doubt != "" || s.Kind == suspects.Link || isOfFile(s)
-	}
-	if !slices.ContainsFunc(found.Suspects, lacksFlags) {
-		r.Set = changes.Overrides(c.Written)
-		r.plainSet = plainOverrides(c.Written, changes)
-	}
-	if !found.IsSince {
-		r.costs = slices.Concat(c.GivesUp(changes), costsOf(c.Original, found.Outcome))
-	}
-	if found.IsCut && len(found.Suspects) > 1 {
-		r.costs = append(r.costs, "it may be more than is needed, since fewer changes were too costly to try")
-	}
-	return r
+	return withPlace(suspect, undoDetail(withDefaults(suspect, s, repaired), isSince))
 }
 
 // withDefaults spells out the default of a key that one side omits, or sets to its default.
@@ -55,18 +30,6 @@ func withDefaults(s *suspects.Suspect, now, undone *schema.Scenario) *suspects.S
 	}
 	spelt.Now, spelt.Reference = orDefault(s.Now, now), orDefault(s.Reference, undone)
 	return &spelt
-}
-
-// isOfFile reports whether a suspect is a file's content, and not the key that names it.
-func isOfFile(s *suspects.Suspect) bool {
-	return s.Kind == suspects.File || s.Kind == suspects.WholeMap && s.Reference == ""
-}
-
-func passesWith(s *suspects.Suspect) string {
-	if s.Property != "" && s.Reference != "" {
-		return s.Property + " = " + s.Reference
-	}
-	return s.Reference
 }
 
 func withPlace(s *suspects.Suspect, text string) string {
@@ -84,7 +47,7 @@ func undoPhrase(s *suspects.Suspect, isSince bool) string {
 		return "with " + s.Doubt
 	case s.Doubt != "":
 		return "without " + s.Doubt
-	case isOfFile(s):
+	case s.IsOfFile():
 		return "with the earlier content of " + s.Name
 	case s.Property == "node":
 		return fmt.Sprintf("if link %s names %s instead of %s", s.Name, reference, s.Now)
@@ -115,7 +78,7 @@ func undoDetail(s *suspects.Suspect, isSince bool) string {
 	}
 	value := func(text string) string { return cmp.Or(human.ClipBytes(text, maxDetailBytes), "absent") }
 	switch {
-	case isOfFile(s):
+	case s.IsOfFile():
 		return ""
 	case isSince:
 		return fmt.Sprintf("%s is now %s, and was %s", subject, value(s.Now), value(s.Reference))

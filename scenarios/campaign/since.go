@@ -54,12 +54,13 @@ func (p Repairer) undoSince(old *Earlier, s *schema.Scenario, id failure.Identit
 	}
 	t := &target{expectation: id, stop: p.Options.Stop, options: p.Options} // no limit, since the copy may be far larger
 	search := p.search(s, id, original, t.outcome)
-	search.Written = s
-	found, err := search.UndoSince(reference)
+	found, isLuck, err := search.UndoSince(reference)
 	if err != nil {
 		return nil, err
 	}
-	return repairOf(search, found), nil
+	r := &Repair{Runs: search.Spent.Runs, Done: true, Since: true, MayBeChance: isLuck}
+	r.describe(s, search, found)
+	return r, nil
 }
 
 // withSameFailure returns the run of an earlier copy that matches s. If the copy has [each_failure], that is the one

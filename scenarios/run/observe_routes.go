@@ -2,6 +2,7 @@ package run
 
 import (
 	"slices"
+	"strings"
 
 	"meshsim/clock"
 	"meshsim/internal/protocol/forwarding"
@@ -114,4 +115,15 @@ func (r *execution) evaluate(step func(clock.Time), t clock.Time) {
 func (r *execution) summarizeRoutes() world.RouteSummary {
 	hasEnded := r.Programs != nil && r.userCode.ChangesRoutes || assemble.HasHosts(r.Scenario)
 	return r.observer.routes().Summary(!hasEnded && strategy.Of(r.Scenario.Routing.Strategy).SinglePath)
+}
+
+// hasFailedOnRoutes reports whether the diagnosis needs the final routes, since a check of them has failed.
+// It leaves out custom routing, which no higher hop limit is offered for, and meshes with too many pairs.
+func (r *execution) hasFailedOnRoutes(result *Result) bool {
+	const maxNodes = 500
+	if r.userCode.ChangesRoutes || len(r.Mesh.Nodes) > maxNodes {
+		return false
+	}
+	readsRoutes := func(read expect.Read) bool { return read.Call == "route" || strings.HasPrefix(read.Metric, "routing.") }
+	return slices.ContainsFunc(result.Failures, func(f expect.Failure) bool { return slices.ContainsFunc(f.Reads, readsRoutes) })
 }

@@ -98,7 +98,7 @@ func TestCausesOnRealMaps(t *testing.T) {
 		assert.True(t, since.Repair.Since && m.isNamedBy(since.Repair), "%s: %s %v", m.Folder, since.SinceUnused, since.Advice)
 	}
 	t.Logf("missed without --since: %v", missed)
-	assert.LessOrEqual(t, len(missed), 2)
+	assert.LessOrEqual(t, len(missed), 1)
 }
 
 func TestAPairOfEqualNodesLeavesTheDiagnosisIntact(t *testing.T) {
