@@ -116,13 +116,15 @@ func (r Repair) SurvivesShrinking() bool {
 	return isBlamed(r[0].Name) && !strings.Contains(r[0].Name, "[")
 }
 
-// Effective returns the repair without the changes whose parts the scenario lacks.
+// Effective returns the repair without the changes whose parts a shrunk scenario lacks.
 func (r Repair) Effective(s *schema.Scenario) Repair {
 	return slices.DeleteFunc(slices.Clone(r), func(c Change) bool {
-		before := s.TOML()
-		var err error
-		s, err = Repair{c}.apply(s) // in turn, because a value may be valid only after an earlier change
-		return err == nil && bytes.Equal(s.TOML(), before)
+		changed, err := Repair{c}.apply(s)
+		isIdle := err == nil && bytes.Equal(changed.TOML(), s.TOML())
+		if c.Apply != nil { // a value may be valid only after an earlier change, but suspects all refer to the same scenario
+			s = changed
+		}
+		return isIdle
 	})
 }
 

@@ -17,7 +17,7 @@ import (
 const (
 	// raised may grow.
 	raised keys = `routing.max_hops routing.seen_max routing.fanout routing.ack_timeout routing.rate_burst registry.expire
-		link.mtu links.mtu node.max_hops node.store traffic.max_hops store.size store.lifetime store.copies memory.limit
+		node.max_hops node.store traffic.max_hops store.size store.lifetime store.copies memory.limit
 		session.max_queue session.window session.block_timeout handshake.tries handshake.rounds
 		trust.quorum trust.warners trust.claims_max trust.verify_timeout trust.timestamp_window trust.decay`
 
@@ -63,6 +63,9 @@ const (
 	startTimes keys = `node.start traffic.start`
 )
 
+// jumboFrame is the largest mtu that an operator can choose.
+const jumboFrame = 9000
+
 // isDeployable reports whether an operator could make a repair. See isFix for the other conditions.
 func (c *Search) isDeployable(r Repair) bool { return len(c.Unlisted(r)) == 0 }
 
@@ -94,6 +97,9 @@ func (c *Search) isListed(change Change, after func() values) bool {
 	switch {
 	case key == "routing.rate_limit": // without an attacker, a new limit can only drop honest packets
 		return len(c.Scenario.Adversaries) > 0 || c.writtenValues()[key] != ""
+	case isUnder(key, "link", "links") && fieldOf(key) == "mtu": // milderFixes needs the extreme, which liftsLimit then rejects
+		old, now := c.originalValues().limit(key), after().limit(key)
+		return old < now && (now <= jumboFrame || change.isReset())
 	case tradeOffs.has(key):
 		return true
 	case key == strategyKey:

@@ -32,6 +32,15 @@ func (c *Search) mayNoticeTooLate(s *schema.Scenario) bool {
 	return s.Routing.Learns() && len(s.Faults) > 0 && slices.ContainsFunc(expect.NamesIn(c.Target.Expr), outage.IsName)
 }
 
+// shorterDeadInterval returns a valid interval well below the scenario's. Like moreHops, it starts from the default
+// if that is better, since undoUnusual has ruled the default out.
+func shorterDeadInterval(s *schema.Scenario) time.Duration {
+	standard := *s
+	standard.Routing.Dead = 0
+	shortest := min(effective.DeadInterval(s), effective.DeadInterval(&standard))
+	return max(edit.Round(shortest/4), 2*s.Routing.Hello)
+}
+
 // hasSlowHellosAndOwnDeadInterval reports whether neither timer alone can make nodes notice a fault much sooner.
 func hasSlowHellosAndOwnDeadInterval(s *schema.Scenario) bool {
 	r := &s.Routing

@@ -32,7 +32,10 @@ func setsHopLimit(change Change) bool {
 // lowerHopLimit replaces a passing trial that raises a hop limit by one with the lowest limit that passes, on other
 // seeds too. It reports whether it did. Unlike most settings, this one has a threshold that the user needs to know.
 func (c *Search) lowerHopLimit(t *Trial) bool {
-	i := slices.IndexFunc(t.Repair, setsHopLimit)
+	i := slices.IndexFunc(t.Repair, func(change Change) bool { return change.Name == hopLimitKey })
+	if i < 0 {
+		i = slices.IndexFunc(t.Repair, setsHopLimit)
+	}
 	if i < 0 || !t.IsAdvice() || !c.isDeployable(t.Repair) {
 		return false
 	}

@@ -155,6 +155,14 @@ func TestAllLinksGetASufficientMTU(t *testing.T) {
 	assert.Equal(t, "2400", c.Find(nil).Trials[0].Repair[0].Value)
 }
 
+func TestAnMTUBeyondJumboFramesIsNoFix(t *testing.T) {
+	c := stubSearch(t, "link.mtu = 1500", "drops.mtu == 0", alwaysFails)
+	passed := Outcome{Verdict: scenarios.Passed}
+	assert.True(t, c.isFix(Trial{Repair: tune("link.mtu", "6000"), Outcome: passed}))
+	assert.False(t, c.isFix(Trial{Repair: tune("link.mtu", "12000"), Outcome: passed}))
+	assert.False(t, c.isFix(Trial{Repair: unset(c.Scenario, "link.mtu")[0], Outcome: passed}))
+}
+
 func TestARunThatEndsBeforeItsDutyCycleIsNoFix(t *testing.T) {
 	c := stubSearch(t, "radio.preset = 'short_fast'", "traffic.lost == 0", alwaysFails)
 	c.Original.MainLoss, c.Original.Warnings = "duty_cycle", "duty_cycle"

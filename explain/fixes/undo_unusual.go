@@ -83,8 +83,8 @@ func (c *Search) unusualEntries(roles map[string]role) Repair {
 			all[i] = withoutLoss(change.Suspect)
 		}
 	}
-	if more := override(hopLimitKey, moreHops(c.Scenario.WithDefaults())); c.lacksHops() && !all.Touches(more) {
-		all = append(all, more)
+	if c.lacksHops() { // the reference may be too low as well
+		all = append(all, override(hopLimitKey, moreHops(c.Scenario.WithDefaults())))
 	}
 	return slices.Concat(all, c.currentDefaults(), c.lossless())
 }

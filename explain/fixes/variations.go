@@ -148,7 +148,7 @@ func (c *Search) multiples(k edit.Setting, allowed func(Repair) bool, factors ..
 		case factor == factors[0] && reflect.DeepEqual(t.Outcome, c.Original):
 			return fixes
 		case !c.helps(t) || slices.ContainsFunc(fixes, isRepeated):
-		case factor == 4: // the likeliest to pass at full size; weigh then looks for a smaller step
+		case factor == 4: // the likeliest to pass on other seeds; weigh then looks for a smaller step
 			fixes = slices.Insert(fixes, 0, t)
 		default:
 			fixes = append(fixes, t)

@@ -100,7 +100,7 @@ func findCauseAndRepair(s *schema.Scenario, r *scenarios.Result, how DiagnoseOpt
 	return d, err
 }
 
-// diagnosisBudget adds enough events for a large scenario to make a few runs at full size.
+// diagnosisBudget adds enough events for a large scenario to make a few runs.
 func diagnosisBudget(r *scenarios.Result) int64 {
 	return min(diagnosisEvents+fullSizeRuns*int64(r.Events), maxDiagnosisEvents)
 }

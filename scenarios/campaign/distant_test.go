@@ -115,3 +115,17 @@ func BenchmarkShrinkDistant(b *testing.B) {
 		})
 	}
 }
+
+func TestNumberedNodesWithListedLinksAreRemovedToo(t *testing.T) {
+	t.Parallel()
+	small, err := campaign.Shrinker{}.Shrink(mustLoad(t, `version = 5
+duration = "2s"
+topology = { kind = "links", nodes = 4 }
+links = [{ between = ["n0", "n1"] }, { between = ["n1", "n2"] }, { between = ["n1", "n3"] }]
+fault = [{ kind = "link_down", links = ["n0-n1"], at = "1s" }]
+expect = [{ always = "route('n0', 'n1').up" }]`))
+	require.NoError(t, err)
+	mesh, err := topology.New(small.Scenario)
+	require.NoError(t, err)
+	assert.Len(t, mesh.Nodes, 2)
+}

@@ -33,8 +33,11 @@ func (h *shrinking) topology() {
 
 // separable reports whether single links, contacts and nodes can be removed.
 func (h *shrinking) separable() bool {
-	switch h.Scenario.Topology.Kind.(type) {
+	switch kind := h.Scenario.Topology.Kind.(type) {
 	case schema.OwnLinks:
+		if kind.Nodes > 0 { // a removed node would remain without links
+			return false
+		}
 		m, err := topology.New(h.Scenario)
 		return err == nil && !slices.ContainsFunc(h.Scenario.Links, func(l schema.Links) bool { return effective.HasRange(&l, m.Lookup) })
 	case schema.ContactPlan:

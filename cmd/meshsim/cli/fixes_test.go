@@ -139,3 +139,32 @@ expect = [{ at_end = "traffic.lost == 0" }]`)
 		assert.True(t, passesWithOverrides(repair.Set, "net.toml"), repair.Set)
 	}
 }
+
+func TestAFixGoesBeyondADefaultThatFailsToo(t *testing.T) {
+	testsize.FullOnly(t)
+	const common = `version = 5
+duration = "34s"
+topology = { kind = "ring", nodes = 14 }
+allow_warnings = ["undelivered"]
+fault = [{ kind = "crash", nodes = "n2", at = "8s", until = "28s" }]
+expect = [{ at_end = "traffic.outage_ns <= '9s'" }]
+routing.strategy = "link_state"
+routing.hello_interval = "2s"
+[[traffic]]
+from = "n0"
+to = "n4"
+arrivals = "periodic"
+interval = "200ms"
+start = "5s"
+`
+	for _, c := range []struct{ routing, flow, want string }{
+		{"routing.max_hops = 24\nrouting.dead_interval = '40s'", "", "routing.dead_interval"},
+		{"routing.max_hops = 7\nrouting.dead_interval = '6s'", "max_hops = 6", "traffic[0].max_hops routing.max_hops"},
+	} {
+		scenario(t, "net.toml", c.routing+"\n"+common+c.flow)
+		repair := diagnosisOfRun(t, "net.toml").Repair
+		fix := cmp.Or(repair.Fix, repair)
+		assert.Equal(t, strings.Fields(c.want), namesOf(fix))
+		assert.True(t, passesWithOverrides(fix.Set, "net.toml"), fix.Set)
+	}
+}

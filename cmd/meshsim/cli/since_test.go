@@ -141,3 +141,23 @@ func TestSinceStartsNoProgramOfAReceivedFile(t *testing.T) {
 	assert.True(t, d.Repair.Since, d.SinceUnused)
 	assert.NoFileExists(t, "started")
 }
+
+func TestSinceUndoesSeveralEntriesOfOneList(t *testing.T) {
+	const common = `version = 5
+duration = "3s"
+topology = { kind = "line", nodes = 4 }
+expect = [{ at_end = "traffic.lost == 0" }]
+`
+	const flow = `{ name = "old", from = "n0", to = "n3", rate = "5/s"`
+	scenario(t, "old.toml", common+"traffic = ["+flow+" }]")
+	for _, changes := range []string{
+		"traffic = [" + flow + ` }]
+fault = [{ kind = "link_down", links = "n0-n1", at = "1s" }, { kind = "link_down", links = "n2-n3", at = "2s" }]`,
+		`traffic = [{ name = "new", from = "n3", to = "n0", interval = "300ms", size = 9, max_hops = 2 }, ` + flow + ", max_hops = 1 }]",
+	} {
+		write(t, "new.toml", common+changes)
+		repair := diagnosisOfRun(t, "new.toml", "--since", "old.toml").Repair
+		assert.Len(t, repair.Causes, 2, changes)
+		assert.True(t, passesWithOverrides(repair.Set, "new.toml"), repair.Set)
+	}
+}
