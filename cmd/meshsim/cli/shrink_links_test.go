@@ -16,15 +16,13 @@ func TestShrinkPointsOutNewLinks(t *testing.T) {
 	testsize.FullOnly(t)
 	scenario(t, "ends.toml", `version = 5
 duration = "4s"
-topology = { kind = "line", nodes = 40 }
-routing.max_hops = 40
-traffic = [{ from = "n0", to = "n39", rate = "250/s" }]
-fault = [{ kind = "crash", nodes = "n39", at = "3s" }]
-expect = [{ at_end = "route('n0', 'n39').up" }]
+topology = { kind = "line", nodes = 5 }
+fault = [{ kind = "crash", nodes = "n4", at = "3s" }]
+expect = [{ at_end = "route('n0', 'n4').up" }]
 `)
 	const note = "has links that the original lacks"
-	assert.Contains(t, meshsim("shrink", "ends.toml", "--attempts", "4").stdout, note)
-	assert.NotContains(t, meshsim("shrink", "ends.toml", "--attempts", "4", "--keep-nodes").stdout, note)
+	assert.Contains(t, meshsim("shrink", "ends.toml").stdout, note)
+	assert.NotContains(t, meshsim("shrink", "ends.toml", "--keep-nodes").stdout, note)
 }
 
 func TestShrinkSaysThatItChangedTheSeed(t *testing.T) {
