@@ -167,7 +167,7 @@ func (c *Search) isPrecaution(reset Change) bool {
 // limitsByReason has the settings of protocols that packets were dropped for exceeding.
 var limitsByReason = map[trace.Reason]keys{
 	trace.HopLimit:    `routing.max_hops node.max_hops traffic.max_hops`,
-	trace.MTU:         `link.mtu links.mtu`,
+	trace.MTU:         mtus,
 	trace.Stale:       `trust.timestamp_window`,
 	trace.Expired:     `store.lifetime`,
 	trace.RateLimited: `routing.rate_limit routing.rate_burst`,
