@@ -26,7 +26,7 @@ step_reference() { RAPID_CHECKS=1000 RAPID_SEED=$((round * 1000000)) go test -co
 # These packages have goroutines, unlike the run path.
 step_races() {
 	# With -race, sync.Pool drops objects at random, so the Parquet writer allocates far more.
-	go test -tags full -race -timeout 50m -skip WideParquetTable ./trace/export ./scenarios/program/... ./scenarios/campaign/... ./fuzz/... ./sweep
+	go test -tags full -race -timeout 50m -skip WideParquetTable ./trace/export ./scenarios/program/... ./scenarios/campaign/... ./fuzz/... ./selfcheck/... ./sweep
 	go test -tags full -race ./tests/property -run 'FastAndPlain|SecondCore'
 }
 

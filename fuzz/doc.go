@@ -6,7 +6,7 @@
 //	swarm      draws whole scenarios
 //	nemesis    draws faults for a user's scenario
 //	recovery   plans which runs judge which expectations under those faults
-//	oracle     checks what must hold in every run, with reference models
+//	oracle     examines a run, and has the oracles that custom code can fail; meshsim/selfcheck has the others
 //	traits     what the generators and the oracles both need to know
 //
 // Generators and oracles don't import each other, and the oracles don't use the algorithms that they check.

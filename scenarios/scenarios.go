@@ -26,11 +26,18 @@ type (
 	Snapshot = run.Snapshot
 	// Option changes what Load reads: WithSeed, WithSet, WithNodes.
 	Option = schema.Option
-	// Options are what may differ between runs of one scenario; see assemble.Options.
-	Options = assemble.Options
-	// Result is the outcome of a run: verdict, metrics, digest; see run.Result.
-	Result = run.Result
 )
+
+// Options are what may differ between runs of one scenario, such as its Go code and the sinks of its events.
+// The fields are those of [assemble.Options]:
+//
+//	go doc meshsim/scenarios/assemble.Options
+type Options = assemble.Options
+
+// Result is the outcome of a run: its verdict, metrics and digest. The fields are those of [run.Result]:
+//
+//	go doc meshsim/scenarios/run.Result
+type Result = run.Result
 
 // Verdicts of a run and of its expectations.
 const (

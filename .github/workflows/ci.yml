@@ -52,7 +52,7 @@ jobs:
         include:
           # other seeds every night; what fails is kept, small and self-contained
           - { steps: search, minutes: 90 }
-          # all oracles, on meshes like those of users, whose searches skip most of them
+          # all oracles, on meshes like those of users, whose searches skip the self-checks
           - { steps: corpus, minutes: 60 }
           # how many small mistakes fuzz finds that nobody planted for it
           - { steps: mutations, minutes: 90 }

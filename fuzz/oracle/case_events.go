@@ -3,6 +3,7 @@ package oracle
 import (
 	"iter"
 
+	"meshsim/clock"
 	"meshsim/fuzz/oracle/record"
 	"meshsim/trace"
 )
@@ -24,4 +25,9 @@ func (c *Case) events(of []trace.Kind) iter.Seq[*trace.Event] {
 			}
 		}
 	}
+}
+
+// end returns the last instant of the run, which may be incomplete.
+func (c *Case) end() clock.Time {
+	return min(clock.Time(c.record.Scenario.Duration), clock.Time(c.Result.SimNS))
 }

@@ -7,14 +7,12 @@
 //	c, failure, finished := oracle.Examine(s, oracle.Oracles(), oracle.Options{})
 //	defer oracle.Release(c)
 //
-// Some oracles only read the events: they compare links with a reference model, or recompute what
-// each node should have done under the rules of docs/spec/protocols.md (package watched maps rules to
-// oracles). Others repeat the run or derive a variant with a known outcome, such as one with all
-// faults healed. [Cost] describes these further runs, so that the caller can ration them.
+// This package has only the oracles that custom code can fail. Most repeat the run or derive a variant with a
+// known outcome. [Cost] describes these further runs, so that the caller can ration them. The oracles that
+// test meshsim itself are in meshsim/selfcheck, and see a case through an [Inspector].
 //
 // An oracle must raise no false alarm on any valid scenario of the nodes that it supports. One that
-// only reads events must also accept a run that was cut off. Rules are written from the
-// specification rather than from the code that they check, and the package does not import the
+// only reads events must also accept a run that was cut off. The package does not import the
 // generator, so it cannot depend on how a scenario was made.
 //
 // Package campaign exports aliases of Case, Oracle, Judged and Signature. An exported field

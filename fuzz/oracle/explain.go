@@ -14,9 +14,8 @@ import (
 // SignatureFor returns the signature of a violation that an oracle reports.
 func SignatureFor(o Oracle) Signature { return Violation(o.Name, "").Signature }
 
-// Named returns the oracle that a signature names, if any.
-func Named(signature Signature) (Oracle, bool) {
-	all := Oracles()
+// Named returns the oracle among all that a signature names, if any.
+func Named(all []Oracle, signature Signature) (Oracle, bool) {
 	i := slices.IndexFunc(all, func(o Oracle) bool { return SignatureFor(o) == signature })
 	if i < 0 {
 		return Oracle{}, false
@@ -29,7 +28,7 @@ func Named(signature Signature) (Oracle, bool) {
 func Explain(c *Case, oracle Oracle, found Failure, o scenarios.Options) (*explain.Explanation, error) {
 	x := &explain.Explanation{
 		Question: fmt.Sprintf("why the oracle %s reports a violation", oracle.Name),
-		Answer:   slices.Insert(strings.Split(WithRootCause(c, found).Detail, "\n"), 1, "oracle: "+oracle.Doc+oracle.sections()),
+		Answer:   slices.Insert(strings.Split(found.Detail, "\n"), 1, "oracle: "+oracle.Doc+oracle.sections()),
 		Accounts: []explain.CausalChain{}, Notes: []string{},
 	}
 	if c.evidence.scenario == nil {

@@ -25,7 +25,7 @@ func lightCone(c *Case) string {
 	}
 	var sent []*trace.Event
 	for e := range c.events(submissions) {
-		if submits(e) {
+		if Submits(e) {
 			sent = append(sent, e)
 		}
 	}
@@ -43,12 +43,12 @@ func lightCone(c *Case) string {
 	return ""
 }
 
-// submissions are the event kinds for which submits can be true.
+// submissions are the event kinds for which Submits can be true.
 var submissions = []trace.Kind{trace.SessionOffer, trace.EnvelopeSent}
 
-// submits reports whether an event submits an application message, either in its own envelope or to
+// Submits reports whether an event submits an application message, either in its own envelope or to
 // a session.
-func submits(e *trace.Event) bool {
+func Submits(e *trace.Event) bool {
 	return e.Flow != (trace.Flow{}) && (e.Kind == trace.SessionOffer || e.Kind == trace.EnvelopeSent && !e.Segment())
 }
 
@@ -77,7 +77,7 @@ func (c *Case) without(gone *trace.Event) string {
 	omitted := assemble.Message{Flow: gone.Flow.Name, Origin: c.name(gone.Node), N: uint64(gone.N)}
 	var changes []analysis.Change // one name can match several messages: to = "each", or rows of two files
 	for e := range c.events(submissions) {
-		if submits(e) && e.Flow.Name == gone.Flow.Name && e.Node == gone.Node && e.N == gone.N {
+		if Submits(e) && e.Flow.Name == gone.Flow.Name && e.Node == gone.Node && e.N == gone.N {
 			changes = append(changes, analysis.Change{At: e.T, Nodes: []sim.NodeID{e.Node}})
 		}
 	}

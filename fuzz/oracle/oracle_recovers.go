@@ -14,9 +14,6 @@ import (
 
 const recoversOracle = failure.RecoversOracle
 
-// HasOwnNodes reports whether a scenario's nodes run any custom code.
-func HasOwnNodes(s *schema.Scenario) bool { return HasOwnProtocols(s) || codeOf(s).ChangesTrust }
-
 // recovers compares two runs over clean links that both repeat their traffic at the end. One has
 // the scenario's faults, which are over by then, and the other has none. If every message arrives
 // in the run without faults, every message must also arrive in the other, except for random losses.
@@ -107,7 +104,7 @@ func (c *Case) losses(s *schema.Scenario) int64 {
 
 // hasMessages reports whether the scenario sends plain messages.
 func (c *Case) hasMessages() bool {
-	return slices.ContainsFunc(c.Scenario.Traffic, func(t schema.Traffic) bool { return t.File == "" && forwards(t.Kind) })
+	return slices.ContainsFunc(c.Scenario.Traffic, func(t schema.Traffic) bool { return t.File == "" && Forwards(t.Kind) })
 }
 
 // overCleanLinks returns the scenario with clean links and without handshakes, trust, adversaries
@@ -116,9 +113,9 @@ func (c *Case) hasMessages() bool {
 func (c *Case) overCleanLinks() *schema.Scenario {
 	s, over := c.scenario().Clone(), c.Scenario.Duration
 	told := slices.DeleteFunc(slices.Clone(s.Actions), func(a schema.Action) bool { _, is := a.Kind.(schema.Tell); return !is })
-	cleanLinks(s)
-	forwardingOnly(s)
-	s.Expects, s.Registry, s.Actions = nil, fullRegistry, told
+	CleanLinks(s)
+	ForwardingOnly(s)
+	s.Expects, s.Registry, s.Actions = nil, FullRegistry, told
 	s.Trust.OnReplay = "drop" // otherwise a late duplicate rightly gets its sender blocked for good
 	s.Faults = slices.DeleteFunc(s.Faults, func(f schema.Fault) bool {
 		crash, _ := f.Kind.(schema.NodeCrash)
@@ -144,7 +141,7 @@ func (c *Case) secondPhase() (*schema.Scenario, time.Duration) {
 	s, over := c.overCleanLinks(), c.Scenario.Duration
 	again := 3 * over
 	for _, t := range s.Traffic {
-		if t.File == "" && forwards(t.Kind) {
+		if t.File == "" && Forwards(t.Kind) {
 			t.Name, t.Start, t.Stop = t.Name+"-again", t.Start+again, t.Stop+again
 			s.Traffic = append(s.Traffic, t)
 		}
@@ -164,8 +161,8 @@ type firstMissing struct {
 func (m *firstMissing) Emit(e *trace.Event) {
 	switch {
 	case e.T < m.from:
-	case submits(e):
-		m.sent[e.ID] = cloneEvent(e)
+	case Submits(e):
+		m.sent[e.ID] = CloneEvent(e)
 	case e.Kind == trace.EnvelopeDelivered || e.Kind == trace.SessionDeliver:
 		delete(m.sent, e.ID)
 	}

@@ -39,7 +39,7 @@ func (n *flakySender) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 
 func TestRecoversTellsDamageFromChance(t *testing.T) {
 	t.Parallel()
-	o, _ := Named("oracle recovers")
+	o, _ := Named(Oracles(), "oracle recovers")
 	examine := func(s *schema.Scenario, thorough bool) Failure {
 		c, found, _ := Examine(s, []Oracle{o}, Options{OutcomeOnly: true, Thorough: thorough})
 		if thorough && found.Signature != "" {

@@ -1,15 +1,14 @@
 package oracle
 
 import (
+	"meshsim/clock"
 	"meshsim/fuzz/oracle/record"
-	"meshsim/scenarios/topology"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
-// refusals checks that drops are justified. A link that reports an outage must be down or cut, and
-// a node that reports a duplicate must have accepted that id before. A radio link
-// reports an outage at the end of a frame, which the oracle air checks.
+// refusals checks the reasons that nodes give for their drops. A node that reports a duplicate must have
+// accepted that id before. Nor may it blame a crash while it is up, or a wire for corrupting a packet.
 func refusals(c *Case) string {
 	x := c.index()
 	taken := newAcceptances(x)
@@ -24,14 +23,34 @@ func refusals(c *Case) string {
 		case b.Kind != trace.EnvelopeDropped:
 		case b.Reason == trace.Duplicate && taken.last(b) <= forgot[b.Node] && !delays[b.Node]:
 			return c.report(record.Violation("F10", e, "%s drops a packet as a duplicate, but has not accepted its id since it last lost its state", c.name(e.Node)))
-		case b.Reason == trace.Partition || b.Reason == trace.LinkIsDown:
-			if link := c.schedule().Link(topology.Ends{From: e.Node, To: e.Peer}); !link.Blocked.Touch(e.T) && !c.record.IsRadio(e.Node, e.Peer) {
-				return c.report(record.Violation("N2", e, "the link %s → %s drops a packet as if it were down or cut, but it is up", c.name(e.Node), c.name(e.Peer)).
-					Because("no fault cuts the link now, and it is in contact"))
-			}
 		}
 	}
-	return ""
+	return c.report(c.wrongBlame())
+}
+
+// wrongBlame finds a drop by a running node whose reason only a crash or a wire can have.
+func (c *Case) wrongBlame() *record.Finding {
+	type crash struct {
+		node sim.NodeID
+		at   clock.Time
+	}
+	crashes := map[crash]bool{} // the drops of a crash may precede its event
+	for e := range c.events([]trace.Kind{trace.NodeDown}) {
+		crashes[crash{e.Node, e.T}] = true
+	}
+	up := make([]bool, len(c.Mesh.Nodes))
+	for i, b := range c.index().About(record.Kinds(trace.NodeUp, trace.NodeDown, trace.EnvelopeDropped)) {
+		switch e := &c.Events[i]; {
+		case b.Kind != trace.EnvelopeDropped:
+			up[b.Node] = b.Kind == trace.NodeUp
+		case b.Layer != trace.Node:
+		case b.Reason == trace.NodeIsDown && up[b.Node] && !crashes[crash{b.Node, b.T}]:
+			return record.Violation("N14", e, "%s drops a packet as node_down while it is up", c.name(b.Node))
+		case b.Reason == trace.Corrupt && e.Peer >= 0 && !c.record.IsRadio(e.Peer, e.Node):
+			return record.Violation("N8", e, "%s drops a packet as corrupt, but its wire has delivered it intact", c.name(b.Node))
+		}
+	}
+	return nil
 }
 
 // acceptances records the event, numbered from 1, in which a node last accepted an id. It tracks

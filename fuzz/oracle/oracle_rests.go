@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"meshsim/clock"
-	"meshsim/fuzz/oracle/airmodel"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
@@ -18,7 +17,7 @@ func rests(c *Case) string {
 	s, over := c.overCleanLinks(), c.Scenario.Duration
 	s.Faults, s.Duration = nil, 4*over
 	if s.Radio != nil { // as on clean wires, no backlog may stretch a finite exchange
-		s.Radio = airmodel.Timed(*s.Radio, time.Millisecond)
+		SetFrameTime(s, time.Millisecond)
 	}
 	chains := c.findChain(s, 2*over)
 	if chains.found == nil {
@@ -54,7 +53,7 @@ func (c *Case) findChain(s *schema.Scenario, limit time.Duration) *longestChain 
 // the arrival of the previous one.
 type longestChain struct {
 	most   time.Duration
-	chains chains
+	chains Chains
 	found  *trace.Event
 	since  clock.Time
 }
@@ -65,8 +64,8 @@ func (l *longestChain) Emit(e *trace.Event) {
 		return
 	}
 	onTheWay := e.Kind.OfEnvelope() && e.Kind != trace.EnvelopeSent
-	first := l.chains.add(e, e.Cause, onTheWay)
+	first := l.chains.Add(e, e.Cause, onTheWay)
 	if e.Kind == trace.EnvelopeSent && e.T.Sub(first) > l.most {
-		l.found, l.since = cloneEvent(e), first
+		l.found, l.since = CloneEvent(e), first
 	}
 }

@@ -8,12 +8,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/trace"
-	"meshsim/verdict/failure"
 )
-
-func brokenInvariant(name, detail string) Failure {
-	return NewFailure(failure.Identity{Kind: failure.Invariant, Name: name}, detail)
-}
 
 // Failure files and --json contain signatures.
 func TestSignaturesKeepTheirText(t *testing.T) {

@@ -5,28 +5,17 @@ import (
 	"strconv"
 	"time"
 
-	"meshsim/fuzz/oracle/airmodel"
-	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
-	"meshsim/scenarios/topology"
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
-// cloneEvent returns a copy of an event that stays valid after Emit returns.
-func cloneEvent(e *trace.Event) *trace.Event {
+// CloneEvent returns a copy of an event that stays valid after Emit returns.
+func CloneEvent(e *trace.Event) *trace.Event {
 	own := e.Clone()
 	return &own
-}
-
-// variant returns a copy of the scenario for an oracle to modify. It uses modelled signatures,
-// because real ones give the same results and the original run has already tested them.
-func (c *Case) variant() *schema.Scenario {
-	s := c.scenario().Clone()
-	s.Wire.Signatures = string(mesh.Modelled)
-	s.Session.MTU = assemble.SessionMTU(s, c.Mesh) // the default would change with links and faults
-	return s
 }
 
 // withoutMessage returns a copy of the scenario whose [record] table makes the run omit a message.
@@ -41,16 +30,12 @@ func withoutMessage(s *schema.Scenario, m assemble.Message) *schema.Scenario {
 	return s
 }
 
-// fullRegistry makes every node know all other nodes from the start.
-var fullRegistry = schema.Registry{Start: "all"}
+// FullRegistry makes every node know all other nodes from the start.
+var FullRegistry = schema.Registry{Start: "all"}
 
-// maxDrain is how long a variant continues after its last message. It is longer than any delivery
-// over clean links takes.
-const maxDrain = 5 * time.Minute
-
-// cleanLinks removes from links, radios, nodes and stores everything that may lose or delay a message,
+// CleanLinks removes from links, radios, nodes and stores everything that may lose or delay a message,
 // except latency and medium access.
-func cleanLinks(s *schema.Scenario) {
+func CleanLinks(s *schema.Scenario) {
 	l := &s.Link
 	l.Loss, l.BurstLoss, l.Corrupt, l.MTU, l.Bandwidth, l.Queue, l.QueuePolicy = 0, schema.BurstLoss{}, 0, 0, 0, schema.QueueSize{}, "drop_tail"
 	removeProfile(&l.Latency)
@@ -69,21 +54,19 @@ func cleanLinks(s *schema.Scenario) {
 		s.Traffic[i].MaxHops = 0
 	}
 	if s.Radio != nil {
-		s.Radio = airmodel.Lossless(*s.Radio)
+		r := *s.Radio
+		r.Collisions = new(false)
+		r.Senses, r.Queue = new(schema.Limit(0)), new(schema.Limit(0))
+		r.DutyCycle = new(sim.One)
+		s.Radio = &r
 	}
 	if s.Store != nil {
 		s.Store.Size, s.Store.Lifetime = schema.QueueSize{}, 0
 	}
 }
 
-// routeBy replaces the routing with a strategy that needs no hellos, and lifts its limits.
-func routeBy(s *schema.Scenario, strategy string) {
-	r := &s.Routing
-	r.Strategy, r.File, r.MaxHops, r.Fanout, r.SeenMax, r.SilentBreaks = strategy, "", 255, 0, 65536, false
-}
-
-// forwardingOnly removes handshakes, trust anchors, actions, adversaries, sessions and roles.
-func forwardingOnly(s *schema.Scenario) {
+// ForwardingOnly removes handshakes, trust anchors, actions, adversaries, sessions and roles.
+func ForwardingOnly(s *schema.Scenario) {
 	s.Handshake.Auto, s.Actions, s.Adversaries = "none", nil, nil
 	s.Trust.Anchors, s.NodeDefaults.Anchors, s.Session.Enabled = nil, nil, false
 	for i := range s.Nodes {
@@ -95,12 +78,6 @@ func forwardingOnly(s *schema.Scenario) {
 // the whole run, but not for that of a longer variant.
 func (c *Case) linksVary() bool { return len(c.Mesh.Contacts) > 0 || len(c.Scenario.Mobility) > 0 }
 
-// hasSybils reports whether the mesh includes Sybil identities. If it does, removing the
-// adversaries would change the mesh.
-func (c *Case) hasSybils() bool {
-	return slices.ContainsFunc(c.Mesh.Nodes, func(n topology.MeshNode) bool { return n.Host != "" })
-}
-
 // removeProfile replaces a recorded latency profile, which can also lose packets, with a constant latency.
 func removeProfile(l *schema.Latency) {
 	if l == nil {
@@ -111,32 +88,58 @@ func removeProfile(l *schema.Latency) {
 	}
 }
 
-// neighbours lists the nodes to which each node has a link, and reports whether all links are
-// bidirectional.
-func (c *Case) neighbours() (links [][]int, both bool) {
-	links, both = make([][]int, len(c.Mesh.Nodes)), true
-	for _, l := range c.Mesh.Links {
-		links[l.From] = append(links[l.From], int(l.To))
-		_, back := c.Mesh.Find(l.To, l.From)
-		both = both && back
+// Forwards reports whether traffic consists of plain messages.
+func Forwards(kind schema.TrafficKind) bool {
+	switch kind.(type) {
+	case schema.Reflections, schema.Handshakes, schema.Facts, schema.Claims:
+		return false
 	}
-	return links, both
+	return true
 }
 
-// distances returns the hop count from a node to every other node, or −1 where there is no path.
-func distances(links [][]int, from int) []int {
-	of := make([]int, len(links))
-	for i := range of {
-		of[i] = -1
+// EndedBy returns a copy of f that doesn't recur and is over by end, as are the outages that it lists.
+func EndedBy(end time.Duration, f schema.Fault) schema.Fault {
+	if f.Until == 0 || f.Until > end {
+		f.Until = end
 	}
-	of[from] = 0
-	for queue := []int{from}; len(queue) > 0; queue = queue[1:] {
-		for _, to := range links[queue[0]] {
-			if of[to] < 0 {
-				of[to] = of[queue[0]] + 1
-				queue = append(queue, to)
-			}
+	f.Every = 0
+	nodes := func(o *schema.NodeOutage) bool { o.Until = min(o.Until, end); return o.At >= end }
+	links := func(o *schema.LinkOutage) bool { o.Until = min(o.Until, end); return o.At >= end }
+	switch k := f.Kind.(type) {
+	case schema.Churn:
+		k.Outages = cutOff(k.Outages, nodes)
+		f.Kind = k
+	case schema.Flap:
+		k.Outages = cutOff(k.Outages, links)
+		f.Kind = k
+	case schema.Swizzle:
+		k.Outages = cutOff(k.Outages, links)
+		f.Kind = k
+	}
+	return f
+}
+
+// cutOff applies shorten to a copy of each outage, and removes those for which it returns true. A
+// nil list stays nil, which means that the outages are still to be generated.
+func cutOff[O any](outages []O, shorten func(*O) bool) []O {
+	outages = slices.Clone(outages)
+	for i := range slices.Backward(outages) {
+		if shorten(&outages[i]) {
+			outages = slices.Delete(outages, i, i+1)
 		}
 	}
-	return of
+	return outages
+}
+
+// SetFrameTime makes the largest frame of a scenario's radios take the given time, which must be at least 1 µs.
+// Their links and medium access stay as they are. A back-off takes no longer than a frame.
+func SetFrameTime(s *schema.Scenario, frame time.Duration) {
+	r, c := *s.Radio, s.RadioConfig()
+	r.Power, r.Noise, r.Sensitivity = new(schema.Power(c.Power)), new(schema.Power(c.Noise)), new(schema.Power(c.Sensitivity))
+	r.Retries, r.Senses = new(int64(c.Retries)), new(schema.Limit(c.Senses))
+	r.Preset, r.LoRa, r.Bitrate, r.Frame, r.Header, r.Ack = "", nil, 100e9, 5000, nil, 0
+	r.Preamble = new(frame - 400) // 5,000 bytes take 400 ns
+	r.Slot, r.Turnaround, r.Window = frame/8, frame/8, schema.Window{Min: 4, Max: 8}
+	r.Sensing, r.Spacing, r.RetryWindow = nil, nil, new(int64(0))
+	s.Radio = &r
 }

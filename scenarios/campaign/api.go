@@ -40,8 +40,8 @@ const (
 	OwnNodes     = oracle.OwnNodes     // it is for custom nodes, about which little is known
 )
 
-// Oracles returns the built-in oracles, in the order in which they are checked. Broken invariants,
-// failed expectations, crashes and stuck runs take precedence over them.
+// Oracles returns the built-in oracles that custom code can fail, in the order in which they are checked. Broken
+// invariants, failed expectations, crashes and stuck runs take precedence over them.
 func Oracles() []Oracle { return oracle.Oracles() }
 
 // Signature is a string that identifies how a run failed, or "" if it did not. Failures with the

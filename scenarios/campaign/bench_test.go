@@ -25,7 +25,7 @@ func seedsOf(n, many int) (seeds []sim.Seed) {
 func BenchmarkSwarm(b *testing.B) {
 	for _, nodes := range []int{10, 50} {
 		b.Run(fmt.Sprintf("nodes=%d", nodes), func(b *testing.B) {
-			c, seeds, i := &Campaign{}, seedsOf(nodes, 40), 0
+			c, seeds, i := ofCommand(), seedsOf(nodes, 40), 0
 			for b.Loop() {
 				if _, err := c.runSeed(c.drawn, seeds[i%len(seeds)], true); err != nil {
 					b.Fatal(err)
@@ -44,7 +44,7 @@ func BenchmarkWorkers(b *testing.B) {
 	for b.Loop() {
 		for workers := 1; workers <= 2; workers++ {
 			started := time.Now()
-			if _, err := (&Campaign{Seed: 1, Runs: 60, Workers: workers}).Run(); err != nil {
+			if _, err := (&Campaign{AllOracles: allOracles, Seed: 1, Runs: 60, Workers: workers}).Run(); err != nil {
 				b.Fatal(err)
 			}
 			took[workers] += time.Since(started)

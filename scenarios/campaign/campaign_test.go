@@ -30,7 +30,7 @@ func TestCampaignIsTheSameForAnyWorkers(t *testing.T) {
 	const runs = 12
 	for _, workers := range []int{1, 3} {
 		var last Progress
-		r, err := (&Campaign{Seed: 40, Runs: runs, Workers: workers, Progress: func(p Progress) { last = p }}).Run()
+		r, err := (&Campaign{AllOracles: allOracles, Seed: 40, Runs: runs, Workers: workers, Progress: func(p Progress) { last = p }}).Run()
 		require.NoError(t, err)
 		assert.Equal(t, runs, last.Finished)
 		r.PerSecond = 0
@@ -87,16 +87,16 @@ func TestCampaignStops(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	var finished atomic.Int64
-	c := &Campaign{Seed: 1, Workers: 2, Progress: func(p Progress) { finished.Store(int64(p.Finished)) }}
+	c := &Campaign{AllOracles: allOracles, Seed: 1, Workers: 2, Progress: func(p Progress) { finished.Store(int64(p.Finished)) }}
 	c.Stop = func() bool { return finished.Load() >= 3 }
 	r, err := c.Run()
 	require.NoError(t, err)
 	assert.True(t, r.Interrupted)
 	assert.GreaterOrEqual(t, r.Runs, 3)
-	r, err = (&Campaign{Seed: 1, Time: time.Nanosecond}).Run()
+	r, err = (&Campaign{AllOracles: allOracles, Seed: 1, Time: time.Nanosecond}).Run()
 	require.NoError(t, err)
 	assert.Equal(t, 1, r.Runs, "a search always makes its first run")
-	r, err = (&Campaign{Seed: sim.MaxSeed, Runs: 5}).Run()
+	r, err = (&Campaign{AllOracles: allOracles, Seed: sim.MaxSeed, Runs: 5}).Run()
 	require.NoError(t, err)
 	assert.Equal(t, 1, r.Runs, "there are no further seeds")
 }
@@ -121,7 +121,7 @@ func TestRunsElsewhere(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	asked := 0
-	c := &Campaign{Seed: 50, Runs: 1, Elsewhere: func(s *schema.Scenario) (string, error) {
+	c := &Campaign{AllOracles: allOracles, Seed: 50, Runs: 1, Elsewhere: func(s *schema.Scenario) (string, error) {
 		asked++
 		return "another", nil
 	}}
@@ -163,7 +163,7 @@ func TestOraclesOfARecord(t *testing.T) {
 	s, err := load.Bytes([]byte(sad), "sad.toml")
 	require.NoError(t, err)
 	names := func() (all []string) {
-		for _, o := range (&Campaign{Scenario: (*scenarios.Scenario)(s)}).oracles() {
+		for _, o := range (&Campaign{Scenario: (*scenarios.Scenario)(s), AllOracles: allOracles}).oracles() {
 			all = append(all, o.Name)
 		}
 		return all
@@ -176,7 +176,7 @@ func TestOraclesOfARecord(t *testing.T) {
 
 func TestPanicOutsideOfARunIsAFailure(t *testing.T) {
 	t.Parallel()
-	c := &Campaign{Scenario: (*scenarios.Scenario)(swarm.CloseUp(1, 0)), Seed: newProcessEvery, Runs: 2, Elsewhere: func(*schema.Scenario) (string, error) { panic("no way") }}
+	c := &Campaign{Scenario: (*scenarios.Scenario)(withSampling(swarm.CloseUp(1, 0), false)), AllOracles: allOracles, Seed: newProcessEvery, Runs: 2, Elsewhere: func(*schema.Scenario) (string, error) { panic("no way") }}
 	r, err := c.Run()
 	require.NoError(t, err)
 	assert.Equal(t, 2, r.Runs)
@@ -188,9 +188,9 @@ func TestPanicOutsideOfARunIsAFailure(t *testing.T) {
 func TestRulesKnowTheDefaultsOfALiteral(t *testing.T) {
 	t.Parallel()
 	s := &schema.Scenario{Duration: 3 * time.Second, Topology: schema.Topology{Kind: schema.Line{Nodes: 3}}, Handshake: schema.Handshake{Auto: "all"}}
-	r, err := (&Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 1}).Run()
-	require.NoError(t, err)
-	assert.Empty(t, r.Signatures)
+	c := withSelfChecks(s)
+	c.Seed, c.Runs = 1, 1
+	assert.Empty(t, must(c.Run()).Signatures)
 }
 
 func TestOwnOraclesGetTheWholeResult(t *testing.T) {

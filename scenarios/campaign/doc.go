@@ -5,7 +5,7 @@
 // then by oracles, which test properties that hold for every scenario. Failures are grouped by
 // [Signature].
 //
-//	c := campaign.Campaign{Seed: 1, Runs: 1000}
+//	c := campaign.Campaign{Scenario: s, Seed: 1, Runs: 1000}
 //	report, err := c.Run() // failing runs are in the report, not in err
 //	...
 //	err = c.Save(report, "failures")
@@ -21,8 +21,11 @@
 // original's repair no longer fixes; see [Repairer].
 //
 // This package is the driver. It generates scenarios with fuzz/swarm and faults with
-// fuzz/nemesis, and checks runs with fuzz/oracle. It alone decides how much work
-// each seed gets. Start with seed.go, which chooses the search. Under generated faults, a plan from
+// fuzz/nemesis, and checks runs with fuzz/oracle. The command adds the oracles that test
+// meshsim itself, which this package must not import; see meshsim/selfcheck.
+//
+// The campaign alone decides how much work each seed gets.
+// Start with seed.go, which chooses the search. Under generated faults, a plan from
 // fuzz/recovery says which runs judge which expectations; see judge.go.
 //
 // Two delivery failures count as the same failure only if their main drop reason matches. Otherwise
@@ -47,38 +50,7 @@
 // Case.Run runs a variant of the scenario. The built-in oracles that don't depend on a protocol also
 // check external programs and custom nodes.
 //
-// # Reading a finding
-//
-// Most built-in oracles replay a state machine from the events. They predict each step, report any other,
-// and have a deadline for each step that is due. Timers and commands may leave no event, so the models take
-// the order of a node's inputs from a log (world.StepSink). They take nothing else from it: they
-// compute when each timer is due, on the node's own clock and after any pause.
-//
-// A finding states the rule, the faulty step, the settings and earlier events behind the expectation, and
-// the recent history of the state. A wrong value or timer leaves no event, so the finding names the first
-// step that it affects.
-//
-// If a run is stuck or violates an invariant, its report includes the first finding of these oracles. The
-// command fuzz describes the seed's own run, whereas explain on the failure file describes the shrunk one.
-// If an oracle compares two runs, the second is saved as NAME-SEED.ORACLE.fail.toml.
-//
-// The oracle healed removes handshakes, actions, adversaries and the replicated log from the scenario. It
-// tests only forwarding, and a blocked peer is rightly unreachable.
-//
 // # Extending the package
-//
-// A built-in oracle must take only a few milliseconds and raise no false alarm. In fuzz/oracle, add
-// oracle_NAME.go, a row in Oracles, and a faulty run in oracles_test.go. The row's Cost declares any further
-// runs. The function adversariesThat finds a scenario's adversaries by their behaviour.
-//
-// A rule is an oracle that replays a protocol's state machine. Write it in package rules, from the
-// specification and not from the code; rules/decay.go is a short example. Keep its state in a machine.Table,
-// which declares the crashes that erase it, and give every step that must happen a machine.Deadline. A finding
-// cites the rule's id and the settings or events behind the expectation. Add the model to rules.All.
-//
-// Each rule in docs/spec needs an unused id and a row in watched/watch.go, even if nothing checks it. A row
-// that names a watcher needs two breaches in a doctored_*_test.go file: one run that does too little, and one
-// that does too much. TestEveryWatchedRuleIsDoctored reports missing ones.
 //
 // For a fault that "fuzz --faults" generates, add a row to kinds in fuzz/nemesis/kinds.go. Add its name to
 // fuzzKinds and the doc tag of Kinds in scenarios/schema/fuzz.go, and describe it in the comment of

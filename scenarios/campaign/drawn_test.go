@@ -27,7 +27,7 @@ func TestRunsThatAreCutOffRaiseNoAlarm(t *testing.T) {
 	cut := 0
 	for seed := range testsize.Pick[sim.Seed](12, 200) {
 		limit := 300 + 100*int(seed%40)
-		c, found, finished := oracle.Examine(swarm.Draw(seed+1), runsIf(drawnOracles(), func(*Case, Oracle) bool { return false }), oracle.Options{CutAfter: limit})
+		c, found, finished := oracle.Examine(swarm.Draw(seed+1), runsIf(ofCommand().drawnOracles(), func(*Case, Oracle) bool { return false }), oracle.Options{CutAfter: limit})
 		require.True(t, finished)
 		require.Empty(t, found.Signature, "seed %d: %s", seed+1, found.Detail)
 		if oracle.WasCut(c) {
@@ -47,7 +47,7 @@ func TestLongRunIsCutOffUnlessItFails(t *testing.T) {
 		s.Traffic = []schema.Traffic{{Interval: 2 * time.Millisecond}}
 		return must(load.Bytes(s.TOML(), "long.toml"))
 	}
-	campaign, s := &Campaign{}, long()
+	campaign, s := ofCommand(), long()
 	ran, found, _ := campaign.examineLarge(s)
 	require.Empty(t, found.Signature)
 	assert.True(t, ran.Result.Interrupted)
@@ -79,7 +79,7 @@ func TestEveryOracleGetsFurtherRunsOfLargeScenarios(t *testing.T) {
 		if unlimited(seed) {
 			continue
 		}
-		oracles := largeOracles(seed)
+		oracles := ofCommand().largeOracles(seed)
 		for i, o := range oracles {
 			oracles[i].Check = func(c *Case) string {
 				if got[o.Name] {
@@ -92,14 +92,14 @@ func TestEveryOracleGetsFurtherRunsOfLargeScenarios(t *testing.T) {
 		c, _, _ := oracle.Examine(swarm.Draw(seed), oracles, oracle.Options{CutAfter: usualEvents})
 		oracle.Release(c)
 	}
-	for _, o := range drawnOracles() {
+	for _, o := range ofCommand().drawnOracles() {
 		assert.Equal(t, needsFurtherRun(o), got[o.Name], o.Name)
 	}
 }
 
 func TestOnlyOraclesWithFurtherRunsHaveACost(t *testing.T) {
 	t.Parallel()
-	for _, o := range Oracles() {
+	for _, o := range allOracles {
 		if !needsFurtherRun(o) {
 			assert.Zero(t, oracle.CostOf(o), o.Name)
 		}
@@ -114,7 +114,7 @@ func TestOracleWithoutAFurtherRunJudgesTheRunItself(t *testing.T) {
 		{Seq: 2, Kind: trace.SessionClose, Peer: 1},
 		{Seq: 3, Kind: trace.SessionDrop, Peer: 1, Payload: trace.Payload{Why: "timeout"}},
 	}}
-	denied := runsIf(drawnOracles(), func(*Case, Oracle) bool { return false })
+	denied := runsIf(ofCommand().drawnOracles(), func(*Case, Oracle) bool { return false })
 	assert.Contains(t, denied[slices.IndexFunc(denied, func(o Oracle) bool { return o.Name == "sessions" })].Check(c), "is still waiting")
 }
 

@@ -24,9 +24,12 @@ const maxExplainRuns = 20
 
 // ExplainOracle explains the violation reported by the oracle that the scenario's [record] table
 // names. ok is false if it names no oracle. The error is explain.ErrNothingFailed if the oracle finds
-// no violation, and a *NotReproducedError if the run fails in another way.
-func ExplainOracle(s *schema.Scenario, o scenarios.Options) (x *explain.Explanation, ok bool, err error) {
-	checker, ok := oracle.Named(Signature(recordedFailure(s).Signature()))
+// no violation, and a *NotReproducedError if the run fails in another way. all is as Campaign.AllOracles.
+func ExplainOracle(s *schema.Scenario, all []Oracle, o scenarios.Options) (x *explain.Explanation, ok bool, err error) {
+	if err := requireRecordedOracle(s, all, nil, "explain"); err != nil {
+		return nil, true, err
+	}
+	checker, ok := oracle.Named(orDefault(all), Signature(recordedFailure(s).Signature()))
 	if !ok {
 		return nil, false, nil
 	}
@@ -52,6 +55,6 @@ func ExplainOracle(s *schema.Scenario, o scenarios.Options) (x *explain.Explanat
 	case found.Signature != oracle.SignatureFor(checker):
 		return nil, true, notReproduced(string(oracle.SignatureFor(checker)), found)
 	}
-	x, err = oracle.Explain(c, checker, found, o)
+	x, err = oracle.Explain(c, checker, oracle.WithRootCause(c, found, all), o)
 	return x, true, err
 }

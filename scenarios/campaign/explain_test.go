@@ -24,14 +24,14 @@ func TestExplainOracleOfAPass(t *testing.T) {
 	t.Parallel()
 	s, err := load.Bytes([]byte(happy), "happy.toml")
 	require.NoError(t, err)
-	_, ok, err := ExplainOracle(s, scenarios.Options{})
+	_, ok, err := ExplainOracle(s, allOracles, scenarios.Options{})
 	assert.False(t, ok, "it has no record")
 	assert.NoError(t, err)
 	s.Record = &schema.Record{Failure: "oracle wires"}
-	_, ok, err = ExplainOracle(s, scenarios.Options{})
+	_, ok, err = ExplainOracle(s, allOracles, scenarios.Options{})
 	assert.True(t, ok)
 	assert.ErrorIs(t, err, explain.ErrNothingFailed)
-	_, ok, err = ExplainOracle(s, scenarios.Options{Stop: func() bool { return true }})
+	_, ok, err = ExplainOracle(s, allOracles, scenarios.Options{Stop: func() bool { return true }})
 	assert.True(t, ok)
 	assert.ErrorIs(t, err, rerun.ErrInterrupted)
 }

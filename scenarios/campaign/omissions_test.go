@@ -35,7 +35,7 @@ func omissionsByReason(r *Report) map[string]Omission {
 func TestReportNamesWhatWasLeftOut(t *testing.T) {
 	t.Parallel()
 	var seen int
-	r := must((&Campaign{Scenario: (*scenarios.Scenario)(busyRing("2s")), Seed: 3, Runs: 2, Workers: 1, MaxEvents: 500, Oracles: []Oracle{
+	r := must((&Campaign{Scenario: (*scenarios.Scenario)(withSampling(busyRing("2s"), false)), AllOracles: allOracles, Seed: 3, Runs: 2, Workers: 1, MaxEvents: 500, Oracles: []Oracle{
 		{Name: "whole", Check: func(*Case) string { return "was given a prefix" }},
 		{Name: "any", AcceptsPrefix: true, Check: func(c *Case) string { seen = len(c.Events); return "" }},
 	}}).Run())
@@ -52,7 +52,7 @@ func TestReportNamesWhatWasLeftOut(t *testing.T) {
 
 func TestFaultsAreAimedAtThePrefix(t *testing.T) {
 	t.Parallel()
-	r := must((&Campaign{Scenario: (*scenarios.Scenario)(withSampling(busyRing("2s"), false)), Seed: 2, Runs: 1, MaxEvents: 800, Faults: true}).Run())
+	r := must((&Campaign{Scenario: (*scenarios.Scenario)(withSampling(busyRing("2s"), false)), AllOracles: allOracles, Seed: 2, Runs: 1, MaxEvents: 800, Faults: true}).Run())
 	require.Empty(t, r.Signatures)
 	assert.Equal(t, r.Faults.Runs, omissionsByReason(r)["prefix"].Runs)
 	assert.Positive(t, r.Faults.Aimed)
@@ -61,7 +61,7 @@ func TestFaultsAreAimedAtThePrefix(t *testing.T) {
 
 func TestOraclesGetAMillionEvents(t *testing.T) {
 	testsize.FullOnly(t)
-	r := must((&Campaign{Scenario: (*scenarios.Scenario)(busyRing("50m")), Seed: 1, Runs: 1}).Run())
+	r := must((&Campaign{Scenario: (*scenarios.Scenario)(withSampling(busyRing("50m"), false)), AllOracles: allOracles, Seed: 1, Runs: 1}).Run())
 	require.Empty(t, r.Signatures)
 	assert.InDelta(t, 1_000_000, omissionsByReason(r)["prefix"].Events, 100)
 }
@@ -69,7 +69,7 @@ func TestOraclesGetAMillionEvents(t *testing.T) {
 func TestPrefixRaisesNoFalseAlarm(t *testing.T) {
 	t.Parallel()
 	for seed := range sim.Seed(testsize.Pick(2, 100)) {
-		ran, found, _ := oracle.Examine(swarm.CloseUp(seed, int(seed%4)), drawnOracles(), oracle.Options{MaxEvents: 1 + int(seed*397%2000)})
+		ran, found, _ := oracle.Examine(swarm.CloseUp(seed, int(seed%4)), ofCommand().drawnOracles(), oracle.Options{MaxEvents: 1 + int(seed*397%2000)})
 		assert.Empty(t, found.Detail, "seed %d", seed)
 		oracle.Release(ran)
 	}
@@ -78,7 +78,7 @@ func TestPrefixRaisesNoFalseAlarm(t *testing.T) {
 func TestDeadlineLowersTheLimit(t *testing.T) {
 	t.Parallel()
 	for left, lowered := range map[time.Duration]bool{0: true, time.Hour: false} {
-		r := must((&Campaign{Scenario: (*scenarios.Scenario)(busyRing("30s")), Seed: 1, Runs: 1, Deadline: time.Now().Add(left)}).Run())
+		r := must((&Campaign{Scenario: (*scenarios.Scenario)(withSampling(busyRing("30s"), false)), AllOracles: allOracles, Seed: 1, Runs: 1, Deadline: time.Now().Add(left)}).Run())
 		assert.Equal(t, lowered, slices.ContainsFunc(r.Omissions, Omission.OverLimit), left)
 	}
 }

@@ -42,7 +42,7 @@ func (firstFree) Next(v mesh.View, e *mesh.Envelope, from sim.NodeID, buf []sim.
 // Seed 19 draws shortest_path and a node that is down.
 func TestOraclesOfOwnPolicies(t *testing.T) {
 	t.Parallel()
-	c := Campaign{Seed: 19, Runs: 1, Nodes: scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return firstFree{}, nil }}}
+	c := Campaign{AllOracles: allOracles, Seed: 19, Runs: 1, Nodes: scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return firstFree{}, nil }}}
 	r, err := c.Run()
 	require.NoError(t, err)
 	assert.Equal(t, 1, r.Runs)
@@ -62,7 +62,7 @@ func TestWrapperThatChangesNothingPasses(t *testing.T) {
 	}
 	slices.Sort(seeds)
 	for _, seed := range slices.Compact(seeds) {
-		r, err := (&Campaign{Seed: seed, Runs: 1, Nodes: scenarios.Options{NewNode: wrap}}).Run()
+		r, err := (&Campaign{AllOracles: allOracles, Seed: seed, Runs: 1, Nodes: scenarios.Options{NewNode: wrap}}).Run()
 		require.NoError(t, err)
 		assert.Equal(t, 1, r.Runs)
 		for _, f := range r.Signatures {

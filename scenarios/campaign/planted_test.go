@@ -36,7 +36,7 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		planted.MapRange:         {1, "oracle forwarding", "digest "},
 	} {
 		planted.Bug = bug
-		r, err := (&Campaign{Seed: want.seed, Runs: 40, FailFast: true}).Run()
+		r, err := (&Campaign{AllOracles: allOracles, Seed: want.seed, Runs: 40, FailFast: true}).Run()
 		require.NoError(t, err)
 		require.NotEmpty(t, r.Signatures, want.by)
 		first := r.Signatures[0]
@@ -56,9 +56,9 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		assert.LessOrEqual(t, len(mesh.Nodes), 6, "bug %d", bug)
 		assert.LessOrEqual(t, len(small.Scenario.Faults), 3, "bug %d", bug)
 		small.Scenario.Record = &schema.Record{Failure: string(first.Signature)}
-		why, ok, err := ExplainOracle(small.Scenario, scenarios.Options{})
+		why, ok, err := ExplainOracle(small.Scenario, allOracles, scenarios.Options{})
 		for i := 0; bug == planted.MapRange && errors.Is(err, explain.ErrNothingFailed) && i < 3; i++ { // see retried
-			why, ok, err = ExplainOracle(small.Scenario, scenarios.Options{})
+			why, ok, err = ExplainOracle(small.Scenario, allOracles, scenarios.Options{})
 		}
 		require.NoError(t, err)
 		require.True(t, ok)
@@ -70,7 +70,7 @@ func TestPlantedBugsAreFound(t *testing.T) {
 }
 
 // It isn't parallel, because the active bug is global.
-func TestPlantedBugIsExplainedAlthoughNoRunIsRecorded(t *testing.T) {
+func TestPlantedBugViolatesAnInvariantWithoutSelfChecks(t *testing.T) {
 	defer func() { planted.Bug = planted.None }()
 	planted.Bug = planted.HopLimit
 	s := must(load.Bytes([]byte(`duration = "10s"
@@ -78,11 +78,13 @@ topology = { kind = "ring", nodes = 6 }
 routing = { strategy = "shortest_path", max_hops = 4 }
 traffic = [{ from = "n0", to = "n1", rate = "20/s" }]`), "ring.toml"))
 	c := &Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 40, Faults: true, FaultKinds: []string{"link_down"}, FailFast: true}
-	require.True(t, c.skipsEventOracles())
+	require.False(t, c.hasOracles())
 	r := must(c.Run())
 	require.Len(t, r.Signatures, 1)
 	assert.Equal(t, Signature("invariant hop_limit"), r.Signatures[0].Signature)
-	assert.Contains(t, r.Signatures[0].Detail, "; in that run, ")
+	c.Scenario, c.AllOracles = (*scenarios.Scenario)(withSampling(s, false)), allOracles
+	c.Seed, c.Runs = sim.Seed(r.Signatures[0].Seeds[0]), 1
+	assert.Contains(t, must(c.Run()).Signatures[0].Detail, "; in that run, ")
 }
 
 // It isn't parallel, because the active bug is global.
@@ -94,7 +96,7 @@ func TestPlantedBugsAreFoundInAPacedRun(t *testing.T) {
 		planted.OneLieConvicts: "[T27]", planted.ForgivenConvicts: "[T27]", planted.EquivocationIgnored: "[T27]", planted.HearsayCited: "[C10]",
 	} {
 		planted.Bug = bug
-		r, err := (&Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 1}).Run()
+		r, err := (&Campaign{Scenario: (*scenarios.Scenario)(withSampling(s, false)), AllOracles: allOracles, Seed: 1, Runs: 1}).Run()
 		require.NoError(t, err)
 		if name := planted.Names()[bug-1]; assert.NotEmpty(t, r.Signatures, name) {
 			assert.Contains(t, r.Signatures[0].Detail, rule, name)

@@ -7,7 +7,6 @@ import (
 	"path"
 	"runtime/debug"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -31,8 +30,6 @@ type usage struct {
 	events  int64
 	longest int
 	limit   atomic.Int64 // the events per run that the deadline allows
-
-	recording sync.Mutex // held while a run is recorded in a campaign that has memory for only one such record
 }
 
 func (u *usage) add(events int, took time.Duration) {
@@ -66,8 +63,7 @@ func (c *Campaign) pace(seeds, workers int, left time.Duration) {
 // until a seed of Campaign.Scenario has shown that they are much shorter.
 func (c *Campaign) fittingWorkers(memory int64, cpus int) int {
 	events, perEvent := int64(c.maxEvents()), int64(bytesPerEvent)
-	if c.Scenario != nil && c.skipsEventOracles() {
-		memory -= events * bytesPerEvent // see faultSearch.withCause
+	if c.Scenario != nil && !c.hasOracles() {
 		events, perEvent = DefaultMaxEvents, bytesUnrecorded
 	}
 	if c.Scenario != nil && c.usage.longest > 0 {

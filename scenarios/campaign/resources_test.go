@@ -29,14 +29,14 @@ func TestAvailableMemory(t *testing.T) {
 }
 
 func TestWorkersFitInMemory(t *testing.T) {
-	c := &Campaign{Scenario: (*scenarios.Scenario)(&schema.Scenario{}), usage: &usage{}}
+	c := &Campaign{Scenario: (*scenarios.Scenario)(&schema.Scenario{}), Oracles: []Oracle{{Name: "own"}}, usage: &usage{}}
 	assert.Equal(t, 1, c.fittingWorkers(1<<20, 16))
 	assert.Equal(t, 3, c.fittingWorkers(4<<30, 16))
 	c.usage.add(5000, time.Second)
 	assert.Equal(t, 16, c.fittingWorkers(4<<30, 16), "the runs turn out to be short")
 
-	unrecorded := &Campaign{Scenario: (*scenarios.Scenario)(&schema.Scenario{}), Faults: true, usage: &usage{}}
-	assert.Equal(t, 7, unrecorded.fittingWorkers(4<<30, 16))
+	unrecorded := &Campaign{Scenario: (*scenarios.Scenario)(&schema.Scenario{}), usage: &usage{}}
+	assert.Equal(t, 10, unrecorded.fittingWorkers(4<<30, 16))
 }
 
 func TestPaceSharesTheTimeBetweenSeeds(t *testing.T) {

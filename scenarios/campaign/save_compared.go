@@ -16,8 +16,8 @@ import (
 // saveCompared writes the run that an oracle derived for comparison, such as the one with clean
 // links. The file is named NAME-SEED.ORACLE.fail.toml and goes next to the failure file. It returns "" if the
 // oracle found the violation without a derived run.
-func saveCompared(file failfile.Saved, s *schema.Scenario, signature Signature, stop func() bool) (string, error) {
-	checker, ok := oracle.Named(signature)
+func saveCompared(file failfile.Saved, s *schema.Scenario, signature Signature, all []Oracle, stop func() bool) (string, error) {
+	checker, ok := oracle.Named(all, signature)
 	if !ok {
 		return "", nil
 	}

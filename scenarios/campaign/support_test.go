@@ -10,7 +10,7 @@ import (
 // during runs.
 func Failing(signature Signature, stop func() bool) func(*schema.Scenario, bool) Signature {
 	recorded := failure.Read(string(signature), nil)
-	oracles := oraclesFor(recorded.Identity, Oracles())
+	oracles := oraclesFor(recorded.Identity, allOracles)
 	if oracles == nil {
 		return nil
 	}

@@ -113,8 +113,8 @@ func TestAnotherFailureIsRefused(t *testing.T) {
 		"expectation late: fine", "late: fine (at_end: traffic.sent > 30) at 4s", "expectation deleted", "invariant hop_limit: n3 took it",
 		"oracle wires", "oracle of_my_own", "stuck", "crash: nil map", "program: KeyError", "property: too slow",
 	} {
-		_, shrink := Shrinker{}.Shrink(recording(t, recorded))
-		_, blame := Blamer{}.Blame(recording(t, recorded))
+		_, shrink := Shrinker{AllOracles: allOracles}.Shrink(recording(t, recorded))
+		_, blame := Blamer{AllOracles: allOracles}.Blame(recording(t, recorded))
 		for _, err := range []error{shrink, blame} {
 			var gone *NotReproducedError
 			require.ErrorAs(t, err, &gone, recorded)
@@ -123,7 +123,7 @@ func TestAnotherFailureIsRefused(t *testing.T) {
 			assert.NotErrorIs(t, err, ErrPasses)
 		}
 	}
-	_, _, err := ExplainOracle(recording(t, "oracle wires"), scenarios.Options{})
+	_, _, err := ExplainOracle(recording(t, "oracle wires"), allOracles, scenarios.Options{})
 	assert.ErrorContains(t, err, "did not reproduce")
 
 	fixed := recording(t, "expectation late")

@@ -17,7 +17,7 @@ func TestOraclesAcceptPacketThatCausesCrash(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := newProject(t)
 			p.tiny(wire, medium+"\n"+crash)
-			p.meshsim(passed, "fuzz tiny.toml --seed 1 --runs 1")
+			p.meshsim(passed, "fuzz tiny.toml --set fuzz.sample_oracles=false --seed 1 --runs 1")
 		})
 	}
 }
@@ -28,5 +28,5 @@ func TestOraclesAcceptTransmissionJustBeforeCrash(t *testing.T) {
 	p.scenario(`node = [{ id = "n0", command = ["bin/tiny", "serve"] }]
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100us", size = 125, count = 4 }]
 fault = [{ kind = "crash", nodes = ["n0"], before = "sync", skip = 1, at = "0s", until = "1s" }]`)
-	p.meshsim(passed, "fuzz s.toml --set link.bandwidth=1Mbit/s --set link.queue_policy=codel --seed 1 --runs 4")
+	p.meshsim(passed, "fuzz s.toml --set fuzz.sample_oracles=false --set link.bandwidth=1Mbit/s --set link.queue_policy=codel --seed 1 --runs 4")
 }

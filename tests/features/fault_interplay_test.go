@@ -14,7 +14,7 @@ import (
 )
 
 // allowedRuns has the scenarios on which the reference models must raise no alarm.
-const allowedRuns = "../../fuzz/oracle/testdata/allowed/"
+const allowedRuns = "../../selfcheck/testdata/allowed/"
 
 // The comment in each file explains its expectations.
 func TestRareCombinationsOfFeatures(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/world"
+	"meshsim/selfcheck"
 	"meshsim/sim"
 	"meshsim/trust"
 )
@@ -98,7 +99,7 @@ func TestWarningsAboutAStrangerReachTheModelAsAConflict(t *testing.T) {
 func TestOraclesAcceptAModelThatBlocksAStranger(t *testing.T) {
 	s, err := load.Bytes([]byte(warnedOfStranger), "stranger.toml")
 	require.NoError(t, err)
-	c, found, _ := oracle.Examine(assemble.WithNodes(s, countingAtN0(1, keepLevel)), oracle.Oracles(), oracle.Options{})
+	c, found, _ := oracle.Examine(assemble.WithNodes(s, countingAtN0(1, keepLevel)), selfcheck.Oracles(), oracle.Options{})
 	oracle.Release(c)
 	assert.Empty(t, found.Signature, found.Detail)
 }

@@ -16,7 +16,7 @@ import (
 // folders are the top-level folders of the module. Each imports only those before it, and the root package.
 var folders = []string{
 	"clock", "sim", "internal", "trace", "trust", "rtt", "netmodel", "mesh", "verdict", "report",
-	"scenarios", "host", "explain", "fuzz", "sweep", "meshtest", "cmd", "tests",
+	"scenarios", "host", "explain", "fuzz", "sweep", "meshtest", "selfcheck", "cmd", "tests",
 }
 
 // The order has one exception: the user docs fix the path of the package that drives these folders.
@@ -27,7 +27,7 @@ var driven = []string{"explain", "fuzz"}
 var (
 	nodes      = []string{"mesh", "trust", "rtt"}
 	generators = []string{"fuzz/swarm", "fuzz/nemesis"}
-	oracles    = []string{"fuzz/oracle"}
+	oracles    = []string{"fuzz/oracle", "selfcheck"}
 
 	// algorithms are the packages whose results the oracles compute again.
 	algorithms = []string{
@@ -81,7 +81,8 @@ var bans = []ban{
 		from: oracles,
 		to:   slices.Concat(algorithms, generators),
 	},
-	{rule: "only campaigns use the fuzzer", to: []string{"fuzz"}, except: []string{driver}},
+	{rule: "only campaigns and self-checks use the fuzzer", to: []string{"fuzz"}, except: []string{driver, "selfcheck"}},
+	{rule: "users' tests don't compile the self-checks, which only commands import", to: []string{"selfcheck"}, except: []string{"cmd"}},
 	{rule: "production code has no planted bugs", to: []string{"sim/planted"}, except: []string{"cmd", "tests"}},
 }
 

@@ -20,6 +20,7 @@ import (
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/selfcheck"
 	"meshsim/sim"
 )
 
@@ -99,6 +100,7 @@ func digest(seed sim.Seed) (d, crash string) {
 
 func fuzz(r protocol.Request) (protocol.Answer, error) {
 	c := &campaign.Campaign{Seed: sim.Seed(r.Seed), Runs: r.Runs, Workers: 1, FailFast: true, Stop: func() bool { return cpu() > r.CPU }}
+	c.AllOracles = selfcheck.Oracles()
 	report, err := c.Run()
 	if err != nil {
 		return protocol.Answer{}, err

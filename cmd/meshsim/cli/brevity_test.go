@@ -60,21 +60,19 @@ func TestPassingFuzzIsBrief(t *testing.T) {
 
 	assert.Regexp(t, `1 of 4 nodes never .*\n +n\d\n`, meshsim(strings.Fields(command+" -v")...).stdout)
 	assert.Regexp(t, `"never_down":{"min_ns":60000000,"nodes":\["n\d"\]`, meshsim(strings.Fields(command+" --json")...).stdout)
-	assert.Regexp(t, "first run of each seed.*forwarding", meshsim(strings.Fields(command+" -v")...).stdout)
-	assert.NotContains(t, meshsim(strings.Fields(command+" -v"+allOracles)...).stdout, "first run")
+	assert.Regexp(t, "built-in code needs no such check.*same_seed", meshsim(strings.Fields(command+" -v")...).stdout)
+	assert.NotContains(t, meshsim(strings.Fields(command+" -v"+allOracles)...).stdout, "built-in code")
 }
 
 func TestChecksThatWereCutShortStayNamed(t *testing.T) {
 	var text strings.Builder
 	campaignview.ScopeOf(new(campaign.Campaign), &campaign.Report{Omissions: []campaign.Omission{
 		{Reason: "custom_code", Oracles: []string{"a", "b"}, Runs: 3},
-		{Reason: "relaxed", Oracles: []string{"c"}, Runs: 3},
 		{Reason: "too_long", Oracles: []string{"d"}, Runs: 2},
 		{Reason: "too_long", Oracles: []string{"e"}, Runs: 1},
 		{Reason: "trust_model", Oracles: []string{"a", "f"}, Runs: 3},
 	}}, false).Print(&console.Printer{W: &text})
-	assert.Equal(t, `  not tested  oracles relaxed in 3 runs (for a custom trust model): c
-              oracles skipped in 2 runs (too long to record): d; in 1 run: e
+	assert.Equal(t, `  not tested  oracles skipped in 2 runs (too long to record): d; in 1 run: e
               skipped 3 oracles that can't check custom code or other trust models (see -v)
 `, text.String())
 }

@@ -53,3 +53,16 @@ expect = [{ settles = "route('n0', 'n2').up", after = "cut", limit = "1s" }]
 record = { engine = 17, failure = "no route" }`)
 	assert.Contains(t, outputOf(t, exitPassed, "keep x.fail.toml"), ".kept.toml")
 }
+
+func TestCommandsFindTheSelfCheckOfAFailureFile(t *testing.T) {
+	t.Chdir(t.TempDir())
+	scenario(t, "x.fail.toml", quiet+"[record]\nfailure = 'oracle healed'")
+	for _, command := range []string{"shrink", "blame", "explain"} {
+		got := meshsim(command, "x.fail.toml")
+		assert.NotZero(t, got.status, command)
+		assert.NotContains(t, got.stderr, "not available", command)
+	}
+	got := meshsim("fuzz", "x.fail.toml", "--runs", "1", "-v")
+	assert.Regexp(t, "only for generated scenarios.*clean_flood", got.stdout)
+	assert.NotContains(t, got.stdout, "healed", "it ran")
+}

@@ -130,19 +130,16 @@ can also misbehave in other ways. The scenario's expectations decide whether an
 attack succeeds. Only the attack is shrunk, never your settings. Rare attacks
 take about 500 seeds; see docs/trust/attacks-and-defences.md.
 
-docs/reference/oracles.md lists all oracles. These are some of them:
+docs/reference/oracles.md lists all oracles. These check custom code:
 
-- all built-in invariants hold
 - the same seed produces the same digest (some runs repeat in a new process)
 - removing a message changes only events that it could have caused
-- no packet crosses a link that is down, and nodes that are down do nothing
-- a flood over clean links sends 2E − n + 1 packets, for E links and n nodes
-- after all faults end, messages reach every node within the hop limit
-- metrics add up, are not negative, and exclude the warm-up
+- nodes drop a duplicate only after accepting the original
+- messages arrive again after all faults end, and cause no endless exchange
 
-With --faults, built-in code gets only the invariants and the quick oracles; see
-fuzz.sample_oracles. The summary reports the checks that were cut short, and -v
-names every oracle that skipped a run.
+The others are self-checks, which look for bugs in meshsim. They run without a
+SCENARIO, or with --set fuzz.sample_oracles=false. The summary reports the
+checks that were cut short, and -v names every oracle that skipped a run.
 
 fuzz writes a failure file as soon as it finds a new kind of failure. After the
 last seed, it shrinks the failure, and updates the file as it goes. After

@@ -5,25 +5,32 @@ import (
 	"testing"
 
 	"meshsim/scenarios/campaign"
+	"meshsim/selfcheck"
 	"meshsim/trace/observe"
 )
 
 // oraclePage lists what `fuzz` asks of each run, and which rules of the protocols that is
 // about.
 func oraclePage(t *testing.T) string {
-	p := newPage(t, "Oracles", "An oracle is a rule that holds for any scenario. `meshsim fuzz` checks each run against these oracles as well as the [invariants](invariants.md). A clean link has no loss, corruption, MTU or bandwidth limit, and a clean radio has no collisions or limits either.")
+	p := newPage(t, "Oracles", "An oracle is a rule that holds for any scenario. `meshsim fuzz` checks [those that apply](../spec/fuzzing.md#skipped-oracles) as well as the [invariants](invariants.md). A clean link has no loss, corruption, MTU or bandwidth limit, and a clean radio has no collisions or limits either.")
+	p.text("\n## Custom code\n\nThese oracles apply to any protocol. `recovers` and `rests` check only custom nodes.")
+	p.table("oracle", "rule")
+	ofUsers := map[string]bool{}
+	for _, o := range campaign.Oracles() {
+		ofUsers[o.Name] = true
+		p.row(code(o.Name), o.Doc)
+	}
 	for _, group := range []struct {
 		judges       campaign.Judged
 		title, about string
 	}{
-		{campaign.AnyNodes, "Any nodes", "These oracles apply to any protocol."},
-		{campaign.OwnNodes, "Custom nodes", "These oracles also apply to any protocol, but run only if the scenario has custom nodes. Built-in nodes get the stricter checks below."},
-		{campaign.BuiltInNodes, "Built-in nodes", "These oracles check the built-in [protocols](../spec/protocols.md)."},
+		{campaign.AnyNodes, "Self-checks of the network", "These oracles look for bugs in meshsim's links, faults and metrics."},
+		{campaign.BuiltInNodes, "Self-checks of built-in nodes", "These oracles look for bugs in the built-in [protocols](../spec/protocols.md)."},
 	} {
 		p.text("\n## %s\n\n%s", group.title, group.about)
 		p.table("oracle", "rule")
-		for _, o := range campaign.Oracles() {
-			if o.Judges == group.judges {
+		for _, o := range selfcheck.Oracles() {
+			if o.Judges == group.judges && !ofUsers[o.Name] {
 				p.row(code(o.Name), o.Doc)
 			}
 		}

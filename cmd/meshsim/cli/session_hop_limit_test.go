@@ -18,6 +18,6 @@ expect = [{ at_end = "traffic.delivered == 5 and session('n0', 'n5').up and not 
 	for _, limit := range []string{"traffic[0].max_hops=5", `node=[{id="n0",max_hops=5}]`} {
 		o := meshsim("run", "s.toml", "--json", "--set", limit)
 		assert.Equal(t, "passed", document(t, o.stdout)["verdict"], limit)
-		assert.Contains(t, meshsim("fuzz", "s.toml", "--runs", "1", "--set", limit).stdout, "fuzz: passed", "the oracles agree")
+		assert.Contains(t, meshsim("fuzz", "s.toml", "--runs", "1", "--set", "fuzz.sample_oracles=false", "--set", limit).stdout, "fuzz: passed", "the oracles agree")
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/schema/engines"
 	"meshsim/scenarios/topology"
+	"meshsim/selfcheck"
 )
 
 func (a *app) shrinkCommand() *cobra.Command {
@@ -77,8 +78,9 @@ func (a *app) shrink(name, expectation string, c campaign.Shrinker, out string) 
 	if err := selectExpectation(s, expectation, o.Stop); err != nil {
 		return withFile(name, err)
 	}
+	c.AllOracles = selfcheck.Oracles()
 	c.Stop, c.Workers = o.Stop, searchWorkers(s, c.Workers)
-	saver, steps := campaign.Saver{Folder: out, From: fmt.Sprintf("%q with seed %d", s.Name, s.Seed)}, 0
+	saver, steps := campaign.Saver{Folder: out, From: fmt.Sprintf("%q with seed %d", s.Name, s.Seed), AllOracles: c.AllOracles}, 0
 	p, line := a.printer(), a.progress("shrinking "+s.Name)
 	stages := a.stagesOf(line)
 	c.Searching = func(runs int) {

@@ -219,7 +219,7 @@ var Rules = []Watch{
 	{"Topology and settings", "[N16] the nodes of a field start and move as the scenario says", "tracks"},
 	{"Topology and settings", "[N17] a link of a field is up while its nodes are in range", "tracks"},
 	{"Accepting a packet", "[N12] each packet is transmitted or dropped once, with its size", "wires"},
-	{"Accepting a packet", "[N2] a link drops packets exactly while it is down or cut", "outages refusals wires"},
+	{"Accepting a packet", "[N2] a link drops packets exactly while it is down or cut", "outages wires"},
 	{"Accepting a packet", "[N3] a link drops the packets that exceed its MTU", "wires"},
 	{"Accepting a packet", "[N4] a hold keeps packets until it ends", "wires"},
 	{"Accepting a packet", "[N5] a full queue drops the new packet", "wires"},

@@ -114,7 +114,7 @@ func (h *runner) line(row planted.Row) (text string, found bool, err error) {
 	where := ""
 	if len(report.Signatures) == 0 {
 		where = " of " + filepath.Base(reach)
-		if err := h.run(row, &report, "fuzz", reach, "--seed", "1", "--runs", "1", "--attempts", "1", "--out", out); err != nil {
+		if err := h.run(row, &report, "fuzz", reach, "--set", "fuzz.sample_oracles=false", "--seed", "1", "--runs", "1", "--attempts", "1", "--out", out); err != nil {
 			return "", false, err
 		}
 	}

@@ -29,7 +29,7 @@ var inapplicableTo = map[string]string{
 }
 
 // sampling has the reasons for omissions that save time by design. Only -v lists those.
-var sampling = []string{"later_run", "other_seed", "sampled", "storm_or_cut"}
+var sampling = []string{"built_in_code", "sampled", "storm_or_cut"}
 
 // briefOmissions returns a line for each reason why checks were cut short, and one
 // for all oracles that can't apply. The omissions are sorted by reason, and then by descending number of runs.

@@ -1,0 +1,10 @@
+package selfcheck
+
+import (
+	"os"
+	"testing"
+
+	"meshsim/tests/testsize"
+)
+
+func TestMain(m *testing.M) { testsize.Main(m, os.LookupEnv) }
