@@ -12,7 +12,8 @@ func TestFuzzSaysWhatItLeftOut(t *testing.T) {
 	scenario(t, "ring.toml", `version = 5
 duration = "1s"
 topology = { kind = "ring", nodes = 5 }
-traffic = [{ rate = "20/s" }]`)
+traffic = [{ rate = "20/s" }]
+fuzz.sample_oracles = false`)
 	got := meshsim("fuzz", "ring.toml", "--runs", "1", "--max-events", "300", "--junit", "junit.xml")
 	assert.Equal(t, 0, got.status, got.stderr)
 	assert.Contains(t, got.stdout, "partly checked 1 run")
