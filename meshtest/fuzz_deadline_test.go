@@ -27,6 +27,6 @@ func TestFuzzSaysWhatTheDeadlineLeftOut(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "busy.toml")
 	require.NoError(t, os.WriteFile(file, []byte(counters+"[[traffic]]\nrate = \"300/s\"\n"), 0o666))
 	late := &outOfTime{TB: t}
-	meshtest.Fuzz(late, file, 1, scenarios.Options{})
+	meshtest.Fuzz(late, file, 1, scenarios.Options{AtEnd: func() error { return nil }}) // only custom code gets oracles
 	assert.Contains(t, late.log, "partly checked 1 run")
 }
