@@ -174,6 +174,7 @@ func (b *Builder) Config() (world.Config, error) {
 		Duration:    clock.Time(s.Duration),
 		RandomTies:  s.RandomTies(),
 		MaxHops:     maxHops,
+		HopLimit:    b.forwardingLimit(),
 		SeenMax:     int(s.Routing.SeenMax),
 		Dishonest:   Dishonest(s, b.Mesh),
 		ETX:         effective.UsesETX(s),

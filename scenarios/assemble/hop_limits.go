@@ -117,6 +117,20 @@ func (b *Builder) readHopLimits() {
 	}
 }
 
+// forwardingLimit returns world.Config.HopLimit.
+func (b *Builder) forwardingLimit() func(sim.NodeID, *mesh.Envelope) int {
+	if b.hopLimit == nil {
+		return nil
+	}
+	return func(node sim.NodeID, e *mesh.Envelope) int {
+		limit := b.hopLimit(e)
+		if program := b.Programs.Of(node); program != nil && !program.App { // it is told no other limit
+			return max(limit, int(b.Scenario.Routing.MaxHops))
+		}
+		return limit
+	}
+}
+
 // entryOf returns the index of an envelope's traffic entry if that sets max_hops or ack, and otherwise −1.
 func (b *Builder) entryOf(e *mesh.Envelope) int {
 	if i, ok := b.entryOfFlow[e.Flow]; ok {

@@ -1,6 +1,8 @@
 package world
 
 import (
+	"slices"
+
 	"meshsim/mesh"
 	"meshsim/netmodel"
 	"meshsim/sim"
@@ -71,10 +73,22 @@ func (w *World) relay(p *nodeState, e *event) {
 	} else {
 		w.event.Copies = int32(len(to))
 		w.prepare(trace.EnvelopeForwarded, e.node, e.from, e.cause)
+		w.checkHopLimit(e.node, e.envelope)
 		_, moved = w.handOverAll(e.node, to, e.envelope, true)
 	}
 	if !moved {
 		w.recycle(e.envelope)
+	}
+}
+
+// checkHopLimit applies the invariant hop_limit to the forwarding of e, whose event is the next to be recorded.
+func (w *World) checkHopLimit(id sim.NodeID, e *mesh.Envelope) {
+	limit := w.config.MaxHops
+	if w.config.HopLimit != nil {
+		limit = w.config.HopLimit(id, e)
+	}
+	if len(e.Hops) >= limit && !slices.Contains(w.config.Dishonest, id) {
+		w.hub.ExceedsHopLimit(&w.event, limit)
 	}
 }
 

@@ -53,6 +53,18 @@ func (h *Recorder) Audit(t clock.Time, held int64, fingerprint uint64) {
 	h.observers.Conservation.Audit(t, held, fingerprint)
 }
 
+// ExceedsHopLimit reports that e, the next event to be recorded, forwards an envelope that has reached its limit.
+func (h *Recorder) ExceedsHopLimit(e *trace.Event, limit int) {
+	forwarding := e.HeapCopy()
+	forwarding.Seq = h.seq + 1
+	report := func(r *Recorder) { r.observers.HopLimit.exceeded(forwarding, limit) }
+	if h.backlog != nil {
+		h.backlog.call(report)
+		return
+	}
+	report(h)
+}
+
 func (b *backlog) handOver() {
 	b.batch.follower = b.follower
 	b.batch = b.worker.Exchange(b.batch)

@@ -10,7 +10,8 @@ type InvariantDoc struct {
 // InvariantDocs describes the invariants, one row per checker.
 var InvariantDocs = []InvariantDoc{
 	{"conservation", "Every packet is accounted for: after each event, created = delivered + dropped + in flight, and the packets in flight are exactly those held by links and nodes.", "all"},
-	{"hop_limit", "No envelope is delivered after more links than the scenario's highest `max_hops`. The oracle `forwarding` checks each envelope's own limit.", "all"},
+	{"hop_limit", "No honest node forwards an envelope that has reached its own hop limit, and none is delivered after more links than the scenario's highest `max_hops`. " +
+		"An external node is told only `routing.max_hops`, so it may always forward up to that.", "all"},
 	{"no_revisit", "No honest node processes an envelope twice, as long as it remembers the id (`routing.seen_max`). " +
 		"A datagram that a link has duplicated may be processed twice.", "all without stores"},
 	{"store", "No store exceeds its size, no expired message is sent, no node receives a message twice, and the " +

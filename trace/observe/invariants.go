@@ -76,7 +76,8 @@ func (c *Conservation) describe(e *trace.Event, f violation) string {
 	return fmt.Sprintf("%s at %s for a packet of envelope %s (path %s) that is not in flight", e.Kind, c.NodeNames[e.Node], e.ID, c.RouteText(e.Path))
 }
 
-// HopLimitCheck checks that no envelope is delivered past the hop limit.
+// HopLimitCheck checks that no envelope travels past its hop limit. Events don't carry that limit, so deliveries
+// are compared with the highest one, which a trace knows too. A run also reports each forwarding past the envelope's own.
 type HopLimitCheck struct {
 	trace.ViolationLog
 	maxHops int
@@ -95,6 +96,15 @@ func (c *HopLimitCheck) check(e *trace.Event) {
 			return fmt.Sprintf("%s accepts envelope %s after %d hops (path %s); the limit is %d", c.NodeNames[e.Node], e.ID, hops, c.RouteText(e.Path), c.maxHops)
 		})
 	}
+}
+
+// exceeded records that e forwards an envelope that has reached its limit.
+func (c *HopLimitCheck) exceeded(e *trace.Event, limit int) {
+	c.Evaluations++
+	c.Violated(e.T, e.Seq, func() string {
+		return fmt.Sprintf("%s forwards envelope %s after %d hops (path %s); its limit is %d",
+			c.NodeNames[e.Node], e.ID, len(e.Path)-1, c.RouteText(e.Path), limit)
+	})
 }
 
 // NoRevisit checks that no honest node processes an envelope twice. A node processes an
