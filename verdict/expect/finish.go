@@ -139,7 +139,8 @@ func (x *expectation) hadNothingToCheck(s *Set) bool {
 		names = append(names, x.guard.names...)
 	}
 	names = slices.DeleteFunc(names, func(n *name) bool { return n.constant })
-	return len(names) > 0 && !s.inputsLost() && !slices.ContainsFunc(names, func(n *name) bool { return !x.hadNoMessages(s, n) })
+	hadNoSubject := func(n *name) bool { return n.lacksPairs() || !s.inputsLost() && x.hadNoMessages(s, n) }
+	return len(names) > 0 && len(slices.DeleteFunc(names, hadNoSubject)) == 0
 }
 
 func (s *Set) inputsLost() bool { return s.InputsLost != nil && s.InputsLost() }

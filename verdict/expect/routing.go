@@ -138,6 +138,15 @@ func (n *name) readsRoutes() bool {
 	return slices.ContainsFunc(routingNames, func(row routingName) bool { return row.Name == n.path })
 }
 
+// lacksPairs reports whether n describes all routes, and there is no route to describe.
+func (n *name) lacksPairs() bool {
+	if n.call != nil || !n.readsRoutes() {
+		return false
+	}
+	why, _ := n.get().(*doubt)
+	return slices.Contains([]*doubt{noPairs, noTwoHonestNodes, noConnectedPairs, noHonestPairs}, why)
+}
+
 func (s *Set) survey(examine func(routeSurveyor) forwarding.Survey) forwarding.Survey {
 	if w, ok := s.world.(routeSurveyor); ok {
 		return examine(w)
