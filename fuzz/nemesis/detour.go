@@ -93,6 +93,12 @@ func (m *Model) reliableRelays() []bool {
 	return relays
 }
 
+// WorkingLinks returns the links that the scenario's faults leave after heal_by. A node that stays down has none.
+func (m *Model) WorkingLinks() []topology.MeshLink {
+	lost := m.lostLinks(m.faults)
+	return without(m.mesh.Links, func(l topology.MeshLink) bool { return lost[linkPart(l.From, l.To)] })
+}
+
 // lostLinks returns the links that never work, and those that a fault may stop after heal_by.
 func (m *Model) lostLinks(faults []schema.Fault) map[part]bool {
 	links := m.linksWhere(func(l *topology.MeshLink) bool { return l.Loss == sim.One || l.Corrupt == sim.One })

@@ -4,6 +4,7 @@
 // A [Model] (model.go) holds the limits of the [fuzz] table, and says which faults break them. A
 // [Generator] (generator.go) adds faults within those limits, at random times, sustained
 // (sustained.go), rolling (rolling.go), or aimed at a moment, a packet (packet.go) or file operations (files.go).
+// schedules.go lists the ways that need no earlier run, which package meshtest uses too, as it does [Single].
 // kinds.go has one row for each kind of fault. [Attack] (attack.go) generates a coalition of
 // adversaries, from the rows of behaviours.go.
 //

@@ -67,7 +67,7 @@ func NewGenerator(s *schema.Scenario) (*Generator, error) {
 		base.AllowWarnings = append(slices.Clip(base.AllowWarnings), warnname.InstantReroutes)
 	}
 	g := &Generator{
-		Model: m, Rand: rand.New(&source{stream: s.Seed.Stream("nemesis")}),
+		Model: m, Rand: newRand(s.Seed),
 		base: base, pairs: m.mesh.Pairs(), generated: map[string]string{}, routeCuts: map[part]bool{},
 	}
 	g.targets = without(m.mesh.Primary(), func(n sim.NodeID) bool { return slices.Contains(m.spare, n) })
@@ -226,6 +226,8 @@ func without[T any](all []T, drop func(T) bool) []T {
 }
 
 func pick[T any](g *Generator, from []T) T { return from[g.IntN(len(from))] }
+
+func newRand(seed sim.Seed) *rand.Rand { return rand.New(&source{stream: seed.Stream("nemesis")}) }
 
 // source adapts a random stream to rand.Source.
 type source struct {
