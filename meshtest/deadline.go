@@ -38,19 +38,24 @@ func withStop(o scenarios.Options, stop func() bool) scenarios.Options {
 	return o
 }
 
-// checkExtent fails a search that ran nothing, and warns if rapid ended it early.
-func (c *check) checkExtent(t rapid.TB, passed int) {
-	t.Helper()
-	if passed+c.kept == 0 {
-		t.Fatal("the search ran no scenario; raise -rapid.checks, which -short divides by 5")
-	}
+// wantedChecks returns the number of examples that rapid draws, or 0 if that is unknown.
+func wantedChecks() int {
 	checks := flag.Lookup("rapid.checks")
 	if checks == nil { // the test has replaced flag.CommandLine
-		return
+		return 0
 	}
 	wanted := checks.Value.(flag.Getter).Get().(int)
 	if testing.Short() {
 		wanted /= 5
+	}
+	return wanted
+}
+
+// checkExtent fails a search that ran nothing, and warns if rapid ended it early.
+func (c *check) checkExtent(t rapid.TB, passed, wanted int) {
+	t.Helper()
+	if passed+c.kept == 0 {
+		t.Fatal("the search ran no scenario; raise -rapid.checks, which -short divides by 5")
 	}
 	if passed < wanted { // t.Log would need -v
 		fmt.Fprintf(os.Stderr, "meshtest: warning: %s: -timeout cut the search short after %d of %d scenarios\n", t.Name(), passed, wanted)

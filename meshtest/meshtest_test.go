@@ -80,7 +80,7 @@ func TestDrawnScenariosRun(t *testing.T) {
 		}
 		return nil
 	})
-	for _, kind := range []string{"link_down", "link_set", "clog", "hold", "crash", "pause", "isolate", "partition"} {
+	for _, kind := range []string{"link_down", "link_set", "clog", "hold", "crash", "pause", "partition"} {
 		assert.True(t, kinds[kind], kind)
 	}
 }

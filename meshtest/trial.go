@@ -23,6 +23,7 @@ type trial struct {
 
 	signature campaign.Signature // "" unless it failed
 	why       string
+	objection error  // of the property
 	stack     []byte // of a panic outside the event loop: in the property, or in a node's constructor
 	exited    bool   // t.Fatal, t.Skip or runtime.Goexit ended it
 }
@@ -72,8 +73,9 @@ func (c *check) judge(t *trial, o scenarios.Options) {
 	case t.signature != "":
 		t.why = t.result.Failure()
 	case holds != nil:
-		if err := holds(t.result); err != nil {
-			t.fail(failure.PropertyPrefix + err.Error())
+		t.objection = holds(t.result)
+		if t.objection != nil {
+			t.fail(failure.PropertyPrefix + t.objection.Error())
 		}
 	}
 }

@@ -23,9 +23,18 @@ type Graph struct {
 // but many show only in larger ones. A random tree connects the nodes, and further
 // links make cycles.
 func Connected(most int) *rapid.Generator[Graph] {
+	return connected(func(t *rapid.T) int { return size(t, most) })
+}
+
+// ConnectedBetween is Connected for least to most nodes, with all sizes equally likely.
+func ConnectedBetween(least, most int) *rapid.Generator[Graph] {
+	return connected(func(t *rapid.T) int { return least + Uniform(t, most-least+1, "nodes") })
+}
+
+func connected(nodes func(*rapid.T) int) *rapid.Generator[Graph] {
 	return rapid.Custom(func(t *rapid.T) Graph {
 		testcache.DependOnRapid()
-		g := Graph{Nodes: size(t, most)}
+		g := Graph{Nodes: nodes(t)}
 		seen := map[[2]int]bool{}
 		link := func(a, b int) {
 			if pair := [2]int{min(a, b), max(a, b)}; a != b && !seen[pair] {

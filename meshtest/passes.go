@@ -1,0 +1,56 @@
+package meshtest
+
+import (
+	"pgregory.net/rapid"
+
+	"meshsim/internal/text/termtext"
+	"meshsim/scenarios"
+	"meshsim/scenarios/run"
+	"meshsim/scenarios/run/tally"
+)
+
+// passes sums up the examples of a search that did not fail.
+type passes struct {
+	warnings tally.Warnings
+	verdicts tally.Tally
+	activity tally.Activity
+	fixed    fixedEntries
+	unknown  *trial // of verdicts.Example
+	probed   *trial // the longest run that asked the user's code for routes
+}
+
+var noPairToCheck = tally.Gap{Check: "the promise", Note: "it applies to no pair of nodes", Unexercised: true}
+
+// add counts an example. If that lacks pairs, the promise had nothing to check in it.
+func (p *passes) add(tried *trial, lacksPairs bool) {
+	r := tried.result
+	if run.Probed(r) && (p.probed == nil || r.Events > p.probed.result.Events) {
+		p.probed = tried
+	}
+	verdict, gap := run.VerdictOfChecks(r), tally.GapOf(r)
+	if lacksPairs && verdict == scenarios.Passed {
+		verdict, gap = scenarios.Vacuous, noPairToCheck
+	}
+	before := p.verdicts.Example
+	p.verdicts.Add(r.Seed, verdict, gap)
+	p.activity.Add(r.Seed, r.Acted, r.Untested)
+	p.fixed.add(tried.scenario)
+	if p.verdicts.Unknown > 0 && p.verdicts.Example != before {
+		p.unknown = tried
+	}
+}
+
+// conclude fails the test if the examples together have left something untested.
+func (p *passes) conclude(t rapid.TB) {
+	t.Helper()
+	if text := termtext.Escape(p.verdicts.Describe()); p.verdicts.Verdict() == scenarios.Vacuous {
+		t.Errorf("%s", text)
+	} else if text != "" {
+		t.Log(text)
+	}
+	for _, idle := range p.activity.Idle() {
+		if p.fixed[idle.Key] != nil {
+			t.Errorf("in all runs, %s", termtext.Escape(idle.String()))
+		}
+	}
+}
