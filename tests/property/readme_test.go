@@ -4,21 +4,14 @@ import (
 	"testing"
 	"time"
 
-	"pgregory.net/rapid"
-
 	"meshsim/meshtest"
 	"meshsim/scenarios"
-	"meshsim/scenarios/schema"
 )
 
-func TestRoutesRecover(t *testing.T) {
-	meshes := meshtest.Scenarios(meshtest.Limits{Nodes: 50, Faults: 3, Duration: 45 * time.Second})
-	meshtest.Check(t, scenarios.Options{}, func(t *rapid.T) *scenarios.Scenario {
-		s := meshes.Draw(t, "scenario")
-		s.Routing.Strategy = "link_state"
-		s.Routing.MaxHops = 50
-		s.Traffic = nil // the expectation checks the route between every two nodes
-		s.Expects = []schema.Expect{{AtEnd: "routing.reachability == 1"}}
-		return s
-	}, nil)
+func TestMeshKeepsItsPromise(t *testing.T) {
+	nodes := scenarios.Options{} // the built-in ones; set NewPolicy, NewNode or NewTrust to test yours
+	promise := meshtest.Promise{Nodes: 50, Recovery: 30 * time.Second, Paths: meshtest.Fastest}
+	meshtest.CheckRouting(t, nodes, promise)     // connected nodes reach each other again
+	meshtest.CheckHopLimit(t, nodes, promise)    // no message goes too far, or stops too early
+	meshtest.CheckConvergence(t, nodes, promise) // honest nodes trust each other, and block a liar
 }

@@ -13,7 +13,7 @@ import (
 func TestTrustGuaranteeNeedsRepair(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	search := propertySearch{trustScenario, inner(trustProperty), trustSizes, 1}
+	search := propertySearch{trustGuarantee, []int{6, 12, 50}}
 	missingTrust := regexp.MustCompile("is probing, want trusted")
 	for name, bug := range map[string]wrongCode{
 		"retries end":              wrongNode(giveUpOnStatements),

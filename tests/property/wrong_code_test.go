@@ -16,16 +16,17 @@ import (
 	"meshsim/trust"
 )
 
-// Each of the three main properties must catch the classic bugs, on the examples that its own test runs.
+// What each of the three main properties adds to the checks of meshtest must catch the classic bugs, on the examples that its own test runs.
 // Only the property's complaint counts, not an invariant or an expectation.
 func TestPropertiesCatchWrongCode(t *testing.T) {
 	t.Parallel()
-	routing := propertySearch{routingScenario, inner(routingProperty), routingSizes, 1}
-	hops := propertySearch{hopLimitScenario, inner(hopLimitProperty), hopLimitSizes, 0}
-	trusting := propertySearch{trustScenario, inner(trustProperty), trustSizes, 1}
+	routing := propertySearch{routingGuarantee, smallSizes}
+	hops := propertySearch{hopLimitGuarantee, smallSizes}
+	trusting := propertySearch{trustGuarantee, smallTrustSizes}
 	const (
 		staleRoute      = "remains, but there is no path"
 		undeservedTrust = "is trusted, want probing"
+		extraMessage    = "arrived is true, want false"
 		lostMessage     = "arrived is false, want true"
 	)
 	for _, c := range []struct {
@@ -44,8 +45,8 @@ func TestPropertiesCatchWrongCode(t *testing.T) {
 		{"a dead neighbour is kept", routing, keepDeadNeighbours, staleRoute},
 		{"an ignored retraction", routing, wrongNode(ignoreRetractions), staleRoute},
 		{"a routing loop", routing, routeInCircles, lostMessage},
-		{"a hop limit one too high", hops, shiftHopLimit(+1), "hops, but the limit is"},
-		{"an ignored limit of a flow", hops, ignoreLimitOfFlows, "hops, but the limit is"},
+		{"a hop limit one too high", hops, shiftHopLimit(+1), extraMessage},
+		{"an ignored limit of a flow", hops, ignoreLimitOfFlows, extraMessage},
 		{"a hop limit one too low", hops, shiftHopLimit(-1), lostMessage},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -56,10 +57,8 @@ func TestPropertiesCatchWrongCode(t *testing.T) {
 
 // propertySearch describes the examples of a property's test.
 type propertySearch struct {
-	draw       scenarioOnGraph
-	property   property
-	sizes      []int
-	addedNodes int // that draw adds to the graph
+	guarantee
+	sizes []int
 }
 
 // catches runs the examples with a bug until the property makes the complaint.
@@ -72,7 +71,7 @@ func (p propertySearch) catches(t *testing.T, bug wrongCode, complaint *regexp.R
 			}
 			example++
 			s := p.draw(rt, gen.Connected(nodes-p.addedNodes))
-			sinks, holds := p.property((*schema.Scenario)(s))
+			sinks, holds := p.property(s)
 			r := bug.run(rt, (*schema.Scenario)(s), sinks...)
 			if err := holds(r); err != nil {
 				t.Logf("example %d: %v", example, err)
