@@ -76,5 +76,5 @@ func TestEveryStepOfCIRuns(t *testing.T) {
 
 func TestCIRunsThePropertyOfTheReadme(t *testing.T) {
 	shown := commands(t, "README.md", "(?s)```go\npackage mine\n(.*?)```")
-	assert.Equal(t, commands(t, "tests/property/readme_test.go", `(?s)^package \w+\n(.*)`), shown)
+	assert.Equal(t, commands(t, "tests/property/readme_test.go", `(?s)\npackage \w+\n(.*)`), shown)
 }
