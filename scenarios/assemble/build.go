@@ -203,7 +203,6 @@ func (b *Builder) Config() (world.Config, error) {
 	}
 	c.Metrics.CutOff, c.Metrics.Field = b.cutOff(), b.fieldContacts()
 	b.describePaths(&c.Metrics)
-	c.Metrics.HopLimit.ProtocolTypes = b.protocolTypes()
 	c.Metrics.PlansWithinLimit = s.Routing.Strategy == "contact_graph" && maxHops < len(b.Mesh.Nodes)-1
 	if s.Wire.Signatures == string(mesh.Ed25519) {
 		c.Signatures = b.wire

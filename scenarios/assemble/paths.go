@@ -16,6 +16,7 @@ func (b *Builder) describePaths(c *observe.MetricsConfig) {
 	c.Graph = sync.OnceValue(func() *forwarding.Graph { return topology.Forwarding(b.Scenario, b.Mesh) })
 	c.Floods = strategy.Of(b.Scenario.Routing.Strategy).Floods
 	c.HopLimit.Lowest, _ = HopLimits(b.Scenario)
+	c.HopLimit.ProtocolTypes = b.protocolTypes()
 	c.HopLimit.HasCustomNodes = b.Options.NewNode != nil || b.Programs != nil
 	if len(b.Mesh.Contacts) == 0 {
 		return

@@ -81,7 +81,7 @@ var bans = []ban{
 		from: oracles,
 		to:   slices.Concat(algorithms, generators),
 	},
-	{rule: "only campaigns and self-checks use the fuzzer", to: []string{"fuzz"}, except: []string{driver, "selfcheck"}},
+	{rule: "only campaigns, meshtest and self-checks use the fuzzer", to: []string{"fuzz"}, except: []string{driver, "meshtest", "selfcheck"}},
 	{rule: "users' tests don't compile the self-checks, which only commands import", to: []string{"selfcheck"}, except: []string{"cmd"}},
 	{rule: "production code has no planted bugs", to: []string{"sim/planted"}, except: []string{"cmd", "tests"}},
 }
