@@ -16,6 +16,8 @@ type passes struct {
 	activity tally.Activity
 	fixed    fixedEntries
 	unknown  *trial // of verdicts.Example
+	examples int
+	faulty   int    // the examples with faults
 	probed   *trial // the longest run that asked the user's code for routes
 }
 
@@ -23,6 +25,10 @@ var noPairToCheck = tally.Gap{Check: "the promise", Note: "it applies to no pair
 
 // add counts an example. If that lacks pairs, the promise had nothing to check in it.
 func (p *passes) add(tried *trial, lacksPairs bool) {
+	p.examples++
+	if len(tried.scenario.Faults) > 0 {
+		p.faulty++
+	}
 	r := tried.result
 	if run.Probed(r) && (p.probed == nil || r.Events > p.probed.result.Events) {
 		p.probed = tried
@@ -37,6 +43,15 @@ func (p *passes) add(tried *trial, lacksPairs bool) {
 	p.fixed.add(tried.scenario)
 	if p.verdicts.Unknown > 0 && p.verdicts.Example != before {
 		p.unknown = tried
+	}
+}
+
+// requireFaults fails the test of a promise whose settings leave the generator no fault to add.
+func (p *passes) requireFaults(t rapid.TB) {
+	t.Helper()
+	const enough = 10 // fewer examples may all lack faults by chance
+	if p.examples >= enough && p.faulty == 0 {
+		t.Errorf("meshtest: none of %d scenarios could have a fault, so recovery was not tested; check what Configure sets", p.examples)
 	}
 }
 

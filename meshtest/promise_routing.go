@@ -2,7 +2,6 @@ package meshtest
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	"pgregory.net/rapid"
@@ -12,8 +11,6 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/gen"
 	"meshsim/scenarios/schema"
-	"meshsim/sim"
-	"meshsim/trace"
 )
 
 // CheckRouting tests that routing recovers from faults. Recovery after the last one, every node sends a probe to
@@ -132,58 +129,3 @@ func (p Promise) addProbes(s *schema.Scenario, a aftermath, limit int, promise s
 		AtEnd: fmt.Sprintf("traffic.classes.probes.in_time('%s') == 1", schema.FormatDuration(p.probeDeadline())),
 	})
 }
-
-// pathJudge is a sink that compares the path of each probe with the best one.
-type pathJudge struct {
-	scenario *schema.Scenario
-	paths    Paths
-	err      error // about the first probe that took another path
-
-	// These are set at the first probe.
-	mesh  *scenarios.Mesh
-	graph *graph.Graph
-}
-
-func (j *pathJudge) Reads(k trace.Kind) bool {
-	return k == trace.EnvelopeDelivered && j.paths != AnyPath
-}
-
-func (j *pathJudge) Emit(e *trace.Event) {
-	if j.err != nil || !j.Reads(e.Kind) || !strings.HasPrefix(e.Flow.Name, probePrefix) {
-		return
-	}
-	if j.graph == nil {
-		j.mesh, j.graph = remains(j.scenario, j.paths)
-	}
-	best, isConnected := j.graph.Route(int(e.Origin), int(e.Node))
-	cost := j.cost(e.Path)
-	if !isConnected || cost <= best.Latency {
-		return
-	}
-	var better []sim.NodeID
-	for _, node := range best.Path {
-		better = append(better, sim.NodeID(node))
-	}
-	probe := fmt.Sprintf("the probe from %s to %s took %s", j.mesh.NameOf(e.Origin), j.mesh.NameOf(e.Node), j.text(e.Path))
-	if j.paths == Fastest {
-		j.err = fmt.Errorf("the promise is a fastest path, but %s (%v) instead of %s (%v)", probe, cost, j.text(better), best.Latency)
-	} else {
-		j.err = fmt.Errorf("the promise is a path with the fewest hops, but %s instead of %s", probe, j.text(better))
-	}
-}
-
-// cost is the length of a path in the unit of the graph.
-func (j *pathJudge) cost(path []sim.NodeID) (sum time.Duration) {
-	if j.paths == FewestHops {
-		return time.Duration(len(path) - 1)
-	}
-	for i, to := range path[1:] {
-		if l := j.mesh.Link(path[i], to); l != nil { // custom code may have rewritten the path
-			sum += l.Latency.Least()
-		}
-	}
-	return sum
-}
-
-// text returns a path as one word, so that paths of all lengths count as the same failure.
-func (j *pathJudge) text(path []sim.NodeID) string { return strings.Join(j.mesh.NamesOf(path), "→") }

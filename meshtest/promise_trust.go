@@ -32,6 +32,9 @@ func CheckConvergence(t rapid.TB, o scenarios.Options, p Promise) {
 		liar := schema.NodeSet{IDs: []string{gen.ID(g.Nodes)}}
 		neighbour := gen.Uniform(t, g.Nodes, "the liar's neighbour") // its only one, because a policy need not avoid blocked relays
 		s := p.scenario(t, "trust", gen.Graph{Nodes: g.Nodes + 1, Pairs: append(g.Pairs, [2]int{neighbour, g.Nodes})})
+		if len(s.Adversaries) > 0 {
+			t.Fatal("meshtest: Configure may add no adversary to CheckConvergence, whose only dishonest node is its own liar")
+		}
 		s.Routing.MaxHops = mesh.MaxHopLimit
 		s.Routing.Advertise = cmp.Or(s.Routing.Advertise, time.Minute) // keeps the long run cheap
 		s.Handshake.Auto = "all"

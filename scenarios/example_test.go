@@ -35,7 +35,9 @@ func (g *gossip) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 	case in.Kind == mesh.Arrive:
 		g.heard, g.at = true, now
 		out.Deliver(in.Envelope)
-		out.Send(in.Envelope, slices.DeleteFunc(slices.Clone(g.seat.Neighbours), func(n sim.NodeID) bool { return n == in.From }))
+		if len(in.Envelope.Hops) < g.seat.HopLimit(in.Envelope) {
+			out.Send(in.Envelope, slices.DeleteFunc(slices.Clone(g.seat.Neighbours), func(n sim.NodeID) bool { return n == in.From }))
+		}
 	}
 }
 

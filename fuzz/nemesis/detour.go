@@ -93,10 +93,13 @@ func (m *Model) reliableRelays() []bool {
 	return relays
 }
 
-// WorkingLinks returns the links that the scenario's faults leave after heal_by. A node that stays down has none.
+// WorkingLinks returns the links that still work in both directions after heal_by. A node that stays down has none.
+// Most protocols can't use a one-way link.
 func (m *Model) WorkingLinks() []topology.MeshLink {
 	lost := m.lostLinks(m.faults)
-	return without(m.mesh.Links, func(l topology.MeshLink) bool { return lost[linkPart(l.From, l.To)] })
+	return without(m.mesh.Links, func(l topology.MeshLink) bool {
+		return lost[linkPart(l.From, l.To)] || lost[linkPart(l.To, l.From)] || !m.mesh.TwoWay(&l)
+	})
 }
 
 // lostLinks returns the links that never work, and those that a fault may stop after heal_by.
