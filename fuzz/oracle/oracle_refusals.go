@@ -8,7 +8,7 @@ import (
 )
 
 // refusals checks the reasons that nodes give for their drops. A node that reports a duplicate must have
-// accepted that id before. Nor may it blame a crash while it is up, or a wire for corrupting a packet.
+// accepted that id before. Nor may it blame a crash while it is up.
 func refusals(c *Case) string {
 	x := c.index()
 	taken := newAcceptances(x)
@@ -28,7 +28,7 @@ func refusals(c *Case) string {
 	return c.report(c.wrongBlame())
 }
 
-// wrongBlame finds a drop by a running node whose reason only a crash or a wire can have.
+// wrongBlame finds a drop by a running node whose reason only a crash can have.
 func (c *Case) wrongBlame() *record.Finding {
 	type crash struct {
 		node sim.NodeID
@@ -46,8 +46,6 @@ func (c *Case) wrongBlame() *record.Finding {
 		case b.Layer != trace.Node:
 		case b.Reason == trace.NodeIsDown && up[b.Node] && !crashes[crash{b.Node, b.T}]:
 			return record.Violation("N14", e, "%s drops a packet as node_down while it is up", c.name(b.Node))
-		case b.Reason == trace.Corrupt && e.Peer >= 0 && !c.record.IsRadio(e.Peer, e.Node):
-			return record.Violation("N8", e, "%s drops a packet as corrupt, but its wire has delivered it intact", c.name(b.Node))
 		}
 	}
 	return nil

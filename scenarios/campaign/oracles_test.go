@@ -180,3 +180,15 @@ func TestJobsThatNeedSelfChecksNameTheCommand(t *testing.T) {
 	r := must((&Campaign{Scenario: (*scenarios.Scenario)(failedWith("oracle own")), Runs: 1, Oracles: []Oracle{own}}).Run())
 	assert.Equal(t, 1, r.Failed, "a custom oracle needs no command")
 }
+
+func TestARecordedFailureNeverPassesForLackOfItsOracle(t *testing.T) {
+	t.Parallel()
+	unknown := &Campaign{Scenario: (*scenarios.Scenario)(failedWith("oracle my_rule")), Runs: 1, AllOracles: allOracles}
+	_, err := unknown.Run()
+	assert.ErrorContains(t, err, `"my_rule"`)
+
+	crashed := failedWith("crash: in a model")
+	crashed.Record.Digest = "0123456789abcdef0123456789abcdef"
+	_, err = (&Campaign{Scenario: (*scenarios.Scenario)(crashed), Runs: 1}).Run()
+	assert.ErrorContains(t, err, "meshsim fuzz FILE")
+}

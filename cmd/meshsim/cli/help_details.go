@@ -139,7 +139,7 @@ docs/reference/oracles.md lists all oracles. These check custom code:
 
 The others are self-checks, which look for bugs in meshsim. They run without a
 SCENARIO, or with --set fuzz.sample_oracles=false. The summary reports the
-checks that were cut short, and -v names every oracle that skipped a run.
+checks that were cut short, and -v names the oracles in use that skipped a run.
 
 fuzz writes a failure file as soon as it finds a new kind of failure. After the
 last seed, it shrinks the failure, and updates the file as it goes. After
