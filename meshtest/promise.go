@@ -19,7 +19,7 @@ import (
 // Take it from your design, not from your code. One test may make all three calls with the same promise.
 //
 // Each call runs -rapid.checks meshes of up to 6 nodes, as many of up to 12, and then a few larger ones, of which
-// the last have exactly Nodes. The faults are those of "meshsim fuzz --faults", including permanent crashes and
+// the last have exactly Nodes, and one has long routes. The faults are those of "meshsim fuzz --faults", including permanent crashes and
 // cuts. One example in four runs twice, to check determinism. Failures are saved and kept as for [Check].
 type Promise struct {
 	Nodes    int           // the largest mesh, at least 3; 0: 50
@@ -66,6 +66,7 @@ const (
 
 	largeOneIn   = 10 // see round.oneIn
 	largestOneIn = 34
+	longOneIn    = 100
 )
 
 // clause describes the examples for one part of a promise.
@@ -95,6 +96,9 @@ func (p Promise) check(t rapid.TB, o scenarios.Options, part clause, draw func(*
 		rounds = append(rounds, on(gen.ConnectedBetween(mediumMesh+1, most-1), largeOneIn))
 	}
 	rounds = append(rounds, on(gen.ConnectedBetween(most, most), largestOneIn))
+	if most > mediumMesh { // counters of hops and costs overflow only on long routes
+		rounds = append(rounds, on(gen.Long(most), longOneIn))
+	}
 
 	o.NoDigest = false // determinism is checked by digest
 	c := &check{ofPromise: true, needsPairs: part.needsPairs, property: p.property(o)}

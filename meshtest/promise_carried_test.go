@@ -106,7 +106,10 @@ func TestAPromiseWithoutFaultsFails(t *testing.T) {
 	setFlag(t, "rapid.checks", "10")
 	r := try(t, func(r *recorder) {
 		meshtest.CheckRouting(r, scenarios.Options{}, meshtest.Promise{Nodes: 3, Configure: func(s *scenarios.Scenario) {
-			s.Fuzz = &schema.Fuzz{Kinds: []string{"crash"}, Spare: schema.NodeList{"*"}}
+			s.Fuzz = &schema.Fuzz{Kinds: []string{"pause"}, Spare: schema.NodeList{"n0", "n1"}}
+			if s.Topology.Kind.(schema.OwnLinks).Nodes == 3 {
+				s.Fuzz.Spare = append(s.Fuzz.Spare, "n2")
+			}
 		}})
 	})
 	assert.True(t, r.failed)

@@ -128,6 +128,15 @@ func TestPromisesFindPlantedBugs(t *testing.T) {
 	}
 }
 
+func TestRoutingIsCheckedOnLongRoutes(t *testing.T) {
+	testsize.FullOnly(t)
+	setFlag(t, "rapid.checks", "1")
+	setFlag(t, "rapid.shrinktime", "0s")
+	fifteenHops := flooderWith(func(world.NodeEnv, *mesh.Envelope) int { return 15 })
+	r := try(t, func(r *recorder) { meshtest.CheckRouting(r, fifteenHops, meshtest.Promise{}) })
+	assert.Contains(t, r.log.String(), "fails: connected nodes reach each other")
+}
+
 func TestCorrectCodeKeepsItsPromise(t *testing.T) {
 	testsize.FullOnly(t)
 	promise := meshtest.Promise{Nodes: 12, Paths: meshtest.Fastest}

@@ -31,6 +31,24 @@ func ConnectedBetween(least, most int) *rapid.Generator[Graph] {
 	return connected(func(t *rapid.T) int { return least + Uniform(t, most-least+1, "nodes") })
 }
 
+// Long draws graphs whose longest route has at least a third as many hops as there are nodes. Routes in the graphs
+// of Connected grow only with the logarithm. As there, the first links are a spanning tree.
+func Long(nodes int) *rapid.Generator[Graph] {
+	return rapid.Custom(func(t *rapid.T) Graph {
+		testcache.DependOnRapid()
+		g := Graph{Nodes: nodes}
+		for i := 1; i < nodes; i++ {
+			g.Pairs = append(g.Pairs, [2]int{max(i-2-Uniform(t, 2, "parent"), 0), i})
+		}
+		for i := 2; i < nodes; i++ {
+			if rapid.Bool().Draw(t, "cycle") {
+				g.Pairs = append(g.Pairs, [2]int{i - 1, i})
+			}
+		}
+		return g
+	})
+}
+
 func connected(nodes func(*rapid.T) int) *rapid.Generator[Graph] {
 	return rapid.Custom(func(t *rapid.T) Graph {
 		testcache.DependOnRapid()
