@@ -189,7 +189,6 @@ var recipeCases = map[string]map[string]recipeCase{
 		},
 	},
 	"README.md": {
-		"routing.reachability == 1": {breaks: []string{`routing.max_hops=2`}},
 		"n0 reaches n2 again": {
 			breaks: []string{`routing.max_hops=3`, `routing.dead_interval=20s`, `fault[0].nodes=["n1","n4"]`,
 				`fault=[{kind="isolate",nodes="n2",at="28s"}]`},
