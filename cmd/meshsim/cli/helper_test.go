@@ -41,7 +41,7 @@ func buildOnDemand(dir string) func() string {
 
 func TestMain(m *testing.M) {
 	exitIfLearner()
-	if len(os.Args) > 1 && os.Args[1] == "run" { // check has started this binary, which must not run all tests again
+	if len(os.Args) > 1 && (os.Args[1] == "run" || os.Args[1] == "report") { // check or --html has started this binary, which must not run all tests again
 		os.Exit(Main())
 	}
 	dir, err := os.MkdirTemp("", "meshsim-test-")
