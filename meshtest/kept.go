@@ -16,6 +16,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/validate"
 )
 
 // keepHint ends the report of a new failure.
@@ -71,6 +72,7 @@ func (c *check) keptProblem(t rapid.TB, path string, code scenarios.Options) str
 	if err != nil {
 		return "can't be read: " + err.Error()
 	}
+	s = validate.WithOnlyFailure(s)
 	tried := c.runFor(t, s)
 	if c.usedT {
 		return "fails: " + tried.why

@@ -71,7 +71,8 @@ func NewPlanAtSites(s *schema.Scenario, each []string, sites *Sites) (*Plan, err
 }
 
 // newGrid returns a plan with its points, but without metrics. It is nil if there are too many points.
-func newGrid(s *schema.Scenario, each []string, sites *Sites) (*Plan, *gridProblems) {
+func newGrid(written *schema.Scenario, each []string, sites *Sites) (*Plan, *gridProblems) {
+	s := validate.WithOnlyFailure(written)
 	settings := schema.Sweep{}
 	if s.Sweep != nil {
 		settings = *s.Sweep
@@ -102,7 +103,7 @@ func newGrid(s *schema.Scenario, each []string, sites *Sites) (*Plan, *gridProbl
 	var rejected []rejectedPoint
 	for i := range n {
 		values := valuesAt(settings.Vary.Keys, i)
-		if err := p.addPoint(s, values, each); err != nil {
+		if err := p.addPoint(written, values, each); err != nil {
 			rejected = append(rejected, rejectedPoint{values, err})
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/scenarios/validate"
 	"meshsim/sim"
 )
 
@@ -35,6 +36,7 @@ func newPoint(s *schema.Scenario, set []string, values []any) (*Point, error) {
 	if err != nil {
 		return nil, err
 	}
+	changed = validate.WithOnlyFailure(changed)
 	changed.Sweep = nil
 	id, err := identify(changed)
 	_, allowed := splitAllowed(changed)

@@ -99,6 +99,8 @@ func (l *list) compareValues(p path, now, was any) {
 	nowEntries, wasEntries := entriesOf(now), entriesOf(was)
 	isSection := len(p) == 1 && len(nowTable)+len(wasTable) > 0 && (now == nil || len(nowTable) > 0) && (was == nil || len(wasTable) > 0)
 	switch {
+	case p[0] == "each_failure" && (now == nil || was == nil): // the table is invalid without its time
+		l.addKey(p, now, was)
 	case isSection && nowTable["kind"] == wasTable["kind"]:
 		l.compareTables(p, nowTable, wasTable)
 	case (now == nil || nowEntries != nil) && (was == nil || wasEntries != nil):

@@ -176,7 +176,7 @@ func kindOf(p path) Kind {
 	switch p[0] {
 	case "expect", "duration", "allow_warnings", "history":
 		return Question
-	case "fault", "adversary", "action":
+	case "fault", "each_failure", "adversary", "action":
 		return Disturbance
 	}
 	return Setting

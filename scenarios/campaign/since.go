@@ -10,6 +10,7 @@ import (
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/validate"
 	"meshsim/verdict/failure"
 )
 
@@ -17,6 +18,9 @@ import (
 type Earlier struct {
 	Scenario *schema.Scenario
 	Err      error // why there is no Scenario
+
+	// Written is the present scenario, before [each_failure] has added its fault. It may be nil without that table.
+	Written *schema.Scenario
 }
 
 // repairSince returns the fewest changes since an earlier copy that break a run, or else says why it can't.
@@ -37,23 +41,33 @@ func (p Repairer) undoSince(old *Earlier, s *schema.Scenario, id failure.Identit
 	if old.Err != nil {
 		return nil, old.Err
 	}
+	ran := s
+	hasTable := old.Written != nil && old.Written.EachFailure != nil
+	if hasTable {
+		s = old.Written.WithSeed(ran.Seed)
+	}
 	s = assemble.WithCode(s, &p.Options).Clone()
 	s.Record, s.Comment = nil, nil
-	reference := withSameFailure(assemble.WithCode(old.Scenario, &p.Options), s)
-	if _, err := run.Validate(reference); err != nil && old.Scenario.EachFailure != nil {
+	reference := assemble.WithCode(old.Scenario, &p.Options)
+	earlierRun := withSameFailure(reference, ran)
+	if !hasTable { // the user wrote any failure as a fault
+		reference = earlierRun
+	}
+	if _, err := run.Validate(earlierRun); err != nil && old.Scenario.EachFailure != nil {
 		return nil, errors.New("it lacks the link or node that fails")
 	}
 	if !reference.Origin().MayExec() { // an undoing may start any program that the copy names, even if the copy doesn't
 		s.Origin().Exec = reference.Origin().Exec
 	}
-	if err := cmp.Or(runnable(s), runnable(reference)); err != nil {
+	if err := cmp.Or(runnable(withSameFailure(s, ran)), runnable(earlierRun)); err != nil {
 		return nil, err
 	}
 	if id.Kind != failure.Expectation {
 		id = failure.Identity{}
 	}
 	t := &target{expectation: id, stop: p.Options.Stop, options: p.Options} // no limit, since the copy may be far larger
-	search := p.search(s, id, original, t.outcome)
+	outcome := func(undone *schema.Scenario) fixes.Outcome { return t.outcome(withSameFailure(undone, ran)) }
+	search := p.search(s, id, original, outcome)
 	found, isLuck, err := search.UndoSince(reference)
 	if err != nil {
 		return nil, err
@@ -63,16 +77,17 @@ func (p Repairer) undoSince(old *Earlier, s *schema.Scenario, id failure.Identit
 	return r, nil
 }
 
-// withSameFailure returns the run of an earlier copy that matches s. If the copy has [each_failure], that is the one
-// with the failure of s.
-func withSameFailure(old, s *schema.Scenario) *schema.Scenario {
-	if old.EachFailure == nil {
-		return old
+// withSameFailure returns the run of s that matches another run. If s stands for several, that is the one
+// with the same failure.
+func withSameFailure(s, ran *schema.Scenario) *schema.Scenario {
+	s = validate.WithOnlyFailure(s)
+	if s.EachFailure == nil {
+		return s
 	}
-	if i := slices.IndexFunc(s.Faults, func(f schema.Fault) bool { return f.Name == schema.FailureFault }); i >= 0 {
-		return old.WithFailure(s.Faults[i].Kind)
+	if i := slices.IndexFunc(ran.Faults, func(f schema.Fault) bool { return f.Name == schema.FailureFault }); i >= 0 {
+		return s.WithFailure(ran.Faults[i].Kind)
 	}
-	plain := *old
+	plain := *s
 	plain.EachFailure = nil
 	return &plain
 }

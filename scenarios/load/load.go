@@ -138,9 +138,6 @@ func (src source) decode(data []byte, options []schema.Option) (*schema.Scenario
 	if _, err := r.Result(); err != nil {
 		return nil, err
 	}
-	if one, err := validate.OneRun(s); err == nil { // then every command can use it
-		return one, nil
-	}
 	return s, nil
 }
 
@@ -154,7 +151,6 @@ func (src source) fill(s *schema.Scenario, r *schema.Report, table map[string]an
 		origin.Reloaded = kind == recordFile || strings.HasSuffix(origin.Name, ".kept.toml")
 	} else {
 		src.base.RestoreAsGiven(table)
-		src.base.RestoreEachFailure(table, options)
 	}
 	strictest := include(r, table, kind)
 	origin.Exec.Recorded = origin.Exec.Recorded || strictest != scenarioFile

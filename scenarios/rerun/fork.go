@@ -16,6 +16,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/scenarios/validate"
 	"meshsim/trace"
 )
 
@@ -49,7 +50,8 @@ func Fork(scenario *scenarios.Scenario, at time.Duration, set []string, o scenar
 	if err != nil {
 		return nil, err
 	}
-	b = b.Clone()
+	a = validate.WithOnlyFailure(a)
+	b = validate.WithOnlyFailure(b).Clone()
 	linksFrom(b, a, at)
 	if _, err := run.Validate(b); err != nil {
 		return nil, err

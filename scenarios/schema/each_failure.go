@@ -2,9 +2,7 @@ package schema
 
 import (
 	"errors"
-	"reflect"
 	"slices"
-	"strings"
 
 	"meshsim/verdict/outage"
 )
@@ -43,31 +41,25 @@ func parseLinkChoice(raw any) (LinkChoice, error) {
 
 func formatLinkChoice(links LinkChoice) string { return formatIDs(links) }
 
+// refuseNoFailingNodes reports each_failure.nodes = []. Once decoded, it looks like an omitted key, which selects all nodes.
+func refuseNoFailingNodes(r *Report, root map[string]any) {
+	table, _ := root["each_failure"].(map[string]any)
+	if nodes, isList := asList(table["nodes"]); isList && len(nodes) == 0 {
+		r.Add("each_failure.nodes", NodeList{}, `is empty; to test only links, omit it and set links = "*"`)
+	}
+}
+
 // WithFailure returns one of the runs of a scenario with [each_failure]. The copy shares all else with s.
 func (s *Scenario) WithFailure(kind FaultKind) *Scenario {
 	one := *s
-	one.Faults = append(slices.Clip(s.Faults), Fault{Name: FailureFault, Kind: kind, At: s.EachFailure.At})
+	failure := Fault{Name: FailureFault, Kind: kind, At: s.EachFailure.At}
+	one.Faults = append(slices.Clip(s.Faults), failure)
 	one.EachFailure = nil
+	if written := s.origin.WrittenFaults; written != nil { // unlike a generated fault, it must act
+		one.origin.WrittenFaults = append(slices.Clip(written), failure)
+	}
 	if one.origin.Linted != nil {
 		one.origin.Linted = &Linted{}
 	}
 	return &one
-}
-
-// RestoreEachFailure changes the fault in a scenario's own table back to [each_failure], if options override one of its keys.
-func (s *Scenario) RestoreEachFailure(root map[string]any, options []Option) {
-	overrides := func(set string) bool { return strings.HasPrefix(strings.TrimSpace(set), "each_failure") }
-	faults, _ := asList(root["fault"])
-	last := len(faults) - 1
-	hasFault := last >= 0 && last == len(s.Faults)-1 && s.Faults[last].Name == FailureFault
-	if s.origin.EachFailure != nil && hasFault && slices.ContainsFunc(NewOverrides(options).set, overrides) {
-		root["fault"] = faults[:last]
-		table, given := map[string]any{}, reflect.ValueOf(*s.origin.EachFailure)
-		for _, f := range Schemas[given.Type()].Fields {
-			if value := given.Field(f.Index); f.Required || !value.IsZero() {
-				table[f.Key] = ParseTOMLValue(FormatValue(value))
-			}
-		}
-		root["each_failure"] = table
-	}
 }

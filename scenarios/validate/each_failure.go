@@ -22,9 +22,6 @@ func checkEachFailure(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *s
 	if schema.HasRandom(table.Nodes) {
 		r.Add("each_failure.nodes", table.Nodes, "can't be random; omit it to test all nodes")
 	}
-	if givesFailingNodes(r) && len(table.Nodes) == 0 {
-		r.Add("each_failure.nodes", table.Nodes, `is empty; to test only links, omit it and set links = "*"`)
-	}
 	if dependsOnRandomAdversaries(s, table.Nodes) {
 		r.Add("each_failure.nodes", table.Nodes, "would differ between seeds, because adversaries are drawn at random; name the nodes")
 	}
@@ -47,14 +44,6 @@ func checkEachFailure(s *schema.Scenario, r *schema.Report, m *topology.Mesh) *s
 		return nil
 	}
 	return s.WithFailure(failures[0].Fault)
-}
-
-// givesFailingNodes reports whether the user has set each_failure.nodes. Once decoded, an empty list looks like none.
-func givesFailingNodes(r *schema.Report) bool {
-	_, isWritten := r.Src.Lines["each_failure.nodes"]
-	_, isReplaced := r.Src.Set["each_failure"]
-	_, isSet := r.Src.Set["each_failure.nodes"]
-	return isSet || isWritten && !isReplaced
 }
 
 func dependsOnRandomAdversaries(s *schema.Scenario, nodes schema.NodeList) bool {
@@ -85,7 +74,14 @@ func OneRun(s *schema.Scenario) (*schema.Scenario, error) {
 	if len(failures) > 1 {
 		return nil, SeveralFailuresError{failures}
 	}
-	one := s.WithFailure(failures[0].Fault)
-	one.Origin().EachFailure = s.EachFailure
-	return one, nil
+	return s.WithFailure(failures[0].Fault), nil
+}
+
+// WithOnlyFailure is OneRun for callers that report errors and several failures later; it then returns s itself.
+// Call it after all overrides, which must not see the failure as a fault.
+func WithOnlyFailure(s *schema.Scenario) *schema.Scenario {
+	if one, err := OneRun(s); err == nil {
+		return one
+	}
+	return s
 }

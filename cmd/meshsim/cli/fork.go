@@ -39,7 +39,7 @@ func (a *app) fork(name string, at time.Duration) error {
 		return errors.New("fork needs --set KEY=VALUE, the change to apply at --at")
 	}
 	a.set = nil // not from the beginning
-	s, err := a.load(name)
+	s, err := a.loadAsWritten(name)
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"meshsim/internal/outfile"
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
+	"meshsim/scenarios/validate"
 )
 
 // fuzzAll fuzzes the scenarios that the arguments name, or generated ones if there are no arguments.
@@ -93,7 +94,7 @@ func (a *app) skipsEachFailure(file string) bool {
 	}
 	options, _ := a.options() // fuzzing the file reports any error
 	s, err := load.File(nil, file, append(options, scenarios.WithNodes(a.code))...)
-	if err != nil || s.EachFailure == nil {
+	if err != nil || validate.WithOnlyFailure(s).EachFailure == nil {
 		return false
 	}
 	if !a.quiet {

@@ -64,7 +64,7 @@ func (a *app) runEachFailure(name string, s *schema.Scenario, f runFlags) error 
 	if worst != nil && f.mayRerun(worst.Result) && q.missing == 0 {
 		if a.json || !a.quiet || a.reportsCause(&f, worst.Scenario, worst.Result) {
 			var failed error
-			d, failed = a.searchForCause(name, worst.Scenario, worst.Result, o)
+			d, failed = a.searchForCause(a.earlierCopy(name, s), worst.Scenario, worst.Result, o)
 			err = errors.Join(err, failed)
 			one.addCause(worst.Scenario, d)
 		}
@@ -297,7 +297,7 @@ func (a *app) runFileFailures(one *fileOutcome, s *schema.Scenario, f runFlags, 
 		one.note += "; wrote " + q.left
 	}
 	if worst := q.worst(); worst != nil && q.missing == 0 && a.reportsCause(&f, worst.Scenario, worst.Result) {
-		one.findCause(a.diagnose, worst.Scenario, worst.Result, o)
+		one.findCause(a.diagnose, a.earlierCopy(one.file, s), worst.Scenario, worst.Result, o)
 	}
 	return nil
 }

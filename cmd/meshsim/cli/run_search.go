@@ -9,7 +9,7 @@ import (
 
 // searchForCause is diagnose for a command whose runs have all ended. A terminal shows its progress,
 // and an interrupt ends only the search: the command still reports its verdict.
-func (a *app) searchForCause(name string, s *schema.Scenario, r *scenarios.Result, o scenarios.Options) (diagnosis, error) {
+func (a *app) searchForCause(since *campaign.Earlier, s *schema.Scenario, r *scenarios.Result, o scenarios.Options) (diagnosis, error) {
 	a.unsaved.Store(true) // a rerun may be slow to stop, and the verdict must outlast it
 	defer a.unsaved.Store(false)
 	const stage = "finding the cause (--no-rerun skips this)"
@@ -20,7 +20,7 @@ func (a *app) searchForCause(name string, s *schema.Scenario, r *scenarios.Resul
 		shown.refresh()
 		return a.interrupted()
 	}
-	d, err := campaign.Diagnose(s, r, campaign.DiagnoseOptions{Run: o, Progress: setRuns, AllFaults: a.verbose, Since: a.earlierCopy(name)})
+	d, err := campaign.Diagnose(s, r, campaign.DiagnoseOptions{Run: o, Progress: setRuns, AllFaults: a.verbose, Since: since})
 	if a.interrupted() {
 		return diagnosis{Diagnosis: campaign.Diagnosis{FailureReport: explain.FirstFailure(r)}, interrupted: true}, nil
 	}

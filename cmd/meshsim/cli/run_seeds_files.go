@@ -9,6 +9,7 @@ import (
 	"meshsim/cmd/meshsim/cli/internal/console"
 	"meshsim/scenarios"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/validate"
 )
 
 // runFilesWithSeeds runs several scenarios with many seeds. They take turns, since the seeds of each use all workers.
@@ -35,14 +36,15 @@ func (a *app) runFilesWithSeeds(files []string, f runFlags) error {
 
 // runFileWithSeeds runs the scenario of an outcome, and fills that. It returns the fraction of the runs that passed.
 func (a *app) runFileWithSeeds(o *fileOutcome, f runFlags) (passRate float64, err error) {
-	s, err := a.loadForRun(o.file)
+	written, err := a.loadForRun(o.file)
 	if err != nil {
 		return 0, err
 	}
+	s := validate.WithOnlyFailure(written)
 	if s.EachFailure != nil {
 		return 0, a.runFileFailures(o, s, f, scenarios.Options{Stop: a.interrupted})
 	}
-	q, err := a.runWithSeeds(o.file, s, f, func(*progressLine) func(run.Notice) {
+	q, err := a.runWithSeeds(o.file, written, s, f, func(*progressLine) func(run.Notice) {
 		return func(run.Notice) {} // the table has the warnings
 	})
 	if err != nil {

@@ -59,7 +59,7 @@ func (f sinceFlag) fileFor(name string) (string, error) {
 
 // earlierCopy returns the reference for a failed scenario, or nil without --since. It has no overrides, since those
 // may be the mistake.
-func (a *app) earlierCopy(name string) *campaign.Earlier {
+func (a *app) earlierCopy(name string, written *schema.Scenario) *campaign.Earlier {
 	if a.since.old == "" {
 		return nil
 	}
@@ -68,5 +68,5 @@ func (a *app) earlierCopy(name string) *campaign.Earlier {
 		return &campaign.Earlier{Err: err}
 	}
 	old, err := load.File(nil, file, append(a.exec.option(), scenarios.WithNodes(a.code), schema.WithAssume(a.assume...))...)
-	return &campaign.Earlier{Scenario: old, Err: err}
+	return &campaign.Earlier{Scenario: old, Err: err, Written: written}
 }

@@ -79,7 +79,7 @@ func (a *app) validate(name string) error {
 func (a *app) validated(name string) (o *fileOutcome, s *schema.Scenario) {
 	o = &fileOutcome{file: name}
 	v := validity{OK: true, Errors: schema.Errors{}, Warnings: []diagnostic.Diagnostic{}}
-	s, err := a.load(name)
+	s, err := a.loadAsWritten(name)
 	var warnings []diagnostic.Diagnostic
 	if err == nil {
 		warnings, err = run.Validate(s)
