@@ -47,9 +47,9 @@ type eventFormatter struct {
 	hostOf   func(id string) (program, table string) // nil if the scenario is unknown
 	hasRadio map[sim.NodeID]bool                     // likewise
 
-	blockTimeout time.Duration // of sessions; 0 if the scenario is unknown
-	etx          bool          // the routing metric is ETX
-	hasPolicy    bool          // custom code chooses next hops for the built-in node
+	blockTimeout time.Duration   // of sessions; 0 if the scenario is unknown
+	metric       netmodel.Metric // of the routing
+	hasPolicy    bool            // custom code chooses next hops for the built-in node
 	loops        loopFinder
 	blocks       *blockFinder
 	movement     movementFinder
@@ -71,7 +71,7 @@ func (p *RecordedRun) formatter() *eventFormatter {
 	if p.Scenario != nil {
 		s.hostOf = assemble.HostIndex(p.Scenario)
 		s.blockTimeout = p.Scenario.Session.BlockTimeout
-		s.etx = effective.UsesETX(p.Scenario)
+		s.metric = effective.Metric(p.Scenario)
 		s.hasRadio = radiosOf(p.Scenario, p.Names)
 		s.hasPolicy = assemble.Describe(p.described()).HasPolicy
 		s.movement = newMovementFinder(p.Scenario, len(p.Names))
@@ -238,10 +238,11 @@ func (s *eventFormatter) words(e *trace.Event) string {
 }
 
 func (s *eventFormatter) routeMetric(e *trace.Event) string {
-	if s.etx {
-		return fmt.Sprintf("ETX %.2f", float64(e.Metric)/float64(netmodel.ETXUnit))
+	cost := s.metric.Format(time.Duration(e.Metric))
+	if s.metric == netmodel.ByLatency { // a bare duration would read like the time of the event
+		return "metric " + cost
 	}
-	return fmt.Sprintf("metric %v", time.Duration(e.Metric))
+	return cost
 }
 
 // hostRestart describes the restart of a host. Its event tells only what the built-in

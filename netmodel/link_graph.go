@@ -18,7 +18,7 @@ type linkTable struct {
 	incoming      []int32         // in order of their sending ends
 	outgoing      []int32         // links out of node i are outgoing[first[i]] … outgoing[first[i+1]−1], in the order of its ranking
 	ranking       sim.Ranking     // of the run
-	mean          []time.Duration // by link: its cost, which is the mean latency or ETX
+	mean          []time.Duration // by link: its cost under the Metric
 	up            []bool          // by link: it and both its ends are up
 }
 

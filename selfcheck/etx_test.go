@@ -48,3 +48,14 @@ func TestETXFollowsFaults(t *testing.T) {
 		require.Equal(t, []sim.NodeID{2, 1, 2, 1}, hops, strategy)
 	}
 }
+
+func TestHopsIgnoreLatencyAndLoss(t *testing.T) {
+	for _, strategy := range []string{"shortest_path", "link_state", "distance_vector"} {
+		s := scenariotest.MustParse(t, changingShortcut+"strategy = '"+strategy+"'", "p.csv", "time,loss\n0s,10%\n1s,20%\n")
+		s, err := load.With(s, scenarios.WithSet("duration=4s", "routing.metric=hops", "link.latency=1ms", "links[0].latency=20ms"))
+		require.NoError(t, err)
+		c, found, _ := oracle.Examine(s, selfcheck.Oracles(), oracle.Options{})
+		require.Zero(t, found, strategy)
+		require.EqualValues(t, 1, c.Result.Metrics.Traffic.Hops.Max, strategy)
+	}
+}

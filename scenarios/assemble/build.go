@@ -177,7 +177,7 @@ func (b *Builder) Config() (world.Config, error) {
 		HopLimit:    b.forwardingLimit(),
 		SeenMax:     int(s.Routing.SeenMax),
 		Dishonest:   Dishonest(s, b.Mesh),
-		ETX:         effective.UsesETX(s),
+		Metric:      effective.Metric(s),
 		RouteEvents: s.Routing.Strategy == "shortest_path",
 		Meets:       b.Meets() || b.Programs != nil,
 		Anchors:     b.allAnchors(),

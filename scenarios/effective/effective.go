@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"meshsim/internal/protocol/strategy"
+	"meshsim/netmodel"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/trust"
@@ -18,10 +19,23 @@ func AssumesLocalState(s *schema.Scenario, perRun bool) bool {
 	return isOn(s.Routing.LocalState) && (!perRun || s.Routing.LocalState != nil)
 }
 
-// UsesETX reports whether routing.metric is etx, and applies to the strategy.
-func UsesETX(s *schema.Scenario) bool {
-	return s.Routing.Metric == "etx" && strategy.Of(s.Routing.Strategy).Reads("routing.metric")
+// Metric returns the value of routing.metric, or its default if the key doesn't apply to the strategy.
+func Metric(s *schema.Scenario) netmodel.Metric {
+	var metric netmodel.Metric
+	switch s.Routing.Metric {
+	case "etx":
+		metric = netmodel.ByETX
+	case "hops":
+		metric = netmodel.ByHops
+	}
+	if metric != netmodel.ByLatency && !strategy.Of(s.Routing.Strategy).Reads("routing.metric") {
+		return netmodel.ByLatency
+	}
+	return metric
 }
+
+// UsesETX reports whether routes avoid lossy links.
+func UsesETX(s *schema.Scenario) bool { return Metric(s) == netmodel.ByETX }
 
 // DeadInterval returns the value of routing.dead_interval.
 func DeadInterval(s *schema.Scenario) time.Duration {

@@ -55,6 +55,16 @@ links = [{ between = ["n0", "n1"], loss = "60%" }, { between = ["n0", "n3"], los
 	require.Zero(t, added["n0-n1"])
 }
 
+func TestHopRoutesReportLatencies(t *testing.T) {
+	_, g := scenariotest.Graph(t, scenariotest.MustParse(t, `topology = { kind = "ring", nodes = 3 }
+link.latency = "2ms"
+links = [{ between = ["n0", "n1"], latency = "40ms", loss = "60%" }]
+routing = { strategy = "shortest_path", metric = "hops" }`))
+	route, _ := g.Route(0, 1)
+	require.Equal(t, []int{0, 1}, route.Path)
+	require.Equal(t, 40*time.Millisecond, route.Latency)
+}
+
 func TestETXIsIgnoredByOtherStrategies(t *testing.T) {
 	s := scenariotest.MustParse(t, etxHeader+"routing.strategy = 'flood'\nlink.latency = '5ms'\n"+scenariotest.Line("2"))
 	require.Contains(t, scenariotest.Warnings(s), `routing.metric = "etx": applies only to`)

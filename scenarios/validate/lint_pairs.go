@@ -145,7 +145,7 @@ func (v *Survey) routerOver(links []*topology.MeshLink) *netmodel.Router {
 	router, err := netmodel.NewRouter(v.Keys(), len(links), func(i int) netmodel.LinkSpec {
 		spec, err := v.Link(links[i])
 		refused = refused || err != nil
-		if effective.UsesETX(v.Scenario) { // a router minimises latency
+		if effective.Metric(v.Scenario) != netmodel.ByLatency { // a router minimises latency
 			spec.Latency = netmodel.Constant(v.Mesh.Cost(links[i]))
 		}
 		return spec

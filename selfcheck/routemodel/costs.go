@@ -60,8 +60,11 @@ func (r *replay) linkCost(from, to sim.NodeID, changed changedLinks) time.Durati
 		return &linkSetting{MeshLink: *r.Mesh.Link(from, to)}
 	}
 	link := setting(from, to)
-	if !effective.UsesETX(r.Scenario) {
+	switch effective.Metric(r.Scenario) {
+	case netmodel.ByLatency:
 		return r.latencyOf(link).Mean()
+	case netmodel.ByHops:
+		return netmodel.HopCost
 	}
 	if !r.Mesh.TwoWay(&link.MeshLink) {
 		return netmodel.ETX(r.lossesOf(link), nil)

@@ -299,6 +299,7 @@ var noops = []noop{
 	{"routing.strategy=adaptive", "blackhole-ring", nil, "every message arrives", sets(`routing.strategy="shortest_path"`)},
 	{"routing.ack_timeout", "blackhole-ring", sets(`routing.ack_timeout="100ms"`, `expect=[{at_end="drops.adversary > 200"}]`), "drops.adversary > 200", sets(`routing.ack_timeout="130ms"`)},
 	{"routing.metric=etx", pairs, sets(`topology.kind="full"`, `links=[{between=["n0","n1"],loss="60%"}]`, `routing.metric="etx"`), "traffic.hops.max == 2", sets(`routing.metric="latency"`)},
+	{"routing.metric=hops", pairs, sets(`topology.kind="full"`, `links=[{between=["n0","n1"],latency="200ms"}]`, `routing.metric="hops"`), "traffic.hops.max == 1", sets(`routing.metric="latency"`)},
 	{"routing.metric=latency", pairs, sets(`topology.kind="full"`, `links=[{between=["n0","n1"],loss="60%"}]`, `routing.metric="latency"`), "traffic.hops.max == 1", sets(`routing.metric="etx"`)},
 	{"routing.fanout", pairs, sets(`topology={kind="full",nodes=8}`, `routing={strategy="flood",fanout=1}`), "traffic.delivered < 40", sets(`routing.fanout=7`)},
 	{"routing.hello_interval", pairs, append(learning, `routing={strategy="link_state",hello_interval="100ms",advertise_interval="10s"}`), "control.envelopes > 300", sets(`routing.hello_interval="1s"`)},

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
@@ -45,6 +46,34 @@ func guideProtocols(t *testing.T) map[string][]string {
 		}
 	}
 	return rows
+}
+
+// threeRoutes leads from a to z. One hop is slow and lossy, two hops have the least ETX, and three the least latency.
+const threeRoutes = `duration = "4m"
+topology.kind = "links"
+link.latency = "1ms"
+links = [
+  { between = ["a", "z"], latency = "40ms", loss = "35%" },
+  { between = ["a", "b"], latency = "10ms" }, { between = ["b", "z"], latency = "10ms" },
+  { between = ["a", "c"] }, { between = ["c", "d"] }, { between = ["d", "z"] },
+]
+traffic = [{ from = "a", to = "z", arrivals = "periodic", interval = "10s", start = "1m", count = 15, size = 40 }]
+`
+
+func TestProtocolsOfModelGuideRouteByTheirMetrics(t *testing.T) {
+	hops := map[string]float64{"Babel": 2, "OLSR": 2, "B.A.T.M.A.N.": 2, "OSPF": 1, "DTN": 3}
+	for name, settings := range guideProtocols(t) {
+		s, err := load.Bytes([]byte(threeRoutes), "x.toml", scenarios.WithSet(settings...))
+		require.NoError(t, err, name)
+		assert.Equal(t, strategy.Of(s.Routing.Strategy).Reads("routing.metric"), s.Routing.Metric != "", "%s must state its metric", name)
+		if s.Routing.Strategy == "managed_flood" { // it has no routes
+			continue
+		}
+		traffic := scenariotest.Run(t, s, scenarios.Options{NoDigest: true}).Metrics.Traffic
+		assert.InDelta(t, hops[name], traffic.Hops.Mean, 0.45, name) // lost packets may force a detour
+		delete(hops, name)
+	}
+	assert.Empty(t, hops)
 }
 
 func TestProtocolsOfModelGuideUnderLossAndCut(t *testing.T) {

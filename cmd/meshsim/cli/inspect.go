@@ -15,6 +15,7 @@ import (
 	"meshsim/explain"
 	"meshsim/internal/text/human"
 	"meshsim/internal/text/termtext"
+	"meshsim/netmodel"
 	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/run/tally"
@@ -79,17 +80,18 @@ func (a *app) inspect(name string, at time.Duration, nodes []string) error {
 	out := a.printer()
 	out.Quiet = false // -q does not affect this command
 	out.midRun = true
+	metric := netmodel.ByLatency
 	if p.Scenario != nil {
+		metric = effective.Metric(p.Scenario)
 		if mesh, err := topology.New(p.Scenario); err == nil {
 			out.called = func(id string) string { return tally.Called(mesh, id) }
 		}
 	}
-	etx := p.Scenario != nil && effective.UsesETX(p.Scenario)
-	out.snapshot(m, len(nodes) > 0 || a.verbose, etx)
+	out.snapshot(m, len(nodes) > 0 || a.verbose, metric)
 	return out.Err
 }
 
-func (p *printer) snapshot(m *scenarios.Snapshot, full, etx bool) {
+func (p *printer) snapshot(m *scenarios.Snapshot, full bool, metric netmodel.Metric) {
 	if slices.Contains(m.Missing, "metrics") {
 		p.Line("at %v", time.Duration(m.TNS))
 	} else {
@@ -108,7 +110,7 @@ func (p *printer) snapshot(m *scenarios.Snapshot, full, etx bool) {
 	}
 	if full {
 		for i := range m.Nodes {
-			nodeview.Print(&p.Printer, p.name, &m.Nodes[i], etx)
+			nodeview.Print(&p.Printer, p.name, &m.Nodes[i], metric)
 		}
 		return
 	}

@@ -28,6 +28,7 @@ func TestInspectShowsCostsInTheUnitOfTheMetric(t *testing.T) {
 	for routing, want := range map[string]string{
 		`strategy = "link_state"`:                      `(?s)cost 7ms.*n1 \(7ms\)`,
 		`strategy = "link_state", metric = "etx"`:      `(?s)cost ETX 1\.23.*n1 \(ETX 1\.23\)`,
+		`strategy = "link_state", metric = "hops"`:     `(?s)cost 1 hop.*n1 \(1 hop\)`,
 		`strategy = "distance_vector", metric = "etx"`: `metric ETX 1\.23, .* distance ETX 1\.23`,
 	} {
 		scenario(t, "s.toml", `version = 5

@@ -15,13 +15,13 @@ import (
 // printer prints nodes. name returns what people call one.
 type printer struct {
 	*console.Printer
-	name func(id string) string
-	etx  bool
+	name   func(id string) string
+	metric netmodel.Metric
 }
 
-// Print prints everything about a node. With etx, its routing costs count transmissions.
-func Print(out *console.Printer, name func(id string) string, n *world.State, etx bool) {
-	(&printer{out, name, etx}).node(n)
+// Print prints everything about a node. metric gives the unit of its routing costs.
+func Print(out *console.Printer, name func(id string) string, n *world.State, metric netmodel.Metric) {
+	(&printer{out, name, metric}).node(n)
 }
 
 // PrintTraced prints nodes whose state comes from the events of a trace.
@@ -115,10 +115,7 @@ func (p *printer) learntRoutes(k *world.Knowledge) {
 
 // cost formats the cost of a link or route in the unit of the routing metric.
 func (p *printer) cost(ns int64) string {
-	if p.etx {
-		return fmt.Sprintf("ETX %.2f", float64(ns)/float64(netmodel.ETXUnit))
-	}
-	return time.Duration(ns).String()
+	return p.metric.Format(time.Duration(ns))
 }
 
 // peerStates prints the handshakes and sessions of a node.
