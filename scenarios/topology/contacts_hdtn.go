@@ -2,6 +2,8 @@ package topology
 
 import (
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
 	"strings"
@@ -26,6 +28,9 @@ type hdtnContact struct {
 
 // readHDTN reads the list contacts of an object.
 func (p *planner) readHDTN(text string) {
+	if !p.checkJSON(text) {
+		return
+	}
 	in := json.NewDecoder(strings.NewReader(text))
 	lineOf := func() int { return 1 + strings.Count(text[:in.InputOffset()], "\n") }
 	refuse := func(err error) {
@@ -66,6 +71,20 @@ func (p *planner) readHDTN(text string) {
 		at = int(in.InputOffset())
 		p.hdtn(&c, line)
 	}
+}
+
+// checkJSON validates the whole text, since readHDTN stops at the end of the list. It reports whether to read on.
+// A stored file only gets a warning, so that the record of its run still opens.
+func (p *planner) checkJSON(text string) bool {
+	bad, isDamaged := errors.AsType[*jsontext.SyntacticError](jsonv2.Unmarshal([]byte(text), new(jsontext.Value)))
+	if !isDamaged {
+		return true
+	}
+	problem := schema.SyntaxProblem(p.file, 1+strings.Count(text[:bad.ByteOffset], "\n"), bad.Err.Error())
+	problem.Mistake = "syntax"
+	problem.Warning = p.stored
+	p.Report.Put(problem)
+	return p.stored
 }
 
 // hdtn adds a contact, read as a row of a table.
