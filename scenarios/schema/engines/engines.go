@@ -28,7 +28,7 @@ func Compare(engine int64, files map[string]string) Likeness {
 	switch {
 	case engine < 6 || engine > 19:
 		return Different
-	case engine >= 18 || len(files) == 0:
+	case engine == 19 || len(files) == 0:
 		return Same
 	case engine == 6:
 		return OftenMisread

@@ -20,3 +20,8 @@ func TestEngine16MayHaveMisreadItsFiles(t *testing.T) {
 	assert.Equal(t, RarelyMisread, Compare(16, map[string]string{"flows.csv": ""}))
 	assert.Equal(t, Same, Compare(16, nil))
 }
+
+func TestEngine18MayHaveMisreadItsFiles(t *testing.T) {
+	assert.Equal(t, RarelyMisread, Compare(18, map[string]string{"links.csv": ""}))
+	assert.Equal(t, Same, Compare(18, nil))
+}
