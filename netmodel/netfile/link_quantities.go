@@ -49,6 +49,18 @@ func (b *builder) otherValue(a attribute, m meaning) (v values, ok bool) {
 	return v, false
 }
 
+// leastLatency, in ns, stands for a stated 0 unless the scenario allows links without delay.
+const leastLatency = 1
+
+// dropUnmeasuredLatency forgets a 0 beside a total loss. Scripts write it when no reply arrives,
+// so it must neither lower a mean nor beat a parallel link.
+func (v *values) dropUnmeasuredLatency() {
+	if v.latency == leastLatency && v.loss == int64(sim.One) {
+		v.latency = 0
+		v.known &^= HasLatency
+	}
+}
+
 func (b *builder) latency(a attribute, m meaning) (v values, ok bool) {
 	if text, _ := a.text(); strings.HasPrefix(text, "{") && b.rules.Distribution != nil {
 		mean, problem := b.rules.Distribution(text)
@@ -74,8 +86,7 @@ func (b *builder) latency(a attribute, m meaning) (v values, ok bool) {
 		b.leaveOutOfRange(a, fmt.Sprintf("is too large; allowed: at most %ds", b.rules.MaxLatency/1e9))
 		return v, false
 	case n == 0 && !b.rules.ZeroLatency:
-		b.noteAbsent("zero", a, "must be above 0 unless [link] has zero_latency = true")
-		return v, false
+		n = leastLatency
 	case bare && m.unit == 0:
 		b.note(diagnostic.Diagnostic{Mistake: "no_unit", Line: a.line, Key: a.name, RawValue: a.value, Message: bareTime(m.key)})
 	}

@@ -78,6 +78,8 @@ func (b *builder) weigh(attributes []attribute) (there, back values) {
 	}
 	b.chooseLoss(all, fromSource, &there)
 	b.chooseLoss(all, fromTarget, &back)
+	there.dropUnmeasuredLatency()
+	back.dropUnmeasuredLatency()
 	if wired && settings.Get("wired") == "" { // an explicit column takes precedence
 		there.wired, back.wired = true, true
 	}

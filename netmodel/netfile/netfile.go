@@ -190,7 +190,7 @@ type Rules struct {
 	Latency      int64 // ns, of links without; the quickest of parallel links stays
 	MaxLatency   int64 // ns
 	MaxBandwidth int64 // bit/s
-	ZeroLatency  bool  // a latency of 0 is one
+	ZeroLatency  bool  // a latency of 0 stays 0, instead of becoming 1 ns
 
 	// SeparateMedia is set if tunnels and cables become wires beside radio links. Their values are then never combined.
 	SeparateMedia bool

@@ -67,6 +67,20 @@ func TestZeroInAMatrix(t *testing.T) {
 	assert.Equal(t, "x>y 3ms 0% 0, y>z 4ms 0% 0", links)
 }
 
+func TestStatedZeroIsTheLeastLatency(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ name, text, links string }{
+		{"lan.csv", "from,to,latency_ms\ncore,dist,0\ncore,spare,0.4", "core>dist 1ns 0% 0, core>spare 400µs 0% 0"},
+		{"rtt.dot", `graph { a -- b [rtt="0ms"] }`, "a>b 1ns 0% 0"},
+		{"plan", planHeader + "latency_ms\na,b,0s,9s,0", "a>b 1ns 0% 0"},
+		{"outage.csv", "time,from,to,latency_ms,loss_pct\n1,a,b,80,0\n2,a,b,0,100", "a>b 80ms 50% 0"},
+		{"backup.csv", "from,to,latency_ms,loss_pct\na,b,0,100\na,b,80,0", "a>b 80ms 0% 0"},
+	} {
+		links, _ := firstDirections(t, topologyReading(c.name), c.name, c.text)
+		assert.Equal(t, c.links, links, c.name)
+	}
+}
+
 // Three numbers on a line are no contact where the name of the file or the user says otherwise.
 func TestWeightedEdgeLists(t *testing.T) {
 	t.Parallel()

@@ -134,7 +134,7 @@ func TestNetworkInTheWrongPlace(t *testing.T) {
 		assert.Empty(t, got.stdout, line)
 		assert.Contains(t, got.stderr, want, line)
 	}
-	assert.Contains(t, meshsim("topology", "zero.json").stderr, "zero.json:1: warning: links[0].latency = 0: must be above 0 unless [link] has zero_latency = true")
+	assert.NotContains(t, meshsim("topology", "zero.json").stderr, "warning")
 	got := meshsim("scenario", "import", "zero.json", "--set", "link.zero_latency=true")
 	require.Equal(t, 0, got.status, got.stderr)
 	assert.Equal(t, 0, meshsimReading(got.stdout, "run", "-", "-q").status)
