@@ -82,3 +82,16 @@ func TestDirectionsOfLinks(t *testing.T) {
 		{"a word that is none", JSON, `{"links":[{"source":"a","target":"b","direction":"north"}]}`, "a>b, b>a", "is not a direction"},
 	})
 }
+
+func TestColumnsForOneDirection(t *testing.T) {
+	const unequal = "p>q 1000000bit/s, q>p 8000000bit/s"
+	table := func(columns string) string { return "Site A,Site B," + columns + "\np,q,1,8\n" }
+	checkReadings(t, []reading{
+		{"arrows", CSV, table("Bandwidth A->B (Mbps),Bandwidth B->A (Mbps)"), unequal, ""},
+		{"the unit first", CSV, table("Capacity (Mbit/s) A to B,Capacity (Mbit/s) B to A"), unequal, ""},
+		{"words", CSV, table("bandwidth_forward_mbps,bandwidth_reverse_mbps"), unequal, ""},
+		{"a left arrow", CSV, table("Bandwidth A→B (Mbps),Bandwidth A←B (Mbps)"), unequal, ""},
+		{"both ways", CSV, table("Latency A<->B (ms),Loss % B->A"), "p>q 1000000ns, q>p 1000000ns 80000000ppb", ""},
+		{"a timer of spanning trees", CSV, table("forward_delay,name_ab"), "p>q, q>p", "forward_delay, name_ab"},
+	})
+}

@@ -166,7 +166,40 @@ const (
 	fromTarget
 )
 
-var sideWords = map[string]side{"ab": fromSource, "forward": fromSource, "ba": fromTarget, "reverse": fromTarget, "back": fromTarget}
+var sideWords = map[string]side{
+	"ab": fromSource, "atob": fromSource, "forward": fromSource,
+	"ba": fromTarget, "btoa": fromTarget, "reverse": fromTarget, "back": fromTarget,
+}
+
+// directedMeaning reads a name in which a direction follows the value, before or after any unit: "Bandwidth A->B (Mbps)".
+func directedMeaning(name string, parts []string) meaning {
+	for from := 1; from < len(parts); from++ {
+		for to := from + 1; to <= len(parts); to++ {
+			s := sideWords[strings.ToLower(strings.Join(parts[from:to], ""))]
+			if s == bothSides {
+				continue
+			}
+			if m := meaningOfParts(ofLink, slices.Concat(parts[:from], parts[to:])); quantities[m.key].unit != nil {
+				m.side = s.alongArrow(name)
+				return m
+			}
+		}
+	}
+	return meaning{}
+}
+
+// alongArrow corrects the side that the letters of a name give, if its arrow points left or both ways.
+func (s side) alongArrow(name string) side {
+	switch {
+	case !strings.ContainsAny(name, "<←↔"):
+		return s
+	case strings.ContainsAny(name, ">↔"):
+		return bothSides
+	case s == fromSource:
+		return fromTarget
+	}
+	return fromSource
+}
 
 // meaningOf reads the name of an attribute: packetLoss, packet_loss and "Packet loss"
 // are one, latency_ms and "Latency (ms)" name their unit, and source_latency is of one
@@ -184,10 +217,8 @@ func meaningOf(of owner, name string) meaning {
 	if m.key != unknown || of == ofNode || len(parts) < 2 {
 		return m
 	}
-	if level := meaningOfParts(of, parts[:1]); level.key == rssi { // as in "RSSI A->B"
-		if level.side = sideWords[strings.TrimSuffix(strings.ToLower(strings.Join(parts[1:], "")), "dbm")]; level.side != bothSides {
-			return level
-		}
+	if directed := directedMeaning(name, parts); directed.key != unknown {
+		return directed
 	}
 	switch strings.ToLower(parts[0]) {
 	case "source", "src":
