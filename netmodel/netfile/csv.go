@@ -61,11 +61,11 @@ func parseLinks(b *builder, text string) {
 	} else if t.Header == nil {
 		headerLine = t.useUnknownHeader(&b.rules.Assume)
 	}
-	advice, ok := "", true
+	advice := ""
 	if t.Header == nil && t.Problem == nil {
-		advice, ok = b.checkGuessedEnds(t, headerLine)
+		advice = t.checkGuessedEnds(headerLine)
 	}
-	if !ok || !b.plausibleLinks(t, advice) { // an unknown header still counts against the guess
+	if !b.plausibleLinks(t, advice) { // an unknown header still counts against the guess
 		return
 	}
 	if guessedHeader != nil {
@@ -216,8 +216,7 @@ func linkTable(text string, rules *Rules) *Table {
 			continue
 		}
 		if mayBeLink || mayBeNodes && len(t.Header) == 2 {
-			message := "assuming that this line is the header (" + sample{}.assumption([2]int(t.Places)) + " reads it as a link)"
-			t.Notes = append(t.Notes, diagnostic.Diagnostic{Mistake: "assumed_header", Line: t.from - 1, Message: message})
+			t.noteAssumedHeader(mayBeLink)
 		}
 		t.others()
 		return t

@@ -145,39 +145,53 @@ func (g guessedEnds) advice() string {
 	return text + " (" + g.recipe() + " names the ends, and reads all other columns)"
 }
 
-// refusal returns why the ends are certainly wrong, or "". Shared names alone don't prove that, because
-// Customer,Mast,Spare has the same form as Role,Device,Peer.
+// refusal returns why the header or the ends are in doubt, with the options that settle it. It returns "" if they aren't.
 func (g guessedEnds) refusal() string {
-	detail := slices.IndexFunc(g.taken[:], g.isDetail)
-	onlyOthersShareNames := g.hasBetter && g.likeness(g.taken) <= 0 && g.likeness(g.better) > 0
-	if detail < 0 || !onlyOthersShareNames {
-		return ""
-	}
-	for _, column := range g.better {
-		if !slices.Contains(g.taken[:], column) && slices.ContainsFunc(spell(g.header[column]), namesNodeColumn) {
-			const format = "has no known header for the ends of its links; by position they would be %s and %s, " +
-				"but %s seldom names a node (%s names the ends of the links; %s keeps those by position)"
-			source, target := g.title(g.taken[0]), g.title(g.taken[1])
-			return fmt.Sprintf(format, source, target, g.title(g.taken[detail]), g.assumption(g.better), g.assumption(g.taken))
-		}
+	ends, hasRivals := g.rivalEnds()
+	switch {
+	case hasRivals:
+		const format = "has no known header for the ends of its links; by position they would be %s and %s, " +
+			"but %s and %s look more like the ends (%s reads them; %s keeps those by position)"
+		return fmt.Sprintf(format, g.title(g.taken[0]), g.title(g.taken[1]),
+			g.title(ends[0]), g.title(ends[1]), g.assumption(ends), g.assumption(g.taken))
+	case g.readsHeader:
+		const format = "may be a header, or a link from %s (%s reads it as the header; %s reads it as a link)"
+		return fmt.Sprintf(format, g.firstLink(), g.assumption(g.taken), sample{}.assumption(g.taken))
+	case g.hasUnknownEnds() && g.likeness(g.taken) <= 0 && len(g.possibleEnds(false)) > 2:
+		const format = "has no known header for the ends of its links, and several columns may name nodes " +
+			"(%s reads the first link as %s; name other columns likewise)"
+		return fmt.Sprintf(format, g.assumption(g.taken), g.firstLink())
 	}
 	return ""
 }
 
-// checkGuessedEnds refuses a table whose cells contradict its ends. Otherwise it adds the advice to the table's
-// warning about them, and returns it. An embedded file is never refused, so that stored runs still open.
-func (b *builder) checkGuessedEnds(t *Table, headerLine int) (advice string, ok bool) {
+// hasUnknownEnds reports whether the table has a header that doesn't say that the ends are nodes.
+func (g guessedEnds) hasUnknownEnds() bool {
+	return g.header != nil && !g.namesNodes(g.taken[0], g.taken[1])
+}
+
+// rivalEnds returns a pair of columns that the cells favour enough to refuse the table.
+func (g guessedEnds) rivalEnds() (ends [2]int, found bool) {
+	if g.hasBetter {
+		mayBeWeights := g.header == nil && slices.ContainsFunc(g.better[:], g.isNumeric) // they equal some ids by chance
+		return g.better, !mayBeWeights
+	}
+	likeness := max(g.likeness(g.taken), 0)
+	ends, score := g.likeliestEnds(likeness == 0 || g.isNumeric(g.taken[0]))
+	return ends, g.hasUnknownEnds() && score > likeness
+}
+
+// checkGuessedEnds completes the table's warning about its ends, and returns the advice that it adds.
+func (t *Table) checkGuessedEnds(headerLine int) (advice string) {
 	g := t.guessedEndsOf(headerLine)
 	if len(t.Notes) == 0 || len(g.columns) <= max(g.taken[0], g.taken[1]) {
-		return "", true
+		return ""
 	}
 	g.better, g.hasBetter = g.betterEnds()
-	if why := g.refusal(); why != "" && !b.rules.Lenient && Unsupported(t.text) == "" {
-		b.stop(t.Notes[0].Line, "%s", why)
-		return "", false
-	}
 	advice = g.advice()
-	t.Notes[0].Message += advice
-	t.Notes[0].Guess = g.guess(t, headerLine > 0)
-	return advice, true
+	warning := &t.Notes[0]
+	warning.Message += advice
+	warning.Guess = g.guess(t, headerLine > 0)
+	warning.Refusal = g.refusal()
+	return advice
 }

@@ -146,6 +146,7 @@ var adviceOnEnds = regexp.MustCompile(`\(--assume ('[^']+'|\S+=\S*source\S*)(?: 
 
 // lastAdvice returns the assumptions of the last advice on ends.
 func lastAdvice(messages string) (assume []string) {
+	messages, _, _ = strings.Cut(messages, "Layouts considered")
 	all := adviceOnEnds.FindAllStringSubmatch(messages, -1)
 	if all == nil {
 		return nil
@@ -163,10 +164,10 @@ func TestGuessedEndsMustAgreeWithTheCells(t *testing.T) {
 	for name, c := range map[string]struct{ text, links, says, corrected string }{
 		"a role is no end": {
 			"Device,Role,Port,Peer Device\nc1,spine,e1,t1\nc2,spine,e1,t1\nt1,leaf,e2,c3",
-			"", `"Role" seldom names a node`, "c1 t1; c2 t1; c3 t1",
+			"Device Role; c1 spine; c2 spine; leaf t1", `"Device" and "Peer Device"`, "c1 t1; c2 t1; c3 t1",
 		},
 		"a port is no end": {
-			"Device,Port,Peer,Speed\nc1,e1,t1,1Gbit/s\nt1,e2,c2,1Gbit/s", "", `"Port" seldom names a node`, "c1 t1; c2 t1",
+			"Device,Port,Peer,Speed\nc1,e1,t1,1Gbit/s\nt1,e2,c2,1Gbit/s", "c1 e1; e2 t1", `"Device" and "Peer"`, "c1 t1; c2 t1",
 		},
 		"a port may be a harbour": {
 			"Ship,Port,Escort,km\nada,rome,bea,5\nbea,rome,ada,7", "ada rome; bea rome", `first link is "ada" to "rome"`, "ada bea",
@@ -195,7 +196,7 @@ func TestGuessedEndsMustAgreeWithTheCells(t *testing.T) {
 		"an index of pandas":            {",Here,There\n0,p,q\n1,q,r", "n0 p; n1 q", `"Here" and "There"`, "p q; q r"},
 		"an equals sign":                {"Von,Nach=Ziel\np,q\nq,r", "Nach=Ziel Von; p q; q r", "may be a header", "p q; q r"},
 		"another status":                {"source,target,Link Status\np,q,disabled", "p q", "--assume Link_Status=status", ""},
-		"a repeated header":             {"Device,Port,Device,Speed\nc1,e1,t1,1Gbit/s\nt1,e2,c2,1Gbit/s", "", "seldom names a node", "c1 t1; c2 t1"},
+		"a repeated header":             {"Device,Port,Device,Speed\nc1,e1,t1,1Gbit/s\nt1,e2,c2,1Gbit/s", "c1 e1; e2 t1", "in column 3", "c1 t1; c2 t1"},
 		"types of both ends": {
 			"Type,Node,Peer Type,Peer\nspine,s1,leaf,l1\nleaf,l1,spine,s1", "", "--assume Node=source --assume Peer=target", "",
 		},
@@ -218,7 +219,7 @@ func TestGuessedEndsMustAgreeWithTheCells(t *testing.T) {
 		"repeated headers and a digit": {"Device,Port,Device,5GHz\nc1,e1,t1,yes\nt1,e2,c2,no", "", "in column 1", "c1 t1; c2 t1"},
 		"a status and a total loss":    {"source,target,loss,status\np,q,0%,up\nq,r,100%,disabled", "p q", "switched off", ""},
 		"a status after repeated headers": {
-			"Device,Port,Device,Port,status\nc1,e1,t1,e4,up\nt1,e2,c2,e5,disabled", "", "seldom names a node", "c1 t1",
+			"Device,Port,Device,Port,status\nc1,e1,t1,e4,up\nt1,e2,c2,e5,disabled", "", "in column 3", "c1 t1",
 		},
 
 		"a header and its link":  {"node1,node2,Owner\nnode2,node3,x\nnode1,node2,x\nnode3,node1,y", triangle, "Owner", ""},

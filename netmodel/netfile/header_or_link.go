@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"golang.org/x/text/width"
+
+	"meshsim/internal/diagnostic"
 )
 
 // This file tells a header such as node1,node2 from a link between nodes that have those names.
@@ -95,6 +97,17 @@ func (t *Table) checkHeader(assume *Assumptions) (isLink, mayBeLink bool) {
 	mayBeLink = e.stemRecurs || e.followsLink
 	continuesSeries := e.followsLink && e.stemRecurs
 	return continuesSeries || hasKnownEnds && e.hasValue, mayBeLink
+}
+
+// noteAssumedHeader notes a header that could be a link. The table is refused if the other rows suggest that it is one.
+func (t *Table) noteAssumedHeader(mayBeLink bool) {
+	ends := [2]int(t.Places)
+	asLink := sample{}.assumption(ends) + " reads it as a link"
+	p := diagnostic.Diagnostic{Mistake: "assumed_header", Line: t.from - 1, Message: "assuming that this line is the header (" + asLink + ")"}
+	if e := t.headerEvidence(); mayBeLink && (e.endRecurs || e.followsLink) {
+		p.Refusal = fmt.Sprintf("may be a header or a link (%s reads it as the header; %s)", sample{header: t.Header}.assumption(ends), asLink)
+	}
+	t.Notes = append(t.Notes, p)
 }
 
 // stem is the same for the names of a series, such as siteA and siteB, or node1 and node12.

@@ -69,7 +69,7 @@ func TestPlausibleLayouts(t *testing.T) {
 	t.Parallel()
 	for text, nodes := range map[string]int{
 		"p,q\n":                                  2,
-		"p,q\nr,s\n":                             4,
+		"p1,q1\np2,q2\n":                         4,
 		"source,target\np,q\nr,s\nt,u\n":         6,
 		"1,2,0.5\n2,3,1.5\n3,4,2.5\n4,1,1\n":     4,
 		"1.1,1.2\n1.2,2.1\n":                     3,
