@@ -2,8 +2,11 @@ package netfile
 
 import (
 	"errors"
+	"regexp"
 	"strconv"
 	"strings"
+
+	"golang.org/x/text/width"
 
 	"meshsim/internal/text/units"
 )
@@ -25,6 +28,11 @@ var quantities = map[key]quantity{
 	latency: timeQuantity, roundTrip: timeQuantity, loss: shareQuantity, quality: shareQuantity,
 	bandwidth: rateQuantity, uplink: rateQuantity, downlink: rateQuantity, pathLoss: lossQuantity, rssi: levelQuantity,
 }
+
+var numberWithUnit = regexp.MustCompile(`^[-+−<>~≈]? ?(\d+([ \x{a0}\x{202f}',]\d{3})*([.,]\d+)?|\.\d+)([eE][-+]?\d+)? ?[\pL%/]*$`)
+
+// IsQuantity reports whether a cell is a number, with or without a unit. Dates, addresses and codes such as X-01 are not.
+func IsQuantity(cell string) bool { return numberWithUnit.MatchString(width.Narrow.String(cell)) }
 
 // timeUnit is a unit of time in ns, as a header may have it. It excludes the words that have other
 // meanings there, as in height_m and start_day.
