@@ -34,6 +34,9 @@ type Diagnostic struct {
 	// the caller makes of such a warning, unless the user has accepted it.
 	Refusal string `json:"-"`
 
+	// OfNumbers is set if a warning is about a map's column of numbers. A starter never accepts such a warning for the user.
+	OfNumbers bool `json:"-"`
+
 	// Parts is nil unless the warning sums up several kinds, columns or unknown attributes. It then has one for each.
 	Parts *[]Diagnostic `json:"-"`
 }

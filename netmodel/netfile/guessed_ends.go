@@ -126,6 +126,16 @@ func (g guessedEnds) betterEnds() (ends [2]int, found bool) {
 	return ends, false
 }
 
+// hasOtherNumbers reports whether a column beside the ends has a number.
+func (g guessedEnds) hasOtherNumbers() bool {
+	for i, cells := range g.columns {
+		if !slices.Contains(g.taken[:], i) && slices.ContainsFunc(cells, IsQuantity) {
+			return true
+		}
+	}
+	return false
+}
+
 func (g guessedEnds) likeness(ends [2]int) int {
 	return likenessOfEnds(g.columns[ends[0]], g.columns[ends[1]])
 }
@@ -193,5 +203,7 @@ func (t *Table) checkGuessedEnds(headerLine int) (advice string) {
 	warning.Message += advice
 	warning.Guess = g.guess(t, headerLine > 0)
 	warning.Refusal = g.refusal()
+	readsAllColumns := warning.Mistake == "assumed_ends"
+	warning.OfNumbers = !readsAllColumns && g.hasOtherNumbers()
 	return advice
 }

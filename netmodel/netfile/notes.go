@@ -26,6 +26,7 @@ type note struct {
 	diagnostic.Diagnostic
 	count    int
 	names    []string // of attributes that are not known
+	numeric  []string // those of names that have a number
 	parts    *Notes   // the same notes by column, kind of mistake and guess; nil in a part
 	statuses Notes    // those that are off or unknown, by guess
 	listed   []string // the nodes that its message names
@@ -104,7 +105,10 @@ func (n *note) unknowns(of string) diagnostic.Diagnostic {
 	var texts []string
 	mistake := map[string]string{"link": ":unknown", "node": ":unknown_for_nodes"}[of]
 	for _, name := range n.names {
-		parts = append(parts, diagnostic.Diagnostic{Mistake: name + mistake, Line: n.Line, Message: listed([]string{name}, of), Warning: true})
+		parts = append(parts, diagnostic.Diagnostic{
+			Mistake: name + mistake, Line: n.Line, Message: listed([]string{name}, of), Warning: true,
+			OfNumbers: slices.Contains(n.numeric, name),
+		})
 	}
 	if n.names != nil {
 		texts = append(texts, listed(n.names, of))
@@ -171,8 +175,10 @@ func assumeHint(name string) string {
 // note counts what the network can do without, by its message.
 func (b *builder) note(p diagnostic.Diagnostic) { b.notes.Add(p.Message, 1, b.keyed(p)) }
 
-// keyed gives a problem the place that is read.
+// keyed gives a problem the place that is read, and marks it if its attribute holds numbers.
 func (b *builder) keyed(p diagnostic.Diagnostic) diagnostic.Diagnostic {
+	k := b.meanings.find(ofLink, p.Key).key
+	p.OfNumbers = quantities[k].unit != nil || k == etx
 	p.Key = b.at.key(p.Key)
 	return p
 }
@@ -184,6 +190,9 @@ func (b *builder) strange(of owner, a attribute) {
 	found := b.notes.count(sort, 1, diagnostic.Diagnostic{Line: a.line})
 	if len(found.names) < most && !slices.Contains(found.names, a.name) {
 		found.names = append(found.names, strings.Clone(a.name))
+	}
+	if text, _ := a.text(); len(found.numeric) < most && !slices.Contains(found.numeric, a.name) && IsQuantity(text) {
+		found.numeric = append(found.numeric, strings.Clone(a.name))
 	}
 }
 
