@@ -50,8 +50,7 @@ func (f *flowFile) mayBeLog() bool {
 	if f.Problem != nil || f.Places[intervalColumn] < 0 {
 		return false
 	}
-	header := strings.ToLower(f.HeaderOf(startColumn, &f.assume))
-	if !strings.HasPrefix(header, "start") && !strings.HasPrefix(header, "begin") {
+	if f.hasTimesOfLog() {
 		return true
 	}
 	row := rowOf(f.Table)
@@ -68,6 +67,12 @@ func (f *flowFile) mayBeLog() bool {
 		starts[pair] = row.text("start")
 	}
 	return false
+}
+
+// hasTimesOfLog reports whether the table has times whose header, such as time, doesn't say that something starts then.
+func (f *flowFile) hasTimesOfLog() bool {
+	header := strings.ToLower(f.HeaderOf(startColumn, &f.assume))
+	return !strings.HasPrefix(header, "start") && !strings.HasPrefix(header, "begin")
 }
 
 // noteIgnoredInterval notes a row that is read as one message, although it may be a flow.
