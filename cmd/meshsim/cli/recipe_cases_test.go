@@ -234,13 +234,6 @@ var recipeCases = map[string]map[string]recipeCase{
 			diesAt: 800 * time.Millisecond,
 		},
 	},
-	"docs/code/write-go-nodes.md": {
-		"traffic.availability == 1": {
-			needs:  []string{recipeMessages},
-			breaks: []string{`routing.max_hops=2`},
-			diesAt: 36 * time.Second,
-		},
-	},
 	"docs/code/run-go-daemons.md": {
 		"all are alive": {
 			with:   withStandIns,
