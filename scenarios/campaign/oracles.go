@@ -27,14 +27,10 @@ func recordsOtherOracle(s *schema.Scenario, custom []Oracle) bool {
 	return recorded.Kind == failure.Oracle && oraclesFor(recorded.Identity, append(Oracles(), custom...)) == nil
 }
 
-// requireRecordedOracle returns an error if the oracle whose failure a scenario records is missing.
+// requireRecordedOracle returns an error if only a command has the oracle whose failure a scenario records.
 func requireRecordedOracle(s *schema.Scenario, all, custom []Oracle, command string) error {
-	if !recordsOtherOracle(s, slices.Concat(all, custom)) {
+	if all != nil || !recordsOtherOracle(s, custom) {
 		return nil
-	}
-	if all != nil {
-		return fmt.Errorf("the scenario records a failure of the oracle %s, which this program doesn't have",
-			schema.Quote(recordedFailure(s).Name))
 	}
 	return fmt.Errorf("the scenario records a failure of the oracle %s, which is not available here; "+
 		"if that is one of meshsim's self-checks, run: meshsim %s FILE", schema.Quote(recordedFailure(s).Name), command)
@@ -48,14 +44,18 @@ func (c *Campaign) requireOracles() error {
 	case c.Scenario == nil:
 		return errors.New("a campaign with neither a scenario nor custom code tests meshsim itself, " +
 			"and only the command has the oracles for that; run: meshsim fuzz")
+	case c.AllOracles != nil && recordsOtherOracle(c.scenario(), slices.Concat(c.AllOracles, c.Oracles)):
+		return fmt.Errorf("the scenario records a failure of the oracle %s, which this program doesn't have",
+			schema.Quote(recordedFailure(c.scenario()).Name))
 	case c.AllOracles != nil:
+		return nil
 	case recordsCrashOfSelfCheck(c.scenario()):
 		return errors.New("the scenario records a crash in one of meshsim's self-checks, which only the command has; run: meshsim fuzz FILE")
 	case !effective.SamplesOracles(c.scenario()):
 		return errors.New("fuzz.sample_oracles = false asks for meshsim's self-checks, which only the command has; " +
 			"remove the key, or run: meshsim fuzz FILE")
 	}
-	return requireRecordedOracle(c.scenario(), c.AllOracles, c.Oracles, "fuzz")
+	return requireRecordedOracle(c.scenario(), nil, c.Oracles, "fuzz")
 }
 
 // recordsCrashOfSelfCheck reports whether a record has a crash although its run was completed, as its digest shows.
