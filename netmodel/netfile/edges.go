@@ -38,6 +38,7 @@ type values struct {
 	off       bool   // its status says that it is switched off
 	dated     bool   // it is off, and its entry has a time or date
 	wired     bool   // the entry is a tunnel or cable
+	wasZero   bool   // its latency was stated as 0, and is now the least
 	latency   int64
 	loss      int64 // in billionths
 	bandwidth int64 // as if it were of Mbit/s while it is bare

@@ -55,7 +55,7 @@ const leastLatency = 1
 // dropUnmeasuredLatency forgets a 0 beside a total loss. Scripts write it when no reply arrives,
 // so it must neither lower a mean nor beat a parallel link.
 func (v *values) dropUnmeasuredLatency() {
-	if v.latency == leastLatency && v.loss == int64(sim.One) {
+	if v.wasZero && v.loss == int64(sim.One) {
 		v.latency = 0
 		v.known &^= HasLatency
 	}
@@ -86,7 +86,7 @@ func (b *builder) latency(a attribute, m meaning) (v values, ok bool) {
 		b.leaveOutOfRange(a, fmt.Sprintf("is too large; allowed: at most %ds", b.rules.MaxLatency/1e9))
 		return v, false
 	case n == 0 && !b.rules.ZeroLatency:
-		n = leastLatency
+		return values{known: HasLatency, latency: leastLatency, wasZero: true}, true
 	case bare && m.unit == 0:
 		b.note(diagnostic.Diagnostic{Mistake: "no_unit", Line: a.line, Key: a.name, RawValue: a.value, Message: bareTime(m.key)})
 	}

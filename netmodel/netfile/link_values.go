@@ -233,6 +233,7 @@ func (v values) setOn(s side, there, back *values) {
 func (v *values) set(from values) {
 	if from.known&HasLatency != 0 {
 		v.latency = from.latency
+		v.wasZero = from.wasZero
 	}
 	if from.known&HasLoss != 0 {
 		v.loss = from.loss
