@@ -45,7 +45,7 @@ func TestManySeedsFitTheScreen(t *testing.T) {
 		assert.LessOrEqual(t, strings.Count(screen.String(), "\n"), 24, screen.String())
 	}
 	assert.Contains(t, meshsim("run", "s.toml", "--runs", "2", "-v").stdout, "expect.step_29.took_ns")
-	assert.Contains(t, meshsim("fuzz", "s.toml", "--runs", "1", "-v").stdout, "clean_flood")
+	assert.Contains(t, meshsim("fuzz", "s.toml", "--runs", "1", "-v").stdout, "same_seed")
 }
 
 func TestPassingFuzzIsBrief(t *testing.T) {

@@ -47,7 +47,7 @@ traffic = [{ rate = "5/s" }]
 				says := func(want bool, got outcome, text string) {
 					assert.Equal(t, want, strings.Contains(got.stdout+got.stderr, text), "%q in %v", text, got)
 				}
-				says(c.sends, withCode(o, "fuzz", "s.toml", "--runs", "1"), "can't check custom code")
+				says(!c.sends, withCode(o, "fuzz", "s.toml", "--runs", "1", "-v"), "refusals") // among the skipped oracles
 				attacked := withCode(o, "fuzz", "s.toml", "--adversaries", "1", "--runs", "3")
 				says(!c.checks, attacked, "no attack could fail it")
 				says(c.sends, attacked, "stays honest")
