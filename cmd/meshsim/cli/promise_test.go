@@ -1,3 +1,6 @@
+// Package meshtest needs 64-bit integers, but the command is also checked for 386.
+//go:build !386
+
 package cli
 
 import (
