@@ -61,7 +61,8 @@ func (c *Campaign) requireOracles() error {
 // recordsCrashOfSelfCheck reports whether a record has a crash although its run was completed, as its digest shows.
 // Without custom code, only a self-check can have crashed then.
 func recordsCrashOfSelfCheck(s *schema.Scenario) bool {
-	return s.Record != nil && s.Record.Digest != "" && mayNeedAnyOracle(recordedFailure(s).Identity) && !runsUserCode(s)
+	wasCompleted := s.Record != nil && s.Record.Digest != ""
+	return wasCompleted && mayNeedAnyOracle(recordedFailure(s).Identity) && !runsUserCode(s)
 }
 
 // hasSelfChecks reports whether the campaign also looks for bugs of meshsim.
@@ -115,8 +116,10 @@ const repeatEvery = 5
 // them all, so that a failing seed also fails alone.
 func (c *Campaign) oraclesOfSeed(seed sim.Seed) []Oracle {
 	hasHosts := c.Scenario.Record == nil && assemble.HasHosts(c.scenario())
-	attacksBuiltInNodes := c.generatesAdversaries() && !c.hasOwnProtocols() && len(c.Oracles) == 0 && !c.hasSelfChecks()
-	if (hasHosts || attacksBuiltInNodes) && seed%repeatEvery != 1 && seed != c.Seed {
+	hasFurtherOracles := len(c.Oracles) > 0 || c.hasSelfChecks()
+	attacksBuiltInNodes := c.generatesAdversaries() && !c.hasOwnProtocols() && !hasFurtherOracles
+	isRepeatedSeed := seed%repeatEvery == 1 || seed == c.Seed
+	if (hasHosts || attacksBuiltInNodes) && !isRepeatedSeed {
 		return slices.DeleteFunc(c.oracles(), func(o Oracle) bool { return oracle.CostOf(o).Repeats })
 	}
 	return c.oracles()
