@@ -7,18 +7,20 @@
 // used that stop a run, report its progress, or decide what happens, such as NewPolicy.
 //
 //	recorded_run.go, play.go      RecordedRun; confirm.go decides whether a rerun can stand in for a trace
-//	explain*.go                   a failure, an event, an envelope, a drop, a route, trust, a claim
-//	history.go                    the selection of events for a causal history
+//	explain.go                    Explanation, and the questions about an event, an envelope or a drop
+//	failure*.go                   why a run failed, and the causes and reruns in its summary
+//	metric*.go, traffic*.go       why a metric has its value
+//	envelope*.go, store*.go       what happened to a message and its copies
+//	route*.go, radio*.go          routes, loops and frames
+//	trust*.go, claim.go           what nodes heard and concluded; counterexample*.go picks a pair or claim to explain
+//	program*.go, logs.go          programs and hosts as nodes
+//	history*.go                   the selection of events for a causal history
 //	event_text.go                 events in words; agent_message.go: messages in words
-//	node_observer.go              what nodes heard, for trust and claims
-//	deliveries.go, in_flight.go   what happened to messages and to copies
-//	inspect.go, snapshot.go       the state of nodes at a time, or before an event
-//	failure_*.go                  the causes and reruns in the summary of a failed run
+//	inspect*.go, snapshot.go      the state of nodes at a time, or before an event
 //	timeline*.go                  a run in phases, for demo
-//	lines*.go                     an explanation as lines of text
 //
-// Below this package, fixes finds a change that makes a failed run pass, and split, liveness and weakdisk
-// each recognise one kind of cause.
+// Below this package, render writes an explanation as text, and fixes finds a change that makes a failed run pass.
+// Packages split, liveness, sharedstate and weakdisk each recognise one kind of cause.
 //
 // # Bounds
 //

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/explain"
+	"meshsim/explain/sharedstate"
 	"meshsim/host"
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
@@ -218,7 +219,7 @@ func TestSharedStateIsDetected(t *testing.T) {
 			c.use(h)
 			return nil
 		})
-		again, err := explain.RepeatHosts(s, scenarios.Options{}, mustRun(t, s))
+		again, err := sharedstate.RepeatHosts(s, scenarios.Options{}, mustRun(t, s))
 		require.NoError(t, err, name)
 		require.Contains(t, again.Cause, c.want, name)
 		require.Equal(t, c.want != "", strings.Contains(again.Cause, "package-level state"), name)

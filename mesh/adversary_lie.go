@@ -46,7 +46,7 @@ type equivocator struct {
 // fact.
 func (q *equivocator) Says(c *Context, to sim.NodeID, fact int) (holds bool, version uint64, knows bool) {
 	holds, version, knows = q.inner.Says(c, to, fact)
-	flips := q.active(c.Now) && q.chance.Draw(sim.Key{Source: sim.Hash(c.key(to)), N: uint64(fact)}, 0)&1 == 1
+	flips := q.active(c.Now) && q.chance.Draw(sim.Key{Source: sim.Hash(c.router.NodeKey(to)), N: uint64(fact)}, 0)&1 == 1
 	return holds != flips, version, knows
 }
 

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"meshsim/clock"
+	"meshsim/mesh/internal/recent"
 	"meshsim/sim"
 )
 
@@ -18,7 +19,7 @@ import (
 // two replayers would go on for ever.
 type Replayer struct {
 	adversary
-	seenIDs  nonceCache // ids of messages captured so far
+	seenIDs  recent.Set // ids of messages captured so far
 	captured []capturedMessage
 }
 
@@ -62,15 +63,15 @@ func (a *Replayer) capture(now clock.Time, e *Envelope, out *Outbox) {
 	switch m := e.Payload.(type) {
 	case *cipMessage:
 		msg, from, id = capturedMessage{m.typ, m, m.receiver}, m.sender, m.id
-	case *rttSegment:
+	case Segment:
 		msg, from, id = capturedMessage{e.Type, m, e.Destination}, e.Origin, token(e.ID)
 	default:
 		return
 	}
-	if !a.active(now) || msg.to == a.self || from == a.self || len(a.captured) == maxCaptured || a.seenIDs.has(id) {
+	if !a.active(now) || msg.to == a.self || from == a.self || len(a.captured) == maxCaptured || a.seenIDs.Has(id) {
 		return
 	}
-	a.seenIDs.add(id)
+	a.seenIDs.Add(id)
 	a.captured = append(a.captured, msg)
 	out.Wake(replayDelay, a.tag)
 }

@@ -1,6 +1,7 @@
 package mesh
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -8,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
-	"meshsim/rtt"
+	"meshsim/mesh/internal/payload"
 	"meshsim/sim"
 )
 
@@ -25,7 +26,7 @@ func TestReplayer(t *testing.T) {
 	}
 	message := func(id byte, sender, receiver sim.NodeID) *cipMessage {
 		m := &cipMessage{id: token{id}, typ: typeCIPHello, sender: sender, key: identity(4, sender).Public(), receiver: receiver}
-		m.size, m.code = 10, uint64(id)
+		m.seal = payload.SealOf(fmt.Appendf(nil, "%10d", id))
 		return m
 	}
 	for _, c := range []struct {
@@ -77,6 +78,10 @@ func TestReplayer(t *testing.T) {
 	}
 }
 
+type fakeSegment struct{ SealedPayload }
+
+func (fakeSegment) IsSegment() {}
+
 // TestReplayerOfSegments checks that it repeats every session segment except those sent
 // to itself.
 func TestReplayerOfSegments(t *testing.T) {
@@ -87,8 +92,7 @@ func TestReplayerOfSegments(t *testing.T) {
 		from, to sim.NodeID
 		kept     bool
 	}{{0, 2, true}, {0, 1, false}, {2, 0, true}} {
-		q := &rttSegment{g: segment{Name: rtt.Name[*PublicKey]{From: identity(4, c.from).Public(), To: identity(4, c.to).Public()}}}
-		q.computeSeal(q, nil)
+		q := &fakeSegment{NewBytes(nil)}
 		e := &Envelope{ID: idOf(uint64(10*c.from + c.to)), Type: "RTT_DATA", Origin: c.from, Destination: c.to, Hops: []sim.NodeID{1}, Payload: q}
 		identity(4, c.from).Sign(e)
 		var out Outbox

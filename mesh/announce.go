@@ -3,7 +3,9 @@ package mesh
 import (
 	"time"
 
+	"meshsim/internal/protocol/jitter"
 	"meshsim/internal/protocol/msgtype"
+	"meshsim/mesh/internal/payload"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -37,7 +39,7 @@ const (
 // NewAnnouncer returns the protocol of one node.
 func NewAnnouncer(c AnnounceConfig) *Announcer {
 	a := &Announcer{AnnounceConfig: c, payload: &announcement{peer: c.Peer}}
-	a.payload.computeSeal(a.payload, nil)
+	payload.Finish(a.payload, nil)
 	return a
 }
 
@@ -65,7 +67,7 @@ func (a *Announcer) announce(c *Context) {
 	}
 	a.sent++
 	c.Send(typeAnnounce, a.payload, sim.Everyone)
-	c.Wake(jittered(a.Interval, a.Chance.Draw(sim.Key{N: a.sent}, 0)), tagAnnounce)
+	c.Wake(jitter.Around(a.Interval, a.Chance.Draw(sim.Key{N: a.sent}, 0)), tagAnnounce)
 }
 
 // expire forgets peers that were silent for too long, and sets the timer for the next
@@ -106,14 +108,14 @@ func (p *announcement) AppendJSON(b []byte) []byte {
 	return append(b, '}')
 }
 
-// readOutside implements outsideReader. Who gives no id means itself.
-func (a *Announcer) readOutside(c *Context, e *Envelope, p RawPayload) Payload {
-	o, own := readObject(p), c.router.registry.base[e.Origin]
-	if id := o.text("peer_id"); id != "" && id != own.Name {
+// ReadOutside implements outsideReader. Who gives no id means itself.
+func (a *Announcer) ReadOutside(c *Context, e *Envelope, p RawPayload) Payload {
+	o, own := payload.ReadObject(p), c.router.registry.base[e.Origin]
+	if id := o.Text("peer_id"); id != "" && id != own.Name {
 		return nil
 	}
-	own.Address, own.Capabilities = o.text("address"), o.texts("capabilities")
-	if kind := o.text("kind"); kind != "" {
+	own.Address, own.Capabilities = o.Text("address"), o.Texts("capabilities")
+	if kind := o.Text("kind"); kind != "" {
 		own.Kind = PeerKind(kind)
 	}
 	return &announcement{peer: own}

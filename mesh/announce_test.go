@@ -99,3 +99,11 @@ func TestAnnouncements(t *testing.T) {
 	r.Step(seconds(6), &Input{Kind: Timer, Tag: tagExpire}, &out)
 	assert.Empty(t, c.Registry.List())
 }
+
+func TestAnnouncementIsSealed(t *testing.T) {
+	p := NewAnnouncer(AnnounceConfig{
+		Peer: Peer{ID: 1, Name: "n001", Address: `at "home"`, Capabilities: []string{"b", "a"}, Kind: KindRouter},
+	}).payload
+	assert.Equal(t, `{"address":"at \"home\"","capabilities":["b","a"],"kind":"router","peer_id":"n001"}`, string(p.AppendJSON(nil)))
+	checkSealed(t, p)
+}

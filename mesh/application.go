@@ -1,6 +1,7 @@
 package mesh
 
 import (
+	"meshsim/mesh/internal/recent"
 	"meshsim/rtt"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -21,7 +22,7 @@ type Answer struct {
 type Application struct {
 	loop        AgentLoop
 	types       []string
-	answered    nonceCache
+	answered    recent.Set
 	incarnation uint64
 }
 
@@ -43,11 +44,11 @@ func (a *Application) Tell(_ *Context, in *Input) {
 // Take implements Protocol. It ignores the node's own broadcasts.
 func (a *Application) Take(c *Context, e *Envelope, from sim.NodeID) trace.Reason {
 	id := token(e.ID)
-	if ownBroadcast := e.Broadcast() && from == sim.NoNode; ownBroadcast || a.answered.has(id) {
+	if ownBroadcast := e.Broadcast() && from == sim.NoNode; ownBroadcast || a.answered.Has(id) {
 		return trace.NoReason
 	}
 	if answer, ok := a.loop(e); ok {
-		a.answered.add(id)
+		a.answered.Add(id)
 		c.answer(e, answer, a.incarnation)
 	}
 	return trace.NoReason

@@ -13,9 +13,6 @@ import (
 	"meshsim/trace"
 )
 
-// emptyPayload is the canonical JSON of an absent payload.
-const emptyPayload = "{}"
-
 // maxDepth bounds the nesting of parsed JSON.
 const maxDepth = 100
 

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"meshsim/clock"
+	"meshsim/mesh/internal/payload"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -107,7 +108,7 @@ func (m *cipMessage) signAndSeal(buf []byte) []byte {
 	signed := len(buf)
 	m.signature, m.original = m.key.sign(buf), m
 	buf = append(m.appendSign(append(buf, buf[:before]...)), buf[before:signed]...)
-	m.seal = sealOf(buf[signed:])
+	m.seal = payload.SealOf(buf[signed:])
 	return buf
 }
 
@@ -115,8 +116,8 @@ func (m *cipMessage) signAndSeal(buf []byte) []byte {
 // a message that another one quotes needs it. The seal's size includes the signature, but its hash doesn't.
 func (m *cipMessage) sealUnsigned(buf []byte) []byte {
 	buf = m.appendSigned(buf[:0])
-	m.seal, m.original = sealOf(buf), m
-	m.size += modelledSignSize
+	m.seal, m.original = payload.SealOf(buf), m
+	payload.Resize(m, m.Size()+modelledSignSize)
 	return buf
 }
 
@@ -141,15 +142,15 @@ func (m *cipMessage) appendBeforeSign(b []byte) []byte {
 	b = append(b, `,"payload":`...)
 	b = m.appendPayload(b)
 	b = append(b, `,"receiver":{"agent_id":`...)
-	b = m.codec.appendNode(b, m.receiver)
+	b = m.codec.AppendNode(b, m.receiver)
 	b = append(b, `,"fingerprint":`...)
-	b = appendFingerprint(b, m.receiverKey)
+	b = AppendFingerprint(b, m.receiverKey)
 	b = append(b, `},"sender":{"agent_id":`...)
-	b = m.codec.appendNode(b, m.sender)
+	b = m.codec.AppendNode(b, m.sender)
 	b = append(b, `,"capabilities":`...)
 	b = appendStrings(b, m.capabilities)
 	b = append(b, `,"fingerprint":`...)
-	b = appendFingerprint(b, m.key)
+	b = AppendFingerprint(b, m.key)
 	b = append(b, `,"pubkey":`...)
 	b = appendPublicKey(b, m.key)
 	return append(b, '}')
@@ -257,7 +258,7 @@ func (m *cipMessage) appendIntent(b []byte) []byte {
 		b = append(b, `",`...)
 	}
 	b = append(b, `"fingerprint":`...)
-	b = appendFingerprint(b, w.key)
+	b = AppendFingerprint(b, w.key)
 	b = append(b, `,"goal":`...)
 	b = trace.AppendJSONString(b, wireGoal(m.goal))
 	if m.goal == goalIntroduce {
@@ -275,7 +276,7 @@ func (m *cipMessage) appendIntent(b []byte) []byte {
 		b[len(b)-1] = ']'
 	}
 	b = append(b, `,"topic":`...)
-	return m.codec.appendNode(b, w.subject)
+	return m.codec.AppendNode(b, w.subject)
 }
 
 // appendProposal appends the payload of a FACT_PROPOSE.
@@ -337,7 +338,7 @@ func (m *cipMessage) appendIncarnation(b []byte) []byte {
 	return strconv.AppendUint(b, m.incarnation, 10)
 }
 
-func appendFingerprint(b []byte, k *PublicKey) []byte {
+func AppendFingerprint(b []byte, k *PublicKey) []byte {
 	if k == nil {
 		return append(b, `""`...)
 	}

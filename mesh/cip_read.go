@@ -3,6 +3,7 @@ package mesh
 import (
 	"encoding/json"
 
+	"meshsim/mesh/internal/payload"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -33,9 +34,9 @@ func (m *cipMessage) challengeText() string {
 	return m.challenge.String()
 }
 
-// readOutside implements outsideReader. A message may be unsigned if it comes directly
+// ReadOutside implements outsideReader. A message may be unsigned if it comes directly
 // from its sender.
-func (h *Handshakes) readOutside(c *Context, e *Envelope, p RawPayload) Payload {
+func (h *Handshakes) ReadOutside(c *Context, e *Envelope, p RawPayload) Payload {
 	m := h.read(c, p, true)
 	if m == nil || m.sender != e.Origin && h.needsOwnEnvelope(c, m) {
 		return nil
@@ -46,43 +47,43 @@ func (h *Handshakes) readOutside(c *Context, e *Envelope, p RawPayload) Payload 
 // needsOwnEnvelope reports whether only the envelope can show who wrote a message. Anybody can make
 // a new key, so a relay could shake hands in another node's name, and get it blocked by lying.
 func (h *Handshakes) needsOwnEnvelope(c *Context, m *cipMessage) bool {
-	return m.isUnsigned() || h.judgement.Warnings == WarnProof && m.key != c.router.pinned(m.sender)
+	return m.isUnsigned() || h.judgement.Warnings == WarnProof && m.key != c.router.Pinned(m.sender)
 }
 
 // read reads a message. mayRelay allows it to contain another one.
 func (h *Handshakes) read(c *Context, p RawPayload, mayRelay bool) *cipMessage {
-	o := readObject(p)
-	from, payload := o.object("sender"), o.object("payload")
-	sender, known := h.Codec.numbers[from.text("agent_id")]
-	receiver, exists := h.Codec.numbers[o.object("receiver").text("agent_id")]
-	id, hasID := parseUUID(o.text("msg_id"))
-	at, dated := parseInstant(o.text("timestamp"), h.Codec.epoch)
-	if !known || !exists || !hasID || !dated || o.text("cip") != cipVersion {
+	o := payload.ReadObject(p)
+	from, body := o.Object("sender"), o.Object("payload")
+	sender, known := h.Codec.numbers[from.Text("agent_id")]
+	receiver, exists := h.Codec.numbers[o.Object("receiver").Text("agent_id")]
+	id, hasID := payload.ParseUUID(o.Text("msg_id"))
+	at, dated := parseInstant(o.Text("timestamp"), h.Codec.epoch)
+	if !known || !exists || !hasID || !dated || o.Text("cip") != cipVersion {
 		return nil
 	}
 	m := &cipMessage{
-		codec: h.Codec, id: token(id), typ: o.text("type"), timestamp: at, sender: sender, capabilities: from.texts("capabilities"), receiver: receiver,
-		signature: o.object("sign").base64("signature"), outside: &outsideCIP{text: p, signed: without(p, "sign")},
+		codec: h.Codec, id: token(id), typ: o.Text("type"), timestamp: at, sender: sender, capabilities: from.Texts("capabilities"), receiver: receiver,
+		signature: o.Object("sign").Base64("signature"), outside: &outsideCIP{text: p, signed: without(p, "sign")},
 	}
 	m.outside.unsigned = m.signature == nil
-	if m.key = h.keyFromOutside(c, sender, from.base64("pubkey")); m.key == nil {
+	if m.key = h.keyFromOutside(c, sender, from.Base64("pubkey")); m.key == nil {
 		return nil
 	}
-	m.nonce, m.outside.nonce = payload.nonce("session_nonce")
-	m.challenge, m.outside.challenge = payload.nonce("challenge")
-	m.incarnation, m.answer, m.inReplyTo = payload.number("incarnation"), payload.base64("answer"), payload.reference("in_reply_to")
-	if !h.readPayload(c, m, payload, mayRelay) {
+	m.nonce, m.outside.nonce = body.Nonce("session_nonce")
+	m.challenge, m.outside.challenge = body.Nonce("challenge")
+	m.incarnation, m.answer, m.inReplyTo = body.Number("incarnation"), body.Base64("answer"), body.Reference("in_reply_to")
+	if !h.readPayload(c, m, body, mayRelay) {
 		return nil
 	}
-	m.size = int64(len(p))
-	m.computeSeal(m, nil)
+	payload.Resize(m, int64(len(p)))
+	payload.Finish(m, nil)
 	return m
 }
 
 // keyFromOutside returns the key with which a message is signed: that of its sender, or
 // one that only its program has.
 func (h *Handshakes) keyFromOutside(c *Context, sender sim.NodeID, raw []byte) *PublicKey {
-	own := c.router.pinned(sender)
+	own := c.router.Pinned(sender)
 	if raw == nil || string(own.raw()) == string(raw) {
 		return own
 	}
@@ -91,7 +92,7 @@ func (h *Handshakes) keyFromOutside(c *Context, sender sim.NodeID, raw []byte) *
 
 // readPayload reads what a message of its type says. It returns false for an unknown type
 // or an incomplete message.
-func (h *Handshakes) readPayload(c *Context, m *cipMessage, o object, mayRelay bool) bool {
+func (h *Handshakes) readPayload(c *Context, m *cipMessage, o payload.Object, mayRelay bool) bool {
 	switch m.typ {
 	case typeCIPHello, typeHelloAck:
 		m.typ = typeCIPHello
@@ -102,12 +103,12 @@ func (h *Handshakes) readPayload(c *Context, m *cipMessage, o object, mayRelay b
 	case typeIntent:
 		return h.readIntent(c, m, o, mayRelay)
 	case typeDecisionShare:
-		m.decision, m.retryAfterMS = o.object("decision").text("choice"), int64(min(o.number("retry_after"), maxRetryAfterMS))
-		if !o.has("in_reply_to") {
+		m.decision, m.retryAfterMS = o.Object("decision").Text("choice"), int64(min(o.Number("retry_after"), maxRetryAfterMS))
+		if !o.Has("in_reply_to") {
 			m.inReplyTo = h.latestIntent(m.sender)
 		}
 	case typeFactPropose, typeFactConfirm, typeFactChallenge, typeFactReject:
-		m.inReplyTo = o.reference("fact_ref")
+		m.inReplyTo = o.Reference("fact_ref")
 		return h.readFact(c, m, o, mayRelay)
 	default:
 		return false
@@ -136,24 +137,24 @@ func (h *Handshakes) latestIntent(peer sim.NodeID) token {
 
 // readIntent reads an INTENT. Introductions and warnings are those of built-in nodes; any
 // other goal is between applications, and is answered like a wish to meet.
-func (h *Handshakes) readIntent(c *Context, m *cipMessage, o object, mayRelay bool) bool {
-	m.goal = o.text("goal")
+func (h *Handshakes) readIntent(c *Context, m *cipMessage, o payload.Object, mayRelay bool) bool {
+	m.goal = o.Text("goal")
 	if m.goal != goalIntroduce && m.goal != goalWarn {
 		m.goal = ""
 		return true
 	}
-	subject, known := h.Codec.numbers[o.text("topic")]
+	subject, known := h.Codec.numbers[o.Text("topic")]
 	if !known {
 		return false
 	}
 	w := &recommendationPayload{subject: subject, nonce: m.id}
-	if o.has("nonce") {
-		w.nonce, _ = o.nonce("nonce")
+	if o.Has("nonce") {
+		w.nonce, _ = o.Nonce("nonce")
 	}
 	if m.goal == goalIntroduce {
-		w.hops = int(min(max(o.number("hops"), 1), MaxHopLimit))
+		w.hops = int(min(max(o.Number("hops"), 1), MaxHopLimit))
 		w.expires = m.timestamp.Add(h.judgement.Expire)
-		if at, ok := parseInstant(o.text("expires"), h.Codec.epoch); ok {
+		if at, ok := parseInstant(o.Text("expires"), h.Codec.epoch); ok {
 			w.expires = at
 		}
 	}
@@ -181,20 +182,20 @@ func (h *Handshakes) readProof(c *Context, m *cipMessage) (statements []*cipMess
 
 // readFact reads a message about a fact. An answer need not repeat the statement: it
 // refers to the proposal.
-func (h *Handshakes) readFact(c *Context, m *cipMessage, o object, mayRelay bool) bool {
+func (h *Handshakes) readFact(c *Context, m *cipMessage, o payload.Object, mayRelay bool) bool {
 	about := o
 	if m.typ == typeFactPropose {
-		about = o.object("fact")
+		about = o.Object("fact")
 	}
 	f := &factPayload{
-		fact: h.judgement.Facts.find(about.text("statement")), about: &Fact{ID: about.text("statement"), Domain: about.text("domain")},
-		holds: o.flag("holds", true), version: max(o.number("version"), 1), proposal: m.id,
+		fact: h.judgement.Facts.find(about.Text("statement")), about: &Fact{ID: about.Text("statement"), Domain: about.Text("domain")},
+		holds: o.Flag("holds", true), version: max(o.Number("version"), 1), proposal: m.id,
 	}
 	m.fact = f
 	switch m.typ {
 	case typeFactPropose:
-		if o.has("proposal") {
-			f.proposal, _ = o.nonce("proposal")
+		if o.Has("proposal") {
+			f.proposal, _ = o.Nonce("proposal")
 		}
 		if relayed, _ := o["relay_of"].(map[string]any); relayed != nil {
 			text, found := memberOf(m.outside.text, "payload", "relay_of")
@@ -207,7 +208,7 @@ func (h *Handshakes) readFact(c *Context, m *cipMessage, o object, mayRelay bool
 		}
 		return f.about.ID != ""
 	case typeFactChallenge:
-		f.reason = o.text("reason")
+		f.reason = o.Text("reason")
 	}
 	if f.fact < 0 && m.receiver == h.Identity.ID { // another node may have asked the opposite under the same id
 		asked := h.judgement.proposed(m.sender, m.inReplyTo)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"meshsim/clock"
+	"meshsim/mesh/internal/payload"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -107,7 +108,7 @@ func (m *lipMessage) ClaimID() string {
 // setHead implements headedPayload.
 func (m *lipMessage) setHead(h messageHead, buf []byte) []byte {
 	m.messageHead = h
-	return m.computeSeal(m, buf)
+	return payload.Finish(m, buf)
 }
 
 // AppendJSON implements Payload.

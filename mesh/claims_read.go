@@ -1,31 +1,32 @@
 package mesh
 
 import (
+	"meshsim/mesh/internal/payload"
 	"meshsim/sim"
 	"meshsim/trace"
 )
 
-// readOutside implements outsideReader. Of several claims in a message, the first counts.
+// ReadOutside implements outsideReader. Of several claims in a message, the first counts.
 // LIP has no name for the claim that is meant, so without our own members it is found by
 // what this node asked or claimed last.
-func (l *Claims) readOutside(_ *Context, e *Envelope, p RawPayload) Payload {
-	o := readObject(p)
+func (l *Claims) ReadOutside(_ *Context, e *Envelope, p RawPayload) Payload {
+	o := payload.ReadObject(p)
 	if e.Type == typeClaimPending {
-		return &lipMessage{lipExchange: lipClaimPending, claim: o.text("id")}
+		return &lipMessage{lipExchange: lipClaimPending, claim: o.Text("id")}
 	}
-	payload, source := o.object("payload"), o.object("source")
-	at, dated := parseInstant(source.text("retrieved_at"), l.Codec.epoch)
-	id, hasID := parseUUID(o.text("msg_id"))
-	if o.text("lip") != lipVersion || !dated || !hasID {
+	body, source := o.Object("payload"), o.Object("source")
+	at, dated := parseInstant(source.Text("retrieved_at"), l.Codec.epoch)
+	id, hasID := payload.ParseUUID(o.Text("msg_id"))
+	if o.Text("lip") != lipVersion || !dated || !hasID {
 		return nil
 	}
 	m := &lipMessage{
-		lipExchange: lipExchange{o.text("type"), payload.text("in_reply_to")}, claim: payload.text("id"), reason: payload.text("reason"),
-		statement: statement{l.Facts.find(statedIn(payload)), payload.flag("holds", true)}, strange: statedIn(payload),
-		cited: citation{uri: source.text("uri"), tier: tierOf(source.text("trust_tier")), retrieved: at},
+		lipExchange: lipExchange{o.Text("type"), body.Text("in_reply_to")}, claim: body.Text("id"), reason: body.Text("reason"),
+		statement: statement{l.Facts.find(statedIn(body)), body.Flag("holds", true)}, strange: statedIn(body),
+		cited: citation{uri: source.Text("uri"), tier: tierOf(source.Text("trust_tier")), retrieved: at},
 	}
-	if evidence := payload.texts("evidence"); len(evidence) > 0 {
-		m.cited.evidence = fromBase64(evidence[0])
+	if evidence := body.Texts("evidence"); len(evidence) > 0 {
+		m.cited.evidence = payload.FromBase64(evidence[0])
 	}
 	if m.claim == "" {
 		l.findClaim(e.Origin, m)
@@ -37,16 +38,16 @@ func (l *Claims) readOutside(_ *Context, e *Envelope, p RawPayload) Payload {
 }
 
 // statedIn returns the statement in the payload of a LIP message.
-func statedIn(payload object) string {
+func statedIn(body payload.Object) string {
 	for _, key := range []string{"claims", "conflicts"} {
-		if all := payload.texts(key); len(all) > 0 {
+		if all := body.Texts(key); len(all) > 0 {
 			return all[0]
 		}
 	}
-	if query := payload.text("query"); query != "" {
+	if query := body.Text("query"); query != "" {
 		return query
 	}
-	return payload.text("statement")
+	return body.Text("statement")
 }
 
 func tierOf(name string) Tier {

@@ -20,16 +20,20 @@
 //	author, sign, key*, id                   who writes and signs envelopes
 //	router, seen_set, seen_store, registry   forwarding, duplicates, known peers
 //	direct, flood, static, shortest_path     forwarding policies without a protocol
-//	neighbour_table, link_state*, distance_vector*
-//	                                         routing protocols and their policies
 //	protocol, protocol_router                what every protocol implements and uses
 //	handshake*, cip_messages                 the CIP handshake
 //	trust*, fact                             how a node judges its peers
 //	claims*                                  LIP: claims from outside sources
 //	pacer*                                   when the requests of these three leave
-//	hcp*, human                              HCP: the consent of a node's human
-//	session*                                 transport sessions over package rtt
-//	shared_memory*, announce, application    the remaining protocols
+//	hcp_messages, human                      HCP: requests to a node's human
+//	transport                                how the router uses sessions
+//	announce, application                    the remaining protocols
+//	built_in                                 what the packages below this one ask of a node
 //	adversary*                               nodes that misbehave
 //	*_status, peer_record                    read-only views for inspection
+//
+// # Packages
+//
+// Other protocols have packages of their own: routing, adaptive, managed and dtn find routes, session
+// makes messages reliable, memory replicates records, consent answers for a human, and ratelimit protects a node.
 package mesh

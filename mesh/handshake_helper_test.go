@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/clock"
+	"meshsim/mesh/internal/payload"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -149,16 +150,16 @@ func (p *fakePeer) freshToken() (t token) {
 }
 
 // message returns a valid message of a type; with may alter it before it is signed.
-func (p *fakePeer) message(typ string, payload cipPayload, with ...func(*cipMessage)) *cipMessage {
+func (p *fakePeer) message(typ string, content cipPayload, with ...func(*cipMessage)) *cipMessage {
 	m := &cipMessage{
 		codec: p.on.Codec, id: p.freshToken().asID(), typ: typ, timestamp: p.on.now, sender: p.ID, key: p.public, receiver: selfID,
-		state: AgentState{Presence: Focused, LRI: 50}, cipPayload: payload,
+		state: AgentState{Presence: Focused, LRI: 50}, cipPayload: content,
 	}
 	for _, w := range with {
 		w(m)
 	}
 	m.signature = p.signText(m.appendSigned(nil))
-	m.computeSeal(m, nil)
+	payload.Finish(m, nil)
 	return m
 }
 

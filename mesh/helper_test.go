@@ -5,7 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"github.com/zeebo/xxh3"
 
 	"meshsim/clock"
 	"meshsim/sim"
@@ -99,4 +101,14 @@ func (o *Outbox) short() []act {
 		acts = append(acts, act{a.Kind, a.To, a.Reason})
 	}
 	return acts
+}
+
+func checkSealed(t *testing.T, p SealedPayload) {
+	t.Helper()
+	text := p.AppendJSON([]byte("x"))[1:]
+	parsed, err := ParsePayload(text)
+	require.NoError(t, err)
+	assert.Equal(t, string(text), string(parsed), "it is canonical")
+	assert.Equal(t, int64(len(text)), p.Size())
+	assert.Equal(t, xxh3.Hash(text), p.Code())
 }

@@ -15,16 +15,13 @@ type HumanState struct {
 	Consent  string // granted limited revoked
 }
 
-// calmHuman is the default state.
-var calmHuman = HumanState{Presence: Focused, Affect: "neutral", Clarity: 100, Consent: consentGranted}
+// CalmHuman is the default state.
+var CalmHuman = HumanState{Presence: Focused, Affect: "neutral", Clarity: 100, Consent: ConsentGranted}
 
-// Values of HumanState that decide something.
+// Values of HumanState.Consent that decide something.
 const (
-	consentGranted = "granted"
-	consentLimited = "limited"
-	consentRevoked = "revoked"
-	affectTense    = "tense"
-	affectAnxious  = "anxious"
+	ConsentGranted = "granted"
+	ConsentRevoked = "revoked"
 )
 
 // appendShared appends what others may know: with limited consent not how the human
@@ -32,11 +29,11 @@ const (
 // in every message, so those that are withheld are those of a human at ease. The block
 // state.human also has an intent.
 func (h *HumanState) appendShared(b []byte, withIntent bool) []byte {
-	shown := calmHuman
-	if h.Consent != consentRevoked {
+	shown := CalmHuman
+	if h.Consent != ConsentRevoked {
 		shown.Presence = h.Presence
 	}
-	if h.Consent == consentGranted {
+	if h.Consent == ConsentGranted {
 		shown = *h
 	}
 	b = append(b, `{"affect":`...)

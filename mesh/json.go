@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/internal/text/human"
+	"meshsim/mesh/internal/payload"
 	"meshsim/sim"
 	"meshsim/trace"
 )
@@ -45,24 +46,24 @@ func (c *Codec) append(b []byte, e *Envelope, hops, sign bool) []byte {
 	b = append(b, `{"created_at":"`...)
 	b = e.Created.AppendRFC3339(b, c.epoch)
 	b = append(b, `","destination":`...)
-	b = c.appendNode(b, e.Destination)
+	b = c.AppendNode(b, e.Destination)
 	if hops {
 		b = append(b, `,"hops":[`...)
 		for i, hop := range e.Hops {
 			if i > 0 {
 				b = append(b, ',')
 			}
-			b = c.appendNode(b, hop)
+			b = c.AppendNode(b, hop)
 		}
 		b = append(b, ']')
 	}
 	b = append(b, `,"id":"`...)
 	b, _ = e.ID.AppendText(b)
 	b = append(b, `","mesh":"`+Version+`","origin":`...)
-	b = c.appendNode(b, e.Origin)
+	b = c.AppendNode(b, e.Origin)
 	b = append(b, `,"payload":`...)
 	if e.Payload == nil {
-		b = append(b, emptyPayload...)
+		b = append(b, payload.Empty...)
 	} else {
 		b = e.Payload.AppendJSON(b)
 	}
@@ -78,7 +79,7 @@ func (c *Codec) append(b []byte, e *Envelope, hops, sign bool) []byte {
 	return append(b, '}')
 }
 
-func (c *Codec) appendNode(b []byte, id sim.NodeID) []byte {
+func (c *Codec) AppendNode(b []byte, id sim.NodeID) []byte {
 	if id == sim.Everyone {
 		return append(b, `"`+everyone+`"`...)
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"meshsim/clock"
+	"meshsim/mesh/internal/payload"
 	"meshsim/sim"
 )
 
@@ -139,7 +140,7 @@ func (c *Codec) setPayload(e *Envelope, value []byte) error {
 		return fmt.Errorf("%s is not an object", excerpt(value))
 	}
 	e.Size = int64(len(value))
-	if string(value) != emptyPayload {
+	if string(value) != payload.Empty {
 		e.Payload = RawPayload(value)
 	}
 	return nil
@@ -209,7 +210,7 @@ func TypeOf(wire string, p Payload) string {
 	if wire != typeCIPHello && wire != typeHelloAck {
 		return wire
 	}
-	if raw, ok := p.(RawPayload); ok && isHelloAck(readObject(raw).object("payload")) {
+	if raw, ok := p.(RawPayload); ok && isHelloAck(payload.ReadObject(raw).Object("payload")) {
 		return typeHelloAck
 	}
 	return typeCIPHello

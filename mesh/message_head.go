@@ -30,18 +30,18 @@ type headedPayload interface {
 // headOf returns the head of the message in an envelope that is complete except for its
 // payload and signature.
 func (r *Router) headOf(e *Envelope) messageHead {
-	h := messageHead{codec: r.namesAndDates(), id: e.ID, created: e.Created, sender: e.Origin, receiver: e.Destination, senderKey: r.identity.public}
+	h := messageHead{codec: r.NamesAndDates(), id: e.ID, created: e.Created, sender: e.Origin, receiver: e.Destination, senderKey: r.identity.public}
 	if r.author != nil {
 		h.senderKey = r.author.identity.public
 	}
 	if !e.Broadcast() {
-		h.receiverKey = r.pinned(e.Destination)
+		h.receiverKey = r.Pinned(e.Destination)
 	}
 	return h
 }
 
-// namesAndDates returns the codec for what the node writes.
-func (r *Router) namesAndDates() *Codec {
+// NamesAndDates returns the codec for what the node writes.
+func (r *Router) NamesAndDates() *Codec {
 	if r.codec == nil {
 		r.codec = NewCodec(r.author.keys, defaultEpoch)
 	}
@@ -56,13 +56,13 @@ func (h *messageHead) appendID(b []byte) []byte {
 // appendEnds appends receiver and sender.
 func (h *messageHead) appendEnds(b []byte) []byte {
 	b = append(b, `"receiver":{"agent_id":`...)
-	b = h.codec.appendNode(b, h.receiver)
+	b = h.codec.AppendNode(b, h.receiver)
 	b = append(b, `,"fingerprint":`...)
-	b = appendFingerprint(b, h.receiverKey)
+	b = AppendFingerprint(b, h.receiverKey)
 	b = append(b, `},"sender":{"agent_id":`...)
-	b = h.codec.appendNode(b, h.sender)
+	b = h.codec.AppendNode(b, h.sender)
 	b = append(b, `,"fingerprint":`...)
-	b = appendFingerprint(b, h.senderKey)
+	b = AppendFingerprint(b, h.senderKey)
 	return append(b, '}')
 }
 

@@ -21,13 +21,18 @@ import (
 func TestEveryTypeHasARow(t *testing.T) {
 	files, err := filepath.Glob("*.go")
 	require.NoError(t, err)
+	below, err := filepath.Glob("*/*.go")
+	require.NoError(t, err)
 	found := 0
-	for _, file := range files {
+	for _, file := range append(files, below...) {
 		parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.SkipObjectResolution)
 		require.NoError(t, err)
 		ast.Inspect(parsed, func(n ast.Node) bool {
 			c, ok := n.(*ast.ValueSpec)
-			if !ok || len(c.Values) != 1 || !strings.HasPrefix(c.Names[0].Name, "type") {
+			if !ok || len(c.Values) != 1 || !strings.HasPrefix(strings.ToLower(c.Names[0].Name), "type") {
+				return true
+			}
+			if c.Names[0].Name == "TypeFlood" { // a flooder sends application messages
 				return true
 			}
 			if text, ok := c.Values[0].(*ast.BasicLit); ok && text.Kind == token.STRING {

@@ -3,7 +3,6 @@ package mesh
 import (
 	"crypto/ed25519"
 	"encoding/base64"
-	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
@@ -12,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/clock"
+	"meshsim/mesh/internal/payload"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -51,18 +50,18 @@ func (p *program) sign(text string) string {
 
 // say sends a message from a node, and returns the answers and why it was refused, if it
 // was.
-func (p *program) say(from sim.NodeID, typ, text string) (answers []object, refused trace.Reason) {
-	payload, err := ParsePayload([]byte(text))
+func (p *program) say(from sim.NodeID, typ, text string) (answers []payload.Object, refused trace.Reason) {
+	raw, err := ParsePayload([]byte(text))
 	require.NoError(p, err)
 	p.said++
-	e := &Envelope{ID: idOf(1000 + p.said), Type: typ, Origin: from, Destination: 0, Payload: payload, Size: int64(len(payload)), Hops: []sim.NodeID{0}}
+	e := &Envelope{ID: idOf(1000 + p.said), Type: typ, Origin: from, Destination: 0, Payload: raw, Size: int64(len(raw)), Hops: []sim.NodeID{0}}
 	identity(3, from).Sign(e)
 	var out Outbox
 	p.nodes[0].Step(p.engine.Now(), &Input{Kind: Arrive, Envelope: e, From: from}, &out)
 	for _, a := range out.Acts {
 		switch a.Kind {
 		case ActSend:
-			answers = append(answers, readObject(RawPayload(a.Envelope.Payload.AppendJSON(nil))))
+			answers = append(answers, payload.ReadObject(RawPayload(a.Envelope.Payload.AppendJSON(nil))))
 		case ActDrop:
 			refused = a.Reason
 		case ActNote:
@@ -79,35 +78,35 @@ func TestProgramsShakeHands(t *testing.T) {
 	nonce, challenge := base64.StdEncoding.EncodeToString(make([]byte, 32)), base64.StdEncoding.EncodeToString([]byte("of any length"))
 	answers, _ := p.say(2, "HELLO", p.message("HELLO", `{"session_nonce": "`+nonce+`", "challenge": "`+challenge+`", "features": {"supports_mesh": true}}`, true))
 	require.Len(t, answers, 1)
-	hello := answers[0].object("payload")
-	assert.Equal(t, "HELLO", answers[0].text("type"))
-	assert.Equal(t, nonce, hello.text("in_reply_to"), "as it was written")
-	assert.Equal(t, identity(3, 0).signText([]byte(challenge+"|n000|n002")), hello.base64("answer"))
+	hello := answers[0].Object("payload")
+	assert.Equal(t, "HELLO", answers[0].Text("type"))
+	assert.Equal(t, nonce, hello.Text("in_reply_to"), "as it was written")
+	assert.Equal(t, identity(3, 0).signText([]byte(challenge+"|n000|n002")), hello.Base64("answer"))
 
-	proof := `{"presence": "focused", "lri": 50, "in_reply_to": "` + hello.text("session_nonce") + `", "answer": "` + p.sign(hello.text("challenge")+"|n002|n000") + `"}`
+	proof := `{"presence": "focused", "lri": 50, "in_reply_to": "` + hello.Text("session_nonce") + `", "answer": "` + p.sign(hello.Text("challenge")+"|n002|n000") + `"}`
 	answers, _ = p.say(2, "STATE_UPDATE", p.message("STATE_UPDATE", proof, true))
 	require.Len(t, answers, 1)
-	assert.Equal(t, "STATE_UPDATE", answers[0].text("type"))
+	assert.Equal(t, "STATE_UPDATE", answers[0].Text("type"))
 	require.Equal(t, trust.Probing, p.level(0, 2))
 	require.True(t, p.hs[0].Trust.Authenticated(2))
 
 	proposal := p.message("FACT_PROPOSE", `{"fact": {"statement": "air", "domain": "physics", "confidence": 0.8, "sources": []}, "dmp_trace": null}`, true)
 	answers, _ = p.say(2, "FACT_PROPOSE", proposal)
 	require.NotEmpty(t, answers)
-	assert.Equal(t, "FACT_CONFIRM", answers[0].text("type"))
+	assert.Equal(t, "FACT_CONFIRM", answers[0].Text("type"))
 	asked, err := ParsePayload([]byte(proposal))
 	require.NoError(t, err)
-	assert.Equal(t, strings.ToLower(readObject(asked).text("msg_id")), answers[0].object("payload").text("fact_ref"))
+	assert.Equal(t, strings.ToLower(payload.ReadObject(asked).Text("msg_id")), answers[0].Object("payload").Text("fact_ref"))
 	assert.Equal(t, trust.Trusted, p.level(0, 2))
 
 	for domain, reason := range map[string]string{"physics": reasonInsufficient, "law": reasonCannot} {
 		answers, _ = p.say(2, "FACT_PROPOSE", p.message("FACT_PROPOSE", `{"fact": {"statement": "new", "domain": "`+domain+`"}}`, true))
 		require.Len(t, answers, 1, "a statement that is no fact of the run")
-		assert.Equal(t, reason, answers[0].object("payload").text("reason"))
+		assert.Equal(t, reason, answers[0].Object("payload").Text("reason"))
 	}
 	answers, _ = p.say(2, "INTENT", p.message("INTENT", `{"goal": "verify_knowledge", "topic": "x", "priority": "high"}`, false))
 	require.Len(t, answers, 1)
-	assert.Equal(t, "accepted", answers[0].object("payload").object("decision").text("choice"))
+	assert.Equal(t, "accepted", answers[0].Object("payload").Object("decision").Text("choice"))
 	_, refused := p.say(2, "INTENT", strings.Replace(p.message("INTENT", `{"goal": "ask"}`, true), "ask", "learn", 1))
 	assert.Equal(t, trace.BadSignature, refused)
 }
@@ -120,7 +119,7 @@ func TestProgramsAnswer(t *testing.T) {
 		p.nodes[0].Step(p.engine.Now(), &Input{Kind: Do, Command: &Command{Kind: Propose, Peer: 2, Facts: []int{0}}}, &out)
 		for _, a := range out.Acts {
 			if a.Kind == ActSend {
-				return readObject(RawPayload(a.Envelope.Payload.AppendJSON(nil))).text("msg_id")
+				return payload.ReadObject(RawPayload(a.Envelope.Payload.AppendJSON(nil))).Text("msg_id")
 			}
 		}
 		return ""
@@ -237,87 +236,6 @@ func factsKnownBySelf() *Facts {
 	return &f
 }
 
-// TestApplicationsAskHumans checks that what an application submits becomes a whole HCP
-// message, and that one from outside is answered.
-func TestApplicationsAskHumans(t *testing.T) {
-	for _, c := range []struct{ typ, submitted, want string }{
-		{typeHCPHello, ``, `{"consent_scope":["state"]}`},
-		{typeHCPIntent, ``, `{"goal":"request","priority":"normal","topic":""}`},
-		{typeHCPIntent, `{"goal":"decide"}`, `{"goal":"decide"}`},
-	} {
-		r := newHCPHarness(t)
-		r.setHumanState(humanWith(func(h *HumanState) { h.Affect = "calm" }))
-		e := &Envelope{ID: idOf(5), Type: c.typ, Origin: 0, Destination: 2, Size: 10, Created: 1_000_000_000}
-		if c.submitted != "" {
-			e.Payload = RawPayload(c.submitted)
-		}
-		r.step(Input{Kind: Submit, Envelope: e, From: sim.NoNode})
-		require.Len(t, r.sent, 1)
-		requireMatchesSchema(t, "hcp", e.Payload.(*hcpMessage))
-		text := RawPayload(e.Payload.AppendJSON(nil))
-		assert.EqualValues(t, len(text), e.Size)
-		o := readObject(text)
-		payload, err := json.Marshal(o["payload"])
-		require.NoError(t, err)
-		assert.Equal(t, c.want, string(payload))
-		assert.Equal(t, []string{idOf(5).String(), "2025-01-01T00:00:01.000000000Z", "calm"}, []string{o.text("msg_id"), o.text("timestamp"), o.object("state").object("human").text("affect")})
-
-		whole := newHCPHarness(t)
-		again := *e
-		again.Payload, again.Size = text, 0
-		whole.step(Input{Kind: Submit, Envelope: &again, From: sim.NoNode})
-		assert.EqualValues(t, len(text), again.Size)
-		assert.Equal(t, text, again.Payload, "a whole message stays as it is")
-		whole.sent = nil
-		whole.receive(2, c.typ, text)
-		assert.Contains(t, whole.takeLog(), "accepted to n002")
-	}
-	r := newHCPHarness(t)
-	r.receive(3, typeHCPDecision, RawPayload(`{"hcp":"1.0","payload":{"decision":"check_in","in_reply_to":"`+idOf(9).String()+`"}}`))
-	require.Equal(t, "FEEDBACK to n003", r.takeLog())
-}
-
-// TestProgramsShareMemory checks that records, questions and chunks of programs are
-// understood.
-func TestProgramsShareMemory(t *testing.T) {
-	node := newMemoryNode(t, 0, 2, 2, 999, RegistryAll)
-	node.start(1)
-	node.publish(0, 300)
-	say := func(typ, text string) *Envelope {
-		payload, err := ParsePayload([]byte(text))
-		require.NoError(t, err)
-		e := &Envelope{ID: idOf(uint64(9000 + len(text))), Type: typ, Origin: 1, Destination: 0, Payload: payload, Size: int64(len(payload)), Hops: []sim.NodeID{0}}
-		identity(2, 1).Sign(e)
-		return node.replyTo(e)
-	}
-	chunk := say("SYNC_GRAPH_REQUEST", `{"since": null, "limit": 256, "transport_sent_at": 1.5}`).Payload.(*syncChunk)
-	assert.Len(t, chunk.records, 256, "programs ask once")
-
-	say("PUSH_REFLECTION", `{"id": "any form", "text": "déjà vu", "author": "somebody"}`)
-	say("PUSH_REFLECTION", `{"id": "any form", "text": "another", "author": "somebody"}`)
-	say("SYNC_GRAPH_CHUNK", `{"chunk": [{"id": "any form", "text": "x"}, {"id": "", "text": "none"}, {"id": "second", "text": "y", "author": "n001"}], "chunk_size": 3}`)
-	require.Len(t, node.memory.records, 302)
-	r := node.memory.records[300]
-	checkSealed(t, r)
-	assert.Equal(t, `{"author":"somebody","id":"any form","text":"déjà vu"}`, string(r.AppendJSON(nil)), "the first version stays")
-	assert.False(t, node.memory.answered, "the chunk was full, so the node asks for more")
-	say("SYNC_GRAPH_CHUNK", `{"chunk": [{"id": "any form"}, {"id": "second"}], "chunk_size": 2}`)
-	assert.True(t, node.memory.answered)
-}
-
-// TestChunksFitIntoFrames checks that a chunk with large records is no larger than what
-// programs take.
-func TestChunksFitIntoFrames(t *testing.T) {
-	large, small := recordCodec.NewRecord(idOf(1), 0, MaxRecord).(*Record), recordCodec.NewRecord(idOf(2), 0, 400_000).(*Record)
-	assert.Len(t, inFrame([]*Record{large, small}, maxFrame-frameHead), 1, "at least one")
-	alone := &syncChunk{records: []*Record{recordCodec.NewFramedRecord(idOf(1), 0, MaxRecord).(*Record)}}
-	text := recordCodec.AppendEnvelope(nil, &Envelope{Type: typeSyncChunk, Payload: alone, Hops: []sim.NodeID{1, 2}})
-	assert.InDelta(t, maxFrame, len(text), frameHead)
-	assert.LessOrEqual(t, len(text), maxFrame)
-	assert.Len(t, inFrame([]*Record{small, small, small}, maxFrame-frameHead), 2)
-	assert.Empty(t, inFrame(nil, maxFrame-frameHead))
-}
-
 func TestProgramsAnnounceThemselves(t *testing.T) {
 	c := config(t, 0, 3, 1, 2)
 	c.Registry, _ = NewPeerRegistry(0, peersOf(3), RegistryNone, []sim.NodeID{1, 2})
@@ -331,79 +249,4 @@ func TestProgramsAnnounceThemselves(t *testing.T) {
 		assert.Equal(t, i == 2, refused == trace.UnknownType, "%s: nobody announces another", text)
 	}
 	assert.Len(t, c.Registry.List(), 2)
-}
-
-// fullNode returns n000 of 3 with every protocol that reads messages from outside.
-func fullNode(t require.TestingT) *Router {
-	ids, ring := NewIdentities(1, keysOf(3), nil)
-	registry, err := NewPeerRegistry(0, peersOf(3), RegistryAll, []sim.NodeID{1, 2})
-	require.NoError(t, err)
-	facts, codec, table := &Facts{All: []Fact{factKnownBy("air", "physics", "r..")}}, NewCodec(keysOf(3), epoch), trust.NewTable(3)
-	h := NewHandshakes(HandshakeConfig{
-		Identity: ids[0], Codec: codec, Registry: registry, Trust: table, Retry: retryTime, Tries: tries, Backoff: backoffTime, Rounds: rounds,
-		RetryAfter: time.Second, Window: window, Chance: sim.Seed(1).Stream("h"),
-		Judgement: JudgementConfig{Facts: facts, Local: true, Quorum: true, K: 1, VerifyTimeout: time.Second, Introductions: IntroduceMeet, Hops: 2, Expire: time.Minute, Anchors: []sim.NodeID{1}},
-	}, 3)
-	r, err := NewRouter(Config{
-		Self: 0, Neighbours: []sim.NodeID{1, 2}, Registry: registry, Policy: Direct(), MaxHops: 8, SeenMax: 1024, Identity: ids[0], Keyring: ring, Gate: table, Codec: codec,
-		Author: NewAuthor(ids[0], sim.Seed(1).Stream("ids"), keysOf(3)),
-		Protocols: []Protocol{
-			h, NewHCP(0),
-			NewClaims(ClaimsConfig{
-				Identity: ids[0], Codec: codec, Facts: facts, Trusts: h.Trusts(), Quorum: 1, Max: 4, Overflow: ClaimError, VerifyTimeout: verifyTime,
-				Retry: retryTime, Tries: tries, Backoff: backoffTime, Rounds: rounds, Chance: sim.Seed(1).Stream("c"),
-			}),
-			NewSharedMemory(SharedMemoryConfig{Registry: registry, Sync: time.Second, ChunkSize: 2, Limit: 4, Chance: sim.Seed(1).Stream("m")}),
-			NewAnnouncer(AnnounceConfig{Peer: peersOf(3)[0], Registry: registry, Chance: sim.Seed(1).Stream("a")}),
-		},
-	})
-	require.NoError(t, err)
-	r.Step(0, &Input{Kind: Start, Tag: 1, From: sim.NoNode}, new(Outbox))
-	return r
-}
-
-// FuzzOutside checks that no message from outside makes a node panic, and that whatever
-// the node answers is canonical JSON. The first byte chooses message type and sender.
-func FuzzOutside(f *testing.F) {
-	var types []string
-	for _, m := range MessageTypes() {
-		types = append(types, m.Name)
-	}
-	head := `"msg_id":"` + idOf(1).String() + `","timestamp":"2025-01-01T00:00:00Z","sender":{"agent_id":"n001","fingerprint":""},"receiver":{"agent_id":"n000","fingerprint":""}`
-	for i, typ := range types {
-		for _, payload := range []string{
-			`{}`, `{"fact":{"statement":"air"},"relay_of":{}}`, `{"fact":{"statement":"x","domain":"physics"}}`, `{"goal":"introduce","topic":"n002","hops":3}`,
-			`{"goal":"warn","topic":"n002"}`, `{"claims":["air"],"conflicts":["air"],"query":"air"}`, `{"fact_ref":"` + idOf(1).String() + `","reason":"conflict"}`,
-			`{"decision":{"choice":"deferred"},"retry_after":1e300}`,
-		} {
-			for _, protocol := range []string{"cip", "hcp", "lip"} {
-				f.Add(byte(i), `{"`+protocol+`":"1.0",`+head+`,"type":"`+typ+`","source":{"uri":"","trust_tier":"x","retrieved_at":"2025-01-01T00:00:00Z"},"payload":`+payload+`}`)
-			}
-		}
-		f.Add(byte(i), `{"id":"x","peer_id":"n001","chunk":[{"id":"y"},null,3],"position":9999999999,"limit":0,"log":1,"end":7}`)
-	}
-	f.Fuzz(func(t *testing.T, choice byte, text string) {
-		payload, err := ParsePayload([]byte(text))
-		if err != nil {
-			return
-		}
-		node, from := fullNode(t), sim.NodeID(1+choice/128)
-		for n := range uint64(3) { // the node remembers the first ones
-			e := &Envelope{ID: idOf(n), Type: types[int(choice)%len(types)], Origin: from, Destination: 0, Payload: payload, Size: int64(len(payload)), Hops: []sim.NodeID{0}}
-			if e.Type == typeAnnounce || e.Type == TypePushReflection {
-				e.Destination = sim.Everyone
-			}
-			identity(3, from).Sign(e)
-			var out Outbox
-			node.Step(clock.Time(n), &Input{Kind: Arrive, Envelope: e, From: from}, &out)
-			for _, a := range out.Acts {
-				if a.Kind == ActSend && a.Envelope != e && a.Envelope.Payload != nil {
-					answer := a.Envelope.Payload.AppendJSON(nil)
-					canonical, err := ParsePayload(answer)
-					require.NoError(t, err)
-					require.Equal(t, string(canonical), string(answer))
-				}
-			}
-		}
-	})
 }

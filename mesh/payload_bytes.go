@@ -3,6 +3,8 @@ package mesh
 import (
 	"bytes"
 	"encoding/base64"
+
+	"meshsim/mesh/internal/payload"
 )
 
 // Bytes is a payload of plain bytes, for protocols with their own encoding. Its size on a link
@@ -24,8 +26,8 @@ const bytesPrefix, bytesSuffix = `{"base64":"`, `"}`
 func NewBytes(data []byte) *Bytes {
 	p := &Bytes{data: bytes.Clone(data)}
 	var buf [2048]byte // stays on the stack, and holds the JSON of a 1,500-byte packet
-	p.seal = sealOf(p.AppendJSON(buf[:0]))
-	p.size = int64(len(data))
+	p.seal = payload.SealOf(p.AppendJSON(buf[:0]))
+	payload.Resize(p, int64(len(data)))
 	return p
 }
 

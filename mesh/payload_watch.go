@@ -91,7 +91,5 @@ func (k *Keyring) fingerprint(p Payload) (f fingerprint) {
 }
 
 func init() {
-	usercode.MarkBuiltIn(new(announcement), new(cipMessage), new(lipMessage), new(vectorPayload), new(requestPayload), new(hcpMessage),
-		new(advertPayload), new(helloPayload), new(Bytes), new(OpenPayload), new(rttSegment), new(syncRequest),
-		new(syncChunk), new(Record))
+	usercode.MarkBuiltIn(new(announcement), new(cipMessage), new(lipMessage), new(HCPMessage), new(Bytes), new(OpenPayload))
 }

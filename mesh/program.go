@@ -2,6 +2,7 @@ package mesh
 
 import (
 	"meshsim/internal/protocol/msgtype"
+	"meshsim/mesh/internal/payload"
 	"meshsim/rtt"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -64,7 +65,7 @@ func (p *OpenPayload) AppendJSON(b []byte) []byte { return append(b, p.json...) 
 // ParseOpenPayload reads a JSON object; no data and null mean {}. A size of 0 or more
 // replaces the length of the JSON.
 func ParseOpenPayload(data []byte, size int64) (*OpenPayload, error) {
-	p := &OpenPayload{json: []byte(emptyPayload)}
+	p := &OpenPayload{json: []byte(payload.Empty)}
 	if len(data) > 0 && string(data) != "null" {
 		members, err := parseMembers(data, true)
 		if err != nil {
@@ -72,9 +73,9 @@ func ParseOpenPayload(data []byte, size int64) (*OpenPayload, error) {
 		}
 		p.json = appendMembers(nil, members)
 	}
-	p.computeSeal(p, nil)
+	payload.Finish(p, nil)
 	if size >= 0 {
-		p.size = size
+		payload.Resize(p, size)
 	}
 	return p, nil
 }

@@ -98,12 +98,8 @@ func (p *ProtocolRouter) tell(now clock.Time, in *Input, out *Outbox) {
 		p.all[i].Tell(p.context(i, now, out), p.inputFor(i, &p.timer))
 		return
 	}
-	if in.Kind == Start { // sessions restart first, because other protocols may send as they start
-		for _, protocol := range p.all {
-			if s, ok := protocol.(*Sessions); ok {
-				s.restart(now, in.Tag)
-			}
-		}
+	if sessions := p.ctx.router.sessions; in.Kind == Start && sessions != nil {
+		sessions.Restart(now, in.Tag)
 	}
 	for i, protocol := range p.all {
 		protocol.Tell(p.context(i, now, out), p.inputFor(i, in))
@@ -141,8 +137,9 @@ type RebirthListener interface {
 	Reborn(c *Context, peer sim.NodeID, incarnation uint64)
 }
 
-// peerRestarted notifies the RebirthListeners.
-func (p *ProtocolRouter) peerRestarted(c *Context, peer sim.NodeID, incarnation uint64) {
+// PeerRestarted notifies the RebirthListeners.
+func (c *Context) PeerRestarted(peer sim.NodeID, incarnation uint64) {
+	p := c.router.protocols
 	for _, protocol := range p.all {
 		if l, ok := protocol.(RebirthListener); ok {
 			p.runAs(c, protocol, func() { l.Reborn(c, peer, incarnation) })
@@ -203,7 +200,7 @@ func (p *ProtocolRouter) readOutside(c *Context, i int, m *Envelope, raw RawPayl
 		return m
 	}
 	read := *m
-	if read.Payload = reader.readOutside(c, m, raw); read.Payload == nil {
+	if read.Payload = reader.ReadOutside(c, m, raw); read.Payload == nil {
 		return nil
 	}
 	return &read

@@ -39,19 +39,11 @@ func (r *Radio) jitter(e *Envelope) time.Duration {
 	return time.Duration(sim.Below(r.Random.Draw(e.Key, 0), sim.ScaleHalfUp(uint64(airTime), uint64(r.Jitter), 1e9)+1))
 }
 
-// stream returns the stream for package jitter. r may be nil.
-func (r *Radio) stream() *sim.Stream {
-	if r == nil {
-		return nil
-	}
-	return &r.Random
-}
-
 // RetryWait returns the span to pass to Wake for a time-out after which the protocol sends again.
 // At a node with a radio it is up to 50 % longer, at random, so that frames that have collided don't
 // collide again. At other nodes it is the time-out itself.
 func (c *Context) RetryWait(timeout time.Duration) time.Duration {
-	return jitter.Retry(c.router.radio.stream(), uint64(c.Now), timeout)
+	return jitter.Retry(c.router.RadioStream(), uint64(c.Now), timeout)
 }
 
 // RadiatingPolicy is a ForwardingPolicy that can forward an envelope to every node in radio range.
@@ -89,9 +81,9 @@ func (c *Context) Radiate(typ string, p SealedPayload, air Air) trace.EnvelopeID
 // Cancel is Outbox.Cancel for a protocol.
 func (c *Context) Cancel(id trace.EnvelopeID) { c.out.Cancel(id) }
 
-// broadcastControl is SendControl for a message that any node may overhear. It is radiated if one
-// of the neighbours is reached by radio, and then broadcastControl returns its id.
-func (c *Context) broadcastControl(typ string, p SealedPayload, to []sim.NodeID) (id trace.EnvelopeID, radiated bool) {
+// BroadcastControl is SendControl for a message that any node may overhear. It is radiated if one
+// of the neighbours is reached by radio, and then BroadcastControl returns its id.
+func (c *Context) BroadcastControl(typ string, p SealedPayload, to []sim.NodeID) (id trace.EnvelopeID, radiated bool) {
 	c.SendControl(typ, p, to)
 	if !c.router.radio.reachesAny(to) {
 		return id, false

@@ -67,10 +67,7 @@ func (r *Router) SessionState(peer sim.NodeID) string {
 	if r.sessions == nil {
 		return ""
 	}
-	if p := r.sessions.find(peer); p != nil && p.session != nil {
-		return p.session.State()
-	}
-	return "idle"
+	return r.sessions.State(peer)
 }
 
 // DropsAll reports whether the node discards everything that it should forward, at its own

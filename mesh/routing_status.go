@@ -1,11 +1,5 @@
 package mesh
 
-import (
-	"time"
-
-	"meshsim/sim"
-)
-
 // Knowledge is the state of a node's routing protocol, for inspection.
 type Knowledge struct {
 	Seqno       uint64        `json:"seqno"` // link_state: of its latest advert; distance_vector: its own as a destination
@@ -70,56 +64,14 @@ type Feasible struct {
 }
 
 // learner is a routing protocol that can report its state.
-type learner interface{ knowledge() *Knowledge }
+type learner interface{ Knowledge() *Knowledge }
 
 // Knowledge returns the state of the node's routing protocol, or nil if it has none.
 func (r *Router) Knowledge() *Knowledge {
 	for _, p := range r.protocols.all {
 		if l, ok := p.(learner); ok {
-			return l.knowledge()
+			return l.Knowledge()
 		}
 	}
 	return nil
-}
-
-func (h *neighbourTable) adjacencyList() []Adjacency {
-	all := []Adjacency{}
-	for i := range h.links {
-		l := &h.links[i]
-		all = append(all, Adjacency{h.Names[l.to], int64(l.cost), l.heard, l.adjacent})
-	}
-	return all
-}
-
-func (l *LinkState) knowledge() *Knowledge {
-	k := &Knowledge{Seqno: l.seqno, Adjacencies: l.adjacencyList()}
-	for origin := range l.database {
-		a := l.database[origin].advert
-		if a == nil {
-			continue
-		}
-		age := time.Duration(int64(l.ticks)-l.database[origin].born) * l.Hello
-		known := KnownAdvert{Origin: l.Names[origin], Seqno: a.seqno, AgeNS: int64(age), Links: []Cost{}}
-		for _, to := range a.links {
-			known.Links = append(known.Links, Cost{l.Names[to.to], int64(to.cost)})
-		}
-		k.Adverts = append(k.Adverts, known)
-	}
-	return k
-}
-
-func (d *DistanceVector) knowledge() *Knowledge {
-	k := &Knowledge{Seqno: d.stable.seqno, Adjacencies: d.adjacencyList()}
-	for to := range d.routes {
-		feasible, route := d.stable.feasible[to], d.routes[to]
-		if feasible == (distance{}) {
-			continue
-		}
-		known := KnownRoute{Destination: d.Names[to], Feasible: Feasible{int64(feasible.metric), feasible.seqno}}
-		if next := d.next(sim.NodeID(to)); next != sim.NoNode {
-			known.Next, known.MetricNS, known.Seqno = d.Names[next], int64(route.metric), route.seqno
-		}
-		k.Routes = append(k.Routes, known)
-	}
-	return k
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zeebo/xxh3"
 
+	"meshsim/mesh/internal/payload"
 	"meshsim/sim"
 )
 
@@ -76,8 +77,8 @@ type envelopeKey struct {
 }
 
 var (
-	everyoneName  = sim.Hash(everyone)     // replaces the destination of a broadcast
-	noPayloadCode = sim.Hash(emptyPayload) // an absent payload is {}
+	everyoneName  = sim.Hash(everyone)      // replaces the destination of a broadcast
+	noPayloadCode = sim.Hash(payload.Empty) // an absent payload is {}
 )
 
 // NewIdentities creates the identities of a run and their keyring. keys are the node

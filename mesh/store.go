@@ -68,3 +68,10 @@ func (s *Store) Scan(prefix string) iter.Seq2[string, []byte] {
 		}
 	}
 }
+
+// StableStorage is what a node's built-in protocols keep through every crash, as if on disk.
+// The zero value is that of a node before its first start.
+type StableStorage struct {
+	Routing any         // only the routing protocol knows its type
+	Human   *HumanState // the latest state of the node's human, or nil
+}

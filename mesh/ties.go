@@ -18,11 +18,10 @@ func (c *Context) pollRanking(author sim.NodeID, fact *Fact) sim.Ranking {
 	return c.router.ranking.Of(author).For(sim.Hash(fact.ID))
 }
 
-// rankedNodes returns all n nodes of the run in the order of this node's ranking. A step that
+// RankedNodes returns all n nodes of the run in the order of this node's ranking. A step that
 // sends a message to each node, or about each, follows it, because the last messages wait
 // longest and are the ones that a full queue drops. The slice must not be modified.
-func (c *Context) rankedNodes(n int) []sim.NodeID {
-	r := c.router
+func (r *Router) RankedNodes(n int) []sim.NodeID {
 	if r.ranked == nil {
 		r.ranked = make([]sim.NodeID, n)
 		for i := range r.ranked {

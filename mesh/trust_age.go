@@ -29,7 +29,7 @@ func (j *Judgement) resumeProbations(c *Context) {
 	if j.MinAge == 0 {
 		return
 	}
-	for _, id := range c.rankedNodes(len(j.states)) {
+	for _, id := range c.router.RankedNodes(len(j.states)) {
 		if j.h.Trust.Young(id) {
 			j.startProbation(c, id, max(j.states[id].probation.until.Sub(c.Now), 0))
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/mesh/internal/payload"
 	"meshsim/sim"
 	"meshsim/trace"
 	"meshsim/trust"
@@ -18,13 +19,13 @@ func TestOnlyANodeItselfCanPresentANewKey(t *testing.T) {
 	for origin, want := range map[sim.NodeID]trust.Level{1: trust.Unknown, 2: trust.Blocked} {
 		p := newProgram(t)
 		p.hs[0].judgement.Warnings = WarnProof
-		say := func(typ, payload string) []object {
+		say := func(typ, payload string) []payload.Object {
 			answers, _ := p.say(origin, typ, p.message(typ, payload, true))
 			return answers
 		}
 		for _, answer := range say("HELLO", `{"session_nonce": "bm9uY2U=", "challenge": "d2hv"}`) {
-			hello := answer.object("payload")
-			say("STATE_UPDATE", fmt.Sprintf(`{"in_reply_to": %q, "answer": %q}`, hello.text("session_nonce"), p.sign(hello.text("challenge")+"|n002|n000")))
+			hello := answer.Object("payload")
+			say("STATE_UPDATE", fmt.Sprintf(`{"in_reply_to": %q, "answer": %q}`, hello.Text("session_nonce"), p.sign(hello.Text("challenge")+"|n002|n000")))
 		}
 		for range 2 {
 			say("FACT_PROPOSE", `{"fact": {"statement": "air", "domain": "physics"}, "holds": false}`)

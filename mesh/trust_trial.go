@@ -66,7 +66,7 @@ func (j *Judgement) whyInadmissible(c *Context, peer sim.NodeID, m *cipMessage) 
 		return ProofWrongAuthor
 	case !m.verify():
 		return ProofBadSignature
-	case m.key != c.router.pinned(peer):
+	case m.key != c.router.Pinned(peer):
 		return ProofWrongKey
 	case m.fact == nil, !m.asserts(), m.fact.relay != nil:
 		return ProofNoProposal

@@ -31,8 +31,10 @@ func (j *Judgement) siftsVotes() bool {
 // of the latest data segment, since nobody has checked its own origin and hops.
 func (j *Judgement) voteIn(c *Context, peer sim.NodeID, e *Envelope) trust.Vote {
 	origin, hops := e.Origin, e.Hops
-	if s := c.router.sessions; s != nil && s.sender != nil {
-		origin, hops = s.sender.id, s.sender.hops
+	if s := c.router.sessions; s != nil {
+		if sender, path, ok := s.Arrival(); ok {
+			origin, hops = sender, path
+		}
 	}
 	relays := hops[:max(len(hops)-1, 0)]
 	return trust.Vote{Peer: peer, Anchor: slices.Contains(j.Anchors, peer), Path: append([]sim.NodeID{origin}, relays...)}

@@ -3,6 +3,7 @@ package mesh
 import (
 	"encoding/base64"
 
+	"meshsim/mesh/internal/payload"
 	"meshsim/trace"
 	"meshsim/trust"
 )
@@ -19,8 +20,8 @@ func WireType(typ string) string {
 }
 
 // isHelloAck reports whether the payload of a HELLO answers another one.
-func isHelloAck(p object) bool {
-	return p.has("answer") || p.has("in_reply_to") || p.text("handshake") == "ack"
+func isHelloAck(p payload.Object) bool {
+	return p.Has("answer") || p.Has("in_reply_to") || p.Text("handshake") == "ack"
 }
 
 // wireLevels are the names of trust levels in CIP messages.

@@ -3,7 +3,7 @@ package suite
 import (
 	"strings"
 
-	"meshsim/explain"
+	"meshsim/explain/render"
 	"meshsim/internal/text/nodelegend"
 	"meshsim/internal/text/termtext"
 	"meshsim/scenarios/campaign"
@@ -11,7 +11,7 @@ import (
 )
 
 // FullCause limits the findings in a full report on a failure; the command explain prints all of them.
-var FullCause = explain.SummaryLimits{Findings: 8, Accounts: 2, EventsPerAccount: 6}
+var FullCause = render.SummaryLimits{Findings: 8, Accounts: 2, EventsPerAccount: 6}
 
 // diagnose seeks the cause of the worst run, and adds it to the test case of the failure that it explains.
 func (r *Report) diagnose(o campaign.DiagnoseOptions) {

@@ -34,7 +34,10 @@ var packagesByDefault = []string{"mesh", "trust", "rtt", "netmodel"}
 
 // parts are the packages on the run path that are measured with another one.
 var parts = map[string][]string{
-	"mesh":     {"mesh/adaptive", "mesh/dtn", "mesh/managed", "mesh/ratelimit"},
+	"mesh": {
+		"mesh/adaptive", "mesh/consent", "mesh/dtn", "mesh/managed", "mesh/memory", "mesh/ratelimit", "mesh/routing", "mesh/session",
+		"mesh/internal/payload", "mesh/internal/recent",
+	},
 	"rtt":      {"internal/protocol/congestion"},
 	"netmodel": {"netmodel/earliest", "netmodel/mobility", "netmodel/radio"},
 }

@@ -22,7 +22,7 @@ func (w *swarm) converge() {
 	w.s.Duration = quiet + w.convergenceTime()
 }
 
-// convergenceTime returns the bound that mesh.LinkState or mesh.DistanceVector documents for lossless
+// convergenceTime returns the bound that routing.LinkState or routing.DistanceVector documents for lossless
 // links. Other strategies get the time for a round trip through all nodes.
 func (w *swarm) convergenceTime() time.Duration {
 	const batch = 20 * time.Millisecond

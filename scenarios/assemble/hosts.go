@@ -12,6 +12,7 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/diagnostic"
 	"meshsim/mesh"
+	"meshsim/mesh/session"
 	"meshsim/netmodel"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/hosting/cmdspec"
@@ -267,7 +268,7 @@ func (b *Builder) SelectHosts() error {
 		return nil
 	}
 	programOf, diskOf, commandOf := HostIndex(b.Scenario), diskKeys(b.Scenario), cmdspec.Index(b.Scenario)
-	b.hosts, b.hostMTU = make([]nodeHost, len(b.Mesh.Nodes)), smallestMTU(b.Scenario, b.Mesh, mesh.MinSessionMTU)
+	b.hosts, b.hostMTU = make([]nodeHost, len(b.Mesh.Nodes)), smallestMTU(b.Scenario, b.Mesh, session.MinMTU)
 	for i, n := range b.Mesh.Nodes {
 		b.hosts[i].program, _ = programOf(n.ID)
 		b.hosts[i].disk, b.hosts[i].isCommand = diskOf(n.ID), commandOf(n.ID) != nil

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"meshsim/mesh"
+	"meshsim/mesh/memory"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
@@ -28,7 +29,7 @@ func (b *Builder) sharesMemory() bool { return b.Scenario.SharedMemory() != (sch
 // memory returns the protocol by which a node shares its records.
 func (b *Builder) memory(n *nodeParts) mesh.Protocol {
 	m := b.sharedMemory()
-	return mesh.NewSharedMemory(mesh.SharedMemoryConfig{
+	return memory.New(memory.Config{
 		Registry: n.registry, Sync: time.Duration(m.Sync), ChunkSize: int(m.ChunkSize), Limit: int(m.Limit), Chance: n.Sync, Quiet: !b.sharesMemory(),
 		MTU: b.chunkLimit(),
 	})
@@ -43,7 +44,7 @@ func (b *Builder) sharedMemory() schema.Memory {
 	return s.SharedMemory()
 }
 
-// chunkLimit returns mesh.SharedMemoryConfig.MTU.
+// chunkLimit returns memory.Config.MTU.
 func (b *Builder) chunkLimit() int64 {
 	return lowerLimit(b.media().mtu, oneSecondOf(b.media().slowest))
 }

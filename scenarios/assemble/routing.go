@@ -6,6 +6,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/mesh/adaptive"
 	"meshsim/mesh/dtn"
+	"meshsim/mesh/routing"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/world"
 )
@@ -110,10 +111,10 @@ func (b *Builder) routing(env world.NodeEnv) (mesh.ForwardingPolicy, []mesh.Prot
 	case "link_state":
 		config := b.routingConfig(env)
 		config.MTUs = b.mtus(env)
-		protocol := mesh.NewLinkState(config)
+		protocol := routing.NewLinkState(config)
 		return single(protocol.Policy(), protocol)
 	case "distance_vector":
-		protocol := mesh.NewDistanceVector(b.routingConfig(env), env.Stable)
+		protocol := routing.NewDistanceVector(b.routingConfig(env), env.Stable)
 		return single(protocol.Policy(), protocol)
 	case "adaptive":
 		learner := adaptive.New(adaptive.Config{
@@ -125,9 +126,9 @@ func (b *Builder) routing(env world.NodeEnv) (mesh.ForwardingPolicy, []mesh.Prot
 	panic("scenarios: strategy " + r.Strategy + " passed validation")
 }
 
-func (b *Builder) routingConfig(env world.NodeEnv) mesh.RoutingConfig {
+func (b *Builder) routingConfig(env world.NodeEnv) routing.Config {
 	r := &b.Scenario.Routing
-	return mesh.RoutingConfig{
+	return routing.Config{
 		Self: env.Self, Names: env.Names, Neighbours: env.Neighbours, Costs: env.Costs, Chance: env.Hello,
 		Hello: time.Duration(r.Hello), Advertise: effective.AdvertiseInterval(b.Scenario),
 		Dead: effective.DeadInterval(b.Scenario), Periodic: r.Periodic,

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"meshsim/mesh"
+	"meshsim/mesh/session"
 	"meshsim/rtt"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -31,7 +32,7 @@ func SessionMTU(s *schema.Scenario, m *topology.Mesh) int64 {
 	if s.Session.MTU > 0 || !s.Session.Enabled {
 		return s.Session.MTU
 	}
-	mtu := smallestMTU(s, m, mesh.MinSessionMTU)
+	mtu := smallestMTU(s, m, session.MinMTU)
 	return lowerLimit(mtu, oneSecondOf(slowestRate(m)))
 }
 
@@ -72,7 +73,7 @@ func (b *Builder) hasSessions() bool { return b.Scenario.Session.Enabled }
 
 // sessions returns the session protocol of a node.
 func (b *Builder) sessions(n *nodeParts) mesh.Protocol {
-	return mesh.NewSessions(mesh.SessionConfig{
+	return session.New(session.Config{
 		Session: sessionConfig(effective.Session(b.Scenario)), Identity: n.Identity, Names: n.Names, Registry: n.registry, Chance: n.Session,
 		MTU: b.sessionMTU,
 	})

@@ -9,6 +9,7 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/protocol/msgtype"
 	"meshsim/mesh"
+	"meshsim/mesh/memory"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
@@ -34,10 +35,7 @@ func (b *Builder) Traffic(i int) (world.Source, error) {
 	case schema.Claims:
 		hand = world.Ask(mesh.Command{Kind: mesh.Claim, Facts: known.About(kind.Domain), Source: b.source(kind.Source)})
 	case schema.Reflections:
-		typ, content = mesh.TypePushReflection, b.wire.NewRecord
-		if HasPrograms(b.Scenario) {
-			content = b.wire.NewFramedRecord
-		}
+		typ, content = memory.TypePushReflection, memory.Records(b.wire, HasPrograms(b.Scenario))
 	}
 	if t.File != "" {
 		rows, err := topology.Flows(b.Scenario, b.Mesh, i)

@@ -7,6 +7,7 @@ import (
 	"meshsim/clock"
 	"meshsim/internal/protocol/msgtype"
 	"meshsim/mesh"
+	"meshsim/mesh/consent"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -96,7 +97,7 @@ func (b *Builder) usesHCP() bool {
 }
 
 func (b *Builder) hcp(n *nodeParts) mesh.Protocol {
-	h := mesh.NewHCP(n.Self)
+	h := consent.New(n.Self)
 	h.Stable = n.Stable
 	return h
 }

@@ -7,6 +7,7 @@ import (
 
 	"meshsim/explain"
 	"meshsim/explain/fixes"
+	"meshsim/explain/render"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run"
@@ -135,12 +136,12 @@ func wholeAccount(s *schema.Scenario, o scenarios.Options) (Diagnosis, error) {
 }
 
 // Findings returns the hints of a campaign, and the events that led to the failure.
-func (d Diagnosis) Findings(limits explain.SummaryLimits) (lines []string) {
+func (d Diagnosis) Findings(limits render.SummaryLimits) (lines []string) {
 	for _, hint := range d.Hints {
 		lines = append(lines, "hint from fuzz: "+hint)
 	}
 	if d.FailureReport != nil && d.Cause != nil {
-		lines = append(lines, explain.SummaryLines(d.Cause, limits)...)
+		lines = append(lines, render.SummaryLines(d.Cause, limits)...)
 	}
 	return lines
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"meshsim/clock"
-	"meshsim/mesh"
+	"meshsim/mesh/routing"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -171,7 +171,7 @@ func (c *channel) addRouting() {
 	}
 	hellos, adverts := c.periodic(helloKey, r.Hello), c.periodic(advertiseKey, effective.AdvertiseInterval(c.Scenario))
 	hellos.adverts = adverts
-	config := mesh.RoutingConfig{Names: c.Mesh.IDs()}
+	config := routing.Config{Names: c.Mesh.IDs()}
 	advertised := 0.0 // air time that one node spends on a round of advertisements
 	for node, links := range c.out {
 		size := helloBytes
@@ -183,10 +183,10 @@ func (c *channel) addRouting() {
 		if c.onAir(sim.NodeID(node)) {
 			hellos.sending[node] = c.air(float64(size)) / r.Hello.Seconds()
 		}
-		advertised += c.air(float64(mesh.LargestAdvert(config)))
+		advertised += c.air(float64(routing.LargestAdvert(config)))
 	}
 	if r.Strategy == "distance_vector" {
-		advertised = c.air(float64(mesh.LargestVectors(config.Names, c.Mesh.Radio.FrameTime(c.Mesh.Radio.Frame))))
+		advertised = c.air(float64(routing.LargestVectors(config.Names, c.Mesh.Radio.FrameTime(c.Mesh.Radio.Frame))))
 	}
 	for node := range c.out {
 		if c.onAir(sim.NodeID(node)) {

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"meshsim/mesh"
+	"meshsim/mesh/routing"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -88,9 +88,9 @@ func largestControl(b *assemble.Builder, at sim.NodeID) []int64 {
 				nearest = min(nearest, b.Mesh.Cost(l))
 			}
 		}
-		return slices.Repeat([]int64{mesh.LargestVectors(names, nearest)}, len(b.Mesh.Nodes))
+		return slices.Repeat([]int64{routing.LargestVectors(names, nearest)}, len(b.Mesh.Nodes))
 	}
-	c := mesh.RoutingConfig{Names: b.Mesh.IDs()}
+	c := routing.Config{Names: b.Mesh.IDs()}
 	sizes, flooded := make([]int64, len(c.Names)), int64(0)
 	coexists := map[*topology.MeshLink]bool{}
 	for _, l := range linksAtHalfTime(b) {
@@ -103,7 +103,7 @@ func largestControl(b *assemble.Builder, at sim.NodeID) []int64 {
 			c.Neighbours, c.Costs = append(c.Neighbours, l.From), append(c.Costs, b.Mesh.Cost(l))
 		}
 		wired := slices.ContainsFunc(into[node], func(l *topology.MeshLink) bool { return !l.Radio })
-		hello, advert := mesh.MinLinkStateMTU(c, wired)
+		hello, advert := routing.MinLinkStateMTU(c, wired)
 		sizes[node], flooded = hello, max(flooded, advert)
 	}
 	for node, hello := range sizes {

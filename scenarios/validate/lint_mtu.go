@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"meshsim/mesh"
+	"meshsim/mesh/session"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
@@ -40,7 +40,7 @@ func lintMTU(b *assemble.Builder, r *schema.Report, entry int, demands []assembl
 		if limit > 0 && bytes > limit && (!inSession || segment == 0 || segment > limit) {
 			if inSession {
 				hint = fmt.Sprintf("; sessions fragment messages only for links with an mtu of at least %d",
-					max(b.Scenario.Session.MTU, mesh.MinSessionMTU))
+					max(b.Scenario.Session.MTU, session.MinMTU))
 			}
 			stuck++
 			largest, size = max(largest, limit), max(size, bytes)

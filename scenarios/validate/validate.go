@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"meshsim/internal/diagnostic"
-	"meshsim/mesh"
+	"meshsim/mesh/memory"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -251,8 +251,8 @@ func checkReflections(t *schema.Traffic, r *schema.Report, path string) {
 	case schema.ExponentialSize:
 		most = k.Mean
 	}
-	if most > mesh.MaxRecord && !r.Touches(path+".size") {
-		r.Add(path+".size", t.Size, "is too large for a reflection; allowed: up to %d bytes", mesh.MaxRecord)
+	if most > memory.MaxRecord && !r.Touches(path+".size") {
+		r.Add(path+".size", t.Size, "is too large for a reflection; allowed: up to %d bytes", memory.MaxRecord)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"meshsim/mesh"
+	"meshsim/mesh/session"
 	"meshsim/netmodel"
 	"meshsim/sim"
 	"meshsim/trace"
@@ -125,7 +126,7 @@ func (w *World) smallestMessage(origin sim.NodeID) int64 {
 	case size == math.MaxInt64:
 		return 0
 	case w.config.Sessions: // they split larger messages
-		return min(size, mesh.MinSessionMTU)
+		return min(size, session.MinMTU)
 	default:
 		return size
 	}

@@ -53,7 +53,7 @@ func (m *model) catchUp(id sim.NodeID, until clock.Time, seq uint64) (f *finding
 	for f == nil && len(n.steps) > 0 && n.steps[0].T <= until && n.steps[0].First <= seq {
 		step := &n.steps[0]
 		n.steps, n.step, n.mistimed = n.steps[1:], step.ID, false
-		switch _, ofSessions := step.Owner.(*mesh.Sessions); {
+		switch _, ofSessions := step.Owner.(mesh.Transport); {
 		case step.Kind == mesh.Start:
 			n.now, n.local = step.T, m.ClockIn(id, step).Local.At(step.T)
 			f = m.reopen(id, step)

@@ -129,10 +129,10 @@ var rows = [count]Row{
 	MapRange:   {"map_range", "mesh", "a flood visits neighbours in map iteration order", ""},
 	ForgedSeen: {"forged_seen", "mesh", "a packet with a bad signature marks its id as seen", ""},
 
-	OneSided:                  {"one_sided", "mesh", "link_state uses a link that only one end advertises", ""},
-	AdvertSeqno:               {"advert_seqno", "mesh", "link_state does not increment the sequence number of its adverts", ""},
-	FeasibleEqual:             {"feasible_equal", "mesh", "distance_vector accepts a route whose metric equals the feasibility distance", ""},
-	SeqnoKept:                 {"seqno_kept", "mesh", "distance_vector does not increment its sequence number on request", ""},
+	OneSided:                  {"one_sided", "mesh/routing", "link_state uses a link that only one end advertises", ""},
+	AdvertSeqno:               {"advert_seqno", "mesh/routing", "link_state does not increment the sequence number of its adverts", ""},
+	FeasibleEqual:             {"feasible_equal", "mesh/routing", "distance_vector accepts a route whose metric equals the feasibility distance", ""},
+	SeqnoKept:                 {"seqno_kept", "mesh/routing", "distance_vector does not increment its sequence number on request", ""},
 	NonceForgotten:            {"nonce_forgotten", "mesh", "a node forgets its peers' nonces and message ids", ""},
 	ProofUnchecked:            {"proof_unchecked", "mesh", "a node accepts any response to its challenge", "no adversary forges a response; TestAnswersAreChecked in mesh catches it"},
 	OpenByArrival:             {"open_by_arrival", "mesh", "in a simultaneous open, the later HELLO wins", ""},
@@ -140,7 +140,7 @@ var rows = [count]Row{
 	VoiceUntrusted:            {"voice_untrusted", "trust", "votes from untrusted peers count", ""},
 	WarningRelayed:            {"warning_relayed", "mesh", "a node relays warnings as if it had issued them", ""},
 	IntroductionAuthenticates: {"introduction_authenticates", "mesh", "an introduced peer need not authenticate", ""},
-	ChunkBoundary:             {"chunk_boundary", "mesh", "a node omits the first record of every chunk after the first", ""},
+	ChunkBoundary:             {"chunk_boundary", "mesh/memory", "a node omits the first record of every chunk after the first", ""},
 	ClaimReopened:             {"claim_reopened", "mesh", "an accepted claim is evaluated again when it is repeated", ""},
 	TierFromWire:              {"tier_from_wire", "mesh", "a node takes a source's tier from the claim instead of its own table", ""},
 

@@ -22,7 +22,7 @@ import (
 	"meshsim/trace"
 )
 
-// convergence is the bound that mesh.LinkState and mesh.DistanceVector state for the
+// convergence is the bound that routing.LinkState and routing.DistanceVector state for the
 // time from when nothing changes any more until all routes are right.
 func convergence(s *schema.Scenario) time.Duration {
 	slowest := time.Duration(0)

@@ -10,6 +10,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/mesh"
+	"meshsim/mesh/routing"
 	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
@@ -67,7 +68,7 @@ func gated(s *schema.Scenario, all []gate) func(world.NodeEnv) (mesh.Node, error
 			Self: seat.Self, Neighbours: seat.Neighbours, Registry: registry, Gate: all[seat.Self], Author: seat.Author,
 			MaxHops: int(r.MaxHops), SeenMax: 1 << 16, Memory: seat.Memory, Identity: seat.Identity, Keyring: seat.Keyring,
 		}
-		rc := mesh.RoutingConfig{
+		rc := routing.Config{
 			Self: seat.Self, Names: seat.Names, Neighbours: seat.Neighbours, Costs: seat.Costs, Chance: seat.Hello,
 			Hello: r.Hello, Advertise: r.Advertise,
 		}
@@ -75,10 +76,10 @@ func gated(s *schema.Scenario, all []gate) func(world.NodeEnv) (mesh.Node, error
 		case "gossip":
 			c.Policy = mesh.Flood{Fanout: 3, Chance: seat.Gossip}
 		case "link_state":
-			p := mesh.NewLinkState(rc)
+			p := routing.NewLinkState(rc)
 			c.Policy, c.Protocols = p.Policy(), []mesh.Protocol{p}
 		case "distance_vector":
-			p := mesh.NewDistanceVector(rc, seat.Stable)
+			p := routing.NewDistanceVector(rc, seat.Stable)
 			c.Policy, c.Protocols = p.Policy(), []mesh.Protocol{p}
 		}
 		return mesh.NewRouter(c)

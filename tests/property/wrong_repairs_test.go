@@ -7,6 +7,7 @@ import (
 
 	"meshsim/clock"
 	"meshsim/mesh"
+	"meshsim/mesh/routing"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
@@ -39,12 +40,12 @@ func markNeighboursStuck(n wrappedNode, in *mesh.Input, stuck bool) {
 	}
 }
 
-// linkStateOfTimer returns the mesh.LinkState whose timer is the input, or the zero value.
+// linkStateOfTimer returns the routing.LinkState whose timer is the input, or the zero value.
 func linkStateOfTimer(n wrappedNode, in *mesh.Input) reflect.Value {
 	if in.Kind != mesh.Timer {
 		return reflect.Value{}
 	}
-	protocol, _ := n.builtIn.(*mesh.Router).TimerOwner(in.Tag).(*mesh.LinkState)
+	protocol, _ := n.builtIn.(*mesh.Router).TimerOwner(in.Tag).(*routing.LinkState)
 	return reflect.ValueOf(protocol).Elem()
 }
 

@@ -33,6 +33,7 @@ var (
 	algorithms = []string{
 		"internal/protocol", "internal/waitsum", "trace/forecast", "trace/metricdef", "trace/routetable", "rtt",
 		"netmodel/earliest", "netmodel/graph", "netmodel/radio", "mesh/adaptive", "mesh/dtn", "mesh/managed", "mesh/ratelimit",
+		"mesh/consent", "mesh/memory", "mesh/routing", "mesh/session",
 		"verdict/exprsyntax", "verdict/outage", "report/draw", "scenarios/run/outagemeter",
 	}
 

@@ -46,6 +46,7 @@ var wholeRunPath = []string{
 	"trace", "trace/forecast", "trace/metricdef", "trace/observe", "trace/routetable", "trust", "rtt",
 	"netmodel", "netmodel/earliest", "netmodel/mobility", "netmodel/radio",
 	"mesh", "mesh/adaptive", "mesh/dtn", "mesh/managed", "mesh/ratelimit",
+	"mesh/consent", "mesh/memory", "mesh/routing", "mesh/session", "mesh/internal/payload", "mesh/internal/recent",
 	"verdict/expect", "verdict/exprsyntax", "verdict/outage", "scenarios/world",
 }
 

@@ -140,7 +140,7 @@ func (t *Tracker) onOffer(q *queue, e *trace.Event) {
 	t.pending = append(t.pending, Change{Message: *m, T: e.T, Node: q.node, Peer: q.peer, Kind: Offered, Event: e.Kind})
 }
 
-// segments returns the number of segments into which mesh.Sessions cuts an offered message.
+// segments returns the number of segments into which session.Sessions cuts an offered message.
 func (t *Tracker) segments(e *trace.Event) int64 {
 	each := max(1, fragment.Size(e.Type, e.Size, t.mtu))
 	return max(1, (e.Size+each-1)/each)

@@ -17,7 +17,7 @@ import (
 
 	"meshsim/cmd/meshsim/cli/internal/cireport"
 	"meshsim/cmd/meshsim/cli/internal/packets"
-	"meshsim/explain"
+	"meshsim/explain/sharedstate"
 	"meshsim/host/isolate"
 	"meshsim/internal/outfile/cleanup"
 	"meshsim/scenarios"
@@ -228,7 +228,7 @@ func (c *checker) check() (*checked, error) {
 		out.File, err = run.SaveFailure(c.scenario, ".", r)
 		return out, err
 	}
-	again, err := explain.RepeatHosts(c.scenario, c.options, r)
+	again, err := sharedstate.RepeatHosts(c.scenario, c.options, r)
 	if err != nil {
 		return nil, err
 	}
@@ -250,7 +250,7 @@ func (c *checker) check() (*checked, error) {
 		}
 		out.Runs = append(out.Runs, checkedRun{how.how, other.Digest})
 		if hasHosts := again != nil; hasHosts && other.Digest == r.Digest && out.OK {
-			if what := explain.ReportDifference(r, other); what != "" {
+			if what := sharedstate.ReportDifference(r, other); what != "" {
 				out.OK = false
 				out.LikelyCause = fmt.Sprintf("another run (%s) has the same digest, but %s; the host program may depend on its process or machine", how.how, what)
 			}

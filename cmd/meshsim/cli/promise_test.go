@@ -20,6 +20,7 @@ import (
 	"pgregory.net/rapid"
 
 	"meshsim/mesh"
+	"meshsim/mesh/routing"
 	"meshsim/meshtest"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
@@ -44,7 +45,7 @@ func (u *usersTest) Fatal(a ...any) {
 }
 
 type ownLinkState struct {
-	*mesh.LinkState
+	*routing.LinkState
 	mesh.ForwardingPolicy
 }
 
@@ -53,7 +54,7 @@ func linkStateWith(dead time.Duration, countsHops bool) scenarios.Options {
 		if countsHops {
 			env.Costs = slices.Repeat([]time.Duration{1}, len(env.Neighbours))
 		}
-		routes := mesh.NewLinkState(mesh.RoutingConfig{
+		routes := routing.NewLinkState(routing.Config{
 			Self: env.Self, Names: env.Names, Neighbours: env.Neighbours, Costs: env.Costs, Chance: env.Hello,
 			Hello: time.Second, Dead: dead, Advertise: 5 * time.Second,
 		})

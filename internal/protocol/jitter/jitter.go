@@ -28,3 +28,9 @@ func Heartbeat(radio *sim.Stream, serial uint64, interval time.Duration) time.Du
 func upTo(s *sim.Stream, serial uint64, most time.Duration) time.Duration {
 	return time.Duration(sim.Below(s.Draw(sim.Key{Source: uint64(most), N: serial}, 1), uint64(most)+1))
 }
+
+// Around returns a span ± 10 %, by a random draw, so that nodes don't act in step.
+func Around(span time.Duration, draw uint64) time.Duration {
+	spread := span / 5
+	return span - spread/2 + time.Duration(draw%uint64(spread+1))
+}

@@ -1,0 +1,2 @@
+// Package payload writes, seals and reads the JSON payloads of the built-in protocols.
+package payload

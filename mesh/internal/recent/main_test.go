@@ -1,0 +1,10 @@
+package recent
+
+import (
+	"os"
+	"testing"
+
+	"meshsim/tests/testsize"
+)
+
+func TestMain(m *testing.M) { testsize.Main(m, os.LookupEnv) }
