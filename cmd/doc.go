@@ -1,4 +1,4 @@
-// Package cmd has no code. Its folder holds the command line.
+// Package cmd holds the command line.
 // Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 //	meshsim       the command, which only calls cli

@@ -1,4 +1,4 @@
-// Package fuzz has no code. The packages in its folder generate scenarios and faults, and judge the runs.
+// Package fuzz holds the packages that generate scenarios and faults, and judge the runs.
 // Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 // Start with [meshsim/scenarios/campaign], which drives them all, and shrinks the failures that they find.

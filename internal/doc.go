@@ -1,4 +1,4 @@
-// Package internal has no code. Its folder holds the small packages that all others may use. They import nothing
+// Package internal holds the small packages that all others may use. They import nothing
 // of the module outside it, except clock and sim.
 //
 //	protocol/   facts on which nodes and observers must agree, such as message types and routing strategies

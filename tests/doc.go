@@ -1,4 +1,4 @@
-// Package tests has no code. Its folder holds the tests that span several packages, and the helpers of all tests.
+// Package tests holds the tests that span several packages, and the helpers of all tests.
 //
 // Start with docs/dev/testing.md, which has the rules for tests. Each package below says what it checks.
 // These are the ones that a change most often meets:

@@ -1,4 +1,4 @@
-// Package verdict has no code. The packages in its folder decide whether a run passed, and identify its failure.
+// Package verdict holds the packages that decide whether a run passed, and identify its failure.
 // Most users don't need this package; docs/code/write-go-nodes.md lists the ones that they need.
 //
 //	exprsyntax   parses the expressions of expectations
