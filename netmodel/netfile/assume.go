@@ -164,8 +164,8 @@ func ParseAssumptions(words []string, keys *Keys) (a Assumptions, i int, problem
 
 // cutAssumption splits NAME=MEANING. The header of an end may itself contain an equals sign.
 func cutAssumption(word string) (name, meaning string, ok bool) {
-	if i := strings.LastIndex(word, "="); i >= 0 && isEnd(word[i+1:]) {
-		return word[:i], word[i+1:], true
+	if column, end, found := strings.CutLast(word, "="); found && isEnd(end) {
+		return column, end, true
 	}
 	return strings.Cut(word, "=")
 }

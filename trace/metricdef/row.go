@@ -101,11 +101,11 @@ var byName = func() map[string]Row {
 func Of(path string) Row {
 	for {
 		row, found := byName[path]
-		dot := strings.LastIndexByte(path, '.')
-		if found || dot < 0 {
+		group, _, isNested := strings.CutLast(path, ".")
+		if found || !isNested {
 			return row
 		}
-		path = path[:dot]
+		path = group
 	}
 }
 

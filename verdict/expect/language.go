@@ -168,8 +168,7 @@ func metricRows(of string) [][2]string {
 		if !strings.HasPrefix(path, of+".") {
 			continue
 		}
-		dot := strings.LastIndexByte(path, '.')
-		group, word := path[:dot], path[dot+1:]
+		group, word, _ := strings.CutLast(path, ".")
 		byKey := group == "drops" || group == "control_bytes"
 		if !byKey && group != "traffic.lost_by" && !strings.HasSuffix(group, "_ns") {
 			rows = append(rows, [2]string{path, observe.MetricDocs[path]})

@@ -67,11 +67,11 @@ type Statuses map[string]State
 // StatusAssumption reads a word such as planned=down. It returns Unknown for any other word.
 // name is the key in Statuses, and differs from the names of all other assumptions.
 func StatusAssumption(word string) (name string, state State) {
-	i := strings.LastIndex(word, "=")
-	if i < 0 || strings.TrimSpace(word[:i]) == "" {
+	status, meaning, found := strings.CutLast(word, "=")
+	if !found || strings.TrimSpace(status) == "" {
 		return "", Unknown
 	}
-	return assumptionName(statusKey(word[:i])), map[string]State{"up": Up, "down": AssumedDown}[statusKey(word[i+1:])]
+	return assumptionName(statusKey(status)), map[string]State{"up": Up, "down": AssumedDown}[statusKey(meaning)]
 }
 
 func assumptionName(key string) string { return "status=" + key }
