@@ -1,6 +1,7 @@
 package schema
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"reflect"
@@ -26,6 +27,18 @@ func JSONSchemaAllSpellings() []byte {
 	return encodeSchema(root)
 }
 
+const schemaTitle = "meshsim scenario"
+
+// IsOutdatedJSONSchema reports whether a file holds a schema of meshsim other than the current ones. Its layout doesn't matter.
+func IsOutdatedJSONSchema(text []byte) bool {
+	var stored node
+	if json.Unmarshal(text, &stored) != nil || stored["title"] != schemaTitle {
+		return false
+	}
+	canonical := encodeSchema(stored)
+	return !bytes.Equal(canonical, JSONSchema()) && !bytes.Equal(canonical, JSONSchemaAllSpellings())
+}
+
 // allowSpellings adds a pattern as an alternative to each enum, from which editors still complete names.
 func allowSpellings(n node) {
 	children, _ := n["anyOf"].([]node)
@@ -46,7 +59,7 @@ func allowSpellings(n node) {
 func rootNode() node {
 	root := tableNode(TypeOfScenario)
 	root["$schema"] = "http://json-schema.org/draft-04/schema#"
-	root["title"] = "meshsim scenario"
+	root["title"] = schemaTitle
 	delete(root, "required") // an included file may have these keys, also those of a table
 	for _, p := range root["properties"].(node) {
 		delete(p.(node), "required")

@@ -338,8 +338,8 @@ maps. --format peers lists the nodes with their addresses.`,
 
 	"scenario new": {
 		text: `The scenario's first line refers to scenario.schema.json, which editors use to
-complete and check keys. That file is written to the same directory unless it
-already exists.
+complete and check keys. That file is written to the same directory. An older
+or edited schema of meshsim is kept under a name that ends in .old.
 
 With --network, the scenario refers to the topology file, and its limits come
 from that topology's routes. The command runs it once, and writes it only if it
