@@ -57,7 +57,7 @@ func (u *usages) observe(e *trace.Event) {
 }
 
 // through returns the load of a link, or of all links that share an uplink or downlink.
-func (u *usages) through(full *world.FullLink) *usage {
+func (u *usages) through(full *world.Queue) *usage {
 	matches := func(end, want sim.NodeID) bool { return end != sim.NoNode && (end == want || want == sim.NoNode) }
 	sum := &usage{byType: map[string]int64{}}
 	for link, use := range u.by {

@@ -1,6 +1,7 @@
 package world
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -21,11 +22,12 @@ const (
 	shortJamPackets = 3 * jamPackets
 )
 
-// FullLink is a congested wired link, uplink or downlink.
-type FullLink struct {
+// Queue is the queue of a wired link, uplink or downlink.
+type Queue struct {
 	From, To sim.NodeID // To is sim.NoNode for an uplink, and From for a downlink
 	Name     string     // such as "link a->b" or "the uplink of a"
-	Packets  int64      // its longest queue, plus the packets that found no room
+	Packets  int64      // its greatest length, plus the packets that found no room
+	IsFull   bool       // it was congested at some time
 }
 
 // overflows counts the packets that a queue has dropped.
@@ -35,7 +37,7 @@ type overflows struct {
 	burst, peak int64      // drops in the current burst, and in the largest
 }
 
-// queueStats returns the counters of a queue, which is identified as in FullLink, or nil if the node has no such line.
+// queueStats returns the counters of a queue, which is identified as in Queue, or nil if the node has no such line.
 func (w *World) queueStats(from, to sim.NodeID) (s *netmodel.Stats) {
 	switch {
 	case to == sim.NoNode:
@@ -104,14 +106,24 @@ func (w *World) WasFull(from, to sim.NodeID) bool {
 }
 
 // FullestLink returns the full link that held up the most packets after the warm-up, or nil if none was full.
-func (w *World) FullestLink() *FullLink {
-	var worst FullLink
+func (w *World) FullestLink() *Queue {
+	for _, q := range w.UsedQueues() {
+		if q.IsFull {
+			return q
+		}
+	}
+	return nil
+}
+
+// UsedQueues returns the queues that held up packets after the warm-up, those with the most first.
+func (w *World) UsedQueues() (all []*Queue) {
 	consider := func(from, to sim.NodeID) {
-		if !w.isFull(from, to) {
+		s := w.queueStats(from, to)
+		if s == nil {
 			return
 		}
-		if packets := w.queueStats(from, to).QueueMax + w.overflows[[2]sim.NodeID{from, to}].total; packets > worst.Packets {
-			worst = FullLink{From: from, To: to, Packets: packets}
+		if packets := s.QueueMax + w.overflows[[2]sim.NodeID{from, to}].total; packets > 0 {
+			all = append(all, &Queue{From: from, To: to, Name: w.queueName(from, to), Packets: packets, IsFull: w.isFull(from, to)})
 		}
 	}
 	for i := range w.nodes {
@@ -124,15 +136,16 @@ func (w *World) FullestLink() *FullLink {
 			}
 		}
 	}
+	slices.SortStableFunc(all, func(a, b *Queue) int { return cmp.Compare(b.Packets, a.Packets) })
+	return all
+}
+
+func (w *World) queueName(from, to sim.NodeID) string {
 	switch {
-	case worst.Packets == 0:
-		return nil
-	case worst.To == sim.NoNode:
-		worst.Name = "the uplink of " + w.names[worst.From]
-	case worst.From == sim.NoNode:
-		worst.Name = "the downlink of " + w.names[worst.To]
-	default:
-		worst.Name = "link " + w.names[worst.From] + "->" + w.names[worst.To]
+	case to == sim.NoNode:
+		return "the uplink of " + w.names[from]
+	case from == sim.NoNode:
+		return "the downlink of " + w.names[to]
 	}
-	return &worst
+	return "link " + w.names[from] + "->" + w.names[to]
 }

@@ -213,6 +213,11 @@ func (r *Radios) detail(node int, now clock.Time) trace.RadioDetail {
 	return trace.RadioDetail{TxNS: tx, RxNS: r.busy[node].until(now) - tx, Frames: n.frames}
 }
 
+// ChannelBusy returns the fraction of the time in which a node sent or heard frames. The run must have radios.
+func (m *Metrics) ChannelBusy(node sim.NodeID) float64 {
+	return trace.Ratio(m.radios.busy[node].until(m.now), m.radios.measuredTime(node, m.now))
+}
+
 // RadioDetails returns RadioSummary.By, or nil if the run has no radios.
 func (m *Metrics) RadioDetails() map[string]trace.RadioDetail {
 	r := m.radios
