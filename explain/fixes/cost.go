@@ -3,7 +3,7 @@ package fixes
 import (
 	"slices"
 
-	"meshsim/scenarios/validate"
+	"meshsim/scenarios/run"
 	"meshsim/trace"
 )
 
@@ -52,13 +52,9 @@ func (c *Search) hidesOverload(t Trial) bool {
 	if !slices.ContainsFunc(t.Repair, func(change Change) bool { return fieldOf(change.Name) == "queue" }) {
 		return false
 	}
-	before := validate.OverloadedQueues(c.Scenario)
-	for transmitter, queue := range validate.OverloadedQueues(c.repaired(t.Repair)) {
-		if old, wasOverloaded := before[transmitter]; !wasOverloaded || queue != old {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(t.OverloadedQueues, func(q run.OverloadedQueue) bool {
+		return !slices.Contains(c.Original.OverloadedQueues, q)
+	})
 }
 
 // renamesLoss reports whether another protocol meets a bound on losses without delivering more.

@@ -27,19 +27,15 @@ func LastMessage(t *schema.Traffic, stop schema.Duration) schema.Duration {
 	return schema.Duration(last)
 }
 
-// Demand is the load of a traffic entry, or of a row of its flow file: messages from each
+// Demand is what a traffic entry, or a row of its flow file, sends: messages from each
 // of some nodes to others.
 type Demand struct {
-	Entry     int // number of the [[traffic]] entry; −1: none
-	From      []sim.NodeID
-	To        []sim.NodeID        // possible destinations; nil: a broadcast
-	Each      bool                // each arrival sends to all of them, not to one
-	Rate      float64             // arrivals per second and source while active
-	Size      float64             // application bytes
-	Among     map[sim.NodeID]bool // To as a set, unless it is everyone
-	Lone      bool                // at most one arrival, which is no load
-	At, Until schema.Duration     // active span, computed from the mean time between arrivals
-	Ends      schema.Duration     // latest time at which the last message leaves
+	Entry int // number of the [[traffic]] entry; −1: none
+	From  []sim.NodeID
+	To    []sim.NodeID    // possible destinations; nil: a broadcast
+	Size  float64         // application bytes
+	At    schema.Duration // when it starts
+	Ends  schema.Duration // latest time at which the last message leaves
 }
 
 // meanSize returns the mean size of an entry's messages.
@@ -78,41 +74,13 @@ func (b *Builder) LargestMessage(i int) (largest int64) {
 
 func (b *Builder) Demand(i int) Demand {
 	t := &b.Scenario.Traffic[i]
-	gap := meanGap(t)
-	d := Demand{
-		Entry: i, From: b.sources(t), To: b.destinations(t.Target()).Nodes, Each: t.To.How == schema.ToEach,
-		Rate: 1e9 * float64(gap.Den) / float64(gap.Num), Size: b.meanSize(i),
-	}
-	if len(d.To) < len(b.Mesh.Nodes) {
-		d.SetAmong()
-	}
+	d := Demand{Entry: i, From: b.sources(t), To: b.destinations(t.Target()).Nodes, Size: b.meanSize(i), At: t.Start}
 	until := b.Scenario.Duration
 	if t.Stop != 0 {
 		until = min(until, t.Stop)
 	}
-	d.Active(t.Start, until, t.Count)
 	if d.Ends = LastMessage(t, until); t.Stop != 0 {
 		d.Ends = min(d.Ends, t.Stop-1)
 	}
 	return d
-}
-
-func (d *Demand) SetAmong() {
-	d.Among = make(map[sim.NodeID]bool, len(d.To))
-	for _, to := range d.To {
-		d.Among[to] = true
-	}
-}
-
-// Active sets when a demand sends. Anything shorter than a second is spread over one
-// second, since queues absorb bursts.
-func (d *Demand) Active(at, until schema.Duration, count int64) {
-	arrivals := d.Rate * max(0, (until-at).Seconds())
-	if count > 0 {
-		arrivals = min(arrivals, float64(count))
-	}
-	seconds := max(1, arrivals/d.Rate)
-	d.Lone = arrivals < 2
-	d.Rate = arrivals / seconds
-	d.At, d.Until = at, at+schema.Duration(seconds*1e9)
 }

@@ -6,33 +6,18 @@ import (
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
-	"meshsim/sim"
 )
 
 // pacingRateFor returns a value of trust.pacing_rate that fits a full link, or "" if the nodes already allow for that link.
 // It is half of the link's rate, which leaves room for answers and for the application.
-func (r *execution) pacingRateFor(full *world.FullLink) string {
-	rate := r.bandwidthOf(full)
+func (r *execution) pacingRateFor(full *world.Queue) string {
+	rate := r.wireOf(full).Bandwidth
 	half, given := rate/2, r.Scenario.Trust.PacingRate
 	tooFast := given > half || given == 0 && r.hasNodeFasterThan(rate)
 	if !effective.Paces(r.Scenario) || half <= 0 || !tooFast {
 		return ""
 	}
 	return fmt.Sprintf("%dbit/s", half)
-}
-
-// bandwidthOf returns a link's rate without faults, or 0 if it has no limit.
-func (r *execution) bandwidthOf(full *world.FullLink) schema.BitRate {
-	switch {
-	case full.To == sim.NoNode:
-		return schema.BitRate(r.Mesh.Nodes[full.From].Uplink.Bandwidth)
-	case full.From == sim.NoNode:
-		return schema.BitRate(r.Mesh.Nodes[full.To].Downlink.Bandwidth)
-	}
-	if l := r.Mesh.Link(full.From, full.To); l != nil {
-		return schema.BitRate(l.Bandwidth)
-	}
-	return 0
 }
 
 // hasNodeFasterThan reports whether all wires of some wired node, and its uplink and downlink, exceed a rate.

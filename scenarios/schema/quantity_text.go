@@ -20,7 +20,7 @@ type unit struct {
 }
 
 var (
-	RateUnits = []unit{
+	rateUnits = []unit{
 		{"bit/s", 1}, {"kbit/s", int64(KbitPerSecond)}, {"Mbit/s", int64(MbitPerSecond)}, {"Gbit/s", int64(GbitPerSecond)},
 	}
 	byteUnits = []unit{
@@ -165,7 +165,7 @@ func formatBitRate(r BitRate) string {
 	case ZeroBitRate:
 		return "0bit/s"
 	}
-	return formatWithUnit(int64(r), RateUnits)
+	return formatWithUnit(int64(r), rateUnits)
 }
 
 // parseBytes parses a number of bytes such as "1.5kB".

@@ -11,6 +11,6 @@
 //	expect.go                                 expectations, and what their expressions can name
 //	conditions*.go, unread*.go                when a run reads a key, and what follows if none does
 //	lint_pairs.go, lint_contacts.go           which pairs can communicate
-//	lint_load.go, lint_mtu.go                 overloaded links, messages that are too large
+//	lint_mtu.go, lint_radio.go                messages that are too large, timers that are too short
 //	lint_learning.go                          links of routing protocols
 package validate

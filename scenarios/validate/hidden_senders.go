@@ -1,6 +1,7 @@
 package validate
 
 import (
+	"meshsim/clock"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/topology"
 	"meshsim/sim"
@@ -26,4 +27,20 @@ func HasHiddenSenders(b *assemble.Builder) bool {
 		}
 	}
 	return false
+}
+
+// linksAtHalfTime returns the links that are in contact in the middle of the run. Those of the whole run never coexist.
+func linksAtHalfTime(b *assemble.Builder) (links []*topology.MeshLink) {
+	up, middle := map[topology.Ends]bool{}, clock.Time(b.Scenario.Duration/2)
+	for _, contact := range b.Mesh.Contacts {
+		ends := topology.Ends{From: contact.From, To: contact.To}
+		up[ends] = up[ends] || contact.Start <= middle && middle < contact.End
+	}
+	for i := range b.Mesh.Links {
+		l := &b.Mesh.Links[i]
+		if isUp, planned := up[topology.Ends{From: l.From, To: l.To}]; isUp || !planned {
+			links = append(links, l)
+		}
+	}
+	return links
 }

@@ -39,7 +39,8 @@ type Survey struct {
 
 	Tallies  []tally // by traffic entry; the last one is for a scenario without traffic
 	contacts *contactSurvey
-	loads
+
+	longestPath int // the fewest links between the most distant pair that traffic joins
 
 	// State for the current destination, by node: the number of links to it or one of the
 	// verdicts below, and the next hop. floodHops is the same for broadcasts.
@@ -107,7 +108,6 @@ func NewSurvey(b *assemble.Builder) *Survey {
 	if !v.buildNetworks() {
 		return nil
 	}
-	v.prepareLoads()
 	step := 1 + (n+len(b.Mesh.Links))*n/surveyWork
 	for i := 0; i < n; i += step {
 		v.sample = append(v.sample, sim.NodeID(i))
@@ -167,11 +167,6 @@ func (v *Survey) Run() {
 		}
 		for _, k := range v.special[to] {
 			v.countPairs(k, to)
-		}
-		if v.limited {
-			for _, k := range v.origins[to] {
-				v.loadFlood(k, to)
-			}
 		}
 	}
 }
@@ -276,6 +271,9 @@ func (v *Survey) countPairs(k int, to sim.NodeID) {
 			continue
 		}
 		t.Pairs++
+		if fewest := int(v.floodHops[s]); d.To != nil && d.Entry >= 0 && fewest <= v.MaxHops(s, d.Entry) {
+			v.longestPath = max(v.longestPath, fewest)
+		}
 		lost := true
 		switch h := hops[s]; {
 		case d.To != nil && d.Entry >= 0 && !v.known(s, to):
@@ -303,7 +301,6 @@ func (v *Survey) countPairs(k int, to sim.NodeID) {
 			t.pair = [2]sim.NodeID{s, to}
 		}
 	}
-	v.loadPaths(k, to)
 }
 
 // countLateAck counts a pair whose acknowledgements take ack_timeout or longer. It assumes that the
@@ -450,4 +447,16 @@ func (t *tally) share(n int, v *Survey) string {
 
 func (v *Survey) example(t *tally) string {
 	return v.Mesh.Nodes[t.pair[0]].ID + " → " + v.Mesh.Nodes[t.pair[1]].ID
+}
+
+// linkIndex returns the index of a link in the mesh.
+func (v *Survey) linkIndex(from, to sim.NodeID) int {
+	i, _ := slices.BinarySearchFunc(v.Mesh.Links, topology.MeshLink{From: from, To: to}, topology.CompareLinks)
+	return i
+}
+
+// hasBandwidth reports whether any link, uplink or downlink has a bandwidth.
+func (v *Survey) hasBandwidth() bool {
+	return slices.ContainsFunc(v.Mesh.Links, func(l topology.MeshLink) bool { return l.Bandwidth > 0 }) ||
+		slices.ContainsFunc(v.Mesh.Nodes, func(n topology.MeshNode) bool { return n.Uplink.Bandwidth > 0 || n.Downlink.Bandwidth > 0 })
 }

@@ -5,44 +5,62 @@ import (
 	"slices"
 	"time"
 
-	"meshsim/internal/text/human"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 )
 
-// maxBusy is the channel utilization above which collisions lose many frames.
-const maxBusy = 0.25
-
-// FullChannel is the utilization above which a channel counts as congested. It leaves room for pacedBusy.
+// FullChannel is the utilization above which a channel counts as congested.
 const FullChannel = 0.4
 
-// lintRadio warns about traffic and timers that don't fit the channel.
-func lintRadio(b *assemble.Builder, r *schema.Report, demands []assemble.Demand) {
-	if b.Mesh.Radio == nil {
+// Typical payload sizes of the protocols, in bytes. The real ones vary with the length of ids.
+const (
+	heartbeatBytes = 274
+	segmentBytes   = 490 // added to a message in a session
+	handshakeBytes = 700 // also of the answer to a poll
+	pollBytes      = 1500
+	routeAckBytes  = 148
+)
+
+// pacingRemedy precedes other advice, because it needs no tuning.
+const pacingRemedy = "set trust.pacing = true; without it, "
+
+// lintRadio warns about messages and timers that don't suit the air time of frames.
+func (v *Survey) lintRadio(r *schema.Report) {
+	if v.Mesh.Radio == nil {
 		return
 	}
-	c := newChannel(b, demands)
-	if !IsAnswered(b.Scenario, "busy_channel") {
-		c.warnBusy(r)
+	c := &channel{Survey: v, onAir: make([]bool, len(v.Mesh.Nodes))}
+	for _, l := range linksAtHalfTime(v.Builder) {
+		c.onAir[l.From] = c.onAir[l.From] || l.Radio
 	}
-	if b.Mesh.Radio.DutyCycle < sim.One && !isIntended(b.Scenario, "drops.duty_cycle") {
-		c.warnOversized(r, demands)
+	if v.Mesh.Radio.DutyCycle < sim.One && !isIntended(v.Scenario, "drops.duty_cycle") {
+		c.warnOversized(r)
 	}
-	if slices.ContainsFunc(c.All(), c.onAir) {
+	if slices.Contains(c.onAir, true) {
 		c.warnTrustTimeouts(r)
-		c.warnTimeouts(r, demands)
+		c.warnTimeouts(r)
 	}
 }
 
+// channel is the survey of a mesh with radios.
+type channel struct {
+	*Survey
+	onAir []bool // by node: it has a radio link in the middle of the run
+}
+
+func (c *channel) isOnAir(node sim.NodeID) bool { return c.onAir[node] }
+
+func (c *channel) air(bytes float64) float64 { return c.Mesh.Radio.AirTime(int64(bytes)).Seconds() }
+
 // warnOversized warns about messages that the duty cycle never allows.
-func (c *channel) warnOversized(r *schema.Report, demands []assemble.Demand) {
+func (c *channel) warnOversized(r *schema.Report) {
 	duty := c.Mesh.Radio.DutyCycle
 	fraction := float64(duty) / float64(sim.One)
 	segment := segmentLimit(c.Builder)
-	for _, d := range demands {
-		if air := c.air(packetData(&d, segment)); d.Entry >= 0 && air > fraction*time.Hour.Seconds() && slices.ContainsFunc(d.From, c.onAir) {
+	for _, d := range c.demands {
+		if air := c.air(packetData(&d, segment)); d.Entry >= 0 && air > fraction*time.Hour.Seconds() && slices.ContainsFunc(d.From, c.isOnAir) {
 			r.Lint("too_little_air_time", "radio.duty_cycle", duty, "allows less air time per hour than the %s of one message of traffic %s, which is never sent %s",
 				roundUp(air), schema.Quote(c.Scenario.Traffic[d.Entry].Name), intendedHint("drops.duty_cycle"))
 			return
@@ -50,97 +68,31 @@ func (c *channel) warnOversized(r *schema.Report, demands []assemble.Demand) {
 	}
 }
 
-func (c *channel) loads() [][]float64 {
-	loads := make([][]float64, len(c.uses))
-	for k, u := range c.uses {
-		loads[k] = c.busy(u)
-	}
-	return loads
-}
-
-// peak returns the highest sum of the loads of simultaneous uses at any node. loads has them by use
-// and node; active lists the uses in the sum.
-func (c *channel) peak(loads [][]float64) (most float64, node int, active []int) {
-	var starts []schema.Duration
-	for _, u := range c.uses {
-		starts = append(starts, u.at)
-	}
-	slices.Sort(starts)
-	starts = slices.Compact(starts)
-	for i := 0; i < len(starts); i += 1 + len(starts)*len(c.uses)*len(c.out)/(16*surveyWork) {
-		sums, now := make([]float64, len(c.out)), []int(nil)
-		for k, u := range c.uses {
-			if u.at <= starts[i] && starts[i] < u.until {
-				now = append(now, k)
-				for n, load := range loads[k] {
-					sums[n] += load
-				}
-			}
-		}
-		if top := slices.Max(sums); top > most {
-			most, node, active = top, slices.Index(sums, top), now
-		}
-	}
-	return most, node, active
-}
-
-// warnBusy warns if the channel at a node is busier than maxBusy. Each use gets a part of the limit,
-// and those above their part get a warning with an interval that fits it. Paced uses need no other
-// interval, and count only towards FullChannel.
-func (c *channel) warnBusy(r *schema.Report) {
-	const shown = 4
-	loads := c.loads()
-	most, node, active := c.peak(loads)
-	paced := 0.0
-	for _, k := range active {
-		if c.isPaced(c.uses[k]) {
-			paced += loads[k][node]
-		}
-	}
-	room := min(maxBusy, FullChannel-paced)
-	if most-paced <= room {
-		return
-	}
-	active = slices.DeleteFunc(active, func(k int) bool { return c.isPaced(c.uses[k]) })
-	var needs []float64
-	for _, k := range active {
-		needs = append(needs, slices.Max(loads[k]))
-	}
-	part := c.partOf(room, needs)
-	active = slices.DeleteFunc(active, func(k int) bool {
-		return slices.Max(loads[k]) <= part && c.fitting(c.uses[k], part) <= c.uses[k].interval.Seconds()
-	})
-	for _, k := range active[:min(len(active), shown)] {
-		u := c.uses[k]
-		r.Lint("busy_channel", u.key, u.value, "the channel at %s is offered frames for %s of the time; frames collide often above %s; %s %s",
-			c.Mesh.Nodes[node].ID, human.Percentage(most), human.Percentage(maxBusy), c.busyAdvice(u, part), intendedHint("radio.busy.max"))
-	}
-}
-
 // roundUp formats a time, rounded up to two digits.
-func roundUp(seconds float64) string { return schema.FormatDuration(roundedUp(seconds)) }
-
-func roundedUp(seconds float64) schema.Duration {
+func roundUp(seconds float64) string {
 	d, unit := schema.Duration(math.Ceil(seconds*1e9)), schema.Duration(1)
 	for d/unit >= 100 {
 		unit *= 10
 	}
-	return (d + unit - 1) / unit * unit
+	return schema.FormatDuration((d + unit - 1) / unit * unit)
 }
 
 // warnTimeouts warns about timers that expire before a question and its answer have been sent.
-func (c *channel) warnTimeouts(r *schema.Report, demands []assemble.Demand) {
+func (c *channel) warnTimeouts(r *schema.Report) {
 	s, size, segment := c.Scenario, 0.0, segmentLimit(c.Builder)
-	for _, d := range demands {
+	for _, d := range c.demands {
 		size = max(size, packetData(&d, segment))
 	}
-	hops, sessions := float64(max(c.hops, 1)), s.Session.Enabled
+	hops, sessions := float64(max(c.longestPath, 1)), s.Session.Enabled
+	if routing := effective.Strategy(s); routing.Floods || routing.OneHop {
+		hops = 1
+	}
 	for _, t := range []timeout{
 		{"session.heartbeat_timeout", effective.Session(s).HeartbeatTimeout, sessions,
 			"a heartbeat in each direction", 2 * hops * c.air(heartbeatBytes)},
 		{"session.reconnect_min", s.Session.ReconnectMin, sessions, "a connection request and its answer", 2 * hops * c.air(heartbeatBytes)},
 		{"session.rto_min", s.Session.RTOMin, sessions, "a segment and its acknowledgement", hops * (c.air(size+segmentBytes) + c.air(heartbeatBytes))},
-		{"routing.ack_timeout", s.Routing.AckWait(), s.Routing.Strategy == "adaptive" && c.hops > 0,
+		{"routing.ack_timeout", s.Routing.AckWait(), s.Routing.Strategy == "adaptive" && c.longestPath > 0,
 			"a message and its acknowledgement", hops * (c.air(size) + c.air(routeAckBytes))},
 		{"store.retry", s.StoreSettings().Retry, effective.Strategy(s).Offers,
 			"a request and the stored message", c.air(routeAckBytes) + c.air(size)},
@@ -157,7 +109,7 @@ func (c *channel) warnTrustTimeouts(r *schema.Report) {
 		longest, air = "a proof", c.air(float64(proofSize(c.Builder)))
 	}
 	retry := timeout{"handshake.retry", s.Handshake.Retry, assemble.Handshaking(s), longest + " and its answer", air + handshake}
-	n := float64(len(slices.DeleteFunc(slices.Clone(c.All()), func(node sim.NodeID) bool { return !c.onAir(node) })))
+	n := float64(len(slices.DeleteFunc(slices.Clone(c.All()), func(node sim.NodeID) bool { return !c.onAir[node] })))
 	if burst := n * (n - 1) / 2 * handshake; s.Handshake.Auto == "all" && burst > retry.needs { // all pairs start together
 		retry.what, retry.needs = "one handshake message for each pair of nodes", burst
 	}

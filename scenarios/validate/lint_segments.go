@@ -15,7 +15,8 @@ import (
 func (v *Survey) warnSlowSegments(r *schema.Report) {
 	s := v.Scenario
 	resumes := s.Session.OnReconnect != "clear"
-	if !s.Session.Enabled || !v.limited || resumes || isIntended(s, "sessions.reconnects") {
+	hasFixedRates := v.hasBandwidth() && len(v.Mesh.Contacts) == 0
+	if !s.Session.Enabled || !hasFixedRates || resumes || isIntended(s, "sessions.reconnects") {
 		return
 	}
 	slowest := v.slowestTransfer()

@@ -5,10 +5,10 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-const periodicKey = "routing.periodic"
-
-// PeriodicRemedy is the advice for a channel that adverts jam.
-const PeriodicRemedy = "set routing.periodic = true, so that changes trigger no adverts"
+const (
+	periodicKey  = "routing.periodic"
+	advertiseKey = "routing.advertise_interval"
+)
 
 // SuitsPeriodic reports whether a scenario lacks routing.periodic, and could set it without a warning.
 func SuitsPeriodic(s *schema.Scenario) bool {
