@@ -49,6 +49,12 @@ func Refine(kind string, m *trace.Summary) string {
 // ControlDominates reports whether control messages make up most of a run's bytes.
 func ControlDominates(m *trace.Summary) bool { return 2*m.Control.Bytes > m.Links.Bytes }
 
+// TrustDominates reports whether handshakes, trust and claims, outside sessions, were most of the bytes on a run's links.
+func TrustDominates(m *trace.Summary) bool {
+	by := m.ControlBytes
+	return 2*(by["cip"]+by["cip_intents"]+by["cip_facts"]+by["lip"]) > m.Links.Bytes
+}
+
 func oneOf(paths ...string) func(string) bool {
 	return func(path string) bool { return slices.Contains(paths, path) }
 }

@@ -16,7 +16,7 @@ import (
 )
 
 // Lint warns about a scenario without errors that probably does not do what its author
-// meant: pairs without a path or beyond the hop limit, unknown peers, overloaded links,
+// meant: pairs without a path or beyond the hop limit, unknown peers,
 // messages that are too large, times outside of the run.
 //
 // An expectation that names the consequence, such as drops.no_route, shows that it is
@@ -46,10 +46,9 @@ func Lint(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 	if survey := NewSurvey(b); survey != nil {
 		survey.Run()
 		survey.warnPairs(r)
-		survey.warnLoads(r)
 		lintSizes(b, r, survey.demands)
 		lintLearning(b, r)
-		lintRadio(b, r, survey.demands)
+		survey.lintRadio(r)
 		survey.warnSlowSegments(r)
 		lintChunks(b, r, survey.demands)
 	}
@@ -92,7 +91,7 @@ func isIntended(s *schema.Scenario, metric string) bool {
 }
 
 // suppressors are the prefixes of all metrics that Lint passes to isIntended.
-var suppressors = []string{"drops.", "radio.", "store.held", "traffic.in_flight", "trust.levels", "claims.pending", "sessions.reconnects"}
+var suppressors = []string{"drops.", "store.held", "trust.levels", "claims.pending", "sessions.reconnects"}
 
 // Unsuppressed returns the warnings about reduced, which is s with some expectations blank. It saves the work, and
 // returns nil, if none of those could have suppressed a warning.
@@ -212,7 +211,7 @@ func demands(b *assemble.Builder) (all []assemble.Demand) {
 		}
 	}
 	if len(b.Scenario.Traffic) == 0 {
-		all = append(all, assemble.Demand{Entry: -1, From: b.All(), To: b.All(), Each: true, Lone: true})
+		all = append(all, assemble.Demand{Entry: -1, From: b.All(), To: b.All()})
 	}
 	return all
 }
@@ -220,15 +219,10 @@ func demands(b *assemble.Builder) (all []assemble.Demand) {
 func flowDemands(b *assemble.Builder, i int) (all []assemble.Demand) {
 	flows, _ := topology.Flows(b.Scenario, b.Mesh, i) // validated
 	for _, f := range flows {
-		d := assemble.Demand{Entry: i, From: []sim.NodeID{f.Source}, Size: float64(f.Size), Rate: 1}
+		d := assemble.Demand{Entry: i, From: []sim.NodeID{f.Source}, Size: float64(f.Size), At: schema.Duration(f.Start)}
 		if f.Destination != sim.Everyone {
 			d.To = []sim.NodeID{f.Destination}
-			d.SetAmong()
 		}
-		if f.Interval > 0 {
-			d.Rate = 1e9 / float64(f.Interval)
-		}
-		d.Active(schema.Duration(f.Start), b.Scenario.Duration, int64(f.Count))
 		d.Ends = b.Scenario.Duration
 		if last := float64(f.Start) + float64(float64(f.Interval)*float64(f.Count-1)); f.Count > 0 && last < float64(d.Ends) {
 			d.Ends = schema.Duration(last)
