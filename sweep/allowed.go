@@ -22,10 +22,13 @@ var onlyWarns = regexp.MustCompile(`^(?:before_fault|blocked_relay|changed_run|e
 // mayExcuseIdle matches the names of lints that may also accept a fault or adversary that never acts, or an instant reroute.
 var mayExcuseIdle = regexp.MustCompile(`^scenario:(?:fault|adversary)`)
 
+// mayAcceptLoad matches the names that may accept part of a load. A run leaves that part out before it decides to warn.
+var mayAcceptLoad = regexp.MustCompile(`^scenario:.*(?:bandwidth|link|path|interval|rate|file|heartbeat|:overloaded|:busy_channel)$`)
+
 // splitAllowed separates the entries of allow_warnings that may decide a run's result from those that only accept warnings.
 func splitAllowed(s *schema.Scenario) (deciding, accepting []string) {
 	for _, entry := range s.AllowWarnings {
-		if onlyWarns.MatchString(entry) && !mayExcuseIdle.MatchString(entry) {
+		if onlyWarns.MatchString(entry) && !mayExcuseIdle.MatchString(entry) && !mayAcceptLoad.MatchString(entry) {
 			accepting = append(accepting, entry)
 		} else {
 			deciding = append(deciding, entry)

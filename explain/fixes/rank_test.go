@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 )
 
@@ -112,19 +113,20 @@ func TestRoutesThatMissAnAttackerAreNoFix(t *testing.T) {
 }
 
 func TestOnlyTheQueueOfAnOverloadedLinkHidesAnOverload(t *testing.T) {
-	c := stubSearch(t, `links = [{ from = "n0", to = "n1", bandwidth = "50kbit/s", queue = 2 }, { from = "n1", to = "n0", queue = 2 }]
-traffic = [{ from = "n0", to = "n1", rate = "10/s", size = 1000 }]
-expect = [{ at_end = "drops.queue_full == 0" }]`, "drops.queue_full == 0", alwaysFails)
-	assert.True(t, c.hidesOverload(Trial{Repair: tune("links[0].queue", "100")}))
-	assert.False(t, c.hidesOverload(Trial{Repair: tune("links[1].queue", "100")}))
+	c := stubSearch(t, "", "drops.queue_full == 0", alwaysFails)
+	c.Original.OverloadedQueues = []run.OverloadedQueue{{Name: "link n0->n1", Size: schema.QueueSize{Unit: schema.QueuePackets, Max: 2}}}
+	assert.True(t, c.hidesOverload(Trial{Repair: tune("links[0].queue", "100"), Outcome: overloadedWithoutLimit}))
+	assert.False(t, c.hidesOverload(Trial{Repair: tune("links[1].queue", "100"), Outcome: c.Original}))
 }
+
+var overloadedWithoutLimit = Outcome{Verdict: scenarios.Passed, OverloadedQueues: []run.OverloadedQueue{{Name: "link n0->n1"}}}
 
 func TestAQueueIsNotTheCauseOfAnOverload(t *testing.T) {
 	const text = `link = { bandwidth = "50kbit/s", queue = 2 }
 traffic = [{ from = "n0", to = "n1", rate = "10/s", size = 1000 }]`
 	c := stubSearch(t, text, "traffic.lost == 0", func(s *schema.Scenario) Outcome {
 		if s.Link.Queue == (schema.QueueSize{}) && s.Link.Bandwidth == 50_000 {
-			return Outcome{Verdict: scenarios.Passed}
+			return overloadedWithoutLimit
 		}
 		return alwaysFails(s)
 	})

@@ -102,7 +102,6 @@ meshsim warns about likely mistakes in a scenario, both before the run and in it
 | a timestamp_window that is shorter than the time for which message buffers may hold messages, in a scenario with handshakes and with contacts or faults, unless trust.pacing chooses the window | ` + "`drops.stale`" + ` |
 | with adaptive, an ack_timeout that does not exceed the round-trip time of some pairs, taken as twice the latency of the least-latency path | |
 | sources that do not know their destination at the start | ` + "`drops.unknown_peer`" + ` |
-| links, uplinks and downlinks whose offered load exceeds their bandwidth. The load is messages per second × (size + header) along each path, with shorter bursts averaged over one second. Facts and claims count unless trust.pacing limits them. Not checked for contact plans, moving nodes and message buffers | ` + "`drops.queue_full`" + `; if the queue is unlimited, ` + "`traffic.in_flight`" + ` |
 | application messages of a type that is reserved for a protocol, such as HELLO | ` + "`drops.unknown_type`" + ` |
 | messages whose smallest possible size exceeds the mtu of every link of their source, unless sessions fragment them | ` + "`drops.mtu`" + ` |
 | with link_state and distance_vector, links that exist in one direction only, which these strategies do not use | ` + "`drops.no_route`" + ` |

@@ -1,8 +1,6 @@
 package validate_test
 
 import (
-	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -12,9 +10,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
-	"meshsim/sim"
 	"meshsim/tests/scenariotest"
-	"meshsim/tests/testsize"
 )
 
 const (
@@ -65,14 +61,6 @@ func TestRadioProblems(t *testing.T) {
 		{`link.loss=1%`, ``},
 		{`radio.power=-40dBm`, `warning: radio: removes 2 directions of links`},
 
-		{chat(`interval="2.7s"`), `is offered frames for 25.3 % of the time; frames collide often above 25 %; an interval of "2.8s" would fit`},
-		{chat(`interval="2.8s"`), ``},
-		{chat(`rate="1/s"`), `warning: traffic[0].rate = "1/s": the channel at n0 is offered frames for 68.2 %`},
-		{chat(`rate="1/s"`) + " & " + wire, ``},
-		{chat(`rate="1/s"`) + ` & expect=[{at_end="radio.busy.max > 0.5"}]`, ``},
-		{chat(`rate="1/s",count=10`), ``},
-		{`traffic=[{from="n0",size=40,interval="4s",stop="30m"},{from="n1",size=40,interval="4s",start="30m"}]`, ``},
-		{`traffic=[{from="n0",size=40,interval="4s",stop="30m"},{from="n1",size=40,interval="4s",start="20m"}]`, `for 34.1 % of the time`},
 		{chat(`interval="20s"`) + ` & radio.duty_cycle=1% & duration=10m`, ``}, // the run measures that
 		{chat(`interval="1h"`) + ` & radio.duty_cycle=0.01%`, `less air time per hour than the 690ms of one message`},
 		{`handshake.auto=neighbours`, ``},
@@ -81,6 +69,7 @@ func TestRadioProblems(t *testing.T) {
 		{`handshake.auto=neighbours & trust.pacing=false & radio.preset=ieee802154`, ``},
 		{chat(`interval="1m"`) + ` & routing.strategy=adaptive`, `warning: routing.ack_timeout = "500ms": is shorter than the air time`},
 		{chat(`interval="1m"`) + ` & routing.strategy=adaptive & routing.ack_timeout=3s`, ``},
+		{`traffic=[{from="n0",to="n3",size=40,interval="1m"}] & topology.nodes=4 & routing={strategy="adaptive",ack_timeout="3s"}`, `warning: routing.ack_timeout`},
 	} {
 		var got string
 		if s, err := loadWith(radioPair, strings.Split(c.set, " & ")...); err != nil {
@@ -99,61 +88,6 @@ func TestRadioProblems(t *testing.T) {
 func TestRadioKeysNeedRadio(t *testing.T) {
 	_, err := scenariotest.Parse(scenariotest.Line("2") + "[routing]\nstrategy = \"managed_flood\"\n")
 	assert.ErrorContains(t, err, "requires [radio]")
-}
-
-var advice = regexp.MustCompile(`warning: (\S+) = .*"(\S+)" would`)
-
-// Setting the values that the warnings name removes all warnings, and the run stays below the limit.
-func TestRadioAdviceFits(t *testing.T) {
-	t.Parallel()
-	for _, strategy := range testsize.Pick([]string{"distance_vector"}, []string{"distance_vector", "link_state"}) {
-		set := []string{"routing.strategy=" + strategy, `traffic=[{to="*",size=40,interval="5s"}]`, "registry.announce_interval=5s", "duration=1h"}
-		s, err := loadWith(radioTown, set...)
-		require.NoError(t, err)
-		found := advice.FindAllStringSubmatch(scenariotest.Warnings(s), -1)
-		require.Len(t, found, 4)
-		for _, match := range found {
-			set = append(set, match[1]+"="+match[2])
-		}
-		s, err = loadWith(radioTown, set...)
-		require.NoError(t, err)
-		assert.Empty(t, scenariotest.Warnings(s))
-		assert.Less(t, scenariotest.Run(t, s, scenarios.Options{}).Metrics.Radio.Busy.Max, 0.25, strategy)
-	}
-}
-
-// At a light load, the estimate is near the air time that the busiest node sends or hears in a run.
-func TestChannelLoadAgainstRuns(t *testing.T) {
-	testsize.FullOnly(t)
-	t.Parallel()
-	for _, c := range []struct {
-		set       string
-		tolerance float64
-	}{
-		{`duration=24h & routing.strategy=flood & traffic=[{to="*",size=40,interval="5m"}]`, 0.1},
-		{`routing.strategy=flood & routing.max_hops=2 & traffic=[{size=600,interval="20m"}]`, 0.15},
-		{`routing.strategy=managed_flood & traffic=[{to="*",size=40,interval="5m"}]`, 0.2},
-		{`traffic=[{size=40,interval="1m"}]`, 0.15},
-		{`radio.preset=ieee802154 & traffic=[{from={all_but=["n0"]},to="n0",size=40,interval="1m"}]`, 0.15},
-		{`routing.strategy=flood & registry.announce_interval=10m`, 0.15},
-		{`radio.collisions=false & routing={strategy="link_state",hello_interval="1m",advertise_interval="1h"}`, 0.2}, // collisions trigger more advertisements
-		{`routing={strategy="distance_vector",hello_interval="1m",advertise_interval="10m"}`, 0.2},
-		{`session={enabled=true,heartbeat="1m",heartbeat_timeout="10m",rto_min="10s",reconnect_min="10s"} & traffic=[{from="n0",to="n1",interval="10m"}]`, 0.2},
-	} {
-		s, err := loadWith(radioTown, strings.Split(c.set, " & ")...)
-		require.NoError(t, err)
-		survey := surveyed(t, s)
-		by, offered := scenariotest.Run(t, s, scenarios.Options{}).Metrics.Radio.By, make([]float64, len(survey.Mesh.Nodes))
-		sending := func(n sim.NodeID) float64 { return float64(by[survey.Mesh.Nodes[n].ID].TxNS) / float64(s.Duration) }
-		for n := range offered {
-			offered[n] = sending(sim.NodeID(n))
-		}
-		for _, l := range survey.Mesh.Links {
-			offered[l.To] += sending(l.From)
-		}
-		t.Logf("estimate / run = %.2f: %s", survey.ChannelPeak()/slices.Max(offered), c.set)
-		assert.InEpsilon(t, slices.Max(offered), survey.ChannelPeak(), c.tolerance, c.set)
-	}
 }
 
 func TestRadioKeysThatSeemToMatter(t *testing.T) {

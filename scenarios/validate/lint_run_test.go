@@ -68,8 +68,7 @@ func anyTable(t *rapid.T, s *schema.Scenario) (table string) {
 	return strings.TrimPrefix(table, "\n")
 }
 
-// Lint and run agree on the pairs whose messages are lost, the reason for it, and the
-// load of links.
+// Lint and run agree on the pairs whose messages are lost, and the reason for it.
 func TestLintAgainstRuns(t *testing.T) {
 	t.Parallel()
 	for _, strategy := range []string{"shortest_path", "static", "direct", "flood"} {
@@ -96,9 +95,6 @@ func TestLintAgainstRuns(t *testing.T) {
 					require.EqualValues(t, 10*(got.Unreachable+got.Looping), drops["no_route"])
 					require.EqualValues(t, 10*(got.Pairs-lost), result.Metrics.Traffic.Delivered)
 				}
-				if strategy != "flood" && got.BeyondLimit == 0 && got.Looping+got.Unreachable == 0 {
-					requireLoads(t, v, result)
-				}
 				seen.Beyond += got.BeyondLimit
 				seen.Unknown += got.Unknown
 				seen.Unreachable += got.Unreachable
@@ -113,50 +109,6 @@ func TestLintAgainstRuns(t *testing.T) {
 			assert.Equal(t, strategy == "static", seen.Looping > 0)
 		})
 	}
-}
-
-// requireLoads compares the predicted load of links with the real one.
-func requireLoads(t *rapid.T, v *validate.Survey, result *scenarios.Result) {
-	offered := map[string]float64{}
-	for _, o := range v.Offers() {
-		if o.Change > 0 && o.Line < len(v.Mesh.Links) {
-			l := v.Mesh.Links[o.Line]
-			offered[v.Mesh.Nodes[l.From].ID+"->"+v.Mesh.Nodes[l.To].ID] += o.Change / 8 / (100 + 20)
-		}
-	}
-	for i := range v.Mesh.Nodes {
-		v.Mesh.Nodes[i].Uplink.Bandwidth, v.Mesh.Nodes[i].Downlink.Bandwidth = 1, 1
-	}
-	up, down, sent, received := map[string]float64{}, map[string]float64{}, map[string]float64{}, map[string]float64{}
-	for _, o := range v.Offers() {
-		if n := o.Line - len(v.Mesh.Links); o.Change > 0 && n >= len(v.Mesh.Nodes) {
-			down[v.Mesh.Nodes[n-len(v.Mesh.Nodes)].ID] += o.Change / 8 / (100 + 20)
-		} else if o.Change > 0 && n >= 0 {
-			up[v.Mesh.Nodes[n].ID] += o.Change / 8 / (100 + 20)
-		}
-	}
-	for name, l := range result.Metrics.Links.By {
-		require.InDelta(t, float64(l.Transmissions)/10, offered[name], 1e-6, name)
-		from, to, _ := strings.Cut(name, "->")
-		sent[from] += float64(l.Transmissions) / 10
-		received[to] += float64(l.Transmissions) / 10
-	}
-	for _, n := range v.Mesh.Nodes {
-		require.InDelta(t, sent[n.ID], up[n.ID], 1e-6, n.ID)
-		require.InDelta(t, received[n.ID], down[n.ID], 1e-6, n.ID)
-	}
-}
-
-// A broadcast crosses every link except back to where it came from.
-func TestLintOfFloodLoads(t *testing.T) {
-	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
-		s := anyMesh(t, "flood")
-		s.Routing.MaxHops, s.Registry.Start, s.Traffic[0].To = 9, "all", schema.Target{How: schema.ToAll}
-		result, err := run.Run(s, scenarios.Options{})
-		require.NoError(t, err)
-		requireLoads(t, surveyed(t, s), result)
-	})
 }
 
 // surveyed returns a completed survey of the scenario.

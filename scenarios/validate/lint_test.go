@@ -20,8 +20,6 @@ const (
 	hopMeant = " (if intended, add it to allow_warnings)"
 	wayMeant = " (if intended, add an expectation on drops.no_route)"
 	knowMean = " (if intended, add an expectation on drops.unknown_peer)"
-	fullMean = " (if intended, add an expectation on drops.queue_full)"
-	loadMean = "; its queue is unlimited and grows without bound during the overload (if intended, add an expectation on traffic.in_flight)"
 	mtuMean  = " (if intended, add an expectation on drops.mtu)"
 )
 
@@ -68,25 +66,6 @@ func TestLint(t *testing.T) {
 		{"window after the traffic", scenariotest.Line("2") + "[measure]\nwarmup = \"3s\"\n[[traffic]]\narrivals = \"periodic\"\ninterval = \"1s\"\ncount = 3\n", `x.toml:6: warning: measure: excludes all of traffic "t1": its last message is sent at 2s, but the window begins at 3s`},
 		{"window on the last message", scenariotest.Line("2") + "[measure]\nwarmup = \"2s\"\n[[traffic]]\narrivals = \"periodic\"\ninterval = \"1s\"\ncount = 3\n", ""},
 		{"window before the traffic", scenariotest.Line("2") + "[measure]\ndrain = \"6s\"\n[[traffic]]\nstart = \"4001ms\"\narrivals = \"periodic\"\ninterval = \"1s\"\n", `x.toml:6: warning: measure: excludes all of traffic "t1": its first message is sent at 4.001s, but the window ends at 4s`},
-		{"load", scenariotest.Line("3") + "[link]\nbandwidth = \"1599bit/s\"\nheader = 50\n[[traffic]]\nfrom = \"n0\"\nto = \"n2\"\nrate = \"1/s\"\nsize = 150\n", `x.toml:7: warning: link.bandwidth = "1599bit/s": n0->n1 has an offered load of 1.6kbit/s, 100.06 % of its bandwidth` + loadMean + "\n" + `x.toml:7: warning: link.bandwidth = "1599bit/s": n1->n2 has an offered load of 1.6kbit/s, 100.06 % of its bandwidth` + loadMean},
-		{"load, just as much", scenariotest.Line("3") + "[link]\nbandwidth = \"1600bit/s\"\nheader = 50\n[[traffic]]\nfrom = \"n0\"\nto = \"n2\"\nrate = \"1/s\"\nsize = 150\n", ""},
-		{"load, one after the other", scenariotest.Line("2") + "[link]\nbandwidth = \"1600bit/s\"\n[[traffic]]\nrate = \"1/s\"\nstart = \"5s\"\n[[traffic]]\nrate = \"1/s\"\nstop = \"5s\"\n", ""},
-		{"load, at once", scenariotest.Line("2") + "[link]\nbandwidth = \"1600bit/s\"\n[[traffic]]\nfrom = \"n1\"\nrate = \"1/s\"\nstop = \"5s\"\n[[traffic]]\nrate = \"1/s\"\nstart = \"4s\"\n", `x.toml:7: warning: link.bandwidth = "1600bit/s": n1->n0 has an offered load of 3.2kbit/s, 200 % of its bandwidth` + loadMean},
-		{"load, a burst", scenariotest.Line("2") + "[link]\nbandwidth = \"160kbit/s\"\n[[traffic]]\narrivals = \"periodic\"\ninterval = \"1us\"\ncount = 100\n", ""},
-		{"load, a burst too large", scenariotest.Line("2") + "[link]\nbandwidth = \"160kbit/s\"\n[[traffic]]\nfrom = \"n0\"\narrivals = \"periodic\"\ninterval = \"1us\"\ncount = 150\n", `x.toml:7: warning: link.bandwidth = "160kbit/s": n0->n1 has an offered load of 240kbit/s, 150 % of its bandwidth` + loadMean},
-		{"load, one large message", scenariotest.Line("2") + "[link]\nbandwidth = \"8kbit/s\"\n[[traffic]]\nfrom = \"n0\"\narrivals = \"periodic\"\ninterval = \"1s\"\ncount = 1\nsize = 9000\n", ""},
-		{"load, worst first", scenariotest.Line("5") + "[link]\nbandwidth = \"16kbit/s\"\n[[links]]\nfrom = \"n2\"\nto = \"n3\"\nbandwidth = \"4kbit/s\"\n[[traffic]]\nfrom = \"n0\"\nto = \"n4\"\nrate = \"20/s\"\n", `x.toml:7: warning: link.bandwidth = "16kbit/s": n0->n1 has an offered load of 32kbit/s, 200 % of its bandwidth` + loadMean + "\n" +
-			`x.toml:7: warning: link.bandwidth = "16kbit/s": n1->n2 has an offered load of 32kbit/s, 200 % of its bandwidth, and other links are overloaded too` + loadMean + "\n" +
-			`x.toml:11: warning: links[0].bandwidth = "4kbit/s": n2->n3 has an offered load of 32kbit/s, 800 % of its bandwidth` + loadMean},
-		{"load, flood", scenariotest.Line("3") + "[link]\nbandwidth = \"3199bit/s\"\n[routing]\nstrategy = \"flood\"\n[[traffic]]\nto = \"*\"\nrate = \"1/s\"\n", `x.toml:7: warning: link.bandwidth = "3199bit/s": n1->n0 has an offered load of 3.2kbit/s, 100.03 % of its bandwidth` + loadMean + "\n" + `x.toml:7: warning: link.bandwidth = "3199bit/s": n1->n2 has an offered load of 3.2kbit/s, 100.03 % of its bandwidth` + loadMean},
-		{"load, flood that ends early", scenariotest.Line("3") + "[link]\nbandwidth = \"1600bit/s\"\n[routing]\nstrategy = \"flood\"\nmax_hops = 1\n[[traffic]]\nto = \"*\"\nrate = \"1/s\"\n[[expect]]\nat_end = \"drops.hop_limit > 0\"\n", ""},
-		{"load, telling digits", twoTalk("[link]\nbandwidth = \"100kbit/s\"\nheader = 50\n", 12451, ""), `x.toml:7: warning: link.bandwidth = "100kbit/s": n0->n1 has an offered load of 100.01kbit/s, 100.008 % of its bandwidth` + loadMean},
-		{"load, limited queue", twoTalk("[link]\nbandwidth = \"99kbit/s\"\nqueue = 9\n", 12500, ""), `x.toml:7: warning: link.bandwidth = "99kbit/s": n0->n1 has an offered load of 100kbit/s, 101 % of its bandwidth` + fullMean},
-		{"load, uplink", scenariotest.Line("3") + "[node_defaults]\nuplink = \"2399bit/s\"\n[link]\nheader = 50\n[[traffic]]\nfrom = \"n1\"\nto = \"each\"\nrate = \"1/s\"\nsize = 100\n", `x.toml:7: warning: node_defaults.uplink = "2399bit/s": the uplink of n1 has an offered load of 2.4kbit/s, 100.04 % of its bandwidth` + loadMean},
-		{"load, uplink, just as much", scenariotest.Line("3") + "[node_defaults]\nuplink = \"2400bit/s\"\n[link]\nheader = 50\n[[traffic]]\nfrom = \"n1\"\nto = \"each\"\nrate = \"1/s\"\nsize = 100\n", ""},
-		{"load, downlink, of a relay too", scenariotest.Line("3") + "[[node]]\nid = \"n1\"\ndownlink = { bandwidth = \"3kbit/s\", queue = 2 }\n[[traffic]]\nfrom = [\"n0\", \"n2\"]\nto = [\"n0\", \"n2\"]\nrate = \"1/s\"\n", `x.toml:8: warning: node[0].downlink = "3kbit/s": the downlink of n1 has an offered load of 3.2kbit/s, 107 % of its bandwidth` + fullMean},
-		{"load, uplink, meant", twoTalk("[node_defaults]\nuplink = \"1kbit/s\"\n", 200, "[[expect]]\nat_end = \"traffic.in_flight > 0\"\n"), ""},
-		{"load, downlink, full and meant", twoTalk("[node_defaults]\ndownlink = { bandwidth = \"1kbit/s\", queue = 1 }\n", 200, "[[expect]]\nat_end = \"drops.queue_full > 0\"\n"), ""},
 		{"mtu", twoTalk("[link]\nmtu = 199\n", 200, ""), `x.toml:11: warning: traffic[0].size = 200: for 1 of the 1 senders of traffic "t1", messages of at least 200 bytes exceed the mtu of every outgoing link of the source, which is at most 199` + mtuMean},
 		{"mtu, with sessions", twoTalk("[link]\nmtu = 512\n[session]\nenabled = true\n", 2000, ""), ""},
 		{"mtu, too small for fragments", twoTalk("[link]\nmtu = 511\n[session]\nenabled = true\n", 2000, ""), `x.toml:13: warning: traffic[0].size = 2000: for 1 of the 1 senders of traffic "t1", messages of at least 2000 bytes exceed the mtu of every outgoing link of the source, which is at most 511; sessions fragment messages only for links with an mtu of at least 512` + mtuMean},
@@ -103,9 +82,7 @@ func TestLint(t *testing.T) {
 		{"mtu of vectors", scenariotest.Line("17") + "[link]\nmtu = 9\n[[links]]\nbetween = [\"n0\", \"n1\"]\nmtu = 3000\n[routing]\nstrategy = \"distance_vector\"\nmax_hops = 16\n", `x.toml:12: warning: routing.strategy = "distance_vector": sends control messages of at least 834 bytes, which are too large for 30 of the 32 links, such as n1->n2; their mtu is at most 9` + mtuMean},
 		{"mtu of a hub's hellos", strings.Replace(scenariotest.Line("20"), `"line"`, `"star"`, 1) + "[link]\nmtu = 100\n[routing]\nstrategy = \"link_state\"\n", `x.toml:9: warning: routing.strategy = "link_state": sends control messages of at least 152 bytes, which are too large for 19 of the 38 links, such as n0->n1; their mtu is at most 100` + mtuMean},
 		{"mtu of adverts, meant", scenariotest.Line("3") + "[link]\nmtu = 9\n[routing]\nstrategy = \"link_state\"\n[[expect]]\nat_end = \"drops.mtu > 0\"\n", ""},
-		{"load, gossip is not known", scenariotest.Line("2") + "[link]\nbandwidth = \"1kbit/s\"\n[routing]\nfanout = 1\n[[traffic]]\nto = \"*\"\nrate = \"9/s\"\n", ""},
 		{"mtu, sometimes", scenariotest.Line("3") + "[link]\nmtu = 9\n[[traffic]]\nrate = \"1/s\"\nsize = { uniform = [9, 900] }\n", ""},
-		{"load, meant", scenariotest.Line("2") + "[link]\nqueue = 5\nbandwidth = \"1kbit/s\"\n[[traffic]]\nrate = \"1/s\"\n[[expect]]\nat_end = \"drops.queue_full > 0\"\n", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s, err := scenariotest.Parse(c.text)
@@ -142,8 +119,7 @@ func TestLintOfFiles(t *testing.T) {
 	s, err = scenariotest.Parse(scenariotest.Line("4")+"[link]\nbandwidth = \"24kbit/s\"\n[routing]\nmax_hops = 2\n[[traffic]]\nfile = \"f.csv\"\n",
 		"f.csv", "source,destination,start,interval,size,count\nn0,n3,0s,1s,100,2\nn0,n1,0s,10ms,20,200\nn1,n0,0s,10ms,40,200\nn1,n0,2s,10ms,40,200\nn0,*,,,,\n")
 	require.NoError(t, err)
-	assert.Equal(t, `x.toml:7: warning: link.bandwidth = "24kbit/s": n1->n0 has an offered load of 32kbit/s, 133 % of its bandwidth`+loadMean+`
-x.toml:9: warning: routing.max_hops = 2: is too low for 2 of the 7 ordered pairs (28.6 %) of traffic "t1", which need up to 3 hops`+hopMeant, scenariotest.Warnings(s))
+	assert.Equal(t, `x.toml:9: warning: routing.max_hops = 2: is too low for 2 of the 7 ordered pairs (28.6 %) of traffic "t1", which need up to 3 hops`+hopMeant, scenariotest.Warnings(s))
 }
 
 // Lint is asked for before a run and by its result, and done once; a scenario that

@@ -23,7 +23,6 @@ func TestLintOfStores(t *testing.T) {
 		plan       = "source,target,start,end\na,b,1s,2s\nb,c,5s,6s\n"
 		handshakes = "[handshake]\nauto = \"all\"\n[trust]\ntimestamp_window = \"3s\"\n"
 		noPath     = "1 of the 1 ordered pairs (100 %) have no path in time"
-		narrow     = "[link]\nbandwidth = \"1kbit/s\"\n"
 	)
 	send := func(from, to, start string) string {
 		return "[[traffic]]\nfrom = \"" + from + "\"\nto = \"" + to + "\"\narrivals = \"periodic\"\nrate = \"1/s\"\nstart = \"" + start + "\"\n"
@@ -44,9 +43,6 @@ func TestLintOfStores(t *testing.T) {
 
 		{"copies of spray", wired("spray_and_wait") + "[store]\ncopies = 4\nretry = \"1s\"\n", ""},
 		{"beta of prophet", wired("prophet") + "[store.prophet]\nbeta = 0.5\n", ""},
-
-		{"a flood overloads a link", wired("flood") + narrow + send("n0", "*", "0s"), "has an offered load"},
-		{"epidemic doesn't flood", wired("epidemic") + narrow + send("n0", "*", "0s"), ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			warnings := scenariotest.Warnings(scenariotest.MustParse(t, c.text, "plan", plan))

@@ -45,20 +45,14 @@ func crowdWith(t *testing.T, set string, more ...string) *schema.Scenario {
 	return s
 }
 
-func TestEstimatesIncludeTrustAndKnowPacing(t *testing.T) {
+func TestLintsOfTrustKnowPacing(t *testing.T) {
 	t.Parallel()
-	const chat = `duration=1h traffic=[{kind="facts",to="each",interval="2s"},{from="n0",size=40,interval=`
 	for _, c := range []struct{ set, want string }{
-		{unpaced + "link.bandwidth=20kbit/s", "set trust.pacing = true to limit facts"},
-		{unpaced + thinWires + "traffic[0].kind=claims", "set trust.pacing = true to limit facts"},
 		{thinWires, ""},
-		{unpaced + slowRadio, "set trust.pacing = true; without it, an interval"},
 		{unpaced + slowRadio, "one handshake message for each pair"},
 		{unpaced + slowRadio + "topology.nodes=2", "a proof and its answer"},
 		{slowRadio, ""},
 		{slowRadio + "trust.timestamp_window=9s", "air time of a proof"},
-		{slowRadio + chat + `"4s"}]`, `an interval of "4.6s" would fit`},
-		{slowRadio + chat + `"4.6s"}]`, ""},
 		{unpaced + tinyStore + "duration=1h", "as stale; set trust.pacing = true"},
 		{tinyStore + "duration=1h", ""},
 		{tinyStore + "duration=1h trust.timestamp_window=30s", "as stale ("},
@@ -82,10 +76,12 @@ func TestRunsWarnOfBusyChannels(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []struct{ set, want string }{
-		{unpaced + slowRadio, "most of the load, so set trust.pacing = true"},
+		{unpaced + slowRadio, "Its main load is trust and claims; set trust.pacing = true"},
 		{unpaced + slowRadio + "expect[0].at_end=radio.busy.max>0.5", ""},
 		{slowRadio + "duration=3h traffic[0].interval=1m", ""},
-		{unpaced + thinWires, "was full, which delayed or dropped its packets. If trust and claims filled it, set trust.pacing = true"},
+		{unpaced + thinWires, "Its main load is trust and claims; set trust.pacing = true"},
+		{unpaced + "link.bandwidth=20kbit/s", "set trust.pacing = true, raise traffic[0].interval"},
+		{unpaced + thinWires + "traffic[0].kind=claims", "set trust.pacing = true, raise traffic[0].interval"},
 		{unpaced + thinWires + "link.queue=3", "was full"},
 		{thinWires, ""},
 		{thinWires + "session.enabled=true session.heartbeat=500ms", "raise session.heartbeat"},

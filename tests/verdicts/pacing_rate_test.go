@@ -53,8 +53,8 @@ func TestALongRunKeepsTheRemedyForABurstOfData(t *testing.T) {
 	t.Parallel()
 	got := crowdWarnings(t, thinWires+`duration=1h handshake.auto=none routing.strategy=link_state `+
 		`traffic=[{from="n0",to="n2",rate="100/s",start="10s",count=150}]`)
-	assert.Contains(t, got, "send less")
-	assert.NotRegexp(t, "most of the load|pacing", got)
+	assert.Contains(t, got, "lower traffic[0].rate")
+	assert.NotRegexp(t, "routing|pacing", got)
 }
 
 func TestAnUnusedPacingRateIsReported(t *testing.T) {
