@@ -114,7 +114,7 @@ func TestRoutesThatMissAnAttackerAreNoFix(t *testing.T) {
 
 func TestOnlyTheQueueOfAnOverloadedLinkHidesAnOverload(t *testing.T) {
 	c := stubSearch(t, "", "drops.queue_full == 0", alwaysFails)
-	c.Original.OverloadedQueues = []run.OverloadedQueue{{Name: "link n0->n1", Size: schema.QueueSize{Unit: schema.QueuePackets, Max: 2}}}
+	c.Original.OverloadedQueues = []run.OverloadedQueue{{Name: "link n0->n1", Size: schema.QueueSize{Unit: schema.QueueCopies, Max: 2}}}
 	assert.True(t, c.hidesOverload(Trial{Repair: tune("links[0].queue", "100"), Outcome: overloadedWithoutLimit}))
 	assert.False(t, c.hidesOverload(Trial{Repair: tune("links[1].queue", "100"), Outcome: c.Original}))
 }

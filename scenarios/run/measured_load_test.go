@@ -5,13 +5,19 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/clock"
+	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
+	"meshsim/scenarios/world"
+	"meshsim/sim"
 	"meshsim/tests/scenariotest"
+	"meshsim/trace"
 )
 
 // Each wire carries 25 messages per second.
@@ -150,6 +156,25 @@ func TestAnAcceptedLoadHidesNoOther(t *testing.T) {
 	} {
 		assertLoadWarning(t, c.text, c.set, c.want)
 	}
+}
+
+func TestTheLoadOfCustomCodeIsNamedAsSuch(t *testing.T) {
+	t.Parallel()
+	chatty := scenarios.Options{NewProtocols: func(env world.NodeEnv) ([]mesh.Protocol, error) {
+		return []mesh.Protocol{&repeatedPing{startPing{env.Neighbours}}}, nil
+	}}
+	s := loadWithKeys(t, thinLine, "link.queue=3", "traffic[0].rate=1/s")
+	passesWithWarnings(t, s, chatty, `Its main load is your code's messages of type "PING"`, 1)
+}
+
+// repeatedPing answers each ping of the first second with two.
+type repeatedPing struct{ startPing }
+
+func (p *repeatedPing) Take(c *mesh.Context, _ *mesh.Envelope, _ sim.NodeID) trace.Reason {
+	for i := 0; i < 2 && c.Now() < clock.Time(time.Second); i++ {
+		c.SendControl("PING", mesh.NewBytes([]byte{1}), p.to)
+	}
+	return trace.NoReason
 }
 
 func TestOnlyALastingOverloadMarksItsQueue(t *testing.T) {
