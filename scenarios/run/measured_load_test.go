@@ -125,7 +125,7 @@ func TestWarningAboutOverloadedChannels(t *testing.T) {
 		{`traffic=[] routing={strategy="link_state",hello_interval="1m",advertise_interval="1m"} topology={kind="full",nodes=6}`,
 			"routing.periodic = true.* raise routing.advertise_interval"},
 		{"traffic=[] registry.announce_interval=2s", "raise registry.announce_interval"},
-		{`traffic[0].interval=5m session={enabled=true,heartbeat="5s",heartbeat_timeout="5m",rto_min="20s",reconnect_min="20s"}`,
+		{`traffic[0].interval=5m session={enabled=true,heartbeat="5s",heartbeat_timeout="5m",rto_min="10s",reconnect_min="10s"}`,
 			"raise session.heartbeat"},
 	} {
 		assertLoadWarning(t, slowPair, c.set, c.want)
@@ -171,7 +171,7 @@ func TestTheLoadOfCustomCodeIsNamedAsSuch(t *testing.T) {
 type repeatedPing struct{ startPing }
 
 func (p *repeatedPing) Take(c *mesh.Context, _ *mesh.Envelope, _ sim.NodeID) trace.Reason {
-	for i := 0; i < 2 && c.Now() < clock.Time(time.Second); i++ {
+	for i := 0; i < 2 && c.Now < clock.Time(time.Second); i++ {
 		c.SendControl("PING", mesh.NewBytes([]byte{1}), p.to)
 	}
 	return trace.NoReason
