@@ -88,6 +88,11 @@ func TestWarningAboutOverloadedWires(t *testing.T) {
 		{"traffic[0].rate=1000/s traffic[0].count=100", ""},
 		{`traffic[0].rate=1000/s traffic[0].count=50 links=[{from="n1",to="n2",bandwidth="50kbit/s"}]`, ""},
 		{"traffic[0].count=1 traffic[0].size=90000", ""},
+		{"duration=1m traffic[0].rate=40/s traffic[0].stop=1500ms", ""},
+
+		// It may overflow a short queue, but a lower rate helps only if the wire is busy.
+		{"link.queue=4 traffic[0].rate=1000/s traffic[0].count=100", `traffic\[0\].rate`},
+		{`link.queue=0 topology={kind="star",nodes=15} traffic=[{from="n2..n14",to="n1",arrivals="periodic",interval="10s",size=100}]`, ""},
 	} {
 		assertLoadWarning(t, thinLine, c.set, c.want)
 	}
@@ -113,6 +118,7 @@ func TestWarningAboutOverloadedChannels(t *testing.T) {
 		{"duration=2h traffic[0].stop=5m", `68.*traffic\[0\].interval`},
 		{"duration=2h traffic[0].interval=1ms traffic[0].count=300", `traffic\[0\].interval`},
 		{"traffic[0].count=10", ""},
+		{"radio.queue=20 traffic[0].interval=1ms traffic[0].count=110", `traffic\[0\].interval`},
 		{`links=[{between=["n0","n1"],wired=true}]`, ""},
 		{`expect=[{at_end="radio.busy.max>0.5"}]`, ""},
 

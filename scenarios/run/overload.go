@@ -17,50 +17,54 @@ type load struct {
 	from, to clock.Time // while the source sends
 }
 
+func (l load) work() float64 { return l.seconds }
+
 // share returns the fraction of the time that a load needs while its source sends.
 func (l load) share() float64 { return l.seconds / l.to.Sub(l.from).Seconds() }
 
 // overload is a time in which the sources of a wire or channel send more than it can carry.
 type overload struct {
-	peak    float64 // the highest sum of shares
-	atPeak  []load
-	lasts   time.Duration
-	backlog float64 // seconds of work that are left at the end of the run
+	peak      float64 // the highest sum of shares
+	atPeak    []load
+	backlog   float64 // the most seconds of work that piled up
+	isLasting bool    // it takes a tenth of the measured time, or has not drained at the end
 }
 
 // findOverload returns the overload that the steady ones among some loads cause, or nil if they fit. Each load is
 // spread evenly over the time in which its source sends, so the queues that chance causes don't count.
 // capacity is the fraction of the time that is available.
-func findOverload(loads []load, capacity float64, end clock.Time) *overload {
+func (r *execution) findOverload(loads []load, capacity float64) *overload {
 	type step struct {
 		at    clock.Time
 		share float64
 	}
-	loads = slices.DeleteFunc(slices.Clone(loads), func(l load) bool { return !l.isSteady || l.to <= l.from })
-	steps := []step{{at: end}}
+	loads = without(loads, func(l load) bool { return !l.isSteady || l.to <= l.from })
+	steps := []step{{at: r.world.Now()}}
 	for _, l := range loads {
 		steps = append(steps, step{l.from, l.share()}, step{l.to, -l.share()})
 	}
 	slices.SortStableFunc(steps, func(a, b step) int { return cmp.Compare(a.at, b.at) })
 
 	var o overload
-	var offered, largestBacklog float64
+	var offered, backlog float64
+	var lasts time.Duration
 	var peakAt clock.Time
 	for i, s := range steps[:len(steps)-1] {
 		offered += s.share
 		span := steps[i+1].at.Sub(s.at)
-		o.backlog = max(0, o.backlog+float64((offered-capacity)*span.Seconds()))
-		largestBacklog = max(largestBacklog, o.backlog)
+		backlog = max(0, backlog+float64((offered-capacity)*span.Seconds()))
+		o.backlog = max(o.backlog, backlog)
 		if span > 0 && offered > capacity {
-			o.lasts += span
+			lasts += span
 			if offered > o.peak {
 				o.peak, peakAt = offered, s.at
 			}
 		}
 	}
-	if largestBacklog <= chanceBacklog(loads) {
+	if o.backlog <= capacity*chanceBacklog(loads) {
 		return nil
 	}
+	o.isLasting = lasts >= r.measuredTime()/10 || backlog > 0
 	o.atPeak = slices.DeleteFunc(loads, func(l load) bool { return peakAt < l.from || peakAt >= l.to })
 	return &o
 }
@@ -68,32 +72,35 @@ func findOverload(loads []load, capacity float64, end clock.Time) *overload {
 // chanceBacklog returns the seconds by which random arrivals may exceed their mean: two standard deviations,
 // but at most ten packets, so that a slight overload shows in a long run.
 func chanceBacklog(loads []load) float64 {
-	var total, variance float64
+	var variance float64
 	for _, l := range loads {
-		total += l.seconds
 		variance += l.seconds * l.seconds / float64(l.packets)
 	}
-	if total == 0 {
+	if variance == 0 {
 		return 0
 	}
-	return min(2*math.Sqrt(variance), 10*variance/total)
+	return min(2*math.Sqrt(variance), 10*variance/totalOf(loads).seconds)
 }
 
-// unacceptedPart returns the loads that allow_warnings doesn't accept, and their fraction of the total.
-func unacceptedPart(loads []load, isAccepted func(load) bool) (rest []load, fraction float64) {
-	var total, accepted float64
+// averaged returns loads in which no source sends for less than some time.
+func averaged(loads []load, shortest time.Duration) []load {
+	loads = slices.Clone(loads)
+	for i, l := range loads {
+		loads[i].to = max(l.to, l.from.Add(shortest))
+	}
+	return loads
+}
+
+func without(loads []load, omits func(load) bool) []load {
+	return slices.DeleteFunc(slices.Clone(loads), omits)
+}
+
+func totalOf(loads []load) (sum load) {
 	for _, l := range loads {
-		total += l.seconds
-		if isAccepted(l) {
-			accepted += l.seconds
-		} else {
-			rest = append(rest, l)
-		}
+		sum.packets += l.packets
+		sum.seconds += l.seconds
 	}
-	if accepted == 0 {
-		return rest, 1
-	}
-	return rest, 1 - accepted/total
+	return sum
 }
 
 // mainSource returns the source with the greatest weight, or nil if there is none. Those with the same name count together.
