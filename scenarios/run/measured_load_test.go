@@ -173,11 +173,11 @@ func TestTheLoadOfCustomCodeIsNamedAsSuch(t *testing.T) {
 	passesWithWarnings(t, s, chatty, `Its main load is your code's messages of type "PING"`, 1)
 }
 
-// repeatedPing answers each ping of the first second with two.
+// repeatedPing answers each early ping with two.
 type repeatedPing struct{ startPing }
 
 func (p *repeatedPing) Take(c *mesh.Context, _ *mesh.Envelope, _ sim.NodeID) trace.Reason {
-	for i := 0; i < 2 && c.Now < clock.Time(time.Second); i++ {
+	for i := 0; i < 2 && c.Now < clock.Time(100*time.Millisecond); i++ {
 		c.SendControl("PING", mesh.NewBytes([]byte{1}), p.to)
 	}
 	return trace.NoReason
