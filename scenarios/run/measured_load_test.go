@@ -142,7 +142,8 @@ func TestAnAcceptedLoadHidesNoOther(t *testing.T) {
 	t.Parallel()
 	const (
 		twoWires = `links=[{from="n1",to="n2",bandwidth="20kbit/s"}] `
-		twoChats = `traffic=[{from="n0",size=40,interval="1s"},{from="n1",size=40,arrivals="periodic",interval="%s"}] radio.collisions=false `
+		twoChats = `radio.collisions=false ` +
+			`traffic=[{from="n0",size=40,interval="1s"},{from="n1",size=40,arrivals="periodic",interval="%s"}] `
 	)
 	allow := func(names ...string) string {
 		return `allow_warnings=["scenario:` + strings.Join(names, `","scenario:`) + `"]`
@@ -154,7 +155,7 @@ func TestAnAcceptedLoadHidesNoOther(t *testing.T) {
 		{thinLine, twoWires + allow("link.bandwidth:overloaded"), "^link n1->n2"},
 		{thinLine, twoWires + allow("links[0].bandwidth:overloaded"), "^link n0->n1"},
 		{thinLine, twoWires + allow("link.bandwidth:overloaded", "links[0].bandwidth:overloaded"), ""},
-		{thinLine, `routing={strategy="link_state",hello_interval="1ms"} duration=2s ` + allow("link.bandwidth:overloaded"), "hello_interval"},
+		{thinLine, `routing={strategy="link_state",hello_interval="1ms"} duration=2s ` + allow("link.bandwidth"), "hello_interval"},
 
 		{slowPair, allow("traffic[0].interval:busy_channel"), ""},
 		{slowPair, fmt.Sprintf(twoChats, "20s") + allow("traffic[0].interval:busy_channel"), ""},

@@ -69,7 +69,8 @@ func TestRadioProblems(t *testing.T) {
 		{`handshake.auto=neighbours & trust.pacing=false & radio.preset=ieee802154`, ``},
 		{chat(`interval="1m"`) + ` & routing.strategy=adaptive`, `warning: routing.ack_timeout = "500ms": is shorter than the air time`},
 		{chat(`interval="1m"`) + ` & routing.strategy=adaptive & routing.ack_timeout=3s`, ``},
-		{`traffic=[{from="n0",to="n3",size=40,interval="1m"}] & topology.nodes=4 & routing={strategy="adaptive",ack_timeout="3s"}`, `warning: routing.ack_timeout`},
+		{`traffic=[{from="n0",to="n3",size=40,interval="1m"}] & topology.nodes=4 & routing={strategy="adaptive",ack_timeout="3s"}`,
+			`warning: routing.ack_timeout`},
 	} {
 		var got string
 		if s, err := loadWith(radioPair, strings.Split(c.set, " & ")...); err != nil {
