@@ -23,7 +23,8 @@ var onlyWarns = regexp.MustCompile(`^(?:before_fault|blocked_relay|changed_run|e
 var mayExcuseIdle = regexp.MustCompile(`^scenario:(?:fault|adversary)`)
 
 // mayAcceptLoad matches the names that may accept part of a load. A run leaves that part out before it decides to warn.
-var mayAcceptLoad = regexp.MustCompile(`^scenario:.*(?:bandwidth|link|path|interval|rate|file|heartbeat|:overloaded|:busy_channel)$`)
+var mayAcceptLoad = regexp.MustCompile(`^scenario:(?:topology\.path|traffic.*\.(?:interval|rate|file)|` +
+	`.*\.(?:bandwidth|uplink|downlink|heartbeat|(?:hello|advertise|announce)_interval))(?::overloaded|:busy_channel)?$`)
 
 // splitAllowed separates the entries of allow_warnings that may decide a run's result from those that only accept warnings.
 func splitAllowed(s *schema.Scenario) (deciding, accepting []string) {
