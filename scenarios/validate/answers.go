@@ -40,14 +40,14 @@ const fullOfControl = "full_link of control messages"
 
 // Refine returns the kind to look up for a warning whose answer depends on a run's metrics.
 func Refine(kind string, m *trace.Summary) string {
-	if kind == "full_link" && ControlDominates(m) {
+	if kind == "full_link" && controlDominates(m) {
 		return fullOfControl
 	}
 	return kind
 }
 
-// ControlDominates reports whether control messages make up most of a run's bytes.
-func ControlDominates(m *trace.Summary) bool { return 2*m.Control.Bytes > m.Links.Bytes }
+// controlDominates reports whether control messages make up most of a run's bytes.
+func controlDominates(m *trace.Summary) bool { return 2*m.Control.Bytes > m.Links.Bytes }
 
 // TrustDominates reports whether handshakes, trust and claims, outside sessions, were most of the bytes on a run's links.
 func TrustDominates(m *trace.Summary) bool {
