@@ -4,35 +4,30 @@ import "meshsim/scenarios/edit"
 
 // Budget is an amount of work.
 type Budget struct {
-	Runs   int
-	Events int64
+	Runs   int   // the repairs that are tried
+	Events int64 // of all runs, including those that only refine a repair or test it on other seeds
 }
 
 func (c *Search) stopped() bool { return c.Stop != nil && c.Stop() }
 
-// affordable returns how many more runs of the original's size may start.
+// affordable returns how many more repairs may be tried, if their runs have the original's size.
 func (c *Search) affordable() int {
 	if c.stopped() {
 		return 0
 	}
 	left := c.remaining()
-	runs, events := left.Runs-c.reserved.Runs, left.Events-c.reserved.Events
-	return int(min(int64(runs), events/max(c.Original.Events, 1)))
+	return int(min(int64(left.Runs), left.Events/max(c.Original.Events, 1)))
 }
 
-// remaining returns the unspent budget, including what is reserved.
+// remaining returns the budget that is neither spent nor reserved.
 func (c *Search) remaining() Budget {
-	return Budget{c.Budget.Runs - c.Spent.Runs, c.Budget.Events - c.Spent.Events}
+	return Budget{c.Budget.Runs - c.Spent.Runs - c.reserved.Runs, c.Budget.Events - c.Spent.Events - c.reserved.Events}
 }
 
-// reserve keeps a part of the budget for later stages, and with it half of what remains for building candidates.
-// Reservations don't nest.
+// reserve keeps a part of the budget for later stages. Reservations don't nest.
 func (c *Search) reserve(part Budget) (release func()) {
-	c.reserved, c.building.reserved = part, 0
-	if part != (Budget{}) {
-		c.building.reserved = (c.buildAllowance() - c.building.spent) / 2
-	}
-	return func() { c.reserved, c.building.reserved = Budget{}, 0 }
+	c.reserved = part
+	return func() { c.reserved = Budget{} }
 }
 
 // reserveHalf keeps half of the affordable runs for later stages.
@@ -41,50 +36,40 @@ func (c *Search) reserveHalf() (release func()) {
 	return c.reserve(Budget{half, int64(half) * c.Original.Events})
 }
 
-// spend charges a run to the budget.
-func (c *Search) spend(o Outcome) {
-	c.Spent.Runs++
+// eventsForSteps returns what is left for smaller steps towards a repair that has passed. They may overdraw the budget
+// by a quarter, since the last affordable run may be the one that passes.
+func (c *Search) eventsForSteps() int64 { return c.Budget.Events + c.Budget.Events/4 - c.Spent.Events }
+
+// eventsForEvidence returns what is left for other seeds. It is another quarter, so that the steps can't use it up.
+func (c *Search) eventsForEvidence() int64 { return c.eventsForSteps() + c.Budget.Events/4 }
+
+// charge adds a run to the budget, whatever its stage. Runs that workers made ahead of the search must not count.
+func (c *Search) charge(o Outcome) Outcome {
 	c.Spent.Events += o.Events
+	c.Abandoned = c.Abandoned || o.Abandoned
+	return o
+}
+
+// spend is charge for a run that tries a repair.
+func (c *Search) spend(o Outcome) Outcome {
+	c.Spent.Runs++
 	if c.Progress != nil {
 		c.Progress(c.Spent.Runs)
 	}
+	return c.charge(o)
 }
 
-// buildAccount counts the work of building candidates, in events. Nothing else bounds those that turn out
-// unrealistic or invalid, since they never run.
-type buildAccount struct {
-	spent    int64
-	reserved int64 // for later stages
-	keys     int64 // of the scenario; 0 until the first candidate
-}
-
-const (
-	eventsPerKey     = 8         // applying and checking one change visits every key
-	minBuildEvents   = 2_000_000 // the allowance for building, however few events the runs may take
-	candidatesPerRun = 4         // the allowance covers this many, however large the scenario is
-)
-
-// buildAllowance is separate from the budget of the runs, so that building takes none of them away.
-func (c *Search) buildAllowance() int64 { return max(c.Budget.Events, minBuildEvents) }
-
-// payToBuild charges for the first repairs, as many as the search can afford, and returns them. One call
-// gets half of what remains, so that a long list can't starve the next.
-func (c *Search) payToBuild(repairs ...Repair) []Repair {
-	account, allowance := &c.building, c.buildAllowance()
-	if account.keys == 0 {
-		account.keys = int64(len(edit.Settings(c.Scenario)))
+// chargeRejected charges for building a candidate that never runs, since nothing else bounds their number.
+func (c *Search) chargeRejected(r Repair) {
+	const (
+		eventsPerKey     = 8 // applying and checking one change visits every key
+		candidatesPerRun = 8 // the budget covers this many, however large the scenario is
+	)
+	if c.known.keys == 0 {
+		c.known.keys = int64(len(edit.Settings(c.Scenario)))
 	}
-	limit := account.spent + (allowance-account.reserved-account.spent)/2
-	maxCost := allowance / int64(candidatesPerRun*max(c.Budget.Runs, 1))
-	for i, r := range repairs {
-		cost := min(int64(len(r))*account.keys*eventsPerKey, maxCost)
-		if account.spent+cost > limit {
-			c.Cut, c.skippedFixes = true, true
-			return repairs[:i]
-		}
-		account.spent += cost
-	}
-	return repairs
+	maxCost := c.Budget.Events / int64(candidatesPerRun*max(c.Budget.Runs, 1))
+	c.Spent.Events += min(int64(len(r))*c.known.keys*eventsPerKey, maxCost)
 }
 
 // FixCut reports whether the budget or Stop may have kept the search from finding a fix. Cut is about the trigger.

@@ -29,7 +29,6 @@ type Evidence struct {
 type sample struct {
 	failed, passed []*schema.Scenario
 	limit          int64 // the events that its seeds may take without a repair
-	spent          int64 // events, including those of repairs
 }
 
 // IsAdvice reports whether a user may take the trial for a fix. Removing a fault or an adversary only names a cause.
@@ -49,7 +48,6 @@ const (
 
 // weigh gives a passing trial its evidence, and returns false if that refutes it. Any change of timing redraws a
 // failure that depends on the seed, so one pass says little. If a smaller step passes as well, it replaces the trial.
-// The runs have a budget of their own.
 func (c *Search) weigh(t *Trial) bool {
 	for milder := range c.milderFixes(t) {
 		if c.weighAsAdvice(&milder) {
@@ -105,30 +103,20 @@ func (c *Search) weighAsAdvice(t *Trial) bool {
 	return holds
 }
 
-// charge returns the part of a trial's events that counts against the budget for evidence. A smaller step is free,
-// since its refutation must not cost the larger one its evidence. runMilder bounds the number of such steps.
-func (t Trial) charge(events int64) int64 {
-	if t.isMilder {
-		return 0
-	}
-	return events
-}
-
 // verify rejects a repair with which the campaign would stay red, because other schedules expose the same flaw.
 // If that is too costly to find out, the evidence says so.
 func (c *Search) verify(t *Trial) bool {
 	const runsPerSeed = 16
-	budget := c.Budget.Events
-	if c.Verify == nil || runsPerSeed*c.Original.Events > budget/2 {
+	if c.Verify == nil || runsPerSeed*c.Original.Events > c.Budget.Events/2 {
 		t.Evidence.Unverified = c.HasOtherFaults
 		return true
 	}
-	if c.verifiedEvents > budget {
+	if c.eventsForEvidence() <= 0 {
 		c.Cut, c.skippedFixes = true, true
 		return false
 	}
 	passes, events := c.Verify(t)
-	c.verifiedEvents += t.charge(events)
+	c.charge(Outcome{Events: events})
 	if !passes {
 		c.Refuted++
 	}
@@ -143,17 +131,17 @@ func (c *Search) weighOn(others *sample, t *Trial) bool {
 	if t.Events > others.limit && !dependsOnSeed {
 		return true // one run with the repair costs more than the whole sample
 	}
-	if others.spent > c.Budget.Events/2 {
+	if c.eventsForEvidence() <= 0 {
 		c.Cut = c.Cut || dependsOnSeed
 		c.skippedFixes = c.skippedFixes || dependsOnSeed
 		return !dependsOnSeed
 	}
-	seeds := slices.Concat(others.failed, others.passed)             // the former refute sooner
-	affordable := max(c.Budget.Events/max(t.Events, 1), minFailures) // a repair can make runs far larger
+	seeds := slices.Concat(others.failed, others.passed)                   // the former refute sooner
+	affordable := max(c.eventsForEvidence()/max(t.Events, 1), minFailures) // a repair can make runs far larger
 	seeds = seeds[:min(int64(len(seeds)), affordable)]
 	e := Evidence{Seeds: len(seeds), FailedWithout: min(len(others.failed), len(seeds))}
 	for o := range InOrder(len(seeds), c.Workers, func(i int) Outcome { return c.Run(t.Of(seeds[i])) }) {
-		others.spent += t.charge(c.note(o).Events)
+		c.charge(o)
 		if c.stopped() {
 			return true
 		}
@@ -185,15 +173,15 @@ func (c *Search) sampleSeeds(draw func(sim.Seed) *schema.Scenario, events int64)
 		s := draw(c.Scenario.Seed + 1 + sim.Seed(i))
 		return sampled{s, c.Run(s)}
 	}
+	limit := c.Spent.Events + min(c.Budget.Events/4, c.eventsForEvidence()/2) // other faults can make runs far larger
 	for o := range InOrder(int(seeds), c.Workers, run) {
-		others.spent += c.note(o.Outcome).Events
+		c.charge(o.Outcome)
 		if o.Passed() && !o.NoSubject {
 			others.passed = append(others.passed, o.scenario)
 		} else if o.Verdict == scenarios.Failed && o.MainLoss == c.Original.MainLoss {
 			others.failed = append(others.failed, o.scenario)
 		}
-		isSpent := others.spent > c.Budget.Events/4 // other faults can make runs far larger
-		if len(others.failed) == enoughFailures || isSpent || c.stopped() {
+		if len(others.failed) == enoughFailures || c.Spent.Events > limit || c.stopped() {
 			break
 		}
 	}

@@ -9,9 +9,7 @@ const (
 
 // derivedFix returns the first allowed variation that is a fix, or nil. It takes at most half of the remaining events.
 func (c *Search) derivedFix(allowed func(Repair) bool) *Trial {
-	budget := c.remaining()
-	budget.Events /= 2
-	defer c.reserve(Budget{Events: budget.Events})()
+	defer c.reserve(Budget{Events: max(c.remaining().Events/2, 0)})()
 	for fixes := range c.variations(allowed) {
 		for _, fix := range fixes {
 			if c.weigh(&fix) {

@@ -10,9 +10,6 @@ import (
 	"meshsim/scenarios/validate"
 )
 
-// hopLimitRuns suffice for two guesses and a bisection of all hop limits, after the steps of other settings.
-const hopLimitRuns = 2 + 8 + oneBisection
-
 const hopLimitKey = "routing.max_hops"
 
 // lacksHops reports whether a higher hop limit may help.
@@ -94,8 +91,8 @@ func (s *hopSearch) bisect(failing int64, holds func(*Trial) bool) (lowest *Tria
 
 func (s *hopSearch) runWith(limit int64) (t Trial, wasRun bool) {
 	old := s.extreme.Repair[s.change]
-	t = Trial{Repair: slices.Clone(s.extreme.Repair), isMilder: true}
+	t = Trial{Repair: slices.Clone(s.extreme.Repair)}
 	t.Repair[s.change] = old.with(s.setTo(old.Name, reflect.ValueOf(limit))[0])
-	t.Outcome, wasRun = s.runMilder(t.Repair, hopLimitRuns)
+	t.Outcome, wasRun = s.runMilder(t.Repair)
 	return t, wasRun
 }

@@ -16,7 +16,7 @@ import (
 const (
 	maxSteps            = 20 // between the scenario's value and a repair's
 	maxStepsToUnlimited = 10 // about a thousand times the scenario's value
-	oneBisection        = 5  // the runs that choose among maxSteps
+	minStepRuns         = 15 // enough to bisect maxSteps, and then all hop limits after two guesses
 	smallCount          = 4  // up to here, a count moves by one instead of doubling
 )
 
@@ -46,7 +46,7 @@ func (c *Search) milderFixes(extreme *Trial) iter.Seq[Trial] {
 			return
 		}
 		passes := func(i int) bool {
-			o, wasRun := c.runMilder(repairs[i], oneBisection)
+			o, wasRun := c.runMilder(repairs[i])
 			extreme.SkippedSteps = extreme.SkippedSteps || !wasRun
 			return o.Passed() && o.Unmet <= extreme.Unmet
 		}
@@ -54,7 +54,7 @@ func (c *Search) milderFixes(extreme *Trial) iter.Seq[Trial] {
 			if !passes(i) {
 				continue
 			}
-			t := Trial{Repair: repairs[i], Outcome: c.milder[repairs[i].key()], SkippedSteps: extreme.SkippedSteps, isMilder: true}
+			t := Trial{Repair: repairs[i], Outcome: c.milder[repairs[i].key()], SkippedSteps: extreme.SkippedSteps}
 			if c.isUsableStep(t) && !yield(t) {
 				return
 			}
@@ -66,21 +66,20 @@ func (c *Search) isUsableStep(t Trial) bool {
 	return c.isFix(t) && c.coversOriginal(t.Repair)
 }
 
-// runMilder runs a repair on an allowance of its own, since the search may have spent its budget on finding the extreme.
-func (c *Search) runMilder(r Repair, minRuns int) (o Outcome, wasRun bool) {
+// runMilder runs a smaller step towards a repair that has passed. That counts as no further repair.
+func (c *Search) runMilder(r Repair) (o Outcome, wasRun bool) {
 	if o, wasRun = c.milder[r.key()]; wasRun {
 		return o, true
 	}
-	isSpent := len(c.milder) >= max(c.Budget.Runs/2, minRuns) || c.milderEvents >= c.Budget.Events/2
+	isSpent := len(c.milder) >= max(c.Budget.Runs/2, minStepRuns) || c.eventsForSteps() <= 0
 	if isSpent || c.stopped() {
 		return Outcome{}, false
 	}
 	if c.milder == nil {
 		c.milder = map[string]Outcome{}
 	}
-	o = c.run(r.Of(c.Scenario))
+	o = c.charge(c.Run(r.Of(c.Scenario)))
 	c.milder[r.key()] = o
-	c.milderEvents += o.Events
 	return o, true
 }
 

@@ -31,8 +31,7 @@ func (c *Search) recall() Findings {
 	for _, change := range c.Recorded.Changes {
 		fix.Repair = append(fix.Repair, Change{Kind: change.Kind, Name: change.Name, Old: change.Old, Value: change.New, Apply: apply})
 	}
-	fix.Outcome = c.run(fix.Of(c.Scenario))
-	c.spend(fix.Outcome)
+	fix.Outcome = c.spend(c.Run(fix.Of(c.Scenario)))
 	if !fix.Passed() {
 		return Findings{}
 	}

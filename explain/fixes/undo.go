@@ -10,16 +10,15 @@ import (
 // undoing is the state of a search for the fewest undoings that make every check pass.
 type undoing struct {
 	*Search
-	all    Repair // the undoing of each suspect
-	budget Budget
-	isCut  bool
-	known  map[string]Outcome // by the chosen indexes of all
+	all   Repair // the undoing of each suspect
+	isCut bool
+	known map[string]Outcome // by the chosen indexes of all
 
 	rejects func(Trial) bool // it selects the runs that count as invalid; may be nil
 }
 
-func (c *Search) newUndoing(all Repair, budget Budget) *undoing {
-	return &undoing{Search: c, all: all, budget: budget, known: map[string]Outcome{}}
+func (c *Search) newUndoing(all Repair) *undoing {
+	return &undoing{Search: c, all: all, known: map[string]Outcome{}}
 }
 
 // undoingsOf returns the change that undoes each suspect.
@@ -65,25 +64,15 @@ func (u *undoing) outcomeOf(chosen Repair) Outcome {
 	if len(chosen) == 0 {
 		return Outcome{}
 	}
-	if u.stopped() || u.budget.Runs <= 0 || u.budget.Events <= 0 {
+	if u.affordable() <= 0 {
 		u.isCut = true
 		return Outcome{}
 	}
 	s, err := chosen.apply(u.Scenario)
 	if err != nil {
-		return Outcome{}
+		return u.spend(Outcome{}) // building a large scenario can take longer than its run
 	}
-	o := u.run(s)
-	u.budget.Runs--
-	u.budget.Events -= o.Events
-
-	// The undoings have a budget of their own, so that the other stages lose nothing if they find no answer.
-	if u.UndoRuns > 0 {
-		u.UndoRuns--
-		u.Budget.Runs++
-	}
-	u.Budget.Events += o.Events
-	u.spend(o)
+	o := u.spend(u.Run(s))
 	if u.rejects != nil && u.rejects(Trial{Repair: chosen, Outcome: o}) {
 		return Outcome{}
 	}

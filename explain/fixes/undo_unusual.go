@@ -11,9 +11,7 @@ import (
 )
 
 const (
-	// MaxUndoRuns bounds the runs that undo unusual entries.
-	MaxUndoRuns   = 30
-	maxUndoEvents = 12_000_000
+	maxUndoRuns = 30
 
 	// extremeSurprise marks a link so far from the usual one that it is tried before the settings.
 	extremeSurprise = 10
@@ -24,7 +22,8 @@ const (
 // that mends a check and breaks none. If that isn't enough, it adds all that did no harm.
 func (c *Search) undoUnusual() []Trial {
 	roles := c.ownSettings()
-	u := c.newUndoing(c.unusualEntries(roles), c.undoBudget())
+	u := c.newUndoing(c.unusualEntries(roles))
+	defer c.reserve(c.afterUndoing())()
 	u.rejects = func(t Trial) bool {
 		givesUp := t.isOfSettings() && (c.DropsTraffic(t) || c.harmsTrust(t))
 		return givesUp || c.hidesFailure(t)
@@ -66,12 +65,15 @@ func (r Repair) isOfSettings() bool {
 	return !slices.ContainsFunc(r, func(c Change) bool { return c.Kind != Setting || c.IsDoubtful() })
 }
 
-// undoBudget adds up to half of the search's runs to UndoRuns. It leaves enough to remove each trigger.
-func (c *Search) undoBudget() Budget {
-	left := c.remaining().Runs
+// afterUndoing returns the part of the budget that undoUnusual leaves to later stages: half of the runs, or enough to
+// remove each trigger, and a third of the events, or enough for one run.
+func (c *Search) afterUndoing() Budget {
+	left := c.remaining()
 	triggers := len(c.Scenario.Faults) + len(c.Scenario.Adversaries) + len(c.Scenario.Actions)
-	shared := max(min((left+1)/2, left-triggers), 0)
-	return Budget{min(MaxUndoRuns, c.UndoRuns+shared), maxUndoEvents}
+	return Budget{
+		Runs:   max(left.Runs/2, left.Runs-maxUndoRuns, min(triggers, maxUndoRuns)),
+		Events: max(left.Events/3, c.Original.Events),
+	}
 }
 
 // unusualEntries returns the undoing of each suspect.

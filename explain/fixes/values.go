@@ -58,6 +58,7 @@ func (all values) limit(key string) int64 {
 
 // knownFacts are those about the search's scenario that are too costly to work out for each candidate.
 type knownFacts struct {
+	keys    int64 // their number
 	values  *values
 	written map[string]string
 	lints   *[]diagnostic.Diagnostic

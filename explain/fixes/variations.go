@@ -167,16 +167,13 @@ func (c *Search) vary(k edit.Setting, v reflect.Value, allowed func(Repair) bool
 		c.Cut, c.skippedFixes = true, true
 		return Trial{}
 	}
-	if len(c.payToBuild(repair)) == 0 {
-		return Trial{}
-	}
 	s := c.repaired(repair)
 	applies := !c.replacesRadios(s) && c.takesEffect(s, k.Key)
 	if !applies || !allowed(repair) || !c.isRealistic(repair) {
+		c.chargeRejected(repair)
 		return Trial{}
 	}
-	o := c.run(s)
-	c.spend(o)
+	o := c.spend(c.Run(s))
 	if o.Verdict == "" && services.has(k.Key) { // another protocol may need more events than a run is allowed
 		c.skippedFixes = true
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"meshsim/explain"
-	"meshsim/explain/fixes"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/run"
@@ -17,8 +16,8 @@ import (
 
 // The user is waiting for a verdict, so a diagnosis searches only briefly for a repair; a Blamer goes on.
 const (
-	diagnosisEvents          = 2_200_000
-	diagnosisRuns            = 60
+	diagnosisEvents          = 3_000_000
+	diagnosisRuns            = 70
 	diagnosisRunsOfProcesses = 6 // programs and hosts take long to start
 
 	// See diagnosisBudget.
@@ -91,9 +90,9 @@ func findCauseAndRepair(s *schema.Scenario, r *scenarios.Result, how DiagnoseOpt
 	if s.Record != nil && s.Record.Digest == r.Digest {
 		d.Attack, d.Hints = s.Record.Attack, s.Record.Hints
 	}
-	search := Repairer{Attempts: diagnosisRuns, Events: diagnosisBudget(r), Options: o, Progress: how.Progress, undoRuns: fixes.MaxUndoRuns}
+	search := Repairer{Attempts: diagnosisRuns, Events: diagnosisBudget(r), Options: o, Progress: how.Progress}
 	if assemble.HasPrograms(s) || assemble.HasHosts(s) {
-		search.Attempts, search.undoRuns = diagnosisRunsOfProcesses, 0
+		search.Attempts = diagnosisRunsOfProcesses
 	}
 	if r.Answers() == nil || s.Origin().MayExec() { // recorded responses fit only the original run
 		id := tally.ChecksOf(r).First().Identity()

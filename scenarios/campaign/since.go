@@ -76,7 +76,8 @@ func (p Repairer) undoSince(old *Earlier, s *schema.Scenario, id failure.Identit
 	if id.Kind != failure.Expectation {
 		id = failure.Identity{}
 	}
-	t := &target{expectation: id, stop: p.Options.Stop, options: p.Options} // no limit, since the copy may be far larger
+	t := &target{expectation: id, stop: p.Options.Stop, options: p.Options}
+	t.maxEvents = 10*original.Events + repairEvents // the copy may be far larger than a run that fails
 	outcome := func(undone *schema.Scenario) fixes.Outcome { return t.outcome(withSameFailure(undone, ran)) }
 	search := p.search(s, id, original, outcome)
 	found, isLuck, err := search.UndoSince(reference)
