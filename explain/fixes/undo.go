@@ -87,18 +87,12 @@ func (o Outcome) isAsGoodAs(other Outcome) bool {
 	return o.IsComplete && !slices.ContainsFunc(o.NotPassed, isNew)
 }
 
-// fewest drops the undoings that no passed check needs, by halves, then by quarters, and so on.
-func (u *undoing) fewest(best Trial) Trial {
-	for size := len(best.Repair); size > 1; size = min(size, len(best.Repair)) {
-		size = (size + 1) / 2
-		for _, part := range slices.Backward(slices.Collect(slices.Chunk(best.Repair, size))) {
-			isInPart := func(change Change) bool { return slices.ContainsFunc(part, change.is) }
-			fewer := u.try(slices.DeleteFunc(slices.Clone(best.Repair), isInPart))
-			if fewer.isAsGoodAs(best.Outcome) {
-				best = fewer
-			}
-		}
-	}
+// trim returns the fewest undoings that pass the same checks.
+func (u *undoing) trim(all Trial) Trial {
+	best := fewest(all, func(rest Repair, best Trial) (Trial, bool) {
+		fewer := u.try(rest)
+		return fewer, fewer.isAsGoodAs(best.Outcome)
+	})
 	best.SkippedSteps = u.isCut && len(best.Repair) > 1
 	return best
 }

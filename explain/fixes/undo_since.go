@@ -36,7 +36,7 @@ func (c *Search) UndoSince(old *schema.Scenario) (found Trial, isLuck bool, err 
 			continue
 		}
 		release := c.reserveHalf()
-		found = u.fewest(found)
+		found = u.trim(found)
 		release()
 		found = u.orSingle(found)
 		keepsTarget := c.Target.Kind != "" && !slices.ContainsFunc(found.Repair, undoesQuestion)

@@ -46,12 +46,12 @@ func (c *Search) undoUnusual() []Trial {
 				groups = slices.Insert(groups, 0, slices.Collect(slices.Chunk(group, 1))...)
 			}
 		default:
-			best = u.fewest(next) // the others may spoil a check that has yet to pass
+			best = u.trim(next) // the others may spoil a check that has yet to pass
 		}
 	}
 	if !best.passesAll() {
 		if together := u.try(with(best.Repair, harmless)); together.passesAll() {
-			best = u.fewest(together)
+			best = u.trim(together)
 		}
 	}
 	slices.SortStableFunc(best.Repair, u.compare)

@@ -30,7 +30,8 @@ func (c *Search) firstHelpful(repairs []Repair) []Trial {
 			continue
 		}
 		if passed := c.Try(changes); passed != nil && c.meetsMore(passed[0]) && !c.isCostly(passed[0]) {
-			return []Trial{c.narrow(passed[0])}
+			isAsGood := func(t Trial) bool { return t.Unmet <= passed[0].Unmet && hasSubject(t) }
+			return []Trial{c.trim(passed[0], isAsGood)}
 		}
 	}
 	return nil

@@ -10,6 +10,7 @@ import (
 	"meshsim/internal/text/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/scenarios/edit"
 	"meshsim/scenarios/schema"
 )
 
@@ -102,7 +103,7 @@ func (h *attackShrinking) try(what string, change func(*schema.Scenario)) bool {
 
 func (h *attackShrinking) faults() {
 	own := len(h.base.Faults)
-	for from, to := range chunks(func() int { return len(h.Scenario.Faults) - own }) {
+	for from, to := range edit.Chunks(func() int { return len(h.Scenario.Faults) - own }) {
 		h.try(fmt.Sprintf("fault %d to %d removed", own+from, own+to-1), func(s *schema.Scenario) {
 			s.Faults = slices.Delete(s.Faults, own+from, own+to)
 		})
@@ -142,7 +143,7 @@ func disarm(s *schema.Scenario, entry int) {
 }
 
 func (h *attackShrinking) members() {
-	for from, to := range chunks(func() int { return h.Attack.Nodes }) {
+	for from, to := range edit.Chunks(func() int { return h.Attack.Nodes }) {
 		ids := h.Scenario.Adversaries[0].Nodes.IDs
 		h.try(human.And(ids[from:to])+" made honest", func(s *schema.Scenario) {
 			for i := range s.Adversaries {

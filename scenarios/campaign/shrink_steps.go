@@ -53,7 +53,7 @@ func (h *shrinking) nodeSteps() (steps []step) {
 	if h.limits.nodes > 0 || len(ids) <= minLoopNodes || !h.separable() {
 		return nil
 	}
-	for from, to := range chunks(func() int { return len(ids) }) {
+	for from, to := range edit.Chunks(func() int { return len(ids) }) {
 		if len(ids)-(to-from) >= minLoopNodes {
 			steps = append(steps, removeNodes(ids[from:to]))
 		}
@@ -119,7 +119,7 @@ func (h *shrinking) trafficSteps() []step {
 
 // removals returns the steps that remove some entries of a list, but not all.
 func removals(entry string, size int, cut func(s *schema.Scenario, from, to int)) (steps []step) {
-	for from, to := range chunks(func() int { return size }) {
+	for from, to := range edit.Chunks(func() int { return size }) {
 		if to-from < size {
 			what := fmt.Sprintf("%s %d to %d removed", entry, from, to-1)
 			steps = append(steps, step{what, func(s *schema.Scenario) { cut(s, from, to) }})

@@ -67,7 +67,7 @@ func (h *shrinking) writeOut() {
 // nodes removes nodes, with their links and every mention of them.
 func (h *shrinking) nodes() {
 	ids := nodeIDs(h.Scenario)
-	for from, to := range chunks(func() int { return len(ids) }) {
+	for from, to := range edit.Chunks(func() int { return len(ids) }) {
 		if removal := removeNodes(ids[from:to]); h.try(removal.what, removal.change) {
 			ids = nodeIDs(h.Scenario) // nodes that lost their last link may be gone too
 		}
