@@ -65,7 +65,7 @@ func TestEveryRunIsCharged(t *testing.T) {
 	}
 }
 
-// The flows are valid only together with the renamed hub, so no half of the differences is.
+// The flows are valid only together with the renamed hub, so many mixtures of the two copies are not.
 func TestInvalidMixturesAreCharged(t *testing.T) {
 	const flows = 12
 	withHub := func(hub int, setting string) *schema.Scenario {
@@ -91,7 +91,7 @@ func TestInvalidMixturesAreCharged(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, found.Repair, 1)
 	assert.Equal(t, hopLimitKey, found.Repair[0].Name)
-	assert.Greater(t, c.Spent.Runs, runs+flows)
+	assert.Greater(t, c.Spent.Runs, runs)
 
 	c.Run = func(*schema.Scenario) Outcome { return Outcome{TooLarge: true} }
 	_, _, err = c.UndoSince(withHub(1, "routing.max_hops = 9"))

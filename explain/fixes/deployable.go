@@ -97,7 +97,7 @@ func (c *Search) isListed(change Change, after func() values) bool {
 	switch {
 	case key == "routing.rate_limit": // without an attacker, a new limit can only drop honest packets
 		return len(c.Scenario.Adversaries) > 0 || c.writtenValues()[key] != ""
-	case mtus.has(key): // milderFixes needs the extreme, which liftsLimit then rejects
+	case mtus.has(key): // milderRepairs needs the extreme, which liftsLimit then rejects
 		old, now := c.originalValues().limit(key), after().limit(key)
 		return old < now && (now <= jumboFrame || change.isReset())
 	case tradeOffs.has(key):

@@ -49,14 +49,14 @@ const (
 // weigh gives a passing trial its evidence, and returns false if that refutes it. Any change of timing redraws a
 // failure that depends on the seed, so one pass says little. If a smaller step passes as well, it replaces the trial.
 func (c *Search) weigh(t *Trial) bool {
-	for milder := range c.milderFixes(t) {
-		if c.weighAsAdvice(&milder) {
-			*t = milder
-			c.lowerHopLimit(t)
-			return true
-		}
+	if !t.IsAdvice() || !c.isDeployable(t.Repair) {
+		return c.weighAsAdvice(t)
 	}
-	return c.lowerHopLimit(t) || c.weighAsAdvice(t)
+	holds := func(step *Trial) bool { return c.isFix(*step) && c.weighAsAdvice(step) }
+	isMilder := c.takeSmallestStep(t, c.milderRepairs(t.Repair), holds)
+	limits, likeliest := c.lowerHopLimits(*t)
+	hasFewerHops := c.takeSmallestStep(t, limits, holds, likeliest, likeliest-1)
+	return isMilder || hasFewerHops || c.weighAsAdvice(t)
 }
 
 // mayReport reports whether a trial that the search has found may be advice. It completes the trial's evidence.

@@ -1,11 +1,9 @@
 package fixes
 
 import (
-	"iter"
 	"math"
 	"reflect"
 	"slices"
-	"sort"
 	"strings"
 	"sync"
 
@@ -34,36 +32,38 @@ func (c *Search) liftsLimit(r Repair) bool {
 	})
 }
 
-// milderFixes yields the fixes that go only part of the way of a passing trial, the smallest step first.
-// Searches take large steps to save runs, so their first pass may be far more than the scenario needs.
-func (c *Search) milderFixes(extreme *Trial) iter.Seq[Trial] {
-	return func(yield func(Trial) bool) {
-		if !extreme.IsAdvice() {
-			return
+// takeSmallestStep replaces a passing trial by the first of the steps towards it that passes and holds, and reports
+// whether there is one. Searches take large steps to save runs, so their first pass may be far more than the scenario
+// needs. It bisects the steps, after trying the guessed indexes.
+func (c *Search) takeSmallestStep(t *Trial, steps []Repair, holds func(*Trial) bool, guesses ...int) bool {
+	passes := func(i int) bool {
+		o, wasRun := c.runMilder(steps[i])
+		t.SkippedSteps = t.SkippedSteps || !wasRun
+		return o.Passed() && o.Unmet <= t.Unmet
+	}
+	low, high := 0, len(steps)
+	for low < high {
+		next := (low + high) / 2
+		if i := slices.IndexFunc(guesses, func(guess int) bool { return low <= guess && guess < high }); i >= 0 {
+			next = guesses[i]
 		}
-		repairs := c.milderRepairs(extreme.Repair)
-		if len(repairs) == 0 || !c.isDeployable(extreme.Repair) {
-			return
-		}
-		passes := func(i int) bool {
-			o, wasRun := c.runMilder(repairs[i])
-			extreme.SkippedSteps = extreme.SkippedSteps || !wasRun
-			return o.Passed() && o.Unmet <= extreme.Unmet
-		}
-		for i := sort.Search(len(repairs), passes); i < len(repairs); i++ {
-			if !passes(i) {
-				continue
-			}
-			t := Trial{Repair: repairs[i], Outcome: c.milder[repairs[i].key()], SkippedSteps: extreme.SkippedSteps}
-			if c.isUsableStep(t) && !yield(t) {
-				return
-			}
+		if passes(next) {
+			high = next
+		} else {
+			low = next + 1
 		}
 	}
-}
-
-func (c *Search) isUsableStep(t Trial) bool {
-	return c.isFix(t) && c.coversOriginal(t.Repair)
+	for i := low; i < len(steps); i++ {
+		if !passes(i) {
+			continue
+		}
+		step := Trial{Repair: steps[i], Outcome: c.milder[steps[i].key()], SkippedSteps: t.SkippedSteps}
+		if c.coversOriginal(step.Repair) && holds(&step) {
+			*t = step
+			return true
+		}
+	}
+	return false
 }
 
 // runMilder runs a smaller step towards a repair that has passed. That counts as no further repair.
@@ -101,7 +101,7 @@ func (c *Search) milderRepairs(r Repair) (all []Repair) {
 // stepsTo returns the changes that lead from the scenario's value towards that of a change.
 // after returns the values with the whole repair, without which the change may be invalid.
 func (c *Search) stepsTo(change Change, after func() values) (steps []Change) {
-	if change.Kind != Setting || setsHopLimit(change) { // see lowerHopLimit
+	if change.Kind != Setting || setsHopLimit(change) { // see lowerHopLimits
 		return nil
 	}
 	if name, isParam := strings.CutPrefix(change.Name, paramsKey+"."); isParam {
