@@ -23,10 +23,7 @@ func RepairFlags(r *Repair) string {
 
 // repairOverrides returns the arguments of --set that apply a repair to the user's scenario.
 func repairOverrides(r *Repair) []string {
-	switch {
-	case r.plainSet != nil:
-		return r.plainSet
-	case r.Original != "":
+	if r.Original != "" {
 		return r.OriginalSet
 	}
 	return r.Set
