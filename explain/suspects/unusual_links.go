@@ -38,6 +38,14 @@ var linkCosts = []struct {
 	{"mtu", "low", func(l *schema.Link) float64 { return 1 / float64(cmp.Or(l.MTU, math.MaxInt64)) }},
 }
 
+// Costs returns a number for each property of a link, which grows as that gets worse.
+func Costs(l *schema.Link) (costs []float64) {
+	for _, cost := range linkCosts {
+		costs = append(costs, cost.of(l))
+	}
+	return costs
+}
+
 func (l *list) addUnusualLinks(n *network) {
 	usual := l.addUnusualValues(n)
 	l.addOneWayLinks(n)
