@@ -16,7 +16,7 @@ const (
 	// flowSettings are keys of the traffic that tune how it is carried. The others are the workload.
 	flowSettings keys = `traffic.max_hops`
 
-	// mtus depend on hardware, so a protocol that copes with them is the better fix.
+	// mtus depend on hardware, so tuning a protocol to cope with them is the better fix.
 	mtus keys = `link.mtu links.mtu`
 
 	// services start or replace a protocol, which changes the question.

@@ -46,12 +46,12 @@ func (c *Search) undoUnusual() []Trial {
 				groups = slices.Insert(groups, 0, slices.Collect(slices.Chunk(group, 1))...)
 			}
 		default:
-			best = u.trim(next) // the others may spoil a check that has yet to pass
+			best = u.trim(u.sparingMTUs(next)) // the others may spoil a check that has yet to pass
 		}
 	}
 	if !best.passesAll() {
 		if together := u.try(with(best.Repair, harmless)); together.passesAll() {
-			best = u.trim(together)
+			best = u.trim(u.sparingMTUs(together))
 		}
 	}
 	slices.SortStableFunc(best.Repair, u.compare)
@@ -59,6 +59,15 @@ func (c *Search) undoUnusual() []Trial {
 		return nil
 	}
 	return []Trial{best}
+}
+
+// sparingMTUs leaves the mtus as they are if the other undoings suffice. Halving might drop those instead.
+func (u *undoing) sparingMTUs(all Trial) Trial {
+	isMTU := func(change Change) bool { return mtus.has(change.Name) }
+	if others := u.try(slices.DeleteFunc(slices.Clone(all.Repair), isMTU)); others.isAsGoodAs(all.Outcome) {
+		return others
+	}
+	return all
 }
 
 func (r Repair) isOfSettings() bool {
@@ -160,6 +169,9 @@ func (c *Search) ownSettings() map[string]role {
 // isPrecaution reports whether the user's value differs from its default in the direction that a fix would take.
 func (c *Search) isPrecaution(reset Change) bool {
 	key, own := reset.Name, c.originalValues()
+	if key == "session.mtu" { // its default has no value, but follows the links and is not unlimited
+		return false
+	}
 	standard := valuesOf(Repair{reset}.Of(c.Scenario)).limit(key)
 	isRaised := raised.has(key) && own.limit(key) > standard
 	isLowered := lowered.has(key) && own.limit(key) < standard
