@@ -23,7 +23,7 @@ fault = [{ kind = "isolate", nodes = "n1", at = "2s" }]`
 		{"routing.max_hops", "8", ownValue},
 		{"session.heartbeat_timeout", `"500ms"`, ownValue},
 		{"session.reconnect_max", `"2s"`, newKey},
-		{"routing.strategy", `"link_state"`, lastResort},
+		{"routing.strategy", `"link_state"`, otherService},
 		{"routing.periodic", "true", onlyCause},
 		{"session.heartbeat_timeout", `"4s"`, ownValue},
 		{"session.heartbeat_timeout", `"40s"`, onlyCause},
