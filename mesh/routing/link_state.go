@@ -309,9 +309,9 @@ func (p *advertPayload) AppendJSON(b []byte) []byte {
 	return append(b, '}')
 }
 
-// LargestAdvert returns the size in bytes of a node's first advert when all its
+// largestAdvert returns the size in bytes of a node's first advert when all its
 // neighbours are adjacent.
-func LargestAdvert(c Config) int64 { return int64(len(fullAdvert(c).AppendJSON(nil))) }
+func largestAdvert(c Config) int64 { return int64(len(fullAdvert(c).AppendJSON(nil))) }
 
 func fullAdvert(c Config) *advertPayload {
 	a := &advert{names: c.Names, origin: c.Self, seqno: 1 << 32}

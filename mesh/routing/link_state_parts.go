@@ -103,5 +103,5 @@ func (l *LinkState) reassemble(part *advertPayload) *advertPayload {
 func MinLinkStateMTU(c Config, wired bool) (hello, advert int64) {
 	h := &helloPayload{names: c.Names, heard: c.Neighbours, seqno: 1 << 32, sum: checksum{used: wired}}
 	header, perLink := fullAdvert(c).partSize()
-	return int64(len(h.AppendJSON(nil))), min(LargestAdvert(c), header+perLink)
+	return int64(len(h.AppendJSON(nil))), min(largestAdvert(c), header+perLink)
 }
