@@ -74,9 +74,9 @@ func countOf(s *trace.Summary, metric string) int64 {
 	if reason, ok := strings.CutPrefix(metric, "drops."); ok {
 		return s.Drops[reason]
 	}
-	for _, cause := range trace.ExactCauses() {
+	for _, cause := range trace.LossCauses() {
 		if metric == "traffic.lost_by."+cause.String() {
-			return s.Traffic.LostTo(cause)
+			return s.Traffic.LostBy.Of(cause)
 		}
 	}
 	return field(s, metric).Int()

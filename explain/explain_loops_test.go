@@ -133,6 +133,6 @@ func TestLoopWarningIgnoresBroadcasts(t *testing.T) {
 	options := scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return deadEnd{}, nil }}
 	r := mustRun(t, expecting(t, broadcasts, "drops.loop == 0"), options)
 	require.True(t, r.OK)
-	require.Positive(t, r.Metrics.Traffic.LostTo(trace.NoRoute.ExactCause()))
+	require.Positive(t, r.Metrics.Traffic.LostBy.Of(trace.NoRoute.LossCause()))
 	assert.NotContains(t, fmt.Sprint(r.Warnings), "routing loop")
 }

@@ -62,7 +62,7 @@ func ExplainLosses(p *RecordedRun) (*Explanation, error) {
 		if more := l.messages - int64(len(names)); more > 0 {
 			names = append(names, "and "+human.Plural(more, "more message", "more messages"))
 		}
-		if duplicate := trace.Duplicate.ExactCause(); r != nil && cause == duplicate.String() {
+		if duplicate := trace.Duplicate.LossCause(); r != nil && cause == duplicate.String() {
 			cause = tally.LossName(r, duplicate)
 		}
 		q.addAnswer("%s × %s: %s", human.Count(l.deliveries), cause, strings.Join(names, ", "))

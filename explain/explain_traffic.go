@@ -135,7 +135,7 @@ func (d *deliveries) groupMissing(lost, inFlight []missing) *dropGroups {
 		path := d.plan.pathText(x.message, d.at, d.obstacle(x.message))
 		for _, receiver := range x.receivers {
 			cause := d.lossCause(x.message, receiver)
-			if x.Cause(receiver) == trace.Expired.ExactCause() && d.plan != nil {
+			if x.Cause(receiver) == trace.Expired.LossCause() && d.plan != nil {
 				cause = "expired" // at all its holders at once
 			}
 			if x.Data.stall != nil {

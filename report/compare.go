@@ -170,7 +170,7 @@ func measures(a, b *Run) []difference {
 		measure("traffic.expected", "", x.Expected, y.Expected, true),
 		measure("traffic.delivery_ratio", "", ratio(x), ratio(y), true))
 	for _, why := range causesOf(x, y) {
-		all = append(all, measure("traffic.lost_by", "Messages lost: "+inWords(why), x.LostTo(why), y.LostTo(why), sameLoad)...)
+		all = append(all, measure("traffic.lost_by", "Messages lost: "+inWords(why), x.LostBy.Of(why), y.LostBy.Of(why), sameLoad)...)
 	}
 	falseAccepted := func(r *Run) int64 {
 		if a.hasResult() && b.hasResult() {

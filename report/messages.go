@@ -53,7 +53,7 @@ func (t *tally) add(m *message) {
 	t.counts.InFlight += m.InFlight()
 	if m.Lost() > 0 {
 		for receiver := range m.Missing() {
-			t.counts.CountLost(m.Cause(receiver), 1)
+			t.counts.LostBy[m.Cause(receiver)]++
 		}
 	}
 }

@@ -199,7 +199,7 @@ func (r *Run) fate() *fate {
 	f.Parts = append(f.Parts, fatePart{m.Delivered, human.Count(m.Delivered), "delivered", "good"})
 	causes := causesOf(m)
 	for i, why := range causes {
-		f.Parts = append(f.Parts, fatePart{m.LostTo(why), human.Count(m.LostTo(why)), "lost (" + inWords(why) + ")", lossClass(i)})
+		f.Parts = append(f.Parts, fatePart{m.LostBy.Of(why), human.Count(m.LostBy.Of(why)), "lost (" + inWords(why) + ")", lossClass(i)})
 	}
 	if omitted > 0 {
 		const what = "unsent, or broadcast to a node that was down; counted here and in availability"

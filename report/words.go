@@ -32,11 +32,11 @@ func inWords(cause trace.LossCause) string {
 func causesOf(counts ...trace.ClassSummary) []trace.LossCause {
 	total := func(c trace.LossCause) (n int64) {
 		for i := range counts {
-			n += counts[i].LostTo(c)
+			n += counts[i].LostBy.Of(c)
 		}
 		return n
 	}
-	causes := slices.DeleteFunc(trace.ExactCauses(), func(c trace.LossCause) bool { return total(c) == 0 })
+	causes := slices.DeleteFunc(trace.LossCauses(), func(c trace.LossCause) bool { return total(c) == 0 })
 	slices.SortStableFunc(causes, func(a, b trace.LossCause) int { return cmp.Compare(total(b), total(a)) })
 	return causes
 }

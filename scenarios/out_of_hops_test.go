@@ -188,7 +188,7 @@ func runText(t *testing.T, text string, code scenarios.Options) *scenarios.Resul
 func TestADetourKeepsTheCauseOfTheLoss(t *testing.T) {
 	const cut = `fault = [{ kind = "partition", groups = [["n1"], ["n2"]], at = "5s" }]`
 	traffic := runText(t, ringOfEight("flood", sends("messages", "n2", 5), cut), scenarios.Options{}).Metrics.Traffic
-	assert.EqualValues(t, 5, traffic.LostTo(trace.Partition.ExactCause()))
+	assert.EqualValues(t, 5, traffic.LostBy.Of(trace.Partition.LossCause()))
 	assert.EqualValues(t, 5, traffic.Flows["t1"].OutOfHops)
 }
 

@@ -70,8 +70,8 @@ func isFraction(key string) bool {
 
 func deliveriesAddUp(c *trace.ClassSummary) string {
 	var causes int64
-	for _, cause := range trace.ExactCauses() {
-		causes += c.LostTo(cause)
+	for _, cause := range trace.LossCauses() {
+		causes += c.LostBy.Of(cause)
 	}
 	return cmp.Or(
 		mustEqual(".expected", c.Expected, "delivered + lost + in_flight", c.Delivered+c.Lost+c.InFlight),

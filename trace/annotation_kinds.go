@@ -22,5 +22,5 @@ func CauseOfMiss(r Reason) LossCause {
 	if r == NoReason {
 		return Unreached
 	}
-	return r.ExactCause()
+	return r.LossCause()
 }

@@ -5,24 +5,59 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+
+	"meshsim/sim"
 )
 
 // LossCause is why a message did not arrive: the Reason for which its last copy was
 // dropped, or one of those below.
 type LossCause uint8
 
+// The reasons up to Program are causes with the same number. The later ones follow SessionEnd.
 const (
 	Unreached  = LossCause(Program) + 1 + iota // no node chose a link towards the receiver, or there is none
-	Overflow                                   // a full session queue or an exceeded rate limit; in Losses, also a full store or channel
+	Overflow                                   // a full session queue or an exceeded rate limit
 	SessionEnd                                 // held by a session that ended for good
-	causeCount
+	firstLaterCause
+
+	causeCount = firstLaterCause + LossCause(ReasonCount-BufferFull)
 
 	NoCause = LossCause(NoReason)
 )
 
-// LossCause returns the index in Losses of a message whose last copy was dropped for the reason.
-// It is the General cause of ExactCause.
-func (r Reason) LossCause() LossCause { return r.ExactCause().General() }
+// LossCause returns the cause of losing a message whose last copy was dropped for the reason.
+func (r Reason) LossCause() LossCause {
+	switch {
+	case r >= BufferFull:
+		return firstLaterCause + LossCause(r-BufferFull)
+	case r == RateLimited:
+		return Overflow
+	}
+	return LossCause(r)
+}
+
+// CauseOfLoss is LossCause for a message to a destination. r is NoReason if no drop explains the
+// loss. Nor does a cancelled relay explain why a broadcast missed a node.
+func (r Reason) CauseOfLoss(destination sim.NodeID) LossCause {
+	switch {
+	case destination == sim.Everyone && (r == NoReason || r == Cancelled):
+		return Unreached
+	case r == NoReason:
+		return LossCause(Duplicate)
+	}
+	return r.LossCause()
+}
+
+// Reason returns the drop reason that has the cause's name, or NoReason.
+func (c LossCause) Reason() Reason {
+	switch {
+	case c >= firstLaterCause:
+		return BufferFull + Reason(c-firstLaterCause)
+	case c >= Unreached:
+		return NoReason
+	}
+	return Reason(c)
+}
 
 var causeNames = [...]string{"unreached", "overflow", "session_end"}
 
@@ -33,7 +68,7 @@ func (c LossCause) String() string {
 	return causeNames[c-Unreached]
 }
 
-// LossCauses lists the indexes of Losses in order. ExactCauses lists the keys of traffic.lost_by.
+// LossCauses lists the indexes of Losses in order. Their names are the keys of traffic.lost_by.
 func LossCauses() []LossCause {
 	all := make([]LossCause, 0, causeCount-1)
 	for c := NoCause + 1; c < causeCount; c++ {
@@ -49,13 +84,10 @@ type Losses [causeCount]int64
 func (l *Losses) Of(c LossCause) int64 { return l[c] }
 
 // MarshalJSON implements json.Marshaler.
-func (l Losses) MarshalJSON() ([]byte, error) { return lossesJSON(causeCount, l.Of), nil }
-
-// lossesJSON returns an object with the counts of the causes before end, without zeros.
-func lossesJSON(end LossCause, count func(LossCause) int64) []byte {
+func (l Losses) MarshalJSON() ([]byte, error) {
 	text := []byte{'{'}
-	for c := range end {
-		n := count(c)
+	for c := range causeCount {
+		n := l[c]
 		if n == 0 {
 			continue
 		}
@@ -65,7 +97,7 @@ func lossesJSON(end LossCause, count func(LossCause) int64) []byte {
 		text = append(strconv.AppendQuote(text, c.String()), ':')
 		text = strconv.AppendInt(text, n, 10)
 	}
-	return append(text, '}')
+	return append(text, '}'), nil
 }
 
 // UnmarshalJSON implements json.Unmarshaler.
@@ -75,8 +107,8 @@ func (l *Losses) UnmarshalJSON(text []byte) error {
 		return err
 	}
 	*l = Losses{}
-	for _, c := range ExactCauses() {
-		l[c.General()] += byName[c.String()]
+	for _, c := range LossCauses() {
+		l[c] = byName[c.String()]
 		delete(byName, c.String())
 	}
 	if len(byName) > 0 {

@@ -32,7 +32,7 @@ const (
 	Adversary
 	Program
 	RateLimited
-	BufferFull // from here on, each reason has a general cause
+	BufferFull
 	Collision
 	HalfDuplex
 	ChannelBusy
@@ -70,7 +70,6 @@ var reasons = [ReasonCount]struct {
 	brief string // what became of such copies, for lists
 	doc   string // what happened to a copy, in Markdown
 
-	general LossCause // its index in Losses, for the reasons from BufferFull on
 	subject string
 }{
 	Loss: {name: "loss", stage: onTheWay, brief: "random loss",
@@ -121,23 +120,23 @@ var reasons = [ReasonCount]struct {
 		doc: "the node's program neither accepted nor forwarded the packet"},
 	RateLimited: {name: "rate_limited", stage: beforeProtocols, brief: "rate limit",
 		doc: "the previous hop had exceeded `routing.rate_limit`"},
-	BufferFull: {name: "buffer_full", stage: atRelay, brief: "store full", general: Overflow, subject: OfStores,
+	BufferFull: {name: "buffer_full", stage: atRelay, brief: "store full", subject: OfStores,
 		doc: "the node's store had no room for the message, or dropped it to make room (`store.size`)"},
-	Collision: {name: "collision", stage: onTheWay, brief: "collision", general: LossCause(Loss), subject: OfRadios,
+	Collision: {name: "collision", stage: onTheWay, brief: "collision", subject: OfRadios,
 		doc: "another frame overlapped the packet's frame at the receiver"},
-	HalfDuplex: {name: "half_duplex", stage: onTheWay, brief: "receiver was sending", general: LossCause(Loss), subject: OfRadios,
+	HalfDuplex: {name: "half_duplex", stage: onTheWay, brief: "receiver was sending", subject: OfRadios,
 		doc: "the receiver's radio was sending during the packet's frame"},
-	ChannelBusy: {name: "channel_busy", stage: onTheWay, brief: "channel busy", general: Overflow, subject: OfRadios,
+	ChannelBusy: {name: "channel_busy", stage: onTheWay, brief: "channel busy", subject: OfRadios,
 		doc: "the radio found the channel busy `radio.senses` times and gave up"},
-	DutyCycle: {name: "duty_cycle", stage: onTheWay, brief: "duty cycle exceeded", general: Overflow, subject: OfRadios,
+	DutyCycle: {name: "duty_cycle", stage: onTheWay, brief: "duty cycle exceeded", subject: OfRadios,
 		doc: "the packet's frame would have exceeded `radio.duty_cycle`"},
-	Unheard: {name: "unheard", stage: onTheWay, brief: "no receiver in range", general: LossCause(NoRoute), subject: OfRadios,
+	Unheard: {name: "unheard", stage: onTheWay, brief: "no receiver in range", subject: OfRadios,
 		doc: "no intended receiver was in range of the packet's frame"},
-	Cancelled: {name: "cancelled", stage: onTheWay, brief: "cancelled", general: Unreached, subject: OfRadios,
+	Cancelled: {name: "cancelled", stage: onTheWay, brief: "cancelled", subject: OfRadios,
 		doc: "the node took the packet out of its radio's queue, usually because it heard another node relay it"},
-	Mute: {name: "mute", stage: atRelay, brief: "mute node", general: Unreached, subject: ofMuteNodes,
+	Mute: {name: "mute", stage: atRelay, brief: "mute node", subject: ofMuteNodes,
 		doc: "the node's `role` is `mute`, so it did not relay the packet"},
-	BadPath: {name: "bad_path", stage: onTheWay, brief: "forged path", general: LossCause(BadSignature), subject: ofPaths,
+	BadPath: {name: "bad_path", stage: onTheWay, brief: "forged path", subject: ofPaths,
 		doc: "`trust.votes` is `disjoint`, and the packet's path did not end with the neighbour that sent it"},
 }
 

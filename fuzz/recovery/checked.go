@@ -40,9 +40,9 @@ func (p *Plan) metricsOf(t *schema.Traffic, sources []senders.Sender) (paths []s
 // visibleLosses returns how many lost or overdue deliveries of a flow affect some metrics. Package expect does
 // the same for the total of one run.
 func visibleLosses(paths []string, t *trace.ClassSummary) (visible int64) {
-	for _, cause := range trace.ExactCauses() {
+	for _, cause := range trace.LossCauses() {
 		if slices.Contains(paths, "traffic.lost_by."+cause.String()) || slices.Contains(paths, "drops."+cause.String()) {
-			visible += t.LostTo(cause)
+			visible += t.LostBy.Of(cause)
 		}
 	}
 	missed := t.Expected - t.Undecided - t.Delivered

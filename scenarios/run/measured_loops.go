@@ -74,11 +74,11 @@ func (r *execution) mayRelayOnSinglePaths() bool {
 
 // unicastLosses describes the unicast messages that a drop reason kept from arriving. It returns "" if there are none.
 func (r *execution) unicastLosses(m *trace.Summary, reason trace.Reason) string {
-	lost := m.Traffic.LostTo(reason.ExactCause())
+	lost := m.Traffic.LostBy.Of(reason.LossCause())
 	for _, t := range r.Scenario.Traffic {
 		if t.To.How == schema.ToAll {
 			broadcasts := m.Traffic.Flows[t.Name]
-			lost -= broadcasts.LostTo(reason.ExactCause())
+			lost -= broadcasts.LostBy.Of(reason.LossCause())
 		}
 	}
 	switch {

@@ -67,8 +67,8 @@ func TestEachMissedReceiverHasItsOwnCause(t *testing.T) {
 			for _, cause := range c.want {
 				want[cause]++
 			}
-			for _, cause := range trace.ExactCauses() {
-				assert.Equal(t, want[cause.String()], traced.Metrics.Traffic.LostTo(cause), cause.String())
+			for _, cause := range trace.LossCauses() {
+				assert.Equal(t, want[cause.String()], traced.Metrics.Traffic.LostBy.Of(cause), cause.String())
 			}
 			assert.Equal(t, want["hop_limit"] > 0, strings.Contains(strings.Join(traced.Warnings, "\n"), "routing.max_hops = 1 cost 2 of the 2 lost deliveries"))
 			if c.drops != "" {
@@ -87,7 +87,7 @@ func TestGossipThatSkipsANeighbourBlamesNoDrop(t *testing.T) {
 		fault = [{ kind = "crash", nodes = "n5", at = "0s" }]
 		traffic = [{ from = "n0", to = "n1", rate = "10/s" }]`), scenarios.Options{})
 	require.Positive(t, r.Metrics.Drops["node_down"])
-	assert.Equal(t, r.Metrics.Traffic.Lost, r.Metrics.Traffic.LostTo(trace.Unreached))
+	assert.Equal(t, r.Metrics.Traffic.Lost, r.Metrics.Traffic.LostBy.Of(trace.Unreached))
 }
 
 func TestAStoppedPacketCountsOnce(t *testing.T) {

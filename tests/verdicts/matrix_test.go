@@ -173,10 +173,10 @@ func (m *matrix) checkBlocked(c cell, o *outcome) {
 func (m *matrix) checkCauses(c cell, o *outcome) {
 	traffic, sum := &o.Metrics.Traffic, int64(0)
 	mayLackRoute := o.withdrawn && !c.broadcast && !c.strategy.Floods
-	for _, cause := range trace.ExactCauses() {
-		n := traffic.LostTo(cause)
+	for _, cause := range trace.LossCauses() {
+		n := traffic.LostBy.Of(cause)
 		sum += n
-		if n != 0 && cause != c.blocker.reason.ExactCause() && !(mayLackRoute && cause == trace.NoRoute.ExactCause()) {
+		if n != 0 && cause != c.blocker.reason.LossCause() && !(mayLackRoute && cause == trace.NoRoute.LossCause()) {
 			m.wrong(c, "cause: %v for %d of %d losses", cause, n, traffic.Lost)
 		}
 	}

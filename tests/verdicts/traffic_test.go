@@ -129,7 +129,7 @@ routing.strategy = "direct"
 traffic = [{ from = "n1..n5", to = "n0", interval = "10s", size = 50 }]
 fault = [{ kind = "crash", nodes = "n0", at = "0s" }]`).Metrics.Traffic
 	assert.Greater(t, got.Lost, int64(250))
-	assert.Equal(t, got.Lost, got.LostTo(trace.NodeIsDown.ExactCause()))
+	assert.Equal(t, got.Lost, got.LostBy.Of(trace.NodeIsDown.LossCause()))
 }
 
 // The requests that are due from 5s to 24s miss their deadline, while the other sender's don't.

@@ -60,7 +60,7 @@ func agree(t require.TestingT, s *schema.Scenario) outcome {
 				got.Duplicates += m.Duplicates
 				if m.Lost() > 0 {
 					for receiver := range m.Missing() {
-						got.LostBy[m.Cause(receiver).General()]++
+						got.LostBy[m.Cause(receiver)]++
 					}
 				}
 			}

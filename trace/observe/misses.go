@@ -159,8 +159,8 @@ func (m *Metrics) reassign(past *pastRecord, n blamedDeliveries, from, to trace.
 	move := func(of owner, n int32) {
 		if n != 0 && from != to {
 			m.each(of, func(t *tally, _ *window) {
-				t.specific.Add(&t.lostBy, from, -int64(n))
-				t.specific.Add(&t.lostBy, to, int64(n))
+				t.lostBy[from] -= int64(n)
+				t.lostBy[to] += int64(n)
 			})
 		}
 	}

@@ -46,7 +46,7 @@ type asker struct {
 // causesWhileKept are the ways to lose a message that a session or store can't pass on.
 var causesWhileKept = []trace.LossCause{
 	trace.Overflow, trace.SessionEnd, trace.Unreached,
-	trace.NoRoute.ExactCause(), trace.NodeIsDown.ExactCause(), trace.Expired.ExactCause(), trace.BufferFull.ExactCause(),
+	trace.NoRoute.LossCause(), trace.NodeIsDown.LossCause(), trace.Expired.LossCause(), trace.BufferFull.LossCause(),
 }
 
 // outOfHops returns s.OutOfHops. tallied is what the part's tallies add to lost_by.hop_limit.
@@ -60,7 +60,7 @@ func (p *TrafficPart) outOfHops(s *trace.ClassSummary, tallied int64) int64 {
 		return n + tallied
 	}
 	for _, cause := range causesWhileKept { // no drop shows which messages the planner has refused
-		n += s.LostTo(cause)
+		n += s.LostBy.Of(cause)
 	}
 	return n + s.InFlight - s.Undecided
 }

@@ -186,14 +186,14 @@ func TestCauseOfLostBroadcast(t *testing.T) {
 	lostTo := func(c *channel, cause trace.LossCause) int64 {
 		require.Zero(t, c.Conservation.Violations, c.Conservation.Detail)
 		s := c.Metrics.Summary()
-		return s.Traffic.LostTo(cause)
+		return s.Traffic.LostBy.Of(cause)
 	}
 
 	c, relay := begin()
 	cancelled := m.notTaken(alfa, bravo)
 	cancelled.Reason = trace.Cancelled
 	c.emit(cancelled, relay)
-	assert.EqualValues(t, 1, lostTo(c, trace.Collision.ExactCause()), "a later cancelled relay does not hide the collision")
+	assert.EqualValues(t, 1, lostTo(c, trace.Collision.LossCause()), "a later cancelled relay does not hide the collision")
 	assert.EqualValues(t, 1, lostTo(c, trace.Unreached), "no link leads to delta")
 
 	c, relay = begin()

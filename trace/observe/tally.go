@@ -51,7 +51,6 @@ type counts struct {
 	carried       metricdef.Carried
 	lastDelivery  clock.Time
 	lostBy        trace.Losses
-	specific      trace.SpecificLosses
 	requests      trace.RequestSummary // Sent, Answered, TimedOut, and the lost ones of NotYetDue
 	waiting       trace.WaitingSummary // set by Metrics.End
 }
@@ -84,9 +83,6 @@ func (c *counts) add(o *counts) {
 	if o.lost != 0 {
 		for cause, n := range o.lostBy {
 			c.lostBy[cause] += n
-		}
-		for i, n := range o.specific {
-			c.specific[i] += n
 		}
 	}
 	c.requests.Sent += o.requests.Sent
@@ -234,7 +230,7 @@ func (m *Metrics) lose(of owner, sent, now clock.Time, n int64, why trace.LossCa
 	hasDeadline := m.entries[of.entry].messageDeadline() != 0
 	m.each(of, func(t *tally, w *window) {
 		t.lost += n
-		t.specific.Add(&t.lostBy, why, n)
+		t.lostBy[why] += n
 		if hasDeadline {
 			t.late += n
 		}

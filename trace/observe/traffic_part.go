@@ -188,7 +188,6 @@ func (p *TrafficPart) fillCounts(s *trace.ClassSummary) {
 	s.Duplicates, s.LostBy, s.Late, s.LastDeliveryNS = sum.duplicates, sum.lostBy, sum.late, int64(sum.lastDelivery)
 	s.Unsent, s.Due = sum.unsent, sum.expected+sum.excused
 	s.Redelivered = sum.redelivered
-	s.SetSpecificLosses(sum.specific)
 	s.OutOfHops = p.outOfHops(s, sum.outOfHops+sum.outOfHopsAtEnd)
 	s.Hops = trace.HopSummary{Mean: trace.Ratio(sum.hops, sum.delivered), Max: sum.maxHops}
 	s.Omitted = metricdef.Omitted{

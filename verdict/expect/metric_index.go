@@ -251,9 +251,9 @@ func (m *metrics) guardLatency(path string, count *int64, none string) {
 func (m *metrics) causes(path string, c *trace.ClassSummary, class *classCopy) {
 	m.group(path, inTime)
 	m.group(join(path, inTime), "…")
-	for _, cause := range trace.ExactCauses() {
+	for _, cause := range trace.LossCauses() {
 		last := new(box[float64])
-		m.leaf(join(path, "lost_by"), cause.String(), &metric{class: class, get: func() any { return last.of(float64(c.LostTo(cause))) }})
+		m.leaf(join(path, "lost_by"), cause.String(), &metric{class: class, get: func() any { return last.of(float64(c.LostBy.Of(cause))) }})
 	}
 	m.each(path, func(_ string, l *metric) { l.messages = c })
 	m.boundUnfollowed(path, c)

@@ -118,7 +118,7 @@ func (n *name) isAbsoluteCount(t *trace.ClassSummary) bool {
 
 // countedLosses returns how many of the losses among some messages several metrics count together.
 func (c lossCover) countedLosses(checks []*name, t *trace.ClassSummary) (n int64) {
-	for _, cause := range trace.ExactCauses() {
+	for _, cause := range trace.LossCauses() {
 		var most int64
 		for _, check := range checks {
 			most = max(most, c.countedWithCause(check.metric.path, cause, t))
@@ -151,13 +151,13 @@ func (c lossCover) countedBy(check string, t *trace.ClassSummary) int64 {
 // countedWithCause is countedBy for the losses with one cause. Session queues and the rate
 // limit share a cause, so each covers only as many as it counts.
 func (c lossCover) countedWithCause(check string, cause trace.LossCause, t *trace.ClassSummary) int64 {
-	sum, lost := &c.metrics.sum, t.LostTo(cause)
+	sum, lost := &c.metrics.sum, t.LostBy.Of(cause)
 	switch {
 	case cause == trace.Overflow && check == "sessions.overflow":
 		return min(lost, sum.Sessions.Overflow)
 	case cause == trace.Overflow && (check == "drops.rate_limited" || check == "copies.dropped"):
 		return lost - min(lost, sum.Sessions.Overflow)
-	case check == "sessions.lost" && (cause == trace.SessionEnd || cause == trace.NodeIsDown.ExactCause()):
+	case check == "sessions.lost" && (cause == trace.SessionEnd || cause == trace.NodeIsDown.LossCause()):
 		return min(lost, sum.Sessions.Lost)
 	case check == "copies.dropped" && sum.Drops[cause.String()] > 0,
 		isAmong(check, "drops traffic.lost_by") && path.Ext(check) == "."+cause.String():

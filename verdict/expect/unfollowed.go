@@ -44,12 +44,12 @@ func unexplainedLosses(c *trace.ClassSummary, reason trace.Reason) func() int64 
 		carried := min(c.Omitted.Carried.Missing, missing)
 		switch {
 		case reason != trace.HopLimit:
-			return carried + c.LostTo(trace.Program.ExactCause())
+			return carried + c.LostBy.Of(trace.Program.LossCause())
 		case c.Omitted.IgnoredAtLimit > 0:
 			// One such packet may cost many receivers, and the drop of another copy may name the cause.
 			return missing
 		case c.Omitted.EndedAtLimit > 0: // a node that doesn't pass a broadcast on drops nothing
-			return carried + c.LostTo(trace.Unreached)
+			return carried + c.LostBy.Of(trace.Unreached)
 		}
 		return carried
 	}

@@ -9,22 +9,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestEveryLaterReasonKeepsItsName(t *testing.T) {
-	for r := BufferFull; r < ReasonCount; r++ {
-		var s ClassSummary
-		s.CountLost(r.ExactCause(), 3)
-		s.CountLost(r.LossCause(), 2)
-		assert.Equal(t, r.String(), r.ExactCause().String())
-		assert.EqualValues(t, 5, s.LostBy.Of(r.LossCause()), "Losses includes it")
-		assert.Equal(t, []int64{3, 2}, []int64{s.LostTo(r.ExactCause()), s.LostTo(r.LossCause())})
-	}
-}
-
-func TestExactCausesInJSON(t *testing.T) {
+func TestCausesInJSON(t *testing.T) {
 	var web, all ClassSummary
-	web.CountLost(BufferFull.ExactCause(), 1)
-	all.CountLost(BufferFull.ExactCause(), 3)
-	all.CountLost(Overflow, 2)
+	web.LostBy[BufferFull.LossCause()] = 1
+	all.LostBy[BufferFull.LossCause()] = 3
+	all.LostBy[Overflow] = 2
 	want := TrafficSummary{ClassSummary: all, Classes: map[string]ClassSummary{"<web>": web}, Honest: &web}
 
 	var text strings.Builder
