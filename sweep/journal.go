@@ -207,7 +207,7 @@ func readHistory(folder string, p *Plan) (history, error) {
 				h.add(runKey{line.Point, line.Seed}, &Run{
 					Verdict: line.Verdict, Digest: line.Digest, Values: values, bounded: bounded, gap: line.Gap,
 					cutOff: line.CutOff, ideal: line.Ideal, idle: line.Idle, cuts: line.Cuts, cutsTraffic: line.CutsTraffic,
-					warnings: line.Warnings, notices: line.Notices, unmet: line.Unmet, reproduce: storedCommand(line.Reproduce),
+					warnings: line.Warnings, notices: migrateNotices(line.Notices), unmet: line.Unmet, reproduce: storedCommand(line.Reproduce),
 					acted: line.Acted, untested: line.Untested, allowed: line.Allowed, onlyFlow: line.OnlyFlow,
 				})
 			}

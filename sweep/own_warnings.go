@@ -116,5 +116,5 @@ func readOwnWarnings(folder string) (all []run.Notice, err error) {
 	if json.Unmarshal(text, &all) != nil || slices.ContainsFunc(all, func(w run.Notice) bool { return w.Kind == "" }) {
 		return nil, fmt.Errorf("%s: is not a list of a sweep's warnings; run this shard again", path)
 	}
-	return all, nil
+	return migrateNotices(all), nil
 }

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -45,12 +46,22 @@ func noticesToStore(all []run.Notice) []run.Notice {
 
 func withoutPlace(w run.Notice) run.Notice {
 	w.File, w.Line = "", 0
-	var parts []run.Notice
-	for _, part := range w.Parts {
-		parts = append(parts, withoutPlace(part))
-	}
-	w.Parts = parts
 	return w
+}
+
+// migrateNotices gives each mistake in a sweep's files its own warning, whose kind is its name.
+// Before engine 19, one warning could have several parts, and the kind of a lint had a checksum.
+func migrateNotices(stored []run.Notice) []run.Notice {
+	all := slices.Clone(stored[:0]) // nil stays nil
+	for _, w := range stored {
+		if len(w.Parts) > 0 {
+			all = append(all, migrateNotices(w.Parts)...)
+			continue
+		}
+		w.Kind = cmp.Or(w.ExactName, w.Name, w.Kind)
+		all = append(all, w)
+	}
+	return all
 }
 
 // warningsOf returns all warnings of a stored run.

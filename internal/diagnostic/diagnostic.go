@@ -37,9 +37,6 @@ type Diagnostic struct {
 
 	// OfNumbers is set if a warning is about a map's column of numbers. A starter never accepts such a warning for the user.
 	OfNumbers bool `json:"-"`
-
-	// Parts is nil unless the warning sums up several kinds, columns or unknown attributes. It then has one for each.
-	Parts *[]Diagnostic `json:"-"`
 }
 
 // String formats the diagnostic as one line: FILE:LINE: KEY = VALUE: message.

@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/warnname"
 )
 
@@ -24,15 +23,8 @@ func checkTable(t *testing.T, text, links, names string) {
 	t.Helper()
 	network, problems := parse(CSV, []byte(text), 100, 100)
 	var found []string
-	for _, whole := range problems {
-		parts := []diagnostic.Diagnostic{whole}
-		if whole.Parts != nil {
-			parts = *whole.Parts
-		}
-		for _, p := range parts {
-			name := warnname.WithGuess(warnname.InFile(p.Key, p.Mistake), p.Guess)
-			found = append(found, strings.TrimSuffix(name, "="))
-		}
+	for _, p := range problems {
+		found = append(found, warnname.WithGuess(warnname.InFile(p.Key, p.Mistake), p.Guess))
 	}
 	assert.Equal(t, links, strings.ReplaceAll(linksOf(network), "\n", ", "), text)
 	assert.Equal(t, names, strings.Join(found, " "), text)

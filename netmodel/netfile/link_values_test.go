@@ -94,7 +94,9 @@ func TestColumnsForOneDirection(t *testing.T) {
 		{"a left arrow", CSV, table("Bandwidth A→B (Mbps),Bandwidth A←B (Mbps)"), unequal, ""},
 		{"both ways", CSV, table("Latency A<->B (ms),Loss % B->A"), "p>q 1000000ns, q>p 1000000ns 80000000ppb", ""},
 		{"the direction first", CSV, table("Forward bandwidth (Mbps),A<-B delay"), "p>q, q>p",
-			"=bandwidth_Mbps_forward reads the bandwidth) (--assume A_B_delay=delay_reverse "},
-		{"a timer of spanning trees", CSV, table("forward_delay,name_ab"), "p>q, q>p", "forward_delay, name_ab"},
+			"=bandwidth_Mbps_forward reads the bandwidth)\n" +
+				"2: warning: ignored 1 unknown link attribute: A<-B delay (--assume A_B_delay=delay_reverse "},
+		{"a timer of spanning trees", CSV, table("forward_delay,name_ab"), "p>q, q>p",
+			"reads the latency)\n2: warning: ignored 1 unknown link attribute: name_ab"},
 	})
 }

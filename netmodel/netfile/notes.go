@@ -3,7 +3,6 @@ package netfile
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"unicode"
 
@@ -13,112 +12,67 @@ import (
 	"meshsim/netmodel/netfile/layout"
 )
 
-// Notes collect what a reader passes over, assumes or adds: one line for each sort,
-// which counts them.
+// Notes collect what a reader passes over, assumes or adds: one warning for each sort and name, which counts them.
 type Notes struct {
-	order []string
-	by    map[string]*note
+	order []*note
+	by    map[noteKey]*note
+	names map[string]int // how many each sort has
 }
 
-// note is a sort of notes: the first of them, and how many there are.
+type noteKey struct{ sort, name string }
+
+// note is the first of some notes, and how many there are.
 type note struct {
 	diagnostic.Diagnostic
-	count    int
-	names    []string // of attributes that are not known
-	numeric  []string // those of names that have a number
-	parts    *Notes   // the same notes by column, kind of mistake and guess; nil in a part
-	statuses Notes    // those that are off or unknown, by guess
-	listed   []string // the nodes that its message names
+	count  int
+	listed []string // the nodes that its message names
 }
 
-// maxParts limits the parts of one note. A file with so many different mistakes needs no more names.
-const maxParts = 1000
+// maxNames limits the warnings of one sort. A file with so many different mistakes needs no more.
+const maxNames = 1000
 
-// Add counts a note; the first of its sort is told.
+// Add counts a note. The first with its sort and name is told, or else the first that has a refusal.
 func (n *Notes) Add(sort string, count int, p diagnostic.Diagnostic) *note {
-	found := n.count(sort, count, p)
-	if found.parts == nil {
-		found.parts = &Notes{}
-	}
-	found.parts.countPart(count, p)
-	return found
-}
-
-// countPart counts a note under its exact name.
-func (n *Notes) countPart(count int, p diagnostic.Diagnostic) {
-	name := warnname.InFile(p.Key, p.Mistake)
-	if p.Guess != "" {
-		name = warnname.WithGuess(name, p.Guess)
-	}
-	if len(n.order) < maxParts || n.by[name] != nil {
-		n.count(name, count, p)
-	}
-}
-
-func (n *Notes) count(sort string, count int, p diagnostic.Diagnostic) *note {
-	found := n.by[sort]
+	p.Warning = true
+	key := noteKey{sort, warnname.WithGuess(warnname.InFile(p.Key, p.Mistake), p.Guess)}
+	found := n.by[key]
 	if found == nil {
-		if n.by == nil {
-			n.by = map[string]*note{}
-		}
-		p.Warning = true
 		found = &note{Diagnostic: p}
-		n.by[sort] = found
-		n.order = append(n.order, sort)
+		n.insert(key, found)
 	}
 	if found.Refusal == "" && p.Refusal != "" {
 		found.Diagnostic = p
-		found.Warning = true
 	}
 	found.count += count
 	return found
 }
 
+func (n *Notes) insert(key noteKey, first *note) {
+	if n.by == nil {
+		n.by = map[noteKey]*note{}
+		n.names = map[string]int{}
+	}
+	if n.names[key.sort] < maxNames {
+		n.names[key.sort]++
+		n.by[key] = first
+		n.order = append(n.order, first)
+	}
+}
+
 // All are the notes, ready to be told.
 func (n *Notes) All() (problems []diagnostic.Diagnostic) {
-	for _, sort := range n.order {
-		found := n.by[sort]
+	for _, found := range n.order {
 		p := found.Diagnostic
-		switch {
-		case len(found.names)+len(found.statuses.order) > 0:
-			p = found.unknowns(sort)
-		case found.count > 1:
+		if found.count > 1 {
 			more := fmt.Sprintf(" (and %d more)", found.count-1)
 			p.Message += more
 			if p.Refusal != "" {
 				p.Refusal += more
 			}
 		}
-		if found.parts != nil && len(found.parts.order) > 1 {
-			p.Parts = new(found.parts.All())
-		}
 		problems = append(problems, p)
 	}
 	return problems
-}
-
-// unknowns returns the warning about all unknown attributes and statuses. They make one warning without a key,
-// because stored lists in allow_warnings count them as one.
-func (n *note) unknowns(of string) diagnostic.Diagnostic {
-	var parts []diagnostic.Diagnostic
-	var texts []string
-	mistake := map[string]string{"link": ":unknown", "node": ":unknown_for_nodes"}[of]
-	for _, name := range n.names {
-		parts = append(parts, diagnostic.Diagnostic{
-			Mistake: name + mistake, Line: n.Line, Message: listed([]string{name}, of), Warning: true,
-			OfNumbers: slices.Contains(n.numeric, name),
-		})
-	}
-	if n.names != nil {
-		texts = append(texts, listed(n.names, of))
-	}
-	for i, status := range n.statuses.All() {
-		const maxTexts = 8
-		if parts = append(parts, status); i < maxTexts {
-			texts = append(texts, status.Message)
-		}
-	}
-	return diagnostic.Diagnostic{Mistake: "unknown", Line: n.Line, Message: strings.Join(texts, "; "), Warning: true, Parts: &parts}
 }
 
 // asCauses formats the notes for the end of an error, because the warnings of a refused file aren't shown.
@@ -127,29 +81,6 @@ func (n *Notes) asCauses() (text string) {
 	all := n.All()
 	for _, p := range all[:min(len(all), most)] {
 		text += fmt.Sprintf(" (line %d: %s)", p.Line, strings.TrimSpace(p.Key+" "+p.Message))
-	}
-	return text
-}
-
-// listed returns the warning about unknown attributes.
-func listed(names []string, of string) string {
-	const most = 8
-	names = slices.Clone(names)
-	for i := range names {
-		names[i] = shorten(names[i])
-	}
-	noun := "attributes"
-	if len(names) == 1 {
-		noun = "attribute"
-	}
-	text := fmt.Sprintf("ignored %d unknown %s %s: %s", len(names), of, noun, strings.Join(names[:min(len(names), most)], ", "))
-	if len(names) > most {
-		text += ", …"
-	}
-	if of == "link" {
-		for _, name := range names[:min(len(names), most)] {
-			text += assumeHint(name)
-		}
 	}
 	return text
 }
@@ -187,15 +118,17 @@ func (b *builder) keyed(p diagnostic.Diagnostic) diagnostic.Diagnostic {
 
 // strange notes an attribute that means nothing.
 func (b *builder) strange(of owner, a attribute) {
-	sort := [2]string{ofNode: "node", ofLink: "link"}[of]
-	const most = 1000
-	found := b.notes.count(sort, 1, diagnostic.Diagnostic{Line: a.line})
-	if len(found.names) < most && !slices.Contains(found.names, a.name) {
-		found.names = append(found.names, strings.Clone(a.name))
+	noun := [2]string{ofNode: "node", ofLink: "link"}[of]
+	mistake := a.name + [2]string{ofNode: ":unknown_for_nodes", ofLink: ":unknown"}[of]
+	found := b.notes.Add(noun, 0, diagnostic.Diagnostic{Mistake: mistake, Line: a.line})
+	if found.Message == "" {
+		found.Message = fmt.Sprintf("ignored 1 unknown %s attribute: %s", noun, shorten(a.name))
+		if of == ofLink {
+			found.Message += assumeHint(shorten(a.name))
+		}
 	}
-	if text, _ := a.text(); len(found.numeric) < most && !slices.Contains(found.numeric, a.name) && IsQuantity(text) {
-		found.numeric = append(found.numeric, strings.Clone(a.name))
-	}
+	text, _ := a.text()
+	found.OfNumbers = found.OfNumbers || IsQuantity(text)
 }
 
 // noteStatus notes a status that is off or unknown.
@@ -208,7 +141,7 @@ func (b *builder) noteStatus(a attribute, state layout.State) {
 	if p.Refusal != "" {
 		p.Refusal = fmt.Sprintf("the status %q %s", shorten(status), p.Refusal)
 	}
-	b.notes.count("link", 1, diagnostic.Diagnostic{Line: a.line}).statuses.countPart(1, p)
+	b.notes.Add("status", 1, p)
 }
 
 // StatusNote returns the warning about a status that is off or unknown. Stored names accept both with one mistake.

@@ -89,7 +89,7 @@ func (m *Map) Load(read *schema.Scenario, out string) (*schema.Scenario, error) 
 		m.Notes = append(m.Notes, note)
 	}
 	for _, w := range tally.Lints(s) {
-		m.Allowed = append(m.Allowed, tally.NamesOf(w)...)
+		m.Allowed = append(m.Allowed, tally.NameOf(w))
 	}
 	onNumbers := WarningsOnNumbers(s)
 	m.Allowed = slices.DeleteFunc(m.Allowed, func(name string) bool { return slices.Contains(onNumbers, name) })
@@ -107,15 +107,7 @@ func (m *Map) Load(read *schema.Scenario, out string) (*schema.Scenario, error) 
 
 // WarningsOnNumbers returns the names of the warnings about the map's columns of numbers, which could decide a verdict.
 func WarningsOnNumbers(s *schema.Scenario) (names []string) {
-	var numeric []diagnostic.Diagnostic
-	for _, w := range validate.Warnings(s) {
-		if w.Parts != nil {
-			numeric = append(numeric, *w.Parts...)
-		} else {
-			numeric = append(numeric, w)
-		}
-	}
-	numeric = slices.DeleteFunc(numeric, func(w diagnostic.Diagnostic) bool { return !w.OfNumbers })
+	numeric := slices.DeleteFunc(slices.Clone(validate.Warnings(s)), func(w diagnostic.Diagnostic) bool { return !w.OfNumbers })
 	for _, w := range run.NoticesOf(s, numeric) {
 		names = append(names, tally.NameOf(w))
 	}

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/scenarios"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
@@ -26,9 +25,9 @@ func scenarioWith(t *testing.T, kind, table string, entries ...string) *schema.S
 	return s
 }
 
-// rejectedParts returns the mistakes in a table that the entries don't accept.
-func rejectedParts(t *testing.T, kind, table string, entries ...string) []run.Notice {
-	all := tally.PartsOf(tally.Lints(scenarioWith(t, kind, table, entries...))...)
+// rejected returns the mistakes in a table that the entries don't accept.
+func rejected(t *testing.T, kind, table string, entries ...string) []run.Notice {
+	all := tally.Lints(scenarioWith(t, kind, table, entries...))
 	return slices.DeleteFunc(all, func(n run.Notice) bool { return n.Allowed })
 }
 
@@ -54,12 +53,12 @@ func TestAnAcceptedGuessAcceptsNoOther(t *testing.T) {
 			table, other := fill(c.cells), fill(c.otherCells)
 			stored := "file:l.csv:" + c.stored
 			exact := stored + "=" + c.guess
-			parts := rejectedParts(t, kind, table)
-			require.Len(t, parts, 1, table)
-			assert.Equal(t, [2]string{stored, exact}, [2]string{parts[0].Name, parts[0].ExactName}, table)
-			assert.Empty(t, rejectedParts(t, kind, table, exact), table)
-			assert.Len(t, rejectedParts(t, kind, other, exact), 1, other)
-			assert.Empty(t, rejectedParts(t, kind, other, stored), other)
+			found := rejected(t, kind, table)
+			require.Len(t, found, 1, table)
+			assert.Equal(t, [2]string{stored, exact}, [2]string{found[0].Name, found[0].ExactName}, table)
+			assert.Empty(t, rejected(t, kind, table, exact), table)
+			assert.Len(t, rejected(t, kind, other, exact), 1, other)
+			assert.Empty(t, rejected(t, kind, other, stored), other)
 		}
 	}
 }
@@ -67,29 +66,43 @@ func TestAnAcceptedGuessAcceptsNoOther(t *testing.T) {
 func TestAWarningsNameDoesNotDependOnTheOrderOfRows(t *testing.T) {
 	const header, client, mute = "source,target,Source Role\n", "gate,cafe,client\n", "cafe,hall,mute\n"
 	for table, stored := range map[string]string{header + client + mute: "node[1]", header + mute + client: "node[0]"} {
-		parts := rejectedParts(t, "file", table)
-		require.Len(t, parts, 1)
-		assert.Equal(t, "scenario:node.role:no_effect", tally.NameOf(parts[0]))
-		assert.Empty(t, rejectedParts(t, "file", table, "scenario:node.role:no_effect"))
-		assert.Empty(t, rejectedParts(t, "file", table, "scenario:"+stored+".role:no_effect"))
+		found := rejected(t, "file", table)
+		require.Len(t, found, 1)
+		assert.Equal(t, "scenario:node.role:no_effect", found[0].Kind)
+		assert.Empty(t, rejected(t, "file", table, "scenario:node.role:no_effect"))
+		assert.Empty(t, rejected(t, "file", table, "scenario:"+stored+".role:no_effect"))
 	}
 }
 
-func TestEqualRunsHaveEqualWarnings(t *testing.T) {
-	warningsOf := func(header string) []run.Notice {
-		r, err := run.Run(scenarioWith(t, "file", header+"\np,q,1,2"), scenarios.Options{})
-		require.NoError(t, err)
-		require.NotNil(t, r.AllWarnings[0].Parts)
-		return r.AllWarnings
+func TestEachMistakeIsOneWarningWhoseKindIsItsName(t *testing.T) {
+	var kinds []string
+	for _, w := range rejected(t, "file", "source,target,note,owner,status\np,q,1,2,planned\nq,r,1,2,spare") {
+		kinds = append(kinds, strings.TrimPrefix(w.Kind, "file:l.csv:"))
 	}
-	first := warningsOf("source,target,note,owner")
-	assert.Equal(t, first, warningsOf("source,target,note,owner"))
-	assert.NotEqual(t, first[0].Parts, warningsOf("source,target,note,group")[0].Parts)
+	assert.ElementsMatch(t, []string{"note:unknown", "owner:unknown", "status:unknown_value=planned", "status:unknown_value=spare"}, kinds)
+}
+
+func TestAcceptedRowHidesNoOtherInATally(t *testing.T) {
+	const kind = "scenario:links.loss:almost_zero"
+	var all tally.Warnings
+	all.Add(1, "", []run.Notice{{Kind: kind, Allowed: true}, {Kind: kind}})
+	require.Len(t, all, 1)
+	assert.False(t, all[0].Allowed)
+	assert.Equal(t, 1, all[0].Runs)
+}
+
+func TestThousandsOfUnknownColumnsAreNoError(t *testing.T) {
+	header, row := "source,target", "p,q"
+	for i := range 1500 {
+		header += ",extra_" + strconv.Itoa(i)
+		row += ",1"
+	}
+	assert.NotEmpty(t, rejected(t, "file", header+"\n"+row))
 }
 
 func TestAcceptedEndsDoNotAcceptCellsThatContradictThem(t *testing.T) {
 	namesOf := func(table string) (names []string) {
-		for _, n := range rejectedParts(t, "file", table) {
+		for _, n := range rejected(t, "file", table) {
 			if n.Source == run.FromDataFile {
 				names = append(names, strings.TrimPrefix(tally.NameOf(n), "file:l.csv:"))
 			}

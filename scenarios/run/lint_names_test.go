@@ -22,7 +22,7 @@ func reportedNames(t require.TestingT, file, text string, entries ...string) (na
 	s.AllowWarnings = entries
 	for _, n := range tally.Lints(s) {
 		if !n.Allowed && n.Key == "" {
-			names = append(names, tally.NamesOf(n)...)
+			names = append(names, n.Kind)
 		}
 	}
 	return names
@@ -65,15 +65,13 @@ func TestAnAcceptedNameHidesNothingElse(t *testing.T) {
 	})
 }
 
-func TestBroadEntriesKeepTheirMeaning(t *testing.T) {
+func TestAnEntryAcceptsTheNamesThatContinueIt(t *testing.T) {
 	unknown := linksWith("l.csv", []cell{{"owner", "7"}, {"los", "4%"}, {"status", "planned"}})
-	assert.Empty(t, reportedNames(t, "l.csv", unknown, "file:l.csv:"))
-	assert.Len(t, reportedNames(t, "l.csv", unknown, "file:l.csv:status", "file:l.csv:owner"), 3)
-	assert.Equal(t, []string{"file:l.csv:status:dead"}, reportedNames(t, "l.csv", unknown+"\nhub,x,1ms,,,down,,", "file:l.csv:"))
-	assert.Len(t, reportedNames(t, "l.csv", unknown+"\nhub,hub,1ms", "file:l.csv:"), 4)
-	assert.Empty(t, reportedNames(t, "l.csv", unknown+"\nhub,hub,1ms", "file:l.csv:", "file:l.csv:"))
+	assert.Empty(t, reportedNames(t, "l.csv", unknown, "file:l.csv"))
+	assert.Equal(t, []string{"file:l.csv:los:unknown"}, reportedNames(t, "l.csv", unknown, "file:l.csv:status", "file:l.csv:owner"))
+	assert.Len(t, reportedNames(t, "l.csv", unknown, "file:l.csv:", "file:l.csv:lo", "file:l.csv:status:unknown_value=plan"), 3)
 
 	dead := linksWith("l.json", []cell{{"status", "up"}, {"status", "down"}})
-	assert.Empty(t, reportedNames(t, "l.json", dead, "file:l.json:links[7].status"))
-	assert.Len(t, reportedNames(t, "l.json", dead, "file:l.json:links[1]"), 1)
+	assert.Empty(t, reportedNames(t, "l.json", dead, "file:l.json:links.status"))
+	assert.Len(t, reportedNames(t, "l.json", dead, "file:l.json:links"), 1)
 }

@@ -23,9 +23,12 @@ func (e Errors) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// MaxProblems bounds how many problems are collected. Nobody reads more, and a damaged
+// MaxProblems bounds how many errors are collected. Nobody reads more, and a damaged
 // file of a million lines must be refused quickly.
 const MaxProblems = 1000
+
+// maxWithWarnings is higher, because a valid table has a warning for each unknown column.
+const maxWithWarnings = 10 * MaxProblems
 
 // Report collects the problems of one scenario.
 type Report struct {
@@ -46,7 +49,7 @@ func (r *Report) Put(p diagnostic.Diagnostic) {
 // PutForeign is Put for a problem in a file of another format, whose keys, such as
 // links[3].b, are not keys of the scenario.
 func (r *Report) PutForeign(p diagnostic.Diagnostic) {
-	if len(r.Problems) < MaxProblems {
+	if r.errorCount < MaxProblems && len(r.Problems) < maxWithWarnings {
 		r.Problems = append(r.Problems, p)
 		if !p.Warning {
 			r.errorCount++

@@ -2,8 +2,6 @@ package topology
 
 import (
 	"fmt"
-	"path/filepath"
-	"slices"
 
 	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/warnname"
@@ -24,34 +22,20 @@ func toleranceFor(s *schema.Scenario, name string) tolerance {
 	return tolerance{stored: embedded && s.Origin().Decoded, allowed: s.AllowWarnings, hasFile: s.Origin().Name != ""}
 }
 
-// accepts reports whether the scenario goes on despite a part of a warning. prefix begins the names for its file.
-func (t tolerance) accepts(prefix string, p diagnostic.Diagnostic) bool {
-	name := prefix + warnname.InFile(p.Key, p.Mistake)
-	isNamed := warnname.Allows(t.allowed, name) || slices.Contains(t.allowed, warnname.WithGuess(name, p.Guess))
-	namesColumn := p.Key != "" && warnname.Allows(t.allowed, prefix+p.Key)
-	return t.stored || isNamed || namesColumn
+// accepts reports whether the scenario goes on despite a warning with a name.
+func (t tolerance) accepts(name string, p diagnostic.Diagnostic) bool {
+	return t.stored || warnname.Allows(t.allowed, name) || warnname.Allows(t.allowed, warnname.WithGuess(name, p.Guess))
 }
 
-// put reports a reader's problem in a file, or else the errors that it amounts to.
+// put reports a reader's problem in a file, or else the error that it amounts to.
 func (a *assumed) put(r *schema.Report, file string, p diagnostic.Diagnostic) {
-	parts := []diagnostic.Diagnostic{p}
-	if p.Parts != nil {
-		parts = *p.Parts
-	}
-	prefix := "file:" + filepath.Base(file) + ":"
-	isRefused := false
-	for _, part := range parts {
-		if part.Refusal == "" || a.accepts(prefix, part) {
-			continue
+	name := warnname.OfFile(file, p.Key, p.Mistake)
+	if p.Refusal != "" && !a.accepts(name, p) {
+		message := p.Refusal
+		if p.Guess == "" && a.hasFile { // A guess is better stated than accepted.
+			message += fmt.Sprintf("; to use the file as it is, add %q to allow_warnings", name)
 		}
-		isRefused = true
-		message := part.Refusal
-		if part.Guess == "" && a.hasFile { // A guess is better stated than accepted.
-			message += fmt.Sprintf("; to use the file as it is, add %q to allow_warnings", prefix+warnname.InFile(part.Key, part.Mistake))
-		}
-		r.PutForeign(a.problemIn(file, diagnostic.Diagnostic{Line: part.Line, Key: part.Key, RawValue: part.RawValue, Message: message}))
+		p = diagnostic.Diagnostic{Line: p.Line, Key: p.Key, RawValue: p.RawValue, Message: message}
 	}
-	if !isRefused {
-		r.PutForeign(a.problemIn(file, p))
-	}
+	r.PutForeign(a.problemIn(file, p))
 }

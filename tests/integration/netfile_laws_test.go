@@ -23,14 +23,8 @@ func (f knownFile) readBack(assume ...string) (network hops, messages string) {
 		CheckID: func(string) string { return "" }, Suggest: func(string, []string) string { return "" },
 		MaxNodes: 100, MaxLinks: 100, Latency: 1e6, MaxLatency: 1e12, MaxBandwidth: 1e13,
 		Report: func(p diagnostic.Diagnostic) bool {
-			parts := []diagnostic.Diagnostic{p}
-			if p.Parts != nil {
-				parts = *p.Parts
-			}
-			for _, part := range parts {
-				refused = refused || !part.Warning || part.Refusal != ""
-				messages += part.Key + ": " + cmp.Or(part.Refusal, part.Message) + "\n"
-			}
+			refused = refused || !p.Warning || p.Refusal != ""
+			messages += p.Key + ": " + cmp.Or(p.Refusal, p.Message) + "\n"
 			return true
 		},
 	}

@@ -180,10 +180,10 @@ func TestAllowedWarningOfAFileHidesNoOther(t *testing.T) {
 		links, allowed string
 		status         int
 	}{
-		{selfLink, `"file:l.csv:"`, exitPassed},
-		{alsoMisspelt, `"file:l.csv:"`, exitVacuous},
-		{alsoMisspelt, `"file:l.csv:", "file:l.csv:"`, exitPassed},
-		{alsoMisspelt, `"file:l.csv:", "file:l.csv"`, exitPassed},
+		{selfLink, `"file:l.csv:self_link"`, exitPassed},
+		{alsoMisspelt, `"file:l.csv:self_link"`, exitVacuous},
+		{alsoMisspelt, `"file:l.csv:", "file:l.csv:"`, exitVacuous},
+		{alsoMisspelt, `"file:l.csv"`, exitPassed},
 	} {
 		scenario(t, "s.toml", `version = 5
 duration = "1s"

@@ -62,7 +62,7 @@ func TestOperatorsTables(t *testing.T) {
 func TestBroadEntryListsItsMistakes(t *testing.T) {
 	scenario(t, "s.toml", `version = 5
 duration = "1s"
-allow_warnings = ["file:l.csv:"]
+allow_warnings = ["file:l.csv"]
 topology = { kind = "file", path = "l.csv" }`)
 	write(t, "l.csv", "source,target,latency,owner,los\na,b,1ms,1,60%\n")
 	for _, command := range []string{"run", "scenario validate", "fuzz --runs 1", "sweep --runs 1"} {

@@ -17,28 +17,29 @@ var meshviewerFields = strings.Fields(`addresses autoupdater clients clients_oth
 // meshviewerField returns the standard field that a warning calls unknown, or "".
 func meshviewerField(w run.Notice) string {
 	rest, isUnknown := strings.CutSuffix(tally.NameOf(w), ":unknown_for_nodes")
+	isUnknown = isUnknown && ending(w.File) == ".json"
 	if field := rest[strings.LastIndex(rest, ":")+1:]; isUnknown && slices.Contains(meshviewerFields, field) {
 		return field
 	}
 	return ""
 }
 
-// foldMeshviewerFields prints one line for the standard fields among a warning's parts, and returns the other parts.
+// foldMeshviewerFields prints one line for the warnings about standard fields, and returns the others.
 // Any other attribute keeps its line, since it may be a misspelling.
-func (a *app) foldMeshviewerFields(parts []run.Notice) (others []run.Notice) {
+func (a *app) foldMeshviewerFields(all []run.Notice) (others []run.Notice) {
 	const minFields, examples = 4, 3 // other JSON may have an owner or a model too
 	var fields []string
-	for _, part := range parts {
-		if field := meshviewerField(part); field != "" {
+	for _, w := range all {
+		if field := meshviewerField(w); field != "" {
 			fields = append(fields, field)
 		} else {
-			others = append(others, part)
+			others = append(others, w)
 		}
 	}
-	if len(fields) < minFields || ending(parts[0].File) != ".json" {
-		return parts
+	if len(fields) < minFields {
+		return all
 	}
-	line := parts[0]
+	line := all[slices.IndexFunc(all, func(w run.Notice) bool { return meshviewerField(w) != "" })]
 	line.Text = fmt.Sprintf("ignored %d standard node attributes of meshviewer: %s, … (-v lists them, with their names for allow_warnings)",
 		len(fields), strings.Join(fields[:examples], ", "))
 	a.stderrLine("%s", line.Problem())

@@ -66,9 +66,7 @@ func (a *app) validate(name string) error {
 	if s == nil {
 		return o.errors
 	}
-	for _, w := range o.warnings {
-		a.printWarning(w)
-	}
+	a.printWarnings(o.warnings...)
 	p := a.printer()
 	p.Line("%s: %s", name, p.Paint(o.word("ok")))
 	if !a.quiet {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -26,9 +27,6 @@ func withoutIndex(key string) string {
 	return index.ReplaceAllString(key, "$1")
 }
 
-// DeadContact is the mistake of a contact that carries nothing. Its kind has the column latency, even if the status says so.
-const DeadContact = "dead_contact"
-
 // OfLint returns the name for a mistake at a key of a scenario.
 func OfLint(key, mistake string) string { return "scenario:" + key + ":" + mistake }
 
@@ -37,6 +35,11 @@ const InstantReroutes = "scenario:fault.set:instant_reroute"
 
 // ImpossibleFault returns the name that accepts a kind of generated fault that no seed can have.
 func ImpossibleFault(kind string) string { return "impossible_fault:" + kind }
+
+// OfFile returns the name for a mistake at a key of a data file.
+func OfFile(file, key, mistake string) string {
+	return "file:" + filepath.Base(file) + ":" + InFile(key, mistake)
+}
 
 // InFile returns the end of the name for a mistake at a key of a data file. It doesn't depend on the order of the entries.
 func InFile(key, mistake string) string {
@@ -48,7 +51,11 @@ func InFile(key, mistake string) string {
 
 // WithGuess returns the name that accepts a warning only while it makes one guess. The guess may come from a cell,
 // so it is escaped: no text may end a name early, or look like its suffix.
+// Without a guess, it is the name itself.
 func WithGuess(name, guess string) string {
+	if guess == "" {
+		return name
+	}
 	var escaped strings.Builder
 	for _, r := range strings.Join(strings.Fields(strings.ToLower(guess)), "_") {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("_-./,", r) {
@@ -71,12 +78,11 @@ func Of(kind string) string {
 // Allows reports whether the entries of allow_warnings accept a kind of warning.
 func Allows(entries []string, kind string) bool { return Accepting(entries, kind) != "" }
 
-// Accepting returns the first entry that accepts a kind of warning by its broad name, or "".
+// Accepting returns the first entry that is a warning's name, or its beginning up to a colon, or else "".
 func Accepting(entries []string, kind string) string {
 	name := Of(kind)
 	for _, entry := range entries {
-		isSamePlace := familyOf(name) == "file" && withoutIndex(name) == withoutIndex(entry) && withoutIndex(entry) != entry
-		if name == entry || isSamePlace || strings.HasPrefix(name, entry+":") {
+		if name == entry || strings.HasPrefix(name, entry+":") {
 			return entry
 		}
 	}
@@ -97,14 +103,6 @@ func Check(entry string) error {
 		return fmt.Errorf("has a suffix that may change; write %q", Of(entry))
 	}
 	return nil
-}
-
-// IsOutnumbered reports whether the entries list a broad name less often than unrelated warnings share it.
-// It then accepts none of them, or a harmless warning about a file would hide a later mistake in that file.
-func IsOutnumbered(entries []string, name string, warnings int) bool {
-	others := slices.DeleteFunc(slices.Clone(entries), func(entry string) bool { return entry == name })
-	listed := len(entries) - len(others)
-	return listed > 0 && listed < warnings && !Allows(others, name)
 }
 
 func familyOf(name string) string {

@@ -26,12 +26,12 @@ type Warnings []Warning
 
 // Add counts the warnings of a run.
 func (all *Warnings) Add(seed uint64, at string, warnings []run.Notice) {
-	counted := map[string]bool{}
+	var kinds Warnings // Merge keeps an accepted warning from hiding another of its kind
 	for _, w := range warnings {
-		if !counted[w.Kind] {
-			counted[w.Kind] = true
-			all.Merge(Warning{w, 1, seed, at})
-		}
+		kinds.Merge(Warning{Notice: w})
+	}
+	for _, w := range kinds {
+		all.Merge(Warning{w.Notice, 1, seed, at})
 	}
 }
 
@@ -57,22 +57,9 @@ func (all *Warnings) Merge(others ...Warning) {
 			isBetterExample = w.Allowed
 		}
 		if isBetterExample {
-			*w, other = other, *w
+			*w = other
 		}
 		w.Runs = runs
-		w.addParts(other.Notice)
-	}
-}
-
-// addParts adds the mistakes that only another run has, because the points of a sweep may read different files.
-func (w *Warning) addParts(other run.Notice) {
-	parts := PartsOf(w.Notice)
-	for _, part := range PartsOf(other) {
-		isKnown := slices.ContainsFunc(parts, func(known run.Notice) bool { return NameOf(known) == NameOf(part) })
-		if !isKnown && part.Source == run.FromDataFile {
-			parts = append(parts, part)
-			w.Parts = parts
-		}
 	}
 }
 
@@ -87,31 +74,9 @@ func (w Warning) String() string {
 // NameOf returns the name that accepts a warning. Measured ones, and those in older sweeps, have only a kind.
 func NameOf(w run.Notice) string { return cmp.Or(w.ExactName, w.Name, warnname.Of(w.Kind)) }
 
-// PartsOf returns a notice for each mistake in the warnings.
-func PartsOf(warnings ...run.Notice) (parts []run.Notice) {
-	for _, w := range warnings {
-		if len(w.Parts) == 0 {
-			parts = append(parts, w)
-		} else {
-			parts = append(parts, w.Parts...)
-		}
-	}
-	return parts
-}
-
-// NamesOf returns the names of a warning's mistakes. It omits the accepted ones, unless all are accepted.
-func NamesOf(w run.Notice) (names []string) {
-	for _, part := range PartsOf(w) {
-		if w.Allowed || !part.Allowed {
-			names = append(names, NameOf(part))
-		}
-	}
-	return names
-}
-
 // Named returns a warning as people see it: with its name after its text.
 func Named(w run.Notice) run.Notice {
-	w.Text += " [" + strings.Join(NamesOf(w), "] [") + "]"
+	w.Text += " [" + NameOf(w) + "]"
 	if w.Allowed {
 		w.Text += " (allowed)"
 	}
@@ -140,6 +105,6 @@ func SweepLints(s *schema.Scenario) []run.Notice {
 // WithoutKinds returns the warnings whose kinds are not among the known ones.
 func WithoutKinds(warnings, known []run.Notice) []run.Notice {
 	return slices.DeleteFunc(slices.Clone(warnings), func(w run.Notice) bool {
-		return slices.ContainsFunc(known, func(other run.Notice) bool { return other.Kind == w.Kind })
+		return slices.ContainsFunc(known, func(other run.Notice) bool { return other.Kind == w.Kind && other.Allowed == w.Allowed })
 	})
 }
