@@ -166,7 +166,7 @@ func (c *Search) newLints(r Repair) []diagnostic.Diagnostic {
 		}
 	}
 	return slices.DeleteFunc(lints, func(p diagnostic.Diagnostic) bool {
-		isRefusal := !p.Warning && p.Lint != "" // which the original can't have had
+		isRefusal := !p.Warning && p.Mistake != "" // which the original can't have had
 		return !isRefusal && slices.ContainsFunc(*c.known.lints, func(old diagnostic.Diagnostic) bool { return old.Key == p.Key })
 	})
 }
