@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 
@@ -80,8 +79,7 @@ func (r *Run) rejudge(s *schema.Scenario) bool {
 		if w.Source == run.FromScenario || w.Source == run.FromDataFile {
 			continue
 		}
-		name := cmp.Or(w.Name, w.Kind)
-		wasListed, isListed := warnname.Allows(r.allowed, name), warnname.Allows(s.AllowWarnings, name)
+		wasListed, isListed := warnname.Allows(r.allowed, w.Kind), warnname.Allows(s.AllowWarnings, w.Kind)
 		if wasListed && !isListed && w.Kind == "undelivered" { // the run may have excused the losses itself
 			return false
 		}

@@ -28,9 +28,6 @@ type Diagnostic struct {
 	// Guess is the reading that a file's data decided, such as "percent", or "". It ends the warning's exact name.
 	Guess string `json:"-"`
 
-	// Lint tells apart the lints that warn about one key, whatever their figures.
-	Lint string `json:"-"`
-
 	// Refusal is set if a warning is about a value that was guessed or dropped. It replaces Message in the error that
 	// the caller makes of such a warning, unless the user has accepted it.
 	Refusal string `json:"-"`

@@ -89,7 +89,7 @@ func (m *Map) Load(read *schema.Scenario, out string) (*schema.Scenario, error) 
 		m.Notes = append(m.Notes, note)
 	}
 	for _, w := range tally.Lints(s) {
-		m.Allowed = append(m.Allowed, tally.NameOf(w))
+		m.Allowed = append(m.Allowed, w.Kind)
 	}
 	onNumbers := WarningsOnNumbers(s)
 	m.Allowed = slices.DeleteFunc(m.Allowed, func(name string) bool { return slices.Contains(onNumbers, name) })
@@ -109,7 +109,7 @@ func (m *Map) Load(read *schema.Scenario, out string) (*schema.Scenario, error) 
 func WarningsOnNumbers(s *schema.Scenario) (names []string) {
 	numeric := slices.DeleteFunc(slices.Clone(validate.Warnings(s)), func(w diagnostic.Diagnostic) bool { return !w.OfNumbers })
 	for _, w := range run.NoticesOf(s, numeric) {
-		names = append(names, tally.NameOf(w))
+		names = append(names, w.Kind)
 	}
 	return names
 }

@@ -104,7 +104,7 @@ func TestAcceptedEndsDoNotAcceptCellsThatContradictThem(t *testing.T) {
 	namesOf := func(table string) (names []string) {
 		for _, n := range rejected(t, "file", table) {
 			if n.Source == run.FromDataFile {
-				names = append(names, strings.TrimPrefix(tally.NameOf(n), "file:l.csv:"))
+				names = append(names, strings.TrimPrefix(n.Kind, "file:l.csv:"))
 			}
 		}
 		return names

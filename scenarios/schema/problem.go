@@ -3,7 +3,6 @@ package schema
 import (
 	"cmp"
 	"fmt"
-	"hash/crc32"
 	"slices"
 	"strings"
 
@@ -93,9 +92,8 @@ func (r *Report) Place(key string) (file string, line int) { return r.Src.place(
 // so the word must never change.
 func (r *Report) Lint(mistake, path string, value any, format string, args ...any) {
 	file, line := r.Src.place(path)
-	lint := fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(format)))
 	r.Put(diagnostic.Diagnostic{File: file, Line: line, Key: path, Value: RenderValue(value),
-		Message: fmt.Sprintf(format, args...), Warning: true, Lint: lint, Mistake: mistake})
+		Message: fmt.Sprintf(format, args...), Warning: true, Mistake: mistake})
 }
 
 // ErrorCount returns the number of errors, without warnings.

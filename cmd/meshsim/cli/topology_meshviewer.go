@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"meshsim/scenarios/run"
-	"meshsim/scenarios/run/tally"
 )
 
 // meshviewerFields are the standard fields of a node in meshviewer.json that don't affect a simulation.
@@ -16,7 +15,7 @@ var meshviewerFields = strings.Fields(`addresses autoupdater clients clients_oth
 
 // meshviewerField returns the standard field that a warning calls unknown, or "".
 func meshviewerField(w run.Notice) string {
-	rest, isUnknown := strings.CutSuffix(tally.NameOf(w), ":unknown_for_nodes")
+	rest, isUnknown := strings.CutSuffix(w.Kind, ":unknown_for_nodes")
 	isUnknown = isUnknown && ending(w.File) == ".json"
 	if field := rest[strings.LastIndex(rest, ":")+1:]; isUnknown && slices.Contains(meshviewerFields, field) {
 		return field

@@ -14,9 +14,6 @@ import (
 	"meshsim/internal/text/suggest"
 )
 
-// lintSuffix matches the checksum and the ordinal that tell apart the lints of one key.
-var lintSuffix = regexp.MustCompile(`(@[0-9a-f]{8})?(#\d+)?$`)
-
 // index matches the position of an entry in a data file, as in links[17].cost.
 var index = regexp.MustCompile(`\[\d+\](\.|$)`)
 
@@ -67,20 +64,11 @@ func WithGuess(name, guess string) string {
 	return name + "=" + escaped.String()
 }
 
-// Of returns the broad name for a kind of warning. That of a lint identifies only its key or column.
-func Of(kind string) string {
-	if !isLint(familyOf(kind)) { // it may end in the name of an expectation, which can be any text
-		return kind
-	}
-	return lintSuffix.ReplaceAllString(kind, "")
-}
-
-// Allows reports whether the entries of allow_warnings accept a kind of warning.
-func Allows(entries []string, kind string) bool { return Accepting(entries, kind) != "" }
+// Allows reports whether the entries of allow_warnings accept the warning with a name.
+func Allows(entries []string, name string) bool { return Accepting(entries, name) != "" }
 
 // Accepting returns the first entry that is a warning's name, or its beginning up to a colon, or else "".
-func Accepting(entries []string, kind string) string {
-	name := Of(kind)
+func Accepting(entries []string, name string) string {
 	for _, entry := range entries {
 		if name == entry || strings.HasPrefix(name, entry+":") {
 			return entry
@@ -99,8 +87,6 @@ func Check(entry string) error {
 		return fmt.Errorf("is not the name of a warning%s; each warning ends with its name in brackets", hint)
 	case isLint(entry):
 		return fmt.Errorf("would hide unrelated mistakes; give the warning's full name, which starts with %q", entry+":")
-	case Of(entry) != entry:
-		return fmt.Errorf("has a suffix that may change; write %q", Of(entry))
 	}
 	return nil
 }

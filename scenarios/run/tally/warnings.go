@@ -1,13 +1,11 @@
 package tally
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"meshsim/internal/text/human"
-	"meshsim/internal/text/warnname"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/validate"
@@ -71,12 +69,9 @@ func (w Warning) String() string {
 	return fmt.Sprintf("in %s, first at %s: %s", human.Plural(int64(w.Runs), "run", "runs"), where, w.Text)
 }
 
-// NameOf returns the name that accepts a warning. Measured ones, and those in older sweeps, have only a kind.
-func NameOf(w run.Notice) string { return cmp.Or(w.ExactName, w.Name, warnname.Of(w.Kind)) }
-
 // Named returns a warning as people see it: with its name after its text.
 func Named(w run.Notice) run.Notice {
-	w.Text += " [" + NameOf(w) + "]"
+	w.Text += " [" + w.Kind + "]"
 	if w.Allowed {
 		w.Text += " (allowed)"
 	}
