@@ -103,18 +103,25 @@ func TestChangedRunCanBeAllowed(t *testing.T) {
 	assert.Contains(t, meshsim("run", "s.toml", "-v").stderr, "[changed_run] (allowed)")
 }
 
-func TestBadNamesOfWarningsAreRefused(t *testing.T) {
-	for entry, want := range map[string]string{
-		"undeliverd":             `did you mean "undelivered"`,
-		"scenario":               "full name",
-		"file":                   "full name",
-		"scenario:link@0123abcd": `write "scenario:link"`,
-	} {
+func TestWholeFamiliesOfLintsAreRefused(t *testing.T) {
+	for _, entry := range []string{"scenario", "file"} {
 		scenario(t, "s.toml", warnsThrice+`allow_warnings = ["`+entry+`"]`)
 		got := meshsim("run", "s.toml")
 		assert.Equal(t, exitBadInput, got.status)
-		assert.Regexp(t, "s.toml:8: allow_warnings.*"+want, got.stderr)
+		assert.Regexp(t, "s.toml:8: allow_warnings.*full name", got.stderr)
 	}
+}
+
+func TestUnknownEntryAcceptsNothing(t *testing.T) {
+	text := warnsThrice + `allow_warnings = ["undeliverd", "ties"]`
+	scenario(t, "s.toml", text)
+	got := meshsim("run", "s.toml")
+	assert.Equal(t, exitPassed, got.status)
+	assert.Regexp(t, `s.toml:8: warning: allow_warnings.*did you mean "undelivered"`, got.stderr)
+	assert.Contains(t, got.stdout+got.stderr, "[undelivered]\n")
+
+	write(t, "s.kept.toml", text)
+	assert.NotContains(t, meshsim("run", "s.kept.toml").stderr, "is not the name of a warning")
 }
 
 func TestCampaignsWarnOnlyAboutTheUsersFaults(t *testing.T) {

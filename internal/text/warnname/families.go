@@ -51,11 +51,7 @@ var Families = map[string]string{
 	"unread_params":         "nothing reads the params of a node",
 	"unsent":                "not a warning; allowing it lets a check pass only because it omits unsent messages",
 	"unsent_claims":         "not a warning; allowing it lets a check pass only because claims.sent omits claims whose sender was down",
+	"unsent_lies":           "not a warning; allowing it accepts an adversary whose lies never got their turns",
 	"untimed_failover":      "not a warning; allowing it accepts a check that its faults missed, as in untimed_failover:NAME, or a fuzz run in which no silent failure outlasted a failover limit",
 	"zero_beta":             "a custom Beta model has parameters of zero",
-}
-
-// retired lists the families that are no longer warnings. Stored files may have them in allow_warnings.
-var retired = []string{
-	"fault_advice", "harmless_probes", "recorded_code", "servers_start", "ties", "unchanged_costs", "unchanged_payloads", "unsent_lies",
 }

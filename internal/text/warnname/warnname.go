@@ -2,16 +2,11 @@
 package warnname
 
 import (
-	"fmt"
-	"maps"
 	"net/url"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"unicode"
-
-	"meshsim/internal/text/suggest"
 )
 
 // index matches the position of an entry in a data file, as in links[17].cost.
@@ -76,24 +71,3 @@ func Accepting(entries []string, name string) string {
 	}
 	return ""
 }
-
-// Check returns what is wrong with an entry of allow_warnings, or nil.
-func Check(entry string) error {
-	family := familyOf(entry)
-	switch {
-	case slices.Contains(retired, family):
-	case Families[family] == "":
-		hint := suggest.Hint(suggest.Spelling(family, slices.Sorted(maps.Keys(Families))))
-		return fmt.Errorf("is not the name of a warning%s; each warning ends with its name in brackets", hint)
-	case isLint(entry):
-		return fmt.Errorf("would hide unrelated mistakes; give the warning's full name, which starts with %q", entry+":")
-	}
-	return nil
-}
-
-func familyOf(name string) string {
-	family, _, _ := strings.Cut(name, ":")
-	return family
-}
-
-func isLint(family string) bool { return family == "scenario" || family == "file" }

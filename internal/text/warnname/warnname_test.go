@@ -18,12 +18,10 @@ func TestAllows(t *testing.T) {
 		{"unsent", "unsent:arrive", true},
 		{"unsent", "unsent_claims", false},
 		{"unsent:flow", "unsent:flow#2", false},
-		{"scenario:link.loss", "scenario:link.loss@0123abcd#2", true},
-		{"scenario:link", "scenario:link.loss@0123abcd", false},
-		{"file:a@b.csv:latency", "file:a@b.csv:latency#2", true},
-		{"file:a.csv", "file:a.csv:latency", true},
+		{"scenario:link.loss", "scenario:link.loss:almost_zero", true},
+		{"scenario:link", "scenario:link.loss:almost_zero", false},
+		{"file:a.csv:", "file:a.csv:self_link", false},
 	} {
-		assert.NoError(t, Check(c.entry))
 		assert.Equal(t, c.want, Allows([]string{c.entry}, c.kind), c)
 	}
 }
@@ -34,6 +32,7 @@ var literalFamily = regexp.MustCompile(`(?:res\.warn\(|\bWarning\{(?:Kind: )?|\b
 func TestFamiliesMatchTheCode(t *testing.T) {
 	used := map[string]bool{ // their kinds are not literals
 		"scenario": true, "file": true, "untimed_failover": true, "changed_run": true, "impossible_fault": true,
+		"suppressed": true, "unsent_lies": true,
 		"cut_off": true, "idle": true, "no_latency": true, "unjudged_recovery": true, "shared_goroutines": true,
 		"loop": true, "redelivered": true, "resent": true, "stale_report": true, "stalled": true, "unsent": true, "unsent_claims": true,
 	}
@@ -52,9 +51,4 @@ func TestFamiliesMatchTheCode(t *testing.T) {
 	for family := range Families {
 		assert.True(t, used[family], "no code warns of %s", family)
 	}
-}
-
-func TestStoredFilesMayAllowRetiredWarnings(t *testing.T) {
-	assert.NoError(t, Check("ties"))
-	assert.Error(t, Check("tie"))
 }
