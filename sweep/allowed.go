@@ -71,11 +71,11 @@ func (s *Sweep) rejudge(tasks int) (changed []runKey) {
 // rejudge gives the run the warnings that it would have in this scenario. It reports false if only a new run can tell.
 func (r *Run) rejudge(s *schema.Scenario) bool {
 	problems, err := validate.Validate(s)
-	if err != nil || r.notices == nil {
+	if err != nil {
 		return false
 	}
 	all := run.NoticesOf(s, problems)
-	for _, w := range r.notices {
+	for _, w := range r.warnings {
 		if w.Source == run.FromScenario || w.Source == run.FromDataFile {
 			continue
 		}
@@ -86,14 +86,6 @@ func (r *Run) rejudge(s *schema.Scenario) bool {
 		w.Allowed = isListed || w.Allowed && !wasListed
 		all = append(all, w)
 	}
-	for _, w := range r.warnings {
-		all = append(all, run.Notice{Warning: w, Allowed: warnname.Allows(s.AllowWarnings, w.Kind)})
-	}
-	r.notices, r.warnings = noticesToStore(all), nil
-	for _, w := range all {
-		if w.Source == run.FromRun && !w.Allowed {
-			r.warnings = append(r.warnings, w.Warning)
-		}
-	}
+	r.warnings = withoutPlaces(all)
 	return true
 }

@@ -25,9 +25,8 @@ type cutValues struct {
 
 // isCutOff reports whether a cut may have exceeded a limit, even if it doesn't count. Older releases stored a warning instead.
 func (r *Run) isCutOff() bool {
-	isCutOff := func(w run.Warning) bool { return strings.HasPrefix(w.Kind, outage.CutOffIn("")) }
-	return r.cutsTraffic || slices.ContainsFunc(r.warnings, isCutOff) ||
-		slices.ContainsFunc(r.notices, func(n run.Notice) bool { return isCutOff(n.Warning) })
+	isCutOff := func(w run.Notice) bool { return strings.HasPrefix(w.Kind, outage.CutOffIn("")) }
+	return r.cutsTraffic || slices.ContainsFunc(r.warnings, isCutOff)
 }
 
 // withCuts returns the metric by which runs are ranked; see expect.Reading.WithCuts.

@@ -40,12 +40,11 @@ type Run struct {
 
 	bounded  []string // the metrics whose values unfinished work may still change, sorted
 	gap      tally.Gap
-	cutOff   int           // see tally.CutOffPairs
-	ideal    bool          // some nodes had idealised routing
-	idle     []string      // the faults that had no effect
-	warnings []run.Warning // the measured ones, unless they are allowed
-	notices  []run.Notice  // the others; nil if an older release stored the run
-	allowed  []string      // see Point.allowed; they have judged its warnings
+	cutOff   int          // see tally.CutOffPairs
+	ideal    bool         // some nodes had idealised routing
+	idle     []string     // the faults that had no effect
+	warnings []run.Notice // see withoutPlaces
+	allowed  []string     // see Point.allowed; they have judged its warnings
 
 	acted    []string       // see run.Result
 	untested []run.Untested // likewise
@@ -58,7 +57,7 @@ func (p *Plan) newRun(r *scenarios.Result) *Run {
 	verdict := run.VerdictOfChecks(r) // a fault needs to act in only one run; see Results.Idle
 	run := &Run{
 		Verdict: verdict, Digest: r.Digest, Values: p.metrics.Values(&r.Metrics),
-		bounded: p.metrics.Bounded(&r.Metrics), warnings: r.MeasuredWarnings, notices: noticesToStore(r.AllWarnings),
+		bounded: p.metrics.Bounded(&r.Metrics), warnings: withoutPlaces(r.AllWarnings),
 		cutOff: tally.CutOffPairs(r), ideal: r.IdealRouters > 0, idle: tally.IdleFaults(r),
 		acted: r.Acted, untested: r.Untested, onlyFlow: onlyFlow(&r.Metrics.Traffic),
 	}
@@ -108,19 +107,19 @@ type journalHead struct {
 
 type journalLine struct {
 	journalHead
-	Point    string        `json:"point"`
-	Seed     sim.Seed      `json:"seed"`
-	Verdict  string        `json:"verdict"`
-	Digest   string        `json:"digest"`
-	Values   []any         `json:"values"`
-	Bounded  []string      `json:"bounded"`
-	Gap      tally.Gap     `json:"gap"`
-	CutOff   int           `json:"cut_off_pairs"`
-	Ideal    bool          `json:"ideal_routing"`
-	Idle     []string      `json:"idle_faults"`
-	Warnings []run.Warning `json:"warnings"`
-	Notices  []run.Notice  `json:"notices"`
-	Allowed  []string      `json:"allow_warnings"`
+	Point    string       `json:"point"`
+	Seed     sim.Seed     `json:"seed"`
+	Verdict  string       `json:"verdict"`
+	Digest   string       `json:"digest"`
+	Values   []any        `json:"values"`
+	Bounded  []string     `json:"bounded"`
+	Gap      tally.Gap    `json:"gap"`
+	CutOff   int          `json:"cut_off_pairs"`
+	Ideal    bool         `json:"ideal_routing"`
+	Idle     []string     `json:"idle_faults"`
+	Warnings []run.Notice `json:"warnings"`
+	Notices  []run.Notice `json:"notices"`
+	Allowed  []string     `json:"allow_warnings"`
 
 	Cuts        map[string]cutValues `json:"cuts"`
 	CutsTraffic bool                 `json:"cuts_traffic"`
@@ -136,19 +135,18 @@ type journalLine struct {
 
 // runLine is a journalLine as it is written.
 type runLine struct {
-	Point    string         `json:"point"`
-	Seed     sim.Seed       `json:"seed"`
-	Verdict  string         `json:"verdict"`
-	Digest   string         `json:"digest"`
-	Values   []expect.Value `json:"values"`
-	Bounded  []string       `json:"bounded,omitempty"`
-	Gap      tally.Gap      `json:"gap,omitzero"`
-	CutOff   int            `json:"cut_off_pairs,omitempty"`
-	Ideal    bool           `json:"ideal_routing,omitempty"`
-	Idle     []string       `json:"idle_faults,omitempty"`
-	Warnings []run.Warning  `json:"warnings,omitempty"`
-	Notices  []run.Notice   `json:"notices,omitzero"`
-	Allowed  []string       `json:"allow_warnings,omitempty"`
+	Point   string         `json:"point"`
+	Seed    sim.Seed       `json:"seed"`
+	Verdict string         `json:"verdict"`
+	Digest  string         `json:"digest"`
+	Values  []expect.Value `json:"values"`
+	Bounded []string       `json:"bounded,omitempty"`
+	Gap     tally.Gap      `json:"gap,omitzero"`
+	CutOff  int            `json:"cut_off_pairs,omitempty"`
+	Ideal   bool           `json:"ideal_routing,omitempty"`
+	Idle    []string       `json:"idle_faults,omitempty"`
+	Notices []run.Notice   `json:"notices,omitzero"`
+	Allowed []string       `json:"allow_warnings,omitempty"`
 
 	Cuts        map[string]cutValues `json:"cuts,omitzero"`
 	CutsTraffic bool                 `json:"cuts_traffic,omitempty"`
@@ -207,7 +205,7 @@ func readHistory(folder string, p *Plan) (history, error) {
 				h.add(runKey{line.Point, line.Seed}, &Run{
 					Verdict: line.Verdict, Digest: line.Digest, Values: values, bounded: bounded, gap: line.Gap,
 					cutOff: line.CutOff, ideal: line.Ideal, idle: line.Idle, cuts: line.Cuts, cutsTraffic: line.CutsTraffic,
-					warnings: line.Warnings, notices: migrateNotices(line.Notices), unmet: line.Unmet, reproduce: storedCommand(line.Reproduce),
+					warnings: p.warningsOf(&line), unmet: line.Unmet, reproduce: storedCommand(line.Reproduce),
 					acted: line.Acted, untested: line.Untested, allowed: line.Allowed, onlyFlow: line.OnlyFlow,
 				})
 			}
@@ -267,7 +265,7 @@ func (j *journal) add(key runKey, r *Run) error {
 	return j.write(runLine{
 		Point: key.point, Seed: key.seed, Verdict: r.Verdict, Digest: r.Digest, Values: values,
 		Bounded: slices.SortedFunc(slices.Values(r.bounded), j.byColumn), Gap: r.gap, CutOff: r.cutOff, Ideal: r.ideal, Idle: r.idle, Cuts: r.cuts, CutsTraffic: r.cutsTraffic,
-		Warnings: r.warnings, Notices: r.notices, Unmet: r.unmet, Reproduce: r.reproduce, Acted: r.acted, Untested: r.untested,
+		Notices: r.warnings, Unmet: r.unmet, Reproduce: r.reproduce, Acted: r.acted, Untested: r.untested,
 		Allowed: r.allowed, OnlyFlow: r.onlyFlow,
 	})
 }

@@ -94,7 +94,7 @@ func TestOnlyASettingWhoseRunsAllPassedPasses(t *testing.T) {
 			s.run(2, 1, 2).gap = tally.Gap{Check: "x", Unexercised: true}
 		},
 		"2 of 3, incomplete|n1<->n2|≥ 2s|812": func(s invented) { delete(s.runs, s.key(2, 1, 2)) },
-		"2 of 3, rejected":                    func(s invented) { s.run(2, 1, 2).warnings = []run.Warning{{Kind: "stalled"}} },
+		"2 of 3, rejected":                    func(s invented) { s.run(2, 1, 2).warnings = []run.Notice{{Kind: "stalled"}} },
 		"3 of 3, vacuous": func(s invented) {
 			s.run(0, 0, 1).acted = []string{"idle:cut"}
 			s.run(2, 0, 1).untested = []run.Untested{{Name: "idle:cut", What: "the cut never acted"}}

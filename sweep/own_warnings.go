@@ -87,9 +87,7 @@ func withEveryValue(points []Point, keys int) (chosen []Point) {
 
 // AddWarnings adds warnings about the sweep as a whole, and keeps them in its folder for Merge.
 func (r *Results) AddWarnings(folder string, warnings ...run.Notice) error {
-	for _, w := range tally.WithoutKinds(warnings, r.own) {
-		r.own = append(r.own, withoutPlace(w))
-	}
+	r.own = append(r.own, withoutPlaces(tally.WithoutKinds(warnings, r.own))...)
 	path := filepath.Join(folder, ownWarningsName)
 	if len(r.own) == 0 {
 		if stale, _ := readOwnWarnings(folder); len(stale) > 0 { // any other file isn't ours

@@ -10,6 +10,7 @@ import (
 
 	"meshsim/internal/diagnostic"
 	"meshsim/scenarios"
+	"meshsim/scenarios/run"
 	"meshsim/verdict/outage"
 )
 
@@ -151,8 +152,8 @@ func (r *Results) tableOf(points []int, metrics []metric, cell cellFormat) table
 // rejectionOf names the measured warnings by which a point that passed has the sweep rejected, or returns "".
 func (r *Results) rejectionOf(p *PointRuns) string {
 	var families []string
-	for _, run := range p.Runs {
-		for _, w := range run.warnings {
+	for _, stored := range p.Runs {
+		for _, w := range run.Measured(stored.warnings) {
 			family, _, _ := strings.Cut(w.Kind, ":")
 			families = append(families, diagnostic.OneLine(family))
 		}

@@ -15,7 +15,7 @@ func (r *Results) Warnings() (all tally.Warnings) {
 	for _, p := range r.Points {
 		at := settingsText(r.Plan.Keys, p.Values)
 		for i, stored := range p.Runs {
-			all.AddMeasured(uint64(p.Seeds[i]), at, stored.warnings)
+			all.Add(uint64(p.Seeds[i]), at, run.Measured(stored.warnings))
 		}
 	}
 	return all
@@ -26,33 +26,26 @@ func (r *Results) AllWarnings() (all tally.Warnings) {
 	for _, p := range r.Points {
 		at := settingsText(r.Plan.Keys, p.Values)
 		for i, stored := range p.Runs {
-			all.Add(uint64(p.Seeds[i]), at, r.Plan.warningsOf(stored))
+			all.Add(uint64(p.Seeds[i]), at, stored.warnings)
 			all.Add(uint64(p.Seeds[i]), "", r.own)
 		}
 	}
 	return all
 }
 
-// noticesToStore returns the warnings that MeasuredWarnings lacks. It omits their places, which may differ between shards.
-func noticesToStore(all []run.Notice) []run.Notice {
-	notices := []run.Notice{}
+// withoutPlaces returns warnings as a sweep stores them, since their places may differ between shards. It is never nil.
+func withoutPlaces(all []run.Notice) []run.Notice {
+	stored := []run.Notice{}
 	for _, w := range all {
-		if w.Source != run.FromRun || w.Allowed {
-			notices = append(notices, withoutPlace(w))
-		}
+		w.File, w.Line = "", 0
+		stored = append(stored, w)
 	}
-	return notices
-}
-
-func withoutPlace(w run.Notice) run.Notice {
-	w.File, w.Line = "", 0
-	return w
+	return stored
 }
 
 // migrateNotices gives each mistake in a sweep's files its own warning, whose kind is its name.
 // Before engine 19, one warning could have several parts, and the kind of a lint had a checksum.
-func migrateNotices(stored []run.Notice) []run.Notice {
-	all := slices.Clone(stored[:0]) // nil stays nil
+func migrateNotices(stored []run.Notice) (all []run.Notice) {
 	for _, w := range stored {
 		if len(w.Parts) > 0 {
 			all = append(all, migrateNotices(w.Parts)...)
@@ -64,19 +57,15 @@ func migrateNotices(stored []run.Notice) []run.Notice {
 	return all
 }
 
-// warningsOf returns all warnings of a stored run.
-func (p *Plan) warningsOf(stored *Run) []run.Notice {
-	all := slices.Clone(stored.notices)
-	if all == nil { // older releases kept only those of the base scenario
+// warningsOf returns all warnings in a line of the journal. Before engine 19, the measured ones had their own list.
+func (p *Plan) warningsOf(line *journalLine) []run.Notice {
+	all := migrateNotices(line.Notices)
+	if line.Notices == nil { // still older releases kept only those of the base scenario
 		for i, text := range p.Warnings {
-			w := run.Warning{Kind: fmt.Sprintf("scenario:#%d", i+1), Text: text}
-			all = append(all, run.Notice{Warning: w, Source: run.FromScenario})
+			all = append(all, run.Notice{Kind: fmt.Sprintf("scenario:#%d", i+1), Text: text, Source: run.FromScenario})
 		}
 	}
-	for _, w := range stored.warnings {
-		all = append(all, run.Notice{Warning: w})
-	}
-	return all
+	return withoutPlaces(append(all, line.Warnings...))
 }
 
 // announceLints reports the lints of a run before it starts, since it may take long.

@@ -43,7 +43,7 @@ func (p *Plan) judgeLosses(r Runs) (unjudged []string, err error) {
 	isChecked := p.HasControl() && checksLosses(p.scenario)
 	isJudgedLater := r.After != nil && doubtAboutWorkload(p.scenario, "traffic.sent") == ""
 	if r.Lossy || isChecked || isJudgedLater {
-		dropWarnings(r.During, isUndelivered)
+		r.During.AllWarnings = slices.DeleteFunc(r.During.AllWarnings, isUndelivered)
 	}
 	if !p.HasControl() || r.During.Verdict == scenarios.Failed {
 		return nil, nil
@@ -92,7 +92,7 @@ func (p *Plan) judgeLastingLosses(r Runs) (unjudged []string, err error) {
 	}
 	// The run's warning may be due to losses that the other stage checks, or to crashed ends.
 	if !slices.ContainsFunc(flows, flow.fallsShort) {
-		dropWarnings(r.After, isUndelivered)
+		r.After.AllWarnings = slices.DeleteFunc(r.After.AllWarnings, isUndelivered)
 	}
 	if warnsOfLosses(r.After) {
 		return nil, nil
@@ -105,14 +105,11 @@ func (p *Plan) judgeLastingLosses(r Runs) (unjudged []string, err error) {
 }
 
 func (p *Plan) warnOfDeadFlow(r *scenarios.Result, f flow) {
-	w := run.Warning{Kind: Undelivered, Text: fmt.Sprintf(
+	w := run.Notice{Kind: Undelivered, Text: fmt.Sprintf(
 		"after the faults, %d of %d messages of the traffic %q were not delivered, and no expectation checks that; "+
 			"add one on its availability", f.due-f.delivered, f.due, f.name)}
-	allowed := warnname.Allows(p.scenario.AllowWarnings, Undelivered)
-	r.AllWarnings = append(r.AllWarnings, run.Notice{Warning: w, Allowed: allowed})
-	if !allowed {
-		r.MeasuredWarnings = append(r.MeasuredWarnings, w)
-	}
+	w.Allowed = warnname.Allows(p.scenario.AllowWarnings, Undelivered)
+	r.AllWarnings = append(r.AllWarnings, w)
 }
 
 // checksLosses reports whether any expectation counts deliveries.
@@ -127,8 +124,8 @@ func ExposesLosses(shrunk, original *schema.Scenario) bool {
 	return (isInherited || checksLosses(original)) && !checksLosses(shrunk) && len(shrunk.Faults) > 0
 }
 
-func isUndelivered(w run.Warning) bool { return w.Kind == Undelivered }
+func isUndelivered(w run.Notice) bool { return w.Kind == Undelivered }
 
 func warnsOfLosses(r *scenarios.Result) bool {
-	return slices.ContainsFunc(r.AllWarnings, func(n run.Notice) bool { return isUndelivered(n.Warning) })
+	return slices.ContainsFunc(r.AllWarnings, isUndelivered)
 }

@@ -16,26 +16,21 @@ import (
 // derived. The stage WithoutFaults gives the lints of the user's own file, and the warnings about its own faults.
 // It leaves Undelivered to JudgeLosses.
 func (p *Plan) DropFalseWarnings(stage Stage, r *scenarios.Result) {
-	if r != nil {
-		for _, n := range slices.Clone(r.AllWarnings) {
-			if FollowsFromAnyCut(n) {
-				dropWarnings(r, func(w run.Warning) bool { return w == n.Warning })
-			}
-		}
+	if r == nil {
+		return
 	}
-	if !p.HasControl() || r == nil {
+	r.AllWarnings = slices.DeleteFunc(r.AllWarnings, FollowsFromAnyCut)
+	if !p.HasControl() {
 		return
 	}
 	answering := p.scenario
 	if stage == AfterFaults { // the run has applied its own expectations
 		answering = p.withoutPostponed()
 	}
-	dropWarnings(r, func(w run.Warning) bool {
+	r.AllWarnings = slices.DeleteFunc(r.AllWarnings, func(w run.Notice) bool {
+		isLint := w.Source == run.FromScenario || w.Source == run.FromDataFile
 		isAnswered := validate.IsAnswered(answering, validate.Refine(w.Kind, &r.Metrics))
-		return isAnswered && !isUndelivered(w) || strings.HasPrefix(w.Kind, "before_fault:")
-	})
-	r.AllWarnings = slices.DeleteFunc(r.AllWarnings, func(n run.Notice) bool {
-		return n.Source == run.FromScenario || n.Source == run.FromDataFile
+		return isLint || isAnswered && !isUndelivered(w) || strings.HasPrefix(w.Kind, "before_fault:")
 	})
 }
 
@@ -54,7 +49,7 @@ func (p *Plan) withoutPostponed() *schema.Scenario {
 
 // FollowsFromAnyCut reports whether generated faults can cause a warning in any mesh, because they cut off flows.
 func FollowsFromAnyCut(n run.Notice) bool {
-	return isUndelivered(n.Warning) && n.Key != ""
+	return isUndelivered(n) && n.Key != ""
 }
 
 // ExcuseLostClaims edits a result of the stage DuringFaults, if the stage AfterFaults shows whether claims arrive again.
@@ -71,9 +66,4 @@ func (p *Plan) postponesName(name string) bool {
 	return slices.ContainsFunc(p.conditions, func(c condition) bool {
 		return c.role == liveness && slices.ContainsFunc(exprsyntax.UsesIn(c.text), func(use exprsyntax.Use) bool { return use.Name == name })
 	})
-}
-
-func dropWarnings(r *scenarios.Result, isFalse func(run.Warning) bool) {
-	r.MeasuredWarnings = slices.DeleteFunc(r.MeasuredWarnings, isFalse)
-	r.AllWarnings = slices.DeleteFunc(r.AllWarnings, func(n run.Notice) bool { return isFalse(n.Warning) })
 }

@@ -39,10 +39,7 @@ func TestOutcomeOnlyLeavesOutNothingElse(t *testing.T) {
 		got, want := must(run.Run(d.FilledIn(), scenarios.Options{OutcomeOnly: true})), must(run.Run(d.ReadBack(), scenarios.Options{}))
 		warned = warned || len(want.Warnings) > 0
 		want.ScenarioSHA256, want.Warnings, want.WallNS = "", append([]string{}, scenariotest.MeasuredWarnings(want)...), got.WallNS
-		want.AllWarnings = nil
-		for _, measured := range want.MeasuredWarnings {
-			want.AllWarnings = append(want.AllWarnings, run.Notice{Warning: measured})
-		}
+		want.AllWarnings = run.Measured(want.AllWarnings)
 		if !reflect.DeepEqual(got, want) {
 			t.Fatalf("%s: got\n%+v\nwant\n%+v", d.file, got, want)
 		}

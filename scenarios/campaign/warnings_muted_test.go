@@ -9,12 +9,7 @@ import (
 	"meshsim/scenarios/run"
 )
 
-func TestMutedRunsAddOnlyLossesToMeasuredWarnings(t *testing.T) {
-	code, losses := run.Warning{Kind: "local_state"}, run.Warning{Kind: "undelivered"}
-	var r scenarios.Result
-	r.AllWarnings = []run.Notice{{Warning: code}, {Warning: losses}}
-	r.MeasuredWarnings = []run.Warning{code, losses}
-	all, measured := despiteMuting(&r)
-	assert.Equal(t, r.AllWarnings, all)
-	assert.Equal(t, []run.Warning{losses}, measured)
+func TestMutedRunsKeepOnlyWarningsAboutCodeAndLosses(t *testing.T) {
+	r := scenarios.Result{AllWarnings: []run.Notice{{Kind: "local_state"}, {Kind: "undelivered"}, {Kind: "hop_limit"}}}
+	assert.Equal(t, r.AllWarnings[:2], despiteMuting(&r))
 }

@@ -62,7 +62,7 @@ fault = [{ kind = "link_down", links = ["n0-n3"], at = "0s" }]`,
 	} {
 		s, err := load.Bytes([]byte(ring+c.text), "ring.toml")
 		require.NoError(t, err)
-		want := run.Warning{Kind: "hop_limit", Text: cost + c.advice}
-		assert.Contains(t, scenariotest.Run(t, s, c.options).MeasuredWarnings, want)
+		want := run.Notice{Kind: "hop_limit", Text: cost + c.advice}
+		assert.Contains(t, run.Measured(scenariotest.Run(t, s, c.options).AllWarnings), want)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
+	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
 )
 
@@ -61,7 +62,7 @@ traffic = [{ from = "n0", to = "n1", interval = "10m", size = 20 }]`, ""}, // it
 		require.NoError(t, err)
 		res := scenariotest.Run(t, s, scenarios.Options{NoDigest: true})
 		var got []string
-		for _, w := range res.MeasuredWarnings {
+		for _, w := range run.Measured(res.AllWarnings) {
 			if w.Kind != "undelivered" { // a consequence of the problems tested here
 				got = append(got, w.Text)
 			}

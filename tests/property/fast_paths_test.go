@@ -121,15 +121,16 @@ func requireSameOnBothWays(t *testing.T, s *schema.Scenario) *scenarios.Result {
 		requireEqual = require.EqualExportedValues
 	}
 	want.WallNS, want.Code, want.Warnings, want.CustomRouting = got.WallNS, got.Code, got.Warnings, got.CustomRouting
-	want.AllWarnings = got.AllWarnings                                               // they include notes on custom code; MeasuredWarnings has the measured ones
+	want.AllWarnings = run.Measured(want.AllWarnings) // the others include notes on custom code
+	got.AllWarnings = run.Measured(got.AllWarnings)
 	if trust := &want.Metrics.Trust; trust.Levels.Probing+trust.Levels.Unknown > 0 { // the forecast doesn't cover custom nodes
 		trust.Converged, trust.ConvergedAtNS = got.Metrics.Trust.Converged, got.Metrics.Trust.ConvergedAtNS
 	}
-	for i, w := range want.MeasuredWarnings {
-		if w.Kind == "hop_limit" && i < len(got.MeasuredWarnings) { // custom nodes may have routes, so only the advice differs
+	for i, w := range want.AllWarnings {
+		if w.Kind == "hop_limit" && i < len(got.AllWarnings) { // custom nodes may have routes, so only the advice differs
 			finding, _, _ := strings.Cut(w.Text, ";")
-			require.True(t, strings.HasPrefix(got.MeasuredWarnings[i].Text, finding+";"), got.MeasuredWarnings[i].Text)
-			want.MeasuredWarnings[i].Text = got.MeasuredWarnings[i].Text
+			require.True(t, strings.HasPrefix(got.AllWarnings[i].Text, finding+";"), got.AllWarnings[i].Text)
+			want.AllWarnings[i].Text = got.AllWarnings[i].Text
 		}
 	}
 	for i, f := range got.Faults {

@@ -119,7 +119,7 @@ func TestConvergedTrustStaysInALongerRun(t *testing.T) {
 		for _, seconds := range []int{36 + r.IntN(25), 61 + r.IntN(70), 131 + r.IntN(170)} {
 			cut := time.Duration(seconds) * time.Second
 			short, _ := g.run(t, cut)
-			warns := slices.ContainsFunc(short.MeasuredWarnings, func(w run.Warning) bool { return w.Kind == "unforeseen_trust" })
+			warns := slices.ContainsFunc(run.Measured(short.AllWarnings), func(w run.Notice) bool { return w.Kind == "unforeseen_trust" })
 			if short.Verdict != scenarios.Passed || warns {
 				continue
 			}

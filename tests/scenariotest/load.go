@@ -119,7 +119,7 @@ func World(t TestingT, s *schema.Scenario, o scenarios.Options) *world.World {
 
 // MeasuredWarnings returns the texts of the warnings that follow from a run's measurements.
 func MeasuredWarnings(r *scenarios.Result) (texts []string) {
-	for _, w := range r.MeasuredWarnings {
+	for _, w := range run.Measured(r.AllWarnings) {
 		texts = append(texts, w.Text)
 	}
 	return texts

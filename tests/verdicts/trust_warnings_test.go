@@ -33,7 +33,7 @@ traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "1s", sta
 }
 
 func hasWarning(r *scenarios.Result, kind string) bool {
-	return slices.ContainsFunc(r.MeasuredWarnings, func(w run.Warning) bool { return w.Kind == kind })
+	return slices.ContainsFunc(run.Measured(r.AllWarnings), func(w run.Notice) bool { return w.Kind == kind })
 }
 
 // detector blocks a peer as soon as it starts.

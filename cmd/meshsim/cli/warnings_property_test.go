@@ -175,7 +175,7 @@ traffic = [{ from = "n0", to = "n1", interval = "100ms", stop = "5s", start = "4
 	}
 }
 
-func TestOnlyAllWarningsCountsSuppressedLintsOnEverySeed(t *testing.T) {
+func TestBothListsCountSuppressedLintsOnEverySeed(t *testing.T) {
 	scenario(t, "s.toml", `version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 3 }
@@ -188,5 +188,5 @@ expect = [{ at_end = "drops.hop_limit > 5" }]
 	r, err := (&campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 9, Runs: 3}).Run()
 	require.NoError(t, err)
 	assert.Contains(t, fmt.Sprint(r.AllWarnings), "in 3 runs, first at seed 9: routing.max_hops = 1: is too low")
-	assert.Contains(t, fmt.Sprint(r.Warnings), "in 1 run, first at seed 10: routing.max_hops = 1: is too low")
+	assert.Contains(t, fmt.Sprint(r.Warnings), "in 3 runs, first at seed 9: routing.max_hops = 1: is too low")
 }

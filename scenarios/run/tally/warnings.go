@@ -33,13 +33,6 @@ func (all *Warnings) Add(seed uint64, at string, warnings []run.Notice) {
 	}
 }
 
-// AddMeasured counts for the JSON key "warnings". Unlike Add, it counts a kind as often as the run has it.
-func (all *Warnings) AddMeasured(seed uint64, at string, warnings []run.Warning) {
-	for _, w := range warnings {
-		all.Merge(Warning{run.Notice{Warning: w}, 1, seed, at})
-	}
-}
-
 // Merge adds the counts of other runs.
 func (all *Warnings) Merge(others ...Warning) {
 	for _, other := range others {
