@@ -9,7 +9,6 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/run"
-	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 	"meshsim/trace"
 	"meshsim/verdict/failure"
@@ -65,7 +64,7 @@ func (c *check) judge(t *trial, o scenarios.Options) {
 	prefix = inRun
 	t.result, t.err = run.Run(s, o)
 	prefix = inProperty
-	t.signature = leadingSignature(t.result, t.err)
+	t.signature = campaign.SignatureOf(t.result, t.err)
 	switch {
 	case t.err != nil && t.signature == "":
 		t.fail("does not run: " + t.err.Error())
@@ -79,17 +78,6 @@ func (c *check) judge(t *trial, o scenarios.Options) {
 			t.fail(failure.PropertyPrefix + t.objection.Error())
 		}
 	}
-}
-
-// leadingSignature is campaign.SignatureOf for the failure that the commands lead with. Of several failed
-// expectations, that is the earliest, whereas SignatureOf takes the first in the file.
-func leadingSignature(r *scenarios.Result, err error) campaign.Signature {
-	if err == nil && r != nil {
-		if first := tally.ChecksOf(r).First(); first.Kind == failure.Expectation {
-			return campaign.Signature(tally.ExpectationIdentity(r, first.Expectation.Result).Signature())
-		}
-	}
-	return campaign.SignatureOf(r, err)
 }
 
 // runUntil is run, but returns a trial without a failure if stop ends the run or prevents it.

@@ -59,11 +59,7 @@ func (f Failure) IsSymptom() bool {
 	return f.ID.Kind == failure.Stuck || f.ID.Kind == failure.Invariant
 }
 
-// SignatureOf returns how a run failed: a violated invariant, a failed expectation, a stuck run, or
-// a crash of meshsim.
-func SignatureOf(r *scenarios.Result, err error) Signature { return MainFailure(r, err).Signature }
-
-// MainFailure returns the failure that gives a run its signature, which is "" if there is none.
+// MainFailure returns the failure that commands lead with, which gives a run its signature. That is "" if there is none.
 func MainFailure(r *scenarios.Result, err error) Failure {
 	var crash *scenarios.Crash
 	if errors.As(err, &crash) {
@@ -73,14 +69,6 @@ func MainFailure(r *scenarios.Result, err error) Failure {
 	}
 	if err != nil || r == nil {
 		return Failure{}
-	}
-	return failureOf(r, tally.ChecksOf(r).ForSignature())
-}
-
-// FirstFailure is MainFailure for the failure that commands lead with.
-func FirstFailure(r *scenarios.Result, err error) Failure {
-	if err != nil || r == nil {
-		return MainFailure(r, err)
 	}
 	return failureOf(r, tally.ChecksOf(r).First())
 }

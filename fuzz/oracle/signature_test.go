@@ -14,11 +14,11 @@ import (
 func TestSignaturesKeepTheirText(t *testing.T) {
 	program := "n0: ./node, asked start at 0s (question 1), says: no key 17"
 	for want, got := range map[Signature]Signature{
-		"":                        SignatureOf(nil, errors.New("invalid")),
-		"stuck":                   SignatureOf(&scenarios.Result{Stuck: "in any words"}, nil),
-		"invariant hop_limit":     SignatureOf(&scenarios.Result{Invariants: []trace.Invariant{{Name: "hop_limit", Verdict: scenarios.Failed}}}, nil),
-		"crash: index #":          SignatureOf(nil, &scenarios.Crash{Cause: "index 7\nmore"}),
-		"program: says: no key #": SignatureOf(&scenarios.Result{Program: program}, nil),
+		"":                        MainFailure(nil, errors.New("invalid")).Signature,
+		"stuck":                   MainFailure(&scenarios.Result{Stuck: "in any words"}, nil).Signature,
+		"invariant hop_limit":     MainFailure(&scenarios.Result{Invariants: []trace.Invariant{{Name: "hop_limit", Verdict: scenarios.Failed}}}, nil).Signature,
+		"crash: index #":          MainFailure(nil, &scenarios.Crash{Cause: "index 7\nmore"}).Signature,
+		"program: says: no key #": MainFailure(&scenarios.Result{Program: program}, nil).Signature,
 		"oracle wires":            SignatureFor(Oracle{Name: "wires"}),
 		"bad variant":             OtherFailure(BadVariant, "why").Signature,
 	} {

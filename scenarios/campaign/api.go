@@ -51,7 +51,9 @@ type Signature = oracle.Signature
 
 // SignatureOf returns how a run failed: a violated invariant, a failed expectation, a stuck run, or
 // a crash of meshsim.
-func SignatureOf(r *scenarios.Result, err error) Signature { return oracle.SignatureOf(r, err) }
+func SignatureOf(r *scenarios.Result, err error) Signature {
+	return oracle.MainFailure(r, err).Signature
+}
 
 // Watched lists the rules, grouped by section in the order of the page.
 var Watched = watched.Rules

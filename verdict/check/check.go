@@ -130,21 +130,6 @@ func (l List) First() Check {
 	return l[0]
 }
 
-// ForSignature returns the failure by which fuzzing groups runs: a fatal one, or else the first failed expectation
-// in the file. This is the one exception to the list's order, because signatures are released output.
-func (l List) ForSignature() Check {
-	first := l.First()
-	for _, c := range l {
-		if c.Fatal() {
-			return c
-		}
-		if c.Failed() && c.Index < first.Index {
-			first = c
-		}
-	}
-	return first
-}
-
 // FailedExpectation returns the first failed expectation that has a name or an expression.
 func (l List) FailedExpectation(name string) (Check, error) {
 	var others []string

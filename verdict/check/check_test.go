@@ -17,11 +17,10 @@ func TestOrderOfFailures(t *testing.T) {
 
 	all := NewList(9, "", "", nil, results, found)
 	assert.Equal(t, 2, all.First().Index)
-	assert.Equal(t, 1, all.ForSignature().Index)
 
 	stuck := NewList(9, "", "a loop", nil, results, found)
-	assert.Equal(t, List{all[0], stuck.ForSignature(), all[1], all[2]}, stuck)
+	assert.Equal(t, List{all[0], stuck[1], all[1], all[2]}, stuck)
 	assert.Equal(t, failure.Stuck, stuck[1].Kind)
 
-	assert.Zero(t, NewList(9, "", "", nil, results[:1], nil).ForSignature())
+	assert.Zero(t, NewList(9, "", "", nil, results[:1], nil).First())
 }

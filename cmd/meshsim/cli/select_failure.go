@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -11,6 +12,7 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
+	"meshsim/verdict/check"
 	"meshsim/verdict/failure"
 )
 
@@ -40,7 +42,10 @@ func selectExpectation(s *schema.Scenario, name string, stop func() bool) error 
 		return err
 	}
 	if !r.ReachedEnd || checks.First().Kind == failure.Program {
-		return fmt.Errorf("--expectation needs a complete run, so fix this failure first: %s", checks.ForSignature().Identity().Title())
+		if i := slices.IndexFunc(checks, check.Check.Fatal); i >= 0 {
+			c = checks[i]
+		}
+		return fmt.Errorf("--expectation needs a complete run, so fix this failure first: %s", c.Identity().Title())
 	}
 	s.Record = cmp.Or(s.Record, &schema.Record{Engine: scenarios.Engine})
 	s.Record.Failure = c.Description()
