@@ -23,7 +23,7 @@ func programFailure(lastWords string) oracle.Failure {
 }
 
 func signed(signature string) oracle.Failure {
-	return oracle.NewFailure(failure.OfSignature(signature, ""), "")
+	return oracle.NewFailure(failure.Read(signature, nil).Identity, "")
 }
 
 func TestIdentityOfRecordedFailures(t *testing.T) {

@@ -45,12 +45,11 @@ func parse(text string) Identity {
 	case recordedCrash.MatchString(text):
 		return ofCrashReport(text)
 	}
-	return OfSignature(text, "")
+	return ofSignature(text)
 }
 
-// OfSignature returns the identity behind a signature, with the numbers that the failure's
-// description, if there is one, adds to a message. An expectation's name includes its cause.
-func OfSignature(signature, detail string) Identity {
+// ofSignature returns the identity behind a stored signature. An expectation's name includes its cause.
+func ofSignature(signature string) Identity {
 	switch kind, rest, _ := strings.Cut(signature, " "); {
 	case signature == "":
 		return Identity{}
@@ -58,27 +57,10 @@ func OfSignature(signature, detail string) Identity {
 		return Identity{Kind: Stuck}
 	case kind == "expectation", kind == "invariant", kind == "oracle":
 		return Identity{Kind: Kind(kind), Name: rest}
-	case kind == "crash:" && detail != "":
-		return ofCrashReport(detail)
-	case kind == "program:" && detail != "":
-		return OfProgram(detail)
 	case kind == "crash:", kind == "program:":
 		return Identity{Kind: Kind(strings.TrimSuffix(kind, ":")), Message: rest}
 	}
 	return Identity{Kind: Other, Name: signature}
-}
-
-// causeSuffix matches the main cause of loss, which may follow an expectation's name in a signature.
-var causeSuffix = regexp.MustCompile(`^(.*): ([a-z_ ]+)$`)
-
-// OfTitle is OfSignature without a description, but separates an expectation's name from its cause.
-// isName reports whether the scenario has an expectation with a name.
-func OfTitle(title string, isName func(string) bool) Identity {
-	id := OfSignature(title, "")
-	if m := causeSuffix.FindStringSubmatch(id.Name); m != nil && id.Kind == Expectation && !isName(id.Name) {
-		id.Name, id.Cause = m[1], m[2]
-	}
-	return id
 }
 
 // aroundPanic matches the location and the time around a panic's message.
@@ -144,7 +126,7 @@ var circumstances = regexp.MustCompile(`^(invariant [a-z_]+): .*| at [0-9a-zµ.]
 
 // olderKey returns the part of a description that names what failed.
 func olderKey(text string) string {
-	if OfSignature(text, "").HasMessage() {
+	if ofSignature(text).HasMessage() {
 		return MaskNumbers(text)
 	}
 	return circumstances.ReplaceAllString(text, "$1")

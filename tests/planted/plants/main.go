@@ -151,7 +151,7 @@ func (h *runner) line(row planted.Row) (text string, found bool, err error) {
 		why.Question, why.Answer = "it crashes", []string{strings.SplitN(why.Errors[0].Message, "\n", 2)[0]}
 	}
 	says := why.Question + ": " + why.Answer[0]
-	if len(why.Answer) > 1 && failure.OfSignature(string(first.Signature), "").Kind != failure.Oracle {
+	if len(why.Answer) > 1 && !strings.HasPrefix(string(first.Signature), string(failure.Oracle)+" ") {
 		says += "; " + why.Answer[1] // for an oracle, this is only its rule
 	}
 	return fmt.Sprintf("%s %d | %d | %d | %s |", begins, shrunk.Attempts, len(mesh.Nodes), len(small.Faults), oneLine(says)), true, nil
