@@ -129,6 +129,9 @@ func (src source) decode(data []byte, options []schema.Option) (*schema.Scenario
 		if err := schema.NewOverrides(options).CheckSize(s.Topology.Kind); err != nil && r.ErrorCount() == 0 {
 			return nil, err
 		}
+		if r.ErrorCount() == 0 {
+			topology.MigrateGuesses(s, validate.Check)
+		}
 		topology.Complete(s)
 		m := validate.Check(s, r)
 		if r.ErrorCount() == 0 {

@@ -22,17 +22,17 @@ func toleranceFor(s *schema.Scenario, name string) tolerance {
 	return tolerance{stored: embedded && s.Origin().Decoded, allowed: s.AllowWarnings, hasFile: s.Origin().Name != ""}
 }
 
-// accepts reports whether the scenario goes on despite a warning with a name.
-func (t tolerance) accepts(name string, p diagnostic.Diagnostic) bool {
-	return t.stored || warnname.Allows(t.allowed, name) || warnname.Allows(t.allowed, warnname.WithGuess(name, p.Guess))
-}
+// isGuessedUnit reports whether a warning is about numbers that fit several units.
+func isGuessedUnit(p diagnostic.Diagnostic) bool { return p.Mistake == "no_unit" && p.Refusal != "" }
 
 // put reports a reader's problem in a file, or else the error that it amounts to.
 func (a *assumed) put(r *schema.Report, file string, p diagnostic.Diagnostic) {
 	name := warnname.OfFile(file, p.Key, p.Mistake)
-	if p.Refusal != "" && !a.accepts(name, p) {
+	needsAssumption := isGuessedUnit(p) && !a.closed
+	isAllowed := !needsAssumption && (warnname.Allows(a.allowed, name) || warnname.Allows(a.allowed, warnname.WithGuess(name, p.Guess)))
+	if p.Refusal != "" && !a.stored && !isAllowed {
 		message := p.Refusal
-		if p.Guess == "" && a.hasFile { // A guess is better stated than accepted.
+		if p.Guess == "" && !needsAssumption && a.hasFile { // A guess is better stated than accepted.
 			message += fmt.Sprintf("; to use the file as it is, add %q to allow_warnings", name)
 		}
 		p = diagnostic.Diagnostic{Line: p.Line, Key: p.Key, RawValue: p.RawValue, Message: message}

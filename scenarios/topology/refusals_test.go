@@ -36,7 +36,7 @@ var doubtfulFiles = []doubtfulFile{
 		"a>b 1ms 50% 0", "loss=percent", "a>b 1ms 0.5% 0"},
 	{"rate.csv", "source,target,latency_ms,bandwidth\na,b,5,2500\nb,c,5,10000", "bit/s, kbit/s or Mbit/s", "bandwidth:no_unit=bit/s",
 		"a>b 5ms 0% 2500, b>c 5ms 0% 10000", "bandwidth=Mbit/s", "a>b 5ms 0% 2500000000, b>c 5ms 0% 10000000000"},
-	{"rate.dot", "graph { a -- b [bw=100] }", "bit/s, kbit/s or Mbit/s", "bw",
+	{"rate.dot", "graph { a -- b [bw=100] }", "bit/s, kbit/s or Mbit/s", "bw:no_unit",
 		"a>b 1ms 0% 100000000", "bandwidth=kbit/s", "a>b 1ms 0% 100000"},
 	{"uplink.dot", "graph { a [uplink=2500]; a -- b }", "uplink_mbps", "uplink:no_unit", "a>b 1ms 0% 0", "uplink=kbit/s", "a>b 1ms 0% 0"},
 	{"net.sndlib", "?SNDlib native format; type: network\nNODES (\na\nb\n)\nLINKS (\nL ( a b ) 5 0 0 0 ( )\n)", "MBITPERSEC", "no_unit",

@@ -1,0 +1,87 @@
+package topology
+
+import (
+	"path/filepath"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+
+	"meshsim/internal/diagnostic"
+	"meshsim/internal/text/warnname"
+	"meshsim/scenarios/schema"
+)
+
+// guessEntry matches the entries of allow_warnings that settled a guessed unit before engine 19.
+var guessEntry = regexp.MustCompile(`^file:.*:no_unit(=[^:]*)?$`)
+
+// guessableUnits are the assumptions that can state such a guess.
+var guessableUnits = strings.Fields(`loss=percent loss=fraction tq=percent bandwidth=Mbit/s bandwidth=bit/s
+	uplink=Mbit/s uplink=bit/s downlink=Mbit/s downlink=bit/s`)
+
+// checker validates a completed scenario, and returns its mesh or nil.
+type checker = func(*schema.Scenario, *schema.Report) *Mesh
+
+// MigrateGuesses replaces each entry of allow_warnings that accepts a guessed unit by the assumption that states it.
+// The entry's text isn't enough: it may lack the unit, the file may have changed since, and an assumption also reaches
+// numbers that were read in another unit. An entry therefore stays, and settles nothing, unless the reading is the same.
+func MigrateGuesses(s *schema.Scenario, check checker) {
+	s.UndoMigratedGuesses()
+	entries := slices.DeleteFunc(slices.Clone(s.AllowWarnings), func(entry string) bool { return !guessEntry.MatchString(entry) })
+	if len(entries) == 0 {
+		return
+	}
+	current := readWith(s, check)
+	for _, guess := range current.guesses {
+		name := warnname.OfFile(guess.File, guess.Key, guess.Mistake)
+		entry := slices.IndexFunc(entries, func(e string) bool { return e == name || e == warnname.WithGuess(name, guess.Guess) })
+		for _, unit := range guessableUnits {
+			isOtherUnit := guess.Guess != "" && !strings.HasSuffix(strings.ToLower(unit), "="+guess.Guess)
+			if entry < 0 || isOtherUnit {
+				continue
+			}
+			word := filepath.Base(guess.File) + ":" + unit
+			if filepath.Ext(guess.File) == "" { // an assumption can't name such a file
+				word = unit
+			}
+			stated := readWith(s, check, word)
+			settlesOnlyIt := len(stated.guesses) == len(current.guesses)-1 && !slices.Contains(stated.guesses, guess)
+			if settlesOnlyIt && reflect.DeepEqual(stated.values, current.values) {
+				s.MigrateGuess(entries[entry], word)
+				current = stated
+				break
+			}
+		}
+	}
+}
+
+// guessedReading is what a scenario takes from its files if it accepts all guesses.
+type guessedReading struct {
+	values  []any                   // nil if the scenario is invalid
+	guesses []diagnostic.Diagnostic // the units that it would have to state; only their names are set
+}
+
+// readWith reads a scenario's files with further assumptions. It embeds them in a copy, which makes it accept all guesses.
+func readWith(s *schema.Scenario, check checker, words ...string) (read guessedReading) {
+	c := s.Clone()
+	c.Assume = append(c.Assume, words...)
+	c.Origin().Parsed = &schema.Parsed{}
+	for _, file := range tableReferences(s) {
+		if data, err := ReadFile(s, file.Name); err == nil { // errors are reported where the file is used
+			c.Embed(file.Name, data)
+		}
+	}
+	Complete(c)
+	r := c.NewReport()
+	m := check(c, r)
+	if m == nil {
+		return guessedReading{}
+	}
+	for _, p := range r.Problems {
+		if isGuessedUnit(p) {
+			read.guesses = append(read.guesses, diagnostic.Diagnostic{File: p.File, Key: p.Key, Mistake: p.Mistake, Guess: p.Guess})
+		}
+	}
+	read.values = []any{m.Nodes, m.Links, m.parallel, m.Contacts, m.recorded, c.Traffic}
+	return read
+}
