@@ -183,13 +183,20 @@ func (r *jsonReader) node(v jsonValue) {
 		r.online[id.value] = true
 	}
 	isNetJSON := r.b.network.Aliases != nil
+	isMeshviewer := v.get("is_online").scalar() != nil
 	wasRead := func(a attribute) bool {
 		isAliasList := a.name == "local_addresses" && isNetJSON
 		isOnlineFlag := a.name == "is_online" && r.online[id.value]
-		return isAliasList || isOnlineFlag
+		isStatistic := isMeshviewer && slices.Contains(meshviewerFields, a.name) && r.b.meanings.find(ofNode, a.name).key == unknown
+		return isAliasList || isOnlineFlag || isStatistic
 	}
 	r.b.node(id, slices.DeleteFunc(r.attributes(v, nil, false), wasRead))
 }
+
+// meshviewerFields are the standard fields of a node in meshviewer.json that don't affect a simulation.
+var meshviewerFields = strings.Fields(`addresses autoupdater clients clients_other clients_owe clients_owe24 clients_owe5
+	clients_wifi24 clients_wifi5 contact custom_fields domain firmware firstseen gateway gateway6 gateway_nexthop gateway_tq
+	is_gateway lastseen loadavg memory_usage model nproc owner rootfs_usage site_code uptime vpn`)
 
 // nested are members whose own members describe the node or link too.
 var nested = []string{"data", "location", "position", "properties", "attributes", "nodeinfo", "coordinates", "geo"}

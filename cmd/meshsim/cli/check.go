@@ -134,7 +134,7 @@ func (a *app) check(files []string, single bool, f batchFlags) error {
 	done()
 	for _, w := range out.AllWarnings {
 		if !a.json && !isPrintedByRun(w) && w.Kind != changedRun {
-			a.printWarnings(w)
+			a.printWarning(w)
 		}
 	}
 	a.noteCurrentCode(s)

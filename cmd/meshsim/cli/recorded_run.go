@@ -69,7 +69,7 @@ func (a *app) printEachNoteOnce() func(name, note string) {
 	var printed sync.Map
 	return func(name, note string) {
 		if _, again := printed.LoadOrStore(note, true); !again {
-			a.printWarnings(run.Notice{Warning: run.Warning{Kind: name, Text: note}})
+			a.printWarning(run.Notice{Warning: run.Warning{Kind: name, Text: note}})
 		}
 	}
 }

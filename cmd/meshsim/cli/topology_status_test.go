@@ -24,12 +24,12 @@ func TestAssumedStatusInEachFormat(t *testing.T) {
 	assert.Contains(t, meshsim("topology", "links.csv", "--assume", "spare=down", "--assume", "planned=up").stderr, "was not used")
 }
 
-func TestMeshviewerFieldsTakeOneLine(t *testing.T) {
-	scenario(t, "map.json", `{"nodes": [{"node_id": "x", "uptime": 1, "model": "box", "nproc": 1, "clients": 2, "lattitude": 47},
-		{"node_id": "y", "is_online": false}], "links": [{"source": "x", "target": "y"}]}`)
+func TestMeshviewerFieldsGetNoWarning(t *testing.T) {
+	scenario(t, "map.json", `{"nodes": [{"node_id": "x", "is_online": true, "uptime": 1, "model": "box", "lattitude": 47},
+		{"node_id": "y", "is_online": false, "clients": 2}, {"node_id": "z", "owner": "me"}], "links": [{"source": "x", "target": "y"}]}`)
 	got := meshsim("topology", "map.json").stderr
-	assert.Contains(t, got, "ignored 5 standard node attributes")
-	assert.Contains(t, got, "lattitude:unknown_for_nodes")
-	assert.Equal(t, 1, strings.Count(got, "unknown_for_nodes"))
-	assert.Equal(t, 6, strings.Count(meshsim("topology", "map.json", "-v").stderr, "unknown_for_nodes"))
+	for _, name := range []string{"lattitude", "is_online", "owner"} {
+		assert.Contains(t, got, name+":unknown_for_nodes")
+	}
+	assert.Equal(t, 3, strings.Count(got, "unknown_for_nodes"))
 }

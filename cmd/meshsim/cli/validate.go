@@ -66,7 +66,9 @@ func (a *app) validate(name string) error {
 	if s == nil {
 		return o.errors
 	}
-	a.printWarnings(o.warnings...)
+	for _, w := range o.warnings {
+		a.printWarning(w)
+	}
 	p := a.printer()
 	p.Line("%s: %s", name, p.Paint(o.word("ok")))
 	if !a.quiet {
