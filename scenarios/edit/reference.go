@@ -76,10 +76,10 @@ func writeWarningNames(b *strings.Builder) {
 		"The name of a lint ends with its kind of mistake, as in `scenario:routing.max_hops:too_low` or `file:links.csv:status:dead`. " +
 		"It covers that mistake in one key or column, in any number of rows.\n\n" +
 		"If the data decide a guess, the name ends with it, as in `loss:no_unit=percent` or `status:unknown_value=planned`. " +
-		"A key that a table's rows set has no index, as in `scenario:node.role:no_effect`. JSON has these names as `exact_name`. " +
-		"Its `name` has the index and lacks the guess, so that one accepts every guess.\n\n" +
-		"A shorter entry accepts all mistakes in a key or a file, or the values of a column, and a note lists them if they differ. " +
-		"Each `file:links.csv:` accepts one warning without a column, where all unknown columns and statuses count as one.\n\n" +
+		"A key that a table's rows set has no index, as in `scenario:node.role:no_effect`. " +
+		"An entry may have the index, or lack the guess; it then accepts every guess.\n\n" +
+		"An entry also accepts all names that continue it after a colon, such as all mistakes in a key, a file or a column. " +
+		"A note lists them if they differ. An entry of an unknown family accepts nothing.\n\n" +
 		"| family | meaning |\n|---|---|\n")
 	for _, family := range slices.Sorted(maps.Keys(warnname.Families)) {
 		fmt.Fprintf(b, "| `%s` | %s |\n", family, warnname.Families[family])
