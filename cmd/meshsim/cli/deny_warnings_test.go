@@ -118,6 +118,7 @@ func TestUnknownEntryAcceptsNothing(t *testing.T) {
 	got := meshsim("run", "s.toml")
 	assert.Equal(t, exitPassed, got.status)
 	assert.Regexp(t, `s.toml:8: warning: allow_warnings.*did you mean "undelivered"`, got.stderr)
+	assert.NotContains(t, got.stderr, "ties")
 	assert.Contains(t, got.stdout+got.stderr, "[undelivered]\n")
 
 	write(t, "s.kept.toml", text)
