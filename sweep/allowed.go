@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 
@@ -76,30 +75,21 @@ func (s *Sweep) rejudge(tasks int) (changed []runKey) {
 // rejudge gives the run the warnings that it would have in this scenario. It reports false if only a new run can tell.
 func (r *Run) rejudge(s *schema.Scenario) bool {
 	problems, err := validate.Validate(s)
-	if err != nil || r.notices == nil {
+	if err != nil {
 		return false
 	}
 	all := run.NoticesOf(s, problems)
-	for _, w := range r.notices {
+	for _, w := range r.warnings {
 		if w.Source == run.FromScenario || w.Source == run.FromDataFile {
 			continue
 		}
-		name := cmp.Or(w.Name, w.Kind)
-		wasListed, isListed := warnname.Allows(r.allowed, name), warnname.Allows(s.AllowWarnings, name)
+		wasListed, isListed := warnname.Allows(r.allowed, w.Kind), warnname.Allows(s.AllowWarnings, w.Kind)
 		if wasListed && !isListed && w.Kind == "undelivered" { // the run may have excused the losses itself
 			return false
 		}
 		w.Allowed = isListed || w.Allowed && !wasListed
 		all = append(all, w)
 	}
-	for _, w := range r.warnings {
-		all = append(all, run.Notice{Warning: w, Allowed: warnname.Allows(s.AllowWarnings, w.Kind)})
-	}
-	r.notices, r.warnings = noticesToStore(all), nil
-	for _, w := range all {
-		if w.Source == run.FromRun && !w.Allowed {
-			r.warnings = append(r.warnings, w.Warning)
-		}
-	}
+	r.warnings = withoutPlaces(all)
 	return true
 }

@@ -87,9 +87,7 @@ func withEveryValue(points []Point, keys int) (chosen []Point) {
 
 // AddWarnings adds warnings about the sweep as a whole, and keeps them in its folder for Merge.
 func (r *Results) AddWarnings(folder string, warnings ...run.Notice) error {
-	for _, w := range tally.WithoutKinds(warnings, r.own) {
-		r.own = append(r.own, withoutPlace(w))
-	}
+	r.own = append(r.own, withoutPlaces(tally.WithoutKinds(warnings, r.own))...)
 	path := filepath.Join(folder, ownWarningsName)
 	if len(r.own) == 0 {
 		if stale, _ := readOwnWarnings(folder); len(stale) > 0 { // any other file isn't ours
@@ -116,5 +114,5 @@ func readOwnWarnings(folder string) (all []run.Notice, err error) {
 	if json.Unmarshal(text, &all) != nil || slices.ContainsFunc(all, func(w run.Notice) bool { return w.Kind == "" }) {
 		return nil, fmt.Errorf("%s: is not a list of a sweep's warnings; run this shard again", path)
 	}
-	return all, nil
+	return migrateNotices(all), nil
 }

@@ -28,18 +28,12 @@ type Diagnostic struct {
 	// Guess is the reading that a file's data decided, such as "percent", or "". It ends the warning's exact name.
 	Guess string `json:"-"`
 
-	// Lint tells apart the lints that warn about one key, whatever their figures.
-	Lint string `json:"-"`
-
 	// Refusal is set if a warning is about a value that was guessed or dropped. It replaces Message in the error that
 	// the caller makes of such a warning, unless the user has accepted it.
 	Refusal string `json:"-"`
 
 	// OfNumbers is set if a warning is about a map's column of numbers. A starter never accepts such a warning for the user.
 	OfNumbers bool `json:"-"`
-
-	// Parts is nil unless the warning sums up several kinds, columns or unknown attributes. It then has one for each.
-	Parts *[]Diagnostic `json:"-"`
 }
 
 // String formats the diagnostic as one line: FILE:LINE: KEY = VALUE: message.

@@ -3,7 +3,6 @@ package schema
 import (
 	"cmp"
 	"fmt"
-	"hash/crc32"
 	"slices"
 	"strings"
 
@@ -23,9 +22,12 @@ func (e Errors) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// MaxProblems bounds how many problems are collected. Nobody reads more, and a damaged
+// MaxProblems bounds how many errors are collected. Nobody reads more, and a damaged
 // file of a million lines must be refused quickly.
 const MaxProblems = 1000
+
+// maxWithWarnings is higher, because a valid table has a warning for each unknown column.
+const maxWithWarnings = 10 * MaxProblems
 
 // Report collects the problems of one scenario.
 type Report struct {
@@ -46,7 +48,7 @@ func (r *Report) Put(p diagnostic.Diagnostic) {
 // PutForeign is Put for a problem in a file of another format, whose keys, such as
 // links[3].b, are not keys of the scenario.
 func (r *Report) PutForeign(p diagnostic.Diagnostic) {
-	if len(r.Problems) < MaxProblems {
+	if r.errorCount < MaxProblems && len(r.Problems) < maxWithWarnings {
 		r.Problems = append(r.Problems, p)
 		if !p.Warning {
 			r.errorCount++
@@ -90,9 +92,8 @@ func (r *Report) Place(key string) (file string, line int) { return r.Src.place(
 // so the word must never change.
 func (r *Report) Lint(mistake, path string, value any, format string, args ...any) {
 	file, line := r.Src.place(path)
-	lint := fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(format)))
 	r.Put(diagnostic.Diagnostic{File: file, Line: line, Key: path, Value: RenderValue(value),
-		Message: fmt.Sprintf(format, args...), Warning: true, Lint: lint, Mistake: mistake})
+		Message: fmt.Sprintf(format, args...), Warning: true, Mistake: mistake})
 }
 
 // ErrorCount returns the number of errors, without warnings.
