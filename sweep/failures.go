@@ -42,6 +42,18 @@ func (p *Plan) addFailures(problems *gridProblems) {
 	p.Points = points
 }
 
+// identifyFailures gives the points of failures their IDs. Each hashes a whole scenario, so this waits until all are counted.
+func (p *Plan) identifyFailures(problems *gridProblems) {
+	for i := range p.Points {
+		if point := &p.Points[i]; point.ID == "" && len(problems.all) == 0 {
+			var err error
+			if point.ID, err = identify(point.scenario); err != nil {
+				problems.add("each_failure", err.Error())
+			}
+		}
+	}
+}
+
 // maxPointsOf returns the limit on some points. Pairs of failures have their own, since even small meshes have many.
 func maxPointsOf(points []Point) int {
 	if slices.ContainsFunc(points, func(p Point) bool { return p.failure.Kind == topology.PairFailure }) {
@@ -62,14 +74,9 @@ func (p Point) withEachFailure(seeds schema.SeedRange) (points []Point, err erro
 			"use a fixed topology, one seed, or each_failure.links = []")
 	}
 	for _, f := range failures {
-		one := p.scenario.WithFailure(f.Faults...)
-		id, err := identify(one)
-		if err != nil {
-			return nil, err
-		}
 		points = append(points, Point{
-			Values: append(slices.Clip(p.Values), f.Name), ID: id,
-			scenario: one, overrides: append(slices.Clip(p.overrides), f.Override), failure: f, allowed: p.allowed,
+			Values: append(slices.Clip(p.Values), f.Name), scenario: p.scenario.WithFailure(f.Faults...),
+			overrides: append(slices.Clip(p.overrides), f.Override), failure: f, allowed: p.allowed,
 		})
 	}
 	return points, nil

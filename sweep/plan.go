@@ -94,13 +94,13 @@ func newGrid(written *schema.Scenario, each []string, sites *siteList) (*Plan, *
 		settings.Vary.Keys = append([]schema.Variation{{Key: sites.key, Values: sites.names}}, settings.Vary.Keys...)
 	}
 	problems := &gridProblems{scenario: s, seen: map[string]bool{}}
-	n := 1
+	n := gridSize(settings.Vary.Keys)
+	if n > MaxPoints {
+		problems.add("sweep.vary", fmt.Sprintf("gives more than %d combinations", MaxPoints))
+		return nil, problems
+	}
 	for _, v := range settings.Vary.Keys {
 		p.Keys = append(p.Keys, v.Key)
-		if n *= len(v.Values); n > MaxPoints {
-			problems.add("sweep.vary", fmt.Sprintf("gives more than %d combinations", MaxPoints))
-			return nil, problems
-		}
 	}
 	var rejected []rejectedPoint
 	for i := range n {
@@ -116,8 +116,18 @@ func newGrid(written *schema.Scenario, each []string, sites *siteList) (*Plan, *
 	return p, problems
 }
 
+// gridSize returns the number of combinations of some keys' values, but at most MaxPoints + 1.
+func gridSize(keys []schema.Variation) int {
+	n := 1
+	for _, v := range keys {
+		n = min(n*len(v.Values), MaxPoints+1)
+	}
+	return n
+}
+
 // finish adds the metrics that the points need.
 func (p *Plan) finish(problems *gridProblems) (*Plan, error) {
+	p.identifyFailures(problems)
 	p.separateAllowed()
 	if len(p.Flows) == 1 { // its numbers are those of all traffic
 		p.Flows = nil

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -33,6 +34,16 @@ func (p *Plan) sources() []source {
 
 // newPlanForSeveral is newPlanForEach for a grid in which the scenario is one more key. files has a different name for each.
 func newPlanForSeveral(all []*schema.Scenario, files, each []string) (*Plan, error) {
+	tooMany := func(limit int) error {
+		return fmt.Errorf("these %d scenarios have more than %d combinations in total", len(all), limit)
+	}
+	combinations := 0
+	for _, s := range all {
+		combinations += gridSize(cmp.Or(s.Sweep, new(schema.Sweep)).Vary.Keys)
+	}
+	if combinations > MaxPoints {
+		return nil, tooMany(MaxPoints)
+	}
 	p := &Plan{release: thisRelease, bases: all}
 	var first *Plan
 	var errs []error
@@ -51,9 +62,10 @@ func newPlanForSeveral(all []*schema.Scenario, files, each []string) (*Plan, err
 			}
 		}
 		p.addGrid(grid, i, label)
-	}
-	if limit := maxPointsOf(p.Points); len(p.Points) > limit {
-		errs = append(errs, fmt.Errorf("these %d scenarios have more than %d combinations in total", len(all), limit))
+		if limit := maxPointsOf(p.Points); len(p.Points) > limit {
+			errs = append(errs, tooMany(limit))
+			break
+		}
 	}
 	if len(errs) > 0 {
 		return nil, errors.Join(errs...)
