@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math/bits"
 	"slices"
+	"sort"
 	"time"
 
 	"meshsim/clock"
@@ -205,24 +206,35 @@ func (w overdueWork) before(t clock.Time) (s ageSum) {
 	return s
 }
 
-// censored returns the overdue cases with their ages at a time.
-func (w overdueWork) censored(now clock.Time) censored {
+// censored returns the overdue cases with their ages at a time. open holds these cases and the undecided ones.
+func (w overdueWork) censored(now clock.Time, open *ageList) censored {
 	all := w.before(clock.Never)
 	if all.n == 0 {
 		return censored{}
 	}
 	c := censored{n: all.n, sum: casesAt(now, all.n).began}
 	c.sum.minus(all.began)
+	open.merge()
+	undecided := int(open.total - all.n)
 	c.age = func(k int64) int64 {
-		lo, hi := clock.Time(0), now // the kth oldest case began in this range
-		for lo < hi {
-			if mid := lo + (hi-lo)/2; w.before(mid+1).n >= k {
-				hi = mid
-			} else {
-				lo = mid + 1
-			}
-		}
-		return int64(now - lo)
+		// Each step visits every list, so the search covers only the undecided cases that may precede the kth overdue one.
+		skipped := sort.Search(undecided, func(i int) bool { return w.before(open.after(k-1+int64(i))+1).n >= k })
+		return int64(now - open.after(k-1+int64(skipped)))
 	}
 	return c
+}
+
+// union returns a list with the cases of both. It may be a itself.
+func (a *ageList) union(b *ageList) *ageList {
+	if b.total == 0 {
+		return a
+	}
+	both := new(ageList)
+	for _, list := range []*ageList{a, b} {
+		list.merge()
+		for i, t := range list.times {
+			both.add(t, list.counts[i])
+		}
+	}
+	return both
 }

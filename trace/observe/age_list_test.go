@@ -48,7 +48,12 @@ func TestAgeListAgainstSlice(t *testing.T) {
 			}
 		}
 		require.Equal(t, next, list.nextOlderThan(0, cutoff))
-		require.Equal(t, summarize(new(Histogram), censoredAt(ages)), summarize(new(Histogram), overdueWork{{&list, cutoff}}.censored(now)))
+		var undecided ageList // of another flow, at any age
+		for _, began := range rapid.SliceOfN(rapid.IntRange(0, 200), 0, 9).Draw(t, "undecided") {
+			undecided.add(unit*clock.Time(began), 1)
+		}
+		overdue := overdueWork{{&list, cutoff}}.censored(now, list.union(&undecided))
+		require.Equal(t, summarize(new(Histogram), censoredAt(ages)), summarize(new(Histogram), overdue))
 	})
 }
 

@@ -262,13 +262,14 @@ func (p *TrafficPart) fillTimes(s *trace.ClassSummary) {
 		}
 	}
 	m.overdueMessages, m.overdueRequests = messages, requests
+	total := p.total()
+	overdue := messages.censored(m.now, total.moving.union(&total.held))
 	if p.window != nil {
-		s.LatencyNS = p.window.latency(messages.censored(m.now))
+		s.LatencyNS = p.window.latency(overdue)
 		return
 	}
-	total := p.total()
-	s.LatencyNS = summarize(cmp.Or(p.latency, total.latency), messages.censored(m.now))
-	s.Requests.RoundTripNS = summarize(cmp.Or(p.roundTrip, total.roundTrip), requests.censored(m.now))
+	s.LatencyNS = summarize(cmp.Or(p.latency, total.latency), overdue)
+	s.Requests.RoundTripNS = summarize(cmp.Or(p.roundTrip, total.roundTrip), requests.censored(m.now, &total.asking))
 }
 
 // InTime returns how many messages arrived within a time given to Follow, and of how many
