@@ -21,6 +21,7 @@ func TestWarningsOfOlderJournalsBecomeOneList(t *testing.T) {
 		allowed[w.Kind] = w.Allowed
 	}
 	assert.Equal(t, map[string]bool{
-		"hop_limit": false, "scenario:routing.max_hops:too_low": false, "file:l.csv:note:unknown": true, "file:l.csv:tq:no_unit=0-255": false,
+		"hop_limit": false, "scenario:routing.max_hops:too_low": false,
+		"file:l.csv:note:unknown": true, "file:l.csv:tq:no_unit=0-255": false,
 	}, allowed)
 }

@@ -28,7 +28,8 @@ func TestAcceptedGuessBecomesAnAssumption(t *testing.T) {
 		{"'file:l.csv:loss:no_unit=fraction'", lossHeader + "a,b,5,0.5", "a>b 5ms 50% 0", []string{"l.csv:loss=fraction"}},
 		{"'file:l.csv:loss:no_unit'", lossHeader + "a,b,5,1", "a>b 5ms 1% 0", []string{"l.csv:loss=percent"}},
 		{"'file:l.csv:bandwidth:no_unit'", rateHeader + "a,b,5,2500", "a>b 5ms 0% 2500", []string{"l.csv:bandwidth=bit/s"}},
-		{"'file:l.csv:bandwidth:no_unit=mbit/s', 'file:l.csv:loss:no_unit=fraction'", "source,target,latency_ms,loss,bandwidth\na,b,5,0.1,54",
+		{"'file:l.csv:bandwidth:no_unit=mbit/s', 'file:l.csv:loss:no_unit=fraction'",
+			"source,target,latency_ms,loss,bandwidth\na,b,5,0.1,54",
 			"a>b 5ms 10% 54000000", []string{"l.csv:loss=fraction", "l.csv:bandwidth=Mbit/s"}},
 	} {
 		s := scenariotest.MustParse(t, allowing(c.entries), "l.csv", c.table)

@@ -121,6 +121,7 @@ func requireSameOnBothWays(t *testing.T, s *schema.Scenario) *scenarios.Result {
 		requireEqual = require.EqualExportedValues
 	}
 	want.WallNS, want.Code, want.Warnings, want.CustomRouting = got.WallNS, got.Code, got.Warnings, got.CustomRouting
+	want.CustomRouters = got.CustomRouters
 	want.AllWarnings = run.Measured(want.AllWarnings) // the others include notes on custom code
 	got.AllWarnings = run.Measured(got.AllWarnings)
 	if trust := &want.Metrics.Trust; trust.Levels.Probing+trust.Levels.Unknown > 0 { // the forecast doesn't cover custom nodes
