@@ -6,6 +6,7 @@ import (
 	"meshsim/trace"
 	"meshsim/trace/observe"
 	"meshsim/trust"
+	"slices"
 )
 
 // TrustStats is how trust changes in a phase, as honest nodes see it.
@@ -159,10 +160,8 @@ func (y *trustTracker) countWarning(s *Suspect, e *trace.Event) {
 	if s.Warnings++; s.Warnings == 1 {
 		s.FirstWarning = TrustChange{T: e.T, Node: y.name(e.Node), Peer: who}
 	}
-	for _, known := range s.Warners {
-		if known == who {
-			return
-		}
+	if slices.Contains(s.Warners, who) {
+		return
 	}
 	s.Warners = append(s.Warners, who)
 }

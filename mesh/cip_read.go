@@ -2,6 +2,7 @@ package mesh
 
 import (
 	"encoding/json"
+	"slices"
 
 	"meshsim/mesh/internal/payload"
 	"meshsim/sim"
@@ -235,10 +236,8 @@ func (f *Facts) find(id string) int {
 func (j *Judgement) proposed(peer sim.NodeID, id token) *factPayload {
 	if f := j.states[peer]; f != nil {
 		for _, a := range f.pending {
-			for _, sent := range a.ids {
-				if sent == id {
-					return a.payload.fact
-				}
+			if slices.Contains(a.ids, id) {
+				return a.payload.fact
 			}
 		}
 	}

@@ -61,8 +61,7 @@ func (f Failure) IsSymptom() bool {
 
 // MainFailure returns the failure that commands lead with, which gives a run its signature. That is "" if there is none.
 func MainFailure(r *scenarios.Result, err error) Failure {
-	var crash *scenarios.Crash
-	if errors.As(err, &crash) {
+	if crash, ok := errors.AsType[*scenarios.Crash](err); ok {
 		f := NewFailure(failure.OfCrash(crash.Cause), errorText(err))
 		f.Refused = crash.Refused
 		return f

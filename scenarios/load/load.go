@@ -67,8 +67,7 @@ func With(s *schema.Scenario, options ...schema.Option) (*schema.Scenario, error
 	src := *s.Origin()
 	src.Zeros = s.WithDefaults().Origin().Zeros // the text no longer shows them
 	changed, err := source{origin: src, base: s}.decode(s.TOMLAsGiven(), options)
-	var problems schema.Errors
-	if errors.As(err, &problems) {
+	if problems, ok := errors.AsType[schema.Errors](err); ok {
 		for i := range problems {
 			if problems[i].File == src.Name {
 				problems[i].Line = 0

@@ -1,6 +1,7 @@
 package validate
 
 import (
+	"maps"
 	"reflect"
 	"regexp"
 	"slices"
@@ -338,9 +339,7 @@ func constantsOf(v reflect.Value) map[string]any {
 				continue
 			}
 			out[f.Key] = schema.KindName(fv.Interface())
-			for key, value := range constantsOf(fv.Elem()) {
-				out[key] = value
-			}
+			maps.Copy(out, constantsOf(fv.Elem()))
 		case schema.IsTable(f.Type):
 			out[f.Key] = constantsOf(fv)
 		case f.Type.Kind() == reflect.Pointer && schema.IsTable(f.Type.Elem()):

@@ -3,6 +3,7 @@ package observe
 import (
 	"meshsim/sim"
 	"meshsim/trace"
+	"slices"
 )
 
 // mark is something to remember about an envelope at a node.
@@ -82,12 +83,7 @@ func (s *markSet) each(pool *trace.SetPool, f func(mark)) {
 }
 
 func (s *markSet) listed(m mark) bool {
-	for _, has := range s.few[:s.n] {
-		if has == m {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(s.few[:s.n], m)
 }
 
 // clear empties the set and returns what it borrowed to the pool.
