@@ -1,6 +1,7 @@
 package topology_test
 
 import (
+	"math"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -36,7 +37,7 @@ func TestTotalLossIsALinkButNoBackup(t *testing.T) {
 	require.NotNil(t, m.Link(0, 2))
 	require.Len(t, g.Paths(0, 2, 2), 1)
 
-	suggested, err := m.SuggestLinks(g, 1, false)
+	suggested, err := m.SuggestLinks(g, 1, math.Inf(1), false)
 	require.NoError(t, err)
 	require.Len(t, suggested, 1)
 	_, err = m.AddLinks([]string{"x-z"})

@@ -104,13 +104,8 @@ func (m *Mesh) CutName(from, to string) string {
 	return name
 }
 
-// SuggestLinks suggests new links for g, which is the mesh's graph or a part of it.
-func (m *Mesh) SuggestLinks(g *graph.Graph, count int, unlimited bool) ([]graph.Suggestion, error) {
-	return m.SuggestLinksWithin(g, count, math.Inf(1), unlimited)
-}
-
-// SuggestLinksWithin is SuggestLinks for links of at most maxKM.
-func (m *Mesh) SuggestLinksWithin(g *graph.Graph, count int, maxKM float64, unlimited bool) ([]graph.Suggestion, error) {
+// SuggestLinks suggests new links of at most maxKM for g, which is the mesh's graph or a part of it.
+func (m *Mesh) SuggestLinks(g *graph.Graph, count int, maxKM float64, unlimited bool) ([]graph.Suggestion, error) {
 	places := make([]netmodel.Place, g.Nodes())
 	for i := range places {
 		places[i] = m.Nodes[m.byID[g.Name(i)]].Place

@@ -80,7 +80,7 @@ func (f *topologyFlags) findWeakPoints(r *graphview.Resilience, mesh *scenarios.
 	}
 	if err == nil && f.suggest > 0 {
 		flag = "--suggest"
-		r.Suggestions, err = mesh.SuggestLinksWithin(left, f.suggest, cmp.Or(f.maxMetres/1000, math.Inf(1)), f.all)
+		r.Suggestions, err = mesh.SuggestLinks(left, f.suggest, cmp.Or(f.maxMetres/1000, math.Inf(1)), f.all)
 		r.NoLinkHelps = len(r.Suggestions) < f.suggest
 	}
 	return weakPointError(flag, err)
