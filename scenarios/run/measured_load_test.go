@@ -141,8 +141,9 @@ func TestWarningAboutOverloadedChannels(t *testing.T) {
 func TestAnAcceptedLoadHidesNoOther(t *testing.T) {
 	t.Parallel()
 	const (
-		twoWires = `links=[{from="n1",to="n2",bandwidth="20kbit/s"}] `
-		twoChats = `radio.collisions=false ` +
+		twoWires      = `links=[{from="n1",to="n2",bandwidth="20kbit/s"}] `
+		slowedByFault = `link={bandwidth="10Mbit/s",queue=10} fault=[{kind="link_set",links=["n0-n1"],at="1s",set={bandwidth="10kbit/s"}}] `
+		twoChats      = `radio.collisions=false ` +
 			`traffic=[{from="n0",size=40,interval="1s"},{from="n1",size=40,arrivals="periodic",interval="%s"}] `
 	)
 	allow := func(names ...string) string {
@@ -156,6 +157,7 @@ func TestAnAcceptedLoadHidesNoOther(t *testing.T) {
 		{thinLine, twoWires + allow("links[0].bandwidth:overloaded"), "^link n0->n1"},
 		{thinLine, twoWires + allow("link.bandwidth:overloaded", "links[0].bandwidth:overloaded"), ""},
 		{thinLine, `routing={strategy="link_state",hello_interval="1ms"} duration=2s ` + allow("link.bandwidth"), "hello_interval"},
+		{thinLine, slowedByFault + allow("link.bandwidth:overloaded"), "^link n0->n1"},
 
 		{slowPair, allow("traffic[0].interval:busy_channel"), ""},
 		{slowPair, fmt.Sprintf(twoChats, "20s") + allow("traffic[0].interval:busy_channel"), ""},
