@@ -22,8 +22,8 @@ const (
 	diagnosisRunsOfProcesses = 6 // programs and hosts take long to start
 
 	// See diagnosisBudget.
-	fullSizeRuns       = 6
-	maxDiagnosisEvents = 10_000_000
+	fullSizeRuns       = 10
+	maxDiagnosisEvents = 18_000_000
 )
 
 // Depth says what a diagnosis looks for.
