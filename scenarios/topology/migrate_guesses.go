@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"cmp"
 	"path/filepath"
 	"reflect"
 	"regexp"
@@ -12,8 +13,9 @@ import (
 	"meshsim/scenarios/schema"
 )
 
-// guessEntry matches the entries of allow_warnings that settled a guessed unit before engine 19.
-var guessEntry = regexp.MustCompile(`^file:.*:no_unit(=[^:]*)?$`)
+// guessEntry matches the entries of allow_warnings that could settle a guessed unit before engine 19:
+// those for a file, a column, or the guess itself.
+var guessEntry = regexp.MustCompile(`^file:([^:]*(:[^:]+)?|.*:no_unit(=[^:]*)?)$`)
 
 // guessableUnits are the assumptions that can state such a guess.
 var guessableUnits = strings.Fields(`loss=percent loss=fraction tq=percent bandwidth=Mbit/s bandwidth=bit/s
@@ -24,7 +26,8 @@ type checker = func(*schema.Scenario, *schema.Report) *Mesh
 
 // MigrateGuesses replaces each entry of allow_warnings that accepts a guessed unit by the assumption that states it.
 // The entry's text isn't enough: it may lack the unit, the file may have changed since, and an assumption also reaches
-// numbers that were read in another unit. An entry therefore stays, and settles nothing, unless the reading is the same.
+// numbers that were read in another unit. An assumption therefore counts only if the reading is the same.
+// If none does, as for a column that mixes units, the scenario keeps the reading that it has accepted.
 func MigrateGuesses(s *schema.Scenario, check checker) {
 	s.UndoMigratedGuesses()
 	entries := slices.DeleteFunc(slices.Clone(s.AllowWarnings), func(entry string) bool { return !guessEntry.MatchString(entry) })
@@ -34,25 +37,36 @@ func MigrateGuesses(s *schema.Scenario, check checker) {
 	current := readWith(s, check)
 	for _, guess := range current.guesses {
 		name := warnname.OfFile(guess.File, guess.Key, guess.Mistake)
-		entry := slices.IndexFunc(entries, func(e string) bool { return e == name || e == warnname.WithGuess(name, guess.Guess) })
-		for _, unit := range guessableUnits {
-			isOtherUnit := guess.Guess != "" && !strings.HasSuffix(strings.ToLower(unit), "="+guess.Guess)
-			if entry < 0 || isOtherUnit {
-				continue
-			}
-			word := filepath.Base(guess.File) + ":" + unit
-			if filepath.Ext(guess.File) == "" { // an assumption can't name such a file
-				word = unit
-			}
-			stated := readWith(s, check, word)
-			settlesOnlyIt := len(stated.guesses) == len(current.guesses)-1 && !slices.Contains(stated.guesses, guess)
-			if settlesOnlyIt && reflect.DeepEqual(stated.values, current.values) {
-				s.MigrateGuess(entries[entry], word)
-				current = stated
-				break
-			}
+		entry := cmp.Or(warnname.Accepting(entries, name), warnname.Accepting(entries, warnname.WithGuess(name, guess.Guess)))
+		if entry == "" {
+			continue
+		}
+		if word, stated := current.assumptionFor(guess, s, check); word != "" {
+			s.MigrateGuess(entry, word)
+			current = stated
+		} else {
+			s.Origin().MixedUnits = append(s.Origin().MixedUnits, name)
 		}
 	}
+}
+
+// assumptionFor returns the assumption that settles one guess and changes no value, or "", and the reading with it.
+func (read guessedReading) assumptionFor(guess diagnostic.Diagnostic, s *schema.Scenario, check checker) (string, guessedReading) {
+	for _, unit := range guessableUnits {
+		if guess.Guess != "" && !strings.HasSuffix(strings.ToLower(unit), "="+guess.Guess) {
+			continue
+		}
+		word := filepath.Base(guess.File) + ":" + unit
+		if filepath.Ext(guess.File) == "" { // an assumption can't name such a file
+			word = unit
+		}
+		stated := readWith(s, check, word)
+		settlesOnlyIt := len(stated.guesses) == len(read.guesses)-1 && !slices.Contains(stated.guesses, guess)
+		if settlesOnlyIt && reflect.DeepEqual(stated.values, read.values) {
+			return word, stated
+		}
+	}
+	return "", read
 }
 
 // guessedReading is what a scenario takes from its files if it accepts all guesses.

@@ -42,15 +42,34 @@ func TestAcceptedGuessBecomesAnAssumption(t *testing.T) {
 	}
 }
 
+func TestEntryForAColumnOrFileBecomesAnAssumptionAndStays(t *testing.T) {
+	t.Parallel()
+	for _, entry := range []string{"file:l.csv:loss", "file:l.csv"} {
+		s := scenariotest.MustParse(t, allowing("'"+entry+"'"), "l.csv", lossHeader+"a,b,5,0.5")
+		s, err := load.With(s, schema.WithSet("seed=2"))
+		require.NoError(t, err)
+		assert.Equal(t, []string{"l.csv:loss=fraction"}, s.Assume)
+		assert.Equal(t, []string{entry}, s.AllowWarnings)
+	}
+}
+
+func TestAcceptedColumnOfMixedUnitsKeepsItsValues(t *testing.T) {
+	t.Parallel()
+	s := scenariotest.MustParse(t, allowing("'file:l.csv:bandwidth:no_unit'"), "l.csv", rateHeader+"a,b,5,100\nb,c,5,100000000")
+	m, err := topology.New(s)
+	require.NoError(t, err)
+	require.NotEmpty(t, m.Links)
+	for _, l := range m.Links {
+		assert.EqualValues(t, 100_000_000, l.Bandwidth)
+	}
+}
+
 func TestEntrySettlesNoOtherGuess(t *testing.T) {
 	t.Parallel()
 	for entry, table := range map[string]string{
 		"'file:l.csv:loss:no_unit=percent'":  lossHeader + "a,b,5,0.5",
 		"'file:m.csv:loss:no_unit=fraction'": lossHeader + "a,b,5,0.5",
-		"'file:l.csv:loss'":                  lossHeader + "a,b,5,0.5",
-		"'file:l.csv'":                       lossHeader + "a,b,5,0.5",
 		"'file:l.csv:loss:no_unit'":          "source,target,loss,bandwidth\na,b,0.1,54",
-		"'file:l.csv:source_uplink:no_unit'": "source,target,source_uplink\na,b,54\nb,c,5000000", // no one unit gives that reading
 	} {
 		_, err := scenariotest.Parse(allowing(entry), "l.csv", table)
 		assert.ErrorContains(t, err, "has no unit", entry)

@@ -65,7 +65,11 @@ func Allows(entries []string, name string) bool { return Accepting(entries, name
 // Accepting returns the first entry that is a warning's name, or its beginning up to a colon, or else "".
 func Accepting(entries []string, name string) string {
 	for _, entry := range entries {
-		if name == entry || strings.HasPrefix(name, entry+":") {
+		prefix := entry
+		if strings.HasPrefix(entry, "file:") { // as in the names, the position in a data file doesn't count
+			prefix = withoutIndex(entry)
+		}
+		if name == entry || strings.HasPrefix(name+":", prefix+":") {
 			return entry
 		}
 	}

@@ -21,6 +21,8 @@ func TestAllows(t *testing.T) {
 		{"scenario:link.loss", "scenario:link.loss:almost_zero", true},
 		{"scenario:link", "scenario:link.loss:almost_zero", false},
 		{"file:a.csv:", "file:a.csv:self_link", false},
+		{"file:map.json:links[17].cost", "file:map.json:links.cost:no_unit", true},
+		{"scenario:traffic[1].rate", "scenario:traffic.rate:high", false},
 	} {
 		assert.Equal(t, c.want, Allows([]string{c.entry}, c.kind), c)
 	}
