@@ -19,9 +19,10 @@ type loadSource struct {
 	remedy string
 	key    string // sets its rate, if any key does
 
-	isSteady bool // it keeps that rate however full the network is
-	isTimer  bool // it sends throughout the run
-	isTrust  bool
+	isSteady   bool // it keeps that rate however full the network is
+	isPeriodic bool // chance doesn't bunch its messages
+	isTimer    bool // it sends throughout the run
+	isTrust    bool
 }
 
 // describeSource names a source of load, and says how to slow it down.
@@ -29,7 +30,8 @@ func (r *execution) describeSource(source world.LoadSource) *loadSource {
 	s := r.Scenario
 	if i := entryOfFlow(s, source.Flow); i >= 0 {
 		key, remedy := rateKey(s, i)
-		return &loadSource{name: "traffic " + schema.Quote(s.Traffic[i].Name), remedy: remedy, key: key, isSteady: true}
+		isPeriodic := s.Traffic[i].Arrivals == "periodic"
+		return &loadSource{name: "traffic " + schema.Quote(s.Traffic[i].Name), remedy: remedy, key: key, isSteady: true, isPeriodic: isPeriodic}
 	}
 	if source.Type == "" {
 		return &loadSource{name: "your code's messages of class " + schema.Quote(source.Flow.Name), remedy: "send fewer"}
@@ -49,7 +51,9 @@ func (r *execution) describeSource(source world.LoadSource) *loadSource {
 	case t.Protocol == msgtype.Neighbours:
 		return routingSource(s, "routing hellos", "routing.hello_interval")
 	case t.Protocol == msgtype.LinkState || t.Protocol == msgtype.DistanceVector:
-		return routingSource(s, "routing updates", "routing.advertise_interval")
+		updates := routingSource(s, "routing updates", "routing.advertise_interval")
+		updates.remedy += " and routing.hello_interval" // hellos pace the resends, and late ones trigger updates
+		return updates
 	case t.Protocol == msgtype.Peers && s.Registry.Announce > 0:
 		return timerSource("announcements", "registry.announce_interval", "raise registry.announce_interval")
 	}

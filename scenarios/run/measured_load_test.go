@@ -78,6 +78,8 @@ func TestWarningAboutOverloadedWires(t *testing.T) {
 		{`link={} node=[{id="n1",downlink="100kbit/s"}] traffic[0].stop=3s`, "^the downlink of n1 .* 20. %"},
 		{`node_defaults.uplink=10Mbit/s traffic[0].stop=3s`, "^link n0->n1"},
 		{`expect=[{at_end="traffic.in_flight>0"}]`, ""},
+		{`expect=[{at_end="traffic.in_flight<9999"}] link.queue=5`, "drops.queue_full"},
+		{"duration=2s traffic[0].rate=30/s link.queue=4", "^link n0->n1 .* 12. %"},
 
 		// Only the time in which sources send counts.
 		{`duration=10m traffic=[` + light + `,{from="n0",to="n2",rate="50/s",size=500,start="1m",stop="69s"}]`, `traffic\[1\].rate`},

@@ -70,11 +70,16 @@ func (r *execution) findOverload(loads []load, capacity float64) *overload {
 }
 
 // chanceBacklog returns the seconds by which random arrivals may exceed their mean: two standard deviations,
-// but at most ten packets, so that a slight overload shows in a long run.
+// but at most ten packets, so that a slight overload shows in a long run. A periodic source varies by one packet.
 func chanceBacklog(loads []load) float64 {
 	var variance float64
 	for _, l := range loads {
-		variance += l.seconds * l.seconds / float64(l.packets)
+		perPacket := l.seconds / float64(l.packets)
+		if l.isPeriodic {
+			variance += float64(perPacket * perPacket)
+		} else {
+			variance += float64(perPacket * l.seconds)
+		}
 	}
 	if variance == 0 {
 		return 0

@@ -28,6 +28,7 @@ var answers = map[string]answer{
 	"duty_cycle":     {intended: []string{"drops.duty_cycle", "traffic.lost_by.duty_cycle"}},
 	"evicted_claims": {intended: []string{"trust.evicted.claims", "trust.evicted"}},
 	"full_link":      {intended: []string{"traffic.in_flight", "drops.queue_full"}},
+	overflowing:      {intended: []string{"drops.queue_full"}},
 	fullOfControl:    {intended: []string{"control.bytes", "drops.queue_full"}},
 	"hop_limit":      {intended: []string{"drops.hop_limit", "traffic.lost_by.hop_limit", "traffic.out_of_hops"}},
 	"lockstep":       {intended: []string{"radio.collision_ratio", "drops.collision", "drops.half_duplex"}},
@@ -36,12 +37,19 @@ var answers = map[string]answer{
 	"undelivered": {checked: metricdef.CountsDeliveries}, // a run also asks which messages these count
 }
 
-const fullOfControl = "full_link of control messages"
+const (
+	fullOfControl = "full_link of control messages"
+	overflowing   = "full_link that drops packets" // a bounded queue can't fail a check of traffic.in_flight
+)
 
 // Refine returns the kind to look up for a warning whose answer depends on a run's metrics.
 func Refine(kind string, m *trace.Summary) string {
-	if kind == "full_link" && controlDominates(m) {
+	switch {
+	case kind != "full_link":
+	case controlDominates(m):
 		return fullOfControl
+	case m.Drops[trace.QueueFull.String()] > 0:
+		return overflowing
 	}
 	return kind
 }
