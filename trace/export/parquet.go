@@ -19,8 +19,7 @@ var parquetFormat = Format{
 const (
 	parquetBatch    = 1 << 10 // rows that are handed on at once
 	parquetRowGroup = 1 << 18 // rows that are gathered in memory
-	parquetChunk    = 1 << 12 // bytes by which the buffer of a column grows
-	parquetChunks   = 1 << 24 // bytes of the first chunks of all columns, of which a sweep may have 100,000
+	parquetChunk    = 1 << 12 // bytes; each column takes at least one chunk, and a sweep may have 100,000 columns
 )
 
 // parquetTable writes a table column by column. Any cell may be null.
@@ -35,11 +34,10 @@ type parquetTable struct {
 }
 
 func newParquet(w io.Writer, t *Table, r *Run) *parquetTable {
-	chunk := min(parquetChunk, max(parquetChunks/max(len(t.Columns), 1), 64))
 	return &parquetTable{
 		w: parquet.NewGenericWriter[any](w, parquet.NewSchema(t.Name, newParquetRow(t.Columns)),
 			parquet.Compression(&parquet.Zstd), parquet.DataPageVersion(1), parquet.CreatedBy("meshsim", r.Header.Meshsim, ""),
-			parquet.ColumnPageBuffers(parquet.NewChunkBufferPool(chunk)),
+			parquet.ColumnPageBuffers(parquet.NewChunkBufferPool(parquetChunk)),
 			parquet.KeyValueMetadata("meshsim.scenario", r.Header.Scenario),
 			parquet.KeyValueMetadata("meshsim.seed", strconv.FormatUint(uint64(r.Header.Seed), 10))),
 		columns: t.Columns, batch: make([][]parquet.Value, len(t.Columns)), filled: make([]int, len(t.Columns)),
@@ -104,9 +102,6 @@ func (p *parquetTable) flush() {
 		p.fill(i)
 		if p.err == nil {
 			_, p.err = column.WriteRowValues(p.batch[i])
-		}
-		if p.err == nil && p.rows < parquetBatch { // the last batch; the next column reuses this one's buffers
-			p.err = column.Close()
 		}
 		p.batch[i], p.filled[i] = p.batch[i][:0], 0
 	}
