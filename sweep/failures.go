@@ -42,10 +42,11 @@ func (p *Plan) addFailures(problems *gridProblems) {
 	p.Points = points
 }
 
-// identifyFailures gives the points of failures their IDs. Each hashes a whole scenario, so this waits until all are counted.
+// identifyFailures gives the points of failures their IDs and overrides. That is slow, so it waits until all are counted.
 func (p *Plan) identifyFailures(problems *gridProblems) {
 	for i := range p.Points {
 		if point := &p.Points[i]; point.ID == "" && len(problems.all) == 0 {
+			point.overrides = append(slices.Clip(point.overrides), point.failure.Override())
 			var err error
 			if point.ID, err = identify(point.scenario); err != nil {
 				problems.add("each_failure", err.Error())
@@ -76,7 +77,7 @@ func (p Point) withEachFailure(seeds schema.SeedRange) (points []Point, err erro
 	for _, f := range failures {
 		points = append(points, Point{
 			Values: append(slices.Clip(p.Values), f.Name), scenario: p.scenario.WithFailure(f.Faults...),
-			overrides: append(slices.Clip(p.overrides), f.Override), failure: f, allowed: p.allowed,
+			overrides: p.overrides, failure: f, allowed: p.allowed,
 		})
 	}
 	return points, nil

@@ -30,8 +30,8 @@ type Failure struct {
 
 	Faults []schema.Fault // for Scenario.WithFailure
 
-	// Override is the argument of --set that selects only this failure.
-	Override string
+	table   *schema.EachFailure // that has selected it
+	members []string            // the names of its nodes and links
 }
 
 // FailuresOf returns the failures of all runs of a valid scenario with [each_failure]. Pairs come last.
@@ -120,18 +120,24 @@ func (m *Mesh) newFailure(table *schema.EachFailure, kind FailureKind, name stri
 		f.Faults = []schema.Fault{{At: table.At, Kind: schema.NoChange(m.PairName(f.Links[0].LinkPair)), Parallel: schema.SpareLink}}
 	}
 	f.Name = cmp.Or(name, strings.Join(members, "+"))
-	f.Override = override(table, kind, members)
+	f.table = table
+	f.members = members
 	return f
 }
 
-// override selects one failure. It replaces the whole table if other keys would select further ones.
-func override(table *schema.EachFailure, kind FailureKind, members []string) string {
+// Override returns the argument of --set that selects only this failure, or "" for the zero Failure.
+// It replaces the whole table if other keys would select further ones.
+func (f Failure) Override() string {
+	table := f.table
+	if table == nil {
+		return ""
+	}
 	key, hasOtherKey := "links", table.Nodes != nil
-	if kind == NodeFailure {
+	if f.Kind == NodeFailure {
 		key, hasOtherKey = "nodes", table.Links != nil
 	}
-	isSingle := kind == LinkFailure || kind == NodeFailure
-	name := members[0]
+	isSingle := f.Kind == LinkFailure || f.Kind == NodeFailure
+	name := f.members[0]
 	if isSingle && !hasOtherKey && len(table.Groups) == 0 {
 		if schema.ParseTOMLValue(name) != name { // such as a number
 			name = schema.Quote(name)
@@ -140,7 +146,7 @@ func override(table *schema.EachFailure, kind FailureKind, members []string) str
 	}
 	selection := key + "=" + schema.Quote(name)
 	if !isSingle {
-		selection = "links=[],nodes=[],groups=[" + compactList(members) + "]"
+		selection = "links=[],nodes=[],groups=[" + compactList(f.members) + "]"
 	}
 	if len(table.MayCutOff) > 0 {
 		selection += ",may_cut_off=" + compactList(table.MayCutOff)

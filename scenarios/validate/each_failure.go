@@ -101,7 +101,7 @@ func OneRun(s *schema.Scenario) (*schema.Scenario, error) {
 	}
 	failures := m.SelectedFailures(s.EachFailure)
 	if n := len(failures); n > 1 {
-		return nil, SeveralFailuresError{n + s.EachFailure.Pairs(n), failures[n-1].Override}
+		return nil, SeveralFailuresError{n + s.EachFailure.Pairs(n), failures[n-1].Override()}
 	}
 	return s.WithFailure(failures[0].Faults...), nil
 }

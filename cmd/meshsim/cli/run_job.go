@@ -150,9 +150,9 @@ func (j *runJob) Ran(r *suite.Run, p suite.Progress) {
 func (j *runJob) Command(r *suite.Run, file string) string {
 	name, overrides := j.name, j.set
 	switch {
-	case r.Failure.Override != "":
+	case r.Failure.Override() != "":
 		name = nameToRepeat(name)
-		overrides = append(slices.Clip(overrides), r.Failure.Override)
+		overrides = append(slices.Clip(overrides), r.Failure.Override())
 	case isStream(name) && file != "":
 		return j.program + " run " + fileArgument(file) + execFor(r.Scenario, file)
 	}
