@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/tests/testsize"
+	"meshsim/verdict/failure"
 )
 
 const oneLie = `handshake.auto = "all"
@@ -81,7 +82,8 @@ func TestBlameSeparatesTheCausesOfOtherExpectations(t *testing.T) {
 ]
 expect = [{ name = "east", always = "route('n2', 'n3').up" }, { name = "west", always = "route('n0', 'n1').up" }]
 `, campaign.Blamer{})
-	assert.Equal(t, []campaign.Cause{{Kind: "fault", Name: "early", Otherwise: "expectation east"}}, got.Needed)
+	east := failure.Identity{Kind: failure.Expectation, Name: "east", Expr: "route('n2', 'n3').up"}
+	assert.Equal(t, []campaign.Cause{{Kind: "fault", Name: "early", Otherwise: "expectation east", OtherwiseID: east}}, got.Needed)
 	assert.Equal(t, `it passes without fault "early"; other expectations pass without fault "late"`, got.Repair.String())
 }
 
