@@ -102,12 +102,12 @@ func TestGate(t *testing.T) {
 		{"limited consent", humanWith(func(h *mesh.HumanState) { h.Consent = "limited" }), "accepted", ""},
 		{"overloaded", humanWith(func(h *mesh.HumanState) { h.Presence = mesh.Overloaded }), "accepted", ""},
 		{"revoked", humanWith(func(h *mesh.HumanState) { h.Consent = "revoked" }), "refused", ""},
-		{"revoked before all else", mesh.HumanState{mesh.Focused, "tense", 0, 100, "revoked"}, "refused", ""},
+		{"revoked before all else", mesh.HumanState{Presence: mesh.Focused, Affect: "tense", Clarity: 0, Pressure: 100, Consent: "revoked"}, "refused", ""},
 		{"pressure 80", humanWith(func(h *mesh.HumanState) { h.Pressure = 80 }), "deferred", ""},
 		{"pressure 79", humanWith(func(h *mesh.HumanState) { h.Pressure = 79 }), "accepted", ""},
 		{"clarity 30", humanWith(func(h *mesh.HumanState) { h.Clarity = 30 }), "deferred", ""},
 		{"clarity 31", humanWith(func(h *mesh.HumanState) { h.Clarity = 31 }), "accepted", ""},
-		{"deferred before a check-in", mesh.HumanState{mesh.Focused, "anxious", 100, 80, "granted"}, "deferred", ""},
+		{"deferred before a check-in", mesh.HumanState{Presence: mesh.Focused, Affect: "anxious", Clarity: 100, Pressure: 80, Consent: "granted"}, "deferred", ""},
 		{"anxious", humanWith(func(h *mesh.HumanState) { h.Affect = "anxious" }), "check_in", "accepted"},
 		{"tense", humanWith(func(h *mesh.HumanState) { h.Affect = "tense" }), "check_in", "accepted"},
 	} {
@@ -209,11 +209,11 @@ func TestHumanStateIsShared(t *testing.T) {
 	require.Equal(t, "accepted to n001, CONTEXT to n001", r.takeLog())
 	r.receive(2, mesh.TypeHCPIntent, nil)
 	require.Equal(t, "accepted to n002", r.takeLog(), "only subscribers are updated")
-	r.setHumanState(mesh.HumanState{mesh.Diffuse, "energized", 90, 10, "granted"})
+	r.setHumanState(mesh.HumanState{Presence: mesh.Diffuse, Affect: "energized", Clarity: 90, Pressure: 10, Consent: "granted"})
 	require.Equal(t, `HCP_STATE_UPDATE {"affect":"energized","clarity":90,"consent":"granted","intent":"","presence":"diffuse","pressure":10}`, shared())
-	r.setHumanState(mesh.HumanState{mesh.Diffuse, "energized", 90, 10, "granted"})
+	r.setHumanState(mesh.HumanState{Presence: mesh.Diffuse, Affect: "energized", Clarity: 90, Pressure: 10, Consent: "granted"})
 	require.Empty(t, r.takeLog(), "nothing is new")
-	r.setHumanState(mesh.HumanState{mesh.Diffuse, "energized", 90, 10, "limited"})
+	r.setHumanState(mesh.HumanState{Presence: mesh.Diffuse, Affect: "energized", Clarity: 90, Pressure: 10, Consent: "limited"})
 	require.Equal(t, `HCP_STATE_UPDATE {"affect":"neutral","clarity":100,"consent":"limited","intent":"","presence":"diffuse","pressure":0}`, shared())
 	r.receive(2, mesh.TypeHCPHello, nil)
 	require.Equal(t, "accepted to n002", r.takeLog(), "there is nothing to tell without full consent")
@@ -224,12 +224,12 @@ func TestHumanStateIsShared(t *testing.T) {
 	r.gate = nil
 	r.receive(3, mesh.TypeHCPHello, nil)
 	r.takeLog()
-	r.setHumanState(mesh.HumanState{mesh.Diffuse, "energized", 90, 10, "revoked"})
+	r.setHumanState(mesh.HumanState{Presence: mesh.Diffuse, Affect: "energized", Clarity: 90, Pressure: 10, Consent: "revoked"})
 	require.Len(t, r.sent, 2)
 	require.Equal(t, `HCP_STATE_UPDATE {"affect":"neutral","clarity":100,"consent":"revoked","intent":"","presence":"focused","pressure":0}`, strings.Split(shared(), "\n")[0])
 	r.setHumanState(mesh.CalmHuman)
 	require.Empty(t, r.takeLog(), "revoked consent must be asked for again")
-	r.setHumanState(mesh.HumanState{mesh.Diffuse, "energized", 90, 80, "granted"})
+	r.setHumanState(mesh.HumanState{Presence: mesh.Diffuse, Affect: "energized", Clarity: 90, Pressure: 80, Consent: "granted"})
 	r.receive(1, mesh.TypeHCPHello, nil)
 	r.setHumanState(mesh.CalmHuman)
 	require.Equal(t, "deferred to n001", r.takeLog())

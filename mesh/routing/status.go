@@ -11,7 +11,7 @@ func (h *neighbourTable) adjacencyList() []mesh.Adjacency {
 	all := []mesh.Adjacency{}
 	for i := range h.links {
 		l := &h.links[i]
-		all = append(all, mesh.Adjacency{h.Names[l.to], int64(l.cost), l.heard, l.adjacent})
+		all = append(all, mesh.Adjacency{Neighbour: h.Names[l.to], CostNS: int64(l.cost), Heard: l.heard, Adjacent: l.adjacent})
 	}
 	return all
 }
@@ -27,7 +27,7 @@ func (l *LinkState) Knowledge() *mesh.Knowledge {
 		age := time.Duration(int64(l.ticks)-l.database[origin].born) * l.Hello
 		known := mesh.KnownAdvert{Origin: l.Names[origin], Seqno: a.seqno, AgeNS: int64(age), Links: []mesh.Cost{}}
 		for _, to := range a.links {
-			known.Links = append(known.Links, mesh.Cost{l.Names[to.to], int64(to.cost)})
+			known.Links = append(known.Links, mesh.Cost{To: l.Names[to.to], CostNS: int64(to.cost)})
 		}
 		k.Adverts = append(k.Adverts, known)
 	}
@@ -42,7 +42,7 @@ func (d *DistanceVector) Knowledge() *mesh.Knowledge {
 		if feasible == (distance{}) {
 			continue
 		}
-		known := mesh.KnownRoute{Destination: d.Names[to], Feasible: mesh.Feasible{int64(feasible.metric), feasible.seqno}}
+		known := mesh.KnownRoute{Destination: d.Names[to], Feasible: mesh.Feasible{MetricNS: int64(feasible.metric), Seqno: feasible.seqno}}
 		if next := d.next(sim.NodeID(to)); next != sim.NoNode {
 			known.Next, known.MetricNS, known.Seqno = d.Names[next], int64(route.metric), route.seqno
 		}

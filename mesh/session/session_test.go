@@ -49,7 +49,7 @@ func TestMessagesCarriedBySessions(t *testing.T) {
 		if m.Sign != (mesh.Signature{}) && m.Destination == 1 {
 			return mesh.Answer{}, false // it would be an envelope
 		}
-		return mesh.Answer{"ECHO", 10}, m.Type == "ASK"
+		return mesh.Answer{Type: "ECHO", Size: 10}, m.Type == "ASK"
 	}
 	k := newSessionNetwork(t, 2, plainSession(), func() mesh.Protocol { return mesh.NewApplication(echo, "ASK") })
 	k.submit(0, 1, "ASK")
