@@ -30,8 +30,10 @@ func (r *execution) describeSource(source world.LoadSource) *loadSource {
 	s := r.Scenario
 	if i := entryOfFlow(s, source.Flow); i >= 0 {
 		key, remedy := rateKey(s, i)
-		isPeriodic := s.Traffic[i].Arrivals == "periodic"
-		return &loadSource{name: "traffic " + schema.Quote(s.Traffic[i].Name), remedy: remedy, key: key, isSteady: true, isPeriodic: isPeriodic}
+		t := &s.Traffic[i]
+		return &loadSource{
+			name: "traffic " + schema.Quote(t.Name), remedy: remedy, key: key, isSteady: true, isPeriodic: t.Arrivals == "periodic",
+		}
 	}
 	if source.Type == "" {
 		return &loadSource{name: "your code's messages of class " + schema.Quote(source.Flow.Name), remedy: "send fewer"}
