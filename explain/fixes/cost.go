@@ -49,12 +49,13 @@ func (c *Search) hidesOverload(t Trial) bool {
 	if c.Original.MainLoss == trace.DutyCycle.String() && t.warnsOf("duty_cycle") {
 		return true
 	}
-	if !slices.ContainsFunc(t.Repair, func(change Change) bool { return fieldOf(change.Name) == "queue" }) {
-		return false
-	}
-	return slices.ContainsFunc(t.OverloadedQueues, func(q run.OverloadedQueue) bool {
+	return t.changesQueue() && slices.ContainsFunc(t.OverloadedQueues, func(q run.OverloadedQueue) bool {
 		return !slices.Contains(c.Original.OverloadedQueues, q)
 	})
+}
+
+func (r Repair) changesQueue() bool {
+	return slices.ContainsFunc(r, func(change Change) bool { return fieldOf(change.Name) == "queue" })
 }
 
 // renamesLoss reports whether another protocol meets a bound on losses without delivering more.

@@ -173,7 +173,8 @@ func (c *Search) newLints(r Repair) []diagnostic.Diagnostic {
 
 func (c *Search) newRunWarning(t Trial) string {
 	for name := range strings.SplitSeq(t.Warnings, "\n") {
-		if name != "" && !c.Original.warnsOf(name) {
+		isSideEffect := name == "full_link" && t.changesQueue() // a shorter queue drops more; hidesOverload judges the load
+		if name != "" && !isSideEffect && !c.Original.warnsOf(name) {
 			return name
 		}
 	}

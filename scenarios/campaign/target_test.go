@@ -133,7 +133,7 @@ func TestAnotherFailureIsRefused(t *testing.T) {
 	assert.ErrorContains(t, err, `"expectation late" did not reproduce`)
 }
 
-// A campaign reports the first failed expectation of the list, which need not fail first.
+// A campaign reports the expectation that fails first, which need not be the first of the list.
 func TestCampaignSavesTheFailureThatItReports(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
@@ -142,11 +142,11 @@ func TestCampaignSavesTheFailureThatItReports(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, c.Save(r, t.TempDir()))
 	f := r.Signatures[0]
-	assert.Equal(t, "late (at_end: traffic.sent == 0) at 4s", f.Detail)
+	assert.Equal(t, "early (always: traffic.sent < 2) at 100ms", f.Detail)
 	saved, err := load.File(nil, f.File)
 	require.NoError(t, err)
 	assert.Equal(t, f.Signature, SignatureOf(run.Run(saved, scenarios.Options{})))
-	assert.Equal(t, failure.Identity{Kind: failure.Expectation, Name: "late", Expr: "traffic.sent == 0"}, recordedFailure(saved).Identity)
+	assert.Equal(t, failure.Identity{Kind: failure.Expectation, Name: "early", Expr: "traffic.sent < 2"}, recordedFailure(saved).Identity)
 }
 
 // The description could be from a release with other wording.

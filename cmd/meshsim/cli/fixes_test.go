@@ -44,7 +44,7 @@ func TestTheFixNamesTheMistake(t *testing.T) {
 func TestAnOverloadHasNoFix(t *testing.T) {
 	testsize.FullOnly(t)
 	repair := diagnosisOfRun(t, filepath.Join("testdata", "fixes", "overload.toml")).Repair
-	assert.Equal(t, []string{"link.bandwidth", "link.queue"}, namesOf(repair), "without a bandwidth, no run reads the queue")
+	assert.Equal(t, []string{"link.bandwidth"}, namesOf(repair), "the queue is innocent")
 	assert.True(t, repair.OnlyCause)
 	assert.Nil(t, repair.Fix)
 }

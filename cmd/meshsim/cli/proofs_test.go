@@ -51,7 +51,7 @@ func TestAdviceAboutProofs(t *testing.T) {
 	for command, want := range map[string]string{
 		"scenario validate s.toml --set link.mtu=600": `raise the mtu to \d+ \(if`,
 		"inspect s.toml --at 29s --node n2":           `passed on by n1\n +n0 told n1 "not a"`,
-		"run votes.toml":                              "--set trust.warnings=proof --set trust.warners=2\n",
+		"run votes.toml":                              "--set trust.warners=2 --set trust.warnings=proof\n",
 		"run narrow.toml":                             "--set session.enabled=true\n",
 		"blame hearsay.toml":                          "--set trust.warnings=proof\n",
 
