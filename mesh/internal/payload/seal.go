@@ -19,10 +19,13 @@ func (s *Seal) Code() uint64 { return s.code }
 
 func (s *Seal) seal() *Seal { return s }
 
+// sealHolder is implemented by Seal, and by the types that embed it.
+type sealHolder interface{ seal() *Seal }
+
 // Sealable is a payload that embeds a Seal.
 type Sealable interface {
+	sealHolder
 	AppendJSON([]byte) []byte
-	seal() *Seal
 }
 
 // SealOf returns the seal of a payload's JSON.
