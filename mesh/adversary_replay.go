@@ -68,7 +68,9 @@ func (a *Replayer) capture(now clock.Time, e *Envelope, out *Outbox) {
 	default:
 		return
 	}
-	if !a.active(now) || msg.to == a.self || from == a.self || len(a.captured) == maxCaptured || a.seenIDs.Has(id) {
+	isOwn := msg.to == a.self || from == a.self
+	mayCapture := a.active(now) && len(a.captured) < maxCaptured
+	if isOwn || !mayCapture || a.seenIDs.Has(id) {
 		return
 	}
 	a.seenIDs.Add(id)

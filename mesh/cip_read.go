@@ -59,11 +59,14 @@ func (h *Handshakes) read(c *Context, p RawPayload, mayRelay bool) *cipMessage {
 	receiver, exists := h.Codec.numbers[o.Object("receiver").Text("agent_id")]
 	id, hasID := payload.ParseUUID(o.Text("msg_id"))
 	at, dated := parseInstant(o.Text("timestamp"), h.Codec.epoch)
-	if !known || !exists || !hasID || !dated || o.Text("cip") != cipVersion {
+	hasEnds := known && exists
+	hasHead := hasID && dated
+	if !hasEnds || !hasHead || o.Text("cip") != cipVersion {
 		return nil
 	}
 	m := &cipMessage{
-		codec: h.Codec, id: token(id), typ: o.Text("type"), timestamp: at, sender: sender, capabilities: from.Texts("capabilities"), receiver: receiver,
+		codec: h.Codec, id: token(id), typ: o.Text("type"), timestamp: at,
+		sender: sender, capabilities: from.Texts("capabilities"), receiver: receiver,
 		signature: o.Object("sign").Base64("signature"), outside: &outsideCIP{text: p, signed: without(p, "sign")},
 	}
 	m.outside.unsigned = m.signature == nil

@@ -30,7 +30,10 @@ type headedPayload interface {
 // headOf returns the head of the message in an envelope that is complete except for its
 // payload and signature.
 func (r *Router) headOf(e *Envelope) messageHead {
-	h := messageHead{codec: r.NamesAndDates(), id: e.ID, created: e.Created, sender: e.Origin, receiver: e.Destination, senderKey: r.identity.public}
+	h := messageHead{
+		codec: r.NamesAndDates(), id: e.ID, created: e.Created,
+		sender: e.Origin, receiver: e.Destination, senderKey: r.identity.public,
+	}
 	if r.author != nil {
 		h.senderKey = r.author.identity.public
 	}

@@ -212,7 +212,8 @@ func (h *neighbourTable) sendHello(c *mesh.Context, links ...neighbourLink) {
 // greet sends an extra hello to a neighbour that has just appeared. On the radio it replaces a hello
 // that is still queued, because one frame answers all new neighbours.
 func (h *neighbourTable) greet(c *mesh.Context, l *neighbourLink) {
-	if h.radiated != (trace.EnvelopeID{}) && !l.down && !c.Blocked(l.to) && c.Router().ReachesByRadio(l.to) {
+	isUsable := !l.down && !c.Blocked(l.to)
+	if h.radiated != (trace.EnvelopeID{}) && isUsable && c.Router().ReachesByRadio(l.to) {
 		c.Cancel(h.radiated)
 	}
 	h.sendHello(c, *l)

@@ -44,7 +44,9 @@ func (d *DistanceVector) Knowledge() *mesh.Knowledge {
 		}
 		known := mesh.KnownRoute{Destination: d.Names[to], Feasible: mesh.Feasible{MetricNS: int64(feasible.metric), Seqno: feasible.seqno}}
 		if next := d.next(sim.NodeID(to)); next != sim.NoNode {
-			known.Next, known.MetricNS, known.Seqno = d.Names[next], int64(route.metric), route.seqno
+			known.Next = d.Names[next]
+			known.MetricNS = int64(route.metric)
+			known.Seqno = route.seqno
 		}
 		k.Routes = append(k.Routes, known)
 	}

@@ -70,7 +70,8 @@ func entryOfFlow(s *schema.Scenario, flow trace.Flow) int {
 		if !t.Counts() {
 			continue
 		}
-		if flow.IsRow && t.File != "" && flow.File == files || !flow.IsRow && flow.Name == t.Name {
+		isItsRow := flow.IsRow && t.File != "" && flow.File == files
+		if isItsRow || !flow.IsRow && flow.Name == t.Name {
 			return i
 		}
 		if t.File != "" {

@@ -16,7 +16,8 @@ func (v *Survey) warnSlowSegments(r *schema.Report) {
 	s := v.Scenario
 	resumes := s.Session.OnReconnect != "clear"
 	hasFixedRates := v.hasBandwidth() && len(v.Mesh.Contacts) == 0
-	if !s.Session.Enabled || !hasFixedRates || resumes || isIntended(s, "sessions.reconnects") {
+	isHandled := resumes || isIntended(s, "sessions.reconnects")
+	if !s.Session.Enabled || !hasFixedRates || isHandled {
 		return
 	}
 	slowest := v.slowestTransfer()

@@ -131,7 +131,7 @@ var rows = [count]Row{
 
 	OneSided:                  {"one_sided", "mesh/routing", "link_state uses a link that only one end advertises", ""},
 	AdvertSeqno:               {"advert_seqno", "mesh/routing", "link_state does not increment the sequence number of its adverts", ""},
-	FeasibleEqual:             {"feasible_equal", "mesh/routing", "distance_vector accepts a route whose metric equals the feasibility distance", ""},
+	FeasibleEqual:             {"feasible_equal", "mesh/routing", "distance_vector accepts a metric at the feasibility distance", ""},
 	SeqnoKept:                 {"seqno_kept", "mesh/routing", "distance_vector does not increment its sequence number on request", ""},
 	NonceForgotten:            {"nonce_forgotten", "mesh", "a node forgets its peers' nonces and message ids", ""},
 	ProofUnchecked:            {"proof_unchecked", "mesh", "a node accepts any response to its challenge", "no adversary forges a response; TestAnswersAreChecked in mesh catches it"},

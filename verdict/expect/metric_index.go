@@ -253,7 +253,8 @@ func (m *metrics) causes(path string, c *trace.ClassSummary, class *classCopy) {
 	m.group(join(path, inTime), "…")
 	for _, cause := range trace.LossCauses() {
 		last := new(box[float64])
-		m.leaf(join(path, "lost_by"), cause.String(), &metric{class: class, get: func() any { return last.of(float64(c.LostBy.Of(cause))) }})
+		get := func() any { return last.of(float64(c.LostBy.Of(cause))) }
+		m.leaf(join(path, "lost_by"), cause.String(), &metric{class: class, get: get})
 	}
 	m.each(path, func(_ string, l *metric) { l.messages = c })
 	m.boundUnfollowed(path, c)
