@@ -113,11 +113,12 @@ func TestWholeFamiliesOfLintsAreRefused(t *testing.T) {
 }
 
 func TestUnknownEntryAcceptsNothing(t *testing.T) {
-	text := warnsThrice + `allow_warnings = ["undeliverd", "ties"]`
+	text := warnsThrice + `allow_warnings = ["undeliverd", "ties", "file:l.csv:"]`
 	scenario(t, "s.toml", text)
 	got := meshsim("run", "s.toml")
 	assert.Equal(t, exitPassed, got.status)
 	assert.Regexp(t, `s.toml:8: warning: allow_warnings.*did you mean "undelivered"`, got.stderr)
+	assert.Contains(t, got.stderr, `"file:l.csv:": accepts nothing`)
 	assert.NotContains(t, got.stderr, "ties")
 	assert.Contains(t, got.stdout+got.stderr, "[undelivered]\n")
 
