@@ -57,6 +57,20 @@ func TestAgeListAgainstSlice(t *testing.T) {
 	})
 }
 
+// A flow with long paths has undecided work that is older than the overdue work of another.
+func TestOverdueAgesSkipOlderUndecidedWork(t *testing.T) {
+	var near, far ageList
+	for _, began := range []clock.Time{20, 40, 60, 90} {
+		near.add(began, 1)
+	}
+	for _, began := range []clock.Time{10, 30, 35, 70} {
+		far.add(began, 1)
+	}
+	overdue := overdueWork{{&near, 80}, {&far, 5}}.censored(100, near.union(&far))
+	require.EqualValues(t, 3, overdue.n)
+	require.Equal(t, []int64{80, 60, 40}, []int64{overdue.age(1), overdue.age(2), overdue.age(3)})
+}
+
 func TestAgeListMergesBackdatedWorkAtOnce(t *testing.T) {
 	var list ageList
 	for began := clock.Time(1000); began > 0; began-- {
