@@ -4,61 +4,65 @@ import (
 	"cmp"
 	"math/bits"
 	"slices"
-	"sort"
 	"time"
 
 	"meshsim/clock"
 )
 
-// ageList counts open work by the time at which it began. Expectations may ask at every
-// instant how much of a growing backlog is older than some age, so updates and queries take
-// logarithmic time: the sums are kept in a Fenwick tree. The zero ageList is empty.
+// ageList counts open work, and the overdue part of it, by the time at which it began. Expectations
+// may ask at every instant how much of a growing backlog is older than some age, so updates and queries
+// take logarithmic time: the sums are kept in a Fenwick tree. The zero ageList is empty.
 type ageList struct {
-	times  []clock.Time // ascending
-	counts []int64      // for each time
-	tree   []ageSum     // element i − 1 sums the i & −i times that end with time i − 1
-	total  int64
-	idle   int // times whose count is 0
-	first  int // no earlier time has a case
+	times   []clock.Time // ascending
+	counts  []cases      // for each time
+	tree    []ageSum     // element i − 1 sums the i & −i times that end with time i − 1
+	total   int64
+	overdue int64 // part of total
+	idle    int   // times without cases
+	first   int   // no earlier time has a case
 
 	// Paused senders resume one after another, each with old times. Inserting these singly would
 	// take quadratic time, so they wait here until the list is read or extended.
 	backdated []ageChange
 }
 
-// ageChange is a change in the number of cases that began at a time.
-type ageChange struct {
-	began clock.Time
-	n     int64
+// cases is a number of open cases, or a change in that number.
+type cases struct {
+	n       int64
+	overdue int64 // part of n
 }
 
-// ageSum is a number of cases, and the sum of the times at which they began.
+// ageChange is a change in the cases that began at a time.
+type ageChange struct {
+	began clock.Time
+	cases
+}
+
+// ageSum is a number of cases, and the sum of the times at which the overdue ones began.
 type ageSum struct {
-	n     int64
+	cases
 	began wideSum
 }
 
 func (s *ageSum) plus(o ageSum) {
 	s.n += o.n
+	s.overdue += o.overdue
 	s.began.plus(o.began)
 }
 
-// casesAt returns the sum of n cases that began at t. A negative n gives its complement.
-func casesAt(t clock.Time, n int64) ageSum {
-	s := ageSum{n: n}
-	s.began.hi, s.began.lo = bits.Mul64(uint64(t), uint64(n))
-	if n < 0 {
-		s.began.hi -= uint64(t)
-	}
-	return s
-}
+// at returns the sum of cases that all began at t.
+func (c cases) at(t clock.Time) ageSum { return ageSum{c, product(t, c.overdue)} }
 
-// add adds n cases that began at t, or removes them if n is negative.
-func (a *ageList) add(t clock.Time, n int64) {
-	a.total += n
+// add adds n cases that began at t and are not overdue, or removes them if n is negative.
+func (a *ageList) add(t clock.Time, n int64) { a.change(t, cases{n: n}) }
+
+// change changes the cases that began at t.
+func (a *ageList) change(t clock.Time, by cases) {
+	a.total += by.n
+	a.overdue += by.overdue
 	i, found := slices.BinarySearch(a.times, t)
 	if !found && i < len(a.times) {
-		a.backdated = append(a.backdated, ageChange{t, n})
+		a.backdated = append(a.backdated, ageChange{t, by})
 		return
 	}
 	if !found {
@@ -66,14 +70,17 @@ func (a *ageList) add(t clock.Time, n int64) {
 		i = len(a.times)
 		a.extend(t)
 	}
-	if a.counts[i] == 0 {
+	count := &a.counts[i]
+	if count.n == 0 {
 		a.idle--
 		a.first = min(a.first, i)
 	}
-	if a.counts[i] += n; a.counts[i] == 0 {
+	count.n += by.n
+	count.overdue += by.overdue
+	if count.n == 0 {
 		a.idle++
 	}
-	change := casesAt(t, n)
+	change := by.at(t)
 	for i++; i <= len(a.tree); i += i & -i {
 		a.tree[i-1].plus(change)
 	}
@@ -86,7 +93,7 @@ func (a *ageList) add(t clock.Time, n int64) {
 
 // extend adds a latest time, without cases.
 func (a *ageList) extend(t clock.Time) {
-	a.times, a.counts = append(a.times, t), append(a.counts, 0)
+	a.times, a.counts = append(a.times, t), append(a.counts, cases{})
 	a.idle++
 	a.rebuild(len(a.times) - 1)
 }
@@ -99,27 +106,28 @@ func (a *ageList) merge() {
 	byTime := func(x, y ageChange) int { return cmp.Compare(x.began, y.began) }
 	changes := a.backdated
 	from, _ := slices.BinarySearch(a.times, slices.MinFunc(changes, byTime).began)
-	for i, n := range a.counts[from:] {
-		if n == 0 {
+	for i, count := range a.counts[from:] {
+		if count.n == 0 {
 			a.idle--
 		} else {
-			changes = append(changes, ageChange{a.times[from+i], n})
+			changes = append(changes, ageChange{a.times[from+i], count})
 		}
 	}
 	a.times, a.counts, a.tree, a.backdated = a.times[:from], a.counts[:from], a.tree[:from], nil
 	slices.SortStableFunc(changes, byTime)
 	for _, c := range changes {
-		a.total -= c.n // add counts it again
-		a.add(c.began, c.n)
+		a.total -= c.n // change counts it again
+		a.overdue -= c.overdue
+		a.change(c.began, c.cases)
 	}
 }
 
 // compact removes the times without cases.
 func (a *ageList) compact() {
 	kept := 0
-	for i, n := range a.counts {
-		if n != 0 {
-			a.times[kept], a.counts[kept] = a.times[i], n
+	for i, count := range a.counts {
+		if count.n != 0 {
+			a.times[kept], a.counts[kept] = a.times[i], count
 			kept++
 		}
 	}
@@ -131,7 +139,7 @@ func (a *ageList) compact() {
 func (a *ageList) rebuild(from int) {
 	a.tree = a.tree[:from]
 	for i := from + 1; i <= len(a.times); i++ {
-		s := casesAt(a.times[i-1], a.counts[i-1])
+		s := a.counts[i-1].at(a.times[i-1])
 		for step := 1; step < i&-i; step *= 2 {
 			s.plus(a.tree[i-step-1])
 		}
@@ -145,7 +153,7 @@ func (a *ageList) oldest() clock.Time {
 		return clock.Never
 	}
 	a.merge()
-	for a.counts[a.first] == 0 {
+	for a.counts[a.first].n == 0 {
 		a.first++
 	}
 	return a.times[a.first]
@@ -165,6 +173,14 @@ func (a *ageList) before(t clock.Time) (s ageSum) {
 // since returns the number of cases that began at t or later.
 func (a *ageList) since(t clock.Time) int64 { return a.total - a.before(t).n }
 
+// overdueSince returns the number of overdue cases that began at t or later.
+func (a *ageList) overdueSince(t clock.Time) int64 {
+	if a.overdue == 0 {
+		return 0
+	}
+	return a.overdue - a.before(t).overdue
+}
+
 // nextOlderThan returns when a case may next exceed an age, or clock.Never.
 func (a *ageList) nextOlderThan(age time.Duration, now clock.Time) clock.Time {
 	switch older := a.before(now - clock.Time(age)).n; older {
@@ -173,53 +189,32 @@ func (a *ageList) nextOlderThan(age time.Duration, now clock.Time) clock.Time {
 	case 0:
 		return a.oldest().Add(age + 1)
 	default:
-		return a.after(older).Add(age + 1)
+		return a.after(older, func(c cases) int64 { return c.n }).Add(age + 1)
 	}
 }
 
-// after returns when the case began that follows the n oldest. There must be one, and the list must be merged.
-func (a *ageList) after(n int64) clock.Time {
+// after returns when the case began that follows the n oldest, among those that count selects.
+// There must be one, and the list must be merged.
+func (a *ageList) after(n int64, count func(cases) int64) clock.Time {
 	i := 0
 	for step := 1 << bits.Len(uint(len(a.tree))); step > 0; step /= 2 {
-		if i+step <= len(a.tree) && a.tree[i+step-1].n <= n {
+		if i+step <= len(a.tree) && count(a.tree[i+step-1].cases) <= n {
 			i += step
-			n -= a.tree[i-1].n
+			n -= count(a.tree[i-1].cases)
 		}
 	}
 	return a.times[i]
 }
 
-// overdueWork is the overdue part of several lists.
-type overdueWork []overdueList
-
-// overdueList is the cases of a list that began before a time.
-type overdueList struct {
-	list   *ageList
-	cutoff clock.Time
-}
-
-// before returns the overdue cases that began before t.
-func (w overdueWork) before(t clock.Time) (s ageSum) {
-	for _, l := range w {
-		s.plus(l.list.before(min(l.cutoff, t)))
-	}
-	return s
-}
-
-// censored returns the overdue cases with their ages at a time. open holds these cases and the undecided ones.
-func (w overdueWork) censored(now clock.Time, open *ageList) censored {
-	all := w.before(clock.Never)
-	if all.n == 0 {
+// censored returns the overdue cases with their ages at a time.
+func (a *ageList) censored(now clock.Time) censored {
+	if a.overdue == 0 {
 		return censored{}
 	}
-	c := censored{n: all.n, sum: casesAt(now, all.n).began}
-	c.sum.minus(all.began)
-	open.merge()
-	undecided := int(open.total - all.n)
+	c := censored{n: a.overdue, sum: product(now, a.overdue)}
+	c.sum.minus(a.before(clock.Never).began)
 	c.age = func(k int64) int64 {
-		// Each step visits every list, so the search covers only the undecided cases that may precede the kth overdue one.
-		skipped := sort.Search(undecided, func(i int) bool { return w.before(open.after(k-1+int64(i))+1).n >= k })
-		return int64(now - open.after(k-1+int64(skipped)))
+		return int64(now - a.after(k-1, func(c cases) int64 { return c.overdue }))
 	}
 	return c
 }
@@ -233,7 +228,7 @@ func (a *ageList) union(b *ageList) *ageList {
 	for _, list := range []*ageList{a, b} {
 		list.merge()
 		for i, t := range list.times {
-			both.add(t, list.counts[i])
+			both.change(t, list.counts[i])
 		}
 	}
 	return both

@@ -18,17 +18,21 @@ func TestAgeListAgainstSlice(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		const now = clock.Time(math.MaxInt64 - 1)
 		unit := rapid.SampledFrom([]clock.Time{1, now / 200}).Draw(t, "unit")
-		var list ageList
+		var leaf tally
+		list := &leaf.moving
 		var open []clock.Time
 		most := 0
 		for range 300 {
 			if len(open) > 0 && rapid.Bool().Draw(t, "finish") {
 				i := rapid.IntRange(0, len(open)-1).Draw(t, "which")
-				list.add(open[i], -1)
+				leaf.addWork(movingWork, open[i], -1)
 				open = slices.Delete(open, i, i+1)
 			} else {
 				open = append(open, unit*clock.Time(rapid.IntRange(0, 200).Draw(t, "began")))
-				list.add(open[len(open)-1], 1)
+				leaf.addWork(movingWork, open[len(open)-1], 1)
+			}
+			if rapid.IntRange(0, 9).Draw(t, "review") == 9 {
+				leaf.moveCutoff(movingWork, unit*clock.Time(rapid.IntRange(0, 200).Draw(t, "earlier cutoff")))
 			}
 			most = max(most, len(open))
 		}
@@ -52,21 +56,25 @@ func TestAgeListAgainstSlice(t *testing.T) {
 		for _, began := range rapid.SliceOfN(rapid.IntRange(0, 200), 0, 9).Draw(t, "undecided") {
 			undecided.add(unit*clock.Time(began), 1)
 		}
-		overdue := overdueWork{{&list, cutoff}}.censored(now, list.union(&undecided))
+		leaf.moveCutoff(movingWork, cutoff)
+		overdue := list.union(&undecided).censored(now)
 		require.Equal(t, summarize(new(Histogram), censoredAt(ages)), summarize(new(Histogram), overdue))
 	})
 }
 
 // A flow with long paths has undecided work that is older than the overdue work of another.
 func TestOverdueAgesSkipOlderUndecidedWork(t *testing.T) {
-	var near, far ageList
+	var sum tally
+	near, far := tally{sums: []*tally{&sum}}, tally{sums: []*tally{&sum}}
 	for _, began := range []clock.Time{20, 40, 60, 90} {
-		near.add(began, 1)
+		near.addWork(movingWork, began, 1)
 	}
 	for _, began := range []clock.Time{10, 30, 35, 70} {
-		far.add(began, 1)
+		far.addWork(movingWork, began, 1)
 	}
-	overdue := overdueWork{{&near, 80}, {&far, 5}}.censored(100, near.union(&far))
+	near.moveCutoff(movingWork, 80)
+	far.moveCutoff(movingWork, 5)
+	overdue := sum.moving.censored(100)
 	require.EqualValues(t, 3, overdue.n)
 	require.Equal(t, []int64{80, 60, 40}, []int64{overdue.age(1), overdue.age(2), overdue.age(3)})
 }

@@ -75,7 +75,9 @@ func (o *Observers) hop(e *trace.Event, t trace.Transmission) bool {
 		o.NoRevisit.holds(e) // pass has checked it
 	}
 	if r.measured {
-		o.Metrics.entries[r.entry].noteHop(len(e.Path), t.Arrive.Sub(t.Start))
+		if o.Metrics.entries[r.entry].noteHop(len(e.Path), t.Arrive.Sub(t.Start)) {
+			o.Metrics.markEdited(r.entry)
+		}
 	} else if opensSession(e) {
 		o.Metrics.opening.noteHop(len(e.Path), t.Arrive.Sub(t.Start))
 	}

@@ -4,6 +4,7 @@ import (
 	"math"
 	"math/bits"
 
+	"meshsim/clock"
 	"meshsim/trace"
 )
 
@@ -46,6 +47,15 @@ func summarize(finished samples, open censored) trace.LatencySummary {
 // wideSum is a sum of times in 128 bits. 64 bits hold only 292 years, which a few thousand
 // messages in a month-long backlog exceed.
 type wideSum struct{ hi, lo uint64 }
+
+// product returns the sum of n equal times. A negative n gives its complement.
+func product(t clock.Time, n int64) (s wideSum) {
+	s.hi, s.lo = bits.Mul64(uint64(t), uint64(n))
+	if n < 0 {
+		s.hi -= uint64(t)
+	}
+	return s
+}
 
 // add adds a value that is not negative.
 func (s *wideSum) add(v int64) { s.plus(wideSum{lo: uint64(v)}) }

@@ -47,9 +47,8 @@ type Metrics struct {
 	ended    bool       // End was called
 
 	// Memory that summaries reuse.
-	part                             TrafficPart
-	partSummary                      trace.ClassSummary
-	overdueMessages, overdueRequests overdueWork
+	part        TrafficPart
+	partSummary trace.ClassSummary
 
 	warmUp  endedCopies // during the warm-up
 	links   trace.LinkSummary
@@ -151,9 +150,12 @@ func (m *Metrics) onTransmitted(e *trace.Event, r *record) {
 		}
 		if r.measured {
 			en := &m.entries[r.entry]
-			en.noteHop(len(e.Path)-1, took)
+			rose := en.noteHop(len(e.Path)-1, took)
 			if o := m.cfg.Outages; o != nil && !o.OnLink(e.Node, e.Peer, e.Start, e.Arrive) {
-				en.uninterrupted.noteHop(len(e.Path)-1, took)
+				rose = en.uninterrupted.noteHop(len(e.Path)-1, took) || rose
+			}
+			if rose {
+				m.markEdited(r.entry)
 			}
 		} else {
 			m.opening.noteHop(len(e.Path)-1, took)
@@ -243,11 +245,7 @@ func (m *Metrics) Advance(now clock.Time) { m.now = now }
 // catchUp prepares the traffic metrics for being read at the time of the latest Advance.
 func (m *Metrics) catchUp() {
 	m.attributePending()
-	m.track()
-	for i := range m.aged {
-		m.expireRequests(i, m.now)
-		m.markEdited(i) // its unloaded delay may have risen, so that it ages later
-	}
+	m.reviewEntries()
 }
 
 // discardWarmUp restarts the counters of the network. It is called at the end of the
@@ -403,6 +401,7 @@ func (m *Metrics) fillTraffic(s *trace.TrafficSummary, fill func(*TrafficPart, *
 		if s.Honest == nil {
 			s.Honest = new(trace.ClassSummary)
 		}
+		m.honest.review()
 		fill(m.honest, s.Honest)
 	}
 }
@@ -412,6 +411,7 @@ func (m *Metrics) fillConnected(s *trace.TrafficSummary) {
 	c := &s.ClassSummary
 	if m.connected != nil {
 		c = &m.partSummary
+		m.connected.review()
 		m.connected.fillCounts(c)
 	}
 	s.Connected = trace.ConnectedSummary{Expected: c.Expected, Delivered: c.Delivered, Undecided: c.Undecided, DeliveryRatio: c.DeliveryRatio}

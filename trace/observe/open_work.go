@@ -1,7 +1,6 @@
 package observe
 
 import (
-	"math/bits"
 	"slices"
 	"time"
 
@@ -93,7 +92,7 @@ func (d *durations) nextCensored(grace time.Duration, now clock.Time) clock.Time
 func (d *durations) censoring(n int64, now clock.Time) trace.LatencySummary {
 	starts := d.open.starts
 	c := censored{n: n, age: func(k int64) int64 { return int64(now - starts[k-1]) }}
-	c.sum.hi, c.sum.lo = bits.Mul64(uint64(n), uint64(now))
+	c.sum = product(now, n)
 	for _, start := range starts[n:] {
 		c.sum.add(int64(start))
 	}

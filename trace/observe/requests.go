@@ -98,7 +98,7 @@ func (m *Metrics) trackRequest(q *openRequest, n int64) {
 		m.each(q.owner, func(t *tally, _ *window) { t.requests.NotYetDue += n })
 	}
 	if m.tracking && !q.lost {
-		m.each(q.owner, func(t *tally, _ *window) { t.asking.add(q.sent, n) })
+		m.each(q.owner, func(t *tally, _ *window) { t.addWork(askingWork, q.sent, n) })
 	}
 }
 
@@ -106,7 +106,7 @@ func (m *Metrics) trackRequest(q *openRequest, n int64) {
 func (m *Metrics) listRequests(list *requestList) {
 	for at := list.oldest; at >= 0; at = m.requests.all[at].next {
 		if q := &m.requests.all[at]; !q.lost {
-			m.each(q.owner, func(t *tally, _ *window) { t.asking.add(q.sent, 1) })
+			m.each(q.owner, func(t *tally, _ *window) { t.addWork(askingWork, q.sent, 1) })
 		}
 	}
 }

@@ -20,8 +20,8 @@ func TestARestartHandlesEveryField(t *testing.T) {
 	}{
 		{Metrics{}, "ledger roster now protocols sessions opening protocolEvents disturbances stranding",
 			"cfg classOf names entries entryAt lastFlow lastEntry rowEntry requests dishonest honestNodes postponed latestDue lastOutcome " +
-				"parts ownParts partTallies totals honest connected limits streams alarm warming tracking ended part partSummary overdueMessages " +
-				"overdueRequests warmUp links control bytesByType misses stores radios changes"},
+				"parts ownParts partTallies totals honest connected limits streams alarm warming tracking ended part partSummary " +
+				"warmUp links control bytesByType misses stores radios changes"},
 		{trace.LinkSummary{}, "", "Transmissions Bytes By"},
 		{trace.ControlSummary{}, "", "Envelopes Transmissions Bytes Drops"},
 		{disturbances{}, "activeFaults latest", "latestDrop"},

@@ -208,10 +208,6 @@ func (m *Metrics) fillSessions(s *trace.Summary) {
 	if len(m.sessions.places) == 0 {
 		return
 	}
-	m.track()
-	for i := range m.aged {
-		if en := &m.entries[i]; en.inSessions.total > 0 {
-			s.Sessions.Stalled += en.inSessions.before(m.messageCutoff(en, nil)).n
-		}
-	}
+	m.reviewEntries()
+	s.Sessions.Stalled += m.totals.byClass[0].aged.inSessions
 }

@@ -19,6 +19,11 @@ type tally struct {
 
 	// Open work by time of submission; see Metrics.track.
 	moving, held, asking ageList
+	cutoffs              [workKinds]clock.Time // work that began earlier is counted as overdue
+
+	aged  agedCounts // as of the latest review
+	sums  []*tally   // the sums that include this tally
+	isSum bool
 }
 
 // newTally returns a tally for a part or a total.
@@ -27,9 +32,6 @@ func (m *Metrics) newTally(latency, roundTrip *Histogram) *tally {
 	m.partTallies = append(m.partTallies, t)
 	return t
 }
-
-// openBefore returns the deliveries in flight that were submitted before a time.
-func (t *tally) openBefore(at clock.Time) int64 { return t.moving.before(at).n + t.held.before(at).n }
 
 // counts is the part of a tally that can be added up. At any time, expected = delivered +
 // lost + inFlight.
@@ -219,7 +221,7 @@ func (m *Metrics) open(of owner, sent clock.Time, n int64) {
 	m.each(of, func(t *tally, _ *window) {
 		t.inFlight += n
 		if m.tracking {
-			t.moving.add(sent, n)
+			t.addWork(movingWork, sent, n)
 		}
 	})
 }

@@ -54,27 +54,29 @@ func metricsOfEntries(entries []TrafficEntry) *Metrics {
 	return m
 }
 
-// Skipping the entries that have not aged changes neither a number nor the time of the next evaluation.
-func TestAgedEntriesAgainstAllEntries(t *testing.T) {
+// Skipping the reviews that are not due changes neither a number nor the time of the next evaluation.
+func TestDueReviewsAgainstReviewsOfAll(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(name string, most int) int { return rapid.IntRange(0, most).Draw(t, name) }
 		m := metricsOfEntries([]TrafficEntry{
 			{Name: "a"}, {Name: "b", Deadline: 9}, {Name: "c", Request: "Q", Answer: "A"}, {Name: "d", Request: "Q", Answer: "A", Deadline: 14},
 		})
 		whole, window := m.Follow(AllTraffic, 11), m.Follow(Part{Node: sim.NoNode, Last: 30}, 7)
-		read := func() []any {
-			var ofRun, ofWindow trace.ClassSummary
-			whole.fillCounts(&ofRun)
-			whole.fillTimes(&ofRun)
-			window.fillWindow(&ofWindow)
-			queued, _ := whole.BrieflyOverdue()
-			return []any{ofRun, ofWindow, queued, window.window.nextLate, m.hasOverdueWork(), m.NextTrafficChange()}
+		parts := []*TrafficPart{whole, window, m.Follow(Part{Node: 0}), m.Follow(Part{Node: 0, Last: 50})}
+		read := func() (all []any) {
+			for _, p := range parts {
+				var s trace.ClassSummary
+				p.Fill(&s, true)
+				queued, _ := p.BrieflyOverdue()
+				all = append(all, s, queued, p.Stalled(7), p.NotYetDue(7))
+			}
+			return append(all, window.window.nextLate, m.NextTrafficChange())
 		}
 		var open []openMessage
-		for n := range draw("steps", 100) {
+		for n := range 100 + draw("steps", 100) {
 			m.Advance(m.now + clock.Time(draw("pause", 4)))
-			of := owner{entry: int32(draw("entry", 3))}
-			switch en := &m.entries[of.entry]; draw("what", 5) {
+			of := owner{entry: int32(draw("entry", 3)), origin: sim.NodeID(draw("origin", 1))}
+			switch en := &m.entries[of.entry]; draw("what", 6) {
 			case 0, 1:
 				m.submit(of, &trace.Event{T: m.now, Payload: trace.Payload{Type: "Q", N: int64(n)}}, m.now, 1)
 				m.open(of, m.now, 1)
@@ -83,8 +85,15 @@ func TestAgedEntriesAgainstAllEntries(t *testing.T) {
 					en.lastOpening = m.now
 				}
 			case 2:
-				en.noteHop(2, time.Duration(draw("hop", 12)))
+				if en.noteHop(2, time.Duration(draw("hop", 3))) {
+					m.markEdited(of.entry)
+				}
+			case 3:
 				m.opening.noteHop(1, time.Duration(draw("opening", 6)))
+				m.disturbances.activeFaults = draw("faults", 1)
+				if draw("a link fails", 3) == 3 {
+					m.disturbances.latest = m.now
+				}
 			default:
 				if len(open) > 0 {
 					i := draw("which", len(open)-1)
@@ -92,34 +101,35 @@ func TestAgedEntriesAgainstAllEntries(t *testing.T) {
 					open = slices.Delete(open, i, i+1)
 					m.open(x.of, x.sent, -1)
 					kind := []string{"Q", "A"}[draw("answers", 1)]
-					m.arrive(x.of, &trace.Event{T: m.now, Payload: trace.Payload{Type: kind, N: x.n, Latency: m.now.Sub(x.sent)}}, 0)
+					m.arrive(x.of, &trace.Event{T: m.now, Node: x.of.origin, Payload: trace.Payload{Type: kind, N: x.n, Latency: m.now.Sub(x.sent)}}, 0)
 				}
 			}
-			m.catchUp()
 			got := read()
-			for i := range m.entries {
-				m.expireRequests(int32(i), m.now)
-				m.nextAged(0, 0) // leaves no entry marked as edited
-				m.totals.ages.set(i, 0)
+			for i := range int32(len(m.entries)) {
+				m.markEdited(i)
 			}
 			require.Equal(t, read(), got)
-			m.catchUp() // restores the ages
 		}
 	})
 }
 
-func TestReadingVisitsOnlyAgedEntries(t *testing.T) {
+func TestOverdueWorkNeedsNoFurtherReviews(t *testing.T) {
 	entries := make([]TrafficEntry, 1000)
 	for i := range entries {
 		entries[i] = TrafficEntry{Name: strconv.Itoa(i), Deadline: time.Second}
 	}
 	m := metricsOfEntries(entries)
+	window := m.Follow(Part{Node: sim.NoNode, Last: time.Hour})
 	for i := range int32(len(entries)) {
 		m.Advance(clock.Time(i))
+		m.entries[i].noteHop(1, 997)
 		m.submit(owner{entry: i}, &trace.Event{T: m.now}, m.now, 1)
 		m.open(owner{entry: i}, m.now, 1)
-		m.entries[i].noteHop(1, 997)
-		m.catchUp()
+		window.catchUp()
 	}
-	require.Equal(t, []int32{0, 1}, slices.Collect(m.aged))
+	m.Advance(m.now + 2)
+	for _, p := range []*TrafficPart{m.totals.entries, window} {
+		require.EqualValues(t, 2, p.total().moving.overdue)
+		require.Equal(t, []int32{2, 3}, slices.Collect(p.reviews.due.before(m.now+1)))
+	}
 }

@@ -34,8 +34,7 @@ type entry struct {
 	inSessions ageList // the open messages that sessions hold
 	held       bool    // a fault held one of its messages at the end of the run
 
-	isIncluded bool // in Metrics.totals
-	isEdited   bool // it is in totals.edited
+	isEdited bool // it is in totals.edited
 }
 
 // pathDelay has two maxima whose product bounds the delay of an envelope that never waits.
@@ -45,14 +44,13 @@ type pathDelay struct {
 }
 
 // noteHop records a transmission that no fault delayed, and that completes a path of so
-// many links.
-func (e *pathDelay) noteHop(links int, took time.Duration) {
-	if links > e.longestPath {
-		e.longestPath = links
+// many links. It reports whether a maximum rose.
+func (e *pathDelay) noteHop(links int, took time.Duration) bool {
+	if links <= e.longestPath && took <= e.longestHop {
+		return false
 	}
-	if took > e.longestHop {
-		e.longestHop = took
-	}
+	e.longestPath, e.longestHop = max(e.longestPath, links), max(e.longestHop, took)
+	return true
 }
 
 // in reports whether an entry belongs to a class; all belong to class 0.

@@ -42,6 +42,7 @@ type TrafficPart struct {
 	sum                *tally // of those tallies, once the metrics have totals
 	latency, roundTrip *Histogram
 	edits              uint64 // of those tallies
+	reviews            reviews
 }
 
 // Follow counts the messages of a part from now on, and which of them were delivered
@@ -63,6 +64,7 @@ func (m *Metrics) Follow(of Part, limits ...time.Duration) *TrafficPart {
 	if p.own {
 		p.latency, p.roundTrip = new(Histogram), new(Histogram)
 		p.sum = m.newTally(nil, nil)
+		p.sum.isSum = true
 		m.ownParts = append(m.ownParts, p)
 		if m.parts == nil {
 			m.parts = make(map[sim.NodeID][]*TrafficPart)
@@ -90,6 +92,7 @@ func (p *TrafficPart) ownTally(entry int32) *tally {
 	}
 	if p.tallies[entry] == nil {
 		p.tallies[entry] = p.metrics.newTally(p.latency, p.roundTrip)
+		p.tallies[entry].sums = []*tally{p.sum}
 		if p.window != nil {
 			p.window.entries++
 		}
@@ -114,37 +117,10 @@ func (p *TrafficPart) tallyOf(entry int32) *tally {
 	switch en := &p.metrics.entries[entry]; {
 	case p.own && int(entry) < len(p.tallies):
 		return p.tallies[entry]
-	case !p.own && en.isIncluded && p.has(entry):
+	case !p.own && en.sums != nil && p.has(entry):
 		return &en.tally
 	}
 	return nil
-}
-
-// nextAged is like Metrics.nextAged, but skips the entries that are not in the part.
-func (p *TrafficPart) nextAged(from int32, before clock.Time) int32 {
-	m := p.metrics
-	for i := m.nextAged(max(from, p.entry), before); i >= 0; i = m.nextAged(i+1, before) {
-		if p.tallyOf(i) != nil {
-			return i
-		}
-		if p.entry >= 0 {
-			break
-		}
-	}
-	return -1
-}
-
-// aged yields the part's tallies of aged entries, each with its entry. All open work of the others is undecided and in time.
-func (p *TrafficPart) aged(yield func(*entry, *tally) bool) {
-	m := p.metrics
-	if t := p.total(); t.moving.total+t.held.total+t.asking.total == 0 {
-		return
-	}
-	for i := p.nextAged(0, m.now+1); i >= 0; i = p.nextAged(i+1, m.now+1) {
-		if !yield(&m.entries[i], p.tallyOf(i)) {
-			return
-		}
-	}
 }
 
 // Fill updates a summary; times only if latency is true. Of a window it has the numbers
@@ -152,7 +128,7 @@ func (p *TrafficPart) aged(yield func(*entry, *tally) bool) {
 // the run has ended.
 func (p *TrafficPart) Fill(s *trace.ClassSummary, latency bool) bool {
 	m := p.metrics
-	m.catchUp()
+	p.catchUp()
 	if p.window == nil {
 		p.fillCounts(s)
 	} else {
@@ -165,26 +141,14 @@ func (p *TrafficPart) Fill(s *trace.ClassSummary, latency bool) bool {
 }
 
 func (p *TrafficPart) fillCounts(s *trace.ClassSummary) {
-	m := p.metrics
 	total := p.total()
 	sum := total.counts
-	sum.requests.Undecided = total.asking.total
-	s.NotYetDue = 0
-	for en, t := range p.aged {
-		if t.asking.total > 0 {
-			sum.requests.Undecided -= t.asking.before(m.requestCutoff(en)).n
-		}
-		switch due := m.now - clock.Time(en.Deadline); {
-		case en.Deadline == 0:
-		case en.Request != "":
-			sum.requests.NotYetDue += t.asking.since(due) - t.asking.since(max(due, m.requestCutoff(en)))
-		default:
-			sum.late += t.openBefore(due)
-			s.NotYetDue += m.notYetDue(en, t, due, nil)
-		}
-	}
+	sum.late += total.aged.late
+	sum.requests.Undecided = total.asking.total - total.asking.overdue
+	sum.requests.NotYetDue += total.aged.requestsNotYetDue
+	s.NotYetDue = total.aged.notYetDue
 	s.Sent, s.Expected, s.Delivered, s.Lost = sum.sent, sum.expected, sum.delivered, sum.lost
-	s.InFlight, s.Undecided, s.Waiting = sum.inFlight, p.undecidedSince(0), sum.waiting
+	s.InFlight, s.Undecided, s.Waiting = sum.inFlight, total.undecidedSince(0), sum.waiting
 	s.Duplicates, s.LostBy, s.Late, s.LastDeliveryNS = sum.duplicates, sum.lostBy, sum.late, int64(sum.lastDelivery)
 	s.Unsent, s.Due = sum.unsent, sum.expected+sum.excused
 	s.Redelivered = sum.redelivered
@@ -213,10 +177,9 @@ func (p *TrafficPart) Measured() (some, all bool) {
 
 func (p *TrafficPart) fillWindow(s *trace.ClassSummary) {
 	m, w := p.metrics, p.window
-	w.advance(m.now)
 	s.Sent, s.Expected, s.Delivered, s.Lost = w.sum.sent, w.sum.expected, w.sum.delivered, w.sum.lost
 	s.InFlight = s.Expected - s.Delivered - s.Lost
-	s.Undecided = p.undecidedSince(w.start(m.now))
+	s.Undecided = p.sum.undecidedSince(w.start(m.now))
 	s.Unsent, s.Due = w.sum.unsent, w.sum.expected+w.sum.excused
 	w.nextLate = p.nextLate()
 	s.FillRatios()
@@ -224,84 +187,52 @@ func (p *TrafficPart) fillWindow(s *trace.ClassSummary) {
 
 // nextLate returns when a message of the part's window may next become overdue or miss a limit, or clock.Never.
 func (p *TrafficPart) nextLate() clock.Time {
-	m, next := p.metrics, clock.Never
-	if p.sum.moving.total == 0 {
-		return next
-	}
+	next := p.reviews.due.earliest()
 	for _, limit := range p.window.limits {
-		next = min(next, p.sum.moving.nextOlderThan(limit, m.now))
-	}
-	for i := p.nextAged(0, next); i >= 0; i = p.nextAged(i+1, next) {
-		cutoff := m.messageCutoff(&m.entries[i], p.window)
-		next = min(next, p.tallies[i].moving.nextOlderThan(m.now.Sub(cutoff), m.now))
+		next = min(next, p.sum.moving.nextOlderThan(limit, p.metrics.now))
 	}
 	return next
-}
-
-// undecidedSince returns the number of undecided deliveries that were submitted at t or later.
-func (p *TrafficPart) undecidedSince(t clock.Time) int64 {
-	n := p.total().moving.since(t)
-	for en, tally := range p.aged {
-		if recent := tally.moving.since(t); recent > 0 {
-			n -= recent - tally.moving.since(max(t, p.metrics.messageCutoff(en, p.window)))
-		}
-	}
-	return n
 }
 
 // fillTimes updates latencies and round trips. Overdue work is censored.
 func (p *TrafficPart) fillTimes(s *trace.ClassSummary) {
 	m := p.metrics
-	messages, requests := m.overdueMessages[:0], m.overdueRequests[:0]
-	for en, t := range p.aged {
-		if t.inFlight > 0 {
-			messages = append(messages, overdueList{&t.moving, m.messageCutoff(en, p.window)}, overdueList{&t.held, clock.Never})
-		}
-		if t.asking.total > 0 {
-			requests = append(requests, overdueList{&t.asking, m.requestCutoff(en)})
-		}
-	}
-	m.overdueMessages, m.overdueRequests = messages, requests
 	total := p.total()
-	overdue := messages.censored(m.now, total.moving.union(&total.held))
+	overdue := total.moving.union(&total.held).censored(m.now)
 	if p.window != nil {
 		s.LatencyNS = p.window.latency(overdue)
 		return
 	}
 	s.LatencyNS = summarize(cmp.Or(p.latency, total.latency), overdue)
-	s.Requests.RoundTripNS = summarize(cmp.Or(p.roundTrip, total.roundTrip), requests.censored(m.now, &total.asking))
+	s.Requests.RoundTripNS = summarize(cmp.Or(p.roundTrip, total.roundTrip), total.asking.censored(m.now))
 }
 
 // InTime returns how many messages arrived within a time given to Follow, and of how many
 // that is known or in doubt; see NotYetDue.
 func (p *TrafficPart) InTime(longest time.Duration) (n, of int64) {
 	m := p.metrics
-	m.catchUp()
+	p.catchUp()
 	since := m.now - clock.Time(longest)
 	if w := p.window; w != nil {
-		w.advance(m.now)
-		of = w.sum.expected - p.undecidedSince(max(since, w.start(m.now)))
+		of = w.sum.expected - p.sum.undecidedSince(max(since, w.start(m.now)))
 		if longest >= w.length { // a message leaves the window before it is due, and must not escape
 			of += p.sum.openBefore(since)
 		}
 		return w.sum.inTime[slices.Index(w.limits, longest)], of
 	}
 	total := p.total()
-	return total.inTime[slices.Index(m.limits, longest)], total.expected - p.undecidedSince(since)
+	return total.inTime[slices.Index(m.limits, longest)], total.expected - total.undecidedSince(since)
 }
 
 // NotYetDue returns how many of the messages in InTime's denominator may still arrive in time.
-func (p *TrafficPart) NotYetDue(longest time.Duration) (n int64) {
+func (p *TrafficPart) NotYetDue(longest time.Duration) int64 {
 	m := p.metrics
-	m.catchUp()
+	p.catchUp()
 	since := m.now - clock.Time(longest)
 	if p.window != nil {
 		since = max(since, p.window.start(m.now))
 	}
-	for en, t := range p.aged {
-		n += m.notYetDue(en, t, since, p.window)
-	}
-	return n
+	return p.total().overdueSince(since)
 }
 
 // Stalled returns how many of the messages that NotYetDue counts suggest an outage: they have waited for
@@ -311,10 +242,14 @@ func (p *TrafficPart) Stalled(longest time.Duration) (n int64) {
 		return 0
 	}
 	m := p.metrics
-	m.catchUp()
-	for en, t := range p.aged {
-		submittedSince := func(at clock.Time) int64 { return m.notYetDue(en, t, max(at, p.window.start(m.now)), p.window) }
-		n += max(0, submittedSince(max(m.now.Add(-longest), t.lastServed))-submittedSince(m.now.Add(-longest/2)))
+	p.catchUp()
+	start := p.window.start(m.now)
+	due, halfway := max(start, m.now.Add(-longest)), max(start, m.now.Add(-longest/2))
+	if p.sum.overdueSince(due) == p.sum.overdueSince(halfway) {
+		return 0
+	}
+	for _, t := range p.overdueTallies {
+		n += max(0, t.overdueSince(max(due, t.lastServed))-t.overdueSince(halfway))
 	}
 	return n
 }

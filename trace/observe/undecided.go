@@ -83,8 +83,7 @@ func (m *Metrics) messageCutoff(en *entry, w *window) clock.Time {
 	if m.isCalm(en, w) {
 		return lenient
 	}
-	perEntry := w.sum.expected / w.entries // otherwise, twenty entries would excuse 20 %
-	return max(lenient, m.cutoff(&en.moving, unloaded, en.latency, perEntry))
+	return max(lenient, m.cutoff(&en.moving, unloaded, en.latency, w.perEntry()))
 }
 
 // requestCutoff returns the time since which the open requests of an entry are undecided.
@@ -93,12 +92,6 @@ func (m *Metrics) requestCutoff(en *entry) clock.Time {
 		return clock.Never
 	}
 	return m.cutoff(&en.asking, m.unloadedTime(en, nil, 2), en.roundTrip, en.requests.Sent)
-}
-
-// notYetDue returns the overdue deliveries of a tally that were submitted at a time or later. With
-// now minus a deadline as that time, they are the ones that may or may not be late.
-func (m *Metrics) notYetDue(en *entry, t *tally, since clock.Time, w *window) int64 {
-	return t.held.since(since) + t.moving.since(since) - t.moving.since(max(since, m.messageCutoff(en, w)))
 }
 
 // minQueueingTime is the least time for which an overdue message may merely be waiting in a queue.
@@ -118,9 +111,10 @@ func (m *Metrics) queueingTimes(en *entry, w *window) (age, wait time.Duration) 
 // such wait. Slow deliveries don't extend it, because a growing backlog would then excuse itself.
 func (p *TrafficPart) BrieflyOverdue() (n int64, longest time.Duration) {
 	m := p.metrics
-	for en, t := range p.aged {
+	p.catchUp()
+	for en, t := range p.overdueTallies {
 		age, wait := m.queueingTimes(en, p.window)
-		if brief := t.moving.since(m.now-clock.Time(age)) - t.moving.since(m.messageCutoff(en, p.window)); brief > 0 {
+		if brief := t.moving.overdueSince(m.now - clock.Time(age)); brief > 0 {
 			n, longest = n+brief, max(longest, wait)
 		}
 	}
@@ -176,7 +170,8 @@ func (m *Metrics) listOpenWork(places map[int32]trace.Place) {
 		m.sumUp()
 	}
 	m.everyTally(func(t *tally) {
-		t.moving, t.held, t.asking, t.waiting = ageList{}, ageList{}, ageList{}, trace.WaitingSummary{}
+		t.clearWork()
+		t.waiting = trace.WaitingSummary{}
 	})
 	for i := range m.entries {
 		m.entries[i].inSessions, m.entries[i].held = ageList{}, false
@@ -193,9 +188,9 @@ func (m *Metrics) listOpenWork(places map[int32]trace.Place) {
 				*t.waiting.CounterAt(x.at) += x.n
 			}
 			if x.at.IsHeld() {
-				t.held.add(x.sent, x.n)
+				t.addWork(heldWork, x.sent, x.n)
 			} else {
-				t.moving.add(x.sent, x.n)
+				t.addWork(movingWork, x.sent, x.n)
 			}
 		})
 	}

@@ -50,6 +50,13 @@ type arrival struct {
 // start returns the first instant of the window that ends now.
 func (w *window) start(now clock.Time) clock.Time { return now - clock.Time(w.length) + 1 }
 
+// middle returns the first instant of the newer half of the window that ends now.
+func (w *window) middle(now clock.Time) clock.Time { return max(0, now-clock.Time(w.length/2)) }
+
+// perEntry returns the expected deliveries of an average entry. If each entry tolerated
+// a share of the sum, twenty entries would excuse twenty times as much.
+func (w *window) perEntry() int64 { return w.sum.expected / max(w.entries, 1) }
+
 // advance removes what is too old for the window that ends now.
 func (w *window) advance(now clock.Time) {
 	start := w.start(now)
@@ -191,7 +198,7 @@ func (w *window) latency(overdue censored) trace.LatencySummary {
 	if lost == 0 {
 		return summarize(w, overdue)
 	}
-	all := censored{n: overdue.n + lost, sum: casesAt(math.MaxInt64, lost).began}
+	all := censored{n: overdue.n + lost, sum: product(math.MaxInt64, lost)}
 	all.sum.plus(overdue.sum)
 	all.age = func(k int64) int64 {
 		if k <= lost {

@@ -38,19 +38,35 @@ func (d *disturbances) onEvent(e *trace.Event) {
 	}
 }
 
-// isCalm reports whether nothing suggests that the slow messages of a window wait for an outage to end.
-func (m *Metrics) isCalm(en *entry, w *window) bool {
-	middle := max(0, m.now-clock.Time(w.length/2))
+// climate says how much suggests that the slow messages of a window wait for an outage to end.
+type climate int
+
+const (
+	calm       climate = iota
+	threatened         // a fault is active, or there are adversaries
+	disturbed          // an outage may have begun in the newer half of the window
+)
+
+func (m *Metrics) climate(w *window) climate {
+	middle := w.middle(m.now)
 	interrupted := m.cfg.Outages != nil && m.cfg.Outages.OnAnyLink(middle, m.now)
-	if interrupted || max(m.disturbances.latest, m.disturbances.latestDrop) > middle {
-		return false
+	switch {
+	case interrupted || max(m.disturbances.latest, m.disturbances.latestDrop) > middle:
+		return disturbed
+	case m.disturbances.activeFaults > 0 || len(m.cfg.Dishonest) > 0:
+		return threatened
 	}
-	threatened := m.disturbances.activeFaults > 0 || len(m.cfg.Dishonest) > 0
+	return calm
+}
+
+// isCalm reports whether nothing suggests that the slow messages of an entry wait for an outage to end.
+func (m *Metrics) isCalm(en *entry, w *window) bool {
+	climate := m.climate(w)
 	if m.ended { // no later window corrects this one, so sessions must be able to finish the work
-		return !threatened && en.inSessions.total > 0
+		return climate == calm && en.inSessions.total > 0
 	}
-	allRecent := en.moving.since(middle) == en.moving.total
-	return !threatened || allRecent
+	allRecent := en.moving.oldest() >= w.middle(m.now)
+	return climate == calm || climate == threatened && allRecent
 }
 
 // delayOf returns the delays from which an entry's grace time follows, in a window or, if w is nil,
