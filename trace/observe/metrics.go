@@ -390,8 +390,8 @@ func (m *Metrics) fillTraffic(s *trace.TrafficSummary, fill func(*TrafficPart, *
 		s.Classes[name] = *c
 	}
 	p.class = 0
-	for i := range m.entries {
-		if name := m.entries[i].Name; s.Flows != nil && name != "" {
+	for i := 0; s.Flows != nil && i < len(m.entries); i++ {
+		if name := m.entries[i].Name; name != "" {
 			p.entry, *c = int32(i), s.Flows[name]
 			fill(p, c)
 			s.Flows[name] = *c

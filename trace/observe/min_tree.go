@@ -76,3 +76,18 @@ func (t *minTree) before(limit clock.Time) iter.Seq[int32] {
 		}
 	}
 }
+
+// indexSet is a set of indexes that lists its members in order, without visiting the others.
+type indexSet struct{ tree minTree }
+
+func (s *indexSet) set(index int32, isMember bool) {
+	at := clock.Never
+	if isMember {
+		at = 0
+	}
+	s.tree.set(int(index), at)
+}
+
+func (s *indexSet) isEmpty() bool { return s.tree.earliest() == clock.Never }
+
+func (s *indexSet) members() iter.Seq[int32] { return s.tree.before(clock.Never) }

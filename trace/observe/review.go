@@ -10,11 +10,12 @@ import (
 // Its result holds until the entry is edited, or until a case reaches an age that matters. A reading reviews only
 // the tallies for which that has happened, so its cost doesn't depend on how many entries have overdue work.
 
-// reviews is the schedule for the tallies of a part. Both trees are indexed by entry.
+// reviews is the schedule for the tallies of a part, by entry.
 type reviews struct {
-	due     minTree // when the tally needs its next review
-	overdue minTree // 0 if it has overdue or late work, and otherwise clock.Never
-	basis   reviewBasis
+	due       minTree  // when each tally needs its next review
+	overdue   indexSet // the tallies with overdue or late work
+	overtaken indexSet // those of them in a window whose open work is older than a message that has arrived
+	basis     reviewBasis
 }
 
 // reviewBasis is what the reviews of a part assume about all its entries.
@@ -105,11 +106,9 @@ func (p *TrafficPart) reviewTally(entry int32) {
 	}
 	t.setAged(aged)
 
-	overdue := clock.Never
-	if t.moving.overdue+t.held.total+t.asking.overdue+aged.late > 0 {
-		overdue = 0
-	}
-	p.reviews.overdue.set(int(entry), overdue)
+	overdue := t.moving.overdue+t.held.total+t.asking.overdue+aged.late > 0
+	p.reviews.overdue.set(entry, overdue)
+	p.reviews.overtaken.set(entry, overdue && t.openBefore(t.lastServed) > 0)
 	p.reviews.due.set(int(entry), p.nextReview(en, t))
 }
 
@@ -180,7 +179,7 @@ func (p *TrafficPart) overdueTallies(yield func(*entry, *tally) bool) {
 	if !p.own {
 		reviewer = m.totals.entries
 	}
-	for i := range reviewer.reviews.overdue.before(clock.Never) {
+	for i := range reviewer.reviews.overdue.members() {
 		if t := p.tallyOf(i); t != nil && !yield(&m.entries[i], t) {
 			return
 		}

@@ -245,11 +245,13 @@ func (p *TrafficPart) Stalled(longest time.Duration) (n int64) {
 	p.catchUp()
 	start := p.window.start(m.now)
 	due, halfway := max(start, m.now.Add(-longest)), max(start, m.now.Add(-longest/2))
-	if p.sum.overdueSince(due) == p.sum.overdueSince(halfway) {
+	waiting := func(t *tally, since clock.Time) int64 { return max(0, t.overdueSince(since)-t.overdueSince(halfway)) }
+	if n = waiting(p.sum, due); n == 0 {
 		return 0
 	}
-	for _, t := range p.overdueTallies {
-		n += max(0, t.overdueSince(max(due, t.lastServed))-t.overdueSince(halfway))
+	for i := range p.reviews.overtaken.members() {
+		t := p.tallies[i]
+		n -= waiting(t, due) - waiting(t, max(due, t.lastServed))
 	}
 	return n
 }

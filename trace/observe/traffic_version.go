@@ -14,7 +14,7 @@ type trafficChanges struct {
 // some work is overdue or late. Call Advance first.
 func (m *Metrics) TrafficVersion() uint64 {
 	m.catchUp()
-	c, overdue := &m.changes, m.totals.entries.reviews.overdue.earliest() != clock.Never
+	c, overdue := &m.changes, !m.totals.entries.reviews.overdue.isEmpty()
 	if overdue || c.overdue {
 		c.ticks++
 	}
