@@ -45,16 +45,22 @@ func (c Column) names() []string { return append([]string{c.Name}, c.Also...) }
 
 // unitAfter returns the unit with which a spelled header follows one of a column's names.
 func (c Column) unitAfter(header string) (size int64, ok bool) {
-	q := measures[c.Name]
-	if q.unit == nil || header == "times" { // a plural
+	for _, name := range c.names() {
+		if size, ok = c.unitAfterName(header, spelled(name)); ok {
+			return size, true
+		}
+	}
+	return 0, false
+}
+
+// unitAfterName is unitAfter for one spelled name.
+func (c Column) unitAfterName(header, name string) (size int64, ok bool) {
+	rest, named := strings.CutPrefix(header, name)
+	if !named || header == "times" { // a plural
 		return 0, false
 	}
-	for _, name := range c.names() {
-		if rest, named := strings.CutPrefix(header, spelled(name)); named {
-			if size, ok = q.unit(strings.TrimPrefix(rest, "in")); ok {
-				return size, true
-			}
-		}
+	if q := measures[c.Name]; q.unit != nil {
+		return q.unit(strings.TrimPrefix(rest, "in"))
 	}
 	return 0, false
 }
@@ -71,14 +77,14 @@ func places(columns []Column, header []string, assume *Assumptions) (found []int
 	for _, c := range columns {
 		place := -1
 		for _, name := range c.names() { // the order of the names decides, whatever their units
-			name, measured := spelled(name), Column{Name: c.Name, Also: []string{name}}
+			name := spelled(name)
 			for _, headers := range [][]string{whole, unitless} {
 				if place < 0 && name != "" {
 					place = slices.Index(headers, name)
 				}
 			}
 			if place < 0 {
-				place = slices.IndexFunc(whole, func(cell string) bool { _, ok := measured.unitAfter(cell); return ok })
+				place = slices.IndexFunc(whole, func(cell string) bool { _, ok := c.unitAfterName(cell, name); return ok })
 			}
 		}
 		if place < 0 {

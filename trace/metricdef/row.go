@@ -2,7 +2,6 @@ package metricdef
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -87,15 +86,17 @@ func CountsDeliveries(path string) bool {
 	return strings.HasPrefix(path, "traffic.") && row.Good != Neither && row.Holds == never && !isTime
 }
 
-var byName = func() map[string]Row {
+var byName, recoveryByName = indexOf(Table), indexOf(recovery)
+
+func indexOf(rows []Row) map[string]Row {
 	index := map[string]Row{}
-	for _, row := range Table {
+	for _, row := range rows {
 		for name := range strings.FieldsSeq(row.Metrics) {
 			index[name] = row
 		}
 	}
 	return index
-}()
+}
 
 // Of returns the row for a path such as traffic.latency_ns.p99, or the zero Row if there is none.
 func Of(path string) Row {
@@ -120,10 +121,8 @@ func OfName(name string) Row {
 		name = anyTook
 	}
 	path := PathOf(name)
-	for _, row := range recovery {
-		if slices.Contains(strings.Fields(row.Metrics), path) {
-			return row
-		}
+	if row, found := recoveryByName[path]; found {
+		return row
 	}
 	return Of(path)
 }
