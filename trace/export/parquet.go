@@ -63,6 +63,7 @@ func newParquet(w io.Writer, t *Table, r *Run) *parquetTable {
 	}
 }
 
+// cell adds values to the batch. They all name column 0, which is the only one of their writer.
 func (p *parquetTable) cell(column int, v cell) {
 	if v.null {
 		return
@@ -331,7 +332,7 @@ type (
 		Columns             []parquetChunk         `thrift:"1,required"`
 		TotalByteSize       int64                  `thrift:"2,required"`
 		NumRows             int64                  `thrift:"3,required"`
-		SortingColumns      []format.SortingColumn `thrift:"4,optional,writezero"`
+		SortingColumns      []format.SortingColumn `thrift:"4,optional,writezero"` // empty
 		FileOffset          int64                  `thrift:"5,optional"`
 		TotalCompressedSize int64                  `thrift:"6,optional"`
 		Ordinal             int16                  `thrift:"7,optional,writezero"`

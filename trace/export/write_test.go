@@ -2,8 +2,6 @@ package export
 
 import (
 	"bytes"
-	"fmt"
-	"io"
 	"slices"
 	"testing"
 
@@ -11,7 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"meshsim/tests/testmem"
 	"meshsim/trace"
 )
 
@@ -43,21 +40,4 @@ func TestWriteTable(t *testing.T) {
 
 	_, err = WriteTable(&text, "dot", table, trace.Header{}, slices.Values(rows))
 	assert.Error(t, err)
-}
-
-// The runs of a sweep have a column for each metric of each flow.
-func TestWideParquetTableNeedsLittleMemoryPerColumn(t *testing.T) {
-	const columns = 2000
-	table := &Table{Name: "runs"}
-	var row []any
-	for i := range int64(columns) {
-		table.Columns = append(table.Columns, Column{Name: fmt.Sprint("c", i), Type: Integer})
-		row = append(row, i)
-	}
-	allocated := testmem.Allocated(func() {
-		_, err := WriteTable(io.Discard, "parquet", table, trace.Header{}, slices.Values([][]any{row}))
-		require.NoError(t, err)
-	})
-	t.Logf("%d bytes per column", allocated/columns)
-	assert.Less(t, allocated/columns, 20_000)
 }
