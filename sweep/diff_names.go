@@ -46,8 +46,11 @@ func laterNames(was, now []entry, rules ...func(a, b entry) bool) map[string]str
 	for _, matches := range rules {
 		for _, namesakes := range []bool{true, false} {
 			for _, a := range was {
-				i := slices.IndexFunc(now, func(b entry) bool { return !taken[b.name] && sameName(a, b) == namesakes && matches(a, b) })
-				if i >= 0 && names[a.name] == "" {
+				if names[a.name] != "" {
+					continue
+				}
+				i := slices.IndexFunc(now, func(b entry) bool { return sameName(a, b) == namesakes && !taken[b.name] && matches(a, b) })
+				if i >= 0 {
 					names[a.name], taken[now[i].name] = now[i].name, true
 				}
 			}

@@ -114,7 +114,7 @@ func loadPlan(folder string) (*Plan, shard.Shard, error) {
 	}
 	var used []string
 	for _, recorded := range f.Metrics {
-		if match := definition.FindStringSubmatch(recorded); match != nil {
+		if match := matchDefinition(recorded); match != nil {
 			p.addFormula(match[1], match[2])
 		} else if name, ok := strings.CutPrefix(recorded, onRequest); ok {
 			p.addFormula(name, formulaOf(name))

@@ -52,12 +52,17 @@ func formulaOf(name string) string {
 	return name
 }
 
+// matchDefinition returns the submatches of definition, or nil.
+func matchDefinition(text string) []string {
+	if !strings.Contains(text, "=") { // far quicker than the pattern
+		return nil
+	}
+	return definition.FindStringSubmatch(text)
+}
+
 // nameOf returns the name of a recorded metric.
 func nameOf(recorded string) string {
-	if !strings.Contains(recorded, "=") { // far quicker than the pattern
-		return recorded
-	}
-	if match := definition.FindStringSubmatch(recorded); match != nil {
+	if match := matchDefinition(recorded); match != nil {
 		return match[1]
 	}
 	return strings.TrimPrefix(recorded, onRequest)
