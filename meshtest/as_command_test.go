@@ -13,6 +13,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/testsize"
 )
 
 // splitByLiar fails because blocking n1 splits the honest nodes before n4 has met them all.
@@ -41,6 +42,7 @@ expect = [{ name = "arrives", at_end = "traffic.delivery_ratio > 0.99" }]
 `
 
 func TestCheckShrinksAsTheCommandDoes(t *testing.T) {
+	testsize.FullOnly(t)
 	for name, text := range map[string]string{"liar": splitByLiar, "cause": twoLosses} {
 		t.Run(name, func(t *testing.T) {
 			s, err := scenarios.LoadBytes([]byte(text), "s.toml")
@@ -60,6 +62,7 @@ func TestCheckShrinksAsTheCommandDoes(t *testing.T) {
 }
 
 func TestFuzzKeepsTheFailureOfAnotherScenario(t *testing.T) {
+	testsize.FullOnly(t)
 	const text = `version = 5
 duration = "1s"
 topology = { kind = "line", nodes = 2 }

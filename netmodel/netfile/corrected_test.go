@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/internal/diagnostic"
+	"meshsim/tests/testsize"
 )
 
 // both formats the two directions of a link as checkReadings expects them.
@@ -113,6 +114,7 @@ func TestYAML(t *testing.T) {
 }
 
 func TestYAMLLimits(t *testing.T) {
+	testsize.FullOnly(t)
 	doubling := func(first, next string) string {
 		text := "k0: &k0 " + first + "\n"
 		for i := range 25 {

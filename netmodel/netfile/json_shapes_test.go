@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 func TestShapesOfJSON(t *testing.T) {
@@ -67,6 +69,7 @@ func TestNetJSONCollections(t *testing.T) {
 }
 
 func TestManyLinksMayShareAYAMLMerge(t *testing.T) {
+	testsize.FullOnly(t)
 	const links = 1500
 	text := `defaults: &d {latency_ms: 5, loss: 1%, bandwidth: 100Mbit/s, status: up, type: wired, vendor: Acme,
   owner: Valley Community Network, comment: standard backbone link as agreed at the spring meeting}

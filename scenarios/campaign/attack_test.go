@@ -81,6 +81,7 @@ expect = [{ at_end = "traffic.delivered == 1" }]
 }
 
 func TestShrinkingAttacksRespectsTheLimits(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	s := loadText(t, village+hearsay+mutualTrust+`fuzz = { adversaries = 4, behaviours = ["slander"] }`)
 	seed := must((&Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 3}).Run()).Signatures[0].first.Seed

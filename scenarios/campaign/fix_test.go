@@ -75,6 +75,7 @@ expect = [{ at_end = "traffic.lost == 0" }]`,
 }
 
 func TestBlameSeparatesTheCausesOfOtherExpectations(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	got := blame(t, busyLine+`fault = [
   { name = "early", kind = "link_down", links = ["n0-n1"], at = "2s", until = "3s" },

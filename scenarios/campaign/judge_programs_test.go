@@ -15,6 +15,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -83,6 +84,7 @@ const (
 )
 
 func TestReportsOfProgramsAreJudgedAfterTheFaults(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, check := range []string{
 		`eventually = ` + hearsAll + `, by = "500ms"`,
 		`within = ` + hearsAll + `, after = "split", limit = "500ms"`,
@@ -99,6 +101,7 @@ func TestReportsOfProgramsAreJudgedAfterTheFaults(t *testing.T) {
 }
 
 func TestMomentsAreJudgedOnlyWithoutGeneratedFaults(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, condition := range []string{
 		"program('n0').heard == 0 and fault('split').active",
 		"program('n0').heard == 0 and program('n0').misses > 0",

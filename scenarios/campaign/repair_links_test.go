@@ -90,6 +90,7 @@ expect = [{ stays = "!session('n0', 'n1').up", from = "5s" }]
 }
 
 func TestRepairsNameABadLinkAmongManyExceptions(t *testing.T) {
+	testsize.FullOnly(t)
 	s := mustLoad(t, `version = 5
 duration = "4s"
 topology = { kind = "line", nodes = 12 }
@@ -104,6 +105,7 @@ links = [
 }
 
 func TestSeveralLossyLinksAreOneSuspect(t *testing.T) {
+	testsize.FullOnly(t)
 	s := mustLoad(t, `version = 5
 duration = "4s"
 topology = { kind = "line", nodes = 7 }

@@ -13,9 +13,11 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 )
 
 func TestSkippedVerificationSaysSo(t *testing.T) {
+	testsize.FullOnly(t)
 	s, err := load.Bytes([]byte(`version = 5
 duration = "4s"
 topology = { kind = "ring", nodes = 4 }

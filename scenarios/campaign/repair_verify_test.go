@@ -10,9 +10,11 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/testsize"
 )
 
 func TestFixAnswersOnlyForTheFailuresThatItCauses(t *testing.T) {
+	testsize.FullOnly(t)
 	const tooFewHops = `version = 5
 duration = "20s"
 measure.drain = "2s"

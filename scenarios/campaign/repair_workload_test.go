@@ -40,6 +40,7 @@ expect = [{ at_end = "trust('n0', 'n2') == 'blocked' && trust('n0', 'n1') == 'tr
 }
 
 func TestMoreTrafficIsNoRepairForLosses(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	s := mustLoad(t, `version = 5
 duration = "10s"
@@ -56,6 +57,7 @@ expect = [{ at_end = "traffic.availability > '80%'" }]`)
 }
 
 func TestMessagesThatTheEndCutsOffNeedADrain(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const text = `version = 5
 duration = "10s"
@@ -84,6 +86,7 @@ link.bandwidth = "314kbit/s"`
 }
 
 func TestRepairNamesASourceThatLacksTheFact(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	s := mustLoad(t, `version = 5
 duration = "20s"
@@ -100,6 +103,7 @@ expect = [{ at_end = "claims.accepted == claims.sent" }]`)
 }
 
 func TestShrinkingLeavesTimeForMoreStatements(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	shrunk, err := campaign.Shrinker{}.Shrink(mustLoad(t, `version = 5
 duration = "40s"

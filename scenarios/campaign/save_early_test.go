@@ -12,9 +12,11 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/testsize"
 )
 
 func TestFailureIsSavedWhenFoundAndWhileShrinking(t *testing.T) {
+	testsize.FullOnly(t)
 	c := &Campaign{Scenario: (*scenarios.Scenario)(alwaysFailing(t)), Seed: 1, Runs: 3, Workers: 1, Attempts: 40}
 	c.Folder = filepath.Join(t.TempDir(), "new")
 	path := filepath.Join(c.Folder, "scenario-1.fail.toml")

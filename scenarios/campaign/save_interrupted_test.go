@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/testsize"
 )
 
 func alwaysFailing(t *testing.T) *schema.Scenario {
@@ -25,6 +26,7 @@ expect = [{ at_end = "traffic.sent < 0" }]
 }
 
 func TestInterruptedShrinkReplays(t *testing.T) {
+	testsize.FullOnly(t)
 	saver := Saver{Folder: t.TempDir()}
 	loadSaved := func() *schema.Scenario {
 		s, err := load.File(nil, saver.file.Path)

@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/rerun"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 )
 
 // largeFailure returns the saver for the failure of a large mesh, whose early file has been written.
@@ -30,6 +31,7 @@ func requireReplaysWithDigest(t *testing.T, path string) {
 }
 
 func TestStoppedCampaignLeavesAFileWithADigest(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	isStopped := true
 	for lastPoll := 0; isStopped; lastPoll += 1 + lastPoll/3 {

@@ -20,6 +20,7 @@ import (
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -73,6 +74,7 @@ fault = [
 }
 
 func TestLoopShrinksToItsCause(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	firstDraws := map[uint64]bool{} // these identify the original seed
 	for name, hasBug := range map[string]func(world.NodeEnv) bool{
@@ -106,6 +108,7 @@ func TestLoopShrinksToItsCause(t *testing.T) {
 }
 
 func TestLoopExceedsOnlyTheDefaultAttempts(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	s := assemble.WithNodes(lineWithOutages(t), lineRouters(func(world.NodeEnv) bool { return true }))
 	for _, limit := range []int{0, 1, 20} {

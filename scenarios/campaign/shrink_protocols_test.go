@@ -72,6 +72,7 @@ expect = [{ at_end = "traffic.lost == 0" }]
 
 // Any smaller workload would fail too, even after the user has corrected the bound.
 func TestShrinkingWithoutARepairKeepsTheWorkloadAndItsTime(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	got, err := campaign.Shrinker{}.Shrink(mustLoad(t, `version = 5
 duration = "4s"
@@ -86,6 +87,7 @@ expect = [{ at_end = "traffic.delivered == 3000000" }]
 }
 
 func TestShrinkingStopsHalvingAtAReadableTime(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	got, err := campaign.Shrinker{}.Shrink(mustLoad(t, `version = 5
 duration = "10s"

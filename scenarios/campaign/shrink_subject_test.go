@@ -15,6 +15,7 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -47,6 +48,7 @@ func staticRouters() scenarios.Options {
 }
 
 func TestShrunkFailurePassesOnceItsBugIsFixed(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, expression := range []string{"routing.converged", "routing.honest.converged"} {
 		s := must(load.Bytes(fmt.Appendf(nil, `version = 5

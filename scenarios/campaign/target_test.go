@@ -108,6 +108,7 @@ func TestShrinkKeepsTheRecordedExpectation(t *testing.T) {
 }
 
 func TestAnotherFailureIsRefused(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, recorded := range []string{
 		"expectation late: fine", "late: fine (at_end: traffic.sent > 30) at 4s", "expectation deleted", "invariant hop_limit: n3 took it",

@@ -15,6 +15,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -117,6 +118,7 @@ func TestRecordReadsTheUsersFiles(t *testing.T) {
 }
 
 func TestTotalSizeOfEmbeddedFiles(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	files, packed := map[string]string{}, schema.Pack(bytes.Repeat([]byte{'\n'}, 16<<20))
 	for i := range 16 {

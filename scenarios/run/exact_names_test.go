@@ -14,6 +14,7 @@ import (
 	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 func scenarioWith(t *testing.T, kind, table string, entries ...string) *schema.Scenario {
@@ -92,6 +93,7 @@ func TestAcceptedRowHidesNoOtherInATally(t *testing.T) {
 }
 
 func TestThousandsOfUnknownColumnsAreNoError(t *testing.T) {
+	testsize.FullOnly(t)
 	header, row := "source,target", "p,q"
 	for i := range 1500 {
 		header += ",extra_" + strconv.Itoa(i)

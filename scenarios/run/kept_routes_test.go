@@ -19,6 +19,7 @@ import (
 	"meshsim/scenarios/validate"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 )
 
 const (
@@ -70,6 +71,7 @@ func TestEachKindOfFaultIsTestedOnKeptRoutes(t *testing.T) {
 
 // Under learnt routing, a fault discards only the kept routes that pass it.
 func TestKeptRoutesEqualFreshOnes(t *testing.T) {
+	testsize.FullOnly(t)
 	kinds := slices.DeleteFunc(slices.Sorted(maps.Keys(routeFaults)), func(kind string) bool { return routeFaults[kind] == nil })
 	for _, routing := range strategy.All() {
 		if !routing.Learns {

@@ -10,9 +10,11 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 func TestWarningsAboutBusyWiFi(t *testing.T) {
+	testsize.FullOnly(t)
 	const uploads = `version = 5
 duration = "2s"
 topology = { kind = "star", nodes = 5 }

@@ -91,6 +91,7 @@ fault = [%s]
 
 // The protocols have work under way at the old end, and begin more of it in that instant.
 func TestContinuedProtocolsEqualSeparateOnes(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	continued := 0
 	rapid.Check(t, func(t *rapid.T) {
@@ -151,6 +152,7 @@ expect = [{ at_end = "last('4s').traffic.availability == 1" }]
 
 // Generated scenarios have the features that the properties lack, such as contacts and most faults.
 func TestGeneratedScenariosContinueAlike(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	continued := 0
 	for seed := range testsize.Pick[sim.Seed](10, 40) {

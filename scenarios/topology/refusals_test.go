@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 // doubtfulFile is a file that is refused unless the scenario accepts a warning, or embeds the file.
@@ -96,6 +97,7 @@ func topologyReading(name string) string {
 }
 
 func TestGuessedOrDroppedValueIsAnError(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range doubtfulFiles {
 		t.Run(c.name+" "+c.warning, func(t *testing.T) {

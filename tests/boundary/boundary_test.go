@@ -1,3 +1,5 @@
+//go:build full
+
 // Package boundary checks that ordinary code gets right results at every extension point.
 // Its import path is like that of a user's folder in a clone.
 package boundary
@@ -20,7 +22,6 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
-	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -58,7 +59,6 @@ func runChecked(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *scena
 }
 
 func TestCarelessCodeRunsLikeCarefulCodeOrIsTold(t *testing.T) {
-	testsize.FullOnly(t)
 	for _, c := range []struct {
 		name, scenario string
 		points         []string
@@ -182,7 +182,6 @@ type errorLog struct {
 func (l *errorLog) Errorf(format string, args ...any) { l.text += fmt.Sprintf(format, args...) }
 
 func TestMeshtestFindsDisturbingProbes(t *testing.T) {
-	testsize.FullOnly(t)
 	s, o := load(t, probed), scenarios.Options{NewPolicy: (&user{point: "probe"}).options().NewPolicy}
 	twice, search := &errorLog{T: t}, &errorLog{T: t}
 	meshtest.SameTwice(twice, s, o)

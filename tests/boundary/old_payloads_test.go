@@ -1,3 +1,5 @@
+//go:build full
+
 package boundary
 
 import (
@@ -10,7 +12,6 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
-	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -37,7 +38,6 @@ func (b burst) Tell(c *mesh.Context, in *mesh.Input) {
 }
 
 func TestRunSaysIfPayloadsWereTooOldToCheck(t *testing.T) {
-	testsize.FullOnly(t)
 	s := load(t, "topology = { kind = 'line', nodes = 2 }\nlink.latency = '1s'")
 	for perNode, warns := range map[int]bool{50_000: false, 50_001: true} {
 		r := runChecked(t, s, scenarios.Options{NewProtocols: func(env world.NodeEnv) ([]mesh.Protocol, error) {

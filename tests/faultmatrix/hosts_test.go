@@ -1,4 +1,4 @@
-//go:build meshsim_host
+//go:build meshsim_host && full
 
 package faultmatrix
 

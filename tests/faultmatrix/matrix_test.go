@@ -1,3 +1,5 @@
+//go:build full
+
 package faultmatrix
 
 import (
@@ -82,7 +84,6 @@ func allKinds(t *testing.T) []string {
 }
 
 func TestCodeSeesEachFaultOrTheCampaignSaysSo(t *testing.T) {
-	testsize.FullOnly(t)
 	for _, c := range codes(t) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()

@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 func verdictOfFile(t *testing.T, file string, settings ...string) string {
@@ -28,6 +29,7 @@ func TestConsentIsRevokedWhileTheNodeIsDown(t *testing.T) {
 }
 
 func TestFairQueueReplacesOnlyASendersOwnStaleClaims(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []struct{ sender, at, want string }{
 		{"n2", "30m", "claims.pending == 65 and claims.received == 65"},

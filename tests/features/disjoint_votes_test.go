@@ -105,6 +105,7 @@ func (f pathForger) Step(now clock.Time, in *mesh.Input, out *mesh.Outbox) {
 }
 
 func TestPathsForgedInsideSessionsAreIgnored(t *testing.T) {
+	testsize.FullOnly(t)
 	forgers := 0
 	forging := scenarios.Options{NewNode: func(env world.NodeEnv) (mesh.Node, error) {
 		if !strings.HasPrefix(env.Names[env.Self], "n7+") {

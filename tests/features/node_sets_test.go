@@ -13,6 +13,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 // gathering has traffic, facts and handshakes, so that every key that names nodes affects the
@@ -37,6 +38,7 @@ func gatheringWith(adversaries string, keys ...string) string {
 }
 
 func TestNodeSetsMeanTheirMembers(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	digest := func(s *schema.Scenario) string { return scenariotest.Run(t, s, scenarios.Options{}).Digest }
 	plain := digest(scenariotest.MustParse(t, gatheringWith(`["n1", "n3"]`)))

@@ -7,9 +7,11 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 func TestBrokenRadioNetworksFail(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []struct {
 		name, set string

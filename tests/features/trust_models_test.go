@@ -172,6 +172,7 @@ func (ballotStuffer) Count(votes []trust.Vote) []trust.Vote {
 }
 
 func TestModelsThatRemoveNoVoteKeepTheDigest(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, name := range []string{"sybils", "sybils-quorum-3", "on-off-liar", "false-citation", "forgetful-claims"} {
 		s, err := load.File(fstest.MapFS{}, name)
 		require.NoError(t, err)

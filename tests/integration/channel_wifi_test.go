@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -27,6 +28,7 @@ traffic = [{ from = "n0", to = "n%d", %s }]`, hops+1, loss, hops, flow)
 }
 
 func TestWiFiDeliveryAgainstNS3(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []struct {
 		hops, loss, rate  int
@@ -42,6 +44,7 @@ func TestWiFiDeliveryAgainstNS3(t *testing.T) {
 }
 
 func TestWiFiGoodputAgainstNS3(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const (
 		saturating = `size = 1400, rate = "600/s"`

@@ -13,6 +13,7 @@ import (
 	"meshsim/scenarios/run/tally"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 const onMap = "version = 5\nduration = \"1s\"\ntopology = { kind = \"file\", path = \"map.csv\" }\n"
@@ -31,6 +32,7 @@ func TestUnknownKeysAreBounded(t *testing.T) {
 }
 
 func TestWideTableIsRefusedUnlessStored(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	table := "from,to,latency_ms" + strings.Repeat(",", 9998) + "\na,b,1\n"
 	_, err := load.File(fstest.MapFS{"x.toml": {Data: []byte(onMap)}, "map.csv": {Data: []byte(table)}}, "x.toml")

@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 func hopsOf(t require.TestingT, s *schema.Scenario) hops {
@@ -27,6 +28,7 @@ func hopsOf(t require.TestingT, s *schema.Scenario) hops {
 // topology and run read a file through a topology of the kind "file". An import differs on purpose in one way:
 // it prefers a wire to a parallel radio link. Then the others must warn too.
 func TestCommandsSeeTheSameNetwork(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		format := rapid.SampledFrom(linkFormats).Draw(t, "format")

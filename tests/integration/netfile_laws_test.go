@@ -14,6 +14,7 @@ import (
 	"meshsim/internal/diagnostic"
 	"meshsim/netmodel/netfile"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 )
 
 // readBack returns the network of a file, or nil if it is refused, and all warnings and errors.
@@ -169,6 +170,7 @@ func (f knownFile) otherSpellings() (files []knownFile) {
 }
 
 func TestNetworkFileIsReadCorrectlyOrSaysHowToCorrectIt(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		variants := knownFiles.Draw(t, "network").withBackups()
@@ -188,6 +190,7 @@ func TestNetworkFileIsReadCorrectlyOrSaysHowToCorrectIt(t *testing.T) {
 
 // A title may contain the words of a header, and the header may have words that the reader doesn't know.
 func TestTitleNeverChangesNetworkFile(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		loss := rapid.SampledFrom(lossColumns).Draw(t, "loss")
@@ -204,6 +207,7 @@ func TestTitleNeverChangesNetworkFile(t *testing.T) {
 
 // The order doesn't matter even if two columns disagree, as when a quality is a score of the operator's own.
 func TestOrderOfNetworkFileNeverMatters(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		network := drawKnownFile(t)
@@ -237,6 +241,7 @@ func requireSameInReverse(t *rapid.T, f knownFile) {
 }
 
 func TestColumnThatAgreesNeverHarmsNetworkFile(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		network := drawKnownFile(t)

@@ -1,3 +1,5 @@
+//go:build full
+
 package laws
 
 import (
@@ -16,7 +18,6 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
-	"meshsim/tests/testsize"
 )
 
 // In each of these scenarios, an omitted key differs from the same key with its usual default.
@@ -80,7 +81,6 @@ func digestOf(s *schema.Scenario) string {
 }
 
 func TestAssigningAFieldEqualsWithSet(t *testing.T) {
-	testsize.FullOnly(t)
 	compared := 0
 	for _, text := range []string{longLine, slowHandshake, untimedMap, allProtocols, "version = 2\n" + allProtocols} {
 		s := loadText(t, text)

@@ -1,3 +1,5 @@
+//go:build full
+
 package laws
 
 import (
@@ -12,13 +14,11 @@ import (
 
 	"meshsim/meshtest"
 	"meshsim/scenarios"
-	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
 // TestMeshtestAgrees checks that a user's Go test fails unless its scenario passes. Warnings don't fail it.
 func TestMeshtestAgrees(t *testing.T) {
-	testsize.FullOnly(t)
 	guides := printedJobs(t)
 	t.Chdir(t.TempDir()) // meshtest saves failures there
 	rapid.Check(t, func(attempt *rapid.T) {

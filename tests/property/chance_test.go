@@ -30,6 +30,7 @@ import (
 // What is written of a scenario says what chance made of its faults, leaves nothing
 // to chance itself, and runs the same, as does what a trace holds.
 func TestWrittenDownItRunsTheSame(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	generate.Check(t, generate.Troubled, func(t *rapid.T, s *schema.Scenario) {
 		again := scenariotest.Reread(t, s)
@@ -101,6 +102,7 @@ func TestConcreteFaults(t *testing.T) {
 
 // Each kind tells of its effect, and tells when it has none.
 func TestFaultsThatDoNothing(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range troubles {
 		for seed := range 3 {

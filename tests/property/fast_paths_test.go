@@ -156,6 +156,7 @@ func (d *brokenDisk) Write(b []byte) (int, error) {
 }
 
 func TestPanicOnTheSecondCoreIsACrash(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	s := scenariotest.Load(t, "long-tail")
 	s.Expects = nil

@@ -47,6 +47,7 @@ func deliveryCases(moving bool) *rapid.Generator[deliveryCase] {
 
 // The longer run measures only the messages of the shorter run's last window, and gives them time to arrive.
 func TestALongerRunConfirmsTheDeliveryOfAWindow(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const window, extension = 20 * time.Second, 100 * time.Second
 	for _, moving := range []bool{false, true} {

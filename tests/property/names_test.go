@@ -85,6 +85,7 @@ func renamedKind(kind schema.FaultKind, other map[string]string) schema.FaultKin
 // Names are but names: with the old ones as keys, other ids of the same length
 // change nothing else in any event.
 func TestRenamingChangesNamesOnly(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	different := 0
 	generate.Check(t, generate.Troubled, func(t *rapid.T, s *schema.Scenario) {

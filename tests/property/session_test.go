@@ -325,6 +325,7 @@ func (m *mail) fairness() float64 {
 // message at most once and in order, exactly once if its ends never went down and there was
 // room; in time once the faults are over; and none is forgotten.
 func TestMailArrives(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	var drawn sizes
 	sure, read, whys := 0, 0, map[string]int{}

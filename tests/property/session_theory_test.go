@@ -93,6 +93,7 @@ func TestWindowOfOneMessage(t *testing.T) {
 // What a session gets through a clean link, once it has found out what that carries, is
 // the link's bandwidth times the share of messages in segments, to 2 %.
 func TestThroughputOfASession(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const n, warm, size = 6000, 1000, 1000
 	for _, congestion := range []string{"newreno", "none"} {

@@ -52,6 +52,7 @@ func TestDeliveryOverLossyLinks(t *testing.T) {
 
 // A run with burst loss alone loses what theory says, and says why.
 func TestBurstLossInARun(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const n, inflation = 100_000, 6.69
 	s := lossyLine(n, 1)

@@ -1,3 +1,5 @@
+//go:build full
+
 package recount
 
 // stores sets the store metrics. It follows the causes of events: a packet has arrived if a node

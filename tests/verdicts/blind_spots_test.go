@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/tests/testsize"
 )
 
 func TestRepeatedDeliveriesAreCounted(t *testing.T) {
@@ -56,6 +58,7 @@ traffic = [{ to = "each", interval = "100ms", count = 1 }]
 }
 
 func TestOnlyBriefQueueingIsExcused(t *testing.T) {
+	testsize.FullOnly(t)
 	const burst = `duration = "9s"
 topology = { kind = "line", nodes = 2 }
 link.bandwidth = "1Mbit/s"

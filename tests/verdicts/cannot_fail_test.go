@@ -10,6 +10,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 )
 
 // lossyPair loses most of its messages.
@@ -24,6 +25,7 @@ func loadLossyPair(file, expr string) (*schema.Scenario, error) {
 }
 
 func TestCheckThatCannotFailIsRefusedOrVacuous(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const scaled, asText = "remove the factor 100", "letter by letter"
 	for expr, problem := range map[string]string{

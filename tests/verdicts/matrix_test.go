@@ -41,6 +41,7 @@ var tallies = map[string]tally{
 }
 
 func TestSampleOfMatrix(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	m, all := matrix{T: t}, media()
 	wire, radio := all[0], all[2]

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/scenarios"
+	"meshsim/tests/testsize"
 )
 
 // missingMessages returns a scenario in which 100 messages or requests are due. Some are lost, and some unsent.
@@ -30,6 +31,7 @@ func expectation(form, check string) string {
 }
 
 func TestLatenciesTolerateATenthMissingForAnyReason(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, c := range []struct{ kind, form, check string }{
 		{"messages", "at_end", "traffic.latency_ns.p99 < '50ms'"},

@@ -13,6 +13,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 	"meshsim/verdict/expect"
 )
 
@@ -128,6 +129,7 @@ func TestFormulasSumCutsOverStreams(t *testing.T) {
 
 // A record names the node that chance chose, as if the user had.
 func TestVictimStaysOneInARecord(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	for _, until := range []string{"", `,until="600s"`} {
 		checkVictimsInRecords(t, `fault=[{kind="crash",nodes={random=1},at="20s"`+until+`}]`)

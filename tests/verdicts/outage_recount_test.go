@@ -15,6 +15,7 @@ import (
 	"meshsim/scenarios/load"
 	"meshsim/sim"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trace/delivery"
 )
@@ -225,6 +226,7 @@ func (m drawnMesh) requireAgreement(t rapid.TB) (measured time.Duration) {
 }
 
 func TestOutageAgainstRecount(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	outages := 0
 	rapid.Check(t, func(t *rapid.T) {

@@ -7,6 +7,7 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 	"meshsim/verdict/expect"
 )
 
@@ -32,6 +33,7 @@ func resultOf(t *testing.T, text, check string) expect.Result {
 }
 
 func TestCheckWithoutItsSubjectIsVacuous(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	const (
 		dead     = twoFlows + `link.loss = "100%"`

@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
 	"meshsim/tests/scenariotest"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -47,6 +48,7 @@ func runTraffic(t *testing.T, text string) *scenarios.Result {
 }
 
 func TestUnsentMessagesLowerAvailability(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, fault := range []string{
 		senderCrash, senderCrash + useSessions,
 		`fault = [{ kind = "pause", nodes = "n0", at = "5.05s" }]` + "\n",

@@ -16,6 +16,7 @@ import (
 
 // A flag in a message must belong to the command that printed it, or to one that the line names before it.
 func TestAdviceNamesOnlyFlagsOfItsCommand(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", movableMast)
 	write(t, "sites.csv", "name,x,y\n=1+2,20,0\nfar,500,0\n")
 	write(t, "program.fail.toml", startsProgram)

@@ -57,6 +57,7 @@ func TestNoLossOfASilentNodeIsVacuous(t *testing.T) {
 }
 
 func TestReportAgreesWithTheSummary(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", steady)
 	require.Zero(t, meshsim("report", "s.toml", "-o", "s.html").status)
 	assert.Regexp(t, `<b>100.%</b> of 36.messages delivered`, read(t, "s.html"))

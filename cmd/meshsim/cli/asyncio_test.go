@@ -67,6 +67,7 @@ func TestUnhandledPythonExceptions(t *testing.T) {
 }
 
 func TestLogsShowWhatProgramsPrint(t *testing.T) {
+	testsize.FullOnly(t)
 	asyncioScenario(t, `for i in 1, 2, 3: loop.call_later(i, print, "tick", i)`)
 	assert.Regexp(t, `^ +1s  n0 +PRINT tick 1\n +2s  n0 +PRINT tick 2\n +3s  n0 +PRINT tick 3\n$`, meshsim("logs", "s.toml").stdout)
 }

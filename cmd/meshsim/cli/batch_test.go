@@ -41,6 +41,7 @@ func fileAndWord(table string) string {
 }
 
 func TestManyScenarios(t *testing.T) {
+	testsize.FullOnly(t)
 	several(t)
 	const order = "bad-input all/c-wrong.toml\nfailed all/b-sad.toml\nfailed all/e-sad-too.toml\nvacuous all/d-vacuous.toml\npassed all/a-good.toml\n"
 	for _, c := range []struct {

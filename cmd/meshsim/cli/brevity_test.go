@@ -78,6 +78,7 @@ func TestChecksThatWereCutShortStayNamed(t *testing.T) {
 }
 
 func TestLiarsPartitionPassesWithoutCaveats(t *testing.T) {
+	testsize.FullOnly(t)
 	got := meshsim("run", "liars-partition", "--strict", "--no-file")
 	assert.Zero(t, got.status)
 	assert.NotContains(t, got.stdout, "false at the end")
@@ -91,6 +92,7 @@ func TestLiarsPartitionPassesWithoutCaveats(t *testing.T) {
 }
 
 func TestExplainIsShortOnlyForPeople(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", distantLiar)
 	const blockers = "cases counted by trust.blocked_attackers"
 	explain := func(args ...string) string {
@@ -104,6 +106,7 @@ func TestExplainIsShortOnlyForPeople(t *testing.T) {
 }
 
 func TestExplainShowsOnlyAFewPairs(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", distantLiar)
 	const title = "cases counted by trust.trusted_liars"
 	assert.NotContains(t, meshsim("explain", "s.toml").stdout, title, "nobody trusts the liar")

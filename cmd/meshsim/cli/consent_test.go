@@ -25,6 +25,7 @@ func TestConsentDecisionsAreShown(t *testing.T) {
 }
 
 func TestDiffFailsIfFewerRequestsAreAccepted(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 duration = "5s"
 topology = { kind = "line", nodes = 2 }

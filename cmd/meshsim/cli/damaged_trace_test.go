@@ -11,6 +11,7 @@ import (
 )
 
 func TestADamagedTraceIsCalledDamaged(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", failing)
 	for _, ending := range []string{".mtrace.zst", ".mtrace", ".jsonl.gz", ".jsonl"} {
 		meshsim("run", "s.toml", "--no-rerun", "--trace", "good"+ending)

@@ -15,6 +15,7 @@ import (
 // Without a name three stories are told: of a partition that heals, of a liar who is
 // found out, and of a reader who slows the writer.
 func TestDefaultDemos(t *testing.T) {
+	testsize.FullOnly(t)
 	got := meshsim("demo")
 	require.Equal(t, 0, got.status, got.stderr)
 	rest := got.stdout
@@ -59,6 +60,7 @@ From 0s to 12s: no faults.
 }
 
 func TestDocumentOfDefaultDemos(t *testing.T) {
+	testsize.FullOnly(t)
 	stories := document(t, meshsim("demo", "--json").stdout)["stories"].([]any)
 	require.Len(t, stories, len(defaultDemos))
 	for i, name := range defaultDemos {

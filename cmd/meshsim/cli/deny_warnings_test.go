@@ -30,14 +30,12 @@ traffic = [{ from = "n0", to = "n1", rate = "9/s" }]
 const allowAll = ` --set allow_warnings=["scenario:assume[0]","undelivered","unread_default_params"]`
 
 func TestWarningsAreDeniedUnlessAllowed(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, command := range []string{
 		"run s.toml", "run .", "run s.toml --runs 2", "fuzz s.toml --runs 1", "fuzz . --runs 1",
 		"check s.toml", "check .", "scenario validate s.toml", "scenario validate .", "sweep s.toml --runs 2",
 	} {
 		t.Run(command, func(t *testing.T) {
-			if command != "run s.toml" {
-				testsize.FullOnly(t)
-			}
 			scenario(t, "s.toml", warnsThrice)
 			hasReports := !strings.HasPrefix(command, "sweep")
 			if hasReports {
@@ -78,6 +76,7 @@ func TestWarningsAreDeniedUnlessAllowed(t *testing.T) {
 }
 
 func TestAllowedWarningsChangeNothingElse(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", warnsThrice)
 	call := func(line string) outcome { return meshsim(strings.Fields(line)...) }
 	plain, allowed := document(t, call("run s.toml --json").stdout), document(t, call("run s.toml --json"+allowAll).stdout)
@@ -127,6 +126,7 @@ func TestUnknownEntryAcceptsNothing(t *testing.T) {
 }
 
 func TestCampaignsWarnOnlyAboutTheUsersFaults(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 duration = "20s"
 topology = { kind = "ring", nodes = 4 }
@@ -184,6 +184,7 @@ func TestSkippedSubfoldersAreDenied(t *testing.T) {
 }
 
 func TestAllowedWarningOfAFileHidesNoOther(t *testing.T) {
+	testsize.FullOnly(t)
 	const selfLink, alsoMisspelt = "source,target,loss\na,b,5%\nb,b,0%\n", "source,target,los\na,b,5%\nb,b,0%\n"
 	for _, c := range []struct {
 		links, allowed string

@@ -84,6 +84,7 @@ expect = [{ at_end = "traffic.sent == 1" }, { name = "fast", at_end = "traffic.l
 }
 
 func TestDiffFindsASmallFlowThatDied(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "mesh.toml", `version = 5
 duration = "4s"
 topology = { kind = "line", nodes = 3 }
@@ -97,6 +98,7 @@ traffic = [
 }
 
 func TestDiffOfRecoveriesThatWereCutShort(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "mesh.toml", `version = 5
 duration = "9s"
 topology = { kind = "line", nodes = 2 }
@@ -111,6 +113,7 @@ expect = [{ name = "up", within = "traffic.sent in [1, routing.max_hops]", after
 }
 
 func TestDiffOfSweepsAsJSONAndMarkdown(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "mesh.toml", `version = 5
 duration = "2s"
 topology = { kind = "line", nodes = 2 }

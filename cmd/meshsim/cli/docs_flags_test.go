@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/tests/testsize"
 )
 
 var codeInPage = regexp.MustCompile("(?ms)^```.*?^```$|`[^`\n]+`")
@@ -16,6 +18,7 @@ var commandInPage = regexp.MustCompile("(?m)(?:^|^\\$ |`)meshsim ((?:[^`|#;\n\\\
 // TestDocs can't run the commands that take minutes, need a Go module or are quoted in a sentence.
 // Their names and flags must still exist.
 func TestCommandsInDocsExist(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	checked := 0
 	for _, page := range handWrittenPages(t) {

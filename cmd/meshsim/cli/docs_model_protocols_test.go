@@ -130,6 +130,7 @@ func TestProtocolsOfModelGuideUnderLossAndCut(t *testing.T) {
 }
 
 func TestExampleOfModelGuideUsesItsTableWithoutWarnings(t *testing.T) {
+	testsize.FullOnly(t)
 	files := map[string]string{}
 	for _, block := range fence.FindAllStringSubmatch(read(t, repository+failoverPage), -1) {
 		if name := fileName.FindStringSubmatch(block[2]); name != nil {

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 // modelledMesh sends its traffic around a relay that crashed a minute earlier.
@@ -28,6 +30,7 @@ func modelSettings(t *testing.T) string {
 }
 
 func TestSettingsOfModelGuideDeliver(t *testing.T) {
+	testsize.FullOnly(t)
 	rows := 0
 	for line := range strings.Lines(modelSettings(t)) {
 		cells := strings.Split(line, "|")

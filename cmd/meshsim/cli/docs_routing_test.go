@@ -68,6 +68,7 @@ func checkOnlyFaultsReveal(t *testing.T, text, expectation, mistake string) {
 }
 
 func TestRecipesForWastedEffort(t *testing.T) {
+	testsize.FullOnly(t)
 	common := "version = 5\n" + meshKeys.FindString(read(t, exampleScenario)) + routingSnippet(t, "within_warmup")
 	for name, c := range recipeCases[routingGuide] {
 		if c.mistake == "" {

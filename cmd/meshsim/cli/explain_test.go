@@ -233,6 +233,7 @@ func TestExplainListsTheFaultsOnlyForPeople(t *testing.T) {
 }
 
 func TestRunShowsTheLastChangesWhereThingsStopped(t *testing.T) {
+	testsize.FullOnly(t)
 	const restart = "[[fault]]\nkind = \"crash\"\nnodes = \"n3\"\nat = \"1.6s\"\nuntil = \"1.7s\"\n"
 	run := func(flag string) string {
 		return meshsimReading(parted+restart+expecting("at_end", "traffic.lost == 0"), "run", "-", "--out", t.TempDir(), flag).stdout

@@ -8,9 +8,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 func TestExportOfWhatATraceLacks(t *testing.T) {
+	testsize.FullOnly(t)
 	const (
 		line = `version = 5
 duration = "10s"

@@ -52,6 +52,7 @@ func rowsWith(rows []map[string]string, column, value string) []map[string]strin
 }
 
 func TestTrustTableAgreesWithMetrics(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, warmup := range []string{"0s", "2500ms"} {
 		s, rows := tableOfBoth(t, congestedLiar+fmt.Sprintf("measure.warmup = %q", warmup), "trust")
 		r, err := run.Run(s, scenarios.Options{})
@@ -97,6 +98,7 @@ func TestQueueTableAgreesWithSessionState(t *testing.T) {
 }
 
 func TestBackpressureIsExplainedAndPlotted(t *testing.T) {
+	testsize.FullOnly(t)
 	_, rows := tableOfBoth(t, congestedLiar, "queues")
 	got := meshsim("explain", "s.toml", "--envelope", rowsWith(rows, "reason", "timeout")[0]["id"])
 	assert.Contains(t, got.stdout, "the send queue stayed full for 100ms (session.block_timeout)")

@@ -182,6 +182,7 @@ func TestTraceHoldsTheOverrides(t *testing.T) {
 }
 
 func TestTraceOnStdout(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	got := process(t, nil, "run", "detour", "--trace", "-")
 	require.Equal(t, 0, got.status)
@@ -191,6 +192,7 @@ func TestTraceOnStdout(t *testing.T) {
 }
 
 func TestReplayNamesWhatDiffers(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	require.Equal(t, 0, meshsim("run", "detour", "-q", "--trace", "t.jsonl").status)
 	meshsim("run", "detour", "-q", "--trace", "other.jsonl", "--set", "link.loss=1%")
@@ -242,6 +244,7 @@ func TestMostSeriousStatusWins(t *testing.T) {
 
 // A session sends again what links lose; what it gives up itself is dropped by no link.
 func TestFailureNamesWhyMessagesWereLost(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", steady+"[session]\nenabled = true\nmax_queue = 2\noverflow = \"drop_newest\"\n[[expect]]\nat_end = \"traffic.lost == 0\"\n")
 	got := meshsim("run", "s.toml")
 	assert.Regexp(t, `found traffic.lost = \d+ at 3.99s\n(?s:.*) \d+ × the send queue was full`, got.stdout, got.stderr)

@@ -17,6 +17,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/topology"
+	"meshsim/tests/testsize"
 )
 
 const walkersField = `version = 5
@@ -141,6 +142,7 @@ func TestExportedPositionsGiveTheSameContacts(t *testing.T) {
 
 // The report and the metrics count stored messages independently.
 func TestReportCountsStoredMessages(t *testing.T) {
+	testsize.FullOnly(t)
 	inWalkers(t)
 	for _, strategy := range []string{"epidemic", "spray_and_wait", "prophet", "contact_graph"} {
 		args := []string{"walkers.toml", "--set", "routing.strategy=" + strategy, "--set", "store.size=4", "--set", "store.lifetime=3m", "--set", "topology.range=30m"}

@@ -86,6 +86,7 @@ traffic = [{ from = "west", to = "east", rate = "5/s", stop = "4s" }]
 `
 
 func TestSitesKeepTheirOtherColumns(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "villages.toml", villages+"radio.preset = 'short_fast'\n")
 	write(t, "sites.csv", "name,lat,lon,Antenna gain (dBi)\npole,0.508,9.008,0\ntower,0.508,9.008,12\n")
 	got := meshsim("sweep", "villages.toml", "--sites", "mast=sites.csv", "--runs", "1", "-o", "out", "--set", "traffic[0].rate=1/s")
@@ -117,6 +118,7 @@ func TestSitesAreRankedAgainstABaseline(t *testing.T) {
 }
 
 func TestSweepMaps(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "villages.toml", villages)
 	write(t, "sites.csv", "name,lat,lon\n<b>hill,0.5,9.008\nbarn,0.52,9.008\nunknown,,\n")
 	got := meshsim("sweep", "villages.toml", "--sites", "mast=sites.csv", "--runs", "1", "-o", "out", "--shard", "0/1")

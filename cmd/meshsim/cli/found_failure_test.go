@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/load"
+	"meshsim/tests/testsize"
 )
 
 // shortHops fails only while a fault forces its flow onto the long way round.
@@ -37,6 +38,7 @@ func junitFailure(t *testing.T, path string) string {
 }
 
 func TestJUnitOfFuzzHasTheRowsOfTheTerminal(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", onLabelledMap+`link = { loss = "20%" }`)
 	write(t, "map.gml", labelledMap)
 	const command = "fuzz s.toml --runs 1 --attempts 30 --junit r.xml "
@@ -55,6 +57,7 @@ func TestJUnitOfFuzzHasTheRowsOfTheTerminal(t *testing.T) {
 }
 
 func TestFuzzExplainsAFailureUnderItsGeneratedFaults(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", shortHops)
 	got := meshsim(strings.Fields("fuzz s.toml --faults=link_down --runs 5 --fail-fast --workers 1 --attempts 30")...)
 	assert.Regexp(t, `(?s)failed +hops: few\n.*found traffic.*\n  cause .*\n  after +[^\n]*link_down.*n0 \(Oslo\)`, got.stdout, got.stderr)

@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -46,6 +47,7 @@ func TestFuzzSaysIfNoLinkCanBeCut(t *testing.T) {
 }
 
 func TestAKindFromTheFlagNeedsOnlyOneScenarioThatCanGetIt(t *testing.T) {
+	testsize.FullOnly(t)
 	const (
 		base = "version = 5\nduration = '2s'\ntraffic = [{ rate = '5/s' }]\nallow_warnings = ['undelivered']\n"
 		ring = base + "topology = { kind = 'ring', nodes = 3 }\n"
@@ -77,6 +79,7 @@ func TestAKindFromTheFlagNeedsOnlyOneScenarioThatCanGetIt(t *testing.T) {
 }
 
 func TestACutSparesTrafficThatBuiltInNodesSendDirectly(t *testing.T) {
+	testsize.FullOnly(t)
 	const (
 		mesh3   = "version = 5\nduration = '4s'\ntopology = { kind = 'full', nodes = 3 }\nrouting.strategy = 'direct'\n"
 		oneFlow = "traffic = [{ from = 'n0', to = 'n1', arrivals = 'periodic', interval = '100ms' }]\n"

@@ -9,6 +9,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
+	"meshsim/tests/testsize"
 )
 
 // anyFaultRing notices a silent cut after two to three seconds.
@@ -23,6 +24,7 @@ allow_warnings = ["undelivered"]
 expect = [{ name = "back", settles = "routing.converged", after = "*", limit = "8s" }]`
 
 func TestFuzzTimesTheRecoveryFromGeneratedFaults(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	write(t, "ring.toml", anyFaultRing)
 	for _, judge := range []string{"all", "recovery"} {
@@ -43,6 +45,7 @@ func TestADeadlineAfterAnyFaultNeedsNoName(t *testing.T) {
 }
 
 func TestOnlyACutOnTheCheckedRouteTimesItsFailover(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "ring.toml", strings.Replace(anyFaultRing, "routing.converged", "route('n0', 'n1').up", 1))
 	const search = `fuzz ring.toml --faults=permanent_cut --runs 1 --set fuzz.spare=["n0","n1"]`
 	assert.Contains(t, outputOf(t, exitVacuous, search), "untimed_failover")
@@ -50,6 +53,7 @@ func TestOnlyACutOnTheCheckedRouteTimesItsFailover(t *testing.T) {
 }
 
 func TestRecoveryIsJudgedAlikeInAnySpelling(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 duration = "20s"
 topology = { kind = "ring", nodes = 5 }
@@ -69,6 +73,7 @@ measure.drain = "1s"`)
 }
 
 func TestFuzzSaysThatTheFirstSeedOverrunsItsTime(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	write(t, "ring.toml", anyFaultRing)
 	got := meshsim("fuzz", "ring.toml", "--faults", "--judge", "all", "--workers", "1", "--time", "5ms", "--set", "duration=10m")
@@ -78,6 +83,7 @@ func TestFuzzSaysThatTheFirstSeedOverrunsItsTime(t *testing.T) {
 }
 
 func TestFuzzSaysThatOnlyTheJudgeOfRecoveryRunsStorms(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", "version = 5\n"+tinyPair+flowToN1+`expect = [{ at_end = "traffic.delivered > 0" }]`)
 	code := scenarios.Options{NewPolicy: func(env world.NodeEnv) (mesh.ForwardingPolicy, error) { return upwards{1 - env.Self}, nil }}
 	const note = "no bursts of link faults ran"

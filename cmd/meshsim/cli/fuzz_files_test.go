@@ -44,6 +44,7 @@ func TestFuzzFolder(t *testing.T) {
 }
 
 func TestPageOfAReceivedFileStartsNoProgram(t *testing.T) {
+	testsize.FullOnly(t)
 	restarts(t, `touch started; echo '{"report":{"ok":0}}'`)
 	require.Equal(t, exitFailed, meshsim("run", "s.toml", "--no-rerun").status)
 	require.NoError(t, os.Remove("started"))

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/tests/testsize"
 )
 
 // lineWithoutBackup delivers nothing while its only relay is down, and everything once that is back.
@@ -19,6 +21,7 @@ expect = [{ name = "arrives", at_end = "traffic.availability >= '99%'" }]
 const searchOfLine = "fuzz s.toml --faults --runs 1 --seed 2 --attempts 1"
 
 func TestFuzzJudgesRecoveryByDefault(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", lineWithoutBackup)
 	const postponed = `"arrives" was checked only after the faults had ended`
 	for _, flags := range []string{

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 const twoNodesWithAFact = `version = 5
@@ -32,6 +34,7 @@ mobility = [{ kind = "random_waypoint" }]`)
 }
 
 func TestSweepAcceptsTheMetricsThatWarningsName(t *testing.T) {
+	testsize.FullOnly(t)
 	named := regexp.MustCompile(`(?:expectation on|the metric|compare) ([\w.]*\w)`)
 	for _, more := range []string{
 		"",
@@ -58,6 +61,7 @@ func TestCountOfEvaluationsNeedsVerbose(t *testing.T) {
 }
 
 func TestOnlyScriptsGetABareTrustLevel(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", twoNodesWithAFact+`expect = [{ at_end = "trust('n0', 'n1') == 'trusted'" }]`)
 	const bare = `(?m)^ *unknown$`
 	for _, args := range [][]string{{"explain"}, {"explain", "--trust", "n0,n1"}, {"run", "-v"}} {
@@ -69,6 +73,7 @@ func TestOnlyScriptsGetABareTrustLevel(t *testing.T) {
 }
 
 func TestFuzzSuggestsACommandThatItsFixAppliesTo(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 duration = "2s"
 topology = { kind = "line", nodes = 3 }
@@ -85,6 +90,7 @@ expect = [{ at_end = "traffic.lost == 0" }]`)
 }
 
 func TestARepairSaysIfTheRunStillFails(t *testing.T) {
+	testsize.FullOnly(t)
 	for other, fails := range map[string]bool{"traffic.sent > 0": false, "len(nodes) == 9": true} {
 		scenario(t, "s.toml", `version = 5
 duration = "2s"

@@ -51,6 +51,7 @@ func TestLostWriteFailsEveryCommand(t *testing.T) {
 }
 
 func TestUncheckedHistoryIsVacuous(t *testing.T) {
+	testsize.FullOnly(t)
 	forgetful(t, "")
 	got := meshsim("run", "s.toml", "--junit", "run.xml")
 	assert.Equal(t, exitVacuous, got.status, got.stderr)
@@ -60,6 +61,7 @@ func TestUncheckedHistoryIsVacuous(t *testing.T) {
 }
 
 func TestExternalCheckOfAHistory(t *testing.T) {
+	testsize.FullOnly(t)
 	if _, err := exec.LookPath("perl"); err != nil {
 		t.Skip("needs perl")
 	}

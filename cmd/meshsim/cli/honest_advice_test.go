@@ -62,12 +62,11 @@ var adviceCases = []adviceCase{
 }
 
 func TestAdviceIsHonest(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range adviceCases {
 		t.Run(c.name, func(t *testing.T) {
 			switch c.name {
-			case "queue": // quick
-			case "burst", "hole", "olsr", "outage-queue", "page", "sessions", "slow-detour", "timeout":
-				testsize.FullOnly(t)
+			case "burst", "hole", "olsr", "outage-queue", "page", "queue", "sessions", "slow-detour", "timeout":
 			default:
 				testsize.ExtraExample(t)
 			}

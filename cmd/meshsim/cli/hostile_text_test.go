@@ -120,6 +120,7 @@ func TestHostileTextInEveryCommand(t *testing.T) {
 }
 
 func TestHostileTextKeepsItsValueInData(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", hostileScenario)
 	result := document(t, meshsim("run", "s.toml", "--json").stdout)
 	assert.Equal(t, "::error::name ##[error]", result["scenario"])

@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 // lateBackup has a competing load that would break its expectation, but starts after the end.
@@ -29,6 +31,7 @@ expect = [{ at_end = "traffic.availability >= '99%'" }]
 const crashAfterTraffic = `fault = [{ kind = "crash", nodes = "n1", at = "7s" }]` + "\n"
 
 func TestTrafficMustBeginInSomeRun(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", lateBackup)
 	for _, command := range []string{"run", "run --runs 2", "fuzz --runs 1", "fuzz --faults=duplicate --runs 1", "sweep --runs 1"} {
 		assert.Contains(t, outputOf(t, exitVacuous, command+" s.toml"), `traffic "backup" never began: it begins at 8s`, command)
@@ -59,6 +62,7 @@ traffic = [{ name = "rows", file = "flows.csv" }]`)
 }
 
 func TestAFaultAfterTheLastMessageReachesNoCheckOnTraffic(t *testing.T) {
+	testsize.FullOnly(t)
 	const reason = "reached no check: it begins at 7s, after the last measured message (5.2s)"
 	scenario(t, "s.toml", stoppedTraffic+crashAfterTraffic)
 	for _, command := range []string{"run", "run --runs 2", "fuzz --runs 1", "sweep --runs 1"} {

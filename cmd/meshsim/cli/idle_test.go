@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 // relayedLine has traffic that crosses n1, and a node n3 that nothing uses.
@@ -22,6 +24,7 @@ expect = [{ at_end = "traffic.delivered > 0" }]
 const idleCut = `fault = [{ name = "cut", kind = "partition", groups = [["n2"], ["n3"]], at = "1s" }]` + "\n"
 
 func TestWhatNeverActsIsVacuousInEveryCommand(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct{ entry, reason, name, nameByKey string }{
 		{idleCut, `fault "cut" never acted: nothing used`, "idle:cut", ""},
 		{
@@ -67,11 +70,13 @@ func TestWhatNeverActsIsVacuousInEveryCommand(t *testing.T) {
 }
 
 func TestCheckIgnoresIdleFaults(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", relayedLine+idleCut)
 	outputOf(t, exitPassed, "check s.toml")
 }
 
 func TestEachFaultNeedsOnlyOneRun(t *testing.T) {
+	testsize.FullOnly(t)
 	// Each fault acts at one point, so that no single run has both act.
 	scenario(t, "s.toml", strings.Replace(relayedLine, `"n0", to = "n2"`, `"n1", to = "n2"`, 1)+`fault = [
   { kind = "partition", groups = [["n0"], ["n1"]], at = "1s", until = "2s" },
@@ -102,6 +107,7 @@ func TestFaultsOfStoredRecordsNeedNotAct(t *testing.T) {
 }
 
 func TestALimitOnFailoverIsTimedByEverySeed(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 name = "ring"
 duration = "20s"

@@ -20,6 +20,7 @@ var ferries = map[string]string{
 }
 
 func TestImportMovement(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	for name, text := range ferries {
 		require.NoError(t, os.WriteFile(name, []byte(text), 0o666))
@@ -40,6 +41,7 @@ func TestImportMovement(t *testing.T) {
 }
 
 func TestImportPositions(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	for _, text := range []string{
 		"name,x,y\noak,0m,0m\nash,1100,0\nelm,2.2km,0\nfir,9000,0\n",

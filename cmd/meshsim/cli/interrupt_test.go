@@ -190,6 +190,7 @@ while read line; do case $line in *'"stop"'*) exit;; esac; echo {}; done`)
 }
 
 func TestInterruptedGoCommand(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	realGo, err := exec.LookPath("go")
 	require.NoError(t, err)

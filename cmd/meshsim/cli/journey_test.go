@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 // brokenLine loses the messages that a and b send to c from 2 s on, of one per second.
@@ -45,6 +47,7 @@ func TestExplainSaysWhatWasVacuous(t *testing.T) {
 }
 
 func TestExplainSaysWhyAnHonestNodeIsBlocked(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "mistake.toml", `version = 5
 name = "mistake"
 duration = "4s" # a block takes two false statements
@@ -119,6 +122,7 @@ func TestReportCapsItsJourneys(t *testing.T) {
 }
 
 func TestLongJourneysKeepTheirDelivery(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "grid.toml", `version = 5
 duration = "1s"
 topology = { kind = "grid", rows = 12, columns = 12 }

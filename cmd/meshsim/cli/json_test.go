@@ -61,6 +61,7 @@ func TestDocuments(t *testing.T) {
 }
 
 func TestDocumentOfADifference(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	require.Equal(t, 0, meshsim("run", "detour", "-q", "--trace", "a.jsonl").status)
 	require.Equal(t, 0, meshsim("run", "detour", "-q", "--seed", "8", "--trace", "b.jsonl").status)

@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 const (
@@ -36,6 +38,7 @@ func keepSpur(t *testing.T, network string) (digest any, advice string) {
 }
 
 func TestKeptTestKeepsItsDigestWithAnyLineEnds(t *testing.T) {
+	testsize.FullOnly(t)
 	unterminated := strings.TrimSuffix(spurMap, "\n")
 	for name, c := range map[string]struct {
 		network string

@@ -89,6 +89,7 @@ func TestUnexercisedSeedsAreSkippedInReports(t *testing.T) {
 }
 
 func TestKindsOfVacuousExpectations(t *testing.T) {
+	testsize.FullOnly(t)
 	const silent, lossy = "traffic[0].rate=0.00001/s", "link.loss=100%"
 	for _, c := range []struct {
 		expect, set string
@@ -119,6 +120,7 @@ func TestKindsOfVacuousExpectations(t *testing.T) {
 
 // The runs in which a crash of the relay loses few messages pass, and must not outweigh the others.
 func TestHarmfulFaultsKeepFuzzFromPassing(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", relayed+fastEnough+`fuzz.spare = ["n0", "n2"]`)
 	got := meshsim(strings.Fields("fuzz s.toml --faults=crash --judge all --runs 4 --json --junit r.xml")...)
 	require.Equal(t, exitVacuous, got.status, got.stderr)
@@ -143,6 +145,7 @@ func TestGeneratedFaultsHitMeasuredMessages(t *testing.T) {
 }
 
 func TestFuzzNamesUntestedKinds(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "radio.toml", relayed+`radio.preset = "long_fast"`)
 	got := meshsim(strings.Fields("fuzz radio.toml --faults=delay,pause --runs 20")...)
 	assert.Contains(t, got.stdout, "no run can test the kind delay: it needs a wired link")
@@ -156,6 +159,7 @@ func TestFuzzNamesUntestedKinds(t *testing.T) {
 }
 
 func TestComparedPassRatesInJSON(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", longDetour+`expect = [{ at_end = "traffic.delivery_ratio > 0.9" }]`)
 	o := meshsim("sweep", "s.toml", "--compare", "routing.max_hops=20,8", "--seeds", "1..3", "--json")
 	all := document(t, o.stdout)["differences"].([]any)

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 const ringWithOrders = `version = 5
@@ -49,6 +51,7 @@ func TestWindowsInTheDrain(t *testing.T) {
 }
 
 func TestDiffPassesTheRemovalOfAnUndetectedAdversary(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.WriteFile("ring.toml", []byte(ringWithOrders), 0o666))
 	meshsim("sweep", "ring.toml", "--runs", "6", "--out", "healthy")

@@ -11,6 +11,7 @@ import (
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/tests/testsize"
 )
 
 // withNamedMaps changes to a copy of testdata/names. In numbered.gml, the node n2 has the label 3.
@@ -78,6 +79,7 @@ func TestWeightsFollowLabels(t *testing.T) {
 }
 
 func TestEveryNodeHasAnUnambiguousName(t *testing.T) {
+	testsize.FullOnly(t)
 	withNamedMaps(t)
 	write(t, "s.toml", onSwappedMap)
 	const readings = `write "id:a" for the id, or "id:e" for the label`
@@ -105,6 +107,7 @@ func TestStoredRecordKeepsItsNodes(t *testing.T) {
 }
 
 func TestStarterNamesNodesByID(t *testing.T) {
+	testsize.FullOnly(t)
 	withNamedMaps(t)
 	outputOf(t, exitPassed, "scenario new drawn.toml --network drawn.dot")
 	assert.Contains(t, read(t, "drawn.toml"), `nodes = "core"`)

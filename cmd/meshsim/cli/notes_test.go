@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 // easyPass passes although its mesh is split, and although one of its faults hits nothing.
@@ -34,6 +36,7 @@ func TestEveryCommandSaysWhyAPassWasEasy(t *testing.T) {
 }
 
 func TestANamedKindThatCanNeverOccurIsVacuousWithItsReason(t *testing.T) {
+	testsize.FullOnly(t)
 	const base = `version = 5
 duration = "4s"
 traffic = [{ from = "n0", to = "n1", rate = "5/s" }]

@@ -5,6 +5,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 const oldLine = `version = 2
@@ -28,6 +30,7 @@ func TestOldFileGetsANoteButNoWarning(t *testing.T) {
 
 // These commands write the scenario as version 5 and read it back, some in another process.
 func TestOldFileWithAMisreadExpressionWorksInEveryCommand(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "old.toml", oldLine+`expect = [{ at_end = "traffic.delivered >= '95%'" }]`)
 	assert.Equal(t, exitVacuous, meshsim("run", "old.toml").status)
 	assert.Equal(t, exitVacuous, meshsim("fuzz", "old.toml", "--runs", "1").status)
@@ -58,6 +61,7 @@ func TestSweepKeepsRunsWithARemovedKeyApart(t *testing.T) {
 
 // The failure file has the old dead interval written out, so it no longer follows the hellos.
 func TestFailureFileOfAnOldFileGetsAFixForBothTimers(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "old.toml", `version = 1
 name = "old"
 duration = "40s"

@@ -5,11 +5,14 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/tests/testsize"
 )
 
 const storedFiles = "../../../.ci/compat/"
 
 func TestInspectShowsOnlyWhatAnOlderTraceTells(t *testing.T) {
+	testsize.FullOnly(t)
 	const file = storedFiles + "formats/engine-2/trust.jsonl.zst"
 	got := meshsim("inspect", file, "--at", "8s", "--node", "n1")
 	assert.Equal(t, exitPassed, got.status)

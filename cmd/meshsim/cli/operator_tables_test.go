@@ -21,6 +21,7 @@ func assumptionsIn(text string) (args []string) {
 }
 
 func TestOperatorsTables(t *testing.T) {
+	testsize.FullOnly(t)
 	advice := regexp.MustCompile(".*--assume 'Last hop.*").FindString(read(t, repository+"docs/networks/import-a-topology.md"))
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, os.DirFS(repository+"cmd/meshsim/cli/testdata/tables")))

@@ -90,6 +90,7 @@ func radiatesAfter(step time.Duration) scenarios.Options {
 }
 
 func TestOwnCodeGetsTheRightReport(t *testing.T) {
+	testsize.FullOnly(t)
 	const idleReplayer = "adversary = [{ nodes = ['n1'], behaviour = 'replay' }]\nallow_warnings = ['idle']"
 	const (
 		line = `version = 5

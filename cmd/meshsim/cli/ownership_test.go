@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 // unnamedFiles writes scenarios that all have the default name, and fail alike.
@@ -34,6 +36,7 @@ func matching(t *testing.T, pattern string) []string {
 }
 
 func TestASweepRefusesTheDefaultFolderOfOtherFiles(t *testing.T) {
+	testsize.FullOnly(t)
 	unnamedFiles(t, "", "north", "south", "b", "c")
 	outputOf(t, exitPassed, "sweep north.toml")
 	before := read(t, "scenario-sweep/report.html")
@@ -63,6 +66,7 @@ func TestASweepKnowsItsFileByAnyPath(t *testing.T) {
 }
 
 func TestASweepKeepsResultsWhoseOwnerIsUnknown(t *testing.T) {
+	testsize.FullOnly(t)
 	for name, disown := range map[string]func(){
 		"moved": func() { require.NoError(t, os.Rename("north.toml", filepath.Join(t.TempDir(), "north.toml"))) },
 		"older release": func() {
@@ -92,6 +96,7 @@ func TestASweepKeepsResultsWhoseOwnerIsUnknown(t *testing.T) {
 }
 
 func TestEachFileKeepsItsPages(t *testing.T) {
+	testsize.FullOnly(t)
 	unnamedFiles(t, `each_failure.at = "1s"`, "north", "south")
 	for _, files := range []string{"north.toml", "south.toml", "north.toml south.toml"} {
 		outputOf(t, exitFailed, "run --html --no-rerun --no-file "+files)
@@ -136,6 +141,7 @@ func TestAFailureFileWithAHashKeepsItsName(t *testing.T) {
 }
 
 func TestAReplacedFailureLeavesNoStaleReport(t *testing.T) {
+	testsize.FullOnly(t)
 	unnamedFiles(t, crashOfN1, "north")
 	outputOf(t, exitFailed, "run north.toml --no-rerun --html")
 	assert.Equal(t, "scenario-1.html\n", meshsim("report", "scenario-1.fail.toml").stdout)

@@ -9,9 +9,11 @@ import (
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
+	"meshsim/tests/testsize"
 )
 
 func TestCodeFromPerRunIsExplainedLikeAnyOther(t *testing.T) {
+	testsize.FullOnly(t)
 	const (
 		cut     = `fault = [{ kind = "link_down", links = ["n1<->n2"], at = "4.8s" }]` + "\n"
 		earlier = `fault = [{ kind = "link_down", links = "n1-n2", at = "3.5s" }]` + "\n"

@@ -5,10 +5,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/tests/testsize"
 )
 
 // A reader needs no second look at the scenario to see what went wrong, or what a suggested change replaces.
 func TestAFailedRunExplainsItsTerms(t *testing.T) {
+	testsize.FullOnly(t)
 	const (
 		line = `version = 5
 duration = "6s"

@@ -111,6 +111,7 @@ expect = [{ always = "routing.reachability > 0" }, { at_end = "traffic.delivered
 }
 
 func TestDisturbedRunHasOneVerdict(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.WriteFile("s.toml", []byte(probedScenario), 0o666))
 	code := scenarios.Options{NewPolicy: func(world.NodeEnv) (mesh.ForwardingPolicy, error) { return &learner{fromProbes: true}, nil }}

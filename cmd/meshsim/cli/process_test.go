@@ -56,6 +56,7 @@ func waitFor(t *testing.T, cmd *exec.Cmd, done func() bool) {
 }
 
 func TestCtrlC(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "endless.toml", endless)
 	got := start(t, "t.jsonl", "run", "endless.toml", "--json", "--trace", "t.jsonl")(os.Interrupt)
 	assert.Equal(t, 130, got.status)
@@ -132,6 +133,7 @@ func TestShrinkLeavesTheSmallestSoFar(t *testing.T) {
 }
 
 func TestKilledRunLeavesItsPartialTrace(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "endless.toml", endless)
 	start(t, "t.jsonl", "run", "endless.toml", "--trace", "t.jsonl")(os.Kill)
 	assert.NoFileExists(t, "t.jsonl")
@@ -259,6 +261,7 @@ func TestCheckOfAProcessThatDies(t *testing.T) {
 }
 
 func TestSignalsEndAProcessOnce(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "endless.toml", endless)
 	got := start(t, "t.jsonl", "run", "endless.toml", "--trace", "t.jsonl", "-q")(syscall.SIGTERM)
 	assert.Equal(t, 130, got.status)
@@ -267,6 +270,7 @@ func TestSignalsEndAProcessOnce(t *testing.T) {
 }
 
 func TestNothingButTheResultOffATerminal(t *testing.T) {
+	testsize.FullOnly(t)
 	got := process(t, nil, "run", "detour")
 	assert.Empty(t, got.stderr, "no progress")
 	assert.NotContains(t, got.stdout, "\x1b")

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/tests/testsize"
 )
 
 func setSearchDelay(t *testing.T, delay time.Duration) {
@@ -15,6 +17,7 @@ func setSearchDelay(t *testing.T, delay time.Duration) {
 }
 
 func TestFuzzShowsProgressUntilItsReport(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", failing)
 	t.Setenv("TERM", "xterm")
 	setSearchDelay(t, 0)
@@ -30,6 +33,7 @@ func TestFuzzShowsProgressUntilItsReport(t *testing.T) {
 }
 
 func TestLogsGetOneLineForEachStage(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", failing)
 	for command, stages := range map[string][]string{
 		"fuzz --runs 1": {

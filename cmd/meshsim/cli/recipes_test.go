@@ -124,6 +124,7 @@ func TestRecipes(t *testing.T) {
 }
 
 func TestRecipeForDecidedClaimsIgnoresABlockedLiar(t *testing.T) {
+	testsize.FullOnly(t)
 	const name = "95 % of claims are decided, and no true one is rejected"
 	text := recipeCases[recipesPage][name].scenario(readRecommendations(t)[recipesPage][name])
 	assert.Equal(t, "passed", recipeVerdict(t, text, settingFlags(withBlockedLiar)...))

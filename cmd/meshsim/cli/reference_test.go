@@ -21,6 +21,7 @@ import (
 	"meshsim/scenarios/library"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trace/metricdef"
 	"meshsim/trace/observe"
@@ -362,6 +363,7 @@ func languagePage(t *testing.T) string {
 
 // The page of the language leaves the metrics to their own page, so that one must have them all.
 func TestMetricsAreDefinedOnce(t *testing.T) {
+	testsize.FullOnly(t)
 	metrics, language := metricPage(t), languagePage(t)
 	_, names, _ := strings.Cut(language, "\n## Names\n")
 	names, _, _ = strings.Cut(names, "\n## ")
@@ -378,6 +380,7 @@ func TestMetricsAreDefinedOnce(t *testing.T) {
 
 // Each question on the page gets an answer in a run.
 func TestQuestionsOfTheLanguage(t *testing.T) {
+	testsize.FullOnly(t)
 	text := `version = 5
 duration = "40s"
 routing.strategy = "shortest_path"

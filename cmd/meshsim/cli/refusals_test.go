@@ -7,10 +7,12 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/tests/testmem"
+	"meshsim/tests/testsize"
 )
 
 // Memory stands in for time here: building any of these networks takes gigabytes.
 func TestHugeJobsAreRefusedBeforeTheyAreBuilt(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "torus.toml", "version = 5\nduration = '1s'\ntopology = { kind = 'torus', rows = 1000, columns = 1000 }\n")
 	write(t, "dense.toml", "version = 5\nduration = '1s'\nradio.preset = 'long_fast'\n"+
 		"topology = { kind = 'field', nodes = 1000000, area = '1km', range = '500m' }\n")

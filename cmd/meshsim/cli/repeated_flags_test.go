@@ -8,6 +8,8 @@ import (
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 // parseOnly runs a command line without the command itself, and returns the value that a flag ends up with.
@@ -27,6 +29,7 @@ func parseOnly(t *testing.T, path, flag string, values ...string) (string, error
 }
 
 func TestNoFlagDiscardsAnEarlierValue(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	samples := map[string][2]string{"bool": {"false", "true"}, "duration": {"17s", "29s"}}
 	refused, accumulated := 0, 0

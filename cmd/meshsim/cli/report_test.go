@@ -131,6 +131,7 @@ func TestReportRefuses(t *testing.T) {
 
 // Without its fault, an expectation about the time after it neither passes nor fails.
 func TestReportDoesNotCallAVacuousRunFailed(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.WriteFile("s.toml", []byte(`version = 5
 name = "s"

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/tests/testsize"
 )
 
 // twoFlowRing notices a silent cut within 2 s. Its busy and its rare flow share no link.
@@ -28,6 +30,7 @@ func afterAnyFault(condition string) string {
 }
 
 func TestALimitIsTimedByACutOfWhatItReads(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, condition := range []string{
 		"last('1s').traffic.flows.rare.availability > 0.9",
 		"last('1s').traffic.classes.voice.availability > 0.9",
@@ -42,6 +45,7 @@ func TestALimitIsTimedByACutOfWhatItReads(t *testing.T) {
 }
 
 func TestACutElsewhereTimesNoLimit(t *testing.T) {
+	testsize.FullOnly(t)
 	const search = `fuzz s.toml --faults=partition_twoway,permanent_cut --runs 1 --set fuzz.spare=["n3"]`
 	const busy = "last('1s').traffic.flows.busy.availability > 0.9"
 	for _, condition := range []string{
@@ -65,12 +69,14 @@ func TestACrashOnTheRouteTimesTheFailoverOfTraffic(t *testing.T) {
 }
 
 func TestEachFlowOfOneLimitOnOutagesGetsItsCut(t *testing.T) {
+	testsize.FullOnly(t)
 	const limits = "traffic.flows.busy.outage_ns <= '6s' and traffic.flows.rare.outage_ns <= '6s'"
 	scenario(t, "s.toml", twoFlowRing+`expect = [{ at_end = "`+limits+` and traffic.availability > 0.9" }]`)
 	outputOf(t, exitPassed, cutSearch)
 }
 
 func TestACutTimesTheFailoverOfStoredMessages(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", twoFlowRing+`expect = [{ at_end = "traffic.flows.rare.outage_ns <= '6s'" },
 	{ settles = "last('2s').traffic.flows.rare.availability > 0.1", after = "*", limit = "6s" }]`)
 	const epidemic = ` --set routing={strategy="epidemic"} --set traffic[0].interval=1s`
@@ -79,6 +85,7 @@ func TestACutTimesTheFailoverOfStoredMessages(t *testing.T) {
 }
 
 func TestTheScenariosOwnRestartsDoNotPreventTheCut(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, restart := range []string{`at = "17s", until = "18s"`, `at = "3s", until = "3.2s", every = "5s"`} {
 		scenario(t, "s.toml", twoFlowRing+limitOnBusy+`fault = [{ kind = "crash", nodes = "n3", `+restart+` }]`)
 		outputOf(t, exitPassed, cutSearch)

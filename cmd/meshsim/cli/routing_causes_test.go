@@ -28,6 +28,7 @@ expect = [{ at_end = "traffic.delivery_ratio == 1" }]`)
 }
 
 func TestCauseNamesETXForALossyShortcut(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 duration = "10s"
 topology.kind = "links"
@@ -38,6 +39,7 @@ expect = [{ at_end = "traffic.delivery_ratio > '95%'" }]`)
 }
 
 func TestCauseNamesETXForCorruptionAndBursts(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, setting := range []string{`corrupt = "60%"`, `burst_loss = { p = "30%", r = "20%" }`} {
 		scenario(t, "s.toml", `version = 5
 duration = "10s"

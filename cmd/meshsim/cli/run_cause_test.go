@@ -35,6 +35,7 @@ func TestOneFailureTakesAtMost30Lines(t *testing.T) {
 }
 
 func TestEveryViewHasTheSameRows(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 duration = "6s"
 topology = { kind = "line", nodes = 4 }

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios/campaign"
+	"meshsim/tests/testsize"
 )
 
 // diagnosisOfRun returns the diagnosis in the JSON of a run that must fail.
@@ -102,6 +103,7 @@ func TestCausesOnRealMaps(t *testing.T) {
 }
 
 func TestAPairOfEqualNodesLeavesTheDiagnosisIntact(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `duration = "2s"
 topology = { kind = "line", nodes = 3 }
 handshake.auto = "all"

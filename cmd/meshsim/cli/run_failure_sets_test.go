@@ -39,6 +39,7 @@ func writeDucts(t *testing.T, keys string) {
 func didNotPass(f failureDocument) bool { return f.Verdict != scenarios.Passed }
 
 func TestAllButRemovesOnlyWhatItNames(t *testing.T) {
+	testsize.FullOnly(t)
 	writeDucts(t, "")
 	d := eachFailure(t, exitFailed, "map.toml", "--no-rerun", "--set", `each_failure.nodes={all_but=["d"]}`)
 	assert.Equal(t, []string{"d<->e"}, failuresWhere(d, hasFailed))
@@ -52,6 +53,7 @@ func TestAllButRemovesOnlyWhatItNames(t *testing.T) {
 }
 
 func TestMayCutOffAcceptsOnlyThatLoss(t *testing.T) {
+	testsize.FullOnly(t)
 	writeDucts(t, `may_cut_off = ["e"]`)
 	d := eachFailure(t, exitPassed, "map.toml", "--deny-warnings")
 	assert.ElementsMatch(t, []string{"d", "d<->e"}, failuresWhere(d, func(f failureDocument) bool { return f.CutOff != nil }))
@@ -91,6 +93,7 @@ func TestMayCutOffAcceptsTheCrashOfAnOnlyDestination(t *testing.T) {
 }
 
 func TestEachSetHasAVerdictACaseARowAndACommand(t *testing.T) {
+	testsize.FullOnly(t)
 	writeDucts(t, `links = ["d-e"]
 groups = ["Duct", ["a", "c-d"]]
 at_once = 2
@@ -112,6 +115,7 @@ may_cut_off = ["e"]`)
 }
 
 func TestASweepSaysWhatItLeftOut(t *testing.T) {
+	testsize.FullOnly(t)
 	writeDucts(t, "links = [\"d-e\", \"a-b\"]\nmay_cut_off = [\"e\"]")
 	swept := outputOf(t, exitPassed, "sweep map.toml --vary each_failure.at_once=1,2 --runs 2 --out out")
 	for _, got := range []string{swept, outputOf(t, exitPassed, "sweep merge out --out merged"), read(t, "out/report.html")} {
@@ -123,6 +127,7 @@ func TestASweepSaysWhatItLeftOut(t *testing.T) {
 }
 
 func TestPairsWhoseMembersPassAloneComeFirst(t *testing.T) {
+	testsize.FullOnly(t)
 	writeDucts(t, "links = [\"d-e\", \"a-b\", \"b-c\"]\nat_once = 2")
 	d := eachFailure(t, exitFailed, "map.toml", "--no-rerun")
 	assert.Equal(t, []string{"a<->b + b<->c", "d<->e"}, failuresWhere(d, hasFailed)[:2])
@@ -181,6 +186,7 @@ func TestExpectationsFollowTheWholeSet(t *testing.T) {
 }
 
 func TestShardsShareThePairs(t *testing.T) {
+	testsize.FullOnly(t)
 	writeDucts(t, "links = [\"a-b\", \"d-e\"]\ngroups = [\"Duct\"]\nat_once = 2\nmay_cut_off = [\"e\"]")
 	meshsim("sweep", "map.toml", "--runs", "1", "--out", "whole")
 	for _, shard := range []string{"0", "1"} {

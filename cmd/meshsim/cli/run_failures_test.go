@@ -54,6 +54,7 @@ func failuresWhere(d failuresDocument, match func(failureDocument) bool) (names 
 func hasFailed(f failureDocument) bool { return f.Verdict == scenarios.Failed }
 
 func TestEachFailureSummary(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "kite.toml", kite)
 	got := meshsim("run", "kite.toml", "--junit", "r.xml", "--html")
 	require.Equal(t, exitFailed, got.status, got.stderr)
@@ -91,6 +92,7 @@ func TestAPassOfEachFailureGetsAPage(t *testing.T) {
 }
 
 func TestAFailureHasOneVerdict(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "kite.toml", strings.Replace(kite, `to = "each"`, `from = ["a", "c"], to = "b"`, 1)+"each_failure.links = \"*\"\neach_failure.nodes = \"*\"")
 	d := eachFailure(t, exitFailed, "kite.toml")
 	assert.Equal(t, []string{"b"}, failuresWhere(d, hasFailed), "the only destination")
@@ -105,6 +107,7 @@ func TestAFailureHasOneVerdict(t *testing.T) {
 }
 
 func TestEachFailureSelects(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "kite.toml", kite)
 	for set, want := range map[string]string{
 		`each_failure.nodes=["a","b"]`:                                  "a b",
@@ -202,6 +205,7 @@ func TestEachFailureInAFolder(t *testing.T) {
 }
 
 func TestFailoverStarterNamesTheCause(t *testing.T) {
+	testsize.FullOnly(t)
 	const ring = "from,to,latency_ms\na,b,5\nb,c,5\nc,d,5\nd,e,5\ne,f,5\n"
 	scenario(t, "ring.csv", ring+"f,a,5\n")
 	made := meshsim("scenario", "new", "s.toml", "--network", "ring.csv", "--example", "failover")
@@ -221,6 +225,7 @@ func TestFailoverStarterNamesTheCause(t *testing.T) {
 
 // The reference removes each link and node from a random map, and searches the rest.
 func TestFailuresThatCutNodesOffAreBridgesAndCutVertices(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	for seed := range uint64(testsize.Pick(1, 4)) {
 		random := rand.New(rand.NewPCG(seed, 0))
@@ -285,6 +290,7 @@ func TestEachFailureRefusesATestThatProvesLess(t *testing.T) {
 }
 
 func TestACutIsNotAdvisedAway(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "kite.toml", kite)
 	got := meshsim("run", "kite.toml", "--no-file", "--no-rerun").stdout
 	assert.Contains(t, got, "each_failure.may_cut_off")
@@ -294,6 +300,7 @@ func TestACutIsNotAdvisedAway(t *testing.T) {
 }
 
 func TestSweepsOfFailures(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "kite.toml", kite+`each_failure.links = ["a-b", "b-c", "c-d"]`)
 	got := meshsim("sweep", "kite.toml", "--set", "each_failure.links=a-b", "--vary", "each_failure.at=5s,6s", "--runs", "1", "--out", "one")
 	assert.Equal(t, exitPassed, got.status, got.stderr)

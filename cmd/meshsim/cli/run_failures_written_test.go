@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios"
+	"meshsim/tests/testsize"
 )
 
 // splitLine fails only because of its one failure.
@@ -45,6 +46,7 @@ func TestOverridesDoNotSeeTheFailure(t *testing.T) {
 }
 
 func TestSinceNamesTheKeysOfEachFailure(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "old.toml", recoveringRing+`each_failure.at = "3s"`)
 	write(t, "new.toml", recoveringRing+`each_failure.at = "11s"`)
 	const one = " --set each_failure.nodes=n1"
@@ -60,6 +62,7 @@ func TestSinceNamesTheKeysOfEachFailure(t *testing.T) {
 }
 
 func TestRepairsAreOverridesOfTheWrittenScenario(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", splitLine)
 	for command, status := range map[string]int{"blame s.toml": exitPassed, "fuzz s.toml --runs 1": exitFailed} {
 		got := outputOf(t, status, command)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/tests/testsize"
 	"meshsim/verdict/failure"
 )
 
@@ -34,6 +35,7 @@ func forEachForm(t *testing.T, text string, test func(t *testing.T, args ...stri
 }
 
 func TestEveryFormOfRunSavesACrashForItsPage(t *testing.T) {
+	testsize.FullOnly(t)
 	forEachForm(t, triangle, func(t *testing.T, args ...string) {
 		got := ownWith(lost{crash: true}, append(args, "--html")...)
 		assert.Equal(t, exitInternal, got.status, got.stderr)
@@ -42,6 +44,7 @@ func TestEveryFormOfRunSavesACrashForItsPage(t *testing.T) {
 }
 
 func TestNoFormOfRunPassesARecordedProperty(t *testing.T) {
+	testsize.FullOnly(t)
 	recorded := triangle + "record = { engine = 1, failure = '" + failure.PropertyPrefix + "too slow' }\n"
 	forEachForm(t, recorded, func(t *testing.T, args ...string) {
 		got := meshsim(append(args, "--json")...)
@@ -51,6 +54,7 @@ func TestNoFormOfRunPassesARecordedProperty(t *testing.T) {
 }
 
 func TestEveryFormOfRunReportsAnUnwritableFolder(t *testing.T) {
+	testsize.FullOnly(t)
 	forEachForm(t, triangle+`expect = [{ at_end = "traffic.sent > 1000" }]`, func(t *testing.T, args ...string) {
 		args = append(args, "--no-rerun", "--out", "s.toml/x")
 		got := meshsim(append(args, "--json")...)

@@ -33,6 +33,7 @@ func notPassed(t *testing.T, status int, sets ...string) []string {
 }
 
 func TestParallelLinksFailTogetherOnlyInOneDuct(t *testing.T) {
+	testsize.FullOnly(t)
 	writeParallel(t, onlyCables+`groups = ["Duct"]`, doubledSpur)
 	assert.Regexp(t, `outages +(1\.5|2)\S*s to \S+ if link c<->d#1 fails`, outputOf(t, exitPassed, "run map.toml --strict"))
 	assert.Equal(t, []string{"c<->d#1 + c<->d#2"}, notPassed(t, exitFailed, "each_failure.groups=[]", "each_failure.at_once=2"))
@@ -42,6 +43,7 @@ func TestParallelLinksFailTogetherOnlyInOneDuct(t *testing.T) {
 }
 
 func TestABackupTakesOverOnlyOnceRoutingNotices(t *testing.T) {
+	testsize.FullOnly(t)
 	// The backup is slower than the detour, so routing would leave it at once if it saw its latency.
 	writeParallel(t, onlyCables, strings.Replace(doubledSpur, "c,d,3", "c,d,50", 1)+"b,d,9,100,\n")
 	assert.Empty(t, notPassed(t, exitPassed))
@@ -66,6 +68,7 @@ func TestDeadlinesCountFromTheFailureOfAParallelLink(t *testing.T) {
 }
 
 func TestAPoorBackupFails(t *testing.T) {
+	testsize.FullOnly(t)
 	const late = `traffic=[{from="a",to="d",arrivals="periodic",interval="20ms",size=1000,start="8s"}]`
 	const inTime = `expect=[{at_end="traffic.in_time('200ms') >= '99%'"}]`
 	writeParallel(t, onlyCables, doubledSpur)

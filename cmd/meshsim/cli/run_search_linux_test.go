@@ -6,9 +6,12 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/tests/testsize"
 )
 
 func TestLongSearchShowsProgressOnATerminal(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", failing)
 	t.Setenv("TERM", "xterm")
 	const progress = "sad  finding the cause (--no-rerun skips this), "

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"meshsim/scenarios/assemble"
+	"meshsim/tests/testsize"
 )
 
 // interruptedInRun returns an app that gets an interrupt when its nth run begins.
@@ -53,6 +54,7 @@ func TestInterruptedSearchKeepsTheVerdictAndTheFile(t *testing.T) {
 }
 
 func TestVerdictIsPrintedBeforeTheSearch(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", failing)
 	s := newSupervised(t, time.Hour)
 	var screens []string // when each run began

@@ -30,6 +30,7 @@ func TestSavedFailuresFollowTheDeadInterval(t *testing.T) {
 }
 
 func TestMayCutOffExcusesNoWaitForAParallelLink(t *testing.T) {
+	testsize.FullOnly(t)
 	const run = "run map.toml --no-rerun --no-file --set routing.dead_interval="
 	const routes = ` --set expect=[{settles="routing.reachability==1",after="failure",limit="3500ms"}]`
 	equalCables := strings.Replace(doubledSpur, "c,d,3,", "c,d,2,", 1) // then the takeover changes no value

@@ -17,6 +17,7 @@ import (
 	"meshsim/scenarios/campaign"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/run"
+	"meshsim/tests/testsize"
 )
 
 var triesWrongSettings = flag.Bool("wrong-settings", false, "run TestWrongSettingsOnRealMeshes, which takes minutes")
@@ -44,6 +45,7 @@ func passesWithOverrides(set []string, args ...string) bool {
 }
 
 func TestRunFindsAWrongSettingAtFullSize(t *testing.T) {
+	testsize.FullOnly(t)
 	const healthy = `version = 5
 duration = "36s"
 topology = { kind = "grid", rows = 4, columns = 4 }
@@ -66,6 +68,7 @@ expect = [{ settles = "routing.converged", after = "power", limit = "15s" }]
 }
 
 func TestSuggestedResetDrawsNoWarning(t *testing.T) {
+	testsize.FullOnly(t)
 	const healthy = `version = 5
 duration = "6s"
 topology = { kind = "full", nodes = 3 }

@@ -56,6 +56,7 @@ func contentOfFound(t *testing.T) map[string]string {
 }
 
 func TestSimultaneousCommandsLoseNoFailure(t *testing.T) {
+	testsize.FullOnly(t)
 	for command, status := range map[string]int{
 		"run --no-rerun": exitFailed, "fuzz --runs 1 --attempts 2 --workers 1": exitFailed, "shrink --attempts 2 --workers 1": exitPassed,
 	} {
@@ -77,6 +78,7 @@ func TestSimultaneousCommandsLoseNoFailure(t *testing.T) {
 }
 
 func TestOnlyOneOfSimultaneousKeepsWritesTheTest(t *testing.T) {
+	testsize.FullOnly(t)
 	var lines []string
 	for i, file := range namesakes(t, 3) {
 		meshsim("run", file, "--no-rerun", "--out", fmt.Sprint(i))
@@ -87,6 +89,7 @@ func TestOnlyOneOfSimultaneousKeepsWritesTheTest(t *testing.T) {
 }
 
 func TestEachFailureKeepsItsReport(t *testing.T) {
+	testsize.FullOnly(t)
 	files := namesakes(t, 3)
 	atOnce(t, []string{"run --no-rerun --html " + files[0]})
 	atOnce(t, []string{"run --no-rerun --html " + files[1], "run --no-rerun --html " + files[2]})
@@ -99,6 +102,7 @@ func TestEachFailureKeepsItsReport(t *testing.T) {
 }
 
 func TestAReportIsNamedAfterAFailureThatWasMovedAside(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, file := range namesakes(t, 2) {
 		atOnce(t, []string{"run --no-rerun " + file})
 	}
@@ -118,6 +122,7 @@ func onFullDisk(t *testing.T, line string) {
 }
 
 func TestAFailedWriteChangesNothing(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, command := range []string{"run --no-rerun", "fuzz --runs 1 --attempts 1", "shrink --attempts 1"} {
 		files := namesakes(t, 2)
 		saveInFound(t, command, files[0])
@@ -152,6 +157,7 @@ func TestASweepLeavesTheUsersFilesAlone(t *testing.T) {
 }
 
 func TestAReportLeavesTheUsersPageAlone(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", failing)
 	write(t, "sad-3.html", "mine")
 	for _, got := range []outcome{meshsim("report", "s.toml"), process(t, nil, "run", "s.toml", "--no-rerun", "--html")} {

@@ -18,6 +18,7 @@ import (
 
 // The comment at the top of each file says what is decisive in it, and what is a decoy.
 func TestFailuresAreShortAndTheirFixesDeployable(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct{ name, fix, says, omits string }{
 		{name: "oneway", fix: "routing.dead_interval=2.5s", says: "over that path", omits: "etx"},
 		{name: "hill", fix: "routing.max_hops=4", omits: `"update"`},
@@ -28,9 +29,6 @@ func TestFailuresAreShortAndTheirFixesDeployable(t *testing.T) {
 		{name: "claims", says: "the ratio is 87.2 %", omits: "counts"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if c.name == "claims" || c.name == "witness" {
-				testsize.FullOnly(t)
-			}
 			file := filepath.Join("testdata", "short", c.name+".toml")
 			run := meshsim("run", file, "--out", t.TempDir())
 			require.Equal(t, exitFailed, run.status, run.stderr)
@@ -52,6 +50,7 @@ func TestFailuresAreShortAndTheirFixesDeployable(t *testing.T) {
 }
 
 func TestARejectedPassIsNotHeadedAsAPass(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", "version = 5\nname = 's'\n"+tinyPair+flowToN1+`link.loss = "80%"
 expect = [{ at_end = "traffic.sent > 0" }]`)
 	for command, flag := range map[string]string{
@@ -67,6 +66,7 @@ expect = [{ at_end = "traffic.sent > 0" }]`)
 }
 
 func TestASweepOverManyFailuresShowsTheSlowest(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 duration = "8s"
 topology = { kind = "ring", nodes = 14 }

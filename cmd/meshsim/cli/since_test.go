@@ -36,6 +36,7 @@ func editedRing(t *testing.T, replacements ...string) {
 }
 
 func TestSinceNamesTheBreakingChange(t *testing.T) {
+	testsize.FullOnly(t)
 	harmless := []string{"queue = 50", "queue = 60", "alp,bay,2", "alp,bay,1", `at = "1s"`, `at = "1.5s"`}
 	for _, test := range []struct{ old, now, answer string }{
 		{"max_hops = 5", "max_hops = 2", "limits.inc:1: routing.max_hops is now 2, and was 5"},
@@ -59,6 +60,7 @@ func TestSinceNamesTheBreakingChange(t *testing.T) {
 }
 
 func TestSinceGoesOnWithoutAUsableCopy(t *testing.T) {
+	testsize.FullOnly(t)
 	editedRing(t, "max_hops = 5", "max_hops = 2")
 	write(t, "old/limits.inc", "routing.max_hops = 1\n")
 	write(t, "old/bad.toml", "duration = true")
@@ -76,6 +78,7 @@ func TestSinceGoesOnWithoutAUsableCopy(t *testing.T) {
 }
 
 func TestSinceBlamesAnOverride(t *testing.T) {
+	testsize.FullOnly(t)
 	editedRing(t)
 	d := diagnosisOfRun(t, "ring.toml", "--since", "old", "--seed", "9", "--set", "routing.max_hops=2")
 	require.Len(t, d.Repair.Causes, 1)
@@ -83,6 +86,7 @@ func TestSinceBlamesAnOverride(t *testing.T) {
 }
 
 func TestSuspiciousLinkIsNamedWithoutAValue(t *testing.T) {
+	testsize.FullOnly(t)
 	editedRing(t, "dale,elm,2", "dale,elm,200")
 	d := diagnosisOfRun(t, "ring.toml")
 	require.Len(t, d.Repair.Causes, 1)
@@ -102,6 +106,7 @@ func TestSuspiciousLinkIsNamedWithoutAValue(t *testing.T) {
 }
 
 func TestSinceIsNotMisledByOtherEdits(t *testing.T) {
+	testsize.FullOnly(t)
 	causesOf := func() (names []string) {
 		d := diagnosisOfRun(t, "ring.toml", "--since", "old")
 		assert.False(t, d.Repair.MayBeChance)
@@ -133,6 +138,7 @@ func TestSinceIsNotMisledByOtherEdits(t *testing.T) {
 }
 
 func TestSinceStartsNoProgramOfAReceivedFile(t *testing.T) {
+	testsize.FullOnly(t)
 	editedRing(t, "max_hops = 5", "max_hops = 2")
 	require.Equal(t, exitFailed, meshsim("run", "ring.toml", "--no-rerun").status)
 	record := read(t, "scenario-1.fail.toml")
@@ -145,6 +151,7 @@ func TestSinceStartsNoProgramOfAReceivedFile(t *testing.T) {
 }
 
 func TestSinceUndoesSeveralEntriesOfOneList(t *testing.T) {
+	testsize.FullOnly(t)
 	const common = `version = 5
 duration = "3s"
 topology = { kind = "line", nodes = 4 }
@@ -165,6 +172,7 @@ fault = [{ kind = "link_down", links = "n0-n1", at = "1s" }, { kind = "link_down
 }
 
 func TestSinceNamesTheDirectionThatItTested(t *testing.T) {
+	testsize.FullOnly(t)
 	const header = "from,to,latency_ms,source_bandwidth (Mbps),target_bandwidth (Mbps)\n"
 	const text = `duration = "2s"
 topology = { kind = "file", path = "map.csv" }
@@ -189,6 +197,7 @@ expect = [{ at_end = "traffic.in_time('25ms') == 1" }]
 }
 
 func TestNoOutputOverwritesTheEarlierCopy(t *testing.T) {
+	testsize.FullOnly(t)
 	editedRing(t, "max_hops = 5", "max_hops = 2")
 	for _, command := range []string{
 		"run ring.toml --since old/ring.toml --junit old/ring.csv",

@@ -117,6 +117,7 @@ expect = [{ settles = "routing.reachability == 1", after = "failure", limit = "5
 }
 
 func TestWorstPairNamesThePairAndItsLosses(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `duration = "10s"
 topology = { kind = "line", nodes = 4 }
 routing.strategy = "shortest_path"

@@ -56,6 +56,7 @@ func TestUnknownStarter(t *testing.T) {
 }
 
 func TestPlainStarterPassesWithTheStrategiesThatItSuggests(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	require.Zero(t, meshsim("scenario", "new", "my.toml").status)
 	line := regexp.MustCompile(`strategy = "(\w+)" +# also try: (.*)`).FindStringSubmatch(read(t, "my.toml"))
@@ -67,6 +68,7 @@ func TestPlainStarterPassesWithTheStrategiesThatItSuggests(t *testing.T) {
 }
 
 func TestPlainStarterSurvivesGeneratedFaults(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	require.Zero(t, meshsim("scenario", "new", "my.toml").status)
 	got := meshsim(strings.Fields("fuzz my.toml --faults --runs " + testsize.Pick("1", "10") + allOracles)...)

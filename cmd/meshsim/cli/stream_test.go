@@ -7,9 +7,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 func TestExportStopsWhenItsReaderLeaves(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", lossyFlood)
 	cmd := exec.Command(program(), "export", "s.toml", "--to", "csv", "--set", "duration=1h")
 	var stderr strings.Builder

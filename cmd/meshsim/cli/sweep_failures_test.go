@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/tests/testsize"
 )
 
 const ringWithFailures = `name = "ring"
@@ -18,6 +20,7 @@ each_failure = { at = "5s", links = ["n0-n1", "n2-n3"] }
 `
 
 func TestSweepFindsTheCheapestTimersThatPass(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "ring.toml", ringWithFailures+`[sweep.vary]
 "routing.hello_interval" = ["500ms", "2s"]
 "routing.dead_interval" = ["2s", "7s"]`)
@@ -35,6 +38,7 @@ func TestSweepFindsTheCheapestTimersThatPass(t *testing.T) {
 }
 
 func TestSweepNamesTheFailuresThatADesignOmits(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "all.toml", ringWithFailures+`routing.dead_interval = "7s"`)
 	write(t, "few.toml", strings.Replace(read(t, "all.toml"), `"n0-n1"`, `"n1-n2"`, 1))
 	got := outputOf(t, exitFailed, "sweep all.toml few.toml --runs 1")

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 // oneLink has a latency of exactly 10ms, and passes below 20ms.
@@ -26,6 +28,7 @@ func fastAndSlow(t *testing.T) {
 }
 
 func TestSweepComparesScenarios(t *testing.T) {
+	testsize.FullOnly(t)
 	fastAndSlow(t)
 	const both = "sweep fast.toml slow.toml --runs 6 --out "
 	got := outputOf(t, exitFailed, both+"whole")
@@ -92,6 +95,7 @@ func TestSweepRejectsInputsBeforeAnyRun(t *testing.T) {
 }
 
 func TestEditOfAllowedWarningsKeepsRuns(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", warnsThrice)
 	const sweep = "sweep s.toml --runs 2 --json --out "
 	for _, step := range []struct {
@@ -123,6 +127,7 @@ func TestEditOfAllowedWarningsKeepsRuns(t *testing.T) {
 }
 
 func TestSweepShowsFiveWorstPoints(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", oneLink)
 	const many = "sweep s.toml --runs 1 --vary link.latency=1ms,2ms,3ms,4ms,5ms,6ms,7ms,8ms,9ms,10ms,11ms,12ms,13ms,14ms," +
 		"21ms,22ms,23ms,24ms,25ms,26ms,27ms"

@@ -191,6 +191,7 @@ func TestShardOfEngines(t *testing.T) {
 }
 
 func TestRunSeeds(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", strings.Replace(swept, "[topology]", "[link]\nloss = \"3%\"\n[topology]", 1))
 	got := meshsim("run", "s.toml", "--seeds", "1..20", "--junit", "r.xml")
 	v := document(t, meshsim("run", "s.toml", "--seeds", "1..20", "--json").stdout)
@@ -233,6 +234,7 @@ func TestSweepRefusesWhatItWouldIgnore(t *testing.T) {
 }
 
 func TestSweepOfFlows(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", steady+"[[traffic]]\nname = \"near\"\nfrom = \"n0\"\nto = \"n1\"\nrate = \"5/s\"\n"+
 		"[sweep]\nseeds = \"1..30\"\nstop_when = { metric = \"traffic.flows.near.latency_ns.max\", half_width = 1000 }\n")
 	for _, part := range []string{"0", "1"} {

@@ -86,6 +86,7 @@ func TestTerminalFitsTheFirstPages(t *testing.T) {
 }
 
 func TestTerminalHelp(t *testing.T) {
+	testsize.FullOnly(t)
 	visit((&app{}).root(), func(cmd *cobra.Command) {
 		args := append(strings.Fields(cmd.CommandPath())[1:], "--help")
 		for _, width := range []int{40, 80, 200} {

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 func TestTrustMapShowsDistrustStopAtAPartition(t *testing.T) {
@@ -111,6 +113,7 @@ func TestRankGivesTheHopsOfTheCheapestRoutes(t *testing.T) {
 }
 
 func TestAnOutageAtTheHopLimitNamesTheLimitThatItNeeds(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", `version = 5
 duration = "20s"
 topology = { kind = "ring", nodes = 7 }

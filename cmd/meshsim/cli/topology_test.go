@@ -158,6 +158,7 @@ func TestTopologyOfTrust(t *testing.T) {
 }
 
 func TestTopologyCommandLines(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "barbell.csv", barbell)
 	write(t, "bad.csv", "source,latency\na,1ms\n")
 	write(t, "loop.csv", "source,target\na,a\na,b\n")
@@ -297,6 +298,7 @@ func TestTopologyOfBuiltins(t *testing.T) {
 
 // A graph can be drawn, and what is written for other tools can be read back.
 func TestTopologyFormats(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Chdir(t.TempDir())
 	svg := meshsim("topology", "karate", "--format", "svg")
 	require.Equal(t, 0, svg.status, svg.stderr)

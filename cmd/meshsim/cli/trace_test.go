@@ -11,6 +11,7 @@ import (
 )
 
 func TestSecondWriterOfATraceIsRefused(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "endless.toml", endless)
 	end := start(t, "t.jsonl", "run", "endless.toml", "--trace", "t.jsonl")
 	got := meshsim("run", "detour", "--trace", "t.jsonl")

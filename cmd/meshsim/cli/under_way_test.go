@@ -7,10 +7,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"meshsim/tests/testsize"
 	"meshsim/verdict/failure"
 )
 
 func TestNoReportSaysUnderWayIfEveryMessageArrived(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "leak.toml", `version = 5
 name = "leak"
 duration = "3s"

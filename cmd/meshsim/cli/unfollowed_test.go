@@ -63,6 +63,7 @@ traffic = [{ from = "n0", to = "n2", arrivals = "periodic", interval = "1s" }]
 `
 
 func TestACutTimesTheFailoverOfCarriedMessages(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "s.toml", carriedRing+`expect = [{ at_end = "traffic.outage_ns <= '12s'" }]`)
 	search := func(status int, faults string) string {
 		got := withCode(carryingFlooders, strings.Fields(outageSearch+"--faults="+faults)...)

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/tests/testsize"
 )
 
 const tinyRing = `duration = "1s"
@@ -13,6 +15,7 @@ expect = [{ always = "true" }]
 `
 
 func TestOutcomesOfUnreadKeys(t *testing.T) {
+	testsize.FullOnly(t)
 	const dead, learns = "routing.dead_interval = '20s'\n", "routing.strategy = 'link_state'\n"
 	const includes, why = "include = ['shared.toml']\n", "it needs the strategy link_state or distance_vector; set routing.strategy"
 	scenario(t, "shared.toml", dead)
@@ -63,6 +66,7 @@ func TestOutcomesOfUnreadKeys(t *testing.T) {
 }
 
 func TestOneOfSeveralScenariosMustReadAnOverride(t *testing.T) {
+	testsize.FullOnly(t)
 	scenario(t, "learns.toml", "name = 'learns'\n"+tinyRing+"routing.strategy = 'link_state'")
 	write(t, "floods.toml", "name = 'floods'\n"+tinyRing+"routing.strategy = 'flood'")
 	const both = " floods.toml learns.toml --set "

@@ -4,9 +4,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"meshsim/tests/testsize"
 )
 
 func TestValidateLintsEveryValueOfALargeSweepAndSaysSo(t *testing.T) {
+	testsize.FullOnly(t)
 	const grid = `version = 5
 duration = "9s"
 traffic = [{ from = "n0", to = "n5", rate = "1/s" }]

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"meshsim/tests/testsize"
 )
 
 // sparse sends a message from n0 to n1 every two seconds until 15 s, and loses none.
@@ -43,6 +45,7 @@ func TestWindowOfUndecidedMessagesHasNoRatio(t *testing.T) {
 }
 
 func TestWhatWasPutToTheTest(t *testing.T) {
+	testsize.FullOnly(t)
 	const never, lossy = "traffic[0].start=14.5s", "link.loss=100%"
 	for _, c := range []struct{ form, expr, set, verdict, note string }{
 		{"always", "last('1s').traffic.lost == 0", "", "passed", ""}, // although the last window is empty

@@ -11,6 +11,7 @@ import (
 	"meshsim/mesh"
 	"meshsim/scenarios"
 	"meshsim/scenarios/world"
+	"meshsim/tests/testsize"
 )
 
 const lineWithCrash = `version = 5
@@ -45,6 +46,7 @@ func TestWholeNodeAmongBuiltInOnes(t *testing.T) {
 }
 
 func TestWholeNodesHaveNoBuiltInRoutes(t *testing.T) {
+	testsize.FullOnly(t)
 	if _, err := exec.LookPath("perl"); err != nil {
 		t.Skip("needs perl")
 	}

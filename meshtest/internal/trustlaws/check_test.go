@@ -35,6 +35,7 @@ func firstReport(rule Rule, create newModel, checks uint64) string {
 }
 
 func TestCorrectRulesKeepTheLaws(t *testing.T) {
+	testsize.FullOnly(t)
 	boundedRule := Rule{Except: []string{string(lawCrowds)}, Promise: func(r Record) error {
 		return demand(r.Level == trust.Blocked || r.Lies < 3+r.Truths/100 || r.Peers > 64, "three lies block, unless the table is full")
 	}}
@@ -59,6 +60,7 @@ func TestCorrectRulesKeepTheLaws(t *testing.T) {
 }
 
 func TestLawsFindPlantedBugs(t *testing.T) {
+	testsize.FullOnly(t)
 	falsePromise, unstored := rankRule, coreRule
 	falsePromise.Promise = func(r Record) error { return demand(r.Lies >= 3 == (r.Level == trust.Blocked), "three lies block") }
 	unstored.Stored = false
@@ -98,9 +100,6 @@ func TestLawsFindPlantedBugs(t *testing.T) {
 		"unknown law":        {Rule{Except: []string{string(lawPromise)}}, strikes{}.new, "allowed:"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if name == "overflow" { // its history is long
-				testsize.FullOnly(t)
-			}
 			report := firstReport(c.rule, c.create, 100)
 			assert.Contains(t, report, c.want)
 			assert.Less(t, strings.Count(report, "\n"), 12)
