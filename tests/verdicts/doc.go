@@ -8,5 +8,5 @@
 // TestNoMetricPassesOnADeadNetwork derives a check from each row of metricdef.Table, and stops all nodes.
 //
 // TestVacuousFaultsChangeNothing removes the vacuous faults of generated scenarios one at a time.
-// The flags -first-seed and -seeds try other scenarios.
+// With -tags full, the flags -first-seed and -seeds try other scenarios.
 package verdicts

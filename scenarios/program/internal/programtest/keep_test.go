@@ -1,5 +1,3 @@
-//go:build full
-
 package programtest
 
 import (
@@ -8,10 +6,12 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"meshsim/scenarios"
+	"meshsim/tests/testsize"
 )
 
 // TestKeptEnvelopes checks the ways in which the program of n1 can send on later what it got.
 func TestKeptEnvelopes(t *testing.T) {
+	testsize.FullOnly(t)
 	const broadcast = "[[traffic]]\nfrom = \"n0\"\nto = \"*\"\ninterval = \"1s\"\nstart = \"5s\"\ncount = 1\n"
 	for _, c := range []struct {
 		name, behaviour, more string

@@ -1,5 +1,3 @@
-//go:build full
-
 package programtest
 
 import (
@@ -12,12 +10,14 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
 // TestStrayLine checks that a stray line fails the run wherever it comes, and that the failure
 // file and the trace repeat that failure. In mode app, n1 is asked only start.
 func TestStrayLine(t *testing.T) {
+	testsize.FullOnly(t)
 	const crash = "[[fault]]\nkind = \"crash\"\nnodes = [\"n1\"]\nat = \"5s\"\n"
 	for _, c := range []struct{ name, node, behaviour, more, want string }{
 		{"shifts later answers", "n3", "stray", "", "debugging print"},

@@ -1,5 +1,3 @@
-//go:build full
-
 package programtest
 
 import (
@@ -22,6 +20,7 @@ import (
 	"meshsim/scenarios/rerun"
 	"meshsim/scenarios/run"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 	"meshsim/trace/analysis"
 )
@@ -127,6 +126,7 @@ lose = "`+lose+`"`)
 // TestBadPrograms checks that each mistake ends the run with a message that names the node,
 // the question and the mistake, and that the record shows the same without the program.
 func TestBadPrograms(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct{ mode, behaviour, want string }{
 		{"app", "dies", "ended without an answer (exit status 3); its last words:\nfirst\nKeyError: 'n0'"},
 		{"app", "orphans", "ended without an answer (exit status 3)"},
@@ -202,6 +202,7 @@ func TestMissingFileOfARecordedProgramIsAnError(t *testing.T) {
 }
 
 func TestSilentProgram(t *testing.T) {
+	testsize.FullOnly(t)
 	defer func(old time.Duration) { timeouts.Answer = old }(timeouts.Answer)
 	timeouts.Answer = 200 * time.Millisecond
 	checkBadProgram(t, "app", "silent", "gave no answer within 200ms; unless it hangs, the likely cause is a missing newline or flush")
@@ -247,6 +248,7 @@ func checkFailure(t *testing.T, s *schema.Scenario, node, want string) {
 // TestNothingIsLeftBehind checks that children of programs end with the run, also of one
 // that was interrupted while a program was thinking.
 func TestNothingIsLeftBehind(t *testing.T) {
+	testsize.FullOnly(t)
 	r := mustRun(t, withProgram(t, "n3", "app", "children", ""), scenarios.Options{})
 	child := int(r.Metrics.Programs["n3"]["child"])
 	require.NotZero(t, child, r.Program)

@@ -1,5 +1,3 @@
-//go:build full
-
 package programtest
 
 import (
@@ -13,6 +11,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/program"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/testsize"
 )
 
 // relaying radiates each new envelope with this air, and cancels it at a duplicate. A careless
@@ -61,6 +60,7 @@ func TestProgramRadiatesOverWires(t *testing.T) {
 }
 
 func TestBadRadioResponses(t *testing.T) {
+	testsize.FullOnly(t)
 	for _, c := range []struct{ mode, behaviour, want string }{
 		{"node", "air-negative", "sends with air that has -1 repeats; allowed: 0 … 255"},
 		{"node", "air-typo", `unknown field "windw"`},
@@ -76,6 +76,7 @@ func TestBadRadioResponses(t *testing.T) {
 
 // Only a program that uses the radio is sent its fields.
 func TestRadioChecks(t *testing.T) {
+	testsize.FullOnly(t)
 	self, err := os.Executable()
 	require.NoError(t, err)
 	const name = "cancels nothing for an unverified copy"
