@@ -21,7 +21,7 @@ step_properties() {
 
 # Rare faults in verdicts need this many examples.
 step_laws() { RAPID_CHECKS=1000 RAPID_SEED=$((round * 1000000)) go test -count=1 -tags full -timeout 110m ./tests/laws; }
-step_reference() { RAPID_CHECKS=1000 RAPID_SEED=$((round * 1000000)) go test -count=1 -timeout 20m -v ./tests/reference; }
+step_reference() { RAPID_CHECKS=1000 RAPID_SEED=$((round * 1000000)) go test -count=1 -tags full -timeout 20m -v ./tests/reference; }
 
 # These packages have goroutines, unlike the run path.
 step_races() {
@@ -51,5 +51,5 @@ step_overlay() { go test -v -run 'TestNewestPatchFits|TestLinkableClocks' ./scen
 step_dependencies() {
 	cp go.mod go.sum "$bin"
 	go get -modfile "$bin/go.mod" -u -t ./...
-	go test -modfile "$bin/go.mod" ./...
+	go test -modfile "$bin/go.mod" -tags full,brief -timeout 60m ./...
 }
