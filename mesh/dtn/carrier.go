@@ -59,6 +59,7 @@ type Carrier struct {
 	finished history // messages that were delivered here, or whose last copy was passed on
 	dropped  history // messages that the store dropped
 	losses   uint64  // messages that the node has evicted, or has received and not kept
+	drops    uint64  // messages that the store has dropped
 
 	pacer
 
@@ -199,6 +200,7 @@ func (k *Carrier) transfer(it *item, to sim.NodeID, copies int32) {
 func (k *Carrier) drop(it *item, why trace.Reason) {
 	k.store.remove(it)
 	k.dropped.add(it.envelope.ID)
+	k.drops++
 	k.out.Acts = append(k.out.Acts, mesh.Act{Kind: mesh.ActDropStored, Envelope: &it.envelope, Mark: &it.put, Reason: why})
 }
 

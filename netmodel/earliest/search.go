@@ -17,9 +17,20 @@ type Query struct {
 	MaxHops  int
 	Avoid    func(sim.NodeID) bool // nodes that the path must not enter; may be nil
 
+	// Ready returns a time before which the message can't leave From for a neighbour. It may be nil.
+	Ready func(next sim.NodeID) clock.Time
+
 	// Send returns when a link has sent the message, if it may begin at some time in a contact. The message
 	// needs a contact that lasts until then. If Send is nil, transmissions take no time.
 	Send func(l *Link, c Contact, start clock.Time) clock.Time
+}
+
+// departure returns the time from which the message may use a link of its source.
+func (q *Query) departure(l *Link) clock.Time {
+	if q.Ready == nil {
+		return q.At
+	}
+	return max(q.At, q.Ready(l.To))
 }
 
 // Path describes a path in time by its first contact and its end.
@@ -74,13 +85,13 @@ func (p *Plan) Find(q Query) (Path, bool) {
 	firsts, own := p.out[q.From], p.ranking.Of(q.From)
 	slices.SortFunc(firsts, func(a, b *Link) int { return own.Compare(a.To, b.To) })
 	for i, link := range firsts {
-		p.extend(&q, label{at: q.At, cost: cost{first: int32(i)}}, link)
+		p.extend(&q, label{at: q.departure(link), cost: cost{first: int32(i)}}, link)
 	}
 	for len(p.queue) > 0 {
 		l := heap.Pop(&p.queue).(label)
 		if l.node == q.To {
 			first := firsts[l.cost.first]
-			contact, sent, _ := first.cross(&q, q.At)
+			contact, sent, _ := first.cross(&q, q.departure(first))
 			return Path{Next: first.To, Contact: contact, Sent: sent, Arrival: l.at, Hops: int(l.cost.hops)}, true
 		}
 		if n := &p.nodes[l.node]; l.cost.compare(n.settled) < 0 && int(l.cost.hops) < q.MaxHops {

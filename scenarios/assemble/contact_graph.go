@@ -22,7 +22,7 @@ func (b *Builder) search(env world.NodeEnv) dtn.Search {
 	}
 	return func(q dtn.Query) (dtn.PlannedContact, bool) {
 		now := env.Now()
-		query := earliest.Query{From: env.Self, To: q.Destination, At: now, MaxHops: q.MaxHops, Avoid: q.Avoid}
+		query := earliest.Query{From: env.Self, To: q.Destination, At: now, MaxHops: q.MaxHops, Avoid: q.Avoid, Ready: q.Ready}
 		if b.paced {
 			query.Send = func(l *earliest.Link, c earliest.Contact, start clock.Time) clock.Time {
 				pace := b.direction(l.From, l.To).pace
@@ -37,12 +37,8 @@ func (b *Builder) search(env world.NodeEnv) dtn.Search {
 			}
 		}
 		path, ok := b.plan.Find(query)
-		contact := dtn.PlannedContact{Peer: path.Next, Open: path.Contact.Start <= now, Start: path.Contact.Start, Sent: path.Sent}
-		if path.Contact.End != clock.Never {
-			contact.EndsIn = path.Contact.End.Sub(now)
-		}
-		if ok && !contact.Open && b.direction(env.Self, path.Next).radio {
-			contact.BeginsIn = path.Contact.Start.Sub(now)
+		contact := dtn.PlannedContact{
+			Peer: path.Next, Start: path.Contact.Start, End: path.Contact.End, Sent: path.Sent, Open: path.Contact.Start <= now,
 		}
 		switch { // only probes read Until, and they ignore queues
 		case b.ratesVary: // the path depends on the time of each transmission
