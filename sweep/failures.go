@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -27,17 +26,23 @@ func (p *Plan) addFailures(problems *gridProblems) {
 	var points []Point
 	for _, point := range p.Points {
 		more, err := point.withEachFailure(p.Seeds)
-		scope, scopeErr := ScopeOf(point.scenario.WithSeed(p.Seeds.First))
-		if err = cmp.Or(err, scopeErr); err != nil {
+		if err != nil {
 			problems.add("each_failure", err.Error())
 			return
 		}
-		p.scope = p.scope.union(scope)
 		points = append(points, more...)
 		if limit := maxPointsOf(points); len(points) > limit {
 			problems.add("each_failure", fmt.Sprintf("gives more than %d combinations; narrow it with its keys links and nodes", limit))
 			return
 		}
+	}
+	for _, point := range p.Points {
+		scope, err := ScopeOf(point.scenario.WithSeed(p.Seeds.First))
+		if err != nil {
+			problems.add("each_failure", err.Error())
+			return
+		}
+		p.scope = p.scope.union(scope)
 	}
 	p.Points = points
 }
@@ -74,6 +79,7 @@ func (p Point) withEachFailure(seeds schema.SeedRange) (points []Point, err erro
 		return nil, errors.New("fails links, but each seed of this topology has different ones; " +
 			"use a fixed topology, one seed, or each_failure.links = []")
 	}
+	points = make([]Point, 0, len(failures))
 	for _, f := range failures {
 		points = append(points, Point{
 			Values: append(slices.Clip(p.Values), f.Name), scenario: p.scenario.WithFailure(f.Faults...),

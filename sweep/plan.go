@@ -84,11 +84,6 @@ func newGrid(written *schema.Scenario, each []string, sites *siteList) (*Plan, *
 	}
 	p := &Plan{Scenario: s.Name, TOML: string(s.TOML()), Seeds: settings.Seeds, Stop: settings.StopWhen, release: thisRelease, sites: sites}
 	p.bases = []*schema.Scenario{s}
-	for _, w := range run.InputWarnings(s) {
-		w.File, w.Warning = "", false
-		p.Warnings = append(p.Warnings, w.String())
-	}
-	p.lints = tally.SweepLints(s)
 	if sites != nil {
 		p.candidate = sites.node
 		settings.Vary.Keys = append([]schema.Variation{{Key: sites.key, Values: sites.names}}, settings.Vary.Keys...)
@@ -113,7 +108,19 @@ func newGrid(written *schema.Scenario, each []string, sites *siteList) (*Plan, *
 	p.judgeUnreadKeys(s, problems)
 	p.checkEach(s, each, problems)
 	p.addFailures(problems)
+	if len(problems.all) == 0 { // warnings take longer to find than errors
+		p.addWarningsOf(s)
+	}
 	return p, problems
+}
+
+// addWarningsOf adds the warnings about the scenario without overrides of the grid.
+func (p *Plan) addWarningsOf(s *schema.Scenario) {
+	for _, w := range run.InputWarnings(s) {
+		w.File, w.Warning = "", false
+		p.Warnings = append(p.Warnings, w.String())
+	}
+	p.lints = tally.SweepLints(s)
 }
 
 // gridSize returns the number of combinations of some keys' values, but at most MaxPoints + 1.

@@ -58,15 +58,17 @@ func FailuresOf(s *schema.Scenario) ([]Failure, error) {
 
 // SelectedFailures returns the links, nodes and groups that a valid table selects, in this order, but not their pairs.
 // The further identities of an adversary are omitted, since they exist only through their host.
-func (m *Mesh) SelectedFailures(table *schema.EachFailure) (all []Failure) {
-	links, nodes := table.Selection()
-	for _, link := range m.chosenLinks(links) {
+func (m *Mesh) SelectedFailures(table *schema.EachFailure) []Failure {
+	linkChoice, nodeChoice := table.Selection()
+	links := m.chosenLinks(linkChoice)
+	nodes, _ := m.ResolveNodes(nodeChoice) // the table is valid
+	all := slices.Grow([]Failure(nil), len(links)+len(nodes))
+	for _, link := range links {
 		if !m.isSybilPair(link.LinkPair) {
 			all = append(all, m.newFailure(table, LinkFailure, "", []SingleLink{link}, nil))
 		}
 	}
-	chosen, _ := m.ResolveNodes(nodes) // the table is valid
-	for _, node := range slices.DeleteFunc(chosen, m.isFurtherID) {
+	for _, node := range slices.DeleteFunc(nodes, m.isFurtherID) {
 		all = append(all, m.newFailure(table, NodeFailure, m.NameOf(node), nil, []sim.NodeID{node}))
 	}
 	for _, group := range m.CheckFailureGroups(&schema.Report{Src: &schema.Origin{}}, table) {
