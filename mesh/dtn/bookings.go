@@ -12,7 +12,7 @@ import (
 type booking struct {
 	*item
 	contact PlannedContact
-	from    clock.Time // until contact.Sent
+	from    clock.Time // the transfer lasts from then until contact.Sent
 	number  uint64     // bookings are made in this order
 }
 
@@ -58,7 +58,7 @@ func (b *bookings) begun(t clock.Time) int {
 	return sort.Search(len(b.waiting), func(i int) bool { return b.waiting[i].contact.Start > t })
 }
 
-// onSchedule reports whether all messages can leave exactly as booked, if the link is free at some time from now on.
+// onSchedule reports whether all messages can leave exactly as booked, given the time from which the link is free.
 func (b *bookings) onSchedule(now, free clock.Time) bool {
 	begun := b.begun(now)
 	if begun < len(b.waiting) && b.waiting[begun].contact.Start < free {

@@ -5,7 +5,8 @@
 // Start with carrier.go, which connects a store and a strategy to a node. store.go has capacity
 // and lifetimes, and knows nothing of neighbours. link.go paces packets. exchange*.go have the
 // protocol that epidemic, spray_and_wait and prophet share, messages.go has its payloads, and
-// prophet.go has the delivery predictabilities.
+// prophet.go has the delivery predictabilities. contact_graph.go routes by the contact plan, and
+// bookings.go has the time that it has promised to messages on one link.
 //
 // # Consequences of the rules
 //
