@@ -1,19 +1,23 @@
 #!/usr/bin/env -S python3 -B
 """Times each command at ten times the duration, traffic and rows of a job.
 
+Then times some jobs that are large in one respect only, at two sizes.
 Fails if CPU time or peak memory grows clearly faster than the job.
 docs/dev/performance.md explains the table.
 """
 import argparse
+import math
 import os
 import resource
 import shutil
 import subprocess
 import sys
 import tempfile
+from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
+import extremes
 import job
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -26,11 +30,16 @@ class Command(NamedTuple):
     status: int = 0
     scales: bool = True  # False if it doesn't read the job
     build: str = ""  # runs beforehand in the repository, and isn't timed
+    says: str = ""  # on stderr, since all refusals have the same status
+    max_megabytes: float = math.inf  # exclusive
 
 
 class Cost(NamedTuple):
     seconds: float
     megabytes: float
+
+    def __str__(self) -> str:
+        return f"{self.seconds:.2f} s, {self.megabytes:.0f} MB"
 
 
 class Growth(NamedTuple):
@@ -120,9 +129,24 @@ COMMANDS = {
         "-test.run TestCheck -rapid.checks 2 -rapid.seed 1"),
 }
 
+EXTREMES = {  # these run in the folders that extremes.py writes
+    "waiting": Command("meshsim run waiting.toml"),
+    "waiting, round trips": Command("meshsim run requests.toml"),
+    "run --since": Command("meshsim run new.toml --since old.toml", status=1),
+    "too many failures": Command(
+        "meshsim run links.toml", status=2, says="combinations; narrow it"),
+    "too many combinations": Command(
+        "meshsim sweep grid*.toml", status=2, says="combinations in total"),
+    "wide sweep": Command(
+        "meshsim sweep wide.toml --runs 1", max_megabytes=300),
+    "backlog": Command("meshsim run backlog.toml"),
+}
+
+ROWS = COMMANDS | EXTREMES
+
 
 class Failure(Exception):
-    """A command reached the CPU limit, or ended with an unexpected status."""
+    """A command reached the CPU limit, or ended in an unexpected way."""
 
 
 class Bench:
@@ -138,15 +162,22 @@ class Bench:
         shutil.copy(starter, scratch / "hosts.go")
         for name, size in job.SIZES.items():
             job.write(scratch / name, size)
+        for name, scale in extremes.SCALES.items():
+            extremes.write(scratch / name, scale)
 
     def arguments(self, line: str, size: str) -> list[str]:
-        values = {
-            "bin": self.scratch,
-            "root": ROOT,
-            "folder": self.scratch / size,
-            "end": f"{job.SIZES[size].seconds}s",
-        }
-        return [word.format_map(values) for word in line.split()]
+        folder = self.scratch / size
+        values: dict[str, object] = {
+            "bin": self.scratch, "root": ROOT, "folder": folder}
+        if size in job.SIZES:
+            values["end"] = f"{job.SIZES[size].seconds}s"
+        words = []
+        for word in line.split():
+            if "*" in word:
+                words += sorted(path.name for path in folder.glob(word))
+            else:
+                words.append(word.format_map(values))
+        return words
 
     def build(self, line: str) -> None:
         subprocess.run(
@@ -155,9 +186,9 @@ class Bench:
 
     def cost(self, name: str, size: str) -> Cost:
         if (name, size) not in self.costs:
-            for needed in COMMANDS[name].needs:
+            for needed in ROWS[name].needs:
                 self.cost(needed, size)
-            self.costs[name, size] = self.measure(COMMANDS[name], size)
+            self.costs[name, size] = self.measure(ROWS[name], size)
         return self.costs[name, size]
 
     def limit_cpu(self) -> None:
@@ -176,11 +207,13 @@ class Bench:
             _, status, usage = os.wait4(process.pid, 0)
             process.returncode = os.waitstatus_to_exitcode(status)
             seconds = usage.ru_utime + usage.ru_stime
-            if process.returncode != command.status:
-                stderr.seek(0)
+            stderr.seek(0)
+            said = stderr.read()
+            if (process.returncode != command.status
+                    or command.says not in said):
                 raise Failure(
                     f"{size}: {command.line}: status {process.returncode} "
-                    f"after {seconds:.0f} CPU seconds. {stderr.read()}")
+                    f"after {seconds:.0f} CPU seconds. {said}")
         return Cost(seconds, usage.ru_maxrss / 1024)
 
 
@@ -197,19 +230,66 @@ def print_row(bench: Bench, name: str) -> None:
     times, memories = zip(*map(growth, costs, runs))
     cells = [
         name,
-        f"{base.seconds:.2f} s, {base.megabytes:.0f} MB",
+        str(base),
         *map(str, growths),
         *[""] * (len(job.SIZES) - len(sizes)),
         str(Growth(max(times), max(memories))),
     ]
     print("|", " | ".join(cells), "|", flush=True)
-    if any(max(ratios) > MAX_GROWTH for ratios in growths):
+    check(command, costs)
+
+
+def print_extreme_row(bench: Bench, name: str) -> None:
+    small, large = (bench.cost(name, size) for size in extremes.SCALES)
+    ratios = growth(large, small)
+    print(f"| {name} | {small} | {large} | {ratios} |", flush=True)
+    check(EXTREMES[name], [small, large])
+
+
+def check(command: Command, costs: list[Cost]) -> None:
+    """Compares the costs with the first, and with the command's limit."""
+    if any(max(growth(cost, costs[0])) > MAX_GROWTH for cost in costs):
         raise Failure(f"its cost grows more than {MAX_GROWTH} times")
+    if any(cost.megabytes >= command.max_megabytes for cost in costs):
+        raise Failure(f"it needs {command.max_megabytes} MB or more")
+
+
+class Table(NamedTuple):
+    columns: list[str]
+    commands: dict[str, Command]
+    print_row: Callable[[Bench, str], None]
+
+
+TABLES = [
+    Table(
+        ["command", "base", "duration ×10", "traffic ×10", "rows ×10",
+         "× run"],
+        COMMANDS, print_row),
+    Table(["job", "small", "×10", "growth"], EXTREMES, print_extreme_row),
+]
+
+
+def print_table(bench: Bench, table: Table, rows: list[str]) -> bool:
+    """Prints those rows that the table has, and returns whether all pass."""
+    names = [name for name in rows if name in table.commands]
+    if not names:
+        return True
+    print("|", " | ".join(table.columns), "|")
+    print("|---" * len(table.columns) + "|")
+    passed = True
+    for name in names:
+        try:
+            table.print_row(bench, name)
+        except Failure as failure:
+            print(f"costs: {name}: {failure}", file=sys.stderr)
+            passed = False
+    print()
+    return passed
 
 
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(
-        description=__doc__, epilog="Rows: " + "; ".join(COMMANDS))
+        description=__doc__, epilog="Rows: " + "; ".join(ROWS))
     parser.add_argument("meshsim", type=Path, help="the executable")
     parser.add_argument(
         "rows", nargs="*", help="measure only these rows (default: all)")
@@ -218,25 +298,18 @@ def parse_arguments() -> argparse.Namespace:
         help="for each process (default: 60)")
     args = parser.parse_args()
     for name in args.rows:
-        if name not in COMMANDS:
+        if name not in ROWS:
             parser.error(f"there is no row {name!r}; --help lists them")
     return args
 
 
 def main() -> int:
     args = parse_arguments()
-    print("| command | base | duration ×10 | traffic ×10 | rows ×10 | × run |")
-    print("|---|---|---|---|---|---|")
-    status = 0
+    rows = args.rows or list(ROWS)
     with tempfile.TemporaryDirectory() as scratch:
         bench = Bench(Path(scratch), args.meshsim, args.cpu_limit)
-        for name in args.rows or COMMANDS:
-            try:
-                print_row(bench, name)
-            except Failure as failure:
-                print(f"costs: {name}: {failure}", file=sys.stderr)
-                status = 1
-    return status
+        passed = [print_table(bench, table, rows) for table in TABLES]
+    return 0 if all(passed) else 1
 
 
 if __name__ == "__main__":
