@@ -118,7 +118,7 @@ jobs:
   newest: # every night: tries the newest dependencies, and names the edits of the overlay that the newest Go doesn't fit
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
         with:

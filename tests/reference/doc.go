@@ -10,5 +10,5 @@
 //
 // To search for longer:
 //
-//	RAPID_CHECKS=1000 RAPID_SEED=${RANDOM}000000 go test -count=1 -v ./tests/reference
+//	RAPID_CHECKS=1000 RAPID_SEED=${RANDOM}000000 go test -count=1 -tags full -v ./tests/reference
 package reference
