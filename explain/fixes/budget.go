@@ -24,10 +24,11 @@ func (c *Search) remaining() Budget {
 	return Budget{c.Budget.Runs - c.Spent.Runs - c.reserved.Runs, c.Budget.Events - c.Spent.Events - c.reserved.Events}
 }
 
-// reserve keeps a part of the budget for later stages. Reservations don't nest.
+// reserve keeps a part of the budget for later stages. It replaces any earlier reservation until it is released.
 func (c *Search) reserve(part Budget) (release func()) {
+	earlier := c.reserved
 	c.reserved = part
-	return func() { c.reserved = Budget{} }
+	return func() { c.reserved = earlier }
 }
 
 // reserveHalf keeps half of the affordable runs for later stages.

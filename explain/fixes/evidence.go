@@ -2,6 +2,7 @@ package fixes
 
 import (
 	"slices"
+	"strings"
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
@@ -169,9 +170,14 @@ func (c *Search) sampleSeeds(draw func(sim.Seed) *schema.Scenario, events int64)
 		scenario *schema.Scenario
 		Outcome
 	}
+	outcome := c.Run
+	mayHaveMainLoss := c.Original.MainLoss != "" || strings.Contains(c.Target.Expr, "traffic") // which needs the whole run
+	if c.RunUntilFailed != nil && !mayHaveMainLoss {
+		outcome = c.RunUntilFailed
+	}
 	run := func(i int) sampled {
 		s := draw(c.Scenario.Seed + 1 + sim.Seed(i))
-		return sampled{s, c.Run(s)}
+		return sampled{s, outcome(s)}
 	}
 	limit := c.Spent.Events + min(c.Budget.Events/4, c.eventsForEvidence()/2) // other faults can make runs far larger
 	for o := range InOrder(int(seeds), c.Workers, run) {

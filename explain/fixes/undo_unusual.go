@@ -33,6 +33,9 @@ func (c *Search) undoUnusual() []Trial {
 	for groups := u.groups(roles); len(groups) > 0 && !best.passesAll(); {
 		group := groups[0]
 		groups = groups[1:]
+		if c.IsLarge() && len(best.Repair) == 0 && isUnlikely(group, roles) && c.lacksDefence() {
+			continue
+		}
 		next := u.try(with(best.Repair, group))
 		isWorse := !next.isAsGoodAs(best.Outcome)
 		isSame := !isWorse && best.isAsGoodAs(next.Outcome)
@@ -59,6 +62,13 @@ func (c *Search) undoUnusual() []Trial {
 		return nil
 	}
 	return []Trial{best}
+}
+
+// isUnlikely reports whether a group only resets a precaution or a property of the network, whose value is no surprise.
+func isUnlikely(group Repair, roles map[string]role) bool {
+	first := group[0]
+	isReset := len(group) == 1 && first.Value == "" && first.surprise() == 0
+	return isReset && (roles[first.Name] == precaution || roles[first.Name] == ofNetwork)
 }
 
 // sparingMTUs leaves the mtus as they are if the other undoings suffice. Halving might drop those instead.
