@@ -7,6 +7,7 @@
 // used that stop a run, report its progress, or decide what happens, such as NewPolicy.
 //
 //	recorded_run.go, play.go      RecordedRun; confirm.go decides whether a rerun can stand in for a trace
+//	excerpt.go                    the changes of state, which one pass keeps for later questions
 //	explain.go                    Explanation, and the questions about an event, an envelope or a drop
 //	failure*.go                   why a run failed, and the causes and reruns in its summary
 //	metric*.go, traffic*.go       why a metric has its value
@@ -21,6 +22,13 @@
 //
 // Below this package, render writes an explanation as text, and fixes finds a change that makes a failed run pass.
 // Packages split, liveness, sharedstate and weakdisk each recognise one kind of cause.
+//
+// # Passes
+//
+// The summary of a failed check of deliveries, trust or routes takes one pass over the run. That pass keeps the changes
+// of state (excerpt) and the messages that are likely to serve as examples (exampleStore). A further pass is needed
+// where the subject is known only afterwards, and keeping all candidates would mean keeping the run: for the causes
+// of learned routes, a message's segments, frames and stays in stores, and the example of any other metric.
 //
 // # Bounds
 //

@@ -92,11 +92,11 @@ func ExplainEnvelope(p *RecordedRun, id string) (*Explanation, error) {
 		answer, accounts = w.summary(), append([]CausalChain{w.describe("events", w.events)}, segments...)
 		answer = append(answer, w.frameSummary()...)
 	}
-	follow, missedReceivers := p.followReceivers(first.ID)
-	if err := p.playUntilPanic(annotatedSink{follow}); err != nil {
+	track, tracked := p.trackMessage(first.ID)
+	if err := p.playUntilPanic(annotatedSink{track}); err != nil {
 		return nil, err
 	}
-	missed, _ := missedReceivers()
+	missed := w.missedReceivers(tracked())
 	if err := p.addRadioCauses(accounts); err != nil {
 		return nil, err
 	}

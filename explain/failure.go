@@ -114,6 +114,8 @@ type failureExplainer struct {
 	shown map[any]bool // see isRepeat
 	fate  *trace.Event // what ended the first message that was followed, such as the drop that its loss is counted under
 	hops  []hop        // of the messages that were followed; see followSlow
+
+	traffic *deliveries // the latest that were selected; may be nil
 }
 
 // isRepeat reports whether a part of the explanation was added before, and notes it for the next call.
@@ -332,21 +334,13 @@ func (q *failureExplainer) messageChain(id trace.EnvelopeID, title string) error
 	if q.isRepeat(example{id, title}) {
 		return nil
 	}
-	w := &eventRecorder{eventFormatter: q.run.formatter(), match: func(e *trace.Event) bool { return (e.Kind.OfMessage() || onAir(e)) && e.ID == id }}
-	follow, missedReceivers := q.run.followReceivers(id)
-	both := annotatedSink{func(e *trace.Event) {
-		follow(e)
-		if !e.Kind.IsAnnotation() {
-			w.Emit(e)
-		}
-	}}
-	if _, err := q.run.play(both); err != nil || len(w.events) == 0 {
+	w, m, err := q.follow(id)
+	if err != nil || len(w.events) == 0 {
 		return err
 	}
 	title += w.messageName(&w.events[0])
 	last := &w.events[len(w.events)-1]
-	missed, drop := missedReceivers()
-	fate := cmp.Or(w.eventAt(drop), w.lastDelivery(), last)
+	fate := cmp.Or(w.eventAt(countedDrop(m)), w.lastDelivery(), last)
 	q.fate, q.hops = cmp.Or(q.fate, fate), append(q.hops, w.hopsTo(fate)...)
 	if answer, accounts, err := q.run.tellJourney(id, title); err != nil || accounts != nil {
 		q.addSection(title, answer)
@@ -364,7 +358,7 @@ func (q *failureExplainer) messageChain(id trace.EnvelopeID, title string) error
 		}
 		q.Accounts = append(q.Accounts, segments...)
 	}
-	if missed != nil {
+	if missed := w.missedReceivers(m); missed != nil {
 		q.addAnswer("%s, %s", title, missed[0])
 		q.Answer = append(q.Answer, missed[1:]...)
 	}

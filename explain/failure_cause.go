@@ -12,7 +12,7 @@ import (
 )
 
 // Nobody asked for the causes in a FailureReport, so finding them must be cheap. Each name
-// that an expectation read takes a few runs to explain.
+// that an expectation read takes a pass over the run to explain, and some take two; see doc.go.
 const (
 	maxCauseEvents = 1_000_000
 	maxCauseReads  = 3
@@ -52,9 +52,10 @@ func (a *FailureReport) findCause(s *schema.Scenario, r *scenarios.Result, o sce
 		return err
 	}
 	p.isUnneeded = isUnneeded
-	if s.Record == nil { // there is nothing to compare a complete rerun with
-		p.whole = r
+	if r.Events <= maxCauseEvents { // a larger run gets only its counterexample
+		p.excerpt = newExcerpt()
 	}
+	p.whole = r // the notes of a comparison with the record would go unread
 	q := &failureExplainer{run: p, result: r}
 	if err := q.causes(); err != nil {
 		return err

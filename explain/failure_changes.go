@@ -9,7 +9,6 @@ import (
 	"meshsim/internal/text/abridge"
 	"meshsim/sim"
 	"meshsim/trace"
-	"meshsim/trace/observe"
 	"meshsim/verdict/expect"
 )
 
@@ -134,7 +133,7 @@ func (q *failureExplainer) lastChanges(f expect.Failure) error {
 	if len(w.until) == 0 || q.result.Events > maxCauseEvents {
 		return nil
 	}
-	err := q.watch(slices.Max(slices.Collect(maps.Values(w.until))), func(*observe.Metrics) {}, w.Emit)
+	_, err := q.run.playChanges(slices.Max(slices.Collect(maps.Values(w.until))), w.Emit)
 	q.addForPeople(w.account())
 	w.hideOtherBlocks(&q.Hints)
 	return err

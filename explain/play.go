@@ -35,5 +35,5 @@ func (p *RecordedRun) Trace() TraceSummary {
 
 func init() {
 	usercode.MarkBuiltIn(eventSink(nil), annotatedSink{}, new(eventRecorder), new(recentEvents), new(history), new(nodeObserver),
-		new(phaseCollector))
+		new(phaseCollector), new(excerpt))
 }

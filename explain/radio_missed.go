@@ -16,11 +16,10 @@ type annotatedSink struct{ eventSink }
 // ReadsAnnotations implements trace.AnnotatedSink.
 func (annotatedSink) ReadsAnnotations() {}
 
-// followReceivers returns a sink for all events and annotations of the run, and a function
-// that afterwards returns the missedReceivers of a message, and its countedDrop.
-func (p *RecordedRun) followReceivers(id trace.EnvelopeID) (follow eventSink, missed func() ([]string, uint64)) {
+// trackMessage returns a sink for all events and annotations of the run, and a function
+// that afterwards returns an application message, or nil if none has the id.
+func (p *RecordedRun) trackMessage(id trace.EnvelopeID) (track eventSink, tracked func() *message) {
 	var m *message
-	w := p.formatter()
 	tracker := delivery.NewTracker(len(p.Names), maxEnded, delivery.Hooks[messageHistory]{
 		OnSent: func(sent *message, _ *trace.Event) {
 			if sent.ID == id {
@@ -29,13 +28,13 @@ func (p *RecordedRun) followReceivers(id trace.EnvelopeID) (follow eventSink, mi
 		},
 		OnEvent: noteLoss,
 	})
-	follow = func(e *trace.Event) {
+	track = func(e *trace.Event) {
 		ofSession := e.Segment() || e.Kind.OfMessage() && !e.Kind.OfEnvelope()
-		if w.observe(e); e.ID == id || ofSession || e.Kind == trace.NodeUp || e.Kind == trace.NodeDown {
+		if e.ID == id || ofSession || e.Kind == trace.NodeUp || e.Kind == trace.NodeDown {
 			tracker.Emit(e)
 		}
 	}
-	return follow, func() ([]string, uint64) { return w.missedReceivers(m), countedDrop(m) }
+	return track, func() *message { return m }
 }
 
 // countedDrop returns the number of the drop that a message's main loss is counted under, or 0.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 
+	"meshsim/clock"
 	"meshsim/internal/usercode"
 	"meshsim/mesh"
 	"meshsim/scenarios"
@@ -41,6 +42,7 @@ type RecordedRun struct {
 	whole    *scenarios.Result // of a complete run; nil until there has been one
 
 	isUnneeded func(fault string) bool // the failure is known not to need it; may be nil
+	excerpt    *excerpt                // may be nil
 }
 
 // OfScenario returns the run of a scenario. Of the options, Stop and Progress
@@ -195,7 +197,7 @@ func (p *RecordedRun) playWithSent(sink trace.Sink, onSent func(*mesh.Envelope))
 		return nil, p.read(sink)
 	}
 	o := p.options
-	o.Sinks, o.OnSent = []trace.Sink{sink}, onSent
+	o.Sinks, o.OnSent = p.excerpt.join(sink), onSent
 	r, err := rerun.RunToEnd(p.Scenario, o)
 	if err != nil {
 		return nil, err
@@ -203,6 +205,7 @@ func (p *RecordedRun) playWithSent(sink trace.Sink, onSent func(*mesh.Envelope))
 	run.RestoreUntested(r, p.end.Untested)
 	p.noteChanges(r)
 	p.whole = r
+	p.excerpt.reach(clock.Never)
 	return r, nil
 }
 
@@ -213,8 +216,11 @@ func (p *RecordedRun) playUntil(isEnough stopRule, sink trace.Sink) (*scenarios.
 		return p.play(sink)
 	}
 	o := p.options
-	o.Sinks, o.OnSent = []trace.Sink{sink}, nil
-	_, err := runUntil(p.Scenario, o, isEnough)
+	o.Sinks, o.OnSent = p.excerpt.join(sink), nil
+	r, err := runUntil(p.Scenario, o, isEnough)
+	if err == nil {
+		p.excerpt.reach(clock.Time(r.SimNS))
+	}
 	return p.whole, err
 }
 

@@ -29,10 +29,12 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 			*end = p.Names[n]
 		}
 	}
-	route, err := run.RouteAt(p.Scenario, a, b, at, p.options)
+	observed := p.formatter()
+	route, err := run.RouteAt(p.Scenario, a, b, at, p.options, p.excerpt.join(eventSink(observed.observe))...)
 	if err != nil {
 		return nil, err
 	}
+	p.excerpt.reach(clock.Time(at))
 	x := &Explanation{Question: fmt.Sprintf("the route from %s to %s at %v", a, b, at)}
 	if !route.Up {
 		x.Hints.Split = split.Describe(p.Scenario, at, a, b)
@@ -60,15 +62,16 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 		}
 		x.Answer = append(x.Answer, estimates...)
 	}
-	before, observed, err := p.routeChanges("earlier changes", a, b, clock.Time(at))
+	before, err := p.routeChanges("earlier changes", a, b, clock.Time(at))
 	if err != nil {
 		return nil, err
 	}
+	histories := []*routeHistory{before}
 	if !route.Up && !route.Unknown {
 		end := p.numberOf(route.Path[len(route.Path)-1])
 		x.Answer = append(x.Answer, observed.whyStopped(stoppedRoute{p.numberOf(a), end, p.numberOf(b)}, clock.Time(at))...)
 		if last := p.Names[end]; last != a { // the source may not have heard of the change yet
-			there, _, err := p.routeChanges(fmt.Sprintf("changes at %s, where the packet would stop", last), last, b, clock.Time(at))
+			there, err := p.routeChanges(fmt.Sprintf("changes at %s, where the packet would stop", last), last, b, clock.Time(at))
 			if err != nil {
 				return nil, err
 			}
@@ -76,10 +79,16 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 				return slices.ContainsFunc(before.Steps, func(b Step) bool { return b.Seq == s.Seq })
 			}
 			there.Steps = slices.DeleteFunc(there.Steps, isAtSource) // both lists have the faults
-			x.addForPeople(there)
+			histories = append(histories, there)
 		}
 	}
-	x.Accounts = []CausalChain{before}
+	if err := p.addRouteCauses(histories...); err != nil {
+		return nil, err
+	}
+	for _, there := range histories[1:] {
+		x.addForPeople(there.CausalChain)
+	}
+	x.Accounts = []CausalChain{before.CausalChain}
 	if route.Up {
 		avoided, err := p.avoidedNeighbours(route.Path[:len(route.Path)-1], clock.Time(at))
 		if err != nil {
@@ -188,7 +197,12 @@ func (p *RecordedRun) changesBeforeDrop(drop *trace.Event) (CausalChain, error) 
 	s := p.formatter()
 	node, destination := s.name(drop.Node), s.name(drop.Destination)
 	title := fmt.Sprintf("earlier changes on the route from %s to %s", node, destination)
-	before, _, err := p.routeChanges(title, node, destination, drop.T)
+	h, err := p.routeChanges(title, node, destination, drop.T)
+	if err != nil {
+		return CausalChain{}, err
+	}
+	err = p.addRouteCauses(h)
+	before := h.CausalChain
 	isRelayed := drop.Node != drop.Origin && drop.Destination != sim.Everyone
 	if err != nil || !s.hasPolicy || !isRelayed {
 		return before, err

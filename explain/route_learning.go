@@ -21,38 +21,58 @@ func (l *causeLog) add(e *trace.Event) {
 	}
 }
 
-// routeChanges describes the changes on the route from a to b until a time, or how a loop on it formed. For routes
-// that nodes learn, it also says what caused each change. The formatter has observed the run until then.
-func (p *RecordedRun) routeChanges(title, a, b string, until clock.Time) (CausalChain, *eventFormatter, error) {
+// routeHistory is the account of a route, before addRouteCauses has completed it.
+type routeHistory struct {
+	CausalChain
+	changes []trace.Event // those that need a cause
+	causes  causeLog
+	isLoop  bool
+}
+
+// routeChanges describes the changes on the route from a to b until a time, or how a loop on it formed.
+func (p *RecordedRun) routeChanges(title, a, b string, until clock.Time) (*routeHistory, error) {
 	w := p.watchRoute(a, b, until)
-	loops, causes := newLoopWatch(w.eventFormatter, p.numberOf(a), p.numberOf(b)), causeLog{0}
-	r, err := p.playUntil(after(until), eventSink(func(e *trace.Event) {
-		if e.T <= until {
-			w.Emit(e)
-			loops.add(e)
-			causes.add(e)
-		}
-	}))
+	loops := newLoopWatch(w.eventFormatter, p.numberOf(a), p.numberOf(b))
+	causes, err := p.playChanges(until, func(e *trace.Event) {
+		w.Emit(e)
+		loops.add(e)
+	})
 	if err != nil {
-		return CausalChain{}, nil, err
+		return nil, err
 	}
 	if loops.loop != nil {
-		account, err := p.describeLoop(loops, causes)
-		return account, w.eventFormatter, err
+		return loops.describe(causes), nil
 	}
+	r := p.whole
 	w.events = where(w.events, func(e trace.Event) bool { return !p.isUnusedRoute(r, &e) })
 	w.dropReplacedRoutes()
-	account := w.describe(title, w.events)
-	if learns := r != nil && (r.CustomRouting || p.Scenario.Routing.Learns()); !learns {
-		return account, w.eventFormatter, nil
+	h := &routeHistory{CausalChain: w.describe(title, w.events), causes: causes}
+	if learns := r != nil && (r.CustomRouting || p.Scenario.Routing.Learns()); learns {
+		h.changes = w.events
 	}
-	origins, err := p.routeCauses(w.events, causes)
-	for i := range account.Steps {
-		if because := origins[account.Steps[i].Seq]; because != nil {
-			account.Steps[i].Because = because
+	return h, nil
+}
+
+// addRouteCauses says what caused the changes in some histories that end at the same time. That takes a pass of its
+// own: a cause may be any earlier event, and which one is known only once the change has happened.
+func (p *RecordedRun) addRouteCauses(histories ...*routeHistory) error {
+	var changes []trace.Event
+	for _, h := range histories {
+		changes = append(changes, h.changes...)
+	}
+	origins, err := p.routeCauses(changes, histories[0].causes)
+	for _, h := range histories {
+		for i := range h.Steps {
+			switch because := origins[h.Steps[i].Seq]; {
+			case because == nil || h.changes == nil:
+			case h.isLoop:
+				h.Steps[i].Because = because[:1] // the members' other changes show the rest of the chain
+			default:
+				h.Steps[i].Because = because
+			}
 		}
 	}
-	return account, w.eventFormatter, err
+	return err
 }
 
 // routeCauses returns, by number of a route_changed event, what caused the change: the
@@ -62,9 +82,11 @@ func (p *RecordedRun) routeChanges(title, a, b string, until clock.Time) (Causal
 func (p *RecordedRun) routeCauses(events []trace.Event, causes causeLog) (map[uint64][]string, error) {
 	s := p.formatter()
 	chains, wanted := map[uint64][]uint64{}, map[uint64]bool{}
+	var last clock.Time
 	for i := range events {
 		e := &events[i]
-		if _, isRoute := s.routeDestination(e); isRoute {
+		if _, isRoute := s.routeDestination(e); isRoute && chains[e.Seq] == nil {
+			last = max(last, e.T)
 			for seq := e.Seq; seq != 0 && seq < uint64(len(causes)); seq = causes[seq] {
 				chains[e.Seq], wanted[seq] = append(chains[e.Seq], seq), true
 			}
@@ -76,7 +98,7 @@ func (p *RecordedRun) routeCauses(events []trace.Event, causes causeLog) (map[ui
 	o := &causeCollector{eventFormatter: s, wanted: wanted, texts: map[uint64]string{}, nodeUps: map[uint64]clock.Time{},
 		byTimer: map[uint64]bool{}, lastHello: map[[2]sim.NodeID]clock.Time{}, helloInterval: p.Scenario.Routing.Hello,
 		deadInterval: effective.DeadInterval(p.Scenario)}
-	if _, err := p.playUntil(after(events[len(events)-1].T), o); err != nil {
+	if _, err := p.playUntil(after(last), o); err != nil {
 		return nil, err
 	}
 	because := map[uint64][]string{}

@@ -61,44 +61,41 @@ func (w *loopWatch) history() (events []trace.Event) {
 	return events
 }
 
-// describeLoop puts the history of a loop into words. causes has the cause of each event, by number.
-func (p *RecordedRun) describeLoop(w *loopWatch, causes causeLog) (CausalChain, error) {
+// describe puts the history of the loop into words.
+func (w *loopWatch) describe(causes causeLog) *routeHistory {
 	events := w.history()
-	origins, err := p.routeCauses(events, causes)
-	account := CausalChain{Title: fmt.Sprintf("how the loop %s formed", w.list(w.loop, " → "))}
+	h := &routeHistory{changes: events, causes: causes, isLoop: true}
+	h.Title = fmt.Sprintf("how the loop %s formed", w.list(w.loop, " → "))
 	for i := range events {
 		e := &events[i]
 		step := w.step(e)
 		if e.Kind == trace.RouteChanged && e.Seqno != 0 {
 			step.Text += fmt.Sprintf(", sequence number %d", e.Seqno)
 		}
-		if because := origins[e.Seq]; len(because) > 0 {
-			step.Because = because[:1] // the members' other changes show the rest of the chain
-		}
-		account.Steps = append(account.Steps, step)
+		h.Steps = append(h.Steps, step)
 	}
-	return account, err
+	return h
 }
 
 // closedLoopHistory explains a violation of loop_free, given the change that closed the loop.
 func (q *failureExplainer) closedLoopHistory(closing *trace.Event) error {
 	s := q.run.formatter()
 	destination, _ := s.routeDestination(closing)
-	w, causes := newLoopWatch(s, closing.Node, destination), causeLog{0}
-	_, err := q.run.playUntil(after(closing.T), eventSink(func(e *trace.Event) {
+	w := newLoopWatch(s, closing.Node, destination)
+	causes, err := q.run.playChanges(closing.T, func(e *trace.Event) {
 		if e.Seq <= closing.Seq {
 			s.observe(e)
 			w.add(e)
-			causes.add(e)
 		}
-	}))
+	})
 	if err != nil {
 		return err
 	}
 	if w.loop == nil { // a custom check has the same name, or the trace omits routes
 		return q.causesOf(closing)
 	}
-	account, err := q.run.describeLoop(w, causes)
-	q.Accounts = append(q.Accounts, account)
+	loop := w.describe(causes)
+	err = q.run.addRouteCauses(loop)
+	q.Accounts = append(q.Accounts, loop.CausalChain)
 	return err
 }

@@ -30,6 +30,7 @@ type messageHistory struct {
 	lostAt   clock.Time     // when its last copy ended
 	open     bool
 
+	order    int // of its submission
 	size     int64
 	furthest *furthestCopy // nil unless it is a unicast message that was stored
 }
@@ -67,6 +68,8 @@ type deliveries struct {
 	arrived                  []arrival
 	lost, overdue, undecided []missing
 
+	measure   [2]clock.Time // the first and the last time of submission that count
+	examples  *exampleStore
 	world     *world.World
 	loads     linkLoads
 	stuck     sessionDrops
@@ -85,6 +88,7 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 	}
 	s := q.scenario()
 	d := &deliveries{eventFormatter: q.run.formatter(), read: r, at: at, owners: assemble.FlowOwners(s, mesh), deadlines: map[string]time.Duration{}}
+	d.measure, d.examples = [2]clock.Time{clock.Time(s.Measure.Warmup), clock.Time(s.Duration - s.Measure.Drain)}, newExampleStore()
 	for _, t := range s.Traffic {
 		d.deadlines[t.Name] = t.Deadline
 	}
@@ -100,7 +104,10 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 	tracker := delivery.NewTracker(len(d.names), math.MaxInt, delivery.Hooks[messageHistory]{
 		OnSent: func(m *message, e *trace.Event) {
 			d.all = append(d.all, m)
-			m.Data.size = e.Size
+			m.Data.order, m.Data.size = len(d.all), e.Size
+			if d.inPart(m) || d.owners[m.Flow].Asks { // an answer comes from another node
+				d.examples.begin(m, e)
+			}
 		},
 		OnDelivered: func(m *message, e *trace.Event) {
 			m.Data.arrivals = append(m.Data.arrivals, arrival{m, e.Node, e.T, delivery.Hops(e)})
@@ -110,6 +117,9 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 			d.plan.noteProgress(m, e)
 			if e.Kind == trace.SessionDrop {
 				m.Data.stall = d.stuck[nodePair{m.Origin, m.Destination}]
+			}
+			if !m.Open() {
+				d.sortOut(m)
 			}
 		},
 	})
@@ -125,6 +135,7 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 		if d.channel != nil && !e.Kind.IsAnnotation() {
 			d.channel.Emit(e)
 		}
+		d.examples.add(e)
 		tracker.Emit(e)
 		if e.Kind == trace.MessageUnsent {
 			d.unsent = append(d.unsent, e.Clone())
@@ -136,7 +147,7 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 	}
 	part.Fill(&d.summary, true)
 	for _, m := range d.all {
-		if t := time.Duration(m.Sent); t >= s.Measure.Warmup && t <= s.Duration-s.Measure.Drain && d.inPart(m) && !(r.Of.Connected && d.metrics.CutOff(m.Origin, m.Destination)) {
+		if d.isMeasured(m) && !(r.Of.Connected && d.metrics.CutOff(m.Origin, m.Destination)) {
 			d.add(m)
 		}
 	}
@@ -145,6 +156,7 @@ func (q *failureExplainer) deliveries(r expect.Read, at clock.Time) (*deliveries
 		undecided = total(d.lost) + total(d.overdue) - int(d.summary.LatencyNS.Censored)
 	}
 	d.overdue, d.undecided = splitYoungest(d.overdue, undecided)
+	q.traffic = d
 	return d, nil
 }
 
@@ -171,6 +183,15 @@ func noteLoss(m *message, e *trace.Event) {
 	m.Data.open = m.InFlight() > 0
 }
 
+func (d *deliveries) isMeasured(m *message) bool {
+	return d.measure[0] <= m.Sent && m.Sent <= d.measure[1] && d.inPart(m)
+}
+
+// isRecent reports whether a time is in the metric's window, if that has one.
+func (d *deliveries) isRecent(t clock.Time) bool {
+	return d.read.Of.Last == 0 || d.at.Sub(t) < d.read.Of.Last
+}
+
 func (d *deliveries) inPart(m *message) bool {
 	of, owner := d.read.Of, d.owners[m.Flow]
 	return (of.Node == sim.NoNode || of.Node == m.Origin) && (of.Class == "" || of.Class == owner.Class) && (of.Flow == "" || of.Flow == owner.Entry) &&
@@ -188,8 +209,7 @@ func (d *deliveries) timesWindow() bool {
 // those that outlasted its length and were lost during it, and for latencies those that arrive
 // during it or are still in flight.
 func (d *deliveries) add(m *message) {
-	recent := func(t clock.Time) bool { return d.read.Of.Last == 0 || d.at.Sub(t) < d.read.Of.Last }
-	timed := d.timesWindow()
+	recent, timed := d.isRecent, d.timesWindow()
 	if recent(m.Sent) {
 		d.sent = append(d.sent, m)
 	}

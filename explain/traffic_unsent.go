@@ -33,8 +33,7 @@ func (q *failureExplainer) availability(r expect.Read, at clock.Time) error {
 
 // groupUnsent groups the messages that a metric counts as unsent by their sender and its state.
 func (q *failureExplainer) groupUnsent(d *deliveries) *dropGroups {
-	s := q.scenario()
-	from, to := clock.Time(s.Measure.Warmup), clock.Time(s.Duration-s.Measure.Drain)
+	from, to := d.measure[0], d.measure[1]
 	if last := d.read.Of.Last; last > 0 {
 		from = max(from, d.at-clock.Time(last)+1)
 	}

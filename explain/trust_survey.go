@@ -58,7 +58,7 @@ var trustCounters = []string{"trust.transitions", "trust.false_accusations", "tr
 // worldAt is watch, and also returns the world.
 func (q *failureExplainer) worldAt(at clock.Time, attach func(*observe.Metrics), look eventSink) (*world.World, error) {
 	o := q.run.options
-	o.Sinks = []trace.Sink{annotatedSink{look}}
+	o.Sinks, o.NoDigest, o.OutcomeOnly = q.run.excerpt.join(annotatedSink{look}), true, true
 	w, err := run.Watch(q.run.Scenario, at, o, attach)
 	if err != nil {
 		return nil, err
@@ -67,6 +67,7 @@ func (q *failureExplainer) worldAt(at clock.Time, attach func(*observe.Metrics),
 	if at == clock.Time(q.result.SimNS) {
 		w.Finish()
 	}
+	q.run.excerpt.reach(at)
 	return w, nil
 }
 

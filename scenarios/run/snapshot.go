@@ -16,14 +16,14 @@ import (
 var ErrInterrupted = errors.New("interrupted")
 
 // runUntil runs the scenario up to and including time t, and then calls look. It is
-// the run that the options make, without its observers. A run that a program ended stays
+// the run that the options make, with sinks in place of its observers. A run that a program ended stays
 // where it ended.
-func runUntil(s *schema.Scenario, t schema.Duration, o assemble.Options, look func(*execution) error) error {
+func runUntil(s *schema.Scenario, t schema.Duration, o assemble.Options, sinks []trace.Sink, look func(*execution) error) error {
 	if t < 0 || t > s.Duration {
 		return fmt.Errorf("%s is outside the run, which lasts %s", schema.FormatDuration(t), schema.FormatDuration(s.Duration))
 	}
 	same := o.SameRun()
-	same.InspectAt = o.InspectAt
+	same.InspectAt, same.Sinks = o.InspectAt, sinks
 	r, err := prepare(s, same)
 	if err != nil {
 		return err
@@ -56,9 +56,11 @@ type RoutePath struct {
 }
 
 // RouteAt returns the path that an envelope from a to b would take at time t; see
-// world.World.RouteUp.
-func RouteAt(s *schema.Scenario, a, b string, t schema.Duration, o assemble.Options) (route RoutePath, err error) {
-	err = runUntil(s, t, o, func(r *execution) error {
+// world.World.RouteUp. The sinks get the events until then.
+func RouteAt(
+	s *schema.Scenario, a, b string, t schema.Duration, o assemble.Options, sinks ...trace.Sink,
+) (route RoutePath, err error) {
+	err = runUntil(s, t, o, sinks, func(r *execution) error {
 		var ends [2]sim.NodeID
 		for i, id := range []string{a, b} {
 			n, known := r.Mesh.Lookup(id)
@@ -101,7 +103,7 @@ type Snapshot struct {
 func Inspect(s *schema.Scenario, t schema.Duration, ids []string, o assemble.Options) (*Snapshot, error) {
 	m := &Snapshot{TNS: int64(t), Faults: []string{}, Nodes: []world.State{}}
 	o.InspectAt = &t
-	err := runUntil(s, t, o, func(r *execution) error {
+	err := runUntil(s, t, o, nil, func(r *execution) error {
 		reports, hosts := r.reports(), r.HostStates()
 		if len(ids) == 0 {
 			ids = r.Mesh.IDs()

@@ -52,7 +52,7 @@ type Message[T any] struct {
 
 // InFlight returns the number of missing deliveries if a copy is still under way, or else 0.
 func (m *Message[T]) InFlight() int64 {
-	if !m.open() {
+	if !m.Open() {
 		return 0
 	}
 	return m.Expected - m.Delivered
@@ -149,8 +149,9 @@ func (m *Message[T]) Missing() iter.Seq[sim.NodeID] {
 // Stored returns the number of stores that hold the message.
 func (m *Message[T]) Stored() int { return m.stores.Len() }
 
-// open also looks at the stores, because a trace below the level "all" has no event for a new copy.
-func (m *Message[T]) open() bool { return m.Copies > m.ended || m.Stored() > 0 }
+// Open reports whether a copy is under way.
+// It also looks at the stores, because a trace below the level "all" has no event for a new copy.
+func (m *Message[T]) Open() bool { return m.Copies > m.ended || m.Stored() > 0 }
 
 // follow counts the copies that an event creates and ends, as observe.Ledger does. It
 // reports whether the event is the first arrival at a receiver.
@@ -245,7 +246,7 @@ func (m *Message[T]) drop(e *trace.Event) {
 
 // giveUp takes a message out of its session, unless it has left already.
 func (m *Message[T]) giveUp(e *trace.Event, cause trace.LossCause) {
-	if m.open() {
+	if m.Open() {
 		m.ended, m.givenUp, m.DropSeq = 1, cause, e.Seq
 	}
 }

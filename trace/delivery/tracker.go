@@ -144,7 +144,7 @@ func (t *Tracker[T]) update(m *Message[T], e *trace.Event) {
 	if t.hooks.OnEvent != nil {
 		t.hooks.OnEvent(m, e)
 	}
-	if m.open() || m.retired {
+	if m.Open() || m.retired {
 		return
 	}
 	if m.InSession {
@@ -160,7 +160,7 @@ func (t *Tracker[T]) update(m *Message[T], e *trace.Event) {
 	}
 	oldest := t.retired[0]
 	t.retired, oldest.retired = t.retired[1:], false
-	if !oldest.open() {
+	if !oldest.Open() {
 		t.forget(oldest)
 	}
 }
