@@ -35,7 +35,7 @@ func (q *failureExplainer) drops(r expect.Read, at clock.Time) error {
 
 // dropsWhere says where the copies that match were dropped, and follows the first.
 func (q *failureExplainer) dropsWhere(title string, match func(*trace.Event) bool) error {
-	first := uint64(0)
+	var first *trace.Event
 	var drops observe.DropFilter
 	groups := newDropGroups()
 	w := q.run.formatter()
@@ -44,12 +44,12 @@ func (q *failureExplainer) dropsWhere(title string, match func(*trace.Event) boo
 		if !drops.Counts(e) || !match(e) {
 			return
 		}
-		if first == 0 {
-			first = cmp.Or(e.Seq, e.Cause) // a suppression has no number
+		if first == nil && cmp.Or(e.Seq, e.Cause) != 0 {
+			first = e.HeapCopy()
 		}
 		groups.add(w, e)
 	}}
-	if _, err := q.run.play(look); err != nil || first == 0 {
+	if _, err := q.run.play(look); err != nil || first == nil {
 		return err
 	}
 	if title != "" {
@@ -57,7 +57,10 @@ func (q *failureExplainer) dropsWhere(title string, match func(*trace.Event) boo
 	}
 	q.addAnswer("%s dropped%s:", human.PlainPlural(groups.total, "packet was", "packets were"), title)
 	q.Answer = append(q.Answer, groups.lines("  ")...)
-	return q.event(first)
+	if first.Seq == 0 { // a suppression has no number
+		return q.event(first.Cause)
+	}
+	return q.causesOf(first)
 }
 
 // link explains a number of a link by the copies that it dropped, kept waiting or carried.
