@@ -15,7 +15,7 @@ step_corpus() { go test -count=1 -timeout 50m ./scenarios/campaign -run TestNoSe
 
 # All tests but the laws and the reference model, at full size. rapid adds 0, 1, 3, 6, … to its seed, so nearby seeds would repeat each other's examples.
 step_properties() {
-	RAPID_CHECKS=300 RAPID_SEED=$((round * 1000000)) go test -count=1 -tags full -timeout 85m $(go list ./... | grep -Ev '/tests/(laws|reference)$')
+	RAPID_CHECKS=300 RAPID_SEED=$((round * 1000000)) go test -count=1 -tags full -timeout 85m $(go list -tags full ./... | grep -Ev '/tests/(laws|reference)$')
 	go test -tags full ./scenarios/campaign -run TestWrapperThatChangesNothingPasses -wrapper-seeds 100
 }
 

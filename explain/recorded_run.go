@@ -218,7 +218,11 @@ func (p *RecordedRun) playUntil(isEnough stopRule, sink trace.Sink) (*scenarios.
 	o := p.options
 	o.Sinks, o.OnSent = p.excerpt.join(sink), nil
 	r, err := runUntil(p.Scenario, o, isEnough)
-	if err == nil {
+	switch {
+	case err != nil:
+	case r.Interrupted: // its last instant may be incomplete
+		p.excerpt.reach(clock.Time(r.SimNS) - 1)
+	default:
 		p.excerpt.reach(clock.Time(r.SimNS))
 	}
 	return p.whole, err

@@ -24,11 +24,20 @@ func (c *Search) remaining() Budget {
 	return Budget{c.Budget.Runs - c.Spent.Runs - c.reserved.Runs, c.Budget.Events - c.Spent.Events - c.reserved.Events}
 }
 
-// reserve keeps a part of the budget for later stages. It replaces any earlier reservation until it is released.
+// reserve keeps a part of the budget for later stages. Reservations don't nest.
 func (c *Search) reserve(part Budget) (release func()) {
-	earlier := c.reserved
 	c.reserved = part
-	return func() { c.reserved = earlier }
+	return func() { c.reserved = Budget{} }
+}
+
+// lendReserve lets a later stage run early. What it spends comes out of the reserve, as if it had run in its turn.
+func (c *Search) lendReserve() (restore func()) {
+	reserved, before := c.reserved, c.Spent
+	c.reserved = Budget{}
+	return func() {
+		c.reserved.Runs = max(reserved.Runs-(c.Spent.Runs-before.Runs), 0)
+		c.reserved.Events = max(reserved.Events-(c.Spent.Events-before.Events), 0)
+	}
 }
 
 // reserveHalf keeps half of the affordable runs for later stages.

@@ -2,7 +2,6 @@ package fixes
 
 import (
 	"slices"
-	"strings"
 
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
@@ -171,7 +170,7 @@ func (c *Search) sampleSeeds(draw func(sim.Seed) *schema.Scenario, events int64)
 		Outcome
 	}
 	outcome := c.Run
-	mayHaveMainLoss := c.Original.MainLoss != "" || strings.Contains(c.Target.Expr, "traffic") // which needs the whole run
+	mayHaveMainLoss := c.Original.MainLoss != "" || c.Reads("traffic", "last", "node") // which needs the whole run
 	if c.RunUntilFailed != nil && !mayHaveMainLoss {
 		outcome = c.RunUntilFailed
 	}

@@ -1,6 +1,7 @@
 package observe
 
 import (
+	"slices"
 	"time"
 
 	"meshsim/clock"
@@ -12,9 +13,10 @@ import (
 
 // reviews is the schedule for the tallies of a part, by entry.
 type reviews struct {
-	due       minTree  // when each tally needs its next review
-	overdue   indexSet // the tallies with overdue or late work
-	overtaken indexSet // those of them in a window whose open work is older than a message that has arrived
+	due       minTree    // when each tally needs its next review
+	overdue   indexSet   // the tallies with overdue or late work
+	overtaken indexSet   // those of them in a window whose open work is older than a message that has arrived
+	at        clock.Time // of the latest reading
 	basis     reviewBasis
 }
 
@@ -72,7 +74,9 @@ func (p *TrafficPart) review() {
 		w.advance(m.now)
 		basis.climate, basis.tolerated = m.climate(w), toleratedSlow(w.perEntry())
 	}
-	if basis != r.basis {
+	wentBack := m.now < r.at // explanations read the metrics of the far future between two events
+	r.at = m.now
+	if basis != r.basis || wentBack {
 		r.basis = basis
 		for i := range int32(len(m.entries)) {
 			p.schedule(i)
@@ -173,13 +177,17 @@ func (m *Metrics) openingEnds(en *entry, w *window, trips time.Duration) clock.T
 	return clock.Never
 }
 
-// overdueTallies yields the part's tallies that have overdue or late work, each with its entry.
+// overdueTallies yields at least those of the part's tallies that have overdue or late work, each with its entry.
 func (p *TrafficPart) overdueTallies(yield func(*entry, *tally) bool) {
 	m, reviewer := p.metrics, p
 	if !p.own {
 		reviewer = m.totals.entries
 	}
-	for i := range reviewer.reviews.overdue.members() {
+	candidates := reviewer.reviews.overdue.members()
+	if p.entry >= 0 {
+		candidates = slices.Values([]int32{p.entry})
+	}
+	for i := range candidates {
 		if t := p.tallyOf(i); t != nil && !yield(&m.entries[i], t) {
 			return
 		}

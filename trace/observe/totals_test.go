@@ -133,3 +133,17 @@ func TestOverdueWorkNeedsNoFurtherReviews(t *testing.T) {
 		require.Equal(t, []int32{2, 3}, slices.Collect(p.reviews.due.before(m.now+1)))
 	}
 }
+
+func TestAReadingOfTheFutureLeavesNoOverdueWork(t *testing.T) {
+	m := metricsOfEntries([]TrafficEntry{{Name: "a"}})
+	m.entries[0].noteHop(1, 10)
+	m.submit(owner{}, &trace.Event{}, 0, 1)
+	m.open(owner{}, 0, 1)
+	undecidedAt := func(now clock.Time) int64 {
+		var s trace.ClassSummary
+		m.Advance(now)
+		m.Follow(AllTraffic).Fill(&s, false)
+		return s.Undecided
+	}
+	require.Equal(t, []int64{0, 1}, []int64{undecidedAt(clock.Never / 2), undecidedAt(5)})
+}
