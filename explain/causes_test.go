@@ -14,6 +14,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/load"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -66,6 +67,7 @@ func TestCauseNamesMovementOnlyIfItBrokeALink(t *testing.T) {
 }
 
 func TestCauseNamesTheHellosOfARouteThatTimedOut(t *testing.T) {
+	testsize.FullOnly(t)
 	const (
 		line = `version = 5
 duration = "12s"

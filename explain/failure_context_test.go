@@ -15,6 +15,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/world"
+	"meshsim/tests/testsize"
 	"meshsim/trace"
 )
 
@@ -48,6 +49,7 @@ traffic = [{ from = "a", to = "d", arrivals = "periodic", interval = "1s", start
 `
 
 func TestRerunsSortOutWhatAFailureNeeds(t *testing.T) {
+	testsize.FullOnly(t)
 	crash := func(name, node string, at int) string {
 		return fmt.Sprintf(`{ name = %q, kind = "crash", nodes = [%q], at = "%ds", until = "%ds" },`, name, node, at, at+2)
 	}

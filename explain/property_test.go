@@ -12,6 +12,7 @@ import (
 	"meshsim/explain"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/testsize"
 )
 
 // The fault "culprit" lies between a and d. The fault "decoy" lies on a spur that no expectation needs.
@@ -60,6 +61,7 @@ var (
 )
 
 func TestExplanationsNameTheCulpritAndClearTheDecoy(t *testing.T) {
+	testsize.FullOnly(t)
 	rapid.Check(t, func(r *rapid.T) {
 		draw := func(label string, from ...string) string { return rapid.SampledFrom(from).Draw(r, label) }
 		strategy := draw("strategy", "shortest_path", "link_state", "distance_vector", "flood")

@@ -13,6 +13,7 @@ import (
 	"meshsim/scenarios"
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
+	"meshsim/tests/testsize"
 )
 
 // tunedKeys have a value that is too small, or too large, for the stub of the simulator.
@@ -33,6 +34,7 @@ var tunedKeys = []struct {
 
 // The stub passes from some value of one key on. Some of its other seeds need a larger step than the first.
 func TestAFixIsTheSmallestStepThatPasses(t *testing.T) {
+	testsize.FullOnly(t)
 	rapid.Check(t, func(rt *rapid.T) {
 		row := rapid.SampledFrom(tunedKeys).Draw(rt, "key")
 		exponent := rapid.Float64Range(0.01, 0.8).Draw(rt, "distance")

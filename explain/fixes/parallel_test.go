@@ -12,6 +12,7 @@ import (
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/sim"
+	"meshsim/tests/testsize"
 )
 
 func TestInOrderRunsABatchAtOnce(t *testing.T) {
@@ -24,6 +25,7 @@ func TestInOrderRunsABatchAtOnce(t *testing.T) {
 
 // Workers run seeds ahead of the sample, and some of those are abandoned. None of that may show.
 func TestEvidenceIsTheSameWithAnyNumberOfWorkers(t *testing.T) {
+	testsize.FullOnly(t)
 	rapid.Check(t, func(rt *rapid.T) {
 		neededHops := rapid.SliceOfN(rapid.Int64Range(1, 12), 30, 30).Draw(rt, "hops by seed")
 		abandonedSeed := sim.Seed(rapid.IntRange(12, 24).Draw(rt, "abandoned seed"))
