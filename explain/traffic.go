@@ -317,7 +317,8 @@ func (q *failureExplainer) late(d *deliveries) error {
 	groups := d.groupMissing(where(d.lost, func(x missing) bool { return limit(x.message) > 0 }), where(slices.Concat(d.overdue, d.undecided), expired))
 	slow := where(d.arrived, func(a arrival) bool { return limit(a.message) > 0 && a.latency() > limit(a.message) })
 	isSum := d.read.Metric == "traffic.late" && groups.total > 0 && len(slow) > 0
-	if total := int(groups.total) + len(slow); isSum || total == 0 { // otherwise the lines below say it all
+	hasOmitted := d.read.OfDue && q.addOmitted(d)
+	if total := int(groups.total) + len(slow); isSum || total == 0 && !hasOmitted { // otherwise the lines below say it all
 		q.addAnswer("%s late", human.PlainPlural(total, "delivery is", "deliveries are"))
 	}
 	if groups.total > 0 {

@@ -13,10 +13,18 @@ func (q *failureExplainer) availability(r expect.Read, at clock.Time) error {
 	if err != nil {
 		return err
 	}
-	t := &d.summary
 	if r.Metric == "traffic.due" {
-		q.addAnswer("%s due", human.PlainPlural(int(t.Due), "delivery was", "deliveries were"))
+		q.addAnswer("%s due", human.PlainPlural(int(d.summary.Due), "delivery was", "deliveries were"))
 	}
+	if q.addOmitted(d) && len(d.lost)+len(d.overdue) == 0 {
+		return nil
+	}
+	return q.undelivered(d)
+}
+
+// addOmitted explains the deliveries that are due but not expected, and reports whether there are any.
+func (q *failureExplainer) addOmitted(d *deliveries) bool {
+	t := &d.summary
 	if t.Unsent > 0 {
 		heading := human.PlainPlural(int(t.Unsent), "message was", "messages were") + " not sent:"
 		q.addOnce(append([]string{heading}, q.groupUnsent(d).lines("  ")...)...)
@@ -25,10 +33,7 @@ func (q *failureExplainer) availability(r expect.Read, at clock.Time) error {
 	if omitted > t.Unsent {
 		q.addAnswer("%d of %d due deliveries had no running sender, or were broadcasts to a node that was down", omitted, t.Due)
 	}
-	if omitted > 0 && len(d.lost)+len(d.overdue) == 0 {
-		return nil
-	}
-	return q.undelivered(d)
+	return omitted > 0
 }
 
 // groupUnsent groups the messages that a metric counts as unsent by their sender and its state.

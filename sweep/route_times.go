@@ -13,7 +13,10 @@ import (
 
 // Traffic may sample only some pairs. So where an expectation times routes, people see that time as an outage too.
 
-var routeNames = []string{"routing.reachability", "routing.honest_reachability", "routing.converged", "routing.honest.converged", "route().up"}
+var routeNames = []string{
+	"routing.reachability", "routing.honest_reachability", "routing.reachability_to()",
+	"routing.converged", "routing.honest.converged", "route().up",
+}
 
 // timesRoutes reports whether an expectation waits for routes after the failure of [each_failure], and for nothing else.
 // It may ask which nodes are running.

@@ -66,7 +66,7 @@ func visibleLosses(paths []string, t *trace.ClassSummary) (visible int64) {
 // seesUnsent reports whether a metric can show that a sender was down.
 func seesUnsent(path string) bool {
 	switch path {
-	case "traffic.availability", "traffic.unsent",
+	case "traffic.availability", "traffic.availability_within", "traffic.unsent",
 		"traffic.delivered", "traffic.connected.delivered", "traffic.requests.answered":
 		return true
 	}

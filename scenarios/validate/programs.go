@@ -68,7 +68,9 @@ func warnOfChanges(s *schema.Scenario, r *schema.Report) {
 	}
 }
 
-func isRouteCall(use exprsyntax.Use) bool { return strings.HasPrefix(use.Name, "route()") }
+func isRouteCall(use exprsyntax.Use) bool {
+	return strings.HasPrefix(use.Name, "route()") || use.Name == "routing.reachability_to()"
+}
 
 func checkExec(r *schema.Report, path string, command []string) {
 	key := path + ".exec"

@@ -27,6 +27,7 @@ var subjects = []struct {
 	{"claims", drawClaimsJob},
 	{"hops", drawHopsJob},
 	{"routes", drawRoutesJob},
+	{"gateways", drawGatewaysJob},
 	{"trust", drawTrustJob},
 }
 

@@ -14,6 +14,7 @@ var Table = []Row{
 	{"traffic.delivered", SentMessages, Amount, Higher, never, Count},
 	{"traffic.unsent", DueMessages, Amount, Lower, oneCause, Count},
 	{"traffic.availability traffic.delivery_ratio traffic.connected.delivery_ratio traffic.in_time", Samples, Fraction, Higher, never, Quality},
+	{"traffic.availability_within", Samples, Fraction, Higher, never, Quality},
 	{"traffic.loss", Samples, Fraction, Lower, never, Quality},
 	{"traffic.lost", ExpectedMessages, Amount, Lower, never, NoService},
 	{"traffic.lost_by", ExpectedMessages, Amount, Lower, oneCause, NoService},
@@ -39,7 +40,7 @@ var Table = []Row{
 	{"links control data control_bytes", Nothing, Amount, Lower, cost, NoService},
 	{"link.loss", Samples, Fraction, Lower, oneCause, NoService},
 	{"link.drops link.wait_ns link.wait_max_ns link.queue_max", LinkPackets, Amount, Lower, cost, NoService},
-	{"routing.reachability routing.honest_reachability", Samples, Fraction, Higher, never, Quality},
+	{"routing.reachability routing.honest_reachability routing.reachability_to", Samples, Fraction, Higher, never, Quality},
 
 	{"handshakes.started handshakes.abandoned", Nothing, Amount, Neither, never, NoService},
 	{"handshakes.completed", Handshakes, Amount, Higher, achieved, NoService},

@@ -192,7 +192,7 @@ func (c *condition) reads(s *Set) []Read {
 		case n.brokenRoute != "":
 			all = append(all, Read{Call: "route", Args: n.args, Field: "up"})
 		case n.metric != nil:
-			r := Read{Metric: n.metric.path, Of: observe.AllTraffic, InTime: n.metric.limit}
+			r := Read{Metric: n.metric.path, Of: observe.AllTraffic, InTime: n.metric.limit, OfDue: n.metric.ofDue}
 			value, _ := intervalOf(n.value)
 			r.Value = value.lo
 			r.Miss = c.miss(s, n)
@@ -252,6 +252,8 @@ type name struct {
 	evaluated
 	previous  evaluated // in the previous evaluation
 	undefined evaluated // in the last evaluation that was undefined
+	gateways  []string  // the arguments of routing.reachability_to
+
 	falsified evaluated // in the last evaluation that was false before a deadline
 }
 
@@ -275,7 +277,7 @@ type evaluated struct {
 
 // record notes the value that an evaluation has read, and returns the value to go on with.
 func (n *name) record(v any) any {
-	if n.calledWith != nil {
+	if n.calledWith != nil && n.computed {
 		n.calledWith.add(n.args)
 	}
 	if n.checked != nil && !n.checked[n.args] && !n.set.machine.excusesLies {

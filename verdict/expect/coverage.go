@@ -149,7 +149,7 @@ func (x *expectation) examineFault(s *Set, fault string, t clock.Time) {
 // hitsRoutes reports whether a fault lies on a route that a name reads. It keeps examples of the others.
 func (x *expectation) hitsRoutes(s *Set, n *name, on *targets, mustExist bool) bool {
 	pairs := s.nodeArguments(n)
-	readsAllRoutes := n.call == nil
+	readsAllRoutes := n.call == nil && n.gateways == nil
 	if !s.world.UsesOnePath() || readsAllRoutes && len(on.nodes.members) > 0 {
 		return true
 	}

@@ -38,8 +38,12 @@ func (p *part) inTime(s *Set, n *name) func() any {
 		n.unjudged = unjudged{}
 		arrived, of = p.source.InTime(limit)
 		open = p.source.NotYetDue(limit)
-		judged := of - open
 		n.window.hasLate = of > p.sum.Delivered+p.sum.Lost
+		tooRecent := p.sum.Expected - (of - open)
+		if n.metric.ofDue {
+			of += p.sum.Due - p.sum.Expected
+		}
+		judged := of - open
 		switch {
 		case !p.says:
 			return p.tooShort
@@ -47,7 +51,7 @@ func (p *part) inTime(s *Set, n *name) func() any {
 			return none
 		}
 		if isExact && judged > 0 {
-			n.unjudged.tooRecent, n.unjudged.judged = p.sum.Expected-judged, judged
+			n.unjudged.tooRecent, n.unjudged.judged = tooRecent, judged
 			if open > 0 {
 				n.unjudged.stalled = p.source.Stalled(limit)
 			}

@@ -37,7 +37,7 @@ func (x *expectation) watchSubjects(s *Set) {
 		if !x.isSubject(n) {
 			continue
 		}
-		if n.computed && s.mayTimeFaults(x) {
+		if (n.computed || n.gateways != nil) && s.mayTimeFaults(x) {
 			n.calledWith = &orderedSet[[2]string]{}
 		}
 		if n.readsRoutes() || s.hits == nil {

@@ -16,10 +16,12 @@ type Section struct {
 func Language() []Section {
 	names := [][2]string{
 		{"traffic.in_time('200ms')", "fraction of the expected messages that arrived within this time; lost messages count as late"},
+		{"traffic.availability_within('200ms')", "like in_time, but a fraction of all due messages, so unsent ones count as late too; " +
+			"undefined if no message counts"},
 		{"traffic.classes.web.…", "the traffic metrics for one class"},
 		{"traffic.flows.t1.…", "the traffic metrics for one [[traffic]] entry"},
 		{"node('a').traffic.…", "the traffic metrics for the messages that a node sent"},
-		{"last('10s').traffic.…", "the traffic metrics " + strings.Join(observe.WindowKeys, ", ") + " and in_time, for the messages sent during the last 10 s; also with classes and flows. The ratios exclude messages that may still arrive, and a window with only such messages is ignored. Evaluation starts once the run has lasted that long or has ended"},
+		{"last('10s').traffic.…", "the traffic metrics " + strings.Join(observe.WindowKeys, ", ") + ", in_time and availability_within, for the messages sent during the last 10 s; also with classes and flows. The ratios exclude messages that may still arrive, and a window with only such messages is ignored. Evaluation starts once the run has lasted that long or has ended"},
 		{"last('10s').traffic.in_time('2s')", "if the limit is at most a third of the window, " +
 			"a message in flight counts only once it has missed the limit"},
 		{"traffic.honest.…", "the traffic metrics for deliveries between honest nodes; also with classes and flows, and after last(…) and node(…)"},
@@ -71,7 +73,7 @@ var bounds = [][2]string{
 	{"mean", "for latencies and round trips, between the mean of the finished samples and the mean that also counts overdue samples at their current age; for other times, at least the latter"},
 	{"traffic.lost, traffic.loss", "may increase by the number of overdue messages: in_flight − undecided"},
 	{"traffic.availability, traffic.delivery_ratio", "before the end of the run, always, stays and settles allow for messages that have only just become overdue"},
-	{"traffic.in_time, traffic.late", "overdue messages that have not reached the time limit may or may not arrive in time; likewise overdue or lost requests in requests.timed_out"},
+	{"traffic.in_time, traffic.availability_within, traffic.late", "overdue messages that have not reached the time limit may or may not arrive in time; likewise overdue or lost requests in requests.timed_out"},
 	{"radio.worst_hour_duty", "may increase by the part of an hour that has not been measured yet"},
 	{"handshakes.failed", "may increase by handshakes.overdue"},
 	{"sessions.lost", "may increase by sessions.stalled"},
@@ -221,8 +223,7 @@ var Questions = []Question{
 	{"Is availability back above 99 % within 10 s after the link failure?",
 		`within = "last('1s').traffic.availability > '99%'", after = "cut", limit = "10s"`},
 	{"Does the route recover within 10 s after the link failure, and stay up?", `settles = "route('n0', 'n1').up", after = "cut", limit = "10s"`},
-	{"Are all messages sent, and do 95 % of them arrive within 200 ms?",
-		`at_end = "traffic.unsent == 0 and traffic.in_time('200ms') >= '95%'"`},
+	{"Do 95 % of the messages arrive within 200 ms?", `at_end = "traffic.availability_within('200ms') >= '95%'"`},
 	{"Is the p99 latency of voice traffic below 150 ms?", `at_end = "traffic.classes.voice.latency_ns.p99 < '150ms'"`},
 	{"Is every request answered before its deadline?", `at_end = "traffic.requests.unanswered == 0 and traffic.requests.timed_out == 0"`},
 	{"Is the p95 round-trip time of requests below 300 ms?", `at_end = "traffic.requests.round_trip_ns.p95 < '300ms'"`},

@@ -249,8 +249,10 @@ func (m *metrics) guardLatency(path string, count *int64, none string) {
 
 // causes registers the losses by cause, and links all metrics below path to their summary.
 func (m *metrics) causes(path string, c *trace.ClassSummary, class *classCopy) {
-	m.group(path, inTime)
-	m.group(join(path, inTime), "…")
+	for _, function := range timeFunctions {
+		m.group(path, function)
+		m.group(join(path, function), "…")
+	}
 	for _, cause := range trace.LossCauses() {
 		last := new(box[float64])
 		get := func() any { return last.of(float64(c.LostBy.Of(cause))) }

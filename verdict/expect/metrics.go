@@ -40,6 +40,7 @@ type metric struct {
 	none        string        // why the denominator is 0
 	sessions    *int64        // sessions opened, if the metric is undefined without one; else nil
 	limit       time.Duration // of in_time
+	ofDue       bool          // it is in_time with all due messages as the denominator: availability_within
 	bound       *bound        // nil if it is always exact
 	absent      *doubt        // its last value while it was undefined
 	ofWindow    bool

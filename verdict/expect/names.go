@@ -72,7 +72,7 @@ func Names() []NameDoc {
 	for _, row := range routingNames {
 		all = append(all, row.NameDoc)
 	}
-	return append(all, outageDoc, worstPairDoc)
+	return append(all, reachabilityToDoc, outageDoc, worstPairDoc)
 }
 
 // sampleArguments returns the arguments that the texts of nameDocs refer to.

@@ -16,7 +16,7 @@ func (c *condition) overdueNote(s *Set) string {
 		window := &s.part(n.part()).sum
 		if overdue := window.InFlight - window.Undecided; overdue > 0 {
 			return fmt.Sprintf("overdue deliveries in the last %v: %d of %d; "+
-				"if they are only slow, check in_time(…) with a limit of at most a third of the window, and unsent == 0",
+				"if they are only slow, check availability_within(…) with a limit of at most a third of the window",
 				n.of.Last, overdue, window.Due-window.Undecided)
 		}
 	}

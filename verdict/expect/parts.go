@@ -15,8 +15,13 @@ import (
 	"meshsim/verdict/outage"
 )
 
-// inTime is the function for the share of messages that arrived in time.
-const inTime = "in_time"
+// The functions for the share of messages that arrived in time: of the expected ones, and of all that were due.
+const (
+	inTime             = "in_time"
+	availabilityWithin = "availability_within"
+)
+
+var timeFunctions = []string{inTime, availabilityWithin}
 
 // honest is the group of the deliveries between honest nodes.
 const honest = "honest"
@@ -49,7 +54,9 @@ func (s *Set) part(of observe.Part) *part {
 		p.names.each("traffic", func(_ string, m *metric) { m.ofWindow = true })
 		p.names.keep("traffic", observe.WindowKeys)
 	}
-	p.names.group("traffic", inTime) // keep may have removed it
+	for _, function := range timeFunctions {
+		p.names.group("traffic", function) // keep may have removed it
+	}
 	s.parts = append(s.parts, p)
 	return p
 }
@@ -216,7 +223,7 @@ func (r *resolver) partMetric(node *ast.Node) bool {
 	names := &r.set.part(s.Part).names
 	m := names.byPath[key]
 	switch {
-	case m == nil && (len(names.inGroup[key]) > 0 || key == "traffic."+inTime):
+	case m == nil && (len(names.inGroup[key]) > 0 || slices.Contains(timeFunctions, dotted(s.rest))):
 		return true // its parent is resolved later, or reported by groupCheck
 	case m == nil:
 		last := len(s.rest) - 1
@@ -253,24 +260,26 @@ func (r *resolver) inTimeCall(node *ast.Node, call *ast.CallNode) {
 		return
 	}
 	s, ok := r.selection(callee)
-	if !ok || len(s.rest) != 1 || s.rest[0] != inTime {
+	if !ok || len(s.rest) != 1 || !slices.Contains(timeFunctions, s.rest[0]) {
 		return
 	}
+	function := s.rest[0]
 	var text *ast.StringNode
 	if len(call.Arguments) == 1 {
 		text, _ = call.Arguments[0].(*ast.StringNode)
 	}
 	if text == nil {
-		r.fail(call, "%s.in_time takes a duration such as '200ms'", s.title)
+		r.fail(call, "%s.%s takes a duration such as '200ms'", s.title, function)
 		return
 	}
 	longest, unit := parseQuantity(text.Value)
 	if unit != duration || longest < 0 {
-		r.fail(text, "in_time('%s'): the argument must be a duration such as '200ms'", text.Value)
+		r.fail(text, "%s('%s'): the argument must be a duration such as '200ms'", function, text.Value)
 		return
 	}
-	field := "in_time('" + text.Value + "')"
-	n := &name{path: s.title + "." + field, unit: ratio, metric: &metric{path: "traffic.in_time", limit: time.Duration(longest)}, of: s.Part, partial: true}
+	field := function + "('" + text.Value + "')"
+	m := &metric{path: "traffic.in_time", limit: time.Duration(longest), ofDue: function == availabilityWithin}
+	n := &name{path: s.title + "." + field, unit: ratio, metric: m, of: s.Part, partial: true}
 	r.partName(node, n, s, field, func(p *part) func() any {
 		read := p.inTime(r.set, n)
 		return func() any {

@@ -167,6 +167,7 @@ func (r *resolver) Visit(node *ast.Node) {
 			r.call(node, c, n)
 		}
 		r.inTimeCall(node, n)
+		r.gatewayCall(node, n)
 	case *ast.VariableDeclaratorNode:
 		if slices.Contains(r.roots(), n.Name) {
 			r.fail(n, "let %s: the name is already in use", n.Name)
@@ -211,7 +212,7 @@ func (r *resolver) path(node *ast.Node) {
 			return
 		}
 	default:
-		if r.routing(node, text) {
+		if r.routing(node, text) || text == reachabilityTo { // its call is resolved later, or reported by groupCheck
 			return
 		}
 		if m, ok := r.metrics(path...).byPath[text]; ok {
@@ -300,6 +301,9 @@ func (r *resolver) children(path []string) []string {
 		return keysOf(envelopeFields)
 	}
 	all := slices.Clone(r.metrics(path...).inGroup[dotted(path)])
+	if dotted(path) == "routing" {
+		all = append(all, strings.TrimPrefix(reachabilityTo, "routing."))
+	}
 	for _, row := range routingNames {
 		if rest, ok := strings.CutPrefix(row.Name, dotted(path)+"."); ok {
 			key, _, _ := strings.Cut(rest, ".")
@@ -387,7 +391,11 @@ func (f *groupCheck) group(node ast.Node) {
 	if f.err != nil || !f.known(path[0]) {
 		return
 	}
-	if path[len(path)-1] == inTime {
+	if dotted(path) == reachabilityTo {
+		f.fail(node, "write %s", reachabilityToDoc.Name)
+		return
+	}
+	if slices.Contains(timeFunctions, path[len(path)-1]) {
 		f.fail(node, "write %s('200ms')", dotted(path))
 		return
 	}

@@ -28,6 +28,7 @@ type Read struct {
 
 	Of     observe.Part  // the messages that a metric of traffic is about
 	InTime time.Duration // argument of traffic.in_time
+	OfDue  bool          // traffic.in_time was read as traffic.availability_within, which also counts unsent messages
 	Value  float64       // of a metric that is a number
 
 	// Messages are the numbers of the messages of a node, which a summary does not have;

@@ -127,7 +127,7 @@ func (n *name) readsRoutes() bool {
 	if n.call != nil {
 		return n.call.name == "route"
 	}
-	return slices.ContainsFunc(routingNames, func(row routingName) bool { return row.Name == n.path })
+	return n.gateways != nil || slices.ContainsFunc(routingNames, func(row routingName) bool { return row.Name == n.path })
 }
 
 // lacksPairs reports whether n describes all routes, and there is no route to describe.
@@ -136,7 +136,7 @@ func (n *name) lacksPairs() bool {
 		return false
 	}
 	why, _ := n.get().(*doubt)
-	return slices.Contains([]*doubt{noPairs, noTwoHonestNodes, noConnectedPairs, noHonestPairs}, why)
+	return slices.Contains([]*doubt{noPairs, noTwoHonestNodes, noConnectedPairs, noHonestPairs, onlyGateways}, why)
 }
 
 func (s *Set) reachability() (any, forwarding.Survey) {

@@ -20,7 +20,7 @@ func (n *name) omitsDeliveries() bool {
 	if n.metric != nil && n.metric.pairsWithUnsent != nil {
 		return true
 	}
-	isOfMessages := n.metric != nil && n.metric.messages != nil
+	isOfMessages := n.metric != nil && n.metric.messages != nil && !n.metric.ofDue
 	return isOfMessages && n.survivors == nil && n.metric.messages.Due > n.metric.messages.Expected
 }
 
@@ -111,7 +111,7 @@ func (x *expectation) unsentFlaw(s *Set) string {
 
 // countsUnsent reports whether the name is a metric that is meant to count the omitted deliveries of some messages.
 func (n *name) countsUnsent(t *trace.ClassSummary) bool {
-	return n.isMetric("traffic.availability") || n.isMetric("traffic.unsent") && t.Unsent > 0
+	return n.isMetric("traffic.availability") || n.metric.ofDue || n.isMetric("traffic.unsent") && t.Unsent > 0
 }
 
 // hidesUnsent reports whether the name is a metric of messages whose omitted deliveries no expectation counts.

@@ -33,8 +33,8 @@ name = "99 % of messages arrive"
 at_end = "traffic.availability >= '99%'"
 
 [[expect]]
-name = "all messages are sent, and 95 % arrive within 200 ms"
-at_end = "traffic.unsent == 0 and traffic.in_time('200ms') >= '95%'"
+name = "95 % of messages arrive within 200 ms"
+at_end = "traffic.availability_within('200ms') >= '95%'"
 
 The key says when the expression must be true:
   at_end      at the end of the run

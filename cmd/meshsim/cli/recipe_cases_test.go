@@ -31,9 +31,10 @@ var recipeCases = map[string]map[string]recipeCase{
 		},
 		"every node reaches a gateway within 15 s": {
 			setup: recipeCrash,
-			breaks: []string{`fault[0].nodes=["n1","n6"]`, `fault[0].nodes=["n1","n3","n4","n8"]`, `fault[0].nodes="*"`,
+			breaks: []string{`fault[0].nodes=["n1","n6"]`, `fault[0].nodes=["n1","n3","n4","n8"]`,
 				`fault[0].nodes=["n1","n2","n5","n7"] routing.dead_interval=20s`},
-			passes: []string{`fault[0].nodes="n6"`},
+			silences: []string{`fault[0].nodes="*"`, `fault[0].nodes={all_but=["n1","n6"]}`},
+			passes:   []string{`fault[0].nodes="n6"`},
 		},
 		"messages arrive after recovery": {
 			setup:     recipeSplit,
@@ -116,12 +117,6 @@ var recipeCases = map[string]map[string]recipeCase{
 			needs: []string{recipeMessages},
 			breaks: []string{`routing={strategy="flood",seen_max=1,max_hops=3} traffic[0].to="*" traffic[0].count=3 ` +
 				`fault=[{kind="crash",nodes="n0",at="20s",until="21s",lose="state"}]`},
-		},
-		"all messages are sent, and 95 % arrive within 200 ms": {
-			diesAt:    36 * time.Second,
-			needs:     []string{recipeMessages},
-			breaks:    []string{`link.latency=90ms`, `link.loss=5%`, someLateAndSomeUnsent},
-			failsWith: []string{withSlowLinks, withCrashedSenders},
 		},
 		"95 % of messages arrive within 200 ms": {
 			diesAt:    36 * time.Second,
@@ -276,8 +271,9 @@ var recipeCases = map[string]map[string]recipeCase{
 	},
 	failoverPage: {
 		"gateway": {
-			with:   `each_failure.nodes=library`,
-			breaks: []string{`each_failure.nodes=tower`, `fault=[{kind="crash",nodes="*",at="20s"}]`},
+			with:     `each_failure.nodes=library`,
+			breaks:   []string{`each_failure.nodes=tower`},
+			silences: []string{`fault=[{kind="crash",nodes="*",at="20s"}]`},
 		},
 		"the backup path isn't overloaded": {
 			with:   `each_failure.nodes=library`,
@@ -292,14 +288,12 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`routing.max_hops=4`, `routing.dead_interval=70s`},
 		},
 		"the backup carries the traffic": {
-			with:   `each_failure.links=clinic<->ridge`,
-			dead:   `fault=[{kind="isolate",nodes="*",at="0s"}]`,
-			diesAt: 38 * time.Second,
+			with: `each_failure.links=clinic<->ridge`,
+			dead: `fault=[{kind="isolate",nodes="*",at="0s"}]`,
 			breaks: []string{`links=[{from="farm",to="clinic",loss="45%"}]`, `links=[{between=["farm","clinic"],corrupt="45%"}]`,
-				`links=[{between=["farm","clinic"],bandwidth="15kbit/s"}]`,
-				`each_failure={at="20s",nodes="office"} link.corrupt=20% ` +
-					`traffic=[{name="probe",kind="requests",rate="5/s",start="35s",deadline="1s"},{to="office",rate="10/s"}]`,
-				`link.corrupt=10% traffic=[{name="probe",kind="requests",rate="5/s",start="35s",deadline="1s"},{kind="requests",rate="9/s"}]`},
+				`links=[{between=["farm","clinic"],bandwidth="15kbit/s"}]`, `each_failure={at="20s",nodes="office"} link.corrupt=20%`,
+				`link.corrupt=10%`, `fault=[{kind="isolate",nodes="farm",at="58s"}]`},
+			silences: []string{`fault=[{kind="crash",nodes="*",at="38s"}]`},
 			passes: []string{`each_failure.links=office<->school links=[{between=["farm","clinic"],latency="50ms",loss="45%"}]`,
 				`each_failure={at="20s",nodes="farm"} session.enabled=true`},
 		},

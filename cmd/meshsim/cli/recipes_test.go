@@ -36,7 +36,7 @@ type recipeCase struct {
 	recurring   string        // settings that make the traffic recur, if the recipe needs that under generated faults
 	breaks      []string      // settings, each of which must make the recipe fail
 	passes      []string      // settings that must not
-	silences    []string      // breaks that stop a program from reporting, so the recipe must be vacuous
+	silences    []string      // breaks that leave nothing to measure, so the recipe must be vacuous
 	diesAt      time.Duration // for a check of delivery: the start of a final outage that it must notice
 	local       bool          // it promises nothing about the network, so it may pass on a dead one
 	dead        string        // replaces link.loss=100%, for a mesh whose links have their own loss
@@ -90,7 +90,7 @@ func recipeVerdict(t *testing.T, text string, flags ...string) string {
 	return result.Expectations[0].Verdict
 }
 
-var deliveryMetric = regexp.MustCompile(`\.(availability|delivery_ratio|delivered|in_time|latency_ns|requests)\b`)
+var deliveryMetric = regexp.MustCompile(`\.(availability|availability_within|delivery_ratio|delivered|in_time|latency_ns|requests)\b`)
 
 func TestRecipesAllHaveCases(t *testing.T) {
 	all := readRecommendations(t)
