@@ -39,28 +39,8 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 	if !route.Up {
 		x.Hints.Split = split.Describe(p.Scenario, at, a, b)
 	}
-	if route.Up {
-		x.Answer = append(x.Answer, fmt.Sprintf("%s: %s", linkCount(len(route.Path)-1), strings.Join(route.Path, " → ")))
-	} else if route.Unknown {
-		x.Answer = append(x.Answer, "it is unknown whether a message would arrive: "+route.Stop)
-	} else if p.Scenario.Routing.Stores() {
-		later, err := p.explainStoredRoute(a, b, clock.Time(at))
-		if err != nil {
-			return nil, err
-		}
-		x.Answer = append(x.Answer, "a message would not arrive now: "+route.Stop, later)
-	} else {
-		x.Answer = append(x.Answer, "a packet would not arrive: "+route.Stop)
-		if len(route.Path) > 1 {
-			x.Answer = append(x.Answer, "it would get as far as "+strings.Join(route.Path, " → "))
-		}
-	}
-	if p.Scenario.Routing.Strategy == "adaptive" {
-		estimates, err := p.explainEstimates(route.Path, b, at)
-		if err != nil {
-			return nil, err
-		}
-		x.Answer = append(x.Answer, estimates...)
+	if x.Answer, err = p.describeRoute(route, a, b, at); err != nil {
+		return nil, err
 	}
 	before, err := p.routeChanges("earlier changes", a, b, clock.Time(at))
 	if err != nil {
@@ -100,6 +80,32 @@ func ExplainRoute(p *RecordedRun, a, b string, at time.Duration) (*Explanation, 
 	}
 	x.Notes = p.Notes
 	return x, nil
+}
+
+// describeRoute says where a route from a to b leads at a time, or where it stops.
+func (p *RecordedRun) describeRoute(route run.RoutePath, a, b string, at time.Duration) (answer []string, err error) {
+	switch {
+	case route.Up:
+		answer = append(answer, fmt.Sprintf("%s: %s", linkCount(len(route.Path)-1), strings.Join(route.Path, " → ")))
+	case route.Unknown:
+		answer = append(answer, "it is unknown whether a message would arrive: "+route.Stop)
+	case p.Scenario.Routing.Stores():
+		later, err := p.explainStoredRoute(a, b, clock.Time(at))
+		if err != nil {
+			return nil, err
+		}
+		answer = append(answer, "a message would not arrive now: "+route.Stop, later)
+	default:
+		answer = append(answer, "a packet would not arrive: "+route.Stop)
+		if len(route.Path) > 1 {
+			answer = append(answer, "it would get as far as "+strings.Join(route.Path, " → "))
+		}
+	}
+	if p.Scenario.Routing.Strategy != "adaptive" {
+		return answer, nil
+	}
+	estimates, err := p.explainEstimates(route.Path, b, at)
+	return append(answer, estimates...), err
 }
 
 // whyStopped names the blocks, the movement and the missing hellos that stop a route. s must have observed the run until at.
