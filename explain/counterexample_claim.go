@@ -24,6 +24,9 @@ type claimCase struct {
 
 func (c *claimCase) isUndecided() bool { return c.counts.Claims.Pending+c.counts.Claims.Disputed > 0 }
 
+// isDecided is not the opposite of isUndecided, since a dropped claim is neither.
+func (c *claimCase) isDecided() bool { return c.counts.Claims.Accepted+c.counts.Claims.Rejected > 0 }
+
 // outcome groups claims. The state alone would not tell a forgotten claim from one that still waits.
 func (c *claimCase) outcome() string { return c.last.Kind.String() + " " + c.last.State }
 
@@ -74,9 +77,11 @@ func (s *trustSurvey) offendingClaims(reads []expect.Read) []*claimCase {
 		return where(all, func(c *claimCase) bool { return c.received.Claim == r.Args[0] && s.name(c.received.Node) == r.Args[1] })
 	case r.Metric == "claims.sent":
 		return nil
+	case r.Metric == "claims.decided_ratio":
+		return where(all, func(c *claimCase) bool { return c.isDecided() == (r.Miss >= 0) })
 	case strings.Contains(r.Metric, "_ns."):
 		slices.SortStableFunc(all, func(a, b *claimCase) int { return cmp.Compare(b.last.T-b.received.T, a.last.T-a.received.T) })
-		if open := where(all, func(c *claimCase) bool { return c.counts.Claims.Accepted+c.counts.Claims.Rejected == 0 }); len(open) > 0 {
+		if open := where(all, func(c *claimCase) bool { return !c.isDecided() }); len(open) > 0 {
 			return open
 		}
 		return all[:min(1, len(all))]
@@ -96,12 +101,21 @@ func (s *trustSurvey) claimExample(reads []expect.Read) subject {
 	ofTransit := slices.Contains([]string{"claims.lost", "claims.in_flight", "claims.overdue"}, r.Metric)
 	needsArrival := r.Miss < 0 && r.Metric != "claims.sent" || ofTransit
 	missing := total.Lost + total.InFlight
+	countsSender := func(sim.NodeID) bool { return true }
+	if r.Metric == "claims.decided_ratio" && r.Miss < 0 { // of the claims that didn't arrive, it counts only the honest ones
+		missing = total.Overdue
+		countsSender = func(sender sim.NodeID) bool { return len(s.rolesOf(sender)) == 0 }
+		if total.HonestUnsent > max(missing, int64(len(cases))) {
+			s.addUnsentClaims(total.HonestUnsent)
+			return noPair
+		}
+	}
 	if strings.HasPrefix(r.Metric, "claims.send_to_decision_ns.") || needsArrival && missing > int64(len(cases)) {
 		s.addWaiting(func(w request) bool {
 			counts := r.Metric != "claims.lost" || w.fate != ""
-			return w.kind == pacing.Claim && len(s.rolesOf(w.to)) == 0 && counts
+			return w.kind == pacing.Claim && len(s.rolesOf(w.to)) == 0 && counts && countsSender(w.from)
 		})
-		s.addMissingClaim()
+		s.addMissingClaim(countsSender)
 		if total.Lost > 0 && r.Call == "" {
 			s.addFullQueue("")
 		}
@@ -117,15 +131,19 @@ func (s *trustSurvey) claimExample(reads []expect.Read) subject {
 		s.addClaimIDs()
 	case len(s.lines) > 0:
 	case total.Unsent > 0:
-		s.add("%s due while the sender was down or paused", human.PlainPlural(total.Unsent, "claim was", "claims were"))
-		if crash := s.lastEvent(func(e *trace.Event) bool { return e.Kind == trace.NodeDown }); crash != nil {
-			s.add("%s went down at %v", s.name(crash.Node), crash.T)
-		}
+		s.addUnsentClaims(total.Unsent)
 	case r.Miss < 0:
 		s.add("by %v, %s sent to honest nodes; a node claims only the facts that it knows",
 			s.until, human.PlainPlural(total.Sent, "claim was", "claims were"))
 	}
 	return noPair
+}
+
+func (s *trustSurvey) addUnsentClaims(n int64) {
+	s.add("%s due while the sender was down or paused", human.PlainPlural(n, "claim was", "claims were"))
+	if crash := s.lastEvent(func(e *trace.Event) bool { return e.Kind == trace.NodeDown }); crash != nil {
+		s.add("%s went down at %v", s.name(crash.Node), crash.T)
+	}
 }
 
 // addClaimIDs lists the claims that did arrive, in case an expectation has the wrong id.
@@ -161,12 +179,12 @@ func (s *trustSurvey) addFullQueue(node string) {
 }
 
 // addMissingClaim names a claim whose message did not arrive, preferably one that no retry got through.
-func (s *trustSurvey) addMissingClaim() {
+func (s *trustSurvey) addMissingClaim(countsSender func(sim.NodeID) bool) {
 	lastArrived := map[subject]clock.Time{}
 	var missing []*protocolMessage
 	for _, m := range s.messages {
 		switch {
-		case !m.isClaim || len(s.rolesOf(m.to)) > 0:
+		case !m.isClaim || len(s.rolesOf(m.to)) > 0 || !countsSender(m.from):
 		case m.arrived:
 			lastArrived[subject{m.to, m.from}] = m.sent
 		default:

@@ -28,6 +28,7 @@ var pairCounts = map[string]string{
 	"trust.false_positive_ratio": "trust.false_blocked", "trust.distrust_ns.count": "trust.blocked_attackers",
 	"trust.transitions": "trust.levels.trusted", "trust.convinced": "trust.levels.trusted",
 	"trust.false_accusations": "trust.false_blocked", "trust.oscillations": "trust.levels.probing",
+	"trust.trusted_ratio": "trust.levels.trusted", "trust.exposed_ratio": "trust.blocked_attackers",
 }
 
 // pairCountOf returns the count of pairs behind a metric.
@@ -65,8 +66,11 @@ func (s *trustSurvey) pairExample(reads []expect.Read) subject {
 	case s.counted != nil && r.Miss >= 0:
 		return s.explainLatest("", s.counted) // the run may have more cases later, so this isn't called the last
 	}
-	cases := s.offendingPairs(reads)
+	cases := s.relevantTo(r, s.offendingPairs(reads))
 	switch {
+	case len(cases) > 0 && r.Metric == "trust.exposed_ratio" && r.Miss < 0:
+		x, _ := s.typicalPair(cases)
+		return s.explainPair(x, "no running honest node blocks "+s.name(x.peer)+"; for example, "+s.rating(x))
 	case len(cases) > 0:
 		x, scope := s.typicalPair(cases)
 		return s.explainPair(x, s.rating(x)+" ("+scope+")")
@@ -119,6 +123,29 @@ func (s *trustSurvey) offendingPairs(reads []expect.Read) (cases []subject) {
 	return cases
 }
 
+// relevantTo removes the offending pairs of a count that don't affect the ratio that was read.
+func (s *trustSurvey) relevantTo(r expect.Read, cases []subject) []subject {
+	switch {
+	case r.Metric == "trust.trusted_ratio":
+		return where(cases, s.bothRun())
+	case r.Metric == "trust.exposed_ratio" && r.Miss < 0:
+		return where(cases, func(x subject) bool {
+			blockers, _, _ := s.world.Metrics().Peers().Blockers([]sim.NodeID{x.peer})
+			return blockers == 0
+		})
+	}
+	return cases
+}
+
+// bothRun returns a test of whether both nodes of a pair are running.
+func (s *trustSurvey) bothRun() func(subject) bool {
+	isUp := make([]bool, len(s.names))
+	for node := range isUp {
+		isUp[node] = s.world.State(sim.NodeID(node)).Up
+	}
+	return func(x subject) bool { return isUp[x.node] && isUp[x.peer] }
+}
+
 // typicalPair returns a pair whose nodes occur in the most cases, and says how common it is.
 func (s *trustSurvey) typicalPair(cases []subject) (x subject, scope string) {
 	// Nodes that never tried to meet, or that have nothing to tell each other, are often not meant to trust each other.
@@ -128,12 +155,8 @@ func (s *trustSurvey) typicalPair(cases []subject) (x subject, scope string) {
 		hasStatements[subject{to, from}] = true
 	}
 	wasTrusted := s.everTrusted()
-	isUp := make([]bool, len(s.names))
-	for node := range isUp {
-		isUp[node] = s.world.State(sim.NodeID(node)).Up
-	}
 	// A check may well allow for the nodes that are down, and the metrics omit them.
-	candidates := preferring(cases, func(x subject) bool { return isUp[x.node] && isUp[x.peer] })
+	candidates := preferring(cases, s.bothRun())
 	candidates = preferring(candidates, func(x subject) bool { return hasStatements[x] })
 	candidates = preferring(candidates, func(x subject) bool { return s.handshakes[x] != nil })
 	candidates = preferring(candidates, func(x subject) bool { return wasTrusted[x] })

@@ -52,6 +52,13 @@ func TestFailuresOfTrustAndClaimsNameACounterexample(t *testing.T) {
 		{known + "fault = [{ kind = 'crash', nodes = 'n2', lose = 'identity', at = '6s', until = '7s' }]",
 			"trust.levels.trusted == 12", "peers refuse its new key"},
 		{known + "trust.quorum = 3", "claims.accepted / claims.sent == 1", "trust.quorum is 3, but n1 trusts 2 of 2"},
+		{ignorant, "trust.trusted_ratio == 1", "n3 knows no fact"},
+		{ignorant + "fault = [{ kind = 'crash', nodes = 'n2', at = '6s' }]", "trust.trusted_ratio == 1", "(4 offending pairs"},
+		{known + "adversary = [{ nodes = 'n2', behaviour = 'lie' }, { nodes = 'n3', behaviour = 'lie', at = '9s' }]\n" +
+			"action = [{ at = '8s', kind = 'block', node = 'n0', peer = 'n2' }]", "trust.exposed_ratio == 1", "no running honest node blocks n3"},
+		{known + "trust.quorum = 3", "claims.decided_ratio == 1", "trust.quorum is 3, but n1 trusts 2 of 2"},
+		{known + "fault = [{ kind = 'isolate', nodes = 'n1', at = '4s' }]", "claims.decided_ratio == 1", "did not arrive"},
+		{known + "fault = [{ kind = 'crash', nodes = 'n0', at = '4s' }]", "claims.decided_ratio == 1", "due while the sender was down"},
 		{known + "trust.min_age = '1m'", "claims.pending == 0", "because of trust.min_age"},
 	} {
 		s := mustLoad(t, "version = 5", acquainted, c.keys, fmt.Sprintf("expect = [{ at_end = %q }]", c.expr))

@@ -42,6 +42,7 @@ var metricExplainers = []struct {
 	{"traffic.redelivered", ofTraffic((*failureExplainer).redelivered)},
 	{"traffic.out_of_hops", (*failureExplainer).outOfHops},
 	{"claims.unsent claims.honest_unsent", (*failureExplainer).unsentClaims},
+	{"claims.decided_ratio", (*failureExplainer).undecidedClaims},
 	{"traffic sessions.fairness", ofTraffic((*failureExplainer).undelivered)},
 	{"store.peak store.peak_bytes", (*failureExplainer).storePeak},
 	{"store.overhead_ratio", (*failureExplainer).overhead},
@@ -56,7 +57,8 @@ var metricExplainers = []struct {
 	{"trust.levels trust.false_blocked trust.met trust.met_liars trust.missed_liars", (*failureExplainer).pairs},
 	{"trust.attacker_pairs trust.met_attackers trust.blocked_attackers trust.trusted_liars", (*failureExplainer).pairs},
 	{"trust.eclipse_ratio", pairsOf("trust.trusted_liars")},
-	{"trust.detection_ratio", pairsOf("trust.blocked_attackers", "trust.trusted_liars")},
+	{"trust.detection_ratio trust.exposed_ratio", pairsOf("trust.blocked_attackers", "trust.trusted_liars")},
+	{"trust.trusted_ratio", pairsOf("trust.levels.trusted")},
 	{"trust.false_positive_ratio", pairsOf("trust.false_blocked")},
 	{"trust.converged trust.converged_at_ns", (*failureExplainer).convergence},
 	{"trust.judged_lies trust.tolerated_lies", (*failureExplainer).lies},
@@ -87,6 +89,16 @@ func pairsOf(metrics ...string) metricExplainer {
 		}
 		return nil
 	}
+}
+
+// undecidedClaims explains claims.decided_ratio by the claims that lower it.
+func (q *failureExplainer) undecidedClaims(r expect.Read, at clock.Time) error {
+	for _, metric := range []string{"claims.pending", "claims.disputed", "claims.dropped", "claims.overdue"} {
+		if err := q.occurrences(expect.Read{Metric: metric, Miss: -r.Miss}, at); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // read explains a metric or call.

@@ -93,7 +93,7 @@ func (d *FolderDiff) markInformational(before, after *Results, tolerance float64
 		case offers[c.Metric] != "" && c.keepsShareOf(offers[c.Metric], before.Plan, after.Plan, tolerance):
 			c.Informational = true
 			d.addNote("%s fell only along with %s, so a pass may mean less", c.Metric, offers[c.Metric])
-		case c.Metric == "trust.detection_ratio": // 0 can't fall, but disappears with the adversaries
+		case c.Metric == "trust.detection_ratio", c.Metric == "trust.exposed_ratio": // 0 can't fall, but disappears with the adversaries
 			c.Informational = *c.Before == 0
 		case c.Metric == "links.bytes":
 			c.Informational = c.isPaidFor(d.gain(c.Point, worthBytes...), tolerance)

@@ -26,6 +26,9 @@ type ClaimSummary struct {
 
 	HonestRejected int64 `json:"honest_rejected"` // part of TrueRejected: from honest senders
 	HonestUnsent   int64 `json:"honest_unsent"`   // likewise of Unsent
+
+	DecidedRatio float64 `json:"decided_ratio"` // (Accepted + Rejected) / Due
+	Due          int64   `json:"-" expr:"-"`    // Received + Overdue + HonestUnsent
 }
 
 // ConsentSummary counts the decisions on requests to the nodes' humans, after the warm-up.

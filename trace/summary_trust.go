@@ -57,4 +57,11 @@ type TrustSummary struct {
 
 	JudgedLies    int64 `json:"judged_lies"`    // statements of adversaries that honest nodes themselves found to be false
 	ToleratedLies int64 `json:"tolerated_lies"` // the most of these that one node has ever had from one peer without blocking it
+
+	TrustedRatio float64 `json:"trusted_ratio"` // Levels.Trusted / RunningPairs
+	ExposedRatio float64 `json:"exposed_ratio"` // the fraction of adversaries that some running honest node blocks
+
+	RunningPairs int64 `json:"-" expr:"-"` // ordered pairs of running honest nodes
+	Honest       int64 `json:"-" expr:"-"` // nodes
+	Down         int64 `json:"-" expr:"-"` // of these: not running
 }

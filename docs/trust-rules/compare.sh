@@ -7,7 +7,7 @@ export MESHSIM_SEEDS=9001..9003 # a variable, so that --seeds can override it
 
 models() {
 	meshsim sweep "$here/liars.toml" --vary trust.model=state_machine,beta \
-		--metric trust.false_positive_ratio --metric 'trusted_ratio=trust.levels.trusted / (len(honest) * (len(honest) - 1))' \
+		--metric trust.false_positive_ratio --metric trust.trusted_ratio \
 		--metric trust.detection_ratio --metric trust.distrust_ns.mean "$@"
 }
 models -o mistakes --vary 'knowledge.facts[*].wrong_at.random=0%,4%,10%' "$@"

@@ -84,6 +84,9 @@ func TestAsksForService(t *testing.T) {
 		"all(nodes, node(#).traffic.due == 0 or node(#).traffic.availability > 0.9)",
 		"all(nodes, not node(#).up or route(#, 'a').up or route(#, 'b').up)",
 		"trust.levels.trusted == len(honest) * (len(honest) - 1)",
+		"trust.trusted_ratio == 1",
+		"trust.exposed_ratio == 1",
+		"claims.decided_ratio >= '95%'",
 		"count(adversaries, let a = #; any(honest, trust(#, a) == 'blocked')) / len(adversaries) == 1",
 	} {
 		assert.True(t, asksForService(text), text)

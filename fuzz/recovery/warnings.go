@@ -54,7 +54,7 @@ func FollowsFromAnyCut(n run.Notice) bool {
 
 // ExcuseLostClaims edits a result of the stage DuringFaults, if the stage AfterFaults shows whether claims arrive again.
 func (p *Plan) ExcuseLostClaims(during *scenarios.Result) {
-	if p.postponesName("claims.sent") || p.postponesName("claims.overdue") {
+	if slices.ContainsFunc([]string{"claims.sent", "claims.overdue", "claims.decided_ratio"}, p.postponesName) {
 		for i := range during.Expectations {
 			e := &during.Expectations[i]
 			e.Unexercised = e.Unexercised || e.LostClaims

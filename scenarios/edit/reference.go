@@ -110,9 +110,9 @@ meshsim warns about likely mistakes in a scenario, both before the run and in it
 | records of shared memory whose chunk can exceed the mtu of a link | ` + "`drops.mtu`" + ` |
 | with on_reconnect = "clear", segments that take longer to transmit along their path than session.heartbeat_timeout. Only checked for fixed wires and strategies with a single path | ` + "`sessions.reconnects`" + ` |
 | adversaries with behaviour replay, or the action set_presence, in a scenario without handshakes | |
-| traffic of kind facts or claims in a scenario without handshakes or anchors | ` + "`trust.levels`" + ` for facts, ` + "`claims.pending`" + ` for claims |
-| with verify = "quorum", facts known to fewer nodes than the quorum, not counting the proposer | ` + "`trust.levels`" + ` |
-| facts proposed to nodes that can never trust the proposer, because the two never complete a handshake or the receiver can verify none of its facts; not checked with adversaries or in large meshes | ` + "`trust.levels`" + ` |
+| traffic of kind facts or claims in a scenario without handshakes or anchors | ` + "`trust.levels` or `trust.trusted_ratio`" + ` for facts, ` + "`claims.pending`" + ` for claims |
+| with verify = "quorum", facts known to fewer nodes than the quorum, not counting the proposer | ` + "`trust.levels` or `trust.trusted_ratio`" + ` |
+| facts proposed to nodes that can never trust the proposer, because the two never complete a handshake or the receiver can verify none of its facts; not checked with adversaries or in large meshes | ` + "`trust.levels` or `trust.trusted_ratio`" + ` |
 | liars, equivocators and sybils that know no fact to lie about, with the scenario's seed or one of the first 100 seeds of its sweep | |
 | facts that no node knows | |
 | adversaries that interfere with forwarding, if none of them has two neighbours to forward between | |

@@ -27,7 +27,7 @@ func (r *execution) watchBlockedRelays(config *world.Config) {
 // addTrustWarnings warns about results that make a defence look better or worse than it is.
 func (r *execution) addTrustWarnings(res *Result) {
 	if r.expects.ConvergedWithoutTrust() {
-		res.warn("no_trust", "trust has converged, but no honest node trusts another; add an expectation on trust.levels.trusted")
+		res.warn("no_trust", "trust has converged, but no honest node trusts another; add an expectation on trust.trusted_ratio")
 	}
 	if r.lostAtBlockedRelays > 0 {
 		warning := "shortest_path doesn't avoid blocked relays, and lost " + human.Plural(r.lostAtBlockedRelays, "packet", "packets") +

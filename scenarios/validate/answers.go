@@ -33,7 +33,7 @@ var answers = map[string]answer{
 	"hop_limit":      {intended: []string{"drops.hop_limit", "traffic.lost_by.hop_limit", "traffic.out_of_hops"}},
 	"lockstep":       {intended: []string{"radio.collision_ratio", "drops.collision", "drops.half_duplex"}},
 
-	"no_trust":    {checked: oneOf("trust.levels.trusted", "trust.levels.probing")},
+	"no_trust":    {checked: oneOf("trust.trusted_ratio", "trust.levels.trusted", "trust.levels.probing")},
 	"undelivered": {checked: metricdef.CountsDeliveries}, // a run also asks which messages these count
 }
 

@@ -91,7 +91,7 @@ func isIntended(s *schema.Scenario, metric string) bool {
 }
 
 // suppressors are the prefixes of all metrics that Lint passes to isIntended.
-var suppressors = []string{"drops.", "store.held", "trust.levels", "claims.pending", "sessions.reconnects"}
+var suppressors = []string{"drops.", "store.held", "trust.levels", "trust.trusted_ratio", "claims.pending", "sessions.reconnects"}
 
 // Unsuppressed returns the warnings about reduced, which is s with some expectations blank. It saves the work, and
 // returns nil, if none of those could have suppressed a warning.

@@ -10,21 +10,24 @@ import (
 	"meshsim/trust"
 )
 
+// trustLevels are the metrics on which an expectation shows that a lack of trust is intended.
+var trustLevels = []string{"trust.levels", "trust.trusted_ratio"}
+
 // lintTrust warns about facts and claims that can have no effect.
 func lintTrust(b *assemble.Builder, r *schema.Report) {
 	s := b.Scenario
 	b.LintKnowledge(r)
 	for i := range s.Traffic {
 		path := schema.ElementPath("traffic", i)
-		group, metric := "claims.pending", "claims.pending" // any metric of the group silences the warning
+		group, metric := []string{"claims.pending"}, "claims.pending" // any metric of the group silences the warning
 		switch s.Traffic[i].Kind.(type) {
 		case schema.Facts:
-			group, metric = "trust.levels", "trust.levels.trusted"
+			group, metric = trustLevels, "trust.levels.trusted"
 		case schema.Claims:
 		default:
 			continue
 		}
-		if !assemble.Handshaking(s) && !b.Anchored() && !isIntended(s, group) {
+		if !assemble.Handshaking(s) && !b.Anchored() && !intendsAny(s, group) {
 			r.Lint("no_handshakes", path, nil, "can't convince any node, because the scenario has no handshakes or anchors %s", intendedHint(metric))
 		}
 	}
@@ -40,7 +43,7 @@ func lintTrust(b *assemble.Builder, r *schema.Report) {
 // counting the one that proposes it. It reports whether it warned.
 func lintQuorum(b *assemble.Builder, r *schema.Report) bool {
 	s := b.Scenario
-	if s.Trust.Verify != "quorum" || !schema.HasTraffic[schema.Facts](s) || isIntended(s, "trust.levels") {
+	if s.Trust.Verify != "quorum" || !schema.HasTraffic[schema.Facts](s) || intendsAny(s, trustLevels) {
 		return false
 	}
 	most := 0
@@ -68,7 +71,7 @@ func lintUnreachableTrust(b *assemble.Builder, r *schema.Report) {
 	if s.Trust.Introductions != "none" {
 		work += n
 	}
-	if !schema.HasTraffic[schema.Facts](s) || len(s.Adversaries) > 0 || isIntended(s, "trust.levels") || n*n*work > assemble.ClosureWork {
+	if !schema.HasTraffic[schema.Facts](s) || len(s.Adversaries) > 0 || intendsAny(s, trustLevels) || n*n*work > assemble.ClosureWork {
 		return
 	}
 	p := b.Premises()

@@ -248,6 +248,7 @@ var naturalExpectations = []struct {
 	{withTrust, "trust.oscillations == 0", []breakage{nobodyMeets, oscillation}},
 	{withTrust, "trust.levels.trusted == 30", []breakage{nobodyMeets, fewMeet, halfDead, oscillation}},
 	{withTrust, "trust.levels.unknown + trust.levels.probing == 0", []breakage{nobodyMeets, fewMeet, oscillation}},
+	{withTrust, "trust.trusted_ratio == 1", []breakage{nobodyMeets, fewMeet, halfDead, allDead, oscillation}},
 	{withTrust, "trust.met == 30", []breakage{nobodyMeets, fewMeet, halfDead}},
 	{withTrust, "all(nodes, # == 'n0' or trust(#, 'n0') >= 'trusted')", []breakage{nobodyMeets, fewMeet, halfDead, oscillation}},
 	{withTrust, "trust.false_blocked + trust.levels.blocked == 0", []breakage{nothingArrives, nobodyMeets}},
@@ -261,6 +262,7 @@ var naturalExpectations = []struct {
 	{withLiar, "trust.eclipse_ratio < '10%'", []breakage{nobodyMeets, halfCutOff}},
 	{withLiar, "trust.detection_ratio == 1", []breakage{nobodyMeets, fewMeet, halfCutOff, allDead}},
 	{withLiar, "trust.blocked_attackers == trust.attacker_pairs", []breakage{nobodyMeets, fewMeet, halfCutOff, allDead}},
+	{withLiar, "trust.exposed_ratio == 1", []breakage{nothingArrives, nobodyMeets, allDead}},
 	{withLiar, "trust.met_attackers == 5", []breakage{nobodyMeets, fewMeet, halfDead}},
 	{withLiar, "trust.false_positive_ratio == 0", []breakage{nothingArrives, nobodyMeets, allDead}},
 	{withLiar, "trust.distrust_ns.max < '5s'", []breakage{nobodyMeets, halfCutOff}},
@@ -270,6 +272,7 @@ var naturalExpectations = []struct {
 
 	{withClaims, "claims.accepted == claims.received", []breakage{nothingArrives, nobodyMeets, halfDead, halfCutOff, halfPaused}},
 	{withClaims, "claims.accepted == claims.sent", []breakage{nothingArrives, nobodyMeets, halfDead, halfCutOff, halfPaused}},
+	{withClaims, "claims.decided_ratio >= '95%'", []breakage{nothingArrives, nobodyMeets, halfDead, halfCutOff, halfPaused, heldLinks}},
 	{withClaims, "claims.unsent == 0", []breakage{halfDead}},
 	{withClaims, "claims.honest_unsent == 0", []breakage{halfDead}},
 	{withClaims, "claims.honest_rejected == 0", []breakage{nothingArrives, nobodyMeets, halfCutOff}},

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"meshsim/sim"
 )
 
 const (
@@ -19,6 +21,7 @@ const (
 
 	maxNodes       = 7
 	broadcastNodes = 4 // in every mesh with broadcasts
+	trustingNodes  = 5 // in every mesh with trust
 )
 
 // flowNames are the traffic entries whose messages the model follows.
@@ -30,6 +33,7 @@ type job struct {
 	warmup, drain time.Duration
 	faults        []fault
 	checks        []check
+	liars         []sim.NodeID
 }
 
 type fault struct {

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"meshsim/sim"
 )
 
 // subjects has, for each subject, a function that draws a job in which it matters.
@@ -28,6 +30,7 @@ var subjects = []struct {
 	{"hops", drawHopsJob},
 	{"routes", drawRoutesJob},
 	{"trust", drawTrustJob},
+	{"trust ratios", drawTrustRatiosJob},
 }
 
 // pick draws one of the values. Unlike rapid.SampledFrom, it draws the last as often as the first.
@@ -199,8 +202,23 @@ func drawTrustJob(t *rapid.T) job {
 	return j
 }
 
+// drawTrustRatiosJob draws liars that only n0 may block, and crashes of n0 or of most nodes.
+func drawTrustRatiosJob(t *rapid.T) job {
+	j := drawTrustingMesh(t, "")
+	j.addFaults(t, pick(t, "faults", 1, 2, 0), "kind = 'crash', nodes = 'n0'", "kind = 'crash', nodes = 'n0', lose = 'state'",
+		"kind = 'crash', nodes = ['n0', 'n3', 'n4']", "kind = 'isolate', nodes = 'n3'")
+	if pick(t, "liars", false, true) {
+		j.liars = []sim.NodeID{1, 2}
+		j.set("adversary = [{ nodes = ['n1', 'n2'], behaviour = 'lie', at = '%v' }]", pick(t, "lies at", 5*second, 55*second))
+		j.set("action = [{ at = '7s', kind = 'block', node = 'n0', peer = 'n1' }]")
+		j.addChecks(t, exposedAtLeast(pick(t, "exposed", 50, 100)))
+	}
+	j.addChecks(t, trustedAtLeast(pick(t, "trusted", 50, 100)))
+	return j
+}
+
 func drawTrustingMesh(t *rapid.T, moreTraffic string) job {
-	j := drawMesh(t, "kind = 'ring', nodes = 5")
+	j := drawMesh(t, fmt.Sprintf("kind = 'ring', nodes = %d", trustingNodes))
 	j.set("handshake.auto = 'all'")
 	j.set("knowledge.facts = [{ id = 'charter', domain = 'talk', known_by = '*' }, { id = 'bridge', domain = 'roads', known_by = { all_but = ['n0'] } }]")
 	j.set("traffic = [{ kind = 'facts', domain = 'talk', to = 'each', arrivals = 'periodic', interval = '10s', start = '%v' }, %s]",

@@ -118,7 +118,7 @@ func naturalChecks(healthy *scenarios.Result, only []string) (all []naturalCheck
 			expr = name
 		case row.Good == metricdef.Higher && fmt.Sprint(value) == "0":
 			continue
-		case name == "trust.levels.trusted" || name == "trust.met": // anchors provide most of these pairs
+		case name == "trust.levels.trusted" || name == "trust.trusted_ratio" || name == "trust.met": // anchors provide most of these pairs
 			expr = fmt.Sprintf("%s >= %v", name, value)
 		case row.Good == metricdef.Higher:
 			expr = fmt.Sprintf("%s >= 0.9 * %v", name, value)

@@ -36,6 +36,13 @@ traffic = [{ kind = "claims", from = "n0", arrivals = "periodic", interval = "50
 fault = [{ kind = "crash", nodes = "n0", at = "900ms" }]`,
 		"claims.received == claims.sent", "claims.sent > 0", "claims.sent > 5", "claims.unsent > 0", "claims.sent omits 9 claims"},
 
+	"down_nodes": {`duration = "5s"
+topology = { kind = "full", nodes = 4 }
+handshake.auto = "all"
+trust.anchors = ["n0..n3"]
+fault = [{ kind = "crash", nodes = "n2..n3", at = "3s" }]`,
+		"trust.trusted_ratio == 1", "trust.trusted_ratio > '10%'", "trust.trusted_ratio < '50%'", "", "omits 2 of the 4 honest nodes"},
+
 	"stalled": {`duration = "30s"
 topology = { kind = "line", nodes = 2 }
 traffic = [{ from = "n0", to = "n1", arrivals = "periodic", interval = "100ms" }]

@@ -60,10 +60,11 @@ var Table = []Row{
 	{"trust.eclipse_ratio", MetAttackers, Fraction, Lower, safety, NoService},
 	{"trust.attacker_pairs", AttackerPairs, Amount, Neither, never, NoService},
 	{"trust.blocked_attackers", AttackerPairs, Amount, Higher, achieved, Quality},
-	{"trust.detection_ratio", Samples, Fraction, Higher, achieved, Quality},
+	{"trust.detection_ratio trust.exposed_ratio trust.trusted_ratio", Samples, Fraction, Higher, achieved, Quality},
 
 	{"claims.sent claims.received claims.false_received", Nothing, Amount, Neither, never, NoService},
 	{"claims.accepted", ReceivedClaims, Amount, Higher, never, Count},
+	{"claims.decided_ratio", Samples, Fraction, Higher, never, Quality},
 	{"claims.pending claims.disputed", ReceivedClaims, Amount, Neither, never, NoService},
 	{"claims.rejected", ReceivedClaims, Amount, Neither, never, Count},
 	{"claims.dropped", ReceivedClaims, Amount, Lower, safety, NoService},

@@ -11,9 +11,9 @@ import (
 func (m *Metrics) TrustOfPair(node, peer sim.NodeID) trace.TrustSummary {
 	p := *m.peers // a copy, which counts nothing but this pair
 	p.trust, p.levels, p.distrust.open = trace.TrustSummary{}, [trace.TrustCount]int64{}, openWork{}
-	p.exposure, p.holders = exposure{trustedPeers: p.trustedPeers}, nil
+	p.exposure, p.holders = exposure{trustedPeers: p.trustedPeers, blockers: p.blockers}, nil
 	p.count(node, peer, +1)
-	defer p.count(node, peer, -1) // trustedPeers is shared with the original
+	defer p.count(node, peer, -1) // trustedPeers and blockers are shared with the original
 	s := p.counts(trace.TrustSummary{})
 	s.Levels.Unknown = 0
 	if !p.dishonest[node] && !p.dishonest[peer] && s.Levels == (trace.TrustLevels{}) {

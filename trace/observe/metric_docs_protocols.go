@@ -28,7 +28,7 @@ var protocolMetricDocs = map[string]string{
 	"trust.converged": "whether the trust levels between honest nodes have stopped changing\n\n" +
 		"Trust has converged if the levels between honest nodes have been stable for `settle`, " +
 		"no message that they depend on is overdue, and no scheduled handshake or statement would raise one. " +
-		"It doesn't mean that everybody is trusted; check `trust.levels.trusted` for that. " +
+		"It doesn't mean that everybody is trusted; check `trust.trusted_ratio` for that. " +
 		"A warning tells you when meshsim can't foresee further changes.\n\n" +
 		"The specification has the [exact conditions](../spec/protocols.md#convergence). " +
 		"In an expectation, the value is determined at the end of the run and applies from the last change onwards",
@@ -65,6 +65,11 @@ var protocolMetricDocs = map[string]string{
 	"trust.eclipse_ratio":     "the largest fraction of adversaries among the trusted peers of one running honest node. Honest peers count only while they are running. Undefined if no such node trusts a peer",
 	"trust.detection_ratio": "the detection rate: blocked_attackers / attacker_pairs. " +
 		"A node that never met an adversary counts as not having detected it; `trust.missed_liars` counts only nodes that have met a liar",
+	"trust.exposed_ratio": "the fraction of adversaries that at least one running honest node blocks, whatever the reason for the block. " +
+		"Adversaries count as in `trust.attacker_pairs`. Undefined if there is no such pair",
+	"trust.trusted_ratio": "the fraction of ordered pairs of running honest nodes in which the first trusts the second. " +
+		"Undefined if fewer than two honest nodes are running. While at least half of the honest nodes are down, " +
+		"a check is vacuous if it would fail with their pairs counted as not trusting; `down_nodes` in `allow_warnings` accepts that",
 	"trust.false_positive_ratio": "the false-positive rate: false_blocked / the pairs that are in `trust.met` or `trust.false_blocked`",
 	"trust.distrust_ns": "time from a liar's first possible lie until an honest node that has met the liar next blocks it, measured once per pair. " +
 		"Pairs in `trust.missed_liars` without such a block are censored. It may overestimate the time, but never underestimates it",
@@ -95,6 +100,9 @@ var protocolMetricDocs = map[string]string{
 		"They cause no event, so a summary from a trace alone has none",
 	"claims.in_flight": "claims that have not arrived, and have a message in flight or wait for their first turn under `trust.pacing`",
 	"claims.overdue":   "claims of honest senders that are older than the grace period, and are in flight or lost",
+	"claims.decided_ratio": "the fraction of claims that were decided: (accepted + rejected) / (received + overdue + honest_unsent). " +
+		"A claim that has not arrived counts as undecided if its sender is honest, and it is overdue or unsent. " +
+		"Undefined if the denominator is 0",
 	"claims.send_to_decision_ns": "time from a claim's first message, or its `request_queued`, " +
 		"until it is first accepted or rejected. Undecided claims are censored as in `claims.decision_ns`, " +
 		"including those of honest senders that have not arrived",

@@ -44,7 +44,7 @@ func OfProtocols(metric string) bool {
 var volatileMetrics = []string{
 	"handshakes.overdue", "trust.missed_liars", "trust.met_liars", "trust.distrust_ns", "trust.judged_lies", "trust.tolerated_lies",
 	"claims.sent", "claims.unsent", "claims.lost", "claims.in_flight", "claims.overdue", "claims.decision_ns", "claims.send_to_decision_ns",
-	"claims.honest_unsent", "claims.received", "claims.pending", "claims.disputed", "claims.false_received",
+	"claims.honest_unsent", "claims.received", "claims.pending", "claims.disputed", "claims.false_received", "claims.decided_ratio",
 	"memory.behind", "memory.sync_latency_ns", "sessions.stalled",
 }
 
@@ -173,10 +173,13 @@ func (m *Metrics) fillTrust(s *trace.Summary) { s.Trust = m.peers.counts(s.Trust
 
 func (m *Metrics) fillClaims(s *trace.Summary) {
 	m.matureClaims()
-	fromReceipt, fromSending := s.Claims.DecisionNS, s.Claims.SendToDecisionNS
-	s.Claims = m.claims.Summary()
-	s.Claims.DecisionNS, s.Claims.SendToDecisionNS = fromReceipt, fromSending
-	m.transit.fill(&s.Claims, m.cfg.Grace, m.readingTime())
+	c := &s.Claims
+	fromReceipt, fromSending := c.DecisionNS, c.SendToDecisionNS
+	*c = m.claims.Summary()
+	c.DecisionNS, c.SendToDecisionNS = fromReceipt, fromSending
+	m.transit.fill(c, m.cfg.Grace, m.readingTime())
+	c.Due = c.Received + c.Overdue + c.HonestUnsent
+	c.DecidedRatio = trace.Ratio(c.Accepted+c.Rejected, c.Due)
 }
 
 func (m *Metrics) fillMemory(s *trace.Summary) {

@@ -59,7 +59,7 @@ func NewPeers(cfg MetricsConfig) *Peers {
 	p := &Peers{
 		cfg: cfg, handshakes: handshakes{from: cfg.From, started: make([]peerMap[clock.Time], n)},
 		opinions: make([][]opinion, n), blocks: make([]bool, n), up: make([]bool, n), dishonest: make([]bool, n),
-		exposure: exposure{trustedPeers: make([]trustedPeers, n)},
+		exposure: exposure{trustedPeers: make([]trustedPeers, n), blockers: make([]int64, n)},
 		liars:    make(map[sim.NodeID]*liar), convergence: newConvergence(n),
 	}
 	for _, node := range cfg.Dishonest {
@@ -222,7 +222,7 @@ func (p *Peers) count(node, peer sim.NodeID, sign int64) {
 	switch o := p.opinion(node, peer); {
 	case p.dishonest[node] || !p.up[node]:
 	case p.dishonest[peer]:
-		p.countAttacker(node, o, sign)
+		p.countAttacker(node, peer, o, sign)
 		p.countLiar(peer, o, sign)
 	default:
 		p.countHonest(node, peer, o, sign)
@@ -242,6 +242,9 @@ func (p *Peers) counts(s trace.TrustSummary) trace.TrustSummary {
 	s.Levels = trace.TrustLevels{Probing: l[trace.TrustProbing], Trusted: l[trace.TrustTrusted], Blocked: l[trace.TrustBlocked]}
 	s.Levels.Unknown = honest*(honest-1) - s.Levels.Probing - s.Levels.Trusted - s.Levels.Blocked
 	s.FalseBlocked = s.Levels.Blocked
+	s.Honest, s.Down = honest, honest-p.running
+	s.RunningPairs = p.running * (p.running - 1)
+	s.TrustedRatio = trace.Ratio(s.Levels.Trusted, s.RunningPairs)
 	p.fillExposure(&s)
 	return s
 }

@@ -113,6 +113,7 @@ func TestMetricsOfTrust(t *testing.T) {
 			assert.GreaterOrEqual(t, got.MetLiars, got.MissedLiars)
 			got.Met, got.MetLiars = 0, 0                                                                                          // see TestMetricsOfMeetings
 			got.AttackerPairs, got.MetAttackers, got.BlockedAttackers, got.DetectionRatio, got.FalsePositiveRatio = 0, 0, 0, 0, 0 // see the reference model
+			got.TrustedRatio, got.ExposedRatio, got.RunningPairs, got.Honest, got.Down = 0, 0, 0, 0, 0                            // likewise
 			assert.Equal(t, tt.want, got)
 		})
 	}
@@ -253,7 +254,7 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 		var times Histogram
 		var changes []clock.Time
 		var ages []time.Duration
-		forgotten := false
+		forgotten, exposed := false, map[sim.NodeID]bool{}
 		oscillates, judged := false, int64(0)
 		for node := range sim.NodeID(cfg.Nodes) {
 			var trustedHonest, trustedAttackers int64
@@ -275,9 +276,13 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 					want.AttackerPairs++
 					want.MetAttackers += oneIf(pair.met)
 					want.BlockedAttackers += oneIf(pair.level == trace.TrustBlocked)
+					if pair.level == trace.TrustBlocked {
+						exposed[peer] = true
+					}
 					trustedAttackers += oneIf(pair.level == trace.TrustTrusted)
 				}
 				if peer < delta {
+					want.RunningPairs += oneIf(running[node] && running[peer])
 					want.FalseAccusations += pair.accusations
 					changes = append(changes, pair.changes...)
 					oscillates = oscillates || fallsTwice.MatchString(pair.directions)
@@ -307,6 +312,12 @@ func TestMetricsOfTrustAgainstReferenceModel(t *testing.T) {
 			want.TrustedLiars += trustedAttackers
 			want.EclipseRatio = max(want.EclipseRatio, trace.Ratio(trustedAttackers, trustedAttackers+trustedHonest))
 		}
+		for node := range sim.NodeID(delta) {
+			want.Honest++
+			want.Down += oneIf(!running[node])
+		}
+		want.TrustedRatio = trace.Ratio(want.Levels.Trusted, want.RunningPairs)
+		want.ExposedRatio = trace.Ratio(int64(len(exposed)), int64(len(cfg.Dishonest)))
 		want.DetectionRatio, want.FalsePositiveRatio = trace.Ratio(want.BlockedAttackers, want.AttackerPairs), trace.Ratio(want.Levels.Blocked, judged)
 		for _, e := range events {
 			if e.Kind == trace.TrustUpdated {

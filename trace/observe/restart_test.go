@@ -32,7 +32,8 @@ func TestARestartHandlesEveryField(t *testing.T) {
 		{Peers{}, "now handshakes trust levels opinions holders blocks up dishonest liars convergence exposure " +
 			"changedForAdversary mostTolerant", "cfg distrust"},
 		{trace.TrustSummary{}, "Transitions Levels FalseBlocked MissedLiars Met MetLiars DistrustNS Evicted AttackerPairs MetAttackers " +
-			"BlockedAttackers TrustedLiars EclipseRatio DetectionRatio FalsePositiveRatio JudgedLies ToleratedLies",
+			"BlockedAttackers TrustedLiars EclipseRatio DetectionRatio FalsePositiveRatio JudgedLies ToleratedLies " +
+			"TrustedRatio ExposedRatio RunningPairs Honest Down",
 			"Converged ConvergedAtNS FalseAccusations Oscillations Convinced"},
 		{handshakes{}, "started pending", "from ended"},
 		{SharedMemory{}, "limit numbers published nodes up lacking", "from to measured held sync"},

@@ -11,6 +11,8 @@ type exposure struct {
 	running      int64          // honest nodes
 	trustedPeers []trustedPeers // by node
 	blockedUnmet int64          // pairs of TrustLevels.Blocked that TrustSummary.Met doesn't count
+	blockers     []int64        // by attacker: the running honest nodes that block it
+	exposed      int64          // attackers that have a blocker
 
 	eclipse      float64 // TrustSummary.EclipseRatio, unless stale
 	eclipseStale bool
@@ -21,13 +23,18 @@ type exposure struct {
 type trustedPeers struct{ honest, attackers int64 }
 
 // countAttacker adds or subtracts a running honest node's opinion of an attacker.
-func (p *Peers) countAttacker(node sim.NodeID, o opinion, sign int64) {
+func (p *Peers) countAttacker(node, attacker sim.NodeID, o opinion, sign int64) {
 	if o.met {
 		p.trust.MetAttackers += sign
 	}
 	switch o.level {
 	case trace.TrustBlocked:
 		p.trust.BlockedAttackers += sign
+		before := p.blockers[attacker]
+		p.blockers[attacker] += sign
+		if before == 0 || p.blockers[attacker] == 0 {
+			p.exposed += sign
+		}
 	case trace.TrustTrusted:
 		p.trust.TrustedLiars += sign
 		p.trustedPeers[node].attackers += sign
@@ -65,5 +72,6 @@ func (p *Peers) fillExposure(s *trace.TrustSummary) {
 	s.EclipseRatio = p.eclipse
 	s.AttackerPairs = p.running * int64(len(p.cfg.Dishonest))
 	s.DetectionRatio = trace.Ratio(s.BlockedAttackers, s.AttackerPairs)
+	s.ExposedRatio = trace.Ratio(p.exposed, int64(len(p.cfg.Dishonest)))
 	s.FalsePositiveRatio = trace.Ratio(s.FalseBlocked, s.Met+p.blockedUnmet)
 }

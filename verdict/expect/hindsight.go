@@ -129,7 +129,7 @@ func (s *Set) ConvergedWithoutTrust() bool {
 	passed := slices.ContainsFunc(s.all, func(x *expectation) bool {
 		return x.verdict == Passed && slices.ContainsFunc(x.cond.names, ofConvergence)
 	})
-	if !passed || s.ReadsMetric("trust.levels.trusted") || s.ReadsMetric("trust.levels.probing") {
+	if !passed || slices.ContainsFunc([]string{"trust.trusted_ratio", "trust.levels.trusted", "trust.levels.probing"}, s.ReadsMetric) {
 		return false
 	}
 	s.summary()

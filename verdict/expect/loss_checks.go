@@ -12,7 +12,7 @@ import (
 // The metrics that count missing messages, besides those of metricdef.CountsDeliveries.
 const (
 	causeLosses = "traffic.unsent traffic.lost_by drops copies.dropped sessions.lost sessions.overflow"
-	claimLosses = "claims.lost claims.sent claims.overdue"
+	claimLosses = "claims.lost claims.sent claims.overdue claims.decided_ratio"
 
 	deliveryCounts = "traffic.delivered traffic.connected.delivered traffic.requests.answered"
 )

@@ -59,6 +59,7 @@ func (m *metrics) complete(root string, classes, flows []string) {
 		m.guardTrust()
 		m.boundTimes("trust.distrust_ns", "honest nodes that have not blocked a liar yet", &s.Trust.DistrustNS, false)
 	case "claims":
+		m.byPath["claims.decided_ratio"].over(&s.Claims.Due, "no claim for an honest node was received, overdue or unsent")
 		m.guardLatency("claims.decision_ns", &s.Claims.DecisionNS.Count, "no claim was decided")
 		m.guardLatency("claims.send_to_decision_ns", &s.Claims.SendToDecisionNS.Count, "no claim was decided")
 		m.boundCount("claims.lost", "overdue claims", func() int64 { return overdueInFlight(&s.Claims) })
@@ -143,7 +144,10 @@ func (m *metrics) guardTrust() {
 	eclipse.plus = &t.TrustedLiars
 	falsePositives.over(&t.Met, noHonestHandshake)
 	falsePositives.plus = &t.FalseBlocked
-	m.byPath["trust.detection_ratio"].over(&t.AttackerPairs, "there is no adversary, or no honest node is running")
+	for _, path := range []string{"trust.detection_ratio", "trust.exposed_ratio"} {
+		m.byPath[path].over(&t.AttackerPairs, "there is no adversary, or no honest node is running")
+	}
+	m.byPath["trust.trusted_ratio"].over(&t.RunningPairs, "fewer than two honest nodes are running")
 }
 
 // addCopy registers the metrics of a summary that has no fixed address.

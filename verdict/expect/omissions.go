@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"meshsim/internal/text/human"
+	"meshsim/trace"
 	"meshsim/verdict/outage"
 )
 
@@ -84,6 +85,8 @@ func (n *name) possibleOmissions(x *expectation, ofWorld []Omission) (all []omis
 		all = append(all, n.redeliveries())
 	case path == "claims.sent":
 		all = append(all, n.unsentClaims())
+	case path == "trust.trusted_ratio":
+		all = append(all, n.downNodes())
 	case n.hasExactDeadline():
 		all = append(all, n.stalledMessages(x.Name))
 	}
@@ -138,9 +141,25 @@ func (n *name) unsentClaims() omission {
 		}
 		return "claims.sent omits " + human.Plural(count(), "claim", "claims") + " whose sender was down or paused; check claims.unsent"
 	}
+	countedBy := []string{"claims.unsent", "claims.honest_unsent", "claims.decided_ratio"}
 	return omission{
-		Omission{Name: "unsent_claims", CountedBy: []string{"claims.unsent", "claims.honest_unsent"}, Reason: reason, FollowsOutages: true},
+		Omission{Name: "unsent_claims", CountedBy: countedBy, Reason: reason, FollowsOutages: true},
 		func(v interval) (lo, hi float64) { return v.lo, v.hi + float64(count()) },
+	}
+}
+
+// downNodes is the omission of trust.trusted_ratio. The running nodes stand for the mesh only while they are a majority.
+func (n *name) downNodes() omission {
+	t := &n.set.metrics.sum.Trust
+	reason := func() string {
+		if 2*t.Down < t.Honest {
+			return ""
+		}
+		return fmt.Sprintf("trust.trusted_ratio omits %d of the %d honest nodes, because they are down", t.Down, t.Honest)
+	}
+	return omission{
+		Omission{Name: "down_nodes", Reason: reason, FollowsOutages: true},
+		func(v interval) (lo, hi float64) { return trace.Ratio(t.Levels.Trusted, t.Honest*(t.Honest-1)), v.hi },
 	}
 }
 

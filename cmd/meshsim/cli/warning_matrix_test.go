@@ -85,7 +85,7 @@ var familiesOfCommands = map[string]string{
 
 // onlyAllowed are the families that no warning has. Allowing one accepts what would otherwise keep a check from passing.
 var onlyAllowed = []string{
-	"cut_off", "idle", "impossible_fault", "loop", "no_latency", "redelivered", "stale_report", "stalled",
+	"cut_off", "down_nodes", "idle", "impossible_fault", "loop", "no_latency", "redelivered", "stale_report", "stalled",
 	"shared_goroutines", "unjudged_recovery", "unsent", "unsent_claims", "unsent_lies", "untimed_failover",
 }
 

@@ -9,6 +9,7 @@ var Families = map[string]string{
 	"changed_run":           "a failure file gives another run with this engine",
 	"changed_runtime":       "the Go runtime differs from the one that simulated hosts expect",
 	"cut_off":               "not a warning; allowing it keeps time without a path from counting in traffic.outage_ns",
+	"down_nodes":            "not a warning; allowing it lets a check on trust.trusted_ratio pass while at least half of the honest nodes are down",
 	"duty_cycle":            "a radio exceeded its duty cycle, or would in a longer run",
 	"evicted_claims":        "nodes evicted claims for lack of room",
 	"exec":                  "a program that was built for the simulated network ran outside it",

@@ -35,7 +35,7 @@ func TestFamiliesMatchTheCode(t *testing.T) {
 	used := map[string]bool{ // their kinds are not literals
 		"scenario": true, "file": true, "untimed_failover": true, "changed_run": true, "impossible_fault": true,
 		"suppressed": true, "unsent_lies": true,
-		"cut_off": true, "idle": true, "no_latency": true, "unjudged_recovery": true, "shared_goroutines": true,
+		"cut_off": true, "down_nodes": true, "idle": true, "no_latency": true, "unjudged_recovery": true, "shared_goroutines": true,
 		"loop": true, "redelivered": true, "resent": true, "stale_report": true, "stalled": true, "unsent": true, "unsent_claims": true,
 	}
 	for _, folder := range []string{"scenarios/run", "scenarios/assemble", "cmd/meshsim/cli"} {
