@@ -128,6 +128,7 @@ func TestMetricsOfClaimMessages(t *testing.T) {
 		cfg := MetricsConfig{Grace: 20, From: tt.warmup, To: clock.Never, Dishonest: []sim.NodeID{delta}}
 		got := summaryAt(100, cfg, tt.events...).Claims
 		got.SendToDecisionNS = trace.LatencySummary{}
+		tt.want.Due = tt.want.Overdue // none of these claims is received
 		assert.Equal(t, tt.want, got, tt.rule)
 	}
 }
@@ -159,6 +160,7 @@ func TestOfProtocolsExcludesWhatChangesWithTime(t *testing.T) {
 	for metric, stable := range map[string]bool{
 		"trust.levels.trusted": true, "handshakes.pending": true, "claims.accepted": true,
 		"handshakes.overdue": false, "claims.lost": false, "memory.behind": false, "trust.distrust_ns.max": false, "traffic.sent": false,
+		"claims.decided_ratio": false,
 	} {
 		assert.Equal(t, stable, OfProtocols(metric), metric)
 	}
