@@ -21,7 +21,10 @@ const (
 	shortestProbeGap = time.Second
 	spreadTime       = 3 * time.Second // for the news of a failure to reach all nodes, without loss or latency
 	notableLoss      = 0.2             // of a route
-	falseAlarmRisk   = 1e-3            // that random loss breaks the limit in some run
+
+	badLinkLoss     = 0.7 // the test must notice such a link
+	maxLossProbes   = 200
+	shortestLossGap = 100 * time.Millisecond
 )
 
 //go:embed failover.tmpl
@@ -170,7 +173,7 @@ func (f *Failover) setTimes(worst *survey) {
 	f.Limit = wholeSeconds(f.DeadInterval + spread + time.Duration(lostInRow+2)*f.ProbeInterval)
 	f.TooSlow = 2 * f.Limit
 
-	f.Loss = newLossCheck(loss, riskOfPair)
+	f.Loss = newLossCheck(loss, badLinkLoss, riskOfPair, maxLossProbes)
 	f.Loss.Start = f.At + f.Limit
 	f.Loss.Interval = max(shortestLossGap, roundUp(roundTime))
 	probing := max(2*f.ProbeInterval, time.Duration(f.Loss.Count)*f.Loss.Interval)

@@ -6,36 +6,38 @@ import (
 )
 
 const (
-	badLinkLoss    = 0.7  // the test must notice such a link
-	missRisk       = 0.01 // that the probes of one pair across it meet the limit
+	missRisk       = 0.01 // that the probes of one pair across a bad link meet the limit
+	falseAlarmRisk = 1e-3 // that random loss breaks the limit in some run
 	leastRouteLoss = 0.05 // that the limit tolerates, so that it survives small edits of the topology
-
-	maxLossProbes   = 200
-	shortestLossGap = 100 * time.Millisecond
 )
 
-// LossCheck has the probes that follow the failover, and the limit on their delivery.
+// LossCheck has the probes that measure loss, and the limit on their delivery.
 type LossCheck struct {
 	Start, Interval time.Duration
-	Count           int // for each pair
-	Percent         int // of them must arrive
+	Count           int  // for each pair
+	Percent         int  // of them must arrive
+	MayMiss         bool // a bad link, since healthy routes lose almost as much
 }
 
-// newLossCheck chooses the fewest probes that tell a bad link from a route that loses routeLoss. Such a route breaks the
-// limit with at most the given risk. If the two are too alike, the check gives way, and may miss the link.
-func newLossCheck(routeLoss, risk float64) (c LossCheck) {
-	for c.Count < maxLossProbes {
+// newLossCheck chooses the fewest probes that tell a link that loses badLoss from a route that loses routeLoss. Such a route
+// breaks the limit with at most the given risk. If the two are too alike, the check gives way, and may miss the link.
+func newLossCheck(routeLoss, badLoss, risk float64, maxCount int) LossCheck {
+	c := LossCheck{MayMiss: true}
+	for c.MayMiss && c.Count < maxCount {
 		c.Count += 5
-		tolerated := 0
-		for moreThan(tolerated, c.Count, max(routeLoss, leastRouteLoss)) > risk {
-			tolerated++
-		}
+		tolerated := lostByChance(c.Count, max(routeLoss, leastRouteLoss), risk)
 		c.Percent = 100 * (c.Count - tolerated) / c.Count
-		if 1-moreThan(tolerated, c.Count, badLinkLoss) <= missRisk {
-			break
-		}
+		c.MayMiss = 1-moreThan(tolerated, c.Count, badLoss) > missRisk
 	}
 	return c
+}
+
+// lostByChance returns the least number that the losses among n probes exceed with at most the given risk.
+func lostByChance(n int, loss, risk float64) (lost int) {
+	for moreThan(lost, n, loss) > risk {
+		lost++
+	}
+	return lost
 }
 
 // moreThan returns the probability that more than k of n probes are lost.

@@ -16,24 +16,34 @@ type hop struct {
 	number   int // see Mesh.NumberInUse
 }
 
-// coverage has, for each node, the hops of its routes to all others after any failure.
+// link returns the same value for both directions.
+func (h hop) link() hop { return hop{min(h.from, h.to), max(h.from, h.to), h.number} }
+
+// coverage has, for each node, the hops that its probes can cross.
 type coverage map[string]map[hop]bool
 
-// add records the routes of a survey. Those of one node form a tree, so their last hops include all the others.
+func (c coverage) mark(node string, h hop) {
+	if c[node] == nil {
+		c[node] = map[hop]bool{}
+	}
+	c[node][h] = true
+}
+
+// add records the routes of a survey by their source. Those of one node form a tree, so their last hops include all the others.
 func (c coverage) add(s *survey) {
 	for _, r := range s.routes {
-		if c[r.from] == nil {
-			c[r.from] = map[hop]bool{}
-		}
 		if r.hops > 0 {
-			c[r.from][r.last] = true
+			c.mark(r.from, r.last)
 		}
 	}
 }
 
-// sources returns a few nodes whose routes include every hop. Each adds the most to those before it.
-func (c coverage) sources(nodes []string) (chosen []string) {
+// complete adds a few nodes to the chosen ones, until they cover every hop and number atLeast. Each adds the most to those before it.
+func (c coverage) complete(chosen, nodes []string, atLeast int) []string {
 	covered := map[hop]bool{}
+	for _, node := range chosen {
+		maps.Copy(covered, c[node])
+	}
 	gain := func(node string) (n int) {
 		for h := range c[node] {
 			if !covered[h] {
@@ -44,7 +54,7 @@ func (c coverage) sources(nodes []string) (chosen []string) {
 	}
 	for rest := slices.Clone(nodes); len(rest) > 0; {
 		best := slices.MaxFunc(rest, func(a, b string) int { return gain(a) - gain(b) })
-		if gain(best) == 0 && len(chosen) >= timingSources {
+		if gain(best) == 0 && len(chosen) >= atLeast {
 			break
 		}
 		maps.Copy(covered, c[best])
@@ -66,7 +76,7 @@ type Sample struct {
 // newSample returns nil if all nodes should send probes. A sample can miss links that are added later, which is
 // only worth it if it spares more than half of the nodes.
 func newSample(m *scenarios.Mesh, c coverage) *Sample {
-	ids := c.sources(m.IDs())
+	ids := c.complete(nil, m.IDs(), timingSources)
 	needsEscape := func(id string) bool { return strings.ContainsAny(id, `'"\`) }
 	if 2*len(ids) >= len(m.Nodes) || checkNames(m, ids...) != nil || slices.ContainsFunc(ids, needsEscape) {
 		return nil

@@ -74,7 +74,7 @@ func TestLossCheckTellsABadLinkFromALossyRoute(t *testing.T) {
 	require.InDelta(t, 5./16, moreThan(2, 4, 0.5), 1e-12)
 	const risk = 1e-6
 	for _, loss := range []float64{0, 0.05, 0.2, 0.4, maxLoss} {
-		c := newLossCheck(loss, risk)
+		c := newLossCheck(loss, badLinkLoss, risk, maxLossProbes)
 		tolerated := c.Count * (100 - c.Percent) / 100
 		require.LessOrEqual(t, moreThan(tolerated, c.Count, max(loss, 0.01)), risk, loss)
 		if loss < maxLoss {

@@ -20,7 +20,7 @@ type route struct {
 	linkLoss float64 // of its lossiest link
 	bitTime  float64 // seconds per bit on its thinnest link, or 0 if no link has a limit
 
-	last hop // zero if there are no hops
+	first, last hop // zero if there are no hops
 }
 
 // bitRate returns the bandwidth of the route's thinnest link, which may be infinite.
@@ -57,6 +57,7 @@ func surveyOf(m *scenarios.Mesh, g *graph.Graph) *survey {
 				b, _ := m.Lookup(g.Name(path.Path[i+1]))
 				l := m.Link(a, b)
 				r.last = hop{m.Nodes[a].ID, m.Nodes[b].ID, m.NumberInUse(topology.Ends{From: a, To: b})}
+				r.first = cmp.Or(r.first, r.last)
 				r.loss = 1 - (1-r.loss)*float64(sim.One-l.Loss)/float64(sim.One)
 				r.linkLoss = max(r.linkLoss, float64(l.Loss)/float64(sim.One))
 				if l.Bandwidth > 0 {
@@ -96,17 +97,6 @@ func (s *survey) add(routes ...route) {
 func (s *survey) addWorstOf(other *survey) {
 	s.add(other.longest, other.slowest, other.lossiest, other.thinnest)
 	s.linkLoss = max(s.linkLoss, other.linkLoss)
-}
-
-// towards returns a survey of the routes that end at one node.
-func (s *survey) towards(id string) *survey {
-	var inbound survey
-	for _, r := range s.routes {
-		if r.to == id {
-			inbound.add(r)
-		}
-	}
-	return &inbound
 }
 
 // withoutBusiest removes the busiest node that the others can do without; next is nil if there is none.

@@ -11,6 +11,7 @@ import (
 	"math"
 	"reflect"
 	"slices"
+	"strings"
 	"text/template"
 	"time"
 
@@ -35,7 +36,7 @@ const (
 	deadInterval  = 10 * time.Second // the default routing.dead_interval
 	statementBits = 6400
 	probeBits     = 1600 // a message of the default size
-	probes        = 50   // per node and round
+	probes        = 50   // per pair and round, at most
 	flapRisk      = 1e-3 // the accepted probability that lost hellos take a link down while routes must be stable
 )
 
@@ -49,9 +50,15 @@ func parse(text string) *template.Template {
 		"toml": func(v any) string { return schema.FormatValue(reflect.ValueOf(v)) },
 		"line": diagnostic.OneLine, // a line break would end a comment
 		"time": schema.FormatDuration,
+		"expr": exprString,
 
 		"secondBefore": func(d time.Duration) time.Duration { return d - time.Second },
 	}).Parse(text))
+}
+
+// exprString returns a string literal of the expression language.
+func exprString(text string) string {
+	return "'" + strings.NewReplacer(`\`, `\\`, `'`, `\'`).Replace(text) + "'"
 }
 
 // Starter has the values of starter.tmpl.
@@ -60,7 +67,8 @@ type Starter struct {
 
 	Nodes         int
 	Crashed, Liar string
-	Detoured      bool // the crashed node is a relay
+	CrashedID     string // for expressions
+	Detoured      bool   // the crashed node is a relay
 
 	Hops       int // of the longest route in the whole map
 	DetourHops int // of the longest route after failures
@@ -76,12 +84,8 @@ type Starter struct {
 	Failover     time.Duration // the limit for routes to recover
 	TooSlow      time.Duration // a dead interval that fails the test
 
-	Untimed       bool   // some latencies are missing, so the probes have no deadline
-	Sink          string // the node that all others probe
-	ProbeRoutes   string // a description for people
-	ProbeInterval time.Duration
-	Deadline      time.Duration
-	InTime        int // the percentage of each node's probes that must meet Deadline
+	Untimed bool // some latencies are missing, so the probes have no deadline
+	Probes
 }
 
 // Plan chooses the nodes and limits. Its error says why the test can't pass on the mesh.
@@ -107,13 +111,13 @@ func (s *Starter) Plan(m *scenarios.Mesh) error {
 		return errors.New("has no two nodes that can fail without cutting others off")
 	}
 	longest := blocked.longest
-	if err := checkNames(m, crashed.failed, blocked.failed, longest.to); err != nil {
+	if err := checkNames(m, crashed.failed, blocked.failed); err != nil {
 		return err
 	}
 	s.Crashed = nameOf(m, crashed.failed)
+	s.CrashedID = crashed.failed
 	s.Detoured = whole.relayed[crashed.failed] > 0
 	s.Liar = nameOf(m, blocked.failed)
-	s.Sink = nameOf(m, longest.to)
 
 	s.Hops = whole.longest.hops
 	s.DetourHops = max(s.Hops, hops, longest.hops)
@@ -130,7 +134,10 @@ func (s *Starter) Plan(m *scenarios.Mesh) error {
 	}
 	s.Untimed = len(m.MissingLatencies()) > 0
 	s.setTimes(&worst)
-	s.setProbes(blocked.towards(longest.to), s.load(worst.thinnest))
+	early := whole.fromNeighbours(crashed.failed, blocked.failed)
+	if err := s.setProbes(m, early, blocked.covering(m, longest.to), s.load(worst.thinnest)); err != nil {
+		return err
+	}
 	s.addNotes(m, g)
 	return nil
 }
@@ -139,6 +146,10 @@ func (s *Starter) Plan(m *scenarios.Mesh) error {
 func (s *Starter) addNotes(m *scenarios.Mesh, g *graph.Graph) {
 	if s.Untimed {
 		s.Notes = append(s.Notes, "since latencies are missing, this test checks that probes arrive, but not when")
+	}
+	if s.Loss.MayMiss {
+		const note = "since healthy routes lose up to %s, this test may miss a link that loses %s"
+		s.Notes = append(s.Notes, fmt.Sprintf(note, percent(s.routeLoss), percent(noticedLoss)))
 	}
 	if s.Nodes > testedNodes {
 		const note = "trust is tested on up to %d nodes; with %d, runs are slow and may need more time"
@@ -219,22 +230,6 @@ func (s *Starter) lengthenRound(seconds float64, why string) {
 		s.Round = round
 		s.WhySlow = why
 	}
-}
-
-// setProbes derives the probes' limits from their worst routes, and from the time that they may wait behind statements.
-func (s *Starter) setProbes(inbound *survey, load float64) {
-	latency := inbound.slowest.latency
-	loss := inbound.lossiest.loss
-	s.ProbeInterval = s.Round / probes
-	length := human.Plural(int64(inbound.longest.hops), "hop", "hops")
-	if !s.Untimed {
-		length += fmt.Sprintf(" and %s", human.Round(latency))
-	}
-	s.ProbeRoutes = fmt.Sprintf("take up to %s, and lose up to %s", length, percent(loss))
-	s.Deadline = roundUp(2*latency.Seconds() + 4*load)
-	// The probes last two rounds. Five standard deviations keep chance from failing a nightly search.
-	margin := 5 * math.Sqrt(loss*(1-loss)/(2*probes))
-	s.InTime = int((0.99-loss-margin)*20) * 5
 }
 
 // TOML returns the scenario.
