@@ -31,7 +31,8 @@ type Probes struct {
 
 	ProbeRoutes string // a description for people
 	Deadline    time.Duration
-	InTime      int // the percentage of each node's probes that must meet Deadline
+	InTime      int           // the percentage of the probes to Sink that must meet Deadline
+	Tail        time.Duration // the limit for 99 % of them, some of which wait behind a whole round of statements
 
 	routeLoss float64 // of the lossiest route that probes take at the end
 }
@@ -117,9 +118,11 @@ func (s *Starter) setProbes(m *scenarios.Mesh, early, late *survey, load float64
 	}
 	s.ProbeRoutes = fmt.Sprintf("take up to %s, and lose up to %s", length, percent(s.routeLoss))
 	s.Deadline = roundUp(2*latency.Seconds() + 4*load)
-	// A node's ratio includes its early probes. Five standard deviations keep chance from failing a nightly search.
-	loss := max(s.routeLoss, early.lossiest.loss)
-	margin := 5 * math.Sqrt(loss*(1-loss)/float64(s.Loss.Count))
-	s.InTime = int((0.99-loss-margin)*20) * 5
+	s.Tail = roundUp(2*latency.Seconds() + max(4, float64(s.Nodes)/4)*load) // a quarter of all pairs may cross one link
+
+	// Five standard deviations keep chance from failing a nightly search. Where routes lose little, this is the stricter limit.
+	margin := 5 * math.Sqrt(s.routeLoss*(1-s.routeLoss)/float64(s.Loss.Count))
+	s.InTime = int((0.99-s.routeLoss-margin)*20) * 5
+	s.Loss.Percent = max(s.Loss.Percent, s.InTime)
 	return nil
 }
