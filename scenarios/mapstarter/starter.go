@@ -67,7 +67,7 @@ type Starter struct {
 
 	Nodes         int
 	Crashed, Liar string
-	CrashedID     string // for expressions
+	CrashedID     string // for expressions, which take no labels
 	Detoured      bool   // the crashed node is a relay
 
 	Hops       int // of the longest route in the whole map
@@ -115,7 +115,8 @@ func (s *Starter) Plan(m *scenarios.Mesh) error {
 		return err
 	}
 	s.Crashed = nameOf(m, crashed.failed)
-	s.CrashedID = crashed.failed
+	crashedNode, _ := m.Lookup(crashed.failed)
+	s.CrashedID = m.NameOf(crashedNode)
 	s.Detoured = whole.relayed[crashed.failed] > 0
 	s.Liar = nameOf(m, blocked.failed)
 
