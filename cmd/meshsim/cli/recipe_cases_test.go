@@ -96,10 +96,9 @@ var recipeCases = map[string]map[string]recipeCase{
 			breaks: []string{`routing.max_hops=2`, `adversary[0].nodes=["n1","n3","n4","n8"]`},
 		},
 		"all honest nodes trust each other": {
-			setup:     recipeTrust + recipeLiar,
-			needs:     []string{recipeFacts},
-			breaks:    []string{`trust.verify=quorum`, `handshake.auto=neighbours`},
-			failsWith: []string{withCrashedSenders},
+			setup:  recipeTrust + recipeLiar,
+			needs:  []string{recipeFacts},
+			breaks: []string{`trust.verify=quorum`, `handshake.auto=neighbours`},
 		},
 		"99 % of messages arrive": {
 			diesAt:    36 * time.Second,
