@@ -297,6 +297,13 @@ func TestLateCountMovesWithTheEnd(t *testing.T) {
 	}
 }
 
+func TestTrafficBeforeAPermanentFaultStaysAsWritten(t *testing.T) {
+	for at, stop := range map[string]time.Duration{"9s": 30 * time.Second, "11s": 10 * time.Second} {
+		s := mustLoad(t, "traffic[0].stop=10s", `fault=[{kind="crash",nodes="n1",at="`+at+`"}]`)
+		assert.Equal(t, stop, PlanOf(s).Scenario(AfterFaults, s).Traffic[0].Stop, "with a crash at %s", at)
+	}
+}
+
 func TestExtraTimeOutlastsDeadlines(t *testing.T) {
 	for _, text := range []string{"traffic.in_time('25s') > 0.9", "traffic.late == 0"} {
 		assert.Equal(t, 50*time.Second, PlanOf(mustLoad(t, "traffic[0].deadline=25s", "expect[0].at_end="+text)).extra, text)

@@ -17,6 +17,8 @@ type LossCheck struct {
 	Count           int  // for each pair
 	Percent         int  // of them must arrive
 	MayMiss         bool // a bad link, since healthy routes lose almost as much
+
+	tolerated int // losses among Count
 }
 
 // newLossCheck chooses the fewest probes that tell a link that loses badLoss from a route that loses routeLoss. Such a route
@@ -25,9 +27,9 @@ func newLossCheck(routeLoss, badLoss, risk float64, maxCount int) LossCheck {
 	c := LossCheck{MayMiss: true}
 	for c.MayMiss && c.Count < maxCount {
 		c.Count += 5
-		tolerated := lostByChance(c.Count, max(routeLoss, leastRouteLoss), risk)
-		c.Percent = 100 * (c.Count - tolerated) / c.Count
-		c.MayMiss = 1-moreThan(tolerated, c.Count, badLoss) > missRisk
+		c.tolerated = lostByChance(c.Count, max(routeLoss, leastRouteLoss), risk)
+		c.Percent = 100 * (c.Count - c.tolerated) / c.Count
+		c.MayMiss = 1-moreThan(c.tolerated, c.Count, badLoss) > missRisk
 	}
 	return c
 }

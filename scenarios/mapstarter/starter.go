@@ -148,9 +148,9 @@ func (s *Starter) addNotes(m *scenarios.Mesh, g *graph.Graph) {
 	if s.Untimed {
 		s.Notes = append(s.Notes, "since latencies are missing, this test checks that probes arrive, but not when")
 	}
-	if s.Loss.MayMiss {
+	if s.hidingLoss > 0 {
 		const note = "since healthy routes lose up to %s, this test may miss a link that loses %s"
-		s.Notes = append(s.Notes, fmt.Sprintf(note, percent(s.routeLoss), percent(noticedLoss)))
+		s.Notes = append(s.Notes, fmt.Sprintf(note, percent(s.hidingLoss), percent(noticedLoss)))
 	}
 	if s.Nodes > testedNodes {
 		const note = "trust is tested on up to %d nodes; with %d, runs are slow and may need more time"

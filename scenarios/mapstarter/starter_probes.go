@@ -23,6 +23,7 @@ type Probes struct {
 	// The links of the faulty nodes carry nothing at the end, and worst_pair_ratio ignores those nodes.
 	Early         []Flow
 	EarlyInterval time.Duration
+	EarlyCount    int // for each pair
 	EarlyLosses   int // tolerated for each node
 
 	Sink   string // the node that all others probe
@@ -31,10 +32,9 @@ type Probes struct {
 
 	ProbeRoutes string // a description for people
 	Deadline    time.Duration
-	InTime      int           // the percentage of the probes to Sink that must meet Deadline
-	Tail        time.Duration // the limit for 99 % of them, some of which wait behind a whole round of statements
+	InTime      int // the percentage of each node's probes that must meet Deadline
 
-	routeLoss float64 // of the lossiest route that probes take at the end
+	hidingLoss float64 // of healthy routes, if that may hide a bad link; otherwise 0
 }
 
 // fromNeighbours returns a route of one hop for each link of some nodes that carries one.
@@ -100,29 +100,50 @@ func (s *Starter) setProbes(m *scenarios.Mesh, early, late *survey, load float64
 		return err
 	}
 
-	s.routeLoss = late.lossiest.loss
+	loss := late.lossiest.loss
 	risk := falseAlarmRisk / float64(len(early.routes)+len(late.routes))
-	s.Loss = newLossCheck(s.routeLoss, noticedLoss, risk, 2*probes)
-	count := time.Duration(s.Loss.Count)
+	s.Loss = newLossCheck(loss, noticedLoss, risk, 2*probes)
 	s.Loss.Start = s.After(7)
-	s.Loss.Interval = (s.After(2) / count).Truncate(10 * time.Millisecond)
-
-	// The early probes take half a round, so that they arrive before the crash. A node may probe both faulty nodes.
-	s.EarlyInterval = (s.Round / 2 / count).Truncate(10 * time.Millisecond)
-	s.EarlyLosses = lostByChance(2*s.Loss.Count, max(early.lossiest.loss, leastRouteLoss/2), risk)
+	s.Loss.Interval = (s.After(2) / time.Duration(s.Loss.Count)).Truncate(10 * time.Millisecond)
+	if s.Loss.MayMiss {
+		s.hidingLoss = loss
+	}
+	s.setEarlyProbes(early, risk)
 
 	latency := late.slowest.latency
 	length := human.Plural(int64(late.longest.hops), "hop", "hops")
 	if !s.Untimed {
 		length += fmt.Sprintf(" and %s", human.Round(latency))
 	}
-	s.ProbeRoutes = fmt.Sprintf("take up to %s, and lose up to %s", length, percent(s.routeLoss))
+	s.ProbeRoutes = fmt.Sprintf("take up to %s, and lose up to %s", length, percent(loss))
 	s.Deadline = roundUp(2*latency.Seconds() + 4*load)
-	s.Tail = roundUp(2*latency.Seconds() + max(4, float64(s.Nodes)/4)*load) // a quarter of all pairs may cross one link
 
-	// Five standard deviations keep chance from failing a nightly search. Where routes lose little, this is the stricter limit.
-	margin := 5 * math.Sqrt(s.routeLoss*(1-s.routeLoss)/float64(s.Loss.Count))
-	s.InTime = int((0.99-s.routeLoss-margin)*20) * 5
-	s.Loss.Percent = max(s.Loss.Percent, s.InTime)
+	s.InTime = percentDespite(max(loss, early.lossiest.loss), s.Loss.Count)  // a node's probes include its early ones
+	s.Loss.Percent = max(s.Loss.Percent, percentDespite(loss, s.Loss.Count)) // where routes lose little, this is the stricter limit
 	return nil
+}
+
+// percentDespite returns a percentage of n probes that a lossy route delivers. Five standard
+// deviations keep chance from failing a nightly search.
+func percentDespite(loss float64, n int) int {
+	margin := 5 * math.Sqrt(loss*(1-loss)/float64(n))
+	return int((0.99-loss-margin)*20) * 5
+}
+
+// setEarlyProbes chooses the number of early probes, and their limit. They take half a round, so that they arrive before the crash.
+func (s *Starter) setEarlyProbes(early *survey, risk float64) {
+	// The limit is on all probes of a node, so those to one faulty node dilute the losses to the other.
+	flows, most := map[string]int{}, 1
+	for _, r := range early.routes {
+		flows[r.from]++
+		most = max(most, flows[r.from])
+	}
+	loss := early.lossiest.loss
+	check := newLossCheck(loss, noticedLoss/float64(most), risk, most*2*probes)
+	s.EarlyCount = (check.Count + most - 1) / most
+	s.EarlyLosses = check.tolerated
+	s.EarlyInterval = (s.Round / 2 / time.Duration(s.EarlyCount)).Truncate(10 * time.Millisecond)
+	if check.MayMiss {
+		s.hidingLoss = max(s.hidingLoss, loss)
+	}
 }

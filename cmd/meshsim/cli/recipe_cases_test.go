@@ -291,7 +291,7 @@ var recipeCases = map[string]map[string]recipeCase{
 			dead: `fault=[{kind="isolate",nodes="*",at="0s"}]`,
 			breaks: []string{`links=[{from="farm",to="clinic",loss="45%"}]`, `links=[{between=["farm","clinic"],corrupt="45%"}]`,
 				`links=[{between=["farm","clinic"],bandwidth="15kbit/s"}]`, `each_failure={at="20s",nodes="office"} link.corrupt=20%`,
-				`link.corrupt=10%`, `fault=[{kind="isolate",nodes="farm",at="58s"}]`},
+				`link.corrupt=10%`, `fault=[{kind="isolate",nodes="farm",at="58s"}]`, `links=[{between=["farm","clinic"],latency="600ms"}]`},
 			silences: []string{`fault=[{kind="crash",nodes="*",at="38s"}]`},
 			passes: []string{`each_failure.links=office<->school links=[{between=["farm","clinic"],latency="50ms",loss="45%"}]`,
 				`each_failure={at="20s",nodes="farm"} session.enabled=true`},
