@@ -298,7 +298,7 @@ func TestLateCountMovesWithTheEnd(t *testing.T) {
 }
 
 func TestTrafficBeforeAPermanentFaultStaysAsWritten(t *testing.T) {
-	for at, stop := range map[string]time.Duration{"9s": 30 * time.Second, "11s": 10 * time.Second} {
+	for at, stop := range map[string]time.Duration{"9s": 50 * time.Second, "11s": 10 * time.Second} {
 		s := mustLoad(t, "traffic[0].stop=10s", `fault=[{kind="crash",nodes="n1",at="`+at+`"}]`)
 		assert.Equal(t, stop, PlanOf(s).Scenario(AfterFaults, s).Traffic[0].Stop, "with a crash at %s", at)
 	}

@@ -47,30 +47,54 @@ func surveyOf(m *scenarios.Mesh, g *graph.Graph) *survey {
 	for from := range g.Nodes() {
 		for to := range g.Nodes() {
 			path, ok := g.Route(from, to)
-			r := route{from: g.Name(from), to: g.Name(to), hops: len(path.Path) - 1, latency: path.Latency}
 			if !ok {
-				s.missing = cmp.Or(s.missing, &r)
+				s.missing = cmp.Or(s.missing, &route{from: g.Name(from), to: g.Name(to)})
 				continue
 			}
-			for i := range r.hops {
-				a, _ := m.Lookup(g.Name(path.Path[i]))
-				b, _ := m.Lookup(g.Name(path.Path[i+1]))
-				l := m.Link(a, b)
-				r.last = hop{m.Nodes[a].ID, m.Nodes[b].ID, m.NumberInUse(topology.Ends{From: a, To: b})}
-				r.first = cmp.Or(r.first, r.last)
-				r.loss = 1 - (1-r.loss)*float64(sim.One-l.Loss)/float64(sim.One)
-				r.linkLoss = max(r.linkLoss, float64(l.Loss)/float64(sim.One))
-				if l.Bandwidth > 0 {
-					r.bitTime = max(r.bitTime, 1/float64(l.Bandwidth))
-				}
-				if i > 0 {
-					s.relayed[m.Nodes[a].ID]++
-				}
+			for i := 1; i < len(path.Path)-1; i++ {
+				relay, _ := m.Lookup(g.Name(path.Path[i]))
+				s.relayed[m.Nodes[relay].ID]++
 			}
-			s.add(r)
+			s.add(routeAlong(m, g, path))
 		}
 	}
 	return s
+}
+
+func routeAlong(m *scenarios.Mesh, g *graph.Graph, path graph.Route) route {
+	hops := len(path.Path) - 1
+	r := route{from: g.Name(path.Path[0]), to: g.Name(path.Path[hops]), hops: hops, latency: path.Latency}
+	for i := range hops {
+		a, _ := m.Lookup(g.Name(path.Path[i]))
+		b, _ := m.Lookup(g.Name(path.Path[i+1]))
+		l := m.Link(a, b)
+		r.last = hop{m.Nodes[a].ID, m.Nodes[b].ID, m.NumberInUse(topology.Ends{From: a, To: b})}
+		r.first = cmp.Or(r.first, r.last)
+		r.loss = 1 - (1-r.loss)*float64(sim.One-l.Loss)/float64(sim.One)
+		r.linkLoss = max(r.linkLoss, float64(l.Loss)/float64(sim.One))
+		if l.Bandwidth > 0 {
+			r.bitTime = max(r.bitTime, 1/float64(l.Bandwidth))
+		}
+	}
+	return r
+}
+
+// preferringLinks replaces each route by a direct link that is as fast. Unlike the graph, link_state
+// prefers fewer hops among equal routes.
+func (s *survey) preferringLinks(m *scenarios.Mesh) *survey {
+	direct := map[[2]string]route{}
+	for _, l := range s.graph.Links() {
+		r := routeAlong(m, s.graph, graph.Route{Latency: l.Latency, Path: []int{l.From, l.To}})
+		direct[[2]string{r.from, r.to}] = r
+	}
+	var preferred survey
+	for _, r := range s.routes {
+		if link, exists := direct[[2]string{r.from, r.to}]; exists && link.latency == r.latency {
+			r = link
+		}
+		preferred.add(r)
+	}
+	return &preferred
 }
 
 // add records routes, and notes each that is the worst so far in some respect.

@@ -135,8 +135,9 @@ func (s *Starter) Plan(m *scenarios.Mesh) error {
 	}
 	s.Untimed = len(m.MissingLatencies()) > 0
 	s.setTimes(&worst)
-	early := whole.fromNeighbours(crashed.failed, blocked.failed)
-	if err := s.setProbes(m, early, blocked.covering(m, longest.to), s.load(worst.thinnest)); err != nil {
+	early := whole.preferringLinks(m).fromNeighbours(crashed.failed, blocked.failed)
+	late := blocked.preferringLinks(m).covering(m, longest.to)
+	if err := s.setProbes(m, early, late, s.load(worst.thinnest)); err != nil {
 		return err
 	}
 	s.addNotes(m, g)

@@ -286,12 +286,18 @@ var recipeCases = map[string]map[string]recipeCase{
 		"routes": {
 			breaks: []string{`routing.max_hops=4`, `routing.dead_interval=70s`},
 		},
+		"the backup is fast": {
+			with:   `each_failure.links=clinic<->ridge`,
+			dead:   `fault=[{kind="isolate",nodes="*",at="0s"}]`,
+			diesAt: 38 * time.Second,
+			breaks: []string{`links=[{between=["farm","clinic"],latency="600ms"}]`},
+		},
 		"the backup carries the traffic": {
 			with: `each_failure.links=clinic<->ridge`,
 			dead: `fault=[{kind="isolate",nodes="*",at="0s"}]`,
 			breaks: []string{`links=[{from="farm",to="clinic",loss="45%"}]`, `links=[{between=["farm","clinic"],corrupt="45%"}]`,
 				`links=[{between=["farm","clinic"],bandwidth="15kbit/s"}]`, `each_failure={at="20s",nodes="office"} link.corrupt=20%`,
-				`link.corrupt=10%`, `fault=[{kind="isolate",nodes="farm",at="58s"}]`, `links=[{between=["farm","clinic"],latency="600ms"}]`},
+				`link.corrupt=10%`, `fault=[{kind="isolate",nodes="farm",at="58s"}]`},
 			silences: []string{`fault=[{kind="crash",nodes="*",at="38s"}]`},
 			passes: []string{`each_failure.links=office<->school links=[{between=["farm","clinic"],latency="50ms",loss="45%"}]`,
 				`each_failure={at="20s",nodes="farm"} session.enabled=true`},
