@@ -41,12 +41,15 @@ type parquetTable struct {
 	group   int               // rows in the row group, without the batch
 
 	options []parquet.WriterOption
-	open    []*parquet.Writer // by column; nil between row groups
-	idle    map[parquet.Node][]*parquet.Writer
+	open    []*columnWriter // by column; nil between row groups
+	idle    map[parquet.Node][]*columnWriter
 	encoded bytes.Buffer // writers write only when they are closed, so they share this
 	file    *parquetFile
 	err     error
 }
+
+// columnWriter writes a file of one column. It gets values, so its type of rows doesn't matter.
+type columnWriter = parquet.GenericWriter[any]
 
 func newParquet(w io.Writer, t *Table, r *Run) *parquetTable {
 	n := len(t.Columns)
@@ -58,7 +61,7 @@ func newParquet(w io.Writer, t *Table, r *Run) *parquetTable {
 			parquet.KeyValueMetadata("meshsim.scenario", r.Header.Scenario),
 			parquet.KeyValueMetadata("meshsim.seed", strconv.FormatUint(uint64(r.Header.Seed), 10)),
 		},
-		open: make([]*parquet.Writer, n), idle: map[parquet.Node][]*parquet.Writer{},
+		open: make([]*columnWriter, n), idle: map[parquet.Node][]*columnWriter{},
 		file: &parquetFile{w: w, columns: n},
 	}
 }
@@ -137,7 +140,7 @@ func (p *parquetTable) flush(endsGroup bool) {
 }
 
 // writer returns the writer of a column, which it opens if necessary.
-func (p *parquetTable) writer(column int) *parquet.Writer {
+func (p *parquetTable) writer(column int) *columnWriter {
 	if p.open[column] != nil {
 		return p.open[column]
 	}
@@ -147,7 +150,7 @@ func (p *parquetTable) writer(column int) *parquet.Writer {
 		p.idle[node] = idle[:len(idle)-1]
 	} else {
 		schema := parquet.NewSchema(p.name, parquet.Group{"unnamed": node})
-		p.open[column] = parquet.NewWriter(&p.encoded, append(p.options, schema)...)
+		p.open[column] = parquet.NewGenericWriter[any](&p.encoded, append(p.options, schema)...)
 	}
 	return p.open[column]
 }
