@@ -79,7 +79,7 @@ routing.strategy = "shortest_path"
 				twice := loadWithProfile(t, line+expectation+c.text+c.lateText, c.rows+c.lateRows)
 				result := scenariotest.Run(t, twice, scenarios.Options{}).Expectations[0]
 				assert.Equal(t, scenarios.Failed, result.Verdict)
-				assert.Regexp(t, `overdue deliveries in the last 10s: \d+ of \d+; .* in_time.* unsent == 0`, result.Note)
+				assert.Regexp(t, `overdue deliveries in the last 10s: \d+ of \d+; .* availability_within`, result.Note)
 			})
 		}
 	}
