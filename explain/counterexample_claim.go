@@ -113,7 +113,8 @@ func (s *trustSurvey) claimExample(reads []expect.Read) subject {
 	if strings.HasPrefix(r.Metric, "claims.send_to_decision_ns.") || needsArrival && missing > int64(len(cases)) {
 		s.addWaiting(func(w request) bool {
 			counts := r.Metric != "claims.lost" || w.fate != ""
-			return w.kind == pacing.Claim && len(s.rolesOf(w.to)) == 0 && counts && countsSender(w.from)
+			isClaimToHonestNode := w.kind == pacing.Claim && len(s.rolesOf(w.to)) == 0
+			return isClaimToHonestNode && counts && countsSender(w.from)
 		})
 		s.addMissingClaim(countsSender)
 		if total.Lost > 0 && r.Call == "" {

@@ -30,7 +30,8 @@ func (p *RecordedRun) trackMessage(id trace.EnvelopeID) (track eventSink, tracke
 	})
 	track = func(e *trace.Event) {
 		ofSession := e.Segment() || e.Kind.OfMessage() && !e.Kind.OfEnvelope()
-		if e.ID == id || ofSession || e.Kind == trace.NodeUp || e.Kind == trace.NodeDown {
+		switchesNode := e.Kind == trace.NodeUp || e.Kind == trace.NodeDown
+		if e.ID == id || ofSession || switchesNode {
 			tracker.Emit(e)
 		}
 	}

@@ -139,7 +139,9 @@ func (q *failureExplainer) isOver(m *message, at clock.Time) bool {
 		return true
 	}
 	s := q.run.Scenario
-	mayBeSentAgain := m.InSession || s.Radio != nil || len(s.Adversaries) > 0 || q.hasGoCode() || assemble.HasPrograms(s)
+	isRetried := m.InSession || s.Radio != nil
+	hasUnknownCode := q.hasGoCode() || assemble.HasPrograms(s)
+	mayBeSentAgain := isRetried || hasUnknownCode || len(s.Adversaries) > 0
 	awaitsMisses := m.Lost() > 0 && m.LacksMisses()
 	return !m.Open() && !mayBeSentAgain && !awaitsMisses
 }

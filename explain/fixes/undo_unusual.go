@@ -33,7 +33,8 @@ func (c *Search) undoUnusual() []Trial {
 	for groups := u.groups(roles); len(groups) > 0 && !best.passesAll(); {
 		group := groups[0]
 		groups = groups[1:]
-		if c.IsLarge() && len(best.Repair) == 0 && isUnlikely(group, roles) && c.lacksDefence() {
+		isLongShot := c.IsLarge() && len(best.Repair) == 0 && isUnlikely(group, roles)
+		if isLongShot && c.lacksDefence() {
 			continue
 		}
 		next := u.try(with(best.Repair, group))

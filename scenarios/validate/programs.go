@@ -39,7 +39,8 @@ func checkPrograms(s *schema.Scenario, r *schema.Report, m *topology.Mesh) {
 		for _, x := range expectForms(&s.Expects[i]) {
 			key := schema.ElementPath("expect", i) + "." + x.Form
 			if slices.ContainsFunc(usesIn(x), isRouteCall) && !r.Touches(key) {
-				r.Add(key, x.Expr, "reads single routes, but the program of %s does its own routing, which meshsim can't inspect; use mode = \"app\", or an expectation about messages", inNodeMode[0])
+				r.Add(key, x.Expr, "reads single routes, but the program of %s does its own routing, which meshsim can't inspect; "+
+					"use mode = \"app\", or an expectation about messages", inNodeMode[0])
 			}
 		}
 	}

@@ -71,7 +71,8 @@ func lintUnreachableTrust(b *assemble.Builder, r *schema.Report) {
 	if s.Trust.Introductions != "none" {
 		work += n
 	}
-	if !schema.HasTraffic[schema.Facts](s) || len(s.Adversaries) > 0 || intendsAny(s, trustLevels) || n*n*work > assemble.ClosureWork {
+	isPredictable := len(s.Adversaries) == 0 && n*n*work <= assemble.ClosureWork
+	if !schema.HasTraffic[schema.Facts](s) || !isPredictable || intendsAny(s, trustLevels) {
 		return
 	}
 	p := b.Premises()

@@ -118,7 +118,8 @@ func (p *TrafficPart) reviewTally(entry int32) {
 
 // nextReview returns when time alone may next change a count of a tally, or clock.Never.
 func (p *TrafficPart) nextReview(en *entry, t *tally) clock.Time {
-	m, w, next := p.metrics, p.window, clock.Never
+	m, w := p.metrics, p.window
+	next := clock.Never
 	switch {
 	case m.ended:
 		return next

@@ -52,7 +52,8 @@ func (t *tally) moveCutoff(kind workKind, to clock.Time) {
 	t.cutoffs[kind] = to
 	sign := int64(1)
 	if to < from {
-		from, to, sign = to, from, -1
+		from, to = to, from
+		sign = -1
 	}
 	if to <= list.oldest() {
 		return

@@ -148,7 +148,8 @@ func (p *TrafficPart) fillCounts(s *trace.ClassSummary) {
 	sum.requests.NotYetDue += total.aged.requestsNotYetDue
 	s.NotYetDue = total.aged.notYetDue
 	s.Sent, s.Expected, s.Delivered, s.Lost = sum.sent, sum.expected, sum.delivered, sum.lost
-	s.InFlight, s.Undecided, s.Waiting = sum.inFlight, total.undecidedSince(0), sum.waiting
+	s.InFlight, s.Waiting = sum.inFlight, sum.waiting
+	s.Undecided = total.undecidedSince(0)
 	s.Duplicates, s.LostBy, s.Late, s.LastDeliveryNS = sum.duplicates, sum.lostBy, sum.late, int64(sum.lastDelivery)
 	s.Unsent, s.Due = sum.unsent, sum.expected+sum.excused
 	s.Redelivered = sum.redelivered

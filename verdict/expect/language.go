@@ -21,7 +21,10 @@ func Language() []Section {
 		{"traffic.classes.web.…", "the traffic metrics for one class"},
 		{"traffic.flows.t1.…", "the traffic metrics for one [[traffic]] entry"},
 		{"node('a').traffic.…", "the traffic metrics for the messages that a node sent"},
-		{"last('10s').traffic.…", "the traffic metrics " + strings.Join(observe.WindowKeys, ", ") + ", in_time and availability_within, for the messages sent during the last 10 s; also with classes and flows. The ratios exclude messages that may still arrive, and a window with only such messages is ignored. Evaluation starts once the run has lasted that long or has ended"},
+		{"last('10s').traffic.…", "the traffic metrics " + strings.Join(observe.WindowKeys, ", ") +
+			", in_time and availability_within, for the messages sent during the last 10 s; also with classes and flows. " +
+			"The ratios exclude messages that may still arrive, and a window with only such messages is ignored. " +
+			"Evaluation starts once the run has lasted that long or has ended"},
 		{"last('10s').traffic.in_time('2s')", "if the limit is at most a third of the window, " +
 			"a message in flight counts only once it has missed the limit"},
 		{"traffic.honest.…", "the traffic metrics for deliveries between honest nodes; also with classes and flows, and after last(…) and node(…)"},
@@ -73,7 +76,9 @@ var bounds = [][2]string{
 	{"mean", "for latencies and round trips, between the mean of the finished samples and the mean that also counts overdue samples at their current age; for other times, at least the latter"},
 	{"traffic.lost, traffic.loss", "may increase by the number of overdue messages: in_flight − undecided"},
 	{"traffic.availability, traffic.delivery_ratio", "before the end of the run, always, stays and settles allow for messages that have only just become overdue"},
-	{"traffic.in_time, traffic.availability_within, traffic.late", "overdue messages that have not reached the time limit may or may not arrive in time; likewise overdue or lost requests in requests.timed_out"},
+	{"traffic.in_time, traffic.availability_within, traffic.late",
+		"overdue messages that have not reached the time limit may or may not arrive in time; " +
+			"likewise overdue or lost requests in requests.timed_out"},
 	{"radio.worst_hour_duty", "may increase by the part of an hour that has not been measured yet"},
 	{"handshakes.failed", "may increase by handshakes.overdue"},
 	{"sessions.lost", "may increase by sessions.stalled"},

@@ -111,7 +111,8 @@ func (x *expectation) unsentFlaw(s *Set) string {
 
 // countsUnsent reports whether the name is a metric that is meant to count the omitted deliveries of some messages.
 func (n *name) countsUnsent(t *trace.ClassSummary) bool {
-	return n.isMetric("traffic.availability") || n.metric.ofDue || n.isMetric("traffic.unsent") && t.Unsent > 0
+	isShareOfDue := n.isMetric("traffic.availability") || n.metric.ofDue
+	return isShareOfDue || n.isMetric("traffic.unsent") && t.Unsent > 0
 }
 
 // hidesUnsent reports whether the name is a metric of messages whose omitted deliveries no expectation counts.

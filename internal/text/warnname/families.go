@@ -2,14 +2,15 @@ package warnname
 
 // Families describes each family of warnings, which is the part of a name before any colon.
 var Families = map[string]string{
-	"before_fault":          "an eventually passed before a fault began",
-	"blocked_relay":         "messages were lost because a relay was blocked",
-	"busy_channel":          "the radio channel was overloaded, or too busy for the Wi-Fi model",
-	"changed_names":         "custom code changed the shared list of node names",
-	"changed_run":           "a failure file gives another run with this engine",
-	"changed_runtime":       "the Go runtime differs from the one that simulated hosts expect",
-	"cut_off":               "not a warning; allowing it keeps time without a path from counting in traffic.outage_ns",
-	"down_nodes":            "not a warning; allowing it lets a check on trust.trusted_ratio pass while at least half of the honest nodes are down",
+	"before_fault":    "an eventually passed before a fault began",
+	"blocked_relay":   "messages were lost because a relay was blocked",
+	"busy_channel":    "the radio channel was overloaded, or too busy for the Wi-Fi model",
+	"changed_names":   "custom code changed the shared list of node names",
+	"changed_run":     "a failure file gives another run with this engine",
+	"changed_runtime": "the Go runtime differs from the one that simulated hosts expect",
+	"cut_off":         "not a warning; allowing it keeps time without a path from counting in traffic.outage_ns",
+	"down_nodes": "not a warning; allowing it lets a check on trust.trusted_ratio pass " +
+		"while at least half of the honest nodes are down",
 	"duty_cycle":            "a radio exceeded its duty cycle, or would in a longer run",
 	"evicted_claims":        "nodes evicted claims for lack of room",
 	"exec":                  "a program that was built for the simulated network ran outside it",
