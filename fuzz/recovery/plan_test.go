@@ -297,10 +297,24 @@ func TestLateCountMovesWithTheEnd(t *testing.T) {
 	}
 }
 
-func TestTrafficBeforeAPermanentFaultStaysAsWritten(t *testing.T) {
-	for at, stop := range map[string]time.Duration{"9s": 50 * time.Second, "11s": 10 * time.Second} {
-		s := mustLoad(t, "traffic[0].stop=10s", `fault=[{kind="crash",nodes="n1",at="`+at+`"}]`)
-		assert.Equal(t, stop, PlanOf(s).Scenario(AfterFaults, s).Traffic[0].Stop, "with a crash at %s", at)
+func TestOnlyTrafficWithoutEndsStaysAsWritten(t *testing.T) {
+	for change, isProlonged := range map[string]bool{
+		`fault=[{kind="crash",nodes="n1",at="11s"}]`:              false,
+		`fault=[{kind="crash",nodes="n0",at="11s"}]`:              false,
+		`adversary=[{behaviour="blackhole",nodes="n1",at="11s"}]`: false,
+		`fault=[{kind="crash",nodes="n2",at="11s"}]`:              true,
+		`fault=[{kind="crash",nodes="n1",at="11s",until="12s"}]`:  true,
+		`adversary=[{behaviour="blackhole",nodes="n1",at="9s"}]`:  true,
+		`adversary=[{behaviour="blackhole",nodes="n2",at="11s"}]`: true,
+	} {
+		s := mustLoad(t, "topology.nodes=3", "traffic[0].from=n0", "traffic[0].to=n1", "traffic[0].stop=10s", change)
+		wantStop, wantEnd := 10*time.Second, 60*time.Second // no time is added for traffic that stays away
+		if isProlonged {
+			wantStop, wantEnd = 50*time.Second, 80*time.Second
+		}
+		after := PlanOf(s).Scenario(AfterFaults, s)
+		assert.Equal(t, wantStop, after.Traffic[0].Stop, change)
+		assert.Equal(t, wantEnd, after.Duration, change)
 	}
 }
 
