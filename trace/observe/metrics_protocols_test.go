@@ -155,6 +155,13 @@ func TestTimesOfDecisions(t *testing.T) {
 	}
 }
 
+func TestOnlyAcceptedAndRejectedClaimsAreDecided(t *testing.T) {
+	for state, want := range map[ClaimState]float64{ClaimAccepted: 1, ClaimRejected: 1, ClaimDisputed: 0, ClaimDropped: 0} {
+		c := summaryAt(100, MetricsConfig{Grace: 20, To: clock.Never}, receivedClaim(delta, "low"), resolvedClaim(state, 0)).Claims
+		assert.Equal(t, want, c.DecidedRatio, "state %d", state)
+	}
+}
+
 // Expectations skip a metric of OfProtocols until the next event that is not about an envelope.
 func TestOfProtocolsExcludesWhatChangesWithTime(t *testing.T) {
 	for metric, stable := range map[string]bool{
