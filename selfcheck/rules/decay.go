@@ -48,6 +48,7 @@ func (m *decayModel) take(e *trace.Event) *finding {
 	m.latest = e
 	switch e := m.AsForwarded(e); {
 	case m.FromStore(e): // the node heard from the origin when it stored the envelope
+	case e.Kind == trace.EnvelopeForwarded && e.Injected: // such as the answer to a duplicate, which is no sign of life
 	case e.Kind == trace.NodeUp:
 		start := m.HandledIn(e)
 		m.up[e.Node] = start != nil
