@@ -299,15 +299,18 @@ func TestLateCountMovesWithTheEnd(t *testing.T) {
 
 func TestOnlyTrafficWithoutEndsStaysAsWritten(t *testing.T) {
 	for change, isProlonged := range map[string]bool{
-		`fault=[{kind="crash",nodes="n1",at="11s"}]`:              false,
-		`fault=[{kind="crash",nodes="n0",at="11s"}]`:              false,
-		`adversary=[{behaviour="blackhole",nodes="n1",at="11s"}]`: false,
-		`fault=[{kind="crash",nodes="n2",at="11s"}]`:              true,
-		`fault=[{kind="crash",nodes="n1",at="11s",until="12s"}]`:  true,
-		`adversary=[{behaviour="blackhole",nodes="n1",at="9s"}]`:  true,
-		`adversary=[{behaviour="blackhole",nodes="n2",at="11s"}]`: true,
+		`fault=[{kind="crash",nodes="n1",at="11s"}]`:                    false,
+		`fault=[{kind="crash",nodes="n0",at="11s"}]`:                    false,
+		`adversary=[{behaviour="lie",nodes="n1",at="11s"}]`:             false,
+		`fault=[{kind="crash",nodes="n2",at="11s"}]`:                    true,
+		`fault=[{kind="crash",nodes="n1",at="11s",until="12s"}]`:        true,
+		`adversary=[{behaviour="lie",nodes="n1",at="9s"}]`:              true,
+		`adversary=[{behaviour="lie",nodes="n2",at="11s"}]`:             true,
+		`adversary=[{behaviour="lie",nodes="n1",at="11s",until="12s"}]`: true,
+		`adversary=[{behaviour="blackhole",nodes="n1",at="11s"}]`:       true,
 	} {
-		s := mustLoad(t, "topology.nodes=3", "traffic[0].from=n0", "traffic[0].to=n1", "traffic[0].stop=10s", change)
+		s := mustLoad(t, "topology.nodes=3", "handshake.auto=all", `knowledge.facts=[{id="f",known_by="*"}]`,
+			`traffic=[{from="n0",to="n1",rate="1/s",stop="10s"},{kind="facts",to="each",interval="5s"}]`, change)
 		wantStop, wantEnd := 10*time.Second, 60*time.Second // no time is added for traffic that stays away
 		if isProlonged {
 			wantStop, wantEnd = 50*time.Second, 80*time.Second

@@ -2,7 +2,9 @@ package recovery
 
 import (
 	"slices"
+	"strconv"
 
+	"meshsim/internal/text/human"
 	"meshsim/scenarios"
 	"meshsim/scenarios/schema"
 	"meshsim/trace/metricdef"
@@ -42,7 +44,22 @@ func (p *Plan) Revised(after *scenarios.Result, run Runner) *Plan {
 	if !p.lengthened && doubtAboutExtraTime(longer.Scenario(AfterFaults, p.scenario)) == "" {
 		return &longer
 	}
-	return p.recast(unfit, unfair, "in the extra time, its expectation doesn't pass even without generated faults")
+	return p.recast(unfit, unfair, "in the extra time, its expectation doesn't pass even without generated faults"+p.noteOnRepeats())
+}
+
+// noteOnRepeats names the traffic that the extra time repeats, or returns "". A repeated burst can overload
+// a healthy mesh, and a repeated flow can meet a fault that it used to precede.
+func (p *Plan) noteOnRepeats() string {
+	var names []string
+	for i, t := range p.scenario.WithDefaults().Traffic {
+		if p.repeats(i) {
+			names = append(names, strconv.Quote(t.Name))
+		}
+	}
+	if names == nil {
+		return ""
+	}
+	return ", perhaps because the traffic " + human.List(names, 3) + " then goes on beyond its stop or count"
 }
 
 // measuresProgress reports whether an expression evidently asks that the mesh works. A program's report doesn't tell.
