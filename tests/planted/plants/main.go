@@ -30,8 +30,10 @@ import (
 
 const commandTimeout = 10 * time.Minute // for one command
 
-// reach is tried on the bugs that the generated scenarios miss.
+// reach is the scenario for the bugs in needReach. A search of generated scenarios for one of those would time out.
 const reach = "tests/testdata/rare/reach.toml"
+
+var needReach = []string{"one_lie_convicts", "forgiven_convicts", "equivocation_ignored", "hearsay_cited"}
 
 const header = `| bug | description | found by | runs to find | runs to shrink | nodes | faults | explanation |
 |---|---|---|---|---|---|---|---|`
@@ -107,16 +109,14 @@ func (h *runner) line(row planted.Row) (text string, found bool, err error) {
 		return fmt.Sprintf("%s – | – | – | – | – | %s |", begins, row.Hidden), false, nil
 	}
 	out := filepath.Join(h.dir, row.Name)
-	var report campaign.Report
-	if err := h.run(row, &report, "fuzz", "--seed", "1", "--runs", fmt.Sprint(h.runs), "--fail-fast", "--attempts", "1", "--out", out); err != nil {
-		return "", false, err
-	}
-	where := ""
-	if len(report.Signatures) == 0 {
+	search, where := []string{"fuzz", "--runs", fmt.Sprint(h.runs), "--fail-fast"}, ""
+	if slices.Contains(needReach, row.Name) {
+		search = []string{"fuzz", reach, "--set", "fuzz.sample_oracles=false", "--runs", "1"}
 		where = " of " + filepath.Base(reach)
-		if err := h.run(row, &report, "fuzz", reach, "--set", "fuzz.sample_oracles=false", "--seed", "1", "--runs", "1", "--attempts", "1", "--out", out); err != nil {
-			return "", false, err
-		}
+	}
+	var report campaign.Report
+	if err := h.run(row, &report, append(search, "--seed", "1", "--attempts", "1", "--out", out)...); err != nil {
+		return "", false, err
 	}
 	if len(report.Signatures) == 0 {
 		return fmt.Sprintf("%s – | – | – | – | – | not found in %d runs |", begins, h.runs), false, nil
