@@ -80,6 +80,9 @@ func TestDrawnScenariosRun(t *testing.T) {
 		}
 		return nil
 	})
+	if testsize.FewDraws() {
+		return
+	}
 	for _, kind := range []string{"link_down", "link_set", "clog", "hold", "crash", "pause", "partition"} {
 		assert.True(t, kinds[kind], kind)
 	}

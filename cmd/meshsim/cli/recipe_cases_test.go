@@ -291,7 +291,7 @@ var recipeCases = map[string]map[string]recipeCase{
 			dead:   `fault=[{kind="isolate",nodes="*",at="0s"}]`,
 			diesAt: 38 * time.Second,
 			breaks: []string{`links=[{between=["farm","clinic"],latency="600ms"}]`},
-			passes: []string{`topology={kind="ring",nodes=3} each_failure={at="20s"}`}, // two thirds of the probes have a crashed end
+			passes: []string{`topology={kind="ring",nodes=3} each_failure={at="20s",nodes="n0"}`}, // two thirds of the probes have a crashed end
 		},
 		"the backup carries the traffic": {
 			with: `each_failure.links=clinic<->ridge`,
