@@ -184,5 +184,7 @@ func TestHandshakesComplete(t *testing.T) {
 	drawn.check(t)
 	t.Logf("%d handshakes completed, %d invalid messages", completed, refused)
 	assert.Greater(t, completed, testsize.OfDraws(1000))
-	assert.Positive(t, refused)
+	if !testsize.FewDraws() {
+		assert.Positive(t, refused)
+	}
 }

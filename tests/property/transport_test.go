@@ -274,6 +274,7 @@ func troubledSessions(t *rapid.T, nodes, claims int) *schema.Scenario {
 		faults = append(faults, fmt.Sprintf(anyOf(t, "fault", kinds...)+`, at = "%ds", until = "%ds"`, node, at, end))
 	}
 	d.addList("fault", faults...)
+	d.add(`allow_warnings = ["unsent_claims"]`) // the faults may stop the sender, and the guarantee covers only what it sends
 	spread := func(count int) string {
 		return fmt.Sprintf(`, arrivals = "periodic", interval = %q, start = "30s", stop = "%ds"`, inSeconds(float64(end-30)/float64(count)), end)
 	}
