@@ -38,10 +38,11 @@ func (r *Radios) noteSubmission(e *trace.Event) {
 	}
 }
 
-// Delay notes that a copy of an envelope waits before it joins its radio's queue. cause is the number of
-// its envelope_sent or envelope_forwarded event.
-func (r *Radios) Delay(id trace.EnvelopeID, cause uint64, d time.Duration) {
-	place := int(r.metrics.ledger.table.place(&id, uint32(id.Hash())))
+// DelayRadiation notes that a copy of an envelope waits before it joins its radio's queue. cause is the number of
+// its envelope_sent or envelope_forwarded event. The run must have radios.
+func (m *Metrics) DelayRadiation(id trace.EnvelopeID, cause uint64, d time.Duration) {
+	r := m.radios
+	place := int(m.ledger.table.place(&id, uint32(id.Hash())))
 	if place >= 0 && place < len(r.submissions) && r.submissions[place].seq == cause {
 		r.submissions[place].delay = d
 	}
