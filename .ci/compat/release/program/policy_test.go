@@ -13,6 +13,11 @@ import (
 
 // TestArrives must fail, because the policy forwards into dead ends.
 func TestArrives(t *testing.T) {
+	meshtest.CheckRouting(t, scenarios.Options{NewPolicy: newOnward}, meshtest.Promise{Nodes: 8})
+}
+
+// TestAllArrive must fail too.
+func TestAllArrive(t *testing.T) {
 	meshtest.Check(t, scenarios.Options{NewPolicy: newOnward}, func(t *rapid.T) *scenarios.Scenario {
 		s := meshtest.Scenarios(meshtest.Limits{Nodes: 8}).Draw(t, "scenario")
 		s.Expects = []schema.Expect{{Name: "all arrive", AtEnd: "traffic.availability == 1"}}
