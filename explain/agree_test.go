@@ -134,7 +134,7 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 	for _, name := range names {
 		for _, warmup := range warmups {
 			t.Run(name+"/"+warmup.String(), func(t *testing.T) {
-				if warmup > 0 && !strings.HasPrefix(name, "testdata/") {
+				if warmup == 0 || !strings.HasPrefix(name, "testdata/") {
 					testsize.ExtraExample(t)
 				}
 				s := scenarioNamed(t, name)
@@ -150,6 +150,9 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 	checkCounts(t, scenariotest.MustParse(t, rejectedTruth), observe.AllTraffic, seen)
 	checkCounts(t, scenariotest.MustParse(t, forgetfulNode), observe.AllTraffic, seen)
 	checkCounts(t, scenariotest.MustParse(t, tooFar), observe.AllTraffic, seen)
+	if !testsize.AllExamples {
+		return
+	}
 	missed := slices.DeleteFunc(expect.Metrics(), func(metric string) bool {
 		return seen[metric] || notACount.MatchString(metric) || strings.HasPrefix(metric, "drops.") || strings.HasPrefix(metric, "control_bytes.") || strings.HasPrefix(metric, "traffic.lost_by.")
 	})

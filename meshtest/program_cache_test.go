@@ -19,7 +19,7 @@ sed 's/EXEC/["python3", "-B", "main.py"]/; s/nodes = 5/nodes = 3/' "$starter/nod
 find notes lib -exec touch -t 202001010000 {} +`
 
 func TestChangedModuleIsNeverCached(t *testing.T) {
-	testsize.FullOnly(t)
+	testsize.ExtraExample(t)
 	const test = "go test -run '^TestProgram$' ."
 	module := newUserModule(t)
 	module.run(t, 0, writeNotes)

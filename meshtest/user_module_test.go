@@ -62,6 +62,9 @@ func TestNewSeedIsNeverCached(t *testing.T) {
 	}
 	for name, pkg := range searches {
 		t.Run(name, func(t *testing.T) {
+			if name != "Check" {
+				testsize.ExtraExample(t)
+			}
 			test := "go test -run '^Test" + name + "$' " + pkg
 			require.NotContains(t, module.run(t, 0, test), "no tests to run")
 			require.Contains(t, module.run(t, 0, test), "(cached)")
@@ -85,7 +88,6 @@ func TestAllVariablesOfRapidAreKnown(t *testing.T) {
 func TestNamedCommandListsTheOmittedCases(t *testing.T) {
 	testsize.FullOnly(t)
 	module := newUserModule(t)
-	module.run(t, 0, "go build -o meshsim meshsim/cmd/meshsim")
 	hint := regexp.MustCompile(`to see more cases and events.*: (.* explain (\S+) -v)\n`)
 	follow := func(t *testing.T, name, program string) (file string) {
 		log := module.run(t, 1, "go test -run '^"+name+"$' -rapid.nofailfile")
@@ -98,9 +100,13 @@ func TestNamedCommandListsTheOmittedCases(t *testing.T) {
 		assert.Regexp(t, `counted by trust.missed_liars:\n(.* rates .*\n(.*#.*\n)*){5}`, explanation)
 		return found[2]
 	}
+	failure := follow(t, "TestMissedWithOwnRule", "go run .")
+	if !testsize.AllExamples {
+		return
+	}
+	module.run(t, 0, "go build -o meshsim meshsim/cmd/meshsim")
 	follow(t, "TestMissed", "meshsim")
 	follow(t, "TestMissedInCheck", "go run .")
-	failure := follow(t, "TestMissedWithOwnRule", "go run .")
 	module.run(t, 0, "go run . keep "+failure)
 	assert.Contains(t, follow(t, "TestMissedWithOwnRule", "go run ."), ".kept.toml")
 }

@@ -96,7 +96,7 @@ func planOfFile(t *testing.T, name string, options ...schema.Option) *Plan {
 }
 
 func TestCoverageOfRareLosses(t *testing.T) {
-	testsize.FullOnly(t)
+	testsize.ExtraExample(t)
 	p, all := planOfFile(t, "rare.toml"), planOfFile(t, "rare.toml")
 	all.Stop = nil
 	r, err := (&Sweep{Plan: all, Folder: t.TempDir()}).Run()

@@ -2,13 +2,16 @@
 // on the build tag full, and then their directories, one per line. A plain "go test ./..." runs
 // all other tests completely, so CI need not repeat them.
 //
-//	go run ./.ci/longtests $(go list -tags full -f '{{.Dir}}' ./...)
+//	go run ./.ci/longtests [-properties] $(go list -tags full -f '{{.Dir}}' ./...)
+//
+// With -properties, it selects only the tests that depend on rapid's seed.
 //
 // It follows references within a package by name alone. That may select too many tests, but never
 // too few.
 package main
 
 import (
+	"flag"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -22,9 +25,19 @@ import (
 	"strings"
 )
 
-// sizedImports are the packages whose behaviour depends on the tag. The tag sets rapid's number of
-// examples, and the last two call rapid.
-var sizedImports = []string{"meshsim/tests/testsize", "pgregory.net/rapid", "meshsim/scenarios/gen", "meshsim/tests/generate", "meshsim/meshtest"}
+// seededImports are rapid and the packages that call it.
+var seededImports = []string{"pgregory.net/rapid", "meshsim/scenarios/gen", "meshsim/tests/generate", "meshsim/meshtest"}
+
+// selection says which tests to find.
+type selection struct {
+	imports     []string // a test is selected if it uses one of these packages
+	constrained bool     // or if its file has the tag as a build constraint
+}
+
+var (
+	sizedTests = selection{imports: append(seededImports, "meshsim/tests/testsize"), constrained: true} // the tag sets rapid's number of examples
+	properties = selection{imports: seededImports}
+)
 
 var (
 	testName    = regexp.MustCompile(`^(Test|Fuzz|Example)`)
@@ -32,9 +45,15 @@ var (
 )
 
 func main() {
+	onlyProperties := flag.Bool("properties", false, "select only the tests that depend on rapid's seed")
+	flag.Parse()
+	wanted := sizedTests
+	if *onlyProperties {
+		wanted = properties
+	}
 	var names, dirs []string
-	for _, dir := range os.Args[1:] {
-		long, err := longTests(dir)
+	for _, dir := range flag.Args() {
+		long, err := longTests(dir, wanted)
 		if err != nil {
 			fmt.Fprintln(os.Stderr, "longtests:", err)
 			os.Exit(1)
@@ -53,18 +72,19 @@ func main() {
 
 // graph holds the references between the declarations of a package.
 type graph struct {
+	selection
 	users map[string][]string // the declarations that mention each name
 	sized []string            // the declarations that depend on the tag directly
 	tests []string
 }
 
-// longTests returns the tests in a directory that depend on the tag.
-func longTests(dir string) ([]string, error) {
+// longTests returns the selected tests of a directory.
+func longTests(dir string, wanted selection) ([]string, error) {
 	files, err := filepath.Glob(filepath.Join(dir, "*.go"))
 	if err != nil {
 		return nil, err
 	}
-	g := graph{users: map[string][]string{}}
+	g := graph{selection: wanted, users: map[string][]string{}}
 	for _, file := range files {
 		if err := g.addFile(file); err != nil {
 			return nil, err
@@ -92,7 +112,8 @@ func (g *graph) addFile(name string) error {
 	if err != nil {
 		return err
 	}
-	imported, whole := sizedNames(file), mentionsTag.Match(text)
+	imported := g.importedNames(file)
+	whole := g.constrained && mentionsTag.Match(text)
 	add := func(name string, code ast.Node) {
 		if g.addReferences(name, code, imported) || whole || imported["."] {
 			g.sized = append(g.sized, name)
@@ -139,12 +160,12 @@ func (g *graph) addReferences(name string, code ast.Node, imported map[string]bo
 	return sized
 }
 
-// sizedNames returns the names under which a file imports sizedImports.
-func sizedNames(file *ast.File) map[string]bool {
+// importedNames returns the names under which a file imports the selection's packages.
+func (s selection) importedNames(file *ast.File) map[string]bool {
 	names := map[string]bool{}
 	for _, spec := range file.Imports {
 		switch imported, _ := strconv.Unquote(spec.Path.Value); {
-		case !slices.Contains(sizedImports, imported):
+		case !slices.Contains(s.imports, imported):
 		case spec.Name != nil:
 			names[spec.Name.Name] = true
 		default:

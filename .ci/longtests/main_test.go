@@ -30,21 +30,35 @@ func TestLongTests(t *testing.T) {
 			dir := t.TempDir()
 			require.NoError(t, os.WriteFile(filepath.Join(dir, "a_test.go"), []byte(c.code), 0o644))
 			require.NoError(t, os.WriteFile(filepath.Join(dir, "b_test.go"), []byte("package x; func TestPlain() {}"), 0o644))
-			got, err := longTests(dir)
+			got, err := longTests(dir, sizedTests)
 			require.NoError(t, err)
 			assert.Equal(t, c.want, strings.Join(got, " "))
 		})
 	}
 }
 
-// A shared test helper that is missing from sizedImports would hide the long tests that call it.
+func TestPropertiesOmitOtherLongTests(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "a_test.go"), []byte(`//go:build full
+
+package x
+import ("meshsim/tests/testsize"; "pgregory.net/rapid")
+func TestLong() { testsize.FullOnly(t) }
+func TestProperty() { check() }
+func check() { rapid.Check() }`), 0o644))
+	got, err := longTests(dir, properties)
+	require.NoError(t, err)
+	assert.Equal(t, []string{"TestProperty"}, got)
+}
+
+// A shared test helper that is missing from sizedTests would hide the long tests that call it.
 func TestSizedImportsAreComplete(t *testing.T) {
 	out, err := exec.Command("go", "list", "-C", "../..", "-tags", "full", "-f", `{{.ImportPath}} {{join .Imports " "}}`, "./...").Output()
 	require.NoError(t, err)
-	isSized := func(pkg string) bool { return slices.Contains(sizedImports, pkg) }
+	isSized := func(pkg string) bool { return slices.Contains(sizedTests.imports, pkg) }
 	for line := range strings.Lines(string(out)) {
 		if names := strings.Fields(line); slices.ContainsFunc(names[1:], isSized) {
-			assert.Contains(t, sizedImports, names[0])
+			assert.Contains(t, sizedTests.imports, names[0])
 		}
 	}
 }

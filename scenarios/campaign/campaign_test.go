@@ -27,7 +27,7 @@ func TestCampaignIsTheSameForAnyWorkers(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	var reports []*Report
-	const runs = 12
+	runs := testsize.Pick(4, 12)
 	for _, workers := range []int{1, 3} {
 		var last Progress
 		r, err := (&Campaign{AllOracles: allOracles, Seed: 40, Runs: runs, Workers: workers, Progress: func(p Progress) { last = p }}).Run()

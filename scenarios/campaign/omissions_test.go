@@ -60,7 +60,7 @@ func TestFaultsAreAimedAtThePrefix(t *testing.T) {
 }
 
 func TestOraclesGetAMillionEvents(t *testing.T) {
-	testsize.FullOnly(t)
+	testsize.ExtraExample(t)
 	r := must((&Campaign{Scenario: (*scenarios.Scenario)(withSampling(busyRing("50m"), false)), AllOracles: allOracles, Seed: 1, Runs: 1}).Run())
 	require.Empty(t, r.Signatures)
 	assert.InDelta(t, 1_000_000, omissionsByReason(r)["prefix"].Events, 100)

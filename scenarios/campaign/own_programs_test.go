@@ -92,6 +92,9 @@ func TestOwnNodesAreJudged(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
 	for fault, want := range map[string]campaign.Signature{"none": "", "deaf": "oracle recovers", "endless": "oracle rests"} {
+		if fault != "deaf" && !testsize.AllExamples {
+			continue
+		}
 		s, err := load.Bytes(fmt.Appendf(nil, withPrograms, os.Args[0], fault), "own.toml")
 		require.NoError(t, err)
 		c := &campaign.Campaign{Scenario: (*scenarios.Scenario)(s), Seed: 1, Runs: 1, Attempts: 1}

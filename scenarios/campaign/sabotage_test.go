@@ -140,7 +140,10 @@ func TestSabotage(t *testing.T) {
 	t.Parallel()
 	t.Run("random", judgeRandomBreaks)
 	for _, m := range mistakes {
-		t.Run("mistake/"+m.file+"/"+m.key, m.judge)
+		t.Run("mistake/"+m.file+"/"+m.key, func(t *testing.T) {
+			testsize.OneIn(t, 3)
+			m.judge(t)
+		})
 	}
 }
 

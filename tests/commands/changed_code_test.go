@@ -54,6 +54,9 @@ func TestChangedCode(t *testing.T) {
 			if !k.overlay {
 				testsize.FullOnly(t)
 			}
+			if k.name == "protocol" || k.name == "trust" { // they are Go code, like the policy
+				testsize.ExtraExample(t)
+			}
 			u := newUser(t, k.overlay)
 			u.scenario("%s\nexpect = [{ name = 'works', at_end = %q }]", k.scenario, k.expect)
 			k.install(u, false)

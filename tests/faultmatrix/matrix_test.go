@@ -88,7 +88,10 @@ func TestCodeSeesEachFaultOrTheCampaignSaysSo(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			for _, kind := range allKinds(t) {
-				c.check(t, kind)
+				t.Run(kind, func(t *testing.T) {
+					testsize.OneIn(t, 3)
+					c.check(t, kind)
+				})
 			}
 		})
 	}

@@ -19,9 +19,10 @@ import (
 // A type check takes a tenth of the time of a build, which compiles every dependency.
 func TestCommandCompilesForOtherPlatforms(t *testing.T) {
 	testsize.FullOnly(t)
-	for _, platform := range []string{"GOOS=windows", "GOOS=darwin", "GOARCH=386"} {
+	platforms := testsize.Pick([]string{"GOOS=windows GOARCH=386"}, []string{"GOOS=windows", "GOOS=darwin", "GOARCH=386"})
+	for _, platform := range platforms {
 		t.Run(platform, func(t *testing.T) {
-			loaded := loadPackages(t, []string{platform, "CGO_ENABLED=0"}, "./cmd/meshsim/...", "./scenarios/program/...")
+			loaded := loadPackages(t, strings.Fields(platform+" CGO_ENABLED=0"), "./cmd/meshsim/...", "./scenarios/program/...")
 			packages.Visit(loaded, nil, func(pkg *packages.Package) {
 				if strings.HasPrefix(pkg.PkgPath, "meshsim/") {
 					require.Empty(t, pkg.Errors, pkg.ID)

@@ -51,7 +51,7 @@ func TestCIRunsTheQuickStart(t *testing.T) {
 	}
 	assert.Equal(t, []string{
 		`[ "$name" = tests ] || export RAPID_SEED="${RAPID_SEED:-1}"`,
-		`GOFLAGS="$(go env GOFLAGS) -gcflags=all=-dwarf=false -ldflags=-w -vet=off"`,
+		`GOFLAGS="$(go env GOFLAGS) -ldflags=-w -vet=off"`,
 		"export GOFLAGS GOGC=400 GOMEMLIMIT=2GiB",
 	}, settings, "settings may change only the cost of the README's commands")
 	assert.Contains(t, commands(t, ".ci/lint", `(?s)(.*)`), "go vet -tags full ./...", "go test would run vet")
@@ -68,7 +68,7 @@ func TestEveryStepOfCIRuns(t *testing.T) {
 		return all
 	}
 	const defined, listed = `^step_(\w+)\(\)`, `^\w+_steps=\((.*)\)`
-	for _, file := range []string{".ci/run", ".ci/nightly.sh"} {
+	for _, file := range []string{".ci/run", ".ci/nightly.sh", ".ci/sample.sh"} {
 		assert.ElementsMatch(t, words(file, defined), words(file, listed), file)
 	}
 	assert.ElementsMatch(t, words(".ci/nightly.sh", listed), words(".github/workflows/ci.yml", `(?:run: bash .ci/run|\{ steps:) ([a-z ]+)`))

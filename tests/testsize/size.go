@@ -1,6 +1,7 @@
 package testsize
 
 import (
+	"hash/crc32"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -34,6 +35,13 @@ func Pick[T any](quick, full T) T {
 func FullOnly(t testing.TB) {
 	if !Full {
 		t.Skip("long; run with -tags full")
+	}
+}
+
+// OneIn is ExtraExample for all rows of a large table but about one in n. A row's name decides whether it runs.
+func OneIn(t testing.TB, n uint32) {
+	if crc32.ChecksumIEEE([]byte(t.Name()))%n != 0 {
+		ExtraExample(t)
 	}
 }
 

@@ -174,7 +174,7 @@ func judge(t *testing.T, text string, checks []naturalCheck) map[naturalCheck]ex
 func TestNoMetricPassesOnADeadNetwork(t *testing.T) {
 	testsize.FullOnly(t)
 	t.Parallel()
-	for _, nodes := range []int{5, 50} {
+	for _, nodes := range testsize.Pick([]int{5}, []int{5, 50}) {
 		passed := map[string]bool{}
 		for _, network := range healthyNetworks {
 			t.Run(fmt.Sprint(nodes, "/", network.name), func(t *testing.T) {

@@ -62,7 +62,7 @@ func TestMatrix(t *testing.T) {
 				switch {
 				case *everything:
 					m.checkNetwork(c, "crash", "isolate")
-				case !testsize.AllExamples && (n+i)%3 != 0: // each shape samples different strategies
+				case !testsize.AllExamples && (n+i)%5 != 0: // each shape samples different strategies
 				case c.broadcast || n%2 == 0: // an isolated spur would miss broadcasts
 					m.checkNetwork(c, "crash")
 				default:

@@ -49,12 +49,13 @@ func TestExamplesSurviveGeneratedFaults(t *testing.T) {
 	dir := t.TempDir()
 	const passed = "fuzz: passed"
 	runCommand(t, dir, "meshsim scenario new trust.toml --example trust", omitted)
-	runCommand(t, dir, "meshsim fuzz turncoat --faults --runs "+testsize.Pick("2", "5")+allOracles+" | grep -o '^"+passed+"'", passed)
+	runCommand(t, dir, "meshsim fuzz turncoat --faults --runs "+testsize.Pick("1", "5")+allOracles+" | grep -o '^"+passed+"'", passed)
 
 	// The default judge waits longer for every condition on service. Only trust needs that, so this search keeps
 	// the deadline of the routes, and has just as long a run.
 	const asWritten = " --set fuzz.judge=all --set duration=105s"
-	runCommand(t, dir, "meshsim fuzz trust.toml --faults --runs "+testsize.Pick("1", "2")+asWritten+allOracles+" | grep -o '^"+passed+"'", passed)
+	size := testsize.Pick("--runs 1", "--runs 2"+allOracles)
+	runCommand(t, dir, "meshsim fuzz trust.toml --faults "+size+asWritten+" | grep -o '^"+passed+"'", passed)
 }
 
 // With this seed, crashes use up the quick retries of a handshake, and its last try is lost by chance. The node

@@ -45,10 +45,10 @@ func TestFailingRunIsKept(t *testing.T) {
 			write(t, "sub/files.toml", withFiles)
 			write(t, "sub/data/links.csv", linksCSV)
 			write(t, "kept.fail.toml", failing+"[record]\nengine = 3\ndigest = \"x\"\n")
-			got := meshsimReading(c.stdin, append([]string{"run", "--json"}, c.args...)...)
+			got := meshsimReading(c.stdin, append([]string{"run", "--json", "--no-rerun"}, c.args...)...)
 			require.Equal(t, 1, got.status, got.stderr)
 			result := document(t, got.stdout)
-			reproduced := sh(t, result["reproduce"].(string)+" --json")
+			reproduced := sh(t, result["reproduce"].(string)+" --json --no-rerun")
 			assert.Equal(t, result["digest"], document(t, reproduced)["digest"], result["reproduce"])
 
 			text := read(t, c.left)
@@ -57,7 +57,7 @@ func TestFailingRunIsKept(t *testing.T) {
 			replayed := meshsim("replay", c.left)
 			assert.Equal(t, outcome{0, "same\n", ""}, replayed)
 			if name != "at its first failure" {
-				again := meshsim("run", c.left, "--json")
+				again := meshsim("run", c.left, "--json", "--no-rerun")
 				assert.Equal(t, 1, again.status)
 				assert.Equal(t, result["digest"], document(t, again.stdout)["digest"])
 			}

@@ -29,6 +29,7 @@ func TestKeptTestsPassAfterTheRealFix(t *testing.T) {
 	for _, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".toml")
 		t.Run(name, func(t *testing.T) {
+			testsize.OneIn(t, 3)
 			text, err := os.ReadFile(file)
 			require.NoError(t, err)
 			firstLine, _, _ := strings.Cut(string(text), "\n")

@@ -101,7 +101,8 @@ routing = { max_hops = 16, local_state = false }
 traffic = [{ from = "n0", to = "n9", rate = "40/s" }]
 expect = [{ always = "routing.reachability > 0" }, { at_end = "traffic.delivered == 0" }]
 `), 0o666))
-	for _, command := range []string{"run s.toml --no-rerun --no-file --trace t.jsonl", "explain t.jsonl", "report t.jsonl"} {
+	commands := []string{"run s.toml --no-rerun --no-file --trace t.jsonl", "report t.jsonl", "explain t.jsonl"}
+	for _, command := range commands[:testsize.Pick(2, 3)] {
 		cmd := exec.Command(self, strings.Fields(command)...)
 		var stderr strings.Builder
 		cmd.Env, cmd.Stderr = append(os.Environ(), learnsFrom+"=messages"), &stderr

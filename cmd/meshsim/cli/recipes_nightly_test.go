@@ -40,6 +40,7 @@ func TestRecipesInTheNightlyJob(t *testing.T) {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {
+			testsize.OneIn(t, 3)
 			c := cases[name]
 			require.NotEmpty(t, c.breaks, "see TestRecipesAllHaveCases")
 			text := c.scenario(r)

@@ -116,7 +116,10 @@ func TestRecipes(t *testing.T) {
 			enterFolderFor(t, file)
 			for name, r := range recommendations {
 				if c := recipeCases[file][name]; c.mistake == "" {
-					t.Run(name, func(t *testing.T) { checkRecipe(t, c, r) })
+					t.Run(name, func(t *testing.T) {
+						testsize.OneIn(t, 3)
+						checkRecipe(t, c, r)
+					})
 				}
 			}
 		})
@@ -169,6 +172,7 @@ func TestRecipesInOtherMeshes(t *testing.T) {
 	recipes, cases := generalRecipes(t)
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
+			testsize.OneIn(t, 4)
 			text := c.scenario(recipes[name])
 			for _, variant := range []string{withSessions, withStores, withSlowLinks, withWarmUpAndDrain, withCrashedSenders} {
 				if variant == withStores && strings.Contains(text, recipeSessions) {

@@ -65,7 +65,7 @@ func assertFits(t *testing.T, width int, shown string) {
 }
 
 func TestTerminalFitsTheFirstPages(t *testing.T) {
-	for _, page := range []string{"README.md", "docs/start/tutorial.md"} {
+	for _, page := range testsize.Pick([]string{"README.md"}, []string{"README.md", "docs/start/tutorial.md"}) {
 		t.Run(page, func(t *testing.T) {
 			testsize.FullOnly(t)
 			t.Parallel()

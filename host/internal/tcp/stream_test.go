@@ -106,7 +106,7 @@ func TestMathisFormula(t *testing.T) {
 	buf := make([]byte, 1<<16)
 	for i, p := range []float64{0.001, 0.003, 0.01, 0.02} {
 		for _, rtt := range []time.Duration{20 * ms, 100 * ms, 300 * ms} {
-			if !testsize.Full && (p < 0.01 || rtt != 100*ms) {
+			if !testsize.AllExamples && (p < 0.01 || rtt != 100*ms) {
 				continue
 			}
 			random := rand.New(rand.NewPCG(uint64(i), uint64(rtt)))

@@ -59,7 +59,7 @@ func TestCorrectRulesKeepTheLaws(t *testing.T) {
 	}
 }
 
-func TestLawsFindPlantedBugs(t *testing.T) {
+func TestEachPlantedBugBreaksALaw(t *testing.T) {
 	testsize.FullOnly(t)
 	falsePromise, unstored := rankRule, coreRule
 	falsePromise.Promise = func(r Record) error { return demand(r.Lies >= 3 == (r.Level == trust.Blocked), "three lies block") }
@@ -100,6 +100,7 @@ func TestLawsFindPlantedBugs(t *testing.T) {
 		"unknown law":        {Rule{Except: []string{string(lawPromise)}}, strikes{}.new, "allowed:"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			testsize.OneIn(t, 3)
 			report := firstReport(c.rule, c.create, 100)
 			assert.Contains(t, report, c.want)
 			assert.Less(t, strings.Count(report, "\n"), 12)
