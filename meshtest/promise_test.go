@@ -131,6 +131,7 @@ func TestPromisesFindPlantedBugs(t *testing.T) {
 func TestRoutingIsCheckedOnLongRoutes(t *testing.T) {
 	testsize.FullOnly(t)
 	setFlag(t, "rapid.checks", "1")
+	setFlag(t, "rapid.seed", "1") // with some seeds, the only long example has no route that is long enough
 	setFlag(t, "rapid.shrinktime", "0s")
 	fifteenHops := flooderWith(func(world.NodeEnv, *mesh.Envelope) int { return 15 })
 	r := try(t, func(r *recorder) { meshtest.CheckRouting(r, fifteenHops, meshtest.Promise{}) })
