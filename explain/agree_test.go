@@ -134,7 +134,8 @@ func TestExplanationsAccountForEveryCount(t *testing.T) {
 	for _, name := range names {
 		for _, warmup := range warmups {
 			t.Run(name+"/"+warmup.String(), func(t *testing.T) {
-				if warmup == 0 || !strings.HasPrefix(name, "testdata/") {
+				isBrief := name == "slander" || name == "sybils" || strings.HasPrefix(name, "testdata/")
+				if warmup == 0 || !isBrief {
 					testsize.ExtraExample(t)
 				}
 				s := scenarioNamed(t, name)

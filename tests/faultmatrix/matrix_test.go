@@ -89,7 +89,10 @@ func TestCodeSeesEachFaultOrTheCampaignSaysSo(t *testing.T) {
 			t.Parallel()
 			for _, kind := range allKinds(t) {
 				t.Run(kind, func(t *testing.T) {
-					testsize.OneIn(t, 3)
+					isRestart := kind == "crash_lose_state" && c.name == "whole node"
+					if needsThisCode := c.isHost && slices.Contains(needHosts, kind); !isRestart && !needsThisCode {
+						testsize.OneIn(t, 3)
+					}
 					c.check(t, kind)
 				})
 			}

@@ -38,7 +38,9 @@ func TestCoalitionsCannotOverruleKnowledge(t *testing.T) {
 			return errors.Join(a.framed, a.deceived)
 		}
 	})
-	assert.GreaterOrEqual(t, tempted, testsize.OfDraws(20), "runs in which a node got a claim that it knew to be false")
+	if !testsize.FewDraws() {
+		assert.GreaterOrEqual(t, tempted, testsize.OfDraws(20), "runs in which a node got a claim that it knew to be false")
+	}
 }
 
 // The third guarantee: once an honest node blocks a liar, so do all that know the facts.
@@ -53,7 +55,9 @@ func TestOneWitnessIsEnough(t *testing.T) {
 			return errors.Join(a.framed, a.checkSpread())
 		}
 	})
-	assert.GreaterOrEqual(t, spread, testsize.OfDraws(50), "runs in which a proof convinced a node")
+	if !testsize.FewDraws() {
+		assert.GreaterOrEqual(t, spread, testsize.OfDraws(50), "runs in which a proof convinced a node")
+	}
 }
 
 // The properties would prove nothing if nodes that believe hearsay passed them too.

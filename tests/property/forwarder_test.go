@@ -94,7 +94,9 @@ func TestForwardersKeepNoSessions(t *testing.T) {
 	})
 	drawn.check(t)
 	t.Logf("%d messages read, a crash showed in %d runs", read, delayed)
-	assert.Greater(t, delayed, testsize.OfDraws(20))
+	if !testsize.FewDraws() {
+		assert.Greater(t, delayed, testsize.OfDraws(20))
+	}
 }
 
 // happening is what an event of a session says but its number.

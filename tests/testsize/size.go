@@ -12,8 +12,8 @@ import (
 // build constraint would make Go compile every test a second time.
 var Full = hasTag("full")
 
-// AllExamples reports whether the long tests take all their examples. With the tags full and brief, every test runs,
-// but with the quick number of examples.
+// AllExamples reports whether the long tests take all their examples. With the tags full and brief, they run
+// with the quick number of examples.
 var AllExamples = Full && !hasTag("brief")
 
 func hasTag(tag string) bool {

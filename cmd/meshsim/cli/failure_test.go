@@ -25,6 +25,7 @@ const linksCSV = "source,target,latency\nn0,n1,5ms\nn1,n2,5ms\nn2,n0,9ms\n"
 // digest, in an empty folder; and its command to reproduce it does.
 func TestFailingRunIsKept(t *testing.T) {
 	testsize.FullOnly(t)
+	search := testsize.Pick("--no-rerun", "--no-rerun=false")
 	for name, c := range map[string]struct {
 		args  []string
 		stdin string
@@ -45,7 +46,7 @@ func TestFailingRunIsKept(t *testing.T) {
 			write(t, "sub/files.toml", withFiles)
 			write(t, "sub/data/links.csv", linksCSV)
 			write(t, "kept.fail.toml", failing+"[record]\nengine = 3\ndigest = \"x\"\n")
-			got := meshsimReading(c.stdin, append([]string{"run", "--json", "--no-rerun"}, c.args...)...)
+			got := meshsimReading(c.stdin, append([]string{"run", "--json", search}, c.args...)...)
 			require.Equal(t, 1, got.status, got.stderr)
 			result := document(t, got.stdout)
 			reproduced := sh(t, result["reproduce"].(string)+" --json --no-rerun")

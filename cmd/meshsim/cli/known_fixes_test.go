@@ -57,7 +57,7 @@ func TestKeptTestsPassAfterTheRealFix(t *testing.T) {
 			}
 		})
 	}
-	assert.LessOrEqual(t, len(unrepaired), 2, "not repaired: %v", unrepaired)
+	assert.LessOrEqual(t, len(unrepaired), testsize.Pick(1, 2), "not repaired: %v", unrepaired)
 	// One needs a route beyond the hop limit, and the other a crowd to carry the copies.
 	assert.Subset(t, []string{"routing-valley", "stores-copies"}, large, "more than six nodes")
 }

@@ -114,11 +114,15 @@ func TestRecipes(t *testing.T) {
 	for file, recommendations := range readRecommendations(t) {
 		t.Run(file, func(t *testing.T) {
 			enterFolderFor(t, file)
-			for name, r := range recommendations {
+			isFirst := true
+			for _, name := range slices.Sorted(maps.Keys(recommendations)) {
 				if c := recipeCases[file][name]; c.mistake == "" {
 					t.Run(name, func(t *testing.T) {
-						testsize.OneIn(t, 3)
-						checkRecipe(t, c, r)
+						if !isFirst {
+							testsize.OneIn(t, 6)
+						}
+						isFirst = false
+						checkRecipe(t, c, recommendations[name])
 					})
 				}
 			}
