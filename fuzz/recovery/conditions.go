@@ -17,6 +17,7 @@ type role uint8
 
 const (
 	safety   role = iota // the stage DuringFaults
+	total                // the end of that stage, since the extra time would miss what it counts
 	liveness             // the stage AfterFaults
 	moment               // none, since it describes what the scenario itself brings about
 	unfair               // none, although it is a liveness check; the campaign is therefore vacuous
@@ -28,7 +29,7 @@ type condition struct {
 	text        string // as the user wrote it
 	check       string // what the stage of its role evaluates
 	role        role
-	why         string // the reason for the role unfair
+	why         string // the reason for the role total or unfair
 }
 
 // divide returns the conditions of one expectation.

@@ -39,7 +39,7 @@ func (p *Plan) withoutPostponed() *schema.Scenario {
 	s := p.scenario.Clone()
 	s.Expects = nil
 	for i, x := range p.scenario.Expects {
-		if text := p.part(i, safety, moment, unfair); text != "" {
+		if text := p.part(i, safety, total, moment, unfair); text != "" {
 			*effective.Expression(&x) = text
 			s.Expects = append(s.Expects, x)
 		}
@@ -54,7 +54,10 @@ func FollowsFromAnyCut(n run.Notice) bool {
 
 // ExcuseLostClaims edits a result of the stage DuringFaults, if the stage AfterFaults shows whether claims arrive again.
 func (p *Plan) ExcuseLostClaims(during *scenarios.Result) {
-	if slices.ContainsFunc([]string{"claims.sent", "claims.overdue", "claims.decided_ratio"}, p.postponesName) {
+	showsArrival := func(name string) bool {
+		return slices.Contains([]string{"claims.sent", "claims.overdue", "claims.decided_ratio"}, name)
+	}
+	if p.postponesName(showsArrival) {
 		for i := range during.Expectations {
 			e := &during.Expectations[i]
 			e.Unexercised = e.Unexercised || e.LostClaims
@@ -62,8 +65,9 @@ func (p *Plan) ExcuseLostClaims(during *scenarios.Result) {
 	}
 }
 
-func (p *Plan) postponesName(name string) bool {
+// postponesName reports whether a condition in the extra time reads a matching name.
+func (p *Plan) postponesName(matches func(name string) bool) bool {
 	return slices.ContainsFunc(p.conditions, func(c condition) bool {
-		return c.role == liveness && slices.ContainsFunc(exprsyntax.UsesIn(c.text), func(use exprsyntax.Use) bool { return use.Name == name })
+		return c.role == liveness && slices.ContainsFunc(exprsyntax.UsesIn(c.text), func(use exprsyntax.Use) bool { return matches(use.Name) })
 	})
 }

@@ -169,7 +169,7 @@ func (k *givenKey) hasCitations() bool {
 func (k *givenKey) mayUseSessions() bool {
 	s := k.s
 	acts := hasAction[schema.Submit](s) || hasAction[schema.Claim](s) || hasAction[schema.Reconnect](s)
-	sends := acts || slices.ContainsFunc(s.Traffic, usesSessions) || k.hasOwnSenders()
+	sends := acts || slices.ContainsFunc(s.Traffic, UsesSessions) || k.hasOwnSenders()
 	return !s.Session.Enabled || sends
 }
 

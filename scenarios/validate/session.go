@@ -36,8 +36,8 @@ func checkSession(s *schema.Scenario, r *schema.Report) {
 	}
 }
 
-// usesSessions reports whether sessions, if they are enabled, may carry the messages of a traffic entry.
-func usesSessions(t schema.Traffic) bool {
+// UsesSessions reports whether sessions, if they are enabled, may carry the messages of a traffic entry.
+func UsesSessions(t schema.Traffic) bool {
 	switch t.Kind.(type) {
 	case schema.Messages, schema.Requests:
 		return t.File != "" || t.Target().How != schema.ToAll

@@ -21,6 +21,7 @@ type Judged struct {
 	// SettledUntilNS is when a run may end instead, if its routes have settled at FromNS. It is 0 if none ends sooner.
 	SettledUntilNS int64 `json:"settled_until_ns,omitempty"`
 
+	AtEnd         bool `json:"at_end,omitempty"`         // it was checked at UntilNS, whatever its form
 	WithoutFaults bool `json:"without_faults,omitempty"` // no run with generated faults checked it
 	Untested      bool `json:"untested,omitempty"`       // that makes the campaign vacuous
 
@@ -53,6 +54,9 @@ func DescribeJudged(all []Judged, seeds int) (lines []string) {
 		line := "checked as written"
 		if j.WithoutFaults {
 			line = "checked only without generated faults"
+		}
+		if j.AtEnd {
+			line = "checked at " + format(j.UntilNS) + ", counted from the start"
 		}
 		if j.FromNS > 0 {
 			until := " to " + format(j.UntilNS)
