@@ -59,10 +59,24 @@ func (c *Search) undoUnusual() []Trial {
 		}
 	}
 	slices.SortStableFunc(best.Repair, u.compare)
-	if len(best.Repair) == 0 || !hasSubject(best) || !c.accept(&best, c.weigh) {
+	if len(best.Repair) == 0 || !hasSubject(best) {
 		return nil
 	}
+	if !c.accept(&best, c.weigh) {
+		return u.withOtherChoices(best.Repair, roles)
+	}
 	return []Trial{best}
+}
+
+// withOtherChoices adds the user's other settings to undoings that a campaign's seeds have refuted. The search has only
+// the faults that one failure needs, and the rest may expose a second mistake.
+func (u *undoing) withOtherChoices(refuted Repair, roles map[string]role) []Trial {
+	isOther := func(change Change) bool { return roles[change.Name] != choice || change.IsDoubtful() }
+	more := with(refuted, slices.DeleteFunc(slices.Clone(u.all), isOther))
+	if !u.inFaultCampaign() || len(more) == len(refuted) {
+		return nil
+	}
+	return u.tryTogether(more)
 }
 
 // isUnlikely reports whether a group only resets a precaution or a property of the network, whose value is no surprise.
@@ -102,7 +116,7 @@ func (c *Search) unusualEntries(roles map[string]role) Repair {
 	all := undoingsOf(list)
 	for i, change := range all {
 		if change.Suspect.Property == lossKey && c.inFaultCampaign() { // the link may be repaired; see isListed
-			all[i] = withoutLoss(change.Suspect)
+			all[i] = withoutUnusualLoss(change.Suspect)
 		}
 	}
 	if c.lacksHops() { // the reference may be too low as well
@@ -218,7 +232,7 @@ func (c Change) surprise() float64 {
 }
 
 // groups orders the suspects from the most likely on. Those of a group are tried together.
-// Better links and less traffic come last, since they hide many wrong settings.
+// Better links and less traffic come last, since they hide many wrong settings. A better network hides any bad link.
 func (u *undoing) groups(roles map[string]role) (groups []Repair) {
 	left := slices.Clone(u.all)
 	slices.SortStableFunc(left, func(a, b Change) int { return cmp.Compare(b.surprise(), a.surprise()) })
@@ -244,9 +258,9 @@ func (u *undoing) groups(roles map[string]role) (groups []Repair) {
 	together(ordinary)
 	alone(take(maxExtremeLinks, func(c Change) bool { return c.Kind == Link && c.surprise() > extremeSurprise }))
 	alone(take(all, func(c Change) bool { return roles[c.Name] == precaution }))
+	together(take(all, func(c Change) bool { return c.Kind == Link && c.Name != AllLinks }))
 	alone(take(all, func(c Change) bool { return roles[c.Name] == ofNetwork }))
 	alone(take(all, func(c Change) bool { return c.Kind != Link && c.surprise() > 10*extremeSurprise }))
-	together(take(all, func(c Change) bool { return c.Kind == Link && c.Name != AllLinks }))
 	alone(left)
 	return groups
 }

@@ -46,9 +46,13 @@ func (c *Search) knowledgeRepairs() []Repair {
 	for _, f := range c.Scenario.Knowledge.Facts {
 		allFacts = append(allFacts, f.ID)
 	}
+	knownToAll := c.changeFacts("known_by", func(f *schema.Fact) { f.KnownBy = schema.NodeList{"*"} })
+	if c.Original.believesAttackers() { // any lie about such a fact fails, so that would explain nothing
+		knownToAll = nil
+	}
 	return []Repair{
 		c.changeFacts("wrong_at", func(f *schema.Fact) { f.WrongAt = nil }),
-		c.changeFacts("known_by", func(f *schema.Fact) { f.KnownBy = schema.NodeList{"*"} }),
+		knownToAll,
 		c.changeSources("says", func(s *schema.Source) { s.Says = slices.Clone(allFacts) }),
 	}
 }
