@@ -42,6 +42,7 @@ A run reads a key only if the conditions that it needs hold, and those of its ta
 | by ` + "`--set`, `--compare`, `--vary` or `[sweep]`" + ` | status 2 before any run, unless a combination of the sweep reads it; a warning if another scenario of the command does |
 | in the scenario's file, to a value other than its default; or by ` + "`WithSet`" + ` | the run is vacuous |
 | in an included file, or by a column of a table | a warning |
+| in the scenario's file, if only ` + "`claims` or `citations`" + ` is false | a warning |
 | by ` + "`--set`" + `, along with a switch | a warning |
 | before a later layer set a switch (included file, then scenario, then command) | accepted; a warning if the key was unread without the command's switch too, or the switch is the scenario's topology |
 | in a file whose sweep varies a switch | accepted, but the sweep is vacuous if no combination reads the key |

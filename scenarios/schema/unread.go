@@ -21,6 +21,7 @@ const (
 	// UnreadInSomeRuns has none either, if a combination reads the key: the scenario's sweep varies a switch.
 	UnreadInSomeRuns
 	// UnreadShared is a warning: the key comes from an included file or a table, which other scenarios may share.
+	// Or only claims or citations would read it.
 	// Or an override has set a switch, but the key was unread before that too.
 	// Or it is an override that only other scenarios of the command read.
 	UnreadShared

@@ -154,8 +154,10 @@ var conditions = []Condition{
 	condition("blocking", "session.overflow", `session.overflow = "block"`, "set that",
 		func(k *givenKey) bool { return k.s.Session.Overflow == "block" }),
 
-	condition("flow_default", "traffic.file", "a flow in the entry's file without a value of its own, or for a factor, one that repeats",
-		"edit that file", (*givenKey).someFlowLacksKey),
+	condition("flow_default", "traffic.file",
+		"an entry without a table of flows, since the table replaces this key; only rate, phase and stop apply to the rows that lack them, "+
+			"and a factor to those that repeat",
+		"give the value in a column of that table", (*givenKey).someFlowLacksKey),
 	condition("periodic", "traffic.arrivals", "periodic arrivals, since Poisson arrivals are random already", `set arrivals = "periodic"`,
 		(*givenKey).isPeriodic),
 	condition("payload", "traffic.kind", "traffic of kind messages, requests or reflections", "change kind",

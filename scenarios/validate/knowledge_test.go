@@ -178,6 +178,7 @@ func TestTrustWithoutEffect(t *testing.T) {
 		order + "kind = \"submit\"\npeer = \"n1\"\ntype = \"LIP_FETCH\"\n":       `x.toml:11: warning: action[0].type = "LIP_FETCH": is reserved for the mesh protocols, so receivers reject these messages (if intended, add an expectation on drops.unknown_type)`,
 		order + "kind = \"submit\"\npeer = \"n1\"\npayload = '{\"a\":[true]}'\n": "",
 	} {
+		text = strings.Replace(text, `tier = "medium", `, "", 1) // no claim cites the source
 		s, err := load.Bytes([]byte(scenariotest.Ring+text), "x.toml")
 		require.NoError(t, err, text)
 		var got []string

@@ -34,13 +34,18 @@ type givenKey struct {
 	index int           // of that entry; −1 outside lists
 }
 
-// unreadKey is a key with the first of its conditions that is false.
+// unreadKey is a key with one of its conditions that is false.
 type unreadKey struct {
 	path      string
 	why       string
 	switches  []string
 	isDefault bool
+
+	lacksOnlyTraffic bool // all of its false conditions are trafficConditions
 }
+
+// trafficConditions only ask for a kind of traffic. Without it, a test doesn't reach the key, but the mesh is as the user meant it.
+var trafficConditions = []string{"claims", "citations"}
 
 // unread returns the keys of a valid scenario whose conditions are false. It examines those that
 // differ from their defaults, and those that an override has set.
@@ -95,18 +100,29 @@ func (f *keyFinder) check(k givenKey, isDefault bool) {
 	if isDefault && !f.overridden[k.path] {
 		return
 	}
+	var unmet *Condition
 	for _, name := range k.needs {
 		c := &conditions[slices.IndexFunc(conditions, func(c Condition) bool { return c.Name == name })]
 		if c.holds(&k) || slices.Contains(c.Switches, withoutIndexes(k.path)) {
 			continue
 		}
-		u := unreadKey{path: k.path, why: "it needs " + c.Needs + "; " + c.remedy + ", or remove the key", isDefault: isDefault}
-		for _, key := range c.Switches {
-			u.switches = append(u.switches, strings.Replace(key, "*", k.field.Key, 1))
+		if !slices.Contains(trafficConditions, name) {
+			unmet = c
+			break
 		}
-		f.found = append(f.found, u)
+		unmet = cmp.Or(unmet, c)
+	}
+	if unmet == nil {
 		return
 	}
+	u := unreadKey{
+		path: k.path, why: "it needs " + unmet.Needs + "; " + unmet.remedy + ", or remove the key",
+		isDefault: isDefault, lacksOnlyTraffic: slices.Contains(trafficConditions, unmet.Name),
+	}
+	for _, key := range unmet.Switches {
+		u.switches = append(u.switches, strings.Replace(key, "*", k.field.Key, 1))
+	}
+	f.found = append(f.found, u)
 }
 
 var indexes = regexp.MustCompile(`\[(\d+|\*)\]`)

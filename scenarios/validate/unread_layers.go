@@ -124,9 +124,9 @@ func (l *layers) outcome(u unreadKey) schema.UnreadOutcome {
 		return schema.UnreadExcused
 	case isIncluded && l.inFile.hasSwitchOf(u):
 		return schema.UnreadExcused
-	case isInFile:
+	case isInFile && !u.lacksOnlyTraffic:
 		return schema.UnreadOwn
-	case isIncluded, isBelow(u.path, "node"), isBelow(u.path, "links"): // the columns of tables add to these lists
+	case isInFile, isIncluded, isBelow(u.path, "node"), isBelow(u.path, "links"): // the columns of tables add to these lists
 		return schema.UnreadShared
 	}
 	return schema.UnreadExcused // a default that depends on other keys, or on the file's version
