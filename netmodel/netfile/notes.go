@@ -3,6 +3,7 @@ package netfile
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"strings"
 	"unicode"
 
@@ -128,8 +129,12 @@ func (b *builder) strange(of owner, a attribute) {
 		}
 	}
 	text, _ := a.text()
-	found.OfNumbers = found.OfNumbers || IsQuantity(text)
+	isLength := lengthName.MatchString(strings.Join(wordsOf(a.name), "")) // no run reads one; missing latencies have their own note
+	found.OfNumbers = found.OfNumbers || IsQuantity(text) && !isLength
 }
+
+// lengthName matches a word for a link's length, a unit of length, or both.
+var lengthName = regexp.MustCompile(`(?i)^(link|cable|fib(er|re))?(len(gth)?|dist(ance)?|(in)?(k?m|mi(les)?|ft|(kilo)?met(er|re)s)){1,2}$`)
 
 // noteStatus notes a status that is off or unknown.
 func (b *builder) noteStatus(a attribute, state layout.State) {
