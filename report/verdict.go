@@ -99,10 +99,8 @@ func (r *Run) checks() (all []checkRow) {
 		}
 		all = append(all, row)
 	}
-	if r.Verdict == vacuous { // beside a failure, they are of no interest
-		for _, u := range r.Untested {
-			all = append(all, checkRow{Name: "Untested: " + u.What, Found: u.Advice(), When: scale.Moment(r.reached()), Failed: true})
-		}
+	for _, u := range r.Untested {
+		all = append(all, checkRow{Name: "Untested: " + u.What, Found: u.Advice(), When: scale.Moment(r.reached()), Failed: true})
 	}
 	if len(held) > 0 {
 		name := "All invariants held"

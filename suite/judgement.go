@@ -52,9 +52,7 @@ func judgeRun(s *schema.Scenario, r *scenarios.Result, untested []run.Untested) 
 		j.Notes = []string{note}
 	}
 	j.addChecks(s, r)
-	if r.Verdict != scenarios.Failed {
-		j.addUntested(s, untested)
-	}
+	j.addUntested(s, untested)
 	switch kind := tally.ChecksOf(r).First().Kind; {
 	case r.Interrupted:
 		j.Summary = "interrupted"

@@ -9,7 +9,18 @@ import (
 	"meshsim/verdict/outage"
 )
 
-// addOutages records each name of traffic.outage_ns that an expectation reads, as if it had been requested.
+// addRouteMetrics records the metrics of all routes that an expectation reads, as if they had been requested.
+// They are too costly to record otherwise.
+func (p *Plan) addRouteMetrics() {
+	read := p.namesInExpectations()
+	for _, name := range append([]string{"routing.reachability", "routing.honest_reachability"}, convergenceTimes...) {
+		if slices.Contains(read, name) {
+			_ = p.require(name) // if some points can't have it, diff names the missing column
+		}
+	}
+}
+
+// addOutages does the same for each name of traffic.outage_ns.
 func (p *Plan) addOutages() {
 	var tried []string
 	for _, point := range p.Points {

@@ -70,7 +70,7 @@ func (d *FolderDiff) mainMetrics(before, after *Results) []string {
 			names = append(names, name)
 		}
 	}
-	d.reportUnrecorded(before.Plan, after.Plan)
+	d.reportUnrecorded(after.Plan)
 	return names
 }
 
@@ -78,15 +78,7 @@ func (d *FolderDiff) mainMetrics(before, after *Results) []string {
 var partialMetric = regexp.MustCompile(`^(last|node|link|program)\(\)\.`)
 
 // reportUnrecorded names the metrics that expectations read, but that sweeps record only on request.
-func (d *FolderDiff) reportUnrecorded(before, after *Plan) {
-	for _, name := range append([]string{"routing.reachability", "routing.honest_reachability"}, convergenceTimes...) {
-		lacks := func(p *Plan) bool {
-			return slices.Contains(p.namesInExpectations(), name) && p.definitionOf(name) == ""
-		}
-		if lacks(before) || lacks(after) {
-			d.addGap("an expectation reads %s; pass --metric %[1]s to both sweeps to record it", name)
-		}
-	}
+func (d *FolderDiff) reportUnrecorded(after *Plan) {
 	for _, use := range after.usesInExpectations() {
 		switch name := use.Text; {
 		case !partialMetric.MatchString(use.Name), after.definitionOf(name) != "":

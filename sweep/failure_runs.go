@@ -71,9 +71,9 @@ func (f *FailureRun) Unmet() []string {
 	return unmetChecks(f.Result)
 }
 
-// Outage returns the bounds on the run's longest outage, without the time in which no path existed.
+// trafficOutage returns the bounds on the run's longest outage, without the time in which no path existed.
 // A parallel link that takes over during the run is a path. most is 0 if the run gives no upper bound.
-func (f *FailureRun) Outage() (least, most time.Duration) {
+func (f *FailureRun) trafficOutage() (least, most time.Duration) {
 	for _, reading := range f.Result.Formulas {
 		ns, _ := reading.WithoutCuts.(float64)
 		least = time.Duration(ns)
@@ -98,8 +98,8 @@ func (f *FailureRun) HasEndlessOutage() bool {
 
 // compareOutages orders runs by the lower bounds of their outages, and then by the upper ones.
 func compareOutages(a, b FailureRun) int {
-	aLeast, aMost := a.Outage()
-	bLeast, bMost := b.Outage()
+	aLeast, aMost := a.Interruption()
+	bLeast, bMost := b.Interruption()
 	return cmp.Or(cmp.Compare(aLeast, bLeast), cmp.Compare(aMost, bMost))
 }
 

@@ -145,6 +145,7 @@ func (p *Plan) finish(problems *gridProblems) (*Plan, error) {
 	p.addTimes()
 	p.recorded = p.metrics.Names
 	p.reindex()
+	p.addRouteMetrics()
 	p.addOutages()
 	if p.Stop != nil {
 		if err := p.require(p.Stop.Metric); err != nil {

@@ -28,9 +28,9 @@ func timesRoutes(after, condition string) bool {
 	return after == schema.FailureFault && len(names) > 0 && !slices.ContainsFunc(names, isOther)
 }
 
-// Interruption is Outage, but also counts the time for which an expectation has found routes broken.
+// Interruption is trafficOutage, but also counts the time for which an expectation has found routes broken.
 func (f *FailureRun) Interruption() (least, most time.Duration) {
-	least, most = f.Outage()
+	least, most = f.trafficOutage()
 	took, isExact := f.routeTime()
 	isBounded := most > 0 || len(f.Scenario.Traffic) == 0
 	if isExact && isBounded {
@@ -40,7 +40,7 @@ func (f *FailureRun) Interruption() (least, most time.Duration) {
 }
 
 // routeTime returns how long the expectations on routes took. After a missed deadline, that is only a lower bound.
-// Like Outage, it omits a failure that leaves nodes without a path.
+// Like trafficOutage, it omits a failure that leaves nodes without a path.
 func (f *FailureRun) routeTime() (took time.Duration, isExact bool) {
 	isExact = true
 	for i, x := range f.Scenario.Expects {

@@ -3,6 +3,7 @@ package campaign
 import (
 	"meshsim/internal/text/warnname"
 	"meshsim/scenarios/run"
+	"meshsim/scenarios/validate"
 )
 
 // findUntested completes Report.Untested after the last run.
@@ -24,7 +25,8 @@ func (c *Campaign) findUntested(r *Report) {
 }
 
 func (c *Campaign) addUntested(r *Report, u run.Untested) {
-	if r.Failed == 0 && !warnname.Allows(c.Scenario.AllowWarnings, u.Name) {
+	isIgnoredKey := u.Name == validate.NameOfUnread(u.Key) // it may be why a run has failed
+	if (r.Failed == 0 || isIgnoredKey) && !warnname.Allows(c.Scenario.AllowWarnings, u.Name) {
 		r.Untested = append(r.Untested, u)
 	}
 }

@@ -31,6 +31,8 @@ func (r *execution) judgeCoverage(res *Result) {
 		}
 		c := e.Coverage
 		switch {
+		case e.Verdict == expect.Failed: // a check that failed was tested
+			res.Acted = append(res.Acted, name)
 		case c == nil:
 		case hasGeneratedFaults && !c.IsNamed && !c.IsOfAll: // its time wasn't chosen for them, and may not be the user's
 		case c.Missed == "":

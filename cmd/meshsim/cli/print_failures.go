@@ -63,7 +63,11 @@ func (a *app) printFailures(one *fileOutcome) error {
 	p.terse, p.brief = !a.verbose, !a.verbose && onlyExpectationsFailed(worst.Result)
 	p.firstFailure(worst.Result, a.verbose)
 	p.diagnosis(worst.Result, d)
-	p.otherChecks(worst.Result, a.verbose)
+	rest := *worst.Result
+	rest.Untested = slices.DeleteFunc(slices.Clone(rest.Untested), func(u run.Untested) bool { // the summary has these
+		return slices.ContainsFunc(q.Idle, func(idle run.Untested) bool { return idle.Name == u.Name })
+	})
+	p.otherChecks(&rest, a.verbose)
 	printLegend()
 	if q.File == "" {
 		p.Line("")

@@ -20,7 +20,8 @@ type failuresDocument struct {
 
 	EachFailure []failureDocument  `json:"each_failure"` // worst first
 	Worst       *scenarios.Result  `json:"worst,omitempty"`
-	Diagnosis   *diagnosisDocument `json:"diagnosis,omitempty"` // of Worst
+	Diagnosis   *diagnosisDocument `json:"diagnosis,omitempty"`    // of Worst
+	FailureFile string             `json:"failure_file,omitempty"` // likewise
 
 	Omitted     []string       `json:"omitted,omitempty"`  // the single failures that were not selected
 	Untested    []run.Untested `json:"untested,omitempty"` // what no run has tested
@@ -70,7 +71,7 @@ func newFailuresDocument(q *suite.Report) failuresDocument {
 		if r.Failure.Kind == topology.PairFailure {
 			one.Pair = r.Failure.Pair[:]
 		}
-		one.Outage, one.MaxOutage = r.Outage()
+		one.Outage, one.MaxOutage = r.Interruption()
 		d.EachFailure = append(d.EachFailure, one)
 	}
 	return d

@@ -31,6 +31,7 @@ func newOutcome(file string, j suite.Judgement) *fileOutcome {
 func (j *runJob) outcome(r *suite.Report) *fileOutcome {
 	o := newOutcome(j.name, r.Judgement)
 	o.diagnosis = r.Diagnosis
+	o.failureFile = r.File
 	if r.File != "" {
 		o.addSaved(r.File, r.Worst.Scenario)
 	}
@@ -56,7 +57,7 @@ func (j *runJob) row(r *suite.Report) *fileOutcome {
 		return &fileOutcome{file: j.name, status: exitInterrupted, note: r.Err.Error()}
 	}
 	if !r.HasVerdict {
-		o := &fileOutcome{file: j.name}
+		o := &fileOutcome{file: j.name, failureFile: r.File}
 		j.fail(o, r.Err)
 		return o
 	}

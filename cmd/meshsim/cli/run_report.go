@@ -71,14 +71,17 @@ func (a *app) wholeDocument(o *fileOutcome) any {
 		}
 		return struct {
 			*scenarios.Result
-			Diagnosis *diagnosisDocument `json:"diagnosis,omitempty"`
-		}{d, newDiagnosisDocument(o.diagnosis)}
+			Diagnosis   *diagnosisDocument `json:"diagnosis,omitempty"`
+			FailureFile string             `json:"failure_file,omitempty"`
+		}{d, newDiagnosisDocument(o.diagnosis), o.failureFile}
 	case seedsDocument:
 		d.OK = isOK
+		d.FailureFile = o.failureFile
 		return d
 	case failuresDocument:
 		d.OK = isOK
 		d.Diagnosis = newDiagnosisDocument(o.diagnosis)
+		d.FailureFile = o.failureFile
 		return d
 	}
 	panic("a run has no other document")

@@ -45,14 +45,16 @@ func (f *File) save(v Failure, denied []string) error {
 	if !p.replaced.exists {
 		write = folder.WriteNew
 	}
+	page := strings.TrimSuffix(p.path, Ending) + PageEnding
 	err := write(next.Path, []byte(next.text), func() error {
-		err := p.makeRoom(record.Original)
-		if err != nil || !p.replaced.exists || next.replaced == next.text {
+		if err := p.makeRoom(record.Original); err != nil {
 			return err
 		}
-		return removeCompanions(p.path, p.replaced, record.Digest, next.companions)
+		if p.replaced.exists && next.replaced != next.text {
+			return removeCompanions(p.path, p.replaced, record.Digest, next.companions)
+		}
+		return clearOutdatedPage(page, record.Digest)
 	})
-	page := strings.TrimSuffix(p.path, Ending) + PageEnding
 	if isDenied(err, p.replaced.exists || len(p.aside) > 0 || isCompanion(page)) {
 		return f.save(v, append(denied, p.path))
 	}

@@ -118,6 +118,17 @@ func writePage(folder *outfile.Folder, path, ending, mark string, html []byte) e
 	})
 }
 
+// clearOutdatedPage frees the path of a failure's report, unless the page there shows the run with this digest.
+func clearOutdatedPage(path, digest string) error {
+	switch {
+	case digest == "", !isCompanion(path), read(path).has(digest):
+		return nil
+	case markOf(path) == "":
+		return movePageAside(path, PageEnding)
+	}
+	return remove(path)
+}
+
 // movePageAside frees the path of a page. A page without a mark replaces nothing, since its owner is unknown.
 func movePageAside(path, ending string) error {
 	mark := markOf(path)
