@@ -19,7 +19,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: meshsim
-          image: meshsim:0.19.0
+          image: meshsim:0.20.0
           command: [sh, -c]
           args: # exit statuses 1 and 4 mean that the shard finished but some runs didn't pass
             - |

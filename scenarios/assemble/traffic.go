@@ -33,7 +33,7 @@ func (b *Builder) Traffic(i int) (world.Source, error) {
 	case schema.Facts:
 		hand = world.Ask(mesh.Command{Kind: mesh.Propose, Facts: known.About(kind.Domain)})
 	case schema.Claims:
-		hand = world.Ask(mesh.Command{Kind: mesh.Claim, Facts: known.About(kind.Domain), Source: b.source(kind.Source)})
+		hand = world.Ask(mesh.Command{Kind: mesh.Claim, Facts: known.About(kind.Domain), Source: b.source(kind.Source), FirstHand: true})
 	case schema.Reflections:
 		typ, content = memory.TypePushReflection, memory.Records(b.wire, HasPrograms(b.Scenario))
 	}

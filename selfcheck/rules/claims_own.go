@@ -169,12 +169,12 @@ func (m *claimsModel) oweToTraffic(e *trace.Event, o *ownClaim, got reaction, fa
 	}
 }
 
-// factInTurn returns the fact that an arrival of traffic is about, or "" if the node knows none. If the
-// number of the arrival is unknown, the claimed fact is as good as any.
+// factInTurn returns the fact that an arrival of traffic is about, or "" if the node knows none at first hand.
+// If the number of the arrival is unknown, the claimed fact is as good as any.
 func (m *claimsModel) factInTurn(e *trace.Event, t *schema.Traffic, domain, claimed string) string {
 	var known []string
 	for _, f := range m.Scenario.Knowledge.Facts {
-		if knows, _, _ := m.believes(e.Node, f.ID); knows && (domain == "" || f.Domain == domain) {
+		if m.knowledge.beliefs[f.ID][e.Node].knows && (domain == "" || f.Domain == domain) {
 			known = append(known, f.ID)
 		}
 	}

@@ -93,10 +93,10 @@ func TestTrafficAsksForFacts(t *testing.T) {
 	assert.Equal(t, []request{{"0s", 1, mesh.Command{Kind: mesh.Propose, Facts: []int{1}}}}, got)
 
 	got, _ = requests(t, scenarios.Options{}, text, `traffic[0].kind=claims`, `traffic[0].to="n2"`, "traffic[0].count=1")
-	assert.Equal(t, []request{{"0s", 1, mesh.Command{Kind: mesh.Claim, Peer: 2, Facts: []int{0, 1}, Source: mesh.NoSource}}}, got)
+	assert.Equal(t, []request{{"0s", 1, mesh.Command{Kind: mesh.Claim, Peer: 2, Facts: []int{0, 1}, Source: mesh.NoSource, FirstHand: true}}}, got)
 
 	got, _ = requests(t, scenarios.Options{}, text, `traffic[0].kind=claims`, `traffic[0].to="n2"`, "traffic[0].count=1", `traffic[0].source="https://x"`, `knowledge.sources=[{uri="https://x"},{uri="a"}]`)
-	assert.Equal(t, []request{{"0s", 1, mesh.Command{Kind: mesh.Claim, Peer: 2, Facts: []int{0, 1}, Source: 1}}}, got)
+	assert.Equal(t, []request{{"0s", 1, mesh.Command{Kind: mesh.Claim, Peer: 2, Facts: []int{0, 1}, Source: 1, FirstHand: true}}}, got)
 }
 
 // Operators ask what they are said to, and the event names the peer.

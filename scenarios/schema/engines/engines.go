@@ -9,7 +9,7 @@ import "meshsim/scenarios/schema"
 var Commits = map[int64]string{
 	1: "ed8857b", 2: "bb0481a", 3: "8253161", 4: "af0fe70e", 5: "3e9a8707", 6: "21b4bf4f", 7: "7b1116c4", 8: "7c0782ca", 9: "afa8ee37",
 	10: "962d6e2c", 11: "ca6eab18", 12: "8bc57608", 13: "a44e0bce", 14: "ab89e453", 15: "4194eeeb", 16: "69a549a0",
-	17: "89844982", 18: "0af313e9",
+	17: "89844982", 18: "0af313e9", 19: "0e813c68",
 }
 
 // Likeness says how far the current engine can be trusted to repeat a record, from most to least.
@@ -26,9 +26,9 @@ const (
 // Compare returns the likeness of a record that an engine wrote, with its embedded files.
 func Compare(engine int64, files map[string]string) Likeness {
 	switch {
-	case engine < 6 || engine > 19:
+	case engine < 6 || engine > 20:
 		return Different
-	case engine == 19 || len(files) == 0:
+	case engine >= 19 || len(files) == 0:
 		return Same
 	case engine == 6:
 		return OftenMisread
