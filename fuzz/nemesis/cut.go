@@ -152,7 +152,7 @@ func (m *Model) cutViolations() (all []Violation) {
 	left := m.remainsAfter(m.faults)
 	for _, f := range lasting {
 		all = append(all, Violation{Fault: f.Name, Key: permanentCut})
-		if len(without(m.stoppedBy(f.Kind), left.hasDetour)) > 0 {
+		if len(without(m.linksCutBy(f.Kind), left.hasDetour)) > 0 {
 			all = append(all, Violation{Fault: f.Name, Key: "detour"})
 		}
 	}

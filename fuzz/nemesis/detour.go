@@ -4,8 +4,10 @@ import (
 	"slices"
 
 	"meshsim/netmodel/graph"
+	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/scenarios/world"
 	"meshsim/sim"
 )
 
@@ -75,9 +77,8 @@ func (r *remains) componentsOf(node, except sim.NodeID) (components []int) {
 // reliableRelays says of each node whether it is honest, isn't mute, and has started by heal_by.
 func (m *Model) reliableRelays() []bool {
 	relays := make([]bool, len(m.mesh.Nodes))
-	forwarding := topology.Forwarding(m.scenario.WithDefaults(), m.mesh)
 	for _, n := range m.mesh.Primary() {
-		relays[n] = forwarding.Relays(n)
+		relays[n] = m.graph().Relays(n)
 	}
 	for _, o := range m.late {
 		if o.until > m.HealBy {
@@ -98,76 +99,40 @@ func (m *Model) reliableRelays() []bool {
 func (m *Model) WorkingLinks() []topology.MeshLink {
 	lost := m.lostLinks(m.faults)
 	return without(m.mesh.Links, func(l topology.MeshLink) bool {
-		return lost[linkPart(l.From, l.To)] || lost[linkPart(l.To, l.From)] || !m.mesh.TwoWay(&l)
+		return lost[linkPart(l.From, l.To)] || !m.mesh.TwoWay(&l)
 	})
 }
 
-// lostLinks returns the links that never work, and those that a fault may stop after heal_by.
+// lostLinks returns the links that never work, and those that a fault may stop after heal_by, in either direction.
 func (m *Model) lostLinks(faults []schema.Fault) map[part]bool {
-	links := m.linksWhere(func(l *topology.MeshLink) bool { return l.Loss == sim.One || l.Corrupt == sim.One })
-	for _, f := range faults {
-		heals := f.Until != 0 && f.Until <= m.HealBy && f.Every == 0
-		if f.At < m.end && !heals {
-			links = append(links, m.stoppedBy(f.Kind)...)
+	lost := map[part]bool{}
+	for _, l := range m.mesh.Links {
+		if l.Loss == sim.One || l.Corrupt == sim.One {
+			lost[linkPart(l.From, l.To)] = true
 		}
 	}
-	lost := map[part]bool{}
-	for _, l := range links {
-		lost[linkPart(l.From, l.To)] = true
+	for _, f := range faults {
+		heals := f.Until != 0 && f.Until <= m.HealBy && f.Every == 0
+		if heals || f.At >= m.end {
+			continue
+		}
+		for _, l := range m.linksCutBy(f.Kind) {
+			lost[linkPart(l.From, l.To)] = true
+		}
 	}
 	return lost
 }
 
-// stoppedBy returns the links that a resolved fault may stop, but not those that it only makes worse.
-// Even for a one-way partition, it returns both directions.
-func (m *Model) stoppedBy(f schema.FaultKind) []topology.Ends {
-	switch k := f.(type) {
-	case schema.Partition:
-		return m.linksBetween(k.Groups)
-	case schema.LinkChange:
-		if !carriesNothing(k.Set) {
-			return nil
-		}
-	case schema.Clog, schema.ClockSkew, schema.Stall, schema.DiskFault:
-		return nil
+// linksCutBy returns the links that a resolved fault may stop.
+func (m *Model) linksCutBy(kind schema.FaultKind) (links []topology.Ends) {
+	if partition, ok := kind.(schema.Partition); ok { // most protocols need both directions
+		partition.OneWay = false
+		kind = partition
 	}
-	targets, _ := m.mesh.Targets(f) // the scenario is valid
-	if len(targets.Nodes) == 0 {
-		return targets.Links
-	}
-	isTarget := map[sim.NodeID]bool{}
-	for _, n := range targets.Nodes {
-		isTarget[n] = true
-	}
-	return m.linksWhere(func(l *topology.MeshLink) bool { return isTarget[l.From] || isTarget[l.To] })
-}
-
-func carriesNothing(v schema.LinkValues) bool {
-	isTotal := func(r *schema.Ratio) bool { return r != nil && *r == sim.One }
-	stalls := v.Bandwidth != nil && *v.Bandwidth == schema.ZeroBitRate
-	return stalls || isTotal(v.Loss) || isTotal(v.Corrupt)
-}
-
-// linksBetween returns the links that join different groups of a partition.
-func (m *Model) linksBetween(names [][]string) []topology.Ends {
-	groups, _ := m.mesh.ResolveGroups(names) // the scenario is valid
-	groupOf := map[sim.NodeID]int{}
-	for i, group := range groups {
-		for _, n := range group {
-			groupOf[n] = i
-		}
-	}
-	return m.linksWhere(func(l *topology.MeshLink) bool {
-		from, hasFrom := groupOf[l.From]
-		to, hasTo := groupOf[l.To]
-		return hasFrom && hasTo && from != to
-	})
-}
-
-func (m *Model) linksWhere(matches func(*topology.MeshLink) bool) (links []topology.Ends) {
-	for i := range m.mesh.Links {
-		if l := &m.mesh.Links[i]; matches(l) {
-			links = append(links, topology.Ends{From: l.From, To: l.To})
+	effect, _ := assemble.EffectOf(m.mesh, kind) // the scenario is valid
+	if impact := world.ImpactOf(effect, m.graph()); impact.MayCut() {
+		for _, l := range impact.AllLinks(m.graph()) {
+			links = append(links, topology.Ends(l))
 		}
 	}
 	return links

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"sync"
 	"time"
 
+	"meshsim/internal/protocol/forwarding"
 	"meshsim/scenarios"
 	"meshsim/scenarios/assemble"
 	"meshsim/scenarios/hosting/cmdspec"
@@ -25,6 +27,7 @@ type Model struct {
 	scenario *schema.Scenario // as given
 
 	mesh    *scenarios.Mesh
+	graph   func() *forwarding.Graph // of the mesh
 	kinds   []kind
 	hostOf  func(id string) (program, table string)
 	hasDisk func(id string) bool
@@ -77,6 +80,7 @@ func NewModel(given *schema.Scenario) (*Model, error) {
 		From:    from,
 		Until:   min(healBy, to),
 		mesh:    mesh,
+		graph:   sync.OnceValue(func() *forwarding.Graph { return topology.Forwarding(given.WithDefaults(), mesh) }),
 		kinds:   without(kinds, func(k kind) bool { return !slices.Contains(names, k.name) || k.needsHosts && !hasHosts }),
 		hostOf:  assemble.HostIndex(s),
 		hasDisk: assemble.DiskIndex(s),

@@ -84,7 +84,7 @@ func (g *Generator) partsDown(faults []schema.Fault) (long, permanent map[part]b
 		}
 		// A temporary outage of one direction counts only if the model allows no more.
 		if kind == linkKind.name || kind == permanentCut {
-			for _, link := range g.stoppedBy(f.Kind) {
+			for _, link := range g.linksCutBy(f.Kind) {
 				mark(linkPart(link.From, link.To))
 			}
 		}

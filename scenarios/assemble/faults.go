@@ -3,6 +3,7 @@ package assemble
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"meshsim/clock"
@@ -31,12 +32,12 @@ func outages(m *topology.Mesh, f *schema.Fault) ([]world.Outage, error) {
 	case schema.Swizzle:
 		return outagesOfLinks(m, f, k.Outages)
 	}
-	effect, err := effectOf(m, f.Kind)
+	effect, err := EffectOf(m, f.Kind)
 	return []world.Outage{{At: clock.Time(f.At), Until: f.End(), Effect: effect}}, err
 }
 
-// effectOf returns the effect of a fault that acts from its beginning to its end.
-func effectOf(m *topology.Mesh, kind schema.FaultKind) (world.Effect, error) {
+// EffectOf returns the effect of a resolved fault. For one that recurs by itself, that covers all targets of its outages.
+func EffectOf(m *topology.Mesh, kind schema.FaultKind) (world.Effect, error) {
 	on, err := m.Targets(kind)
 	links := make([]netmodel.Ends, len(on.Links))
 	for i, e := range on.Links {
@@ -51,8 +52,17 @@ func effectOf(m *topology.Mesh, kind schema.FaultKind) (world.Effect, error) {
 		return world.LinkEffect{Fault: netmodel.Partition{Groups: groups, OneWay: k.OneWay}}, err
 	case schema.Isolate:
 		return world.LinkEffect{Fault: netmodel.Partition{Groups: eachAlone(m, on.Nodes)}}, nil
-	case schema.LinkDown:
+	case schema.LinkDown, schema.Flap:
 		return world.LinkEffect{Fault: netmodel.LinkDownFault{Links: links}}, nil
+	case schema.Swizzle:
+		for _, l := range m.Links {
+			if slices.Contains(on.Nodes, l.From) || slices.Contains(on.Nodes, l.To) {
+				links = append(links, netmodel.Ends{From: l.From, To: l.To})
+			}
+		}
+		return world.LinkEffect{Fault: netmodel.LinkDownFault{Links: links}}, nil
+	case schema.Churn:
+		return world.Crash{Nodes: on.Nodes, Lose: losses[effective.Lose(k.Lose)]}, nil
 	case schema.LinkChange:
 		set, err := valuesSpec(&k.Set, m)
 		return world.LinkEffect{Fault: netmodel.LinkSetFault{Links: links, Set: set}}, err

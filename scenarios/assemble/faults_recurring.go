@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
@@ -14,11 +13,11 @@ import (
 func outagesOfNodes(m *topology.Mesh, f *schema.Fault, k schema.Churn) ([]world.Outage, error) {
 	list := make([]world.Outage, len(k.Outages))
 	for i, o := range k.Outages {
-		nodes, err := m.ResolveNodes(schema.NodeList{o.Node})
+		crash, err := EffectOf(m, schema.NodeCrash{Nodes: schema.NodeList{o.Node}, Lose: k.Lose})
 		if err != nil {
 			return nil, err
 		}
-		list[i] = outageWithin(f, o.At, o.Until, world.Crash{Nodes: nodes, Lose: losses[effective.Lose(k.Lose)]})
+		list[i] = outageWithin(f, o.At, o.Until, crash)
 	}
 	return list, nil
 }
@@ -26,7 +25,7 @@ func outagesOfNodes(m *topology.Mesh, f *schema.Fault, k schema.Churn) ([]world.
 func outagesOfLinks(m *topology.Mesh, f *schema.Fault, outages []schema.LinkOutage) ([]world.Outage, error) {
 	list := make([]world.Outage, len(outages))
 	for i, o := range outages {
-		down, err := effectOf(m, schema.LinkDown{Links: schema.LinkSet{o.Link}})
+		down, err := EffectOf(m, schema.LinkDown{Links: schema.LinkSet{o.Link}})
 		if err != nil {
 			return nil, err
 		}

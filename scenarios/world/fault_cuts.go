@@ -12,31 +12,25 @@ import (
 // Cuts says, by link, when faults let no packet cross it.
 type Cuts map[netmodel.Ends][]linkOutage
 
-// linkOutage is an outage that cuts a link, or may undo a cut by setting its loss.
+// linkOutage is an outage that cuts a link, or may undo a cut by setting its loss or bandwidth.
 type linkOutage struct {
 	fault     string
 	at, until clock.Time
 	cuts      bool
-	setsLoss  bool
+	sets      settings
 }
 
-// CutsOf returns the cuts of some faults. A node that is out takes all its links with it.
+// CutsOf returns the cuts of some faults.
 func CutsOf(faults []Fault, graph *forwarding.Graph) Cuts {
 	cuts := Cuts{}
 	for _, f := range faults {
 		for _, o := range f.Outages {
 			impact := ImpactOf(o.Effect, graph)
-			outage := linkOutage{f.Name, o.At, o.Until, impact.Stops(o.Until), impact.setsLoss}
-			if !outage.cuts && !outage.setsLoss {
+			outage := linkOutage{f.Name, o.At, o.Until, impact.Stops(o.Until), impact.sets}
+			if !outage.cuts && outage.sets == 0 {
 				continue
 			}
-			links := slices.Clone(impact.Links)
-			for _, node := range impact.Nodes {
-				for _, l := range slices.Concat(graph.In(node), graph.Out(node)) {
-					links = append(links, netmodel.Ends{From: l.From, To: l.To})
-				}
-			}
-			for _, link := range links {
+			for _, link := range impact.AllLinks(graph) {
 				cuts[link] = append(cuts[link], outage)
 			}
 		}
@@ -59,7 +53,8 @@ func (c Cuts) Severs(fault string, from, to sim.NodeID) bool {
 // cutsAmong reports whether an outage cuts its link, and no later one may undo that between two times.
 func (o linkOutage) cutsAmong(all []linkOutage, start, end clock.Time) bool {
 	repairs := func(later linkOutage) bool {
-		return o.setsLoss && !later.cuts && later.at >= o.at && later.at <= end && start < later.until
+		replacesValue := o.sets&later.sets != 0 && !later.cuts
+		return replacesValue && later.at >= o.at && later.at <= end && start < later.until
 	}
 	return o.cuts && !slices.ContainsFunc(all, repairs)
 }

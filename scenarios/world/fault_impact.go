@@ -46,8 +46,31 @@ type Impact struct {
 	IsSplit  bool
 	Isolated []sim.NodeID
 
-	keepsRouting bool // only the programs of its nodes stop
-	setsLoss     bool // it may replace the loss that an earlier such effect has set
+	mayCrash     bool     // its nodes crash if they make some system call
+	keepsRouting bool     // only the programs of its nodes stop
+	sets         settings // it may replace these values of an earlier such effect
+}
+
+// settings is a set of the values by which a fault can cut a link.
+type settings uint8
+
+const (
+	setsLoss settings = 1 << iota
+	setsBandwidth
+)
+
+// MayCut reports whether its nodes and links may carry no packet for a time.
+func (i Impact) MayCut() bool { return i.Harm.Cuts() || i.mayCrash }
+
+// AllLinks returns its links, and those of its nodes. It may repeat some.
+func (i Impact) AllLinks(graph *forwarding.Graph) []netmodel.Ends {
+	links := slices.Clone(i.Links)
+	for _, node := range i.Nodes {
+		for _, l := range slices.Concat(graph.In(node), graph.Out(node)) {
+			links = append(links, netmodel.Ends{From: l.From, To: l.To})
+		}
+	}
+	return links
 }
 
 // Stops reports whether an outage with this impact and end keeps packets off its nodes and links.
@@ -64,7 +87,7 @@ func ImpactOf(e Effect, graph *forwarding.Graph) Impact {
 	case Crash:
 		return Impact{Harm: Crashes, Nodes: e.Nodes}
 	case CrashPoint: // it may never strike; node_down says when it does
-		return Impact{Harm: Harmless, Nodes: e.Nodes}
+		return Impact{Harm: Harmless, Nodes: e.Nodes, mayCrash: true}
 	case Kill:
 		return Impact{Harm: CutsSilently, Nodes: e.Nodes, keepsRouting: true}
 	case Pause:
@@ -91,8 +114,7 @@ func impactOnLinks(f netmodel.Fault, graph *forwarding.Graph) Impact {
 	case netmodel.Partition:
 		return impactOfPartition(f, graph)
 	case netmodel.LinkSetFault:
-		setsLoss := f.Set.Loss != nil || f.Set.Corrupt != nil || f.Set.Latency != nil // a latency may bring a profile
-		return Impact{Harm: harmOf(f.Set), Links: f.Links, setsLoss: setsLoss}
+		return Impact{Harm: harmOf(f.Set), Links: f.Links, sets: settingsOf(f.Set)}
 	case netmodel.ClogFault:
 		return Impact{Harm: Impairs, Links: f.Links}
 	}
@@ -110,10 +132,22 @@ func harmOf(set netmodel.LinkValues) Harm {
 	switch {
 	case worstLoss == sim.One:
 		return CutsSilently
+	case set.Bandwidth != nil && *set.Bandwidth == netmodel.Stalled:
+		return Holds
 	case worstLoss <= mildLoss && set == netmodel.LinkValues{}:
 		return Harmless
 	}
 	return Impairs
+}
+
+func settingsOf(set netmodel.LinkValues) (all settings) {
+	if set.Loss != nil || set.Corrupt != nil || set.Latency != nil { // a latency may bring a profile
+		all |= setsLoss
+	}
+	if set.Bandwidth != nil {
+		all |= setsBandwidth
+	}
+	return all
 }
 
 func impactOfPartition(f netmodel.Partition, graph *forwarding.Graph) Impact {

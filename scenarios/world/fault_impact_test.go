@@ -32,7 +32,7 @@ func TestEveryKindOfFaultHasAnImpact(t *testing.T) {
 		want Impact
 	}{
 		{Crash{Nodes: nodes}, Impact{Harm: Crashes, Nodes: nodes}},
-		{CrashPoint{Crash: Crash{Nodes: nodes}}, Impact{Harm: Harmless, Nodes: nodes}},
+		{CrashPoint{Crash: Crash{Nodes: nodes}}, Impact{Harm: Harmless, Nodes: nodes, mayCrash: true}},
 		{Kill{Nodes: nodes}, Impact{Harm: CutsSilently, Nodes: nodes, keepsRouting: true}},
 		{Pause{Nodes: nodes}, Impact{Harm: Holds, Nodes: nodes}},
 		{Skew{Nodes: nodes, Offset: -mildOffset}, Impact{Harm: Harmless, Nodes: nodes}},
@@ -43,6 +43,10 @@ func TestEveryKindOfFaultHasAnImpact(t *testing.T) {
 		{on(netmodel.HoldFault{Links: links}), Impact{Harm: Holds, Links: links}},
 		{on(netmodel.ClogFault{Links: links}), Impact{Harm: Impairs, Links: links}},
 		{on(netmodel.LinkSetFault{Links: links}), Impact{Harm: Harmless, Links: links}},
+		{
+			on(netmodel.LinkSetFault{Links: links, Set: netmodel.LinkValues{Bandwidth: new(netmodel.Stalled)}}),
+			Impact{Harm: Holds, Links: links, sets: setsBandwidth},
+		},
 		{on(netmodel.Partition{Groups: [][]sim.NodeID{{0}, {1}}, OneWay: true}), Impact{Harm: CutsSilently, Links: links}},
 	} {
 		assert.Equal(t, c.want, ImpactOf(c.kind, graph), "%#v", c.kind)

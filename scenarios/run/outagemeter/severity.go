@@ -14,15 +14,15 @@ import (
 func SeverityOf(spans []world.Outage, end clock.Time, graph *forwarding.Graph, isIdeal bool) outage.Severity {
 	severity := outage.Negligible
 	for _, span := range spans {
-		h := world.ImpactOf(span.Effect, graph).Harm
-		_, mayCrash := span.Effect.(world.CrashPoint)
+		impact := world.ImpactOf(span.Effect, graph)
+		h := impact.Harm
 		isFailure := h.Cuts() && len(spans) == 1 && span.Until >= end
 		switch {
 		case isFailure && h.IsSilent(isIdeal):
 			return outage.SilentFailure
 		case isFailure:
 			return outage.Failure
-		case h.Cuts() || mayCrash:
+		case impact.MayCut():
 			return outage.TemporaryCut
 		case h == world.Impairs:
 			severity = outage.Impairment
