@@ -41,9 +41,16 @@ type PointRuns struct {
 	lacksRuns bool // some are yet to be done, here or by another shard
 }
 
-// results collects the runs of the plan. Every run that was made counts, also one that
-// stop_when did not need.
+// results returns the runs of the plan, with the verdicts that they have as part of a sweep.
 func (p *Plan) results(runs map[runKey]*Run, part shard.Shard) *Results {
+	r := p.collect(runs, part)
+	r.markMisses()
+	return r
+}
+
+// collect returns the runs of the plan as they are stored. Every run that was made counts, also one that
+// stop_when did not need.
+func (p *Plan) collect(runs map[runKey]*Run, part shard.Shard) *Results {
 	r := &Results{Plan: p, isShard: !part.IsWhole()}
 	for i := range p.Points {
 		at := PointRuns{Values: p.Points[i].Values}
@@ -144,5 +151,5 @@ func (p *Plan) Collect(done []*scenarios.Result) *Results {
 	for _, r := range done {
 		runs[runKey{p.Points[0].ID, sim.Seed(r.Seed)}] = p.newRun(r)
 	}
-	return p.results(runs, shard.Shard{})
+	return p.collect(runs, shard.Shard{})
 }

@@ -35,7 +35,7 @@ func (s *Sweep) decideReuse(h history, samePlan bool) (t transition, why string,
 	if len(t.WithCode) == 0 {
 		return t, "", nil
 	}
-	stored := s.Plan.results(h.runs, s.Shard)
+	stored := s.Plan.collect(h.runs, s.Shard)
 	resumes := samePlan && stored.Missing > 0
 	if !resumes && !s.Reuse {
 		t.Restart = true
@@ -44,7 +44,7 @@ func (s *Sweep) decideReuse(h history, samePlan bool) (t transition, why string,
 	}
 	why, err = s.sampleChange(stored)
 	if s.Reuse && why == "" && err == nil { // the newer runs can't vouch for the suspended ones
-		why, err = s.sampleChange(s.Plan.results(h.suspended, s.Shard))
+		why, err = s.sampleChange(s.Plan.collect(h.suspended, s.Shard))
 		t.Restore = why == "" && !s.stopped()
 	}
 	t.Restart = why != ""

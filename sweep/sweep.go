@@ -70,7 +70,7 @@ func (s *Sweep) Run() (*Results, error) {
 	if err != nil {
 		return nil, err
 	}
-	stored, _ := s.Plan.results(h.runs, s.Shard).Count()
+	stored, _ := s.Plan.collect(h.runs, s.Shard).Count()
 	change, whyRestart, err := s.decideReuse(h, samePlan)
 	if err != nil {
 		return nil, err
@@ -79,7 +79,7 @@ func (s *Sweep) Run() (*Results, error) {
 	h.apply(change)
 	s.runs = h.runs
 	if change.Restore {
-		stored, _ = s.Plan.results(h.runs, s.Shard).Count()
+		stored, _ = s.Plan.collect(h.runs, s.Shard).Count()
 	}
 	if change.Restart && samePlan { // otherwise claim has removed the old results
 		if err := removeResults(s.Folder, s.Plan.recorded); err != nil {

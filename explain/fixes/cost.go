@@ -10,9 +10,28 @@ import (
 // isFix decides what may be called a fix, whichever stage found it.
 func (c *Search) isFix(t Trial) bool { return c.helps(t) && c.isDeployable(t.Repair) }
 
-// helps reports whether a trial meets more expectations at no cost, and without a new warning.
+// helps reports whether a trial meets more expectations at no cost, without a new warning, and without dodging the test.
 func (c *Search) helps(t Trial) bool {
-	return c.meetsMore(t) && !c.isCostly(t) && c.NewWarning(t) == ""
+	return c.meetsMore(t) && !c.isCostly(t) && c.NewWarning(t) == "" && c.NewlyUntested(t) == ""
+}
+
+// NewlyUntested describes an entry that only the repaired run leaves idle or missed, or returns "".
+func (c *Search) NewlyUntested(t Trial) string {
+	for _, u := range c.Untested(t) {
+		if !slices.ContainsFunc(c.Original.Untested, func(old run.Untested) bool { return old.Name == u.Name }) {
+			return u.What
+		}
+	}
+	return ""
+}
+
+// Untested returns what keeps the repaired scenario from passing, apart from its checks. It returns nil if the run is
+// one of many with different faults, since an entry needs to act in only one of those.
+func (c *Search) Untested(t Trial) []run.Untested {
+	if c.inFaultCampaign() || c.Scenario.Origin().EachFailure != nil {
+		return nil
+	}
+	return t.Untested
 }
 
 // meetsMore reports whether a trial passes, and leaves fewer expectations unmet.
