@@ -2,6 +2,7 @@ package effective
 
 import (
 	"slices"
+	"strings"
 
 	"meshsim/scenarios/schema"
 	"meshsim/verdict/exprsyntax"
@@ -18,7 +19,15 @@ func OutageUses(s *schema.Scenario) (uses []exprsyntax.Use) {
 	return uses
 }
 
-// MayCountCuts reports whether time without a path may be an outage for one of a scenario's expectations.
+// ChecksCuts reports whether an expectation reads a metric of traffic for which cut_off accepts the lack of a path.
+func ChecksCuts(s *schema.Scenario) bool {
+	isWorstPair := func(use exprsyntax.Use) bool { return strings.HasSuffix(use.Name, ".worst_pair_ratio") }
+	return OutageUses(s) != nil || slices.ContainsFunc(s.Expects, func(x schema.Expect) bool {
+		return slices.ContainsFunc(exprsyntax.UsesIn(x.AtEnd), isWorstPair)
+	})
+}
+
+// MayCountCuts reports whether the lack of a path may count against one of a scenario's expectations.
 func MayCountCuts(s *schema.Scenario) bool {
-	return OutageUses(s) != nil && !slices.Contains(s.AllowWarnings, outage.CutOff)
+	return ChecksCuts(s) && !slices.Contains(s.AllowWarnings, outage.CutOff)
 }

@@ -1,10 +1,13 @@
 package run
 
 import (
+	"slices"
+
 	"meshsim/clock"
 	"meshsim/internal/protocol/forwarding"
 	"meshsim/internal/protocol/strategy"
 	"meshsim/scenarios/run/outagemeter"
+	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
@@ -62,3 +65,8 @@ func (o *observer) Route(from, to sim.NodeID) (route []sim.NodeID, isKnown bool)
 
 // UsesOnePath reports whether a message takes a single path, so that a cut on that path breaks its route.
 func (o *observer) UsesOnePath() bool { return strategy.Of(o.strategy).SinglePath }
+
+// HasBroadcasts reports whether any traffic entry broadcasts its messages.
+func (o *observer) HasBroadcasts() bool {
+	return slices.ContainsFunc(o.run.Scenario.Traffic, func(t schema.Traffic) bool { return t.Target().How == schema.ToAll })
+}

@@ -1,22 +1,25 @@
 package run
 
-import "meshsim/trace/observe"
+import (
+	"slices"
+
+	"meshsim/sim"
+	"meshsim/trace/observe"
+)
 
 // FollowPairs counts the deliveries for traffic.worst_pair_ratio.
-func (o *observer) FollowPairs(of observe.Part) func() (connected []observe.PairDelivery, cutOff int) {
+func (o *observer) FollowPairs(of observe.Part) func() []observe.PairDelivery {
 	part := o.metrics.FollowPairs(of)
-	return func() (connected []observe.PairDelivery, cutOff int) {
+	return func() []observe.PairDelivery {
 		routes := o.routes()
-		hasPath := routes.Paths()
-		for _, pair := range part.Pairs() {
-			switch {
-			case !routes.IsUpAndHonest(pair.From), !routes.IsUpAndHonest(pair.To):
-			case hasPath[pair.From][pair.To]:
-				connected = append(connected, pair)
-			default:
-				cutOff++
-			}
-		}
-		return connected, cutOff
+		return slices.DeleteFunc(slices.Clone(part.Pairs()), func(pair observe.PairDelivery) bool {
+			return !routes.IsReadyAndHonest(pair.From) || !routes.IsReadyAndHonest(pair.To)
+		})
 	}
 }
+
+// Paths reports, by sender and receiver, whether a path leads from one to the other now.
+func (o *observer) Paths() [][]bool { return o.routes().Paths() }
+
+// AcceptedCuts returns a test for the pairs that each_failure.may_cut_off excuses now.
+func (o *observer) AcceptedCuts() func(from, to sim.NodeID) bool { return o.routes().AcceptedCuts() }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"meshsim/clock"
 	"meshsim/internal/diagnostic"
 	"meshsim/internal/text/warnname"
 	"meshsim/scenarios/assemble"
@@ -213,14 +214,18 @@ func (r *execution) judgeTraffic(res *Result) {
 func (r *execution) judgeActions(res *Result) {
 	for i := range r.Scenario.Actions {
 		a, key := &r.Scenario.Actions[i], schema.ElementPath("action", i)
-		if a.At <= r.Scenario.Duration { // at_end sees an action of the last instant
-			res.Acted = append(res.Acted, idlePrefix+key)
-			continue
+		kind := schema.KindName(a.Kind)
+		u := Untested{Name: idlePrefix + key, Key: key, What: fmt.Sprintf("%s (%s) never happened", key, kind)}
+		switch {
+		case a.At > r.Scenario.Duration: // at_end sees an action of the last instant
+			u.Why = r.whyTooLate(a.At)
+			res.addUntested(u)
+		case r.world.MissedActions(kind, clock.Time(a.At)):
+			u.Why = fmt.Sprintf("its node was down at %s; choose another time or node", schema.FormatDuration(a.At))
+			res.addUntested(u)
+		default:
+			res.Acted = append(res.Acted, u.Name)
 		}
-		res.addUntested(Untested{
-			Name: idlePrefix + key, Key: key,
-			What: fmt.Sprintf("%s (%s) never happened", key, schema.KindName(a.Kind)), Why: r.whyTooLate(a.At),
-		})
 	}
 }
 

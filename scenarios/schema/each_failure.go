@@ -18,7 +18,7 @@ type EachFailure struct {
 	Nodes     NodeList       `toml:"nodes" zero:"kept" needs:"-" doc:"the nodes that crash one by one; [] means none. Default: all, or none if links is set without all_but"`
 	Groups    []FailureGroup `toml:"groups" needs:"-" doc:"further failures of several links and nodes together. A column of the topology file adds one for each of its values, except empty cells, and a list of members adds one"`
 	AtOnce    int64          `toml:"at_once" default:"1" min:"1" max:"2" needs:"-" doc:"2 also tests every pair of the selected links, nodes and groups, up to 50,000 pairs"`
-	MayCutOff []string       `toml:"may_cut_off" text:"nodes" needs:"path_checks" doc:"nodes that may lose their path, by id and not by role. While no other node is cut off, traffic.outage_ns and routing.reachability omit their pairs that have no path. Failure files record each as cut_off:node:NAME in allow_warnings"`
+	MayCutOff []string       `toml:"may_cut_off" text:"nodes" needs:"path_checks" doc:"nodes that may lose their path, by id and not by role. While no other node is cut off, outages, reachability and traffic.worst_pair_ratio omit their pairs that have no path. Failure files record each as cut_off:node:NAME in allow_warnings"`
 }
 
 // Selection returns the links and nodes that fail one by one. An omitted key means all, unless the other key says what to test.

@@ -96,7 +96,7 @@ var conditions = []Condition{
 			return k.s.Registry.Start != "all" || len(k.s.Adversaries) > 0 || k.hasPrograms()
 		}),
 
-	condition("path_checks", "expect", "an expectation on traffic.outage_ns or routing.reachability", "add one", (*givenKey).checksPaths),
+	condition("path_checks", "expect", "an expectation on outages, reachability or traffic.worst_pair_ratio", "add one", (*givenKey).checksPaths),
 
 	ofStrategy("static"),
 	ofStrategy("link_state"),

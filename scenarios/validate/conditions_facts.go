@@ -8,6 +8,7 @@ import (
 	"meshsim/scenarios/effective"
 	"meshsim/scenarios/schema"
 	"meshsim/scenarios/topology"
+	"meshsim/trace/metricdef"
 	"meshsim/verdict/exprsyntax"
 )
 
@@ -188,7 +189,9 @@ func (k *givenKey) isPeriodic() bool {
 func (k *givenKey) checksPaths() bool {
 	readsReachability := func(x schema.Expect) bool {
 		uses := slices.Concat(exprsyntax.UsesIn(*effective.Expression(&x)), exprsyntax.UsesIn(x.While))
-		return slices.ContainsFunc(uses, func(use exprsyntax.Use) bool { return isReachability(use.Name) })
+		return slices.ContainsFunc(uses, func(use exprsyntax.Use) bool {
+			return isReachability(use.Name) || metricdef.PathOf(use.Name) == "routing.reachability_to"
+		})
 	}
-	return effective.OutageUses(k.s) != nil || slices.ContainsFunc(k.s.Expects, readsReachability)
+	return effective.ChecksCuts(k.s) || slices.ContainsFunc(k.s.Expects, readsReachability)
 }

@@ -33,6 +33,7 @@ func (a Actions) Start(s *Schedule) {
 // action has no effect, and its event says so.
 func (a Actions) Do(s *Schedule, tag uint64) {
 	action := &a[tag]
+	s.noteAction(action)
 	detail := action.Detail
 	if !s.NodeUp(action.Node) {
 		if detail != "" {
@@ -77,4 +78,25 @@ func (w *World) forgetBlocks(nodes []sim.NodeID, cause uint64) {
 			w.setBlock(node, peer, false, cause)
 		}
 	}
+}
+
+// actionGroup stands for the actions of one kind and time, as when every node is told the same.
+type actionGroup struct {
+	kind string
+	at   clock.Time
+}
+
+func (w *World) noteAction(a *Action) {
+	if w.tookEffect == nil {
+		w.tookEffect = map[actionGroup]bool{}
+	}
+	group := actionGroup{a.Kind, a.At}
+	needsNoNode := a.Message == nil && a.Command.Kind == mesh.SetHuman
+	w.tookEffect[group] = w.tookEffect[group] || w.nodes[a.Node].up || needsNoNode
+}
+
+// MissedActions reports whether there were actions of a kind at a time, and all were lost because their nodes were down.
+func (w *World) MissedActions(kind string, at clock.Time) bool {
+	tookEffect, wasDue := w.tookEffect[actionGroup{kind, at}]
+	return wasDue && !tookEffect
 }

@@ -52,8 +52,10 @@ func (r *RouteWatch) Paths() [][]bool {
 	return r.connectivity()
 }
 
-// IsUpAndHonest reports whether a node is running, and no adversary.
-func (r *RouteWatch) IsUpAndHonest(n sim.NodeID) bool { return r.w.isUpAndHonest(n) }
+// IsReadyAndHonest reports whether a node is running, isn't paused, and is no adversary.
+func (r *RouteWatch) IsReadyAndHonest(n sim.NodeID) bool {
+	return r.w.nodes[n].ready && r.w.isUpAndHonest(n)
+}
 
 func (w *World) isUpAndHonest(n sim.NodeID) bool {
 	return w.nodes[n].up && !slices.Contains(w.config.Dishonest, n)

@@ -5,6 +5,7 @@ package reference
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -58,6 +59,29 @@ func TestTimedChecksNeedAHit(t *testing.T) {
 	}
 }
 
+// TestAHitOnOneFlowCoversTheOther draws faults for two flows on opposite sides of the ring. Only the link between their senders carries neither.
+func TestAHitOnOneFlowCoversTheOther(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		j := drawAimedFaults(t)
+		const flow = "{ name = %q, from = %q, to = 'n3', start = '4s', arrivals = 'periodic', interval = '400ms' }"
+		j.set("traffic = ["+flow+", "+flow+"]", flowName, "n0", otherFlow, "n6")
+		for _, name := range flowNames {
+			limit := condition{expr: "traffic.flows." + name + ".outage_ns <= '30s'", flow: name}
+			j.checks = append(j.checks, check{condition: limit, form: "at_end"})
+		}
+		_, result := run(t, j)
+		isPassed := result.Expectations[0].Verdict == scenarios.Passed && result.Expectations[1].Verdict == scenarios.Passed
+		if !isPassed || j.timesOnlyIdleFaults(result, j.checks[0]) {
+			return
+		}
+		isOnAPath := func(f fault) bool { return !strings.Contains(f.keys, "n0-n6") }
+		want := slices.ContainsFunc(j.timedFaults(j.checks[0]), isOnAPath)
+		for _, name := range []string{"untimed_failover:check 1", "untimed_failover:check 2"} {
+			assert.Equal(t, want, !isUntested(result, name), "%s is tested:\n%v", name, j)
+		}
+	})
+}
+
 func isUntested(result *scenarios.Result, name string) bool {
 	for _, u := range result.Untested {
 		if u.Name == name {
@@ -73,13 +97,16 @@ func (j job) timesOnlyIdleFaults(result *scenarios.Result, c check) bool {
 	return timed != nil && !slices.ContainsFunc(timed, func(f fault) bool { return !isUntested(result, "idle:"+f.name) })
 }
 
-// timedFaults returns the faults whose recovery a check times.
+// timedFaults returns the faults of which one must hit a check. Beside a permanent one, the others don't count.
 func (j job) timedFaults(c check) (timed []fault) {
 	for _, f := range j.faults {
 		precedesDeadline := c.form == "settles" && f.at <= c.by || c.form == "stays" && f.at <= c.from
 		if c.after == f.name || c.after == "*" || c.expr == outageLimit.expr || precedesDeadline && f.outlastsRun() {
 			timed = append(timed, f)
 		}
+	}
+	if slices.ContainsFunc(timed, fault.outlastsRun) { // none of these takes out an end
+		return slices.DeleteFunc(timed, func(f fault) bool { return !f.outlastsRun() })
 	}
 	return timed
 }
@@ -109,6 +136,8 @@ func (h *history) isTested(c check) answers {
 	switch {
 	case slices.Contains(timed, onPath):
 		return yes
+	case timed[0].at > onPath.at && !onPath.outlastsRun() && !slices.Contains(pathFaults, timed[0].keys): // the route has returned
+		return no
 	case timed[0].at < onPath.at && (c.expr == ringRoute.expr || !timed[0].outlastsRun()): // else it may lie on the detour
 		return no
 	}

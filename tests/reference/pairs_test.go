@@ -4,10 +4,13 @@ package reference
 
 import (
 	"fmt"
+	"slices"
 	"time"
+
+	"meshsim/sim"
 )
 
-// worstPairAtLeast is a limit on traffic.worst_pair_ratio, for a line whose links never fail for good.
+// worstPairAtLeast is a limit on traffic.worst_pair_ratio, for a line whose links never fail for good, and whose pauses never end.
 func worstPairAtLeast(percent int, flow string) condition {
 	c := onTraffic(0, flow, fmt.Sprintf("worst_pair_ratio >= '%d%%'", percent), func(tally) answers { return void })
 	c.at = func(h *history, t instant) answers {
@@ -19,7 +22,7 @@ func worstPairAtLeast(percent int, flow string) condition {
 func (h *history) worstPair(t instant, percent int, patience time.Duration) answers {
 	byPair := map[direction][]*message{}
 	for _, m := range h.messages {
-		if h.endsConnectedOnLine(m.ends) {
+		if !h.excusesPair(m.ends) {
 			byPair[m.ends] = append(byPair[m.ends], m)
 		}
 	}
@@ -38,11 +41,18 @@ func (h *history) worstPair(t instant, percent int, patience time.Duration) answ
 	return worst
 }
 
-func (h *history) endsConnectedOnLine(ends direction) bool {
-	for node := min(ends[0], ends[1]); node <= max(ends[0], ends[1]); node++ {
-		if h.isDown[node] {
-			return false
+const acceptsCuts = "allow_warnings = ['cut_off']"
+
+// excusesPair reports whether an end is out, or the user has accepted that a relay between the two is.
+func (h *history) excusesPair(ends direction) bool {
+	isOut := func(node sim.NodeID) bool {
+		pause := fmt.Sprintf("kind = 'pause', nodes = 'n%d'", node)
+		return h.isDown[node] || slices.ContainsFunc(h.job.faults, func(f fault) bool { return f.keys == pause })
+	}
+	for relay := min(ends[0], ends[1]) + 1; relay < max(ends[0], ends[1]); relay++ {
+		if isOut(relay) && slices.Contains(h.keys, acceptsCuts) {
+			return true
 		}
 	}
-	return true
+	return isOut(ends[0]) || isOut(ends[1])
 }

@@ -115,7 +115,11 @@ func drawPairsJob(t *rapid.T) job {
 	if pick(t, "sessions", false, false, true) {
 		j.set("session.enabled = true")
 	} else if node := pick(t, "crash", "", "n1", "n2", "n3"); node != "" {
-		j.faults = append(j.faults, fault{name: "crash", keys: fmt.Sprintf("kind = 'crash', nodes = '%s'", node), at: 30 * second})
+		keys := fmt.Sprintf("kind = '%s', nodes = '%s'", pick(t, "kind", "crash", "crash", "pause"), node)
+		j.faults = append(j.faults, fault{name: "crash", keys: keys, at: 30 * second})
+	}
+	if pick(t, "accepts cuts", false, true) {
+		j.set(acceptsCuts)
 	}
 	for _, flow := range []string{"", flowName, otherFlow} {
 		j.checks = append(j.checks, check{condition: worstPairAtLeast(pick(t, "percent", 60, 80, 95), flow), form: "at_end"})

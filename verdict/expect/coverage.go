@@ -17,24 +17,33 @@ import (
 // route or message that the condition reads, or turns a condition on routes false. The check passes either way, because only
 // its caller knows whether another run has tested it.
 
-// Coverage says whether faults have tested an expectation that times them, and has passed.
+// Coverage says which faults have tested an expectation that times them, and has passed.
 type Coverage struct {
-	Faults  []string // those that it times, as far as they began
-	Missed  string   // what they all missed, and how to aim them; "" if the expectation was tested
-	IsNamed bool     // After names the fault
-	IsOfAll bool     // it times any fault, by After or by a limit on outages
+	Faults []string // those that it times, as far as they began
+	HitBy  []string // those of them that hit it, after which it held
+	Ending []string // those of them that take out an end of its routes or traffic for good
+	Missed string   // what the others missed, and how to aim them
+
+	IsNamed      bool // After names the fault
+	IsOfAll      bool // it times any fault, by After or by a limit on outages
+	IsParticular bool // it reads only traffic and named routes; any crash hits a check of all routes
 }
 
 // coverage is what an expectation knows of the faults that it times.
 type coverage struct {
 	faults []string
 	routes [][]sim.NodeID // examples of those that it reads, and that the faults missed
+	hits   []routeHit     // on a route, or by a false value
 
-	blamesFault bool // it now counts as a hit if the condition turns false
-	isTrue      bool // at the latest reading that had a value
-	isHit       bool // on a route, or by a false value
-	hitAt       clock.Time
-	heldAt      clock.Time // of the latest reading that was true
+	blamed string     // the fault that has hit it if the condition now turns false, or ""
+	isTrue bool       // at the latest reading that had a value
+	heldAt clock.Time // of the latest reading that was true
+}
+
+// routeHit is the first hit by a fault.
+type routeHit struct {
+	fault string
+	at    clock.Time
 }
 
 // maxExamples limits the routes that a reason names.
@@ -118,8 +127,8 @@ func (s *Set) followCoverage(fault string, t clock.Time) {
 
 func (x *expectation) examineFault(s *Set, fault string, t clock.Time) {
 	c := &x.coverage
-	c.blamesFault = x.verdict == "" && x.times(s, fault, t)
-	if !c.blamesFault {
+	c.blamed = ""
+	if x.verdict != "" || !x.times(s, fault, t) {
 		return
 	}
 	if !slices.Contains(c.faults, fault) {
@@ -127,10 +136,13 @@ func (x *expectation) examineFault(s *Set, fault string, t clock.Time) {
 	}
 	if !slices.ContainsFunc(x.cond.names, (*name).readsRoutes) {
 		// A random loss can turn traffic false too, so rely on the messages, unless no event shows their routes.
-		c.blamesFault = s.hits != nil && len(s.hits.carried.members) > 0
+		if s.hits != nil && len(s.hits.carried.members) > 0 {
+			c.blamed = fault
+		}
 		return
 	}
-	if c.isHit || x.Form == AtEnd {
+	c.blamed = fault
+	if c.firstHit(fault) != clock.Never || x.Form == AtEnd {
 		return
 	}
 	x.findArguments(s)
@@ -143,7 +155,9 @@ func (x *expectation) examineFault(s *Set, fault string, t clock.Time) {
 			return
 		}
 	}
-	c.blamesFault = !isFirstCut || len(c.routes) > 0
+	if isFirstCut && len(c.routes) == 0 {
+		c.blamed = ""
+	}
 }
 
 // hitsRoutes reports whether a fault lies on a route that a name reads. It keeps examples of the others.
@@ -171,11 +185,18 @@ func (x *expectation) hitsRoutes(s *Set, n *name, on *targets, mustExist bool) b
 	return false
 }
 
+// noteHit records a hit by the blamed fault.
 func (c *coverage) noteHit(t clock.Time) {
-	if !c.isHit {
-		c.isHit = true
-		c.hitAt = t
+	if c.blamed != "" && c.firstHit(c.blamed) == clock.Never {
+		c.hits = append(slices.Clip(c.hits), routeHit{c.blamed, t})
 	}
+}
+
+func (c *coverage) firstHit(fault string) clock.Time {
+	if i := slices.IndexFunc(c.hits, func(h routeHit) bool { return h.fault == fault }); i >= 0 {
+		return c.hits[i].at
+	}
+	return clock.Never
 }
 
 // observe takes a reading of the condition at t into account.
@@ -185,7 +206,7 @@ func (c *coverage) observe(t clock.Time, o outcome) {
 		c.heldAt = max(c.heldAt, t)
 		c.isTrue = true
 	case o == fails:
-		if c.isTrue && c.blamesFault {
+		if c.isTrue {
 			c.noteHit(t)
 		}
 		c.isTrue = false
@@ -198,46 +219,82 @@ func (x *expectation) reportCoverage(s *Set) *Coverage {
 	if x.verdict != Passed || c.faults == nil {
 		return nil
 	}
-	hitAt := clock.Never
-	if c.isHit {
-		hitAt = c.hitAt
-	}
 	var traffic []func(sender) bool
+	var routes [][2]sim.NodeID
+	report := &Coverage{Faults: c.faults, IsNamed: x.After != "" && !x.followsAll, IsOfAll: x.followsAll || x.Form == AtEnd, IsParticular: true}
 	for _, n := range x.cond.names {
-		if !x.isSubject(n) || n.readsRoutes() {
-			continue
-		}
-		selects := s.sendersOf(n)
-		traffic = append(traffic, selects)
-		hitAt = min(hitAt, s.hits.firstHit(c.faults, selects))
-		if n.timing != nil && n.timing.reading != nil && n.timing.reading.Figure > 0 {
-			hitAt = 0 // there was an outage to time
+		switch {
+		case !x.isSubject(n):
+		case !n.readsRoutes():
+			traffic = append(traffic, s.sendersOf(n))
+		case n.call != nil && !n.computed:
+			routes = append(routes, s.nodeArguments(n)...)
+		default:
+			report.IsParticular = false
 		}
 	}
-	report := &Coverage{Faults: c.faults, IsNamed: x.After != "" && !x.followsAll, IsOfAll: x.followsAll || x.Form == AtEnd}
+	isRead := func(from sender) bool {
+		return slices.ContainsFunc(traffic, func(selects func(sender) bool) bool { return selects(from) })
+	}
+	routes = append(routes, s.hits.endsOf(isRead)...)
+	hasOldValue := false
+	for _, fault := range c.faults {
+		if s.endsAny(fault, routes) {
+			report.Ending = append(report.Ending, fault)
+		}
+		switch hitAt := min(c.firstHit(fault), s.hits.firstHit([]string{fault}, isRead)); {
+		case slices.Contains(s.spares, fault):
+		case hitAt <= c.heldAt || x.timedOutageOf(fault):
+			report.HitBy = append(report.HitBy, fault)
+		case hitAt != clock.Never:
+			hasOldValue = true
+		}
+	}
 	mayInterrupt := func(fault string) bool { return !slices.Contains(s.spares, fault) }
 	switch {
 	case !slices.ContainsFunc(c.faults, mayInterrupt):
 		report.Missed = "only a spare failed, which interrupts nothing; also test the parallel link that is in use"
-	case hitAt <= c.heldAt:
-	case hitAt != clock.Never:
+	case hasOldValue:
 		report.Missed = oldValue
-	default:
-		report.Missed = x.describeMiss(s, traffic)
+	case len(report.HitBy) < len(c.faults):
+		report.Missed = x.describeMiss(s, traffic != nil, isRead)
 	}
 	return report
 }
 
-// describeMiss names the routes that the faults missed. traffic selects the senders that the expectation reads.
-func (x *expectation) describeMiss(s *Set, traffic []func(sender) bool) string {
+// endsAny reports whether a fault takes out an end of one of some routes for good.
+func (s *Set) endsAny(fault string, routes [][2]sim.NodeID) bool {
+	if !s.world.Severity(fault).IsFailure() {
+		return false
+	}
+	on := s.targetsOf(fault)
+	return slices.ContainsFunc(routes, func(ends [2]sim.NodeID) bool { return on.nodes.has[ends[0]] || on.nodes.has[ends[1]] })
+}
+
+// timedOutageOf reports whether the expectation has measured an outage that a fault may have caused.
+// Among several faults, only the one that began the longest outage can be sure of that.
+func (x *expectation) timedOutageOf(fault string) bool {
+	return slices.ContainsFunc(x.cond.timedNames(), func(n *name) bool {
+		r := n.timing.reading
+		if r == nil || r.Figure == 0 {
+			return false
+		}
+		isBlamed := r.Longest != nil && r.Longest.After.Fault == fault
+		isUnexplained := r.Longest == nil || !slices.Contains(x.coverage.faults, r.Longest.After.Fault)
+		return isBlamed || isUnexplained
+	})
+}
+
+// describeMiss names the routes that the faults missed. isRead selects the senders that the expectation reads.
+func (x *expectation) describeMiss(s *Set, readsTraffic bool, isRead func(sender) bool) string {
 	routes := slices.Clone(x.coverage.routes)
 	isTimed := func(fault string) bool { return slices.Contains(x.coverage.faults, fault) }
 	var streams []stream
-	if traffic != nil {
+	if readsTraffic {
 		streams = s.hits.streams.members
 	}
 	for _, of := range streams {
-		if !slices.ContainsFunc(traffic, func(selects func(sender) bool) bool { return selects(of.sender) }) {
+		if !isRead(of.sender) {
 			continue
 		}
 		if slices.ContainsFunc(s.hits.pending[of.sender], isTimed) {
@@ -257,7 +314,7 @@ func (x *expectation) describeMiss(s *Set, traffic []func(sender) bool) string {
 	if len(names) > maxExamples {
 		names[maxExamples] = "others"
 	}
-	if traffic != nil {
+	if readsTraffic {
 		return fmt.Sprintf("its messages take %s; aim a fault at a node or link on their way, after they have begun to arrive", human.And(names))
 	}
 	return fmt.Sprintf("its messages would take %s; aim a fault at a node or link on their way", human.And(names))

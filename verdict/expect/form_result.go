@@ -67,8 +67,12 @@ func (x *expectation) result() Result {
 		r.Fault = x.timed.slowest
 		r.TookNS, r.TookAtLeast = int64(x.took), x.tookAtLeast
 		r.UntestedFault, r.CutOffPairs = time.Duration(x.untestedFault), x.cutOff
-		if x.early == x.met && x.falsePeriods.failover > x.Limit {
-			r.SlowFailover = x.falsePeriods.failover
+		slowest := x.falsePeriods.noFailover
+		if x.early == x.met {
+			slowest = max(slowest, x.falsePeriods.failover)
+		}
+		if slowest > x.Limit {
+			r.SlowFailover = slowest
 		}
 	}
 	return r

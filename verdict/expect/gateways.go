@@ -8,6 +8,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 
 	"meshsim/internal/protocol/forwarding"
+	"meshsim/sim"
 	"meshsim/trace"
 )
 
@@ -16,7 +17,7 @@ const reachabilityTo = "routing.reachability_to"
 
 var reachabilityToDoc = NameDoc{reachabilityTo + "('a', 'b')", "ratio",
 	"fraction of the other running nodes whose route to at least one of the listed nodes, such as gateways, is up; " +
-		"undefined if no other node is running"}
+		"without those whose cut `each_failure.may_cut_off` accepts; undefined if no other node is running"}
 
 var (
 	onlyGateways = &doubt{"no node but the gateways is running, so there is no route to check", missing}
@@ -63,9 +64,10 @@ func (r *resolver) gatewayCall(node *ast.Node, call *ast.CallNode) {
 func (n *name) surveyGateways() (survey forwarding.Survey) {
 	w := n.set.world
 	example := n.gateways[max(0, slices.IndexFunc(n.gateways, w.NodeUp))] // a crashed gateway would explain little
-	for _, node := range n.set.nodes {
+	isExcused := n.acceptedLosses()
+	for i, node := range n.set.nodes {
 		id := node.(string)
-		if !w.NodeUp(id) || slices.Contains(n.gateways, id) {
+		if !w.NodeUp(id) || slices.Contains(n.gateways, id) || isExcused(sim.NodeID(i)) {
 			continue
 		}
 		switch isUp, isKnown := n.reachesGateway(id); {
@@ -82,6 +84,21 @@ func (n *name) surveyGateways() (survey forwarding.Survey) {
 		}
 	}
 	return survey
+}
+
+// acceptedLosses returns a test for the nodes that are cut off from all running gateways, as each_failure.may_cut_off allows.
+func (n *name) acceptedLosses() func(sim.NodeID) bool {
+	var running []sim.NodeID
+	for _, id := range n.gateways {
+		if n.set.world.NodeUp(id) {
+			running = append(running, sim.NodeID(slices.Index(n.set.nodes, any(id))))
+		}
+	}
+	isAccepted := n.set.world.AcceptedCuts()
+	return func(node sim.NodeID) bool {
+		isNeeded := func(gateway sim.NodeID) bool { return !isAccepted(node, gateway) }
+		return running != nil && !slices.ContainsFunc(running, isNeeded)
+	}
 }
 
 // reachesGateway reads the routes from a node until one is up. A timed fault must hit one of those routes.

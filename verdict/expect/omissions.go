@@ -83,6 +83,8 @@ func (n *name) possibleOmissions(x *expectation, ofWorld []Omission) (all []omis
 	switch {
 	case path == "traffic.duplicates":
 		all = append(all, n.redeliveries())
+	case path == "traffic.hops.max":
+		all = append(all, n.longRoutes())
 	case path == "claims.sent":
 		all = append(all, n.unsentClaims())
 	case path == "trust.trusted_ratio":
@@ -131,6 +133,20 @@ func (n *name) redeliveries() omission {
 		Omission{Name: "redelivered", CountedBy: []string{"traffic.redelivered"}, Reason: reason, FollowsOutages: true},
 		func(v interval) (lo, hi float64) { return v.lo, v.hi + float64(count()) },
 	}
+}
+
+// longRoutes is the omission of traffic.hops.max, which the hop limit caps. Floods and broadcasts are meant to end there.
+func (n *name) longRoutes() omission {
+	reason := func() string {
+		count := n.metric.messages.OutOfHops
+		if count == 0 || !n.set.world.UsesOnePath() || n.set.world.HasBroadcasts() {
+			return ""
+		}
+		return "traffic.hops.max omits " + human.Plural(count, "message", "messages") +
+			" that ran out of hops; raise the hop limit, or check traffic.out_of_hops"
+	}
+	countedBy := []string{"traffic.out_of_hops", "traffic.lost_by.hop_limit", "drops.hop_limit"}
+	return omission{Omission{Name: "hop_limit", CountedBy: countedBy, Reason: reason}, atLeast}
 }
 
 func (n *name) unsentClaims() omission {

@@ -87,6 +87,14 @@ func (w *scripted) TrustConverged() bool { return w.sum.Trust.Converged }
 
 // A script has no topology, no programs and no knowledge of its future. Each of its faults is a cut.
 
+func (*scripted) Paths() [][]bool {
+	return slices.Repeat([][]bool{make([]bool, len(abc.Nodes))}, len(abc.Nodes))
+}
+
+func (*scripted) AcceptedCuts() func(_, _ sim.NodeID) bool {
+	return func(_, _ sim.NodeID) bool { return false }
+}
+
 func (*scripted) UsesOnePath() bool                               { return false }
 func (*scripted) Severity(string) outage.Severity                 { return outage.TemporaryCut }
 func (*scripted) Targets(string) ([]sim.NodeID, [][2]sim.NodeID)  { return nil, nil }

@@ -169,3 +169,16 @@ func (h *trafficHits) firstHit(faults []string, selects func(sender) bool) clock
 	}
 	return clock.Never
 }
+
+// endsOf returns the two ends of each stream of the selected senders. h may be nil.
+func (h *trafficHits) endsOf(selects func(sender) bool) (ends [][2]sim.NodeID) {
+	if h == nil {
+		return nil
+	}
+	for _, of := range h.streams.members {
+		if selects(of.sender) {
+			ends = append(ends, [2]sim.NodeID{of.node, of.to})
+		}
+	}
+	return ends
+}

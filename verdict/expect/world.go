@@ -29,6 +29,12 @@ type World interface {
 	Route(from, to sim.NodeID) (route []sim.NodeID, isKnown bool)
 	// UsesOnePath reports whether a message takes a single path, so that a cut on that path breaks its route.
 	UsesOnePath() bool
+	// HasBroadcasts reports whether any traffic entry broadcasts its messages.
+	HasBroadcasts() bool
+	// Paths reports, by sender and receiver, whether a path of working links leads from one to the other now.
+	Paths() [][]bool
+	// AcceptedCuts returns a test for the pairs without a path that each_failure.may_cut_off excuses now.
+	AcceptedCuts() func(from, to sim.NodeID) bool
 	Reachability() forwarding.Survey
 	HonestReachability() forwarding.Survey
 	Convergence() forwarding.Survey
@@ -65,9 +71,9 @@ type World interface {
 	// Follow returns the numbers of a part of the traffic, and counts which messages
 	// arrive within each of the given times. It is called before the first event.
 	Follow(of observe.Part, limits ...time.Duration) TrafficPart
-	// FollowPairs is called before the first event. At the end, its result returns the pairs of running honest nodes
-	// that have a path, and counts those that have none.
-	FollowPairs(of observe.Part) func() (connected []observe.PairDelivery, cutOff int)
+	// FollowPairs is called before the first event. At the end, its result returns the pairs of honest nodes
+	// that are neither down nor paused.
+	FollowPairs(of observe.Part) func() []observe.PairDelivery
 	// Outages returns those that count for an expectation. That is "" for a formula.
 	Outages(flow, expectation string) outage.Reading
 	// Omissions returns the limits of the run's measurements.

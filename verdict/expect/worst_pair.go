@@ -7,6 +7,7 @@ import (
 
 	"meshsim/sim"
 	"meshsim/trace/observe"
+	"meshsim/verdict/outage"
 )
 
 // worstPairKey follows traffic, a flow or a class.
@@ -14,18 +15,20 @@ const worstPairKey = "worst_pair_ratio"
 
 var worstPairDoc = NameDoc{"traffic." + worstPairKey, "ratio",
 	"the lowest `delivery_ratio` of the unicast messages from one honest node to another, among the pairs that end the run " +
-		"running and with a path of working links; undefined if no such pair has a message that counts; " +
+		"running. It omits a pair without a path only if `each_failure.may_cut_off`, or `cut_off` in `allow_warnings`, accepts that; " +
+		"undefined if no pair has a message that counts; " +
 		"only in `at_end`; also with flows and classes"}
 
 // worstPair is the state of a name of the metric traffic.worst_pair_ratio.
 type worstPair struct {
 	*name
-	pairs func() (connected []observe.PairDelivery, cutOff int)
+	expectation string // the name of the one that reads it
+	pairs       func() []observe.PairDelivery
 }
 
 var (
 	pairsNotCounted  = &doubt{"the run did not count deliveries by pair", missing}
-	noConnectedFlows = &doubt{"no message counts between two honest nodes that end the run running and connected; send from more nodes", missing}
+	noConnectedFlows = &doubt{"no message counts between two honest nodes that end the run running, outside an accepted cut; send from more nodes", missing}
 )
 
 // worstPairMetric resolves traffic.worst_pair_ratio, and reports whether the selection is that metric.
@@ -43,6 +46,7 @@ func (r *resolver) worstPairMetric(node *ast.Node, s selection) bool {
 		ast.Patch(node, callOf(path))
 	default:
 		w := &worstPair{name: &name{path: path, unit: ratio, metric: &metric{path: worstPairDoc.Name}, of: s.Part, partial: true}}
+		w.expectation = r.expectation
 		w.get = w.value
 		r.reads.end = path
 		r.set.worstPairs = append(r.set.worstPairs, w)
@@ -64,10 +68,16 @@ func (w *worstPair) value() any {
 	if !w.set.metrics.ended {
 		return pairsNotCounted
 	}
-	connected, cutOff := w.pairs()
+	hasPath, isListed := w.set.world.Paths(), w.set.world.AcceptedCuts()
+	acceptsAll := w.set.accepts(outage.CutOffIn(w.expectation))
+	w.cutOff = 0
 	var worst *observe.PairDelivery
 	w.metric.pairsWithUnsent = nil
-	for _, pair := range connected {
+	for _, pair := range w.pairs() {
+		if !hasPath[pair.From][pair.To] && (acceptsAll || isListed(pair.From, pair.To)) {
+			w.cutOff++
+			continue
+		}
 		if pair.Unsent > 0 {
 			w.metric.pairsWithUnsent = append(w.metric.pairsWithUnsent, pair)
 		}
@@ -81,7 +91,9 @@ func (w *worstPair) value() any {
 	id := func(n sim.NodeID) string { return w.set.nodes[n].(string) }
 	w.args = [2]string{id(worst.From), id(worst.To)}
 	w.pairCount = fmt.Sprintf("%d of %d from %s to %s", worst.Delivered, worst.Decided, w.args[0], w.args[1])
-	w.cutOff = cutOff
+	if !hasPath[worst.From][worst.To] {
+		w.pairCount += fmt.Sprintf(", which no path joins; each_failure.may_cut_off, or %q in allow_warnings, accepts that", outage.CutOff)
+	}
 	return worst.Ratio()
 }
 

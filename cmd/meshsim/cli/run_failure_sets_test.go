@@ -175,7 +175,7 @@ func TestMayCutOffNeedsACheckThatReadsIt(t *testing.T) {
 	writeDucts(t, "")
 	text := strings.NewReplacer("traffic.outage_ns <= '4s'", "traffic.delivered > 0", "routing.reachability == 1", "routing.converged")
 	write(t, "map.toml", text.Replace(onMap)+`may_cut_off = ["e"]`)
-	assert.Contains(t, outputOf(t, exitVacuous, "run map.toml"), "it needs an expectation on traffic.outage_ns or routing.reachability")
+	assert.Contains(t, outputOf(t, exitVacuous, "run map.toml"), "it needs an expectation on outages, reachability or traffic.worst_pair_ratio")
 }
 
 func TestExpectationsFollowTheWholeSet(t *testing.T) {

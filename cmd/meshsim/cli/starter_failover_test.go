@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -112,7 +113,7 @@ each_failure = { at = "5s", links = ["n2-n3", "n3-n4"] }
 expect = [{ settles = "routing.reachability == 1", after = "failure", limit = "5s" }]`)
 	assert.Regexp(t, `outages +at least [23]\.\d+s if link n`, outputOf(t, exitPassed, "run s.toml"))
 	assert.Regexp(t, `outages +at least 5s if link n`, outputOf(t, exitFailed, "run s.toml --no-rerun --set routing.dead_interval=9s"))
-	assert.Zero(t, eachFailure(t, exitPassed, "s.toml").EachFailure[0].Outage, "in JSON, it is the outage of traffic")
+	assert.Greater(t, eachFailure(t, exitPassed, "s.toml").EachFailure[0].Outage, 2*time.Second)
 	assert.Regexp(t, `3s +2 of 2 +n\d<->n\d +≥ [23]\.\d+s`, outputOf(t, exitPassed, "sweep s.toml --runs 1 --vary routing.dead_interval=3s,4s"))
 }
 
@@ -144,7 +145,9 @@ allow_warnings = ["undelivered"]`)
 	assert.Contains(t, outputOf(t, exitVacuous, run+`fault=[{kind="crash",nodes="n0",at="1s",until="9s"}]`), "omits unsent messages")
 	outputOf(t, exitPassed, run+`fault=[{kind="crash",nodes="n0",at="1s",until="2s"}]`)
 	outputOf(t, exitPassed, run+`fault=[{kind="crash",nodes="n0",at="1s"}]`)
-	assert.Contains(t, outputOf(t, exitPassed, run+`fault=[{kind="link_down",links="n0-n1",at="1s"}]`), "1 ordered pair is still cut off")
+	const cut = run + `fault=[{kind="link_down",links="n0-n1",at="1s"}]`
+	assert.Contains(t, outputOf(t, exitFailed, cut), "which no path joins")
+	assert.Contains(t, outputOf(t, exitPassed, cut+` --set allow_warnings=["cut_off"]`), "1 ordered pair is still cut off")
 }
 
 func TestFailoverStarterReadsTheRoutesThatNoProbeTakes(t *testing.T) {

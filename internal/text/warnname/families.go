@@ -8,7 +8,7 @@ var Families = map[string]string{
 	"changed_names":   "custom code changed the shared list of node names",
 	"changed_run":     "a failure file gives another run with this engine",
 	"changed_runtime": "the Go runtime differs from the one that simulated hosts expect",
-	"cut_off":         "not a warning; allowing it keeps time without a path from counting in traffic.outage_ns",
+	"cut_off":         "not a warning; allowing it keeps the lack of a path from counting in traffic.outage_ns and traffic.worst_pair_ratio",
 	"down_nodes": "not a warning; allowing it lets a check on trust.trusted_ratio pass " +
 		"while at least half of the honest nodes are down",
 	"duty_cycle":            "a radio exceeded its duty cycle, or would in a longer run",

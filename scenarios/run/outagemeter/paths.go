@@ -9,6 +9,7 @@ import (
 	"meshsim/netmodel"
 	"meshsim/scenarios/world"
 	"meshsim/sim"
+	"meshsim/verdict/outage"
 )
 
 // connection says how well two nodes are connected.
@@ -109,7 +110,11 @@ func (p *paths) apply(c *change) {
 	p.isStale, p.changed = true, c.at
 	switch {
 	case c.span != nil && c.begins:
-		p.active = append(p.active, &activeSpan{c.span, world.ImpactOf(c.span.Effect, p.graph)})
+		impact := world.ImpactOf(c.span.Effect, p.graph)
+		if outage.IsFailureFault(c.span.fault.Name) && len(p.nodes) == 2 { // the ends of its link are all nodes, but that is no intended split
+			impact.Isolated = nil
+		}
+		p.active = append(p.active, &activeSpan{c.span, impact})
 	case c.span != nil:
 		p.active = slices.DeleteFunc(p.active, func(a *activeSpan) bool { return a.span == c.span })
 	case c.misbehaves:
