@@ -58,6 +58,7 @@ func (p *PointRuns) markVacuous(miss run.Untested) {
 			marked.gap = tally.Gap{Check: miss.What, Note: miss.Advice(), Unexercised: true}
 			marked.unmet = []string{miss.What}
 			p.Runs[i] = &marked
+			p.isMissed = true
 		}
 	}
 }

@@ -102,6 +102,7 @@ func (r *Results) siteRanking() *Sorting {
 }
 
 // orderBy sorts the indexes of the points. A point without a value has the sort key missing.
+// One that its faults have missed comes last, since its value measures nothing.
 func (r *Results) orderBy(by *Sorting, missing float64) []int {
 	order := make([]int, len(r.Points))
 	for i := range order {
@@ -121,6 +122,9 @@ func (r *Results) orderBy(by *Sorting, missing float64) []int {
 		}
 		if math.IsNaN(means[i]) {
 			means[i] = missing
+		}
+		if r.Points[i].isMissed {
+			means[i] = math.Inf(1)
 		}
 	}
 	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(means[a], means[b]) })

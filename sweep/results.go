@@ -38,6 +38,7 @@ type PointRuns struct {
 	Seeds  []sim.Seed
 	Runs   []*Run
 
+	isMissed  bool // see markMisses
 	lacksRuns bool // some are yet to be done, here or by another shard
 }
 

@@ -2,6 +2,7 @@ package fixes
 
 import (
 	"slices"
+	"strconv"
 
 	"meshsim/scenarios/run"
 	"meshsim/trace"
@@ -17,21 +18,13 @@ func (c *Search) helps(t Trial) bool {
 
 // NewlyUntested describes an entry that only the repaired run leaves idle or missed, or returns "".
 func (c *Search) NewlyUntested(t Trial) string {
-	for _, u := range c.Untested(t) {
-		if !slices.ContainsFunc(c.Original.Untested, func(old run.Untested) bool { return old.Name == u.Name }) {
+	for _, u := range t.Untested {
+		isOld := slices.ContainsFunc(c.Original.Untested, func(old run.Untested) bool { return old.Name == u.Name })
+		if !isOld && !c.isOneOfMany() {
 			return u.What
 		}
 	}
 	return ""
-}
-
-// Untested returns what keeps the repaired scenario from passing, apart from its checks. It returns nil if the run is
-// one of many with different faults, since an entry needs to act in only one of those.
-func (c *Search) Untested(t Trial) []run.Untested {
-	if c.inFaultCampaign() || c.Scenario.Origin().EachFailure != nil {
-		return nil
-	}
-	return t.Untested
 }
 
 // meetsMore reports whether a trial passes, and leaves fewer expectations unmet.
@@ -125,4 +118,21 @@ func (c *Search) isAboutSessionState() bool {
 
 func (c *Search) disablesSessions(t Trial) bool {
 	return c.isAboutSessionState() && t.Touches(Change{Kind: Setting, Name: "session.enabled"})
+}
+
+// WhyVacuous says what keeps a repaired run from passing although no check fails, or returns "".
+func (c *Search) WhyVacuous(t Trial) string {
+	switch {
+	case c.isOneOfMany():
+	case len(t.Untested) > 0:
+		return t.Untested[0].What
+	case t.VacuousCheck != "":
+		return "nothing confirms " + strconv.Quote(t.VacuousCheck)
+	}
+	return ""
+}
+
+// isOneOfMany reports whether other runs have other faults. An entry then needs to act in only one of them.
+func (c *Search) isOneOfMany() bool {
+	return c.inFaultCampaign() || c.Scenario.Origin().EachFailure != nil
 }

@@ -14,37 +14,51 @@ import (
 // findTotals gives the role total to the liveness checks that need it. PlanOf must first have found no doubt about
 // the extra time: without later contacts, no store could make up for one that a fault has taken away.
 func (p *Plan) findTotals() {
-	for i := range p.conditions {
-		c := &p.conditions[i]
-		if why := whyTotal(p.scenario, c.text); c.role == liveness && why != "" {
-			c.role, c.why = total, why
+	var all []condition
+	for _, c := range p.conditions {
+		asTotal := c
+		asTotal.role = total
+		switch {
+		case c.role != liveness:
+			all = append(all, c)
+		case countsHandshakes(c.text):
+			asTotal.why = "handshakes aren't repeated in the extra time"
+			all = append(all, asTotal)
+		case countsCarriedBatch(p.scenario, c.text): // the extra time repeats it too, since the faults may all begin after it
+			asTotal.why = "sessions or stores must carry traffic that ends early through the faults"
+			all = append(all, asTotal, c)
+		default:
+			all = append(all, c)
 		}
 	}
+	p.conditions = all
 	p.chooseExtraTime()
 }
 
-// whyTotal says why a liveness check must count from the scenario's start, and not in the extra time.
-// It returns "" for most checks.
-func whyTotal(s *schema.Scenario, text string) string {
-	if slices.Contains([]string{"handshakes.started", "handshakes.completed"}, boundedName(text, ">", ">=", "!=")) {
-		return "handshakes aren't repeated in the extra time"
-	}
+func countsHandshakes(text string) bool {
+	return slices.Contains([]string{"handshakes.started", "handshakes.completed"}, boundedName(text, ">", ">=", "!="))
+}
+
+// countsCarriedBatch reports whether a check counts the arrivals of a batch, and of nothing that an outage must lose.
+func countsCarriedBatch(s *schema.Scenario, text string) (found bool) {
 	uses := exprsyntax.UsesIn(text)
 	for _, t := range s.Traffic {
 		countsIt := func(use exprsyntax.Use) bool { return counts(use.Name, &t) && countsArrivals(use.Name) }
-		if isCarriedBatch(s, &t) && slices.ContainsFunc(uses, countsIt) {
-			return "sessions or stores must carry traffic that ends early through the faults"
+		if !slices.ContainsFunc(uses, countsIt) {
+			continue
 		}
+		if !isCarried(s, &t) {
+			return false
+		}
+		stop, stops := stopOf(&t, s.Duration)
+		found = found || stops && stop <= s.Duration*3/5 // a later stop only lets the last messages arrive
 	}
-	return ""
+	return found
 }
 
-// isCarriedBatch reports whether sessions or stores carry a traffic entry that ends in the first 60 % of the run.
-// They exist to bring such messages through an outage. A later stop only lets the last messages arrive.
-func isCarriedBatch(s *schema.Scenario, t *schema.Traffic) bool {
-	stop, stops := stopOf(t, s.Duration)
-	isCarried := s.Session.Enabled && validate.UsesSessions(*t) || effective.Strategy(s).Stores
-	return isCarried && stops && stop <= s.Duration*3/5
+// isCarried reports whether sessions or stores carry a traffic entry. They exist to bring its messages through an outage.
+func isCarried(s *schema.Scenario, t *schema.Traffic) bool {
+	return s.Session.Enabled && validate.UsesSessions(*t) || effective.Strategy(s).Stores
 }
 
 // countsArrivals reports whether a name says how many messages of the whole run got through.

@@ -39,7 +39,7 @@ func (p *Plan) withoutPostponed() *schema.Scenario {
 	s := p.scenario.Clone()
 	s.Expects = nil
 	for i, x := range p.scenario.Expects {
-		if text := p.part(i, safety, total, moment, unfair); text != "" {
+		if text := p.part(i, safety, moment, unfair); text != "" {
 			*effective.Expression(&x) = text
 			s.Expects = append(s.Expects, x)
 		}
@@ -54,10 +54,7 @@ func FollowsFromAnyCut(n run.Notice) bool {
 
 // ExcuseLostClaims edits a result of the stage DuringFaults, if the stage AfterFaults shows whether claims arrive again.
 func (p *Plan) ExcuseLostClaims(during *scenarios.Result) {
-	showsArrival := func(name string) bool {
-		return slices.Contains([]string{"claims.sent", "claims.overdue", "claims.decided_ratio"}, name)
-	}
-	if p.postponesName(showsArrival) {
+	if slices.ContainsFunc([]string{"claims.sent", "claims.overdue", "claims.decided_ratio"}, p.postponesName) {
 		for i := range during.Expectations {
 			e := &during.Expectations[i]
 			e.Unexercised = e.Unexercised || e.LostClaims
@@ -65,9 +62,8 @@ func (p *Plan) ExcuseLostClaims(during *scenarios.Result) {
 	}
 }
 
-// postponesName reports whether a condition in the extra time reads a matching name.
-func (p *Plan) postponesName(matches func(name string) bool) bool {
+func (p *Plan) postponesName(name string) bool {
 	return slices.ContainsFunc(p.conditions, func(c condition) bool {
-		return c.role == liveness && slices.ContainsFunc(exprsyntax.UsesIn(c.text), func(use exprsyntax.Use) bool { return matches(use.Name) })
+		return c.role == liveness && slices.ContainsFunc(exprsyntax.UsesIn(c.text), func(use exprsyntax.Use) bool { return use.Name == name })
 	})
 }

@@ -27,9 +27,7 @@ func (r *execution) judgeCoverage(res *Result) {
 	for _, e := range res.Expectations {
 		if c := e.Coverage; c != nil {
 			ending = append(ending, c.Ending...)
-			if c.IsParticular {
-				vouching = append(vouching, c.HitBy...)
-			}
+			vouching = append(vouching, c.Vouches...)
 		}
 	}
 	uses := map[string]int{}
@@ -42,6 +40,7 @@ func (r *execution) judgeCoverage(res *Result) {
 		c := e.Coverage
 		if e.Verdict == expect.Failed { // a check that failed was tested
 			res.Acted = append(res.Acted, name)
+			continue
 		}
 		if c == nil || hasGeneratedFaults && !c.IsNamed && !c.IsOfAll { // its time wasn't chosen for them, and may not be the user's
 			continue

@@ -17,16 +17,19 @@ import (
 // route or message that the condition reads, or turns a condition on routes false. The check passes either way, because only
 // its caller knows whether another run has tested it.
 
-// Coverage says which faults have tested an expectation that times them, and has passed.
+// Coverage says which faults have tested an expectation that times them, and has passed or failed.
 type Coverage struct {
 	Faults []string // those that it times, as far as they began
-	HitBy  []string // those of them that hit it, after which it held
+	HitBy  []string // those of them that hit it, after which it held or failed
 	Ending []string // those of them that take out an end of its routes or traffic for good
 	Missed string   // what the others missed, and how to aim them
 
-	IsNamed      bool // After names the fault
-	IsOfAll      bool // it times any fault, by After or by a limit on outages
-	IsParticular bool // it reads only traffic and named routes; any crash hits a check of all routes
+	IsNamed bool // After names the fault
+	IsOfAll bool // it times any fault, by After or by a limit on outages
+
+	// Vouches has those of HitBy that may miss other checks. That takes a check of traffic or of named routes, since
+	// any crash hits all routes, and one that could fail over.
+	Vouches []string
 }
 
 // coverage is what an expectation knows of the faults that it times.
@@ -216,12 +219,13 @@ func (c *coverage) observe(t clock.Time, o outcome) {
 // reportCoverage returns Result.Coverage.
 func (x *expectation) reportCoverage(s *Set) *Coverage {
 	c := x.coverage
-	if x.verdict != Passed || c.faults == nil {
+	if x.verdict == Vacuous || c.faults == nil {
 		return nil
 	}
 	var traffic []func(sender) bool
 	var routes [][2]sim.NodeID
-	report := &Coverage{Faults: c.faults, IsNamed: x.After != "" && !x.followsAll, IsOfAll: x.followsAll || x.Form == AtEnd, IsParticular: true}
+	report := &Coverage{Faults: c.faults, IsNamed: x.After != "" && !x.followsAll, IsOfAll: x.followsAll || x.Form == AtEnd}
+	isParticular := true
 	for _, n := range x.cond.names {
 		switch {
 		case !x.isSubject(n):
@@ -230,7 +234,7 @@ func (x *expectation) reportCoverage(s *Set) *Coverage {
 		case n.call != nil && !n.computed:
 			routes = append(routes, s.nodeArguments(n)...)
 		default:
-			report.IsParticular = false
+			isParticular = false
 		}
 	}
 	isRead := func(from sender) bool {
@@ -244,8 +248,11 @@ func (x *expectation) reportCoverage(s *Set) *Coverage {
 		}
 		switch hitAt := min(c.firstHit(fault), s.hits.firstHit([]string{fault}, isRead)); {
 		case slices.Contains(s.spares, fault):
-		case hitAt <= c.heldAt || x.timedOutageOf(fault):
+		case hitAt <= c.heldAt, hitAt != clock.Never && x.verdict == Failed, x.timedOutageOf(fault):
 			report.HitBy = append(report.HitBy, fault)
+			if isParticular && !s.leavesNoPath(fault, routes) {
+				report.Vouches = append(report.Vouches, fault)
+			}
 		case hitAt != clock.Never:
 			hasOldValue = true
 		}
@@ -260,6 +267,16 @@ func (x *expectation) reportCoverage(s *Set) *Coverage {
 		report.Missed = x.describeMiss(s, traffic != nil, isRead)
 	}
 	return report
+}
+
+// leavesNoPath reports whether a fault is permanent, and none of some routes ends with a path.
+func (s *Set) leavesNoPath(fault string, routes [][2]sim.NodeID) bool {
+	hasOtherChecks := len(s.all) > 1 // otherwise the answer isn't worth a survey
+	if len(routes) == 0 || !hasOtherChecks || len(s.nodes) > maxSurveyNodes || !s.world.Severity(fault).IsFailure() {
+		return false
+	}
+	hasPath := s.world.Paths()
+	return !slices.ContainsFunc(routes, func(ends [2]sim.NodeID) bool { return hasPath[ends[0]][ends[1]] })
 }
 
 // endsAny reports whether a fault takes out an end of one of some routes for good.

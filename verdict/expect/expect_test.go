@@ -120,7 +120,7 @@ func TestForms(t *testing.T) {
 		{"within", Spec{Form: Within, Expr: "route('a', 'b').up", After: "split", Limit: time.Second},
 			"1s begin split, down a>b\n 2s end split\n 3s up a>b\n 9s over",
 			Result{Verdict: Passed, Evaluations: 2, Value: "route('a', 'b').up = true", AtNS: 3e9,
-				Coverage: &Coverage{Faults: []string{"split"}, HitBy: []string{"split"}, IsNamed: true, IsParticular: true}}, nil},
+				Coverage: &Coverage{Faults: []string{"split"}, HitBy: []string{"split"}, IsNamed: true, Vouches: []string{"split"}}}, nil},
 		{"within: too late", Spec{Form: Within, Expr: "route('a', 'b').up", After: "split", Limit: time.Second - 1},
 			"1s begin split, down a>b\n 2s end split\n 3s up a>b\n 9s over",
 			Result{Verdict: Failed, Evaluations: 1, Value: "route('a', 'b').up = false", AtNS: 3e9 - 1}, []string{"a", "b"}},

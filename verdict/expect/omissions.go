@@ -135,6 +135,8 @@ func (n *name) redeliveries() omission {
 	}
 }
 
+var hopLimitCounters = []string{"traffic.out_of_hops", "traffic.lost_by.hop_limit", "drops.hop_limit"}
+
 // longRoutes is the omission of traffic.hops.max, which the hop limit caps. Floods and broadcasts are meant to end there.
 func (n *name) longRoutes() omission {
 	reason := func() string {
@@ -145,7 +147,15 @@ func (n *name) longRoutes() omission {
 		return "traffic.hops.max omits " + human.Plural(count, "message", "messages") +
 			" that ran out of hops; raise the hop limit, or check traffic.out_of_hops"
 	}
-	countedBy := []string{"traffic.out_of_hops", "traffic.lost_by.hop_limit", "drops.hop_limit"}
+	var countedBy []string
+	for _, x := range n.set.all {
+		for _, other := range x.cond.names {
+			isOfOtherFlow := other.of.Flow != "" && other.of.Flow != n.of.Flow
+			if other.metric != nil && slices.Contains(hopLimitCounters, other.metric.path) && !isOfOtherFlow {
+				countedBy = append(countedBy, other.metric.path)
+			}
+		}
+	}
 	return omission{Omission{Name: "hop_limit", CountedBy: countedBy, Reason: reason}, atLeast}
 }
 

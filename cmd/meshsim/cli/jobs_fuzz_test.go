@@ -22,6 +22,9 @@ func TestFuzzJudgesACarriedBatchDuringTheFaults(t *testing.T) {
 	job(t, exitPassed, sessions+arrive+" --set session.on_reconnect=resume")
 	job(t, exitPassed, sessions+arrive+" --set traffic[0].stop=30s") // it lasts beyond 60 % of the run
 
+	job(t, exitFailed, "fuzz early-batch.toml --faults=permanent_cut --runs 4 --attempts 1") // only its repetition meets the cut
+	job(t, exitPassed, "fuzz batch-and-beacon.toml --faults --runs 2 --attempts 1")          // nothing carries the beacon
+
 	// No session keeps its latency during an outage.
 	job(t, exitPassed, sessions+` --set session.on_reconnect=resume --set expect=[{at_end="traffic.latency_ns.p50<'100ms'"}]`)
 }

@@ -17,6 +17,9 @@ func TestVerdictsOfJobs(t *testing.T) {
 		says    string
 	}{
 		{"unaffected.toml", exitPassed, `fault "crash" hit another check, but not this one`},
+		{`pair-cut.toml --deny-warnings --set allow_warnings=["cut_off"]`, exitPassed, ""},
+		{"spur-of-0.19.kept.toml", exitFailed, ""},
+		{"spur-of-0.19.kept.toml --set routing.max_hops=8", exitPassed, ""},
 		{"per-site.toml", exitPassed, ""},
 		{"skew.toml", exitPassed, ""},
 		{"restart-hides.toml", exitVacuous, `fault "dies" missed`},
@@ -84,6 +87,15 @@ func TestRulesOfVerdictsSpareHealthyJobs(t *testing.T) {
 			`expect = [{ at_end = "traffic.flows.a.outage_ns <= '15s'" }, { at_end = "traffic.flows.sensor.outage_ns <= '15s'" }]
 allow_warnings = ["cut_off"]`, exitPassed,
 		},
+		"a check that needs no failover vouches for none": {
+			`{ kind = "crash", nodes = "n6", at = "20s", name = "dies" }`,
+			`expect = [{ at_end = "traffic.flows.a.outage_ns <= '15s'" }, { settles = "not route('n4', 'n6').up", after = "dies", limit = "9s" }]`, exitVacuous,
+		},
+		"another flow's counter of drops": {
+			`{ kind = "crash", nodes = "n1", at = "20s" }`,
+			`expect = [{ at_end = "traffic.hops.max <= 8" }, { at_end = "traffic.flows.sensor.out_of_hops == 0" }]
+node = [{ id = "n0", max_hops = 4 }]`, exitVacuous,
+		},
 		"a failover within the hop limit": {
 			`{ kind = "crash", nodes = "n1", at = "20s" }`, `expect = [{ at_end = "traffic.hops.max <= 8" }]`, exitPassed,
 		},
@@ -150,4 +162,22 @@ measure.drain = "1s"
 traffic = [{ to = "each", arrivals = "periodic", interval = "1s", start = "3s" }]
 expect = [{ at_end = "traffic.worst_pair_ratio >= '90%'" }]`)
 	job(t, exitPassed, "fuzz s.toml --faults=permanent_crash --seed 2 --runs 4")
+}
+
+func TestAFailedCheckVouchesForItsFault(t *testing.T) {
+	enterJobs(t)
+	assert.NotContains(t, job(t, exitFailed, "run unaffected.toml --no-file --no-rerun --set routing.dead_interval=30s"), "missed")
+}
+
+func TestAMissedRowIsRankedLast(t *testing.T) {
+	testsize.FullOnly(t)
+	enterJobs(t)
+	const sweep = "sweep unaffected.toml --runs 1 --vary traffic[0].to=n7,n2 --sort traffic.outage_ns:asc"
+	assert.Regexp(t, `(?s)\n +n2 .*\n +n7 `, job(t, exitVacuous, sweep))
+}
+
+func TestAFixNamesTheCheckThatStaysVacuous(t *testing.T) {
+	testsize.FullOnly(t)
+	enterJobs(t)
+	assert.Contains(t, job(t, exitFailed, "run slow-and-far.toml --no-file"), `the run is then vacuous: nothing confirms "hops"`)
 }

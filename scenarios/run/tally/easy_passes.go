@@ -33,5 +33,5 @@ func DescribeCutOff(pairs int) string {
 		return ""
 	}
 	return human.Plural(int64(pairs), "ordered pair is", "ordered pairs are") +
-		" still cut off, which routing.converged and worst_pair_ratio accept"
+		" still cut off, which routing.converged accepts, as worst_pair_ratio does under cut_off or may_cut_off"
 }
