@@ -48,22 +48,23 @@ type builder struct {
 	previews     bool // this is the first reading, which endPreview may stop
 	restarts     bool // endPreview has stopped it
 
-	labelColumns map[string]*labelColumn // by name
+	labelColumns     map[string]*labelColumn // by name
+	hasSampleNumbers bool                    // a column numbers the measurements
+	hasThroughput    bool                    // the bandwidths are measured
+	isJSON           bool                    // or YAML
 
-	halves   map[half][]int // to indexes in edges
-	hasIDs   bool           // some of those have an id
-	hasMedia bool           // some have a known medium
-	meanings meanings
-	rates    bareRates
-	levels   map[int32]levelSum  // by index in network.Links
-	losses   map[int32]levelSum  // likewise
-	means    map[int32]linkMeans // likewise
-	kept     map[int32]int       // likewise: the line of a parallel link that replaced the first
-	spares   map[int32][]Link    // likewise: the parallel links that lost to it
-	borrowed []bool              // likewise: the values are those of the opposite direction
-	notes    Notes
-
-	repeatedLine int // of the first entry that is identical to another, or 0
+	halves    map[half][]int // to indexes in edges
+	hasIDs    bool           // some of those have an id
+	hasMedia  bool           // some have a known medium
+	meanings  meanings
+	rates     bareRates
+	levels    map[int32]levelSum  // by index in network.Links
+	losses    map[int32]levelSum  // likewise
+	means     map[int32]linkMeans // likewise
+	twins     map[int32]*twins    // likewise, for the first link of a direction that has several entries
+	borrowed  []bool              // likewise: the values are those of the opposite direction
+	isReverse []bool              // likewise: it runs from the second end of its first entry
+	notes     Notes
 
 	dead  []deadDirection
 	wires map[[2]int]bool // the pairs with a tunnel or cable; false if it loses everything
@@ -105,8 +106,7 @@ func (p place) key(attribute string) string {
 func newBuilder(rules Rules) *builder {
 	b := &builder{rules: rules, byName: map[string]int{}, wires: map[[2]int]bool{}, endNames: [2]string{"source", "target"}}
 	b.rules.summary, b.losses = cmp.Or(rules.summary, &summary{}), map[int32]levelSum{}
-	b.means, b.kept = map[int32]linkMeans{}, map[int32]int{}
-	b.spares = map[int32][]Link{}
+	b.means, b.twins = map[int32]linkMeans{}, map[int32]*twins{}
 	b.shareNames = map[string]*shareColumn{}
 	b.labelColumns = map[string]*labelColumn{}
 	b.evidence = map[string]*unitEvidence{}
@@ -239,7 +239,7 @@ func (b *builder) finish() {
 	b.settle()
 	b.byPosition()
 	b.pairHalves()
-	b.noteMixedMedia()
+	b.refuseOppositeNames()
 	b.join()
 	b.at = place{}
 	if len(b.network.Nodes) == 0 && !b.wrong {

@@ -194,7 +194,9 @@ func TestGeneratedLinkTables(t *testing.T) {
 			want = append(want, fmt.Sprintf("n%d>n%d %dppb", node, peer, there), fmt.Sprintf("n%d>n%d %dppb", peer, node, back))
 		}
 		text := shuffledTable(random, "src dst "+anyWord(random, "rssi noise")+" pdr", rows)
-		network, _ := parse(CSV, text, 100, 1000)
+		rules := testRules(100, 1000, new([]diagnostic.Diagnostic))
+		rules.Radios = true
+		network := Parse(CSV, string(text), rules)
 		require.ElementsMatch(t, want, strings.Split(linksOf(network), "\n"), "seed %d:\n%s", seed, text)
 	}
 }

@@ -84,6 +84,9 @@ func parseLinks(b *builder, text string) {
 		return
 	}
 	b.tabular = true
+	if b.rules.KeepRows {
+		b.network.Rows = t.editable()
+	}
 	b.timeTitles = timeTitles(t.Header, &b.rules.Assume)
 	for end, meaning := range b.endNames {
 		b.rules.summary.column(t.title(end), meaning)

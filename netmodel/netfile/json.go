@@ -72,6 +72,7 @@ func parseJSON(b *builder, text string) {
 		b.syntax.documents = documents
 	}
 	documents := b.syntax.documents
+	b.isJSON = true
 	r := &jsonReader{b: b, online: map[any]bool{}}
 	for _, top := range documents {
 		for _, shape := range jsonShapes {

@@ -2,6 +2,7 @@ package netfile
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -14,18 +15,28 @@ import (
 // maxLabelColumns bounds the columns that are kept. Further ones are reported as unknown.
 const maxLabelColumns = 1000
 
+// maxExamples bounds the cells of a label that a summary shows.
+const maxExamples = 3
+
 // labelColumn is an attribute of links that sets no value.
 type labelColumn struct {
 	name       string
 	namesValue bool // its name suggests a quantity or a status, as LinkDelay and "Link State" do
 	isLabel    bool // it is in Network.LabelColumns
+	role       role
+
+	isDecoration bool     // its header is known, as index and label are, so a number in it is no name
+	examples     []string // its first distinct cells
 }
 
 // labelColumn returns the column of an attribute, or nil if there are too many.
 func (b *builder) labelColumn(name string) *labelColumn {
 	c := b.labelColumns[name]
 	if c == nil && len(b.labelColumns) < maxLabelColumns {
-		c = &labelColumn{name: strings.Clone(name), namesValue: b.mayNameValue(name)}
+		c = &labelColumn{name: strings.Clone(name), namesValue: b.mayNameValue(name), role: roleOf(name)}
+		isAssumed := b.rules.Assume.renamed(name) != name
+		c.isDecoration = !isAssumed && meaningOf(ofLink, name).key == descriptive
+		b.hasSampleNumbers = b.hasSampleNumbers || c.role == numberRole && !isAssumed
 		b.labelColumns[c.name] = c
 	}
 	return c
@@ -81,7 +92,33 @@ func (b *builder) addLabel(labels *Settings, a attribute, isText bool) {
 		c.isLabel = true
 		b.network.LabelColumns = append(b.network.LabelColumns, c.name)
 	}
-	*labels = append(*labels, Setting{c.name, strings.Clone(strings.TrimSpace(text))})
+	cell := strings.Clone(strings.TrimSpace(text))
+	if len(c.examples) < maxExamples && !slices.Contains(c.examples, cell) {
+		c.examples = append(c.examples, cell)
+	}
+	*labels = append(*labels, Setting{c.name, cell})
+}
+
+// IsListSeparator reports whether a mark separates the values that a label lists.
+func IsListSeparator(r rune) bool { return strings.ContainsRune(",;|\n，；、｜", r) }
+
+// all returns the settings, of which a nil pointer has none.
+func (s *Settings) all() Settings {
+	if s == nil {
+		return nil
+	}
+	return *s
+}
+
+// summarizeLabels shows the first cells of each label, since no list of words could tell all those that were meant as a status.
+func (b *builder) summarizeLabels() {
+	for _, name := range b.network.LabelColumns[:min(len(b.network.LabelColumns), maxSummarized)] {
+		var cells []string
+		for _, cell := range b.labelColumns[name].examples {
+			cells = append(cells, strconv.Quote(shorten(cell)))
+		}
+		b.rules.summary.column(name, "text ("+strings.Join(cells, ", ")+")")
+	}
 }
 
 // labelsOf returns the cells of an entry that may be labels, or nil.

@@ -70,6 +70,7 @@ func (b *builder) weigh(attributes []attribute) (there, back values) {
 			continue
 		}
 		all = append(all, g)
+		b.hasThroughput = b.hasThroughput || m.key == bandwidth && strings.Contains(strings.ToLower(b.rules.Assume.renamed(a.name)), "throughput")
 		b.noteReplaced(a.line, all)
 		g.setOn(m.side, &there, &back)
 	}

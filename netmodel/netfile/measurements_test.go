@@ -16,11 +16,11 @@ func TestRepeatedRows(t *testing.T) {
 		{"each direction", CSV, timed + "1,p,q,2\n2,p,q,4\n3,q,p,10\n4,q,p,20\n5,p,q,6\n", "p>q 4000000ns, q>p 15000000ns", "the mean"},
 		{"a column per direction", CSV, "time,source,target,source_loss,target_loss\n1,p,q,10%,10%\n2,p,q,10%,30%\n",
 			"p>q 100000000ppb, q>p 200000000ppb", "the mean"},
-		{"no time column", CSV, plain + "p,q,90,40\np,q,85,35\np,q,80,1\n", both("80000000ns 10000000ppb"), "using the link on line 4"},
-		{"one line", JSON, `{"links":[["p","q",{"latency_ms":4}],["p","q",{"latency_ms":3}]]}`, both("3000000ns"), "using links[1]"},
-		{"a missing latency", CSV, plain + "p,q,,100\np,q,80,1\np,q,,100\n", both("80000000ns 10000000ppb"), "using the link on line 3"},
-		{"a missing loss", CSV, plain + "p,q,80\np,q,80,1\n", both("80000000ns 10000000ppb"), "using the link on line 3"},
-		{"a missing bandwidth", CSV, plain + "p,q,80\np,q,80,,2000\n", both("80000000ns 2000bit/s"), "using the link on line 3"},
+		{"no time column", CSV, plain + "p,q,90,40\np,q,85,35\np,q,80,1\n", both("80000000ns 10000000ppb"), "count as one link"},
+		{"one line", JSON, `{"links":[["p","q",{"latency_ms":4}],["p","q",{"latency_ms":3}]]}`, both("3000000ns"), "only one of these parallel links"},
+		{"a missing latency", CSV, plain + "p,q,,100\np,q,80,1\np,q,,100\n", both("80000000ns 10000000ppb"), "count as one link"},
+		{"a missing loss", CSV, plain + "p,q,80\np,q,80,1\n", both("80000000ns 10000000ppb"), "count as one link"},
+		{"a missing bandwidth", CSV, plain + "p,q,80\np,q,80,,2000\n", both("80000000ns 2000bit/s"), "count as one link"},
 	})
 }
 

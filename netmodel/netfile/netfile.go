@@ -122,6 +122,8 @@ type Network struct {
 
 	Levels bool // it has an attribute for path losses or levels, even if no link has a value
 
+	Rows *LinkRows // nil without Rules.KeepRows, or if the file is no table of links
+
 	LabelColumns []string // the attributes of links that hold text, in the order of their first text
 
 	Dead    map[[2]int]bool   // the directions that were measured as dead, and so are not in Links
@@ -154,7 +156,7 @@ type Link struct {
 	Latency   int64     // ns, from 0 to Rules.MaxLatency
 	Bandwidth int64     // bit/s, from 1 to Rules.MaxBandwidth
 	Own       *OwnWords // nil: none
-	Labels    *Settings // its cells in LabelColumns, and in other unread columns; nil if it has none
+	Labels    *Settings // the cells of all its entries in LabelColumns, and in other unread columns; nil if it has none
 
 	Level    int64 // in thousandths: dB of HasPathLoss, or dBm of HasRSSI
 	Mirrored bool  // Level, or its absence, is that of the opposite direction
@@ -165,7 +167,9 @@ type Link struct {
 type ParallelLink struct {
 	Link
 	Number int // from 1, in the order of the file; both directions of a link have the same
-	Rank   int // among the entries of this direction; 0 is the best, which is in Network.Links
+
+	IsInLinks bool   // Network.Links has it for its direction
+	Missing   Values // that its row of a table leaves empty, although a parallel row has them
 }
 
 // OwnWords are values of a link in the language of scenarios, or "".
@@ -207,6 +211,12 @@ type Rules struct {
 
 	// SeparateMedia is set if tunnels and cables become wires beside radio links. Their values are then never combined.
 	SeparateMedia bool
+
+	// Radios is set if the links are radio links, apart from the wires of SeparateMedia. Those are never parallel.
+	Radios bool
+
+	// KeepRows asks for Network.Rows.
+	KeepRows bool
 
 	// Lenient turns the refusal of an implausible layout into a warning.
 	Lenient bool

@@ -39,7 +39,7 @@ func TestFormatsAgree(t *testing.T) {
 			}, "\n"), linksOf(network))
 			require.Len(t, problems, 2)
 			first := problems[0].Line - 1
-			assert.Equal(t, fmt.Sprintf("n2 and n0 are also linked on line %d; using the link on line %d", first, first+1), problems[0].Message)
+			assert.Contains(t, problems[0].Message, fmt.Sprintf("n2 and n0 are also linked on line %d; ", first))
 			assert.Equal(t, "n2 is linked to itself; link ignored", problems[1].Message)
 			assert.Equal(t, problems[0].Line+1, problems[1].Line)
 			assert.True(t, problems[0].Warning && problems[1].Warning)

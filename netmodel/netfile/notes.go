@@ -160,14 +160,20 @@ func StatusNote(state layout.State, status string) diagnostic.Diagnostic {
 	case IsNothing(status):
 		p.Message = "is neither up nor down; assuming that the link works"
 	default:
-		if shown != status || strings.ContainsFunc(status, func(r rune) bool { return !unicode.IsGraphic(r) }) {
-			status = "STATUS"
-		}
+		status = shownStatus(status)
 		choice := fmt.Sprintf("choose with --assume %s or --assume %s", shell.Quote(status+"=down"), shell.Quote(status+"=up"))
 		p.Message = "is neither up nor down; assuming that the link works (" + choice + ")"
 		p.Refusal = "is neither up nor down; " + choice
 	}
 	return p
+}
+
+// shownStatus returns a status for use in an option, or a placeholder if it is too long or can't be printed.
+func shownStatus(status string) string {
+	if shorten(status) != status || strings.ContainsFunc(status, func(r rune) bool { return !unicode.IsGraphic(r) }) {
+		return "STATUS"
+	}
+	return status
 }
 
 // noteAlike notes nodes whose names differ only in their typing, or in a domain. A table is refused for the former,

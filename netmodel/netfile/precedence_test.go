@@ -153,7 +153,7 @@ func TestDoubtfulOppositeRecords(t *testing.T) {
 		{"a single record", JSON, `{"links":[` + plain + `,{"source":"y","target":"z"}]}`,
 			each + ", y>z, z>y", advice},
 		{"two media in a table", CSV, "source,target,type,delay\nx,y,fiber,1ms\ny,x,wifi,9ms\n",
-			each, "direction = both"},
+			each, "write both if they are two links"},
 	})
 }
 

@@ -77,8 +77,10 @@ func trackTopic() Topic {
 func labelTopic() Topic {
 	return Topic{
 		Title: "Labels of links", Columns: []string{"a column that sets no value, and has", "is a label", "gets a warning"},
-		About: "`where` selects links by their labels. It ignores the case of values, and reads a placeholder such as `n/a` " +
-			"as an empty cell. Parallel links keep their own labels, but a `[[fault]]` reads only those of the link in use.",
+		About: "`where` selects links by their labels. It ignores the case of headers and values, and reads a placeholder such as `n/a` " +
+			"as an empty cell.\nA cell is a list, split at commas, semicolons, bars, and spaces between whole numbers. " +
+			"`where` matches any part, or the whole cell.\n" +
+			"Parallel links keep their own labels, but a `[[fault]]` must select all or none of them.",
 		Rows: [][]string{
 			{"only text", "yes", "no"},
 			{"only numbers, or words of a status such as `down` and `yes`", "no", "yes"},

@@ -24,7 +24,7 @@ var (
 	sndlibHeader  = regexp.MustCompile(`^\s*\?SNDlib native format; *type: *(\w+)`)
 	sndlibSection = regexp.MustCompile(`^([A-Z_]+)\s*\((\s*\))?$`)
 	sndlibNode    = regexp.MustCompile(`^([^\s()]+)\s*(?:\(\s*([^\s(),]+)[\s,]+([^\s()]+)\s*\))?$`)
-	sndlibLink    = regexp.MustCompile(`^[^\s()]+\s*\(\s*([^\s()]+)\s+([^\s()]+)\s*\)\s*([^\s()]+)(?:\s+[^\s()]+){3}\s*\(([^()]*)\)$`)
+	sndlibLink    = regexp.MustCompile(`^([^\s()]+)\s*\(\s*([^\s()]+)\s+([^\s()]+)\s*\)\s*([^\s()]+)(?:\s+[^\s()]+){3}\s*\(([^()]*)\)$`)
 	sndlibUnit    = regexp.MustCompile(`^unit\s*=\s*([KMG])BITPERSEC$`)
 )
 
@@ -80,10 +80,11 @@ func (r *sndlibReader) entry(section, text string, line int) {
 			r.limit(line, "nodes", r.rules.MaxNodes)
 		}
 	case "LINKS":
-		if l := sndlibLink.FindStringSubmatch(text); l == nil || len(strings.Fields(l[4]))%2 != 0 {
+		if l := sndlibLink.FindStringSubmatch(text); l == nil || len(strings.Fields(l[5]))%2 != 0 {
 			r.stop(line, "syntax: expected a link such as L1 ( Berlin Hamburg ) 155 0 0 0 ( 622 40 )")
 		} else {
-			r.edge(attribute{"source", l[1], line}, attribute{"target", l[2], line}, line, bothWays, r.capacity(l[3], strings.Fields(l[4]), line))
+			attributes := append(r.capacity(l[4], strings.Fields(l[5]), line), attribute{"id", l[1], line})
+			r.edge(attribute{"source", l[2], line}, attribute{"target", l[3], line}, line, bothWays, attributes)
 		}
 	default:
 		r.note(diagnostic.Diagnostic{Mistake: "skipped_section", Line: line, Message: "the entries of " + section + " are skipped"})

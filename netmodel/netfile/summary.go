@@ -29,6 +29,9 @@ type valueColumn struct {
 	bare bool // its first value has no unit
 }
 
+// maxSummarized bounds the columns of values, and those of labels, that a summary lists.
+const maxSummarized = 20
+
 func (s *summary) column(header, meaning string) {
 	text := shorten(header) + " = " + meaning
 	if strings.HasPrefix(meaning+" ", header+" ") {
@@ -38,8 +41,7 @@ func (s *summary) column(header, meaning string) {
 }
 
 func (s *summary) value(a attribute, m meaning) {
-	const maxValues = 20
-	if len(s.values) < maxValues && !slices.ContainsFunc(s.values, func(c valueColumn) bool { return c.meaning == m && c.name == a.name }) {
+	if len(s.values) < maxSummarized && !slices.ContainsFunc(s.values, func(c valueColumn) bool { return c.meaning == m && c.name == a.name }) {
 		_, unit := cutUnit(ascii(a))
 		s.values = append(s.values, valueColumn{strings.Clone(a.name), m, unit == ""})
 	}
@@ -90,6 +92,7 @@ func (b *builder) summarizeAttributes() {
 		}
 		s.column(c.name, meaning)
 	}
+	b.summarizeLabels()
 	others := map[string]string{}
 	for name, c := range b.meanings.keys {
 		others[name] = c.key
